@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"go.temporal.io/sdk/workflow"
 
@@ -19,6 +20,7 @@ func Flow(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, err
 	if err := json.Unmarshal(filing.Text, &def); err != nil || !flow.IsReadableFormat(def.Format) {
 		panic(fmt.Sprintf("the definition of %s is for a later program: %v", filing.Case, err)) // an error would end the case for good
 	}
+	def = *def.Expand()
 	kind := def.Procedure()
 	kind.Kind = filing.Kind
 	text := filing.Text
@@ -138,7 +140,7 @@ func (c flowCase) walkLines(f *frame) flow.Walk {
 				return f.Walk
 			}
 			result = asked.flowResult()
-			result.Learnt = c.takeFilledFields(asked)
+			result.Learnt = slices.Concat(c.takeFilledFields(asked), c.flow.AnsweringUnit(line.Name, asked.answeringUnits()))
 			c.lapseStanding(asked.facts != nil)
 		}
 		line, values = f.line(), f.values() // the case may have been migrated meanwhile
@@ -245,6 +247,17 @@ func (c flowCase) resumeStage() *round {
 	r = c.finishRound(r, askOptions{})
 	c.lane.previous = nil
 	return r
+}
+
+// answeringUnits returns the names of the units whose answer the round has ended with, joined by 、. Added signers are left out.
+func (r *round) answeringUnits() string {
+	var names []string
+	for _, t := range r.tasks {
+		if t.state == taskDone && t.added == "" && t.answer == r.answer && !slices.Contains(names, t.holder.UnitName) {
+			names = append(names, t.holder.UnitName)
+		}
+	}
+	return strings.Join(names, "、")
 }
 
 // flowResult converts the round's answer, assignees and return into the input of flow.Definition.Advance.

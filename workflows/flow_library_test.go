@@ -64,7 +64,7 @@ func TestLibrary(t *testing.T) {
 	for _, name := range flow.Templates() {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			d := flow.Template(name)
+			d := flow.Template(name).Expand()
 			proof := flow.Check(d)
 			require.Empty(t, proof.Flaws)
 			t.Logf("%d states, %d ways", proof.States, len(proof.Ways))

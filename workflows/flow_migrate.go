@@ -84,6 +84,7 @@ func (c flowCase) migrateTo(cmd procedure.Command) error {
 	if json.Unmarshal(to.Text, &next) != nil || !flow.IsReadableFormat(next.Format) || json.Unmarshal(to.Form, &form) != nil {
 		return procedure.Errorf(procedure.Conflict, "migrate.format", "流程引擎还读不了第 %d 版，请升级完成以后再试。", to.To)
 	}
+	next = *next.Expand()
 	var m flow.Migration
 	plan := func() any {
 		at, _ := c.position()

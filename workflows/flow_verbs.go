@@ -34,7 +34,7 @@ func (c flowCase) runLine(line flow.Line, values, known flow.Values) flow.Result
 	case line.Call != nil:
 		c.callSystem(line)
 	case line.Show != nil:
-		return flow.Result{Answer: c.publishNotice(line.Name, *line.Show, values)}
+		return flow.Result{Answer: c.publishNotice(line, values)}
 	case line.Copy != nil:
 		c.runCopyLine(*line.Copy, values)
 	case line.Wait != nil:
@@ -151,8 +151,9 @@ func (c flowCase) watchClock(clock *clock, k flow.Clock) {
 
 // publishNotice publishes a notice and waits for its display period, if any. It returns flow.Opposed or flow.Unopposed for a notice
 // that takes objections, and NoAnswer otherwise.
-func (c flowCase) publishNotice(name string, n flow.Notice, values flow.Values) procedure.Answer {
-	notice := n.Draft(name, c.matter.Host, values)
+func (c flowCase) publishNotice(line flow.Line, values flow.Values) procedure.Answer {
+	name, n := line.Name, *line.Show
+	notice := n.Draft(name, c.flow.Signer(line, c.matter.Host, values), values)
 	if n.For == nil {
 		c.Post(notice)
 		return procedure.NoAnswer

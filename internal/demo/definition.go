@@ -120,6 +120,6 @@ func makeRoomLoan(d *flow.Definition) {
 	d.Order = slices.Insert(d.Order, 1,
 		flow.Line{Name: "approval", Ask: &flow.Stage{Title: "负责人审批", Does: "审批借用", Basis: own, Back: []string{"review"},
 			Who: flow.Who{Role: procedure.StreetHead, At: "streets"}, Within: []flow.Period{{N: 3, Unit: calendar.Workday}},
-			Answers: []flow.Answer{{Answer: procedure.Agree, Label: "同意并公示"}}}},
+			Answers: []flow.Answer{{Answer: procedure.Agree, Label: "同意并公示", Means: flow.MeansConsent}}}},
 		flow.Line{Name: "hanging", Show: &flow.Notice{Title: "场地借用公示", Text: "{day}：{matter}。", For: &flow.Period{N: 5, Unit: calendar.Day}, Basis: own}})
 }

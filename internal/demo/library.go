@@ -72,7 +72,7 @@ type walk struct {
 }
 
 func (p *player) newWalk(s sample) *walk {
-	def := flow.Template(s.template)
+	def := flow.Template(s.template).Expand()
 	return &walk{player: p, sample: s, community: "0101", def: def, way: flow.Check(def).Ways[0], form: map[string]any{}, stepsByRound: map[string]flow.Step{}}
 }
 

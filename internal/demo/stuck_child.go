@@ -19,7 +19,8 @@ func (s *incidentStory) makeChildFailed() error {
 		d.Name, d.Prefix = "卡点演示：提请表决", "KDYS"
 		d.Order = slices.Insert(d.Order, 0, flow.Line{Name: "vote", Open: &flow.Open{Kind: consent.Kind, Take: map[string]string{"title": "matter"},
 			Set: map[string]any{"animal": consent.Resident, "estate": "槐荫社区", "question": "是否同意更新楼道照明？", "rule": "seed75.of_all",
-				"counting": rules.ByHousehold, "proposer": consent.ByResidents}}})
+				"counting": rules.ByHousehold, "proposer": consent.ByResidents}}},
+			flow.Line{Name: "outvoted", When: []flow.Test{{Of: "vote", Is: []string{string(procedure.Rejected)}}}, Go: "rejected"})
 	}
 	err := runSteps(e.requestStep(designer, http.MethodPost, "", map[string]any{"template": "simple"}), e.editStep("做一个会发起表决的事项", opensVote), e.publish,
 		func() error {

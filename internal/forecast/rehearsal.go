@@ -39,6 +39,7 @@ type rehearsal struct {
 // events. c needs Workflow, Calendar, Plan and the filing's district. Everybody answers on the next working day, or
 // halfway through a shorter period.
 func Rehearse(ctx context.Context, c Case, def *flow.Definition, way flow.Way, now time.Time) ([]procedure.Event, error) {
+	def = def.Expand()
 	way = def.ShiftToToday(way, calendar.DateOf(now))
 	c.Plan = withStandIns(def, c.Plan)
 	r := &rehearsal{simulation: newSimulation(ctx, c, now), def: def, late: way.Overdue, left: slices.Clone(way.Steps), asked: map[string]*flow.Step{}}

@@ -196,7 +196,7 @@ func (d *Definition) shapingFields(stage string) []string {
 
 // approvedAmounts returns the filed money fields that a stage can approve, except private ones, which never reach the workflow.
 func (d *Definition) approvedAmounts(l Line) (names []string) {
-	if l.Ask == nil || l.Ask.Corrects || l.Ask.Answer(procedure.Agree) == nil && !slices.ContainsFunc(l.Ask.Answers, Answer.isConsent) {
+	if l.Ask == nil || l.Ask.Corrects || !l.Ask.canAgree() {
 		return nil
 	}
 	for _, f := range d.Form {

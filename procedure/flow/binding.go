@@ -80,6 +80,8 @@ func (d *Definition) ReplacePost(old, with procedure.Role) {
 		switch {
 		case l.Copy != nil:
 			roles = append(roles, &l.Copy.Who.Role)
+		case l.Show != nil && l.Show.Hearing != nil:
+			roles = append(roles, &l.Show.Hearing.Who.Role)
 		case l.Enter != nil:
 			add(l.Enter.Posts)
 		case l.Call != nil:

@@ -28,14 +28,20 @@ type Proof struct {
 	States int   // number of states explored
 }
 
-// Check validates a definition: first its completeness, then every path through it.
+// Check validates a definition: first its completeness, then every path through it. The ways have the lines of d.Expand().
 func Check(d *Definition) Proof {
 	c := &checker{d: d}
-	c.checkStructure()
-	if len(c.flaws) > 0 {
-		return Proof{Flaws: c.flaws}
+	c.checkShorthands()
+	if len(c.flaws) == 0 {
+		c = &checker{d: d.Expand()}
+		c.checkStructure()
 	}
-	return c.explore()
+	proof := Proof{Flaws: c.flaws}
+	if len(c.flaws) == 0 {
+		proof = c.explore()
+	}
+	proof.Flaws = d.LocateInSource(proof.Flaws)
+	return proof
 }
 
 // How large a definition may be. maxTasks bounds a stage with fields: each of its answers stores the whole form, with a row for each.
@@ -51,6 +57,7 @@ const (
 // checker collects the flaws and warnings of a definition.
 type checker struct {
 	d        *Definition
+	borrows  bool // the meanings in d are those of its template: see Doubts
 	flaws    []Flaw
 	warnings []Flaw
 	at       Flaw     // the location being checked; its Message describes the location

@@ -28,6 +28,7 @@ func (c *checker) checkList(list []Line, in listContext) {
 		c.locateAtLine(l)
 		c.checkName(l.Name)
 		c.checkTests(l.When)
+		c.checkWaivers(l)
 		verbs := countTrue(l.Ask != nil, len(l.Side) > 0, l.Each != nil, l.Every != nil, l.Show != nil, l.Copy != nil, l.Wait != nil, l.Clock != nil,
 			l.Enter != nil, l.Open != nil, l.Call != nil, l.Issue != nil, l.Phase != "", l.Go != "", l.End != nil)
 		if verbs != 1 {
@@ -37,6 +38,9 @@ func (c *checker) checkList(list []Line, in listContext) {
 		c.checkTextVariables(l, in)
 		c.checkLaneFields(l, in)
 		c.checkObjections(list, l, in)
+		if skipsIntoObjections(list, i) {
+			c.addMeaningFinding("objections.skipped", "不用公示的办件也会走到核查异议的环节。请在公示后面加一个跳转，越过那个环节")
+		}
 		switch {
 		case l.Ask != nil:
 			c.checkStage(list, i, in)
@@ -251,12 +255,13 @@ func (c *checker) checkAnswer(list []Line, i, n int, in listContext) {
 	c.checkLength(a.Said, "记入经过的说法", 20)
 	c.checkLength(a.Resident, "居民看到的按钮文字", 20)
 	c.checkTests(a.When)
-	if a.Danger && !a.Opinion {
+	if a.Danger && !a.Opinion && a.Means != MeansRefusal {
 		c.addFlaw("answer.reason", "红色的答复「%s」须写明理由", a.Label)
 	}
 	if a.Pays && (a.Resident != "" || l.Ask.Sign != procedure.Single && l.Ask.Sign != procedure.Any) {
 		c.addFlaw("answer.pays", "表示已经付款的答复「%s」须由一位工作人员作出，不能会签，也不能由居民答复", a.Label)
 	}
+	c.checkMeaning(list, i, a)
 	c.checkResidentAnswer(list, i, a)
 	if a.Names != nil {
 		c.checkNaming(*a.Names)

@@ -91,7 +91,7 @@ func TestPlantedMistakes(t *testing.T) {
 		{"silence extension", func(d *Definition) {
 			d.Stage("extension").Answers[0].Then, d.Stage("extension").Silence = "", Onward
 		}},
-		{"answer.reason dispatch", func(d *Definition) { d.Stage("dispatch").Answer("refuse").Opinion = false }},
+		{"answer.reason sign", func(d *Definition) { d.Stage("sign").Answer("decline").Opinion = false }},
 		{"sign sign", func(d *Definition) { d.Stage("sign").Sign = procedure.All }},
 		{"form.private phone", func(d *Definition) { d.Field("phone").Only = nil }},
 		{"form.private phone", func(d *Definition) { d.Line("done").End.Text = "{phone}" }},

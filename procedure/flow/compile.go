@@ -12,6 +12,7 @@ import (
 
 // Procedure compiles the definition into the procedure.Procedure that workflows and pages use. The result has no form: see Published.
 func (d *Definition) Procedure() procedure.Procedure {
+	d = d.Expand()
 	p := procedure.Procedure{Name: d.Name, Summary: d.Summary, Duration: d.Duration, Prepare: append([]string{}, d.Prepare...), Prefix: d.Prefix,
 		Pauses: d.Pauses, Figures: map[string]int64{}, Investigations: d.objectionStages()}
 	if len(d.Starts) > 0 {
@@ -21,6 +22,7 @@ func (d *Definition) Procedure() procedure.Procedure {
 	p.SealedWhy = textIf(d.recordsPayment(), "款项已经发放，不能撤回，请联系办理单位。")
 	p.Tables = d.compileTables()
 	d.markApplicantRecusal(&p)
+	d.markSoleApprovals(&p)
 	markCallBacks(p.Stages)
 	return p
 }
@@ -106,8 +108,9 @@ func (d *Definition) compileStage(list []Line, i int, around []Line) procedure.S
 // compileOption converts an answer of the stage list[i] to a button; around has the lines of the enclosing lists. next is true if the
 // answer always leads directly to a stage of the same list that a person answers. Only such an answer can be taken back.
 func (d *Definition) compileOption(a Answer, list []Line, i int, around []Line) (o procedure.Option, next bool) {
-	o = procedure.Option{Answer: a.Answer, Label: a.Label, Said: a.summary(), Effect: procedure.Forward, Opinion: a.Opinion, Attachment: a.Attachment,
-		Danger: a.Danger, Told: a.Told, Resident: a.Resident, Applicant: a.Resident != "" && list[i].Ask.Corrects, SkipsForm: a.SkipsForm, Pays: a.Pays}
+	o = procedure.Option{Answer: a.Answer, Label: a.Label, Said: a.summary(), Effect: procedure.Forward, Attachment: a.Attachment,
+		Opinion: a.Opinion || a.Means == MeansRefusal,
+		Danger:  a.Danger, Told: a.Told, Resident: a.Resident, Applicant: a.Resident != "" && list[i].Ask.Corrects, SkipsForm: a.SkipsForm, Pays: a.Pays}
 	if a.Names != nil {
 		o.To = &procedure.Addressee{Role: a.Names.Role, Levels: a.Names.Levels, People: a.Names.People, Least: a.Names.Least}
 		o.Label = strings.TrimSuffix(a.Label, "…") + "…"

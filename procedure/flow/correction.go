@@ -55,8 +55,7 @@ func withNameField(fields []Field, number string) []string {
 // reviewedAmounts returns the money fields, and the tables that have any, if the stage s consents but cannot refuse. It returns nil for
 // any other stage, which reviews every field or none: see procedure.Stage.IsReviewOf.
 func (d *Definition) reviewedAmounts(s *Stage, options []procedure.Option) (names []string) {
-	consents := s.Answer(procedure.Agree) != nil || slices.ContainsFunc(s.Answers, Answer.isConsent)
-	if !consents || s.Corrects || slices.ContainsFunc(options, procedure.Option.IsRefusal) {
+	if !s.canAgree() || s.Corrects || slices.ContainsFunc(options, procedure.Option.IsRefusal) {
 		return nil
 	}
 	isMoney := func(f Field) bool { return f.Type == procedure.FieldMoney }

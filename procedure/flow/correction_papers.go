@@ -12,9 +12,9 @@ import (
 	"gongzhi/procedure"
 )
 
-// Draft returns the notice of the line called name, without its dates. host signs it unless the line names somebody else.
-func (n Notice) Draft(name, host string, values Values) procedure.Posted {
-	notice := procedure.Posted{What: name, Title: n.Title, Text: n.Text, Signed: cmp.Or(n.Signed, host)}
+// Draft returns the notice of the line called name, without its dates. Definition.Signer gives signer.
+func (n Notice) Draft(name, signer string, values Values) procedure.Posted {
+	notice := procedure.Posted{What: name, Title: n.Title, Text: n.Text, Signed: signer}
 	return notice.Fill(func(name string) string { return values.Fill("{" + name + "}") })
 }
 

@@ -122,9 +122,13 @@ func (d *Definition) addLineStatements(all *statements, l Line) {
 	what := d.displayName(l.Name)
 	all.add(l.Name, what, d.describeCondition(l.When)+d.describeLine(l))
 	more := func(key, part string, says ...string) { all.add(l.Name+"/"+key, what+"的"+part, says...) }
-	switch {
+	more("!nonbinding", "不同意也可以办成的原因", l.Nonbinding)
+	more("!unapproved", "不用任何人同意的原因", l.Unapproved)
+	switch letter := d.closingIssue(l.End); {
+	case letter != nil:
+		more("!letter", "文书", d.describeText(letter.Title), d.describeText(letter.To), d.describeText(letter.Text))
 	case l.Show != nil:
-		more("!text", "正文", d.describeText(l.Show.Text), l.Show.Signed, describeBasis(l.Show.Basis))
+		more("!text", "正文", d.describeText(l.Show.Text), d.describeText(l.Show.Signed), describeBasis(l.Show.Basis))
 	case l.Wait != nil:
 		more("basis", "依据", describeBasis(l.Wait.Basis))
 	case l.Issue != nil:
@@ -150,7 +154,8 @@ func (d *Definition) addLineStatements(all *statements, l Line) {
 		more("!else", "退回和沉默", answers[len(s.Answers):]...)
 		for i, a := range s.Answers {
 			names := cmp.Or(a.Names, &Naming{})
-			more("!"+string(a.Answer)+" ", "答复", answers[i], textIf(a.Said != "", "记作"+a.Said), textIf(a.Opinion, "须写意见"), textIf(a.Attachment, "须有附件"),
+			more("!"+string(a.Answer)+" ", "答复", answers[i], textIf(a.Means != "", "含义是"+a.Means.Title()), textIf(a.Overrules, "推翻此前的不同意"),
+				textIf(a.Said != "", "记作"+a.Said), textIf(a.Opinion, "须写意见"), textIf(a.Attachment, "须有附件"),
 				textIf(a.Danger, "红色"), textIf(a.Pays, "已经付款，办件不能再撤回"), textIf(a.Names != nil, d.describeNaming(*names)),
 				textIf(a.Told, "意见告知居民"), textIf(a.Resident != "", "居民可以自己答复："+a.Resident))
 		}

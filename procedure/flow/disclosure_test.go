@@ -32,7 +32,7 @@ func TestAnOpenFieldThatIsComputedFromAPrivateOneIsAWarning(t *testing.T) {
 	require.NotContains(t, found, "earlier", "a count of cases says nothing about the identity number")
 	require.NotContains(t, disclosureWarnings(Template("relief")), "earlier", "nor about the cause")
 
-	d.Field("per_head").Only = append([]string{"notify"}, d.Field("declared").Only...)
+	d.Field("per_head").Only = append([]string{"extended"}, d.Field("declared").Only...)
 	require.Contains(t, disclosureWarnings(d)["per_head"], "能看它的环节却更多")
 
 	d.Order = append(d.Order, Line{Name: "send", Call: &Call{Connection: "民政系统", Fields: []string{"grant"}}})

@@ -54,6 +54,7 @@ type state struct {
 	clocks     map[string]clockState // never changed in place
 	end        string                // the line that has closed the case
 	timePassed bool                  // a user has acted or time has passed since the list began
+	verdict    verdict
 }
 
 // values returns the form's values, overlaid with what the walk has learnt so far, such as the answers of stages.
@@ -99,6 +100,7 @@ func (t trail) toWay() Way {
 type explorer struct {
 	*checker
 	compiled   procedure.Procedure
+	judges     bool // it follows the verdict of each path
 	conditions []Test
 	tested     []string           // names whose value matters
 	needed     []string           // names of which only the presence of a value matters
@@ -116,7 +118,7 @@ type explorer struct {
 
 // newExplorer returns an explorer for c's definition, with its conditions, the names whose values affect a path, and the solver's groups.
 func newExplorer(c *checker) *explorer {
-	e := &explorer{checker: c, compiled: c.d.Procedure(), reached: markSet{}, lost: map[clockAt]bool{},
+	e := &explorer{checker: c, compiled: c.d.Procedure(), judges: c.d.DeclaresMeanings(), reached: markSet{}, lost: map[clockAt]bool{},
 		examples: map[string]string{}, formCache: map[string][]Values{}}
 	for _, l := range c.d.Lines() {
 		e.needed = append(e.needed, c.d.requiredNames(*l)...)
@@ -198,7 +200,7 @@ func (c *checker) explore() Proof {
 
 // stateKey returns a key that is equal for states which continue in the same way. It omits the values that no line reads.
 func (e *explorer) stateKey(s state) string {
-	parts := []string{fmt.Sprint(s.At, s.timePassed, pathKey(s.Path), pathKey(s.Returned)), s.Out, s.Straight, s.Aside, s.end}
+	parts := []string{fmt.Sprint(s.At, s.timePassed, pathKey(s.Path), pathKey(s.Returned), s.verdict), s.Out, s.Straight, s.Aside, s.end}
 	for _, v := range slices.Concat(s.form, s.Known) {
 		switch {
 		case v.Is == "":

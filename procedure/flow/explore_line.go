@@ -18,9 +18,11 @@ func answerMark(l Line, n int, what string) string {
 // exploreLine returns a trail for each way in which the current line of a list can end in state s, and adds the flaws that it meets.
 func (e *explorer) exploreLine(list []Line, s state) (all []trail) {
 	l, values := list[s.At], s.values()
+	s.verdict = e.reopenLine(l, s.verdict)
 	after := func(t trail, r Result) {
 		var acts []Act
 		filled := l.Ask != nil && len(t.steps) > 0 && t.steps[len(t.steps)-1].Form != nil
+		t.verdict = e.judgeResult(l, r.Answer, t.verdict)
 		t.Walk, acts = e.d.Advance(s.Walk, list, r, s.form, Change{Form: t.form, Filled: filled})
 		e.locateAtLine(l)
 		t.state = e.applyClockActs(t.state, acts...)
@@ -39,6 +41,7 @@ func (e *explorer) exploreLine(list []Line, s state) (all []trail) {
 			e.reportMissingValue(l, name)
 		}
 	}
+	s.verdict = e.judgeLine(l, s)
 	e.checkQuotedAnswers(l, values)
 	t := trail{state: s, marks: []string{l.Name}}
 	for _, a := range l.clockActs() {
@@ -169,11 +172,12 @@ func (e *explorer) exploreNestedLists(l Line, t trail) (all []trail) {
 	}
 	left := func(t trail) bool { return t.Out != "" || t.end != "" }
 	if len(l.Side) > 1 {
-		for _, list := range lists {
+		for lane, list := range lists {
 			for _, inner := range e.exploreList(list, t.state) {
 				if !left(inner) {
 					continue
 				}
+				inner.verdict = e.addRefusalsBeside(l, lane, inner.verdict)
 				cutOff := inner.takesTime && len(inner.steps) == 0
 				exit := trail{state: inner.state, steps: []Step{{Line: l.Name, CutOff: cutOff}}, raced: true}
 				if cutOff {
@@ -192,6 +196,12 @@ func (e *explorer) exploreNestedLists(l Line, t trail) (all []trail) {
 				whole := sofar.followedBy(inner)
 				if len(l.Side) == 0 { // the values of one set end with it
 					whole.state = whole.withoutFields(reset)
+				}
+				if l.Each != nil && left(inner) {
+					whole.verdict = e.addRefusalsBeside(l, 0, whole.verdict)
+				}
+				if l.Every != nil { // each period has its own payments
+					whole.verdict.payments = t.verdict.payments
 				}
 				key := fmt.Sprint(whole.takesTime, e.stateKey(whole.state))
 				news := passed.lacksAny(whole.marks)

@@ -23,7 +23,7 @@ const (
 type object = map[string]any
 
 func household() *Definition {
-	d := Template("simple")
+	d := undeclared(Template("simple"))
 	d.Form = append(d.Form,
 		Field{Name: "card", Title: "身份证号码", Type: procedure.FieldID, Only: []string{"review"}},
 		Field{Name: "area", Title: "面积", Type: procedure.FieldNumber, Places: 2, Unit: "平方米", Least: 100, Most: 50_000},

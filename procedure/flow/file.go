@@ -69,6 +69,9 @@ func Read(file []byte) (*Definition, error) {
 	if !IsReadableFormat(d.Format) {
 		return nil, unreadableError("文件开头应有 format: 1 或者 format: %d。", Format)
 	}
+	if err := d.findUndeclared(); err != nil {
+		return nil, err
+	}
 	d.NameLines()
 	if len(d.Text()) > MaxBytes {
 		return nil, errTooLarge

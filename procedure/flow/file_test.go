@@ -39,7 +39,7 @@ func TestWhatIsNoDefinitionIsNamed(t *testing.T) {
 		"format: 1\nname: [\n":             "第 2 行",
 		"format: 1\nname: a\nname: b":      "第 3 行",
 		"format: 1\nnmae: 事项":              "nmae",
-		"format: 6\nsomething: new":        "先升级",
+		"format: 7\nsomething: new":        "先升级",
 		"name: 事项":                         "format: 1",
 		"format: 1\n---\nformat: 1":        "只能有一个",
 		"#" + strings.Repeat("x", 100<<10): "96 KB",
@@ -61,7 +61,7 @@ func TestDifferencesInWords(t *testing.T) {
 		{"「街道审核」", "街道审核（所在街道的街道社区办，5 个工作日内）", "街道审核（所在街道的街道社区办，3 个工作日内）"},
 		{"「more」", "", "more（全区的区城运中心，没有期限）"},
 		{"「more」的答复", "", "同意 → 下一步"},
-		{"「街道审核」的答复", "不同意 → 〈未通过：街道没有同意〉，须写意见，红色", ""},
+		{"「街道审核」的答复", "不同意 → 〈未通过：街道没有同意〉，含义是不同意，须写意见，红色", ""},
 	}, Differences(old, d))
 
 	d = Template("simple")

@@ -145,6 +145,9 @@ type Clock struct {
 type Line struct {
 	Name string `json:"name,omitempty"`
 	When []Test `json:"when,omitempty" doc:"all must hold, or the line is passed over"`
+	// The checker refuses a path whose end does not fit its answers, unless one of these says why it may.
+	Nonbinding string `json:"nonbinding,omitempty" doc:"of a stage or a linked case: why a case may complete after its refusal"`
+	Unapproved string `json:"unapproved,omitempty" doc:"of a phase or a completed end: why a case may get here without anybody's consent"`
 
 	Ask   *Stage  `json:"ask,omitempty"`
 	Side  []Lane  `json:"side,omitempty" doc:"side by side, until all have ended"`
@@ -185,6 +188,8 @@ type Stage struct {
 	Corrects bool     `json:"corrects,omitempty" doc:"it answers with the application corrected (补正)"`
 	Binding  bool     `json:"binding,omitempty" doc:"its answer cannot be taken back"`
 
+	Supplement *Supplement `json:"supplement,omitempty" doc:"it can return the application to the applicant for correction (补正)"`
+
 	SilenceWhen []Test `json:"silence_when,omitempty" doc:"silence applies only then; otherwise the duty remains"`
 	System      string `json:"system,omitempty" doc:"the connection that answers it; who follows that up, and may answer in its place"`
 }
@@ -193,6 +198,8 @@ type Stage struct {
 type Answer struct {
 	Answer     procedure.Answer `json:"answer" doc:"a code; object is the refusal that ends a 会签"`
 	Label      string           `json:"label" doc:"the button"`
+	Means      Meaning          `json:"means,omitempty" enum:"consent,refusal,return,done" doc:"absent before format 6: it is guessed"`
+	Overrules  bool             `json:"overrules,omitempty" doc:"it sets aside the refusals of other stages"`
 	Said       string           `json:"said,omitempty" doc:"in the record; absent: the label"`
 	Opinion    bool             `json:"opinion,omitempty" doc:"it needs one"`
 	Attachment bool             `json:"attachment,omitempty" doc:"it needs one"`
@@ -254,9 +261,10 @@ type Notice struct {
 	Text   string          `json:"text" text:"lines"`
 	For    *Period         `json:"for,omitempty"`
 	Basis  procedure.Basis `json:"basis,omitzero"`
-	Signed string          `json:"signed,omitempty" doc:"who publishes it; absent: the unit that has filed the case"`
+	Signed string          `json:"signed,omitempty" doc:"a name, {case.host} or {case.handler}; absent: the handler, and before format 6 the host"`
 
-	Objections string `json:"objections,omitempty" doc:"the stage that investigates objections when the period ends; without any it is passed over"`
+	Objections string   `json:"objections,omitempty" doc:"the stage that investigates objections when the period ends; without any it is passed over"`
+	Hearing    *Hearing `json:"hearing,omitempty" doc:"instead of objections: the usual stage for them"`
 }
 
 // Copy is a 抄送.
@@ -325,6 +333,8 @@ type Open struct {
 type End struct {
 	State procedure.CaseState `json:"state" enum:"completed,rejected,refused,withdrawn"`
 	Text  string              `json:"text"`
+
+	Letter *ClosingLetter `json:"letter,omitempty" doc:"the applicant is told in writing"`
 }
 
 // Reserved names.

@@ -79,13 +79,10 @@ func TestAFailedCountGivesItsFigures(t *testing.T) {
 
 func TestARefusalOfReliefNamesWhoDecidedAndTheAdvance(t *testing.T) {
 	t.Parallel()
-	d := Template("relief")
-	values := Values{{Name: "advance", Is: "paid"}, d.Field("advanced").valueOfNumber(100_000)}
-	notify := d.Stage("large").Answer(procedure.Object).Then
-	require.Equal(t, d.Stage("large").Who, d.Stage(notify).Who)
-	l := findFirst(d.Order[lineIndex(d.Order, notify)+1:], func(l Line) bool { return values.Hold(l.When) })
-	letter := d.Letter(*l, values)
-	require.Equal(t, "{"+notify+".unit}", letter.Signed)
+	d := Template("relief").Expand()
+	values := Values{{Name: "advance", Is: "paid"}, {Name: "large", Is: "object"}, d.Field("advanced").valueOfNumber(100_000)}
+	letter := d.Letter(*d.Line(d.Stage("large").Answer(procedure.Object).Then), values)
+	require.Equal(t, "{large.unit}", letter.Signed)
 	require.Contains(t, letter.Fill(letter.Text), "此前已向你先行发放 1,000.00 元。")
 	require.Equal(t, "2026年9月7日起（周一开会）", procedure.WithoutWeekdays("2026年9月7日（周一）起（周一开会）"))
 }

@@ -13,7 +13,7 @@ type Issue struct {
 	Title     string `json:"title"`
 	To        string `json:"to,omitempty" doc:"the addressee"`
 	Text      string `json:"text" text:"lines" doc:"a paragraph in each line"`
-	Signed    string `json:"signed" doc:"the unit that issues it"`
+	Signed    string `json:"signed" doc:"the unit that issues it; empty since format 6: the one that has refused or consented"`
 	Applicant bool   `json:"applicant,omitempty" doc:"a resident who has filed the case gets it with his lookup code"`
 }
 
@@ -26,7 +26,8 @@ const (
 )
 
 var (
-	caseWords = map[string]string{CaseNumber: "办件编号", CaseToday: "出具日期", CaseFiled: "申请日期", CaseHost: "发起的单位"}
+	caseWords = map[string]string{CaseNumber: "办件编号", CaseToday: "出具日期", CaseFiled: "申请日期", CaseHost: "发起的单位",
+		CaseRefuser: "不同意的单位", CaseReason: "不同意的理由", CaseAppeal: "救济途径", CaseApprover: "同意的单位", CaseHandler: "前一环节的办理单位"}
 	partWords = map[string]string{procedure.PartOpinion: "的意见", procedure.PartUnit: "的办理单位"}
 )
 
@@ -84,7 +85,7 @@ func (d *Definition) documentRequirements(l Line) []string {
 // Letter returns the document of the `issue` line l as the event log stores it. values must include case.number and the like. Private
 // fields, tables, quoted answers and the filing date get only a placeholder with their title.
 func (d *Definition) Letter(l Line, values Values) procedure.IssuedLetter {
-	i := l.Issue
+	i := d.resolveDeciders(l, values)
 	letter := procedure.IssuedLetter{Line: l.Name, Subject: strings.TrimSpace(values.Get(Unit).Is + " " + values.Get(Round).Is),
 		Title: strings.Join(strings.Fields(values.Fill(i.Title)), " "), To: i.To, Text: i.Text, Signed: i.Signed, Applicant: i.Applicant,
 		Values: map[string]string{}}
@@ -131,7 +132,9 @@ func (d *Definition) describeIssuing(l *Line) string {
 	if l.Issue == nil {
 		return ""
 	}
-	quotes := slices.ContainsFunc(l.Issue.variables(), func(name string) bool { return strings.HasSuffix(name, "."+procedure.PartOpinion) })
+	quotes := slices.ContainsFunc(l.Issue.variables(), func(name string) bool {
+		return name == CaseReason || strings.HasSuffix(name, "."+procedure.PartOpinion)
+	})
 	return "出具《" + d.describeText(l.Issue.Title) + "》" + textIf(quotes, "，意见会写在上面")
 }
 
@@ -183,8 +186,10 @@ func (e *explorer) checkQuotedAnswers(l Line, values Values) {
 		case stage == "":
 		case answer == procedure.Silent:
 			e.addFlaw("text.unknown", "到这里时，%s可能到期没有答复，也就没有「%s」", e.d.displayName(stage), e.d.describeDottedName(name))
+		case slices.ContainsFunc(e.flaws, func(f Flaw) bool { return f.Code == "text.reason" && f.Line == l.Name }): // its advice is better
 		case part == procedure.PartOpinion && o != nil && !o.Opinion:
-			e.addFlaw("text.unknown", "文书要写上%s的意见，可是答复「%s」不用写意见。请让这个答复须写意见，或者从文书里去掉它", e.d.displayName(stage), o.Label)
+			e.addFlaw("text.unknown", "文书要写上%s的意见，可是答复「%s」不用写意见。要写不予批准的理由的，请改用「%s」；否则请让这个答复须写意见",
+				e.d.displayName(stage), o.Label, caseWords[CaseReason])
 		}
 	}
 }

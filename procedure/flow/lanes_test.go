@@ -31,6 +31,6 @@ func TestFieldsOfLanesAreProven(t *testing.T) {
 		d.insert("done", Line{Name: "both", Side: []Lane{{[]Line{ask("plan")}}, {[]Line{ask("fire")}}}}, Line{Name: "all", Each: &Each{"places", []Line{ask("count")}}})
 		c.change(d)
 		require.Equal(t, c.flaws, codes(Check(d).Flaws), name)
-		require.Equal(t, 2, d.NeededFormat())
+		require.Equal(t, 2, undeclared(d).NeededFormat())
 	}
 }

@@ -27,7 +27,7 @@ type meetingCall struct{ stage, notice, wait string }
 // templateRules are the legal rules of all templates that have any.
 var templateRules = sync.OnceValue(func() (all []*legalRules) {
 	for _, name := range Templates() {
-		if l := newLegalRules(Template(name)); len(l.lines) > 0 {
+		if l := newLegalRules(Template(name).Expand()); len(l.lines) > 0 {
 			all = append(all, l)
 		}
 	}
@@ -37,6 +37,7 @@ var templateRules = sync.OnceValue(func() (all []*legalRules) {
 // CheckLaw returns a flaw for everything fixed by law that a definition changes, omits or bypasses. The law is taken from the library,
 // never from the marks of the definition itself. Check must have found no flaw in d.
 func CheckLaw(d *Definition) (flaws []Flaw) {
+	d = d.Expand()
 	for _, l := range applicableRules(d) {
 		for _, f := range l.violations(d) {
 			if l.template.Template != d.Template {

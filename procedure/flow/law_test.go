@@ -40,7 +40,7 @@ func addMeeting(title string) func(*Definition) {
 func disguised(t *testing.T, d *Definition) *Definition {
 	t.Helper()
 	text := regexp.MustCompile(`,"fixed":true|"template":"\w+",`).ReplaceAllString(string(d.Text()), "")
-	text = regexp.MustCompile(`("(?:name|at|of|within|until|due|go|then|silence|concerned)":"|\{)[a-z_]+["}]|"(?:back|only|fields)":\[[^\]]*\]`).
+	text = regexp.MustCompile(`("(?:name|at|of|within|until|due|go|then|silence|objections|concerned)":"|\{)[a-z_]+["}]|"(?:back|only|fields)":\[[^\]]*\]`).
 		ReplaceAllStringFunc(text, func(found string) string {
 			parts := wordPattern.FindAllStringIndex(found, -1)
 			for i, at := range slices.Backward(parts) {
@@ -101,8 +101,8 @@ func TestNoWayRoundTheLaw(t *testing.T) {
 		{"fund", "defeat is published as success", "不能写“方案通过”", func(d *Definition) { d.Line("defeat").Show.Text = d.Line("resolution").Show.Text }},
 		{"fund", "tests skipped", "的判断", shortcut("count", "review")},
 		{"fund", "one test skipped", "的判断", shortcut("count", "few_delegates")},
-		{"fund", "tests after the publication", "的判断", moveLine("few_ayes", "objections")},
-		{"fund", "the district's quorum after the publication", "的判断", moveLine("few_councillors", "objections")},
+		{"fund", "tests after the publication", "的判断", moveLine("few_ayes", "record")},
+		{"fund", "the district's quorum after the publication", "的判断", moveLine("few_councillors", "record")},
 		{"fund", "vote skipped", "不能绕过", shortcut("shortlist", "review")},
 		{"fund", "no notice", kept, func(d *Definition) { d.remove("summons") }},
 		{"fund", "no wait", kept, func(d *Definition) { d.remove("until_vote") }},
@@ -142,11 +142,11 @@ func TestNoWayRoundTheLaw(t *testing.T) {
 		{"fund", "half is enough", kept, func(d *Definition) { d.Line("few_ayes").When[0].Share.Strict = false }},
 		{"fund", "display of one day", kept, func(d *Definition) { d.Line("resolution").Show.For.N = 1 }},
 		{"fund", "display of 15 hours", kept, func(d *Definition) { d.Line("resolution").Show.For.Unit = calendar.Hour }},
-		{"fund", "display skipped", "不能绕过", shortcut("review", "objections")},
+		{"fund", "display skipped", "不能绕过", shortcut("review", "record")},
 		{"fund", "display cut short by a lane", "不能放进", func(d *Definition) {
 			shown := *d.Line("resolution")
 			*d.Line("resolution") = Line{Name: "both", Side: []Lane{{Do: []Line{shown}}, {Do: []Line{ask("more")}}}}
-			shortcut("more", "objections")(d)
+			shortcut("more", "record")(d)
 		}},
 		{"deliberation", "another kind of meeting", "不能加", addMeeting("楼长会")},
 		{"deliberation", "defeat leads on", afterFailure, shortcut("defeated", "plan")},
@@ -218,7 +218,7 @@ func TestLawfulChangesPass(t *testing.T) {
 		}
 	}
 	for name, change := range map[string]func(*Definition){
-		"a count corrected":        func(d *Definition) { d.Stage("objections").Back = []string{"count", "convene"} },
+		"a count corrected":        func(d *Definition) { d.Stage("record").Back = []string{"count", "convene"} },
 		"an application corrected": func(d *Definition) { d.Stage("inquorate").Corrects = true },
 		"review before the vote":   moveLine("review", "convene"),
 		"back to the beginning":    shortcut("inquorate", "allot"),

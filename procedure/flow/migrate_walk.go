@@ -375,7 +375,7 @@ func (l Line) kind() string {
 	if l.Ask != nil {
 		return "ask"
 	}
-	l.Name, l.When = "", nil
+	l.Name, l.When, l.Nonbinding, l.Unapproved = "", nil, "", ""
 	text := mustMarshal(l)
 	return string(text[:max(0, slices.Index(text, ':'))])
 }
@@ -389,6 +389,7 @@ func (l Line) isIncidental() bool {
 // name, conditions, texts, periods and nested lists.
 func (l Line) comparablePart() Line {
 	l.Name, l.When, l.Side = "", nil, slices.Clone(l.Side)
+	l.Nonbinding, l.Unapproved = "", ""
 	for i := range l.Side {
 		l.Side[i].Do = nil
 	}

@@ -121,7 +121,7 @@ func TestWarnings(t *testing.T) {
 		"started":             {func(d *Definition) { lapsing(d); d.insert("review", Line{Clock: &Act{Do: Start, Clock: "valid"}}) }, nil},
 		"a result is ignored": {func(d *Definition) { d.insert("done", Line{Name: "vote", Open: &Open{Kind: "consent"}}) }, []string{"open.ignored vote"}},
 	} {
-		d := Template("simple")
+		d := undeclared(Template("simple"))
 		c.change(d)
 		require.Equal(t, c.want, codes(d.Warnings(staff)), name)
 	}

@@ -12,7 +12,8 @@ import (
 
 // Published is one version of a definition in a district. It is immutable; a case keeps the version it started with.
 type Published struct {
-	Definition *Definition
+	Source     *Definition // as it was written
+	Definition *Definition // as it runs: see Definition.Expand
 	Text       []byte
 	Procedure  procedure.Procedure
 }
@@ -20,10 +21,11 @@ type Published struct {
 // Publish compiles the text of a definition that has passed Check into a Published version, with the form's schema and layout. It
 // stores nothing.
 func Publish(text []byte, district string, kind procedure.Kind, version int) (*Published, error) {
-	var d Definition
-	if err := json.Unmarshal(text, &d); err != nil {
+	var source Definition
+	if err := json.Unmarshal(text, &source); err != nil {
 		return nil, fmt.Errorf("definition %s, version %d cannot be read: %w", kind, version, err)
 	}
+	d := source.Expand()
 	if !IsReadableFormat(d.Format) {
 		return nil, fmt.Errorf("definition %s, version %d, format %d cannot be read", kind, version, d.Format)
 	}
@@ -36,7 +38,7 @@ func Publish(text []byte, district string, kind procedure.Kind, version int) (*P
 	p.Graph = d.Flowchart()
 	p.Schema = objectSchema(d.Name, d.formMembers(), d.TriagedFields()...)
 	p.UI = mustMarshal(d.layoutHints())
-	return &Published{&d, text, p}, nil
+	return &Published{&source, d, text, p}, nil
 }
 
 // objectSchema returns the JSON Schema of an object with these fields, in their order: a form, or a row of a table. It does not require

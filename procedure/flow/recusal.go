@@ -28,11 +28,46 @@ func (d *Definition) markApplicantRecusal(p *procedure.Procedure) {
 		outside := func(o procedure.Stage) bool { return !p.CanBeOpenedFor(o.Seat.Role) }
 		independent := func(o procedure.Stage) bool { return outside(o) || o.Seat.Role.Level() != s.Seat.Role.Level() }
 		forOthers := d.Public || len(d.Starts) > 1 || s.Seat.Role.Level() == procedure.Community
-		agrees := line.Ask.Answer(procedure.Agree) != nil || slices.ContainsFunc(line.Ask.Answers, Answer.isConsent)
-		decides := (d.rejects(line) || d.choosesEnd(line)) && (agrees || !d.resubmits(line))
+		agrees := line.Ask.canAgree()
+		decides := (slices.ContainsFunc(line.Ask.Answers, d.leadsToRefusal) || d.choosesEnd(line)) && (agrees || !d.resubmits(line))
 		s.Judges = decides && !(forOthers && slices.ContainsFunc(p.Stages[i+1:], independent)) || agrees && !slices.ContainsFunc(p.Stages, other)
 		s.Screens = decides && (agrees || !slices.ContainsFunc(p.Stages[:i], outside))
 	}
+}
+
+// markSoleApprovals sets Judges on each stage that overrules, or whose declared consent may be the only one of a case. So the
+// filer never gives either. It begins with the last stage, so that a first check stays with the filer if an approval always follows.
+func (d *Definition) markSoleApprovals(p *procedure.Procedure) {
+	isIndependent := func(l *Line) bool {
+		s, _ := p.Stage(l.Name)
+		return l.Open != nil || asksConsent(l) && excludesFiler(*p, s)
+	}
+	for i, s := range slices.Backward(p.Stages) {
+		own := d.Stage(s.Name)
+		if own == nil || excludesFiler(*p, s) || !own.decidesCase() {
+			continue
+		}
+		overrules := slices.ContainsFunc(own.Answers, func(a Answer) bool { return a.Overrules })
+		consents := slices.ContainsFunc(own.Answers, func(a Answer) bool { return a.Means == MeansConsent })
+		if overrules || consents && d.canApproveAlone(s.Name, isIndependent) {
+			p.Stages[i].Judges = true
+		}
+	}
+}
+
+// canApproveAlone reports whether some path leads through a stage to an approval that needs consent, and carries out no line for which
+// isIndependent returns true. Conditions may come out either way.
+func (d *Definition) canApproveAlone(stage string, isIndependent func(*Line) bool) bool {
+	g := newGraph(d, nil)
+	closed := func(a arc) bool { return a.done && (isIndependent(a.from.line) || isApproval(a.from.line)) }
+	needsConsent := func(v *vertex) bool { return isApproval(v.line) && v.line.Unapproved == "" }
+	return g.search("", closed).find(stage) != nil && slices.ContainsFunc(g.search(stage, closed).order, needsConsent)
+}
+
+// excludesFiler reports whether the filer is recused from a stage, in whichever post he has filed.
+func excludesFiler(p procedure.Procedure, s procedure.Stage) bool {
+	mayAnswer := func(filedAs procedure.Role) bool { return !p.ExcludesApplicant(s, filedAs) }
+	return !mayAnswer(p.Initiator) && !slices.ContainsFunc(p.Also, mayAnswer)
 }
 
 // markCallBacks sets Confirms on each call-back stage (回访), which asks whether the resident is satisfied. It lists the stages of
@@ -57,17 +92,6 @@ func (d *Definition) resubmits(stage *Line) bool {
 	return stage.Ask.Corrects && slices.ContainsFunc(stage.Ask.Answers, func(a Answer) bool {
 		to := d.Line(a.Then)
 		return a.Then == Back || to != nil && to.Ask != nil && d.isLater(stage.Name, a.Then)
-	})
-}
-
-// rejects reports whether an answer of a stage ends the case with the application turned down.
-func (d *Definition) rejects(stage *Line) bool {
-	return slices.ContainsFunc(stage.Ask.Answers, func(a Answer) bool {
-		to := d.Line(a.Then)
-		if to != nil && to.Issue != nil {
-			to = &Line{End: refusalAfterDocuments(to, d.allLists()...)}
-		}
-		return a.Then != "" && to != nil && to.End != nil && (to.End.State == procedure.Rejected || to.End.State == procedure.Refused)
 	})
 }
 

@@ -112,6 +112,9 @@ func (e *explorer) exploreDisplay(l Line, t trail, after func(trail, Result)) {
 
 // describeObjections returns the clause on objections that follows the description of a display.
 func (d *Definition) describeObjections(l Line) string {
+	if l.Show.Hearing != nil {
+		return d.describeHearing(l.Show.Hearing)
+	}
 	if l.objectionStage() == "" {
 		return ""
 	}

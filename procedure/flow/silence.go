@@ -3,7 +3,6 @@ package flow
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"gongzhi/procedure"
 )
@@ -20,7 +19,7 @@ func (d *Definition) SilenceConsents(stage string, values Values) *Answer {
 	}
 	g := newRoutes(d, own, values)
 	granting := slices.DeleteFunc(slices.Clone(own.Ask.Answers), func(a Answer) bool {
-		return a.Danger || a.Answer == procedure.Object || !g.canComplete(a, nil)
+		return a.Danger || a.Means == MeansRefusal || a.Answer == procedure.Object || !g.canComplete(a, nil)
 	})
 	explicit := findFirst(granting, Answer.isConsent)
 	if len(granting) == 0 || len(granting) == len(own.Ask.Answers) && len(own.Ask.Back) == 0 && explicit == nil {
@@ -37,12 +36,6 @@ func (d *Definition) SilenceConsents(stage string, values Values) *Answer {
 		}
 	}
 	return nil
-}
-
-// isConsent reports whether the button of an answer reads as consent. Its code says nothing: the editor keeps it when the label changes.
-func (a Answer) isConsent() bool {
-	return !strings.ContainsAny(a.Label, "不未没") &&
-		slices.ContainsFunc([]string{"同意", "批准", "通过", "准予"}, func(word string) bool { return strings.Contains(a.Label, word) })
 }
 
 // isDecision reports whether a person decides at a line: the stage has several answers, allows a return, or asks for consent.

@@ -43,7 +43,7 @@ func TestSilenceIsFollowedToItsOutcome(t *testing.T) {
 		"lanes":                  {then(Line{Name: "both", Side: []Lane{{[]Line{approval("a")}}, {[]Line{approval("b")}}}}), Onward, true},
 		"not the first answer":   {referring, "done", true},
 		"an end of its own": {func(d *Definition) {
-			d.Order = append(d.Order, Line{Name: "tacit", End: &End{procedure.Completed, "视为同意"}})
+			d.Order = append(d.Order, Line{Name: "tacit", End: &End{State: procedure.Completed, Text: "视为同意"}})
 		}, "tacit", true},
 		"consent is the only word": {func(d *Definition) { d.Stage("review").Answers, d.Order = d.Stage("review").Answers[:1], d.Order[:2] }, Onward, true},
 		"a head for large sums only": {func(d *Definition) {
@@ -67,7 +67,7 @@ func TestSilenceIsFollowedToItsOutcome(t *testing.T) {
 			d.insert("done", head)
 		}, Onward, false},
 	} {
-		d := Template("simple")
+		d := undeclared(Template("simple"))
 		c.change(d)
 		d.Stage("review").Silence = c.silence
 		var want []string

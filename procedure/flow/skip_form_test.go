@@ -11,7 +11,7 @@ import (
 
 func TestARefusalThatLeadsToALetterNeedsNoFields(t *testing.T) {
 	t.Parallel()
-	d := Template("simple")
+	d := undeclared(Template("simple"))
 	d.Form = append(d.Form, Field{Name: "grant", Title: "每月低保金", Type: procedure.FieldMoney, At: "review"})
 	letter := &Copy{Who: d.Above, Why: "不同意每月 {grant}"}
 	d.insert("rejected", Line{Name: "letter", Copy: letter})

@@ -3,7 +3,7 @@ package flow
 import "slices"
 
 // Format is the latest version of the definition format. The meaning of a version never changes, because running cases replay on it.
-const Format = 5
+const Format = 6
 
 // IsReadableFormat reports whether this program knows a format.
 func IsReadableFormat(format int) bool { return format >= 1 && format <= Format }
@@ -11,6 +11,9 @@ func IsReadableFormat(format int) bool { return format >= 1 && format <= Format 
 // NeededFormat returns the lowest format version that can express d. A definition is stored with that version, so that an older
 // worker runs the definitions that it understands and refuses the rest.
 func (d *Definition) NeededFormat() int {
+	if d.usesMeanings() {
+		return meaningsFormat
+	}
 	if d.Triage != "" || slices.ContainsFunc(d.Clocks, func(k Clock) bool { return k.Until != "" }) {
 		return 5
 	}

@@ -18,13 +18,14 @@ func (d *Definition) Warnings(staff Staffing) []Flaw {
 		switch {
 		case l.Ask != nil:
 			c.warnAboutOwnApproval(*l, p)
+			c.warnAboutMisleadingLabels(*l)
 			c.warnAboutRarePost(l.Ask.Who, staff)
 			c.warnAboutBlockedPeriods(*l)
 		case l.Call != nil:
 			c.warnAboutCall(*l)
 		case l.Enter != nil:
 			c.warnAboutRegister(*l.Enter)
-		case l.Open != nil && !slices.Contains(namesIn(d.allTests()...), l.Name):
+		case l.Open != nil && !d.DeclaresMeanings() && !slices.Contains(namesIn(d.allTests()...), l.Name):
 			c.addWarning("open.ignored", "后面没有哪一步看它的结果：它没有通过，本件也照常往下办。请加一个条件跳转")
 		}
 	}
@@ -60,7 +61,8 @@ func (c *checker) warnAboutOwnApproval(l Line, p procedure.Procedure) {
 	case p.ExcludesApplicant(s, role):
 		c.addWarning("seat.own", "%s既能发起，又在这里审批。发起人本人须回避，岗位上没有别人时交上一级办理。不是这个意思的，请换一个岗位", c.d.postTitle(role))
 	case approves:
-		c.addWarning("seat.own", "%s既能发起，又在这里审批：他自己发起的，这一步也由他办。不是这个意思的，请换一个岗位", c.d.postTitle(role))
+		c.addWarning("seat.own", "%s既能发起，又在这里审批：他自己发起的，这一步也由他办%s。不是这个意思的，请换一个岗位", c.d.postTitle(role),
+			textIf(c.d.DeclaresMeanings(), "，另外还须别人同意"))
 	}
 }
 

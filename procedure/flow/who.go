@@ -87,6 +87,9 @@ func (d *Definition) allWhos() []locatedWho {
 		if l.Copy != nil {
 			add(l.Copy.Who)
 		}
+		if l.Show != nil && l.Show.Hearing != nil {
+			add(l.Show.Hearing.Who)
+		}
 		if who := l.assignee(); who != nil {
 			add(*who)
 		}

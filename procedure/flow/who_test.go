@@ -34,7 +34,7 @@ func TestWhoActsIsChecked(t *testing.T) {
 		"two superiors":     {"seat.named", func(s *Stage) { s.Above = &s.Who }},
 		"units and a place": {"seat.named", func(s *Stage) { s.Who.At = "streets" }},
 	} {
-		d := Template("simple")
+		d := undeclared(Template("simple"))
 		require.Equal(t, 1, d.NeededFormat())
 		s := d.Stage("review")
 		s.Who = Who{Role: procedure.DepartmentClerk, At: "district", Units: []NamedUnit{civil, finance}}

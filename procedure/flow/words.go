@@ -19,13 +19,17 @@ type Wording struct {
 	Depth   int      `json:"depth"`
 	Text    string   `json:"text"`
 	Answers []string `json:"answers" doc:"of a stage, with where each leads"`
+
+	Means  []Meaning `json:"means,omitempty" enum:"consent,refusal,return,done" doc:"of each answer of a stage: declared, or else guessed"`
+	Letter *Issue    `json:"letter,omitempty" doc:"of an end, with its defaults filled in"`
 }
 
 // Words returns a numbered Chinese description of each line of the definition, including nested lines.
 func (d *Definition) Words() []Wording {
 	all := []Wording{}
 	d.forEachNumbered(d.Order, "", 0, func(l Line, no string, depth int) {
-		all = append(all, Wording{l.Name, no, depth, d.describeCondition(l.When) + d.describeLine(l), d.describeAnswers(l.Ask)})
+		all = append(all, Wording{l.Name, no, depth, d.describeCondition(l.When) + d.describeLine(l), d.describeAnswers(l.Ask),
+			d.meaningsOf(l), d.closingIssue(l.End)})
 	})
 	return all
 }
@@ -106,7 +110,7 @@ func (d *Definition) describeLine(l Line) string {
 	case l.Go != "":
 		return "转到" + d.displayName(l.Go)
 	case l.End != nil:
-		return l.End.State.Ending() + "：" + d.describeText(l.End.Text)
+		return l.End.State.Ending() + "：" + d.describeText(l.End.Text) + textIf(l.End.Letter != nil, "（书面告知）")
 	}
 	return "还没有写"
 }
@@ -264,6 +268,9 @@ func (d *Definition) describeAnswers(s *Stage) []string {
 		words := strings.Join(append(parts, to(a.Then)), " → ")
 		all = append(all, words+textIf(a.Aside, "，本环节的期限照走")+textIf(a.SkipsForm, "，不用填表"))
 	}
+	if s.Supplement != nil {
+		all = append(all, d.describeSupplement(s.Supplement))
+	}
 	for _, back := range s.Back {
 		all = append(all, "退回 → "+d.displayName(back))
 	}
@@ -275,6 +282,7 @@ func (d *Definition) describeAnswers(s *Stage) []string {
 
 // Summarize describes the path w in Chinese: the form values that conditions read, the answers other than a stage's first, and the end.
 func (d *Definition) Summarize(w Way) string {
+	d = d.Expand()
 	if k := d.Clock(w.Overdue); k != nil {
 		return "拖到「" + k.Title + "」过了还没有办"
 	}

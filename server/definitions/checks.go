@@ -21,6 +21,7 @@ type checkResult struct {
 	digest       string
 	flaws        []flow.Flaw // found by flow.Check; if there are any, paths is empty
 	unlawful     []flow.Flaw // the violations of law that flow.CheckLaw found
+	doubts       []flow.Flaw // the warnings of flow.Doubts
 	paths        []flow.Way
 	descriptions []string // the paths in words
 	steps        int
@@ -40,7 +41,8 @@ func checkDefinition(d *flow.Definition, digest string) *checkResult {
 	if len(c.flaws) > 0 {
 		return c
 	}
-	c.paths, c.unlawful = proof.Ways, flow.CheckLaw(d)
+	d = d.Expand()
+	c.paths, c.unlawful, c.doubts = proof.Ways, flow.CheckLaw(d), flow.Doubts(d)
 	for _, way := range c.paths {
 		c.descriptions = append(c.descriptions, d.Summarize(way))
 	}
@@ -67,6 +69,21 @@ type checkCache struct {
 	turn    cpuTurn
 	mu      sync.Mutex
 	results []*checkResult
+	doubts  sync.Map // the []flow.Flaw of each published text that findDoubts was asked for, by digest
+}
+
+// findDoubts returns flow.Doubts of a published version. Each is checked once: the results are small, and no new ones come often.
+func (cs *checkCache) findDoubts(ctx context.Context, d *flow.Definition) (doubts []flow.Flaw, err error) {
+	digest := flow.Digest(d.Text())
+	if known, ok := cs.doubts.Load(digest); ok {
+		return known.([]flow.Flaw), nil
+	}
+	err = cs.turn.do(ctx, func() error {
+		doubts = flow.Doubts(d)
+		cs.doubts.Store(digest, doubts)
+		return nil
+	})
+	return doubts, err
 }
 
 // check returns checkDefinition's result for d, from the cache if possible. A check that has begun is finished and cached even if ctx ends.

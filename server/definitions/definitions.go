@@ -45,6 +45,8 @@ type DefinitionRow struct {
 	Drafted  bool           `json:"drafted" doc:"it has changes that are not published"`
 	Proposer string         `json:"proposer,omitempty" doc:"by name, while the draft waits for a second person"`
 	Retired  bool           `json:"retired,omitempty"`
+
+	Doubts []flow.Flaw `json:"doubts,omitempty" doc:"if asked for: how a case of the version in force, which declares no meanings, can end against its answers"`
 }
 
 // TemplateRow is a built-in template of a procedure.
@@ -108,6 +110,10 @@ type DefinitionDraft struct {
 	Bytes      []byte           `json:"bytes,omitempty" doc:"instead of file: the file as it was saved, in UTF-8, UTF-16 or GBK"`
 }
 
+type definitionListInput struct {
+	Doubts bool `query:"doubts" doc:"check the versions in force whose answers declare no meanings; the first request may take seconds"`
+}
+
 type definitionFileInput struct {
 	rest.KindPath
 	Version int `query:"version" minimum:"0" doc:"absent: the draft, or else the version in force"`
@@ -136,7 +142,7 @@ func (s *Service) loadDefinitions(ctx context.Context) ([]loadedDefinition, erro
 			if err != nil {
 				return nil, err
 			}
-			all[i].text, all[i].inForce = p.Definition, p.Definition
+			all[i].text, all[i].inForce = p.Source, p.Source
 		}
 		if d.Draft != nil {
 			if all[i].text, err = decodeDefinition(d.Draft); err != nil {
@@ -182,14 +188,20 @@ func (d loadedDefinition) auditEntry(what string) record.AuditEntry {
 	return record.AuditEntry{Kind: record.AuditDefinition, What: what, Thing: string(d.Kind), Name: d.text.Name}
 }
 
-func (s *Service) listDefinitions(ctx context.Context, _ *rest.None) (*rest.Reply[DefinitionList], error) {
+func (s *Service) listDefinitions(ctx context.Context, in *definitionListInput) (*rest.Reply[DefinitionList], error) {
 	all, err := s.loadDefinitions(ctx)
 	if err != nil {
 		return nil, err
 	}
 	list := DefinitionList{MayEdit: access.From(ctx).Has(procedure.Admin)}
 	for _, d := range all {
-		list.Items = append(list.Items, d.toListRow())
+		row := d.toListRow()
+		if in.Doubts && d.inForce != nil && !d.Retired {
+			if row.Doubts, err = s.checks.findDoubts(ctx, d.inForce); err != nil {
+				return nil, err
+			}
+		}
+		list.Items = append(list.Items, row)
 	}
 	for _, name := range flow.Templates() {
 		t := flow.Template(name)
@@ -292,6 +304,7 @@ func (s *Service) createDefinition(ctx context.Context, in *rest.Body[NewDefinit
 			return nil, err
 		}
 	}
+	text.DeclareMeanings()
 	d := loadedDefinition{Definition: record.Definition{District: district, Draft: text.Text()}, text: text}
 	base := strings.ToLower(district) + "-" + cmp.Or(text.Template, "own")
 	d.Kind = procedure.Kind(base)
@@ -301,13 +314,14 @@ func (s *Service) createDefinition(ctx context.Context, in *rest.Body[NewDefinit
 	return s.saveDefinition(ctx, d, nil, d.auditEntry("新建事项"))
 }
 
-// normalizeDraft changes text in place and returns it: it names the steps, and restores d's template, which the editor may not
-// change. It refuses a text larger than flow.MaxBytes.
+// normalizeDraft changes text in place and returns it: it names the steps, completes the meanings of answers, and restores d's
+// template, which the editor may not change. It refuses a text larger than flow.MaxBytes.
 func (d loadedDefinition) normalizeDraft(text *flow.Definition) (*flow.Definition, error) {
 	if len(text.Text()) > flow.MaxBytes {
 		return nil, procedure.Invalidf("definition.large", "事项定义最多 %d KB。", flow.MaxBytes>>10)
 	}
 	text.NameLines()
+	text.DeclareMeanings()
 	text.Template = d.text.Template
 	return text, nil
 }
@@ -355,7 +369,7 @@ func (s *Service) exportDefinition(ctx context.Context, in *definitionFileInput)
 		if p == nil {
 			return nil, cmp.Or[error](err, errNoDefinition)
 		}
-		d.text = p.Definition
+		d.text = p.Source
 	}
 	file, err := d.text.File()
 	return rest.File(d.text.Name+".yaml", "application/yaml", file), err

@@ -75,14 +75,16 @@ func TestAnAdministratorAlonePublishes(t *testing.T) {
 func TestWhatHasAFlawIsNotPublished(t *testing.T) {
 	t.Parallel()
 	opens := func(o flow.Open) func(*flow.Definition) {
-		return func(d *flow.Definition) { d.Order = slices.Insert(d.Order, 1, flow.Line{Name: "other", Open: &o}) }
+		return func(d *flow.Definition) {
+			d.Order = slices.Insert(d.Order, 1, flow.Line{Name: "other", Nonbinding: "只供参考", Open: &o})
+		}
 	}
 	for name, c := range map[string]struct {
 		code  string
 		plant func(*flow.Definition)
 	}{
 		"nothing":       {"", opens(flow.Open{Kind: "xw-other", Take: map[string]string{"matter": "matter", "reason": "reason"}})},
-		"own":           {"order.unreachable", func(d *flow.Definition) { d.Stage("review").Answers[1].Then = "" }},
+		"own":           {"refusal.ignored", func(d *flow.Definition) { d.Stage("review").Answers[1].Then = "" }},
 		"vacant":        {"seat.vacant", func(d *flow.Definition) { d.Stage("review").Who.Role = procedure.StreetCounsel }},
 		"prefix":        {"name.taken", func(d *flow.Definition) { d.Prefix = "ZR" }},
 		"law":           {"fixed", func(d *flow.Definition) { d.Template = "deliberation" }},

@@ -19,7 +19,7 @@ func linking(name, prefix string, children ...procedure.Kind) *flow.Definition {
 	d := flow.Template("simple")
 	d.Name, d.Prefix = name, prefix
 	for _, kind := range children {
-		d.Order = slices.Insert(d.Order, 0, flow.Line{Open: &flow.Open{Kind: kind, Take: map[string]string{"matter": "matter", "reason": "reason"}}})
+		d.Order = slices.Insert(d.Order, 0, flow.Line{Nonbinding: "只供参考", Open: &flow.Open{Kind: kind, Take: map[string]string{"matter": "matter", "reason": "reason"}}})
 	}
 	d.NameLines()
 	return d
@@ -77,7 +77,7 @@ func TestAChildJudgesTheValuesItIsGiven(t *testing.T) {
 	child.Form = append(child.Form, sort, flow.Field{Name: "rain", Title: "雨天安排", Type: procedure.FieldText, When: []flow.Test{{Of: "sort", Is: []string{"室外"}}}})
 	w.Defines("xw-b", child, true)
 	w.Defines("xw-a", linking("甲", "AA"), false)
-	for value, want := range map[string][]string{"室内": {"open.ignored"}, "室外": {"order.open", "open.ignored"}, "": {"open.ignored", "open.choices"}} {
+	for value, want := range map[string][]string{"室内": nil, "室外": {"order.open"}, "": {"open.choices"}} {
 		d := linking("甲", "AA", "xw-b")
 		d.Order[0].Open.Set = (servertest.Object{"sort": value})
 		if value == "" {

@@ -116,6 +116,8 @@ func (s *Service) collectFindings(ctx context.Context, d loadedDefinition) (find
 	if len(proof.flaws) > 0 {
 		return findings{flaws: proof.flaws}, nil
 	}
+	source := d.text
+	d.text = source.Expand()
 	roster, err := s.loadRoster(ctx, d.District)
 	if err != nil {
 		return findings{}, err
@@ -144,7 +146,8 @@ func (s *Service) collectFindings(ctx context.Context, d loadedDefinition) (find
 		}
 	}
 	flaws, warnings, err := s.checkLinkedProcedures(ctx, d, roster.Posts())
-	found.flaws, found.warnings = append(found.flaws, flaws...), append(found.warnings, warnings...)
+	found.flaws = source.LocateInSource(append(found.flaws, flaws...))
+	found.warnings = source.LocateInSource(slices.Concat(proof.doubts, found.warnings, warnings))
 	return found, err
 }
 

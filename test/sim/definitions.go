@@ -56,7 +56,7 @@ func (l *library) newest(kind procedure.Kind) *flow.Definition {
 
 // publish has a draft published and confirmed. It is false when the checker refuses it.
 func (w *World) publish(v definitions.DefinitionView) bool {
-	d, path := &v.Definition, "/definitions/"+string(v.Kind)
+	d, path := v.Definition.Expand(), "/definitions/"+string(v.Kind)
 	roles := slices.Clone(d.Starts)
 	for _, l := range d.Lines() {
 		if l.Ask != nil && l.Ask.Who.Role != "" {

@@ -56,7 +56,7 @@ func (w *World) publishBound(template string) procedure.Kind {
 	}
 	var v definitions.DefinitionView
 	w.Admin.Post("/definitions", Object{"template": template}).Into(&v)
-	for _, l := range v.Definition.Lines() {
+	for _, l := range v.Definition.Expand().Lines() {
 		var who flow.Who
 		switch {
 		case l.Ask != nil:

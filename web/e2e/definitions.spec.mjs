@@ -29,6 +29,7 @@ function handsOn(page) {
   const hands = {
     clicks: 0,
     keys: 0,
+    entries: 0,
     async click(on) {
       hands.clicks++;
       await on.click();
@@ -43,6 +44,7 @@ function handsOn(page) {
         hands.keys++;
       }
       await page.keyboard.insertText(text);
+      hands.entries++;
       hands.keys += [...text].length;
     },
     async choose(label, words) {
@@ -199,15 +201,65 @@ describe("事项设计", () => {
     });
   });
 
+  it("builds a resident's application with 补正 and two letters in at most 50 clicks and entries", (t) =>
+    at.visit("wide", async (page) => {
+      await enter(page, "admin.shui", "/definitions");
+      const hands = handsOn(page);
+      const { click, type, choose } = hands;
+      const tick = (words) => click(page.getByRole("checkbox", { name: words }));
+      await click(button(page, "复制并修改：一般申请"));
+      await type(blank(page, "事项名称"), "困难补助", { fresh: true });
+      await type(blank(page, "编号前缀"), "kn");
+      await type(blank(page, "一句话的说明"), "居民申请困难补助，街道审核、审批。");
+      await tick("居民也可以扫码提交");
+
+      await click(tab(page, "申请表"));
+      for (const [sort, title] of [
+        ["单行文字", "姓名"],
+        ["身份证号码", "本人的身份证号码"],
+        ["金额", "申请金额"],
+        ["上传材料", "证明材料"],
+      ]) {
+        await click(button(page, sort));
+        await type(blank(page, "栏目的名称"), title, { fresh: true });
+      }
+
+      await click(tab(page, "办理步骤"));
+      await click(step(page, /街道审核/));
+      await tick("可以退回申请人补正");
+      await click(button(page, "在第 1 步后面加一步"));
+      await click(button(page, /^审批环节/));
+      await type(blank(page, "环节的名称"), "负责人审批", { fresh: true });
+      await tick("可以退回申请人补正");
+      await click(step(page, /^3 /));
+      await tick("书面告知申请人");
+      await click(step(page, /^4 /));
+      await tick("书面告知申请人");
+      await page.getByRole("region", { name: "文书的预览" }).getByText("理由：【不同意的理由】").waitFor();
+      await proven(page);
+      await choose("走哪条路", "负责人审批「不同意」");
+      await side(page)
+        .getByText(/出具《不予批准告知书》/)
+        .waitFor();
+      await seen(page, "definitions-letter");
+      await click(button(page, "发布…"));
+      await click(button(page, "提请复核"));
+      await page.getByText("待复核", { exact: true }).waitFor();
+
+      t.diagnostic(`${hands.clicks} clicks and ${hands.entries} entries`);
+      assert.ok(hands.clicks + hands.entries <= 50);
+    }));
+
   it("warns of a filer who approves, and opens a vote with constants", async () => {
     const { kind, revision, definition } = await play.ask("admin.shui", "POST", "/definitions", { template: "simple" });
     const set = { estate: "槐荫社区", question: "是否同意？", rule: "seed75.of_all", counting: "household" };
     const vote = { name: "vote", open: { kind: "consent", take: { title: "matter" }, set } };
+    const lost = { name: "lost", when: [{ of: "vote", is: ["rejected"] }], go: "rejected" };
     const [review, ...ends] = definition.order;
     review.ask.who = { role: "community.director", at: "initiator" };
     await play.ask("admin.shui", "PUT", `/definitions/${kind}`, {
       revision,
-      definition: { ...definition, name: "提请表决", prefix: "TQ", order: [review, vote, ...ends] },
+      definition: { ...definition, name: "提请表决", prefix: "TQ", order: [review, vote, lost, ...ends] },
     });
     await at.visit("wide", async (page) => {
       await enter(page, "admin.shui", `/definitions/${kind}`);
@@ -229,7 +281,7 @@ describe("事项设计", () => {
       await button(page, "发布…").click();
       await page
         .getByRole("dialog")
-        .getByText(/没有哪一步看它的结果/)
+        .getByText(/既能发起，又在这里审批/)
         .waitFor();
     });
   });

@@ -208,6 +208,7 @@ func (l *Letter) decisiveAnswers(c document.Case, stage string) (ended []answer)
 		open = slices.DeleteFunc(open, func(old answer) bool { return old.Task == a.Task })
 		switch {
 		case a.Stage != stage:
+		case e.Type == procedure.StageLeft && len(open) == 0: // the round of another unit, which the refusal of one has ended
 		case e.Type == procedure.StageLeft:
 			prevailed := slices.DeleteFunc(slices.Clone(open), func(o answer) bool { return o.Answer != a.Answer })
 			ended, open = open, nil

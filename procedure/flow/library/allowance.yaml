@@ -1,5 +1,5 @@
 # 高龄津贴. Ages, amounts and periods are those of 淮南市田家庵区; no national rule sets them. The case stays open while the allowance is paid.
-format: 2
+format: 6
 name: 高龄津贴
 summary: 年满 80 周岁的老人申请津贴：社区核实公示，街道审核，民政部门审批，以后每年核实、发放。
 duration: 约 1 个半月，含公示 7 天
@@ -13,7 +13,7 @@ above: {role: street.head, at: streets}
 form:
   - {name: elder, title: 老人姓名, type: text, most: 30, help: 姓名和津贴标准会在社区公示}
   - {name: community, title: 户籍所在社区, type: unit, level: community}
-  - {name: card, title: 老人的身份证号码, type: id, only: &staff [verify, supply, repeated, dispute, examine, grant, first_pay, alive, yearly_pay]}
+  - {name: card, title: 老人的身份证号码, type: id, only: &staff [verify, repeated, examine, grant, first_pay, alive, yearly_pay]}
   - {name: age, title: 申请时的周岁, type: number, least: 80, computed: {op: age, of: [card]}, help: 按身份证号码里的出生日期算，须年满 80 周岁。号码保密，周岁和津贴金额不保密}
   - name: amount
     title: 每年的津贴
@@ -40,9 +40,9 @@ order:
       within: &three [{n: 3, unit: workday}]
       basis: &short {text: 模板建议：3 个工作日, tag: D}
       answers:
-        - {answer: submit, label: 情况属实，公示, said: 情况属实}
-        - {answer: more, label: 一次告知要补的材料, said: 请补正, opinion: true, told: true, then: supply}
-        - {answer: unfit, label: 不符合条件，请街道告知, said: 不符合条件, opinion: true, danger: true, then: notify}
+        - {answer: submit, label: 情况属实，公示, means: done, said: 情况属实}
+        - {answer: unfit, label: 不符合条件，报街道决定, means: refusal, said: 不符合条件, opinion: true, danger: true, then: unfit}
+      supplement: {}
   - name: repeated
     when: [{of: earlier, at_least: 1}]
     ask:
@@ -53,26 +53,16 @@ order:
       within: *three
       basis: *short
       answers:
-        - {answer: other, label: 现在没有领取，继续办理, said: 继续办理, opinion: true}
-        - {answer: object, label: 已经在领取, said: 不符合条件, opinion: true, danger: true, then: notify}
+        - {answer: other, label: 现在没有领取，继续办理, means: done, said: 继续办理, opinion: true}
+        - {answer: object, label: 已经在领取, means: refusal, said: 不符合条件, opinion: true, danger: true, told: true, then: rejected}
   - name: posted
     show:
       title: 高龄津贴公示
       text: "{community}{elder}申请高龄津贴，拟每年发放 {amount}。有不同意见的，请在公示期内提出。"
       for: {n: 7, unit: day}
       basis: {text: 淮南市田家庵区的做法：社区公示 7 天。请按本地规定调整, tag: X}
-      objections: dispute
-  - name: dispute
-    ask:
-      title: 核查异议
-      segment: 核实公示
-      does: 核查并答复每一条异议
-      who: *office
-      within: &five [{n: 5, unit: workday}]
-      basis: &suggested {text: 模板建议：5 个工作日, tag: D}
-      answers:
-        - {answer: unfounded, label: 异议不成立, opinion: true}
-        - {answer: object, label: 异议成立，不符合条件, said: 不符合条件, opinion: true, danger: true, then: notify}
+      signed: "{case.host}"
+      hearing: {who: *office, refuses: rejected}
   - name: examine
     ask:
       title: 街道审核
@@ -82,8 +72,8 @@ order:
       within: [{n: 15, unit: workday}]
       basis: {text: 淮南市田家庵区的做法：街道 15 个工作日内审核。请按本地规定调整, tag: X}
       answers: &decide
-        - {answer: agree, label: 同意}
-        - {answer: object, label: 不同意, opinion: true, danger: true, then: notify}
+        - {answer: agree, label: 同意, means: consent}
+        - {answer: object, label: 不同意, means: refusal, opinion: true, danger: true, told: true, then: rejected}
   - name: grant
     ask:
       title: 民政部门审批
@@ -91,8 +81,8 @@ order:
       does: 审批高龄津贴
       who: &bureau {role: department.clerk, at: district, units: [{code: "?民政", name: 民政部门}]}
       above: &government {role: government.office, at: district}
-      within: *five
-      basis: *suggested
+      within: [{n: 5, unit: workday}]
+      basis: {text: 模板建议：5 个工作日, tag: D}
       answers: *decide
   - {name: decision, issue: {title: 高龄津贴批准通知书, to: "{elder}", text: "您于{case.filed}提出的高龄津贴申请已经批准，按申请时的周岁，标准是每年 {amount}。\n以后每年由社区核实一次，年龄到了更高一档的按新的标准发放，不用再申请。户籍迁出的，请告知社区。", signed: "{grant.unit}", applicant: true}}
   - {name: running, phase: 已批准，每年核实后发放}
@@ -107,7 +97,7 @@ order:
       within: &ten [{n: 10, unit: workday}]
       basis: &later {text: 模板建议：10 个工作日, tag: D}
       binding: true
-      answers: &paid [{answer: paid, label: 已发放}]
+      answers: &paid [{answer: paid, label: 已发放, means: done}]
   - name: years
     every:
       period: {n: 1, unit: year}
@@ -124,8 +114,8 @@ order:
             within: *ten
             basis: *later
             answers:
-              - {answer: same, label: 健在，继续发放, said: 继续发放}
-              - {answer: gone, label: 已去世或者迁出，停发, said: 停发, opinion: true, then: stopped}
+              - {answer: same, label: 健在，继续发放, means: done, said: 继续发放}
+              - {answer: gone, label: 已去世或者迁出，停发, means: done, said: 停发, opinion: true, then: stopped}
         - name: yearly_pay
           ask:
             title: 年度发放
@@ -139,29 +129,15 @@ order:
             answers: *paid
   - {name: stopped, enter: {register: 高龄津贴对象, fields: *row, state: 已停发, readers: case, key: case}}
   - {name: done, end: {state: completed, text: 津贴已停发；仍符合条件的，请重新申请}}
-  - name: supply
+  - name: unfit
     ask:
-      title: 补齐材料
-      segment: 核实公示
-      does: 补齐材料；申请人可以自己补，也可以请社区代办
-      who: *director
-      within: *ten
-      basis: *later
-      corrects: true
-      answers:
-        - {answer: submit, label: 已补齐, said: 已补正, resident: 提交补正, then: verify}
-        - {answer: drop, label: 申请人不再申请, opinion: true, skips_form: true, then: dropped}
-  - {name: dropped, end: {state: withdrawn, text: 申请人不再申请}}
-  - name: notify
-    ask:
-      title: 书面告知理由
+      title: 街道复核
       segment: 审核审批
-      does: 写明不予发放的理由，它会印在告知书上
+      does: 复核社区的意见，决定是否不予发放
       who: *office
       within: *three
       basis: *short
       answers:
-        - {answer: told, label: 出具告知书, said: 已告知, opinion: true, told: true}
-        - {answer: again, label: 有新的情况，重新审核, said: 重新审核, opinion: true, then: verify}
-  - {name: refusal, issue: {title: 不予发放高龄津贴告知书, to: "{elder}", text: "您于{case.filed}提出的高龄津贴申请没有批准。理由：{notify.opinion}\n不服本决定的，可以自收到本告知书之日起 60 日内依法申请行政复议，或者 6 个月内依法向人民法院提起行政诉讼。", signed: "{notify.unit}", applicant: true}}
-  - {name: rejected, end: {state: rejected, text: 没有批准，已书面告知理由}}
+        - {answer: object, label: 不予发放，书面告知理由, means: refusal, said: 不予发放, opinion: true, danger: true, told: true}
+        - {answer: again, label: 请社区重新核实, means: return, said: 重新核实, opinion: true, then: verify}
+  - {name: rejected, end: {state: rejected, text: 没有批准，已书面告知理由, letter: {title: 不予发放高龄津贴告知书, to: "{elder}"}}}

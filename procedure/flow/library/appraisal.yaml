@@ -1,6 +1,6 @@
 # 述职评议: once a year the Party secretaries of a street's communities give account, to their own members and residents and to the
 # street. Each gets a grade of his own; sheets and weighted scores stay outside, and nobody is ranked.
-format: 1
+format: 6
 name: 述职评议
 summary: 社区党组织书记每年就抓基层党建述职，接受街道和党员群众两方面评议，按问题清单整改。
 duration: 到反馈约 1 个半月，整改不超过 6 个月
@@ -33,7 +33,7 @@ order:
                     who: &secretary {role: party.secretary, at: unit}
                     within: [{n: 10, unit: day}]
                     basis: {text: 本区设定：10 日, tag: D}
-                    answers: [{answer: submit, label: 提交报告，请街道审阅, said: 已提交, attachment: true}]
+                    answers: [{answer: submit, label: 提交报告，请街道审阅, means: done, said: 已提交, attachment: true}]
                 - name: read
                   ask:
                     title: 审阅报告
@@ -42,7 +42,7 @@ order:
                     who: &party {role: street.party, at: initiator}
                     within: [{n: 3, unit: workday}]
                     basis: {text: 本区设定：3 个工作日, tag: D}
-                    answers: [{answer: agree, label: 报告可用，安排述职, said: 审阅通过}]
+                    answers: [{answer: agree, label: 报告可用，安排述职, means: consent, said: 审阅通过}]
                     back: [write]
                 - name: home
                   ask:
@@ -52,7 +52,7 @@ order:
                     who: *secretary
                     due: day
                     basis: {text: 本区设定：既向上级述职，也向党员群众述职, tag: D}
-                    answers: [{answer: done, label: 已述职，上传签到表, said: 已在社区述职, attachment: true}]
+                    answers: [{answer: done, label: 已述职，上传签到表, means: done, said: 已在社区述职, attachment: true}]
           - {name: all_reported, go: until_meeting}
       - do:
           - {name: until_day, wait: {title: 街道述职会, until: day, basis: &notified {text: 本区设定：按通知的日期, tag: D}}}
@@ -68,8 +68,8 @@ order:
       within: [{n: 3, unit: workday}]
       basis: {text: 本区设定：会后 3 个工作日；测评无记名，权重和最少票数由本区规定, tag: D}
       answers:
-        - {answer: done, label: 测评有效，上传会议记录，提请定等次, said: 测评有效, attachment: true}
-        - {answer: few, label: 测评票不够，组织补测, said: 补测, opinion: true, then: meeting}
+        - {answer: done, label: 测评有效，上传会议记录，提请定等次, means: done, said: 测评有效, attachment: true}
+        - {answer: few, label: 测评票不够，组织补测, means: done, said: 补测, opinion: true, then: meeting}
   - name: after
     each:
       of: places
@@ -84,10 +84,10 @@ order:
             within: [{n: 5, unit: workday}]
             basis: {text: 本区设定：分四个等次，5 个工作日内评定, tag: D}
             answers:
-              - {answer: competent, label: 定为称职，报区备案, said: 称职}
-              - {answer: excellent, label: 定为优秀，报区备案, said: 优秀}
-              - {answer: barely, label: 定为基本称职，备案后约谈, said: 基本称职, opinion: true}
-              - {answer: unfit, label: 定为不称职，备案后约谈, said: 不称职, opinion: true, danger: true}
+              - {answer: competent, label: 定为称职，报区备案, means: done, said: 称职}
+              - {answer: excellent, label: 定为优秀，报区备案, means: done, said: 优秀}
+              - {answer: barely, label: 定为基本称职，备案后约谈, means: done, said: 基本称职, opinion: true}
+              - {answer: unfit, label: 定为不称职，备案后约谈, means: done, said: 不称职, opinion: true, danger: true}
         - name: record
           ask:
             title: 区级备案
@@ -97,8 +97,8 @@ order:
             within: [{n: 5, unit: workday}]
             basis: {text: 本区设定：5 个工作日内备案和抽查, tag: D}
             answers:
-              - {answer: agree, label: 予以备案, said: 已备案}
-              - {answer: object, label: 抽查不符，请街道重定等次, said: 重定等次, opinion: true, danger: true, then: grade}
+              - {answer: agree, label: 予以备案, means: consent, said: 已备案}
+              - {answer: object, label: 抽查不符，请街道重定等次, means: return, said: 重定等次, opinion: true, danger: true, then: grade}
         - name: feedback
           ask:
             title: 反馈
@@ -107,7 +107,7 @@ order:
             who: *party
             within: [{n: 10, unit: workday}]
             basis: &ten {text: 本区设定：10 个工作日, tag: D}
-            answers: [{answer: sent, label: 发出问题清单，开始整改, said: 已反馈, attachment: true}]
+            answers: [{answer: sent, label: 发出问题清单，开始整改, means: done, said: 已反馈, attachment: true}]
         - name: interview
           when: [{of: grade, is: [barely, unfit]}]
           ask:
@@ -119,8 +119,8 @@ order:
             within: [{n: 10, unit: workday}]
             basis: *ten
             answers:
-              - {answer: warned, label: 已约谈，限期整改, said: 已约谈, opinion: true}
-              - {answer: replace, label: 已约谈，另按程序调整，整改照常, said: 约谈并提请调整, opinion: true}
+              - {answer: warned, label: 已约谈，限期整改, means: done, said: 已约谈, opinion: true}
+              - {answer: replace, label: 已约谈，另按程序调整，整改照常, means: done, said: 约谈并提请调整, opinion: true}
         - name: mend
           ask:
             title: 整改
@@ -129,7 +129,7 @@ order:
             who: *secretary
             within: [{n: 6, unit: month}]
             basis: {text: 本区设定：整改不超过 6 个月, tag: D}
-            answers: [&mended {answer: submit, label: 已整改并公开，请街道核实, said: 已整改, attachment: true, then: verify}]
+            answers: [&mended {answer: submit, label: 已整改并公开，请街道核实, means: done, said: 已整改, attachment: true, then: verify}]
         - name: mend_again
           ask:
             title: 继续整改
@@ -148,9 +148,9 @@ order:
             within: [{n: 10, unit: workday}]
             basis: *ten
             answers:
-              - {answer: agree, label: 整改到位, said: 整改到位}
-              - {answer: carry, label: 属于长期问题，列入下年述职, said: 列入下年述职, opinion: true}
-              - {answer: object, label: 没有到位，继续整改, said: 继续整改, opinion: true, danger: true, then: mend_again}
+              - {answer: agree, label: 整改到位, means: consent, said: 整改到位}
+              - {answer: carry, label: 属于长期问题，列入下年述职, means: done, said: 列入下年述职, opinion: true}
+              - {answer: object, label: 没有到位，继续整改, means: return, said: 继续整改, opinion: true, danger: true, then: mend_again}
   - name: archive
     ask:
       title: 归档
@@ -159,5 +159,5 @@ order:
       who: *party
       within: [{n: 10, unit: workday}]
       basis: *ten
-      answers: [{answer: filed, label: 已归档，办结, said: 已归档}]
+      answers: [{answer: filed, label: 已归档，办结, means: done, said: 已归档}]
   - {name: done, end: {state: completed, text: "{year}述职评议结束，整改情况已核实"}}

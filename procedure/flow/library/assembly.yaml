@@ -1,5 +1,5 @@
 # 首次业主大会. The law fixes 15 days of notice, the owners' votes (linked cases) and 30 days for the filing. The six months are local.
-format: 2
+format: 6
 name: 首次业主大会
 summary: 小区成立业主大会：街道组建筹备组，公告筹备事项，业主表决规约、选举业委会，再备案。
 duration: 筹备组成立后 6 个月内开会
@@ -36,11 +36,12 @@ order:
       answers:
         - answer: formed
           label: 符合条件，成立筹备组
+          means: consent
           said: 筹备组已成立
           names: {as: group, role: own.community.筹备组成员, least: 2, people: 9, title: 筹备组}
           clocks: [{do: start, clock: preparation}]
-        - {answer: refuse, label: 还不符合成立条件, opinion: true, danger: true, then: refused}
-  - {name: announced, show: {title: "{estate}业主大会筹备组成立公告", text: "{estate}首次业主大会会议筹备组已经成立，成员：{group}。", signed: 街道办事处}}
+        - {answer: refuse, label: 还不符合成立条件, means: refusal, opinion: true, danger: true, then: refused}
+  - {name: announced, show: {title: "{estate}业主大会筹备组成立公告", text: "{estate}首次业主大会会议筹备组已经成立，成员：{group}。", signed: "{case.handler}"}}
   - name: draft
     ask:
       title: 起草筹备文件
@@ -51,8 +52,8 @@ order:
       on: preparation
       basis: *six
       answers:
-        - {answer: submit, label: 交筹备组表决, said: 已起草}
-        - {answer: drop, label: 筹备不下去，报街道, said: 报街道, opinion: true, skips_form: true, then: setback}
+        - {answer: submit, label: 交筹备组表决, means: done, said: 已起草}
+        - {answer: drop, label: 筹备不下去，报街道, means: done, said: 报街道, opinion: true, skips_form: true, then: setback}
   - name: adopt
     ask:
       title: 筹备组表决
@@ -64,8 +65,8 @@ order:
       within: &five [{n: 5, unit: workday}]
       basis: {text: 模板建议：筹备组过半数同意，5 个工作日, tag: D}
       answers:
-        - {answer: agree, label: 同意}
-        - {answer: object, label: 不同意, opinion: true, danger: true, then: draft}
+        - {answer: agree, label: 同意, means: consent}
+        - {answer: object, label: 不同意, means: return, opinion: true, danger: true, then: draft}
   - name: posted
     show:
       title: "{estate}首次业主大会会议公告"
@@ -73,19 +74,7 @@ order:
       for: {n: 15, unit: day, fixed: true}
       basis: {text: 业主大会和业主委员会指导规则、物业管理条例第十四条：会议召开 15 日以前公告, tag: T}
       signed: 业主大会筹备组
-      objections: respond
-  - name: respond
-    ask:
-      title: 答复业主异议
-      segment: 筹备
-      does: 记录并答复每一条异议
-      who: *group
-      sign: any
-      within: *five
-      basis: &suggested {text: 模板建议：5 个工作日, tag: D}
-      answers:
-        - {answer: kept, label: 已答复，不用修改, said: 已答复, opinion: true}
-        - {answer: change, label: 修改后重新公告, said: 重新起草, opinion: true, then: draft}
+      hearing: {who: *group, then: draft}
   - name: ballots
     side:
       - do:
@@ -121,7 +110,7 @@ order:
       sign: any
       within: [{n: 30, unit: day, fixed: true}]
       basis: {text: 物业管理条例、业主大会和业主委员会指导规则：业委会自选举产生之日起 30 日内备案, tag: X}
-      answers: [{answer: submit, label: 报街道备案, said: 已报送, attachment: true}]
+      answers: [{answer: submit, label: 报街道备案, means: done, said: 已报送, attachment: true}]
   - name: enrol
     ask:
       title: 街道备案
@@ -129,10 +118,10 @@ order:
       does: 核对备案材料
       who: *office
       within: *five
-      basis: *suggested
+      basis: &suggested {text: 模板建议：5 个工作日, tag: D}
       answers:
-        - {answer: filed, label: 材料齐全，予以备案, said: 已备案}
-        - {answer: more, label: 材料不全，请补报, said: 请补报, opinion: true, then: lodge}
+        - {answer: filed, label: 材料齐全，予以备案, means: done, said: 已备案}
+        - {answer: more, label: 材料不全，请补报, means: return, said: 请补报, opinion: true, then: lodge}
   - {name: receipt, issue: {title: 业主委员会备案回执, to: "{estate}业主委员会", text: "{estate}首次业主大会会议已通过管理规约和议事规则，选举产生业主委员会，现予备案。\n委员：{slate}", signed: "{enrol.unit}"}}
   - name: to_housing
     copy: {who: {role: department.clerk, at: district, units: [{code: "?住建|住房|建设局|建管|房管", name: 住建部门}]}, why: "{estate}业主委员会已备案"}
@@ -146,7 +135,7 @@ order:
       within: [{n: 10, unit: workday}]
       basis: {text: 模板建议：10 个工作日, tag: D}
       answers:
-        - {answer: again, label: 继续筹备, opinion: true, then: draft}
-        - {answer: dissolve, label: 解散筹备组, opinion: true, danger: true}
+        - {answer: again, label: 继续筹备, means: done, opinion: true, then: draft}
+        - {answer: dissolve, label: 解散筹备组, means: refusal, opinion: true, danger: true}
   - {name: dissolved, end: {state: rejected, text: 业主大会没有成立，筹备组已解散}}
   - {name: refused, end: {state: refused, text: 还不符合成立业主大会的条件}}

@@ -1,6 +1,6 @@
 # 联席会议: one meeting that a street calls, from the topics to the last task. Members without an account are asked and answered for by
 # the street. The quorum and the periods are defaults.
-format: 1
+format: 6
 name: 联席会议
 summary: 街道召集部门、社区和驻区单位共商一批事，会签纪要，分解任务，办完公开。
 duration: 到纪要会签约 1 个月；任务按纪要的日期
@@ -43,8 +43,8 @@ order:
               within: [{n: 10, unit: day}]
               basis: {text: 本区设定：会前征集议题 10 日, tag: D}
               answers:
-                - {answer: propose, label: 提出议题, said: 有议题, opinion: true}
-                - {answer: none, label: 没有议题, said: 没有议题}
+                - {answer: propose, label: 提出议题, means: done, said: 有议题, opinion: true}
+                - {answer: none, label: 没有议题, means: done, said: 没有议题}
               silence: next
       - do:
           - name: ask_departments
@@ -63,8 +63,8 @@ order:
       within: [{n: 3, unit: workday}]
       basis: &three {text: 本区设定：3 个工作日, tag: D}
       answers:
-        - {answer: agree, label: 定下议题，通知成员单位, said: 已通知}
-        - &cancel {answer: cancel, label: 这次不开会, said: 不开会, opinion: true, danger: true, then: cancelled}
+        - {answer: agree, label: 定下议题，通知成员单位, means: consent, said: 已通知}
+        - &cancel {answer: cancel, label: 这次不开会, means: refusal, said: 不开会, opinion: true, danger: true, then: cancelled}
   - {name: call_places, copy: {who: {role: party.secretary, at: communities}, why: &call "请于{day}参加{sort}。钟点和地点：{place}"}}
   - {name: call_departments, each: {of: departments, do: [{name: call_department, copy: {who: *department, why: *call}}]}}
   - {name: until_meeting, wait: {title: 开会的日子, until: day, basis: {text: 本区设定：提前 3 个工作日通知, tag: D}}}
@@ -76,7 +76,7 @@ order:
       who: &party {role: street.party, at: initiator}
       within: [{n: 1, unit: workday}]
       basis: {text: 本区设定：成员单位过半数到会才能议事，1 个工作日内登记, tag: D}
-      answers: [{answer: submit, label: 登记到会数，过半数的接着写纪要, said: 已登记, attachment: true}]
+      answers: [{answer: submit, label: 登记到会数，过半数的接着写纪要, means: done, said: 已登记, attachment: true}]
   - {name: few, when: [{of: present, share: {num: 1, den: 2, strict: true, of: members}, not: true}], go: inquorate}
   - name: minutes
     ask:
@@ -86,7 +86,7 @@ order:
       who: *party
       within: [{n: 3, unit: workday}]
       basis: *three
-      answers: [{answer: submit, label: 上传纪要，送成员单位会签, said: 已送会签, attachment: true}]
+      answers: [{answer: submit, label: 上传纪要，送成员单位会签, means: done, said: 已送会签, attachment: true}]
   - name: places_sign
     ask: &sign
       title: 社区会签
@@ -97,8 +97,8 @@ order:
       within: [{n: 3, unit: workday}]
       basis: *three
       answers:
-        - {answer: agree, label: 同意纪要, said: 同意}
-        - {answer: object, label: 与会上议定的不符，请街道修改, said: 要求修改, opinion: true, danger: true, then: minutes}
+        - {answer: agree, label: 同意纪要, means: consent, said: 同意}
+        - {answer: object, label: 与会上议定的不符，请街道修改, means: return, said: 要求修改, opinion: true, danger: true, then: minutes}
   - name: departments_sign
     each: {of: departments, do: [{name: department_signs, ask: {<<: *sign, title: 部门会签, who: *department, sign: ""}}]}
   - {name: agreed, phase: "纪要已会签，任务在{finish}前完成"}
@@ -122,8 +122,8 @@ order:
                             due: finish
                             basis: {text: 本区设定：按纪要的日期, tag: D}
                             answers:
-                              - {answer: done, label: 已完成，报告结果, said: 已完成, opinion: true}
-                              - {answer: stuck, label: 完不成，说明困难, said: 没有完成, opinion: true, danger: true}
+                              - {answer: done, label: 已完成，报告结果, means: done, said: 已完成, opinion: true}
+                              - {answer: stuck, label: 完不成，说明困难, means: done, said: 没有完成, opinion: true, danger: true}
               - do:
                   - name: places_work
                     when: [{of: for_places, is: ["yes"]}]
@@ -143,7 +143,7 @@ order:
       who: *party
       within: [{n: 5, unit: workday}]
       basis: &five {text: 本区设定：5 个工作日, tag: D}
-      answers: [{answer: submit, label: 报召集人审定, said: 已汇总}]
+      answers: [{answer: submit, label: 报召集人审定, means: done, said: 已汇总}]
   - name: assess
     ask:
       title: 评价
@@ -154,8 +154,8 @@ order:
       within: [{n: 5, unit: workday}]
       basis: *five
       answers:
-        - {answer: complete, label: 都已落实，公开结果, said: 任务都已落实, opinion: true}
-        - {answer: partly, label: 未落实的转下次会议，公开结果, said: 未落实的任务转下次会议, opinion: true}
+        - {answer: complete, label: 都已落实，公开结果, means: done, said: 任务都已落实, opinion: true}
+        - {answer: partly, label: 未落实的转下次会议，公开结果, means: done, said: 未落实的任务转下次会议, opinion: true}
       back: [account]
   - {name: results, show: {title: "{sort}落实情况：{theme}", text: "{day}的会议议定的事项，落实情况如下：{outcome}"}}
   - {name: credit, copy: {who: *organisation, why: "供考核成员单位时参考：{assess}"}}
@@ -169,5 +169,5 @@ order:
       above: *organisation
       within: [{n: 3, unit: workday}]
       basis: *three
-      answers: [{answer: again, label: 改期再开, said: 改期, then: settle}, *cancel]
+      answers: [{answer: again, label: 改期再开, means: done, said: 改期, then: settle}, *cancel]
   - {name: cancelled, end: {state: rejected, text: 这次会议不再召开}}

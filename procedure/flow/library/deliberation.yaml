@@ -1,6 +1,6 @@
 # 协商议事 (四民工作法): residents raise a matter, talk it over, see it done and judge it. The law fixes the Party organisation's study, the
 # notice and the majorities of a meeting, and 15 days of display. All other periods are defaults.
-format: 1
+format: 6
 name: 协商议事
 summary: 民事民提、民事民议、民事民办、民事民评：居民提出议题，社区组织协商，公开后实施，办完由居民评议。
 duration: 议定并公开约 1 个月，须会议表决的再加 10 日以上；实施按计划
@@ -52,9 +52,9 @@ order:
       within: [{n: 5, unit: workday}]
       basis: {text: 本区设定：5 个工作日。涉及居民切身利益的事应当组织协商，见城市居民委员会组织法（2025年修订）第三十二条, tag: D}
       answers:
-        - {answer: accept, label: 列入议题，交居委会组织协商, said: 列入议题}
-        - {answer: up, label: 属于政府的事或者跨社区，转街道, said: 转街道, opinion: true, told: true, then: street}
-        - {answer: refuse, label: 不列入，告知理由, said: 不列入, opinion: true, danger: true, told: true, then: refused}
+        - {answer: accept, label: 列入议题，交居委会组织协商, means: done, said: 列入议题}
+        - {answer: up, label: 属于政府的事或者跨社区，转街道, means: done, said: 转街道, opinion: true, told: true, then: street}
+        - {answer: refuse, label: 不列入，告知理由, means: refusal, said: 不列入, opinion: true, danger: true, told: true, then: refused}
   - name: prepare
     ask:
       title: 协商准备
@@ -63,7 +63,7 @@ order:
       who: &director {role: community.director, at: communities}
       within: [{n: 5, unit: workday}]
       basis: &five {text: 本区设定：5 个工作日, tag: D}
-      answers: [{answer: publish, label: 公开议题，发出协商通知, said: 已通知}]
+      answers: [{answer: publish, label: 公开议题，发出协商通知, means: done, said: 已通知}]
   - name: invitation
     show: {title: "协商通知：{matter}", text: "定于{talk_day}召开{manner}，协商{matter}。钟点和地点：{talk_place}。请{parties}参加。"}
   - {name: until_talk, wait: {title: 协商的日子, until: talk_day, basis: {text: 本区设定：提前 3 日通知, tag: D}}}
@@ -75,7 +75,7 @@ order:
       who: *director
       within: [{n: 3, unit: workday}]
       basis: {text: 本区设定：过半数到会才能议定，会后 3 个工作日内登记, tag: D}
-      answers: [{answer: submit, label: 登记协商情况，交党组织研究, said: 已登记, attachment: true}]
+      answers: [{answer: submit, label: 登记协商情况，交党组织研究, means: done, said: 已登记, attachment: true}]
   - name: study
     ask:
       title: 党组织研究
@@ -85,10 +85,10 @@ order:
       within: [{n: 5, unit: workday}]
       basis: {text: 城市居民委员会组织法（2025年修订）第三十条：须由会议决定的重要事项先经社区党组织研究讨论；期限为本区设定, tag: D}
       answers:
-        - {answer: agreed, label: 已达成一致，公开 15 日, said: 协商确定, when: &enough [{of: came, share: {num: 1, den: 2, strict: true, of: invited}}], then: agreement}
-        - {answer: vote, label: 涉及全体居民或者仍有分歧，提交会议表决, said: 提交表决, opinion: true, when: *enough}
-        - &again {answer: again, label: 再协商一次, said: 再次协商, opinion: true, told: true, then: prepare}
-        - &drop {answer: drop, label: 不再协商，告知理由, said: 不再协商, opinion: true, danger: true, told: true, then: dropped}
+        - {answer: agreed, label: 已达成一致，公开 15 日, means: done, said: 协商确定, when: &enough [{of: came, share: {num: 1, den: 2, strict: true, of: invited}}], then: agreement}
+        - {answer: vote, label: 涉及全体居民或者仍有分歧，提交会议表决, means: done, said: 提交表决, opinion: true, when: *enough}
+        - &again {answer: again, label: 再协商一次, means: return, said: 再次协商, opinion: true, told: true, then: prepare}
+        - &drop {answer: drop, label: 不再协商，告知理由, means: refusal, said: 不再协商, opinion: true, danger: true, told: true, then: dropped}
   - name: convene
     ask:
       title: 召集会议
@@ -97,7 +97,7 @@ order:
       who: *director
       within: [{n: 5, unit: workday}]
       basis: *five
-      answers: [{answer: publish, label: 发出会议通知, said: 已通知}]
+      answers: [{answer: publish, label: 发出会议通知, means: done, said: 已通知}]
   - name: summons
     show: {title: "{body}通知：{matter}", text: "定于{vote_day}召开{body}。钟点和地点：{vote_place}。提请表决的方案：{scheme}"}
   - name: until_vote
@@ -112,7 +112,7 @@ order:
       basis:
         text: 城市居民委员会组织法（2025年修订）第二十七条、第二十九条：居民会议过半数参加，居民代表会议三分之二以上参加，决定经到会的过半数通过
         tag: T
-      answers: [{answer: submit, label: 登记人数，由系统判定是否通过, said: 已登记, attachment: true}]
+      answers: [{answer: submit, label: 登记人数，由系统判定是否通过, means: done, said: 已登记, attachment: true}]
   - name: few_residents
     when: [{of: body, is: [居民会议]}, {of: present, share: {num: 1, den: 2, strict: true, of: members}, not: true, fixed: true}]
     go: inquorate
@@ -126,6 +126,7 @@ order:
       text: "{vote_day}的{body}应到 {members} 人，实到 {present} 人，{ayes} 人赞成，方案通过。有异议的，请在公开期间向居委会或者居务监督委员会提出。方案：{scheme}"
       for: &fifteen {n: 15, unit: day, fixed: true}
       basis: &open {text: 城市居民委员会组织法（2025年修订）第三十四条：居务公开不少于 15 日, tag: T}
+      objections: objections
   - name: agreement
     when: [{of: study, is: [agreed]}]
     show:
@@ -133,6 +134,7 @@ order:
       text: "{talk_day}的{manner}应到 {invited} 人，实到 {came} 人，达成一致。有异议的，请在公开期间向居委会或者居务监督委员会提出。方案：{scheme}"
       for: *fifteen
       basis: *open
+      objections: objections
   - name: objections
     ask:
       title: 异议处理
@@ -142,11 +144,10 @@ order:
       within: [{n: 5, unit: workday}]
       basis: *five
       answers:
-        - {answer: none, label: 没有异议，开始实施, said: 没有异议}
-        - {answer: answered, label: 异议不成立，已答复，开始实施, said: 异议已答复, opinion: true}
-        - {answer: upheld, label: 异议成立，重新协商, said: 异议成立, opinion: true, told: true, then: prepare}
-        - {answer: up, label: 有人认为违法，报街道审查, said: 报街道审查, opinion: true, then: legality}
-  - {name: decided, phase: 方案已议定并公开}
+        - {answer: answered, label: 异议不成立，已答复，开始实施, means: done, said: 异议已答复, opinion: true}
+        - {answer: upheld, label: 异议成立，重新协商, means: return, said: 异议成立, opinion: true, told: true, then: prepare}
+        - {answer: up, label: 有人认为违法，报街道审查, means: done, said: 报街道审查, opinion: true, then: legality}
+  - {name: decided, unapproved: 方案由居民协商或者会议表决议定，不是审批, phase: 方案已议定并公开}
   - name: plan
     ask:
       title: 实施计划
@@ -155,7 +156,7 @@ order:
       who: *director
       within: [{n: 5, unit: workday}]
       basis: *five
-      answers: [{answer: submit, label: 按计划实施，记入项目清单, said: 已定计划}]
+      answers: [{answer: submit, label: 按计划实施，记入项目清单, means: done, said: 已定计划}]
   - {name: listed, enter: {register: 项目清单, fields: &row [matter, community, scheme, owner, finish], state: 实施中}}
   - name: carry
     ask:
@@ -166,9 +167,9 @@ order:
       due: finish
       basis: {text: 城市居民委员会组织法（2025年修订）第三十二条：协商确定的事项应当及时组织实施或者监督落实, tag: T}
       answers:
-        - {answer: done, label: 已办完，请居民评议, said: 已办完}
-        - {answer: slip, label: 不能按期办完，重定日期, said: 改期, opinion: true, told: true, then: slipped}
-        - {answer: stop, label: 办不下去，向居民公开原因, said: 终止实施, opinion: true, danger: true, told: true, then: given_up}
+        - {answer: done, label: 已办完，请居民评议, means: done, said: 已办完}
+        - {answer: slip, label: 不能按期办完，重定日期, means: done, said: 改期, opinion: true, told: true, then: slipped}
+        - {answer: stop, label: 办不下去，向居民公开原因, means: done, said: 终止实施, opinion: true, danger: true, told: true, then: given_up}
   - name: judge
     ask:
       title: 居民评议
@@ -178,9 +179,9 @@ order:
       within: [{n: 30, unit: day}]
       basis: {text: 本区设定：办完后 30 日内评议, tag: D}
       answers:
-        - {answer: satisfied, label: 居民满意，公开落实情况, said: 满意, attachment: true}
-        - {answer: fair, label: 居民基本满意，公开落实情况, said: 基本满意, attachment: true}
-        - {answer: dissatisfied, label: 居民不满意，交居委会整改, said: 不满意, opinion: true, attachment: true, danger: true, then: plan}
+        - {answer: satisfied, label: 居民满意，公开落实情况, means: done, said: 满意, attachment: true}
+        - {answer: fair, label: 居民基本满意，公开落实情况, means: done, said: 基本满意, attachment: true}
+        - {answer: dissatisfied, label: 居民不满意，交居委会整改, means: return, said: 不满意, opinion: true, attachment: true, danger: true, then: plan}
   - {name: struck, enter: {register: 项目清单, fields: *row, state: 已销号}}
   - {name: account, show: {title: "落实情况：{matter}", text: "居民评议：{judge}。落实情况：{outcome}", for: *fifteen, basis: *open}}
   - name: archive
@@ -191,7 +192,7 @@ order:
       who: *director
       within: [{n: 10, unit: day}]
       basis: {text: 本区设定：10 日。居务档案见城市居民委员会组织法（2025年修订）第三十九条, tag: D}
-      answers: [{answer: filed, label: 已归档，办结, said: 已归档}]
+      answers: [{answer: filed, label: 已归档，办结, means: done, said: 已归档}]
   - {name: done, end: {state: completed, text: "已落实并公开，居民评议：{judge}"}}
   - name: inquorate
     ask:
@@ -201,7 +202,7 @@ order:
       who: *director
       within: [{n: 5, unit: workday}]
       basis: *five
-      answers: [{answer: convene, label: 另定日期，重新召集, said: 重新召集, then: convene}, *again, *drop]
+      answers: [{answer: convene, label: 另定日期，重新召集, means: done, said: 重新召集, then: convene}, *again, *drop]
   - name: defeat
     show:
       title: "{body}表决结果：{matter}"
@@ -227,8 +228,8 @@ order:
       within: [{n: 10, unit: workday}]
       basis: {text: 城市居民委员会组织法（2025年修订）第三十一条：会议的决定违法的，由区政府或者街道责令改正；协商结果照此办理，期限为本区设定, tag: D}
       answers:
-        - {answer: lawful, label: 没有问题，可以实施, said: 可以实施, opinion: true, then: decided}
-        - {answer: correct, label: 责令改正，重新协商, said: 责令改正, opinion: true, danger: true, told: true, then: prepare}
+        - {answer: lawful, label: 没有问题，可以实施, means: done, said: 可以实施, opinion: true, then: decided}
+        - {answer: correct, label: 责令改正，重新协商, means: return, said: 责令改正, opinion: true, danger: true, told: true, then: prepare}
   - name: street
     ask:
       title: 街道答复
@@ -239,9 +240,9 @@ order:
       within: [{n: 5, unit: workday}]
       basis: *five
       answers:
-        - {answer: taken, label: 由街道另行办理，答复居民, said: 街道另行办理, opinion: true, told: true}
-        - {answer: local, label: 是社区的事，交回社区协商, said: 交回社区, opinion: true, then: prepare}
-  - {name: handed, end: {state: completed, text: 不在社区协商，已由街道答复并另行办理}}
+        - {answer: taken, label: 由街道另行办理，答复居民, means: done, said: 街道另行办理, opinion: true, told: true}
+        - {answer: local, label: 是社区的事，交回社区协商, means: done, said: 交回社区, opinion: true, then: prepare}
+  - {name: handed, unapproved: 转给街道的议题不再审批, end: {state: completed, text: 不在社区协商，已由街道答复并另行办理}}
   - {name: slipped, copy: {who: *street, why: "{matter}不能在{finish}前办完，社区将重定日期"}}
   - {name: replan, go: plan}
   - {name: given_up, enter: {register: 项目清单, fields: *row, state: 已终止}}

@@ -1,6 +1,6 @@
 # 惠民资金: one project of a community, from what is left of its yearly sum to the audit. The law fixes the notice and the majorities of
 # the residents' meetings, and 15 days of display for their decisions and for public money. The sum itself is no figure of this file.
-format: 1
+format: 6
 name: 惠民资金
 summary: 社区用惠民资金（党组织服务群众经费）办一个项目：征集意见、民主议定、审核公示、验收报销、公开账目。
 duration: 到区级备案约 2 个月；实施按计划
@@ -52,11 +52,12 @@ order:
       within: [{n: 5, unit: workday}]
       basis: &five {text: 本区设定：5 个工作日, tag: D}
       answers:
-        - {answer: agree, label: 告知额度，向居民征集意见, said: 已核定额度}
-        - {answer: refuse, label: 额度已用完或者用途不符，不受理, said: 不受理, opinion: true, danger: true, then: refused}
+        - {answer: agree, label: 告知额度，向居民征集意见, means: consent, said: 已核定额度}
+        - {answer: refuse, label: 额度已用完或者用途不符，不受理, means: refusal, said: 不受理, opinion: true, danger: true, then: refused}
   - name: call
     show:
       title: "惠民资金项目征集意见：{matter}"
+      signed: &host "{case.host}"
       text: "{community}本年还可使用惠民资金 {quota}。对下面的打算有意见，或者另有建议的，请告诉居委会或者网格员。初步打算：{purpose}"
       for: {n: 15, unit: day}
       basis: {text: 本区设定：征集不少于 15 日, tag: D}
@@ -69,8 +70,8 @@ order:
       within: [{n: 5, unit: workday}]
       basis: {text: 城市居民委员会组织法（2025年修订）第三十条：重要事项先经社区党组织研究讨论；期限为本区设定, tag: D}
       answers:
-        - {answer: submit, label: 定下方案，提交会议表决, said: 提交表决}
-        - {answer: drop, label: 不办这个项目, said: 不再办理, opinion: true, danger: true, then: dropped}
+        - {answer: submit, label: 定下方案，提交会议表决, means: done, said: 提交表决}
+        - {answer: drop, label: 不办这个项目, means: refusal, said: 不再办理, opinion: true, danger: true, then: dropped}
   - name: convene
     ask:
       title: 召集会议
@@ -79,7 +80,7 @@ order:
       who: &director {role: community.director, at: communities}
       within: [{n: 5, unit: workday}]
       basis: *five
-      answers: [{answer: publish, label: 发出会议通知, said: 已通知}]
+      answers: [{answer: publish, label: 发出会议通知, means: done, said: 已通知}]
   - name: summons
     show: {title: "{body}通知：{matter}", text: "定于{vote_day}召开{body}。钟点和地点：{vote_place}。预算 {budget}，提请表决的方案：{scheme}"}
   - name: until_vote
@@ -94,7 +95,7 @@ order:
       basis:
         text: 城市居民委员会组织法（2025年修订）第二十七条、第二十九条：居民会议过半数参加，居民代表会议三分之二以上参加，决定经到会的过半数通过；议事会按本区设定比照居民会议
         tag: T
-      answers: [{answer: submit, label: 登记人数，由系统判定是否通过, said: 已登记, attachment: true}]
+      answers: [{answer: submit, label: 登记人数，由系统判定是否通过, means: done, said: 已登记, attachment: true}]
   - name: few_residents
     when: [{of: body, is: [居民会议]}, {of: present, share: &half {num: 1, den: 2, strict: true, of: members}, not: true, fixed: true}]
     go: inquorate
@@ -112,26 +113,16 @@ order:
       within: [{n: 5, unit: workday}]
       basis: *five
       answers:
-        - {answer: agree, label: 同意，公示 15 日, said: 同意}
-        - {answer: object, label: 不同意，请社区重新议定, said: 不同意, opinion: true, danger: true, then: shortlist}
+        - {answer: agree, label: 同意，公示 15 日, means: consent, said: 同意}
+        - {answer: object, label: 不同意，请社区重新议定, means: return, said: 不同意, opinion: true, danger: true, then: shortlist}
   - name: resolution
     show:
       title: "惠民资金项目公示：{matter}"
       text: "{vote_day}的{body}应到 {members} 人，实到 {present} 人，{ayes} 人赞成，方案通过，街道已审核。有异议的，请在公示期间向居务监督委员会提出。预算 {budget}，方案：{scheme}"
       for: &fifteen {n: 15, unit: day, fixed: true}
       basis: &open {text: 城市居民委员会组织法（2025年修订）第三十四条：会议的决定和政府拨付资金的使用情况应当公布，不少于 15 日, tag: T}
-  - name: objections
-    ask:
-      title: 异议处理
-      segment: 审核
-      does: 核实并答复公示期间收到的异议
-      who: *witness
-      within: [{n: 5, unit: workday}]
-      basis: *five
-      answers:
-        - {answer: none, label: 没有异议，报区备案, said: 没有异议}
-        - {answer: withdrawn, label: 经解释已不再有异议，报区备案, said: 异议已消除, opinion: true}
-        - {answer: upheld, label: 仍有异议，重新议定和表决, said: 重新表决, opinion: true, danger: true, then: shortlist}
+      signed: *host
+      hearing: {who: *witness, then: shortlist}
   - name: record
     ask:
       title: 区级备案
@@ -142,8 +133,8 @@ order:
       within: [{n: 5, unit: workday}]
       basis: *five
       answers:
-        - {answer: agree, label: 予以备案，可以实施, said: 已备案}
-        - {answer: object, label: 不符合规定，请社区重新议定, said: 不予备案, opinion: true, danger: true, then: shortlist}
+        - {answer: agree, label: 予以备案，可以实施, means: consent, said: 已备案}
+        - {answer: object, label: 不符合规定，请社区重新议定, means: return, said: 不予备案, opinion: true, danger: true, then: shortlist}
   - {name: to_society, copy: {who: {role: admission.office, at: district}, why: &recorded "惠民资金项目已备案，预算 {budget}"}}
   - {name: to_finance, copy: {who: &finance {role: purchase.office, at: district}, why: *recorded}}
   - {name: running, phase: "已备案，预算 {budget}"}
@@ -155,7 +146,7 @@ order:
       who: *director
       within: [{n: 5, unit: workday}]
       basis: *five
-      answers: [{answer: submit, label: 按计划实施，记入项目清单, said: 已定计划}]
+      answers: [{answer: submit, label: 按计划实施，记入项目清单, means: done, said: 已定计划}]
   - {name: listed, enter: {register: 项目清单, fields: [matter, community, scheme, budget, owner, finish], state: 实施中, otherwise: 已中止}}
   - name: work
     side:
@@ -169,9 +160,9 @@ order:
               due: finish
               basis: {text: 本区设定：按计划的日期, tag: D}
               answers:
-                - {answer: done, label: 已完工，申请验收, said: 已完工, attachment: true, then: inspect}
-                - {answer: slip, label: 不能按期完工，重定日期, said: 改期, opinion: true, then: plan}
-                - {answer: change, label: 要超预算或者办不下去，重新议定, said: 重新议定, opinion: true, danger: true, then: shortlist}
+                - {answer: done, label: 已完工，申请验收, means: done, said: 已完工, attachment: true, then: inspect}
+                - {answer: slip, label: 不能按期完工，重定日期, means: done, said: 改期, opinion: true, then: plan}
+                - {answer: change, label: 要超预算或者办不下去，重新议定, means: done, said: 重新议定, opinion: true, danger: true, then: shortlist}
       - do:
           - name: quarters
             every:
@@ -187,7 +178,7 @@ order:
                     who: *director
                     within: [{n: 5, unit: workday}]
                     basis: *five
-                    answers: [{answer: publish, label: 已张贴，上传照片, said: 已公开, attachment: true}]
+                    answers: [{answer: publish, label: 已张贴，上传照片, means: done, said: 已公开, attachment: true}]
   - name: inspect
     ask:
       title: 验收
@@ -197,8 +188,8 @@ order:
       within: [{n: 10, unit: workday}]
       basis: &ten {text: 本区设定：10 个工作日, tag: D}
       answers:
-        - {answer: agree, label: 合格，上传验收单, said: 验收合格, attachment: true}
-        - {answer: object, label: 不合格，限期整改, said: 验收不合格, opinion: true, danger: true, then: plan}
+        - {answer: agree, label: 合格，上传验收单, means: consent, said: 验收合格, attachment: true}
+        - {answer: object, label: 不合格，限期整改, means: return, said: 验收不合格, opinion: true, danger: true, then: plan}
   - name: claim
     ask:
       title: 申请报销
@@ -207,7 +198,7 @@ order:
       who: *director
       within: [{n: 5, unit: workday}]
       basis: *five
-      answers: [{answer: submit, label: 提交票据，送两方签字, said: 已申请报销, attachment: true}]
+      answers: [{answer: submit, label: 提交票据，送两方签字, means: done, said: 已申请报销, attachment: true}]
   - {name: overspent, when: [{of: spent, share: {num: 1, den: 1, strict: true, of: budget}}], go: excess}
   - name: witness_signs
     ask:
@@ -218,8 +209,8 @@ order:
       within: [{n: 3, unit: workday}]
       basis: &two {text: 本区设定：报销须两方签字，各 3 个工作日, tag: D}
       answers:
-        - {answer: agree, label: 属实，送街道签字, said: 已签字}
-        - &wrong {answer: object, label: 票据不符，请社区重报, said: 票据不符, opinion: true, danger: true, then: claim}
+        - {answer: agree, label: 属实，送街道签字, means: consent, said: 已签字}
+        - &wrong {answer: object, label: 票据不符，请社区重报, means: return, said: 票据不符, opinion: true, danger: true, then: claim}
   - name: head_signs
     ask:
       title: 街道签字
@@ -229,7 +220,7 @@ order:
       above: *office
       within: [{n: 3, unit: workday}]
       basis: *two
-      answers: [{answer: agree, label: 同意支付, said: 同意支付}, *wrong]
+      answers: [{answer: agree, label: 同意支付, means: consent, said: 同意支付}, *wrong]
   - name: pay
     ask:
       title: 支付
@@ -238,11 +229,10 @@ order:
       who: *party
       within: [{n: 5, unit: workday}]
       basis: *five
-      binding: true
-      answers: [{answer: paid, label: 已支付，公开账目, said: 已支付, attachment: true}]
+      answers: [{answer: paid, label: 已支付，公开账目, means: done, said: 已支付, attachment: true, pays: true}]
   - {name: struck, enter: {register: 项目清单, fields: [matter, community, scheme, budget, owner, finish, spent], state: 已销号}}
   - name: account
-    show: {title: "惠民资金使用情况：{matter}", text: "项目已验收合格。预算 {budget}，实际支出 {spent}。明细：{items}", for: *fifteen, basis: *open}
+    show: {title: "惠民资金使用情况：{matter}", text: "项目已验收合格。预算 {budget}，实际支出 {spent}。明细：{items}", for: *fifteen, basis: *open, signed: *host}
   - name: audit
     ask:
       title: 绩效评价
@@ -253,8 +243,8 @@ order:
       within: [{n: 10, unit: workday}]
       basis: *ten
       answers:
-        - {answer: sound, label: 没有发现问题，办结, said: 没有发现问题}
-        - {answer: referred, label: 发现问题，已移交审计，办结, said: 发现问题，已移交审计, opinion: true, danger: true}
+        - {answer: sound, label: 没有发现问题，办结, means: done, said: 没有发现问题}
+        - {answer: referred, label: 发现问题，已移交审计，办结, means: done, said: 发现问题，已移交审计, opinion: true, danger: true}
   - {name: done, end: {state: completed, text: "已支付 {spent}并公开；绩效评价：{audit}"}}
   - name: inquorate
     ask:
@@ -265,8 +255,8 @@ order:
       within: [{n: 5, unit: workday}]
       basis: *five
       answers:
-        - {answer: convene, label: 另定日期，重新召集, said: 重新召集, then: convene}
-        - {answer: rethink, label: 交两委重新研究, said: 重新研究, opinion: true, then: shortlist}
+        - {answer: convene, label: 另定日期，重新召集, means: done, said: 重新召集, then: convene}
+        - {answer: rethink, label: 交两委重新研究, means: done, said: 重新研究, opinion: true, then: shortlist}
   - name: defeat
     show:
       title: "{body}表决结果：{matter}"
@@ -283,7 +273,7 @@ order:
       within: [{n: 5, unit: workday}]
       basis: *five
       answers:
-        - {answer: cut, label: 请社区在预算内重报, said: 在预算内重报, opinion: true, then: claim}
-        - {answer: decide, label: 请社区重新议定预算, said: 重新议定, opinion: true, then: shortlist}
+        - {answer: cut, label: 请社区在预算内重报, means: return, said: 在预算内重报, opinion: true, then: claim}
+        - {answer: decide, label: 请社区重新议定预算, means: return, said: 重新议定, opinion: true, then: shortlist}
   - {name: dropped, end: {state: rejected, text: 社区不再办这个项目}}
   - {name: refused, end: {state: refused, text: 额度已用完，或者不属于惠民资金的用途}}

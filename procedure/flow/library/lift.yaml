@@ -1,5 +1,5 @@
 # 既有住宅加装电梯. The Civil Code fixes the owners' vote, which is a linked case. The display, the joint review and its bureaus are local.
-format: 2
+format: 6
 name: 既有住宅加装电梯
 summary: 业主申请加装电梯：本单元业主表决，方案公示，三个部门联合审查，施工后验收、登记。
 duration: 到联合审查约 3 个月；施工按进度
@@ -16,7 +16,7 @@ form:
   - name: proposer
     title: 业主代表的姓名和房号
     type: text
-    only: &staff [screen, supply, mediate, revise, structure, equipment, site, works, handover, licence]
+    only: &staff [screen, mediate, structure, equipment, site, works, handover, licence]
   - {name: phone, title: 联系电话, type: phone, only: *staff}
   - {name: footprint, title: 新增建筑面积, type: number, places: 2, unit: 平方米, least: 1, most: 100000}
   - {name: cost, title: 工程预算, type: money, least: 1}
@@ -37,8 +37,8 @@ order:
       within: &five [{n: 5, unit: workday}]
       basis: &suggested {text: 模板建议：5 个工作日, tag: D}
       answers:
-        - {answer: accept, label: 受理，组织业主表决, said: 已受理}
-        - {answer: more, label: 一次告知要补的材料, said: 请补正, opinion: true, told: true, then: supply}
+        - {answer: accept, label: 受理，组织业主表决, means: done, said: 已受理}
+      supplement: {within: &month [{n: 30, unit: day}]}
   - name: vote
     open:
       kind: consent
@@ -66,9 +66,9 @@ order:
       within: &ten [{n: 10, unit: workday}]
       basis: &later {text: 模板建议：10 个工作日, tag: D}
       answers:
-        - {answer: settled, label: 已协商一致或者异议不成立, said: 异议已处理, opinion: true}
-        - {answer: change, label: 请业主修改方案, said: 修改方案, opinion: true, told: true, then: supply}
-        - {answer: object, label: 调解不成，不再报审, said: 调解不成, opinion: true, danger: true, told: true, then: unsettled}
+        - {answer: settled, label: 已协商一致或者异议不成立, means: done, said: 异议已处理, opinion: true}
+        - {answer: object, label: 调解不成，不再报审, means: refusal, said: 调解不成, opinion: true, danger: true, told: true, then: unsettled}
+      supplement: {label: 请业主修改方案, within: *month, then: screen}
   - name: joint
     side:
       - do:
@@ -82,9 +82,9 @@ order:
               within: *ten
               basis: &joint {text: 地方办事指南（sywbbg.cn）：联合审查 10 个工作日。期限和参加的部门请按本地规定调整, tag: X}
               answers: &review
-                - {answer: agree, label: 同意}
-                - {answer: change, label: 请业主修改图纸或方案, said: 要求修改, opinion: true, told: true, skips_form: true, then: revise}
-                - {answer: object, label: 不具备加装条件, opinion: true, danger: true, told: true, skips_form: true, then: rejected}
+                - {answer: agree, label: 同意, means: consent}
+                - {answer: object, label: 不具备加装条件, means: refusal, opinion: true, danger: true, told: true, skips_form: true, then: rejected}
+              supplement: &revise {label: 请业主修改图纸或方案, within: *month}
       - do:
           - name: equipment
             ask:
@@ -96,6 +96,7 @@ order:
               within: *ten
               basis: *joint
               answers: *review
+              supplement: *revise
       - do:
           - name: site
             ask:
@@ -107,6 +108,7 @@ order:
               within: *ten
               basis: *joint
               answers: *review
+              supplement: *revise
   - {name: opinion, issue: {title: 加装电梯联合审查意见书, to: "{building}业主", text: "经联合审查，同意按公示的方案加装电梯，新增建筑面积 {footprint}。\n结构和消防：{structure_terms}\n电梯设备：{equipment_terms}\n占道、绿化和管线：{site_terms}\n竣工后须经验收并办理使用登记。", signed: "{structure.unit}", applicant: true}}
   - {name: running, phase: 联合审查已同意，可以施工}
   - name: works
@@ -118,8 +120,8 @@ order:
       undated: 按施工进度
       basis: {text: 模板建议：工期由业主和施工单位约定, tag: D}
       answers:
-        - {answer: done, label: 已完工，申请验收, said: 已完工, attachment: true}
-        - {answer: drop, label: 业主不再加装, opinion: true, then: dropped}
+        - {answer: done, label: 已完工，申请验收, means: done, said: 已完工, attachment: true}
+        - {answer: drop, label: 业主不再加装, means: done, opinion: true, then: dropped}
   - name: handover
     ask:
       title: 监督竣工验收
@@ -130,8 +132,8 @@ order:
       within: *ten
       basis: *later
       answers:
-        - {answer: agree, label: 验收合格, attachment: true}
-        - {answer: object, label: 不合格，整改后再验, said: 验收不合格, opinion: true, danger: true, told: true, then: works}
+        - {answer: agree, label: 验收合格, means: consent, attachment: true}
+        - {answer: object, label: 不合格，整改后再验, means: return, said: 验收不合格, opinion: true, danger: true, told: true, then: works}
   - name: licence
     ask:
       title: 使用登记
@@ -141,32 +143,10 @@ order:
       above: *government
       within: *ten
       basis: *later
-      answers: [{answer: done, label: 已登记}]
+      answers: [{answer: done, label: 已登记, means: done}]
   - {name: listed, enter: {register: 加装电梯, fields: [building, community, footprint, cost, licence_no], state: 已投用, readers: case, key: case}}
   - {name: done, end: {state: completed, text: 电梯已验收并办理使用登记}}
-  - name: supply
-    ask:
-      title: 补齐材料
-      segment: 表决
-      does: 补齐材料或者修改方案；业主可以自己改，也可以请社区代办
-      who: *director
-      within: &month [{n: 30, unit: day}]
-      basis: &long {text: 模板建议：30 日。方案、面积或预算改了的，重新表决或者公示, tag: D}
-      corrects: true
-      answers:
-        - {answer: submit, label: 已补齐, said: 已补正, resident: 提交补正, then: screen}
-        - &drop {answer: drop, label: 业主不再加装, opinion: true, skips_form: true, then: dropped}
-  - name: revise
-    ask:
-      title: 按审查意见修改
-      segment: 联合审查
-      does: 修改图纸或方案；业主可以自己改，也可以请社区代办
-      who: *director
-      within: *month
-      basis: *long
-      corrects: true
-      answers: [{answer: submit, label: 已修改，再报审查, said: 已修改, resident: 提交修改, then: joint}, *drop]
   - {name: dropped, end: {state: withdrawn, text: 业主不再加装}}
   - {name: lost, end: {state: rejected, text: 业主表决没有达到民法典第二百七十八条的比例}}
   - {name: unsettled, end: {state: rejected, text: 异议调解不成；可以继续协商或者依法起诉}}
-  - {name: rejected, end: {state: rejected, text: 联合审查认为不具备加装条件}}
+  - {name: rejected, end: {state: rejected, text: 联合审查认为不具备加装条件, letter: {to: "{building}业主"}}}

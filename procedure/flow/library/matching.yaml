@@ -1,6 +1,6 @@
 # 三个清单对接: one need finds its resources and becomes a project. It stands under one name in all three registers. No law fixes
 # these periods.
-format: 1
+format: 6
 name: 三个清单对接
 summary: 社区报一项需求，街道找到资源，双方确认后立项，办完由居民评价并销号。
 duration: 约 15 个工作日立项；实施按计划
@@ -35,8 +35,8 @@ order:
       within: [{n: 3, unit: workday}]
       basis: &three {text: 本区设定：3 个工作日, tag: D}
       answers:
-        - {answer: accept, label: 属实，记入需求清单, said: 记入需求清单}
-        - {answer: refuse, label: 重复或者不属实，不记入, said: 不记入, opinion: true, danger: true, then: refused}
+        - {answer: accept, label: 属实，记入需求清单, means: consent, said: 记入需求清单}
+        - {answer: refuse, label: 重复或者不属实，不记入, means: refusal, said: 不记入, opinion: true, danger: true, then: refused}
   - {name: need_open, enter: {register: 需求清单, fields: &need [matter, community, needs, people, urgency, source], state: 待对接}}
   - name: match
     ask:
@@ -47,10 +47,10 @@ order:
       within: [{n: 2, unit: workday, when: [{of: urgency, is: [急需]}]}, {n: 5, unit: workday}]
       basis: {text: 本区设定：5 个工作日，急需的 2 个工作日, tag: D}
       answers:
-        - &found {answer: found, label: 驻区单位已认领，登记资源, said: 驻区单位认领, opinion: true, then: resource}
-        - &department {answer: department, label: 请部门认领…, said: 请部门认领, names: {as: claimant, role: department.clerk}, then: claim}
-        - {answer: up, label: 没有单位认领，上报区里, said: 上报区里, opinion: true, then: escalate}
-        - &elsewhere {answer: elsewhere, label: 改用惠民资金或者购买服务，另行办理, said: 另行办理, opinion: true, then: referred}
+        - &found {answer: found, label: 驻区单位已认领，登记资源, means: done, said: 驻区单位认领, opinion: true, then: resource}
+        - &department {answer: department, label: 请部门认领…, means: done, said: 请部门认领, names: {as: claimant, role: department.clerk}, then: claim}
+        - {answer: up, label: 没有单位认领，上报区里, means: done, said: 上报区里, opinion: true, then: escalate}
+        - &elsewhere {answer: elsewhere, label: 改用惠民资金或者购买服务，另行办理, means: done, said: 另行办理, opinion: true, then: referred}
   - name: claim
     ask:
       title: 部门认领
@@ -60,8 +60,8 @@ order:
       within: [{n: 5, unit: workday}]
       basis: &both {text: 本区设定：认领须双方确认，各 5 个工作日, tag: D}
       answers:
-        - {answer: agree, label: 认领，写明能提供什么, said: 已认领, opinion: true}
-        - {answer: object, label: 不能认领，请街道另找, said: 不能认领, opinion: true, danger: true, then: match}
+        - {answer: agree, label: 认领，写明能提供什么, means: consent, said: 已认领, opinion: true}
+        - {answer: object, label: 不能认领，请街道另找, means: return, said: 不能认领, opinion: true, danger: true, then: match}
       silence: match
   - name: resource
     ask:
@@ -71,7 +71,7 @@ order:
       who: *party
       within: [{n: 3, unit: workday}]
       basis: *three
-      answers: [{answer: submit, label: 记入资源清单，请社区确认, said: 已登记资源}]
+      answers: [{answer: submit, label: 记入资源清单，请社区确认, means: done, said: 已登记资源}]
   - {name: resource_open, enter: {register: 资源清单, fields: &resource [matter, community, provider, sort, offers], state: 待对接}}
   - name: confirm
     ask:
@@ -82,8 +82,8 @@ order:
       within: [{n: 5, unit: workday}]
       basis: *both
       answers:
-        - {answer: agree, label: 合用，接着立项, said: 已确认}
-        - {answer: object, label: 不合用，请街道另找, said: 不合用, opinion: true, danger: true, then: match}
+        - {answer: agree, label: 合用，接着立项, means: consent, said: 已确认}
+        - {answer: object, label: 不合用，请街道另找, means: return, said: 不合用, opinion: true, danger: true, then: match}
   - name: plan
     ask:
       title: 立项
@@ -92,7 +92,7 @@ order:
       who: *director
       within: [{n: 5, unit: workday}]
       basis: &five {text: 本区设定：5 个工作日, tag: D}
-      answers: [{answer: submit, label: 立项，记入项目清单, said: 已立项}]
+      answers: [{answer: submit, label: 立项，记入项目清单, means: done, said: 已立项}]
   - {name: need_taken, enter: {register: 需求清单, fields: *need, state: 实施中, otherwise: 待对接}}
   - {name: resource_taken, enter: {register: 资源清单, fields: *resource, state: 实施中, otherwise: 待对接}}
   - {name: listed, enter: {register: 项目清单, fields: &row [matter, community, scheme, funding, owner, finish], state: 实施中, otherwise: 已中止}}
@@ -106,9 +106,9 @@ order:
       due: finish
       basis: {text: 本区设定：按立项时定的日期, tag: D}
       answers:
-        - {answer: done, label: 已办完，上传凭据，申请销号, said: 已办完, attachment: true}
-        - {answer: slip, label: 不能按期办完，重定日期, said: 改期, opinion: true, then: plan}
-        - {answer: stop, label: 资源落空，请街道重新对接, said: 资源落空, opinion: true, danger: true, then: match}
+        - {answer: done, label: 已办完，上传凭据，申请销号, means: done, said: 已办完, attachment: true}
+        - {answer: slip, label: 不能按期办完，重定日期, means: done, said: 改期, opinion: true, then: plan}
+        - {answer: stop, label: 资源落空，请街道重新对接, means: done, said: 资源落空, opinion: true, danger: true, then: match}
   - name: strike
     ask:
       title: 回访销号
@@ -118,9 +118,9 @@ order:
       within: [{n: 5, unit: workday}]
       basis: *five
       answers:
-        - {answer: satisfied, label: 居民满意，销号并公开, said: 满意}
-        - {answer: fair, label: 居民基本满意，销号并公开, said: 基本满意}
-        - {answer: dissatisfied, label: 没有办好，请社区整改, said: 不满意, opinion: true, danger: true, then: plan}
+        - {answer: satisfied, label: 居民满意，销号并公开, means: done, said: 满意}
+        - {answer: fair, label: 居民基本满意，销号并公开, means: done, said: 基本满意}
+        - {answer: dissatisfied, label: 没有办好，请社区整改, means: return, said: 不满意, opinion: true, danger: true, then: plan}
   - {name: need_met, enter: {register: 需求清单, fields: *need, state: 已销号}}
   - {name: resource_used, enter: {register: 资源清单, fields: *resource, state: 已销号}}
   - {name: struck, enter: {register: 项目清单, fields: *row, state: 已销号}}
@@ -144,7 +144,7 @@ order:
         - *department
         - {<<: *found, label: 驻区单位已认领，请街道登记}
         - *elsewhere
-        - {answer: unmet, label: 暂时办不了，留在需求清单, said: 暂时办不了, opinion: true, danger: true, then: unmet}
+        - {answer: unmet, label: 暂时办不了，留在需求清单, means: refusal, said: 暂时办不了, opinion: true, danger: true, then: unmet}
   - {name: referred, end: {state: completed, text: 没有合用的资源，改用惠民资金或者购买服务，须另行发起}}
   - {name: unmet, end: {state: rejected, text: 暂时没有资源，需求留在清单上}}
   - {name: refused, end: {state: refused, text: 没有记入需求清单}}

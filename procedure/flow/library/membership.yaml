@@ -1,6 +1,6 @@
 # 发展党员, by 中国共产党发展党员工作细则 (2014), read in excerpts. It fixes the periods and both majorities, which are of all who may vote,
 # not of those present. Nothing is published.
-format: 2
+format: 6
 name: 发展党员
 summary: 从入党申请到转正：谈话、培养一年、政审预审、支部大会、党工委审批、预备期一年。
 duration: 至少 2 年
@@ -38,7 +38,7 @@ order:
       who: &secretary {role: party.secretary, at: initiator}
       within: [{n: 1, unit: month, fixed: true}]
       basis: {text: 发展党员工作细则：收到入党申请书后 1 个月内派人谈话, tag: X}
-      answers: [{answer: done, label: 已谈话, attachment: true}]
+      answers: [{answer: done, label: 已谈话, means: done, attachment: true}]
   - name: activist
     ask:
       title: 确定积极分子
@@ -48,8 +48,8 @@ order:
       undated: 条件成熟时研究
       basis: {text: 发展党员工作细则：支委会研究决定，报上级党委备案，指定一至两名正式党员作培养联系人, tag: X}
       answers:
-        - {answer: chosen, label: 确定为积极分子，指定联系人, said: 确定为积极分子, names: {as: mentors, role: own.community.正式党员, people: 2, title: 培养联系人}}
-        - &drop {answer: drop, label: 不再培养, opinion: true, danger: true, skips_form: true, then: dropped}
+        - {answer: chosen, label: 确定为积极分子，指定联系人, means: done, said: 确定为积极分子, names: {as: mentors, role: own.community.正式党员, people: 2, title: 培养联系人}}
+        - &drop {answer: drop, label: 不再培养, means: refusal, opinion: true, danger: true, skips_form: true, then: dropped}
   - {name: activist_filed, copy: {who: &committee {role: street.party, at: streets}, why: 入党积极分子备案}}
   - {name: first_half, wait: {title: 培养满半年, for: &half_year {n: 6, unit: month, fixed: true}, basis: &year {text: 发展党员工作细则：培养教育和考察一年以上，每半年考察一次, tag: X}}}
   - name: first_report
@@ -61,7 +61,7 @@ order:
       sign: collect
       within: &ten [{n: 10, unit: workday}]
       basis: &suggested {text: 模板建议：10 个工作日, tag: D}
-      answers: &report [{answer: report, label: 提交考察意见, said: 已考察, opinion: true}]
+      answers: &report [{answer: report, label: 提交考察意见, means: done, said: 已考察, opinion: true}]
   - {name: second_half, wait: {title: 再培养半年, for: *half_year, basis: *year}}
   - name: second_report
     ask: {title: 期满考察, segment: 培养, does: 提出能否列为发展对象的意见, who: *mentors, sign: collect, within: *ten, basis: *suggested, answers: *report}
@@ -74,8 +74,8 @@ order:
       within: &month [{n: 1, unit: month}]
       basis: &monthly {text: 模板建议：1 个月, tag: D}
       answers:
-        - {answer: chosen, label: 列为发展对象，确定两名介绍人, said: 列为发展对象, names: {as: sponsors, role: own.community.正式党员, least: 2, people: 2, title: 入党介绍人}}
-        - {answer: longer, label: 继续培养半年, opinion: true, then: second_half}
+        - {answer: chosen, label: 列为发展对象，确定两名介绍人, means: done, said: 列为发展对象, names: {as: sponsors, role: own.community.正式党员, least: 2, people: 2, title: 入党介绍人}}
+        - {answer: longer, label: 继续培养半年, means: done, opinion: true, then: second_half}
         - *drop
   - name: target_filed
     ask:
@@ -86,8 +86,8 @@ order:
       within: *ten
       basis: *suggested
       answers:
-        - {answer: agree, label: 同意备案}
-        - {answer: object, label: 请支部重新研究, said: 重新研究, opinion: true, danger: true, then: nominate}
+        - {answer: agree, label: 同意备案, means: consent}
+        - {answer: object, label: 请支部重新研究, means: return, said: 重新研究, opinion: true, danger: true, then: nominate}
   - name: vetting
     ask:
       title: 政审和培训
@@ -96,7 +96,7 @@ order:
       who: *secretary
       undated: 按函调和培训班的安排
       basis: {text: 发展党员工作细则：未经政治审查或者审查不合格的，不能发展入党, tag: X}
-      answers: [{answer: submit, label: 合格，报党工委预审, said: 报预审}, *drop]
+      answers: [{answer: submit, label: 合格，报党工委预审, means: done, said: 报预审}, *drop]
   - name: preview
     ask:
       title: 党工委预审
@@ -106,9 +106,9 @@ order:
       within: *month
       basis: *monthly
       answers:
-        - {answer: agree, label: 预审合格}
-        - {answer: more, label: 请支部补充材料, said: 补充材料, opinion: true, then: vetting}
-        - {answer: object, label: 预审不合格, opinion: true, danger: true, then: rejected}
+        - {answer: agree, label: 预审合格, means: consent}
+        - {answer: more, label: 请支部补充材料, means: return, said: 补充材料, opinion: true, then: vetting}
+        - {answer: object, label: 预审不合格, means: refusal, opinion: true, danger: true, then: rejected}
   - name: sponsor
     ask:
       title: 介绍人意见
@@ -118,7 +118,7 @@ order:
       sign: collect
       within: [{n: 5, unit: workday}]
       basis: {text: 模板建议：5 个工作日, tag: D}
-      answers: [{answer: report, label: 提交意见, said: 已写意见, opinion: true}]
+      answers: [{answer: report, label: 提交意见, means: done, said: 已写意见, opinion: true}]
   - name: admit
     ask:
       title: 接收预备党员的大会
@@ -127,7 +127,7 @@ order:
       who: *secretary
       within: [{n: 21, unit: day}]
       basis: {text: 发展党员工作细则：到会和赞成的都须超过应到会有表决权人数的半数；一般在预审后 1 个月内开会，21 日为模板建议, tag: X}
-      answers: &count [{answer: submit, label: 登记人数，由系统判定结果, said: 已登记, attachment: true}]
+      answers: &count [{answer: submit, label: 登记人数，由系统判定结果, means: done, said: 已登记, attachment: true}]
   - {name: few_attending, when: [{of: attending, share: &over_half {num: 1, den: 2, strict: true, of: entitled}, not: true, fixed: true}], go: admit}
   - {name: few_in_favour, when: [{of: in_favour, share: *over_half, not: true, fixed: true}], go: defeated}
   - name: ratify
@@ -139,17 +139,17 @@ order:
       within: &quarter [{n: 3, unit: month, fixed: true}]
       basis: &approval {text: 发展党员工作细则：党委在 3 个月内审批, tag: X}
       answers:
-        - {answer: agree, label: 批准为预备党员, said: 已批准, attachment: true}
-        - {answer: object, label: 不批准, opinion: true, danger: true, then: rejected}
+        - {answer: agree, label: 批准为预备党员, means: consent, said: 已批准, attachment: true}
+        - {answer: object, label: 不批准, means: refusal, opinion: true, danger: true, then: rejected}
   - {name: reply, issue: {title: 关于接收预备党员的批复, to: "{case.host}党组织", text: "经讨论，批准{candidate}为中共预备党员。预备期一年，自{admitted_on}起，至{probation_ends}止。", signed: "{ratify.unit}党工委"}}
   - {name: to_organisation, copy: {who: {role: organisation, at: district}, why: 接收预备党员备案}}
   - {name: running, phase: "已接收为预备党员，预备期至{probation_ends}"}
   - name: oath
-    ask: {title: 入党宣誓, segment: 预备期, does: 编入党小组，组织入党宣誓, who: *secretary, within: *month, basis: *monthly, answers: [{answer: done, label: 已宣誓}]}
+    ask: {title: 入党宣誓, segment: 预备期, does: 编入党小组，组织入党宣誓, who: *secretary, within: *month, basis: *monthly, answers: [{answer: done, label: 已宣誓, means: done}]}
   - {name: probation, wait: {title: 预备期满, until: probation_ends, basis: {text: 发展党员工作细则：预备期一年，从支部大会通过之日算起, tag: X}}}
   - name: prolong
     when: &extended [{of: ratify_full, is: [extend]}]
-    ask: {title: 告知延长预备期, segment: 转正, does: 同本人谈话；预备期只能延长一次, who: *secretary, within: *ten, basis: *suggested, answers: [{answer: done, label: 已谈话}]}
+    ask: {title: 告知延长预备期, segment: 转正, does: 同本人谈话；预备期只能延长一次, who: *secretary, within: *ten, basis: *suggested, answers: [{answer: done, label: 已谈话, means: done}]}
   - {name: prolonged, when: *extended, wait: {title: 延长的预备期满, until: prolonged_ends, basis: {text: 发展党员工作细则：可以延长一次，不少于半年，不超过一年, tag: X}}}
   - name: regular
     ask:
@@ -162,6 +162,16 @@ order:
       answers: *count
   - {name: few_attending_full, when: [{of: attending_full, share: &over_half_full {num: 1, den: 2, strict: true, of: entitled_full}, not: true, fixed: true}], go: regular}
   - {name: few_in_favour_full, when: [{of: in_favour_full, share: *over_half_full, not: true, fixed: true}], go: regular}
+  - name: prolonged_twice
+    when: [{of: motion, is: [延长预备期]}, {of: prolong, is: [done]}]
+    ask:
+      title: 不能再延长预备期
+      segment: 转正
+      does: 预备期只能延长一次，请重新讨论转正或者取消资格
+      who: *secretary
+      within: *ten
+      basis: {text: 发展党员工作细则：预备期只能延长一次；10 个工作日为模板建议, tag: X}
+      answers: [{answer: again, label: 重新讨论, means: return, then: regular}]
   - name: ratify_full
     ask:
       title: 党工委审批转正
@@ -171,10 +181,10 @@ order:
       within: *quarter
       basis: *approval
       answers:
-        - {answer: agree, label: 批准转正, when: [{of: motion, is: [转为正式党员]}]}
-        - {answer: extend, label: 批准延长预备期, when: [{of: motion, is: [延长预备期]}, {of: prolong, is: [done], not: true}], then: prolong}
-        - {answer: cancel, label: 批准取消资格, opinion: true, danger: true, when: [{of: motion, is: [取消预备党员资格]}], then: cancelled}
-        - {answer: again, label: 请支部重新讨论, said: 重新讨论, opinion: true, then: regular}
+        - {answer: agree, label: 批准转正, means: consent, when: [{of: motion, is: [转为正式党员]}]}
+        - {answer: extend, label: 批准延长预备期, means: done, when: [{of: motion, is: [延长预备期]}], then: prolong}
+        - {answer: cancel, label: 批准取消资格, means: refusal, opinion: true, danger: true, when: [{of: motion, is: [取消预备党员资格]}], then: cancelled}
+        - {answer: again, label: 请支部重新讨论, means: return, said: 重新讨论, opinion: true, then: regular}
   - {name: full_reply, issue: {title: 关于预备党员转正的批复, to: "{case.host}党组织", text: "经讨论，批准{candidate}转为中共正式党员。请同本人谈话，在党员大会上宣布，并将入党材料归档。", signed: "{ratify_full.unit}党工委"}}
   - {name: done, end: {state: completed, text: 已转为正式党员}}
   - {name: cancelled, end: {state: rejected, text: 已取消预备党员资格}}

@@ -1,6 +1,6 @@
 # 结对共建: a community and one unit, from the agreement to its end, a year at a time. The unit has no account: the street records
 # what it says. No law fixes these periods.
-format: 1
+format: 6
 name: 结对共建
 summary: 社区党组织与一家机关或驻区单位的党组织结对，签协议、订计划，半年一检查，每年互相评价。
 duration: 备案约 1 个月；协议期 1 至 3 年
@@ -31,8 +31,8 @@ order:
       within: [{n: 5, unit: workday}]
       basis: &five {text: 本区设定：5 个工作日, tag: D}
       answers:
-        - {answer: agree, label: 双方愿意，请社区签协议, said: 同意结对}
-        - {answer: object, label: 不合适，不结对, said: 不结对, opinion: true, danger: true, then: rejected}
+        - {answer: agree, label: 双方愿意，请社区签协议, means: consent, said: 同意结对}
+        - {answer: object, label: 不合适，不结对, means: refusal, said: 不结对, opinion: true, danger: true, then: rejected}
   - name: agreement
     ask:
       title: 签订协议
@@ -42,9 +42,9 @@ order:
       within: [{n: 10, unit: workday}]
       basis: {text: 本区设定：10 个工作日；协议期 1 至 3 年, tag: D}
       answers:
-        - {answer: submit, label: 上传协议，报街道备案, said: 已签协议, attachment: true}
-        - {answer: abandon, label: 没有谈成，不结对, said: 没有谈成, opinion: true, danger: true, when: [{of: renewal, is: [renew], not: true}], then: rejected}
-        - {answer: expire, label: 续签没有谈成，解除结对, said: 没有续签, opinion: true, danger: true, when: [{of: renewal, is: [renew]}], then: parted}
+        - {answer: submit, label: 上传协议，报街道备案, means: done, said: 已签协议, attachment: true}
+        - {answer: abandon, label: 没有谈成，不结对, means: refusal, said: 没有谈成, opinion: true, danger: true, when: [{of: renewal, is: [renew], not: true}], then: rejected}
+        - {answer: expire, label: 续签没有谈成，解除结对, means: done, said: 没有续签, opinion: true, danger: true, when: [{of: renewal, is: [renew]}], then: parted}
   - name: record
     ask:
       title: 街道备案
@@ -53,10 +53,10 @@ order:
       who: *party
       within: [{n: 5, unit: workday}]
       basis: *five
-      answers: [{answer: agree, label: 备案，记入驻区单位台账, said: 已备案}]
+      answers: [{answer: agree, label: 备案，记入驻区单位台账, means: consent, said: 已备案}]
       back: [agreement]
   - {name: paired, enter: {register: 驻区单位, fields: [partner, sort, community, offers, owner, term, signed], state: 结对中, otherwise: 已中止}}
-  - {name: running, phase: "与{partner}结对中，协议期 {term}"}
+  - {name: running, unapproved: &voluntary 结对出于双方自愿，街道自己发起的不再报批, phase: "与{partner}结对中，协议期 {term}"}
   - name: plan
     ask:
       title: 年度计划
@@ -65,7 +65,7 @@ order:
       who: *secretary
       within: [{n: 10, unit: workday}]
       basis: &ten {text: 本区设定：10 个工作日, tag: D}
-      answers: [{answer: submit, label: 上传计划，开始共建, said: 已订计划, attachment: true}]
+      answers: [{answer: submit, label: 上传计划，开始共建, means: done, said: 已订计划, attachment: true}]
   - name: halves
     every:
       period: {n: 6, unit: month}
@@ -80,7 +80,7 @@ order:
             who: *secretary
             within: [{n: 10, unit: workday}]
             basis: *ten
-            answers: [{answer: report, label: 报告情况，请街道检查, said: 已报告, opinion: true}]
+            answers: [{answer: report, label: 报告情况，请街道检查, means: done, said: 已报告, opinion: true}]
         - name: check
           ask:
             title: 半年检查
@@ -90,9 +90,9 @@ order:
             within: [{n: 5, unit: workday}]
             basis: *five
             answers:
-              - {answer: keep, label: 按计划进行，继续共建, said: 正常}
-              - {answer: urged, label: 进展慢，已督促双方, said: 已督促, opinion: true}
-              - {answer: dissolve, label: 无法继续，提前解除结对, said: 提前解除, opinion: true, danger: true, then: parted}
+              - {answer: keep, label: 按计划进行，继续共建, means: done, said: 正常}
+              - {answer: urged, label: 进展慢，已督促双方, means: done, said: 已督促, opinion: true}
+              - {answer: dissolve, label: 无法继续，提前解除结对, means: done, said: 提前解除, opinion: true, danger: true, then: parted}
             back: [activities]
   - name: mutual
     side:
@@ -106,9 +106,9 @@ order:
               within: [{n: 10, unit: workday}]
               basis: *ten
               answers: &grades
-                - {answer: satisfied, label: 评为满意, said: 满意}
-                - {answer: fair, label: 评为基本满意, said: 基本满意}
-                - {answer: dissatisfied, label: 评为不满意，写明原因, said: 不满意, opinion: true}
+                - {answer: satisfied, label: 评为满意, means: done, said: 满意}
+                - {answer: fair, label: 评为基本满意, means: done, said: 基本满意}
+                - {answer: dissatisfied, label: 评为不满意，写明原因, means: done, said: 不满意, opinion: true}
               silence: next
       - do:
           - name: of_community
@@ -131,9 +131,9 @@ order:
       within: [{n: 10, unit: workday}]
       basis: *ten
       answers:
-        - {answer: dissolve, label: 不再继续，解除结对, said: 解除, opinion: true}
-        - {answer: keep, label: 协议没有到期，订下一年的计划, said: 继续, when: [{of: term, is: [2 年, 3 年]}], then: plan}
-        - {answer: renew, label: 协议到期，续签, said: 续签, then: agreement}
+        - {answer: dissolve, label: 不再继续，解除结对, means: done, said: 解除, opinion: true}
+        - {answer: keep, label: 协议没有到期，订下一年的计划, means: done, said: 继续, when: [{of: term, is: [2 年, 3 年]}], then: plan}
+        - {answer: renew, label: 协议到期，续签, means: done, said: 续签, then: agreement}
   - {name: parted, enter: {register: 驻区单位, fields: [partner, sort, community], state: 已解除}}
-  - {name: done, end: {state: completed, text: "与{partner}的结对已解除"}}
+  - {name: done, unapproved: *voluntary, end: {state: completed, text: "与{partner}的结对已解除"}}
   - {name: rejected, end: {state: rejected, text: 没有结成对子}}

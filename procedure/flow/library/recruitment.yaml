@@ -1,6 +1,6 @@
 # 社区工作者招录: one round of a street, which the district conducts. The case holds numbers and dates; applications, marks and medical
 # findings stay outside. Only those who are to be hired are named, in the order of their numbers.
-format: 1
+format: 6
 name: 社区工作者招录
 summary: 街道报需求，区里核岗、公告、考试、考察、公示后聘用，培训后到社区上岗。
 duration: 到上岗约 3 至 4 个月，试用期不超过 6 个月
@@ -36,8 +36,8 @@ order:
       within: [{n: 10, unit: workday}]
       basis: {text: 配备标准以本区的规定为准，可参考每万名居民 18 人；10 个工作日为本区设定, tag: M}
       answers:
-        - {answer: agree, label: 核定人数，准备公告, said: 已核岗}
-        - {answer: object, label: 没有空缺，不招录, said: 不招录, opinion: true, danger: true, then: rejected}
+        - {answer: agree, label: 核定人数，准备公告, means: consent, said: 已核岗}
+        - {answer: object, label: 没有空缺，不招录, means: refusal, said: 不招录, opinion: true, danger: true, then: rejected}
   - {name: to_organisation, copy: {who: {role: organisation, at: district}, why: "{batch}核定招录 {posts} 人"}}
   - name: announce
     ask:
@@ -48,8 +48,8 @@ order:
       within: [{n: 5, unit: workday}]
       basis: &five {text: 本区设定：5 个工作日, tag: D}
       answers:
-        - {answer: publish, label: 发布公告，开始报名, said: 已发布, when: [{of: posts, at_least: 1}]}
-        - {answer: none, label: 没有名额，不招录, said: 不招录, opinion: true, danger: true, when: [{of: posts, at_least: 1, not: true}], then: rejected}
+        - {answer: publish, label: 发布公告，开始报名, means: done, said: 已发布, when: [{of: posts, at_least: 1}]}
+        - {answer: none, label: 没有名额，不招录, means: refusal, said: 不招录, opinion: true, danger: true, when: [{of: posts, at_least: 1, not: true}], then: rejected}
   - name: call
     show:
       title: "{batch}社区工作者招录公告"
@@ -65,7 +65,7 @@ order:
       who: *office
       within: [{n: 2, unit: workday}]
       basis: {text: 本区设定：2 个工作日, tag: D}
-      answers: [{answer: submit, label: 已告知本人，开始接受申诉, said: 已初审}]
+      answers: [{answer: submit, label: 已告知本人，开始接受申诉, means: done, said: 已初审}]
   - {name: appeal_time, wait: {title: 初审的申诉期届满, for: {n: 1, unit: workday}, basis: {text: 本区设定：申诉期 1 个工作日, tag: D}}}
   - name: appeals
     ask:
@@ -76,10 +76,10 @@ order:
       within: [{n: 2, unit: workday}]
       basis: {text: 本区设定：2 个工作日, tag: D}
       answers:
-        - {answer: agree, label: 没有申诉或者都已答复，安排笔试, said: 开考, when: [{of: admitted, at_least: 1}]}
-        - {answer: upheld, label: 申诉成立，更正初审结果, said: 申诉成立, opinion: true, then: screen}
-        - {answer: again, label: 人数不够，重新公告, said: 重新公告, opinion: true, then: announce}
-        - {answer: cancel, label: 人数不够，公告取消招录, said: 取消招录, opinion: true, danger: true, then: cancellation}
+        - {answer: agree, label: 没有申诉或者都已答复，安排笔试, means: done, said: 开考, when: [{of: admitted, at_least: 1}]}
+        - {answer: upheld, label: 申诉成立，更正初审结果, means: return, said: 申诉成立, opinion: true, then: screen}
+        - {answer: again, label: 人数不够，重新公告, means: return, said: 重新公告, opinion: true, then: announce}
+        - {answer: cancel, label: 人数不够，公告取消招录, means: refusal, said: 取消招录, opinion: true, danger: true, then: cancellation}
   - name: schedule
     ask:
       title: 安排笔试
@@ -88,7 +88,7 @@ order:
       who: *office
       within: [{n: 5, unit: workday}]
       basis: *five
-      answers: [{answer: submit, label: 定下日期，已通知考生, said: 已安排笔试}]
+      answers: [{answer: submit, label: 定下日期，已通知考生, means: done, said: 已安排笔试}]
   - {name: until_exam, wait: {title: 笔试的日子, until: exam_day, basis: &told {text: 本区设定：按通知考生的日期, tag: D}}}
   - name: exam
     ask:
@@ -99,8 +99,8 @@ order:
       within: [{n: 10, unit: workday}]
       basis: &ten {text: 本区设定：10 个工作日, tag: D}
       answers:
-        - {answer: done, label: 成绩已告知，进入资格复审, said: 笔试结束}
-        - &nobody {answer: nobody, label: 整批没有一人合格，公告终止招录, said: 终止招录, opinion: true, danger: true, then: cancellation}
+        - {answer: done, label: 成绩已告知，进入资格复审, means: done, said: 笔试结束}
+        - &nobody {answer: nobody, label: 整批没有一人合格，公告终止招录, means: refusal, said: 终止招录, opinion: true, danger: true, then: cancellation}
   - name: recheck
     ask:
       title: 资格复审
@@ -109,7 +109,7 @@ order:
       who: *office
       within: [{n: 5, unit: workday}]
       basis: {text: 各地一般按 1 比 3 进入面试，以公告为准；5 个工作日为本区设定, tag: X}
-      answers: [{answer: submit, label: 复审结束，已通知面试, said: 已复审}]
+      answers: [{answer: submit, label: 复审结束，已通知面试, means: done, said: 已复审}]
   - {name: until_interview, wait: {title: 面试的日子, until: interview_day, basis: *told}}
   - name: interview
     ask:
@@ -119,7 +119,7 @@ order:
       who: *office
       within: [{n: 5, unit: workday}]
       basis: *five
-      answers: [{answer: done, label: 成绩已告知，安排体检, said: 面试结束}, *nobody]
+      answers: [{answer: done, label: 成绩已告知，安排体检, means: done, said: 面试结束}, *nobody]
   - name: medical
     ask:
       title: 体检
@@ -128,7 +128,7 @@ order:
       who: *office
       within: [{n: 10, unit: workday}]
       basis: *ten
-      answers: [{answer: done, label: 体检结束，交街道考察, said: 体检结束}, *nobody]
+      answers: [{answer: done, label: 体检结束，交街道考察, means: done, said: 体检结束}, *nobody]
   - name: vetting
     ask:
       title: 考察政审
@@ -139,8 +139,8 @@ order:
       within: [{n: 10, unit: workday}]
       basis: *ten
       answers:
-        - {answer: done, label: 考察结束，报区里公示, said: 考察结束}
-        - &refill {answer: refill, label: 有人不合格或者放弃，递补后体检, said: 递补, opinion: true, then: medical}
+        - {answer: done, label: 考察结束，报区里公示, means: done, said: 考察结束}
+        - &refill {answer: refill, label: 有人不合格或者放弃，递补后体检, means: return, said: 递补, opinion: true, then: medical}
   - name: propose
     ask:
       title: 确定拟聘用人员
@@ -149,7 +149,7 @@ order:
       who: *office
       within: [{n: 5, unit: workday}]
       basis: *five
-      answers: [{answer: publish, label: 公示名单 7 日, said: 已确定名单}]
+      answers: [{answer: publish, label: 公示名单 7 日, means: done, said: 已确定名单}]
   - {name: none_chosen, when: [{of: chosen, at_least: 1, not: true}], go: shortfall}
   - name: proposed
     show:
@@ -158,6 +158,7 @@ order:
       text: "拟聘用 {chosen} 人。有异议的，请在公示期间向区委社会工作部反映。名单按准考证号排列：{list}"
       for: {n: 7, unit: day}
       basis: {text: 本区设定：公示 7 日, tag: D}
+      objections: objections
   - name: objections
     ask:
       title: 异议核查
@@ -167,10 +168,9 @@ order:
       within: [{n: 5, unit: workday}]
       basis: *five
       answers:
-        - {answer: none, label: 没有异议，办理聘用, said: 没有异议}
-        - {answer: unfounded, label: 反映不属实，办理聘用, said: 异议不成立, opinion: true}
+        - {answer: unfounded, label: 反映不属实，办理聘用, means: done, said: 异议不成立, opinion: true}
         - {<<: *refill, label: 反映属实，取消资格，递补后体检, said: 异议成立，递补, danger: true}
-        - {answer: shorten, label: 反映属实，不递补，重新公示, said: 异议成立，不递补, opinion: true, danger: true, then: propose}
+        - {answer: shorten, label: 反映属实，不递补，重新公示, means: return, said: 异议成立，不递补, opinion: true, danger: true, then: propose}
   - name: contract
     ask:
       title: 签订合同
@@ -179,7 +179,7 @@ order:
       who: *office
       within: [{n: 10, unit: workday}]
       basis: {text: 本区设定：区聘、街管、社区用，10 个工作日内办理, tag: D}
-      answers: [{answer: signed, label: 合同已签，交街道培训, said: 已聘用}]
+      answers: [{answer: signed, label: 合同已签，交街道培训, means: done, said: 已聘用}]
   - {name: hired, phase: "已聘用，试用至{trial_end}"}
   - name: training
     ask:
@@ -190,7 +190,7 @@ order:
       above: *head
       within: [{n: 10, unit: workday}]
       basis: *ten
-      answers: [{answer: done, label: 已培训，通知社区到岗, said: 已上岗, opinion: true}]
+      answers: [{answer: done, label: 已培训，通知社区到岗, means: done, said: 已上岗, opinion: true}]
   - {name: to_places, copy: {who: {role: community.director, at: communities}, why: "新招录的社区工作者到岗，试用至{trial_end}"}}
   - name: trial
     ask:
@@ -202,8 +202,8 @@ order:
       due: trial_end
       basis: {text: 本区设定：试用期按合同，不超过 6 个月, tag: D}
       answers:
-        - {answer: passed, label: 都合格，办结, said: 都合格}
-        - {answer: failed, label: 有人不合格，另按合同处理，办结, said: 有人不合格，另按合同处理, opinion: true}
+        - {answer: passed, label: 都合格，办结, means: done, said: 都合格}
+        - {answer: failed, label: 有人不合格，另按合同处理，办结, means: done, said: 有人不合格，另按合同处理, opinion: true}
   - {name: done, end: {state: completed, text: "招录结束，试用期考核：{trial}"}}
   - name: shortfall
     ask:

@@ -1,6 +1,6 @@
 # 我要报事: what a resident reports goes up from level to level while his own clock runs on. A complaint passes the levels by and goes to
 # the district's hotline. No national law fixes these periods: they are those of cities' rules, or product defaults.
-format: 5
+format: 6
 name: 我要报事
 summary: 居民反映的事，由网格、社区、街道、区逐级办理，限时答复，最后回访。
 duration: 自登记起 5 个工作日，紧急的 24 小时
@@ -61,8 +61,8 @@ order:
       within: [{n: 2, unit: hour}]
       basis: {text: 本区设定：2 小时内分派, tag: D}
       answers:
-        - {answer: sort, label: 确定类别和社区, said: 已确定类别和社区, revises: [topic, community], then: complaint}
-        - &refuse {answer: refuse, label: 不予受理，告知居民, said: 不予受理, opinion: true, danger: true, told: true, then: refused}
+        - {answer: sort, label: 确定类别和社区, means: done, said: 已确定类别和社区, revises: [topic, community], then: complaint}
+        - &refuse {answer: refuse, label: 不予受理，告知居民, means: refusal, said: 不予受理, opinion: true, danger: true, told: true, then: refused}
   - {name: complaint, when: [{of: topic, is: [投诉]}], go: dispatch}
   - {name: reopened, when: [{of: again, is: ["yes"]}], go: dispatch}
   - name: grid
@@ -75,10 +75,10 @@ order:
       within: [{n: 2, unit: hour, when: [{of: topic, is: [紧急]}]}, {n: 24, unit: hour}]
       basis: &matrix {text: 本区设定的分级分类时限, tag: D}
       answers:
-        - &solved {answer: solved, label: 已办好，答复居民, said: 已办好, opinion: true, told: true, then: replied}
-        - {answer: up, label: 办不了，上报社区, said: 上报社区, opinion: true}
-        - &revise {answer: revise, label: 类别或社区选错了，更正, said: 更正了类别或社区, opinion: true, revises: [topic, community], then: grid_revised}
-        - &join {answer: join, label: 与另一件是同一件事，并案, said: 并案办理, joins: true, when: &ordinary [{of: topic, is: [投诉], not: true}], then: grid}
+        - &solved {answer: solved, label: 已办好，答复居民, means: done, said: 已办好, opinion: true, told: true, then: replied}
+        - {answer: up, label: 办不了，上报社区, means: done, said: 上报社区, opinion: true}
+        - &revise {answer: revise, label: 类别或社区选错了，更正, means: done, said: 更正了类别或社区, opinion: true, revises: [topic, community], then: grid_revised}
+        - &join {answer: join, label: 与另一件是同一件事，并案, means: done, said: 并案办理, joins: true, when: &ordinary [{of: topic, is: [投诉], not: true}], then: grid}
       silence: next
   - name: local
     ask:
@@ -94,7 +94,7 @@ order:
       basis: *matrix
       answers:
         - *solved
-        - {answer: up, label: 办不了，上报街道, said: 上报街道, opinion: true}
+        - {answer: up, label: 办不了，上报街道, means: done, said: 上报街道, opinion: true}
         - {<<: *revise, then: local_revised}
         - {<<: *join, then: local}
       silence: next
@@ -112,15 +112,16 @@ order:
       basis: *matrix
       answers:
         - *solved
-        - {answer: up, label: 办不了，上报区里, said: 上报区里, opinion: true}
+        - {answer: up, label: 办不了，上报区里, means: done, said: 上报区里, opinion: true}
         - &longer
           answer: longer
           label: 申请延期
+          means: done
           opinion: true
           when: [{of: topic, is: [紧急], not: true}, {of: extension, is: [agree, object], not: true}]
           aside: true
           then: extension
-        - &lasting {answer: lasting, label: 长期问题，申请挂账, said: 申请挂账, opinion: true, when: [{of: topic, is: [紧急], not: true}], aside: true, then: holding}
+        - &lasting {answer: lasting, label: 长期问题，申请挂账, means: done, said: 申请挂账, opinion: true, when: [{of: topic, is: [紧急], not: true}], aside: true, then: holding}
         - {<<: *revise, then: street_revised}
         - {<<: *join, then: street}
       silence: next
@@ -135,8 +136,8 @@ order:
       within: [{n: 2, unit: hour}]
       basis: {text: 本区设定：2 小时内派单, tag: D}
       answers:
-        - &department {answer: assign, label: 派给部门…, said: 已派单, names: {as: handler, role: department.clerk}}
-        - &street {answer: assign_street, label: 派给街道…, said: 已派单, names: {as: handler, role: street.office}}
+        - &department {answer: assign, label: 派给部门…, means: done, said: 已派单, names: {as: handler, role: department.clerk}}
+        - &street {answer: assign_street, label: 派给街道…, means: done, said: 已派单, names: {as: handler, role: street.office}}
         - *refuse
         - {<<: *revise, then: dispatch}
         - {<<: *join, then: dispatch}
@@ -149,8 +150,8 @@ order:
       within: [{n: 1, unit: hour, when: *urgent}, {n: 1, unit: workday}]
       basis: {text: 本区设定：1 个工作日内签收或退单，紧急的 1 小时, tag: D}
       answers:
-        - {answer: sign, label: 签收, said: 已签收}
-        - {answer: decline, label: 退单，写明依据和建议的单位, said: 退单, opinion: true, danger: true, then: ruling}
+        - {answer: sign, label: 签收, means: done, said: 已签收}
+        - {answer: decline, label: 退单，写明依据和建议的单位, means: done, said: 退单, opinion: true, danger: true, then: ruling}
       silence: dispatch
       silence_when: *urgent
   - name: handle
@@ -175,11 +176,11 @@ order:
       within: [{n: 3, unit: day}]
       basis: {text: 本区设定：答复后 3 日内回访, tag: D}
       answers:
-        - {answer: satisfied, label: 已解决，居民满意, said: 满意, resident: 解决了，满意}
-        - {answer: explained, label: 要求超出规定，已解释, said: 已解释, opinion: true, told: true}
-        - {answer: unreached, label: 联系不上居民，已核实办理情况, said: 没有联系上，已核实, opinion: true}
-        - {answer: unsolved, label: 没有解决，重办, said: 重办, opinion: true, resident: 还没有解决, clocks: [{do: start, clock: total}], then: dispatch}
-  - {name: done, end: {state: completed, text: "已答复居民，回访：{callback}"}}
+        - {answer: satisfied, label: 已解决，居民满意, means: done, said: 满意, resident: 解决了，满意}
+        - {answer: explained, label: 要求超出规定，已解释, means: done, said: 已解释, opinion: true, told: true}
+        - {answer: unreached, label: 联系不上居民，已核实办理情况, means: done, said: 没有联系上，已核实, opinion: true}
+        - {answer: unsolved, label: 没有解决，重办, means: return, said: 重办, opinion: true, resident: 还没有解决, clocks: [{do: start, clock: total}], then: dispatch}
+  - {name: done, unapproved: 居民反映的问题只须办理和回访，不是审批, end: {state: completed, text: "已答复居民，回访：{callback}"}}
   - name: ruling
     ask:
       title: 裁定
@@ -190,7 +191,7 @@ order:
       within: [{n: 1, unit: hour, when: *urgent}, {n: 1, unit: workday}]
       basis: {text: 本区设定：裁定后不得再退单, tag: D}
       answers:
-        - {answer: uphold, label: 维持，由原单位办理, said: 仍由原单位办理, opinion: true, then: handle}
+        - {answer: uphold, label: 维持，由原单位办理, means: done, said: 仍由原单位办理, opinion: true, then: handle}
         - {<<: *department, label: 改派给部门…, said: 已改派, then: handle}
         - {<<: *street, label: 改派给街道…, said: 已改派, then: handle}
   - name: extension
@@ -205,12 +206,13 @@ order:
       answers:
         - answer: agree
           label: 同意延期，告知居民
+          means: consent
           said: 同意延期
           opinion: true
           told: true
           clocks: [{do: extend, clock: stage, by: {n: 5, unit: workday}}, {do: extend, clock: total, by: {n: 5, unit: workday}}]
           then: back
-        - {answer: object, label: 不同意，按原期限办理, said: 不同意延期, opinion: true, danger: true, then: back}
+        - {answer: object, label: 不同意，按原期限办理, means: refusal, said: 不同意延期, opinion: true, danger: true, then: back}
   - name: holding
     ask:
       title: 挂账审批
@@ -221,8 +223,8 @@ order:
       within: [{n: 1, unit: workday}]
       basis: &lasts {text: 本区设定：挂账的每 30 日报告一次进展, tag: D}
       answers:
-        - {answer: agree, label: 同意挂账，告知居民, said: 同意挂账, opinion: true, told: true, clocks: [{do: pause, clock: total, why: 解决挂账的长期问题}]}
-        - {answer: object, label: 不同意，按原期限办理, said: 不同意挂账, opinion: true, danger: true, then: back}
+        - {answer: agree, label: 同意挂账，告知居民, means: consent, said: 同意挂账, opinion: true, told: true, clocks: [{do: pause, clock: total, why: 解决挂账的长期问题}]}
+        - {answer: object, label: 不同意，按原期限办理, means: refusal, said: 不同意挂账, opinion: true, danger: true, then: back}
   - {name: of_handler, when: [{of: dispatch, is: [assign, assign_street]}], go: review}
   - name: street_review
     ask: &review
@@ -234,7 +236,7 @@ order:
       basis: *lasts
       answers:
         - *solved
-        - {answer: open, label: 还没有解决，报告进展, said: 继续挂账, opinion: true, told: true, then: street_review}
+        - {answer: open, label: 还没有解决，报告进展, means: done, said: 继续挂账, opinion: true, told: true, then: street_review}
   - name: review
     ask:
       <<: *review
@@ -242,7 +244,7 @@ order:
       who: {at: handler}
       answers:
         - *solved
-        - {answer: open, label: 还没有解决，报告进展, said: 继续挂账, opinion: true, told: true, then: review}
+        - {answer: open, label: 还没有解决，报告进展, means: done, said: 继续挂账, opinion: true, told: true, then: review}
   # A revised report stays at its level. One that has become a complaint passes all four lines.
   - {name: grid_revised, when: *ordinary, go: grid}
   - {name: local_revised, when: *ordinary, go: local}

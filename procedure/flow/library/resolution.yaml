@@ -1,6 +1,6 @@
 # 四议两公开 in an urban community. The figures of the Party members' meeting are those of village rules, where 半数以上 includes the half.
 # The law on residents' committees fixes the residents' meetings and 15 days of display.
-format: 2
+format: 6
 name: 四议两公开
 summary: 社区重大事项：党组织提议、两委商议、党员大会审议、居民（代表）会议决议，决议和实施结果都公开。
 duration: 到决议公开期满约 2 个月；实施按计划
@@ -39,8 +39,8 @@ order:
       within: &five [{n: 5, unit: workday}]
       basis: &suggested {text: 模板建议：5 个工作日, tag: D}
       answers:
-        - {answer: submit, label: 提出方案，交两委商议, said: 已提议, attachment: true}
-        - {answer: drop, label: 不再提议, opinion: true, skips_form: true, then: dropped}
+        - {answer: submit, label: 提出方案，交两委商议, means: done, said: 已提议, attachment: true}
+        - {answer: drop, label: 不再提议, means: done, opinion: true, skips_form: true, then: dropped}
   - name: confer
     ask:
       title: 两委商议
@@ -52,8 +52,8 @@ order:
       within: *five
       basis: {text: 村级四议两公开制度的做法：少数服从多数；5 个工作日为模板建议, tag: X}
       answers:
-        - {answer: agree, label: 同意}
-        - {answer: object, label: 不同意, opinion: true, danger: true, then: propose}
+        - {answer: agree, label: 同意, means: consent}
+        - {answer: object, label: 不同意, means: return, opinion: true, danger: true, then: propose}
   - name: call_party
     ask:
       title: 召集党员大会
@@ -62,7 +62,7 @@ order:
       who: *secretary
       within: *five
       basis: *suggested
-      answers: [{answer: publish, label: 已通知全体党员, said: 已通知}]
+      answers: [{answer: publish, label: 已通知全体党员, means: done, said: 已通知}]
   - {name: until_party, wait: {title: 党员大会的日子, until: party_day, basis: {text: 村级四议两公开制度的做法：会前 3 天发方案。请按本地规定调整, tag: X}}}
   - name: party_meeting
     ask:
@@ -72,7 +72,7 @@ order:
       who: *secretary
       within: &three [{n: 3, unit: workday}]
       basis: {text: 村级四议两公开制度的做法：三分之二以上党员到会，应到会党员半数以上（含半数）同意，请按本地规定调整；3 个工作日为模板建议, tag: X}
-      answers: &count [{answer: submit, label: 登记人数，由系统判定结果, said: 已登记, attachment: true}]
+      answers: &count [{answer: submit, label: 登记人数，由系统判定结果, means: done, said: 已登记, attachment: true}]
   - {name: few_members, when: [{of: party_present, share: {num: 2, den: 3, of: party_all}, not: true}], go: call_party}
   - {name: few_members_agree, when: [{of: party_ayes, share: {num: 1, den: 2, of: party_all}, not: true}], go: not_endorsed}
   - name: call_residents
@@ -83,7 +83,7 @@ order:
       who: &director {role: community.director, at: initiator}
       within: *five
       basis: *suggested
-      answers: [{answer: publish, label: 发出会议通知, said: 已通知}]
+      answers: [{answer: publish, label: 发出会议通知, means: done, said: 已通知}]
   - name: forum_notice
     show: {title: "{forum}通知：{subject}", text: "{forum_day}召开{forum}，钟点和地点：{forum_place}。提请决议的方案：{proposal}"}
   - name: until_forum
@@ -112,18 +112,7 @@ order:
       text: "{forum_day}的{forum}应到 {forum_all} 人，实到 {forum_present} 人，{forum_ayes} 人赞成，方案通过。有不同意见的，请在公开期间提出。方案：{proposal}"
       for: &fifteen {n: 15, unit: day, fixed: true}
       basis: &open {text: 城市居民委员会组织法（2025年修订）第三十四条：会议的决定及其实施情况应当公布，不少于 15 日, tag: T}
-      objections: respond
-  - name: respond
-    ask:
-      title: 核查对决议的异议
-      segment: 公开实施
-      does: 核查并答复每一条异议
-      who: *witness
-      within: *five
-      basis: *suggested
-      answers:
-        - {answer: unfounded, label: 已解释，按决议实施, said: 已答复, opinion: true}
-        - {answer: upheld, label: 异议成立，重新提议, said: 重新提议, opinion: true, danger: true, then: propose}
+      hearing: {who: *witness, then: propose}
   - {name: running, phase: 决议已公开，正在实施}
   - name: implement
     ask:
@@ -134,20 +123,9 @@ order:
       undated: 按决议的安排
       basis: {text: 模板建议：期限写在方案里, tag: D}
       answers:
-        - {answer: done, label: 已办完，公开结果, said: 已办完}
-        - {answer: change, label: 方案要变更，重新提议, said: 重新提议, opinion: true, skips_form: true, then: propose}
-  - {name: outcome_shown, show: {title: "实施结果公开：{subject}", text: "{outcome}", for: *fifteen, basis: *open, objections: explain}}
-  - name: explain
-    ask:
-      title: 核查对结果的异议
-      segment: 公开实施
-      does: 核查并答复每一条异议
-      who: *witness
-      within: *five
-      basis: *suggested
-      answers:
-        - {answer: unfounded, label: 已解释，办结, said: 已答复, opinion: true}
-        - {answer: upheld, label: 异议成立，整改后重新公开, said: 要求整改, opinion: true, danger: true, then: implement}
+        - {answer: done, label: 已办完，公开结果, means: done, said: 已办完}
+        - {answer: change, label: 方案要变更，重新提议, means: done, said: 重新提议, opinion: true, skips_form: true, then: propose}
+  - {name: outcome_shown, show: {title: "实施结果公开：{subject}", text: "{outcome}", for: *fifteen, basis: *open, hearing: {who: *witness, then: implement}}}
   - {name: done, end: {state: completed, text: 决议已实施，结果已公开}}
   - name: voted_down
     show:

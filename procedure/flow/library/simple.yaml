@@ -1,5 +1,5 @@
 # The smallest procedure, for whoever begins one of his own.
-format: 1
+format: 6
 name: 一般申请
 summary: 社区提出申请，街道审核后答复。
 duration: 5 个工作日
@@ -20,7 +20,7 @@ order:
       within: [{n: 5, unit: workday}]
       basis: {text: 本区设定, tag: D}
       answers:
-        - {answer: agree, label: 同意}
-        - {answer: object, label: 不同意, opinion: true, danger: true, then: rejected}
+        - {answer: agree, label: 同意, means: consent}
+        - {answer: object, label: 不同意, means: refusal, opinion: true, danger: true, then: rejected}
   - {name: done, end: {state: completed, text: 街道已同意}}
   - {name: rejected, end: {state: rejected, text: 街道没有同意}}

@@ -1,7 +1,7 @@
 # 最低生活保障, where the street has been given the power to confirm. The periods are those of 郑州市中原区; the standard is no figure of this
 # file. Only the applicant's name, the size of the household and the amount are published. The verified income is private, but
 # follows from the amount and the standard.
-format: 4
+format: 6
 name: 最低生活保障
 summary: 困难家庭申请低保：街道调查、公示、确认，书面告知结果，以后定期核查。
 duration: 受理后 25 个工作日，特殊情况 40 个工作日
@@ -15,7 +15,7 @@ above: {role: street.head, at: streets}
 form:
   - {name: applicant, title: 申请人姓名, type: text, most: 30, help: 拟确认的，姓名、家庭人数和金额会在社区公示}
   - {name: community, title: 户籍所在社区, type: unit, level: community}
-  - {name: card, title: 申请人身份证号码, type: id, only: &staff [intake, supply, repeated, means, members, excess, visit, recheck, confirm, periodic, adjust]}
+  - {name: card, title: 申请人身份证号码, type: id, only: &staff [intake, repeated, means, members, excess, visit, recheck, confirm, periodic, adjust]}
   - {name: phone, title: 联系电话, type: phone, only: *staff}
   - name: household
     title: 共同生活的家庭成员
@@ -58,8 +58,8 @@ order:
       within: [{n: 2, unit: workday}]
       basis: {text: 模板建议：2 个工作日, tag: D}
       answers:
-        - {answer: accept, label: 材料齐全，受理, said: 已受理, clocks: [{do: start, clock: total}]}
-        - {answer: more, label: 一次告知要补的材料, said: 请补正, opinion: true, told: true, then: supply}
+        - {answer: accept, label: 材料齐全，受理, means: done, said: 已受理, clocks: [{do: start, clock: total}]}
+      supplement: {}
   - name: repeated
     when: [{of: earlier, at_least: 1}]
     ask:
@@ -70,8 +70,8 @@ order:
       on: total
       basis: *total
       answers:
-        - {answer: other, label: 现在没有享受，也没有别的申请在办, said: 继续办理, opinion: true}
-        - {answer: object, label: 已经在保，或者另有申请在办, said: 不符合条件, opinion: true, danger: true, then: notify}
+        - {answer: other, label: 现在没有享受，也没有别的申请在办, means: done, said: 继续办理, opinion: true}
+        - {answer: object, label: 已经在保，或者另有申请在办, means: refusal, said: 不符合条件, opinion: true, danger: true, told: true, then: rejected}
   - {name: investigate, go: means}
   - name: members
     ask:
@@ -82,7 +82,7 @@ order:
       on: total
       basis: *total
       corrects: true
-      answers: [{answer: submit, label: 已核定，接着登记调查结果, said: 已核定家庭成员}]
+      answers: [{answer: submit, label: 已核定，接着登记调查结果, means: done, said: 已核定家庭成员}]
   - name: means
     ask:
       title: 家庭经济状况调查
@@ -92,10 +92,10 @@ order:
       on: total
       basis: *total
       answers:
-        - {answer: submit, label: 登记调查结果, said: 已调查, attachment: true}
-        - {answer: members, label: 家庭成员与申报的不符, said: 家庭成员有出入, opinion: true, skips_form: true, then: members}
-        - {answer: longer, label: 情况特殊，延长 15 个工作日, said: 延长时限, opinion: true, told: true, skips_form: true, when: [{of: extended, is: [noted], not: true}], then: extended}
-        - {answer: object, label: 不符合条件, opinion: true, danger: true, skips_form: true, then: notify}
+        - {answer: submit, label: 登记调查结果, means: done, said: 已调查, attachment: true}
+        - {answer: members, label: 家庭成员与申报的不符, means: done, said: 家庭成员有出入, opinion: true, skips_form: true, then: members}
+        - {answer: longer, label: 情况特殊，延长 15 个工作日, means: done, said: 延长时限, opinion: true, told: true, skips_form: true, when: [{of: extended, is: [noted], not: true}], then: extended}
+        - {answer: object, label: 不符合条件, means: refusal, opinion: true, danger: true, skips_form: true, told: true, then: rejected}
   - name: excess
     when: [{of: grant, at_least: 1, not: true}]
     ask:
@@ -106,8 +106,8 @@ order:
       on: total
       basis: *total
       answers:
-        - {answer: object, label: 核定无误，不符合条件, said: 不符合条件, opinion: true, danger: true, then: notify}
-        - {answer: again, label: 核定有误，重新登记, said: 重新核定, opinion: true, then: means}
+        - {answer: object, label: 核定无误，不符合条件, means: refusal, said: 不符合条件, opinion: true, danger: true, told: true, then: rejected}
+        - {answer: again, label: 核定有误，重新登记, means: return, said: 重新核定, opinion: true, then: means}
   - name: posted
     show:
       title: 最低生活保障审核公示
@@ -123,7 +123,7 @@ order:
       who: *office
       within: &five [{n: 5, unit: workday}]
       basis: &suggested {text: 模板建议：5 个工作日, tag: D}
-      answers: [{answer: again, label: 重新调查，再次公示, said: 重新调查, opinion: true, then: means}]
+      answers: [{answer: again, label: 重新调查，再次公示, means: return, said: 重新调查, opinion: true, then: means}]
   - name: visit
     when: [{of: kin, is: [yes], or: [{of: recheck, is: [again]}]}]
     ask:
@@ -135,8 +135,8 @@ order:
       within: *five
       basis: {text: 郑州市中原区的做法：单独登记备案或者接到投诉举报的，县级民政部门入户调查；5 个工作日为模板建议, tag: X}
       answers:
-        - {answer: agree, label: 情况属实, attachment: true}
-        - {answer: object, label: 不符合条件, opinion: true, danger: true, then: notify}
+        - {answer: agree, label: 情况属实, means: consent, attachment: true}
+        - {answer: object, label: 不符合条件, means: refusal, opinion: true, danger: true, told: true, then: rejected}
   - name: confirm
     ask:
       title: 街道确认
@@ -147,9 +147,9 @@ order:
       within: [{n: 10, unit: workday}]
       basis: {text: 郑州市中原区的做法：公示期满后 10 个工作日内确认，次月起发放。请按本地规定调整, tag: X}
       answers:
-        - {answer: agree, label: 同意给予低保, said: 同意, clocks: [{do: stop, clock: total}]}
-        - {answer: again, label: 请重新调查, said: 重新调查, opinion: true, then: means}
-        - {answer: object, label: 不同意, opinion: true, danger: true, then: notify}
+        - {answer: agree, label: 同意给予低保, means: consent, said: 同意, clocks: [{do: stop, clock: total}]}
+        - {answer: again, label: 请重新调查, means: return, said: 重新调查, opinion: true, then: means}
+        - {answer: object, label: 不同意, means: refusal, opinion: true, danger: true, told: true, then: rejected}
   - {name: decision, issue: {title: 最低生活保障确认通知书, to: "{applicant}", text: "你家于{case.filed}提出的申请，经调查和公示，确认给予最低生活保障：保障 {heads} 人，每月 {grant}，从下个月起发放。\n家庭人口、收入或者财产有变化的，请及时告知街道。", signed: "{confirm.unit}", applicant: true}}
   - {name: running, phase: "已确认给予低保，定期核查"}
   - {name: listed, enter: {register: 低保家庭, fields: &row [applicant, community, card, heads, grant], state: 在保, otherwise: 已中止, readers: case, key: case}}
@@ -168,8 +168,8 @@ order:
             within: &ten [{n: 10, unit: workday}]
             basis: &later {text: 模板建议：10 个工作日, tag: D}
             answers:
-              - {answer: same, label: 没有明显变化，继续发放, said: 继续发放}
-              - {answer: changed, label: 有变化，提请调整或者停发, said: 有变化, opinion: true}
+              - {answer: same, label: 没有明显变化，继续发放, means: done, said: 继续发放}
+              - {answer: changed, label: 有变化，提请调整或者停发, means: done, said: 有变化, opinion: true}
         - name: adjust
           when: [{of: periodic, is: [changed]}]
           ask:
@@ -181,15 +181,15 @@ order:
             within: *ten
             basis: *later
             answers:
-              - {answer: adjust, label: 按新的金额发放, said: 已调整, opinion: true, told: true}
-              - {answer: stop, label: 不再符合条件，停发, said: 停发, opinion: true, danger: true, told: true, skips_form: true, then: stopped}
+              - {answer: adjust, label: 按新的金额发放, means: done, said: 已调整, opinion: true, told: true}
+              - {answer: stop, label: 不再符合条件，停发, means: done, said: 停发, opinion: true, danger: true, told: true, skips_form: true, then: stopped}
         - name: relisted
           when: [{of: periodic, is: [changed]}]
           enter: {register: 低保家庭, fields: [applicant, community, card, heads, grant, adjusted], state: 在保, otherwise: 已中止, readers: case, key: case}
   - {name: due, enter: {register: 低保家庭, fields: *row, state: 待重新申请, readers: case, key: case}}
   - {name: done, end: {state: completed, text: 已保障满 5 年；仍有困难的，请重新申请}}
   - {name: stopped, enter: {register: 低保家庭, fields: *row, state: 已停发, readers: case, key: case}}
-  - {name: stop_letter, issue: {title: 停发最低生活保障金告知书, to: "{applicant}", text: "经核查，决定停发你家的最低生活保障金。理由：{adjust.opinion}\n不服本决定的，可以自收到本告知书之日起 60 日内依法申请行政复议，或者 6 个月内依法向人民法院提起行政诉讼。", signed: "{adjust.unit}", applicant: true}}
+  - {name: stop_letter, issue: {title: 停发最低生活保障金告知书, to: "{applicant}", text: "经核查，决定停发你家的最低生活保障金。理由：{adjust.opinion}\n{case.appeal}", signed: "{adjust.unit}", applicant: true}}
   - {name: left, end: {state: completed, text: 已退出低保}}
   - name: extended
     ask:
@@ -201,31 +201,6 @@ order:
       on: total
       basis: *total
       answers:
-        - {answer: noted, label: 延长至 40 个工作日, said: 已延长, clocks: [{do: extend, clock: total, by: {n: 15, unit: workday}}], then: means}
-        - {answer: kept, label: 不延长, opinion: true, then: means}
-  - name: supply
-    ask:
-      title: 补齐材料
-      segment: 受理
-      does: 补齐材料；申请人可以自己补，也可以请社区代办
-      who: {role: community.director, at: communities}
-      within: *ten
-      basis: *later
-      corrects: true
-      answers:
-        - {answer: submit, label: 已补齐，再交街道, said: 已补正, resident: 提交补正, then: intake}
-        - {answer: drop, label: 申请人不再申请, opinion: true, skips_form: true, then: dropped}
-  - {name: dropped, end: {state: withdrawn, text: 申请人不再申请}}
-  - name: notify
-    ask:
-      title: 书面告知理由
-      segment: 确认
-      does: 写明不予确认的理由，它会印在告知书上
-      who: *office
-      within: [{n: 3, unit: workday}]
-      basis: {text: 郑州市中原区的做法：作出决定后 3 个工作日内书面告知并说明理由。请按本地规定调整, tag: X}
-      answers:
-        - {answer: told, label: 出具告知书, said: 已告知, opinion: true, told: true}
-        - {answer: again, label: 有新的情况，重新审核, said: 重新审核, opinion: true, then: means}
-  - {name: refusal, issue: {title: 不予确认告知书, to: "{applicant}", text: "你家于{case.filed}提出的最低生活保障申请，经审核不予确认。理由：{notify.opinion}\n不服本决定的，可以自收到本告知书之日起 60 日内依法申请行政复议，或者 6 个月内依法向人民法院提起行政诉讼。", signed: "{notify.unit}", applicant: true}}
-  - {name: rejected, end: {state: rejected, text: 不予确认，已书面告知理由}}
+        - {answer: noted, label: 延长至 40 个工作日, means: done, said: 已延长, clocks: [{do: extend, clock: total, by: {n: 15, unit: workday}}], then: means}
+        - {answer: kept, label: 不延长, means: done, opinion: true, then: means}
+  - {name: rejected, end: {state: rejected, text: 不予确认，已书面告知理由, letter: {title: 不予确认告知书, to: "{applicant}", text: "你家于{case.filed}提出的最低生活保障申请，{case.refuser}决定不予确认。\n理由：{case.reason}\n{case.appeal}"}}}

@@ -1,6 +1,6 @@
 # 满意度调查: a street asks residents about one service. The sample and the anonymous sheets stay outside; the case holds the totals of
 # the whole survey, so no community and no person is ranked. No law fixes a figure here.
-format: 1
+format: 6
 name: 满意度调查
 summary: 街道就一项工作向居民做无记名调查，公布总的结果，整改居民反映的问题。
 duration: 调查期自定；截止后约 10 个工作日公布结果
@@ -34,8 +34,8 @@ order:
       within: [{n: 3, unit: workday}]
       basis: &three {text: 本区设定：3 个工作日, tag: D}
       answers:
-        - {answer: agree, label: 同意，向居民公告, said: 同意}
-        - {answer: object, label: 不同意，不做调查, said: 不同意, opinion: true, danger: true, then: rejected}
+        - {answer: agree, label: 同意，向居民公告, means: consent, said: 同意}
+        - {answer: object, label: 不同意，不做调查, means: refusal, said: 不同意, opinion: true, danger: true, then: rejected}
   - name: call
     show: {title: "{theme}满意度调查公告", text: "{begins}至{ends}，在{places}调查居民对{theme}的意见。自愿参加，不记姓名。问卷和抽样办法：{method}"}
   - {name: until_begin, wait: {title: 调查开始, until: begins, basis: &dates {text: 本区设定：按公告的日期, tag: D}}}
@@ -54,7 +54,7 @@ order:
                     who: {role: grid.worker, at: unit}
                     due: ends
                     basis: *dates
-                    answers: [{answer: submit, label: 已收齐，写明发出和收回的份数, said: 已回收, opinion: true}]
+                    answers: [{answer: submit, label: 已收齐，写明发出和收回的份数, means: done, said: 已回收, opinion: true}]
                 - name: seal
                   ask:
                     title: 监督核对
@@ -64,8 +64,8 @@ order:
                     within: [{n: 3, unit: workday}]
                     basis: *three
                     answers:
-                      - {answer: agree, label: 没有问题，封存交街道, said: 已封存}
-                      - {answer: void, label: 有代填或者诱导，这些答卷不计入, said: 部分答卷作废, opinion: true, danger: true}
+                      - {answer: agree, label: 没有问题，封存交街道, means: consent, said: 已封存}
+                      - {answer: void, label: 有代填或者诱导，这些答卷不计入, means: done, said: 部分答卷作废, opinion: true, danger: true}
                     back: [collect]
           - {name: all_sealed, go: tally}
       - do:
@@ -80,7 +80,7 @@ order:
       who: &street {role: street.office, at: initiator}
       within: [{n: 5, unit: workday}]
       basis: &five {text: 本区设定：5 个工作日, tag: D}
-      answers: [{answer: submit, label: 上传汇总表，报负责人审定, said: 已汇总, attachment: true}]
+      answers: [{answer: submit, label: 上传汇总表，报负责人审定, means: done, said: 已汇总, attachment: true}]
   - {name: few, when: [{of: valid, share: {num: 1, den: 1, of: least}, not: true}], go: short}
   - name: conclude
     ask:
@@ -92,8 +92,8 @@ order:
       within: [{n: 3, unit: workday}]
       basis: *three
       answers:
-        - {answer: mend, label: 公布结果，交办整改, said: 公布并整改, opinion: true}
-        - {answer: publish, label: 公布结果，没有要整改的, said: 公布}
+        - {answer: mend, label: 公布结果，交办整改, means: done, said: 公布并整改, opinion: true}
+        - {answer: publish, label: 公布结果，没有要整改的, means: done, said: 公布}
       back: [tally]
   - name: results
     show:
@@ -108,7 +108,7 @@ order:
       who: *street
       within: [{n: 30, unit: day}]
       basis: {text: 本区设定：30 日, tag: D}
-      answers: [{answer: submit, label: 已整改，请负责人核实, said: 已整改}]
+      answers: [{answer: submit, label: 已整改，请负责人核实, means: done, said: 已整改}]
   - name: verify
     ask:
       title: 核实整改
@@ -118,7 +118,7 @@ order:
       above: *office
       within: [{n: 5, unit: workday}]
       basis: *five
-      answers: [{answer: agree, label: 整改到位，向居民公布, said: 整改到位}]
+      answers: [{answer: agree, label: 整改到位，向居民公布, means: consent, said: 整改到位}]
       back: [mend]
   - {name: account, show: {title: "{theme}整改情况", text: "对居民在调查中提出的意见，整改情况如下：{measures}"}}
   - {name: done, end: {state: completed, text: "结果已公布：有效 {valid} 份，满意和基本满意 {content} 份"}}
@@ -131,8 +131,8 @@ order:
       within: [{n: 10, unit: workday}]
       basis: {text: 本区设定：10 个工作日, tag: D}
       answers:
-        - {answer: more, label: 已补做调查，重新汇总, said: 已补做, opinion: true, then: tally}
-        - {answer: abandon, label: 不再补做，公告不作结论, said: 不作结论, opinion: true, danger: true}
+        - {answer: more, label: 已补做调查，重新汇总, means: done, said: 已补做, opinion: true, then: tally}
+        - {answer: abandon, label: 不再补做，公告不作结论, means: refusal, said: 不作结论, opinion: true, danger: true}
   - {name: no_result, show: {title: "{theme}满意度调查不作结论", text: "收回的有效问卷 {valid} 份，少于方案要求的 {least} 份，这次调查不作结论。"}}
   - {name: void, end: {state: rejected, text: 有效份数不够，不作结论}}
   - {name: rejected, end: {state: rejected, text: 调查方案没有获得同意}}

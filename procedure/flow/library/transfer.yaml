@@ -1,6 +1,6 @@
 # 组织关系转接: a member leaves a community's Party organisation for another, in the district or outside. The case ends with the receipt,
 # or lapses with the letter; a new letter is a new case. Sources differ on how long a letter holds.
-format: 1
+format: 6
 name: 组织关系转接
 summary: 党员的组织关系从社区转出：支部审核，街道开介绍信，对方接收后回执。
 duration: 本区内约 15 个工作日；介绍信 90 日内有效
@@ -35,10 +35,10 @@ order:
       within: [{n: 3, unit: workday}]
       basis: &three {text: 本区设定：3 个工作日, tag: D}
       answers:
-        - {answer: agree, label: 同意转出，请街道开介绍信, said: 同意转出, when: [{of: reason, is: [介绍信过期重开], not: true}]}
-        - {answer: anew, label: 上传说明和证明，请街道重开, said: 申请重开, attachment: true, when: [{of: reason, is: [介绍信过期重开]}]}
-        - {answer: mobile, label: 外出不满 6 个月，发流动党员活动证, said: 不用转接, when: [{of: reason, is: [外出且地点固定]}], then: mobile}
-        - &hold {answer: object, label: 暂不能转出，写明理由, said: 暂不转出, opinion: true, danger: true, then: held}
+        - {answer: agree, label: 同意转出，请街道开介绍信, means: consent, said: 同意转出, when: [{of: reason, is: [介绍信过期重开], not: true}]}
+        - {answer: anew, label: 上传说明和证明，请街道重开, means: done, said: 申请重开, attachment: true, when: [{of: reason, is: [介绍信过期重开]}]}
+        - {answer: mobile, label: 外出不满 6 个月，发流动党员活动证, means: done, said: 不用转接, when: [{of: reason, is: [外出且地点固定]}], then: mobile}
+        - &hold {answer: object, label: 暂不能转出，写明理由, means: refusal, said: 暂不转出, opinion: true, danger: true, then: held}
   - name: issue
     ask:
       title: 开具介绍信
@@ -51,10 +51,11 @@ order:
       answers:
         - answer: inside
           label: 开出介绍信，发给接收的街道…
+          means: consent
           said: 已开介绍信
           when: &inside [{of: where, is: [本区的其他社区]}]
           names: {as: receiver, role: street.party}
-        - {answer: outside, label: 开出介绍信，等对方的回执, said: 已开介绍信, when: [{of: where, is: [区外或者单位的党组织]}]}
+        - {answer: outside, label: 开出介绍信，等对方的回执, means: consent, said: 已开介绍信, when: [{of: where, is: [区外或者单位的党组织]}]}
         - *hold
       back: [review]
   - {name: valid, clock: {do: start, clock: letter}}
@@ -71,8 +72,8 @@ order:
               within: [{n: 5, unit: workday}]
               basis: &five {text: 本区设定：5 个工作日, tag: D}
               answers:
-                - {answer: accept, label: 接收，交给社区党组织…, said: 同意接收, names: {as: branch, role: party.secretary}}
-                - {answer: object, label: 不接收，请区委组织部裁定, said: 不接收, opinion: true, danger: true, then: ruling}
+                - {answer: accept, label: 接收，交给社区党组织…, means: consent, said: 同意接收, names: {as: branch, role: party.secretary}}
+                - {answer: object, label: 不接收，请区委组织部裁定, means: refusal, said: 不接收, opinion: true, danger: true, then: ruling}
           - name: enrol
             when: *inside
             ask:
@@ -83,8 +84,8 @@ order:
               within: [{n: 5, unit: workday}]
               basis: *five
               answers:
-                - {answer: enrolled, label: 已编入支部，发出回执, said: 已编入支部, then: received}
-                - {answer: absent, label: 党员没有来报到，请转出方联系, said: 没有报到, opinion: true}
+                - {answer: enrolled, label: 已编入支部，发出回执, means: done, said: 已编入支部, then: received}
+                - {answer: absent, label: 党员没有来报到，请转出方联系, means: done, said: 没有报到, opinion: true}
           - name: receipt
             ask:
               title: 收取回执
@@ -95,9 +96,9 @@ order:
               undated: 以介绍信的有效期为限
               basis: {text: 本区设定：收到回执才算转接完毕, tag: D}
               answers:
-                - {answer: received, label: 已收到回执，上传后办结, said: 已收到回执, attachment: true, then: received}
-                - {answer: refused, label: 对方不接收，请区委组织部协调, said: 对方不接收, opinion: true, danger: true}
-                - {answer: lost, label: 联系不上党员，报街道查找, said: 联系不上, opinion: true, danger: true, then: lost}
+                - {answer: received, label: 已收到回执，上传后办结, means: done, said: 已收到回执, attachment: true, then: received}
+                - {answer: refused, label: 对方不接收，请区委组织部协调, means: refusal, said: 对方不接收, opinion: true, danger: true}
+                - {answer: lost, label: 联系不上党员，报街道查找, means: done, said: 联系不上, opinion: true, danger: true, then: lost}
           - name: ruling
             ask:
               title: 组织部裁定
@@ -108,8 +109,8 @@ order:
               within: [{n: 10, unit: workday}]
               basis: {text: 本区设定：10 个工作日，介绍信的有效期照算, tag: D}
               answers:
-                - {answer: must, label: 应当接收，继续办理, said: 应当接收, opinion: true, then: accept}
-                - {answer: stay, label: 理由成立，组织关系留在原处, said: 留在原处, opinion: true, danger: true, then: stays}
+                - {answer: must, label: 应当接收，继续办理, means: done, said: 应当接收, overrules: true, opinion: true, then: accept}
+                - {answer: stay, label: 理由成立，组织关系留在原处, means: refusal, said: 留在原处, opinion: true, danger: true, then: stays}
       - do:
           - name: months
             every:
@@ -124,6 +125,6 @@ order:
   - {name: done, end: {state: completed, text: "组织关系已转入{destination}"}}
   - {name: lost, copy: {who: *party, why: 转接中的党员联系不上，请查找；失去联系满 6 个月的，按上级组织部门的规定处理}}
   - {name: missing, end: {state: rejected, text: 联系不上党员，没有转成，已报街道查找}}
-  - {name: mobile, end: {state: completed, text: 外出不满 6 个月，不转组织关系，已发流动党员活动证}}
+  - {name: mobile, unapproved: 不转组织关系，支部自己发证, end: {state: completed, text: 外出不满 6 个月，不转组织关系，已发流动党员活动证}}
   - {name: stays, end: {state: rejected, text: 对方没有接收，组织关系留在原党组织}}
   - {name: held, end: {state: rejected, text: 暂不能转出；原因消除后可以重新发起}}

@@ -3,24 +3,15 @@ import { useState } from "react";
 import { levels } from "../../lib/names";
 import { Conditions } from "./Conditions";
 import { useEditor } from "./context";
-import {
-  Add,
-  CheckField,
-  FormRow,
-  MultiSelectField,
-  NumberField,
-  Part,
-  SelectField,
-  TextField,
-  Tool,
-} from "./controls";
-import { newAnswer, refusal, uniqueName, withRefusal } from "./create";
+import { CheckField, FormRow, MultiSelectField, NumberField, Part, SelectField, TextField, Tool } from "./controls";
+import { refusal, uniqueName, withRefusal } from "./create";
 import { assigneeOf, lineOptions, namedOptions, optionsOf } from "./labels";
+import { addAnswer, isCosigned, meanings, withMeaning } from "./meaning";
 import { moved, type Placed, reachOf, replaced, without } from "./order";
 import { Acts } from "./Periods";
 import { ReportingAnswer } from "./Reporting";
 import { withTarget } from "./references";
-import type { Answer, Editing, Naming, Option, Stage } from "./types";
+import type { Answer, Editing, Meaning, Naming, Option, Stage } from "./types";
 import { postOptions } from "./WhoInput";
 
 const maxAnswers = 10;
@@ -31,6 +22,7 @@ const isAside = (at: Placed) => at.list.some((l) => l.ask?.answers.some((a) => a
 /** What an answer has beside its words and its way. */
 function marksOf(a: Answer): string[] {
   const marks: [unknown, string][] = [
+    [a.overrules, "推翻此前的不同意"],
     [a.opinion, "须写意见"],
     [a.attachment, "须有附件"],
     [a.danger, "红色"],
@@ -50,7 +42,8 @@ function marksOf(a: Answer): string[] {
 
 /** The buttons of a stage, each with its 然后. */
 export function Answers({ value: s, onChange, at }: Editing<Stage> & { at: Placed }) {
-  const { d } = useEditor();
+  const { d, edit, proof, readOnly } = useEditor();
+  const guessed = proof?.words.find((w) => w.line === at.name)?.means;
   const [opened, setOpened] = useState<number>();
   const put = (answers: Answer[]) => onChange({ ...s, answers });
   const rearrange = (answers: Answer[], open?: number) => {
@@ -76,6 +69,15 @@ export function Answers({ value: s, onChange, at }: Editing<Stage> & { at: Place
                 maxLength={30}
                 onChange={(label) => change({ ...a, label })}
               />
+              <span className="def-then">
+                表示
+                <SelectField
+                  label="答复的含义"
+                  value={a.means ?? guessed?.[i]}
+                  options={optionsOf(meanings)}
+                  onChange={(means) => edit((old) => withMeaning(old, at.name, a.answer, means))}
+                />
+              </span>
               <span className="def-then">
                 然后
                 <SelectField
@@ -121,10 +123,15 @@ export function Answers({ value: s, onChange, at }: Editing<Stage> & { at: Place
           </fieldset>
         );
       })}
-      {s.answers.length < maxAnswers && (
-        <Add typing onClick={() => put([...s.answers, newAnswer(d, s)])}>
-          加一个答复
-        </Add>
+      {s.answers.length < maxAnswers && !readOnly && (
+        <SelectField<Meaning>
+          key={s.answers.length}
+          label="加一个答复"
+          placeholder="加一个答复…"
+          value={undefined}
+          options={optionsOf(meanings)}
+          onChange={(means) => edit((old) => addAnswer(old, at.name, means))}
+        />
       )}
     </FormRow>
   );
@@ -150,13 +157,18 @@ function Settings({ value: a, onChange, at, stage }: Editing<Answer> & { at: Pla
           <CheckField label="不用填表" value={a.skips_form} onChange={(skips_form) => put({ skips_form })} />
         )}
       </FormRow>
-      {(stage.sign === "all" || stage.sign === "in_turn" || stage.sign === "quorum") && (
+      {isCosigned(stage) && (
         <FormRow lead="会签">
           <CheckField
             label={stage.sign === "quorum" ? "这样答复，算一票不同意" : "一家这样答复，就算不同意"}
             value={a.answer === refusal}
             onChange={(is) => edit((old) => withRefusal(old, at.name, is ? a.answer : undefined))}
           />
+        </FormRow>
+      )}
+      {a.means !== "refusal" && (
+        <FormRow lead="复核" hint={a.overrules && "如：复查、裁定。别的环节不同意的办件，这样答复以后仍可以办成。"}>
+          <CheckField label="推翻此前的不同意" value={a.overrules} onChange={(overrules) => put({ overrules })} />
         </FormRow>
       )}
       <FormRow lead="记作">

@@ -6,7 +6,7 @@ import { errorMessage } from "../../api/errors";
 import { useIdempotencyKey } from "../../api/useIdempotencyKey";
 import { EmptyState, Loaded } from "../../components/Loaded";
 import { PageHead } from "../../components/PageHead";
-import { create, useDefinitions } from "./api";
+import { create, useDefinitionDoubts, useDefinitions } from "./api";
 import "./definitions.css";
 import { ImportButton } from "./ImportButton";
 import { PublicAddress, States } from "./Status";
@@ -21,6 +21,32 @@ const urgency = (row: Row) => Number(Boolean(row.proposer)) + Number(row.drafted
 function toTemplates() {
   document.getElementById("def-templates")?.scrollIntoView();
   document.querySelector<HTMLElement>(".def-cards button")?.focus({ preventScroll: true });
+}
+
+/** The procedures in use whose cases can end against their answers. Only those of earlier formats can have been published. */
+function Doubts() {
+  const rows = useDefinitionDoubts().data?.items.filter((row) => row.doubts?.length) ?? [];
+  if (rows.length === 0) {
+    return null;
+  }
+  return (
+    <section className="panel" aria-labelledby="def-doubts">
+      <h2 id="def-doubts">请核对：结果可能和答复不符</h2>
+      <p className="muted">这些事项照常办理。它们的答复没有写明含义，下面是按按钮文字推测的。</p>
+      <ul className="def-rows">
+        {rows.map((row) => (
+          <li key={row.kind}>
+            <div>
+              <Link to={`/definitions/${row.kind}`}>核对「{row.name}」</Link>
+              {row.doubts?.map((doubt) => (
+                <p key={doubt.message}>{doubt.message}</p>
+              ))}
+            </div>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
 }
 
 /** Which procedures has the district made, and from which can it make another? */
@@ -48,6 +74,7 @@ export function Component() {
       <Loaded query={query}>
         {({ items, templates, may_edit }) => (
           <>
+            <Doubts />
             <section className="panel" aria-labelledby="def-own">
               <h2 id="def-own">本区的事项</h2>
               {items.length === 0 && (

@@ -4,16 +4,19 @@ import { CheckField, FormRow, NumberField, SelectField, TextField } from "./cont
 import { days, ownBasis } from "./create";
 import { EntryForm } from "./EntryForm";
 import { IssueForm } from "./IssueForm";
+import { LetterInput } from "./LetterInput";
 import { endings, fieldOptions, lineOptions, optionsOf } from "./labels";
 import { ObjectionsInput } from "./ObjectionsInput";
 import { OpenForm } from "./OpenForm";
 import { type Placed, putLine, reachOf } from "./order";
 import { ActInput, BasisInput, PeriodInput } from "./Periods";
 import { isFixed } from "./references";
+import { SignerInput } from "./SignerInput";
 import { StageForm } from "./StageForm";
 import { CallForm } from "./SystemForms";
 import { TextInput } from "./TextInput";
 import type { Editing, Line } from "./types";
+import { WaiverInput } from "./WaiverInput";
 import { WhoInput } from "./WhoInput";
 
 type Of<Verb extends keyof Line> = Editing<NonNullable<Line[Verb]>> & { at: Placed };
@@ -120,9 +123,11 @@ export function LineForm({ at }: { at: Placed }) {
               onChange={(text) => put({ end: { ...end, text } })}
             />
           </FormRow>
+          <LetterInput at={at} value={end.letter} onChange={(letter) => put({ end: { ...end, letter } })} />
         </>
       )}
       {!go && when}
+      <WaiverInput value={l} onChange={put} />
     </>
   );
 }
@@ -136,15 +141,7 @@ function NoticeForm({ value: n, onChange, at }: Of<"show">) {
       <FormRow lead="正文" hint="所有人都能看到，请不要放个人信息。">
         <TextInput label="正文" lines at={at} value={n.text} onChange={(text) => onChange({ ...n, text })} />
       </FormRow>
-      <FormRow lead="落款">
-        <TextField
-          label="落款"
-          placeholder="不写就是发起的单位"
-          value={n.signed}
-          maxLength={40}
-          onChange={(signed) => onChange({ ...n, signed })}
-        />
-      </FormRow>
+      <SignerInput value={n.signed} onChange={(signed) => onChange({ ...n, signed })} />
       <FormRow lead="公示期">
         <CheckField
           label="期满再往下走"

@@ -1,52 +1,81 @@
 import { useEditor } from "./context";
-import { CheckField, FormRow, SelectField } from "./controls";
+import { CheckField, FormRow, More, SelectField } from "./controls";
+import { workdays } from "./create";
 import { lineOptions } from "./labels";
-import { withObjections, withoutObjections } from "./objections";
-import { type Placed, placesOf } from "./order";
-import type { Line } from "./types";
+import { Periods } from "./Periods";
+import { type Placed, reachOf } from "./order";
+import { withTarget } from "./references";
+import type { Editing, Line } from "./types";
+import { WhoInput } from "./WhoInput";
 
 type Notice = NonNullable<Line["show"]>;
+type Hearing = NonNullable<Notice["hearing"]>;
 
-/** Whether a display takes objections, and the stage that investigates them. */
-export function ObjectionsInput({
-  at,
-  value: n,
-  onChange,
-}: {
-  at: Placed;
-  value: Notice;
-  onChange: (n: Notice) => void;
-}) {
-  const { d, edit } = useEditor();
-  if (!n.objections && (!n.for || at.within.length > 0)) {
+/** Whether a display takes objections, and who investigates them: the usual stage, or one of the order that a file has named. */
+export function ObjectionsInput({ at, value: n, onChange }: Editing<Notice> & { at: Placed }) {
+  const { d } = useEditor();
+  const takes = Boolean(n.objections || n.hearing);
+  if (!takes && (!n.for || at.within.length > 0)) {
     return null;
   }
-  const stages = placesOf(d).filter((p) => p.list === at.list && p.line.ask);
+  const reach = reachOf(d, at);
+  const stages = reach.filter((p) => p.list === at.list && p.line.ask);
+  const usual: Hearing = { who: d.above, refuses: reach.find((p) => p.line.end?.state === "rejected")?.name };
   return (
-    <FormRow
-      lead="异议"
-      hint={
-        n.objections
-          ? "居民扫公示上的二维码提出，或者由工作人员登记。那个环节逐条答复以后才能往下办；它紧跟在公示后面的，没有异议就跳过。"
-          : "勾上以后，公示后面会加一个核查异议的环节。"
-      }
-    >
-      <CheckField
-        label="公示期间收异议"
-        value={Boolean(n.objections)}
-        onChange={(is) => edit((old) => (is ? withObjections : withoutObjections)(old, at.name))}
-      />
-      {n.objections && (
-        <>
-          <span>有异议的，期满后交</span>
+    <>
+      <FormRow
+        lead="异议"
+        hint={takes && "居民扫公示上的二维码提出，或者由工作人员登记。有异议的，期满后逐条答复才能往下办。"}
+      >
+        <CheckField
+          label="公示期间收异议"
+          value={takes}
+          onChange={(is) => onChange({ ...n, objections: undefined, hearing: is ? usual : undefined })}
+        />
+        {n.objections && (
           <SelectField
             label="核查异议的环节"
             value={n.objections}
             options={lineOptions(d, stages)}
             onChange={(objections) => onChange({ ...n, objections })}
           />
-        </>
-      )}
-    </FormRow>
+        )}
+      </FormRow>
+      {n.hearing && <HearingInput at={at} value={n.hearing} onChange={(hearing) => onChange({ ...n, hearing })} />}
+    </>
+  );
+}
+
+function HearingInput({ at, value: h, onChange }: Editing<Hearing> & { at: Placed }) {
+  const { d } = useEditor();
+  const reach = reachOf(d, at);
+  const earlier = reach.filter((p) => p.list === at.list && p.index < at.index && p.line.ask);
+  const endings = reach.filter((p) => p.name === h.refuses || (p.line.end && p.line.end.state !== "completed"));
+  return (
+    <>
+      <FormRow lead="谁核查">
+        <WhoInput label="谁核查异议" at={at} value={h.who} onChange={(who) => onChange({ ...h, who })} />
+      </FormRow>
+      <More title="核查的期限、异议成立以后" used={h.within || h.then}>
+        <FormRow lead="核查期限">
+          <Periods value={h.within ?? [workdays(5)]} onChange={(within) => onChange({ ...h, within })} />
+        </FormRow>
+        <FormRow lead="异议成立">
+          <SelectField
+            label="异议成立的退回到"
+            value={h.then}
+            options={[{ value: "", label: "重新公示" }, ...lineOptions(d, earlier)]}
+            onChange={(to) => onChange(withTarget(h, to || undefined))}
+          />
+          <span>或者</span>
+          <SelectField
+            label="异议成立的不予批准"
+            value={h.refuses}
+            options={[{ value: "", label: "不能就此办结" }, ...lineOptions(d, endings)]}
+            onChange={(to) => onChange({ ...h, refuses: to || undefined })}
+          />
+        </FormRow>
+      </More>
+    </>
   );
 }

@@ -8,6 +8,7 @@ import { type Placed, reachOf } from "./order";
 import { BasisInput, Periods } from "./Periods";
 import { QuorumInput } from "./QuorumInput";
 import { ResidentCorrects } from "./ResidentCorrects";
+import { SupplementInput } from "./SupplementInput";
 import { SystemCodes, SystemInput } from "./SystemForms";
 import type { Editing, Option, Stage } from "./types";
 import { WhoInput } from "./WhoInput";
@@ -52,6 +53,7 @@ export function StageForm({ value: s, onChange, at }: Editing<Stage> & { at: Pla
       <Time value={s} onChange={onChange} />
       <BasisInput value={s.basis} onChange={(basis) => put({ basis })} />
       <Answers at={at} value={s} onChange={onChange} />
+      <SupplementInput at={at} value={s} onChange={onChange} />
       {s.system && <SystemCodes at={at} stage={s} />}
       {((earlier.length > 0 && !s.system) || Boolean(s.back?.length)) && (
         <FormRow lead="可退回">
@@ -79,7 +81,7 @@ export function StageForm({ value: s, onChange, at }: Editing<Stage> & { at: Pla
           <Conditions always="每一件都这样" value={s.silence_when} onChange={(tests) => put({ silence_when: tests })} />
         )}
       </FormRow>
-      <More title="会签、补正、超期报给谁" used={s.sign || s.who.everyone || s.corrects || s.binding}>
+      <More title="会签、改申请表、超期报给谁" used={s.sign || s.who.everyone || s.corrects || s.binding}>
         <FormRow lead="有几家时">
           <SelectField
             label="几家怎样办理"

@@ -9,6 +9,15 @@ export function useDefinitions() {
   return useQuery({ queryKey: keys.definitions, queryFn: () => data(api.GET("/api/v1/definitions")), staleTime: 0 });
 }
 
+/** The list with the doubts about versions of earlier formats. It comes apart from the list, because the first check may take seconds. */
+export function useDefinitionDoubts() {
+  return useQuery({
+    queryKey: [...keys.definitions, "doubts"],
+    queryFn: () => data(api.GET("/api/v1/definitions", { params: { query: { doubts: true } } })),
+    staleTime: 0,
+  });
+}
+
 export const fetchDefinition = (kind: string) =>
   data(api.GET("/api/v1/definitions/{kind}", { params: { path: { kind } } }));
 

@@ -3,7 +3,7 @@
 import { placeDocument } from "./issue";
 import { conditionOptions, fieldTypes } from "./labels";
 import { newElection, newVote } from "./linked";
-import { fieldOf, insertLine, placeOf, placesOf, putLine, reachOf, type Spot } from "./order";
+import { fieldOf, insertLine, type Placed, placeOf, placesOf, putLine, reachOf, type Spot } from "./order";
 import { recode, withTarget } from "./references";
 import type { Answer, Basis, Clock, Connection, Definition, Field, Line, Period, Stage, Test } from "./types";
 
@@ -85,9 +85,19 @@ export function addClock(d: Definition): [Definition, string] {
   return [insertLine({ ...d, clocks: [...(d.clocks ?? []), clock] }, { index: 0 }, start), clock.name];
 }
 
-export function newAnswer(d: Definition, stage: Stage): Answer {
+export function newAnswer(d: Definition, stage: Stage, label: string): Answer {
   const taken = stage.answers.map((a) => a.label);
-  return { answer: uniqueName(d, "a"), label: unused("新的答复", taken) };
+  return { answer: uniqueName(d, "a"), label: unused(label, taken) };
+}
+
+/** Returns the name of an end without approval among the lines in reach. If there is none, the order gets one. */
+export function withRejectedEnd(d: Definition, reach: Placed[]): [Definition, string] {
+  const found = reach.find((p) => p.line.end?.state === "rejected" && !p.line.when?.length);
+  if (found) {
+    return [d, found.name];
+  }
+  const name = uniqueName(d, "s");
+  return [insertLine(d, { index: d.order.length }, { name, end: { state: "rejected", text: "没有批准" } }), name];
 }
 
 export function newTest(d: Definition, of: string): Test {
@@ -122,7 +132,7 @@ export function withSignMode(d: Definition, name: string, sign: Stage["sign"]): 
   const { answers } = line.ask;
   const lacks =
     (sign === "all" || sign === "in_turn" || sign === "quorum") && !answers.some((a) => a.answer === refusal);
-  return lacks ? withRefusal(next, name, answers.find((a) => a.danger)?.answer) : next;
+  return lacks ? withRefusal(next, name, answers.find((a) => a.danger || a.means === "refusal")?.answer) : next;
 }
 
 /** What can be added, in the groups in which it is offered. */
@@ -189,7 +199,8 @@ export function addLine(
     basis: ownBasis,
     answers,
   });
-  const handles = (title: string, by = who) => stage(title, "办理", [{ answer: "done", label: "已办好" }], by);
+  const handles = (title: string, by = who) =>
+    stage(title, "办理", [{ answer: "done", label: "已办好", means: "done" }], by);
   const inner = (title: string, by = who): Line[] => [{ name: uniqueName(d, "s"), ask: handles(title, by) }];
   const needs = (type: Field["type"], title: string, fits: (f: Field) => boolean = () => true) => {
     const field = d.form.find((f) => f.type === type && fits(f)) ?? newField(d, type, title);
@@ -204,24 +215,30 @@ export function addLine(
   };
   const verbs: Record<Addition, () => Line> = {
     approve: () => {
-      let to = ends.find((p) => p.line.end?.state === "rejected")?.name;
-      if (!to) {
-        to = uniqueName(d, "s");
-        d = insertLine(d, { index: d.order.length }, { name: to, end: { state: "rejected", text: "没有批准" } });
-      }
-      const no = withTarget({ answer: refusal, label: "不同意", opinion: true, danger: true }, to);
-      return { ask: stage("审批", "审批", [{ answer: "agree", label: "同意" }, no]) };
+      const [ending, to] = withRejectedEnd(d, ends);
+      d = ending;
+      const no: Answer = { answer: refusal, label: "不同意", means: "refusal", opinion: true, danger: true };
+      return { ask: stage("审批", "审批", [{ answer: "agree", label: "同意", means: "consent" }, withTarget(no, to)]) };
     },
     handle: () => ({ ask: handles("办理") }),
     call: () => ({ call: { title: "发给外部系统", connection: system("sends"), who: d.above } }),
     system: () => ({
-      ask: { ...stage("等处理结果", "反馈处理结果", [{ answer: "done", label: "已办好" }]), system: system("answers") },
+      ask: {
+        ...stage("等处理结果", "反馈处理结果", [{ answer: "done", label: "已办好", means: "done" }]),
+        system: system("answers"),
+      },
     }),
     copy: () => ({ copy: { who, why: "请知悉" } }),
     display: () => ({
-      show: { title: `${d.name}公示`, text: "现予公示。如有异议，请在公示期内提出。", for: days(7), basis: ownBasis },
+      show: {
+        title: `${d.name}公示`,
+        text: "现予公示。如有异议，请在公示期内提出。",
+        for: days(7),
+        basis: ownBasis,
+        signed: "{case.handler}",
+      },
     }),
-    notice: () => ({ show: { title: `${d.name}公告`, text: "特此公告。" } }),
+    notice: () => ({ show: { title: `${d.name}公告`, text: "特此公告。", signed: "{case.handler}" } }),
     wait: () => ({ wait: { title: "等待期满", for: days(7), basis: ownBasis } }),
     go: () => {
       const of = d.form.find((f) => ["choice", "choices", "yes", "money", "number"].includes(f.type));
@@ -247,7 +264,7 @@ export function addLine(
       issue: {
         title: `${d.name.slice(0, 40)}告知书`,
         text: "{case.filed}提出的申请（编号 {case.number}）已经办理。\n特此告知。",
-        signed: "{case.host}",
+        signed: "{case.approver}",
         applicant: d.public,
       },
     }),

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { addLine } from "./create";
 import { placeOf } from "./order";
-import { pruneReferences, removeLine } from "./references";
+import { removeLine } from "./references";
 import { lineOf, sample } from "./sample";
 import { documentVariablesOf, variablesOf } from "./texts";
 
@@ -12,9 +12,13 @@ it("issues a document before a refusal on every way to it, signed by the unit th
   expect(refusalOf(d)).toBe(name);
   expect(refusalOf(removeLine(d, name))).toBe(refusalOf(approving));
 
+  expect(lineOf(d, name).issue).toMatchObject({
+    signed: "{case.refuser}",
+    text: expect.stringContaining("{case.reason}"),
+  });
+
   const [direct, letter] = addLine(approving, { index: 3 }, "issue");
-  expect(lineOf(direct, letter).issue?.signed).toBe(`{${stage}.unit}`);
-  expect(lineOf(pruneReferences(direct, removeLine(direct, stage)), letter).issue?.signed).toBe("");
+  expect(lineOf(direct, letter).issue?.signed).toBe("{case.approver}");
 });
 
 it("offers private fields and earlier stages in a document's text, but no private field in its title", () => {

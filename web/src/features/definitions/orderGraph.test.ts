@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { type Gap, graphOf, start, unfinished } from "./orderGraph";
 import { withTarget } from "./references";
-import type { Definition, Line } from "./types";
+import type { Answer, Definition, Line } from "./types";
 
 const ask = (name: string, targets: (string | undefined)[] = [undefined], back?: string[]) =>
   ({
     name,
-    ask: { title: name, back, answers: targets.map((to) => withTarget({ answer: "a", label: "办" }, to)) },
+    ask: { title: name, back, answers: targets.map((to) => withTarget<Answer>({ answer: "a", label: "办" }, to)) },
   }) as Line;
 const done: Line = { name: "done", end: { state: "completed", text: "办完" } };
 const draft = (...order: Line[]) => ({ starts: [], order }) as unknown as Definition;

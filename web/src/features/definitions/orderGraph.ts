@@ -49,12 +49,18 @@ export function graphOf(d: Definition, posts: Post[], onInsert?: (gap: Gap) => v
   let phase = segmentOf(places) ?? "办理";
   const steps: Step[] = [{ id: start, phase, title: "发起", note: starters }];
   for (const p of places) {
-    const { ask, open, end, when, go } = p.line;
+    const { ask, open, show, end, when, go } = p.line;
     const segment = segmentOf(places.filter((inner) => inner === p || inner.within.includes(p)));
     if (usual.has(p.name)) {
       phase = segment ?? phase;
     }
-    const note = [when?.length && "有条件", ask?.system ?? postName((ask ?? open)?.who?.role)];
+    const note = [
+      when?.length && "有条件",
+      ask?.system ?? postName((ask ?? open)?.who?.role),
+      ask?.supplement && "可补正",
+      show?.hearing && "收异议",
+      end?.letter && "书面告知",
+    ];
     const source = steps.find((s) => ways.some((way) => way.from === s.id && way.to === p.name));
     // A detour stands in its own phase, or else near the first line that leads to it. A jump is listed in the phase of its target.
     const near = steps.find((s) => s.id === go) ?? source;
@@ -182,6 +188,8 @@ function waysFrom(p: Placed, places: Placed[]): Way[] {
     ways.push(...targets.map((to) => ({ from, to, label: said ?? label, usual: i === 0 && stops(line) })));
   }
   ways.push(...(ask?.back ?? []).map((to) => ({ from, to, label: "退回" })));
+  const { then, refuses } = line.show?.hearing ?? {};
+  ways.push(...[then, refuses].flatMap((to) => (to ? { from, to, label: "异议成立" } : [])));
   if (ask?.silence && ask.silence !== "next") {
     ways.push({ from, to: ask.silence, label: "没有答复" });
   }

@@ -1,6 +1,7 @@
 // Flaws that have one obvious cure. The checker judges the result as it does any other change.
 import { addLine } from "./create";
-import { listsOf, type Placed, placesOf } from "./order";
+import { answersOf } from "./meaning";
+import { listsOf, type Placed, placeOf, placesOf, putLine } from "./order";
 import { mapAnswers } from "./references";
 import type { Act, Answer, Definition, Flaw } from "./types";
 
@@ -12,6 +13,10 @@ export interface QuickFix {
 export function quickFixOf(d: Definition, flaw: Flaw): QuickFix | undefined {
   if (flaw.code === "order.open_end") {
     return { label: "在最后加一步办结", mended: addLine(d, { index: d.order.length }, "end")[0] };
+  }
+  const line = placeOf(d, flaw.line)?.line;
+  if (flaw.code === "consent.missing" && line && !answersOf(d).some((a) => a.means === "consent")) {
+    return { label: "本事项不是审批，不用谁同意", mended: putLine(d, { ...line, unapproved: "本事项不是审批" }) };
   }
   if (!flaw.clock || (flaw.code !== "clock.lost" && flaw.code !== "clock.held")) {
     return undefined;

@@ -17,12 +17,20 @@ export function mapAnswers(d: Definition, change: (answer: Answer, line: Line) =
 export function mapTests(d: Definition, changeOne: (test: Test) => Test): Definition {
   const change = (t: Test): Test => changeOne(t.or ? { ...t, or: t.or.map(change) } : t);
   const under = <T extends { when?: Test[] }>(of: T): T => (of.when ? { ...of, when: of.when.map(change) } : of);
-  const lines = mapStages(mapLines(d, under), (s) => ({
-    ...s,
-    within: s.within?.map(under),
-    silence_when: s.silence_when?.map(change),
-    answers: s.answers.map(under),
-  }));
+  const heard = (l: Line): Line =>
+    l.show?.hearing
+      ? { ...l, show: { ...l.show, hearing: { ...l.show.hearing, within: l.show.hearing.within?.map(under) } } }
+      : l;
+  const lines = mapStages(
+    mapLines(d, (l) => heard(under(l))),
+    (s) => ({
+      ...s,
+      within: s.within?.map(under),
+      supplement: s.supplement && { ...s.supplement, within: s.supplement.within?.map(under) },
+      silence_when: s.silence_when?.map(change),
+      answers: s.answers.map(under),
+    }),
+  );
   return {
     ...lines,
     discreet: d.discreet?.map(change),
@@ -46,7 +54,12 @@ function mapTexts(d: Definition, change: (text: string) => string): Definition {
       text: change(l.issue.text),
       signed: change(l.issue.signed),
     },
-    end: l.end && { ...l.end, text: change(l.end.text) },
+    end: l.end && {
+      ...l.end,
+      text: change(l.end.text),
+      letter:
+        l.end.letter && Object.fromEntries(Object.entries(l.end.letter).map(([part, text]) => [part, change(text)])),
+    },
     phase: l.phase && change(l.phase),
     open: l.open && {
       ...l.open,
@@ -81,10 +94,20 @@ export function pruneReferences(before: Definition, after: Definition): Definiti
     clocks: a.clocks?.filter((act) => kept(act.clock)),
     revises: a.revises?.filter(kept),
   }));
+  const ifKept = (name?: string) => (name && kept(name) ? name : undefined);
+  const leadingOn = <T extends { then?: string }>(from: T) => withTarget(from, ifKept(from.then));
   d = mapLines(d, (l) => ({
     ...l,
-    show: l.show?.objections && !kept(l.show.objections) ? { ...l.show, objections: undefined } : l.show,
-    ask: l.ask && { ...l.ask, back: l.ask.back?.filter(kept) },
+    show: l.show && {
+      ...l.show,
+      objections: ifKept(l.show.objections),
+      hearing: l.show.hearing && { ...leadingOn(l.show.hearing), refuses: ifKept(l.show.hearing.refuses) },
+    },
+    ask: l.ask && {
+      ...l.ask,
+      back: l.ask.back?.filter(kept),
+      supplement: l.ask.supplement && leadingOn(l.ask.supplement),
+    },
     call: l.call && { ...l.call, fields: l.call.fields?.filter(kept), private: l.call.private?.filter(kept) },
     // The first field names the row: the second must not take its place unasked.
     enter: l.enter && { ...l.enter, fields: l.enter.fields.filter((name, i) => i === 0 || kept(name)) },
@@ -93,7 +116,6 @@ export function pruneReferences(before: Definition, after: Definition): Definiti
       take: l.open.take && Object.fromEntries(Object.entries(l.open.take).filter(([, ours]) => kept(ours))),
     },
   }));
-  const ifKept = (name?: string) => (name && kept(name) ? name : undefined);
   return {
     ...d,
     concerned: ifKept(d.concerned),
@@ -118,8 +140,17 @@ export function removeLine(d: Definition, name: string): Definition {
   if (!at || !next || at.line.ask || at.line.end || at.line.go) {
     return rest;
   }
-  const to = (target?: string) => (target === name ? next : target);
-  const led = mapLines(rest, (l) => ({ ...l, go: to(l.go), ask: l.ask && { ...l.ask, silence: to(l.ask.silence) } }));
+  return mapTargets(rest, (target) => (target === name ? next : target));
+}
+
+/** Changes where jumps, answers, silence and upheld objections lead. */
+export function mapTargets(d: Definition, to: (target?: string) => string | undefined): Definition {
+  const led = mapLines(d, (l) => ({
+    ...l,
+    go: to(l.go),
+    ask: l.ask && { ...l.ask, silence: to(l.ask.silence) },
+    show: l.show?.hearing ? { ...l.show, hearing: { ...l.show.hearing, refuses: to(l.show.hearing.refuses) } } : l.show,
+  }));
   return mapAnswers(led, (a) => withTarget(a, to(a.then)));
 }
 
@@ -128,10 +159,10 @@ export function removeClock(d: Definition, name: string): Definition {
   return { ...acts.reduce((rest, p) => removeLine(rest, p.name), d), clocks: d.clocks?.filter((k) => k.name !== name) };
 }
 
-/** An answer with where it leads; absent: to the next line. */
-export function withTarget(answer: Answer, to: string | undefined): Answer {
+/** An answer, a correction or a hearing with where it leads; absent: where it usually does. */
+export function withTarget<T extends { then?: string }>(from: T, to: string | undefined): T {
   // biome-ignore lint/suspicious/noThenProperty: the word of the format; a text does not make a promise
-  return { ...answer, then: to };
+  return { ...from, then: to };
 }
 
 function renamed(d: Definition, of: string, from: string, to: string): Definition {

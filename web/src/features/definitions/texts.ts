@@ -60,7 +60,17 @@ export function documentVariablesOf(d: Definition, at: Placed): Variable[] {
         ]
       : [];
   });
-  const facts = Object.entries({ number: "办件编号", filed: "申请日期", today: "出具日期", host: "发起的单位" });
+  const facts = Object.entries({
+    number: "办件编号",
+    filed: "申请日期",
+    today: "出具日期",
+    host: "发起的单位",
+    refuser: "不同意的单位",
+    reason: "不同意的理由",
+    appeal: "救济途径",
+    approver: "同意的单位",
+    handler: "前一环节的办理单位",
+  });
   return distinct([
     ...usual,
     ...parts,

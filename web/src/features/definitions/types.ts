@@ -14,6 +14,7 @@ export type Difference = S["FlowDifference"];
 export type Field = S["FlowField"];
 export type Flaw = S["FlowFlaw"];
 export type Line = S["FlowLine"];
+export type Meaning = NonNullable<Answer["means"]>;
 export type Naming = S["FlowNaming"];
 export type Open = S["FlowOpen"];
 export type Period = S["FlowPeriod"];

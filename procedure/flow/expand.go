@@ -1,0 +1,264 @@
+package flow
+
+import (
+	"cmp"
+	"encoding/json"
+	"slices"
+	"strings"
+
+	"gongzhi/procedure"
+)
+
+// Expand rewrites the shorthands of a definition as ordinary lines, so the checker and the workflow know nothing of them. Running
+// cases replay on its result, so what it makes of a shorthand is part of the format and never changes.
+
+// An added line has the name of the line that it belongs to, and one of these suffixes.
+const (
+	supplySuffix  = "_supply"
+	droppedSuffix = "_dropped"
+	hearingSuffix = "_hearing"
+	passedSuffix  = "_passed"
+	letterSuffix  = "_letter"
+)
+
+var districtBasis = procedure.Basis{Text: "本区设定", Tag: "D"}
+
+// Expand returns the definition that is checked and run: a copy of d with lines in the place of its shorthands, and with the default
+// signatures. It returns d itself if there is nothing to change.
+func (d *Definition) Expand() *Definition {
+	if !d.needsExpanding() {
+		return d
+	}
+	out := d.clone()
+	out.rewriteLists(out.expandHearings)
+	out.rewriteLists(bypassObjectionStages)
+	out.expandSupplements()
+	out.expandLetters()
+	for _, l := range out.Lines() {
+		if l.isUnsigned() {
+			out.signByDefault(l)
+		}
+	}
+	return out
+}
+
+// clone returns a deep copy of d.
+func (d *Definition) clone() *Definition {
+	out := &Definition{PostTitles: d.PostTitles, Children: d.Children}
+	if err := json.Unmarshal(mustMarshal(d), out); err != nil {
+		panic(err) // it was encoded from the same type
+	}
+	return out
+}
+
+func (d *Definition) needsExpanding() bool {
+	declared := d.DeclaresMeanings()
+	for _, list := range d.allLists() {
+		for i, l := range list {
+			if l.hasShorthand() || declared && (l.isUnsigned() || needsBypass(list, i)) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// LocateInSource returns flaws that were found in d.Expand(), with each added line replaced by the line of d that it belongs to.
+func (d *Definition) LocateInSource(flaws []Flaw) []Flaw {
+	flaws = slices.Clone(flaws)
+	for i, f := range flaws {
+		if cut := strings.LastIndex(f.Line, "_"); cut > 0 && d.Line(f.Line) == nil {
+			flaws[i].Line = f.Line[:cut]
+		}
+	}
+	return flaws
+}
+
+// rewriteLists replaces the order and each list nested in it by what rewrite returns for it.
+func (d *Definition) rewriteLists(rewrite func([]Line) []Line) {
+	var visit func(list []Line) []Line
+	visit = func(list []Line) []Line {
+		for _, l := range list {
+			for i := range l.Side {
+				l.Side[i].Do = visit(l.Side[i].Do)
+			}
+			if l.Each != nil {
+				l.Each.Do = visit(l.Each.Do)
+			}
+			if l.Every != nil {
+				l.Every.Do = visit(l.Every.Do)
+			}
+		}
+		return rewrite(list)
+	}
+	d.Order = visit(d.Order)
+}
+
+// expandHearings returns list with a stage after each display that has a Hearing. The stage reads the private fields that its post
+// reads at another stage.
+func (d *Definition) expandHearings(list []Line) (out []Line) {
+	segment := ""
+	for _, l := range list {
+		out = append(out, l)
+		if l.Ask != nil {
+			segment = l.Ask.phase()
+		}
+		if l.Show == nil || l.Show.Hearing == nil {
+			continue
+		}
+		h, name := l.Show.Hearing, l.Name+hearingSuffix
+		l.Show.Hearing, l.Show.Objections = nil, name
+		out = append(out, Line{Name: name, Ask: h.newStage(l.Name, segment)})
+		isSamePost := func(stage string) bool { return d.Stage(stage) != nil && equalJSON(d.Stage(stage).Who, h.Who) }
+		d.addReader(name, func(f Field) bool { return slices.ContainsFunc(f.Only, isSamePost) })
+	}
+	return out
+}
+
+// newStage returns the stage that investigates the objections to the line called display.
+func (h *Hearing) newStage(display, segment string) *Stage {
+	again := Answer{Answer: "upheld", Label: "异议成立，重新办理", Said: "异议成立", Means: MeansReturn, Opinion: true, Then: h.Then}
+	if h.Then == "" {
+		again.Label, again.Then = "异议成立，重新公示", display
+	}
+	answers := []Answer{{Answer: "unfounded", Label: "异议不成立，继续办理", Said: "异议不成立", Means: MeansDone, Opinion: true}, again}
+	if h.Refuses != "" {
+		answers = append(answers, Answer{Answer: procedure.Object, Label: "异议成立，不予批准", Said: "不予批准", Means: MeansRefusal, Opinion: true,
+			Danger: true, Then: h.Refuses})
+	}
+	return &Stage{Title: "核查异议", Does: "核查并答复每一条异议", Segment: segment, Who: h.Who, Basis: districtBasis,
+		Within: h.periods(), Answers: answers}
+}
+
+// addReader lets a stage read each private field for which is returns true.
+func (d *Definition) addReader(stage string, is func(Field) bool) {
+	for i, f := range d.Form {
+		if len(f.Only) > 0 && is(f) {
+			d.Form[i].Only = appendMissing(f.Only, stage)
+		}
+	}
+}
+
+// skipsIntoObjections reports whether a case that passes over the display list[i] comes to the stage for its objections.
+func skipsIntoObjections(list []Line, i int) bool {
+	stage := list[i].objectionStage()
+	return stage != "" && len(list[i].When) > 0 && lineIndex(list, stage) == i+1
+}
+
+func needsBypass(list []Line, i int) bool { return skipsIntoObjections(list, i) && i+2 < len(list) }
+
+// bypassObjectionStages returns list with a jump over each stage for objections whose display can be passed over.
+func bypassObjectionStages(list []Line) (out []Line) {
+	for i, l := range list {
+		out = append(out, l)
+		if needsBypass(list, i) {
+			out = append(out, Line{Name: l.Name + passedSuffix, Go: list[i+2].Name})
+		}
+	}
+	return out
+}
+
+// expandSupplements gives each stage with a Supplement its answer, and appends to the order the stages at which the applicant
+// corrects, and the end at which he gives up. Stages whose corrections have the same period and target share one.
+func (d *Definition) expandSupplements() {
+	var added []Line
+	dropped := ""
+	for _, top := range d.Order {
+		for _, l := range flattenLines([]Line{top}) {
+			if l.Ask == nil || l.Ask.Supplement == nil {
+				continue
+			}
+			dropped = cmp.Or(dropped, l.Name+droppedSuffix)
+			supply := d.newSupplyLine(*l, cmp.Or(l.Ask.Supplement.Then, top.Name), dropped)
+			isAlike := func(o Line) bool {
+				return o.Ask.Answers[0].Then == supply.Ask.Answers[0].Then && equalJSON(o.Ask.Within, supply.Ask.Within)
+			}
+			if findFirst(added, isAlike) == nil {
+				added = append(added, supply)
+				d.addReader(supply.Name, func(Field) bool { return true }) // it submits the whole form
+			}
+			ask := Answer{Answer: AskSupplement, Label: l.Ask.Supplement.label(), Said: "请补正", Means: MeansReturn, Opinion: true, Told: d.Public,
+				SkipsForm: d.submitsForm(*l), Then: findFirst(added, isAlike).Name}
+			l.Ask.Supplement, l.Ask.Answers = nil, slices.Insert(l.Ask.Answers, min(1, len(l.Ask.Answers)), ask)
+		}
+	}
+	if dropped != "" {
+		d.Order = slices.Concat(d.Order, added, []Line{{Name: dropped, End: &End{State: procedure.Withdrawn, Text: "申请人不再申请"}}})
+	}
+}
+
+// newSupplyLine returns the stage at which the applicant corrects what the stage asking has asked for. The case goes on at the line
+// then, or ends at the line dropped, unless money has been paid.
+func (d *Definition) newSupplyLine(asking Line, then, dropped string) Line {
+	submit := Answer{Answer: procedure.Submit, Label: "已补正，重新提交", Said: "已补正", Means: MeansDone, Then: then, Resident: textIf(d.Public, "提交补正")}
+	drop := Answer{Answer: "drop", Label: "不再申请", Means: MeansDone, Opinion: true, SkipsForm: true, Then: dropped}
+	for _, l := range d.Lines() {
+		if !l.Ask.recordsPayment() || !d.isLater(asking.Name, l.Name) {
+			continue
+		}
+		paying := slices.DeleteFunc(slices.Clone(l.Ask.Answers), func(a Answer) bool { return !a.Pays })
+		drop.When = append(drop.When, Test{Of: l.Name, Is: procedure.Map(paying, func(a Answer) string { return string(a.Answer) }), Not: true})
+	}
+	return Line{Name: asking.Name + supplySuffix, Ask: &Stage{Title: "补正", Segment: asking.Ask.phase(), Who: d.supplementHolder(*asking.Ask),
+		Does: "补正申请" + textIf(d.Public, "；申请人可以自己补，也可以请工作人员代办"), Basis: districtBasis, Corrects: true,
+		Within: asking.Ask.Supplement.periods(), Answers: []Answer{submit, drop}}}
+}
+
+// supplementHolder returns who has the task of correcting an application. For a resident that is the post which takes applications
+// at his community or street, or else the stage that has asked.
+func (d *Definition) supplementHolder(asking Stage) Who {
+	switch {
+	case len(d.Starts) == 0:
+	case !d.Public:
+		return Who{Role: d.Starts[0], At: string(procedure.AtInitiator)}
+	case d.Starts[0].Level() == procedure.Community && len(d.Discreet) == 0:
+		return Who{Role: d.Starts[0], At: string(procedure.AtCommunities)}
+	case d.Starts[0].Level() == procedure.Street:
+		return Who{Role: d.Starts[0], At: string(procedure.AtStreets)}
+	}
+	return asking.Who
+}
+
+// expandLetters puts a document before each end that has a ClosingLetter, and leads all jumps to that end through it.
+func (d *Definition) expandLetters() {
+	var ends []string
+	d.rewriteLists(func(list []Line) (out []Line) {
+		for _, l := range list {
+			if issue := d.closingIssue(l.End); issue != nil {
+				l.End.Letter, ends = nil, append(ends, l.Name)
+				out = append(out, Line{Name: l.Name + letterSuffix, When: l.When, Issue: issue})
+			}
+			out = append(out, l)
+		}
+		return out
+	})
+	redirect := func(to *string) { *to += textIf(slices.Contains(ends, *to), letterSuffix) }
+	for _, l := range d.Lines() {
+		redirect(&l.Go)
+		if l.Ask == nil {
+			continue
+		}
+		redirect(&l.Ask.Silence)
+		for i := range l.Ask.Answers {
+			redirect(&l.Ask.Answers[i].Then)
+		}
+	}
+}
+
+// closingIssue returns the document of an end with its defaults filled in, or nil if there is no such end or it has no letter.
+func (d *Definition) closingIssue(end *End) *Issue {
+	if end == nil || end.Letter == nil {
+		return nil
+	}
+	title, signed := "办理结果通知书", variableFor(CaseApprover)
+	text := "你于{case.filed}提交的「" + d.Name + "」（编号 {case.number}），"
+	if end.turnsDown() {
+		result := map[procedure.CaseState]string{procedure.Rejected: "不予批准", procedure.Refused: "不予受理"}[end.State]
+		title, signed = result+"告知书", variableFor(CaseRefuser)
+		text += "{case.refuser}决定" + result + "。\n理由：{case.reason}" + textIf(d.Public, "\n{case.appeal}")
+	} else {
+		text += "办理结果如下：\n" + procedure.FullStop(end.Text)
+	}
+	own := end.Letter
+	return &Issue{Title: cmp.Or(own.Title, title), To: cmp.Or(own.To, "申请人"), Text: cmp.Or(own.Text, text), Signed: signed, Applicant: d.Public}
+}

@@ -1,0 +1,187 @@
+package flow
+
+import (
+	"cmp"
+	"slices"
+
+	"gongzhi/procedure"
+)
+
+// The explorer proves that the end of a path fits its answers: a case is not approved against a refusal or a return that stands,
+// or without the consent of somebody other than its filer, and no payment is made twice.
+
+// verdict is what the answers on a path amount to. Its lists have names of lines, and are never changed in place.
+type verdict struct {
+	consent  string   // the earliest line that has consented, or has approved without consent; empty: none
+	refusals []string // that nobody has overruled
+	returns  []string // that have neither led back nor been followed by consent
+	payments []string
+}
+
+func withName(names []string, name string) []string {
+	return slices.Compact(slices.Sorted(slices.Values(append(slices.Clip(names), name))))
+}
+
+// reopenLine returns the verdict when a case comes to l. Whatever l and its nested lines have said before is decided anew, or is
+// no longer needed. A return is fulfilled once the case is back at a stage, notice or linked case that is not after it.
+func (e *explorer) reopenLine(l Line, v verdict) verdict {
+	if !e.judges {
+		return v
+	}
+	lines := flattenLines([]Line{l})
+	isReopened := func(name string) bool {
+		return slices.ContainsFunc(lines, func(o *Line) bool { return o.Name == name })
+	}
+	isFulfilled := func(name string) bool {
+		return (l.Ask != nil || l.Show != nil || l.Open != nil) && e.d.isLater(name, l.Name) || isReopened(name)
+	}
+	if isReopened(v.consent) {
+		v.consent = ""
+	}
+	v.refusals = slices.DeleteFunc(slices.Clone(v.refusals), isReopened)
+	v.returns = slices.DeleteFunc(slices.Clone(v.returns), isFulfilled)
+	return v
+}
+
+// judgeResult returns the verdict after the stage or linked case l has ended with an answer, and adds the flaws of a payment.
+func (e *explorer) judgeResult(l Line, code procedure.Answer, v verdict) verdict {
+	switch {
+	case !e.judges:
+	case l.Open != nil && code == procedure.Answer(procedure.Completed):
+		v = e.addConsent(l, v)
+	case l.Open != nil && code == procedure.Answer(procedure.Rejected) && l.Nonbinding == "" && e.isStrict():
+		v.refusals = withName(v.refusals, l.Name) // earlier formats have the warning open.ignored
+	case l.Ask != nil && l.Ask.Answer(code) != nil:
+		v = e.judgeAnswer(l, *l.Ask.Answer(code), v)
+	}
+	return v
+}
+
+// addConsent returns v after l has consented. Keeping only the earliest line of the order keeps the number of states small.
+func (e *explorer) addConsent(l Line, v verdict) verdict {
+	v.returns = nil
+	if v.consent == "" || e.d.isLater(v.consent, l.Name) {
+		v.consent = l.Name
+	}
+	return v
+}
+
+// judgeAnswer returns the verdict after the answer a to the stage l.
+func (e *explorer) judgeAnswer(l Line, a Answer, v verdict) verdict {
+	stage, _ := e.compiled.Stage(l.Name)
+	independent := excludesFiler(e.compiled, stage) && a.Resident == "" && isHumanStage(&l)
+	if a.Overrules && independent {
+		v.refusals = slices.DeleteFunc(slices.Clone(v.refusals), func(name string) bool { return !e.d.areParallel(name, l.Name) })
+	}
+	switch means := e.d.meaningOf(l, a); {
+	case !l.Ask.decidesCase():
+	case means == MeansConsent && independent:
+		v = e.addConsent(l, v)
+	case l.Nonbinding != "":
+	case means == MeansRefusal:
+		v.refusals = withName(v.refusals, l.Name)
+	case means == MeansReturn:
+		v.returns = withName(v.returns, l.Name)
+	}
+	if a.Pays {
+		e.reportStanding(v, "付款")
+		if slices.Contains(v.payments, l.Name) {
+			e.locateAtLine(l)
+			e.addMeaningFinding("pays.twice", "付款以后还能回到这里，同一笔款会再付一次。请去掉付款以后退回前面的路；分几次付的，请用「定期办理」")
+		}
+		v.payments = withName(v.payments, l.Name)
+	}
+	return v
+}
+
+// judgeLine adds the flaws of a line that is carried out in the state s, and returns the verdict after it.
+func (e *explorer) judgeLine(l Line, s state) verdict {
+	v := s.verdict
+	if !e.judges {
+		return v
+	}
+	defer e.locateAtLine(l)
+	e.checkQuotedReason(l, s)
+	if !isApproval(&l) {
+		return v
+	}
+	e.reportStanding(v, "办成")
+	e.locateAtLine(l)
+	if v.consent == "" && l.Unapproved == "" && (e.isStrict() || slices.ContainsFunc(e.d.Lines(), asksConsent)) {
+		e.addMeaningFinding("consent.missing", "有的办件没有经过发起人以外的任何人同意，就走到这里%s。请检查各审批环节的条件和答复的含义；本来就不用审批的，请在这一步写明原因",
+			e.describeExample(s.form))
+	}
+	return verdict{consent: cmp.Or(v.consent, l.Name), payments: v.payments} // the lines after a phase do not repeat its flaws
+}
+
+func asksConsent(l *Line) bool { return l.Ask != nil && l.Ask.canAgree() && l.Ask.decidesCase() }
+
+// reportStanding adds a flaw for each refusal and return that stands when the case is approved or paid. outcome says which, in Chinese.
+func (e *explorer) reportStanding(v verdict, outcome string) {
+	for _, name := range v.refusals {
+		e.locateAtLine(*e.d.Line(name))
+		if e.d.Line(name).Open != nil {
+			e.addMeaningFinding("refusal.ignored", "它没有通过，本件仍然可能%s。请加一个条件跳转；它的结果只供参考的，请在这一步写明原因", outcome)
+			continue
+		}
+		e.addMeaningFinding("refusal.ignored", "这里答复不同意以后，办件仍然可能%s。请让它转到未通过的办结，或者交给能推翻它的环节；它只供参考的，请在这一步写明原因", outcome)
+	}
+	for _, name := range v.returns {
+		e.locateAtLine(*e.d.Line(name))
+		e.addMeaningFinding("return.ignored", "这里退回以后，不再回到这一步，也没有别人同意，办件就可能%s。请让它转到前面的环节", outcome)
+	}
+}
+
+// checkQuotedReason adds a flaw if a document after a refusal quotes the opinion of a consent, and not that of the refusal.
+func (e *explorer) checkQuotedReason(l Line, s state) {
+	quotesOpinion := func(stage string) bool { return slices.Contains(l.Issue.variables(), stage+"."+procedure.PartOpinion) }
+	if len(s.verdict.refusals) == 0 || slices.Contains(l.Issue.variables(), CaseReason) || slices.ContainsFunc(s.verdict.refusals, quotesOpinion) {
+		return
+	}
+	for _, name := range e.d.quotedStages(l) {
+		a := e.d.Stage(name).Answer(procedure.Answer(s.Known.Get(name).Is))
+		if a != nil && quotesOpinion(name) && e.d.meaningOf(*e.d.Line(name), *a) == MeansConsent {
+			e.addMeaningFinding("text.reason", "%s不同意时，文书写的却是%s同意的意见。请改用「%s」",
+				e.d.displayName(s.verdict.refusals[0]), e.d.displayName(name), caseWords[CaseReason])
+		}
+	}
+}
+
+// addRefusalsBeside returns v with the refusals that other lanes of l may have given and gone on with when the lane own jumps out.
+// The lines after l cannot test these, because they know only the answers of the lane that has left.
+func (e *explorer) addRefusalsBeside(l Line, own int, v verdict) verdict {
+	for i, list := range l.Lists() {
+		if !e.judges || i == own && l.Each == nil {
+			continue
+		}
+		lane := flattenLines(list)
+		for _, o := range lane {
+			goesOn := func(a Answer) bool {
+				stays := a.Then == "" || slices.ContainsFunc(lane, func(to *Line) bool { return to.Name == a.Then && to.End == nil })
+				return stays && e.d.meaningOf(*o, a) == MeansRefusal
+			}
+			if o.Ask != nil && o.Nonbinding == "" && o.Ask.decidesCase() && slices.ContainsFunc(o.Ask.Answers, goesOn) {
+				v.refusals = withName(v.refusals, o.Name)
+			}
+		}
+	}
+	return v
+}
+
+// Doubts returns a warning for each way in which a case of a valid definition without declared meanings can end against its answers.
+// The search has a budget of its own, so it cannot make a definition too large to be published.
+func Doubts(d *Definition) []Flaw {
+	if d.DeclaresMeanings() {
+		return nil
+	}
+	c := &checker{d: d.clone(), borrows: true}
+	c.d.borrowMeanings()
+	c.checkStructure()
+	if len(c.flaws) > 0 {
+		return nil
+	}
+	e := newExplorer(c)
+	e.judges, e.compiled = true, d.Procedure()
+	e.exploreAllFilings()
+	return c.warnings
+}

@@ -1,0 +1,224 @@
+package flow
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"gongzhi/procedure"
+)
+
+// Meaning is what an answer says about the application.
+type Meaning string
+
+// The meanings of answers.
+const (
+	MeansConsent Meaning = "consent"
+	MeansRefusal Meaning = "refusal"
+	MeansReturn  Meaning = "return" // something has to be corrected or done again
+	MeansDone    Meaning = "done"   // work is reported or the matter passed on; nothing is decided
+)
+
+// meaningsFormat is the first format in which answers declare their meanings.
+const meaningsFormat = 6
+
+var meaningTitles = map[Meaning]string{MeansConsent: "同意", MeansRefusal: "不同意", MeansReturn: "退回", MeansDone: "办完"}
+
+// Title returns the Chinese word for the meaning, or "" for an unknown one.
+func (m Meaning) Title() string { return meaningTitles[m] }
+
+// DeclaresMeanings reports whether some answer says what it means. Such a definition is refused if a case can end against its
+// answers. Any other gets warnings, because its meanings are only guessed.
+func (d *Definition) DeclaresMeanings() bool {
+	return d.hasAnswer(func(a Answer) bool { return a.Means != "" })
+}
+
+// usesMeanings reports whether d has a construct that depends on declared meanings.
+func (d *Definition) usesMeanings() bool {
+	return d.DeclaresMeanings() || d.hasAnswer(func(a Answer) bool { return a.Overrules }) || slices.ContainsFunc(d.Lines(), func(l *Line) bool {
+		return l.hasShorthand() || l.Nonbinding != "" || l.Unapproved != "" || l.namesDecider()
+	})
+}
+
+// DeclareMeanings completes a definition of an earlier format to which something of format 6 has been added. Each answer gets the
+// meaning that it has in the template or that is guessed for it, and each notice keeps its signature. Other definitions stay unchanged.
+func (d *Definition) DeclareMeanings() {
+	if d.NeededFormat() < meaningsFormat || !d.hasAnswer(func(a Answer) bool { return a.Means == "" }) {
+		return
+	}
+	d.borrowMeanings()
+	for _, l := range d.Lines() {
+		if l.Show != nil && l.Show.Signed == "" {
+			l.Show.Signed = variableFor(CaseHost)
+		}
+		for i, meaning := range d.meaningsOf(*l) {
+			l.Ask.Answers[i].Means = meaning
+		}
+	}
+}
+
+// borrowMeanings gives the answers that d has kept from its template, and that declare nothing, the meanings that they have there.
+// Its lines get the template's waivers. So a copy of an earlier release's template is judged as that template is today.
+func (d *Definition) borrowMeanings() {
+	template := Template(d.Template)
+	if template == nil {
+		return
+	}
+	for _, l := range d.Lines() {
+		model := template.Line(l.Name)
+		if model == nil {
+			continue
+		}
+		l.Nonbinding, l.Unapproved = cmp.Or(l.Nonbinding, model.Nonbinding), cmp.Or(l.Unapproved, model.Unapproved)
+		if l.Ask == nil || model.Ask == nil {
+			continue
+		}
+		for i, a := range l.Ask.Answers {
+			if same := model.Ask.Answer(a.Answer); a.Means == "" && same != nil && same.Label == a.Label {
+				l.Ask.Answers[i].Means, l.Ask.Answers[i].Overrules = same.Means, a.Overrules || same.Overrules
+			}
+		}
+	}
+}
+
+// findUndeclared returns an error for the first answer without a meaning in a file whose format requires one, or nil.
+func (d *Definition) findUndeclared() error {
+	for _, l := range d.Lines() {
+		if l.Ask == nil || d.Format < meaningsFormat {
+			continue
+		}
+		if a := findFirst(l.Ask.Answers, func(a Answer) bool { return a.Means == "" }); a != nil {
+			return unreadableError("「%.20s」的答复「%.30s」没有写 means。请写明它的含义：consent（同意）、refusal（不同意）、return（退回）或者 done（办完）。",
+				l.Ask.Title, a.Label)
+		}
+	}
+	return nil
+}
+
+// meaningsOf returns the meaning of each answer of a line, and nil for a line that is no stage.
+func (d *Definition) meaningsOf(l Line) []Meaning {
+	if l.Ask == nil {
+		return nil
+	}
+	return procedure.Map(l.Ask.Answers, func(a Answer) Meaning { return d.meaningOf(l, a) })
+}
+
+// meaningOf returns the declared meaning of an answer of the stage l, or else guesses it from the answer's label, code and target.
+func (d *Definition) meaningOf(l Line, a Answer) Meaning {
+	if a.Means != "" {
+		return a.Means
+	}
+	to := d.Line(a.Then)
+	toStage := a.Then != "" && to != nil && to.Ask != nil
+	refuses := a.readsAsRefusal() || a.Answer == procedure.Object || a.Answer == procedure.Refuse
+	switch {
+	case a.isConsent() || a.Answer == procedure.Agree && !strings.ContainsAny(a.Label, negations):
+		return MeansConsent
+	case d.leadsToRefusal(a), refuses && !toStage:
+		return MeansRefusal
+	case refuses, toStage && to.Ask.Corrects:
+		return MeansReturn
+	}
+	return MeansDone
+}
+
+const negations = "不未没"
+
+// isConsent reports whether an answer consents. If it declares no meaning, its label must read as consent. Its code says nothing,
+// because the editor keeps the code when the label changes.
+func (a Answer) isConsent() bool {
+	if a.Means != "" {
+		return a.Means == MeansConsent
+	}
+	return !strings.ContainsAny(a.Label, negations) && containsAny(a.Label, "同意", "批准", "通过", "准予")
+}
+
+func (a Answer) readsAsRefusal() bool {
+	return containsAny(a.Label, "不同意", "不批准", "不通过", "未通过", "不予", "驳回")
+}
+
+func containsAny(text string, words ...string) bool {
+	return slices.ContainsFunc(words, func(word string) bool { return strings.Contains(text, word) })
+}
+
+// canAgree reports whether a stage has an answer that consents, or one without a declared meaning whose code is Agree.
+func (s *Stage) canAgree() bool {
+	return slices.ContainsFunc(s.Answers, func(a Answer) bool { return a.isConsent() || a.Means == "" && a.Answer == procedure.Agree })
+}
+
+// decidesCase reports whether the answers of a stage are about the application. Those of a consultation are only opinions, and those
+// of a stage that grants more time, or sends the case back from a detour, are about that request.
+func (s *Stage) decidesCase() bool {
+	grantsRequest := func(a Answer) bool {
+		return a.Then == Back || a.isConsent() && slices.ContainsFunc(a.Clocks, func(act Act) bool { return act.Do == Extend })
+	}
+	return s.Sign != procedure.Collect && !slices.ContainsFunc(s.Answers, grantsRequest)
+}
+
+// leadsToRefusal reports whether an answer ends the case, possibly after documents, with the application turned down.
+func (d *Definition) leadsToRefusal(a Answer) bool {
+	to := d.Line(a.Then)
+	if to != nil && to.Issue != nil {
+		to = &Line{End: refusalAfterDocuments(to, d.allLists()...)}
+	}
+	return a.Then != "" && to != nil && to.End != nil && to.End.turnsDown()
+}
+
+func (e *End) turnsDown() bool { return e.State == procedure.Rejected || e.State == procedure.Refused }
+
+// isStrict reports whether the definition has declared the meanings by which it is checked.
+func (c *checker) isStrict() bool { return !c.borrows && c.d.DeclaresMeanings() }
+
+// addMeaningFinding adds a flaw if the definition declares its meanings, and otherwise a warning.
+func (c *checker) addMeaningFinding(code, format string, args ...any) {
+	if c.isStrict() {
+		c.addFlaw(code, format, args...)
+		return
+	}
+	c.addWarning(code, format, args...)
+}
+
+// checkMeaning checks that an answer of the stage list[i] can have the meaning that it has.
+func (c *checker) checkMeaning(list []Line, i int, a Answer) {
+	l := list[i]
+	means, decides := c.d.meaningOf(l, a), l.Ask.decidesCase()
+	cosigned := l.Ask.Sign != procedure.Single && l.Ask.Sign != procedure.Any
+	to := lineIndex(list, a.Then)
+	if a.Then == "" {
+		to = i + 1
+	}
+	switch {
+	case means.Title() == "":
+		c.addFlaw("answer.means", "请选择答复「%s」的含义", a.Label)
+	case a.Overrules && means == MeansRefusal:
+		c.addFlaw("answer.means", "「%s」本身是不同意，不能推翻别人的不同意", a.Label)
+	case a.Resident != "" && (means == MeansConsent || a.Overrules):
+		c.addMeaningFinding("consent.own", "「%s」是审批，不能由居民自己答复。请去掉居民自己答复的按钮", a.Label)
+	case means == MeansConsent && decides && to >= 0 && isRefusal(list, to) && list[skipDocuments(list, to)].End.turnsDown():
+		c.addMeaningFinding("consent.rejected", "「%s」的含义是同意，却直接办成没有通过。请改它的「然后」，或者改它的含义", a.Label)
+	case cosigned && decides && a.Answer != procedure.Object && means == MeansRefusal:
+		c.addMeaningFinding("refusal.uncounted", "会签里「%s」没有算作不同意，会被别家的答复盖过。请在它的「设置」里勾上会签一项", a.Label)
+	case cosigned && decides && a.Answer == procedure.Object && means != MeansRefusal && means != MeansReturn:
+		c.addMeaningFinding("answer.means", "会签里「%s」算作不同意，它的含义须是不同意或者退回", a.Label)
+	}
+}
+
+// checkWaivers checks the words with which a line departs from the rules on consent and refusal.
+func (c *checker) checkWaivers(l Line) {
+	if l.Nonbinding != "" {
+		c.requireText(l.Nonbinding, "为什么这一步不同意也可以办成", 120)
+	}
+	if l.Unapproved != "" {
+		c.requireText(l.Unapproved, "为什么不用任何人同意", 120)
+	}
+}
+
+// warnAboutMisleadingLabels warns of a button that reads as a refusal although the case goes on as after consent.
+func (c *checker) warnAboutMisleadingLabels(l Line) {
+	for _, a := range l.Ask.Answers {
+		goesOn := a.Means == MeansConsent || a.Means == MeansDone && a.Then == ""
+		if goesOn && a.readsAsRefusal() && l.Ask.decidesCase() {
+			c.addWarning("answer.label", "「%s」读起来是不同意，它的含义却是「%s」，办件会照常往下办。请核对", a.Label, a.Means.Title())
+		}
+	}
+}

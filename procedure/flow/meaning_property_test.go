@@ -1,0 +1,156 @@
+package flow
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+)
+
+// drafter writes a random definition in which every end fits its answers, and plants faults in it.
+type drafter struct {
+	*rand.Rand
+	d         *Definition
+	approvals []string // the stages that consent or refuse
+}
+
+// newDrafter returns a drafter with a definition: up to three blocks of approvals, perhaps a display, and a payment.
+func newDrafter(seed uint64) *drafter {
+	w := &drafter{Rand: rand.New(rand.NewPCG(seed, 0)), d: newApplication()}
+	w.d.Order = nil
+	for range 1 + w.IntN(3) {
+		w.d.Order = append(w.d.Order, w.writeBlock()...)
+	}
+	if w.IntN(2) == 0 {
+		shown := newDisplay("shown")
+		if w.IntN(2) == 0 {
+			shown.When = []Test{{Of: "minor", Is: []string{Yes}, Not: true}}
+		}
+		w.d.Order = append(w.d.Order, shown)
+	}
+	w.d.Order = slices.Concat(w.d.Order, []Line{newPayment("pay"), newWork("archive")}, newApplication().Order[1:])
+	if w.IntN(2) == 0 {
+		w.d.Line("rejected").End.Letter = &ClosingLetter{}
+	}
+	return w
+}
+
+// writeBlock returns lines of which every case passes at least one approval.
+func (w *drafter) writeBlock() []Line {
+	switch w.IntN(4) {
+	case 0:
+		below, above, limit := w.writeApproval(), w.writeApproval(), 100+w.Int64N(500_000)
+		below.When, above.When = []Test{{Of: "amount", AtLeast: &limit, Not: true}}, []Test{{Of: "amount", AtLeast: &limit}}
+		return []Line{below, above}
+	case 1:
+		return []Line{{Name: fmt.Sprint("both", len(w.approvals)), Side: []Lane{{[]Line{w.writeApproval()}}, {[]Line{w.writeApproval()}}}}}
+	case 2:
+		return []Line{newWork(fmt.Sprint("check", len(w.approvals))), w.writeApproval()}
+	}
+	return []Line{w.writeApproval()}
+}
+
+// writeApproval returns a stage whose labels say nothing of their meanings.
+func (w *drafter) writeApproval() Line {
+	l := newApproval(fmt.Sprint("approval", len(w.approvals)))
+	w.approvals = append(w.approvals, l.Name)
+	l.Ask.Answers[0].Label, l.Ask.Answers[1].Label = "甲", "乙"
+	switch w.IntN(4) {
+	case 0:
+		l.Ask.Supplement = &Supplement{}
+	case 1:
+		l.Ask.Sign, l.Ask.Who = procedure.All, Who{Role: procedure.DepartmentClerk, At: "district"}
+	}
+	return l
+}
+
+func (w *drafter) pickApproval() *Stage { return w.d.Stage(w.approvals[w.IntN(len(w.approvals))]) }
+
+func TestProperty_EveryPlantedFaultOfMeaningIsRefused(t *testing.T) {
+	t.Parallel()
+	faults := []struct {
+		name, code string
+		plant      func(w *drafter)
+	}{
+		{"a refusal goes on", "refusal.ignored", func(w *drafter) { w.pickApproval().Answers[1].Then = "" }},
+		{"a refusal jumps ahead", "refusal.ignored", func(w *drafter) {
+			w.pickApproval().Answers[1].Then = []string{"pay", "archive", "done"}[w.IntN(3)]
+		}},
+		{"a refusal leads to work that goes on", "refusal.ignored", func(w *drafter) {
+			tell := newWork("tell")
+			tell.Ask.Answers[0].Then, w.pickApproval().Answers[1].Then = "done", "tell"
+			w.d.Order = append(w.d.Order, tell)
+		}},
+		{"a return jumps ahead", "return.ignored", func(w *drafter) {
+			s := w.pickApproval()
+			s.Answers[1].Means, s.Answers[1].Then = MeansReturn, "archive"
+		}},
+		{"consent leads to the refusal", "consent.rejected", func(w *drafter) {
+			w.d.insert("pay", newApproval("last"))
+			w.d.Stage("last").Answers[0].Then = "rejected"
+		}},
+		{"one amount passes all approvals", "consent.missing", func(w *drafter) {
+			gap := 100 + w.Int64N(500_000)
+			for _, name := range w.approvals {
+				l := w.d.Line(name)
+				l.When = append(l.When, Test{Of: "amount", MoreThan: &gap, Or: []Test{{Of: "amount", AtLeast: &gap, Not: true}}})
+			}
+		}},
+		{"a jump passes all approvals", "consent.missing", func(w *drafter) {
+			w.d.insert(w.d.Order[0].Name, Line{Name: "jump", When: []Test{{Of: "minor", Is: []string{Yes}}}, Go: "pay"})
+		}},
+		{"nobody consents", "consent.missing", func(w *drafter) {
+			for _, name := range w.approvals {
+				w.d.Stage(name).Answers[0].Means = MeansDone
+			}
+		}},
+		{"the resident consents", "consent.own", func(w *drafter) { w.pickApproval().Answers[0].Resident = "同意" }},
+		{"a return leads before the payment", "pays.twice", func(w *drafter) { w.d.Stage("archive").Back = []string{"pay"} }},
+	}
+	for seed := range uint64(40) {
+		require.Empty(t, Check(newDrafter(seed).d).Flaws, "seed %d", seed)
+		for _, fault := range faults {
+			w := newDrafter(seed)
+			fault.plant(w)
+			found := procedure.Map(Check(w.d).Flaws, func(f Flaw) string { return f.Code })
+			require.Contains(t, found, fault.code, "seed %d: %s", seed, fault.name)
+		}
+	}
+}
+
+// newApplication returns a resident's application with the single approval «review».
+func newApplication() *Definition {
+	d := Template("simple")
+	d.Template, d.Public, d.Concerned = "", true, "community"
+	d.Form = append(d.Form, Field{Name: "community", Title: "社区", Type: procedure.FieldUnit, Level: procedure.Community},
+		Field{Name: "amount", Title: "金额", Type: procedure.FieldMoney}, Field{Name: "minor", Title: "未成年人", Type: procedure.FieldYes})
+	return d
+}
+
+func newApproval(name string) Line {
+	l := Template("simple").Order[0]
+	l.Name, l.Ask.Title = name, name
+	return l
+}
+
+func newWork(name string) Line {
+	l := newApproval(name)
+	l.Ask.Answers = []Answer{{Answer: "done", Label: "已办好", Means: MeansDone}}
+	return l
+}
+
+func newPayment(name string) Line {
+	l := newWork(name)
+	l.Ask.Answers[0].Pays = true
+	return l
+}
+
+func newDisplay(name string) Line {
+	return Line{Name: name, Show: &Notice{Title: "公示", Text: "{matter}", For: &Period{N: 7, Unit: calendar.Day}, Basis: own,
+		Hearing: &Hearing{Who: Who{Role: procedure.StreetOffice, At: "streets"}, Refuses: "rejected"}}}
+}

@@ -1,0 +1,99 @@
+package flow
+
+import (
+	"cmp"
+	"slices"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+)
+
+// Three usual things are one setting each: a return for correction, a hearing of objections and a closing letter.
+
+// Supplement lets a stage return the application to the applicant for correction (补正).
+type Supplement struct {
+	Label  string   `json:"label,omitempty" doc:"of the button; absent: 一次告知要补正的内容"`
+	Within []Period `json:"within,omitempty" doc:"in which he corrects it; absent: 10 working days"`
+	Then   string   `json:"then,omitempty" doc:"the line at which the case goes on afterwards; absent: the stage that has asked"`
+}
+
+func (s *Supplement) label() string { return cmp.Or(s.Label, "一次告知要补正的内容") }
+
+// Hearing lets a display take objections, which a stage of its own investigates when the period ends.
+type Hearing struct {
+	Who     Who      `json:"who"`
+	Within  []Period `json:"within,omitempty" doc:"absent: 5 working days"`
+	Then    string   `json:"then,omitempty" doc:"the line to which an upheld objection returns the case; absent: the display"`
+	Refuses string   `json:"refuses,omitempty" doc:"the end to which it may lead instead; absent: it cannot end the case"`
+}
+
+// ClosingLetter tells the applicant of an end in writing. Whoever has refused or consented signs it.
+type ClosingLetter struct {
+	Title string `json:"title,omitempty" doc:"absent: by the state of the end"`
+	To    string `json:"to,omitempty" doc:"absent: 申请人"`
+	Text  string `json:"text,omitempty" text:"lines" doc:"absent: the result; after a refusal also its reason and, for residents, the way of appeal"`
+}
+
+// AskSupplement is the code of the answer that Stage.Supplement adds.
+const AskSupplement procedure.Answer = "more"
+
+func (s *Supplement) periods() []Period { return periodsOrWorkdays(s.Within, 10) }
+func (h *Hearing) periods() []Period    { return periodsOrWorkdays(h.Within, 5) }
+
+func periodsOrWorkdays(given []Period, workdays int) []Period {
+	if len(given) > 0 {
+		return given
+	}
+	return []Period{{N: workdays, Unit: calendar.Workday}}
+}
+
+func (l Line) hasShorthand() bool {
+	return l.Ask != nil && l.Ask.Supplement != nil || l.Show != nil && l.Show.Hearing != nil || l.End != nil && l.End.Letter != nil
+}
+
+// checkShorthands adds a flaw for each shorthand of d, which is not expanded, that stands where its lines could not work.
+func (c *checker) checkShorthands() {
+	for _, l := range c.d.Lines() {
+		c.locateAtLine(*l)
+		if l.Show != nil && l.Show.Hearing != nil && l.Show.Objections != "" {
+			c.addFlaw("objections", "异议只能交给一个环节：hearing 和 objections 请只写一个")
+		}
+		if l.Ask == nil || l.Ask.Supplement == nil {
+			continue
+		}
+		isPeriodic := func(outer enclosingList) bool { return outer.line.Every != nil }
+		switch s := l.Ask; {
+		case s.Sign != procedure.Single && s.Sign != procedure.Any || s.System != "" || slices.ContainsFunc(c.d.enclosingLists(l.Name), isPeriodic):
+			c.addFlaw("supplement", "会签、外部系统和定期办理里的环节不能退回申请人补正")
+		case s.Supplement.Then != "" && (lineIndex(c.d.Order, s.Supplement.Then) < 0 || c.d.isLater(s.Supplement.Then, l.Name)):
+			c.addFlaw("supplement", "补正以后只能回到本环节，或者排在它前面的一步")
+		}
+		if last := c.d.Order[len(c.d.Order)-1]; last.canFallThrough() { // the lines for the correction come after it
+			c.locateAtLine(last)
+			c.addFlaw("order.open_end", "这之后没有下一步，也没有办结")
+		}
+	}
+}
+
+// canFallThrough reports whether a case may go from l to the line below it.
+func (l Line) canFallThrough() bool {
+	if l.Ask != nil && len(l.When) == 0 {
+		return l.Ask.Silence == Onward || slices.ContainsFunc(l.Ask.Answers, func(a Answer) bool { return a.Then == "" })
+	}
+	return len(l.When) > 0 || l.End == nil && l.Go == ""
+}
+
+// describeSupplement returns how a stage returns the application for correction, in Chinese.
+func (d *Definition) describeSupplement(s *Supplement) string {
+	then := "本环节"
+	if s.Then != "" {
+		then = d.displayName(s.Then)
+	}
+	return s.label() + " → 申请人在 " + d.describePeriods(s.periods()) + "内补正 → " + then
+}
+
+// describeHearing returns the clause on a Hearing that follows the description of its display.
+func (d *Definition) describeHearing(h *Hearing) string {
+	return "；有异议的，期满后由" + d.describeWho(h.Who) + "在 " + d.describePeriods(h.periods()) + "内核查" +
+		textIf(h.Then != "", "，成立的退回"+d.displayName(h.Then)) + textIf(h.Refuses != "", "，也可以不予批准")
+}

@@ -1,0 +1,49 @@
+package definitions_test
+
+import (
+	"net/http"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure/flow"
+	"gongzhi/server/definitions"
+	"gongzhi/server/servertest"
+)
+
+// ignoringRefusal returns a definition of format 1 whose answer 驳回 goes on to the approval.
+func ignoringRefusal() *flow.Definition {
+	d := flow.Template("simple")
+	s := d.Stage("review")
+	s.Answers[0].Means, s.Answers[1].Means = "", ""
+	s.Answers = append(s.Answers, flow.Answer{Answer: "a1", Label: "驳回"})
+	return d
+}
+
+func TestAnEarlierFormatThatIgnoresARefusalIsListed(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	w.Defines("xw-simple", ignoringRefusal(), true)
+	w.Defines("xw-major", flow.Template("major"), true)
+	doubts := map[string]int{}
+	for _, row := range servertest.ReadOK[definitions.DefinitionList](t, w.As("admin").Do(http.MethodGet, "/definitions?doubts=true", nil)).Items {
+		doubts[string(row.Kind)] = len(row.Doubts)
+	}
+	require.Equal(t, map[string]int{"xw-simple": 2, "xw-major": 0}, doubts, "the refusal is ignored, and nobody has consented")
+}
+
+func TestOneDeclaredMeaningTurnsTheWarningIntoAFlaw(t *testing.T) {
+	t.Parallel()
+	w, d := servertest.New(t), ignoringRefusal()
+	w.Defines("xw-simple", d, false)
+	prove := func() definitions.DefinitionProof {
+		return servertest.ReadOK[definitions.DefinitionProof](t, w.As("admin").Do(http.MethodPost, servertest.SimplePath+"/proof", servertest.Object{"definition": d}))
+	}
+	proof := prove()
+	require.Empty(t, proof.Flaws)
+	require.Equal(t, "refusal.ignored", proof.Warnings[0].Code)
+	require.Equal(t, []flow.Meaning{flow.MeansConsent, flow.MeansRefusal, flow.MeansRefusal}, proof.Words[0].Means)
+
+	d.Stage("review").Answers[0].Means = flow.MeansConsent
+	require.Equal(t, "refusal.ignored", prove().Flaws[0].Code)
+}

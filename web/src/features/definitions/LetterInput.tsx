@@ -1,0 +1,30 @@
+import { useEditor } from "./context";
+import { CheckField, FormRow, More } from "./controls";
+import { IssuePreview, IssueTexts } from "./IssueForm";
+import type { Placed } from "./order";
+import type { Editing, Line } from "./types";
+
+type Letter = NonNullable<Line["end"]>["letter"];
+
+/** Whether an end is told in writing. The server fills in what the letter leaves out, and sends the result with its check. */
+export function LetterInput({ value: letter, onChange, at }: Editing<Letter> & { at: Placed }) {
+  const { d, proof } = useEditor();
+  const filled = proof?.words.find((w) => w.line === at.name)?.letter;
+  const issue = letter && filled && { ...filled, ...letter };
+  const signs = `由作出决定的单位落款。${d.public ? "居民凭查询码可以看、可以打印。" : ""}`;
+  return (
+    <>
+      <FormRow lead="文书" hint={letter && signs}>
+        <CheckField label="书面告知申请人" value={Boolean(letter)} onChange={(is) => onChange(is ? {} : undefined)} />
+      </FormRow>
+      {issue && (
+        <>
+          <IssuePreview at={at} issue={issue} />
+          <More title="改文书的文字" used={false}>
+            <IssueTexts at={at} issue={issue} onChange={(some) => onChange({ ...letter, ...some })} />
+          </More>
+        </>
+      )}
+    </>
+  );
+}

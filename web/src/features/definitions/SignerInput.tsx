@@ -1,0 +1,29 @@
+import { useEditor } from "./context";
+import { FormRow, SelectField, TextField } from "./controls";
+import { answersOf } from "./meaning";
+import type { Editing } from "./types";
+
+const handler = "{case.handler}";
+const host = "{case.host}";
+
+/** Who signs a notice. Without a signature that is the handler, or the host in a definition of an earlier format. */
+export function SignerInput({ value, onChange }: Editing<string | undefined>) {
+  const { d } = useEditor();
+  const signed = value ?? (answersOf(d).every((a) => a.means) ? handler : host);
+  const isNamed = signed !== handler && signed !== host;
+  return (
+    <FormRow lead="落款">
+      <SelectField
+        label="谁落款"
+        value={isNamed ? "named" : signed}
+        options={[
+          { value: handler, label: "前一环节的办理单位" },
+          { value: host, label: "发起的单位" },
+          { value: "named", label: "另写名称" },
+        ]}
+        onChange={(who) => onChange(who === "named" ? "" : who)}
+      />
+      {isNamed && <TextField label="落款" value={signed} maxLength={40} onChange={onChange} />}
+    </FormRow>
+  );
+}

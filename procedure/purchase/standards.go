@@ -125,7 +125,7 @@ func (f Form) briefOfReview() procedure.Brief {
 	if !isScored(f.Channel) || len(f.Criteria) == 0 {
 		return b
 	}
-	table := procedure.BriefTable{Title: "评审办法", Columns: []procedure.BriefColumn{{Title: "评审因素"}, {Title: "分值", Numeric: true}, {Title: "评分标准", Main: true}}}
+	table := procedure.BriefTable{Title: "评审办法", Columns: []procedure.BriefColumn{{Title: "评审因素", Main: true}, {Title: "分值", Numeric: true}, {Title: "评分标准"}}}
 	table.AddRow("价格", fmt.Sprint(f.Weight), "按公式计算，评审价最低的得满分")
 	for _, c := range f.Criteria {
 		table.AddRow(c.Name, fmt.Sprint(c.Most), cmp.Or(c.Standard, "没有写"))

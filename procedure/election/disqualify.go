@@ -107,9 +107,18 @@ func (k *checker) restoreDisqualified(h *history, p Person) {
 	k.Warn("election.reinstated", "checks", "%s的资格恢复以后，他仍是候选人%s", p.Name, then)
 }
 
-// replaceDisqualified promotes reserves, and warns if too few candidates remain.
+// replaceDisqualified promotes reserves. It warns of one who works at the poll or holds a proxy, and if too few candidates remain.
 func (k *checker) replaceDisqualified(h *history) {
 	k.promoteReserves(h)
+	for _, p := range k.form.People {
+		conflicts := checker{form: k.form, sources: k.sources}
+		if indexOfPerson(h.standing, p) < 0 {
+			conflicts.checkNotStaffOrProxy(p, "他是递补的候选人：请选举委员会更换工作人员或者受托人；本人不愿递补的，办理「"+StandDown.Title+"」")
+		}
+		for _, found := range conflicts.Findings { // the street's decision does not wait for that
+			k.Doubt(found.Code, "", "%s", found.Message)
+		}
+	}
 	if slices.ContainsFunc(k.form.contests(), rules.Contest.Short) {
 		k.Warn("election.renomination", "checks", "剩下的人不多于应选名额：选举委员会须补充提名，经街道审查才能投票。来不及的，请办理「%s」", MoveDay.Title)
 	}

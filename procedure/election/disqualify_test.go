@@ -1,0 +1,26 @@
+package election
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+func TestAReserveWhoHoldsAProxyStepsInWithADoubt(t *testing.T) {
+	t.Parallel()
+	var vetted []Person
+	var ranking []PreVotes
+	for i, name := range []string{"甲", "乙", "丙"} {
+		vetted = append(vetted, Person{Name: name, Office: rules.Chair, Sex: female})
+		ranking = append(ranking, PreVotes{Name: name, Office: rules.Chair, Votes: new(int64(30 - i))})
+	}
+	k := checker{stage: Disqualify.Name, form: Form{Chairs: 1, Proxies: []Proxy{{Voter: "丁", Agent: "丙"}}}}
+	k.form.Ranking, k.form.Disqualified = ranking, []string{"甲"}
+	k.setPeople(vetted[:2])
+	k.replaceDisqualified(&history{State: State{vetted: vetted, standing: vetted[:2]}})
+	require.Equal(t, "乙、丙", joinNames(k.form.People))
+	require.Contains(t, procedure.DescribeDoubts(k.Findings), "丙已经接受了委托")
+}

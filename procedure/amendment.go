@@ -9,6 +9,8 @@ type Amendment struct {
 	During []string
 	// BeforeExecution names stages that count like those of During, but only until the case is Executing.
 	BeforeExecution []string
+	// Executing makes it possible throughout the execution, whatever is open.
+	Executing bool
 	// Unless names stages and waits of which none may be open.
 	Unless []string
 	// Closed is the error message at any other time. It names what to do instead.
@@ -17,6 +19,8 @@ type Amendment struct {
 	// before the pack had it, the stage's Seat decides.
 	Figure   string
 	Deciders map[int64]Seat
+	// Also are further seats that may make it, each with another role.
+	Also []Seat
 	// ByAgent lets a PurchaseAgent open the amendment too, while the agent holds a task of a stage in During.
 	ByAgent bool
 	// Replaced: a correction (更正) does the same. The console does not offer the amendment, and the API still takes it.
@@ -52,8 +56,11 @@ func (s Stage) Decider(figures map[string]int64) Seat {
 	return s.Seat
 }
 
-// DeciderFor is Decider for a user in a role: the seat has that role if it is the stage's Fallback.
+// DeciderFor is Decider for a user in a role: the seat has that role if it is the stage's Fallback, or that of one of Amendment.Also.
 func (s Stage) DeciderFor(figures map[string]int64, role Role) Seat {
+	if i := slices.IndexFunc(s.Amends.Also, func(seat Seat) bool { return seat.Role == role }); i >= 0 {
+		return s.Amends.Also[i]
+	}
 	seat := s.Decider(figures)
 	if role != "" && role == s.Fallback {
 		seat.Role = role
@@ -65,6 +72,7 @@ func (s Stage) DeciderFor(figures map[string]int64, role Role) Seat {
 func (a Amendment) IsPossible(state CaseState, open []string) bool {
 	isOpen := func(name string) bool { return slices.Contains(open, name) }
 	during := slices.ContainsFunc(a.During, isOpen) || state != Executing && slices.ContainsFunc(a.BeforeExecution, isOpen)
+	during = during || a.Executing && state == Executing
 	return during && !slices.ContainsFunc(a.Unless, isOpen)
 }
 
@@ -80,7 +88,16 @@ func NoAmendment(p Procedure) *Error {
 
 // NotDecider returns the refusal for an actor who does not decide on the amendment.
 func NotDecider(s Stage, seat Seat) *Error {
-	return Errorf(Forbidden, "amend.not_decider", "「%s」由本办件的%s决定。", s.Title, seat.Role.Title())
+	posts := seat.Role.Title()
+	if seat.Where == AtFiler {
+		posts = "发起人"
+	}
+	for _, also := range s.Amends.Also {
+		if also.Role != seat.Role {
+			posts += "、" + also.Role.Title()
+		}
+	}
+	return Errorf(Forbidden, "amend.not_decider", "「%s」由本办件的%s决定。", s.Title, posts)
 }
 
 // checkAmend refuses to open an amendment that is unknown, already open, not possible now, or not for the actor to decide.
@@ -105,9 +122,11 @@ func (d Snapshot) checkAmend(c Command) *Error {
 // at the district any unit. Other seats allow d.Units, or any unit if that is nil.
 func (d Snapshot) holdsSeat(by Actor, seat Seat) bool {
 	switch {
+	case seat.Where == AtFiler && d.Initiator.IsStaff():
+		return by.User == d.Initiator.User
 	case by.Role != seat.Role:
 		return false
-	case seat.Where == AtInitiator:
+	case seat.Where == AtInitiator, seat.Where == AtFiler:
 		return by.Unit == d.Initiator.Unit
 	}
 	return d.Units == nil || seat.Where == AtDistrict || slices.Contains(d.Units, by.Unit)

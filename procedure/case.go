@@ -31,6 +31,9 @@ type Filing struct {
 	// KeptFrom is the community that the case complains about. Its staff see the case only once it is assigned to them, even if one
 	// of them entered it or is a deputy of a user who sees it.
 	KeptFrom string `json:"kept_from,omitempty"`
+	// Confined keeps the case to its participants: the person who filed it and those who get a task or a copy. Of all others only
+	// auditors, supervisors and operators see it.
+	Confined bool `json:"confined,omitempty"`
 	// Urgency is set by a defined procedure. Filings of earlier releases have none.
 	Urgency Urgency `json:"urgency,omitempty"`
 	// Reference is the number that the case has in the system that filed it.
@@ -139,6 +142,9 @@ func ResidentOf(unit string) Actor {
 
 // IsSystem reports whether the actor is the system rather than a person.
 func (a Actor) IsSystem() bool { return a.User == "" }
+
+// IsStaff reports whether the actor is a person in a post, and not a resident, a service account or the system.
+func (a Actor) IsStaff() bool { return !a.IsSystem() && a.Role != Resident && a.Role != Service }
 
 // Title returns the actor's display name: «李某 代 王某», «李某（副主任，赵某 代拟）».
 func (a Actor) Title() string {

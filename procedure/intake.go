@@ -114,6 +114,8 @@ type Filer struct {
 	Case  string
 	Filed time.Time
 	Stage string // the stage at which the application is corrected
+	// Applicant is who filed that case, if Actor is somebody else.
+	Applicant Actor
 	// Opened is when the case came to that stage; rounds that follow each other directly count as one. Zero: not known.
 	Opened time.Time
 	// Typed is set for an answer whose step happened on an earlier day: it is when the answer takes effect here.

@@ -20,6 +20,8 @@ type IssuedLetter struct {
 	Values  map[string]string `json:"values,omitempty"`
 	Private []string          `json:"private,omitempty"`
 	Tables  []string          `json:"tables,omitempty"` // the fields of rows that are not private
+	// Encloses are the fields whose files go with the letter, as they were at the event.
+	Encloses []string `json:"encloses,omitempty"`
 	// First is the event of the letter that a correction issues again. The answers that it quotes are those before that event.
 	First int64 `json:"first,omitempty"`
 	// Withdraws is set if it only says that the letter which it replaces is withdrawn.

@@ -148,6 +148,7 @@ func (d Snapshot) checkWithdraw(by Actor) *Error {
 	}
 	person := i.User != "" && (by.User == i.User || by.For == i.User)
 	post := by.Unit == i.Unit && by.Role != Service && (by.Role == i.Role || (i.Role == "" || i.Role == Service) && d.Of.CanBeStartedBy(by.Role))
+	post = post && !(d.Of.Confined && i.IsStaff()) // such a case is the person's own
 	switch {
 	case by.Role == Resident && d.State != Running:
 		return Errorf(Conflict, "case.sealed", "申请已经批准，不能在这里撤回，请联系办理单位。")

@@ -37,7 +37,8 @@ func (p Party) includes(who Person) bool {
 	return slices.Contains(who.Units, p.Unit) && (p.Name == "" || identity.SameName(p.Name, who.Name))
 }
 
-// ExcludesApplicant reports whether an applicant who filed in the post filedAs is recused from s. Residents and p.ExOfficio never are.
+// ExcludesApplicant reports whether an applicant who filed in the post filedAs is recused from s. Residents and p.ExOfficio never are,
+// and nobody is from a stage AtFiler or from entering a change during the execution.
 // Others are, unless s is their own work: its post could have filed the case at the same level, s.Judges is unset, and s.Screens is unset
 // or the post is filedAs. A director who is also the Party secretary (一肩挑) files as a duty, and so may act in the secretary's stages
 // without Judges, if they are advisory or a secretary could have filed the case.
@@ -45,12 +46,15 @@ func (p Procedure) ExcludesApplicant(s Stage, filedAs Role) bool {
 	if filedAs == Resident || s.Name == ConfirmationStage || slices.Contains(p.ExOfficio, filedAs) {
 		return false
 	}
+	if s.Seat.Where == AtFiler || s.Amends != nil && s.Amends.Executing {
+		return false
+	}
 	director := filedAs == CommunityDirector || filedAs == ""
 	if director && s.Seat.Role == PartySecretary && (s.Advises || p.CanBeOpenedFor(PartySecretary)) {
 		return s.Judges
 	}
 	own := p.CanBeOpenedFor(s.Seat.Role) && (filedAs == "" || filedAs == Service || s.Seat.Role.Level() == filedAs.Level()) // the oldest rows do not name the post
-	return s.Judges || !own || s.Screens && filedAs != "" && filedAs != s.Seat.Role
+	return s.Judges || !own || s.Screens && filedAs != "" && !filedAs.Includes(s.Seat.Role)
 }
 
 // Recusal is who is recused from one stage of one case. The zero value excludes nobody.

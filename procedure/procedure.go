@@ -179,6 +179,8 @@ type Origin struct {
 	District   string `json:"-"` // the district that defined it
 	Definition string `json:"-"` // the digest of its text
 	Public     bool   `json:"-"` // residents file it too
+	Street     string `json:"-"` // the only street that offers it; empty: the whole district does
+	Confined   bool   `json:"-"` // see Filing.Confined
 }
 
 // IsOfferedIn reports whether a district can file the procedure.
@@ -200,12 +202,16 @@ type Bears struct {
 
 // CanBeStartedBy reports whether a post of the role may start the procedure.
 func (p Procedure) CanBeStartedBy(r Role) bool {
-	return !p.Child && (r == p.Initiator || slices.Contains(p.Also, r))
+	return !p.Child && p.namesStarter(r)
+}
+
+func (p Procedure) namesStarter(r Role) bool {
+	return p.Initiator.Includes(r) || slices.ContainsFunc(p.Also, func(starter Role) bool { return starter.Includes(r) })
 }
 
 // CanBeOpenedFor reports whether another case may open the procedure in the name of a post.
 func (p Procedure) CanBeOpenedFor(r Role) bool {
-	return r == p.Initiator || slices.Contains(p.Also, r) || slices.Contains(p.Within, r)
+	return p.namesStarter(r) || slices.Contains(p.Within, r)
 }
 
 // Stage finds a stage by its stable name.

@@ -53,6 +53,7 @@ var roleTitles = map[Role]string{
 	Service:  "对接系统",
 	Operator: "运行监控", Admin: "系统管理", Auditor: "审计",
 	Assistant: "代拟", UnitReader: "本单位查阅", DistrictReader: "全区查阅", Member: "工作人员", PurchaseAgent: "采购代理",
+	StreetStaff: "街道的工作人员", CommunityStaff: "社区的工作人员", DepartmentStaff: "部门的工作人员",
 }
 
 // SeparatedRoles returns the posts of which nobody may hold two (三员分立): system administrator, security officer and auditor. 运行监控 is the security
@@ -91,9 +92,9 @@ func Roles() []Role {
 // Level returns the level of the units that have such a post. It is Department for an unknown role, or one held at any level.
 func (r Role) Level() Level {
 	switch r {
-	case CommunityDirector, PartySecretary, OwnersCommittee, Witness, ElectionCommittee, GridWorker:
+	case CommunityDirector, PartySecretary, OwnersCommittee, Witness, ElectionCommittee, GridWorker, CommunityStaff:
 		return Community
-	case StreetOffice, StreetHead, StreetCounsel, PurchaseReview, StreetParty, PurchaseAgent:
+	case StreetOffice, StreetHead, StreetCounsel, PurchaseReview, StreetParty, PurchaseAgent, StreetStaff:
 		return Street
 	}
 	if level, _, own := r.parseCustom(); own {

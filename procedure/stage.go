@@ -42,6 +42,7 @@ const (
 	AtCommunities Where = "communities" // the communities concerned
 	AtTarget      Where = "target"      // the one unit the step was opened for
 	AtNamed       Where = "named"       // the units that the seat names, or those into which they have been merged
+	AtFiler       Where = "case.filer"  // the person who filed the case; if no member of staff did, the same as AtInitiator
 )
 
 // Seat is who must act: a kind of post and where to look for it.
@@ -161,6 +162,8 @@ type Editing struct {
 	FormOptional bool `json:"-"`
 	// Decides: the stage judges the application. It may change the fields in Writes, but is not there to correct them.
 	Decides bool `json:"-"`
+	// Recomputes: the intake derives values anew with each answer, so the form counts even if nothing was entered.
+	Recomputes bool `json:"-"`
 	// Irrevocable: no later answer can undo what the stage's form has recorded, so no signer can be added after its holder (后加签).
 	Irrevocable bool `json:"-"`
 }

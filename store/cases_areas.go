@@ -33,7 +33,18 @@ func pathPrefixes(path string) []string {
 	return paths
 }
 
-// saveAreas links each holder's case to the path of the holder's unit, and to the paths above it.
+// confinedRole marks a case as confined (procedure.Filing.Confined) in case_holders. Its row names no unit and no user.
+const confinedRole = "confined"
+
+// isConfinedAway is the condition that the case whose number is in a column is confined, and that s does not see it.
+func isConfinedAway(s record.Scope, table, column string) condition {
+	seen := visibleTo(s, table, column)
+	marked := exists(where(holdersTable+" WHERE case_number = "+table+"."+column+" AND unit = '' AND role = ?", confinedRole))
+	return marked.and(condition{"NOT " + seen.sql, seen.args})
+}
+
+// saveAreas links each holder's case to the path of the holder's unit, and to the paths above it. A case that holders marks as
+// confined is linked to the confined areas instead.
 func saveAreas(tx *gorm.DB, holders []holderRow) error {
 	if len(holders) == 0 {
 		return nil
@@ -43,10 +54,16 @@ func saveAreas(tx *gorm.DB, holders []holderRow) error {
 	if err != nil {
 		return err
 	}
-	known := map[areaRow]bool{}
+	known, confined := map[areaRow]bool{}, map[string]bool{}
+	for _, h := range holders {
+		confined[h.CaseNumber] = confined[h.CaseNumber] || h.Role == confinedRole
+	}
 	var rows []areaRow
 	for _, h := range holders {
 		for _, path := range pathPrefixes(units[h.Unit].Path) {
+			if confined[h.CaseNumber] {
+				path = record.ConfinedArea(path)
+			}
 			if row := (areaRow{Path: path, CaseNumber: h.CaseNumber}); !known[row] {
 				known[row] = true
 				rows = append(rows, row)

@@ -82,9 +82,9 @@ func visibleToGrant(g record.Grant, table, column string) condition {
 	}
 	var list []condition
 	if len(g.Paths) > 0 {
-		list = append(list, exists(where(areasTable+" WHERE path IN ? AND case_number = "+table+"."+column, g.Paths)))
+		list = append(list, exists(where(areasTable+" WHERE path IN ? AND case_number = "+table+"."+column, g.Areas())))
 	}
-	if held := holderConditions(g); len(held) > 0 {
+	if held := holderConditions(g, nil); len(held) > 0 {
 		list = append(list, exists(where(holdersTable+" WHERE case_number = "+table+"."+column).and(either(held))))
 	}
 	return either(list)
@@ -131,10 +131,10 @@ func isWritingRole(r procedure.Role) bool { return !r.IsReadOnly() }
 const enteredIn = `EXISTS (SELECT 1 FROM cases AS filed
 	WHERE filed.number = case_holders.case_number AND filed.district = case_holders.unit AND filed.unit IN ?)`
 
-// holderConditions returns conditions for a grant's rows in case_holders. It omits some that the grant's paths cover anyway.
-func holderConditions(g record.Grant) (held []condition) {
+// holderConditions returns conditions for a grant's rows in case_holders. It omits some that the paths in known cover anyway.
+func holderConditions(g record.Grant, known []string) (held []condition) {
 	covered := map[string]bool{}
-	for _, prefix := range g.Paths {
+	for _, prefix := range known {
 		covered[path.Base(prefix)] = true
 	}
 	uncovered := func(unit string) bool { return !covered[unit] }
@@ -159,7 +159,8 @@ func visibleCaseSet(s record.Scope) (set condition, limited bool) {
 		if g.Everything {
 			return set, false
 		}
-		paths, held = append(paths, g.Paths...), append(held, holderConditions(g)...)
+		paths = slices.Concat(paths, g.Areas(), db.Map(g.Paths, record.ConfinedArea))
+		held = append(held, holderConditions(g, g.Paths)...)
 	}
 	c := either(held)
 	return unionAll(where("SELECT case_number FROM "+areasTable+" WHERE path IN ?", paths),

@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 
 	"gorm.io/gorm"
@@ -151,7 +152,7 @@ func describeIndicatorRows(tx *gorm.DB, s record.Scope, way indicators.Way, foun
 		rows, err := assembleRegisterRows(queryReadableEntries(tx, record.RegisterReader{Scope: s}), ids)
 		for i, row := range rows {
 			if row.ID == "" {
-				items[i].Title = "（不在您的查看范围内）"
+				items[i].Title = titleOutOfScope
 			} else if json.Unmarshal(row.Name.Value, &items[i].Title) != nil {
 				items[i].Title = string(row.Name.Value)
 			}
@@ -162,7 +163,10 @@ func describeIndicatorRows(tx *gorm.DB, s record.Scope, way indicators.Way, foun
 		for i, id := range ids {
 			items[i].Title, items[i].Note = cases[id].Title, cases[id].State.Ending()
 		}
-		return items, err
+		if err != nil {
+			return nil, err
+		}
+		return items, hideConfinedTitles(tx, s, items)
 	}
 	list, err := db.Bodies[record.Task](db.Fresh(tx).Table(tasksTable).Where("id IN ?", db.Padded(ids)), "the tasks")
 	tasks := db.Index(list, func(t record.Task) (string, record.Task) { return t.ID, t })
@@ -174,7 +178,25 @@ func describeIndicatorRows(tx *gorm.DB, s record.Scope, way indicators.Way, foun
 		}
 		items[i].Title, items[i].Note = t.CaseTitle, t.Title+"："+note
 	}
-	return items, err
+	if err != nil {
+		return nil, err
+	}
+	return items, hideConfinedTitles(tx, s, items)
+}
+
+const titleOutOfScope = "（不在您的查看范围内）"
+
+// hideConfinedTitles replaces the title of each item whose case is confined to others than s.
+func hideConfinedTitles(tx *gorm.DB, s record.Scope, items []indicators.Item) error {
+	away := isConfinedAway(s, casesTable, "number")
+	numbers := db.Map(items, func(item indicators.Item) string { return item.Case })
+	hidden, err := db.Column[string](db.Fresh(tx).Table(casesTable).Where("number IN ?", numbers).Where(away.sql, away.args...), "number", "confined cases")
+	for i := range items {
+		if slices.Contains(hidden, items[i].Case) {
+			items[i].Title = titleOutOfScope
+		}
+	}
+	return err
 }
 
 // describePunctuality returns a Chinese note on whether t was answered in time, late or never. An open t is taken to be overdue.

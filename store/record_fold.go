@@ -234,6 +234,9 @@ func worseCard(a, b string) string {
 
 // addHolder records that a post or user has held the case, which lets them see it.
 func (f *fold) addHolder(h procedure.Holder) {
+	if f.c.Confined && h.Role != confinedRole { // saveAreas looks for the mark among the new rows
+		f.addHolder(procedure.Holder{Role: confinedRole})
+	}
 	row := newHolderRow(f.number, h)
 	if !slices.Contains(f.holders, row) {
 		f.holders = append(f.holders, row)

@@ -24,6 +24,7 @@ func foldCaseStarted(f *fold, e procedure.Event, p procedure.Started) error {
 		Number: f.number, Kind: p.Filing.Kind, Version: p.Filing.Version, Title: p.Title, State: procedure.Running,
 		District: p.Filing.District, Unit: by.Unit, Initiator: by.User, InitiatorName: by.Name, InitiatorRole: by.Role, StartedAt: db.Clean(e.At),
 		Reference: p.Filing.Reference, Responsible: by.Responsible, Issuer: by.Issuer, Urgency: p.Filing.Urgency,
+		Confined: p.Filing.Confined,
 	}
 	if p.Filing.Parent != nil {
 		f.c.Parent = p.Filing.Parent.Case
@@ -34,7 +35,9 @@ func foldCaseStarted(f *fold, e procedure.Event, p procedure.Started) error {
 			by.Unit = p.Filing.District // the user who entered the complaint sees it, but not that user's unit
 		}
 	}
-	f.addHolder(procedure.Holder{Unit: by.Unit, Role: by.Role})
+	if !p.Filing.Confined || !by.IsStaff() { // the colleagues of its filer have no part in a confined case
+		f.addHolder(procedure.Holder{Unit: by.Unit, Role: by.Role})
+	}
 	for _, user := range []string{by.User, by.For} {
 		if user != "" {
 			f.addHolder(procedure.Holder{Unit: by.Unit, Role: by.Role, User: user})

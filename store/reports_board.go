@@ -45,9 +45,15 @@ func inOverseenSubtree(s record.Scope, column, unit string) condition {
 	return inOverseenUnits(s, column).and(inSubtree(column, unit))
 }
 
+// onBoardOf selects the tasks that a scope's deadline board has for a unit: those of its units, except in cases that are confined to others.
+func onBoardOf(s record.Scope, unit string) condition {
+	away := isConfinedAway(s, tasksTable, "case_number")
+	return inOverseenSubtree(s, "holder_unit", unit).and(condition{"NOT (" + away.sql + ")", away.args})
+}
+
 // DueBoard counts the open tasks of the scope's units, by unit and deadline board column: a day, overdue, later, undated or paused.
 func (r *Reader) DueBoard(ctx context.Context, s record.Scope, f record.DueFilter) ([]record.DueCell, error) {
-	c := inOverseenSubtree(s, "holder_unit", f.Unit)
+	c := onBoardOf(s, f.Unit)
 	var cells []record.DueCell
 	args := append([]any{db.Never, db.Micros(f.Now), f.Last}, c.args...)
 	err := r.db.ReadWithCustomPlan(ctx, func(tx *gorm.DB) error {
@@ -67,7 +73,7 @@ func (r *Reader) DueTasks(ctx context.Context, s record.Scope, f record.DueFilte
 	if err != nil {
 		return page, err
 	}
-	c := inOverseenSubtree(s, "holder_unit", f.Unit).and(within)
+	c := onBoardOf(s, f.Unit).and(within)
 	if f.Holder != "" {
 		c = c.and(where("holder_unit = ?", f.Holder))
 	}

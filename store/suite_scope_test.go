@@ -149,6 +149,37 @@ func testScopePrefix(t *testing.T, b storetest.Bundle) {
 	storetest.Refused(t, b.SaveUnit(t.Context(), record.Unit{Code: "X", Path: "/T/X"}), store.CodeUnit)
 }
 
+// testScopeConfined: a confined case is seen by its filer, its holders and those who oversee confined cases, also after a rebuild.
+func testScopeConfined(t *testing.T, b storetest.Bundle) {
+	storetest.SaveTree(t, b)
+	by := storetest.Officer
+	filing := procedure.Filing{Case: "QJ-1", Kind: storetest.Kind, Version: 1, District: "XW", Initiator: by, Clock: procedure.RealClock(), Confined: true}
+	leave := storetest.Begin(filing.Case, by, procedure.Started{Filing: filing, Title: "请假"})
+	storetest.AppendAll(t, b, leave)
+	leave.Task(storetest.StreetA, 1)
+	storetest.AppendAll(t, b, leave)
+	requireRebuildKeeps(t, b, "case_areas")
+	district := []string{"/T/XW/"}
+	inFilersPost := func(user string) record.Grant {
+		return record.Grant{Holders: []procedure.Holder{{Unit: by.Unit, Role: by.Role}, {Unit: by.Unit, Role: by.Role, User: user}}}
+	}
+	for name, c := range map[string]struct {
+		grant record.Grant
+		sees  bool
+	}{
+		"the filer":     {inFilersPost(by.User), true},
+		"his colleague": {inFilersPost("other"), false},
+		"a holder":      {record.Grant{Paths: district, Holders: []procedure.Holder{storetest.StreetA}}, true},
+		"a superior":    {record.Grant{Paths: district}, false},
+		"an auditor":    {record.Grant{Paths: district, Confined: district}, true},
+	} {
+		page, err := b.Cases(t.Context(), record.Scope{c.grant}, record.CaseFilter{})
+		require.NoError(t, err, name)
+		_, err = b.Case(t.Context(), record.Scope{c.grant}, leave.Number)
+		require.Equal(t, []bool{c.sees, c.sees}, []bool{len(page.Items) == 1, err == nil}, name)
+	}
+}
+
 // testScopeMove: when a unit moves in the tree, its cases move with it, and a rebuild finds the same places.
 func testScopeMove(t *testing.T, b storetest.Bundle) {
 	storetest.SaveCases(t, b)

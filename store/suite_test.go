@@ -82,6 +82,7 @@ func runSuite(t *testing.T, url func(testing.TB) string) {
 		"Tenure/OldDrafts":            testOldDraftsAreErased,
 		"Scope/Cases":                 testScopeCases,
 		"Scope/Boxes":                 testScopeBoxes,
+		"Scope/Confined":              testScopeConfined,
 		"Scope/Prefix":                testScopePrefix,
 		"Scope/Move":                  testScopeMove,
 		"Units/Names":                 testUnitNames,

@@ -16,6 +16,8 @@ type amendments struct {
 	opening             map[string]bool       // amendments that are open, by stage
 	runningConsequences int                   // how many amendments are running their consequences
 	everOpened          bool                  // an amendment or a correction has been opened
+	// interpretAmendment runs an amendment of a defined procedure, with all that follows from it. It is nil in a procedure in Go.
+	interpretAmendment func(k Case, stage procedure.Stage)
 
 	waits   map[string]string     // what the open waits are for, by id
 	segment string                // the case's current segment of the stage bar
@@ -97,6 +99,11 @@ func (c Case) openAmendment(cmd procedure.Command) error {
 
 // runAmendment runs an amendment's stage while the amendment is possible. If it is made, it counts it and calls OnAmendment's function.
 func (c Case) runAmendment(stage procedure.Stage) {
+	if c.interpretAmendment != nil {
+		c.interpretAmendment(c, stage)
+		c.opening[stage.Name] = false
+		return
+	}
 	answer := c.Decide(stage, Until(func() bool { return c.areOtherLanesIdle() && !stage.Amends.IsPossible(c.state, c.openNames()) }))
 	c.opening[stage.Name] = false
 	if o, _ := stage.Option(answer); o.Effect == procedure.Forward {

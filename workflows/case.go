@@ -312,7 +312,7 @@ func (f *caseState) applyForm(cmd procedure.Command, at procedure.Stage) *proced
 	if a.Part == nil {
 		f.amended = f.seq + 1
 	}
-	filled := a.Filled || at.Anew && f.filing.Definition != "" // a stage of a definition writes no other fields
+	filled := a.Filled || (at.Anew || at.Decides) && f.filing.Definition != "" // such a stage of a definition corrects nothing
 	return &procedure.Amends{Version: f.corrections + 1, Title: a.Title, Filled: filled, Clerical: a.Clerical, KeptFrom: a.KeptFrom, Urgency: a.Urgency,
 		Community: community, Part: a.Part}
 }

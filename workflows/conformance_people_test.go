@@ -33,6 +33,8 @@ func TestConformance_ApplicantRecusal(t *testing.T) {
 				switch {
 				case slices.Contains(p.ExOfficio, filer):
 					require.False(t, excluded, "%s: %s filed as %s", name, s.Name, filer)
+				case s.Seat.Where == procedure.AtFiler, s.Amends != nil && s.Amends.Executing:
+					require.False(t, excluded, "%s: %s is the applicant's own, or enters a change", name, s.Name)
 				case s.Advises && filer == procedure.CommunityDirector:
 					require.False(t, excluded, "%s: %s is taken from a secretary who is also the director", name, s.Name)
 				case !p.CanBeOpenedFor(s.Seat.Role):

@@ -48,6 +48,7 @@ func Flow(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, err
 	c.main = c.Case
 	c.receiveMigrations()
 	c.receiveCorrections()
+	c.receiveChanges()
 	if def.Joins() {
 		c.receiveJoins()
 	}
@@ -71,8 +72,9 @@ type flowCase struct {
 	text   *json.RawMessage // the definition's JSON, for checkpoints
 	matter *flow.Facts
 	sets   *flow.Sets
-	group  *laneGroup // the group of parallel lanes that this lane is in; nil: none
-	period string     // the label of the current period of a repetition
+	group  *laneGroup      // the group of parallel lanes that this lane is in; nil: none
+	period string          // the label of the current period of a repetition
+	change procedure.Stage // the stage with which this lane's change began, with the seat of the post that started it
 
 	entered *[]flow.Entry  // the register entries that the case has written
 	changes map[string]int // how often each version gate was passed; -1 once it takes the new path
@@ -98,7 +100,7 @@ func (c flowCase) usesNewPathFromNow(change string) bool {
 
 // formValues returns the form's current values and the case's communities. Fields filled in per lane are empty: see flow.Walk.Known.
 func (c flowCase) formValues() flow.Values {
-	return c.matter.Values.With(append(c.flow.EmptyLaneValues(), flow.Communities(c.matter.Communities))...)
+	return c.matter.Values.With(append(c.flow.EmptyLaneValues(), flow.Communities(c.matter.Communities))...).With(c.flow.ExecutionMark(c.state)...)
 }
 
 // answeredStep is an answered round that can be taken back (撤回), with the walk's position before it.
@@ -198,7 +200,7 @@ func (c flowCase) stageWithOfferedAnswers(line flow.Line, values flow.Values) pr
 	stage, _ := c.def.Stage(line.Name)
 	offered := line.Ask.OfferedAnswers(values)
 	stage.Options = slices.DeleteFunc(slices.Clone(stage.Options), func(o procedure.Option) bool {
-		return o.Effect != procedure.Back && !slices.ContainsFunc(offered, func(a flow.Answer) bool { return a.Answer == o.Answer })
+		return line.Ask.Answer(o.Answer) != nil && !slices.ContainsFunc(offered, func(a flow.Answer) bool { return a.Answer == o.Answer })
 	})
 	return stage
 }
@@ -213,8 +215,14 @@ func (c flowCase) runStageLine(line flow.Line, values flow.Values, led *round, a
 	}
 	opts := append([]Option{Until(c.isLaneCancelled), About(subject), inSeries(unit.Is), forSet(c.flow.SetAt(line.Name, values))}, again...)
 	named := values.Get(s.Who.At).Holders
-	if c.flow.ChoosesPeople(s.Who) {
-		opts = append(opts, toPeople(named))
+	if s.Anytime {
+		stage.Seat, stage.Segment = c.change.Seat, c.change.Segment
+	}
+	if leader := s.Who.LeaderOf(values); leader != "" {
+		stage.Seat.User = leader
+	}
+	if people := c.flow.PeopleOf(s.Who, values); len(people) > 0 && (!s.Anytime || stage.Seat.Where == procedure.AtFiler) {
+		opts = append(opts, toPeople(people))
 	} else if stage.Seat.Where == procedure.AtTarget {
 		opts = append(opts, To(&named[0]))
 		if named[0].Role != "" {

@@ -103,7 +103,8 @@ func (c flowCase) prepareUnjournalledEnd() bool {
 // canSave reports whether a checkpoint can be saved now: the case is idle, and every lane waits for a stage or a date. It is false while
 // a lane waits for a notice's display period, a child case, a lead case (并案) or a call to another system.
 func (c flowCase) canSave() bool {
-	if c.isOver() || c.busyLanes > 0 || c.carriers > 0 || c.runningWatches > 0 || c.redating || c.correction.pending != nil || len(c.frames.active) == 0 {
+	if c.isOver() || c.busyLanes > 0 || c.carriers > 0 || c.runningWatches > 0 || c.redating || c.correction.pending != nil || len(c.frames.active) == 0 ||
+		c.isChanging() {
 		return false
 	}
 	if j := c.journal(); j != nil && (j.acting || len(j.blocked.Calls) > 0) {

@@ -14,7 +14,7 @@ import (
 // position returns where the case stands, with its open stages and running clocks. It handles flow.PositionQuery and changes nothing.
 func (c flowCase) position() (flow.Position, error) {
 	p := flow.Position{Version: c.filing.Version, Now: c.now(c.ctx), Filer: c.filing.Initiator.Role, Facts: *c.matter, Entered: *c.entered,
-		Suspended: c.suspended != nil, Joined: c.lead != ""}
+		Suspended: c.suspended != nil, Joined: c.lead != "", State: c.state, Changing: c.isChanging()}
 	if len(c.frames.active) > 0 {
 		p.Track = c.withRounds(c.frames.active[0].Track)
 	}

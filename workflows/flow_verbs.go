@@ -169,8 +169,8 @@ func (c flowCase) publishNotice(line flow.Line, values flow.Values) procedure.An
 }
 
 func (c flowCase) runCopyLine(to flow.Copy, values flow.Values) {
-	if c.flow.ChoosesPeople(to.Who) {
-		for _, person := range values.Get(to.Who.At).Holders {
+	if people := c.flow.PeopleOf(to.Who, values); len(people) > 0 {
+		for _, person := range people {
 			c.sendCopyTo(c.ctx, person, values.Fill(to.Why), procedure.SystemEngine, "")
 		}
 		return
@@ -194,7 +194,7 @@ func (c flowCase) runWaitLine(name string, w flow.Wait, values flow.Values) {
 	if w.For != nil {
 		waiting.Until = new(c.deadlineFrom(c.now(c.ctx), w.Title, w.For.Length()).Due)
 	} else {
-		waiting.Until = new(c.parseDate(values.Get(w.Until)).Start())
+		waiting.Until = new(w.End(values))
 	}
 	c.awaitUnlessPast(waiting)
 }

@@ -141,7 +141,7 @@ func holder(role procedure.Role, unit string) procedure.Holder {
 func (c *harness) Holders(_ context.Context, q record.HolderQuery) ([]procedure.Holder, error) {
 	units := seats[q.Seat.Role]
 	switch q.Seat.Where {
-	case procedure.AtInitiator:
+	case procedure.AtInitiator, procedure.AtFiler:
 		units = []string{q.InitiatorUnit}
 	case procedure.AtStreets:
 		if c.street != "" {

@@ -30,6 +30,9 @@ var (
 var DistrictRoles = []procedure.Role{procedure.Operator, procedure.Admin, procedure.Auditor, procedure.AdmissionOffice, procedure.Supervision,
 	procedure.GovernmentOffice, procedure.Organisation, procedure.DistrictReader}
 
+// overseerRoles also see the cases that are kept to their participants: they check how these are handled, or repair them.
+var overseerRoles = []procedure.Role{procedure.Auditor, procedure.Supervision, procedure.Operator}
+
 // Reviewers are the roles that approve the publication of a definition. The reviewer must not be its author.
 var Reviewers = []procedure.Role{procedure.Admin, procedure.Operator}
 

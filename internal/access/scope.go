@@ -106,12 +106,13 @@ func addGrants(s record.Scope, grants ...record.Grant) record.Scope {
 		s[i].Holders = append(s[i].Holders, g.Holders...)
 		s[i].Users = append(s[i].Users, g.Users...)
 		s[i].Paths = record.AppendOnce(s[i].Paths, g.Paths...)
+		s[i].Confined = record.AppendOnce(s[i].Confined, g.Confined...)
 	}
 	return s
 }
 
 // WidenGrant returns g with access added to the post's tasks and to the cases of its unit's subtree (for DistrictRoles, of the district).
-// A role that reads only its own cases gets no subtree.
+// A role that reads only its own cases gets no subtree, and an administrator who was appointed within a street only that street.
 func WidenGrant(g record.Grant, post record.Post, units map[string]record.Unit) record.Grant {
 	g.Holders = append(g.Holders, holderOfPost(post))
 	if post.Role.ReadsOwnCasesOnly() {
@@ -122,6 +123,12 @@ func WidenGrant(g record.Grant, post record.Post, units map[string]record.Unit) 
 		if d := DistrictOf(post.Unit, units); d != "" {
 			code = d
 		}
+	}
+	if street := record.Tree(units).StreetOf(post.Unit); street != "" && post.Role == procedure.Admin {
+		code = street
+	}
+	if path := units[code].Path; path != "" && slices.Contains(overseerRoles, post.Role) {
+		g.Confined = record.AppendOnce(g.Confined, path)
 	}
 	if u, ok := units[code]; ok && u.Path != "" && !slices.Contains(g.Paths, u.Path) {
 		g.Paths = append(g.Paths, u.Path)

@@ -54,11 +54,14 @@ func (m Loaded) applicantActor() (who procedure.Actor, known bool) {
 	}
 	roles := []procedure.Role{m.Case.InitiatorRole}
 	if m.Case.InitiatorRole == "" || m.Case.InitiatorRole == procedure.Service {
-		roles = append([]procedure.Role{m.proc.Initiator}, m.proc.Also...)
+		roles = m.proc.Starters()
+	}
+	users := []string{"", m.Case.Initiator} // a complaint is hidden from the post in which it was entered, but not from that person
+	if m.Case.Confined && m.Case.Filer().IsStaff() {
+		users = users[1:]
 	}
 	for _, r := range roles {
-		// A complaint is hidden from the post in which it was entered, but not from the person who entered it there.
-		for _, user := range []string{"", m.Case.Initiator} {
+		for _, user := range users {
 			if a, ok := m.who.ActorFor(procedure.Holder{Unit: m.Case.Unit, Role: r, User: user}, m.Case.Kind); ok {
 				return a, true
 			}

@@ -98,6 +98,9 @@ func joinWithPeriods(steps, periods []string) string {
 
 // seatRole returns a seat's role in this case. If several roles may file, the initiator's seat has the role that filed the case.
 func (m Loaded) seatRole(seat procedure.Seat) procedure.Role {
+	if seat.Where == procedure.AtFiler && m.Case.Filer().IsStaff() {
+		return m.Case.InitiatorRole
+	}
 	if by := m.Case.InitiatorRole; seat.Where == procedure.AtInitiator && seat.Role == m.proc.Initiator && slices.Contains(m.proc.Also, by) {
 		return by
 	}

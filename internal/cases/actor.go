@@ -44,7 +44,7 @@ func Starters(who *access.Principal, p procedure.Procedure, posts func(procedure
 	var starters []*access.Principal
 	why := ErrNoProcedure
 	for _, in := range who.InEachPost() {
-		if p.District != "" && in.District != "" && p.District != in.District {
+		if p.District != "" && in.District != "" && p.District != in.District || !in.Units().Offers(p, in.Active.Unit) {
 			continue
 		}
 		sameUnit := func(o *access.Principal) bool { return o.Active.Unit == in.Active.Unit }

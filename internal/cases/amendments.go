@@ -86,10 +86,12 @@ func (m Loaded) amendmentActions() (actions []Action) {
 	for _, stage := range m.proc.Amendments() {
 		o := Action{ActionView: ActionView{Action: procedure.ActAmend, Stage: stage.Name, Label: stage.Title, Replaced: stage.Amends.Replaced,
 			Next: "下一步：填写变更的内容和理由，提交后生效。"}}
-		seat, snapshot := stage.Decider(m.amendState.figures), *m.snapshot
+		by := m.amendmentActor(stage.Name)
+		seat, snapshot := stage.DeciderFor(m.amendState.figures, by.Role), *m.snapshot
 		snapshot.Units = m.amendState.decidingUnits(seat)
-		c := procedure.Command{Action: o.Action, Stage: o.Stage, Actor: m.amendmentActor(stage.Name)}
+		c := procedure.Command{Action: o.Action, Stage: o.Stage, Actor: by}
 		no := snapshot.May(c)
+		o.Irrelevant = stage.Amends.Executing && no != nil
 		if street := m.amendState.street.Name; no != nil && no.Code == procedure.NotDecider(stage, seat).Code && seat.Where == procedure.AtStreets && street != "" {
 			no = procedure.Errorf(no.Kind, no.Code, "「%s」由社区现在所在的%s决定，请找它的%s。", stage.Title, street, seat.Role.Title())
 		}
@@ -110,13 +112,17 @@ func (m Loaded) findAmendmentAction(stage string) (Action, error) {
 // amendmentActor returns the actor as which the user opens an amendment: in the deciding post if possible, otherwise in the active one.
 func (m Loaded) amendmentActor(name string) procedure.Actor {
 	stage, _ := m.proc.Stage(name)
-	seat := stage.Decider(m.amendState.figures)
-	for _, unit := range m.amendState.decidingUnits(seat) {
-		if a, ok := m.who.ActorFor(procedure.Holder{Unit: unit, Role: seat.Role}, m.Case.Kind); ok {
-			return a
-		}
-		if a, ok := m.who.ActorFor(procedure.Holder{Unit: unit, Role: stage.Fallback}, m.Case.Kind); ok && stage.Fallback != "" {
-			return a
+	if by, isFiler := m.applicantActor(); isFiler && stage.Seat.Where == procedure.AtFiler {
+		return by
+	}
+	for _, seat := range append([]procedure.Seat{stage.Decider(m.amendState.figures)}, stage.Amends.Also...) {
+		for _, unit := range m.amendState.decidingUnits(seat) {
+			if a, ok := m.who.ActorFor(procedure.Holder{Unit: unit, Role: seat.Role}, m.Case.Kind); ok {
+				return a
+			}
+			if a, ok := m.who.ActorFor(procedure.Holder{Unit: unit, Role: stage.Fallback}, m.Case.Kind); ok && stage.Fallback != "" {
+				return a
+			}
 		}
 	}
 	if stage.Amends.ByAgent {

@@ -144,7 +144,7 @@ func (s *Service) checkCorrectedForm(ctx context.Context, m Loaded, t record.Tas
 		return answerForm{}, err
 	}
 	stage, _ := m.proc.Stage(t.Stage)
-	unchanged := !w.Changed && len(stage.Asks) == 0
+	unchanged := !w.Changed && len(stage.Asks) == 0 && !stage.Recomputes
 	if unchanged && len(w.Refused) == 0 && stage.Amends != nil && len(stage.Writes) > 0 {
 		c.check.Findings = append(c.check.Findings, procedure.Finding{Level: procedure.Block, Code: "amend.unchanged", Field: m.proc.Writable(stage.Name)[0],
 			Message: "还没有更改任何内容。不需要变更的，请选择不再变更。"})
@@ -213,7 +213,7 @@ func (m Loaded) filerOfTask(t record.Task, by procedure.Actor) procedure.Filer {
 	stage, _ := m.proc.Stage(t.Stage)
 	by.Unit, by.Role = m.Case.Unit, stage.Seat.Role
 	return procedure.Filer{Actor: by, District: m.Case.District, Rules: m.filed, Case: m.Case.Number, Filed: m.Case.StartedAt, Stage: t.Stage,
-		Opened: m.stageReachedAt(t)}
+		Opened: m.stageReachedAt(t), Applicant: m.Case.Filer()}
 }
 
 // stageReachedAt returns when the case reached a task's stage. Consecutive rounds of the stage, as after a mistyped count, count as one.
@@ -238,7 +238,8 @@ func (m Loaded) stageReachedAt(t record.Task) time.Time {
 // blocking finding, or is required and missing. If an optional form is missing, it validates the stored one with checkStoredForm.
 func (s *Service) checkAnswerForm(ctx context.Context, m Loaded, t record.Task, o Action, form json.RawMessage) (answerForm, error) {
 	if len(form) == 0 || bytes.Equal(form, []byte("null")) {
-		if stage, _ := m.proc.Stage(t.Stage); o.Needs.Form && (len(stage.Asks) > 0 && !stage.FormOptional || stage.Amends != nil && len(stage.Writes) > 0) {
+		stage, _ := m.proc.Stage(t.Stage)
+		if o.Needs.Form && (len(stage.Asks) > 0 && !stage.FormOptional || stage.Amends != nil && len(stage.Writes) > 0 || stage.Recomputes) {
 			return answerForm{}, procedure.Invalidf("form.required", "「%s」须先填写表格。", o.Label)
 		}
 		doubts, err := s.checkStoredForm(ctx, m, t, o)

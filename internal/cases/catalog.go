@@ -74,7 +74,7 @@ func MayStartKind(who *access.Principal, p procedure.Procedure, posts func(proce
 		return ErrRetired(p)
 	case p.Child && !posts(who.Active.Role):
 		return procedure.Errorf(procedure.Forbidden, "case.child_only", "「%s」由其他办件自动发起，不用自己发起。", p.Name)
-	case !posts(who.Active.Role):
+	case !posts(who.Active.Role), who.Active.Role == procedure.Member && !isAmongStaff(p, who.Units()[who.Active.Unit]):
 		return procedure.Errorf(procedure.Forbidden, "case.not_initiator", "「%s」只能由%s发起，您当前的岗位是%s。", p.Name, p.Initiator.Title(), who.RoleNames())
 	case who.Disabled:
 		return procedure.Errorf(procedure.Forbidden, "unit.disabled", "您所在单位已停用，不能发起新的「%s」；在办的办件照常办理。", p.Name)
@@ -82,6 +82,11 @@ func MayStartKind(who *access.Principal, p procedure.Procedure, posts func(proce
 		return procedure.Errorf(procedure.Forbidden, "case.no_district", "您所在单位不属于任何一个区，不能发起「%s」。", p.Name)
 	}
 	return nil
+}
+
+// isAmongStaff reports whether p may be filed by all staff of a unit at that unit's level.
+func isAmongStaff(p procedure.Procedure, unit record.Unit) bool {
+	return slices.Contains(p.Starters(), procedure.StaffAt(unit.Level))
 }
 
 // ErrNoProcedure is returned for a procedure that does not exist or belongs to another district.

@@ -138,7 +138,7 @@ func (a *assessment) whySuperiorConfirms() string {
 		return "换掉了办理时必须上传的文件"
 	case slices.ContainsFunc(slips, a.isToldToResident):
 		return "改动了已经告知居民的意见"
-	case slices.ContainsFunc(slips, func(s slip) bool { return !isStaff(s.entry.Actor) }):
+	case slices.ContainsFunc(slips, func(s slip) bool { return !s.entry.Actor.IsStaff() }):
 		return "改动的不是本岗位自己填写的内容"
 	case slices.ContainsFunc(slips, func(s slip) bool { return slices.ContainsFunc(a.tasksAnsweredAfter(s.entry), a.reliesOnForm) }):
 		return "别的岗位已经按原来的内容办理过"

@@ -174,7 +174,7 @@ func (m Loaded) ownersOf(e entry) []procedure.Holder {
 	if e.task.ID != "" && e.task.Holder.Role != procedure.Service {
 		return []procedure.Holder{e.task.Post(), e.task.Holder}
 	}
-	if e.task.ID == "" && isStaff(e.Actor) {
+	if e.task.ID == "" && e.Actor.IsStaff() {
 		return []procedure.Holder{{Unit: m.Case.Unit, UnitName: m.Case.UnitName, Role: e.Actor.Role}}
 	}
 	stage := e.task.Stage
@@ -190,15 +190,10 @@ func (m Loaded) ownersOf(e entry) []procedure.Holder {
 	return posts
 }
 
-// isStaff reports whether an actor is a person in a post.
-func isStaff(a procedure.Actor) bool {
-	return !a.IsSystem() && a.Role != procedure.Resident && a.Role != procedure.Service
-}
-
 // correctorOf returns the actor as which the user corrects what an entry has under a title, or the refusal. The recusal of its stage
 // applies.
 func (m Loaded) correctorOf(e entry, title string) (procedure.Actor, *procedure.Error) {
-	if by, applicant := m.applicantActor(); applicant && e.task.ID == "" && isStaff(by) {
+	if by, applicant := m.applicantActor(); applicant && e.task.ID == "" && by.IsStaff() {
 		return by, nil
 	}
 	owners := m.ownersOf(e)

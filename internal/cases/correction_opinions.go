@@ -35,7 +35,7 @@ func (p casePast) answersWithOpinions() (answers []entry) {
 		t := p.findTask(answer.Task)
 		e := entry{answer.Event, t}
 		e.Files = p.filesOutsideForm(answer.Event)
-		if t.State == record.TaskDone && (e.Note != "" || len(e.Files) > 0) && isStaff(e.Actor) {
+		if t.State == record.TaskDone && (e.Note != "" || len(e.Files) > 0) && e.Actor.IsStaff() {
 			answers = append(answers, e)
 		}
 	}

@@ -21,8 +21,10 @@ func CheckSystemUnit(p procedure.Procedure, unit record.Unit) *procedure.Error {
 	if level != procedure.Community && level != procedure.Street {
 		level = procedure.Department
 	}
-	staffed := slices.ContainsFunc(append([]procedure.Role{p.Initiator}, p.Also...), func(r procedure.Role) bool { return r.Level() == level })
-	atInitiator := slices.ContainsFunc(p.Stages, func(s procedure.Stage) bool { return s.Seat.Where == procedure.AtInitiator })
+	staffed := slices.ContainsFunc(p.Starters(), func(r procedure.Role) bool { return r.Level() == level && !r.IsAllStaff() })
+	atInitiator := slices.ContainsFunc(p.Stages, func(s procedure.Stage) bool {
+		return s.Seat.Where == procedure.AtInitiator || s.Seat.Where == procedure.AtFiler
+	})
 	switch {
 	case !p.AllowsServiceAccounts():
 		return procedure.Errorf(procedure.Forbidden, "service.kind", "「%s」只能由工作人员发起。", p.Name)

@@ -11,7 +11,6 @@ import (
 
 	"go.temporal.io/sdk/workflow"
 
-	"gongzhi/activities"
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
@@ -24,6 +23,7 @@ type rehearsal struct {
 	*simulation
 	def   *flow.Definition
 	host  procedure.Holder
+	filer procedure.Actor
 	form  flow.Values
 	left  []flow.Step           // the steps not reached yet
 	asked map[string]*flow.Step // the answer for the open round of each stage
@@ -43,17 +43,9 @@ func Rehearse(ctx context.Context, c Case, def *flow.Definition, way flow.Way, n
 	way = def.ShiftToToday(way, calendar.DateOf(now))
 	c.Plan = withStandIns(def, c.Plan)
 	r := &rehearsal{simulation: newSimulation(ctx, c, now), def: def, late: way.Overdue, left: slices.Clone(way.Steps), asked: map[string]*flow.Step{}}
-	r.host = r.findHolder(def.Starts[0])
-	by := procedure.Actor{User: "rehearsal", Name: r.host.UnitName + r.host.PostTitle(), Unit: r.host.Unit, Role: r.host.Role}
-	if def.Public {
-		r.host = r.findHolder(procedure.CommunityDirector)
-		by = procedure.ResidentOf(r.host.Unit)
-	}
-	if def.Schedule != nil {
-		by.User, by.Name = "", procedure.SystemSchedule.Name
-	}
+	r.chooseFiler(procedure.Role(way.Form.Get(flow.CaseFiler).Is))
 	text := def.Text()
-	r.Filing = procedure.Filing{Case: "预演", Kind: rehearsalKind, District: c.Filing.District, Initiator: by, Clock: r.clock, Command: "start",
+	r.Filing = procedure.Filing{Case: "预演", Kind: rehearsalKind, District: c.Filing.District, Initiator: r.filer, Clock: r.clock, Command: "start",
 		Definition: flow.Digest(text), Text: text, Facts: r.fillForm(way.Form, nil, "", now).Facts}
 	if r.err != nil {
 		return nil, r.err
@@ -62,24 +54,10 @@ func Rehearse(ctx context.Context, c Case, def *flow.Definition, way flow.Way, n
 	return r.timeline.events, cmp.Or(broken, r.err, r.failed, r.timeline.err)
 }
 
-// findHolder returns the first holder of a role in the district. It sets r.err if there is none.
-func (r *rehearsal) findHolder(role procedure.Role) procedure.Holder {
-	p, err := r.Plan(r.request, activities.PlanRequest{District: r.Filing.District, Now: r.now, People: true,
-		Seat: procedure.Seat{Role: role, Where: procedure.AtDistrict}})
-	if err == nil && len(p.Holders) == 0 {
-		err = procedure.Errorf(procedure.Conflict, "rehearsal.vacant", "本区还没有人担任%s，不能预演。", role.Title())
-	}
-	r.err = cmp.Or(r.err, err)
-	if err != nil {
-		return procedure.Holder{}
-	}
-	return p.Holders[0]
-}
-
 // fillForm puts real dates and units into a copy of the checker's form, stores it in r.form, and returns the case's facts with totals.
 // An unset date of stage becomes 30 days after now, or after the date that bounds it. That of another stage keeps its earlier value.
 func (r *rehearsal) fillForm(form, totals flow.Values, stage string, now time.Time) *procedure.Amended {
-	form = slices.Clone(form)
+	form = slices.DeleteFunc(slices.Clone(form), func(v flow.Value) bool { return v.Name == flow.CaseFiler })
 	for i, v := range form {
 		_, undated := calendar.ParseDate(v.Is)
 		switch f := r.def.Field(v.Name); {
@@ -102,7 +80,7 @@ func (r *rehearsal) fillForm(form, totals flow.Values, stage string, now time.Ti
 	}
 	form = r.def.HappenedOn(calendar.DateOf(now), stage, form, r.form)
 	r.form = form
-	facts := r.def.Facts(form, r.host)
+	facts := r.def.Facts(form.With(flow.FilerValue(r.filer)), r.host)
 	facts.Totals = totals
 	raw, err := json.Marshal(facts)
 	r.err = cmp.Or(r.err, err)
@@ -135,6 +113,8 @@ func (r *rehearsal) handleNewEvents(ctx workflow.Context) {
 			} else if step := r.takeStep(stage); step != nil {
 				r.asked[stage] = step
 			}
+		case procedure.CasePhased:
+			r.startChange(ctx)
 		case procedure.StageLeft:
 			delete(r.asked, decodePayload[procedure.Left](r.timeline, e).Stage)
 		case procedure.ClockStarted:

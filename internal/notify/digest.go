@@ -49,7 +49,7 @@ func toSuperior(i awaited.Item) Message {
 // toFiler returns an empty message addressed to the applicant of an item's case.
 func (m DigestInput) toFiler(i awaited.Item) Message {
 	c := m.Cases[i.Case]
-	return Message{To: applicantOf(c), FiledAs: c.InitiatorRole, Case: i.Case, Procedure: i.Kind}
+	return Message{To: applicantOf(c), FiledAs: filingPostOf(c), Case: i.Case, Procedure: i.Kind}
 }
 
 // Audience returns the addressed, empty messages with which People will be called, so that their recipients can be loaded first.

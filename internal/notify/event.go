@@ -38,7 +38,7 @@ func MessageOf(e procedure.Event, c record.Case, task func(id string) (record.Ta
 		return m, err
 	case procedure.CaseClosed:
 		m.Kind, m.State = Closed, c.State
-		m.To, m.FiledAs = applicantOf(c), c.InitiatorRole
+		m.To, m.FiledAs = applicantOf(c), filingPostOf(c)
 		if c.Result != c.State.Ending() {
 			m.Remark = strings.TrimSuffix(c.Result, "。")
 		}
@@ -135,4 +135,12 @@ func copyRemark(e procedure.Event, p procedure.Copied) string {
 		return "附有留言，见办件的经过"
 	}
 	return ""
+}
+
+// filingPostOf returns the post that gets the applicant's news once the applicant has left it. A confined case has none.
+func filingPostOf(c record.Case) procedure.Role {
+	if c.Confined {
+		return ""
+	}
+	return c.InitiatorRole
 }

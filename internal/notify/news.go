@@ -75,7 +75,7 @@ func toApplicant(m Message, c record.Case) []Message {
 	if c.Initiator != "" && slices.Contains(m.Except, c.Initiator) {
 		return nil
 	}
-	m.To, m.FiledAs = applicantOf(c), c.InitiatorRole
+	m.To, m.FiledAs = applicantOf(c), filingPostOf(c)
 	return []Message{m}
 }
 

@@ -16,7 +16,7 @@ type Audience struct {
 // MayInclude reports whether a reader with scope s might see one of the audience's cases. A nil audience includes all readers.
 func (a *Audience) MayInclude(s Scope) bool {
 	return a == nil || slices.ContainsFunc(s, func(g Grant) bool {
-		return g.Everything || slices.ContainsFunc(g.Paths, func(path string) bool { return a.Paths[path] }) ||
+		return g.Everything || slices.ContainsFunc(g.Areas(), func(path string) bool { return a.Paths[path] }) ||
 			slices.ContainsFunc(g.Holders, func(h procedure.Holder) bool {
 				if h.User != "" {
 					return a.Holders[procedure.Holder{User: h.User}]

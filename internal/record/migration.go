@@ -20,6 +20,8 @@ type Migration struct {
 	Confirmed string          `json:"confirmed,omitempty"` // the second person, by name
 	Declined  string          `json:"declined,omitempty"`  // why
 	Cases     []MigrationCase `json:"cases"`
+	// NewReaders is set if the cases may move although further posts come to read their private fields.
+	NewReaders bool `json:"new_readers,omitempty"`
 }
 
 // MigrationState is the state of a Migration.

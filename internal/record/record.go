@@ -54,6 +54,8 @@ type Case struct {
 	Joined   []string   `json:"joined,omitempty" doc:"the cases that are joined to it"`
 	// Urgency is empty for a built-in procedure, and for a case of an earlier release: see IsEmergency.
 	Urgency procedure.Urgency `json:"urgency,omitempty"`
+
+	Confined bool `json:"confined,omitempty" doc:"only its participants, auditors, supervisors and operators see it"`
 }
 
 // NotedResult returns the result, and its note if it has one.

@@ -22,6 +22,21 @@ func TreeOf(units []Unit) Tree {
 // Successor returns the code of the unit into which the unit code was merged, or code itself if that unit was not merged.
 func (t Tree) Successor(code string) string { return cmp.Or(t[code].MergedInto, code) }
 
+// StreetOf returns the code of the street that is, or lies above, a unit today; "" if there is none.
+func (t Tree) StreetOf(code string) string {
+	for u := t[t.Successor(code)]; u.Code != ""; u = t[u.Parent] {
+		if u.Level == procedure.Street {
+			return u.Code
+		}
+	}
+	return ""
+}
+
+// Offers reports whether a unit lies where p is offered: anywhere, unless p is the own procedure of another street.
+func (t Tree) Offers(p procedure.Procedure, unit string) bool {
+	return p.Street == "" || t.StreetOf(unit) == t.Successor(p.Street)
+}
+
 // Successors returns the distinct codes, with each merged unit replaced by its successor.
 func (t Tree) Successors(codes []string) (present []string) {
 	for _, code := range codes {

@@ -20,6 +20,10 @@ var rewrites = map[string][]exception{
 
 	"sort": revised, "grid": revised, "local": revised, "street": revised, "dispatch": revised, "handle": revised,
 
+	"alive":    {{"allowance", "age", "the age is counted anew each year"}},
+	"adjust":   {{"subsistence", "household standard verified", "a household changes while it is supported"}},
+	"readjust": {{"subsistence", "household standard verified", "the same, between two reviews"}},
+
 	"decision": {{"admission", "content communities term start end fen payer systems demands", "the joint meeting admits on conditions; the record keeps what was applied for"}},
 
 	"request": {{"party", "term day seats", "the street proposes them; the organisation's own request establishes them"}},

@@ -105,7 +105,10 @@ func (d *Definition) hasChangedInputs(v Visit, values Values) bool {
 		if f := d.Field(was.Name); f != nil && f.At != "" && is.Is == "" && !d.isComputedFromFiling(f.Name) {
 			return false
 		}
-		return is.Is != was.Is || !slices.EqualFunc(is.Holders, was.Holders, func(a, b procedure.Holder) bool { return a.Unit == b.Unit })
+		if is.Is == was.Is && slices.EqualFunc(is.Holders, was.Holders, func(a, b procedure.Holder) bool { return a.Unit == b.Unit }) {
+			return false
+		}
+		return values.Get(executing).Is == "" || !d.isUpdatable(was.Name) // before an update, the line has read what was true then
 	})
 }
 

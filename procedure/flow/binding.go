@@ -90,6 +90,9 @@ func (d *Definition) ReplacePost(old, with procedure.Role) {
 			roles = append(roles, &l.Open.Who.Role)
 		case l.Ask != nil:
 			roles = append(roles, &l.Ask.Who.Role)
+			for i := range l.Ask.Also {
+				roles = append(roles, &l.Ask.Also[i].Role)
+			}
 			if l.Ask.Above != nil {
 				roles = append(roles, &l.Ask.Above.Role)
 			}
@@ -103,6 +106,11 @@ func (d *Definition) ReplacePost(old, with procedure.Role) {
 	for _, r := range roles {
 		if *r == old {
 			*r = with
+		}
+	}
+	for _, t := range flattenTests(d.allTests()) { // the copy of a test shares its values
+		if i := slices.Index(t.Is, string(old)); t.Of == CaseFiler && i >= 0 {
+			t.Is[i] = string(with)
 		}
 	}
 }

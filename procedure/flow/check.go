@@ -190,8 +190,11 @@ func (c *checker) checkStructure() {
 		c.addFlaw("seat.role", "请选择谁可以发起")
 	}
 	for _, r := range d.Starts {
-		c.checkRole(r)
+		if !r.IsAllStaff() {
+			c.checkRole(r)
+		}
 	}
+	c.checkStreet()
 	if d.Pauses != "" {
 		c.checkRole(d.Pauses)
 	}
@@ -301,6 +304,10 @@ func (c *checker) checkPlacedWho(w Who) {
 // units that w.At selects. If an answer assigns the case to w (派单), the role is left to checkNaming.
 func (c *checker) checkWho(w Who, in listContext) {
 	c.checkNamedHolders(w)
+	if w.isFiler() {
+		c.checkFilerAsHolder(in)
+		return
+	}
 	if c.d.findNaming(w.At) != nil {
 		return
 	}
@@ -315,9 +322,9 @@ func (c *checker) checkWho(w Who, in listContext) {
 	case where == procedure.AtDistrict:
 		there = true
 	case where == procedure.AtInitiator:
-		there = starters(level) && (!c.d.Public || level == procedure.Community && len(c.d.Discreet) == 0)
+		there = starters(level) && (!c.d.Public || level == c.d.ResidentsLevel() && len(c.d.Discreet) == 0)
 	case where == procedure.AtCommunities:
-		there = level == procedure.Community && (c.d.Concerned != "" || starters(procedure.Community))
+		there = level == procedure.Community && (c.d.ConcernedLevel() == level || c.d.Concerned == "" && !c.d.Public && starters(level))
 	case where == procedure.AtStreets:
 		there = level == procedure.Street && (c.d.Concerned != "" || starters(procedure.Community, procedure.Street))
 	case w.At == Unit:
@@ -333,12 +340,12 @@ func (c *checker) checkWho(w Who, in listContext) {
 // CheckVacancies returns a flaw for each line whose post is vacant, and one if nobody can file. held reports whether a role has a holder.
 func (d *Definition) CheckVacancies(held func(procedure.Role) bool) []Flaw {
 	c := &checker{d: d}
-	if !slices.ContainsFunc(d.Starts, held) {
+	if !slices.ContainsFunc(d.Starts, held) && !slices.ContainsFunc(d.Starts, procedure.Role.IsAllStaff) {
 		c.addFlaw("seat.vacant", "本区还没有人担任可以发起的岗位，请先任职")
 	}
 	for _, l := range d.Lines() {
 		who := l.assignee()
-		if who == nil {
+		if who == nil || who.isFiler() {
 			continue
 		}
 		if role := d.Seat(*who).Role; !held(role) {

@@ -77,7 +77,9 @@ func (d *Definition) typeMismatch(f Field) string {
 		}
 		return textIf(!numeric || len(how.Of) == 0 || !allLike, "请选择相加的栏目：须和它同是金额，或者同是小数位数相同的数字")
 	case OpCount:
-		return textIf(!whole || !one || !is(0, procedure.FieldRows), "请选择数哪个表格的行数；它自己须是整数")
+		return textIf(!whole || !one || !is(0, procedure.FieldRows, procedure.FieldChoices), "请选择数哪个表格的行数，或者哪个多选的项数；它自己须是整数")
+	case OpDays:
+		return textIf(!whole || len(how.Of) != 2 || !is(0, procedure.FieldDate) || !is(1, procedure.FieldDate), "请选择从哪个日期到哪个日期；它自己须是整数")
 	case OpDifference:
 		return textIf(!two || !allLike, "请选择相减的两个栏目：须和它同是金额，或者同是小数位数相同的数字")
 	case OpProduct:
@@ -142,6 +144,7 @@ func (d *Definition) canBlockStage(f Field) bool {
 		return false
 	}
 	partial := f.op() == OpQuotient && d.Field(f.Computed.Of[1]).Least == 0 || f.op() == OpAge && !d.hasUnmodelledSource(f) ||
+		f.op() == OpDays && d.Field(f.Computed.Of[1]).Within != f.Computed.Of[0] ||
 		f.op() == OpBands && len(f.Computed.Bands[len(f.Computed.Bands)-1].When) > 0
 	stage, _ := d.Procedure().Stage(f.At)
 	return (partial && !f.Optional || f.Least > 0 || f.Most > 0 || f.Within != "") &&

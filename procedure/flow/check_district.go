@@ -15,6 +15,8 @@ type District interface {
 	Departments() []NamedUnit
 	// Holders returns the logins of those who hold a post in a unit today.
 	Holders(unit string, role procedure.Role) []string
+	// Holds reports whether somebody holds a post today, in any unit in which the procedure may need it.
+	Holds(login string, role procedure.Role) bool
 	// Votes returns the most and the fewest holders that a seat would ask today, depending on where a case is filed.
 	Votes(seat procedure.Seat) (most, least int)
 }
@@ -22,6 +24,7 @@ type District interface {
 // DistrictUnit is a unit as it is today; for a merged one, its successor.
 type DistrictUnit struct {
 	Code, Name string
+	Level      procedure.Level
 	Disabled   bool
 	Known      []string // the names that the unit with the given code has or had
 }
@@ -29,6 +32,12 @@ type DistrictUnit struct {
 // CheckIn checks the units, posts and people that a valid definition names against one district. PostTitles must be set.
 func (d *Definition) CheckIn(district District) (flaws, warnings []Flaw) {
 	c := &checker{d: d}
+	if d.Street != nil {
+		u, found := district.Unit(d.Street.Code)
+		if !found || u.Level != procedure.Street || !slices.Contains(u.Known, d.Street.Name) {
+			c.addFlaw("seat.unknown", "本区没有「%s」这个街道，请在「适用范围」里重新选择", d.Street.Name)
+		}
+	}
 	for _, w := range d.allPosts() {
 		c.at = w.at
 		if w.Role.Own() && d.PostTitles[w.Role] == "" {
@@ -38,6 +47,7 @@ func (d *Definition) CheckIn(district District) (flaws, warnings []Flaw) {
 	for _, w := range d.allWhos() {
 		c.at = w.at
 		c.checkUnitsIn(district, w.Who)
+		c.checkLeadersIn(district, w.Who)
 	}
 	for _, l := range d.Lines() {
 		if l.Ask != nil && l.Ask.Quorum != nil && len(c.flaws) == 0 {
@@ -70,6 +80,15 @@ func (c *checker) checkUnitsIn(district District, w Who) {
 			c.addFlaw("seat.unknown", "%s（%.64s）现在不是%s的%s，请重新选择人员", w.Person.Name, w.Person.Login, u.Name, post)
 		case u.Code != named.Code:
 			c.addWarning("seat.merged", "「%s」已经并入「%s」，由它办理。请改选它", name, u.Name)
+		}
+	}
+}
+
+// checkLeadersIn checks that the people among whom w is divided hold its post.
+func (c *checker) checkLeadersIn(district District, w Who) {
+	for _, l := range w.Leaders {
+		if !district.Holds(l.Person.Login, w.Role) {
+			c.addFlaw("seat.unknown", "%s（%.64s）现在不是%s，请重新选择人员", l.Person.Name, l.Person.Login, c.d.postTitle(w.Role))
 		}
 	}
 }

@@ -16,16 +16,20 @@ func (c *checker) checkForm() {
 		c.addFlaw("form.empty", "发起时至少要填一个栏目")
 	}
 	for _, name := range variablesIn(d.Title) {
-		if !c.isAlwaysFiled(name) || len(d.Field(name).Only) > 0 {
+		if name != CaseFiler && (!c.isAlwaysFiled(name) || len(d.Field(name).Only) > 0) {
 			c.addFlaw("text.unknown", "办件的标题只能用发起时必填、不保密的栏目")
 		}
 	}
 	concerned := d.Field(d.Concerned)
-	if d.Concerned != "" && (!c.isAlwaysFiled(d.Concerned) || concerned.Level != procedure.Community || len(concerned.Only) > 0) {
-		c.addFlaw("form.concerned", "涉及的社区须是发起时必填、不保密的社区栏目")
+	isLocal := d.ConcernedLevel() == procedure.Community || d.ConcernedLevel() == procedure.Street
+	if d.Concerned != "" && (!c.isAlwaysFiled(d.Concerned) || !isLocal || len(concerned.Only) > 0) {
+		c.addFlaw("form.concerned", "涉及的社区须是发起时必填、不保密的社区栏目，或者街道栏目")
 	}
-	if d.Public && (concerned == nil || concerned.Type != procedure.FieldUnit) {
-		c.addFlaw("form.concerned", "居民提交的事项须让居民选一个社区，作为涉及的社区")
+	if d.Public && (concerned == nil && d.Street == nil || concerned != nil && concerned.Type != procedure.FieldUnit) {
+		c.addFlaw("form.concerned", "居民提交的事项须让居民选一个社区或者街道，作为涉及的社区；一个街道自己的事项可以不选")
+	}
+	if len(d.Discreet) > 0 && d.Public && d.ConcernedLevel() != procedure.Community {
+		c.addFlaw("form.concerned", "不让社区看到的，须让居民选一个社区")
 	}
 	c.checkFormTests(d.Discreet)
 	if slices.ContainsFunc(d.Discreet, func(t Test) bool { return !d.Public || d.Field(t.Of) == nil || d.Field(t.Of).At != "" }) {
@@ -35,6 +39,9 @@ func (c *checker) checkForm() {
 		c.at = Flaw{Field: f.Name, Message: "栏目「" + f.Title + "」"}
 		if slices.ContainsFunc(d.Form[:i], func(o Field) bool { return o.Title == f.Title }) {
 			c.addFlaw("name.twice", "有两个栏目叫这个名字")
+		}
+		if f.Unique {
+			c.addFlaw("form.columns", "表格里的一列才能要求各行不同")
 		}
 		c.checkField(f)
 		c.checkPrivacy(f)
@@ -136,6 +143,8 @@ func (c *checker) checkPrivacy(f Field) {
 		switch {
 		case l.Enter != nil && slices.Contains(l.neededNames(), f.Name):
 			c.addFlaw("form.private", "它是保密的，不能作台账里一行的名称。请另选一个栏目作名称，把它放在「还记」里")
+		case slices.Contains(namesIn(c.d.testsOf(*l)...), f.Name):
+			c.addFlaw("form.private", "它是保密的，%s不能用它。要按它分路，请加一个数字栏目，按它分档算出，再用那个栏目作条件", c.d.displayName(l.Name))
 		case taken || slices.Contains(c.d.namesRead(*l), f.Name):
 			c.addFlaw("form.private", "它是保密的，%s不能用它", c.d.displayName(l.Name))
 		case c.d.submitsForm(*l) && !c.d.inLane(l.Name) && !slices.Contains(f.Only, l.Name):
@@ -147,7 +156,7 @@ func (c *checker) checkPrivacy(f Field) {
 
 // submitsForm reports whether a line is a stage whose answer includes the form.
 func (d *Definition) submitsForm(l Line) bool {
-	return l.Ask != nil && (l.Ask.Corrects || slices.ContainsFunc(d.Form, func(f Field) bool { return f.At == l.Name }))
+	return l.Ask != nil && (l.Ask.Corrects || len(l.Ask.Updates) > 0 || slices.ContainsFunc(d.Form, func(f Field) bool { return f.At == l.Name }))
 }
 
 // isResidentField reports whether residents may fill in f: it is a field of the filing in a public procedure.

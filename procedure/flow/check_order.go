@@ -64,7 +64,7 @@ func (c *checker) checkTextVariables(l Line, in listContext) {
 func (c *checker) checkVariable(name string, in listContext) {
 	line := c.d.Line(name)
 	known := c.d.Field(name) != nil || c.d.findFigure(name) != nil || c.d.findNaming(name) != nil || line != nil && len(line.namesWritten()) > 0 || name == Unit && in.each != nil ||
-		name == Round && in.repeated
+		name == CaseFiler || name == Round && in.repeated
 	if !known {
 		c.addFlaw("text.unknown", "文字里的 {%.30s} 不是栏目，也不是环节", name)
 	}
@@ -127,7 +127,9 @@ func (c *checker) checkLanesIndependent(lanes []Lane) {
 
 // checkAutomaticLine checks a line that is neither a stage nor has nested lists.
 func (c *checker) checkAutomaticLine(l Line, in listContext) {
-	c.checkTarget(l.Go, in)
+	if l.Go != Back || !c.d.isInChange(l.Name) {
+		c.checkTarget(l.Go, in)
+	}
 	c.checkLength(l.Phase, "转入执行的说明", 200)
 	switch {
 	case l.Show != nil:
@@ -158,6 +160,9 @@ func (c *checker) checkAutomaticLine(l Line, in listContext) {
 		c.checkRegisterEntry(*l.Enter)
 	case l.Open != nil:
 		c.checkOpenLine(*l.Open, in)
+		if l.Open.Who == nil && c.d.firstStarter().IsAllStaff() {
+			c.addFlaw("order.open", "工作人员都能发起的事项，请选择由哪个岗位发起另一个事项")
+		}
 	case l.Call != nil:
 		c.checkCall(*l.Call, in)
 	case l.End != nil:
@@ -208,6 +213,10 @@ func (c *checker) checkStage(list []Line, i int, in listContext) {
 	c.checkLength(s.Undated, "没有期限的原因", 100)
 	c.checkBasis(s.Basis)
 	c.checkWho(s.Who, in)
+	c.checkLeaders(s.Who)
+	c.checkAnytime(l, in)
+	c.checkUpdates(l)
+	c.checkCoauthor(s)
 	if s.Above != nil {
 		c.checkSuperior(*s.Above)
 	}
@@ -273,8 +282,8 @@ func (c *checker) checkAnswer(list []Line, i, n int, in listContext) {
 		c.checkClockAct(act, in, returns || a.Aside)
 	}
 	switch to := lineIndex(list, a.Then); {
-	case a.Aside && (a.Then == "" || to < 0 || list[to].Ask == nil || len(list[to].When) > 0 || returns || len(l.Ask.Within) == 0 || in.each != nil):
-		c.addFlaw("then.aside", "「%s」：有自己期限的环节才能先去办同一层的另一个环节，那个环节不能带条件，也不能再转出去", a.Label)
+	case a.Aside && (a.Then == "" || to < 0 || list[to].Ask == nil || len(list[to].When) > 0 || returns || len(l.Ask.Within) == 0 && l.Ask.On == "" || in.each != nil):
+		c.addFlaw("then.aside", "「%s」：有期限的环节才能先去办同一层的另一个环节，那个环节不能带条件，也不能再转出去", a.Label)
 	case a.Then == Back && !returns:
 		c.addFlaw("then.aside", "「%s」要回到原环节，可是没有环节会先来办这一步", a.Label)
 	case a.Then != Back:

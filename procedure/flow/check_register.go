@@ -15,8 +15,8 @@ func (c *checker) checkRegisterEntry(e Entry) {
 	if strings.ContainsAny(e.Register, ":/") || e.Register != strings.TrimSpace(e.Register) {
 		c.addFlaw("order.enter", "台账的名称不能有冒号、斜线，前后不能有空格")
 	}
-	if !c.d.hasColumns(e) || c.d.Field(e.Fields[0]).Type != procedure.FieldText {
-		c.addFlaw("order.enter", "请选择记入台账的栏目；第一个是这一行的名称，须是单行文字")
+	if !c.d.hasColumns(e) || !slices.Contains([]procedure.FieldType{procedure.FieldText, procedure.FieldChoice}, c.d.Field(e.Fields[0]).Type) {
+		c.addFlaw("order.enter", "请选择记入台账的栏目；第一个是这一行的名称，须是单行文字或者单选")
 		return
 	}
 	c.checkRegisterReaders(e)

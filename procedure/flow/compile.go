@@ -15,6 +15,7 @@ func (d *Definition) Procedure() procedure.Procedure {
 	d = d.Expand()
 	p := procedure.Procedure{Name: d.Name, Summary: d.Summary, Duration: d.Duration, Prepare: append([]string{}, d.Prepare...), Prefix: d.Prefix,
 		Pauses: d.Pauses, Figures: map[string]int64{}, Investigations: d.objectionStages()}
+	p.Street, p.Confined = d.StreetCode(), d.Confined
 	if len(d.Starts) > 0 {
 		p.Initiator, p.Also = d.Starts[0], d.Starts[1:]
 	}
@@ -46,10 +47,13 @@ func (d *Definition) compileList(p *procedure.Procedure, around []Line, list []L
 		if len(l.Ask.Within) == 1 { // otherwise the period depends on the case's values
 			p.Figures[l.Name] = int64(l.Ask.Within[0].N)
 		}
-		if !slices.Contains(p.Segments, s.Segment) {
+		if !slices.Contains(p.Segments, s.Segment) && !l.Ask.Anytime {
 			p.Segments = append(p.Segments, s.Segment)
 		}
-		p.Stages, p.Decides = append(p.Stages, s), append(p.Decides, s.Title)
+		p.Stages = append(p.Stages, s)
+		if !d.isInChange(l.Name) {
+			p.Decides = append(p.Decides, s.Title)
+		}
 	}
 }
 
@@ -91,7 +95,8 @@ func (d *Definition) compileStage(list []Line, i int, around []Line) procedure.S
 	}
 	out.Lane = d.compileLane(name)
 	s.compileReporting(&out)
-	if s.hasDetour() {
+	d.compileChange(s, &out)
+	if s.hasDetour() && s.On == "" {
 		out.Clock = name
 	}
 	if len(s.Back) > 0 {
@@ -163,6 +168,9 @@ func (d *Definition) Seat(w Who) procedure.Seat {
 	if isBuiltInPlace(w.At) {
 		return w.placedSeat()
 	}
+	if w.isFiler() {
+		return procedure.Seat{Role: d.firstStarter(), Where: procedure.AtFiler}
+	}
 	if n := d.findNaming(w.At); n != nil {
 		w.Role = n.Role
 	}
@@ -218,6 +226,9 @@ func (d *Definition) Row(e Entry) procedure.Registered {
 	for _, name := range e.Fields {
 		row.Columns = append(row.Columns, d.Field(name).toRegisterColumn())
 	}
+	if len(e.Fields) > 0 && d.Field(e.Fields[0]).Type == procedure.FieldChoice { // many cases share a choice
+		row.Key = cmp.Or(row.Key, procedure.KeyCase)
+	}
 	return row
 }
 
@@ -233,7 +244,12 @@ func (d *Definition) RequiredPost(f Field) procedure.Role {
 			return (*asks).Ask.Who.Role
 		}
 	}
-	switch f.Level {
+	return UsualPost(f.Level)
+}
+
+// UsualPost returns the post that handles the cases of a unit at a level.
+func UsualPost(level procedure.Level) procedure.Role {
+	switch level {
 	case procedure.Community:
 		return procedure.CommunityDirector
 	case procedure.Street:

@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"cmp"
 	"math"
 	"math/bits"
 	"slices"
@@ -12,7 +13,7 @@ import (
 // Computed says how the server finds the value of a field. It reads fields that stand earlier in the form. The value is empty if one of them
 // is, except in a sum, a count and bands.
 type Computed struct {
-	Op       Op       `json:"op" enum:"sum,count,difference,product,quotient,age,after,bands,cases"`
+	Op       Op       `json:"op" enum:"sum,count,difference,product,quotient,age,after,days,bands,cases"`
 	Of       []string `json:"of,omitempty" doc:"the fields that it reads; with cases: an identity number, then choices that must be the same too"`
 	Column   string   `json:"column,omitempty" doc:"of the rows, with sum"`
 	Period   *Period  `json:"period,omitempty" doc:"with after: how long; with cases: only those filed within it"`
@@ -26,12 +27,13 @@ type Op string
 // The ways to compute a value.
 const (
 	OpSum        Op = "sum"        // of fields, or of a column
-	OpCount      Op = "count"      // of rows
+	OpCount      Op = "count"      // of rows, or of the ticked choices
 	OpDifference Op = "difference" // never below 0
 	OpProduct    Op = "product"
 	OpQuotient   Op = "quotient"
-	OpAge        Op = "age"   // in whole years on the day of filing, from a date or an identity number
+	OpAge        Op = "age"   // in whole years on the day of filing or of an update, from a date or an identity number
 	OpAfter      Op = "after" // the day a period after another
+	OpDays       Op = "days"  // from one day to another, both included
 	OpBands      Op = "bands"
 	OpCases      Op = "cases" // the number of the same person's other cases
 )
@@ -104,8 +106,17 @@ func (d *Definition) isCorrectableAt(name, line string) bool {
 // isComputedAt reports whether a stage computes a field anew; the empty stage is the filing.
 func (d *Definition) isComputedAt(f Field, stage string) bool {
 	s := d.Stage(stage)
-	return f.Computed != nil && (f.At == stage || s != nil && s.Corrects && !d.isLater(f.At, stage) && d.isComputedFromFiling(f.Name))
+	follows := s != nil && (s.Corrects && d.isComputedFromFiling(f.Name) || d.isUpdatedAt(f.Name, s))
+	return f.Computed != nil && (f.At == stage || follows && !d.isLater(f.At, stage))
 }
+
+// countsChoices reports whether f is the number of ticked choices of another field.
+func (d *Definition) countsChoices(f Field) bool {
+	return f.op() == OpCount && len(f.Computed.Of) > 0 && cmp.Or(d.Field(f.Computed.Of[0]), &Field{}).Type == procedure.FieldChoices
+}
+
+// countDays returns the number of days from the day number first to last, both included. It is below 1 if last is the earlier.
+func countDays(first, last int64) int64 { return last - first + 1 }
 
 // decimals returns how many of the last digits of the field's stored integer are decimal places: 2 for money, and otherwise f.Places.
 func (f Field) decimals() int {

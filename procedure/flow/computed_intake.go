@@ -40,7 +40,7 @@ func (r *formReader) computeField(ctx context.Context, f Field, form map[string]
 	}
 	stored, _ := f.parseValue(form[f.Name])
 	switch {
-	case d.isLater(f.At, r.who.Stage) || !r.values.Hold(f.When):
+	case d.isAskedLater(f, r.who.Stage) || !r.values.Hold(f.When):
 	case !anew:
 		o.n = stored.number()
 	case slices.ContainsFunc(f.sources(), wrong):
@@ -103,7 +103,7 @@ func (f Field) formatValue(n int64) string {
 	if f.Type == procedure.FieldDate {
 		return dayOf(n).Long()
 	}
-	return f.formatNumber(n) + textIf(f.Unit == "", map[Op]string{OpAge: " 周岁", OpCases: " 件"}[f.op()])
+	return f.formatNumber(n) + textIf(f.Unit == "", map[Op]string{OpAge: " 周岁", OpDays: " 天", OpCases: " 件"}[f.op()])
 }
 
 // evaluate computes f from the values read so far, or gives the constant missing. A count of cases loads the person's cases.
@@ -120,7 +120,7 @@ func (r *formReader) evaluate(ctx context.Context, f Field, form map[string]json
 		}
 		return computedValue{n: missing, why: "不符合任何一档的条件"}, nil
 	case c.Op == OpCount:
-		return computedValue{n: int64(len(r.values.Get(c.Of[0]).Rows))}, nil
+		return computedValue{n: int64(len(r.values.Get(c.Of[0]).Rows) + len(r.values.Get(c.Of[0]).Chosen))}, nil
 	case c.Column != "":
 		return computedValue{n: r.values.Get(c.Of[0]).Sum(c.Column)}, nil
 	case c.Op == OpSum:
@@ -136,12 +136,20 @@ func (r *formReader) evaluate(ctx context.Context, f Field, form map[string]json
 		if !card {
 			born = dayOf(of[0])
 		}
-		if n := age(born, dayOf(r.values.Get(FiledOn).number())); n >= 0 {
+		on := dayOf(r.values.Get(FiledOn).number())
+		if d.isUpdatedAt(f.Name, d.Stage(r.who.Stage)) {
+			on = r.today
+		}
+		if n := age(born, on); n >= 0 {
 			return computedValue{n: n}, nil
 		}
 		return computedValue{n: missing, why: d.displayName(c.Of[0]) + "晚于发起当天"}, nil
 	case of[1] == missing:
 		return computedValue{n: missing}, nil
+	case c.Op == OpDays && of[1] < of[0]:
+		return computedValue{n: missing, why: d.displayName(c.Of[1]) + "早于" + d.displayName(c.Of[0])}, nil
+	case c.Op == OpDays:
+		return computedValue{n: countDays(of[0], of[1])}, nil
 	case c.Op == OpQuotient && of[1] == 0:
 		return computedValue{n: missing, why: d.displayName(c.Of[1]) + "是 0"}, nil
 	}

@@ -8,7 +8,7 @@ import (
 // Title returns the Chinese word for an operation, which a file may use in place of its code.
 func (o Op) Title() string {
 	return map[Op]string{OpSum: "合计", OpCount: "行数", OpDifference: "相减", OpProduct: "相乘", OpQuotient: "相除", OpAge: "周岁", OpAfter: "之后",
-		OpBands: "分档", OpCases: "件数"}[o]
+		OpDays: "天数", OpBands: "分档", OpCases: "件数"}[o]
 }
 
 // describeComputed says how a field is computed, or returns "" if a user fills it in.
@@ -31,7 +31,12 @@ func (d *Definition) describeComputed(f Field) string {
 		}
 		return strings.ReplaceAll(joinWords(c.Of, d.fieldDisplayName), "」、「", "」加「")
 	case OpCount:
+		if d.countsChoices(f) {
+			return of(0) + "选了几项"
+		}
 		return of(0) + "的行数"
+	case OpDays:
+		return "从" + of(0) + "到" + of(1) + "的天数，首尾两天和休息日都算"
 	case OpDifference:
 		return of(0) + "减" + of(1) + "，不够减的算 0"
 	case OpProduct:
@@ -39,7 +44,7 @@ func (d *Definition) describeComputed(f Field) string {
 	case OpQuotient:
 		return of(0) + "除以" + of(1) + rounding
 	case OpAge:
-		return "按" + of(0) + "算到发起当天的周岁"
+		return "按" + of(0) + "算到发起当天的周岁" + textIf(d.isUpdatable(f.Name), "，更新时算到那一天")
 	case OpAfter:
 		return of(0) + "之后满 " + cmp.Or(c.Period, &Period{}).Length().String() + "的那一天"
 	case OpCases:

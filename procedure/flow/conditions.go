@@ -125,6 +125,10 @@ func (c *checker) checkTests(all []Test) {
 		}
 	}
 	for _, t := range flattenTests(all) {
+		if t.Of == CaseFiler {
+			c.checkFilerTest(t)
+			continue
+		}
 		f, l := cmp.Or(c.d.Field(t.Of), c.d.findFigure(t.Of)), c.d.Line(t.Of)
 		numeric := f != nil && f.isNumeric()
 		_, _, gap := t.dateOperands()
@@ -144,8 +148,8 @@ func (c *checker) checkTests(all []Test) {
 			c.addFlaw("when.value", "%s不是数字，不能比大小", c.d.displayName(t.Of))
 		case t.MoreThan != nil && (*t.MoreThan < 0 || *t.MoreThan > f.maxLimit()):
 			c.addFlaw("when.value", "和%s比的数不在它能填的范围里", c.d.displayName(t.Of))
-		case t.Share != nil && (t.Share.Num < 1 || t.Share.Num > t.Share.Den || t.Share.Den > 1000 || !c.isEarlierField(t.Share.Of, *f, f.Type) && !c.d.isShareOfFigure(t)):
-			c.addFlaw("when.value", "比例须是真分数，并且以表里排在前面的同类栏目为基数")
+		case t.Share != nil && (t.Share.Num < 1 || t.Share.Num > 1000 || t.Share.Den < 1 || t.Share.Den > 1000 || !c.isEarlierField(t.Share.Of, *f, f.Type) && !c.d.isShareOfFigure(t)):
+			c.addFlaw("when.value", "比例的分子和分母是 1 至 1000，并且以表里排在前面的同类栏目为基数")
 		case t.Share != nil && !c.d.hasSamePlaces(*f, t.Share.Of):
 			c.addFlaw("when.value", "%s和%s的小数位数须一样，才能算比例", c.d.displayName(t.Of), c.d.displayName(t.Share.Of))
 		}

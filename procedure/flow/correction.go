@@ -71,11 +71,12 @@ func (d *Definition) reviewedAmounts(s *Stage, options []procedure.Option) (name
 type tracer struct {
 	intake
 	procedure.Comparison
-	was, is storedForm // in force
-	moved   bool       // the case concerns other communities, or its being hidden from them changes
-	streets bool       // it concerns other streets
-	waits   []string   // what the open waits are for
-	waited  []string   // what the ended waits were for
+	was, is storedForm    // in force; for the lines before the execution, as they were when it began
+	latest  [2]storedForm // was and is, in force
+	moved   bool          // the case concerns other communities, or its being hidden from them changes
+	streets bool          // it concerns other streets
+	waits   []string      // what the open waits are for
+	waited  []string      // what the ended waits were for
 	rework  procedure.Rework
 	refusal *procedure.Error
 	papers  []paper // of the path so far
@@ -97,7 +98,11 @@ func (i intake) traceCorrection(ctx context.Context, in procedure.Comparison) (s
 		return s, err
 	}
 	c.readWaits()
+	if err := c.readFormsAtApproval(ctx); err != nil {
+		return s, err
+	}
 	end := c.traceList(i.Definition.Order, c.answersBefore(in.Last.Seq+1), stretch{})
+	c.was, c.is = c.latest[0], c.latest[1]
 	if c.refusal != nil {
 		return s, c.refusal
 	}
@@ -118,6 +123,17 @@ func (i intake) traceCorrection(ctx context.Context, in procedure.Comparison) (s
 		c.withdrawPapers(&s)
 	}
 	return s, nil
+}
+
+// readFormsAtApproval sets c.was and c.is to the forms with which the execution began, if fields may have been updated since. The lines
+// before it have read those.
+func (c *tracer) readFormsAtApproval(ctx context.Context) (err error) {
+	c.latest = [2]storedForm{c.was, c.is}
+	i := slices.IndexFunc(c.Was, func(e procedure.Event) bool { return e.Type == procedure.CasePhased })
+	if i >= 0 && c.Definition.takesChanges() {
+		c.was, c.is, err = c.readBoth(ctx, c.Was[i].Seq)
+	}
+	return err
 }
 
 // describeLapse returns a warning if the correction moves the start or changes the period of a clock that ends the case, or "".
@@ -166,7 +182,7 @@ func (c *tracer) readStored(ctx context.Context, raw json.RawMessage) (out store
 	if out.values, err = c.readValues(ctx, d.Form, form); err != nil {
 		return out, err
 	}
-	out.values = append(out.values, Value{Name: FiledOn, Is: calendar.DateOf(c.Filer.Filed).String()})
+	out.values = append(out.values, Value{Name: FiledOn, Is: calendar.DateOf(c.Filer.Filed).String()}, FilerValue(applicantOf(c.Filer)))
 	for _, table := range d.setTables() {
 		var rows []map[string]json.RawMessage
 		_ = json.Unmarshal(form[table.Name], &rows) // an absent table has no rows
@@ -264,7 +280,7 @@ func (c *tracer) compareRouting(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		isOwn := func(code string) bool { return slices.Contains(own, code) }
+		isOwn := func(code string) bool { return code == street || slices.Contains(own, code) }
 		c.streets = c.streets || slices.ContainsFunc(was, isOwn) != slices.ContainsFunc(is, isOwn)
 	}
 	return nil

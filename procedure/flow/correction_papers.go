@@ -130,7 +130,7 @@ func (c *tracer) correctLetter(letter *procedure.IssuedLetter, wasForm, isForm s
 	d := c.Definition
 	known := c.answersBefore(letter.First).With(d.valuesOfSubject(*letter, isForm.values)...)
 	was, is := d.valuesAt(wasForm, letter.Line, known), d.valuesAt(isForm, letter.Line, known)
-	corrected := false
+	corrected := differIn(was, is, letter.Encloses...)
 	if l := d.Line(letter.Line); l != nil && l.Issue != nil && differIn(was, is, variablesIn(l.Issue.Title)...) {
 		letter.Title, corrected = d.Letter(*l, is).Title, true
 	}

@@ -10,7 +10,7 @@ import (
 
 func TestAClockCountsOnlyFromAPublicDate(t *testing.T) {
 	t.Parallel()
-	d := undeclared(Template("subsistence"))
+	d := undeclared(withoutChanges(Template("subsistence")))
 	require.Equal(t, 4, d.NeededFormat(), "its table lists the applicant")
 	d.Field("household").Lists = ""
 	require.Equal(t, 2, d.NeededFormat())

@@ -138,7 +138,7 @@ func (c *tracer) traceLine(l Line, known Values, s stretch) (stretch, Result) {
 		r = c.traceNotice(l, was, is, &s)
 	case l.Wait != nil:
 		s.stopped = slices.Contains(c.waits, l.Name)
-		if differIn(was, is, l.Wait.Until) && (s.stopped || is.Get(l.Wait.Until).Is > c.Today.String()) {
+		if differIn(was, is, l.Wait.Until) && (s.stopped || l.Wait.End(is).After(c.Today.Start())) {
 			c.noteChange(&s, &c.rework.Lines, l)
 		}
 	case l.Copy != nil:
@@ -153,6 +153,7 @@ func (c *tracer) traceLine(l Line, known Values, s stretch) (stretch, Result) {
 		r = c.traceChild(l, was, is, &s)
 	case l.Phase != "":
 		c.passNoReturn(&s, "本件已经批准，转入执行")
+		c.was, c.is = c.latest[0], c.latest[1]
 	case l.End != nil:
 		s.stopped = true
 	default:

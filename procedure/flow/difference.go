@@ -90,6 +90,8 @@ func (d *Definition) listStatements() []statement {
 	all.add("12", "保密栏目长期保存的依据", d.Retained)
 	all.add("3", "编号前缀", d.Prefix)
 	all.add("4", "谁可以发起", joinWords(d.Starts, procedure.Role.Title), textIf(d.Public, "居民"), textIf(len(d.Discreet) > 0, d.describeTests(d.Discreet)+"的不让社区看到"))
+	all.add("4a", "适用范围", cmp.Or(d.Street, &NamedUnit{Name: "全区"}).Name)
+	all.add("4b", "谁能看办件", textIf(d.Confined, "只有参与办理的人"))
 	all.add("5", "办件的标题", d.describeText(d.Title))
 	all.add("6", "涉及的社区", textIf(d.Concerned != "", d.fieldDisplayName(d.Concerned)))
 	all.add("7", "超期报给谁", d.describeWho(d.Above))
@@ -132,7 +134,8 @@ func (d *Definition) addLineStatements(all *statements, l Line) {
 	case l.Wait != nil:
 		more("basis", "依据", describeBasis(l.Wait.Basis))
 	case l.Issue != nil:
-		more("!text", "内容", d.describeText(l.Issue.To), d.describeText(l.Issue.Text), d.describeText(l.Issue.Signed), textIf(l.Issue.Applicant, "居民凭查询码可以看"))
+		more("!text", "内容", d.describeText(l.Issue.To), d.describeText(l.Issue.Text), d.describeText(l.Issue.Signed), textIf(l.Issue.Applicant, "居民凭查询码可以看"),
+			textIf(len(l.Issue.Encloses) > 0, "附"+joinWords(l.Issue.Encloses, d.fieldDisplayName)))
 	case l.Every != nil:
 		more("basis", "依据", describeBasis(l.Every.Basis))
 	case l.Enter != nil:

@@ -210,8 +210,9 @@ func (d *Definition) supplementHolder(asking Stage) Who {
 	switch {
 	case len(d.Starts) == 0:
 	case !d.Public:
-		return Who{Role: d.Starts[0], At: string(procedure.AtInitiator)}
-	case d.Starts[0].Level() == procedure.Community && len(d.Discreet) == 0:
+		return Who{At: CaseFiler}
+	case d.Starts[0].IsAllStaff():
+	case d.Starts[0].Level() == procedure.Community && d.ResidentsLevel() == procedure.Community && len(d.Discreet) == 0:
 		return Who{Role: d.Starts[0], At: string(procedure.AtCommunities)}
 	case d.Starts[0].Level() == procedure.Street:
 		return Who{Role: d.Starts[0], At: string(procedure.AtStreets)}

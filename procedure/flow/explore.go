@@ -112,14 +112,15 @@ type explorer struct {
 	groups     []*group
 	examples   map[string]string   // the cached results of describeExample, by line
 	formCache  map[string][]Values // the forms after a stage, by the values that it keeps
-	filled     int                 // how many forms stages have filled in: see maxFilled
-	steps      int                 // how many steps the solver has used: see maxSolverSteps
+	listCache  map[listEntry][]trail
+	filled     int // how many forms stages have filled in: see maxFilled
+	steps      int // how many steps the solver has used: see maxSolverSteps
 }
 
 // newExplorer returns an explorer for c's definition, with its conditions, the names whose values affect a path, and the solver's groups.
 func newExplorer(c *checker) *explorer {
 	e := &explorer{checker: c, compiled: c.d.Procedure(), judges: c.d.DeclaresMeanings(), reached: markSet{}, lost: map[clockAt]bool{},
-		examples: map[string]string{}, formCache: map[string][]Values{}}
+		examples: map[string]string{}, formCache: map[string][]Values{}, listCache: map[listEntry][]trail{}}
 	for _, l := range c.d.Lines() {
 		e.needed = append(e.needed, c.d.requiredNames(*l)...)
 		e.conditions = append(e.conditions, flattenTests(c.d.testsOf(*l))...)
@@ -129,6 +130,7 @@ func newExplorer(c *checker) *explorer {
 	}
 	e.tested, e.groups = namesIn(e.conditions...), c.d.groupFields(e.conditions)
 	e.trackComputed()
+	e.needed = append(e.needed, executing)
 	for _, l := range c.d.Lines() { // what a document can quote depends on the answer
 		e.tested = append(e.tested, c.d.quotedStages(*l)...)
 	}
@@ -248,7 +250,18 @@ type edge struct {
 // exploreList returns trails through a list that reach every end state and together cover every reachable line and answer.
 func (e *explorer) exploreList(list []Line, begin state) []trail {
 	begin.Walk, begin.timePassed = Walk{Known: begin.Known}, false
-	return e.exploreFrom(list, []trail{{state: begin}}, false)
+	values := joinWords(slices.Concat(begin.form, begin.Known), func(v Value) string { return v.Name + "=" + v.Is })
+	key := listEntry{&list[0], e.stateKey(begin), values}
+	if _, ok := e.listCache[key]; !ok {
+		e.listCache[key] = e.exploreFrom(list, []trail{{state: begin}}, false)
+	}
+	return e.listCache[key]
+}
+
+// listEntry identifies a nested list and the state in which it begins. The periods of a repetition begin in few different ones.
+type listEntry struct {
+	first         *Line
+	state, values string
 }
 
 // exploreFrom searches the states of a list breadth first from several beginnings, adds the flaws that it finds, and returns trails
@@ -413,6 +426,8 @@ func (e *explorer) reportUnreachable(list []Line) {
 	for i, l := range list {
 		e.locateAtLine(l)
 		switch {
+		case !e.reached[l.Name] && l.isAnytime():
+			e.addFlaw("order.unreachable", "转入执行以后才能发起它。请在批准的后面加一步「转入执行」")
 		case !e.reached[l.Name] && (i == 0 || e.reached[list[i-1].Name]):
 			e.addFlaw("order.unreachable", "没有哪条路会走到这一步")
 		case !e.reached[l.Name]:

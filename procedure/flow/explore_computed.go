@@ -13,13 +13,13 @@ import (
 // A computed field is a variable of a group, tied to its sources. The checker has no model of rows and identity numbers, so what is
 // computed from them is a free variable within the range that they allow.
 
-// hasUnmodelledSource reports whether f is computed from a table's rows or an identity number, of which the explorer has no model.
+// hasUnmodelledSource reports whether f is computed from a table's rows, ticked choices or an identity number, of which the explorer has no model.
 func (d *Definition) hasUnmodelledSource(f Field) bool {
 	if f.Computed == nil || len(f.Computed.Of) == 0 {
 		return false
 	}
 	source := d.Field(f.Computed.Of[0])
-	return source.Type == procedure.FieldRows || source.Type == procedure.FieldID
+	return source.Type == procedure.FieldRows || source.Type == procedure.FieldChoices || source.Type == procedure.FieldID
 }
 
 // linkedFields returns the number and date fields that the solver must choose together with the computed field f.
@@ -76,7 +76,7 @@ func (e *explorer) trackComputed() {
 func (e *explorer) computedSlot(g *group, f Field, form Values, stage string) fieldSlot {
 	later := e.d.isLater(f.At, stage)
 	slot := fieldSlot{free: true, validated: true, later: later, computed: true,
-		optional: f.Optional && slices.Contains([]Op{OpQuotient, OpAge, OpBands}, f.op()) && !e.d.hasUnmodelledSource(f) || later && len(f.When) > 0}
+		optional: f.Optional && slices.Contains([]Op{OpQuotient, OpAge, OpDays, OpBands}, f.op()) && !e.d.hasUnmodelledSource(f) || later && len(f.When) > 0}
 	for _, t := range flattenTests(f.bandTests()) {
 		if source := e.d.Field(t.Of); g.index(t.Of) >= 0 || e.d.isLater(source.At, stage) {
 			slot.known += "?"
@@ -131,6 +131,11 @@ func (g *group) withComputed(s system, slots []fieldSlot, at func(name string) i
 			s = g.withRows(s, f, at)
 		case slots[v].isEmpty() && f.op() == OpQuotient:
 			s = s.withBounds(in[1], 0, 0)
+		case slots[v].isEmpty() && f.op() == OpDays:
+			s = s.withRule(atLeastAfter(in[0], in[1], Gap{N: 1}))
+		case f.op() == OpDays:
+			s = s.withRule(atLeastAfter(in[1], in[0], Gap{}))
+			s.formulas = append(s.formulas, formula{OpDays, v, []int{in[1], in[0]}, func(of []int64) int64 { return countDays(of[1], of[0]) }})
 		case slots[v].isEmpty():
 			s = s.withRule(atLeastAfter(in[0], at(FiledOn), Gap{N: 1}))
 		case f.op() == OpAfter:
@@ -151,6 +156,9 @@ func (g *group) withComputed(s system, slots []fieldSlot, at func(name string) i
 // withRows returns s with the bounds that a table puts on f, which counts the table's rows or adds up one of its columns.
 func (g *group) withRows(s system, f Field, at func(name string) int) system {
 	rows, v := g.d.Field(f.Computed.Of[0]), at(f.Name)
+	if rows.Type == procedure.FieldChoices {
+		return s.withBounds(v, max(rows.Least, 1), min(rows.limit(), int64(len(rows.Choices))))
+	}
 	if rows.Type != procedure.FieldRows {
 		return s
 	}
@@ -403,11 +411,13 @@ func (e *explorer) reportUnreachableBands() {
 // computedDateRules returns the inequalities that preserve the ages and computed dates of a form when its days are moved.
 func (d *Definition) computedDateRules(form Values, at func(name string) int) (all []inequality) {
 	for _, f := range d.Form {
-		if f.op() != OpAge && f.op() != OpAfter || at(f.Computed.Of[0]) < 0 {
+		if f.op() != OpAge && f.op() != OpAfter && f.op() != OpDays || at(f.Computed.Of[0]) < 0 {
 			continue
 		}
 		switch source, years := at(f.Computed.Of[0]), form.Get(f.Name).number(); {
 		case years == missing:
+		case f.op() == OpDays:
+			all = append(all, exactlyAfter(at(f.Computed.Of[1]), source, Gap{N: int(years) - 1})...)
 		case f.op() == OpAfter:
 			all = append(all, exactlyAfter(at(f.Name), source, f.Computed.Period.toGap())...)
 		default:

@@ -14,7 +14,7 @@ type formula struct {
 
 // isDecreasingIn reports whether the result falls when an argument rises.
 func (f formula) isDecreasingIn(argument int) bool {
-	return argument == 1 && (f.op == OpDifference || f.op == OpQuotient || f.op == OpAge)
+	return argument == 1 && (f.op == OpDifference || f.op == OpQuotient || f.op == OpAge || f.op == OpDays)
 }
 
 // narrow tightens the bounds of s in place, to exclude values that cannot satisfy the formula. ok is false if no value is left.
@@ -85,6 +85,9 @@ func (f formula) impliedRules(s system) (all []inequality) {
 				exceeds(v, f.out, 0)
 			}
 		}
+	case f.op == OpDays:
+		exceeds(f.in[0], f.in[1], s.least[f.out]-1)
+		exceeds(f.in[1], f.in[0], 1-s.most[f.out])
 	case f.op == OpDifference && s.least[f.out] > 0:
 		exceeds(f.in[0], f.in[1], s.least[f.out])
 		exceeds(f.in[0], f.out, s.least[f.in[1]])

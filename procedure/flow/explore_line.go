@@ -33,6 +33,9 @@ func (e *explorer) exploreLine(list []Line, s state) (all []trail) {
 		return all
 	}
 	e.locateAtLine(l)
+	if !e.mayCarryOut(l, values) {
+		return nil
+	}
 	if e.visit != nil {
 		e.visit(l, values)
 	}
@@ -68,6 +71,8 @@ func (e *explorer) exploreLine(list []Line, s state) (all []trail) {
 		}
 	case l.objectionStage() != "":
 		e.exploreDisplay(l, t, after)
+	case l.Phase != "":
+		e.explorePhase(t, after)
 	case l.Clock != nil:
 		t.state = e.applyClockActs(s, *l.Clock)
 		after(t, Result{})
@@ -243,7 +248,7 @@ func (e *explorer) cachedForms(old Values, stage string) []Values {
 // sampleForms returns one form for each way of filling in a stage that the definition's conditions can distinguish. old is the
 // form before the stage; the empty stage is the filing. With too many forms it returns nil and uses up the budget of states.
 func (e *explorer) sampleForms(old Values, stage string) []Values {
-	all := []Values{{}}
+	all := e.sampleFilers(old, stage)
 	for _, f := range e.d.Form {
 		if slices.ContainsFunc(e.groups, func(g *group) bool { return g.index(f.Name) >= 0 }) {
 			continue
@@ -254,7 +259,7 @@ func (e *explorer) sampleForms(old Values, stage string) []Values {
 			switch {
 			case e.d.isLater(f.At, stage) || !form.Hold(f.When):
 				values = []Value{{}}
-			case f.At == stage || f.At == "" && e.d.Stage(stage).Corrects || slices.Contains(e.d.Stage(stage).RevisedFields(), f.Name):
+			case f.At == stage || f.At == "" && e.d.Stage(stage).Corrects || e.d.Stage(stage).rewrites(f.Name):
 				values = e.sampleFieldValues(f, form)
 			default:
 				values = []Value{old.Get(f.Name)}

@@ -365,7 +365,7 @@ func (e *explorer) sampleGroup(g *group, form, old Values, stage string) []Value
 				slots[v] = fieldSlot{free: true, validated: true, later: true, optional: (f.Optional || len(f.When) > 0 || skippable) && (!slices.Contains(e.summands, f.Name) || len(f.When) > 0)}
 			}
 		case !form.Hold(f.When):
-		case f.At == stage || f.At == "" && f.Name != FiledOn && e.d.Stage(stage).Corrects:
+		case f.At == stage || f.At == "" && f.Name != FiledOn && e.d.Stage(stage).Corrects || e.d.Stage(stage).rewrites(f.Name):
 			slots[v] = fieldSlot{free: true, validated: true, optional: f.Optional && e.isRelevant(f.Name) && !slices.Contains(e.summands, f.Name)}
 		default:
 			slots[v].value = old.Get(f.Name).number()

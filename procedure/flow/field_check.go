@@ -85,8 +85,11 @@ func (c *checker) checkColumns(f Field) {
 	for i, column := range f.Columns {
 		c.at.Message = at.Message + "的「" + column.Title + "」列"
 		plain := Field{Name: column.Name, Title: column.Title, Type: column.Type, Help: column.Help, Optional: column.Optional,
-			Choices: column.Choices, Most: column.Most, Least: column.Least, Places: column.Places, Unit: column.Unit, Happened: column.Happened}
+			Choices: column.Choices, Most: column.Most, Least: column.Least, Places: column.Places, Unit: column.Unit, Happened: column.Happened,
+			Unique: column.Unique}
 		switch {
+		case column.Unique && column.Type != procedure.FieldText:
+			c.addFlaw("form.columns", "单行文字的列才能要求各行不同")
 		case !slices.Contains(columnTypes, column.Type):
 			c.addFlaw("form.columns", "一列只能是%s", joinWords(columnTypes, func(t procedure.FieldType) string { return typeWords[t] }))
 		case !equalJSON(plain, column):
@@ -113,6 +116,9 @@ func (f Field) describeType() string {
 	}
 	if f.Lists != "" {
 		details = append(details, "应含有本人")
+	}
+	if f.Unique {
+		details = append(details, "各行不能相同")
 	}
 	if f.Least > 0 {
 		details = append(details, "下限 "+f.formatNumber(f.Least))

@@ -1,6 +1,8 @@
 package flow
 
 import (
+	"strconv"
+
 	"gongzhi/calendar"
 	"gongzhi/internal/identity"
 	"gongzhi/procedure"
@@ -43,6 +45,10 @@ func (f Field) Sample(serial int) any {
 		return true
 	case procedure.FieldPhone:
 		return "13900000000"
+	}
+	if f.Unique {
+		digits := strconv.Itoa(serial)
+		return digits[max(0, len(digits)-int(f.limit())):]
 	}
 	return string([]rune("示例")[:min(2, f.limit())])
 }

@@ -197,8 +197,12 @@ func (r *formReader) checkRow(ctx context.Context, f Field, row Values, above []
 		if err := cells.addValue(ctx, column, cell, true); err != nil {
 			return nil, err
 		}
-		if same := slices.IndexFunc(above, func(o Values) bool { return o.Get(column.Name).Is == cell.Is }); same >= 0 && column.Type == procedure.FieldID {
+		switch same := slices.IndexFunc(above, func(o Values) bool { return o.Get(column.Name).Is == cell.Is }); {
+		case same < 0:
+		case column.Type == procedure.FieldID:
 			cells.addError("form.id_twice", column, "「%s」和第 %d 行的相同，一个人只填一行", column.Title, same+1)
+		case column.Unique:
+			cells.addError("form.twice", column, "「%s」和第 %d 行的相同，请核对是不是填重了", column.Title, same+1)
 		}
 	}
 	return cells.findings, nil

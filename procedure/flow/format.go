@@ -20,8 +20,11 @@ type Definition struct {
 	Duration string           `json:"duration,omitempty" doc:"how long it takes, in words"`
 	Prepare  []string         `json:"prepare,omitempty" doc:"what to have at hand"`
 	Prefix   string           `json:"prefix" doc:"in case numbers: two to four capital letters"`
-	Starts   []procedure.Role `json:"starts" doc:"the posts that may file it"`
+	Starts   []procedure.Role `json:"starts" doc:"the posts that may file it, or all staff of a level"`
 	Public   bool             `json:"public,omitempty" doc:"residents file it too, without an account"`
+	// Street makes it that street's own: only the street and its communities are offered it, and its administrator edits it.
+	Street   *NamedUnit `json:"street,omitempty"`
+	Confined bool       `json:"confined,omitempty" doc:"a case is seen only by those who take part in it, 督查, 审计 and 运行监控"`
 	// Discreet says when a case is hidden from the community concerned, which may be the subject of the complaint: nobody there sees it unless it is
 	// assigned to them.
 	Discreet []Test `json:"discreet,omitempty"`
@@ -34,7 +37,7 @@ type Definition struct {
 	Triage string `json:"triage,omitempty"`
 	// Schedule has cases filed without anybody asking (按期发起).
 	Schedule *Schedule `json:"schedule,omitempty"`
-	// Concerned is the field that names the communities concerned; empty: the unit that files.
+	// Concerned is the field that names the communities concerned, or the street; empty: the unit that files.
 	Concerned string         `json:"concerned,omitempty"`
 	Above     Who            `json:"above" doc:"is told when a stage is late"`
 	Pauses    procedure.Role `json:"pauses,omitempty" doc:"the post that may make its clocks stand still"`
@@ -78,6 +81,7 @@ type Field struct {
 	Least   int64   `json:"least,omitempty" doc:"the smallest number, or the fewest rows or choices"`
 	Columns []Field `json:"columns,omitempty" doc:"of rows"`
 	Lists   string  `json:"lists,omitempty" doc:"of rows: an earlier identity number that one row should have; otherwise the form warns"`
+	Unique  bool    `json:"unique,omitempty" doc:"of a column: no two rows have the same value"`
 
 	Computed *Computed `json:"computed,omitempty" doc:"the server computes it; nobody fills it in"`
 }
@@ -120,12 +124,13 @@ type Period struct {
 // Who is a post, and where to look for it.
 type Who struct {
 	Role procedure.Role `json:"role,omitempty" doc:"absent where an answer has named the holder"`
-	At   string         `json:"at" doc:"initiator, district, streets, communities; or a field of one unit, what an answer names, or unit within each"`
+	At   string         `json:"at" doc:"initiator, district, streets, communities, case.filer; or a field of one unit, what an answer names, or unit within each"`
 	// Units narrow the district to some units. One that is merged later leads to its successor.
 	Units []NamedUnit `json:"units,omitempty"`
 	// Person is asked by name while holding the post in the one named unit. Afterwards the post is asked.
 	Person   *NamedPerson `json:"person,omitempty"`
 	Everyone bool         `json:"everyone,omitempty" doc:"each holder of the post is asked; absent: one for each unit"`
+	Leaders  []Leader     `json:"leaders,omitempty" doc:"which holder of the post is asked, by the post of the filer (分工)"`
 }
 
 // Clock is a period that runs over several stages (全程时限).
@@ -162,7 +167,7 @@ type Line struct {
 	Call  *Call   `json:"call,omitempty" doc:"a request to another system"`
 	Issue *Issue  `json:"issue,omitempty" doc:"a document from a template"`
 	Phase string  `json:"phase,omitempty" doc:"the matter is approved and carried out from here on, with these words"`
-	Go    string  `json:"go,omitempty"`
+	Go    string  `json:"go,omitempty" doc:"a line; or back, which ends the lines of a change"`
 	End   *End    `json:"end,omitempty"`
 }
 
@@ -192,6 +197,11 @@ type Stage struct {
 
 	SilenceWhen []Test `json:"silence_when,omitempty" doc:"silence applies only then; otherwise the duty remains"`
 	System      string `json:"system,omitempty" doc:"the connection that answers it; who follows that up, and may answer in its place"`
+	Coauthor    bool   `json:"coauthor,omitempty" doc:"it asks a body that has co-authored the information, whose silence the law takes for consent"`
+
+	Anytime bool     `json:"anytime,omitempty" doc:"no line leads to it: its holder starts it during the execution, to enter a change"`
+	Also    []Who    `json:"also,omitempty" doc:"further posts that may start it"`
+	Updates []string `json:"updates,omitempty" doc:"earlier fields that get their present values here, during the execution"`
 }
 
 // Answer is one possible answer of a stage.
@@ -275,10 +285,11 @@ type Copy struct {
 
 // Wait lets a period pass, or waits until the day of a field begins.
 type Wait struct {
-	Title string          `json:"title"`
-	For   *Period         `json:"for,omitempty"`
-	Until string          `json:"until,omitempty"`
-	Basis procedure.Basis `json:"basis"`
+	Title   string          `json:"title"`
+	For     *Period         `json:"for,omitempty"`
+	Until   string          `json:"until,omitempty"`
+	Through bool            `json:"through,omitempty" doc:"it lasts to the end of that day"`
+	Basis   procedure.Basis `json:"basis"`
 }
 
 // Act is an operation on a clock. Starting a running clock does nothing: after a return the legal period keeps running.

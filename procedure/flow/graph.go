@@ -81,8 +81,38 @@ func (d *Definition) graphOfLines() *procedure.Graph {
 	}
 	c.addList(d.Order, "")
 	c.g.Edges = slices.DeleteFunc(c.g.Edges, func(e procedure.GraphEdge) bool { return c.g.Step(e.To) == nil })
+	c.detachChanges()
 	chart.Complete(c.g)
 	return c.g
+}
+
+// detachChanges makes the stages to which only a change leads optional steps, which have no edges, and removes its other steps.
+func (c *graphBuilder) detachChanges() {
+	ofOrder := c.reachFrom("")
+	for _, l := range c.d.Order {
+		if !l.isAnytime() {
+			continue
+		}
+		own := slices.DeleteFunc(c.reachFrom(l.Name), func(id string) bool { return slices.Contains(ofOrder, id) })
+		for i, s := range c.g.Steps {
+			c.g.Steps[i].Optional = s.Optional || s.Kind == procedure.StepTask && slices.Contains(own, s.ID)
+		}
+		c.g.Steps = slices.DeleteFunc(c.g.Steps, func(s procedure.GraphStep) bool { return !s.Optional && slices.Contains(own, s.ID) })
+		c.g.Edges = slices.DeleteFunc(c.g.Edges, func(e procedure.GraphEdge) bool { return slices.Contains(own, e.From) })
+	}
+}
+
+// reachFrom returns a step and all steps that the edges lead to from there.
+func (c *graphBuilder) reachFrom(id string) []string {
+	reached := []string{id}
+	for i := 0; i < len(reached); i++ {
+		for _, e := range c.g.Edges {
+			if e.From == reached[i] {
+				reached = appendMissing(reached, e.To)
+			}
+		}
+	}
+	return reached
 }
 
 func (s *Stage) phase() string { return cmp.Or(s.Segment, s.Title, "办理") }
@@ -179,7 +209,7 @@ func (c *graphBuilder) describeStep(l Line) procedure.GraphStep {
 	switch {
 	case l.Ask != nil:
 		s.Kind, s.Title, s.Stages = procedure.StepTask, l.Ask.Title, []string{l.Name}
-		s.Who, phase = cmp.Or(l.Ask.System, d.describePost(l.Ask.Who)), l.Ask.phase()
+		s.Who, phase = cmp.Or(l.Ask.System, joinWords(l.Ask.starters(), d.describePost)), l.Ask.phase()
 	case l.Open != nil:
 		s.Title, s.Waits = l.Open.Name(), []string{procedure.WaitChild}
 		s.Stages = []string{l.Name + procedure.ChildStartSuffix, l.Name + procedure.ChildFailedSuffix}
@@ -216,6 +246,9 @@ func (c *graphBuilder) describeStep(l Line) procedure.GraphStep {
 func (d *Definition) describePost(w Who) string {
 	if n := d.findNaming(w.At); n != nil {
 		return cmp.Or(n.Title, d.postTitle(n.Role))
+	}
+	if w.isFiler() {
+		return filerTitle
 	}
 	return d.postTitle(w.Role)
 }
@@ -306,7 +339,7 @@ func (d *Definition) lineAfterObjections(display Line, next string) string {
 // mayBe returns the condition that tests can come out as wanted in a case, or nil if they read more than the fields of its filing.
 func (d *Definition) mayBe(tests []Test, wanted bool) procedure.CaseTest {
 	comesLater := func(name string) bool {
-		return !d.isFiledField(name) || d.Field(name).Computed != nil && !d.isComputedFromFiling(name)
+		return name != CaseFiler && (!d.isFiledField(name) || d.Field(name).Computed != nil && !d.isComputedFromFiling(name))
 	}
 	if len(tests) == 0 || slices.ContainsFunc(namesIn(tests...), comesLater) {
 		return nil

@@ -82,6 +82,7 @@ func (i intake) readForm(ctx context.Context, raw []byte, who procedure.Filer, n
 	r := &formReader{intake: i, who: who, today: calendar.DateOf(now)}
 	r.derived, r.cases = map[string]any{}, map[string][]procedure.PersonCase{}
 	r.values = Values{{Name: FiledOn, Is: calendar.DateOf(cmp.Or(who.Filed, now)).String()}}
+	r.values = append(r.values, FilerValue(applicantOf(who)))
 	r.markForTriage(form)
 	for _, f := range d.Form {
 		if f.Computed != nil {
@@ -97,12 +98,13 @@ func (i intake) readForm(ctx context.Context, raw []byte, who procedure.Filer, n
 		if err != nil {
 			return nil, err
 		}
-		asked := !d.isLater(f.At, who.Stage) && r.values.Hold(f.When)
+		later := d.isAskedLater(f, who.Stage)
+		asked := !later && r.values.Hold(f.When)
 		// Earlier values are not validated again: a date may have passed since, or a unit been disabled.
 		judged := f.At == who.Stage || f.At == "" && d.Stage(who.Stage) != nil && d.Stage(who.Stage).Corrects ||
-			slices.Contains(d.Stage(who.Stage).RevisedFields(), f.Name)
+			d.Stage(who.Stage).rewrites(f.Name)
 		switch {
-		case !asked && v.Is != "" && (judged || d.isLater(f.At, who.Stage)): // an earlier stage's value may outlive a correction
+		case !asked && v.Is != "" && (judged || later): // an earlier stage's value may outlive a correction
 			r.addError("form.unasked", f, "这里不用填写「%s」", f.Title)
 		case !asked, v.Is == "" && r.leavesToTriage(f):
 		case v.Is != "" && who.Case == "" && who.Actor.Role == procedure.Resident && f.Name != d.Triage && d.IsOfHotline(f.Name):
@@ -306,13 +308,9 @@ func (r *formReader) checkUnits(ctx context.Context, f Field, v *Value) error {
 	if own := r.ownCommunity(); own != "" && f.Name == r.Definition.Concerned && v.Is != own {
 		r.addError("form.unit", f, "社区只能为自己发起")
 	}
-	if f.Name == r.Definition.Concerned && r.who.Case == "" && r.who.Actor.Role.Level() == procedure.Street {
-		own, err := r.CommunitiesOf(ctx, r.who.Actor.Unit)
-		if err != nil {
+	if f.Name == r.Definition.Concerned {
+		if err := r.checkWithinStreet(ctx, f, slices.DeleteFunc(slices.Clone(codes), func(code string) bool { return !slices.Contains(known, code) })); err != nil {
 			return err
-		}
-		if slices.ContainsFunc(codes, func(code string) bool { return slices.Contains(known, code) && !slices.Contains(own, code) }) {
-			r.addError("form.unit", f, "「%s」只能选本街道的社区，其他社区由它所在的街道办理", f.Title)
 		}
 	}
 	names, err := r.UnitNames(ctx, codes...)
@@ -323,10 +321,36 @@ func (r *formReader) checkUnits(ctx context.Context, f Field, v *Value) error {
 	return err
 }
 
+// checkWithinStreet adds a finding unless the units concerned lie in the street that files the case, or whose own procedure it is.
+func (r *formReader) checkWithinStreet(ctx context.Context, f Field, codes []string) error {
+	streets := []string{r.Definition.StreetCode()}
+	if r.who.Case == "" && r.who.Actor.Role.Level() == procedure.Street {
+		streets[0] = r.who.Actor.Unit
+	}
+	if streets[0] == "" {
+		return nil
+	}
+	var err error
+	if merges, ok := r.Reads.(procedure.Merges); ok {
+		if streets, err = merges.Successors(ctx, streets...); err != nil {
+			return err
+		}
+	}
+	own, err := r.CommunitiesOf(ctx, streets[0])
+	switch {
+	case !slices.ContainsFunc(codes, func(code string) bool { return code != streets[0] && !slices.Contains(own, code) }):
+	case f.Level == procedure.Street:
+		r.addError("form.unit", f, "「%s」只能选本街道，其他街道的由那个街道办理", f.Title)
+	default:
+		r.addError("form.unit", f, "「%s」只能选本街道的社区，其他社区由它所在的街道办理", f.Title)
+	}
+	return err
+}
+
 // ownCommunity returns the filer's community if the form must name it as the one concerned, or "" if the filer may choose.
 func (r *formReader) ownCommunity() string {
 	f := r.Definition.Field(r.Definition.Concerned)
-	if f == nil || f.Type != procedure.FieldUnit || r.who.Case != "" || r.who.Actor.Role.Level() != procedure.Community {
+	if f == nil || f.Type != procedure.FieldUnit || f.Level != procedure.Community || r.who.Case != "" || r.who.Actor.Role.Level() != f.Level {
 		return ""
 	}
 	return r.who.Actor.Unit
@@ -378,14 +402,14 @@ func (r *formReader) proposeValues(ctx context.Context) (map[string]any, error) 
 	return proposed, nil
 }
 
-// FiledIn returns the unit in which a resident's form is filed: the community that it names, or the district if the case is hidden
-// from that community. It does not validate the form; Check does.
+// FiledIn returns the unit in which a resident's form is filed: the unit that it names or else the procedure's street, or the district
+// if the case is hidden from that community. It does not validate the form; Check does.
 func (p *Published) FiledIn(raw []byte) string {
 	class := p.Definition.Classify(raw)
 	if class.Discreet {
 		return p.Procedure.District
 	}
-	return class.Community
+	return cmp.Or(class.Community, p.Procedure.Street)
 }
 
 func (f Field) findChoice(title string) *Choice {
@@ -411,6 +435,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	if class := i.Definition.Classify(raw); class.Discreet {
 		f.KeptFrom = class.Community
 	}
+	f.Confined = i.Definition.Confined
 	f.Urgency = procedure.Ordinary
 	if facts.Urgent {
 		f.Urgency = procedure.Emergency
@@ -445,5 +470,10 @@ func (d *Definition) Facts(form Values, host procedure.Holder) Facts {
 	used := d.usedNames()
 	facts.Values = slices.DeleteFunc(slices.Clone(form), func(v Value) bool { return !slices.Contains(used, v.Name) })
 	facts.Values = append(facts.Values, d.emptyFieldTexts(form)...)
+	if filer := facts.Values.Get(CaseFiler); len(filer.Holders) > 0 {
+		filer.Holders = slices.Clone(filer.Holders)
+		filer.Holders[0].UnitName = host.UnitName
+		facts.Values = facts.Values.With(filer)
+	}
 	return facts
 }

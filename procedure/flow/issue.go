@@ -15,6 +15,8 @@ type Issue struct {
 	Text      string `json:"text" text:"lines" doc:"a paragraph in each line"`
 	Signed    string `json:"signed" doc:"the unit that issues it; empty since format 6: the one that has refused or consented"`
 	Applicant bool   `json:"applicant,omitempty" doc:"a resident who has filed the case gets it with his lookup code"`
+
+	Encloses []string `json:"encloses,omitempty" doc:"file fields whose files that resident gets with it"`
 }
 
 // The facts of a case that a document can use. No field or line has a dot in its name.
@@ -88,7 +90,7 @@ func (d *Definition) Letter(l Line, values Values) procedure.IssuedLetter {
 	i := d.resolveDeciders(l, values)
 	letter := procedure.IssuedLetter{Line: l.Name, Subject: strings.TrimSpace(values.Get(Unit).Is + " " + values.Get(Round).Is),
 		Title: strings.Join(strings.Fields(values.Fill(i.Title)), " "), To: i.To, Text: i.Text, Signed: i.Signed, Applicant: i.Applicant,
-		Values: map[string]string{}}
+		Values: map[string]string{}, Encloses: i.Encloses}
 	for _, name := range i.variables() {
 		text := values.Fill("{" + name + "}")
 		switch stage, _ := d.splitAnswerVariable(name); {
@@ -165,6 +167,7 @@ func (c *checker) checkIssue(l Line, in listContext) {
 			c.addFlaw("side.shared", "它和%s同时办理，不能用对方填的「%s」", c.d.displayName(f.At), f.Title)
 		}
 	}
+	c.checkEnclosures(*i)
 	for _, stage := range c.d.quotedStages(l) {
 		repeated := func(o *Line) bool {
 			return o.Each != nil && slices.ContainsFunc(flattenLines(o.Each.Do), func(inner *Line) bool { return inner.Name == stage })

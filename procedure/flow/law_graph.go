@@ -94,7 +94,7 @@ func (g *graph) addExits(l *Line, add func(to string, answer procedure.Answer, d
 		return to
 	}
 	switch {
-	case l.End != nil:
+	case l.End != nil, l.Go == Back:
 		add("", procedure.NoAnswer, true)
 	case len(l.Lists()) > 0:
 		for _, inner := range l.Lists() {
@@ -107,6 +107,11 @@ func (g *graph) addExits(l *Line, add func(to string, answer procedure.Answer, d
 		}
 		add(onward, procedure.NoAnswer, true)
 		add(stage, procedure.NoAnswer, true)
+	case l.Phase != "":
+		add(next(""), procedure.NoAnswer, true)
+		for _, change := range slices.DeleteFunc(slices.Clone(g.d.Order), func(o Line) bool { return !o.isAnytime() }) {
+			add(change.Name, procedure.NoAnswer, true)
+		}
 	case l.Ask == nil:
 		add(next(l.Go), procedure.NoAnswer, true)
 	default:

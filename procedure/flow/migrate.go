@@ -61,7 +61,7 @@ func Migrate(old, next *Definition, at Position, form Refit) Migration {
 
 func newMigrator(old, next *Definition, at Position, form Refit) *migrator {
 	return &migrator{old: old, next: next, at: at, missing: form.Missing, clocks: map[string]Verb{},
-		was: at.Facts.Values.With(append(old.EmptyLaneValues(), Communities(at.Facts.Communities))...),
+		was: at.Facts.Values.With(append(old.EmptyLaneValues(), Communities(at.Facts.Communities))...).With(old.ExecutionMark(at.State)...),
 		is:  form.Facts.Values.With(append(next.EmptyLaneValues(), Communities(form.Facts.Communities))...)}
 }
 
@@ -90,14 +90,22 @@ func (m *migrator) checkCase(form Refit) {
 		m.refuse("本件已暂停计时，恢复计时以后才能改")
 	case at.Joined:
 		m.refuse("本件已并入别的办件，随那一件办结")
+	case at.Changing:
+		m.refuse("本件正在办理一项变化，办完以后才能改")
 	case form.Refusal != "":
 		m.refuse("%s", form.Refusal)
 	case at.Filer == procedure.Resident && !m.next.Public:
 		m.refuse("新版不再受理居民提交的")
-	case slices.Contains(m.old.Starts, at.Filer) && !slices.Contains(m.next.Starts, at.Filer):
+	case m.old.isFiledIn(at.Filer) && !m.next.isFiledIn(at.Filer):
 		m.refuse("新版不再由%s发起", at.Filer.Title())
 	case !slices.Equal(at.Facts.Communities, form.Facts.Communities):
 		m.refuse("按新版，本件涉及的社区不一样")
+	}
+	for _, reader := range form.Readers {
+		m.addNote("%s", reader)
+	}
+	if m.old.Confined != m.next.Confined {
+		m.addNote("新版改了谁能看办件，只管以后发起的，本件不变")
 	}
 	for _, e := range m.at.Entered {
 		if slices.ContainsFunc(e.Fields, func(name string) bool { return m.next.Field(name) == nil }) {

@@ -18,6 +18,8 @@ type Refit struct {
 	Refusal string   `json:"refusal,omitempty"` // why the form does not fit
 	Facts   Facts    `json:"facts"`
 	Missing []string `json:"missing,omitempty"` // required or newly computed fields without a value, also those of later stages
+	// Readers says who comes to read a private field. The case moves only if its order confirms them.
+	Readers []string `json:"readers,omitempty"`
 }
 
 // Refit reads the stored form of a case of the old version under this version, for Migrate. If a stored value cannot be carried
@@ -53,6 +55,7 @@ func (p *Published) Refit(ctx context.Context, reads Reads, old *Published, raw 
 		return Refit{}, err
 	}
 	fit := Refit{Facts: to.Facts(is, procedure.Holder{Unit: who.Actor.Unit, UnitName: host[0]})}
+	fit.Readers = describeNewReaders(from, to)
 	fit.Facts.Title = "" // the case keeps its title
 	for _, f := range to.Form {
 		switch v := is.Get(f.Name); {
@@ -104,7 +107,7 @@ func fieldRefusal(from, to *Definition, f Field, v Value, stored bool) string {
 		return ""
 	case !private && len(next.Only) > 0:
 		return "新版把「" + f.Title + "」改成了保密栏目，在办的没有按保密保存"
-	case private && widensAccess(from, to, f, *next):
+	case private && (len(next.Only) == 0 || next.Shared != "" && next.Shared != f.Shared):
 		return "按新版，保密栏目「" + f.Title + "」会让更多的人看到"
 	case private && (strings.TrimSpace(from.Retained) == "") != (strings.TrimSpace(to.Retained) == ""):
 		return "新版改了保密栏目是否长期保存"
@@ -119,12 +122,20 @@ func fieldRefusal(from, to *Definition, f Field, v Value, stored bool) string {
 	return ""
 }
 
-// widensAccess reports whether the new version shows a private field to users who cannot read it under the old one.
-func widensAccess(from, to *Definition, was, is Field) bool {
-	return len(is.Only) == 0 || is.Shared != "" && is.Shared != was.Shared || slices.ContainsFunc(is.Only, func(name string) bool {
-		old, next := from.Stage(name), to.Stage(name)
-		return !slices.Contains(was.Only, name) || old == nil || next == nil || !equalJSON(old.Who, next.Who) || !equalJSON(from.Seat(old.Who), to.Seat(next.Who))
-	})
+// describeNewReaders returns a sentence for each stage whose holders read private fields under the new version, and did not before.
+func describeNewReaders(from, to *Definition) (all []string) {
+	for _, l := range to.Lines() {
+		old := from.Stage(l.Name)
+		isSame := l.Ask != nil && old != nil && equalJSON(old.starters(), l.Ask.starters()) && equalJSON(from.Seat(old.Who), to.Seat(l.Ask.Who))
+		fields := slices.DeleteFunc(slices.Clone(to.Form), func(f Field) bool {
+			was := from.Field(f.Name)
+			return was == nil || !slices.Contains(f.Only, l.Name) || isSame && slices.Contains(was.Only, l.Name)
+		})
+		if len(fields) > 0 {
+			all = append(all, joinWords(l.Ask.starters(), to.describeWho)+"在「"+l.Ask.Title+"」能看到保密的"+QuoteTitles(fields))
+		}
+	}
+	return all
 }
 
 // comparablePart returns f with only the settings that must be equal in both versions of a migration. It clears the texts, and the

@@ -83,6 +83,7 @@ func TestMigrate(t *testing.T) {
 		"one behind for this sum":    {lines: ab, passed: []Result{agreed}, change: add("b", onlyIf(ask("x"), reaches("cost", 500))), refusal: "须先经过「x」"},
 		"one behind for larger sums": {lines: ab, passed: []Result{agreed}, change: add("b", onlyIf(ask("x"), reaches("cost", 501))), at: "b"},
 		"a passed stage is removed":  {lines: ab, passed: []Result{agreed}, change: drop("a"), at: "b"},
+		"the first stage is removed": {lines: ab, change: drop("a"), at: "b", again: true, note: "改从「b」接着办"},
 		"the open stage is removed":  {lines: ab, passed: []Result{agreed}, change: drop("b"), refusal: "新版没有这一步"},
 		"a passed stage comes later": {lines: ab, passed: []Result{agreed}, refusal: "还要再来一次",
 			change: func(d *Definition) { d.Order[0], d.Order[1] = d.Order[1], d.Order[0] }},
@@ -209,8 +210,8 @@ func TestMigrateChecksTheForm(t *testing.T) {
 		"another type":              {change: func(d *Definition) { d.Field("cost").Type = procedure.FieldNumber }, refusal: "「cost」"},
 		"a field becomes private":   {change: func(d *Definition) { d.Field("sort").Only = []string{"a"} }, refusal: "改成了保密栏目"},
 		"a field becomes public":    {change: func(d *Definition) { d.Field("phone").Only = nil }, refusal: "更多的人"},
-		"another stage reads it":    {change: func(d *Definition) { d.Field("phone").Only = []string{"a", "b"} }, refusal: "更多的人"},
-		"another post at its stage": {change: func(d *Definition) { d.Stage("a").Who.Role = procedure.Supervision }, refusal: "更多的人"},
+		"another stage reads it":    {change: func(d *Definition) { d.Field("phone").Only = []string{"a", "b"} }, note: "在「b」能看到保密的「电话」"},
+		"another post at its stage": {change: func(d *Definition) { d.Stage("a").Who.Role = procedure.Supervision }, note: "在「a」能看到保密的「电话」"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -39,7 +39,7 @@ func (m *migrator) migrateList(from, to []Line, t *Track, known Values) (*Track,
 			m.refuse("本件正在流转，请稍后再试")
 		}
 		if target = slices.IndexFunc(to, func(l Line) bool { return counterpartIndex(from, to, l) == t.Walk.At }); target < 0 {
-			m.refuse("本件现在在%s，新版没有这一步", m.old.displayName(current.Name))
+			target = r.findNextStage(*current, to)
 		}
 	}
 	for m.Refusal == "" && !r.walk.IsOver(to) && r.walk.At != target {
@@ -65,6 +65,27 @@ func (m *migrator) migrateList(from, to []Line, t *Track, known Values) (*Track,
 		}
 	}
 	return out, r.walk.Known
+}
+
+// findNextStage moves the walk to the stage with which a case goes on if the new version lacks the stage at which it waits, and returns
+// its index: the first stage on its path that the case has not passed. It refuses the migration if anything else comes first.
+func (r *migrationWalk) findNextStage(removed Line, to []Line) int {
+	isUntouched := removed.Ask != nil && !removed.Ask.hasDetour() && len(cmp.Or(r.track.Asking, &Asking{}).Given) == 0
+	for isUntouched && r.Refusal == "" && !r.walk.IsOver(to) {
+		line := to[r.walk.At]
+		isPassed := slices.Contains(r.track.passedIndexes(), counterpartIndex(r.from, to, line))
+		if isPassed || line.Go != "" || !r.is.With(r.walk.Known...).Hold(line.When) {
+			r.replayLine(to)
+			continue
+		}
+		if line.Ask == nil {
+			break
+		}
+		r.addNote("新版没有「%s」，本件改从「%s」接着办", removed.Ask.Title, line.Ask.Title)
+		return r.walk.At
+	}
+	r.refuse("本件现在在%s，新版没有这一步，后面也没有可以接着办的环节", r.old.displayName(removed.Name))
+	return -1
 }
 
 // stillHolds reports whether the new version's conditions, next, hold for the case. If they equal old and evaluate alike under both
@@ -305,7 +326,7 @@ func (r *migrationWalk) migrateOpenStage(old, line Line) (again bool) {
 	}
 	stand := Stand{Title: s.Title, Who: r.next.describeWho(s.Who) + s.describeSigning(), Clock: asking.Clock}
 	running := r.at.Clock(asking.Clock)
-	if sameHolders(r.old, r.next, old.Ask, s) && equalJSON(old.Ask.comparablePart(), s.comparablePart()) {
+	if old.Name == line.Name && sameHolders(r.old, r.next, old.Ask, s) && equalJSON(old.Ask.comparablePart(), s.comparablePart()) {
 		if len(s.Within) > 0 {
 			r.extendClock(running, s.Title, r.before.Period(old.Ask.Within), r.after.Period(s.Within))
 		}

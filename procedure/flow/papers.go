@@ -47,3 +47,25 @@ func (c *checker) checkAttachmentField(f Field) {
 func (d *Definition) hasAttachmentFields() bool {
 	return slices.ContainsFunc(d.Form, func(f Field) bool { return f.Type == procedure.FieldFile })
 }
+
+// checkEnclosures checks that a document encloses only files that the case has once, and that a resident gets it.
+func (c *checker) checkEnclosures(i Issue) {
+	for _, name := range i.Encloses {
+		switch f := c.d.Field(name); {
+		case f == nil || f.Type != procedure.FieldFile || c.d.isPerSet(*f):
+			c.addFlaw("issue.encloses", "附件须是一个上传材料的栏目，不能是各单位、各期各填一份的")
+		case !i.Applicant:
+			c.addFlaw("issue.encloses", "给居民的文书才带附件；工作人员在办件里就能打开材料")
+		}
+	}
+}
+
+// warnAboutOpenPapers warns of each paper of the application that everybody who sees the case can open.
+func (c *checker) warnAboutOpenPapers() {
+	for _, f := range c.d.Form {
+		if f.Type == procedure.FieldFile && f.At == "" && len(f.Only) == 0 && !c.d.Confined {
+			c.at = Flaw{Field: f.Name, Message: "栏目「" + f.Title + "」"}
+			c.addWarning("papers.open", "它不保密，同单位和上级单位的其他人也能下载。有证件、病历等个人信息的，请选择哪些环节能看")
+		}
+	}
+}

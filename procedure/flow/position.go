@@ -13,16 +13,18 @@ const PositionQuery = "position"
 
 // Position is where a running case stands, as far as a migration to another version depends on it.
 type Position struct {
-	Version   int            `json:"version"`
-	Now       time.Time      `json:"now"`
-	Filer     procedure.Role `json:"filer"`
-	Facts     Facts          `json:"facts"`
-	Track     *Track         `json:"track"`
-	Clocks    []RunningClock `json:"clocks,omitempty"`
-	Entered   []Entry        `json:"entered,omitempty"`
-	Suspended bool           `json:"suspended,omitempty"`
-	Paused    bool           `json:"paused,omitempty"` // by an official
-	Joined    bool           `json:"joined,omitempty"`
+	Version   int                 `json:"version"`
+	Now       time.Time           `json:"now"`
+	Filer     procedure.Role      `json:"filer"`
+	State     procedure.CaseState `json:"state,omitempty"`
+	Facts     Facts               `json:"facts"`
+	Track     *Track              `json:"track"`
+	Clocks    []RunningClock      `json:"clocks,omitempty"`
+	Entered   []Entry             `json:"entered,omitempty"`
+	Suspended bool                `json:"suspended,omitempty"`
+	Paused    bool                `json:"paused,omitempty"` // by an official
+	Joined    bool                `json:"joined,omitempty"`
+	Changing  bool                `json:"changing,omitempty"` // the lines of a change are under way
 }
 
 // RunningClock is a clock that has not stopped.

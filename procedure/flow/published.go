@@ -199,7 +199,7 @@ func (f Field) widget() string {
 
 // widget is Field.widget, except that a field which names a register's row gets the control that suggests existing names.
 func (d *Definition) widget(f Field) string {
-	if e := findFirst(d.registerEntries(), func(e Entry) bool { return e.Fields[0] == f.Name && d.mergesByName(e) }); e != nil {
+	if e := findFirst(d.registerEntries(), func(e Entry) bool { return e.Fields[0] == f.Name && d.mergesByName(e) }); e != nil && !f.hasChoices() {
 		return "register:" + e.Register
 	}
 	return f.widget()

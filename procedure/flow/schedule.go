@@ -122,6 +122,8 @@ func (c *checker) checkSchedule() {
 	switch {
 	case !s.Valid():
 		c.addFlaw("schedule", "请选择每月、每季度或每年，在其中的第几个月、1 至 31 日")
+	case post.Role.IsAllStaff():
+		c.addFlaw("schedule", "按期发起的办件记在「谁发起」里的第一个岗位名下，请把一个具体的岗位排在最前面")
 	case d.Public:
 		c.addFlaw("schedule", "居民提交的事项不能按期自动发起")
 	case level != procedure.Community && level != procedure.Street && len(s.Units) == 0:

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"gongzhi/calendar"
 	"gongzhi/procedure"
 )
 
@@ -29,6 +30,7 @@ func (d *Definition) SilenceConsents(stage string, values Values) *Answer {
 		leadsThere := func(a Answer) bool { return a.isConsent() && slices.Contains(g.reachableAfter(a, isDecision), reached) }
 		switch {
 		case reached == own || !isApproval(reached) && !isDecision(reached):
+		case own.Ask.Coauthor && !isApproval(reached):
 		case slices.ContainsFunc(granting, leadsThere):
 			return findFirst(granting, leadsThere)
 		case isApproval(reached) || !slices.ContainsFunc(granting, func(a Answer) bool { return g.canComplete(a, reached) }):
@@ -85,6 +87,9 @@ func (g *routes) linkSuccessors(list []Line, after *Line) {
 func (g *routes) target(from *Line, name string) *Line {
 	if name == "" || name == Onward {
 		return g.after[from]
+	}
+	if name == Back { // the lines of a change are over
+		return nil
 	}
 	return g.lines[slices.IndexFunc(g.lines, func(l *Line) bool { return l.Name == name })]
 }
@@ -146,4 +151,15 @@ func (g *routes) reachableAfter(a Answer, stops func(*Line) bool) (reached []*Li
 // again. If the argument without is not nil, the path must avoid that line too.
 func (g *routes) canComplete(a Answer, without *Line) bool {
 	return slices.ContainsFunc(g.reachableAfter(a, func(l *Line) bool { return l == without }), func(l *Line) bool { return l.End != nil && isApproval(l) })
+}
+
+// coauthorDays is the period in working days after which the silence of a co-authoring body is consent (政府信息公开条例, article 34).
+const coauthorDays = 15
+
+// checkCoauthor checks that a stage whose silence counts as consent leaves its holder the period of the law.
+func (c *checker) checkCoauthor(s *Stage) {
+	isShort := func(p Period) bool { return p.Unit != calendar.Workday || p.N < coauthorDays }
+	if s.Coauthor && (s.Silence == "" || len(s.Within) == 0 || slices.ContainsFunc(s.Within, isShort)) {
+		c.addFlaw("silence", "共同制作信息的机关 %d 个工作日内不提意见，才视为同意（政府信息公开条例第三十四条）：请给足期限，并选择到期不再等", coauthorDays)
+	}
 }

@@ -72,7 +72,7 @@ func (l Line) neededNames() (names []string) {
 	switch {
 	case l.Ask != nil:
 		at(l.Ask.Who)
-		names = append(names, l.Ask.Due)
+		names = append(names, l.Ask.Due, textIf(len(l.Ask.Who.Leaders) > 0, CaseFiler))
 	case l.Each != nil:
 		names = []string{l.Each.Of}
 	case l.Show != nil:

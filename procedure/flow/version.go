@@ -1,6 +1,11 @@
 package flow
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+
+	"gongzhi/procedure"
+)
 
 // Format is the latest version of the definition format. The meaning of a version never changes, because running cases replay on it.
 const Format = 6
@@ -11,7 +16,7 @@ func IsReadableFormat(format int) bool { return format >= 1 && format <= Format 
 // NeededFormat returns the lowest format version that can express d. A definition is stored with that version, so that an older
 // worker runs the definitions that it understands and refuses the rest.
 func (d *Definition) NeededFormat() int {
-	if d.usesMeanings() {
+	if d.usesMeanings() || d.usesPeopleOrChanges() {
 		return meaningsFormat
 	}
 	if d.Triage != "" || slices.ContainsFunc(d.Clocks, func(k Clock) bool { return k.Until != "" }) {
@@ -44,4 +49,19 @@ func (d *Definition) NeededFormat() int {
 		return 2
 	}
 	return 1
+}
+
+// usesPeopleOrChanges reports whether d names the filer, a staff or a street, takes changes during its execution, or uses one of the
+// smaller constructs that came with these.
+func (d *Definition) usesPeopleOrChanges() bool {
+	isNewField := func(f Field) bool {
+		return f.op() == OpDays || d.countsChoices(f) || slices.ContainsFunc(f.Columns, func(column Field) bool { return column.Unique })
+	}
+	isNewLine := func(l *Line) bool {
+		s := cmp.Or(l.Ask, &Stage{})
+		return s.Anytime || s.Coauthor || len(s.Updates) > 0 || s.On != "" && s.hasDetour() || l.Wait != nil && l.Wait.Through ||
+			l.Issue != nil && len(l.Issue.Encloses) > 0
+	}
+	return d.Street != nil || d.Confined || d.ConcernedLevel() == procedure.Street || d.readsFiler() ||
+		slices.ContainsFunc(d.Starts, procedure.Role.IsAllStaff) || slices.ContainsFunc(d.Form, isNewField) || slices.ContainsFunc(d.Lines(), isNewLine)
 }

@@ -44,10 +44,12 @@ func (w Walk) Next(list []Line, r Result) (Walk, []Act) {
 	case line.objectionStage() != "":
 		w.At = indexAfterDisplay(list, w.At, r.Answer)
 		return w, nil
+	case line.isAnytime() && r.Answer == procedure.Abandon:
+		to = Back
 	case line.Ask == nil:
 		w.Known = w.Known.With(Value{Name: line.Name, Is: string(r.Answer), Text: procedure.CaseState(r.Answer).Ending()})
 	default:
-		to, acts = w.applyAnswer(line, r)
+		to, acts = w.applyAnswer(list, r)
 	}
 	switch at := lineIndex(list, to); {
 	case to == "":
@@ -62,8 +64,8 @@ func (w Walk) Next(list []Line, r Result) (Walk, []Act) {
 
 // applyAnswer records the answer of a stage in w. It returns the name of the line to which the answer leads, "" for the next line,
 // and the clock operations to apply.
-func (w *Walk) applyAnswer(line Line, r Result) (to string, acts []Act) {
-	straight := w.Straight
+func (w *Walk) applyAnswer(list []Line, r Result) (to string, acts []Act) {
+	line, straight := list[w.At], w.Straight
 	w.Straight = ""
 	a := line.Ask.Answer(r.Answer)
 	switch {
@@ -89,7 +91,7 @@ func (w *Walk) applyAnswer(line Line, r Result) (to string, acts []Act) {
 	}
 	for _, act := range a.Clocks {
 		if act.Clock == OwnClock {
-			act.Clock = w.Aside
+			act.Clock = clockOfStage(list, w.Aside)
 		}
 		acts = append(acts, act)
 	}
@@ -107,6 +109,14 @@ func (w *Walk) applyAnswer(line Line, r Result) (to string, acts []Act) {
 		to = straight
 	}
 	return to, acts
+}
+
+// clockOfStage returns the name of the clock on which a stage with a detour runs: the one that it follows, or else its own.
+func clockOfStage(list []Line, stage string) string {
+	if i := lineIndex(list, stage); i >= 0 && list[i].Ask.On != "" {
+		return list[i].Ask.On
+	}
+	return stage
 }
 
 // hasDetour reports whether an answer leaves the stage for another while its period keeps running (Answer.Aside). The period is

@@ -39,6 +39,7 @@ func (d *Definition) Warnings(staff Staffing) []Flaw {
 	c.warnAboutNeedlessFields()
 	c.warnAboutComputed()
 	c.warnOfDisclosures()
+	c.warnAboutOpenPapers()
 	return c.warnings
 }
 
@@ -81,7 +82,7 @@ func (c *checker) warnAboutBlockedPeriods(l Line) {
 
 // warnAboutRarePost warns of a post that is vacant in at least half of the units where it may be looked up.
 func (c *checker) warnAboutRarePost(w Who, staff Staffing) {
-	if c.d.findNaming(w.At) != nil || procedure.Where(w.At) == procedure.AtDistrict { // only units that have it are asked
+	if c.d.findNaming(w.At) != nil || w.isFiler() || procedure.Where(w.At) == procedure.AtDistrict { // only units that have it are asked
 		return
 	}
 	all, lacking := staff(c.d.Seat(w))

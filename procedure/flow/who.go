@@ -96,6 +96,9 @@ func (d *Definition) allWhos() []locatedWho {
 		if l.Ask != nil && l.Ask.Above != nil {
 			add(*l.Ask.Above)
 		}
+		for _, w := range cmp.Or(l.Ask, &Stage{}).Also {
+			add(w)
+		}
 	}
 	return all
 }
@@ -108,9 +111,13 @@ func (d *Definition) allPosts() (all []locatedWho) {
 		}
 	}
 	add(Flaw{Message: "谁可以发起"}, d.Starts...)
+	add(Flaw{Message: "对发起人的条件"}, d.testedFilers()...)
 	add(Flaw{Message: "谁可以暂停计时"}, d.Pauses)
 	for _, w := range d.allWhos() {
 		add(w.at, w.Role)
+		for _, l := range w.Leaders {
+			add(w.at, l.Posts...)
+		}
 	}
 	for _, l := range d.Lines() {
 		at := Flaw{Line: l.Name, Message: d.displayName(l.Name)}
@@ -166,6 +173,9 @@ func (d *Definition) describeWho(w Who) string {
 	if n := d.findNaming(w.At); n != nil {
 		return n.assigneeTitle()
 	}
+	if w.isFiler() {
+		return filerTitle
+	}
 	where := map[string]string{"initiator": "发起单位", "district": "全区", "streets": "所在街道", "communities": "所在社区", Unit: "这个单位"}[w.At]
 	switch {
 	case len(w.Units) > 0:
@@ -177,7 +187,7 @@ func (d *Definition) describeWho(w Who) string {
 	if p := w.Person; p != nil {
 		words += " " + p.Name + "〔" + p.Login + "〕"
 	}
-	return words
+	return words + d.describeLeaders(w.Leaders)
 }
 
 func (s *Stage) describeSigning() string {

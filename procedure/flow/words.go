@@ -53,6 +53,10 @@ func (d *Definition) displayName(name string) string {
 	switch {
 	case f != nil:
 		return "「" + f.Title + "」"
+	case name == CaseFiler:
+		return "发起人"
+	case name == Back:
+		return "原来的办理"
 	case l == nil && d.findNaming(name) != nil:
 		return d.findNaming(name).assigneeTitle()
 	case l == nil:
@@ -77,10 +81,13 @@ func (d *Definition) describeLine(l Line) string {
 	switch {
 	case l.Call != nil:
 		return d.describeCall(*l.Call)
+	case l.Ask != nil && l.Ask.Anytime:
+		return l.Ask.Title + "（执行期间随时由" + joinWords(l.Ask.starters(), d.describeWho) + "发起" + d.describeUpdates(l.Ask) + "）"
 	case l.Ask != nil && l.Ask.System != "":
 		return l.Ask.Title + "（等「" + l.Ask.System + "」答复，" + d.describeDeadline(l.Ask) + "，由" + d.describeWho(l.Ask.Who) + "跟进）"
 	case l.Ask != nil:
-		return l.Ask.Title + "（" + d.describeWho(l.Ask.Who) + l.Ask.describeSigning() + "，" + d.describeDeadline(l.Ask) + textIf(len(d.fieldsAskedAt(l.Name)) > 0 && d.describeSets(l.Name) != "", "，"+d.describeSets(l.Name)) + "）"
+		return l.Ask.Title + "（" + d.describeWho(l.Ask.Who) + l.Ask.describeSigning() + "，" + d.describeDeadline(l.Ask) + textIf(len(d.fieldsAskedAt(l.Name)) > 0 && d.describeSets(l.Name) != "", "，"+d.describeSets(l.Name)) +
+			d.describeUpdates(l.Ask) + "）"
 	case len(l.Side) > 0:
 		return fmt.Sprintf("%d 路同时办理", len(l.Side))
 	case l.Each != nil:
@@ -96,7 +103,7 @@ func (d *Definition) describeLine(l Line) string {
 	case l.Wait != nil && l.Wait.For != nil:
 		return fmt.Sprintf("等 %s：%s", l.Wait.For.Length(), l.Wait.Title)
 	case l.Wait != nil:
-		return "等到" + d.fieldDisplayName(l.Wait.Until) + "：" + l.Wait.Title
+		return "等到" + d.fieldDisplayName(l.Wait.Until) + textIf(l.Wait.Through, "过完") + "：" + l.Wait.Title
 	case l.Clock != nil:
 		return d.describeClockAct(*l.Clock)
 	case l.Issue != nil:
@@ -107,6 +114,8 @@ func (d *Definition) describeLine(l Line) string {
 		return d.describeOpenLine(*l.Open)
 	case l.Phase != "":
 		return "转入执行：" + d.describeText(l.Phase)
+	case l.Go == Back:
+		return "变化办完，本件照常执行"
 	case l.Go != "":
 		return "转到" + d.displayName(l.Go)
 	case l.End != nil:
@@ -187,6 +196,8 @@ func (d *Definition) describeText(text string) string {
 			name = d.Line(name).Open.Name() + "的结果"
 		case name == Unit:
 			name = "这个单位"
+		case name == CaseFiler:
+			name = "发起人"
 		case d.describeDottedName(name) != "":
 			name = d.describeDottedName(name)
 		case name == Round:
@@ -235,6 +246,8 @@ func (d *Definition) describeTest(t Test) string {
 	is := slices.Clone(t.Is)
 	for i, code := range is {
 		switch {
+		case t.Of == CaseFiler:
+			is[i] = d.postTitle(procedure.Role(code))
 		case s != nil && s.Answer(procedure.Answer(code)) != nil:
 			is[i] = s.Answer(procedure.Answer(code)).summary()
 		case s != nil:
@@ -275,7 +288,7 @@ func (d *Definition) describeAnswers(s *Stage) []string {
 		all = append(all, "退回 → "+d.displayName(back))
 	}
 	if s.Silence != "" {
-		all = append(all, d.describeCondition(s.SilenceWhen)+"到期没有答复 → "+to(s.Silence))
+		all = append(all, d.describeCondition(s.SilenceWhen)+"到期没有答复"+textIf(s.Coauthor, "，视为同意公开")+" → "+to(s.Silence))
 	}
 	return all
 }
@@ -296,6 +309,9 @@ func (d *Definition) Summarize(w Way) string {
 			}
 		}
 	}
+	if filer := w.Form.Get(CaseFiler); slices.Contains(d.testedFilers(), procedure.Role(filer.Is)) {
+		parts = append(parts, filer.Text+"发起")
+	}
 	chosen(w.Form, "")
 	for _, step := range w.Steps {
 		chosen(step.Form, step.Line)
@@ -311,7 +327,7 @@ func (d *Definition) Summarize(w Way) string {
 			parts = append(parts, s.Title+"退回"+d.displayName(step.ReturnTo))
 		case step.Answer == procedure.Silent:
 			parts = append(parts, s.Title+"没有答复")
-		case step.Answer != s.Answers[0].Answer:
+		case step.Answer != s.Answers[0].Answer || s.Anytime:
 			parts = append(parts, s.Title+"「"+strings.TrimSuffix(s.Answer(step.Answer).Label, "…")+"」")
 		}
 	}

@@ -45,6 +45,7 @@ type DefinitionRow struct {
 	Drafted  bool           `json:"drafted" doc:"it has changes that are not published"`
 	Proposer string         `json:"proposer,omitempty" doc:"by name, while the draft waits for a second person"`
 	Retired  bool           `json:"retired,omitempty"`
+	Street   string         `json:"street,omitempty" doc:"by name, if it is a street's own"`
 
 	Doubts []flow.Flaw `json:"doubts,omitempty" doc:"if asked for: how a case of the version in force, which declares no meanings, can end against its answers"`
 }
@@ -64,6 +65,7 @@ type DefinitionList struct {
 	Posts     []PostLevel     `json:"posts" doc:"that a stage can have"`
 	Units     []NamedUnitRow  `json:"units" doc:"that a stage can name"`
 	MayEdit   bool            `json:"may_edit"`
+	Street    string          `json:"street,omitempty" doc:"the code of the street to whose own procedures the caller is limited"`
 
 	Connections []flow.Connection `json:"connections" doc:"that a step can call or wait for"`
 }
@@ -126,6 +128,8 @@ type loadedDefinition struct {
 	record.Definition
 	text    *flow.Definition
 	inForce *flow.Definition // the version in force; nil if none is published
+	// street is the one to whose own definitions the caller is limited, or nil.
+	street *flow.NamedUnit
 }
 
 // loadDefinitions returns all definitions of the caller's district.
@@ -162,7 +166,7 @@ func decodeDefinition(text []byte) (*flow.Definition, error) {
 }
 
 func (s *Service) loadDefinition(ctx context.Context, kind string) (loadedDefinition, error) {
-	all, err := s.loadDefinitions(ctx)
+	all, err := s.loadAdministered(ctx)
 	i := slices.IndexFunc(all, func(d loadedDefinition) bool { return string(d.Kind) == kind })
 	if i < 0 {
 		return loadedDefinition{}, cmp.Or[error](err, errNoDefinition)
@@ -181,7 +185,8 @@ func (s *Service) loadDefinitionAtRevision(ctx context.Context, kind string, rev
 
 func (d loadedDefinition) toListRow() DefinitionRow {
 	return DefinitionRow{Kind: d.Kind, Name: d.text.Name, Summary: d.text.Summary, Template: d.text.Template, Version: d.Version,
-		Public: cmp.Or(d.inForce, d.text).Public, Drafted: d.Draft != nil, Proposer: d.ProposerName, Retired: d.Retired}
+		Public: cmp.Or(d.inForce, d.text).Public, Drafted: d.Draft != nil, Proposer: d.ProposerName, Retired: d.Retired,
+		Street: cmp.Or(d.text.Street, &flow.NamedUnit{}).Name}
 }
 
 func (d loadedDefinition) auditEntry(what string) record.AuditEntry {
@@ -189,11 +194,14 @@ func (d loadedDefinition) auditEntry(what string) record.AuditEntry {
 }
 
 func (s *Service) listDefinitions(ctx context.Context, in *definitionListInput) (*rest.Reply[DefinitionList], error) {
-	all, err := s.loadDefinitions(ctx)
+	all, err := s.loadAdministered(ctx)
 	if err != nil {
 		return nil, err
 	}
 	list := DefinitionList{MayEdit: access.From(ctx).Has(procedure.Admin)}
+	if list.Street, err = s.Access.AdministeredStreet(ctx); err != nil {
+		return nil, err
+	}
 	for _, d := range all {
 		row := d.toListRow()
 		if in.Doubts && d.inForce != nil && !d.Retired {
@@ -305,6 +313,11 @@ func (s *Service) createDefinition(ctx context.Context, in *rest.Body[NewDefinit
 		}
 	}
 	text.DeclareMeanings()
+	street, err := s.findOwnStreet(ctx)
+	if err != nil {
+		return nil, err
+	}
+	text.Street = cmp.Or(street, text.Street)
 	d := loadedDefinition{Definition: record.Definition{District: district, Draft: text.Text()}, text: text}
 	base := strings.ToLower(district) + "-" + cmp.Or(text.Template, "own")
 	d.Kind = procedure.Kind(base)
@@ -314,15 +327,15 @@ func (s *Service) createDefinition(ctx context.Context, in *rest.Body[NewDefinit
 	return s.saveDefinition(ctx, d, nil, d.auditEntry("新建事项"))
 }
 
-// normalizeDraft changes text in place and returns it: it names the steps, completes the meanings of answers, and restores d's
-// template, which the editor may not change. It refuses a text larger than flow.MaxBytes.
+// normalizeDraft changes text in place and returns it: it names the steps, completes the meanings of answers, and restores what the
+// editor may not change: d's template, and the street of a street's administrator. It refuses a text larger than flow.MaxBytes.
 func (d loadedDefinition) normalizeDraft(text *flow.Definition) (*flow.Definition, error) {
 	if len(text.Text()) > flow.MaxBytes {
 		return nil, procedure.Invalidf("definition.large", "事项定义最多 %d KB。", flow.MaxBytes>>10)
 	}
 	text.NameLines()
 	text.DeclareMeanings()
-	text.Template = d.text.Template
+	text.Template, text.Street = d.text.Template, cmp.Or(d.street, text.Street)
 	return text, nil
 }
 

@@ -102,7 +102,12 @@ func (v districtView) Unit(code string) (flow.DistrictUnit, bool) {
 	for _, former := range u.Former {
 		known = append(known, former.Name)
 	}
-	return flow.DistrictUnit{Code: now.Code, Name: now.Name, Disabled: now.Disabled, Known: known}, now.Code == v.code || now.District == v.code
+	return flow.DistrictUnit{Code: now.Code, Name: now.Name, Level: now.Level, Disabled: now.Disabled, Known: known}, now.Code == v.code || now.District == v.code
+}
+
+// Holds reports whether the user with this login holds a post in a unit of the roster.
+func (v districtView) Holds(login string, role procedure.Role) bool {
+	return slices.ContainsFunc(v.Posts(), func(p record.Post) bool { return p.User == login && p.Role == role })
 }
 
 // Votes returns the largest and the smallest number of holders that seat can yield in one case of the drafted procedure.

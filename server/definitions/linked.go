@@ -29,7 +29,7 @@ func (s *Service) checkLinkedProcedures(ctx context.Context, d loadedDefinition,
 			continue
 		}
 		child, ok := s.Cases.Procedure(l.Open.Kind)
-		if !ok || !child.IsOfferedIn(d.District) || child.Kind == d.Kind {
+		if !ok || !child.IsOfferedIn(d.District) || child.Kind == d.Kind || child.Street != "" && child.Street != d.text.StreetCode() {
 			flaws = append(flaws, flow.Flaw{Code: "order.open", Line: l.Name, Message: "要发起的事项须是本区在用的另一个事项"})
 			continue
 		}

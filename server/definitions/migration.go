@@ -20,9 +20,10 @@ import (
 
 // MigrationRequest orders running cases to move to the version in force.
 type MigrationRequest struct {
-	Version int      `json:"version" doc:"the version in force, as the dry run has named it"`
-	Cases   []string `json:"cases" minItems:"1" maxItems:"2000"`
-	Reason  string   `json:"reason" maxLength:"500" text:"lines"`
+	Version    int      `json:"version" doc:"the version in force, as the dry run has named it"`
+	Cases      []string `json:"cases" minItems:"1" maxItems:"2000"`
+	Reason     string   `json:"reason" maxLength:"500" text:"lines"`
+	NewReaders bool     `json:"new_readers,omitempty" doc:"the readers that the dry run names may read the private fields; absent: such cases stay"`
 }
 
 // MigrationReview is the second person's decision on an order. Its proposer can only take it back.
@@ -45,13 +46,15 @@ type MigrationView struct {
 	Cases      []record.MigrationCase `json:"cases"`
 	MayConfirm bool                   `json:"may_confirm"`
 	Mine       bool                   `json:"mine"`
+	NewReaders bool                   `json:"new_readers,omitempty"`
 }
 
 func migrationView(ctx context.Context, m record.Migration) *rest.Reply[MigrationView] {
 	who := access.From(ctx)
 	mine := m.By.User == who.User.ID
 	return rest.Answer(MigrationView{ID: m.ID, State: m.State, Version: m.Version, Reason: m.Reason, By: m.By.Name, At: m.At, Confirmed: m.Confirmed,
-		Declined: m.Declined, Cases: m.Cases, Mine: mine, MayConfirm: m.State == record.MigrationProposed && !mine && who.Has(access.Reviewers...)})
+		Declined: m.Declined, Cases: m.Cases, NewReaders: m.NewReaders, Mine: mine,
+		MayConfirm: m.State == record.MigrationProposed && !mine && who.Has(access.Reviewers...)})
 }
 
 // latestMigration returns a definition and its latest order to migrate running cases, which is the zero value if there is none.
@@ -80,7 +83,7 @@ func (s *Service) orderMigration(ctx context.Context, in *rest.KindBody[Migratio
 	}
 	who := access.From(ctx)
 	m := record.Migration{ID: rand.Text(), Kind: d.Kind, Revision: last.Revision, State: record.MigrationRunning, Version: d.Version,
-		Reason: strings.TrimSpace(in.Body.Reason), By: who.Actor(), At: s.Clock.Now()}
+		Reason: strings.TrimSpace(in.Body.Reason), By: who.Actor(), At: s.Clock.Now(), NewReaders: in.Body.NewReaders}
 	switch {
 	case m.Reason == "":
 		return nil, procedure.Invalidf("reason.required", "请写明为什么要改按新版办理。")
@@ -114,6 +117,9 @@ func (s *Service) orderMigration(ctx context.Context, in *rest.KindBody[Migratio
 	}
 	entry := d.auditEntry(fmt.Sprintf(what, m.Version))
 	entry.Changes = []record.AuditChange{{Name: "理由", After: m.Reason}, {Name: "办件", After: strings.Join(numbers, "、")}}
+	if m.NewReaders {
+		entry.Changes = append(entry.Changes, record.AuditChange{Name: "保密栏目", After: "同意新的办理人查看"})
+	}
 	return migrationView(ctx, m), s.Definitions.SaveMigration(ctx, m, entry)
 }
 
@@ -178,6 +184,9 @@ func (s *Service) migrateCase(ctx context.Context, m record.Migration, c *record
 		var t migrationTrial
 		if t, err = s.dryRunMigration(ctx, c.Case, m.Version); err != nil {
 			return err
+		}
+		if len(t.readers) > 0 && !m.NewReaders {
+			t.Refusal = "按新版，保密栏目会让更多的人看到，这一批没有同意：" + strings.Join(t.readers, "；")
 		}
 		if c.Refusal = t.Refusal; c.Refusal != "" {
 			return nil

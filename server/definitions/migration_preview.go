@@ -32,6 +32,7 @@ type MigrationRow struct {
 	Refusal string           `json:"refusal,omitempty" doc:"why it cannot move"`
 	Stands  []MigrationStand `json:"stands"`
 	Notes   []string         `json:"notes" doc:"what changes for it"`
+	Readers []string         `json:"readers,omitempty" doc:"who comes to read its private fields: an order must confirm them"`
 }
 
 // MigrationStand is a step at which a case would wait.
@@ -87,7 +88,7 @@ func (s *Service) previewRow(ctx context.Context, number string, version int, ca
 	if err != nil {
 		return MigrationRow{}, err
 	}
-	row := MigrationRow{Case: number, From: t.kase.Version, Now: t.kase.NextTitle, Refusal: t.Refusal, Notes: t.Notes}
+	row := MigrationRow{Case: number, From: t.kase.Version, Now: t.kase.NextTitle, Refusal: t.Refusal, Notes: t.Notes, Readers: t.readers}
 	waits, err := s.Cases.Lists.OpenWaits(ctx, []string{number})
 	if err != nil {
 		return row, err
@@ -113,6 +114,7 @@ type migrationTrial struct {
 	kase     record.Case
 	at       flow.Position
 	argument procedure.Migrating
+	readers  []string // see flow.Refit.Readers
 }
 
 // dryRunMigration computes how a case would move to a version. If it cannot move, t.Refusal says why and the error is nil.
@@ -137,7 +139,7 @@ func (s *Service) dryRunMigration(ctx context.Context, number string, version in
 	if err != nil {
 		return t, err
 	}
-	who := procedure.Filer{Actor: procedure.Actor{Unit: t.kase.Unit, Role: t.kase.InitiatorRole}, District: t.kase.District, Case: number, Filed: t.kase.StartedAt}
+	who := procedure.Filer{Actor: t.kase.Filer(), District: t.kase.District, Case: number, Filed: t.kase.StartedAt}
 	fit, err := next.Refit(ctx, s.Cases.FormReads, old, form, who, s.Clock.Now())
 	if no := procedure.AsError(err); no != nil {
 		fit.Refusal = "已填的表格和新版的栏目对不上"
@@ -152,6 +154,9 @@ func (s *Service) dryRunMigration(ctx context.Context, number string, version in
 	}
 	t.at.Now = s.Clock.Now() // the workflow's time is that of its last step
 	t.Migration = flow.Migrate(old.Definition, next.Definition, t.at, fit)
+	if t.Refusal == "" {
+		t.readers = fit.Readers
+	}
 	t.argument = procedure.Migrating{From: t.kase.Version, To: version, Definition: next.Procedure.Definition, Text: next.Text, Base: t.kase.Seq}
 	t.argument.Form, err = json.Marshal(fit)
 	return t, err

@@ -122,6 +122,7 @@ func (s *Service) collectFindings(ctx context.Context, d loadedDefinition) (find
 	if err != nil {
 		return findings{}, err
 	}
+	roster = roster.Within(d.text.Procedure())
 	found := findings{paths: proof.paths, descriptions: proof.descriptions}
 	if found.flaws, found.warnings, err = s.staffFindings(ctx, d, roster); err != nil {
 		return findings{}, err
@@ -141,7 +142,8 @@ func (s *Service) collectFindings(ctx context.Context, d loadedDefinition) (find
 	}
 	found.rehearsalKey = fmt.Sprint(proof.digest, slices.Sorted(maps.Keys(held)))
 	for _, p := range s.Cases.Catalog() {
-		if p.Kind != d.Kind && p.IsOfferedIn(d.District) && (p.Name == d.text.Name || p.Prefix == d.text.Prefix) {
+		isApart := p.Street != "" && d.text.Street != nil && p.Street != d.text.StreetCode() // two streets may each have a 请假
+		if p.Kind != d.Kind && p.IsOfferedIn(d.District) && (p.Name == d.text.Name && !isApart || p.Prefix == d.text.Prefix) {
 			found.flaws = append(found.flaws, flow.Flaw{Code: "name.taken", Message: fmt.Sprintf("名称或编号前缀和「%s」（%s）相同，请换一个", p.Name, p.Prefix)})
 		}
 	}

@@ -87,7 +87,8 @@ func (s *Service) listTargets(ctx context.Context) ([]RegisterTarget, error) {
 		unit, district := units[post.Unit], access.DistrictOf(post.Unit, units)
 		for _, p := range s.Cases.Catalog() {
 			listed := slices.ContainsFunc(list, func(t RegisterTarget) bool { return t.Kind == p.Kind && t.Unit == post.Unit })
-			if listed || p.Definition == "" || !p.IsOfferedIn(district) || !p.CanBeStartedBy(post.Role) || unit.Disabled || unit.MergedInto != "" {
+			isOffered := p.IsOfferedIn(district) && units.Offers(p, post.Unit)
+			if listed || p.Definition == "" || !isOffered || !p.CanBeStartedBy(post.Role) || unit.Disabled || unit.MergedInto != "" {
 				continue
 			}
 			published, err := s.Cases.Definitions.Published(ctx, p.Kind, p.Version)

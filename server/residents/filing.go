@@ -43,8 +43,8 @@ type PublicForm struct {
 	Summary     string            `json:"summary"`
 	Duration    string            `json:"duration,omitempty"`
 	Prepare     []string          `json:"prepare,omitempty" doc:"what to have at hand"`
-	District    string            `json:"district" doc:"by name"`
-	Fields      []flow.Field      `json:"fields" doc:"the one of type unit is the community"`
+	District    string            `json:"district" doc:"by name; of a street's own procedure, the street"`
+	Fields      []flow.Field      `json:"fields" doc:"the one of type unit is the community, or the street"`
 	Communities []PublicCommunity `json:"communities"`
 	Notice      personal.Notice   `json:"notice"`
 	Complaint   *PublicComplaint  `json:"complaint,omitempty"`
@@ -105,8 +105,11 @@ func (s *Service) listPublicForms(ctx context.Context, _ *rest.None) (*rest.Repl
 		if when := version.Definition.Discreet; len(when) > 0 {
 			form.Complaint = &PublicComplaint{when, s.privacyNotice(version.Definition, personal.Complainer)}
 		}
+		if p.Street != "" {
+			form.District = units[record.Tree(units).Successor(p.Street)].Name
+		}
 		for _, u := range units {
-			if u.Level == procedure.Community && u.District == p.District && !u.Disabled {
+			if u.Level == version.Definition.ConcernedLevel() && u.District == p.District && !u.Disabled && record.Tree(units).Offers(p, u.Code) {
 				form.Communities = append(form.Communities, PublicCommunity{u.Code, u.Name, units[u.Parent].Name})
 			}
 		}
@@ -259,7 +262,7 @@ func (s *Service) storePublicFiling(ctx context.Context, p procedure.Procedure, 
 	if in.Files, err = s.storePictures(ctx, pictures); err != nil {
 		return nil, err
 	}
-	if who.Actor.Unit == p.District { // a complaint: see flow.Published.FiledIn
+	if d.Classify(form).Discreet {
 		audience = personal.Complainer
 	}
 	told := personal.NoticeVersion(audience, notice)

@@ -2,6 +2,8 @@ package residents
 
 import (
 	"context"
+	"fmt"
+	"io"
 	"slices"
 	"time"
 
@@ -25,7 +27,8 @@ type FollowedLetter struct {
 // LetterChoice names one of a resident's documents.
 type LetterChoice struct {
 	ResidentCode
-	ID string `json:"id" maxLength:"20"`
+	ID   string `json:"id" maxLength:"20"`
+	File string `json:"file,omitempty" maxLength:"80" doc:"one of its enclosures, whose content is wanted"`
 }
 
 // ResidentLetter is a letter as plain text for a phone, and in the district's template for printing and saving.
@@ -39,6 +42,15 @@ type ResidentLetter struct {
 	Day        string   `json:"day" doc:"in words"`
 	HTML       string   `json:"html"`
 	Word       []byte   `json:"word"`
+
+	Enclosures []Enclosure `json:"enclosures,omitempty"`
+}
+
+// Enclosure is a file that goes with a letter.
+type Enclosure struct {
+	ID      string `json:"id"`
+	Name    string `json:"name"`
+	Content []byte `json:"content,omitempty" doc:"of the one that was asked for"`
 }
 
 var errNoLetter = procedure.Errorf(procedure.NotFound, "document.not_found", "没有这份文书，请刷新进展。")
@@ -107,6 +119,43 @@ func (s *Service) getResidentLetter(ctx context.Context, in *rest.Body[LetterCho
 	if err != nil {
 		return nil, err
 	}
-	return rest.Answer(ResidentLetter{Title: text.Title, No: text.No, Standing: text.Standing, To: text.To, Paragraphs: text.Paragraphs,
+	enclosures, err := s.loadEnclosures(ctx, text.Enclosures, in.Body.File)
+	if err != nil {
+		return nil, err
+	}
+	return rest.Answer(ResidentLetter{Enclosures: enclosures, Title: text.Title, No: text.No, Standing: text.Standing, To: text.To, Paragraphs: text.Paragraphs,
 		Signed: text.Signed, Day: procedure.WithoutWeekdays(calendar.DateOf(d.At).Long()), HTML: file.HTML(), Word: file.Word()}), nil
+}
+
+// loadEnclosures returns the attachments with some ids, and the content of the one whose id is wanted.
+func (s *Service) loadEnclosures(ctx context.Context, ids []string, wanted string) (all []Enclosure, _ error) {
+	if wanted != "" && !slices.Contains(ids, wanted) {
+		return nil, errNoLetter
+	}
+	if len(ids) == 0 {
+		return nil, nil
+	}
+	files, err := s.Cases.Reader.Attachments(ctx, ids)
+	if err != nil {
+		return nil, err
+	}
+	for _, a := range files {
+		enclosure := Enclosure{ID: a.ID, Name: a.Name}
+		if a.ID == wanted {
+			if enclosure.Content, err = s.readContent(ctx, a); err != nil {
+				return nil, err
+			}
+		}
+		all = append(all, enclosure)
+	}
+	return all, nil
+}
+
+func (s *Service) readContent(ctx context.Context, a record.Attachment) ([]byte, error) {
+	content, err := s.Cases.Blobs.Open(ctx, a.SHA256)
+	if err != nil {
+		return nil, fmt.Errorf("content of attachment: %w", err)
+	}
+	defer content.Close()
+	return io.ReadAll(content)
 }

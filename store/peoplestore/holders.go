@@ -59,7 +59,7 @@ func dedupeMergedUnits(units []store.UnitRow) []store.UnitRow {
 // seatUnits returns the units of a seat: for a seat in the district those of unitsWithPost, else the given ones, even without the post.
 func (r *Reader) seatUnits(ctx context.Context, q record.HolderQuery) ([]store.UnitRow, error) {
 	switch q.Seat.Where {
-	case procedure.AtInitiator:
+	case procedure.AtInitiator, procedure.AtFiler:
 		return r.requireUnits(ctx, []string{q.InitiatorUnit})
 	case procedure.AtTarget:
 		return r.requireUnits(ctx, []string{q.Target})

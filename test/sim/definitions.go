@@ -57,7 +57,7 @@ func (l *library) newest(kind procedure.Kind) *flow.Definition {
 // publish has a draft published and confirmed. It is false when the checker refuses it.
 func (w *World) publish(v definitions.DefinitionView) bool {
 	d, path := v.Definition.Expand(), "/definitions/"+string(v.Kind)
-	roles := slices.Clone(d.Starts)
+	roles := slices.DeleteFunc(slices.Clone(d.Starts), procedure.Role.IsAllStaff)
 	for _, l := range d.Lines() {
 		if l.Ask != nil && l.Ask.Who.Role != "" {
 			roles = append(roles, l.Ask.Who.Role)
@@ -143,6 +143,9 @@ func (w *World) casesAtOnce(usual int) int {
 func (w *World) fileDefinition(kind procedure.Kind) {
 	d := w.library().newest(kind)
 	role := Pick(w, d.Starts)
+	if role.IsAllStaff() {
+		role = Pick(w, slices.DeleteFunc(slices.Concat(procedure.Roles(), d.OwnPosts()), func(r procedure.Role) bool { return !role.Includes(r) }))
+	}
 	by := w.Actor(Pick(w, w.unitsFor(role)), role)
 	var described procedure.Procedure
 	by.Get("/procedures/" + string(kind)).Into(&described)
@@ -224,7 +227,7 @@ func driveDefinition(c *Case) Driver {
 // judges: an approval is no work of the applicant when its post is another, nor when a street's only applying post can end the case with it.
 func (d *definitionCase) judges(stage string) bool {
 	s := d.def.Stage(stage)
-	if s == nil || s.Answer(procedure.Object) == nil || s.Who.Role == "" {
+	if s == nil || s.Answer(procedure.Object) == nil || s.Who.Role == "" || s.Anytime {
 		return false
 	}
 	to := d.def.Line(s.Answer(procedure.Object).Then)
@@ -240,6 +243,7 @@ func (d *definitionCase) step() {
 	d.oppose()
 	d.withdrawChild()
 	d.reviseAndMigrate()
+	d.startChange()
 	if code := w.library().codes[d.Number]; code != "" && w.Upset(20) {
 		var seen residents.Followed
 		resident := w.Stranger("resident")

@@ -99,6 +99,7 @@ func (d *definitionCase) check() {
 	d.checkSystems()
 	d.checkHotline()
 	d.checkComputed()
+	d.checkChanges()
 	state := d.Case.Case.State
 	if state != procedure.Completed && state != procedure.Rejected || d.Case.Case.JoinedTo != "" {
 		return
@@ -159,8 +160,9 @@ func (d *definitionCase) audit() *audit {
 			}
 			var next Object
 			d.Decode(e.Fields, &next)
+			isUpdate := d.def.Stage(p.Stage) != nil && len(d.def.Stage(p.Stage).Updates) > 0
 			for _, f := range d.def.Form {
-				if was, is := form[f.Name], next[f.Name]; !reflect.DeepEqual(was, is) && (f.Type != procedure.FieldYes || was == true || is == true) {
+				if was, is := form[f.Name], next[f.Name]; !isUpdate && !reflect.DeepEqual(was, is) && (f.Type != procedure.FieldYes || was == true || is == true) {
 					a.changed[f.Name] = e.Seq
 				}
 			}
@@ -204,6 +206,7 @@ func (a *audit) last(line string) (last exit) {
 // holdsAt evaluates conditions on the final application, with what the stages had said and filled in by some event.
 func (a *audit) holdsAt(tests []flow.Test, seq int64) bool {
 	answers, form, final := map[string]string{}, Object{dayOfFiling: calendar.DateOf(a.Case.Case.StartedAt).String()}, a.Form()
+	answers[flow.CaseFiler] = string(a.Case.Case.InitiatorRole)
 	for _, e := range a.exits {
 		if e.seq <= seq {
 			answers[e.line] = e.answer
@@ -213,7 +216,7 @@ func (a *audit) holdsAt(tests []flow.Test, seq int64) bool {
 	then := a.forms[slices.Max(slices.DeleteFunc(slices.Collect(maps.Keys(a.forms)), func(at int64) bool { return at > seq }))]
 	for _, f := range a.def.Form {
 		form[f.Name] = valueOrTotal(then, f)
-		if f.At == "" && !revisable(a.def, f.Name) {
+		if f.At == "" && !revisable(a.def, f.Name) && !isUpdated(a.def, f) {
 			form[f.Name] = final[f.Name]
 		}
 	}
@@ -264,7 +267,7 @@ func (a *audit) walk(stack []position, p progress) *fault {
 		return &fault{"definition.way", fmt.Sprintf("it is completed, and its final data lead to «%s»", l.End.Text)}
 	case l.End != nil && p.silent != "":
 		return &fault{"definition.silence", fmt.Sprintf("it is completed on the silence of %s", p.silent)}
-	case l.End != nil:
+	case l.End != nil, l.Phase != "" && a.wasChanged():
 		return nil
 	case len(l.Side) > 0: // any lane may have been the one that left, and ended the others
 		var first *fault
@@ -338,7 +341,7 @@ func (a *audit) leave(stack []position, l flow.Line, p progress) *fault {
 	agree, answer, to := l.Ask.Answer(procedure.Agree), l.Ask.Answer(procedure.Answer(e.answer)), e.target
 	switch {
 	case e.answer == string(procedure.Silent):
-		if to = l.Ask.Silence; agree != nil && l.Ask.Sign != procedure.Collect && to != l.Ask.Answers[len(l.Ask.Answers)-1].Then {
+		if to = l.Ask.Silence; agree != nil && l.Ask.Sign != procedure.Collect && !l.Ask.Coauthor && to != l.Ask.Answers[len(l.Ask.Answers)-1].Then {
 			p.silent, p.consent = l.Name, a.nextStage(jump(stack, agree.Then), p.seq)
 		}
 		return a.walk(jump(stack, to), p)

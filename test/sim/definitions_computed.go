@@ -55,6 +55,10 @@ func computedValue(d *flow.Definition, f flow.Field, form Object) (value any, po
 		return fullYears(fmt.Sprint(first), form[dayOfFiling])
 	case form[c.Of[1]] == nil:
 		return nil, true
+	case c.Op == flow.OpDays:
+		from, _ := time.Parse(time.DateOnly, fmt.Sprint(first))
+		to, _ := time.Parse(time.DateOnly, fmt.Sprint(form[c.Of[1]]))
+		return to.Sub(from).Hours()/24 + 1, !to.Before(from)
 	}
 	return arithmetic(d, f, form)
 }
@@ -264,16 +268,24 @@ func (d *definitionCase) checkComputed() {
 		if f.Computed == nil || form[f.Name] == nil && (f.At != "" || !holds(d.def, f.When, form, nil)) {
 			continue
 		}
-		sources := slices.Clone(f.Computed.Of)
-		for _, b := range f.Computed.Bands {
-			for _, t := range withAlternatives(b.When) {
-				sources = append(sources, t.Of)
-			}
+		if f.Computed.Op == flow.OpAge && isUpdated(d.def, f) { // it counts to the day of its last update
+			continue
 		}
-		if want, _ := computedValue(d.def, f, form); want != form[f.Name] && !hidden(f.Name) && !slices.ContainsFunc(sources, hidden) {
+		if want, _ := computedValue(d.def, f, form); want != form[f.Name] && !hidden(f.Name) && !slices.ContainsFunc(sourcesOf(f), hidden) {
 			d.Failf("definition.computed", "%s is %v, and its sources give %v", f.Name, form[f.Name], want)
 		}
 	}
+}
+
+// sourcesOf names the fields from which a field is computed.
+func sourcesOf(f flow.Field) []string {
+	sources := slices.Clone(f.Computed.Of)
+	for _, b := range f.Computed.Bands {
+		for _, t := range withAlternatives(b.When) {
+			sources = append(sources, t.Of)
+		}
+	}
+	return sources
 }
 
 // figuresOf returns the figures of a line's vote under the names that conditions use.

@@ -48,7 +48,7 @@ func (f formFiller) position(stage string) int {
 }
 
 func (f formFiller) writes(field flow.Field, stage string) bool {
-	return field.At == stage || field.At == "" && f.def.Stage(stage).Corrects
+	return field.At == stage || field.At == "" && f.def.Stage(stage).Corrects || stage != "" && slices.Contains(f.def.Stage(stage).Updates, field.Name)
 }
 
 // fillOnce is one attempt of fill, which a computed field may fail. An applicant who corrects often changes what conditions read.
@@ -63,7 +63,7 @@ func (f formFiller) fillOnce(form Object, stage string) (lawful bool) {
 		case !f.writes(field, stage):
 		case !holds(f.def, field.When, form, nil), field.Optional && f.w.Chance(30):
 			delete(form, field.Name)
-		case field.At == stage, form[field.Name] == nil && field.Type != procedure.FieldYes, field.Type != procedure.FieldDate && f.w.Upset(40),
+		case field.At == stage, field.At != "", form[field.Name] == nil && field.Type != procedure.FieldYes, field.Type != procedure.FieldDate && f.w.Upset(40),
 			field.Level != "" && f.namesMerged(form[field.Name]):
 			form[field.Name] = f.value(field, form)
 		}

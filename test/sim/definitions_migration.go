@@ -34,7 +34,7 @@ func (w *World) migrate(kind procedure.Kind) (rows []definitions.MigrationRow) {
 		numbers, before[row.Case] = append(numbers, row.Case), w.Case(row.Case).OpenTasks()
 	}
 	var order definitions.MigrationView
-	w.Admin.Post(path, Object{"version": version, "cases": numbers, "reason": "新的办法已经施行"}).Into(&order)
+	w.Admin.Post(path, Object{"version": version, "cases": numbers, "reason": "新的办法已经施行", "new_readers": true}).Into(&order)
 	w.Operator.Post(path+"/review", Object{"id": order.ID, "agree": true}).Must()
 	for range len(rows)/20 + 1 {
 		w.Admin.Post(path+"/progress", Object{}).Into(&order)

@@ -36,6 +36,9 @@ type LetterText struct {
 	Paragraphs []string `doc:"正文,required" help:"正文的各段"`
 	Signed     string   `doc:"落款,required" help:"出具的单位"`
 	Standing   string   `doc:"效力说明,required" help:"已被替换、替换了哪一份，或者保密内容已经删除；平常是空的"`
+
+	// Enclosures are the ids of the attachments that go with it. A letter that has been replaced has none.
+	Enclosures []string
 }
 
 // IssuerName returns the body that signs the letter.
@@ -128,6 +131,9 @@ func (l *Letter) fill(c document.Case, filing record.Filing) (LetterText, error)
 		}
 	}
 	text := LetterText{Title: l.Title, No: l.no, To: filled.Salutation(), Signed: filled.Fill(l.Signed), Standing: l.validityNote(filing.PrivateErased)}
+	if l.replacedBy == nil && !l.Withdraws {
+		text.Enclosures = l.enclosedFiles(filing)
+	}
 	for paragraph := range strings.Lines(filled.Fill(l.Text)) {
 		if paragraph = strings.TrimSpace(paragraph); paragraph != "" {
 			// The template and a quoted opinion may both end the sentence.
@@ -144,13 +150,7 @@ func (l *Letter) addFields(values map[string]string, c document.Case, filing rec
 	if err != nil {
 		return err
 	}
-	then := filing.Form
-	for _, v := range filing.Versions {
-		if v.Seq < l.event.Seq {
-			then = v.Form
-		}
-	}
-	fields, _ := decodeJSON(then).(map[string]any)
+	fields, _ := decodeJSON(l.formAtIssue(filing)).(map[string]any)
 	for _, name := range slices.Concat(l.Private, l.Tables) {
 		var s schema
 		if i := slices.IndexFunc(f.fields, func(s schema) bool { return s.name == name }); i >= 0 {
@@ -168,6 +168,30 @@ func (l *Letter) addFields(values map[string]string, c document.Case, filing rec
 		}
 	}
 	return nil
+}
+
+// formAtIssue returns the version of the form that was in force when the letter was issued.
+func (l *Letter) formAtIssue(filing record.Filing) json.RawMessage {
+	then := filing.Form
+	for _, v := range filing.Versions {
+		if v.Seq < l.event.Seq {
+			then = v.Form
+		}
+	}
+	return then
+}
+
+// enclosedFiles returns the ids of the attachments that the letter's enclosed fields had when it was issued.
+func (l *Letter) enclosedFiles(filing record.Filing) (ids []string) {
+	var form map[string]json.RawMessage
+	_ = json.Unmarshal(l.formAtIssue(filing), &form) // it was read when it was stored
+	for _, field := range l.Encloses {
+		var own []string
+		if json.Unmarshal(form[field], &own) == nil {
+			ids = append(ids, own...)
+		}
+	}
+	return ids
 }
 
 // validityNote returns a note if l was replaced, replaces another letter, or quotes private fields that were erased; otherwise "".

@@ -60,7 +60,7 @@ func (list *demands) add(role procedure.Role, reason string, in []record.Unit) {
 	}
 }
 
-// awaitedStages returns the stages of p and of its child procedures, except optional stages, amendments and stages without a role.
+// awaitedStages returns the stages of p and of its child procedures, except optional stages, amendments, the filer's own and those without a role.
 func awaitedStages(p procedure.Procedure, catalog []procedure.Procedure) []procedure.Stage {
 	all := slices.Clone(p.Stages)
 	for _, child := range catalog {
@@ -68,7 +68,9 @@ func awaitedStages(p procedure.Procedure, catalog []procedure.Procedure) []proce
 			all = append(all, child.Stages...)
 		}
 	}
-	return slices.DeleteFunc(all, func(s procedure.Stage) bool { return s.Optional || s.Amends != nil || s.Seat.Role == "" })
+	return slices.DeleteFunc(all, func(s procedure.Stage) bool {
+		return s.Optional || s.Amends != nil || s.Seat.Role == "" || s.Seat.Where == procedure.AtFiler
+	})
 }
 
 // collectDemands adds to list the posts that p needs in the district: its initiator, the holders of its stages, and the superiors to whom
@@ -80,7 +82,10 @@ func (r *Roster) collectDemands(list *demands, p procedure.Procedure, catalog []
 		}
 		list.add(role, stage, in)
 	}
-	if !p.Child {
+	if p.Street != "" {
+		r = r.Within(p)
+	}
+	if !p.Child && !p.Initiator.IsAllStaff() {
 		level := p.Initiator.Level()
 		add(p.Initiator, "发起", r.filterUnits(func(u record.Unit) bool {
 			return r.held[seat{u.Code, p.Initiator}] && (level == procedure.Department || u.Level == level) ||

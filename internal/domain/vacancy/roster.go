@@ -66,6 +66,15 @@ func New(units map[string]record.Unit, district string, held, ever []record.Post
 // Posts returns the posts that are held in the district.
 func (r *Roster) Posts() []record.Post { return r.posts }
 
+// Within returns the roster for a case of p. If p is a street's own procedure, the other streets and their communities are left out.
+func (r *Roster) Within(p procedure.Procedure) *Roster {
+	tree, narrowed := record.Tree(r.all), *r
+	isOutside := func(unit string) bool { return tree.StreetOf(unit) != "" && !tree.Offers(p, unit) }
+	narrowed.units = r.filterUnits(func(u record.Unit) bool { return !isOutside(u.Code) })
+	narrowed.posts = slices.DeleteFunc(slices.Clone(r.posts), func(post record.Post) bool { return isOutside(post.Unit) })
+	return &narrowed
+}
+
 // Held reports whether somebody holds a role anywhere in the district.
 func (r *Roster) Held(role procedure.Role) bool {
 	return slices.ContainsFunc(r.units, func(u record.Unit) bool { return r.held[seat{u.Code, role}] })
@@ -82,8 +91,10 @@ func (r *Roster) filterUnits(match func(record.Unit) bool) []record.Unit {
 
 // canFile reports whether a case of p can start in u: an initiating post there is filled, or p is public and u is a community.
 func (r *Roster) canFile(p procedure.Procedure, u record.Unit) bool {
-	return p.Public && u.Level == procedure.Community ||
-		r.held[seat{u.Code, p.Initiator}] || slices.ContainsFunc(p.Also, func(role procedure.Role) bool { return r.held[seat{u.Code, role}] })
+	isFilled := func(role procedure.Role) bool {
+		return r.held[seat{u.Code, role}] || role == procedure.StaffAt(u.Level)
+	}
+	return p.Public && u.Level == procedure.Community || slices.ContainsFunc(p.Starters(), isFilled)
 }
 
 // unitsForSeat returns all units in which a case of p might need a holder for the seat.

@@ -13,8 +13,8 @@ above: {role: street.head, at: streets}
 form:
   - {name: elder, title: 老人姓名, type: text, most: 30, help: 姓名和津贴标准会在社区公示}
   - {name: community, title: 户籍所在社区, type: unit, level: community}
-  - {name: card, title: 老人的身份证号码, type: id, only: &staff [verify, repeated, examine, grant, first_pay, alive, yearly_pay]}
-  - {name: age, title: 申请时的周岁, type: number, least: 80, computed: {op: age, of: [card]}, help: 按身份证号码里的出生日期算，须年满 80 周岁。号码保密，周岁和津贴金额不保密}
+  - {name: card, title: 老人的身份证号码, type: id, only: &staff [verify, repeated, examine, grant, first_pay, alive, yearly_pay, gone, moved]}
+  - {name: age, title: 周岁, type: number, least: 80, computed: {op: age, of: [card]}, help: 按身份证号码里的出生日期算，须年满 80 周岁。号码保密，周岁和津贴金额不保密}
   - name: amount
     title: 每年的津贴
     type: money
@@ -24,12 +24,7 @@ form:
   - {name: account, title: 开户银行和账号, type: text, only: *staff, help: 须是老人本人的}
   - {name: papers, title: 身份证和户口簿, type: file, only: *staff}
   - {name: earlier, title: 以前申请的次数, type: number, computed: {op: cases, of: [card]}}
-  - {name: age_now, title: 发放时的周岁, type: number, least: 80, most: 150, at: yearly_pay}
-  - name: amount_now
-    title: 本年的津贴
-    type: money
-    at: yearly_pay
-    computed: {op: bands, bands: [{when: [{of: age_now, at_least: 100}], value: 600000}, {when: [{of: age_now, at_least: 85}], value: 20000}, {value: 10000}]}
+  - {name: gone_on, title: 去世或者迁出的日期, type: date, at: gone, happened: by_today}
 order:
   - name: verify
     ask:
@@ -97,12 +92,11 @@ order:
       within: &ten [{n: 10, unit: workday}]
       basis: &later {text: 模板建议：10 个工作日, tag: D}
       binding: true
-      answers: &paid [{answer: paid, label: 已发放, means: done}]
+      answers: &paid [{answer: paid, label: 已发放, means: done, pays: true}]
   - name: years
     every:
       period: {n: 1, unit: year}
       times: 25
-      separate: true
       basis: {text: 模板建议：每年核实一次，再发放；满 25 年重新申请, tag: D}
       do:
         - name: alive
@@ -113,9 +107,11 @@ order:
             who: *director
             within: *ten
             basis: *later
+            updates: [age]
             answers:
               - {answer: same, label: 健在，继续发放, means: done, said: 继续发放}
-              - {answer: gone, label: 已去世或者迁出，停发, means: done, said: 停发, opinion: true, then: stopped}
+              - {answer: gone, label: 已去世或者迁出，停发, means: done, said: 停发, opinion: true, skips_form: true, then: stopped}
+        - {name: relisted, enter: {register: 高龄津贴对象, fields: *row, state: 发放中, otherwise: 已中止, readers: case, key: case}}
         - name: yearly_pay
           ask:
             title: 年度发放
@@ -141,3 +137,28 @@ order:
         - {answer: object, label: 不予发放，书面告知理由, means: refusal, said: 不予发放, opinion: true, danger: true, told: true}
         - {answer: again, label: 请社区重新核实, means: return, said: 重新核实, opinion: true, then: verify}
   - {name: rejected, end: {state: rejected, text: 没有批准，已书面告知理由, letter: {title: 不予发放高龄津贴告知书, to: "{elder}"}}}
+  - name: gone
+    ask:
+      title: 登记去世或迁出
+      segment: 发放
+      does: 登记老人去世或者户籍迁出，停发津贴
+      anytime: true
+      who: *director
+      also: [*office, *bureau]
+      undated: 得知以后随时登记
+      basis: &anytime {text: 模板建议：不等年度核实, tag: D}
+      answers: [{answer: gone, label: 登记，停发津贴, means: done, said: 停发, opinion: true, danger: true, then: stopped}]
+  - name: moved
+    ask:
+      title: 变更账号或电话
+      segment: 发放
+      does: 登记新的银行账号或者联系电话
+      anytime: true
+      who: *director
+      also: [*office]
+      updates: [phone, account]
+      undated: 有变化时登记
+      basis: *anytime
+      answers: [{answer: changed, label: 登记，告知民政部门, means: done, said: 已变更, opinion: true}]
+  - {name: moved_copy, copy: {who: *bureau, why: 账号或者电话有变化，请按新的发放}}
+  - {name: resumed, go: back}

@@ -21,7 +21,7 @@ form:
   - {name: footprint, title: 新增建筑面积, type: number, places: 2, unit: 平方米, least: 1, most: 100000}
   - {name: cost, title: 工程预算, type: money, least: 1}
   - {name: design, title: 加装方案和费用分摊办法, type: long, most: 400, help: 会公开，也印在表决公告上。不写姓名和电话}
-  - {name: drawings, title: 方案图纸, type: file}
+  - {name: drawings, title: 方案图纸, type: file, only: *staff}
   - {name: agreement, title: 费用分摊和维护保养协议, type: file, only: *staff}
   - {name: structure_terms, title: 结构和消防方面的要求, type: long, most: 500, at: structure, help: 会印在审查意见书上。没有的写“无”}
   - {name: equipment_terms, title: 电梯设备方面的要求, type: long, most: 500, at: equipment, help: 会印在审查意见书上。没有的写“无”}

@@ -191,3 +191,18 @@ order:
   - {name: defeated, end: {state: rejected, text: 赞成的没有超过应到会有表决权人数的半数}}
   - {name: rejected, end: {state: rejected, text: 党工委没有批准}}
   - {name: dropped, end: {state: withdrawn, text: 支部不再培养}}
+  - name: departed
+    ask:
+      title: 登记转出或去世
+      segment: 预备期
+      does: 预备党员转出组织关系或者去世的，登记以后本件办结
+      anytime: true
+      who: *secretary
+      also: [*committee]
+      undated: 得知以后随时登记
+      basis: {text: 模板建议：不等预备期满, tag: D}
+      answers:
+        - {answer: moved, label: 组织关系已转出, means: done, opinion: true, danger: true}
+        - {answer: died, label: 已去世, means: done, opinion: true, danger: true}
+  - {name: departed_copy, copy: {who: {role: organisation, at: district}, why: "预备党员{departed}"}}
+  - {name: left, end: {state: completed, text: "预备期内{departed}"}}

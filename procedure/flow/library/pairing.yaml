@@ -137,3 +137,13 @@ order:
   - {name: parted, enter: {register: 驻区单位, fields: [partner, sort, community], state: 已解除}}
   - {name: done, unapproved: *voluntary, end: {state: completed, text: "与{partner}的结对已解除"}}
   - {name: rejected, end: {state: rejected, text: 没有结成对子}}
+  - name: ended
+    ask:
+      title: 提前解除结对
+      segment: 共建
+      does: 单位撤销、迁走或者双方不再结对的，写明原因
+      anytime: true
+      who: *party
+      undated: 得知以后随时办理
+      basis: {text: 本区设定：不等半年检查, tag: D}
+      answers: [{answer: dissolve, label: 解除结对, means: done, said: 提前解除, opinion: true, danger: true, then: parted}]

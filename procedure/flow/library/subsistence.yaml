@@ -15,7 +15,7 @@ above: {role: street.head, at: streets}
 form:
   - {name: applicant, title: 申请人姓名, type: text, most: 30, help: 拟确认的，姓名、家庭人数和金额会在社区公示}
   - {name: community, title: 户籍所在社区, type: unit, level: community}
-  - {name: card, title: 申请人身份证号码, type: id, only: &staff [intake, repeated, means, members, excess, visit, recheck, confirm, periodic, adjust]}
+  - {name: card, title: 申请人身份证号码, type: id, only: &staff [intake, repeated, means, members, excess, visit, recheck, confirm, periodic, adjust, readjust]}
   - {name: phone, title: 联系电话, type: phone, only: *staff}
   - name: household
     title: 共同生活的家庭成员
@@ -41,7 +41,6 @@ form:
   - {name: verified, title: 核定的家庭月收入, type: money, most: 100000000, at: means, only: *staff, help: 填全家的合计，不是人均。按本地规定扣除不计入收入的部分。低保金须公示，别人用低保标准减去它，就能算出这个数}
   - {name: threshold, title: 全家的低保标准合计, type: money, at: means, computed: {op: product, of: [standard, heads]}}
   - {name: grant, title: 每月低保金, type: money, at: means, computed: {op: difference, of: [threshold, verified]}}
-  - {name: adjusted, title: 调整后的每月低保金, type: money, least: 1, at: adjust}
 clocks:
   - name: total
     title: 审核确认时限
@@ -172,23 +171,29 @@ order:
               - {answer: changed, label: 有变化，提请调整或者停发, means: done, said: 有变化, opinion: true}
         - name: adjust
           when: [{of: periodic, is: [changed]}]
-          ask:
+          ask: &adjust
             title: 调整或停发
             segment: 定期核查
-            does: 决定增发、减发或者停发，说明理由
+            does: 按现在的家庭成员、收入和标准重新核定，说明理由
             who: {role: street.head, at: streets}
             above: *government
             within: *ten
             basis: *later
+            updates: [household, standard, verified]
             answers:
-              - {answer: adjust, label: 按新的金额发放, means: done, said: 已调整, opinion: true, told: true}
+              - {answer: adjust, label: 按重新核定的金额发放, means: done, said: 已重新核定, opinion: true, told: true}
+              - {answer: keep, label: 不调整, means: done, opinion: true, skips_form: true}
               - {answer: stop, label: 不再符合条件，停发, means: done, said: 停发, opinion: true, danger: true, told: true, skips_form: true, then: stopped}
+        - {name: above_standard, when: &nothing [{of: grant, at_least: 1, not: true}], go: stopped}
         - name: relisted
-          when: [{of: periodic, is: [changed]}]
-          enter: {register: 低保家庭, fields: [applicant, community, card, heads, grant, adjusted], state: 在保, otherwise: 已中止, readers: case, key: case}
+          when: &adjusted [{of: periodic, is: [changed]}, {of: adjust, is: [adjust]}]
+          enter: &listed {register: 低保家庭, fields: *row, state: 在保, otherwise: 已中止, readers: case, key: case}
+        - name: adjust_letter
+          when: *adjusted
+          issue: {title: 最低生活保障金调整通知书, to: "{applicant}", text: "经核查，你家的最低生活保障调整为：保障 {heads} 人，每月 {grant}。理由：{adjust.opinion}\n{case.appeal}", signed: "{adjust.unit}", applicant: true}
   - {name: due, enter: {register: 低保家庭, fields: *row, state: 待重新申请, readers: case, key: case}}
   - {name: done, end: {state: completed, text: 已保障满 5 年；仍有困难的，请重新申请}}
-  - {name: stopped, enter: {register: 低保家庭, fields: *row, state: 已停发, readers: case, key: case}}
+  - {name: stopped, enter: &stopped {register: 低保家庭, fields: *row, state: 已停发, readers: case, key: case}}
   - {name: stop_letter, issue: {title: 停发最低生活保障金告知书, to: "{applicant}", text: "经核查，决定停发你家的最低生活保障金。理由：{adjust.opinion}\n{case.appeal}", signed: "{adjust.unit}", applicant: true}}
   - {name: left, end: {state: completed, text: 已退出低保}}
   - name: extended
@@ -204,3 +209,29 @@ order:
         - {answer: noted, label: 延长至 40 个工作日, means: done, said: 已延长, clocks: [{do: extend, clock: total, by: {n: 15, unit: workday}}], then: means}
         - {answer: kept, label: 不延长, means: done, opinion: true, then: means}
   - {name: rejected, end: {state: rejected, text: 不予确认，已书面告知理由, letter: {title: 不予确认告知书, to: "{applicant}", text: "你家于{case.filed}提出的最低生活保障申请，{case.refuser}决定不予确认。\n理由：{case.reason}\n{case.appeal}"}}}
+  - name: reported
+    ask:
+      title: 登记家庭变化
+      segment: 定期核查
+      does: 登记家庭人口、收入或者财产的变化，提请调整或者停发
+      anytime: true
+      who: *office
+      also: [{role: community.director, at: communities}]
+      undated: 得知以后随时登记
+      basis: {text: 模板建议：不等定期核查, tag: D}
+      answers: [{answer: changed, label: 提请调整或者停发, means: done, said: 有变化, opinion: true}]
+  - name: readjust
+    ask:
+      <<: *adjust
+      title: 按变化调整或停发
+      answers:
+        - {answer: adjust, label: 按重新核定的金额发放, means: done, said: 已重新核定, opinion: true, told: true}
+        - {answer: keep, label: 不调整, means: done, opinion: true, skips_form: true, then: resumed}
+        - {answer: stop, label: 不再符合条件，停发, means: done, said: 停发, opinion: true, danger: true, told: true, skips_form: true, then: ended}
+  - {name: now_above_standard, when: *nothing, go: ended}
+  - {name: changed_row, enter: *listed}
+  - {name: change_letter, issue: {title: 最低生活保障金调整通知书, to: "{applicant}", text: "经核查，你家的最低生活保障调整为：保障 {heads} 人，每月 {grant}。理由：{readjust.opinion}\n{case.appeal}", signed: "{readjust.unit}", applicant: true}}
+  - {name: resumed, go: back}
+  - {name: ended, enter: *stopped}
+  - {name: end_letter, issue: {title: 停发最低生活保障金告知书, to: "{applicant}", text: "经核查，决定停发你家的最低生活保障金。理由：{readjust.opinion}\n{case.appeal}", signed: "{readjust.unit}", applicant: true}}
+  - {name: leaving, go: left}

@@ -1,10 +1,12 @@
 import { ConfigProvider } from "antd";
+import { useDefinitions } from "./api";
 import { Conditions, subjectsOf } from "./Conditions";
 import { idOf, useEditor } from "./context";
 import { Add, CheckField, FormRow, MultiSelectField, Part, SelectField, TextField, Tool } from "./controls";
 import { openedToResidents } from "./create";
 import { fieldOptions } from "./labels";
 import { replaced, without } from "./order";
+import { allStaff } from "./people";
 import { ReportingBasics } from "./Reporting";
 import { ScheduleInput } from "./ScheduleInput";
 import { TextInput } from "./TextInput";
@@ -69,13 +71,21 @@ export function Basics() {
           <MultiSelectField
             label="谁可以发起"
             value={d.starts}
-            options={postOptions(posts)}
+            options={postOptions([...allStaff, ...posts])}
             onChange={(starts) => put({ starts })}
           />
           <CheckField
             label="居民也可以扫码提交，不用账号"
             value={d.public}
             onChange={(is) => (is ? edit(openedToResidents) : put({ public: undefined }))}
+          />
+        </FormRow>
+        <StreetInput />
+        <FormRow lead="谁能看" hint="不勾的，发起和办理的单位里的同事、上级单位也能看到办件。">
+          <CheckField
+            label="只有发起人本人、办理和抄送到的人，以及督查、审计、运行监控"
+            value={d.confined}
+            onChange={(confined) => put({ confined })}
           />
         </FormRow>
         {(d.public || Boolean(d.discreet?.length)) && (
@@ -101,7 +111,7 @@ export function Basics() {
             value={d.concerned}
             options={[
               { value: "", label: "发起单位自己" },
-              ...fieldOptions(d.form.filter((f) => f.level === "community")).map((o) => ({
+              ...fieldOptions(d.form.filter((f) => f.level === "community" || f.level === "street")).map((o) => ({
                 ...o,
                 label: `「${o.label}」所选的`,
               })),
@@ -122,5 +132,26 @@ export function Basics() {
         </FormRow>
       </div>
     </ConfigProvider>
+  );
+}
+
+/** Whether the whole district has the procedure, or one street. A street's administrator has no choice. */
+function StreetInput() {
+  const { d, edit } = useEditor();
+  const list = useDefinitions().data;
+  const streets = (list?.units ?? []).filter((u) => u.level === "street").map(({ code, name }) => ({ code, name }));
+  if (streets.length < 2 && !d.street) {
+    return null;
+  }
+  return (
+    <FormRow lead="适用范围" hint={d.street && "只有这个街道和它的社区能发起。"}>
+      <SelectField
+        label="适用范围"
+        value={d.street?.code}
+        options={[{ value: "", label: "全区" }, ...streets.map((u) => ({ value: u.code, label: u.name }))]}
+        locked={Boolean(list?.street)}
+        onChange={(code) => edit((old) => ({ ...old, street: streets.find((u) => u.code === code) }))}
+      />
+    </FormRow>
   );
 }

@@ -98,6 +98,9 @@ export function Columns({ value: columns, onChange }: Editing<Field[]>) {
               {c.type !== "yes" && (
                 <CheckField label="可以不填" value={c.optional} onChange={(optional) => put({ ...c, optional })} />
               )}
+              {(c.type === "text" || c.unique) && (
+                <CheckField label="各行不能相同" value={c.unique} onChange={(unique) => put({ ...c, unique })} />
+              )}
               {c.type === "date" && (
                 <CheckField
                   label="不晚于填写当天"

@@ -25,6 +25,7 @@ const maxBands = 12;
 const hints: Record<Method, string> = {
   column: "没有填的格子算 0。",
   count: "比如家庭成员有几行，就是几口人。",
+  days: "首尾两天都算，休息日也算。",
   sum: "没有填的栏目算 0。",
   difference: "不够减的算 0。",
   product: "零头舍去，不进位。",
@@ -133,7 +134,7 @@ function Sources({ field, value: c, onChange }: Props) {
       return (
         <Part>
           {source("数哪个表格")}
-          <span>有几行</span>
+          <span>{fieldOf(d, first)?.type === "choices" ? "选了几项" : "有几行"}</span>
         </Part>
       );
     case "age":
@@ -189,7 +190,7 @@ function Sources({ field, value: c, onChange }: Props) {
       return (
         <Part>
           {source("算式的第一个栏目")}
-          <span>{{ difference: "减", product: "乘以", quotient: "除以" }[method]}</span>
+          <span>{{ difference: "减", product: "乘以", quotient: "除以", days: "到" }[method]}</span>
           <SelectField
             label="算式的第二个栏目"
             value={others[0]}

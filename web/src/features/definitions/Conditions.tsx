@@ -7,6 +7,7 @@ import { newTest } from "./create";
 import { conditionOptions, fieldOptions, optionsOf } from "./labels";
 import { figuresOf } from "./linked";
 import { fieldOf, placesOf, replaced, without } from "./order";
+import { filer, filingPosts } from "./people";
 import type { Definition, Editing, Option, Test } from "./types";
 
 /** What a condition can look at. */
@@ -20,6 +21,7 @@ export function subjectsOf(d: Definition): Option[] {
     })),
     ...figuresOf(d).flatMap((f) => (f.numeric ? [{ value: f.name, label: f.title }] : [])),
     ...fieldOptions(d.form.filter((f) => f.type === "date")),
+    { value: filer, label: "发起人的岗位" },
   ];
 }
 
@@ -99,7 +101,7 @@ const filing = "@filed";
 type One = Editing<Test> & { locked?: boolean };
 
 function Condition({ value: t, onChange, subjects, locked }: One & { subjects: Option[] }) {
-  const { d } = useEditor();
+  const { d, posts } = useEditor();
   const type = figuresOf(d).some((f) => f.name === t.of) ? "number" : fieldOf(d, t.of)?.type;
   const holds = (words: Record<"holds" | "fails", string>) => (
     <SelectField
@@ -131,7 +133,7 @@ function Condition({ value: t, onChange, subjects, locked }: One & { subjects: O
           <MultiSelectField
             label="其中之一"
             value={t.is}
-            options={conditionOptions(d, t.of)}
+            options={t.of === filer ? filingPosts(d, posts) : conditionOptions(d, t.of)}
             locked={locked}
             onChange={(is) => onChange({ of: t.of, not: t.not, is })}
           />

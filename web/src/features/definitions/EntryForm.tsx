@@ -57,7 +57,7 @@ export function EntryForm({ value: e, onChange }: Editing<Entry>) {
         <SelectField
           label="哪个栏目是这一行的名称"
           value={first}
-          options={fieldOptions(form.filter((f) => f.type === "text"))}
+          options={fieldOptions(form.filter((f) => f.type === "text" || f.type === "choice"))}
           onChange={(name) => onChange({ ...e, fields: [name, ...rest.filter((other) => other !== name)] })}
         />
       </FormRow>

@@ -1,5 +1,6 @@
 import { useEditor } from "./context";
-import { CheckField, FormRow } from "./controls";
+import { CheckField, FormRow, MultiSelectField } from "./controls";
+import { fieldOptions } from "./labels";
 import type { Placed } from "./order";
 import { TextInput } from "./TextInput";
 import { documentVariablesOf, toChips } from "./texts";
@@ -28,8 +29,17 @@ export function IssueForm({ value: v, onChange, at }: Editing<Issue> & { at: Pla
           <CheckField
             label="提交的居民凭查询码可以看、可以打印"
             value={v.applicant}
-            onChange={(applicant) => onChange({ ...v, applicant })}
+            onChange={(applicant) => onChange({ ...v, applicant, encloses: applicant ? v.encloses : undefined })}
           />
+          {v.applicant && d.form.some((f) => f.type === "file") && (
+            <MultiSelectField
+              label="一并给他的材料"
+              placeholder="不附材料"
+              value={v.encloses}
+              options={fieldOptions(d.form.filter((f) => f.type === "file"))}
+              onChange={(encloses) => onChange({ ...v, encloses })}
+            />
+          )}
         </FormRow>
       )}
       <IssuePreview at={at} issue={v} />

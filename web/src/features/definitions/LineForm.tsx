@@ -1,3 +1,4 @@
+import { isInChange, resume } from "./change";
 import { Conditions } from "./Conditions";
 import { useEditor } from "./context";
 import { CheckField, FormRow, NumberField, SelectField, TextField } from "./controls";
@@ -98,7 +99,10 @@ export function LineForm({ at }: { at: Placed }) {
           <SelectField
             label="转到哪一步"
             value={go}
-            options={lineOptions(d, reachOf(d, at)).filter((o) => o.value !== at.name)}
+            options={[
+              ...(isInChange(d, at) ? [{ value: resume, label: "变化办完，本件照常执行" }] : []),
+              ...lineOptions(d, reachOf(d, at)).filter((o) => o.value !== at.name),
+            ]}
             locked={locked}
             onChange={(to) => put({ go: to })}
           />
@@ -126,7 +130,7 @@ export function LineForm({ at }: { at: Placed }) {
           <LetterInput at={at} value={end.letter} onChange={(letter) => put({ end: { ...end, letter } })} />
         </>
       )}
-      {!go && when}
+      {!go && !ask?.anytime && when}
       <WaiverInput value={l} onChange={put} />
     </>
   );
@@ -170,8 +174,11 @@ function WaitForm({ value: w, onChange }: Of<"wait">) {
           value={w.until}
           options={[{ value: "", label: "一段时间" }, ...dates.map((o) => ({ ...o, label: `等到「${o.label}」` }))]}
           locked={w.for?.fixed}
-          onChange={(until) => onChange({ ...w, until, for: until ? undefined : days(7) })}
+          onChange={(until) => onChange({ ...w, until, for: until ? undefined : days(7), through: undefined })}
         />
+        {w.until && (
+          <CheckField label="那一天过完" value={w.through} onChange={(through) => onChange({ ...w, through })} />
+        )}
         {!w.until && (
           <PeriodInput label="等多久" value={w.for ?? days(0)} onChange={(period) => onChange({ ...w, for: period })} />
         )}

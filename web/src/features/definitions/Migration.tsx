@@ -56,12 +56,14 @@ function Choice({ view, onOrdered }: { view: View; onOrdered: (order: Order) => 
   const rows = run.data?.rows ?? [];
   const movable = rows.filter((r) => !r.refusal).map((r) => r.case);
   const cases = movable.filter((n) => !left.includes(n));
+  const [readersAgreed, setReadersAgreed] = useState(false);
+  const readers = [...new Set(rows.flatMap((r) => (cases.includes(r.case) ? (r.readers ?? []) : [])))];
   const ordering = useMutation({
     mutationFn: () =>
       data(
         api.POST("/api/v1/definitions/{kind}/migration", {
           params: { path: { kind: view.kind }, header: once() },
-          body: { version: run.data?.version ?? view.version, cases, reason },
+          body: { version: run.data?.version ?? view.version, cases, reason, new_readers: readers.length > 0 },
         }),
       ),
     onSuccess: onOrdered,
@@ -94,6 +96,11 @@ function Choice({ view, onOrdered }: { view: View; onOrdered: (order: Order) => 
           </li>
         ))}
       </ol>
+      {view.may_edit && readers.length > 0 && (
+        <Checkbox checked={readersAgreed} onChange={(e) => setReadersAgreed(e.target.checked)}>
+          同意：{readers.join("；")}
+        </Checkbox>
+      )}
       {view.may_edit && movable.length > 0 && (
         <ReasonForm
           id="def-migration-reason"
@@ -101,7 +108,11 @@ function Choice({ view, onOrdered }: { view: View; onOrdered: (order: Order) => 
           placeholder="记入每一件的记录"
           value={reason}
           onChange={setReason}
-          missing={[...(cases.length > 0 ? [] : ["请选择办件"]), ...(reason.trim() ? [] : ["请写明理由"])]}
+          missing={[
+            ...(cases.length > 0 ? [] : ["请选择办件"]),
+            ...(readers.length === 0 || readersAgreed ? [] : ["请确认谁能看到保密栏目"]),
+            ...(reason.trim() ? [] : ["请写明理由"]),
+          ]}
           error={ordering.error}
           pending={ordering.isPending}
           submit={view.second ? `提请复核（${cases.length} 件）` : `${cases.length} 件改按第 ${view.version} 版办理`}
@@ -135,6 +146,9 @@ function Proposed({ kind, order, onDecided }: { kind: string; order: Order; onDe
         {order.by} 提请把 {order.cases.length} 件改按第 {order.version} 版办理，
         {order.may_confirm ? "请您复核" : "等运行监控或另一位系统管理员复核"}。理由：{order.reason}
       </p>
+      {order.new_readers && (
+        <Alert type="warning" showIcon title="改了以后，有新的岗位能看到保密栏目，请看下面每件的说明。" />
+      )}
       {run.isPending && <p role="status">{progress}</p>}
       <ol className="versions">
         {run.data?.rows

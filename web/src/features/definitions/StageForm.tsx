@@ -1,8 +1,10 @@
 import { Answers } from "./Answers";
+import { Starters, Updates } from "./ChangeForm";
 import { Conditions } from "./Conditions";
 import { useEditor } from "./context";
 import { CheckField, FormRow, More, MultiSelectField, SelectField, TextField } from "./controls";
 import { withSignMode, workdays } from "./create";
+import { Leaders } from "./Leaders";
 import { clockOptions, fieldOptions, lineOptions, optionsOf } from "./labels";
 import { type Placed, reachOf } from "./order";
 import { BasisInput, Periods } from "./Periods";
@@ -41,6 +43,11 @@ export function StageForm({ value: s, onChange, at }: Editing<Stage> & { at: Pla
           <WhoInput label="谁办" at={at} value={s.who} onChange={(who) => put({ who })} />
         </FormRow>
       )}
+      {s.anytime ? (
+        <Starters value={s} onChange={onChange} />
+      ) : (
+        <Leaders value={s.who} onChange={(who) => put({ who })} />
+      )}
       <FormRow lead="办什么" hint={asks.length > 0 && `同时填写：${asks.map((f) => f.title).join("、")}`}>
         <TextField
           label="办什么"
@@ -50,6 +57,7 @@ export function StageForm({ value: s, onChange, at }: Editing<Stage> & { at: Pla
           onChange={(does) => put({ does })}
         />
       </FormRow>
+      <Updates at={at} value={s} onChange={onChange} />
       <Time value={s} onChange={onChange} />
       <BasisInput value={s.basis} onChange={(basis) => put({ basis })} />
       <Answers at={at} value={s} onChange={onChange} />
@@ -75,10 +83,17 @@ export function StageForm({ value: s, onChange, at }: Editing<Stage> & { at: Pla
             { value: "next", label: "不再等，到下一步" },
             ...lineOptions(d, reach).map((o) => ({ ...o, label: `不再等，转到 ${o.label}` })),
           ]}
-          onChange={(silence) => put({ silence, silence_when: silence ? s.silence_when : undefined })}
+          onChange={(silence) => put(silence ? { silence } : { silence, silence_when: undefined, coauthor: undefined })}
         />
         {s.silence && (
           <Conditions always="每一件都这样" value={s.silence_when} onChange={(tests) => put({ silence_when: tests })} />
+        )}
+        {s.silence && (
+          <CheckField
+            label="征求共同制作信息的机关的意见，15 个工作日不答复视为同意公开"
+            value={s.coauthor}
+            onChange={(coauthor) => put({ coauthor })}
+          />
         )}
       </FormRow>
       <More title="会签、改申请表、超期报给谁" used={s.sign || s.who.everyone || s.corrects || s.binding}>

@@ -3,6 +3,7 @@ import { SelectField } from "./controls";
 import { namedOptions, optionsOf } from "./labels";
 import { NamedPersonInput, NamedUnitsInput, noUnit } from "./NamedInput";
 import { fieldOf, type Placed } from "./order";
+import { allStaff, filer } from "./people";
 import type { Editing, Option, Post, Who } from "./types";
 
 export const postOptions = (posts: Post[]): Option[] => posts.map((p) => ({ value: p.role, label: p.name }));
@@ -23,8 +24,8 @@ export function WhoInput({ value, onChange, label, at }: Editing<Who> & { label:
   const each = fieldOf(d, at?.within.find((p) => p.line.each)?.line.each?.of);
   const named = at ? namedOptions(d) : [];
   const fields = at ? d.form.filter((f) => f.type === "unit") : [];
-  const isNamed = (where: string) => named.some((o) => o.value === where);
-  const levelOf = (role?: string) => posts.find((p) => p.role === role)?.level ?? "";
+  const isNamed = (where: string) => where === filer || named.some((o) => o.value === where);
+  const levelOf = (role?: string) => [...posts, ...allStaff].find((p) => p.role === role)?.level ?? "";
   const levels: Record<string, string | undefined> = {
     initiator: levelOf(d.starts[0]),
     communities: "community",
@@ -51,6 +52,7 @@ export function WhoInput({ value, onChange, label, at }: Editing<Who> & { label:
         value={place}
         options={[
           ...(each ? [{ value: "unit", label: "这个单位" }] : []),
+          ...(at?.line.ask || at?.line.copy ? [{ value: filer, label: "发起人本人" }] : []),
           ...places,
           ...byName,
           ...fields.map((f) => ({ value: f.name, label: `「${f.title}」所选单位` })),

@@ -10,7 +10,8 @@ export type Method = Computed["op"] | "column";
 
 export const methodWords: Record<Method, string> = {
   column: "表格里一列的合计",
-  count: "表格的行数",
+  count: "表格的行数，或多选的项数",
+  days: "两个日期之间的天数",
   sum: "几个栏目相加",
   difference: "两个栏目相减",
   product: "两个栏目相乘",
@@ -21,7 +22,7 @@ export const methodWords: Record<Method, string> = {
   after: "另一个日期之后多久",
 };
 
-const ofWholeNumbers: Method[] = ["count", "age", "cases"];
+const ofWholeNumbers: Method[] = ["count", "days", "age", "cases"];
 
 export function methodsFor({ type }: Field): Method[] {
   const numeric = (Object.keys(methodWords) as Method[]).filter((m) => m !== "after");
@@ -50,7 +51,8 @@ export function operands(d: Definition, f: Field, method: Method, position: numb
   const type = (o: Field, ...types: Field["type"][]) => types.includes(o.type);
   const fits: Record<Method, (o: Field) => boolean> = {
     column: (o) => Boolean(o.columns?.some((c) => c.type === f.type)),
-    count: (o) => type(o, "rows"),
+    count: (o) => type(o, "rows", "choices"),
+    days: (o) => type(o, "date"),
     sum: (o) => alike(o, f),
     difference: (o) => alike(o, f),
     product: (o) =>
@@ -95,6 +97,7 @@ export function withMethod(d: Definition, field: Field, method: Method | ""): Fi
   const ways: Record<Method, Computed> = {
     column: { op: "sum", of, column: last?.columns?.find((c) => c.type === f.type)?.name ?? "" },
     count: { op: "count", of },
+    days: { op: "days", of: two },
     sum: { op: "sum", of: two },
     difference: { op: "difference", of: two },
     product: { op: "product", of: two },

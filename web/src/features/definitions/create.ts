@@ -1,9 +1,11 @@
 // New things of a definition. Each is complete as it comes, so that the rehearsal goes on while it is being filled in.
 
+import { resume } from "./change";
 import { placeDocument } from "./issue";
 import { conditionOptions, fieldTypes } from "./labels";
 import { newElection, newVote } from "./linked";
 import { fieldOf, insertLine, type Placed, placeOf, placesOf, putLine, reachOf, type Spot } from "./order";
+import { filer } from "./people";
 import { recode, withTarget } from "./references";
 import type { Answer, Basis, Clock, Connection, Definition, Field, Line, Period, Stage, Test } from "./types";
 
@@ -69,6 +71,9 @@ export function newColumn(d: Definition, title: string): Field {
 /** Residents choose their community: that is how their matter finds its people. */
 export function openedToResidents(d: Definition): Definition {
   const fits = (f?: Field) => f?.type === "unit" && f.level === "community" && !f.at;
+  if (fieldOf(d, d.concerned)?.level === "street") {
+    return { ...d, public: true };
+  }
   const field = [fieldOf(d, d.concerned), ...d.form].find(fits) ?? newField(d, "unit", "所在社区");
   return { ...d, public: true, concerned: field.name, form: d.form.includes(field) ? d.form : [...d.form, field] };
 }
@@ -101,6 +106,9 @@ export function withRejectedEnd(d: Definition, reach: Placed[]): [Definition, st
 }
 
 export function newTest(d: Definition, of: string): Test {
+  if (of === filer) {
+    return { of, is: [] };
+  }
   const type = of.includes(".") ? "number" : fieldOf(d, of)?.type; // only the figure of a vote has a dot
   if (type === "number" || type === "money") {
     return { of, at_least: type === "money" ? 1_000_000 : 10 ** (fieldOf(d, of)?.places ?? 0) };
@@ -140,6 +148,7 @@ export const additions = {
   有人办理: {
     approve: ["审批环节", "同意或者不同意"],
     handle: ["办理环节", "办好以后往下走"],
+    own: ["发起人办理", "交回本人，如销假"],
     copy: ["抄送", "告知，不用答复"],
     vote: ["业主表决", "通过才往下办"],
     election: ["选举", "居委会换届选举"],
@@ -165,6 +174,7 @@ export const additions = {
     enter: ["记入台账", "把栏目记成一行"],
     open: ["发起别的事项", "等它办结"],
     phase: ["转入执行", "已批准，开始执行"],
+    change: ["随时发起的变化", "去世、迁出、调整"],
     end: ["办结", "办件到此结束"],
   },
 } as const;
@@ -221,6 +231,12 @@ export function addLine(
       return { ask: stage("审批", "审批", [{ answer: "agree", label: "同意", means: "consent" }, withTarget(no, to)]) };
     },
     handle: () => ({ ask: handles("办理") }),
+    own: () => ({ ask: handles("本人办理", { at: filer }) }),
+    change: () => {
+      const ask = handles("登记变化");
+      const answers = ask.answers.map((a) => ({ ...a, label: "登记", opinion: true }));
+      return { ask: { ...ask, answers, anytime: true, within: undefined, undated: "有变化时办理" } };
+    },
     call: () => ({ call: { title: "发给外部系统", connection: system("sends"), who: d.above } }),
     system: () => ({
       ask: {
@@ -275,6 +291,10 @@ export function addLine(
     end: () => ({ end: { state: "completed", text: "已按程序办完" } }),
   };
   const line: Line = { name, ...verbs[what]() };
+  if (what === "change") {
+    // No line leads to a change, so it stands after all others.
+    return [{ ...d, order: [...d.order, line, { name: uniqueName(d, "s"), go: resume }] }, name];
+  }
   if (what === "vote") {
     // It goes on only if the vote passes.
     const lost: Line = {

@@ -18,6 +18,18 @@ it("makes an identity number private, for new stages too until that is narrowed"
   expect(withReaders(narrow, addLine(narrow, { index: 1 }, "handle")[0]).form[3]?.only).toEqual(["handle"]);
 });
 
+it("makes a new paper private, until somebody opens it", () => {
+  const paper = newField(sample, "file");
+  const d = withReaders(sample, having(paper));
+  expect(d.form[3]?.only).toEqual(["handle", "callback", "left", "ruling"]);
+  expect(withReaders(d, having(paper)).form[3]?.only).toBeUndefined();
+});
+
+it("puts a change after all other lines, and lets it go back", () => {
+  const [d, name] = addLine(sample, { index: 1 }, "change");
+  expect(d.order.slice(sample.order.length)).toMatchObject([{ name, ask: { anytime: true } }, { go: "back" }]);
+});
+
 it("lets a stage that fills in the form read the private fields", () => {
   const d = withReaders(sample, having({ name: "note", title: "说明", type: "text", at: "handle" }));
   expect(d.form[2]?.only).toEqual(["callback", "handle"]);

@@ -56,6 +56,7 @@ export function titleOf(d: Definition, l: Line): string {
     [l.every, "定期办理"],
     [l.enter, "记入台账"],
     [l.open, l.open?.title || "发起另一个事项"],
+    [l.go === "back", "本件照常执行"],
     [l.go, l.when?.length ? "按条件转到别处" : "转到别处"],
   ];
   return others.find(([is]) => is)?.[1] ?? "转入执行";
@@ -122,6 +123,9 @@ export function conditionOptions(d: Definition, name: string): Option[] {
 /** Where a procedure stands: what is in force, then what is under way. */
 export function statesOf(row: Row): { text: string; tone: "accent" | "yellow" | "grey" }[] {
   const all: ReturnType<typeof statesOf> = [];
+  if (row.street) {
+    all.push({ text: row.street, tone: "grey" });
+  }
   if (row.retired) {
     all.push({ text: "已停用", tone: "grey" });
   } else if (row.version > 0) {

@@ -2,8 +2,10 @@
 // A jump is drawn as arrows, and listed below its phase.
 import { isSameValue } from "../../lib/form";
 import type { Edge, Graph, Step } from "../flow/types";
+import { resume } from "./change";
 import { endings, titleOf } from "./labels";
 import { fieldOf, laneName, listsOf, type Placed, placeOf, placesOf, type Spot } from "./order";
+import { allStaff, filer } from "./people";
 import type { Definition, Line, Post } from "./types";
 
 /** The ids of the two steps that are no lines: the filing, and the place where an order without an ending stops. */
@@ -37,14 +39,14 @@ export function graphOf(d: Definition, posts: Post[], onInsert?: (gap: Gap) => v
     gap: { spot: { index: 0 }, label: "在最前面加一步" },
   };
   const direct = [first, ...places.filter((p) => !p.line.go).flatMap((p) => waysFrom(p, places))];
-  const ways = direct.flatMap((way) => followJumps(way, places, []));
+  const ways = [...direct, ...waysToChanges(places)].flatMap((way) => followJumps(way, places, []));
   const usual = new Set([start]);
   for (const id of usual) {
     for (const way of ways.filter((w) => w.from === id && w.usual)) {
       usual.add(way.to);
     }
   }
-  const postName = (role?: string) => posts.find((p) => p.role === role)?.name;
+  const postName = (role?: string) => [...posts, ...allStaff].find((p) => p.role === role)?.name;
   const starters = [...d.starts.map(postName), d.public && "居民"].filter(Boolean).join("、");
   let phase = segmentOf(places) ?? "办理";
   const steps: Step[] = [{ id: start, phase, title: "发起", note: starters }];
@@ -54,9 +56,10 @@ export function graphOf(d: Definition, posts: Post[], onInsert?: (gap: Gap) => v
     if (usual.has(p.name)) {
       phase = segment ?? phase;
     }
+    const who = (ask ?? open)?.who;
     const note = [
       when?.length && "有条件",
-      ask?.system ?? postName((ask ?? open)?.who?.role),
+      ask?.system ?? (who?.at === filer ? "发起人本人" : postName(who?.role)),
       ask?.supplement && "可补正",
       show?.hearing && "收异议",
       end?.letter && "书面告知",
@@ -108,6 +111,15 @@ export function graphOf(d: Definition, posts: Post[], onInsert?: (gap: Gap) => v
   };
 }
 
+/** Returns the line that begins the execution, beside which changes are drawn. */
+const executionOf = (places: Placed[]) => places.find((p) => p.line.phase)?.name ?? start;
+
+function waysToChanges(places: Placed[]): Way[] {
+  return places
+    .filter((p) => p.line.ask?.anytime)
+    .map((p) => ({ from: executionOf(places), to: p.name, label: "随时" }));
+}
+
 /** Continues a way that leads to a jump to the lines at which a case arrives. `passed` are the jumps that it has come through. */
 function followJumps(way: Way, places: Placed[], passed: Placed[]): Way[] {
   const jump = places.find((p) => p.name === way.to);
@@ -120,11 +132,12 @@ function followJumps(way: Way, places: Placed[], passed: Placed[]): Way[] {
   const { go, when } = jump.line;
   const follow = (onward: Way) => followJumps(onward, places, [...passed, jump]);
   if (!when?.length) {
-    return follow({ ...way, to: go });
+    return go === resume ? [{ ...way, to: executionOf(places) }] : follow({ ...way, to: go });
   }
   // A condition that has just failed fails again.
   const hasFailed = passed.some((p) => way.to !== p.line.go && isSameValue(p.line.when, when));
-  const taken = hasFailed ? [] : follow({ from: way.from, to: go, label: way.label || "符合条件" });
+  const to = go === resume ? executionOf(places) : go;
+  const taken = hasFailed ? [] : follow({ from: way.from, to, label: way.label || "符合条件" });
   return [...follow({ ...way, to: nextOf(jump) }), ...taken];
 }
 

@@ -14,23 +14,26 @@ const stagesOf = (d: Definition) => placesOf(d).flatMap((p) => (p.line.ask ? p.n
 export function fillingStages(d: Definition): string[] {
   const whole = placesOf(d).filter((p) => p.within.every(({ line }) => line.every && !line.every.separate));
   return whole.flatMap((p) =>
-    p.line.ask && (p.line.ask.corrects || d.form.some((f) => f.at === p.name)) ? p.name : [],
+    p.line.ask && (p.line.ask.corrects || p.line.ask.updates?.length || d.form.some((f) => f.at === p.name))
+      ? p.name
+      : [],
   );
 }
 
 /**
- * An identifying field is read by all stages, new ones included, until somebody narrows that. Every private field is read by the
- * stages that fill in the form.
+ * An identifying field or a new paper is private, and read by all stages, new ones included, until somebody narrows that. A paper can
+ * be opened to all who see the case. Every private field is read by the stages that fill in the form.
  */
 export function withReaders(before: Definition, after: Definition): Definition {
   const [stages, former, filling] = [stagesOf(after), stagesOf(before), fillingStages(after)];
   const readers = (f: Field) => {
     const was = fieldOf(before, f.name);
     const kept = f.only?.filter((s) => stages.includes(s)) ?? [];
-    if (identifying(f) && kept.length === 0) {
+    const isNewPaper = f.type === "file" && was?.type !== "file";
+    if ((identifying(f) || isNewPaper) && kept.length === 0) {
       return stages;
     }
-    const followsAll = identifying(f) && former.every((s) => was?.only?.includes(s));
+    const followsAll = (identifying(f) || f.type === "file") && former.every((s) => was?.only?.includes(s));
     return f.only?.length
       ? [...new Set([...f.only, ...filling, ...stages.filter((s) => followsAll && !former.includes(s))])]
       : f.only;

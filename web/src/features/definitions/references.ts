@@ -106,8 +106,10 @@ export function pruneReferences(before: Definition, after: Definition): Definiti
     ask: l.ask && {
       ...l.ask,
       back: l.ask.back?.filter(kept),
+      updates: l.ask.updates?.filter(kept),
       supplement: l.ask.supplement && leadingOn(l.ask.supplement),
     },
+    issue: l.issue && { ...l.issue, encloses: l.issue.encloses?.filter(kept) },
     call: l.call && { ...l.call, fields: l.call.fields?.filter(kept), private: l.call.private?.filter(kept) },
     // The first field names the row: the second must not take its place unasked.
     enter: l.enter && { ...l.enter, fields: l.enter.fields.filter((name, i) => i === 0 || kept(name)) },

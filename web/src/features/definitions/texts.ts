@@ -3,6 +3,7 @@ import { unused } from "./create";
 import { namedOptions } from "./labels";
 import { figuresOf, openName } from "./linked";
 import { fieldOf, type Placed, placesOf } from "./order";
+import { filer } from "./people";
 import type { Definition } from "./types";
 
 export interface Variable {
@@ -38,6 +39,7 @@ export function variablesOf(d: Definition, at?: Placed): Variable[] {
       })),
     ...figuresOf(d).map((f) => ({ name: f.name, title: f.title, offered: before.some((p) => p.name === f.line) })),
     ...namedOptions(d).map((o) => ({ name: o.value, title: o.label, offered: Boolean(at) })),
+    { name: filer, title: "发起人", offered: true },
     { name: "unit", title: "这个单位", offered: Boolean(at?.within.some((p) => p.line.each)) },
     { name: "period", title: "第几期", offered: Boolean(at?.within.some((p) => p.line.every)) },
   ];

@@ -7,6 +7,8 @@ interface Props {
   all: Community[];
   /** Its code. */
   chosen: string;
+  /** What they are: 社区, or 街道 where the resident writes to a street. */
+  level: string;
   onChange: (code: string) => void;
 }
 
@@ -14,7 +16,7 @@ interface Props {
 const few = 10;
 
 /** The communities by their streets. One that the notice board or a draft has named stands alone until another is wanted. */
-export function Communities({ name, all, chosen, onChange }: Props) {
+export function Communities({ name, all, chosen, level, onChange }: Props) {
   const own = all.find((c) => c.code === chosen);
   const [alone, setAlone] = useState(own !== undefined);
   const [search, setSearch] = useState("");
@@ -37,7 +39,7 @@ export function Communities({ name, all, chosen, onChange }: Props) {
         {option(own, `${own.street} ${own.name}`)}
         {all.length > 1 && (
           <button type="button" className="r-button r-minor" onClick={() => setAlone(false)}>
-            换一个社区
+            换一个{level}
           </button>
         )}
       </>

@@ -119,7 +119,15 @@ export function FieldBox({ field, value, problem, communities = [], chosenNote, 
           {title}
         </p>
         {notes}
-        {type === "unit" && <Communities name={name} all={communities} chosen={text} onChange={onChange} />}
+        {type === "unit" && (
+          <Communities
+            name={name}
+            all={communities}
+            chosen={text}
+            level={field.level === "street" ? "街道" : "社区"}
+            onChange={onChange}
+          />
+        )}
         {field.choices?.map((c) => (
           <Fragment key={c.title}>
             <Option name={name} checked={text === c.title} onChange={() => onChange(c.title)}>

@@ -37,6 +37,8 @@ export function Letters({ code, letters }: { code: string; letters: Listed[] }) 
   );
 }
 
+const blobOf = (base64: string) => new Blob([Uint8Array.from(atob(base64), (c) => c.charCodeAt(0))]);
+
 function OpenLetter({ code, id }: { code: string; id: string }) {
   const [letter, setLetter] = useState<Letter>();
   const [error, setError] = useState<unknown>();
@@ -62,8 +64,13 @@ function OpenLetter({ code, id }: { code: string; id: string }) {
   if (!letter) {
     return error ? <Problem>{whyNotRead(error)}收起以后再点一次，可以重试。</Problem> : <p role="status">正在打开…</p>;
   }
-  const save = () =>
-    saveBlob(`${letter.title}.docx`, new Blob([Uint8Array.from(atob(letter.word), (c) => c.charCodeAt(0))]));
+  const save = () => saveBlob(`${letter.title}.docx`, blobOf(letter.word));
+  const fetchEnclosure = async (file: string) => {
+    setError(undefined);
+    const answer = await data(api.POST("/api/v1/public/cases/letter", { body: { code, id, file } }));
+    const enclosure = answer.enclosures?.find((e) => e.id === file);
+    saveBlob(enclosure?.name ?? "附件", blobOf(enclosure?.content ?? ""));
+  };
   return (
     <>
       <article className="r-letter" aria-label={letter.title}>
@@ -83,6 +90,12 @@ function OpenLetter({ code, id }: { code: string; id: string }) {
           {letter.day}
         </p>
       </article>
+      {letter.enclosures?.map((e) => (
+        <button key={e.id} type="button" className="r-button" onClick={() => fetchEnclosure(e.id).catch(setError)}>
+          下载附件：{e.name}
+        </button>
+      ))}
+      {Boolean(error) && <Problem>{whyNotRead(error)}</Problem>}
       <div className="r-row">
         {!isWordOnly(letter.html) && (
           <button type="button" className="r-button" onClick={() => window.print()}>

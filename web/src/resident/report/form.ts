@@ -172,7 +172,11 @@ export function problemsOf(error: ApiError, { asked, listed }: Filled, unseen: s
 /** The forms that an address leaves to choose from. A notice board outlives what it names: what is gone narrows nothing. */
 export function offered(forms: PublicForm[], kind: string | null, community: string | null): PublicForm[] {
   const named = forms.filter((f) => f.kind === kind);
-  const near = forms.filter((f) => f.communities?.some((c) => c.code === community));
+  const own = forms.flatMap((f) => f.communities ?? []).find((c) => c.code === community);
+  const isOfStreet = (f: PublicForm) => f.district === own?.street && !f.communities?.length;
+  const near = forms.filter(
+    (f) => isOfStreet(f) || f.communities?.some((c) => c.code === community || c.name === own?.street),
+  );
   return [named, near].find((some) => some.length > 0) ?? forms;
 }
 

@@ -1,0 +1,203 @@
+package flow
+
+import (
+	"slices"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+)
+
+// Life goes on while a case is being executed: somebody dies or moves, or a household's income changes. A stage that is Anytime is
+// opened on demand. Its lines run beside the order, until one ends the case or goes Back. A stage with Updates gives earlier fields
+// their present values, so a case has one current amount.
+
+// The names of two marks among the values of a walk. No field can have them.
+const (
+	executing = "@executing" // the walk has passed a phase, in a definition that takes changes
+	changing  = "@changing"  // the checker's walk has begun at a stage that is Anytime
+)
+
+// ExecutionMark returns the values that tell a walk that its case is being executed. Only a definition that takes changes has one.
+func (d *Definition) ExecutionMark(state procedure.CaseState) Values {
+	if state != procedure.Executing || !d.takesChanges() {
+		return nil
+	}
+	return Values{{Name: executing, Is: Yes}}
+}
+
+func (d *Definition) takesChanges() bool {
+	return slices.ContainsFunc(d.Lines(), func(l *Line) bool { return l.isAnytime() || l.Ask != nil && len(l.Ask.Updates) > 0 })
+}
+
+func (l Line) isAnytime() bool { return l.Ask != nil && l.Ask.Anytime }
+
+// isInChange reports whether a line stands at or after the first stage that is Anytime. The stages of all changes stand there.
+func (d *Definition) isInChange(line string) bool {
+	first := slices.IndexFunc(d.Order, Line.isAnytime)
+	return first >= 0 && lineIndex(d.Order, line) >= first
+}
+
+// BeginChange returns the walk through d.Order that begins at a stage which is Anytime. known are the answers of the case so far.
+func (d *Definition) BeginChange(stage string, known Values) Walk {
+	return Walk{At: lineIndex(d.Order, stage), Known: known}
+}
+
+// starters returns the holder of a stage, and the further posts that may start it.
+func (s *Stage) starters() []Who { return append([]Who{s.Who}, s.Also...) }
+
+// rewrites reports whether an answer of the stage can change a field that was filled in earlier, by a revision or an update. A nil
+// stage changes none.
+func (s *Stage) rewrites(field string) bool {
+	return s != nil && (slices.Contains(s.Updates, field) || slices.Contains(s.RevisedFields(), field))
+}
+
+// isUpdatedAt reports whether a stage updates a field, or one from which it is computed.
+func (d *Definition) isUpdatedAt(field string, s *Stage) bool {
+	return s != nil && len(s.Updates) > 0 &&
+		slices.ContainsFunc(d.withSources([]string{field}), func(name string) bool { return slices.Contains(s.Updates, name) })
+}
+
+// isUpdatable reports whether some stage updates a field.
+func (d *Definition) isUpdatable(field string) bool {
+	return slices.ContainsFunc(d.Lines(), func(l *Line) bool { return d.isUpdatedAt(field, l.Ask) })
+}
+
+// isAskedLater reports whether a form cannot have the field f yet when a stage submits it. A change may have come before any stage.
+func (d *Definition) isAskedLater(f Field, stage string) bool {
+	if asking := d.Stage(f.At); asking != nil && asking.Anytime && stage != "" {
+		return false
+	}
+	return d.isLater(f.At, stage)
+}
+
+// End returns the moment at which a wait for the day of a field is over, or the zero time if values have no such day.
+func (w Wait) End(values Values) time.Time {
+	day, err := calendar.ParseDate(values.Get(w.Until).Is)
+	switch {
+	case err != nil:
+		return time.Time{}
+	case w.Through:
+		return day.End()
+	}
+	return day.Start()
+}
+
+// compileChange adds to a compiled stage the fields that it updates, and makes one that is Anytime an amendment.
+func (d *Definition) compileChange(s *Stage, out *procedure.Stage) {
+	if len(s.Updates) > 0 {
+		out.Writes = append(out.Writes, s.Updates...)
+		out.Corrects, out.Decides = true, true
+		out.Recomputes = slices.ContainsFunc(s.Updates, func(name string) bool { return slices.Contains(d.computedFields(), name) })
+	}
+	if s.Anytime {
+		out.Optional = true
+		out.Amends = &procedure.Amendment{Executing: true, Also: procedure.Map(s.Also, d.Seat), Closed: "批准以后、办结以前才能办理「" + s.Title + "」"}
+		out.Options = append(out.Options, procedure.Option{Answer: procedure.Abandon, Label: "点错了，不办理", Said: "没有办理", Effect: procedure.Stop,
+			After: "办件照原样继续办理"})
+	}
+	if s.Anytime || len(s.Updates) > 0 {
+		out.Binding, out.CanTakeBack = true, false
+	}
+}
+
+func (d *Definition) describeUpdates(s *Stage) string {
+	return textIf(len(s.Updates) > 0, "，更新"+joinWords(s.Updates, d.fieldDisplayName))
+}
+
+// checkAnytime checks who starts a stage that is Anytime, and that it needs nothing of the order around it.
+func (c *checker) checkAnytime(l Line, in listContext) {
+	s := l.Ask
+	if !s.Anytime {
+		if len(s.Also) > 0 {
+			c.addFlaw("change", "随时发起的环节才能另选几个岗位")
+		}
+		return
+	}
+	switch {
+	case in.depth > 0 || len(l.When) > 0:
+		c.addFlaw("change", "随时发起的环节不能放在分支里，也不能带条件")
+	case s.Sign != procedure.Single || s.Silence != "" || s.System != "" || s.Corrects || s.hasDetour() || len(s.Back) > 0 || s.On != "":
+		c.addFlaw("change", "随时发起的环节由发起它的人自己填写：不能会签、补正、退回、跟随时限，也不能到期自动往下走")
+	case s.Answer(procedure.Abandon) != nil || slices.ContainsFunc(s.Answers, func(a Answer) bool { return a.Resident != "" }):
+		c.addFlaw("change", "随时发起的环节不能由居民答复，答复的代号也不能用 %s", procedure.Abandon)
+	}
+	for i, w := range s.starters() {
+		isSame := func(o Who) bool { return o.Role == w.Role }
+		switch {
+		case w.isFiler() && i == 0:
+		case w.Person != nil || w.Everyone || len(w.Leaders) > 0 || slices.ContainsFunc(s.starters()[:i], isSame):
+			c.addFlaw("change", "随时发起的环节按岗位选，一个岗位只选一次")
+		default:
+			c.checkPlacedWho(w)
+		}
+	}
+}
+
+// checkUpdates checks that a stage updates only earlier fields, and none that says whom the case is about or what its form asks.
+func (c *checker) checkUpdates(l Line) {
+	d := c.d
+	if len(l.Ask.Updates) > 0 && (d.inLane(l.Name) || l.Ask.Corrects || l.Ask.System != "" || len(l.Ask.RevisedFields()) > 0) {
+		c.addFlaw("change.updates", "同时办理或者每期各填一份的环节、补正和外部系统答复的环节，不能更新栏目")
+	}
+	for _, name := range l.Ask.Updates {
+		f := d.Field(name)
+		shapesForm := func(o Field) bool { return slices.Contains(namesIn(o.When...), name) }
+		switch {
+		case f == nil || !d.isLater(l.Name, f.At) || d.inLane(f.At):
+			c.addFlaw("change.updates", "只能更新前面填过的栏目，不能是分支里填的")
+		case f.Computed != nil && f.op() != OpAge:
+			c.addFlaw("change.updates", "「%s」是算出来的，请选算它要用的栏目，它会跟着变", f.Title)
+		case f.Type == procedure.FieldID || f.Level != "" || slices.Contains(namesIn(slices.Concat(d.Discreet, d.Urgent)...), name) ||
+			slices.ContainsFunc(d.Form, shapesForm):
+			c.addFlaw("change.updates", "「%s」决定本件是谁的、由谁办或者表里填什么，不能更新。填错了的，在办件页更正", f.Title)
+		}
+	}
+}
+
+// explorePhase calls after for the line that begins the execution, and once more for each way through each change. It takes the
+// changes to come at once, so that the later lines are explored with every value that a change can leave.
+func (e *explorer) explorePhase(t trail, after func(trail, Result)) {
+	begun := Result{Learnt: e.d.ExecutionMark(procedure.Executing)}
+	after(t, begun)
+	if t.Known.Get(executing).Is != "" {
+		return
+	}
+	for _, l := range e.d.Order {
+		if !l.isAnytime() {
+			continue
+		}
+		begin := t.state
+		begin.Walk = e.d.BeginChange(l.Name, t.Known.With(begun.Learnt...).With(Value{Name: changing, Is: l.Name}))
+		for _, change := range e.exploreFrom(e.d.Order, []trail{{state: begin}}, false) {
+			if change.end == "" && change.Out != Back {
+				e.locateAtLine(l)
+				e.addFlaw("order.open_end", "这之后既没有办结，也没有回到原来的办理")
+			}
+			whole := t.followedBy(trail{state: t.state, steps: change.steps, marks: change.marks, raced: true})
+			whole.form, whole.end = change.form, change.end
+			whole.marks = append(whole.marks, answerMark(l, 1, "!started")) // two "!": it is less usual than any single answer
+			after(whole, begun)
+		}
+	}
+}
+
+// mayCarryOut reports whether the walk with these values may carry out l. Otherwise it adds a flaw: the order has run into the lines
+// of a change, a change has run into the order, or a stage updates fields before the execution.
+func (e *explorer) mayCarryOut(l Line, values Values) bool {
+	isChange := values.Get(changing).Is != ""
+	isBrief := l.Issue != nil || l.Enter != nil || l.Copy != nil || l.Call != nil || l.Go != "" || l.End != nil || l.Show != nil && l.Show.For == nil
+	switch {
+	case !isChange && (l.isAnytime() || l.Go == Back):
+		e.addFlaw("change", "平常的办理不能走到这一步，它只在执行期间有人发起变化时才办。请把它移到办结的后面")
+	case isChange && l.isAnytime() && l.Name != values.Get(changing).Is:
+		e.addFlaw("change", "前一项变化还没有办结，也没有回到原来的办理，就走到了这一步")
+	case isChange && !isBrief && (l.Ask == nil || !e.d.isInChange(l.Name) || l.Ask.Corrects || l.Ask.On != "" || len(l.clockActs()) > 0):
+		e.addFlaw("change", "变化不能走到这一步：它只能有自己的环节、文书、台账、抄送和公告，不能补正、等待或者动时限")
+	case l.Ask != nil && len(l.Ask.Updates) > 0 && values.Get(executing).Is == "":
+		e.addFlaw("change.updates", "转入执行以后才能更新栏目。批准以前要改的，请用补正")
+	default:
+		return true
+	}
+	return false
+}

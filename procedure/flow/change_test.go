@@ -1,0 +1,75 @@
+package flow
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/calendar"
+)
+
+// newBenefit returns an application that is paid after a month. Meanwhile the change «changed» can update its amount.
+func newBenefit() *Definition {
+	d := newApplication()
+	month := Line{Name: "month", Wait: &Wait{Title: "等一个月", For: &Period{N: 1, Unit: calendar.Month}, Basis: own}}
+	d.insert("done", Line{Name: "running", Phase: "发放中"}, month, newWork("pay"))
+	change := newWork("changed")
+	change.Ask.Anytime, change.Ask.Updates = true, []string{"amount"}
+	d.Order = append(d.Order, change, Line{Name: "resumed", Go: Back})
+	return d
+}
+
+// withoutChanges returns d without the lines of its changes, and without updates.
+func withoutChanges(d *Definition) *Definition {
+	d.Order = d.Order[:slices.IndexFunc(d.Order, Line.isAnytime)]
+	for _, l := range d.Lines() {
+		if l.Ask != nil {
+			l.Ask.Updates = nil
+		}
+	}
+	for i, f := range d.Form {
+		d.Form[i].Only = slices.DeleteFunc(f.Only, func(stage string) bool { return d.Line(stage) == nil })
+	}
+	return d
+}
+
+func TestAChangeRunsBesideTheOrder(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		change func(d *Definition)
+		flaw   string
+	}{
+		"it goes back":             {func(*Definition) {}, ""},
+		"it ends the case":         {func(d *Definition) { d.Line("resumed").Go = "done" }, ""},
+		"it does neither":          {func(d *Definition) { d.Order = d.Order[:len(d.Order)-1] }, "order.open_end changed"},
+		"it joins the order":       {func(d *Definition) { d.Line("resumed").Go = "month" }, "change month"},
+		"the order leads to it":    {func(d *Definition) { d.Stage("review").Answers[1].Then = "changed" }, "change changed"},
+		"there is no execution":    {func(d *Definition) { d.remove("running") }, "order.unreachable changed"},
+		"it moves the case":        {func(d *Definition) { d.Stage("changed").Updates = []string{"community"} }, "change.updates changed"},
+		"an update before consent": {func(d *Definition) { d.Stage("review").Updates = []string{"amount"} }, "change.updates review"},
+	} {
+		d := newBenefit()
+		c.change(d)
+		if found := codes(Check(d).Flaws); c.flaw == "" {
+			require.Empty(t, found, name)
+		} else {
+			require.Contains(t, found, c.flaw, name)
+		}
+	}
+}
+
+// While such a template waits, nobody has a task at which he could end the case.
+func TestEveryTemplateThatWaitsDuringItsExecutionTakesChanges(t *testing.T) {
+	t.Parallel()
+	var waiting []string
+	for _, name := range Templates() {
+		order := Template(name).Order
+		phase := slices.IndexFunc(order, func(l Line) bool { return l.Phase != "" })
+		if phase >= 0 && slices.ContainsFunc(order[phase:], func(l Line) bool { return l.Wait != nil || l.Every != nil }) {
+			waiting = append(waiting, name)
+			require.True(t, slices.ContainsFunc(order, Line.isAnytime), name)
+		}
+	}
+	require.Subset(t, waiting, []string{"allowance", "subsistence"})
+}

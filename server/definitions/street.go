@@ -1,0 +1,39 @@
+package definitions
+
+import (
+	"context"
+	"slices"
+
+	"gongzhi/internal/access"
+	"gongzhi/procedure/flow"
+)
+
+// findOwnStreet returns the street to whose own definitions the caller is limited, or nil.
+func (s *Service) findOwnStreet(ctx context.Context) (*flow.NamedUnit, error) {
+	code, err := s.Access.AdministeredStreet(ctx)
+	if code == "" {
+		return nil, err
+	}
+	return &flow.NamedUnit{Code: code, Name: access.From(ctx).Units()[code].Name}, nil
+}
+
+// loadAdministered returns the definitions that the caller may read and change. For a street's administrator these are the street's
+// own, both as a draft and in force.
+func (s *Service) loadAdministered(ctx context.Context) ([]loadedDefinition, error) {
+	street, err := s.findOwnStreet(ctx)
+	if err != nil {
+		return nil, err
+	}
+	all, err := s.loadDefinitions(ctx)
+	if street == nil {
+		return all, err
+	}
+	isOthers := func(text *flow.Definition) bool {
+		return text != nil && access.From(ctx).Units().Successor(text.StreetCode()) != street.Code
+	}
+	all = slices.DeleteFunc(all, func(d loadedDefinition) bool { return isOthers(d.text) || isOthers(d.inForce) })
+	for i := range all {
+		all[i].street = street
+	}
+	return all, err
+}

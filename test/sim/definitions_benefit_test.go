@@ -1,0 +1,147 @@
+package sim
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/identity"
+	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
+	"gongzhi/server/definitions"
+)
+
+// passDisplay lets a display of seven days end.
+func passDisplay(w *World) { w.Advance(w.Now().AddDate(0, 0, 20)) }
+
+func TestAnAllowanceFollowsTheAgeAndEndsWithADeath(t *testing.T) {
+	story(t, func(w *World) {
+		kind, community := w.publishBound("allowance"), w.Communities[0].Code
+		director, office := only(w, community, procedure.CommunityDirector), only(w, w.StreetOf(community), procedure.StreetOffice)
+		card := identity.NewCard("990101", w.Today().AddMonths(-84*12-3), 1)
+		c := mustFile(director, kind, Object{"elder": "丁一", "community": community, "card": card, "phone": "13900000000", "account": "示例银行 1",
+			"papers": []string{director.Attach()}})
+		require.Empty(t, offeredChanges(director, c))
+		sendAnswer(c, "verify", procedure.Submit, reply{}).Must()
+		passDisplay(w)
+		agreeAt(c, "examine", "grant")
+		bureau := w.Actor(openTask(c, "first_pay").Holder.Unit, procedure.DepartmentClerk)
+		sendAnswer(c, "first_pay", "paid", reply{}).Must()
+		for _, a := range []*Actor{director, office, bureau} {
+			require.Contains(t, offeredChanges(a, c), "登记去世或迁出", a.Role)
+		}
+
+		w.Advance(w.Now().AddDate(1, 0, 2))
+		require.True(t, sendAnswer(c, "alive", "same", reply{}).Says("form.required"))
+		sendAnswer(c, "alive", "same", reply{form: Object{"age": 100}}).Must()
+		require.EqualValues(t, []any{85.0, 200_00.0}, []any{c.Form()["age"], c.Form()["amount"]})
+		correct(c, director, Object{"phone": "13900000002"}).Must()
+		require.EqualValues(t, 85, c.Form()["age"], "a correction keeps the present age")
+		sendAnswer(c, "yearly_pay", "paid", reply{}).Must()
+		require.Empty(t, c.OpenTasks(), "a higher amount is not displayed and approved anew")
+		requireWords(t, readRegister(director, "高龄津贴对象"), "200.00 元", "发放中")
+
+		w.Advance(w.Now().AddDate(0, 2, 0))
+		beginChange(c, bureau, "gone").Must()
+		sendAnswer(c, "gone", "gone", reply{by: bureau, opinion: "已去世", form: Object{"gone_on": w.Today().AddDays(-3).String()}}).Must()
+		require.Equal(t, procedure.Completed, c.Case.State)
+		requireWords(t, readRegister(director, "高龄津贴对象"), "已停发")
+	})
+}
+
+// grantSubsistence takes a household of two, without income, to its confirmation: 1,600 yuan a month.
+func grantSubsistence(w *World, kind procedure.Kind) (*Case, *Actor) {
+	community := w.Communities[0].Code
+	director := only(w, community, procedure.CommunityDirector)
+	members := []Object{}
+	for n, relation := range []string{"本人", "配偶"} {
+		card := identity.NewCard("990101", w.Today().AddMonths(-600), n+1)
+		members = append(members, Object{"name": "丁" + relation, "relation": relation, "card": card, "income": 0})
+	}
+	c := mustFile(director, kind, Object{"applicant": "丁本人", "community": community, "card": members[0]["card"], "phone": "13900000000",
+		"household": members, "hardship": "生病", "hukou": []string{director.Attach()}, "mandate": []string{director.Attach()}})
+	sendAnswer(c, "intake", "accept", reply{}).Must()
+	sendAnswer(c, "means", procedure.Submit, reply{form: Object{"standard": 800_00, "verified": 0}, attach: true}).Must()
+	passDisplay(w)
+	agreeAt(c, "confirm")
+	return c, director
+}
+
+func TestABenefitHasOneCurrentAmount(t *testing.T) {
+	story(t, func(w *World) {
+		c, director := grantSubsistence(w, w.publishBound("subsistence"))
+		adjust := func(verified int) {
+			beginChange(c, director, "reported").Must()
+			sendAnswer(c, "reported", "changed", reply{opinion: "收入有变化"}).Must()
+			form := Object{"household": c.Form()["household"], "standard": 800_00, "verified": verified}
+			sendAnswer(c, "readjust", "adjust", reply{opinion: "配偶已经就业", form: form}).Must()
+		}
+		adjust(1000_00)
+		require.EqualValues(t, 600_00, c.Form()["grant"])
+		requireWords(t, readRegister(director, "低保家庭"), `"每月低保金":"600.00 元"`)
+		letters := relief{World: w}.letters(director)
+		requireWords(t, letters["最低生活保障金调整通知书"], "600.00 元", "配偶已经就业")
+		requireWords(t, letters["最低生活保障确认通知书"], "1,600.00 元")
+
+		w.Advance(w.Now().AddDate(0, 6, 2))
+		sendAnswer(c, "periodic", "same", reply{}).Must()
+		require.Empty(t, c.OpenTasks(), "the order does not go back to the display")
+		adjust(1600_00)
+		require.Equal(t, "已退出低保", c.Case.Result)
+	})
+}
+
+func TestABenefitMovesToANewHandlerOnceItsReadersAreConfirmed(t *testing.T) {
+	story(t, func(w *World) {
+		kind := w.publishBound("subsistence")
+		c, _ := grantSubsistence(w, kind)
+		d := *w.library().newest(kind)
+		d.Stage("confirm").Who = flow.Who{Role: procedure.StreetParty, At: "streets"}
+		require.True(t, w.publish(w.draft(kind, &d)))
+		w.Advance(w.Now().Add(time.Hour))
+
+		path := "/definitions/" + string(kind) + "/migration"
+		var preview definitions.MigrationPreview
+		w.Admin.Get(path + "/preview").Into(&preview)
+		require.Empty(t, preview.Items[0].Refusal)
+		requireWords(t, preview.Items[0].Readers[0], "街道党建办", "身份证号码")
+		for _, confirmed := range []bool{false, true} {
+			var order definitions.MigrationView
+			w.Admin.Post(path, Object{"version": 2, "cases": []string{c.Number}, "reason": "换了办理人", "new_readers": confirmed}).Into(&order)
+			w.Operator.Post(path+"/review", Object{"id": order.ID, "agree": true}).Must()
+			w.Admin.Post(path+"/progress", Object{}).Into(&order)
+			require.Equal(t, confirmed, order.Cases[0].Moved, order.Cases[0].Refusal)
+		}
+	})
+}
+
+func TestACaseAtARemovedStageGoesOnAtTheNext(t *testing.T) {
+	story(t, func(w *World) {
+		c, _ := fileGrantToPay(t, w)
+		kind := c.Case.Kind
+		waiting := mustFile(only(w, c.Case.Unit, procedure.CommunityDirector), kind, Object{"matter": "修路", "phone": "13900000001", "name": "王二",
+			"amount": 7000_00})
+		agreeAt(waiting, "check")
+		d := *w.library().newest(kind)
+		d.Order = withoutLine(d.Order, "large")
+		require.True(t, w.publish(w.draft(kind, &d)))
+		for _, row := range w.migrate(kind) {
+			require.Empty(t, row.Refusal)
+		}
+		require.Equal(t, []string{"vet"}, openStageNames(waiting))
+
+		d.Order = withoutLine(d.Order, "vet") // a notice follows, which a migration would not publish
+		require.True(t, w.publish(w.draft(kind, &d)))
+		require.Contains(t, w.migrate(kind)[1].Refusal, "没有可以接着办的环节")
+	})
+}
+
+func withoutLine(list []flow.Line, name string) (rest []flow.Line) {
+	for _, l := range list {
+		if l.Name != name {
+			rest = append(rest, l)
+		}
+	}
+	return rest
+}

@@ -1,0 +1,50 @@
+import { updatableFields } from "./change";
+import { useEditor } from "./context";
+import { Add, FormRow, MultiSelectField, Part, Tool } from "./controls";
+import { fieldOptions } from "./labels";
+import { type Placed, replaced, without } from "./order";
+import type { Editing, Stage } from "./types";
+import { WhoInput } from "./WhoInput";
+
+type Props = Editing<Stage> & { at: Placed };
+
+/** The further posts that may start a stage during the execution. */
+export function Starters({ value: s, onChange }: Editing<Stage>) {
+  const { d } = useEditor();
+  const also = s.also ?? [];
+  return (
+    <FormRow lead="也可以由" hint="转入执行以后，这些岗位随时可以在办件页发起这一步；平常的办理不经过它。">
+      {also.map((who, i) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: a post has nothing but its place
+        <Part key={i}>
+          <WhoInput
+            label="也可以发起"
+            value={who}
+            onChange={(next) => onChange({ ...s, also: replaced(also, i, next) })}
+          />
+          <Tool does="remove" label="去掉这个岗位" onClick={() => onChange({ ...s, also: without(also, i) })} />
+        </Part>
+      ))}
+      <Add onClick={() => onChange({ ...s, also: [...also, d.above] })}>加一个岗位</Add>
+    </FormRow>
+  );
+}
+
+/** The earlier fields to which a stage of the execution gives their present values. */
+export function Updates({ value: s, onChange, at }: Props) {
+  const fields = updatableFields(useEditor().d, at);
+  if (fields.length === 0 && !s.updates?.length) {
+    return null;
+  }
+  return (
+    <FormRow lead="更新栏目" hint="填成现在的情况，由它们算出的金额跟着变；周岁算到办理的那一天。">
+      <MultiSelectField
+        label="更新哪些栏目"
+        placeholder="不更新"
+        value={s.updates}
+        options={fieldOptions(fields)}
+        onChange={(updates) => onChange({ ...s, updates })}
+      />
+    </FormRow>
+  );
+}

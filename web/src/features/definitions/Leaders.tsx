@@ -1,0 +1,64 @@
+import { Select } from "antd";
+import { type Choice, choice, usePeople } from "../../components/usePeople";
+import { useEditor } from "./context";
+import { Add, FormRow, MultiSelectField, Part, Tool } from "./controls";
+import { replaced, without } from "./order";
+import { filingPosts } from "./people";
+import type { Editing, Who } from "./types";
+
+type Leader = NonNullable<Who["leaders"]>[number];
+
+/** Which holder of a stage's post is asked, by the post of the filer (分工). */
+export function Leaders({ value: who, onChange }: Editing<Who>) {
+  const { d, posts } = useEditor();
+  const leaders = who.leaders ?? [];
+  const options = filingPosts(d, posts);
+  const isPost = !who.person && !who.everyone && ["initiator", "communities", "streets", "district"].includes(who.at);
+  if (leaders.length === 0 && (!isPost || options.length < 2)) {
+    return null;
+  }
+  const put = (next: Leader[]) => onChange({ ...who, leaders: next.length > 0 ? next : undefined });
+  return (
+    <FormRow lead="分工" hint={leaders.length > 0 && "没有写到的岗位发起的，这个岗位上的人都可以办。"}>
+      {leaders.map((leader, i) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: a leader who is not chosen yet has nothing but his place
+        <Part key={i}>
+          <LeaderInput role={who.role} value={leader} onChange={(next) => put(replaced(leaders, i, next))} />
+          <span>分管</span>
+          <MultiSelectField
+            label="分管的岗位"
+            value={leader.posts}
+            options={options}
+            onChange={(led) => put(replaced(leaders, i, { ...leader, posts: led }))}
+          />
+          <Tool does="remove" label="去掉这一位" onClick={() => put(without(leaders, i))} />
+        </Part>
+      ))}
+      <Add onClick={() => put([...leaders, { person: { login: "", name: "" }, posts: [] }])}>
+        按发起人的岗位找分管的人
+      </Add>
+    </FormRow>
+  );
+}
+
+function LeaderInput({ value, onChange, role }: Editing<Leader> & { role?: string }) {
+  const { people, search, field } = usePeople();
+  const holders = people.flatMap((person) => {
+    const post = person.posts.find((p) => p.role === role);
+    return post ? [{ person, post }] : [];
+  });
+  return (
+    <Select<string, Choice>
+      {...field}
+      className="def-pick"
+      aria-label="哪一位分管"
+      showSearch={{ filterOption: false, onSearch: search }}
+      value={value.person.name || undefined}
+      options={holders.map(({ person, post }) => choice(person.user, person.name, post.unit_name))}
+      onChange={(login: string) => {
+        const name = holders.find((h) => h.person.user === login)?.person.name ?? "";
+        onChange({ ...value, person: { login, name } });
+      }}
+    />
+  );
+}

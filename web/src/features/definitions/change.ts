@@ -1,0 +1,25 @@
+// Changes during the execution of a case (procedure/flow/change.go).
+import { type Placed, placesOf } from "./order";
+import type { Definition, Field } from "./types";
+
+/** The target of the jump with which the lines of a change end. */
+export const resume = "back";
+
+/** Whether a line stands at or after the first stage that is started on demand. */
+export function isInChange(d: Definition, at: Placed): boolean {
+  return at.within.length === 0 && d.order.slice(0, at.index + 1).some((l) => l.ask?.anytime);
+}
+
+/** The fields that a stage can update. It has none before the execution begins. */
+export function updatableFields(d: Definition, at: Placed): Field[] {
+  const places = placesOf(d);
+  const before = places.slice(
+    0,
+    places.findIndex((p) => p.name === at.name),
+  );
+  if (!before.some((p) => p.line.phase)) {
+    return [];
+  }
+  const isEarlier = (f: Field) => !f.at || before.some((p) => p.name === f.at);
+  return d.form.filter((f) => isEarlier(f) && f.type !== "id" && !f.level && (!f.computed || f.computed.op === "age"));
+}

@@ -36,6 +36,8 @@ type PlanRequest struct {
 	People  bool // false: only dates are wanted
 	// System is the connection whose service account is asked too.
 	System string `json:",omitempty"`
+	// Beside is a post of the filing unit that is asked too, while somebody holds it.
+	Beside procedure.Role `json:",omitempty"`
 	// Stage and Round are set when a stage opens, and Opening with them.
 	Stage   string
 	Round   int
@@ -138,6 +140,11 @@ func (a *Activities) planPeople(ctx context.Context, r PlanRequest, p *Plan) err
 	if len(r.Chosen) > 0 {
 		holders = r.Chosen
 	}
+	beside, err := a.findBeside(ctx, query, r.Beside)
+	if err != nil {
+		return err
+	}
+	holders = append(holders, beside...)
 	p.Holders = holders
 	for i, h := range holders {
 		manned, err := a.Directory.Manned(ctx, h, day)
@@ -166,6 +173,23 @@ func (a *Activities) planPeople(ctx context.Context, r PlanRequest, p *Plan) err
 		p.Superiors, err = a.findStreetSuperiors(ctx, query, holders)
 	}
 	return err
+}
+
+// findBeside returns the post of a role in the filing unit, if the role is set and somebody holds the post.
+func (a *Activities) findBeside(ctx context.Context, query record.HolderQuery, role procedure.Role) ([]procedure.Holder, error) {
+	if role == "" {
+		return nil, nil
+	}
+	query.Seat = procedure.Seat{Role: role, Where: procedure.AtInitiator}
+	holders, err := a.Directory.Holders(ctx, query)
+	if err != nil || len(holders) == 0 {
+		return nil, err
+	}
+	manned, err := a.Directory.Manned(ctx, holders[0], query.Day)
+	if err != nil || !manned {
+		return nil, err
+	}
+	return holders[:1], nil
 }
 
 // findStreetSuperiors maps the code of each community among holders to the holder of query.Seat in that community's street.

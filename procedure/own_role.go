@@ -12,6 +12,16 @@ import (
 // AnyOwnRole is the prefix of these roles. In a query for roles it stands for all of them.
 const AnyOwnRole Role = "own."
 
+// The posts of a street's finance office. A district defines them, so templates and purchases share one appointment.
+const (
+	StreetFinance    Role = "own.street.财务"
+	StreetAccountant Role = "own.street.会计"
+	StreetCashier    Role = "own.street.出纳"
+)
+
+// FinanceRoles returns the posts of a street's finance office.
+func FinanceRoles() []Role { return []Role{StreetFinance, StreetAccountant, StreetCashier} }
+
 // OwnLevels returns the levels that a district can give to a post.
 func OwnLevels() []Level { return []Level{Community, Street, Department} }
 

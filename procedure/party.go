@@ -49,6 +49,9 @@ func (p Procedure) ExcludesApplicant(s Stage, filedAs Role) bool {
 	if s.Seat.Where == AtFiler || s.Amends != nil && s.Amends.Executing {
 		return false
 	}
+	if s.ForRequester && p.isRequester(filedAs) {
+		return false
+	}
 	director := filedAs == CommunityDirector || filedAs == ""
 	if director && s.Seat.Role == PartySecretary && (s.Advises || p.CanBeOpenedFor(PartySecretary)) {
 		return s.Judges

@@ -65,6 +65,11 @@ type Procedure struct {
 	Initiator Role `json:"initiator"` // the post that may start it
 	// Also are further posts that may start it: a vote of owners is proposed by their committee or by the community.
 	Also []Role `json:"also,omitempty"`
+	// Requesters are further posts that may file it, and leave the work to the posts of its stages: see Stage.ForRequester. An entry
+	// that ends in a dot stands for all posts that a district has defined at one level.
+	Requesters []Role `json:"-"`
+	// Readers are posts that a district has defined, and that see all its cases in their unit and below.
+	Readers []Role `json:"-"`
 	// Within are further posts in whose name a parent case may open it, as a street opens its communities' Party elections.
 	Within []Role `json:"-"`
 	// ExOfficio are the posts that file it as a duty and apply for nothing: a street deploys an election. They recuse themselves from no stage.
@@ -202,11 +207,25 @@ type Bears struct {
 
 // CanBeStartedBy reports whether a post of the role may start the procedure.
 func (p Procedure) CanBeStartedBy(r Role) bool {
-	return !p.Child && p.namesStarter(r)
+	return !p.Child && (p.namesStarter(r) || p.isRequester(r))
 }
 
 func (p Procedure) namesStarter(r Role) bool {
 	return p.Initiator.Includes(r) || slices.ContainsFunc(p.Also, func(starter Role) bool { return starter.Includes(r) })
+}
+
+func (p Procedure) isRequester(r Role) bool {
+	return slices.ContainsFunc(p.Requesters, func(entry Role) bool {
+		return r == entry || r.Own() && entry == OwnRole(r.Level(), "", nil)
+	})
+}
+
+// SeatOf returns the seat of a stage in a case that was filed in the role filedAs.
+func (p Procedure) SeatOf(s Stage, filedAs Role) Seat {
+	if s.ForRequester && p.isRequester(filedAs) {
+		return Seat{Role: filedAs, Where: AtInitiator}
+	}
+	return s.Seat
 }
 
 // CanBeOpenedFor reports whether another case may open the procedure in the name of a post.

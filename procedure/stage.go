@@ -36,7 +36,7 @@ type Where string
 
 // The places a seat may be in, relative to the case.
 const (
-	AtInitiator   Where = "initiator"   // the unit that filed the case
+	AtInitiator   Where = "initiator"   // the unit that filed the case; for a street's post, the street of that unit
 	AtDistrict    Where = "district"    // every unit of the district that has such a post
 	AtStreets     Where = "streets"     // the streets of the communities concerned
 	AtCommunities Where = "communities" // the communities concerned
@@ -87,6 +87,8 @@ type Stage struct {
 	Seat Seat `json:"seat"`
 	// Fallback is the role that is asked in the seat's unit if nobody holds the seat when the stage opens. Both may open an amendment.
 	Fallback Role `json:"-"`
+	// ForRequester gives the stage to the post that has filed the case, if that is one of Procedure.Requesters.
+	ForRequester bool `json:"-"`
 	// System names the connection whose service account answers the stage. The seat is asked too, and may answer in its place.
 	System  string   `json:"system,omitempty"`
 	Sign    Sign     `json:"sign,omitempty"`

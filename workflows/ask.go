@@ -23,6 +23,7 @@ type askOptions struct {
 	person       *procedure.Holder  // the person in that unit who is asked by name
 	assignee     *procedure.Holder  // receives the assignee that the answer names
 	people       []procedure.Holder // people who are asked by name, each with a task
+	beside       procedure.Role     // a post that is asked too: see Beside
 	answerer     *procedure.Actor   // receives the actor who answered
 	subject      string             // «2026年10月»
 	failedCount  string             // why the previous count, such as of a quorum, failed
@@ -62,6 +63,9 @@ func To(who *procedure.Holder) Option {
 func toPeople(people []procedure.Holder) Option {
 	return func(a *askOptions) { a.target, a.people = people[0].Unit, people }
 }
+
+// Beside also asks a post of the filing unit, if somebody holds it. The first answer then decides (或签).
+func Beside(role procedure.Role) Option { return func(a *askOptions) { a.beside = role } }
 
 // Naming returns the option that stores in *who the assignee whom the round's answer names, if it names one.
 func Naming(who *procedure.Holder) Option { return func(a *askOptions) { a.assignee = who } }
@@ -142,6 +146,7 @@ func (c Case) runRound(stage procedure.Stage, opts ...Option) *round {
 	for _, o := range opts {
 		o(&a)
 	}
+	stage.Seat = c.def.SeatOf(stage, c.filing.Initiator.Role)
 	if c.entrusted != nil && a.person == nil {
 		a.person = c.entrusted(stage)
 	}
@@ -249,6 +254,7 @@ func (c Case) openRound(r *round, a askOptions) bool {
 	req := activities.PlanRequest{Seat: r.stage.Seat, Target: a.target, Person: a.person, Chosen: a.people, EscalateTo: r.stage.EscalateTo, RemindDays: r.stage.RemindDays, People: true}
 	reminds := req
 	req.Stage, req.Round, req.OfEach, req.System = r.stage.Name, r.n, a.ofEach, r.stage.System
+	req.Beside = a.beside
 	req.Opening = &activities.Opening{Kind: c.filing.Kind, Version: c.filing.Version, Filer: c.filing.Initiator, Excludes: r.stage.Excludes, Sign: r.stage.Sign,
 		Judges: c.excludesApplicant(r.stage)}
 	running := c.runningClock(r.stage.Clock)
@@ -268,6 +274,9 @@ func (c Case) openRound(r *round, a askOptions) bool {
 	p, ok := c.resolvePlan(req, r.step+"：开启")
 	if !ok || c.isOver() || p.Merged {
 		return false
+	}
+	if a.beside != "" && len(p.Holders) > 1 {
+		r.stage.Sign = procedure.Any
 	}
 	r.opened = c.emit(c.ctx, procedure.StageEntered, procedure.SystemEngine, "", procedure.Entered{
 		Stage: r.stage.Name, Title: r.stage.Title, Segment: r.stage.Segment, Round: r.n, Why: r.failed})

@@ -282,6 +282,7 @@ func (c Case) takeOverRound(stage procedure.Stage, a *askOptions) *round {
 // hasSameHolders reports whether a stage, if it opened now, would ask exactly the holders of the round r.
 func (c Case) hasSameHolders(r *round, stage procedure.Stage, a askOptions) bool {
 	req := activities.PlanRequest{Seat: stage.Seat, Target: a.target, Person: a.person, Chosen: a.people, System: stage.System, People: true}
+	req.Beside = a.beside
 	p, ok := c.resolvePlan(req, stage.Title+"：核对办理人")
 	asked := 0
 	for _, t := range r.tasks {

@@ -99,21 +99,28 @@ func (dir *Directory) newPrincipal(a Account, active record.Post, units map[stri
 }
 
 // newAssignment returns a post with its scope: its tasks and the cases of its subtree, except those in keptFrom. A hotline also
-// sees all cases that residents file in its district, including those settled at lower levels.
+// sees all cases that residents file in its district, including those settled at lower levels, and a post in Procedure.Readers the
+// cases of that procedure in its subtree.
 func (dir *Directory) newAssignment(post record.Post, keptFrom []record.Exclusion, units map[string]record.Unit) assignment {
 	a := assignment{post: post, district: DistrictOf(post.Unit, units), area: record.AreaOf(units[post.Unit]), disabled: units[post.Unit].Disabled,
 		scope: record.Scope{WidenGrant(record.Grant{KeptFrom: keptFrom}, post, units)}}
-	if post.Role != procedure.Hotline {
+	if post.Role != procedure.Hotline && !post.Role.Own() {
 		return a
 	}
+	path := units[post.Unit].Path
+	reads := func(p procedure.Procedure) bool { return slices.Contains(p.Readers, post.Role) }
+	if post.Role == procedure.Hotline {
+		path = a.area
+		reads = func(p procedure.Procedure) bool { return p.Public && p.District == a.district }
+	}
 	var kinds []procedure.Kind
-	for _, kind := range dir.Catalog() {
-		if kind.Public && kind.District == a.district {
-			kinds = append(kinds, kind.Kind)
+	for _, p := range dir.Catalog() {
+		if reads(p) {
+			kinds = append(kinds, p.Kind)
 		}
 	}
 	if len(kinds) > 0 {
-		a.scope = append(a.scope, record.Grant{Paths: []string{a.area}, Kinds: kinds, KeptFrom: keptFrom})
+		a.scope = append(a.scope, record.Grant{Paths: []string{path}, Kinds: kinds, KeptFrom: keptFrom})
 	}
 	return a
 }

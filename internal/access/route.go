@@ -43,7 +43,7 @@ func (dir *Directory) ForRoute(ctx context.Context, who *Principal, p policy.Pol
 func (dir *Directory) rolesFor(rule policy.Object, kind procedure.Kind) [][]procedure.Role {
 	switch rule {
 	case policy.Buys, policy.OpensOffers:
-		return [][]procedure.Role{Buyers, {procedure.Auditor, procedure.Supervision}}
+		return [][]procedure.Role{Buyers, {procedure.StreetCashier}, {procedure.Auditor, procedure.Supervision}}
 	case policy.Organises, policy.Enters, policy.PollPeople:
 		for _, p := range dir.Catalog() {
 			if p.Kind == kind {

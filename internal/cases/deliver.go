@@ -128,6 +128,11 @@ func (s *Service) deliver(ctx context.Context, c record.Command, t *record.Task)
 				return nil, err
 			}
 		}
+		if c.Action == procedure.ActAnswer || c.Correction != nil {
+			if kase, err = s.followInModule(ctx, kase); err != nil {
+				return nil, err
+			}
+		}
 		if c.Action == procedure.ActAmend {
 			if out.Task, err = s.findOpenTask(ctx, access.From(ctx).Scope, c.Case, c.Stage); err != nil {
 				return nil, err

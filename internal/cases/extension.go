@@ -19,6 +19,9 @@ type Extension struct {
 	Blockers func(ctx context.Context, p procedure.Procedure, t record.Task) (map[procedure.Answer]Blocker, error)
 	// Complete writes the module's own data into the form of an answer, before the intake checks it. Its findings block the answer.
 	Complete func(ctx context.Context, c record.Case, t record.Task, form json.RawMessage) (json.RawMessage, []procedure.Finding, error)
+	// Follow runs in the user's request after an answer or a correction has taken effect in an open case, to bring the module's own data
+	// into step with it. It must be idempotent. A request that was only accepted for later (202) does not call it.
+	Follow func(ctx context.Context, c record.Case) error
 	// Detail adds the module's fields to the page of a case.
 	Detail func(ctx context.Context, d *CaseDetail) error
 	// MatterFacts returns the facts that only the module's own tables have. They come first in the matter of a case.
@@ -65,6 +68,19 @@ func (s *Service) extension(p procedure.Procedure) Extension {
 		return s.Extensions[i]
 	}
 	return Extension{}
+}
+
+// followInModule calls Extension.Follow for an open case, and returns the case as it is afterwards.
+func (s *Service) followInModule(ctx context.Context, c record.Case) (record.Case, error) {
+	p, _ := s.Procedure(c.Kind)
+	follow := s.extension(p).Follow
+	if follow == nil || !c.State.Open() {
+		return c, nil
+	}
+	if err := follow(ctx, c); err != nil {
+		return c, err
+	}
+	return s.Access.VisibleCase(ctx, c.Number)
 }
 
 // loadBlockers returns, by task id, the answers of open tasks that are blocked by a missing phone, unanswered objections, a disabled

@@ -59,7 +59,9 @@ func dedupeMergedUnits(units []store.UnitRow) []store.UnitRow {
 // seatUnits returns the units of a seat: for a seat in the district those of unitsWithPost, else the given ones, even without the post.
 func (r *Reader) seatUnits(ctx context.Context, q record.HolderQuery) ([]store.UnitRow, error) {
 	switch q.Seat.Where {
-	case procedure.AtInitiator, procedure.AtFiler:
+	case procedure.AtInitiator:
+		return r.initiatorUnits(ctx, q)
+	case procedure.AtFiler:
 		return r.requireUnits(ctx, []string{q.InitiatorUnit})
 	case procedure.AtTarget:
 		return r.requireUnits(ctx, []string{q.Target})
@@ -73,6 +75,19 @@ func (r *Reader) seatUnits(ctx context.Context, q record.HolderQuery) ([]store.U
 		return r.currentUnits(ctx, q.Seat.Units.Codes())
 	}
 	return nil, db.Invalid(store.CodeSeat, "岗位所在 %.40q 无效", q.Seat.Where)
+}
+
+// initiatorUnits returns the unit that has filed a case or, if that is a community and the seat is a street's post, its street.
+func (r *Reader) initiatorUnits(ctx context.Context, q record.HolderQuery) ([]store.UnitRow, error) {
+	filer, err := r.requireUnits(ctx, []string{q.InitiatorUnit})
+	if err != nil || filer[0].Level != string(procedure.Community) || q.Seat.Role.Level() != procedure.Street {
+		return filer, err
+	}
+	streets, err := r.streetsAbove(ctx, []string{q.InitiatorUnit})
+	if err != nil || len(streets) > 0 {
+		return streets, err
+	}
+	return filer, nil
 }
 
 // requireUnits returns units by their codes, and refuses an unknown code.

@@ -258,8 +258,29 @@ func (r *reader) postsForTitle(t *title, unit record.Unit, p record.Post) (rows 
 	if duty != "" {
 		c.Duties = []procedure.Role{procedure.Role(duty)}
 	}
+	if role := r.findFinanceRole(t); role != "" {
+		c.Level, c.Role = procedure.Street, role
+	}
 	// The id must be the same in the preview and in the import, and differ from that of a post that has been renamed since.
 	c.ID = fmt.Sprintf("%.12x", sha256.Sum256(fmt.Append(nil, c.Owner, c.Title, r.known.Custom)))
 	r.Custom = append(r.Custom, c)
 	return c.Appoint(p), ""
+}
+
+// financeTitle matches the titles of a street's finance office. Its group is the title of one of procedure.FinanceRoles.
+var financeTitle = regexp.MustCompile(`^(?:街道|财政所|财务科|财务室)?(财务|会计|出纳)(?:人?员)?$`)
+
+// findFinanceRole returns the role of the finance office that a new post of a street gets, or "" if the title names none or another
+// post has that role.
+func (r *reader) findFinanceRole(t *title) procedure.Role {
+	match := financeTitle.FindStringSubmatch(identity.FoldName(t.text))
+	if match == nil || t.level != procedure.Street {
+		return ""
+	}
+	role := procedure.OwnRole(procedure.Street, match[1], nil)
+	hasRole := func(c record.CustomPost) bool { return c.Role == role && c.AppliesTo(t.rows[0].unit) }
+	if slices.ContainsFunc(slices.Concat(r.known.Custom, r.Custom), hasRole) {
+		return ""
+	}
+	return role
 }

@@ -52,6 +52,15 @@ func TestTitlesAreUnderstoodByLevel(t *testing.T) {
 	}
 }
 
+func TestTitlesOfTheFinanceOfficeGetItsRoles(t *testing.T) {
+	t.Parallel()
+	file := []byte("单位,姓名,职务\n东湖街道,陈一,出纳员\n东湖街道,林二,会计\n新华社区,周三,报账员\n")
+	r, _ := importTwice(t, newDistrict("青岚区", []string{"东湖街道", "新华社区"}), "人员.csv", file)
+	require.Equal(t, procedure.StreetCashier, r.Posts[0].Role)
+	require.Equal(t, procedure.StreetAccountant, r.Posts[1].Role)
+	require.NotContains(t, procedure.FinanceRoles(), r.Posts[2].Role)
+}
+
 func TestACustomPostDoesNotHideAnotherLevelsTitle(t *testing.T) {
 	t.Parallel()
 	k := newDistrict("青岚区", []string{"东湖街道", "新华社区"})

@@ -131,7 +131,11 @@ func (r *Roster) FilingWarnings(p procedure.Procedure, catalog []procedure.Proce
 	var list demands
 	for _, s := range awaitedStages(p, catalog) {
 		in := r.filterUnits(func(u record.Unit) bool {
-			if s.Seat.Where == procedure.AtInitiator {
+			switch filer := r.all[unit]; {
+			case s.Seat.Where != procedure.AtInitiator:
+			case filer.Level == procedure.Community && s.Seat.Role.Level() == procedure.Street:
+				return u.Code == filer.Parent
+			default:
 				return u.Code == unit
 			}
 			return u.Level == s.Seat.Role.Level() && slices.ContainsFunc(concerned, func(c record.Unit) bool { return strings.HasPrefix(c.Path, u.Path) })

@@ -36,12 +36,15 @@ func GrantProject(ctx workflow.Context, filing procedure.Filing) (procedure.Outc
 			c.runAcceptance()
 		}
 	})
-	back := c.settleAccounts()
+	back, returned := c.settleAccounts()
 	c.Decide(project.Closing)
 	c.Post(matter.Notice())
 	result := fmt.Sprintf("支出 %s 元", rules.Yuan(matter.Spent))
-	if back > 0 {
+	switch {
+	case back > 0 && returned:
 		result += "，退回结余 " + rules.Yuan(back) + " 元"
+	case back > 0:
+		result += "，结余 " + rules.Yuan(back) + " 元里收不回的已经核销或者转追偿"
 	}
 	if c.isTerminated() {
 		return c.Close(procedure.Revoked, "项目提前终止，"+result)
@@ -70,7 +73,7 @@ func (c projectCase) decideUnlessTerminated(s procedure.Stage, opts ...Option) p
 
 // payInstalment runs the payment stage s through ask, and adds fen to *c.paid if it was paid. It does nothing unless fen is positive.
 func (c projectCase) payInstalment(s procedure.Stage, fen int64, ask func(procedure.Stage, ...Option) procedure.Answer) {
-	if fen > 0 && ask(s) == procedure.Paid {
+	if fen > 0 && ask(s, withCashier(c.matter.Version)) == procedure.Paid {
 		*c.paid += fen
 	}
 }
@@ -101,15 +104,16 @@ func (c projectCase) runAcceptance() {
 	}
 }
 
-// settleAccounts runs the settlement stage, then has the difference between spending and instalments paid or refunded. back is the refund in fen.
-func (c projectCase) settleAccounts() (back int64) {
+// settleAccounts runs the settlement stage, then has the difference between spending and instalments paid or refunded. back
+// is the surplus in fen, and returned reports whether all of it has come back.
+func (c projectCase) settleAccounts() (back int64, returned bool) {
 	c.Decide(project.Settlement)
 	if c.matter.Paid != nil { // an instalment may have been reduced
 		*c.paid = *c.matter.Paid
 	}
 	c.payInstalment(project.Rest, c.matter.Spent-*c.paid, c.Decide)
 	if back = *c.paid - c.matter.Spent; back > 0 {
-		c.Decide(project.Refund)
+		returned = c.Decide(project.Refund, withCashier(c.matter.Version)) != project.WrittenOff
 	}
-	return max(back, 0)
+	return max(back, 0), returned
 }

@@ -6,13 +6,15 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
+	"gongzhi/procedure/purchase/purchasing"
 )
 
 // performContract has a signed contract published and filed, and the winner's deposit returned, and in parallel runs the service from
 // its first day. It returns when all are done, with false if the case is over or an upheld remedy cancels the contract before that day.
 func (c purchaseCase) performContract() bool {
 	duties := []procedure.Stage{purchase.Contract}
-	if purchase.UnderProcurementLaw(c.matter.Channel) {
+	mustFile := purchase.UnderProcurementLaw(c.matter.Channel)
+	if mustFile && !c.entersOnce() {
 		duties = append(duties, purchase.Copy)
 	}
 	if c.matter.Deposit {
@@ -35,6 +37,9 @@ func (c purchaseCase) performContract() bool {
 			switch answer := k.Decide(s, append(c.onLane(k).dueFromSigning(s), until...)...); {
 			case answer == procedure.Publish:
 				c.onLane(k).postNotice(purchase.NoticeContract)
+				if mustFile && c.entersOnce() {
+					k.CopyTo("合同备案：合同已经签订、公告，文本在本办件的「文件」里", purchase.FiledWith(), "")
+				}
 			case answer == procedure.NoAnswer && s.Name == purchase.Winner.Name && until != nil:
 				c.depositHeld = true
 			}
@@ -44,6 +49,17 @@ func (c purchaseCase) performContract() bool {
 	return stands()
 }
 
+// entersOnce reports whether the case has the steps of version 2 from its signing on.
+func (c purchaseCase) entersOnce() bool { return purchasing.EntersOnce(c.matter.Version) }
+
+// withCashier returns the option that asks the street's cashier beside the clerk, in a case of a version that has it.
+func withCashier(version int) Option {
+	if purchasing.EntersOnce(version) {
+		return Beside(procedure.StreetCashier)
+	}
+	return func(*askOptions) {}
+}
+
 // isTerminated reports whether an amendment has ended the contract early (解除). The case itself goes on to settle the money.
 func (c purchaseCase) isTerminated() bool { return c.Amendments(purchase.Termination) > 0 }
 
@@ -51,7 +67,9 @@ func (c purchaseCase) isTerminated() bool { return c.Amendments(purchase.Termina
 func (c purchaseCase) runService() {
 	c.serveAndOfferRenewal()
 	c.settleTermination()
-	c.Decide(purchase.Performance)
+	if !c.entersOnce() {
+		c.Decide(purchase.Performance)
+	}
 }
 
 // archiveAndClose runs the service if that has not begun, has the purchase archived, and closes its case.
@@ -59,7 +77,11 @@ func (c purchaseCase) archiveAndClose() (procedure.Outcome, error) {
 	if !c.serving { // in histories whose service waited for the duties of the signing
 		c.runService()
 	}
-	c.Decide(purchase.Archive)
+	if c.entersOnce() {
+		c.Decide(purchase.ReportAndArchive())
+	} else {
+		c.Decide(purchase.Archive)
+	}
 	if c.isTerminated() {
 		return c.Close(procedure.Revoked, "合同提前解除，没有履行的部分不再履行，款项已结清，档案已归档")
 	}
@@ -85,7 +107,7 @@ func (c purchaseCase) acceptAndPayParts() {
 			}
 			c.rectify(part)
 		}
-		c.decideUnless(c.isTerminated, purchase.Payment, append(c.dueByContract(), part)...)
+		c.decideUnless(c.isTerminated, purchase.Payment, append(c.dueByContract(), part, withCashier(c.matter.Version))...)
 	}
 }
 
@@ -95,8 +117,8 @@ func (c purchaseCase) settleTermination() {
 		return
 	}
 	c.Phase(procedure.Executing, "合同已解除，办理公告和结算")
-	decide := func(k Case, s procedure.Stage) procedure.Answer {
-		return k.Decide(s, c.onLane(k).dueCountedFrom(c.matter.TerminatedOn, s)...)
+	decide := func(k Case, s procedure.Stage, opts ...Option) procedure.Answer {
+		return k.Decide(s, append(c.onLane(k).dueCountedFrom(c.matter.TerminatedOn, s), opts...)...)
 	}
 	lanes := []func(Case){
 		func(k Case) {
@@ -104,7 +126,7 @@ func (c purchaseCase) settleTermination() {
 				c.onLane(k).postNotice(purchase.NoticeTerminated)
 			}
 		},
-		func(k Case) { decide(k, purchase.FinalAccount) },
+		func(k Case) { decide(k, purchase.FinalAccount, withCashier(c.matter.Version)) },
 	}
 	if purchase.UnderProcurementLaw(c.matter.Channel) {
 		lanes = append(lanes, func(k Case) { decide(k, purchase.TerminationFiling) })

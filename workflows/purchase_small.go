@@ -134,7 +134,7 @@ func (c smallCase) runContract() procedure.Answer {
 		if answer != procedure.Submit {
 			return answer
 		}
-		if answer = c.Decide(small.Performance); answer != small.Redo {
+		if answer = c.Decide(small.Performance, withCashier(c.matter.Version)); answer != small.Redo {
 			return answer
 		}
 	}
@@ -160,7 +160,8 @@ func (c smallCase) acceptAndPay() procedure.Answer {
 		case c.matter.Overrun && c.collectApprovals(tier.OverrunApprovals(), tier.Display, small.NoticeOverrun) == procedure.Object:
 			continue
 		}
-		if answer = c.Decide(small.Payment, c.dueAfter(c.matter.AcceptedOn, small.Payment)...); answer != small.Redo {
+		paying := append(c.dueAfter(c.matter.AcceptedOn, small.Payment), withCashier(c.matter.Version))
+		if answer = c.Decide(small.Payment, paying...); answer != small.Redo {
 			return answer
 		}
 	}

@@ -51,7 +51,7 @@ func Purchase(ctx context.Context, base string, out io.Writer) error {
 	if err := p.advanceTo("2026-08-03 09:10"); err != nil {
 		return fmt.Errorf("采购意向要提前 30 日公开，演示须从 8 月开始：gongzhi up --demo --now %s：%w", PurchaseFrom, err)
 	}
-	err := runSteps(b.expectOverlongServiceRefused, b.filePurchase, b.playReviews, b.inviteAndOpenOffers, b.evaluateAndAward, b.playChallenge, b.signContract, b.registerContract, b.playService, b.evaluateAndArchive)
+	err := runSteps(b.expectOverlongServiceRefused, b.filePurchase, b.playReviews, b.inviteAndOpenOffers, b.evaluateAndAward, b.playChallenge, b.signContract, b.readContract, b.playService, b.evaluateAndArchive)
 	return errors.Join(append(p.mismatches, err)...)
 }
 
@@ -256,7 +256,7 @@ func (b *buyer) signContract() error {
 	if err := b.advanceTo("2026-11-20 10:00"); err != nil {
 		return err
 	}
-	b.form.SignedOn = mustParseDate("2026-11-20")
+	b.form.SignedOn, b.form.ContractNo, b.form.PayWithin = mustParseDate("2026-11-20"), "WTL-2026-08", 30
 	b.form.Parts = []purchase.Part{{Day: mustParseDate("2027-05-31"), Price: 456_000_00}, {Day: mustParseDate("2027-11-30"), Price: 456_000_00}}
 	if err := b.answerWithForm(purchase.Signature.Name, procedure.Submit); err != nil {
 		return err
@@ -264,7 +264,7 @@ func (b *buyer) signContract() error {
 	for _, duty := range []struct {
 		stage, day string
 		answer     procedure.Answer
-	}{{purchase.Contract.Name, "2026-11-24", procedure.Publish}, {purchase.Winner.Name, "2026-11-27", procedure.Submit}, {purchase.Copy.Name, "2026-12-01", procedure.Submit}} {
+	}{{purchase.Contract.Name, "2026-11-24", procedure.Publish}, {purchase.Winner.Name, "2026-11-27", procedure.Submit}} {
 		if err := b.advanceToDueDay(duty.stage, duty.day); err != nil {
 			return err
 		}

@@ -7,43 +7,31 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/apiclient"
 	"gongzhi/internal/features/purchases/contracts"
-	"gongzhi/procedure"
-	"gongzhi/procedure/purchase"
 	"gongzhi/rules"
 )
 
 type contractPage struct {
 	ID       string
+	Total    int64
 	Stages   []contracts.Stage
 	Accounts []struct{ Fen int64 }
 	Finished bool
 }
 
-var milestoneItems = []contracts.Item{{Name: "送餐", Standard: "每周五次", Fen: 256_000_00}, {Name: "助浴", Standard: "每人每月一次", Fen: 120_000_00}, {Name: "回访", Standard: "每周一次", Fen: 80_000_00}}
-
-// registerContract adds the number, the funds and the items to the prefilled contract, and registers it.
-func (b *buyer) registerContract() error {
-	var awaited []struct {
-		Case  string
-		Terms contracts.Terms
-	}
-	if err := b.get(buyerLogin, "/contracts/awaited", &awaited); err != nil {
+// readContract reads the contract that the signing has registered.
+func (b *buyer) readContract() error {
+	var d struct{ Contract struct{ ID string } }
+	if err := b.get(buyerLogin, "/cases/"+b.number, &d); err != nil {
 		return err
 	}
-	if len(awaited) != 1 || awaited[0].Case != b.number {
-		return fmt.Errorf("签订的合同没有等待登记：%+v", awaited)
+	if d.Contract.ID == "" {
+		return errors.New("签订的合同没有登记到台账")
 	}
-	terms := awaited[0].Terms
-	b.expect("合同金额", rules.Yuan(terms.Price), "912,000.00")
-	terms.Number, terms.PayWithin = "WTL-2026-08", 30
-	terms.Funds = []contracts.Fund{{Year: 2027, Fen: terms.Price, Basis: "星梧区 2027 年部门预算"}}
-	for i := range terms.Milestones {
-		terms.Milestones[i].Items = milestoneItems
+	if err := b.get(buyerLogin, "/contracts/"+d.Contract.ID, &b.contract); err != nil {
+		return err
 	}
-	if err := b.post(buyerLogin, "/contracts", terms, &b.contract); err != nil {
-		return fmt.Errorf("登记合同：%w", err)
-	}
-	b.logf("梧桐里街道（%s）登记合同 %s，分 %d 期", personOf(buyerLogin).Name, terms.Number, len(terms.Milestones))
+	b.expect("合同金额", rules.Yuan(b.contract.Total), "912,000.00")
+	b.logf("合同 %s 随签订登记到台账，分 %d 期", b.form.ContractNo, len(b.contract.Stages))
 	return nil
 }
 
@@ -69,27 +57,15 @@ func (b *buyer) recordWork(part int, day calendar.Date) error {
 	return nil
 }
 
-// acceptMilestone records the acceptance of milestone number part in the ledger, then in the case. bad names a failing item, or is "".
-func (b *buyer) acceptMilestone(part int, day calendar.Date, bad string) error {
-	a := contracts.Acceptance{Milestone: part, Day: day, Asked: 40, Satisfied: 38, Opinion: "送餐准时，助浴预约不便",
-		Group: []string{"示例-金经办", "示例-陶主任"}}
-	for i, item := range b.contract.Stages[part-1].Items {
-		switch {
-		case item.Verdict == contracts.Passed:
-		case item.Name == bad:
-			a.Items = append(a.Items, contracts.Judged{Item: i + 1, Verdict: contracts.Rework, Why: "少 12 次"})
-		default:
-			a.Items = append(a.Items, contracts.Judged{Item: i + 1, Verdict: contracts.Passed})
-		}
-	}
+// acceptMilestone records the acceptance of milestone number part in the ledger, which closes the case's task.
+func (b *buyer) acceptMilestone(part int, day calendar.Date, verdict contracts.Judged) error {
+	verdict.Item = 1
+	a := contracts.Acceptance{Milestone: part, Day: day, Items: []contracts.Judged{verdict}, Asked: 40, Satisfied: 38,
+		Opinion: "送餐准时，助浴预约不便", Group: []string{"示例-金经办", "示例-陶主任"}}
 	if err := b.addLedgerEntry(buyerLogin, "acceptance", a); err != nil {
 		return fmt.Errorf("第 %d 期验收：%w", part, err)
 	}
-	b.form.Checked = nil // the case takes the verdicts over
-	for _, item := range b.contract.Stages[part-1].Items {
-		b.form.Checked = append(b.form.Checked, purchase.Checked{Item: item.Name, Passed: item.Verdict == contracts.Passed, Note: item.Why})
-	}
-	return b.answerWithForm(purchase.Acceptance.Name, procedure.Submit)
+	return nil
 }
 
 // payMilestone checks that milestone number part must be paid by the date last and that one fen too much is refused, then pays it on day.

@@ -1,11 +1,12 @@
 package demo
 
 import (
+	"gongzhi/internal/features/purchases/contracts"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
 )
 
-// playService accepts and pays both milestones of the contract. In the first, an item fails and is rectified before the payment.
+// playService accepts and pays both milestones of the contract. The first fails, and is rectified before the payment.
 func (b *buyer) playService() error {
 	for i, part := range []struct {
 		accept, pay string // the moment of the acceptance; the last day for the payment
@@ -17,31 +18,22 @@ func (b *buyer) playService() error {
 		if err := b.answerAll(purchase.Opinion.Name, procedure.Satisfied, "", directors[:len(b.form.Communities)]...); err != nil {
 			return err
 		}
-		today, bad := mustParseDate(part.accept[:len("2006-01-02")]), ""
-		if part.bad {
-			bad = "助浴"
-		}
+		today := mustParseDate(part.accept[:len("2006-01-02")])
 		if err := b.recordWork(i+1, today); err != nil {
 			return err
 		}
-		if err := b.acceptMilestone(i+1, today, bad); err != nil {
-			return err
-		}
 		if part.bad {
-			if err := b.answer(buyerLogin, purchase.Rectify.Name, procedure.Submit, "补足 12 次助浴。"); err != nil {
+			if err := b.acceptMilestone(i+1, today, contracts.Judged{Verdict: contracts.Rework, Why: "助浴少 12 次"}); err != nil {
 				return err
 			}
-			if err := b.acceptMilestone(i+1, today, ""); err != nil {
-				return err
-			}
+		}
+		if err := b.acceptMilestone(i+1, today, contracts.Judged{Verdict: contracts.Passed}); err != nil {
+			return err
 		}
 		if err := b.expectDueDay(purchase.Payment.Name, "支付的最后一天", part.pay); err != nil {
 			return err
 		}
 		if err := b.payMilestone(i+1, today, part.pay); err != nil {
-			return err
-		}
-		if err := b.answerAndAttach(buyerLogin, purchase.Payment.Name, procedure.Paid, ""); err != nil {
 			return err
 		}
 	}
@@ -51,8 +43,7 @@ func (b *buyer) playService() error {
 
 func (b *buyer) evaluateAndArchive() error {
 	return runSteps(
-		b.answerStep(purchase.Performance.Name, procedure.Submit, "服务 312 位老人，满意率 96%。", buyerLogin),
-		b.answerStep(purchase.Archive.Name, procedure.Submit, "", buyerLogin),
+		b.answerStep(purchase.Archive.Name, procedure.Submit, "服务 312 位老人，满意率 96%。", buyerLogin),
 		func() error {
 			return b.expectResult("结果", "服务已完成，分 2 期验收并支付，档案已归档")
 		},

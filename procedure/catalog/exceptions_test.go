@@ -87,7 +87,7 @@ var names = []exception{
 	{"purchase", "bidders.members.name bidders.members.code", "a member of a consortium; as sealed where there is an offer"},
 	{"purchase", "asked", "free text: firms that were surveyed, and need not be registered"},
 	{"purchase", "bidders.name final_paper.name offers.name sheets.bidder", "a bidder, by name or credit code; a sealed offer where there is one"},
-	{"small-purchase", "supplier quotes.name", "free text: shops and firms that need not be registered, compared with each other"},
+	{"small-purchase", "supplier quotes.name payee", "free text: shops and firms that need not be registered, compared with each other"},
 	{"grant", "proposals.name grants.name sheets.bidder", "a proposal that was handed in"},
 	{"purchase grant", "judges.name replaced.name sheets.expert judges.ties", "outside experts, compared with each other and with the bidders"},
 	{"purchase-inquiry purchase-challenge purchase-complaint", "by", "a firm, by name or credit code"},

@@ -257,7 +257,7 @@ func (k *checker) allowedChannels() (rules.ChannelChoice, error) {
 	f := k.form
 	day := cmp.Or(f.Start, k.Today)
 	return rules.ChooseChannel(rules.Purchase{Item: f.Item, Kind: rules.Services, Day: day.String(), Budget: cmp.Or(k.WholeBudget, f.Budget), BudgetYear: f.From.Year,
-		Approved: rules.NamesApproval(f.Approval)}, k.Earlier, k.Pack.Limits())
+		Approved: rules.NamesApproval(f.Approval)}, purchasing.CountedWith(f.Channel, k.Earlier), k.Pack.Limits())
 }
 
 func (k *checker) checkProcurementMethod() {

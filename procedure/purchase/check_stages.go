@@ -231,7 +231,11 @@ func (k *checker) deriveAcceptance() map[string]any {
 		return k.deriveServed()
 	}
 	milestones := k.form.milestonesOfPart(k.Book, k.Paid+1)
-	return withText(map[string]any{"booked": summarizeAcceptances(k.Book.Number, milestones), "pay_by": earliestPayDay(milestones)}, "served", k.Served)
+	booked := summarizeAcceptances(k.Book.Number, milestones)
+	for _, opinion := range k.Opinions[k.Paid+1] { // the book may have been written before they were given
+		booked.addSaid(opinion.Text)
+	}
+	return withText(map[string]any{"booked": booked, "pay_by": earliestPayDay(milestones)}, "served", k.Served)
 }
 
 func (k *checker) checkAcceptanceItems() {

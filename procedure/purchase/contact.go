@@ -50,6 +50,7 @@ type Booked struct {
 	Day       calendar.Date `json:"day,omitzero"`
 	Group     []string      `json:"group,omitempty"`
 	Opinion   string        `json:"opinion,omitempty"` // the opinion of the service's users
+	Said      []string      `json:"said,omitempty"`    // what the communities have said, in their own words
 	Asked     int64         `json:"asked,omitempty"`
 	Satisfied int64         `json:"satisfied,omitempty"`
 }

@@ -19,7 +19,7 @@ var (
 	openTerms = slices.Concat([]string{"budget", "ceiling", "deposit", "kept", "kept_small"}, noticeScoringFields, announcedPaymentFields)
 	// resultFields record the opening and the evaluation.
 	resultFields   = []string{"bidders", "final_paper", "judges", "replaced", "signs", "offers", "sheets", "tie_by", "tie_note"}
-	contractFields = []string{"signed_on", "contract_no", "parts", "advance", "pay_within", "performance_bond"}
+	contractFields = []string{"signed_on", "contract_no", "provider_code", "parts", "advance", "pay_within", "performance_bond"}
 )
 
 // correctionRules returns what follows when a value of a purchase is corrected. It goes back while its first invitation is being

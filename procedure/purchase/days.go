@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -75,6 +76,9 @@ func (f Form) buildSchedule(cal *calendar.Calendar, pack rules.Pack, done map[st
 	}
 	if f.Deposit == 0 {
 		p.Steps = slices.DeleteFunc(p.Steps, func(s procedure.DayStep) bool { return strings.HasPrefix(s.Key, "bond_") })
+	}
+	if purchasing.EntersOnce(f.Version) { // the contract's notice files it
+		p.Steps = slices.DeleteFunc(p.Steps, func(s procedure.DayStep) bool { return s.Key == Copy.Name })
 	}
 	for i, s := range p.Steps {
 		if _, is := Procedure().Stage(s.Key); is {

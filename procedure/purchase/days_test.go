@@ -206,7 +206,9 @@ func TestSettles(t *testing.T) {
 		s, err := Hooks(purchased{form: homeCare(t), events: r.events, book: r.book}).Settles(t.Context(), "XW-CG-1", r.stage)
 		require.NoError(t, err, name)
 		if r.code == "" {
-			require.Equal(t, &purchasing.Settlement{Says: r.says}, s, name)
+			require.Nil(t, s.Lacks, name)
+			require.Equal(t, r.says, s.Says, name)
+			require.False(t, s.Closes, "%s: in version 1 the clerk answers", name)
 			continue
 		}
 		require.NotNil(t, s.Lacks, name)
@@ -221,18 +223,21 @@ func TestSettles(t *testing.T) {
 // TestHeard: whoever accepts a part finds what the communities have said of it, and not of the part before.
 func TestHeard(t *testing.T) {
 	t.Parallel()
+	answers := map[string]procedure.Answer{"满意": procedure.Satisfied, "不满意": procedure.Dissatisfied}
 	said := func(community, label, why string) procedure.Event {
 		e := procedure.NewEvent(procedure.TaskAnswered, day(t, "2027-06-02").Start(), procedure.SystemEngine, "",
-			procedure.Answered{Stage: Opinion.Name, Label: label, Holder: procedure.Holder{UnitName: community}})
+			procedure.Answered{Stage: Opinion.Name, Answer: answers[label], Label: label, Holder: procedure.Holder{UnitName: community}})
 		e.Note = why
 		return e
 	}
 	paid := procedure.NewEvent(procedure.StageLeft, day(t, "2027-06-20").Start(), procedure.SystemEngine, "", procedure.Left{Stage: Payment.Name, Answer: procedure.Paid})
-	first := []procedure.Event{said("槐荫社区", "满意", ""), said("听雨社区", "不满意", "送餐晚")}
-	for want, events := range map[string][]procedure.Event{
-		"[槐荫社区：满意 听雨社区：不满意，送餐晚]": first, "[]": append(first[:2:2], paid), "[听雨社区：满意]": append(first[:2:2], paid, said("听雨社区", "满意", "")),
+	form := homeCare(t)
+	form.Parts = []Part{{Day: day(t, "2027-05-31")}, {Day: day(t, "2027-11-30")}}
+	events := []procedure.Event{said("槐荫社区", "满意", ""), said("听雨社区", "不满意", "送餐晚"), paid, said("听雨社区", "满意", "")}
+	for due, want := range map[string]string{
+		"2027-05-31": "[{槐荫社区：满意 false} {听雨社区：不满意，送餐晚 true}]", "2027-11-30": "[{听雨社区：满意 false}]",
 	} {
-		got, err := Hooks(purchased{events: events}).Heard(t.Context(), "XW-CG-1")
+		got, err := Hooks(purchased{form: form, events: events}).Heard(t.Context(), "XW-CG-1", purchasing.BookedMilestone{Due: day(t, due)})
 		require.NoError(t, err)
 		require.Equal(t, want, fmt.Sprint(got))
 	}

@@ -115,7 +115,9 @@ type Report struct {
 type ContractTerms struct {
 	SignedOn   calendar.Date `json:"signed_on,omitzero"` // the date on the contract
 	ContractNo string        `json:"contract_no,omitempty"`
-	Parts      []Part        `json:"parts,omitempty"`
+	// ProviderCode is the winner's unified social credit code, where the opening has not recorded it.
+	ProviderCode string `json:"provider_code,omitempty"`
+	Parts        []Part `json:"parts,omitempty"`
 	PaymentTerms
 }
 

@@ -3,6 +3,7 @@ package purchase
 import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/graph"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -20,6 +21,8 @@ var (
 	inSeveralParts = graph.Facts(func(f Facts) bool { return len(f.Parts) > 1 })
 	asRenewal      = graph.Facts(func(f Facts) bool { return f.Renewal })
 	mayBeRenewed   = graph.Facts(func(f Facts) bool { return !f.RenewsAfter.IsZero() })
+	filedByHand    = graph.Facts(func(f Facts) bool { return UnderProcurementLaw(f.Channel) && !purchasing.EntersOnce(f.Version) })
+	reportsApart   = graph.Facts(func(f Facts) bool { return !purchasing.EntersOnce(f.Version) })
 	wasTerminated  = graph.Facts(func(f Facts) bool { return !f.TerminatedOn.IsZero() })
 )
 
@@ -59,7 +62,7 @@ var flowchart = graph.New(
 	graph.Together(
 		graph.Step(Contract),
 		graph.Step(Winner).When("收了保证金的", withDeposit),
-		graph.Step(Copy).When("依法采购的", underLaw),
+		graph.Step(Copy).When("依法采购的", filedByHand),
 		graph.Wait(WaitBegin, "等服务开始").Maybe()),
 	graph.Optional(Losers).Only(withDeposit),
 
@@ -73,7 +76,7 @@ var flowchart = graph.New(
 	graph.Optional(TerminationNotice, TerminationFiling, FinalAccount).Only(wasTerminated),
 	graph.Background(WaitRenewal),
 
-	graph.Step(Performance),
+	graph.Step(Performance).Only(reportsApart).Maybe(),
 	graph.Step(Archive),
 	graph.End(procedure.Revoked),
 )

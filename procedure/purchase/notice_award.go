@@ -167,7 +167,7 @@ func (n *notice) writeAcceptance() {
 	}
 	n.Item("验收日期", day)
 	n.Section("验收组成员（应当邀请服务对象参与）", blocks.Names(b.Group), blocks.Text(users))
-	verdicts := blocks.Join(VerdictRows(f.Checked), Field("服务对象的意见", b.Opinion))
+	verdicts := blocks.Join(VerdictRows(f.Checked), Field("服务对象的意见", b.Opinion), Field("社区的意见", strings.Join(b.Said, "；")))
 	n.facts.Verdicts = procedure.FullStop(strings.ReplaceAll(verdicts.String(), "\n", "；"))
 	n.Section("验收意见", verdicts)
 	rework := ""

@@ -3,10 +3,10 @@ package purchase
 import (
 	"cmp"
 	"fmt"
-	"math/big"
 	"slices"
 
 	"gongzhi/calendar"
+	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 )
 
@@ -19,28 +19,23 @@ type PaymentTerms struct {
 
 // contractParts returns the payment schedule: the advance, due counted from the signing day signed, and each part less its share of it.
 func (f Form) contractParts(signed calendar.Date) (parts []purchasing.ContractPart) {
-	var price int64
-	for _, p := range f.Parts {
-		price += p.Price
+	if f.Advance > 0 && len(f.Parts) > 0 {
+		parts = append(parts, AdvancePart(f.Advance, cmp.Or(signed, f.From), f.Until, f.PayWithin))
 	}
-	left := f.Advance
-	if left > 0 && price > 0 {
-		due := cmp.Or(signed, f.From).AddDays(cmp.Or(f.PayWithin, usualPayDays))
-		if due.After(f.Until) {
-			due = f.Until
-		}
-		parts = append(parts, purchasing.ContractPart{Name: "预付款", What: "预付款", Due: due, Fen: left, Advance: true})
-	}
+	shares := purchasing.Apportion(f.Advance, procedure.Map(f.Parts, func(p Part) int64 { return p.Price }))
 	for i, p := range f.Parts {
-		var share int64
-		if left > 0 && price > 0 { // of what is left, so that the last part takes the remainder
-			product := new(big.Int).Mul(big.NewInt(left), big.NewInt(p.Price))
-			share = product.Quo(product, big.NewInt(price)).Int64()
-		}
-		left, price = left-share, price-p.Price
-		parts = append(parts, purchasing.ContractPart{Name: fmt.Sprintf("第 %d 期", i+1), Due: p.Day, Fen: p.Price - share, SetOff: share})
+		parts = append(parts, purchasing.ContractPart{Name: fmt.Sprintf("第 %d 期", i+1), Due: p.Day, Fen: p.Price - shares[i], SetOff: shares[i]})
 	}
 	return parts
+}
+
+// AdvancePart returns an advance of fen that is due within some days of the signing, and on the last day of the service at the latest.
+func AdvancePart(fen int64, signed, until calendar.Date, days int) purchasing.ContractPart {
+	due := signed.AddDays(cmp.Or(days, usualPayDays))
+	if due.After(until) {
+		due = until
+	}
+	return purchasing.ContractPart{Name: "预付款", What: "预付款", Due: due, Fen: fen, Advance: true}
 }
 
 // usualPayDays is the period of an advance where the signing states none (保障中小企业款项支付条例第九条).

@@ -173,7 +173,7 @@ func Procedure() procedure.Procedure {
 		Duration: "公开意向满 30 日才能采购；磋商文件发出后至少 10 日、招标文件至少 20 日；通知书发出后 30 日内签约",
 		Prepare:  []string{"服务对象、内容和标准", "预算项目和金额", "打算什么时候开始采购"},
 		Decides:  []string{"区财政局核对预算", "法律顾问和采购审查小组审查", "评审小组评审，街道负责人确定供应商"},
-		Prefix:   "CG", Pack: PackID, Initiator: procedure.StreetOffice, Pauses: procedure.PurchaseOffice,
+		Prefix:   "CG", Pack: PackID, Initiator: procedure.StreetOffice, Pauses: procedure.PurchaseOffice, Readers: procedure.FinanceRoles(),
 		Start: "购买一项服务",
 		Ends:  map[procedure.CaseState]string{procedure.Revoked: "合同解除"},
 		Withdrawal: procedure.Withdrawal{Sealed: Result, SealedToo: Signed, SealedExecuting: true,
@@ -185,7 +185,8 @@ func Procedure() procedure.Procedure {
 		Stages: []procedure.Stage{Voices, Need, Funding, Counsel, Review, Publicity, General, Focused,
 			Invitation, Objections, Change, Opening, Evaluation, FinalCall, Award, Notice, Again, Losers, Retry, RenewalTerms, RenewalFunding, Signature,
 			Contract, Winner, Copy, Opinion, Acceptance, Rectify, Payment, Appraisal, Correction, ContractChange, Termination, TerminationNotice, TerminationFiling, FinalAccount, Performance, Archive},
-		Graph: flowchart, Segments: flowchart.PhaseNames(),
+		Second: &procedure.SecondSteps{Stages: []procedure.Stage{ReportAndArchive()}},
+		Graph:  flowchart, Segments: flowchart.PhaseNames(),
 		FieldRules: procedure.FieldRules{Early: scoringFields, Fixed: []string{"version"},
 			Computed: []string{"origin", "final_round", "final_record", "booked", "pay_by", "corrected", "corrected_results", "served", "ranking"}}, // the earlier the scoring rules are known, the better
 		Schema: schema, UI: ui,

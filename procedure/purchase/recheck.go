@@ -58,7 +58,7 @@ func RecheckTotal(ctx context.Context, r purchasing.Reads, filed procedure.Filed
 	if err != nil {
 		return nil, err
 	}
-	all := addUp(others)
+	all := addUp(purchasing.CountedWith(own.Channel, others))
 	if len(all.With) == 0 {
 		return nil, nil
 	}

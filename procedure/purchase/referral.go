@@ -30,6 +30,7 @@ func Refer(kind procedure.Kind, label string, values map[string]any) *procedure.
 func referToSmall(f Form, c Context) []procedure.Finding {
 	k := checker{Context: c, form: f}
 	k.form.Item = cmp.Or(strings.TrimSpace(f.Item), "未填") // the sum alone is enough for the advice
+	k.form.Channel = rules.BelowLimit
 	choice, err := k.allowedChannels()
 	if err != nil || f.Origin != nil || !slices.Contains(choice.Open, rules.BelowLimit) {
 		return nil

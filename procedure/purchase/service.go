@@ -1,6 +1,7 @@
 package purchase
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -16,13 +17,13 @@ func (i intake) Purchases(ctx context.Context, who procedure.Filer) ([]rules.Bou
 	return all, err
 }
 
-// Heard returns one line for each community's opinion on the part of the contract that is being accepted.
-func (i intake) Heard(ctx context.Context, number string) (said []string, err error) {
-	s, err := procedure.ReadState(ctx, i, number, Fold)
-	for _, a := range s.Opinions {
-		said = append(said, a.Holder.UnitName+"："+joinNonEmpty("，", a.Label, a.Note))
+// Heard returns the communities' opinions on the part of the contract to which m belongs.
+func (i intake) Heard(ctx context.Context, number string, m purchasing.BookedMilestone) ([]purchasing.Opinion, error) {
+	r, err := Read(ctx, i, number)
+	if err != nil || r == nil {
+		return nil, err
 	}
-	return said, err
+	return r.State.Opinions[r.Form.partOf(m)], nil
 }
 
 // milestonesOfPart returns the ledger's milestones that are due within a part of the contract, from 1.
@@ -64,7 +65,7 @@ func CollectVerdicts(milestones []purchasing.BookedMilestone) (all []Checked) {
 // and returns nil for a stage that does not depend on the ledger.
 func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.Settlement, error) {
 	ending := slices.Contains([]string{Termination.Name, TerminationNotice.Name, FinalAccount.Name}, stage)
-	if !ending && !slices.Contains([]string{Acceptance.Name, Payment.Name, Correction.Name, ContractChange.Name, Archive.Name}, stage) {
+	if !ending && !slices.Contains([]string{Acceptance.Name, Rectify.Name, Payment.Name, Correction.Name, ContractChange.Name, Archive.Name}, stage) {
 		return nil, nil
 	}
 	book, err := i.ContractBook(ctx, number)
@@ -77,6 +78,9 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 	}
 	if stage == ContractChange.Name {
 		return settleChange(book, r.State), nil
+	}
+	if stage == Rectify.Name {
+		return r.Form.settleRework(r.State, book), nil
 	}
 	if book == nil {
 		return purchasing.BlockStage("", "purchase.unregistered", "合同还没有登记。验收、支付和解除登记在合同里，这里直接读取。"), nil
@@ -96,19 +100,20 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 	case ending && book.Termination == "":
 		return purchasing.BlockStage("到合同里登记解除", "purchase.unterminated", "请先在合同里点「解除合同」，登记事由、日期和结算，结果自动带到这里。"), nil
 	case stage == FinalAccount.Name && (book.Owed > 0 || book.Back > 0):
-		return purchasing.BlockStage("到合同里结清", "purchase.unpaid", "款项还没有结清：%s。", strings.Join(book.Left, "；")), nil
+		return purchasing.BlockStage("到合同里结清", "purchase.unpaid", "款项还没有结清：%s。%s", strings.Join(book.Left, "；"), book.AdviceOnDebt()), nil
 	case stage == FinalAccount.Name:
 		says := "合同台账里没有应付的款项。"
-		if *book.Spent > 0 {
+		if *book.Spent > 0 && !book.WrittenOff {
 			says = "结算的 " + rules.Yuan(*book.Spent) + " 元已经结清。"
 		}
-		return &purchasing.Settlement{Says: says + strings.Join(book.Returns, "")}, nil
+		return &purchasing.Settlement{Says: says + strings.Join(book.Returns, ""), Answer: procedure.Submit,
+			Closes: purchasing.EntersOnce(r.Form.Version)}, nil
 	case stage == TerminationNotice.Name && len(CollectVerdicts(book.Milestones)) > 0: // the termination has ended the tasks that publish them
 		return &purchasing.Settlement{Says: oneLine(book.Termination + "验收结果：" + verdictText(CollectVerdicts(book.Milestones)) + "。")}, nil
 	case ending:
 		return &purchasing.Settlement{Says: book.Termination}, nil
 	case stage == Archive.Name && len(book.Left) > 0:
-		return purchasing.BlockStage("", "purchase.unsettled", "合同还有没办完的事，不能归档：%s。", strings.Join(book.Left, "；")), nil
+		return purchasing.BlockStage("", "purchase.unsettled", "合同还有没办完的事，不能归档：%s。%s", strings.Join(book.Left, "；"), book.AdviceOnDebt()), nil
 	case stage == Archive.Name:
 		return &purchasing.Settlement{}, nil
 	}
@@ -118,7 +123,7 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 // settlePart returns a refusal until the ledger has the acceptance or payment that stage records for the contract's current part.
 // Otherwise it returns the text of the payments, which is empty for an acceptance.
 func (f Form) settlePart(state State, stage string, book *purchasing.ContractBook) *purchasing.Settlement {
-	owed, s := int64(0), &purchasing.Settlement{}
+	owed, s := int64(0), &purchasing.Settlement{Answer: procedure.Submit, Closes: purchasing.EntersOnce(f.Version)}
 	for _, m := range f.milestonesOfPart(book, state.Paid+1) {
 		bad := slices.ContainsFunc(m.Items, func(item purchasing.AcceptedItem) bool { return !item.Passed })
 		switch {
@@ -136,5 +141,21 @@ func (f Form) settlePart(state State, stage string, book *purchasing.ContractBoo
 	if owed > 0 {
 		return purchasing.BlockStage("到合同里登记支付", "purchase.unpaid", "第 %d 期已经验收的 %s 元还没有支付：请先在合同里登记支付。", state.Paid+1, rules.Yuan(owed))
 	}
+	if stage == Payment.Name {
+		s.Answer, s.Says = procedure.Paid, cmp.Or(s.Says, "按验收结果，本期没有应付的款项。")
+	}
+	return s
+}
+
+// settleRework returns a Settlement that closes the stage Rectify once the ledger has a new acceptance, and otherwise nil.
+func (f Form) settleRework(state State, book *purchasing.ContractBook) *purchasing.Settlement {
+	if book == nil {
+		return nil
+	}
+	s := f.settlePart(state, Acceptance.Name, book)
+	if !s.Closes {
+		return nil
+	}
+	s.Says = "整改以后已经再次验收。"
 	return s
 }

@@ -8,7 +8,7 @@ import (
 
 // The stages in which the service is given. Each part of the contract goes through the first four.
 var (
-	Opinion = procedure.Stage{Name: "opinion", Title: "服务对象意见", Segment: "履约", Does: "听取服务对象的意见，评价服务", Seat: communityDirectors, Sign: procedure.Collect,
+	Opinion = procedure.Stage{Name: "opinion", Title: "服务对象意见", Segment: "履约", Does: "听取服务对象的意见，评价服务；意见照原话随验收结果公布", Seat: communityDirectors, Sign: procedure.Collect,
 		Basis:  newBasis(lawNeed+"第二十四条、"+lawDetail+"第四十五条：公共服务的验收邀请服务对象参与；期限为本平台设定的 5 个工作日", "D"),
 		Within: Workdays("served"), RemindDays: 1, EscalateTo: buyer, Silence: procedure.Noted,
 		Options: []procedure.Option{
@@ -28,13 +28,25 @@ var (
 	Payment = procedure.Stage{Name: "payment", Title: "支付", Segment: "履约", Does: "按合同支付本期款项", Seat: buyer, EscalateTo: head,
 		Basis:  newBasis("保障中小企业款项支付条例（2025年修订）第九条、第十条：合同约定验收后付款的，自验收合格之日起 30 日内", "T"),
 		Within: newSpan("payment", calendar.Day), RemindDays: 5,
-		Options: []procedure.Option{{Answer: procedure.Paid, Label: "已支付，上传凭证", Said: "已支付", Effect: procedure.Forward, Attachment: true}}}
+		Options: []procedure.Option{{Answer: procedure.Paid, Label: "已支付", Said: "已支付", Effect: procedure.Forward}}}
 	Performance = procedure.Stage{Name: "performance", Title: "绩效评价", Segment: "归档", Does: "评价这次购买服务的绩效", Seat: buyer, EscalateTo: head,
 		Basis: newBasis("本平台设定：全部验收后 20 个工作日内；结果作为以后年度预算和选择供应商的依据", "D"), Within: Workdays("performance"), RemindDays: 3,
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "提交绩效报告", Said: "已评价", Effect: procedure.Forward, Opinion: true, Then: []string{"archive"}}}}
 	Archive = procedure.Stage{Name: "archive", Title: "归档", Segment: "归档", Does: "整理采购文件并归档，至少保存 15 年", Seat: buyer, EscalateTo: head,
 		Basis: newBasis(lawBuy+"第四十二条；期限为本平台设定的 10 个工作日", "D"), Within: Workdays("archiving"), RemindDays: 2, Options: submitOptions("已归档", "已归档")}
 )
+
+// ReportAndArchive returns the last stage of version 2, which takes the place of Performance and Archive.
+func ReportAndArchive() procedure.Stage {
+	s := Archive
+	s.Title, s.Does = "绩效评价和归档", "评价这次购买服务的绩效，整理采购文件并归档，至少保存 15 年"
+	s.Basis, s.Within = newBasis(lawBuy+"第四十二条；绩效评价和期限为本平台设定：全部验收后 20 个工作日内", "D"), Performance.Within
+	s.Options = []procedure.Option{{Answer: procedure.Submit, Label: "提交绩效评价，归档", Said: "已评价、归档", Effect: procedure.Forward, Opinion: true}}
+	return s
+}
+
+// FiledWith is the seat that gets a signed contract for its records (备案). In version 2 the contract's notice sends it a copy.
+func FiledWith() procedure.Seat { return finance }
 
 // The waits between the signing and the end of the service.
 const (
@@ -61,5 +73,5 @@ var (
 		Basis: newBasis("本平台设定：参照"+lawBuy+"第四十七条，7 个工作日内报财政部门", "D"), Within: Workdays("contract_filing"), RemindDays: 2, Options: submitOptions("已报财政部门", "已报告")}
 	FinalAccount = procedure.Stage{Name: "final_account", Title: "解除后结清", Segment: "履约", Does: "付清已验收的款项，收回多付的预付款", Seat: buyer, EscalateTo: head,
 		Basis: newBasis("民法典第五百六十六条；期限为本平台设定的 30 日", "D"), Within: newSpan("payment", calendar.Day), RemindDays: 5,
-		Options: []procedure.Option{{Answer: procedure.Submit, Label: "款项已结清", Said: "已结清", Effect: procedure.Forward, Then: []string{Performance.Name}}}}
+		Options: []procedure.Option{{Answer: procedure.Submit, Label: "款项已结清", Said: "已结清", Effect: procedure.Forward}}}
 )

@@ -54,11 +54,11 @@ type State struct {
 
 	Serving bool // the service has begun
 	Paid    int  // how many parts of the contract are paid
-	// Of the part that is not paid yet: what the communities have said, when it was accepted last (zero: never), and whether its payment
-	// is asked for.
-	Opinions []procedure.TaskAnswer
-	Checked  time.Time
-	Paying   bool
+	// Opinions are what the communities have said, by the number of the part, from 1.
+	Opinions map[int][]purchasing.Opinion
+	// Of the part that is not paid yet: when it was accepted last (zero: never), and whether its payment is asked for.
+	Checked time.Time
+	Paying  bool
 }
 
 // Round is one attempt to award the purchase.
@@ -189,7 +189,7 @@ func candidateOf(t procedure.Opened) int {
 // Fold computes the state of a purchase from its events. The writer of a notice passes only some types of events (procedure.Writer): what
 // follows from tasks, waits, clocks and the entries of stages is then missing.
 func Fold(events []procedure.Event) (State, error) {
-	s := State{Days: map[string]calendar.Date{}, Rounds: make([]Round, 1)}
+	s := State{Days: map[string]calendar.Date{}, Rounds: make([]Round, 1), Opinions: map[int][]purchasing.Opinion{}}
 	err := s.History.Fold(events, s.apply)
 	if err != nil {
 		return s, err
@@ -363,7 +363,7 @@ func (s *State) leaveStage(m procedure.Moment, left procedure.Left) {
 		s.Checked = m.At
 	case Payment.Name:
 		s.Paid++
-		s.Opinions, s.Checked, s.Paying = nil, time.Time{}, false
+		s.Checked, s.Paying = time.Time{}, false
 	}
 }
 
@@ -374,8 +374,8 @@ func (s *State) addAnswer(a procedure.TaskAnswer) error {
 		s.isInviting = true
 	case a.Stage == Notice.Name:
 		s.StaleAwardee = a.Amends == nil
-	case a.Stage == Opinion.Name:
-		s.Opinions = append(s.Opinions, a)
+	case a.Stage == Opinion.Name && purchasing.IsRating(a.Answer):
+		s.Opinions[s.Paid+1] = append(s.Opinions[s.Paid+1], purchasing.OpinionOf(a))
 	case a.Stage == FinalCall.Name && a.Amends != nil && a.Answer == procedure.Submit && len(s.Tenders) > 0:
 		f, err := Parse(a.Form)
 		if err != nil {

@@ -22,12 +22,14 @@ type ledger struct {
 	rare                  scenario // see drawContractScenario
 
 	view                  contractView
+	fromSigning           bool // the signing has registered it, with the whole budget of the purchase
 	acceptances, payments []movement
 	lastVerdicts          []Object
 	heard                 int
-	added, returned       int64
+	added, cut            int64 // by a supplement, and by an agreed reduction
+	returned, writtenOff  int64
 	terminated            bool
-	earned                int64  // of the advance, on termination
+	earned                int64  // what a termination has stated beyond the accepted value, or below it
 	spent                 *int64 // of a grant, once it is settled
 	reversals
 }
@@ -37,7 +39,8 @@ type movement struct {
 	milestone int
 	day       calendar.Date
 	fen       int64
-	seq       int // of its entry
+	gross     int64 // of an acceptance: its value before the advance is set off
+	seq       int   // of its entry
 	voucher   string
 }
 
@@ -65,6 +68,10 @@ type contractView struct {
 	}
 	Back                 int64
 	Finished, Unrecorded bool
+	Void                 bool
+	EarnedOpen           bool `json:"earned_open"`
+	FollowsCase          bool `json:"follows_case"`
+	ClosesTasks          bool `json:"closes_tasks"`
 }
 
 type stageView struct {
@@ -75,6 +82,7 @@ type stageView struct {
 	Items          []struct {
 		Verdict string
 		Fen     int64
+		SetOff  int64 `json:"set_off"`
 	}
 }
 
@@ -109,6 +117,9 @@ func (w *World) contractWithoutCase(street string) {
 	l.confirm(by)
 	l.settle()
 	for due := today.AddDays(-30); l.open(); due = l.until {
+		if w.Upset(30) {
+			l.reduce()
+		}
 		l.accept(due)
 		l.correct()
 		if w.Upset(30) {
@@ -160,6 +171,7 @@ func (l *ledger) complete(terms Object) Object {
 // register begins the book from what the case knows, unless it is there. The first attempt may differ from the case.
 func (l *ledger) register() {
 	w := l.w
+	l.followSigning()
 	for attempt := 0; l.view.ID == ""; attempt++ {
 		var awaited []struct {
 			Case  string
@@ -245,7 +257,6 @@ func (l *ledger) accept(due calendar.Date) {
 	l.reaccept()
 	for i, s := range l.view.Stages {
 		var verdicts []Object
-		var fen int64
 		for j, item := range s.Items {
 			if !openItem(item.Verdict) || s.Due.After(due) {
 				continue
@@ -255,10 +266,7 @@ func (l *ledger) accept(due calendar.Date) {
 			case l.faulty || w.Upset(15):
 				v["verdict"], v["why"], l.faulty = "rework", "次数不足", false
 			case w.Upset(15):
-				v["verdict"], v["why"], v["fen"] = "reduced", "少做一半", item.Fen/2
-				fen += item.Fen / 2
-			default:
-				fen += item.Fen
+				v["verdict"], v["why"], v["fen"] = "reduced", "少做了一部分", (item.Fen+item.SetOff)*int64(w.Rand.IntN(4))/4
 			}
 			verdicts = append(verdicts, v)
 		}
@@ -269,12 +277,27 @@ func (l *ledger) accept(due calendar.Date) {
 		for _, day := range l.days() {
 			if l.write("acceptance", Object{"milestone": i + 1, "day": day.String(), "items": verdicts, "asked": asked, "satisfied": asked - 2, "opinion": "总体满意",
 				"why_early": whyEarly(day, s.Due)}, day != w.Today()) {
-				l.acceptances, l.lastVerdicts, l.heard = append(l.acceptances, movement{i + 1, day, fen, l.view.Lines[0].Seq, ""}), verdicts, asked
-				l.check()
+				l.lastVerdicts, l.heard = verdicts, asked
+				l.noteAcceptance(i+1, day)
 				break
 			}
 		}
 	}
+}
+
+// noteAcceptance adds the last entry, an acceptance with l.lastVerdicts, to the tally.
+func (l *ledger) noteAcceptance(milestone int, day calendar.Date) {
+	a := movement{milestone: milestone, day: day, seq: l.view.Lines[0].Seq}
+	for _, v := range l.lastVerdicts {
+		item := l.view.Stages[milestone-1].Items[v["item"].(int)-1]
+		worth, _ := v["fen"].(int64)
+		if v["verdict"] == "passed" {
+			worth = item.Fen + item.SetOff
+		}
+		a.gross, a.fen = a.gross+worth, a.fen+max(worth-item.SetOff, 0)
+	}
+	l.acceptances = append(l.acceptances, a)
+	l.check()
 }
 
 // days are the dates that the clerk tries for an entry: sometimes a wrong one first.
@@ -312,29 +335,32 @@ func (l *ledger) settle() {
 			}
 		}
 	}
-	if back := l.view.Back; back > 0 && l.write("return", Object{"fen": back, "day": w.Today().String(), "voucher": fmt.Sprintf("T-%d", w.requests)}, false) {
-		l.returned += back
-		l.check()
-	}
+	l.recoverOverpayment()
 }
 
 func (l *ledger) pay(milestone int, fen int64, day calendar.Date, number string, doubtful bool) {
 	if l.write("payment", Object{"milestone": milestone, "fen": fen, "day": day.String(), "voucher": number}, doubtful) {
-		paid := movement{milestone, day, fen, l.view.Lines[0].Seq, number}
+		paid := movement{milestone: milestone, day: day, fen: fen, seq: l.view.Lines[0].Seq, voucher: number}
 		if !l.sharesVoucher(paid) {
 			l.checkVoucher(paid.plainVoucher())
 		}
 		l.payments = append(l.payments, paid)
 		l.check()
+		l.checkPayment()
 	}
 }
 
 // drawContractScenario draws the entries of a book that open an amendment of its case.
-func drawContractScenario(w *World) scenario { return drawScenario(w, 40, "supplement", "reversal") }
+func drawContractScenario(w *World) scenario {
+	return drawScenario(w, 40, "supplement", "reversal", "reduction")
+}
 
 // step does what happens to a contract between the tasks of its case.
 func (l *ledger) step() {
 	w, today := l.w, l.w.Today()
+	if l.view.FollowsCase {
+		l.followSigning()
+	}
 	running := l.view.ID != "" && l.open() && !today.Before(l.from) && !today.After(l.until)
 	switch {
 	case l.mayCorrect() && len(l.payments) > 0 && len(l.acceptances) > 0 && l.rare.take("reversal"):
@@ -343,6 +369,8 @@ func (l *ledger) step() {
 		l.correct()
 	case w.Upset(12):
 		l.settle()
+	case running && l.channel != "grant" && (l.rare.take("reduction") || w.Upset(5)):
+		l.reduce()
 	case running && l.channel != "grant" && l.added == 0 && (l.rare.take("supplement") || w.Upset(8)):
 		fen := l.price * int64(w.Between(5, 13)) / 100
 		milestone := Object{"name": "追加", "due": l.until.String(), "items": []Object{{"name": "追加的服务", "fen": fen}}}
@@ -352,8 +380,10 @@ func (l *ledger) step() {
 				l.review(l.view.Lines[0].Seq)
 			}
 			l.check()
-			if fen > l.addedFunds && today.Year == l.signed.Year {
-				l.addBudget(fen - l.addedFunds)
+			if l.fromSigning {
+				l.addBudget(l.price + fen - l.cut - l.budget)
+			} else if today.Year == l.signed.Year {
+				l.addBudget(fen - l.cut - l.addedFunds)
 			}
 		}
 	}
@@ -366,13 +396,11 @@ func (l *ledger) terminate(ground string) {
 	if !l.open() {
 		return
 	}
-	entry, earned := Object{"ground": ground, "day": l.w.Today().String(), "why": "来函说明不能继续履行"}, int64(0)
-	if s := l.view.Stages[0]; s.Advance && sum(l.acceptances) > 0 && l.w.Chance(50) {
-		earned = s.Items[0].Fen / 3
+	earned, beyond := l.view.Earned, int64(0)
+	if l.view.EarnedOpen && earned > 0 && l.w.Chance(50) {
+		beyond = -earned / 3
 	}
-	if earned = max(earned, l.view.Earned); earned > 0 {
-		entry["earned"] = earned
-	}
+	entry := Object{"ground": ground, "day": l.w.Today().String(), "why": "来函说明不能继续履行", "earned": earned + beyond}
 	if ground != "annulled" && l.number == "" && l.w.Upset(30) {
 		l.mistake("termination", entry)
 	}
@@ -380,7 +408,7 @@ func (l *ledger) terminate(ground string) {
 		l.w.Failf("contract.cannot-end", l.number, "the contract cannot be ended on the ground %s", ground)
 		return
 	}
-	l.terminated, l.earned = true, earned
+	l.terminated, l.earned = true, beyond
 	l.check()
 	if l.open() {
 		l.w.Failf("contract.runs-on", l.number, "items are open after the termination")
@@ -389,8 +417,11 @@ func (l *ledger) terminate(ground string) {
 
 // annul closes the book of a contract that a remedy has cancelled.
 func (l *ledger) annul() {
+	if l.view.FollowsCase { // the case may have voided it
+		l.refresh()
+	}
 	switch {
-	case l.view.ID == "":
+	case l.view.ID == "" || l.view.Void:
 	case len(l.payments) == 0:
 		l.write("void", Object{"why": "合同已被撤销"}, false)
 	default:

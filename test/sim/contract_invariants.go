@@ -37,9 +37,11 @@ func (l *ledger) worth() int64 {
 	case l.spent != nil:
 		return *l.spent
 	case l.terminated:
-		return sum(l.acceptances) + l.earned
+		return l.acceptedGross() + l.earned
+	case l.channel == "grant":
+		return l.acceptedGross() + l.advances()
 	}
-	return sum(l.acceptances) + l.advances()
+	return l.acceptedGross()
 }
 
 // checkTerms: the registered contract is the one that the case has led to (政府采购法 art. 46).
@@ -50,6 +52,9 @@ func (l *ledger) checkTerms() {
 		t.Term.From != l.from || t.Term.Until != l.until || t.Signed.After(l.signed) || !slices.Equal(sorted(t.Communities), sorted(l.communities)) {
 		l.w.Failf("contract.differs", l.number, "registered %+v", t)
 	}
+	if l.channel != "grant" && l.sumShares() != l.advances() {
+		l.w.Failf("contract.shares", l.number, "the items bear %d of an advance of %d", l.sumShares(), l.advances())
+	}
 	l.signed = t.Signed
 }
 
@@ -58,7 +63,7 @@ func (l *ledger) checkTerms() {
 func (l *ledger) check() {
 	fail := func(rule, format string, args ...any) { l.w.Failf(rule, l.number, format, args...) }
 	accepted, paid := sum(l.acceptances)+l.advances(), sum(l.payments)
-	if accepted > l.price+l.added || l.price > l.budget || l.added > l.price/10 {
+	if accepted > l.price+l.added || l.acceptedGross() > l.price+l.added-l.cut || l.price > l.budget || l.added > l.price/10 {
 		fail("contract.above", "accepted %d, price %d, added %d, budget %d", accepted, l.price, l.added, l.budget)
 	}
 	if paid > max(accepted, l.worth()) {
@@ -126,17 +131,17 @@ func (l *ledger) checkVoucher(v voucher) {
 
 // owes tells whether a milestone that was due by a day is not accepted and paid in full.
 func (l *ledger) owes(due calendar.Date) bool {
-	for i, s := range l.view.Stages {
-		if !s.Advance && !l.terminated && !s.Due.After(due) && (s.Items[0].Verdict == "" || sumBy(l.payments, i+1, l.w.Today()) < sumBy(l.acceptances, i+1, l.w.Today())) {
+	for _, s := range l.view.Stages {
+		if !s.Advance && !l.terminated && !s.Due.After(due) && (s.Items[0].Verdict == "" || s.Paid < s.Accepted) {
 			return true
 		}
 	}
 	return false
 }
 
-// checkClosed: in the end the provider has exactly what its work is worth, and nothing is left to do.
+// checkClosed: in the end the provider has exactly what its work is worth and what was written off, and nothing is left to do.
 func (l *ledger) checkClosed() {
-	if kept := sum(l.payments) - l.returned; kept != l.worth() || !l.view.Finished {
+	if kept := sum(l.payments) - l.returned; kept != l.worth()+l.writtenOff || !l.view.Finished {
 		l.w.Failf("contract.unsettled", l.number, "the provider keeps %d for work worth %d; finished: %t", kept, l.worth(), l.view.Finished)
 	}
 }

@@ -21,9 +21,9 @@ func (l *ledger) undo(seq int, doubtful bool) bool {
 	return l.write("undo", Object{"seq": seq, "why": "登记有误"}, doubtful)
 }
 
-// mayCorrect tells whether the contract runs, with no reversed acceptance that is still to be made again.
+// mayCorrect tells whether the contract runs, with no reversed acceptance that is still to be made again, and no repayment.
 func (l *ledger) mayCorrect() bool {
-	return l.view.ID != "" && !l.terminated && l.spent == nil && l.reopened == 0 && !l.w.Today().Before(l.from)
+	return l.view.ID != "" && !l.terminated && l.spent == nil && l.reopened == 0 && l.returned+l.writtenOff == 0 && !l.w.Today().Before(l.from)
 }
 
 // correct makes or finds a mistake, and reverses it.
@@ -35,7 +35,9 @@ func (l *ledger) correct() {
 	place := 1 + slices.IndexFunc(l.view.Stages, func(s stageView) bool { return openItem(s.Items[0].Verdict) })
 	switch w.Rand.IntN(8) {
 	case 0:
-		l.addBudget(int64(w.Between(1, 150)) * l.budget / 1000)
+		if !l.fromSigning {
+			l.addBudget(int64(w.Between(1, 150)) * l.budget / 1000)
+		}
 	case 1:
 		if place > 0 {
 			l.mistake("work", Object{"milestone": place, "community": l.communities[0], "day": today.String(), "people": 12, "text": "上门"})
@@ -99,25 +101,22 @@ func (l *ledger) reaccept() {
 		return
 	}
 	a := movement{milestone: l.reopened, day: l.w.Today()}
-	for _, v := range l.lastVerdicts {
-		if v["verdict"] == "passed" {
-			a.fen += l.view.Stages[a.milestone-1].Items[v["item"].(int)-1].Fen
-		} else if v["verdict"] == "reduced" {
-			a.fen += v["fen"].(int64)
-		}
-	}
 	l.reopened, l.heard = 0, l.heard+1
 	l.write("acceptance", Object{"milestone": a.milestone, "day": a.day.String(), "items": l.lastVerdicts, "asked": l.heard, "satisfied": l.heard - 2,
 		"opinion": "总体满意", "why_early": whyEarly(a.day, l.view.Stages[a.milestone-1].Due), "group": []string{"示例-甲", "示例-乙"}}, false)
-	a.seq = l.view.Lines[0].Seq
-	l.acceptances = append(l.acceptances, a)
-	l.check()
+	l.noteAcceptance(a.milestone, a.day)
 }
 
 // addBudget adds to the first year's budget, which began at the price. It stays within a bound, and counts only after a second person's review.
 func (l *ledger) addBudget(fen int64) {
+	if fen <= 0 {
+		return
+	}
 	w, before := l.w, l.view.Accounts
-	beyond := l.price+l.addedFunds+fen > max(l.budget, l.price+l.added)
+	beyond := l.price+l.addedFunds+fen > max(l.budget, l.price+l.added-l.cut)
+	if l.fromSigning {
+		beyond = l.budget+fen > l.price+l.added-l.cut
+	}
 	by, path := l.clerk(), "/contracts/"+l.view.ID+"/entries" // one clerk throughout: a colleague may review
 	r := by.Post(path, Object{"fund": Object{"year": l.signed.Year, "fen": fen, "basis": fmt.Sprintf("财预〔%d〕%d号", l.signed.Year, w.requests)}})
 	if beyond && !r.OK() {
@@ -222,7 +221,7 @@ func (l *ledger) checkOpenData(c *Case) {
 			}
 			kept += fen
 		}
-		if kept != l.worth() || r.Contracts[i].Status != "terminated" {
+		if kept != l.worth()+l.writtenOff || r.Contracts[i].Status != "terminated" {
 			c.Failf("ocds.untrue", "the provider keeps %d, and open data says %d, %s", l.worth(), kept, r.Contracts[i].Status)
 		}
 		return

@@ -7,8 +7,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/platform/urlpath"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/platform/urlpath"
 	"gongzhi/procedure"
 )
 

@@ -29,6 +29,9 @@ func fileGrant(w *World) {
 		"expected": w.Between(1, 3), "conditions": "依法登记。", "from": from.String(), "until": from.AddDays(w.Between(90, 360)).String(),
 		"criteria": []Object{{"name": "切合需求", "most": 60}, {"name": "方案可行", "most": 40}},
 	}
+	if w.Chance(70) {
+		form["version"] = 2
+	}
 	w.fillOptional(form, Object{"contact": sampleContact, "social": false})
 	_, r := w.File(w.Actor(street, procedure.StreetOffice), "grant", form)
 	r.Must()

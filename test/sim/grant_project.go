@@ -68,8 +68,12 @@ func (p *projectRun) answer(t *Turn) {
 	case "second":
 		p.acceptSecond(t.Task.Day)
 		p.book.settle()
+		p.book.hasClosed(t)
 	case "first", "rest", "refund", "closing":
 		p.book.settle()
+		if !p.book.hasClosed(t) && t.Task.Stage == "refund" {
+			t.Answer = map[bool]procedure.Answer{false: procedure.Received, true: "written_off"}[p.book.writtenOff > 0]
+		}
 	case "termination":
 		t.Skip, t.Answer = false, procedure.Abandon
 		if p.quit {
@@ -86,6 +90,9 @@ func (p *projectRun) answer(t *Turn) {
 	case "acceptance":
 		p.book.faulty = p.heard == 0 && w.Chance(35)
 		p.book.accept(p.form.Until)
+		if p.book.hasClosed(t) {
+			return
+		}
 		t.takeProposed("checked")
 		t.Form["heard"], t.Form["satisfied"] = p.book.heard, p.book.heard-2
 		if w.Upset(15) {
@@ -172,6 +179,9 @@ func (p *projectRun) check() {
 			if p.book.returned > 0 {
 				must = append(must, "已经退回")
 			}
+			if p.book.writtenOff > 0 {
+				must = append(must, "核销或者转追偿")
+			}
 			if p.heard > 0 {
 				must = append(must, fmt.Sprintf("听取 %d 名", p.heard))
 			}
@@ -233,6 +243,9 @@ func (p *projectRun) checkEnd() {
 	want := "支出 " + yuan(*p.book.spent) + " 元"
 	if p.book.returned > 0 {
 		want += "，退回结余 " + yuan(p.book.returned) + " 元"
+	}
+	if p.book.writtenOff > 0 {
+		want += "，结余 " + yuan(p.book.writtenOff) + " 元里收不回的已经核销或者转追偿"
 	}
 	if !strings.HasSuffix(c.Result, want) || c.State == procedure.Completed && p.heard == 0 {
 		p.Failf("project.result-untrue", "the book has %q, the result is %q", want, c.Result)

@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"slices"
 	"strings"
+	"time"
 
 	"gongzhi/internal/cases"
 	"gongzhi/procedure"
@@ -150,9 +151,11 @@ func (c *Case) checkSigned(p *preparation, action string) {
 	c.W.coverage.reach(action)
 	c.W.Observe()
 	var a procedure.Actor
+	var at time.Time
 	for _, e := range c.Events {
-		if e.Actor.User == p.signer.User && e.Command != "" {
-			a = e.Actor
+		follows := a.Preparer == p.clerk.User && e.At.Equal(at) // such as an answer that the contract's book gives in the signer's name
+		if e.Actor.User == p.signer.User && e.Command != "" && !follows {
+			a, at = e.Actor, e.At
 		}
 	}
 	if a.Preparer != p.clerk.User || !strings.Contains(a.PreparerName, p.clerk.Name) || !strings.Contains(a.Name, p.signer.Name) {

@@ -224,12 +224,18 @@ func (p *purchaseRun) answer(t *Turn) {
 		p.sign(t)
 	case "accepted":
 		p.book.accept(p.form.Parts[p.paidParts].Day)
+		if p.book.hasClosed(t) {
+			return
+		}
 		t.takeProposed("checked")
 		if w.Upset(8) {
 			t.Form["checked"], t.Doubtful = []Object{{"item": "全部服务", "passed": true}}, true
 		}
 	case "payment", "final_account":
 		p.book.settle()
+		if p.book.hasClosed(t) {
+			return
+		}
 	case "termination":
 		t.Skip, t.Answer = false, procedure.Abandon
 		if p.book != nil && p.book.terminated {
@@ -376,6 +382,10 @@ func (p *purchaseRun) sign(t *Turn) {
 	for i, left := 1, p.winner.typed; i <= n; i++ {
 		price := left / int64(n-i+1)
 		parts, left = append(parts, Object{"day": from.AddDays(from.DaysUntil(until) * i / n).String(), "price": price}), left-price
+	}
+	delete(t.Form, "provider_code")
+	if p.hasField("provider_code") && w.Chance(70) {
+		t.Form["provider_code"] = p.winner.code
 	}
 	delete(t.Form, "advance")
 	if p.hasField("advance") && w.Chance(25) {

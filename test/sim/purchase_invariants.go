@@ -151,7 +151,7 @@ func (p *purchaseRun) posted(what string, e cases.EventView) {
 	case "accepted":
 		must = p.book.verdictWords(p.form.Parts[p.paidParts].Day)
 	case "contract_change":
-		must = []string{yuan(p.book.added)}
+		must = []string{yuan(max(p.book.added, p.book.cut))}
 	case "terminated":
 		must = []string{p.book.provider.name}
 		if p.book.worth() > 0 { // without accepted work there is no settlement to state
@@ -296,7 +296,7 @@ func (w *World) checkSplit(number string, b bought) {
 	all, _ := w.Memory["bought"].([]bought)
 	sum := b.budget
 	for _, o := range all {
-		if o.street == b.street && o.year == b.year && o.channel != "tender" && strings.ReplaceAll(o.item, " ", "") == strings.ReplaceAll(b.item, " ", "") {
+		if o.street == b.street && o.year == b.year && o.channel == "below_limit" && strings.ReplaceAll(o.item, " ", "") == strings.ReplaceAll(b.item, " ", "") {
 			sum += o.budget
 		}
 	}

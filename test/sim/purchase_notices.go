@@ -58,10 +58,10 @@ func (p *purchaseRun) placeNotice() {
 	}
 }
 
-// announceChange publishes a supplement, once.
+// announceChange publishes a supplement or a reduction, once.
 func (p *purchaseRun) announceChange(t *Turn) {
 	t.Skip, t.Answer = false, procedure.Abandon
-	if slices.ContainsFunc(p.Notices, func(n cases.NoticeView) bool { return n.What == "contract_change" }) || p.book == nil || p.book.added == 0 {
+	if slices.ContainsFunc(p.Notices, func(n cases.NoticeView) bool { return n.What == "contract_change" }) || p.book == nil || p.book.added+p.book.cut == 0 {
 		return
 	}
 	t.Answer = procedure.Publish

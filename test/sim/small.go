@@ -19,6 +19,7 @@ func smallPurchaseModel() Model {
 
 // smallForm is what the model reads of the form.
 type smallForm struct {
+	Version                 int
 	Item, Supplier, Voucher string
 	Amount, Final           int64
 	Quotes                  []struct{ Price int64 }
@@ -48,6 +49,9 @@ func fileSmallPurchases(w *World) {
 		form := Object{"title": "社区活动", "item": w.usualItem(), "budget_line": "社区工作经费", "communities": w.someCommunities(street)}
 		if w.Chance(40) { // the sums of the usual items soon need a contract
 			form["item"] = Pick(w, purchaseItems)
+		}
+		if w.Chance(70) {
+			form["version"] = 2
 		}
 		w.fillOptional(form, Object{"need": "重阳节活动用"})
 		doubtful := w.planSmallPurchase(form)
@@ -131,6 +135,7 @@ func (p *smallRun) answer(t *Turn) {
 		t.vary(w, 50)
 	case "payment":
 		t.Form["paid_on"], t.Form["voucher"] = w.Today().String(), fmt.Sprintf("P-%d", w.requests)
+		w.fillOptional(t.Form, Object{"invoice": fmt.Sprintf("F-%d", w.requests), "payee": p.current().Supplier, "account": "0012"})
 		if used, _ := w.Memory["vouchers "+p.Case.Case.Unit].([]voucher); len(used) > 0 && w.Upset(30) {
 			t.Form["voucher"], t.Doubtful = strings.ToLower(Pick(w, used).number), true
 		}
@@ -147,6 +152,15 @@ func (t *Turn) giveUpOn(code string, answer procedure.Answer) {
 func (p *smallRun) sign(t *Turn) {
 	w, f := p.W, p.current()
 	t.Form["signed_on"] = w.Today().String()
+	delete(t.Form, "provider_code")
+	delete(t.Form, "advance")
+	if p.hasField("provider_code") && w.Chance(80) {
+		t.Form["provider_code"] = p.findSupplier().code
+	}
+	if p.hasField("advance") && w.Chance(30) {
+		t.Form["advance"] = f.Amount / 2
+	}
+	w.fillOptional(t.Form, Object{"contract_no": "HT-" + p.Number})
 	switch {
 	case w.Upset(20):
 		t.Form["signed_on"], t.Doubtful = w.Today().AddDays(Pick(w, []int{-30, -1, 1})).String(), true
@@ -175,6 +189,11 @@ func (p *smallRun) accept(t *Turn) {
 	t.Doubtful = t.Doubtful || slices.ContainsFunc(t.precheck().Findings, func(f procedure.Finding) bool { return f.Code == "small.limit" })
 }
 
+func (p *smallRun) findSupplier() *supplier {
+	all, name := p.W.suppliers(), p.current().Supplier
+	return all[slices.IndexFunc(all, func(s *supplier) bool { return s.name == name })]
+}
+
 // perform keeps the contract's book until nothing is left to do in it.
 func (p *smallRun) perform(t *Turn) {
 	w, f := p.W, p.current()
@@ -182,9 +201,7 @@ func (p *smallRun) perform(t *Turn) {
 		return
 	}
 	if p.book == nil {
-		all := w.suppliers()
-		provider := all[slices.IndexFunc(all, func(s *supplier) bool { return s.name == f.Supplier })]
-		p.book = &ledger{w: w, unit: p.Case.Case.Unit, number: p.Number, channel: "below_limit", provider: provider, price: f.Amount, budget: f.Amount,
+		p.book = &ledger{w: w, unit: p.Case.Case.Unit, number: p.Number, channel: "below_limit", provider: p.findSupplier(), price: f.Amount, budget: f.Amount,
 			communities: f.Communities, signed: f.SignedOn, from: f.From, until: cmp.Or(f.Until, f.From)}
 	}
 	l := p.book
@@ -205,6 +222,7 @@ func (p *smallRun) perform(t *Turn) {
 	if !l.open() {
 		l.close()
 	}
+	l.hasClosed(t)
 	t.Answer = procedure.Paid
 	if l.terminated != w.Upset(10) {
 		t.Answer = "ended"

@@ -23,13 +23,13 @@ type smallAudit struct {
 	colleague bool
 	seen      int // events
 	form      smallForm
-	total     int64    // of the item in its year, when the sum that is up for approval was entered
+	total     int64    // what the tier follows, when the sum that is up for approval was entered
 	done      []string // the approvals and the display since then
 	approved  int64    // the sum that may be paid
 	accepted  bool
 }
 
-// required lists what must precede the purchase, or the payment of an overrun, for a year's total.
+// required lists what must precede the purchase, or the payment of an overrun, in the tier of a.total.
 func (a smallAudit) required() []string {
 	switch {
 	case a.total < secondTier && a.colleague:
@@ -42,7 +42,7 @@ func (a smallAudit) required() []string {
 	return []string{"approval", "meeting", "display"}
 }
 
-// check: nothing is bought or paid without what the tier of the year's total requires, that total stays below the purchase limit, and a
+// check: nothing is bought or paid without what its tier requires, the year's total stays below the purchase limit, and a
 // voucher is used once.
 func (p *smallRun) check() {
 	for ; p.seen < len(p.Events); p.seen++ {
@@ -100,13 +100,25 @@ func (p *smallRun) yearTotal(fen int64) int64 {
 	return fen
 }
 
+// checkLimit holds a sum, with the year's other purchases, below the limit. It returns what the tier follows: that total in version 1,
+// and the sum itself in version 2.
+func (p *smallRun) checkLimit(fen int64) int64 {
+	total := p.yearTotal(fen)
+	if total >= purchaseLimit {
+		p.Failf("small.limit", "%s of %s is bought as a small purchase", yuan(total), p.form.Item)
+	}
+	if p.form.Version >= 2 {
+		return fen
+	}
+	return total
+}
+
 func (p *smallRun) checkApplication() {
 	f := p.form
-	p.total, p.done, p.approved, p.accepted = p.yearTotal(f.Amount), nil, 0, false
+	p.total, p.done, p.approved, p.accepted = p.checkLimit(f.Amount), nil, 0, false
 	explained := func(reason string) bool { return len([]rune(reason)) > 1 }
 	switch {
-	case p.total >= purchaseLimit:
-		p.Failf("small.limit", "%s of %s is bought as a small purchase", yuan(p.total), f.Item)
+	case p.yearTotal(f.Amount) >= purchaseLimit: // it has no tier
 	case p.total >= secondTier && len(f.Quotes) < 2 && !explained(f.WhyFew):
 		p.Failf("small.quotes", "%s is applied for with %d other quotes and no reason", yuan(p.total), len(f.Quotes))
 	case slices.ContainsFunc(f.Quotes, func(q struct{ Price int64 }) bool { return q.Price < f.Amount }) && !explained(f.WhyChosen):
@@ -125,9 +137,7 @@ func (p *smallRun) checkLeft(stage, answer string) {
 		p.Failf("small.early", "signed on %s for a service from %s", f.SignedOn, f.From)
 	case stage == "acceptance":
 		if p.accepted = answer == "submit"; p.accepted && f.Final > p.approved {
-			if p.total, p.done = p.yearTotal(f.Final), nil; p.total >= purchaseLimit {
-				p.Failf("small.limit", "a final sum makes %s of %s", yuan(p.total), f.Item)
-			}
+			p.total, p.done = p.checkLimit(f.Final), nil
 		}
 	case stage == "payment" && answer == "paid":
 		(&ledger{w: p.W, unit: p.Case.Case.Unit, number: p.Number}).checkVoucher(voucher{strings.ToUpper(f.Voucher), f.PaidOn.Year})

@@ -83,7 +83,7 @@ describe("政府购买服务合同", () => {
     // What the community has written down is not asked for again.
     assert.equal(await form.getByLabel("参加验收的服务对象（人）").inputValue(), "40");
     assert.equal(await form.getByLabel("其中满意的（人）").inputValue(), "37");
-    assert.equal(await form.getByLabel("服务对象的意见").inputValue(), "槐荫社区：助浴预约太难");
+    await form.getByText("槐荫社区：助浴预约太难").waitFor();
     await both(page, "contract-acceptance");
     await form.getByRole("button", { name: "逐项验收" }).click();
     await first.getByText("待付 400,000.00 元").waitFor();

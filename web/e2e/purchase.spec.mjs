@@ -227,6 +227,11 @@ for (const size of ["wide", "phone"]) {
       });
     });
 
+    const openContract = async (page) => {
+      const { contract } = await play.ask(who.office, "GET", `/cases/${number}`);
+      await enter(page, who.office, `/contracts/${contract.id}`);
+    };
+
     it("signs once it is answered, and hands the contract to its book", async () => {
       await completes(who.head, letter, "answer", "object", undefined, "经复核，评分无误。");
       await play.ask("ops.bai", "POST", "/clock/jump", {
@@ -244,6 +249,7 @@ for (const size of ["wide", "phone"]) {
           .click();
         await page.locator("#f_parts_0_price").waitFor();
         await date(page, "#f_signed_on", paper);
+        await page.locator("#f_provider_code").fill("52510100MJ0000018W");
         await page
           .locator(".act input[type=file]")
           .setInputFiles({ name: "合同.txt", mimeType: "text/plain", buffer: Buffer.from("合同") });
@@ -254,9 +260,8 @@ for (const size of ["wide", "phone"]) {
         await page.locator(".act").waitFor({ state: "detached" });
         const { signed_on, parts } = await form(who.office, number);
         assert.deepEqual([signed_on, parts], [paper, [{ day: until, price: 40_000_000 }]]);
-        await enter(page, who.office, "/contracts");
-        await page.getByRole("button", { name: "登记这份合同" }).click();
-        await page.waitForFunction(() => [...document.querySelectorAll("input")].some((i) => i.value === "示例-安康"));
+        await openContract(page);
+        await page.getByText("合同随签订自动登记").waitFor();
         await shot(page, `purchase-contract-${size}`);
       });
     });
@@ -267,14 +272,7 @@ for (const size of ["wide", "phone"]) {
 
     it("ends the contract early, in its book and in the case", () =>
       at.visit(size, async (page) => {
-        await enter(page, who.office, `/contracts/new?case=${number}`);
-        assert.ok(await page.getByLabel("承接单位", { exact: true }).isDisabled(), "the case has established it");
-        assert.equal(await page.getByLabel("合同编号", { exact: true }).inputValue(), number, "as it was signed");
-        const code = page.getByLabel("统一社会信用代码", { exact: true });
-        if (await code.isEnabled()) {
-          await code.fill("52510100MJ0000018W");
-        }
-        await page.getByRole("button", { name: /^登记合同，金额/ }).click();
+        await openContract(page);
         await page.getByRole("button", { name: "解除合同" }).click();
         const dialog = page.getByRole("dialog");
         await dialog.getByLabel("解除事由").click();

@@ -18,8 +18,9 @@ type contractLister interface {
 	Contracts(ctx context.Context) ([]contracts.Summary, error)
 }
 
-// districtRules reads the units, and the rules of their districts.
+// districtRules reads the units, their posts, and the rules of their districts.
 type districtRules interface {
+	Manned(ctx context.Context, h procedure.Holder, day string) (bool, error)
 	Units(ctx context.Context) ([]record.Unit, error)
 	DistrictRules(ctx context.Context, district string) (rules.District, error)
 }
@@ -45,8 +46,8 @@ func loadReminderDays(ctx context.Context, r districtRules) (map[string]int, err
 	return leads, err
 }
 
-// remindContracts notifies the buying street of each payment, deposit refund and milestone that is due soon or overdue. A
-// message's source names the contract and the due day, so the outbox drops repeats.
+// remindContracts notifies the buying street of each payment, deposit refund and milestone that is due soon or overdue, and its
+// cashier of the money. A message's source names the contract and the due day, so the outbox drops repeats.
 func remindContracts(ctx context.Context, s contractLister, districts districtRules, outbox api.Outbox, now time.Time) error {
 	leads, err := loadReminderDays(ctx, districts)
 	if err != nil {
@@ -66,10 +67,22 @@ func remindContracts(ctx context.Context, s contractLister, districts districtRu
 			if due.day.IsZero() || due.day.After(last) {
 				continue
 			}
-			list = append(list, notify.Message{
+			message := notify.Message{
 				Source: "contract." + c.ID + "." + due.key + "." + due.day.String(), Kind: notify.Owing, At: now, Title: c.Title, TaskTitle: due.what,
 				Day: due.day.String(), Contract: c.ID, To: procedure.Holder{Unit: c.Unit, Role: procedure.StreetOffice},
-			})
+			}
+			list = append(list, message)
+			if due.key == "work" {
+				continue
+			}
+			message.To.Role = procedure.StreetCashier
+			manned, err := districts.Manned(ctx, message.To, calendar.DateOf(now).String())
+			if err != nil {
+				return err
+			}
+			if manned {
+				list = append(list, message)
+			}
 		}
 	}
 	if len(list) == 0 {

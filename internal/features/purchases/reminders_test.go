@@ -2,6 +2,7 @@ package purchases
 
 import (
 	"context"
+	"slices"
 	"testing"
 	"time"
 
@@ -20,9 +21,14 @@ type agreements struct {
 	all  []contracts.Summary
 	told map[string]notify.Message
 	own  rules.District
+	held []procedure.Holder
+	sent []notify.Message
 }
 
 func (s *agreements) Contracts(context.Context) ([]contracts.Summary, error) { return s.all, nil }
+func (s *agreements) Manned(_ context.Context, h procedure.Holder, _ string) (bool, error) {
+	return slices.Contains(s.held, h), nil
+}
 func (s *agreements) Units(context.Context) ([]record.Unit, error) {
 	return []record.Unit{{Code: "01", District: "XW"}, {Code: "02", District: "XW"}}, nil
 }
@@ -30,6 +36,7 @@ func (s *agreements) DistrictRules(context.Context, string) (rules.District, err
 	return s.own, nil
 }
 func (s *agreements) QueueMessages(_ context.Context, list []notify.Message) error {
+	s.sent = list
 	for _, m := range list {
 		if _, known := s.told[m.Source]; !known {
 			s.told[m.Source] = m
@@ -63,4 +70,16 @@ func TestRemindContracts(t *testing.T) {
 	s.own.Settings = []rules.Setting{{Pack: contracts.PackID, Key: "contract_reminder", Value: 20, Document: "合同管理办法", Number: "3号"}}
 	require.NoError(t, remindContracts(t.Context(), s, s, s, now))
 	require.Contains(t, s.told, "contract.c3.pay.2026-09-28", "the district reminds earlier")
+}
+
+func TestRemindContracts_TellsTheCashierOfMoneyOnly(t *testing.T) {
+	t.Parallel()
+	due, cashier := calendar.Date{Year: 2026, Month: 9, Day: 14}, procedure.Holder{Unit: "01", Role: procedure.StreetCashier}
+	s := &agreements{told: map[string]notify.Message{}, held: []procedure.Holder{cashier},
+		all: []contracts.Summary{{ID: "c1", Unit: "01", PayBy: due, WorkBy: due}, {ID: "c2", Unit: "02", PayBy: due}}}
+	require.NoError(t, remindContracts(t.Context(), s, s, s, due.Start()))
+	toCashiers := slices.DeleteFunc(s.sent, func(m notify.Message) bool { return m.To.Role != procedure.StreetCashier })
+	require.Len(t, toCashiers, 1)
+	require.Equal(t, cashier, toCashiers[0].To)
+	require.Equal(t, "付款", toCashiers[0].TaskTitle)
 }

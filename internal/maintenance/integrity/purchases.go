@@ -83,3 +83,26 @@ func (r *resultReader) readContractLimit(ctx context.Context, unit record.Unit, 
 	}
 	return highest, nil
 }
+
+// checkAdvances returns, by its name, each contract that has paid more than its acceptances state because
+// a reduction did not reach the advance.
+func (r *resultReader) checkAdvances(ctx context.Context) (map[string][]resultcheck.Finding, error) {
+	all, err := r.purchases.Contracts(ctx)
+	found := map[string][]resultcheck.Finding{}
+	for _, c := range all {
+		book, err := r.purchases.Contract(ctx, c.ID)
+		if procedure.AsError(err) != nil { // its page says that it was altered
+			continue
+		}
+		if err != nil {
+			return found, err
+		}
+		for _, u := range book.FindUnrecoveredAdvances() {
+			if u.Overpaid {
+				name := "合同 " + c.Number
+				found[name] = append(found[name], resultcheck.Finding{Seq: int64(u.Seq), Code: "contract.overpaid", Text: u.Text})
+			}
+		}
+	}
+	return found, err
+}

@@ -75,6 +75,13 @@ func VerifyResults(ctx context.Context, out io.Writer, s *stores.Store, keys key
 			name(number, found[number])
 		}
 	}
+	overpaid, err := r.checkAdvances(ctx)
+	noteFailure("合同", err)
+	for _, contract := range slices.Sorted(maps.Keys(overpaid)) {
+		for _, f := range overpaid[contract] {
+			name(contract, f)
+		}
+	}
 	if r.skipped {
 		fmt.Fprintln(out, "没有这个数据库的表决密钥（GONGZHI_BALLOT_KEY），没有核对网上递交的报价和质疑，也没有核对有保密栏目的办件的结果")
 	}

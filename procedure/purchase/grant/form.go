@@ -15,6 +15,9 @@ import (
 
 // Form is the application. The street files the terms of the call; later stages add the rest. Money is in fen.
 type Form struct {
+	// Version selects the steps of the projects: see purchasing.EntersOnce.
+	Version int `json:"version,omitempty"`
+
 	Title      string                 `json:"title"`
 	Needs      []Need                 `json:"needs"`
 	Budget     int64                  `json:"budget"`
@@ -76,6 +79,7 @@ type Grant struct {
 
 // Facts holds what the workflow decides on: no names of organisations.
 type Facts struct {
+	Version     int           `json:"version,omitempty"` // see Form.Version
 	Title       string        `json:"title"`
 	Host        string        `json:"host"` // the street, as its notices are signed
 	Communities []string      `json:"communities"`
@@ -111,7 +115,8 @@ func (f Form) Communities() (codes []string) {
 
 // Facts returns the form's values that the workflow decides on. street and places are the names of the street and communities.
 func (f Form) Facts(street string, places []string) Facts {
-	facts := Facts{Title: f.Title, Host: street, Communities: f.Communities(), Places: places, Last: f.Last, Expected: f.Expected, Budget: f.Budget}
+	facts := Facts{Version: f.Version, Title: f.Title, Host: street, Communities: f.Communities(), Places: places, Last: f.Last,
+		Expected: f.Expected, Budget: f.Budget}
 	for _, p := range f.Proposals {
 		if p.Passed {
 			facts.Passed++

@@ -11,6 +11,10 @@ type ContractBook struct {
 	Number     string // as on the signed contract
 	Signed     calendar.Date
 	Milestones []BookedMilestone
+	// FollowsCase: it has only the terms that the signing has registered, and is registered again when they are corrected.
+	FollowsCase bool
+	// Reduced is by how much acceptances, agreements and a termination have lowered the price.
+	Reduced int64
 	// Left is what is still to be done, in Chinese: to accept, to pay, to give back.
 	Left []string
 	// Termination says in Chinese when and why the contract was ended early; empty: it was not.
@@ -19,10 +23,11 @@ type ContractBook struct {
 	// Spent is the final sum that a settlement or a termination has fixed; nil: there is none. PaidBefore is what was paid until then.
 	Spent      *int64
 	PaidBefore int64
-	// Owed is what is still to be paid, Back what still has to come back, and Returns what has, in Chinese.
+	// Owed is what is still to be paid, Back what still has to come back, and Returns what has or was written off, in Chinese.
 	Owed, Back int64
 	Returns    []string
-	// Changes are the supplements and moved deadlines, in Chinese, oldest first.
+	WrittenOff bool // some of it will not come back
+	// Changes are the supplements, reductions and moved deadlines, in Chinese, oldest first.
 	Changes []string
 	// Corrections are the entries that changed what the case had already recorded, oldest first.
 	Corrections []BookCorrection
@@ -51,6 +56,7 @@ type BookedMilestone struct {
 	Day              calendar.Date  // the day of the last acceptance
 	Group            []string       // the members of its acceptance group (验收小组); may be empty
 	Opinion          string         // the opinion of the service's users at that acceptance
+	Said             []string       // what the communities had said by then
 	PayBy            calendar.Date  // the last day to pay what is owed
 	Owed             int64          // accepted, and not paid
 	Payments         []string       // the payments that were not reversed, in Chinese
@@ -64,7 +70,15 @@ type AcceptedItem struct {
 	Name   string
 	Passed bool // also one accepted at a reduced price
 	Note   string
-	// Standard is what the contract requires of it, Fen its agreed price, and Taken what is owed for it.
+	// Standard is what the contract requires of it, Fen its agreed price, and Taken its accepted value.
 	Standard   string
 	Fen, Taken int64
+}
+
+// AdviceOnDebt says in Chinese what to do if an overpayment does not come back, or returns "" if there is none.
+func (b *ContractBook) AdviceOnDebt() string {
+	if b.Back == 0 {
+		return ""
+	}
+	return "确实收不回的，在合同里点「核销或者转追偿」。"
 }

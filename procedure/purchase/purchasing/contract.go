@@ -1,6 +1,9 @@
 package purchasing
 
 import (
+	"math/big"
+	"strings"
+
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/rules"
@@ -25,6 +28,7 @@ type SignedContract struct {
 	Parts            []ContractPart
 	PayWithin        int   // days from an acceptance; 0: the case does not know them
 	Bond             int64 // 履约保证金; 0: the case knows of none
+	Registers        bool  // the signing registers it in the ledger
 }
 
 // ContractPart is a part of the service that is accepted and paid by itself.
@@ -59,7 +63,52 @@ type Settlement struct {
 	First string
 	// Says is the text that the case's event log copies from the ledger: 2027年6月2日支付 456,000.00 元，凭证 P-1。
 	Says string
+	// Answer is the answer that follows from the ledger; empty: any may be given.
+	Answer procedure.Answer
+	// Closes: the entry that has completed the stage gives that answer, so nobody has to confirm it.
+	Closes bool
 }
+
+// Opinion is what a community has said about a service.
+type Opinion struct {
+	Text    string // 槐荫社区：不满意，送餐常常晚到
+	Objects bool
+}
+
+// IsRating reports whether an answer rates a service. That of an added signer or a helper does not.
+func IsRating(a procedure.Answer) bool {
+	return a == procedure.Satisfied || a == procedure.Fair || a == procedure.Dissatisfied
+}
+
+// OpinionOf returns a community's answer as an Opinion.
+func OpinionOf(a procedure.TaskAnswer) Opinion {
+	text := a.Holder.UnitName + "：" + a.Label
+	if note := strings.Join(strings.Fields(a.Note), " "); note != "" {
+		text += "，" + note
+	}
+	return Opinion{Text: text, Objects: a.Answer == procedure.Dissatisfied}
+}
+
+// Apportion divides a sum in proportion to some amounts. The last amount that is not 0 takes the remainder.
+func Apportion(sum int64, amounts []int64) []int64 {
+	var total int64
+	for _, fen := range amounts {
+		total += fen
+	}
+	shares := make([]int64, len(amounts))
+	for i, fen := range amounts {
+		if sum > 0 && total > 0 {
+			product := new(big.Int).Mul(big.NewInt(sum), big.NewInt(fen))
+			shares[i] = product.Quo(product, big.NewInt(total)).Int64()
+		}
+		sum, total = sum-shares[i], total-fen
+	}
+	return shares
+}
+
+// EntersOnce reports whether a case has the steps of version 2: the signing registers the contract, an entry in the ledger closes its task,
+// and the cashier is asked to pay.
+func EntersOnce(version int) bool { return version >= 2 }
 
 // BlockStage returns a Settlement that blocks a stage with a Conflict error. first names what the user must do first, and may be empty.
 func BlockStage(first, code, format string, args ...any) *Settlement {

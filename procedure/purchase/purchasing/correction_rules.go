@@ -11,11 +11,11 @@ import (
 )
 
 // FinalOnceRegistered returns a CorrectionRules.FindFinals for fields that the contract ledger copies. They cannot be corrected while
-// the case has a contract in the ledger.
+// the case has a contract in the ledger, unless that still follows the case.
 func FinalOnceRegistered(books Books, fields ...string) func(context.Context, string) ([]procedure.Final, error) {
 	return func(ctx context.Context, number string) ([]procedure.Final, error) {
 		book, err := books.ContractBook(ctx, number)
-		if procedure.AsError(err) == nil && (err != nil || book == nil) { // a damaged book is registered too
+		if procedure.AsError(err) == nil && (err != nil || book == nil || book.FollowsCase) { // a damaged book is registered too
 			return nil, err
 		}
 		return []procedure.Final{{

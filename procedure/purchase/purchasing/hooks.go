@@ -40,8 +40,8 @@ type Hooks struct {
 	// TakenOver returns which ledger entries of a milestone and the contract a case has recorded. The case is amended when one of
 	// those entries is reversed or replaced.
 	TakenOver func(ctx context.Context, number string, m BookedMilestone) (Taken, error)
-	// Heard returns the communities' feedback on the part of the contract that is being accepted: 槐荫社区：不满意，送餐常常晚到.
-	Heard func(ctx context.Context, number string) ([]string, error)
+	// Heard returns the communities' answers about the part of the contract to which a milestone belongs.
+	Heard func(ctx context.Context, number string, m BookedMilestone) ([]Opinion, error)
 	// CheckSettlement refuses to settle the expenses of a grant whose project still runs.
 	CheckSettlement func(ctx context.Context, number string, today calendar.Date) error
 	// PaymentStage returns the stage that records a payment. Its period then applies, not that of the contract.
@@ -52,8 +52,8 @@ type Hooks struct {
 	// Purchases returns the purchases that the filer's unit and the units merged into it have made in cases. The caller adds those of
 	// the ledger.
 	Purchases func(ctx context.Context, who procedure.Filer) ([]rules.Bought, error)
-	// DescribeTier says in Chinese what is required of a small purchase that brings its item's total for the year to a sum of fen.
-	DescribeTier func(pack rules.Pack, total int64) string
+	// DescribeTier says in Chinese what is required of a small purchase of a sum of fen.
+	DescribeTier func(pack rules.Pack, fen int64) string
 	// CaseWithVoucher returns the number of the case in which the filer's unit has used a voucher in a year; empty: there is none.
 	CaseWithVoucher func(ctx context.Context, who procedure.Filer, voucher string, year int) (string, error)
 

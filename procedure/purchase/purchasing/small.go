@@ -28,6 +28,9 @@ const SmallDisplay = "choice"
 
 // SmallForm is the form of a small purchase. Other purchases, the ledger and the documents read it. Money is in fen.
 type SmallForm struct {
+	// Version selects the steps. From 2 on the tier follows the single purchase, and EntersOnce holds.
+	Version int `json:"version,omitempty"`
+
 	Title       string        `json:"title"`
 	Item        string        `json:"item"` // 品目
 	Need        string        `json:"need,omitempty"`
@@ -44,7 +47,10 @@ type SmallForm struct {
 
 	Assessment string `json:"assessment,omitempty"` // computed: the tier, and what an approver should notice
 
-	SignedOn calendar.Date `json:"signed_on,omitzero"`
+	SignedOn     calendar.Date `json:"signed_on,omitzero"`
+	ContractNo   string        `json:"contract_no,omitempty"`
+	ProviderCode string        `json:"provider_code,omitempty"` // the supplier's unified social credit code
+	Advance      int64         `json:"advance,omitempty"`
 
 	AcceptedOn calendar.Date `json:"accepted_on,omitzero"`
 	Final      int64         `json:"final,omitempty"`
@@ -54,6 +60,9 @@ type SmallForm struct {
 
 	PaidOn  calendar.Date `json:"paid_on,omitzero"`
 	Voucher string        `json:"voucher,omitempty"`
+	Invoice string        `json:"invoice,omitempty"`
+	Payee   string        `json:"payee,omitempty"`
+	Account string        `json:"account,omitempty"` // of the payee
 }
 
 // Quote is a supplier's price.
@@ -87,6 +96,7 @@ type CaseReads interface {
 	Books
 	procedure.Cases
 	procedure.Merges
+	procedure.Units
 }
 
 // ClaimBuyer calls ClaimPurchases for the unit buyer and for each unit merged into it, and returns the codes of all these units.
@@ -109,8 +119,8 @@ func ClaimPurchases(ctx context.Context, unit string) error {
 	return procedure.DeclareClaim(ctx, "purchases/"+unit)
 }
 
-// ReadSmallCases returns the open and completed small purchases of the filer's unit and the units merged into it, except the
-// filer's own case. It takes an optimistic lock on their purchases (ClaimBuyer).
+// ReadSmallCases returns the open and completed small purchases of the filer's unit, the units merged into it and their
+// communities, except the filer's own case. It takes an optimistic lock on their purchases (ClaimBuyer).
 func ReadSmallCases(ctx context.Context, r CaseReads, who procedure.Filer) (all SmallCases, err error) {
 	units, err := ClaimBuyer(ctx, r, who.Actor.Unit)
 	if err != nil {
@@ -122,7 +132,14 @@ func ReadSmallCases(ctx context.Context, r CaseReads, who procedure.Filer) (all 
 			return nil, err
 		}
 		for _, c := range concerning {
-			if c.Number == who.Case || c.Kind != Small || c.Unit != unit || !c.State.Open() && c.State != procedure.Completed {
+			if c.Number == who.Case || c.Kind != Small || !c.State.Open() && c.State != procedure.Completed {
+				continue
+			}
+			own, err := isBoughtBy(ctx, r, c, unit, who.Actor.Unit)
+			if err != nil {
+				return nil, err
+			}
+			if !own || slices.ContainsFunc(all, func(o SmallCase) bool { return o.Number == c.Number }) {
 				continue
 			}
 			form, err := procedure.Decode[SmallForm](c.Form)
@@ -141,7 +158,20 @@ func ReadSmallCases(ctx context.Context, r CaseReads, who procedure.Filer) (all 
 	return all, nil
 }
 
-// sumReductions returns the total price reduction on the judged items of a case's contract; 0 if its ledger is missing or damaged.
+// isBoughtBy reports whether a case was filed by unit, or by a community that now belongs to the street buyer.
+func isBoughtBy(ctx context.Context, r CaseReads, c procedure.Filed, unit, buyer string) (bool, error) {
+	if c.Unit == unit {
+		return true, nil
+	}
+	filer, err := r.Successors(ctx, c.Unit)
+	if err != nil || len(filer) == 0 {
+		return false, err
+	}
+	communities, err := r.CommunitiesOf(ctx, buyer)
+	return slices.Contains(communities, filer[0]), err
+}
+
+// sumReductions returns the total price reduction of a case's contract; 0 if its ledger is missing or damaged.
 func sumReductions(ctx context.Context, r Books, number string) (fen int64, err error) {
 	book, err := r.ContractBook(ctx, number)
 	if procedure.AsError(err) != nil { // a damaged book must not stop other purchases: the full price counts
@@ -150,12 +180,7 @@ func sumReductions(ctx context.Context, r Books, number string) (fen int64, err 
 	if err != nil || book == nil {
 		return 0, err
 	}
-	for _, m := range book.Milestones {
-		for _, item := range m.Items {
-			fen += item.Fen - item.Taken
-		}
-	}
-	return fen, nil
+	return book.Reduced, nil
 }
 
 // Bought converts the cases for the rule against splitting purchases. Each is dated on its first day, and counts with its final
@@ -170,6 +195,20 @@ func (all SmallCases) Bought() []rules.Bought {
 		bought[i] = rules.Bought{Number: c.Number, Item: c.Item, Day: c.From.String(), Budget: fen, Channel: rules.BelowLimit}
 	}
 	return bought
+}
+
+// SelfBought returns the purchases that were made below the purchase limit. Only they count towards it: the others have gone through
+// a procurement method.
+func SelfBought(all []rules.Bought) []rules.Bought {
+	return slices.DeleteFunc(slices.Clone(all), func(b rules.Bought) bool { return b.Channel != rules.BelowLimit })
+}
+
+// CountedWith returns the purchases that are added to one by a method under the rule against splitting.
+func CountedWith(channel rules.Channel, all []rules.Bought) []rules.Bought {
+	if channel == rules.BelowLimit {
+		return SelfBought(all)
+	}
+	return all
 }
 
 // MergeSimilar returns a copy of all in which each Item name that resembles item is replaced by item. It combines no entries.

@@ -19,10 +19,11 @@ import (
 type Context struct {
 	Today, Filed calendar.Date
 	Pack         rules.Pack
-	Earlier      []rules.Bought        // the street's other purchases, of every kind
+	Earlier      []rules.Bought        // the street's other purchases below the limit, of every kind
 	Later        []rules.Bought        // those recorded after an entry that is checked again: they count for the limit, not for its tier
 	Others       purchasing.SmallCases // the small ones among them, with their forms
 	Communities  []string              // of the street
+	Case, Filer  string                // the number of a case under way, and the unit that applies
 	Stored       Form                  // the form in force of a case under way
 	SignableFrom calendar.Date         // the day on which the last approval and its display were complete
 	VoucherIn    string                // the case or the contract that has the form's voucher already; empty: none
@@ -66,6 +67,9 @@ func Check(f Form, stage string, c Context) (result procedure.Check) {
 func (k *checker) applicationDefaults() map[string]any {
 	f := k.form
 	proposed := map[string]any{"from": k.Today}
+	if slices.Contains(k.Communities, k.Filer) {
+		proposed["communities"] = []string{k.Filer}
+	}
 	for _, c := range k.Others {
 		if f.Title != "" && identity.SameItem(c.Title, f.Title) {
 			proposed["item"] = c.Item
@@ -113,7 +117,7 @@ func (k *checker) checkApplication() {
 	k.checkStartAfterFiling(t.tier)
 	k.warnOfSimilarItems(t)
 	k.warnOfSameSupplier(t)
-	summary := fmt.Sprintf("%s，%s", t, t.tier.Describe(k.Pack))
+	summary := t.beforeTier() + t.tier.Describe(k.Pack)
 	k.derived["assessment"] = k.withWarnings(summary)
 	k.Fine("small.tier", "amount", "%s", summary)
 }
@@ -136,6 +140,7 @@ func (k *checker) withWarnings(summary string) string {
 func (k *checker) checkRevision() {
 	k.checkApplication()
 	k.derived["signed_on"], k.derived["accepted_on"], k.derived["final"], k.derived["why_over"], k.derived["why_unmet"] = nil, nil, nil, nil, nil
+	k.derived["contract_no"], k.derived["provider_code"], k.derived["advance"] = nil, nil, nil
 	if k.Stored.Variance != "" {
 		k.derived["variance"] = "申请已经修改，原来的验收不再算数。"
 	}
@@ -223,15 +228,18 @@ func (k *checker) warnOfSimilarItems(own total) {
 	k.Warn(rules.CodePurchaseSplit, "item", "同一年度的 %s 品目相近。如果是同一品目，合计 %s 元，%s，品目须写成一样的", purchase.ListNumbers(similar), rules.Yuan(t.fen), result)
 }
 
-// warnOfSameSupplier warns of a likely duplicate, and if adding the year's other items from the same supplier would raise the
-// tier or reach the limit.
+// warnOfSameSupplier warns of a likely duplicate, of purchases of one day that together are in a higher tier, and if adding the
+// year's other items from the same supplier would raise the tier or reach the limit.
 func (k *checker) warnOfSameSupplier(own total) {
-	f, fen := k.form, own.fen
-	var twice, others []string
+	f, fen, dayFen := k.form, own.fen, own.own
+	var twice, sameDay, others []string
 	for i, bought := range k.Others.Bought() {
 		c := k.Others[i]
 		if !identity.SameName(c.Supplier, f.Supplier) || c.From.Year != f.From.Year {
 			continue
+		}
+		if c.From == f.From {
+			sameDay, dayFen = append(sameDay, c.Number), dayFen+bought.Budget
 		}
 		if c.From == f.From && (c.Amount == f.Amount || identity.SameName(c.Title, f.Title)) {
 			twice = append(twice, c.Number)
@@ -243,11 +251,15 @@ func (k *checker) warnOfSameSupplier(own total) {
 	if len(twice) > 0 {
 		k.Warn("small.twice", "supplier", "%s 也是同一天向%s购买，名称或者金额相同，请核对是不是重复申请", purchase.ListNumbers(twice), f.Supplier)
 	}
+	if isTieredAlone(f) && len(sameDay) > 0 && TierOf(k.Pack, dayFen).No > own.tier.No {
+		k.Warn(rules.CodePurchaseSplit, "supplier", "连同同一天向%s购买的 %s，合计 %s 元，属于%s：请核对是不是把一次采购拆开了",
+			f.Supplier, purchase.ListNumbers(sameDay), rules.Yuan(dayFen), TierOf(k.Pack, dayFen).name())
+	}
 	tier := TierOf(k.Pack, fen)
 	result := "属于" + tier.name()
 	if fen >= k.Pack.Figures[rules.PurchaseLimit].Value*100 {
 		result = "达到采购限额"
-	} else if tier.No == own.tier.No {
+	} else if tier.No == own.tier.No || isTieredAlone(f) {
 		return
 	}
 	k.Warn("small.same_supplier", "supplier", "同一年度的 %s 也是向%s购买，品目不同。如果是同一类东西，合计 %s 元，%s，品目须写成一样的", purchase.ListNumbers(others), f.Supplier, rules.Yuan(fen), result)

@@ -6,6 +6,8 @@ import (
 	"unicode"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/identity"
+	"gongzhi/procedure/purchase"
 	"gongzhi/rules"
 )
 
@@ -22,12 +24,28 @@ func (k *checker) checkPastDay(field, name string, day calendar.Date) bool {
 	return false
 }
 
-func (k *checker) signingDefaults() map[string]any { return map[string]any{"signed_on": k.Today} }
+// signingDefaults proposes today, the case's number, and the credit code that the supplier had in an earlier purchase.
+func (k *checker) signingDefaults() map[string]any {
+	proposed := map[string]any{"signed_on": k.Today}
+	if k.Case != "" {
+		proposed["contract_no"] = k.Case
+	}
+	for _, c := range k.Others {
+		if c.ProviderCode != "" && identity.SameName(c.Supplier, k.form.Supplier) {
+			proposed["provider_code"] = c.ProviderCode
+		}
+	}
+	return proposed
+}
 
 // checkSigning checks the contract's dates, and blocks moving the start to a year whose total exceeds the approved tier.
 func (k *checker) checkSigning() {
 	f := k.form
 	k.checkDates()
+	k.Findings = append(k.Findings, purchase.CheckProviderCode(f.ProviderCode, "", f.Version)...)
+	if f.Advance < 0 || f.Advance >= f.Amount {
+		k.Block("purchase.advance", "advance", "预付款须少于合同金额 %s 元，留出验收以后支付的款项", rules.Yuan(f.Amount))
+	}
 	switch {
 	case !k.checkPastDay("signed_on", "签订日期", f.SignedOn):
 	case f.SignedOn.Before(k.SignableFrom):
@@ -55,7 +73,9 @@ const farFactor = 3
 // checkAcceptance checks the acceptance's day and final amount, derives the field variance, and clears fields that no longer apply.
 func (k *checker) checkAcceptance() {
 	f := k.form
-	k.derived["signed_on"] = nil // left by a signing that was taken back
+	for _, field := range Signing.Asks { // left by a signing that was taken back
+		k.derived[field] = nil
+	}
 	switch {
 	case !k.checkPastDay("accepted_on", "验收日期", f.AcceptedOn):
 	case f.AcceptedOn.Before(f.From):
@@ -105,7 +125,8 @@ func (k *checker) checkOverrun() string {
 			k.Warn("small.not_lowest", "final", "实际金额高于%s当时的报价 %s 元", q.Name, rules.Yuan(q.Price))
 		}
 	}
-	return fmt.Sprintf("实际金额比批准的 %s 元多 %s 元，须重新审批。%s，属于%s：%s", rules.Yuan(f.Amount), rules.Yuan(f.Final-f.Amount), t, t.tier.name(), t.tier.requirementsText(false))
+	return fmt.Sprintf("实际金额比批准的 %s 元多 %s 元，须重新审批。%s属于%s：%s", rules.Yuan(f.Amount), rules.Yuan(f.Final-f.Amount),
+		t.beforeTier(), t.tier.name(), t.tier.requirementsText(false))
 }
 
 // noContract is said of an overrun that reaches a tier with a written contract.
@@ -134,7 +155,22 @@ func (k *checker) checkUnmetTier(t Tier) {
 	}
 }
 
-func (k *checker) paymentDefaults() map[string]any { return map[string]any{"paid_on": k.Today} }
+func (k *checker) paymentDefaults() map[string]any {
+	return map[string]any{"paid_on": k.Today, "payee": k.form.Supplier}
+}
+
+// checkPayee raises a doubt if somebody other than the supplier is paid, or another purchase has the same invoice.
+func (k *checker) checkPayee() {
+	f := k.form
+	if strings.TrimSpace(f.Payee) != "" && !identity.SameName(f.Payee, f.Supplier) {
+		k.Doubt("small.payee", "payee", "收款单位是%s，批准的供应商是%s：请核对有没有垫付或者委托收款的凭据", f.Payee, f.Supplier)
+	}
+	for _, c := range k.Others {
+		if strings.ContainsFunc(f.Invoice, unicode.IsDigit) && identity.SameReference(c.Invoice, f.Invoice) {
+			k.Doubt("small.invoice_twice", "invoice", "发票 %s 已经在 %s 里付过款：请核对是不是重复报销", f.Invoice, c.Number)
+		}
+	}
+}
 
 func (k *checker) checkPaymentDayAndVoucher() {
 	f := k.form
@@ -152,5 +188,6 @@ func (k *checker) checkPaymentDayAndVoucher() {
 	case k.VoucherIn != "":
 		k.Block("small.voucher_twice", "voucher", "凭证 %s 已经登记在%s 里，不能重复登记。一张凭证确有几笔的，在凭证号后写明第几笔", f.Voucher, k.VoucherIn)
 	}
+	k.checkPayee()
 	k.Fine("small.payable", "", "应付%s %s 元", f.Supplier, rules.Yuan(f.Final))
 }

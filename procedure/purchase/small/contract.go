@@ -4,9 +4,10 @@ import (
 	"context"
 	"strings"
 	"time"
-	"unicode/utf8"
 
+	"gongzhi/internal/identity"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
@@ -19,22 +20,24 @@ func (i intake) SignedContract(ctx context.Context, number string) (*purchasing.
 	}
 	f := r.Form
 	if len(f.Communities) == 0 {
-		if f.Communities, err = i.CommunitiesOf(ctx, r.Filed.Unit); err != nil {
+		street, err := i.findBuyer(ctx, r.Filed.Unit)
+		if err != nil {
+			return nil, err
+		}
+		if f.Communities, err = i.CommunitiesOf(ctx, street); err != nil {
 			return nil, err
 		}
 	}
-	return &purchasing.SignedContract{Title: f.Title, Item: f.Item, Communities: f.Communities, Channel: rules.BelowLimit, Provider: f.Supplier,
-		Budget: f.Amount, BudgetLine: f.BudgetLine, Earliest: f.SignedOn, Signed: f.SignedOn, Term: deliveryPeriodOf(f),
-		Parts: []purchasing.ContractPart{{Name: "全部完成", Due: f.LastDay(), Fen: f.Amount, What: f.Title, Standard: acceptanceStandard(f.Need)}}}, nil
-}
-
-// acceptanceStandard returns need on one line as the ledger's acceptance standard; above 200 characters, a reference to the contract.
-func acceptanceStandard(need string) string {
-	const most = 200 // characters
-	if line := strings.Join(strings.Fields(need), " "); utf8.RuneCountInString(line) <= most {
-		return line
+	c := &purchasing.SignedContract{Number: strings.TrimSpace(f.ContractNo), Title: f.Title, Item: f.Item, Communities: f.Communities,
+		Channel: rules.BelowLimit, Provider: f.Supplier, Budget: f.Amount, BudgetLine: f.BudgetLine, Earliest: f.SignedOn, Signed: f.SignedOn,
+		Term: deliveryPeriodOf(f), Registers: purchasing.EntersOnce(f.Version)}
+	c.ProviderCode, _ = identity.CreditCode(f.ProviderCode)
+	if f.Advance > 0 {
+		c.Parts = append(c.Parts, purchase.AdvancePart(f.Advance, f.SignedOn, f.LastDay(), 0))
 	}
-	return "见合同第一条"
+	c.Parts = append(c.Parts, purchasing.ContractPart{Name: "全部完成", Due: f.LastDay(), Fen: f.Amount - f.Advance, SetOff: f.Advance,
+		What: f.Title, Standard: purchase.AcceptanceStandard(f.Need)})
+	return c, nil
 }
 
 // Settles blocks the stage Performance until nothing is left to do in the contract ledger, and then returns the ledger's summary.
@@ -50,7 +53,15 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 	case book == nil:
 		return purchasing.BlockStage("", "purchase.unregistered", "合同还没有登记。验收、支付和解除登记在合同里，这里直接读取。"), nil
 	case len(book.Left) > 0:
-		return purchasing.BlockStage("到合同里验收、支付", "purchase.unsettled", "合同还有没办完的事：%s。", strings.Join(book.Left, "；")), nil
+		return purchasing.BlockStage("到合同里验收、支付", "purchase.unsettled", "合同还有没办完的事：%s。%s", strings.Join(book.Left, "；"), book.AdviceOnDebt()), nil
+	}
+	f, err := purchasing.ReadForm[Form](ctx, i, number, Kind)
+	if err != nil {
+		return nil, err
+	}
+	s := &purchasing.Settlement{Answer: procedure.Paid, Closes: f != nil && purchasing.EntersOnce(f.Version)}
+	if book.Termination != "" {
+		s.Answer = Ended
 	}
 	says := "合同编号：" + book.Number + "。" + book.Termination
 	for _, m := range book.Milestones {
@@ -61,7 +72,8 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 		}
 		says += strings.Join(m.Payments, "")
 	}
-	return &purchasing.Settlement{Says: says + strings.Join(book.Returns, "")}, nil
+	s.Says = says + strings.Join(book.Returns, "")
+	return s, nil
 }
 
 // RefusedAnswers returns an error for each answer to the stage Performance that contradicts the contract ledger.

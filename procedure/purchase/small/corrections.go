@@ -23,7 +23,7 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 	isSubmitted := func(p procedure.Progress) bool { return !p.IsStageOpen(Revision.Name) }
 	const reviewed = "同事审核过这些内容" // a colleague holds the corrector's own post, whose answers need no confirmation otherwise
 	return procedure.CorrectionRules{
-		Clerical: []string{"voucher"},
+		Clerical: []string{"voucher", "invoice", "contract_no"},
 		Sections: [][]string{stages},
 		Consequences: []procedure.Consequence{
 			{Trigger: procedure.Trigger{Facts: []string{"requested", "overrun_tier"}, Once: isSubmitted}, Rework: &procedure.Rework{},
@@ -33,7 +33,8 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 		},
 		FindConsequences: i.warnOfLaterTiers,
 		FindFinals: purchasing.FinalOnceRegistered(i,
-			"title", "item", "need", "communities", "supplier", "amount", "budget_line", "signed_on", "from", "until"),
+			"title", "item", "need", "communities", "supplier", "amount", "budget_line", "signed_on", "contract_no", "provider_code", "advance",
+			"from", "until"),
 		Instead: "请在「" + Revision.Title + "」里填写正确的内容",
 	}
 }
@@ -42,6 +43,9 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 func (i intake) warnOfLaterTiers(ctx context.Context, number string) (warnings []procedure.Consequence, err error) {
 	later, err := i.listLaterCases(ctx, number)
 	for _, other := range later {
+		if isTieredAlone(other.SmallForm) {
+			continue
+		}
 		changesTotal := func(p procedure.Progress) bool {
 			was, _ := Parse(p.Form) // it has been accepted
 			is, err := Parse(p.Corrected)
@@ -67,6 +71,9 @@ func amountCountedBy(other purchasing.SmallCase, f Form) int64 {
 func (i intake) listLaterCases(ctx context.Context, number string) (purchasing.SmallCases, error) {
 	filed, err := i.Filed(ctx, number)
 	if err != nil || filed == nil {
+		return nil, err
+	}
+	if filed.Unit, err = i.findBuyer(ctx, filed.Unit); err != nil {
 		return nil, err
 	}
 	all, err := i.Concerning(ctx, filed.Unit, Kind) // the oldest first

@@ -12,6 +12,7 @@ type Form = purchasing.SmallForm
 
 // Facts holds what the workflow decides on: no names.
 type Facts struct {
+	Version     int      `json:"version,omitempty"` // see Form.Version
 	Title       string   `json:"title"`
 	Host        string   `json:"host"` // the street, as its notices are signed
 	Communities []string `json:"communities,omitempty"`
@@ -30,6 +31,9 @@ type Facts struct {
 
 // Parse decodes a form strictly.
 func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
+
+// isTieredAlone reports whether the tier follows the purchase itself. In version 1 it follows the year's total of the item.
+func isTieredAlone(f Form) bool { return f.Version >= 2 }
 
 func deliveryPeriodOf(f Form) rules.Term {
 	return rules.Term{From: f.From.String(), Until: f.LastDay().String()}

@@ -27,9 +27,35 @@ func Intake(r purchasing.Reads) procedure.Intake {
 	}
 }
 
+// findBuyer returns the street that buys for a unit which applies: the unit itself, or the street of a community.
+func (i intake) findBuyer(ctx context.Context, unit string) (string, error) {
+	offices, err := i.Holders(ctx, procedure.HolderQuery{InitiatorUnit: unit, Seat: buyer})
+	if err != nil || len(offices) == 0 {
+		return unit, err
+	}
+	return offices[0].Unit, nil
+}
+
+// nameBuyer returns the name of the street that buys for a unit.
+func (i intake) nameBuyer(ctx context.Context, unit string) (string, error) {
+	street, err := i.findBuyer(ctx, unit)
+	if err != nil {
+		return "", err
+	}
+	names, err := i.UnitNames(ctx, street)
+	if err != nil {
+		return "", err
+	}
+	return names[0], nil
+}
+
 // loadContext reads what a form is validated against at the filer's stage, and takes an optimistic lock on the unit's purchases.
 func (i intake) loadContext(ctx context.Context, f Form, who procedure.Filer, now time.Time) (c Context, err error) {
 	c.Today, c.Filed = calendar.DateOf(now), calendar.DateOf(cmp.Or(who.Filed, now))
+	c.Case, c.Filer = who.Case, who.Actor.Unit
+	if who.Actor.Unit, err = i.findBuyer(ctx, who.Actor.Unit); err != nil {
+		return c, err
+	}
 	if c.Pack, err = who.Load(purchase.PackID); err != nil {
 		return c, err
 	}
@@ -42,6 +68,7 @@ func (i intake) loadContext(ctx context.Context, f Form, who procedure.Filer, no
 	if c.Earlier, err = purchase.ListEarlier(ctx, i.Reads, who); err != nil {
 		return c, err
 	}
+	c.Earlier = purchasing.SelfBought(c.Earlier)
 	if err = i.separateLater(ctx, &c, now); err != nil || who.Case == "" {
 		return c, err
 	}
@@ -85,11 +112,11 @@ func (i intake) buildTimetable(ctx context.Context, f Form, c Context, who proce
 		at = t.Stage(ctx, s, at)
 	}
 	if total.tier.Display {
-		street, err := i.UnitNames(ctx, who.Actor.Unit)
+		street, err := i.nameBuyer(ctx, who.Actor.Unit)
 		if err != nil {
 			return nil, err
 		}
-		at = t.Period(DisplayTitle, street[0], DisplayPeriod, DisplayBasis, at)
+		at = t.Period(DisplayTitle, street, DisplayPeriod, DisplayBasis, at)
 	}
 	if total.tier.Contract {
 		t.Stage(ctx, Signing, at)
@@ -97,7 +124,7 @@ func (i intake) buildTimetable(ctx context.Context, f Form, c Context, who proce
 	return t.Plan, t.Err
 }
 
-// File returns the filing, with the tier of the year's total, and the title. It takes an optimistic lock on the unit's purchases.
+// File returns the filing, with its tier, and the title. It takes an optimistic lock on the unit's purchases.
 func (i intake) File(ctx context.Context, f Form, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
 	c, err := i.loadContext(ctx, f, who, now)
 	if err != nil {
@@ -107,7 +134,7 @@ func (i intake) File(ctx context.Context, f Form, who procedure.Filer, now time.
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
-	street, err := i.UnitNames(ctx, who.Actor.Unit)
+	street, err := i.nameBuyer(ctx, who.Actor.Unit)
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
@@ -115,7 +142,7 @@ func (i intake) File(ctx context.Context, f Form, who procedure.Filer, now time.
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
-	facts := Facts{Title: f.Title, Host: street[0], Communities: f.Communities, Tier: total.tier, Fen: total.own,
+	facts := Facts{Version: f.Version, Title: f.Title, Host: street, Communities: f.Communities, Tier: total.tier, Fen: total.own,
 		LastDay: f.LastDay(), AcceptedOn: f.AcceptedOn, Overrun: total.own > f.Amount, Requested: requested.tier}
 	if facts.Overrun {
 		facts.OverrunTier = total.tier.No

@@ -35,6 +35,10 @@ var (
 	district = procedure.Seat{Role: procedure.GovernmentOffice, Where: procedure.AtDistrict}
 )
 
+// requesters are the street's other offices and its communities. They apply and accept; the street signs and pays.
+var requesters = []procedure.Role{procedure.StreetParty, procedure.OwnRole(procedure.Street, "", nil),
+	procedure.CommunityDirector, procedure.PartySecretary, procedure.OwnRole(procedure.Community, "报账员", nil)}
+
 const reasonIsPublic = "已经公示的，随即发布终止公告，您写的理由在公告里公开"
 
 const revision = purchasing.SmallRevision
@@ -67,7 +71,7 @@ var (
 		Seat: head, EscalateTo: district, Basis: procedure.DefaultBasis("tier_deliberation", "10 个工作日内集体研究（三重一大）"),
 		Within: purchase.Workdays("tier_deliberation"), RemindDays: 2,
 		RecusalRule: procedure.RecusalRule{Confirms: []string{revision}, Approves: true}, Options: meetingOptions(approvalOptions)}
-	Revision = procedure.Stage{Name: revision, Title: "修改申请", Segment: "审批", Does: "修改申请，重新报批", Seat: buyer, EscalateTo: head,
+	Revision = procedure.Stage{Name: revision, Title: "修改申请", Segment: "审批", Does: "修改申请，重新报批", Seat: buyer, ForRequester: true, EscalateTo: head,
 		Basis: procedure.DefaultBasis("tier_approval", "3 个工作日内修改"), Within: purchase.Workdays("tier_approval"), RemindDays: 1,
 		Editing: procedure.Editing{Corrects: true, Writes: []string{procedure.Application}},
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "已修改，重新报批", Said: "已修改", Effect: procedure.Forward, After: "按修改后的金额所在的一档重新审批"}, abandon}}
@@ -83,10 +87,11 @@ var (
 var (
 	Signing = procedure.Stage{Name: purchasing.SmallSigning, Title: "签订合同", Segment: "购买和验收", Does: "与供应商签订书面合同", Seat: buyer, EscalateTo: head,
 		Basis: procedure.DefaultBasis("tier_signing", "10 个工作日内签订"), Within: purchase.Workdays("tier_signing"), RemindDays: 2,
-		Editing: procedure.Editing{Corrects: true, Asks: []string{"signed_on"}, Anew: true, Writes: []string{"from", "until"}},
+		Editing: procedure.Editing{Corrects: true, Asks: []string{"signed_on", "contract_no", "provider_code", "advance"}, Anew: true,
+			Writes: []string{"from", "until"}},
 		Binding: true,
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "合同已签订", Said: "已签订", Effect: procedure.Forward, Then: []string{"performance"}}, revise, abandon}}
-	Performance = procedure.Stage{Name: "performance", Title: "履行合同", Segment: "购买和验收", Does: "在合同台账里登记合同、验收和支付", Seat: buyer, EscalateTo: head,
+	Performance = procedure.Stage{Name: "performance", Title: "履行合同", Segment: "购买和验收", Does: "在合同台账里验收和支付", Seat: buyer, EscalateTo: head,
 		Basis: procedure.DefaultBasis("tier_contract", "签订书面合同的，验收和支付登记在合同台账里"), Undated: "按合同的期限，合同台账到期提醒", Binding: true,
 		Lengthy: true,
 		Options: []procedure.Option{
@@ -99,7 +104,8 @@ var (
 
 // The stages of a purchase without a written contract.
 var (
-	Acceptance = procedure.Stage{Name: purchasing.SmallAcceptance, Title: "验收", Segment: "购买和验收", Does: "购买，办完以后验收", Next: "验收", Seat: buyer, EscalateTo: head,
+	Acceptance = procedure.Stage{Name: purchasing.SmallAcceptance, Title: "验收", Segment: "购买和验收", Does: "购买，办完以后验收", Next: "验收", Seat: buyer,
+		ForRequester: true, EscalateTo: head,
 		Basis: procedure.DefaultBasis("acceptance", "完成后 10 个工作日内验收"), Within: purchase.Workdays("acceptance"), RemindDays: 2,
 		Editing: procedure.Editing{Corrects: true, Asks: []string{"accepted_on", "final", "why_over", "why_unmet"}, Anew: true},
 		Binding: true,
@@ -117,7 +123,7 @@ var (
 	Payment = procedure.Stage{Name: purchasing.SmallPayment, Title: "支付", Segment: "支付", Does: "付款，登记凭证号", Seat: buyer, EscalateTo: head,
 		Basis:  procedure.Basis{Text: "保障中小企业款项支付条例（2025年修订）第九条、第十条：验收后付款的，自验收合格之日起 30 日内；对其他供应商照此办理", Tag: "T"},
 		Within: &procedure.Span{Figure: "payment", Unit: calendar.Day}, RemindDays: 5,
-		Editing: procedure.Editing{Corrects: true, Asks: []string{"paid_on", "voucher"}}, Binding: true,
+		Editing: procedure.Editing{Corrects: true, Asks: []string{"paid_on", "voucher", "invoice", "payee", "account"}}, Binding: true,
 		Options: []procedure.Option{
 			{Answer: procedure.Paid, Label: "已支付，办结", Said: "已支付", Effect: procedure.Forward, Last: true},
 			{Answer: Redo, Label: "验收情况有误，重新验收", Said: "重新验收", Effect: procedure.Stop, Opinion: true, Then: []string{purchasing.SmallAcceptance}},
@@ -144,11 +150,12 @@ func overrunStage(s procedure.Stage, title, does string, options []procedure.Opt
 func Procedure() procedure.Procedure {
 	return procedure.Procedure{
 		Kind: Kind, Version: 1, Name: "小额采购",
-		Summary:  "金额低于采购限额的，用这一项：街道自己审批。金额最小的一档只有申请、审批、验收、支付四步。",
+		Summary:  "金额低于采购限额的，用这一项：街道各科室和社区都可以申请，街道自己审批。金额最小的一档只有申请、审批、验收、支付四步。",
 		Duration: "金额小的当天可以办完；金额较大的还要比价、会议研究、公示和签订合同",
 		Prepare:  []string{"买什么，向谁买，多少钱", "经费从哪里出", "金额较大的，其他供应商的报价"},
 		Decides:  []string{"按金额所在的一档，由街道负责人或者社区办的另一位同志审批", "金额较大的，再经会议集体研究"},
 		Prefix:   "XE", Pack: purchase.PackID, Initiator: procedure.StreetOffice, Start: "申请小额采购",
+		Requesters: requesters, Readers: procedure.FinanceRoles(),
 		Ends: map[procedure.CaseState]string{procedure.Revoked: "合同解除", procedure.Cancelled: "批准后撤销"},
 		Withdrawal: procedure.Withdrawal{Sealed: Acceptance.Name, SealedToo: Signing.Name,
 			SealedWhy: "已经办过验收或者签订合同，不能撤销。不再购买的，请在待办里选择「不再购买」；合同已经登记的，请在合同里解除。",
@@ -156,7 +163,7 @@ func Procedure() procedure.Procedure {
 		Stages: []procedure.Stage{Review, Approval, Meeting, Revision, Signing, Performance,
 			Acceptance, OverrunReview, OverrunApproval, OverrunMeeting, Payment},
 		Graph: flowchart, Segments: flowchart.PhaseNames(),
-		FieldRules: procedure.FieldRules{Computed: []string{"assessment", "variance"}},
+		FieldRules: procedure.FieldRules{Fixed: []string{procedure.VersionField}, Computed: []string{"assessment", "variance"}},
 		Schema:     schema, UI: ui,
 	}
 }

@@ -25,7 +25,7 @@ const (
 	headOnly      = 1
 )
 
-// TierOf returns the tier of a year's total for one item, in fen. A total that just reaches a tier is in it.
+// TierOf returns the tier of a sum in fen. A sum that just reaches a tier is in it.
 func TierOf(pack rules.Pack, total int64) Tier {
 	figure := func(key string) int64 { return pack.Figures[key].Value }
 	no := 1
@@ -123,7 +123,7 @@ func (t Tier) citeSources(pack rules.Pack) string {
 	return strings.TrimSuffix(note, "）") + "，规定了" + strings.Join(local, "、") + "；其余为" + rules.PlatformDefault + "）"
 }
 
-// DescribeTier describes in Chinese the tier of a year's total in fen.
+// DescribeTier describes in Chinese the tier of a sum in fen.
 func (intake) DescribeTier(pack rules.Pack, total int64) string {
 	return TierOf(pack, total).Describe(pack)
 }

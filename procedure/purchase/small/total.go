@@ -19,17 +19,22 @@ type total struct {
 	with      []string // the numbers of those purchases
 	tier      Tier
 	overLimit bool
+	isAlone   bool // the tier is that of own
 }
 
-// totalOf returns fen plus the year's other purchases of f's item, with their tier. It fails if the item, day or amount is invalid.
+// totalOf returns fen plus the year's other purchases of f's item below the limit, with the tier. It fails if the item, day or amount is invalid.
 func (c Context) totalOf(f Form, fen int64) (total, error) {
 	own := rules.Purchase{Item: f.Item, Kind: rules.Services, Day: f.From.String(), Budget: fen}
 	choice, err := rules.ChooseChannel(own, slices.Concat(c.Earlier, c.Later), c.Pack.Limits())
 	if len(c.Later) > 0 && slices.Contains(choice.Open, rules.BelowLimit) {
 		choice, err = rules.ChooseChannel(own, c.Earlier, c.Pack.Limits())
 	}
-	return total{item: strings.TrimSpace(f.Item), year: f.From.Year, own: fen, fen: choice.Total, with: choice.With, tier: TierOf(c.Pack, choice.Total),
-		overLimit: !slices.Contains(choice.Open, rules.BelowLimit)}, err
+	t := total{item: strings.TrimSpace(f.Item), year: f.From.Year, own: fen, fen: choice.Total, with: choice.With, tier: TierOf(c.Pack, choice.Total),
+		overLimit: !slices.Contains(choice.Open, rules.BelowLimit), isAlone: isTieredAlone(f)}
+	if t.isAlone {
+		t.tier = TierOf(c.Pack, fen)
+	}
+	return t, err
 }
 
 // String says in Chinese how the total comes about.
@@ -38,6 +43,14 @@ func (t total) String() string {
 		return "本次 " + rules.Yuan(t.own) + " 元"
 	}
 	return fmt.Sprintf("本次 %s 元，连同 %d 年已有的“%s”（%s）合计 %s 元", rules.Yuan(t.own), t.year, t.item, purchase.ListNumbers(t.with), rules.Yuan(t.fen))
+}
+
+// beforeTier returns the total, followed by the words that say which sum decides the tier.
+func (t total) beforeTier() string {
+	if t.isAlone && len(t.with) > 0 {
+		return t.String() + "，没有达到采购限额。按本次的金额"
+	}
+	return t.String() + "，"
 }
 
 // Recheck returns, at the approval stages, a finding with the year's current total for the item: see purchase.RecheckTotal.
@@ -52,6 +65,9 @@ func (i intake) Recheck(ctx context.Context, number, stage string) (procedure.Fi
 	}
 	f, err := Parse(filed.Form)
 	if err != nil {
+		return nil, err
+	}
+	if filed.Unit, err = i.findBuyer(ctx, filed.Unit); err != nil {
 		return nil, err
 	}
 	own := rules.Bought{Number: number, Item: f.Item, Day: f.From.String(), Budget: f.Amount, Channel: rules.BelowLimit}

@@ -47,8 +47,14 @@ type ContractView struct {
 	Accounts    []ContractAccount      `json:"accounts" doc:"of the ledger; together they are always zero"`
 	Lines       []ContractLine         `json:"lines" doc:"the newest first"`
 	Settles     bool                   `json:"settles,omitempty" doc:"it is a grant whose expenses are not settled yet"`
-	Back        int64                  `json:"back,omitempty" doc:"what was paid beyond the final sum, and has to come back"`
-	Earned      int64                  `json:"earned,omitempty" doc:"the least that a termination must state as earned"`
+	Back        int64                  `json:"back,omitempty" doc:"what was paid too much, and has to come back"`
+	WrittenOff  int64                  `json:"written_off,omitempty" doc:"what was paid too much, and has been given up or passed on"`
+	Accepted    int64                  `json:"accepted,omitempty" doc:"with earned, the final sum of a termination"`
+	Earned      int64                  `json:"earned,omitempty" doc:"what a termination states as earned"`
+	EarnedOpen  bool                   `json:"earned_open,omitempty" doc:"the terms do not settle earned, so a termination may state another sum"`
+	FollowsCase bool                   `json:"follows_case,omitempty" doc:"its signing has registered it, and a correction of the case still changes it"`
+	ClosesTasks bool                   `json:"closes_tasks,omitempty" doc:"an entry also answers the task of its case that waits for it"`
+	Account     string                 `json:"account,omitempty" doc:"the payee's account of the last payment, for those who may pay"`
 	Terminable  bool                   `json:"terminable,omitempty" doc:"it can be ended early"`
 	Termination *contracts.Termination `json:"termination,omitempty" doc:"how it was ended early"`
 	Freed       int64                  `json:"freed,omitempty" doc:"budget that the termination has given back"`
@@ -103,10 +109,11 @@ type ContractLine struct {
 	At        time.Time           `json:"at"`
 	Moves     []contracts.Posting `json:"moves"`
 	Agreement bool                `json:"agreement,omitempty" doc:"it is the contract itself or a supplement to it"`
+	WriteOff  bool                `json:"write_off,omitempty" doc:"it gives up a debt, or passes it on"`
 	Undo      bool                `json:"undo,omitempty" doc:"it is a payment that can be taken back"`
 	Reverse   bool                `json:"reverse,omitempty" doc:"the session may reverse it, whatever its kind"`
 	Reversed  bool                `json:"reversed,omitempty" doc:"a later entry has reversed it"`
-	Pending   bool                `json:"pending,omitempty" doc:"it adds budget, or registers a contract without a case, and awaits its review"`
+	Pending   bool                `json:"pending,omitempty" doc:"it awaits the review of a second person"`
 	Demands   string              `json:"demands,omitempty" doc:"of a contract without a case: what a case would have required"`
 	Review    bool                `json:"review,omitempty" doc:"the session may review it"`
 	Warnings  []procedure.Finding `json:"warnings,omitempty" doc:"the doubts with which it was accepted"`
@@ -115,16 +122,24 @@ type ContractLine struct {
 // ContractRights says which entries the session may add.
 type ContractRights struct {
 	Buy    bool `json:"buy" doc:"everything"`
+	Pay    bool `json:"pay,omitempty" doc:"payments, repayments and refunds of deposits"`
 	Serve  bool `json:"serve" doc:"records of service"`
 	Review bool `json:"review,omitempty" doc:"the review of budget that somebody else has added"`
 }
 
 var serviceRecordRoles = []procedure.Role{procedure.StreetOffice, procedure.CommunityDirector}
 
-// canSeeAnyUnit reports whether the user's scope covers one of the unit codes. Permissions for only some procedures do not count.
+// canSeeAnyUnit reports whether the user's scope or post in a finance office covers one of the unit codes. Other permissions for only
+// some procedures do not count.
 func (s *Service) canSeeAnyUnit(ctx context.Context, codes []string, units map[string]record.Unit) bool {
+	var financed []string
+	for _, seat := range access.From(ctx).Seats("") {
+		if slices.Contains(procedure.FinanceRoles(), seat.Post.Role) {
+			financed = append(financed, units[seat.Post.Unit].Path)
+		}
+	}
 	return slices.ContainsFunc(codes, func(code string) bool {
-		return slices.ContainsFunc(access.From(ctx).Scope, func(g record.Grant) bool {
+		return access.IsBelowAny(units[code].Path, financed) || slices.ContainsFunc(access.From(ctx).Scope, func(g record.Grant) bool {
 			return len(g.Kinds) == 0 && (g.Everything || access.IsBelowAny(units[code].Path, g.Paths))
 		})
 	})
@@ -175,11 +190,11 @@ func (s *Service) listContracts(ctx context.Context, in *contractsInput) (*rest.
 
 // visibleContract is a contract that the session sees, with the actors as which it may write each kind of entry.
 type visibleContract struct {
-	id                               string
-	book                             *contracts.Book
-	units                            map[string]record.Unit
-	buyer, serviceRecorder, reviewer procedure.Actor
-	may                              ContractRights
+	id                                      string
+	book                                    *contracts.Book
+	units                                   map[string]record.Unit
+	buyer, payer, serviceRecorder, reviewer procedure.Actor
+	may                                     ContractRights
 }
 
 // canRecordService reports whether the session may write and reverse the service records of a community.
@@ -202,6 +217,10 @@ func (s *Service) loadContract(ctx context.Context, id string) (h visibleContrac
 	seats := access.From(ctx).Seats("") // a delegation that is limited to some procedures does not cover contracts
 	h.buyer, h.may.Buy = access.FindVoteActor(seats, access.Buyers, h.book.Unit, h.units)
 	h.reviewer, h.may.Review = access.FindVoteActor(seats, budgetReviewerRoles, h.book.Unit, h.units)
+	if h.payer, h.may.Pay = h.buyer, h.may.Buy; !h.may.Pay {
+		street := record.Tree(h.units).Successor(h.book.Unit)
+		h.payer, h.may.Pay = access.FindVoteActor(seats, []procedure.Role{procedure.StreetCashier}, street, h.units)
+	}
 	h.serviceRecorder, h.may.Serve = h.buyer, h.may.Buy
 	for _, community := range h.book.Communities {
 		if !h.may.Serve {
@@ -253,7 +272,14 @@ func (s *Service) contractView(h visibleContract, l contracts.Limits) ContractVi
 	}
 	v := ContractView{ID: h.id, Terms: b.Terms, Channel: b.Channel.Label(), Buyer: place(b.Unit), Places: []ContractPlace{}, Total: b.Summary(h.id).Price,
 		Stages: b.Stages, Dues: b.Dues(calendar.DateOf(s.Clock.Now()), l), Years: []ContractYear{}, Bonds: []ContractDeposit{}, Lines: []ContractLine{}, Settles: b.Unsettled(), Back: b.Overpayment(), Finished: b.Finished(), Void: b.Void, Head: b.Head, Broken: b.Broken, May: h.may, Today: s.Clock.Today(),
-		Terminable: b.Terminable(), Earned: b.EarnedAdvance(), Termination: b.Termination(), Freed: b.FreedBudget(), Rejected: b.Rejected()}
+		Terminable: b.Terminable(), Termination: b.Termination(), Freed: b.FreedBudget(), Rejected: b.Rejected(),
+		WrittenOff: b.WrittenOff(), Accepted: b.AcceptedValue(), FollowsCase: b.FollowsCase()}
+	earned, isExact := b.EarnedAdvance()
+	v.Earned, v.EarnedOpen = earned, !isExact
+	if h.may.Pay {
+		v.Account = b.LastAccount()
+	}
+	unrecovered := b.FindUnrecoveredAdvances()
 	for _, code := range b.Communities {
 		v.Places = append(v.Places, ContractPlace{code, place(code)})
 	}
@@ -272,8 +298,12 @@ func (s *Service) contractView(h visibleContract, l contracts.Limits) ContractVi
 	for _, e := range slices.Backward(b.Entries) {
 		line := ContractLine{Seq: e.Seq, What: b.EntryTitle(e), Text: b.DescribeEntry(e, place), By: e.By.Title(), At: e.At, Moves: []contracts.Posting{},
 			Agreement: b.IsAgreement(e.Seq), Reversed: b.Undone(e.Seq), Pending: b.AwaitsReview(e.Seq) && !b.Void, Demands: e.Demands, Warnings: e.Warnings}
-		if e.Review != nil && b.IsAgreement(e.Review.Seq) {
-			line.What = "复核合同"
+		line.WriteOff = e.WriteOff != nil
+		for _, u := range unrecovered {
+			if u.Seq == e.Seq {
+				text := u.Text + "。应当扣回的，请冲销这次验收，按全额重新验收"
+				line.Warnings = append(slices.Clip(line.Warnings), procedure.Finding{Level: procedure.Warn, Code: contracts.CodeAbove, Message: text})
+			}
 		}
 		if e.Acceptance != nil && v.Group == nil {
 			v.Group = e.Acceptance.Group
@@ -294,7 +324,7 @@ func (s *Service) addLineActions(ctx context.Context, h visibleContract, v *Cont
 		line := &v.Lines[i]
 		e, undoable := h.book.Entries[line.Seq-1], h.book.Undoable(line.Seq) && !v.Closed
 		line.Undo = undoable && (e.Payment != nil || e.Return != nil)
-		line.Reverse = undoable && (v.May.Buy || e.Work != nil && h.canRecordService(e.Work.Community))
+		line.Reverse = undoable && (v.May.Buy || v.May.Pay && e.MovesMoney() || e.Work != nil && h.canRecordService(e.Work.Community))
 		if !line.Pending || v.Closed {
 			continue
 		}

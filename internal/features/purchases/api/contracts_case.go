@@ -23,8 +23,12 @@ func (s *Service) loadContractCase(ctx context.Context, b *contracts.Book) (reco
 	return kase, err
 }
 
-// isArchived reports whether a book takes no more entries: its case is completed or revoked, and the contract is finished and settled.
-func isArchived(b *contracts.Book, kase record.Case) bool {
+// isArchived reports whether a book takes no more entries: its case is completed or revoked, and the contract is finished and settled. A
+// small purchase that the last entry has closed keeps its book open, or nobody could correct that entry.
+func isArchived(b *contracts.Book, kase record.Case, closesTasks bool) bool {
+	if kase.Kind == purchasing.Small && closesTasks {
+		return false
+	}
 	return (kase.State == procedure.Completed || kase.State == procedure.Revoked) && b.Finished() && !b.Unsettled()
 }
 
@@ -36,10 +40,18 @@ func (s *Service) checkEntryAgainstCase(ctx context.Context, h visibleContract, 
 	if err != nil || kase.Number == "" || slices.ContainsFunc(b.Entries, func(o contracts.Entry) bool { return o.Key == e.Key }) {
 		return err
 	}
-	if isArchived(b, kase) && kase.Kind == purchasing.Small {
+	closesTasks, err := s.closesTasks(ctx, kase)
+	if err != nil {
+		return err
+	}
+	archived := isArchived(b, kase, closesTasks)
+	if e.Void != nil && kase.State == procedure.Completed && closesTasks && !archived {
+		return procedure.Errorf(procedure.Conflict, contracts.CodeVoid, "办件 %s 已经办结，登记不能再作废。验收、支付写错的，冲销以后重新登记。", b.Case)
+	}
+	if archived && kase.Kind == purchasing.Small {
 		return procedure.Errorf(procedure.Conflict, contracts.CodeClosed, "办件 %s 已经办结，台账不能再登记或者冲销。发现有错的，请写书面说明，经街道负责人签字后与档案一同保存。", b.Case)
 	}
-	if isArchived(b, kase) {
+	if archived {
 		return procedure.Errorf(procedure.Conflict, contracts.CodeClosed,
 			"办件 %s 已经归档，台账随档案封存，不能再登记或者冲销（政府采购法第四十二条）。发现有错的，请写书面说明，经街道负责人签字后与档案一同保存。", b.Case)
 	}
@@ -59,7 +71,7 @@ func (s *Service) checkEntryAgainstCase(ctx context.Context, h visibleContract, 
 	if e.Void != nil {
 		return s.checkVoid(ctx, b, hooks)
 	}
-	if t := e.Termination; t != nil && t.Ground != contracts.Annulled && b.Balances[contracts.Open] == 0 && b.Terminable() {
+	if t := e.Termination; t != nil && t.Ground != contracts.Annulled && b.IsAllJudged() && b.Terminable() {
 		taken, err := hooks.TakenOver(ctx, b.Case, b.BookedMilestone(b.LastReducedMilestone()))
 		if err != nil {
 			return err
@@ -99,15 +111,18 @@ func (s *Service) checkVoid(ctx context.Context, b *contracts.Book, hooks purcha
 	return err
 }
 
-// addCaseState sets v.Small, v.Closed and v.Unrecorded from the contract's case, and clears the rights in v.May if it is closed.
+// addCaseState sets v.Small, v.ClosesTasks, v.Closed and v.Unrecorded from the contract's case, and clears the rights in v.May if it is closed.
 func (s *Service) addCaseState(ctx context.Context, b *contracts.Book, v *ContractView) error {
 	kase, err := s.loadContractCase(ctx, b)
 	if err != nil {
 		return err
 	}
 	v.Small = kase.Kind == purchasing.Small
-	if v.Closed = isArchived(b, kase); v.Closed {
-		v.May = ContractRights{}
+	if v.ClosesTasks, err = s.closesTasks(ctx, kase); err != nil {
+		return err
+	}
+	if v.Closed = isArchived(b, kase, v.ClosesTasks); v.Closed {
+		v.May, v.Account = ContractRights{}, ""
 	}
 	if !kase.State.Open() || kase.Number == "" || !slices.ContainsFunc(b.Entries, func(e contracts.Entry) bool { return e.Corrects }) {
 		return nil

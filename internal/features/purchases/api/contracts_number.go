@@ -37,7 +37,7 @@ func (s *Service) findContractByNumber(ctx context.Context, c record.Case, numbe
 	}
 	all, err := s.Contracts.Contracts(ctx)
 	for _, o := range all {
-		if o.Unit == c.Unit && !o.IsInForceFor(c.Number) && !o.Void && identity.SameReference(o.Number, number) {
+		if o.Unit == buyerOf(ctx, c) && !o.IsInForceFor(c.Number) && !o.Void && identity.SameReference(o.Number, number) {
 			return &o, nil
 		}
 	}

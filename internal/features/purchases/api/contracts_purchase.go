@@ -41,7 +41,7 @@ func (s *Service) listAwaitedContracts(ctx context.Context, _ *rest.None) (*rest
 			return nil, err
 		}
 		for _, c := range cases.Items {
-			if by, _ := access.Buyer(who, c.Unit); c.Unit != by.Unit {
+			if _, may := buyerActor(ctx, c); !may {
 				continue
 			}
 			signed, err := hooks.SignedContract(ctx, c.Number)
@@ -67,7 +67,7 @@ func (s *Service) contractLink(ctx context.Context, kase record.Case) (*cases.Ca
 	if id, err := s.findContractID(ctx, kase.Number); err != nil || id != "" {
 		return &cases.CaseContract{ID: id}, err
 	}
-	if by, may := access.Buyer(access.From(ctx), kase.Unit); !may || by.Unit != kase.Unit || !kase.State.Open() {
+	if _, may := buyerActor(ctx, kase); !may || !kase.State.Open() {
 		return nil, nil
 	}
 	signed, err := signedContract(ctx, kase.Number)
@@ -75,19 +75,6 @@ func (s *Service) contractLink(ctx context.Context, kase record.Case) (*cases.Ca
 		return nil, err
 	}
 	return &cases.CaseContract{}, nil
-}
-
-// communityFeedback returns the communities' comments, from the contract's case, on the work being accepted. Only the buyer gets any.
-func (s *Service) communityFeedback(ctx context.Context, h visibleContract) ([]string, error) {
-	if !h.may.Buy {
-		return nil, nil
-	}
-	kase, err := s.loadContractCase(ctx, h.book)
-	heard := s.Hooks[kase.Kind].Heard
-	if err != nil || heard == nil {
-		return nil, err
-	}
-	return heard(ctx, h.book.Case)
 }
 
 // ledgerBlockers returns a Blocker for each answer that moves the case forward, if t's stage takes its facts from the contract's book.
@@ -110,8 +97,14 @@ func (s *Service) ledgerBlockers(ctx context.Context, p procedure.Procedure, t r
 	blocked := map[procedure.Answer]cases.Blocker{}
 	stage, _ := p.Stage(t.Stage)
 	for _, option := range stage.Options {
-		if option.Effect == procedure.Forward {
-			blocked[option.Answer] = blocker
+		if option.Effect != procedure.Forward {
+			continue
+		}
+		blocked[option.Answer] = blocker
+		right := slices.IndexFunc(t.Answers(), func(o procedure.Option) bool { return o.Answer == found.Answer })
+		if right >= 0 && option.Answer != found.Answer {
+			why := procedure.Conflictf(contracts.CodePurchase, "与合同里登记的不符，请选择「%s」。", t.Answers()[right].Label)
+			blocked[option.Answer] = cases.Blocker{Why: why}
 		}
 	}
 	return blocked, nil

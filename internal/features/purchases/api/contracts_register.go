@@ -25,7 +25,7 @@ func (s *Service) checkTermsAgainstCase(ctx context.Context, id string, e *contr
 		return err
 	}
 	signedContract := s.Hooks[kase.Kind].SignedContract
-	if signedContract == nil || kase.Unit != terms.Unit {
+	if signedContract == nil || buyerOf(ctx, kase) != terms.Unit {
 		return procedure.Invalidf(contracts.CodePurchase, "%s不是本街道的采购。", terms.Case)
 	}
 	signed, err := signedContract(ctx, terms.Case)
@@ -149,7 +149,7 @@ func (s *Service) warnOfProviderCode(ctx context.Context, e *contracts.Entry) er
 // checkContractInForce refuses an acceptance, a payment or an ordinary termination if a remedy has cancelled the contract in its case.
 // If the case has not cancelled the contract, it refuses a termination on the ground contracts.Annulled.
 func (s *Service) checkContractInForce(ctx context.Context, b *contracts.Book, e ContractEntry) error {
-	if b.Case == "" || b.Termination() != nil || e.Acceptance == nil && e.Payment == nil && e.Termination == nil {
+	if b.Case == "" || b.Termination() != nil || e.Acceptance == nil && e.Payment == nil && e.Termination == nil && e.Reduction == nil {
 		return nil
 	}
 	cancelled, known, err := s.isCancelledInCase(ctx, b)
@@ -177,7 +177,7 @@ func (s *Service) checkSettlement(ctx context.Context, b *contracts.Book, e *con
 		return err
 	}
 	err = checkSettlement(ctx, b.Case, calendar.DateOf(s.Clock.Now()))
-	if running := procedure.AsError(err); running != nil && b.Balances[contracts.Open] == 0 {
+	if running := procedure.AsError(err); running != nil && b.IsAllJudged() {
 		e.Warnings.Doubt(running.Code, "day", "项目还没有期满，已经全部验收并结算：请核对是不是确实提前做完")
 		return nil
 	}

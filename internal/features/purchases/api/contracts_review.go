@@ -27,6 +27,9 @@ func (s *Service) requireSecondPerson(ctx context.Context, b *contracts.Book, r 
 	if b.IsAgreement(r.Seq) {
 		title = "直接登记合同"
 	}
+	if first.WriteOff != nil {
+		title = first.What()
+	}
 	return s.Access.RequireTwoPeople(ctx, access.Step{Title: title, Case: b.Case, Unit: b.Unit}, record.Act{User: first.By.User, At: first.At})
 }
 
@@ -51,7 +54,7 @@ func (s *Service) describeCaseDemands(ctx context.Context, t contracts.Terms, wh
 	}
 	pack, err := who.Load(contracts.PackID)
 	if describe := s.Hooks[purchasing.Small].DescribeTier; describe != nil && err == nil {
-		return text + "按小额采购" + describe(pack, total) + "。", nil
+		return text + "按小额采购" + describe(pack, t.Budget) + "。", nil
 	}
 	return text + "审批不在本系统里。", err
 }
@@ -107,10 +110,10 @@ func (s *Service) hasIndependentHead(ctx context.Context, b *contracts.Book, seq
 	return !slices.ContainsFunc(posts, func(p record.Post) bool { return p.Unit == b.Unit && p.Role == procedure.StreetHead }), err
 }
 
-// reviewActor returns the actor as which the session may review an entry. A contract or supplement is reviewed by the head of the
-// street or the district's government office, and by a colleague of the clerk only if no head is available.
+// reviewActor returns the actor as which the session may review an entry. A contract, supplement or write-off is reviewed by the
+// head of the street or the district's government office, and by a colleague only if no head is available.
 func (s *Service) reviewActor(ctx context.Context, h visibleContract, seq int) (by procedure.Actor, may bool, err error) {
-	if !h.book.IsAgreement(seq) {
+	if !h.book.NeedsHead(seq) {
 		return h.reviewer, h.may.Review, nil
 	}
 	seats := access.From(ctx).Seats("")
@@ -148,12 +151,14 @@ func (s *Service) notifyReviewers(ctx context.Context, id string, b *contracts.B
 			continue
 		}
 		told, what := []procedure.Holder{{Unit: b.Unit, Role: procedure.StreetHead}}, "增加的年度预算"
-		if b.IsAgreement(e.Seq) {
-			what = "没有办件的合同"
-			if e.Supplement != nil {
-				what = "补充合同"
-			} else if b.Case != "" {
+		if b.NeedsHead(e.Seq) {
+			switch {
+			case e.Seq != contracts.Registration:
+				what = e.What()
+			case b.Case != "":
 				what = "有预付款的合同"
+			default:
+				what = "没有办件的合同"
 			}
 			if told, err = s.contractReviewers(ctx, b, e.Seq); err != nil {
 				return err

@@ -25,7 +25,7 @@ func (s *Service) checkAgainstSmallPurchases(ctx context.Context, h visibleContr
 	if caseWithVoucher == nil || e.Payment == nil {
 		return nil
 	}
-	buyer := procedure.Filer{Actor: h.buyer, District: access.DistrictOf(h.buyer.Unit, h.units)}
+	buyer := procedure.Filer{Actor: h.payer, District: access.DistrictOf(h.payer.Unit, h.units)}
 	number, err := caseWithVoucher(ctx, buyer, e.Payment.Voucher, e.Payment.Day.Year)
 	if err != nil || number == "" {
 		return err

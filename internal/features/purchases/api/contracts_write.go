@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -33,10 +34,13 @@ type ContractEntry struct {
 
 	Termination *contracts.Termination `json:"termination,omitempty"`
 	Review      *contracts.Review      `json:"review,omitempty"`
+	Reduction   *contracts.Reduction   `json:"reduction,omitempty"`
+	WriteOff    *contracts.WriteOff    `json:"write_off,omitempty"`
 }
 
 func (e ContractEntry) countSetFields() (n int) {
-	for _, there := range []bool{e.Work != nil, e.Acceptance != nil, e.Payment != nil, e.Undo != nil, e.Void != nil, e.Supplement != nil, e.Change != nil, e.Fund != nil, e.Refund != nil, e.Settlement != nil, e.Return != nil, e.Termination != nil, e.Review != nil} {
+	for _, there := range []bool{e.Work != nil, e.Acceptance != nil, e.Payment != nil, e.Undo != nil, e.Void != nil, e.Supplement != nil, e.Change != nil, e.Fund != nil, e.Refund != nil, e.Settlement != nil,
+		e.Return != nil, e.Termination != nil, e.Review != nil, e.Reduction != nil, e.WriteOff != nil} {
 		if there {
 			n++
 		}
@@ -44,7 +48,7 @@ func (e ContractEntry) countSetFields() (n int) {
 	return n
 }
 
-var errNotBuying = procedure.Errorf(procedure.Forbidden, "contract.forbidden", "只有购买服务的街道可以登记合同、验收和支付；社区可以填写服务记录。请切换到相应的岗位。")
+var errNotBuying = procedure.Errorf(procedure.Forbidden, "contract.forbidden", "只有购买服务的街道可以登记合同、验收和支付；出纳可以登记支付，社区可以填写服务记录。请切换到相应的岗位。")
 
 // periodEnd returns the last day of a period of n units that is counted from day.
 func (s *Service) periodEnd(ctx context.Context, day calendar.Date, n int, unit calendar.Unit) (calendar.Date, error) {
@@ -84,20 +88,27 @@ func requestKey(ctx context.Context) string {
 	return idempotency.Digest(call.User, call.Key)
 }
 
-// appendEntry stamps e with request key, actor and time, appends it to book id, and returns the book. of.Unit and of.Case pick the limits.
+// appendEntry stamps e with actor and time and, unless it has one, the request's key. It appends it to book id, and returns the
+// book. of.Unit and of.Case pick the limits.
 func (s *Service) appendEntry(ctx context.Context, id string, by procedure.Actor, of contracts.Terms, e contracts.Entry) (*contracts.Book, error) {
 	limits, err := s.loadLimits(ctx, of.Unit, of.Case)
 	if err != nil {
 		return nil, err
 	}
-	e.Key, e.By, e.At = requestKey(ctx), by, s.Clock.Now()
+	e.Key, e.By, e.At = cmp.Or(e.Key, requestKey(ctx)), by, s.Clock.Now()
 	return s.Contracts.WriteContract(ctx, id, e, limits, calendar.DateOf(s.Clock.Now()))
+}
+
+// newContractID derives the id of a book from what identifies its registration.
+func newContractID(by, key any) string {
+	const length = 16 // short enough for an address
+	return idempotency.Digest("contract", by, key)[:length]
 }
 
 // streetOfTerms returns the street that a new contract belongs to: that of its purchase, or else of its first community.
 func (s *Service) streetOfTerms(ctx context.Context, terms contracts.Terms, units map[string]record.Unit) string {
 	if kase, err := s.Access.VisibleCase(ctx, terms.Case); err == nil {
-		return kase.Unit
+		return record.Tree(units).StreetOf(kase.Unit)
 	}
 	if len(terms.Communities) > 0 {
 		return units[terms.Communities[0]].Parent
@@ -140,30 +151,38 @@ func (s *Service) attemptRegistration(ctx context.Context, in *rest.Body[contrac
 		}
 	}
 	call := rest.CallOf(ctx)
-	const length = 16 // of an id: short enough for an address
-	id := idempotency.Digest("contract", call.User, call.Key)[:length]
+	id := newContractID(call.User, call.Key)
+	if err := s.openBook(ctx, id, by, contracts.Entry{Agreed: &terms, Pending: terms.Case == ""}); err != nil {
+		return nil, err
+	}
+	return s.getContract(ctx, &rest.IDPath{ID: id})
+}
+
+// openBook checks the terms in entry against their case or the purchase limits, creates the book id, and notifies any reviewers. Call
+// it within procedure.WithClaims.
+func (s *Service) openBook(ctx context.Context, id string, by procedure.Actor, entry contracts.Entry) error {
+	terms := entry.Agreed
 	limits, err := s.loadLimits(ctx, terms.Unit, terms.Case)
 	if err != nil {
-		return nil, err
+		return err
 	}
 	if err := purchasing.ClaimPurchases(ctx, terms.Unit); err != nil {
-		return nil, err
+		return err
 	}
-	entry := contracts.Entry{Agreed: &terms, Pending: terms.Case == ""}
 	if terms.Case != "" {
 		err = s.checkTermsAgainstCase(ctx, id, &entry)
 	} else {
-		err = s.checkTermsWithoutCase(ctx, id, &entry, procedure.Filer{Actor: by, District: access.DistrictOf(by.Unit, units)}, limits)
+		err = s.checkTermsWithoutCase(ctx, id, &entry, procedure.Filer{Actor: by, District: access.DistrictOf(by.Unit, access.From(ctx).Units())}, limits)
 	}
 	if err != nil {
-		return nil, err
+		return err
 	}
 	if err := s.warnOfProviderCode(ctx, &entry); err != nil {
-		return nil, err
+		return err
 	}
 	doubts, err := terms.ProviderDoubts(ctx, s.Contracts)
 	if err != nil {
-		return nil, err
+		return err
 	}
 	entry.Warnings = append(entry.Warnings, doubts...)
 	terms.Bonds = slices.Clone(terms.Bonds)
@@ -172,17 +191,14 @@ func (s *Service) attemptRegistration(ctx context.Context, in *rest.Body[contrac
 			continue
 		}
 		if terms.Bonds[i].Due, err = s.periodEnd(ctx, terms.Signed, limits.BondReturn, calendar.Workday); err != nil {
-			return nil, err
+			return err
 		}
 	}
-	book, err := s.appendEntry(ctx, id, by, terms, entry)
+	book, err := s.appendEntry(ctx, id, by, *terms, entry)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	if err := s.notifyReviewers(ctx, id, book); err != nil {
-		return nil, err
-	}
-	return s.getContract(ctx, &rest.IDPath{ID: id})
+	return s.notifyReviewers(ctx, id, book)
 }
 
 // writeContract adds an entry to a contract's book (see attemptEntry), serialised with other writes to the buyer's purchases.
@@ -199,8 +215,8 @@ func (s *Service) writeContract(ctx context.Context, in *rest.IDBody[ContractEnt
 	})
 }
 
-// attemptEntry checks the user's right and the entry, computes its payment deadline, appends it, and requests any review or
-// amendment that it needs. It is one attempt of writeContract.
+// attemptEntry checks the user's right and the entry, computes its payment deadline, appends it, requests any review or
+// amendment that it needs, and closes the task that has waited for it. It is one attempt of writeContract.
 func (s *Service) attemptEntry(ctx context.Context, in *rest.IDBody[ContractEntry]) (*rest.Reply[ContractView], error) {
 	h, err := s.loadContract(ctx, in.ID)
 	if err != nil {
@@ -208,18 +224,24 @@ func (s *Service) attemptEntry(ctx context.Context, in *rest.IDBody[ContractEntr
 	}
 	b := in.Body
 	e := contracts.Entry{Key: requestKey(ctx), Work: b.Work, Acceptance: b.Acceptance, Payment: b.Payment, Undo: b.Undo, Void: b.Void, Supplement: b.Supplement,
-		Change: b.Change, Fund: b.Fund, Refund: b.Refund, Settlement: b.Settlement, Return: b.Return, Termination: b.Termination, Review: b.Review}
+		Change: b.Change, Fund: b.Fund, Refund: b.Refund, Settlement: b.Settlement, Return: b.Return, Termination: b.Termination, Review: b.Review,
+		Reduction: b.Reduction, WriteOff: b.WriteOff}
 	by, may := h.buyer, h.may.Buy
 	work := h.book.Subject(e).Work
 	switch {
 	case work != nil:
 		by, may = h.serviceRecorder, h.may.Serve
+	case h.book.Subject(e).MovesMoney():
+		by, may = h.payer, h.may.Pay
 	case b.Review != nil:
 		if by, may, err = s.reviewActor(ctx, h, b.Review.Seq); err != nil {
 			return nil, err
 		}
 		if !may && h.book.IsAgreement(b.Review.Seq) {
 			return nil, procedure.Errorf(procedure.Forbidden, errNotBuying.Code, "您不能复核这份合同：%s。", contracts.Confirmers)
+		}
+		if !may && h.book.NeedsHead(b.Review.Seq) {
+			return nil, procedure.Errorf(procedure.Forbidden, errNotBuying.Code, "核销、转追偿由街道负责人或者区政府办复核。")
 		}
 	}
 	if !may {
@@ -244,6 +266,9 @@ func (s *Service) attemptEntry(ctx context.Context, in *rest.IDBody[ContractEntr
 	}
 	if b.Acceptance != nil {
 		if b.Acceptance.PayBy, err = s.paymentDeadline(ctx, h.book, e); err != nil {
+			return nil, err
+		}
+		if err := s.addCommunityOpinions(ctx, h, &e); err != nil {
 			return nil, err
 		}
 	}
@@ -276,6 +301,13 @@ func (s *Service) attemptEntry(ctx context.Context, in *rest.IDBody[ContractEntr
 	if err := s.requestFollowUp(ctx, in.ID, book, e.Key); err != nil {
 		return nil, err
 	}
+	kase, err := s.loadContractCase(ctx, book)
+	if err != nil {
+		return nil, err
+	}
+	if err := s.closeSettledTask(ctx, kase); err != nil {
+		return nil, err
+	}
 	return s.getContract(ctx, &in.IDPath)
 }
 
@@ -286,13 +318,13 @@ func (s *Service) requestFollowUp(ctx context.Context, id string, b *contracts.B
 	switch {
 	case e.Pending:
 		return s.notifyReviewers(ctx, id, b)
-	case e.Undo != nil && (b.Subject(e).Supplement != nil || b.Subject(e).Change != nil):
+	case e.Undo != nil && b.Subject(e).IsAmendment():
 		return s.openChangeRevocation(ctx, b)
 	case e.Corrects:
 		return s.openAmendment(ctx, b.Case, purchasing.CorrectionStage)
 	case e.Termination != nil && e.Termination.Ground != contracts.Annulled && b.Case != "":
 		return s.openAmendment(ctx, b.Case, purchasing.TerminationStage)
-	case (e.Supplement != nil || e.Change != nil) && b.Case != "":
+	case e.IsAmendment() && b.Case != "":
 		return s.openAmendment(ctx, b.Case, purchasing.ChangeStage)
 	}
 	return nil

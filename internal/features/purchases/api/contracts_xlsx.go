@@ -47,13 +47,15 @@ func (s *Service) exportContract(ctx context.Context, in *rest.IDPath) (*rest.St
 		return nil, err
 	}
 	v := s.contractView(h, contracts.Limits{}) // what is due is not in the workbook
-	stages := table.Sheet{Name: "节点", Texts: []float64{20, 12, 30, 30, 14, 10, 24, 14}, Heads: []any{"节点", "完成日期", "服务内容", "验收标准", "金额（元）", "验收", "原因", "应付（元）"}}
+	stages := table.Sheet{Name: "节点", Texts: []float64{20, 12, 30, 30, 14, 10, 24, 14, 14, 14},
+		Heads: []any{"节点", "完成日期", "服务内容", "验收标准", "金额（元）", "验收", "原因", "应付（元）", "另有预付款（元）", "认定价款（元）"}}
 	for _, stage := range v.Stages {
 		if stage.Reversed {
 			continue
 		}
 		for _, item := range stage.Items {
-			stages.Rows = append(stages.Rows, []any{stage.Name, stage.Due.String(), item.Name, item.Standard, table.Yuan(item.Fen), item.Verdict.Title(), item.Why, table.Yuan(item.Taken)})
+			stages.Rows = append(stages.Rows, []any{stage.Name, stage.Due.String(), item.Name, item.Standard, table.Yuan(item.Fen), item.Verdict.Title(), item.Why, table.Yuan(item.Taken),
+				table.Yuan(item.SetOff), table.Yuan(item.Worth)})
 		}
 	}
 	lines := table.Sheet{Name: "经过", Texts: []float64{7, 17, 14, 16, 90}, Heads: []any{"序号", "登记时间", "事项", "登记人", "内容"}}

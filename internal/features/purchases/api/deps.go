@@ -79,10 +79,11 @@ func (s *Service) Module() module.Module {
 			Aliases:  []rest.Alias{rest.EnumOf[bidding.Trust](), rest.EnumOf[contracts.BondKind]()},
 		},
 		Cases: &cases.Extension{Serves: s.servesPurchase, Blockers: s.ledgerBlockers, Complete: s.completeForm, Detail: s.addCaseDetail, Archive: s.addArchiveFiles,
-			NoticeText: s.printedText, MarkNotices: s.markNotices},
+			NoticeText: s.printedText, MarkNotices: s.markNotices, Follow: s.followCase},
 		Topic: record.Topic{Title: "购买服务"},
 		Menu: func(role procedure.Role) []string {
-			return module.MenuEntry("contracts", slices.Contains(serviceRecordRoles, role) || role == procedure.StreetHead || role == procedure.UnitReader || slices.Contains(access.DistrictRoles, role))
+			readers := slices.Concat(serviceRecordRoles, procedure.FinanceRoles(), access.DistrictRoles, []procedure.Role{procedure.StreetHead, procedure.UnitReader})
+			return module.MenuEntry("contracts", slices.Contains(readers, role))
 		},
 	}
 }

@@ -68,6 +68,8 @@ func (s *Service) routes() []rest.Route {
 		rest.Post("/open-data", "setOpenData", policy.Policy{Who: policy.InRole, Roles: prefixSetterRoles}, "设置本区的开放数据前缀", rest.Once(s.setOpenData)),
 		rest.Post("/contracts/{id}/entries", "writeContract", writeContractPolicy, "登记服务、验收、支付、变更和退还", rest.Once(s.writeContract)).
 			Described("一次一项。acceptance 逐项写结论，rework 的改好后再验收；payment 不能超过已验收未付的数额和当年预算，" +
-				"同一凭证号只能登记一次。fund 经另一个人 review 以后生效；没有办件的合同、办件里没有写而预付款超过一半的合同，经 review（seq 为 1）同意以后才能支付。社区只能登记、冲销 work。"),
+				"同一凭证号只能登记一次。fund 经另一个人 review 以后生效；没有办件的合同、办件里没有写而预付款超过一半的合同，经 review（seq 为 1）同意以后才能支付。" +
+				"减价的金额含预付款的份额，由系统扣回。write_off 经街道负责人 review 以后生效。社区只能登记、冲销 work，出纳只能登记、冲销 payment、return 和 refund。" +
+				"办件的 version 是 2 的，等着这一笔的待办随即办结。"),
 	}
 }

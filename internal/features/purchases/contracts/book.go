@@ -32,7 +32,7 @@ type Stage struct {
 	Milestone
 	Supplement string        `json:"supplement,omitempty"` // number of the contract that added it
 	Items      []ItemState   `json:"items"`
-	Accepted   int64         `json:"accepted"` // what is owed for accepted items, paid or not
+	Accepted   int64         `json:"accepted"` // what is owed for accepted items once the advance is set off, paid or not
 	Paid       int64         `json:"paid"`
 	PayBy      calendar.Date `json:"pay_by,omitzero"` // deadline of the unpaid amount; zero if nothing is owed
 	Served     int64         `json:"served"`
@@ -47,6 +47,7 @@ type Stage struct {
 
 	seq       int           // the entry that added the milestone
 	agreedDue calendar.Date // the due day before any change
+	agreed    []ItemState   // the items before any reduction or verdict
 }
 
 // Heard is one community's feedback on a service.
@@ -55,12 +56,25 @@ type Heard struct {
 	Opinion   string `json:"opinion"`
 }
 
-// ItemState is an item with its last verdict, which is empty until it is assessed.
+// ItemState is an item with its last verdict, which is empty until it is assessed. Its Fen is what the schedule pays for it after the
+// acceptance, less any agreed reduction; SetOff is the rest of its price.
 type ItemState struct {
 	Item
+	SetOff  int64   `json:"set_off,omitempty" doc:"the share of the advance in its price"`
 	Verdict Verdict `json:"verdict,omitempty"`
 	Why     string  `json:"why,omitempty"`
-	Taken   int64   `json:"taken"` // what is owed for it
+	Worth   int64   `json:"worth,omitempty" doc:"its accepted value, with the share of the advance"`
+	Taken   int64   `json:"taken"` // what is owed for it beyond that share
+
+	isNet bool // its last acceptance states amounts without the advance: see Entry.Gross
+}
+
+// Sum returns what the schedule pays for the milestone, less the agreed reductions.
+func (s Stage) Sum() (fen int64) {
+	for _, item := range s.Items {
+		fen += item.Fen
+	}
+	return fen
 }
 
 // Settled reports whether no item of the milestone awaits acceptance. It says nothing about payment.
@@ -82,6 +96,7 @@ func Fold(entries []Entry) (*Book, error) {
 			return nil, fmt.Errorf("entry %d of a contract has the number %d", i+1, e.Seq)
 		}
 		b.apply(e)
+		b.setOffAdvance(e.Seq)
 	}
 	for i, s := range b.Stages {
 		b.Stages[i].Refused = b.Rejected() || b.isRefused(s.seq)
@@ -89,8 +104,8 @@ func Fold(entries []Entry) (*Book, error) {
 	return b, nil
 }
 
-// Add validates e and returns a new book that ends with it; b is never changed. It numbers e, adds warnings to an acceptance, and marks
-// added budget as pending review. If e.Key is known, it returns b with added false, or refuses e if its content differs.
+// Add validates e and returns a new book that ends with it; b is never changed. It numbers e, adds its warnings, and marks added
+// budget and a write-off as pending review. If e.Key is known, it returns b with added false, or refuses e if its content differs.
 func (b *Book) Add(e Entry, l Limits, today calendar.Date) (next *Book, added bool, err error) {
 	if i := slices.IndexFunc(b.Entries, func(o Entry) bool { return o.Key == e.Key }); i >= 0 {
 		if !b.Entries[i].hasSameContent(e) {
@@ -102,9 +117,12 @@ func (b *Book) Add(e Entry, l Limits, today calendar.Date) (next *Book, added bo
 		return b, false, err
 	}
 	if e.Acceptance != nil {
-		e.Warnings = slices.Concat(e.Warnings, b.acceptanceDoubts(*e.Acceptance))
+		e.Warnings, e.Gross = slices.Concat(e.Warnings, b.acceptanceDoubts(*e.Acceptance)), true
 	}
-	e.Seq, e.Pending = len(b.Entries)+1, e.Pending || e.Fund != nil
+	if e.Payment != nil {
+		e.Warnings = slices.Concat(e.Warnings, b.payeeDoubts(*e.Payment))
+	}
+	e.Seq, e.Pending = len(b.Entries)+1, e.Pending || e.Fund != nil || e.WriteOff != nil
 	next, err = Fold(append(slices.Clone(b.Entries), e))
 	return next, err == nil, err
 }
@@ -112,7 +130,7 @@ func (b *Book) Add(e Entry, l Limits, today calendar.Date) (next *Book, added bo
 // hasSameContent reports whether two entries are equal apart from their author, time and the fields that the server computes.
 func (e Entry) hasSameContent(o Entry) bool {
 	e.Seq, e.By, e.At, e.Pending, e.Demands, e.Corrects = o.Seq, o.By, o.At, o.Pending, o.Demands, o.Corrects
-	e.Warnings = o.Warnings
+	e.Warnings, e.Gross, e.Said = o.Warnings, o.Gross, o.Said
 	one, err := json.Marshal(e)
 	other, err2 := json.Marshal(o)
 	return err == nil && err2 == nil && string(one) == string(other)
@@ -127,7 +145,7 @@ func (b *Book) apply(e Entry) {
 	case e.Work != nil:
 		b.Stages[e.Work.Milestone-1].addWork(*e.Work)
 	case e.Acceptance != nil:
-		b.applyAcceptance(e.Seq, *e.Acceptance)
+		b.applyAcceptance(e)
 	case e.Payment != nil:
 		b.applyPayment(e.Seq, *e.Payment)
 	case e.Undo != nil:
@@ -142,6 +160,8 @@ func (b *Book) apply(e Entry) {
 		}
 	case e.Supplement != nil:
 		b.addStage(e.Seq, e.Supplement.Milestone, e.Supplement.Number)
+	case e.Reduction != nil:
+		b.applyReduction(e.Seq, *e.Reduction)
 	case e.Change != nil:
 		b.Stages[e.Change.Milestone-1].Due = e.Change.Due
 	case e.Fund != nil && !e.Pending:
@@ -174,6 +194,7 @@ func (b *Book) applyTerms(seq int, t Terms) {
 	for _, m := range t.Milestones {
 		b.addStage(seq, m, "")
 	}
+	b.shareOutAdvance()
 }
 
 // addStage appends a milestone and posts its price. An advance is owed at once, without an acceptance.
@@ -182,10 +203,11 @@ func (b *Book) addStage(seq int, m Milestone, supplement string) {
 	for _, item := range m.Items {
 		s.Items = append(s.Items, ItemState{Item: item})
 	}
+	s.agreed = slices.Clone(s.Items)
 	b.post(seq, Claim, Open, m.Sum())
 	if m.Advance {
 		for i := range s.Items {
-			s.Items[i].Verdict, s.Items[i].Taken = Passed, s.Items[i].Fen
+			s.Items[i].Verdict, s.Items[i].Worth, s.Items[i].Taken = Passed, s.Items[i].Fen, s.Items[i].Fen
 		}
 		s.Accepted, s.PayBy = m.Sum(), m.Due
 		b.post(seq, Open, Owed, s.Accepted)
@@ -200,24 +222,21 @@ func (s *Stage) addWork(w Work) {
 	}
 }
 
-// setVerdicts stores an acceptance's verdicts in the milestone's items, and adds the accepted amounts to s.Accepted.
-func (s *Stage) setVerdicts(a Acceptance) {
-	for _, j := range a.Items {
+// setVerdicts stores the verdicts of the acceptance e in the milestone's items, and adds what is owed for them to s.Accepted.
+func (s *Stage) setVerdicts(e Entry) {
+	for _, j := range e.Acceptance.Items {
 		item := &s.Items[j.Item-1]
-		item.Verdict, item.Why = j.Verdict, j.Why
-		switch j.Verdict {
-		case Passed:
-			item.Taken = item.Fen
-		case Reduced:
-			item.Taken = j.Fen
-		}
+		item.Verdict, item.Why, item.isNet = j.Verdict, j.Why, !e.Gross
+		item.Worth = item.worthBy(j, e.Gross)
+		item.Taken = max(item.Worth-item.SetOff, 0)
 		s.Accepted += item.Taken
 	}
 }
 
-func (b *Book) applyAcceptance(seq int, a Acceptance) {
+func (b *Book) applyAcceptance(e Entry) {
+	seq, a := e.Seq, e.Acceptance
 	s := &b.Stages[a.Milestone-1]
-	s.setVerdicts(a)
+	s.setVerdicts(e)
 	for _, j := range a.Items {
 		if item := s.Items[j.Item-1]; !item.awaitsAcceptance() {
 			b.post(seq, Open, Owed, item.Taken)
@@ -250,7 +269,7 @@ func (b *Book) nextPaymentDeadline(milestone int, paid int64) calendar.Date {
 		if e.Acceptance == nil || e.Acceptance.Milestone != milestone {
 			continue
 		}
-		paid -= b.acceptedValue(*e.Acceptance)
+		paid -= b.acceptedValue(e)
 		if paid < 0 {
 			return e.Acceptance.PayBy
 		}
@@ -267,14 +286,24 @@ func (b *Book) findBond(kind BondKind) Bond {
 	return Bond{}
 }
 
-// Total returns the price with the supplements that are not reversed.
+// Total returns the price with the supplements and the agreed reductions that are not reversed.
 func (b *Book) Total() (fen int64) {
 	for _, s := range b.Stages {
 		if !s.Reversed {
-			fen += s.Sum()
+			fen += s.Milestone.Sum()
+		}
+	}
+	for _, e := range b.EntriesInForce() {
+		if e.Reduction != nil {
+			fen -= e.Reduction.Sum()
 		}
 	}
 	return fen
+}
+
+// IsAllJudged reports whether no item awaits acceptance.
+func (b *Book) IsAllJudged() bool {
+	return b.Void || !slices.ContainsFunc(b.Stages, func(s Stage) bool { return !s.Settled() })
 }
 
 // Refund returns the recorded refund of a deposit. Its Day is zero if no refund is recorded.
@@ -292,5 +321,5 @@ func (b *Book) Returned(kind BondKind) calendar.Date { return b.Refund(kind).Day
 
 // Finished reports whether everything is accepted, paid and given back.
 func (b *Book) Finished() bool {
-	return b.Balances[Open] == 0 && b.Balances[Owed] == 0 && b.Balances[Held] == 0 && b.Overpayment() == 0
+	return b.IsAllJudged() && b.Balances[Owed] == 0 && b.Balances[Held] == 0 && b.Overpayment() == 0
 }

@@ -10,9 +10,9 @@ import (
 	"gongzhi/rules"
 )
 
-// Review is a second person's decision on added budget or on a contract without a case (复核).
+// Review is a second person's decision on added budget, a write-off or a contract without a case (复核).
 type Review struct {
-	Seq      int    `json:"seq" doc:"of the entry that adds the budget, or 1 for the contract itself"`
+	Seq      int    `json:"seq" doc:"of the entry that awaits it, or 1 for the contract itself"`
 	Approved bool   `json:"approved"`
 	Why      string `json:"why,omitempty" maxLength:"500" doc:"of a refusal"`
 }
@@ -86,11 +86,16 @@ func (b *Book) checkFund(f Fund, today calendar.Date) error {
 // checkReview refuses a review of an entry that awaits none, a review by the entry's author, and a rejection without a reason.
 func (b *Book) checkReview(e Entry) error {
 	r := e.Review
-	switch {
-	case !b.AwaitsReview(r.Seq):
+	if !b.AwaitsReview(r.Seq) {
 		return conflictf(CodeEntry, "第 %d 笔不在等待复核：它不须复核，或者已经复核、冲销。请刷新页面。", r.Seq)
+	}
+	switch debt := b.Entries[r.Seq-1].WriteOff; {
 	case b.IsAgreement(r.Seq) && b.Entries[r.Seq-1].By.User == e.By.User:
 		return conflictf(CodeSecond, "合同和补充合同须由登记人以外的人复核：%s。", Confirmers)
+	case debt != nil && b.Entries[r.Seq-1].By.User == e.By.User:
+		return conflictf(CodeSecond, "%s须由登记人以外的人复核：请街道负责人或者区政府办办理。", debt.title())
+	case debt != nil && r.Approved && debt.Fen > b.Overpayment():
+		return conflictf(CodeAbove, "登记以后又收回了款项，现在只差 %s 元：请选择不同意，由经办人重新登记。", rules.Yuan(b.Overpayment()))
 	case b.Entries[r.Seq-1].By.User == e.By.User:
 		return conflictf(CodeSecond, "增加的预算须由另一个人复核：请街道负责人或者社区办的另一位同事办理。登记错的，可以自己冲销。")
 	case !r.Approved && isBlank(r.Why):

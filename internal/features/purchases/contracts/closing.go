@@ -31,19 +31,37 @@ func (b *Book) fixFinalSum(seq int, day calendar.Date, total int64, payBy calend
 	}
 }
 
-// Return is a repayment of money paid beyond the final sum. It goes back to its source and cannot be spent again under this contract.
+// Return is a repayment of an overpayment. It goes back to its source and cannot be spent again under this contract.
 type Return struct {
 	Fen     int64         `json:"fen"`
 	Day     calendar.Date `json:"day"`
 	Voucher string        `json:"voucher" minLength:"1" maxLength:"60" doc:"收款凭证号"`
 }
 
-// Overpayment returns the overpayment beyond the final sum that is not repaid yet.
+// Overpayment returns what must still come back: what was paid beyond the final sum, or beyond all that the contract can still be
+// worth. It leaves out what has been written off.
 func (b *Book) Overpayment() int64 {
-	if b.closing == nil || b.Void {
+	if b.Void || b.Unsettled() {
 		return 0
 	}
-	return max(b.Balances[Paid]-b.closing.total, 0)
+	return max(b.Balances[Paid]-b.entitlement()-b.Balances[Open]-b.WrittenOff(), 0)
+}
+
+// repaymentDeadline returns the last day for returning an overpayment: that of the final sum, or else the payment period of the last
+// acceptance or reduction.
+func (b *Book) repaymentDeadline() (day calendar.Date) {
+	if b.closing != nil {
+		return b.closing.payBy
+	}
+	for _, e := range b.EntriesInForce() {
+		switch {
+		case e.Acceptance != nil:
+			day = e.Acceptance.PayBy
+		case e.Reduction != nil:
+			day = e.Reduction.Signed.AddDays(b.PayWithin)
+		}
+	}
+	return day
 }
 
 // surplusName returns the Chinese word for the money that the provider must return.
@@ -56,8 +74,8 @@ func (b *Book) surplusName() string {
 
 // checkReturn validates a repayment by the provider against the overpayment and the days of the payments.
 func (b *Book) checkReturn(r Return, today calendar.Date) error {
-	if b.closing == nil {
-		return conflictf(CodeEntry, "资助结算或者合同解除以后才有须退回的款项。支付写错的，可以冲销。")
+	if b.closing == nil && b.Overpayment() == 0 {
+		return conflictf(CodeEntry, "现在没有须退回的款项：没有抵完的预付款从以后的各期里扣，扣不完的，或者结算、解除以后多付的，才退回。支付写错的，可以冲销。")
 	}
 	if err := cmp.Or(fromRuleError(rules.CheckMoney("退回金额", r.Fen)), b.checkDaySinceSigning(r.Day, today)); err != nil {
 		return err
@@ -86,10 +104,15 @@ func (b *Book) checkReturn(r Return, today calendar.Date) error {
 	return nil
 }
 
-// EntryTitle returns an entry's short Chinese name. Unlike Entry.What, it says whether a repayment returns a surplus or an advance.
+// EntryTitle returns an entry's short Chinese name. Unlike Entry.What, it says what a repayment returns and what a review is about.
 func (b *Book) EntryTitle(e Entry) string {
-	if e.Return != nil {
+	switch {
+	case e.Return != nil:
 		return "退回" + b.surplusName()
+	case e.Review != nil && b.IsAgreement(e.Review.Seq):
+		return "复核合同"
+	case e.Review != nil && b.Entries[e.Review.Seq-1].WriteOff != nil:
+		return "复核" + b.Entries[e.Review.Seq-1].What()
 	}
 	return e.What()
 }

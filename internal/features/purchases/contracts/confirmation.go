@@ -30,21 +30,26 @@ func (t Terms) advanceTotal() (fen int64) {
 	return fen
 }
 
-// UnagreedAdvance describes in Chinese an advance that needs a review, or returns "". It needs one if it exceeds the advance in c
-// and either exceeds half the price or belongs to a small purchase, whose approvers see no advance. A grant never needs one.
+// UnagreedAdvance describes in Chinese an advance that needs a review, or returns "". It needs one if it belongs to a small purchase,
+// whose approvers see no advance, or exceeds both the advance in c and half the price. A grant never needs one.
 func (t Terms) UnagreedAdvance(kind procedure.Kind, c purchasing.SignedContract) string {
 	fen := t.advanceTotal()
-	if t.Channel == rules.Grant || fen <= FromPurchase(t.Case, c).advanceTotal() || kind != purchasing.Small && 2*fen <= t.Price {
-		return ""
+	text := fmt.Sprintf("合同金额 %s 元里有预付款 %s 元，", rules.Yuan(t.Price), rules.Yuan(fen))
+	switch {
+	case t.Channel == rules.Grant || fen == 0:
+	case kind == purchasing.Small:
+		return text + "办件 " + t.Case + " 审批时没有这一项。"
+	case fen > FromPurchase(t.Case, c).advanceTotal() && 2*fen > t.Price:
+		return text + "比办件 " + t.Case + " 里写的多。"
 	}
-	return fmt.Sprintf("合同金额 %s 元里有预付款 %s 元，比办件 %s 里写的多。", rules.Yuan(t.Price), rules.Yuan(fen), t.Case)
+	return ""
 }
 
 // checkConfirmed refuses a payment while the contract awaits its review or was rejected in it.
 func (b *Book) checkConfirmed() error {
 	switch {
 	case b.AwaitsReview(Registration) && b.Case != "":
-		return conflictf(CodeSecond, "预付款比办件里写的多，这份合同复核同意以后才能支付（本平台设定）：%s。", Confirmers)
+		return conflictf(CodeSecond, "预付款没有经过审批，这份合同复核同意以后才能支付（本平台设定）：%s。", Confirmers)
 	case b.AwaitsReview(Registration):
 		return conflictf(CodeSecond, "这份合同没有办件，复核同意以后才能支付（本平台设定）：%s。", Confirmers)
 	case b.Rejected():
@@ -56,6 +61,11 @@ func (b *Book) checkConfirmed() error {
 // IsAgreement reports whether an entry is the contract itself or a supplement to it. Both have the same reviewers.
 func (b *Book) IsAgreement(seq int) bool {
 	return seq == Registration || seq > Registration && seq <= len(b.Entries) && b.Entries[seq-1].Supplement != nil
+}
+
+// NeedsHead reports whether the head of the street reviews an entry, and not any colleague: an agreement or a write-off.
+func (b *Book) NeedsHead(seq int) bool {
+	return b.IsAgreement(seq) || seq > Registration && seq <= len(b.Entries) && b.Entries[seq-1].WriteOff != nil
 }
 
 // checkSupplementConfirmed refuses a payment for a milestone whose supplement awaits its review or was rejected in it.

@@ -2,6 +2,7 @@ package contracts
 
 import (
 	"cmp"
+	"slices"
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
@@ -41,7 +42,8 @@ func (b *Book) checkAcceptanceDay(a Acceptance, today calendar.Date) error {
 	return nil
 }
 
-// acceptanceDoubts warns if a is dated before an earlier milestone is due, or passes work before its due day without a reason.
+// acceptanceDoubts warns if a is dated before an earlier milestone is due, passes work before its due day without a reason, or has a
+// group of one in a purchase above the limit.
 func (b *Book) acceptanceDoubts(a Acceptance) (found procedure.Findings) {
 	s := b.Stages[a.Milestone-1]
 	for _, o := range b.Stages {
@@ -52,6 +54,9 @@ func (b *Book) acceptanceDoubts(a Acceptance) (found procedure.Findings) {
 	}
 	if s.DescribeEarlyAcceptance(a) != "" && !isReason(a.WhyEarly) {
 		found.Doubt(CodeDay, "why_early", "没有写明提前完成的情况：支付以前请核对服务是不是已经做完")
+	}
+	if len(a.Group) == 1 && b.Channel != rules.BelowLimit {
+		found.Doubt(CodeOpinion, "group", "验收小组只有%s一人：支付以前请核对验收书上的签字", a.Group[0])
 	}
 	return found
 }
@@ -96,21 +101,17 @@ func (b *Book) paidBy(milestone int, day calendar.Date) (fen int64) {
 func (b *Book) acceptedBy(milestone int, day calendar.Date) (fen int64) {
 	for _, e := range b.EntriesInForce() {
 		if a := e.Acceptance; a != nil && a.Milestone == milestone && !a.Day.After(day) {
-			fen += b.acceptedValue(*a)
+			fen += b.acceptedValue(e)
 		}
 	}
 	return fen
 }
 
-// acceptedValue returns what one acceptance adds to the sum owed.
-func (b *Book) acceptedValue(a Acceptance) (fen int64) {
-	for _, j := range a.Items {
-		switch j.Verdict {
-		case Passed:
-			fen += b.Stages[a.Milestone-1].Items[j.Item-1].Fen
-		case Reduced:
-			fen += j.Fen
-		}
+// acceptedValue returns what the acceptance e adds to the sum owed, once each item's own share of the advance is set off.
+func (b *Book) acceptedValue(e Entry) (fen int64) {
+	for _, j := range e.Acceptance.Items {
+		item := b.Stages[e.Acceptance.Milestone-1].Items[j.Item-1]
+		fen += max(item.worthBy(j, e.Gross)-item.SetOff, 0)
 	}
 	return fen
 }
@@ -129,10 +130,10 @@ func (b *Book) checkSettlementDay(day calendar.Date) error {
 // done. The acceptance itself may come later.
 func (b *Book) checkTerminationDay(day calendar.Date) error {
 	for i, s := range b.Stages {
-		if s.Advance || s.Accepted == 0 {
+		if s.Advance || !slices.ContainsFunc(s.Items, func(item ItemState) bool { return item.statedValue() > 0 }) {
 			continue
 		}
-		if day.Before(s.Due) && s.Accepted == s.Sum() && b.acceptedBy(i+1, day) < s.Accepted {
+		if taken := s.sumTaken(); day.Before(s.Due) && taken == s.Sum() && b.acceptedBy(i+1, day) < taken {
 			return invalidf(CodeDay, "“%s”到 %s 期满，已经全额验收：解除以后不再履行，解除日期不能早于这部分服务完成的日期（民法典第五百六十六条）。"+
 				"请核对解除的文书；文书送达以后又继续服务的，填写服务完成的日期，在事实里写明。", s.Name, s.Due)
 		}

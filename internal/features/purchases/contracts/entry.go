@@ -31,6 +31,15 @@ type Entry struct {
 
 	Termination *Termination `json:"termination,omitempty"`
 	Review      *Review      `json:"review,omitempty"`
+	Reduction   *Reduction   `json:"reduction,omitempty"`
+	WriteOff    *WriteOff    `json:"write_off,omitempty"`
+
+	// Gross marks an acceptance whose amounts include the items' shares of the advance. Those of earlier releases leave them out.
+	Gross bool `json:"gross,omitempty"`
+	// Said is what the communities had said about the milestone when it was accepted, in their own words.
+	Said []string `json:"said,omitempty"`
+	// FromSigning marks terms that the signing in their case has registered. They follow the case until something else is entered.
+	FromSigning bool `json:"from_signing,omitempty"`
 
 	// Pending marks an entry that needs a Review: added budget counts only after it, and a contract without a case, or a supplement
 	// to one, is paid only after it. Earlier releases wrote both without a review.
@@ -64,9 +73,10 @@ const (
 	Rework  Verdict = "rework"  // to be done better, and judged again
 	Reduced Verdict = "reduced" // taken for less money
 	Stopped Verdict = "stopped" // still open when the contract was terminated or settled; no acceptance gives it
+	Dropped Verdict = "dropped" // its whole price was taken off by agreement; no acceptance gives it
 )
 
-var verdictTitles = map[Verdict]string{Passed: "合格", Rework: "整改", Reduced: "减价接收", Stopped: "不再履行"}
+var verdictTitles = map[Verdict]string{Passed: "合格", Rework: "整改", Reduced: "减价接收", Stopped: "不再履行", Dropped: "协议取消"}
 
 // Title returns the verdict in Chinese.
 func (v Verdict) Title() string { return verdictTitles[v] }
@@ -75,7 +85,7 @@ func (v Verdict) Title() string { return verdictTitles[v] }
 type Judged struct {
 	Item    int     `json:"item" doc:"its place in the milestone, from 1"`
 	Verdict Verdict `json:"verdict" enum:"passed,rework,reduced"`
-	Fen     int64   `json:"fen,omitempty" doc:"what is owed for a reduced item"`
+	Fen     int64   `json:"fen,omitempty" doc:"what a reduced item is worth, before the advance is set off"`
 	Why     string  `json:"why,omitempty" maxLength:"500" doc:"of anything but passed"`
 }
 
@@ -98,6 +108,9 @@ type Payment struct {
 	Fen       int64         `json:"fen"`
 	Day       calendar.Date `json:"day"`
 	Voucher   string        `json:"voucher" minLength:"1" maxLength:"60" doc:"支付凭证号"`
+	Invoice   string        `json:"invoice,omitempty" maxLength:"120" doc:"发票号码"`
+	Payee     string        `json:"payee,omitempty" maxLength:"120" doc:"收款单位"`
+	Account   string        `json:"account,omitempty" maxLength:"60" doc:"收款账号"`
 }
 
 // Void cancels a contract that was registered by mistake (作废). Its number may be used again.
@@ -157,6 +170,10 @@ func (e Entry) What() string {
 		return "退回款项"
 	case e.Termination != nil:
 		return "解除合同"
+	case e.Reduction != nil:
+		return "协议核减"
+	case e.WriteOff != nil:
+		return e.WriteOff.title()
 	case e.Review != nil && e.Review.Seq == Registration:
 		return "复核合同"
 	case e.Review != nil:
@@ -181,6 +198,14 @@ func (e Entry) milestoneNumber() int {
 }
 
 func (e Entry) isPaymentOrReturn() bool { return e.Payment != nil || e.Return != nil }
+
+// IsAmendment reports whether an entry changes what was agreed, which a purchase publishes: a supplement, a reduction or a new day.
+func (e Entry) IsAmendment() bool {
+	return e.Supplement != nil || e.Reduction != nil || e.Change != nil
+}
+
+// MovesMoney reports whether an entry records money that has left or reached the buyer.
+func (e Entry) MovesMoney() bool { return e.isPaymentOrReturn() || e.Refund != nil }
 
 func isBlank(text string) bool { return strings.TrimSpace(text) == "" }
 

@@ -29,14 +29,14 @@ func (b *Book) checkEntry(e Entry, l Limits, today calendar.Date) error {
 		return conflictf(CodeNone, "合同还没有登记。")
 	case b.Void:
 		return conflictf(CodeVoid, "合同登记已经作废，不能再登记。")
-	case b.Termination() != nil && (e.Work != nil || e.Acceptance != nil || e.Supplement != nil || e.Change != nil):
+	case b.Termination() != nil && (e.Work != nil || e.Acceptance != nil || e.IsAmendment()):
 		return conflictf(CodeMilestone, "合同已经解除，只能再登记支付、退回和退还保证金。还需要这项服务的，请重新采购。")
 	case e.Void != nil:
 		return b.checkVoid(*e.Void)
 	case e.Work != nil:
 		return b.checkServiceRecord(*e.Work, today)
 	case e.Acceptance != nil:
-		return b.checkAcceptance(*e.Acceptance, today)
+		return b.checkAcceptance(*e.Acceptance, e.Said, today)
 	case e.Payment != nil:
 		return b.checkPayment(*e.Payment, today)
 	case e.Undo != nil:
@@ -55,6 +55,10 @@ func (b *Book) checkEntry(e Entry, l Limits, today calendar.Date) error {
 		return b.checkSettlement(*e.Settlement, today)
 	case e.Termination != nil:
 		return b.checkTermination(*e.Termination, today)
+	case e.Reduction != nil:
+		return b.checkReduction(*e.Reduction, today)
+	case e.WriteOff != nil:
+		return b.checkWriteOff(*e.WriteOff, today)
 	case e.Return != nil:
 		return b.checkReturn(*e.Return, today)
 	}
@@ -90,7 +94,8 @@ func (b *Book) checkServiceRecord(w Work, today calendar.Date) error {
 	return cmp.Or(b.checkDaySinceSigning(w.Day, today), b.checkServiceBegun(w.Day))
 }
 
-func (b *Book) checkAcceptance(a Acceptance, today calendar.Date) error {
+// checkAcceptance validates an acceptance. What the communities have said stands for an opinion that it leaves blank.
+func (b *Book) checkAcceptance(a Acceptance, said []string, today calendar.Date) error {
 	s, err := b.stageAt(a.Milestone)
 	if err != nil {
 		return err
@@ -106,12 +111,12 @@ func (b *Book) checkAcceptance(a Acceptance, today calendar.Date) error {
 		seen[j.Item] = true
 		item := s.Items[j.Item-1]
 		switch {
-		case j.Verdict.Title() == "" || j.Verdict == Stopped:
+		case !slices.Contains([]Verdict{Passed, Rework, Reduced}, j.Verdict):
 			return invalidf(CodeMilestone, "请选择“%s”的验收结论。", item.Name)
 		case j.Verdict != Passed && isBlank(j.Why):
 			return invalidf(CodeMilestone, "“%s”没有通过验收，请写明原因。", item.Name)
-		case j.Verdict == Reduced && (j.Fen < 0 || j.Fen >= item.Fen):
-			return invalidf(CodeMilestone, "“%s”减价后的金额须低于原来的 %s 元。", item.Name, rules.Yuan(item.Fen))
+		case j.Verdict == Reduced && (j.Fen < 0 || j.Fen >= item.Price()):
+			return invalidf(CodeMilestone, "“%s”减价后的金额须低于原来的 %s 元。", item.Name, rules.Yuan(item.Price()))
 		}
 	}
 	for i, item := range s.Items {
@@ -121,7 +126,7 @@ func (b *Book) checkAcceptance(a Acceptance, today calendar.Date) error {
 	}
 	// Below the limit a street also buys goods and services for itself, which have no recipients to hear.
 	unheard := b.Channel == rules.BelowLimit && a.Asked == 0 && a.Satisfied == 0
-	if !unheard && (a.Asked < 1 || a.Asked > 1_000_000 || a.Satisfied < 0 || a.Satisfied > a.Asked || isBlank(a.Opinion)) {
+	if !unheard && (a.Asked < 1 || a.Asked > 1_000_000 || a.Satisfied < 0 || a.Satisfied > a.Asked || isBlank(a.Opinion) && len(said) == 0) {
 		return invalidf(CodeOpinion, "验收公共服务须邀请服务对象参加并出具意见：请填写听取了多少人的意见、其中多少人满意，以及意见内容%s。", b.cite("政府采购法实施条例第四十五条"))
 	}
 	if a.PayBy.Before(a.Day) {
@@ -184,7 +189,7 @@ func (b *Book) checkSupplement(s Supplement, l Limits, today calendar.Date) erro
 			return conflictf(CodeTwice, "补充合同 %s 或者节点“%s”已经登记。", s.Number, s.Milestone.Name)
 		}
 		if stage.Supplement != "" {
-			earlier += stage.Sum()
+			earlier += stage.Milestone.Sum()
 		}
 	}
 	from, err := calendar.ParseDate(b.Term.From)

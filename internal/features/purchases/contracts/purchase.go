@@ -28,6 +28,19 @@ func FromPurchase(number string, c purchasing.SignedContract) Terms {
 	return t
 }
 
+// FromSigning returns the complete terms of a contract that its signing registers. What the case leaves open has its usual value: the
+// case's number, the legal payment period, and the return of a performance bond within that period after the service.
+func FromSigning(number, buyer string, c purchasing.SignedContract, l Limits) Terms {
+	t := FromPurchase(number, c)
+	t.Unit, t.Number, t.PayWithin = buyer, cmp.Or(t.Number, number), cmp.Or(t.PayWithin, l.PayWithin)
+	t.Provider = t.Provider.Normalized()
+	until, _ := calendar.ParseDate(t.Term.Until) // Check refuses a bad one
+	for i := range t.Bonds {
+		t.Bonds[i].Due = until.AddDays(t.PayWithin)
+	}
+	return t
+}
+
 // firstYear returns the first year in which a contract needs money: that in which its service begins, or an advance falls due.
 func firstYear(c purchasing.SignedContract) int {
 	from, _ := calendar.ParseDate(c.Term.From)
@@ -56,11 +69,8 @@ func (b *Book) BookedMilestone(place int) purchasing.BookedMilestone {
 		case s.Advance || item.Verdict == Stopped:
 		case item.Verdict == "":
 			m.Unjudged = true
-		case item.Verdict == Reduced:
-			note := purchasing.ReducedNote + fmt.Sprintf("，%s 元减为 %s 元：%s", rules.Yuan(item.Fen), rules.Yuan(item.Taken), item.Why)
-			m.Items = append(m.Items, purchasing.AcceptedItem{Name: item.Name, Passed: true, Note: note, Standard: item.Standard, Fen: item.Fen, Taken: item.Taken})
 		default:
-			m.Items = append(m.Items, purchasing.AcceptedItem{Name: item.Name, Passed: item.Verdict != Rework, Note: item.Why, Standard: item.Standard, Fen: item.Fen, Taken: item.Taken})
+			m.Items = append(m.Items, item.asAccepted())
 		}
 	}
 	for _, e := range b.EntriesInForce() {
@@ -68,6 +78,7 @@ func (b *Book) BookedMilestone(place int) purchasing.BookedMilestone {
 		case e.Acceptance != nil && e.Acceptance.Milestone == place:
 			m.Judged, m.Asked, m.Satisfied = e.At, e.Acceptance.Asked, e.Acceptance.Satisfied
 			m.Day, m.Group, m.Opinion = e.Acceptance.Day, e.Acceptance.Group, e.Acceptance.Opinion
+			m.Said = e.Said
 		case e.Payment != nil && e.Payment.Milestone == place:
 			m.Payments = append(m.Payments, b.DescribeEntry(e, nil))
 		}
@@ -75,9 +86,25 @@ func (b *Book) BookedMilestone(place int) purchasing.BookedMilestone {
 	return m
 }
 
+// asAccepted returns a judged item as the contract's case reads it, with the amounts that its acceptance states.
+func (i ItemState) asAccepted() purchasing.AcceptedItem {
+	item := purchasing.AcceptedItem{Name: i.Name, Passed: i.Verdict != Rework, Note: i.Why, Standard: i.Standard,
+		Fen: Entry{Gross: !i.isNet}.StatedPrice(i), Taken: i.statedValue()}
+	switch i.Verdict {
+	case Reduced:
+		item.Note = purchasing.ReducedNote + fmt.Sprintf("，%s 元减为 %s 元：%s", rules.Yuan(item.Fen), rules.Yuan(item.Taken), i.Why)
+	case Dropped:
+		item.Note = "双方协议取消，不再履行"
+	}
+	return item
+}
+
+// FollowsCase reports whether the book has nothing but the terms that the signing has registered.
+func (b *Book) FollowsCase() bool { return len(b.Entries) == 1 && b.Entries[0].FromSigning }
+
 // ForCase returns the state of the book as the contract's purchase case reads it.
 func (b *Book) ForCase() *purchasing.ContractBook {
-	told := &purchasing.ContractBook{Number: b.Number, Signed: b.Signed}
+	told := &purchasing.ContractBook{Number: b.Number, Signed: b.Signed, FollowsCase: b.FollowsCase(), Reduced: b.Price - b.entitlement() - b.Balances[Open]}
 	for i, s := range b.Stages {
 		if !s.Reversed {
 			told.Milestones = append(told.Milestones, b.BookedMilestone(i+1))
@@ -94,11 +121,11 @@ func (b *Book) ForCase() *purchasing.ContractBook {
 		if e.Payment != nil && !b.Undone(e.Seq) && b.isInFinalSum(e) {
 			told.PaidBefore += e.Payment.Fen
 		}
-		if (e.Supplement != nil || e.Change != nil) && !b.Undone(e.Seq) {
+		if e.IsAmendment() && !b.Undone(e.Seq) {
 			told.Changes = append(told.Changes, b.DescribeEntry(e, nil))
 		}
 		subject := b.Subject(e)
-		if e.Undo != nil && (subject.Supplement != nil || subject.Change != nil) {
+		if e.Undo != nil && subject.IsAmendment() {
 			told.Changes = append(told.Changes, purchasing.Revoked+b.DescribeEntry(subject, nil))
 		}
 		if e.Corrects {
@@ -109,6 +136,9 @@ func (b *Book) ForCase() *purchasing.ContractBook {
 		if e.Return != nil && !b.Undone(e.Seq) {
 			told.Returns = append(told.Returns, b.DescribeEntry(e, nil))
 		}
+	}
+	for _, e := range b.approvedWriteOffs() {
+		told.Returns, told.WrittenOff = append(told.Returns, b.describeWriteOff(*e.WriteOff)), true
 	}
 	for _, d := range b.Dues(calendar.Date{}, Limits{}) {
 		told.Left = append(told.Left, d.What)
@@ -136,7 +166,7 @@ func (b *Book) Corrects(e Entry, taken purchasing.Taken) (bool, error) {
 		return taken.Accepted || taken.Assessed && e.Undo != nil, nil
 	case subject.Payment != nil:
 		return taken.Paid, nil
-	case subject.Return != nil:
+	case subject.Return != nil || subject.WriteOff != nil:
 		return taken.Returned, nil
 	}
 	return false, nil

@@ -181,7 +181,7 @@ func (t Terms) checkGrantDuration(from calendar.Date, l Limits) error {
 // chooseChannel returns the procurement methods that are allowed once the buyer's earlier purchases are added to t's budget.
 func (t Terms) chooseChannel(earlier []rules.Bought, l Limits) (rules.ChannelChoice, error) {
 	return rules.ChooseChannel(rules.Purchase{Item: t.Item, Kind: rules.Services, Day: t.Signed.String(), Budget: t.Budget, BudgetYear: t.budgetYear(),
-		Approved: rules.NamesApproval(t.Approval)}, earlier, l.Thresholds)
+		Approved: rules.NamesApproval(t.Approval)}, purchasing.CountedWith(t.Channel, earlier), l.Thresholds)
 }
 
 // checkChannel refuses a procurement method that the year's total for the item does not allow. Below the purchase limit any method passes.

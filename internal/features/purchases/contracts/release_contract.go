@@ -112,6 +112,8 @@ func (b *Book) toOCDSContract(award string, buyer, supplier ocdsRef) ocdsContrac
 		switch {
 		case e.Supplement != nil:
 			amend(e.Supplement.Signed.Start(), "追加相同的服务", "签订补充合同 %s，增加 %s 元。", e.Supplement.Number, rules.Yuan(e.Supplement.Milestone.Sum()))
+		case e.Reduction != nil:
+			amend(e.Reduction.Signed.Start(), "协议核减", "合同金额核减 %s 元。", rules.Yuan(e.Reduction.Sum()))
 		case e.Change != nil:
 			amend(releaseTime(e.At), "变更完成日期", "“%s”改为%s完成。", b.Stages[e.Change.Milestone-1].Name, e.Change.Due.Long())
 		case e.Settlement != nil:
@@ -137,7 +139,7 @@ func (b *Book) toOCDSMilestone(place int, s Stage) ocdsMilestone {
 				last = e.Payment.Day.Start()
 			}
 		case e.Acceptance != nil:
-			done, last = done+b.acceptedValue(*e.Acceptance), e.Acceptance.Day.Start()
+			done, last = done+b.acceptedValue(e), e.Acceptance.Day.Start()
 		}
 	}
 	reviewed := slices.ContainsFunc(s.Items, func(i ItemState) bool { return i.Verdict != "" })
@@ -145,9 +147,9 @@ func (b *Book) toOCDSMilestone(place int, s Stage) ocdsMilestone {
 		m.Type, reviewed = "payment", b.closing != nil && s.Accepted == 0
 	}
 	switch {
-	case done == s.Sum():
+	case done == s.Sum() && !last.IsZero():
 		m.Status, m.DateMet = "met", &last
-	case done > 0:
+	case done > 0 || !s.Advance && slices.ContainsFunc(s.Items, func(i ItemState) bool { return i.statedValue() > 0 }):
 		m.Status = "partiallyMet"
 	case reviewed:
 		m.Status = "notMet"
@@ -160,13 +162,13 @@ func (b *Book) toOCDSMilestone(place int, s Stage) ocdsMilestone {
 // releaseTag returns the OCDS tag of an entry, or "" if the entry does not change the open data.
 func (b *Book) releaseTag(e Entry) string {
 	switch subject := b.Subject(e); {
-	case subject.Work != nil || subject.Fund != nil || subject.Review != nil:
+	case subject.Work != nil || subject.Fund != nil || subject.Review != nil || subject.WriteOff != nil:
 		return ""
 	case e.Agreed != nil:
 		return "contract"
 	case e.Termination != nil:
 		return "contractTermination"
-	case e.Supplement != nil || e.Change != nil || e.Settlement != nil:
+	case e.IsAmendment() || e.Settlement != nil:
 		return "contractAmendment"
 	case subject.Acceptance == nil && !subject.isPaymentOrReturn():
 		return "contractUpdate"

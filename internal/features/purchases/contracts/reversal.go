@@ -35,7 +35,7 @@ func (b *Book) Undoable(seq int) bool {
 		return false
 	}
 	e := b.Entries[seq-1]
-	return e.Agreed == nil && e.Undo == nil && e.Review == nil && (e.Fund == nil || !b.isRefused(seq))
+	return e.Agreed == nil && e.Undo == nil && e.Review == nil && (e.Fund == nil && e.WriteOff == nil || !b.isRefused(seq))
 }
 
 // isInFinalSum reports whether the final sum was computed from an entry.
@@ -75,7 +75,18 @@ func (b *Book) checkUndo(u Undo) error {
 
 // dependsOn reports whether a later entry makes no sense without an earlier one.
 func (b *Book) dependsOn(later, e Entry) bool {
+	recovers := later.Return != nil || later.WriteOff != nil && !b.isRefused(later.Seq)
 	switch {
+	case recovers && (e.Acceptance != nil || e.Reduction != nil || e.Settlement != nil || e.Termination != nil):
+		return true
+	case recovers && e.Payment != nil:
+		return b.closing == nil
+	case later.Reduction != nil && e.Supplement != nil:
+		return later.Reduction.concerns(b.milestoneAddedBy(e.Seq))
+	case e.Reduction != nil && later.Reduction != nil:
+		return slices.ContainsFunc(later.Reduction.Cuts, func(c Cut) bool { return e.Reduction.concerns(c.Milestone) })
+	case e.Reduction != nil:
+		return later.Acceptance != nil && e.Reduction.concerns(later.Acceptance.Milestone)
 	case e.Acceptance != nil:
 		return later.Acceptance != nil && later.milestoneNumber() == e.milestoneNumber()
 	case e.Change != nil:
@@ -120,7 +131,7 @@ func (b *Book) reverse(seq int, e Entry) {
 		s := &b.Stages[b.milestoneAddedBy(e.Seq)-1]
 		s.Reversed, s.Accepted, s.PayBy = true, 0, calendar.Date{}
 		for i := range s.Items {
-			s.Items[i].Verdict, s.Items[i].Taken = Stopped, 0
+			s.Items[i].Verdict, s.Items[i].Worth, s.Items[i].Taken = Stopped, 0, 0
 		}
 	case e.Fund != nil:
 		b.Funds = b.grantedFunds()
@@ -140,7 +151,11 @@ func (b *Book) reverse(seq int, e Entry) {
 			}
 		}
 	case e.Acceptance != nil:
-		b.recountAcceptances(e.Acceptance.Milestone)
+		b.recountItems(e.Acceptance.Milestone)
+	case e.Reduction != nil:
+		for _, c := range e.Reduction.Cuts {
+			b.recountItems(c.Milestone)
+		}
 	case e.Payment != nil:
 		s := &b.Stages[e.Payment.Milestone-1]
 		s.Paid -= e.Payment.Fen
@@ -159,16 +174,21 @@ func (b *Book) recountWork(milestone int) {
 	}
 }
 
-// recountAcceptances recomputes a milestone's verdicts, accepted sum and payment deadline from the acceptances in force.
-func (b *Book) recountAcceptances(milestone int) {
+// recountItems recomputes a milestone's prices, verdicts, accepted sum and payment deadline from the reductions and acceptances in force.
+func (b *Book) recountItems(milestone int) {
 	s := &b.Stages[milestone-1]
-	s.Accepted = 0
-	for i, item := range s.Items {
-		s.Items[i] = ItemState{Item: item.Item}
-	}
+	s.Accepted, s.Items = 0, slices.Clone(s.agreed)
 	for _, e := range b.EntriesInForce() {
 		if e.Acceptance != nil && e.Acceptance.Milestone == milestone {
-			s.setVerdicts(*e.Acceptance)
+			s.setVerdicts(e)
+		}
+		if e.Reduction == nil {
+			continue
+		}
+		for _, c := range e.Reduction.Cuts {
+			if c.Milestone == milestone {
+				s.Items[c.Item-1].reduceBy(c.Fen)
+			}
 		}
 	}
 	s.PayBy = b.nextPaymentDeadline(milestone, s.Paid)

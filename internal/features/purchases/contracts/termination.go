@@ -59,35 +59,52 @@ func (b *Book) Termination() *Termination {
 	return nil
 }
 
-// sumAcceptedAndAdvances returns the value of the accepted items, and the sum of the agreed advances.
+// sumAcceptedAndAdvances returns the sum of the agreed advances, and the value of the accepted items without the shares that
+// Termination.Earned accounts for.
 func (b *Book) sumAcceptedAndAdvances() (accepted, advances int64) {
 	for _, s := range b.Stages {
 		if s.Advance && !s.Reversed {
-			advances += s.Sum()
+			advances += s.Milestone.Sum()
 			continue
 		}
 		for _, item := range s.Items {
-			accepted += item.Taken
+			if item.Verdict == Reduced {
+				accepted += item.statedValue()
+			} else {
+				accepted += item.Taken
+			}
 		}
 	}
 	return accepted, advances
 }
 
-// EarnedAdvance returns the minimum share of the advance that the provider keeps on termination: the sum of SetOff of the milestones that
-// were served to their end. The last accepted milestone does not count if its price was reduced, because it may have been cut short.
-func (b *Book) EarnedAdvance() (fen int64) {
+// EarnedAdvance returns the share of the advance that the provider keeps on termination, beside the values that acceptances state: that
+// of the passed items. isExact is false if the terms state no shares, or an earlier release has reduced an item that has one. Such an
+// item counts if a later milestone has been accepted, because otherwise it may have been cut short.
+func (b *Book) EarnedAdvance() (fen int64, isExact bool) {
+	isExact = b.statesShares()
 	for _, s := range b.Stages {
-		followed := slices.ContainsFunc(b.Stages, func(o Stage) bool { return !o.Advance && o.Accepted > 0 && o.Due.After(s.Due) })
-		if s.Supplement == "" && s.Accepted > 0 && (s.Accepted == s.Sum() || s.Settled() && followed) {
-			fen += s.SetOff
+		followed := slices.ContainsFunc(b.Stages, func(o Stage) bool { return !o.Advance && o.sumTaken() > 0 && o.Due.After(s.Due) })
+		for _, item := range s.Items {
+			isOpenQuestion := item.Verdict == Reduced && item.isNet && item.SetOff > 0
+			isExact = isExact && !isOpenQuestion
+			if item.Verdict == Passed || isOpenQuestion && followed && item.Taken > 0 {
+				fen += item.SetOff
+			}
 		}
 	}
-	return fen
+	return fen, isExact
+}
+
+// AcceptedValue returns what a termination adds Termination.Earned to for the final sum.
+func (b *Book) AcceptedValue() int64 {
+	accepted, _ := b.sumAcceptedAndAdvances()
+	return accepted
 }
 
 // Terminable reports whether the contract can still be ended early. A grant is settled instead.
 func (b *Book) Terminable() bool {
-	return b.Channel != rules.Grant && !b.Void && (b.Balances[Open] > 0 || b.closing == nil && b.LastReducedMilestone() > 0)
+	return b.Channel != rules.Grant && !b.Void && (!b.IsAllJudged() || b.closing == nil && b.LastReducedMilestone() > 0)
 }
 
 // LastReducedMilestone returns the position of the milestone that is due last, if some of it was accepted at a reduced
@@ -110,6 +127,7 @@ func (b *Book) LastReducedMilestone() (place int) {
 
 func (b *Book) checkTermination(t Termination, today calendar.Date) error {
 	accepted, advances := b.sumAcceptedAndAdvances()
+	earned, isExact := b.EarnedAdvance()
 	switch {
 	case b.Channel == rules.Grant:
 		return conflictf(CodeEntry, "资助协议提前终止的，请登记结算。")
@@ -117,14 +135,16 @@ func (b *Book) checkTermination(t Termination, today calendar.Date) error {
 		return conflictf(CodeTwice, "合同已经解除。")
 	case !b.Terminable() && (t.Ground != Annulled || b.Case == ""): // a cancelled contract must make way for the next one
 		return conflictf(CodeEntry, "全部服务已经验收，没有可以解除的部分：请按验收结果支付。")
-	case b.Balances[Open] == 0 && t.Ground != Annulled && t.Day.After(b.Stages[b.LastReducedMilestone()-1].Due):
+	case b.IsAllJudged() && t.Ground != Annulled && t.Day.After(b.Stages[b.LastReducedMilestone()-1].Due):
 		return invalidf(CodeDay, "那一天服务已经期满，也已经验收，没有可以解除的部分。请核对解除的文书；不是提前解除的，按验收结果支付。")
 	case t.Ground.Title() == "" || isBlank(t.Why):
 		return invalidf(CodeEntry, "不得擅自终止合同：请选择解除的事由，并写明事实和依据的文书（政府采购法第五十条）。")
 	case t.Earned < 0 || t.Earned > advances:
 		return invalidf(CodeAbove, "抵作价款的预付款须在 0 至约定的预付款 %s 元之间。", rules.Yuan(advances))
-	case t.Earned < b.EarnedAdvance():
-		return invalidf(CodeAbove, "已经验收的各期从预付款里扣回了 %s 元，这是它们价款的一部分：抵作价款的预付款不能少于这个数。", rules.Yuan(b.EarnedAdvance()))
+	case t.Earned < earned && b.statesShares():
+		return invalidf(CodeAbove, "已经验收的各期从预付款里扣回了 %s 元，这是它们价款的一部分：抵作价款的预付款不能少于这个数。", rules.Yuan(earned))
+	case t.Earned > earned && isExact && accepted > 0:
+		return invalidf(CodeAbove, "验收合格的各项价款里只有预付款 %s 元，抵作价款的不能多于这个数。还有做了没有验收的，先逐项验收。", rules.Yuan(earned))
 	case t.Earned > 0 && accepted == 0:
 		return invalidf(CodeAbove, "还没有验收过任何服务，预付款须全部退回。已经做了一部分的，先逐项验收，减价接收（民法典第五百六十六条）。")
 	}
@@ -133,20 +153,10 @@ func (b *Book) checkTermination(t Termination, today calendar.Date) error {
 
 // terminate stops the open items, limits what is owed to the value of the accepted work, and frees the rest of the budget.
 func (b *Book) terminate(seq int, t Termination) {
-	accepted, _ := b.sumAcceptedAndAdvances()
-	b.fixFinalSum(seq, t.Day, accepted+t.Earned, t.PayBy)
-	due := max(b.closing.total-b.Balances[Paid], 0)
-	for _, advance := range []bool{false, true} { // accepted work is paid first
-		for i := range b.Stages {
-			s := &b.Stages[i]
-			if s.Advance != advance {
-				continue
-			}
-			owed := min(s.Accepted-s.Paid, due)
-			b.post(seq, Owed, Claim, s.Accepted-s.Paid-owed)
-			s.Accepted, due = s.Paid+owed, due-owed
-			s.PayBy = b.nextPaymentDeadline(i+1, s.Paid)
-		}
+	b.fixFinalSum(seq, t.Day, b.AcceptedValue()+t.Earned, t.PayBy)
+	b.setOffAdvance(seq)
+	for i, s := range b.Stages {
+		b.Stages[i].PayBy = b.nextPaymentDeadline(i+1, s.Paid)
 	}
 	b.Freed = max(b.Balances[Funds]-b.Balances[Owed], 0)
 	b.post(seq, Funds, Granted, b.Freed)

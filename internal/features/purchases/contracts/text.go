@@ -22,9 +22,10 @@ func (b *Book) DescribeEntry(e Entry, place func(code string) string) string {
 	case e.Work != nil:
 		return fmt.Sprintf("%s在%s服务 %d 人次（%s）：%s", on(e.Work.Day), place(e.Work.Community), e.Work.People, stage(e.Work.Milestone), e.Work.Text) + e.Work.describeFeedback()
 	case e.Acceptance != nil:
-		return b.describeAcceptance(*e.Acceptance)
+		return b.describeAcceptance(*e.Acceptance) + e.describeSaid()
 	case e.Payment != nil:
-		return fmt.Sprintf("%s支付 %s 元（%s），凭证 %s。", on(e.Payment.Day), yuan(e.Payment.Fen), stage(e.Payment.Milestone), e.Payment.Voucher)
+		return fmt.Sprintf("%s支付 %s 元（%s），凭证 %s。", on(e.Payment.Day), yuan(e.Payment.Fen), stage(e.Payment.Milestone), e.Payment.Voucher) +
+			e.Payment.describePayee()
 	case e.Void != nil:
 		return "登记作废：" + e.Void.Why
 	case e.Undo != nil && b.Subject(e).Return != nil:
@@ -39,6 +40,14 @@ func (b *Book) DescribeEntry(e Entry, place func(code string) string) string {
 		return fmt.Sprintf("%s签订补充合同 %s，增加 %s 元：%s", on(e.Supplement.Signed), e.Supplement.Number, yuan(e.Supplement.Milestone.Sum()), e.Supplement.Why)
 	case e.Change != nil:
 		return fmt.Sprintf("%s改为%s完成：%s", stage(e.Change.Milestone), on(e.Change.Due), e.Change.Why)
+	case e.Reduction != nil:
+		return b.describeReduction(*e.Reduction)
+	case e.WriteOff != nil:
+		return "提出" + b.describeWriteOff(*e.WriteOff) + "复核同意后生效。"
+	case e.Review != nil && b.Entries[e.Review.Seq-1].WriteOff != nil && e.Review.Approved:
+		return fmt.Sprintf("复核同意第 %d 笔%s。", e.Review.Seq, b.Entries[e.Review.Seq-1].What())
+	case e.Review != nil && b.Entries[e.Review.Seq-1].WriteOff != nil:
+		return fmt.Sprintf("复核不同意第 %d 笔%s：%s", e.Review.Seq, b.Entries[e.Review.Seq-1].What(), e.Review.Why)
 	case e.Review != nil && e.Review.Seq == Registration && e.Review.Approved:
 		return "复核同意这份合同。" + cmp.Or(e.Demands, b.Entries[0].Demands) + e.Review.Why
 	case e.Review != nil && e.Review.Seq == Registration:
@@ -80,6 +89,14 @@ func (w Work) describeFeedback() string {
 		text += "\n服务对象说：" + w.Opinion
 	}
 	return text
+}
+
+// describeSaid returns what the communities have said as a further line, or "".
+func (e Entry) describeSaid() string {
+	if len(e.Said) == 0 {
+		return ""
+	}
+	return "\n社区的意见：" + procedure.FullStop(strings.Join(e.Said, "；"))
 }
 
 func (b *Book) describeAcceptance(a Acceptance) string {
@@ -152,7 +169,7 @@ func (b *Book) Dues(today calendar.Date, l Limits) []Due {
 		}
 	}
 	if back := b.Overpayment(); back > 0 {
-		add(b.closing.payBy, "收回%s %s 元", b.surplusName(), rules.Yuan(back))
+		add(b.repaymentDeadline(), "收回%s %s 元", b.surplusName(), rules.Yuan(back))
 	}
 	for _, bond := range b.Bonds {
 		if b.Returned(bond.Kind).IsZero() {

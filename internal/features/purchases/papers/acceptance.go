@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"gongzhi/internal/domain/document"
 	"gongzhi/internal/features/purchases/contracts"
@@ -67,7 +68,7 @@ func (f caseFile) acceptances(books []book) (all []actDocument[Acceptance]) {
 				act := purchasing.Act{At: e.At, Void: cmp.Or(textIf(b.Undone(e.Seq), "这次验收的登记已经冲销"), textIf(b.Void, "合同的登记已经作废"))}
 				p := f.newCertificate(b, act, a.Milestone, times[a.Milestone]+1)
 				p.id = fmt.Sprintf("%s-%d", b.id, e.Seq)
-				p.data.fillVerdicts(b.Stages[a.Milestone-1], *a)
+				p.data.fillVerdicts(b.Stages[a.Milestone-1], e)
 				all = append(all, p)
 				if !b.Undone(e.Seq) {
 					times[a.Milestone]++
@@ -95,15 +96,20 @@ func (f caseFile) newCertificate(b book, act purchasing.Act, milestone, nth int)
 	return actDocument[Acceptance]{Act: act, title: "验收书·" + part, data: d}
 }
 
-func (d *Acceptance) fillVerdicts(stage contracts.Stage, a contracts.Acceptance) {
-	var agreed, taken int64
+func (d *Acceptance) fillVerdicts(stage contracts.Stage, e contracts.Entry) {
+	a := *e.Acceptance
+	var agreed, taken, advanced int64
 	count := map[contracts.Verdict]int{}
 	for _, j := range a.Items {
 		item := stage.Items[j.Item-1]
-		fen := map[contracts.Verdict]int64{contracts.Passed: item.Fen, contracts.Reduced: j.Fen}[j.Verdict]
-		d.Items = append(d.Items, Item{Name: item.Name, Standard: item.Standard, Agreed: yuan(item.Fen), Verdict: j.Verdict.Title(),
+		price := e.StatedPrice(item)
+		fen := map[contracts.Verdict]int64{contracts.Passed: price, contracts.Reduced: j.Fen}[j.Verdict]
+		d.Items = append(d.Items, Item{Name: item.Name, Standard: item.Standard, Agreed: yuan(price), Verdict: j.Verdict.Title(),
 			Taken: textIf(j.Verdict != contracts.Rework, rules.Yuan(fen)), Why: j.Why})
-		agreed, taken = agreed+item.Fen, taken+fen
+		agreed, taken = agreed+price, taken+fen
+		if j.Verdict != contracts.Rework {
+			advanced += price - item.Fen
+		}
 		count[j.Verdict]++
 	}
 	d.Verdict = fmt.Sprintf("本次验收 %d 项", len(a.Items))
@@ -111,8 +117,12 @@ func (d *Acceptance) fillVerdicts(stage contracts.Stage, a contracts.Acceptance)
 		d.Verdict += textIf(count[v] > 0, fmt.Sprintf("，%s %d 项", v.Title(), count[v]))
 	}
 	d.Verdict += "。" + stage.DescribeEarlyAcceptance(a) + textIf(count[contracts.Rework] > 0, "须整改的项目，整改以后再次验收。")
+	d.Verdict += textIf(advanced > 0, "付款时从认定的金额里扣回预付款 "+rules.Yuan(advanced)+" 元"+textIf(advanced > taken, "，不够扣的从其他各期里扣回或者退回")+"。")
 	d.Day, d.Agreed, d.Taken = formatDay(a.Day), yuan(agreed), rules.Yuan(taken)
 	d.Asked, d.Satisfied, d.Opinion = textIf(a.Asked > 0, fmt.Sprint(a.Asked)), textIf(a.Asked > 0, fmt.Sprint(a.Satisfied)), a.Opinion
+	if len(e.Said) > 0 {
+		d.Opinion = strings.TrimSpace(d.Opinion + "\n社区的意见：" + procedure.FullStop(strings.Join(e.Said, "；")))
+	}
 	if len(a.Group) > 0 {
 		d.Group = a.Group
 	}
@@ -123,7 +133,7 @@ func (d *Acceptance) leaveBlank(stage contracts.Stage) {
 	var agreed int64
 	for _, item := range stage.Items {
 		if item.Verdict == "" || item.Verdict == contracts.Rework {
-			d.Items, agreed = append(d.Items, Item{Name: item.Name, Standard: item.Standard, Agreed: yuan(item.Fen), Verdict: "□合格\n□整改\n□减价接收"}), agreed+item.Fen
+			d.Items, agreed = append(d.Items, Item{Name: item.Name, Standard: item.Standard, Agreed: yuan(item.Price()), Verdict: "□合格\n□整改\n□减价接收"}), agreed+item.Price()
 		}
 	}
 	d.Agreed, d.Asked, d.Satisfied = yuan(agreed), "＿＿", "＿＿"

@@ -50,7 +50,7 @@ type Head struct {
 // commonPlaceholders returns the placeholders that all purchase documents share. a gives the document's date and round, and says
 // whether it is a draft or void. draft is the status note that a draft shows.
 func (f caseFile) commonPlaceholders(a purchasing.Act, p purchasing.Project, draft string) Head {
-	h := Head{Words: methodTerms(p.Channel), Project: p.Title, Number: p.Number, Method: p.Channel.Label(), Buyer: f.UnitName(f.Unit, a.At), Agency: p.Agency.Name,
+	h := Head{Words: methodTerms(p.Channel), Project: p.Title, Number: p.Number, Method: p.Channel.Label(), Buyer: f.UnitName(f.Units.StreetOf(f.Unit), a.At), Agency: p.Agency.Name,
 		Day: formatDayOf(a.At), Lawful: p.Channel != rules.BelowLimit && p.Channel != rules.Grant}
 	if a.Round > 1 {
 		h.Project += fmt.Sprintf("（第 %d 次）", a.Round)

@@ -28,6 +28,7 @@ type contract struct {
 	Capital   string    `doc:"合同金额大写" help:"如“人民币肆万元整”"`
 	Signed    time.Time `doc:"签订日期" help:"还没有签订的为空"`
 	Number    string    `doc:"合同编号" help:"登记合同以前为空"`
+	Advance   string    `doc:"预付款" help:"单位是元；没有的为空"`
 	PayWithin string    `doc:"付款天数" help:"验收后几日内付款；登记合同以前为空"`
 }
 
@@ -50,6 +51,9 @@ func listContract(c document.Case, ledger contracts.Reader) ([]document.Document
 		return nil, err
 	}
 	data := contract{From: f.From.Start(), Until: f.LastDay().Start(), Amount: rules.Yuan(f.Amount), Capital: rules.CapitalYuan(f.Amount)}
+	if f.Advance > 0 {
+		data.Advance = rules.Yuan(f.Advance)
+	}
 	var doc document.Document[contract]
 	since, _ := answeredTasks(c)
 	since = slices.DeleteFunc(since, func(t record.Task) bool { return t.Stage != purchasing.SmallSigning })

@@ -31,7 +31,7 @@ type Purchase struct {
 var samplePurchase = Purchase{Street: "梧桐里街道", Title: "重阳节活动的音响租赁", Item: "活动服务", Need: "音响一套，含调试。", Supplier: "东风商行"}
 
 func commonPlaceholders(c document.Case, f purchasing.SmallForm, at time.Time) Purchase {
-	return Purchase{Street: c.UnitName(c.Unit, at), Title: f.Title, Item: f.Item, Need: f.Need, Supplier: f.Supplier}
+	return Purchase{Street: c.UnitName(c.Units.StreetOf(c.Unit), at), Title: f.Title, Item: f.Item, Need: f.Need, Supplier: f.Supplier}
 }
 
 // answeredTasks returns the answered tasks of the application's current version in order, without those of added signers. revision is

@@ -52,7 +52,7 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 	if err != nil || r == nil {
 		return nil, err
 	}
-	f := r.Form
+	f, closes := r.Form, purchasing.EntersOnce(r.Form.Version)
 	if slices.Contains([]string{First.Name, Second.Name, Acceptance.Name}, stage) && slices.ContainsFunc(f.milestonesOfStage(book, stage), func(m purchasing.BookedMilestone) bool {
 		return m.Stopped || m.Advance && book.Spent != nil && len(m.Payments) == 0
 	}) {
@@ -73,23 +73,37 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 				return purchasing.BlockStage("", "project.unjudged", "请先在合同里逐项验收“%s”，结论自动带到这里。", m.Name), nil
 			}
 		}
-	case Settlement.Name:
+		return &purchasing.Settlement{Answer: procedure.Submit, Closes: closes}, nil
+	case Settlement.Name: // it makes the ledger's settlement final, so somebody confirms it
 		if book.Spent == nil {
 			return purchasing.BlockStage("", "project.unsettled", "请先在合同里登记结算，认定的支出自动带到这里。"), nil
 		}
 	case Refund.Name:
 		if book.Back > 0 {
-			return purchasing.BlockStage("", "project.unreturned", "还有结余 %s 元没有退回：收到后在合同里登记。", rules.Yuan(book.Back)), nil
+			return purchasing.BlockStage("", "project.unreturned", "还有结余 %s 元没有退回：收到后在合同里登记。%s", rules.Yuan(book.Back), book.AdviceOnDebt()), nil
 		}
-		return &purchasing.Settlement{Says: strings.Join(book.Returns, "")}, nil
+		s := &purchasing.Settlement{Says: strings.Join(book.Returns, ""), Answer: procedure.Received, Closes: closes}
+		if book.WrittenOff {
+			s.Answer = WrittenOff
+		}
+		return s, nil
 	case Closing.Name:
 		if len(book.Left) > 0 {
 			return purchasing.BlockStage("", "project.left", "合同还有没办完的事，不能归档：%s。", strings.Join(book.Left, "；")), nil
 		}
 	default:
-		return instalmentSettlement(f.milestonesOfStage(book, stage)), nil
+		return instalmentSettlement(f.milestonesOfStage(book, stage), closes), nil
 	}
 	return &purchasing.Settlement{}, nil
+}
+
+// Heard returns the communities' opinions on the project, which belong to the milestones of its last instalment.
+func (i intake) Heard(ctx context.Context, number string, m purchasing.BookedMilestone) ([]purchasing.Opinion, error) {
+	r, err := i.readRecord(ctx, number)
+	if err != nil || r == nil || r.Form.payingStage(m) != Rest.Name {
+		return nil, err
+	}
+	return r.State.opinions(), nil
 }
 
 // CheckSettlement refuses to settle an open project's expenses, unless its last day has passed or its stage Settlement has begun.
@@ -102,8 +116,8 @@ func (i intake) CheckSettlement(ctx context.Context, number string, today calend
 }
 
 // instalmentSettlement returns the text of the milestones' payments, or a blocking error if one of them is unassessed or unpaid.
-func instalmentSettlement(milestones []purchasing.BookedMilestone) *purchasing.Settlement {
-	s := &purchasing.Settlement{}
+func instalmentSettlement(milestones []purchasing.BookedMilestone, closes bool) *purchasing.Settlement {
+	s := &purchasing.Settlement{Answer: procedure.Paid, Closes: closes}
 	for _, m := range milestones {
 		switch {
 		case m.Unjudged:

@@ -12,6 +12,9 @@ import (
 
 // Form is the application. The call files the project's place and grant; later stages add the rest. Money is in fen.
 type Form struct {
+	// Version is that of the call: see purchasing.EntersOnce.
+	Version int `json:"version,omitempty"`
+
 	Call  string `json:"call"` // the case number of the call
 	Place int    `json:"place"`
 	Fen   int64  `json:"fen"`
@@ -33,6 +36,7 @@ type Form struct {
 
 // Facts holds what the workflow decides on.
 type Facts struct {
+	Version     int           `json:"version,omitempty"` // see Form.Version
 	Title       string        `json:"title"`
 	Host        string        `json:"host"`
 	Communities []string      `json:"communities"`
@@ -50,7 +54,8 @@ func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
 
 // Facts returns the form's values that the workflow decides on, with the project's title and the street's name.
 func (f Form) Facts(title, street string) Facts {
-	facts := Facts{Title: title, Host: street, Communities: f.Communities, Mid: f.Mid, Until: f.Until, First: f.First, Second: f.Second}
+	facts := Facts{Version: f.Version, Title: title, Host: street, Communities: f.Communities,
+		Mid: f.Mid, Until: f.Until, First: f.First, Second: f.Second}
 	if f.Spent != nil {
 		facts.Spent = *f.Spent
 	}

@@ -9,6 +9,7 @@ func Hooks(r purchasing.Reads) purchasing.Hooks {
 		SignedContract:  i.SignedContract,
 		Settles:         i.Settles,
 		TakenOver:       i.TakenOver,
+		Heard:           i.Heard,
 		CheckSettlement: i.CheckSettlement,
 		PaymentStage:    i.PaymentStage,
 		Disclose:        i.Disclose,

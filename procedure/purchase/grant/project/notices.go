@@ -18,7 +18,7 @@ func (f Facts) Notice() procedure.Posted {
 	return procedure.Posted{What: NoticeResult, Title: f.Title + "：项目结果公告", Text: "资助的项目已经结清，结果如下。", Signed: f.Host}
 }
 
-// WriteNotice returns the body of the result notice: an early end, the verdicts, the users consulted and the amounts.
+// WriteNotice returns the body of the result notice: an early end, the verdicts, the opinions and the amounts.
 func (intake) WriteNotice(_ procedure.Posted, raw []byte, before []procedure.Event) (procedure.Content, error) {
 	f, s, err := purchasing.ParseAndFold[Form](raw, before, Fold)
 	if err != nil {
@@ -32,11 +32,17 @@ func (intake) WriteNotice(_ procedure.Posted, raw []byte, before []procedure.Eve
 	if f.Heard > 0 {
 		lines = append(lines, fmt.Sprintf("听取 %d 名服务对象的意见，%d 人满意", f.Heard, f.Satisfied))
 	}
+	for _, opinion := range s.opinions() {
+		lines = append(lines, opinion.Text)
+	}
 	if f.Spent != nil {
 		lines = append(lines, fmt.Sprintf("资助 %s 元，认定支出 %s 元", rules.Yuan(f.Fen), rules.Yuan(*f.Spent)))
 	}
 	if s.Refunded {
 		lines = append(lines, "已拨付而没有用完的资助款已经退回")
+	}
+	if s.WrittenOff {
+		lines = append(lines, "已拨付而没有用完的资助款没有全部收回，已经核销或者转追偿")
 	}
 	return procedure.Content{Body: blocks.Join(blocks.Text(ended), purchase.VerdictRows(f.Checked), blocks.Text(lines...))}, nil
 }

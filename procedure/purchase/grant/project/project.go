@@ -22,15 +22,18 @@ var (
 	communityDirectors = procedure.Seat{Role: procedure.CommunityDirector, Where: procedure.AtCommunities}
 )
 
-// newPaymentStage returns a stage in which the street's office confirms a payment with an attachment. why is the text of its basis.
+// newPaymentStage returns a stage in which the street's office confirms a payment of the ledger. why is the text of its basis.
 func newPaymentStage(name, title, segment, why string) procedure.Stage {
 	return procedure.Stage{Name: name, Title: title, Segment: segment, Does: title, Seat: office, EscalateTo: head,
 		Basis: grant.PlatformBasis(why), Within: purchase.Workdays("payment"), RemindDays: 2,
-		Options: []procedure.Option{{Answer: procedure.Paid, Label: "已拨付", Said: "已拨付", Effect: procedure.Forward, Attachment: true}}}
+		Options: []procedure.Option{{Answer: procedure.Paid, Label: "已拨付", Said: "已拨付", Effect: procedure.Forward}}}
 }
 
 // WaitEnd is the wait for the last day of the project. The wait for the midterm review has the name of its stage.
 const WaitEnd = "project"
+
+// WrittenOff is the answer to the stage Refund when the ledger has written off what does not come back.
+const WrittenOff procedure.Answer = "written_off"
 
 // The stages.
 var (
@@ -54,7 +57,7 @@ var (
 		Basis: grant.PlatformBasis("15 个工作日内整改，再次评估"), Within: purchase.Workdays("rectification"), RemindDays: 3,
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "已整改，再次评估", Said: "已整改", Effect: procedure.Forward, Opinion: true, Then: []string{"midterm"}}}}
 	Second  = newPaymentStage("second", "拨付中期款", "实施", "通过中期评估后 10 个工作日内")
-	Opinion = procedure.Stage{Name: "opinion", Title: "社区意见", Segment: "验收", Does: "听取服务对象的意见，评价项目", Seat: communityDirectors, Sign: procedure.Collect, EscalateTo: office,
+	Opinion = procedure.Stage{Name: "opinion", Title: "社区意见", Segment: "验收", Does: "听取服务对象的意见，评价项目；意见照原话随项目结果公布", Seat: communityDirectors, Sign: procedure.Collect, EscalateTo: office,
 		Basis: grant.PlatformBasis("项目期满后 5 个工作日内"), Within: purchase.Workdays("served"), RemindDays: 2, Silence: procedure.Noted,
 		Options: []procedure.Option{
 			{Answer: procedure.Satisfied, Label: "满意", Effect: procedure.Forward, Then: []string{"acceptance"}},
@@ -87,7 +90,10 @@ var (
 	Rest   = newPaymentStage("rest", "拨付尾款", "结清", "结算后 10 个工作日内")
 	Refund = procedure.Stage{Name: "refund", Title: "收回结余", Segment: "结清", Does: "收回没有用完的资助款", Seat: office, EscalateTo: head,
 		Basis: grant.PlatformBasis("结算后 10 个工作日内"), Within: purchase.Workdays("refund"), RemindDays: 2,
-		Options: []procedure.Option{{Answer: procedure.Received, Label: "结余已退回", Said: "已退回", Effect: procedure.Forward, Attachment: true, Then: []string{"closing"}}}}
+		Options: []procedure.Option{
+			{Answer: procedure.Received, Label: "结余已退回", Said: "已退回", Effect: procedure.Forward, Then: []string{"closing"}},
+			{Answer: WrittenOff, Label: "收不回，已核销或者转追偿", Said: "已核销或者转追偿", Effect: procedure.Forward, Then: []string{"closing"}},
+		}}
 	Closing = procedure.Stage{Name: "closing", Title: "公布结果和归档", Segment: "结清", Does: "公布项目结果，归档", Seat: office, EscalateTo: head,
 		Basis: grant.PlatformBasis("结清后 10 个工作日内"), Within: purchase.Workdays("project_closing"), RemindDays: 2,
 		Options: []procedure.Option{{Answer: procedure.Publish, Label: "公布结果，归档", Said: "已归档", Effect: procedure.Forward}}}
@@ -102,6 +108,7 @@ func Procedure() procedure.Procedure {
 		Prepare:  []string{"征集办件公布资助名单以后自动发起"},
 		Decides:  []string{"街道评估和验收，社区和服务对象参加"},
 		Prefix:   "XM", Pack: grant.PackID, Initiator: procedure.StreetOffice, Pauses: procedure.StreetOffice, Child: true,
+		Readers: procedure.FinanceRoles(), FieldRules: procedure.FieldRules{Fixed: []string{procedure.VersionField}},
 		Withdrawal: procedure.Withdrawal{Bound: true,
 			SealedWhy: "资助名单已经公布，项目不能撤销。社会组织放弃的，在「签订资助协议」里登记；要停止的，办理「终止项目」。"},
 		Ends:   map[procedure.CaseState]string{procedure.Revoked: "终止资助"},

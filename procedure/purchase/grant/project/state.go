@@ -23,6 +23,8 @@ type State struct {
 	// Settling reports that the settlement has been asked for.
 	Settling bool
 	Refunded bool // the surplus has come back
+	// WrittenOff reports that some of the surplus has not, and was written off.
+	WrittenOff bool
 }
 
 // Fold computes the state of a project from its events.
@@ -51,11 +53,21 @@ func (s *State) applyEvent(m procedure.Moment, payload any) (err error) {
 			s.Accepted = m.At
 		case p.Stage == Termination.Name && p.Answer == procedure.Submit, p.Stage == Midterm.Name && p.Answer == procedure.Revoke:
 			s.Stopped = &procedure.StageExit{Moment: m, Left: p}
-		case p.Stage == Refund.Name && p.Answer == procedure.Received:
-			s.Refunded = true
+		case p.Stage == Refund.Name:
+			s.Refunded, s.WrittenOff = p.Answer == procedure.Received, p.Answer == WrittenOff
 		}
 	}
 	return err
+}
+
+// opinions returns what the communities have said about the project.
+func (s State) opinions() (all []purchasing.Opinion) {
+	for _, a := range s.Answers {
+		if a.Stage == Opinion.Name && purchasing.IsRating(a.Answer) {
+			all = append(all, purchasing.OpinionOf(a))
+		}
+	}
+	return all
 }
 
 // readRecord reads a project. It returns nil if there is no such case.

@@ -10,7 +10,7 @@ import { formatYuan } from "../../../lib/money";
 import { contractLink, useContract } from "./api";
 import { ContractEntries } from "./ContractEntries";
 import { EntryForm, type EntryTarget } from "./EntryForm";
-import { grounds, isAgreement, providerName, registration, surplusOf } from "./labels";
+import { grounds, isAgreement, isOpen, providerName, registration, reviewTitle, surplusOf } from "./labels";
 import { MemberList } from "./Members";
 import { Stages } from "./Stages";
 import "./contracts.css";
@@ -90,7 +90,7 @@ function Notes({ of: c, onDo }: { of: Contract; onDo: (d: EntryTarget) => void }
   return (
     <>
       {c.closed && <Alert type="info" showIcon title="办件已经归档，台账随档案封存，不能再登记或者冲销。" />}
-      {c.small && c.finished && !c.closed && !c.void && !c.termination && (
+      {c.small && !c.closes_tasks && c.finished && !c.closed && !c.void && !c.termination && (
         <Alert
           type="success"
           showIcon
@@ -101,6 +101,11 @@ function Notes({ of: c, onDo }: { of: Contract; onDo: (d: EntryTarget) => void }
             </>
           }
         />
+      )}
+      {c.follows_case && c.may.buy && (
+        <p className="muted">
+          合同随签订自动登记。写错的，在办件里点「更正」，这里随之改变；要细分服务内容的，「作废登记」以后重新登记。
+        </p>
       )}
       {c.unrecorded && (
         <Alert
@@ -131,8 +136,10 @@ function Notes({ of: c, onDo }: { of: Contract; onDo: (d: EntryTarget) => void }
                   type="primary"
                   onClick={() => onDo({ kind: "review", seq: l.seq, text: `${l.text}${l.demands ?? ""}` })}
                 >
-                  {isAgreement(c, l.seq) ? "复核合同" : "复核预算"}
+                  {reviewTitle(c, l.seq)}
                 </Button>
+              ) : l.write_off ? (
+                "等街道负责人或者区政府办复核。"
               ) : isAgreement(c, l.seq) ? (
                 "等街道负责人或者区政府办复核，同意以后才能支付补充的部分。"
               ) : (
@@ -222,6 +229,7 @@ function Ended({ of: c }: { of: Contract }) {
       description={
         c.terms.case &&
         !c.closed &&
+        !(c.small && c.closes_tasks) &&
         t.ground !== "annulled" && (
           <>
             {c.small ? "结清以后，请到" : `${c.terms.channel === "below_limit" ? "" : "公告、备案和"}归档在`}{" "}
@@ -238,6 +246,9 @@ function Ended({ of: c }: { of: Contract }) {
 const isSettled = (c: Contract) => c.terms.channel === "grant" && !c.settles;
 
 function finishedText(c: Contract): string {
+  if (c.written_off) {
+    return `没有收回的 ${formatYuan(c.written_off)} 元已经核销或者转追偿，其余款项已经结清。`;
+  }
   if (c.termination) {
     return "款项已经结清。";
   }
@@ -307,16 +318,20 @@ function Money({ of: c, onDo }: { of: Contract; onDo: (d: EntryTarget) => void }
           </>
         )}
         {c.bonds.map((b) => (
-          <BondPair key={b.kind} of={b} may={c.may.buy} onDo={onDo} />
+          <BondPair key={b.kind} of={b} may={Boolean(c.may.pay)} onDo={onDo} />
         ))}
       </dl>
       {c.may.buy && c.settles && <Button onClick={() => onDo({ kind: "settlement" })}>登记结算</Button>}
-      {c.may.buy && c.back && <Button onClick={() => onDo({ kind: "return" })}>登记退回{surplusOf(c)}</Button>}
+      {c.may.pay && c.back && <Button onClick={() => onDo({ kind: "return" })}>登记退回{surplusOf(c)}</Button>}
+      {c.may.buy && c.back && <Button onClick={() => onDo({ kind: "write_off" })}>核销或者转追偿</Button>}
       {c.may.buy && !c.finished && (
         <div className="row">
           <Button onClick={() => onDo({ kind: "fund" })}>增加年度预算</Button>
           {c.terms.channel !== "grant" && !c.small && !c.termination && (
             <Button onClick={() => onDo({ kind: "supplement" })}>登记补充合同</Button>
+          )}
+          {c.terms.channel !== "grant" && c.stages.some((s) => s.items.some(isOpen)) && (
+            <Button onClick={() => onDo({ kind: "reduction" })}>协议核减</Button>
           )}
           {c.terminable && (
             <Button danger onClick={() => onDo({ kind: "termination" })}>

@@ -5,27 +5,31 @@ import { useIdempotencyKey } from "../../../api/useIdempotencyKey";
 import { useToday } from "../../../app/now";
 import { useMe } from "../../../app/session";
 import { CreateModal } from "../../../components/CreateModal";
+import { compact } from "../../../lib/filters";
 import { write } from "./api";
 import {
   AcceptanceFields,
   Day,
   Long,
   Money,
+  PaymentFields,
   People,
   Place,
+  ReductionFields,
   RefundFields,
   ReviewFields,
   Short,
   TerminationFields,
+  WriteOffFields,
 } from "./fields";
-import { type Ground, isAgreement, isOpen, namesOf, surplusOf, type Verdict } from "./labels";
+import { type Ground, isAgreement, isOpen, namesOf, reviewTitle, surplusOf, type Verdict } from "./labels";
 
 /** The kind and subject of the contract entry that is being made. */
 export type EntryTarget =
   | { kind: "work" | "acceptance" | "payment" | "change"; place: number }
   | { kind: "undo" | "review"; seq: number; text: string }
   | { kind: "refund"; bond: Contract["bonds"][number] }
-  | { kind: "fund" | "supplement" | "void" | "settlement" | "return" | "termination" };
+  | { kind: "fund" | "supplement" | "void" | "settlement" | "return" | "termination" | "reduction" | "write_off" };
 
 /** The fields of all entry forms. Each form uses some of them. */
 export interface Values {
@@ -40,6 +44,11 @@ export interface Values {
   fen: number;
   kept?: number;
   voucher: string;
+  invoice?: string;
+  payee?: string;
+  account?: string;
+  /** By milestone and item: "2.1". */
+  cuts?: Record<string, number | undefined>;
   number: string;
   name: string;
   due: string;
@@ -67,6 +76,8 @@ const titles: Record<EntryTarget["kind"], string> = {
   settlement: "登记结算",
   return: "登记退回",
   termination: "解除合同",
+  reduction: "协议核减",
+  write_off: "核销或者转追偿",
 };
 
 /** Converts a form's values to a contract entry. */
@@ -106,7 +117,24 @@ export function entryOf(target: EntryTarget, c: Contract, v: Values): ContractEn
       };
     }
     case "payment":
-      return { payment: { milestone: target.place, fen: v.fen, day: v.day, voucher: v.voucher } };
+      return {
+        payment: {
+          milestone: target.place,
+          fen: v.fen,
+          day: v.day,
+          voucher: v.voucher,
+          ...compact({ invoice: v.invoice, payee: v.payee, account: v.account }),
+        },
+      };
+    case "reduction": {
+      const cuts = Object.entries(v.cuts ?? {}).flatMap(([key, fen]) => {
+        const [milestone = 0, item = 0] = key.split(".").map(Number);
+        return fen ? [{ milestone, item, fen }] : [];
+      });
+      return { reduction: { signed: v.day, why: v.text, cuts } };
+    }
+    case "write_off":
+      return { write_off: { fen: v.fen, day: v.day, why: v.text, ...compact({ pursuer: v.name }) } };
     case "change":
       return { change: { milestone: target.place, due: v.day, why: v.text } };
     case "undo":
@@ -139,8 +167,6 @@ export function entryOf(target: EntryTarget, c: Contract, v: Values): ContractEn
   }
 }
 
-const placeOf = (c: Contract, code: string) => c.places.find((p) => p.code === code)?.name ?? code;
-
 /** The dialog for one contract entry. The input is kept if the server refuses it, and resubmitting is idempotent. */
 export function EntryForm({
   contract: c,
@@ -162,21 +188,20 @@ export function EntryForm({
     day: target.kind === "change" ? stage?.due : today,
     year: Number(today.slice(0, 4)),
     ...(own ? { community: own.code } : {}),
-    ...(target.kind === "return" ? { fen: c.back ?? 0 } : {}),
-    ...(target.kind === "payment" && stage ? { fen: stage.accepted - stage.paid } : {}),
+    ...(target.kind === "return" || target.kind === "write_off" ? { fen: c.back ?? 0 } : {}),
+    ...(target.kind === "payment" && stage ? { fen: stage.accepted - stage.paid, account: c.account ?? "" } : {}),
     ...(target.kind === "acceptance"
       ? {
           group: (c.group ?? []).join("、"),
           // What the communities have written down of those who are served is not asked for again.
           ...(stage?.asked ? { asked: stage.asked, satisfied: stage.satisfied ?? 0 } : {}),
-          text: [...(c.said ?? []), ...(stage?.heard ?? []).map((h) => `${placeOf(c, h.community)}：${h.opinion}`)]
-            .join("\n")
-            .slice(0, 500),
         }
       : {}),
   }));
-  const confirms = target.kind === "review" && isAgreement(c, target.seq);
-  const title = confirms ? "复核合同" : titles[target.kind] + (target.kind === "return" ? surplusOf(c) : "");
+  const title =
+    target.kind === "review"
+      ? reviewTitle(c, target.seq)
+      : titles[target.kind] + (target.kind === "return" ? surplusOf(c) : "");
   const create = async (values: Values) => {
     const body = entryOf(target, c, values);
     await write(c.id, body, header(body));
@@ -212,15 +237,13 @@ function Fields({ of: c, target }: { of: Contract; target: EntryTarget }) {
         </>
       );
     case "acceptance":
-      return <AcceptanceFields of={c.stages[target.place - 1]} belowLimit={c.terms.channel === "below_limit"} />;
+      return <AcceptanceFields of={c.stages[target.place - 1]} contract={c} />;
     case "payment":
-      return (
-        <>
-          <Money name="fen" label="支付金额" />
-          <Day name="day" label="支付日期" />
-          <Short name="voucher" label="支付凭证号" />
-        </>
-      );
+      return <PaymentFields of={c} />;
+    case "reduction":
+      return <ReductionFields of={c} />;
+    case "write_off":
+      return <WriteOffFields of={c} />;
     case "settlement":
       return (
         <>
@@ -235,7 +258,7 @@ function Fields({ of: c, target }: { of: Contract; target: EntryTarget }) {
     case "return":
       return (
         <>
-          <p className="muted">结算以后多付、退给街道的款项。退回的钱不再用于这份合同。</p>
+          <p className="muted">多付以后退给街道的款项。退回的钱不再用于这份合同。</p>
           <Money name="fen" label="退回金额" />
           <Day name="day" label="收到日期" />
           <Short name="voucher" label="收款凭证号" />

@@ -3,7 +3,7 @@ import type { Contract, ContractStage } from "../../../api/types";
 import { shortDay } from "../../../lib/dates";
 import { formatYuan } from "../../../lib/money";
 import type { EntryTarget } from "./EntryForm";
-import { formatPayments, formatVerdict, isOpen } from "./labels";
+import { formatPayments, formatVerdict, isOpen, priceOf } from "./labels";
 
 interface Props {
   of: Contract;
@@ -20,7 +20,7 @@ export function Stages({ of: c, onDo }: Props) {
 function Stage({
   of: s,
   place,
-  contract: { may, termination },
+  contract: { may, terms },
   onDo,
 }: {
   of: ContractStage;
@@ -37,7 +37,7 @@ function Stage({
         <h2 id={title}>
           {s.name} <span className="muted num">{shortDay(s.due)}前</span>
         </h2>
-        <span className="num">{formatPayments(s, Boolean(termination))}</span>
+        <span className="num">{formatPayments(s, terms.channel === "grant")}</span>
       </div>
       <div className="panel-pad stack">
         <table className="plain-table card-table contract-items">
@@ -56,7 +56,10 @@ function Stage({
                   {item.name}
                 </th>
                 <td>{item.standard}</td>
-                <td className="num">{formatYuan(item.fen)} 元</td>
+                <td className="num">
+                  {formatYuan(priceOf(item))} 元
+                  {item.set_off ? <span className="muted">（含预付款 {formatYuan(item.set_off)} 元）</span> : null}
+                </td>
                 <td>
                   {s.advance ? "预付，不经验收" : formatVerdict(item)}
                   {item.why && <span className="muted">（{item.why}）</span>}
@@ -78,7 +81,7 @@ function Stage({
               <Button onClick={() => onDo({ kind: "change", place })}>变更完成日期</Button>
             </>
           )}
-          {owed > 0 && may.buy && !s.refused && (
+          {owed > 0 && may.pay && !s.refused && (
             <Button type="primary" onClick={() => onDo({ kind: "payment", place })}>
               登记支付
             </Button>

@@ -6,7 +6,7 @@ import { NumberInput } from "../../../components/NumberInput";
 import { shortDay } from "../../../lib/dates";
 import { formatYuan } from "../../../lib/money";
 import type { Values } from "./EntryForm";
-import { grounds, isOpen, verdicts } from "./labels";
+import { grounds, isOpen, priceOf, surplusOf, verdicts } from "./labels";
 
 interface Named {
   name: keyof Values;
@@ -35,8 +35,8 @@ export const People = ({ name, label, free }: Named) => (
   </Form.Item>
 );
 
-export const Short = ({ name, label }: Named) => (
-  <Form.Item name={name} label={label} rules={needed(label)}>
+export const Short = ({ name, label, free }: Named) => (
+  <Form.Item name={name} label={label} rules={free ? [] : needed(label)}>
     <Input maxLength={60} />
   </Form.Item>
 );
@@ -72,7 +72,7 @@ export const RefundFields = ({ of: bond }: { of: Contract["bonds"][number] }) =>
   </>
 );
 
-/** The fields for a second person's decision on added budget or on a contract without a case. */
+/** The fields for a second person's decision on an entry. */
 export const ReviewFields = ({ text, against }: { text: string; against: string }) => (
   <>
     <p>{text}</p>
@@ -97,7 +97,7 @@ export const ReviewFields = ({ text, against }: { text: string; against: string 
 /** The fields for early termination: ground, date and settlement. */
 export function TerminationFields({ of: c }: { of: Contract }) {
   const advances = c.stages.filter((s) => s.advance && !s.reversed);
-  const accepted = c.stages.filter((s) => !s.advance).reduce((sum, s) => sum + s.accepted, 0);
+  const accepted = c.accepted ?? 0;
   const paid = c.stages.reduce((sum, s) => sum + s.paid, 0);
   return (
     <>
@@ -112,7 +112,8 @@ export function TerminationFields({ of: c }: { of: Contract }) {
           name="earned"
           label="预付款里属于已验收服务的价款（没有可不填）"
           initialValue={c.earned}
-          extra={c.earned ? `已经做完的各期从预付款里扣回了 ${formatYuan(c.earned)} 元，不能少于这个数` : undefined}
+          hidden={!c.earned_open}
+          extra="已经按比例算好。合同另有约定的，照合同填写"
         >
           <MoneyInput />
         </Form.Item>
@@ -134,10 +135,18 @@ export function TerminationFields({ of: c }: { of: Contract }) {
 }
 
 /** The fields for an acceptance: a verdict per item, and the feedback of the service's recipients. */
-export function AcceptanceFields({ of: stage, belowLimit }: { of: ContractStage | undefined; belowLimit: boolean }) {
+export function AcceptanceFields({ of: stage, contract: c }: { of: ContractStage | undefined; contract: Contract }) {
   const items = stage?.items.filter(isOpen) ?? [];
+  const belowLimit = c.terms.channel === "below_limit";
+  const said = [
+    ...(stage === c.stages.find((s) => s.items.some(isOpen)) ? (c.said ?? []) : []),
+    ...(stage?.heard ?? []).map((h) => `${c.places.find((p) => p.code === h.community)?.name}：${h.opinion}`),
+  ];
   return (
     <>
+      {c.closes_tasks && !c.small && c.terms.channel !== "grant" && (
+        <p className="muted">办件正在等这次验收的，登记以后随即公布验收结果。</p>
+      )}
       <Day name="day" label="验收日期" />
       <Form.Item noStyle dependencies={["day"]}>
         {({ getFieldValue }) =>
@@ -176,13 +185,9 @@ export function AcceptanceFields({ of: stage, belowLimit }: { of: ContractStage 
                   {verdict === "reduced" && (
                     <Form.Item
                       name={["items", i, "fen"]}
-                      label="减价后付多少"
+                      label="减价后值多少"
                       rules={needed("金额")}
-                      extra={
-                        stage?.set_off
-                          ? `不含以预付款抵的 ${formatYuan(stage.set_off)} 元。这一期没有做完就解除的，填已做部分的价款`
-                          : undefined
-                      }
+                      extra={`原来是 ${formatYuan(priceOf(item))} 元${item.set_off ? "。填全额，预付款由系统扣回" : ""}`}
                     >
                       <MoneyInput />
                     </Form.Item>
@@ -210,7 +215,61 @@ export function AcceptanceFields({ of: stage, belowLimit }: { of: ContractStage 
       {belowLimit && <p className="muted">买的是物品，或者没有服务对象的，下面三项不用填。</p>}
       <People name="asked" label="参加验收的服务对象（人）" free={belowLimit} />
       <People name="satisfied" label="其中满意的（人）" free={belowLimit} />
-      <Long name="text" label="服务对象的意见" free={belowLimit} />
+      {said.length > 0 && (
+        <Form.Item label="社区的意见" extra="照原话写进验收书，不能改动">
+          <p className="pre">{said.join("\n")}</p>
+        </Form.Item>
+      )}
+      <Long name="text" label="服务对象的意见" free={belowLimit || said.length > 0} />
     </>
   );
 }
+
+/** The fields for a payment. The payee is the provider unless the user names another. */
+export const PaymentFields = ({ of: c }: { of: Contract }) => (
+  <>
+    <Money name="fen" label="支付金额" />
+    <Day name="day" label="支付日期" />
+    <Short name="voucher" label="支付凭证号" />
+    <Short name="invoice" label="发票号码" free />
+    <Form.Item name="payee" label="收款单位" initialValue={c.terms.provider.name}>
+      <Input maxLength={120} />
+    </Form.Item>
+    <Short name="account" label="收款账号" free />
+  </>
+);
+
+/** The fields for a reduction by agreement: how much comes off each item that is not accepted yet. */
+export const ReductionFields = ({ of: c }: { of: Contract }) => (
+  <>
+    <p className="muted">双方同意少做一部分的，填写各项核减多少，不变的不填。剩下的都不做了，请解除合同。</p>
+    {c.stages.flatMap((s, i) =>
+      s.items.map(
+        (item, j) =>
+          isOpen(item) && (
+            <Form.Item
+              key={`${s.name}/${item.name}`}
+              name={["cuts", `${i + 1}.${j + 1}`]}
+              label={`${s.name}：${item.name}，核减`}
+              extra={`现在是 ${formatYuan(priceOf(item))} 元`}
+            >
+              <MoneyInput />
+            </Form.Item>
+          ),
+      ),
+    )}
+    <Day name="day" label="协议签订日期" />
+    <Long name="text" label="少做什么，依据哪份协议" />
+  </>
+);
+
+/** The fields for giving up an overpayment that does not come back, or for passing it on. */
+export const WriteOffFields = ({ of: c }: { of: Contract }) => (
+  <>
+    <p className="muted">街道负责人复核同意以后，这笔{surplusOf(c)}不再等待退回，办件可以往下办。</p>
+    <Money name="fen" label="收不回的金额" />
+    <Day name="day" label="决定的日期" />
+    <Short name="name" label="转由谁追偿（核销的不填）" free />
+    <Long name="text" label="怎样催收过，依据什么会议或者文件" />
+  </>
+);

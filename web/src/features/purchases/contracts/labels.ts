@@ -10,6 +10,18 @@ export const registration = 1;
 export const isAgreement = (c: Contract, seq: number) =>
   seq === registration || c.lines.some((l) => l.seq === seq && l.agreement);
 
+/** The title of the review of an entry. */
+export function reviewTitle(c: Contract, seq: number): string {
+  const line = c.lines.find((l) => l.seq === seq);
+  if (line?.write_off) {
+    return `复核${line.what}`;
+  }
+  return isAgreement(c, seq) ? "复核合同" : "复核预算";
+}
+
+/** An item's full price, with its share of the advance. */
+export const priceOf = (item: Pick<ItemState, "fen" | "set_off">): number => item.fen + (item.set_off ?? 0);
+
 /** Whether an item still awaits a verdict. */
 export const isOpen = (item: Pick<ItemState, "verdict">): boolean => !item.verdict || item.verdict === "rework";
 
@@ -45,7 +57,9 @@ export function formatVerdict(item: ItemState): string {
     case "rework":
       return "整改中";
     case "reduced":
-      return `减价接收，付 ${formatYuan(item.taken)} 元`;
+      return `减价接收，认定 ${formatYuan(item.worth ?? 0)} 元`;
+    case "dropped":
+      return "协议取消";
     case "stopped":
       return "不再履行";
     default:
@@ -53,12 +67,12 @@ export function formatVerdict(item: ItemState): string {
   }
 }
 
-/** Says what is paid and owed for a milestone. A termination sets the advance off against accepted work. */
+/** Says what is paid and owed for a milestone, and how much of its accepted value the advance has covered. */
 export function formatPayments(
-  s: Pick<ContractStage, "accepted" | "paid" | "advance" | "refused"> & { items: Pick<ItemState, "taken">[] },
-  terminated: boolean,
+  s: Pick<ContractStage, "accepted" | "paid" | "advance" | "refused"> & { items: Pick<ItemState, "worth">[] },
+  isGrant: boolean,
 ): string {
-  const setOff = terminated && !s.advance ? s.items.reduce((sum, item) => sum + item.taken, 0) - s.accepted : 0;
+  const setOff = isGrant || s.advance ? 0 : s.items.reduce((sum, item) => sum + (item.worth ?? 0), 0) - s.accepted;
   const owed = s.accepted - s.paid;
   return [
     (s.paid > 0 || setOff <= 0) && `已付 ${formatYuan(s.paid)} 元`,

@@ -1,0 +1,164 @@
+package contracts
+
+import (
+	"fmt"
+	"slices"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/rules"
+)
+
+// The terms are a payment schedule: the advance and what is paid after each acceptance add up to the price. An acceptance judges the
+// full price of an item, which includes a share of the advance. That share is then set off. What a reduced item cannot bear is set
+// off against the other milestones, and what they cannot bear must come back. A grant has its settlement instead.
+
+// Price returns the item's full price.
+func (i ItemState) Price() int64 { return i.Fen + i.SetOff }
+
+// worthBy returns the item's full value by a verdict. isGross says whether the verdict's amount includes the share of the advance.
+func (i ItemState) worthBy(j Judged, isGross bool) int64 {
+	switch {
+	case j.Verdict == Passed:
+		return i.Price()
+	case j.Verdict != Reduced:
+		return 0
+	case isGross:
+		return j.Fen
+	}
+	return j.Fen + i.SetOff
+}
+
+// StatedPrice returns the price of an item as the acceptance e states it, on its certificate and in its notice.
+func (e Entry) StatedPrice(item ItemState) int64 {
+	if e.Gross {
+		return item.Price()
+	}
+	return item.Fen
+}
+
+// statedValue returns the item's accepted value as its last acceptance states it.
+func (i ItemState) statedValue() int64 {
+	if i.isNet {
+		return i.Taken
+	}
+	return i.Worth
+}
+
+// statesShares reports whether the terms say which share of the advance belongs to which milestone.
+func (t Terms) statesShares() bool {
+	return slices.ContainsFunc(t.Milestones, func(m Milestone) bool { return m.SetOff > 0 })
+}
+
+// shareOutAdvance gives each item its share of the advance: by the terms, or else in proportion to the amounts.
+func (b *Book) shareOutAdvance() {
+	if b.Channel == rules.Grant {
+		return
+	}
+	amounts := make([]int64, len(b.Stages))
+	for i, s := range b.Stages {
+		if !s.Advance {
+			amounts[i] = s.Sum()
+		}
+	}
+	for i, share := range purchasing.Apportion(b.advanceTotal(), amounts) {
+		s := &b.Stages[i]
+		if b.statesShares() {
+			share = s.SetOff
+		}
+		for j, fen := range purchasing.Apportion(share, procedure.Map(s.Items, func(item ItemState) int64 { return item.Fen })) {
+			s.Items[j].SetOff, s.agreed[j].SetOff = fen, fen
+		}
+	}
+}
+
+// entitlement returns what the provider may have been paid by now: the final sum, or else the value of the accepted work and the
+// share of the advance in the work that is still open. A supplement that is paid in advance counts as accepted.
+func (b *Book) entitlement() (fen int64) {
+	if b.closing != nil {
+		return b.closing.total
+	}
+	for _, s := range b.Stages {
+		if s.Reversed || s.Advance && s.Supplement == "" {
+			continue
+		}
+		for _, item := range s.Items {
+			fen += item.Worth
+			if item.awaitsAcceptance() {
+				fen += item.SetOff
+			}
+		}
+	}
+	return fen
+}
+
+// setOffAdvance limits what the milestones are owed to the unpaid part of the entitlement, and posts the difference under the entry
+// number seq. Accepted work is paid before an advance.
+func (b *Book) setOffAdvance(seq int) {
+	if b.Channel == rules.Grant || b.Void || len(b.Stages) == 0 {
+		return
+	}
+	due := max(b.entitlement()-b.Balances[Paid], 0)
+	var total int64
+	for _, advance := range []bool{false, true} {
+		for i := range b.Stages {
+			s := &b.Stages[i]
+			if s.Advance != advance {
+				continue
+			}
+			owed := min(max(s.sumTaken()-s.Paid, 0), due)
+			due, total = due-owed, total+owed
+			if s.Accepted != s.Paid+owed {
+				s.Accepted = s.Paid + owed
+				s.PayBy = b.nextPaymentDeadline(i+1, s.Paid)
+			}
+		}
+	}
+	b.post(seq, Owed, Claim, max(b.Balances[Owed]-total, 0))
+	b.post(seq, Claim, Owed, total-b.Balances[Owed])
+}
+
+func (s Stage) sumTaken() (fen int64) {
+	for _, item := range s.Items {
+		fen += item.Taken
+	}
+	return fen
+}
+
+// UnrecoveredAdvance is an acceptance of an earlier release that has reduced an item and left the advance untouched.
+type UnrecoveredAdvance struct {
+	Seq      int
+	Overpaid bool // more has been paid than the acceptances state
+	Text     string
+}
+
+// FindUnrecoveredAdvances returns the acceptances whose reductions have not reached the advance. It returns none once a termination
+// has fixed the final sum.
+func (b *Book) FindUnrecoveredAdvances() (found []UnrecoveredAdvance) {
+	if b.Void || b.closing != nil {
+		return nil
+	}
+	stated := b.entitlement() + b.Balances[Open]
+	for _, e := range b.EntriesInForce() {
+		if e.Acceptance == nil || e.Gross {
+			continue
+		}
+		s := b.Stages[e.Acceptance.Milestone-1]
+		var share int64
+		for _, j := range e.Acceptance.Items {
+			if j.Verdict == Reduced {
+				share += s.Items[j.Item-1].SetOff
+			}
+		}
+		if share > 0 {
+			stated -= share
+			text := fmt.Sprintf("“%s”减价接收，价款里的预付款 %s 元没有随之扣回", s.Name, rules.Yuan(share))
+			found = append(found, UnrecoveredAdvance{Seq: e.Seq, Text: text})
+		}
+	}
+	for i := range found {
+		found[i].Overpaid = b.Balances[Paid] > stated
+		found[i].Text += fmt.Sprintf("：按验收写明的金额，合同最多应付 %s 元，已付 %s 元", rules.Yuan(stated), rules.Yuan(b.Balances[Paid]))
+	}
+	return found
+}

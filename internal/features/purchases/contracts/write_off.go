@@ -1,0 +1,61 @@
+package contracts
+
+import (
+	"fmt"
+	"slices"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+// WriteOff ends the wait for an overpayment that the provider does not return: the debt is given up (核销), or passed on to somebody who
+// pursues it (转追偿). It counts after a second person's review. The money stays paid.
+type WriteOff struct {
+	Fen     int64         `json:"fen"`
+	Day     calendar.Date `json:"day"`
+	Why     string        `json:"why" minLength:"1" maxLength:"500" text:"lines" doc:"what was tried, and the paper that decides it"`
+	Pursuer string        `json:"pursuer,omitempty" maxLength:"120" doc:"who pursues the debt from now on; empty: it is given up"`
+}
+
+func (w WriteOff) title() string {
+	if isBlank(w.Pursuer) {
+		return "核销"
+	}
+	return "转追偿"
+}
+
+// approvedWriteOffs returns the entries of the write-offs that count.
+func (b *Book) approvedWriteOffs() []Entry {
+	return slices.DeleteFunc(b.EntriesInForce(), func(e Entry) bool { return e.WriteOff == nil || b.AwaitsReview(e.Seq) || b.isRefused(e.Seq) })
+}
+
+// WrittenOff returns how much of the overpayment has been given up or passed on.
+func (b *Book) WrittenOff() (fen int64) {
+	for _, e := range b.approvedWriteOffs() {
+		fen += e.WriteOff.Fen
+	}
+	return fen
+}
+
+// checkWriteOff refuses a write-off without a reason, of more than must come back, or while another awaits its review.
+func (b *Book) checkWriteOff(w WriteOff, today calendar.Date) error {
+	if slices.ContainsFunc(b.Entries, func(e Entry) bool { return e.WriteOff != nil && b.AwaitsReview(e.Seq) }) {
+		return conflictf(CodeTwice, "已经有一笔核销或者转追偿在等待复核。写错的，先冲销它。")
+	}
+	if back := b.Overpayment(); w.Fen < 1 || w.Fen > back {
+		return conflictf(CodeAbove, "%s的金额须大于 0，不超过还没有收回的 %s 元。", w.title(), rules.Yuan(back))
+	}
+	if !isReason(w.Why) {
+		return invalidf(CodeEntry, "请写明怎样催收过、为什么收不回，以及依据的会议或者文件。")
+	}
+	return b.checkDaySinceSigning(w.Day, today)
+}
+
+func (b *Book) describeWriteOff(w WriteOff) string {
+	outcome := "予以核销"
+	if !isBlank(w.Pursuer) {
+		outcome = "转由" + w.Pursuer + "追偿"
+	}
+	return fmt.Sprintf("%s将没有收回的%s %s 元%s：%s", w.Day.Long(), b.surplusName(), rules.Yuan(w.Fen), outcome, procedure.FullStop(w.Why))
+}

@@ -1,0 +1,183 @@
+package sim
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/cases"
+	purchaseapi "gongzhi/internal/features/purchases/api"
+	"gongzhi/procedure"
+)
+
+// contractOf returns the page of the contract that a case links to.
+func (s *scriptedTender) contractOf(c *Case) (v purchaseapi.ContractView) {
+	s.Helper()
+	var d cases.CaseDetail
+	s.clerk().Get("/cases/" + c.Number).Into(&d)
+	require.True(s, d.Contract != nil && d.Contract.ID != "", "no contract is registered")
+	s.clerk().Get("/contracts/" + d.Contract.ID).Into(&v)
+	return v
+}
+
+// enter writes an entry, dated today, into the book of a case.
+func (s *scriptedTender) enter(by *Actor, c *Case, kind string, entry Object) *Response {
+	s.Helper()
+	defer s.w.Observe()
+	if kind != "review" && kind != "undo" {
+		entry["day"] = s.w.Today().String()
+	}
+	return by.Post("/contracts/"+s.contractOf(c).ID+"/entries", Object{kind: entry})
+}
+
+// appointToFinance has the district define a post of its streets, and appoints somebody to it.
+func (s *scriptedTender) appointToFinance(street, title string) *Actor {
+	s.w.Admin.Post("/post-types", Object{"title": title, "level": "street"}).Must()
+	return s.w.Appoint(street, procedure.OwnRole(procedure.Street, title, nil))
+}
+
+func acceptanceOf(milestone int, verdict Object) Object {
+	verdict["item"] = 1
+	return Object{"milestone": milestone, "items": []Object{verdict}, "asked": 20, "satisfied": 18, "opinion": "按时上门",
+		"group": []string{"示例-甲", "示例-乙"}}
+}
+
+// signHalves signs 900,000 yuan in two halves with an advance of 360,000, and returns the last days of the halves.
+func (s *scriptedTender) signHalves() (first, last calendar.Date) {
+	s.announce(second(nil))
+	s.evaluateOnPaper()
+	s.award(s.c)
+	s.task(s.c, "signed")
+	today := s.w.Today()
+	first, last = today.AddDays(5), today.AddDays(10)
+	s.answer(s.c, "signed", "submit", Object{"signed_on": today.String(), "from": today.String(), "until": last.String(), "contract_no": "HT-1",
+		"provider_code": scriptedFirms[0].code, "advance": 360_000_00,
+		"parts": []Object{{"day": first.String(), "price": 450_000_00}, {"day": last.String(), "price": 450_000_00}}}).Must()
+	s.answer(s.c, "contract_notice", "publish", nil).Must()
+	return first, last
+}
+
+// hear waits until a part has ended, and has the community rate it.
+func (s *scriptedTender) hear(end calendar.Date, answer procedure.Answer, opinion string) {
+	s.w.Advance(end.End().Add(9 * time.Hour))
+	s.task(s.c, "opinion")
+	sendAnswer(s.c, "opinion", answer, reply{opinion: opinion}).Must()
+}
+
+func TestContract_EachFactIsEnteredOnce(t *testing.T) {
+	playTender(t, func(s *scriptedTender) {
+		first, last := s.signHalves()
+		cashier := s.appointToFinance(s.street, "出纳")
+		require.Equal(t, "HT-1", s.contractOf(s.c).Terms.Number)
+		require.False(t, s.c.At("contract_filing"))
+		pay := func(milestone int, fen int64, voucher string) *Response {
+			return s.enter(cashier, s.c, "payment", Object{"milestone": milestone, "fen": fen, "voucher": voucher, "invoice": "F" + voucher})
+		}
+		pay(1, 360_000_00, "P-1").Must()
+
+		s.hear(first, procedure.Dissatisfied, "半年没有人上门")
+		nothing := acceptanceOf(2, Object{"verdict": "reduced", "fen": 0, "why": "没有提供服务"})
+		require.Equal(t, 403, s.enter(cashier, s.c, "acceptance", nothing).Status)
+		s.enter(s.clerk(), s.c, "acceptance", nothing).Must()
+		require.False(t, s.c.At("accepted") || s.c.At("payment"), "nothing is left to confirm or to pay")
+		requireWords(t, s.public("/cg/"+s.c.Number), "450,000.00 元减为 0.00 元", "不满意，半年没有人上门")
+
+		s.hear(last, procedure.Satisfied, "")
+		s.enter(s.clerk(), s.c, "acceptance", acceptanceOf(3, Object{"verdict": "passed"})).Must()
+		require.Contains(t, string(cashier.Get("/tasks").Must().Body), s.c.Number)
+		s.refused(pay(3, 270_000_00, "P-2"), "contract.above")
+		pay(3, 90_000_00, "P-2").Must()
+		require.False(t, s.c.At("payment"))
+		s.answer(s.c, "archive", "submit", nil).Must()
+		require.Equal(t, procedure.Completed, s.c.Case.State)
+		stages := procedure.Map(EventsOf[procedure.Entered](s.c, procedure.StageEntered),
+			func(e Payload[procedure.Entered]) string { return e.Value.Stage })
+		require.Equal(t, []string{"signed", "contract_notice", "opinion", "accepted", "payment", "opinion", "accepted", "payment", "archive"},
+			stages[slices.Index(stages, "signed"):])
+		s.appointToFinance(s.street, "会计").Get("/cases/" + s.c.Number).Must()
+		require.Equal(t, 404, s.w.Appoint(s.w.Streets[1].Code, procedure.StreetCashier).Get("/contracts/"+s.contractOf(s.c).ID).Status)
+	})
+}
+
+func TestContract_IsArchivedOnceItsDebtIsWrittenOff(t *testing.T) {
+	playTender(t, func(s *scriptedTender) { // the street has no cashier
+		first, last := s.signHalves()
+		s.enter(s.clerk(), s.c, "payment", Object{"milestone": 1, "fen": 360_000_00, "voucher": "P-1"}).Must()
+		s.hear(first, procedure.Dissatisfied, "常常晚到")
+		s.enter(s.clerk(), s.c, "acceptance", acceptanceOf(2, Object{"verdict": "passed"})).Must()
+		require.Contains(t, s.contractOf(s.c).Lines[0].Warnings[0].Message, "常常晚到")
+		s.enter(s.clerk(), s.c, "payment", Object{"milestone": 2, "fen": 270_000_00, "voucher": "P-2"}).Must()
+		s.hear(last, procedure.Dissatisfied, "已经停业")
+		s.enter(s.clerk(), s.c, "acceptance", acceptanceOf(3, Object{"verdict": "reduced", "fen": 0, "why": "已经停业"})).Must()
+		s.refused(s.answer(s.c, "archive", "submit", nil), "purchase.unsettled")
+
+		s.enter(s.clerk(), s.c, "write_off", Object{"fen": 180_000_00, "why": "两次催收，对方已经注销"}).Must()
+		review := Object{"seq": s.contractOf(s.c).Lines[0].Seq, "approved": true}
+		require.False(t, s.enter(s.clerk(), s.c, "review", review).OK())
+		s.refused(s.answer(s.c, "archive", "submit", nil), "purchase.unsettled")
+		s.enter(s.w.Actor(s.street, procedure.StreetHead), s.c, "review", review).Must()
+		s.answer(s.c, "archive", "submit", nil).Must()
+	})
+}
+
+func TestSmallPurchase_TierFollowsTheSinglePurchase(t *testing.T) {
+	playSmall(t, func(s scriptedSmall) {
+		large := Object{"version": 2, "quotes": otherQuotes(290_000, 295_000), "until": s.w.Today().AddDays(30).String()}
+		s.file(31_000, large)
+		c := s.file(45, Object{"version": 2, "title": "一盒电池", "supplier": "示例-邻里家政"})
+		require.Contains(t, c.Form()["assessment"], "属于第一档")
+		s.answer(c, "approval", "agree", nil).Must()
+		require.True(t, c.At("acceptance"))
+		s.refuses("small.limit", 268_955, large)
+
+		s.announce(Object{"item": "助餐服务"})
+		for _, version := range []int{1, 2} {
+			s.file(2000, Object{"version": version, "item": "助餐服务", "from": s.c.Form()["from"]})
+		}
+	})
+}
+
+func TestSmallPurchase_IsFiledByWhoeverNeedsIt(t *testing.T) {
+	playSmall(t, func(s scriptedSmall) {
+		community := s.w.CommunitiesOf(s.street)[0].Code
+		cashier := s.appointToFinance(s.street, "出纳")
+		for i, by := range []*Actor{s.w.Actor(community, procedure.CommunityDirector), s.w.Actor(s.street, procedure.StreetParty)} {
+			c := mustFile(by, "small-purchase", s.form(800, Object{"version": 2}))
+			s.answer(c, "approval", "agree", nil).Must()
+			require.Equal(t, by.Role, s.task(c, "acceptance").Holder.Role)
+			s.accept(c, 800).Must()
+			paid := Object{"paid_on": s.w.Today().String(), "voucher": []string{"0012", "0013"}[i], "invoice": "F-1", "payee": "示例-安康养老"}
+			tasks := c.OpenTasks()
+			own := tasks[slices.IndexFunc(tasks, func(t cases.TaskView) bool { return t.Holder.Role == procedure.StreetCashier })]
+			cashier.Post("/tasks/"+own.ID+"/actions", Object{"action": "answer", "answer": "paid", "form": wholeForm(c, paid)}).Must()
+			s.w.Observe()
+			require.Equal(t, procedure.Completed, c.Case.State)
+		}
+		s.refuses("small.limit", 298_400, Object{"version": 2, "quotes": otherQuotes(299_000, 299_500)})
+	})
+}
+
+func TestSmallPurchase_SigningRegistersAndFollowsACorrection(t *testing.T) {
+	playSmall(t, func(s scriptedSmall) {
+		from := s.w.Today().AddDays(20)
+		c := s.file(40_000, Object{"version": 2, "quotes": otherQuotes(41_000, 42_000), "from": from.String(), "until": from.String()})
+		s.answer(c, "approval", "agree", nil).Must()
+		s.answer(c, "meeting", "agree", nil).Must()
+		s.task(c, "signing")
+		signing := Object{"signed_on": s.w.Today().String(), "contract_no": "HT-7", "provider_code": scriptedFirms[0].code}
+		s.answer(c, "signing", "submit", signing).Must()
+		require.Equal(t, "HT-7", s.contractOf(c).Terms.Number)
+		s.correctAndConfirm(c, Object{"contract_no": "HT-1"})
+		require.Equal(t, "HT-1", s.contractOf(c).Terms.Number)
+
+		s.w.Advance(from.End().Add(9 * time.Hour))
+		s.enter(s.clerk(), c, "acceptance", acceptanceOf(1, Object{"verdict": "passed"})).Must()
+		s.enter(s.clerk(), c, "payment", Object{"milestone": 1, "fen": 40_000_00, "voucher": "P-1"}).Must()
+		require.Equal(t, procedure.Completed, c.Case.State)
+		s.enter(s.clerk(), c, "undo", Object{"seq": 3, "why": "凭证号写错"}).Must()
+		s.enter(s.clerk(), c, "payment", Object{"milestone": 1, "fen": 40_000_00, "voucher": "P-7"}).Must()
+	})
+}

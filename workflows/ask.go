@@ -34,6 +34,7 @@ type askOptions struct {
 	takenBack    *task         // the answer that was taken back, whose holder is asked again
 	moot         func() bool   // reports that the round is no longer needed
 	mootWhy      string        // the reason with which its tasks are then closed
+	command      string        // the server's command that has the stage opened, by which a forecast replays it
 	round        **round       // receives the round when it opens
 	precondition precondition
 }
@@ -278,7 +279,7 @@ func (c Case) openRound(r *round, a askOptions) bool {
 	if a.beside != "" && len(p.Holders) > 1 {
 		r.stage.Sign = procedure.Any
 	}
-	r.opened = c.emit(c.ctx, procedure.StageEntered, procedure.SystemEngine, "", procedure.Entered{
+	r.opened = c.emit(c.ctx, procedure.StageEntered, procedure.SystemEngine, a.command, procedure.Entered{
 		Stage: r.stage.Name, Title: r.stage.Title, Segment: r.stage.Segment, Round: r.n, Why: r.failed})
 	r.superior, r.superiors = p.Superior, p.Superiors
 	switch {

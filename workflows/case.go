@@ -243,6 +243,7 @@ func (c Case) Phase(state procedure.CaseState, text string) {
 func (c Case) Post(n procedure.Posted) {
 	c.once(noticeKey(n.What), func() {
 		c.stopCatchingUp()
+		c.hasPosted = true
 		n.Notice, n.From = c.nextNoticeID(), c.now(c.ctx)
 		c.emit(c.ctx, procedure.NoticePosted, procedure.SystemEngine, "", n)
 	})

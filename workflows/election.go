@@ -36,6 +36,7 @@ func Election(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 		c.selectCandidates()
 	}
 	elected := c.holdElection()
+	c.keepResultOnEarlyEnd()
 	c.handOverOffice()
 	mandates := &procedure.Mandates{Seats: matter.Chairs + matter.Vices + matter.Members, Filled: elected.Sitting}
 	result := fmt.Sprintf("新一届居民委员会已产生：应选 %d 人，当选 %d 人", mandates.Seats, mandates.Filled)
@@ -131,6 +132,7 @@ func newElectionCase(k Case, matter *election.Facts) electionCase {
 	}
 	c.heading = func() election.Heading { return matter.Heading() }
 	c.endWhenVoid()
+	c.announceEarlyEnd(func() (string, string) { return matter.Title, matter.Street })
 	c.cancelled = func() bool { return c.poll.ballot.cancelled }
 	c.watchCandidates()
 	c.watchRemovals()

@@ -15,7 +15,8 @@ func (c Case) learnOfGone(gone procedure.Gone, command string) {
 	c.opening[stage.Name] = true
 	c.runDetached(func(k Case) {
 		var by procedure.Actor
-		if k.Decide(stage, About(gone.Why), AnsweredBy(&by)) == procedure.Object {
+		onCommand := func(a *askOptions) { a.command = command }
+		if k.Decide(stage, About(gone.Why), AnsweredBy(&by), onCommand) == procedure.Object {
 			k.setOutcome(procedure.Outcome{State: procedure.Terminated, Result: gone.Why + "，经街道决定不再办理"}, by, "")
 		}
 	})

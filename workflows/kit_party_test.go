@@ -65,6 +65,21 @@ func partyScripts() []script {
 		brings("2026-09-15 10:00", "recommend", partySecretary, procedure.Submit, named),
 		says("2026-09-18 10:00", "vetting", procedure.Agree, member("XW-ZZB")),
 	}
+	second, partyOffice := opened, person("党建", "XW-01", procedure.StreetParty)
+	second.Facts = partyFacts(func(f *party.Form) { f.Version = party.SecondVersion })
+	inSecond := func(changes ...func(*party.Form)) func(*party.Form) {
+		return func(f *party.Form) {
+			for _, change := range changes {
+				change(f)
+			}
+			f.Version, f.Departments = party.SecondVersion, nil
+		}
+	}
+	opens := func(moment string, stage procedure.Stage) scene {
+		return does(moment, "", procedure.Command{Action: procedure.ActAmend, Stage: stage.Name, Actor: partyOffice})
+	}
+	decided := func(f *party.Form) { voted(35, 34, 33, 30, 28, 15)(f); f.Secretary = "甲" }
+	unseated := func(f *party.Form) { f.Unseated = []string{"甲"} }
 	return []script{
 		{name: string(party.Kind), start: monday, filing: filing, state: procedure.Completed, street: "XW-01", scenes: append(until[:3:3],
 			says("2026-09-18 11:00", "vetting", procedure.Object, member("XW-JW")),
@@ -97,6 +112,24 @@ func partyScripts() []script {
 		{name: string(party.Kind) + "-street", start: monday, filing: opened, state: procedure.Rejected, street: "XW-01", scenes: []scene{
 			brings("2026-09-08 10:00", "request", partySecretary, procedure.Submit, func(f *party.Form) { f.Seats = 7 }),
 			says("2026-09-09 10:00", "reply", procedure.Object, office),
+		}},
+		{name: string(party.Kind) + "-second", start: monday, filing: second, state: procedure.Completed, street: "XW-01", scenes: []scene{
+			brings("2026-09-08 10:00", "request", partySecretary, procedure.Submit, inSecond(named)),
+			brings("2026-09-09 10:00", "reply", partyOffice, procedure.Agree, inSecond(named)),
+			says("2026-09-09 11:00", "approve", procedure.Agree, partyOffice),
+			opens("2026-09-11 09:00", party.Disqualify),
+			brings("2026-09-11 10:00", "disqualify", partyOffice, procedure.Submit, inSecond(named, func(f *party.Form) { f.Unfit = []string{"己"} })),
+			brings("2026-09-14 10:00", "recommend", partySecretary, procedure.Submit, inSecond(named)),
+			says("2026-09-15 10:00", "approve", procedure.Agree, partyOffice),
+			passes("2026-10-10 01:00"),
+			brings("2026-10-10 10:00", "meeting", partySecretary, procedure.Submit, inSecond(decided)),
+			says("2026-10-12 10:00", "recheck", procedure.Object, partyOffice),
+			brings("2026-10-12 11:00", "meeting", partySecretary, procedure.Submit, inSecond(decided)),
+			brings("2026-10-12 14:00", "recheck", partyOffice, procedure.Agree, inSecond(decided)),
+			opens("2026-10-13 09:00", party.Unseat),
+			brings("2026-10-13 10:00", "unseat", partyOffice, procedure.Submit, inSecond(decided, unseated)),
+			brings("2026-10-14 10:00", "session", partySecretary, procedure.Submit, inSecond(decided, unseated, func(f *party.Form) { f.Secretary = "乙" })),
+			says("2026-10-15 10:00", "approval", procedure.Agree, partyOffice),
 		}},
 		{name: string(party.Kind) + "-later", start: monday, filing: filing, state: procedure.Rejected, street: "XW-01",
 			scenes: []scene{says("2026-09-08 10:00", "reply", procedure.Object, office)}},

@@ -100,7 +100,7 @@ func admitted() []scene {
 func scripts() []script {
 	const start = monday
 	return append(slices.Concat(consentScripts(), conventionScripts(), electionScripts(),
-		boxScripts(slices.Concat(electionScripts(), recallScripts(), byElectionScripts())), recallScripts(), departureScripts(), rulingScripts(), byElectionScripts(), partyScripts(), purchaseScripts(), smallScripts(), lotScripts(), grantScripts(), familyScripts(), flowScripts(), []script{trialScript()}), []script{
+		boxScripts(slices.Concat(electionScripts(), recallScripts(), byElectionScripts())), recallScripts(), departureScripts(), rulingScripts(), byElectionScripts(), partyScripts(), goneScripts(), purchaseScripts(), smallScripts(), lotScripts(), grantScripts(), familyScripts(), flowScripts(), []script{trialScript()}), []script{
 		{name: "admission-exit", start: start, filing: two(unchanged), until: "2026-12-21 00:00", state: procedure.Completed,
 			scenes: append(admitted(), says("2026-11-20 10:00", "progress", procedure.Report, director("0101"), director("0102")))},
 		{name: "admission-silent", start: start, filing: two(unchanged), until: "2026-12-21 00:00", state: procedure.Completed,

@@ -64,6 +64,8 @@ func newRecallCase(k Case, matter *recall.Facts) *recallCase {
 		return election.Heading{Title: matter.Title, Community: matter.Name, Street: matter.Street}
 	}
 	c.boxes = k.watchStations(func() *election.Decided { return matter.Decided })
+	c.announceEarlyEnd(func() (string, string) { return matter.Title, matter.Street })
+	k.OnAmendment(recall.MoveDay, func(k Case) { k.Post(matter.Notice(recall.NoticeMoved, "", true)) })
 	k.redateOnCorrection("received", func(Case) calendar.Date {
 		if len(c.ballots.opened) > 0 { // the count is due on the polling day
 			return calendar.Date{}
@@ -77,7 +79,7 @@ func (c *recallCase) notice(what, result string) procedure.Posted {
 	return c.matter.Notice(what, result, c.street)
 }
 
-// awaitPollingDay waits until the day *day begins, which a correction may change.
+// awaitPollingDay waits until the day *day begins, which a correction or an amendment may change.
 func (c *recallCase) awaitPollingDay(day *calendar.Date) {
 	for corrected := true; corrected && !c.isOver(); {
 		awaited := *day

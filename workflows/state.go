@@ -54,6 +54,7 @@ type caseState struct {
 	irrevocable bool               // the case can no longer be withdrawn
 	approved    bool               // a withdrawal from here on undoes what was approved
 	abortNotice *procedure.Posted  // is published if the case ends early
+	hasPosted   bool               // it has published a notice
 	onEarlyEnd  func(Case)         // runs before abortNotice is published
 	cleanup     procedure.Cleanup  // what is still to do when the case ends early
 	expired     bool               // it ends because its time is up

@@ -2,21 +2,43 @@ package cases
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 
+	"gongzhi/internal/access"
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
 
-// reportGone tells an open case if its subject has gone.
-func (s *Service) reportGone(ctx context.Context, kase record.Case) error {
-	findGone := s.Intakes[kase.Kind].FindGone
-	if findGone == nil || !kase.State.Open() {
+// reportAllGone tells each open case whose subject has gone, also one that has no open task.
+func (s *Service) reportAllGone(ctx context.Context) error {
+	filter := record.CaseFilter{Open: new(true), Limit: 200}
+	for kind, intake := range s.Intakes {
+		if intake.FindGone != nil {
+			filter.Kinds = append(filter.Kinds, kind)
+		}
+	}
+	if len(filter.Kinds) == 0 {
 		return nil
 	}
-	gone, err := findGone(ctx, kase.Number)
+	open, err := record.ReadAll(func(after string) (record.Page[record.Case], error) {
+		filter.After = after
+		return s.Lists.Cases(ctx, access.Everything, filter)
+	})
+	faults := []error{err}
+	for _, kase := range open {
+		if err := s.reportGone(ctx, kase); err != nil && ctx.Err() == nil {
+			faults = append(faults, fmt.Errorf("%s: %w", kase.Number, err))
+		}
+	}
+	return errors.Join(faults...)
+}
+
+// reportGone tells an open case if its subject has gone.
+func (s *Service) reportGone(ctx context.Context, kase record.Case) error {
+	gone, err := s.Intakes[kase.Kind].FindGone(ctx, kase.Number)
 	if err != nil || gone == nil {
 		return err
 	}

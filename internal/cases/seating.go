@@ -66,9 +66,6 @@ func (s *Service) Reseat(ctx context.Context) error {
 		if len(changes) > 0 || s.hasConfirmingTask(desk) { // the tasks that have been answered matter too
 			err = s.reseatCase(ctx, desk.Case.Number, staffing)
 		}
-		if err == nil {
-			err = s.reportGone(ctx, desk.Case)
-		}
 		if err != nil {
 			faults = append(faults, fmt.Errorf("%s: %w", desk.Case.Number, err))
 		}
@@ -76,7 +73,7 @@ func (s *Service) Reseat(ctx context.Context) error {
 			break
 		}
 	}
-	return errors.Join(append(faults, ctx.Err())...)
+	return errors.Join(append(faults, s.reportAllGone(ctx), ctx.Err())...)
 }
 
 // hasConfirmingTask reports whether an open task confirms or judges other stages, so that its recusals depend on who answered those.

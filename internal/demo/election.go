@@ -150,7 +150,7 @@ func fileProgrammes(p *player, races []*communityElection) error {
 	}
 	for _, street := range slices.Sorted(maps.Keys(of)) {
 		first := of[street][0].form
-		form := programme.Form{Term: first.Term, Day: first.Day, Chooser: first.Chooser,
+		form := programme.Form{Version: party.SecondVersion, Term: first.Term, Day: first.Day, Chooser: first.Chooser,
 			Parts: programme.Both, PartyTerm: 5, PartyDay: first.Day.AddDays(-30), PartySeats: 5}
 		for _, r := range of[street] {
 			form.Communities = append(form.Communities, r.form.Community)
@@ -212,7 +212,8 @@ func (r *communityElection) declinePartyElection() error {
 	if err := own.answerWithBody(r.secretary, party.Request.Name, procedure.Submit, map[string]any{"form": form}); err != nil {
 		return err
 	}
-	return own.answer(r.street, party.Reply.Name, procedure.Object, "党组织去年已经换届。")
+	office := map[string]string{"jd01": "jd01.dang", "jd02": "jd02.zhu"}[r.street[:len("jd01")]]
+	return own.answer(office, party.Reply.Name, procedure.Object, "党组织去年已经换届。")
 }
 
 // organise chooses the organisers, shows that fewer than five seats are refused, and adopts the election method.

@@ -83,6 +83,7 @@ func PollHooks(r Reads) map[procedure.Kind]polling.Hooks {
 func ElectionHooks(r Reads) map[procedure.Kind]electing.Hooks {
 	return map[procedure.Kind]electing.Hooks{
 		party.Kind:            party.Hooks(r), // it runs without the feature, which only prints its documents
+		programme.Kind:        programme.Hooks(r),
 		election.Kind:         election.Hooks(r),
 		recall.Kind:           recall.Hooks(r),
 		departure.Kind:        departure.Hooks(r),

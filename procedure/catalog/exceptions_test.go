@@ -26,10 +26,11 @@ var rewrites = map[string][]exception{
 
 	"decision": {{"admission", "content communities term start end fen payer systems demands", "the joint meeting admits on conditions; the record keeps what was applied for"}},
 
-	"request": {{"party", "term day seats", "the street proposes them; the organisation's own request establishes them"}},
-	"runoff":  {{"party", "again", "the same re-vote, when the street's ruling has caused the tie"}},
-	"method":  {{"election", "meetings", "a list to which each meeting adds its own row"}},
-	"roll":    {{"by-election", "voters", "the scheme has the size of the old roll, this stage that of the renewed one"}},
+	"request":        {{"party", "term day seats", "the street proposes them; the organisation's own request establishes them"}},
+	"runoff":         {{"party", "again", "the same re-vote, when the street's ruling has caused the tie"}},
+	"runoff_recheck": {{"party", "second", "not stored; the second entry of another meeting's numbers"}},
+	"method":         {{"election", "meetings", "a list to which each meeting adds its own row"}},
+	"roll":           {{"by-election", "voters", "the scheme has the size of the old roll, this stage that of the renewed one"}},
 	"nomination": {{elections, "reinstated", "not stored; a repeated election takes back a death that the void one has recorded"},
 		{elections, "withdrawn deceased", "lists that grow from here on"}},
 	"preselection":     {{elections, "people", "a selection from the vetted list"}},
@@ -80,6 +81,7 @@ var names = []exception{
 	{"departure", "name", "a member of the sitting committee"},
 	{"party", "people", "free text: the platform keeps no list of Party members"},
 	{"party", "votes.name again.name more.name", "a candidate, or a write-in: compared with those on the list"},
+	{"party", "particulars.name second.name unfit unseated", "a candidate, or somebody whom the case has elected"},
 	{"party", "secretary deputies", "somebody whom the case has elected"},
 	{"grant", "contact.name", "free text that a notice publishes"},
 	{"purchase", "contact.name finance.name sole_experts.name sole_experts.employer", "free text that a notice publishes"},

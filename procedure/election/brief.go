@@ -17,7 +17,7 @@ func (i Shared) shownFields() map[string][]string {
 		Final.Name: {"ranking", "unfit"}, Renomination.Name: {"withdrawn", "deceased", "unfit"},
 		Count.Name: stations, AddStation.Name: stations, SuspendPoll.Name: stations, PollRuling.Name: {"day", "hours", "seal"},
 		VoidBox.Name: stations, Repoll.Name: stations, RevokeBox.Name: stations,
-		Disqualify.Name: {"disqualified"}, CorrectRoll.Name: {"voters"},
+		Disqualify.Name: {"disqualified"}, CorrectRoll.Name: {"voters"}, Merged.Name: {"day"},
 		Review.Name: {"barred"},
 		"":          {"community", "term", "day", "organisers", "mode", "chairs", "vices", "members", "voters", "withdrawn", "disqualified", "barred", "supervisors"},
 	}

@@ -193,7 +193,7 @@ func Procedure() procedure.Procedure {
 		Ends: map[procedure.CaseState]string{VoidState: "选举无效"},
 		Stages: []procedure.Stage{MeetingNotice, Audit, Committee, Method, Roll, Objections, Nomination, Vetting, Nominees, Preselection, Final,
 			StandDown, Renomination, Revetting, Place, Proxies, Meeting, MoveDay, AddStation, Count, SuspendPoll, PollRuling, VoidBox, Repoll, RevokeBox,
-			Witnessing, Arrange, MoveNext, NewDay, EarlyLeave, LateLeave, Disqualify, CorrectRoll, ChangeOrganisers,
+			Witnessing, Arrange, MoveNext, NewDay, EarlyLeave, LateLeave, Disqualify, CorrectRoll, ChangeOrganisers, Merged,
 			WriteInVetting, Review, Bar, Handover, Leaders},
 		Graph: flowchart, Segments: flowchart.PhaseNames(), DoneNeedsAnswer: true,
 		WaitTexts: Waits(), Schema: schema, UI: ui, FieldRules: procedure.FieldRules{Computed: ComputedFields(), Fixed: []string{"version"}},

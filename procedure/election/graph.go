@@ -59,6 +59,7 @@ func SharedSteps(hasRoll procedure.CaseTest) graph.Node {
 		graph.Wait(WaitNextBallot, "等再次投票").Exception().Then(Count.Name).If("来不及", Arrange.Name),
 		graph.Optional(StandDown, MoveDay, MoveNext, EarlyLeave, LateLeave, Disqualify, CorrectRoll),
 		graph.Optional(IncidentStages()...),
+		graph.Optional(Merged),
 
 		graph.Step(WriteInVetting).When("另选人当选的", nil).If("没有选足", Arrange.Name),
 		graph.Step(Review).On(procedure.Object, Bar.Name).On(Recount, Count.Name),

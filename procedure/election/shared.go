@@ -39,7 +39,7 @@ func (i Shared) Intake() procedure.Intake {
 		Parties: i.listParties, RefusedAnswers: i.listRefusedReviewAnswers, LockedFields: i.listLockedFields, NameSubject: i.describeDisputes,
 		Announce: procedure.AnnounceParsed(Facts.announce), WriteNotice: i.writeNotice, PlanDays: i.planDays, Suppose: suppose,
 		Corrections: i.corrections(), DraftNotice: procedure.DraftParsed(Facts.redraftNotice),
-		Matter: i.describeMatter, Shows: i.shownFields(), Brief: i.brief,
+		Matter: i.describeMatter, Shows: i.shownFields(), Brief: i.brief, FindGone: i.findGone,
 	}
 }
 

@@ -9,7 +9,7 @@ import (
 
 // ApprovalStage returns the stage Approval and its task's subject. If the counts are implausible, approving needs a reason.
 func (f Facts) ApprovalStage() (stage procedure.Stage, subject string) {
-	stage = Approval
+	stage = f.Stage(Approval)
 	if len(f.Doubts) == 0 {
 		return stage, ""
 	}

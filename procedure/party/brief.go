@@ -13,20 +13,41 @@ import (
 
 // shownFields returns the fields that the task of each stage shows: see procedure.Intake.Shows.
 func shownFields() map[string][]string {
-	candidates := []string{"seats", "people"}
 	return map[string][]string{
-		Reply.Name: {"term", "day", "seats"}, Recommend.Name: {"seats"}, Vetting.Name: candidates, Approve.Name: candidates,
+		Reply.Name: {"term", "day", "seats"}, Recommend.Name: {"seats"}, Vetting.Name: {"term"}, Approve.Name: {"day"},
+		Recheck.Name: {"held"}, RunoffRecheck.Name: {"runoff_held"}, Merged.Name: {"term", "day"},
 		Base.Name: {"explanation"}, Approval.Name: {"explanation"},
-		"": {"community", "term", "day", "seats", "departments", "people", "explanation"},
+		"": {"community", "term", "day", "seats", "departments", "people", "unfit", "withdrawn", "deceased", "unseated", "explanation"},
 	}
 }
 
-// brief returns the result of the members' meeting to the stages that follow it: who is elected with how many votes, and to which office.
+// brief returns the candidates to the stages that judge them, the result to those that follow its second entry, and each one's papers.
 func brief(_ context.Context, in procedure.Briefing) (b procedure.Brief, err error) {
 	f, err := Parse(in.Form)
-	follows := slices.Contains([]string{Base.Name, Runoff.Name, Session.Name, Approval.Name, Handover.Name, ""}, in.Stage)
-	if err != nil || !follows || len(f.Votes) == 0 {
+	if err != nil {
 		return b, err
+	}
+	switch in.Stage {
+	case Reply.Name:
+		b.AddPaper("查看请示", "party.request", in.Number)
+	case Vetting.Name, Approve.Name:
+		b = f.briefOfCandidates()
+		b.AddPaper("打印联审表", "party.vetting", in.Number)
+	case Assembly.Name:
+		b.AddPaper("打印选票", "party.ballot", in.Number)
+		b.AddPaper("打印计票结果报告单", "party.count_sheet", in.Number)
+	case Recheck.Name, RunoffRecheck.Name:
+		b.AddLink("查看社区上传的报告单", "/cases/%s?tab=files", in.Number)
+	case Base.Name, Runoff.Name, Session.Name, Unseat.Name, Approval.Name, Handover.Name, "":
+		return f.briefOfResult(in)
+	}
+	return b, nil
+}
+
+// briefOfResult returns the result of the members' meeting: who is elected with how many votes, and to which office.
+func (f Form) briefOfResult(in procedure.Briefing) (b procedure.Brief, err error) {
+	if len(f.Votes) == 0 {
+		return b, nil
 	}
 	s, err := Fold(in.Events)
 	if err != nil {
@@ -69,6 +90,8 @@ func (f Form) listVotes(votes []Vote, need int64, elected []string, withOffices 
 	for _, v := range counted {
 		result := "委员"
 		switch {
+		case indexOfName(f.Unseated, v.Name) >= 0:
+			result = "当选后变动"
 		case indexOfName(elected, v.Name) < 0:
 			result = "未当选"
 		case withOffices && indexOfName([]string{f.Secretary}, v.Name) >= 0:

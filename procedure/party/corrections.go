@@ -1,16 +1,20 @@
 package party
 
-import "gongzhi/procedure"
+import (
+	"slices"
+
+	"gongzhi/procedure"
+)
 
 // corrections returns what follows when a value of a Party election is corrected. The whole election is one section.
 func corrections() procedure.CorrectionRules {
 	stages := procedure.Map(Procedure().Stages, func(s procedure.Stage) string { return s.Name })
 	return procedure.CorrectionRules{
-		Names:    []string{"people", "votes.name", "again.name", "more.name", "secretary", "deputies"},
+		Names:    []string{"people", "particulars.name", "unfit", "withdrawn", "deceased", "unseated", "votes.name", "again.name", "more.name", "secretary", "deputies"},
 		Sections: [][]string{stages},
 		Consequences: []procedure.Consequence{
 			{
-				Trigger: procedure.Trigger{Facts: []string{"departments"}, Once: procedure.OnceEntered(Vetting.Name)},
+				Trigger: procedure.Trigger{Facts: []string{"departments"}, Once: procedure.OnceEntered(Vetting.Name, Approve.Name)},
 				Rework:  &procedure.Rework{Stages: []string{Approve.Name}},
 			},
 			{
@@ -20,6 +24,10 @@ func corrections() procedure.CorrectionRules {
 			{
 				Trigger: procedure.Trigger{Facts: []string{"valid", "elected", "confirm", "tied"}, Once: procedure.OncePassed(Assembly.Name)},
 				Rework:  &procedure.Rework{Stages: []string{Base.Name, Approval.Name}},
+			},
+			{
+				Trigger: procedure.Trigger{Facts: []string{"led"}, Once: procedure.OnceEntered(Approval.Name)},
+				Rework:  &procedure.Rework{Stages: []string{Approval.Name}},
 			},
 		},
 		Finals: []procedure.Final{
@@ -31,7 +39,12 @@ func corrections() procedure.CorrectionRules {
 			{
 				Trigger: procedure.Trigger{Facts: []string{"departments"}, Once: procedure.OncePassed(Assembly.Name)},
 				Why:     "党员大会已经选举", Basis: newBasis(law+"：候选人的资格在选举以前审查", "X"),
-				Instead: "请街道党工委向漏掉的部门查询。书记、副书记不合格而还没有批准的，在「批准」环节不予批准；其他情形由街道党工委在本平台以外处理",
+				Instead: "请街道党工委向漏掉的部门查询。有人不合格而还没有批准的，办理「当选人变动」；已经批准的，由街道党工委在本平台以外处理",
+			},
+			{
+				Trigger: procedure.Trigger{Fields: []string{"unfit", "withdrawn", "deceased"}, Once: isLeaverUnknownToVoters},
+				Why:     "党员大会已经按公布的候选人选举", Basis: newBasis(law+"：候选人的资格在选举以前审查", "X"),
+				Instead: "当选的人不应当选的，请在批准以前办理「当选人变动」",
 			},
 		},
 	}
@@ -42,4 +55,11 @@ func needsNewDisplay(p procedure.Progress) bool {
 	was, _ := Parse(p.Form) // both forms have been checked
 	is, _ := Parse(p.Corrected)
 	return len(is.People) > len(was.People) && procedure.OncePosted(NoticeCandidates)(p) && !p.HasPassed(Assembly.Name)
+}
+
+// isLeaverUnknownToVoters reports whether the members have met, and the correction changes who had dropped out, not only a spelling.
+func isLeaverUnknownToVoters(p procedure.Progress) bool {
+	was, _ := Parse(p.Form) // it is stored
+	is, err := Parse(p.Corrected)
+	return p.HasPassed(Assembly.Name) && (err != nil || slices.Equal(was.People, is.People) && !slices.Equal(was.standing(), is.standing()))
 }

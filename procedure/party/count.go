@@ -22,8 +22,16 @@ type tally struct {
 	field     string // the form field that pending or fault refers to
 }
 
-// electedMembers returns the elected names under the rule pack's figures. If ruling is Agree, a majority of those present suffices.
+// electedMembers returns the members of the new committee: those of listWinners who have not lost their seats.
 func (f Form) electedMembers(figures map[string]int64, ruling procedure.Answer) []string {
+	return without(f.listWinners(figures, ruling), f.Unseated)
+}
+
+// isClear reports whether the meeting has elected a committee that needs no ruling of the street.
+func (t tally) isClear() bool { return t.valid && len(t.confirm) == 0 && len(t.tied) == 0 }
+
+// listWinners returns the elected names under the rule pack's figures. If ruling is Agree, a majority of those present suffices.
+func (f Form) listWinners(figures map[string]int64, ruling procedure.Answer) []string {
 	t := f.countVotes(figures, f.Due)
 	if ruling == procedure.Agree {
 		return slices.Concat(t.elected, t.confirm)

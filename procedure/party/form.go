@@ -13,14 +13,18 @@ import (
 
 // Form is the application. The secretary files term, day and seats, or the street does instead; the rest comes stage by stage.
 type Form struct {
+	Version     int64         `json:"version,omitempty"`   // see SecondVersion
 	Community   string        `json:"community,omitempty"` // empty for the filer's own community
 	Term        int64         `json:"term"`                // 第几届
 	Day         calendar.Date `json:"day"`                 // the planned day of the members' meeting
 	Seats       int64         `json:"seats"`
 	Departments []string      `json:"departments,omitempty"` // unit codes
 	People      []string      `json:"people,omitempty"`
+	Particulars []Particulars `json:"particulars,omitempty"`
+	Leavers
 	Meeting
 	RunoffMeeting
+	Second    []Figure `json:"second,omitempty"`
 	Secretary string   `json:"secretary,omitempty"`
 	Deputies  []string `json:"deputies,omitempty"`
 }
@@ -56,6 +60,7 @@ type Vote struct {
 
 // Facts holds what the workflow decides on: numbers, nobody's name.
 type Facts struct {
+	Version     int64    `json:"version,omitempty"`
 	Title       string   `json:"title"`
 	Community   string   `json:"community"`
 	Host        string   `json:"host"` // the organisation, as its notices are signed
@@ -68,11 +73,17 @@ type Facts struct {
 	Due         int64    `json:"due,omitempty"`     // members who should have come to the meeting
 	Present     int64    `json:"present,omitempty"`
 	Doubts      []string `json:"doubts,omitempty"` // what is implausible in the counts
+
+	Listed     bool  `json:"listed,omitempty"`      // in version 2: enough candidates stand
+	Short      bool  `json:"short,omitempty"`       // candidates have dropped out, and too few are left
+	Led        bool  `json:"led,omitempty"`         // in version 2: the result needs no ruling, and the form names a secretary among the elected
+	Unseated   int64 `json:"unseated,omitempty"`    // how many of the elected have lost their seats
+	LeaderLeft bool  `json:"leader_left,omitempty"` // the secretary or a deputy is one of them
 }
 
 // RulingStage returns the stage Base and its task's subject. There the street rules whether a majority of those present is enough.
 func (f Facts) RulingStage() (stage procedure.Stage, subject string) {
-	stage = Base
+	stage = f.Stage(Base)
 	if f.Due == 0 { // facts of an earlier release
 		return stage, ""
 	}
@@ -94,30 +105,36 @@ func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
 // checker collects the findings on a form at a stage.
 type checker struct {
 	form    Form
+	stage   string
 	figures map[string]int64
 	today   calendar.Date
 	state   State
 	procedure.Findings
 }
 
-// rulesByStage has for each stage that brings a form its check, and the values that it proposes. The empty stage is the filing.
+// rulesByStage has for each stage that brings a form its check, and the values that it proposes and derives. The empty stage is the filing.
 var rulesByStage = map[string]struct {
 	check   func(*checker)
 	propose func(f Form, figures map[string]int64) map[string]any
+	derive  func(Form) map[string]any
 }{
-	"":             {check: (*checker).checkTermDayAndSeats},
-	Request.Name:   {check: (*checker).checkTermDayAndSeats},
-	Reply.Name:     {check: (*checker).checkDepartments},
-	Recommend.Name: {check: (*checker).checkCandidates},
-	MoveDay.Name:   {check: (*checker).requireFutureMeetingDay},
-	Assembly.Name:  {check: (*checker).checkMeeting, propose: proposeVotes},
-	Runoff.Name:    {check: (*checker).checkRunoff, propose: proposeRunoff},
-	Session.Name:   {check: (*checker).checkSecretaryAndDeputies},
+	"":                 {check: (*checker).checkTermDayAndSeats},
+	Request.Name:       {check: (*checker).checkRequest, derive: Form.deriveParticulars},
+	Reply.Name:         {check: (*checker).checkDepartments},
+	Recommend.Name:     {check: (*checker).checkCandidates, derive: Form.deriveParticulars},
+	Disqualify.Name:    {check: (*checker).checkDisqualification},
+	Unseat.Name:        {check: (*checker).checkUnseating},
+	Recheck.Name:       {check: (*checker).checkSecondEntry, propose: proposeFigures(Recheck.Name), derive: dropSecondEntry},
+	RunoffRecheck.Name: {check: (*checker).checkSecondEntry, propose: proposeFigures(RunoffRecheck.Name), derive: dropSecondEntry},
+	MoveDay.Name:       {check: (*checker).requireFutureMeetingDay},
+	Assembly.Name:      {check: (*checker).checkMeeting, propose: proposeVotes},
+	Runoff.Name:        {check: (*checker).checkRunoff, propose: proposeRunoff},
+	Session.Name:       {check: (*checker).checkSecretaryAndDeputies},
 }
 
 // Check returns the findings for f at a stage ("" is the filing), given the rule pack's figures and the case's state s.
 func Check(f Form, stage string, figures map[string]int64, today calendar.Date, s State) []procedure.Finding {
-	k := checker{form: f, figures: figures, today: today, state: s}
+	k := checker{form: f, stage: stage, figures: figures, today: today, state: s}
 	if check := rulesByStage[stage].check; check != nil {
 		check(&k)
 	}
@@ -142,8 +159,20 @@ func (k *checker) checkTermDayAndSeats() {
 	}
 }
 
+// checkRequest checks the request, and the candidates if they come with it.
+func (k *checker) checkRequest() {
+	k.checkTermDayAndSeats()
+	if len(k.form.People) > 0 {
+		k.checkCandidates()
+	}
+}
+
 func (k *checker) checkDepartments() {
-	if len(k.form.Departments) == 0 {
+	switch {
+	case len(k.form.Departments) > 0:
+	case k.form.Version >= SecondVersion:
+		k.Fine("party.on_paper", "departments", "不选部门就是线下联审：打印联审表送各部门盖章，批准候选人时上传")
+	default:
 		k.Block("form.required", "departments", "请选择参加联审的部门")
 	}
 }
@@ -158,8 +187,14 @@ func (k *checker) blockBlankOrRepeatedNames(field, what string, names []string) 
 
 func (k *checker) checkCandidates() {
 	k.blockBlankOrRepeatedNames("people", "候选人", k.form.People)
-	for _, f := range (rules.PartyElection{Due: 1, Seats: max(k.form.Seats, 1), Candidates: k.form.People, Rule: k.loadRule()}).Faults() {
+	for _, f := range (rules.PartyElection{Due: 1, Seats: max(k.form.Seats, 1), Candidates: k.form.standing(), Rule: k.loadRule()}).Faults() {
 		k.Block(f.Code, "people", "%s", f.Text)
+	}
+	if left := without(k.form.People, k.form.standing()); len(left) > 0 {
+		k.Warn("party.leaver", "people", "%s已经不再是候选人，不算在人数里", strings.Join(left, "、"))
+	}
+	if k.form.Version >= SecondVersion {
+		k.checkParticulars()
 	}
 }
 
@@ -177,7 +212,7 @@ func (k *checker) checkSecretaryAndDeputies() {
 		k.Block("form.required", "secretary", "请填写书记")
 		return
 	}
-	leaders := append([]string{k.form.Secretary}, k.form.Deputies...)
+	leaders := k.form.leaders()
 	k.blockBlankOrRepeatedNames("deputies", "书记、副书记", leaders)
 	members := k.form.electedMembers(k.figures, k.state.Ruling)
 	for i, name := range leaders {

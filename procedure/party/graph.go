@@ -5,22 +5,35 @@ import (
 	"gongzhi/procedure/graph"
 )
 
+// superior acts through its Party office or its community office, depending on the version and on the street's staff.
+const superior = "街道党工委"
+
+var (
+	firstVersion  = graph.Facts(func(f Facts) bool { return !f.IsSecondVersion() })
+	secondVersion = graph.Facts(Facts.IsSecondVersion)
+)
+
 var flowchart = graph.New(
 	graph.Step(Request).When("街道部署的", nil),
-	graph.Step(Reply).Ends(procedure.Object, procedure.Rejected, "暂不换届"),
+	graph.Step(Reply).By(superior).Ends(procedure.Object, procedure.Rejected, "暂不换届"),
 
-	graph.Step(Recommend),
-	graph.Step(Vetting).Maybe().On(procedure.Object, Recommend.Name),
-	graph.Step(Approve).On(procedure.Object, Recommend.Name),
+	graph.Step(Recommend).When("还没有人选的", nil),
+	graph.Step(Vetting).When("在平台上联审的", nil).On(procedure.Object, Recommend.Name),
+	graph.Step(Approve).By(superior).On(procedure.Object, Recommend.Name),
 	graph.Wait(NoticeCandidates, "人选公示"),
+	graph.Step(Disqualify).By(superior).WhenNeeded(),
 
-	graph.Step(Assembly).If("须认定", Base.Name),
-	graph.Step(Base).Exception().If("票数相同", Runoff.Name).If("无人当选", Assembly.Name),
-	graph.Step(Runoff).Exception(),
-	graph.Step(Session),
-	graph.Optional(MoveDay),
+	graph.Step(Assembly).If("须认定", Base.Name).For(firstVersion),
+	graph.Step(Recheck).By(superior).Only(secondVersion).Maybe().On(procedure.Object, Assembly.Name).If("须认定", Base.Name),
+	graph.Step(Base).By(superior).Exception().If("票数相同", Runoff.Name).If("无人当选", Assembly.Name),
+	graph.Step(Runoff).Exception().If("复核", RunoffRecheck.Name).For(secondVersion),
+	graph.Step(RunoffRecheck).By(superior).Exception().On(procedure.Object, Runoff.Name),
+	graph.Step(Session).When("还没有登记书记的", nil),
+	graph.Step(MoveDay).By(superior).WhenNeeded(),
 
-	graph.Step(Approval).On(procedure.Object, Session.Name),
-	graph.Step(Handover),
+	graph.Step(Approval).By(superior).On(procedure.Object, Session.Name),
+	graph.Step(Handover).Only(firstVersion).Maybe(),
+	graph.Step(Unseat).By(superior).WhenNeeded(),
+	graph.Step(Merged).By(superior).WhenNeeded(),
 	graph.End(),
 )

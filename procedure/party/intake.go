@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/identity/strokes"
 	"gongzhi/procedure"
 	"gongzhi/procedure/blocks"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
 
@@ -21,11 +21,11 @@ type intake struct{ procedure.Reads }
 func Intake(r procedure.Reads) procedure.Intake {
 	i := intake{r}
 	return procedure.Intake{
-		StepRules: procedure.StepRules{Fields: []string{"day"}},
+		StepRules: procedure.StepRules{Fields: []string{"day", "unfit", "withdrawn", "deceased", "unseated"}},
 		Check:     procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File), Parties: i.Parties,
 		Announce: procedure.AnnounceParsed(Facts.announce), WriteNotice: i.WriteNotice, Suppose: i.Suppose,
-		Corrections: corrections(), DraftNotice: procedure.DraftParsed(func(f Facts, n procedure.Posted) procedure.Posted { return f.Notice(n.What) }),
-		Matter: describeMatter, Shows: shownFields(), Brief: brief,
+		Corrections: corrections(), DraftNotice: procedure.DraftParsed(Facts.redraftNotice),
+		Matter: describeMatter, Shows: shownFields(), Brief: brief, FindGone: i.findGone, LockedFields: i.listLockedFields,
 	}
 }
 
@@ -46,6 +46,9 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	if propose := rulesByStage[who.Stage].propose; propose != nil {
 		check.Proposed = propose(form, pack.Values())
 	}
+	if derive := rulesByStage[who.Stage].derive; derive != nil {
+		check.Derived = derive(form)
+	}
 	if who.Case != "" {
 		return check, nil
 	}
@@ -54,7 +57,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 		return check, err
 	}
 	check.Findings = append(check.Findings, against...)
-	check.Plan, err = i.planTimetable(ctx, pack, who, form.electingCommunity(who.Actor.Unit), now)
+	check.Plan, err = i.planTimetable(ctx, pack, who, form, now)
 	return check, err
 }
 
@@ -63,7 +66,7 @@ func proposeVotes(f Form, _ map[string]int64) map[string]any {
 	if len(f.Votes) > 0 || len(f.People) == 0 {
 		return nil
 	}
-	return map[string]any{"votes": blankVotes(strokes.Sorted(f.People))}
+	return map[string]any{"votes": blankVotes(f.standing())}
 }
 
 // proposeRunoff suggests one blank row for each tied candidate as the value of f.Again. It returns nil if f.Again has rows.
@@ -138,18 +141,23 @@ func (i intake) checkMayStart(ctx context.Context, f Form, who procedure.Filer, 
 }
 
 // planTimetable returns the timetable of an election filed now, if every stage uses its full period.
-func (i intake) planTimetable(ctx context.Context, pack rules.Pack, who procedure.Filer, home string, now time.Time) ([]procedure.PlanStep, error) {
+func (i intake) planTimetable(ctx context.Context, pack rules.Pack, who procedure.Filer, f Form, now time.Time) ([]procedure.PlanStep, error) {
 	cal, err := i.Calendar(ctx, "")
 	if err != nil {
 		return nil, err
 	}
+	home := f.electingCommunity(who.Actor.Unit)
 	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: procedure.Figures(pack), Sources: pack.Local, Communities: []string{home}}
 	at := t.Stage(ctx, Reply, now)
 	at = t.Stage(ctx, Recommend, at)
 	at = t.Period(Vetting.Title, "街道选定的部门", *Vetting.Within, Vetting.Basis, at)
 	at = t.Stage(ctx, Approve, at)
 	at = t.Period("人选公示", "在社区公示", *newSpan("display", calendar.Workday), Display, at)
-	for _, s := range []procedure.Stage{Assembly, Session, Approval, Handover} {
+	last := []procedure.Stage{Assembly, Session, Approval, Handover}
+	if f.Version >= SecondVersion {
+		last = []procedure.Stage{Assembly, Recheck, Approval}
+	}
+	for _, s := range last {
 		at = t.Stage(ctx, s, at)
 	}
 	return t.Plan, t.Err
@@ -177,11 +185,22 @@ func (f Form) Facts(r procedure.Rules, community, code string) (Facts, error) {
 		return Facts{}, err
 	}
 	t := f.countVotes(pack.Values(), f.Due)
-	return Facts{
-		Title: fmt.Sprintf("%s第 %d 届党组织换届选举", community, f.Term), Community: code, Host: community + "党组织", Seats: f.Seats,
+	facts := Facts{
+		Version: f.Version, Title: fmt.Sprintf("%s第 %d 届党组织换届选举", community, f.Term), Community: code, Host: community + "党组织", Seats: f.Seats,
 		Departments: f.Departments, Valid: t.valid, Elected: int64(len(t.elected)), Confirm: int64(len(t.confirm)), Tied: len(t.tied) > 0,
 		Due: f.Due, Present: f.Present, Doubts: f.findDoubts(),
-	}, nil
+		Short: len(f.formerCandidates()) > 0 && !f.hasEnoughCandidates(), Unseated: int64(len(f.Unseated)), LeaderLeft: f.hasUnseatedLeader(),
+	}
+	if facts.IsSecondVersion() {
+		facts.Listed = f.hasEnoughCandidates()
+		facts.Led = t.isClear() && len(without(f.leaders(), without(t.elected, f.Unseated))) == 0
+	}
+	return facts, nil
+}
+
+// findGone returns the news that the community has been merged, until the result is approved.
+func (i intake) findGone(ctx context.Context, number string) (*procedure.Gone, error) {
+	return electing.FindMerged(ctx, i, number, Approval.Name)
 }
 
 // WriteNotice returns the part of a notice that the workflow does not know: the new day, the candidates, or who was elected.
@@ -198,7 +217,9 @@ func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Eve
 	case NoticeMoved:
 		return procedure.Content{Body: blocks.Join(blocks.Pair("新的日期", f.Day.Long()), blocks.Pair("理由", s.LastOpinion(MoveDay)))}, nil
 	case NoticeCandidates:
-		return procedure.Content{Body: blocks.Join(blocks.Names(strokes.Sorted(f.People)), blocks.Text("按姓氏笔画排列。"))}, nil
+		return procedure.Content{Body: blocks.Join(blocks.Names(f.standing()), blocks.Text("按姓氏笔画排列。"))}, nil
+	case NoticeLeavers:
+		return procedure.Content{Body: f.describeLeavers()}, nil
 	case NoticeResult:
 		pack, err := s.Pinned.Load(PackID)
 		if err != nil {

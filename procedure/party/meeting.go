@@ -31,7 +31,7 @@ func (k *checker) checkMeeting() {
 		k.Block("form.required", "due", "请填写应到会人数")
 		return
 	}
-	if !k.requireAllVotes() {
+	if k.refuseVotesForLeavers() || !k.requireAllVotes() {
 		return
 	}
 	if k.form.Fewer < 0 || k.form.Fewer > k.form.Present {
@@ -66,6 +66,18 @@ func (k *checker) checkMeeting() {
 	}
 	k.checkSheetNames(t)
 	k.checkDoubts()
+	k.checkLeadersOfMeeting(t)
+}
+
+// checkLeadersOfMeeting checks the secretary and the deputies if they come with the count, which has the tally t.
+func (k *checker) checkLeadersOfMeeting(t tally) {
+	switch {
+	case k.form.Version < SecondVersion, k.form.Secretary == "" && len(k.form.Deputies) == 0:
+	case t.isClear():
+		k.checkSecretaryAndDeputies()
+	case t.valid:
+		k.Warn("party.leader", "secretary", "委员还要等街道党工委认定，书记、副书记在认定以后另行登记")
+	}
 }
 
 // checkMeetingDate requires the meeting to be after the display of the candidates, and not before the meeting that it repeats.
@@ -85,7 +97,7 @@ func (k *checker) checkMeetingDate() {
 // checkSheetNames adds a doubt for each candidate missing from the count sheet, and a warning for each elected or tied write-in.
 func (k *checker) checkSheetNames(t tally) {
 	named := procedure.Map(k.form.Votes, func(v Vote) string { return v.Name })
-	for _, name := range k.form.People {
+	for _, name := range without(k.form.People, k.form.formerCandidates()) {
 		if indexOfName(named, name) < 0 {
 			k.Doubt("party.candidate", "votes", "%s是批准的候选人，得票里没有，按 0 票计算：请核对是不是漏填，或者写错了姓名", name)
 		}

@@ -1,6 +1,9 @@
 package party
 
-import "gongzhi/procedure"
+import (
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
+)
 
 // Notice returns the notice with the code what, or the result notice if the code is unknown. WriteNotice adds the names later.
 func (f Facts) Notice(what string) procedure.Posted {
@@ -11,14 +14,27 @@ func (f Facts) Notice(what string) procedure.Posted {
 	if what == NoticeMoved {
 		p.Title, p.Text = f.Title+"：党员大会改期", "经街道党工委同意，党员大会改期举行。"
 	}
+	if what == NoticeLeavers {
+		p.Title, p.Text = f.Title+"：候选人变动公告", "经街道党工委决定，候选人预备人选变动如下。"
+	}
 	return p
 }
 
-// announce returns the notice that an answer publishes, if any: of a new day, of the candidates or of the result.
+// redraftNotice returns the published notice n as it reads with these facts.
+func (f Facts) redraftNotice(n procedure.Posted) procedure.Posted {
+	if n.What == electing.NoticeEnded {
+		return n
+	}
+	return f.Notice(n.What)
+}
+
+// announce returns the notice that an answer publishes, if any: of a new day, of the candidates, of their change or of the result.
 func (f Facts) announce(stage string, answer procedure.Answer, _ procedure.NoticeInputs) []procedure.Posted {
 	switch {
 	case stage == MoveDay.Name && answer == procedure.Submit:
 		return []procedure.Posted{f.Notice(NoticeMoved)}
+	case stage == Disqualify.Name && answer == procedure.Submit:
+		return []procedure.Posted{f.Notice(NoticeLeavers)}
 	case stage == Approve.Name && answer == procedure.Agree:
 		return []procedure.Posted{f.Notice(NoticeCandidates)}
 	case stage == Approval.Name && answer == procedure.Agree:

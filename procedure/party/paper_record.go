@@ -24,20 +24,25 @@ func buildRecord(raw []byte, events []procedure.Event) (r electing.PartyRecord, 
 		return r, err
 	}
 	figures := s.Pinned.Figures
-	r = electing.PartyRecord{Community: f.electingCommunity(s.Pinned.Initiator.Unit), Term: f.Term, Seats: f.Seats, Candidates: strokes.Sorted(f.People),
+	r = electing.PartyRecord{Community: f.electingCommunity(s.Pinned.Initiator.Unit), Term: f.Term, Seats: f.Seats, Candidates: f.standing(),
 		Superior: s.DecidingUnit(Approve.Name, procedure.Agree),
 		Approved: s.Fact(Approve.Name, procedure.Agree, "街道党工委批准候选人以后"), Elected: electing.Fact{WaitsFor: "党员大会选出委员以后"}}
+	if err := f.addCorrespondence(&r, s); err != nil {
+		return r, err
+	}
 	t := f.countVotes(figures, f.Due)
 	if s.IsUnfinished(Runoff.Name) {
 		r.RunoffDue.At = s.LastPassed(Base.Name)
 		r.Runoff = rules.Contest{Office: rules.PartyMember, Seats: f.Seats - int64(len(t.elected)+len(t.confirm)), Candidates: strokes.Sorted(t.tied)}
 	}
-	if s.IsAnyUnfinished(Assembly.Name, Base.Name, Runoff.Name) || !s.IsUnfinished(Session.Name) && s.LastPassed(Session.Name).IsZero() {
+	counting := []string{Assembly.Name, Recheck.Name, Base.Name, Runoff.Name, RunoffRecheck.Name}
+	if s.IsAnyUnfinished(counting...) || !s.HasEntered(Session.Name) && !s.HasEntered(Approval.Name) {
 		return r, nil
 	}
 	r.Elected = electing.Fact{At: s.LastPassed(Assembly.Name, Base.Name, Runoff.Name, Session.Name)}
 	r.Meetings, r.Members, r.Explanation = f.meetings(), f.electedMembers(figures, s.Ruling), f.Explanation
-	if int64(len(r.Members)) < f.Seats && f.Fewer > 0 && rules.FewerSeats(f.Fewer, f.Present).Pass {
+	r.Unseated = f.Unseated
+	if int64(len(r.Members)+len(r.Unseated)) < f.Seats && f.Fewer > 0 && rules.FewerSeats(f.Fewer, f.Present).Pass {
 		r.Fewer = f.Fewer
 	}
 	switch doubtful := strings.Join(slices.Concat(t.confirm, t.tied), "、"); {
@@ -54,6 +59,47 @@ func buildRecord(raw []byte, events []procedure.Event) (r electing.PartyRecord, 
 		}
 	}
 	return r, nil
+}
+
+// addCorrespondence adds to r what the organisation has requested, and what the street has replied.
+func (f Form) addCorrespondence(r *electing.PartyRecord, s State) error {
+	r.Day, r.Requested, r.HandoverDays = f.Day, electing.Fact{At: s.Started}, s.Pinned.Figures["handover"]
+	if s.HasEntered(Request.Name) {
+		r.Requested = s.Fact(Request.Name, procedure.Submit, "书记请示以后")
+	}
+	r.Reply = s.findReply(Reply, "街道党工委批复以后", procedure.Agree, procedure.Object)
+	r.Result = s.findReply(Approval, "街道党工委批准选举结果以后", procedure.Agree)
+	r.Profiles, r.Listed = f.describeCandidates(), electing.Fact{At: s.LastPassed(Request.Name, Recommend.Name)}
+	if len(f.People) == 0 || s.IsUnfinished(Recommend.Name) {
+		r.Listed = electing.Fact{WaitsFor: "书记提出人选以后"}
+	}
+	if s.IsAnyUnfinished(Recommend.Name, Vetting.Name) { // candidates have dropped out, and others are being found
+		r.Approved = electing.Fact{WaitsFor: "街道党工委批准候选人以后"}
+	}
+	if replied, found := s.LastAnswer(Reply.Name); found && replied.Form != nil { // the meeting may have been moved since
+		then, err := Parse(replied.Form)
+		if err != nil {
+			return err
+		}
+		r.Day = then.Day
+	}
+	r.Displayed = r.Candidates
+	if approved, _ := s.LastAnswer(Approve.Name); r.Approved.Known() && approved.Form != nil {
+		then, err := Parse(approved.Form)
+		r.Displayed, r.Approval = then.standing(), s.LastOpinion(Approve)
+		return err
+	}
+	return nil
+}
+
+// findReply returns the street's decision in a stage if it is one of the answers, and otherwise what it waits for.
+func (s State) findReply(stage procedure.Stage, waitsFor string, answers ...procedure.Answer) electing.PartyReply {
+	for _, answer := range answers {
+		if fact := s.Fact(stage.Name, answer, ""); fact.Known() {
+			return electing.PartyReply{Fact: fact, Agreed: answer == procedure.Agree, Opinion: s.LastOpinion(stage)}
+		}
+	}
+	return electing.PartyReply{Fact: electing.Fact{WaitsFor: waitsFor}}
 }
 
 // meetings returns the members' meeting with its rounds of voting, followed by the later tie-break meeting if one was held.

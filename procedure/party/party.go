@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 )
 
 // Kind is the name of the procedure.
@@ -74,7 +75,7 @@ var (
 		}}
 	Recommend = procedure.Stage{Name: "recommend", Title: "推荐", Segment: "候选人", Does: "组织党员推荐和群众推荐，提出人选", Seat: secretary, EscalateTo: street,
 		Basis: newBasis("各地普遍做法：两推一选；期限为本平台设定", "D"), Within: newSpan("recommend", calendar.Day), RemindDays: 3,
-		Editing: procedure.Editing{Corrects: true, Asks: []string{"people"}}, Options: submitOnlyOptions("提交联审")}
+		Editing: procedure.Editing{Corrects: true, Asks: []string{"people", particularsField}}, Options: submitOnlyOptions("提交联审")}
 	Vetting = procedure.Stage{Name: "vetting", Title: "联审", Segment: "候选人", Does: "审查人选的资格", Seat: members, EscalateTo: district, RecusalRule: interested,
 		Basis: newBasis("本平台设定：各部门同时审查，有一家不同意就更换人选", "D"), Within: newSpan("vetting", calendar.Workday), RemindDays: 3,
 		Options: []procedure.Option{
@@ -119,16 +120,21 @@ var (
 		Basis: newBasis("本平台设定：批准后 10 日内交接", "D"), Within: newSpan("handover", calendar.Day), RemindDays: 3, Options: submitOnlyOptions("已交接，清单随附")}
 )
 
+// Merged is there only when the community is merged into another while the election runs.
+var Merged = electing.MergedStage("批准")
+
 // Display is the basis for displaying the names before the meeting.
 var Display = newBasis("本平台设定：候选人预备人选公示 5 个工作日", "D")
 
 // Procedure returns the procedure's definition for the catalogue.
 func Procedure() procedure.Procedure {
+	stages := []procedure.Stage{Request, Reply, Recommend, Vetting, Approve, Disqualify, MoveDay, Assembly, Recheck, Base, Runoff, RunoffRecheck,
+		Session, Unseat, Merged, Approval, Handover}
 	return procedure.Procedure{
 		Kind: Kind, Version: 1, Name: "社区党组织换届选举",
 		Summary:  "从请示、推荐、联审到党员大会选举和批准。到会、差额、过半数由系统按规则判定。",
 		Duration: "约两个月：批复、推荐、联审、公示 5 个工作日、开会、批准", Prepare: []string{"本届是第几届", "委员名额", "大会日期"},
-		Decides: []string{"街道党工委批复", "各部门联审", "党员大会选举", "街道党工委批准"},
+		Decides: []string{"街道党工委批复", "各部门联审", "党员大会选举", "街道党工委复核计票并批准"},
 		Voting:  procedure.Voting{Voters: "党员"},
 		Prefix:  "DZ", Pack: PackID, Initiator: procedure.PartySecretary, Within: []procedure.Role{procedure.StreetOffice},
 
@@ -136,8 +142,8 @@ func Procedure() procedure.Procedure {
 
 		Pauses:     procedure.StreetOffice,
 		Withdrawal: procedure.Withdrawal{Sealed: Assembly.Name, SealedWhy: "党员大会以后，选举不能撤销。"},
-		Stages:     []procedure.Stage{Request, Reply, Recommend, Vetting, Approve, MoveDay, Assembly, Base, Runoff, Session, Approval, Handover},
-		Displays:   []procedure.Display{{What: NoticeCandidates, Title: "人选公示", Basis: Display, Before: []string{Assembly.Name}}},
-		Graph:      flowchart, Segments: flowchart.PhaseNames(), Schema: schema, UI: ui,
+		Stages:     stages, Second: secondSteps(stages), FieldRules: procedure.FieldRules{Fixed: []string{procedure.VersionField}},
+		Displays: []procedure.Display{{What: NoticeCandidates, Title: "人选公示", Basis: Display, Before: []string{Assembly.Name}}},
+		Graph:    flowchart, Segments: flowchart.PhaseNames(), Schema: schema, UI: ui,
 	}
 }

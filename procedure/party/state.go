@@ -1,6 +1,9 @@
 package party
 
 import (
+	"encoding/json"
+	"slices"
+
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
@@ -12,11 +15,17 @@ type State struct {
 	DisplayEnd  calendar.Date    // the last day on which the candidates were on display (公示)
 	LastMeeting calendar.Date    // the day of the last meeting that was registered
 	Ruling      procedure.Answer // the street's ruling on that meeting: Agree lets a majority of those present elect
+	Leavers     Leavers          // as the form in force has them
+
+	meetingBefore calendar.Date // what LastMeeting was before the last meeting
 }
 
 // Fold computes the state from the events of a case.
 func Fold(events []procedure.Event) (s State, err error) {
-	err = s.History.Fold(events, s.applyEvent)
+	if err = s.History.Fold(events, s.applyEvent); err != nil || s.Last.Form == nil {
+		return s, err
+	}
+	err = json.Unmarshal(s.Last.Form, &s.Leavers)
 	return s, err
 }
 
@@ -31,7 +40,9 @@ func (s *State) applyEvent(m procedure.Moment, payload any) (err error) {
 		case p.Stage == Assembly.Name && p.Amends != nil && len(m.Fields) > 0:
 			var f Form
 			f, err = Parse(m.Fields)
-			s.LastMeeting, s.Ruling = f.Held, procedure.NoAnswer
+			s.meetingBefore, s.LastMeeting, s.Ruling = s.LastMeeting, f.Held, procedure.NoAnswer
+		case p.Stage == Recheck.Name && p.Answer == procedure.Object: // its day may be what was wrong
+			s.LastMeeting = s.meetingBefore
 		case p.Stage == Base.Name: // the last answer is the ruling: that of the street, or the veto of a signer added after it
 			s.Ruling = p.Answer
 		}
@@ -39,4 +50,14 @@ func (s *State) applyEvent(m procedure.Moment, payload any) (err error) {
 		err = s.State.Apply(m, payload)
 	}
 	return err
+}
+
+// awaitsSignerOfMeeting reports whether a meeting has been registered whose stage is still open, as it is for an added signer.
+func (s State) awaitsSignerOfMeeting() bool {
+	for _, a := range slices.Backward(s.Answers) {
+		if a.Stage == Assembly.Name && a.Answer == procedure.Submit {
+			return !slices.ContainsFunc(s.Exits, func(e procedure.StageExit) bool { return e.Stage == Assembly.Name && e.Index > a.Index })
+		}
+	}
+	return false
 }

@@ -137,6 +137,7 @@ func electionSamples() map[string]sample {
 		"objectToRoll":        {election: electionstest.Enrolled, path: of + "/roll/objections", by: "committee", body: `{"who":"示例-吴四","text":"漏了我"}`},
 		"answerRollObjection": {election: appealed, path: of + "/roll/objections/o1/answer", by: "street", body: `{"answer":"已补登","upheld":true}`, status: 204},
 		"electionTrial":       {election: electionstest.Electing, path: of + "/trial?day=2026-12-06", by: "street"},
+		"duePosts":            {election: electionstest.Electing, path: "/elections/posts", by: "street"},
 		"terms":               {election: electionstest.Electing, path: "/terms", by: "street"},
 		"enterTerms":          {election: electionstest.Electing, path: "/terms", by: "street", body: `{"items":[{"community":"0101","ends":"2027-03-01"}]}`, status: 204},
 		"committees":          {election: electionstest.Electing, path: "/committees", by: "street"},

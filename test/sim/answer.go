@@ -18,7 +18,7 @@ func (c *Case) tryAnswerBy(task cases.TaskView, people []*Actor) bool {
 	optional := c.stage(task.Stage).Optional && task.Added == "" && task.Owner == nil // a task waits for the advice that was asked for
 	skip := optional && !w.Upset(8)
 	confirms := task.Stage == procedure.ConfirmationStage
-	held := c.Case.Correction != nil && c.Case.Correction.Holds && !confirms
+	held := c.Case.Correction != nil && c.Case.Correction.Holds && !confirms || c.waitsForInterruption(task)
 	if skip && c.driver.Answer == nil || held || c.Case.Suspended != nil || w.isSilent(task.ID) {
 		return false
 	}
@@ -29,7 +29,7 @@ func (c *Case) tryAnswerBy(task cases.TaskView, people []*Actor) bool {
 			continue
 		}
 		t.Answer = w.chooseAnswer(task, t.Offers)
-		if c.driver.Answer != nil && task.Added == "" && task.Owner == nil && !confirms { // advice and confirmations need no form
+		if c.driver.Answer != nil && task.Added == "" && task.Owner == nil && !confirms && !c.stage(task.Stage).Interrupts { // these need no form
 			c.driver.Answer(t)
 		}
 		if t.Skip {

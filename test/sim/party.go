@@ -28,9 +28,17 @@ func filePartyIn(w *World, community string) *Case {
 	if w.tape != nil { // slips need the optional fields too
 		form["community"] = community
 	}
+	w.chooseElectionVersion(form)
 	c, r := w.File(w.Actor(community, procedure.PartySecretary), "party", form)
 	r.Must()
 	return c
+}
+
+// chooseElectionVersion has two seeds in three ask for the second version of the steps.
+func (w *World) chooseElectionVersion(form Object) {
+	if w.Seed%3 != 2 {
+		form["version"] = 2
+	}
 }
 
 type partyVote struct {
@@ -51,8 +59,11 @@ type partyForm struct {
 	Seats     int
 	People    []string
 	partyMeeting
-	Secretary string
-	Deputies  []string
+	Version                              int
+	Unfit, Withdrawn, Deceased, Unseated []string
+	RunoffPresent                        int `json:"runoff_present"`
+	Secretary                            string
+	Deputies                             []string
 }
 
 // partyRun is one election of a Party committee.
@@ -65,9 +76,9 @@ type partyRun struct {
 
 func driveParty(c *Case) Driver {
 	p := &partyRun{Case: c, officials: map[string]string{}}
-	p.audit.run, p.scenario = p, drawScenario(c.W, 6, "reply/object", "vetting/object", "approve/object", "approval/object")
+	p.audit.run, p.scenario = p, drawScenario(c.W, 6, "reply/object", "vetting/object", "approve/object", "approval/object", "recheck/object")
 	return Driver{Step: p.step, Answer: p.answer, Check: p.audit.check,
-		Reviews: map[string]string{"reply": "request", "vetting": "recommend", "approve": "recommend", "base": "meeting", "approval": "session"}}
+		Reviews: map[string]string{"reply": "request", "vetting": "recommend", "approve": "recommend", "recheck": "meeting", "base": "meeting", "approval": "session"}}
 }
 
 func (p *partyRun) form() (f partyForm) {
@@ -75,14 +86,13 @@ func (p *partyRun) form() (f partyForm) {
 	return f
 }
 
-// step lets the street move the day of the meeting.
+// step lets the street move the day of the meeting, and take candidates or elected members off their lists.
 func (p *partyRun) step() {
-	if w := p.W; p.At("recommend") && !p.At("move_day") && w.Upset(10) {
-		community, named := p.Form()["community"].(string)
-		if !named {
-			community = p.Case.Case.Unit
+	w := p.W
+	for _, a := range []struct{ during, stage string }{{"recommend", "move_day"}, {"meeting", "disqualify"}, {"approval", "unseat"}} {
+		if p.At(a.during) && !p.At(a.stage) && w.Upset(15) {
+			p.Act(w.Actor(w.StreetOf(p.community()), procedure.StreetOffice), Object{"action": "amend", "stage": a.stage})
 		}
-		p.Act(w.Actor(w.StreetOf(community), procedure.StreetOffice), Object{"action": "amend", "stage": "move_day"})
 	}
 }
 
@@ -92,16 +102,26 @@ func (p *partyRun) answer(t *Turn) {
 	switch t.Task.Stage {
 	case "request":
 		t.Form["day"], t.Form["seats"] = w.Today().AddDays(w.Between(20, 40)), Pick(w, []int{3, 5, 7})
+		if p.form().Version == 2 && w.Chance(50) {
+			p.recommend(t, t.Form["seats"].(int))
+		}
+	case "disqualify", "unseat":
+		p.dropOut(t)
+	case "recheck", "runoff_recheck":
+		p.enterAgain(t)
 	case "move_day":
 		t.Form["day"], t.Doubtful = w.Today().AddDays(w.Between(-2, 60)), true
 	case "reply":
 		t.Form["departments"] = Shuffled(w, departmentsWith(procedure.AdmissionMember))[:w.Between(1, 2)]
+		if p.form().Version == 2 && w.tape == nil && w.Chance(30) { // they vet on paper
+			delete(t.Form, "departments")
+		}
 	case "vetting", "approve", "approval":
 		if w.Upset(8) {
 			t.Answer = procedure.Object
 		}
 	case "recommend":
-		p.recommend(t)
+		p.recommend(t, p.form().Seats)
 	case "meeting":
 		p.meet(t)
 	case "base":
@@ -116,14 +136,14 @@ func (p *partyRun) answer(t *Turn) {
 }
 
 // recommend names a fifth more people than seats. The outgoing secretary usually stands again.
-func (p *partyRun) recommend(t *Turn) {
-	w, seats := p.W, p.form().Seats
+func (p *partyRun) recommend(t *Turn, seats int) {
+	w, left := p.W, p.form().leavers()
 	var names []string
-	if t.By.Role == procedure.PartySecretary && w.Chance(60) {
+	if t.By.Role == procedure.PartySecretary && !hasPerson(left, t.By.Name) && w.Chance(60) {
 		names, p.officials[t.By.Name] = []string{t.By.Name}, t.By.User
 	}
 	for n := seats + (seats+4)/5 + w.Between(0, 1); len(names) < n; {
-		if name := w.PersonName(); !slices.Contains(names, name) {
+		if name := w.PersonName(); !slices.Contains(names, name) && !hasPerson(left, name) {
 			names = append(names, name)
 		}
 	}
@@ -134,6 +154,9 @@ func (p *partyRun) recommend(t *Turn) {
 		names[1], t.Doubtful = mistypedName(w, names[0]), true
 	}
 	t.Form["people"] = names
+	if p.form().Version == 2 {
+		t.Form["particulars"] = p.particulars(names)
+	}
 }
 
 // meet holds a members' meeting: the first vote, and whatever votes it makes necessary.
@@ -152,8 +175,8 @@ func (p *partyRun) meet(t *Turn) {
 	if w.Upset(10) {
 		f.Returned += Pick(w, []int{-1, 1})
 	}
-	names := slices.Clone(f.People)
-	if name := w.PersonName(); w.Upset(10) && !hasPerson(names, name) {
+	names := f.standing()
+	if name := w.PersonName(); w.Upset(10) && !hasPerson(names, name) && !hasPerson(f.leavers(), name) {
 		names = append(names, name)
 	}
 	f.Votes = p.vote(f, names, f.Seats)
@@ -191,6 +214,13 @@ func (p *partyRun) meet(t *Turn) {
 	t.Form["held"], t.Form["due"], t.Form["present"], t.Form["issued"], t.Form["returned"] = f.Held, f.Due, f.Present, f.Issued, f.Returned
 	t.Form["explanation"] = sheetExplanation
 	t.Form["votes"], t.Form["again"], t.Form["more"], t.Form["fewer"] = f.Votes, append([]partyVote{}, f.Again...), append([]partyVote{}, f.More...), f.Fewer
+	if f.Version == 2 {
+		delete(t.Form, "secretary")
+		delete(t.Form, "deputies")
+	}
+	if members := f.count(false).members; f.Version == 2 && len(members) > 1 && w.Chance(60) {
+		t.Form["secretary"], t.Form["deputies"] = members[0], members[1:2]
+	}
 }
 
 // vote gives out the marks of one vote. The last seats are often close to one of the two thresholds.
@@ -239,7 +269,7 @@ func (p *partyRun) runoff(tied []string, seats, voters int) (votes []partyVote) 
 // session names secretary and deputy. Somebody who was not elected may hope that nobody notices.
 func (p *partyRun) session(t *Turn) {
 	w, f := p.W, p.form()
-	members := Shuffled(w, f.count(p.audit.byPresent).members)
+	members := Shuffled(w, f.members(p.audit.byPresent))
 	if len(members) == 0 {
 		w.Fatalf("party.no-committee", p.Number, "a secretary is to be elected by a committee without members")
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/cases"
 	"gongzhi/internal/identity/strokes"
 	"gongzhi/procedure"
 )
@@ -76,6 +77,7 @@ type partyAudit struct {
 	objected   bool      // a department, to the present list
 	approved   []string
 	displayEnd calendar.Date
+	rechecked  bool // the last count has been entered a second time
 	byPresent  bool // the street's ruling on the last meeting
 }
 
@@ -92,7 +94,7 @@ func (a *partyAudit) check() {
 		case procedure.NoticePosted:
 			a.posted(e)
 		case procedure.CaseClosed:
-			want := fmt.Sprintf("应选 %d 人，当选 %d 人", a.form.Seats, len(a.form.count(a.byPresent).members))
+			want := fmt.Sprintf("应选 %d 人，当选 %d 人", a.form.Seats, len(a.form.members(a.byPresent)))
 			if c.Case.State == procedure.Completed && !strings.Contains(c.Case.Result, want) {
 				c.Failf("party.result", "%s, and the case says: %s", want, c.Case.Result)
 			}
@@ -105,7 +107,7 @@ func (a *partyAudit) answered(e procedure.Event) {
 	var answer procedure.Answered
 	c.Decode(e.Data, &answer)
 	stands := func(name string) bool { return a.run.officials[name] != "" && a.run.officials[name] == e.Actor.User }
-	if slices.Contains([]string{"vetting", "approve", "base", "approval"}, answer.Stage) && c.task(answer.Task).Added == "" && slices.ContainsFunc(a.form.People, stands) {
+	if slices.Contains([]string{"vetting", "approve", "recheck", "base", "approval"}, answer.Stage) && c.task(answer.Task).Added == "" && slices.ContainsFunc(a.form.People, stands) {
 		c.Failf("party.recusal", "the candidate %s answers %s", e.Actor.Title(), answer.Title)
 	}
 	if answer.Amends == nil {
@@ -115,20 +117,20 @@ func (a *partyAudit) answered(e procedure.Event) {
 	c.Decode(e.Fields, &a.form)
 	f := a.form
 	switch answer.Stage {
-	case "recommend":
+	case "request", "recommend":
 		var names []string
-		for _, name := range f.People {
+		for _, name := range f.standing() {
 			names = append(names, plainName(name))
 		}
 		slices.Sort(names)
 		a.objected = false
-		if 5*(len(slices.Compact(names))-f.Seats) < f.Seats {
+		if len(names) > 0 && 5*(len(slices.Compact(names))-f.Seats) < f.Seats {
 			c.Failf("party.margin", "%v stand for %d seats", f.People, f.Seats)
 		}
 	case "meeting":
 		a.met(f)
 	case "session":
-		members := f.count(a.byPresent).members
+		members := f.members(a.byPresent)
 		for _, name := range append(slices.Clone(f.Deputies), f.Secretary) {
 			if !hasPerson(members, name) {
 				c.Failf("party.leader", "%s leads a committee of %v", name, members)
@@ -137,16 +139,24 @@ func (a *partyAudit) answered(e procedure.Event) {
 	}
 }
 
-// met: the meeting follows the display, and has voted on everybody who was approved.
+// met: the meeting follows the display, and has voted on everybody who was approved, or the record has a doubt about it.
 func (a *partyAudit) met(f partyForm) {
 	c := a.run.Case
 	a.byPresent = false
 	if !f.Held.After(a.displayEnd) {
 		c.Failf("party.display", "the members met on %s, and the candidates were on display until %s", f.Held, a.displayEnd)
 	}
+	a.rechecked = false
+	if 5*(len(f.standing())-f.Seats) < f.Seats {
+		c.Failf("party.margin", "the members vote on %v for %d seats", f.standing(), f.Seats)
+	}
 	for _, name := range a.approved {
+		if hasPerson(f.leavers(), name) {
+			continue
+		}
 		rows := slices.DeleteFunc(slices.Clone(f.Votes), func(v partyVote) bool { return !samePerson(v.Name, name) })
-		if f.valid() && len(f.count(true).members) > 0 && len(rows) != 1 {
+		doubted := len(rows) == 0 && slices.ContainsFunc(c.Warnings, func(d cases.AnswerDoubt) bool { return d.Code == "party.candidate" })
+		if f.valid() && len(f.count(true).members) > 0 && len(rows) != 1 && !doubted {
 			c.Failf("party.sheet", "the candidate %s has %d rows on the sheet", name, len(rows))
 		}
 	}
@@ -162,6 +172,10 @@ func (a *partyAudit) left(left procedure.Left) {
 		if agreed && a.objected {
 			a.run.Failf("party.unvetted", "candidates are approved to whom a department has objected")
 		}
+	case "runoff":
+		a.rechecked = false
+	case "recheck", "runoff_recheck":
+		a.rechecked = agreed
 	case "base":
 		a.byPresent = agreed
 	}
@@ -175,12 +189,18 @@ func (a *partyAudit) posted(e procedure.Event) {
 	switch n.What {
 	case "candidates":
 		a.displayEnd, _ = calendar.ParseDate(n.Until) // none: the next line reports it
-		if calendar.DateOf(e.At).DaysUntil(a.displayEnd) < displayDays && e.Actor.IsSystem() || !strings.Contains(n.Text+e.Note, strings.Join(strokes.Sorted(a.form.People), "、")) {
+		if calendar.DateOf(e.At).DaysUntil(a.displayEnd) < displayDays && e.Actor.IsSystem() || !strings.Contains(n.Text+e.Note, strings.Join(strokes.Sorted(a.form.standing()), "、")) {
 			c.Failf("party.notice.candidates", "%s are displayed until %q; the candidates are %v", n.Text+e.Note, n.Until, a.form.People)
 		}
 	case "result":
 		list, _, _ := strings.Cut(strings.TrimPrefix(plainName(e.Note), "委员："), "；")
-		published, members := strings.Split(list, "、"), a.form.count(a.byPresent).members
+		published, members := strings.Split(list, "、"), a.form.members(a.byPresent)
+		if a.form.Version == 2 && !a.rechecked {
+			c.Failf("party.entered-once", "the result is published, and its count was entered only once")
+		}
+		if !hasPerson(members, a.form.Secretary) || slices.ContainsFunc(members, func(name string) bool { return hasPerson(a.form.leavers(), name) }) {
+			c.Failf("party.leaver", "%s leads %v; %v had dropped out", a.form.Secretary, members, a.form.leavers())
+		}
 		slices.Sort(published)
 		slices.Sort(members)
 		if !slices.Equal(published, members) || !strings.Contains(plainName(e.Note), "书记："+plainName(a.form.Secretary)) {

@@ -38,6 +38,7 @@ func fileProgramme(w *World) {
 	if w.Chance(70) {
 		form["parts"], form["party_term"], form["party_day"], form["party_seats"] = "both", 5, w.Today().AddDays(w.Between(1, 40)), Pick(w, []int{3, 5, 7})
 	}
+	w.chooseElectionVersion(form)
 	office := w.Actor(street, procedure.StreetOffice)
 	if w.Upset(20) { // the wrong row: any community of the district
 		form["communities"] = append(slices.Clone(communities), Pick(w, w.Communities).Code)

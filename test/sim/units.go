@@ -114,6 +114,7 @@ func (w *World) applyUnitChange(change unitChange) {
 	w.followUnitChange(change)
 	w.Advance(w.Now())
 	w.checkUnitChange(before, w.readUnits(change))
+	w.checkMergedVotes(change)
 }
 
 // followUnitChange updates the simulator's own district.

@@ -24,7 +24,7 @@ func Describe(role procedure.Role) (where, does string) {
 		procedure.Witness:           {"每个社区", "监票，组织居民评议"},
 		procedure.ElectionCommittee: {"正在选举的社区，选举委员会推选产生以后任命", "登记选民，组织提名、投票和计票"},
 		procedure.GridWorker:        {"每个社区", "登记和处理居民报的事，发放问卷"},
-		procedure.StreetParty:       {"每个街道", "办理述职评议、惠民资金等党建事项"},
+		procedure.StreetParty:       {"每个街道", "批复社区党组织换届，办理述职评议、惠民资金等党建事项"},
 		procedure.Organisation:      {"区委组织部", "党建事项的区级备案和裁定，查看全区的换届和办件"},
 		procedure.Hotline:           {"区城运中心", "为居民报的事派单、回访"},
 		procedure.Operator:          {"区里任一单位", "处置停滞的办件，复核三员的任命"},

@@ -45,7 +45,8 @@ func stages() []procedure.Stage {
 		election.StandDown, election.Renomination, election.Revetting, election.Place, election.Proxies, election.Meeting, election.MoveDay,
 		election.AddStation, election.Count, election.SuspendPoll, election.PollRuling, election.VoidBox, election.Repoll, election.RevokeBox,
 		election.Witnessing, election.Arrange, election.MoveNext, election.NewDay,
-		election.EarlyLeave, election.LateLeave, election.Disqualify, election.CorrectRoll, election.WriteInVetting, election.Review, election.Bar} {
+		election.EarlyLeave, election.LateLeave, election.Disqualify, election.CorrectRoll, election.Merged,
+		election.WriteInVetting, election.Review, election.Bar} {
 		if s.Name == election.Review.Name { // nothing is handed over
 			s.Options = slices.Clone(s.Options)
 			s.Options[0].Then, s.Options[0].Last = nil, true

@@ -17,6 +17,7 @@ type Reads interface {
 	procedure.Calendars
 	procedure.Seats
 	procedure.Units
+	procedure.Merges
 	procedure.Cases
 	electing.Electorates
 }

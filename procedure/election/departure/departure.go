@@ -72,7 +72,7 @@ func Procedure() procedure.Procedure {
 
 		ExOfficio: []procedure.Role{procedure.StreetOffice},
 
-		Pauses: procedure.StreetOffice, Start: "登记辞职或者职务终止",
+		Pauses: procedure.StreetOffice, Start: "登记辞职或者职务终止", EndsOffices: true,
 		Withdrawal: procedure.Withdrawal{Sealed: Adopt.Name, SealedWhy: "辞职已经审议，不能撤回。"},
 		Stages:     []procedure.Stage{Adopt, Verify, withRefusal(Change)}, Graph: flowchart, Segments: flowchart.PhaseNames(), Schema: schema, UI: ui,
 	}

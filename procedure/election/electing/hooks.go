@@ -35,6 +35,11 @@ type Hooks struct {
 	// PartyRecord is Record for the election of a Party organisation.
 	PartyRecord func(form []byte, events []procedure.Event) (PartyRecord, error)
 
+	// Summary returns how the elections that a programme has opened stand. It needs all events of the programme.
+	Summary func(ctx context.Context, events []procedure.Event) (Summary, error)
+	// Offices returns the posts of a community that its elections on this platform have settled.
+	Offices func(ctx context.Context, community string) ([]Office, error)
+
 	// Profiles returns the candidates' attributes for the statistics on committees (统计), by name.
 	Profiles func(form []byte) (map[string]Profile, error)
 	// Reported returns the figures that are reported with the result, always under the same titles. done are the days on which stages

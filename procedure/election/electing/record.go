@@ -133,6 +133,37 @@ type PartyRecord struct {
 	// Secretary and Deputies are empty until they are reported.
 	Secretary string
 	Deputies  []string
+	// Unseated are the elected who have lost their seats before the approval.
+	Unseated []string
+
+	// Day is the day of the meeting as it was requested, and Requested when that was.
+	Day       calendar.Date
+	Requested Fact
+	Reply     PartyReply
+	// Profiles are the candidates with their particulars, as far as the reader may see them. Listed is when they were submitted.
+	Profiles []PartyCandidate
+	Listed   Fact
+	// Displayed are the candidates as the street has approved them, before any dropped out, and Approval its opinion.
+	Displayed []string
+	Approval  string
+	Result    PartyReply
+	// HandoverDays is the period for the handover after the approval of the result.
+	HandoverDays int64
+}
+
+// PartyReply is a decision of the street's Party committee.
+type PartyReply struct {
+	Fact
+	Agreed  bool
+	Opinion string
+}
+
+// PartyCandidate is a candidate of a Party election as vetting bodies need to know them. All texts are in Chinese, and empty if unknown.
+type PartyCandidate struct {
+	Name, Sex, Born string
+	Card            string // 身份证号
+	Joined          string // 入党时间
+	Post            string // 单位及职务
 }
 
 // PartyMeeting is a meeting of members with its votes.

@@ -17,6 +17,9 @@ import (
 
 // Form is what a street files.
 type Form struct {
+	// Version is handed to the elections, whose steps it selects.
+	Version int64 `json:"version,omitempty"`
+
 	Communities []string         `json:"communities"`
 	Term        int64            `json:"term"`
 	Day         calendar.Date    `json:"day"`
@@ -45,7 +48,7 @@ const maxCommunities = 200
 
 // ElectionForm returns the application of one community's election.
 func (f Form) ElectionForm(community string) election.Form {
-	return election.Form{Community: community, Term: f.Term, Day: f.Day, Chooser: f.Chooser}
+	return election.Form{Version: f.Version, Community: community, Term: f.Term, Day: f.Day, Chooser: f.Chooser}
 }
 
 // PartyForm returns the application for one community's Party election, or nil if the programme renews only the committees.
@@ -53,7 +56,7 @@ func (f Form) PartyForm(community string) *party.Form {
 	if f.Parts != Both {
 		return nil
 	}
-	return &party.Form{Community: community, Term: f.PartyTerm, Day: f.PartyDay, Seats: f.PartySeats}
+	return &party.Form{Version: f.Version, Community: community, Term: f.PartyTerm, Day: f.PartyDay, Seats: f.PartySeats}
 }
 
 type intake struct {
@@ -71,7 +74,7 @@ func Intake(r electing.Reads) procedure.Intake {
 			Why:     "各社区的选举已经分别立案", Basis: election.PlatformBasis("部署以后，以各社区的办件为准"),
 			Instead: "请到各社区的办件里点「更正」；漏掉的选举另行发起，多部署的在它的办件里撤销",
 		}}},
-		Matter: describeMatter, Shows: shownFields(),
+		Matter: describeMatter, Shows: shownFields(), Brief: summaries{r}.brief,
 	}
 }
 

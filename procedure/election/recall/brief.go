@@ -14,6 +14,7 @@ func shownFields() map[string][]string {
 	stations := []string{"day", "hours", "stations", "added"}
 	return map[string][]string{
 		Check.Name: {"received", "people", "reasons", "fresh", "roll_note"}, Defence.Name: grounds, Call.Name: grounds,
+		Vacated.Name: {"people", "day"}, Merged.Name: {"people", "day"},
 		"count": stations, "poll_ruling": {"day", "hours", "seal"}, "change": {"people", "serving"},
 		"": {"community", "received", "people", "reasons", "by", "signed", "all", "defence", "mode", "voters", "day"},
 	}

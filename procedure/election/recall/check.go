@@ -41,6 +41,7 @@ var rulesByStage = map[string]struct {
 	"":           {check: (*checker).checkFiling, propose: proposeFiling},
 	Defence.Name: {check: (*checker).checkDefence},
 	Call.Name:    {check: (*checker).checkCall, propose: proposeCall},
+	MoveDay.Name: {check: (*checker).checkNewDay},
 	Again.Name:   {check: (*checker).checkRepeatedVote},
 }
 

@@ -71,7 +71,7 @@ func shortensNotice(p procedure.Progress) bool {
 
 // redraftNotice returns the published notice n as it reads with these facts. Only the notices that call a vote quote any.
 func (f Facts) redraftNotice(n procedure.Posted) procedure.Posted {
-	if n.What != NoticeVote && n.What != NoticeAgain {
+	if n.What != NoticeVote && n.What != NoticeMoved && n.What != NoticeAgain {
 		return n
 	}
 	return f.Notice(n.What, "", false)

@@ -158,6 +158,8 @@ func (f Facts) Notice(what, result string, street bool) procedure.Posted {
 		p.Title = "罢免投票公告"
 		p.Text = fmt.Sprintf("居民联名要求罢免%s居民委员会成员，已经核实。定于%s投票表决，由%s投票，方式与选举时相同：参加投票的达到法定人数，并且投票的过半数同意，罢免通过。",
 			f.Name, f.Day.Long(), f.Mode.Label())
+	case NoticeMoved:
+		p.Title, p.Text = "罢免投票改期公告", fmt.Sprintf("罢免投票改在%s进行。", f.Day.Long())
 	case NoticeAgain:
 		p.Title, p.Text = "重新投票公告", fmt.Sprintf("上次投票无效。重新投票定于%s进行，地点与上次相同。", f.Next.Long())
 	case electing.NoticeResult:

@@ -15,6 +15,7 @@ var flowchart = graph.New(
 	graph.Step(Count).With(election.WaitStationPoll),
 	graph.Step(Witnesses).On(procedure.Object, Count.Name).If("投票无效", Again.Name).EndsIf(procedure.Rejected, "没有通过"),
 	graph.Step(Again).Exception().Then(graph.WaitID(election.WaitPolling)),
+	graph.Optional(MoveDay, Vacated, Merged),
 	graph.Optional(election.IncidentStages()...),
 
 	graph.Step(Change),

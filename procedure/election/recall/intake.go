@@ -23,11 +23,11 @@ type intake struct{ committee.Reads }
 func Intake(r electing.Reads) procedure.Intake {
 	i := intake{r}
 	return procedure.Intake{
-		StepRules: procedure.StepRules{Fields: []string{"next", "hours"}}, // another ballot has its own
+		StepRules: procedure.StepRules{Fields: []string{"day", "next", "hours"}}, // a day moves, and another ballot has its own
 		Check:     procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File), Parties: i.Parties,
 		Announce: procedure.AnnounceParsed(Facts.announce), WriteNotice: i.WriteNotice, PlanDays: i.PlanDays, Suppose: i.Suppose,
 		Corrections: corrections(Hooks(r)), DraftNotice: procedure.DraftParsed(Facts.redraftNotice),
-		Matter: describeMatter, Shows: shownFields(), Brief: brief,
+		Matter: describeMatter, Shows: shownFields(), Brief: brief, FindGone: i.findGone, RefusedAnswers: i.refuseWithLeavers,
 	}
 }
 
@@ -208,6 +208,8 @@ func (f Facts) announce(stage string, answer procedure.Answer, on procedure.Noti
 		return f.Decided.Notices(answer)
 	case stage == Call.Name && answer == procedure.Submit && !f.Day.IsZero():
 		return []procedure.Posted{f.Notice(NoticeVote, "", f.Chief || calendar.DateOf(on.Now).After(f.CallBy))}
+	case stage == MoveDay.Name && answer == procedure.Submit:
+		return []procedure.Posted{f.Notice(NoticeMoved, "", true)}
 	case stage == Witnesses.Name && answer == procedure.Agree:
 		return []procedure.Posted{f.Notice(electing.NoticeResult, on.Tally, street)}
 	case stage == Again.Name && answer == procedure.Submit && !f.Next.IsZero():
@@ -245,6 +247,8 @@ func (f Form) noticeBody(n procedure.Posted, s State) blocks.Body {
 		}
 		return blocks.Join(blocks.Pair("被提出罢免的成员", f.describePeople()), blocks.Pair("事实和理由", f.Reasons), blocks.Pair("本人申辩", said),
 			blocks.Pair("有权投票", voters), election.Places(f.Hours, f.Stations))
+	case NoticeMoved:
+		return blocks.Join(blocks.Pair("理由", s.LastOpinion(MoveDay)), election.Places(f.Hours, f.Stations))
 	case NoticeAgain:
 		return election.Places(f.Hours, f.Stations)
 	case electing.NoticeResult:

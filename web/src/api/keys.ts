@@ -15,6 +15,7 @@ export const keys = {
   election: (number: string, ...part: string[]) => ["elections", "one", number, ...part] as const,
   voting: (filter: unknown) => ["elections", "voting", filter] as const,
   electionTotals: (filter: unknown) => ["elections", "totals", filter] as const,
+  duePosts: (filter: unknown) => ["elections", "posts", filter] as const,
   terms: (filter: unknown) => ["elections", "terms", filter] as const,
   committees: (filter: unknown) => ["elections", "committees", filter] as const,
   electorate: (number: string, ...of: unknown[]) => ["elections", "one", number, "roll", ...of] as const,

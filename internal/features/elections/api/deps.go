@@ -61,7 +61,7 @@ func (s *Service) Module() module.Module {
 		},
 		Topic: record.Topic{Title: "换届"},
 		Menu: func(role procedure.Role) []string {
-			return module.MenuEntry("elections", s.Access.FollowsBoard(role, procedure.Elections))
+			return module.MenuEntry("elections", role == procedure.StreetParty || s.Access.FollowsBoard(role, procedure.Elections))
 		},
 	}
 }

@@ -32,6 +32,7 @@ var boardTemplate = htmlpage.Screen(boardFile, nil, "noticeboard.html")
 type boardPage struct {
 	Title   string
 	Now     string
+	Ended   bool       // the case was withdrawn or terminated
 	Voting  *votingDay // nil unless a vote is announced for today or later
 	Notices []boardNotice
 }
@@ -195,6 +196,7 @@ func findVotingDay(notices []record.Notice, day, today calendar.Date) *votingDay
 // newBoardPage builds an election's public page, newest notice first, and masks the names in Local notices. day is the next polling day.
 func newBoardPage(kase record.Case, notices []record.Notice, day, today calendar.Date) boardPage {
 	page := boardPage{Title: kase.Title, Now: today.Long(), Voting: findVotingDay(notices, day, today)}
+	page.Ended = kase.State == procedure.Withdrawn || kase.State == procedure.Terminated
 	for _, n := range slices.Backward(notices) {
 		n.Body = n.Body.Layout()
 		shown := boardNotice{Notice: n, Anchor: anchorOf(n.ID), Day: calendar.DateOf(n.From).Long()}

@@ -17,6 +17,7 @@ func (s *Service) routes() []rest.Route {
 		rest.Get("/elections", "elections", access.Sees, "换届选举进度", rest.Bind(s.listElections)).
 			Described("您能查看的、还没有办结的选举，先到期的在前，一页至多 50 个；line 是每一天的进度。"),
 		rest.Get("/elections/totals", "electionTotals", access.Sees, "各街道的换届结果和投票率", rest.Bind(s.electionTotals)),
+		rest.Get("/elections/posts", "duePosts", access.Sees, "换届以后还没有调整的岗位", rest.Bind(s.listDuePosts)),
 		rest.Get("/elections.xlsx", "electionsXLSX", access.Sees, "下载换届选举进度和计票", rest.Bind(s.electionsXLSX)).
 			Described("进度一张表，一个社区一行、一个环节一列，只列没有办结的；计票一张表，一人一行，含已经办结的选举。"),
 		rest.Get("/elections/{number}", "election", access.Sees, "一个社区的换届选举", rest.Bind(s.getElection)).

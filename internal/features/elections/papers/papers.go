@@ -45,7 +45,8 @@ func Kinds(s Source) []document.Kind {
 	return []document.Kind{
 		s.defineBlankNomination(), s.defineNominations(), s.definePreselectionBallot(), s.defineVoterCards(), s.defineProxyForm(), s.defineProxyCards(),
 		s.defineBallot(), s.defineBallotByOffice(), s.defineRecallBallot(), s.defineHandoutRegister(), s.defineCountSheet(), s.defineReport(), s.defineFiling(), s.defineCertificates(), s.defineHandover(),
-		s.definePartyBallot(), s.definePartyCountSheet(), s.definePartyReport(),
+		s.definePartyRequests(), s.definePartyReplies(), s.definePartyVetting(), s.definePartyBallot(), s.definePartyCountSheet(), s.definePartyReport(),
+		s.defineSummary(),
 	}
 }
 

@@ -130,6 +130,7 @@ type PartyReport struct {
 	Fewer       int64          `doc:"同意减少名额" help:"同意不再选缺额的人数；名额选满的是 0"`
 	Count       int            `doc:"当选人数" help:"当选的委员人数"`
 	Members     []string       `doc:"委员,required" help:"当选的委员"`
+	Unseated    string         `doc:"当选人变动" help:"当选以后不列入委员会的人，用顿号隔开"`
 	Secretary   string         `doc:"书记" help:"报告结果以前是空的，留给手填"`
 	Deputies    string         `doc:"副书记" help:"有几位的用顿号隔开；报告结果以前是空的"`
 }
@@ -169,8 +170,9 @@ func (s Source) definePartyReport() document.Kind {
 
 func (e partyElection) report() PartyReport {
 	at := e.Elected.At
-	r := PartyReport{PartyHeading: e.heading(at), Superior: e.kase.UnitName(cmp.Or(e.Superior, e.kase.Units[e.Community].Parent), at) + "党工委", Seats: e.Seats,
+	r := PartyReport{PartyHeading: e.heading(at), Superior: e.superiorName(at), Seats: e.Seats,
 		Candidates: e.Candidates, Ruling: e.Ruling, Explanation: e.Explanation, Fewer: e.Fewer, Count: len(e.Members), Members: e.Members, Secretary: e.Secretary, Deputies: strings.Join(e.Deputies, "、")}
+	r.Unseated = strings.Join(e.Unseated, "、")
 	for _, m := range e.Meetings {
 		meeting := PartyMeeting{Held: m.Held.Start(), Due: m.Due, Present: m.Present, Issued: m.Issued, Returned: m.Returned}
 		for _, vote := range m.Rounds {

@@ -1,6 +1,7 @@
 import { Tabs } from "antd";
 import type { ComponentType } from "react";
 import { Navigate, useNavigate, useParams } from "react-router";
+import { Slot } from "../../app/Slot";
 import { useMe } from "../../app/session";
 import { PageHead } from "../../components/PageHead";
 import { DocumentTemplates } from "../doctemplates/DocumentTemplates";
@@ -83,10 +84,14 @@ const audited: Section[] = [
   { key: "deeds", title: "管理记录", help: "办件以外做过的事，只增不改；密码和密钥不在其中。", Body: AuditSection },
 ];
 
+/** An administrator begins on these pages and not on the desk, so they show the work that belongs to no case. */
+const sectionsWithWork = ["setup", "users"];
+
 export function Component() {
   const navigate = useNavigate();
   const { section } = useParams();
-  const mine = useMe().may.audit ? audited : sections;
+  const me = useMe();
+  const mine = me.may.audit ? audited : sections;
   const shown = mine.find((s) => s.key === section);
   if (!shown) {
     return <Navigate to={`/admin/${mine[0]?.key}`} replace />;
@@ -95,6 +100,7 @@ export function Component() {
   return (
     <div className="page">
       <PageHead title={shown.title} help={shown.help} />
+      {sectionsWithWork.includes(shown.key) && <Slot name="deskPanels" props={{ me }} />}
       <div className="panel admin">
         {tabs.length > 1 ? (
           <Tabs

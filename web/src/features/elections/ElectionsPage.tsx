@@ -13,6 +13,7 @@ import { VotingNow } from "./attendance/VotingNow";
 import { Committees } from "./Committees";
 import { ExpiringTerms } from "./ExpiringTerms";
 import { OutcomeTag, QuorumLine } from "./Outcome";
+import { PartyElections } from "./PartyElections";
 import { StreetTotals } from "./StreetTotals";
 import { VotingDay } from "./VotingDay";
 import "./elections.css";
@@ -24,7 +25,7 @@ export function Component() {
   return (
     <ListPage
       title="换届选举"
-      hint="各社区的居委会换届到了哪一步，有问题的在前。"
+      hint="各社区的换届到了哪一步，有问题的在前。党组织换届列在下面。"
       actions={
         <div className="row">
           <Link to="/elections/terms">
@@ -39,7 +40,7 @@ export function Component() {
         </div>
       }
       pages={useElections(filter)}
-      emptyTitle="没有正在办的换届选举"
+      emptyTitle="没有正在办的居委会换届"
       empty="街道在「发起事项」里选「换届工作」。已经办结的在「全部办件」里。"
       widen="可以选上一级的单位。"
       filters={
@@ -59,6 +60,7 @@ export function Component() {
       }
       below={
         <>
+          <PartyElections filter={filter} />
           <StreetTotals filter={filter} />
           <Committees filter={filter} />
         </>

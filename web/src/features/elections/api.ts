@@ -62,6 +62,23 @@ export function useTotals(filter: { unit?: string }) {
   });
 }
 
+/** Loads the posts that do not yet follow the result of an election. */
+export function useDuePosts(filter: { unit?: string }) {
+  return useQuery({
+    queryKey: keys.duePosts(filter),
+    queryFn: () => data(api.GET("/api/v1/elections/posts", { params: { query: filter } })),
+    staleTime: 0,
+  });
+}
+
+/** Loads the elections of Party organisations, the latest change first. */
+export function usePartyElections(filter: { unit?: string }) {
+  const query = { ...filter, kind: "party", sort: "changed" as const };
+  return usePages(keys.cases(query), (after) =>
+    data(api.GET("/api/v1/cases", { params: { query: { ...query, ...compact({ after }), limit: 50 } } })),
+  );
+}
+
 /** Submits one person's entry of a count sheet. */
 export function useCount(number: string, ballot: number) {
   const client = useQueryClient();

@@ -3,6 +3,7 @@ import type { CaseDetail } from "../../api/types";
 import type { Feature } from "../../app/feature";
 import { renewalLink } from "./renewal";
 
+const deskRoles = ["election.committee", "vote.witness", "street.office", "street.party", "admin"];
 const hasElection = (detail: CaseDetail) => detail.procedure.board === "elections";
 
 /** Elections of residents' committees: terms, the electoral roll, attendance, count sheets and certificates. */
@@ -32,8 +33,8 @@ export const elections: Feature = {
   },
   slots: {
     deskPanels: {
-      when: ({ me }) => me.posts.some((p) => ["election.committee", "vote.witness", "street.office"].includes(p.role)),
-      Component: lazy(() => import("./SecondEntries")),
+      when: ({ me }) => me.posts.some((p) => deskRoles.includes(p.role)),
+      Component: lazy(() => import("./ElectionDesk")),
     },
     answerBrief: {
       when: ({ detail, stage, answer }) => hasElection(detail) && stage === "witness" && answer === "object",

@@ -2,12 +2,16 @@ import { Button } from "antd";
 import type { FormWidgetProps } from "../../../app/feature";
 import { valueText } from "../../../lib/form";
 import { Cell } from "./Cell";
-import { type Row, textOf } from "./rows";
+import { type Row, rowsOfNames, textOf } from "./rows";
 import "./picker.css";
 
-/** The widget `rows`: a table whose rows the server proposes. Read-only properties are shown as text. */
-export default function RowsWidget({ id, schema, value, onChange }: FormWidgetProps) {
-  const rows = (Array.isArray(value) ? value : []) as Row[];
+/**
+ * The widget `rows`: a table whose rows the server proposes. `rows:people` has one row for each name in the field
+ * `people`. Read-only properties are shown as text.
+ */
+export default function RowsWidget({ id, schema, value, onChange, option, form, rowErrors }: FormWidgetProps) {
+  const entered = (Array.isArray(value) ? value : []) as Row[];
+  const rows = option ? rowsOfNames(form[option], entered) : entered;
   const columns = Object.entries(schema.items?.properties ?? {});
   const verdict = schema.items?.properties?.result?.oneOf?.[0];
   if (rows.length === 0) {
@@ -17,6 +21,10 @@ export default function RowsWidget({ id, schema, value, onChange }: FormWidgetPr
       </p>
     );
   }
+  // A name repeats in a further vote, and a row of totals has none.
+  const keys = rows.map((row, i) => `${textOf(row.name)}.${i}`);
+  const captionOf = (row: Row) =>
+    columns.map(([key, c]) => (c.readOnly ? valueText(c, row[key], key, {}, String) : "")).join("");
   const set = (at: number, key: string, next: unknown) =>
     onChange(rows.map((row, i) => (i === at ? { ...row, [key]: next } : row)));
   return (
@@ -32,7 +40,7 @@ export default function RowsWidget({ id, schema, value, onChange }: FormWidgetPr
           </tr>
         </thead>
         {rows.map((row, i) => (
-          <tbody key={textOf(row.name)}>
+          <tbody key={keys[i]}>
             <tr>
               {columns.map(([key, column]) => (
                 <td key={key} data-title={column.title} className={column.readOnly ? "rows-text" : undefined}>
@@ -40,7 +48,7 @@ export default function RowsWidget({ id, schema, value, onChange }: FormWidgetPr
                     valueText(column, row[key], key, {}, String)
                   ) : (
                     <Cell
-                      label={`${textOf(row.name)}：${column.title}`}
+                      label={`${textOf(row.name) || captionOf(row)}：${column.title}`}
                       schema={column}
                       value={row[key]}
                       onChange={(v) => set(i, key, v)}
@@ -49,6 +57,15 @@ export default function RowsWidget({ id, schema, value, onChange }: FormWidgetPr
                 </td>
               ))}
             </tr>
+            {rowErrors.has(i) && (
+              <tr>
+                <td colSpan={columns.length} className="picker-below">
+                  <div role="alert" className="field-errors">
+                    {rowErrors.get(i)?.join("；")}
+                  </div>
+                </td>
+              </tr>
+            )}
           </tbody>
         ))}
       </table>

@@ -41,6 +41,13 @@ export function samePerson(a: Row, b: Row): boolean {
   return bare(a.name) === bare(b.name) && (!x || !y || x.padStart(5, "0") === y.padStart(5, "0"));
 }
 
+/** One row for each of the names, with what has been entered about that person. */
+export function rowsOfNames(names: unknown, entered: Row[]): Row[] {
+  return (Array.isArray(names) ? names : []).map(
+    (name) => entered.find((row) => samePerson(row, { name })) ?? { name },
+  );
+}
+
 /** Somebody or something that can be chosen, with the row that goes with it. */
 export interface Choice {
   name: string;

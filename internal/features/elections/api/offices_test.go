@@ -1,0 +1,27 @@
+package api
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
+)
+
+func TestAPostIsDueUntilTheWinnerHoldsItAndTheFormerHolderDoesNot(t *testing.T) {
+	t.Parallel()
+	office := electing.Office{Role: procedure.CommunityDirector, Head: "王芳（00012）", Members: []string{"王芳（00012）", "李明"}}
+	holder := func(name, since string) procedure.Person {
+		return procedure.Person{User: name, Name: name, Since: since}
+	}
+	former, winner := holder("赵强", "2021-01-01"), holder("王芳", "2026-11-23")
+	for want, holders := range map[string][]procedure.Person{
+		"「社区主任」：王芳（00012）已经当选，还没有任职；赵强不在现任班子里，还没有免去": {former},
+		"「社区主任」：赵强不在现任班子里，还没有免去":                     {former, winner},
+		"": {winner, holder("李明", "2021-01-01"), holder("孙助", "2026-11-24")},
+	} {
+		require.Equal(t, want, comparePost(office, holders, calendar.Date{Year: 2026, Month: 11, Day: 23}).Text)
+	}
+}

@@ -1,0 +1,121 @@
+package papers
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+	"time"
+
+	"gongzhi/internal/domain/document"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
+)
+
+// PartyLetter is a request of a Party organisation (请示), or the reply of the street's Party committee (批复).
+type PartyLetter struct {
+	PartyHeading
+	Title      string   `doc:"标题,required" help:"如：关于召开党员大会进行换届选举的请示"`
+	To         string   `doc:"主送机关,required" help:"请示是街道党工委，批复是社区党组织"`
+	Paragraphs []string `doc:"正文,required" help:"每段一项"`
+	From       string   `doc:"落款" help:"请示是社区党组织，批复是街道党工委"`
+}
+
+// IssuerName returns who signs the letter.
+func (l PartyLetter) IssuerName() string { return l.From }
+
+const partyLetterRedHead = `# [after=29] {{标题}}
+{{主送机关}}：
+{{#正文}}
+[indent] {{本项}}
+{{/正文}}`
+
+func (s Source) definePartyLetters(key, title string, of func(partyElection) []document.Document[PartyLetter]) document.Kind {
+	sample := PartyLetter{PartyHeading: partyHeading("示例社区", 7), Title: "关于换届选举的" + title, To: "示例街道党工委", From: "示例社区党组织",
+		Paragraphs: []string{"这里是" + title + "的正文。"}}
+	return definePartyDocument(s, document.Spec[PartyLetter]{Key: "party." + key, Title: "党组织换届的" + title, Template: mustReadTemplate("party_letter"),
+		RedHeadText: partyLetterRedHead, OnePage: true, Sample: sample}, of)
+}
+
+func (s Source) definePartyRequests() document.Kind {
+	return s.definePartyLetters("request", "请示", partyElection.listRequests)
+}
+
+func (s Source) definePartyReplies() document.Kind {
+	return s.definePartyLetters("reply", "批复", partyElection.listReplies)
+}
+
+// superiorName returns the name of the street's Party committee at a time.
+func (e partyElection) superiorName(at time.Time) string {
+	return e.kase.UnitName(cmp.Or(e.Superior, e.kase.Units[e.Community].Parent), at) + "党工委"
+}
+
+// listRequests returns the organisation's requests: to elect, and for the approval of its candidates.
+func (e partyElection) listRequests() (docs []document.Document[PartyLetter]) {
+	add := func(id, title string, fact electing.Fact, text string) {
+		docs = append(docs, listOnceKnown(e.kase, fact, newDocument(id, title, func() PartyLetter {
+			heading := e.heading(fact.At)
+			return PartyLetter{heading, title, e.superiorName(fact.At), []string{text, "妥否，请批示。"}, heading.Organisation}
+		}))...)
+	}
+	add("election", "关于召开党员大会进行换届选举的请示", e.Requested, fmt.Sprintf(
+		"根据《中国共产党基层组织选举工作条例》，拟于%s召开党员大会，选举产生第 %d 届委员会。设委员 %d 名，候选人的差额不少于应选人数的百分之二十，以无记名投票方式选举；书记、副书记由新一届委员会等额选举。",
+		e.Day.Long(), e.Term, e.Seats))
+	add("candidates", "关于委员候选人预备人选的请示", e.Listed, fmt.Sprintf(
+		"第 %d 届委员会应选委员 %d 名。经推荐，提出候选人预备人选 %d 名（按姓氏笔画排列）：%s。", e.Term, e.Seats, len(e.Displayed), strings.Join(e.Displayed, "、")))
+	return docs
+}
+
+// listReplies returns the street's replies: on the election, on its candidates, and on its result.
+func (e partyElection) listReplies() (docs []document.Document[PartyLetter]) {
+	add := func(id, title string, reply electing.PartyReply, paragraphs ...string) {
+		if opinion := strings.TrimSpace(reply.Opinion); opinion != "" {
+			paragraphs = append(paragraphs, procedure.FullStop(opinion))
+		}
+		docs = append(docs, listOnceKnown(e.kase, reply.Fact, newDocument(id, title, func() PartyLetter {
+			heading := e.heading(reply.At)
+			return PartyLetter{heading, title, heading.Organisation, append(paragraphs, "此复。"), e.superiorName(reply.At)}
+		}))...)
+	}
+	decision := "暂不换届。"
+	if e.Reply.Agreed {
+		decision = fmt.Sprintf("同意于%s召开党员大会，选举产生第 %d 届委员会，设委员 %d 名。", e.Day.Long(), e.Term, e.Seats)
+	}
+	add("election", "关于召开党员大会进行换届选举的批复", e.Reply, "你们关于换届选举的请示收悉。经研究，"+decision)
+	add("candidates", "关于委员候选人预备人选的批复", electing.PartyReply{Fact: e.Approved, Opinion: e.Approval}, fmt.Sprintf(
+		"你们关于候选人预备人选的请示收悉。经审查，同意%s（按姓氏笔画排列）为第 %d 届委员会委员候选人预备人选。请在公示期满以后提交党员大会选举。", strings.Join(e.Displayed, "、"), e.Term))
+	leaders := e.Secretary + "任书记"
+	if len(e.Deputies) > 0 {
+		leaders += "，" + strings.Join(e.Deputies, "、") + "任副书记"
+	}
+	add("result", "关于选举结果的批复", e.Result,
+		fmt.Sprintf("你们关于选举结果的报告收悉。第 %d 届委员会由%s组成。经研究，同意%s。", e.Term, strings.Join(e.Members, "、"), leaders),
+		fmt.Sprintf("请在 %d 日内办完新老班子的交接。", e.HandoverDays))
+	return docs
+}
+
+// PartyVetting is the form on which departments vet the candidates of a Party election (联审表).
+type PartyVetting struct {
+	PartyHeading
+	Candidates []PartyProfile `doc:"人选,required" help:"每人一项，按姓氏笔画排列"`
+}
+
+// PartyProfile is one candidate on that form.
+type PartyProfile struct {
+	Name   string `doc:"姓名" help:"候选人预备人选"`
+	Sex    string `doc:"性别" help:"由身份证号得出"`
+	Born   string `doc:"出生年月" help:"由身份证号得出"`
+	Card   string `doc:"身份证号" help:"没有登记，或者打印的人无权查看的，是空的"`
+	Joined string `doc:"入党时间" help:"同上"`
+	Post   string `doc:"单位及职务" help:"同上"`
+}
+
+func (s Source) definePartyVetting() document.Kind {
+	sample := PartyVetting{partyHeading("示例社区", 7), []PartyProfile{{Name: "示例-丁一", Sex: "女", Born: "1978年5月", Joined: "2003年7月", Post: "社区党组织副书记"}}}
+	spec := document.Spec[PartyVetting]{Key: "party.vetting", Title: "党组织候选人的联审表", Template: mustReadTemplate("party_vetting"), Sample: sample,
+		NoArchive: true}
+	return definePartyDocument(s, spec, func(e partyElection) []document.Document[PartyVetting] {
+		return listOnceKnown(e.kase, e.Listed, newDocument("", "", func() PartyVetting {
+			return PartyVetting{e.heading(e.Listed.At), procedure.Map(e.Profiles, func(c electing.PartyCandidate) PartyProfile { return PartyProfile(c) })}
+		}))
+	})
+}

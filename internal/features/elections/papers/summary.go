@@ -1,0 +1,74 @@
+package papers
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"gongzhi/internal/domain/document"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
+)
+
+const kindProgramme procedure.Kind = "election-programme"
+
+// ProgrammeSummary is a street's report on its elections (换届工作总结).
+type ProgrammeSummary struct {
+	Title     string        `doc:"换届工作" help:"如：梧桐里街道 2026 年社区“两委”换届工作"`
+	Street    string        `doc:"街道" help:"部署换届的街道"`
+	Totals    string        `doc:"概况" help:"几个社区选出了党组织，几个选出了居民委员会"`
+	Elections []SummaryLine `doc:"选举,required" help:"每个社区的每个班子一项"`
+	Opinion   string        `doc:"总结" help:"街道在「总结」环节写的；以前是空的"`
+}
+
+// SummaryLine is one election in that report.
+type SummaryLine struct {
+	Community string `doc:"社区" help:"社区的名称"`
+	Body      string `doc:"班子" help:"党组织或者居民委员会"`
+	Day       string `doc:"选举日期" help:"没有选出的是空的"`
+	Turnout   string `doc:"参加人数" help:"如：160/200"`
+	State     string `doc:"结果" help:"应选和当选的人数，或者为什么没有结果"`
+	Members   string `doc:"当选人" help:"姓名和职务"`
+}
+
+// defineSummary defines the report on a programme. Until the street has concluded it, it is a draft with the results so far.
+func (s Source) defineSummary() document.Kind {
+	sample := ProgrammeSummary{Title: "示例街道 2026 年社区“两委”换届工作", Street: "示例街道", Totals: "1 个社区换届党组织，1 个已经选出。",
+		Elections: []SummaryLine{{"示例社区", "党组织", "2026年10月16日", "37/46", "应选 3 人，当选 1 人", "示例-丁一（书记）"}}}
+	list := func(_ context.Context, c document.Case) ([]document.Document[ProgrammeSummary], error) {
+		summarize := s.Hooks[c.Kind].Summary
+		if summarize == nil {
+			return nil, nil
+		}
+		data := func(ctx context.Context) (ProgrammeSummary, error) {
+			summary, err := summarize(ctx, c.Events)
+			return newProgrammeSummary(c, summary), err
+		}
+		return []document.Document[ProgrammeSummary]{{At: c.ChangedAt, Draft: c.State.Open(), Data: data}}, nil
+	}
+	return document.Define(document.Spec[ProgrammeSummary]{Key: "programme.summary", Title: "换届工作总结报告", Procedures: []procedure.Kind{kindProgramme},
+		Template: mustReadTemplate("summary"), Sample: sample, List: list})
+}
+
+func newProgrammeSummary(c document.Case, summary electing.Summary) ProgrammeSummary {
+	report := ProgrammeSummary{Title: c.Title, Street: c.UnitName(c.Unit, c.ChangedAt), Opinion: summary.Opinion}
+	var bodies []string
+	held, elected := map[string]int{}, map[string]int{}
+	for _, row := range summary.Rows {
+		line := SummaryLine{Community: row.Community, Body: row.Body, Turnout: row.Turnout, State: row.State, Members: row.Members}
+		if held[row.Body] == 0 {
+			bodies = append(bodies, row.Body)
+		}
+		held[row.Body]++
+		if row.Elected {
+			elected[row.Body]++
+			line.Day = row.Day.Long()
+		}
+		report.Elections = append(report.Elections, line)
+	}
+	totals := procedure.Map(bodies, func(body string) string {
+		return fmt.Sprintf("%d 个社区换届%s，%d 个已经选出。", held[body], body, elected[body])
+	})
+	report.Totals = strings.Join(totals, "")
+	return report
+}

@@ -1,0 +1,35 @@
+package electing
+
+import (
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+)
+
+// Summary is how the elections of a street's programme (换届工作) have ended.
+type Summary struct {
+	Rows []SummaryRow
+	// Opinion is what the street has written when it concluded the programme.
+	Opinion string
+}
+
+// SummaryRow is one election of a Summary. All texts are in Chinese.
+type SummaryRow struct {
+	Community string // its name
+	Body      string // 党组织, 居民委员会
+	Case      string
+	Elected   bool   // it has a result that stands
+	State     string // 已选出, or why not
+	// Day, Turnout and Members are empty unless Elected.
+	Day     calendar.Date
+	Turnout string // 160/200
+	Members string // 甲（主任）、乙（委员）
+}
+
+// Office is a post of a community, with those to whom its last election has given it.
+type Office struct {
+	Role procedure.Role
+	// Head is who should hold it; empty: nobody is elected to it.
+	Head string
+	// Members are the body that Head leads, Head included. Nobody else should hold the post.
+	Members []string
+}

@@ -1,0 +1,84 @@
+package recall
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"time"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/committee"
+	"gongzhi/procedure/election/electing"
+)
+
+// Merged is there only when the community is merged into another while the recall runs.
+var Merged = electing.MergedStage("投票")
+
+// Vacated is there only when some of several members to be recalled have left office. If all have, the recall ends by itself.
+var Vacated = procedure.Stage{Name: "vacated", Title: "成员已经离任", Segment: "投票", Does: "决定对其余成员的罢免是否继续", Seat: street, EscalateTo: district,
+	Basis: procedure.Basis{Text: "本平台设定：已经离任的成员不再罢免", Tag: "D"}, Undated: "其他环节都在等这个决定",
+	Interrupts: true, Binding: true, NoEarlierDay: true, Reviews: []string{}, RecusalRule: concerned,
+	Options: electing.GoOnOptions("对其余成员继续办理")}
+
+// findGone returns the news that members to be recalled have left office, or else that the community has been merged.
+func (i intake) findGone(ctx context.Context, number string) (*procedure.Gone, error) {
+	leavers, all, err := i.listLeavers(ctx, number)
+	if err != nil {
+		return nil, err
+	}
+	if len(leavers) > 0 {
+		s, err := procedure.ReadState(ctx, i, number, Fold)
+		switch {
+		case err != nil:
+			return nil, err
+		case s.IsUnfinished(Change.Name): // the residents have recalled them first
+		case all:
+			return &procedure.Gone{Why: "被提出罢免的成员已经不再任职"}, nil
+		case !s.HasEntered(Vacated.Name):
+			return &procedure.Gone{Stage: Vacated.Name, Why: fmt.Sprintf("被提出罢免的成员里有 %d 人已经不再任职", len(leavers))}, nil
+		}
+	}
+	return electing.FindMerged(ctx, i, number, Change.Name)
+}
+
+// listLeavers returns the members of a recall whose departure has been published since its filing, and whether these are all.
+func (i intake) listLeavers(ctx context.Context, number string) (leavers []string, all bool, err error) {
+	filed, err := i.Filed(ctx, number)
+	if err != nil || filed == nil {
+		return nil, false, err
+	}
+	f, err := Parse(filed.Form)
+	if err != nil {
+		return nil, false, err
+	}
+	first, err := i.Events(ctx, number, 0, 1)
+	if err != nil || len(first) == 0 {
+		return nil, false, err
+	}
+	departed, err := committee.ListDeparted(ctx, i, f.Community, first[0].At)
+	for _, name := range f.memberNames() {
+		if electing.HasName(departed, name) {
+			leavers = append(leavers, name)
+		}
+	}
+	return leavers, len(leavers) == len(f.People), err
+}
+
+// refuseWithLeavers refuses to go on with a recall, or to call its vote, while it names a member who has left. Once the vote has
+// begun, the ballot paper stays as it is.
+func (i intake) refuseWithLeavers(ctx context.Context, number, stage string, _ time.Time) (map[procedure.Answer]*procedure.Error, error) {
+	answer, concerns := map[string]procedure.Answer{Vacated.Name: procedure.Agree, Call.Name: procedure.Submit}[stage]
+	if !concerns {
+		return nil, nil
+	}
+	leavers, _, err := i.listLeavers(ctx, number)
+	if err != nil || len(leavers) == 0 {
+		return nil, err
+	}
+	s, err := procedure.ReadState(ctx, i, number, Fold)
+	if err != nil || s.HasEntered(Count.Name) {
+		return nil, err
+	}
+	why := procedure.Conflictf("recall.left", "%s已经不再任职。请登记罢免要求的岗位先点「更正」，把他从被提出罢免的成员里去掉。", strings.Join(leavers, "、"))
+	return map[procedure.Answer]*procedure.Error{answer: why}, nil
+}

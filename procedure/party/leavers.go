@@ -1,0 +1,134 @@
+package party
+
+import (
+	"slices"
+	"strings"
+
+	"gongzhi/internal/identity/strokes"
+	"gongzhi/procedure"
+	"gongzhi/procedure/blocks"
+	"gongzhi/rules"
+)
+
+// NoticeLeavers is the code of the notice that candidates no longer stand.
+const NoticeLeavers = "leavers"
+
+// Disqualify is the amendment that takes displayed candidates off the list. If too few are left, others are recommended and vetted.
+var Disqualify = procedure.Stage{Name: "disqualify", Title: "候选人变动", Segment: "候选人", Does: "登记不宜作为候选人、退出或者去世的人",
+	Undated: "有变动才办理，从公示到开会为止", Basis: newBasis("本平台设定：批准以后的候选人变动，由街道党工委决定并公布", "D"), Seat: street,
+	Editing:  procedure.Editing{Corrects: true, Asks: []string{"unfit", "withdrawn", "deceased"}},
+	Optional: true, Binding: true, RecusalRule: interested, Options: procedure.AmendmentOptions("写明理由，公布变动"),
+	Amends: &procedure.Amendment{During: []string{NoticeCandidates, Assembly.Name},
+		Closed: "候选人公示以后、开会以前才办理。公示以前的，在「批准候选人」里选「更换人选」；选出以后的，请办理「当选人变动」"}}
+
+// Unseat is the amendment that takes elected members off the committee before the result is approved. Their seats stay open.
+var Unseat = procedure.Stage{Name: "unseat", Title: "当选人变动", Segment: "批准", Does: "登记当选以后查出不合格、辞去或者去世的人",
+	Undated: "有变动才办理，到批准为止", Basis: newBasis("本平台设定：批准以前的当选人变动，由街道党工委决定，名额空缺", "D"), Seat: street,
+	Editing:  procedure.Editing{Corrects: true, Asks: []string{"unseated"}},
+	Optional: true, Binding: true, RecusalRule: interested, Options: procedure.AmendmentOptions("写明理由，不列入新一届委员会"),
+	Amends: &procedure.Amendment{During: []string{Session.Name, Approval.Name},
+		Closed: "委员选出以后、批准以前才办理。开会以前的，请办理「候选人变动」"}}
+
+// Leavers are the people who have dropped out. A name that is taken out of a list stands again.
+type Leavers struct {
+	Unfit     []string `json:"unfit,omitempty"` // candidates whom the street has disqualified
+	Withdrawn []string `json:"withdrawn,omitempty"`
+	Deceased  []string `json:"deceased,omitempty"`
+	Unseated  []string `json:"unseated,omitempty"` // elected members
+}
+
+// formerCandidates returns those who no longer stand.
+func (l Leavers) formerCandidates() []string { return slices.Concat(l.Unfit, l.Withdrawn, l.Deceased) }
+
+// standing returns the candidates who have not dropped out, in stroke order.
+func (f Form) standing() []string { return strokes.Sorted(without(f.People, f.formerCandidates())) }
+
+// hasEnoughCandidates reports whether a fifth more people stand than there are seats.
+func (f Form) hasEnoughCandidates() bool {
+	return int64(len(f.standing())) >= rules.PartyCandidates(f.Seats)
+}
+
+// without returns the names that are not among others.
+func without(names, others []string) []string {
+	return slices.DeleteFunc(slices.Clone(names), func(name string) bool { return indexOfName(others, name) >= 0 })
+}
+
+// checkDisqualification requires that those who drop out are or were candidates, each with one ground, and warns if too few are left.
+func (k *checker) checkDisqualification() {
+	if k.state.awaitsSignerOfMeeting() {
+		k.Block("party.leaver", "unfit", "党员大会的结果已经登记。当选的人有变动的，请在加签办完以后办理「当选人变动」")
+		return
+	}
+	f, before := k.form, k.state.Leavers
+	for _, list := range []struct {
+		field string
+		names []string
+	}{{"unfit", f.Unfit}, {"withdrawn", f.Withdrawn}, {"deceased", f.Deceased}} {
+		for _, name := range without(list.names, slices.Concat(f.People, before.formerCandidates())) {
+			k.Block("party.leaver", list.field, "%s不是候选人，请核对姓名", name)
+		}
+	}
+	all := f.formerCandidates()
+	for i, name := range all {
+		if indexOfName(all[:i], name) >= 0 {
+			k.Block("party.leaver", "unfit", "%s选了两种原因，请只留一种", name)
+		}
+	}
+	if slices.Equal(f.Unfit, before.Unfit) && slices.Equal(f.Withdrawn, before.Withdrawn) && slices.Equal(f.Deceased, before.Deceased) {
+		k.Block("amend.unchanged", "unfit", "请勾选有变动的人。不需要变更的，请选择不再变更")
+	}
+	if !f.hasEnoughCandidates() {
+		k.Warn("party.short", "unfit", "候选人只剩 %d 人，至少须 %d 人：提交以后书记补充人选，重新联审、批准和公示", len(f.standing()), rules.PartyCandidates(f.Seats))
+	}
+}
+
+// checkUnseating requires that those who lose their seats were elected, and that somebody is left.
+func (k *checker) checkUnseating() {
+	f := k.form
+	for _, name := range without(f.Unseated, f.listWinners(k.figures, k.state.Ruling)) {
+		k.Block("party.leaver", "unseated", "%s没有当选，请核对姓名", name)
+	}
+	switch {
+	case slices.Equal(f.Unseated, k.state.Leavers.Unseated):
+		k.Block("amend.unchanged", "unseated", "请勾选有变动的人。不需要变更的，请选择不再变更")
+	case len(f.electedMembers(k.figures, k.state.Ruling)) == 0:
+		k.Block("party.leaver", "unseated", "这样就一个委员也没有了。请运行监控终止这件换届，再重新发起")
+	case f.hasUnseatedLeader():
+		k.Warn("party.leader", "unseated", "其中有书记或者副书记：提交以后，委员会重新选举书记、副书记")
+	}
+}
+
+// leaders returns the secretary and the deputies.
+func (f Form) leaders() []string { return append([]string{f.Secretary}, f.Deputies...) }
+
+func (f Form) hasUnseatedLeader() bool {
+	return len(without(f.leaders(), f.Unseated)) < len(f.leaders())
+}
+
+// refuseVotesForLeavers blocks a count with a row for somebody who no longer stands, and reports whether there is one.
+func (k *checker) refuseVotesForLeavers() bool {
+	for _, v := range slices.Concat(k.form.Votes, k.form.More) {
+		if indexOfName(k.form.formerCandidates(), v.Name) >= 0 {
+			k.Block("party.leaver", "votes", "%s已经不再是候选人，得票不计，请删去这一行。变动登记错了的，请街道党工委在「候选人变动」里去掉", v.Name)
+			return true
+		}
+	}
+	return false
+}
+
+// describeLeavers returns the body of NoticeLeavers.
+func (f Form) describeLeavers() (body blocks.Body) {
+	add := func(head string, names []string) {
+		if len(names) > 0 {
+			body = blocks.Join(body, blocks.Pair(head, strings.Join(names, "、")))
+		}
+	}
+	add("不再作为候选人", f.Unfit)
+	add("本人退出", f.Withdrawn)
+	add("去世", f.Deceased)
+	add("现有候选人", f.standing())
+	if !f.hasEnoughCandidates() {
+		body = blocks.Join(body, blocks.Text("候选人不足，补充以后另行公示。"))
+	}
+	return body
+}

@@ -1,0 +1,117 @@
+package sim
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	electionapi "gongzhi/internal/features/elections/api"
+	"gongzhi/procedure"
+)
+
+func mergeCommunity(w *World, community string) {
+	into := w.CommunitiesOf(w.StreetOf(community))[1].Code
+	w.applyUnitChange(unitChange{action: "merge", unit: community, to: into})
+}
+
+func TestGone_TheStreetEndsTheElectionOfAMergedCommunity(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilNomination()
+		mergeCommunity(e.W, scriptedCommunity)
+		e.refused(e.try(e.organiser, "nomination", "submit", Object{"people": scriptedPeople(scriptedNames...)}), "case.interrupted", "已经并入")
+		e.W.loseEngine()
+		e.do(e.street, "merged", "object", nil)
+		require.Equal(t, procedure.Terminated, e.Case.Case.State)
+		requireWords(t, e.lastNotice("终止公告"), "已经并入", "不再执行")
+	})
+}
+
+func TestGone_TheStreetLetsAMergedCommunityElectAndIsAskedOnce(t *testing.T) {
+	story(t, func(w *World) {
+		p := deployParty(w)
+		p.display(partyCandidates...)
+		mergeCommunity(w, p.secretary.Unit)
+		require.Equal(t, procedure.StreetParty, openTask(p.Case, "merged").Holder.Role)
+		sendAnswer(p.Case, "merged", procedure.Agree, reply{opinion: "先选完再并班子。"}).Must()
+		w.Appoint(p.street.Unit, procedure.StreetCounsel) // a change of staff has the server look again
+		stepTo(p.Case, "meeting")
+		require.Equal(t, []string{"meeting"}, openStageNames(p.Case))
+	})
+}
+
+func TestGone_AWithdrawnElectionSaysSoInPublic(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilMethod()
+		e.Act(e.street, Object{"action": procedure.ActWithdraw, "opinion": "部署错了社区。"}).Must()
+		e.W.Observe()
+		requireWords(t, e.lastNotice("终止公告"), "已经撤销")
+	})
+}
+
+// depart publishes the death of a member of the scripted committee.
+func (e *scriptedElection) depart(name string) {
+	d := e.another(e.street, "departure", Object{"community": scriptedCommunity, "name": name, "cause": "death", "day": e.W.Today(),
+		"proof": "死亡证明", "serving": 5})
+	d.do(e.street, "verify", "agree", nil)
+	d.do(e.street, "change", "publish", nil)
+}
+
+func TestGone_TheRecallOfAMemberWhoHasLeftEnds(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilFiled()
+		e.callRecall("2026-12-26")
+		e.depart("委甲")
+		require.Equal(t, procedure.Terminated, e.Case.Case.State)
+		requireWords(t, e.lastNotice("终止公告"), "已经不再任职")
+	})
+}
+
+func TestGone_ARecallOfSeveralGoesOnWithoutTheOneWhoHasLeft(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilFiled()
+		people := []Object{{"name": "委甲", "office": "member"}, {"name": "委乙", "office": "member"}}
+		e.file("recall", Object{"community": scriptedCommunity, "received": "2026-11-22", "people": people, "serving": 5, "reasons": "不履行职责",
+			"by": "all_voters", "signed": 300, "all": 1000})
+		e.do(e.street, "check", "accept", nil)
+		e.depart("委甲")
+		e.refused(e.try(e.street, "vacated", "agree", nil), "recall.left", "委甲已经不再任职")
+		e.corrects(e.street, Object{"people": people[1:]})
+		e.do(e.street, "vacated", "agree", nil)
+		require.Equal(t, []string{"defence"}, e.openStages())
+	})
+}
+
+func TestRecall_TheStreetMovesItsDay(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilFiled()
+		e.callRecall("2026-12-06")
+		require.False(t, e.decide(e.street, "move_day", Object{"day": "2026-11-22"}).OK())
+		e.decided(e.street, "move_day", Object{"day": "2026-12-13"})
+		requireWords(t, e.lastNotice("改期公告"), "2026年12月13日", "服务中心")
+		e.to("2026-12-06")
+		require.False(t, e.At("count"))
+		e.to("2026-12-13")
+		require.True(t, e.At("count"))
+	})
+}
+
+func TestPosts_AreListedUntilTheyFollowTheResult(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		w := e.W
+		due := func() []procedure.Role {
+			var posts electionapi.DuePosts
+			w.Admin.Get("/elections/posts").Must().Into(&posts)
+			return procedure.Map(posts.Items, func(p electionapi.DuePost) procedure.Role { return p.Role })
+		}
+		e.untilElected()
+		require.Empty(t, due(), "the result is not on file")
+		e.do(e.street, "review", "agree", nil)
+		require.Equal(t, []procedure.Role{procedure.CommunityDirector}, due())
+		requireWords(t, string(e.director.Get("/cases/"+e.Number).Must().Body), "主甲已经当选，还没有任职")
+		e.handOver()
+		require.Equal(t, []procedure.Role{procedure.CommunityDirector, procedure.ElectionCommittee}, due())
+
+		dismissAll(w, scriptedCommunity, procedure.ElectionCommittee)
+		require.Equal(t, []procedure.Role{procedure.CommunityDirector}, due())
+	})
+}

@@ -1,0 +1,96 @@
+package sim
+
+import (
+	"slices"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/identity"
+	"gongzhi/procedure"
+)
+
+// leavers are the candidates who no longer stand.
+func (f partyForm) leavers() []string { return slices.Concat(f.Unfit, f.Withdrawn, f.Deceased) }
+
+func (f partyForm) standing() []string {
+	return slices.DeleteFunc(slices.Clone(f.People), func(name string) bool { return hasPerson(f.leavers(), name) })
+}
+
+// members are the elected who have kept their seats.
+func (f partyForm) members(byPresent bool) []string {
+	return slices.DeleteFunc(f.count(byPresent).members, func(name string) bool { return hasPerson(f.Unseated, name) })
+}
+
+// particulars returns a row for each of the names.
+func (p *partyRun) particulars(names []string) (rows []Object) {
+	for i, name := range names {
+		card := identity.NewCard("999999", calendar.Date{Year: 1960 + i, Month: 3, Day: 8}, 100+i)
+		rows = append(rows, Object{"name": name, "card": card, "joined": "2001年7月", "post": "社区工作者"})
+	}
+	return rows
+}
+
+// dropOut takes one candidate or one elected member off the list. Sometimes the street picks somebody who is not on it.
+func (p *partyRun) dropOut(t *Turn) {
+	w, f := p.W, p.form()
+	field, listed := "unseated", f.members(p.audit.byPresent)
+	if t.Task.Stage == "disqualify" {
+		field, listed = Pick(w, []string{"unfit", "withdrawn", "deceased"}), f.standing()
+	}
+	if len(listed) < 2 {
+		t.Answer = procedure.Abandon
+		return
+	}
+	name := Pick(w, listed)
+	if w.Upset(15) {
+		name, t.Doubtful = "无此人", true
+	}
+	t.Doubtful = t.Doubtful || slices.ContainsFunc(p.OpenTasks(), func(o cases.TaskView) bool { return o.Added != "" })
+	earlier, _ := t.Form[field].([]any)
+	t.Form[field], t.Skip = append(earlier, name), false
+}
+
+// enterAgain enters the numbers of a meeting a second time. An entry with a slip must be refused.
+func (p *partyRun) enterAgain(t *Turn) {
+	w, f := p.W, p.form()
+	if t.Task.Stage == "runoff_recheck" {
+		n := f.RunoffPresent
+		f.partyMeeting = partyMeeting{Present: n, Issued: n, Returned: n, Again: f.Again}
+	}
+	rows := f.secondEntry()
+	if w.Upset(15) && t.Answer == procedure.Agree {
+		row := Pick(w, rows)
+		row["count"], t.Doubtful = row["count"].(int)+1, true
+		t.Done = func(r *Response) {
+			if r.OK() {
+				p.Failf("party.second-entry", "a second entry that differs in %v is accepted", row)
+			}
+		}
+	}
+	t.Form["second"] = rows
+}
+
+// secondEntry returns the numbers of a meeting as the street enters them.
+func (m partyMeeting) secondEntry() (rows []Object) {
+	add := func(item, name string, count int) {
+		rows = append(rows, Object{"item": item, "name": name, "count": count})
+	}
+	addVotes := func(item string, votes []partyVote) {
+		for _, v := range votes {
+			add(item, v.Name, v.For)
+		}
+	}
+	if m.Due > 0 {
+		add("due", "", m.Due)
+	}
+	add("present", "", m.Present)
+	add("issued", "", m.Issued)
+	add("returned", "", m.Returned)
+	addVotes("votes", m.Votes)
+	addVotes("more", m.More)
+	addVotes("again", m.Again)
+	if m.Fewer > 0 {
+		add("fewer", "", m.Fewer)
+	}
+	return rows
+}

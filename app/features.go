@@ -122,6 +122,10 @@ func (missingFeature) VotersOn(context.Context, string) (int64, error) {
 	return 0, errMissingFeature()
 }
 
+func (missingFeature) GroupsOn(context.Context, string) ([]string, error) {
+	return nil, errMissingFeature()
+}
+
 func (missingFeature) LastPoll(context.Context, string) (electing.StationPoll, error) {
 	return electing.StationPoll{}, errMissingFeature()
 }

@@ -104,6 +104,7 @@ type rollState struct {
 // pollState is how far the poll is prepared.
 type pollState struct {
 	arranged bool // place and proxies are published
+	placed   bool // the final list has just published them
 	pending  int  // how many further nominations and changes of the day the poll waits for
 	lacking  bool // a withdrawal has left too few candidates, and others are being nominated
 	unmet    bool // the candidates' meeting has not been recorded
@@ -121,6 +122,7 @@ type pollState struct {
 func newElectionCase(k Case, matter *election.Facts) electionCase {
 	c := electionCase{newPaperVote(k, election.Count, election.Witnessing), matter, &rollState{}, &pollState{},
 		map[string]procedure.Answer{}}
+	c.counting = c.stageOf(c.counting)
 	c.boxes = k.watchStations(func() *election.Decided { return matter.Decided })
 	c.postResult = func(j count.Judged) {
 		c.poll.unlisted, c.poll.ballot.unvetted = j.Unlisted, j.Unvetted
@@ -128,7 +130,7 @@ func newElectionCase(k Case, matter *election.Facts) electionCase {
 		if j.ClosedTooEarly {
 			c.poll.closedTooEarly = append(c.poll.closedTooEarly, j.Ballot)
 		}
-		c.postNoticesWithResult(election.Witnessing.Name, procedure.Agree, j.Text()+"。")
+		c.postNoticesWithResult(election.Witnessing.Name, procedure.Agree, matter.ResultText(j.Counted))
 	}
 	c.heading = func() election.Heading { return matter.Heading() }
 	c.endWhenVoid()
@@ -167,7 +169,7 @@ func (c electionCase) postNoticesWithResult(stage string, answer procedure.Answe
 
 // decideByPlan runs a stage that is due on its day of the election plan.
 func (c electionCase) decideByPlan(s procedure.Stage, how ...Option) procedure.Answer {
-	return c.Decide(s, append(how, DueOn(c.matter.Due(s.Name)))...)
+	return c.Decide(c.stageOf(s), append(how, DueOn(c.matter.Due(s.Name)))...)
 }
 
 // prepareElection has the outgoing chair's audit published, the election committee chosen, and the method settled.
@@ -213,7 +215,9 @@ func (c electionCase) nominate() {
 		fit = !c.takeTooFewCandidates() && answer == procedure.Agree
 	}
 	c.postNotices(election.Vetting.Name, procedure.Agree)
-	c.postNotices(election.Nominees.Name, c.decideByPlan(election.Nominees))
+	if !c.matter.IsShort() {
+		c.postNotices(election.Nominees.Name, c.decideByPlan(election.Nominees))
+	}
 	c.preselect()
 }
 
@@ -409,7 +413,7 @@ func (c electionCase) handOverOffice() {
 	}
 	handover, leaders := within("handover"), within("leaders")
 	c.Together(
-		func(k Case) { k.Decide(election.Handover, DueOn(handover)) },
+		func(k Case) { k.Decide(c.stageOf(election.Handover), DueOn(handover)) },
 		func(k Case) {
 			c.onLane(k).postNotices(election.Leaders.Name, k.Decide(election.Leaders, DueOn(leaders)))
 		})

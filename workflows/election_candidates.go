@@ -19,9 +19,10 @@ type ballotState struct {
 	unvetted    int        // how many write-in winners have not been vetted
 }
 
-// watchCandidates registers what follows when a candidate withdraws on or after a polling day: a notice, and the cancellation of
-// the ballot if no ballot paper has been handed out. The main lane corrects the result.
+// watchCandidates registers what follows when a candidate withdraws by an amendment: a notice, and on a polling day the cancellation
+// of the ballot if no ballot paper has been handed out. The main lane corrects the result.
 func (c electionCase) watchCandidates() {
+	c.OnAmendment(election.StandDown, func(k Case) { c.onLane(k).followWithdrawal() })
 	c.OnAmendment(election.LateLeave, func(k Case) { c.onLane(k).postNotices(election.LateLeave.Name, procedure.Submit) })
 	c.OnAmendment(election.EarlyLeave, func(k Case) {
 		stage, gone := election.EarlyLeave, false

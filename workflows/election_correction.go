@@ -48,7 +48,11 @@ func (c electionCase) followCorrection(made procedure.Correction) {
 
 // postMissingNotices publishes the notices that earlier answers would have published with the corrected facts, but not with was.
 func (c electionCase) postMissingNotices(was election.Facts) {
-	for _, stage := range []procedure.Stage{election.Method, election.Roll, election.Vetting, election.Nominees, election.Place} {
+	stages := []procedure.Stage{election.Method, election.Roll, election.Vetting, election.Nominees, election.Place}
+	if _, again := c.announced[election.Place.Name]; c.matter.IsShort() && !again {
+		stages = append(stages, election.Final)
+	}
+	for _, stage := range stages {
 		answer, announced := c.announced[stage.Name]
 		for _, n := range c.matter.NoticesAfter(stage.Name, answer) {
 			if announced && !slices.Contains(was.NoticesAfter(stage.Name, answer), n) {

@@ -39,6 +39,7 @@ func (c electionCase) watchDayMoves() func() bool {
 func (c electionCase) preparePoll(meet bool) (inTime bool) {
 	open, polling := c.matter.Timed && c.usesNewPath("open until the poll"), false
 	polls := func() bool { return polling }
+	c.poll.placed = meet && c.matter.IsShort()
 	work := []func(Case){func(k Case) {
 		c.onLane(k).publishArrangements()
 		if open {
@@ -51,7 +52,7 @@ func (c electionCase) preparePoll(meet bool) (inTime bool) {
 			c.poll.unmet = c.onLane(k).decideByPlan(election.Meeting, Until(polls)) == procedure.NoAnswer
 		}}, work...)
 	}
-	if _, may := c.filing.Figures[election.StandDownFigure]; may && open {
+	if may := c.offersWithdrawals(); may && open {
 		work = append(work, func(k Case) { c.onLane(k).handleWithdrawals(polls) })
 	} else if may {
 		work = append(work, func(k Case) { c.onLane(k).handleEarlyWithdrawals() })
@@ -72,14 +73,19 @@ func (c electionCase) preparePoll(meet bool) (inTime bool) {
 func (c electionCase) publishArrangements() {
 	c.poll.arranged = false
 	for again := true; again && !c.isOver(); {
-		c.postNotices(election.Place.Name, c.decideByPlan(election.Place))
+		placed := c.poll.placed
+		c.poll.placed = false
+		if !placed {
+			c.postNotices(election.Place.Name, c.decideByPlan(election.Place))
+		}
 		dayMoved, modes := c.watchDayMoves(), c.poll.modeChanges
 		outdated := func() bool { return dayMoved() || c.poll.modeChanges != modes }
 		if c.matter.Timed && c.usesNewPath("arrangements stay open") {
 			c.Together(
 				func(k Case) { c.onLane(k).keepOpen(election.Place, outdated) },
 				func(k Case) {
-					if c.onLane(k).publishProxies(outdated) {
+					isListed := c.matter.IsShort() && (placed || c.matter.Proxies == 0) && c.matter.Mode != rules.ResidentReps
+					if isListed || c.onLane(k).publishProxies(outdated) {
 						c.onLane(k).keepOpen(election.Proxies, outdated)
 					}
 				})
@@ -109,6 +115,10 @@ func (c electionCase) keepOpen(stage procedure.Stage, outdated func() bool) {
 	}
 	stage.Does = "补充或者更改已经公布的" + stage.Title + "（没有的，不用办理）"
 	about := About("已经公布。到" + last.Long() + "为止可以再提交，没有变化的不用办理")
+	if c.matter.IsShort() && stage.Name == election.Proxies.Name { // no list may be published yet
+		stage.Does = "登记并公布又收到的委托（没有的，不用办理）"
+		about = About("到" + last.Long() + "为止可以登记委托，没有的不用办理")
+	}
 	c.Together(
 		func(k Case) {
 			c.onLane(k).awaitMomentOr(stage.OptionalDuring, stage.Title+"截止", last.End(), stage.Basis, outdated)
@@ -143,8 +153,7 @@ func (c electionCase) awaitNextBallot(tied bool) (inTime bool) {
 	if c.usesNewPath("wait for another ballot") {
 		what = election.WaitNextBallot
 	}
-	_, may := c.filing.Figures[election.StandDownFigure]
-	if !may || tied || !c.today().Before(c.matter.Next) || !c.usesNewPath("withdrawals before another ballot") {
+	if !c.offersWithdrawals() || tied || !c.today().Before(c.matter.Next) || !c.usesNewPath("withdrawals before another ballot") {
 		return c.awaitPoll(what, &c.matter.Next)
 	}
 	polling := false
@@ -181,13 +190,23 @@ func (c electionCase) votesAfterShortage() bool {
 	return !set || choice == election.SameDay || !c.usesNewPath("a shortage on the polling day")
 }
 
-// handleWithdrawals keeps a task open for candidates' withdrawals until late is true. It publishes each withdrawal, and has further
-// people nominated if too few candidates remain.
+// offersWithdrawals reports whether a task stays open for candidates' withdrawals. In election.ShortVersion they are an amendment.
+func (c electionCase) offersWithdrawals() bool {
+	_, may := c.filing.Figures[election.StandDownFigure]
+	return may && !c.matter.IsShort()
+}
+
+// handleWithdrawals keeps a task open for candidates' withdrawals until late is true.
 func (c electionCase) handleWithdrawals(late func() bool) {
 	for !late() && c.Decide(election.StandDown, Until(late)) == procedure.Submit {
-		c.postNotices(election.StandDown.Name, procedure.Submit)
-		c.refillCandidates()
+		c.followWithdrawal()
 	}
+}
+
+// followWithdrawal publishes a withdrawal before the polling day, and has further people nominated if too few candidates remain.
+func (c electionCase) followWithdrawal() {
+	c.postNotices(election.StandDown.Name, procedure.Submit)
+	c.refillCandidates()
 }
 
 // handleEarlyWithdrawals runs handleWithdrawals until some days before the poll. It is the code path of older histories.

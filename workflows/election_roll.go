@@ -110,6 +110,13 @@ func (c electionCase) hearRollObjections() {
 	if outdated() {
 		return
 	}
+	if c.awaitUnchallengedRoll(outdated) {
+		if !outdated() {
+			c.roll.unheard = false
+			c.writeActivity("确定选民名单", electorateActivities.SettleElectorate, nil, c.filing.Case)
+		}
+		return
+	}
 	kept, how := c.usesNewPath("voters' roll"), []Option{Until(outdated)}
 	if kept {
 		how = append(how, Provided(c.checkRollReady))

@@ -71,6 +71,10 @@ func (f *fakeElectorate) ElectorateChanges(context.Context, string, time.Time, i
 	return electorate.Changes{}, nil
 }
 
+func (f *fakeElectorate) IsElectorateUnchallenged(context.Context, string, electorate.Place, time.Time, int64) (bool, error) {
+	return true, nil
+}
+
 func (f *fakeElectorate) SettleElectorate(context.Context, string) error {
 	f.did = append(f.did, "settle")
 	return nil
@@ -207,6 +211,7 @@ func electionScripts() []script {
 		f.People = []election.Person{{Name: "甲", Office: rules.Chair}}
 	}
 	return append(programmeScripts(), []script{
+		shortElectionScript(start, method, listed, valid(rules.NextCompleted, 5, 5, 5)),
 		candidatesLeave(script{start: start, filing: electionFiling(func(*election.Form) {}), street: "XW-02", scenes: until("2026-11-22 01:00")},
 			"election-leave", "2026-11-22", electionForm(listed)),
 		peopleAreRemoved(script{start: start, filing: electionFiling(func(*election.Form) {}), street: "XW-02", scenes: until("2026-11-21 01:00")},
@@ -290,7 +295,8 @@ func electionScripts() []script {
 func TestElectorate(t *testing.T) {
 	t.Parallel()
 	for _, s := range append(electionScripts(), byElectionScripts()...) {
-		want := map[string][]string{"election": {"settle"}, "election-few": {"settle", "reopen", "settle"}, "by-election-roll": {"settle", "reopen", "settle"}}[s.name]
+		want := map[string][]string{"election": {"settle"}, "election-short": {"settle"}, "election-few": {"settle", "reopen", "settle"},
+			"by-election-roll": {"settle", "reopen", "settle"}}[s.name]
 		if want == nil {
 			continue
 		}

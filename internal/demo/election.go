@@ -31,6 +31,7 @@ type communityElection struct {
 	members                                 int64                          // seats other than the chair's and the deputy's
 	ballot                                  int                            // the number of the current ballot
 	guest                                   string                         // another community that has one of this roll's voters
+	sharesVoter                             bool                           // one of its voters is on another roll at first
 	afterFirstBallot                        func(*communityElection) error // what the first ballot leads to
 }
 
@@ -53,7 +54,8 @@ func Election(ctx context.Context, base string, out io.Writer) error {
 	err := playElections(all, races, []timedStep{
 		{"2026-09-23 10:00", (*communityElection).startElection}, {"2026-10-13 10:00", (*communityElection).organise}, {"2026-10-28 10:00", (*communityElection).registerVoters},
 		{"2026-10-30 10:00", (*communityElection).nominate}, {"2026-11-02 10:00", (*communityElection).vetNominees},
-		{"2026-11-03 09:00", (*communityElection).correctRoll}, {"2026-11-03 10:00", (*communityElection).closeRollObjections}, {"2026-11-16 10:00", (*communityElection).arrangeBallot},
+		{"2026-11-03 09:00", (*communityElection).correctRoll}, {"2026-11-03 10:00", (*communityElection).closeRollObjections},
+		{"2026-11-16 10:00", (*communityElection).arrangeBallot},
 		{"2026-11-20 20:00", (*communityElection).holdCandidatesMeeting}, {"2026-11-22 20:00", (*communityElection).countBallot}, {"2026-11-24 10:00", func(r *communityElection) error { return r.afterFirstBallot(r) }},
 	})
 	if err != nil {
@@ -96,7 +98,7 @@ func sampleElections(p *player) []*communityElection {
 	of := func(community, name, street, chair, organiser, witness string) *communityElection {
 		own := *p
 		return &communityElection{player: &own, ballot: 1, members: 3, afterFirstBallot: (*communityElection).certify, name: name, street: street, chair: chair, organiser: organiser, witness: witness,
-			secretary: secretaries[community], form: election.Form{Community: community, Term: 7, Day: day, Chooser: election.Representatives}}
+			secretary: secretaries[community], form: election.Form{Version: election.ShortVersion, Community: community, Term: 7, Day: day, Chooser: election.Representatives}}
 	}
 	candidates := map[rules.Office][]string{
 		rules.Chair: {"示例-沈安", "示例-韩平"}, rules.ViceChair: {"示例-丁原", "示例-白桦"},
@@ -121,6 +123,7 @@ func sampleElections(p *player) []*communityElection {
 	light.mode, light.voters, light.afterFirstBallot = rules.ResidentReps, 60, (*communityElection).postpone
 	light.sheet = rules.CountSheet{Issued: 40, Returned: 40, Offices: []rules.OfficeCount{
 		votes(rules.Chair, 28, 10), votes(rules.ViceChair, 25, 12), votes(rules.Member, 35, 30, 25, 20)}}
+	tide.sharesVoter, light.sharesVoter = true, true
 	return []*communityElection{tide, lane, light}
 }
 
@@ -260,40 +263,35 @@ func (r *communityElection) nominate() error {
 }
 
 func (r *communityElection) vetNominees() error {
-	if err := r.answer(r.street, election.Vetting.Name, procedure.Agree, ""); err != nil {
-		return err
-	}
-	return r.answer(r.organiser, election.Nominees.Name, procedure.Publish, "")
+	return r.answer(r.street, election.Vetting.Name, procedure.Agree, "")
 }
 
+// closeRollObjections settles a roll that had a voter in common with another. Any other roll settles by itself.
 func (r *communityElection) closeRollObjections() error {
+	if !r.sharesVoter {
+		return nil
+	}
 	return r.answer(r.organiser, election.Objections.Name, procedure.Submit, "")
 }
 
-// arrangeBallot submits the final candidates, the polling stations and the proxies.
+// arrangeBallot publishes the final candidates with the hours, the station and the staff.
 func (r *communityElection) arrangeBallot() error {
-	if err := r.submitForm(r.organiser, election.Final.Name); err != nil {
-		return err
-	}
-	return r.arrangeStations()
-}
-
-// arrangeStations submits the hours, stations and staff, and the proxies unless representatives vote.
-func (r *communityElection) arrangeStations() error {
 	r.form.Hours, r.form.Stations = "8:00 至 18:00", []election.Station{{Name: "第一投票站", Place: r.name + "党群服务中心"}}
 	r.form.Staff = []election.Staffer{{Name: "示例-骆监", Duty: election.Scrutineer}, {Name: "示例-岑监", Duty: election.Scrutineer},
 		{Name: "示例-苗二", Duty: election.Issuer}, {Name: "示例-苗三", Duty: election.Counter}, {Name: "示例-田写", Duty: election.WriterFor}}
-	if err := r.submitForm(r.organiser, election.Place.Name); err != nil || r.mode == rules.ResidentReps {
-		return err
-	}
-	return r.submitForm(r.organiser, election.Proxies.Name)
+	return r.submitForm(r.organiser, election.Final.Name)
+}
+
+// arrangeStations publishes the same arrangements for a new election day.
+func (r *communityElection) arrangeStations() error {
+	return r.submitForm(r.organiser, election.Place.Name)
 }
 
 func (r *communityElection) holdCandidatesMeeting() error {
 	return r.answer(r.organiser, election.Meeting.Name, procedure.Submit, "11月20日晚 7 时在社区党群服务中心召开，居民提问 6 个，候选人都已回答。")
 }
 
-// countBallot has two users enter the count sheet separately, and then submits and confirms the count. The first user enters
+// countBallot has two users enter the count sheet separately, and the witness confirm the count. The first user enters
 // a wrong number, and then corrects it.
 func (r *communityElection) countBallot() error {
 	err := apiclient.WaitUntil(r.ctx, "计票单", func() (bool, error) {
@@ -326,9 +324,6 @@ func (r *communityElection) countBallot() error {
 			return fmt.Errorf("%s 录入计票单：%w", name, err)
 		}
 		r.expect(name+"录入计票单，两人不一致的数字", len(sheet.Differences), e.wrong)
-	}
-	if err := r.answer(r.organiser, election.Count.Name, procedure.Submit, ""); err != nil {
-		return err
 	}
 	if err := r.answer(r.witness, election.Witnessing.Name, procedure.Agree, ""); err != nil {
 		return err
@@ -369,7 +364,7 @@ func (r *communityElection) certify() error {
 	if err := r.answer(r.street, election.Review.Name, procedure.Agree, ""); err != nil {
 		return err
 	}
-	if err := r.answer(r.organiser, election.Handover.Name, procedure.Submit, ""); err != nil {
+	if err := r.answer(r.chair, election.Handover.Name, procedure.Submit, ""); err != nil {
 		return err
 	}
 	r.form.Supervisors = []string{"示例-尤监", "示例-许监", "示例-何监"}

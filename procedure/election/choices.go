@@ -9,7 +9,8 @@ import (
 )
 
 // listChoices returns the lists of people that the form widget "among" offers: "vetted" nominees and "standing" candidates (both
-// without the withdrawn and the elected), "elected", and "reinstatable" (people who left the list and may be put back).
+// without the withdrawn and the elected), "elected", and "reinstatable" (people who left the list and may be put back). It also
+// returns the "groups" of the roll.
 func (i Shared) listChoices(ctx context.Context, number string, raw []byte) (map[string][]electing.Choice, error) {
 	f, err := i.parse(raw)
 	if err != nil {
@@ -21,6 +22,14 @@ func (i Shared) listChoices(ctx context.Context, number string, raw []byte) (map
 	}
 	elected := h.last.winners()
 	lists := map[string][]electing.Choice{"vetted": {}, "standing": {}, "elected": {}, "reinstatable": {}}
+	groups, err := i.GroupsOn(ctx, number)
+	if err != nil {
+		return nil, err
+	}
+	lists["groups"] = []electing.Choice{}
+	for _, group := range groups {
+		lists["groups"] = append(lists["groups"], electing.Choice{Name: group})
+	}
 	for _, name := range union(h.reinstatable, slices.Concat(h.leaverNames(), h.struck, h.diedBefore)...) {
 		lists["reinstatable"] = append(lists["reinstatable"], electing.Choice{Name: name})
 	}

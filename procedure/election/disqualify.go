@@ -16,9 +16,9 @@ var Disqualify = procedure.Stage{Name: "disqualify", Title: "取消候选人资�
 	Editing:  procedure.Editing{Corrects: true, Asks: []string{"checks"}, Anew: true},
 	Optional: true, Binding: true, Options: procedure.AmendmentOptions("写明依据的文书，公布决定"),
 	Amends: &procedure.Amendment{
-		During: []string{Nominees.Name, WaitObjections, Objections.Name, Preselection.Name, Final.Name, StandDown.Name, Place.Name, Proxies.Name,
-			Meeting.Name, WaitPolling, Count.Name, PollRuling.Name, WaitStationPoll, Witnessing.Name, Arrange.Name, WaitNextBallot,
-			WriteInVetting.Name, Review.Name},
+		During: []string{Nominees.Name, WaitObjections, WaitRollAnswers, Objections.Name, Preselection.Name, Final.Name, StandDown.Name,
+			Place.Name, Proxies.Name, Meeting.Name, WaitPolling, Count.Name, PollRuling.Name, WaitStationPoll, Witnessing.Name, Arrange.Name,
+			WaitNextBallot, WriteInVetting.Name, Review.Name},
 		Unless: []string{procedure.WaitChild, Nomination.Name, WaitNominations, Vetting.Name, Renomination.Name, Revetting.Name, NewDay.Name},
 		Closed: "资格审查以后、备案以前才能取消资格。正在提名、补充提名或者另定选举日的，等那一步办完；已经备案的，请发起「认定选举无效」",
 	}}

@@ -195,7 +195,7 @@ func Procedure() procedure.Procedure {
 			StandDown, Renomination, Revetting, Place, Proxies, Meeting, MoveDay, AddStation, Count, SuspendPoll, PollRuling, VoidBox, Repoll, RevokeBox,
 			Witnessing, Arrange, MoveNext, NewDay, EarlyLeave, LateLeave, Disqualify, CorrectRoll, ChangeOrganisers, Merged,
 			WriteInVetting, Review, Bar, Handover, Leaders},
-		Graph: flowchart, Segments: flowchart.PhaseNames(), DoneNeedsAnswer: true,
+		Graph: flowchart, Segments: flowchart.PhaseNames(), Second: shortSteps, DoneNeedsAnswer: true,
 		WaitTexts: Waits(), Schema: schema, UI: ui, FieldRules: procedure.FieldRules{Computed: ComputedFields(), Fixed: []string{"version"}},
 	}
 }

@@ -164,7 +164,7 @@ func (i Shared) franchise(raw []byte, figures map[string]int64) (electing.Franch
 		return electing.Franchise{}, err
 	}
 	pack, err := procedure.Filing{Figures: figures}.Load(PackID)
-	of := electing.Franchise{Community: f.Community, Day: f.Day, Mode: f.Mode, Partial: f.Partial,
+	of := electing.Franchise{Community: f.Community, Day: f.Day, Mode: f.Mode, Partial: f.Partial, Places: PlacesOf(f.Stations),
 		Months: pack.Figures["worker_months"].Value, Residence: pack.Figures[electing.ResidenceFigure].Value}
 	for _, p := range f.Proxies {
 		of.Proxies = append(of.Proxies, electing.Proxy(p))

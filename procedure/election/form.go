@@ -132,6 +132,8 @@ type Station struct {
 	Mobile int64  `json:"mobile,omitempty"` // the number of voters announced for a mobile box; 0 for a fixed station
 	Why    string `json:"why,omitempty"`    // the reason for a mobile box
 	Added  bool   `json:"-"`                // added after the stations were announced: see Incidents.AllStations
+	// Groups are the residents' groups (居民小组) that vote here: see electing.StationOf.
+	Groups []string `json:"groups,omitempty"`
 }
 
 // Staffer is a member of the election's staff.
@@ -259,6 +261,10 @@ type Facts struct {
 	Unlisted int `json:"unlisted,omitempty"`
 	// Timed marks facts whose days follow from the acts on record. Those of earlier releases have the days of the plan.
 	Timed bool `json:"timed,omitempty"`
+
+	// Reworded marks facts whose notices name only the offices with seats, and say whether a ballot is valid. Those of earlier
+	// releases keep their words, so that their cases replay.
+	Reworded bool `json:"reworded,omitempty"`
 
 	// Repeat is set at the filing of a repeated election.
 	Repeat *Repeat `json:"repeat,omitempty"`

@@ -38,18 +38,18 @@ func SharedSteps(hasRoll procedure.CaseTest) graph.Node {
 	return graph.Sequence(
 		registration,
 		roll.Also("", partyElection),
-		graph.Wait(WaitObjections, "申诉期").By("选民").Only(hasRoll),
-		graph.Step(Objections).Then(Final.Name),
+		graph.Wait(WaitObjections, "申诉期").With(WaitRollAnswers).By("选民").Only(hasRoll),
+		graph.Step(Objections).Maybe().Then(Final.Name),
 
 		graph.Wait(procedure.WaitChild, "等党组织换届").In(Nomination.Segment).When("先换党组织的", followsPartyElection),
 		graph.Step(Nomination).Entry(),
 		graph.Step(Vetting).On(Replace, partyElection).If("人数不够", partyElection),
-		graph.Step(Nominees),
+		graph.Step(Nominees).Maybe(),
 		graph.Step(Preselection).When("被提名人过多的", nil),
 		graph.Step(Final).Entry().On(Nominate, Preselection.Name).As("补充提名"),
 		graph.Optional(Renomination, Revetting),
 
-		graph.Together(graph.Step(Place), graph.Step(Meeting).When("本地规定要开的", meetsResidents)),
+		graph.Together(graph.Step(Place).Maybe(), graph.Step(Meeting).When("本地规定要开的", meetsResidents)),
 		graph.Step(Proxies).When("居民代表选举的除外", withProxies),
 		graph.Wait(WaitPolling, "等投票日").If("来不及", NewDay.Name),
 		graph.Step(Count).With(WaitStationPoll),

@@ -310,7 +310,7 @@ func (k *incidentChecker) checkAddedStations(ctx context.Context, r Records, num
 		return fmt.Errorf("the form of %s: %w", number, err)
 	}
 	k.former = before.Added
-	if slices.Equal(k.Added, k.former) {
+	if slices.EqualFunc(k.Added, k.former, Station.equals) {
 		k.Block("amend.unchanged", "added", "请加上要增设的投票站。增设错了的，删去那一行")
 	}
 	voting := k.poll.Ballot > 0 && !k.poll.Counted
@@ -329,7 +329,7 @@ func (k *incidentChecker) checkAddedStations(ctx context.Context, r Records, num
 	taken := stationNames(slices.DeleteFunc(slices.Clone(k.Stations), func(s Station) bool { return s.Added }))
 	for i, s := range k.Added {
 		switch {
-		case slices.Contains(k.former, s) && !slices.Contains(k.Added[:i], s):
+		case slices.ContainsFunc(k.former, s.equals) && !slices.ContainsFunc(k.Added[:i], s.equals):
 		case strings.TrimSpace(s.Name) == "" || strings.TrimSpace(s.Place) == "" || len([]rune(s.Name)) > maxStationName:
 			k.Block("election.station", "added", "第 %d 个须写明名称（至多 %d 个字）和地点", i+1, maxStationName)
 		case hasName(taken, s.Name) || hasName(stationNames(slices.Concat(k.Added[:i], k.Added[i+1:])), s.Name):
@@ -348,5 +348,10 @@ func (k *incidentChecker) checkAddedStations(ctx context.Context, r Records, num
 const maxStationName = 30
 
 func stationsExcept(list, others []Station) []Station {
-	return slices.DeleteFunc(slices.Clone(list), func(s Station) bool { return slices.Contains(others, s) })
+	return slices.DeleteFunc(slices.Clone(list), func(s Station) bool { return slices.ContainsFunc(others, s.equals) })
+}
+
+// equals reports whether two added stations are the same in all that their form has.
+func (s Station) equals(o Station) bool {
+	return s.Name == o.Name && s.Place == o.Place && s.Mobile == o.Mobile
 }

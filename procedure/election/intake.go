@@ -60,7 +60,8 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 }
 
 // hasStep reports whether the election has a step. It lacks the meeting notice if representatives choose the committee, the pre-selection
-// if its nominees (one or more) are few enough, proxies if representatives vote, and the candidates' meeting if figures omit it.
+// if its nominees (one or more) are few enough, proxies if representatives vote or ShortVersion has none, and the candidates' meeting if
+// figures omit it.
 func (f Form) hasStep(step string, figures map[string]int64) bool {
 	switch step {
 	case MeetingNotice.Name:
@@ -68,7 +69,7 @@ func (f Form) hasStep(step string, figures map[string]int64) bool {
 	case Preselection.Name:
 		return len(f.People) == 0 || f.needsPreselection(figures)
 	case Proxies.Name:
-		return f.Mode != rules.ResidentReps
+		return f.Mode != rules.ResidentReps && (!f.IsShort() || len(f.Proxies) > 0)
 	case Meeting.Name:
 		return HasCandidatesMeeting(figures)
 	}
@@ -209,8 +210,8 @@ func (f Form) Facts(r procedure.Rules, cal *calendar.Calendar, community, street
 	}
 	facts := Facts{
 		Title: f.caseTitle(community), Community: f.Community, Name: community, Term: f.Term, Street: street, Chooser: f.Chooser,
-		Version: f.Version,
-		Day:     f.Day, Days: daysByStep(plan), Timed: true, Mode: f.Mode, Chairs: f.Chairs, Vices: f.Vices, Members: f.Members, Voters: f.Voters,
+		Version: f.Version, Reworded: true,
+		Day: f.Day, Days: daysByStep(plan), Timed: true, Mode: f.Mode, Chairs: f.Chairs, Vices: f.Vices, Members: f.Members, Voters: f.Voters,
 		Crowded: f.needsPreselection(pack.Values()), Next: f.Next, Replace: len(f.nominatedOrganisers()), Nominated: len(f.People), Delegates: f.Delegates,
 		Chosen: len(f.Representatives), Women: f.Women, Writers: len(f.staffWithDuty(WriterFor)), Staff: len(f.Staff) - len(f.staffWithDuty(WriterFor)),
 		Residence: pack.Figures[electing.ResidenceFigure].Value, Proxies: len(f.Proxies), Partial: f.Partial, Short: len(f.People) > 0 && slices.ContainsFunc(f.contests(), rules.Contest.Short),

@@ -31,13 +31,13 @@ func newLeaveStage(s procedure.Stage, closed string, during ...string) procedure
 var EarlyLeave = newLeaveStage(procedure.Stage{Name: "early_leave", Title: "发票前候选人变动", Does: "登记退出或者去世的候选人，更换选票",
 	Editing: procedure.Editing{Writes: []string{"people", "reinstated"}},
 	Basis:   procedure.DefaultBasis(ShortageFigure, "还没有发票的，更换选票；候选人不够的，递补或者补充提名")},
-	"只在投票日发票以前办理。投票日以前的，请办理待办「候选人退出」；已经发票的，请办理「发票后退出或者去世」", Count.Name)
+	"只在投票日发票以前办理。投票日以前的，请办理「候选人退出」；已经发票的，请办理「发票后退出或者去世」", Count.Name)
 
 // LateLeave records a withdrawal or death after ballot papers were issued: the person's votes are counted but win no seat.
 var LateLeave = newLeaveStage(procedure.Stage{Name: "late_leave", Title: "发票后退出或者去世", Does: "登记退出或者去世的候选人、当选人",
 	Editing: procedure.Editing{Asks: []string{"reinstated"}},
 	Basis:   procedure.DefaultBasis("retired_votes", "已经发票的，选票不改，得票照记，本人不计入当选")},
-	"从发票到备案以前办理。投票日以前的，请办理待办「候选人退出」；正在补充提名的，候选人在「补充提名」里勾选，当选人等审查以后再登记；备案以后的，请发起「居民委员会成员职务终止」",
+	"从发票到备案以前办理。投票日以前的，请办理「候选人退出」；正在补充提名的，候选人在「补充提名」里勾选，当选人等审查以后再登记；备案以后的，请发起「居民委员会成员职务终止」",
 	Count.Name, PollRuling.Name, WaitStationPoll, Witnessing.Name, Arrange.Name, WaitNextBallot, WriteInVetting.Name, Review.Name)
 
 // recordLeavers checks and stores who has withdrawn or died; at EarlyLeave and LateLeave it adds them to "retired" too. At LateLeave

@@ -36,6 +36,7 @@ func Waits() procedure.WaitTexts {
 		Awaits: map[string]procedure.AwaitedParty{
 			WaitRegistration: {Who: "居民", Does: "办理选民登记"},
 			WaitObjections:   {Who: "居民", Does: "核对选民名单，有异议的提出申诉"},
+			WaitRollAnswers:  {Who: "选举委员会", Does: "登记收到的申诉；没有申诉的，名单到期自动确定"},
 			WaitNominations:  {Who: "选民", Does: "提名候选人"},
 		},
 	}

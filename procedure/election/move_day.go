@@ -39,7 +39,7 @@ var MoveDay = procedure.Stage{Name: "move_day", Title: "变更选举日", Segmen
 	Options: procedure.AmendmentOptions("写明理由，公布新的选举日"),
 	Amends: &procedure.Amendment{
 		During: []string{MeetingNotice.Name, Audit.Name, Committee.Name, Method.Name, WaitRegistration, Roll.Name, WaitObjections, Objections.Name,
-			procedure.WaitChild, Nomination.Name, WaitNominations, Vetting.Name, Nominees.Name, Preselection.Name, Final.Name, StandDown.Name,
+			WaitRollAnswers, procedure.WaitChild, Nomination.Name, WaitNominations, Vetting.Name, Nominees.Name, Preselection.Name, Final.Name, StandDown.Name,
 			Place.Name, Proxies.Name, Meeting.Name, WaitPolling},
 		Unless: []string{WaitNextBallot},
 		Closed: "现在不能变更选举日。正在补充提名的，等资格审查以后再变更；再次投票要改期的，由选举委员会办理「再次投票改期」；已经到投票日的，请如实录入计票单，参加的人数不够时由街道另定选举日",
@@ -129,6 +129,9 @@ func (f Facts) Due(stage string) calendar.Date {
 	}
 	if stage == Nomination.Name {
 		return f.Days[nominations.to]
+	}
+	if place := f.Days[Place.Name]; f.IsShort() && stage == Final.Name && place.Before(f.Days[stage]) {
+		return place
 	}
 	return f.Days[stage]
 }

@@ -46,8 +46,10 @@ func (f Form) postingNote(n procedure.Posted, s State, before []procedure.Event)
 		return ""
 	}
 	last := s.Answers[len(s.Answers)-1]
-	followsAnswer := slices.ContainsFunc(Facts{Partial: f.Partial}.noticeTemplates(), func(t noticeTemplate) bool {
-		return t.What == n.What && (t.After == last.Stage || t.After == Registered && last.Stage == Roll.Name)
+	facts := Facts{Partial: f.Partial, Version: f.Version, Proxies: len(f.Proxies)}
+	stages := facts.stagesPublishedBy(last.Stage, last.Answer)
+	followsAnswer := slices.ContainsFunc(facts.noticeTemplates(), func(t noticeTemplate) bool {
+		return t.What == n.What && (slices.Contains(stages, t.After) || t.After == Registered && last.Stage == Roll.Name)
 	})
 	followsCorrection := slices.ContainsFunc(before[last.Index:], func(e procedure.Event) bool { return e.Type == procedure.CaseCorrected })
 	if last.Happened == nil || !followsAnswer || followsCorrection {
@@ -64,6 +66,10 @@ func (f Form) noticeBody(n procedure.Posted, s State) blocks.Body {
 	switch n.What {
 	case NoticeAudit:
 		return blocks.Text(s.LastOpinion(Audit))
+	case NoticeMeeting:
+		if f.IsShort() { // its answer says when and where
+			return blocks.Text(s.LastOpinion(MeetingNotice))
+		}
 	case NoticeCorrected:
 		return blocks.Join(blocks.Text(cmp.Or(f.resizeReason(s), s.LastOpinion(Objections))), s.rollCorrectionNote())
 	case NoticeRollChanged:
@@ -228,8 +234,13 @@ func (f Form) mobileBoxRows() (rows blocks.Body) {
 // Places returns the table of the polling hours and stations for a notice.
 func Places(hours string, stations []Station) blocks.Body {
 	rows := []blocks.Row{{Head: "投票时间", Text: hours}}
-	for _, s := range stations {
-		rows = append(rows, blocks.Row{Head: s.Name, Text: s.Place})
+	places := PlacesOf(stations)
+	for _, p := range places {
+		row := blocks.Row{Head: p.Name, Text: p.Address}
+		if voters := electing.DescribeVoters(places, p); voters != "" {
+			row.Text += "（" + voters + "的选民在这里投票）"
+		}
+		rows = append(rows, row)
 	}
 	return blocks.Table(electing.BlockPolling, rows...)
 }

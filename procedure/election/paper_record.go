@@ -46,7 +46,8 @@ func (i Shared) documentRecord(raw []byte, events []procedure.Event) (r electing
 		r.Representatives = f.Representatives
 	} else {
 		r.ProxyList = s.arrangement(Proxies, "公布委托投票名单以后（没有人委托的，提交空的名单）")
-		if !r.Arranged.Known() && s.HasEntered(Place.Name) { // the day has moved, and the list is published again
+		isRepublished := !r.Arranged.Known() && s.HasEntered(Place.Name) // the day has moved
+		if isRepublished || f.IsShort() && len(f.Proxies) == 0 {
 			r.ProxyList = r.Arranged
 		}
 	}
@@ -73,7 +74,11 @@ func (i Shared) documentRecord(raw []byte, events []procedure.Event) (r electing
 // arrangement returns when Place or Proxies was published for the present election day, or else the text waitsFor. The stage may be
 // open meanwhile, for changes.
 func (s State) arrangement(stage procedure.Stage, waitsFor string) electing.Fact {
-	published, moved := s.LastExit(procedure.Submit, stage.Name), s.LastExit(procedure.Submit, MoveDay.Name, NewDay.Name)
+	stages := []string{stage.Name}
+	if s.recorded.IsShort() {
+		stages = append(stages, Final.Name)
+	}
+	published, moved := s.LastExit(procedure.Submit, stages...), s.LastExit(procedure.Submit, MoveDay.Name, NewDay.Name)
 	if published.Stage == "" || published.Index < moved.Index {
 		return electing.Fact{WaitsFor: waitsFor}
 	}
@@ -105,7 +110,7 @@ func (f Form) comingBallot(s State, counts []electing.Confirmed) electing.Coming
 func PlacesOf(stations []Station) []electing.Place {
 	places := make([]electing.Place, len(stations))
 	for i, s := range Stations(stations) {
-		places[i] = electing.Place{Station: s, Address: stations[i].Place}
+		places[i] = electing.Place{Station: s, Address: stations[i].Place, Groups: stations[i].Groups, Added: stations[i].Added}
 	}
 	return places
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"gongzhi/procedure"
+	"gongzhi/rules"
 )
 
 // Notice returns the notice with the code what, and panics if there is none. result is the text of a ballot's result, without names.
@@ -88,12 +89,16 @@ func (f Facts) fillPlaceholders(text, result string) procedure.Posted {
 		residence = fmt.Sprintf("在本社区居住 %d 个月以上", f.Residence)
 	}
 	values := map[string]string{
-		"社区": f.Name, "届": formatNumber(f.Term), "选举日": f.Day.Long(), "推选机构": f.Chooser.Name(), "推选日": day(Committee.Name),
+		"社区": f.Name, "届": formatNumber(f.Term), "选举日": f.Day.Long(), "推选机构": f.Chooser.Name(),
 		"登记开始": day("registration_from"), "登记截止": day("registration_to"), "申诉截止": day("objection"),
 		"提名开始": day("nomination_from"), "提名截止": day("nomination_to"), "选举方式": f.Mode.Label(),
-		"主任": formatNumber(f.Chairs), "副主任": formatNumber(f.Vices), "委员": formatNumber(f.Members), "选民": formatNumber(f.Voters),
+		"名额": f.formatSeats(), "选民": formatNumber(f.Voters),
 		"再次投票日": f.Next.Long(), "投票结果": result, "预选日": day(Preselection.Name), "居民代表": formatNumber(f.Delegates),
 		"代表人数": formatHeadcountWithWomen(f.Chosen, f.Women), "流动票箱": formatNumber(int64(f.Mobile)), "居住条件": residence,
+	}
+	values["会期"], values["会场"] = "定于"+day(Committee.Name)+"前后", "具体时间、地点见现场通知。"
+	if f.IsShort() {
+		values["会期"], values["会场"] = "决定", "时间和地点如下："
 	}
 	overmarked, twice := "这个职务的部分无效，其他职务照计", ""
 	if f.OvermarkVoidsAll {
@@ -104,6 +109,38 @@ func (f Facts) fillPlaceholders(text, result string) procedure.Posted {
 	}
 	text = strings.NewReplacer("{更正后}", corrected, "{多选}", overmarked, "{一人两职}", twice).Replace(text) // clauses, which may be absent
 	return procedure.Posted{Text: text}.Fill(func(name string) string { return values[name] })
+}
+
+// formatSeats lists the seats by office: 主任 1 人、委员 4 人.
+func (f Facts) formatSeats() string {
+	offices := Form{Chairs: f.Chairs, Vices: f.Vices, Members: f.Members}.offices()
+	if !f.Reworded || len(offices) == 0 {
+		return fmt.Sprintf("主任 %d 人、副主任 %d 人、委员 %d 人", f.Chairs, f.Vices, f.Members)
+	}
+	var seats []string
+	for _, c := range offices {
+		seats = append(seats, fmt.Sprintf("%s %d 人", c.Office.Label(), c.Seats))
+	}
+	return strings.Join(seats, "、")
+}
+
+// ResultText returns the opening of the notice of a ballot's result: what was voted on, the turnout, and whether the ballot is valid.
+func (f Facts) ResultText(c procedure.Counted) string {
+	if !f.Reworded {
+		return c.Text() + "。"
+	}
+	subject := fmt.Sprintf("%s第 %d 届居民委员会选举", f.Name, f.Term)
+	if f.Partial {
+		subject = f.Name + "居民委员会补选"
+	}
+	if c.Ballot > 1 {
+		subject += fmt.Sprintf("第 %d 次投票", c.Ballot)
+	}
+	text := fmt.Sprintf("%s的结果公布如下。名单上有 %d 人，发出选票 %d 张，收回 %d 张", subject, c.Voters, c.Issued, c.Returned)
+	if c.State != rules.ElectionValid { // the body says why, and what follows
+		return text + "。"
+	}
+	return text + fmt.Sprintf("，选举有效。应选 %d 人，当选 %d 人。", c.Seats, c.Filled)
 }
 
 func formatNumber(n int64) string { return strconv.FormatInt(n, 10) }

@@ -181,6 +181,9 @@ func (f Form) PlanFrom(cal *calendar.Calendar, events []procedure.Event, other, 
 			plan.Steps[i].Stage = Roll.Name
 		}
 	}
+	if f.IsShort() {
+		h.markShortSteps(plan, today)
+	}
 	return plan, err
 }
 

@@ -70,6 +70,10 @@ func reportFigures(raw []byte, done map[string]calendar.Date, voters int64) ([]e
 		}
 		return ""
 	}
+	place, proxies := Place, Proxies
+	if f.IsShort() {
+		place, proxies = Final, Final
+	}
 	var women, party, mobile int64
 	for _, p := range f.People {
 		if p.Sex == female {
@@ -94,8 +98,8 @@ func reportFigures(raw []byte, done map[string]calendar.Date, voters int64) ([]e
 		{Title: "新推选居民代表（人）", Value: after(Roll, int64(len(f.Representatives)))}, {Title: "其中妇女", Value: after(Roll, f.Women)},
 		{Title: "正式候选人（人）", Value: after(Final, int64(len(f.People)))}, {Title: "其中妇女", Value: after(Final, women)}, {Title: "其中党员（已登记的）", Value: after(Final, party)},
 		{Title: "候选人见面会", Value: on(Meeting)},
-		{Title: "投票站（个）", Value: after(Place, int64(len(f.Stations))-mobile)}, {Title: "流动票箱（个）", Value: after(Place, mobile)},
-		{Title: "委托投票（人）", Value: after(Proxies, int64(len(f.Proxies)))},
+		{Title: "投票站（个）", Value: after(place, int64(len(f.Stations))-mobile)}, {Title: "流动票箱（个）", Value: after(place, mobile)},
+		{Title: "委托投票（人）", Value: after(proxies, int64(len(f.Proxies)))},
 		{Title: "工作移交", Value: on(Handover)}, {Title: "居务监督委员会（人）", Value: after(Leaders, int64(len(f.Supervisors)))},
 	}, nil
 }

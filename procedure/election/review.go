@@ -27,6 +27,9 @@ func (f Form) CheckStage(ctx context.Context, r Records, who procedure.Filer, no
 	}
 	k.form.Deceased = union(f.Deceased, h.diedBefore...)
 	err = rulesByStage[who.Stage].run(ctx, r, &k, h)
+	if err == nil && f.IsShort() {
+		err = k.checkShortStage(ctx, r, h)
+	}
 	return procedure.Check{Findings: k.Findings, Proposed: k.proposed, Derived: k.derived}, err
 }
 

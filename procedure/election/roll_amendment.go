@@ -14,9 +14,9 @@ import (
 )
 
 // fromRollToPoll are the stages and waits of which one is open between the publication of the roll and the poll.
-var fromRollToPoll = []string{WaitObjections, Objections.Name, procedure.WaitChild, Nomination.Name, WaitNominations, Vetting.Name,
-	Nominees.Name, Preselection.Name, Final.Name, StandDown.Name, Renomination.Name, Revetting.Name, Place.Name, Proxies.Name, Meeting.Name,
-	WaitPolling}
+var fromRollToPoll = []string{WaitObjections, WaitRollAnswers, Objections.Name, procedure.WaitChild, Nomination.Name, WaitNominations,
+	Vetting.Name, Nominees.Name, Preselection.Name, Final.Name, StandDown.Name, Renomination.Name, Revetting.Name, Place.Name, Proxies.Name,
+	Meeting.Name, WaitPolling}
 
 // CorrectRoll is the amendment that publishes a change of the voters' roll. For a roll on paper it names who is struck off or added,
 // and the number of voters follows from that. An imported roll is changed on its own page.

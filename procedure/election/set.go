@@ -76,6 +76,7 @@ var noticeConditions = map[string]condition{
 const (
 	NoticeDay         = "day"
 	NoticeAudit       = "audit"
+	NoticeMeeting     = "meeting"
 	NoticeCommittee   = "committee"
 	NoticeRoll        = "roll"
 	NoticeDelegates   = "delegates_list"
@@ -173,9 +174,10 @@ func (f Facts) NoticesAfter(stage string, answer procedure.Answer) (all []Hung) 
 			all = append(all, Hung{what, true})
 		}
 	}
+	stages := f.stagesPublishedBy(stage, answer)
 	for _, p := range f.noticeTemplates() {
 		holds := noticeConditions[p.If].holds
-		if p.After == stage && (p.Answer == "" || p.Answer == answer) && (holds == nil || holds(f)) {
+		if slices.Contains(stages, p.After) && (p.Answer == "" || p.Answer == answer) && (holds == nil || holds(f)) {
 			all = append(all, Hung{p.What, p.Added})
 		}
 	}
@@ -196,7 +198,7 @@ func (f Facts) announce(stage string, answer procedure.Answer, on procedure.Noti
 	}
 	posted := make([]procedure.Posted, len(hung))
 	for i, h := range hung {
-		posted[i] = f.Notice(h.What, on.Tally)
+		posted[i] = f.Notice(h.What, f.ResultText(on.Counted))
 	}
 	return posted
 }
@@ -212,6 +214,9 @@ func listNoticeSeries(facts []byte) ([]electing.Issue, error) {
 		stage := p.After
 		if stage == Registered {
 			stage = Roll.Name
+		}
+		if f.IsShort() {
+			stage = shortStageOf(stage)
 		}
 		all = append(all, electing.Issue{What: p.What, No: f.noticeNumber(p), Title: p.Title, By: f.issuer(p.By), Stage: stage, Step: p.Day, If: noticeConditions[p.If].label})
 	}

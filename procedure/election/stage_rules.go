@@ -80,7 +80,7 @@ var rulesByStage = map[string]stageRules{
 	ChangeOrganisers.Name: {derive: []historyStep{(*checker).changeOrganisers}},
 	CorrectRoll.Name:      {consult: (*checker).correctRoll},
 
-	Place.Name:   {list: "staff", alone: (*checker).checkPollingPlaces},
+	Place.Name:   {list: "staff", alone: (*checker).checkPollingPlaces, consult: (*checker).checkStationGroups},
 	Proxies.Name: {list: "proxies", alone: (*checker).checkProxies},
 	Arrange.Name: {
 		derive: []historyStep{(*checker).applyDeclines},
@@ -107,6 +107,17 @@ func (s stageRules) run(ctx context.Context, r Records, k *checker, h *history) 
 	if s.deriveOnly || k.unsettled {
 		return nil
 	}
+	if err := s.checkForm(ctx, r, k, h); err != nil {
+		return err
+	}
+	if s.movesDay {
+		return k.checkMovedDay(h)
+	}
+	return k.checkRemainingSteps(h)
+}
+
+// checkForm checks k.form against the roll, the history and other records.
+func (s stageRules) checkForm(ctx context.Context, r Records, k *checker, h *history) error {
 	if err := k.checkAgainstRoll(ctx, r, h, s.list); err != nil {
 		return err
 	}
@@ -116,13 +127,8 @@ func (s stageRules) run(ctx context.Context, r Records, k *checker, h *history) 
 	for _, check := range s.checks {
 		check(k, h)
 	}
-	if s.consult != nil {
-		if err := s.consult(k, ctx, r, h); err != nil {
-			return err
-		}
+	if s.consult == nil {
+		return nil
 	}
-	if s.movesDay {
-		return k.checkMovedDay(h)
-	}
-	return k.checkRemainingSteps(h)
+	return s.consult(k, ctx, r, h)
 }

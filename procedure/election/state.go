@@ -98,6 +98,8 @@ func (s *State) applyEvent(m procedure.Moment, payload any) error {
 		s.applyEntry(p.Stage)
 	case procedure.Left:
 		s.applyExit(p, m)
+	case procedure.Posted:
+		s.applyNotice(p.What)
 	case procedure.Counted:
 		s.last = lastTally(s.State)
 		s.decided = slices.ContainsFunc(s.Standing(), func(c electing.Count) bool { return c.State == rules.ElectionValid })

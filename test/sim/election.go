@@ -20,6 +20,7 @@ func electionModel() Model {
 
 func fileElection(w *World, community string) {
 	form := Object{"community": community, "term": w.Between(2, 12), "day": w.Today().AddDays(w.Between(55, 75)), "chooser": Pick(w, []string{"assembly", "representatives"})}
+	w.chooseElectionVersion(form)
 	street := w.Actor(w.StreetOf(community), procedure.StreetOffice)
 	_, r := w.File(street, "election", form)
 	if r.Says("election.passed") { // a long holiday lies in the way: the refusal asks for a later day
@@ -31,6 +32,7 @@ func fileElection(w *World, community string) {
 
 // electionForm is what the model reads of the form of an election or a by-election.
 type electionForm struct {
+	Version                  int
 	Community                string
 	Day, Since               calendar.Date
 	Mode                     string
@@ -40,10 +42,15 @@ type electionForm struct {
 	Sitting                  []committeeSeat
 	Withdrawn, Barred        []string
 	Deceased, Retired, Unfit []string
-	Stations                 []struct{ Name string }
+	Stations                 []electionStation
 	Disqualified, Organisers []string
 	StruckVoters             []struct{ Name string } `json:"struck_voters"`
 	AddedVoters              []string                `json:"added_voters"`
+}
+
+type electionStation struct {
+	Name   string
+	Groups []string
 }
 
 // electionRun is one election or by-election.
@@ -120,6 +127,7 @@ func (e *electionRun) step() {
 	e.poll.stepBoxes()
 	e.openLeave()
 	e.openRemoval()
+	e.openStandDown()
 	if e.W.model.Corrects && e.At("review") && e.scenario.take("reopened sheets") {
 		e.poll.reopenSheets()
 	}
@@ -154,6 +162,9 @@ func (e *electionRun) answer(t *Turn) {
 		fill(t)
 	}
 	e.dropNominee(t)
+	if e.isShort() {
+		e.completeShortAnswer(t)
+	}
 	if w.isThorough() {
 		e.fillOptional(t)
 	}
@@ -315,6 +326,11 @@ func pollingStations(w *World, mode string, voters int) []Object {
 	}
 	if n > 1 && w.Chance(35) {
 		stations[n-1] = Object{"name": "流动票箱", "place": "各楼栋", "mobile": min(w.Between(2, 8), voters)}
+	}
+	if !slices.ContainsFunc(stations, func(s Object) bool { return s["mobile"] != nil }) {
+		for i := range n - 1 { // the last station gets the other groups
+			stations[i]["groups"] = []string{fmt.Sprintf("%d组", i+1)}
+		}
 	}
 	return stations
 }

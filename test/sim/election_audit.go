@@ -214,6 +214,10 @@ func (a *electionAudit) posted(e procedure.Event) {
 		}
 	case "disqualified", "disqualified_late":
 		names, a.listed = a.gone, a.listed+text
+	case "place":
+		for _, s := range a.form.Stations {
+			names = append(names, s.Groups...)
+		}
 	case "retired":
 		names = a.gone
 	case "renominated":

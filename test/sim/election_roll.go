@@ -8,6 +8,9 @@ import (
 	"gongzhi/procedure"
 )
 
+// residentGroups is how many residents' groups a roll has. No election has more polling stations.
+const residentGroups = 3
+
 func (e *electionRun) rollPath() string { return "/elections/" + e.Number + "/roll" }
 
 // publishRoll imports the roll, or takes the last one over, and publishes its size. A few communities keep it on paper.
@@ -23,8 +26,8 @@ func (e *electionRun) publishRoll(t *Turn) {
 	default:
 		var table strings.Builder
 		table.WriteString("姓名,身份证号,居民小组,楼栋,单元,房号,类别\n")
-		for _, p := range eligible {
-			fmt.Fprintf(&table, "%s,%s,1组,%s,本地户籍\n", p.name, p.id, strings.ReplaceAll(p.home, "-", ","))
+		for i, p := range eligible {
+			fmt.Fprintf(&table, "%s,%s,%d组,%s,本地户籍\n", p.name, p.id, 1+i%residentGroups, strings.ReplaceAll(p.home, "-", ","))
 		}
 		e.street().Upload(e.rollPath(), map[string]string{"accept": "true"},
 			File{Field: "file", Name: "选民名单.csv", Content: []byte(table.String())}).Must()

@@ -36,7 +36,9 @@ func (e *electionRun) fillOptional(t *Turn) {
 			t.Form["representatives"], t.Form["women"] = electorNames(e.others(e.community.residents, chosenDelegates)), chosenDelegates/2
 		}
 	case "final":
-		t.Form["roll_note"] = "有居民迁入迁出。"
+		if !e.isShort() {
+			t.Form["roll_note"] = "有居民迁入迁出。"
+		}
 	}
 }
 

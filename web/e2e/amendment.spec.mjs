@@ -30,7 +30,7 @@ const at = serving(async (url) => {
     await play.answer(login, number, stage, answer, more);
   };
   await to("2026-09-23T09:00");
-  const form = { community: "0201", term: 7, day: "2026-11-22", chooser: "representatives" };
+  const form = { version: 2, community: "0201", term: 7, day: "2026-11-22", chooser: "representatives" };
   number = (await play.ask(street, "POST", "/cases", { kind: "election", form })).number;
   await take(street, "audit", "publish", { opinion: "审计没有发现问题。" });
   await take(chair, "committee", "submit", { form: { organisers: ["示例-池选", "示例-苗一", "示例-苗二"] } });
@@ -40,12 +40,10 @@ const at = serving(async (url) => {
   await take(organiser, "nomination", "submit", { form: { people } });
   await to("2026-11-02T09:00");
   await take(street, "vetting", "agree");
-  await take(organiser, "nominees", "publish");
   await to("2026-11-16T09:00");
   await take(organiser, "decision", "submit");
-  await take(organiser, "final", "submit");
   const stations = [{ name: "第一投票站", place: "潮声社区党群服务中心" }];
-  await take(organiser, "place", "submit", { form: { hours: "8:00 至 18:00", stations } });
+  await take(organiser, "final", "submit", { form: { people, hours: "8:00 至 18:00", stations } });
 });
 
 it("shows the form of the task that was opened", () =>
@@ -53,8 +51,8 @@ it("shows the form of the task that was opened", () =>
     await enter(page, organiser, `/cases/${number}`);
     const drawer = page.getByRole("dialog");
     for (const [task, own, other] of [
-      [/^办理：.*委托投票/, "#f_proxies", "#f_withdrawn"],
-      [/^办理：候选人退出/, "#f_withdrawn", "#f_proxies"],
+      [/^办理：.*委托投票/, "#f_proxies", "#f_hours"],
+      [/^办理：投票安排/, "#f_hours", "#f_proxies"],
     ]) {
       await page.locator(".actions").getByRole("button", { name: task }).click();
       await drawer

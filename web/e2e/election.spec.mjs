@@ -47,7 +47,7 @@ let number;
 const at = serving(async (url) => {
   const play = new Play(url);
   const to = (moment) => play.ask("ops.bai", "POST", "/clock/jump", { to: `${moment}:00+08:00` });
-  const form = { community: "0201", term: 7, day: "2026-11-22", chooser: "representatives" };
+  const form = { version: 2, community: "0201", term: 7, day: "2026-11-22", chooser: "representatives" };
   await to("2026-09-23T09:00");
   number = (await play.ask(street, "POST", "/cases", { kind: "election", form })).number;
   const take = taking(play, { number, form });
@@ -66,18 +66,9 @@ const at = serving(async (url) => {
   await take(organiser, "nomination", "submit", {}, { people });
   await to("2026-11-02T09:00");
   await take(street, "vetting", "agree");
-  await take(organiser, "nominees", "publish");
   await to("2026-11-16T09:00");
-  await take(organiser, "decision", "submit");
-  await take(organiser, "final", "submit", {}, {});
-  await take(
-    organiser,
-    "place",
-    "submit",
-    {},
-    { hours: "8:00 至 18:00", stations: [{ name: "第一投票站", place: "潮声社区党群服务中心" }] },
-  );
-  await take(organiser, "proxies", "submit", {}, { proxies: [] });
+  const stations = [{ name: "第一投票站", place: "潮声社区党群服务中心" }];
+  await take(organiser, "final", "submit", {}, { hours: "8:00 至 18:00", stations });
   await take(organiser, "candidates_meeting", "submit", { opinion: "11月20日晚在党群服务中心召开，提问都已回答。" });
   await to("2026-11-22T19:00");
   for (let left = 100; left > 0; left--) {
@@ -223,7 +214,7 @@ it("has a count sheet entered by two people, and says where they differ", async 
     await page.getByRole("button", { name: /第一投票站：更正/ }).click();
     await page.getByLabel("收回选票", { exact: true }).fill("1500");
     await page.getByRole("button", { name: "提交计票单" }).click();
-    await page.getByText("已核对一致").waitFor();
+    await page.getByText("待监票人确认").first().waitFor();
   });
 });
 
@@ -231,7 +222,6 @@ it("has the result confirmed and filed, and the certificates printed", async () 
   const certificates = (page) =>
     page.getByRole("list", { name: "文书" }).getByRole("listitem").filter({ hasText: "当选证书" });
   const act = taking(new Play(at.url), { number, form: {} });
-  await act(organiser, "count", "submit");
   await act(witness, "witness", "agree", { opinion: "已当面核对封存的选票。" });
   await at.visit("wide", async (page) => {
     await enter(page, street, board());

@@ -75,3 +75,14 @@ func (r Reads) VotersOn(ctx context.Context, number string) (int64, error) {
 	roll, err := r.Electorate(ctx, number)
 	return int64(roll.Voters), err
 }
+
+// GroupsOn returns the names of the residents' groups on a case's roll.
+func (r Reads) GroupsOn(ctx context.Context, number string) (names []string, err error) {
+	groups, err := r.ElectorateGroups(ctx, number)
+	for _, g := range groups {
+		if g.Name != "" {
+			names = append(names, g.Name)
+		}
+	}
+	return names, err
+}

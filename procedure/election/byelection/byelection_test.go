@@ -158,7 +158,7 @@ func TestItsOwnRoll(t *testing.T) {
 	}
 	of, err := Hooks(nil).Franchise(raw, against.Figures)
 	require.NoError(t, err)
-	require.Equal(t, electing.Franchise{Community: "0201", Day: form.Day, Mode: rules.AllVoters, Months: 6, Partial: true}, of)
+	require.Equal(t, electing.Franchise{Community: "0201", Day: form.Day, Mode: rules.AllVoters, Months: 6, Partial: true, Places: []electing.Place{}}, of)
 	require.Equal(t, "registration_from", first())
 
 	delete(against.Figures, "by_election_roll")

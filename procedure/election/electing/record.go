@@ -59,12 +59,6 @@ type Record struct {
 	FiledBy      string // unit code
 }
 
-// Place is a polling station with its address.
-type Place struct {
-	Station
-	Address string
-}
-
 // Person is a person who was nominated for an office. All texts are in Chinese, and empty if unknown.
 type Person struct {
 	Name      string // as on the ballot

@@ -16,6 +16,7 @@ type Franchise struct {
 	Months    int64              // months of work in the community that a community worker from elsewhere needs
 	Residence int64              // months of living here that a resident without local hukou needs; 0: no minimum
 	Proxies   []Proxy            // the published proxies
+	Places    []Place            // the polling stations
 	Partial   bool               // true for a by-election, which may copy and correct the last roll
 	// ResidenceLaw cites the rule that sets Residence.
 	ResidenceLaw string

@@ -11,6 +11,8 @@ import (
 // RollLine is a voter on the roll of an election (选民名单), as far as a form refers to one.
 type RollLine struct {
 	No, Name, Group, Home string
+	// Party is "member", "none" or empty. Only the papers about a nominee or a winner show it.
+	Party string
 }
 
 // RollNumber pads a typed roll number to five digits: 12 becomes 00012. Other text is only normalised by identity.FoldName.

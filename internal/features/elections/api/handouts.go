@@ -24,6 +24,7 @@ type TableVoter struct {
 	ID      string              `json:"id" doc:"masked"`
 	Group   string              `json:"group"`
 	Home    string              `json:"home,omitempty"`
+	Station string              `json:"station,omitempty" doc:"at which his group votes; empty: any"`
 	Agent   string              `json:"agent,omitempty" doc:"who votes for him, by the list that was published"`
 	For     []string            `json:"for,omitempty" doc:"for whom he votes, by the same list"`
 	Handout *electorate.Handout `json:"handout,omitempty"`
@@ -52,6 +53,8 @@ type handoutInput struct {
 // HandoutInput names the station at which a voter collected a ballot paper.
 type HandoutInput struct {
 	Station string `json:"station" minLength:"1" maxLength:"30"`
+	// Elsewhere lets a voter who has come to the wrong station vote there.
+	Elsewhere bool `json:"elsewhere,omitempty" doc:"the voter's group votes at another station, which has confirmed that he has no ballot paper"`
 }
 
 var errNotAtTable = procedure.Errorf(procedure.Forbidden, "handout.forbidden", "只有选举委员会、监票人和街道可以登记领票。请交给他们办理。")
@@ -126,6 +129,8 @@ func (s *Service) searchTableVoters(ctx context.Context, in *tableVotersInput) (
 	for i, v := range found {
 		list[i] = TableVoter{No: v.No, Name: v.Name, ID: v.ID, Group: v.Group, Home: v.Home, Again: discarded[v.No]}
 		list[i].Agent, list[i].For = findProxies(v, f.rules.Proxies, roll)
+		own, _ := electing.StationOf(f.rules.Places, v.Group)
+		list[i].Station = own.Name
 		if h, came := papers[v.No]; came {
 			list[i].Handout = &h
 		}
@@ -159,15 +164,34 @@ func searchTexts(text string) []string {
 
 // recordHandout records that a voter has collected a ballot paper. The user must pass authorizeHandouts, and the station checkPollOpen.
 func (s *Service) recordHandout(ctx context.Context, in *handoutInput) (*rest.Reply[electorate.Handout], error) {
-	_, by, b, err := s.authorizeHandouts(ctx, in.BallotPath)
+	f, by, b, err := s.authorizeHandouts(ctx, in.BallotPath)
 	if err != nil {
 		return nil, err
 	}
 	if err := s.checkPollOpen(ctx, in.Number, b, in.Body.Station); err != nil {
 		return nil, err
 	}
+	if err := s.checkOwnStation(ctx, in, f.rules.Places); err != nil {
+		return nil, err
+	}
 	h, err := s.Electorates.HandOut(ctx, in.Number, electorate.Handout{Ballot: b.N, No: in.No, Station: in.Body.Station, By: by.User, Name: by.Name, At: s.Clock.Now()})
 	return rest.Answer(h), err
+}
+
+// checkOwnStation refuses a handout at another station than that of the voter's group, unless the request confirms it. The other
+// station may keep its register on paper, so the stored handouts do not show whether the voter has been there.
+func (s *Service) checkOwnStation(ctx context.Context, in *handoutInput, places []electing.Place) error {
+	if _, assigned := electing.StationOf(places, ""); !assigned || in.Body.Elsewhere {
+		return nil
+	}
+	found, err := s.Electorates.RollVoters(ctx, in.Number, electorate.Filter{Text: in.No}, "", maxAtTable)
+	for _, v := range found {
+		if v.No == in.No && !electing.IsServedAt(places, v.Group, in.Body.Station) {
+			own, _ := electing.StationOf(places, v.Group)
+			return procedure.Conflictf("handout.station", "%s的选民在%s投票。请他到那里领票；要在本站发票的，先向那个站核实他没有领过票。", v.Group, own.Name)
+		}
+	}
+	return err
 }
 
 // takeBackHandout cancels a handout that was recorded by mistake, while its station's poll is open. Without a handout it

@@ -34,7 +34,7 @@ func (s *Service) searchRoll(ctx context.Context, in *rest.CaseBody[RollSearch])
 
 // FormChoices holds the lists from which the form of an election chooses.
 type FormChoices struct {
-	Lists map[string][]electing.Choice `json:"lists" doc:"vetted, standing and elected; none for a recall"`
+	Lists map[string][]electing.Choice `json:"lists" doc:"vetted, standing, elected and groups; none for a recall"`
 }
 
 // formChoices returns the people whom a user can pick in the form of a visible election: the vetted, the candidates and the elected.

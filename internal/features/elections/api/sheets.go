@@ -215,7 +215,7 @@ func (s *Service) reopenPolls(ctx context.Context, in *BallotPath) (*rest.Done, 
 }
 
 // enterCount stores the user's entry of a station's count sheet. It checks the user's role and recusal, and that the two
-// entries come from two people.
+// entries come from two people. The last sheet that is agreed on may end the task of the count.
 func (s *Service) enterCount(ctx context.Context, in *countInput) (*rest.Reply[CountSheetView], error) {
 	kase, err := s.Access.VisibleCase(ctx, in.Number)
 	if err != nil {
@@ -246,6 +246,9 @@ func (s *Service) enterCount(ctx context.Context, in *countInput) (*rest.Reply[C
 	})
 	if err != nil {
 		return nil, err
+	}
+	if sheet.Agreed() {
+		s.Cases.EndReadyTasks(ctx, in.Number)
 	}
 	return rest.Answer(sheetView(sheet, 0, by.User, true)), nil
 }

@@ -2,6 +2,7 @@ package electorate
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"gongzhi/procedure"
@@ -42,6 +43,21 @@ func (c *Activities) ElectorateChanges(ctx context.Context, number string, publi
 	}
 	newest := versions[0]
 	return Changes{Voters: int64(newest.Voters), Corrected: int64(newest.Voters) != voters || newest.Version > 1 && newest.At.After(published)}, nil
+}
+
+// IsElectorateUnchallenged reports whether a case has a stored roll that can be made final as it was published: nobody has objected to
+// it since, it is not corrected, and nobody is on another roll. published and voters are as for ElectorateChanges.
+func (c *Activities) IsElectorateUnchallenged(ctx context.Context, number string, p Place, published time.Time, voters int64) (bool, error) {
+	changes, err := c.ElectorateChanges(ctx, number, published, voters)
+	if err != nil || changes.Voters == 0 || changes.Corrected {
+		return false, err
+	}
+	objections, err := c.Store.RollObjections(ctx, number)
+	if err != nil || slices.ContainsFunc(objections, func(a Appeal) bool { return !a.At.Before(published) }) {
+		return false, err
+	}
+	blocked, err := c.ReadyElectorate(ctx, number, p)
+	return blocked.Why == "", err
 }
 
 // CopyElectorate copies the roll of a void election to the election that repeats it, and settles the copy. The voters keep

@@ -198,7 +198,14 @@ func defineOutcomeDocument[T NewCommittee | handoverList](s Source, key, title s
 			if err != nil || len(all) == 0 || !slices.ContainsFunc(all[len(all)-1].winners(), func(s rules.Seated) bool { return !rulings.Unseats(s.Name) }) {
 				return nil, err
 			}
-			return listOnceKnown(e.kase, ready, newDocument("", "", func() T { return T(e.newCommittee(all, rulings, ready.At)) })), nil
+			return listOnceKnown(e.kase, ready, document.Document[T]{Data: func(ctx context.Context) (T, error) {
+				c := e.newCommittee(all, rulings, ready.At)
+				party, err := s.loadPartyLabels(ctx, e, procedure.Map(c.Members, func(m Elected) string { return m.Name }))
+				for i, m := range c.Members {
+					c.Members[i].Party = party(m.Name, "", m.Party)
+				}
+				return T(c), err
+			}}), nil
 		})})
 }
 

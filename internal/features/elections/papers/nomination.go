@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"gongzhi/internal/domain/document"
+	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
 )
 
@@ -79,8 +80,13 @@ func (s Source) defineNominations() document.Kind {
 			Nominators: blanks(10), Entered: sampleDay()}),
 		List: listFromRecord(s, func(_ context.Context, e election) ([]document.Document[Nominations], error) {
 			return listOnceKnown(e.kase, e.Nominated, document.Document[Nominations]{Data: func(ctx context.Context) (Nominations, error) {
+				party, err := s.loadPartyLabels(ctx, e, procedure.Map(e.People, func(p electing.Person) string { return p.Name }))
+				if err != nil {
+					return Nominations{}, err
+				}
 				var all []Nominee
 				for _, p := range e.People {
+					p.Party = party(p.Name, p.No, p.Party)
 					if !p.At.IsZero() {
 						all = append(all, newNominee(p))
 					}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"gongzhi/internal/domain/document"
+	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
 )
 
@@ -43,6 +44,7 @@ type ProxyCard struct {
 	VoterNo string `doc:"委托人编号" help:"选民名单上的编号"`
 	Agent   string `doc:"受托人,required" help:"替他投票的选民"`
 	AgentNo string `doc:"受托人编号" help:"选民名单上的编号"`
+	Station string `doc:"投票站" help:"委托人所在小组的投票站；没有按小组分站的是空的"`
 }
 
 // loadProxiesWithRollNumbers returns e.Proxies with roll numbers: that of the only voter who matches a name, or else the one entered.
@@ -70,7 +72,7 @@ func (s Source) defineProxyCards() document.Kind {
 	const title = "委托投票证"
 	return document.Define(document.Spec[ProxyCards]{Key: "election.proxy_cards", Title: title, Procedures: electionKinds(), Template: mustReadTemplate("proxy_cards"),
 		NoArchive: true, MayRead: s.checkVoterAccess,
-		Sample: ProxyCards{sampleHeading(), sampleDay(), []ProxyCard{{"001", "示例-林二", "00002", "示例-陈一", "00001"}}},
+		Sample: ProxyCards{sampleHeading(), sampleDay(), []ProxyCard{{"001", "示例-林二", "00002", "示例-陈一", "00001", "第一投票站"}}},
 		List: listFromRecord(s, func(_ context.Context, e election) ([]document.Document[ProxyCards], error) {
 			over := !e.kase.State.Open() || e.Coming.Fact == (electing.Fact{})
 			if over && len(e.Proxies) > 0 && len(e.Counts) > 0 {
@@ -85,8 +87,17 @@ func (s Source) defineProxyCards() document.Kind {
 				if err != nil {
 					return cards, err
 				}
+				lines, err := s.Rolls.Namesakes(ctx, e.kase.Number, procedure.Map(proxies, func(p electing.Proxy) string { return p.Voter }))
+				if err != nil {
+					return cards, err
+				}
+				roll := electing.IndexRoll(lines)
 				for i, p := range proxies {
-					cards.Cards = append(cards.Cards, ProxyCard{fmt.Sprintf("%03d", i+1), p.Voter, p.VoterNo, p.Agent, p.AgentNo})
+					var own electing.Place
+					if meant := roll.Find(p.Voter, p.VoterNo); len(meant) == 1 {
+						own, _ = electing.StationOf(e.Places, meant[0].Group)
+					}
+					cards.Cards = append(cards.Cards, ProxyCard{fmt.Sprintf("%03d", i+1), p.Voter, p.VoterNo, p.Agent, p.AgentNo, own.Name})
 				}
 				return cards, s.Readings.Print(ctx, e.kase.Case, title, "")
 			}}), nil

@@ -27,6 +27,8 @@ type Voter struct {
 type VoterGroup struct {
 	Name   string  `doc:"组名" help:"居民小组的名称"`
 	Voters []Voter `doc:"选民,required" help:"按编号排列"`
+	// Places hides VoterCards.Places within the group, so that a template need not know whether groups have stations.
+	Places string `doc:"投票地点" help:"这个小组的投票站和地点；没有按小组分站的，是各投票站"`
 }
 
 // VoterCards are the voter cards (选民证) of an election.
@@ -45,6 +47,8 @@ const (
 	// cardsOnPage and linesOnPage fill one page of a blank form.
 	cardsOnPage = 8
 	linesOnPage = 18
+	// linesForVisitors are for voters of other stations who are let vote here.
+	linesForVisitors = 5
 	// mostRepresentatives limits the empty lines that a mistyped number of voters would print.
 	mostRepresentatives = 300
 )
@@ -63,6 +67,14 @@ func formatPlaces(places []electing.Place) string {
 		}
 	}
 	return "见投票时间和地点公告"
+}
+
+// formatPlaceOf returns where a group votes: at its own station, or else at any.
+func formatPlaceOf(places []electing.Place, group string) string {
+	if own, assigned := electing.StationOf(places, group); assigned && group != "" {
+		places = []electing.Place{own}
+	}
+	return formatPlaces(places)
 }
 
 // factOnceRollSettled returns the fact from which a document with voters' names is available; normally that is the argument then. If an
@@ -107,12 +119,12 @@ func (s Source) loadVotersAndLog(ctx context.Context, e election, paper string) 
 }
 
 // groupVoters groups voters by residents' group, in order of first appearance. On the roll, voters added later stand outside their group.
-func groupVoters(voters []Voter) (groups []VoterGroup) {
+func groupVoters(voters []Voter, places []electing.Place) (groups []VoterGroup) {
 	at := map[string]int{}
 	for _, v := range voters {
 		if _, seen := at[v.Group]; !seen {
 			at[v.Group] = len(groups)
-			groups = append(groups, VoterGroup{Name: v.Group})
+			groups = append(groups, VoterGroup{Name: v.Group, Places: formatPlaceOf(places, v.Group)})
 		}
 		groups[at[v.Group]].Voters = append(groups[at[v.Group]].Voters, v)
 	}
@@ -123,7 +135,7 @@ func (s Source) defineVoterCards() document.Kind {
 	const title = "选民证"
 	return document.Define(document.Spec[VoterCards]{Key: "election.voter_cards", Title: title, Procedures: electionKinds(), Template: mustReadTemplate("voter_cards"),
 		NoArchive: true, MayRead: s.checkVoterAccess,
-		Sample: VoterCards{sampleHeading(), title, sampleDay(), "8:00 至 17:00", "第一投票站（党群服务中心）", groupVoters(sampleVoters())},
+		Sample: VoterCards{sampleHeading(), title, sampleDay(), "8:00 至 17:00", formatPlaces(samplePlaces()), groupVoters(sampleVoters(), samplePlaces())},
 		List: listUntilUsed(s, func(ctx context.Context, e election) ([]document.Document[VoterCards], error) {
 			ready, err := s.factOnceRollSettled(ctx, e, e.Arranged)
 			if !e.kase.State.Open() || e.Coming.Fact == (electing.Fact{}) { // nobody votes any more
@@ -139,7 +151,7 @@ func (s Source) defineVoterCards() document.Kind {
 					voters = make([]Voter, cardsOnPage)
 				}
 				holder := map[rules.ElectionMode]string{rules.HouseholdReps: "（户代表）", rules.ResidentReps: "（居民代表）"}[e.Election.Mode]
-				return VoterCards{e.heading(ready.At), title + holder, day.Start(), e.Hours, formatPlaces(e.Places), groupVoters(voters)}, err
+				return VoterCards{e.heading(ready.At), title + holder, day.Start(), e.Hours, formatPlaces(e.Places), groupVoters(voters, e.Places)}, err
 			}}), err
 		})})
 }
@@ -152,10 +164,12 @@ type Register struct {
 	Day     time.Time `doc:"投票日" help:"这个投票站投票的日期"`
 	Note    string    `doc:"情况" help:"中止、继续或者重新投票的决定"`
 	OnRoll  int64     `doc:"名单人数" help:"有权投票的人数"`
+	Groups  string    `doc:"本站小组" help:"在这个投票站投票的居民小组；没有按小组分站的是空的"`
+	Here    int       `doc:"本站人数" help:"这些小组的选民人数"`
 	Mobile  int64     `doc:"流动投票人数" help:"流动票箱公布的人数；投票站是 0"`
 	Proxies int       `doc:"委托人数" help:"公布的委托名单上的人数"`
 	ByProxy bool      `doc:"可以委托" help:"由居民代表投票的不能委托"`
-	Voters  []Voter   `doc:"选民,required" help:"全部选民，按居民小组排列；流动票箱和没有导入名单的是空行"`
+	Voters  []Voter   `doc:"选民,required" help:"本站的选民，按居民小组排列；没有按小组分站的是全部选民；流动票箱和没有导入名单的是空行"`
 }
 
 func (s Source) defineHandoutRegister() document.Kind {
@@ -186,8 +200,8 @@ func (s Source) defineHandoutRegister() document.Kind {
 		})})
 }
 
-// fillRegister returns the data of a station's register (发票登记册), and logs that voters' names are printed. It lists the whole
-// roll, because no voter is assigned to a station. A mobile box gets empty lines.
+// fillRegister returns the data of a station's register (发票登记册), and logs that voters' names are printed. It lists the
+// groups that the station serves. A mobile box gets empty lines.
 func (s Source) fillRegister(ctx context.Context, e election, r round, station electing.Station, at time.Time) (Register, error) {
 	reg := Register{Heading: e.heading(at), Round: r.name(), Station: station.Name, Day: r.dayAt(station.Name), Note: r.BoxNote(station.Name),
 		OnRoll: r.Election.Voters, Mobile: station.Mobile, Proxies: len(e.Proxies), ByProxy: r.Election.Mode != rules.ResidentReps}
@@ -218,10 +232,22 @@ func (s Source) fillRegister(ctx context.Context, e election, r round, station e
 		voters[i].Agent = agents[voters[i].No]
 	}
 	reg.OnRoll = int64(len(voters))
-	for _, g := range groupVoters(voters) {
-		reg.Voters = append(reg.Voters, g.Voters...)
+	var served []string
+	groups := groupVoters(voters, e.Places)
+	for _, g := range groups {
+		if electing.IsServedAt(e.Places, g.Name, station.Name) {
+			reg.Voters, served = append(reg.Voters, g.Voters...), append(served, g.Name)
+		}
+	}
+	if len(served) < len(groups) {
+		reg.Groups, reg.Here = strings.Join(served, "、"), len(reg.Voters)
+		reg.Voters = append(reg.Voters, make([]Voter, linesForVisitors)...)
 	}
 	return reg, err
+}
+
+func samplePlaces() []electing.Place {
+	return []electing.Place{{Station: electing.Station{Name: "第一投票站"}, Address: "党群服务中心"}}
 }
 
 func sampleVoters() []Voter {

@@ -120,6 +120,18 @@ function Recount({ number }: { number: string }) {
   return why ? <Alert type="error" showIcon title="上一次没有计成票，请核对计票单" description={why} /> : null;
 }
 
+/** Leads the witness, who may just have entered the last sheet, to the confirmation of the result. */
+function Confirm({ number }: { number: string }) {
+  const task = useCase(number).data?.tasks.find((t) => t.stage === "witness" && t.my && isOpen(t));
+  return task ? (
+    <Link to={`/cases/${encodeURIComponent(number)}?${new URLSearchParams({ act: task.id })}`}>
+      <Button type="primary" tabIndex={-1}>
+        去确认计票结果
+      </Button>
+    </Link>
+  ) : null;
+}
+
 function Ballot({ board, ballot: b }: { board: ElectionBoard; ballot: ElectionBallot }) {
   return (
     <section className="panel panel-pad stack" aria-labelledby={`ballot-${b.n}`}>
@@ -131,7 +143,10 @@ function Ballot({ board, ballot: b }: { board: ElectionBoard; ballot: ElectionBa
       <StationTotals of={b} />
       {!b.result && <Recount number={board.case.number} />}
       {b.result ? (
-        <BallotResult result={b.result} />
+        <>
+          {!b.result.confirmed && <Confirm number={board.case.number} />}
+          <BallotResult result={b.result} />
+        </>
       ) : (
         <CountSheets number={board.case.number} ballot={b} may={board.may.enter} />
       )}

@@ -1,4 +1,4 @@
-import { Alert, Button, Input, type InputRef, Segmented } from "antd";
+import { Alert, Button, Input, type InputRef, Popconfirm, Segmented } from "antd";
 import { useEffect, useRef, useState } from "react";
 import { Link, useParams, useSearchParams } from "react-router";
 import { errorMessage } from "../../../api/errors";
@@ -60,9 +60,9 @@ function Table({ board, ballot }: { board: ElectionBoard; ballot: ElectionBallot
   const handOut = useHandOut(number, ballot.n);
   const [last, setLast] = useState<TableVoter>();
 
-  const give = (v: TableVoter) =>
+  const give = (v: TableVoter, elsewhere?: boolean) =>
     handOut.mutate(
-      { no: v.no, ...(station ? { station } : {}) },
+      { no: v.no, station, elsewhere },
       {
         onSuccess: () => {
           setLast(v);
@@ -135,7 +135,14 @@ function Table({ board, ballot }: { board: ElectionBoard; ballot: ElectionBallot
                 ) : (
                   <ul className="table-voters">
                     {list.map((v) => (
-                      <Row key={v.no} of={v} busy={handOut.isPending} onGive={give} onTakeBack={takeBack} />
+                      <Row
+                        key={v.no}
+                        of={v}
+                        isVisitor={!!v.station && v.station !== station && !sheet?.mobile && v.again !== station}
+                        busy={handOut.isPending}
+                        onGive={give}
+                        onTakeBack={takeBack}
+                      />
                     ))}
                   </ul>
                 )
@@ -181,12 +188,14 @@ function Summary({ station, ballot, last, onTakeBack, busy }: SummaryProps) {
 
 interface RowProps {
   of: TableVoter;
+  /** The voter's group votes at another station. */
+  isVisitor: boolean;
   busy: boolean;
-  onGive: (v: TableVoter) => void;
+  onGive: (v: TableVoter, elsewhere?: boolean) => void;
   onTakeBack: (v: TableVoter) => void;
 }
 
-function Row({ of: v, busy, onGive, onTakeBack }: RowProps) {
+function Row({ of: v, isVisitor, busy, onGive, onTakeBack }: RowProps) {
   const h = v.handout;
   return (
     <li className={h ? "table-voter table-voter-came" : "table-voter"}>
@@ -195,6 +204,7 @@ function Row({ of: v, busy, onGive, onTakeBack }: RowProps) {
         <div className="muted">
           {v.group} {v.home} {v.id && <span className="num">证件尾号 {v.id.slice(-4)}</span>}
         </div>
+        {isVisitor && !h && <span className="tag tag-yellow">应在{v.station}领票</span>}
         {v.agent && <div>已委托 {v.agent} 投票</div>}
         {v.for && <div>受 {v.for.join("、")} 委托：选票分别登记在委托人名下</div>}
         {v.again && !h && <div>原来在{v.again}领票，可以在该站重新领票</div>}
@@ -208,6 +218,17 @@ function Row({ of: v, busy, onGive, onTakeBack }: RowProps) {
         <Button disabled={busy} onClick={() => onTakeBack(v)} aria-label={`撤销 ${v.name} 的领票登记`}>
           撤销
         </Button>
+      ) : isVisitor ? (
+        <Popconfirm
+          title={`已向${v.station}核实他没有领过票？`}
+          okText="已核实，在本站发票"
+          cancelText="不发票"
+          onConfirm={() => onGive(v, true)}
+        >
+          <Button disabled={busy} aria-label={`${v.name} 在本站领票`}>
+            在本站领票
+          </Button>
+        </Popconfirm>
       ) : (
         <Button type="primary" size="large" disabled={busy} onClick={() => onGive(v)} aria-label={`${v.name} 领票`}>
           领票

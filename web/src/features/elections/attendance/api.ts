@@ -36,10 +36,10 @@ export function useTableVoters(number: string, ballot: number, text: string) {
 export function useHandOut(number: string, ballot: number) {
   const client = useQueryClient();
   return useMutation({
-    mutationFn: async ({ no, station }: { no: string; station?: string }) => {
+    mutationFn: async ({ no, station, elsewhere }: { no: string; station?: string; elsewhere?: boolean }) => {
       const params = { path: { number, ballot, no }, header: once() };
       const path = "/api/v1/elections/{number}/ballots/{ballot}/voters/{no}";
-      await (station ? api.PUT(path, { params, body: { station } }) : api.DELETE(path, { params }));
+      await (station ? api.PUT(path, { params, body: { station, elsewhere } }) : api.DELETE(path, { params }));
     },
     // A refusal tells that another table was quicker: the list is old then, too.
     onSettled: () => client.invalidateQueries({ queryKey: keys.election(number) }),

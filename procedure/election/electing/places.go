@@ -1,0 +1,49 @@
+package electing
+
+import (
+	"slices"
+	"strings"
+)
+
+// Place is a polling station with its address and its voters.
+type Place struct {
+	Station
+	Address string
+	Groups  []string // the residents' groups (居民小组) that it names
+	Added   bool     // it was added after the announcement
+}
+
+// HasOwnVoters reports whether groups can be assigned to the place. A mobile box and an added station serve anybody.
+func (p Place) HasOwnVoters() bool { return p.Mobile == 0 && !p.Added }
+
+// StationOf returns the place at which a residents' group votes: the one that names it, or else the one that names no group, or else
+// the first. assigned is false if no place names a group, so that everybody may vote at any.
+func StationOf(places []Place, group string) (at Place, assigned bool) {
+	own := slices.DeleteFunc(slices.Clone(places), func(p Place) bool { return !p.HasOwnVoters() })
+	if !slices.ContainsFunc(own, func(p Place) bool { return len(p.Groups) > 0 }) {
+		return Place{}, false
+	}
+	i := slices.IndexFunc(own, func(p Place) bool { return HasName(p.Groups, group) })
+	if i < 0 {
+		i = slices.IndexFunc(own, func(p Place) bool { return len(p.Groups) == 0 })
+	}
+	return own[max(i, 0)], true
+}
+
+// IsServedAt reports whether the voters of a group may collect their ballot papers at the named station.
+func IsServedAt(places []Place, group, station string) bool {
+	at, assigned := StationOf(places, group)
+	servesAnybody := slices.ContainsFunc(places, func(p Place) bool { return p.Name == station && !p.HasOwnVoters() })
+	return !assigned || servesAnybody || at.Name == station
+}
+
+// DescribeVoters names the groups that vote at p, one of places. It returns "" if p has no voters of its own.
+func DescribeVoters(places []Place, p Place) string {
+	if _, assigned := StationOf(places, ""); !assigned || !p.HasOwnVoters() {
+		return ""
+	}
+	if len(p.Groups) == 0 {
+		return "其余居民小组"
+	}
+	return strings.Join(p.Groups, "、")
+}

@@ -6,7 +6,6 @@ import (
 	"gongzhi/internal/features/elections/count"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/procedure/election"
 )
 
 // judgeBallot simulates the activity CountBallot. It returns the result of p.nextCount, with Unvetted set if the event log shows that
@@ -70,24 +69,25 @@ func countAnswers(events []procedure.Event) (n int) {
 }
 
 // isRollUnchallenged returns what the event log shows of the next look at an election's roll. The workflow looks before and after the
-// wait WaitRollAnswers, and opens the stage of objections if it finds any. Beyond the log it assumes that nobody objects.
+// wait for answers to objections, and opens the stage of objections if it finds any. Beyond the log it assumes that nobody objects.
 func (p *simulation) isRollUnchallenged() bool {
+	const answersWait = "roll_answers"
 	var looks []bool
 	hasWaited := false
 	for _, e := range p.Events {
 		switch {
-		case e.Type == procedure.WaitOpened && decodePayload[procedure.Waiting](p.timeline, e).What == election.WaitObjections:
+		case e.Type == procedure.WaitOpened && decodePayload[procedure.Waiting](p.timeline, e).What == "objections":
 			hasWaited = false
-		case e.Type == procedure.WaitOpened && decodePayload[procedure.Waiting](p.timeline, e).What == election.WaitRollAnswers:
+		case e.Type == procedure.WaitOpened && decodePayload[procedure.Waiting](p.timeline, e).What == answersWait:
 			looks, hasWaited = append(looks, true, true), true
-		case e.Type != procedure.StageEntered || decodePayload[procedure.Entered](p.timeline, e).Stage != election.Objections.Name:
+		case e.Type != procedure.StageEntered || decodePayload[procedure.Entered](p.timeline, e).Stage != "decision":
 		case hasWaited:
 			looks[len(looks)-1] = false
 		default:
 			looks = append(looks, false)
 		}
 	}
-	n := p.attempts[election.WaitRollAnswers]
-	p.attempts[election.WaitRollAnswers]++
+	n := p.attempts[answersWait]
+	p.attempts[answersWait]++
 	return n >= len(looks) || looks[n]
 }

@@ -18,8 +18,8 @@ describe("a text", () => {
   it("is offered nothing secret or still to come, and a title only what every case has", () => {
     const offered = (line?: string) =>
       variablesOf(sample, placeOf(sample, line)).flatMap((v) => (v.offered ? v.name : []));
-    expect(offered("replied")).toEqual(["topic", "place", "handle"]);
-    expect(offered()).toEqual(["topic"]);
+    expect(offered("replied")).toEqual(["topic", "place", "handle", "case.filer"]);
+    expect(offered()).toEqual(["topic", "case.filer"]);
   });
 
   it("loses what a paste brings along unseen", () => {

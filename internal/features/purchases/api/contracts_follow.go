@@ -20,7 +20,11 @@ import (
 
 // buyerOf returns the code of the street that buys in a case. A community may have filed it.
 func buyerOf(ctx context.Context, c record.Case) string {
-	return access.From(ctx).Units().StreetOf(c.Unit)
+	units := access.From(ctx).Units()
+	if units[c.Unit].Level == procedure.Community {
+		return units.StreetOf(c.Unit)
+	}
+	return c.Unit // a merged street keeps its contracts
 }
 
 // buyerActor returns the actor as which the session registers the contract of a case, and whether it may.

@@ -108,7 +108,7 @@ func newContractID(by, key any) string {
 // streetOfTerms returns the street that a new contract belongs to: that of its purchase, or else of its first community.
 func (s *Service) streetOfTerms(ctx context.Context, terms contracts.Terms, units map[string]record.Unit) string {
 	if kase, err := s.Access.VisibleCase(ctx, terms.Case); err == nil {
-		return record.Tree(units).StreetOf(kase.Unit)
+		return buyerOf(ctx, kase)
 	}
 	if len(terms.Communities) > 0 {
 		return units[terms.Communities[0]].Parent

@@ -49,7 +49,10 @@ func (f Facts) redraftNotice(n procedure.Posted) procedure.Posted {
 	}
 	set := f.noticeTemplates()
 	i := slices.IndexFunc(set, func(p noticeTemplate) bool { return p.What == n.What })
-	if i < 0 { // a decision, which quotes no fact
+	if i < 0 { // a decision, which quotes only the title
+		if n.Subject != "" {
+			n.Title = f.Title + "：" + n.Subject
+		}
 		return n
 	}
 	if n.What == NoticeDay && f.Repeat != nil {

@@ -103,6 +103,7 @@ func (i intake) traceCorrection(ctx context.Context, in procedure.Comparison) (s
 	}
 	end := c.traceList(i.Definition.Order, c.answersBefore(in.Last.Seq+1), stretch{})
 	c.was, c.is = c.latest[0], c.latest[1]
+	c.checkEarlierChildren()
 	if c.refusal != nil {
 		return s, c.refusal
 	}

@@ -309,8 +309,6 @@ func DisplayClock(line string, values Values) string { return "display:" + line 
 
 // traceChild refuses the correction of what a linked case has taken over. Before that case is filed, its task is opened again.
 func (c *tracer) traceChild(l Line, was, is Values, s *stretch) Result {
-	//workflowcheck:ignore the values are sorted
-	taken := slices.Concat(slices.Sorted(maps.Values(l.Open.Take)), l.neededNames())
 	var child procedure.Child
 	for _, opened := range c.Children {
 		if LineOf(opened.Key) == l.Name {
@@ -319,16 +317,38 @@ func (c *tracer) traceChild(l Line, was, is Values, s *stretch) Result {
 	}
 	isFiling := c.IsUnfinished(l.Name+procedure.ChildStartSuffix) || c.IsUnfinished(l.Name+procedure.ChildFailedSuffix)
 	if isFiling || child.Case == "" {
-		if c.moved || differIn(was, is, taken...) {
+		if c.moved || differIn(was, is, l.takenNames()...) {
 			c.noteChange(s, &c.rework.Lines, l)
 		}
 		s.stopped = true
 		return Result{}
 	}
-	c.refuseIfChanged(taken, was, is, "已经带入"+child.Title(), "带入另一件办件的内容在那一件里更正", "请在 "+child.Case+" 里更正；影响本件结果的，"+fileAnew)
+	c.refuseIfTaken(l, child, was, is)
 	c.passNoReturn(s, child.Title()+"已经发起")
 	s.stopped = !slices.ContainsFunc(c.Outcomes, func(o procedure.ChildNews) bool { return o.Key == child.Key })
 	return Result{Answer: procedure.Answer(was.Get(l.Name).Is)}
+}
+
+// takenNames returns the names of the values that the linked case of a line takes over.
+func (l Line) takenNames() []string {
+	//workflowcheck:ignore the values are sorted
+	return slices.Concat(slices.Sorted(maps.Values(l.Open.Take)), l.neededNames())
+}
+
+// refuseIfTaken refuses the correction if it changes a value that the linked case of a line has taken over.
+func (c *tracer) refuseIfTaken(l Line, child procedure.Child, was, is Values) {
+	c.refuseIfChanged(l.takenNames(), was, is, "已经带入"+child.Title(), "带入另一件办件的内容在那一件里更正",
+		"请在 "+child.Case+" 里更正；影响本件结果的，"+fileAnew)
+}
+
+// checkEarlierChildren applies refuseIfTaken to all cases that were opened since the slip, also in earlier passes of a loop.
+func (c *tracer) checkEarlierChildren() {
+	for _, opened := range c.Children {
+		l := c.Definition.Line(LineOf(opened.Key))
+		if opened.Seq > c.Since && opened.Case != "" && l != nil && l.Open != nil {
+			c.refuseIfTaken(*l, opened.Child, c.was.values, c.is.values)
+		}
+	}
 }
 
 // traceNested follows the lists within a line, and returns s with the lines of all of them.

@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/catalog"
+	"gongzhi/procedure/consent"
 	"gongzhi/procedure/election/electing"
 )
 
@@ -33,7 +34,7 @@ func (w *World) readEnding(states caseStates) ending {
 	e := ending{cases: map[string]caseEnding{}, registers: w.readRegisters()}
 	for _, number := range slices.Sorted(maps.Keys(states)) {
 		page := w.readPage(number)
-		replaced := listReplacedResults(page.Notices)
+		replaced := listReplacedNotices(states[number].Kind, page.Notices)
 		notices := slices.DeleteFunc(page.Notices, func(n cases.NoticeView) bool { return slices.Contains(replaced, n.ID) })
 		c := caseEnding{caseState: states[number], notices: notices}
 		c.documents = w.readDocuments(c.caseState, slices.Concat(replaced, listRepublished(c)))
@@ -45,15 +46,17 @@ func (w *World) readEnding(states caseStates) ending {
 	return e
 }
 
-// listReplacedResults returns the ids of the result notices that precede a recount or a revised result. They are not corrected.
-func listReplacedResults(notices []cases.NoticeView) (replaced []string) {
-	var results []string
+// listReplacedNotices returns the ids of the notices that a case has replaced itself, and that are not corrected: the results before a
+// recount or a revised result, and the earlier displays of a vote's roll.
+func listReplacedNotices(kind procedure.Kind, notices []cases.NoticeView) (replaced []string) {
+	var earlier []string
 	for _, n := range notices {
-		if n.What == electing.NoticeReopened || strings.Contains(n.Text, "本公告代替此前公布的") {
-			replaced = slices.Clone(results)
+		isRoll := kind == consent.Kind && n.What == consent.NoticeRoll
+		if isRoll || n.What == electing.NoticeReopened || strings.Contains(n.Text, "本公告代替此前公布的") {
+			replaced = slices.Clone(earlier)
 		}
-		if n.What == electing.NoticeResult {
-			results = append(results, n.ID)
+		if isRoll || n.What == electing.NoticeResult {
+			earlier = append(earlier, n.ID)
 		}
 	}
 	return replaced
@@ -184,8 +187,9 @@ var (
 	tallyOfStage = regexp.MustCompile(`^[^｜]+：[^｜，]+ ?\d+(?:，[^｜，]+ ?\d+)*$`)
 	// droppedTask matches the row of a task that the case has closed without an answer.
 	droppedTask = regexp.MustCompile(`｜系统｜?$`)
-	// roundOfStage and daysAndTimes match what changes when a case goes back.
+	// roundOfStage matches the round of a stage. A correction that replaces an open task begins a new one.
 	roundOfStage = regexp.MustCompile(`（第 ?\d+ ?轮）`)
+	// daysAndTimes matches what changes when a case goes back.
 	daysAndTimes = regexp.MustCompile(`(?:\d{4} ?年 ?)?\d+ ?月 ?\d+ ?日(?:（[周星][^）]*）)?|\d{4}-\d\d-\d\d(?:T[\d:.+Z]+)?|\d+:\d\d(?::\d\d)?`)
 )
 
@@ -199,8 +203,9 @@ type comparison struct {
 
 func (c comparison) mask(text string) string {
 	text = serialNumbers.ReplaceAllString(listVersion.ReplaceAllString(text, "#"), "#")
+	text = roundOfStage.ReplaceAllString(text, "")
 	if c.daysAside {
-		text = daysAndTimes.ReplaceAllString(roundOfStage.ReplaceAllString(text, ""), "#")
+		text = daysAndTimes.ReplaceAllString(text, "#")
 	}
 	return strings.TrimRight(strings.ReplaceAll(text, " ", ""), "｜") // documents set no spaces around figures
 }

@@ -66,7 +66,7 @@ func (i intake) findProjectFinals(ctx context.Context, number string) (finals []
 			continue
 		}
 		renamed := procedure.Trigger{Fields: []string{"proposals"}, Once: func(p procedure.Progress) bool { return renamesProject(p, place) }}
-		if project.Outcome != nil {
+		if slices.ContainsFunc(history.Outcomes, func(ended procedure.ChildNews) bool { return ended.Case == project.Case }) {
 			finals = append(finals, procedure.Final{
 				Trigger: renamed, Why: "项目 " + project.Case + " 已经按这个名称办结", Basis: PlatformBasis("征集办件须与项目的档案一致"),
 				Instead: "请写书面说明，与两个办件的档案一同保存",

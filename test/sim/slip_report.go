@@ -80,7 +80,7 @@ func listWritable(p procedure.Procedure) []string {
 	}
 	slices.Sort(fields)
 	return slices.DeleteFunc(slices.Compact(fields), func(field string) bool {
-		isComparedOnly := p.Kind == "party" && field == "second" // no slip can stay in a value that is not stored
+		isComparedOnly := p.Kind == "party" && field == "second"                                      // no slip can stay in a value that is not stored
 		return isComparedOnly || !p.IsTyped(field) || strings.HasPrefix(field, procedure.TablePrefix) // a table is typed as its columns
 	})
 }

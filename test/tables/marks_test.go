@@ -35,7 +35,7 @@ func TestPeopleWhoDifferInAnUnusedColumnAreMarked(t *testing.T) {
 		odds, marked     int
 	}{
 		{"资格审查", "合格", "不合格", 2, 2}, {"审核结果", "通过", "未通过", 6, 6}, {"核查结果", "属实", "查无此人", 2, 2},
-		{"片区", "东片", "西片", 5, 0}, {"学历", "初中", "本科", 2, 0},
+		{"片区", "东片", "西片", 5, 0}, {"学历", "初中", "本科", 2, 0}, {"户籍类型", "居民", "农业", 2, 0},
 	} {
 		f := votersWith(c.head, c.usual, c.odd, c.odds).csv(t)
 		got := i.readWith(t, f, nil)
@@ -45,6 +45,15 @@ func TestPeopleWhoDifferInAnUnusedColumnAreMarked(t *testing.T) {
 			require.Len(t, i.answered(t, f, "~none").subjects, 6, c.head)
 		}
 	}
+}
+
+func TestEachFindingOfACheckIsMarked(t *testing.T) {
+	t.Parallel()
+	g := votersWith("核查情况", "属实", "", 5)
+	for i, finding := range []string{"人户分离", "查无此人", "联系不上", "长期外出", "外嫁"} {
+		g[7+i][3] = finding
+	}
+	require.Equal(t, 5, importers["voters"].readWith(t, g.csv(t), nil).DoubtRows)
 }
 
 func TestThoseWithoutARightCanBeLeftOut(t *testing.T) {

@@ -244,6 +244,14 @@ func TestAColumnForEachTitleGivesARowForEachName(t *testing.T) {
 		importText(t, newDistrict("青岚区"), "单位,负责人,联系电话,联络员,联系电话|区文旅局,陈一,13900000001,林二,13900000002"))
 }
 
+func TestAHeadingOfSeveralKindsOfUnitsIsTheUnit(t *testing.T) {
+	t.Parallel()
+	for _, heading := range []string{"单位（村、社区）", "单位（社区）", "部门/社区", "所在村居"} {
+		got := importText(t, newDistrict("青岚区"), "镇（街道）,"+heading+",姓名,职务|东湖街道,柳岸社区,陈一,主任")
+		require.Equal(t, []string{"chenyi 东湖街道/柳岸社区 社区主任"}, got, heading)
+	}
+}
+
 func TestUnitAndTitleInOneCell(t *testing.T) {
 	t.Parallel()
 	for text, want := range map[string]string{

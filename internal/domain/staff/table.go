@@ -41,6 +41,7 @@ func staffTableSpec() table.Spec {
 		Limits: table.Limits{File: MaxBytes, Unpacked: 32 << 20, Rows: 3000, Columns: 64}, Columns: []table.Column{
 			unitName: {Head: "单位", Also: []string{"单位名称", "所在单位", "工作单位", "所属单位", "任职单位", "机构", "机构名称"}, Kind: table.Label, Max: 80,
 				Required: true, Instead: []string{"街道", "社区", "部门", "科室", "单位及职务"}, PerSheet: true, Sparse: true,
+				Like:  regexp.MustCompile(`^(所[在属]|任职|工作)?(单位|部门|科室|社区|村居?|居委会){1,4}(名称)?$`),
 				Guess: guessUnit, Assume: table.Absent, Waiver: "看表的标题",
 				Note: "一行写一个人；只建单位的，姓名以后的各栏空着。", Example: "银杏社区"},
 			unitCode: {Head: "单位代码", Also: []string{"单位编码", "机构代码"}, Max: 80, Note: "不写就自动编。字母、数字和短横，写一次就够。", Example: "0104"},

@@ -26,8 +26,8 @@ var (
 	// flagHeading is the heading of a column whose numbers are codes for words, and remarkHeading that of a column of free remarks.
 	flagHeading   = regexp.MustCompile(`是否|有无|状态|标记|标志|备注`)
 	remarkHeading = regexp.MustCompile(`[备附]注|说明|^(其他)?(情况)?$`)
-	// traitHeading is the heading of a personal trait. Nobody is marked for being in its minority.
-	traitHeading = regexp.MustCompile(`性别|民族|宗教|政治面貌|党员|学历|文化程度|婚姻`)
+	// checkHeading is the heading of the result of a check.
+	checkHeading = regexp.MustCompile(`([审核查验]|结果|结论|意见|认定|确认)(情况|状态)?$|^[审核查].$`)
 	// otherMeasure is the heading of an amount that is a part of another, or serves another purpose: 套内面积 beside 建筑面积.
 	otherMeasure = regexp.MustCompile(`套内|[分公]摊|专有建筑|使用|土地|宗地|车|储|地下|阳台|预测|费|暖|其中|单价|[已未]付`)
 	// neutralTitle is the name of a sheet or section that only divides a table: by place, by unit, by stage or by number.

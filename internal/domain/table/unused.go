@@ -114,9 +114,10 @@ func (f *finder) headingChoices() (choices []Choice) {
 	return choices
 }
 
-// isLikelyOptional reports whether the unused column at is an optional column that b lacks. Numbers behind other names are theirs.
+// isLikelyOptional reports whether the unused column at is a column that b lacks, and that is optional or has been replaced by others.
+// Numbers behind other names are theirs.
 func (f *finder) isLikelyOptional(b *block, column Column, at int) bool {
-	if column.Required || column.Fallback || b.hasColumn(f.columnByHead(column.Head)) {
+	if column.Required && column.Instead == nil || column.Fallback || b.hasColumn(f.columnByHead(column.Head)) {
 		return false
 	}
 	return b.contentsOf(at).suggests(column) && (column.Kind != Document || !b.followsNames(at))
@@ -281,19 +282,22 @@ func (c *contents) exceptions(heading string) func(value string) bool {
 	}
 }
 
-// minority returns a function that tells the values by which some people differ from the rest in a column of few values: one that
-// denies another (不合格 beside 合格), and any beside a value that most rows have.
+// minority returns a function that tells the values by which some rows differ from the rest: one that denies another (不合格 beside
+// 合格) and, in the result of a check, any but the usual one.
 func (c *contents) minority() func(value string) bool {
-	const fewValues = 4
-	if c.kind != Text || len(c.values) > fewValues || traitHeading.MatchString(c.key) {
+	if c.kind != Text {
 		return func(string) bool { return false }
 	}
+	denies, denied := map[string]bool{}, map[string]bool{}
+	affirm := strings.NewReplacer("不", "", "未", "")
+	for _, v := range c.values {
+		if affirmed := affirm.Replace(v); affirmed != v && c.count[affirmed] > 0 {
+			denies[v], denied[affirmed] = true, true
+		}
+	}
 	usual := slices.MaxFunc(c.values, func(a, b string) int { return c.count[a] - c.count[b] })
-	rest := c.rows - c.blank - c.count[usual]
-	dominates := c.count[usual] >= max(3, 2*rest) && rest <= max(3, c.rows/5)
+	isCheck := checkHeading.MatchString(c.key) && 3*c.count[usual] > c.rows-c.blank
 	return func(v string) bool {
-		affirmed := strings.NewReplacer("不", "", "未", "").Replace(v)
-		denies := affirmed != v && c.count[affirmed] > 0
-		return denies || dominates && v != usual && v != Yes && !IsPlaceholder(v) && !affirmingText.MatchString(v)
+		return denies[v] || isCheck && v != usual && !denied[v] && v != Yes && !IsPlaceholder(v) && !affirmingText.MatchString(v)
 	}
 }

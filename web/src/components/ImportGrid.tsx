@@ -19,7 +19,7 @@ interface Props {
 }
 
 const pageSize = 50;
-/** A longer table with errors opens at its marked rows. */
+/** A longer table opens at its marked rows if it has errors, or marks that would be out of sight. */
 const firstScreen = 10;
 
 const isMarked = (row: Sheet["rows"][number]) => row.state === "bad" || row.state === "doubt";
@@ -29,7 +29,9 @@ const hasErrors = (sheet: Sheet) => sheet.rows.some((row) => row.state === "bad"
 export function ImportGrid({ grid, assumed, answers, onAnswer }: Props) {
   const faulty = grid.sheets.find(hasErrors);
   const [chosen, setChosen] = useState(faulty?.id);
-  const [onlyMarked, setOnlyMarked] = useState(faulty !== undefined && faulty.total > firstScreen);
+  const [onlyMarked, setOnlyMarked] = useState(
+    faulty ? faulty.total > firstScreen : Boolean(grid.sheets[0]?.rows.slice(firstScreen).some(isMarked)),
+  );
   const [page, setPage] = useState(1);
   // The order is that of the first reading, so that a column does not jump when its meaning is changed.
   const [unused] = useState(() => unusedColumns(grid));

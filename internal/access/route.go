@@ -42,7 +42,9 @@ func (dir *Directory) ForRoute(ctx context.Context, who *Principal, p policy.Pol
 // choose the post that the audit log names; the handler enforces the rule.
 func (dir *Directory) rolesFor(rule policy.Object, kind procedure.Kind) [][]procedure.Role {
 	switch rule {
-	case policy.Buys, policy.OpensOffers:
+	case policy.OpensOffers:
+		return [][]procedure.Role{Buyers, {procedure.Auditor, procedure.Supervision}}
+	case policy.Buys:
 		return [][]procedure.Role{Buyers, {procedure.StreetCashier}, {procedure.Auditor, procedure.Supervision}}
 	case policy.Organises, policy.Enters, policy.PollPeople:
 		for _, p := range dir.Catalog() {

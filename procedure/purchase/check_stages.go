@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -232,8 +233,8 @@ func (k *checker) deriveAcceptance() map[string]any {
 	}
 	milestones := k.form.milestonesOfPart(k.Book, k.Paid+1)
 	booked := summarizeAcceptances(k.Book.Number, milestones)
-	for _, opinion := range k.Opinions[k.Paid+1] { // the book may have been written before they were given
-		booked.addSaid(opinion.Text)
+	for _, opinion := range k.Opinions[k.Paid+1] {
+		booked.Said = append(booked.Said, opinion.PublicText(k.form.Version))
 	}
 	return withText(map[string]any{"booked": booked, "pay_by": earliestPayDay(milestones)}, "served", k.Served)
 }
@@ -248,6 +249,11 @@ func (k *checker) checkAcceptanceItems() {
 	}
 	if n := CountRefused(k.form.Checked); n > 0 {
 		k.Warn("purchase.refused", "checked", "%d 项不合格：整改后再次验收，本期款项暂不支付", n)
+	}
+	for _, o := range purchasing.ListUnheard(k.Opinions[k.Paid+1], k.form.milestonesOfPart(k.Book, k.Paid+1)) {
+		if o.Objects && len(k.Accepted) > 0 {
+			k.Warn("purchase.unheard", "checked", "合同里的验收没有记下社区的意见“%s”：支付以前请核对，须改的先冲销那次验收", o.Text)
+		}
 	}
 }
 

@@ -45,9 +45,6 @@ func correctedResult(m purchasing.BookedMilestone) string {
 	if opinion := Field("服务对象的意见", m.Opinion).String(); opinion != "" {
 		text += procedure.FullStop(opinion)
 	}
-	if len(m.Said) > 0 {
-		text += "社区的意见：" + procedure.FullStop(strings.Join(m.Said, "；"))
-	}
 	return oneLine(text)
 }
 

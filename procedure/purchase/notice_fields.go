@@ -160,17 +160,7 @@ func summarizeAcceptances(number string, milestones []purchasing.BookedMilestone
 		}
 		b.Asked, b.Satisfied = b.Asked+m.Asked, b.Satisfied+m.Satisfied
 		opinions = append(opinions, m.Opinion)
-		b.addSaid(m.Said...)
 	}
 	b.Opinion = joinNonEmpty("；", opinions...)
 	return b
-}
-
-// addSaid adds those of the communities' lines that b does not have yet.
-func (b *Booked) addSaid(lines ...string) {
-	for _, line := range lines {
-		if !slices.Contains(b.Said, line) {
-			b.Said = append(b.Said, line)
-		}
-	}
 }

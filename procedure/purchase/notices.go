@@ -166,7 +166,7 @@ func Verdicts(checked []Checked) []string {
 	return procedure.Map(VerdictRows(checked), blocks.Block.String)
 }
 
-// VerdictRows returns a row for each item of an acceptance. An item accepted at a reduced price is not labelled as passed.
+// VerdictRows returns a row for each item of an acceptance. An item that is reduced in price or cancelled is not labelled as passed.
 func VerdictRows(checked []Checked) (rows blocks.Body) {
 	for _, c := range checked {
 		verdict := "合格"
@@ -174,7 +174,7 @@ func VerdictRows(checked []Checked) (rows blocks.Body) {
 			verdict = "不合格"
 		}
 		switch {
-		case c.Passed && strings.HasPrefix(c.Note, purchasing.ReducedNote):
+		case c.Passed && (strings.HasPrefix(c.Note, purchasing.ReducedNote) || c.Note == purchasing.DroppedNote):
 			verdict = c.Note
 		case c.Note != "":
 			verdict += "（" + c.Note + "）"

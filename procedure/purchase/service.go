@@ -143,7 +143,10 @@ func (f Form) settlePart(state State, stage string, book *purchasing.ContractBoo
 	}
 	if stage == Payment.Name {
 		s.Answer, s.Says = procedure.Paid, cmp.Or(s.Says, "按验收结果，本期没有应付的款项。")
+		return s
 	}
+	unheard := purchasing.ListUnheard(state.Opinions[state.Paid+1], f.milestonesOfPart(book, state.Paid+1))
+	s.Accepts, s.Closes = true, s.Closes && len(unheard) == 0
 	return s
 }
 

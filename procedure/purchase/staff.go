@@ -15,7 +15,8 @@ func (i intake) loadStaff(ctx context.Context, f Form, c *Context) error {
 		return nil
 	}
 	roles := slices.DeleteFunc(procedure.Roles(), func(r procedure.Role) bool { return r.Level() != procedure.Street })
-	for _, role := range append(roles, procedure.Assistant, procedure.UnitReader, procedure.Member) {
+	roles = append(roles, procedure.Assistant, procedure.UnitReader, procedure.Member)
+	for _, role := range append(roles, procedure.FinanceRoles()...) {
 		people, err := i.Incumbents(ctx, procedure.Holder{Unit: c.Unit, Role: role}, c.Today.String())
 		if err != nil {
 			return err
@@ -34,7 +35,7 @@ func (k *checker) checkExpertsAreOutsiders() {
 	if !k.form.isCompetitive() {
 		return
 	}
-	article := lawOtherways + "第七条"
+	article := citeOtherways(k.form.Channel, "第七条")
 	if k.form.Channel == rules.Tender {
 		article = lawTender + "第四十七条"
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"regexp"
+	"slices"
 	"strconv"
 	"time"
 
@@ -217,7 +218,8 @@ func (s *State) apply(m procedure.Moment, payload any) error {
 	if made.GoesBack {
 		return s.resumeTender(m)
 	}
-	if isCorrection && s.IsStageOpen(Change.Name) {
+	changesDocuments := func(field string) bool { return field == "change" || slices.Contains(openTerms, field) }
+	if isCorrection && s.IsStageOpen(Change.Name) && slices.ContainsFunc(made.Fields, changesDocuments) {
 		s.Amended = calendar.DateOf(m.At)
 	}
 	switch p := payload.(type) {

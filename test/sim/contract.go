@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/features/purchases/contracts"
 	"gongzhi/procedure"
 )
 
@@ -225,6 +226,9 @@ func (l *ledger) mistype(terms Object) {
 // write adds an entry, and tells whether the book has admitted it. One that is not doubtful must be admitted.
 func (l *ledger) write(kind string, entry Object, doubtful bool) bool {
 	r := l.clerk().Post("/contracts/"+l.view.ID+"/entries", Object{kind: entry})
+	if kind == "undo" && !r.OK() && r.Problem.Code == contracts.CodeSecond { // the small purchase has closed
+		r = l.w.Actor(l.unit, procedure.StreetHead).Post("/contracts/"+l.view.ID+"/entries", Object{kind: entry})
+	}
 	if !r.OK() {
 		if !doubtful {
 			l.w.Fatalf("refused.contract."+kind, l.number, "%v is valid: %s", entry, r)
@@ -275,7 +279,7 @@ func (l *ledger) accept(due calendar.Date) {
 		}
 		asked := w.Between(10, 40)
 		for _, day := range l.days() {
-			if l.write("acceptance", Object{"milestone": i + 1, "day": day.String(), "items": verdicts, "asked": asked, "satisfied": asked - 2, "opinion": "总体满意",
+			if l.write("acceptance", Object{"milestone": i + 1, "day": day.String(), "items": verdicts, "gross": true, "asked": asked, "satisfied": asked - 2, "opinion": "总体满意",
 				"why_early": whyEarly(day, s.Due)}, day != w.Today()) {
 				l.lastVerdicts, l.heard = verdicts, asked
 				l.noteAcceptance(i+1, day)

@@ -10,6 +10,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
 	purchaseapi "gongzhi/internal/features/purchases/api"
+	"gongzhi/internal/features/purchases/contracts"
 	"gongzhi/procedure"
 )
 
@@ -177,7 +178,11 @@ func TestSmallPurchase_SigningRegistersAndFollowsACorrection(t *testing.T) {
 		s.enter(s.clerk(), c, "acceptance", acceptanceOf(1, Object{"verdict": "passed"})).Must()
 		s.enter(s.clerk(), c, "payment", Object{"milestone": 1, "fen": 40_000_00, "voucher": "P-1"}).Must()
 		require.Equal(t, procedure.Completed, c.Case.State)
-		s.enter(s.clerk(), c, "undo", Object{"seq": 3, "why": "凭证号写错"}).Must()
+		undo := Object{"seq": 3, "why": "凭证号写错"}
+		s.refused(s.enter(s.clerk(), c, "undo", undo), contracts.CodeSecond)
+		require.False(t, s.contractOf(c).Lines[0].Reverse)
+		s.refused(s.enter(s.clerk(), c, "termination", Object{"ground": "agreement", "why": "不再需要", "earned": 0}), contracts.CodeClosed)
+		s.enter(s.w.Actor(s.street, procedure.StreetHead), c, "undo", undo).Must()
 		s.enter(s.clerk(), c, "payment", Object{"milestone": 1, "fen": 40_000_00, "voucher": "P-7"}).Must()
 	})
 }

@@ -103,7 +103,7 @@ func (l *ledger) reaccept() {
 	a := movement{milestone: l.reopened, day: l.w.Today()}
 	l.reopened, l.heard = 0, l.heard+1
 	l.write("acceptance", Object{"milestone": a.milestone, "day": a.day.String(), "items": l.lastVerdicts, "asked": l.heard, "satisfied": l.heard - 2,
-		"opinion": "总体满意", "why_early": whyEarly(a.day, l.view.Stages[a.milestone-1].Due), "group": []string{"示例-甲", "示例-乙"}}, false)
+		"gross": true, "opinion": "总体满意", "why_early": whyEarly(a.day, l.view.Stages[a.milestone-1].Due), "group": []string{"示例-甲", "示例-乙"}}, false)
 	l.noteAcceptance(a.milestone, a.day)
 }
 

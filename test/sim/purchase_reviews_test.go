@@ -231,6 +231,8 @@ func TestTheStreetsOwnStaffAreNoDrawnExperts(t *testing.T) {
 		}
 		const expert, representative = 0, 4
 		s.refused(s.answer(s.c, "report", "submit", with(procedure.StreetHead, expert)), "purchase.own_expert")
+		s.appointToFinance(s.street, "出纳")
+		s.refused(s.answer(s.c, "report", "submit", with(procedure.StreetCashier, expert)), "purchase.own_expert")
 		report := with(procedure.StreetHead, representative)
 		report["judges"].([]Object)[expert]["name"] = s.w.Actor(s.street, procedure.StreetCounsel).Name
 		s.answer(s.c, "report", "submit", report).Must()

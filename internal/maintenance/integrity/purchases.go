@@ -2,6 +2,8 @@ package integrity
 
 import (
 	"context"
+	"fmt"
+	"io"
 	"slices"
 
 	"gongzhi/calendar"
@@ -85,8 +87,8 @@ func (r *resultReader) readContractLimit(ctx context.Context, unit record.Unit, 
 }
 
 // checkAdvances returns, by its name, each contract that has paid more than its acceptances state because
-// a reduction did not reach the advance.
-func (r *resultReader) checkAdvances(ctx context.Context) (map[string][]resultcheck.Finding, error) {
+// a reduction did not reach the advance. Where that depends on what an acceptance has meant, it only prints a question to out.
+func (r *resultReader) checkAdvances(ctx context.Context, out io.Writer) (map[string][]resultcheck.Finding, error) {
 	all, err := r.purchases.Contracts(ctx)
 	found := map[string][]resultcheck.Finding{}
 	for _, c := range all {
@@ -98,9 +100,12 @@ func (r *resultReader) checkAdvances(ctx context.Context) (map[string][]resultch
 			return found, err
 		}
 		for _, u := range book.FindUnrecoveredAdvances() {
-			if u.Overpaid {
-				name := "合同 " + c.Number
+			name := "合同 " + c.Number
+			switch {
+			case u.Overpaid:
 				found[name] = append(found[name], resultcheck.Finding{Seq: int64(u.Seq), Code: "contract.overpaid", Text: u.Text})
+			case u.Doubtful:
+				fmt.Fprintf(out, "请核对%s 第 %d 笔：%s\n", name, u.Seq, u.Text)
 			}
 		}
 	}

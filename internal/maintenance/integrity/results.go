@@ -75,7 +75,7 @@ func VerifyResults(ctx context.Context, out io.Writer, s *stores.Store, keys key
 			name(number, found[number])
 		}
 	}
-	overpaid, err := r.checkAdvances(ctx)
+	overpaid, err := r.checkAdvances(ctx, out)
 	noteFailure("合同", err)
 	for _, contract := range slices.Sorted(maps.Keys(overpaid)) {
 		for _, f := range overpaid[contract] {

@@ -56,7 +56,7 @@ type BookedMilestone struct {
 	Day              calendar.Date  // the day of the last acceptance
 	Group            []string       // the members of its acceptance group (验收小组); may be empty
 	Opinion          string         // the opinion of the service's users at that acceptance
-	Said             []string       // what the communities had said by then
+	Said             []string       // what the communities had said by then; not for publication
 	PayBy            calendar.Date  // the last day to pay what is owed
 	Owed             int64          // accepted, and not paid
 	Payments         []string       // the payments that were not reversed, in Chinese
@@ -65,10 +65,13 @@ type BookedMilestone struct {
 // ReducedNote is the prefix of the note of an item that was accepted at a reduced price.
 const ReducedNote = "减价接收"
 
+// DroppedNote is the note of an item that both parties have cancelled.
+const DroppedNote = "双方协议取消，不再履行"
+
 // AcceptedItem is an item of an acceptance.
 type AcceptedItem struct {
 	Name   string
-	Passed bool // also one accepted at a reduced price
+	Passed bool // also one accepted at a reduced price, or cancelled
 	Note   string
 	// Standard is what the contract requires of it, Fen its agreed price, and Taken its accepted value.
 	Standard   string

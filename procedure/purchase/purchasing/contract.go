@@ -2,6 +2,7 @@ package purchasing
 
 import (
 	"math/big"
+	"slices"
 	"strings"
 
 	"gongzhi/calendar"
@@ -67,12 +68,30 @@ type Settlement struct {
 	Answer procedure.Answer
 	// Closes: the entry that has completed the stage gives that answer, so nobody has to confirm it.
 	Closes bool
+	// Accepts: an acceptance completes the stage. Otherwise an entry about money does.
+	Accepts bool
 }
 
 // Opinion is what a community has said about a service.
 type Opinion struct {
 	Text    string // 槐荫社区：不满意，送餐常常晚到
 	Objects bool
+	Rating  string // Text without the note: 槐荫社区：不满意
+}
+
+// PublicText returns what a notice prints of the opinion. In version 1 the note was written for the buyer alone.
+func (o Opinion) PublicText(version int) string {
+	if EntersOnce(version) {
+		return o.Text
+	}
+	return o.Rating
+}
+
+// ListUnheard returns the opinions that were given after the acceptances of the milestones had been entered.
+func ListUnheard(opinions []Opinion, milestones []BookedMilestone) []Opinion {
+	return slices.DeleteFunc(slices.Clone(opinions), func(o Opinion) bool {
+		return slices.ContainsFunc(milestones, func(m BookedMilestone) bool { return slices.Contains(m.Said, o.Text) })
+	})
 }
 
 // IsRating reports whether an answer rates a service. That of an added signer or a helper does not.
@@ -82,11 +101,12 @@ func IsRating(a procedure.Answer) bool {
 
 // OpinionOf returns a community's answer as an Opinion.
 func OpinionOf(a procedure.TaskAnswer) Opinion {
-	text := a.Holder.UnitName + "：" + a.Label
+	rating := a.Holder.UnitName + "：" + a.Label
+	text := rating
 	if note := strings.Join(strings.Fields(a.Note), " "); note != "" {
 		text += "，" + note
 	}
-	return Opinion{Text: text, Objects: a.Answer == procedure.Dissatisfied}
+	return Opinion{Text: text, Objects: a.Answer == procedure.Dissatisfied, Rating: rating}
 }
 
 // Apportion divides a sum in proportion to some amounts. The last amount that is not 0 takes the remainder.

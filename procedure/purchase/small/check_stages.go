@@ -2,6 +2,7 @@ package small
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"unicode"
 
@@ -172,6 +173,15 @@ func (k *checker) checkPayee() {
 	}
 }
 
+// shortenAccount keeps only the last four digits of the payee's account, because everybody who sees the case reads its form.
+func (k *checker) shortenAccount() {
+	const kept = 4
+	digits := slices.DeleteFunc([]rune(k.form.Account), func(r rune) bool { return !unicode.IsDigit(r) })
+	if len(digits) > kept {
+		k.derived["account"] = string(digits[len(digits)-kept:])
+	}
+}
+
 func (k *checker) checkPaymentDayAndVoucher() {
 	f := k.form
 	switch {
@@ -189,5 +199,6 @@ func (k *checker) checkPaymentDayAndVoucher() {
 		k.Block("small.voucher_twice", "voucher", "凭证 %s 已经登记在%s 里，不能重复登记。一张凭证确有几笔的，在凭证号后写明第几笔", f.Voucher, k.VoucherIn)
 	}
 	k.checkPayee()
+	k.shortenAccount()
 	k.Fine("small.payable", "", "应付%s %s 元", f.Supplier, rules.Yuan(f.Final))
 }

@@ -261,6 +261,9 @@ func bookLines(h visibleContract, place func(code string) string) []string {
 		for _, item := range m.Items {
 			lines = append(lines, strings.TrimSpace(fmt.Sprintf("%s（%s）：%s %s 元　%s", m.Name, m.Due.Long(), item.Name, rules.Yuan(item.Fen), item.Standard)))
 		}
+		if m.SetOff > 0 {
+			lines = append(lines, fmt.Sprintf("%s的价款另含预付款 %s 元", m.Name, rules.Yuan(m.SetOff)))
+		}
 	}
 	lines = append(lines, "")
 	for _, e := range b.Entries {

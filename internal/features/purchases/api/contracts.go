@@ -320,11 +320,20 @@ func (s *Service) contractView(h visibleContract, l contracts.Limits) ContractVi
 
 // addLineActions marks the entries in v.Lines that the user may reverse or review, and refreshes Demands (see recheckReview) if pending.
 func (s *Service) addLineActions(ctx context.Context, h visibleContract, v *ContractView) error {
+	kase, err := s.loadContractCase(ctx, h.book)
+	if err != nil {
+		return err
+	}
 	for i := range v.Lines {
 		line := &v.Lines[i]
 		e, undoable := h.book.Entries[line.Seq-1], h.book.Undoable(line.Seq) && !v.Closed
 		line.Undo = undoable && (e.Payment != nil || e.Return != nil)
 		line.Reverse = undoable && (v.May.Buy || v.May.Pay && e.MovesMoney() || e.Work != nil && h.canRecordService(e.Work.Community))
+		if undoable && isClosedSmall(kase, v.ClosesTasks) {
+			if _, line.Reverse, err = s.findReverser(ctx, h, line.Seq); err != nil {
+				return err
+			}
+		}
 		if !line.Pending || v.Closed {
 			continue
 		}

@@ -32,6 +32,12 @@ func isArchived(b *contracts.Book, kase record.Case, closesTasks bool) bool {
 	return (kase.State == procedure.Completed || kase.State == procedure.Revoked) && b.Finished() && !b.Unsettled()
 }
 
+// isClosedSmall reports whether a case is a closed small purchase whose book stays open. A superior reverses its entries, and the buyer
+// replaces them.
+func isClosedSmall(kase record.Case, closesTasks bool) bool {
+	return kase.Kind == purchasing.Small && closesTasks && (kase.State == procedure.Completed || kase.State == procedure.Revoked)
+}
+
 // checkEntryAgainstCase refuses an entry that would contradict the contract's case, and any entry once the book is archived. It sets
 // e.Corrects if the case must record the entry as a correction. An entry that the book already has passes unchecked.
 func (s *Service) checkEntryAgainstCase(ctx context.Context, h visibleContract, e *contracts.Entry) error {
@@ -45,8 +51,12 @@ func (s *Service) checkEntryAgainstCase(ctx context.Context, h visibleContract, 
 		return err
 	}
 	archived := isArchived(b, kase, closesTasks)
-	if e.Void != nil && kase.State == procedure.Completed && closesTasks && !archived {
+	closed := isClosedSmall(kase, closesTasks) && !b.FollowsCase()
+	if e.Void != nil && (closed || kase.State == procedure.Completed && closesTasks && !archived) {
 		return procedure.Errorf(procedure.Conflict, contracts.CodeVoid, "办件 %s 已经办结，登记不能再作废。验收、支付写错的，冲销以后重新登记。", b.Case)
+	}
+	if closed && e.Undo == nil && (b.Finished() || e.Supplement != nil) {
+		return procedure.Conflictf(contracts.CodeClosed, "办件 %s 已经办结，不能再登记。验收、支付写错的，请街道负责人冲销以后重新登记。", b.Case)
 	}
 	if archived && kase.Kind == purchasing.Small {
 		return procedure.Errorf(procedure.Conflict, contracts.CodeClosed, "办件 %s 已经办结，台账不能再登记或者冲销。发现有错的，请写书面说明，经街道负责人签字后与档案一同保存。", b.Case)

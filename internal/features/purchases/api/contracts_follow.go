@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 )
 
 // In a case of version 2 a fact is entered once: the signing registers the contract, and an entry in the book answers the task that
@@ -47,17 +48,28 @@ func (s *Service) followCase(ctx context.Context, c record.Case) error {
 	if follows, err := s.closesTasks(ctx, c); err != nil || !follows || s.Hooks[c.Kind].SignedContract == nil {
 		return err
 	}
+	if err := s.followSigning(ctx, c); err != nil {
+		return err
+	}
+	s.closeSettledTask(ctx, c)
+	return nil
+}
+
+// followSigning runs registerSigned under the buyer's lock. It only logs a refusal, because the buyer can register by hand.
+func (s *Service) followSigning(ctx context.Context, c record.Case) error {
 	_, err := procedure.WithClaims(ctx, s.Cases.Reader, func(ctx context.Context) (struct{}, error) {
 		return struct{}{}, s.registerSigned(ctx, c)
 	})
-	if err != nil && procedure.AsError(err) == nil {
-		return err
+	if refusal := procedure.AsError(err); refusal != nil {
+		s.Logger.WarnContext(ctx, "a signed contract is not registered", "case", c.Number, "code", refusal.Code)
+		return nil
 	}
-	return s.closeSettledTask(ctx, c)
+	return err
 }
 
-// registerSigned registers the contract that a case has signed, unless it has had a book. A book that still follows its case is voided
-// once the case has other terms or none, and is registered again.
+// registerSigned registers the contract that a case has signed, unless it has a book or the buyer has voided it. A book that still
+// follows its case is voided by the system once the case has other terms or none. Its author is the author of the next book too, so
+// that confirming a correction does not change who may review an advance.
 func (s *Service) registerSigned(ctx context.Context, c record.Case) error {
 	all, err := s.Contracts.Contracts(ctx)
 	if err != nil {
@@ -69,15 +81,31 @@ func (s *Service) registerSigned(ctx context.Context, c record.Case) error {
 		return err
 	}
 	by, may := buyerActor(ctx, c)
-	if i := slices.IndexFunc(books, func(o contracts.Summary) bool { return o.IsInForceFor(c.Number) }); i >= 0 {
-		if !may { // whoever has confirmed a correction or decided anew
-			by = access.From(ctx).Actor()
-		}
-		if may, err = s.voidIfOutdated(ctx, books[i].ID, by, terms); err != nil {
+	replaces := slices.ContainsFunc(books, func(o contracts.Summary) bool { return o.IsInForceFor(c.Number) })
+	for _, o := range books {
+		b, err := s.Contracts.Contract(ctx, o.ID)
+		if err != nil {
 			return err
 		}
-	} else if terms != nil && slices.ContainsFunc(books, func(o contracts.Summary) bool { return !o.Signed.Before(terms.Signed) && isSameProvider(o, *terms) }) {
-		return nil // the buyer has voided it, to register it in more detail
+		voidKey := o.ID + ".void"
+		switch {
+		case o.IsInForceFor(c.Number):
+			if !isOutdated(b, terms) {
+				return nil
+			}
+			void := contracts.Entry{Key: voidKey, Void: &contracts.Void{Why: "办件里的合同已经更正或者撤销，以办件为准。"}}
+			if _, err := s.appendEntry(ctx, o.ID, procedure.SystemEngine, b.Terms, void); err != nil {
+				return err
+			}
+			by, may = b.Entries[0].By, true
+		case replaces || terms == nil || !isSameProvider(o, *terms):
+		case slices.ContainsFunc(b.Entries, func(e contracts.Entry) bool { return e.Key == voidKey }): // its replacement has failed
+			if !may {
+				by, may = b.Entries[0].By, true
+			}
+		case !o.Signed.Before(terms.Signed): // the buyer has voided it, to register it in more detail
+			return nil
+		}
 	}
 	if terms == nil || !may {
 		return nil
@@ -104,28 +132,44 @@ func (s *Service) signedTerms(ctx context.Context, c record.Case) (*contracts.Te
 	return &terms, nil
 }
 
-// voidIfOutdated voids a book that follows its case and lacks the given terms, and reports whether it has done so.
-func (s *Service) voidIfOutdated(ctx context.Context, id string, by procedure.Actor, terms *contracts.Terms) (bool, error) {
-	b, err := s.Contracts.Contract(ctx, id)
-	if err != nil || !b.FollowsCase() {
-		return false, err
+// isOutdated reports whether a book follows its case and lacks the given terms.
+func isOutdated(b *contracts.Book, terms *contracts.Terms) bool {
+	if !b.FollowsCase() {
+		return false
 	}
-	was, err := json.Marshal(b.Entries[0].Agreed)
-	if err != nil {
-		return false, err
-	}
-	now, err := json.Marshal(terms)
-	if err != nil || string(was) == string(now) {
-		return false, err
-	}
-	void := contracts.Entry{Key: id + ".void", Void: &contracts.Void{Why: "办件里的合同已经更正或者撤销，以办件为准。"}}
-	_, err = s.appendEntry(ctx, id, by, b.Terms, void)
-	return err == nil, err
+	was, _ := json.Marshal(b.Entries[0].Agreed) // terms always encode
+	now, _ := json.Marshal(terms)
+	return string(was) != string(now)
 }
 
-// closeSettledTask answers, in the session's name, one of its tasks in a case that the book has completed. That answer calls
-// followCase, which goes on with the next. A refusal leaves the task open.
-func (s *Service) closeSettledTask(ctx context.Context, c record.Case) error {
+// requireCurrentTerms refuses an entry in a book that has missed a correction of its case, after registering the corrected terms.
+func (s *Service) requireCurrentTerms(ctx context.Context, b *contracts.Book) error {
+	if !b.FollowsCase() {
+		return nil
+	}
+	kase, err := s.loadContractCase(ctx, b)
+	if err != nil || kase.Number == "" {
+		return err
+	}
+	terms, err := s.signedTerms(ctx, kase)
+	if err != nil || terms == nil || !isOutdated(b, terms) { // checkContractInForce deals with a cancelled contract
+		return err
+	}
+	if err := s.followSigning(ctx, kase); err != nil {
+		return err
+	}
+	return procedure.Conflictf(contracts.CodePurchase, "办件 %s 里的合同已经更正，这份登记不再有效：请从办件里重新打开合同，核对以后再登记。", b.Case)
+}
+
+// closeSettledTask answers one of the session's tasks in a case, if the session's own entry has completed it. That answer calls
+// followCase, which goes on with the next. It only logs a failure, because the holder can still answer the task.
+func (s *Service) closeSettledTask(ctx context.Context, c record.Case) {
+	if err := s.answerSettledTask(ctx, c); err != nil {
+		s.Logger.WarnContext(ctx, "a task whose work is done stays open", "case", c.Number, "error", err)
+	}
+}
+
+func (s *Service) answerSettledTask(ctx context.Context, c record.Case) error {
 	settles := s.Hooks[c.Kind].Settles
 	if settles == nil || !c.State.Open() {
 		return nil
@@ -138,17 +182,34 @@ func (s *Service) closeSettledTask(ctx context.Context, c record.Case) error {
 		if _, holds := access.From(ctx).ActorFor(t.Holder, c.Kind); !holds || t.State != record.TaskOpen || t.Added != "" {
 			continue
 		}
-		settled, err := settles(ctx, c.Number, t.Stage)
-		if err == nil && settled != nil && settled.Closes {
+		settled, err := s.findOwnSettlement(ctx, c, t.Stage)
+		if err == nil && settled != nil {
 			if err = s.answerFromBook(ctx, desk.Case, t, settled.Answer); err == nil {
 				return nil
 			}
 		}
-		if err != nil && procedure.AsError(err) == nil {
+		if err != nil && procedure.AsError(err) == nil { // a refusal leaves the task open
 			return err
 		}
 	}
 	return nil
+}
+
+// findOwnSettlement returns the settlement that closes a stage, or nil if there is none or another user's entry has brought it about.
+func (s *Service) findOwnSettlement(ctx context.Context, c record.Case, stage string) (*purchasing.Settlement, error) {
+	settled, err := s.Hooks[c.Kind].Settles(ctx, c.Number, stage)
+	if err != nil || settled == nil || !settled.Closes {
+		return nil, err
+	}
+	id, err := s.findContractID(ctx, c.Number)
+	if err != nil {
+		return nil, err
+	}
+	b, err := s.Contracts.Contract(ctx, id)
+	if err != nil || b.LastAuthor(settled.Accepts) != access.From(ctx).Actor().User {
+		return nil, err
+	}
+	return settled, nil
 }
 
 // answerFromBook gives an answer to a task, with the values that its form proposes from the book.

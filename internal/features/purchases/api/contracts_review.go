@@ -116,6 +116,18 @@ func (s *Service) reviewActor(ctx context.Context, h visibleContract, seq int) (
 	if !h.book.NeedsHead(seq) {
 		return h.reviewer, h.may.Review, nil
 	}
+	return s.findSuperior(ctx, h, seq)
+}
+
+// findReverser returns the actor as which the session may reverse an entry of a closed small purchase: a superior other than its author.
+func (s *Service) findReverser(ctx context.Context, h visibleContract, seq int) (procedure.Actor, bool, error) {
+	by, may, err := s.findSuperior(ctx, h, seq)
+	return by, may && by.User != h.book.Entries[seq-1].By.User, err
+}
+
+// findSuperior returns the session's actor as the head of the street or the government office or, if the entry has no independent
+// head, as a colleague.
+func (s *Service) findSuperior(ctx context.Context, h visibleContract, seq int) (by procedure.Actor, may bool, err error) {
 	seats := access.From(ctx).Seats("")
 	if by, may = access.FindVoteActor(seats, []procedure.Role{procedure.StreetHead}, h.book.Unit, h.units); may {
 		return by, true, nil

@@ -226,9 +226,24 @@ func (s *Service) attemptEntry(ctx context.Context, in *rest.IDBody[ContractEntr
 	e := contracts.Entry{Key: requestKey(ctx), Work: b.Work, Acceptance: b.Acceptance, Payment: b.Payment, Undo: b.Undo, Void: b.Void, Supplement: b.Supplement,
 		Change: b.Change, Fund: b.Fund, Refund: b.Refund, Settlement: b.Settlement, Return: b.Return, Termination: b.Termination, Review: b.Review,
 		Reduction: b.Reduction, WriteOff: b.WriteOff}
+	kase, err := s.loadContractCase(ctx, h.book)
+	if err != nil {
+		return nil, err
+	}
+	entersOnce, err := s.closesTasks(ctx, kase)
+	if err != nil {
+		return nil, err
+	}
 	by, may := h.buyer, h.may.Buy
 	work := h.book.Subject(e).Work
 	switch {
+	case b.Undo != nil && isClosedSmall(kase, entersOnce) && h.book.HasEntry(b.Undo.Seq):
+		if by, may, err = s.findReverser(ctx, h, b.Undo.Seq); err != nil {
+			return nil, err
+		}
+		if !may {
+			return nil, procedure.Errorf(procedure.Forbidden, contracts.CodeSecond, "办件 %s 已经办结：请街道负责人或者区政府办冲销这一笔，再由经办人重新登记。", kase.Number)
+		}
 	case work != nil:
 		by, may = h.serviceRecorder, h.may.Serve
 	case h.book.Subject(e).MovesMoney():
@@ -250,8 +265,13 @@ func (s *Service) attemptEntry(ctx context.Context, in *rest.IDBody[ContractEntr
 	if in.Body.countSetFields() != 1 {
 		return nil, procedure.Invalidf(contracts.CodeEntry, "一次只登记一项。")
 	}
-	if work != nil && !h.canRecordService(work.Community) {
+	if work != nil && by == h.serviceRecorder && !h.canRecordService(work.Community) {
 		return nil, procedure.Invalidf(contracts.CodeEntry, "只能填写、冲销本社区的服务记录。")
+	}
+	if b.Void == nil {
+		if err := s.requireCurrentTerms(ctx, h.book); err != nil {
+			return nil, err
+		}
 	}
 	if err := s.checkEntryAgainstCase(ctx, h, &e); err != nil {
 		return nil, err
@@ -265,6 +285,7 @@ func (s *Service) attemptEntry(ctx context.Context, in *rest.IDBody[ContractEntr
 		}
 	}
 	if b.Acceptance != nil {
+		b.Acceptance.Gross = b.Acceptance.Gross || entersOnce
 		if b.Acceptance.PayBy, err = s.paymentDeadline(ctx, h.book, e); err != nil {
 			return nil, err
 		}
@@ -301,13 +322,7 @@ func (s *Service) attemptEntry(ctx context.Context, in *rest.IDBody[ContractEntr
 	if err := s.requestFollowUp(ctx, in.ID, book, e.Key); err != nil {
 		return nil, err
 	}
-	kase, err := s.loadContractCase(ctx, book)
-	if err != nil {
-		return nil, err
-	}
-	if err := s.closeSettledTask(ctx, kase); err != nil {
-		return nil, err
-	}
+	s.closeSettledTask(ctx, kase)
 	return s.getContract(ctx, &in.IDPath)
 }
 

@@ -37,6 +37,14 @@ func (e Entry) StatedPrice(item ItemState) int64 {
 	return item.Fen
 }
 
+// statedPrice returns the item's price as its last acceptance states it.
+func (i ItemState) statedPrice() int64 {
+	if i.isNet {
+		return i.Fen
+	}
+	return i.Price()
+}
+
 // statedValue returns the item's accepted value as its last acceptance states it.
 func (i ItemState) statedValue() int64 {
 	if i.isNet {
@@ -125,10 +133,27 @@ func (s Stage) sumTaken() (fen int64) {
 	return fen
 }
 
-// UnrecoveredAdvance is an acceptance of an earlier release that has reduced an item and left the advance untouched.
+func isReduced(j Judged) bool { return j.Verdict == Reduced }
+
+func isReducedToNothing(j Judged) bool { return isReduced(j) && j.Fen == 0 }
+
+// sumReducedShares returns the share of the advance in the items of an acceptance that match. It skips items that do not exist.
+func (b *Book) sumReducedShares(a Acceptance, match func(Judged) bool) (fen int64) {
+	s, _ := b.stageAt(a.Milestone) // a missing milestone has no items
+	for _, j := range a.Items {
+		if match(j) && j.Item >= 1 && j.Item <= len(s.Items) {
+			fen += s.Items[j.Item-1].SetOff
+		}
+	}
+	return fen
+}
+
+// UnrecoveredAdvance is an acceptance without Entry.Gross that has reduced an item and left the advance untouched. That is right if its
+// author has stated what is owed beside the advance, and wrong if the author has stated what the work is worth.
 type UnrecoveredAdvance struct {
 	Seq      int
-	Overpaid bool // more has been paid than the acceptances state
+	Overpaid bool // the advance for an item that was reduced to nothing has been paid and kept
+	Doubtful bool // too much has been paid if the stated amounts are full values
 	Text     string
 }
 
@@ -138,27 +163,26 @@ func (b *Book) FindUnrecoveredAdvances() (found []UnrecoveredAdvance) {
 	if b.Void || b.closing != nil {
 		return nil
 	}
-	stated := b.entitlement() + b.Balances[Open]
-	for _, e := range b.EntriesInForce() {
-		if e.Acceptance == nil || e.Gross {
-			continue
-		}
-		s := b.Stages[e.Acceptance.Milestone-1]
-		var share int64
-		for _, j := range e.Acceptance.Items {
-			if j.Verdict == Reduced {
-				share += s.Items[j.Item-1].SetOff
-			}
-		}
-		if share > 0 {
-			stated -= share
-			text := fmt.Sprintf("“%s”减价接收，价款里的预付款 %s 元没有随之扣回", s.Name, rules.Yuan(share))
-			found = append(found, UnrecoveredAdvance{Seq: e.Seq, Text: text})
-		}
+	net := slices.DeleteFunc(b.EntriesInForce(), func(e Entry) bool {
+		return e.Acceptance == nil || e.Gross || b.sumReducedShares(*e.Acceptance, isReduced) == 0
+	})
+	most := b.entitlement() + b.Balances[Open]
+	least := most
+	for _, e := range net {
+		most -= b.sumReducedShares(*e.Acceptance, isReducedToNothing)
+		least -= b.sumReducedShares(*e.Acceptance, isReduced)
 	}
-	for i := range found {
-		found[i].Overpaid = b.Balances[Paid] > stated
-		found[i].Text += fmt.Sprintf("：按验收写明的金额，合同最多应付 %s 元，已付 %s 元", rules.Yuan(stated), rules.Yuan(b.Balances[Paid]))
+	paid := b.Balances[Paid]
+	payable := "合同最多应付 " + rules.Yuan(most) + " 元"
+	if least < most {
+		payable = fmt.Sprintf("验收写的金额不含预付款的，%s；是全额的，最多应付 %s 元", payable, rules.Yuan(least))
+	}
+	for _, e := range net {
+		a := *e.Acceptance
+		text := fmt.Sprintf("“%s”减价接收，价款里的预付款 %s 元没有随之扣回：%s，已付 %s 元",
+			b.Stages[a.Milestone-1].Name, rules.Yuan(b.sumReducedShares(a, isReduced)), payable, rules.Yuan(paid))
+		overpaid := paid > most && b.sumReducedShares(a, isReducedToNothing) > 0
+		found = append(found, UnrecoveredAdvance{Seq: e.Seq, Overpaid: overpaid, Doubtful: paid > least, Text: text})
 	}
 	return found
 }

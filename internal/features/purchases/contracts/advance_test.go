@@ -105,8 +105,12 @@ func TestWriteOff_NeedsASecondPerson(t *testing.T) {
 	require.True(t, p.book.Finished())
 	require.Equal(t, int64(327_000_00), p.book.Balances[Paid], "the money has not come back")
 	require.Contains(t, p.book.ForCase().Returns[1], "70,000.00 元转由区司法局追偿")
+	p.refused(CodeAbove, Entry{Return: &Return{Fen: 70_000_01, Day: p.today, Voucher: "T2"}})
+	p.does(Entry{Return: &Return{Fen: 20_000_00, Day: p.today, Voucher: "T2"}}) // the pursuer has recovered it
+	require.Equal(t, int64(50_000_00), p.book.WrittenOff())
+	require.True(t, p.book.Finished())
 	p.does(Entry{Undo: &Undo{Seq: seq, Why: "对方又来还款"}})
-	require.Equal(t, int64(70_000_00), p.book.Overpayment())
+	require.Equal(t, int64(50_000_00), p.book.Overpayment())
 }
 
 func TestReduction_LowersThePriceOfOpenWork(t *testing.T) {
@@ -149,6 +153,54 @@ func TestAcceptanceWithoutTheAdvance_KeepsItsSumsAndIsNamed(t *testing.T) {
 	found := p.book.FindUnrecoveredAdvances()
 	require.True(t, found[0].Overpaid)
 	require.Contains(t, found[0].Text, "最多应付 255,000.00 元，已付 357,000.00 元")
+}
+
+func TestAmountWithoutGross_IsWhatIsOwed(t *testing.T) {
+	t.Parallel()
+	net := func(fen int64) Entry {
+		e := reducedTo(t, 2, fen)
+		e.Acceptance.Gross = false
+		return e
+	}
+	p := advanced(t)
+	p.refused(CodeMilestone, net(153_000_00))
+	p.does(net(140_000_00))
+	require.Equal(t, int64(140_000_00), p.book.Balances[Owed])
+	require.Contains(t, p.book.BookedMilestone(2).Items[0].Note, "153,000.00 元减为 140,000.00 元")
+	p.does(accepted(t, 3, Judged{Item: 1, Verdict: Passed}))
+	p.payAll()
+	found := p.book.FindUnrecoveredAdvances()[0]
+	require.False(t, found.Overpaid)
+	require.True(t, found.Doubtful)
+	require.Contains(t, found.Text, "最多应付 497,000.00 元；是全额的，最多应付 395,000.00 元，已付 497,000.00 元")
+}
+
+func TestSplitPart_SharesItsAdvanceAmongItsMilestones(t *testing.T) {
+	t.Parallel()
+	terms := advanced(t).book.Terms
+	part := Milestone{Due: day(t, "2027-11-30"), SetOff: 204_000_00, Items: []Item{{Fen: 306_000_00}}}
+	terms.Milestones[1].SetOff, terms.Milestones[2].SetOff = 0, 0
+	require.NoError(t, terms.matchParts([]Milestone{terms.Milestones[0], part}))
+	p := &play{t, &Book{}, day(t, "2027-12-01")}
+	p.does(Entry{Agreed: &terms})
+	p.payAll()
+	p.does(reducedTo(t, 2, 0))
+	p.does(accepted(t, 3, Judged{Item: 1, Verdict: Passed}))
+	p.payAll()
+	require.Equal(t, int64(255_000_00), p.book.Balances[Paid])
+}
+
+func TestLastAuthor_IgnoresEntriesThatCompleteNothing(t *testing.T) {
+	t.Parallel()
+	p := started(t)
+	by := func(user string, e Entry) {
+		e.By = procedure.Actor{User: user}
+		p.does(e)
+	}
+	by("accepts", accepted(t, 2, Judged{Item: 1, Verdict: Passed}))
+	by("pays", paid(t, 2, 1000_00, "P1"))
+	by("serves", Entry{Work: &Work{Milestone: 1, Community: "0101", Day: day(t, "2027-01-05"), Text: "上门"}})
+	require.Equal(t, []string{"accepts", "pays"}, []string{p.book.LastAuthor(true), p.book.LastAuthor(false)})
 }
 
 func TestPayment_DoubtsPayeeAccountAndInvoice(t *testing.T) {

@@ -113,11 +113,12 @@ func (b *Book) Add(e Entry, l Limits, today calendar.Date) (next *Book, added bo
 		}
 		return b, false, nil
 	}
+	e.Gross = e.Acceptance != nil && (e.Acceptance.Gross || b.sumReducedShares(*e.Acceptance, isReduced) == 0)
 	if err := b.checkEntry(e, l, today); err != nil {
 		return b, false, err
 	}
 	if e.Acceptance != nil {
-		e.Warnings, e.Gross = slices.Concat(e.Warnings, b.acceptanceDoubts(*e.Acceptance)), true
+		e.Warnings = slices.Concat(e.Warnings, b.acceptanceDoubts(*e.Acceptance))
 	}
 	if e.Payment != nil {
 		e.Warnings = slices.Concat(e.Warnings, b.payeeDoubts(*e.Payment))

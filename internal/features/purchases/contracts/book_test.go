@@ -86,7 +86,7 @@ func (p *play) refused(code string, e Entry) {
 }
 
 func accepted(t *testing.T, milestone int, items ...Judged) Entry {
-	return Entry{Acceptance: &Acceptance{Milestone: milestone, Day: day(t, "2027-06-03"), Items: items, Asked: 40, Satisfied: 37, Opinion: "助浴预约太难", WhyEarly: "次数已经做完", PayBy: day(t, "2027-07-05")}}
+	return Entry{Acceptance: &Acceptance{Milestone: milestone, Day: day(t, "2027-06-03"), Items: items, Gross: true, Asked: 40, Satisfied: 37, Opinion: "助浴预约太难", WhyEarly: "次数已经做完", PayBy: day(t, "2027-07-05")}}
 }
 
 func paid(t *testing.T, milestone int, fen int64, voucher string) Entry {

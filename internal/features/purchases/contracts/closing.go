@@ -40,11 +40,14 @@ type Return struct {
 
 // Overpayment returns what must still come back: what was paid beyond the final sum, or beyond all that the contract can still be
 // worth. It leaves out what has been written off.
-func (b *Book) Overpayment() int64 {
+func (b *Book) Overpayment() int64 { return b.sumExcess() - b.WrittenOff() }
+
+// sumExcess returns the overpayment together with what has been written off.
+func (b *Book) sumExcess() int64 {
 	if b.Void || b.Unsettled() {
 		return 0
 	}
-	return max(b.Balances[Paid]-b.entitlement()-b.Balances[Open]-b.WrittenOff(), 0)
+	return max(b.Balances[Paid]-b.entitlement()-b.Balances[Open], 0)
 }
 
 // repaymentDeadline returns the last day for returning an overpayment: that of the final sum, or else the payment period of the last
@@ -72,9 +75,9 @@ func (b *Book) surplusName() string {
 	return "预付款"
 }
 
-// checkReturn validates a repayment by the provider against the overpayment and the days of the payments.
+// checkReturn validates a repayment by the provider against the overpayment, written off or not, and the days of the payments.
 func (b *Book) checkReturn(r Return, today calendar.Date) error {
-	if b.closing == nil && b.Overpayment() == 0 {
+	if b.closing == nil && b.sumExcess() == 0 {
 		return conflictf(CodeEntry, "现在没有须退回的款项：没有抵完的预付款从以后的各期里扣，扣不完的，或者结算、解除以后多付的，才退回。支付写错的，可以冲销。")
 	}
 	if err := cmp.Or(fromRuleError(rules.CheckMoney("退回金额", r.Fen)), b.checkDaySinceSigning(r.Day, today)); err != nil {
@@ -86,7 +89,7 @@ func (b *Book) checkReturn(r Return, today calendar.Date) error {
 	if err := b.checkVoucher(Entry{Return: &r}); err != nil {
 		return err
 	}
-	if back := b.Overpayment(); r.Fen > back {
+	if back := b.sumExcess(); r.Fen > back {
 		return conflictf(CodeAbove, "退回 %s 元超过须退回的%s %s 元。", rules.Yuan(r.Fen), b.surplusName(), rules.Yuan(back))
 	}
 	if t := b.Termination(); t != nil && r.Day.Before(t.Day) { // the surplus of a grant may come back before it is settled

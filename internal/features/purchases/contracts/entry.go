@@ -34,9 +34,10 @@ type Entry struct {
 	Reduction   *Reduction   `json:"reduction,omitempty"`
 	WriteOff    *WriteOff    `json:"write_off,omitempty"`
 
-	// Gross marks an acceptance whose amounts include the items' shares of the advance. Those of earlier releases leave them out.
+	// Gross marks an acceptance whose amounts include the items' shares of the advance. Those of earlier releases leave them
+	// out, and so does one that reduces an item with a share and lacks Acceptance.Gross.
 	Gross bool `json:"gross,omitempty"`
-	// Said is what the communities had said about the milestone when it was accepted, in their own words.
+	// Said is what the communities had said about the milestone when it was accepted, in their own words. It is not published.
 	Said []string `json:"said,omitempty"`
 	// FromSigning marks terms that the signing in their case has registered. They follow the case until something else is entered.
 	FromSigning bool `json:"from_signing,omitempty"`
@@ -85,7 +86,7 @@ func (v Verdict) Title() string { return verdictTitles[v] }
 type Judged struct {
 	Item    int     `json:"item" doc:"its place in the milestone, from 1"`
 	Verdict Verdict `json:"verdict" enum:"passed,rework,reduced"`
-	Fen     int64   `json:"fen,omitempty" doc:"what a reduced item is worth, before the advance is set off"`
+	Fen     int64   `json:"fen,omitempty" doc:"what is owed for a reduced item; with gross, what it is worth before the advance is set off"`
 	Why     string  `json:"why,omitempty" maxLength:"500" doc:"of anything but passed"`
 }
 
@@ -99,6 +100,7 @@ type Acceptance struct {
 	Opinion   string        `json:"opinion" maxLength:"1000" text:"lines" doc:"what they say"`
 	Group     []string      `json:"group,omitempty" maxItems:"20" doc:"names of the members of the acceptance group (验收小组)"`
 	WhyEarly  string        `json:"why_early,omitempty" maxLength:"500" doc:"how the work came to be done before the milestone's day"`
+	Gross     bool          `json:"gross,omitempty" doc:"the amounts of reduced items include their shares of the advance; implied in a case of version 2"`
 	PayBy     calendar.Date `json:"pay_by" required:"false" doc:"reckoned from the day, whatever is sent"`
 }
 

@@ -36,7 +36,7 @@ func (b *Book) checkEntry(e Entry, l Limits, today calendar.Date) error {
 	case e.Work != nil:
 		return b.checkServiceRecord(*e.Work, today)
 	case e.Acceptance != nil:
-		return b.checkAcceptance(*e.Acceptance, e.Said, today)
+		return b.checkAcceptance(e, today)
 	case e.Payment != nil:
 		return b.checkPayment(*e.Payment, today)
 	case e.Undo != nil:
@@ -94,8 +94,9 @@ func (b *Book) checkServiceRecord(w Work, today calendar.Date) error {
 	return cmp.Or(b.checkDaySinceSigning(w.Day, today), b.checkServiceBegun(w.Day))
 }
 
-// checkAcceptance validates an acceptance. What the communities have said stands for an opinion that it leaves blank.
-func (b *Book) checkAcceptance(a Acceptance, said []string, today calendar.Date) error {
+// checkAcceptance validates the acceptance e. What the communities have said stands for an opinion that it leaves blank.
+func (b *Book) checkAcceptance(e Entry, today calendar.Date) error {
+	a := *e.Acceptance
 	s, err := b.stageAt(a.Milestone)
 	if err != nil {
 		return err
@@ -115,8 +116,8 @@ func (b *Book) checkAcceptance(a Acceptance, said []string, today calendar.Date)
 			return invalidf(CodeMilestone, "请选择“%s”的验收结论。", item.Name)
 		case j.Verdict != Passed && isBlank(j.Why):
 			return invalidf(CodeMilestone, "“%s”没有通过验收，请写明原因。", item.Name)
-		case j.Verdict == Reduced && (j.Fen < 0 || j.Fen >= item.Price()):
-			return invalidf(CodeMilestone, "“%s”减价后的金额须低于原来的 %s 元。", item.Name, rules.Yuan(item.Price()))
+		case j.Verdict == Reduced && (j.Fen < 0 || j.Fen >= e.StatedPrice(item)):
+			return invalidf(CodeMilestone, "“%s”减价后的金额须低于原来的 %s 元。", item.Name, rules.Yuan(e.StatedPrice(item)))
 		}
 	}
 	for i, item := range s.Items {
@@ -126,7 +127,7 @@ func (b *Book) checkAcceptance(a Acceptance, said []string, today calendar.Date)
 	}
 	// Below the limit a street also buys goods and services for itself, which have no recipients to hear.
 	unheard := b.Channel == rules.BelowLimit && a.Asked == 0 && a.Satisfied == 0
-	if !unheard && (a.Asked < 1 || a.Asked > 1_000_000 || a.Satisfied < 0 || a.Satisfied > a.Asked || isBlank(a.Opinion) && len(said) == 0) {
+	if !unheard && (a.Asked < 1 || a.Asked > 1_000_000 || a.Satisfied < 0 || a.Satisfied > a.Asked || isBlank(a.Opinion) && len(e.Said) == 0) {
 		return invalidf(CodeOpinion, "验收公共服务须邀请服务对象参加并出具意见：请填写听取了多少人的意见、其中多少人满意，以及意见内容%s。", b.cite("政府采购法实施条例第四十五条"))
 	}
 	if a.PayBy.Before(a.Day) {

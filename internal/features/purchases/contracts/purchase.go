@@ -3,6 +3,7 @@ package contracts
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
@@ -89,18 +90,30 @@ func (b *Book) BookedMilestone(place int) purchasing.BookedMilestone {
 // asAccepted returns a judged item as the contract's case reads it, with the amounts that its acceptance states.
 func (i ItemState) asAccepted() purchasing.AcceptedItem {
 	item := purchasing.AcceptedItem{Name: i.Name, Passed: i.Verdict != Rework, Note: i.Why, Standard: i.Standard,
-		Fen: Entry{Gross: !i.isNet}.StatedPrice(i), Taken: i.statedValue()}
+		Fen: i.statedPrice(), Taken: i.statedValue()}
 	switch i.Verdict {
 	case Reduced:
 		item.Note = purchasing.ReducedNote + fmt.Sprintf("，%s 元减为 %s 元：%s", rules.Yuan(item.Fen), rules.Yuan(item.Taken), i.Why)
 	case Dropped:
-		item.Note = "双方协议取消，不再履行"
+		item.Note = purchasing.DroppedNote
 	}
 	return item
 }
 
 // FollowsCase reports whether the book has nothing but the terms that the signing has registered.
 func (b *Book) FollowsCase() bool { return len(b.Entries) == 1 && b.Entries[0].FromSigning }
+
+// LastAuthor returns the user who has made the last acceptance or, unless ofAcceptance, the last entry that can settle money.
+func (b *Book) LastAuthor(ofAcceptance bool) string {
+	for _, e := range slices.Backward(b.EntriesInForce()) {
+		judges := e.Acceptance != nil || e.Reduction != nil
+		settles := e.Work == nil && e.Change == nil && e.Fund == nil
+		if judges || settles && !ofAcceptance {
+			return e.By.User
+		}
+	}
+	return ""
+}
 
 // ForCase returns the state of the book as the contract's purchase case reads it.
 func (b *Book) ForCase() *purchasing.ContractBook {
@@ -116,7 +129,7 @@ func (b *Book) ForCase() *purchasing.ContractBook {
 	if b.closing != nil {
 		told.Spent = &b.closing.total
 	}
-	told.Back, told.Owed = b.Overpayment(), b.Balances[Owed]
+	told.Back, told.Owed, told.WrittenOff = b.Overpayment(), b.Balances[Owed], b.WrittenOff() > 0
 	for _, e := range b.Entries {
 		if e.Payment != nil && !b.Undone(e.Seq) && b.isInFinalSum(e) {
 			told.PaidBefore += e.Payment.Fen
@@ -138,7 +151,7 @@ func (b *Book) ForCase() *purchasing.ContractBook {
 		}
 	}
 	for _, e := range b.approvedWriteOffs() {
-		told.Returns, told.WrittenOff = append(told.Returns, b.describeWriteOff(*e.WriteOff)), true
+		told.Returns = append(told.Returns, b.describeWriteOff(*e.WriteOff))
 	}
 	for _, d := range b.Dues(calendar.Date{}, Limits{}) {
 		told.Left = append(told.Left, d.What)

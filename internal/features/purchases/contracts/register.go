@@ -89,7 +89,7 @@ func (t Terms) CaseDoubts(c purchasing.SignedContract) (found procedure.Findings
 }
 
 // matchParts refuses milestones of t that do not fit parts, the case's payment schedule; a part may be split into several. A
-// purchase may pay some of a part in advance: matchParts writes that share to SetOff of the part's last milestone in t.
+// purchase may pay some of a part in advance: matchParts divides that share among the part's milestones in t (SetOff).
 // The advance of a grant is an instalment of its own, and must have the case's sum and day.
 func (t Terms) matchParts(parts []Milestone) error {
 	var advance int64
@@ -100,7 +100,7 @@ func (t Terms) matchParts(parts []Milestone) error {
 		}
 		return p.Advance
 	})
-	sums, last := make([]int64, len(parts)), make([]*Milestone, len(parts))
+	sums, within := make([]int64, len(parts)), make([][]*Milestone, len(parts))
 	for i, m := range t.Milestones {
 		at := slices.IndexFunc(parts, func(p Milestone) bool { return !m.Due.After(p.Due) })
 		if at < 0 {
@@ -113,9 +113,7 @@ func (t Terms) matchParts(parts []Milestone) error {
 			advance -= m.Sum()
 		case at >= 0:
 			sums[at] += m.Sum()
-			if last[at] == nil || m.Due.After(last[at].Due) {
-				last[at] = &t.Milestones[i]
-			}
+			within[at] = append(within[at], &t.Milestones[i])
 		}
 	}
 	if t.Channel == rules.Grant && advance != 0 {
@@ -125,7 +123,10 @@ func (t Terms) matchParts(parts []Milestone) error {
 		if sums[i] <= 0 || sums[i] > p.Sum() {
 			return invalidf(CodePurchase, "办件 %s 里“%s”到%s为止，金额 %s 元：这一期须有验收后支付的节点，合计不超过这个金额。", t.Case, p.Name, p.Due.Long(), rules.Yuan(p.Sum()))
 		}
-		last[i].SetOff = p.Sum() + p.SetOff - sums[i]
+		amounts := procedure.Map(within[i], (*Milestone).Sum)
+		for j, share := range purchasing.Apportion(p.Sum()+p.SetOff-sums[i], amounts) {
+			within[i][j].SetOff = share
+		}
 	}
 	return nil
 }

@@ -13,6 +13,9 @@ type Undo struct {
 	Why string `json:"why" minLength:"1" maxLength:"500"`
 }
 
+// HasEntry reports whether the book has an entry with that number.
+func (b *Book) HasEntry(seq int) bool { return seq >= 1 && seq <= len(b.Entries) }
+
 // Undone reports whether an entry was reversed.
 func (b *Book) Undone(seq int) bool { return b.undone[seq] }
 
@@ -23,7 +26,7 @@ func (b *Book) EntriesInForce() []Entry {
 
 // Subject returns the entry that e reverses, or e itself if e is not a reversal.
 func (b *Book) Subject(e Entry) Entry {
-	if u := e.Undo; u != nil && u.Seq >= 1 && u.Seq <= len(b.Entries) {
+	if u := e.Undo; u != nil && b.HasEntry(u.Seq) {
 		return b.Entries[u.Seq-1]
 	}
 	return e
@@ -31,7 +34,7 @@ func (b *Book) Subject(e Entry) Entry {
 
 // Undoable reports whether an entry is of a kind that can be reversed, and still stands. Other entries may have to be reversed first.
 func (b *Book) Undoable(seq int) bool {
-	if seq < 1 || seq > len(b.Entries) || b.Undone(seq) || b.Void {
+	if !b.HasEntry(seq) || b.Undone(seq) || b.Void {
 		return false
 	}
 	e := b.Entries[seq-1]

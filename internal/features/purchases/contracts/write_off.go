@@ -30,12 +30,12 @@ func (b *Book) approvedWriteOffs() []Entry {
 	return slices.DeleteFunc(b.EntriesInForce(), func(e Entry) bool { return e.WriteOff == nil || b.AwaitsReview(e.Seq) || b.isRefused(e.Seq) })
 }
 
-// WrittenOff returns how much of the overpayment has been given up or passed on.
+// WrittenOff returns how much of the overpayment has been given up or passed on, and has not come back since.
 func (b *Book) WrittenOff() (fen int64) {
 	for _, e := range b.approvedWriteOffs() {
 		fen += e.WriteOff.Fen
 	}
-	return fen
+	return min(fen, b.sumExcess())
 }
 
 // checkWriteOff refuses a write-off without a reason, of more than must come back, or while another awaits its review.

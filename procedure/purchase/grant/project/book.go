@@ -73,7 +73,8 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 				return purchasing.BlockStage("", "project.unjudged", "请先在合同里逐项验收“%s”，结论自动带到这里。", m.Name), nil
 			}
 		}
-		return &purchasing.Settlement{Answer: procedure.Submit, Closes: closes}, nil
+		unheard := purchasing.ListUnheard(r.State.opinions(), f.milestonesOfStage(book, stage))
+		return &purchasing.Settlement{Answer: procedure.Submit, Closes: closes && len(unheard) == 0, Accepts: true}, nil
 	case Settlement.Name: // it makes the ledger's settlement final, so somebody confirms it
 		if book.Spent == nil {
 			return purchasing.BlockStage("", "project.unsettled", "请先在合同里登记结算，认定的支出自动带到这里。"), nil

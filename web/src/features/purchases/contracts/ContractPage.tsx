@@ -322,7 +322,9 @@ function Money({ of: c, onDo }: { of: Contract; onDo: (d: EntryTarget) => void }
         ))}
       </dl>
       {c.may.buy && c.settles && <Button onClick={() => onDo({ kind: "settlement" })}>登记结算</Button>}
-      {c.may.pay && c.back && <Button onClick={() => onDo({ kind: "return" })}>登记退回{surplusOf(c)}</Button>}
+      {c.may.pay && (c.back || c.written_off) && (
+        <Button onClick={() => onDo({ kind: "return" })}>登记退回{surplusOf(c)}</Button>
+      )}
       {c.may.buy && c.back && <Button onClick={() => onDo({ kind: "write_off" })}>核销或者转追偿</Button>}
       {c.may.buy && !c.finished && (
         <div className="row">

@@ -108,6 +108,7 @@ export function entryOf(target: EntryTarget, c: Contract, v: Values): ContractEn
           milestone: target.place,
           day: v.day,
           items,
+          gross: true,
           asked: v.asked ?? 0,
           satisfied: v.satisfied ?? 0,
           opinion: v.text ?? "",
@@ -188,7 +189,7 @@ export function EntryForm({
     day: target.kind === "change" ? stage?.due : today,
     year: Number(today.slice(0, 4)),
     ...(own ? { community: own.code } : {}),
-    ...(target.kind === "return" || target.kind === "write_off" ? { fen: c.back ?? 0 } : {}),
+    ...(target.kind === "return" || target.kind === "write_off" ? { fen: c.back ?? c.written_off ?? 0 } : {}),
     ...(target.kind === "payment" && stage ? { fen: stage.accepted - stage.paid, account: c.account ?? "" } : {}),
     ...(target.kind === "acceptance"
       ? {

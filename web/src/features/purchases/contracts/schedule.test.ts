@@ -38,7 +38,9 @@ it("judges only the items that are open, by their places", () => {
       { verdict: "reduced", fen: 5, why: "少做" },
     ],
   };
-  expect(entryOf({ kind: "acceptance", place: 1 }, c, values as Values).acceptance?.items).toEqual([
+  const { acceptance } = entryOf({ kind: "acceptance", place: 1 }, c, values as Values);
+  expect(acceptance?.gross).toBe(true);
+  expect(acceptance?.items).toEqual([
     { item: 2, verdict: "passed" },
     { item: 3, verdict: "reduced", fen: 5, why: "少做" },
   ]);

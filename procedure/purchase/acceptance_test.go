@@ -1,0 +1,59 @@
+package purchase
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
+)
+
+var objection = purchasing.Opinion{Text: "听雨社区：不满意，送餐晚", Rating: "听雨社区：不满意", Objects: true}
+
+// checkerAtAcceptance returns a checker whose first part has passed in the book, with the lines said. A community has objected to it.
+func checkerAtAcceptance(t *testing.T, version int, said ...string) *checker {
+	t.Helper()
+	k := &checker{form: homeCare(t)}
+	k.form.Version = version
+	k.form.Parts = []Part{{Day: day(t, "2027-05-31")}}
+	k.Opinions = map[int][]purchasing.Opinion{1: {objection}}
+	passed := purchasing.BookedMilestone{Due: day(t, "2027-05-31"), Said: said, Items: []purchasing.AcceptedItem{{Name: "送餐", Passed: true}}}
+	k.Book = &purchasing.ContractBook{Milestones: []purchasing.BookedMilestone{passed}}
+	k.Accepted = CollectVerdicts(k.Book.Milestones)
+	k.form.Checked = k.Accepted
+	return k
+}
+
+func TestAcceptanceNotice_QuotesOnlyWhatWasWrittenForIt(t *testing.T) {
+	t.Parallel()
+	for version, want := range map[int]string{1: objection.Rating, 2: objection.Text} {
+		k := checkerAtAcceptance(t, version, objection.Text, "听雨社区：3 栋的示例-王奶奶失禁")
+		require.Equal(t, []string{want}, k.deriveAcceptance()["booked"].(Booked).Said)
+	}
+}
+
+func TestAcceptanceBeforeAnObjection_IsConfirmedByHand(t *testing.T) {
+	t.Parallel()
+	for said, isHeard := range map[string]bool{objection.Text: true, "槐荫社区：满意": false} {
+		k := checkerAtAcceptance(t, 2, said)
+		require.Equal(t, isHeard, k.form.settlePart(State{Opinions: k.Opinions}, Acceptance.Name, k.Book).Closes)
+		k.checkAcceptanceItems()
+		require.Equal(t, isHeard, len(k.Findings) == 0, "%v", k.Findings)
+	}
+}
+
+func TestCancelledItem_IsNotLabelledAsPassed(t *testing.T) {
+	t.Parallel()
+	require.Equal(t, "助浴：双方协议取消，不再履行", verdictText([]Checked{{Item: "助浴", Passed: true, Note: purchasing.DroppedNote}}))
+}
+
+func TestOnlyACorrectionOfTheTermsAmendsTheDocuments(t *testing.T) {
+	t.Parallel()
+	for field, amends := range map[string]bool{"contact": false, "ceiling": true} {
+		corrected := procedure.Corrected{CorrectedFields: procedure.CorrectedFields{Fields: []string{field}}}
+		s := folded(t, eventOn(t, "2026-10-09", procedure.StageEntered, procedure.Entered{Stage: Change.Name}),
+			eventOn(t, "2026-10-12", procedure.CaseCorrected, corrected))
+		require.Equal(t, amends, !s.Amended.IsZero(), field)
+	}
+}

@@ -93,21 +93,3 @@ func DistrictOf(code string, units map[string]record.Unit) string {
 
 // Everything is the unrestricted scope, used to read public data.
 var Everything = record.Scope{{Everything: true}}
-
-// AdministeredStreet returns the street to whose own definitions the session's active post is limited, or "" if it has the district's
-// too. It is limited if it lies within a street, as long as the district has an administrator outside its streets.
-func (dir *Directory) AdministeredStreet(ctx context.Context) (string, error) {
-	who := From(ctx)
-	street := who.Units().StreetOf(who.Active.Unit)
-	if street == "" || street == who.District || who.Active.Role != procedure.Admin {
-		return "", nil
-	}
-	admins, err := dir.Reader.Officers(ctx, dir.Clock.Today(), procedure.Admin)
-	isOfDistrict := func(p record.Post) bool {
-		return DistrictOf(p.Unit, who.Units()) == who.District && who.Units().StreetOf(p.Unit) == ""
-	}
-	if err != nil || !slices.ContainsFunc(admins, isOfDistrict) {
-		return "", err
-	}
-	return street, nil
-}

@@ -45,6 +45,7 @@ type Account struct {
 	Fingerprint string // of the password hash: a new password ends the other sessions
 	Posts       []record.Post
 	delegations []Delegated
+	admins      []record.Post // see readFellowAdmins
 	readAt      time.Time
 }
 
@@ -118,7 +119,8 @@ func (dir *Directory) readAccount(ctx context.Context, login string) (Account, e
 		}
 		a.delegations = append(a.delegations, Delegated{Delegation: d, Posts: posts, allPosts: delegator.Posts})
 	}
-	return a, nil
+	a.admins, err = dir.readFellowAdmins(ctx, a)
+	return a, err
 }
 
 // Fingerprint returns a short digest of a password hash. Sessions store it, so that a new password invalidates them.

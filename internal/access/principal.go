@@ -24,9 +24,10 @@ type Principal struct {
 	TokenHolders []Account
 	Service      *record.ServiceAccount // nil for a person. A service account has an active post, and no Posts
 
-	issuer string       // the login of the issuer of a service account's token; empty if the responsible person issued it
-	usable []assignment // see Usable
-	kase   record.Case  // the case to which ForCase has narrowed the usable posts
+	issuer string        // the login of the issuer of a service account's token; empty if the responsible person issued it
+	usable []assignment  // see Usable
+	kase   record.Case   // the case to which ForCase has narrowed the usable posts
+	admins []record.Post // see readFellowAdmins
 	units  record.Tree
 	today  string
 }
@@ -78,12 +79,12 @@ func (p *Principal) actorAsDeputy(r Delegated, post record.Post) procedure.Actor
 // newPrincipal returns the principal of an account with one of its posts as the active one.
 func (dir *Directory) newPrincipal(a Account, active record.Post, units map[string]record.Unit) *Principal {
 	b := dir.newScopeBuilder(units)
-	p := &Principal{User: a.User, Fingerprint: a.Fingerprint, Posts: a.Posts, Represents: a.delegations, units: units, today: b.today}
+	p := &Principal{User: a.User, Fingerprint: a.Fingerprint, Posts: a.Posts, Represents: a.delegations, admins: a.admins, units: units, today: b.today}
 	p.Scope = record.Scope{{Users: []string{a.User.ID}, Holders: b.namedHolders(a.User.ID, a.Posts...)}}
 	kept := b.findExclusions(a.User.Posts)
 	var usable []assignment
 	for _, post := range a.Posts {
-		one := dir.newAssignment(post, b.exclusionsOf(post, kept), units)
+		one := dir.newAssignment(post, b.exclusionsOf(post, kept), a.admins, units)
 		usable = append(usable, one)
 		p.Scope = addGrants(p.Scope, one.scope...)
 	}
@@ -92,7 +93,7 @@ func (dir *Directory) newPrincipal(a Account, active record.Post, units map[stri
 		p.Scope = addGrants(p.Scope, record.Grant{Kinds: r.Kinds, KeptFrom: kept.outside, Users: []string{r.From}})
 		for _, post := range r.Posts {
 			g := record.Grant{Kinds: r.Kinds, KeptFrom: b.exclusionsOf(post, kept), Holders: b.namedHolders(r.From, post)}
-			p.Scope = addGrants(p.Scope, WidenGrant(g, post, units))
+			p.Scope = addGrants(p.Scope, widenWithinLimit(g, post, a.admins, units))
 		}
 	}
 	return p.withPosts(usable).Prefer(PostID(active.ID))
@@ -101,9 +102,9 @@ func (dir *Directory) newPrincipal(a Account, active record.Post, units map[stri
 // newAssignment returns a post with its scope: its tasks and the cases of its subtree, except those in keptFrom. A hotline also
 // sees all cases that residents file in its district, including those settled at lower levels, and a post in Procedure.Readers the
 // cases of that procedure in its subtree.
-func (dir *Directory) newAssignment(post record.Post, keptFrom []record.Exclusion, units map[string]record.Unit) assignment {
+func (dir *Directory) newAssignment(post record.Post, keptFrom []record.Exclusion, admins []record.Post, units record.Tree) assignment {
 	a := assignment{post: post, district: DistrictOf(post.Unit, units), area: record.AreaOf(units[post.Unit]), disabled: units[post.Unit].Disabled,
-		scope: record.Scope{WidenGrant(record.Grant{KeptFrom: keptFrom}, post, units)}}
+		scope: record.Scope{widenWithinLimit(record.Grant{KeptFrom: keptFrom}, post, admins, units)}}
 	if post.Role != procedure.Hotline && !post.Role.Own() {
 		return a
 	}

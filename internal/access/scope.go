@@ -112,7 +112,7 @@ func addGrants(s record.Scope, grants ...record.Grant) record.Scope {
 }
 
 // WidenGrant returns g with access added to the post's tasks and to the cases of its unit's subtree (for DistrictRoles, of the district).
-// A role that reads only its own cases gets no subtree, and an administrator who was appointed within a street only that street.
+// A role that reads only its own cases gets no subtree.
 func WidenGrant(g record.Grant, post record.Post, units map[string]record.Unit) record.Grant {
 	g.Holders = append(g.Holders, holderOfPost(post))
 	if post.Role.ReadsOwnCasesOnly() {
@@ -123,9 +123,6 @@ func WidenGrant(g record.Grant, post record.Post, units map[string]record.Unit) 
 		if d := DistrictOf(post.Unit, units); d != "" {
 			code = d
 		}
-	}
-	if street := record.Tree(units).StreetOf(post.Unit); street != "" && post.Role == procedure.Admin {
-		code = street
 	}
 	if path := units[code].Path; path != "" && slices.Contains(overseerRoles, post.Role) {
 		g.Confined = record.AppendOnce(g.Confined, path)

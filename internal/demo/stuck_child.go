@@ -22,7 +22,7 @@ func (s *incidentStory) makeChildFailed() error {
 				"counting": rules.ByHousehold, "proposer": consent.ByResidents}}},
 			flow.Line{Name: "outvoted", When: []flow.Test{{Of: "vote", Is: []string{string(procedure.Rejected)}}}, Go: "rejected"})
 	}
-	err := runSteps(e.requestStep(designer, http.MethodPost, "", map[string]any{"template": "simple"}), e.editStep("做一个会发起表决的事项", opensVote), e.publish,
+	err := runSteps(e.requestStep(designer, http.MethodPost, "", map[string]any{"template": "simple", "format": flow.Format}), e.editStep("做一个会发起表决的事项", opensVote), e.publish,
 		func() error {
 			return s.fileStep(applicant, e.open.Kind, map[string]any{"matter": "卡点演示 " + s.tag + "：" + strings.Repeat("名称太长", 12), "reason": "演示"})()
 		},

@@ -100,6 +100,7 @@ type VersionView struct {
 // NewDefinition is a request to create a definition from a template or from the text of a file.
 type NewDefinition struct {
 	Template string `json:"template,omitempty" maxLength:"40"`
+	Format   int    `json:"format,omitempty" minimum:"0" doc:"the latest format that the client knows; below 6 it gets the template without meanings and shorthands"`
 	File     string `json:"file,omitempty" maxLength:"120000" text:"file"`
 	Bytes    []byte `json:"bytes,omitempty" doc:"instead of file: the file as it was saved, in UTF-8, UTF-16 or GBK"`
 }
@@ -198,10 +199,7 @@ func (s *Service) listDefinitions(ctx context.Context, in *definitionListInput) 
 	if err != nil {
 		return nil, err
 	}
-	list := DefinitionList{MayEdit: access.From(ctx).Has(procedure.Admin)}
-	if list.Street, err = s.Access.AdministeredStreet(ctx); err != nil {
-		return nil, err
-	}
+	list := DefinitionList{MayEdit: access.From(ctx).Has(procedure.Admin), Street: access.From(ctx).AdministeredStreet()}
 	for _, d := range all {
 		row := d.toListRow()
 		if in.Doubts && d.inForce != nil && !d.Retired {
@@ -258,7 +256,7 @@ func (s *Service) getDefinition(ctx context.Context, in *rest.KindPath) (*rest.R
 
 // diffDefinitions returns the changes from before to text. If before is nil it compares with text's template, or returns nil if none.
 func (s *Service) diffDefinitions(before, text *flow.Definition) []flow.Difference {
-	if before = cmp.Or(before, flow.Template(text.Template)); before == nil {
+	if before = cmp.Or(before, flow.TemplateFor(text.Template, text.NeededFormat())); before == nil {
 		return nil
 	}
 	old, next := *before, *text // a published text is shared
@@ -287,7 +285,7 @@ func (s *Service) createDefinition(ctx context.Context, in *rest.Body[NewDefinit
 	if district == "" {
 		return nil, procedure.Conflictf("definition.no_district", "事项是一个区的：请由那个区的系统管理员来设计。")
 	}
-	text := flow.Template(in.Body.Template)
+	text := flow.TemplateFor(in.Body.Template, in.Body.Format)
 	if in.Body.File != "" || in.Body.Bytes != nil {
 		var err error
 		if text, err = parseDefinitionFile(in.Body.File, in.Body.Bytes); err != nil {
@@ -312,12 +310,8 @@ func (s *Service) createDefinition(ctx context.Context, in *rest.Body[NewDefinit
 			return nil, err
 		}
 	}
-	text.DeclareMeanings()
-	street, err := s.findOwnStreet(ctx)
-	if err != nil {
-		return nil, err
-	}
-	text.Street = cmp.Or(street, text.Street)
+	text.Street = cmp.Or(findOwnStreet(ctx), text.Street)
+	text.DeclareMeanings() // after the street, which raises the format
 	d := loadedDefinition{Definition: record.Definition{District: district, Draft: text.Text()}, text: text}
 	base := strings.ToLower(district) + "-" + cmp.Or(text.Template, "own")
 	d.Kind = procedure.Kind(base)
@@ -334,8 +328,8 @@ func (d loadedDefinition) normalizeDraft(text *flow.Definition) (*flow.Definitio
 		return nil, procedure.Invalidf("definition.large", "事项定义最多 %d KB。", flow.MaxBytes>>10)
 	}
 	text.NameLines()
-	text.DeclareMeanings()
 	text.Template, text.Street = d.text.Template, cmp.Or(d.street, text.Street)
+	text.DeclareMeanings()
 	return text, nil
 }
 

@@ -9,21 +9,19 @@ import (
 )
 
 // findOwnStreet returns the street to whose own definitions the caller is limited, or nil.
-func (s *Service) findOwnStreet(ctx context.Context) (*flow.NamedUnit, error) {
-	code, err := s.Access.AdministeredStreet(ctx)
+func findOwnStreet(ctx context.Context) *flow.NamedUnit {
+	who := access.From(ctx)
+	code := who.AdministeredStreet()
 	if code == "" {
-		return nil, err
+		return nil
 	}
-	return &flow.NamedUnit{Code: code, Name: access.From(ctx).Units()[code].Name}, nil
+	return &flow.NamedUnit{Code: code, Name: who.Units()[code].Name}
 }
 
 // loadAdministered returns the definitions that the caller may read and change. For a street's administrator these are the street's
 // own, both as a draft and in force.
 func (s *Service) loadAdministered(ctx context.Context) ([]loadedDefinition, error) {
-	street, err := s.findOwnStreet(ctx)
-	if err != nil {
-		return nil, err
-	}
+	street := findOwnStreet(ctx)
 	all, err := s.loadDefinitions(ctx)
 	if street == nil {
 		return all, err

@@ -114,7 +114,7 @@ func (w *World) setRetired(kind procedure.Kind, retired bool) {
 
 // publishTemplate publishes a template of the library as it is.
 func (w *World) publishTemplate(name string) (v definitions.DefinitionView) {
-	w.Admin.Post("/definitions", Object{"template": name}).Into(&v)
+	w.Admin.Post("/definitions", Object{"template": name, "format": flow.Format}).Into(&v)
 	if !w.publish(v) {
 		w.Fatalf("template.refused", "", "%s cannot be published", v.Name)
 	}

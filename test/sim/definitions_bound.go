@@ -55,7 +55,7 @@ func (w *World) publishBound(template string) procedure.Kind {
 		}
 	}
 	var v definitions.DefinitionView
-	w.Admin.Post("/definitions", Object{"template": template}).Into(&v)
+	w.Admin.Post("/definitions", Object{"template": template, "format": flow.Format}).Into(&v)
 	for _, l := range v.Definition.Expand().Lines() {
 		var who flow.Who
 		switch {

@@ -251,7 +251,10 @@ describe("事项设计", () => {
     }));
 
   it("warns of a filer who approves, and opens a vote with constants", async () => {
-    const { kind, revision, definition } = await play.ask("admin.shui", "POST", "/definitions", { template: "simple" });
+    const { kind, revision, definition } = await play.ask("admin.shui", "POST", "/definitions", {
+      template: "simple",
+      format: 6,
+    });
     const set = { estate: "槐荫社区", question: "是否同意？", rule: "seed75.of_all", counting: "household" };
     const vote = { name: "vote", open: { kind: "consent", take: { title: "matter" }, set } };
     const lost = { name: "lost", when: [{ of: "vote", is: ["rejected"] }], go: "rejected" };

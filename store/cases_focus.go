@@ -68,7 +68,8 @@ func concerningUnit(unit string) condition {
 	if unit == "" {
 		return where("1 = 1")
 	}
-	return exists(where("case_areas WHERE path = (SELECT path FROM units WHERE code = ?) AND case_number = cases.number", unit))
+	area := inAreaOf(unit)
+	return exists(where("case_areas WHERE "+area.sql+" AND case_number = cases.number", area.args...))
 }
 
 // HaltedSince returns when a technical failure stopped a case, or nil if the last sweep saw none.

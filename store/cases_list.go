@@ -143,7 +143,8 @@ func (r *Reader) candidateSets(tx *gorm.DB, s record.Scope, f record.CaseFilter)
 		sets = append(sets, set)
 	}
 	if f.Area != "" {
-		sets = append(sets, where("SELECT case_number FROM case_areas WHERE path = (SELECT path FROM units WHERE code = ?)", f.Area))
+		area := inAreaOf(f.Area)
+		sets = append(sets, where("SELECT case_number FROM case_areas WHERE "+area.sql, area.args...))
 	}
 	if kinds := f.Kinds; f.Kind != "" || len(kinds) > 0 {
 		if f.Kind != "" {

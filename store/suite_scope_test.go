@@ -177,6 +177,12 @@ func testScopeConfined(t *testing.T, b storetest.Bundle) {
 		require.NoError(t, err, name)
 		_, err = b.Case(t.Context(), record.Scope{c.grant}, leave.Number)
 		require.Equal(t, []bool{c.sees, c.sees}, []bool{len(page.Items) == 1, err == nil}, name)
+
+		page, err = b.Cases(t.Context(), record.Scope{c.grant}, record.CaseFilter{Area: "XW-01"})
+		require.NoError(t, err, name)
+		overview, err := b.Overview(t.Context(), record.Scope{c.grant}, record.OverviewFilter{Now: storetest.Now, Area: "XW", Parts: []string{"XW-01"}})
+		require.NoError(t, err, name)
+		require.Equal(t, []bool{c.sees, c.sees}, []bool{len(page.Items) == 1, overview.Parts["XW-01"].Open == 1}, "%s, by unit", name)
 	}
 }
 

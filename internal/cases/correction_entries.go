@@ -171,6 +171,9 @@ func (m Loaded) fieldTitle(field string) string {
 // ownersOf returns the posts that may correct an entry, the one that made it first. Residents, schedules and other systems cannot
 // correct anything, so the posts that have taken over their entry act for them.
 func (m Loaded) ownersOf(e entry) []procedure.Holder {
+	if m.Case.Confined && m.Case.Filer().IsStaff() && (e.task.ID == "" || e.task.Holder.User == m.Case.Initiator) { // not his colleagues
+		return []procedure.Holder{{Unit: m.Case.Unit, UnitName: m.Case.UnitName, Role: m.Case.InitiatorRole, User: m.Case.Initiator}}
+	}
 	if e.task.ID != "" && e.task.Holder.Role != procedure.Service {
 		return []procedure.Holder{e.task.Post(), e.task.Holder}
 	}

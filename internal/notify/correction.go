@@ -61,5 +61,8 @@ func (s CaseState) toProposer(m Message) []Message {
 	}
 	by := s.Settled.By
 	m.To, m.FiledAs = procedure.Holder{Unit: by.Unit, User: by.User, UserName: by.Name}, by.Role
+	if s.Case.Confined { // his colleagues may have no part in it
+		m.FiledAs = ""
+	}
 	return []Message{m}
 }

@@ -130,6 +130,9 @@ func (m DigestInput) lineOf(i awaited.Item) Line {
 		Day:     formatDeadline(record.Task{Day: i.Day.String(), Due: &i.Due}),
 		Holders: []LineHolder{{Name: i.Holder.Title(), Task: i.Task}},
 	}
+	if c := m.Cases[i.Case]; c.Confined { // a superior, or the post that follows it up, may have no part in it
+		l.Title = c.KindName
+	}
 	if i.Obstacle == awaited.Vacancy {
 		l.Holders[0].Name += "（无人可办）"
 	}

@@ -98,6 +98,18 @@ func TestALeaveBelongsToItsApplicant(t *testing.T) {
 	})
 }
 
+func TestOnlyItsApplicantCorrectsALeave(t *testing.T) {
+	story(t, func(w *World) {
+		kind, street := w.publishBound("leave"), w.Streets[0].Code
+		filer, colleague := w.Appoint(street, procedure.StreetOffice), w.Appoint(street, procedure.StreetOffice)
+		c := mustFile(filer, kind, leaveForm(w, 1, true))
+		agreeAt(c, "deputy")
+		require.True(t, sees(colleague, c), "he keeps the attendance")
+		require.True(t, correct(c, colleague, Object{"sort": "年休假"}).Says("correction.not_yours"))
+		correct(c, filer, Object{"sort": "年休假"}).Must()
+	})
+}
+
 func TestNobodyApprovesHisOwnLeave(t *testing.T) {
 	story(t, func(w *World) {
 		kind, street := w.publishBound("leave"), w.Streets[0].Code

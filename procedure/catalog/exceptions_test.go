@@ -21,6 +21,7 @@ var rewrites = map[string][]exception{
 	"sort": revised, "grid": revised, "local": revised, "street": revised, "dispatch": revised, "handle": revised,
 
 	"alive":    {{"allowance", "age", "the age is counted anew each year"}},
+	"rebank":   {{"allowance", "phone account", "they change while the allowance is paid"}},
 	"adjust":   {{"subsistence", "household standard verified", "a household changes while it is supported"}},
 	"readjust": {{"subsistence", "household standard verified", "the same, between two reviews"}},
 

@@ -155,6 +155,34 @@ func (c *checker) checkUpdates(l Line) {
 	}
 }
 
+// findUpdatedAmount returns a money field that a stage can change by what is typed there, in a definition that asks for consent, or nil.
+func (d *Definition) findUpdatedAmount(s *Stage) *Field {
+	if len(s.Updates) == 0 || !slices.ContainsFunc(d.Lines(), asksConsent) {
+		return nil
+	}
+	isTyped := func(name string) bool { return slices.Contains(s.Updates, name) && d.Field(name).Computed == nil }
+	return findFirst(d.Form, func(f Field) bool {
+		return f.Type == procedure.FieldMoney && slices.ContainsFunc(d.withSources([]string{f.Name}), isTyped)
+	})
+}
+
+// checkUpdatedAmount adds a flaw if the filer or the resident can update an approved amount at the line l. From any other stage that
+// updates one the filer is recused: see markSoleApprovals.
+func (e *explorer) checkUpdatedAmount(l Line) {
+	if l.Ask == nil {
+		return
+	}
+	amount := e.d.findUpdatedAmount(l.Ask)
+	if amount == nil {
+		return
+	}
+	mayBeFiler := func(w Who) bool { return w.isFiler() || l.Ask.Anytime && e.compiled.CanBeOpenedFor(e.d.Seat(w).Role) }
+	isResidents := func(a Answer) bool { return a.Resident != "" && !a.SkipsForm }
+	if slices.ContainsFunc(l.Ask.starters(), mayBeFiler) || slices.ContainsFunc(l.Ask.Answers, isResidents) {
+		e.addFlaw("change.amount", "批准以后，发起人自己就能在这里改「%s」。请让这一步只报告变化，在它后面加一个环节，由别人更新", amount.Title)
+	}
+}
+
 // explorePhase calls after for the line that begins the execution, and once more for each way through each change. It takes the
 // changes to come at once, so that the later lines are explored with every value that a change can leave.
 func (e *explorer) explorePhase(t trail, after func(trail, Result)) {

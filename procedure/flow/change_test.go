@@ -40,13 +40,17 @@ func TestAChangeRunsBesideTheOrder(t *testing.T) {
 		change func(d *Definition)
 		flaw   string
 	}{
-		"it goes back":             {func(*Definition) {}, ""},
-		"it ends the case":         {func(d *Definition) { d.Line("resumed").Go = "done" }, ""},
-		"it does neither":          {func(d *Definition) { d.Order = d.Order[:len(d.Order)-1] }, "order.open_end changed"},
-		"it joins the order":       {func(d *Definition) { d.Line("resumed").Go = "month" }, "change month"},
-		"the order leads to it":    {func(d *Definition) { d.Stage("review").Answers[1].Then = "changed" }, "change changed"},
-		"there is no execution":    {func(d *Definition) { d.remove("running") }, "order.unreachable changed"},
-		"it moves the case":        {func(d *Definition) { d.Stage("changed").Updates = []string{"community"} }, "change.updates changed"},
+		"it goes back":          {func(*Definition) {}, ""},
+		"it ends the case":      {func(d *Definition) { d.Line("resumed").Go = "done" }, ""},
+		"it does neither":       {func(d *Definition) { d.Order = d.Order[:len(d.Order)-1] }, "order.open_end changed"},
+		"it joins the order":    {func(d *Definition) { d.Line("resumed").Go = "month" }, "change month"},
+		"the order leads to it": {func(d *Definition) { d.Stage("review").Answers[1].Then = "changed" }, "change changed"},
+		"there is no execution": {func(d *Definition) { d.remove("running") }, "order.unreachable changed"},
+		"it moves the case":     {func(d *Definition) { d.Stage("changed").Updates = []string{"community"} }, "change.updates changed"},
+		"the filer raises it":   {func(d *Definition) { d.Stage("changed").Who = Who{At: CaseFiler} }, "change.amount changed"},
+		"the filer's post does": {func(d *Definition) {
+			d.Stage("changed").Also = []Who{{Role: d.Starts[0], At: "communities"}}
+		}, "change.amount changed"},
 		"an update before consent": {func(d *Definition) { d.Stage("review").Updates = []string{"amount"} }, "change.updates review"},
 	} {
 		d := newBenefit()
@@ -57,6 +61,21 @@ func TestAChangeRunsBesideTheOrder(t *testing.T) {
 			require.Contains(t, found, c.flaw, name)
 		}
 	}
+}
+
+func TestTheFilerIsRecusedFromUpdatingTheAmount(t *testing.T) {
+	t.Parallel()
+	d := newBenefit()
+	pay := d.Stage("pay")
+	pay.Who = Who{Role: d.Starts[0], At: "communities"}
+	isRecused := func() bool {
+		p := d.Procedure()
+		s, _ := p.Stage("pay")
+		return p.ExcludesApplicant(s, d.Starts[0])
+	}
+	require.False(t, isRecused())
+	pay.Updates = []string{"amount"}
+	require.True(t, isRecused())
 }
 
 // While such a template waits, nobody has a task at which he could end the case.

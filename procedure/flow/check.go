@@ -180,6 +180,10 @@ func (c *checker) checkStructure() {
 	c.requireText(d.Title, "办件的标题", 80)
 	c.checkLength(d.Duration, "办理时长", 120)
 	c.checkLength(d.Retained, "保密栏目长期保存的依据", 120)
+	c.checkLength(d.Appeal, "救济途径", 200)
+	if strings.ContainsAny(d.Appeal, "{}") {
+		c.addFlaw("text.unknown", "救济途径是一句固定的话，不能有花括号")
+	}
 	for _, thing := range d.Prepare {
 		c.requireText(thing, "要准备的东西", 80)
 	}

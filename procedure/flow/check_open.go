@@ -73,6 +73,9 @@ func (d *Definition) CheckOpen(l Line, child procedure.Procedure) (flaws, warnin
 	if r := findFirst(d.Openers(*o), func(r procedure.Role) bool { return !child.CanBeOpenedFor(r) }); r != nil {
 		c.addFlaw("order.open", "%s不能发起「%s」", r.Title(), child.Name)
 	}
+	if d.Confined && !child.Confined {
+		c.addWarning("open.unconfined", "本事项只给参与办理的人看，「%s」却不是：带过去的内容，同单位和上级单位的其他人也看得到", child.Name)
+	}
 	_, required := child.Fields()
 	for _, name := range required {
 		typed := o.Who != nil && !slices.Contains(UntypableFields(child), name)

@@ -82,6 +82,9 @@ func (c *checker) checkRegisterKey(e Entry) {
 // warnAboutRegister warns of personal data that the whole district would read, and of rows that would overwrite each other.
 func (c *checker) warnAboutRegister(e Entry) {
 	row := c.d.Row(e).WithDefaults()
+	if c.d.Confined && row.Readers != procedure.ReadersCase {
+		c.addWarning("register.unconfined", "本事项只给参与办理的人看，这本台账却还有别人能看。不是这个意思的，「谁能看」请选「%s」", readersWords[procedure.ReadersCase])
+	}
 	for i, column := range row.Columns {
 		if row.Readers == procedure.ReadersDistrict && (column.LooksPersonal() || i == 0 && column.NamesPerson()) {
 			c.addWarning("register.personal", "「%s」像是个人信息，记入以后全区的工作人员都能看、能导出。请改「谁能看」，或者不记这一栏", column.Title)

@@ -133,6 +133,9 @@ func (d *Definition) compileOption(a Answer, list []Line, i int, around []Line) 
 	case i < len(list):
 		to = &list[i]
 	}
+	if to != nil && len(to.When) > 0 && a.Means == MeansRefusal {
+		to = d.skipAlternativeRefusals(to)
+	}
 	if to == nil || len(to.When) > 0 {
 		return o, false
 	}
@@ -161,6 +164,21 @@ func (d *Definition) compileOption(a Answer, list []Line, i int, around []Line) 
 		o.After = "公示 " + to.Show.For.Length().String()
 	}
 	return o, next
+}
+
+// skipAlternativeRefusals returns the first line without a condition at or after from, if it and all lines passed over are
+// documents or ends that turn the application down. Otherwise it returns from.
+func (d *Definition) skipAlternativeRefusals(from *Line) *Line {
+	at := lineIndex(d.Order, from.Name)
+	for ; at >= 0 && at < len(d.Order) && len(d.Order[at].When) > 0; at++ {
+		if l := d.Order[at]; l.Issue == nil && (l.End == nil || !l.End.turnsDown()) {
+			return from
+		}
+	}
+	if at < 0 || !isRefusal(d.Order, at) {
+		return from
+	}
+	return &d.Order[at]
 }
 
 // Seat converts a Who into a procedure.Seat. If answers assign the case to w (派单), the seat has the role that the first of them names.

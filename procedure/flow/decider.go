@@ -11,10 +11,13 @@ import (
 const (
 	CaseRefuser  = "case.refuser"  // the unit that has refused
 	CaseReason   = "case.reason"   // its opinion; without a refusal, the words of the end that follows
-	CaseAppeal   = "case.appeal"   // how a resident appeals against that unit's decision
+	CaseAppeal   = "case.appeal"   // how a resident appeals: see Definition.Appeal
 	CaseApprover = "case.approver" // the unit that has consented last
 	CaseHandler  = "case.handler"  // the unit that has answered last; it stands in where nobody has refused or consented
 )
+
+// defaultAppeal names no remedy and no period, because these depend on the law of each procedure.
+const defaultAppeal = "有不同意见的，可以向作出决定的单位或者它的上级反映。"
 
 func variableFor(name string) string { return "{" + name + "}" }
 
@@ -58,7 +61,8 @@ func (d *Definition) endAfterDocuments(l Line) *End {
 type deciders struct{ refuser, approver, handler string }
 
 // findDeciders returns who has decided when a case comes to the line l. It relies on values having the answers in the order in
-// which they were given. A refusal no longer counts once it is overruled or the application has been corrected.
+// which they were given. A refusal no longer counts once it is overruled or the application has been corrected. One that
+// is only advice counts if it ends the case.
 func (d *Definition) findDeciders(l Line, values Values) (found deciders) {
 	for _, v := range values {
 		s := d.Stage(v.Name)
@@ -69,13 +73,14 @@ func (d *Definition) findDeciders(l Line, values Values) (found deciders) {
 		if a.Overrules || s.Corrects {
 			found.refuser = ""
 		}
-		if !s.decidesCase() || s.System != "" {
+		if !s.decidesCase(*a) || s.System != "" {
 			continue
 		}
-		switch d.meaningOf(*d.Line(v.Name), *a) {
-		case MeansRefusal:
+		line := *d.Line(v.Name)
+		switch means := d.meaningOf(line, *a); {
+		case means == MeansRefusal && (line.Nonbinding == "" || d.leadsToRefusal(*a)):
 			found.refuser = v.Name
-		case MeansConsent:
+		case means == MeansConsent:
 			found.approver = v.Name
 		}
 		if !s.Corrects && (l.Show == nil || !d.isLater(v.Name, l.Name)) { // a notice that is displayed again keeps its signature
@@ -102,41 +107,13 @@ func (d *Definition) resolveDeciders(l Line, values Values) *Issue {
 		reason = variableFor(found.refuser + "." + procedure.PartOpinion)
 	}
 	texts := map[string]string{CaseRefuser: unitOf(found.refuser), CaseReason: reason, CaseApprover: unitOf(found.approver),
-		CaseHandler: unitOf(""), CaseAppeal: describeAppeal(d.postAt(cmp.Or(found.refuser, found.handler), values))}
+		CaseHandler: unitOf(""), CaseAppeal: cmp.Or(d.Appeal, defaultAppeal)}
 	resolve := func(name string) string { return cmp.Or(texts[name], variableFor(name)) }
 	issue := *l.Issue
 	issue.To = replaceVariables(issue.To, resolve)
 	issue.Text = replaceVariables(issue.Text, resolve)
 	issue.Signed = replaceVariables(issue.Signed, resolve)
 	return &issue
-}
-
-// postAt returns the post that has held a stage in a case with these values. The empty stage is the filing.
-func (d *Definition) postAt(stage string, values Values) procedure.Role {
-	s := d.Stage(stage)
-	if s == nil {
-		return d.Starts[0]
-	}
-	if named := values.Get(s.Who.At).Holders; len(named) > 0 && named[0].Role != "" {
-		return named[0].Role
-	}
-	return d.Seat(s.Who).Role
-}
-
-// describeAppeal returns the sentence that tells a resident how to appeal against the decision of a post. The district's government
-// reviews the decisions of its streets and departments. A community and a Party body are no administrative organs, so there is
-// neither review nor suit. The periods are those of 行政复议法 article 20 and 行政诉讼法 article 46.
-func describeAppeal(post procedure.Role) string {
-	reviewer := "本区人民政府"
-	switch {
-	case post.Level() == procedure.Community:
-		return "有不同意见的，可以向所在的街道办事处反映。"
-	case post == procedure.StreetParty || post == procedure.Organisation || post == procedure.AdmissionOffice:
-		return "有不同意见的，可以向作出决定的单位或者它的上级反映。"
-	case post == procedure.GovernmentOffice:
-		reviewer = "上一级人民政府"
-	}
-	return "不服本决定的，可以自收到本文书之日起 60 日内向" + reviewer + "申请行政复议，或者 6 个月内依法向人民法院提起行政诉讼。"
 }
 
 // AnsweringUnit returns the value by which a walk keeps the name of the unit that has answered a stage, or nil if no notice needs it.

@@ -88,6 +88,7 @@ func (d *Definition) listStatements() []statement {
 	all.add("1", "名称", d.Name)
 	all.add("2", "说明", d.Summary, d.Duration, strings.Join(d.Prepare, "、"))
 	all.add("12", "保密栏目长期保存的依据", d.Retained)
+	all.add("12a", "救济途径", d.Appeal)
 	all.add("3", "编号前缀", d.Prefix)
 	all.add("4", "谁可以发起", joinWords(d.Starts, procedure.Role.Title), textIf(d.Public, "居民"), textIf(len(d.Discreet) > 0, d.describeTests(d.Discreet)+"的不让社区看到"))
 	all.add("4a", "适用范围", cmp.Or(d.Street, &NamedUnit{Name: "全区"}).Name)
@@ -150,7 +151,7 @@ func (d *Definition) addLineStatements(all *statements, l Line) {
 	case l.Open != nil:
 		more("!kind", "事项", d.describeChildInputs(*l.Open)...)
 	case l.Ask != nil:
-		s, answers := l.Ask, d.describeAnswers(l.Ask)
+		s, answers := l.Ask, d.describeAnswers(l)
 		more("does", "办法", s.Does, s.Segment, s.Undated, textIf(s.Corrects, "可以改申请表"), textIf(s.Binding, "不能撤回"),
 			textIf(s.Above != nil, "超期报给"+d.describeWho(*cmp.Or(s.Above, &d.Above))))
 		more("basis", "依据", describeBasis(s.Basis))

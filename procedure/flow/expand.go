@@ -159,49 +159,96 @@ func bypassObjectionStages(list []Line) (out []Line) {
 }
 
 // expandSupplements gives each stage with a Supplement its answer, and appends to the order the stages at which the applicant
-// corrects, and the end at which he gives up. Stages whose corrections have the same period and target share one.
+// corrects, and the end at which he gives up. Stages whose corrections have the same holder, period and answers share one.
 func (d *Definition) expandSupplements() {
 	var added []Line
 	dropped := ""
-	for _, top := range d.Order {
-		for _, l := range flattenLines([]Line{top}) {
-			if l.Ask == nil || l.Ask.Supplement == nil {
-				continue
-			}
-			dropped = cmp.Or(dropped, l.Name+droppedSuffix)
-			supply := d.newSupplyLine(*l, cmp.Or(l.Ask.Supplement.Then, top.Name), dropped)
-			isAlike := func(o Line) bool {
-				return o.Ask.Answers[0].Then == supply.Ask.Answers[0].Then && equalJSON(o.Ask.Within, supply.Ask.Within)
-			}
-			if findFirst(added, isAlike) == nil {
-				added = append(added, supply)
-				d.addReader(supply.Name, func(Field) bool { return true }) // it submits the whole form
-			}
-			ask := Answer{Answer: AskSupplement, Label: l.Ask.Supplement.label(), Said: "请补正", Means: MeansReturn, Opinion: true, Told: d.Public,
-				SkipsForm: d.submitsForm(*l), Then: findFirst(added, isAlike).Name}
-			l.Ask.Supplement, l.Ask.Answers = nil, slices.Insert(l.Ask.Answers, min(1, len(l.Ask.Answers)), ask)
+	for _, l := range d.Lines() {
+		if l.Ask == nil || l.Ask.Supplement == nil {
+			continue
 		}
+		dropped = cmp.Or(dropped, l.Name+droppedSuffix)
+		supply := d.newSupplyLine(*l, d.findResumption(*l), dropped)
+		isAlike := func(o Line) bool {
+			return equalJSON(o.Ask.Answers, supply.Ask.Answers) && equalJSON(o.Ask.Within, supply.Ask.Within) &&
+				equalJSON(o.Ask.Who, supply.Ask.Who)
+		}
+		if findFirst(added, isAlike) == nil {
+			added = append(added, supply)
+			d.addReader(supply.Name, func(Field) bool { return true }) // it submits the whole form
+		}
+		ask := Answer{Answer: AskSupplement, Label: l.Ask.Supplement.label(), Said: "请补正", Means: MeansReturn, Opinion: true, Told: d.Public,
+			SkipsForm: d.submitsForm(*l), Then: findFirst(added, isAlike).Name}
+		l.Ask.Supplement, l.Ask.Answers = nil, slices.Insert(l.Ask.Answers, min(1, len(l.Ask.Answers)), ask)
 	}
 	if dropped != "" {
 		d.Order = slices.Concat(d.Order, added, []Line{{Name: dropped, End: &End{State: procedure.Withdrawn, Text: "申请人不再申请"}}})
 	}
 }
 
+// belongsToSupplement reports whether l has the name of a line that expandSupplements adds. Parts of these may be unreachable: which
+// ways out of a correction a case has depends on its payments.
+func (l Line) belongsToSupplement() bool {
+	return strings.HasSuffix(l.Name, supplySuffix) || strings.HasSuffix(l.Name, droppedSuffix)
+}
+
+// findResumption returns the line at which a case goes on after the correction that the stage asking has asked for. By default
+// those who have consented since the last phase or payment are asked again, because they have not seen the corrected application.
+// If a line can jump over the first of them, the case goes on at that line.
+func (d *Definition) findResumption(asking Line) string {
+	if asking.Ask.Supplement.Then != "" {
+		return asking.Ask.Supplement.Then
+	}
+	own := lineIndex(d.Order, asking.Name)
+	if outer := d.enclosingLists(asking.Name); len(outer) > 0 {
+		own = lineIndex(d.Order, outer[0].line.Name)
+	}
+	if own < 0 { // a draft whose lines have no names yet
+		return asking.Name
+	}
+	first := own
+	isPastFirst := func(name string) bool { return name != "" && lineIndex(d.Order[first+1:own+1], name) >= 0 }
+	jumpsOver := func(l *Line) bool {
+		s := cmp.Or(l.Ask, &Stage{})
+		return isPastFirst(l.Go) || isPastFirst(s.Silence) || slices.ContainsFunc(s.Answers, func(a Answer) bool { return isPastFirst(a.Then) })
+	}
+	isFinal := func(l *Line) bool { return l.Phase != "" || l.Ask.recordsPayment() }
+	for i := own - 1; i >= 0; i-- {
+		lines := flattenLines(d.Order[i : i+1])
+		if slices.ContainsFunc(lines, isFinal) {
+			break
+		}
+		if slices.ContainsFunc(lines, asksConsent) || slices.ContainsFunc(lines, jumpsOver) {
+			first = i
+		}
+	}
+	return d.Order[first].Name
+}
+
 // newSupplyLine returns the stage at which the applicant corrects what the stage asking has asked for. The case goes on at the line
-// then, or ends at the line dropped, unless money has been paid.
+// then, or ends at the line dropped. Once money has been paid it cannot be dropped, and may go on uncorrected instead.
 func (d *Definition) newSupplyLine(asking Line, then, dropped string) Line {
 	submit := Answer{Answer: procedure.Submit, Label: "已补正，重新提交", Said: "已补正", Means: MeansDone, Then: then, Resident: textIf(d.Public, "提交补正")}
 	drop := Answer{Answer: "drop", Label: "不再申请", Means: MeansDone, Opinion: true, SkipsForm: true, Then: dropped}
+	var paid []Test
 	for _, l := range d.Lines() {
 		if !l.Ask.recordsPayment() || !d.isLater(asking.Name, l.Name) {
 			continue
 		}
 		paying := slices.DeleteFunc(slices.Clone(l.Ask.Answers), func(a Answer) bool { return !a.Pays })
-		drop.When = append(drop.When, Test{Of: l.Name, Is: procedure.Map(paying, func(a Answer) string { return string(a.Answer) }), Not: true})
+		codes := procedure.Map(paying, func(a Answer) string { return string(a.Answer) })
+		paid = append(paid, Test{Of: l.Name, Is: codes})
+		drop.When = append(drop.When, Test{Of: l.Name, Is: codes, Not: true})
+	}
+	answers := []Answer{submit, drop}
+	if len(paid) > 0 {
+		paid[0].Or = paid[1:]
+		answers = append(answers, Answer{Answer: "lacking", Label: "补不齐，交回处理", Said: "补不齐", Means: MeansDone, Opinion: true,
+			SkipsForm: true, When: paid[:1], Then: then})
 	}
 	return Line{Name: asking.Name + supplySuffix, Ask: &Stage{Title: "补正", Segment: asking.Ask.phase(), Who: d.supplementHolder(*asking.Ask),
 		Does: "补正申请" + textIf(d.Public, "；申请人可以自己补，也可以请工作人员代办"), Basis: districtBasis, Corrects: true,
-		Within: asking.Ask.Supplement.periods(), Answers: []Answer{submit, drop}}}
+		Within: asking.Ask.Supplement.periods(), Answers: answers}}
 }
 
 // supplementHolder returns who has the task of correcting an application. For a resident that is the post which takes applications

@@ -426,6 +426,7 @@ func (e *explorer) reportUnreachable(list []Line) {
 	for i, l := range list {
 		e.locateAtLine(l)
 		switch {
+		case l.belongsToSupplement():
 		case !e.reached[l.Name] && l.isAnytime():
 			e.addFlaw("order.unreachable", "转入执行以后才能发起它。请在批准的后面加一步「转入执行」")
 		case !e.reached[l.Name] && (i == 0 || e.reached[list[i-1].Name]):

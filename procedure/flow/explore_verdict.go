@@ -74,7 +74,7 @@ func (e *explorer) judgeAnswer(l Line, a Answer, v verdict) verdict {
 		v.refusals = slices.DeleteFunc(slices.Clone(v.refusals), func(name string) bool { return !e.d.areParallel(name, l.Name) })
 	}
 	switch means := e.d.meaningOf(l, a); {
-	case !l.Ask.decidesCase():
+	case !l.Ask.decidesCase(a):
 	case means == MeansConsent && independent:
 		v = e.addConsent(l, v)
 	case l.Nonbinding != "":
@@ -84,7 +84,7 @@ func (e *explorer) judgeAnswer(l Line, a Answer, v verdict) verdict {
 		v.returns = withName(v.returns, l.Name)
 	}
 	if a.Pays {
-		e.reportStanding(v, "付款")
+		e.reportStanding(e.addRefusalsAround(l, v), "付款")
 		if slices.Contains(v.payments, l.Name) {
 			e.locateAtLine(l)
 			e.addMeaningFinding("pays.twice", "付款以后还能回到这里，同一笔款会再付一次。请去掉付款以后退回前面的路；分几次付的，请用「定期办理」")
@@ -102,10 +102,11 @@ func (e *explorer) judgeLine(l Line, s state) verdict {
 	}
 	defer e.locateAtLine(l)
 	e.checkQuotedReason(l, s)
+	e.checkUpdatedAmount(l)
 	if !isApproval(&l) {
 		return v
 	}
-	e.reportStanding(v, "办成")
+	e.reportStanding(e.addRefusalsAround(l, v), "办成")
 	e.locateAtLine(l)
 	if v.consent == "" && l.Unapproved == "" && (e.isStrict() || slices.ContainsFunc(e.d.Lines(), asksConsent)) {
 		e.addMeaningFinding("consent.missing", "有的办件没有经过发起人以外的任何人同意，就走到这里%s。请检查各审批环节的条件和答复的含义；本来就不用审批的，请在这一步写明原因",
@@ -114,7 +115,9 @@ func (e *explorer) judgeLine(l Line, s state) verdict {
 	return verdict{consent: cmp.Or(v.consent, l.Name), payments: v.payments} // the lines after a phase do not repeat its flaws
 }
 
-func asksConsent(l *Line) bool { return l.Ask != nil && l.Ask.canAgree() && l.Ask.decidesCase() }
+func asksConsent(l *Line) bool {
+	return l.Ask != nil && slices.ContainsFunc(l.Ask.Answers, func(a Answer) bool { return a.agrees() && l.Ask.decidesCase(a) })
+}
 
 // reportStanding adds a flaw for each refusal and return that stands when the case is approved or paid. outcome says which, in Chinese.
 func (e *explorer) reportStanding(v verdict, outcome string) {
@@ -147,6 +150,14 @@ func (e *explorer) checkQuotedReason(l Line, s state) {
 	}
 }
 
+// addRefusalsAround returns v with the refusals that may stand in the lanes beside the line l, at any depth.
+func (e *explorer) addRefusalsAround(l Line, v verdict) verdict {
+	for _, outer := range e.d.enclosingLists(l.Name) {
+		v = e.addRefusalsBeside(*outer.line, outer.lane, v)
+	}
+	return v
+}
+
 // addRefusalsBeside returns v with the refusals that other lanes of l may have given and gone on with when the lane own jumps out.
 // The lines after l cannot test these, because they know only the answers of the lane that has left.
 func (e *explorer) addRefusalsBeside(l Line, own int, v verdict) verdict {
@@ -158,9 +169,9 @@ func (e *explorer) addRefusalsBeside(l Line, own int, v verdict) verdict {
 		for _, o := range lane {
 			goesOn := func(a Answer) bool {
 				stays := a.Then == "" || slices.ContainsFunc(lane, func(to *Line) bool { return to.Name == a.Then && to.End == nil })
-				return stays && e.d.meaningOf(*o, a) == MeansRefusal
+				return stays && e.d.meaningOf(*o, a) == MeansRefusal && o.Ask.decidesCase(a)
 			}
-			if o.Ask != nil && o.Nonbinding == "" && o.Ask.decidesCase() && slices.ContainsFunc(o.Ask.Answers, goesOn) {
+			if o.Ask != nil && o.Nonbinding == "" && slices.ContainsFunc(o.Ask.Answers, goesOn) {
 				v.refusals = withName(v.refusals, o.Name)
 			}
 		}

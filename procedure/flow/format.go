@@ -43,6 +43,7 @@ type Definition struct {
 	Pauses    procedure.Role `json:"pauses,omitempty" doc:"the post that may make its clocks stand still"`
 	Form      []Field        `json:"form"`
 	Retained  string         `json:"retained,omitempty" doc:"why its private fields are never erased; empty: they are, after the retention period"`
+	Appeal    string         `json:"appeal,omitempty" doc:"the way of appeal in its documents; absent: only where to complain"`
 	Clocks    []Clock        `json:"clocks,omitempty"`
 	Order     []Line         `json:"order"`
 

@@ -142,17 +142,25 @@ func containsAny(text string, words ...string) bool {
 }
 
 // canAgree reports whether a stage has an answer that consents, or one without a declared meaning whose code is Agree.
-func (s *Stage) canAgree() bool {
-	return slices.ContainsFunc(s.Answers, func(a Answer) bool { return a.isConsent() || a.Means == "" && a.Answer == procedure.Agree })
+func (s *Stage) canAgree() bool { return slices.ContainsFunc(s.Answers, Answer.agrees) }
+
+func (a Answer) agrees() bool { return a.isConsent() || a.Means == "" && a.Answer == procedure.Agree }
+
+// decidesCase reports whether an answer of the stage is about the application. The answers of a consultation are only opinions, and
+// one that settles a request is about that. Where meanings are guessed, so are all other answers of its stage.
+func (s *Stage) decidesCase(a Answer) bool {
+	switch {
+	case s.Sign == procedure.Collect:
+		return false
+	case a.Means == "":
+		return !slices.ContainsFunc(s.Answers, Answer.settlesRequest)
+	}
+	return !a.settlesRequest()
 }
 
-// decidesCase reports whether the answers of a stage are about the application. Those of a consultation are only opinions, and those
-// of a stage that grants more time, or sends the case back from a detour, are about that request.
-func (s *Stage) decidesCase() bool {
-	grantsRequest := func(a Answer) bool {
-		return a.Then == Back || a.isConsent() && slices.ContainsFunc(a.Clocks, func(act Act) bool { return act.Do == Extend })
-	}
-	return s.Sign != procedure.Collect && !slices.ContainsFunc(s.Answers, grantsRequest)
+// settlesRequest reports whether an answer grants more time, or sends the case back from a detour.
+func (a Answer) settlesRequest() bool {
+	return a.Then == Back || a.isConsent() && slices.ContainsFunc(a.Clocks, func(act Act) bool { return act.Do == Extend })
 }
 
 // leadsToRefusal reports whether an answer ends the case, possibly after documents, with the application turned down.
@@ -181,7 +189,7 @@ func (c *checker) addMeaningFinding(code, format string, args ...any) {
 // checkMeaning checks that an answer of the stage list[i] can have the meaning that it has.
 func (c *checker) checkMeaning(list []Line, i int, a Answer) {
 	l := list[i]
-	means, decides := c.d.meaningOf(l, a), l.Ask.decidesCase()
+	means, decides := c.d.meaningOf(l, a), l.Ask.decidesCase(a)
 	cosigned := l.Ask.Sign != procedure.Single && l.Ask.Sign != procedure.Any
 	to := lineIndex(list, a.Then)
 	if a.Then == "" {
@@ -217,7 +225,7 @@ func (c *checker) checkWaivers(l Line) {
 func (c *checker) warnAboutMisleadingLabels(l Line) {
 	for _, a := range l.Ask.Answers {
 		goesOn := a.Means == MeansConsent || a.Means == MeansDone && a.Then == ""
-		if goesOn && a.readsAsRefusal() && l.Ask.decidesCase() {
+		if goesOn && a.readsAsRefusal() && l.Ask.decidesCase(a) {
 			c.addWarning("answer.label", "「%s」读起来是不同意，它的含义却是「%s」，办件会照常往下办。请核对", a.Label, a.Means.Title())
 		}
 	}

@@ -78,6 +78,11 @@ func TestProperty_EveryPlantedFaultOfMeaningIsRefused(t *testing.T) {
 		plant      func(w *drafter)
 	}{
 		{"a refusal goes on", "refusal.ignored", func(w *drafter) { w.pickApproval().Answers[1].Then = "" }},
+		{"a refusal goes on where time can be granted", "refusal.ignored", func(w *drafter) {
+			w.d.insert("pay", newApproval("last"))
+			w.d.Stage("last").Answers[1].Then = ""
+			grantTime(w.d, "last")
+		}},
 		{"a refusal jumps ahead", "refusal.ignored", func(w *drafter) {
 			w.pickApproval().Answers[1].Then = []string{"pay", "archive", "done"}[w.IntN(3)]
 		}},

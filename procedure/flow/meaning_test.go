@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -13,6 +14,7 @@ import (
 // undeclared returns d as an earlier format has it: without meanings and waivers.
 func undeclared(d *Definition) *Definition {
 	d = d.Expand()
+	d.Appeal = ""
 	for _, l := range d.Lines() {
 		l.Nonbinding, l.Unapproved = "", ""
 		if l.Show != nil && l.namesDecider() {
@@ -38,6 +40,27 @@ func splitAt2000(d *Definition) {
 func refusalGoesOn(d *Definition) {
 	d.insert("done", newApproval("second"))
 	d.Stage("review").Answers[1].Then = ""
+}
+
+// besideRefusal adds the line l in one lane. In the other a refusal is told, and then ends the case.
+func besideRefusal(d *Definition, l Line) {
+	right, tell := newApproval("right"), newWork("tell")
+	right.Ask.Answers[1].Then, tell.Ask.Answers[0].Then = "", "rejected"
+	tell.When = []Test{{Of: "right", Is: []string{"object"}}}
+	lanes := []Lane{{[]Line{newWork("left"), l}}, {[]Line{right, tell}}}
+	if l.End != nil {
+		lanes[0].Do[1].When = []Test{{Of: "minor", Is: []string{Yes}}}
+	}
+	d.insert("done", Line{Name: "both", Side: lanes})
+}
+
+// grantTime lets a stage of its own clock give itself more time.
+func grantTime(d *Definition, stage string) {
+	d.Clocks = []Clock{{Name: "total", Title: "总时限", Within: []Period{{N: 30, Unit: calendar.Day}}, Basis: own}}
+	d.insert(d.Order[0].Name, Line{Name: "begin", Clock: &Act{Do: Start, Clock: "total"}})
+	s := d.Stage(stage)
+	s.Answers = append(s.Answers, Answer{Answer: "longer", Label: "同意延期", Means: MeansConsent, Then: stage,
+		Clocks: []Act{{Do: Extend, Clock: "total", By: &Period{N: 5, Unit: calendar.Day}}}})
 }
 
 func TestAnEndMustFitTheAnswers(t *testing.T) {
@@ -68,6 +91,11 @@ func TestAnEndMustFitTheAnswers(t *testing.T) {
 			left.Ask.Answers[1].Then, right.Ask.Answers[0].Then = "", "done"
 			d.insert("done", Line{Name: "both", Side: []Lane{{[]Line{left}}, {[]Line{right}}}})
 		}, []string{"refusal.ignored left"}},
+		"a lane completes while another has refused": {func(d *Definition) {
+			besideRefusal(d, Line{Name: "early", End: &End{State: procedure.Completed, Text: "办成"}})
+		}, []string{"refusal.ignored right"}},
+		"a lane pays while another has refused":  {func(d *Definition) { besideRefusal(d, newPayment("pay")) }, []string{"refusal.ignored right"}},
+		"a lane works while another has refused": {func(d *Definition) { besideRefusal(d, newWork("work")) }, nil},
 		"consent to more time approves nothing": {func(d *Definition) {
 			longer := newApproval("longer")
 			longer.Ask.Answers[0].Then, longer.Ask.Answers[1].Then = Back, Back
@@ -77,6 +105,10 @@ func TestAnEndMustFitTheAnswers(t *testing.T) {
 			s.Answers[0].When = []Test{{Of: "longer", Is: []string{"agree"}}}
 			d.Order = append(d.Order, longer)
 		}, []string{"consent.missing done"}},
+		"a refusal beside an answer that grants time": {func(d *Definition) {
+			refusalGoesOn(d)
+			grantTime(d, "review")
+		}, []string{"refusal.ignored review"}},
 		"a failed vote is ignored": {func(d *Definition) {
 			d.Public = false
 			d.insert("done", Line{Name: "vote", Open: &Open{Kind: "consent"}})
@@ -202,16 +234,91 @@ func TestADocumentNamesWhoHasDecided(t *testing.T) {
 	}
 	byStreet := letter("rejected", "agree", "object")
 	require.Equal(t, "{review.unit}", byStreet.Signed)
-	require.Contains(t, byStreet.Text, "理由：{review.opinion}\n不服本决定的，可以自收到本文书之日起 60 日内向本区人民政府申请行政复议")
+	require.Contains(t, byStreet.Text, "理由：{review.opinion}\n"+defaultAppeal)
 
 	byCommunity := letter("rejected", "object", "")
 	require.Equal(t, "{first.unit}", byCommunity.Signed)
 	require.Contains(t, byCommunity.Text, "理由：{first.opinion}")
-	require.NotContains(t, byCommunity.Text, "行政复议")
 
 	byCondition := letter("rejected", "agree", "agree")
 	require.Contains(t, byCondition.Text, "理由：街道没有同意")
 	require.Equal(t, "{review.unit}", letter("done", "agree", "agree").Signed)
+
+	d.Appeal = "不服的，可以请求复查。"
+	require.Contains(t, letter("rejected", "agree", "object").Text, "理由：{review.opinion}\n不服的，可以请求复查。")
+
+	grantTime(d, "review")
+	require.Equal(t, "{review.unit}", letter("rejected", "agree", "object").Signed, "although it can grant time too")
+
+	d.Line("first").Nonbinding, d.Stage("first").Answers[1].Then = "供参考", ""
+	afterAdvice := letter("rejected", "object", "agree")
+	require.Equal(t, "{review.unit}", afterAdvice.Signed)
+	require.NotContains(t, afterAdvice.Text, "{first.opinion}")
+}
+
+func TestACorrectedApplicationIsApprovedAgain(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		change func(d *Definition)
+		then   string
+	}{
+		"by the first who has consented": {func(*Definition) {}, "review"},
+		"work is not repeated":           {func(d *Definition) { d.insert("review", newWork("sort")) }, "review"},
+		"unless it may pass him over": {func(d *Definition) {
+			d.insert("review", newWork("sort"))
+			d.Stage("sort").Answers = append(d.Stage("sort").Answers, Answer{Answer: "direct", Label: "直送", Means: MeansDone, Then: "second"})
+		}, "sort"},
+		"a payment is not repeated": {func(d *Definition) { d.insert("second", newPayment("pay")) }, "second"},
+		"the definition says where": {func(d *Definition) { d.Stage("second").Supplement.Then = "second" }, "second"},
+	} {
+		d := newApplication()
+		d.insert("done", newApproval("second"))
+		d.Stage("second").Supplement = &Supplement{}
+		c.change(d)
+		require.Empty(t, Check(d).Flaws, name)
+		require.Equal(t, c.then, d.Expand().Stage("second" + supplySuffix).Answers[0].Then, name)
+	}
+}
+
+func TestAPaidCaseCanLeaveItsCorrectionUncorrected(t *testing.T) {
+	t.Parallel()
+	d := Template("relief").Expand()
+	offered := func(stage, advance string) []procedure.Answer {
+		return procedure.Map(d.Stage(stage).OfferedAnswers(Values{{Name: "advance", Is: advance}}), func(a Answer) procedure.Answer { return a.Answer })
+	}
+	require.Equal(t, []procedure.Answer{procedure.Submit, "drop"}, offered("appraise_supply", "ordinary"))
+	require.Equal(t, []procedure.Answer{procedure.Submit, "lacking"}, offered("appraise_supply", "paid"))
+	require.Contains(t, offered("appraise", "paid"), procedure.Answer("lacking"))
+}
+
+func TestARefusalWithAlternativeLettersSaysThatItEndsTheCase(t *testing.T) {
+	t.Parallel()
+	s, _ := Template("relief").Expand().Procedure().Stage("small")
+	require.Equal(t, procedure.Stop, s.Options[1].Effect)
+	require.Contains(t, s.Options[1].After, "意见会写在上面；办件结束")
+}
+
+func TestAConfinedCaseIsNotCopiedWithoutAWarning(t *testing.T) {
+	t.Parallel()
+	for _, confined := range []bool{false, true} {
+		d := newApplication()
+		d.Public, d.Confined = false, confined
+		d.insert("done", Line{Name: "row", Enter: &Entry{Register: "登记", Fields: []string{"matter"}, Readers: procedure.ReadersDistrict}})
+		found := d.Warnings(func(procedure.Seat) (int, int) { return 1, 0 })
+		_, linked := d.CheckOpen(Line{Name: "child", Open: &Open{Kind: "simple"}}, Template("simple").Procedure())
+		require.Equal(t, confined, slices.Contains(codes(found), "register.unconfined row"))
+		require.Equal(t, confined, slices.Contains(codes(linked), "open.unconfined child"))
+	}
+}
+
+func TestSilenceAsConsentIsDoubtedWhereMoneyIsPaid(t *testing.T) {
+	t.Parallel()
+	d := newApplication()
+	d.Stage("review").Coauthor = true
+	warnings := func() []string { return codes(d.Warnings(func(procedure.Seat) (int, int) { return 1, 0 })) }
+	require.NotContains(t, warnings(), "silence.coauthor review")
+	d.insert("done", newPayment("pay"))
+	require.Contains(t, warnings(), "silence.coauthor review")
 }
 
 func TestShorthandsAreCheckedWhereTheyAreWritten(t *testing.T) {

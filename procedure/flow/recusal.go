@@ -35,8 +35,9 @@ func (d *Definition) markApplicantRecusal(p *procedure.Procedure) {
 	}
 }
 
-// markSoleApprovals sets Judges on each stage that overrules, or whose declared consent may be the only one of a case. So the
-// filer never gives either. It begins with the last stage, so that a first check stays with the filer if an approval always follows.
+// markSoleApprovals sets Judges on each stage that overrules, that updates an approved amount, or whose declared consent may be
+// the only one of a case. So the filer does none of these. It begins with the last stage, so that a first check stays with the filer
+// if an approval always follows.
 func (d *Definition) markSoleApprovals(p *procedure.Procedure) {
 	isIndependent := func(l *Line) bool {
 		s, _ := p.Stage(l.Name)
@@ -44,12 +45,13 @@ func (d *Definition) markSoleApprovals(p *procedure.Procedure) {
 	}
 	for i, s := range slices.Backward(p.Stages) {
 		own := d.Stage(s.Name)
-		if own == nil || excludesFiler(*p, s) || !own.decidesCase() {
+		if own == nil || excludesFiler(*p, s) {
 			continue
 		}
-		overrules := slices.ContainsFunc(own.Answers, func(a Answer) bool { return a.Overrules })
-		consents := slices.ContainsFunc(own.Answers, func(a Answer) bool { return a.Means == MeansConsent })
-		if overrules || consents && d.canApproveAlone(s.Name, isIndependent) {
+		overrules := slices.ContainsFunc(own.Answers, func(a Answer) bool { return a.Overrules && own.decidesCase(a) })
+		consents := slices.ContainsFunc(own.Answers, func(a Answer) bool { return a.Means == MeansConsent && own.decidesCase(a) })
+		updates := !own.Anytime && !own.Who.isFiler() && d.findUpdatedAmount(own) != nil
+		if overrules || updates || consents && d.canApproveAlone(s.Name, isIndependent) {
 			p.Stages[i].Judges = true
 		}
 	}

@@ -14,7 +14,7 @@ import (
 type Supplement struct {
 	Label  string   `json:"label,omitempty" doc:"of the button; absent: 一次告知要补正的内容"`
 	Within []Period `json:"within,omitempty" doc:"in which he corrects it; absent: 10 working days"`
-	Then   string   `json:"then,omitempty" doc:"the line at which the case goes on afterwards; absent: the stage that has asked"`
+	Then   string   `json:"then,omitempty" doc:"the line at which the case goes on afterwards; absent: the first stage that has consented, or else this one"`
 }
 
 func (s *Supplement) label() string { return cmp.Or(s.Label, "一次告知要补正的内容") }
@@ -84,10 +84,10 @@ func (l Line) canFallThrough() bool {
 }
 
 // describeSupplement returns how a stage returns the application for correction, in Chinese.
-func (d *Definition) describeSupplement(s *Supplement) string {
-	then := "本环节"
-	if s.Then != "" {
-		then = d.displayName(s.Then)
+func (d *Definition) describeSupplement(l Line) string {
+	s, then := l.Ask.Supplement, "本环节"
+	if to := d.findResumption(l); to != l.Name {
+		then = d.displayName(to)
 	}
 	return s.label() + " → 申请人在 " + d.describePeriods(s.periods()) + "内补正 → " + then
 }

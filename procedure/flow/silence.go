@@ -163,3 +163,10 @@ func (c *checker) checkCoauthor(s *Stage) {
 		c.addFlaw("silence", "共同制作信息的机关 %d 个工作日内不提意见，才视为同意（政府信息公开条例第三十四条）：请给足期限，并选择到期不再等", coauthorDays)
 	}
 }
+
+// warnAboutCoauthor warns of silence as consent in a definition that is unlikely to be a request for government information.
+func (c *checker) warnAboutCoauthor(s *Stage) {
+	if s.Coauthor && (!c.d.Public || c.d.recordsPayment()) {
+		c.addWarning("silence.coauthor", "到期视为同意，只适用于政府信息公开申请征求共同制作机关的意见。本事项不像是这种申请，请核对")
+	}
+}

@@ -60,8 +60,9 @@ func (d *Definition) usesPeopleOrChanges() bool {
 	isNewLine := func(l *Line) bool {
 		s := cmp.Or(l.Ask, &Stage{})
 		return s.Anytime || s.Coauthor || len(s.Updates) > 0 || s.On != "" && s.hasDetour() || l.Wait != nil && l.Wait.Through ||
-			l.Issue != nil && len(l.Issue.Encloses) > 0
+			l.Issue != nil && len(l.Issue.Encloses) > 0 ||
+			l.Enter != nil && d.hasColumns(*l.Enter) && d.Field(l.Enter.Fields[0]).Type == procedure.FieldChoice
 	}
-	return d.Street != nil || d.Confined || d.ConcernedLevel() == procedure.Street || d.readsFiler() ||
+	return d.Street != nil || d.Confined || d.Appeal != "" || d.ConcernedLevel() == procedure.Street || d.readsFiler() ||
 		slices.ContainsFunc(d.Starts, procedure.Role.IsAllStaff) || slices.ContainsFunc(d.Form, isNewField) || slices.ContainsFunc(d.Lines(), isNewLine)
 }

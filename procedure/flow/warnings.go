@@ -21,6 +21,7 @@ func (d *Definition) Warnings(staff Staffing) []Flaw {
 			c.warnAboutMisleadingLabels(*l)
 			c.warnAboutRarePost(l.Ask.Who, staff)
 			c.warnAboutBlockedPeriods(*l)
+			c.warnAboutCoauthor(l.Ask)
 		case l.Call != nil:
 			c.warnAboutCall(*l)
 		case l.Enter != nil:

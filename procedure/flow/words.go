@@ -28,7 +28,7 @@ type Wording struct {
 func (d *Definition) Words() []Wording {
 	all := []Wording{}
 	d.forEachNumbered(d.Order, "", 0, func(l Line, no string, depth int) {
-		all = append(all, Wording{l.Name, no, depth, d.describeCondition(l.When) + d.describeLine(l), d.describeAnswers(l.Ask),
+		all = append(all, Wording{l.Name, no, depth, d.describeCondition(l.When) + d.describeLine(l), d.describeAnswers(l),
 			d.meaningsOf(l), d.closingIssue(l.End)})
 	})
 	return all
@@ -259,7 +259,8 @@ func (d *Definition) describeTest(t Test) string {
 	return either("是", "不是") + strings.Join(slices.Compact(is), "或")
 }
 
-func (d *Definition) describeAnswers(s *Stage) []string {
+func (d *Definition) describeAnswers(l Line) []string {
+	s := l.Ask
 	all := []string{}
 	if s == nil {
 		return all
@@ -282,7 +283,7 @@ func (d *Definition) describeAnswers(s *Stage) []string {
 		all = append(all, words+textIf(a.Aside, "，本环节的期限照走")+textIf(a.SkipsForm, "，不用填表"))
 	}
 	if s.Supplement != nil {
-		all = append(all, d.describeSupplement(s.Supplement))
+		all = append(all, d.describeSupplement(l))
 	}
 	for _, back := range s.Back {
 		all = append(all, "退回 → "+d.displayName(back))

@@ -42,6 +42,12 @@ func TestAnAllowanceFollowsTheAgeAndEndsWithADeath(t *testing.T) {
 		require.Empty(t, c.OpenTasks(), "a higher amount is not displayed and approved anew")
 		requireWords(t, readRegister(director, "高龄津贴对象"), "200.00 元", "发放中")
 
+		beginChange(c, director, "moved").Must()
+		sendAnswer(c, "moved", "reported", reply{by: director, opinion: "换了银行卡", form: Object{"moved_to": "示例银行 2"}}).Must()
+		require.Equal(t, procedure.StreetOffice, openTask(c, "rebank").Holder.Role, "the filer does not change the account himself")
+		sendAnswer(c, "rebank", "changed", reply{form: Object{"phone": "13900000002", "account": "示例银行 2"}}).Must()
+		require.Empty(t, c.OpenTasks())
+
 		w.Advance(w.Now().AddDate(0, 2, 0))
 		beginChange(c, bureau, "gone").Must()
 		sendAnswer(c, "gone", "gone", reply{by: bureau, opinion: "已去世", form: Object{"gone_on": w.Today().AddDays(-3).String()}}).Must()

@@ -77,7 +77,7 @@ func TestTheBodyThatHasDecidedSignsAndGivesTheReason(t *testing.T) {
 		letter = readOnlyLetter(t, early)
 		require.Equal(t, street, letter.Signed)
 		require.Equal(t, "理由：不是本街道的居民。", letter.Paragraphs[1])
-		require.Contains(t, letter.Paragraphs[2], "向本区人民政府申请行政复议")
+		require.Contains(t, letter.Paragraphs[2], "向作出决定的单位或者它的上级反映")
 
 		granted := file(false)
 		sendAnswer(granted, "review", procedure.Agree, reply{}).Must()

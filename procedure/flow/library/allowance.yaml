@@ -10,10 +10,11 @@ public: true
 title: "高龄津贴：{elder}"
 concerned: community
 above: {role: street.head, at: streets}
+appeal: 不服本决定的，可以自收到本文书之日起 60 日内向本区人民政府申请行政复议，或者 6 个月内依法向人民法院提起行政诉讼。
 form:
   - {name: elder, title: 老人姓名, type: text, most: 30, help: 姓名和津贴标准会在社区公示}
   - {name: community, title: 户籍所在社区, type: unit, level: community}
-  - {name: card, title: 老人的身份证号码, type: id, only: &staff [verify, repeated, examine, grant, first_pay, alive, yearly_pay, gone, moved]}
+  - {name: card, title: 老人的身份证号码, type: id, only: &staff [verify, repeated, examine, grant, first_pay, alive, yearly_pay, gone, moved, rebank]}
   - {name: age, title: 周岁, type: number, least: 80, computed: {op: age, of: [card]}, help: 按身份证号码里的出生日期算，须年满 80 周岁。号码保密，周岁和津贴金额不保密}
   - name: amount
     title: 每年的津贴
@@ -25,6 +26,7 @@ form:
   - {name: papers, title: 身份证和户口簿, type: file, only: *staff}
   - {name: earlier, title: 以前申请的次数, type: number, computed: {op: cases, of: [card]}}
   - {name: gone_on, title: 去世或者迁出的日期, type: date, at: gone, happened: by_today}
+  - {name: moved_to, title: 新的账号或者电话, type: text, at: moved, only: *staff, help: 号码写在这里，不要写在意见里}
 order:
   - name: verify
     ask:
@@ -152,13 +154,24 @@ order:
     ask:
       title: 变更账号或电话
       segment: 发放
-      does: 登记新的银行账号或者联系电话
+      does: 报告新的银行账号或者联系电话
       anytime: true
       who: *director
       also: [*office]
-      updates: [phone, account]
       undated: 有变化时登记
       basis: *anytime
-      answers: [{answer: changed, label: 登记，告知民政部门, means: done, said: 已变更, opinion: true}]
+      answers: [{answer: reported, label: 报街道核实, means: done, said: 已报告, opinion: true}]
+  - name: rebank
+    ask:
+      title: 核实账号或电话
+      segment: 发放
+      does: 核实新的账号是老人本人的，再登记
+      who: *office
+      within: *three
+      basis: *short
+      updates: [phone, account]
+      answers:
+        - {answer: changed, label: 属实，登记并告知民政部门, means: done, said: 已变更}
+        - {answer: keep, label: 不变更, means: done, opinion: true, skips_form: true, then: resumed}
   - {name: moved_copy, copy: {who: *bureau, why: 账号或者电话有变化，请按新的发放}}
   - {name: resumed, go: back}

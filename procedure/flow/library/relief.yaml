@@ -12,6 +12,7 @@ title: "临时救助：{applicant}"
 urgent: [{of: pressing, is: [yes]}]
 concerned: community
 above: {role: street.head, at: streets}
+appeal: 不服本决定的，可以自收到本文书之日起 60 日内向本区人民政府申请行政复议，或者 6 个月内依法向人民法院提起行政诉讼。
 form:
   - {name: applicant, title: 申请人姓名, type: text, most: 30, help: 姓名和金额会在社区公示，困难的原因不公示}
   - {name: community, title: 所在社区, type: unit, level: community}
@@ -58,6 +59,7 @@ order:
       basis: {text: 山东邹平的做法（2018年）：先行救助的 5 个工作日内补齐手续；其他 2 个工作日为模板建议, tag: X}
       answers:
         - {answer: submit, label: 上传评议记录，报街道, means: done, said: 已评议, attachment: true}
+        - {answer: lacking, label: 手续补不齐，报街道处理, means: done, said: 手续补不齐, opinion: true, when: *advanced}
       supplement: {within: [{n: 5, unit: workday}]}
   - name: repeated
     when: [{of: earlier, at_least: 1}]

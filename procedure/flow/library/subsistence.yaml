@@ -12,6 +12,7 @@ public: true
 title: "低保申请：{applicant}"
 concerned: community
 above: {role: street.head, at: streets}
+appeal: 不服本决定的，可以自收到本文书之日起 60 日内向本区人民政府申请行政复议，或者 6 个月内依法向人民法院提起行政诉讼。
 form:
   - {name: applicant, title: 申请人姓名, type: text, most: 30, help: 拟确认的，姓名、家庭人数和金额会在社区公示}
   - {name: community, title: 户籍所在社区, type: unit, level: community}

@@ -80,6 +80,17 @@ export function Basics() {
             onChange={(is) => (is ? edit(openedToResidents) : put({ public: undefined }))}
           />
         </FormRow>
+        {(d.public || d.appeal) && (
+          <FormRow lead="救济途径" hint="印在不予批准的告知书上。可以复议、起诉或者复查的，请按本事项的法律依据写明。">
+            <TextField
+              label="救济途径"
+              value={d.appeal}
+              maxLength={200}
+              placeholder="有不同意见的，可以向作出决定的单位或者它的上级反映。"
+              onChange={(appeal) => put({ appeal })}
+            />
+          </FormRow>
+        )}
         <StreetInput />
         <FormRow lead="谁能看" hint="不勾的，发起和办理的单位里的同事、上级单位也能看到办件。">
           <CheckField

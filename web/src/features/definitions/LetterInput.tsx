@@ -11,7 +11,7 @@ export function LetterInput({ value: letter, onChange, at }: Editing<Letter> & {
   const { d, proof } = useEditor();
   const filled = proof?.words.find((w) => w.line === at.name)?.letter;
   const issue = letter && filled && { ...filled, ...letter };
-  const signs = `由作出决定的单位落款。${d.public ? "居民凭查询码可以看、可以打印。" : ""}`;
+  const signs = `由作出决定的单位落款。${d.public ? "居民凭查询码可以看、可以打印。救济途径和名称、编号前缀在一处设置。" : ""}`;
   return (
     <>
       <FormRow lead="文书" hint={letter && signs}>

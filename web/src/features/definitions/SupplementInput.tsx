@@ -51,7 +51,11 @@ export function SupplementInput({ value: s, onChange, at }: Editing<Stage> & { a
             <SelectField
               label="补正以后回到"
               value={supplement.then}
-              options={[{ value: "", label: "回到本环节" }, ...lineOptions(d, earlier)]}
+              options={[
+                { value: "", label: "前面同意过的环节再批一次" },
+                { value: top.name, label: "回到本环节" },
+                ...lineOptions(d, earlier),
+              ]}
               onChange={(to) => put(withTarget(supplement, to || undefined))}
             />
           </FormRow>

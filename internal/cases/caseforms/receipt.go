@@ -14,11 +14,10 @@ import (
 //go:embed receipt.txt
 var receiptTemplate string
 
-const receiptRedHead = `# [after=29] 拒绝回执
+const receiptRedHead = `# [after=29] 拒绝回执（{{回执编号}}）
 [left] {{#主送机关}}{{主送机关}}：{{/主送机关}}
 [indent] {{正文}}
-[indent] {{#说明}}说明：{{说明}}{{/说明}}
-[indent] 本回执编号{{回执编号}}，由{{社区}}{{经办人}}经办。`
+[indent] {{#说明}}{{社区}}的说明：{{说明}}{{/说明}}`
 
 type receipt struct {
 	No        string `doc:"回执编号,required" help:"回执的编号"`

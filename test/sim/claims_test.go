@@ -182,8 +182,9 @@ func TestClaims_TheApproverIsToldTheTotalOfToday(t *testing.T) {
 		requireWords(t, s.warnings(first), second.Number, "合计 4,000.00 元")
 
 		large := mustFile(s.clerk(), "purchase", s.purchaseForm(Object{"item": "活动服务"}))
-		requireWords(t, s.warnings(first), large.Number, "达到采购限额")
-		s.answer(first, "approval", "agree", nil).Must() // the large one is put out to competition
+		requireWords(t, s.warnings(first), "合计 4,000.00 元")
+		require.NotContains(t, s.warnings(first), large.Number, "it is put out to competition")
+		s.answer(first, "approval", "agree", nil).Must()
 		out, err := s.verifyAll()
 		require.NoError(t, err, out)
 	})

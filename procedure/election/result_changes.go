@@ -138,6 +138,9 @@ func explainLostSeat(name string, before *electing.Tally, last electing.Count) s
 		return slices.ContainsFunc(now.Result.Offices, func(o rules.OfficeResult) bool { return hasName(list(o), name) })
 	}
 	isVoidWoman := func(other string) bool { return hasName(now.Women, other) && !hasName(before.Barred, other) }
+	hasLostWoman := func(o rules.OfficeResult) bool {
+		return slices.ContainsFunc(o.Retired, func(other string) bool { return isVoidWoman(other) && hasName((*tally)(before).winners(), other) })
+	}
 	switch {
 	case hasName(now.Barred, name):
 		return "当选无效"
@@ -149,7 +152,7 @@ func explainLostSeat(name string, before *electing.Tally, last electing.Count) s
 		return "按更正以后的计票单没有当选"
 	case slices.ContainsFunc(now.Result.Left, func(s rules.Seated) bool { return s.Name == name }):
 		return "本人已经退出、去世，或者有近亲属当选更高的职务"
-	case slices.ContainsFunc(now.Barred, isVoidWoman):
+	case slices.ContainsFunc(now.Barred, isVoidWoman), slices.ContainsFunc(now.Result.Offices, hasLostWoman):
 		return "妇女的当选无效以后，须留出一个妇女名额（" + lawCommittee + "第八条）"
 	}
 	return "此前的退出、去世或者当选无效有误，撤销以后按得票重新确定"

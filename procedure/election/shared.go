@@ -48,6 +48,7 @@ func (i Shared) Hooks() electing.Hooks {
 	return electing.Hooks{
 		Elect: i.readElection, Hours: i.readPollingHours, Franchise: i.franchise, Choices: i.listChoices, Series: listNoticeSeries, Record: i.documentRecord,
 		ResolveWriteIns: i.resolveWriteIns, Unlisted: i.findUnlistedWinners, Unvetted: i.listUnvetted, Profiles: i.readProfiles,
+		Disqualified: i.listDisqualified,
 	}
 }
 
@@ -73,6 +74,12 @@ func (i Shared) readElection(raw []byte, figures map[string]int64) (rules.Electi
 func (i Shared) readPollingHours(raw []byte) (string, error) {
 	f, err := i.parse(raw)
 	return f.Hours, err
+}
+
+// listDisqualified decodes a form and returns the people whom the street has disqualified.
+func (i Shared) listDisqualified(raw []byte) ([]string, error) {
+	f, err := i.parse(raw)
+	return f.Disqualified, err
 }
 
 // listUnvetted decodes a form and returns the elected write-ins who have not passed a vetting.

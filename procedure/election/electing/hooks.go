@@ -27,6 +27,8 @@ type Hooks struct {
 	Unlisted func(ctx context.Context, number string, form []byte, elected []string) ([]string, error)
 	// Unvetted returns those of the elected whom nobody has vetted.
 	Unvetted func(form []byte, elected []string) ([]string, error)
+	// Disqualified returns the people whom the street has found unfit after their vetting.
+	Disqualified func(form []byte) ([]string, error)
 
 	// Series returns the whole set of the case's numbered notices, in the order of posting.
 	Series func(facts []byte) ([]Issue, error)

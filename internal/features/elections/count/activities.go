@@ -123,6 +123,15 @@ func (c *Activities) findUnlistedWinners(ctx context.Context, number string, sea
 	return hooks.Unlisted(ctx, number, form, electedNames(seated))
 }
 
+// listDisqualified returns the people of a case whom the street has disqualified.
+func (c *Activities) listDisqualified(ctx context.Context, number string) ([]string, error) {
+	hooks, form, err := c.loadCase(ctx, number)
+	if err != nil || hooks.Disqualified == nil {
+		return nil, err
+	}
+	return hooks.Disqualified(form)
+}
+
 // loadElection reads the election's terms and stations from a case's form and legal figures. A settled roll overrides the voter count.
 func (c *Activities) loadElection(ctx context.Context, number string, figures map[string]int64) (rules.Election, []electing.Station, error) {
 	hooks, form, err := c.loadCase(ctx, number)
@@ -185,8 +194,12 @@ func (c *Activities) CountBallot(ctx context.Context, o Opening) (j Judged, err 
 	if err != nil {
 		return j, err
 	}
+	disqualified, err := c.listDisqualified(ctx, o.Number)
+	if err != nil {
+		return j, err
+	}
 	ballots[at].Election.Retired = now.Retired
-	announced := ballots[at].keepAnnouncedWinners(ballots[:at], now, o.Revised)
+	announced := ballots[at].keepAnnouncedWinners(ballots[:at], sheets, now, disqualified, o.Revised)
 	r, err := ballots[at].Count(ballots[:at], sheets, now.Barred)
 	h, err := procedure.AsBlockReason(err)
 	if h.Code == CodeResult { // agreed sheets are locked, and the witness is not asked without a result

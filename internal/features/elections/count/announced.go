@@ -7,48 +7,74 @@ import (
 	"gongzhi/rules"
 )
 
-// findAnnouncement returns the announced result whose winners a count of b must keep, or nil if b is counted for the first time. former
-// are the earlier ballots, from which a tie-break takes it. revised is true if the result in b.Result has been announced.
-func (b Ballot) findAnnouncement(former []Ballot, revised bool) *electing.Announcement {
-	switch {
-	case b.Result != nil && b.Result.Announced != nil:
-		return b.Result.Announced
-	case b.Result != nil && revised:
-		a := &electing.Announcement{Barred: b.Result.Barred}
-		for _, o := range b.Result.Result.Offices {
-			a.Retired = append(a.Retired, o.Retired...)
-			for _, name := range o.Elected {
-				a.Elected = append(a.Elected, rules.Seated{Name: name, Office: o.Office})
-			}
+// announcement returns the first announcement of a published result, which a revised result carries along.
+func (r Result) announcement() *electing.Announcement {
+	if r.Announced != nil {
+		return r.Announced
+	}
+	a := &electing.Announcement{Barred: r.Barred}
+	for _, o := range r.Result.Offices {
+		a.Retired = append(a.Retired, o.Retired...)
+		for _, name := range o.Elected {
+			a.Elected = append(a.Elected, rules.Seated{Name: name, Office: o.Office})
 		}
-		return a
+	}
+	return a
+}
+
+// findAnnouncement returns the announced result whose winners a count of b must keep, or nil if there is none. former are the earlier
+// ballots, from which a tie-break takes it. revised is true if the result in b.Result has been announced.
+func (b Ballot) findAnnouncement(former []Ballot, sheets []Sheet, revised bool) *electing.Announcement {
+	switch {
+	case b.Result != nil && (revised || b.Result.Announced != nil):
+		return b.Result.announcement()
+	case b.Reopened != nil && b.confirms(b.Reopened.Announced, former, sheets):
+		return b.Reopened.Announced
 	case b.Tie != nil && len(former) > 0 && former[len(former)-1].Result != nil:
 		return former[len(former)-1].Result.Announced
 	}
 	return nil
 }
 
+// confirms reports whether sheets elect the winners of a, which may be nil, if only those are barred and retired who were so then.
+func (b Ballot) confirms(a *electing.Announcement, former []Ballot, sheets []Sheet) bool {
+	if a == nil {
+		return false
+	}
+	b.Election.Retired, b.Election.Announced = a.Retired, nil
+	r, err := b.Count(former, sheets, a.Barred)
+	if err != nil { // the count itself reports it
+		return false
+	}
+	elected := r.announcement().Elected
+	isNew := func(s rules.Seated) bool { return !slices.Contains(a.Elected, s) }
+	return len(elected) == len(a.Elected) && !slices.ContainsFunc(elected, isNew)
+}
+
 // listKeptWinners returns the winners of a, which may be nil, whom nobody may displace. now says who is barred and retired today. None is
 // kept if a has rested on a removal that was taken back, or if a woman's election is void, so that it has never met the quota (art. 8).
-func listKeptWinners(a *electing.Announcement, now rules.Election, women []string) []rules.Seated {
+// The election of a disqualified winner is void too.
+func listKeptWinners(a *electing.Announcement, now rules.Election, women, disqualified []string) []rules.Seated {
 	if a == nil {
 		return nil
 	}
 	isBack := func(name string) bool { return !electing.HasName(slices.Concat(now.Barred, now.Retired), name) }
 	isVoidWoman := func(name string) bool { return electing.HasName(women, name) && !electing.HasName(a.Barred, name) }
-	if slices.ContainsFunc(slices.Concat(a.Barred, a.Retired), isBack) || slices.ContainsFunc(now.Barred, isVoidWoman) {
+	isUnfitWoman := func(s rules.Seated) bool { return electing.HasName(disqualified, s.Name) && isVoidWoman(s.Name) }
+	if slices.ContainsFunc(slices.Concat(a.Barred, a.Retired), isBack) || slices.ContainsFunc(now.Barred, isVoidWoman) ||
+		slices.ContainsFunc(a.Elected, isUnfitWoman) {
 		return nil
 	}
 	return a.Elected
 }
 
 // keepAnnouncedWinners prepares b for a count that leaves the announced winners their seats, and returns their announcement, if any.
-func (b *Ballot) keepAnnouncedWinners(former []Ballot, now rules.Election, revised bool) *electing.Announcement {
+func (b *Ballot) keepAnnouncedWinners(former []Ballot, sheets []Sheet, now rules.Election, disqualified []string, revised bool) *electing.Announcement {
 	women := b.Election.Women
 	if b.Result != nil {
 		women, revised = b.Result.Women, revised || len(now.Barred) > len(b.Result.Barred) // only an announced winner is barred
 	}
-	a := b.findAnnouncement(former, revised)
-	b.Election.Announced = listKeptWinners(a, now, women)
+	a := b.findAnnouncement(former, sheets, revised)
+	b.Election.Announced = listKeptWinners(a, now, women, disqualified)
 	return a
 }

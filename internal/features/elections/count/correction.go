@@ -18,6 +18,8 @@ import (
 type Reopening struct {
 	Outcome string `json:"outcome"`         // of its result: see Result.outcome
 	Skips   int    `json:"skips,omitempty"` // see Ballot.Skips
+	// Announced has the winners, who keep their seats if the new sheets elect the same people.
+	Announced *electing.Announcement `json:"announced,omitempty"`
 }
 
 // Standing returns the ballots without those that the recount of an earlier one holds back or has set aside. It overwrites all.
@@ -51,7 +53,7 @@ func (c *Activities) ReopenBallot(ctx context.Context, number string, n int) err
 	}
 	return c.Store.ChangeBallot(ctx, number, n, func(b *Ballot) error {
 		if b.Result != nil { // otherwise this is a repeated call
-			b.Reopened = &Reopening{Outcome: b.Result.outcome(), Skips: b.Skips}
+			b.Reopened = &Reopening{Outcome: b.Result.outcome(), Skips: b.Skips, Announced: b.Result.announcement()}
 			b.Result, b.Round, b.Skips = nil, b.Round+1, all[len(all)-1].N-n
 		}
 		return nil

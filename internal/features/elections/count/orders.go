@@ -16,7 +16,8 @@ type Orders struct {
 }
 
 // ReopenOrderedBallot reopens the ballot that a complaint is about. seq tells the orders of one complaint apart. If the complaint names
-// no ballot and the result awaits its filing, it leaves that to the street, whose task has an answer for it. It is idempotent.
+// no ballot and the result of an election of the first version awaits its filing, it leaves that to the street, whose task has an answer
+// for it. It is idempotent.
 func (o *Orders) ReopenOrderedBallot(ctx context.Context, complaint string, seq int64, by procedure.Actor) error {
 	filed, err := o.Cases.Filed(ctx, complaint)
 	if err != nil {
@@ -30,8 +31,11 @@ func (o *Orders) ReopenOrderedBallot(ctx context.Context, complaint string, seq 
 		return err
 	}
 	s, err := procedure.ReadState(ctx, o.Cases, r.Election, electing.Fold)
-	if err != nil || r.Ballot == 0 && s.IsStageOpen(electing.ReviewStage) {
+	if err != nil {
 		return err
+	}
+	if r.Ballot == 0 && s.IsStageOpen(electing.ReviewStage) && !s.HasSecondSteps {
+		return nil
 	}
 	return o.Reopen(ctx, fmt.Sprintf("%s.recount.%d", complaint, seq), by, r.Election, s.OrderedBallot(r), "申诉 "+complaint+" 的处理机关要求重新清点")
 }

@@ -59,6 +59,10 @@ func (k *checker) checkDisqualification() {
 		k.Block("party.leaver", "unfit", "党员大会的结果已经登记。当选的人有变动的，请在加签办完以后办理「当选人变动」")
 		return
 	}
+	if k.state.isCountReturned() {
+		k.Block("party.leaver", "unfit", "党员大会已经投票，计票正在重新登记。当选的人有变动的，请在复核计票以后办理「当选人变动」")
+		return
+	}
 	f, before := k.form, k.state.Leavers
 	for _, list := range []struct {
 		field string

@@ -61,3 +61,8 @@ func (s State) awaitsSignerOfMeeting() bool {
 	}
 	return false
 }
+
+// isCountReturned reports whether the street has returned the count of a meeting, which has not been registered again yet.
+func (s State) isCountReturned() bool {
+	return s.LastExit(procedure.Object, Recheck.Name).Index > s.LastExit(procedure.Submit, Assembly.Name).Index
+}

@@ -37,7 +37,8 @@ func (p *partyRun) dropOut(t *Turn) {
 	if t.Task.Stage == "disqualify" {
 		field, listed = Pick(w, []string{"unfit", "withdrawn", "deceased"}), f.standing()
 	}
-	if len(listed) < 2 {
+	hasVoted := slices.ContainsFunc(p.Tasks, func(o cases.TaskView) bool { return o.Stage == "recheck" })
+	if len(listed) < 2 || hasVoted && t.Task.Stage == "disqualify" {
 		t.Answer = procedure.Abandon
 		return
 	}

@@ -215,3 +215,13 @@ func TestParty_NoCandidateDropsOutOnceTheCountIsEntered(t *testing.T) {
 		require.Contains(t, string(p.amend("disqualify", Object{"unfit": []string{"丁一"}}).Body), "结果已经登记")
 	})
 }
+
+func TestParty_NoCandidateIsRemovedWhileTheCountIsRegisteredAgain(t *testing.T) {
+	story(t, func(w *World) {
+		p := deployParty(w)
+		p.display(partyCandidates...)
+		p.meet(partyVotes(45, 40, 10, 38)).Must()
+		sendAnswer(p.Case, "recheck", procedure.Object, reply{opinion: "王三和李四的票登反了。"}).Must()
+		require.Contains(t, string(p.amend("disqualify", Object{"unfit": []string{"于二"}}).Body), "党员大会已经投票")
+	})
+}

@@ -352,6 +352,7 @@ func TestStations_PapersAndTheTableFollowTheGroups(t *testing.T) {
 		var found []electionapi.TableVoter
 		e.organiser.Get(table + "?text=101").Into(&found)
 		require.Equal(t, "二站", found[0].Station)
+		require.Equal(t, []string{"二站"}, found[0].Served)
 		e.refused(e.organiser.Do(http.MethodPut, table+"/00101", Object{"station": "一站"}), "handout.station", "2组的选民在二站投票")
 		e.organiser.Do(http.MethodPut, table+"/00101", Object{"station": "二站"}).Must()
 		e.organiser.Do(http.MethodPut, table+"/00102", Object{"station": "一站", "elsewhere": true}).Must()

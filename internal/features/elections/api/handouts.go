@@ -25,6 +25,7 @@ type TableVoter struct {
 	Group   string              `json:"group"`
 	Home    string              `json:"home,omitempty"`
 	Station string              `json:"station,omitempty" doc:"at which his group votes; empty: any"`
+	Served  []string            `json:"served,omitempty" doc:"the stations at which he collects without a confirmation; empty: all"`
 	Agent   string              `json:"agent,omitempty" doc:"who votes for him, by the list that was published"`
 	For     []string            `json:"for,omitempty" doc:"for whom he votes, by the same list"`
 	Handout *electorate.Handout `json:"handout,omitempty"`
@@ -129,8 +130,13 @@ func (s *Service) searchTableVoters(ctx context.Context, in *tableVotersInput) (
 	for i, v := range found {
 		list[i] = TableVoter{No: v.No, Name: v.Name, ID: v.ID, Group: v.Group, Home: v.Home, Again: discarded[v.No]}
 		list[i].Agent, list[i].For = findProxies(v, f.rules.Proxies, roll)
-		own, _ := electing.StationOf(f.rules.Places, v.Group)
+		own, assigned := electing.StationOf(f.rules.Places, v.Group)
 		list[i].Station = own.Name
+		for _, p := range f.rules.Places {
+			if assigned && electing.IsServedAt(f.rules.Places, v.Group, p.Name) {
+				list[i].Served = append(list[i].Served, p.Name)
+			}
+		}
 		if h, came := papers[v.No]; came {
 			list[i].Handout = &h
 		}

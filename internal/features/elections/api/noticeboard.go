@@ -102,9 +102,11 @@ func (s *Service) writeNoticeBoard(g *gin.Context) error {
 		return err
 	}
 	page := newBoardPage(kase, notices, day, calendar.DateOf(s.Clock.Now()))
-	if err := s.markSuperseded(ctx, kase.Number, page.Notices); err != nil {
+	state, err := procedure.ReadState(ctx, s.Cases.Reader, kase.Number, electing.Fold)
+	if err != nil {
 		return err
 	}
+	page.markWhatStands(state)
 	if page.Voting != nil && slices.ContainsFunc(notices, func(n record.Notice) bool { return n.What == procedure.NoticeOfCorrection }) {
 		if page.Voting.Rows, err = s.readPollingRows(ctx, kase); err != nil {
 			return err
@@ -114,17 +116,16 @@ func (s *Service) writeNoticeBoard(g *gin.Context) error {
 	return nil
 }
 
-// markSuperseded marks, in place, the notices of results that no longer stand.
-func (s *Service) markSuperseded(ctx context.Context, number string, notices []boardNotice) error {
-	state, err := procedure.ReadState(ctx, s.Cases.Reader, number, electing.Fold)
+// markWhatStands marks the notices of results that no longer stand. A result on file stands even if the case has ended early.
+func (p *boardPage) markWhatStands(state electing.State) {
 	superseded := state.SupersededNotices()
-	for i, n := range notices {
-		notices[i].Superseded = slices.Contains(superseded, n.ID)
+	for i, n := range p.Notices {
+		p.Notices[i].Superseded = slices.Contains(superseded, n.ID)
 	}
-	return err
+	p.Ended = p.Ended && !state.IsOnFile()
 }
 
-// markNotices marks the same notices for the console and for print, in their title and before their text.
+// markNotices marks the superseded notices for the console and for print, in their title and before their text.
 func (s *Service) markNotices(ctx context.Context, c record.Case, notices []record.Notice) error {
 	state, err := procedure.ReadState(ctx, s.Cases.Reader, c.Number, electing.Fold)
 	superseded := state.SupersededNotices()

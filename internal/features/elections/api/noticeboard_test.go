@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/blocks"
+	"gongzhi/procedure/election/electing"
 )
 
 func TestBoardLinksACorrectionAndShowsNoneOfItsLocalNames(t *testing.T) {
@@ -23,4 +24,17 @@ func TestBoardLinksACorrectionAndShowsNoneOfItsLocalNames(t *testing.T) {
 	require.Contains(t, board(false)[0].Body.String(), "王小芳")
 	require.NotContains(t, board(true)[0].Body.String(), "王小")
 	require.Equal(t, []string{board(true)[0].Anchor}, board(true)[1].Corrections)
+}
+
+func TestBoardDoesNotCallAnElectionEndedWhoseResultIsOnFile(t *testing.T) {
+	t.Parallel()
+	var state electing.State
+	page := boardPage{Ended: true}
+	page.markWhatStands(state)
+	require.True(t, page.Ended)
+
+	state.Exits = make([]procedure.StageExit, 1)
+	state.Exits[0].Stage, state.Exits[0].Answer = electing.ReviewStage, procedure.Agree
+	page.markWhatStands(state)
+	require.False(t, page.Ended)
 }

@@ -29,7 +29,7 @@ type DuePost struct {
 	Role      procedure.Role `json:"role"`
 	Text      string         `json:"text" doc:"what is to be done, in Chinese"`
 	Elected   string         `json:"elected,omitempty" doc:"who has been elected and does not hold the post"`
-	Leaving   []LeavingUser  `json:"leaving" doc:"who has held it since before the result, and is no member"`
+	Leaving   []LeavingUser  `json:"leaving" doc:"who has held it since before the result, and is not elected to it"`
 }
 
 // LeavingUser is an account whose post should end.
@@ -109,7 +109,8 @@ func comparePost(office electing.Office, holders []procedure.Person, changed cal
 		if isHolder(office.Head) {
 			post.Elected = ""
 		}
-		if !slices.ContainsFunc(office.Members, isHolder) && p.Since <= changed.String() {
+		mayStay := isHolder(office.Head) || office.Head == "" && slices.ContainsFunc(office.Members, isHolder) // a member may act for the head
+		if !mayStay && p.Since <= changed.String() {
 			post.Leaving = append(post.Leaving, LeavingUser{p.User, p.Name})
 		}
 	}
@@ -123,7 +124,7 @@ func comparePost(office electing.Office, holders []procedure.Person, changed cal
 	case office.Role == procedure.ElectionCommittee:
 		steps = append(steps, "选举已经结束，"+leaving+"还没有免去")
 	default:
-		steps = append(steps, leaving+"不在现任班子里，还没有免去")
+		steps = append(steps, leaving+"不再担任这个职务，还没有免去")
 	}
 	if len(steps) > 0 {
 		post.Text = fmt.Sprintf("「%s」：%s", office.Role.Title(), strings.Join(steps, "；"))

@@ -7,7 +7,7 @@ import { EmptyState, Loaded } from "../../../components/Loaded";
 import { clockTime } from "../../../lib/dates";
 import { useElection } from "../api";
 import { useHandOut, useTableVoters } from "./api";
-import { tableAt } from "./station";
+import { isVisitorAt, tableAt } from "./station";
 import "./attendance.css";
 
 /** The check-in page of a polling station, made for phones: find the voter and record the ballot paper with one tap. */
@@ -138,7 +138,7 @@ function Table({ board, ballot }: { board: ElectionBoard; ballot: ElectionBallot
                       <Row
                         key={v.no}
                         of={v}
-                        isVisitor={!!v.station && v.station !== station && !sheet?.mobile && v.again !== station}
+                        isVisitor={isVisitorAt(station, v)}
                         busy={handOut.isPending}
                         onGive={give}
                         onTakeBack={takeBack}

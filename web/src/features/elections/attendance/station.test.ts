@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { tableAt } from "./station";
+import { isVisitorAt, tableAt } from "./station";
 
 const open = (station: string) => ({ station, agreed: false });
 
@@ -16,4 +16,10 @@ test("a table closes with its count sheet", () => {
 
 test("the only station needs no choice", () => {
   expect(tableAt([open("一站")], null)).toEqual({ choices: ["一站"], station: "一站" });
+});
+
+test("a voter is a visitor only at a station that the server does not list for him", () => {
+  const voter = { served: ["二站", "增设站"] };
+  expect(["一站", "二站", "增设站"].map((station) => isVisitorAt(station, voter))).toEqual([true, false, false]);
+  expect(isVisitorAt("一站", {})).toBe(false);
 });

@@ -1,4 +1,4 @@
-import type { CountSheetView } from "../../../api/types";
+import type { CountSheetView, TableVoter } from "../../../api/types";
 
 type Station = Pick<CountSheetView, "station" | "agreed" | "no_handouts">;
 
@@ -23,4 +23,9 @@ export function tableAt(stations: Station[], chosen: string | null): Table {
   }
   const closed = here.no_handouts ?? (here.agreed ? `${here.station}的计票单已经核对，领票登记已经结束。` : undefined);
   return { choices, station: here.station, ...(closed && { closed }) };
+}
+
+/** Whether the server hands the voter a ballot paper at the station only after a confirmation. */
+export function isVisitorAt(station: string, voter: Pick<TableVoter, "served">): boolean {
+  return !!voter.served?.length && !voter.served.includes(station);
 }

@@ -12,7 +12,8 @@ import (
 
 // Disqualify is the amendment with which the street removes a person whom it has vetted and now finds unfit, or revokes that decision.
 var Disqualify = procedure.Stage{Name: "disqualify", Title: "取消候选人资格", Segment: "候选人", Does: "取消审查以后发现不合格的人的资格，或者撤销这样的决定",
-	Undated: "发现了才办理，到备案为止", Basis: legalBasis(lawCommittee+"第十八条", "T"), Seat: street, RecusalRule: communityRecuses,
+	Undated: "发现了才办理，到备案为止", Seat: street, RecusalRule: communityRecuses,
+	Basis:    procedure.Basis{Text: "本平台设定：审查以后发现不具备资格的，由街道取消资格并公布", Tag: string(rules.Default)},
 	Editing:  procedure.Editing{Corrects: true, Asks: []string{"checks"}, Anew: true},
 	Optional: true, Binding: true, Options: procedure.AmendmentOptions("写明依据的文书，公布决定"),
 	Amends: &procedure.Amendment{
@@ -43,8 +44,12 @@ func (k *checker) disqualify(h *history) {
 	}
 	deriveList(k, "disqualified", k.form.Disqualified)
 	deriveList(k, "barred", k.form.Barred)
-	if len(failed) > 0 && !h.isBallotOpen() && !h.decided {
+	switch {
+	case len(failed) == 0 || h.isBallotOpen():
+	case !h.decided:
 		k.replaceDisqualified(h)
+	case !h.isRevisedBy(k.form) && h.isShortAfter(k.form):
+		k.Warn("election.renomination", "checks", "再次投票的候选人不多于应选名额：选举委员会须补充提名，经街道审查才能投票")
 	}
 }
 
@@ -142,7 +147,7 @@ func (h *history) isRevisedBy(f Form) bool {
 
 // disqualificationNotice returns the notice of an answer to Disqualify, without names. It never gives the ground, which is private.
 func (f Facts) disqualificationNotice() procedure.Posted {
-	const subject, text = "候选人资格变动公告", "经街道复核，下列人员的候选人资格有变动（" + lawCommittee + "第十六条、第十八条）。"
+	const subject, text = "候选人资格变动公告", "经街道复核，下列人员的候选人资格有变动。"
 	if !f.Revises {
 		return f.Heading().streetNotice(NoticeDisqualified, subject, text)
 	}

@@ -24,6 +24,7 @@ const (
 	removedByVetting
 	removedByReturn // the street has sent the list back to have people replaced
 	removedByPreselection
+	removedWithoutVotes // by a pre-selection whose votes were not entered
 	removedByDisqualification
 	removedByRestoration // the person whom a reserve had replaced stands again
 	removedByVoiding
@@ -35,6 +36,7 @@ var removalLabels = map[removalGround]string{
 	removedWithoutGround: "从名单里删去，没有登记原因", removedByWithdrawal: "本人退出", removedByDeath: "去世", removedByVetting: "资格审查不合格",
 	removedByReturn: "街道退回以后更换", removedByPreselection: "预选落选", removedByDisqualification: "街道取消资格",
 	removedByRestoration: "原候选人恢复，不再递补", removedByVoiding: "当选无效", removedByStriking: "从选民名单上除名", removedByCorrection: "登记有误，已经更正",
+	removedWithoutVotes: "预选落选，没有登记得票",
 }
 
 // removal is a person who has left the list, with the ground and the step that has recorded it.
@@ -86,8 +88,12 @@ func (s *State) findGround(stage string, form Form, p Person) removalGround {
 		return removedByVoiding
 	case stage == Vetting.Name, stage == Revetting.Name:
 		return removedByVetting
+	case stage == Preselection.Name && len(form.PreVotes) == 0:
+		return removedWithoutVotes
 	case stage == Preselection.Name:
 		return removedByPreselection
+	case s.sentBack && indexOfPerson(s.vetted, p) >= 0:
+		return removedWithoutGround
 	case s.sentBack:
 		return removedByReturn
 	case canRestoreAt(stage) && indexOfPerson(s.vetted, p) >= 0, stage == Disqualify.Name:
@@ -100,9 +106,7 @@ func (s *State) findGround(stage string, form Form, p Person) removalGround {
 // mistake, so that only raises a doubt for the street.
 func (k *checker) checkNobodyDropped(ctx context.Context, r Records, h *history) error {
 	isUnpublished := k.stage == Nomination.Name || k.stage == Renomination.Name && h.nominating == Final.Name
-	if h.sentBack && isUnpublished {
-		return nil
-	}
+	isReturned := h.sentBack && isUnpublished // the street has asked to have people replaced
 	crowded := k.form.withPeople(h.standing).preselectionContests(k.figures)
 	dropped := slices.DeleteFunc(slices.Clone(h.standing), func(p Person) bool {
 		isPreselected := !isUnpublished && slices.ContainsFunc(crowded, func(c rules.Contest) bool { return c.Office == p.Office })
@@ -110,9 +114,12 @@ func (k *checker) checkNobodyDropped(ctx context.Context, r Records, h *history)
 	})
 	struck, err := k.form.findStruckPeople(ctx, r, k.number, dropped)
 	for _, p := range dropped {
+		isVetted := indexOfPerson(h.vetted, p) >= 0
 		switch {
-		case indexOfPerson(struck, p) >= 0:
-		case indexOfPerson(h.vetted, p) < 0:
+		case indexOfPerson(struck, p) >= 0, isReturned && !isVetted:
+		case isReturned:
+			k.blockOrDoubt("election.withdrawn", "people", "%s此前已经通过资格审查，请保留在名单里。本人退出或者去世的，请勾选他；不具备资格的，由街道在审查时认定", p.Name)
+		case !isVetted:
 			k.Doubt("election.dropped", "people", "已经登记的被提名人%s从名单里删去了，没有登记原因。本人退出或者去世的，应当勾选；登记错了的，请在意见里写明", p.Name)
 		default:
 			k.Block("election.withdrawn", "people", "%s已经通过资格审查，请保留在名单里。本人退出或者去世的，请勾选他；不具备资格的，由街道办理「%s」；姓名写错的，请点「更正」",
@@ -206,8 +213,11 @@ func (i Shared) addRemovals(ctx context.Context, b *procedure.Brief, in procedur
 		if r.ground == removedWithoutGround && indexOfPerson(struck, r.Person) >= 0 {
 			r.ground = removedByStriking
 		}
-		if r.ground == removedWithoutGround {
+		switch r.ground {
+		case removedWithoutGround:
 			b.Findings.Warn("election.dropped", "", "%s在「%s」时从名单里删去，没有登记原因。请向选举委员会核实。", r.Name, r.step)
+		case removedWithoutVotes:
+			b.Findings.Warn("election.dropped", "", "%s登记为预选落选，而预选没有登记得票。请核对预选的计票单。", r.Name)
 		}
 		table.AddRow(r.Office.Label(), r.Name, removalLabels[r.ground], r.step, r.on.Long())
 	}

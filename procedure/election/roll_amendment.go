@@ -21,11 +21,12 @@ var fromRollToPoll = []string{WaitObjections, WaitRollAnswers, Objections.Name, 
 // CorrectRoll is the amendment that publishes a change of the voters' roll. For a roll on paper it names who is struck off or added,
 // and the number of voters follows from that. An imported roll is changed on its own page.
 var CorrectRoll = procedure.Stage{Name: electing.CorrectRollStage, Title: "更正选民名单", Segment: "登记", Does: "写明除名、补登或者恢复的人，公布更正",
-	Undated: "有更正才办理，到投票日为止", Basis: legalBasis(lawCommittee+"第十七条", "T"),
-	Seat: organisers, EscalateTo: street, RecusalRule: candidatesRecuse,
+	Undated: "有更正才办理，到投票日为止",
+	Basis:   procedure.Basis{Text: "本平台设定：选民名单公布以后到投票日以前，核实有误的可以更正并公布", Tag: string(rules.Default)},
+	Seat:    organisers, EscalateTo: street, RecusalRule: candidatesRecuse,
 	Editing:  procedure.Editing{Corrects: true, Asks: []string{"struck_voters", "added_voters"}},
 	Optional: true, Binding: true, Options: procedure.AmendmentOptions("写明核实的情况，公布更正"),
-	Amends: &procedure.Amendment{During: fromRollToPoll, Unless: []string{Roll.Name, WaitNextBallot},
+	Amends: &procedure.Amendment{During: fromRollToPoll, Unless: []string{Roll.Name, WaitNextBallot}, Also: []procedure.Seat{street},
 		Closed: "选民名单公布以后、投票日以前才能更正。人数填错了的，请点「更正」；投票以后有异议的，请发起「选举结果申诉」"}}
 
 // StruckVoter is a person who is struck off a roll that is kept on paper.
@@ -71,7 +72,8 @@ func (k *checker) correctRoll(ctx context.Context, r Records, h *history) error 
 		k.derive("voters", imported)
 		return nil
 	}
-	if slices.Equal(f.StruckVoters, before.StruckVoters) && slices.Equal(f.AddedVoters, before.AddedVoters) {
+	hasSameRepresentatives := slices.Equal(f.Representatives, before.Representatives) && f.Women == before.Women
+	if hasSameRepresentatives && slices.Equal(f.StruckVoters, before.StruckVoters) && slices.Equal(f.AddedVoters, before.AddedVoters) {
 		k.Block("amend.unchanged", "struck_voters", "请写明除名或者补登的人。除名错了、申诉成立的，删去那一行")
 	}
 	k.checkNames("struck_voters", "除名的人", f.struckVoterNames(), 0, maxVoters)
@@ -116,12 +118,14 @@ func (f Form) rollCorrectionBody(s State) (body blocks.Body) {
 	list("恢复登记", except(before.struckVoterNames(), f.struckVoterNames()))
 	list("补登", except(f.AddedVoters, before.AddedVoters))
 	list("补登有误，予以撤销", except(before.AddedVoters, f.AddedVoters))
+	list("不再列为居民代表", except(before.Representatives, f.Representatives))
+	list("补列为居民代表", except(f.Representatives, before.Representatives))
 	return blocks.Join(body, blocks.Pair("说明", s.LastOpinion(CorrectRoll)), s.rollCorrectionNote())
 }
 
 // rollCorrectionNote returns the end of a notice that corrects the roll: its published size, and how those who are struck off can object.
 func (s State) rollCorrectionNote() blocks.Body {
-	note := "有人被除名的，姓名和原因随名单一并张贴；本人有异议的，投票日以前可以向选举委员会申诉。"
+	note := "有人被除名的，姓名随名单一并张贴；本人有异议的，投票日以前可以向选举委员会申诉。"
 	if n := len(s.rollSizes); n > 0 {
 		note = fmt.Sprintf("名单公布时是 %d 人。", s.rollSizes[n-1]) + note
 	}

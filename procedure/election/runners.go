@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"gongzhi/procedure"
 	"gongzhi/rules"
 )
 
@@ -59,8 +60,12 @@ func (k *checker) applyDeclines(h *history) {
 		k.Warn("election.staff", "runners", "%s已经公布为选举工作人员，不能同时是候选人（%s）。参选的，这次投票不能再担任工作人员；不参选的，请勾选不再参选",
 			strings.Join(names, "、"), k.sources.Cite(provisionStaff))
 	}
-	if len(declined) > 0 && slices.ContainsFunc(next, rules.Contest.Short) {
-		k.Warn("election.renomination", "runners", "%s不再参选以后候选人不够：提交以后先补充提名，街道审查以后再公布日期", strings.Join(declined, "、"))
+	if h.isShortAtArranging(k.form) {
+		cause := "有人取消资格"
+		if len(declined) > 0 {
+			cause = strings.Join(declined, "、") + "不再参选"
+		}
+		k.Warn("election.renomination", "runners", "%s以后候选人不够：提交以后先补充提名，街道审查以后再公布日期", cause)
 	}
 }
 
@@ -74,9 +79,18 @@ func (f Form) staffAmong(contests []rules.Contest) (names []string) {
 	return names
 }
 
-// isShortAfter reports whether the withdrawals that a form brings leave the coming ballot with too few candidates.
+// isShortAfter reports whether the withdrawals and disqualifications that a form brings leave the coming ballot with too few candidates.
 func (h *history) isShortAfter(f Form) bool {
-	return len(except(f.Withdrawn, h.withdrawn)) > 0 && slices.ContainsFunc(h.last.nextContests(f), rules.Contest.Short)
+	leaving := len(except(f.Withdrawn, h.withdrawn)) + len(except(f.Disqualified, h.recorded.Disqualified))
+	return leaving > 0 && slices.ContainsFunc(h.last.nextContests(f), rules.Contest.Short)
+}
+
+// isShortAtArranging is isShortAfter for the stage Arrange. It also counts a disqualification that was made while that stage was open.
+func (h *history) isShortAtArranging(f Form) bool {
+	if h.nominating == Disqualify.Name && h.SinceCount().LastExit(procedure.Submit, Disqualify.Name).Stage != "" {
+		return slices.ContainsFunc(h.last.nextContests(f), rules.Contest.Short)
+	}
+	return h.isShortAfter(f)
 }
 
 // addSelectionFacts returns facts with what an answer does to the candidates: Lacking, Short, Voided, Revises and ReplacesMore.
@@ -89,8 +103,9 @@ func (h *history) addSelectionFacts(f Form, stage string, facts Facts) Facts {
 		facts.Lacking = facts.Short
 	case Disqualify.Name:
 		facts.Revises = h.isRevisedBy(f)
+		facts.Short = facts.Short || h.decided && h.called && !facts.Revises && h.isShortAfter(f)
 	case Arrange.Name:
-		facts.Lacking = h.isShortAfter(f)
+		facts.Lacking = h.isShortAtArranging(f)
 	case StandDown.Name, EarlyLeave.Name:
 		facts.Short = facts.Short || h.decided && h.isShortAfter(f)
 	case WriteInVetting.Name:

@@ -34,12 +34,19 @@ const WaitRollAnswers = "roll_answers"
 var shortSteps = newShortSteps()
 
 func newShortSteps() *procedure.SecondSteps {
-	stages := []procedure.Stage{shortMeetingNotice(), shortVetting(), shortFinal(), shortStandDown(), shortCount(), shortHandover()}
+	stages := []procedure.Stage{shortMeetingNotice(), shortCorrectRoll(), shortVetting(), shortFinal(), shortStandDown(), shortCount(), shortHandover()}
 	return &procedure.SecondSteps{Stages: stages, Graph: shortFlowchart(stages), NoAddedSigners: true}
 }
 
 func shortMeetingNotice() procedure.Stage {
 	return WithReason(MeetingNotice, procedure.Publish, "写明开会的时间和地点，公布通知")
+}
+
+// shortCorrectRoll also changes the list of representatives, which the first version does with the final list.
+func shortCorrectRoll() procedure.Stage {
+	s := CorrectRoll
+	s.Writes = []string{"representatives", "women"}
+	return s
 }
 
 func shortVetting() procedure.Stage {
@@ -160,6 +167,15 @@ func (h *history) markShortSteps(plan Plan, today calendar.Date) {
 			plan.Steps[i].Done = new(republished && isSettled)
 		}
 	}
+}
+
+// blockOrDoubt blocks the form in ShortVersion. The first version accepts it, and shows the finding to the street as a doubt.
+func (k *checker) blockOrDoubt(code, field, format string, args ...any) {
+	if k.form.IsShort() {
+		k.Block(code, field, format, args...)
+		return
+	}
+	k.Doubt(code, field, format, args...)
 }
 
 // checkShortStage runs the checks that a stage has only in ShortVersion.

@@ -101,6 +101,10 @@ func (e *electionRun) nominate(t *Turn) {
 	case e.replace:
 		i := w.Rand.IntN(len(people))
 		gone := people[i]
+		if hasPerson(nomineeNames(e.audit.vetted), gone.Name) { // who has passed a vetting stays
+			people = append(people, e.newNominee(gone.Office, false))
+			break
+		}
 		people[i] = e.newNominee(gone.Office, gone.Sex == "female")
 		for i := range people {
 			if samePerson(people[i].Relative, gone.Name) {

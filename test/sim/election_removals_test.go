@@ -152,7 +152,7 @@ func TestRemovals_TheElectionCommitteeIsRefilled(t *testing.T) {
 		e.untilNomination()
 		e.untilFinal(scriptedPeople(append([]string{"选乙", "选丙"}, scriptedNames...)...))
 		requireWords(t, e.lastNotice("成员变动公告"), "不再担任：选乙、选丙", "递补：选丁", "缺额 1 人另行推选")
-		e.refused(e.try(e.organiser, "final", "submit", nil), "election.organiser", "选举委员会成员变动")
+		requireWords(t, e.checked(e.organiser, "final", Object{}), `"doubt":true`, "选举委员会成员变动")
 		change := func(names ...string) *Response {
 			return e.decide(e.organiser, "change_organisers", Object{"organisers": append(names, "选乙", "选丙"), "reserves": []string{"选丁"}})
 		}
@@ -333,6 +333,10 @@ func TestAFiledResultIsCorrectedWithoutAComplainant(t *testing.T) {
 		requireWords(t, c.lastNotice("选举结果更正公告"), "当选人不变", "原为 1000 人，现为 1001 人", "理由：名单漏数一人", "现为 3 票")
 		require.EqualValues(t, 1001, e.board().Ballots[0].Quorum.Voters)
 		e.paper("filing", "", "有选举权 1001 人", "现为 3 票")
+
+		c = e.another(e.street, "election-complaint", own())
+		publish(Object{"voters": 1002}).Must()
+		require.Contains(t, c.lastNotice("选举结果更正公告"), "原为 1001 人，现为 1002 人")
 	})
 }
 

@@ -97,7 +97,12 @@ func (i intake) File(ctx context.Context, f Form, who procedure.Filer, now time.
 	}
 	facts.SameWinners = len(f.Reseated) == 0 && (f.Voters > 0 || f.Erratum != "")
 	if f.Voters > 0 {
-		facts.Announced, facts.Voters = held.State().LastCount().Voters, f.Voters
+		rulings, err := election.RulingsOn(ctx, i, f.Election)
+		if err != nil {
+			return procedure.Filing{}, "", err
+		}
+		earlier := slices.DeleteFunc(rulings, func(r electing.Ruling) bool { return r.Case == who.Case })
+		facts.Announced, facts.Voters = earlier.TrueVoters(held.State().LastCount().Voters), f.Voters
 	}
 	if facts.Appeal {
 		facts.Title = held.Title + "：申诉复核"

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/internal/features/elections/electorate"
+	"gongzhi/internal/identity"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
@@ -81,6 +82,14 @@ func (s *Service) restoreVoters(ctx context.Context, f rollAccess, in Correction
 	if err != nil {
 		return v, err
 	}
+	if roll.Settled { // otherwise settling checks it
+		if err := s.checkOnNoOtherRoll(ctx, f, back); err != nil {
+			return v, err
+		}
+	}
+	if v.Warnings, err = s.warnOfDroppedNominees(ctx, f, back); err != nil {
+		return v, err
+	}
 	v.Edition, err = s.Electorates.RestoreVoters(ctx, number, back, electorate.Edition{Why: in.Why, By: f.by.Title(), At: s.Clock.Now()})
 	if err != nil || !roll.Settled { // the end of the objections publishes all corrections
 		return v, err
@@ -91,9 +100,50 @@ func (s *Service) restoreVoters(ctx context.Context, f rollAccess, in Correction
 		s.Logger.WarnContext(ctx, "publish a restoration to a voters' roll", "case", number, "error", err)
 	}
 	if err != nil || refused != "" {
-		v.Warnings = []string{"登记已经恢复。请选举委员会看办件里有没有这次的更正公告；没有的，办理「更正选民名单」公布。"}
+		v.Warnings = append(v.Warnings, "登记已经恢复。请选举委员会看办件里有没有这次的更正公告；没有的，办理「更正选民名单」公布。")
 	}
 	return v, nil
+}
+
+// checkOnNoOtherRoll refuses voters of whom one is on the roll of another community.
+func (s *Service) checkOnNoOtherRoll(ctx context.Context, f rollAccess, voters []electorate.Elector) error {
+	twice, err := s.Electorates.OnRolls(ctx, f.kase.Number, f.place, voters)
+	if err != nil || len(twice) == 0 {
+		return err
+	}
+	views, err := s.duplicateViews(ctx, twice)
+	if err != nil {
+		return err
+	}
+	return procedure.Conflictf(electorate.CodeTwice, "%s在%s的选民名单上。一人只能在一个社区登记，那里除名以后才能恢复。", views[0].Name, views[0].Community)
+}
+
+// warnOfDroppedNominees returns a warning for each of the restored voters who was nominated and is no longer on the list of nominees.
+func (s *Service) warnOfDroppedNominees(ctx context.Context, f rollAccess, back []electorate.Elector) (warnings []string, err error) {
+	if len(f.rules.Nominees) == 0 {
+		return nil, nil
+	}
+	form, err := s.Reader.CaseForm(ctx, f.kase.Number)
+	if err != nil {
+		return nil, err
+	}
+	events, err := s.Cases.Reader.Events(ctx, f.kase.Number, 0, 0)
+	if err != nil {
+		return nil, err
+	}
+	r, err := s.Hooks[f.kase.Kind].Record(form, events)
+	for _, v := range back {
+		isVoter := func(name, no string) bool {
+			return no == v.No || no == "" && identity.BareName(name) == identity.BareName(v.Name)
+		}
+		wasNominated := slices.ContainsFunc(r.People, func(p electing.Person) bool { return isVoter(p.Name, p.No) })
+		isNominee := slices.ContainsFunc(f.rules.Nominees, func(p electing.RollLine) bool { return isVoter(p.Name, p.No) })
+		if wasNominated && !isNominee {
+			warnings = append(warnings, v.Name+"曾经是本次选举的被提名人，恢复登记以后不会自动回到候选人名单。"+
+				"因为除名才去掉的：正式候选人还没有公布的，请补充提名；已经公布的，请报告街道。")
+		}
+	}
+	return warnings, err
 }
 
 // addStruckToBrief adds who was struck off an imported roll, for a user who may see its voters, and warns of unanswered objections.

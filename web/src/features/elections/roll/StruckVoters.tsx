@@ -75,7 +75,7 @@ function Restore({ number, voter, onDone }: { number: string; voter: Struck; onD
     const made = await correctElectorate(number, { restore: [voter.key], why: why.trim() });
     message.success(`已恢复${voter.name}，名单现在有 ${made.voters} 人`);
     if (made.warnings?.length) {
-      modal.warning({ title: "还须公布更正", content: made.warnings.join(""), okText: "知道了" });
+      modal.warning({ title: "恢复以后还要办理", content: made.warnings.join(""), okText: "知道了" });
     }
     onDone();
   });
@@ -97,7 +97,7 @@ function Restore({ number, voter, onDone }: { number: string; voter: Struck; onD
   );
 }
 
-/** The struck voters as they are posted beside the roll. */
+/** The struck voters as they are posted beside the roll. The reasons are free text and may be private, so they are left out. */
 export function StruckSheet({ struck = [] }: { struck: Electorate["struck"] }) {
   if (struck.length === 0) {
     return null;
@@ -105,11 +105,11 @@ export function StruckSheet({ struck = [] }: { struck: Electorate["struck"] }) {
   return (
     <section className="roll-print-group">
       <h2>名单公布以后除名（{struck.length} 人）</h2>
-      <p>本人有异议的，请在投票日以前向选举委员会申诉。</p>
+      <p>除名的原因，本人可以向选举委员会查询；有异议的，请在投票日以前申诉。</p>
       <ul>
         {struck.map((v) => (
           <li key={v.key}>
-            {v.group} <strong>{v.name}</strong> <span className="num">{v.id && `尾号 ${v.id.slice(-4)}`}</span>：{v.why}
+            {v.group} <strong>{v.name}</strong> <span className="num">{v.id && `尾号 ${v.id.slice(-4)}`}</span>
           </li>
         ))}
       </ul>

@@ -123,7 +123,7 @@ function Strike({ number, voter, onDone }: { number: string; voter: Elector; onD
           />
         )}
       </Field>
-      <p className="muted">名单公布以后除名的，姓名和原因须随名单张贴，街道备案时也会看到。</p>
+      <p className="muted">名单公布以后除名的，姓名须随名单张贴；原因不张贴，街道备案时会看到。</p>
       {save.error && <p role="alert">{errorMessage(save.error)}</p>}
     </Modal>
   );

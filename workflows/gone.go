@@ -19,5 +19,6 @@ func (c Case) learnOfGone(gone procedure.Gone, command string) {
 		if k.Decide(stage, About(gone.Why), AnsweredBy(&by), onCommand) == procedure.Object {
 			k.setOutcome(procedure.Outcome{State: procedure.Terminated, Result: gone.Why + "，经街道决定不再办理"}, by, "")
 		}
+		c.opening[stage.Name] = false // later news asks again
 	})
 }

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"fmt"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -48,10 +49,10 @@ func TestGone_AWithdrawnElectionSaysSoInPublic(t *testing.T) {
 	})
 }
 
-// depart publishes the death of a member of the scripted committee.
-func (e *scriptedElection) depart(name string) {
+// depart publishes the death of a member of the scripted committee, on which so many serve until then.
+func (e *scriptedElection) depart(name string, serving int) {
 	d := e.another(e.street, "departure", Object{"community": scriptedCommunity, "name": name, "cause": "death", "day": e.W.Today(),
-		"proof": "死亡证明", "serving": 5})
+		"proof": "死亡证明", "serving": serving})
 	d.do(e.street, "verify", "agree", nil)
 	d.do(e.street, "change", "publish", nil)
 }
@@ -60,7 +61,7 @@ func TestGone_TheRecallOfAMemberWhoHasLeftEnds(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilFiled()
 		e.callRecall("2026-12-26")
-		e.depart("委甲")
+		e.depart("委甲", 5)
 		require.Equal(t, procedure.Terminated, e.Case.Case.State)
 		requireWords(t, e.lastNotice("终止公告"), "已经不再任职")
 	})
@@ -73,11 +74,44 @@ func TestGone_ARecallOfSeveralGoesOnWithoutTheOneWhoHasLeft(t *testing.T) {
 		e.file("recall", Object{"community": scriptedCommunity, "received": "2026-11-22", "people": people, "serving": 5, "reasons": "不履行职责",
 			"by": "all_voters", "signed": 300, "all": 1000})
 		e.do(e.street, "check", "accept", nil)
-		e.depart("委甲")
+		e.depart("委甲", 5)
 		e.refused(e.try(e.street, "vacated", "agree", nil), "recall.left", "委甲已经不再任职")
 		e.corrects(e.street, Object{"people": people[1:]})
 		e.do(e.street, "vacated", "agree", nil)
 		require.Equal(t, []string{"defence"}, e.openStages())
+	})
+}
+
+func TestGone_TheStreetIsAskedAgainWhenAnotherMemberOfARecallLeaves(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilFiled()
+		people := []Object{{"name": "委甲", "office": "member"}, {"name": "委乙", "office": "member"}, {"name": "委戊", "office": "member"}}
+		e.file("recall", Object{"community": scriptedCommunity, "received": "2026-11-22", "people": people, "serving": 5, "reasons": "不履行职责",
+			"by": "all_voters", "signed": 300, "all": 1000})
+		e.do(e.street, "check", "accept", nil)
+		e.depart("委甲", 5)
+		e.corrects(e.street, Object{"people": people[1:]})
+		e.do(e.street, "vacated", "agree", nil)
+		e.depart("委乙", 4)
+		e.refused(e.try(e.street, "vacated", "agree", nil), "recall.left", "委乙已经不再任职")
+	})
+}
+
+func TestGone_TheStreetIsWarnedOfARecalledMemberWhoLeftDuringTheVote(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilFiled()
+		people := []Object{{"name": "委甲", "office": "member"}, {"name": "委乙", "office": "member"}}
+		e.file("recall", Object{"community": scriptedCommunity, "received": "2026-11-22", "people": people, "serving": 5, "reasons": "不履行职责",
+			"by": "all_voters", "signed": 300, "all": 1000})
+		e.do(e.street, "check", "accept", nil)
+		e.do(e.street, "defence", "submit", Object{})
+		e.do(e.director, "call", "submit", Object{"mode": "all_voters", "voters": 1000, "day": "2026-12-06", "hours": "8:00 至 18:00",
+			"stations": []Object{{"name": "一站", "place": "服务中心"}}})
+		e.to("2026-12-06")
+		e.depart("委甲", 5)
+		e.do(e.street, "vacated", "agree", nil)
+		e.vote(850, map[string]int{"委甲": 600, "委乙": 600})
+		require.Contains(t, fmt.Sprint(findingTexts(taskAs(e.Case, e.street, "change").Brief.Findings)), "委甲已经因别的原因不再任职")
 	})
 }
 

@@ -21,7 +21,7 @@ func shownFields() map[string][]string {
 }
 
 // brief returns the share of signatures to the street's check of a petition, and the result of the vote to the stages that follow it.
-func brief(_ context.Context, in procedure.Briefing) (procedure.Brief, error) {
+func (i intake) brief(ctx context.Context, in procedure.Briefing) (procedure.Brief, error) {
 	f, err := Parse(in.Form)
 	if err != nil {
 		return procedure.Brief{}, err
@@ -29,7 +29,15 @@ func brief(_ context.Context, in procedure.Briefing) (procedure.Brief, error) {
 	switch in.Stage {
 	case Check.Name:
 		return f.briefOfPetition(), nil
-	case Again.Name, "change", "":
+	case Change.Name:
+		s, err := Fold(in.Events)
+		if err != nil {
+			return procedure.Brief{}, err
+		}
+		b := s.Brief(f.Mode)
+		err = i.warnOfLeavers(ctx, &b, in.Number)
+		return b, err
+	case Again.Name, "":
 		s, err := Fold(in.Events)
 		return s.Brief(f.Mode), err
 	}

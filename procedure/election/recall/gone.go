@@ -34,7 +34,8 @@ func (i intake) findGone(ctx context.Context, number string) (*procedure.Gone, e
 		case s.IsUnfinished(Change.Name): // the residents have recalled them first
 		case all:
 			return &procedure.Gone{Why: "被提出罢免的成员已经不再任职"}, nil
-		case !s.HasEntered(Vacated.Name):
+		case s.IsUnfinished(Vacated.Name):
+		case !s.HasEntered(Vacated.Name), !s.HasEntered(Count.Name): // before the vote, the street goes on only without leavers
 			return &procedure.Gone{Stage: Vacated.Name, Why: fmt.Sprintf("被提出罢免的成员里有 %d 人已经不再任职", len(leavers))}, nil
 		}
 	}
@@ -81,4 +82,13 @@ func (i intake) refuseWithLeavers(ctx context.Context, number, stage string, _ t
 	}
 	why := procedure.Conflictf("recall.left", "%s已经不再任职。请登记罢免要求的岗位先点「更正」，把他从被提出罢免的成员里去掉。", strings.Join(leavers, "、"))
 	return map[procedure.Answer]*procedure.Error{answer: why}, nil
+}
+
+// warnOfLeavers warns the street, before it publishes who is recalled, of each member who has already left office.
+func (i intake) warnOfLeavers(ctx context.Context, b *procedure.Brief, number string) error {
+	leavers, _, err := i.listLeavers(ctx, number)
+	for _, name := range leavers {
+		b.Findings.Warn("recall.left", "", "%s已经因别的原因不再任职，那次变动已经公告。罢免票照记，他的任职以那次公告为准。", name)
+	}
+	return err
 }

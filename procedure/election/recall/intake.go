@@ -27,7 +27,7 @@ func Intake(r electing.Reads) procedure.Intake {
 		Check:     procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File), Parties: i.Parties,
 		Announce: procedure.AnnounceParsed(Facts.announce), WriteNotice: i.WriteNotice, PlanDays: i.PlanDays, Suppose: i.Suppose,
 		Corrections: corrections(Hooks(r)), DraftNotice: procedure.DraftParsed(Facts.redraftNotice),
-		Matter: describeMatter, Shows: shownFields(), Brief: brief, FindGone: i.findGone, RefusedAnswers: i.refuseWithLeavers,
+		Matter: describeMatter, Shows: shownFields(), Brief: i.brief, FindGone: i.findGone, RefusedAnswers: i.refuseWithLeavers,
 	}
 }
 

@@ -48,7 +48,7 @@ func (d *Definition) DeclareMeanings() {
 	}
 	d.borrowMeanings()
 	for _, l := range d.Lines() {
-		if l.Show != nil && l.Show.Signed == "" {
+		if l.Show != nil && l.Show.Signed == "" && d.Format < meaningsFormat {
 			l.Show.Signed = variableFor(CaseHost)
 		}
 		for i, meaning := range d.meaningsOf(*l) {

@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/rules"
 )
 
 // undeclared returns d as an earlier format has it: without meanings and waivers.
@@ -159,6 +160,31 @@ func TestAnEarlierCopyOfATemplateTakesItsMeanings(t *testing.T) {
 		d.DeclareMeanings()
 		require.False(t, d.hasAnswer(func(a Answer) bool { return a.Means == "" }), name)
 		require.Empty(t, Check(d).Flaws, name)
+	}
+}
+
+func TestAnUnsignedNoticeKeepsItsSignerWhenMeaningsAreDeclared(t *testing.T) {
+	t.Parallel()
+	for format, signed := range map[int]string{2: "{case.host}", 6: ""} {
+		d := newApplication()
+		d.insert("done", newDisplay("shown"))
+		d.Format, d.Stage("review").Answers[0].Means = format, ""
+		d.DeclareMeanings()
+		require.Equal(t, signed, d.Line("shown").Show.Signed, format)
+	}
+}
+
+func TestSmallConstructsRaiseTheFormat(t *testing.T) {
+	t.Parallel()
+	for name, l := range map[string]Line{
+		"a share above the whole": {When: []Test{{Of: "part", Share: &Share{Ratio: rules.Ratio{Num: 3, Den: 2}, Of: "all"}}}, Go: "done"},
+		"a choice names a row":    {Enter: &Entry{Register: "登记", Fields: []string{"sort"}}},
+	} {
+		d := TemplateFor("simple", 0)
+		d.Form = append(d.Form, Field{Name: "sort", Type: procedure.FieldChoice})
+		require.Less(t, d.NeededFormat(), meaningsFormat)
+		d.insert("done", l)
+		require.Equal(t, meaningsFormat, d.NeededFormat(), name)
 	}
 }
 

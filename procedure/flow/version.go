@@ -63,6 +63,8 @@ func (d *Definition) usesPeopleOrChanges() bool {
 			l.Issue != nil && len(l.Issue.Encloses) > 0 ||
 			l.Enter != nil && d.hasColumns(*l.Enter) && d.Field(l.Enter.Fields[0]).Type == procedure.FieldChoice
 	}
-	return d.Street != nil || d.Confined || d.Appeal != "" || d.ConcernedLevel() == procedure.Street || d.readsFiler() ||
+	exceedsWhole := func(t Test) bool { return t.Share != nil && t.Share.Num > t.Share.Den }
+	return slices.ContainsFunc(flattenTests(d.allTests()), exceedsWhole) ||
+		d.Street != nil || d.Confined || d.Appeal != "" || d.ConcernedLevel() == procedure.Street || d.readsFiler() ||
 		slices.ContainsFunc(d.Starts, procedure.Role.IsAllStaff) || slices.ContainsFunc(d.Form, isNewField) || slices.ContainsFunc(d.Lines(), isNewLine)
 }

@@ -57,7 +57,7 @@ picture("case", street, purchase, "现在等");
 picture("flow", street, purchase, "签订合同", async (page) => {
   const tab = page.getByRole("tab", { name: "流程和经过" });
   await tab.click();
-  await page.getByText("绩效评价").first().waitFor();
+  await page.locator(".flow-title").first().waitFor();
   await tab.evaluate((element) => scrollBy(0, element.getBoundingClientRect().top - 72));
 });
 picture("correct", "tjj.sun", admission, "更正以后", async (page) => {

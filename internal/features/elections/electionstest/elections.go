@@ -146,11 +146,17 @@ func CountSheet(returned int) string {
 // With adds elections to a world: the handlers, and the procedures that their tests file.
 func With(c *servertest.Config) { configure(c, nil) }
 
+// withoutReads returns an intake that has no store without the function that every change of staff calls.
+func withoutReads(intake procedure.Intake) procedure.Intake {
+	intake.FindGone = nil
+	return intake
+}
+
 func configure(c *servertest.Config, replaced map[procedure.Kind]electing.Hooks) {
-	servertest.WithProcedure(election.Procedure(), election.Intake(nil))(c)
-	servertest.WithProcedure(byelection.Procedure(), byelection.Intake(nil))(c)
+	servertest.WithProcedure(election.Procedure(), withoutReads(election.Intake(nil)))(c)
+	servertest.WithProcedure(byelection.Procedure(), withoutReads(byelection.Intake(nil)))(c)
 	servertest.WithProcedure(departure.Procedure(), departure.Intake(nil))(c)
-	servertest.WithProcedure(recall.Procedure(), recall.Intake(nil))(c)
+	servertest.WithProcedure(recall.Procedure(), withoutReads(recall.Intake(nil)))(c)
 	c.Features = append(c.Features, func(w *servertest.World) servertest.Feature {
 		a, s, hooks := w.App, Store(w), hooksOf(w)
 		maps.Copy(hooks, replaced)

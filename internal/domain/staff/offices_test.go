@@ -252,6 +252,16 @@ func TestAHeadingOfSeveralKindsOfUnitsIsTheUnit(t *testing.T) {
 	}
 }
 
+func TestSeveralHeadsOfOneStreetAreMarked(t *testing.T) {
+	t.Parallel()
+	for heading, marked := range map[string]int{"服务地点": 2, "行政村": 0} {
+		text := "乡镇," + heading + ",姓名,职务\n青山镇,东岭村,陈一,主任\n青山镇,西岭村,陈二,主任"
+		r, err := Read("人员.csv", []byte(text), nil, newDistrict("青岚区"))
+		require.NoError(t, err)
+		require.Equal(t, marked, r.DoubtRows, heading)
+	}
+}
+
 func TestUnitAndTitleInOneCell(t *testing.T) {
 	t.Parallel()
 	for text, want := range map[string]string{

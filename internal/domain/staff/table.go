@@ -52,6 +52,7 @@ func staffTableSpec() table.Spec {
 			unitStreet: {Head: "街道", Kind: table.Label, Max: 80, Extra: true, Also: []string{"街道名称", "所在街道", "乡镇", "镇街", "街镇", "镇", "镇街道", "街道镇",
 				"乡镇街道", "街道乡镇", "所属乡镇", "所属镇街", "所属乡镇街道", "乡镇名称", "镇街名称", "乡镇街道名称", "街道办事处"}},
 			unitCommunity: {Head: "社区", Kind: table.Label, Max: 80, Extra: true, Also: []string{"社区名称", "所在社区", "所属社区", "工作社区", "任职社区", "村", "村名",
+				"行政村", "行政村名称", "村别", "社区名", "居委",
 				"村居", "村社", "村社区", "社区村", "村居名称", "村社区名称", "社区村名称", "所在村社区", "所属村社区", "居委会", "居委会名称", "街道社区", "社区科室", "科室社区"}},
 			unitDivision: {Head: "部门", Also: []string{"部门名称", "所在部门", "所属部门", "主部门", "1级部门", "一级部门"}, Kind: table.Label, Max: 200, Extra: true},
 			unitOffice: {Head: "科室", Also: []string{"科室名称", "所在科室", "所属科室", "股室", "处室", "内设机构"}, Kind: table.Label, Max: 80, Extra: true,

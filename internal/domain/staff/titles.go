@@ -57,6 +57,24 @@ func (r *reader) interpretTitles(rows []*placedRow) {
 	}
 	for _, t := range unknown {
 		r.askTitle(t, levelsOf[identity.FoldName(t.text)] > 1)
+		markRivalHeads(t)
+	}
+}
+
+// markRivalHeads marks the rows in which several people head one street under the same title. They are more likely the heads of its
+// communities, whose column has not been read.
+func markRivalHeads(t *title) {
+	if t.meaning != asBuiltIn+string(procedure.StreetHead) || strings.Contains(t.text, "副") {
+		return
+	}
+	people := map[string][]string{} // by unit
+	for _, row := range t.rows {
+		people[row.unit.Code] = record.AppendOnce(people[row.unit.Code], row.user)
+	}
+	for _, row := range t.rows {
+		if n := len(people[row.unit.Code]); n > 1 {
+			row.Doubt(postRoles, "%s有 %d 位%s，都会成为街道负责人。是社区或者村的%[3]s的，请把写着社区的那一列改成“社区”", row.unit.Name, n, t.text)
+		}
 	}
 }
 

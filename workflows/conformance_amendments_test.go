@@ -9,6 +9,8 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/catalog"
+	"gongzhi/procedure/election"
+	"gongzhi/procedure/election/byelection"
 )
 
 // Every amendment is made in some story and has consequences there, and its window names stages and waits that exist.
@@ -34,6 +36,9 @@ func TestConformance_EveryAmendmentIsPlayed(t *testing.T) {
 // amendmentFaults says what the records of a procedure's stories do not show of its amendments.
 func amendmentFaults(p procedure.Procedure, records [][]procedure.Event) (faults []string) {
 	waits, followed := []string{procedure.WaitChild}, map[string]bool{}
+	if p.Kind == byelection.Kind { // it shares the election's amendments, whose version 2 has this wait
+		waits = append(waits, election.WaitRollAnswers)
+	}
 	for _, events := range records {
 		for i, e := range events {
 			switch e.Type {

@@ -47,7 +47,8 @@ func flowFiling(d *flow.Definition, by procedure.Actor, form flow.Values) proced
 func definitionOf(f procedure.Filing) (procedure.Procedure, bool) {
 	p, err := flow.Publish(f.Text, f.District, f.Kind, f.Version)
 	if err != nil {
-		return catalog.Find(f.Kind)
+		builtIn, found := catalog.Find(f.Kind)
+		return builtIn.ForFiling(f), found
 	}
 	return p.Procedure, true
 }

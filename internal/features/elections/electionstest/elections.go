@@ -193,3 +193,6 @@ type coreReads struct {
 }
 
 type otherReads struct{ electing.Reads }
+
+// GroupsOn returns no residents' groups, because the core store has no rolls.
+func (coreReads) GroupsOn(context.Context, string) ([]string, error) { return nil, nil }

@@ -45,11 +45,9 @@ func isConfinedAway(s record.Scope, table, column string) condition {
 
 // inAreaOf is the condition that a row of case_areas lies in a unit's subtree, whether or not its case is confined.
 func inAreaOf(unit string) condition {
-	return where("path IN ((SELECT path FROM units WHERE code = ?), (SELECT "+confinedArea("path")+" FROM units WHERE code = ?))", unit, unit)
+	return where("path IN ((SELECT path FROM units WHERE code = ?), (SELECT CAST(? AS TEXT) || path FROM units WHERE code = ?))",
+		unit, record.ConfinedArea(""), unit)
 }
-
-// confinedArea returns the SQL for record.ConfinedArea of a column.
-func confinedArea(column string) string { return "'" + record.ConfinedArea("") + "' || " + column }
 
 // saveAreas links each holder's case to the path of the holder's unit, and to the paths above it. A case that holders marks as
 // confined is linked to the confined areas instead.

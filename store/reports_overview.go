@@ -66,7 +66,8 @@ func countParts(tx *gorm.DB, c condition, f record.OverviewFilter, o *record.Ove
 	if len(f.Parts) == 0 {
 		return nil
 	}
-	inPart := exists(where("case_areas WHERE path IN (part.path, " + confinedArea("part.path") + ") AND case_number = cases.number"))
+	inPart := exists(where("case_areas WHERE path IN (part.path, CAST(? AS TEXT) || part.path) AND case_number = cases.number",
+		record.ConfinedArea("")))
 	c = where("part.code IN ?", f.Parts).and(inPart).and(c)
 	q := db.Fresh(tx).Table(casesTable).Joins("CROSS JOIN units AS part").Where(c.sql, c.args...)
 	return countOpen(q, where("part.code, part.name"), []record.Focus{record.FocusLate, record.FocusStuck, record.FocusSoon}, f.Now,

@@ -55,7 +55,8 @@ func TestAChangeRunsBesideTheOrder(t *testing.T) {
 	} {
 		d := newBenefit()
 		c.change(d)
-		if found := codes(Check(d).Flaws); c.flaw == "" {
+		found := codes(Check(d).Flaws)
+		if c.flaw == "" {
 			require.Empty(t, found, name)
 		} else {
 			require.Contains(t, found, c.flaw, name)

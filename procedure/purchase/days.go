@@ -84,7 +84,8 @@ func (f Form) buildSchedule(cal *calendar.Calendar, pack rules.Pack, done map[st
 		if _, is := Procedure().Stage(s.Key); is {
 			p.Steps[i].Stage = s.Key
 		}
-		if _, public := done[Intent]; s.Key == Intent {
+		if s.Key == Intent {
+			_, public := done[Intent]
 			p.Steps[i].Done = &public
 		}
 		if s.Key == Open && begun && f.OpenAt != "" {

@@ -16,7 +16,8 @@ func (l *ledger) followSigning() {
 	var d cases.CaseDetail
 	l.clerk().Get("/cases/" + l.number).Into(&d)
 	isNew := l.view.ID == ""
-	if l.view, l.fromSigning = (contractView{}), false; d.Contract == nil || d.Contract.ID == "" {
+	l.view, l.fromSigning = contractView{}, false
+	if d.Contract == nil || d.Contract.ID == "" {
 		return
 	}
 	l.view.ID, l.fromSigning = d.Contract.ID, true

@@ -57,7 +57,8 @@ func (e *electionRun) addAnswerOf(fill func(*Turn), t *Turn) {
 	part.Task.Subject, part.Done = "", nil
 	fill(&part)
 	t.Doubtful = t.Doubtful || part.Doubtful
-	if own := t.Done; part.Done != nil && t.Answer == procedure.Submit {
+	if part.Done != nil && t.Answer == procedure.Submit {
+		own := t.Done
 		t.Done = func(r *Response) {
 			if own != nil {
 				own(r)

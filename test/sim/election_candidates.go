@@ -223,10 +223,17 @@ func (e *electionRun) standDown(t *Turn) {
 	}
 }
 
-// offerRenomination asks for a further nomination now and then, where the stage offers one.
+// isShortOfDisqualified reports whether a disqualification has left some office with too few candidates.
+func (f electionForm) isShortOfDisqualified() bool {
+	return len(f.Disqualified) > 0 && slices.ContainsFunc(committeeOffices, func(office string) bool {
+		return f.seats()[office] > 0 && len(nomineesFor(f.standing(), office)) <= f.seats()[office]
+	})
+}
+
+// offerRenomination asks for a further nomination where the stage offers one: now and then, and if the final list needs it.
 func (e *electionRun) offerRenomination(t *Turn, percent int) {
 	offered := slices.ContainsFunc(t.Offers, func(o cases.ActionView) bool { return o.Answer == "nominate" })
-	if offered && e.W.Upset(percent) {
+	if offered && (e.W.Upset(percent) || t.Task.Stage == "final" && e.form().isShortOfDisqualified()) {
 		t.Answer = "nominate"
 	}
 	e.nominating, e.added = t.Task.Stage, nil

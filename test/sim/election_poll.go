@@ -159,7 +159,8 @@ func (p *paperPoll) enter(n int, station string, paper pollSheet) *Response {
 		if (r.Status == http.StatusForbidden || r.Status == http.StatusNotFound) && i < 12 {
 			continue
 		}
-		if attempted && r.Says("count.settled") { // the first typist has agreed with the administrator's entry
+		// The first typist has agreed with the administrator's entry. In version 2 the last such sheet ends the count.
+		if attempted && (r.Says("count.settled") || r.Says("count.ballot")) {
 			break
 		}
 		if !r.OK() {

@@ -61,7 +61,7 @@ func (s *Service) followSigning(ctx context.Context, c record.Case) error {
 		return struct{}{}, s.registerSigned(ctx, c)
 	})
 	if refusal := procedure.AsError(err); refusal != nil {
-		s.Logger.WarnContext(ctx, "a signed contract is not registered", "case", c.Number, "code", refusal.Code)
+		s.Logger.WarnContext(ctx, "a signed contract is not registered", "case", c.Number, "error", refusal.Code)
 		return nil
 	}
 	return err

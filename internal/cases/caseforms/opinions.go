@@ -114,10 +114,11 @@ func tallyStages(tasks []cases.TaskView) (all []string) {
 
 // listObjections returns a line for each objection or refusal that its unit has not replaced by a later answer.
 func listObjections(tasks []cases.TaskView) (all []line) {
-	for _, t := range slices.Concat(latestByStage(tasks)...) {
+	answered := slices.DeleteFunc(slices.Clone(tasks), func(t cases.TaskView) bool { return t.State != record.TaskDone })
+	for _, t := range slices.Concat(latestByStage(answered)...) {
 		option, _ := procedure.Stage{Options: t.Options}.Option(t.Answer)
-		isAgainst := t.Answer == procedure.Object || option.Danger
-		if t.State == record.TaskDone && isAgainst && t.Stage != procedure.ConfirmationStage {
+		isAgainst := t.Answer == procedure.Object || option.Danger && t.Answer != procedure.Abandon
+		if isAgainst && t.Stage != procedure.ConfirmationStage {
 			text := t.Holder.UnitName + "（" + t.Title + "）：" + describeOutcome(t) + "\n" + t.Opinion
 			all = append(all, line{Title: "不同意见", Text: strings.TrimSpace(text)})
 		}

@@ -29,3 +29,19 @@ func TestAUnitThatACorrectionHasReleasedIsNotCountedAsSilent(t *testing.T) {
 	tasks := []cases.TaskView{heard("0101", 1, "同意"), released, heard("0201", 2, "不同意")}
 	require.Equal(t, []string{"听取意见：同意 1，不同意 1"}, tallyStages(tasks))
 }
+
+func TestAnObjectionStandsUntilItsUnitAnswersAgain(t *testing.T) {
+	t.Parallel()
+	asked := func(round int, state record.TaskState, answer procedure.Answer) cases.TaskView {
+		return cases.TaskView{Task: record.Task{Stage: "approval", Round: round, Holder: procedure.Holder{Unit: "01"}, State: state, Answer: answer}}
+	}
+	objected := asked(1, record.TaskDone, procedure.Object)
+	require.Len(t, listObjections([]cases.TaskView{objected, asked(2, record.TaskClosed, "")}), 1)
+	require.Empty(t, listObjections([]cases.TaskView{objected, asked(2, record.TaskDone, procedure.Agree)}))
+}
+
+func TestGivingUpOnesOwnMatterIsNoObjection(t *testing.T) {
+	t.Parallel()
+	options := []procedure.Option{{Answer: procedure.Abandon, Danger: true}}
+	require.Empty(t, listObjections([]cases.TaskView{{Task: record.Task{State: record.TaskDone, Answer: procedure.Abandon, Options: options}}}))
+}

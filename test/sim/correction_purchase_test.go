@@ -2,6 +2,7 @@ package sim
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
@@ -428,6 +429,44 @@ func TestACorrectedSmallPurchaseKeepsItsPlaceInTheYearsTotal(t *testing.T) {
 		require.True(t, preview.OK)
 		requireWords(t, preview.Findings[len(preview.Findings)-1].Message, second.Number, "不随更正改变")
 		s.correctAndConfirm(second, Object{"amount": 3900_00})
+	})
+}
+
+func TestACorrectedSupplierWarnsOfTheLaterPurchaseFromHim(t *testing.T) {
+	playSmall(t, func(s scriptedSmall) {
+		first := s.file(3000, Object{"version": 2, "supplier": "示例-东风商行"})
+		s.w.Advance(s.w.Now().Add(time.Minute))
+		second := s.file(4000, Object{"version": 2, "item": "树苗", "supplier": "示例-南山文具"})
+		clerk := s.w.Actor(first.Case.Unit, procedure.StreetOffice)
+		require.Empty(t, previewCorrection(first, clerk, Object{"amount": 2800_00}).Findings)
+		requireWords(t, fmt.Sprint(previewCorrection(first, clerk, Object{"supplier": "示例-南山文具"}).Findings), second.Number)
+	})
+}
+
+func TestACorrectedSmallPurchaseIsAssessedWithThePurchasesOfItsTime(t *testing.T) {
+	playSmall(t, func(s scriptedSmall) {
+		first := s.file(3000, nil)
+		s.w.Advance(s.w.Now().Add(time.Minute))
+		second := s.file(4000, Object{"why_few": goodReason})
+		s.w.Advance(s.w.Now().Add(time.Minute))
+		s.answer(first, "approval", "object", nil).Must()
+		require.False(t, first.Case.State.Open())
+		s.correctAndConfirm(second, Object{"amount": 3900_00})
+		require.Contains(t, second.Form()["assessment"], "合计 6,900.00 元")
+	})
+}
+
+func TestTheVoidAcceptanceNoteKeepsItsReasonAfterACorrection(t *testing.T) {
+	playSmall(t, func(s scriptedSmall) {
+		c := s.file(3000, nil)
+		s.answer(c, "approval", "agree", nil).Must()
+		s.accept(c, 3000).Must()
+		s.answer(c, "payment", "redo", nil).Must()
+		s.answer(c, "acceptance", "abandon", nil).Must()
+		before := s.paper(c, "small.acceptance")
+		s.correctAndConfirm(c, Object{"need": "重阳节活动用"}, procedure.StreetHead)
+		_, reason, _ := strings.Cut(before, "验收以后不再购买：")
+		requireWords(t, s.paper(c, "small.acceptance"), "验收以后不再购买："+string([]rune(reason)[:4]))
 	})
 }
 

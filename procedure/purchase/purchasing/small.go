@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"time"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/identity"
@@ -132,7 +133,14 @@ func ReadSmallCases(ctx context.Context, r CaseReads, who procedure.Filer) (all 
 			return nil, err
 		}
 		for _, c := range concerning {
-			if c.Number == who.Case || c.Kind != Small || !c.State.Open() && c.State != procedure.Completed {
+			if c.Number == who.Case || c.Kind != Small {
+				continue
+			}
+			open, err := isUnderWay(ctx, r, c)
+			if err != nil {
+				return nil, err
+			}
+			if !open && c.State != procedure.Completed {
 				continue
 			}
 			own, err := isBoughtBy(ctx, r, c, unit, who.Actor.Unit)
@@ -146,7 +154,7 @@ func ReadSmallCases(ctx context.Context, r CaseReads, who procedure.Filer) (all 
 			if err != nil {
 				return nil, err
 			}
-			one := SmallCase{Number: c.Number, Open: c.State.Open(), SmallForm: form}
+			one := SmallCase{Number: c.Number, Open: open, SmallForm: form}
 			if !one.Open && !form.SignedOn.IsZero() {
 				if one.Reduced, err = sumReductions(ctx, r, c.Number); err != nil {
 					return nil, err
@@ -156,6 +164,24 @@ func ReadSmallCases(ctx context.Context, r CaseReads, who procedure.Filer) (all 
 		}
 	}
 	return all, nil
+}
+
+type momentKey struct{}
+
+// WithMoment returns a context in which ReadSmallCases counts the purchases that have been given up after a moment as under way. An
+// entry is checked again with it, so that it meets the purchases of its time.
+func WithMoment(ctx context.Context, at time.Time) context.Context {
+	return context.WithValue(ctx, momentKey{}, at)
+}
+
+// isUnderWay reports whether a case is open, or has been given up after the moment of ctx.
+func isUnderWay(ctx context.Context, r CaseReads, c procedure.Filed) (bool, error) {
+	at, hasMoment := ctx.Value(momentKey{}).(time.Time)
+	if !hasMoment || c.State.Open() || c.State == procedure.Completed {
+		return c.State.Open(), nil
+	}
+	h, err := procedure.ReadState(ctx, r, c.Number, FoldHistory)
+	return h.Closing != nil && h.Closing.At.After(at), err
 }
 
 // isBoughtBy reports whether a case was filed by unit, or by a community that now belongs to the street buyer.

@@ -31,7 +31,7 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 			{Trigger: procedure.Trigger{Fields: Procedure().Writable(""), Once: procedure.OncePassed(Review.Name)}, Confirmer: buyer, Why: reviewed},
 			{Trigger: procedure.Trigger{Fields: Acceptance.Asks, Once: procedure.OncePassed(OverrunReview.Name)}, Confirmer: buyer, Why: reviewed},
 		},
-		FindConsequences: i.warnOfLaterTiers,
+		FindConsequences: i.warnOfLaterPurchases,
 		FindFinals: purchasing.FinalOnceRegistered(i,
 			"title", "item", "need", "communities", "supplier", "amount", "budget_line", "signed_on", "contract_no", "provider_code", "advance",
 			"from", "until"),
@@ -39,32 +39,44 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 	}
 }
 
-// warnOfLaterTiers returns a warning for each later small purchase whose tier was found with the wrong value. It keeps that tier.
-func (i intake) warnOfLaterTiers(ctx context.Context, number string) (warnings []procedure.Consequence, err error) {
+// warnOfLaterPurchases returns a warning for each later small purchase that was assessed with the wrong value. It keeps its assessment.
+func (i intake) warnOfLaterPurchases(ctx context.Context, number string) (warnings []procedure.Consequence, err error) {
 	later, err := i.listLaterCases(ctx, number)
 	for _, other := range later {
-		if isTieredAlone(other.SmallForm) {
-			continue
-		}
-		changesTotal := func(p procedure.Progress) bool {
+		changesAssessment := func(p procedure.Progress) bool {
 			was, _ := Parse(p.Form) // it has been accepted
 			is, err := Parse(p.Corrected)
-			return err == nil && amountCountedBy(other, was) != amountCountedBy(other, is)
+			return err == nil && relate(other, was) != relate(other, is)
 		}
 		warnings = append(warnings, procedure.Consequence{
-			Trigger: procedure.Trigger{Fields: []string{"item", "amount", "from"}, Once: changesTotal},
-			Warning: "后来的采购 " + other.Number + " 是按这一品目原来的年度合计定档的，不随更正改变。请核对它是否需要重新报批。",
+			Trigger: procedure.Trigger{Fields: []string{"title", "item", "supplier", "amount", "final", "from"}, Once: changesAssessment},
+			Warning: "后来的采购 " + other.Number + " 的年度合计和给审批人的提示，是按这件原来的内容算的，不随更正改变。请核对它是否需要重新报批。",
 		})
 	}
 	return warnings, err
 }
 
-// amountCountedBy returns what the application f adds to the year's total of another purchase.
-func amountCountedBy(other purchasing.SmallCase, f Form) int64 {
-	if identity.SameItem(other.Item, f.Item) && other.From.Year == f.From.Year {
-		return f.Amount
+// relation is what the assessment of a purchase reads of another one. It is zero if they have nothing in common.
+type relation struct {
+	fen                              int64
+	sameItem, similarItem            bool
+	sameSupplier, sameDay, sameTitle bool
+}
+
+// relate returns what the assessment of other reads of the application f.
+func relate(other purchasing.SmallCase, f Form) relation {
+	r := relation{
+		fen:          max(f.Amount, f.Final),
+		sameItem:     identity.SameItem(other.Item, f.Item),
+		similarItem:  identity.SimilarItem(other.Item, f.Item),
+		sameSupplier: identity.SameName(other.Supplier, f.Supplier),
 	}
-	return 0
+	r.sameDay = r.sameSupplier && other.From == f.From
+	r.sameTitle = r.sameDay && identity.SameName(other.Title, f.Title)
+	if other.From.Year != f.From.Year || !r.sameItem && !r.similarItem && !r.sameSupplier {
+		return relation{}
+	}
+	return r
 }
 
 // listLaterCases returns the buyer's small purchases that were filed after the case with a number.

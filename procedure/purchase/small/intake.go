@@ -51,6 +51,9 @@ func (i intake) nameBuyer(ctx context.Context, unit string) (string, error) {
 
 // loadContext reads what a form is validated against at the filer's stage, and takes an optimistic lock on the unit's purchases.
 func (i intake) loadContext(ctx context.Context, f Form, who procedure.Filer, now time.Time) (c Context, err error) {
+	if procedure.IsPast(ctx) {
+		ctx = purchasing.WithMoment(ctx, now)
+	}
 	c.Today, c.Filed = calendar.DateOf(now), calendar.DateOf(cmp.Or(who.Filed, now))
 	c.Case, c.Filer = who.Case, who.Actor.Unit
 	if who.Actor.Unit, err = i.findBuyer(ctx, who.Actor.Unit); err != nil {

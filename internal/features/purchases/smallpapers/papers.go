@@ -37,7 +37,9 @@ func commonPlaceholders(c document.Case, f purchasing.SmallForm, at time.Time) P
 // answeredTasks returns the answered tasks of the application's current version in order, without those of added signers. revision is
 // the task that submitted that version, or nil for the first version.
 func answeredTasks(c document.Case) (since []record.Task, revision *record.Task) {
-	done := slices.DeleteFunc(slices.Clone(c.Tasks), func(t record.Task) bool { return t.State != record.TaskDone || t.Added != "" })
+	done := slices.DeleteFunc(slices.Clone(c.Tasks), func(t record.Task) bool {
+		return t.State != record.TaskDone || t.Added != "" || t.Stage == procedure.ConfirmationStage
+	})
 	slices.SortFunc(done, func(a, b record.Task) int { return cmp.Compare(a.Seq, b.Seq) })
 	for _, t := range done {
 		since = append(since, t)

@@ -168,7 +168,9 @@ func (s *slipRun) replacesSlip(step *tapedStep) bool {
 	isSameRow := step.task.Set == s.entry.task.Set && step.task.Stage == s.entry.task.Stage
 	// The clean run shows no change where an empty value is written anew.
 	isAskedAnew := isSameValue(before[field], nil) && slices.Contains(s.clean.w.Case(s.number).stage(step.task.Stage).Writes, field)
-	return !isSameValue(before[field], after[field]) || isAskedAnew && s.fields[0] == field || s.fields[0] != field && isSameRow
+	// Nor does it where a value is typed again, and the server completes it as before.
+	isTypedAgain := step.form[field] != nil && !isSameValue(step.form[field], before[field])
+	return !isSameValue(before[field], after[field]) || isTypedAgain || isAskedAnew && s.fields[0] == field || s.fields[0] != field && isSameRow
 }
 
 func (s *slipRun) mayLose(step *tapedStep, loses bool) {

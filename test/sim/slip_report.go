@@ -126,12 +126,17 @@ func (m *modelShare) countFields(fields map[string][]string) (n int) {
 	return n
 }
 
-// isExhausted reports whether a model has unreached fields, and each of the remaining targets of its seed has been tried before.
-func (r *SlipReport) isExhausted(model *modelShare, targets []Target) bool {
+// isExhausted reports whether fields are unreached, and none of the remaining targets of a seed is in one of them.
+func (r *SlipReport) isExhausted(targets []Target) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	isNew := func(t Target) bool { return r.countOf(fieldKey{t.Procedure, t.Field}).replays == 0 }
-	return model.countFields(r.Unreached()) > 0 && !slices.ContainsFunc(targets, isNew)
+	unreached := r.Unreached()
+	return len(unreached) > 0 && !slices.ContainsFunc(targets, func(t Target) bool { return t.isIn(unreached) })
+}
+
+// isIn reports whether the target is in one of some top-level fields, by procedure.
+func (t Target) isIn(fields map[string][]string) bool {
+	return slices.Contains(fields[t.Procedure], t.value.path[0])
 }
 
 // Explore plays at most so many slips of a clean run, each in another field that matches, and the least tried fields first. It stops
@@ -142,7 +147,7 @@ func (r *SlipReport) Explore(ctx context.Context, run *CleanRun, most int, field
 	random.Shuffle(len(targets), func(i, j int) { targets[i], targets[j] = targets[j], targets[i] })
 	model := r.addRun(run)
 	for n := 0; n < most && len(targets) > 0 && ctx.Err() == nil; n++ {
-		if n >= minSlips && r.isExhausted(model, targets) {
+		if n >= minSlips && r.isExhausted(targets) {
 			break
 		}
 		t := r.choose(model, targets)
@@ -173,8 +178,8 @@ func (r *SlipReport) addRun(run *CleanRun) *modelShare {
 	return model
 }
 
-// choose returns the next of the targets of a model's seed, and counts its replay. Unreached fields come first, unless they are those
-// of another model, and then the fields with the fewest replays.
+// choose returns the next of the targets of a model's seed, and counts its replay. Its own unreached fields come first, then those
+// of other models, and then the fields with the fewest replays.
 func (r *SlipReport) choose(model *modelShare, targets []Target) Target {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -182,10 +187,13 @@ func (r *SlipReport) choose(model *modelShare, targets []Target) Target {
 	unreached := r.Unreached()
 	rank := func(t Target) int {
 		isOwner := func(m *modelShare) bool { return m != model && slices.Contains(m.Kinds, procedure.Kind(t.Procedure)) }
-		if slices.Contains(unreached[t.Procedure], t.value.path[0]) && !slices.ContainsFunc(r.models, isOwner) {
+		switch {
+		case !t.isIn(unreached):
+			return count(t).replays
+		case slices.ContainsFunc(r.models, isOwner):
 			return -1
 		}
-		return count(t).replays
+		return -2
 	}
 	t := slices.MinFunc(targets, func(a, b Target) int { return cmp.Compare(rank(a), rank(b)) })
 	count(t).replays++

@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -191,16 +192,25 @@ func (r *formReader) collectPersons(ctx context.Context) ([]procedure.PersonSeen
 	return r.persons, nil
 }
 
-// countCases counts the same person's other cases for the field f. stored is f's previous value. If a correction keeps the person and
-// the choices, the result is at most stored, because the cases that were filed later have already counted this one.
+// countCases counts the same person's other cases for the field f. stored is f's previous value. If a revision keeps the person and
+// the choices, the result is at most stored, because the cases that were filed later have already counted this one. An entry that a
+// correction checks again then keeps stored, as its form does.
 func (r *formReader) countCases(ctx context.Context, f Field, stored json.RawMessage) (computedValue, error) {
 	all, err := r.loadCasesOf(ctx, r.values.Get(f.Computed.Of[0]).Is)
 	if err != nil {
 		return computedValue{}, err
 	}
-	n := int64(len(r.Definition.selectCountedCases(f, r.values, r.who.Case, all)))
-	own := findFirst(all, func(c procedure.PersonCase) bool { return c.Number == r.who.Case })
-	if was, _ := f.parseValue(stored); own != nil && was.Is != "" && r.Definition.hasSamePersonAndChoices(f, r.values, own.Forms[0], true) {
+	own := findFirst(all, func(c procedure.PersonCase) bool {
+		_, isCorrected := procedure.PastOf(ctx, c.Number) // the Filer of a filing names no case
+		return isCorrected || c.Number == r.who.Case
+	})
+	n := int64(len(r.Definition.selectCountedCases(f, r.values, cmp.Or(own, &procedure.PersonCase{}).Number, all)))
+	was, _ := f.parseValue(stored)
+	switch {
+	case own == nil || was.Is == "" || !r.Definition.hasSamePersonAndChoices(f, r.values, own.Forms[0], true):
+	case procedure.IsPast(ctx):
+		n = was.number()
+	default:
 		n = min(n, was.number())
 	}
 	return computedValue{n: n}, nil

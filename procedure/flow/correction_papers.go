@@ -44,9 +44,9 @@ func (c *tracer) redraftNotices(ctx context.Context) (all []procedure.Redrafted,
 
 // isReplaced reports whether the line of the notice n has published it again. A line that runs for each unit or period replaces nothing.
 func (c *tracer) isReplaced(n procedure.PostedNotice) bool {
-	scope := c.Definition.Scope(n.What)
+	repeats := func(outer enclosingList) bool { return outer.line.Each != nil || outer.line.Every != nil }
 	isLater := func(o procedure.PostedNotice) bool { return o.What == n.What && o.Seq > n.Seq && o.Actor.IsSystem() }
-	return scope.Units == "" && scope.Periods == "" && slices.ContainsFunc(c.Notices, isLater)
+	return !slices.ContainsFunc(c.Definition.enclosingLists(n.What), repeats) && slices.ContainsFunc(c.Notices, isLater)
 }
 
 // findLaneOf returns the answers before the notice n, with the unit and the period for which it was published. Its event names

@@ -107,7 +107,10 @@ func (s *Service) assessValuesRequest(ctx context.Context, past casePast, in Cor
 	if len(outOfBounds) > 0 {
 		return impact{}, blockedFilingError(procedure.Check{Findings: outOfBounds})
 	}
-	slips, err := past.findSlips(wanted, in.Opinions)
+	slips, err := past.findSlips(wanted, in.Opinions, func(e entry) bool {
+		_, no := past.correctorOf(e, "")
+		return no == nil
+	})
 	if err != nil {
 		return impact{}, err
 	}
@@ -192,7 +195,7 @@ func (s *Service) reassess(ctx context.Context, past casePast, proposal procedur
 	}
 	// The stored form is the one that the proposer saw. The restated one has the corrections that were made meanwhile.
 	wanted := procedure.NewPatch(procedure.FormBefore(past.stored, proposal.Seq), proposal.Fields).Merge(past.form)
-	slips, err := past.findSlips(wanted, opinions)
+	slips, err := past.findSlips(wanted, opinions, func(e entry) bool { return e.Seq >= correctedFieldsOf(proposal).Since })
 	if err != nil {
 		return impact{}, err
 	}

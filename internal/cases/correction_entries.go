@@ -121,8 +121,9 @@ func (m Loaded) slipTitle(s slip) string {
 }
 
 // findSlips returns the entry of each value that the form wanted corrects, and of each of the opinions that differs. It
-// refuses a value that nobody has typed, with the remedy of its point of no return if it has one.
-func (p casePast) findSlips(wanted json.RawMessage, opinions []RightOpinion) ([]slip, error) {
+// refuses a value that nobody has typed, with the remedy of its point of no return if it has one. A field that is empty has been left out by
+// every entry that could have filled it in since: its slip is that of the first one that isOwn accepts, or else of the first.
+func (p casePast) findSlips(wanted json.RawMessage, opinions []RightOpinion, isOwn func(entry) bool) ([]slip, error) {
 	slips, err := p.findOpinionSlips(opinions)
 	if err != nil {
 		return nil, err
@@ -132,13 +133,17 @@ func (p casePast) findSlips(wanted json.RawMessage, opinions []RightOpinion) ([]
 		for first > 0 && edit.AppliesTo(p.entries[first-1].Fields) {
 			first--
 		}
-		i := slices.IndexFunc(p.entries[first:], func(e entry) bool { return p.isEnteredAt(e, edit.Field()) })
-		if i < 0 {
+		able := slices.DeleteFunc(slices.Clone(p.entries[first:]), func(e entry) bool { return !p.isEnteredAt(e, edit.Field()) })
+		if len(able) == 0 {
 			progress := p.progress
 			progress.Corrected = wanted
 			return nil, cmp.Or(p.intake.Corrections.FindFinal([]string{edit.Field()}, nil, progress), p.errNotEntered(edit.Field()))
 		}
-		slips = append(slips, slip{field: edit.Field(), entry: p.entries[first+i]})
+		i := 0
+		if !slices.Contains(procedure.NewPatch(nil, p.form).Members(), edit.Field()) {
+			i = max(slices.IndexFunc(able, isOwn), 0)
+		}
+		slips = append(slips, slip{field: edit.Field(), entry: able[i]})
 	}
 	return slips, nil
 }

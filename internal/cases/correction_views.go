@@ -168,7 +168,7 @@ func (p casePast) correctableFields() []CorrectableField {
 	return fields
 }
 
-// entriesOf returns the entries that have written a field, the latest first. If none has, it returns the first that could have.
+// entriesOf returns the entries that have written a field, the latest first. If none has, it returns those that could have, the earliest first.
 func (p casePast) entriesOf(field string) (written []entry) {
 	var previous json.RawMessage
 	var able []entry
@@ -184,7 +184,7 @@ func (p casePast) entriesOf(field string) (written []entry) {
 		previous = form[field]
 	}
 	if len(written) == 0 {
-		return able[:min(1, len(able))]
+		return able
 	}
 	return written
 }

@@ -1,0 +1,102 @@
+package sim
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/cases"
+	"gongzhi/internal/identity"
+	"gongzhi/procedure"
+)
+
+func TestACorrectedApplicationDoesNotCountItselfAsAnEarlierOne(t *testing.T) {
+	story(t, func(w *World) {
+		kind, community := w.publishBound("allowance"), w.Communities[0].Code
+		director := only(w, community, procedure.CommunityDirector)
+		cardOf := func(serial int) string { return identity.NewCard("990101", w.Today().AddMonths(-84*12), serial) }
+		file := func(card string) *Case {
+			return mustFile(director, kind, Object{"elder": "丁一", "community": community, "card": card, "phone": "13900000000",
+				"account": "示例银行 1", "papers": []string{director.Attach()}})
+		}
+		first := file(cardOf(1))
+		correct(first, director, Object{"elder": "丁壹"}).Must()
+		sendAnswer(first, "verify", procedure.Submit, reply{}).Must()
+		require.Empty(t, openStageNames(first), "it is on display")
+
+		second := file(cardOf(2))
+		correct(second, director, Object{"card": cardOf(1)}).Must()
+		require.EqualValues(t, 1, second.Form()["earlier"])
+		sendAnswer(second, "verify", procedure.Submit, reply{}).Must()
+		require.Equal(t, []string{"repeated"}, openStageNames(second))
+	})
+}
+
+var formCompletedByOffice = expandStages(`format: 2
+name: 补助
+summary: 示例事项
+prefix: BZ
+starts: [community.director]
+title: "{matter}"
+above: {role: street.head, at: streets}
+form:
+  - {name: matter, title: 事项, type: text}
+  - {name: place, title: 地点, type: text}
+  - {name: remark, title: 备注, type: text, optional: true}
+order:
+  - {name: complete, ask: {title: 补全, who: {role: street.office, at: streets}, corrects: true, USUAL]}}
+  - {name: vet, ask: {title: 法律审核, who: {role: street.counsel, at: streets}, USUAL]}}
+  - {name: file, ask: {title: 归档, who: {role: street.party, at: streets}, USUAL]}}
+  - end: {state: completed, text: 已办结}
+`)
+
+func TestEveryPostThatHasLeftAFieldEmptyMayFillItIn(t *testing.T) {
+	story(t, func(w *World) {
+		community := w.Communities[0].Code
+		director, office := only(w, community, procedure.CommunityDirector), only(w, w.StreetOf(community), procedure.StreetOffice)
+		c := mustFile(director, publishFile(t, w, formCompletedByOffice).Kind, Object{"matter": "修屋顶", "place": "东区"})
+		sendAnswer(c, "complete", procedure.Agree, reply{form: Object{"matter": "修屋顶", "place": "东区 3 号楼"}}).Must()
+		agreeAt(c, "vet")
+		var view cases.CorrectionsView
+		office.Get("/cases/" + c.Number + "/corrections").Into(&view)
+		allowed := map[string]bool{}
+		for _, f := range view.Fields {
+			allowed[f.Field] = f.Allowed
+		}
+		require.Equal(t, map[string]bool{"matter": false, "place": true, "remark": true}, allowed)
+		require.True(t, previewCorrection(c, director, Object{"remark": "漏雨"}).OK)
+		require.True(t, correct(c, office, Object{"matter": "修院墙"}).Says("correction.not_yours"))
+
+		correct(c, office, Object{"remark": "漏雨"}).Must()
+		confirmCorrection(c)
+		require.Equal(t, "漏雨", c.Form()["remark"])
+	})
+}
+
+var noticeInEachCommunity = expandStages(`format: 2
+name: 通知
+summary: 示例事项
+prefix: TZ
+starts: [street.office]
+title: "{matter}"
+concerned: places
+above: {role: street.head, at: streets}
+form:
+  - {name: matter, title: 事项, type: text}
+  - {name: places, title: 社区, type: units, level: community}
+order:
+  - {name: all, each: {of: places, do: [{name: told, show: {title: 通知, text: "{unit}：{matter}"}}]}}
+  - {name: file, ask: {title: 归档, who: {role: street.party, at: streets}, USUAL]}}
+  - end: {state: completed, text: 已办结}
+`)
+
+func TestTheNoticeOfEachUnitIsCorrected(t *testing.T) {
+	story(t, func(w *World) {
+		places := []string{w.Communities[0].Code, w.Communities[1].Code}
+		office := only(w, w.StreetOf(places[0]), procedure.StreetOffice)
+		c := mustFile(office, publishFile(t, w, noticeInEachCommunity).Kind, Object{"matter": "停水", "places": places})
+		correct(c, office, Object{"matter": "停电"}).Must()
+		confirmCorrection(c)
+		require.Len(t, noticeTexts(c, procedure.NoticeOfCorrection), 2)
+	})
+}

@@ -22,7 +22,8 @@ func templatesModel() Model {
 	for _, name := range templateNames(false) {
 		kinds = append(kinds, templateKind(name))
 	}
-	return Model{Name: "templates", Kinds: kinds, Weight: 4, Rounds: 4, MaxCalmSteps: 600, File: fileTemplate, Drive: driveDefinition}
+	return Model{Name: "templates", Kinds: kinds, Weight: 4, Rounds: 4, MaxCalmSteps: 600, File: fileTemplate, Drive: driveDefinition,
+		KindOfSlips: func(seed uint64) procedure.Kind { return templateKind(templateOfSlips(seed, false)) }}
 }
 
 // definitionsModel publishes random definitions, which open each other, and drives their cases.
@@ -124,7 +125,7 @@ func (w *World) publishTemplate(name string) (v definitions.DefinitionView) {
 // fileTemplate files one template in a world: publishing costs more than a case.
 func fileTemplate(w *World) {
 	if len(w.library().kinds) == 0 {
-		w.publishTemplate(Pick(w, templateNames(false)))
+		w.publishTemplate(w.pickTemplate(false))
 	}
 	for range w.casesAtOnce(2) {
 		w.fileDefinition(w.library().kinds[0])
@@ -171,7 +172,11 @@ func (w *World) fileDefinition(kind procedure.Kind) {
 		w.fileAsHotline(kind, form)
 		return
 	}
-	if d.Public && w.Chance(70) {
+	byResident := 70
+	if w.tape != nil { // what a resident enters is not spoiled
+		byResident = 20
+	}
+	if d.Public && w.Chance(byResident) {
 		maps.DeleteFunc(form, func(field string, _ any) bool { return d.SetOnReopening(field) || d.IsOfHotline(field) })
 		file = func(form Object) *Response { return w.fileAsResident(kind, form) }
 	}

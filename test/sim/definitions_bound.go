@@ -2,6 +2,7 @@ package sim
 
 import (
 	"context"
+	"math/rand/v2"
 	"slices"
 	"strings"
 	"sync"
@@ -25,22 +26,37 @@ var templatesByBinding = sync.OnceValue(func() map[bool][]string {
 // templateNames are the templates that a copy binds to the district, or the others.
 func templateNames(bound bool) []string { return slices.Clone(templatesByBinding()[bound]) }
 
+// templateOfSlips returns the template of a seed in a run with slips, where it must be known before the seed is played.
+func templateOfSlips(seed uint64, bound bool) string {
+	names := templateNames(bound)
+	return names[rand.New(rand.NewPCG(seed, 5)).IntN(len(names))]
+}
+
+// pickTemplate returns the template that the world publishes.
+func (w *World) pickTemplate(bound bool) string {
+	if w.tape != nil {
+		return templateOfSlips(w.Seed, bound)
+	}
+	return Pick(w, templateNames(bound))
+}
+
 // boundTemplatesModel publishes a template that names departments or own posts, and drives its cases.
 func boundTemplatesModel() Model {
 	var kinds []procedure.Kind
-	names := templateNames(true)
-	for _, name := range names {
+	for _, name := range templateNames(true) {
 		kinds = append(kinds, templateKind(name))
 	}
-	return Model{Name: "bound-templates", Kinds: kinds, Weight: 5, Rounds: 2, MaxCalmSteps: 600, Drive: driveDefinition, File: func(w *World) {
+	file := func(w *World) {
 		if len(w.library().kinds) == 0 {
-			w.publishBound(Pick(w, names))
+			w.publishBound(w.pickTemplate(true))
 		}
 		for range w.casesAtOnce(3) { // at once, because some take years
 			w.fileDefinition(w.library().kinds[0])
 			w.Observe()
 		}
-	}}
+	}
+	return Model{Name: "bound-templates", Kinds: kinds, Weight: 5, Rounds: 2, MaxCalmSteps: 600, Drive: driveDefinition, File: file,
+		KindOfSlips: func(seed uint64) procedure.Kind { return templateKind(templateOfSlips(seed, true)) }}
 }
 
 // publishBound copies a template, appoints people wherever the checker asks for them, and publishes it.

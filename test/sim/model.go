@@ -11,6 +11,8 @@ type Model struct {
 	// Kinds are the procedures whose cases it drives, also when another model's case has opened them. Their stages and answers count for
 	// coverage. Nil: it drives every kind that no other model names.
 	Kinds []procedure.Kind
+	// KindOfSlips returns the only one of Kinds that a seed files in a run with slips. It may be nil.
+	KindOfSlips func(seed uint64) procedure.Kind
 	// Weight is how often a seed picks the model, relative to the others. 0: its cases are only opened by other cases.
 	Weight int
 	// Rounds is how often File is called in one world; 0 means 3.

@@ -124,8 +124,12 @@ func (s *slipRun) checkOthersRefused(path string, body Object) {
 		return slices.ContainsFunc(near, func(o *Actor) bool { return o.User == a.User })
 	}
 	others := []*Actor{s.Operator}
+	couldFillIn := func(step *tapedStep) bool {
+		return step.form != nil && step.task.Case == s.number && slices.Contains(s.clean.w.Case(s.number).stage(step.task.Stage).Writes, s.fields[0])
+	}
+	isSharedOmission := isSameValue(s.states[s.number].form[s.fields[0]], nil) && slices.ContainsFunc(s.tape.steps[s.step+1:s.position], couldFillIn)
 	for _, t := range s.states[s.number].open {
-		if t.Stage != s.entry.task.Stage {
+		if t.Stage != s.entry.task.Stage && !isSharedOmission {
 			others = append(others, slices.DeleteFunc(s.whoMayAnswer(t.Holder), isNear)...)
 		}
 	}
@@ -136,6 +140,10 @@ func (s *slipRun) checkOthersRefused(path string, body Object) {
 
 // checkFinal holds that a correction is refused only as final, with a remedy, and without any effect. why is the refusal's text.
 func (s *slipRun) checkFinal(r *Response, why string, before caseState) {
+	if r.Problem.Code == "correction.not_yours" && s.leftFormAlone {
+		s.slip.Verdict, s.slip.Why = Untested, "the answer has changed nothing, so the slip is that of an earlier entry"
+		return
+	}
 	_, remedy, _ := strings.Cut(why, "。")
 	switch now := s.states[s.number]; {
 	case r.Status != http.StatusConflict || r.Problem.Code != "correction.final":

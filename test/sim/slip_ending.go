@@ -12,9 +12,9 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/procedure/catalog"
 	"gongzhi/procedure/consent"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/flow"
 )
 
 // ending is what a run has left behind, as people read it.
@@ -25,8 +25,9 @@ type ending struct {
 
 type caseEnding struct {
 	caseState
-	notices   []cases.NoticeView
-	documents map[string][]string // the sentences, by kind
+	notices     []cases.NoticeView
+	documents   map[string][]string // the sentences, by kind
+	republished []string            // the ids of the notices that a line of the case's definition has published again
 }
 
 // readEnding reads the cases of states, and the registers.
@@ -37,7 +38,8 @@ func (w *World) readEnding(states caseStates) ending {
 		replaced := listReplacedNotices(states[number].Kind, page.Notices)
 		notices := slices.DeleteFunc(page.Notices, func(n cases.NoticeView) bool { return slices.Contains(replaced, n.ID) })
 		c := caseEnding{caseState: states[number], notices: notices}
-		c.documents = w.readDocuments(c.caseState, slices.Concat(replaced, listRepublished(c)))
+		c.republished = w.listRepublished(c)
+		c.documents = w.readDocuments(c.caseState, slices.Concat(replaced, c.republished))
 		e.cases[number] = c
 		if page.Contract != nil && page.Contract.ID != "" {
 			e.registers = append(e.registers, flatten("contract "+number, w.Auditor.Get("/contracts/"+page.Contract.ID).Must().Body)...)
@@ -306,12 +308,16 @@ func correctionsOf(e caseEnding, id string) []cases.NoticeView {
 
 func sentencesOf(n cases.NoticeView) []string { return splitSentences(n.Title + "\n" + n.Text) }
 
-// listRepublished returns the ids of the notices that a line of the case's definition has published again.
-func listRepublished(e caseEnding) (ids []string) {
-	isBuiltIn := slices.ContainsFunc(catalog.All(), func(p procedure.Procedure) bool { return p.Kind == e.Kind })
+// listRepublished returns the ids of the notices that a line of the case's definition has published again. Within a lane, a notice
+// with another title may be that of another unit or period.
+func (w *World) listRepublished(e caseEnding) (ids []string) {
+	if len(w.library().versions[e.Kind]) == 0 {
+		return nil
+	}
 	for i, n := range e.notices {
-		isRepeat := func(o cases.NoticeView) bool { return o.What == n.What && o.Title == n.Title }
-		if !isBuiltIn && slices.ContainsFunc(e.notices[i+1:], isRepeat) {
+		isTopLevel := slices.ContainsFunc(w.library().newest(e.Kind).Order, func(l flow.Line) bool { return l.Name == n.What })
+		isRepeat := func(o cases.NoticeView) bool { return o.What == n.What && (isTopLevel || o.Title == n.Title) }
+		if slices.ContainsFunc(e.notices[i+1:], isRepeat) {
 			ids = append(ids, n.ID)
 		}
 	}
@@ -320,8 +326,7 @@ func listRepublished(e caseEnding) (ids []string) {
 
 // withoutReplaced returns the notices of a case that have not been published again.
 func withoutReplaced(e caseEnding) []cases.NoticeView {
-	republished := listRepublished(e)
-	return slices.DeleteFunc(slices.Clone(e.notices), func(n cases.NoticeView) bool { return slices.Contains(republished, n.ID) })
+	return slices.DeleteFunc(slices.Clone(e.notices), func(n cases.NoticeView) bool { return slices.Contains(e.republished, n.ID) })
 }
 
 // compareNotices holds that each notice of the clean run is in force, as published or as corrected, and that any other is corrected.

@@ -60,6 +60,10 @@ func TestExploreSlips(t *testing.T) {
 			for n := taken.Add(1) - 1; ctx.Err() == nil && (count == 0 || n < uint64(count)); n = taken.Add(1) - 1 {
 				seed, began := first+n, time.Now()
 				model, done := report.ChooseModel()
+				if count == 0 && report.PassesOver(model, seed) {
+					done(0)
+					continue
+				}
 				assert.NoError(t, withCleanRun(t.Context(), seed, model, func(run *CleanRun) error {
 					run.Losses = *lossFlag
 					return report.Explore(ctx, run, *slipsFlag, fields, func(s Slip) { t.Logf("found %s", s) })

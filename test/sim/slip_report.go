@@ -118,6 +118,22 @@ func (r *SlipReport) ChooseModel() (_ Model, done func(time.Duration)) {
 	}
 }
 
+// keptSeeds is the divisor of the seeds that are never passed over, so that one rare field does not take all of a model's time.
+const keptSeeds = 7
+
+// PassesOver reports whether a seed is left out, because it would file a procedure whose fields are all reached, while those of
+// another one of its model are not.
+func (r *SlipReport) PassesOver(m Model, seed uint64) bool {
+	if m.KindOfSlips == nil || seed%keptSeeds == 0 {
+		return false
+	}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	unreached := r.Unreached()
+	hasUnreached := func(kind procedure.Kind) bool { return len(unreached[string(kind)]) > 0 }
+	return !hasUnreached(m.KindOfSlips(seed)) && slices.ContainsFunc(m.Kinds, hasUnreached)
+}
+
 // countFields returns how many of some fields, by procedure, the model can write.
 func (m *modelShare) countFields(fields map[string][]string) (n int) {
 	for _, kind := range m.kinds {

@@ -26,6 +26,8 @@ type slipRun struct {
 	made   *madeCorrection
 	// isConsumed: the server has not stored the wrong value, only what follows from it.
 	isConsumed bool
+	// leftFormAlone: the slip has undone the only change of an answer that revises the form.
+	leftFormAlone bool
 }
 
 // maxAttempts is how many wrong values are tried for one target.
@@ -107,6 +109,8 @@ func (s *slipRun) findSpoiledFields() bool {
 		s.slip.Verdict = Caught
 		return false
 	}
+	s.leftFormAlone = s.entry.task.Case == s.number && len(listChanges(s.entry.before[s.number].form, s.states[s.number].form)) == 0 &&
+		len(s.clean.w.Case(s.number).stage(s.entry.task.Stage).Asks) == 0
 	isStored := slices.Contains(changes, field)
 	dropped := slices.DeleteFunc(slices.Clone(changes), func(other string) bool { return other == field || !s.hasDropped(other, clean) })
 	s.fields = slices.DeleteFunc(changes, func(table string) bool { return !strings.Contains(string(encode(clean[table])), `"`+field+`":`) })

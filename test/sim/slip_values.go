@@ -80,6 +80,7 @@ func listWritten(v typedValue, before any) (values []typedValue) {
 	case []any:
 		was, _ := before.([]any)
 		if len(now) > len(was) {
+			v.former = before
 			values = append(values, v)
 		}
 		for i, row := range now {

@@ -50,7 +50,7 @@ func (r *replay) start(ctx context.Context, clean *World, dir string) error {
 // newReplay returns a replay that is about to take the step at a position. It shares the files and the platform of the clean run.
 func newReplay(clean *World, t *tape, position int, seed uint64) *replay {
 	w := &World{Seed: clean.Seed, Rand: rand.New(rand.NewPCG(seed, 0)), losses: rand.New(rand.NewPCG(seed, 2)), Calm: true,
-		model: clean.model, config: clean.config, coverage: Coverage{}, District: clean.District}
+		model: clean.model, config: clean.config, coverage: Coverage{}, District: clean.District, Memory: map[string]any{"library": clean.library()}}
 	w.startEngine(t.steps[position].at)
 	return &replay{World: w, tape: t, position: position}
 }
@@ -179,7 +179,7 @@ func (r *replay) translateObject(form Object) (translated Object) {
 
 // translateIDs replaces the clean run's random ids, notices and tasks in the path or the body of a step.
 func (r *replay) translateIDs(s *tapedStep, text []byte) string {
-	return r.translateTasks(s.before, r.translateNotices(string(r.translate(text))))
+	return r.translateTasks(s.before, r.translateNotices(string(r.translate(text)), strings.HasSuffix(s.request.Path, "/objections")))
 }
 
 var taskID = regexp.MustCompile(`([A-Z][A-Z0-9-]+)\.\d+`)
@@ -207,8 +207,9 @@ func (r *replay) translateTasks(clean caseStates, text string) string {
 
 var noticeID = regexp.MustCompile(`([A-Z][A-Z0-9-]+)\.n\d+`)
 
-// translateNotices replaces the ids of the clean run's notices in a text by those of the notices with the same code and rank.
-func (r *replay) translateNotices(text string) string {
+// translateNotices replaces the ids of the clean run's notices in a text by those of the notices with the same code and rank. An
+// objection (objects) goes to the latest instead: a correction may have put the notice on display again.
+func (r *replay) translateNotices(text string, objects bool) string {
 	return noticeID.ReplaceAllStringFunc(text, func(id string) string {
 		number := noticeID.FindStringSubmatch(id)[1]
 		clean := r.tape.notices[number]
@@ -219,7 +220,11 @@ func (r *replay) translateNotices(text string) string {
 		}
 		isOther := func(n record.Notice) bool { return n.What != clean[at].What }
 		rank := len(slices.DeleteFunc(slices.Clone(clean[:at]), isOther))
-		if notices = slices.DeleteFunc(notices, isOther); rank < len(notices) {
+		notices = slices.DeleteFunc(notices, isOther)
+		if objects {
+			rank = max(rank, len(notices)-1)
+		}
+		if rank < len(notices) {
 			return notices[rank].ID
 		}
 		return id

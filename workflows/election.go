@@ -115,6 +115,7 @@ type pollState struct {
 
 	listed      bool // the final list of candidates is published
 	crowdings   int  // how often a correction or a disqualification may have changed whether a pre-selection is needed
+	completions int  // how often a correction has shown that enough people are nominated after all
 	modeChanges int  // how often a correction has changed whether there are proxies
 }
 
@@ -201,18 +202,26 @@ func (c electionCase) selectCandidates() {
 
 // nominate has people nominated and vetted until enough are eligible, publishes them, and preselects if there are too many.
 func (c electionCase) nominate() {
+	var onlyToFill []Option                                                                               // set if the nomination is repeated only because the vetting has left too few
 	for fit, step := false, election.Nomination.Name; !fit && !c.isOver(); step = election.Vetting.Name { // a replacement has as long as the vetting
 		about := c.awaitPartyElection()
 		if step == election.Vetting.Name {
 			about = "街道审查以后，须更换或者补足被提名人"
 		}
-		c.Decide(election.Nomination, DueOn(c.matter.Due(step)), About(about))
+		nominated := c.Decide(election.Nomination, append(onlyToFill, DueOn(c.matter.Due(step)), About(about))...)
+		if nominated == procedure.NoAnswer && onlyToFill != nil {
+			break
+		}
 		c.awaitNominations()
 		for c.matter.Incomplete && !c.isOver() {
-			c.Decide(election.Nomination, DueOn(c.matter.Due(election.Vetting.Name)), About("被提名人还不够，补足以后才交街道审查"))
+			c.Decide(election.Nomination, DueOn(c.matter.Due(election.Vetting.Name)), About("被提名人还不够，补足以后才交街道审查"),
+				c.untilEnoughAreNominated())
 		}
 		answer := c.decideByPlan(election.Vetting, c.aboutNominees())
-		fit = !c.takeTooFewCandidates() && answer == procedure.Agree
+		fit, onlyToFill = !c.takeTooFewCandidates() && answer == procedure.Agree, nil
+		if answer == procedure.Agree {
+			onlyToFill = []Option{c.untilEnoughAreNominated()}
+		}
 	}
 	c.postNotices(election.Vetting.Name, procedure.Agree)
 	if !c.matter.IsShort() {

@@ -32,6 +32,9 @@ func (c electionCase) followCorrection(made procedure.Correction) {
 	if was.Crowded != is.Crowded {
 		c.poll.crowdings++
 	}
+	if was.Short && !is.Short {
+		c.poll.completions++
+	}
 	if c.poll.listed && (is.Short && !was.Short || is.Crowded && !was.Crowded) {
 		work = append(work, func(k Case) { c.onLane(k).repairFinalList() })
 	}
@@ -73,6 +76,12 @@ func (c electionCase) repairFinalList() {
 		c.publishFinalList()
 	}
 	c.poll.listed = true
+}
+
+// untilEnoughAreNominated ends a task that asks for the missing nominees once a correction shows that none is missing.
+func (c electionCase) untilEnoughAreNominated() Option {
+	before := c.poll.completions
+	return Until(func() bool { return c.poll.completions != before })
 }
 
 // watchCrowding returns a condition that becomes true when a correction next changes whether a pre-selection is needed.

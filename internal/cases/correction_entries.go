@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"maps"
 	"slices"
+	"strconv"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/record"
@@ -130,7 +132,8 @@ func (p casePast) findSlips(wanted json.RawMessage, opinions []RightOpinion, isO
 	}
 	for _, edit := range procedure.NewPatch(p.form, wanted).Edits() {
 		first := len(p.entries) - 1
-		for first > 0 && edit.AppliesTo(p.entries[first-1].Fields) {
+		swapped := findSwappedRows(edit, p.form, wanted)
+		for first > 0 && edit.AppliesTo(p.entries[first-1].Fields) && hasRows(p.entries[first-1].Fields, edit.Field(), swapped) {
 			first--
 		}
 		able := slices.DeleteFunc(slices.Clone(p.entries[first:]), func(e entry) bool { return !p.isEnteredAt(e, edit.Field()) })
@@ -146,6 +149,41 @@ func (p casePast) findSlips(wanted json.RawMessage, opinions []RightOpinion, isO
 		slips = append(slips, slip{field: edit.Field(), entry: able[i]})
 	}
 	return slips, nil
+}
+
+// findSwappedRows returns two rows of form if the edit is in the first one, which gets the name of the second, and otherwise nil.
+// An earlier version of the list has that slip only if it has both rows as they are now: a name alone does not show it.
+func findSwappedRows(edit procedure.Edit, form, wanted json.RawMessage) []listRow {
+	if len(edit.Path) < 3 {
+		return nil
+	}
+	at, err := strconv.Atoi(edit.Path[1])
+	if err != nil {
+		return nil
+	}
+	rows, name := readRows(form, edit.Field()), readRows(wanted, edit.Field())[at]["name"]
+	other := slices.IndexFunc(rows, func(row listRow) bool { return procedure.IsSameJSON(row["name"], name) })
+	if other < 0 || procedure.IsSameJSON(rows[at]["name"], name) {
+		return nil
+	}
+	return []listRow{rows[at], rows[other]}
+}
+
+// listRow is a row of a list in a form, by column.
+type listRow map[string]json.RawMessage
+
+func readRows(form json.RawMessage, field string) (rows []listRow) {
+	var fields map[string]json.RawMessage
+	_ = json.Unmarshal(form, &fields)        // it is a stored form
+	_ = json.Unmarshal(fields[field], &rows) // an absent list has no rows
+	return rows
+}
+
+// hasRows reports whether a list of a form has each of the rows, in any place.
+func hasRows(form json.RawMessage, field string, rows []listRow) bool {
+	return !slices.ContainsFunc(rows, func(row listRow) bool {
+		return !slices.ContainsFunc(readRows(form, field), func(o listRow) bool { return maps.EqualFunc(o, row, procedure.IsSameJSON) })
+	})
 }
 
 // isEnteredAt reports whether the author of an entry types a field. That of the filing also answers for those which it proposes early,

@@ -298,6 +298,79 @@ func TestARulingIsCorrectedUntilTheElectionIsRepeated(t *testing.T) {
 	})
 }
 
+func TestAVoidOfficeIsCorrectedToAVoidWinner(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilFiled()
+		void := e.complain(nil)
+		void.do(e.street, "decide", "annul", nil)
+		void.do(e.street, "annul", "submit", Object{"scope": "offices", "offices": []string{"chair"}, "ground": "count", "reason": "贿选"})
+
+		void.corrects(e.street, Object{"scope": "winners", "winners": []string{"委甲"}})
+
+		require.Equal(t, []bool{true, false}, []bool{e.sits("主甲"), e.sits("委甲")})
+		requireWords(t, strings.Join(void.notices("更正公告："), ""), "经调查，申诉成立，部分人员当选无效")
+		void.paper("complaint_answer", "", "经调查，申诉成立，部分人员当选无效", "书面申请复核")
+		again := void.repeatOn("2026-12-20").Form()
+		require.Empty(t, again["chairs"])
+		require.EqualValues(t, 1, again["members"])
+	})
+}
+
+// misplacedNominees returns the scripted nominees and some more, of whom 主乙 is entered for another office.
+func misplacedNominees(more ...string) []Object {
+	people := scriptedPeople(slices.Concat(scriptedNames, more)...)
+	people[1]["office"] = "member"
+	return people
+}
+
+func TestACorrectedOfficeEndsTheTaskThatAsksForMoreNominees(t *testing.T) {
+	t.Run("before the vetting", func(t *testing.T) {
+		scriptElection(t, func(e *scriptedElection) {
+			e.untilNomination()
+			e.submit("nomination", Object{"people": misplacedNominees()})
+			e.to("2026-11-03")
+			e.submit("decision", nil)
+			require.Equal(t, []string{"nomination"}, e.openStages())
+
+			e.corrects(e.organiser, Object{"people": scriptedPeople(scriptedNames...)})
+
+			require.Equal(t, []string{"vetting"}, e.openStages())
+		})
+	})
+	t.Run("after the vetting", func(t *testing.T) {
+		scriptElection(t, func(e *scriptedElection) {
+			e.untilNomination()
+			e.submit("nomination", Object{"people": misplacedNominees("主丙")})
+			e.to("2026-11-03")
+			e.submit("decision", nil)
+			e.send(e.street, "vetting", "agree", decisions(append([]string{"主丙"}, scriptedNames...), "主丙", "convicted", unfitReason)).Must()
+			require.Equal(t, []string{"nomination"}, e.openStages())
+
+			e.corrects(e.organiser, Object{"people": scriptedPeople(scriptedNames...)})
+
+			require.Equal(t, []string{"nominees"}, e.openStages())
+		})
+	})
+}
+
+func TestSwappedNamesAreCorrectedOnlyFromTheEntryThatSwappedThem(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilPlaceWithReserves()
+		listed := func(first, second string) []Object {
+			people := scriptedPeople(append([]string{first, second}, scriptedNames[2:]...)...)
+			people[slices.Index([]string{first, second}, "主丙")]["born"] = "1970-05"
+			return people
+		}
+		e.amend(e.organiser, "stand_down")
+		e.send(e.organiser, "stand_down", "submit", Object{"withdrawn": []string{"主甲"}, "people": listed("主丙", "主乙")}).Must()
+
+		e.corrects(e.organiser, Object{"people": listed("主乙", "主丙")})
+
+		e.to("2026-11-22")
+		require.Equal(t, []string{"主乙", "主丙"}, e.board().Ballots[0].Contests[0].Candidates)
+	})
+}
+
 func TestAPartyCandidateWhoWasLeftOutIsDisplayedToo(t *testing.T) {
 	story(t, func(w *World) {
 		p := fileScriptedParty(w)

@@ -1,6 +1,8 @@
 package ruling
 
 import (
+	"strings"
+
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/electing"
@@ -54,13 +56,23 @@ func (f Facts) redraftNotice(n procedure.Posted) procedure.Posted {
 	case electing.NoticeReseated:
 		return f.reseatingNotice()
 	case electing.NoticeDecided:
-		text := f.receiptSentence()
-		if f.Scope != "" {
-			text += "申诉成立，" + f.Finding() + "。"
-		}
-		return procedure.Posted{Title: n.Title, Text: text}
+		return f.redraftDecision(n)
 	}
 	return n
+}
+
+// redraftDecision is redraftNotice for the decision on a complaint. Its facts are what the written answer to the complainant repeats.
+func (f Facts) redraftDecision(n procedure.Posted) procedure.Posted {
+	drafted := procedure.Posted{Title: n.Title, Text: f.receiptSentence()}
+	if f.Scope == "" {
+		return drafted
+	}
+	decision := f.decisionSentence(f.Outcome(f.Level().Annul.Name, procedure.Submit))
+	if _, rightOfAppeal, has := strings.Cut(n.Text, "\n"); has {
+		decision += "\n" + rightOfAppeal
+	}
+	drafted.Text += decision
+	return drafted.WithFacts(electing.ComplaintDecision{Election: f.Name, Decision: decision})
 }
 
 // postponementCorrections returns what follows when a value of a postponement is corrected.

@@ -155,14 +155,21 @@ func (f Facts) AnnulmentNotice() procedure.Posted {
 
 // ComplaintNotice returns the notice of the decision on a complaint. It says nothing about the complainant.
 func (f Facts) ComplaintNotice(outcome string, figures map[string]int64) procedure.Posted {
-	title := "申诉处理结果公告"
-	decision := fmt.Sprintf("经调查，%s。\n申诉人对处理决定不服的，可以在 %d 日内向上一级机关书面申请复核。", outcome, figures[AppealFigure])
-	if f.Appeal {
-		title = "申诉复核结果公告"
-		decision = "经复核，" + outcome + "。"
+	title, decision := "申诉复核结果公告", f.decisionSentence(outcome)
+	if !f.Appeal {
+		title = "申诉处理结果公告"
+		decision += fmt.Sprintf("\n申诉人对处理决定不服的，可以在 %d 日内向上一级机关书面申请复核。", figures[AppealFigure])
 	}
 	n := procedure.Posted{What: electing.NoticeDecided, Title: f.Name + "：" + title, Signed: f.Host, Text: f.receiptSentence() + decision}
 	return n.WithFacts(electing.ComplaintDecision{Election: f.Name, Decision: decision})
+}
+
+// decisionSentence says with which outcome the complaint or its review has ended.
+func (f Facts) decisionSentence(outcome string) string {
+	if f.Appeal {
+		return "经复核，" + outcome + "。"
+	}
+	return "经调查，" + outcome + "。"
 }
 
 // receiptSentence says when the complaint or the request for its review was received.

@@ -73,6 +73,7 @@ type electionRun struct {
 	incomplete bool                // only the first nominee is registered
 	late       bool                // a step was refused because its day has passed
 	badDays    int                 // new election days that were refused in a row
+	movedFrom  calendar.Date       // the election day before a move that the street is about to take back
 
 	struck       []struckVoter // off the imported roll, since its publication
 	understaffed bool          // the final list was refused, because the election committee has too few members
@@ -135,8 +136,11 @@ func (e *electionRun) step() {
 		e.objectToRoll()
 	}
 	drawn := e.At("vetting") && e.scenario.take("move_day")
-	if e.hasStage("move_day") && !e.At("move_day") && (e.late || drawn || e.audit.ballots == 0 && e.W.Upset(1)) {
+	if e.hasStage("move_day") && !e.At("move_day") && e.movedFrom.IsZero() && (e.late || drawn || e.audit.ballots == 0 && e.W.Upset(1)) {
 		e.Act(e.street(), Object{"action": "amend", "stage": "move_day"})
+	}
+	if !e.movedFrom.IsZero() && !e.At("move_day") && !e.Act(e.street(), Object{"action": "amend", "stage": "move_day"}).OK() {
+		e.movedFrom = calendar.Date{}
 	}
 	if e.Waiting("next_ballot") != nil && !e.At("move_next") && (e.scenario.take("move_next") || e.W.Upset(5)) {
 		e.Act(e.W.Actor(e.community.code, procedure.ElectionCommittee), Object{"action": "amend", "stage": "move_next"})
@@ -260,6 +264,10 @@ func (e *electionRun) arrange(t *Turn) {
 
 // newDay chooses another election day. Whether it leaves enough time is for the product to say; after a refusal a later one is tried.
 func (e *electionRun) newDay(t *Turn) {
+	if t.Task.Stage == "move_day" && !e.movedFrom.IsZero() {
+		e.moveDayBack(t)
+		return
+	}
 	w, old := e.W, e.form().Day
 	day := laterDay(old, w.Today()).AddDays(Pick(w, []int{3, 7, 7, 14, 14, 21, 35}) + 10*e.badDays)
 	if w.Upset(10) {
@@ -271,8 +279,25 @@ func (e *electionRun) newDay(t *Turn) {
 	}
 	t.Done = func(r *Response) {
 		e.badDays++
-		if r.OK() {
-			e.late, e.badDays = false, 0
+		if !r.OK() {
+			return
+		}
+		if t.Task.Stage == "move_day" && t.Answer == procedure.Submit && !e.late && w.Chance(35) {
+			e.movedFrom = old
+		}
+		e.late, e.badDays = false, 0
+	}
+}
+
+// moveDayBack takes a move of the election day back. That is refused if a period would be too short by now.
+func (e *electionRun) moveDayBack(t *Turn) {
+	day := e.movedFrom
+	t.Form["day"], t.Answer, t.Skip, t.Doubtful = day, procedure.Submit, false, true
+	e.movedFrom = calendar.Date{}
+	t.Done = func(r *Response) {
+		e.W.Observe()
+		if r.OK() && e.form().Day != day {
+			e.Failf("election.day.back", "the day is moved back to %s, and the form has %s", day, e.form().Day)
 		}
 	}
 }

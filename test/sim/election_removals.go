@@ -23,6 +23,8 @@ func (e *electionRun) openRemoval() {
 		stage = "correct_roll"
 	case isListed && e.scenario["disqualify"] && e.W.Chance(25):
 		by, stage, e.scenario["disqualify"] = e.street(), "disqualify", false
+	case e.isRevocable() && e.scenario.take("revoke disqualification"):
+		by, stage = e.street(), "disqualify"
 	case len(e.struck) > 0 && e.audit.ballots == 0 && e.At("place") && e.scenario.take("restore voter"):
 		e.restoreVoter()
 	}
@@ -41,13 +43,36 @@ func (e *electionRun) submitsOnce(t *Turn) bool {
 	return t.Answer == procedure.Submit
 }
 
-// disqualify finds a candidate or a winner unfit.
+// isRevocable reports whether somebody is disqualified while the poll is being prepared.
+func (e *electionRun) isRevocable() bool {
+	isPrepared := e.At("final") || e.At("place") || e.At("candidates_meeting") || e.Waiting("polling") != nil
+	return isPrepared && e.audit.ballots == 0 && !e.audit.polling && len(e.form().Disqualified) > 0
+}
+
+// revokeDisqualification finds the disqualified person fit after all. He must then stand again.
+func (e *electionRun) revokeDisqualification(t *Turn) {
+	name := e.form().Disqualified[0]
+	t.Form["checks"] = []Object{{"name": name, "result": "fit", "reason": "复核以后，原认定有误"}}
+	t.Done = func(r *Response) {
+		e.W.Observe()
+		if r.OK() && !hasPerson(nomineeNames(e.form().standing()), name) {
+			e.Failf("election.requalified", "the disqualification of %s is revoked, and he does not stand", name)
+		}
+	}
+}
+
+// disqualify finds a candidate or a winner unfit, or revokes that.
 func (e *electionRun) disqualify(t *Turn) {
 	standing := e.form().standing()
-	if !e.submitsOnce(t) || len(standing) == 0 || len(e.form().Disqualified) > 0 {
+	if !e.submitsOnce(t) || len(standing) == 0 || len(e.form().Disqualified) > 0 && !e.isRevocable() {
 		t.Answer = procedure.Abandon
 		return
 	}
+	if e.isRevocable() {
+		e.revokeDisqualification(t)
+		return
+	}
+	e.scenario.draw(e.W, 60, "revoke disqualification")
 	e.furtherNominationFollows(t.Task.Stage)
 	t.Form["checks"] = []Object{{"name": Pick(e.W, standing).Name, "result": "unfit", "ground": "convicted", "reason": unfitReason}}
 }

@@ -20,7 +20,7 @@ func (e *electionRun) publishRoll(t *Turn) {
 	switch {
 	case e.roll != nil && w.Chance(40):
 		e.correctRoll()
-	case e.roll != nil, e.audit.voters > 0, w.Chance(10):
+	case e.roll != nil, e.audit.voters > 0, w.Chance(e.paperRollShare()):
 	case e.audit.partial && w.Chance(60) && e.street().Post(e.rollPath()+"/former", nil).OK():
 		e.readRoll()
 	default:

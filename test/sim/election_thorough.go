@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
+
+	"gongzhi/procedure"
 )
 
 // isThorough reports whether the people of an election fill in optional fields and use optional actions. They do in the runs of the
@@ -17,6 +19,14 @@ func (s scenario) drawThorough(c *Case, events ...string) {
 	if w.isThorough() && (c.Case.Kind != "election" || w.model.Name == "election") {
 		s.draw(w, 90, events...)
 	}
+}
+
+// paperRollShare returns how many of 100 rolls are kept on paper. Slips need more, because only such a roll is corrected in the form.
+func (e *electionRun) paperRollShare() int {
+	if e.W.tape != nil && slices.Contains(e.W.model.Kinds, e.Case.Case.Kind) {
+		return 40
+	}
+	return 10
 }
 
 // fillOptional writes the fields that a stage does not require.
@@ -66,7 +76,8 @@ func (e *electionRun) reinstate(t *Turn) bool {
 		return false
 	}
 	name := withdrawn[len(withdrawn)-1]
-	t.Form["reinstated"], t.Skip, t.Doubtful = []string{name}, false, true // he may have become an agent since
+	t.Skip, t.Answer = false, procedure.Submit
+	t.Form["reinstated"], t.Doubtful = []string{name}, true // he may have become an agent since
 	t.Done = func(r *Response) {
 		e.W.Observe()
 		if r.OK() && hasPerson(e.form().left(), name) {

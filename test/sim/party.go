@@ -77,6 +77,9 @@ type partyRun struct {
 func driveParty(c *Case) Driver {
 	p := &partyRun{Case: c, officials: map[string]string{}}
 	p.audit.run, p.scenario = p, drawScenario(c.W, 6, "reply/object", "vetting/object", "approve/object", "approval/object", "recheck/object")
+	if p.spoilsLeavers() {
+		p.scenario.draw(c.W, 50, "disqualify", "unseat")
+	}
 	return Driver{Step: p.step, Answer: p.answer, Check: p.audit.check,
 		Reviews: map[string]string{"reply": "request", "vetting": "recommend", "approve": "recommend", "recheck": "meeting", "base": "meeting", "approval": "session"}}
 }
@@ -90,7 +93,7 @@ func (p *partyRun) form() (f partyForm) {
 func (p *partyRun) step() {
 	w := p.W
 	for _, a := range []struct{ during, stage string }{{"recommend", "move_day"}, {"meeting", "disqualify"}, {"approval", "unseat"}} {
-		if p.At(a.during) && !p.At(a.stage) && w.Upset(15) {
+		if p.At(a.during) && !p.At(a.stage) && (p.scenario.take(a.stage) || w.Upset(15)) {
 			p.Act(w.Actor(w.StreetOf(p.community()), procedure.StreetOffice), Object{"action": "amend", "stage": a.stage})
 		}
 	}
@@ -186,7 +189,7 @@ func (p *partyRun) meet(t *Turn) {
 	}
 	if c := f.count(true); f.valid() && len(c.tied) == 0 && c.free > 0 {
 		rest := slices.DeleteFunc(names, func(name string) bool { return hasPerson(c.members, name) })
-		if w.Chance(70) {
+		if w.Chance(70) || w.tape != nil {
 			f.More = p.vote(f, rest, c.free)
 		}
 		f.Fewer = w.Between((f.Present+1)/2, f.Present)

@@ -30,6 +30,11 @@ func (p *partyRun) particulars(names []string) (rows []Object) {
 	return rows
 }
 
+// spoilsLeavers reports whether the property of slips needs people to leave this election.
+func (p *partyRun) spoilsLeavers() bool {
+	return p.W.tape != nil && p.W.model.Name == "party" && p.form().Version == 2
+}
+
 // dropOut takes one candidate or one elected member off the list. Sometimes the street picks somebody who is not on it.
 func (p *partyRun) dropOut(t *Turn) {
 	w, f := p.W, p.form()
@@ -40,6 +45,10 @@ func (p *partyRun) dropOut(t *Turn) {
 	hasVoted := slices.ContainsFunc(p.Tasks, func(o cases.TaskView) bool { return o.Stage == "recheck" })
 	if len(listed) < 2 || hasVoted && t.Task.Stage == "disqualify" {
 		t.Answer = procedure.Abandon
+		return
+	}
+	if p.spoilsLeavers() && t.Task.Stage == "disqualify" && len(f.leavers()) == 0 {
+		t.Form["unfit"], t.Form["withdrawn"], t.Form["deceased"], t.Skip = listed[:1], listed[1:2], listed[2:3], false
 		return
 	}
 	name := Pick(w, listed)

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"slices"
 
 	"gongzhi/calendar"
@@ -52,6 +53,7 @@ type recallForm struct {
 	Community, Mode string
 	Received, Day   calendar.Date
 	Voters          int
+	Verified        int
 	People          []committeeSeat
 }
 
@@ -63,7 +65,8 @@ type recallRun struct {
 	accused   []string
 
 	seen      int
-	voters    int           // by the last roll, when the vote was called
+	voters    int           // by the last roll when the vote was called, or else doubted
+	doubted   int           // another number of voters, which was accepted with a warning because the street has verified none
 	announced calendar.Date // of the next vote
 	recalled  []string
 }
@@ -109,6 +112,7 @@ func (r *recallRun) answer(t *Turn) {
 		switch {
 		case w.Upset(15):
 			t.Form["voters"], t.Doubtful = mistypedCount(w, voters), true
+			r.noteDoubt(t)
 		case w.Upset(5) && m.electedHere:
 			t.Form["mode"], t.Doubtful = Pick(w, electionModes), true
 		}
@@ -118,6 +122,16 @@ func (r *recallRun) answer(t *Turn) {
 		r.poll.witness(t)
 	case "again":
 		t.Form["next"] = w.Today().AddDays(w.Between(1, 10))
+	}
+}
+
+// noteDoubt remembers the turn's number of voters if the page warns of it, and the answer is accepted.
+func (r *recallRun) noteDoubt(t *Turn) {
+	isWarned := slices.ContainsFunc(t.precheck().Findings, func(f procedure.Finding) bool { return f.Code == "recall.voters" })
+	t.Done = func(response *Response) {
+		if response.OK() && isWarned && r.form().Verified == 0 {
+			r.doubted = t.Form["voters"].(int)
+		}
 	}
 }
 
@@ -147,9 +161,7 @@ func (r *recallRun) posted(e procedure.Event) {
 	m, f := r.community, r.form()
 	switch n.What {
 	case "vote":
-		if r.voters = m.rolls[m.mode]; r.voters == 0 {
-			r.voters = f.Voters
-		}
+		r.voters = cmp.Or(r.doubted, m.rolls[m.mode], f.Voters)
 		if f.Mode != m.mode || f.Voters != r.voters {
 			r.Failf("recall.electorate", "%d of %s are called to vote; the committee was elected by %s, and the last roll has %d", f.Voters, f.Mode, m.mode, r.voters)
 		}

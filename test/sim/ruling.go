@@ -31,6 +31,9 @@ func fileRulings(w *World) {
 		if w.isThorough() {
 			fileAppeal(w, community, e.Number)
 		}
+		if w.isThorough() || w.Chance(50) {
+			fileOwnCorrection(w, community, e.Number)
+		}
 		fileAnnulments(w, community, e.Number)
 	}
 	filePostponement(w, community)
@@ -59,6 +62,14 @@ func fileAppeal(w *World, community, election string) {
 	if i := slices.IndexFunc(w.Cases, func(c *Case) bool { return c.Case.Kind == "election-complaint" }); i >= 0 {
 		w.File(w.Actor(DistrictCode+"-ZFB", procedure.GovernmentOffice), "election-complaint", Object{"community": w.successor(community),
 			"election": election, "points": "对处理决定不服", "received": w.Today(), "round": "appeal", "appeals": w.Cases[i].Number})
+	}
+}
+
+// fileOwnCorrection has the street correct a filed result although nobody has complained.
+func fileOwnCorrection(w *World, community, election string) {
+	form := Object{"community": w.successor(community), "election": election, "points": "名单漏数一人", "received": w.Today(), "round": "own"}
+	if c, _ := w.File(w.streetOffice(community), "election-complaint", form); c != nil && w.tape != nil {
+		w.PlayOut()
 	}
 }
 
@@ -108,6 +119,9 @@ func driveRuling(c *Case) Driver {
 		switch {
 		case t.Task.Stage == "repeat" && w.isThorough():
 			repeatElection(c, t)
+		case c.Form()["round"] == "own" && !reseated:
+			correctRollSize(c, t, form())
+			reseated = true
 		case strings.HasPrefix(t.Task.Stage, "reseat") && w.isThorough() && !reseated:
 			reseatRunnerUp(c, t, form())
 			reseated = true
@@ -214,6 +228,22 @@ func reseatRunnerUp(c *Case, t *Turn, f rulingForm) {
 			}
 		}
 		return
+	}
+}
+
+// correctRollSize adds a voter to a filed result. If that is accepted, the election must show it, and seat the same people.
+func correctRollSize(c *Case, t *Turn, f rulingForm) {
+	before := lastBallot(c.W, f)
+	voters := before.Quorum.Voters + 1
+	t.Form["voters"], t.Form["erratum"] = voters, "第 1 投票站的弃权票原为 2 张，现为 3 张"
+	t.Answer, t.Doubtful = procedure.Submit, true // the turnout may no longer suffice
+	t.Done = func(r *Response) {
+		if !r.OK() || before.Result == nil {
+			return
+		}
+		if now := lastBallot(c.W, f); now.Quorum.Voters != voters || !slices.Equal(now.Result.Seated, before.Result.Seated) {
+			c.Failf("ruling.voters", "the roll is corrected to %d, and the election has %d and seats %v", voters, now.Quorum.Voters, now.Result.Seated)
+		}
 	}
 }
 

@@ -125,7 +125,18 @@ func (s *slipRun) findSpoiledFields() bool {
 // Whoever corrects the slip types it again. clean is the form that the entry should have left.
 func (s *slipRun) hasDropped(field string, clean Object) bool {
 	isTyped := slices.ContainsFunc(s.clean.Targets, func(t Target) bool { return t.step == s.step && t.value.path[0] == field })
-	return isTyped && isSameValue(s.entry.form[field], clean[field]) && isSameValue(s.states[s.number].form[field], nil)
+	stored := s.states[s.number].form[field]
+	return isTyped && isSameValue(s.entry.form[field], clean[field]) && (isSameValue(stored, nil) || areDisjointNames(stored, clean[field]))
+}
+
+// areDisjointNames reports whether a and b are lists of texts that have none in common.
+func areDisjointNames(a, b any) bool {
+	one, _ := a.([]any)
+	other, _ := b.([]any)
+	return len(one) > 0 && !slices.ContainsFunc(one, func(item any) bool {
+		_, isText := item.(string)
+		return !isText || slices.Contains(other, item)
+	})
 }
 
 // drawMoment returns the position before which the slip is noticed: at once, before a later answer, or after the end of its case.

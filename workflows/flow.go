@@ -116,6 +116,9 @@ func (c flowCase) walkLines(f *frame) flow.Walk {
 	for f.restored || !f.Walk.IsOver(f.list) && !c.isOver() && !c.isLaneCancelled() {
 		carried := f.restored || c.beginLine(f)
 		line, values := f.line(), f.values()
+		if !f.restored {
+			c.followSupplement(line, values)
+		}
 		var result flow.Result
 		var asked *round
 		var stands bool

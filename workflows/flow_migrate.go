@@ -20,7 +20,7 @@ func (c flowCase) position() (flow.Position, error) {
 	}
 	for _, k := range c.clocks {
 		if !k.stopped {
-			p.Clocks = append(p.Clocks, flow.RunningClock{Name: k.name, Deadline: k.deadline, Held: k.held})
+			p.Clocks = append(p.Clocks, flow.RunningClock{Name: k.name, Deadline: k.deadline, Held: k.held && !k.isHeldForSupplement()})
 			p.Paused = p.Paused || k.ordered
 		}
 	}

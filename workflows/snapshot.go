@@ -18,6 +18,7 @@ func (c Case) snapshot(cmd procedure.Command) procedure.Snapshot {
 			return !c.isAwaitingAnswers(r) && r.lane.previous != r
 		},
 	}
+	d.Of.Confined = c.filing.Confined // a migration does not change it
 	if cmd.Action == procedure.ActAmend || c.everOpened {
 		d.Open = c.openNames()
 	}

@@ -44,13 +44,15 @@ func Starters(who *access.Principal, p procedure.Procedure, posts func(procedure
 	var starters []*access.Principal
 	why := ErrNoProcedure
 	for _, in := range who.InEachPost() {
-		if p.District != "" && in.District != "" && p.District != in.District || !in.Units().Offers(p, in.Active.Unit) {
+		if !in.Units().IsOfferedAt(p, in.Active.Unit) {
 			continue
 		}
-		sameUnit := func(o *access.Principal) bool { return o.Active.Unit == in.Active.Unit }
+		same := slices.IndexFunc(starters, func(o *access.Principal) bool { return o.Active.Unit == in.Active.Unit })
 		switch no := MayStartKind(in, p, posts); {
-		case no == nil && !slices.ContainsFunc(starters, sameUnit):
+		case no == nil && same < 0:
 			starters = append(starters, in)
+		case no == nil && starters[same].Active.Role == procedure.Member: // a condition on the filer reads his post with duties
+			starters[same] = in
 		case no != nil && (why == ErrNoProcedure || posts(in.Active.Role)):
 			why = no
 		}

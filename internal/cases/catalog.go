@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"slices"
+	"strings"
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/record"
@@ -75,13 +76,21 @@ func MayStartKind(who *access.Principal, p procedure.Procedure, posts func(proce
 	case p.Child && !posts(who.Active.Role):
 		return procedure.Errorf(procedure.Forbidden, "case.child_only", "「%s」由其他办件自动发起，不用自己发起。", p.Name)
 	case !posts(who.Active.Role), who.Active.Role == procedure.Member && !isAmongStaff(p, who.Units()[who.Active.Unit]):
-		return procedure.Errorf(procedure.Forbidden, "case.not_initiator", "「%s」只能由%s发起，您当前的岗位是%s。", p.Name, p.Initiator.Title(), who.RoleNames())
+		return procedure.Errorf(procedure.Forbidden, "case.not_initiator", "「%s」只能由%s发起，您当前的岗位是%s。", p.Name, nameStarters(p), who.RoleNames())
 	case who.Disabled:
 		return procedure.Errorf(procedure.Forbidden, "unit.disabled", "您所在单位已停用，不能发起新的「%s」；在办的办件照常办理。", p.Name)
 	case who.District == "":
 		return procedure.Errorf(procedure.Forbidden, "case.no_district", "您所在单位不属于任何一个区，不能发起「%s」。", p.Name)
 	}
 	return nil
+}
+
+// nameStarters returns the title of the first post that may file p, or of all such posts if a district has defined p.
+func nameStarters(p procedure.Procedure) string {
+	if p.Definition == "" {
+		return p.Initiator.Title()
+	}
+	return strings.Join(procedure.Map(p.Starters(), procedure.Role.Title), "、")
 }
 
 // isAmongStaff reports whether p may be filed by all staff of a unit at that unit's level.

@@ -169,7 +169,7 @@ func (s *Service) filterFiling(ctx context.Context, m Loaded, v FilingView, hidd
 	return filtered, err
 }
 
-// withoutFields returns the view without the fields in its form, schema and versions, and without the hashes that cover them.
+// withoutFields returns the view without the fields in its form, schema, warnings and versions, and without the hashes that cover them.
 func (v FilingView) withoutFields(fields []string) (FilingView, error) {
 	if len(fields) == 0 {
 		return v, nil
@@ -181,6 +181,7 @@ func (v FilingView) withoutFields(fields []string) (FilingView, error) {
 	if v.Schema, err = schemaWithout(v.Schema, fields); err != nil {
 		return v, err
 	}
+	v.Warnings = slices.DeleteFunc(slices.Clone(v.Warnings), func(f procedure.Finding) bool { return slices.Contains(fields, f.Field) })
 	v.FormHash = ""
 	v.Versions, err = versionsWithout(v.Versions, fields)
 	return v, err

@@ -97,7 +97,7 @@ func (s Scheduler) scheduledSince(ctx context.Context, kind procedure.Kind, ever
 func scheduledUnits(s *flow.Schedule, p procedure.Procedure, units map[string]record.Unit) (codes []string) {
 	for code, u := range units {
 		named := slices.ContainsFunc(s.Units, func(n flow.NamedUnit) bool { return finalSuccessor(units, n.Code) == code })
-		isWithin := u.District == p.District && record.Tree(units).Offers(p, code)
+		isWithin := u.District != "" && record.Tree(units).IsOfferedAt(p, code)
 		if isWithin && u.Level == p.Initiator.Level() && !u.Disabled && u.MergedInto == "" && (named || len(s.Units) == 0) {
 			codes = append(codes, code)
 		}

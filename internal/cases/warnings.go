@@ -7,20 +7,23 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
 )
 
 // warningsToStore returns the warnings in found that may be stored for reviewers; never nil. All who see the case read them unencrypted, so
 // it drops those that may quote a private field. For a definition with any private field it drops all, because each may quote any field.
+// The exception is flow.CodeUnlisted, which quotes no value, and which only the readers of its field get.
 func warningsToStore(p procedure.Procedure, found []procedure.Finding) []procedure.Finding {
 	kept := []procedure.Finding{}
 	private, err := p.Private()
-	if err != nil || len(private) > 0 && p.Definition != "" {
+	if err != nil {
 		return kept
 	}
 	for _, f := range found {
 		field, _, _ := strings.Cut(f.Field, ".")
 		_, isPrivate := private[field]
-		if f.Level == procedure.Warn && !isPrivate && (field != "" || len(private) == 0) {
+		mayQuote := isPrivate || len(private) > 0 && (field == "" || p.Definition != "")
+		if f.Level == procedure.Warn && (!mayQuote || f.Code == flow.CodeUnlisted) {
 			kept = append(kept, procedure.Finding{Level: f.Level, Code: f.Code, Field: f.Field, Message: f.Message})
 		}
 	}

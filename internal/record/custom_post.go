@@ -1,6 +1,7 @@
 package record
 
 import (
+	"slices"
 	"strings"
 
 	"gongzhi/procedure"
@@ -21,15 +22,16 @@ type CustomPost struct {
 // AppliesTo reports whether u is the district or city that owns the custom post, or lies below it. It does not check c.Level.
 func (c CustomPost) AppliesTo(u Unit) bool { return strings.Contains(u.Path, "/"+c.Owner+"/") }
 
-// Roles returns the roles that a holder of the custom post gets: c.Role and c.Duties, or procedure.Member if both are empty.
+// Roles returns the roles that a holder of the custom post gets: c.Role and c.Duties. A post that handles no cases, because it has
+// no duties or only drafts for and reads in its unit, also gets procedure.Member. So its holder is among all staff of the unit.
 func (c CustomPost) Roles() []procedure.Role {
 	if c.Role != "" {
 		return append([]procedure.Role{c.Role}, c.Duties...)
 	}
-	if len(c.Duties) == 0 {
-		return []procedure.Role{procedure.Member}
+	if slices.ContainsFunc(c.Duties, func(r procedure.Role) bool { return r != procedure.Assistant && r != procedure.UnitReader }) {
+		return c.Duties
 	}
-	return c.Duties
+	return append(slices.Clip(c.Duties), procedure.Member)
 }
 
 // Appoint returns one Post for each role of the custom post, with the user, unit and term of p. It stores nothing.

@@ -12,6 +12,7 @@ import (
 // deadlines; if the caller passes none, the snapshot has no clocks.
 func (d Desk) Snapshot(of procedure.Procedure, clocks []Deadline, now time.Time) procedure.Snapshot {
 	k := d.Case
+	of.Confined = k.Confined // a migration does not change it
 	snapshot := procedure.Snapshot{
 		Of: of, Now: now, State: k.State, Still: k.Suspended, Applicant: k.UnitName, Joined: k.JoinedTo != "", Correction: k.Correction,
 		Initiator: procedure.Actor{User: k.Initiator, Name: k.InitiatorName, Unit: k.Unit, Role: k.InitiatorRole},

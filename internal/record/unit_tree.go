@@ -32,9 +32,14 @@ func (t Tree) StreetOf(code string) string {
 	return ""
 }
 
-// Offers reports whether a unit lies where p is offered: anywhere, unless p is the own procedure of another street.
-func (t Tree) Offers(p procedure.Procedure, unit string) bool {
-	return p.Street == "" || t.StreetOf(unit) == t.Successor(p.Street)
+// IsOfferedAt reports whether a unit lies where p is offered: in the district and in the street whose own procedure p is, if any.
+// A unit above all districts is outside none. It does not ask whether p is retired.
+func (t Tree) IsOfferedAt(p procedure.Procedure, unit string) bool {
+	district := cmp.Or(t[unit].District, p.District)
+	if t[unit].Level == procedure.District {
+		district = unit
+	}
+	return (p.District == "" || p.District == district) && (p.Street == "" || t.StreetOf(unit) == t.Successor(p.Street))
 }
 
 // Successors returns the distinct codes, with each merged unit replaced by its successor.

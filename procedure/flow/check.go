@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -343,9 +344,9 @@ func (c *checker) checkWho(w Who, in listContext) {
 
 // CheckVacancies returns a flaw for each line whose post is vacant, and one if nobody can file. held reports whether a role has a holder.
 func (d *Definition) CheckVacancies(held func(procedure.Role) bool) []Flaw {
-	c := &checker{d: d}
+	c, where := &checker{d: d}, cmp.Or(d.Street, &NamedUnit{Name: "本区"}).Name
 	if !slices.ContainsFunc(d.Starts, held) && !slices.ContainsFunc(d.Starts, procedure.Role.IsAllStaff) {
-		c.addFlaw("seat.vacant", "本区还没有人担任可以发起的岗位，请先任职")
+		c.addFlaw("seat.vacant", "%s还没有人担任可以发起的岗位，请先任职", where)
 	}
 	for _, l := range d.Lines() {
 		who := l.assignee()
@@ -354,7 +355,7 @@ func (d *Definition) CheckVacancies(held func(procedure.Role) bool) []Flaw {
 		}
 		if role := d.Seat(*who).Role; !held(role) {
 			c.locateAtLine(*l)
-			c.addFlaw("seat.vacant", "本区还没有人担任%s，请先任职，或者换一个岗位", d.postTitle(role))
+			c.addFlaw("seat.vacant", "%s还没有人担任%s，请先任职，或者换一个岗位", where, d.postTitle(role))
 		}
 	}
 	return c.flaws

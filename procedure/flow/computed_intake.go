@@ -176,16 +176,53 @@ func (r *formReader) loadCasesOf(ctx context.Context, number string) ([]procedur
 	return found, err
 }
 
+// listNumbers returns, sorted, the identity number in a field and those in the tables that list its holder, such as his household.
+func (d *Definition) listNumbers(field string, values Values) []string {
+	numbers := []string{values.Get(field).Is}
+	for _, table := range d.Form {
+		for _, column := range table.Columns {
+			if table.Lists == field && column.Type == procedure.FieldID {
+				numbers = append(numbers, procedure.Map(values.Get(table.Name).Rows, func(row Values) string { return row.Get(column.Name).Is })...)
+			}
+		}
+	}
+	slices.Sort(numbers)
+	return slices.DeleteFunc(slices.Compact(numbers), func(number string) bool { return number == "" })
+}
+
+// caseLookup returns the cases of the person with an identity number.
+type caseLookup func(ctx context.Context, number string) ([]procedure.PersonCase, error)
+
+// loadCasesOfAll returns the cases of several people, each case once.
+func loadCasesOfAll(ctx context.Context, numbers []string, load caseLookup) (all []procedure.PersonCase, err error) {
+	for _, number := range numbers {
+		found, err := load(ctx, number)
+		if err != nil {
+			return nil, err
+		}
+		all = appendNewCases(all, found)
+	}
+	return all, nil
+}
+
+func appendNewCases(all, more []procedure.PersonCase) []procedure.PersonCase {
+	for _, c := range more {
+		if !slices.ContainsFunc(all, func(o procedure.PersonCase) bool { return o.Number == c.Number }) {
+			all = append(all, c)
+		}
+	}
+	return all
+}
+
 // collectPersons loads the cases of each identity number that the stage writes, and returns all numbers looked up so far. The store
 // indexes every number, because a later version of the definition may count cases by it. An intake without such lookups loads none.
 func (r *formReader) collectPersons(ctx context.Context) ([]procedure.PersonSeen, error) {
 	s := r.Definition.Stage(r.who.Stage)
 	for _, f := range r.Definition.Form {
-		number := r.values.Get(f.Name).Is
-		if f.Type != procedure.FieldID || number == "" || f.At != r.who.Stage && (f.At != "" || !s.Corrects) {
+		if f.Type != procedure.FieldID || f.At != r.who.Stage && (f.At != "" || !s.Corrects) {
 			continue
 		}
-		if _, err := r.loadCasesOf(ctx, number); err != nil && !errors.Is(err, errNoPersons) {
+		if _, err := loadCasesOfAll(ctx, r.Definition.listNumbers(f.Name, r.values), r.loadCasesOf); err != nil && !errors.Is(err, errNoPersons) {
 			return nil, err
 		}
 	}
@@ -196,7 +233,7 @@ func (r *formReader) collectPersons(ctx context.Context) ([]procedure.PersonSeen
 // the choices, the result is at most stored, because the cases that were filed later have already counted this one. An entry that a
 // correction checks again then keeps stored, as its form does.
 func (r *formReader) countCases(ctx context.Context, f Field, stored json.RawMessage) (computedValue, error) {
-	all, err := r.loadCasesOf(ctx, r.values.Get(f.Computed.Of[0]).Is)
+	all, err := loadCasesOfAll(ctx, r.Definition.listNumbers(f.Computed.Of[0], r.values), r.loadCasesOf)
 	if err != nil {
 		return computedValue{}, err
 	}
@@ -229,16 +266,32 @@ func (d *Definition) selectCountedCases(f Field, values Values, own string, all 
 }
 
 // hasSamePersonAndChoices reports whether the stored form raw equals values in the fields by which f counts cases. Unless exactly
-// is set, a value that one side lacks counts as equal (an earlier version may not have asked), as does a choice no longer offered.
+// is set, a value that one side lacks counts as equal (an earlier version may not have asked), as does a choice no longer offered,
+// and two households need only have a member in common.
 func (d *Definition) hasSamePersonAndChoices(f Field, values Values, raw json.RawMessage, exactly bool) bool {
-	var form map[string]json.RawMessage
-	_ = json.Unmarshal(raw, &form) // it was read when it was stored
-	return !slices.ContainsFunc(f.Computed.Of, func(name string) bool {
-		source, ours := d.Field(name), values.Get(name).Is
-		theirs, _ := source.parseValue(form[name])
-		open := ours == "" || theirs.Is == "" || source.Type == procedure.FieldChoice && source.findChoice(theirs.Is) == nil
-		return theirs.Is != ours && (exactly || !open)
+	stored := d.parseStoredForm(raw)
+	own, others := d.listNumbers(f.Computed.Of[0], values), d.listNumbers(f.Computed.Of[0], stored)
+	overlap := len(own) == 0 || len(others) == 0 || slices.ContainsFunc(own, func(number string) bool { return slices.Contains(others, number) })
+	if !overlap || exactly && !slices.Equal(own, others) {
+		return false
+	}
+	return !slices.ContainsFunc(f.Computed.Of[1:], func(name string) bool {
+		ours, theirs := values.Get(name).Is, stored.Get(name).Is
+		open := ours == "" || theirs == "" || d.Field(name).findChoice(theirs) == nil
+		return theirs != ours && (exactly || !open)
 	})
+}
+
+// parseStoredForm returns the values of a form, which was valid when it was stored.
+func (d *Definition) parseStoredForm(raw json.RawMessage) (values Values) {
+	var form map[string]json.RawMessage
+	_ = json.Unmarshal(raw, &form)
+	for _, f := range d.Form {
+		v, _ := f.parseValue(form[f.Name])
+		v.Name = f.Name
+		values = append(values, v)
+	}
+	return values
 }
 
 // CountsCases reports whether some field counts the cases of the same person.
@@ -247,26 +300,21 @@ func (d *Definition) CountsCases() bool { return slices.ContainsFunc(d.Form, Fie
 // CountedCases returns the same person's other cases that the computed fields of a stored form would count today. number, raw and
 // filed are the case's number, form and time of filing.
 func (p *Published) CountedCases(ctx context.Context, persons procedure.Persons, number string, raw []byte, filed time.Time) (all []procedure.PersonCase, err error) {
-	var form map[string]json.RawMessage
-	if err := json.Unmarshal(raw, &form); err != nil {
-		return nil, err
+	d := p.Definition
+	values := append(d.parseStoredForm(raw), Value{Name: FiledOn, Is: calendar.DateOf(filed).String()})
+	load := func(ctx context.Context, card string) ([]procedure.PersonCase, error) {
+		found, _, err := persons.CasesOfPerson(ctx, p.Procedure.Kind, card)
+		return found, err
 	}
-	d, values := p.Definition, Values{{Name: FiledOn, Is: calendar.DateOf(filed).String()}}
 	for _, f := range d.Form {
-		v, _ := f.parseValue(form[f.Name]) // it was read when it was stored
-		values = append(values, v)
-		if !f.ForStaff() || values.Get(f.Computed.Of[0]).Is == "" {
+		if !f.ForStaff() {
 			continue
 		}
-		found, _, err := persons.CasesOfPerson(ctx, p.Procedure.Kind, values.Get(f.Computed.Of[0]).Is)
+		found, err := loadCasesOfAll(ctx, d.listNumbers(f.Computed.Of[0], values), load)
 		if err != nil {
 			return nil, err
 		}
-		for _, c := range d.selectCountedCases(f, values, number, found) {
-			if !slices.ContainsFunc(all, func(o procedure.PersonCase) bool { return o.Number == c.Number }) {
-				all = append(all, c)
-			}
-		}
+		all = appendNewCases(all, d.selectCountedCases(f, values, number, found))
 	}
 	return all, nil
 }

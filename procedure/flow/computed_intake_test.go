@@ -154,6 +154,21 @@ func TestCasesAreCountedByPersonCauseAndTime(t *testing.T) {
 	}
 }
 
+func TestAHouseholdIsCountedByEachOfItsMembers(t *testing.T) {
+	t.Parallel()
+	form := func(applicant, member int) []byte {
+		return fmt.Appendf(nil, `{"card":%q,"household":[{"card":%[1]q},{"card":%q}]}`, cardOf(1950, 1, applicant), cardOf(1950, 1, member))
+	}
+	p, err := Publish(Template("subsistence").Text(), "XW", "xw-own", 1)
+	require.NoError(t, err)
+	reads := earlierCases{cases: []procedure.PersonCase{{Number: "1", Filed: friday, Forms: []json.RawMessage{form(1, 2)}}}}
+	for filed, want := range map[string]int{string(form(2, 3)): 1, string(form(3, 2)): 1, string(form(2, 1)): 1, string(form(3, 4)): 0} {
+		counted, err := p.CountedCases(t.Context(), reads, "2", []byte(filed), friday)
+		require.NoError(t, err)
+		require.Len(t, counted, want, filed)
+	}
+}
+
 func TestACorrectionThatChangesAComputedSumGoesBackToWhoAgreedToIt(t *testing.T) {
 	t.Parallel()
 	d, err := Read([]byte(fmt.Sprintf(subsidy, `  - {name: rate, title: 单价, type: money, at: review}

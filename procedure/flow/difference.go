@@ -152,7 +152,7 @@ func (d *Definition) addLineStatements(all *statements, l Line) {
 		more("!kind", "事项", d.describeChildInputs(*l.Open)...)
 	case l.Ask != nil:
 		s, answers := l.Ask, d.describeAnswers(l)
-		more("does", "办法", s.Does, s.Segment, s.Undated, textIf(s.Corrects, "可以改申请表"), textIf(s.Binding, "不能撤回"),
+		more("does", "办法", s.Does, s.Segment, s.Undated, textIf(s.Corrects, "可以改申请表"), textIf(s.Binding, "不能撤回"), textIf(s.Internal, "居民看不到"),
 			textIf(s.Above != nil, "超期报给"+d.describeWho(*cmp.Or(s.Above, &d.Above))))
 		more("basis", "依据", describeBasis(s.Basis))
 		more("!else", "退回和沉默", answers[len(s.Answers):]...)

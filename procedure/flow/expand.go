@@ -16,12 +16,19 @@ import (
 const (
 	supplySuffix  = "_supply"
 	droppedSuffix = "_dropped"
+	lapsedSuffix  = "_lapsed"
 	hearingSuffix = "_hearing"
 	passedSuffix  = "_passed"
 	letterSuffix  = "_letter"
 )
 
-var districtBasis = procedure.Basis{Text: "本区设定", Tag: "D"}
+// describePeriodSource returns the basis of the periods of a shorthand. given are those that the definition has set.
+func describePeriodSource(given []Period) procedure.Basis {
+	if len(given) == 0 {
+		return procedure.Basis{Text: "默认的期限，可以在事项里调整", Tag: "D"}
+	}
+	return procedure.Basis{Text: "本事项设定的期限", Tag: "D"}
+}
 
 // Expand returns the definition that is checked and run: a copy of d with lines in the place of its shorthands, and with the default
 // signatures. It returns d itself if there is nothing to change.
@@ -126,7 +133,7 @@ func (h *Hearing) newStage(display, segment string) *Stage {
 		answers = append(answers, Answer{Answer: procedure.Object, Label: "异议成立，不予批准", Said: "不予批准", Means: MeansRefusal, Opinion: true,
 			Danger: true, Then: h.Refuses})
 	}
-	return &Stage{Title: "核查异议", Does: "核查并答复每一条异议", Segment: segment, Who: h.Who, Basis: districtBasis,
+	return &Stage{Title: "核查异议", Does: "核查并答复每一条异议", Segment: segment, Who: h.Who, Basis: describePeriodSource(h.Within),
 		Within: h.periods(), Answers: answers}
 }
 
@@ -159,16 +166,16 @@ func bypassObjectionStages(list []Line) (out []Line) {
 }
 
 // expandSupplements gives each stage with a Supplement its answer, and appends to the order the stages at which the applicant
-// corrects, and the end at which he gives up. Stages whose corrections have the same holder, period and answers share one.
+// corrects, and the ends at which he gives up or stays silent. Stages whose corrections have the same holder, period and answers share one.
 func (d *Definition) expandSupplements() {
 	var added []Line
-	dropped := ""
+	first := "" // the ends are named after the first stage that asks
 	for _, l := range d.Lines() {
 		if l.Ask == nil || l.Ask.Supplement == nil {
 			continue
 		}
-		dropped = cmp.Or(dropped, l.Name+droppedSuffix)
-		supply := d.newSupplyLine(*l, d.findResumption(*l), dropped)
+		first = cmp.Or(first, l.Name)
+		supply := d.newSupplyLine(*l, d.findResumption(*l), first)
 		isAlike := func(o Line) bool {
 			return equalJSON(o.Ask.Answers, supply.Ask.Answers) && equalJSON(o.Ask.Within, supply.Ask.Within) &&
 				equalJSON(o.Ask.Who, supply.Ask.Who)
@@ -181,15 +188,19 @@ func (d *Definition) expandSupplements() {
 			SkipsForm: d.submitsForm(*l), Then: findFirst(added, isAlike).Name}
 		l.Ask.Supplement, l.Ask.Answers = nil, slices.Insert(l.Ask.Answers, min(1, len(l.Ask.Answers)), ask)
 	}
-	if dropped != "" {
-		d.Order = slices.Concat(d.Order, added, []Line{{Name: dropped, End: &End{State: procedure.Withdrawn, Text: "申请人不再申请"}}})
+	if first == "" {
+		return
+	}
+	d.Order = slices.Concat(d.Order, added, []Line{{Name: first + droppedSuffix, End: &End{State: procedure.Withdrawn, Text: "申请人不再申请"}}})
+	if d.Public {
+		d.Order = append(d.Order, Line{Name: first + lapsedSuffix, End: &End{State: procedure.Withdrawn, Text: "到期没有补正，不再办理；需要的可以重新申请"}})
 	}
 }
 
 // belongsToSupplement reports whether l has the name of a line that expandSupplements adds. Parts of these may be unreachable: which
 // ways out of a correction a case has depends on its payments.
 func (l Line) belongsToSupplement() bool {
-	return strings.HasSuffix(l.Name, supplySuffix) || strings.HasSuffix(l.Name, droppedSuffix)
+	return strings.HasSuffix(l.Name, supplySuffix) || strings.HasSuffix(l.Name, droppedSuffix) || strings.HasSuffix(l.Name, lapsedSuffix)
 }
 
 // findResumption returns the line at which a case goes on after the correction that the stage asking has asked for. By default
@@ -226,10 +237,11 @@ func (d *Definition) findResumption(asking Line) string {
 }
 
 // newSupplyLine returns the stage at which the applicant corrects what the stage asking has asked for. The case goes on at the line
-// then, or ends at the line dropped. Once money has been paid it cannot be dropped, and may go on uncorrected instead.
-func (d *Definition) newSupplyLine(asking Line, then, dropped string) Line {
+// then, or stops at an end that is named after the stage first: the applicant gives up, or a resident lets the period pass. Once
+// money has been paid it stops at neither, and may go on uncorrected instead.
+func (d *Definition) newSupplyLine(asking Line, then, first string) Line {
 	submit := Answer{Answer: procedure.Submit, Label: "已补正，重新提交", Said: "已补正", Means: MeansDone, Then: then, Resident: textIf(d.Public, "提交补正")}
-	drop := Answer{Answer: "drop", Label: "不再申请", Means: MeansDone, Opinion: true, SkipsForm: true, Then: dropped}
+	drop := Answer{Answer: "drop", Label: "不再申请", Means: MeansDone, Opinion: true, SkipsForm: true, Then: first + droppedSuffix}
 	var paid []Test
 	for _, l := range d.Lines() {
 		if !l.Ask.recordsPayment() || !d.isLater(asking.Name, l.Name) {
@@ -246,9 +258,13 @@ func (d *Definition) newSupplyLine(asking Line, then, dropped string) Line {
 		answers = append(answers, Answer{Answer: "lacking", Label: "补不齐，交回处理", Said: "补不齐", Means: MeansDone, Opinion: true,
 			SkipsForm: true, When: paid[:1], Then: then})
 	}
-	return Line{Name: asking.Name + supplySuffix, Ask: &Stage{Title: "补正", Segment: asking.Ask.phase(), Who: d.supplementHolder(*asking.Ask),
-		Does: "补正申请" + textIf(d.Public, "；申请人可以自己补，也可以请工作人员代办"), Basis: districtBasis, Corrects: true,
-		Within: asking.Ask.Supplement.periods(), Answers: answers}}
+	s := &Stage{Title: "补正", Does: "补正申请", Segment: asking.Ask.phase(), Who: d.supplementHolder(*asking.Ask), Corrects: true,
+		Within: asking.Ask.Supplement.periods(), Basis: describePeriodSource(asking.Ask.Supplement.Within), Answers: answers}
+	if d.Public {
+		s.Does = "跟进申请人的补正；申请人可以自己补，也可以请工作人员代办"
+		s.Silence, s.SilenceWhen = first+lapsedSuffix, drop.When
+	}
+	return Line{Name: asking.Name + supplySuffix, Ask: s}
 }
 
 // supplementHolder returns who has the task of correcting an application. For a resident that is the post which takes applications

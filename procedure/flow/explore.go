@@ -113,14 +113,16 @@ type explorer struct {
 	examples   map[string]string   // the cached results of describeExample, by line
 	formCache  map[string][]Values // the forms after a stage, by the values that it keeps
 	listCache  map[listEntry][]trail
-	filled     int // how many forms stages have filled in: see maxFilled
-	steps      int // how many steps the solver has used: see maxSolverSteps
+	rewinds    []trail         // see noteRewinds
+	rewound    map[string]bool // the keys of their states
+	filled     int             // how many forms stages have filled in: see maxFilled
+	steps      int             // how many steps the solver has used: see maxSolverSteps
 }
 
 // newExplorer returns an explorer for c's definition, with its conditions, the names whose values affect a path, and the solver's groups.
 func newExplorer(c *checker) *explorer {
 	e := &explorer{checker: c, compiled: c.d.Procedure(), judges: c.d.DeclaresMeanings(), reached: markSet{}, lost: map[clockAt]bool{},
-		examples: map[string]string{}, formCache: map[string][]Values{}, listCache: map[listEntry][]trail{}}
+		examples: map[string]string{}, formCache: map[string][]Values{}, listCache: map[listEntry][]trail{}, rewound: map[string]bool{}}
 	for _, l := range c.d.Lines() {
 		e.needed = append(e.needed, c.d.requiredNames(*l)...)
 		e.conditions = append(e.conditions, flattenTests(c.d.testsOf(*l))...)
@@ -161,7 +163,9 @@ func (e *explorer) exploreAllFilings() (all []trail) {
 		e.addFlaw("form.impossible", "发起时的表怎样填都通不过：请检查算出的栏目的上下限和分档")
 	}
 	if e.d.isCorrectable() || e.d.isRevisable() { // each filing leads to the states of all others
-		return e.exploreFrom(e.d.Order, filings, true)
+		all = e.exploreFrom(e.d.Order, filings, true)
+		e.exploreFrom(e.d.Order, e.rewinds, true) // only for its flaws: no sample form takes these paths
+		return all
 	}
 	for _, filing := range filings {
 		all = append(all, e.exploreFrom(e.d.Order, []trail{filing}, true)...)

@@ -18,7 +18,7 @@ func answerMark(l Line, n int, what string) string {
 // exploreLine returns a trail for each way in which the current line of a list can end in state s, and adds the flaws that it meets.
 func (e *explorer) exploreLine(list []Line, s state) (all []trail) {
 	l, values := list[s.At], s.values()
-	s.verdict = e.reopenLine(l, s.verdict)
+	s.verdict = e.reopenLine(l, values, s.verdict)
 	after := func(t trail, r Result) {
 		var acts []Act
 		filled := l.Ask != nil && len(t.steps) > 0 && t.steps[len(t.steps)-1].Form != nil
@@ -26,6 +26,9 @@ func (e *explorer) exploreLine(list []Line, s state) (all []trail) {
 		t.Walk, acts = e.d.Advance(s.Walk, list, r, s.form, Change{Form: t.form, Filled: filled})
 		e.locateAtLine(l)
 		t.state = e.applyClockActs(t.state, acts...)
+		if filled && l.Ask.Corrects && &list[0] == &e.d.Order[0] {
+			e.noteRewinds(t.state)
+		}
 		all = append(all, t)
 	}
 	if !values.Hold(l.When) {

@@ -23,8 +23,9 @@ func withName(names []string, name string) []string {
 }
 
 // reopenLine returns the verdict when a case comes to l. Whatever l and its nested lines have said before is decided anew, or is
-// no longer needed. A return is fulfilled once the case is back at a stage, notice or linked case that is not after it.
-func (e *explorer) reopenLine(l Line, v verdict) verdict {
+// no longer needed. A return is fulfilled once the case is back at a stage, notice or linked case that is not after it. A refusal
+// stands if l is passed over because of answers alone.
+func (e *explorer) reopenLine(l Line, values Values, v verdict) verdict {
 	if !e.judges {
 		return v
 	}
@@ -38,9 +39,45 @@ func (e *explorer) reopenLine(l Line, v verdict) verdict {
 	if isReopened(v.consent) {
 		v.consent = ""
 	}
-	v.refusals = slices.DeleteFunc(slices.Clone(v.refusals), isReopened)
+	if values.Hold(l.When) || !values.Hold(e.d.testsOfForm(l.When)) {
+		v.refusals = slices.DeleteFunc(slices.Clone(v.refusals), isReopened)
+	}
 	v.returns = slices.DeleteFunc(slices.Clone(v.returns), isFulfilled)
 	return v
+}
+
+// testsOfForm returns those of tests that read no answer of a line.
+func (d *Definition) testsOfForm(tests []Test) []Test {
+	isLine := func(name string) bool { return d.Line(name) != nil }
+	return slices.DeleteFunc(slices.Clone(tests), func(t Test) bool { return slices.ContainsFunc(namesIn(t), isLine) })
+}
+
+// noteRewinds adds to e.rewinds the states to which a correction after a payment can lead back. The sample forms differ only in what
+// conditions test, but any changed field leads back to the first line that has read it. s is the state after the correction.
+func (e *explorer) noteRewinds(s state) {
+	if len(s.verdict.payments) == 0 {
+		return
+	}
+	var read []string
+	for i, visit := range s.Path {
+		before := len(read)
+		for _, input := range visit.Inputs {
+			if e.d.isFiledField(input.Name) || input.Name == string(procedure.AtCommunities) && e.d.Concerned != "" {
+				read = appendMissing(read, input.Name)
+			}
+		}
+		if len(read) > before {
+			back := s
+			back.Walk = Walk{At: visit.At, Known: s.Known, Path: s.Path[:i]}
+			e.addRewind(back)
+		}
+	}
+}
+
+func (e *explorer) addRewind(s state) {
+	if key := e.stateKey(s); !e.rewound[key] {
+		e.rewound[key], e.rewinds = true, append(e.rewinds, trail{state: s})
+	}
 }
 
 // judgeResult returns the verdict after the stage or linked case l has ended with an answer, and adds the flaws of a payment.
@@ -87,7 +124,7 @@ func (e *explorer) judgeAnswer(l Line, a Answer, v verdict) verdict {
 		e.reportStanding(e.addRefusalsAround(l, v), "付款")
 		if slices.Contains(v.payments, l.Name) {
 			e.locateAtLine(l)
-			e.addMeaningFinding("pays.twice", "付款以后还能回到这里，同一笔款会再付一次。请去掉付款以后退回前面的路；分几次付的，请用「定期办理」")
+			e.addMeaningFinding("pays.twice", "付款以后还能回到这里，同一笔款会再付一次。请去掉付款以后的退回和补正；分几次付的，请用「定期办理」")
 		}
 		v.payments = withName(v.payments, l.Name)
 	}

@@ -167,6 +167,9 @@ func (r *formReader) checkRows(ctx context.Context, f Field, v Value) error {
 	return nil
 }
 
+// CodeUnlisted is the code of the warning that a table lacks the person whom it should list.
+const CodeUnlisted = "form.unlisted"
+
 // checkListed warns if no row of the table f has the identity number that f.Lists names.
 func (r *formReader) checkListed(f Field, v Value) {
 	number := r.values.Get(f.Lists).Is
@@ -174,7 +177,7 @@ func (r *formReader) checkListed(f Field, v Value) {
 		return slices.ContainsFunc(row, func(cell Value) bool { return cell.Is == number })
 	}
 	if number != "" && !slices.ContainsFunc(v.Rows, hasNumber) {
-		r.findings = append(r.findings, procedure.Finding{Level: procedure.Warn, Code: "form.unlisted", Field: f.Name,
+		r.findings = append(r.findings, procedure.Finding{Level: procedure.Warn, Code: CodeUnlisted, Field: f.Name,
 			Message: fmt.Sprintf("「%s」里没有%s是这个号码的人：本人也要填一行，否则人数会少算", f.Title, r.Definition.displayName(f.Lists))})
 	}
 }

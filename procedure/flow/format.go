@@ -193,6 +193,7 @@ type Stage struct {
 	Silence  string   `json:"silence,omitempty" doc:"the line, or next, at which it goes on when nobody answers in time; absent: the duty remains"`
 	Corrects bool     `json:"corrects,omitempty" doc:"it answers with the application corrected (补正)"`
 	Binding  bool     `json:"binding,omitempty" doc:"its answer cannot be taken back"`
+	Internal bool     `json:"internal,omitempty" doc:"the resident who follows the case sees only its answers that are told"`
 
 	Supplement *Supplement `json:"supplement,omitempty" doc:"it can return the application to the applicant for correction (补正)"`
 

@@ -33,17 +33,10 @@ func (d *Definition) DeclaresMeanings() bool {
 	return d.hasAnswer(func(a Answer) bool { return a.Means != "" })
 }
 
-// usesMeanings reports whether d has a construct that depends on declared meanings.
-func (d *Definition) usesMeanings() bool {
-	return d.DeclaresMeanings() || d.hasAnswer(func(a Answer) bool { return a.Overrules }) || slices.ContainsFunc(d.Lines(), func(l *Line) bool {
-		return l.hasShorthand() || l.Nonbinding != "" || l.Unapproved != "" || l.namesDecider()
-	})
-}
-
 // DeclareMeanings completes a definition of an earlier format to which something of format 6 has been added. Each answer gets the
 // meaning that it has in the template or that is guessed for it, and each notice keeps its signature. Other definitions stay unchanged.
 func (d *Definition) DeclareMeanings() {
-	if d.NeededFormat() < meaningsFormat || !d.hasAnswer(func(a Answer) bool { return a.Means == "" }) {
+	if !d.needsMeanings() || !d.hasAnswer(func(a Answer) bool { return a.Means == "" }) {
 		return
 	}
 	d.borrowMeanings()
@@ -83,8 +76,11 @@ func (d *Definition) borrowMeanings() {
 
 // findUndeclared returns an error for the first answer without a meaning in a file whose format requires one, or nil.
 func (d *Definition) findUndeclared() error {
+	if d.Format < meaningsFormat || d.Street != nil && !d.needsMeanings() {
+		return nil
+	}
 	for _, l := range d.Lines() {
-		if l.Ask == nil || d.Format < meaningsFormat {
+		if l.Ask == nil {
 			continue
 		}
 		if a := findFirst(l.Ask.Answers, func(a Answer) bool { return a.Means == "" }); a != nil {

@@ -115,6 +115,13 @@ func TestProperty_EveryPlantedFaultOfMeaningIsRefused(t *testing.T) {
 			}
 		}},
 		{"the resident consents", "consent.own", func(w *drafter) { w.pickApproval().Answers[0].Resident = "同意" }},
+		{"a correction follows the payment", "pays.twice", func(w *drafter) { w.d.Stage("archive").Supplement = &Supplement{} }},
+		{"a refusal leads back, and is then passed over", "refusal.ignored", func(w *drafter) {
+			last := newApproval("last")
+			last.When, last.Ask.Answers[1].Then = []Test{{Of: "last", Is: []string{string(procedure.Object)}, Not: true}}, "again"
+			w.d.insert("pay", newWork("again"))
+			w.d.insert("pay", last)
+		}},
 		{"a return leads before the payment", "pays.twice", func(w *drafter) { w.d.Stage("archive").Back = []string{"pay"} }},
 	}
 	for seed := range uint64(40) {

@@ -267,7 +267,7 @@ func TestADocumentNamesWhoHasDecided(t *testing.T) {
 	require.Contains(t, byCommunity.Text, "理由：{first.opinion}")
 
 	byCondition := letter("rejected", "agree", "agree")
-	require.Contains(t, byCondition.Text, "理由：街道没有同意")
+	require.Contains(t, byCondition.Text, "理由：申请没有获得同意")
 	require.Equal(t, "{review.unit}", letter("done", "agree", "agree").Signed)
 
 	d.Appeal = "不服的，可以请求复查。"
@@ -294,7 +294,11 @@ func TestACorrectedApplicationIsApprovedAgain(t *testing.T) {
 			d.insert("review", newWork("sort"))
 			d.Stage("sort").Answers = append(d.Stage("sort").Answers, Answer{Answer: "direct", Label: "直送", Means: MeansDone, Then: "second"})
 		}, "sort"},
-		"a payment is not repeated": {func(d *Definition) { d.insert("second", newPayment("pay")) }, "second"},
+		"a payment is not repeated": {func(d *Definition) {
+			pay := newPayment("pay")
+			pay.When = []Test{{Of: "pay", Is: []string{"done"}, Not: true}} // a corrected amount leads back before it
+			d.insert("second", pay)
+		}, "second"},
 		"the definition says where": {func(d *Definition) { d.Stage("second").Supplement.Then = "second" }, "second"},
 	} {
 		d := newApplication()

@@ -438,5 +438,6 @@ func (s Stage) comparablePart() Stage {
 	s.Answers = []Answer{{Aside: s.hasDetour()}}
 	s.Within, s.Silence = make([]Period, min(len(s.Within), 1)), textIf(s.Silence != "", Onward)
 	s.Title, s.Does, s.Segment, s.Undated, s.Basis, s.Above, s.Back, s.Binding = "", "", "", "", procedure.Basis{}, nil, nil, false
+	s.Internal = false
 	return s
 }

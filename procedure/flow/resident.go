@@ -61,6 +61,15 @@ func (d *Definition) ResidentFields() []Field {
 	})
 }
 
+// DescribeExecution returns what a resident reads while the case is carried out: the words of the phase, if they are always the same.
+func (d *Definition) DescribeExecution() string {
+	phases := slices.DeleteFunc(d.Lines(), func(l *Line) bool { return l.Phase == "" })
+	if len(phases) != 1 || len(variablesIn(phases[0].Phase)) > 0 {
+		return "已经批准，正在执行。"
+	}
+	return procedure.FullStop(phases[0].Phase)
+}
+
 // RoutingFields returns the fields in d.Discreet and d.Concerned. They decide who may see the case, so a resident cannot correct them.
 func (d *Definition) RoutingFields() []string { return append(namesIn(d.Discreet...), d.Concerned) }
 

@@ -3,6 +3,7 @@ package flow
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
@@ -49,6 +50,19 @@ func periodsOrWorkdays(given []Period, workdays int) []Period {
 
 func (l Line) hasShorthand() bool {
 	return l.Ask != nil && l.Ask.Supplement != nil || l.Show != nil && l.Show.Hearing != nil || l.End != nil && l.End.Letter != nil
+}
+
+// AwaitsApplicant reports whether l, a line of an expanded definition, is the stage at which a Supplement is corrected.
+func (d *Definition) AwaitsApplicant(l Line) bool {
+	return l.Ask != nil && l.Ask.Corrects && strings.HasSuffix(l.Name, supplySuffix) && d.DeclaresMeanings()
+}
+
+// WasIncomplete reports whether the answers in known are only those of one stage and of the correction that it has asked for. The
+// application then counts as received on the day of that correction.
+func (d *Definition) WasIncomplete(known Values) bool {
+	answered := slices.DeleteFunc(slices.Clone(known), func(v Value) bool { return d.Stage(v.Name) == nil || v.Is == "" })
+	isCorrection := func(v Value) bool { return d.AwaitsApplicant(*d.Line(v.Name)) }
+	return len(answered) == 2 && slices.ContainsFunc(answered, isCorrection)
 }
 
 // checkShorthands adds a flaw for each shorthand of d, which is not expanded, that stands where its lines could not work.

@@ -16,7 +16,7 @@ func IsReadableFormat(format int) bool { return format >= 1 && format <= Format 
 // NeededFormat returns the lowest format version that can express d. A definition is stored with that version, so that an older
 // worker runs the definitions that it understands and refuses the rest.
 func (d *Definition) NeededFormat() int {
-	if d.usesMeanings() || d.usesPeopleOrChanges() {
+	if d.needsMeanings() || d.Street != nil {
 		return meaningsFormat
 	}
 	if d.Triage != "" || slices.ContainsFunc(d.Clocks, func(k Clock) bool { return k.Until != "" }) {
@@ -51,20 +51,24 @@ func (d *Definition) NeededFormat() int {
 	return 1
 }
 
-// usesPeopleOrChanges reports whether d names the filer, a staff or a street, takes changes during its execution, or uses one of the
-// smaller constructs that came with these.
-func (d *Definition) usesPeopleOrChanges() bool {
+// needsMeanings reports whether d has a construct of format 6, with which every answer declares its meaning. Its street does not
+// count: the server adds that to any file which a street's administrator imports.
+func (d *Definition) needsMeanings() bool {
 	isNewField := func(f Field) bool {
 		return f.op() == OpDays || d.countsChoices(f) || slices.ContainsFunc(f.Columns, func(column Field) bool { return column.Unique })
 	}
 	isNewLine := func(l *Line) bool {
 		s := cmp.Or(l.Ask, &Stage{})
-		return s.Anytime || s.Coauthor || len(s.Updates) > 0 || s.On != "" && s.hasDetour() || l.Wait != nil && l.Wait.Through ||
-			l.Issue != nil && len(l.Issue.Encloses) > 0 ||
+		return l.hasShorthand() || l.Nonbinding != "" || l.Unapproved != "" || l.namesDecider() ||
+			s.Anytime || s.Coauthor || s.Internal || len(s.Updates) > 0 || s.On != "" && s.hasDetour() ||
+			l.Wait != nil && l.Wait.Through || l.Issue != nil && len(l.Issue.Encloses) > 0 ||
 			l.Enter != nil && d.hasColumns(*l.Enter) && d.Field(l.Enter.Fields[0]).Type == procedure.FieldChoice
 	}
 	exceedsWhole := func(t Test) bool { return t.Share != nil && t.Share.Num > t.Share.Den }
-	return slices.ContainsFunc(flattenTests(d.allTests()), exceedsWhole) ||
-		d.Street != nil || d.Confined || d.Appeal != "" || d.ConcernedLevel() == procedure.Street || d.readsFiler() ||
-		slices.ContainsFunc(d.Starts, procedure.Role.IsAllStaff) || slices.ContainsFunc(d.Form, isNewField) || slices.ContainsFunc(d.Lines(), isNewLine)
+	return d.hasAnswer(func(a Answer) bool { return a.Means != "" || a.Overrules }) ||
+		d.Confined || d.Appeal != "" || d.ConcernedLevel() == procedure.Street || d.readsFiler() ||
+		slices.ContainsFunc(d.Starts, procedure.Role.IsAllStaff) ||
+		slices.ContainsFunc(d.Form, isNewField) ||
+		slices.ContainsFunc(d.Lines(), isNewLine) ||
+		slices.ContainsFunc(flattenTests(d.allTests()), exceedsWhole)
 }

@@ -44,6 +44,33 @@ func (d *Definition) Warnings(staff Staffing) []Flaw {
 	return c.warnings
 }
 
+// WithoutWarningsOfTemplate returns warnings without those on recusal and on private fields that d's template has word for word.
+// A template takes these into account, so they matter only for what a copy has changed.
+func (d *Definition) WithoutWarningsOfTemplate(warnings []Flaw) []Flaw {
+	template := Template(d.Template)
+	if template == nil {
+		return warnings
+	}
+	template.PostTitles = d.PostTitles
+	intended := template.Expand().Warnings(func(procedure.Seat) (all, vacant int) { return 0, 0 })
+	return slices.DeleteFunc(slices.Clone(warnings), func(w Flaw) bool {
+		return (w.Code == "seat.own" || w.Code == "private.derived") && slices.Contains(intended, w)
+	})
+}
+
+// WarnOfUnapprovedChild returns a warning if only linked cases consent in d, and the one that l opens can complete without anybody's
+// consent. child is its definition, or nil if it has none.
+func (d *Definition) WarnOfUnapprovedChild(l Line, child *Definition) []Flaw {
+	isWaived := func(o *Line) bool { return o.Unapproved != "" }
+	if child == nil || !slices.ContainsFunc(child.Lines(), isWaived) || slices.ContainsFunc(d.Lines(), asksConsent) || slices.ContainsFunc(d.Lines(), isWaived) {
+		return nil
+	}
+	c := &checker{d: d}
+	c.locateAtLine(l)
+	c.addWarning("open.unapproved", "「%s」不经任何人同意也能办结，本事项又没有自己的审批。需要有人同意的，请加一个审批环节", child.Name)
+	return c.warnings
+}
+
 func describeUnstartedClock(k Clock) string {
 	switch {
 	case k.Lapses != "":
@@ -60,6 +87,7 @@ func (c *checker) warnAboutOwnApproval(l Line, p procedure.Procedure) {
 	approves := l.Ask.Sign != procedure.Collect && slices.ContainsFunc(l.Ask.Answers, Answer.isConsent)
 	switch role := s.Seat.Role; {
 	case !p.CanBeOpenedFor(role):
+	case p.ExcludesApplicant(s, role) && !slices.Contains(c.d.Starts, role): // where all staff file, so does every approver
 	case p.ExcludesApplicant(s, role):
 		c.addWarning("seat.own", "%s既能发起，又在这里审批。发起人本人须回避，岗位上没有别人时交上一级办理。不是这个意思的，请换一个岗位", c.d.postTitle(role))
 	case approves:

@@ -9,6 +9,33 @@ import (
 	"gongzhi/procedure"
 )
 
+func TestWarnings_ACopyHasOnlyThoseOfItsOwnChanges(t *testing.T) {
+	t.Parallel()
+	warn := func(d *Definition) []string {
+		return codes(d.WithoutWarningsOfTemplate(d.Expand().Warnings(func(procedure.Seat) (int, int) { return 1, 0 })))
+	}
+	for _, name := range Templates() {
+		require.Empty(t, warn(Template(name)), name)
+	}
+	d := Template("subsistence")
+	d.Field("per_head").Only = nil
+	require.Equal(t, []string{"private.derived per_head"}, warn(d))
+
+	d = Template("leave")
+	d.Template = ""
+	require.Empty(t, warn(d), "all staff file, the approvers too")
+}
+
+func TestWarnings_ALinkedCaseThatNeedsNoConsent(t *testing.T) {
+	t.Parallel()
+	d, linked := Template("simple"), Line{Name: "child", Open: &Open{Kind: "xw-major"}}
+	d.insert("done", linked)
+	require.Empty(t, d.WarnOfUnapprovedChild(linked, Template("major")), "it has an approval of its own")
+	d.Order = d.Order[1:]
+	require.Equal(t, []string{"open.unapproved child"}, codes(d.WarnOfUnapprovedChild(linked, Template("major"))))
+	require.Empty(t, d.WarnOfUnapprovedChild(linked, Template("simple")))
+}
+
 func TestWarnings_UnitsThatShareTheirPeriods(t *testing.T) {
 	t.Parallel()
 	staff := func(procedure.Seat) (all, vacant int) { return 3, 0 }

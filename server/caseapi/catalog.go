@@ -29,8 +29,10 @@ func (s *Service) listProcedures(ctx context.Context, _ *rest.None) (*rest.Reply
 	cards := []ProcedureCard{}
 	for _, p := range all {
 		offered := func(in *access.Principal) bool {
-			units := in.Units() // the district's own posts see what its streets offer
-			return p.IsOfferedIn(cmp.Or(in.District, p.District)) && (units.StreetOf(in.Active.Unit) == "" || units.Offers(p, in.Active.Unit))
+			if in.Units().StreetOf(in.Active.Unit) == "" { // the district's own posts see what its streets offer
+				return p.IsOfferedIn(cmp.Or(in.District, p.District))
+			}
+			return !p.Retired && in.Units().IsOfferedAt(p, in.Active.Unit)
 		}
 		if !slices.ContainsFunc(who.InEachPost(), offered) {
 			continue

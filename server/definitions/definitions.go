@@ -109,6 +109,7 @@ type NewDefinition struct {
 type DefinitionDraft struct {
 	Revision   int64            `json:"revision"`
 	Definition *flow.Definition `json:"definition,omitempty"`
+	Format     int              `json:"format,omitempty" minimum:"0" doc:"the latest format that the client knows"`
 	File       string           `json:"file,omitempty" maxLength:"120000" text:"file"`
 	Bytes      []byte           `json:"bytes,omitempty" doc:"instead of file: the file as it was saved, in UTF-8, UTF-16 or GBK"`
 }
@@ -123,6 +124,9 @@ type definitionFileInput struct {
 }
 
 var errNoDefinition = procedure.Errorf(procedure.NotFound, "definition.not_found", "本区没有这个事项。")
+
+// errDroppedKeys refuses a draft from a client that has sent it back without the keys which it does not know.
+var errDroppedKeys = procedure.Invalidf("definition.format", "这个事项用了新的格式，这样保存会丢掉答复的含义、补正和文书等设置。请刷新页面再改；用程序保存的，请保留不认识的键。")
 
 // loadedDefinition is a stored definition with its current text: the draft, or else the version in force.
 type loadedDefinition struct {
@@ -309,9 +313,10 @@ func (s *Service) createDefinition(ctx context.Context, in *rest.Body[NewDefinit
 		if err := s.bindToDistrict(ctx, district, text); err != nil {
 			return nil, err
 		}
+		text.Prefix = s.findFreePrefix(district, text.Prefix)
 	}
 	text.Street = cmp.Or(findOwnStreet(ctx), text.Street)
-	text.DeclareMeanings() // after the street, which raises the format
+	text.DeclareMeanings()
 	d := loadedDefinition{Definition: record.Definition{District: district, Draft: text.Text()}, text: text}
 	base := strings.ToLower(district) + "-" + cmp.Or(text.Template, "own")
 	d.Kind = procedure.Kind(base)
@@ -319,6 +324,16 @@ func (s *Service) createDefinition(ctx context.Context, in *rest.Body[NewDefinit
 		d.Kind = procedure.Kind(fmt.Sprint(base, "-", n))
 	}
 	return s.saveDefinition(ctx, d, nil, d.auditEntry("新建事项"))
+}
+
+// findFreePrefix returns prefix, with a further letter if a procedure of the district has it already.
+func (s *Service) findFreePrefix(district, prefix string) string {
+	catalog, free := s.Cases.Catalog(), prefix
+	isTaken := func(p procedure.Procedure) bool { return p.Prefix == free && p.IsOfferedIn(district) }
+	for letter := 'A'; letter <= 'Z' && slices.ContainsFunc(catalog, isTaken); letter++ {
+		free = prefix[:min(len(prefix), 3)] + string(letter)
+	}
+	return free
 }
 
 // normalizeDraft changes text in place and returns it: it names the steps, completes the meanings of answers, and restores what the
@@ -340,6 +355,9 @@ func (s *Service) saveDraft(ctx context.Context, in *rest.KindBody[DefinitionDra
 		return nil, err
 	}
 	text := in.Body.Definition
+	if text != nil && text.Format > in.Body.Format && text.Format == d.text.Format && d.text.DeclaresMeanings() && !text.DeclaresMeanings() {
+		return nil, errDroppedKeys
+	}
 	if text == nil {
 		if text, err = parseDefinitionFile(in.Body.File, in.Body.Bytes); err != nil {
 			return nil, err

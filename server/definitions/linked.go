@@ -42,6 +42,7 @@ func (s *Service) checkLinkedProcedures(ctx context.Context, d loadedDefinition,
 			return nil, nil, err
 		}
 		flaws, warnings = append(flaws, found...), append(warnings, warned...)
+		warnings = append(warnings, d.text.WarnOfUnapprovedChild(*l, inForce[child.Kind])...)
 	}
 	broken, err := s.findBrokenParents(ctx, d, all, posts)
 	return slices.Concat(flaws, flow.CheckNesting(d.Kind, inForce), broken), warnings, err

@@ -143,10 +143,16 @@ func (s *Service) collectFindings(ctx context.Context, d loadedDefinition) (find
 	found.rehearsalKey = fmt.Sprint(proof.digest, slices.Sorted(maps.Keys(held)))
 	for _, p := range s.Cases.Catalog() {
 		isApart := p.Street != "" && d.text.Street != nil && p.Street != d.text.StreetCode() // two streets may each have a 请假
-		if p.Kind != d.Kind && p.IsOfferedIn(d.District) && (p.Name == d.text.Name && !isApart || p.Prefix == d.text.Prefix) {
-			found.flaws = append(found.flaws, flow.Flaw{Code: "name.taken", Message: fmt.Sprintf("名称或编号前缀和「%s」（%s）相同，请换一个", p.Name, p.Prefix)})
+		switch {
+		case p.Kind == d.Kind || !p.IsOfferedIn(d.District):
+		case p.Name == d.text.Name && !isApart:
+			found.flaws = append(found.flaws, flow.Flaw{Code: "name.taken", Message: fmt.Sprintf("已经有一个事项叫「%s」，请换一个名称", p.Name)})
+		case p.Prefix == d.text.Prefix:
+			advice := fmt.Sprintf("编号前缀 %s 本区的「%s」已经在用，请换一个，比如 %s", p.Prefix, p.Name, s.findFreePrefix(d.District, p.Prefix))
+			found.flaws = append(found.flaws, flow.Flaw{Code: "name.taken", Message: advice})
 		}
 	}
+	found.warnings = d.text.WithoutWarningsOfTemplate(found.warnings)
 	flaws, warnings, err := s.checkLinkedProcedures(ctx, d, roster.Posts())
 	found.flaws = source.LocateInSource(append(found.flaws, flaws...))
 	found.warnings = source.LocateInSource(slices.Concat(proof.doubts, found.warnings, warnings))

@@ -87,7 +87,7 @@ func (s *Service) listTargets(ctx context.Context) ([]RegisterTarget, error) {
 		unit, district := units[post.Unit], access.DistrictOf(post.Unit, units)
 		for _, p := range s.Cases.Catalog() {
 			listed := slices.ContainsFunc(list, func(t RegisterTarget) bool { return t.Kind == p.Kind && t.Unit == post.Unit })
-			isOffered := p.IsOfferedIn(district) && units.Offers(p, post.Unit)
+			isOffered := !p.Retired && district != "" && units.IsOfferedAt(p, post.Unit)
 			if listed || p.Definition == "" || !isOffered || !p.CanBeStartedBy(post.Role) || unit.Disabled || unit.MergedInto != "" {
 				continue
 			}

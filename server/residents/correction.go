@@ -84,8 +84,10 @@ func (s *Service) addApplicantActions(ctx context.Context, f *Followed, desk rec
 		f.Asks = slices.DeleteFunc(f.Asks, callsBack)
 	}
 	switch {
-	case slices.ContainsFunc(f.Asks, callsBack):
+	case slices.ContainsFunc(f.Asks, callsBack) && d.Reopen != nil: // a reported problem
 		f.Sentence = "已经答复您。解决了吗？"
+	case slices.ContainsFunc(f.Asks, callsBack):
+		f.Sentence = "已经答复您，请看下面的经过。"
 	case len(f.Asks) > 0:
 		f.Sentence = "请您答复。"
 	}

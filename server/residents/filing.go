@@ -109,7 +109,7 @@ func (s *Service) listPublicForms(ctx context.Context, _ *rest.None) (*rest.Repl
 			form.District = units[record.Tree(units).Successor(p.Street)].Name
 		}
 		for _, u := range units {
-			if u.Level == version.Definition.ConcernedLevel() && u.District == p.District && !u.Disabled && record.Tree(units).Offers(p, u.Code) {
+			if u.Level == version.Definition.ConcernedLevel() && !u.Disabled && record.Tree(units).IsOfferedAt(p, u.Code) {
 				form.Communities = append(form.Communities, PublicCommunity{u.Code, u.Name, units[u.Parent].Name})
 			}
 		}

@@ -15,6 +15,7 @@ import (
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
 	"gongzhi/server/rest"
 )
 
@@ -137,13 +138,17 @@ func (s *Service) buildResidentView(ctx context.Context, filed record.Command) (
 	if err != nil {
 		return nil, err
 	}
+	version, err := s.Cases.Definitions.Published(ctx, desk.Case.Kind, desk.Case.Version)
+	if err != nil {
+		return nil, err
+	}
 	out.Title, out.Open, out.Sentence = desk.Case.Title, desk.Case.State.Open(), "正在办理。"
 	if desk.Case.State == procedure.Executing {
-		out.Sentence = "已经批准，正在执行。"
+		out.Sentence = version.Definition.DescribeExecution()
 	}
 	for _, t := range desk.Tasks {
 		if t.Added == "" {
-			out.addTask(t)
+			out.addTask(t, version.Definition)
 		}
 	}
 	if err := s.addCorrections(ctx, &out, desk.Case); err != nil {
@@ -158,7 +163,7 @@ func (s *Service) buildResidentView(ctx context.Context, filed record.Command) (
 	if out.Letters, err = s.followedLetters(ctx, desk); err != nil {
 		return nil, err
 	}
-	handled, err := s.addLeadCaseSteps(ctx, &out, desk.Case)
+	handled, err := s.addLeadCaseSteps(ctx, &out, desk.Case, version.Definition)
 	if err != nil {
 		return nil, err
 	}
@@ -166,10 +171,6 @@ func (s *Service) buildResidentView(ctx context.Context, filed record.Command) (
 		out.Sentence = procedure.FullStop(desk.Case.NotedResult())
 	}
 	clocks, err := s.Cases.Deadlines(ctx, handled)
-	if err != nil {
-		return nil, err
-	}
-	version, err := s.Cases.Definitions.Published(ctx, desk.Case.Kind, desk.Case.Version)
 	if err != nil {
 		return nil, err
 	}
@@ -200,10 +201,22 @@ func (s *Service) buildResidentView(ctx context.Context, filed record.Command) (
 	return rest.Answer(out), nil
 }
 
+// withoutRepeatedLevel returns does without a first word with which the name of the unit ends: 新华社区 does 初审, not 社区初审.
+func withoutRepeatedLevel(unit, does string) string {
+	for _, level := range []procedure.Level{procedure.Community, procedure.Street} {
+		if strings.HasSuffix(unit, level.Title()) {
+			return strings.TrimPrefix(does, level.Title())
+		}
+	}
+	return does
+}
+
 // addTask adds an answered or lapsed task to f.Steps, or the resident's possible answers to f.Asks. An unfinished task sets f.Sentence.
-// It skips the confirmation of a correction, which is no step of the resident's matter.
-func (f *Followed) addTask(t record.Task) {
-	if t.Stage == procedure.ConfirmationStage {
+// It skips the confirmation of a correction, which is no step of the resident's matter, and a stage that is internal in d.
+func (f *Followed) addTask(t record.Task, d *flow.Definition) {
+	concernsResident := func(o procedure.Option) bool { return o.Resident != "" || o.Told && o.Answer == t.Answer }
+	isInternal := d.Stage(t.Stage) != nil && d.Stage(t.Stage).Internal && !slices.ContainsFunc(t.Options, concernsResident)
+	if t.Stage == procedure.ConfirmationStage || isInternal {
 		return
 	}
 	who := t.Holder.UnitName
@@ -211,7 +224,7 @@ func (f *Followed) addTask(t record.Task) {
 		who += t.Holder.Role.Title()
 	}
 	if t.Unfinished() {
-		f.Sentence = "现在由" + who + t.Does + "。"
+		f.Sentence = "现在由" + who + withoutRepeatedLevel(who, t.Does) + "。"
 	}
 	for _, o := range t.Options {
 		switch {

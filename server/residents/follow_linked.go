@@ -19,6 +19,7 @@ func (s *Service) addChildCases(ctx context.Context, f *Followed, desk record.De
 		p, _ := s.Cases.Procedure(child.Kind)
 		name := p.Name + "（" + child.Number + "）"
 		if p.Board != "" {
+			name = "「" + child.Title + "」（" + child.Number + "）" // the owners elect their committee by the procedure for any vote
 			notices, err := s.Cases.Reader.CaseNotices(ctx, child.Number)
 			if err != nil {
 				return err

@@ -1,11 +1,13 @@
 package sim
 
 import (
+	"slices"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/cases"
 	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
@@ -150,4 +152,22 @@ func withoutLine(list []flow.Line, name string) (rest []flow.Line) {
 		}
 	}
 	return rest
+}
+
+func TestOnlyTheReadersOfAHouseholdLearnThatItLacksTheApplicant(t *testing.T) {
+	story(t, func(w *World) {
+		community := w.Communities[0]
+		director := only(w, community.Code, procedure.CommunityDirector)
+		card := func(n int) string { return identity.NewCard("990101", w.Today().AddMonths(-600), n) }
+		c := mustFile(director, w.publishBound("subsistence"), Object{"applicant": "丁本人", "community": community.Code, "card": card(1),
+			"household": []Object{{"name": "丁配偶", "relation": "配偶", "card": card(2), "income": 0}},
+			"phone":     "13900000000", "hardship": "生病", "hukou": []string{director.Attach()}, "mandate": []string{director.Attach()}})
+		isWarned := func(reader *Actor) bool {
+			var detail cases.CaseDetail
+			reader.Get("/cases/" + c.Number).Into(&detail)
+			return slices.ContainsFunc(detail.Filing.Warnings, func(f procedure.Finding) bool { return f.Code == flow.CodeUnlisted })
+		}
+		require.True(t, isWarned(only(w, community.Parent, procedure.StreetOffice)))
+		require.False(t, isWarned(w.Appoint(community.Parent, procedure.StreetParty)))
+	})
 }

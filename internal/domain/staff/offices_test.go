@@ -76,7 +76,7 @@ func importTwice(t *testing.T, k Known, name string, content []byte, labels ...s
 	require.Empty(t, again.Bad)
 	require.Equal(t, record.Staffing{}, again.Staffing, "the second import")
 	var posts []string
-	for _, p := range r.Posts {
+	for _, p := range listDuties(r.Posts) {
 		unit := after.Units[p.Unit].Plain()
 		if unit.Level == procedure.Community {
 			unit.Name = after.Units[unit.Parent].Name + "/" + unit.Name
@@ -84,6 +84,14 @@ func importTwice(t *testing.T, k Known, name string, content []byte, labels ...s
 		posts = append(posts, fmt.Sprint(p.User, " ", unit.Name, " ", p.Role.Title()))
 	}
 	return r, posts
+}
+
+// listDuties returns posts without the role Member that comes with the duties of a custom post.
+func listDuties(posts []record.Post) []record.Post {
+	return slices.DeleteFunc(slices.Clone(posts), func(p record.Post) bool {
+		hasDuty := func(o record.Post) bool { return o.Custom == p.Custom && o.Role != procedure.Member }
+		return p.Role == procedure.Member && slices.ContainsFunc(posts, hasDuty)
+	})
 }
 
 func importFile(t *testing.T, k Known, name string, labels ...string) (Report, []string) {
@@ -108,7 +116,7 @@ func TestADistrictsOwnTableGoesInWithoutAQuestion(t *testing.T) {
 		for _, u := range r.Units {
 			units[u.Level]++
 		}
-		for _, p := range r.Posts {
+		for _, p := range listDuties(r.Posts) {
 			roles[p.Role.Title()]++
 		}
 		require.Equal(t, map[procedure.Level]int{procedure.Department: 6, procedure.Street: 3, procedure.Community: 30}, units, name)

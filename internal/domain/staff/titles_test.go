@@ -80,7 +80,7 @@ func TestAnAnswerForAWholeTitleHoldsAtEveryLevel(t *testing.T) {
 	r, err := Read("人员.csv", file, map[string]string{idOf("主任"): "new:unit.reader", idOf("书记兼主任"): "is:grid.worker"}, known())
 	require.NoError(t, err)
 	var got []string
-	for _, p := range r.Posts {
+	for _, p := range listDuties(r.Posts) {
 		got = append(got, p.RoleName+"/"+string(p.Role))
 	}
 	require.Equal(t, []string{"主任/unit.reader", "主任/unit.reader", "网格员/grid.worker"}, got)

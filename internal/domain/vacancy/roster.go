@@ -69,7 +69,7 @@ func (r *Roster) Posts() []record.Post { return r.posts }
 // Within returns the roster for a case of p. If p is a street's own procedure, the other streets and their communities are left out.
 func (r *Roster) Within(p procedure.Procedure) *Roster {
 	tree, narrowed := record.Tree(r.all), *r
-	isOutside := func(unit string) bool { return tree.StreetOf(unit) != "" && !tree.Offers(p, unit) }
+	isOutside := func(unit string) bool { return tree.StreetOf(unit) != "" && !tree.IsOfferedAt(p, unit) }
 	narrowed.units = r.filterUnits(func(u record.Unit) bool { return !isOutside(u.Code) })
 	narrowed.posts = slices.DeleteFunc(slices.Clone(r.posts), func(post record.Post) bool { return isOutside(post.Unit) })
 	return &narrowed

@@ -149,7 +149,9 @@ order:
       also: [*office, *bureau]
       undated: 得知以后随时登记
       basis: &anytime {text: 模板建议：不等年度核实, tag: D}
-      answers: [{answer: gone, label: 登记，停发津贴, means: done, said: 停发, opinion: true, danger: true, then: stopped}]
+      answers: [{answer: gone, label: 登记，停发津贴, means: done, said: 停发, opinion: true, danger: true}]
+  - {name: struck, enter: {register: 高龄津贴对象, fields: *row, state: 已停发, readers: case, key: case}}
+  - {name: ceased, end: {state: completed, text: 津贴已停发}}
   - name: moved
     ask:
       title: 变更账号或电话

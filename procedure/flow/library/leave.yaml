@@ -61,11 +61,11 @@ order:
     ask:
       title: 提前销假
       segment: 销假
-      does: 写明哪一天回岗
+      does: 写明哪一天回岗，或者不休了
       anytime: true
       who: {at: case.filer}
-      undated: 提前回岗时办理
+      undated: 提前回岗或者不休了，随时办理
       basis: *own
-      answers: [{answer: done, label: 已提前回岗，销假, means: done, said: 已销假, opinion: true}]
+      answers: [{answer: done, label: 提前回岗或者不休了，销假, means: done, said: 已销假, opinion: true}]
   - {name: early_attendance, copy: {who: {role: street.office, at: streets}, why: 已提前销假，请更正考勤}}
   - {name: cut_short, end: {state: completed, text: 已提前销假}}

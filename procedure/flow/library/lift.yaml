@@ -10,6 +10,7 @@ public: true
 title: "加装电梯：{building}"
 concerned: community
 above: {role: street.head, at: streets}
+appeal: 不服本决定的，可以自收到本文书之日起 60 日内向本区人民政府申请行政复议，或者 6 个月内依法向人民法院提起行政诉讼。
 form:
   - {name: building, title: 小区、楼栋和单元, type: text, most: 40, help: 会公开。如：听雨花园 3 号楼 2 单元}
   - {name: community, title: 所在社区, type: unit, level: community}

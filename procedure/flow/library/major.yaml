@@ -24,7 +24,7 @@ form:
       - {title: 个人和家庭有关事项, group: 个人事项}
       - {title: 纪律方面的情况, group: 个人事项}
       - {title: 应报未报，事后补报, group: 补报}
-  - {name: detail, title: 具体情况, type: long, only: [review, result, archive, inspect, remind], help: 只有批示、归档和抽查的人看得到，请不要在意见里复述}
+  - {name: detail, title: 具体情况, type: long, only: [review, supplement, result, archive, inspect, remind], help: 只有批示、归档和抽查的人看得到，请不要在意见里复述}
   - {name: day, title: 打算哪天办, type: date, when: [{of: kind, is: [事前请示]}], ahead: {n: 3, unit: workday}, help: 本区设定：提前 3 个工作日}
   - name: power
     title: 对应小微权力清单的哪一项
@@ -33,7 +33,7 @@ form:
     when: [{of: kind, is: [大额支出, 重大项目、合同、资产处置]}]
     help: 写明由谁决定、怎样公开；街道同意不能代替这些程序
   - {name: oral, title: 何时发生、何时向谁口头报告, type: text, most: 200, when: [{of: kind, is: [突发事件]}], help: 本区设定：1 小时内口头报告，24 小时内书面报告}
-  - {name: outcome, title: 办理结果, type: long, at: result, only: [review, result, archive, inspect, remind]}
+  - {name: outcome, title: 办理结果, type: long, at: result, only: [review, supplement, result, archive, inspect, remind]}
 order:
   - name: review
     ask:
@@ -49,7 +49,7 @@ order:
         - {answer: known, label: 已阅，交党建办归档, means: done, said: 已阅, when: [{of: kind, is: [个人事项]}], then: archive}
         - {answer: late, label: 已阅，对漏报作出处理, means: done, said: 漏报待处理, when: [{of: kind, is: [补报]}], then: remind}
         - {answer: object, label: 不同意，不得办理, means: refusal, said: 不同意, opinion: true, danger: true, when: *planned, then: rejected}
-      supplement: {label: 情况不清，请书记补充, within: [{n: 2, unit: hour, when: [{of: kind, is: [突发事件]}]}, {n: 2, unit: workday}]}
+        - {answer: more, label: 情况不清，请书记补充, means: return, said: 请补充, opinion: true, then: supplement}
   - name: carry
     ask:
       title: 办理或处置
@@ -85,7 +85,19 @@ order:
         - {answer: filed, label: 归档，办结, means: done, said: 已归档}
         - {answer: inspect, label: 提请抽查, means: done, said: 提请抽查, opinion: true, then: inspect}
         - {answer: late, label: 有迟报、漏报，请街道处理, means: done, said: 有迟报漏报, opinion: true, then: remind}
+  - {name: carried_out, when: *planned, end: {state: completed, text: 已报告并归档}}
   - {name: done, unapproved: &reported 突发事件、个人事项和补报只须批示或者阅知, end: {state: completed, text: 已报告并归档}}
+  - name: supplement # not the usual 补正: a report is no application, so it cannot be given up
+    ask:
+      title: 补充报告
+      segment: 批示
+      does: 按批示补充情况
+      who: *secretary
+      above: *head
+      within: [{n: 2, unit: hour, when: [{of: kind, is: [突发事件]}]}, {n: 2, unit: workday}]
+      basis: {text: 本区设定：2 个工作日，突发事件 2 小时, tag: D}
+      corrects: true
+      answers: [{answer: submit, label: 补充后再报街道, means: done, said: 已补充, then: review}]
   - name: inspect
     ask:
       title: 抽查
@@ -95,7 +107,7 @@ order:
       within: [{n: 10, unit: workday}]
       basis: {text: 本区设定：10 个工作日, tag: D}
       answers:
-        - {answer: sound, label: 报告属实，办结, means: done, said: 属实, then: done}
+        - {answer: sound, label: 报告属实，办结, means: done, said: 属实, then: carried_out}
         - {answer: unsound, label: 有漏报或者不实，交街道处理, means: done, said: 有问题, opinion: true, danger: true}
   - name: remind
     ask:

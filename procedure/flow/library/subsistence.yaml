@@ -37,7 +37,7 @@ form:
   - {name: hukou, title: 户口簿, type: file, only: *staff}
   - {name: mandate, title: 家庭经济状况核对授权书, type: file, only: *staff}
   - {name: proofs, title: 收入、疾病、残疾等证明, type: file, optional: true, only: *staff}
-  - {name: earlier, title: 以前申请的次数, type: number, computed: {op: cases, of: [card]}}
+  - {name: earlier, title: 家里有人以前申请的次数, type: number, computed: {op: cases, of: [card]}}
   - {name: standard, title: 本地低保标准（每人每月）, type: money, least: 1, most: 1000000, at: means, help: 按当地政府公布的现行标准填写}
   - {name: verified, title: 核定的家庭月收入, type: money, most: 100000000, at: means, only: *staff, help: 填全家的合计，不是人均。按本地规定扣除不计入收入的部分。低保金须公示，别人用低保标准减去它，就能算出这个数}
   - {name: threshold, title: 全家的低保标准合计, type: money, at: means, computed: {op: product, of: [standard, heads]}}

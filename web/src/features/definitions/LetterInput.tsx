@@ -1,6 +1,7 @@
 import { useEditor } from "./context";
 import { CheckField, FormRow, More } from "./controls";
 import { IssuePreview, IssueTexts } from "./IssueForm";
+import { newLetter } from "./issue";
 import type { Placed } from "./order";
 import type { Editing, Line } from "./types";
 
@@ -15,7 +16,11 @@ export function LetterInput({ value: letter, onChange, at }: Editing<Letter> & {
   return (
     <>
       <FormRow lead="文书" hint={letter && signs}>
-        <CheckField label="书面告知申请人" value={Boolean(letter)} onChange={(is) => onChange(is ? {} : undefined)} />
+        <CheckField
+          label="书面告知申请人"
+          value={Boolean(letter)}
+          onChange={(is) => onChange(is ? newLetter(d) : undefined)}
+        />
       </FormRow>
       {issue && (
         <>

@@ -174,7 +174,9 @@ function WaitForm({ value: w, onChange }: Of<"wait">) {
           value={w.until}
           options={[{ value: "", label: "一段时间" }, ...dates.map((o) => ({ ...o, label: `等到「${o.label}」` }))]}
           locked={w.for?.fixed}
-          onChange={(until) => onChange({ ...w, until, for: until ? undefined : days(7), through: undefined })}
+          onChange={(until) =>
+            onChange({ ...w, until, for: until ? undefined : days(7), through: until ? true : undefined })
+          }
         />
         {w.until && (
           <CheckField label="那一天过完" value={w.through} onChange={(through) => onChange({ ...w, through })} />

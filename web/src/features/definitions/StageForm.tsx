@@ -96,7 +96,7 @@ export function StageForm({ value: s, onChange, at }: Editing<Stage> & { at: Pla
           />
         )}
       </FormRow>
-      <More title="会签、改申请表、超期报给谁" used={s.sign || s.who.everyone || s.corrects || s.binding}>
+      <More title="会签、改申请表、超期报给谁" used={s.sign || s.who.everyone || s.corrects || s.binding || s.internal}>
         <FormRow lead="有几家时">
           <SelectField
             label="几家怎样办理"
@@ -117,6 +117,9 @@ export function StageForm({ value: s, onChange, at }: Editing<Stage> & { at: Pla
         <FormRow lead="答复时">
           <CheckField label="可以改申请表（补正）" value={s.corrects} onChange={(corrects) => put({ corrects })} />
           <CheckField label="答复后不能撤回" value={s.binding} onChange={(binding) => put({ binding })} />
+          {(d.public || s.internal) && (
+            <CheckField label="内部环节，居民看不到" value={s.internal} onChange={(internal) => put({ internal })} />
+          )}
         </FormRow>
         <ResidentCorrects name={at.name} stage={s} />
         <FormRow lead="超期报给">

@@ -19,7 +19,7 @@ export function SupplementInput({ value: s, onChange, at }: Editing<Stage> & { a
   const top = at.within[0] ?? at;
   const earlier = reachOf(d, top).filter((p) => p.index < top.index);
   const who = d.public
-    ? "居民凭查询码自己补，也可以由发起的岗位代办，这个岗位因此能看全部保密栏目。"
+    ? "居民凭查询码自己补，也可以由发起的岗位代办，这个岗位因此能看全部保密栏目。到期不补的，办件结束。"
     : "发起人改申请表，或者不再申请。";
   return (
     <>

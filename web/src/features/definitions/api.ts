@@ -66,7 +66,7 @@ export const save = (
   kind: string,
   body: { revision: number; definition?: Definition; bytes?: string },
   header?: ReturnType<typeof once>,
-) => data(api.PUT("/api/v1/definitions/{kind}", { params: at(kind, header), body }));
+) => data(api.PUT("/api/v1/definitions/{kind}", { params: at(kind, header), body: { ...body, format } }));
 
 export const rehearse = (kind: string, revision: number) =>
   data(api.POST("/api/v1/definitions/{kind}/rehearsal", { params: { path: { kind } }, body: { revision } }));

@@ -255,7 +255,7 @@ export function addLine(
       },
     }),
     notice: () => ({ show: { title: `${d.name}公告`, text: "特此公告。", signed: "{case.handler}" } }),
-    wait: () => ({ wait: { title: "等待期满", for: days(7), basis: ownBasis } }),
+    wait: () => ({ wait: { title: "期限届满", for: days(7), basis: ownBasis } }),
     go: () => {
       const of = d.form.find((f) => ["choice", "choices", "yes", "money", "number"].includes(f.type));
       return { when: [newTest(d, of?.name ?? "")], go: ends[0]?.name ?? d.order[0]?.name ?? name };
@@ -279,7 +279,7 @@ export function addLine(
     issue: () => ({
       issue: {
         title: `${d.name.slice(0, 40)}告知书`,
-        text: "{case.filed}提出的申请（编号 {case.number}）已经办理。\n特此告知。",
+        text: "{case.filed}提出的申请（编号 {case.number}），经审核，予以同意。\n特此告知。",
         signed: "{case.approver}",
         applicant: d.public,
       },

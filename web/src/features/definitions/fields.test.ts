@@ -18,6 +18,12 @@ it("makes an identity number private, for new stages too until that is narrowed"
   expect(withReaders(narrow, addLine(narrow, { index: 1 }, "handle")[0]).form[3]?.only).toEqual(["handle"]);
 });
 
+it("makes a resident's telephone private", () => {
+  const d = having(newField(sample, "phone"));
+  expect(withReaders(sample, { ...d, public: true }).form[3]?.only).toEqual(["handle", "callback", "left", "ruling"]);
+  expect(withReaders(sample, { ...d, public: false }).form[3]?.only).toBeUndefined();
+});
+
 it("makes a new paper private, until somebody opens it", () => {
   const paper = newField(sample, "file");
   const d = withReaders(sample, having(paper));

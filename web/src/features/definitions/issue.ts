@@ -17,3 +17,10 @@ export function placeDocument(old: Definition, name: string): Definition {
   const text = `{case.filed}提出的申请（编号 {case.number}）没有批准。\n理由：{case.reason}${d.public ? "\n{case.appeal}" : ""}`;
   return putLine(d, { ...at.line, issue: { ...at.line.issue, text, signed: "{case.refuser}" } });
 }
+
+/** A closing letter begins addressed to the applicant by name, if the filing always has one. */
+export function newLetter(d: Definition): { to?: string } {
+  const filed = d.form.filter((f) => f.type === "text" && !f.at && !f.optional && !f.when?.length);
+  const name = filed.find((f) => /^(申请人的?)?姓名|^申请人$/.test(f.title))?.name;
+  return name ? { to: `{${name}}` } : {};
+}

@@ -21,8 +21,8 @@ export function fillingStages(d: Definition): string[] {
 }
 
 /**
- * An identifying field or a new paper is private, and read by all stages, new ones included, until somebody narrows that. A paper can
- * be opened to all who see the case. Every private field is read by the stages that fill in the form.
+ * An identifying field, a resident's telephone or a new paper is private, and read by all stages, new ones included, until somebody
+ * narrows that. A paper can be opened to all who see the case. Every private field is read by the stages that fill in the form.
  */
 export function withReaders(before: Definition, after: Definition): Definition {
   const [stages, former, filling] = [stagesOf(after), stagesOf(before), fillingStages(after)];
@@ -30,10 +30,11 @@ export function withReaders(before: Definition, after: Definition): Definition {
     const was = fieldOf(before, f.name);
     const kept = f.only?.filter((s) => stages.includes(s)) ?? [];
     const isNewPaper = f.type === "file" && was?.type !== "file";
-    if ((identifying(f) || isNewPaper) && kept.length === 0) {
+    const isPersonal = identifying(f) || (Boolean(after.public) && f.type === "phone" && !f.at);
+    if ((isPersonal || isNewPaper) && kept.length === 0) {
       return stages;
     }
-    const followsAll = (identifying(f) || f.type === "file") && former.every((s) => was?.only?.includes(s));
+    const followsAll = (isPersonal || f.type === "file") && former.every((s) => was?.only?.includes(s));
     return f.only?.length
       ? [...new Set([...f.only, ...filling, ...stages.filter((s) => followsAll && !former.includes(s))])]
       : f.only;

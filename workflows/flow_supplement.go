@@ -1,0 +1,31 @@
+package workflows
+
+import "gongzhi/procedure/flow"
+
+// supplementGround is why the clocks of a case stand still while its applicant corrects the application (flow.Supplement).
+const supplementGround = "等申请人补正"
+
+// followSupplement pauses the periods of the case at a line that waits for the applicant's correction, and resumes them at any other.
+// It depends on the line alone, so it also holds if a 更正 or a migration leads away. A clock that ends the case, or that ends on a
+// filed day, keeps running.
+func (c flowCase) followSupplement(line flow.Line, values flow.Values) {
+	for _, def := range c.flow.Clocks {
+		k := c.runningClock(def.Name)
+		switch {
+		case k == nil || def.Lapses != "" || values.Get(def.Until).Is != "" || line.End != nil:
+		case c.flow.AwaitsApplicant(line):
+			if k.isPausable() && k.deadline.Due.After(c.now(c.ctx)) { // a missed deadline stays missed
+				c.Pause(k.name, supplementGround, "")
+			}
+		case k.isHeldForSupplement():
+			c.Resume(k.name)
+			if c.flow.WasIncomplete(values) {
+				c.redateClock(k, "补正以后重新起算", k.countedFrom(c.now(c.ctx), k.deadline.Rule))
+			}
+		}
+	}
+}
+
+func (k *clock) isHeldForSupplement() bool {
+	return k.held && len(k.pauses) > 0 && k.pauses[len(k.pauses)-1].Ground == supplementGround
+}

@@ -345,7 +345,7 @@ func (c electionCase) runBallots(n int, kind count.Kind, day calendar.Date) (pro
 			if answer != procedure.Object {
 				return t, n
 			}
-			if c.Decide(election.Bar) == procedure.Submit {
+			if c.Decide(c.stageOf(election.Bar)) == procedure.Submit {
 				c.postNotices(election.Bar.Name, procedure.Submit)
 				t = c.announceResult(c.computeResult(n, kind, day))
 			}

@@ -101,6 +101,12 @@ func (c Case) electPartyCommittee(matter *party.Facts) (elected int64, short boo
 			}
 			return min(matter.Elected+matter.Confirm, matter.Seats), false
 		}
+		if matter.Elected > 0 && matter.Unfilled {
+			for again := true; again; again = matter.Revoted && c.isPartyCountReturned(matter, party.RunoffRecheck) {
+				c.Decide(matter.Stage(party.Refill))
+			}
+			return matter.Elected + matter.Refilled, false
+		}
 		if matter.Elected > 0 || !c.usesNewPath("party meeting after a ruling that elects nobody") {
 			break
 		}

@@ -27,6 +27,7 @@ var rewrites = map[string][]exception{
 
 	"decision": {{"admission", "content communities term start end fen payer systems demands", "the joint meeting admits on conditions; the record keeps what was applied for"}},
 
+	"refill":         {{"party", "runoff_held runoff_present runoff_issued runoff_returned", "a ruling leads to this meeting or to the runoff, never to both"}},
 	"request":        {{"party", "term day seats", "the street proposes them; the organisation's own request establishes them"}},
 	"runoff":         {{"party", "again", "the same re-vote, when the street's ruling has caused the tie"}},
 	"runoff_recheck": {{"party", "second", "not stored; the second entry of another meeting's numbers"}},
@@ -81,7 +82,7 @@ var names = []exception{
 	{"election-complaint", "by accused", "free text; the accused are compared with the accounts, for recusal"},
 	{"departure", "name", "a member of the sitting committee"},
 	{"party", "people", "free text: the platform keeps no list of Party members"},
-	{"party", "votes.name again.name more.name", "a candidate, or a write-in: compared with those on the list"},
+	{"party", "votes.name again.name more.name refill.name refill_again.name", "a candidate, or a write-in: compared with those on the list"},
 	{"party", "particulars.name second.name unfit unseated", "a candidate, or somebody whom the case has elected"},
 	{"party", "secretary deputies", "somebody whom the case has elected"},
 	{"grant", "contact.name", "free text that a notice publishes"},

@@ -112,7 +112,7 @@ func (i Shared) briefOfReview(ctx context.Context, in procedure.Briefing, f Form
 		b.Findings.Warn("election.ruling", "", "%s：%s", r.Case, r.Text)
 	}
 	if len(rulings) == 0 {
-		b.Findings.Fine("election.ruling", "", "没有申诉")
+		b.Findings.Fine("election.ruling", "", "没有对选举结果的申诉")
 	}
 	b.AddPaper("结果报告单", "election.report", number)
 	b.AddPaper("备案表", "election.filing", number)

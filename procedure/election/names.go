@@ -37,7 +37,18 @@ func (i Shared) writeNotice(n procedure.Posted, raw []byte, before []procedure.E
 		return procedure.Content{}, err
 	}
 	s, err := Fold(before)
-	return procedure.Content{Body: blocks.Join(f.noticeBody(n, s), blocks.Text(f.postingNote(n, s, before)))}, err
+	return procedure.Content{Body: blocks.Join(f.noticeBody(n, s), blocks.Text(s.replacementNote(n)), blocks.Text(f.postingNote(n, s, before)))}, err
+}
+
+// replacedNotices are the notices that state something in full, so that a later one takes the place of an earlier one.
+var replacedNotices = []string{NoticePlace, NoticeStaff, NoticeMobile, NoticeWriters, NoticeProxies, NoticeNewDay}
+
+// replacementNote returns the sentence that the notice n replaces an earlier one of its kind, or "".
+func (s State) replacementNote(n procedure.Posted) string {
+	if !slices.Contains(replacedNotices, n.What) || !slices.Contains(s.published, n.What) {
+		return ""
+	}
+	return "本公告代替此前的同名公告，以本公告为准。"
 }
 
 // postingNote returns the sentence that the notice n was posted on paper on an earlier day, or "". s is folded from the events before n.
@@ -123,7 +134,7 @@ func (f Form) noticeBody(n procedure.Posted, s State) blocks.Body {
 		}
 		return blocks.Table("", rows...)
 	case NoticeBarred:
-		return f.barredWinnersBody(s.last)
+		return blocks.Join(f.barredWinnersBody(s.last), s.barringReason())
 	case NoticeLeaders:
 		return blocks.Names(f.Supervisors)
 	case NoticeResult:
@@ -166,7 +177,16 @@ func (f Form) furtherBallotBody(s State) blocks.Body {
 	if len(f.Proxies) > 0 {
 		proxies = "已经公布的委托仍然有效，不办理新的委托。"
 	}
-	return blocks.Join(s.moveReason(), blocks.Text(scope), f.nextBallotRows(NoticeAgain, s.last), Places(f.Hours, f.Stations), blocks.Text(proxies))
+	return blocks.Join(s.moveReason(), blocks.Text(scope), f.nextBallotRows(NoticeAgain, s.last), blocks.Text(s.last.missingWomanNote()),
+		Places(f.Hours, f.Stations), blocks.Text(proxies))
+}
+
+// missingWomanNote returns the sentence that the committee needs a woman, if people are seated and none of them is one; otherwise "".
+func (c *tally) missingWomanNote() string {
+	if c == nil || len(c.Result.Seated) == 0 || slices.ContainsFunc(c.Result.Seated, func(s rules.Seated) bool { return hasName(c.Women, s.Name) }) {
+		return ""
+	}
+	return "现有成员里没有妇女，居民委员会应当有妇女成员（" + lawCommittee + "第八条）。"
 }
 
 // openSeatsBody returns the part of a notice that lists the seats still to be voted on; nil before the first ballot.
@@ -188,6 +208,14 @@ func (f Form) barredWinnersBody(last *tally) blocks.Body {
 		names = f.Barred
 	}
 	return blocks.Names(names)
+}
+
+// barringReason returns the row with the street's reason for voiding an election. The grounds of a vetting stay private.
+func (s State) barringReason() blocks.Body {
+	if s.voidedBy.Stage != Bar.Name || !s.recorded.IsShort() { // the first version does not tell the street that it is published
+		return nil
+	}
+	return blocks.Pair("理由", s.voidedBy.Note)
 }
 
 // moveReason returns the row with the reason for which an amendment moved a ballot's day; nil if none did.

@@ -95,7 +95,7 @@ func (f Facts) fillPlaceholders(text, result string) procedure.Posted {
 		"社区": f.Name, "届": formatNumber(f.Term), "选举日": f.Day.Long(), "推选机构": f.Chooser.Name(),
 		"登记开始": day("registration_from"), "登记截止": day("registration_to"), "申诉截止": day("objection"),
 		"提名开始": day("nomination_from"), "提名截止": day("nomination_to"), "选举方式": f.Mode.Label(),
-		"名额": f.formatSeats(), "选民": formatNumber(f.Voters),
+		"名额": f.formatSeats(), "选民": formatNumber(f.Voters), "正式候选人日": day(Final.Name),
 		"再次投票日": f.Next.Long(), "投票结果": result, "预选日": day(Preselection.Name), "居民代表": formatNumber(f.Delegates),
 		"代表人数": formatHeadcountWithWomen(f.Chosen, f.Women), "流动票箱": formatNumber(int64(f.Mobile)), "居住条件": residence,
 	}

@@ -92,14 +92,21 @@ func (s *State) findGround(stage string, form Form, p Person) removalGround {
 		return removedWithoutVotes
 	case stage == Preselection.Name:
 		return removedByPreselection
-	case s.sentBack && indexOfPerson(s.vetted, p) >= 0:
+	case s.sentBack && s.isFoundEligible(p):
 		return removedWithoutGround
 	case s.sentBack:
 		return removedByReturn
 	case canRestoreAt(stage) && indexOfPerson(s.vetted, p) >= 0, stage == Disqualify.Name:
 		return removedByRestoration
+	case form.IsShort() && indexOfPerson(s.vetted, p) >= 0 && !s.recorded.needsPreselection(s.Pinned.Figures):
+		return removedByStriking // checkNobodyDropped admits no other cause, and the person may be back on the roll by now
 	}
 	return removedWithoutGround
+}
+
+// isFoundEligible reports whether the street has found a nominee eligible, even if it has sent the list back.
+func (s *State) isFoundEligible(p Person) bool {
+	return indexOfPerson(s.vetted, p) >= 0 || indexOfPerson(s.foundFit, p) >= 0
 }
 
 // checkNobodyDropped blocks a list that lacks a vetted person without a ground. A nominee who is not vetted yet may have been entered by
@@ -114,7 +121,7 @@ func (k *checker) checkNobodyDropped(ctx context.Context, r Records, h *history)
 	})
 	struck, err := k.form.findStruckPeople(ctx, r, k.number, dropped)
 	for _, p := range dropped {
-		isVetted := indexOfPerson(h.vetted, p) >= 0
+		isVetted := h.isFoundEligible(p)
 		switch {
 		case indexOfPerson(struck, p) >= 0, isReturned && !isVetted:
 		case isReturned:

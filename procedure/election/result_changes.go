@@ -75,7 +75,7 @@ func resultChanges(s electing.State) blocks.Body {
 	if before == nil || last.Tally.Result.Revote != nil {
 		return body
 	}
-	return blocks.Join(body, changedSeatRows(before, last, len(body) > 0))
+	return blocks.Join(body, changedSeatRows(readForm(s.Last.Form), before, last, len(body) > 0))
 }
 
 // changedFigureRows returns a row with both values for each figure that differs between two counts of a ballot.
@@ -118,10 +118,10 @@ func findVotesFor(o rules.OfficeCount, name string) int64 {
 
 // changedSeatRows returns a row for each winner of before who has no seat after the count last. If that count replaces an earlier one,
 // it adds a row for each new winner.
-func changedSeatRows(before *electing.Tally, last electing.Count, replaces bool) (rows blocks.Body) {
+func changedSeatRows(f Form, before *electing.Tally, last electing.Count, replaces bool) (rows blocks.Body) {
 	was, is := (*tally)(before).winners(), (*tally)(last.Tally).winners()
 	for _, name := range except(was, is) {
-		rows = blocks.Join(rows, blocks.Pair(name, "原来公布当选，现在不再当选："+explainLostSeat(name, before, last)))
+		rows = blocks.Join(rows, blocks.Pair(name, "原来公布当选，现在不再当选："+f.explainLostSeat(name, before, last)))
 	}
 	for _, s := range last.Tally.Result.Seated {
 		if replaces && hasName(is, s.Name) && !hasName(was, s.Name) {
@@ -132,7 +132,7 @@ func changedSeatRows(before *electing.Tally, last electing.Count, replaces bool)
 }
 
 // explainLostSeat returns why a winner of before has no seat after the count last.
-func explainLostSeat(name string, before *electing.Tally, last electing.Count) string {
+func (f Form) explainLostSeat(name string, before *electing.Tally, last electing.Count) string {
 	now := last.Tally
 	gaveWay := func(list func(rules.OfficeResult) []string) bool {
 		return slices.ContainsFunc(now.Result.Offices, func(o rules.OfficeResult) bool { return hasName(list(o), name) })
@@ -144,6 +144,8 @@ func explainLostSeat(name string, before *electing.Tally, last electing.Count) s
 	switch {
 	case hasName(now.Barred, name):
 		return "当选无效"
+	case hasName(f.Died, name):
+		return "去世"
 	case gaveWay(func(o rules.OfficeResult) []string { return o.Retired }):
 		return "已经不是候选人"
 	case gaveWay(func(o rules.OfficeResult) []string { return o.Related }):

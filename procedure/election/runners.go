@@ -56,6 +56,12 @@ func (k *checker) applyDeclines(h *history) {
 	for _, c := range next {
 		k.Fine("election.runners", "runners", "这次投票：%s", contestRows([]rules.Contest{c}).String())
 	}
+	isWomanIn := func(c rules.Contest) bool {
+		return c.Office == rules.WomanMember || slices.ContainsFunc(k.form.People, func(p Person) bool { return p.Sex == female && p.isAmong(c.Candidates) })
+	}
+	if note := h.last.missingWomanNote(); note != "" && !slices.ContainsFunc(next, isWomanIn) {
+		k.Warn("election.woman", "runners", "%s这次的候选人里也没有妇女，宜先补充提名", note)
+	}
 	if names := k.form.staffAmong(next); len(names) > 0 {
 		k.Warn("election.staff", "runners", "%s已经公布为选举工作人员，不能同时是候选人（%s）。参选的，这次投票不能再担任工作人员；不参选的，请勾选不再参选",
 			strings.Join(names, "、"), k.sources.Cite(provisionStaff))

@@ -34,7 +34,8 @@ const WaitRollAnswers = "roll_answers"
 var shortSteps = newShortSteps()
 
 func newShortSteps() *procedure.SecondSteps {
-	stages := []procedure.Stage{shortMeetingNotice(), shortCorrectRoll(), shortVetting(), shortFinal(), shortStandDown(), shortCount(), shortHandover()}
+	stages := []procedure.Stage{shortMeetingNotice(), shortCorrectRoll(), shortVetting(), shortFinal(), shortStandDown(), shortCount(),
+		WithReason(Bar, procedure.Submit, "写明理由，随当选无效一并公布"), shortHandover()}
 	return &procedure.SecondSteps{Stages: stages, Graph: shortFlowchart(stages), NoAddedSigners: true}
 }
 

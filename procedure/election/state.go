@@ -19,6 +19,8 @@ type State struct {
 	recorded Form
 	repeat   *Repeat     // nil: it repeats no void election
 	steps    []takenStep // in order
+	// published has the code of each notice so far.
+	published []string
 
 	// roll is the form with which the roll was published last, or the scheme of a by-election that has none of its own.
 	roll      Form
@@ -36,6 +38,7 @@ type State struct {
 	standing     []Person              // the list in force; a further nomination counts once it is vetted
 	nominating   string                // the stage that last asked for a further nomination
 	sentBack     bool                  // the street has sent the last list back to have people replaced
+	foundFit     []Person              // those of that list whom it has found eligible all the same
 	met          bool                  // the candidates' meeting is recorded
 
 	// Who has left: see state_leavers.go.
@@ -59,6 +62,8 @@ type State struct {
 	decided bool
 	// dayAnswer is the last answer that has set or moved the day of a ballot.
 	dayAnswer procedure.TaskAnswer
+	// voidedBy is the last answer that may have voided the election of a winner.
+	voidedBy procedure.TaskAnswer
 }
 
 // takenStep is a stage that has ended, with the day on which it did and the election day at that time.
@@ -99,6 +104,7 @@ func (s *State) applyEvent(m procedure.Moment, payload any) error {
 	case procedure.Left:
 		s.applyExit(p, m)
 	case procedure.Posted:
+		s.published = append(s.published, p.What)
 		s.applyNotice(p.What)
 	case procedure.Counted:
 		s.last = lastTally(s.State)
@@ -142,6 +148,8 @@ func (s *State) applyAnswer(a procedure.TaskAnswer) error {
 		s.notePreselection(a.At)
 	case Nominees.Name:
 		s.notePreselection(a.At)
+	case Bar.Name, WriteInVetting.Name:
+		s.voidedBy = a
 	case MoveDay.Name, MoveNext.Name, NewDay.Name, Arrange.Name:
 		if a.Answer == procedure.Submit {
 			s.dayAnswer = a
@@ -199,6 +207,9 @@ func (s *State) applyExit(left procedure.Left, m procedure.Moment) {
 	s.called = s.called || left.Stage == Arrange.Name || left.Stage == NewDay.Name
 	if left.Stage == Vetting.Name || left.Stage == Revetting.Name {
 		s.sentBack = left.Answer == Replace
+		s.foundFit = slices.DeleteFunc(slices.Clone(s.recorded.People), func(p Person) bool {
+			return !slices.ContainsFunc(s.recorded.Checks, func(d Decision) bool { return d.Result == fit && p.isAmong([]string{d.Name}) })
+		})
 	}
 	switch {
 	case left.Answer == Nominate, slices.Contains([]string{StandDown.Name, EarlyLeave.Name, Arrange.Name, Disqualify.Name}, left.Stage):

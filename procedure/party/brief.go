@@ -38,7 +38,7 @@ func brief(_ context.Context, in procedure.Briefing) (b procedure.Brief, err err
 		b.AddPaper("打印计票结果报告单", "party.count_sheet", in.Number)
 	case Recheck.Name, RunoffRecheck.Name:
 		b.AddLink("查看社区上传的报告单", "/cases/%s?tab=files", in.Number)
-	case Base.Name, Runoff.Name, Session.Name, Unseat.Name, Approval.Name, Handover.Name, "":
+	case Base.Name, Runoff.Name, Refill.Name, Session.Name, Unseat.Name, Approval.Name, Handover.Name, "":
 		return f.briefOfResult(in)
 	}
 	return b, nil
@@ -68,13 +68,18 @@ func (f Form) briefOfResult(in procedure.Briefing) (b procedure.Brief, err error
 	for _, vote := range []struct {
 		title string
 		votes []Vote
-	}{{"", f.Votes}, {"没有选满的再次投票", f.More}, {"得票相同的再次投票", f.Again}} {
+	}{{"", f.Votes}, {"没有选满的再次投票", f.More}, {"得票相同的再次投票", f.Again},
+		{"认定以后对缺额的再次投票", f.Refill}, {"缺额得票相同的再次投票", f.RefillAgain}} {
 		table := f.listVotes(vote.votes, need, elected, withOffices)
 		table.Title = vote.title
 		b.AddTable(table)
 	}
 	if waiting := f.countVotes(s.Pinned.Figures, f.Due).confirm; in.Stage == Base.Name && len(waiting) > 0 {
 		b.Findings.Warn("party.base", "", "%s的得票超过实到会人数的一半，没有超过应到会人数的一半。", strings.Join(waiting, "、"))
+	}
+	open := f.Seats - int64(len(f.listWinners(s.Pinned.Figures, ruling)))
+	if in.Stage == Approval.Name && open > 0 && !f.hasConsentToFewer() && !f.refillMeeting(nil).hasConsentToFewer() {
+		b.Findings.Warn("party.open", "", "有 %d 个名额没有选出，没有登记党员同意减少名额。", open)
 	}
 	return b, nil
 }

@@ -10,7 +10,8 @@ import (
 func corrections() procedure.CorrectionRules {
 	stages := procedure.Map(Procedure().Stages, func(s procedure.Stage) string { return s.Name })
 	return procedure.CorrectionRules{
-		Names:    []string{"people", "particulars.name", "unfit", "withdrawn", "deceased", "unseated", "votes.name", "again.name", "more.name", "secretary", "deputies"},
+		Names: []string{"people", "particulars.name", "unfit", "withdrawn", "deceased", "unseated", "votes.name", "again.name", "more.name",
+			"refill.name", "refill_again.name", "secretary", "deputies"},
 		Sections: [][]string{stages},
 		Consequences: []procedure.Consequence{
 			{
@@ -22,11 +23,11 @@ func corrections() procedure.CorrectionRules {
 				Rework:  &procedure.Rework{Notices: []string{NoticeCandidates}},
 			},
 			{
-				Trigger: procedure.Trigger{Facts: []string{"valid", "elected", "confirm", "tied"}, Once: procedure.OncePassed(Assembly.Name)},
+				Trigger: procedure.Trigger{Facts: []string{"valid", "elected", "confirm", "tied", "unfilled"}, Once: procedure.OncePassed(Assembly.Name)},
 				Rework:  &procedure.Rework{Stages: []string{Base.Name, Approval.Name}},
 			},
 			{
-				Trigger: procedure.Trigger{Facts: []string{"led"}, Once: procedure.OnceEntered(Approval.Name)},
+				Trigger: procedure.Trigger{Facts: []string{"led", "refilled"}, Once: procedure.OnceEntered(Approval.Name)},
 				Rework:  &procedure.Rework{Stages: []string{Approval.Name}},
 			},
 		},

@@ -33,8 +33,11 @@ func (t tally) isClear() bool { return t.valid && len(t.confirm) == 0 && len(t.t
 // listWinners returns the elected names under the rule pack's figures. If ruling is Agree, a majority of those present suffices.
 func (f Form) listWinners(figures map[string]int64, ruling procedure.Answer) []string {
 	t := f.countVotes(figures, f.Due)
-	if ruling == procedure.Agree {
+	switch ruling {
+	case procedure.Agree:
 		return slices.Concat(t.elected, t.confirm)
+	case procedure.Object:
+		return slices.Concat(t.elected, f.listRefilled(figures, t.elected))
 	}
 	return t.elected
 }
@@ -183,7 +186,7 @@ func (c *counter) countSecondVote() bool {
 
 // finish sets the meeting's result. If seats are still open, it asks for another vote, or for consent to leave them open.
 func (c *counter) finish() {
-	fewer := c.Fewer > 0 && rules.FewerSeats(c.Fewer, c.Present).Pass
+	fewer := c.hasConsentToFewer()
 	switch open := c.openSeats(); {
 	case open == c.Seats && (fewer || len(c.More) > 0):
 		c.failure = "没有人得到过半数的赞成票，委员会没有产生，须重新召开"

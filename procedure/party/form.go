@@ -24,6 +24,7 @@ type Form struct {
 	Leavers
 	Meeting
 	RunoffMeeting
+	RefillVotes
 	Second    []Figure `json:"second,omitempty"`
 	Secretary string   `json:"secretary,omitempty"`
 	Deputies  []string `json:"deputies,omitempty"`
@@ -74,6 +75,10 @@ type Facts struct {
 	Present     int64    `json:"present,omitempty"`
 	Doubts      []string `json:"doubts,omitempty"` // what is implausible in the counts
 
+	Unfilled bool  `json:"unfilled,omitempty"` // in version 2: a ruling for a majority of all leaves seats open, without the members' consent
+	Revoted  bool  `json:"revoted,omitempty"`  // the members have voted on those seats
+	Refilled int64 `json:"refilled,omitempty"` // how many they have elected to them
+
 	Listed     bool  `json:"listed,omitempty"`      // in version 2: enough candidates stand
 	Short      bool  `json:"short,omitempty"`       // candidates have dropped out, and too few are left
 	Led        bool  `json:"led,omitempty"`         // in version 2: the result needs no ruling, and the form names a secretary among the elected
@@ -94,6 +99,8 @@ func (f Facts) RulingStage() (stage procedure.Stage, subject string) {
 			stage.Options[i].Then = []string{Runoff.Name}
 		case o.Answer == procedure.Object && f.Elected == 0:
 			stage.Options[i].Then = []string{Assembly.Name}
+		case o.Answer == procedure.Object && f.Unfilled:
+			stage.Options[i].Then = []string{Refill.Name}
 		}
 	}
 	return stage, fmt.Sprintf("应到 %d 人，实到 %d 人：得票不少于 %d 票、不足 %d 票的人是否当选", f.Due, f.Present, f.Present/2+1, f.Due/2+1)
@@ -129,6 +136,7 @@ var rulesByStage = map[string]struct {
 	MoveDay.Name:       {check: (*checker).requireFutureMeetingDay},
 	Assembly.Name:      {check: (*checker).checkMeeting, propose: proposeVotes},
 	Runoff.Name:        {check: (*checker).checkRunoff, propose: proposeRunoff},
+	Refill.Name:        {check: (*checker).checkRefill},
 	Session.Name:       {check: (*checker).checkSecretaryAndDeputies},
 }
 

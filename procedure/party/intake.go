@@ -85,7 +85,7 @@ func blankVotes(names []string) []Vote {
 func (intake) Parties(_ context.Context, raw []byte) ([]procedure.Party, error) {
 	f, err := Parse(raw)
 	names := slices.Clone(f.People)
-	for _, v := range slices.Concat(f.Votes, f.More) {
+	for _, v := range slices.Concat(f.Votes, f.More, f.Refill) {
 		if indexOfName(names, v.Name) < 0 {
 			names = append(names, v.Name)
 		}
@@ -193,6 +193,8 @@ func (f Form) Facts(r procedure.Rules, community, code string) (Facts, error) {
 	}
 	if facts.IsSecondVersion() {
 		facts.Listed = f.hasEnoughCandidates()
+		facts.Unfilled = t.valid && int64(len(t.elected)) < f.Seats && !f.hasConsentToFewer()
+		facts.Revoted, facts.Refilled = len(f.Refill) > 0, int64(len(f.listRefilled(pack.Values(), t.elected)))
 		facts.Led = t.isClear() && len(without(f.leaders(), without(t.elected, f.Unseated))) == 0
 	}
 	return facts, nil
@@ -230,6 +232,9 @@ func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Eve
 		deputies := procedure.Map(f.Deputies, func(name string) string { return listedSpelling(members, name) })
 		if len(deputies) > 0 {
 			text += "；副书记：" + strings.Join(deputies, "、")
+		}
+		if len(f.Unseated) > 0 {
+			text += "；当选以后不列入委员会，名额空缺：" + strings.Join(f.describeUnseated(s), "、")
 		}
 		return procedure.Content{Body: blocks.Text(text)}, nil
 	}

@@ -25,7 +25,7 @@ var Disqualify = procedure.Stage{Name: "disqualify", Title: "候选人变动", S
 var Unseat = procedure.Stage{Name: "unseat", Title: "当选人变动", Segment: "批准", Does: "登记当选以后查出不合格、辞去或者去世的人",
 	Undated: "有变动才办理，到批准为止", Basis: newBasis("本平台设定：批准以前的当选人变动，由街道党工委决定，名额空缺", "D"), Seat: street,
 	Editing:  procedure.Editing{Corrects: true, Asks: []string{"unseated"}},
-	Optional: true, Binding: true, RecusalRule: interested, Options: procedure.AmendmentOptions("写明理由，不列入新一届委员会"),
+	Optional: true, Binding: true, RecusalRule: interested, Options: procedure.AmendmentOptions("写明理由（随结果公布），不列入新一届委员会"),
 	Amends: &procedure.Amendment{During: []string{Session.Name, Approval.Name},
 		Closed: "委员选出以后、批准以前才办理。开会以前的，请办理「候选人变动」"}}
 
@@ -135,4 +135,18 @@ func (f Form) describeLeavers() (body blocks.Body) {
 		body = blocks.Join(body, blocks.Text("候选人不足，补充以后另行公示。"))
 	}
 	return body
+}
+
+// describeUnseated returns each member who has lost a seat, with the reason that the street gave for it: 丁一（去世）.
+func (f Form) describeUnseated(s State) []string {
+	return procedure.Map(f.Unseated, func(name string) string {
+		for _, a := range slices.Backward(s.Answers) {
+			was, _ := Parse(a.Previous) // both forms are stored
+			is, _ := Parse(a.Form)
+			if a.Stage == Unseat.Name && indexOfName(without(is.Unseated, was.Unseated), name) >= 0 {
+				return name + "（" + strings.TrimRight(strings.TrimSpace(a.Note), "。") + "）"
+			}
+		}
+		return name
+	})
 }

@@ -13,7 +13,7 @@ func (k *checker) requireAllVotes() bool {
 	for _, list := range []struct {
 		field string
 		votes []Vote
-	}{{"votes", k.form.Votes}, {"again", k.form.Again}, {"more", k.form.More}} {
+	}{{"votes", k.form.Votes}, {"again", k.form.Again}, {"more", k.form.More}, {"refill", k.form.Refill}, {"refill_again", k.form.RefillAgain}} {
 		for _, v := range list.votes {
 			if v.For == nil {
 				k.Block("form.required", list.field, "请填写%s的赞成票，没有人赞成的填 0", v.Name)

@@ -35,15 +35,17 @@ func buildRecord(raw []byte, events []procedure.Event) (r electing.PartyRecord, 
 		r.RunoffDue.At = s.LastPassed(Base.Name)
 		r.Runoff = rules.Contest{Office: rules.PartyMember, Seats: f.Seats - int64(len(t.elected)+len(t.confirm)), Candidates: strokes.Sorted(t.tied)}
 	}
-	counting := []string{Assembly.Name, Recheck.Name, Base.Name, Runoff.Name, RunoffRecheck.Name}
+	counting := []string{Assembly.Name, Recheck.Name, Base.Name, Runoff.Name, Refill.Name, RunoffRecheck.Name}
 	if s.IsAnyUnfinished(counting...) || !s.HasEntered(Session.Name) && !s.HasEntered(Approval.Name) {
 		return r, nil
 	}
-	r.Elected = electing.Fact{At: s.LastPassed(Assembly.Name, Base.Name, Runoff.Name, Session.Name)}
+	r.Elected = electing.Fact{At: s.LastPassed(Assembly.Name, Base.Name, Runoff.Name, Refill.Name, Session.Name)}
 	r.Meetings, r.Members, r.Explanation = f.meetings(), f.electedMembers(figures, s.Ruling), f.Explanation
-	r.Unseated = f.Unseated
-	if int64(len(r.Members)+len(r.Unseated)) < f.Seats && f.Fewer > 0 && rules.FewerSeats(f.Fewer, f.Present).Pass {
-		r.Fewer = f.Fewer
+	r.Unseated = f.describeUnseated(s)
+	for _, m := range []Meeting{f.Meeting, f.refillMeeting(nil).Meeting} {
+		if int64(len(r.Members)+len(r.Unseated)) < f.Seats && m.hasConsentToFewer() {
+			r.Fewer = m.Fewer
+		}
 	}
 	switch doubtful := strings.Join(slices.Concat(t.confirm, t.tied), "、"); {
 	case doubtful == "":
@@ -102,7 +104,7 @@ func (s State) findReply(stage procedure.Stage, waitsFor string, answers ...proc
 	return electing.PartyReply{Fact: electing.Fact{WaitsFor: waitsFor}}
 }
 
-// meetings returns the members' meeting with its rounds of voting, followed by the later tie-break meeting if one was held.
+// meetings returns the members' meeting with its rounds of voting, followed by the later meeting if one was held.
 func (f Form) meetings() []electing.PartyMeeting {
 	round := func(title string, votes []Vote) []electing.PartyRound {
 		if len(votes) == 0 {
@@ -112,11 +114,15 @@ func (f Form) meetings() []electing.PartyMeeting {
 	}
 	first := electing.PartyMeeting{Held: f.Held, Due: f.Due, Present: f.Present, Issued: f.Issued, Returned: f.Returned,
 		Rounds: slices.Concat(round("第一次投票", f.Votes), round("对缺额的再次投票", f.More))}
-	if f.RunoffHeld.IsZero() {
+	later := electing.PartyMeeting{Held: f.RunoffHeld, Due: f.Due, Present: f.RunoffPresent, Issued: f.RunoffIssued, Returned: f.RunoffReturned,
+		Rounds: slices.Concat(round("对缺额的再次投票", f.Refill), round("得票相同的再次投票", f.RefillAgain))}
+	if f.RunoffHeld.IsZero() || len(f.Refill) > 0 || f.RefillFewer > 0 {
 		first.Rounds = append(first.Rounds, round("得票相同的再次投票", f.Again)...)
+	} else { // the form keeps all votes among equals in one list, whichever meeting held them
+		later.Rounds = round("得票相同的再次投票（历次）", f.Again)
+	}
+	if f.RunoffHeld.IsZero() {
 		return []electing.PartyMeeting{first}
 	}
-	// The form keeps all votes among equals in one list, whichever meeting held them.
-	return []electing.PartyMeeting{first, {Held: f.RunoffHeld, Due: f.Due, Present: f.RunoffPresent, Issued: f.RunoffIssued,
-		Returned: f.RunoffReturned, Rounds: round("得票相同的再次投票（历次）", f.Again)}}
+	return []electing.PartyMeeting{first, later}
 }

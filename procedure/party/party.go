@@ -128,7 +128,7 @@ var Display = newBasis("本平台设定：候选人预备人选公示 5 个工�
 
 // Procedure returns the procedure's definition for the catalogue.
 func Procedure() procedure.Procedure {
-	stages := []procedure.Stage{Request, Reply, Recommend, Vetting, Approve, Disqualify, MoveDay, Assembly, Recheck, Base, Runoff, RunoffRecheck,
+	stages := []procedure.Stage{Request, Reply, Recommend, Vetting, Approve, Disqualify, MoveDay, Assembly, Recheck, Base, Runoff, Refill, RunoffRecheck,
 		Session, Unseat, Merged, Approval, Handover}
 	return procedure.Procedure{
 		Kind: Kind, Version: 1, Name: "社区党组织换届选举",

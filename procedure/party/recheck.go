@@ -44,6 +44,9 @@ func (f Form) ListFigures(stage string) (all []Figure) {
 			all = append(all, Figure{Item: item, Name: v.Name, Count: &v.For})
 		}
 	}
+	if stage == RunoffRecheck.Name && len(f.Refill) > 0 {
+		return f.refillMeeting(nil).ListFigures(Recheck.Name)
+	}
 	if stage == RunoffRecheck.Name {
 		add("present", f.RunoffPresent)
 		add("issued", f.RunoffIssued)

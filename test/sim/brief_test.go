@@ -52,7 +52,7 @@ func TestTheFilingOfAnElectionShowsWhoIsElected(t *testing.T) {
 		require.Equal(t, &procedure.BriefBar{Value: 600, Need: 426, Total: 850}, b.Tables[0].Rows[0].Bar)
 		require.Contains(t, b.Tables[1].Title, "最高 200 票")
 		require.True(t, b.Tables[1].Folded)
-		require.Subset(t, findingTexts(b.Findings), []string{"warn 候选人见面会没有登记。请向选举委员会核实是否举行。", "ok 有妇女成员", "ok 没有申诉"})
+		require.Subset(t, findingTexts(b.Findings), []string{"warn 候选人见面会没有登记。请向选举委员会核实是否举行。", "ok 有妇女成员", "ok 没有对选举结果的申诉"})
 		require.NotContains(t, b.Fields, "proxies")
 		require.Nil(t, taskAs(e.Case, e.W.Auditor, "review").Brief, "only its holder gets it")
 

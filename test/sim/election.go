@@ -43,6 +43,7 @@ type electionForm struct {
 	Withdrawn, Barred        []string
 	Deceased, Retired, Unfit []string
 	Stations                 []electionStation
+	Checks                   []struct{ Name, Result string }
 	Disqualified, Organisers []string
 	StruckVoters             []struct{ Name string } `json:"struck_voters"`
 	AddedVoters              []string                `json:"added_voters"`

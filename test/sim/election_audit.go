@@ -35,6 +35,8 @@ type electionAudit struct {
 	pending func(*pollResult) // checks the last valid ballot once its ties are settled
 	ruled   bool              // an election was voided since the last settled count
 
+	foundFit map[string]bool // by name, at the last vetting
+
 	sentBack  bool     // the street has returned the last list
 	polling   bool     // a ballot is open
 	unseated  []string // whom the last count has cost an announced seat
@@ -163,7 +165,10 @@ func (a *electionAudit) electorate() int {
 
 func (a *electionAudit) left(left procedure.Left) {
 	if left.Stage == "vetting" || left.Stage == "revetting" {
-		a.sentBack = left.Answer == "replace"
+		a.sentBack, a.foundFit = left.Answer == "replace", map[string]bool{}
+		for _, d := range a.form.Checks {
+			a.foundFit[plainName(d.Name)] = d.Result == "fit"
+		}
 	}
 	switch {
 	case left.Answer != procedure.Agree:

@@ -101,7 +101,7 @@ func (e *electionRun) nominate(t *Turn) {
 	case e.replace:
 		i := w.Rand.IntN(len(people))
 		gone := people[i]
-		if hasPerson(nomineeNames(e.audit.vetted), gone.Name) { // who has passed a vetting stays
+		if hasPerson(nomineeNames(e.audit.vetted), gone.Name) || e.audit.foundFit[plainName(gone.Name)] { // who has passed a vetting stays
 			people = append(people, e.newNominee(gone.Office, false))
 			break
 		}

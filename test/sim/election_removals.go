@@ -129,7 +129,15 @@ func (e *electionRun) restoreVoter() {
 	var objection struct{ ID string }
 	by.Post(e.rollPath()+"/objections", Object{"who": e.struck[0].Name, "text": "我没有迁出。"}).Must().Into(&objection)
 	by.Post(e.rollPath()+"/objections/"+objection.ID+"/answer", Object{"answer": "属实。", "upheld": true}).Must()
-	by.Post(e.rollPath()+"/corrections", Object{"restore": []string{e.struck[0].Key}, "why": "申诉成立"}).Must()
+	var left struct{ Struck []struckVoter }
+	by.Get(e.rollPath()).Into(&left)
+	namesakes := slices.DeleteFunc(slices.Clone(e.struck), func(s struckVoter) bool { return s.Name != e.struck[0].Name })
+	if slices.Contains(left.Struck, e.struck[0]) {
+		if e.form().Version == 2 && len(namesakes) == 1 {
+			e.Failf("election.roll.upheld", "the objection of %s is upheld, and he stays struck off", e.struck[0].Name)
+		}
+		by.Post(e.rollPath()+"/corrections", Object{"restore": []string{e.struck[0].Key}, "why": "申诉成立"}).Must()
+	}
 	e.readRoll()
 	if len(e.roll) != before+1 {
 		e.Failf("election.roll.restored", "%s is restored, and the roll has %d voters instead of %d", e.struck[0].Name, len(e.roll), before+1)

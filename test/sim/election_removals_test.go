@@ -291,7 +291,7 @@ func TestAnnouncedWinnersStayWhenTheOnlyWomanLeaves(t *testing.T) {
 		e.untilOnlyTheChairIsAWoman()
 		e.leaves("late_leave", "deceased", "主甲").Must()
 		require.Equal(t, []string{"副甲", "委甲", "委乙", "委丙"}, e.seated())
-		require.Contains(t, e.lastNotice("选举结果"), "主甲：原来公布当选，现在不再当选：已经不是候选人")
+		require.Contains(t, e.lastNotice("选举结果"), "主甲：原来公布当选，现在不再当选：去世")
 		e.disqualifies("副甲")
 		require.Equal(t, []string{"委甲", "委乙", "委丙"}, e.seated())
 	})

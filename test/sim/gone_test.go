@@ -1,11 +1,14 @@
 package sim
 
 import (
+	"errors"
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/activities"
 	electionapi "gongzhi/internal/features/elections/api"
 	"gongzhi/procedure"
 )
@@ -142,6 +145,13 @@ func TestPosts_AreListedUntilTheyFollowTheResult(t *testing.T) {
 		e.do(e.street, "review", "agree", nil)
 		require.Equal(t, []procedure.Role{procedure.CommunityDirector}, due())
 		requireWords(t, string(e.director.Get("/cases/"+e.Number).Must().Body), "主甲已经当选，还没有任职")
+		for _, a := range w.program.Activities {
+			if chores, is := a.(*activities.Housekeeping); is {
+				require.NoError(t, errors.Join(chores.RemindTerms(t.Context()), chores.RemindTerms(t.Context())))
+			}
+		}
+		w.runPeriodicWork()
+		require.Equal(t, 1, strings.Count(string(w.Admin.Get("/me/messages").Must().Body), "主甲已经当选，还没有任职"))
 		e.handOver()
 		require.Equal(t, []procedure.Role{procedure.CommunityDirector, procedure.ElectionCommittee}, due())
 

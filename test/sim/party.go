@@ -55,9 +55,11 @@ type partyMeeting struct {
 }
 
 type partyForm struct {
-	Community string
-	Seats     int
-	People    []string
+	Refill      []partyVote // on the seats that the street's ruling has left open
+	RefillFewer int         `json:"refill_fewer"`
+	Community   string
+	Seats       int
+	People      []string
 	partyMeeting
 	Version                              int
 	Unfit, Withdrawn, Deceased, Unseated []string
@@ -133,6 +135,8 @@ func (p *partyRun) answer(t *Turn) {
 		f := p.form()
 		t.Form["again"] = p.runoff(f.count(true).tied, f.count(true).free, f.Present)
 		t.Form["runoff_held"], t.Form["runoff_present"], t.Form["runoff_issued"], t.Form["runoff_returned"] = w.Today(), f.Present, f.Present, f.Present
+	case "refill":
+		p.refill(t)
 	case "session":
 		p.session(t)
 	}

@@ -198,6 +198,9 @@ func (a *partyAudit) posted(e procedure.Event) {
 		if a.form.Version == 2 && !a.rechecked {
 			c.Failf("party.entered-once", "the result is published, and its count was entered only once")
 		}
+		if f := a.form; f.Version == 2 && len(members)+len(f.Unseated) < f.Seats && f.Fewer == 0 && f.RefillFewer == 0 {
+			c.Failf("party.open-seat", "%v fill %d seats, and nobody has agreed to fewer", members, f.Seats)
+		}
 		if !hasPerson(members, a.form.Secretary) || slices.ContainsFunc(members, func(name string) bool { return hasPerson(a.form.leavers(), name) }) {
 			c.Failf("party.leaver", "%s leads %v; %v had dropped out", a.form.Secretary, members, a.form.leavers())
 		}

@@ -18,7 +18,26 @@ func (f partyForm) standing() []string {
 
 // members are the elected who have kept their seats.
 func (f partyForm) members(byPresent bool) []string {
-	return slices.DeleteFunc(f.count(byPresent).members, func(name string) bool { return hasPerson(f.Unseated, name) })
+	members := f.count(byPresent).members
+	for _, v := range f.Refill {
+		if !byPresent && 2*v.For > f.Due {
+			members = append(members, plainName(v.Name))
+		}
+	}
+	return slices.DeleteFunc(members, func(name string) bool { return hasPerson(f.Unseated, name) })
+}
+
+// refill holds the meeting after a ruling that has left seats open. It may elect one person, and agrees to leave the rest open.
+func (p *partyRun) refill(t *Turn) {
+	f := p.form()
+	elected := f.count(false).members
+	rest := slices.DeleteFunc(f.standing(), func(name string) bool { return hasPerson(elected, name) })
+	votes := []partyVote{}
+	if len(rest) > 0 && p.W.Chance(60) {
+		votes = append(votes, partyVote{Pick(p.W, rest), p.W.Between(f.Due/2, f.Present)})
+	}
+	t.Form["runoff_held"], t.Form["refill"], t.Form["refill_fewer"] = p.W.Today(), votes, f.Present
+	t.Form["runoff_present"], t.Form["runoff_issued"], t.Form["runoff_returned"] = f.Present, f.Present, f.Present
 }
 
 // particulars returns a row for each of the names.
@@ -65,7 +84,11 @@ func (p *partyRun) enterAgain(t *Turn) {
 	w, f := p.W, p.form()
 	if t.Task.Stage == "runoff_recheck" {
 		n := f.RunoffPresent
-		f.partyMeeting = partyMeeting{Present: n, Issued: n, Returned: n, Again: f.Again}
+		later := partyMeeting{Present: n, Issued: n, Returned: n, Again: f.Again}
+		if len(f.Refill) > 0 {
+			later.Due, later.Votes, later.Again, later.Fewer = f.Due, f.Refill, nil, f.RefillFewer
+		}
+		f.partyMeeting = later
 	}
 	rows := f.secondEntry()
 	if w.Upset(15) && t.Answer == procedure.Agree {

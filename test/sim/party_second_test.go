@@ -90,6 +90,7 @@ func TestParty_ThePartyOfficeDecidesInSixTasksAndEveryLetterIsPrinted(t *testing
 		readPaper(t, p.secretary, p.Case, "party.request", "关于召开党员大会进行换届选举的请示", "设委员 3 名", "丁一、于二、王三、李四")
 		readPaper(t, p.street, p.Case, "party.reply", "同意于", "同意丁一、于二、王三、李四", "同意丁一任书记", "10 日内")
 		readPaper(t, p.street, p.Case, "party.report", "选举丁一为书记")
+		readPaper(t, p.street, p.Case, "notice", "公示至")
 		readPaper(t, p.street, w.Case(p.Case.Case.Parent), "programme.summary", "1 个社区换届党组织，1 个已经选出", "丁一（书记）、于二（委员）", "50/50", "还在办理")
 	})
 }
@@ -197,7 +198,8 @@ func TestParty_AnUnseatedSecretaryIsElectedAnewAndTheSeatStaysOpen(t *testing.T)
 		require.False(t, sendAnswer(p.Case, "session", procedure.Submit, reply{form: Object{"secretary": "丁一"}, attach: true}).OK())
 		sendAnswer(p.Case, "session", procedure.Submit, reply{form: Object{"secretary": "于二"}, attach: true}).Must()
 		sendAnswer(p.Case, "approval", procedure.Agree, reply{}).Must()
-		requireWords(t, noticeTexts(p.Case, "result")[0], "委员：于二、王三；书记：于二")
+		requireWords(t, noticeTexts(p.Case, "result")[0], "委员：于二、王三；书记：于二", "名额空缺：丁一（经纪委核实）")
+		readPaper(t, p.street, p.Case, "party.reply", "丁一（经纪委核实）当选以后不列入委员会")
 		requireWords(t, p.Case.Case.Result, "应选 3 人，当选 2 人")
 	})
 }
@@ -223,5 +225,53 @@ func TestParty_NoCandidateIsRemovedWhileTheCountIsRegisteredAgain(t *testing.T) 
 		p.meet(partyVotes(45, 40, 10, 38)).Must()
 		sendAnswer(p.Case, "recheck", procedure.Object, reply{opinion: "王三和李四的票登反了。"}).Must()
 		require.Contains(t, string(p.amend("disqualify", Object{"unfit": []string{"于二"}}).Body), "党员大会已经投票")
+	})
+}
+
+func TestParty_ARulingThatLeavesASeatOpenBringsAFurtherMeeting(t *testing.T) {
+	untilRefill := func(w *World) (secondParty, func(Object) *Response) {
+		p := deployParty(w)
+		p.display(partyCandidates...)
+		stepTo(p.Case, "meeting")
+		first := partyMeeting{Due: 50, Present: 46, Issued: 46, Returned: 46, Votes: partyVotes(45, 40, 25, 12)}
+		form := Object{"held": w.Today(), "due": 50, "present": 46, "issued": 46, "returned": 46, "votes": first.Votes}
+		sendAnswer(p.Case, "meeting", procedure.Submit, reply{form: form, attach: true}).Must()
+		sendAnswer(p.Case, "recheck", procedure.Agree, reply{form: Object{"second": first.secondEntry()}}).Must()
+		sendAnswer(p.Case, "base", procedure.Object, reply{opinion: "以应到会计算。"}).Must()
+		require.Equal(t, []string{"refill"}, openStageNames(p.Case))
+		return p, func(form Object) *Response {
+			form["runoff_held"], form["runoff_present"] = w.Today(), 46
+			return sendAnswer(p.Case, "refill", procedure.Submit, reply{form: form, attach: true})
+		}
+	}
+	approve := func(p secondParty) {
+		sendAnswer(p.Case, "session", procedure.Submit, reply{form: Object{"secretary": "丁一"}, attach: true}).Must()
+		sendAnswer(p.Case, "approval", procedure.Agree, reply{}).Must()
+	}
+	t.Run("it elects", func(t *testing.T) {
+		story(t, func(w *World) {
+			p, refill := untilRefill(w)
+			vote := func(votes ...partyVote) *Response {
+				return refill(Object{"runoff_issued": 46, "runoff_returned": 46, "refill": votes})
+			}
+			require.Contains(t, string(vote(partyVote{"王三", 25}, partyVote{"李四", 20}).Body), "还有 1 个名额没有选出")
+			require.Contains(t, string(vote(partyVote{"丁一", 30}).Body), "丁一已经当选")
+			later := partyMeeting{Due: 50, Present: 46, Issued: 46, Returned: 46, Votes: []partyVote{{"王三", 16}, {"李四", 30}}}
+			vote(later.Votes...).Must()
+			sendAnswer(p.Case, "runoff_recheck", procedure.Agree, reply{form: Object{"second": later.secondEntry()}}).Must()
+			approve(p)
+			requireWords(t, noticeTexts(p.Case, "result")[0], "委员：丁一、于二、李四")
+			requireWords(t, p.Case.Case.Result, "应选 3 人，当选 3 人")
+			readPaper(t, p.street, p.Case, "party.report", "对缺额的再次投票", "李四 30 票")
+		})
+	})
+	t.Run("it agrees to fewer seats", func(t *testing.T) {
+		story(t, func(w *World) {
+			p, refill := untilRefill(w)
+			require.Contains(t, string(refill(Object{"refill_fewer": 10}).Body), "还有 1 个名额没有选出")
+			refill(Object{"refill_fewer": 40}).Must()
+			approve(p)
+			readPaper(t, p.street, p.Case, "party.report", "经到会的 40 人同意", "发出选票 46 张")
+		})
 	})
 }

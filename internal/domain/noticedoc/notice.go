@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"gongzhi/calendar"
 	"gongzhi/internal/domain/document"
 	"gongzhi/internal/domain/document/docx"
 	"gongzhi/internal/record"
@@ -73,7 +74,7 @@ func DocumentID(n record.Notice) string { return strings.TrimPrefix(n.ID, n.Case
 func SheetOf(n record.Notice, units record.Tree, link string) (s Sheet, err error) {
 	const widest = 12 // half characters of a name that stands in a row of four
 	s = Sheet{Series: blocks.RemoveDigitSpaces(n.Series), No: n.No, Title: cmp.Or(n.Subject, n.Title), Signed: cmp.Or(n.Signed, units[n.District].NameAt(n.From))}
-	for _, b := range blocks.Join(blocks.Text(n.CorrectionNote()), n.Body).Layout() {
+	for _, b := range blocks.Join(blocks.Text(n.CorrectionNote()), n.Body, displayPeriod(n)).Layout() {
 		var p Part
 		switch {
 		case b.Kind == blocks.KindHeading:
@@ -96,4 +97,13 @@ func SheetOf(n record.Notice, units record.Tree, link string) (s Sheet, err erro
 		s.Code, err = document.QRCode(link, 22)
 	}
 	return s, err
+}
+
+// displayPeriod returns the sentence with the last day of a notice's display (公示); nil if it has none, or its text names that day.
+func displayPeriod(n record.Notice) blocks.Body {
+	until, err := calendar.ParseDate(n.Until)
+	if err != nil || strings.Contains(n.Body.String(), until.Long()) {
+		return nil
+	}
+	return blocks.Text("公示至" + until.Long() + "止。")
 }

@@ -3,6 +3,7 @@ package elections
 
 import (
 	"context"
+	"errors"
 	"log/slog"
 
 	"gongzhi/internal/access"
@@ -38,19 +39,23 @@ type Deps struct {
 // New builds the module and the Reads through which intakes read its tables. It calls none of the dependencies.
 func New(d Deps) (module.Module, Reads) {
 	s := electionstore.New(d.Store.Core, d.Hooks)
-	m := api.New(api.Deps{
+	service := api.New(api.Deps{
 		Access: d.Access, Cases: d.Cases, Reader: d.Store.Reader(), Counting: s, Electorates: s, Terms: s, TableAnswers: d.Store,
 		Hooks: d.Hooks, Readings: roll.Readings{AuditLog: d.Store}, Proxies: d.Proxies, Clock: d.Clock, Logger: d.Logger,
 		PeopleKey: func(ctx context.Context, scope string) (identity.Key, error) {
 			secret, err := d.Store.CaseSecret(ctx, "")
 			return secret.RollFingerprintKey(scope), err
 		},
-	}).Module()
+	})
+	m := service.Module()
 	counts, rolls := newCountActivities(d, s), &electorate.Activities{Store: s}
 	m.Activities = []any{counts, rolls, newPostponementActivities(d), newOrderActivities(d), &count.Summaries{Cases: d.Filed, Rulings: s.Rulings}}
 	m.PastActivityResults = pastActivityResults(counts, rolls)
 	m.Documents = append(m.Documents, complaints.Answers())
-	m.Remind = func(ctx context.Context) error { return remindTerms(ctx, s, d.Clock.Now()) }
+	m.Remind = func(ctx context.Context) error {
+		posts, err := service.ListPostMessages(ctx)
+		return errors.Join(err, d.Store.Core.QueueMessages(ctx, posts), remindTerms(ctx, s, d.Clock.Now()))
+	}
 	return m, Reads{s.Reader}
 }
 

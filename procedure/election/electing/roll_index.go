@@ -11,7 +11,7 @@ import (
 // RollLine is a voter on the roll of an election (选民名单), as far as a form refers to one.
 type RollLine struct {
 	No, Name, Group, Home string
-	// Party is "member", "none" or empty. Only the papers about a nominee or a winner show it.
+	// Party is "member", "none" or empty. Only the papers about a nominee or a winner, and statistics, use it.
 	Party string
 }
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { Task } from "../api/types";
-import { answersByStage, isOvertaken, notableAnswers, tally } from "./answers";
+import { answersByStage, divideAnswers, isOvertaken, notableAnswers, tally } from "./answers";
 
 describe("who has answered", () => {
   const task = (seq: number, unit: string, more: Partial<Task>) =>
@@ -23,6 +23,13 @@ describe("who has answered", () => {
       task(2, "a", { state: "open", opened_at: "2027-05-02T01:00:00Z" }),
     ]);
     expect(tally(again[0]?.tasks ?? [])).toEqual([["open", 1]]);
+  });
+
+  it("hears no objection in an amendment that was given up", () => {
+    const options = [{ answer: "abandon", effect: "stop" }] as Task["options"];
+    const givenUp = task(1, "a", { stage: "amend", answer: "abandon", closed_at: "2027-05-02T01:00:00Z", options });
+    const review = task(2, "b", { state: "open", options });
+    expect(divideAnswers([givenUp, review], review).objections).toEqual([]);
   });
 
   it("puts an objection first, and leaves a bare consent to its dot", () => {

@@ -123,7 +123,8 @@ export interface Heard {
  * carries a decision out needs only those given since. The opinion that heads the task is left out.
  */
 export function divideAnswers(all: Task[], task: Task): Heard {
-  const stages = answersByStage(all).filter((h) => h.stage !== confirmationStage && h.tasks.some((t) => t.closed_at));
+  const given = all.filter((t) => t.answer !== "abandon"); // giving up one's own amendment is no opinion on the case
+  const stages = answersByStage(given).filter((h) => h.stage !== confirmationStage && h.tasks.some((t) => t.closed_at));
   const decides = task.options.some((o) => o.answer === "object" || o.effect !== "forward");
   const current = stages.filter((h) => decides || !isOvertaken(h, all));
   const read = (of: StageAnswers[]) => notableAnswers(of).filter((t) => !t.opinion || t.opinion !== task.asked?.text);

@@ -74,13 +74,18 @@ func (s *Service) listElectionCases(ctx context.Context, f record.CaseFilter) ([
 
 // listAllCases reads all pages of the visible cases that match f. It returns none if f.Kinds is empty.
 func (s *Service) listAllCases(ctx context.Context, f record.CaseFilter) ([]record.Case, error) {
+	return s.listCasesIn(ctx, access.From(ctx).Scope, f)
+}
+
+// listCasesIn is listAllCases for a given scope.
+func (s *Service) listCasesIn(ctx context.Context, scope record.Scope, f record.CaseFilter) ([]record.Case, error) {
 	f.Limit = 200
 	if len(f.Kinds) == 0 {
 		return nil, nil
 	}
 	return record.ReadAll(func(after string) (record.Page[record.Case], error) {
 		f.After = after
-		return s.Reader.Cases(ctx, access.From(ctx).Scope, f)
+		return s.Reader.Cases(ctx, scope, f)
 	})
 }
 

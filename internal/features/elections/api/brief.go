@@ -2,6 +2,7 @@ package api
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 
@@ -23,7 +24,7 @@ func (s *Service) completeBrief(ctx context.Context, kase record.Case, stage str
 	case electing.CorrectRollStage:
 		b.AddLink("选民名单", "%s/roll", electionLink(kase.Number))
 	case electing.ReviewStage:
-		return s.addStruckToBrief(ctx, kase, b)
+		return errors.Join(s.addStruckToBrief(ctx, kase, b), s.warnOfObjections(ctx, kase.Number, b))
 	case "count":
 		b.AddLink("登记领票，录入计票单", "%s", electionLink(kase.Number))
 	case "leaders":
@@ -48,16 +49,12 @@ func (s *Service) addRollObjections(ctx context.Context, number string, b *proce
 	if err != nil {
 		return err
 	}
-	open := slices.DeleteFunc(slices.Clone(all), func(a electorate.Appeal) bool { return a.Answered != nil })
 	upheld := slices.DeleteFunc(slices.Clone(all), func(a electorate.Appeal) bool { return !a.Upheld })
 	b.Headline = "没有登记对选民名单的申诉"
 	if len(all) > 0 {
 		b.Headline = fmt.Sprintf("收到 %d 件申诉，%d 件成立", len(all), len(upheld))
 	}
-	if len(open) > 0 {
-		b.Findings.Warn("roll.objections", "", "还有 %d 件申诉没有答复。", len(open))
-	}
-	return nil
+	return s.warnOfObjections(ctx, number, b)
 }
 
 // listSecondEntries returns the stations of a ballot whose count sheet somebody else has entered once, if the user may enter it again.

@@ -141,8 +141,17 @@ func (s *Service) currentCommittees(ctx context.Context, cases []record.Case, un
 	}
 	for _, c := range now {
 		v := CommitteeView{Number: c.of.Number, Title: c.of.Title, Day: c.day, CommitteeFigures: CommitteeFigures{Committees: 1}}
+		lines, err := s.Electorates.Namesakes(ctx, c.of.Number, procedure.Map(c.elected.Result.Seated, func(m rules.Seated) string { return m.Name }))
+		if err != nil {
+			return all, err
+		}
+		roll := electing.IndexRoll(lines)
 		for _, member := range c.elected.Result.Seated {
-			v.addMember(c.profiles[member.Name], member.Office, slices.Contains(c.elected.Women, member.Name))
+			profile := c.profiles[member.Name]
+			if meant := roll.Find(member.Name, ""); profile.Party == "" && len(meant) == 1 {
+				profile.Party = meant[0].Party
+			}
+			v.addMember(profile, member.Office, slices.Contains(c.elected.Women, member.Name))
 		}
 		all.Items = append(all.Items, v)
 		all.Total.add(v.CommitteeFigures)

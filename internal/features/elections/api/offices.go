@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/access"
 	"gongzhi/internal/identity"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -38,22 +39,28 @@ type LeavingUser struct {
 	Name string `json:"name"`
 }
 
-// listDuePosts compares posts and results in the communities whose elections, recalls and departures are running or have ended lately.
+// listDuePosts returns the due posts of the communities that the user may see.
 func (s *Service) listDuePosts(ctx context.Context, in *unitInput) (*rest.Reply[DuePosts], error) {
-	filter := record.CaseFilter{Unit: in.Unit}
+	due, err := s.collectDuePosts(ctx, access.From(ctx).Scope, in.Unit)
+	return rest.Answer(DuePosts{Items: due}), err
+}
+
+// collectDuePosts compares posts and results in the communities whose elections, recalls and departures are running or have ended lately.
+func (s *Service) collectDuePosts(ctx context.Context, scope record.Scope, unit string) ([]DuePost, error) {
+	filter := record.CaseFilter{Unit: unit}
 	for kind, hooks := range s.Hooks {
 		if hooks.Elect != nil || hooks.PartyRecord != nil || hooks.Leaves != nil {
 			filter.Kinds = append(filter.Kinds, kind)
 		}
 	}
-	cases, err := s.listAllCases(ctx, filter)
+	cases, err := s.listCasesIn(ctx, scope, filter)
 	if err != nil {
 		return nil, err
 	}
 	earliest := calendar.DateOf(s.Clock.Now()).AddDays(-postsWatchedDays).Start()
 	cases = slices.DeleteFunc(cases, func(c record.Case) bool { return !c.State.Open() && c.ChangedAt.Before(earliest) })
 	slices.SortStableFunc(cases, func(a, b record.Case) int { return b.ChangedAt.Compare(a.ChangedAt) })
-	due, seen := DuePosts{Items: []DuePost{}}, map[string]bool{}
+	due, seen := []DuePost{}, map[string]bool{}
 	for _, c := range cases {
 		form, err := s.Reader.CaseForm(ctx, c.Number)
 		if err != nil {
@@ -68,10 +75,10 @@ func (s *Service) listDuePosts(ctx context.Context, in *unitInput) (*rest.Reply[
 		if err != nil {
 			return nil, err
 		}
-		due.Items = append(due.Items, found...)
+		due = append(due, found...)
 	}
-	slices.SortStableFunc(due.Items, func(a, b DuePost) int { return cmp.Compare(a.Community, b.Community) })
-	return rest.Answer(due), nil
+	slices.SortStableFunc(due, func(a, b DuePost) int { return cmp.Compare(a.Community, b.Community) })
+	return due, nil
 }
 
 // findDuePosts returns the posts of a community that differ from its results. Whoever was appointed after the day changed may stay.

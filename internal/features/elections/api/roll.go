@@ -3,7 +3,9 @@ package api
 import (
 	"context"
 	"crypto/rand"
+	"fmt"
 	"slices"
+	"strings"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
@@ -40,7 +42,7 @@ type TwiceView struct {
 type ElectorateRights struct {
 	People  bool `json:"people" doc:"see who is on the roll"`
 	Change  bool `json:"change" doc:"bring it, correct it, and note and answer objections"`
-	Restore bool `json:"restore,omitempty" doc:"restore people who were struck off, and note their objections, even if it is settled"`
+	Restore bool `json:"restore,omitempty" doc:"strike off, add and restore single people, even if it is settled"`
 }
 
 // rollAccess is the roll of an election together with the current user's rights to it.
@@ -230,7 +232,7 @@ type CorrectionInput struct {
 // CorrectionView is the version of a roll that a correction has created.
 type CorrectionView struct {
 	electorate.Edition
-	Warnings []string `json:"warnings,omitempty" doc:"about nominees who were struck off, or a restoration that is not published"`
+	Warnings []string `json:"warnings,omitempty" doc:"about nominees who were struck off, or a change that is not published"`
 }
 
 // correctElectorate strikes voters off a roll and adds others, as a new version. It checks the user's right and each added
@@ -268,8 +270,38 @@ func (s *Service) correctElectorate(ctx context.Context, in *rest.CaseBody[Corre
 	if v.Warnings, err = s.warnOfStruckNominees(ctx, f, in.Body.Strike); err != nil {
 		return nil, err
 	}
-	v.Edition, err = s.Electorates.CorrectElectorate(ctx, in.Number, in.Body.Strike, add, electorate.Edition{Why: in.Body.Why, By: f.by.Title(), At: s.Clock.Now()})
-	return rest.Answer(v), err
+	return rest.ReplyOf(s.storeCorrection(ctx, f, in.Body, add, v))
+}
+
+// storeCorrection stores the new version of a roll, and returns v with it. A settled roll can be corrected until the poll, and that is
+// published at once.
+func (s *Service) storeCorrection(ctx context.Context, f rollAccess, in CorrectionInput, add []electorate.Elector, v CorrectionView) (CorrectionView, error) {
+	number := f.kase.Number
+	roll, err := s.Electorates.Electorate(ctx, number)
+	if err != nil {
+		return v, err
+	}
+	edition := electorate.Edition{Why: in.Why, By: f.by.Title(), At: s.Clock.Now()}
+	if roll.Settled {
+		if edition.BeforePoll, err = s.isBeforePoll(ctx, number); err != nil {
+			return v, err
+		}
+		if err := s.checkOnNoOtherRoll(ctx, f, add); err != nil {
+			return v, err
+		}
+	}
+	if v.Edition, err = s.Electorates.CorrectElectorate(ctx, number, in.Strike, add, edition); err != nil || !roll.Settled {
+		return v, err
+	}
+	var changes []string
+	if len(in.Strike) > 0 {
+		changes = append(changes, fmt.Sprintf("除名 %d 人", len(in.Strike)))
+	}
+	if len(add) > 0 {
+		changes = append(changes, fmt.Sprintf("补登 %d 人", len(add)))
+	}
+	v.Warnings = append(v.Warnings, s.publishRollChange(ctx, f, v.Version, "经核实，"+strings.Join(changes, "，")+"。")...)
+	return v, nil
 }
 
 // warnOfStruckNominees returns a warning for each nominee whose roll number is in strike.
@@ -329,11 +361,17 @@ type answerRollObjectionInput struct {
 	Body roll.ObjectionAnswer
 }
 
-// answerRollObjection stores the answer to an objection, and whether it is upheld. The user must be allowed to change the roll.
+// answerRollObjection stores the answer to an objection. Upholding one against a removal restores the voter.
+// The user must be allowed to change the roll.
 func (s *Service) answerRollObjection(ctx context.Context, in *answerRollObjectionInput) (*rest.Done, error) {
 	f, err := s.authorizeRollChange(ctx, in.Number)
 	if err != nil {
 		return nil, err
+	}
+	if in.Body.Upheld {
+		if err := s.restoreObjector(ctx, f, in.ID); err != nil {
+			return nil, err
+		}
 	}
 	now := s.Clock.Now()
 	return &rest.Done{}, s.Electorates.AnswerRollObjection(ctx, in.Number,

@@ -24,34 +24,44 @@ func (s *Service) listStruck(ctx context.Context, number string) ([]electorate.S
 		return nil, err
 	}
 	i := slices.IndexFunc(state.Exits, func(e procedure.StageExit) bool { return e.Stage == "roll" })
-	if i < 0 {
-		return nil, nil
+	if i >= 0 {
+		return electorate.ListStruck(ctx, s.Electorates, number, state.Exits[i].Typed)
 	}
-	return electorate.ListStruck(ctx, s.Electorates, number, state.Exits[i].Typed)
+	roll, err := s.Electorates.Electorate(ctx, number)
+	if err != nil || !roll.Settled {
+		return nil, err
+	}
+	return s.Electorates.StruckSince(ctx, number, 1) // a repeated election takes over a roll that was published before
+}
+
+// isBeforePoll reports whether no ballot of a case has been opened yet.
+func (s *Service) isBeforePoll(ctx context.Context, number string) (bool, error) {
+	ballots, err := s.Counting.ElectionBallots(ctx, number)
+	return len(ballots) == 0, err
 }
 
 // listRestorable returns those of listStruck who can still be restored: all of them, until the first ballot opens.
 func (s *Service) listRestorable(ctx context.Context, number string) ([]electorate.Struck, error) {
-	ballots, err := s.Counting.ElectionBallots(ctx, number)
-	if err != nil || len(ballots) > 0 {
+	early, err := s.isBeforePoll(ctx, number)
+	if err != nil || !early {
 		return nil, err
 	}
 	return s.listStruck(ctx, number)
 }
 
 // addStruck adds to v the people who were struck off, and whether the user may restore them. It logs that their names were read.
-func (s *Service) addStruck(ctx context.Context, kase record.Case, v *ElectorateView) (err error) {
+func (s *Service) addStruck(ctx context.Context, kase record.Case, v *ElectorateView) error {
+	early, err := s.isBeforePoll(ctx, kase.Number)
+	if err != nil {
+		return err
+	}
+	v.May.Restore = v.May.Change && kase.State.Open() && early
 	if v.Struck, err = s.listStruck(ctx, kase.Number); err != nil || len(v.Struck) == 0 {
 		return err
 	}
 	for i := range v.Struck {
 		v.Struck[i].Prints, v.Struck[i].Traits = electorate.Prints{}, electorate.Traits{}
 	}
-	ballots, err := s.Counting.ElectionBallots(ctx, kase.Number)
-	if err != nil {
-		return err
-	}
-	v.May.Restore = v.May.Change && kase.State.Open() && len(ballots) == 0
 	return s.Readings.Read(ctx, kase)
 }
 
@@ -94,15 +104,63 @@ func (s *Service) restoreVoters(ctx context.Context, f rollAccess, in Correction
 	if err != nil || !roll.Settled { // the end of the objections publishes all corrections
 		return v, err
 	}
-	refused, err := s.Cases.Amend(ctx, cases.Amendment{Key: fmt.Sprintf("%s.roll.%d", number, v.Version), By: f.by, Case: number,
-		Stage: electing.CorrectRollStage, Form: json.RawMessage("{}"), Reason: fmt.Sprintf("经核实，恢复 %d 人的选民登记。", len(back))})
-	if err != nil { // the roll has changed, so the request must not fail
-		s.Logger.WarnContext(ctx, "publish a restoration to a voters' roll", "case", number, "error", err)
+	v.Warnings = append(v.Warnings, s.publishRollChange(ctx, f, v.Version, fmt.Sprintf("经核实，恢复 %d 人的选民登记。", len(back)))...)
+	return v, nil
+}
+
+// publishRollChange publishes a new version of a settled roll in the user's name. If it cannot, it returns a warning: the roll has
+// changed, so the request must not fail.
+func (s *Service) publishRollChange(ctx context.Context, f rollAccess, version int, reason string) (warnings []string) {
+	number := f.kase.Number
+	refused, err := s.Cases.Amend(ctx, cases.Amendment{Key: fmt.Sprintf("%s.roll.%d", number, version), By: f.by, Case: number,
+		Stage: electing.CorrectRollStage, Form: json.RawMessage("{}"), Reason: reason})
+	if err != nil {
+		s.Logger.WarnContext(ctx, "publish a change of a voters' roll", "case", number, "error", err)
 	}
 	if err != nil || refused != "" {
-		v.Warnings = append(v.Warnings, "登记已经恢复。请选举委员会看办件里有没有这次的更正公告；没有的，办理「更正选民名单」公布。")
+		return []string{"名单已经更正。请选举委员会看办件里有没有这次的更正公告；没有的，办理「更正选民名单」公布。"}
 	}
-	return v, nil
+	return nil
+}
+
+// restoreObjector puts back on the roll the person whose removal the open objection id contests, if there is one. It does nothing in an
+// election of the first version, whose clients enrol the person themselves.
+func (s *Service) restoreObjector(ctx context.Context, f rollAccess, id string) error {
+	number := f.kase.Number
+	state, err := procedure.ReadState(ctx, s.Cases.Reader, number, electing.Fold)
+	if err != nil || !state.HasSecondSteps {
+		return err
+	}
+	objections, err := s.Electorates.RollObjections(ctx, number)
+	i := slices.IndexFunc(objections, func(o electorate.Appeal) bool { return o.ID == id && o.Answered == nil })
+	if err != nil || i < 0 {
+		return err
+	}
+	struck, err := s.listRestorable(ctx, number)
+	if objector, found := electorate.FindObjector(struck, objections[i]); found {
+		_, err = s.restoreVoters(ctx, f, CorrectionInput{Restore: []string{objector.Key}, Why: "申诉成立"})
+	}
+	return err
+}
+
+// warnOfObjections warns of objections to a roll that are unanswered, or upheld without effect. It names nobody.
+func (s *Service) warnOfObjections(ctx context.Context, number string, b *procedure.Brief) error {
+	objections, err := s.Electorates.RollObjections(ctx, number)
+	if err != nil || len(objections) == 0 {
+		return err
+	}
+	struck, err := s.listStruck(ctx, number)
+	if err != nil {
+		return err
+	}
+	versions, err := s.Electorates.ElectorateVersions(ctx, number)
+	if n := electorate.CountUnheeded(objections, struck, versions); n > 0 {
+		b.Findings.Warn("roll.upheld", "", "有 %d 件对选民名单的申诉已经采纳，名单没有随之更正。请在「选民名单」页核对。", n)
+	}
+	if open := slices.DeleteFunc(objections, func(a electorate.Appeal) bool { return a.Answered != nil }); len(open) > 0 {
+		b.Findings.Warn("roll.objections", "", "还有 %d 件对选民名单的申诉没有答复。", len(open))
+	}
+	return err
 }
 
 // checkOnNoOtherRoll refuses voters of whom one is on the roll of another community.
@@ -115,7 +173,7 @@ func (s *Service) checkOnNoOtherRoll(ctx context.Context, f rollAccess, voters [
 	if err != nil {
 		return err
 	}
-	return procedure.Conflictf(electorate.CodeTwice, "%s在%s的选民名单上。一人只能在一个社区登记，那里除名以后才能恢复。", views[0].Name, views[0].Community)
+	return procedure.Conflictf(electorate.CodeTwice, "%s在%s的选民名单上。一人只能在一个社区登记，那里除名以后才能在这里登记。", views[0].Name, views[0].Community)
 }
 
 // warnOfDroppedNominees returns a warning for each of the restored voters who was nominated and is no longer on the list of nominees.
@@ -146,7 +204,7 @@ func (s *Service) warnOfDroppedNominees(ctx context.Context, f rollAccess, back 
 	return warnings, err
 }
 
-// addStruckToBrief adds who was struck off an imported roll, for a user who may see its voters, and warns of unanswered objections.
+// addStruckToBrief adds who was struck off an imported roll, for a user who may see its voters.
 func (s *Service) addStruckToBrief(ctx context.Context, kase record.Case, b *procedure.Brief) error {
 	f, err := s.loadRollAccess(ctx, kase.Number)
 	if procedure.AsError(err) != nil || err == nil && !f.may.People { // the case has no roll, or the user may not see it
@@ -168,9 +226,5 @@ func (s *Service) addStruckToBrief(ctx context.Context, kase record.Case, b *pro
 		table.AddRow(p.No, p.Name, p.Why, p.By)
 	}
 	b.AddTable(table)
-	objections, err := s.Electorates.RollObjections(ctx, kase.Number)
-	if open := slices.DeleteFunc(objections, func(a electorate.Appeal) bool { return a.Answered != nil }); len(open) > 0 {
-		b.Findings.Warn("roll.struck", "", "有 %d 件对选民名单的申诉没有答复。", len(open))
-	}
-	return err
+	return nil
 }

@@ -55,7 +55,7 @@ func (t *StreetTotal) add(a confirmedResults, rulings electing.Rulings, refilled
 	}
 	if voted {
 		q := quorumView(first, nil)
-		t.Voters, t.Took = t.Voters+q.Voters, t.Took+q.Took
+		t.Voters, t.Took = t.Voters+rulings.TrueVoters(q.Voters), t.Took+q.Took
 	}
 	t.Share = rules.PercentFloor(t.Took, t.Voters)
 }

@@ -87,6 +87,8 @@ type Edition struct {
 	Why         string    `json:"why"`
 	By          string    `json:"by"`
 	At          time.Time `json:"at"`
+	// BeforePoll admits the correction to a settled roll. It is not stored.
+	BeforePoll bool `json:"-"`
 }
 
 // ResidentGroup is how many voters a group of residents (居民小组) has.

@@ -4,6 +4,9 @@ import (
 	"context"
 	"slices"
 	"time"
+
+	"gongzhi/internal/identity"
+	"gongzhi/procedure/election/electing"
 )
 
 // Struck is a person who was on the published roll, and is not on its newest version.
@@ -26,4 +29,29 @@ func ListStruck(ctx context.Context, r Reader, number string, published time.Tim
 		first = versions[i].Version
 	}
 	return r.StruckSince(ctx, number, first)
+}
+
+// FindObjector returns the person of struck whose removal an objection contests: the one with its number or, if it has none, the only
+// one with the objector's name. An objection that is older than a removal does not contest it.
+func FindObjector(struck []Struck, o Appeal) (Struck, bool) {
+	meant := slices.DeleteFunc(slices.Clone(struck), func(s Struck) bool {
+		isMeant := s.No == electing.RollNumber(o.Voter) || o.Voter == "" && identity.SameName(s.Name, o.Who)
+		return !isMeant || s.At.After(o.At)
+	})
+	if len(meant) != 1 {
+		return Struck{}, false
+	}
+	return meant[0], true
+}
+
+// CountUnheeded returns how many upheld objections have led to nothing: the person is still struck off, or the roll has no version
+// since the objection. versions are sorted newest first.
+func CountUnheeded(objections []Appeal, struck []Struck, versions []Edition) (n int) {
+	for _, o := range objections {
+		_, isStruck := FindObjector(struck, o)
+		if o.Upheld && (isStruck || len(versions) > 0 && versions[0].At.Before(o.At)) {
+			n++
+		}
+	}
+	return n
 }

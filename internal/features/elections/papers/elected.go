@@ -96,6 +96,9 @@ func (e election) newCommittee(all []confirmedResult, rulings electing.Rulings, 
 		}
 		m := e.describeTrueWinner(all, seat, rulings)
 		m.Serial = fmt.Sprintf("%s-%02d", e.kase.Number, i+1)
+		if m.Name != seat.Name { // the number of the withdrawn certificate is not used again
+			m.Serial = fmt.Sprintf("%s-%02d", e.kase.Number, len(last.winners())+i+1)
+		}
 		c.Members = append(c.Members, m)
 	}
 	if len(last.result.Barred) > 0 {

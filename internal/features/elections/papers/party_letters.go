@@ -87,6 +87,9 @@ func (e partyElection) listReplies() (docs []document.Document[PartyLetter]) {
 	if len(e.Deputies) > 0 {
 		leaders += "，" + strings.Join(e.Deputies, "、") + "任副书记"
 	}
+	if len(e.Unseated) > 0 {
+		leaders += "。" + strings.Join(e.Unseated, "、") + "当选以后不列入委员会，名额空缺"
+	}
 	add("result", "关于选举结果的批复", e.Result,
 		fmt.Sprintf("你们关于选举结果的报告收悉。第 %d 届委员会由%s组成。经研究，同意%s。", e.Term, strings.Join(e.Members, "、"), leaders),
 		fmt.Sprintf("请在 %d 日内办完新老班子的交接。", e.HandoverDays))

@@ -88,6 +88,9 @@ func (s Source) loadRounds(ctx context.Context, e election) ([]round, error) {
 	}
 	next := round{Fact: e.Coming.Fact}
 	if next.Known() {
+		if n := len(all); n > 0 && e.isBeingRecounted(all[n-1]) { // it follows from a result that has been taken back
+			return all, nil
+		}
 		stations := make([]electing.Station, len(e.Places))
 		for i, p := range e.Places {
 			stations[i] = p.Station

@@ -35,16 +35,20 @@ type SummaryLine struct {
 func (s Source) defineSummary() document.Kind {
 	sample := ProgrammeSummary{Title: "示例街道 2026 年社区“两委”换届工作", Street: "示例街道", Totals: "1 个社区换届党组织，1 个已经选出。",
 		Elections: []SummaryLine{{"示例社区", "党组织", "2026年10月16日", "37/46", "应选 3 人，当选 1 人", "示例-丁一（书记）"}}}
-	list := func(_ context.Context, c document.Case) ([]document.Document[ProgrammeSummary], error) {
+	list := func(ctx context.Context, c document.Case) ([]document.Document[ProgrammeSummary], error) {
 		summarize := s.Hooks[c.Kind].Summary
 		if summarize == nil {
 			return nil, nil
 		}
-		data := func(ctx context.Context) (ProgrammeSummary, error) {
-			summary, err := summarize(ctx, c.Events)
-			return newProgrammeSummary(c, summary), err
+		summary, err := summarize(ctx, c.Events)
+		report := newDocument("", "", func() ProgrammeSummary { return newProgrammeSummary(c, summary) })
+		report.At, report.Draft = c.ChangedAt, c.State.Open()
+		for _, row := range summary.Rows { // its elections go on while the programme itself does not change
+			if row.Elected && row.Day.Start().After(report.At) {
+				report.At = row.Day.Start()
+			}
 		}
-		return []document.Document[ProgrammeSummary]{{At: c.ChangedAt, Draft: c.State.Open(), Data: data}}, nil
+		return []document.Document[ProgrammeSummary]{report}, err
 	}
 	return document.Define(document.Spec[ProgrammeSummary]{Key: "programme.summary", Title: "换届工作总结报告", Procedures: []procedure.Kind{kindProgramme},
 		Template: mustReadTemplate("summary"), Sample: sample, List: list})

@@ -130,3 +130,44 @@ func testElectorate(t *testing.T, b bundle) {
 	require.NoError(t, err)
 	require.Equal(t, 1195, now.Voters)
 }
+
+// testStruckVoters: whoever is struck off is listed with the reason until he is restored, also on a settled roll.
+func testStruckVoters(t *testing.T, b bundle) {
+	ctx, number := t.Context(), "XW-XJ-2026-001"
+	at := electorate.Place{District: "XW", Community: "0201", Day: "2026-11-22"}
+	edition := func(why string) electorate.Edition {
+		return electorate.Edition{Why: why, By: "示例-池选", At: storetest.Now.UTC(), BeforePoll: true}
+	}
+	listSince := func(version int) (all []electorate.Struck, lines []string) {
+		all, err := b.StruckSince(ctx, number, version)
+		require.NoError(t, err)
+		for _, s := range all {
+			lines = append(lines, s.No+" "+s.Why)
+		}
+		return all, lines
+	}
+	_, err := b.BringElectorate(ctx, number, at, electionstest.Voters(1, 5), edition("导入"))
+	require.NoError(t, err)
+	_, err = b.BringElectorate(ctx, number, at, electionstest.Voters(1, 4), edition("重新导入"))
+	require.NoError(t, err)
+	_, err = b.SettleElectorate(ctx, number)
+	require.NoError(t, err)
+	_, err = b.CorrectElectorate(ctx, number, []string{"00002"}, nil, edition("迁出"))
+	require.NoError(t, err)
+	_, lines := listSince(1)
+	require.Equal(t, []string{"00005 重新导入", "00002 迁出"}, lines)
+	struck, lines := listSince(2)
+	require.Equal(t, []string{"00002 迁出"}, lines)
+
+	back := []electorate.Elector{struck[0].Elector}
+	restored, err := b.RestoreVoters(ctx, number, back, edition("申诉成立"))
+	require.NoError(t, err)
+	require.Equal(t, 4, restored.Voters)
+	_, lines = listSince(1)
+	require.Equal(t, []string{"00005 重新导入"}, lines)
+	found, err := b.Namesakes(ctx, number, []string{back[0].Name})
+	require.NoError(t, err)
+	require.Equal(t, "00002", found[0].No, "he keeps his number")
+	_, err = b.RestoreVoters(ctx, number, back, edition("申诉成立"))
+	storetest.Refused(t, err, electorate.CodePerson)
+}

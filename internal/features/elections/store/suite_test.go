@@ -32,6 +32,7 @@ var suite = map[string]func(*testing.T, bundle){
 	"Electorate":          testElectorate,
 	"SecretBallot":        testSecretBallot,
 	"Electorate/Handouts": testHandouts,
+	"Electorate/Struck":   testStruckVoters,
 	"Electorate/Former":   testFormerRoll,
 }
 

@@ -39,7 +39,7 @@ func (w *Writer) changeRoll(ctx context.Context, number string, f func(*gorm.DB,
 }
 
 func rollSettledError() error {
-	return db.Conflict(electorate.CodeSettled, "申诉已经处理，选民名单已经确定，不能再改（城市居民委员会组织法（2025年修订）第十七条）。推迟选举、需要重新核实的，由街道另定选举日。")
+	return db.Conflict(electorate.CodeSettled, "申诉已经处理，选民名单已经确定，不能再改（城市居民委员会组织法（2025年修订）第十七条）。核实有误的，投票日以前可以逐人除名、补登；推迟选举、需要重新核实的，由街道另定选举日。")
 }
 
 // BringElectorate stores imported voters as a new version that replaces the whole roll, and returns v with its number and
@@ -119,10 +119,10 @@ func insertVersion(tx *gorm.DB, people rolls.Roll, row *rollRow, voters []electo
 }
 
 // CorrectElectorate stores and returns a new version of a roll that removes the voter numbers in strike and appends the voters in
-// more. It refuses a settled roll, an unknown number, a voter who is already listed, and a correction that leaves nobody.
+// more. It refuses a settled roll (see Edition.BeforePoll), an unknown number, a voter who is listed, and leaving nobody.
 func (w *Writer) CorrectElectorate(ctx context.Context, number string, strike []string, more []electorate.Elector, v electorate.Edition) (electorate.Edition, error) {
 	err := w.changeRoll(ctx, number, func(tx *gorm.DB, row *rollRow) error {
-		if row.Settled {
+		if row.Settled && !v.BeforePoll {
 			return rollSettledError()
 		}
 		v.Version = row.Version + 1

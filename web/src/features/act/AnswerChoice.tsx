@@ -10,7 +10,7 @@ interface Props {
 /** The answers. Only the chosen one says what follows; one that may not be used stays visible and says why. */
 export function AnswerChoice({ offers, chosen, onChoose }: Props) {
   return (
-    <fieldset className="answers" id="answers">
+    <fieldset className={offers.length === 1 && chosen ? "answers answers-one" : "answers"} id="answers">
       <legend className="field-label">您的决定</legend>
       {offers.map((offer, i) => {
         const id = `answer-${i}`;

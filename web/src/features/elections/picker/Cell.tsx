@@ -39,6 +39,7 @@ export function Cell({ id, label, schema, names, value, onChange }: Props) {
         value={textOf(value) || undefined}
         options={options}
         allowClear
+        showSearch={Boolean(names)}
         popupMatchSelectWidth={false}
         notFoundContent="没有可选的"
         onChange={(v?: string) => onChange(v)}

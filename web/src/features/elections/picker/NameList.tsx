@@ -18,6 +18,7 @@ export function NameList({ id, schema, value, onChange, roll }: Props) {
         id={id}
         title={schema.title ?? ""}
         number={roll}
+        addsOnLeave
         has={(p) => names.includes(listedName(p))}
         onAdd={(rows) => onChange([...new Set([...names, ...rows.flat().map(listedName)])])}
       />

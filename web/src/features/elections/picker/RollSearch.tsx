@@ -18,6 +18,8 @@ interface Props {
   /** Whether the list has the person already. */
   has: (p: Person) => boolean;
   onAdd: (rows: Person[][]) => void;
+  /** Leaving the search adds those who are ticked. */
+  addsOnLeave?: boolean;
   /** Values for all rows that are added. */
   children?: ReactNode;
 }
@@ -90,7 +92,7 @@ function step(e: KeyboardEvent<HTMLElement>) {
 }
 
 /** Finds people on the roll, several at once, and adds those who are ticked. What stays in doubt stays in the text. */
-export function RollSearch({ id, title, number, pair, has, onAdd, children }: Props) {
+export function RollSearch({ id, title, number, pair, has, onAdd, addsOnLeave, children }: Props) {
   const client = useQueryClient();
   const box = useRef<TextAreaRef>(null);
   const adding = useRef(false);
@@ -109,7 +111,7 @@ export function RollSearch({ id, title, number, pair, has, onAdd, children }: Pr
     ...new Map(all.flatMap((e) => e.offers.filter(ticked)).map((o) => [o.key, o])).values(),
   ];
 
-  const add = async () => {
+  const add = async (refocus = true) => {
     const terms = termsOf(text, pairs);
     if (terms.length === 0 || adding.current) {
       return;
@@ -125,7 +127,9 @@ export function RollSearch({ id, title, number, pair, has, onAdd, children }: Pr
       const rest = all.filter((e) => !e.offers.some(done)).map((e) => e.text);
       setText((now) => rest.join("\n") + (now.startsWith(text) ? now.slice(text.length) : now));
       setTicks({});
-      box.current?.focus();
+      if (refocus) {
+        box.current?.focus();
+      }
     } catch {
       // The search's error is shown below the text.
     } finally {
@@ -137,6 +141,11 @@ export function RollSearch({ id, title, number, pair, has, onAdd, children }: Pr
     // biome-ignore lint/a11y/noStaticElementInteractions: it handles the keys of the controls inside
     <div
       className="picker-search"
+      onBlur={(e) => {
+        if (addsOnLeave && e.relatedTarget && !e.currentTarget.contains(e.relatedTarget)) {
+          void add(false);
+        }
+      }}
       onKeyDown={(e) => {
         const own = e.target instanceof Element && e.target.matches("textarea, .picker-matches input");
         if (e.nativeEvent.isComposing || !own) {

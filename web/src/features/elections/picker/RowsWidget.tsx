@@ -7,22 +7,23 @@ import "./picker.css";
 
 /**
  * The widget `rows`: a table whose rows the server proposes. `rows:people` has one row for each name in the field
- * `people`. Read-only properties are shown as text.
+ * `people`. Read-only properties are shown as text. A table without any lets the user add and remove rows.
  */
 export default function RowsWidget({ id, schema, value, onChange, option, form, rowErrors }: FormWidgetProps) {
   const entered = (Array.isArray(value) ? value : []) as Row[];
   const rows = option ? rowsOfNames(form[option], entered) : entered;
   const columns = Object.entries(schema.items?.properties ?? {});
   const verdict = schema.items?.properties?.result?.oneOf?.[0];
-  if (rows.length === 0) {
+  const isOpen = columns.every(([, column]) => !column.readOnly);
+  if (rows.length === 0 && !isOpen) {
     return (
       <p id={id} className="muted">
         现在没有要填写的人。
       </p>
     );
   }
-  // A name repeats in a further vote, and a row of totals has none.
-  const keys = rows.map((row, i) => `${textOf(row.name)}.${i}`);
+  // A name repeats in a further vote, a row of totals has none, and in an open table it changes while it is typed.
+  const keys = rows.map((row, i) => `${isOpen ? "" : textOf(row.name)}.${i}`);
   const captionOf = (row: Row) =>
     columns.map(([key, c]) => (c.readOnly ? valueText(c, row[key], key, {}, String) : "")).join("");
   const set = (at: number, key: string, next: unknown) =>
@@ -30,13 +31,14 @@ export default function RowsWidget({ id, schema, value, onChange, option, form, 
   return (
     <div id={id} className="picker form-wide">
       <table className="picker-table">
-        <thead>
+        <thead hidden={rows.length === 0}>
           <tr>
             {columns.map(([key, column]) => (
               <th key={key} scope="col" className={column.readOnly || key === "result" ? "rows-narrow" : undefined}>
                 {column.title}
               </th>
             ))}
+            {isOpen && <td className="picker-actions" />}
           </tr>
         </thead>
         {rows.map((row, i) => (
@@ -48,6 +50,7 @@ export default function RowsWidget({ id, schema, value, onChange, option, form, 
                     valueText(column, row[key], key, {}, String)
                   ) : (
                     <Cell
+                      id={`${id}_${i}_${key}`}
                       label={`${textOf(row.name) || captionOf(row)}：${column.title}`}
                       schema={column}
                       value={row[key]}
@@ -56,6 +59,18 @@ export default function RowsWidget({ id, schema, value, onChange, option, form, 
                   )}
                 </td>
               ))}
+              {isOpen && (
+                <td className="picker-actions">
+                  <Button
+                    type="link"
+                    size="small"
+                    aria-label={`移除第 ${i + 1} 行`}
+                    onClick={() => onChange(rows.filter((_, at) => at !== i))}
+                  >
+                    移除
+                  </Button>
+                </td>
+              )}
             </tr>
             {rowErrors.has(i) && (
               <tr>
@@ -69,6 +84,13 @@ export default function RowsWidget({ id, schema, value, onChange, option, form, 
           </tbody>
         ))}
       </table>
+      {isOpen && (
+        <div>
+          <Button aria-label={`${schema.title}：加一行`} onClick={() => onChange([...rows, {}])}>
+            加一行
+          </Button>
+        </div>
+      )}
       {verdict && rows.some((row) => !row.result) && (
         <div>
           <Button onClick={() => onChange(rows.map((row) => ({ ...row, result: row.result ?? verdict.const })))}>

@@ -43,3 +43,8 @@ it("offers each person once, and namesakes with their numbers", () => {
   const offered = choicesOf("people+elected+missing", { people }, { elected: [{ name: "李四" }, { name: "丙" }] });
   expect(offered.map((c) => c.name)).toEqual(["王芳（00001）", "王芳（00002）", "李四", "丙"]);
 });
+
+it("offers from a count only those with a majority", () => {
+  const votes = [{ name: "丁一", for: 24 }, { name: "于二", for: 23 }, { name: "王三" }];
+  expect(choicesOf("votes", { votes, present: 46 }, {}).map((c) => c.name)).toEqual(["丁一", "王三"]);
+});

@@ -69,5 +69,13 @@ export function choicesOf(sources: string, form: FormData, recorded: Record<stri
     const list = form[source];
     return recorded[source] ?? (Array.isArray(list) ? choicesIn(list) : []);
   });
-  return all.filter((c, i) => c.name && all.findIndex((other) => other.name === c.name) === i);
+  const eligible = all.filter((c) => !lacksMajority(c, form));
+  return eligible.filter((c, i) => c.name && eligible.findIndex((other) => other.name === c.name) === i);
+}
+
+/** Whether a choice is a row of a count whose votes cannot elect at any of the form's meetings. */
+function lacksMajority({ values }: Choice, form: FormData): boolean {
+  const attendances = [form.present, form.runoff_present].filter((n) => typeof n === "number");
+  const votes = values?.for;
+  return typeof votes === "number" && attendances.length > 0 && attendances.every((present) => 2 * votes <= present);
 }

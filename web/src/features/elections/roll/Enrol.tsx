@@ -10,7 +10,7 @@ const nobody: Enrolment = { name: "", id: "", group: "", home: "", kind: "local"
 
 /** Adds a missing voter to the roll. */
 export function Enrol({ number, groups }: { number: string; groups: Electorate["groups"] }) {
-  const { message } = App.useApp();
+  const { message, modal } = App.useApp();
   const [who, setWho] = useState<Enrolment>();
   const [why, setWhy] = useState("");
   const save = useRollWrite(number, (one: Enrolment) => correctElectorate(number, { add: [one], why: why.trim() }));
@@ -36,6 +36,9 @@ export function Enrol({ number, groups }: { number: string; groups: Electorate["
             {
               onSuccess: (v) => {
                 message.success(`已更正为第 ${v.version} 版`);
+                if (v.warnings?.length) {
+                  modal.warning({ title: "补登以后还要办理", content: v.warnings.join(""), okText: "知道了" });
+                }
                 setWho(undefined);
                 setWhy("");
               },

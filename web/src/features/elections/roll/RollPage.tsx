@@ -40,6 +40,7 @@ function Roll({ board: { case: c, day }, roll }: { board: ElectionBoard; roll: E
   const { may, settled, version } = roll;
   const here = `/elections/${encodeURIComponent(number)}`;
   const change = may.change && !settled;
+  const correct = change || Boolean(may.restore); // single people, until the poll
   return (
     <>
       <PageHead
@@ -71,8 +72,8 @@ function Roll({ board: { case: c, day }, roll }: { board: ElectionBoard; roll: E
       {roll.twice.length > 0 && <Twice of={roll.twice} />}
       {change && roll.former && <TakeOver number={number} former={roll.former} />}
       {change && version === 0 && <ElectorateImport number={number} first />}
-      {version > 0 && may.people && <Voters number={number} groups={roll.groups} change={change} />}
-      {change && version > 0 && <Enrol number={number} groups={roll.groups} />}
+      {version > 0 && may.people && <Voters number={number} groups={roll.groups} change={correct} />}
+      {correct && version > 0 && <Enrol number={number} groups={roll.groups} />}
       <StruckVoters number={number} roll={roll} />
       {version > 0 && may.people && <Objections number={number} roll={roll} />}
       {change && version > 0 && <ElectorateImport number={number} first={false} />}
@@ -135,13 +136,14 @@ function Objections({ number, roll }: { number: string; roll: Electorate }) {
       hint="自名单公布之日起 5 日内可以申诉，登记后列在这里；3 日内答复，全部答复后名单才能确定。被除名的人，投票日以前都可以申诉。"
       example="例如 00012；漏登的人不用填"
       lineLength={10}
+      answerHint="对除名的申诉，采纳以后随即恢复登记，请核对他已经不在「除名的人」里。其他申诉采纳以后，请在名单里除名或者补登。"
       items={roll.objections.map(({ voter, due, ...o }) => ({
         ...o,
         due: shortDay(due),
         ...(voter ? { line: `第 ${voter} 号` } : {}),
       }))}
       may={roll.may.change && (!roll.settled || roll.objections.some((o) => !o.answered))}
-      mayAdd={(roll.may.change && !roll.settled) || Boolean(roll.may.restore)}
+      mayAdd={(roll.may.change && !roll.settled) || Boolean(roll.may.restore && roll.struck?.length)}
       add={({ line, ...o }) => add.mutateAsync({ ...o, ...(line ? { voter: line } : {}) })}
       answer={(id, body) => answer.mutateAsync({ id, body })}
     />

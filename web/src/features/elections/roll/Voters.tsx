@@ -106,7 +106,7 @@ function Strike({ number, voter, onDone }: { number: string; voter: Elector; onD
           onSuccess: (v) => {
             message.success(`已更正为第 ${v.version} 版`);
             if (v.warnings?.length)
-              modal.warning({ title: "除名的是被提名人", content: v.warnings.join(""), okText: "知道了" });
+              modal.warning({ title: "除名以后还要办理", content: v.warnings.join(""), okText: "知道了" });
             onDone();
           },
         })

@@ -1,0 +1,92 @@
+package sim
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	electionapi "gongzhi/internal/features/elections/api"
+	"gongzhi/procedure"
+)
+
+func (e *scriptedElection) readRollView() (v electionapi.ElectorateView) {
+	e.organiser.Get("/elections/" + e.Number + "/roll").Into(&v)
+	return v
+}
+
+// upholds records an objection to the roll, and upholds it.
+func (e *scriptedElection) upholds(objection Object) {
+	var o struct{ ID string }
+	path := "/elections/" + e.Number + "/roll/objections"
+	e.W.Advance(e.W.Now().Add(time.Hour))
+	e.organiser.Post(path, objection).Must().Into(&o)
+	e.organiser.Post(path+"/"+o.ID+"/answer", Object{"answer": "属实。", "upheld": true}).Must()
+	e.W.Observe()
+}
+
+func TestRoll_ASettledOneIsCorrectedAndAnUpheldObjectionRestores(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilShortFinal()
+		before := e.readRollView()
+		require.True(t, before.Settled && before.May.Restore)
+		e.strikeFirst()
+		e.W.Observe()
+		require.Contains(t, e.lastNotice("更正公告"), "除名 1 人")
+		e.upholds(Object{"who": "他的儿子", "voter": "1", "text": "他没有迁出"})
+		require.Equal(t, before.Voters, e.readRollView().Voters)
+		require.Contains(t, e.lastNotice("更正公告"), "恢复 1 人")
+	})
+}
+
+func TestRoll_TheStreetIsWarnedOfAnUpheldObjectionWithoutEffect(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilNominationOnRoll("李明", "王芳", "张强")
+		e.strikeFirst()
+		e.upholds(Object{"who": "李明", "text": "我没有迁出"})
+		e.untilFinal(scriptedPeople(scriptedNames...))
+		e.submit("final", Object{})
+		e.place("一站")
+		e.to("2026-11-22")
+		late := e.organiser.Post("/elections/"+e.Number+"/roll/corrections", Object{"strike": []string{"00002"}, "why": "去世"})
+		e.refused(late, "electorate.settled", "投票日以前")
+		e.electOnRoll()
+		require.Contains(t, e.reviewBrief(), "1 件对选民名单的申诉已经采纳，名单没有随之更正")
+	})
+}
+
+func TestRemovals_AReturnedListKeepsThoseWhoWereFoundFit(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		extra := shortVoterName(5)
+		e.untilShortVetting()
+		e.submit("nomination", Object{"people": shortPeople(extra)})
+		e.to("2026-11-03")
+		checks := decisions(append([]string{extra}, scriptedNames...), "", "", "")
+		e.send(e.street, "vetting", "replace", checks).Must()
+		e.refused(e.try(e.organiser, "nomination", "submit", Object{"people": shortPeople()}), "election.withdrawn", extra+"此前已经通过资格审查")
+		e.submit("nomination", Object{"withdrawn": []string{extra}})
+	})
+}
+
+func TestPapers_AreListedWhileABallotIsRecountedBeforeTheNext(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilTwoStandForTheChair()
+		e.submit("arrange", Object{"next": "2026-11-24"})
+		e.complain(nil).do(e.street, "decide", "recount", nil)
+		e.W.Observe()
+		require.Contains(t, e.openStages(), "count")
+		e.organiser.Get("/cases/" + e.Number + "/documents").Must()
+		readPaper(t, e.organiser, e.Case, "election.count_sheet", "委甲")
+	})
+}
+
+func TestPosts_AppointingAHolderAgainAddsNoPost(t *testing.T) {
+	story(t, func(w *World) {
+		holder := w.Appoint(w.Communities[0].Code, procedure.ElectionCommittee)
+		appoint := func() (post struct{ ID string }) {
+			w.Admin.Post("/posts", Object{"user": holder.User, "unit": holder.Unit, "role": holder.Role, "from": w.Today()}).Must().Into(&post)
+			return post
+		}
+		require.Equal(t, appoint(), appoint())
+	})
+}

@@ -375,6 +375,7 @@ func purchaseScripts() []script {
 				passes("2026-09-24 01:00"),
 			}, b.offered(3), {b.ranked("2026-10-14 10:00", "丙", "乙", "甲")}, awarded(), {
 				says("2026-11-10 10:00", "signed", purchase.Declined, office),
+				says("2026-11-10 11:00", "bond_declined", procedure.Keep, office),
 				says("2026-11-11 10:00", "decide", purchase.Anew, streetHead),
 				abandon,
 			}}

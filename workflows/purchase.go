@@ -11,6 +11,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -95,6 +96,12 @@ func (c purchaseCase) onLane(k Case) purchaseCase {
 	return c
 }
 
+// stageOfVersion returns the stage s as the case's version declares it.
+func (c purchaseCase) stageOfVersion(s procedure.Stage) procedure.Stage {
+	declared, _ := c.def.Stage(s.Name)
+	return declared
+}
+
 // consultOnNeed publishes the notice that asks for opinions on the need (需求征求意见). It waits for the end of the display, and for
 // the stage that collects opinions meanwhile.
 func (c purchaseCase) consultOnNeed() {
@@ -112,7 +119,7 @@ func (c purchaseCase) consultOnNeed() {
 // publication by a task, and the review group. A reviewer can return the case. It returns the chain's answer.
 func (c purchaseCase) reviewPurchase() procedure.Answer {
 	steps := append([]Step{One(purchase.Need), One(purchase.Funding)}, c.reviewSteps()...)
-	if c.matter.NeedsIntent() && !c.matter.HasOneReview() {
+	if c.matter.NeedsIntent() && !purchasing.IsVersion2(c.matter.Version) {
 		const afterCounsel = 3
 		steps = slices.Insert(steps, afterCounsel, Step{[]procedure.Stage{purchase.Publicity}, func(k Case, again []Option) *round {
 			r := k.runRound(purchase.Publicity, again...)
@@ -128,8 +135,8 @@ func (c purchaseCase) reviewPurchase() procedure.Answer {
 
 // reviewSteps returns the steps of the counsel and of the review group.
 func (c purchaseCase) reviewSteps() []Step {
-	if c.matter.HasOneReview() {
-		return []Step{One(purchase.CounselBeforeReview()), One(purchase.Review)}
+	if purchasing.IsVersion2(c.matter.Version) {
+		return []Step{One(c.stageOfVersion(purchase.Counsel)), One(purchase.Review)}
 	}
 	return []Step{One(purchase.Counsel), One(purchase.General), One(purchase.Focused)}
 }
@@ -300,7 +307,7 @@ func (c purchaseCase) askToInvite(moot func() bool) procedure.Answer {
 // which ends once moot is true.
 func (c purchaseCase) publishIntent(moot func() bool) {
 	switch {
-	case c.matter.HasOneReview():
+	case purchasing.IsVersion2(c.matter.Version):
 		c.postNotice(purchase.NoticeIntent)
 		c.intentDay = c.today()
 		c.CopyTo("审查已经通过，采购意向已经公开。请把它登到政府采购网，再到「文件」里登记发布情况", purchase.Invitation.Seat, "")
@@ -320,7 +327,7 @@ func (c purchaseCase) awaitOffers() bool {
 			return false
 		}
 	}
-	change := purchase.Change
+	change := c.stageOfVersion(purchase.Change)
 	if single {
 		change = procedure.Stage{}
 	}

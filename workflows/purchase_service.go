@@ -1,7 +1,9 @@
 package workflows
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 	"time"
 
 	"gongzhi/procedure"
@@ -14,11 +16,14 @@ import (
 func (c purchaseCase) performContract() bool {
 	duties := []procedure.Stage{purchase.Contract}
 	mustFile := purchase.UnderProcurementLaw(c.matter.Channel)
-	if mustFile && !c.entersOnce() {
+	if mustFile && !purchasing.IsVersion2(c.matter.Version) {
 		duties = append(duties, purchase.Copy)
 	}
 	if c.matter.Deposit {
 		duties = append(duties, purchase.Winner)
+	}
+	if c.matter.Advance && c.usesNewPath("the cashier is told of an advance") && c.isManned(purchase.Cashier()) {
+		c.CopyTo("合同已经签订，有预付款待支付：请打开合同，付款以后登记", purchase.Cashier(), "")
 	}
 	stands := func() bool { return !c.isOver() && (c.isTerminated() || c.pendingRuling() == nil) }
 	lanes := []func(Case){func(k Case) {
@@ -37,8 +42,8 @@ func (c purchaseCase) performContract() bool {
 			switch answer := k.Decide(s, append(c.onLane(k).dueFromSigning(s), until...)...); {
 			case answer == procedure.Publish:
 				c.onLane(k).postNotice(purchase.NoticeContract)
-				if mustFile && c.entersOnce() {
-					k.CopyTo("合同备案：合同已经签订、公告，文本在本办件的「文件」里", purchase.FiledWith(), "")
+				if mustFile && purchasing.IsVersion2(c.matter.Version) {
+					c.onLane(k).fileContract()
 				}
 			case answer == procedure.NoAnswer && s.Name == purchase.Winner.Name && until != nil:
 				c.depositHeld = true
@@ -49,12 +54,24 @@ func (c purchaseCase) performContract() bool {
 	return stands()
 }
 
-// entersOnce reports whether the case has the steps of version 2 from its signing on.
-func (c purchaseCase) entersOnce() bool { return purchasing.EntersOnce(c.matter.Version) }
+// fileContract sends the finance department its copy of a published contract. If nobody holds that post, it tells the buyer and the head
+// by when they must file the contract themselves.
+func (c purchaseCase) fileContract() {
+	if !c.usesNewPath("a contract is filed by hand if nobody gets its copy") || c.isManned(purchase.FiledWith()) {
+		c.CopyTo("合同备案：合同已经签订、公告，文本在本办件的「文件」里", purchase.FiledWith(), "")
+		return
+	}
+	period, err := purchase.Copy.Within.Period(c.filing.Figures)
+	c.fail(err)
+	due := c.deadlineFrom(cmp.Or(c.matter.SignedOn, c.today()).Start(), purchase.Copy.Title, period).Day
+	for _, seat := range []procedure.Seat{purchase.Copy.Seat, purchase.Copy.EscalateTo} {
+		c.CopyTo("区财政局没有人在系统里接收合同备案：请在"+due.Long()+"以前另行报送合同副本", seat, "")
+	}
+}
 
 // withCashier returns the option that asks the street's cashier beside the clerk, in a case of a version that has it.
 func withCashier(version int) Option {
-	if purchasing.EntersOnce(version) {
+	if purchasing.IsVersion2(version) {
 		return Beside(procedure.StreetCashier)
 	}
 	return func(*askOptions) {}
@@ -67,7 +84,7 @@ func (c purchaseCase) isTerminated() bool { return c.Amendments(purchase.Termina
 func (c purchaseCase) runService() {
 	c.serveAndOfferRenewal()
 	c.settleTermination()
-	if !c.entersOnce() {
+	if !purchasing.IsVersion2(c.matter.Version) {
 		c.Decide(purchase.Performance)
 	}
 }
@@ -77,11 +94,7 @@ func (c purchaseCase) archiveAndClose() (procedure.Outcome, error) {
 	if !c.serving { // in histories whose service waited for the duties of the signing
 		c.runService()
 	}
-	if c.entersOnce() {
-		c.Decide(purchase.ReportAndArchive())
-	} else {
-		c.Decide(purchase.Archive)
-	}
+	c.Decide(c.stageOfVersion(purchase.Archive))
 	if c.isTerminated() {
 		return c.Close(procedure.Revoked, "合同提前解除，没有履行的部分不再履行，款项已结清，档案已归档")
 	}
@@ -89,6 +102,7 @@ func (c purchaseCase) archiveAndClose() (procedure.Outcome, error) {
 }
 
 // acceptAndPayParts has each part of the service appraised by its users, accepted and paid, unless the contract is terminated.
+// A cancelled part has only its payment stage, which confirms that nothing is owed.
 func (c purchaseCase) acceptAndPayParts() {
 	c.serving = true
 	if c.isTerminated() {
@@ -99,15 +113,20 @@ func (c purchaseCase) acceptAndPayParts() {
 		part := About(fmt.Sprintf("第 %d 期", i+1))
 		end := func() time.Time { return c.matter.Parts[min(i, len(c.matter.Parts)-1)].End() }
 		c.awaitContractDay(purchase.WaitService, fmt.Sprintf("第 %d 期服务期满", i+1), end, purchase.Acceptance.Basis)
-		c.decideUnless(c.isTerminated, purchase.Opinion, part)
-		for c.decideUnless(c.isTerminated, purchase.Acceptance, part) != procedure.NoAnswer {
+		moot := func() bool { return c.isTerminated() || slices.Contains(c.matter.Cancelled, i+1) }
+		c.decideUnless(moot, purchase.Opinion, part)
+		for c.decideUnless(moot, purchase.Acceptance, part) != procedure.NoAnswer {
 			c.postNotice(purchase.NoticeAccepted)
 			if c.matter.Refused == 0 {
 				break
 			}
 			c.rectify(part)
 		}
-		c.decideUnless(c.isTerminated, purchase.Payment, append(c.dueByContract(), part, withCashier(c.matter.Version))...)
+		var due []Option
+		if !moot() {
+			due = c.dueByContract()
+		}
+		c.decideUnless(c.isTerminated, purchase.Payment, append(due, part, withCashier(c.matter.Version))...)
 	}
 }
 
@@ -126,7 +145,7 @@ func (c purchaseCase) settleTermination() {
 				c.onLane(k).postNotice(purchase.NoticeTerminated)
 			}
 		},
-		func(k Case) { decide(k, purchase.FinalAccount, withCashier(c.matter.Version)) },
+		func(k Case) { decide(k, c.stageOfVersion(purchase.FinalAccount), withCashier(c.matter.Version)) },
 	}
 	if purchase.UnderProcurementLaw(c.matter.Channel) {
 		lanes = append(lanes, func(k Case) { decide(k, purchase.TerminationFiling) })

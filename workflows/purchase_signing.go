@@ -7,6 +7,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
+	"gongzhi/procedure/purchase/purchasing"
 )
 
 // signAndPerformContract waits out the challenge or display period, has the contract signed, stops period (the signing clock), and
@@ -22,6 +23,10 @@ func (c purchaseCase) signAndPerformContract(period *clock) bool {
 	if answer != procedure.Submit {
 		// A winner whom a remedy has set aside gets the deposit back; one who refuses to sign does not.
 		c.depositsDue = c.depositsDue || c.matter.Deposit && answer == procedure.NoAnswer
+		mayForfeit := answer == purchase.Declined && c.takesDeposits() && purchasing.IsVersion2(c.matter.Version)
+		if mayForfeit && c.usesNewPath("the deposit of a winner who does not sign") {
+			c.Decide(purchase.Forfeit)
+		}
 		return false
 	}
 	c.abortNotice = nil // a signed contract is not ended by a notice

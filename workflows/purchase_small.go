@@ -145,7 +145,7 @@ func (c smallCase) runContract() procedure.Answer {
 func (c smallCase) acceptAndPay() procedure.Answer {
 	due := c.dueAfter(c.matter.LastDay, small.Acceptance)
 	for {
-		answer := c.Decide(small.Acceptance, due...)
+		answer := c.Decide(small.AcceptanceFor(c.filing.Initiator.Role), due...)
 		c.Forbid()
 		c.bought = c.bought || answer == procedure.Submit
 		due = nil // a repeated acceptance has the full period, unless the delivery is still to come

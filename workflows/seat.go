@@ -39,10 +39,16 @@ func (c Case) chooseSeat(stage procedure.Stage) procedure.Seat {
 		return r.stage.Seat
 	}
 	seat := stage.Seat
-	if p, _ := c.resolvePlan(activities.PlanRequest{Seat: seat, People: true}, stage.Title+"：核对岗位"); len(p.Unmanned) == len(p.Holders) {
+	if !c.isManned(seat) {
 		seat.Role = stage.Fallback
 	}
 	return seat
+}
+
+// isManned reports whether somebody holds a seat today.
+func (c Case) isManned(seat procedure.Seat) bool {
+	p, _ := c.resolvePlan(activities.PlanRequest{Seat: seat, People: true}, "核对岗位")
+	return len(p.Unmanned) < len(p.Holders)
 }
 
 // openTasks opens a round's task for each holder, or for the first only where they act in turn. A holder whose earlier answer is

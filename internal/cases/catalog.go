@@ -85,17 +85,23 @@ func MayStartKind(who *access.Principal, p procedure.Procedure, posts func(proce
 	return nil
 }
 
-// nameStarters returns the title of the first post that may file p, or of all such posts if a district has defined p.
+// nameStarters returns the title of the first post that may file p, or of all such posts if a district has defined p or all staff
+// may request it.
 func nameStarters(p procedure.Procedure) string {
+	if slices.Contains(p.Requesters, procedure.Member) {
+		return "街道各科室和社区的工作人员"
+	}
 	if p.Definition == "" {
 		return p.Initiator.Title()
 	}
 	return strings.Join(procedure.Map(p.Starters(), procedure.Role.Title), "、")
 }
 
-// isAmongStaff reports whether p may be filed by all staff of a unit at that unit's level.
+// isAmongStaff reports whether p may be filed by all staff of a unit at that unit's level. Member as a requester stands for
+// the staff of streets and communities.
 func isAmongStaff(p procedure.Procedure, unit record.Unit) bool {
-	return slices.Contains(p.Starters(), procedure.StaffAt(unit.Level))
+	isLocal := unit.Level == procedure.Street || unit.Level == procedure.Community
+	return slices.Contains(p.Starters(), procedure.StaffAt(unit.Level)) || isLocal && slices.Contains(p.Requesters, procedure.Member)
 }
 
 // ErrNoProcedure is returned for a procedure that does not exist or belongs to another district.

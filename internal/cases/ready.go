@@ -22,9 +22,10 @@ func (s *Service) endReadyTasks(ctx context.Context, number string) error {
 	if err != nil {
 		return err
 	}
+	ended := map[string]bool{}
 	for _, t := range m.Tasks {
 		stage, _ := m.proc.Stage(t.Stage)
-		if !stage.EndsWhenReady || t.State != record.TaskOpen || !isDecidingTask(t) {
+		if !stage.EndsWhenReady || t.State != record.TaskOpen || !isDecidingTask(t) || ended[t.Stage] {
 			continue
 		}
 		answer := stage.Options[0].Answer
@@ -32,6 +33,7 @@ func (s *Service) endReadyTasks(ctx context.Context, number string) error {
 			continue
 		}
 		c := procedure.Command{Case: number, Task: t.ID, Action: procedure.ActAnswer, Answer: answer, Actor: procedure.SystemEngine, Head: m.Case.Seq}
+		ended[t.Stage] = stage.Sign == procedure.Single || stage.Sign == procedure.Any
 		if err := s.sendAsSystem(ctx, "ready."+idempotency.SubKey(t.ID, fmt.Sprint(c.Head)), c); err != nil {
 			return err
 		}

@@ -30,6 +30,7 @@ func (s *Service) applyPinnedRules(ctx context.Context, m Loaded) (_ Loaded, err
 	m.filed, err = s.pinnedRules.get(m.Case, func() (procedure.Filing, error) { return s.Filed(ctx, m.Case.Number) })
 	if err == nil {
 		m.proc, err = m.proc.ForFiling(m.filed).Under(m.filed)
+		m.Tasks = s.extension(m.proc).withPresentAnswers(m.proc, m.Tasks)
 	}
 	return m, err
 }

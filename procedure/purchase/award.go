@@ -31,11 +31,11 @@ func (f Form) candidateAt(rule rules.PurchaseRule, place int) (Offer, bool) {
 	return f.offerByLabel(ranked[place-1].Bidder), true
 }
 
-// NameSubject returns the subject of a task: the supplier and price for the award and the signing, or, for the refund of deposits,
+// NameSubject returns the subject of a task: the supplier and price for the award, the signing and a forfeit, or, for the refund of deposits,
 // a warning of deposits that were returned before. It returns "" for other stages.
 func (i intake) NameSubject(ctx context.Context, number, stage, _ string) (string, error) {
 	deposits := stage == Losers.Name || stage == Winner.Name
-	if stage != Award.Name && stage != Signature.Name && !deposits {
+	if stage != Award.Name && stage != Signature.Name && stage != Forfeit.Name && !deposits {
 		return "", nil
 	}
 	r, err := Read(ctx, i, number)
@@ -46,7 +46,7 @@ func (i intake) NameSubject(ctx context.Context, number, stage, _ string) (strin
 		return r.State.Refund.doubleRefundWarning(stage), nil
 	}
 	o, found := r.Form.candidateAt(r.State.rule, r.State.Candidate)
-	if stage == Signature.Name {
+	if stage != Award.Name {
 		o, found = r.Form.winningOffer(r.State.rule, r.State.Result())
 	}
 	if !found {

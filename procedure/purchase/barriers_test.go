@@ -15,6 +15,8 @@ func TestConditionsThatKeepOutsidersOutAreFlagged(t *testing.T) {
 	for text, flagged := range map[string]bool{
 		"在本街道注册满五年": true, "注册资本500万元以上": true, "只许本街道的单位": true, "在江宁区注册的社会组织": true, "成立 3 年以上": true,
 		"在本市设有分支机构": true, "有本区同类业绩": true, "须为国有企业": true, "年营业收入 1000 万元": true,
+		"供应商须为青岚区民政局登记的社会组织": true, "近三年承接过东湖街道的养老项目": true, "只算青岚区内的项目": true, "只算本街道的项目": true,
+		"有江宁市同类业绩": true, "近三年承接过社区养老项目": false, "东湖街道居家养老项目": false, "服务对象仅限东湖街道的老人": false,
 		"具有食品经营许可证": false, "为本街道 75 岁以上的老人送餐": false, "依法登记的社会组织或者企业": false, "近三年有同类业绩，不限地域": false,
 	} {
 		require.Equal(t, flagged, len(Form{NeedSurvey: NeedSurvey{Qualifications: text}}.findBarriers()) > 0, text)

@@ -116,6 +116,8 @@ func (k *checker) checkOpening() {
 	if k.Today.Before(f.Open) {
 		k.Block("purchase.open_early", "bidders", "%s才截止，在此以前不得开启响应文件（%s）", f.Open.Long(), procedure.BasisOf(k.Pack.Figures[windowFigures[f.Channel]].Source).Text)
 	}
+	k.doubtOpenChallenges()
+	isUnexamined := !slices.ContainsFunc(f.Bidders, func(b Bidder) bool { return b.Passed || strings.TrimSpace(b.Why) != "" })
 	listed := make([]bool, len(k.Offered))
 	for i, b := range f.Bidders {
 		k.checkCreditCode("bidders", b.firm())
@@ -125,7 +127,7 @@ func (k *checker) checkOpening() {
 		if f.Channel == rules.Tender && b.Passed && k.withOnlineOffer(b).Price == 0 {
 			k.Warn("purchase.price_unrecorded", "bidders", "请登记开标时宣布的%s的报价，否则评审时无法核对（%s第四十一条、第四十二条）", b.Name, lawTender)
 		}
-		if !b.Passed && strings.TrimSpace(b.Why) == "" {
+		if !b.Passed && strings.TrimSpace(b.Why) == "" && !isUnexamined {
 			k.Warn("purchase.why_unqualified", "bidders", "%s没有通过资格审查，请写明原因：评审报告要记载，也要告知这家供应商", b.Name)
 		}
 		k.checkConsortium(b)
@@ -150,7 +152,10 @@ func (k *checker) checkOpening() {
 		}
 	}
 	k.checkSoleSupplier("bidders", f.countQualified(), "只给公示的那一家勾选「通过资格审查」")
-	if err := f.checkEnoughSuppliers(k.rule, k.Pack, f.countQualified()); err != nil {
+	switch err := f.checkEnoughSuppliers(k.rule, k.Pack, f.countQualified()); {
+	case isUnexamined:
+		k.Warn(rules.CodeSuppliers, "bidders", "请逐家登记：合格的勾选「通过资格审查」，不合格的写明原因。一家合格的也没有的，登记以后重新采购")
+	case err != nil:
 		k.Warn(rules.CodeSuppliers, "bidders", "%s", errorMessage(err))
 	}
 	k.checkPublishedSupplier()

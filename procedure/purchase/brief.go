@@ -22,7 +22,7 @@ func shownFields() map[string][]string {
 		Voices.Name: {"need", "communities", "from", "until"}, Need.Name: {"need"},
 		Funding.Name: plan, Counsel.Name: reviewed, Review.Name: reviewed, General.Name: reviewed, Focused.Name: reviewed,
 		Objections.Name: {"sole", "sole_experts"}, Opening.Name: {"open", "open_at", "place", "ceiling"},
-		Losers.Name: {"deposit"}, Winner.Name: {"deposit"}, Contract.Name: contract, Copy.Name: contract,
+		Losers.Name: {"deposit"}, Forfeit.Name: {"deposit"}, Winner.Name: {"deposit"}, Contract.Name: contract, Copy.Name: contract,
 		Opinion.Name: {"need"}, Acceptance.Name: {"need", "parts"}, Rectify.Name: {"checked"}, Payment.Name: {"parts", "advance", "pay_by"},
 		Appraisal.Name: {"until", "renewals", "checked"}, RenewalFunding.Name: {"from", "until", "budget", "budget_line"},
 		Termination.Name: contract, FinalAccount.Name: {"terminated_on", "parts", "advance"}, Performance.Name: {"need", "checked"},

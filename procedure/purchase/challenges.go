@@ -80,6 +80,18 @@ func (i intake) RefusedAnswers(ctx context.Context, number, stage string, _ time
 	return map[procedure.Answer]*procedure.Error{procedure.Submit: refusal}, nil
 }
 
+// doubtOpenChallenges raises a doubt for each 质疑 and 投诉 that is undecided at the opening, after which the documents cannot change.
+func (k *checker) doubtOpenChallenges() {
+	var seen []string
+	for _, child := range k.Children {
+		isDecided := slices.ContainsFunc(k.Outcomes, func(o procedure.ChildNews) bool { return o.Case == child.Case })
+		if (child.Kind == Challenge || child.Kind == Complaint) && !isDecided && !slices.Contains(seen, child.Case) {
+			seen = append(seen, child.Case)
+			k.Doubt("purchase.challenged", "bidders", "%s 还没有办结：开标以后采购文件不能再改，它成立又影响结果的，只能重新采购", child.Case)
+		}
+	}
+}
+
 // refuseUnlawfulAward returns a refusal if the announced winner's offer is missing or void, or too few are valid. Old releases allowed it.
 func (f Form) refuseUnlawfulAward(s State) *procedure.Error {
 	rule, pack := s.rule, s.pack

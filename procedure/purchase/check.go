@@ -16,10 +16,11 @@ import (
 
 // Context is what a form is validated against.
 type Context struct {
-	Today    calendar.Date
-	Calendar *calendar.Calendar
-	Pack     rules.Pack
-	Earlier  []rules.Bought // other purchases of the same street
+	Today     calendar.Date
+	Calendar  *calendar.Calendar
+	Pack      rules.Pack
+	Earlier   []rules.Bought // other purchases of the same street
+	FilerName string         // the name of the user who writes the form
 	// Agents hold the street's post for agencies. ByAgent: one of them has written the form.
 	Agents  []procedure.Person
 	ByAgent bool
@@ -134,13 +135,31 @@ func Check(f Form, stage string, c Context) (result procedure.Check) {
 	return result
 }
 
-// filingProposals proposes the street's last contact, the first method that the amount allows, and the earliest day of the notice.
+// filingProposals proposes the street's last contact or else the filer, the first method that the amount allows, the earliest day of
+// the notice, and a year of service from the month after the planned signing.
 func (k *checker) filingProposals() map[string]any {
-	proposed := withValue(k.LastUsed.Contact.addToProposals(nil, "contact"), "start", k.earliestStart())
+	proposed := k.LastUsed.Contact.addToProposals(withText(nil, "contact.name", k.FilerName), "contact")
+	proposed = withValue(proposed, "start", k.earliestStart())
+	if from := k.usualFirstDay(); !from.IsZero() {
+		proposed["from"], proposed["until"] = from, cmp.Or(k.form.From, from).AddMonths(12).AddDays(-1)
+	}
 	if choice, err := k.allowedChannels(); err == nil && k.form.Channel == "" {
 		return withValue(proposed, "channel", choice.Open[0])
 	}
 	return proposed
+}
+
+// usualFirstDay returns the first day of the month after the planned signing; zero until the method is chosen.
+func (k *checker) usualFirstDay() calendar.Date {
+	if k.form.Channel.Label() == "" {
+		return calendar.Date{}
+	}
+	plan, _ := MakePlan(k.Calendar, Draft{Channel: k.form.Channel, Start: cmp.Or(k.form.Start, k.earliestStart()), Today: k.Today}, k.Pack)
+	signing, found := plan.Step(Signed)
+	if !found || signing.Day.IsZero() { // checkStartDay says why
+		return calendar.Date{}
+	}
+	return calendar.Date{Year: signing.Day.Year, Month: signing.Day.Month, Day: 1}.AddMonths(1)
 }
 
 // earliestStart returns the first working day on which the notice can follow the consultation and the intention.

@@ -23,6 +23,7 @@ func (k *checker) checkEvaluation() {
 	k.checkMeetingDay()
 	k.checkCommittee()
 	k.checkExpertsAreOutsiders()
+	k.warnOfOutlyingMarks()
 	k.Findings = append(k.Findings, CheckSigns(f.Signs, k.standings(), "勾选「响应无效」")...)
 	if !k.checkFinalPrices() {
 		return

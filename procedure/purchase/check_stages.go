@@ -12,9 +12,18 @@ import (
 	"gongzhi/rules"
 )
 
-// needProposals proposes the contact and the qualifications of the street's last purchase, and scoring rules.
+// needProposals proposes the contact and the qualifications of the street's last purchase, scoring rules, today for the survey, and
+// what the communities have said if none of them has asked for anything.
 func (k *checker) needProposals() map[string]any {
-	return withText(k.LastUsed.Contact.addToProposals(k.scoringToReview(), "contact"), "qualifications", k.LastUsed.Qualifications)
+	proposed := k.LastUsed.Contact.addToProposals(k.scoringToReview(), "contact")
+	proposed = withValue(proposed, "qualifications", cmp.Or(k.LastUsed.Qualifications, "无"))
+	proposed["survey"] = k.Today
+	voices := slices.DeleteFunc(slices.Clone(k.Answers), func(a procedure.TaskAnswer) bool { return a.Stage != Voices.Name })
+	asksMore := func(a procedure.TaskAnswer) bool { return a.Answer != procedure.Agree || a.Note != "" }
+	if len(voices) > 0 && !slices.ContainsFunc(voices, asksMore) {
+		proposed["heard"] = "答复的社区都表示需要这项服务，没有提出修改意见。"
+	}
+	return proposed
 }
 
 // checkPlanFields checks the fields that the need and a restart can both change: money, need, term, method, reserved share and scoring.
@@ -27,7 +36,7 @@ func (k *checker) checkPlanFields() {
 	k.checkProcurementMethod()
 	k.checkReserve()
 	k.checkAnnouncedPayment()
-	if k.form.hasReviewedScoring() {
+	if purchasing.IsVersion2(k.form.Version) {
 		k.checkScoringToPublish()
 	}
 }
@@ -71,7 +80,7 @@ func (k *checker) invitationProposals() map[string]any {
 	if k.form.Deposit > 0 {
 		proposed = withText(proposed, "deposit_account", k.LastUsed.DepositAccount)
 	}
-	return withText(k.LastUsed.Contact.addToProposals(proposed, "contact"), "place", k.LastUsed.Place)
+	return withText(k.LastUsed.Contact.addToProposals(proposed, "contact"), "place", cmp.Or(k.LastUsed.Place, k.form.Contact.Address))
 }
 
 // deriveInvitation returns the fields stored with an invitation: closing hour, deduction for consortia and community names.
@@ -127,8 +136,11 @@ func (k *checker) checkClosing() {
 // entered), the corrected text of the requirements, and the deduction for consortia, for which it assumes no default.
 func (k *checker) deriveChange() map[string]any {
 	k.form.OpenAt = cmp.Or(k.form.OpenAt, k.Stored.OpenAt)
+	if purchasing.IsVersion2(k.form.Version) {
+		return k.keepReviewedScoring(k.deriveTerms(0))
+	}
 	need, _ := k.form.correctedNeed(k.Today)
-	return k.keepReviewedScoring(withText(k.deriveTerms(0), "need", need))
+	return withText(k.deriveTerms(0), "need", need)
 }
 
 // checkChange checks a correction of the invitation: its text, the closing time and the scoring rules.
@@ -141,9 +153,13 @@ func (k *checker) checkChange() {
 		k.checkScoringToPublish()
 	}
 	k.checkScoringAsReviewed()
-	k.doubtUnreviewedBarriers()
 	k.checkLateChange()
 	k.checkNoticeFields()
+	if purchasing.IsVersion2(k.form.Version) {
+		k.checkClarification()
+		return
+	}
+	k.doubtUnreviewedBarriers()
 	if _, whyNot := k.form.correctedNeed(k.Today); whyNot != "" {
 		k.Warn("purchase.change_need", "change_was", "%s", whyNot)
 	}
@@ -188,7 +204,7 @@ func (k *checker) checkUniqueNames(field string, n int, name func(int) string) {
 // restartProposals suggests the scoring rules that a new method needs, and a reason for reserving no share for small firms if too few
 // of them bid in the previous round.
 func (k *checker) restartProposals() (proposed map[string]any) {
-	if k.form.hasReviewedScoring() {
+	if purchasing.IsVersion2(k.form.Version) {
 		proposed = k.scoringToReview()
 	}
 	if f := k.form; f.Reserve != KeptOpen || strings.TrimSpace(f.KeptWhy) != "" || !f.hadTooFewForReserve(k.rule) {

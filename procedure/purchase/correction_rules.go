@@ -11,12 +11,14 @@ import (
 // The groups of fields that a correction treats alike.
 var (
 	// termFields are what suppliers decide on. serviceDays are published with them, and entered again at the signing.
-	termFields = []string{"nature", "communities", "need", "qualifications", "steady", "channel", "start", "intent_on", "urgent", "no_consortia",
+	termFields = []string{"nature", "communities", "steady", "channel", "start", "intent_on", "urgent", "no_consortia",
 		"lots", "renewals", "reserve"}
 	serviceDays  = []string{"from", "until"}
 	noticeFields = []string{"open", "open_at", "sole", "change_was", "change"}
 	// openTerms are published too, and can still be corrected while suppliers have the time to follow.
-	openTerms = slices.Concat([]string{"budget", "ceiling", "deposit", "kept", "kept_small"}, noticeScoringFields, announcedPaymentFields)
+	openTerms = slices.Concat([]string{"budget", "ceiling", "deposit", "kept", "kept_small"}, reviewedTerms, announcedPaymentFields)
+	// reviewedTerms are those of them that the review group must confirm, also in a lot, which has had no review of its own.
+	reviewedTerms = slices.Concat([]string{"need", "qualifications"}, noticeScoringFields)
 	// resultFields record the opening and the evaluation.
 	resultFields   = []string{"bidders", "final_paper", "judges", "replaced", "signs", "offers", "sheets", "tie_by", "tie_note"}
 	contractFields = []string{"signed_on", "contract_no", "provider_code", "parts", "advance", "pay_within", "performance_bond"}
@@ -33,7 +35,7 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 			"judges.name", "sheets.expert"},
 		Sections: [][]string{
 			{Voices.Name, Need.Name, Funding.Name, Counsel.Name, Review.Name, Publicity.Name, General.Name, Focused.Name, Invitation.Name},
-			{Opening.Name, Evaluation.Name, Award.Name, Notice.Name, Losers.Name, Signature.Name, Again.Name},
+			{Opening.Name, Evaluation.Name, Award.Name, Notice.Name, Losers.Name, Signature.Name, Forfeit.Name, Again.Name},
 		},
 		FindConsequences: i.findWarnings,
 		Refuse:           i.refuseLateTerms,
@@ -42,14 +44,14 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 				Steps: "新增的社区补办「" + Voices.Title + "」"},
 			{Trigger: procedure.Trigger{Fields: []string{"urgent", "channel", "intent_on"}, Once: changesNeedOfIntent}, Rework: &procedure.Rework{},
 				Steps: "补办或者不再办理「" + Publicity.Title + "」"},
-			{Trigger: procedure.Trigger{Fields: noticeScoringFields, Once: isTakingOffers}, Confirmer: reviewers, Why: "评审办法须经审查才能公布"},
+			{Trigger: procedure.Trigger{Fields: reviewedTerms, Once: isTakingOffers}, Confirmer: reviewers, Why: "需求、资格要求和评审办法须经审查才能公布"},
 			{Trigger: procedure.Trigger{Fields: []string{"final_paper"}}, Confirmer: head, Why: "书面的最后报价登记以后，其他报价可能已经开启"},
 		},
 		Finals: slices.Concat(termFinals(), recordFinals()),
 		FindFinals: purchasing.FinalOnceRegistered(i,
 			slices.Concat(contractFields, serviceDays, []string{"title", "item", "budget", "budget_line", "bidders"})...),
-		Retracted: listOutcomeNotices,
-		Instead:   "合同还没有签订的，可以在「确定供应商」时改由下一名，或者撤销后重新采购；已经签订的，请向财政部门报告",
+		Retracted: listOutcomeNotices, Superseded: listNoticesOfEndedRounds,
+		Instead: "合同还没有签订的，可以在「确定供应商」时改由下一名，或者撤销后重新采购；已经签订的，请向财政部门报告",
 	}
 	for _, change := range resultChanges() {
 		rules.Consequences = append(rules.Consequences,
@@ -109,9 +111,10 @@ func termFinals() []procedure.Final {
 	published := procedure.Trigger{Fields: slices.Concat(termFields, noticeFields, openTerms), Once: areTermsPublished}
 	const start = "请撤销这次采购，按正确的内容重新发起"
 	days := procedure.Trigger{Fields: serviceDays, Once: func(p procedure.Progress) bool { return areTermsPublished(p) && !isSigned(p) }}
+	renewed := slices.Concat(termFields, []string{"need", "qualifications", "ceiling", "deposit", "kept", "kept_small", "bidders", "offers"})
 	return []procedure.Final{
 		{
-			Trigger: procedure.Trigger{Fields: slices.Concat(termFields, []string{"ceiling", "deposit", "kept", "kept_small", "bidders", "offers"}), Once: onceForm(Form.IsRenewal)},
+			Trigger: procedure.Trigger{Fields: renewed, Once: onceForm(Form.IsRenewal)},
 			Why:     "续签沿用原来采购的内容", Basis: newBasis(lawRenewal, "T"), Instead: "内容要改的，请不再续签，另行采购",
 		},
 		{
@@ -128,7 +131,7 @@ func termFinals() []procedure.Final {
 		},
 		{
 			Trigger: procedure.Trigger{Fields: slices.Concat(termFields, noticeFields), Facts: []string{"deposit"}, Once: areTermsPublished},
-			Why:     why, Basis: basis, Instead: "需求和截止时间可以在「澄清和修改」里改；其他情况，包括改变收不收保证金，" + start,
+			Why:     why, Basis: basis, Instead: "截止时间可以在「澄清和修改」里改；其他情况，包括改变收不收保证金，" + start,
 		},
 		{
 			Trigger: procedure.Trigger{Fields: []string{"budget"}, Once: hasPublishedLots},
@@ -258,4 +261,15 @@ func listOutcomeNotices(p procedure.Progress) []procedure.PostedNotice {
 	return slices.DeleteFunc(slices.Clone(p.Notices), func(n procedure.PostedNotice) bool {
 		return n.Index < tenderStart(p) || awardedPlace(n.What) == 0 && n.What != NoticeVoid
 	})
+}
+
+// listNoticesOfEndedRounds returns the ids of what the tenders that cannot be resumed have published before their cancellation.
+func listNoticesOfEndedRounds(p procedure.Progress) (ids []string) {
+	end := lastRoundEnd(p)
+	for _, n := range p.Notices {
+		if n.Index < end && !slices.Contains([]string{NoticeNeed, NoticeIntent, NoticeVoid}, n.What) {
+			ids = append(ids, n.Notice)
+		}
+	}
+	return ids
 }

@@ -77,12 +77,13 @@ func (f Form) buildSchedule(cal *calendar.Calendar, pack rules.Pack, done map[st
 	if f.Deposit == 0 {
 		p.Steps = slices.DeleteFunc(p.Steps, func(s procedure.DayStep) bool { return strings.HasPrefix(s.Key, "bond_") })
 	}
-	if purchasing.EntersOnce(f.Version) { // the contract's notice files it
-		p.Steps = slices.DeleteFunc(p.Steps, func(s procedure.DayStep) bool { return s.Key == Copy.Name })
-	}
 	for i, s := range p.Steps {
 		if _, is := Procedure().Stage(s.Key); is {
 			p.Steps[i].Stage = s.Key
+		}
+		if s.Key == Copy.Name && purchasing.IsVersion2(f.Version) { // the contract's notice files it
+			_, filed := done[Contract.Name]
+			p.Steps[i].Stage, p.Steps[i].Done = "", &filed
 		}
 		if s.Key == Intent {
 			_, public := done[Intent]

@@ -164,7 +164,9 @@ type Facts struct {
 	Ranked      int             `json:"ranked,omitempty"` // candidates; 0 when too few offers are valid
 	SignedOn    calendar.Date   `json:"signed_on,omitzero"`
 	Parts       []calendar.Date `json:"parts,omitempty"`
-	Refused     int             `json:"refused,omitempty"` // failed items of the last acceptance
+	Refused     int             `json:"refused,omitempty"`   // failed items of the last acceptance
+	Cancelled   []int           `json:"cancelled,omitempty"` // the parts, from 1, of which an agreement has left nothing
+	Advance     bool            `json:"advance,omitempty"`   // the contract of a case of version 2 has an advance
 	Mandate     *Mandate        `json:"mandate,omitempty"`
 
 	// Order has a digest of each candidate's row at the opening and its price, the best first. First repeats the best one's.
@@ -183,12 +185,6 @@ type Facts struct {
 	RenewsAfter calendar.Date `json:"renews_after,omitzero"`
 }
 
-// HasOneReview reports whether the purchase has the stage Review, and publishes its intention without a task.
-func (f Facts) HasOneReview() bool { return f.Version >= 2 }
-
-// hasReviewedScoring reports whether the scoring rules must pass the reviews before they are published.
-func (f Form) hasReviewedScoring() bool { return f.Version >= 2 }
-
 // Parse decodes a form from JSON, and refuses unknown fields.
 func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
 
@@ -198,6 +194,7 @@ func (f Form) Facts(r procedure.Rules, street string) (Facts, error) {
 		Urgent: f.Urgent, Deposit: f.Deposit > 0, SignedOn: f.SignedOn, TerminatedOn: f.TerminatedOn, Refused: CountRefused(f.Checked)}
 	facts.IntentOn, facts.OpenAt, facts.FinalUntil = f.IntentOn, f.OpenAt, f.finalUntil()
 	facts.PayBy, facts.Corrected = f.PayBy, len(f.Corrected)
+	facts.Advance = f.Advance > 0 && purchasing.IsVersion2(f.Version)
 	for _, p := range f.Parts {
 		facts.Parts = append(facts.Parts, p.Day)
 	}

@@ -8,21 +8,23 @@ import (
 )
 
 var (
-	withIntentTask = graph.Facts(func(f Facts) bool { return !f.HasOneReview() && f.NeedsIntent() })
-	withTwoReviews = graph.Facts(func(f Facts) bool { return !f.HasOneReview() })
+	withIntentTask = graph.Facts(func(f Facts) bool { return !purchasing.IsVersion2(f.Version) && f.NeedsIntent() })
+	withTwoReviews = graph.Facts(func(f Facts) bool { return !purchasing.IsVersion2(f.Version) })
 	negotiated     = graph.Facts(func(f Facts) bool { return f.Lots == 0 && isNegotiated(f.Channel) })
 	underLaw       = graph.Facts(func(f Facts) bool { return UnderProcurementLaw(f.Channel) })
 	outsideLaw     = graph.Facts(func(f Facts) bool { return !UnderProcurementLaw(f.Channel) })
 	fromSoleSource = graph.Facts(func(f Facts) bool { return f.Channel == rules.SoleSource })
 	inCompetition  = graph.Facts(func(f Facts) bool { return f.Channel != rules.SoleSource })
 	withDeposit    = graph.Facts(func(f Facts) bool { return f.Deposit })
+	mayForfeit     = graph.Facts(func(f Facts) bool { return f.Deposit && purchasing.IsVersion2(f.Version) })
+	withCancelled  = graph.Facts(func(f Facts) bool { return len(f.Cancelled) > 0 })
 	withLots       = graph.Facts(func(f Facts) bool { return f.Lots > 0 })
 	withoutLots    = graph.Facts(func(f Facts) bool { return f.Lots == 0 })
 	inSeveralParts = graph.Facts(func(f Facts) bool { return len(f.Parts) > 1 })
 	asRenewal      = graph.Facts(func(f Facts) bool { return f.Renewal })
 	mayBeRenewed   = graph.Facts(func(f Facts) bool { return !f.RenewsAfter.IsZero() })
-	filedByHand    = graph.Facts(func(f Facts) bool { return UnderProcurementLaw(f.Channel) && !purchasing.EntersOnce(f.Version) })
-	reportsApart   = graph.Facts(func(f Facts) bool { return !purchasing.EntersOnce(f.Version) })
+	filedByHand    = graph.Facts(func(f Facts) bool { return UnderProcurementLaw(f.Channel) && !purchasing.IsVersion2(f.Version) })
+	reportsApart   = graph.Facts(func(f Facts) bool { return !purchasing.IsVersion2(f.Version) })
 	wasTerminated  = graph.Facts(func(f Facts) bool { return !f.TerminatedOn.IsZero() })
 )
 
@@ -65,9 +67,10 @@ var flowchart = graph.New(
 		graph.Step(Copy).When("依法采购的", filedByHand),
 		graph.Wait(WaitBegin, "等服务开始").Maybe()),
 	graph.Optional(Losers).Only(withDeposit),
+	graph.Optional(Forfeit).Only(mayForfeit),
 
-	graph.Wait(WaitService, "提供服务").In(Payment.Segment).By("供应商").Maybe(),
-	graph.Step(Opinion),
+	graph.Wait(WaitService, "提供服务").In(Payment.Segment).By("供应商").Maybe().If("本期取消", Payment.Name).For(withCancelled),
+	graph.Step(Opinion).If("", Payment.Name).For(withCancelled),
 	graph.Step(Acceptance).If("不合格", Rectify.Name),
 	graph.Step(Rectify).Exception().Then(Acceptance.Name),
 	graph.Step(Payment).If("下一期", graph.WaitID(WaitService)).For(inSeveralParts),

@@ -52,7 +52,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 
 // loadContext reads what a form is validated against at the filer's stage. It calls purchasing.ClaimBuyer.
 func (i intake) loadContext(ctx context.Context, f Form, who procedure.Filer, now time.Time) (c Context, err error) {
-	c = Context{Today: calendar.DateOf(now), Case: who.Case, Unit: who.Actor.Unit, Finals: Finals{Now: now}}
+	c = Context{Today: calendar.DateOf(now), Case: who.Case, Unit: who.Actor.Unit, FilerName: who.Actor.Name, Finals: Finals{Now: now}}
 	if c.Pack, c.Calendar, err = procedure.LoadLaw(ctx, i, who, PackID); err != nil {
 		return c, err
 	}
@@ -133,7 +133,7 @@ func (i intake) buildTimetable(ctx context.Context, f Form, c Context, who proce
 	t := procedure.Timetable{Seats: i, Calendar: c.Calendar, Who: who, Figures: procedure.Figures(c.Pack), Sources: c.Pack.Local, Communities: f.Communities}
 	at, start := now, f.Start
 	stages, beforeIntent := []procedure.Stage{Voices, Need, Funding, Counsel, General, Focused}, Counsel.Name
-	if (Facts{Version: f.Version}).HasOneReview() {
+	if purchasing.IsVersion2(f.Version) {
 		stages, beforeIntent = []procedure.Stage{Voices, Need, Funding, Counsel, Review}, Review.Name
 	}
 	for _, s := range stages {
@@ -172,6 +172,9 @@ func (i intake) File(ctx context.Context, form Form, who procedure.Filer, now ti
 		return procedure.Filing{}, "", err
 	}
 	if facts.Lapse, err = i.loadLapse(ctx, form, who); err != nil {
+		return procedure.Filing{}, "", err
+	}
+	if facts.Cancelled, err = i.listCancelledParts(ctx, form, who.Case); err != nil {
 		return procedure.Filing{}, "", err
 	}
 	filing, err := Procedure().File(who, facts)

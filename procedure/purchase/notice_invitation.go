@@ -9,6 +9,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/blocks"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -195,7 +196,11 @@ func (n *notice) writeCorrection() (err error) {
 		scoring = f.scoringParagraph(n.state)
 	}
 	n.facts.Scoring = scoring != ""
-	n.Section("其他补充事宜", Field(f.offerWord()+"截止时间", f.closingInBeijingTime()), blocks.Text(scoring))
+	unchanged := ""
+	if purchasing.IsVersion2(f.Version) {
+		unchanged = unchangedByClarification
+	}
+	n.Section("其他补充事宜", Field(f.offerWord()+"截止时间", f.closingInBeijingTime()), blocks.Text(unchanged, scoring))
 	n.writeContacts()
 	return nil
 }

@@ -136,8 +136,8 @@ var (
 		}}
 )
 
-// CounselBeforeReview returns the stage Counsel as it leads to Review.
-func CounselBeforeReview() procedure.Stage {
+// counselBeforeReview returns the stage Counsel as it leads to Review.
+func counselBeforeReview() procedure.Stage {
 	s := Counsel
 	s.Options = slices.Clone(s.Options)
 	s.Options[0].Then = []string{Review.Name}
@@ -183,10 +183,11 @@ func Procedure() procedure.Procedure {
 		WaitTexts: procedure.WaitTexts{Beginnings: []string{"start", WaitBegin, WaitRenewal}, WaitNames: map[string]string{"start": "发布采购公告"},
 			Awaits: map[string]procedure.AwaitedParty{"offers": {Who: "供应商", Does: "提交响应文件"}, WaitFinal: {Who: "供应商", Does: "提交最后报价"}}},
 		Stages: []procedure.Stage{Voices, Need, Funding, Counsel, Review, Publicity, General, Focused,
-			Invitation, Objections, Change, Opening, Evaluation, FinalCall, Award, Notice, Again, Losers, Retry, RenewalTerms, RenewalFunding, Signature,
+			Invitation, Objections, Change, Opening, Evaluation, FinalCall, Award, Notice, Again, Losers, Forfeit, Retry, RenewalTerms, RenewalFunding, Signature,
 			Contract, Winner, Copy, Opinion, Acceptance, Rectify, Payment, Appraisal, Correction, ContractChange, Termination, TerminationNotice, TerminationFiling, FinalAccount, Performance, Archive},
-		Second: &procedure.SecondSteps{Stages: []procedure.Stage{ReportAndArchive()}},
-		Graph:  flowchart, Segments: flowchart.PhaseNames(),
+		Second: &procedure.SecondSteps{
+			Stages: []procedure.Stage{counselBeforeReview(), clarificationOnly(), finalAccountByLedger(), reportAndArchive()}},
+		Graph: flowchart, Segments: flowchart.PhaseNames(),
 		FieldRules: procedure.FieldRules{Early: scoringFields, Fixed: []string{"version"},
 			Computed: []string{"origin", "final_round", "final_record", "booked", "pay_by", "corrected", "corrected_results", "served", "ranking"}}, // the earlier the scoring rules are known, the better
 		Schema: schema, UI: ui,

@@ -39,6 +39,31 @@ func (f Form) milestonesOfPart(b *purchasing.ContractBook, part int) (in []purch
 	return in
 }
 
+// listCancelledParts returns the parts of a case's contract, from 1, of which an agreement has left nothing.
+func (i intake) listCancelledParts(ctx context.Context, f Form, number string) (parts []int, err error) {
+	if number == "" || len(f.Parts) == 0 {
+		return nil, nil
+	}
+	book, err := i.ContractBook(ctx, number)
+	if procedure.AsError(err) != nil { // the stages that read a damaged book report it
+		return nil, nil
+	}
+	for part := 1; part <= len(f.Parts); part++ {
+		if f.isPartCancelled(book, part) {
+			parts = append(parts, part)
+		}
+	}
+	return parts, err
+}
+
+// isPartCancelled reports whether both parties have cancelled every item of a part, from 1.
+func (f Form) isPartCancelled(book *purchasing.ContractBook, part int) bool {
+	milestones := f.milestonesOfPart(book, part)
+	verdicts := CollectVerdicts(milestones)
+	return len(verdicts) > 0 && !slices.ContainsFunc(verdicts, func(c Checked) bool { return c.Note != purchasing.DroppedNote }) &&
+		!slices.ContainsFunc(milestones, func(m purchasing.BookedMilestone) bool { return m.Unjudged })
+}
+
 // partOf returns the number, from 1, of the first contract part that ends on or after m's due day, or else of the last part.
 func (f Form) partOf(m purchasing.BookedMilestone) int {
 	if i := slices.IndexFunc(f.Parts, func(p Part) bool { return !m.Due.After(p.Day) }); i >= 0 {
@@ -107,7 +132,7 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 			says = "结算的 " + rules.Yuan(*book.Spent) + " 元已经结清。"
 		}
 		return &purchasing.Settlement{Says: says + strings.Join(book.Returns, ""), Answer: procedure.Submit,
-			Closes: purchasing.EntersOnce(r.Form.Version)}, nil
+			Closes: purchasing.IsVersion2(r.Form.Version)}, nil
 	case stage == TerminationNotice.Name && len(CollectVerdicts(book.Milestones)) > 0: // the termination has ended the tasks that publish them
 		return &purchasing.Settlement{Says: oneLine(book.Termination + "验收结果：" + verdictText(CollectVerdicts(book.Milestones)) + "。")}, nil
 	case ending:
@@ -123,7 +148,7 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 // settlePart returns a refusal until the ledger has the acceptance or payment that stage records for the contract's current part.
 // Otherwise it returns the text of the payments, which is empty for an acceptance.
 func (f Form) settlePart(state State, stage string, book *purchasing.ContractBook) *purchasing.Settlement {
-	owed, s := int64(0), &purchasing.Settlement{Answer: procedure.Submit, Closes: purchasing.EntersOnce(f.Version)}
+	owed, s := int64(0), &purchasing.Settlement{Answer: procedure.Submit, Closes: purchasing.IsVersion2(f.Version)}
 	for _, m := range f.milestonesOfPart(book, state.Paid+1) {
 		bad := slices.ContainsFunc(m.Items, func(item purchasing.AcceptedItem) bool { return !item.Passed })
 		switch {
@@ -140,6 +165,9 @@ func (f Form) settlePart(state State, stage string, book *purchasing.ContractBoo
 	}
 	if owed > 0 {
 		return purchasing.BlockStage("到合同里登记支付", "purchase.unpaid", "第 %d 期已经验收的 %s 元还没有支付：请先在合同里登记支付。", state.Paid+1, rules.Yuan(owed))
+	}
+	if stage == Payment.Name && f.isPartCancelled(book, state.Paid+1) {
+		s.Says += "本期已经双方协议取消，没有应付的款项。"
 	}
 	if stage == Payment.Name {
 		s.Answer, s.Says = procedure.Paid, cmp.Or(s.Says, "按验收结果，本期没有应付的款项。")

@@ -36,8 +36,8 @@ var (
 		Basis: newBasis(lawBuy+"第四十二条；期限为本平台设定的 10 个工作日", "D"), Within: Workdays("archiving"), RemindDays: 2, Options: submitOptions("已归档", "已归档")}
 )
 
-// ReportAndArchive returns the last stage of version 2, which takes the place of Performance and Archive.
-func ReportAndArchive() procedure.Stage {
+// reportAndArchive returns the last stage of version 2, which takes the place of Performance and Archive.
+func reportAndArchive() procedure.Stage {
 	s := Archive
 	s.Title, s.Does = "绩效评价和归档", "评价这次购买服务的绩效，整理采购文件并归档，至少保存 15 年"
 	s.Basis, s.Within = newBasis(lawBuy+"第四十二条；绩效评价和期限为本平台设定：全部验收后 20 个工作日内", "D"), Performance.Within
@@ -45,8 +45,20 @@ func ReportAndArchive() procedure.Stage {
 	return s
 }
 
+// finalAccountByLedger returns the stage FinalAccount of version 2, which the system ends if a superior's review has settled the money.
+func finalAccountByLedger() procedure.Stage {
+	s := FinalAccount
+	s.EndsWhenReady = true
+	return s
+}
+
 // FiledWith is the seat that gets a signed contract for its records (备案). In version 2 the contract's notice sends it a copy.
 func FiledWith() procedure.Seat { return finance }
+
+// Cashier is the seat that pays beside the buyer in version 2.
+func Cashier() procedure.Seat {
+	return procedure.Seat{Role: procedure.StreetCashier, Where: procedure.AtInitiator}
+}
 
 // The waits between the signing and the end of the service.
 const (

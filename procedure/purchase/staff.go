@@ -15,8 +15,8 @@ func (i intake) loadStaff(ctx context.Context, f Form, c *Context) error {
 		return nil
 	}
 	roles := slices.DeleteFunc(procedure.Roles(), func(r procedure.Role) bool { return r.Level() != procedure.Street })
-	roles = append(roles, procedure.Assistant, procedure.UnitReader, procedure.Member)
-	for _, role := range append(roles, procedure.FinanceRoles()...) {
+	roles = append(roles, procedure.Assistant, procedure.UnitReader, procedure.Member, procedure.AnyOwnRole)
+	for _, role := range roles {
 		people, err := i.Incumbents(ctx, procedure.Holder{Unit: c.Unit, Role: role}, c.Today.String())
 		if err != nil {
 			return err

@@ -63,6 +63,13 @@ var (
 		}}
 	Losers = procedure.Stage{Name: "bond_losers", Title: "退还保证金", Segment: "签约", Does: "退还未成交供应商的保证金", Seat: buyer, EscalateTo: head,
 		Basis: newBasis(lawDetail+"第三十三条", "T"), Within: Workdays("bond_losers"), RemindDays: 1, Options: submitOptions("已全部退还", "已退还")}
+	Forfeit = procedure.Stage{Name: "bond_declined", Title: "拒签供应商的保证金", Segment: "签约", Does: "决定拒绝签订合同的供应商的保证金退不退",
+		Seat: buyer, EscalateTo: head, Within: Workdays("bond_losers"), RemindDays: 1,
+		Basis: newBasis("按采购文件写明的情形，参照"+lawOtherways+"第二十条：除因不可抗力或者采购文件认可的情形以外不予退还；期限为本平台设定", "D"),
+		Options: []procedure.Option{
+			{Answer: procedure.Keep, Label: "没有正当理由，不予退还", Said: "不予退还", Effect: procedure.Forward},
+			{Answer: procedure.Submit, Label: "已经退还，写明理由", Said: "已退还", Effect: procedure.Forward, Opinion: true},
+		}}
 	Signature = procedure.Stage{Name: Signed, Title: "签订合同", Segment: "签约", Does: "与供应商签订合同", Seat: buyer, EscalateTo: head,
 		AwaitsCorrection: true,
 		Basis:            newBasis(lawBuy+"第四十六条", "T"), Within: newSpan("signing", calendar.Day), Clock: SigningClock, RemindDays: 5,
@@ -86,6 +93,13 @@ var (
 func AwardWithoutRestart() procedure.Stage {
 	s := Award
 	s.Options = slices.DeleteFunc(slices.Clone(s.Options), func(o procedure.Option) bool { return o.Answer == Anew })
+	return s
+}
+
+// clarificationOnly returns the stage Change of version 2, which leaves the reviewed terms as they are.
+func clarificationOnly() procedure.Stage {
+	s := Change
+	s.Does = "接收响应文件；须澄清或者改时间、地点的，公布更正公告。改需求、资格要求、评审办法的，在办件页点「更正」"
 	return s
 }
 

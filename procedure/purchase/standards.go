@@ -33,7 +33,7 @@ func (f Form) standardsText() string {
 // requireStandards blocks scoring rules to be reviewed whose points beside the price lack a factor, or a factor its standard.
 func (k *checker) requireStandards() {
 	f := k.form
-	if !f.hasReviewedScoring() || !isScored(f.Channel) {
+	if !purchasing.IsVersion2(f.Version) || !isScored(f.Channel) {
 		return
 	}
 	if len(f.Criteria) == 0 && f.Weight < 100 {
@@ -99,7 +99,7 @@ func (f Form) scoringTerms(was Form) string {
 // keepReviewedScoring puts the reviewed scoring rules into k.form and derived if a correction of the invitation omits them.
 func (k *checker) keepReviewedScoring(derived map[string]any) map[string]any {
 	f, was := k.form, k.Stored
-	if !f.hasReviewedScoring() || f.Weight != 0 || f.Deduction != 0 || len(f.Criteria) > 0 {
+	if f.Weight != 0 || f.Deduction != 0 || len(f.Criteria) > 0 {
 		return derived
 	}
 	k.form.Weight, k.form.Deduction, k.form.Criteria = was.Weight, was.Deduction, was.Criteria
@@ -114,7 +114,7 @@ func (k *checker) keepReviewedScoring(derived map[string]any) map[string]any {
 
 // checkScoringAsReviewed blocks a correction of the invitation that would publish other scoring rules than the reviewed ones.
 func (k *checker) checkScoringAsReviewed() {
-	if k.form.hasReviewedScoring() && k.form.scoringTerms(k.Stored) != k.Stored.scoringTerms(k.Stored) {
+	if purchasing.IsVersion2(k.form.Version) && k.form.scoringTerms(k.Stored) != k.Stored.scoringTerms(k.Stored) {
 		k.Block("purchase.scoring_reviewed", k.scoringField(), "评审办法已经审查过。要改的，请在办件页点「更正」：审查小组确认以后，系统发布更正公告（%s第三十四条）", lawNeed)
 	}
 }

@@ -21,10 +21,14 @@ func (r *Reader) Incumbents(ctx context.Context, h procedure.Holder, day string)
 		err = rows.Scan(&v.user, &v.name, &v.unit, &v.role, &v.from)
 		return v, err
 	}
+	holds := Confers("held.u", "held.r", "held.p")
+	if h.Role == procedure.AnyOwnRole { // the prefix of every post that a district has defined
+		holds = "posts.unit = held.u AND substr(posts.role, 1, length(held.r)) = held.r"
+	}
 	rows, err := db.Gather(r.db.Read(ctx), "incumbents", scan, `SELECT users.id, users.name, posts.unit, posts.role, posts.from_day
 		FROM users JOIN posts ON posts.user_id = users.id
 		WHERE NOT users.disabled AND posts.from_day <= ? AND (posts.to_day = '' OR posts.to_day >= ?) AND users.id IN (
-			SELECT user_id FROM `+givenHolder+` JOIN posts ON `+Confers("held.u", "held.r", "held.p")+`
+			SELECT user_id FROM `+givenHolder+` JOIN posts ON `+holds+`
 			WHERE from_day <= ? AND (to_day = '' OR to_day >= ?))
 		ORDER BY users.id, posts.unit`, day, day, h.Unit, string(h.Role), h.User, day, day)
 	var people []procedure.Person

@@ -40,6 +40,16 @@ func (s *scriptedTender) appointToFinance(street, title string) *Actor {
 	return s.w.Appoint(street, procedure.OwnRole(procedure.Street, title, nil))
 }
 
+// appointWithoutDuties appoints somebody to a new post without a level or duties, such as the staff import creates.
+func (s *scriptedTender) appointWithoutDuties(unit string) *Actor {
+	a := s.w.newPerson(unit, procedure.Member)
+	var post struct{ ID string }
+	s.w.Admin.Post("/post-types", Object{"title": "科员" + a.User}).Into(&post)
+	a.PostID = s.w.requestPost(Object{"custom": post.ID, "from": s.w.Today().String(), "unit": unit, "user": a.User})
+	s.w.Actors = append(s.w.Actors, a)
+	return a
+}
+
 func acceptanceOf(milestone int, verdict Object) Object {
 	verdict["item"] = 1
 	return Object{"milestone": milestone, "items": []Object{verdict}, "asked": 20, "satisfied": 18, "opinion": "按时上门",
@@ -135,9 +145,10 @@ func TestSmallPurchase_TierFollowsTheSinglePurchase(t *testing.T) {
 		s.refuses("small.limit", 268_955, large)
 
 		s.announce(Object{"item": "助餐服务"})
-		for _, version := range []int{1, 2} {
-			s.file(2000, Object{"version": version, "item": "助餐服务", "from": s.c.Form()["from"]})
-		}
+		from := s.c.Form()["from"]
+		require.Contains(t, s.file(2000, Object{"version": 2, "item": "助餐服务", "from": from}).Form()["assessment"], "属于第一档")
+		old := s.file(2100, Object{"item": "助餐服务", "from": from, "until": from, "quotes": otherQuotes(2200, 2300)})
+		require.Contains(t, old.Form()["assessment"], "属于第三档", "without a version the year's total decides")
 	})
 }
 
@@ -145,18 +156,25 @@ func TestSmallPurchase_IsFiledByWhoeverNeedsIt(t *testing.T) {
 	playSmall(t, func(s scriptedSmall) {
 		community := s.w.CommunitiesOf(s.street)[0].Code
 		cashier := s.appointToFinance(s.street, "出纳")
-		for i, by := range []*Actor{s.w.Actor(community, procedure.CommunityDirector), s.w.Actor(s.street, procedure.StreetParty)} {
+		require.False(t, s.appointWithoutDuties(DistrictCode+"-CZJ").Post("/cases",
+			Object{"kind": "small-purchase", "form": s.form(800, Object{"version": 2})}).OK())
+		filers := []*Actor{s.w.Actor(community, procedure.CommunityDirector), s.w.Actor(s.street, procedure.StreetParty),
+			s.appointWithoutDuties(s.street), s.appointWithoutDuties(community)}
+		for i, by := range filers {
 			c := mustFile(by, "small-purchase", s.form(800, Object{"version": 2}))
 			s.answer(c, "approval", "agree", nil).Must()
 			require.Equal(t, by.Role, s.task(c, "acceptance").Holder.Role)
 			s.accept(c, 800).Must()
-			paid := Object{"paid_on": s.w.Today().String(), "voucher": []string{"0012", "0013"}[i], "invoice": "F-1", "payee": "示例-安康养老"}
+			paid := Object{"paid_on": s.w.Today().String(), "voucher": []string{"0012", "0013", "0014", "0015"}[i], "invoice": "F-1", "payee": "示例-安康养老"}
 			tasks := c.OpenTasks()
 			own := tasks[slices.IndexFunc(tasks, func(t cases.TaskView) bool { return t.Holder.Role == procedure.StreetCashier })]
 			cashier.Post("/tasks/"+own.ID+"/actions", Object{"action": "answer", "answer": "paid", "form": wholeForm(c, paid)}).Must()
 			s.w.Observe()
 			require.Equal(t, procedure.Completed, c.Case.State)
 		}
+		own := mustFile(cashier, "small-purchase", s.form(700, Object{"version": 2}))
+		s.answer(own, "approval", "agree", nil).Must()
+		require.Equal(t, procedure.StreetOffice, s.task(own, "acceptance").Holder.Role, "who pays does not accept")
 		s.refuses("small.limit", 298_400, Object{"version": 2, "quotes": otherQuotes(299_000, 299_500)})
 	})
 }

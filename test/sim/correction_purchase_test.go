@@ -257,7 +257,7 @@ func TestTheBudgetIsOpenUntilTheInvitation(t *testing.T) {
 
 		s.answer(s.c, "start", "publish", Object{"open": addWorkingDays(s.w.Today(), 14).String(), "weight": 20, "deduction": 10}).Must()
 		requireWords(t, noticeTexts(s.c, "start")[0], "930,000.00 元")
-		s.requireFinal(s.c, Object{"need": "只送餐。"}, "澄清和修改")
+		s.requireFinal(s.c, Object{"steady": true}, "澄清和修改")
 	})
 }
 

@@ -255,6 +255,9 @@ func (p *purchaseRun) answer(t *Turn) {
 		dropAgent(t)
 	}
 	p.fillOptional(t)
+	if t.Task.Stage == "change" && p.form.Version >= 2 { // the need is changed by a correction
+		t.Form["change_was"], t.Form["change"] = "响应文件一式两份。", "响应文件一式三份。"
+	}
 	p.chooseTerms(t)
 	p.detours.take(t)
 	p.answerContinued(t)

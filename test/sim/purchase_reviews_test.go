@@ -69,10 +69,13 @@ func countControls(value any) (n int) {
 func TestAPlainConsultationTakesTenTasksToItsResult(t *testing.T) {
 	playTender(t, func(s *scriptedTender) {
 		filing := s.talksForm(Object{"contact": sampleContact})
-		maps.DeleteFunc(filing, func(field string, _ any) bool { return slices.Contains([]string{"channel", "start", "deposit"}, field) })
+		untyped := []string{"channel", "start", "deposit", "from", "until"}
+		maps.DeleteFunc(filing, func(field string, _ any) bool { return slices.Contains(untyped, field) })
 		fields := countControls(filing)
 		filing["version"] = 2
-		var check procedure.Check
+		var first, check procedure.Check // the method comes first, and the days follow from it
+		s.clerk().Post("/procedures/purchase/check", Object{"form": filing}).Into(&first)
+		filing["channel"] = first.Proposed["channel"]
 		s.clerk().Post("/procedures/purchase/check", Object{"form": filing}).Into(&check)
 		s.c = mustFile(s.clerk(), "purchase", withProposals(filing, check.Proposed))
 		enter := func(stage string, answer procedure.Answer, typed Object, opinion string) {
@@ -91,18 +94,18 @@ func TestAPlainConsultationTakesTenTasksToItsResult(t *testing.T) {
 			sheets[i]["marks"], sheets[i]["total"] = fmt.Sprint(45-5*(i%3), " 20 10"), fmt.Sprint(75-5*(i%3))
 		}
 		enter("voices", "agree", nil, "")
-		enter("need", "submit", Object{"survey": s.w.Today().String(), "asked": paperBidders, "heard": "已采纳。"}, "")
+		enter("need", "submit", Object{"asked": paperBidders}, "")
 		enter("funding", "accept", nil, "")
 		enter("counsel", "agree", nil, "")
 		enter("review", "agree", nil, "两项审查都没有发现问题。")
-		enter("start", "publish", Object{"place": "301 室"}, "")
+		enter("start", "publish", Object{}, "")
 		enter("open", "submit", Object{"bidders": qualified(3)}, "")
 		enter("report", "submit", Object{"offers": paperOffers(), "judges": threeJudges, "sheets": sheets}, "")
 		enter("decide", "agree", nil, "")
 		enter("result", "publish", Object{"awardee": Object{"address": "江宁路 20 号", "phone": "010-5550166"}}, "")
 
 		const filledByTheGrid = 4 // the offer's name, and a sheet's member, bidder and total
-		require.Equal(t, 28, fields-filledByTheGrid)
+		require.Equal(t, 23, fields-filledByTheGrid)
 		require.Len(t, EventsOf[procedure.Answered](s.c, procedure.TaskAnswered), 10)
 		require.Equal(t, []string{"need", "intent", "start", "result-1"}, procedure.Map(s.c.Notices, func(n cases.NoticeView) string { return n.What }))
 	})
@@ -217,7 +220,7 @@ func TestDocumentsCanBeChallengedWhileTheyCanBeHad(t *testing.T) {
 		s.w.Advance(addWorkingDays(s.w.Today(), 18).Start())
 		letter := s.challengeOnPaper("documents")
 		s.refused(s.answer(letter, "answer", procedure.Keep, nil), "remedy.ruling")
-		s.answer(s.c, "change", "publish", Object{"change": "删去送达时间的要求。"}).Must()
+		s.correctAndConfirm(s.c, Object{"need": "为老人送餐，送达时间不限。"}, procedure.StreetCounsel, procedure.PurchaseReview)
 		s.answer(letter, "answer", procedure.Keep, nil).Must()
 	})
 }
@@ -231,8 +234,7 @@ func TestTheStreetsOwnStaffAreNoDrawnExperts(t *testing.T) {
 		}
 		const expert, representative = 0, 4
 		s.refused(s.answer(s.c, "report", "submit", with(procedure.StreetHead, expert)), "purchase.own_expert")
-		s.appointToFinance(s.street, "出纳")
-		s.refused(s.answer(s.c, "report", "submit", with(procedure.StreetCashier, expert)), "purchase.own_expert")
+		s.refused(s.answer(s.c, "report", "submit", with(s.appointToFinance(s.street, "分管领导").Role, expert)), "purchase.own_expert")
 		report := with(procedure.StreetHead, representative)
 		report["judges"].([]Object)[expert]["name"] = s.w.Actor(s.street, procedure.StreetCounsel).Name
 		s.answer(s.c, "report", "submit", report).Must()

@@ -16,7 +16,9 @@ import (
 // opinionRows returns a row of the approval form for each ended task, except those that wasNotNeeded reports. The rows are grouped
 // by stage and round, in the order in which these began.
 func opinionRows(tasks []cases.TaskView) (all []opinion) {
-	ended := slices.DeleteFunc(slices.Clone(tasks), func(t cases.TaskView) bool { return t.Unfinished() || t.ClosedAt == nil || wasNotNeeded(t) })
+	ended := slices.DeleteFunc(slices.Clone(tasks), func(t cases.TaskView) bool {
+		return t.Unfinished() || t.ClosedAt == nil || wasNotNeeded(t) || isDoneByColleague(t, tasks)
+	})
 	slices.SortStableFunc(ended, func(a, b cases.TaskView) int { return a.OpenedAt.Compare(b.OpenedAt) })
 	for _, group := range groupBy(ended, func(t cases.TaskView) string { return fmt.Sprint(t.Stage, "#", t.Round) }) {
 		for _, t := range group {
@@ -55,6 +57,14 @@ func endingRows(c document.Case) []opinion {
 func wasNotNeeded(t cases.TaskView) bool {
 	cause := t.ClosedFor()
 	return (cause == procedure.DropMoot || cause == procedure.DropCaseEnded) && t.Card == "" && !t.Late
+}
+
+// isDoneByColleague reports whether t was dropped because another post of its unit has answered the same round.
+func isDoneByColleague(t cases.TaskView, tasks []cases.TaskView) bool {
+	return t.ClosedFor() == procedure.DropUnneeded && slices.ContainsFunc(tasks, func(o cases.TaskView) bool {
+		return o.State == record.TaskDone && o.Stage == t.Stage && o.Round == t.Round && o.Holder.Unit == t.Holder.Unit &&
+			o.Holder.Role != t.Holder.Role && o.Added == ""
+	})
 }
 
 // describeOutcome returns the label of t's answer, or why t closed unanswered. If the label is an instruction (it contains 写明), it returns

@@ -15,7 +15,7 @@ import (
 
 // Form is the application. The street files the terms of the call; later stages add the rest. Money is in fen.
 type Form struct {
-	// Version selects the steps of the projects: see purchasing.EntersOnce.
+	// Version selects the steps of the projects: see purchasing.IsVersion2.
 	Version int `json:"version,omitempty"`
 
 	Title      string                 `json:"title"`

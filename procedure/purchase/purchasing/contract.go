@@ -4,8 +4,10 @@ import (
 	"math/big"
 	"slices"
 	"strings"
+	"unicode"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/rules"
 )
@@ -81,7 +83,7 @@ type Opinion struct {
 
 // PublicText returns what a notice prints of the opinion. In version 1 the note was written for the buyer alone.
 func (o Opinion) PublicText(version int) string {
-	if EntersOnce(version) {
+	if IsVersion2(version) {
 		return o.Text
 	}
 	return o.Rating
@@ -126,11 +128,22 @@ func Apportion(sum int64, amounts []int64) []int64 {
 	return shares
 }
 
-// EntersOnce reports whether a case has the steps of version 2: the signing registers the contract, an entry in the ledger closes its task,
-// and the cashier is asked to pay.
-func EntersOnce(version int) bool { return version >= 2 }
+// IsVersion2 reports whether a case has the steps of version 2. Its scoring rules are reviewed with the need, in one stage; the signing
+// registers the contract; an entry in the ledger closes its task; the cashier is asked to pay; and a small purchase has its own tier.
+func IsVersion2(version int) bool { return version >= 2 }
 
 // BlockStage returns a Settlement that blocks a stage with a Conflict error. first names what the user must do first, and may be empty.
 func BlockStage(first, code, format string, args ...any) *Settlement {
 	return &Settlement{Lacks: procedure.Errorf(procedure.Conflict, code, format, args...), First: first}
+}
+
+// IsSameInvoice reports whether two texts name one invoice. A text without a digit, such as 无, names none.
+func IsSameInvoice(a, b string) bool {
+	return strings.ContainsFunc(a, unicode.IsDigit) && identity.SameReference(a, b)
+}
+
+// DoubtInvoice returns the doubt about an invoice that has been paid before; where names the case or the contract.
+func DoubtInvoice(code, invoice, where string) (found procedure.Findings) {
+	found.Doubt(code, "invoice", "发票 %s 已经在%s 里付过款：请核对是不是重复报销", invoice, where)
+	return found
 }

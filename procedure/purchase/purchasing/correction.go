@@ -10,6 +10,9 @@ import (
 // CorrectionStage is the amendment in which a case records a correction of its contract ledger.
 const CorrectionStage = "correction"
 
+// RefundStage is the stage in which a grant's project collects its surplus.
+const RefundStage = "refund"
+
 // Revoked starts a line of ContractBook.Changes that takes back the change which follows it.
 const Revoked = "以下变更登记有误，现予撤销："
 

@@ -56,6 +56,8 @@ type Hooks struct {
 	DescribeTier func(pack rules.Pack, fen int64) string
 	// CaseWithVoucher returns the number of the case in which the filer's unit has used a voucher in a year; empty: there is none.
 	CaseWithVoucher func(ctx context.Context, who procedure.Filer, voucher string, year int) (string, error)
+	// CaseWithInvoice does the same for an invoice, in any year.
+	CaseWithInvoice func(ctx context.Context, who procedure.Filer, invoice string) (string, error)
 
 	// Notices and documents.
 

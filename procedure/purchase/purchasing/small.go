@@ -29,7 +29,7 @@ const SmallDisplay = "choice"
 
 // SmallForm is the form of a small purchase. Other purchases, the ledger and the documents read it. Money is in fen.
 type SmallForm struct {
-	// Version selects the steps. From 2 on the tier follows the single purchase, and EntersOnce holds.
+	// Version selects the steps. From 2 on the tier follows the single purchase, and IsVersion2 holds.
 	Version int `json:"version,omitempty"`
 
 	Title       string        `json:"title"`

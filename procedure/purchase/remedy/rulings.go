@@ -67,10 +67,26 @@ func (i intake) RefusedAnswers(ctx context.Context, number, stage string, _ time
 		refused[purchase.Next] = refuse(cmp.Or(why, "现在没有下一名候选供应商") + "：影响结果的，请选择重新采购")
 	}
 	isUnamended := r.State.IsStageOpen(purchase.Change.Name) && r.State.Amended.Before(form.Received)
-	if form.About == purchasing.AboutDocuments && isUnamended {
-		refused[procedure.Keep] = refuse("对采购文件的质疑成立的，须修改采购文件才能继续采购：请社区办先在采购的办件里公布更正公告，再作答复")
+	about, err := i.findSubject(ctx, *form)
+	if err != nil {
+		return nil, err
+	}
+	if about == purchasing.AboutDocuments && isUnamended {
+		refused[procedure.Keep] = refuse("对采购文件的质疑、投诉成立的，须修改采购文件才能继续采购：请社区办先在采购的办件里公布更正公告，再作答复")
 	}
 	return refused, nil
+}
+
+// findSubject returns what a letter is about. A 投诉 has the subject of its 质疑.
+func (i intake) findSubject(ctx context.Context, f Form) (purchasing.LetterAbout, error) {
+	if f.Challenge == "" {
+		return f.About, nil
+	}
+	challenge, err := purchasing.ReadForm[Form](ctx, i, f.Challenge, purchase.Challenge)
+	if challenge == nil {
+		return "", err
+	}
+	return challenge.About, err
 }
 
 // readPurchase reads a purchase, and returns a NotFound error if there is none. For a purchase with lots, it sets r.State.Serving and

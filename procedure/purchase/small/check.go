@@ -19,7 +19,7 @@ import (
 type Context struct {
 	Today, Filed calendar.Date
 	Pack         rules.Pack
-	Earlier      []rules.Bought        // the street's other purchases below the limit, of every kind
+	Earlier      []rules.Bought        // the street's other purchases, of every kind
 	Later        []rules.Bought        // those recorded after an entry that is checked again: they count for the limit, not for its tier
 	Others       purchasing.SmallCases // the small ones among them, with their forms
 	Communities  []string              // of the street
@@ -27,6 +27,7 @@ type Context struct {
 	Stored       Form                  // the form in force of a case under way
 	SignableFrom calendar.Date         // the day on which the last approval and its display were complete
 	VoucherIn    string                // the case or the contract that has the form's voucher already; empty: none
+	InvoiceIn    string                // the same for its invoice
 }
 
 // checker collects the findings on a form at a stage, and the values that are stored with it.
@@ -251,15 +252,18 @@ func (k *checker) warnOfSameSupplier(own total) {
 	if len(twice) > 0 {
 		k.Warn("small.twice", "supplier", "%s 也是同一天向%s购买，名称或者金额相同，请核对是不是重复申请", purchase.ListNumbers(twice), f.Supplier)
 	}
-	if isTieredAlone(f) && len(sameDay) > 0 && TierOf(k.Pack, dayFen).No > own.tier.No {
+	if purchasing.IsVersion2(f.Version) && len(twice) == 0 && len(sameDay) > 0 && TierOf(k.Pack, dayFen).No > own.tier.No {
 		k.Warn(rules.CodePurchaseSplit, "supplier", "连同同一天向%s购买的 %s，合计 %s 元，属于%s：请核对是不是把一次采购拆开了",
 			f.Supplier, purchase.ListNumbers(sameDay), rules.Yuan(dayFen), TierOf(k.Pack, dayFen).name())
 	}
+	if len(others) == 0 {
+		return
+	}
 	tier := TierOf(k.Pack, fen)
 	result := "属于" + tier.name()
-	if fen >= k.Pack.Figures[rules.PurchaseLimit].Value*100 {
+	if limit := k.Pack.Figures[rules.PurchaseLimit].Value * 100; fen >= limit && own.fen < limit {
 		result = "达到采购限额"
-	} else if tier.No == own.tier.No || isTieredAlone(f) {
+	} else if tier.No == own.tier.No || purchasing.IsVersion2(f.Version) {
 		return
 	}
 	k.Warn("small.same_supplier", "supplier", "同一年度的 %s 也是向%s购买，品目不同。如果是同一类东西，合计 %s 元，%s，品目须写成一样的", purchase.ListNumbers(others), f.Supplier, rules.Yuan(fen), result)

@@ -9,6 +9,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/identity"
 	"gongzhi/procedure/purchase"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -166,10 +167,8 @@ func (k *checker) checkPayee() {
 	if strings.TrimSpace(f.Payee) != "" && !identity.SameName(f.Payee, f.Supplier) {
 		k.Doubt("small.payee", "payee", "收款单位是%s，批准的供应商是%s：请核对有没有垫付或者委托收款的凭据", f.Payee, f.Supplier)
 	}
-	for _, c := range k.Others {
-		if strings.ContainsFunc(f.Invoice, unicode.IsDigit) && identity.SameReference(c.Invoice, f.Invoice) {
-			k.Doubt("small.invoice_twice", "invoice", "发票 %s 已经在 %s 里付过款：请核对是不是重复报销", f.Invoice, c.Number)
-		}
+	if k.InvoiceIn != "" {
+		k.Findings = append(k.Findings, purchasing.DoubtInvoice("small.invoice_twice", f.Invoice, k.InvoiceIn)...)
 	}
 }
 

@@ -32,9 +32,6 @@ type Facts struct {
 // Parse decodes a form strictly.
 func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
 
-// isTieredAlone reports whether the tier follows the purchase itself. In version 1 it follows the year's total of the item.
-func isTieredAlone(f Form) bool { return f.Version >= 2 }
-
 func deliveryPeriodOf(f Form) rules.Term {
 	return rules.Term{From: f.From.String(), Until: f.LastDay().String()}
 }

@@ -10,7 +10,7 @@ func Hooks(r purchasing.Reads) purchasing.Hooks {
 		Settles:         i.Settles,
 		Purchases:       i.Purchases,
 		DescribeTier:    i.DescribeTier,
-		CaseWithVoucher: i.CaseWithVoucher,
-		NoticeDuties:    i.NoticeDuties,
+		CaseWithVoucher: i.CaseWithVoucher, CaseWithInvoice: i.CaseWithInvoice,
+		NoticeDuties: i.NoticeDuties,
 	}
 }

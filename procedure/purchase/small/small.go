@@ -5,6 +5,7 @@ package small
 
 import (
 	_ "embed"
+	"slices"
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
@@ -36,8 +37,8 @@ var (
 )
 
 // requesters are the street's other offices and its communities. They apply and accept; the street signs and pays.
-var requesters = []procedure.Role{procedure.StreetParty, procedure.OwnRole(procedure.Street, "", nil),
-	procedure.CommunityDirector, procedure.PartySecretary, procedure.OwnRole(procedure.Community, "报账员", nil)}
+var requesters = []procedure.Role{procedure.StreetHead, procedure.StreetParty, procedure.OwnRole(procedure.Street, "", nil),
+	procedure.CommunityDirector, procedure.PartySecretary, procedure.OwnRole(procedure.Community, "", nil), procedure.Member}
 
 const reasonIsPublic = "已经公示的，随即发布终止公告，您写的理由在公告里公开"
 
@@ -129,6 +130,13 @@ var (
 			{Answer: Redo, Label: "验收情况有误，重新验收", Said: "重新验收", Effect: procedure.Stop, Opinion: true, Then: []string{purchasing.SmallAcceptance}},
 		}}
 )
+
+// AcceptanceFor returns the stage Acceptance of a case that was filed in the post filedAs. Who pays does not accept as well.
+func AcceptanceFor(filedAs procedure.Role) procedure.Stage {
+	s := Acceptance
+	s.ForRequester = !slices.Contains(procedure.FinanceRoles(), filedAs)
+	return s
+}
 
 // meetingOptions copies all options, prefixes each label with 会议, and makes each require an opinion, in which the meeting is named.
 func meetingOptions(options []procedure.Option) (all []procedure.Option) {

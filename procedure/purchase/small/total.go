@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -22,15 +23,21 @@ type total struct {
 	isAlone   bool // the tier is that of own
 }
 
-// totalOf returns fen plus the year's other purchases of f's item below the limit, with the tier. It fails if the item, day or amount is invalid.
+// totalOf returns fen plus the year's other purchases of f's item, with the tier. Those that went through a procurement method count
+// only for the tier of version 1, never for the limit. It fails if the item, day or amount is invalid.
 func (c Context) totalOf(f Form, fen int64) (total, error) {
 	own := rules.Purchase{Item: f.Item, Kind: rules.Services, Day: f.From.String(), Budget: fen}
-	choice, err := rules.ChooseChannel(own, slices.Concat(c.Earlier, c.Later), c.Pack.Limits())
-	if len(c.Later) > 0 && slices.Contains(choice.Open, rules.BelowLimit) {
+	choice, err := rules.ChooseChannel(own, purchasing.SelfBought(slices.Concat(c.Earlier, c.Later)), c.Pack.Limits())
+	overLimit := !slices.Contains(choice.Open, rules.BelowLimit)
+	switch {
+	case overLimit:
+	case purchasing.IsVersion2(f.Version):
+		choice, err = rules.ChooseChannel(own, purchasing.SelfBought(c.Earlier), c.Pack.Limits())
+	default:
 		choice, err = rules.ChooseChannel(own, c.Earlier, c.Pack.Limits())
 	}
 	t := total{item: strings.TrimSpace(f.Item), year: f.From.Year, own: fen, fen: choice.Total, with: choice.With, tier: TierOf(c.Pack, choice.Total),
-		overLimit: !slices.Contains(choice.Open, rules.BelowLimit), isAlone: isTieredAlone(f)}
+		overLimit: overLimit, isAlone: purchasing.IsVersion2(f.Version)}
 	if t.isAlone {
 		t.tier = TierOf(c.Pack, fen)
 	}

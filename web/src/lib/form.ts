@@ -151,6 +151,9 @@ export function valueText(
       const ticked = Object.entries(schema.properties).filter(([key]) => inner[key]);
       return ticked.map(([key, s]) => s.title ?? key).join("、") || "无";
     }
+    if (Object.values(inner).every((v) => v === undefined || v === "" || v === false)) {
+      return "";
+    }
     return Object.entries(schema.properties)
       .filter(([key]) => widgets[`${field}.${key}`] !== "hidden")
       .flatMap(([key, s]) => {

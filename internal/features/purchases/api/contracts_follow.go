@@ -34,8 +34,8 @@ func buyerActor(ctx context.Context, c record.Case) (procedure.Actor, bool) {
 	return by, may && by.Unit == buyerOf(ctx, c)
 }
 
-// closesTasks reports whether entries answer the tasks of a case. The zero case has none.
-func (s *Service) closesTasks(ctx context.Context, c record.Case) (bool, error) {
+// isVersion2 is purchasing.IsVersion2 for a stored case. It is false for the zero case.
+func (s *Service) isVersion2(ctx context.Context, c record.Case) (bool, error) {
 	if c.Number == "" {
 		return false, nil
 	}
@@ -45,7 +45,7 @@ func (s *Service) closesTasks(ctx context.Context, c record.Case) (bool, error) 
 
 // followCase brings the contract's book and the open tasks into step with a case that has just changed.
 func (s *Service) followCase(ctx context.Context, c record.Case) error {
-	if follows, err := s.closesTasks(ctx, c); err != nil || !follows || s.Hooks[c.Kind].SignedContract == nil {
+	if follows, err := s.isVersion2(ctx, c); err != nil || !follows || s.Hooks[c.Kind].SignedContract == nil {
 		return err
 	}
 	if err := s.followSigning(ctx, c); err != nil {

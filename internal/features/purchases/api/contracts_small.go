@@ -10,8 +10,8 @@ import (
 )
 
 // checkAgainstSmallPurchases refuses a payment whose voucher a purchase without a contract has used, and a supplement to the contract of
-// a small purchase, which nobody would have approved.
-func (s *Service) checkAgainstSmallPurchases(ctx context.Context, h visibleContract, e ContractEntry) error {
+// a small purchase, which nobody would have approved. It adds a doubt to e if such a purchase has paid its invoice.
+func (s *Service) checkAgainstSmallPurchases(ctx context.Context, h visibleContract, e *contracts.Entry) error {
 	if e.Supplement != nil {
 		kase, err := s.loadContractCase(ctx, h.book)
 		if err != nil {
@@ -26,6 +26,13 @@ func (s *Service) checkAgainstSmallPurchases(ctx context.Context, h visibleContr
 		return nil
 	}
 	buyer := procedure.Filer{Actor: h.payer, District: access.DistrictOf(h.payer.Unit, h.units)}
+	paidIn, err := s.Hooks[purchasing.Small].CaseWithInvoice(ctx, buyer, e.Payment.Invoice)
+	if err != nil {
+		return err
+	}
+	if paidIn != "" {
+		e.Warnings = append(e.Warnings, purchasing.DoubtInvoice(contracts.CodeTwice, e.Payment.Invoice, "办件 "+paidIn)...)
+	}
 	number, err := caseWithVoucher(ctx, buyer, e.Payment.Voucher, e.Payment.Day.Year)
 	if err != nil || number == "" {
 		return err

@@ -123,6 +123,9 @@ func (b *Book) Add(e Entry, l Limits, today calendar.Date) (next *Book, added bo
 	if e.Payment != nil {
 		e.Warnings = slices.Concat(e.Warnings, b.payeeDoubts(*e.Payment))
 	}
+	if e.WriteOff != nil {
+		e.Warnings = slices.Concat(e.Warnings, b.writeOffDoubts())
+	}
 	e.Seq, e.Pending = len(b.Entries)+1, e.Pending || e.Fund != nil || e.WriteOff != nil
 	next, err = Fold(append(slices.Clone(b.Entries), e))
 	return next, err == nil, err

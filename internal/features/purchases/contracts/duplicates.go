@@ -1,8 +1,11 @@
 package contracts
 
 import (
+	"slices"
+
 	"gongzhi/internal/identity"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -50,6 +53,7 @@ func (e Entry) HasUniqueNumber() bool { return e.Agreed != nil || e.asPayment() 
 
 // CheckUnique checks an entry of another contract of the same buyer against b, unless b is void. It refuses b's contract number, and the
 // same sum on the same voucher. A voucher can pay several contracts, so another sum only raises a doubt. Vouchers are numbered anew yearly.
+// An invoice that b has paid raises a doubt too.
 func (b *Book) CheckUnique(e Entry) (doubts procedure.Findings, err error) {
 	switch {
 	case b.Void || len(b.Entries) == 0:
@@ -62,6 +66,15 @@ func (b *Book) CheckUnique(e Entry) (doubts procedure.Findings, err error) {
 			}
 			doubts.Doubt(CodeTwice, "voucher", "凭证 %s 也登记在合同 %s 里：请核对是不是一张凭证有几笔", old.Voucher, b.Number)
 		}
+		if invoice := e.asPayment().Invoice; b.hasPaidInvoice(invoice) {
+			doubts = append(doubts, purchasing.DoubtInvoice(CodeTwice, invoice, "合同 "+b.Number)...)
+		}
 	}
 	return doubts, nil
+}
+
+func (b *Book) hasPaidInvoice(invoice string) bool {
+	return slices.ContainsFunc(b.EntriesInForce(), func(e Entry) bool {
+		return e.Payment != nil && purchasing.IsSameInvoice(e.Payment.Invoice, invoice)
+	})
 }

@@ -29,9 +29,9 @@ func (b *Book) payeeDoubts(p Payment) (found procedure.Findings) {
 		found.Doubt(CodeProvider, "account", "收款账号与上一次支付的不同：请向承接单位核实")
 	}
 	repeats := func(e Entry) bool {
-		return e.Payment != nil && e.Payment.Fen == p.Fen && identity.SameReference(e.Payment.Invoice, p.Invoice)
+		return e.Payment != nil && e.Payment.Fen == p.Fen && purchasing.IsSameInvoice(e.Payment.Invoice, p.Invoice)
 	}
-	if !isBlank(p.Invoice) && slices.ContainsFunc(b.EntriesInForce(), repeats) {
+	if slices.ContainsFunc(b.EntriesInForce(), repeats) {
 		found.Doubt(CodeTwice, "invoice", "发票 %s 已经付过同样的金额：请核对是不是重复支付", p.Invoice)
 	}
 	return found

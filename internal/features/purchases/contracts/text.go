@@ -22,7 +22,7 @@ func (b *Book) DescribeEntry(e Entry, place func(code string) string) string {
 	case e.Work != nil:
 		return fmt.Sprintf("%s在%s服务 %d 人次（%s）：%s", on(e.Work.Day), place(e.Work.Community), e.Work.People, stage(e.Work.Milestone), e.Work.Text) + e.Work.describeFeedback()
 	case e.Acceptance != nil:
-		return b.describeAcceptance(*e.Acceptance) + e.describeSaid()
+		return b.describeAcceptance(*e.Acceptance) + e.DescribeSaid()
 	case e.Payment != nil:
 		return fmt.Sprintf("%s支付 %s 元（%s），凭证 %s。", on(e.Payment.Day), yuan(e.Payment.Fen), stage(e.Payment.Milestone), e.Payment.Voucher) +
 			e.Payment.describePayee()
@@ -91,8 +91,8 @@ func (w Work) describeFeedback() string {
 	return text
 }
 
-// describeSaid returns what the communities have said as a further line, or "".
-func (e Entry) describeSaid() string {
+// DescribeSaid returns what the communities have said as a further line, or "".
+func (e Entry) DescribeSaid() string {
 	if len(e.Said) == 0 {
 		return ""
 	}

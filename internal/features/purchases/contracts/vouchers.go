@@ -19,6 +19,17 @@ func ContractWithVoucher(ctx context.Context, r Reader, unit, voucher string, ye
 	return "", err
 }
 
+// ContractWithInvoice returns the number of the unit's contract in which an invoice has been paid, or "".
+func ContractWithInvoice(ctx context.Context, r Reader, unit, invoice string) (string, error) {
+	books, err := readBooks(ctx, r, func(s Summary) bool { return s.Unit == unit })
+	for _, b := range books {
+		if !b.Void && b.hasPaidInvoice(invoice) {
+			return b.Number, nil
+		}
+	}
+	return "", err
+}
+
 // readBooks returns the books of the wanted contracts, without those whose terms were altered in the database.
 func readBooks(ctx context.Context, r Reader, wanted func(Summary) bool) (books []*Book, err error) {
 	summaries, err := r.Contracts(ctx)

@@ -52,6 +52,16 @@ func (b *Book) checkWriteOff(w WriteOff, today calendar.Date) error {
 	return b.checkDaySinceSigning(w.Day, today)
 }
 
+// writeOffDoubts warns of each deposit that is still to be returned to the provider whose debt is written off.
+func (b *Book) writeOffDoubts() (found procedure.Findings) {
+	for _, bond := range b.Bonds {
+		if b.Returned(bond.Kind).IsZero() {
+			found.Doubt(CodeAbove, "fen", "还有这家单位的保证金 %s 元没有退还：请先核对能不能按合同扣留", rules.Yuan(bond.Fen))
+		}
+	}
+	return found
+}
+
 func (b *Book) describeWriteOff(w WriteOff) string {
 	outcome := "予以核销"
 	if !isBlank(w.Pursuer) {

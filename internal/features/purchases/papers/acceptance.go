@@ -120,9 +120,7 @@ func (d *Acceptance) fillVerdicts(stage contracts.Stage, e contracts.Entry) {
 	d.Verdict += textIf(advanced > 0, "付款时从认定的金额里扣回预付款 "+rules.Yuan(advanced)+" 元"+textIf(advanced > taken, "，不够扣的从其他各期里扣回或者退回")+"。")
 	d.Day, d.Agreed, d.Taken = formatDay(a.Day), yuan(agreed), rules.Yuan(taken)
 	d.Asked, d.Satisfied, d.Opinion = textIf(a.Asked > 0, fmt.Sprint(a.Asked)), textIf(a.Asked > 0, fmt.Sprint(a.Satisfied)), a.Opinion
-	if len(e.Said) > 0 {
-		d.Opinion = strings.TrimSpace(d.Opinion + "\n社区的意见：" + procedure.FullStop(strings.Join(e.Said, "；")))
-	}
+	d.Opinion = strings.TrimSpace(d.Opinion + e.DescribeSaid())
 	if len(a.Group) > 0 {
 		d.Group = a.Group
 	}

@@ -12,7 +12,7 @@ import (
 
 // Form is the application. The call files the project's place and grant; later stages add the rest. Money is in fen.
 type Form struct {
-	// Version is that of the call: see purchasing.EntersOnce.
+	// Version is that of the call: see purchasing.IsVersion2.
 	Version int `json:"version,omitempty"`
 
 	Call  string `json:"call"` // the case number of the call

@@ -8,6 +8,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
 	"gongzhi/procedure/purchase/grant"
+	"gongzhi/procedure/purchase/purchasing"
 )
 
 //go:embed form.json
@@ -88,7 +89,7 @@ var (
 		Editing: procedure.Editing{Corrects: true, Asks: []string{"spent"}, Anew: true},
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "支出已认定", Said: "已结算", Effect: procedure.Forward, Attachment: true, Then: []string{"closing"}}}}
 	Rest   = newPaymentStage("rest", "拨付尾款", "结清", "结算后 10 个工作日内")
-	Refund = procedure.Stage{Name: "refund", Title: "收回结余", Segment: "结清", Does: "收回没有用完的资助款", Seat: office, EscalateTo: head,
+	Refund = procedure.Stage{Name: purchasing.RefundStage, Title: "收回结余", Segment: "结清", Does: "收回没有用完的资助款", Seat: office, EscalateTo: head,
 		Basis: grant.PlatformBasis("结算后 10 个工作日内"), Within: purchase.Workdays("refund"), RemindDays: 2,
 		Options: []procedure.Option{
 			{Answer: procedure.Received, Label: "结余已退回", Said: "已退回", Effect: procedure.Forward, Then: []string{"closing"}},

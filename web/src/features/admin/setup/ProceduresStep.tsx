@@ -90,6 +90,7 @@ export function ProceduresStep({ setup, onNext }: StepProps) {
           </span>
         )}
       </div>
+      <p className="muted">人员表里街道的财务、会计、出纳看得到本街道的采购；没有出纳的，由社区办登记支付。</p>
     </>
   );
 }

@@ -1,0 +1,22 @@
+package cases
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+func TestAnOpenTaskOfAGrownStageOffersItsPresentAnswers(t *testing.T) {
+	t.Parallel()
+	both := []procedure.Option{{Answer: "received"}, {Answer: "written_off"}}
+	p := procedure.Procedure{Stages: []procedure.Stage{{Name: "refund", Options: both}, {Name: "decide", Options: both}}}
+	tasks := Extension{GrownStages: []string{"refund"}}.withPresentAnswers(p, []record.Task{
+		{Stage: "refund", State: record.TaskOpen, Options: both[:1]},
+		{Stage: "refund", State: record.TaskDone, Options: both[:1]},
+		{Stage: "decide", State: record.TaskOpen, Options: both[:1]},
+	})
+	require.Equal(t, []int{2, 1, 1}, procedure.Map(tasks, func(t record.Task) int { return len(t.Options) }))
+}

@@ -1,0 +1,71 @@
+package purchase
+
+import (
+	"cmp"
+	"regexp"
+	"strings"
+	"unicode"
+)
+
+// In version 2 the stage Change publishes clarifications without a review. What the review group has passed is changed by a correction
+// of the form, which that group confirms, and which all notices and papers follow.
+
+// unchangedByClarification is what the notice of such a clarification says of the reviewed terms.
+const unchangedByClarification = "采购需求、资格要求和评审办法不因本公告改变。"
+
+// reviewedSubjects matches the words with which a text speaks of the scoring, the qualifications, the service or its payment.
+var reviewedSubjects = regexp.MustCompile(`评分|打分|分值|价格分|价格扣除|[得加扣计][\d.]+分|评审(?:办法|因素|标准)|业绩` +
+	`|资格(?:要求|条件)|资质|许可证|联合体|需求|服务(?:对象|内容|人数|人员|标准|范围|要求|次数|频次|时长|期)|验收|每[日天周月季]|\d+[人户]` +
+	`|预算|预付款|付款|履约保证金`)
+
+// checkClarification blocks a text of the stage Change that names or quotes reviewed terms, or sets a barrier.
+func (k *checker) checkClarification() {
+	const quotedLetters, repeatedLetters = 4, 8 // a shorter match is chance
+	f, reviewed := k.form, k.Stored.reviewedWording()
+	words := cmp.Or(findSharedWords(f.ChangeWas, reviewed, quotedLetters), findSharedWords(f.Change, reviewed, repeatedLetters),
+		reviewedSubjects.FindString(strings.ReplaceAll(f.ChangeWas+"\n"+f.Change, " ", "")))
+	for _, b := range barriers {
+		words = cmp.Or(words, b.wording.FindString(f.Change))
+	}
+	if words == "" {
+		return
+	}
+	where := "办件页"
+	if len(f.Lots) > 0 {
+		where = "各采购包的办件页"
+	}
+	k.Block("purchase.change_reviewed", "change", "“%s”涉及审查过的内容，不能在这里直接公布。需求、资格要求、评审办法或者付款条件要改的，"+
+		"请在%s点「更正」：审查小组确认以后，系统发布更正公告，采购文件和评分表随之改正（%s第三十四条）。只是顺延时间、改地点的，请删去这几个字",
+		words, where, lawNeed)
+}
+
+// reviewedWording returns the texts that the review group has passed.
+func (f Form) reviewedWording() []string {
+	texts := []string{f.Need, f.Qualifications}
+	for _, lot := range f.Lots {
+		texts = append(texts, lot.Need)
+	}
+	for _, c := range f.Criteria {
+		texts = append(texts, c.Name, c.Standard)
+	}
+	return texts
+}
+
+// findSharedWords returns the first n letters and digits in a row that text shares with one of the sources, or "".
+func findSharedWords(text string, sources []string, n int) string {
+	letters := []rune(keepLetters(text))
+	for _, source := range sources {
+		source = keepLetters(source)
+		for i := 0; i+n <= len(letters); i++ {
+			if words := string(letters[i : i+n]); strings.Contains(source, words) {
+				return words
+			}
+		}
+	}
+	return ""
+}
+
+// keepLetters returns only the letters and digits of text.
+func keepLetters(text string) string {
+	return strings.Join(strings.FieldsFunc(text, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }), "")
+}

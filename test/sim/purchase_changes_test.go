@@ -1,0 +1,128 @@
+package sim
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
+)
+
+func TestReviewedTermsChangeOnlyWithTheReviewGroup(t *testing.T) {
+	playTender(t, func(s *scriptedTender) {
+		s.prepare(s.talksForm(second(Object{"need": "为独居老人上门探访，陪同就医。"})))
+		s.publishInvitation(nil).Must()
+		for was, now := range map[string]string{"每缺一个方面扣 10 分": "从宽掌握", "陪同就医": "代为取药", "": "改为 400 人", "第三页": "只算青岚区内的项目"} {
+			s.refused(s.answer(s.c, "change", "publish", Object{"change_was": was, "change": now}), "purchase.change_reviewed")
+		}
+		s.answer(s.c, "change", "publish", Object{"change_was": "响应文件一式两份", "change": "响应文件一式三份"}).Must()
+		requireWords(t, noticeTexts(s.c, "change")[0], "不因本公告改变")
+
+		terms := Object{"need": "为独居老人上门探访，代为取药。", "qualifications": "有护理员证书"}
+		s.correctAndConfirm(s.c, terms, procedure.StreetCounsel, procedure.PurchaseReview)
+		requireWords(t, strings.Join(noticeTexts(s.c, procedure.NoticeOfCorrection), ""), "竞争性磋商公告", "代为取药", "有护理员证书")
+		require.NotContains(t, s.paper(s.c, "solicitation", "", "代为取药", "有护理员证书"), "陪同就医")
+	})
+}
+
+func TestALotsNeedIsCorrectedWithTheReviewGroup(t *testing.T) {
+	playTender(t, func(s *scriptedTender) {
+		s.prepare(s.talksForm(second(Object{"lots": twoLots()})))
+		s.publishInvitation(nil).Must()
+		s.refused(s.answer(s.c, "change", "publish", Object{"change_was": "每日送餐", "change": "两餐"}), "purchase.change_reviewed")
+		s.answer(s.c, "change", "publish", Object{"change": "响应文件一式三份。"}).Must()
+		_, lots := s.lots()
+		require.Equal(t, "响应文件一式三份。", lots[0].Form()["change"])
+		s.correctAndConfirm(lots[0], Object{"need": "午餐和晚餐都送。"}, procedure.PurchaseReview)
+		s.paper(lots[0], "solicitation", "", "午餐和晚餐都送")
+	})
+}
+
+func TestACorrectionLeavesTheNoticesOfAnEndedRound(t *testing.T) {
+	playTender(t, func(s *scriptedTender) {
+		s.announce(second(nil))
+		s.answer(s.c, "open", "submit", Object{"bidders": qualified(1)}).Must()
+		s.answer(s.c, "again", "submit", Object{"start": s.w.Today().String()}).Must()
+		s.publishInvitation(nil).Must()
+		s.correctAndConfirm(s.c, Object{"criteria": oneFactor("每缺一个方面扣 5 分")}, procedure.PurchaseReview)
+		require.Len(t, noticeTexts(s.c, procedure.NoticeOfCorrection), 1)
+	})
+}
+
+func TestTheDepositOfAWinnerThatDoesNotSignIsDecidedOn(t *testing.T) {
+	playTender(t, func(s *scriptedTender) {
+		s.announce(Object{"version": 2})
+		s.evaluateOnPaper()
+		s.award(s.c)
+		s.answer(s.c, "bond_losers", "submit", nil).Must()
+		s.answer(s.c, "signed", "declined", nil).Must()
+		requireWords(t, string(s.clerk().Get("/tasks/"+s.task(s.c, "bond_declined").ID).Must().Body), paperBidders[0]+"，报价")
+		s.answer(s.c, "bond_declined", procedure.Keep, nil).Must()
+		require.Equal(t, []string{"decide"}, openStageNames(s.c))
+	})
+}
+
+func TestAComplaintAboutTheDocumentsIsUpheldOnlyWithACorrection(t *testing.T) {
+	playTender(t, func(s *scriptedTender) {
+		s.announce(second(nil))
+		challenge := s.challengeOnPaper("documents")
+		s.answer(challenge, "answer", "object", nil).Must()
+		complaint := mustFile(s.w.Actor(DistrictCode+"-CZJ", procedure.PurchaseOffice), "purchase-complaint",
+			Object{"purchase": s.c.Number, "challenge": challenge.Number, "by": "示例-乙", "received": s.w.Today().String(), "points": "对答复不满意。"})
+		for !complaint.At("decision") {
+			task := complaint.OpenTasks()[0]
+			s.answer(complaint, task.Stage, task.Options[0].Answer, nil).Must()
+		}
+		s.refused(s.answer(complaint, "decision", procedure.Keep, nil), "remedy.ruling")
+		s.answer(s.c, "change", "publish", Object{"change": "不再要求提交样品。"}).Must()
+		s.answer(complaint, "decision", procedure.Keep, nil).Must()
+	})
+}
+
+func TestTheOpeningPointsOutAnUnansweredChallenge(t *testing.T) {
+	playTender(t, func(s *scriptedTender) {
+		s.announce(second(nil))
+		letter := s.challengeOnPaper("documents")
+		var check procedure.Check
+		s.clerk().Post("/tasks/"+s.task(s.c, "open").ID+"/check", Object{"form": s.c.Form()}).Into(&check)
+		requireWords(t, fmt.Sprint(check.Findings), letter.Number+" 还没有办结")
+	})
+}
+
+func TestContract_ACancelledPartIsNeitherRatedNorAccepted(t *testing.T) {
+	playTender(t, func(s *scriptedTender) {
+		first, last := s.signHalves()
+		cut := Object{"signed": s.w.Today().String(), "why": "后一半不再需要", "cuts": []Object{{"milestone": 3, "item": 1, "fen": 450_000_00}}}
+		s.clerk().Post("/contracts/"+s.contractOf(s.c).ID+"/entries", Object{"reduction": cut}).Must()
+		s.answer(s.c, "contract_change", "publish", Object{}).Must()
+		s.enter(s.clerk(), s.c, "payment", Object{"milestone": 1, "fen": 180_000_00, "voucher": "P-1"}).Must()
+		s.hear(first, procedure.Satisfied, "")
+		s.enter(s.clerk(), s.c, "acceptance", acceptanceOf(2, Object{"verdict": "passed"})).Must()
+		s.enter(s.clerk(), s.c, "payment", Object{"milestone": 2, "fen": 270_000_00, "voucher": "P-2"}).Must()
+		s.w.Advance(last.End().Add(9 * time.Hour))
+		s.w.Observe()
+		require.Equal(t, []string{"payment"}, openStageNames(s.c))
+		s.answer(s.c, "payment", "paid", nil).Must()
+		s.answer(s.c, "archive", "submit", nil).Must()
+		require.Len(t, noticeTexts(s.c, "accepted"), 1)
+	})
+}
+
+func TestContract_AConfirmedWriteOffEndsTheFinalAccount(t *testing.T) {
+	playTender(t, func(s *scriptedTender) {
+		cashier := s.appointToFinance(s.street, "出纳")
+		s.signHalves()
+		requireWords(t, string(cashier.Get("/cases/"+s.c.Number+"/events").Must().Body), "有预付款待支付")
+		s.enter(cashier, s.c, "payment", Object{"milestone": 1, "fen": 360_000_00, "voucher": "P-1"}).Must()
+		s.enter(s.clerk(), s.c, "termination", Object{"ground": "agreement", "why": "对方已经停业", "earned": 0}).Must()
+		s.answer(s.c, "termination", "submit", Object{}).Must()
+		s.enter(s.clerk(), s.c, "write_off", Object{"fen": 360_000_00, "why": "两次催收，对方已经注销"}).Must()
+		require.True(t, s.c.At("final_account"))
+		review := Object{"seq": s.contractOf(s.c).Lines[0].Seq, "approved": true}
+		s.enter(s.w.Actor(s.street, procedure.StreetHead), s.c, "review", review).Must()
+		require.False(t, s.c.At("final_account"))
+	})
+}

@@ -80,6 +80,11 @@ func partyScripts() []script {
 	}
 	decided := func(f *party.Form) { voted(35, 34, 33, 30, 28, 15)(f); f.Secretary = "甲" }
 	unseated := func(f *party.Form) { f.Unseated = []string{"甲"} }
+	undecided := voted(35, 34, 33, 30, 20, 10)
+	refilled := func(f *party.Form) {
+		f.RunoffPresent, f.RunoffIssued, f.RunoffReturned = 40, 40, 40
+		f.Refill = []party.Vote{{Name: "己", For: new(int64(30))}}
+	}
 	return []script{
 		{name: string(party.Kind), start: monday, filing: filing, state: procedure.Completed, street: "XW-01", scenes: append(until[:3:3],
 			says("2026-09-18 11:00", "vetting", procedure.Object, member("XW-JW")),
@@ -129,6 +134,19 @@ func partyScripts() []script {
 			opens("2026-10-13 09:00", party.Unseat),
 			brings("2026-10-13 10:00", "unseat", partyOffice, procedure.Submit, inSecond(decided, unseated)),
 			brings("2026-10-14 10:00", "session", partySecretary, procedure.Submit, inSecond(decided, unseated, func(f *party.Form) { f.Secretary = "乙" })),
+			says("2026-10-15 10:00", "approval", procedure.Agree, partyOffice),
+		}},
+		{name: string(party.Kind) + "-refill", start: monday, filing: second, state: procedure.Completed, street: "XW-01", scenes: []scene{
+			brings("2026-09-08 10:00", "request", partySecretary, procedure.Submit, inSecond(named)),
+			brings("2026-09-09 10:00", "reply", partyOffice, procedure.Agree, inSecond(named)),
+			says("2026-09-09 11:00", "approve", procedure.Agree, partyOffice),
+			passes("2026-10-10 01:00"),
+			brings("2026-10-10 10:00", "meeting", partySecretary, procedure.Submit, inSecond(undecided)),
+			brings("2026-10-12 09:00", "recheck", partyOffice, procedure.Agree, inSecond(undecided)),
+			says("2026-10-12 10:00", "base", procedure.Object, partyOffice), // the last seat stays open
+			brings("2026-10-13 10:00", "refill", partySecretary, procedure.Submit, inSecond(undecided, refilled)),
+			brings("2026-10-13 14:00", "runoff_recheck", partyOffice, procedure.Agree, inSecond(undecided, refilled)),
+			brings("2026-10-14 10:00", "session", partySecretary, procedure.Submit, inSecond(undecided, refilled)),
 			says("2026-10-15 10:00", "approval", procedure.Agree, partyOffice),
 		}},
 		{name: string(party.Kind) + "-later", start: monday, filing: filing, state: procedure.Rejected, street: "XW-01",

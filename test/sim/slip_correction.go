@@ -138,6 +138,9 @@ func (s *slipRun) checkOthersRefused(path string, body Object) {
 	}
 }
 
+// finalCodes are the refusals after a point of no return. That of a purchase's documents moves with the closing of its offers.
+var finalCodes = []string{"correction.final", "purchase.late_change"}
+
 // checkFinal holds that a correction is refused only as final, with a remedy, and without any effect. why is the refusal's text.
 func (s *slipRun) checkFinal(r *Response, why string, before caseState) {
 	if r.Problem.Code == "correction.not_yours" && s.leftFormAlone {
@@ -146,7 +149,7 @@ func (s *slipRun) checkFinal(r *Response, why string, before caseState) {
 	}
 	_, remedy, _ := strings.Cut(why, "。")
 	switch now := s.states[s.number]; {
-	case r.Status != http.StatusConflict || r.Problem.Code != "correction.final":
+	case r.Status != http.StatusConflict || !slices.Contains(finalCodes, r.Problem.Code):
 		s.Fatalf("slip.refused."+r.Problem.Code, s.number, "the true value → %s", r)
 	case remedy == "":
 		s.Fatalf("slip.final.remedy", s.number, "the refusal names no remedy: %s", r)

@@ -66,6 +66,9 @@ func TestExploreSlips(t *testing.T) {
 				}
 				assert.NoError(t, withCleanRun(t.Context(), seed, model, func(run *CleanRun) error {
 					run.Losses = *lossFlag
+					if *seedFlag != 0 && len(run.Violations) > 0 {
+						t.Log(strings.Join(run.Violations[0].Steps, "\n"))
+					}
 					return report.Explore(ctx, run, *slipsFlag, fields, func(s Slip) { t.Logf("found %s", s) })
 				}))
 				done(time.Since(began))

@@ -1,0 +1,26 @@
+package caseforms
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/document"
+	"gongzhi/procedure"
+)
+
+func TestACorrectedReceiptKeepsTheDayOfTheRefusal(t *testing.T) {
+	t.Parallel()
+	refused := time.Date(2026, time.March, 30, 9, 0, 0, 0, time.UTC)
+	var c document.Case
+	c.Events = []procedure.Event{
+		{Seq: 2, Type: procedure.ReceiptIssued, At: refused},
+		{Seq: 9, Type: procedure.ReceiptIssued, At: refused.AddDate(0, 2, 0)},
+	}
+	listed, err := listReceipts(t.Context(), c)
+	require.NoError(t, err)
+	require.Len(t, listed, 1)
+	require.Equal(t, "9", listed[0].ID)
+	require.Equal(t, refused, listed[0].At)
+}

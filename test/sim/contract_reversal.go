@@ -160,6 +160,9 @@ func (l *ledger) answerCorrection(t *Turn) {
 	}
 	if l.channel == "grant" || l.w.Chance(50) {
 		l.reaccept()
+		for _, field := range []string{"booked", "pay_by", "served"} { // the entry may have answered a task, and changed them
+			delete(t.Form, field)
+		}
 	}
 	l.refresh()
 	if l.view.Unrecorded {

@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/document"
+	"gongzhi/internal/domain/document"
 	"gongzhi/procedure"
 )
 

@@ -83,12 +83,16 @@ func (w Wait) End(values Values) time.Time {
 	return day.Start()
 }
 
-// compileChange adds to a compiled stage the fields that it updates, and makes one that is Anytime an amendment.
+// compileChange adds to a compiled stage the fields that it updates, and makes one that is Anytime an amendment. A refusal or a
+// return updates nothing.
 func (d *Definition) compileChange(s *Stage, out *procedure.Stage) {
 	if len(s.Updates) > 0 {
 		out.Writes = append(out.Writes, s.Updates...)
 		out.Corrects, out.Decides = true, true
 		out.Recomputes = slices.ContainsFunc(s.Updates, func(name string) bool { return slices.Contains(d.computedFields(), name) })
+		for i, a := range s.Answers {
+			out.Options[i].SkipsForm = out.Options[i].SkipsForm || a.Means == MeansRefusal || a.Means == MeansReturn
+		}
 	}
 	if s.Anytime {
 		out.Optional = true
@@ -201,6 +205,9 @@ func (e *explorer) explorePhase(t trail, after func(trail, Result)) {
 			if change.end == "" && change.Out != Back {
 				e.locateAtLine(l)
 				e.addFlaw("order.open_end", "这之后既没有办结，也没有回到原来的办理")
+			}
+			if change.end == "" {
+				e.checkRefusedUpdate(change.verdict)
 			}
 			whole := t.followedBy(trail{state: t.state, steps: change.steps, marks: change.marks, raced: true})
 			whole.form, whole.end = change.form, change.end

@@ -7,17 +7,27 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/procedure"
 )
 
 // newBenefit returns an application that is paid after a month. Meanwhile the change «changed» can update its amount.
-func newBenefit() *Definition {
-	d := newApplication()
+func newBenefit() *Definition { return addChange(newApplication()) }
+
+// addChange adds to d an execution, during which the change «changed» can update the amount.
+func addChange(d *Definition) *Definition {
 	month := Line{Name: "month", Wait: &Wait{Title: "等一个月", For: &Period{N: 1, Unit: calendar.Month}, Basis: own}}
-	d.insert("done", Line{Name: "running", Phase: "发放中"}, month, newWork("pay"))
+	d.insert("done", Line{Name: "running", Phase: "发放中"}, month, newWork("monthly"))
 	change := newWork("changed")
 	change.Ask.Anytime, change.Ask.Updates = true, []string{"amount"}
 	d.Order = append(d.Order, change, Line{Name: "resumed", Go: Back})
 	return d
+}
+
+// approveChange adds an approval after «changed», and returns it. Its refusal leaves the case running.
+func approveChange(d *Definition) *Stage {
+	d.insert("resumed", newApproval("confirm"))
+	d.Stage("confirm").Answers[1].Then = "resumed"
+	return d.Stage("confirm")
 }
 
 // withoutChanges returns d without the lines of its changes, and without updates.
@@ -51,7 +61,10 @@ func TestAChangeRunsBesideTheOrder(t *testing.T) {
 		"the filer's post does": {func(d *Definition) {
 			d.Stage("changed").Also = []Who{{Role: d.Starts[0], At: "communities"}}
 		}, "change.amount changed"},
-		"an update before consent": {func(d *Definition) { d.Stage("review").Updates = []string{"amount"} }, "change.updates review"},
+		"it is refused after its update": {func(d *Definition) { approveChange(d) }, "change.refused confirm"},
+		"it is returned, and goes on":    {func(d *Definition) { approveChange(d).Answers[1].Means = MeansReturn }, "change.refused confirm"},
+		"its approval updates":           {func(d *Definition) { approveChange(d).Updates, d.Stage("changed").Updates = []string{"amount"}, nil }, ""},
+		"an update before consent":       {func(d *Definition) { d.Stage("review").Updates = []string{"amount"} }, "change.updates review"},
 	} {
 		d := newBenefit()
 		c.change(d)
@@ -67,11 +80,11 @@ func TestAChangeRunsBesideTheOrder(t *testing.T) {
 func TestTheFilerIsRecusedFromUpdatingTheAmount(t *testing.T) {
 	t.Parallel()
 	d := newBenefit()
-	pay := d.Stage("pay")
+	pay := d.Stage("monthly")
 	pay.Who = Who{Role: d.Starts[0], At: "communities"}
 	isRecused := func() bool {
 		p := d.Procedure()
-		s, _ := p.Stage("pay")
+		s, _ := p.Stage("monthly")
 		return p.ExcludesApplicant(s, d.Starts[0])
 	}
 	require.False(t, isRecused())
@@ -92,4 +105,12 @@ func TestEveryTemplateThatWaitsDuringItsExecutionTakesChanges(t *testing.T) {
 		}
 	}
 	require.Subset(t, waiting, []string{"allowance", "subsistence"})
+}
+
+func TestOnlyAnAnswerThatGoesAlongUpdatesFields(t *testing.T) {
+	t.Parallel()
+	d := newBenefit()
+	approveChange(d).Updates = []string{"amount"}
+	s, _ := d.Procedure().Stage("confirm")
+	require.Equal(t, []bool{true, false}, procedure.Map(s.Options, procedure.Option.TakesForm))
 }

@@ -23,7 +23,8 @@ func (c *checker) checkForm() {
 	concerned := d.Field(d.Concerned)
 	isLocal := d.ConcernedLevel() == procedure.Community || d.ConcernedLevel() == procedure.Street
 	if d.Concerned != "" && (!c.isAlwaysFiled(d.Concerned) || !isLocal || len(concerned.Only) > 0) {
-		c.addFlaw("form.concerned", "涉及的社区须是发起时必填、不保密的社区栏目，或者街道栏目")
+		c.addFlaw("form.concerned", "涉及的社区须是发起时必填、不保密的社区栏目，或者街道栏目%s",
+			textIf(d.Street != nil, "。不用选社区的，请删去那一栏"))
 	}
 	if d.Public && (concerned == nil && d.Street == nil || concerned != nil && concerned.Type != procedure.FieldUnit) {
 		c.addFlaw("form.concerned", "居民提交的事项须让居民选一个社区或者街道，作为涉及的社区；一个街道自己的事项可以不选")
@@ -42,6 +43,9 @@ func (c *checker) checkForm() {
 		}
 		if f.Unique {
 			c.addFlaw("form.columns", "表格里的一列才能要求各行不同")
+		}
+		if f.Unprinted {
+			c.addFlaw("form.columns", "表格里的一列才能设为不印在文书上")
 		}
 		c.checkField(f)
 		c.checkPrivacy(f)
@@ -79,7 +83,7 @@ func (c *checker) checkField(f Field) {
 	case f.hasChoices() != (len(f.Choices) > 0) || len(f.Choices) > maxChoices:
 		c.addFlaw("form.choices", "单选和多选的栏目，也只有它们，要有 1 至 %d 个选项", maxChoices)
 	case c.d.isResidentField(f) && units && f.Name != c.d.Concerned:
-		c.addFlaw("form.type", "居民只选所在的社区，不选别的单位")
+		c.addFlaw("form.type", "居民只选一个单位，就是「涉及的社区」，须必填。不用居民选的，请删去这一栏，或者改由办理的环节填写")
 	}
 	c.checkNumberSettings(f)
 	c.checkPastDateSetting(f)

@@ -112,8 +112,18 @@ func (d *Definition) resolveDeciders(l Line, values Values) *Issue {
 	issue := *l.Issue
 	issue.To = replaceVariables(issue.To, resolve)
 	issue.Text = replaceVariables(issue.Text, resolve)
+	if issue.Signed == variableFor(CaseApprover) && d.hasChosenLine(found.handler, l, values) {
+		issue.Signed = variableFor(CaseHandler)
+	}
 	issue.Signed = replaceVariables(issue.Signed, resolve)
 	return &issue
+}
+
+// hasChosenLine reports whether a stage has left its usual way for the line l, by an answer other than its first. A document there
+// tells of that stage's decision, such as the end of a mediation, and not of an earlier consent.
+func (d *Definition) hasChosenLine(stage string, l Line, values Values) bool {
+	isChoice := func(a Answer) bool { return string(a.Answer) == values.Get(stage).Is && a.Then == l.Name }
+	return stage != "" && slices.ContainsFunc(d.Stage(stage).Answers[1:], isChoice)
 }
 
 // AnsweringUnit returns the value by which a walk keeps the name of the unit that has answered a stage, or nil if no notice needs it.

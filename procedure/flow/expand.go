@@ -323,6 +323,9 @@ func (d *Definition) closingIssue(end *End) *Issue {
 	} else {
 		text += "办理结果如下：\n" + procedure.FullStop(end.Text)
 	}
-	own := end.Letter
-	return &Issue{Title: cmp.Or(own.Title, title), To: cmp.Or(own.To, "申请人"), Text: cmp.Or(own.Text, text), Signed: signed, Applicant: d.Public}
+	own, to := end.Letter, "申请人"
+	if !d.Public && d.Schedule == nil {
+		to = variableFor(CaseFiler)
+	}
+	return &Issue{Title: cmp.Or(own.Title, title), To: cmp.Or(own.To, to), Text: cmp.Or(own.Text, text), Signed: signed, Applicant: d.Public}
 }

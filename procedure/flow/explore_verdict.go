@@ -16,6 +16,7 @@ type verdict struct {
 	refusals []string // that nobody has overruled
 	returns  []string // that have neither led back nor been followed by consent
 	payments []string
+	update   string // the stage that has updated fields in the change that is being made; empty: none
 }
 
 func withName(names []string, name string) []string {
@@ -120,6 +121,10 @@ func (e *explorer) judgeAnswer(l Line, a Answer, v verdict) verdict {
 	case means == MeansReturn:
 		v.returns = withName(v.returns, l.Name)
 	}
+	takesForm := func(o procedure.Option) bool { return o.Answer == a.Answer && o.TakesForm() }
+	if len(l.Ask.Updates) > 0 && e.d.isInChange(l.Name) && slices.ContainsFunc(stage.Options, takesForm) {
+		v.update = l.Name
+	}
 	if a.Pays {
 		e.reportStanding(e.addRefusalsAround(l, v), "付款")
 		if slices.Contains(v.payments, l.Name) {
@@ -139,6 +144,7 @@ func (e *explorer) judgeLine(l Line, s state) verdict {
 	}
 	defer e.locateAtLine(l)
 	e.checkQuotedReason(l, s)
+	e.checkQuotedRefusal(l, v)
 	e.checkUpdatedAmount(l)
 	if !isApproval(&l) {
 		return v
@@ -184,6 +190,31 @@ func (e *explorer) checkQuotedReason(l Line, s state) {
 			e.addMeaningFinding("text.reason", "%s不同意时，文书写的却是%s同意的意见。请改用「%s」",
 				e.d.displayName(s.verdict.refusals[0]), e.d.displayName(name), caseWords[CaseReason])
 		}
+	}
+}
+
+// checkQuotedRefusal adds a flaw if a document names a refuser or a reason, although no refusal stands and no end turns the case down.
+func (e *explorer) checkQuotedRefusal(l Line, v verdict) {
+	for _, name := range l.Issue.variables() {
+		if name != CaseRefuser && name != CaseReason || len(v.refusals)+len(v.returns) > 0 {
+			continue
+		}
+		if end := e.d.endAfterDocuments(l); end == nil || !end.turnsDown() {
+			e.addFlaw("text.refusal", "到这里时，可能没有人不同意，也就没有「%s」。请改用「%s」或者某个环节的意见；不予批准的文书，请紧挨着放在未通过的办结前面",
+				caseWords[name], caseWords[CaseApprover])
+		}
+	}
+}
+
+// checkRefusedUpdate adds a flaw for each refusal and return that stands when a change has updated fields and goes back.
+func (e *explorer) checkRefusedUpdate(v verdict) {
+	if v.update == "" {
+		return
+	}
+	for _, name := range slices.Concat(v.refusals, v.returns) {
+		e.locateAtLine(*e.d.Line(name))
+		e.addFlaw("change.refused", "这里不同意或者退回以后，%s更新的栏目仍然生效。请把「更新栏目」设在最后审批这项变化的环节上，前面的环节只报告变化",
+			e.d.displayName(v.update))
 	}
 }
 

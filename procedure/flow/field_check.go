@@ -86,7 +86,7 @@ func (c *checker) checkColumns(f Field) {
 		c.at.Message = at.Message + "的「" + column.Title + "」列"
 		plain := Field{Name: column.Name, Title: column.Title, Type: column.Type, Help: column.Help, Optional: column.Optional,
 			Choices: column.Choices, Most: column.Most, Least: column.Least, Places: column.Places, Unit: column.Unit, Happened: column.Happened,
-			Unique: column.Unique}
+			Unique: column.Unique, Unprinted: column.Unprinted}
 		switch {
 		case column.Unique && column.Type != procedure.FieldText:
 			c.addFlaw("form.columns", "单行文字的列才能要求各行不同")
@@ -119,6 +119,9 @@ func (f Field) describeType() string {
 	}
 	if f.Unique {
 		details = append(details, "各行不能相同")
+	}
+	if f.Unprinted {
+		details = append(details, "不印在文书上")
 	}
 	if f.Least > 0 {
 		details = append(details, "下限 "+f.formatNumber(f.Least))

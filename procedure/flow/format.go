@@ -84,6 +84,8 @@ type Field struct {
 	Lists   string  `json:"lists,omitempty" doc:"of rows: an earlier identity number that one row should have; otherwise the form warns"`
 	Unique  bool    `json:"unique,omitempty" doc:"of a column: no two rows have the same value"`
 
+	Unprinted bool `json:"unprinted,omitempty" doc:"of a column: a document prints the table without it"`
+
 	Computed *Computed `json:"computed,omitempty" doc:"the server computes it; nobody fills it in"`
 }
 

@@ -225,6 +225,8 @@ func (c *graphBuilder) describeStep(l Line) procedure.GraphStep {
 		s.Title, s.Waits = l.Wait.Title, []string{l.Name}
 	case l.Every != nil:
 		s.Title, s.Waits = "每过 "+l.Every.Period.Length().String(), []string{l.Name}
+	case l.Phase != "":
+		s.Kind, s.Title, phase = stepAuto, d.describeLine(l), d.phaseOfExecution(l)
 	case l.End != nil && len(l.When) == 0:
 		s.Kind, s.Title, s.States = procedure.StepEnd, l.End.State.Ending(), []procedure.CaseState{l.End.State}
 		if l.End.State == procedure.Completed {
@@ -240,6 +242,21 @@ func (c *graphBuilder) describeStep(l Line) procedure.GraphStep {
 	}
 	s.Phase = c.phase
 	return s
+}
+
+// phaseOfExecution returns the part of the stage bar that the `phase` line l begins: that of the next stage before the end. So the
+// approval is shown as done while the case waits.
+func (d *Definition) phaseOfExecution(l Line) string {
+	lines := d.Lines()
+	for _, next := range lines[slices.Index(lines, d.Line(l.Name)):] {
+		if next.Ask != nil {
+			return next.Ask.phase()
+		}
+		if !next.canFallThrough() {
+			break
+		}
+	}
+	return "执行"
 }
 
 // describePost returns the title of the post that w names.

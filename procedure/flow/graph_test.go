@@ -58,3 +58,11 @@ func TestWhatOnlyAFurtherAnswerLeadsToIsAnException(t *testing.T) {
 	i := slices.IndexFunc(g.Edges, func(e procedure.GraphEdge) bool { return e.From == "holding" && e.To == "review" })
 	require.Equal(t, "已派单", g.Edges[i].Label)
 }
+
+func TestAWaitAfterTheApprovalIsNoPartOfItsPhase(t *testing.T) {
+	t.Parallel()
+	d := newBenefit()
+	require.Equal(t, "monthly", d.Flowchart().Step("month").Phase)
+	d.remove("monthly")
+	require.Equal(t, "执行", d.Flowchart().Step("month").Phase)
+}

@@ -122,6 +122,14 @@ func TestProperty_EveryPlantedFaultOfMeaningIsRefused(t *testing.T) {
 			w.d.insert("pay", newWork("again"))
 			w.d.insert("pay", last)
 		}},
+		{"a refused change keeps its update", "change.refused", func(w *drafter) {
+			approval := approveChange(addChange(w.d))
+			approval.Answers[1].Then = []string{"", "resumed"}[w.IntN(2)]
+			w.d.Stage("changed").Answers[0].Means = []Meaning{MeansDone, MeansConsent}[w.IntN(2)]
+		}},
+		{"an approval gives the reason of a refusal", "text.refusal", func(w *drafter) {
+			w.d.Line("done").End.Letter = &ClosingLetter{Text: variableFor([]string{CaseReason, CaseRefuser}[w.IntN(2)])}
+		}},
 		{"a return leads before the payment", "pays.twice", func(w *drafter) { w.d.Stage("archive").Back = []string{"pay"} }},
 	}
 	for seed := range uint64(40) {

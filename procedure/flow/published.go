@@ -72,6 +72,9 @@ func (f Field) schema() map[string]any {
 	if f.Computed != nil {
 		s["readOnly"] = true
 	}
+	if f.Unprinted {
+		s["unprinted"] = true
+	}
 	if f.Help != "" {
 		s["description"] = f.Help
 	}

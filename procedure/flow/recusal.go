@@ -58,10 +58,14 @@ func (d *Definition) markSoleApprovals(p *procedure.Procedure) {
 }
 
 // canApproveAlone reports whether some path leads through a stage to an approval that needs consent, and carries out no line for which
-// isIndependent returns true. Conditions may come out either way.
+// isIndependent returns true. Conditions may come out either way. A correction leads back only to a line that the case has passed,
+// so it opens no further path.
 func (d *Definition) canApproveAlone(stage string, isIndependent func(*Line) bool) bool {
 	g := newGraph(d, nil)
-	closed := func(a arc) bool { return a.done && (isIndependent(a.from.line) || isApproval(a.from.line)) }
+	closed := func(a arc) bool {
+		l := a.from.line
+		return a.done && (isIndependent(l) || isApproval(l)) || a.returns && l.Ask.Corrects && !slices.Contains(l.Ask.Back, a.to.line.Name)
+	}
 	needsConsent := func(v *vertex) bool { return isApproval(v.line) && v.line.Unapproved == "" }
 	return g.search("", closed).find(stage) != nil && slices.ContainsFunc(g.search(stage, closed).order, needsConsent)
 }

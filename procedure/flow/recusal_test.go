@@ -90,3 +90,21 @@ func TestACorrectionThatMayBeGivenUpStaysWithTheApplicant(t *testing.T) {
 		require.Equal(t, excluded, p.ExcludesApplicant(p.Stages[1], procedure.CommunityDirector))
 	}
 }
+
+// A correction leads back only to lines that the case has passed, so it is no way around the second approval.
+func TestAFirstCheckThatCanAskForACorrectionStaysWithTheFiler(t *testing.T) {
+	t.Parallel()
+	d, first := newApplication(), newApproval("first")
+	first.Ask.Who, first.Ask.Supplement = Who{Role: procedure.CommunityDirector, At: "communities"}, &Supplement{}
+	d.insert("review", first)
+	d.insert("done", Line{Name: "decision", Issue: &Issue{Title: "决定书", Text: "{reason}"}})
+	isRecused := func() bool {
+		p := d.Procedure()
+		s, _ := p.Stage("first")
+		return p.ExcludesApplicant(s, procedure.CommunityDirector)
+	}
+	require.Empty(t, Check(d).Flaws)
+	require.False(t, isRecused())
+	d.Line("review").When = []Test{{Of: "minor", Is: []string{Yes}}}
+	require.True(t, isRecused())
+}

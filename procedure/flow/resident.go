@@ -1,7 +1,9 @@
 package flow
 
 import (
+	"cmp"
 	"slices"
+	"strings"
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
@@ -61,13 +63,39 @@ func (d *Definition) ResidentFields() []Field {
 	})
 }
 
-// DescribeExecution returns what a resident reads while the case is carried out: the words of the phase, if they are always the same.
+// DescribeExecution returns what a resident reads while the case is carried out: the clauses of the phase that are always the same.
+// A variable may be for staff only, or have been updated since.
 func (d *Definition) DescribeExecution() string {
 	phases := slices.DeleteFunc(d.Lines(), func(l *Line) bool { return l.Phase == "" })
-	if len(phases) != 1 || len(variablesIn(phases[0].Phase)) > 0 {
-		return "已经批准，正在执行。"
+	var clauses []string
+	if len(phases) == 1 {
+		clauses = slices.DeleteFunc(strings.Split(phases[0].Phase, "，"), func(clause string) bool { return len(variablesIn(clause)) > 0 })
 	}
-	return procedure.FullStop(phases[0].Phase)
+	return procedure.FullStop(cmp.Or(strings.Join(clauses, "，"), "已经批准，正在执行"))
+}
+
+// IsInternal reports whether an answer stays within the office unless it is told: its stage is Internal, or it makes or settles a
+// request, as for more time. For NoAnswer it reports whether that holds for every answer of the stage.
+func (d *Definition) IsInternal(stage string, answer procedure.Answer) bool {
+	s := d.Stage(stage)
+	if s == nil {
+		return false
+	}
+	isAboutCase := func(a Answer) bool { return !a.Aside && !a.settlesRequest() }
+	if a := s.Answer(answer); a != nil {
+		return s.Internal || !isAboutCase(*a)
+	}
+	return s.Internal || !slices.ContainsFunc(s.Answers, isAboutCase)
+}
+
+// DescribeRequest returns the title of a stage in brackets if the answer settles a request, and otherwise "". Without it, a
+// resident would take a plain 同意 for the approval of the application.
+func (d *Definition) DescribeRequest(stage string, answer procedure.Answer) string {
+	s := d.Stage(stage)
+	if s == nil || s.Answer(answer) == nil {
+		return ""
+	}
+	return textIf(s.Answer(answer).settlesRequest(), "（"+s.Title+"）")
 }
 
 // RoutingFields returns the fields in d.Discreet and d.Concerned. They decide who may see the case, so a resident cannot correct them.

@@ -31,7 +31,7 @@ type Hearing struct {
 // ClosingLetter tells the applicant of an end in writing. Whoever has refused or consented signs it.
 type ClosingLetter struct {
 	Title string `json:"title,omitempty" doc:"absent: by the state of the end"`
-	To    string `json:"to,omitempty" doc:"absent: 申请人"`
+	To    string `json:"to,omitempty" doc:"absent: the filer by name; 申请人 where residents or a schedule file"`
 	Text  string `json:"text,omitempty" text:"lines" doc:"absent: the result; after a refusal also its reason and, for residents, the way of appeal"`
 }
 

@@ -54,8 +54,9 @@ func (d *Definition) NeededFormat() int {
 // needsMeanings reports whether d has a construct of format 6, with which every answer declares its meaning. Its street does not
 // count: the server adds that to any file which a street's administrator imports.
 func (d *Definition) needsMeanings() bool {
+	isNewColumn := func(column Field) bool { return column.Unique || column.Unprinted }
 	isNewField := func(f Field) bool {
-		return f.op() == OpDays || d.countsChoices(f) || slices.ContainsFunc(f.Columns, func(column Field) bool { return column.Unique })
+		return f.op() == OpDays || d.countsChoices(f) || slices.ContainsFunc(f.Columns, isNewColumn)
 	}
 	isNewLine := func(l *Line) bool {
 		s := cmp.Or(l.Ask, &Stage{})

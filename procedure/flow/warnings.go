@@ -89,7 +89,8 @@ func (c *checker) warnAboutOwnApproval(l Line, p procedure.Procedure) {
 	case !p.CanBeOpenedFor(role):
 	case p.ExcludesApplicant(s, role) && !slices.Contains(c.d.Starts, role): // where all staff file, so does every approver
 	case p.ExcludesApplicant(s, role):
-		c.addWarning("seat.own", "%s既能发起，又在这里审批。发起人本人须回避，岗位上没有别人时交上一级办理。不是这个意思的，请换一个岗位", c.d.postTitle(role))
+		c.addWarning("seat.own", "%s既能发起，又在这里审批。发起人本人须回避，岗位上没有别人时交上一级办理。%s", c.d.postTitle(role),
+			"这一步只是受理或者核实、要由他本人办的，请在后面加一个别人的审批环节，或者把答复的含义从「同意」改为「办完」")
 	case approves:
 		c.addWarning("seat.own", "%s既能发起，又在这里审批：他自己发起的，这一步也由他办%s。不是这个意思的，请换一个岗位", c.d.postTitle(role),
 			textIf(c.d.DeclaresMeanings(), "，另外还须别人同意"))

@@ -212,10 +212,10 @@ func withoutRepeatedLevel(unit, does string) string {
 }
 
 // addTask adds an answered or lapsed task to f.Steps, or the resident's possible answers to f.Asks. An unfinished task sets f.Sentence.
-// It skips the confirmation of a correction, which is no step of the resident's matter, and a stage that is internal in d.
+// It skips the confirmation of a correction, which is no step of the resident's matter, and what is internal in d.
 func (f *Followed) addTask(t record.Task, d *flow.Definition) {
 	concernsResident := func(o procedure.Option) bool { return o.Resident != "" || o.Told && o.Answer == t.Answer }
-	isInternal := d.Stage(t.Stage) != nil && d.Stage(t.Stage).Internal && !slices.ContainsFunc(t.Options, concernsResident)
+	isInternal := d.IsInternal(t.Stage, t.Answer) && !slices.ContainsFunc(t.Options, concernsResident)
 	if t.Stage == procedure.ConfirmationStage || isInternal {
 		return
 	}
@@ -236,7 +236,7 @@ func (f *Followed) addTask(t record.Task, d *flow.Definition) {
 		case t.ActorUser == procedure.ResidentOf("").User:
 			f.Steps = append(f.Steps, FollowedStep{*t.ClosedAt, "您答复：" + o.Resident, t.Opinion})
 		case o.Told:
-			f.Steps = append(f.Steps, FollowedStep{*t.ClosedAt, who + "：" + o.Word(), t.Opinion})
+			f.Steps = append(f.Steps, FollowedStep{*t.ClosedAt, who + d.DescribeRequest(t.Stage, o.Answer) + "：" + o.Word(), t.Opinion})
 		default:
 			f.Steps = append(f.Steps, FollowedStep{At: *t.ClosedAt, Text: who + "：" + o.Word()})
 		}

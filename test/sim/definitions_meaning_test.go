@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -51,6 +52,19 @@ func readOnlyLetter(t *testing.T, c *Case) (letter residents.ResidentLetter) {
 	require.Len(t, letters, 1)
 	resident.Post("/public/cases/letter", Object{"code": code, "id": letters[0].ID}).Into(&letter)
 	return letter
+}
+
+func TestALetterLeavesOutAnUnprintedColumn(t *testing.T) {
+	story(t, func(w *World) {
+		const table = "{name: parties, title: 当事人, type: rows, only: [review], columns: " +
+			"[{name: who, title: 称呼, type: text}, {name: phone, title: 电话, type: phone, unprinted: true}]}"
+		file := strings.NewReplacer("\norder:", "\n  - "+table+"\norder:", `letter: {to: "{name}"}`, `letter: {text: "{parties}"}`).Replace(grantByShorthands)
+		w.Appoint(w.unitsFor(procedure.Organisation)[0], procedure.Organisation)
+		c := fileOnline(w, publishFile(t, w, file).Kind, Object{"community": w.Communities[0].Code, "name": "丁一",
+			"parties": []Object{{"who": "于二", "phone": "13900000002"}}})
+		sendAnswer(c, "review", procedure.Object, reply{opinion: "不符合条件。"}).Must()
+		require.Equal(t, []string{"1. 称呼：于二"}, readOnlyLetter(t, c).Paragraphs)
+	})
 }
 
 func TestTheBodyThatHasDecidedSignsAndGivesTheReason(t *testing.T) {

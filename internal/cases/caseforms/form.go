@@ -31,6 +31,7 @@ type schema struct {
 	OneOf         []struct{ Const, Title any }
 	Places        int
 	Unit          string
+	Unprinted     bool // of a column: letters leave it out
 }
 
 // properties are the fields of an object in the order of the schema.

@@ -162,12 +162,20 @@ func (l *Letter) addFields(values map[string]string, c document.Case, filing rec
 		case s.Type == "boolean":
 			values[name] = f.formatValue(s, fields[name] == true, name)
 		case f.widgets[name] == procedure.WidgetTable && fields[name] != nil: // each row is a paragraph
-			values[name] = "\n" + f.formatValue(s, fields[name], name)
+			values[name] = "\n" + f.formatValue(s.withPrintedColumns(), fields[name], name)
 		default:
 			values[name] = cmp.Or(f.formatValue(s, fields[name], name), "（未填）")
 		}
 	}
 	return nil
+}
+
+// withPrintedColumns returns the schema of a table without the columns that letters leave out.
+func (s schema) withPrintedColumns() schema {
+	row := *cmp.Or(s.Items, &schema{})
+	row.Properties = slices.DeleteFunc(slices.Clone(row.Properties), func(column schema) bool { return column.Unprinted })
+	s.Items = &row
+	return s
 }
 
 // formAtIssue returns the version of the form that was in force when the letter was issued.

@@ -101,6 +101,7 @@ export function Columns({ value: columns, onChange }: Editing<Field[]>) {
               {(c.type === "text" || c.unique) && (
                 <CheckField label="各行不能相同" value={c.unique} onChange={(unique) => put({ ...c, unique })} />
               )}
+              <CheckField label="不印在文书上" value={c.unprinted} onChange={(unprinted) => put({ ...c, unprinted })} />
               {c.type === "date" && (
                 <CheckField
                   label="不晚于填写当天"

@@ -117,7 +117,9 @@ function Diary({ proof, onWay, from, onFrom }: { proof: Proof } & Pick<Props, "o
       {first && last && (
         <p>
           <b>{first === last ? "当天办结" : `${shortDay(last)}办结，前后 ${daysBetween(first, last) + 1} 天`}</b>
-          <span className="def-hint def-supposed">假定各环节最迟在下一个工作日答复。</span>
+          <span className="def-hint def-supposed">
+            假定各环节最迟在下一个工作日答复；表里填的日期是示例，一般取 30 天以后。
+          </span>
         </p>
       )}
       <ol className="def-diary" aria-label="预演的经过">

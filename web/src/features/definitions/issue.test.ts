@@ -29,3 +29,15 @@ it("offers private fields and earlier stages in a document's text, but no privat
   expect(offered).not.toContain("callback.unit");
   expect(variablesOf(d, at).find((v) => v.name === "phone")?.offered).toBe(false);
 });
+
+it("offers the reason of a refusal before a refusal, and not before an approval", () => {
+  const [approving] = addLine(sample, { index: 2 }, "approve");
+  const offersReason = (state: string) => {
+    const index = approving.order.findIndex((l) => l.end?.state === state);
+    const [d, name] = addLine(approving, { index }, "issue");
+    const at = placeOf(d, name);
+    return at && documentVariablesOf(d, at).find((v) => v.name === "case.reason")?.offered;
+  };
+  expect(offersReason("rejected")).toBe(true);
+  expect(offersReason("completed")).toBe(false);
+});

@@ -73,10 +73,13 @@ export function documentVariablesOf(d: Definition, at: Placed): Variable[] {
     approver: "同意的单位",
     handler: "前一环节的办理单位",
   });
+  const next = at.list.slice(at.index).find((l) => !l.issue);
+  const approves = Boolean(next?.phase) || next?.end?.state === "completed";
+  const unfit = approves ? ["refuser", "reason"] : [];
   return distinct([
     ...usual,
     ...parts,
-    ...facts.map(([name, title]) => ({ name: `case.${name}`, title, offered: true })),
+    ...facts.map(([name, title]) => ({ name: `case.${name}`, title, offered: !unfit.includes(name) })),
   ]);
 }
 

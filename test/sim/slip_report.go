@@ -32,7 +32,7 @@ type SlipReport struct {
 type modelShare struct {
 	Model
 	spent time.Duration
-	kinds []string // that it drives, and of the other cases that its seeds have opened
+	kinds []string // that it drives, and of the cases that its seeds have opened and no other model files
 }
 
 type fieldKey struct{ procedure, field string }
@@ -93,12 +93,12 @@ func (r *SlipReport) countOf(key fieldKey) *fieldCount {
 }
 
 const (
-	// maxUrgency is how many times as much time a model gets while its fields are unreached.
-	maxUrgency = 6
+	// urgency is how many times as much time a model gets while it has unreached fields.
+	urgency = 20
 	// usualSeed is the time that counts for a seed while it is being played.
 	usualSeed = 10 * time.Second
 	// minSlips is after how many slips a seed gives way to the next, if that may reach fields which this one cannot.
-	minSlips = 8
+	minSlips = 4
 )
 
 // ChooseModel returns the model that has had the least time for its unreached fields, and a function to call with the time of its seed.
@@ -107,7 +107,10 @@ func (r *SlipReport) ChooseModel() (_ Model, done func(time.Duration)) {
 	defer r.mu.Unlock()
 	unreached := r.Unreached()
 	load := func(m *modelShare) time.Duration {
-		return m.spent / time.Duration(min(1+m.countFields(unreached), maxUrgency))
+		if slices.ContainsFunc(m.kinds, func(kind string) bool { return len(unreached[kind]) > 0 }) {
+			return m.spent / urgency
+		}
+		return m.spent
 	}
 	m := slices.MinFunc(r.models, func(a, b *modelShare) int { return cmp.Compare(load(a), load(b)) })
 	m.spent += usualSeed
@@ -132,14 +135,6 @@ func (r *SlipReport) PassesOver(m Model, seed uint64) bool {
 	unreached := r.Unreached()
 	hasUnreached := func(kind procedure.Kind) bool { return len(unreached[string(kind)]) > 0 }
 	return !hasUnreached(m.KindOfSlips(seed)) && slices.ContainsFunc(m.Kinds, hasUnreached)
-}
-
-// countFields returns how many of some fields, by procedure, the model can write.
-func (m *modelShare) countFields(fields map[string][]string) (n int) {
-	for _, kind := range m.kinds {
-		n += len(fields[kind])
-	}
-	return n
 }
 
 // isExhausted reports whether fields are unreached, and none of the remaining targets of a seed is in one of them.
@@ -189,7 +184,9 @@ func (r *SlipReport) addRun(run *CleanRun) *modelShare {
 	r.unclean = append(r.unclean, run.Violations[:min(1, len(run.Violations))]...)
 	model := r.models[slices.IndexFunc(r.models, func(m *modelShare) bool { return m.Name == run.w.model.Name })]
 	for _, t := range run.Targets {
-		model.kinds = record.AppendOnce(model.kinds, t.Procedure)
+		if !slices.ContainsFunc(r.models, func(m *modelShare) bool { return slices.Contains(m.Kinds, procedure.Kind(t.Procedure)) }) {
+			model.kinds = record.AppendOnce(model.kinds, t.Procedure)
+		}
 	}
 	return model
 }
@@ -202,11 +199,10 @@ func (r *SlipReport) choose(model *modelShare, targets []Target) Target {
 	count := func(t Target) *fieldCount { return r.countOf(fieldKey{t.Procedure, t.Field}) }
 	unreached := r.Unreached()
 	rank := func(t Target) int {
-		isOwner := func(m *modelShare) bool { return m != model && slices.Contains(m.Kinds, procedure.Kind(t.Procedure)) }
 		switch {
 		case !t.isIn(unreached):
 			return count(t).replays
-		case slices.ContainsFunc(r.models, isOwner):
+		case !slices.Contains(model.kinds, t.Procedure):
 			return -1
 		}
 		return -2

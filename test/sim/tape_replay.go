@@ -179,6 +179,9 @@ func (r *replay) translateObject(form Object) (translated Object) {
 
 // translateIDs replaces the clean run's random ids, notices and tasks in the path or the body of a step.
 func (r *replay) translateIDs(s *tapedStep, text []byte) string {
+	if !s.isWrite() { // a read has the tasks of the next write
+		s = r.tape.writeFrom(slices.Index(r.tape.steps, s))
+	}
 	return r.translateTasks(s.before, r.translateNotices(string(r.translate(text)), strings.HasSuffix(s.request.Path, "/objections")))
 }
 

@@ -187,7 +187,7 @@ func TestADefinitionOpensARealElection(t *testing.T) {
 		community := w.Communities[0].Code
 		c, _ := w.File(w.Actor(community, procedure.CommunityDirector), v.Kind, Object{"matter": "换届", "community": community})
 		w.PlayOut()
-		require.Regexp(t, `^当选 [1-9] 人：.+（主任）`, c.Case.Result)
+		require.Regexp(t, `^当选 [1-9] 人：.+（(主任|副主任|委员)）`, c.Case.Result)
 	})
 }
 

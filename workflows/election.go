@@ -37,7 +37,9 @@ func Election(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 	}
 	elected := c.holdElection()
 	c.keepResultOnEarlyEnd()
-	c.handOverOffice()
+	if !matter.IsShort() {
+		c.Together(c.listHandoverWork(never)...)
+	}
 	mandates := &procedure.Mandates{Seats: matter.Chairs + matter.Vices + matter.Members, Filled: elected.Sitting}
 	result := fmt.Sprintf("新一届居民委员会已产生：应选 %d 人，当选 %d 人", mandates.Seats, mandates.Filled)
 	c.Report(procedure.VoteResult{All: elected.Voters, Cast: elected.Returned, Seated: elected.Sitting, Text: result})
@@ -110,6 +112,9 @@ type pollState struct {
 	unmet    bool // the candidates' meeting has not been recorded
 	unlisted int  // how many of the elected are not on the voters' roll
 	ballot   ballotState
+
+	handedOver   bool // the handover is recorded
+	leadersNamed bool // the group leaders and supervisors are published
 
 	closedTooEarly []int // the ballots whose polls were closed while people could still vote
 
@@ -334,8 +339,8 @@ func (c electionCase) runBallots(n int, kind count.Kind, day calendar.Date) (pro
 				t = c.reviseResult(day)
 				continue
 			}
-			answer := c.reviewResult()
-			if c.isResultOutdated() {
+			answer, isOutdated := c.reviewAndHandOver()
+			if isOutdated {
 				continue
 			}
 			if answer == election.Recount {
@@ -376,9 +381,9 @@ func (c electionCase) runBallots(n int, kind count.Kind, day calendar.Date) (pro
 // reviewResult asks the street to accept the result for its records (备案), and returns the answer. The task names the doubts.
 // Accepting a winner who is not on the roll, or a poll that closed too early, needs a reason.
 func (c electionCase) reviewResult() procedure.Answer {
-	stage, doubts := election.Review, []string{}
+	stage, doubts := c.stageOf(election.Review), []string{}
 	for _, n := range c.poll.closedTooEarly {
-		stage = election.WithReason(election.Review, procedure.Agree, "疑点已经查明，写明理由，予以备案")
+		stage = election.WithReason(stage, procedure.Agree, "疑点已经查明，写明理由，予以备案")
 		doubts = append(doubts, fmt.Sprintf("第 %d 次投票还有人没有投票就登记了投票结束，请查明是否影响结果", n))
 	}
 	if n := c.poll.unlisted; n > 0 {
@@ -409,21 +414,4 @@ func (c electionCase) arrangeNextBallot(last calendar.Date, short bool) bool {
 	}
 	c.postNotices(stage.Name, procedure.Submit)
 	return true
-}
-
-// handOverOffice has the work handed over within ten days, and the group leaders and supervisors chosen within fifteen.
-func (c electionCase) handOverOffice() {
-	if c.isOver() {
-		return
-	}
-	created := c.now(c.ctx)
-	within := func(figure string) calendar.Date {
-		return c.deadlineFrom(created, figure, calendar.Period{N: int(c.filing.Figures[figure]), Unit: calendar.Day}).Day
-	}
-	handover, leaders := within("handover"), within("leaders")
-	c.Together(
-		func(k Case) { k.Decide(c.stageOf(election.Handover), DueOn(handover)) },
-		func(k Case) {
-			c.onLane(k).postNotices(election.Leaders.Name, k.Decide(election.Leaders, DueOn(leaders)))
-		})
 }

@@ -17,19 +17,25 @@ func followsPartyElection(f procedure.Filing) bool {
 	return f.Parent != nil && f.Parent.After != "" && f.Figures[OrderFigure] == OrderWaits
 }
 
-var flowchart = graph.New(
-	graph.Together(graph.Step(Audit), graph.Step(MeetingNotice).When("由居民会议推选的", chosenByAssembly)),
-	graph.Step(Committee).Entry(),
-	graph.Step(Method),
-	graph.Optional(ChangeOrganisers),
-	SharedSteps(nil),
-	graph.Together(graph.Step(Handover), graph.Step(Leaders)),
-	graph.End(),
-)
+var flowchart = graph.New(openingSteps(), SharedSteps(nil), graph.Together(graph.Step(Handover), graph.Step(Leaders)), graph.End())
+
+func openingSteps() graph.Node {
+	return graph.Sequence(
+		graph.Together(graph.Step(Audit), graph.Step(MeetingNotice).When("由居民会议推选的", chosenByAssembly)),
+		graph.Step(Committee).Entry(),
+		graph.Step(Method),
+		graph.Optional(ChangeOrganisers),
+	)
+}
 
 // SharedSteps returns the steps from the registration of voters to the street's review, which a by-election has too. hasRoll reports
 // whether a case makes a roll of its own; nil means that all do. A repeated election may begin at several of the steps.
-func SharedSteps(hasRoll procedure.CaseTest) graph.Node {
+// besideReview are steps that run at the same time as the review.
+func SharedSteps(hasRoll procedure.CaseTest, besideReview ...graph.Node) graph.Node {
+	review := graph.Step(Review).On(procedure.Object, Bar.Name).On(Recount, Count.Name)
+	if len(besideReview) > 0 {
+		review = graph.Together(append([]graph.Node{review}, besideReview...)...)
+	}
 	registration, roll := graph.Wait(WaitRegistration, "选民登记").In(Roll.Segment), graph.Step(Roll).Entry()
 	if hasRoll != nil {
 		registration, roll = registration.When("另造名单的", hasRoll), roll.When("另造名单的", hasRoll)
@@ -62,7 +68,7 @@ func SharedSteps(hasRoll procedure.CaseTest) graph.Node {
 		graph.Optional(Merged),
 
 		graph.Step(WriteInVetting).When("另选人当选的", nil).If("没有选足", Arrange.Name),
-		graph.Step(Review).On(procedure.Object, Bar.Name).On(Recount, Count.Name),
+		review,
 		graph.Step(Bar).Exception().Then(WriteInVetting.Name).If("没有选足", Arrange.Name),
 	)
 }

@@ -279,7 +279,7 @@ func Result(s electing.State) blocks.Body {
 	if r == nil {
 		return nil
 	}
-	body := outcomeBody(r.Result)
+	body := blocks.Join(resultChanges(s), outcomeBody(r.Result))
 	elected := 0
 	for _, o := range r.Result.Offices {
 		elected += len(o.Elected)
@@ -289,7 +289,7 @@ func Result(s electing.State) blocks.Body {
 	}
 	for _, o := range r.Sheet.Offices {
 		var votes []string
-		for _, v := range o.Votes {
+		for _, v := range sortByVotes(o.Votes) {
 			votes = append(votes, fmt.Sprintf("%s %d 票", v.Name, v.For))
 			if o.Office == rules.Recalled && v.Against+v.Abstain > 0 {
 				votes[len(votes)-1] += fmt.Sprintf("（反对 %d 票，弃权 %d 票）", v.Against, v.Abstain)
@@ -306,7 +306,12 @@ func Result(s electing.State) blocks.Body {
 		}
 	}
 	lines := slices.Concat(r.Incidents, electing.Tally(*r).StationRemarks())
-	return blocks.Join(body, blocks.Text(lines...), resultChanges(s))
+	return blocks.Join(body, blocks.Text(lines...))
+}
+
+// sortByVotes returns a copy of votes with the most votes first.
+func sortByVotes(votes []rules.Votes) []rules.Votes {
+	return slices.SortedStableFunc(slices.Values(votes), func(a, b rules.Votes) int { return cmp.Compare(b.For, a.For) })
 }
 
 // outcomeBody returns a row for each office that the result's text reports, and the rest of that text as a paragraph.

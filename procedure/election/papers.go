@@ -59,6 +59,9 @@ func (f Facts) redraftNotice(n procedure.Posted) procedure.Posted {
 		return f.RepeatNotice()
 	}
 	drafted := f.Notice(n.What, "")
+	if _, figures, found := strings.Cut(n.Text, electionOfTerm); found && n.What == NoticeResult { // the figures stay as published
+		drafted.Text = f.nameElection() + figures
+	}
 	if holds := noticeConditions[set[i].If].holds; holds != nil && !holds(f) {
 		drafted.Text = "本公告不再适用。"
 	}
@@ -127,12 +130,19 @@ func (f Facts) formatSeats() string {
 	return strings.Join(seats, "、")
 }
 
+// electionOfTerm ends the name of an election, after the number of its term.
+const electionOfTerm = "届居民委员会选举"
+
+func (f Facts) nameElection() string {
+	return fmt.Sprintf("%s第 %d %s", f.Name, f.Term, electionOfTerm)
+}
+
 // ResultText returns the opening of the notice of a ballot's result: what was voted on, the turnout, and whether the ballot is valid.
 func (f Facts) ResultText(c procedure.Counted) string {
 	if !f.Reworded {
 		return c.Text() + "。"
 	}
-	subject := fmt.Sprintf("%s第 %d 届居民委员会选举", f.Name, f.Term)
+	subject := f.nameElection()
 	if f.Partial {
 		subject = f.Name + "居民委员会补选"
 	}

@@ -21,6 +21,8 @@ type Draft struct {
 	RollFor calendar.Date `json:"roll_for,omitzero"`
 	// RollTypedOn is the day on which the roll was published here, if it was posted on paper before. Objections count from that day.
 	RollTypedOn calendar.Date `json:"-"`
+	// LastBallot is the day of a further ballot. The new committee then exists from that day, and the steps after the vote count from it.
+	LastBallot calendar.Date `json:"-"`
 	// Renewed is true if the roll is published a second time, or has been, whatever the election day is now.
 	Renewed bool `json:"renewed,omitempty"`
 	// Running plans an election that is under way: a window begins no earlier than today, nor than its notice.

@@ -124,8 +124,11 @@ func (k *planner) planForward(i int) {
 	r, s := k.rows[i], &k.steps[i]
 	n, basis := k.figure(r.within)
 	from := k.step(r.after).Day
-	if r.key == "objection" {
+	switch r.key {
+	case "objection":
 		from = laterOf(from, k.draft.RollTypedOn)
+	case Handover.Name, Leaders.Name:
+		from = laterOf(from, k.draft.LastBallot)
 	}
 	s.Basis, s.Earliest, s.Counted = basis, from, from.AddDays(n)
 	rule := calendar.Within(calendar.Days(n))

@@ -148,6 +148,9 @@ func (f Form) PlanFrom(cal *calendar.Calendar, events []procedure.Event, other, 
 			return procedure.DayPlan{}, err
 		}
 	}
+	if counted := len(h.Standing()); counted > 1 || counted == 1 && (h.called || h.counting) {
+		p.draft.LastBallot = f.Next
+	}
 	plan, err := p.plan(f.Day, today)
 	last := -1 // what comes before a step that was taken is over, whether or not anybody noted its day
 	for i, s := range plan.Steps {

@@ -54,7 +54,7 @@ func isSettled(t *electing.Tally) bool {
 	return t.Result.State == rules.ElectionValid && t.Result.Revote == nil
 }
 
-// resultChanges returns the end of a result notice: that it replaces an earlier one and why, and what differs from the earlier results.
+// resultChanges returns what a result notice says before the result: that it replaces an earlier one and why, and what differs from the earlier results.
 func resultChanges(s electing.State) blocks.Body {
 	last := s.LastCount()
 	if last.Tally == nil {

@@ -123,9 +123,9 @@ func (f Form) rollCorrectionBody(s State) (body blocks.Body) {
 	return blocks.Join(body, blocks.Pair("说明", s.LastOpinion(CorrectRoll)), s.rollCorrectionNote())
 }
 
-// rollCorrectionNote returns the end of a notice that corrects the roll: its published size, and how those who are struck off can object.
+// rollCorrectionNote returns the end of a notice that corrects the roll: its published size, and how those concerned can object.
 func (s State) rollCorrectionNote() blocks.Body {
-	note := "有人被除名的，姓名随名单一并张贴；本人有异议的，投票日以前可以向选举委员会申诉。"
+	note := "变动的人随名单一并张贴；本人有异议的，投票日以前可以向选举委员会申诉。"
 	if n := len(s.rollSizes); n > 0 {
 		note = fmt.Sprintf("名单公布时是 %d 人。", s.rollSizes[n-1]) + note
 	}

@@ -18,7 +18,7 @@ import (
 //   - One answer publishes the final list, the polling places and the proxies so far.
 //   - A candidate's withdrawal is an amendment.
 //   - The count goes to the witness once the sheets agree.
-//   - The residents' committee records the handover.
+//   - The residents' committee records the handover and the supervisors, without waiting for the street's review.
 const ShortVersion = 2
 
 // IsShort reports whether the election has the steps of ShortVersion.
@@ -35,7 +35,7 @@ var shortSteps = newShortSteps()
 
 func newShortSteps() *procedure.SecondSteps {
 	stages := []procedure.Stage{shortMeetingNotice(), shortCorrectRoll(), shortVetting(), shortFinal(), shortStandDown(), shortCount(),
-		WithReason(Bar, procedure.Submit, "写明理由，随当选无效一并公布"), shortHandover()}
+		shortReview(), WithReason(Bar, procedure.Submit, "写明理由，随当选无效一并公布"), shortHandover()}
 	return &procedure.SecondSteps{Stages: stages, Graph: shortFlowchart(stages), NoAddedSigners: true}
 }
 
@@ -90,6 +90,13 @@ func shortCount() procedure.Stage {
 	return s
 }
 
+func shortReview() procedure.Stage {
+	s := Review
+	s.Options = slices.Clone(s.Options)
+	s.Options[0].Then, s.Options[0].After = nil, "打印当选证书并颁发；社区办完工作移交、公布监督委员会名单，选举即办结"
+	return s
+}
+
 // shortHandover is recorded by the committee that takes over, whose members were candidates. The election committee still presides.
 func shortHandover() procedure.Stage {
 	s := Handover
@@ -100,7 +107,7 @@ func shortHandover() procedure.Stage {
 
 // shortFlowchart returns the election's flowchart with the stages of ShortVersion.
 func shortFlowchart(stages []procedure.Stage) *procedure.Graph {
-	g := graph.Clone(flowchart)
+	g := graph.New(openingSteps(), SharedSteps(nil, graph.Step(Handover), graph.Step(Leaders)), graph.End())
 	graph.Remove(g, func(s procedure.GraphStep) bool { return s.ID == Nominees.Name })
 	for _, s := range stages {
 		step := g.Step(s.Name)

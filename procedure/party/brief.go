@@ -34,6 +34,7 @@ func brief(_ context.Context, in procedure.Briefing) (b procedure.Brief, err err
 		b = f.briefOfCandidates()
 		b.AddPaper("打印联审表", "party.vetting", in.Number)
 	case Assembly.Name:
+		err = f.warnOfFailedMeeting(&b, in.Events)
 		b.AddPaper("打印选票", "party.ballot", in.Number)
 		b.AddPaper("打印计票结果报告单", "party.count_sheet", in.Number)
 	case Recheck.Name, RunoffRecheck.Name:
@@ -41,7 +42,19 @@ func brief(_ context.Context, in procedure.Briefing) (b procedure.Brief, err err
 	case Base.Name, Runoff.Name, Refill.Name, Session.Name, Unseat.Name, Approval.Name, Handover.Name, "":
 		return f.briefOfResult(in)
 	}
-	return b, nil
+	return b, err
+}
+
+// warnOfFailedMeeting adds to b why the meeting that was registered last has elected nobody, if there is such a meeting.
+func (f Form) warnOfFailedMeeting(b *procedure.Brief, events []procedure.Event) error {
+	s, err := Fold(events)
+	if err != nil || f.Held.IsZero() {
+		return err
+	}
+	if failure := f.countVotes(s.Pinned.Figures, f.Present).failure; failure != "" {
+		b.Findings.Warn("party.invalid", "", "%s的会议应到 %d 人，实到 %d 人：%s。", f.Held.Long(), f.Due, f.Present, failure)
+	}
+	return nil
 }
 
 // briefOfResult returns the result of the members' meeting: who is elected with how many votes, and to which office.

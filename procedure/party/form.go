@@ -170,8 +170,11 @@ func (k *checker) checkTermDayAndSeats() {
 // checkRequest checks the request, and the candidates if they come with it.
 func (k *checker) checkRequest() {
 	k.checkTermDayAndSeats()
-	if len(k.form.People) > 0 {
+	switch {
+	case len(k.form.People) > 0:
 		k.checkCandidates()
+	case k.form.Version >= SecondVersion:
+		k.Warn("party.no_people", "people", "人选已经推荐出来的，请现在填写，街道党工委可以接着批准；不填的，批复以后另办「%s」", Recommend.Title)
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -46,6 +47,11 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	if propose := rulesByStage[who.Stage].propose; propose != nil {
 		check.Proposed = propose(form, pack.Values())
 	}
+	if who.Stage == Assembly.Name && form.Held.IsZero() {
+		proposed := map[string]any{"held": form.guessMeetingDay(s, calendar.DateOf(now))}
+		maps.Copy(proposed, check.Proposed)
+		check.Proposed = proposed
+	}
 	if derive := rulesByStage[who.Stage].derive; derive != nil {
 		check.Derived = derive(form)
 	}
@@ -59,6 +65,14 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	check.Findings = append(check.Findings, against...)
 	check.Plan, err = i.planTimetable(ctx, pack, who, form, now)
 	return check, err
+}
+
+// guessMeetingDay returns the planned day of the members' meeting if the meeting can have been held then, and otherwise today.
+func (f Form) guessMeetingDay(s State, today calendar.Date) calendar.Date {
+	if f.Day.After(today) || !f.Day.After(s.DisplayEnd) || !f.Day.After(s.LastMeeting) {
+		return today
+	}
+	return f.Day
 }
 
 // proposeVotes suggests one blank row for each candidate as the value of f.Votes. It returns nil if f.Votes has rows or nobody stands.
@@ -236,7 +250,7 @@ func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Eve
 		if len(f.Unseated) > 0 {
 			text += "；当选以后不列入委员会，名额空缺：" + strings.Join(f.describeUnseated(s), "、")
 		}
-		return procedure.Content{Body: blocks.Text(text)}, nil
+		return procedure.Content{Body: blocks.Join(blocks.Text(text), f.describeMeetings())}, nil
 	}
 	return procedure.Content{}, nil
 }

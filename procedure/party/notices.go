@@ -1,8 +1,14 @@
 package party
 
 import (
+	"cmp"
+	"fmt"
+	"slices"
+
 	"gongzhi/procedure"
+	"gongzhi/procedure/blocks"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/rules"
 )
 
 // Notice returns the notice with the code what, or the result notice if the code is unknown. WriteNotice adds the names later.
@@ -41,4 +47,21 @@ func (f Facts) announce(stage string, answer procedure.Answer, _ procedure.Notic
 		return []procedure.Posted{f.Notice(NoticeResult)}
 	}
 	return nil
+}
+
+// describeMeetings returns the attendance and the votes for the result notice of version 2.
+func (f Form) describeMeetings() (body blocks.Body) {
+	if f.Version < SecondVersion {
+		return nil
+	}
+	for _, m := range f.meetings() {
+		attendance := fmt.Sprintf("%s开会，应到会 %d 人，实到会 %d 人，发出选票 %d 张，收回 %d 张。", m.Held.Long(), m.Due, m.Present, m.Issued, m.Returned)
+		body = blocks.Join(body, blocks.Text(attendance))
+		for _, round := range m.Rounds {
+			slices.SortStableFunc(round.Votes, func(a, b rules.Votes) int { return cmp.Compare(b.For, a.For) })
+			votes := procedure.Map(round.Votes, func(v rules.Votes) string { return fmt.Sprintf("%s %d 票", v.Name, v.For) })
+			body = blocks.Join(body, blocks.NamesRow(round.Title, votes))
+		}
+	}
+	return body
 }

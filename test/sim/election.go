@@ -329,6 +329,7 @@ func (e *electionRun) bar(t *Turn) {
 
 func (e *electionRun) leaders(t *Turn) {
 	free := slices.DeleteFunc(electorNames(e.others(e.community.residents, 12)), e.community.sits)
+	free = slices.DeleteFunc(free, func(name string) bool { return seatOf(e.audit.elected(), name) != nil }) // before the review
 	if elected := e.audit.elected(); len(elected) > 0 && e.W.Upset(20) {
 		free[0], t.Doubtful = Pick(e.W, elected).Name, true
 	}

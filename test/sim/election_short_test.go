@@ -90,9 +90,9 @@ func (e *scriptedElection) untilShortReview() {
 }
 
 func (e *scriptedElection) takeOffice() {
-	e.do(e.street, "review", "agree", nil)
 	e.do(e.director, "handover", "submit", nil)
 	e.do(e.director, "leaders", "submit", Object{"supervisors": []string{shortVoterName(1)}})
+	e.do(e.street, "review", "agree", nil)
 	e.W.Observe()
 }
 
@@ -141,10 +141,22 @@ func TestShortElection_TakesTwelveTasksAndPublishesEveryNotice(t *testing.T) {
 	})
 }
 
-// The Party secretary is the community's director, and the witness is the second typist. The task of the count is not among the 19,
-// because nobody answers it.
-func TestBothElections_TakeNineteenTasksAndTwelveSignIns(t *testing.T) {
+// The count includes the administrator, who appoints the chair of the election committee. The witness is the second typist, and the
+// candidates come with the Party's request. The task of the count is not among the 19, because nobody answers it.
+func TestBothElections_TakeNineteenTasksAndThirteenSignIns(t *testing.T) {
 	t.Parallel()
+	tasks, signIns := playBothElections(t, false)
+	require.Equal(t, 19, tasks)
+	require.Equal(t, 13, signIns)
+}
+
+func TestBothElections_TakeTwelveSignInsIfTheSecretaryIsTheDirector(t *testing.T) {
+	t.Parallel()
+	_, signIns := playBothElections(t, true)
+	require.Equal(t, 12, signIns)
+}
+
+func playBothElections(t *testing.T, isSecretaryDirector bool) (tasks, signIns int) {
 	model := Model{Name: "scripted", Kinds: []procedure.Kind{"election-programme", "party", "election"}}
 	playScript(t, scriptSeed, model, func(w *World) {
 		e := &scriptedElection{t: t, Case: &Case{W: w}}
@@ -153,26 +165,34 @@ func TestBothElections_TakeNineteenTasksAndTwelveSignIns(t *testing.T) {
 		programme := w.Case(p.Case.Case.Parent)
 		e.Case = w.Case(EventsOf[procedure.Child](programme, procedure.ChildOpened)[1].Value.Case)
 		community := p.secretary.Unit
-		e.street = w.Actor(w.StreetOf(community), procedure.StreetOffice)
-		e.director = w.givePost(w.newActor(p.secretary.User, p.secretary.Name, community, procedure.CommunityDirector))
-		e.organiser, e.witness = w.Appoint(community, procedure.ElectionCommittee), w.Appoint(community, procedure.Witness)
+		e.street, e.witness = w.Actor(w.StreetOf(community), procedure.StreetOffice), w.Appoint(community, procedure.Witness)
+		if isSecretaryDirector {
+			e.director = w.givePost(w.newActor(p.secretary.User, p.secretary.Name, community, procedure.CommunityDirector))
+		} else {
+			e.director = w.Appoint(community, procedure.CommunityDirector)
+		}
+		e.organiser = w.Appoint(community, procedure.ElectionCommittee)
+		administration := &Case{}
+		countAppointment := func() {
+			visit := procedure.Event{Type: procedure.CaseStarted, At: w.Now(), Actor: procedure.Actor{User: "admin"}} // a sign-in without a task
+			administration.Events = append(administration.Events, cases.EventView{Event: visit})
+		}
 
 		for _, step := range []func(){
 			e.untilMethod,
 			func() { p.display(partyCandidates...) },
 			func() { p.count(45, 40, 38, 10) },
 			func() { sendAnswer(p.Case, "approval", procedure.Agree, reply{}).Must() },
-			e.method, e.untilShortReview, e.takeOffice,
+			countAppointment, e.method, e.untilShortReview, e.takeOffice,
 			func() { sendAnswer(programme, "conclude", procedure.Submit, reply{opinion: "已经办结。"}).Must() },
 		} {
 			w.Advance(w.Now().Add(time.Minute)) // countSteps orders the answers of different cases by time
 			step()
 		}
 		require.Equal(t, procedure.Completed, programme.Case.State)
-		tasks, signIns := countSteps(programme, p.Case, e.Case)
-		require.Equal(t, 19, tasks)
-		require.Equal(t, 12, signIns)
+		tasks, signIns = countSteps(programme, p.Case, e.Case, administration)
 	})
+	return tasks, signIns
 }
 
 func TestShortElection_AnObjectionTypedLateGetsItsTask(t *testing.T) {
@@ -356,5 +376,23 @@ func TestStations_PapersAndTheTableFollowTheGroups(t *testing.T) {
 		e.refused(e.organiser.Do(http.MethodPut, table+"/00101", Object{"station": "一站"}), "handout.station", "2组的选民在二站投票")
 		e.organiser.Do(http.MethodPut, table+"/00101", Object{"station": "二站"}).Must()
 		e.organiser.Do(http.MethodPut, table+"/00102", Object{"station": "一站", "elsewhere": true}).Must()
+	})
+}
+
+func TestStations_MoreBallotsThanOwnVotersAreQuestioned(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilShortPoll()
+		e.sheet("一站", 120, 120, evenVotes(110, fiveWinners...))
+		e.sheet("二站", 150, 150, evenVotes(120, fiveWinners...))
+		e.W.Observe()
+		require.Contains(t, string(e.witness.Get("/elections/"+e.Number).Must().Body), "发出选票 120 张，在本站投票的小组只有 100 名选民")
+	})
+}
+
+func TestShortElection_ACorrectedTermIsCorrectedInTheResultNotice(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilShortReview()
+		correctAndConfirm(e.Case, Object{"term": 8})
+		require.Contains(t, strings.Join(noticeTexts(e.Case, procedure.NoticeOfCorrection), ""), "第 8 届居民委员会选举的结果公布如下")
 	})
 }

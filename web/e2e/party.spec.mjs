@@ -32,10 +32,7 @@ for (const size of ["wide", "phone"]) {
           .locator(".actions")
           .getByRole("button", { name: /^办理：/ })
           .click();
-        await page.locator("#f_votes_3_for").waitFor(); // nobody types the names again
-        const { now } = await play.ask(secretary, "GET", "/clock");
-        await page.locator("#f_held").fill(now.slice(0, 10));
-        await page.locator("#f_held").press("Enter");
+        await page.locator("#f_votes_3_for").waitFor(); // the names and the day are proposed
         for (const [field, n] of Object.entries({
           due: 40,
           present: 36,

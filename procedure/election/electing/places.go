@@ -37,6 +37,12 @@ func IsServedAt(places []Place, group, station string) bool {
 	return !assigned || servesAnybody || at.Name == station
 }
 
+// IsAssignedTo reports whether the voters of a group have the named station as their own.
+func IsAssignedTo(places []Place, group, station string) bool {
+	at, assigned := StationOf(places, group)
+	return assigned && at.Name == station
+}
+
 // DescribeVoters names the groups that vote at p, one of places. It returns "" if p has no voters of its own.
 func DescribeVoters(places []Place, p Place) string {
 	if _, assigned := StationOf(places, ""); !assigned || !p.HasOwnVoters() {

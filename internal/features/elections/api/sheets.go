@@ -239,6 +239,15 @@ func (s *Service) enterCount(ctx context.Context, in *countInput) (*rest.Reply[C
 	entry := count.Entry{By: by.User, Name: by.Name, At: s.Clock.Now(), Count: in.Body.Count, Women: in.Body.Women, Third: in.Body.Third, Ask: in.Body.Ask,
 		Reopens:     in.Body.Reopens,
 		Explanation: strings.Join(strings.Fields(in.Body.Explanation), " "), Came: int64(attendance.Stations[in.Body.Station])}
+	franchise, err := s.loadFranchise(ctx, kase)
+	if err != nil {
+		return nil, err
+	}
+	for _, group := range attendance.Groups {
+		if electing.IsAssignedTo(franchise.Places, group.Name, in.Body.Station) {
+			entry.Assigned += int64(group.Voters)
+		}
+	}
 	var sheet count.Sheet
 	err = s.Access.WithTwoPeople(ctx, access.Step{Title: "录入计票单", Case: kase.Number, Unit: kase.Unit}, func(ctx context.Context) (err error) {
 		sheet, err = s.Counting.EnterCount(ctx, in.Number, in.Ballot, in.Body.Station, entry.Renamed(names))

@@ -126,6 +126,8 @@ type Entry struct {
 	Ask bool `json:"-"`
 	// Came is how many voters had been noted as collecting a ballot paper at the station.
 	Came int64 `json:"came,omitempty"`
+	// Assigned is how many voters the residents' groups of the station have; 0 if it has no groups of its own.
+	Assigned int64 `json:"assigned,omitempty"`
 }
 
 // Sheet is the count of one polling station, as two people entered it.

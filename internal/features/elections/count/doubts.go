@@ -94,6 +94,9 @@ func (b Ballot) findDoubts(station string, e Entry) (d doubts) {
 	case mobile > 0 && s.Issued > mobile:
 		d.add("每人只能领一张", "发出选票 %d 张，公布的流动投票人只有 %d 人", s.Issued, mobile)
 	}
+	if e.Assigned > 0 && s.Issued > e.Assigned {
+		d.add("是否写错了投票站，或者有别的站的选民来投票", "发出选票 %d 张，在本站投票的小组只有 %d 名选民", s.Issued, e.Assigned)
+	}
 	if e.Came > 0 && e.Came != s.Issued {
 		d.add("领票登记是否有漏记、错记", "发出选票 %d 张，领票登记是 %d 人", s.Issued, e.Came)
 	}

@@ -217,15 +217,18 @@ func filingFact(e election, _ []confirmedResult) electing.Fact { return e.Filed 
 
 // defineFiling defines the form with which the result goes to the street (备案表, 四川 art. 37).
 func (s Source) defineFiling() document.Kind {
-	return defineOutcomeDocument[NewCommittee](s, "filing", "备案表", electionKinds(), func(e election, all []confirmedResult) electing.Fact {
-		if !e.kase.State.Open() && !e.Filed.Known() { // the case was ended before its result counted
-			return electing.Fact{}
-		}
-		if n := len(all); e.Counting || n > 0 && e.isBeingRecounted(all[n-1].ballot) {
-			return finalResultFact(nil)
-		}
-		return finalResultFact(all)
-	})
+	return defineOutcomeDocument[NewCommittee](s, "filing", "备案表", electionKinds(), standingResultFact)
+}
+
+// standingResultFact returns when the final result was announced, or what that waits for.
+func standingResultFact(e election, all []confirmedResult) electing.Fact {
+	if !e.kase.State.Open() && !e.Filed.Known() { // the case was ended before its result counted
+		return electing.Fact{}
+	}
+	if n := len(all); e.Counting || n > 0 && e.isBeingRecounted(all[n-1].ballot) {
+		return finalResultFact(nil)
+	}
+	return finalResultFact(all)
 }
 
 // defineCertificates defines the 当选证书, which the street issues once it has filed the result (四川 art. 37).
@@ -235,7 +238,7 @@ func (s Source) defineCertificates() document.Kind {
 
 // defineHandover defines the list of what the outgoing committee hands over (移交清单, 四川 art. 38).
 func (s Source) defineHandover() document.Kind {
-	return defineOutcomeDocument[handoverList](s, "handover", "移交清单", []procedure.Kind{kindElection}, filingFact)
+	return defineOutcomeDocument[handoverList](s, "handover", "移交清单", []procedure.Kind{kindElection}, standingResultFact)
 }
 
 func sampleCommittee() NewCommittee {

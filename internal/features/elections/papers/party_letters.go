@@ -69,7 +69,7 @@ func (e partyElection) listRequests() (docs []document.Document[PartyLetter]) {
 func (e partyElection) listReplies() (docs []document.Document[PartyLetter]) {
 	add := func(id, title string, reply electing.PartyReply, paragraphs ...string) {
 		if opinion := strings.TrimSpace(reply.Opinion); opinion != "" {
-			paragraphs = append(paragraphs, procedure.FullStop(opinion))
+			paragraphs = append(paragraphs, "党工委意见："+procedure.FullStop(opinion))
 		}
 		docs = append(docs, listOnceKnown(e.kase, reply.Fact, newDocument(id, title, func() PartyLetter {
 			heading := e.heading(reply.At)

@@ -12,6 +12,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/domain/document"
 	"gongzhi/internal/features/elections/count"
+	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
@@ -125,7 +126,7 @@ func (s Source) fillReport(ctx context.Context, e election, title string, a conf
 		r.Remarks = append(r.Remarks, "这次投票的计票单正在重新录入，以此后的报告单为准。")
 	}
 	for _, o := range a.result.Sheet.Offices {
-		r.Offices = append(r.Offices, a.reportOffice(o))
+		r.Offices = append(r.Offices, a.reportOffice(o, rulings))
 	}
 	if !e.isRecall() {
 		r.Seated, r.Open = a.describeWinners(), a.describeOpenSeats()
@@ -162,8 +163,8 @@ func (a confirmedResult) describeTurnout() string {
 	return fmt.Sprintf("%d 人，占 %d.%02d%%；须%s，即至少 %d 人，%s", t.Part, hundredths/100, hundredths%100, t.Ratio, t.Least(t.Whole), verdict)
 }
 
-// reportOffice returns the report's table for one office, with the most votes first.
-func (a confirmedResult) reportOffice(o rules.OfficeCount) ReportOffice {
+// reportOffice returns the report's table for one office, with the most votes first. It notes the seats that rulings have moved.
+func (a confirmedResult) reportOffice(o rules.OfficeCount, rulings electing.Rulings) ReportOffice {
 	var contest rules.Contest
 	if at := slices.IndexFunc(a.ballot.Contests(), func(c rules.Contest) bool { return c.Office == o.Office }); at >= 0 {
 		contest = a.ballot.Contests()[at]
@@ -183,6 +184,7 @@ func (a confirmedResult) reportOffice(o rules.OfficeCount) ReportOffice {
 	case decided.Need != rules.Unreachable:
 		out.Need = fmt.Sprintf("%s至少须 %d 票", wins, decided.Need)
 	}
+	elected := procedure.Map(decided.Elected, rulings.TrueWinner)
 	for _, v := range o.Votes {
 		var notes []string
 		note := func(holds bool, text string) {
@@ -192,7 +194,10 @@ func (a confirmedResult) reportOffice(o rules.OfficeCount) ReportOffice {
 		}
 		tie := a.result.Result.Revote
 		note(!electing.HasName(contest.Candidates, v.Name), "另选他人")
-		note(electing.HasName(decided.Elected, v.Name), wins)
+		wasElected, isElected := electing.HasName(decided.Elected, v.Name), electing.HasName(elected, v.Name)
+		note(wasElected && isElected, wins)
+		note(wasElected && !isElected, "更正以后没有当选")
+		note(!wasElected && isElected, "更正以后当选")
 		note(electing.HasName(decided.GaveWay, v.Name) && !electing.HasName(decided.Retired, v.Name), "不能任职")
 		note(electing.HasName(decided.Retired, v.Name), "已经不是候选人")
 		note(tie != nil && tie.Office == o.Office && electing.HasName(tie.Names, v.Name), "得票相同")

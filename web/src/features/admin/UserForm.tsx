@@ -11,11 +11,13 @@ interface Values {
 interface Props {
   open: boolean;
   onClose: () => void;
+  /** The person's name, if it is known. */
+  name?: string;
   /** Called with the login of the new account, which needs a post next. */
   onCreated: (user: string) => void;
 }
 
-export function UserForm({ onCreated, ...props }: Props) {
+export function UserForm({ onCreated, name, ...props }: Props) {
   const { message } = App.useApp();
   const create = async (body: Values) => {
     await api.POST("/api/v1/users", { params: { header: once() }, body });
@@ -24,6 +26,7 @@ export function UserForm({ onCreated, ...props }: Props) {
   return (
     <CreateModal
       title="新建账号"
+      initial={{ name }}
       create={create}
       list={["users"]}
       onCreated={() => message.success("账号已建立，请接着任职")}

@@ -3,6 +3,7 @@ import type { Me } from "../../api/types";
 import { useDuePosts } from "./api";
 
 const accountsLink = (query: Record<string, string>) => `/admin/users?${new URLSearchParams(query)}`;
+const appointLink = (name: string) => accountsLink({ text: name, appoint: name });
 
 /** Lists the posts that an election has given to somebody else. An administrator gets links to the accounts. */
 export default function DuePosts({ me }: { me: Me }) {
@@ -21,7 +22,7 @@ export default function DuePosts({ me }: { me: Me }) {
             {administers && (
               <div className="row">
                 {elected && (
-                  <Link reloadDocument to={accountsLink({ text: elected.replace(/（.*/, "") })}>
+                  <Link reloadDocument to={appointLink(elected.replace(/（.*/, ""))}>
                     给{elected}任职
                   </Link>
                 )}

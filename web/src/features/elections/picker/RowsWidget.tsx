@@ -1,4 +1,5 @@
 import { Button } from "antd";
+import { useState } from "react";
 import type { FormWidgetProps } from "../../../app/feature";
 import { valueText } from "../../../lib/form";
 import { Cell } from "./Cell";
@@ -7,7 +8,8 @@ import "./picker.css";
 
 /**
  * The widget `rows`: a table whose rows the server proposes. `rows:people` has one row for each name in the field
- * `people`. Read-only properties are shown as text. A table without any lets the user add and remove rows.
+ * `people`. Read-only properties are shown as text. A table without any lets the user add and remove rows. There a
+ * candidate's name is text too, unless the user has added its row.
  */
 export default function RowsWidget({ id, schema, value, onChange, option, form, rowErrors }: FormWidgetProps) {
   const entered = (Array.isArray(value) ? value : []) as Row[];
@@ -15,6 +17,18 @@ export default function RowsWidget({ id, schema, value, onChange, option, form, 
   const columns = Object.entries(schema.items?.properties ?? {});
   const verdict = schema.items?.properties?.result?.oneOf?.[0];
   const isOpen = columns.every(([, column]) => !column.readOnly);
+  const [added, setAdded] = useState(0); // how many of the last rows the user has added
+  const isAdded = (at: number) => at >= rows.length - added;
+  const isCandidate = (at: number) =>
+    Array.isArray(form.people) && form.people.includes(rows[at]?.name) && !isAdded(at);
+  const add = () => {
+    setAdded(added + 1);
+    onChange([...rows, {}]);
+  };
+  const remove = (at: number) => {
+    setAdded(isAdded(at) ? added - 1 : added);
+    onChange(rows.filter((_, i) => i !== at));
+  };
   if (rows.length === 0 && !isOpen) {
     return (
       <p id={id} className="muted">
@@ -46,7 +60,7 @@ export default function RowsWidget({ id, schema, value, onChange, option, form, 
             <tr>
               {columns.map(([key, column]) => (
                 <td key={key} data-title={column.title} className={column.readOnly ? "rows-text" : undefined}>
-                  {column.readOnly ? (
+                  {column.readOnly || (key === "name" && isCandidate(i)) ? (
                     valueText(column, row[key], key, {}, String)
                   ) : (
                     <Cell
@@ -61,12 +75,7 @@ export default function RowsWidget({ id, schema, value, onChange, option, form, 
               ))}
               {isOpen && (
                 <td className="picker-actions">
-                  <Button
-                    type="link"
-                    size="small"
-                    aria-label={`移除第 ${i + 1} 行`}
-                    onClick={() => onChange(rows.filter((_, at) => at !== i))}
-                  >
+                  <Button type="link" size="small" aria-label={`移除第 ${i + 1} 行`} onClick={() => remove(i)}>
                     移除
                   </Button>
                 </td>
@@ -86,7 +95,7 @@ export default function RowsWidget({ id, schema, value, onChange, option, form, 
       </table>
       {isOpen && (
         <div>
-          <Button aria-label={`${schema.title}：加一行`} onClick={() => onChange([...rows, {}])}>
+          <Button aria-label={`${schema.title}：加一行`} onClick={add}>
             加一行
           </Button>
         </div>

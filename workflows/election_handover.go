@@ -1,0 +1,62 @@
+package workflows
+
+import (
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election"
+)
+
+// reviewAndHandOver has the street review the result, and reports whether the result was outdated when that task ended. In an election
+// of ShortVersion the handover runs beside the review, because its period does not wait for it. Its tasks close if the result changes.
+func (c electionCase) reviewAndHandOver() (answer procedure.Answer, isOutdated bool) {
+	if !c.matter.IsShort() || c.matter.Partial {
+		answer = c.reviewResult()
+		return answer, c.isResultOutdated()
+	}
+	isInDoubt := false
+	review := func(k Case) {
+		answer = c.onLane(k).reviewResult()
+		isOutdated = c.isResultOutdated()
+		isInDoubt = isOutdated || answer != procedure.Agree
+		if !isInDoubt {
+			k.keepResultOnEarlyEnd()
+			return
+		}
+		for _, t := range c.openTasksOn(c.lane) {
+			c.markBusy(t.round.lane) // the street's answer returns when these tasks are closed
+		}
+	}
+	c.Together(append([]func(Case){review}, c.listHandoverWork(func() bool { return isInDoubt })...)...)
+	return answer, isOutdated
+}
+
+// listHandoverWork returns the handover and the choice of group leaders and supervisors, as far as they are not done. Their periods run
+// from the day of the last ballot, which has created the committee (art. 25). Their tasks close when moot is true.
+func (c electionCase) listHandoverWork(moot func() bool) (work []func(Case)) {
+	if c.isOver() {
+		return nil
+	}
+	created := c.now(c.ctx)
+	if c.matter.IsShort() || c.usesNewPath("the handover is due from the last ballot") {
+		created = c.ballots.opened[len(c.ballots.opened)-1].day.Start()
+	}
+	optionsOf := func(figure string) []Option {
+		period := calendar.Period{N: int(c.filing.Figures[figure]), Unit: calendar.Day}
+		return []Option{DueOn(c.deadlineFrom(created, figure, period).Day), Until(moot), withCloseReason("选举结果须重新确定，确定以后再办")}
+	}
+	handover, leaders := optionsOf("handover"), optionsOf("leaders")
+	if !c.poll.handedOver {
+		work = append(work, func(k Case) {
+			c.poll.handedOver = k.Decide(c.stageOf(election.Handover), handover...) == procedure.Submit
+		})
+	}
+	if !c.poll.leadersNamed {
+		work = append(work, func(k Case) {
+			c.poll.leadersNamed = k.Decide(election.Leaders, leaders...) == procedure.Submit
+			if c.poll.leadersNamed {
+				c.onLane(k).postNotices(election.Leaders.Name, procedure.Submit)
+			}
+		})
+	}
+	return work
+}

@@ -2,7 +2,6 @@ package party
 
 import (
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -106,12 +105,12 @@ func TestCheck(t *testing.T) {
 // TestTheSheetNamesWhoStands: nobody types the candidates' names again.
 func TestTheSheetNamesWhoStands(t *testing.T) {
 	t.Parallel()
-	check, err := Intake(recorded{}).Check(t.Context(), []byte(`{"seats": 3, "people": ["甲", "乙"]}`), procedure.Filer{Case: "XW-DZ-2026-001", Stage: Assembly.Name}, time.Now())
+	check, err := Intake(recorded{}).Check(t.Context(), []byte(`{"seats": 3, "people": ["甲", "乙"]}`), procedure.Filer{Case: "XW-DZ-2026-001", Stage: Assembly.Name}, today.Start())
 	require.NoError(t, err)
-	require.Equal(t, map[string]any{"votes": []Vote{{Name: "乙"}, {Name: "甲"}}}, check.Proposed)
-	check, err = Intake(recorded{}).Check(t.Context(), []byte(`{"people": ["甲"], "votes": [{"name": "甲", "for": 0}]}`), procedure.Filer{Case: "XW-DZ-2026-001", Stage: Assembly.Name}, time.Now())
+	require.Equal(t, map[string]any{"held": today, "votes": []Vote{{Name: "乙"}, {Name: "甲"}}}, check.Proposed)
+	check, err = Intake(recorded{}).Check(t.Context(), []byte(`{"day": "2026-01-05", "people": ["甲"], "votes": [{"name": "甲", "for": 0}]}`), procedure.Filer{Case: "XW-DZ-2026-001", Stage: Assembly.Name}, today.Start())
 	require.NoError(t, err)
-	require.Empty(t, check.Proposed)
+	require.Equal(t, map[string]any{"held": calendar.Date{Year: 2026, Month: 1, Day: 5}}, check.Proposed, "the planned day has passed")
 }
 
 // TestAnnounce: whoever approves sees whose names will hang.

@@ -283,7 +283,7 @@ func TestParty_AFailedMeetingIsExplainedAndTheResultNamesTheVotes(t *testing.T) 
 		stepTo(p.Case, "meeting")
 		few := Object{"held": w.Today(), "due": 50, "present": 39, "issued": 39, "returned": 39, "votes": partyVotes(30, 30, 30, 5)}
 		sendAnswer(p.Case, "meeting", procedure.Submit, reply{form: few, attach: true}).Must()
-		requireWords(t, string(p.secretary.Get("/tasks/"+openTask(p.Case, "meeting").ID).Must().Body), "应到 50 人，实到 39 人：到会人数不到")
+		requireWords(t, findingTexts(taskAs(p.Case, p.secretary, "meeting").Brief.Findings)[0], "应到 50 人，实到 39 人：到会人数不到")
 
 		p.count(40, 45, 38, 10)
 		sendAnswer(p.Case, "approval", procedure.Agree, reply{}).Must()

@@ -147,10 +147,6 @@ func (s *slipRun) checkFinal(r *Response, why string, before caseState) {
 		s.slip.Verdict, s.slip.Why = Untested, "the answer has changed nothing, so the slip is that of an earlier entry"
 		return
 	}
-	if r.Problem.Code == "task.recused" && s.hasStagePassedOn() {
-		s.slip.Verdict, s.slip.Why = Untested, "its author has become a party to the case, and the stage has passed to another post"
-		return
-	}
 	_, remedy, _ := strings.Cut(why, "。")
 	switch now := s.states[s.number]; {
 	case r.Status != http.StatusConflict || !slices.Contains(finalCodes, r.Problem.Code):
@@ -161,16 +157,6 @@ func (s *slipRun) checkFinal(r *Response, why string, before caseState) {
 		s.Fatalf("slip.final.changed", s.number, "the refused correction has changed the case")
 	}
 	s.slip.Verdict, s.slip.Why = Final, why
-}
-
-// hasStagePassedOn reports whether the stage of the slip is open at another unit than that of its task.
-func (s *slipRun) hasStagePassedOn() bool {
-	for _, t := range s.states[s.number].open {
-		if t.Stage == s.entry.task.Stage && t.Holder.Unit != s.entry.task.Holder.Unit {
-			return true
-		}
-	}
-	return false
 }
 
 // confirm has everybody who is asked agree, after the proposer has tried to. It returns who was asked.

@@ -95,6 +95,12 @@ func (r *round) taskText(h procedure.Holder) string {
 // inSeries numbers the stage's rounds under the key series instead of the target unit, so each new key starts at round 1.
 func inSeries(series string) Option { return func(a *askOptions) { a.series = &series } }
 
+// withoutAnswer returns a copy of a stage that does not offer an answer, for a round in which the case cannot take it.
+func withoutAnswer(s procedure.Stage, answer procedure.Answer) procedure.Stage {
+	s.Options = slices.DeleteFunc(slices.Clone(s.Options), func(o procedure.Option) bool { return o.Answer == answer })
+	return s
+}
+
 // DueOn fixes the due day.
 func DueOn(d calendar.Date) Option { return func(a *askOptions) { a.dueDay = d } }
 

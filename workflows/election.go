@@ -404,7 +404,7 @@ func (c electionCase) arrangeNextBallot(last calendar.Date, short bool) bool {
 	}
 	stage := election.Arrange
 	if !short {
-		stage.Options = slices.DeleteFunc(slices.Clone(stage.Options), func(o procedure.Option) bool { return o.Answer == election.Nominate })
+		stage = withoutAnswer(stage, election.Nominate)
 	}
 	for c.Decide(stage, DueOn(last.AddDays(int(c.filing.Figures["second_ballot"]))), Until(c.isResultOutdated)) == election.Nominate || c.takeTooFewCandidates() {
 		c.renominate()

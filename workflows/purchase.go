@@ -28,6 +28,9 @@ func Purchase(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 	c.onEarlyEnd = func(k Case) { c.onLane(k).remindOfDeposits() }
 	c.OnAmendment(purchase.FinalCall, func(k Case) { c.onLane(k).awaitFinalPrices() })
 	c.OnAmendment(purchase.ContractChange, func(k Case) { c.onLane(k).postNotice(purchase.NoticeContractChange) })
+	if purchasing.IsVersion2(matter.Version) {
+		c.OnAmendment(purchase.Termination, func(k Case) { c.onLane(k).postNotice(purchase.NoticeTerminated) })
+	}
 	c.registerCorrectionNotices()
 	c.OnCorrection(func(k Case, made procedure.Correction) { c.onLane(k).followCorrection(made) })
 	c.receiveFamily() // 质疑 and 投诉 are cases of their own
@@ -240,11 +243,11 @@ func (c purchaseCase) awardInOrder() bool {
 }
 
 // decideOnCandidate asks the street's head whether the candidate at c.place gets the contract. Without an answer the order of the
-// evaluation applies. Once a candidate has dropped out, the head may also order a new tender.
+// evaluation applies. Once a candidate has dropped out, the head may also order a new tender (政府采购法实施条例 art. 49).
 func (c purchaseCase) decideOnCandidate() procedure.Answer {
-	stage := purchase.AwardWithoutRestart()
-	if c.place > 1 && c.usesNewPath("a new tender instead of the next candidate") {
-		stage = purchase.Award
+	stage := purchase.Award
+	if c.place <= 1 || !c.usesNewPath("a new tender instead of the next candidate") {
+		stage = withoutAnswer(stage, purchase.Anew)
 	}
 	return c.decideUnlessOverruled(stage, About(fmt.Sprintf(purchase.CandidateSubject, c.place)))
 }

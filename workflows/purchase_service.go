@@ -102,7 +102,7 @@ func (c purchaseCase) archiveAndClose() (procedure.Outcome, error) {
 }
 
 // acceptAndPayParts has each part of the service appraised by its users, accepted and paid, unless the contract is terminated.
-// A cancelled part has only its payment stage, which confirms that nothing is owed.
+// A cancelled part has no task in version 2. In the first version it has its payment stage, which confirms that nothing is owed.
 func (c purchaseCase) acceptAndPayParts() {
 	c.serving = true
 	if c.isTerminated() {
@@ -125,6 +125,8 @@ func (c purchaseCase) acceptAndPayParts() {
 		var due []Option
 		if !moot() {
 			due = c.dueByContract()
+		} else if purchasing.IsVersion2(c.matter.Version) {
+			continue
 		}
 		c.decideUnless(c.isTerminated, purchase.Payment, append(due, part, withCashier(c.matter.Version))...)
 	}
@@ -139,14 +141,15 @@ func (c purchaseCase) settleTermination() {
 	decide := func(k Case, s procedure.Stage, opts ...Option) procedure.Answer {
 		return k.Decide(s, append(c.onLane(k).dueCountedFrom(c.matter.TerminatedOn, s), opts...)...)
 	}
-	lanes := []func(Case){
-		func(k Case) {
+	var lanes []func(Case)
+	if !purchasing.IsVersion2(c.matter.Version) { // in version 2 the amendment has published it
+		lanes = append(lanes, func(k Case) {
 			if decide(k, purchase.TerminationNotice) == procedure.Publish {
 				c.onLane(k).postNotice(purchase.NoticeTerminated)
 			}
-		},
-		func(k Case) { decide(k, c.stageOfVersion(purchase.FinalAccount), withCashier(c.matter.Version)) },
+		})
 	}
+	lanes = append(lanes, func(k Case) { decide(k, c.stageOfVersion(purchase.FinalAccount), withCashier(c.matter.Version)) })
 	if purchase.UnderProcurementLaw(c.matter.Channel) {
 		lanes = append(lanes, func(k Case) { decide(k, purchase.TerminationFiling) })
 	}

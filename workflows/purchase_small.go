@@ -7,6 +7,7 @@ import (
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/procedure/purchase/small"
 	"gongzhi/rules"
 )
@@ -42,6 +43,9 @@ func SmallPurchase(ctx workflow.Context, filing procedure.Filing) (procedure.Out
 		return c.Close(procedure.Withdrawn, "街道不再购买")
 	case small.Ended:
 		return c.Close(procedure.Revoked, "合同提前解除，款项已结清")
+	}
+	if matter.AcceptedOn.IsZero() && purchasing.IsVersion2(matter.Version) {
+		return c.Close(procedure.Completed, "合同金额 "+rules.Yuan(matter.Fen)+" 元，已按验收结果付清")
 	}
 	if matter.AcceptedOn.IsZero() {
 		return c.Close(procedure.Completed, "已按合同的验收结果付清款项，实付金额见合同台账")

@@ -58,6 +58,7 @@ func Purchase(ctx context.Context, base string, out io.Writer) error {
 func newHomeCareBuyer(p *player) *buyer {
 	f := sampleform.Purchase(mustParseDate("2026-08-03"), "0101", "0102", "0103")
 	f.Version = 2
+	f.Contact = purchase.Contact{Name: personOf(buyerLogin).Name, Phone: "010-5550100", Address: "梧桐路 1 号"}
 	f.Title, f.Item, f.Deposit = "三个社区居家养老服务", "居家养老服务", 10_000_00
 	f.Start, f.From, f.Until = mustParseDate("2026-09-24"), mustParseDate("2026-12-01"), mustParseDate("2027-11-30")
 	return &buyer{player: p, form: f}
@@ -156,7 +157,7 @@ func (b *buyer) inviteAndOpenOffers() error {
 	if err := b.advanceTo("2026-09-24 09:00"); err != nil {
 		return err
 	}
-	b.form.Open = mustParseDate("2026-10-12")
+	b.form.Open, b.form.Place = mustParseDate("2026-10-12"), "街道办事处 301 室"
 	if err := b.answerWithForm(purchase.Invitation.Name, procedure.Publish); err != nil {
 		return err
 	}
@@ -203,7 +204,8 @@ func (b *buyer) evaluateAndAward() error {
 	if err := b.advanceToDueDay(purchase.Result, "2026-10-23"); err != nil {
 		return err
 	}
-	if err := b.answer(buyerLogin, purchase.Notice.Name, procedure.Publish, ""); err != nil {
+	b.form.Awardee = purchase.Awardee{Address: "春晖路 8 号", Phone: "010-5550166"}
+	if err := b.answerWithForm(purchase.Notice.Name, procedure.Publish); err != nil {
 		return err
 	}
 	plan, err := b.getSchedule()

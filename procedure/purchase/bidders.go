@@ -125,10 +125,10 @@ func (k *checker) checkOpening() {
 			k.blockOnRuleError("bidders", rules.CheckMoney(b.Name+"的报价", b.Price))
 		}
 		if f.Channel == rules.Tender && b.Passed && k.withOnlineOffer(b).Price == 0 {
-			k.Warn("purchase.price_unrecorded", "bidders", "请登记开标时宣布的%s的报价，否则评审时无法核对（%s第四十一条、第四十二条）", b.Name, lawTender)
+			k.demand("purchase.price_unrecorded", "bidders", "请登记开标时宣布的%s的报价，否则评审时无法核对（%s第四十一条、第四十二条）", b.Name, lawTender)
 		}
 		if !b.Passed && strings.TrimSpace(b.Why) == "" && !isUnexamined {
-			k.Warn("purchase.why_unqualified", "bidders", "%s没有通过资格审查，请写明原因：评审报告要记载，也要告知这家供应商", b.Name)
+			k.demand("purchase.why_unqualified", "bidders", "%s合格的，请勾选「通过资格审查」；不合格的，请写明原因：评审报告要记载，也要告知这家供应商", b.Name)
 		}
 		k.checkConsortium(b)
 		k.checkQualification(i)
@@ -153,8 +153,10 @@ func (k *checker) checkOpening() {
 	}
 	k.checkSoleSupplier("bidders", f.countQualified(), "只给公示的那一家勾选「通过资格审查」")
 	switch err := f.checkEnoughSuppliers(k.rule, k.Pack, f.countQualified()); {
+	case len(f.Bidders) == 0:
+		k.Warn(rules.CodeSuppliers, "bidders", "还没有登记供应商。收到了纸质文件的，请逐家登记；确实没有人递交的，登记以后随即发布终止公告")
 	case isUnexamined:
-		k.Warn(rules.CodeSuppliers, "bidders", "请逐家登记：合格的勾选「通过资格审查」，不合格的写明原因。一家合格的也没有的，登记以后重新采购")
+		k.demand(rules.CodeSuppliers, "bidders", "请逐家登记：合格的勾选「通过资格审查」，不合格的写明原因。一家合格的也没有的，登记以后重新采购")
 	case err != nil:
 		k.Warn(rules.CodeSuppliers, "bidders", "%s", errorMessage(err))
 	}

@@ -30,6 +30,9 @@ func (k *checker) checkEvaluation() {
 	}
 	if len(f.Offers) == 0 {
 		k.Warn("purchase.nobody", "offers", "没有有效的响应：登记后废标")
+		if f.Channel == rules.Tender {
+			k.demand("purchase.offer_left_out", "offers", "请列出通过资格审查的各家；投标无效的，勾选「响应无效」并写明理由（%s第五十八条）", lawTender)
+		}
 		return
 	}
 	if !k.requirePrices() {
@@ -64,6 +67,9 @@ func (k *checker) checkEvaluation() {
 		return
 	}
 	k.checkTies(ranked)
+	if first, found := f.candidateAt(k.rule, 1); found && f.isReserved() && purchasing.IsVersion2(f.Version) && f.lacksDeclaration(first) {
+		k.Block("purchase.declaration", "offers", "请填写排名第一的%s的《中小企业声明函》，成交后随结果公布（%s第十三条）", first.Name, lawSmall)
+	}
 	for i := 1; i < len(ranked) && isScored(f.Channel); i++ {
 		if a, b := ranked[i-1], ranked[i]; a.TotalShown == b.TotalShown && a.Fen != b.Fen {
 			k.Fine("purchase.close_scores", "ranking", "%s和%s都显示为 %s 分：排名按没有四舍五入的得分，仍相同的报价低的在前", a.Bidder, b.Bidder, a.TotalShown)
@@ -167,10 +173,12 @@ func (k *checker) warnOfOmittedBidder(b Bidder) {
 	switch {
 	case !priceIsFinal(f.Channel):
 		k.Warn(code, "offers", "%s通过了资格审查，这里没有列出：按没有提交最后报价、自行退出处理。提交了而被认定无效的，请列出，勾选「响应无效」并写明理由", name)
+	case f.Channel == rules.Tender && purchasing.IsVersion2(f.Version):
+		k.Block(code, "offers", "%s通过了资格审查，请列出它的报价；投标无效的，勾选「响应无效」并写明理由（%s）", name, basis)
 	case price > f.Limit(), f.hasFailed(k.rule, k.Pack), f.Channel == rules.BelowLimit && !lowest:
 		k.Warn(code, "offers", "%s通过了资格审查，这里没有列出：按响应无效处理，请在评审报告里写明理由", name)
 	default:
-		k.Warn(code, "offers", "%s通过了资格审查，请列出它的报价；响应无效的，勾选「响应无效」并写明理由", name)
+		k.demand(code, "offers", "%s通过了资格审查，请列出它的报价；响应无效的，勾选「响应无效」并写明理由", name)
 		k.Doubt(code, "offers", "有通过资格审查的供应商没有列入评审，按响应无效处理，可能影响排名：请核对无效的理由（%s）", basis)
 	}
 }
@@ -185,7 +193,7 @@ func (k *checker) checkOffer(o Offer, b Bidder) {
 	}
 	switch {
 	case o.Void && strings.TrimSpace(o.Proof) == "":
-		k.Warn(rules.CodeLowReview, "offers", "请写明%s的响应为什么无效；认为报价过低的，先听取说明，写明审查意见", name)
+		k.demand(rules.CodeLowReview, "offers", "请写明%s的响应为什么无效；认为报价过低的，先听取说明，写明审查意见", name)
 		k.Doubt(rules.CodeLowReview, "offers", "有响应被认定无效，没有写明理由")
 	case !o.Void && o.Price > f.Limit():
 		k.Block(rules.CodeOffer, "offers", "%s的%s：请勾选「响应无效」并写明理由（%s第六十三条）", name, f.overLimitReason(o.Price), lawTender)

@@ -31,25 +31,35 @@ func (k *checker) checkTermAfterNotice(notice calendar.Date, chosen map[string]c
 	}
 }
 
-// resultProposals proposes the supplier's address from the single-source notice.
-func (k *checker) resultProposals() map[string]any {
-	if k.form.Channel != rules.SoleSource {
-		return nil
+// resultProposals proposes the winner's address from the single-source notice, and the phone with which it has bid online.
+func (k *checker) resultProposals() (proposed map[string]any) {
+	f := k.form
+	if f.Channel == rules.SoleSource {
+		proposed = withText(proposed, "awardee.address", f.Sole.Address)
 	}
-	return withText(nil, "awardee.address", k.form.Sole.Address)
+	won, found := f.candidateAt(k.rule, k.Candidate)
+	if at := f.firmOf(won).Find(onlineFirms(k.Offered)); found && len(at) == 1 {
+		proposed = withText(proposed, "awardee.phone", k.Offered[at[0]].Phone)
+	}
+	return proposed
 }
 
-// checkResultNotice checks the winner's contact details, and reminds the user to attach the winner's small-firm declaration, if any.
+// checkResultNotice checks the winner's contact details and its small-firm declaration, which the notice publishes.
 func (k *checker) checkResultNotice() {
 	f := k.form
 	k.checkLength("awardee.address", "地址", f.Awardee.Address, 100)
 	k.checkLength("awardee.phone", "电话", f.Awardee.Phone, 40)
 	if oneLine(f.Awardee.Address) == "" && UnderProcurementLaw(f.Channel) {
-		k.Warn("purchase.notice_incomplete", "awardee.address", "请填写成交供应商的地址，结果公告须写明（%s第四十三条）", lawDetail)
+		k.demand("purchase.notice_incomplete", "awardee.address", "请填写成交供应商的地址，结果公告须写明（%s第四十三条）", lawDetail)
 	}
-	if won, found := f.candidateAt(k.rule, k.Candidate); found && strings.TrimSpace(won.Declared) != "" {
-		k.Warn("purchase.declaration_file", "awardee", "请把%s的《中小企业声明函》作为附件上传，它须随结果公开（%s第十三条）。文件名里有“%s”的附件任何人都能下载，其他附件不公开",
-			f.offerLabel(won), lawSmall, declarationWord)
+	switch won, found := f.candidateAt(k.rule, k.Candidate); {
+	case !found:
+	case f.isCompetitive() && f.lacksDeclaration(won):
+		k.demand("purchase.declaration", "awardee", "%s的《中小企业声明函》须随结果公布，评审报告里还没有填：请先在办件页点「更正」，在它的报价里补填（%s第十三条）",
+			f.offerLabel(won), lawSmall)
+	case strings.TrimSpace(won.Declared) != "":
+		k.Fine("purchase.declaration_file", "awardee", "%s的《中小企业声明函》按登记的内容写进公告。原件可以一并上传：文件名里有“%s”的附件任何人都能下载，其他附件不公开",
+			f.offerLabel(won), declarationWord)
 	}
 }
 

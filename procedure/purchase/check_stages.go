@@ -249,6 +249,9 @@ func (k *checker) deriveAcceptance() map[string]any {
 	}
 	milestones := k.form.milestonesOfPart(k.Book, k.Paid+1)
 	booked := summarizeAcceptances(k.Book.Number, milestones)
+	if purchasing.IsVersion2(k.form.Version) {
+		booked.Part = k.Paid + 1
+	}
 	for _, opinion := range k.Opinions[k.Paid+1] {
 		booked.Said = append(booked.Said, opinion.PublicText(k.form.Version))
 	}

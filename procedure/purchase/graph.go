@@ -17,7 +17,9 @@ var (
 	inCompetition  = graph.Facts(func(f Facts) bool { return f.Channel != rules.SoleSource })
 	withDeposit    = graph.Facts(func(f Facts) bool { return f.Deposit })
 	mayForfeit     = graph.Facts(func(f Facts) bool { return f.Deposit && purchasing.IsVersion2(f.Version) })
-	withCancelled  = graph.Facts(func(f Facts) bool { return len(f.Cancelled) > 0 })
+	paysCancelled  = graph.Facts(func(f Facts) bool { return len(f.Cancelled) > 0 && !purchasing.IsVersion2(f.Version) })
+	skipsCancelled = graph.Facts(func(f Facts) bool { return len(f.Cancelled) > 0 && purchasing.IsVersion2(f.Version) })
+	announcesApart = graph.Facts(func(f Facts) bool { return !f.TerminatedOn.IsZero() && !purchasing.IsVersion2(f.Version) })
 	withLots       = graph.Facts(func(f Facts) bool { return f.Lots > 0 })
 	withoutLots    = graph.Facts(func(f Facts) bool { return f.Lots == 0 })
 	inSeveralParts = graph.Facts(func(f Facts) bool { return len(f.Parts) > 1 })
@@ -69,14 +71,17 @@ var flowchart = graph.New(
 	graph.Optional(Losers).Only(withDeposit),
 	graph.Optional(Forfeit).Only(mayForfeit),
 
-	graph.Wait(WaitService, "提供服务").In(Payment.Segment).By("供应商").Maybe().If("本期取消", Payment.Name).For(withCancelled),
-	graph.Step(Opinion).If("", Payment.Name).For(withCancelled),
+	graph.Wait(WaitService, "提供服务").In(Payment.Segment).By("供应商").Maybe().If("本期取消", Payment.Name).For(paysCancelled).
+		If("本期取消", graph.WaitID(WaitService)).For(skipsCancelled).If("", Archive.Name).For(skipsCancelled),
+	graph.Step(Opinion).If("", Payment.Name).For(paysCancelled).
+		If("", graph.WaitID(WaitService)).For(skipsCancelled).If("", Archive.Name).For(skipsCancelled),
 	graph.Step(Acceptance).If("不合格", Rectify.Name),
 	graph.Step(Rectify).Exception().Then(Acceptance.Name),
 	graph.Step(Payment).If("下一期", graph.WaitID(WaitService)).For(inSeveralParts),
 	graph.Optional(ContractChange, Termination, Correction),
 	graph.Optional(Appraisal).Only(mayBeRenewed),
-	graph.Optional(TerminationNotice, TerminationFiling, FinalAccount).Only(wasTerminated),
+	graph.Optional(TerminationNotice).Only(announcesApart),
+	graph.Optional(TerminationFiling, FinalAccount).Only(wasTerminated),
 	graph.Background(WaitRenewal),
 
 	graph.Step(Performance).Only(reportsApart).Maybe(),

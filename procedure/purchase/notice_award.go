@@ -140,7 +140,7 @@ func (n *notice) writeContractChange(title string, stage procedure.Stage) {
 	won := n.writeContractHead()
 	n.Section("原合同主要信息", Field("合同金额", inYuan(won.Price)), Field("履约期限", n.servicePeriodText()))
 	text := n.state.LastOpinion(stage)
-	if stage.Name == TerminationNotice.Name { // the ledger's line is public, the clerk's opinion below it is not
+	if stage.Name != ContractChange.Name { // the ledger's line is public, the clerk's opinion below it is not
 		text, _, _ = strings.Cut(text, "\n")
 	} else {
 		n.facts.Changes = text + "\n"
@@ -153,7 +153,7 @@ func (n *notice) writeAcceptance() {
 	f, b := n.form, n.form.Booked
 	n.writeContractHead()
 	part := ""
-	if i := n.state.Paid; len(f.Parts) > 1 && i < len(f.Parts) {
+	if i := max(n.state.Paid, b.Part-1); len(f.Parts) > 1 && i < len(f.Parts) {
 		n.facts.Part = i + 1
 		part = fmt.Sprintf("第 %d 期（共 %d 期），服务至 %s", i+1, len(f.Parts), f.Parts[i].Day.Long())
 	}

@@ -20,6 +20,13 @@ var ContractChange = procedure.Stage{Name: purchasing.ChangeStage, Title: "合�
 		During: slices.Concat(Termination.Amends.During, []string{procedure.WaitRemedy, TerminationNotice.Name, TerminationFiling.Name, FinalAccount.Name, Performance.Name, Archive.Name}),
 		Closed: "合同签订以后、归档以前才能公告合同变更"}}
 
+// changeWithFacts returns the stage ContractChange of version 2, whose answer tells the workflow which parts have been cancelled.
+func changeWithFacts() procedure.Stage {
+	s := ContractChange
+	s.Recomputes = true
+	return s
+}
+
 // settleChange returns the text of the ledger's unpublished changes for the stage ContractChange, or a refusal if there are none.
 func settleChange(book *purchasing.ContractBook, s State) *purchasing.Settlement {
 	var changes []string

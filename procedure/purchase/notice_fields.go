@@ -14,15 +14,33 @@ import (
 	"gongzhi/rules"
 )
 
-// checkNoticeFields checks the contact, the place and the single-source details that an invitation or its correction publishes. Older
-// clients do not send these fields, so it only warns of a missing one; it blocks one that is half filled in or too long.
+// demand adds a finding about something that a notice or a record must state. It blocks in version 2. In the first version it only
+// warns, because the clients of that version may not know the field.
+func (k *checker) demand(code, field, format string, args ...any) {
+	level := procedure.Warn
+	if purchasing.IsVersion2(k.form.Version) {
+		level = procedure.Block
+	}
+	k.Add(level, code, field, format, args...)
+}
+
+// demandContact checks a contact that the next notice must state. whose names the organisation in the messages.
+func (k *checker) demandContact(c Contact, field, whose string) {
+	if c == (Contact{}) {
+		k.demand("purchase.notice_incomplete", field, "请填写%s的联系人、电话和地址，公告须写明", whose)
+		return
+	}
+	k.Findings = append(k.Findings, c.Check(field, whose)...)
+}
+
+// checkNoticeFields checks the contact, the place and the single-source details that an invitation or its correction publishes.
 func (k *checker) checkNoticeFields() {
 	f := k.form
-	k.Findings = append(k.Findings, f.Contact.Check("contact", "采购单位")...)
+	k.demandContact(f.Contact, "contact", "采购单位")
 	k.checkLength("place", "地点", f.Place, 100)
 	k.checkLength("change_was", "原来的内容", f.ChangeWas, 2000)
 	if oneLine(f.Place) == "" && f.isCompetitive() {
-		k.Warn("purchase.notice_incomplete", "place", "请填写递交和开启响应文件的地点，公告须写明（%s第十三条）", lawTender)
+		k.demand("purchase.notice_incomplete", "place", "请填写递交和开启响应文件的地点，公告须写明（%s第十三条）", lawTender)
 	}
 	if f.Channel == rules.SoleSource {
 		k.checkSoleSourceNotice()
@@ -54,15 +72,19 @@ func (k *checker) checkSoleSourceNotice() {
 	const law = "政府采购非招标采购方式管理办法第三十八条"
 	f := k.form
 	if f.Sole == (Sole{}) {
-		k.Warn("purchase.notice_incomplete", "sole", "请填写拟定的供应商和原因，公示须写明（%s）", law)
+		k.demand("purchase.notice_incomplete", "sole", "请填写拟定的供应商和原因，公示须写明（%s）", law)
 	} else {
 		k.RequireText("sole.supplier", "供应商的名称", f.Sole.Supplier, 60)
 		k.checkCreditCode("sole.code", f.Sole.firm())
 		k.RequireText("sole.address", "供应商的地址", f.Sole.Address, 100)
 		k.RequireText("sole.reasons", "采用单一来源的原因", f.Sole.Reasons, 2000)
 	}
-	if len(f.SoleExperts) == 0 {
+	switch {
+	case len(f.SoleExperts) > 0:
+	case f.Urgent: // an emergency is a ground of its own
 		k.Warn("purchase.notice_incomplete", "sole_experts", "只能从唯一供应商处采购的，请填写专业人员的论证意见（%s）", law)
+	default:
+		k.demand("purchase.notice_incomplete", "sole_experts", "请填写专业人员的论证意见，公示须写明（%s）", law)
 	}
 	for _, e := range f.SoleExperts {
 		k.RequireText("sole_experts", "专业人员的姓名", e.Name, 30)
@@ -70,7 +92,7 @@ func (k *checker) checkSoleSourceNotice() {
 		k.RequireText("sole_experts", "专业人员的职称", e.Title, 30)
 		k.RequireText("sole_experts", "专业人员的论证意见", e.Opinion, 1000)
 	}
-	k.Findings = append(k.Findings, f.Finance.Check("finance", "财政部门")...)
+	k.demandContact(f.Finance, "finance", "财政部门")
 }
 
 // loadServed sets c.Served to the names of the form's communities, which notices state as the place of service.

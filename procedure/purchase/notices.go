@@ -112,7 +112,7 @@ func (intake) WriteNotice(posted procedure.Posted, raw []byte, before []procedur
 	case NoticeContractChange:
 		n.writeContractChange("变更内容", ContractChange)
 	case NoticeTerminated:
-		n.writeContractChange("解除情况", TerminationNotice)
+		n.writeContractChange("解除情况", n.form.stageAnnouncingTermination())
 	case NoticeCorrected:
 		n.writeCorrectedAcceptance()
 	case NoticeAccepted:
@@ -191,6 +191,9 @@ var noticeOfStage = map[string]string{Publicity.Name: NoticeIntent, Invitation.N
 // announce returns the notice that an answer to a stage will publish, if any. It publishes nothing itself.
 func (f Facts) announce(stage string, answer procedure.Answer, _ procedure.NoticeInputs) []procedure.Posted {
 	what := noticeOfStage[stage]
+	if stage == Termination.Name && purchasing.IsVersion2(f.Version) {
+		what = NoticeTerminated
+	}
 	if what == "" || what == NoticeStart && f.Lapse.Reviews || answer == procedure.Return || answer == procedure.Abandon {
 		return nil
 	}

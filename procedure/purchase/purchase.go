@@ -186,7 +186,8 @@ func Procedure() procedure.Procedure {
 			Invitation, Objections, Change, Opening, Evaluation, FinalCall, Award, Notice, Again, Losers, Forfeit, Retry, RenewalTerms, RenewalFunding, Signature,
 			Contract, Winner, Copy, Opinion, Acceptance, Rectify, Payment, Appraisal, Correction, ContractChange, Termination, TerminationNotice, TerminationFiling, FinalAccount, Performance, Archive},
 		Second: &procedure.SecondSteps{
-			Stages: []procedure.Stage{counselBeforeReview(), clarificationOnly(), finalAccountByLedger(), reportAndArchive()}},
+			Stages: []procedure.Stage{counselBeforeReview(), clarificationOnly(), noticeWithForm(), terminationWithNotice(),
+				changeWithFacts(), finalAccountByLedger(), reportAndArchive()}},
 		Graph: flowchart, Segments: flowchart.PhaseNames(),
 		FieldRules: procedure.FieldRules{Early: scoringFields, Fixed: []string{"version"},
 			Computed: []string{"origin", "final_round", "final_record", "booked", "pay_by", "corrected", "corrected_results", "served", "ranking"}}, // the earlier the scoring rules are known, the better

@@ -116,10 +116,19 @@ func (k *checker) proposeSizeAndValidity(offer map[string]any, b Bidder) {
 	}
 }
 
-// checkSizeDeclarations requires a 中小企业声明函 of each valid offer that counts as small. It is published with the result.
+// lacksDeclaration reports whether a valid offer counts as small, and its 中小企业声明函 has not been entered.
+func (f Form) lacksDeclaration(o Offer) bool {
+	return !o.Void && (o.Small || f.Reserve == KeptWhole) && strings.TrimSpace(o.Declared) == ""
+}
+
+// checkSizeDeclarations requires a 中小企业声明函 of each valid offer that counts as small. A reserved purchase deducts nothing from
+// prices, so in version 2 it needs only the winner's, which checkEvaluation and checkResultNotice require.
 func (k *checker) checkSizeDeclarations() {
+	if k.form.isReserved() && purchasing.IsVersion2(k.form.Version) {
+		return
+	}
 	for _, o := range k.form.Offers {
-		if !o.Void && (o.Small || k.form.Reserve == KeptWhole) && strings.TrimSpace(o.Declared) == "" {
+		if k.form.lacksDeclaration(o) {
 			k.Block("purchase.declaration", "offers", "请填写%s的《中小企业声明函》，成交后随结果公布（%s第十一条、第十三条）", o.Name, lawSmall)
 		}
 	}

@@ -133,7 +133,7 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 		}
 		return &purchasing.Settlement{Says: says + strings.Join(book.Returns, ""), Answer: procedure.Submit,
 			Closes: purchasing.IsVersion2(r.Form.Version)}, nil
-	case stage == TerminationNotice.Name && len(CollectVerdicts(book.Milestones)) > 0: // the termination has ended the tasks that publish them
+	case stage == r.Form.stageAnnouncingTermination().Name && len(CollectVerdicts(book.Milestones)) > 0: // the termination has ended the tasks that publish them
 		return &purchasing.Settlement{Says: oneLine(book.Termination + "验收结果：" + verdictText(CollectVerdicts(book.Milestones)) + "。")}, nil
 	case ending:
 		return &purchasing.Settlement{Says: book.Termination}, nil

@@ -1,6 +1,8 @@
 package purchase
 
 import (
+	"slices"
+
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
@@ -43,6 +45,28 @@ func reportAndArchive() procedure.Stage {
 	s.Basis, s.Within = newBasis(lawBuy+"第四十二条；绩效评价和期限为本平台设定：全部验收后 20 个工作日内", "D"), Performance.Within
 	s.Options = []procedure.Option{{Answer: procedure.Submit, Label: "提交绩效评价，归档", Said: "已评价、归档", Effect: procedure.Forward, Opinion: true}}
 	return s
+}
+
+// terminationWithNotice returns the stage Termination of version 2, whose answer also publishes the notice of TerminationNotice. Until
+// then the entry in the ledger can be reversed.
+func terminationWithNotice() procedure.Stage {
+	s := Termination
+	s.Title, s.Does = "解除合同公告", TerminationNotice.Does
+	s.Basis, s.Within, s.RemindDays = TerminationNotice.Basis, TerminationNotice.Within, TerminationNotice.RemindDays
+	s.Optional, s.Undated = false, ""
+	s.Options = slices.Clone(s.Options)
+	publish := &s.Options[0]
+	publish.Answer, publish.Label, publish.Said, publish.Then = procedure.Publish, "公告解除合同", "已解除、公告", nil
+	publish.After = "没有履行的部分不再评价和验收；合同里的解除不能再冲销"
+	return s
+}
+
+// stageAnnouncingTermination returns the stage whose answer publishes the notice of a termination.
+func (f Form) stageAnnouncingTermination() procedure.Stage {
+	if purchasing.IsVersion2(f.Version) {
+		return terminationWithNotice()
+	}
+	return TerminationNotice
 }
 
 // finalAccountByLedger returns the stage FinalAccount of version 2, which the system ends if a superior's review has settled the money.

@@ -88,11 +88,10 @@ var (
 		Basis: newBasis(lawBuy+"第四十七条", "T"), Within: Workdays("contract_filing"), RemindDays: 2, Options: submitOptions("已报财政部门备案", "已备案")}
 )
 
-// AwardWithoutRestart returns the stage Award without the answer Anew, which is open only once a candidate has dropped out
-// (政府采购法实施条例 art. 49).
-func AwardWithoutRestart() procedure.Stage {
-	s := Award
-	s.Options = slices.DeleteFunc(slices.Clone(s.Options), func(o procedure.Option) bool { return o.Answer == Anew })
+// noticeWithForm returns the stage Notice of version 2, which cannot be answered without the winner's details.
+func noticeWithForm() procedure.Stage {
+	s := Notice
+	s.FormOptional = false
 	return s
 }
 

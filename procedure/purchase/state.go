@@ -187,6 +187,15 @@ func candidateOf(t procedure.Opened) int {
 	return place
 }
 
+// servedPartOf returns the part of the contract, from 1, that a task rates or accepts. It returns 0 for other tasks.
+func servedPartOf(t procedure.Opened) int {
+	part, err := strconv.Atoi(firstNumber.FindString(t.Subject))
+	if err != nil || t.Stage != Opinion.Name && t.Stage != Acceptance.Name {
+		return 0
+	}
+	return part
+}
+
 // Fold computes the state of a purchase from its events. The writer of a notice passes only some types of events (procedure.Writer): what
 // follows from tasks, waits, clocks and the entries of stages is then missing.
 func Fold(events []procedure.Event) (State, error) {
@@ -229,6 +238,7 @@ func (s *State) apply(m procedure.Moment, payload any) error {
 		s.leaveStage(m, p)
 	case procedure.Opened:
 		s.Candidate = cmp.Or(candidateOf(p), s.Candidate)
+		s.Paid = max(s.Paid, servedPartOf(p)-1) // a cancelled part may have had no payment stage
 	case procedure.Answered:
 		return s.addAnswer(s.Answers[len(s.Answers)-1])
 	case procedure.Posted:

@@ -26,7 +26,12 @@ func paperRows(fields func(i int) Object) (rows []Object) {
 
 // qualified returns the record of the opening, in which the first n bidders have passed.
 func qualified(n int) []Object {
-	return paperRows(func(i int) Object { return Object{"passed": i < n} })
+	return paperRows(func(i int) Object {
+		if i >= n {
+			return Object{"passed": false, "why": "资格证明不齐全"}
+		}
+		return Object{"passed": true}
+	})
 }
 
 // markSheets returns the sheets of threeJudges, who give the bidders 70, 65 and 60 points. The very first mark is typed as first.

@@ -2,6 +2,7 @@ package sim
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 
 	"gongzhi/calendar"
@@ -240,6 +241,9 @@ func (p *purchaseRun) answer(t *Turn) {
 		t.Skip, t.Answer = false, procedure.Abandon
 		if p.book != nil && p.book.terminated {
 			t.Answer = procedure.Submit
+			if p.form.Version >= 2 {
+				t.Answer = procedure.Publish
+			}
 		}
 		if w.tape != nil {
 			t.takeProposed("terminated_on")
@@ -263,6 +267,14 @@ func (p *purchaseRun) answer(t *Turn) {
 	p.answerContinued(t)
 }
 
+// demandedFields returns values for what the notice of a stage must state in version 2.
+func demandedFields(stage string) Object {
+	return map[string]Object{
+		"start":  {"contact": sampleContact, "place": "街道办事处 201 室"},
+		"result": {"awardee": Object{"address": "江宁路 20 号", "phone": "010-5550166"}},
+	}[stage]
+}
+
 // fillOptional writes the fields of a stage on which nothing in the model depends.
 func (p *purchaseRun) fillOptional(t *Turn) {
 	w := p.W
@@ -271,12 +283,15 @@ func (p *purchaseRun) fillOptional(t *Turn) {
 		"start":  {"place": "街道办事处 201 室", "deposit_account": "示例-街道办事处 6200 0001"},
 		"change": {"change_was": "每月回访一次。"},
 		"report": {"meeting": Object{"day": w.Today().String(), "talks": "澄清了人员安排", "dissent": "没有不同意见"}},
-		"result": {"awardee": Object{"address": "江宁路 20 号", "phone": "010-5550166"}},
+		"result": demandedFields("result"),
 		"signed": {"contract_no": "HT-" + p.Number, "pay_within": 30, "performance_bond": 100_00},
 	}[t.Task.Stage])
-	if w.tape != nil && t.Task.Stage == "start" && p.form.Channel == "sole_source" {
+	if p.form.Version >= 2 {
+		maps.Copy(t.Form, demandedFields(t.Task.Stage))
+	}
+	if (w.tape != nil || p.form.Version >= 2) && t.Task.Stage == "start" && p.form.Channel == "sole_source" {
 		p.sole = p.interested()[0]
-		w.fillOptional(t.Form, Object{
+		maps.Copy(t.Form, Object{
 			"sole":         Object{"supplier": p.sole.name, "address": "江宁路 20 号", "reasons": "本区只有这一家"},
 			"sole_experts": []Object{{"name": "示例-论证人", "employer": "示例-职业学院", "title": "教授", "opinion": "同意"}},
 			"finance":      sampleContact,

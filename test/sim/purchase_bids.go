@@ -122,6 +122,9 @@ func (p *purchaseRun) open(t *Turn) {
 		}
 		p.registerMembers(t, b, row)
 		p.excludeRefuser(t, b, row)
+		if row["passed"] == false && p.form.Version >= 2 {
+			row["why"] = "资格证明不齐全"
+		}
 		if b.online && w.Upset(3) { // overlooked
 			t.Doubtful = true
 			continue

@@ -104,10 +104,37 @@ func TestContract_ACancelledPartIsNeitherRatedNorAccepted(t *testing.T) {
 		s.enter(s.clerk(), s.c, "payment", Object{"milestone": 2, "fen": 270_000_00, "voucher": "P-2"}).Must()
 		s.w.Advance(last.End().Add(9 * time.Hour))
 		s.w.Observe()
-		require.Equal(t, []string{"payment"}, openStageNames(s.c))
-		s.answer(s.c, "payment", "paid", nil).Must()
+		require.Equal(t, []string{"archive"}, openStageNames(s.c))
 		s.answer(s.c, "archive", "submit", nil).Must()
 		require.Len(t, noticeTexts(s.c, "accepted"), 1)
+	})
+}
+
+func TestContract_ThePartAfterACancelledOneKeepsItsNumber(t *testing.T) {
+	playTender(t, func(s *scriptedTender) {
+		_, last := s.signHalves()
+		cut := Object{"signed": s.w.Today().String(), "why": "前一半不再需要", "cuts": []Object{{"milestone": 2, "item": 1, "fen": 450_000_00}}}
+		s.clerk().Post("/contracts/"+s.contractOf(s.c).ID+"/entries", Object{"reduction": cut}).Must()
+		s.answer(s.c, "contract_change", "publish", Object{}).Must()
+		s.hear(last, procedure.Satisfied, "")
+		require.Equal(t, "第 2 期", s.task(s.c, "accepted").Subject)
+		s.enter(s.clerk(), s.c, "acceptance", acceptanceOf(3, Object{"verdict": "passed"})).Must()
+		require.Equal(t, []string{"payment"}, openStageNames(s.c))
+		requireWords(t, noticeTexts(s.c, "accepted")[0], "第 2 期（共 2 期）")
+	})
+}
+
+func TestContract_ATerminationIsConfirmedAndPublishedInOneTask(t *testing.T) {
+	playTender(t, func(s *scriptedTender) {
+		s.signHalves()
+		s.enter(s.clerk(), s.c, "termination", Object{"ground": "agreement", "why": "对方已经停业", "earned": 0}).Must()
+		task := s.task(s.c, "termination")
+		require.False(t, task.Optional)
+		require.NotNil(t, task.Due)
+		s.answer(s.c, "termination", "publish", Object{}).Must()
+		notice := requireWords(t, noticeTexts(s.c, "terminated")[0], "没有履行的部分不再履行")
+		require.NotContains(t, notice, "意见见附件")
+		require.False(t, s.c.At("termination_notice"))
 	})
 }
 
@@ -118,7 +145,7 @@ func TestContract_AConfirmedWriteOffEndsTheFinalAccount(t *testing.T) {
 		requireWords(t, string(cashier.Get("/cases/"+s.c.Number+"/events").Must().Body), "有预付款待支付")
 		s.enter(cashier, s.c, "payment", Object{"milestone": 1, "fen": 360_000_00, "voucher": "P-1"}).Must()
 		s.enter(s.clerk(), s.c, "termination", Object{"ground": "agreement", "why": "对方已经停业", "earned": 0}).Must()
-		s.answer(s.c, "termination", "submit", Object{}).Must()
+		s.answer(s.c, "termination", "publish", Object{}).Must()
 		s.enter(s.clerk(), s.c, "write_off", Object{"fen": 360_000_00, "why": "两次催收，对方已经注销"}).Must()
 		require.True(t, s.c.At("final_account"))
 		review := Object{"seq": s.contractOf(s.c).Lines[0].Seq, "approved": true}

@@ -65,6 +65,9 @@ func (s *scriptedTender) task(c *Case, stage string) cases.TaskView {
 func (s *scriptedTender) answer(c *Case, stage string, answer procedure.Answer, fields Object) *Response {
 	s.Helper()
 	s.task(c, stage)
+	if demanded := demandedFields(stage); demanded != nil && c.Form()["version"] != nil {
+		fields = sampleform.Override(demanded, fields)
+	}
 	r := reply{opinion: "意见见附件。", form: wholeForm(c, fields), attach: true}
 	if s.answers != nil {
 		r.by = s.answers(stage)

@@ -46,12 +46,8 @@ async function publishes(page, size) {
     .locator(".actions")
     .getByRole("button", { name: /^办理：/ })
     .click();
-  await page.getByText(/^还有 \d+ 处没有填$/).waitFor();
-  assert.equal(
-    await page.locator(".act .finding-block:visible, .act .field-errors").count(),
-    0,
-    "nothing is typed yet",
-  );
+  await page.waitForFunction(() => document.querySelector("#f_place")?.value); // it is proposed
+  assert.equal(await page.locator(".act .field-errors").count(), 0, "nothing is typed yet");
   assert.equal(await page.locator("#f_ceiling").count(), 0, "what earlier steps have settled is folded");
   await page.locator("#f_place").fill("街道办事处 301 室");
   await page
@@ -204,7 +200,7 @@ for (const size of ["wide", "phone"]) {
         await shot(page, `purchase-decision-${size}`);
       });
       await play.answer(who.head, number, "decide", "agree");
-      await play.answer(who.office, number, "result", "publish");
+      await completes(who.office, number, "result", "publish", { awardee: { address: "春晖路 8 号" } });
       await at.visit(size, async (page) => {
         await enter(page, who.office, "/launch/purchase-challenge");
         await page.waitForFunction((n) => document.querySelector("#f_purchase")?.value === n, number);
@@ -286,11 +282,11 @@ for (const size of ["wide", "phone"]) {
         await page.getByRole("link", { name: "采购办件" }).click();
         await page
           .locator(".actions")
-          .getByRole("button", { name: /^办理：确认合同已经解除/ })
+          .getByRole("button", { name: /^办理：公告合同已经解除/ })
           .click();
         await page.locator(".act textarea").last().fill("供应商停业。");
         await shot(page, `purchase-termination-${size}`);
-        await page.locator(".act-buttons").getByRole("button", { name: "合同已解除，停止履行" }).click();
+        await page.locator(".act-buttons").getByRole("button", { name: "公告解除合同" }).click();
         await page
           .getByText(/没有履行的部分不再履行。/)
           .first()

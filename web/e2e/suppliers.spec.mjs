@@ -56,6 +56,7 @@ async function invited(who) {
       reserve: "open",
       kept_why: "按政策优先由社会组织承接",
       start: await later(38),
+      contact: { name: "示例-周六", phone: "010-5550100", address: "梧桐路 1 号" },
     },
   });
   const completes = async (login, stage, answer, more) =>
@@ -84,8 +85,9 @@ async function invited(who) {
     `/tasks/${tasks.find((t) => t.stage === "start" && t.my).id}/check`,
     { form: await form(who.office, number) },
   );
-  await completes(who.office, "start", "publish", proposed);
-  return { number, closes: `${proposed.open}T${proposed.open_at}:00+08:00` };
+  const { open, open_at, place } = proposed;
+  await completes(who.office, "start", "publish", { open, open_at, place });
+  return { number, closes: `${open}T${open_at}:00+08:00` };
 }
 
 for (const size of ["wide", "phone"]) {

@@ -27,7 +27,8 @@ func (o Open) Optional(p procedure.Procedure, t record.Task) bool {
 func (o Open) isMarkedOptional(p procedure.Procedure, t record.Task) bool {
 	stage, _ := p.Stage(t.Stage)
 	during := func(w record.Wait) bool { return w.Closed == nil && w.What != "" && w.What == stage.OptionalDuring }
-	return stage.Optional || slices.ContainsFunc(o.Waits, during)
+	hasGainedDeadline := stage.Amends != nil && stage.Within == nil && t.Due != nil // in the steps of version 2, which p does not have
+	return stage.Optional && !hasGainedDeadline || slices.ContainsFunc(o.Waits, during)
 }
 
 func (o Open) hasOpenWait() bool {

@@ -218,6 +218,9 @@ func (r *reader) titleQuestion(t *title, suggested string) table.Question {
 		})
 	})
 	choices := []table.Choice{{Value: asNew, Label: "新设岗位，不带职责：只办点名交给他的事"}}
+	if len(t.rows) > 0 && r.findFinanceRole(t) != "" {
+		choices[0].Label = "新设为财务岗位：查看本街道的采购和合同，出纳还登记支付"
+	}
 	for _, role := range slices.Backward(duties) { // preparing and reading come first
 		choices = append(choices, table.Choice{Value: asNew + string(role), Label: "新设岗位，" + dutyChoiceLabel(role)})
 	}

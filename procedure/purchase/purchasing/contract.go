@@ -142,6 +142,15 @@ func IsSameInvoice(a, b string) bool {
 	return strings.ContainsFunc(a, unicode.IsDigit) && identity.SameReference(a, b)
 }
 
+// DoubtPayee returns the doubt about a payment to somebody other than the provider; none if payee is blank or one of its firms.
+func DoubtPayee(code, payee, provider string, firms ...string) (found procedure.Findings) {
+	isPayee := func(firm string) bool { return identity.SameName(firm, payee) }
+	if strings.TrimSpace(payee) != "" && !slices.ContainsFunc(firms, isPayee) {
+		found.Doubt(code, "payee", "收款单位是%s，供应商是%s：请核对有没有垫付、委托收款或者更名的凭据", payee, provider)
+	}
+	return found
+}
+
 // DoubtInvoice returns the doubt about an invoice that has been paid before; where names the case or the contract.
 func DoubtInvoice(code, invoice, where string) (found procedure.Findings) {
 	found.Doubt(code, "invoice", "发票 %s 已经在%s 里付过款：请核对是不是重复报销", invoice, where)

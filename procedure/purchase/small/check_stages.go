@@ -164,9 +164,7 @@ func (k *checker) paymentDefaults() map[string]any {
 // checkPayee raises a doubt if somebody other than the supplier is paid, or another purchase has the same invoice.
 func (k *checker) checkPayee() {
 	f := k.form
-	if strings.TrimSpace(f.Payee) != "" && !identity.SameName(f.Payee, f.Supplier) {
-		k.Doubt("small.payee", "payee", "收款单位是%s，批准的供应商是%s：请核对有没有垫付或者委托收款的凭据", f.Payee, f.Supplier)
-	}
+	k.Findings = append(k.Findings, purchasing.DoubtPayee("small.payee", f.Payee, f.Supplier, f.Supplier)...)
 	if k.InvoiceIn != "" {
 		k.Findings = append(k.Findings, purchasing.DoubtInvoice("small.invoice_twice", f.Invoice, k.InvoiceIn)...)
 	}

@@ -20,11 +20,9 @@ func (b *Book) LastAccount() string {
 
 // payeeDoubts warns if p goes to somebody other than the provider, to another account than the last payment, or repeats the invoice and
 // the sum of an earlier one.
-func (b *Book) payeeDoubts(p Payment) (found procedure.Findings) {
-	isPayee := func(firm purchasing.ConsortiumMember) bool { return identity.SameName(firm.Name, p.Payee) }
-	if !isBlank(p.Payee) && !slices.ContainsFunc(b.Provider.firms(), isPayee) {
-		found.Doubt(CodeProvider, "payee", "收款单位是%s，承接单位是%s：请核对有没有委托收款或者更名的证明", p.Payee, b.Provider.Label())
-	}
+func (b *Book) payeeDoubts(p Payment) procedure.Findings {
+	firms := procedure.Map(b.Provider.firms(), func(firm purchasing.ConsortiumMember) string { return firm.Name })
+	found := purchasing.DoubtPayee(CodeProvider, p.Payee, b.Provider.Label(), firms...)
 	if last := b.LastAccount(); last != "" && !isBlank(p.Account) && !identity.SameReference(last, p.Account) {
 		found.Doubt(CodeProvider, "account", "收款账号与上一次支付的不同：请向承接单位核实")
 	}

@@ -3,6 +3,7 @@ package papers
 import (
 	"cmp"
 	"context"
+	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -93,6 +94,10 @@ func (f caseFile) newCertificate(b book, act purchasing.Act, milestone, nth int)
 	d := Acceptance{Head: f.commonPlaceholders(act, purchasing.Project{Number: cmp.Or(f.ProjectNumber, f.Number), Title: b.Title, Channel: b.Channel}, "供现场填写、签字，验收结果尚未登记"),
 		ContractNumber: b.Number, Provider: b.Provider.Label(), Term: formatISODay(b.Term.From) + "至" + formatISODay(b.Term.Until), Places: f.communityNames(act, b.Communities), Part: part,
 		Group: slices.Repeat([]string{""}, spareRows)}
+	var form struct{ Communities []string }
+	if f.Kind == purchasing.Small && json.Unmarshal(f.Form, &form) == nil && len(form.Communities) == 0 { // as its contract says
+		d.Places = f.UnitName(b.Unit, act.At)
+	}
 	return actDocument[Acceptance]{Act: act, title: "验收书·" + part, data: d}
 }
 

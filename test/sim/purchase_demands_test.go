@@ -1,0 +1,58 @@
+package sim
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
+)
+
+func TestNoNoticeOfVersion2LacksWhatItMustState(t *testing.T) {
+	playTender(t, func(s *scriptedTender) {
+		s.prepare(s.talksForm(second(nil)))
+		s.refused(s.publishInvitation(Object{"contact": Object{}}), "purchase.notice_incomplete")
+		s.refused(s.publishInvitation(Object{"place": ""}), "purchase.notice_incomplete")
+		s.publishInvitation(nil).Must()
+
+		untouched := paperRows(func(int) Object { return nil })
+		require.False(t, s.answer(s.c, "open", "submit", Object{"bidders": untouched}).OK())
+		unexplained := paperRows(func(i int) Object { return Object{"passed": i > 0} })
+		s.refused(s.answer(s.c, "open", "submit", Object{"bidders": unexplained}), "purchase.why_unqualified")
+		s.evaluateOnPaper()
+		s.answer(s.c, "decide", "agree", nil).Must()
+
+		s.refused(s.answer(s.c, "result", "publish", Object{"awardee": Object{}}), "purchase.notice_incomplete")
+		s.refused(sendAnswer(s.c, "result", procedure.Publish, reply{}), "form.required")
+		require.Empty(t, noticeTexts(s.c, "void"))
+		require.Empty(t, noticeTexts(s.c, "result-1"))
+	})
+}
+
+func TestAReservedPurchaseNeedsOnlyTheWinnersDeclaration(t *testing.T) {
+	playTender(t, func(s *scriptedTender) {
+		s.c = mustFile(s.clerk(), "purchase", s.talksForm(second(Object{"reserve": "whole", "kept_why": ""})))
+		s.answer(s.c, "need", "submit", s.needFields(Object{"deduction": 0})).Must()
+		s.answer(s.c, "funding", "accept", nil).Must()
+		s.passReviews()
+		s.publishInvitation(nil).Must()
+		s.answer(s.c, "open", "submit", Object{"bidders": qualified(3)}).Must()
+		offers := paperOffers()
+		report := Object{"offers": offers, "judges": threeJudges, "sheets": markSheets(70)}
+		s.refused(s.answer(s.c, "report", "submit", report), "purchase.declaration")
+		offers[0]["declared"] = "从业人员 12 人"
+		s.answer(s.c, "report", "submit", report).Must()
+
+		s.answer(s.c, "decide", "next", nil).Must()
+		s.answer(s.c, "decide", "agree", nil).Must()
+		s.refused(s.answer(s.c, "result", "publish", nil), "purchase.declaration")
+		offers[1]["declared"] = "从业人员 34 人"
+		s.clerk().Post("/cases/"+s.c.Number+"/corrections", Object{"values": Object{"offers": offers}, "reason": "补填声明函。"}).Must()
+		s.w.Observe()
+		if s.c.At(procedure.ConfirmationStage) {
+			sendAnswer(s.c, procedure.ConfirmationStage, procedure.Agree, reply{}).Must()
+		}
+		s.answer(s.c, "result", "publish", nil).Must()
+		requireWords(t, noticeTexts(s.c, "result-2")[0], "从业人员 34 人")
+	})
+}

@@ -246,11 +246,12 @@ func (e *electionRun) renominate(t *Turn) {
 		return slices.Contains(e.added, p.Name) && !hasPerson(nomineeNames(e.audit.vetted), p.Name)
 	})
 	var added []electionNominee
+	isForOpenSeats := e.nominating == "arrange" || len(e.audit.elected()) > 0
 	for _, office := range committeeOffices {
 		seats, missing := f.seats()[office], 0
 		switch {
 		case seats == 0:
-		case e.nominating == "arrange": // for open seats only; whether enough stand for them already is for the product to say
+		case isForOpenSeats: // whether enough stand for them already is for the product to say
 			if seatsTaken(e.audit.elected(), office) < seats && w.Chance(60) {
 				missing, t.Doubtful = 1, true
 			}
@@ -260,7 +261,7 @@ func (e *electionRun) renominate(t *Turn) {
 			missing = seats + 1 - len(nomineesFor(f.standing(), office))
 		}
 		for range missing {
-			added = append(added, e.newNominee(office, e.nominating == "arrange"))
+			added = append(added, e.newNominee(office, isForOpenSeats))
 		}
 	}
 	t.Form["people"] = append(f.People, added...)

@@ -218,7 +218,7 @@ func (m Loaded) ownersOf(e entry) []procedure.Holder {
 		return []procedure.Holder{{Unit: m.Case.Unit, UnitName: m.Case.UnitName, Role: m.Case.InitiatorRole, User: m.Case.Initiator}}
 	}
 	if e.task.ID != "" && e.task.Holder.Role != procedure.Service {
-		return []procedure.Holder{e.task.Post(), e.task.Holder}
+		return append([]procedure.Holder{e.task.Post(), e.task.Holder}, m.substitutesOf(e.task)...)
 	}
 	if e.task.ID == "" && e.Actor.IsStaff() {
 		return []procedure.Holder{{Unit: m.Case.Unit, UnitName: m.Case.UnitName, Role: e.Actor.Role}}
@@ -231,6 +231,16 @@ func (m Loaded) ownersOf(e entry) []procedure.Holder {
 	for _, t := range m.Tasks {
 		if t.Stage == stage && t.Added == "" && t.Holder.Role != procedure.Service {
 			posts = append(posts, t.Post())
+		}
+	}
+	return posts
+}
+
+// substitutesOf returns the posts that have got the stage of a task because everybody in its post is recused.
+func (m Loaded) substitutesOf(task record.Task) (posts []procedure.Holder) {
+	for _, t := range m.Tasks {
+		if t.Stage == task.Stage && t.Recused != nil && t.WasOpenedFor(task.Post()) {
+			posts = append(posts, t.Holder)
 		}
 	}
 	return posts

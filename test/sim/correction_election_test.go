@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -199,6 +200,35 @@ func TestTheWrongMemberOfADepartureIsCorrected(t *testing.T) {
 
 		requireWords(t, e.lastCorrectionNotice(), "委甲", "委乙")
 		require.Equal(t, []bool{true, false}, []bool{e.sits("委甲"), e.sits("委乙")})
+	})
+}
+
+func TestACorrectedNumberOfMembersCorrectsTheNoticeOfADeparture(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.file("departure", Object{"community": scriptedCommunity, "name": "委甲", "cause": "death", "day": e.W.Today(), "proof": "证明", "serving": 8})
+		e.do(e.street, "verify", "agree", nil)
+		e.do(e.street, "change", "publish", nil)
+		e.corrects(e.street, Object{"serving": 7})
+		requireWords(t, e.lastCorrectionNotice(), "现有成员 6 人")
+	})
+}
+
+func TestTheSubstituteOfARecusedPostCorrectsItsEntry(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		dismissAll(e.W, scriptedCommunity, procedure.ElectionCommittee)
+		e.organiser = e.W.Appoint(scriptedCommunity, procedure.ElectionCommittee)
+		candidate := e.organiser
+		e.untilNominationOnRoll(candidate.Name)
+		people := scriptedPeople(append(slices.Clone(scriptedNames), candidate.Name)...)
+		e.submit("nomination", Object{"people": people})
+		people[0]["education"] = "本科"
+		e.refused(correct(e.Case, candidate, Object{"people": people}), "task.recused", "候选人")
+		e.W.housekeep() // passes the task on
+		e.W.Observe()
+		task := e.open("nomination")
+		require.NotNil(t, task.Recused)
+		e.corrects(e.W.Actor(task.Holder.Unit, task.Holder.Role), Object{"people": people})
+		require.Contains(t, fmt.Sprint(e.Form()["people"]), "本科")
 	})
 }
 

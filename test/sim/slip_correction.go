@@ -62,10 +62,15 @@ func (s *slipRun) correctSlip() bool {
 	return true
 }
 
-// chooseCorrector returns who has made the slip. Somebody who was handed a task no longer reads its private fields once it has ended,
-// so the post of the stage corrects those.
+// chooseCorrector returns who has made the slip, or the substitute of his post once that is recused. Somebody who was handed a task no
+// longer reads its private fields once it has ended, so the post of the stage corrects those.
 func (s *slipRun) chooseCorrector() *Client {
 	typist, task := s.clientOf(s.entry), s.entry.task
+	for _, t := range slices.Concat(s.states[s.number].open, s.states[s.number].ended) {
+		if holders := s.whoMayAnswer(t.Holder); t.Stage == task.Stage && t.Recused != nil && t.WasOpenedFor(task.Post()) && len(holders) > 0 {
+			return holders[0].Client
+		}
+	}
 	if task.ID == "" || task.Holder.IsSame(task.Post()) {
 		return typist
 	}

@@ -52,6 +52,8 @@ type Facts struct {
 	Serving   int64         `json:"serving"`
 	Deemed    calendar.Date `json:"deemed,omitzero"` // a resignation that nobody has dealt with by then is accepted
 	Doubt     string        `json:"doubt,omitempty"` // what the street must verify before it publishes the resignation
+	// Vacancy says whether a by-election must follow. A correction notice quotes it.
+	Vacancy string `json:"vacancy,omitempty"`
 	rules.Meeting
 }
 

@@ -18,7 +18,7 @@ func Intake(r electing.Reads) procedure.Intake {
 	return procedure.Intake{
 		Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File), Parties: i.Parties,
 		Announce: procedure.AnnounceParsed(Facts.announce), WriteNotice: i.WriteNotice, Suppose: i.Suppose,
-		Corrections: corrections(), DraftNotice: procedure.DraftParsed(func(f Facts, _ procedure.Posted) procedure.Posted { return f.Notice("") }),
+		Corrections: corrections(), DraftNotice: procedure.DraftParsed(Facts.redraftNotice),
 		Matter: describeMatter, Shows: shownFields(), Brief: brief,
 	}
 }
@@ -95,6 +95,7 @@ func (i intake) File(ctx context.Context, form Form, who procedure.Filer, now ti
 	if c.Known() { // others may have left since it was filed
 		facts.Serving = c.CountWithout(form.Name) + 1
 	}
+	facts.Vacancy = committee.VacancyNote(facts.Serving-1, h.Figures)
 	against, err := committee.LoadContext(ctx, i, form.Community, who, now)
 	if err != nil {
 		return procedure.Filing{}, "", err
@@ -111,6 +112,9 @@ func (f Facts) announce(stage string, answer procedure.Answer, on procedure.Noti
 	}
 	return []procedure.Posted{f.Notice(committee.VacancyNote(f.Serving-1, on.Figures))}
 }
+
+// redraftNotice returns the only notice of a departure.
+func (f Facts) redraftNotice(procedure.Posted) procedure.Posted { return f.Notice(f.Vacancy) }
 
 // WriteNotice returns the name of the member who has left, to be appended to the notice.
 func (intake) WriteNotice(n procedure.Posted, raw []byte, _ []procedure.Event) (procedure.Content, error) {

@@ -33,11 +33,12 @@ func (p Procedure) WithValues(form, values json.RawMessage) (json.RawMessage, []
 	return encodeTree(edited), found, nil
 }
 
-// SpreadNames returns the form after, in which each name that was corrected in one of r.Names is corrected in the others too. A
-// name that only changes places, as when two rows are swapped, is not corrected.
+// SpreadNames returns the form after, in which each name that was corrected in one of r.Names is corrected in the others too. That
+// includes a name that lists it, as in 联合体（甲、乙）. A name that only changes places, as when two rows are swapped, is not corrected.
 func (r CorrectionRules) SpreadNames(before, after json.RawMessage) json.RawMessage {
 	patch := NewPatch(before, after)
 	renamed := map[string]string{}
+	var inLists []*strings.Replacer
 	for _, e := range patch.Edits() {
 		was, _ := e.before.(string)
 		is, _ := e.after.(string)
@@ -46,6 +47,7 @@ func (r CorrectionRules) SpreadNames(before, after json.RawMessage) json.RawMess
 		}
 		if !slices.Contains(r.listNames(patch.before), is) && !slices.Contains(r.listNames(map[string]any{e.Field(): asObject(patch.after)[e.Field()]}), was) {
 			renamed[was] = is
+			inLists = append(inLists, strings.NewReplacer("（"+was+"、", "（"+is+"、", "、"+was+"、", "、"+is+"、", "、"+was+"）", "、"+is+"）"))
 		}
 	}
 	if len(renamed) == 0 {
@@ -54,6 +56,9 @@ func (r CorrectionRules) SpreadNames(before, after json.RawMessage) json.RawMess
 	return encodeTree(r.mapNames(patch.after, "", func(name string) string {
 		if is, found := renamed[name]; found {
 			return is
+		}
+		for _, list := range inLists {
+			name = list.Replace(name)
 		}
 		return name
 	}))

@@ -82,6 +82,7 @@ type purchaseCase struct {
 // purchaseProgress is how far a purchase has come, which decides what a remedy (质疑, 投诉) can change.
 type purchaseProgress struct {
 	intentDay       calendar.Date   // the day on which the intention was published
+	lapsed          []string        // the stages whose answers repeatLapsedReviews asks for again
 	place           int             // of the current candidate in the ranking, from 1
 	signing         bool            // the result is known: a 质疑 can hold it from here on
 	serving         bool            // the service has begun: a remedy leads to compensation, and nothing is undone
@@ -145,22 +146,27 @@ func (c purchaseCase) reviewSteps() []Step {
 }
 
 // repeatLapsedReviews asks again for the reviews whose content the last answer has rewritten, if any, and returns the chain's answer.
-// A reviewer can return the case to the need.
-func (c purchaseCase) repeatLapsedReviews() procedure.Answer {
-	lapse := c.matter.Lapse
-	c.matter.Lapse = purchase.Lapse{}
-	if !lapse.Reviews {
+// A reviewer can return the case to the need. A correction of that answer can make the reviews needless.
+func (c purchaseCase) repeatLapsedReviews() (answer procedure.Answer) {
+	c.lapsed = c.matter.Lapse.Stages()
+	if len(c.lapsed) == 0 {
 		return procedure.NoAnswer
 	}
-	funding := skippedOnce(purchase.Funding)
-	if lapse.Funding {
-		funding = One(purchase.Funding)
-	}
-	return c.Chain(append([]Step{skippedOnce(purchase.Need), funding}, c.reviewSteps()...)...)
+	c.Repeatable(func() {
+		answer = procedure.NoAnswer
+		if len(c.lapsed) > 0 {
+			answer = c.Chain(append([]Step{c.stepIfLapsed(purchase.Need), c.stepIfLapsed(purchase.Funding)}, c.reviewSteps()...)...)
+		}
+	})
+	c.matter.Lapse = purchase.Lapse{}
+	return answer
 }
 
-// skippedOnce returns a step of a single stage that is asked only after the chain has been returned.
-func skippedOnce(stage procedure.Stage) Step {
+// stepIfLapsed returns the step of a single stage. Unless the stage has lapsed, it is asked only after the chain has been returned.
+func (c purchaseCase) stepIfLapsed(stage procedure.Stage) Step {
+	if slices.Contains(c.lapsed, stage.Name) {
+		return One(stage)
+	}
 	skipped := false
 	return Step{[]procedure.Stage{stage}, func(c Case, again []Option) *round {
 		if !skipped {

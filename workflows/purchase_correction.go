@@ -9,7 +9,7 @@ import (
 )
 
 // followCorrection updates what the workflow has copied from corrected values: the notice of an early end, the place of the current
-// candidate, the holders of the entrusted tasks, and the deadlines that count from the signing.
+// candidate, the lapsed reviews, the holders of the entrusted tasks, and the deadlines that count from the signing.
 func (c purchaseCase) followCorrection(made procedure.Correction) {
 	if c.abortNotice != nil {
 		c.abortNotice = new(c.matter.Notice(purchase.NoticeVoid))
@@ -20,6 +20,13 @@ func (c purchaseCase) followCorrection(made procedure.Correction) {
 		if i >= len(before.Order) || before.Order[i] != candidate {
 			c.place = min(c.place, i+1)
 		}
+	}
+	if made.Rework != nil {
+		if c.matter.Lapse != before.Lapse {
+			c.lapsed = c.matter.Lapse.Stages()
+		}
+		isInvitation := func(stage string) bool { return stage == purchase.Invitation.Name } // it follows the reviews anyway
+		c.lapsed = slices.DeleteFunc(slices.Concat(c.lapsed, made.Rework.Stages), isInvitation)
 	}
 	if slices.Contains(made.Fields, "agency") {
 		c.reassignEntrustedTasks()

@@ -25,7 +25,7 @@ var (
 )
 
 // correctionRules returns what follows when a value of a purchase is corrected. It goes back while its first invitation is being
-// prepared, and from the opening of a tender to its signing or its failure.
+// prepared, while lapsed reviews are repeated, and from the opening of a tender to its signing or its failure.
 // Copying a signed sheet wrongly is no new evaluation (重新评审); sealed offers, final prices and marks that
 // were given online stay as they are, because the stage's own checks run again.
 func (i intake) correctionRules() procedure.CorrectionRules {
@@ -44,6 +44,10 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 				Steps: "新增的社区补办「" + Voices.Title + "」"},
 			{Trigger: procedure.Trigger{Fields: []string{"urgent", "channel", "intent_on"}, Once: changesNeedOfIntent}, Rework: &procedure.Rework{},
 				Steps: "补办或者不再办理「" + Publicity.Title + "」"},
+			{Trigger: procedure.Trigger{Facts: []string{"lapse"}, Once: isReviewedAgainAfter(Again)}, Rework: &procedure.Rework{},
+				Steps: stepsOfLapse},
+			{Trigger: procedure.Trigger{Facts: []string{"lapse"}, Once: isReviewedAgainAfter(Invitation)},
+				Rework: &procedure.Rework{Stages: []string{Invitation.Name}}, Steps: stepsOfLapse},
 			{Trigger: procedure.Trigger{Fields: reviewedTerms, Once: isTakingOffers}, Confirmer: reviewers, Why: "需求、资格要求和评审办法须经审查才能公布"},
 			{Trigger: procedure.Trigger{Fields: []string{"final_paper"}}, Confirmer: head, Why: "书面的最后报价登记以后，其他报价可能已经开启"},
 		},
@@ -195,6 +199,17 @@ func changesNeedOfIntent(p procedure.Progress) bool {
 	return isPreparing(p) && p.HasEntered(Need.Name) && needsIntent(p.Form) != needsIntent(p.Corrected)
 }
 
+const stepsOfLapse = "只重新审查更正以后仍与原来不同的内容"
+
+// isReviewedAgainAfter returns the condition that a review is open, and the last answer that could make it lapse was to a stage.
+func isReviewedAgainAfter(stage procedure.Stage) procedure.Condition {
+	return func(p procedure.Progress) bool {
+		last := max(purchasing.LastExit(p.History, Again.Name), purchasing.LastExit(p.History, Invitation.Name))
+		isOpen := slices.ContainsFunc([]string{Funding.Name, Counsel.Name, Review.Name, General.Name, Focused.Name}, p.IsStageOpen)
+		return isOpen && last > 0 && purchasing.LastExit(p.History, stage.Name) == last
+	}
+}
+
 // tenderStart returns the position among the events of the last invitation; 0: there is none.
 func tenderStart(p procedure.Progress) int { return purchasing.LastNotice(p.History, NoticeStart) }
 
@@ -263,8 +278,16 @@ func listOutcomeNotices(p procedure.Progress) []procedure.PostedNotice {
 	})
 }
 
-// listNoticesOfEndedRounds returns the ids of what the tenders that cannot be resumed have published before their cancellation.
+// listNoticesOfEndedRounds returns the ids of what the tenders that cannot be resumed have published before their cancellation, if
+// the correction changes terms. Those tenders were held on the terms as published, so the new ones apply to the next tender only.
+// Any other value, such as a name, was as wrong then as it is now.
 func listNoticesOfEndedRounds(p procedure.Progress) (ids []string) {
+	isTerm := func(field string) bool {
+		return slices.Contains(slices.Concat(termFields, serviceDays, openTerms), field)
+	}
+	if !slices.ContainsFunc(procedure.NewPatch(p.Form, p.Corrected).Members(), isTerm) {
+		return nil
+	}
 	end := lastRoundEnd(p)
 	for _, n := range p.Notices {
 		if n.Index < end && !slices.Contains([]string{NoticeNeed, NoticeIntent, NoticeVoid}, n.What) {

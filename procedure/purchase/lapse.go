@@ -16,6 +16,17 @@ type Lapse struct {
 	Funding bool `json:"funding,omitempty"` // also the finance department's
 }
 
+// Stages returns the names of the stages at which the lapsed reviews begin. The review group always follows the counsel.
+func (l Lapse) Stages() (names []string) {
+	if l.Funding {
+		names = append(names, Funding.Name)
+	}
+	if l.Reviews {
+		names = append(names, Counsel.Name)
+	}
+	return names
+}
+
 // findLapse compares the form that answers a stage with the stored one. Only the stages after the reviews can make them lapse.
 func (f Form) findLapse(stage string, stored Form) Lapse {
 	if stage != Again.Name && stage != Invitation.Name {

@@ -199,6 +199,7 @@ func (m *committeeTurn) replaceMember() {
 	e := m.invite(name, form)
 	e.score(strings.Repeat("1 ", len(m.view.Standings.Criteria)))
 	m.By.Post(m.path+"/members", Object{"name": name, "action": "replace", "why": "中途生病"}).Must()
+	m.Turn.Form["replaced"] = []Object{{"name": name, "why": "中途生病"}} // the server writes its own record over it
 	if e.page().OK() || e.enter().OK() {
 		m.Failf("committee.link-alive", "the link of %s works after the replacement", name)
 	}

@@ -40,7 +40,10 @@ func (l *ledger) hasClosed(t *Turn) bool {
 	var d cases.TaskDetail
 	t.By.Get("/tasks/" + t.Task.ID).Into(&d)
 	closed := d.Task.State != record.TaskOpen
-	t.Skip = t.Skip || closed
+	if closed { // the next task is answered with the form that the entry has left
+		t.Skip = true
+		l.w.Observe()
+	}
 	return closed
 }
 

@@ -28,6 +28,8 @@ type slipRun struct {
 	isConsumed bool
 	// leftFormAlone: the slip has undone the only change of an answer that revises the form.
 	leftFormAlone bool
+	// isEntryOutdated: the entry of the slip was asked again on a later day, and is refused with the days that it had.
+	isEntryOutdated bool
 }
 
 // maxAttempts is how many wrong values are tried for one target.
@@ -44,6 +46,7 @@ func (s *slipRun) play() {
 	ended := len(s.states[s.number].ended)
 	onCourse := s.goOnUntil(cmp.Or(s.moment, s.drawMoment()), loses)
 	havePeriodsRun := len(s.states[s.number].ended) > ended || s.value.schema.Format == "date"
+	endedTenders := s.countTendersOnOldTerms()
 	if !s.correctSlip() {
 		return
 	}
@@ -56,7 +59,7 @@ func (s *slipRun) play() {
 	if !s.finishTape(loses) {
 		return
 	}
-	want, got := s.clean.ending, s.readEnding(s.states)
+	want, got := s.clean.ending.withoutTenders(s.number, endedTenders), s.readEnding(s.states).withoutTenders(s.number, endedTenders)
 	c := comparison{w: s.World, daysAside: s.made.preview.GoesBack || s.lag > 0, periodsAside: havePeriodsRun}
 	if s.made.closed { // its result stands, and so does what others have done with it
 		c.compareContents(want.cases[s.number], got.cases[s.number])
@@ -200,7 +203,7 @@ func (s *slipRun) finishTape(loses bool) bool {
 	for steps := s.tape.steps; s.position < len(steps); s.position++ {
 		step := steps[s.position]
 		no := s.takeAfterCorrection(step)
-		if no != nil && no.response != nil && calendar.DateOf(s.Now()) != calendar.DateOf(step.at) {
+		if no != nil && no.response != nil && (s.isEntryOutdated || calendar.DateOf(s.Now()) != calendar.DateOf(step.at)) {
 			s.slip.Verdict, s.slip.Why = Untested, "the correction has cost days, and a later request has the old ones"
 			return false
 		}
@@ -223,6 +226,7 @@ func (s *slipRun) takeAfterCorrection(step *tapedStep) (no *misfit) {
 		if again := s.findAskedAgain(); again != nil {
 			s.checkAskedAgain(again.task)
 			if no = s.take(again, nil); no != nil {
+				s.isEntryOutdated = again == s.entry && calendar.DateOf(s.Now()) != calendar.DateOf(again.at)
 				return no
 			}
 			continue

@@ -86,6 +86,9 @@ func (s *Service) buildCompletedReport(ctx context.Context, m meeting, form json
 	if c.members, err = s.Committees.Members(ctx, m.Meeting); err != nil {
 		return c, err
 	}
+	for i := range c.members {
+		c.members[i].RelabelSheets(listLabels(standings))
+	}
 	signs, err := s.findCollusionSigns(ctx, m, standings)
 	if err != nil {
 		return c, err
@@ -93,6 +96,13 @@ func (s *Service) buildCompletedReport(ctx context.Context, m meeting, form json
 	c.report, c.findings = c.report.Complete(c.members, signs)
 	c.form, err = c.report.WriteInto(form)
 	return c, err
+}
+
+func listLabels(standings purchasing.Standings) (labels []string) {
+	for _, b := range standings.Bidders {
+		labels = append(labels, b.Label)
+	}
+	return labels
 }
 
 // completeReport adds the stored marks and the signs of collusion to the form of the evaluation stage. Other forms stay unchanged.
@@ -207,6 +217,7 @@ func (s *Service) evaluationView(ctx context.Context, m meeting, c completedRepo
 	standings, err := m.hooks.Standings(ctx, m.Case, c.form, s.Clock.Now())
 	v := Evaluation{Standings: &standings, Members: []CommitteeMember{}, Signs: append([]purchasing.Sign{}, c.report.Signs...)}
 	for _, member := range c.members {
+		member.RelabelSheets(listLabels(standings))
 		row := CommitteeMember{Name: member.Name, Expert: member.Expert, Link: "sent", Sheets: append([]purchasing.Sheet{}, member.Sheets...),
 			Asked: member.Asked, Replaced: member.Replaced, Reissued: member.Reissued}
 		switch {

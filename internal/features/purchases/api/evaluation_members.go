@@ -51,7 +51,8 @@ func (s *Service) inviteMember(ctx context.Context, in *rest.CaseBody[ScoringInv
 	}
 	secret := committee.NewSecret()
 	member, err := s.Committees.ChangeMember(ctx, m.Meeting, name, func(member *committee.Member) error {
-		member.Expert = judge.Expert
+		member.RelabelSheets(listLabels(standings))
+		member.Expert, member.Labels = judge.Expert, listLabels(standings)
 		return member.Invite(committee.Act{By: typed.By, At: s.Clock.Now()}, link, secret, in.Body.Why)
 	})
 	if err != nil {

@@ -52,6 +52,7 @@ type Member struct {
 	Expert   bool               `json:"expert,omitempty"` // drawn as an expert
 	Link     *Link              `json:"link,omitempty"`
 	Sheets   []purchasing.Sheet `json:"sheets,omitempty"`
+	Labels   []string           `json:"labels,omitempty"`   // of all bidders in the order of the opening, as Link and Sheets spell them
 	Asked    string             `json:"asked,omitempty"`    // what the member is asked to look at again
 	Replaced string             `json:"replaced,omitempty"` // why the member was replaced; empty if not
 	Reissued string             `json:"reissued,omitempty"` // why the member last got a new link after scoring
@@ -155,6 +156,21 @@ func (m *Member) Invite(a Act, link Link, secret, why string) (err error) {
 	m.Link = &link
 	m.addHistory(a, what, text)
 	return nil
+}
+
+// RelabelSheets gives the member's sheets the present labels of the bidders, in the order of the opening, if a correction has
+// changed their spelling. It leaves the link as it is.
+func (m *Member) RelabelSheets(labels []string) {
+	if len(labels) != len(m.Labels) {
+		return
+	}
+	m.Sheets = slices.Clone(m.Sheets)
+	for i, s := range m.Sheets {
+		row := slices.Index(m.Labels, s.Bidder)
+		if row >= 0 && !slices.Contains(labels, s.Bidder) && !slices.Contains(m.Labels, labels[row]) {
+			m.Sheets[i].Bidder = labels[row]
+		}
+	}
 }
 
 // Revoke ends the link. Marks that were entered stay.

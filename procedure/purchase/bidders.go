@@ -153,6 +153,7 @@ func (k *checker) checkOpening() {
 	}
 	k.checkSoleSupplier("bidders", f.countQualified(), "只给公示的那一家勾选「通过资格审查」")
 	switch err := f.checkEnoughSuppliers(k.rule, k.Pack, f.countQualified()); {
+	case len(f.Bidders) == 0 && len(k.Offered) > 0: // each online offer is reported above as left out
 	case len(f.Bidders) == 0:
 		k.Warn(rules.CodeSuppliers, "bidders", "还没有登记供应商。收到了纸质文件的，请逐家登记；确实没有人递交的，登记以后随即发布终止公告")
 	case isUnexamined:

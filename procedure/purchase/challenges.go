@@ -95,7 +95,7 @@ func (k *checker) doubtOpenChallenges() {
 // refuseUnlawfulAward returns a refusal if the announced winner's offer is missing or void, or too few are valid. Old releases allowed it.
 func (f Form) refuseUnlawfulAward(s State) *procedure.Error {
 	rule, pack := s.rule, s.pack
-	const wayOn = "请选择「供应商拒绝签订，改由下一名」，在意见里写明实际原因；没有可以成交的供应商，就转入重新采购。"
+	const wayOn = "请选择「供应商拒绝签订」，在意见里写明实际原因；没有可以成交的供应商，就转入重新采购。"
 	switch won, found := f.winningOffer(rule, s.Result()); {
 	case !found || won.Void:
 		return procedure.Errorf(procedure.Conflict, "purchase.award", "公告的成交供应商没有有效的响应，不能签订合同（%s第六十三条）。%s", lawTender, wayOn)

@@ -29,7 +29,9 @@ func (k *checker) checkEvaluation() {
 		return
 	}
 	if len(f.Offers) == 0 {
-		k.Warn("purchase.nobody", "offers", "没有有效的响应：登记后废标")
+		if len(f.Judges) > 0 || !f.isCompetitive() { // otherwise the report is not begun, and is blocked for its committee
+			k.Warn("purchase.nobody", "offers", "没有有效的响应：登记后废标")
+		}
 		if f.Channel == rules.Tender {
 			k.demand("purchase.offer_left_out", "offers", "请列出通过资格审查的各家；投标无效的，勾选「响应无效」并写明理由（%s第五十八条）", lawTender)
 		}
@@ -94,6 +96,9 @@ func (k *checker) checkCommittee() {
 	}
 	for _, fault := range k.rule.CheckCommittee(rules.Committee{Channel: f.Channel, Budget: f.Budget, AtTender: f.Budget >= k.Pack.Limits().Tender*100, Members: f.Judges}, names) {
 		k.Block(fault.Code, "judges", "%s", fault.Text)
+		if len(f.Judges) == 0 { // the share of experts adds nothing to the missing members
+			break
+		}
 	}
 	for _, judge := range f.Judges {
 		for _, tie := range judge.Ties {

@@ -118,6 +118,17 @@ func TestTooFewValidOffers(t *testing.T) {
 	r.finds(Reported, procedure.Warn, "purchase.offer_left_out", "丙")
 }
 
+func TestABlankReportOnlyLacksItsCommittee(t *testing.T) {
+	t.Parallel()
+	r := reported(t, rules.Talks)
+	r.Offers = nil
+	r.finds(Reported, procedure.Warn, "purchase.nobody", "废标")
+	r.Judges = nil
+	findings := Check(r.Form, Reported, r.c).Findings
+	require.Len(t, findings, 1)
+	require.Equal(t, rules.CodeCommittee, findings[0].Code)
+}
+
 func TestQualifiedOfferLeftOut(t *testing.T) {
 	t.Parallel()
 	for _, channel := range []rules.Channel{rules.Tender, rules.BelowLimit, rules.Talks} {

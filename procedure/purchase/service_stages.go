@@ -76,7 +76,8 @@ func finalAccountByLedger() procedure.Stage {
 	return s
 }
 
-// FiledWith is the seat that gets a signed contract for its records (备案). In version 2 the contract's notice sends it a copy.
+// FiledWith is the seat that gets a signed contract for its records (备案), and the report of a result that a 质疑 has changed. In
+// version 2 the contract's notice sends it a copy.
 func FiledWith() procedure.Seat { return finance }
 
 // Cashier is the seat that pays beside the buyer in version 2.

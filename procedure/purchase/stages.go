@@ -31,7 +31,7 @@ var (
 		Options: []procedure.Option{{Answer: procedure.Publish, Label: "公布更正公告", Said: "已更正", Effect: procedure.Forward}}}
 	Opening = procedure.Stage{Name: Open, Title: "开标", Segment: "采购", Does: "开标，登记供应商和资格审查", Seat: buyer, EscalateTo: head,
 		NoEarlierDay: true,
-		Basis:        newBasis(lawTender+"第四十一条、第四十三条、第四十四条", "T"), Undated: datedByPlan,
+		Basis:        newBasis("按采购文件写明的时间；采用公开招标的，另见"+lawTender+"第四十一条、第四十三条、第四十四条", "T"), Undated: datedByPlan,
 		Editing: procedure.Editing{Corrects: true, Asks: []string{"bidders"}, Anew: true},
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "登记开标结果", Said: "已登记", Effect: procedure.Forward, Then: []string{Reported}}}}
 	Evaluation = procedure.Stage{Name: Reported, Title: "评审报告", Segment: "采购", Does: "登记评审结果，送交评审报告", Seat: buyer, EscalateTo: head,
@@ -77,8 +77,8 @@ var (
 		Editing: procedure.Editing{Corrects: true, Asks: contractFields, Anew: true, Writes: serviceDays},
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "合同已签订", Said: "已签订", Effect: procedure.Forward, Then: []string{"contract_notice"}},
-			{Answer: Declined, Label: "供应商拒绝签订，改由下一名", Said: "供应商拒绝签订", Effect: procedure.Stop, Opinion: true, Danger: true, Then: []string{Decided},
-				After: "街道负责人确定下一名候选供应商；没有下一名的，转入重新采购"},
+			{Answer: Declined, Label: "供应商拒绝签订", Said: "供应商拒绝签订", Effect: procedure.Stop, Opinion: true, Danger: true, Then: []string{Decided},
+				After: "街道负责人确定下一名候选供应商，或者决定重新采购；没有下一名的，转入重新采购"},
 		}}
 	Contract = procedure.Stage{Name: "contract_notice", Title: "合同公告", Segment: "签约", Does: "公告合同，附上删去秘密后的合同文本", Seat: buyer, EscalateTo: head,
 		Basis: newBasis(lawDetail+"第五十条", "T"), Within: Workdays("contract_notice"), RemindDays: 1, Options: publishOnlyOptions("公告合同")}

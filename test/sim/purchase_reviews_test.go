@@ -193,6 +193,29 @@ func TestARulingPassesTheAwardOnOnlyWhileEnoughAreQualified(t *testing.T) {
 	})
 }
 
+func TestFinanceIsToldOfAChallengeThatChangesTheResult(t *testing.T) {
+	playTender(t, func(s *scriptedTender) {
+		s.announce(second(nil))
+		s.evaluateOnPaper()
+		s.award(s.c)
+		dismissed := s.challengeOnPaper("outcome")
+		s.answer(dismissed, "answer", procedure.Object, nil).Must()
+		require.Empty(t, dismissed.Copies)
+		for _, ruling := range []procedure.Answer{"next", "anew"} {
+			letter := s.challengeOnPaper("outcome")
+			s.answer(letter, "answer", ruling, nil).Must()
+			require.Len(t, letter.Copies, 1, ruling)
+			to := letter.Copies[0].To
+			require.Equal(t, procedure.PurchaseOffice, to.Role)
+			requireWords(t, string(s.w.Actor(to.Unit, to.Role).Get("/cases/"+letter.Number).Must().Body), "采购结果改变")
+			requireWords(t, approvalText(letter, s.clerk()), "报财政部门", to.UnitName, "采购结果改变")
+			if ruling == "next" {
+				s.award(s.c)
+			}
+		}
+	})
+}
+
 func TestAWinnerThatRefusesToSignIsOutOfTheNextRound(t *testing.T) {
 	playTender(t, func(s *scriptedTender) {
 		s.announce(second(nil))

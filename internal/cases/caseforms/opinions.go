@@ -37,6 +37,20 @@ func opinionRows(tasks []cases.TaskView) (all []opinion) {
 	return all
 }
 
+// financeReportRows returns a row for each copy by which the system has made a filing or a report to the finance department.
+func financeReportRows(c document.Case) (rows []opinion) {
+	for _, e := range c.Events {
+		var copied procedure.Copied
+		if e.Type != procedure.CaseCopied || e.Actor.User != "" || json.Unmarshal(e.Data, &copied) != nil {
+			continue
+		}
+		if copied.To.Role == procedure.PurchaseOffice {
+			rows = append(rows, opinion{Stage: "报财政部门", Unit: copied.To.UnitName, By: "系统", At: formatMoment(e.At), Text: copied.Why})
+		}
+	}
+	return rows
+}
+
 // endingRows returns a row for the user who withdrew or terminated the case, or nil if none did.
 func endingRows(c document.Case) []opinion {
 	for _, e := range c.Events {

@@ -30,6 +30,8 @@ type Facts struct {
 	Online   bool `json:"online,omitempty"`
 	Untimely bool `json:"untimely,omitempty"`
 	Early    bool `json:"early,omitempty"`
+	// BelowLimit means that the law on government procurement does not govern the purchase.
+	BelowLimit bool `json:"below_limit,omitempty"`
 }
 
 func (f Form) supplier() identity.Firm { return identity.Firm{Name: f.By, Code: f.Code} }

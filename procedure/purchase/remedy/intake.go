@@ -241,6 +241,7 @@ func (i intake) File(ctx context.Context, form Form, who procedure.Filer, now ti
 	title := r.Form.Title + "：" + p.Name
 	facts := Facts{Title: title, Buyer: r.Filed.Unit, Host: names[0], Received: form.Received, Holds: form.Holds, Online: who.Actor.Role == procedure.Supplier}
 	if p.Kind == purchase.Challenge {
+		facts.BelowLimit = !purchase.UnderProcurementLaw(r.Form.Channel)
 		k := checker{form: form, today: calendar.DateOf(now)}
 		if err := i.checkChallengeAdmissible(ctx, &k, r); err != nil {
 			return procedure.Filing{}, "", err

@@ -173,7 +173,7 @@ func (c flowCase) walkLines(f *frame) flow.Walk {
 			c.applyClockAct(a, c.formValues().With(next.Known...))
 		}
 		if asked != nil {
-			c.applyAnswerEffects(line.Ask.Answer(asked.answer), asked, values)
+			c.applyAnswerEffects(line.Ask, asked, values)
 		}
 		f.Move(f.list, next, result)
 		f.last = answered

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
 )
 
 // receiveChanges makes the case run the lines of a stage that is started during its execution (flow.Stage.Anytime). They have a frame
@@ -19,6 +20,27 @@ func (c flowCase) receiveChanges() {
 		f := beside.pushFrame(c.flow.Order, known)
 		f.Walk = c.flow.BeginChange(stage.Name, known)
 		beside.walk(f)
+	}
+}
+
+// followUpdate moves the running clocks, waits and deadlines whose day a stage has updated. before is the form as that stage saw it.
+func (c flowCase) followUpdate(before flow.Values) {
+	c.recomputeClocks(before, before.With(c.matter.Values...))
+	for _, f := range slices.Clone(c.frames.active) {
+		if f.Walk.IsOver(f.list) {
+			continue
+		}
+		line, was, is := f.line(), f.values(), c.formValues().With(f.Walk.Known...)
+		switch {
+		case line.Wait != nil && f.lane.wait != nil && is.Get(line.Wait.Until).Is != was.Get(line.Wait.Until).Is:
+			f.form, f.waitMoved = c.formValues(), true
+			if c.parked[f.lane] != nil { // the command's reply waits for the new wait
+				c.markBusy(f.lane)
+			}
+		case f.round != nil && is.Get(line.Ask.Due).Is != was.Get(line.Ask.Due).Is:
+			f.form = c.formValues()
+			c.redateStage(f, was)
+		}
 	}
 }
 

@@ -19,6 +19,7 @@ type frame struct {
 	learnt     flow.Values // values set by the current line's lanes that have ended
 	repetition repetition  // the progress of the current line, if it repeats
 	restored   bool        // the current line was under way at a checkpoint, and has not been taken up yet
+	waitMoved  bool        // an update has changed the day that the current line waits for
 
 	rewound  *flow.Track   // the track with which it goes back after a correction; nil: it goes on
 	standing flow.Standing // what an earlier walk has left of the current line

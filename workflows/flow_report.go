@@ -22,11 +22,16 @@ type joinState struct {
 
 // applyAnswerEffects applies what an answer does besides moving the case on. A payment makes the case irrevocable. A revision
 // recomputes the clocks and releases the joined cases. A join (并案) blocks in awaitLead. before is the form as the stage saw it.
-func (c flowCase) applyAnswerEffects(a *flow.Answer, r *round, before flow.Values) {
+func (c flowCase) applyAnswerEffects(s *flow.Stage, r *round, before flow.Values) {
+	a := s.Answer(r.answer)
 	if a != nil && a.Pays {
 		c.Forbid()
 	}
-	if r.facts != nil && (a == nil || len(a.Revises) == 0) {
+	switch {
+	case r.facts == nil:
+	case len(s.Updates) > 0:
+		c.followUpdate(before)
+	case a == nil || len(a.Revises) == 0:
 		c.moveClockStarts(before, c.matter.Values)
 	}
 	switch {

@@ -186,10 +186,22 @@ func (c flowCase) runCopyLine(to flow.Copy, values flow.Values) {
 	c.CopyTo(values.Fill(to.Why), seat, target)
 }
 
+// runWaitLine blocks until a line's wait is over. It waits anew each time an update changes the day.
 func (c flowCase) runWaitLine(name string, w flow.Wait, values flow.Values) {
-	if c.resumeWait() {
-		return
+	if !c.resumeWait() {
+		c.awaitLine(name, w, values)
 	}
+	for f := c.frame; f.waitMoved; {
+		f.waitMoved = false
+		c.awaitLine(f.line().Name, *f.line().Wait, f.values())
+	}
+}
+
+// isWaitInterrupted reports whether the current line's wait must end before its time.
+func (c flowCase) isWaitInterrupted() bool { return c.isLaneCancelled() || c.frame.waitMoved }
+
+// awaitLine waits for the period or the day of w.
+func (c flowCase) awaitLine(name string, w flow.Wait, values flow.Values) {
 	waiting := procedure.Waiting{What: name, For: w.Title, Court: procedure.Time, Outside: true, Basis: w.Basis}
 	if w.For != nil {
 		waiting.Until = new(c.deadlineFrom(c.now(c.ctx), w.Title, w.For.Length()).Due)
@@ -199,10 +211,10 @@ func (c flowCase) runWaitLine(name string, w flow.Wait, values flow.Values) {
 	c.awaitUnlessPast(waiting)
 }
 
-// awaitUnlessPast records the wait w and blocks until w.Until or the lane's cancellation. It does nothing if w.Until has passed.
+// awaitUnlessPast records the wait w and blocks until w.Until or an interruption. It does nothing if w.Until has passed.
 func (c flowCase) awaitUnlessPast(w procedure.Waiting) {
 	if w.Until.After(c.now(c.ctx)) {
-		c.Await(w, c.isLaneCancelled)
+		c.Await(w, c.isWaitInterrupted)
 	}
 }
 
@@ -263,6 +275,6 @@ func (c flowCase) resumeWait() bool {
 	if !c.frame.takeRestored() {
 		return false
 	}
-	c.finishWait(*c.lane.wait, c.isLaneCancelled)
+	c.finishWait(*c.lane.wait, c.isWaitInterrupted)
 	return true
 }

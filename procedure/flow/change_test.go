@@ -92,6 +92,25 @@ func TestTheFilerIsRecusedFromUpdatingTheAmount(t *testing.T) {
 	require.True(t, isRecused())
 }
 
+func TestAnUpdatedAgeMayOutgrowItsLimit(t *testing.T) {
+	t.Parallel()
+	d := newBenefit()
+	d.Form = append(d.Form, Field{Name: "born", Title: "出生日期", Type: procedure.FieldDate},
+		Field{Name: "age", Title: "周岁", Type: procedure.FieldNumber, Most: 17, Computed: &Computed{Op: OpAge, Of: []string{"born"}}})
+	d.Stage("monthly").Updates = []string{"age"}
+	d.insert("done", Line{Name: "adult", When: []Test{reaches("age", 18)}, End: &End{State: procedure.Completed, Text: "已成年，停发"}})
+	require.Empty(t, codes(Check(d).Flaws))
+
+	form := mustMarshal(object{"born": calendar.DateOf(friday).AddMonths(-18 * 12).String()})
+	for stage, level := range map[string]any{"": procedure.Block, "monthly": procedure.Warn} {
+		r, err := intake{district{}, &Published{Definition: d}}.readForm(t.Context(), form, procedure.Filer{Stage: stage}, friday)
+		require.NoError(t, err)
+		found := slices.DeleteFunc(r.findings, func(f procedure.Finding) bool { return f.Field != "age" || f.Level == procedure.Fine })
+		require.Len(t, found, 1, stage)
+		require.EqualValues(t, level, found[0].Level, stage)
+	}
+}
+
 // While such a template waits, nobody has a task at which he could end the case.
 func TestEveryTemplateThatWaitsDuringItsExecutionTakesChanges(t *testing.T) {
 	t.Parallel()

@@ -92,6 +92,9 @@ func (r *formReader) checkComputedValue(f Field, o computedValue) {
 		r.addError("computed.range", f, "「%s」须达到 %s，按所填的内容是 %s", f.Title, f.formatValue(least), shown)
 	case o.n > most && f.ForStaff():
 		r.addError("computed.range", f, "同一人已经办过或正在办理，不能再申请：「%s」是 %s", f.Title, shown)
+	case o.n > most && f.op() == OpAge && r.Definition.isUpdatedAt(f.Name, r.Definition.Stage(r.who.Stage)): // nobody can enter another
+		r.findings = append(r.findings, procedure.Finding{Level: procedure.Warn, Code: "computed.outgrown", Field: f.Name,
+			Message: fmt.Sprintf("「%s」现在是 %s，已经超过申请时的上限 %s，请核对是否还符合条件", f.Title, shown, f.formatValue(most))})
 	case o.n > most:
 		r.addError("computed.range", f, "「%s」不能超过 %s，按所填的内容是 %s", f.Title, f.formatValue(most), shown)
 	case bound != missing && o.n > bound:

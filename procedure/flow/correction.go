@@ -183,7 +183,12 @@ func (c *tracer) readStored(ctx context.Context, raw json.RawMessage) (out store
 	if out.values, err = c.readValues(ctx, d.Form, form); err != nil {
 		return out, err
 	}
-	out.values = append(out.values, Value{Name: FiledOn, Is: calendar.DateOf(c.Filer.Filed).String()}, FilerValue(applicantOf(c.Filer)))
+	filed := calendar.DateOf(c.Filer.Filed)
+	filer, err := c.readFiler(ctx, applicantOf(c.Filer), filed)
+	if err != nil {
+		return out, err
+	}
+	out.values = append(out.values, Value{Name: FiledOn, Is: filed.String()}, filer)
 	for _, table := range d.setTables() {
 		var rows []map[string]json.RawMessage
 		_ = json.Unmarshal(form[table.Name], &rows) // an absent table has no rows

@@ -67,6 +67,9 @@ func (d *Definition) groupFields(tests []Test) (all []*group) {
 			of[name] = &group{d: d, filled: map[string][]Values{}}
 			all = append(all, of[name])
 		}
+		if f.op() == OpAge && d.isUpdatable(f.Name) { // an update can take it beyond its limit
+			f.Most = 0
+		}
 		of[name].fields = append(of[name].fields, f)
 	}
 	seen := map[string]bool{}

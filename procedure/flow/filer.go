@@ -2,13 +2,15 @@ package flow
 
 import (
 	"cmp"
+	"context"
 	"slices"
 
+	"gongzhi/calendar"
 	"gongzhi/procedure"
 )
 
-// CaseFiler names the person who filed the case. A text prints the name, a condition tests the post in which the case was filed, and a
-// stage or a copy can go to the person.
+// CaseFiler names the person who filed the case. A text prints the name, a condition tests the person's post, and a stage or a copy can
+// go to the person.
 const CaseFiler = string(procedure.AtFiler)
 
 const filerTitle = "发起人本人"
@@ -29,6 +31,28 @@ func FilerValue(by procedure.Actor) Value {
 		v.Holders = []procedure.Holder{{Unit: by.Unit, Role: by.Role, RoleName: by.Role.Title(), User: by.User, UserName: by.Name}}
 	}
 	return v
+}
+
+// readFiler returns the value of CaseFiler for a case that was filed on day. If no condition names the post in which it was filed,
+// the value's Group is the first named post that the person also held in that unit, so that switching posts evades no condition.
+// Conditions thus see one post at most, as the checker assumes.
+func (i intake) readFiler(ctx context.Context, by procedure.Actor, day calendar.Date) (Value, error) {
+	v, tested := FilerValue(by), i.Definition.testedFilers()
+	staffing, ok := i.Reads.(procedure.Staffing)
+	if !ok || !by.IsStaff() || slices.Contains(tested, by.Role) {
+		return v, nil
+	}
+	for _, post := range tested {
+		people, err := staffing.Incumbents(ctx, procedure.Holder{Unit: by.Unit, Role: post}, day.String())
+		if err != nil {
+			return v, err
+		}
+		if slices.ContainsFunc(people, func(p procedure.Person) bool { return p.User == by.User }) {
+			v.Group = string(post)
+			break
+		}
+	}
+	return v, nil
 }
 
 // applicantOf returns who filed the case whose form who fills in.

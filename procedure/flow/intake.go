@@ -81,8 +81,12 @@ func (i intake) readForm(ctx context.Context, raw []byte, who procedure.Filer, n
 	}
 	r := &formReader{intake: i, who: who, today: calendar.DateOf(now)}
 	r.derived, r.cases = map[string]any{}, map[string][]procedure.PersonCase{}
-	r.values = Values{{Name: FiledOn, Is: calendar.DateOf(cmp.Or(who.Filed, now)).String()}}
-	r.values = append(r.values, FilerValue(applicantOf(who)))
+	filed := calendar.DateOf(cmp.Or(who.Filed, now))
+	filer, err := i.readFiler(ctx, applicantOf(who), filed)
+	if err != nil {
+		return nil, err
+	}
+	r.values = Values{{Name: FiledOn, Is: filed.String()}, filer}
 	r.markForTriage(form)
 	for _, f := range d.Form {
 		if f.Computed != nil {

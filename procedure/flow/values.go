@@ -25,7 +25,7 @@ type Facts struct {
 type Value struct {
 	Name    string             `json:"name"`
 	Is      string             `json:"is"`              // as a test reads it; numbers stay as they are written
-	Group   string             `json:"group,omitempty"` // of a choice
+	Group   string             `json:"group,omitempty"` // of a choice; of the filer, another post that he holds
 	Text    string             `json:"text,omitempty"`  // for display; if empty, Is is shown
 	Holders []procedure.Holder `json:"holders,omitempty"`
 	Chosen  []Choice           `json:"chosen,omitempty"` // of several choices

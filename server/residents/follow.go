@@ -241,11 +241,20 @@ func (f *Followed) addTask(t record.Task, d *flow.Definition) {
 			f.Steps = append(f.Steps, FollowedStep{At: *t.ClosedAt, Text: who + "：" + o.Word()})
 		}
 	}
-	if t.ClosedFor() == procedure.DropSilent && slices.ContainsFunc(t.Options, isCorrection) {
-		f.Steps = append(f.Steps, FollowedStep{At: *t.ClosedAt, Text: "到期没有收到您的补正"})
-	} else if t.ClosedFor() == procedure.DropSilent {
-		f.Steps = append(f.Steps, FollowedStep{At: *t.ClosedAt, Text: who + "到期没有答复，已转下一步"})
+	if t.ClosedFor() == procedure.DropSilent {
+		f.Steps = append(f.Steps, FollowedStep{At: *t.ClosedAt, Text: describeSilence(t.Options, who)})
 	}
+}
+
+// describeSilence says whose answer did not come for a task with these options: the resident's if he could give one, or else that of who.
+func describeSilence(options []procedure.Option, who string) string {
+	switch {
+	case slices.ContainsFunc(options, isCorrection):
+		return "到期没有收到您的补正"
+	case slices.ContainsFunc(options, func(o procedure.Option) bool { return o.Resident != "" }):
+		return "到期没有收到您的答复"
+	}
+	return who + "到期没有答复，已转下一步"
 }
 
 // answerAsResident carries out a resident's answer, withdrawal, or request to separate or reopen a case, and returns the updated case.

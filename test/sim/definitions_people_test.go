@@ -3,6 +3,7 @@ package sim
 import (
 	"net/http"
 	"os"
+	"strings"
 	"testing"
 	"time"
 
@@ -119,6 +120,44 @@ func TestNobodyApprovesHisOwnLeave(t *testing.T) {
 		w.Appoint(w.unitsFor(procedure.GovernmentOffice)[0], procedure.GovernmentOffice)
 		c = mustFile(only(w, street, procedure.StreetHead), kind, leaveForm(w, 1, true))
 		require.Equal(t, procedure.GovernmentOffice, openTask(c, "head").Holder.Role)
+	})
+}
+
+func TestALeaderIsOneInEveryPost(t *testing.T) {
+	story(t, func(w *World) {
+		kind, street := w.publishBound("leave"), w.Streets[0].Code
+		filer := w.Appoint(street, procedure.StreetParty)
+		w.requestPost(Object{"user": filer.User, "unit": street, "from": w.Today().String(), "custom": w.ownPost(deputyHead).ID})
+		c := mustFile(filer, kind, leaveForm(w, 1, true))
+		require.Equal(t, procedure.StreetParty, c.Case.InitiatorRole)
+		require.Equal(t, []string{"head"}, openStageNames(c))
+		correct(c, filer, Object{"sort": "年休假"}).Must()
+		require.Equal(t, []string{"head"}, openStageNames(c))
+	})
+}
+
+func TestAWaitAndADeadlineFollowAnUpdatedDay(t *testing.T) {
+	story(t, func(w *World) {
+		file := strings.NewReplacer("updates: [terms]", "updates: [perform_by]", "within: [{n: 5, unit: workday}]", "due: perform_by")
+		v, community := publishFile(t, w, file.Replace(sampleDefinition(t, "mediation"))), w.Communities[0].Code
+		director, first := only(w, community, procedure.CommunityDirector), w.Today()
+		parties := []Object{{"name": "丁一"}, {"name": "王二"}}
+		c := fileOnline(w, v.Kind, Object{"sort": "邻里", "community": community, "phone": "13900000000", "parties": parties})
+		sendAnswer(c, "mediate", "settled", reply{form: Object{"terms": "修好水管", "perform_by": first.AddDays(5).String()}}).Must()
+		moveTo := func(days int) {
+			beginChange(c, director, "postponed").Must()
+			sendAnswer(c, "postponed", "noted", reply{by: director, form: Object{"perform_by": first.AddDays(days).String()}}).Must()
+		}
+
+		moveTo(30)
+		w.loseEngine()
+		w.Advance(first.AddDays(10).End())
+		require.Empty(t, c.OpenTasks())
+		moveTo(15)
+		w.Advance(first.AddDays(15).End().Add(time.Hour))
+		require.Equal(t, []string{"visit"}, openStageNames(c))
+		moveTo(40)
+		require.False(t, openTask(c, "visit").Due.Before(first.AddDays(40).Start()))
 	})
 }
 

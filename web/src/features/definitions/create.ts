@@ -248,7 +248,7 @@ export function addLine(
     display: () => ({
       show: {
         title: `${d.name}公示`,
-        text: "现予公示。如有异议，请在公示期内提出。",
+        text: `现将「${d.title || d.name}」予以公示。如有异议，请在公示期内提出。`,
         for: days(7),
         basis: ownBasis,
         signed: "{case.handler}",

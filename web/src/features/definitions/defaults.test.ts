@@ -31,3 +31,8 @@ it("says what a new stage does by its name, until that is written separately", (
   expect(stageOf(renamed).does).toBe("党员大会审议");
   expect(stageOf(change(change(renamed, { does: "审议方案" }), { title: "党员大会" })).does).toBe("审议方案");
 });
+
+it("says in a new display which case it is about", () => {
+  const [d, display] = addLine({ ...sample, title: "公租房：{matter}" }, { index: 0 }, "display");
+  expect(placeOf(d, display)?.line.show?.text).toContain("公租房：{matter}");
+});

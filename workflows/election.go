@@ -114,7 +114,7 @@ type pollState struct {
 	ballot   ballotState
 
 	handedOver   bool // the handover is recorded
-	leadersNamed bool // the group leaders and supervisors are published
+	leadersNamed bool // the group leaders and supervisors are published, and no result since
 
 	closedTooEarly []int // the ballots whose polls were closed while people could still vote
 
@@ -131,6 +131,7 @@ func newElectionCase(k Case, matter *election.Facts) electionCase {
 	c.counting = c.stageOf(c.counting)
 	c.boxes = k.watchStations(func() *election.Decided { return matter.Decided })
 	c.postResult = func(j count.Judged) {
+		c.poll.leadersNamed = false // a supervisor, or a relative of one, may be among the new winners (art. 36)
 		c.poll.unlisted, c.poll.ballot.unvetted = j.Unlisted, j.Unvetted
 		c.poll.closedTooEarly = slices.DeleteFunc(c.poll.closedTooEarly, func(n int) bool { return n >= j.Ballot })
 		if j.ClosedTooEarly {
@@ -207,8 +208,10 @@ func (c electionCase) selectCandidates() {
 
 // nominate has people nominated and vetted until enough are eligible, publishes them, and preselects if there are too many.
 func (c electionCase) nominate() {
-	var onlyToFill []Option                                                                               // set if the nomination is repeated only because the vetting has left too few
-	for fit, step := false, election.Nomination.Name; !fit && !c.isOver(); step = election.Vetting.Name { // a replacement has as long as the vetting
+	// onlyToFill is set if the nomination is repeated only because the vetting has left too few.
+	var onlyToFill []Option
+	// A replacement has as long as the vetting.
+	for fit, step := false, election.Nomination.Name; !fit && !c.isOver(); step = election.Vetting.Name {
 		about := c.awaitPartyElection()
 		if step == election.Vetting.Name {
 			about = "街道审查以后，须更换或者补足被提名人"

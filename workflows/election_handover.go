@@ -1,6 +1,8 @@
 package workflows
 
 import (
+	"strings"
+
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
@@ -31,7 +33,8 @@ func (c electionCase) reviewAndHandOver() (answer procedure.Answer, isOutdated b
 }
 
 // listHandoverWork returns the handover and the choice of group leaders and supervisors, as far as they are not done. Their periods run
-// from the day of the last ballot, which has created the committee (art. 25). Their tasks close when moot is true.
+// from the day of the last ballot, which has created the committee (art. 25). A task that opens after its period is due today,
+// and names the day that has passed. The tasks close when moot is true.
 func (c electionCase) listHandoverWork(moot func() bool) (work []func(Case)) {
 	if c.isOver() {
 		return nil
@@ -40,11 +43,20 @@ func (c electionCase) listHandoverWork(moot func() bool) (work []func(Case)) {
 	if c.matter.IsShort() || c.usesNewPath("the handover is due from the last ballot") {
 		created = c.ballots.opened[len(c.ballots.opened)-1].day.Start()
 	}
-	optionsOf := func(figure string) []Option {
+	optionsOf := func(figure string, remarks ...string) []Option {
 		period := calendar.Period{N: int(c.filing.Figures[figure]), Unit: calendar.Day}
-		return []Option{DueOn(c.deadlineFrom(created, figure, period).Day), Until(moot), withCloseReason("选举结果须重新确定，确定以后再办")}
+		last := c.deadlineFrom(created, figure, period).Day
+		if last.Before(c.today()) {
+			remarks = append(remarks, "规定的期限到"+last.Long()+"，已经过去，请今天补办")
+		}
+		return []Option{DueOn(c.laterOfTodayAnd(last)), About(strings.Join(remarks, "；")), Until(moot),
+			withCloseReason("选举结果须重新确定，确定以后再办")}
 	}
-	handover, leaders := optionsOf("handover"), optionsOf("leaders")
+	var again []string
+	if _, wasPublished := c.announced[election.Leaders.Name]; wasPublished {
+		again = []string{"选举结果重新公布过，请核对监督委员会名单，再公布一次"}
+	}
+	handover, leaders := optionsOf("handover"), optionsOf("leaders", again...)
 	if !c.poll.handedOver {
 		work = append(work, func(k Case) {
 			c.poll.handedOver = k.Decide(c.stageOf(election.Handover), handover...) == procedure.Submit

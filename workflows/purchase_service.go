@@ -22,7 +22,7 @@ func (c purchaseCase) performContract() bool {
 	if c.matter.Deposit {
 		duties = append(duties, purchase.Winner)
 	}
-	if c.matter.Advance && c.usesNewPath("the cashier is told of an advance") && c.isManned(purchase.Cashier()) {
+	if c.matter.Advance && c.isManned(purchase.Cashier()) {
 		c.CopyTo("合同已经签订，有预付款待支付：请打开合同，付款以后登记", purchase.Cashier(), "")
 	}
 	stands := func() bool { return !c.isOver() && (c.isTerminated() || c.pendingRuling() == nil) }
@@ -57,7 +57,7 @@ func (c purchaseCase) performContract() bool {
 // fileContract sends the finance department its copy of a published contract. If nobody holds that post, it tells the buyer and the head
 // by when they must file the contract themselves.
 func (c purchaseCase) fileContract() {
-	if !c.usesNewPath("a contract is filed by hand if nobody gets its copy") || c.isManned(purchase.FiledWith()) {
+	if c.isManned(purchase.FiledWith()) {
 		c.CopyTo("合同备案：合同已经签订、公告，文本在本办件的「文件」里", purchase.FiledWith(), "")
 		return
 	}

@@ -23,8 +23,7 @@ func (c purchaseCase) signAndPerformContract(period *clock) bool {
 	if answer != procedure.Submit {
 		// A winner whom a remedy has set aside gets the deposit back; one who refuses to sign does not.
 		c.depositsDue = c.depositsDue || c.matter.Deposit && answer == procedure.NoAnswer
-		mayForfeit := answer == purchase.Declined && c.takesDeposits() && purchasing.IsVersion2(c.matter.Version)
-		if mayForfeit && c.usesNewPath("the deposit of a winner who does not sign") {
+		if answer == purchase.Declined && c.takesDeposits() && purchasing.IsVersion2(c.matter.Version) {
 			c.Decide(purchase.Forfeit)
 		}
 		return false

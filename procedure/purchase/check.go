@@ -100,7 +100,7 @@ var stageChecks = map[string]stageCheck{
 		check: (*checker).checkFinalCall},
 	Evaluation.Name: {load: []loader{intake.loadOffers, intake.loadStaff}, propose: (*checker).evaluationProposals, derive: (*checker).deriveEvaluation,
 		check: (*checker).checkEvaluation, agency: (*checker).checkNoAgencyStaffOnCommittee},
-	Notice.Name: {load: []loader{intake.loadServed, intake.loadOffers}, propose: (*checker).resultProposals, derive: (*checker).deriveServed,
+	Notice.Name: {load: []loader{intake.loadServed}, propose: (*checker).resultProposals, derive: (*checker).deriveServed,
 		check: (*checker).checkResultNotice},
 	Again.Name: {load: []loader{intake.loadLastUsed}, propose: (*checker).restartProposals, check: (*checker).checkNewRoundForm,
 		agency: (*checker).checkAgencyMandate},

@@ -31,17 +31,12 @@ func (k *checker) checkTermAfterNotice(notice calendar.Date, chosen map[string]c
 	}
 }
 
-// resultProposals proposes the winner's address from the single-source notice, and the phone with which it has bid online.
-func (k *checker) resultProposals() (proposed map[string]any) {
-	f := k.form
-	if f.Channel == rules.SoleSource {
-		proposed = withText(proposed, "awardee.address", f.Sole.Address)
+// resultProposals proposes the supplier's address from the single-source notice.
+func (k *checker) resultProposals() map[string]any {
+	if k.form.Channel != rules.SoleSource {
+		return nil
 	}
-	won, found := f.candidateAt(k.rule, k.Candidate)
-	if at := f.firmOf(won).Find(onlineFirms(k.Offered)); found && len(at) == 1 {
-		proposed = withText(proposed, "awardee.phone", k.Offered[at[0]].Phone)
-	}
-	return proposed
+	return withText(nil, "awardee.address", k.form.Sole.Address)
 }
 
 // checkResultNotice checks the winner's contact details and its small-firm declaration, which the notice publishes.

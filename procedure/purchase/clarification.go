@@ -18,25 +18,31 @@ var reviewedSubjects = regexp.MustCompile(`评分|打分|分值|价格分|价格
 	`|资格(?:要求|条件)|资质|许可证|联合体|需求|服务(?:对象|内容|人数|人员|标准|范围|要求|次数|频次|时长|期)|验收|每[日天周月季]|\d+[人户]` +
 	`|预算|预付款|付款|履约保证金`)
 
-// checkClarification blocks a text of the stage Change that names or quotes reviewed terms, or sets a barrier.
+// checkClarification blocks a text of the stage Change that quotes reviewed terms or sets a barrier. It raises a doubt about one that
+// only mentions them. The replaced text is a quotation if more than half of it, or longMatch letters of it, are from those terms.
 func (k *checker) checkClarification() {
-	const quotedLetters, repeatedLetters = 4, 8 // a shorter match is chance
+	const shortMatch, longMatch = 4, 8 // letters in a row
 	f, reviewed := k.form, k.Stored.reviewedWording()
-	words := cmp.Or(findSharedWords(f.ChangeWas, reviewed, quotedLetters), findSharedWords(f.Change, reviewed, repeatedLetters),
-		reviewedSubjects.FindString(strings.ReplaceAll(f.ChangeWas+"\n"+f.Change, " ", "")))
+	replaced := len([]rune(keepLetters(f.ChangeWas)))
+	quoted := min(max(replaced/2+1, shortMatch), longMatch, replaced)
+	barred := cmp.Or(findSharedWords(f.ChangeWas, reviewed, quoted), findSharedWords(f.Change, reviewed, longMatch))
 	for _, b := range barriers {
-		words = cmp.Or(words, b.wording.FindString(f.Change))
+		barred = cmp.Or(barred, b.wording.FindString(f.Change))
 	}
-	if words == "" {
-		return
-	}
+	mentioned := cmp.Or(findSharedWords(f.ChangeWas, reviewed, shortMatch),
+		reviewedSubjects.FindString(strings.ReplaceAll(f.ChangeWas+"\n"+f.Change, " ", "")))
 	where := "办件页"
 	if len(f.Lots) > 0 {
 		where = "各采购包的办件页"
 	}
-	k.Block("purchase.change_reviewed", "change", "“%s”涉及审查过的内容，不能在这里直接公布。需求、资格要求、评审办法或者付款条件要改的，"+
-		"请在%s点「更正」：审查小组确认以后，系统发布更正公告，采购文件和评分表随之改正（%s第三十四条）。只是顺延时间、改地点的，请删去这几个字",
-		words, where, lawNeed)
+	remedy := "需求、资格要求、评审办法或者付款条件要改的，请在" + where + "点「更正」：审查小组确认以后，系统发布更正公告，采购文件和评分表随之改正（" +
+		lawNeed + "第三十四条）"
+	switch {
+	case barred != "":
+		k.Block("purchase.change_reviewed", "change", "“%s”涉及审查过的内容，不能在这里直接公布。%s。只是顺延时间、改地点的，请删去这几个字", barred, remedy)
+	case mentioned != "":
+		k.Doubt("purchase.change_mentions", "change", "“%s”可能涉及审查过的内容，请核对：这里只能解释，不能改变它们。%s", mentioned, remedy)
+	}
 }
 
 // reviewedWording returns the texts that the review group has passed.

@@ -54,6 +54,9 @@ func (i intake) TakenOver(ctx context.Context, number string, m purchasing.Booke
 	}
 	part, s := r.Form.partOf(m), r.State
 	t.Closing, t.Returned = s.HasPassed(Termination.Name), s.HasPassed(FinalAccount.Name)
+	if !t.Closing && (s.IsStageOpen(Archive.Name) || s.HasPassed(Archive.Name)) {
+		s.Paid = len(r.Form.Parts) // cancelled last parts have had no payment stage
+	}
 	t.Paid = part <= s.Paid || t.Returned
 	t.Accepted = part <= s.Paid || part == s.Paid+1 && s.Paying
 	t.Assessed = t.Accepted || part == s.Paid+1 && !s.Checked.IsZero()

@@ -59,9 +59,10 @@ func (i intake) listCancelledParts(ctx context.Context, f Form, number string) (
 // isPartCancelled reports whether both parties have cancelled every item of a part, from 1.
 func (f Form) isPartCancelled(book *purchasing.ContractBook, part int) bool {
 	milestones := f.milestonesOfPart(book, part)
-	verdicts := CollectVerdicts(milestones)
-	return len(verdicts) > 0 && !slices.ContainsFunc(verdicts, func(c Checked) bool { return c.Note != purchasing.DroppedNote }) &&
-		!slices.ContainsFunc(milestones, func(m purchasing.BookedMilestone) bool { return m.Unjudged })
+	stands := func(m purchasing.BookedMilestone) bool {
+		return m.Unjudged || slices.ContainsFunc(m.Items, func(item purchasing.AcceptedItem) bool { return !item.Dropped })
+	}
+	return len(CollectVerdicts(milestones)) > 0 && !slices.ContainsFunc(milestones, stands)
 }
 
 // partOf returns the number, from 1, of the first contract part that ends on or after m's due day, or else of the last part.

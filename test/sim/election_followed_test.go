@@ -39,6 +39,19 @@ func TestRoll_ASettledOneIsCorrectedAndAnUpheldObjectionRestores(t *testing.T) {
 	})
 }
 
+func TestRoll_AnObjectionToAReusedNumberRestoresNobody(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.fileShort("representatives")
+		e.untilNominationOnRoll("李明", "王芳")
+		e.W.Advance(e.W.Now().Add(time.Hour))
+		e.uploadRoll(map[string]string{"accept": "true", "why": "重新核对"}, append([]string{"张强", "王芳"}, scriptedNames...)...)
+		e.upholds(Object{"who": "王芳", "voter": "1", "text": "张强已经迁出"})
+		require.Len(t, e.readRollView().Struck, 1)
+		e.upholds(Object{"who": "李明", "voter": "1", "text": "我没有迁出"})
+		require.Empty(t, e.readRollView().Struck)
+	})
+}
+
 func TestRoll_TheStreetIsWarnedOfAnUpheldObjectionWithoutEffect(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilNominationOnRoll("李明", "王芳", "张强")

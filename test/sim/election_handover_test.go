@@ -31,6 +31,38 @@ func TestHandover_ALateReviewDoesNotMoveItsPeriod(t *testing.T) {
 	})
 }
 
+func TestHandover_ThatOpensAfterItsPeriodIsDueTodayAndNamesTheLegalDay(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilPoll("一站")
+		e.vote(850, scriptedWinners)
+		e.to("2026-12-04")
+		e.do(e.street, "review", "agree", nil)
+		require.Equal(t, "2026-12-04", lastDayOf(e.open("handover")))
+		require.Contains(t, e.open("handover").Subject, "2026年12月2日")
+		require.Empty(t, e.open("leaders").Subject)
+	})
+}
+
+func TestSupervisors_AreCheckedAgainstANewResult(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilShortReview()
+		runnerUp := Object{"supervisors": []string{"主乙"}}
+		e.do(e.director, "leaders", "submit", runnerUp)
+		e.proposeRecount(e.street, 1).Must()
+		confirmCorrection(e.Case)
+		winners := append([]string{"主乙"}, fiveWinners[1:]...)
+		e.sheet("一站", 90, 90, evenVotes(80, winners...))
+		e.sheet("二站", 150, 150, evenVotes(120, winners...))
+		e.W.Observe()
+		e.do(e.witness, "witness", "agree", nil)
+		require.Contains(t, e.openStages(), "leaders")
+		e.refused(e.try(e.director, "leaders", "submit", runnerUp), "election.supervisor", "主乙已经当选")
+		e.takeOffice()
+		require.Equal(t, procedure.Completed, e.Case.Case.State)
+		require.Contains(t, e.lastNotice("监督委员会"), shortVoterName(1))
+	})
+}
+
 func TestHandover_RunsFromTheBallotThatCompletesTheCommittee(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilSecondBallot()

@@ -179,11 +179,15 @@ func (e *scriptedElection) method() {
 
 // importRoll brings a roll whose numbers follow the order of the names.
 func (e *scriptedElection) importRoll(names ...string) {
+	e.uploadRoll(map[string]string{"accept": "true"}, names...)
+}
+
+func (e *scriptedElection) uploadRoll(fields map[string]string, names ...string) {
 	table := "姓名,身份证号,出生日期,居民小组,房号,类别\n"
 	for i, name := range names {
 		table += fmt.Sprintf("%s,990101********%04d,1970-01-01,1组,%d-101,本地户籍\n", name, i, i+1)
 	}
-	e.organiser.Upload("/elections/"+e.Number+"/roll", map[string]string{"accept": "true"}, File{Field: "file", Name: "选民.csv", Content: []byte(table)}).Must()
+	e.organiser.Upload("/elections/"+e.Number+"/roll", fields, File{Field: "file", Name: "选民.csv", Content: []byte(table)}).Must()
 }
 
 // untilFinal plays from the publication of the roll to the morning on which the candidates are due.

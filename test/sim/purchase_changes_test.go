@@ -15,11 +15,14 @@ func TestReviewedTermsChangeOnlyWithTheReviewGroup(t *testing.T) {
 	playTender(t, func(s *scriptedTender) {
 		s.prepare(s.talksForm(second(Object{"need": "为独居老人上门探访，陪同就医。"})))
 		s.publishInvitation(nil).Must()
-		for was, now := range map[string]string{"每缺一个方面扣 10 分": "从宽掌握", "陪同就医": "代为取药", "": "改为 400 人", "第三页": "只算青岚区内的项目"} {
+		for was, now := range map[string]string{"每缺一个方面扣 10 分": "从宽掌握", "陪同就医": "代为取药", "第三章：陪同就医": "删去", "第三页": "只算青岚区内的项目"} {
 			s.refused(s.answer(s.c, "change", "publish", Object{"change_was": was, "change": now}), "purchase.change_reviewed")
 		}
 		s.answer(s.c, "change", "publish", Object{"change_was": "响应文件一式两份", "change": "响应文件一式三份"}).Must()
 		requireWords(t, noticeTexts(s.c, "change")[0], "不因本公告改变")
+		s.answer(s.c, "change", "publish", Object{"change_was": "独居老人服务站二楼会议室", "change": "三楼会议室"}).Must()
+		s.answer(s.c, "change", "publish", Object{"change_was": "", "change": "需求不变，答疑会每家限 2 人"}).Must()
+		requireDoubt(t, s.c, s.clerk(), "purchase.change_mentions", "“需求”")
 
 		terms := Object{"need": "为独居老人上门探访，代为取药。", "qualifications": "有护理员证书"}
 		s.correctAndConfirm(s.c, terms, procedure.StreetCounsel, procedure.PurchaseReview)
@@ -92,19 +95,36 @@ func TestTheOpeningPointsOutAnUnansweredChallenge(t *testing.T) {
 	})
 }
 
+// cancelLastHalf plays a contract whose second half is cancelled, until it is to be archived.
+func (s *scriptedTender) cancelLastHalf() {
+	first, last := s.signHalves()
+	cut := Object{"signed": s.w.Today().String(), "why": "后一半不再需要", "cuts": []Object{{"milestone": 3, "item": 1, "fen": 450_000_00}}}
+	s.clerk().Post("/contracts/"+s.contractOf(s.c).ID+"/entries", Object{"reduction": cut}).Must()
+	s.answer(s.c, "contract_change", "publish", Object{}).Must()
+	s.enter(s.clerk(), s.c, "payment", Object{"milestone": 1, "fen": 180_000_00, "voucher": "P-1"}).Must()
+	s.hear(first, procedure.Satisfied, "")
+	s.enter(s.clerk(), s.c, "acceptance", acceptanceOf(2, Object{"verdict": "passed"})).Must()
+	s.enter(s.clerk(), s.c, "payment", Object{"milestone": 2, "fen": 270_000_00, "voucher": "P-2"}).Must()
+	s.w.Advance(last.End().Add(9 * time.Hour))
+	s.w.Observe()
+	require.Equal(s, []string{"archive"}, openStageNames(s.c))
+}
+
+func TestContract_AcceptingAPartThatTheCaseHasSkippedIsACorrection(t *testing.T) {
+	playTender(t, func(s *scriptedTender) {
+		s.cancelLastHalf()
+		s.enter(s.clerk(), s.c, "undo", Object{"seq": 2, "why": "登记错了"}).Must()
+		s.answer(s.c, "contract_change", "publish", Object{}).Must()
+		s.enter(s.clerk(), s.c, "acceptance", acceptanceOf(3, Object{"verdict": "passed"})).Must()
+		require.Contains(t, openStageNames(s.c), "correction")
+		s.answer(s.c, "correction", "publish", Object{}).Must()
+		requireWords(t, fmt.Sprint(s.c.Form()["corrected"]), "“第 2 期”的验收结果以本公告为准")
+	})
+}
+
 func TestContract_ACancelledPartIsNeitherRatedNorAccepted(t *testing.T) {
 	playTender(t, func(s *scriptedTender) {
-		first, last := s.signHalves()
-		cut := Object{"signed": s.w.Today().String(), "why": "后一半不再需要", "cuts": []Object{{"milestone": 3, "item": 1, "fen": 450_000_00}}}
-		s.clerk().Post("/contracts/"+s.contractOf(s.c).ID+"/entries", Object{"reduction": cut}).Must()
-		s.answer(s.c, "contract_change", "publish", Object{}).Must()
-		s.enter(s.clerk(), s.c, "payment", Object{"milestone": 1, "fen": 180_000_00, "voucher": "P-1"}).Must()
-		s.hear(first, procedure.Satisfied, "")
-		s.enter(s.clerk(), s.c, "acceptance", acceptanceOf(2, Object{"verdict": "passed"})).Must()
-		s.enter(s.clerk(), s.c, "payment", Object{"milestone": 2, "fen": 270_000_00, "voucher": "P-2"}).Must()
-		s.w.Advance(last.End().Add(9 * time.Hour))
-		s.w.Observe()
-		require.Equal(t, []string{"archive"}, openStageNames(s.c))
+		s.cancelLastHalf()
 		s.answer(s.c, "archive", "submit", nil).Must()
 		require.Len(t, noticeTexts(s.c, "accepted"), 1)
 	})

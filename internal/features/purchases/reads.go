@@ -66,7 +66,7 @@ func (r Reads) OpenedOffers(ctx context.Context, number string, t purchasing.Ten
 	}
 	offers, err := r.offers.Open(ctx, bidding.Round{Case: number, No: len(t.Rounds), Until: last.Until})
 	for _, o := range offers {
-		list = append(list, purchasing.OpenedOffer{Name: o.Supplier.Name, Code: o.Supplier.Code, Contact: o.Supplier.Contact, Phone: o.Supplier.Phone,
+		list = append(list, purchasing.OpenedOffer{Name: o.Supplier.Name, Code: o.Supplier.Code, Contact: o.Supplier.Contact,
 			Fen: o.Price, Members: o.Members, Project: o.Project})
 	}
 	return list, err

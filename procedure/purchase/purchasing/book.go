@@ -73,6 +73,8 @@ type AcceptedItem struct {
 	Name   string
 	Passed bool // also one accepted at a reduced price, or cancelled
 	Note   string
+	// Dropped reports that both parties have cancelled it.
+	Dropped bool
 	// Standard is what the contract requires of it, Fen its agreed price, and Taken its accepted value.
 	Standard   string
 	Fen, Taken int64

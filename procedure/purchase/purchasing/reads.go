@@ -41,7 +41,6 @@ type OpenedOffer struct {
 	Name    string // the supplier's name
 	Code    string // its 统一社会信用代码
 	Contact string // the person who acts for it
-	Phone   string
 	Fen     int64
 	Project string // the title of the proposed project in a call for grants; otherwise empty
 	// Members are the firms of a consortium, the supplier first; none: it bids alone.

@@ -124,7 +124,8 @@ func (s *Service) publishRollChange(ctx context.Context, f rollAccess, version i
 }
 
 // restoreObjector puts back on the roll the person whose removal the open objection id contests, if there is one. It does nothing in an
-// election of the first version, whose clients enrol the person themselves.
+// election of the first version, whose clients enrol the person themselves. A refused restoration is no error: the objection is upheld
+// all the same, and warnOfObjections reports that the person is still struck off.
 func (s *Service) restoreObjector(ctx context.Context, f rollAccess, id string) error {
 	number := f.kase.Number
 	state, err := procedure.ReadState(ctx, s.Cases.Reader, number, electing.Fold)
@@ -137,10 +138,19 @@ func (s *Service) restoreObjector(ctx context.Context, f rollAccess, id string) 
 		return err
 	}
 	struck, err := s.listRestorable(ctx, number)
-	if objector, found := electorate.FindObjector(struck, objections[i]); found {
-		_, err = s.restoreVoters(ctx, f, CorrectionInput{Restore: []string{objector.Key}, Why: "申诉成立"})
+	objector, found := electorate.FindObjector(struck, objections[i])
+	if err != nil || !found {
+		return err
 	}
-	return err
+	restored, err := s.restoreVoters(ctx, f, CorrectionInput{Restore: []string{objector.Key}, Why: "申诉成立"})
+	isRefused := procedure.AsError(err) != nil
+	if err != nil && !isRefused {
+		return err
+	}
+	if isRefused || len(restored.Warnings) > 0 { // their texts name people, so they stay out of the log
+		s.Logger.WarnContext(ctx, "restore an objector to a voters' roll", "case", number, "refused", isRefused, "warnings", len(restored.Warnings))
+	}
+	return nil
 }
 
 // warnOfObjections warns of objections to a roll that are unanswered, or upheld without effect. It names nobody.

@@ -16,6 +16,8 @@ type Struck struct {
 	Why string    `json:"why"`
 	By  string    `json:"by"`
 	At  time.Time `json:"at"`
+	// IsNumberReused reports that a later import has given the person's number to somebody else.
+	IsNumberReused bool `json:"-"`
 }
 
 // ListStruck returns who has been struck off a roll since it was published, by a correction or by an import that replaces the roll.
@@ -32,10 +34,12 @@ func ListStruck(ctx context.Context, r Reader, number string, published time.Tim
 }
 
 // FindObjector returns the person of struck whose removal an objection contests: the one with its number or, if it has none, the only
-// one with the objector's name. An objection that is older than a removal does not contest it.
+// one with the objector's name. A reused number means its new holder, unless the objector has the name of the former one.
+// An objection that is older than a removal does not contest it.
 func FindObjector(struck []Struck, o Appeal) (Struck, bool) {
 	meant := slices.DeleteFunc(slices.Clone(struck), func(s Struck) bool {
-		isMeant := s.No == electing.RollNumber(o.Voter) || o.Voter == "" && identity.SameName(s.Name, o.Who)
+		hasNumber, hasName := s.No == electing.RollNumber(o.Voter), identity.SameName(s.Name, o.Who)
+		isMeant := hasNumber && (hasName || !s.IsNumberReused) || o.Voter == "" && hasName
 		return !isMeant || s.At.After(o.At)
 	})
 	if len(meant) != 1 {

@@ -26,6 +26,12 @@ func (r *Reader) StruckSince(ctx context.Context, number string, version int) ([
 	if err != nil {
 		return nil, err
 	}
+	heldUntil := map[string]int{} // by number, the Until of its last holder
+	for _, row := range rows {
+		if until, isKnown := heldUntil[row.No]; !isKnown || until != 0 {
+			heldUntil[row.No] = row.Until
+		}
+	}
 	var all []electorate.Struck
 	for _, row := range findMissingPeople(rows) {
 		voter, err := row.decrypt(people)
@@ -33,7 +39,8 @@ func (r *Reader) StruckSince(ctx context.Context, number string, version int) ([
 			return nil, err
 		}
 		v := versions[slices.IndexFunc(versions, func(v electorate.Edition) bool { return v.Version == row.Until })]
-		all = append(all, electorate.Struck{Elector: voter, Key: fmt.Sprintf("%d-%s", row.Until, row.No), Why: v.Why, By: v.By, At: v.At})
+		all = append(all, electorate.Struck{Elector: voter, Key: fmt.Sprintf("%d-%s", row.Until, row.No), Why: v.Why, By: v.By, At: v.At,
+			IsNumberReused: heldUntil[row.No] != row.Until})
 	}
 	return all, nil
 }

@@ -95,7 +95,7 @@ func (i ItemState) asAccepted() purchasing.AcceptedItem {
 	case Reduced:
 		item.Note = purchasing.ReducedNote + fmt.Sprintf("，%s 元减为 %s 元：%s", rules.Yuan(item.Fen), rules.Yuan(item.Taken), i.Why)
 	case Dropped:
-		item.Note = purchasing.DroppedNote
+		item.Note, item.Dropped = purchasing.DroppedNote, true
 	}
 	return item
 }

@@ -33,7 +33,7 @@ const (
 	Assistant      Role = "assistant"       // 代拟: prepares filings and answers, which a colleague of the unit submits
 	UnitReader     Role = "unit.reader"     // 本单位查阅: reads the cases and reports of the unit and those below it
 	DistrictReader Role = "district.reader" // 全区查阅: reads the cases and reports of the district
-	Member         Role = "member"          // the role of a custom post without duties: it has only the tasks given to the person by name
+	Member         Role = "member"          // of a custom post without duties, or that drafts: its cases and tasks belong to the person
 )
 
 // PurchaseAgent (采购代理) works for an agency that a street has mandated. No stage is assigned to the role: a purchase that names the

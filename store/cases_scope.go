@@ -217,7 +217,8 @@ func filersOf(s record.Scope) (owners []owner) {
 			case h.units == nil:
 				owners = append(owners, owner{where("initiator = ?", h.user), g})
 			case h.user != "":
-				is := where("initiator_role IN (?, '') AND unit IN ? AND (initiator_role <> '' OR initiator = ?)", h.role, h.units, h.user)
+				is := where("initiator_role IN (?, '') AND unit IN ? AND (initiator_role NOT IN ('', ?) OR initiator = ?)",
+					h.role, h.units, string(procedure.Member), h.user)
 				owners = append(owners, owner{is, g})
 			}
 		}

@@ -35,7 +35,7 @@ func foldCaseStarted(f *fold, e procedure.Event, p procedure.Started) error {
 			by.Unit = p.Filing.District // the user who entered the complaint sees it, but not that user's unit
 		}
 	}
-	if !p.Filing.Confined || !by.IsStaff() { // the colleagues of its filer have no part in a confined case
+	if !f.c.IsPersonal() {
 		f.addHolder(procedure.Holder{Unit: by.Unit, Role: by.Role})
 	}
 	for _, user := range []string{by.User, by.For} {

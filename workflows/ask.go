@@ -154,6 +154,9 @@ func (c Case) runRound(stage procedure.Stage, opts ...Option) *round {
 		o(&a)
 	}
 	stage.Seat = c.def.SeatOf(stage, c.filing.Initiator.Role)
+	if stage.ForRequester && stage.Seat.Role == procedure.Member { // unrelated posts of the unit share this role
+		stage.Seat.User = c.filing.Initiator.User
+	}
 	if c.entrusted != nil && a.person == nil {
 		a.person = c.entrusted(stage)
 	}

@@ -57,7 +57,7 @@ func (m Loaded) applicantActor() (who procedure.Actor, known bool) {
 		roles = m.proc.Starters()
 	}
 	users := []string{"", m.Case.Initiator} // a complaint is hidden from the post in which it was entered, but not from that person
-	if m.Case.Confined && m.Case.Filer().IsStaff() {
+	if m.Case.IsPersonal() {
 		users = users[1:]
 	}
 	for _, r := range roles {

@@ -32,6 +32,7 @@ type casePast struct {
 type entry struct {
 	procedure.Event             // its Fields are the form
 	task            record.Task // zero for the filing
+	isOpinion       bool        // it stands for the opinion and files of the answer, not for its values
 }
 
 // title returns the name of the step at which the entry was made.
@@ -76,7 +77,7 @@ func (s *Service) loadPast(ctx context.Context, m Loaded) (p casePast, err error
 	p.entries = []entry{{Event: p.events[0]}}
 	for _, answer := range p.progress.Answers {
 		if answer.CarriedForm() != nil {
-			p.entries = append(p.entries, entry{answer.Event, m.findTask(answer.Task)})
+			p.entries = append(p.entries, entry{Event: answer.Event, task: m.findTask(answer.Task)})
 		}
 	}
 	p.entries[len(p.entries)-1].Fields = p.form // restating only approximates the derived values
@@ -214,11 +215,12 @@ func (m Loaded) fieldTitle(field string) string {
 // ownersOf returns the posts that may correct an entry, the one that made it first. Residents, schedules and other systems cannot
 // correct anything, so the posts that have taken over their entry act for them.
 func (m Loaded) ownersOf(e entry) []procedure.Holder {
-	if m.Case.Confined && m.Case.Filer().IsStaff() && (e.task.ID == "" || e.task.Holder.User == m.Case.Initiator) { // not his colleagues
-		return []procedure.Holder{{Unit: m.Case.Unit, UnitName: m.Case.UnitName, Role: m.Case.InitiatorRole, User: m.Case.Initiator}}
+	if m.Case.IsPersonal() && (e.task.ID == "" || e.task.Holder.User == m.Case.Initiator) { // not his colleagues
+		k := m.Case
+		return []procedure.Holder{{Unit: k.Unit, UnitName: k.UnitName, Role: k.InitiatorRole, User: k.Initiator, UserName: k.InitiatorName}}
 	}
 	if e.task.ID != "" && e.task.Holder.Role != procedure.Service {
-		return append([]procedure.Holder{e.task.Post(), e.task.Holder}, m.substitutesOf(e.task)...)
+		return append([]procedure.Holder{e.task.Post(), e.task.Holder}, m.substitutesOf(e)...)
 	}
 	if e.task.ID == "" && e.Actor.IsStaff() {
 		return []procedure.Holder{{Unit: m.Case.Unit, UnitName: m.Case.UnitName, Role: e.Actor.Role}}
@@ -236,11 +238,15 @@ func (m Loaded) ownersOf(e entry) []procedure.Holder {
 	return posts
 }
 
-// substitutesOf returns the posts that have got the stage of a task because everybody in its post is recused.
-func (m Loaded) substitutesOf(task record.Task) (posts []procedure.Holder) {
+// substitutesOf returns the posts that have got the stage of an entry because everybody in its post is recused. They correct its
+// values. An opinion stays with the post that signed it.
+func (m Loaded) substitutesOf(e entry) (posts []procedure.Holder) {
+	if e.isOpinion {
+		return nil
+	}
 	for _, t := range m.Tasks {
-		if t.Stage == task.Stage && t.Recused != nil && t.WasOpenedFor(task.Post()) {
-			posts = append(posts, t.Holder)
+		if t.Stage == e.task.Stage && t.Recused != nil && t.Recused.To != nil && t.WasOpenedFor(e.task.Post()) {
+			posts = append(posts, *t.Recused.To)
 		}
 	}
 	return posts

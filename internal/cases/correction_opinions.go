@@ -33,7 +33,7 @@ func (p casePast) answersWithOpinions() (answers []entry) {
 	for _, answer := range p.progress.Answers {
 		answers = slices.DeleteFunc(answers, func(e entry) bool { return e.task.ID == answer.Task })
 		t := p.findTask(answer.Task)
-		e := entry{answer.Event, t}
+		e := entry{Event: answer.Event, task: t, isOpinion: true}
 		e.Files = p.filesOutsideForm(answer.Event)
 		if t.State == record.TaskDone && (e.Note != "" || len(e.Files) > 0) && e.Actor.IsStaff() {
 			answers = append(answers, e)

@@ -61,7 +61,7 @@ func (s CaseState) toProposer(m Message) []Message {
 	}
 	by := s.Settled.By
 	m.To, m.FiledAs = procedure.Holder{Unit: by.Unit, User: by.User, UserName: by.Name}, by.Role
-	if s.Case.Confined { // his colleagues may have no part in it
+	if s.Case.Confined || by.Role == procedure.Member { // his colleagues may have no part in it
 		m.FiledAs = ""
 	}
 	return []Message{m}

@@ -137,9 +137,9 @@ func copyRemark(e procedure.Event, p procedure.Copied) string {
 	return ""
 }
 
-// filingPostOf returns the post that gets the applicant's news once the applicant has left it. A confined case has none.
+// filingPostOf returns the post that gets the applicant's news once the applicant has left it. A confined or personal case has none.
 func filingPostOf(c record.Case) procedure.Role {
-	if c.Confined {
+	if c.Confined || c.IsPersonal() {
 		return ""
 	}
 	return c.InitiatorRole

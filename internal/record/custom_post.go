@@ -22,13 +22,16 @@ type CustomPost struct {
 // AppliesTo reports whether u is the district or city that owns the custom post, or lies below it. It does not check c.Level.
 func (c CustomPost) AppliesTo(u Unit) bool { return strings.Contains(u.Path, "/"+c.Owner+"/") }
 
-// Roles returns the roles that a holder of the custom post gets: c.Role and c.Duties. A post that handles no cases, because it has
-// no duties or only drafts for and reads in its unit, also gets procedure.Member. So its holder is among all staff of the unit.
+// Roles returns the roles that a holder of the custom post gets: c.Role and c.Duties. A post that has no duties, or drafts for
+// its unit and at most reads there too, also gets procedure.Member. So its holder is among all staff of the unit. A post that only
+// reads does not get it, because a member can act on cases.
 func (c CustomPost) Roles() []procedure.Role {
 	if c.Role != "" {
 		return append([]procedure.Role{c.Role}, c.Duties...)
 	}
-	if slices.ContainsFunc(c.Duties, func(r procedure.Role) bool { return r != procedure.Assistant && r != procedure.UnitReader }) {
+	onlyReads := slices.Equal(c.Duties, []procedure.Role{procedure.UnitReader})
+	hasOtherDuty := slices.ContainsFunc(c.Duties, func(r procedure.Role) bool { return r != procedure.Assistant && r != procedure.UnitReader })
+	if onlyReads || hasOtherDuty {
 		return c.Duties
 	}
 	return append(slices.Clip(c.Duties), procedure.Member)

@@ -2,6 +2,7 @@ package flow
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 )
 
@@ -48,7 +49,7 @@ func (d *Definition) describeComputed(f Field) string {
 	case OpAfter:
 		return of(0) + "之后满 " + cmp.Or(c.Period, &Period{}).Length().String() + "的那一天"
 	case OpCases:
-		words := "同一" + of(0) + "在全区在办和已办成的其他办件" + textIf(d.recordsPayment(), "（付过款的，怎样结束都算）")
+		words := "同一" + of(0) + textIf(d.isListedInTable(c.Of), "（连同表里同户的人）") + "在全区在办和已办成的其他办件" + textIf(d.recordsPayment(), "（付过款的，怎样结束都算）")
 		if len(c.Of) > 1 {
 			words += "，只算" + joinWords(c.Of[1:], d.fieldDisplayName) + "相同的"
 		}
@@ -91,4 +92,9 @@ func (d *Definition) addComputedHints(hints map[string]any) {
 	if len(how) > 0 {
 		hints["computed"], hints["counts"] = how, d.CountsCases()
 	}
+}
+
+// isListedInTable reports whether a table lists the person whose identity number is the first of a count's sources.
+func (d *Definition) isListedInTable(sources []string) bool {
+	return len(sources) > 0 && slices.ContainsFunc(d.Form, func(table Field) bool { return table.Lists == sources[0] })
 }

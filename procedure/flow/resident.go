@@ -1,9 +1,7 @@
 package flow
 
 import (
-	"cmp"
 	"slices"
-	"strings"
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
@@ -63,25 +61,25 @@ func (d *Definition) ResidentFields() []Field {
 	})
 }
 
-// DescribeExecution returns what a resident reads while the case is carried out: the clauses of the phase that are always the same.
-// A variable may be for staff only, or have been updated since.
+// DescribeExecution returns what a resident reads while the case is carried out: the only phase, if it has no variable, or else a
+// fixed sentence. A variable may be for staff only, and so may any phase of a definition that does not declare its meanings.
 func (d *Definition) DescribeExecution() string {
 	phases := slices.DeleteFunc(d.Lines(), func(l *Line) bool { return l.Phase == "" })
-	var clauses []string
-	if len(phases) == 1 {
-		clauses = slices.DeleteFunc(strings.Split(phases[0].Phase, "，"), func(clause string) bool { return len(variablesIn(clause)) > 0 })
+	if !d.DeclaresMeanings() || len(phases) != 1 || len(variablesIn(phases[0].Phase)) > 0 {
+		return "已经批准，正在执行。"
 	}
-	return procedure.FullStop(cmp.Or(strings.Join(clauses, "，"), "已经批准，正在执行"))
+	return procedure.FullStop(phases[0].Phase)
 }
 
 // IsInternal reports whether an answer stays within the office unless it is told: its stage is Internal, or it makes or settles a
-// request, as for more time. For NoAnswer it reports whether that holds for every answer of the stage.
+// request, as for more time. For NoAnswer it reports whether that holds for every answer of the stage. A definition that
+// does not declare its meanings keeps no request internal.
 func (d *Definition) IsInternal(stage string, answer procedure.Answer) bool {
 	s := d.Stage(stage)
 	if s == nil {
 		return false
 	}
-	isAboutCase := func(a Answer) bool { return !a.Aside && !a.settlesRequest() }
+	isAboutCase := func(a Answer) bool { return !d.DeclaresMeanings() || !a.Aside && !a.settlesRequest() }
 	if a := s.Answer(answer); a != nil {
 		return s.Internal || !isAboutCase(*a)
 	}

@@ -8,16 +8,28 @@ import (
 	"gongzhi/procedure"
 )
 
-func TestAResidentReadsTheConstantClausesOfAPhase(t *testing.T) {
+func TestAResidentReadsAPhaseWithoutVariables(t *testing.T) {
 	t.Parallel()
 	for phase, words := range map[string]string{
 		"已批准，每年核实后发放":     "已批准，每年核实后发放。",
-		"发放中，每月 {amount}": "发放中。",
+		"发放中，每月 {amount}": "已经批准，正在执行。",
 		"每月发放 {amount}":   "已经批准，正在执行。",
 	} {
-		d := Definition{Order: []Line{{Phase: phase}}}
+		d := Template("allowance")
+		d.Line("running").Phase = phase
 		require.Equal(t, words, d.DescribeExecution())
 	}
+}
+
+func TestWithoutMeaningsAResidentReadsNoPhaseAndEveryStep(t *testing.T) {
+	t.Parallel()
+	d := Definition{Order: []Line{
+		{Name: "street", Ask: &Stage{Answers: []Answer{{Answer: "longer", Aside: true}}}},
+		{Phase: "已批准，列入重点核查"},
+	}}
+	require.Equal(t, "已经批准，正在执行。", d.DescribeExecution())
+	require.NotNil(t, d.Stage("street"))
+	require.False(t, d.IsInternal("street", "longer"))
 }
 
 func TestARequestForTimeIsInternal(t *testing.T) {

@@ -178,8 +178,7 @@ func (s *Service) createPost(ctx context.Context, in *rest.Body[NewPost]) (*rest
 	if in.Body.To != "" && in.Body.To < in.Body.From {
 		return nil, procedure.Invalidf("post.term", "任期的结束日期早于开始日期。")
 	}
-	user, err := s.findUserInArea(ctx, in.Body.User)
-	if err != nil {
+	if _, err := s.findUserInArea(ctx, in.Body.User); err != nil {
 		return nil, err
 	}
 	unit, err := s.Access.GovernedUnit(ctx, in.Body.Unit)
@@ -197,9 +196,6 @@ func (s *Service) createPost(ctx context.Context, in *rest.Body[NewPost]) (*rest
 		ID: rand.Text(), User: in.Body.User, Unit: unit.Code, UnitName: unit.Name, Role: in.Body.Role, RoleName: in.Body.Role.Title(),
 		From: in.Body.From, To: in.Body.To,
 	}
-	if i := slices.IndexFunc(user.Posts, func(held record.Post) bool { return coversPost(held, p) }); i >= 0 {
-		return rest.Answer(user.Posts[i]), nil
-	}
 	rows := []record.Post{p}
 	if in.Body.Custom != "" {
 		if rows, err = s.customPostRows(ctx, in.Body.Custom, unit, p); err != nil {
@@ -216,12 +212,6 @@ func (s *Service) createPost(ctx context.Context, in *rest.Body[NewPost]) (*rest
 		return rest.Answer(rows[0]), s.People.ApplyStaffing(ctx, record.Staffing{Posts: rows})
 	}
 	return rest.Answer(p), s.savePost(ctx, p, record.AreaOf(unit))
-}
-
-// coversPost reports whether a person who holds a built-in post already has p for its whole term, so that p adds nothing.
-func coversPost(held, p record.Post) bool {
-	isSame := held.Unit == p.Unit && held.Role == p.Role && held.Custom == "" && !held.Waits
-	return isSame && held.From <= p.From && (held.To == "" || p.To != "" && p.To <= held.To)
 }
 
 // postEnded is an empty output: 204, or 202 if the end waits for a second person.

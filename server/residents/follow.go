@@ -163,7 +163,7 @@ func (s *Service) buildResidentView(ctx context.Context, filed record.Command) (
 	if out.Letters, err = s.followedLetters(ctx, desk); err != nil {
 		return nil, err
 	}
-	handled, err := s.addLeadCaseSteps(ctx, &out, desk.Case, version.Definition)
+	handled, err := s.addLeadCaseSteps(ctx, &out, desk.Case)
 	if err != nil {
 		return nil, err
 	}

@@ -154,19 +154,23 @@ func refuseReopeningFields(d *flow.Definition, form []byte) error {
 
 // addLeadCaseSteps adds to out the steps and status of the cases into which k was merged, without their numbers, titles and
 // follow-up questions. It returns the number of the case that is being handled, which is k's own if k was not merged.
-func (s *Service) addLeadCaseSteps(ctx context.Context, out *Followed, k record.Case, d *flow.Definition) (string, error) {
+func (s *Service) addLeadCaseSteps(ctx context.Context, out *Followed, k record.Case) (string, error) {
 	leads, err := s.Cases.Leads(ctx, k)
 	if err != nil || len(leads) == 0 {
 		return k.Number, err
 	}
 	for _, desk := range leads {
+		version, err := s.Cases.Definitions.Published(ctx, desk.Case.Kind, desk.Case.Version)
+		if err != nil {
+			return "", err
+		}
 		for _, t := range desk.Tasks {
 			callBack := slices.ContainsFunc(t.Options, func(o procedure.Option) bool { return o.Resident != "" })
 			switch {
 			case callBack && t.Unfinished():
 				out.Sentence = "已经答复您，请看下面的经过。"
 			case !callBack && t.Added == "":
-				out.addTask(t, d)
+				out.addTask(t, version.Definition)
 			}
 		}
 	}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/cases"
 	electionapi "gongzhi/internal/features/elections/api"
 	"gongzhi/internal/platform/urlpath"
 	"gongzhi/procedure"
@@ -213,7 +214,7 @@ func TestACorrectedNumberOfMembersCorrectsTheNoticeOfADeparture(t *testing.T) {
 	})
 }
 
-func TestTheSubstituteOfARecusedPostCorrectsItsEntry(t *testing.T) {
+func TestTheSubstituteOfARecusedPostCorrectsItsValuesButNotItsOpinion(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		dismissAll(e.W, scriptedCommunity, procedure.ElectionCommittee)
 		e.organiser = e.W.Appoint(scriptedCommunity, procedure.ElectionCommittee)
@@ -227,7 +228,11 @@ func TestTheSubstituteOfARecusedPostCorrectsItsEntry(t *testing.T) {
 		e.W.Observe()
 		task := e.open("nomination")
 		require.NotNil(t, task.Recused)
-		e.corrects(e.W.Actor(task.Holder.Unit, task.Holder.Role), Object{"people": people})
+		substitute := e.W.Actor(task.Holder.Unit, task.Holder.Role)
+		signed := e.Tasks[slices.IndexFunc(e.Tasks, func(t cases.TaskView) bool { return t.Stage == "nomination" })]
+		rewritten := Object{"opinions": []cases.RightOpinion{{Task: signed.ID, Text: "另写的意见。"}}, "reason": "录入时写错了。"}
+		e.refused(substitute.Post("/cases/"+e.Number+"/corrections", rewritten), "correction.not_yours", "意见")
+		e.corrects(substitute, Object{"people": people})
 		require.Contains(t, fmt.Sprint(e.Form()["people"]), "本科")
 	})
 }

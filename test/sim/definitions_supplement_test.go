@@ -102,15 +102,28 @@ func TestASecondCopyOfATemplateGetsAFreePrefix(t *testing.T) {
 	})
 }
 
-func TestWhoOnlyDraftsOrReadsIsAmongAllStaff(t *testing.T) {
+// appointToNewPost creates a custom post with one duty, and returns a new person who holds it in a unit.
+func appointToNewPost(w *World, unit, title string, duty procedure.Role) *Actor {
+	a := w.newPerson(unit, duty)
+	w.Admin.Post("/post-types", Object{"title": title, "duties": []procedure.Role{duty}}).Into(&a.custom)
+	w.Actors = append(w.Actors, w.givePost(a))
+	return a
+}
+
+func TestWhoOnlyDraftsIsAmongAllStaff(t *testing.T) {
 	story(t, func(w *World) {
 		kind := w.publishBound("leave")
-		for _, duty := range []procedure.Role{procedure.Assistant, procedure.UnitReader} {
-			a := w.newPerson(w.Streets[0].Code, duty)
-			w.Admin.Post("/post-types", Object{"title": "只" + duty.Title(), "duties": []procedure.Role{duty}}).Into(&a.custom)
-			w.Actors = append(w.Actors, w.givePost(a))
-			c := mustFile(a, kind, leaveForm(w, 1, true))
-			require.Equal(t, []string{"deputy"}, openStageNames(c), duty)
-		}
+		c := mustFile(appointToNewPost(w, w.Streets[0].Code, "科员", procedure.Assistant), kind, leaveForm(w, 1, true))
+		require.Equal(t, []string{"deputy"}, openStageNames(c))
+	})
+}
+
+func TestWhoOnlyReadsIsToldTheSettingThatLetsHimFile(t *testing.T) {
+	story(t, func(w *World) {
+		kind := w.publishBound("leave")
+		reader := appointToNewPost(w, w.Streets[0].Code, "党工委书记", procedure.UnitReader)
+		_, r := w.File(reader, kind, leaveForm(w, 1, true))
+		require.True(t, r.Says("case.not_initiator"))
+		requireWords(t, string(r.Body), "岗位设置", "层级")
 	})
 }

@@ -93,13 +93,14 @@ func TestPapers_AreListedWhileABallotIsRecountedBeforeTheNext(t *testing.T) {
 	})
 }
 
-func TestPosts_AppointingAHolderAgainAddsNoPost(t *testing.T) {
+func TestPosts_AppointingAHolderAgainAddsAPostOfItsOwn(t *testing.T) {
 	story(t, func(w *World) {
 		holder := w.Appoint(w.Communities[0].Code, procedure.ElectionCommittee)
 		appoint := func() (post struct{ ID string }) {
 			w.Admin.Post("/posts", Object{"user": holder.User, "unit": holder.Unit, "role": holder.Role, "from": w.Today()}).Must().Into(&post)
 			return post
 		}
-		require.Equal(t, appoint(), appoint())
+		first := appoint()
+		require.NotEqual(t, first, appoint())
 	})
 }

@@ -282,3 +282,21 @@ func TestSmallPurchase_InvariantsReportFaults(t *testing.T) {
 	})
 	require.Equal(t, []string{"small.quotes", "small.unapproved", "small.no-contract", "contract.voucher-twice", "small.limit"}, rulesOf(r.Violations))
 }
+
+func TestSmall_ARequestOfAMemberOfStaffIsHisOwn(t *testing.T) {
+	playSmall(t, func(s scriptedSmall) {
+		filer := appointToNewPost(s.w, s.street, "科员", procedure.Assistant)
+		colleague := appointToNewPost(s.w, s.street, "干事", procedure.Assistant)
+		c := mustFile(filer, "small-purchase", s.form(800, nil))
+		require.False(t, correct(c, colleague, Object{"title": "中秋节音响"}).OK())
+		require.False(t, c.Act(colleague, Object{"action": "withdraw", "opinion": "不买了。"}).OK())
+		require.False(t, lists(colleague, "/cases?mine=true", c))
+		require.True(t, lists(filer, "/cases?mine=true", c))
+
+		sendAnswer(c, openStageNames(c)[0], procedure.Agree, reply{}).Must()
+		require.Equal(t, filer.User, lastTaskOf(c, "acceptance").Holder.User)
+		s.answers = func(string) *Actor { return filer }
+		s.accept(c, 800).Must()
+		require.True(t, c.At("payment"))
+	})
+}

@@ -217,7 +217,7 @@ func (r *reader) titleQuestion(t *title, suggested string) table.Question {
 			return row.unit.Level == role.Level() || role.Level() == procedure.Department && row.unit.IsDistrict()
 		})
 	})
-	choices := []table.Choice{{Value: asNew, Label: "新设岗位，不带职责：只办点名交给他的事"}}
+	choices := []table.Choice{{Value: asNew, Label: "新设岗位，不带职责：只办本人发起的和点名交给他的事"}}
 	if len(t.rows) > 0 && r.findFinanceRole(t) != "" {
 		choices[0].Label = "新设为财务岗位：查看本街道的采购和合同，出纳还登记支付"
 	}

@@ -2,6 +2,7 @@ package store
 
 import (
 	"context"
+	"encoding/json"
 	"slices"
 
 	"gongzhi/calendar"
@@ -133,7 +134,17 @@ func (e *expectations) undatedItem(ctx context.Context, t record.Task, stage pro
 	if err != nil {
 		return awaited.Item{}, err
 	}
-	return planner.TaskItem(t, stage, e.open[t.Case].Tasks), nil
+	item := planner.TaskItem(t, stage, e.open[t.Case].Tasks)
+	if !awaited.AwaitsFormDay(t) {
+		return item, nil
+	}
+	raw, err := e.reader.CaseForm(ctx, t.Case)
+	if err != nil {
+		return item, err
+	}
+	var form struct{ Day calendar.Date }
+	err = json.Unmarshal(raw, &form)
+	return item.NotBefore(form.Day, stage), err
 }
 
 // readCasesOf caches in e.open the cases of the unfinished tasks that may be optional, or whose expected day depends on another stage.

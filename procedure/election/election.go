@@ -189,7 +189,8 @@ func Procedure() procedure.Procedure {
 
 		Start: "部署一个社区的选举",
 		Withdrawal: procedure.Withdrawal{Sealed: Roll.Name, SealedToo: Count.Name,
-			SealedWhy: "选民名单公布以后，选举不能撤销；需要推迟的，请办理「变更选举日」或者「再次投票改期」。"},
+			SealedWhy: "选民名单公布以后，选举不能撤销；需要推迟的，请办理「变更选举日」或者「再次投票改期」；" +
+				"社区即将撤销等原因不再选举的，请运行监控「终止办件」，系统随即发布终止公告。"},
 		Ends: map[procedure.CaseState]string{VoidState: "选举无效"},
 		Stages: []procedure.Stage{MeetingNotice, Audit, Committee, Method, Roll, Objections, Nomination, Vetting, Nominees, Preselection, Final,
 			StandDown, Renomination, Revetting, Place, Proxies, Meeting, MoveDay, AddStation, Count, SuspendPoll, PollRuling, VoidBox, Repoll, RevokeBox,

@@ -54,6 +54,8 @@ func (i Shared) documentRecord(raw []byte, events []procedure.Event) (r electing
 	for _, p := range f.Proxies {
 		r.Proxies = append(r.Proxies, electing.Proxy(p))
 	}
+	r.Removals, r.StruckOnPaper = procedure.Map(s.listRemovals(f, events), removal.forPapers), len(f.StruckVoters)
+	r.RollChange, _ = s.describeRollChange(f)
 	r.Coming = f.comingBallot(s, r.Counts)
 	if r.Coming.Known() {
 		r.Coming.At = s.LastPassed(listing...)

@@ -35,7 +35,7 @@ const (
 var removalLabels = map[removalGround]string{
 	removedWithoutGround: "从名单里删去，没有登记原因", removedByWithdrawal: "本人退出", removedByDeath: "去世", removedByVetting: "资格审查不合格",
 	removedByReturn: "街道退回以后更换", removedByPreselection: "预选落选", removedByDisqualification: "街道取消资格",
-	removedByRestoration: "原候选人恢复，不再递补", removedByVoiding: "当选无效", removedByStriking: "从选民名单上除名", removedByCorrection: "登记有误，已经更正",
+	removedByRestoration: "原候选人恢复，不再递补", removedByVoiding: "当选无效", removedByStriking: electing.StruckGround, removedByCorrection: "登记有误，已经更正",
 	removedWithoutVotes: "预选落选，没有登记得票",
 }
 
@@ -206,11 +206,20 @@ func listCorrectedAway(events []procedure.Event) (all []removal) {
 	return all
 }
 
-// addRemovals adds to b a table of everybody who has left the list or lost a seat, and a warning for each who left without a ground.
-func (i Shared) addRemovals(ctx context.Context, b *procedure.Brief, in procedure.Briefing, f Form, s State) error {
-	all := slices.Concat(s.removals, slices.DeleteFunc(listCorrectedAway(in.Events), func(r removal) bool {
+// listRemovals returns everybody who has left the list or lost a seat, by an answer or by a correction.
+func (s State) listRemovals(f Form, events []procedure.Event) []removal {
+	return slices.Concat(s.removals, slices.DeleteFunc(listCorrectedAway(events), func(r removal) bool {
 		return indexOfPerson(f.People, r.Person) >= 0
 	}))
+}
+
+func (r removal) forPapers() electing.Removal {
+	return electing.Removal{Person: r.forDocuments(), Ground: removalLabels[r.ground], Unexplained: r.ground == removedWithoutGround, On: r.on}
+}
+
+// addRemovals adds to b a table of everybody who has left the list or lost a seat, and a warning for each who left without a ground.
+func (i Shared) addRemovals(ctx context.Context, b *procedure.Brief, in procedure.Briefing, f Form, s State) error {
+	all := s.listRemovals(f, in.Events)
 	struck, err := f.findStruckPeople(ctx, i, in.Number, procedure.Map(all, func(r removal) Person { return r.Person }))
 	table := procedure.BriefTable{
 		Title:   fmt.Sprintf("被提名以后退出名单或者失去当选的 %d 人次", len(all)),

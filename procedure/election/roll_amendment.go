@@ -143,22 +143,40 @@ func (s State) addRollChanges(b *procedure.Brief, f Form) {
 		table.AddRow(v.numberedName(), v.groundLabel())
 	}
 	b.AddTable(table)
-	counts := s.Standing()
-	first := slices.IndexFunc(counts, func(c electing.Count) bool { return c.State == rules.ElectionValid && c.Tally != nil })
-	if first < 0 || len(s.rollSizes) == 0 {
-		return
+	switch text, isShort := s.describeRollChange(f); {
+	case isShort:
+		b.Findings.Warn("election.voters", "", "%s请逐人核实除名的依据，再决定是否备案；除名没有依据的，请发起「认定选举无效」。", text)
+	case text != "":
+		b.Findings.Warn("election.voters", "", "%s", text)
+	case s.firstValidCount() != nil && len(s.rollSizes) > 0:
+		b.Findings.Fine("election.voters", "", "按公布的 %d 名选民计票", s.rollSizes[0])
 	}
-	published, counted := s.rollSizes[0], counts[first].Voters
-	if published == counted {
-		b.Findings.Fine("election.voters", "", "按公布的 %d 名选民计票", counted)
-		return
+}
+
+// firstValidCount returns the first standing count of a valid ballot that has a tally, or nil.
+func (s State) firstValidCount() *electing.Count {
+	for _, c := range s.Standing() {
+		if c.State == rules.ElectionValid && c.Tally != nil {
+			return &c
+		}
 	}
-	text := fmt.Sprintf("选民名单公布时是 %d 人，计票时是 %d 人。", published, counted)
+	return nil
+}
+
+// describeRollChange compares in Chinese the roll's published size with the counted one; the text is empty unless they differ.
+// isShort is true if too few have voted for the published size.
+func (s State) describeRollChange(f Form) (text string, isShort bool) {
+	count := s.firstValidCount()
+	if count == nil || len(s.rollSizes) == 0 || s.rollSizes[0] == count.Voters {
+		return "", false
+	}
+	published := s.rollSizes[0]
+	text = fmt.Sprintf("选民名单公布时是 %d 人，计票时是 %d 人。", published, count.Voters)
 	if note := strings.TrimSpace(f.RollNote); note != "" {
 		text += "选举委员会写的原因：" + procedure.FullStop(note)
 	}
-	if t, tested := counts[first].Tally.Result.Turnout(); tested && !t.OK(t.Part, published) {
-		text += fmt.Sprintf("按公布的人数须有 %d 人投票，实有 %d 人，选举就不成立：请逐人核实除名的依据，再决定是否备案。", t.Least(published), t.Part)
+	if t, tested := count.Tally.Result.Turnout(); tested && !t.OK(t.Part, published) {
+		return text + fmt.Sprintf("按公布的人数须有 %d 人投票，实有 %d 人，选举就不成立。", t.Least(published), t.Part), true
 	}
-	b.Findings.Warn("election.voters", "", "%s", text)
+	return text, false
 }

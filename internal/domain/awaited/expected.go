@@ -116,3 +116,15 @@ func pausedSince(d calendar.Deadline) time.Time {
 	}
 	return d.Anchor
 }
+
+// AwaitsFormDay reports whether a task records a meeting whose planned day is the field "day" of its case's form.
+func AwaitsFormDay(t record.Task) bool { return t.Kind == "party" && t.Stage == "meeting" }
+
+// NotBefore returns the item with day as its expected day, if that is later.
+func (i Item) NotBefore(day calendar.Date, stage procedure.Stage) Item {
+	if !day.After(i.Day) {
+		return i
+	}
+	i.Basis = procedure.Basis{Text: stage.Undated, Tag: string(rules.Default)}
+	return i.withExpectedDay(day)
+}

@@ -17,6 +17,7 @@ import (
 	electionstore "gongzhi/internal/features/elections/store"
 	"gongzhi/internal/identity"
 	"gongzhi/internal/module"
+	"gongzhi/internal/notify"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/server/rest"
@@ -42,6 +43,7 @@ func New(d Deps) (module.Module, Reads) {
 	service := api.New(api.Deps{
 		Access: d.Access, Cases: d.Cases, Reader: d.Store.Reader(), Counting: s, Electorates: s, Terms: s, TableAnswers: d.Store,
 		Hooks: d.Hooks, Readings: roll.Readings{AuditLog: d.Store}, Proxies: d.Proxies, Clock: d.Clock, Logger: d.Logger,
+		QueueMessages: func(ctx context.Context, list []notify.Message) error { return d.Store.Core.QueueMessages(ctx, list) },
 		PeopleKey: func(ctx context.Context, scope string) (identity.Key, error) {
 			secret, err := d.Store.CaseSecret(ctx, "")
 			return secret.RollFingerprintKey(scope), err

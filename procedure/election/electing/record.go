@@ -57,6 +57,21 @@ type Record struct {
 	Counting     bool   // a count is being entered or awaits the witness
 	Filed        Fact   // the street has filed the result
 	FiledBy      string // unit code
+
+	Removals      []Removal
+	StruckOnPaper int    // how many voters were struck off a roll that is kept on paper
+	RollChange    string // compares the roll's published size with the counted one, in Chinese; empty if they are equal
+}
+
+// StruckGround is the Ground of a nominee who was struck off the voters' roll.
+const StruckGround = "从选民名单上除名"
+
+// Removal is a person who has left the list of nominees, or has lost a seat.
+type Removal struct {
+	Person
+	Ground      string // in Chinese
+	Unexplained bool   // the case records no ground
+	On          calendar.Date
 }
 
 // Person is a person who was nominated for an office. All texts are in Chinese, and empty if unknown.

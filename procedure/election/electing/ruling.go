@@ -214,6 +214,16 @@ func (rs Rulings) TrueWinner(announced string) string {
 	return announced
 }
 
+// RecountedVotes returns the votes with which a ruling has last seated the named person, and false if none has.
+func (rs Rulings) RecountedVotes(name string) (int64, bool) {
+	for _, r := range slices.Backward(rs) {
+		if i := slices.IndexFunc(r.Reseated, func(s Reseat) bool { return s.Winner == name }); i >= 0 {
+			return r.Reseated[i].Votes, true
+		}
+	}
+	return 0, false
+}
+
 // TrueVoters returns the size of the roll as the rulings have last corrected it, or else announced.
 func (rs Rulings) TrueVoters(announced int64) int64 {
 	for _, r := range rs {

@@ -14,6 +14,7 @@ import (
 	"gongzhi/internal/domain/table"
 	"gongzhi/internal/identity"
 	"gongzhi/internal/module"
+	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
@@ -33,9 +34,11 @@ type Deps struct {
 	Readings     roll.Readings
 	// PeopleKey returns the digest key by which the people of a scope are matched across rolls.
 	PeopleKey func(ctx context.Context, scope string) (identity.Key, error)
-	Proxies   rest.Proxies
-	Clock     clock.Clock
-	Logger    *slog.Logger
+	// QueueMessages sends messages that no event causes, each source once.
+	QueueMessages func(ctx context.Context, list []notify.Message) error
+	Proxies       rest.Proxies
+	Clock         clock.Clock
+	Logger        *slog.Logger
 }
 
 // Service holds the handlers.

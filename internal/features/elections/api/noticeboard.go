@@ -52,7 +52,8 @@ type boardNotice struct {
 	Masked bool   // names are shortened to the surname
 	// Corrections are the anchors of the notices that correct it.
 	Corrections []string
-	Superseded  bool // its result no longer stands
+	Superseded  bool   // its result no longer stands
+	Ruled       string // how rulings have changed its result; empty if none has
 }
 
 // isNoticeBoard reports whether a request asks for an election's public page. It loads the case, because polls use the same path.
@@ -107,6 +108,15 @@ func (s *Service) writeNoticeBoard(g *gin.Context) error {
 		return err
 	}
 	page.markWhatStands(state)
+	ruled, err := s.describeRuledChanges(ctx, kase.Number, state)
+	if err != nil {
+		return err
+	}
+	for i, n := range page.Notices {
+		if n.What == electing.NoticeResult && !n.Superseded {
+			page.Notices[i].Ruled = ruled
+		}
+	}
 	if page.Voting != nil && slices.ContainsFunc(notices, func(n record.Notice) bool { return n.What == procedure.NoticeOfCorrection }) {
 		if page.Voting.Rows, err = s.readPollingRows(ctx, kase); err != nil {
 			return err
@@ -125,16 +135,44 @@ func (p *boardPage) markWhatStands(state electing.State) {
 	p.Ended = p.Ended && !state.IsOnFile()
 }
 
-// markNotices marks the superseded notices for the console and for print, in their title and before their text.
+// describeRuledChanges returns the note for the result notices of a case whose result rulings have corrected or voided, or else "".
+func (s *Service) describeRuledChanges(ctx context.Context, number string, state electing.State) (note string, err error) {
+	if len(state.Counts) == 0 {
+		return "", nil
+	}
+	all, err := s.Terms.Rulings(ctx)
+	for _, r := range all.About(number) {
+		if r.ChangesResult() {
+			note += r.Text
+		}
+	}
+	if note != "" {
+		note += "本公告与此不一致的内容不再有效。"
+	}
+	return note, err
+}
+
+// markNotices marks the result notices that a later count or a ruling has changed. The marks are for the console and for print, in the
+// title and before the text.
 func (s *Service) markNotices(ctx context.Context, c record.Case, notices []record.Notice) error {
 	state, err := procedure.ReadState(ctx, s.Cases.Reader, c.Number, electing.Fold)
+	if err != nil {
+		return err
+	}
+	ruled, err := s.describeRuledChanges(ctx, c.Number, state)
 	superseded := state.SupersededNotices()
 	for i, n := range notices {
-		if slices.Contains(superseded, n.ID) {
-			const note = "本公告的结果已经不再有效，以此后的公告为准。"
-			notices[i].Title, notices[i].Text = n.Title+"（已失效）", blocks.Text(note, n.Text).String()
-			notices[i].Body = blocks.Join(blocks.Text(note), n.Body)
+		var mark, note string
+		switch {
+		case slices.Contains(superseded, n.ID):
+			mark, note = "（已失效）", "本公告的结果已经不再有效，以此后的公告为准。"
+		case n.What == electing.NoticeResult && ruled != "":
+			mark, note = "（结果有变动）", ruled
+		default:
+			continue
 		}
+		notices[i].Title, notices[i].Text = n.Title+mark, blocks.Text(note, n.Text).String()
+		notices[i].Body = blocks.Join(blocks.Text(note), n.Body)
 	}
 	return err
 }

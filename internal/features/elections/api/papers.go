@@ -11,6 +11,7 @@ import (
 
 func (s *Service) documentKinds() []document.Kind {
 	return papers.Kinds(papers.Source{Hooks: s.Hooks, Counts: s.Counting, Rolls: s.Electorates, Readings: s.Readings, MayReadRoll: s.checkRollAccess,
+		Struck:  s.listStruck,
 		Rulings: func(ctx context.Context) (electing.Rulings, error) { return s.Terms.Rulings(ctx) }})
 }
 

@@ -290,8 +290,14 @@ func (s *Service) storeCorrection(ctx context.Context, f rollAccess, in Correcti
 			return v, err
 		}
 	}
-	if v.Edition, err = s.Electorates.CorrectElectorate(ctx, number, in.Strike, add, edition); err != nil || !roll.Settled {
+	if v.Edition, err = s.Electorates.CorrectElectorate(ctx, number, in.Strike, add, edition); err != nil {
 		return v, err
+	}
+	if err := s.reportManyStruck(ctx, f, v.Voters); err != nil { // the roll has changed, so the request must not fail
+		s.Logger.WarnContext(ctx, "tell the street of struck voters", "case", number, "error", err)
+	}
+	if !roll.Settled {
+		return v, nil
 	}
 	var changes []string
 	if len(in.Strike) > 0 {

@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/features/elections/electorate"
 	"gongzhi/internal/identity"
+	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
@@ -32,6 +33,25 @@ func (s *Service) listStruck(ctx context.Context, number string) ([]electorate.S
 		return nil, err
 	}
 	return s.Electorates.StruckSince(ctx, number, 1) // a repeated election takes over a roll that was published before
+}
+
+// reportManyStruck sends the street one message for each tenth of a published roll that has been struck off. left is the roll's size.
+func (s *Service) reportManyStruck(ctx context.Context, f rollAccess, left int) error {
+	struck, err := s.listStruck(ctx, f.kase.Number)
+	tenths := 10 * len(struck) / max(left+len(struck), 1)
+	if err != nil || tenths == 0 {
+		return err
+	}
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return err
+	}
+	return s.QueueMessages(ctx, []notify.Message{{
+		Source: fmt.Sprintf("struck.%s.%d", f.kase.Number, tenths), Kind: notify.Copied, At: s.Clock.Now(),
+		To:   procedure.Holder{Unit: units[f.rules.Community].Parent, Role: procedure.StreetOffice},
+		Case: f.kase.Number, Title: f.kase.Title, Procedure: f.kase.Kind, From: "系统",
+		Remark: fmt.Sprintf("选民名单公布以后已经除名 %d 人，现有 %d 人。请在投票以前到「选民名单」页核实除名的依据", len(struck), left),
+	}})
 }
 
 // isBeforePoll reports whether no ballot of a case has been opened yet.

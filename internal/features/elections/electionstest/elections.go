@@ -19,6 +19,7 @@ import (
 	"gongzhi/internal/features/elections/electorate"
 	electionstore "gongzhi/internal/features/elections/store"
 	"gongzhi/internal/identity"
+	"gongzhi/internal/notify"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/byelection"
@@ -160,7 +161,9 @@ func configure(c *servertest.Config, replaced map[procedure.Kind]electing.Hooks)
 	c.Features = append(c.Features, func(w *servertest.World) servertest.Feature {
 		a, s, hooks := w.App, Store(w), hooksOf(w)
 		maps.Copy(hooks, replaced)
-		return electionapi.New(electionapi.Deps{Access: a.Access, Cases: a.Cases, Reader: a.Reader, Counting: s, Electorates: s, Terms: s, Hooks: hooks,
+		return electionapi.New(electionapi.Deps{
+			QueueMessages: func(context.Context, []notify.Message) error { return nil },
+			Access:        a.Access, Cases: a.Cases, Reader: a.Reader, Counting: s, Electorates: s, Terms: s, Hooks: hooks,
 			TableAnswers: w.Store, Readings: roll.Readings{AuditLog: w.Store}, Proxies: a.Auth.Proxies, Clock: a.Clock, Logger: a.Logger,
 			PeopleKey: func(_ context.Context, scope string) (identity.Key, error) { return sha256.Sum256([]byte(scope)), nil }})
 	})

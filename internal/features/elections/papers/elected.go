@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"gongzhi/internal/domain/document"
+	"gongzhi/internal/features/elections/electorate"
 	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
@@ -54,6 +55,8 @@ type Succession struct {
 	Count   int       `doc:"当选人数" help:"各职务合计"`
 	Ballots []string  `doc:"各次投票" help:"每次投票一段：日期、人数和选票，以及作废的票箱、重新投票的投票站"`
 	Remarks []string  `doc:"说明" help:"如：谁的当选已经无效"`
+	// Removals name no voters, because more people may print these papers than may read the roll.
+	Removals []string `doc:"名单变动" help:"退出名单或者失去当选的被提名人，每人一段；选民名单公布以后的人数变动"`
 	// HandoverDays is the period for the handover (art. 25).
 	HandoverDays int64 `doc:"移交期限" help:"新一届产生后几日内移交"`
 }
@@ -114,6 +117,28 @@ func (e election) newCommittee(all []confirmedResult, rulings electing.Rulings, 
 	return c
 }
 
+// describeRemovals says in Chinese who has left the list of nominees and why, and how the roll has changed since its publication.
+// struck are the people who were struck off an imported roll.
+func (e election) describeRemovals(struck []electorate.Struck) (sentences []string) {
+	for _, r := range e.Removals {
+		if r.Unexplained && slices.ContainsFunc(struck, func(v electorate.Struck) bool { return v.No == r.No }) {
+			r.Ground = electing.StruckGround
+		}
+		if r.Office != "" {
+			r.Name += "（" + officeLabel(r.Office) + "）"
+		}
+		sentences = append(sentences, fmt.Sprintf("%s：%s，%s登记。", r.Name, r.Ground, r.On.Long()))
+	}
+	roll := e.RollChange
+	if n := len(struck) + e.StruckOnPaper; n > 0 {
+		roll = fmt.Sprintf("选民名单公布以后除名 %d 人，姓名和原因见除名名单。", n) + roll
+	}
+	if roll != "" {
+		sentences = append(sentences, roll)
+	}
+	return sentences
+}
+
 // retiredWinners returns the names of the people who had enough votes, but have withdrawn or died since the ballot papers were issued.
 func (e election) retiredWinners(all []confirmedResult) []string {
 	var passed []string
@@ -146,10 +171,8 @@ func (e election) describeTrueWinner(all []confirmedResult, seat rules.Seated, r
 	}
 	seat.Name = rulings.TrueWinner(seat.Name)
 	m := e.describeWinner(all, seat)
-	for _, r := range rulings {
-		if i := slices.IndexFunc(r.Reseated, func(s electing.Reseat) bool { return s.Winner == seat.Name }); i >= 0 {
-			m.Votes = r.Reseated[i].Votes
-		}
+	if votes, found := rulings.RecountedVotes(seat.Name); found {
+		m.Votes = votes
 	}
 	return m
 }
@@ -203,6 +226,11 @@ func defineOutcomeDocument[T NewCommittee | handoverList](s Source, key, title s
 			}
 			return listOnceKnown(e.kase, ready, document.Document[T]{Data: func(ctx context.Context) (T, error) {
 				c := e.newCommittee(all, rulings, ready.At)
+				struck, err := s.Struck(ctx, e.kase.Number)
+				if err != nil {
+					return T(c), err
+				}
+				c.Removals = e.describeRemovals(struck)
 				party, err := s.loadPartyLabels(ctx, e, procedure.Map(c.Members, func(m Elected) string { return m.Name }))
 				for i, m := range c.Members {
 					c.Members[i].Party = party(m.Name, "", m.Party)

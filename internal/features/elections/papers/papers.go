@@ -36,6 +36,8 @@ type Source struct {
 	Rolls    electorate.Reader
 	Readings roll.Readings
 	Rulings  func(context.Context) (electing.Rulings, error)
+	// Struck returns who has been struck off a case's imported roll since its publication.
+	Struck func(ctx context.Context, number string) ([]electorate.Struck, error)
 	// MayReadRoll refuses a session that may not see who is on the roll of a community's case.
 	MayReadRoll func(ctx context.Context, kase record.Case, community string) error
 }

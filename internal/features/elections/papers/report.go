@@ -22,6 +22,7 @@ type Report struct {
 	Heading
 	Title    string          `doc:"单名" help:"选举结果报告单，或者罢免投票结果报告单"`
 	Round    string          `doc:"轮次" help:"如：第 2 次投票：另行选举；第一次投票是空的"`
+	Changed  bool            `doc:"结果有变动" help:"公布以后，结果经过更正或者被认定无效"`
 	Day      time.Time       `doc:"投票日" help:"这次投票的日期"`
 	Mode     string          `doc:"投票人" help:"全体有选举权的居民、每户派代表或者居民代表"`
 	Voters   int64           `doc:"名单人数" help:"有权投票的人数"`
@@ -114,14 +115,23 @@ func (s Source) defineReport() document.Kind {
 
 // fillReport returns the data of the report on result a. later are the results confirmed after it.
 func (s Source) fillReport(ctx context.Context, e election, title string, a confirmedResult, later []confirmedResult) (Report, error) {
-	b, result := a.ballot, a.result.Result
+	b := a.ballot
 	r := Report{Heading: e.heading(a.At), Title: title, Round: b.name(), Day: b.Day.Start(), Mode: b.Election.Mode.Label(), Voters: a.Voters,
-		Issued: a.result.Sheet.Issued, Returned: a.result.Sheet.Returned, Turnout: a.describeTurnout(), Outcome: result.String(), Remarks: a.remarks(later, e.Election.Retired)}
+		Issued: a.result.Sheet.Issued, Returned: a.result.Sheet.Returned, Turnout: a.describeTurnout(), Remarks: a.remarks(later, e.Election.Retired)}
 	rulings, err := s.loadRulingsAbout(ctx, e)
 	if err != nil {
 		return r, err
 	}
-	r.Remarks = append(r.Remarks, describeAnnulments(rulings)...)
+	changes := describeAnnulments(rulings)
+	r.Changed, r.Remarks = len(changes) > 0, append(r.Remarks, changes...)
+	if slices.ContainsFunc(later, func(l confirmedResult) bool { return l.Ballot <= a.Ballot }) {
+		rulings = nil // they are about the result that has replaced this one
+	}
+	ruled := a.afterRulings(rulings)
+	r.Outcome = ruled.result.Result.String()
+	if rulings.Void() || len(ruled.winners()) < len(a.winners()) {
+		r.Outcome = strings.Join(changes, "")
+	}
 	if e.isBeingRecounted(b) && len(later) == 0 {
 		r.Remarks = append(r.Remarks, "这次投票的计票单正在重新录入，以此后的报告单为准。")
 	}
@@ -129,7 +139,7 @@ func (s Source) fillReport(ctx context.Context, e election, title string, a conf
 		r.Offices = append(r.Offices, a.reportOffice(o, rulings))
 	}
 	if !e.isRecall() {
-		r.Seated, r.Open = a.describeWinners(), a.describeOpenSeats()
+		r.Seated, r.Open = ruled.describeWinners(), a.describeOpenSeats()
 	}
 	if b.Result == nil || !reflect.DeepEqual(b.Result.Sheet, a.result.Sheet) { // the sheets are no longer those of this result
 		return r, nil
@@ -147,6 +157,14 @@ func (s Source) fillReport(ctx context.Context, e election, title string, a conf
 		r.Stations = append(r.Stations, line)
 	}
 	return r, err
+}
+
+// afterRulings returns the result with the winners whom the rulings have seated, and without those whom they have unseated.
+func (a confirmedResult) afterRulings(rulings electing.Rulings) confirmedResult {
+	result := rulings.Reseat(a.result.Result)
+	result.Seated = slices.DeleteFunc(result.Seated, func(s rules.Seated) bool { return !s.Sitting && rulings.Unseats(s.Name) })
+	a.result.Result = result
+	return a
 }
 
 // describeTurnout returns, in Chinese, the turnout and whether it meets the legal minimum. It returns "" for a tie-break.
@@ -195,9 +213,12 @@ func (a confirmedResult) reportOffice(o rules.OfficeCount, rulings electing.Ruli
 		tie := a.result.Result.Revote
 		note(!electing.HasName(contest.Candidates, v.Name), "另选他人")
 		wasElected, isElected := electing.HasName(decided.Elected, v.Name), electing.HasName(elected, v.Name)
-		note(wasElected && isElected, wins)
-		note(wasElected && !isElected, "更正以后没有当选")
-		note(!wasElected && isElected, "更正以后当选")
+		isVoid := isElected && o.Office != rules.Recalled && rulings.Unseats(v.Name)
+		recounted, _ := rulings.RecountedVotes(v.Name)
+		note(wasElected && isElected && !isVoid, wins)
+		note(wasElected && !isElected, "票数有误，更正以后没有当选")
+		note(!wasElected && isElected, fmt.Sprintf("重新清点得 %d 票，更正以后当选", recounted))
+		note(isVoid, "当选无效")
 		note(electing.HasName(decided.GaveWay, v.Name) && !electing.HasName(decided.Retired, v.Name), "不能任职")
 		note(electing.HasName(decided.Retired, v.Name), "已经不是候选人")
 		note(tie != nil && tie.Office == o.Office && electing.HasName(tie.Names, v.Name), "得票相同")

@@ -284,6 +284,7 @@ for (const size of ["wide", "phone"]) {
           .locator(".actions")
           .getByRole("button", { name: /^办理：公告合同已经解除/ })
           .click();
+        await page.getByRole("radio", { name: "公告解除合同" }).check();
         await page.locator(".act textarea").last().fill("供应商停业。");
         await shot(page, `purchase-termination-${size}`);
         await page.locator(".act-buttons").getByRole("button", { name: "公告解除合同" }).click();

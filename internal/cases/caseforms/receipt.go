@@ -43,11 +43,13 @@ func Receipt() document.Kind {
 
 // listReceipts returns the receipt in force: one that a correction has issued replaces the earlier ones, and keeps their day.
 func listReceipts(_ context.Context, c document.Case) (all []document.Document[receipt], _ error) {
+	isCorrected := false
 	for _, e := range c.Events {
+		isCorrected = isCorrected || e.Type == procedure.CaseCorrected
 		if e.Type != procedure.ReceiptIssued {
 			continue
 		}
-		if len(all) > 0 {
+		if isCorrected && len(all) > 0 {
 			e.At = all[0].At
 		}
 		all = append(all[:0], document.Document[receipt]{ID: strconv.FormatInt(e.Seq, 10), At: e.At, Data: func(context.Context) (receipt, error) {

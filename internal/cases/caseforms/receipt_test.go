@@ -16,6 +16,7 @@ func TestACorrectedReceiptKeepsTheDayOfTheRefusal(t *testing.T) {
 	var c document.Case
 	c.Events = []procedure.Event{
 		{Seq: 2, Type: procedure.ReceiptIssued, At: refused},
+		{Seq: 8, Type: procedure.CaseCorrected},
 		{Seq: 9, Type: procedure.ReceiptIssued, At: refused.AddDate(0, 2, 0)},
 	}
 	listed, err := listReceipts(t.Context(), c)

@@ -168,7 +168,7 @@ func (s *Service) restoreObjector(ctx context.Context, f rollAccess, id string) 
 		return err
 	}
 	if isRefused || len(restored.Warnings) > 0 { // their texts name people, so they stay out of the log
-		s.Logger.WarnContext(ctx, "restore an objector to a voters' roll", "case", number, "refused", isRefused, "warnings", len(restored.Warnings))
+		s.Logger.WarnContext(ctx, "restoring an objector to a voters' roll has findings", "case", number, "ok", !isRefused)
 	}
 	return nil
 }

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"net/http"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -283,7 +284,8 @@ func TestSelection_BeforeTheFilingAWinnerDies(t *testing.T) {
 		e.vote(600, map[string]int{"主乙": 500, "委丙": 500})
 		require.Contains(t, e.lastNotice("选举结果"), "现有成员：主任主乙、副主任副甲、委员委乙、委员委戊、委员委丙")
 		e.do(e.street, "review", "agree", nil)
-		require.NotContains(t, e.paper("filing", "", "主任 | 主乙", "主甲、委甲得票过线，已经不是候选人"), "副乙")
+		filing := e.paper("filing", "", "主任 | 主乙", "主甲、委甲得票过线，已经不是候选人")
+		require.Equal(t, 1, strings.Count(filing, "副乙"), "who lost is named only among the removals")
 		require.NotContains(t, e.paper("certificates", "", "主乙："), "主甲")
 	})
 }

@@ -13,7 +13,7 @@ type Issue struct {
 	Title     string `json:"title"`
 	To        string `json:"to,omitempty" doc:"the addressee"`
 	Text      string `json:"text" text:"lines" doc:"a paragraph in each line"`
-	Signed    string `json:"signed" required:"false" doc:"the unit that issues it; empty since format 6: the one that has refused or consented"`
+	Signed    string `json:"signed" doc:"the unit that issues it; empty since format 6: the one that has refused or consented"`
 	Applicant bool   `json:"applicant,omitempty" doc:"a resident who has filed the case gets it with his lookup code"`
 
 	Encloses []string `json:"encloses,omitempty" doc:"file fields whose files that resident gets with it"`

@@ -20,7 +20,7 @@ export function IssueForm({ value: v, onChange, at }: Editing<Issue> & { at: Pla
         <TextInput
           label="落款"
           variables={variables}
-          value={v.signed ?? ""}
+          value={v.signed}
           onChange={(signed) => onChange({ ...v, signed })}
         />
       </FormRow>

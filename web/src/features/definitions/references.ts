@@ -52,7 +52,7 @@ function mapTexts(d: Definition, change: (text: string) => string): Definition {
       title: change(l.issue.title),
       to: l.issue.to && change(l.issue.to),
       text: change(l.issue.text),
-      signed: l.issue.signed && change(l.issue.signed),
+      signed: change(l.issue.signed),
     },
     end: l.end && {
       ...l.end,

@@ -62,7 +62,7 @@ var flowchart = graph.New(
 
 	graph.Wait("challenge", "质疑期").In(Signature.Segment).When("依法采购的", underLaw),
 	graph.Wait("display", "拟定供应商公示").When("其他方式的", outsideLaw),
-	graph.Step(Signature).On(Declined, Award.Name).As("拒签，改由下一名").EndsIf(procedure.Rejected, "不再续签").For(asRenewal),
+	graph.Step(Signature).On(Declined, Award.Name).As("拒绝签订").EndsIf(procedure.Rejected, "不再续签").For(asRenewal),
 	graph.Together(
 		graph.Step(Contract),
 		graph.Step(Winner).When("收了保证金的", withDeposit),

@@ -30,7 +30,40 @@ func encodeTree(tree any) json.RawMessage {
 	return raw
 }
 
-func isSameTree(a, b any) bool { return reflect.DeepEqual(pruneEmpty(a), pruneEmpty(b)) }
+// isSameTree reports whether two values are equal after pruneEmpty. It prunes only the parts that differ, because every read of a
+// corrected case compares all versions of its form.
+func isSameTree(a, b any) bool {
+	switch one := a.(type) {
+	case map[string]any:
+		if other, isObject := b.(map[string]any); isObject {
+			return isSameObject(one, other)
+		}
+	case []any:
+		if other, isList := b.([]any); isList {
+			return slices.EqualFunc(one, other, isSameTree)
+		}
+	default:
+		if a == b {
+			return true
+		}
+	}
+	return reflect.DeepEqual(pruneEmpty(a), pruneEmpty(b))
+}
+
+//workflowcheck:ignore the order does not change the result
+func isSameObject(one, other map[string]any) bool {
+	for name, value := range one {
+		if !isSameTree(value, other[name]) {
+			return false
+		}
+	}
+	for name, value := range other {
+		if _, isShared := one[name]; !isShared && pruneEmpty(value) != nil {
+			return false
+		}
+	}
+	return true
+}
 
 // IsSameJSON reports whether two JSON values are equal, if absent, false, zero and empty values count as equal.
 func IsSameJSON(a, b json.RawMessage) bool { return isSameTree(decodeTree(a), decodeTree(b)) }

@@ -106,7 +106,7 @@ type rollState struct {
 // pollState is how far the poll is prepared.
 type pollState struct {
 	arranged bool // place and proxies are published
-	placed   bool // the final list has just published them
+	placed   bool // the places are published and need not be asked: with the final list, or before a correction
 	pending  int  // how many further nominations and changes of the day the poll waits for
 	lacking  bool // a withdrawal has left too few candidates, and others are being nominated
 	unmet    bool // the candidates' meeting has not been recorded
@@ -298,14 +298,24 @@ func (c electionCase) publishFinalList() {
 	c.poll.listed = true
 }
 
-// renominate has further people nominated (补充提名) and vetted until there are enough, and publishes the result.
+// renominate has further people nominated (补充提名) and vetted until there are enough, and publishes the result. It stops asking if a
+// correction shows that nobody is missing, unless the street has demanded a replacement.
 func (c electionCase) renominate() {
+	vetted := procedure.NoAnswer
 	for again := true; again; {
-		c.Decide(election.Renomination)
-		answer := c.Decide(election.Revetting, c.aboutNominees())
-		again = c.takeTooFewCandidates() || answer == election.Replace
+		var onlyToFill []Option
+		if vetted != election.Replace {
+			onlyToFill = []Option{c.untilEnoughAreNominated()}
+		}
+		if c.Decide(election.Renomination, onlyToFill...) == procedure.NoAnswer {
+			break
+		}
+		vetted = c.Decide(election.Revetting, c.aboutNominees())
+		again = c.takeTooFewCandidates() || vetted == election.Replace
 	}
-	c.postNotices(election.Revetting.Name, procedure.Agree)
+	if vetted != procedure.NoAnswer {
+		c.postNotices(election.Revetting.Name, procedure.Agree)
+	}
 }
 
 // awaitPartyElection waits, if the rules say so, for the Party's election, which by custom comes first. The wait ends with that

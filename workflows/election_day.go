@@ -69,7 +69,8 @@ func (c electionCase) preparePoll(meet bool) (inTime bool) {
 }
 
 // publishArrangements has the polling places and the proxies entered and published, and keeps both open until their last days. Both
-// notices name the election day, so this is repeated if the day moves meanwhile, or if a correction changes whether there are proxies.
+// notices name the election day, so this is repeated if the day moves meanwhile. If a correction changes whether there are proxies,
+// only those are asked again.
 func (c electionCase) publishArrangements() {
 	c.poll.arranged = false
 	for again := true; again && !c.isOver(); {
@@ -93,6 +94,7 @@ func (c electionCase) publishArrangements() {
 			c.publishProxies(outdated)
 		}
 		again = outdated()
+		c.poll.placed = again && !dayMoved()
 	}
 	c.poll.arranged = true
 }

@@ -83,6 +83,21 @@ func TestMoreSeatsAfterTheFinalListBringAFurtherNomination(t *testing.T) {
 	})
 }
 
+func TestFewerSeatsEndTheFurtherNomination(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilPlace()
+		e.corrects(e.organiser, Object{"members": 4})
+		require.Contains(t, e.openStages(), "renomination")
+
+		e.corrects(e.organiser, Object{"members": 3})
+
+		require.NotContains(t, e.openStages(), "renomination")
+		e.place("一站")
+		e.to("2026-11-22")
+		require.Len(t, e.board().Ballots[0].Contests[2].Candidates, 4)
+	})
+}
+
 func TestFewerSeatsBringAPreselectionAndMoreTakeItAway(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilNomination()
@@ -256,6 +271,24 @@ func TestPlacesAndProxiesStayOpenUntilTheirLastDay(t *testing.T) {
 		require.Equal(t, []string{"count"}, e.openStages())
 		e.isFinal(e.organiser, Object{"proxies": proxies}, "本人投票")
 	})
+}
+
+func TestACorrectedModeAsksForProxiesAndNotForThePlacesAgain(t *testing.T) {
+	for _, day := range []string{"2026-11-16", "2026-11-19"} { // while the places may still be changed, and later
+		t.Run(day, func(t *testing.T) {
+			scriptElection(t, func(e *scriptedElection) {
+				e.untilPlace()
+				e.corrects(e.organiser, Object{"mode": "resident_reps"})
+				e.submit("place", Object{"hours": "8:00 至 18:00", "stations": []Object{{"name": "一站", "place": "服务中心"}}})
+				e.to(day)
+				require.NotContains(t, e.openStages(), "proxies")
+
+				e.corrects(e.organiser, Object{"mode": "all_voters"})
+
+				require.Contains(t, e.openStages(), "proxies")
+			})
+		})
+	}
 }
 
 func TestAddressAndHoursAreCorrectedOnTheBoardAndTheBallot(t *testing.T) {

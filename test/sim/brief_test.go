@@ -35,7 +35,7 @@ func findingTexts(found procedure.Findings) []string {
 
 // approvalText returns the text of a case's approval form as somebody downloads it.
 func approvalText(c *Case, by *Actor) string {
-	return wordText(downloadPaper(by, cases.DocumentView{Case: c.Number, Kind: "approval"}).Must().Body)
+	return wordText(downloadPapers(by, cases.DocumentView{Case: c.Number, Kind: "approval"}).Must().Body)
 }
 
 func TestTheFilingOfAnElectionShowsWhoIsElected(t *testing.T) {

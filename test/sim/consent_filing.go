@@ -50,7 +50,7 @@ func fileVote(w *World, aim voteAim, fixed Object) *consentPoll {
 		form["platform"], form["extension"] = "市业主决策平台", 0
 	}
 	if w.tape != nil { // slips need the optional fields too
-		form["hidden"], form["proposal"] = true, "屋面多处漏水。"
+		form["hidden"], form["proposal"], form["cost"] = true, "屋面多处漏水。", "从公共收益列支 60 万元。"
 	}
 	maps.Copy(form, fixed)
 	if form["counting"] == "owner" && form["platform"] == nil && w.Chance(50) {

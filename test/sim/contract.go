@@ -229,6 +229,10 @@ func (l *ledger) write(kind string, entry Object, doubtful bool) bool {
 	if kind == "undo" && !r.OK() && r.Problem.Code == contracts.CodeSecond { // the small purchase has closed
 		r = l.w.Actor(l.unit, procedure.StreetHead).Post("/contracts/"+l.view.ID+"/entries", Object{kind: entry})
 	}
+	if kind == "payment" && !doubtful && r.Problem.Code == contracts.CodeBudget && l.w.Today().Year > l.signed.Year+1 {
+		l.renewBudget(entry["fen"].(int64))
+		r = l.clerk().Post("/contracts/"+l.view.ID+"/entries", Object{kind: entry})
+	}
 	if !r.OK() {
 		if !doubtful {
 			l.w.Fatalf("refused.contract."+kind, l.number, "%v is valid: %s", entry, r)

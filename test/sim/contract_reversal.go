@@ -136,6 +136,13 @@ func (l *ledger) addBudget(fen int64) {
 	l.refresh()
 }
 
+// renewBudget adds a budget for this year, because money is carried over for one year only.
+func (l *ledger) renewBudget(fen int64) {
+	year := l.w.Today().Year
+	l.write("fund", Object{"year": year, "fen": fen, "basis": fmt.Sprintf("财预〔%d〕%d号", year, l.w.requests)}, false)
+	l.review(l.view.Lines[0].Seq)
+}
+
 func (l *ledger) refresh() {
 	id := l.view.ID
 	l.view = contractView{}

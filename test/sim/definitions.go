@@ -284,6 +284,9 @@ func (d *definitionCase) answer(t *Turn) {
 		return
 	}
 	d.takeAim(t.Task)
+	if s.Anytime && w.chanceOnTape(70) { // a calm world leaves optional tasks alone, and slips need their fields
+		t.Skip = false
+	}
 	if s.Silence != "" && t.Task.Due != nil && w.Upset(15) {
 		t.Skip = true
 		w.Advance(t.Task.Due.Add(1))

@@ -162,7 +162,7 @@ func (d *definitionCase) aimedAnswer(s *flow.Stage, stage string, offers []cases
 	for _, o := range offers {
 		n := unreachable
 		switch a := s.Answer(o.Answer); {
-		case a == nil || d.aim == "":
+		case a == nil || d.aim == "", a.SkipsForm && d.W.chanceOnTape(50): // slips need the fields of the stage
 		case d.aim != stage:
 			n = d.graph.distance(d.graph.after(stage, a), d.aim)
 		case d.count(stage+"/"+string(o.Answer)) == 0:

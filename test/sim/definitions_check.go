@@ -206,7 +206,7 @@ func (a *audit) last(line string) (last exit) {
 // holdsAt evaluates conditions on the final application, with what the stages had said and filled in by some event.
 func (a *audit) holdsAt(tests []flow.Test, seq int64) bool {
 	answers, form, final := map[string]string{}, Object{dayOfFiling: calendar.DateOf(a.Case.Case.StartedAt).String()}, a.Form()
-	answers[flow.CaseFiler] = string(a.Case.Case.InitiatorRole)
+	answers[flow.CaseFiler] = a.testedPostOfFiler()
 	for _, e := range a.exits {
 		if e.seq <= seq {
 			answers[e.line] = e.answer
@@ -221,6 +221,18 @@ func (a *audit) holdsAt(tests []flow.Test, seq int64) bool {
 		}
 	}
 	return holds(a.def, tests, form, answers)
+}
+
+// testedPostOfFiler returns the filer's post that conditions see: a second one that some condition names, or else that of the filing.
+func (a *audit) testedPostOfFiler() string {
+	var facts flow.Facts
+	a.Decode(EventsOf[procedure.Started](a.Case, procedure.CaseStarted)[0].Value.Filing.Facts, &facts)
+	for _, v := range facts.Values {
+		if v.Name == flow.CaseFiler && v.Group != "" {
+			return v.Group
+		}
+	}
+	return string(a.Case.Case.InitiatorRole)
 }
 
 // position is a line of a list. lanes are the lists beside it that have still to be gone through.

@@ -24,7 +24,7 @@ func (s scenario) drawThorough(c *Case, events ...string) {
 // paperRollShare returns how many of 100 rolls are kept on paper. Slips need more, because only such a roll is corrected in the form.
 func (e *electionRun) paperRollShare() int {
 	if e.W.tape != nil && slices.Contains(e.W.model.Kinds, e.Case.Case.Kind) {
-		return 40
+		return 60
 	}
 	return 10
 }

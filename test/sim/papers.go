@@ -42,7 +42,7 @@ func (c *Case) checkPapers(by *Actor) {
 	r.Into(&own)
 	c.W.Auditor.Get("/cases/" + c.Number + "/documents").Into(&all)
 	for _, d := range own.Items {
-		switch r := downloadPaper(by, d); {
+		switch r := downloadPapers(by, d); {
 		case d.At.IsZero():
 			c.W.coverage.reach(paperAwaited)
 			if !r.Says("document.not_yet") || d.WaitsFor == "" || c.hasPassed(awaitedActs[d.WaitsFor]) {
@@ -61,18 +61,19 @@ func (c *Case) checkPapers(by *Actor) {
 		if d.At.IsZero() || slices.ContainsFunc(own.Items, func(o cases.DocumentView) bool { return o.Kind == d.Kind }) {
 			continue
 		}
-		if r := downloadPaper(by, d); r.OK() {
+		if r := downloadPapers(by, d); r.OK() {
 			c.Failf("paper.unlisted", "%s is not listed for %s, who can download it", d.Title, by.Role)
 		}
 	}
 }
 
-func downloadPaper(by *Actor, d cases.DocumentView) *Response {
-	query := url.Values{"case": {d.Case}}
-	if d.ID != "" {
-		query.Set("id", d.ID)
+// downloadPapers downloads some documents of one case and one kind as one Word file.
+func downloadPapers(by *Actor, papers ...cases.DocumentView) *Response {
+	query := url.Values{"case": {papers[0].Case}}
+	if papers[0].ID != "" {
+		query.Set("id", strings.Join(procedure.Map(papers, func(d cases.DocumentView) string { return d.ID }), ","))
 	}
-	return by.Get("/documents/" + d.Kind + "/docx?" + query.Encode())
+	return by.Get("/documents/" + papers[0].Kind + "/docx?" + query.Encode())
 }
 
 // hasPassed reports whether the last answer of a stage has led on, in the purchase's present round.
@@ -89,15 +90,20 @@ func (c *Case) hasPassed(stage string) (passed bool) {
 	return passed && !isAwardVoid
 }
 
-var (
-	placeholder = regexp.MustCompile(`\{\{.*?\}\}`)
-	xmlTag      = regexp.MustCompile(`<[^>]*>`)
-)
+var placeholder = regexp.MustCompile(`\{\{.*?\}\}`)
 
 // wordText returns the text of a Word file; empty: it is none.
 func wordText(file []byte) string { return stripTags(wordMarkup(file)) }
 
-func stripTags(markup string) string { return strings.TrimSpace(xmlTag.ReplaceAllString(markup, "")) }
+func stripTags(markup string) string {
+	var text strings.Builder
+	for markup != "" {
+		before, tag, _ := strings.Cut(markup, "<")
+		text.WriteString(before)
+		_, markup, _ = strings.Cut(tag, ">")
+	}
+	return strings.TrimSpace(text.String())
+}
 
 func wordMarkup(file []byte) string {
 	archive, err := zip.NewReader(bytes.NewReader(file), int64(len(file)))

@@ -56,6 +56,7 @@ type partyMeeting struct {
 
 type partyForm struct {
 	Refill      []partyVote // on the seats that the street's ruling has left open
+	RefillAgain []partyVote `json:"refill_again"`
 	RefillFewer int         `json:"refill_fewer"`
 	Community   string
 	Seats       int
@@ -189,7 +190,7 @@ func (p *partyRun) meet(t *Turn) {
 	f.Votes = p.vote(f, names, f.Seats)
 	if w.tape != nil && w.Chance(65) { // slips need the further votes too
 		f.Due, f.Present, f.Issued, f.Returned = 50, 40, 40, 40
-		f.Votes = contestLastSeat(names, f.Seats, Pick(w, []int{10, 22, 22, 26}))
+		f.Votes = contestLastSeats(names, f.Seats, w.Between(1, 2), Pick(w, []int{10, 22, 22, 26}))
 	}
 	if c := f.count(true); f.valid() && len(c.tied) == 0 && c.free > 0 {
 		rest := slices.DeleteFunc(names, func(name string) bool { return hasPerson(c.members, name) })
@@ -252,9 +253,10 @@ func (p *partyRun) vote(f partyForm, names []string, seats int) []partyVote {
 	return votes
 }
 
-// contestLastSeat gives 28 votes to one candidate for each seat but the last, and the same number to each of the next two.
-func contestLastSeat(names []string, seats, equal int) (votes []partyVote) {
-	counts := slices.Concat(slices.Repeat([]int{28}, seats-1), []int{equal, equal}, make([]int, len(names)))
+// contestLastSeats gives 28 votes to one candidate for each seat that is not contested. For the others, one more candidate than there are
+// seats gets an equal number.
+func contestLastSeats(names []string, seats, contested, equal int) (votes []partyVote) {
+	counts := slices.Concat(slices.Repeat([]int{28}, seats-contested), slices.Repeat([]int{equal}, contested+1), make([]int, len(names)))
 	for i, name := range names {
 		votes = append(votes, partyVote{name, counts[i]})
 	}

@@ -20,7 +20,8 @@ func (f partyForm) standing() []string {
 func (f partyForm) members(byPresent bool) []string {
 	members := f.count(byPresent).members
 	for _, v := range f.Refill {
-		if !byPresent && 2*v.For > f.Due {
+		hasLostTie := slices.Contains(f.RefillAgain, partyVote{v.Name, 0})
+		if !byPresent && 2*v.For > f.Due && !hasLostTie {
 			members = append(members, plainName(v.Name))
 		}
 	}
@@ -28,12 +29,18 @@ func (f partyForm) members(byPresent bool) []string {
 }
 
 // refill holds the meeting after a ruling that has left seats open. It may elect one person, and agrees to leave the rest open.
+// For slips it has a tie where the ballot papers allow one.
 func (p *partyRun) refill(t *Turn) {
 	f := p.form()
 	elected := f.count(false).members
 	rest := slices.DeleteFunc(f.standing(), func(name string) bool { return hasPerson(elected, name) })
 	votes := []partyVote{}
-	if len(rest) > 0 && p.W.Chance(60) {
+	open, majority := f.Seats-len(elected), f.Due/2+1
+	switch {
+	case p.W.tape != nil && len(rest) > open && (open+1)*majority <= open*f.Present:
+		votes = procedure.Map(rest[:open+1], func(name string) partyVote { return partyVote{name, majority} })
+		t.Form["refill_again"] = p.runoff(rest[:open+1], open, f.Present)
+	case len(rest) > 0 && p.W.Chance(60):
 		votes = append(votes, partyVote{Pick(p.W, rest), p.W.Between(f.Due/2, f.Present)})
 	}
 	t.Form["runoff_held"], t.Form["refill"], t.Form["refill_fewer"] = p.W.Today(), votes, f.Present
@@ -86,7 +93,7 @@ func (p *partyRun) enterAgain(t *Turn) {
 		n := f.RunoffPresent
 		later := partyMeeting{Present: n, Issued: n, Returned: n, Again: f.Again}
 		if len(f.Refill) > 0 {
-			later.Due, later.Votes, later.Again, later.Fewer = f.Due, f.Refill, nil, f.RefillFewer
+			later.Due, later.Votes, later.Again, later.Fewer = f.Due, f.Refill, f.RefillAgain, f.RefillFewer
 		}
 		f.partyMeeting = later
 	}

@@ -58,7 +58,7 @@ func filePurchase(w *World) {
 		w.contractWithoutCase(street)
 	}
 	channel := Pick(w, []string{"tender", "tender", "talks", "talks", "negotiation", "sole_source", "below_limit", "below_limit"})
-	if w.chanceOnTape(8) {
+	if w.chanceOnTape(12) {
 		channel = "sole_source"
 	}
 	budget := int64(w.Between(310, 1900)) * 1000_00
@@ -73,23 +73,23 @@ func filePurchase(w *World) {
 		budget = int64(w.Between(3, 290)) * 1000_00
 	case channel == "tender":
 		budget += tenderThreshold
-	case w.Chance(10) || w.chanceOnTape(20):
+	case w.Chance(10) || w.chanceOnTape(40):
 		budget, form["approval"] = budget+tenderThreshold, "江财采〔2026〕3号"
 	}
 	form["budget"] = budget
-	if w.Chance(70) {
+	if w.Chance(70) && !w.chanceOnTape(25) { // only version 1 has the acceptance typed into the form
 		form["version"] = 2
 	}
-	if channel != "below_limit" && w.Chance(10) {
+	if channel != "below_limit" && (w.Chance(10) || w.chanceOnTape(30)) {
 		form["intent_on"] = w.Today().AddDays(-w.Between(0, 60)).String()
 	}
 	if channel != "below_limit" && channel != "sole_source" {
 		reserve(w, form, budget)
-		if w.Chance(40) {
+		if w.Chance(40) || w.chanceOnTape(30) {
 			form["deposit"] = budget / 100
 		}
 	}
-	if channel != "below_limit" && w.Chance(25) {
+	if channel != "below_limit" && (w.Chance(25) || w.chanceOnTape(15)) {
 		w.mandate(form, street)
 	}
 	w.fillOptional(form, Object{"urgent": false})
@@ -168,7 +168,7 @@ type purchaseRun struct {
 
 func drivePurchase(c *Case) Driver {
 	p := &purchaseRun{Case: c, passed: map[string]calendar.Date{}, suspended: map[string]calendar.Date{}}
-	p.detours, p.plannedLetter, p.quits = drawDetours(c.W, purchaseDetours), drawLetterPlan(c.W), c.W.Chance(12) || c.W.chanceOnTape(12)
+	p.detours, p.plannedLetter, p.quits = drawDetours(c.W, purchaseDetours), drawLetterPlan(c.W), c.W.Chance(12) || c.W.chanceOnTape(20)
 	c.W.Memory[c.Number] = p
 	p.inherit()
 	for _, action := range purchaseActions {

@@ -73,14 +73,15 @@ func (w *World) readPage(number string) (page cases.CaseDetail) {
 func (w *World) readDocuments(c caseState, replaced []string) map[string][]string {
 	var listed struct{ Items []cases.DocumentView }
 	w.Auditor.Get("/cases/" + c.Number + "/documents").Into(&listed)
-	documents := map[string][]string{}
+	byKind := map[string][]cases.DocumentView{}
 	for _, d := range listed.Items {
-		if d.At.IsZero() || slices.Contains(replaced, c.Number+"."+d.ID) {
-			continue
+		if !d.At.IsZero() && !slices.Contains(replaced, c.Number+"."+d.ID) {
+			byKind[d.Kind] = append(byKind[d.Kind], d)
 		}
-		if r := downloadPaper(w.Auditor, d); r.OK() {
-			documents[d.Kind] = append(documents[d.Kind], readSentences(r.Body)...)
-		}
+	}
+	documents := map[string][]string{}
+	for _, kind := range slices.Sorted(maps.Keys(byKind)) {
+		documents[kind] = readSentences(downloadPapers(w.Auditor, byKind[kind]...).Must().Body)
 	}
 	// A printed notice sets names and pairs in tables, and its correction quotes them as text. compareNotices checks their order.
 	documents["notice"] = splitSentences(strings.Join(procedure.Map(documents["notice"], splitCells), "\n"))

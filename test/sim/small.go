@@ -157,7 +157,7 @@ func (p *smallRun) sign(t *Turn) {
 	if p.hasField("provider_code") && w.Chance(80) {
 		t.Form["provider_code"] = p.findSupplier().code
 	}
-	if p.hasField("advance") && w.Chance(30) {
+	if p.hasField("advance") && (w.Chance(30) || w.chanceOnTape(50)) {
 		t.Form["advance"] = f.Amount / 2
 	}
 	w.fillOptional(t.Form, Object{"contract_no": "HT-" + p.Number})

@@ -27,6 +27,7 @@ type Correction struct {
 	Notices []Posted       `json:"notices,omitempty"`
 	Entries []Registered   `json:"entries,omitempty"` // the register entries to write again
 	Letters []IssuedLetter `json:"letters,omitempty"` // the letters to issue again
+	Copies  []Copied       `json:"copies,omitempty"`  // the copies (抄送) to send again, without their ids
 	Receipt *Issued        `json:"receipt,omitempty"` // replaces the receipt that the case has issued
 	// Lanes are the corrected values that lanes have entered, and Units the units whose entries had the slips.
 	Lanes []LaneFacts `json:"lanes,omitempty"`
@@ -37,14 +38,14 @@ type Correction struct {
 	Erratum string `json:"erratum,omitempty"`
 }
 
-// EmitPapers calls emit for each event that follows CaseCorrected: opinions, notices, the receipt, register entries and letters.
-// nextNoticeID returns the id that the next event has as a notice.
-func (c Correction) EmitPapers(now time.Time, nextNoticeID func() string, emit func(kind EventType, payload any)) {
+// EmitPapers calls emit for each event that follows CaseCorrected: opinions, notices, the receipt, register entries, letters and copies.
+// nextSeq returns the position of the next event in the case with that number.
+func (c Correction) EmitPapers(number string, now time.Time, nextSeq func() int64, emit func(kind EventType, payload any)) {
 	for _, opinion := range c.Opinions {
 		emit(OpinionCorrected, opinion)
 	}
 	for _, n := range c.Notices {
-		n.Notice, n.From = nextNoticeID(), now
+		n.Notice, n.From = NoticeID(number, nextSeq()), now
 		emit(NoticePosted, n)
 	}
 	if c.Receipt != nil {
@@ -55,6 +56,10 @@ func (c Correction) EmitPapers(now time.Time, nextNoticeID func() string, emit f
 	}
 	for _, letter := range c.Letters {
 		emit(LetterIssued, letter)
+	}
+	for _, sent := range c.Copies {
+		sent.Copy = CopyID(number, nextSeq())
+		emit(CaseCopied, sent)
 	}
 }
 

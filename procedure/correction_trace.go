@@ -23,6 +23,7 @@ type Sequel struct {
 	Rework  *Rework  // nil: the path stands
 	Notices []Redrafted
 	Letters []IssuedLetter // to issue again
+	Copies  []Copied       // to send again
 	Lanes   []LaneFacts
 	// Risk says in Chinese how the correction may end the case. A second person must then confirm it.
 	Risk string

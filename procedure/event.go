@@ -149,6 +149,19 @@ type Copied struct {
 	Copy string `json:"copy"` // the copy's id, by which it is marked as read (已阅)
 	To   Holder `json:"to"`
 	Why  string `json:"why"`
+	// Corrects is the id of an earlier copy that has quoted a wrong value. Why is what that should have said.
+	Corrects string `json:"corrects,omitempty"`
+}
+
+// CopyID returns the id of the copy that the event seq of a case sends.
+func CopyID(number string, seq int64) string { return fmt.Sprintf("%s.c%d", number, seq) }
+
+// Remark returns what the recipient of the copy reads.
+func (c Copied) Remark() string {
+	if c.Corrects != "" {
+		return "此前的抄送有误，更正为：" + c.Why
+	}
+	return c.Why
 }
 
 // Complained is the payload of CaseComplained: a community reports that more is demanded than was admitted.

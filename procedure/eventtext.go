@@ -102,7 +102,7 @@ var describers = map[EventType]describer{
 	CaseCopied: newDescriber("copy", func(e Event, p Copied) string {
 		text := actorPrefix(e) + "抄送 " + p.To.Title()
 		if p.Why != "" && p.Why != "抄送" {
-			text += "：" + p.Why
+			text += "：" + p.Remark()
 		}
 		return FullStop(text)
 	}),

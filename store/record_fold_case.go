@@ -65,7 +65,7 @@ func foldCaseClosed(f *fold, e procedure.Event, p procedure.Closed) error {
 func foldCaseCopied(f *fold, e procedure.Event, p procedure.Copied) error {
 	f.addHolder(p.To)
 	return f.copies.put(p.Copy, e.Seq, record.Copy{
-		ID: p.Copy, Case: f.number, CaseTitle: f.c.Title, To: p.To, Why: p.Why, From: e.Actor.Title(), At: db.Clean(e.At),
+		ID: p.Copy, Case: f.number, CaseTitle: f.c.Title, To: p.To, Why: p.Remark(), From: e.Actor.Title(), At: db.Clean(e.At),
 	})
 }
 

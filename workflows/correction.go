@@ -218,7 +218,10 @@ func (c Case) makeCorrection(cmd procedure.Command, by procedure.Actor, proposal
 	c.emit(c.ctx, procedure.CaseCorrected, by, cmd.ID, procedure.Corrected{
 		CorrectedFields: a.CorrectedFields, Amends: *amends, Proposal: proposal, GoesBack: rework != nil, AffectsResult: a.AffectsResult,
 	})
-	a.EmitPapers(c.now(c.ctx), c.nextNoticeID, func(kind procedure.EventType, payload any) {
+	a.EmitPapers(c.filing.Case, c.now(c.ctx), c.nextSeq, func(kind procedure.EventType, payload any) {
+		if sent, isCopy := payload.(procedure.Copied); isCopy {
+			c.addCopy(sent.Copy, sent.To)
+		}
 		c.emit(c.ctx, kind, procedure.SystemEngine, cmd.ID, payload)
 	})
 	s := c.section

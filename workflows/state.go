@@ -136,14 +136,16 @@ type sentCopy struct {
 
 // sendCopyTo sends the case to a holder for information, and stores the copy so that it can be marked as read (已阅).
 func (f *caseState) sendCopyTo(ctx workflow.Context, h procedure.Holder, why string, by procedure.Actor, command string) {
-	id := fmt.Sprintf("%s.c%d", f.filing.Case, f.seq+1)
+	id := procedure.CopyID(f.filing.Case, f.nextSeq())
 	f.addCopy(id, h)
 	f.emit(ctx, procedure.CaseCopied, by, command, procedure.Copied{Copy: id, To: h, Why: why})
 }
 
-func (f *caseState) nextNoticeID() string { return procedure.NoticeID(f.filing.Case, f.seq+1) }
+func (f *caseState) nextSeq() int64 { return f.seq + 1 }
 
-func (f *caseState) nextTaskID() string { return fmt.Sprintf("%s.%d", f.filing.Case, f.seq+1) }
+func (f *caseState) nextNoticeID() string { return procedure.NoticeID(f.filing.Case, f.nextSeq()) }
+
+func (f *caseState) nextTaskID() string { return fmt.Sprintf("%s.%d", f.filing.Case, f.nextSeq()) }
 
 func (f *caseState) addTask(t *task) {
 	f.tasks[t.id] = t

@@ -327,7 +327,7 @@ func (a *assessment) traceDefinition(ctx context.Context) ([]procedure.Consequen
 	if err != nil {
 		return nil, err
 	}
-	a.Letters, a.Lanes, a.Entries, a.risk = s.Letters, s.Lanes, s.Withdrawn, s.Risk
+	a.Letters, a.Copies, a.Lanes, a.Entries, a.risk = s.Letters, s.Copies, s.Lanes, s.Withdrawn, s.Risk
 	if s.Risk != "" {
 		a.warnings = append(a.warnings, procedure.Finding{Level: procedure.Warn, Code: "correction.lapses", Message: s.Risk})
 	}

@@ -255,6 +255,9 @@ func (s *Service) previewImpact(ctx context.Context, m Loaded, impact impact, hi
 	for _, letter := range impact.Letters {
 		preview.Reissued = record.AppendOnce(preview.Reissued, "《"+letter.Title+"》")
 	}
+	for _, sent := range impact.Copies {
+		preview.Reissued = record.AppendOnce(preview.Reissued, "给"+sent.To.Title()+"的抄送")
+	}
 	if impact.Receipt != nil {
 		preview.Reissued = append(preview.Reissued, "回执")
 	}

@@ -130,7 +130,7 @@ func formatDeadline(t record.Task) string {
 func copyRemark(e procedure.Event, p procedure.Copied) string {
 	switch {
 	case e.Actor.User == "":
-		return strings.TrimSuffix(p.Why, "。")
+		return strings.TrimSuffix(p.Remark(), "。")
 	case e.Note != "":
 		return "附有留言，见办件的经过"
 	}

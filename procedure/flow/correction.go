@@ -10,7 +10,7 @@ import (
 )
 
 // A definition declares nothing about corrections (更正). The server reads the form with the slip and without it, and compares what
-// the lines make of the two: correction_trace.go the path, and correction_papers.go the notices and letters.
+// the lines make of the two: correction_trace.go the path, and correction_papers.go the notices, letters and copies.
 
 // correctionRules returns the rules for correcting the cases of this version.
 func (i intake) correctionRules() procedure.CorrectionRules {
@@ -118,6 +118,9 @@ func (i intake) traceCorrection(ctx context.Context, in procedure.Comparison) (s
 		return s, err
 	}
 	if s.Letters, err = c.redraftLetters(ctx); err != nil {
+		return s, err
+	}
+	if s.Copies, err = c.redraftCopies(ctx); err != nil {
 		return s, err
 	}
 	if s.Rework != nil && c.Closing == nil {

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -98,5 +99,53 @@ func TestTheNoticeOfEachUnitIsCorrected(t *testing.T) {
 		correct(c, office, Object{"matter": "停电"}).Must()
 		confirmCorrection(c)
 		require.Len(t, noticeTexts(c, procedure.NoticeOfCorrection), 2)
+	})
+}
+
+var meetingWithInvitation = expandStages(`format: 2
+name: 会议
+summary: 示例事项
+prefix: HY
+starts: [street.office]
+title: "{matter}"
+above: {role: street.head, at: streets}
+form:
+  - {name: matter, title: 事项, type: text}
+  - {name: room, title: 地点, type: text}
+order:
+  - {name: inform, copy: {who: {role: purchase.office, at: district}, why: "请知悉"}}
+  - {name: invite, copy: {who: {role: purchase.office, at: district}, why: "请到{room}开会"}}
+  - {name: hold, ask: {title: 开会, who: {role: street.counsel, at: streets}, USUAL]}}
+  - end: {state: completed, text: 已办结}
+`)
+
+func TestACopyThatQuotesAWrongValueIsSentAgain(t *testing.T) {
+	story(t, func(w *World) {
+		office := only(w, w.Streets[0].Code, procedure.StreetOffice)
+		c := mustFile(office, publishFile(t, w, meetingWithInvitation).Kind, Object{"matter": "例会", "room": "201 室"})
+		copies := func() []Payload[procedure.Copied] {
+			w.Observe()
+			return EventsOf[procedure.Copied](c, procedure.CaseCopied)
+		}
+		correct(c, office, Object{"matter": "周例会"}).Must()
+		require.Len(t, copies(), 2, "no copy quotes the matter")
+		require.Len(t, previewCorrection(c, office, Object{"room": "202 室"}).Reissued, 1)
+
+		correct(c, office, Object{"room": "202 室"}).Must()
+
+		require.Len(t, copies(), 3)
+		sent := copies()[2].Value
+		require.Equal(t, "此前的抄送有误，更正为：请到202 室开会", sent.Remark())
+		w.Actor(sent.To.Unit, sent.To.Role).Post("/copies/"+sent.Copy+"/read", nil).Must()
+
+		w.PlayOut()
+		correct(c, office, Object{"room": "203 室"}).Must()
+		confirmCorrection(c)
+
+		require.Len(t, copies(), 4, "a closed case corrects it too")
+		require.Equal(t, copies()[1].Value.Copy, copies()[3].Value.Corrects)
+		form := wordText(downloadPapers(w.Auditor, cases.DocumentView{Case: c.Number, Kind: "approval"}).Must().Body)
+		require.Equal(t, 1, strings.Count(form, "室开会"))
+		require.Regexp(t, "请到203 ?室开会", form)
 	})
 }

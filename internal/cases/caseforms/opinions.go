@@ -39,12 +39,16 @@ func opinionRows(tasks []cases.TaskView) (all []opinion) {
 
 // financeReportRows returns a row for each copy by which the system has made a filing or a report to the finance department.
 func financeReportRows(c document.Case) (rows []opinion) {
+	var ids []string // of the copy in each row
 	for _, e := range c.Events {
 		var copied procedure.Copied
 		if e.Type != procedure.CaseCopied || e.Actor.User != "" || json.Unmarshal(e.Data, &copied) != nil {
 			continue
 		}
-		if copied.To.Role == procedure.PurchaseOffice {
+		if i := slices.Index(ids, copied.Corrects); i >= 0 {
+			rows[i].Text = copied.Why
+		} else if copied.To.Role == procedure.PurchaseOffice {
+			ids = append(ids, copied.Copy)
 			rows = append(rows, opinion{Stage: "报财政部门", Unit: copied.To.UnitName, By: "系统", At: formatMoment(e.At), Text: copied.Why})
 		}
 	}

@@ -189,8 +189,7 @@ func (w *writer) makeCorrection(proposal int64) {
 		CorrectedFields: a.CorrectedFields, Proposal: proposal, AffectsResult: a.AffectsResult, Erratum: a.Erratum,
 		Amends: procedure.Amends{Version: w.FormVersion + 1, KeptFrom: amended.KeptFrom, Urgency: amended.Urgency},
 	})
-	nextNoticeID := func() string { return procedure.NoticeID(w.cmd.Case, w.nextSeq()) }
-	a.EmitPapers(w.now, nextNoticeID, func(kind procedure.EventType, payload any) { w.emit(kind, procedure.SystemEngine, payload) })
+	a.EmitPapers(w.cmd.Case, w.now, w.nextSeq, func(kind procedure.EventType, payload any) { w.emit(kind, procedure.SystemEngine, payload) })
 }
 
 // newMove returns the payload with which a task of post goes to a holder.

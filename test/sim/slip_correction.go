@@ -28,7 +28,6 @@ var clericalField = regexp.MustCompile(`^(contact|phone)$`)
 func (s *slipRun) correctSlip() bool {
 	s.racing = true
 	defer func() { s.racing = false }()
-	s.seatStaff()
 	before, by := s.states[s.number], s.chooseCorrector()
 	moment := "after the end (" + string(before.State) + ")"
 	if before.State.Open() {

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/features/purchases/contracts"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
 )
@@ -46,7 +47,8 @@ func (s *slipRun) play() {
 	ended := len(s.states[s.number].ended)
 	onCourse := s.goOnUntil(cmp.Or(s.moment, s.drawMoment()), loses)
 	havePeriodsRun := len(s.states[s.number].ended) > ended || s.value.schema.Format == "date"
-	endedTenders := s.countTendersOnOldTerms()
+	s.seatStaff()
+	endedTenders, omitted := s.countTendersOnOldTerms(), s.listOmittedNotices()
 	if !s.correctSlip() {
 		return
 	}
@@ -60,6 +62,7 @@ func (s *slipRun) play() {
 		return
 	}
 	want, got := s.clean.ending.withoutTenders(s.number, endedTenders), s.readEnding(s.states).withoutTenders(s.number, endedTenders)
+	want, got = s.withoutOmitted(want, got, omitted)
 	c := comparison{w: s.World, daysAside: s.made.preview.GoesBack || s.lag > 0, periodsAside: havePeriodsRun}
 	if s.made.closed { // its result stands, and so does what others have done with it
 		c.compareContents(want.cases[s.number], got.cases[s.number])
@@ -124,12 +127,15 @@ func (s *slipRun) findSpoiledFields() bool {
 	return true
 }
 
-// hasDropped reports whether the server has discarded another value of the entry because of the slip, such as the reason for an overrun.
-// Whoever corrects the slip types it again. clean is the form that the entry should have left.
+// hasDropped reports whether the server has discarded another value of the entry because of the slip, such as the reason for an overrun,
+// or has made a choice itself. Whoever corrects the slip types it again. clean is the form that the entry should have left.
 func (s *slipRun) hasDropped(field string, clean Object) bool {
-	isTyped := slices.ContainsFunc(s.clean.Targets, func(t Target) bool { return t.step == s.step && t.value.path[0] == field })
-	stored := s.states[s.number].form[field]
-	return isTyped && isSameValue(s.entry.form[field], clean[field]) && (isSameValue(stored, nil) || areDisjointNames(stored, clean[field]))
+	typed := slices.IndexFunc(s.clean.Targets, func(t Target) bool { return t.step == s.step && t.value.path[0] == field })
+	if typed < 0 || !isSameValue(s.entry.form[field], clean[field]) {
+		return false
+	}
+	stored, isChoice := s.states[s.number].form[field], len(s.clean.Targets[typed].value.schema.choices()) > 0
+	return isChoice || isSameValue(stored, nil) || areDisjointNames(stored, clean[field])
 }
 
 // areDisjointNames reports whether a and b are lists of texts that have none in common.
@@ -243,6 +249,9 @@ func (s *slipRun) takeAfterCorrection(step *tapedStep) (no *misfit) {
 			}
 			continue
 		}
+		if no != nil && no.response != nil && no.response.Problem.Code == contracts.CodeVoid && s.reopenContract(step) {
+			continue
+		}
 		first = cmp.Or(first, no)
 		isBehind := no != nil && no.response == nil || isLast && s.states[s.number].State.Open()
 		if !isBehind {
@@ -271,6 +280,17 @@ func (s *slipRun) renewRoll(refused *tapedStep) *misfit {
 		return s.take(&renewal, nil)
 	}
 	return nil
+}
+
+// reopenContract opens the contract from its case again, because a correction has registered it anew. It reports whether the refused
+// step now goes to another one.
+func (s *slipRun) reopenContract(refused *tapedStep) bool {
+	ids, current := findTokens([]byte(refused.request.Path)), s.readPage(s.number).Contract
+	if len(ids) != 1 || current == nil || current.ID == "" || current.ID == string(s.translate([]byte(ids[0]))) {
+		return false
+	}
+	s.tokens[ids[0]] = current.ID
+	return true
 }
 
 // checkValuesOnly holds what is true if the slip has ended its case otherwise, or changed another case: it gets the notices of the preview.

@@ -218,6 +218,15 @@ func (t *tape) writeFrom(position int) *tapedStep {
 	return rest[slices.IndexFunc(rest, (*tapedStep).isWrite)]
 }
 
+// writeBefore returns the last write before a position, which must follow one.
+func (t *tape) writeBefore(position int) *tapedStep {
+	position--
+	for !t.steps[position].isWrite() {
+		position--
+	}
+	return t.steps[position]
+}
+
 // minTokenLen is the length of the shortest random id or code that the program gives out.
 const minTokenLen = 10
 

@@ -269,12 +269,7 @@ func listChanges(before, after Object) []string {
 // findAskedAgain returns the latest answer of the tape to an open task that the clean run does not have at this position, or nil.
 func (r *replay) findAskedAgain() *tapedStep {
 	clean := r.tape.writeFrom(r.position).before.openTasks()
-	for _, s := range slices.Backward(r.tape.steps[:r.position]) {
-		if s.isWrite() { // a timer may close some of these before the next step
-			clean = append(clean, s.after.openTasks()...)
-			break
-		}
-	}
+	clean = append(clean, r.tape.writeBefore(r.position).after.openTasks()...) // a timer may close some before the next step
 	for _, t := range r.states.openTasks() {
 		if slices.ContainsFunc(clean, func(o record.Task) bool { return isSameTask(t, o) }) {
 			continue

@@ -1,0 +1,89 @@
+package sim
+
+import (
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"gongzhi/internal/cases"
+	"gongzhi/procedure/purchase"
+)
+
+// This file finds the notices that a correction cannot bring in line with those of the clean run.
+
+// tenderTerms are the fields on which suppliers compete. A tender that has ended was held on the published ones, so its notices stand.
+var tenderTerms = []string{"nature", "communities", "steady", "channel", "start", "intent_on", "urgent", "no_consortia", "lots",
+	"renewals", "reserve", "from", "until", "budget", "ceiling", "deposit", "kept", "kept_small", "need", "qualifications", "weight",
+	"deduction", "consortium_deduction", "criteria", "advance_rate", "bond_rate"}
+
+// countTendersOnOldTerms returns how many tenders of the case have been cancelled so far, or 0 unless the slip is in their terms.
+func (s *slipRun) countTendersOnOldTerms() (n int) {
+	if s.states[s.number].Kind != purchase.Kind || !slices.Contains(tenderTerms, s.value.path[0]) {
+		return 0
+	}
+	for _, notice := range s.readPage(s.number).Notices {
+		if notice.What == purchase.NoticeVoid {
+			n++
+		}
+	}
+	return n
+}
+
+// withoutTenders returns a copy of e without what the first n tenders of a case have published before their cancellation.
+func (e ending) withoutTenders(number string, n int) ending {
+	return e.withoutNotices(number, func(notice cases.NoticeView) bool {
+		isOfPurchase := slices.Contains([]string{purchase.NoticeNeed, purchase.NoticeIntent, purchase.NoticeVoid}, notice.What)
+		isOfTender := n > 0 && !isOfPurchase && notice.Corrects == ""
+		if notice.What == purchase.NoticeVoid {
+			n--
+		}
+		return isOfTender
+	})
+}
+
+// listOmittedNotices returns the codes of the notices that the clean run has published by now, and the case with the slip has not.
+func (s *slipRun) listOmittedNotices() (codes []string) {
+	published, seq := s.readPage(s.number).Notices, s.tape.writeBefore(s.position).after[s.number].Seq
+	for _, n := range s.tape.notices[s.number] {
+		at, _ := strconv.ParseInt(strings.TrimPrefix(n.ID, s.number+".n"), 10, 64) // see procedure.NoticeID
+		if at <= seq && !hasNotice(published, n.What) {
+			codes = append(codes, n.What)
+		}
+	}
+	return codes
+}
+
+func hasNotice(notices []cases.NoticeView, code string) bool {
+	return slices.ContainsFunc(notices, func(n cases.NoticeView) bool { return n.What == code })
+}
+
+// withoutOmitted returns both endings without the notices that the slip had omitted, if the case has not gone back to publish them in
+// their place. A running case must have published them since, with the facts of that day. A closed one publishes only corrections.
+func (s *slipRun) withoutOmitted(want, got ending, codes []string) (_, _ ending) {
+	if s.made.preview.GoesBack {
+		return want, got
+	}
+	for _, code := range codes {
+		if !s.made.closed && hasNotice(want.cases[s.number].notices, code) && !hasNotice(got.cases[s.number].notices, code) {
+			s.Fatalf("slip.notice.omitted."+code, s.number, "the correction has not published it")
+		}
+	}
+	isOmitted := func(n cases.NoticeView) bool { return slices.Contains(codes, n.What) }
+	return want.withoutNotices(s.number, isOmitted), got.withoutNotices(s.number, isOmitted)
+}
+
+// withoutNotices returns a copy of e without some notices of a case; drop sees each in order. The printed notices cannot be told
+// apart, so it leaves out all of them if it drops one.
+func (e ending) withoutNotices(number string, drop func(cases.NoticeView) bool) ending {
+	c := e.cases[number]
+	kept := slices.DeleteFunc(slices.Clone(c.notices), drop)
+	if len(kept) == len(c.notices) {
+		return e
+	}
+	c.notices, c.documents = kept, maps.Clone(c.documents)
+	delete(c.documents, "notice")
+	e.cases = maps.Clone(e.cases)
+	e.cases[number] = c
+	return e
+}

@@ -154,7 +154,10 @@ func ReadSmallCases(ctx context.Context, r CaseReads, who procedure.Filer) (all 
 			if err != nil {
 				return nil, err
 			}
-			one := SmallCase{Number: c.Number, Open: open, SmallForm: form}
+			one, err := withoutLaterAcceptance(ctx, r, SmallCase{Number: c.Number, Open: open, SmallForm: form})
+			if err != nil {
+				return nil, err
+			}
 			if !one.Open && !form.SignedOn.IsZero() {
 				if one.Reduced, err = sumReductions(ctx, r, c.Number); err != nil {
 					return nil, err
@@ -168,8 +171,8 @@ func ReadSmallCases(ctx context.Context, r CaseReads, who procedure.Filer) (all 
 
 type momentKey struct{}
 
-// WithMoment returns a context in which ReadSmallCases counts the purchases that have been given up after a moment as under way. An
-// entry is checked again with it, so that it meets the purchases of its time.
+// WithMoment returns a context in which ReadSmallCases counts the purchases that have been given up or accepted after a moment as
+// under way. An entry is checked again with it, so that it meets the purchases of its time.
 func WithMoment(ctx context.Context, at time.Time) context.Context {
 	return context.WithValue(ctx, momentKey{}, at)
 }
@@ -182,6 +185,20 @@ func isUnderWay(ctx context.Context, r CaseReads, c procedure.Filed) (bool, erro
 	}
 	h, err := procedure.ReadState(ctx, r, c.Number, FoldHistory)
 	return h.Closing != nil && h.Closing.At.After(at), err
+}
+
+// withoutLaterAcceptance returns c as under way and without its final amount, if it was first accepted after the moment of ctx.
+func withoutLaterAcceptance(ctx context.Context, r CaseReads, c SmallCase) (SmallCase, error) {
+	at, hasMoment := ctx.Value(momentKey{}).(time.Time)
+	if !hasMoment || c.Final == 0 {
+		return c, nil
+	}
+	h, err := procedure.ReadState(ctx, r, c.Number, FoldHistory)
+	first := slices.IndexFunc(h.Answers, func(a procedure.TaskAnswer) bool { return a.Stage == SmallAcceptance })
+	if first >= 0 && h.Answers[first].Typed.After(at) {
+		c.Open, c.Final = true, 0
+	}
+	return c, err
 }
 
 // isBoughtBy reports whether a case was filed by unit, or by a community that now belongs to the street buyer.

@@ -204,7 +204,7 @@ func (c Case) withdrawCorrection(cmd procedure.Command) {
 	c.emit(c.ctx, procedure.CorrectionDropped, cmd.Actor, cmd.ID, procedure.Abandoned{Proposal: p.Seq, Task: p.Task})
 }
 
-// makeCorrection records the correction that cmd brings, with its notices and register entries, and goes back if rework is not nil.
+// makeCorrection records the correction that cmd brings, with its papers, and goes back if rework is not nil.
 // proposal is the event that proposed it, or 0.
 func (c Case) makeCorrection(cmd procedure.Command, by procedure.Actor, proposal int64, rework *procedure.Rework) {
 	a := *cmd.Correction

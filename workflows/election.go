@@ -106,7 +106,7 @@ type rollState struct {
 // pollState is how far the poll is prepared.
 type pollState struct {
 	arranged bool // place and proxies are published
-	placed   bool // the places are published and need not be asked: with the final list, or before a correction
+	placed   bool // the final list has just published them
 	pending  int  // how many further nominations and changes of the day the poll waits for
 	lacking  bool // a withdrawal has left too few candidates, and others are being nominated
 	unmet    bool // the candidates' meeting has not been recorded
@@ -122,6 +122,7 @@ type pollState struct {
 	crowdings   int  // how often a correction or a disqualification may have changed whether a pre-selection is needed
 	completions int  // how often a correction has shown that enough people are nominated after all
 	modeChanges int  // how often a correction has changed whether there are proxies
+	keepsPlaces bool // only the proxies are asked again, because of such a correction
 }
 
 // newElectionCase returns the state of an election, and registers what follows from its amendments and from its annulment.

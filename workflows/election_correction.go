@@ -41,7 +41,7 @@ func (c electionCase) followCorrection(made procedure.Correction) {
 	if (was.Mode == rules.ResidentReps) != (is.Mode == rules.ResidentReps) {
 		c.poll.modeChanges++
 		if c.poll.arranged {
-			c.poll.placed = true
+			c.poll.keepsPlaces = true
 			work = append(work, func(k Case) { c.onLane(k).publishArrangements() })
 		}
 	}

@@ -75,8 +75,9 @@ func (c electionCase) publishArrangements() {
 	c.poll.arranged = false
 	for again := true; again && !c.isOver(); {
 		placed := c.poll.placed
-		c.poll.placed = false
-		if !placed {
+		asksPlaces := !placed && !c.poll.keepsPlaces
+		c.poll.placed, c.poll.keepsPlaces = false, false
+		if asksPlaces {
 			c.postNotices(election.Place.Name, c.decideByPlan(election.Place))
 		}
 		dayMoved, modes := c.watchDayMoves(), c.poll.modeChanges
@@ -94,7 +95,7 @@ func (c electionCase) publishArrangements() {
 			c.publishProxies(outdated)
 		}
 		again = outdated()
-		c.poll.placed = again && !dayMoved()
+		c.poll.keepsPlaces = again && !dayMoved()
 	}
 	c.poll.arranged = true
 }

@@ -238,14 +238,14 @@ func (m Loaded) ownersOf(e entry) []procedure.Holder {
 	return posts
 }
 
-// substitutesOf returns the posts that have got the stage of an entry because everybody in its post is recused. They correct its
+// substitutesOf returns the posts that have got a task because everybody in the post of an entry is recused. They correct its
 // values. An opinion stays with the post that signed it.
 func (m Loaded) substitutesOf(e entry) (posts []procedure.Holder) {
 	if e.isOpinion {
 		return nil
 	}
 	for _, t := range m.Tasks {
-		if t.Stage == e.task.Stage && t.Recused != nil && t.Recused.To != nil && t.WasOpenedFor(e.task.Post()) {
+		if t.Recused != nil && t.Recused.To != nil && t.WasOpenedFor(e.task.Post()) {
 			posts = append(posts, *t.Recused.To)
 		}
 	}

@@ -10,7 +10,8 @@ import (
 )
 
 // A definition declares nothing about corrections (更正). The server reads the form with the slip and without it, and compares what
-// the lines make of the two: correction_trace.go the path, and correction_papers.go the notices, letters and copies.
+// the lines make of the two: correction_trace.go the path, correction_papers.go the notices and letters, and
+// correction_copies.go the copies.
 
 // correctionRules returns the rules for correcting the cases of this version.
 func (i intake) correctionRules() procedure.CorrectionRules {
@@ -79,7 +80,9 @@ type tracer struct {
 	waited  []string      // what the ended waits were for
 	rework  procedure.Rework
 	refusal *procedure.Error
-	papers  []paper // of the path so far
+
+	papers   []paper // of the path so far
+	requoted []requotedCopy
 
 	formerly bool // open stages count with their previous answers, and no wait is open
 	assumes  bool // a stage that has never been asked counts with its first answer
@@ -113,14 +116,11 @@ func (i intake) traceCorrection(ctx context.Context, in procedure.Comparison) (s
 	if len(c.rework.Stages)+len(c.rework.Notices)+len(c.rework.Lines) > 0 {
 		s.Rework = &c.rework
 	}
-	s.Lanes, s.Risk = c.correctedLanes(), c.describeLapse()
+	s.Lanes, s.Copies, s.Risk = c.correctedLanes(), c.redraftCopies(), c.describeLapse()
 	if s.Notices, err = c.redraftNotices(ctx); err != nil {
 		return s, err
 	}
 	if s.Letters, err = c.redraftLetters(ctx); err != nil {
-		return s, err
-	}
-	if s.Copies, err = c.redraftCopies(ctx); err != nil {
 		return s, err
 	}
 	if s.Rework != nil && c.Closing == nil {

@@ -5,7 +5,6 @@ import (
 	"context"
 	"encoding/json"
 	"maps"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -35,7 +34,7 @@ func (c *tracer) redraftNotices(ctx context.Context) (all []procedure.Redrafted,
 			draft := l.Show.Draft(l.Name, "", d.valuesAt(form, l.Name, known))
 			return draft.Title + "\n" + draft.Text
 		}
-		known := c.findLaneOf(l.Name, n.Seq, n.Title+"\n"+n.Text, was.values, func(known Values) string { return write(was, known) })
+		known := c.findLaneOf(n, was.values, func(known Values) string { return write(was, known) })
 		if before, after := write(was, known), write(is, known); before != after {
 			all = append(all, procedure.Redrafted{Notice: n.Recorded(n.Event), Was: before, Is: after})
 		}
@@ -50,11 +49,11 @@ func (c *tracer) isReplaced(n procedure.PostedNotice) bool {
 	return !slices.ContainsFunc(c.Definition.enclosingLists(n.What), repeats) && slices.ContainsFunc(c.Notices, isLater)
 }
 
-// findLaneOf returns the answers before the event seq, with the unit and the period for which a line has written its text. The event
-// names neither, so they are those with which write comes closest to that text.
-func (c *tracer) findLaneOf(line string, seq int64, text string, form Values, write func(known Values) string) Values {
-	candidates := []Values{c.answersBefore(seq)}
-	for _, outer := range c.Definition.enclosingLists(line) {
+// findLaneOf returns the answers before the notice n, with the unit and the period for which it was published. Its event names
+// neither, so they are those with which write comes closest to its text.
+func (c *tracer) findLaneOf(n procedure.PostedNotice, form Values, write func(known Values) string) Values {
+	candidates := []Values{c.answersBefore(n.Seq)}
+	for _, outer := range c.Definition.enclosingLists(n.What) {
 		var choices Values
 		var wider []Values
 		switch l := outer.line; {
@@ -76,7 +75,7 @@ func (c *tracer) findLaneOf(line string, seq int64, text string, form Values, wr
 	}
 	best, most := candidates[0], -1
 	for _, known := range candidates {
-		if shared := countSharedEnds(write(known), text); shared > most {
+		if shared := countSharedEnds(write(known), n.Title+"\n"+n.Text); shared > most {
 			best, most = known, shared
 		}
 	}
@@ -93,47 +92,6 @@ func countSharedEnds(a, b string) int {
 		tail++
 	}
 	return head + tail
-}
-
-// redraftCopies returns a correction of each copy (抄送) that quotes a corrected value, unless its line is carried out again.
-func (c *tracer) redraftCopies(ctx context.Context) (all []procedure.Copied, _ error) {
-	for _, e := range c.Was {
-		var sent procedure.Copied
-		if e.Type != procedure.CaseCopied || !e.Actor.IsSystem() || json.Unmarshal(e.Data, &sent) != nil || sent.Corrects != "" {
-			continue
-		}
-		l := c.Definition.findLineOfCopy(sent)
-		if l == nil || c.Closing == nil && slices.Contains(c.rework.Lines, l.Name) {
-			continue
-		}
-		was, is, err := c.readBoth(ctx, e.Seq)
-		if err != nil {
-			return nil, err
-		}
-		write := func(form storedForm, known Values) string {
-			return c.Definition.valuesAt(form, l.Name, known).Fill(l.Copy.Why)
-		}
-		known := c.findLaneOf(l.Name, e.Seq, sent.Why, was.values, func(known Values) string { return write(was, known) })
-		if right := write(is, known); right != write(was, known) {
-			all = append(all, procedure.Copied{To: sent.To, Why: right, Corrects: sent.Copy})
-		}
-	}
-	return all, nil
-}
-
-// findLineOfCopy returns the line that has sent a copy, or nil. Its event names none, so it is the first with that post and those words.
-func (d *Definition) findLineOfCopy(sent procedure.Copied) *Line {
-	const gap = "\x00" // no text of a definition has it
-	for _, l := range d.Lines() {
-		if l.Copy == nil || l.Copy.Who.Role != "" && l.Copy.Who.Role != sent.To.Role {
-			continue
-		}
-		words := regexp.QuoteMeta(replaceVariables(l.Copy.Why, func(string) string { return gap }))
-		if regexp.MustCompile("(?s)^" + strings.ReplaceAll(words, gap, ".*") + "$").MatchString(sent.Why) {
-			return l
-		}
-	}
-	return nil
 }
 
 // redraftLetters returns the letters in force that quote a corrected value, with the right values and today's date.

@@ -44,7 +44,7 @@ func (c *tracer) traceList(list []Line, known Values, s stretch) stretch {
 	if jump == "" || former.refusal != nil || !slices.ContainsFunc(former.rework.Lines, isWrongTurn) || !c.isUndoable(loop, end) {
 		return end
 	}
-	c.rework, c.papers = former.rework, former.papers
+	c.rework, c.papers, c.requoted = former.rework, former.papers, former.requoted
 	c.rework.Loops = append(c.rework.Loops, jump)
 	return loop
 }
@@ -52,7 +52,7 @@ func (c *tracer) traceList(list []Line, known Values, s stretch) stretch {
 // copyTracer returns a tracer with the state of c, whose findings do not change c.
 func (c *tracer) copyTracer() *tracer {
 	other := *c
-	other.papers = slices.Clip(c.papers)
+	other.papers, other.requoted = slices.Clip(c.papers), slices.Clip(c.requoted)
 	other.rework = procedure.Rework{Stages: slices.Clip(c.rework.Stages), Lines: slices.Clip(c.rework.Lines), Loops: slices.Clip(c.rework.Loops)}
 	return &other
 }
@@ -142,9 +142,7 @@ func (c *tracer) traceLine(l Line, known Values, s stretch) (stretch, Result) {
 			c.noteChange(&s, &c.rework.Lines, l)
 		}
 	case l.Copy != nil:
-		if c.isMisaddressed(l.Copy.Who, was, is) {
-			s.copies = append(slices.Clip(s.copies), l.Name)
-		}
+		c.traceCopy(l, was, is, &s)
 	case l.Call != nil:
 		c.refuseIfChanged(l.Call.Fields, was, is, "已经发给「"+l.Call.Connection+"」", "发出的内容不能收回", "请直接告知对方更正；影响本件结果的，"+fileAnew)
 		c.passNoReturn(&s, "内容已经发给「"+l.Call.Connection+"」")

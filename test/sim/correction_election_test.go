@@ -249,6 +249,7 @@ func TestTheSubstituteOfARecusedPostCorrectsItsValuesButNotItsOpinion(t *testing
 		e.refused(substitute.Post("/cases/"+e.Number+"/corrections", rewritten), "correction.not_yours", "意见")
 		e.corrects(substitute, Object{"people": people})
 		require.Contains(t, fmt.Sprint(e.Form()["people"]), "本科")
+		e.corrects(substitute, Object{"delegates": 30}) // of a stage that had ended before the recusal
 	})
 }
 

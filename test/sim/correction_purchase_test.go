@@ -461,6 +461,20 @@ func TestACorrectedSmallPurchaseIsAssessedWithThePurchasesOfItsTime(t *testing.T
 	})
 }
 
+func TestACorrectedSmallPurchaseIsNotAssessedWithALaterFinalAmount(t *testing.T) {
+	playSmall(t, func(s scriptedSmall) {
+		first := s.file(3000, nil)
+		s.answer(first, "approval", "agree", nil).Must()
+		s.answer(first, "acceptance", "rework", nil).Must()
+		s.w.Advance(s.w.Now().Add(time.Minute))
+		second := s.file(4000, Object{"why_few": goodReason})
+		s.w.Advance(s.w.Now().Add(time.Minute))
+		s.accept(first, 3001).Must()
+		s.correctAndConfirm(second, Object{"amount": 3900_00})
+		require.Contains(t, second.Form()["assessment"], "合计 6,900.00 元")
+	})
+}
+
 func TestTheVoidAcceptanceNoteKeepsItsReasonAfterACorrection(t *testing.T) {
 	playSmall(t, func(s scriptedSmall) {
 		c := s.file(3000, nil)

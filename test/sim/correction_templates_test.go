@@ -149,3 +149,45 @@ func TestACopyThatQuotesAWrongValueIsSentAgain(t *testing.T) {
 		require.Regexp(t, "请到203 ?室开会", form)
 	})
 }
+
+var invitationOfEachCommunity = expandStages(`format: 2
+name: 座谈
+summary: 示例事项
+prefix: ZT
+starts: [street.office]
+title: "{matter}"
+above: {role: street.head, at: streets}
+form:
+  - {name: matter, title: 事项, type: text}
+  - {name: room, title: 地点, type: text}
+  - {name: guests, title: 参加的社区, type: units, level: community}
+order:
+  - name: all
+    each:
+      of: guests
+      do: [{name: invite, copy: {who: {role: community.director, at: unit}, why: "请到{room}开会"}}]
+  - {name: hold, ask: {title: 开会, who: {role: street.counsel, at: streets}, USUAL]}}
+  - end: {state: completed, text: 已办结}
+`)
+
+func TestAUnitThatWasInvitedByMistakeGetsNoCorrectedCopy(t *testing.T) {
+	story(t, func(w *World) {
+		kept, mistaken := w.Communities[0].Code, w.Communities[1].Code
+		office := only(w, w.StreetOf(kept), procedure.StreetOffice)
+		form := Object{"matter": "座谈", "room": "201 室", "guests": []string{kept, mistaken}}
+		c := mustFile(office, publishFile(t, w, invitationOfEachCommunity).Kind, form)
+
+		for _, values := range []Object{{"room": "202 室", "guests": []string{kept}}, {"room": "203 室"}} {
+			correct(c, office, values).Must()
+			confirmCorrection(c)
+		}
+
+		var told []string
+		for _, sent := range EventsOf[procedure.Copied](c, procedure.CaseCopied) {
+			if sent.Value.Corrects != "" {
+				told = append(told, sent.Value.To.Unit+sent.Value.Why)
+			}
+		}
+		require.Equal(t, []string{kept + "请到202 室开会", kept + "请到203 室开会"}, told)
+	})
+}

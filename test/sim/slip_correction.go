@@ -65,10 +65,8 @@ func (s *slipRun) correctSlip() bool {
 // longer reads its private fields once it has ended, so the post of the stage corrects those.
 func (s *slipRun) chooseCorrector() *Client {
 	typist, task := s.clientOf(s.entry), s.entry.task
-	for _, t := range slices.Concat(s.states[s.number].open, s.states[s.number].ended) {
-		if holders := s.whoMayAnswer(t.Holder); t.Stage == task.Stage && t.Recused != nil && t.WasOpenedFor(task.Post()) && len(holders) > 0 {
-			return holders[0].Client
-		}
+	if substitutes := s.listSubstitutes(); len(substitutes) > 0 {
+		return substitutes[0].Client
 	}
 	if task.ID == "" || task.Holder.IsSame(task.Post()) {
 		return typist
@@ -80,6 +78,16 @@ func (s *slipRun) chooseCorrector() *Client {
 		return holders[0].Client
 	}
 	return typist
+}
+
+// listSubstitutes returns who has got a task of the case because the post that made the slip is recused.
+func (s *slipRun) listSubstitutes() (actors []*Actor) {
+	for _, t := range slices.Concat(s.states[s.number].open, s.states[s.number].ended) {
+		if s.entry.task.ID != "" && t.Recused != nil && t.Recused.To != nil && t.WasOpenedFor(s.entry.task.Post()) {
+			actors = append(actors, s.whoMayAnswer(*t.Recused.To)...)
+		}
+	}
+	return actors
 }
 
 // trueValue returns what a field would hold now without the slip. Of a table it leaves out the rows that the case does not have yet.
@@ -124,7 +132,7 @@ func (s *slipRun) readHashes() []string {
 func (s *slipRun) checkOthersRefused(path string, body Object) {
 	own := s.entry.actors[slices.IndexFunc(s.entry.actors, func(a *Actor) bool { return a.Client == s.entry.client })]
 	isNear := func(a *Actor) bool {
-		near := slices.Concat(s.Holders(own.Unit, ""), s.whoMayAnswer(s.entry.task.Post()))
+		near := slices.Concat(s.Holders(own.Unit, ""), s.whoMayAnswer(s.entry.task.Post()), s.listSubstitutes())
 		return slices.ContainsFunc(near, func(o *Actor) bool { return o.User == a.User })
 	}
 	others := []*Actor{s.Operator}

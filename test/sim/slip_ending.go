@@ -118,9 +118,8 @@ func splitCells(row string) string { return strings.NewReplacer("｜", "\n", "�
 
 var (
 	wordTable = regexp.MustCompile(`(?s)<w:tbl>.*?</w:tbl>`)
-	// recordLine matches the sentences that number the record or the versions of the form, say that nobody has answered, or refer to an
-	// earlier notice.
-	recordLine = regexp.MustCompile(`末条摘要|^申请表第\d+版|公布以后改过的得票|^尚无意见｜|^本公告代替此前的同名公告`)
+	// recordLine matches the lines of a document that number the record or the versions of the form, or say that nobody has answered.
+	recordLine = regexp.MustCompile(`末条摘要|^申请表第\d+版|公布以后改过的得票|^尚无意见｜`)
 )
 
 // wordLines puts each paragraph, and each row of a table, on a line.
@@ -178,7 +177,12 @@ func flatten(path string, raw json.RawMessage) (lines []string) {
 	return lines
 }
 
+// replacementNote is true of a notice even if only the slip has published the earlier one.
+const replacementNote = "本公告代替此前的同名公告，以本公告为准"
+
+// splitSentences returns the sentences of a text, without the replacementNote.
 func splitSentences(text string) []string {
+	text = strings.ReplaceAll(text, replacementNote, "")
 	return strings.FieldsFunc(text, func(r rune) bool { return r == '\n' || r == '。' })
 }
 
@@ -308,9 +312,7 @@ func correctionsOf(e caseEnding, id string) []cases.NoticeView {
 	return slices.DeleteFunc(slices.Clone(e.notices), func(n cases.NoticeView) bool { return n.Corrects == "" || id != "" && n.Corrects != id })
 }
 
-func sentencesOf(n cases.NoticeView) []string {
-	return slices.DeleteFunc(splitSentences(n.Title+"\n"+n.Text), recordLine.MatchString)
-}
+func sentencesOf(n cases.NoticeView) []string { return splitSentences(n.Title + "\n" + n.Text) }
 
 // listRepublished returns the ids of the notices that a line of the case's definition has published again. Within a lane, a notice
 // with another title may be that of another unit or period.

@@ -3,8 +3,6 @@ package sim
 import (
 	"maps"
 	"slices"
-	"strconv"
-	"strings"
 
 	"gongzhi/internal/cases"
 	"gongzhi/procedure/purchase"
@@ -42,12 +40,14 @@ func (e ending) withoutTenders(number string, n int) ending {
 	})
 }
 
-// listOmittedNotices returns the codes of the notices that the clean run has published by now, and the case with the slip has not.
-func (s *slipRun) listOmittedNotices() (codes []string) {
-	published, seq := s.readPage(s.number).Notices, s.tape.writeBefore(s.position).after[s.number].Seq
-	for _, n := range s.tape.notices[s.number] {
-		at, _ := strconv.ParseInt(strings.TrimPrefix(n.ID, s.number+".n"), 10, 64) // see procedure.NoticeID
-		if at <= seq && !hasNotice(published, n.What) {
+// listOmittedNotices returns the codes of the notices that the slip had omitted, and that cannot have the clean run's text: a running
+// case has published them with the correction, on the facts of that day, and a closed one publishes only corrections. before are the
+// notices from before the correction.
+func (s *slipRun) listOmittedNotices(before []cases.NoticeView) (codes []string) {
+	now := s.readPage(s.number).Notices
+	for _, n := range s.clean.ending.cases[s.number].notices {
+		isMadeUp := hasNotice(now, n.What) && !s.made.preview.GoesBack
+		if !hasNotice(before, n.What) && (isMadeUp || s.made.closed) {
 			codes = append(codes, n.What)
 		}
 	}
@@ -56,21 +56,6 @@ func (s *slipRun) listOmittedNotices() (codes []string) {
 
 func hasNotice(notices []cases.NoticeView, code string) bool {
 	return slices.ContainsFunc(notices, func(n cases.NoticeView) bool { return n.What == code })
-}
-
-// withoutOmitted returns both endings without the notices that the slip had omitted, if the case has not gone back to publish them in
-// their place. A running case must have published them since, with the facts of that day. A closed one publishes only corrections.
-func (s *slipRun) withoutOmitted(want, got ending, codes []string) (_, _ ending) {
-	if s.made.preview.GoesBack {
-		return want, got
-	}
-	for _, code := range codes {
-		if !s.made.closed && hasNotice(want.cases[s.number].notices, code) && !hasNotice(got.cases[s.number].notices, code) {
-			s.Fatalf("slip.notice.omitted."+code, s.number, "the correction has not published it")
-		}
-	}
-	isOmitted := func(n cases.NoticeView) bool { return slices.Contains(codes, n.What) }
-	return want.withoutNotices(s.number, isOmitted), got.withoutNotices(s.number, isOmitted)
 }
 
 // withoutNotices returns a copy of e without some notices of a case; drop sees each in order. The printed notices cannot be told

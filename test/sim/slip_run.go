@@ -48,7 +48,7 @@ func (s *slipRun) play() {
 	onCourse := s.goOnUntil(cmp.Or(s.moment, s.drawMoment()), loses)
 	havePeriodsRun := len(s.states[s.number].ended) > ended || s.value.schema.Format == "date"
 	s.seatStaff()
-	endedTenders, omitted := s.countTendersOnOldTerms(), s.listOmittedNotices()
+	endedTenders, published := s.countTendersOnOldTerms(), s.readPage(s.number).Notices
 	if !s.correctSlip() {
 		return
 	}
@@ -58,11 +58,13 @@ func (s *slipRun) play() {
 		s.slip.Verdict = Corrected
 		return
 	}
+	omitted := s.listOmittedNotices(published)
 	if !s.finishTape(loses) {
 		return
 	}
-	want, got := s.clean.ending.withoutTenders(s.number, endedTenders), s.readEnding(s.states).withoutTenders(s.number, endedTenders)
-	want, got = s.withoutOmitted(want, got, omitted)
+	isOmitted := func(n cases.NoticeView) bool { return slices.Contains(omitted, n.What) }
+	want := s.clean.ending.withoutTenders(s.number, endedTenders).withoutNotices(s.number, isOmitted)
+	got := s.readEnding(s.states).withoutTenders(s.number, endedTenders).withoutNotices(s.number, isOmitted)
 	c := comparison{w: s.World, daysAside: s.made.preview.GoesBack || s.lag > 0, periodsAside: havePeriodsRun}
 	if s.made.closed { // its result stands, and so does what others have done with it
 		c.compareContents(want.cases[s.number], got.cases[s.number])

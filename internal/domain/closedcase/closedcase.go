@@ -182,7 +182,7 @@ func (w *writer) dropOtherTasks() {
 	}
 }
 
-// makeCorrection records the correction that the command confirms, with its notices, register entries and letters.
+// makeCorrection records the correction that the command confirms, with its papers.
 func (w *writer) makeCorrection(proposal int64) {
 	a, amended := w.cmd.Correction, w.cmd.Amended
 	w.emit(procedure.CaseCorrected, procedure.SystemEngine, procedure.Corrected{

@@ -194,7 +194,7 @@ func withoutLaterAcceptance(ctx context.Context, r CaseReads, c SmallCase) (Smal
 		return c, nil
 	}
 	h, err := procedure.ReadState(ctx, r, c.Number, FoldHistory)
-	first := slices.IndexFunc(h.Answers, func(a procedure.TaskAnswer) bool { return a.Stage == SmallAcceptance })
+	first := slices.IndexFunc(h.Answers, func(a procedure.TaskAnswer) bool { return a.Stage == SmallAcceptance && a.Answer == procedure.Submit })
 	if first >= 0 && h.Answers[first].Typed.After(at) {
 		c.Open, c.Final = true, 0
 	}

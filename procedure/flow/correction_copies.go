@@ -1,0 +1,78 @@
+package flow
+
+import (
+	"encoding/json"
+	"slices"
+
+	"gongzhi/procedure"
+)
+
+// A copy (抄送) that quotes a corrected value is sent again. Its event names no line, so it is found by its words and its recipient.
+
+// requotedCopy is a line on the path whose copy reads differently without the slip.
+type requotedCopy struct {
+	line    Line
+	was, is string
+	units   []string // that the corrected form addresses; nil: the form names none
+}
+
+// traceCopy notes a copy that has gone to the wrong unit, and one that quotes a corrected value.
+func (c *tracer) traceCopy(l Line, was, is Values, s *stretch) {
+	d, who := c.Definition, l.Copy.Who
+	if c.isMisaddressed(who, was, is) {
+		s.copies = append(slices.Clip(s.copies), l.Name)
+	}
+	addressed := who.At
+	if procedure.Where(who.At) == procedure.AtCommunities && d.ConcernedLevel() == procedure.Community {
+		addressed = d.Concerned
+	}
+	q := requotedCopy{line: l, was: was.Fill(l.Copy.Why), is: is.Fill(l.Copy.Why)}
+	if named := is.Get(addressed); len(named.Holders) > 0 {
+		q.units = unitsOf(named)
+	}
+	dropsUnit := func(outer enclosingList) bool {
+		return outer.line.Each != nil && !slices.Contains(unitsOf(is.Get(outer.line.Each.Of)), is.Get(Unit).Is)
+	}
+	if q.was != q.is && is.Hold(l.When) && !slices.ContainsFunc(d.enclosingLists(l.Name), dropsUnit) {
+		c.requoted = append(c.requoted, q)
+	}
+}
+
+// isFor reports whether the corrected line addresses a holder.
+func (q requotedCopy) isFor(to procedure.Holder) bool {
+	role := q.line.Copy.Who.Role
+	return (role == "" || role == to.Role) && (q.units == nil || slices.Contains(q.units, to.Unit))
+}
+
+// redraftCopies returns one correction for each recipient of a requoted copy, unless its line is carried out again.
+func (c *tracer) redraftCopies() (all []procedure.Copied) {
+	sent := c.copiesInForce()
+	for _, q := range c.requoted {
+		if c.Closing == nil && slices.Contains(c.rework.Lines, q.line.Name) {
+			continue
+		}
+		for _, wrong := range slices.Backward(sent) {
+			isTold := func(o procedure.Copied) bool { return o.To.IsSame(wrong.To) && o.Why == q.is }
+			if wrong.Why == q.was && q.isFor(wrong.To) && !slices.ContainsFunc(all, isTold) {
+				all = append(all, procedure.Copied{To: wrong.To, Why: q.is, Corrects: wrong.Copy})
+			}
+		}
+	}
+	return all
+}
+
+// copiesInForce returns the copies that the system has sent, each with the words of its last correction.
+func (c *tracer) copiesInForce() (all []procedure.Copied) {
+	for _, e := range c.Was {
+		var sent procedure.Copied
+		if e.Type != procedure.CaseCopied || !e.Actor.IsSystem() || json.Unmarshal(e.Data, &sent) != nil {
+			continue
+		}
+		if i := slices.IndexFunc(all, func(o procedure.Copied) bool { return o.Copy == sent.Corrects }); i >= 0 {
+			all[i].Why = sent.Why
+		} else {
+			all = append(all, sent)
+		}
+	}
+	return all
+}

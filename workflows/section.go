@@ -27,7 +27,7 @@ type step struct {
 	round *round    // of a stage
 	clock *clock    // that the step has started
 	ended time.Time // of an effect
-	// repeats holds the stage's previous round and the effects since then, if no other stage came between. While this round is open,
+	// repeats holds the stage's previous round and the effects since then, if no other stage was answered between. While this round is open,
 	// a correction of that answer may make the repetition needless.
 	repeats []step
 }
@@ -204,13 +204,13 @@ func (c Case) noteStep(t step) {
 	s.path = slices.Concat(s.path[:i], []step{t}, slices.DeleteFunc(slices.Clone(s.path[i:]), isRepeated))
 }
 
-// keepIfOneAnswer returns steps if the first is an answered round and no other is a round, and otherwise nil.
+// keepIfOneAnswer returns steps without the unanswered rounds if only the first is an answered round, and otherwise nil.
 func keepIfOneAnswer(steps []step) []step {
-	isRound := func(t step) bool { return t.round != nil }
-	if len(steps) == 0 || !isRound(steps[0]) || steps[0].round.answer == procedure.NoAnswer || slices.ContainsFunc(steps[1:], isRound) {
+	isAnswered := func(t step) bool { return t.round != nil && t.round.answer != procedure.NoAnswer }
+	if len(steps) == 0 || !isAnswered(steps[0]) || slices.ContainsFunc(steps[1:], isAnswered) {
 		return nil
 	}
-	return steps
+	return slices.DeleteFunc(steps, func(t step) bool { return t.round != nil && !isAnswered(t) })
 }
 
 // isCatchingUp reports whether the lane is taking over steps of an earlier pass. Its time is then that of the last such step.

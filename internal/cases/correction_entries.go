@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
-	"maps"
 	"slices"
 	"strconv"
 
@@ -154,26 +153,33 @@ func (p casePast) findSlips(wanted json.RawMessage, opinions []RightOpinion, isO
 
 // findSwappedRows returns two rows of form if the edit is in the first one, which gets the name of the second, and otherwise nil.
 // An earlier version of the list has that slip only if it has both rows as they are now: a name alone does not show it.
-func findSwappedRows(edit procedure.Edit, form, wanted json.RawMessage) []listRow {
-	if len(edit.Path) < 3 {
+func findSwappedRows(edit procedure.Edit, form, wanted json.RawMessage) []json.RawMessage {
+	if len(edit.Path) < 2 {
 		return nil
 	}
 	at, err := strconv.Atoi(edit.Path[1])
 	if err != nil {
 		return nil
 	}
-	rows, name := readRows(form, edit.Field()), readRows(wanted, edit.Field())[at]["name"]
-	other := slices.IndexFunc(rows, func(row listRow) bool { return procedure.IsSameJSON(row["name"], name) })
-	if other < 0 || procedure.IsSameJSON(rows[at]["name"], name) {
+	rows, name := readRows(form, edit.Field()), nameOfRow(readRows(wanted, edit.Field())[at])
+	hasName := func(row json.RawMessage) bool { return procedure.IsSameJSON(nameOfRow(row), name) }
+	other := slices.IndexFunc(rows, hasName)
+	if other < 0 || hasName(rows[at]) {
 		return nil
 	}
-	return []listRow{rows[at], rows[other]}
+	return []json.RawMessage{rows[at], rows[other]}
 }
 
-// listRow is a row of a list in a form, by column.
-type listRow map[string]json.RawMessage
+// nameOfRow returns the column "name" of a row, or the row itself if it is a single value.
+func nameOfRow(row json.RawMessage) json.RawMessage {
+	var columns struct{ Name json.RawMessage }
+	if json.Unmarshal(row, &columns) != nil {
+		return row
+	}
+	return columns.Name
+}
 
-func readRows(form json.RawMessage, field string) (rows []listRow) {
+func readRows(form json.RawMessage, field string) (rows []json.RawMessage) {
 	var fields map[string]json.RawMessage
 	_ = json.Unmarshal(form, &fields)        // it is a stored form
 	_ = json.Unmarshal(fields[field], &rows) // an absent list has no rows
@@ -181,9 +187,9 @@ func readRows(form json.RawMessage, field string) (rows []listRow) {
 }
 
 // hasRows reports whether a list of a form has each of the rows, in any place.
-func hasRows(form json.RawMessage, field string, rows []listRow) bool {
-	return !slices.ContainsFunc(rows, func(row listRow) bool {
-		return !slices.ContainsFunc(readRows(form, field), func(o listRow) bool { return maps.EqualFunc(o, row, procedure.IsSameJSON) })
+func hasRows(form json.RawMessage, field string, rows []json.RawMessage) bool {
+	return !slices.ContainsFunc(rows, func(row json.RawMessage) bool {
+		return !slices.ContainsFunc(readRows(form, field), func(o json.RawMessage) bool { return procedure.IsSameJSON(o, row) })
 	})
 }
 

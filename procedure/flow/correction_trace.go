@@ -206,7 +206,7 @@ func (c *tracer) isMisaddressed(who Who, was, is Values) bool {
 	case procedure.AtStreets:
 		return c.streets
 	case procedure.AtCommunities:
-		return differIn(was, is, c.Definition.Concerned)
+		return !slices.Equal(unitsOf(was.Get(c.Definition.Concerned)), unitsOf(is.Get(c.Definition.Concerned)))
 	}
 	return differIn(was, is, who.At)
 }

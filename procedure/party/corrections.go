@@ -27,7 +27,7 @@ func corrections() procedure.CorrectionRules {
 				Rework:  &procedure.Rework{Stages: []string{Base.Name, Approval.Name}},
 			},
 			{
-				Trigger: procedure.Trigger{Facts: []string{"led", "refilled"}, Once: procedure.OnceEntered(Approval.Name)},
+				Trigger: procedure.Trigger{Facts: []string{"led", "leader_left", "refilled"}, Once: procedure.OnceEntered(Approval.Name)},
 				Rework:  &procedure.Rework{Stages: []string{Approval.Name}},
 			},
 		},

@@ -134,6 +134,10 @@ func termFinals() []procedure.Final {
 			Why:     "响应已经截止", Basis: basis, Instead: start,
 		},
 		{
+			Trigger: procedure.Trigger{Fields: Change.Asks, Once: areTermsPublished},
+			Why:     "更正公告已经发布", Basis: basis, Instead: "请再办理一次「" + Change.Title + "」，写明正确的内容",
+		},
+		{
 			Trigger: procedure.Trigger{Fields: slices.Concat(termFields, noticeFields), Facts: []string{"deposit"}, Once: areTermsPublished},
 			Why:     why, Basis: basis, Instead: "截止时间可以在「澄清和修改」里改；其他情况，包括改变收不收保证金，" + start,
 		},

@@ -98,6 +98,18 @@ func TestClericalChangesRepeatNoHearingAfterAStraightReturn(t *testing.T) {
 	})
 }
 
+func TestTheOrderOfASupplementedListIsCorrectedOnlyFromThatEntry(t *testing.T) {
+	admissionStory(t, func(w *World, c *Case) {
+		answerStage(c, "formal-review", procedure.Supplement)
+		supplemented := wholeForm(c, Object{"communities": []string{"0101", "0102", "0201"}})
+		sendAnswer(c, "correction", procedure.Submit, reply{opinion: "已补正。", form: supplemented}).Must()
+
+		correctAndConfirm(c, Object{"communities": []string{"0101", "0201", "0102"}})
+
+		require.Equal(t, []any{"0101", "0201", "0102"}, c.Form()["communities"])
+	})
+}
+
 func TestTheMeetingConfirmsAnAmountAndTheFundingFollows(t *testing.T) {
 	admissionStory(t, func(_ *World, c *Case) {
 		admitUntil(c, "funding")

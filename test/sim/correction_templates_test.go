@@ -191,3 +191,34 @@ func TestAUnitThatWasInvitedByMistakeGetsNoCorrectedCopy(t *testing.T) {
 		require.Equal(t, []string{kept + "请到202 室开会", kept + "请到203 室开会"}, told)
 	})
 }
+
+var opinionOfEachCommunity = expandStages(`format: 2
+name: 征求意见
+summary: 示例事项
+prefix: ZQ
+starts: [street.office]
+title: "{matter}"
+concerned: places
+above: {role: street.head, at: streets}
+form:
+  - {name: matter, title: 事项, type: text}
+  - {name: places, title: 社区, type: units, level: community}
+order:
+  - {name: heard, ask: {title: 社区意见, who: {role: community.director, at: communities}, USUAL]}}
+  - {name: file, ask: {title: 归档, who: {role: street.party, at: streets}, USUAL]}}
+  - end: {state: completed, text: 已办结}
+`)
+
+func TestAnotherOrderOfTheSameCommunitiesAsksNobodyAgain(t *testing.T) {
+	story(t, func(w *World) {
+		one, other := w.Communities[0].Code, w.Communities[1].Code
+		office := only(w, w.StreetOf(one), procedure.StreetOffice)
+		c := mustFile(office, publishFile(t, w, opinionOfEachCommunity).Kind, Object{"matter": "停水", "places": []string{other, one}})
+		stepTo(c, "file")
+
+		preview := previewCorrection(c, office, Object{"places": []string{one, other}})
+
+		require.True(t, preview.OK)
+		require.False(t, preview.GoesBack)
+	})
+}

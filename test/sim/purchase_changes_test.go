@@ -20,6 +20,7 @@ func TestReviewedTermsChangeOnlyWithTheReviewGroup(t *testing.T) {
 		}
 		s.answer(s.c, "change", "publish", Object{"change_was": "响应文件一式两份", "change": "响应文件一式三份"}).Must()
 		requireWords(t, noticeTexts(s.c, "change")[0], "不因本公告改变")
+		require.Contains(t, correct(s.c, s.clerk(), Object{"change": "响应文件一式四份"}).String(), "请再办理一次「澄清和修改」")
 		s.answer(s.c, "change", "publish", Object{"change_was": "独居老人服务站二楼会议室", "change": "三楼会议室"}).Must()
 		s.answer(s.c, "change", "publish", Object{"change_was": "", "change": "需求不变，答疑会每家限 2 人"}).Must()
 		requireDoubt(t, s.c, s.clerk(), "purchase.change_mentions", "“需求”")

@@ -207,6 +207,7 @@ type comparison struct {
 	daysAside bool
 	// periodsAside is set if the slip is a day, or a task has ended before its correction. Periods are on record as they have run.
 	periodsAside bool
+	givenUp      []string // the cases of which only the outcome is compared
 }
 
 func (c comparison) mask(text string) string {
@@ -242,7 +243,9 @@ func (c comparison) compare(want, got ending) {
 	}
 	for _, number := range numbers {
 		c.compareOutcomes(want.cases[number], got.cases[number])
-		c.compareContents(want.cases[number], got.cases[number])
+		if !slices.Contains(c.givenUp, number) {
+			c.compareContents(want.cases[number], got.cases[number])
+		}
 	}
 	c.compareRegisters(want, got)
 }

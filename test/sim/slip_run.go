@@ -58,14 +58,14 @@ func (s *slipRun) play() {
 		s.slip.Verdict = Corrected
 		return
 	}
-	omitted := s.listOmittedNotices(published)
+	omitted, givenUp := s.listOmittedNotices(published), s.listGivenUp()
 	if !s.finishTape(loses) {
 		return
 	}
 	isOmitted := func(n cases.NoticeView) bool { return slices.Contains(omitted, n.What) }
 	want := s.clean.ending.withoutTenders(s.number, endedTenders).withoutNotices(s.number, isOmitted)
 	got := s.readEnding(s.states).withoutTenders(s.number, endedTenders).withoutNotices(s.number, isOmitted)
-	c := comparison{w: s.World, daysAside: s.made.preview.GoesBack || s.lag > 0, periodsAside: havePeriodsRun}
+	c := comparison{w: s.World, daysAside: s.made.preview.GoesBack || s.lag > 0, periodsAside: havePeriodsRun, givenUp: givenUp}
 	if s.made.closed { // its result stands, and so does what others have done with it
 		c.compareContents(want.cases[s.number], got.cases[s.number])
 		c.compareRegisters(want, got)
@@ -73,6 +73,16 @@ func (s *slipRun) play() {
 		c.compare(want, got)
 	}
 	s.slip.Verdict = Corrected
+}
+
+// listGivenUp returns the other cases that have ended without being completed. Nobody is warned of what they have read.
+func (s *slipRun) listGivenUp() (numbers []string) {
+	for number, c := range s.states {
+		if number != s.number && !c.State.Open() && c.State != procedure.Completed {
+			numbers = append(numbers, number)
+		}
+	}
+	return numbers
 }
 
 // enterSlip takes the step of the entry with a wrong value, and reports whether the case now has one.
@@ -166,12 +176,12 @@ func (s *slipRun) drawMoment() int {
 }
 
 // goOnUntil takes the steps before a position with the slip. It stops early, and returns false, at a step that no longer fits. It also
-// stops before a step that would replace the wrong value.
+// stops before a step that would replace the wrong value, or whose meaning depends on it.
 func (s *slipRun) goOnUntil(moment int, loses bool) (onCourse bool) {
 	steps := s.tape.steps
 	for ; s.position < moment; s.position++ {
 		step := steps[s.position]
-		if s.replacesSlip(step) {
+		if s.replacesSlip(step) || s.marksOtherBidders(step) {
 			return true
 		}
 		s.reach(step)
@@ -186,10 +196,14 @@ func (s *slipRun) goOnUntil(moment int, loses bool) (onCourse bool) {
 
 // replacesSlip reports whether a step writes a field that has the slip.
 func (s *slipRun) replacesSlip(step *tapedStep) bool {
-	if step.form == nil || step.task.Case != s.number {
+	field := s.value.path[0]
+	if step.form == nil || step.task.Case == "" {
 		return false
 	}
-	field := s.value.path[0]
+	if step.task.Case != s.number { // a purchase passes a change on to its lots
+		isOfParent := step.task.Case == s.states[s.number].Parent
+		return isOfParent && slices.Contains(s.clean.w.Case(step.task.Case).stage(step.task.Stage).Writes, field)
+	}
 	before, after := step.before[s.number].form, s.tape.writeFrom(s.position + 1).before[s.number].form
 	isSameRow := step.task.Set == s.entry.task.Set && step.task.Stage == s.entry.task.Stage
 	// The clean run shows no change where an empty value is written anew.
@@ -197,6 +211,12 @@ func (s *slipRun) replacesSlip(step *tapedStep) bool {
 	// Nor does it where a value is typed again, and the server completes it as before.
 	isTypedAgain := step.form[field] != nil && !isSameValue(step.form[field], before[field])
 	return !isSameValue(before[field], after[field]) || isTypedAgain || isAskedAnew && s.fields[0] == field || s.fields[0] != field && isSameRow
+}
+
+// marksOtherBidders reports whether a step begins the marking online while the slip changes who is marked. The tape has the marks by
+// the bidders' positions.
+func (s *slipRun) marksOtherBidders(step *tapedStep) bool {
+	return (s.Field == "bidders" || s.Field == "bidders.passed") && step.request.Path == "/cases/"+s.number+"/evaluation"
 }
 
 func (s *slipRun) mayLose(step *tapedStep, loses bool) {

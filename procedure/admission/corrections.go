@@ -41,12 +41,12 @@ func corrections() procedure.CorrectionRules {
 	}
 }
 
-// draftNotice returns the sentence in which the notice n of a new list names the work. That of a removal has none.
+// draftNotice returns the sentence in which the notice n of a new list names the work, after the reason for the change.
 func (f Facts) draftNotice(n procedure.Posted) procedure.Posted {
-	for _, why := range []string{"附条件准入：", "准入：", "更正："} {
-		if strings.Contains(n.Text, "。"+why) {
-			return procedure.Posted{Text: why + f.Title}
-		}
+	_, change, _ := strings.Cut(n.Text, "。")
+	why, _, isNamed := strings.Cut(change, "：")
+	if n.Version == "" || !isNamed {
+		return procedure.Posted{}
 	}
-	return procedure.Posted{}
+	return procedure.Posted{Text: why + "：" + f.Title}
 }

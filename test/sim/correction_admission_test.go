@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -191,6 +192,9 @@ func TestTheListFollowsACorrectedAdmission(t *testing.T) {
 		w.Advance(atHour(end.AddDays(1), 11))
 		require.Equal(t, procedure.Completed, c.Case.State)
 		require.Empty(t, w.listedItems())
+
+		correctAndConfirm(c, Object{"title": "协助网点核查"})
+		requireWords(t, strings.Join(noticeTexts(c, procedure.NoticeOfCorrection), ""), "现为：到期自动退出：协助网点核查")
 	})
 }
 

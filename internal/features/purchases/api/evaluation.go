@@ -106,6 +106,7 @@ func listLabels(standings purchasing.Standings) (labels []string) {
 }
 
 // completeReport adds the stored marks and the signs of collusion to the form of the evaluation stage. Other forms stay unchanged.
+// So does an earlier report that a correction checks again: the stored marks are those of the latest sitting.
 func (s *Service) completeReport(ctx context.Context, c record.Case, t record.Task, form json.RawMessage) (json.RawMessage, []procedure.Finding, error) {
 	if s.Hooks[c.Kind].EvaluationStage != t.Stage {
 		return form, nil, nil
@@ -113,6 +114,11 @@ func (s *Service) completeReport(ctx context.Context, c record.Case, t record.Ta
 	m, err := s.loadCurrentEvaluation(ctx, c)
 	if err != nil {
 		return nil, nil, err
+	}
+	if procedure.IsPast(ctx) {
+		if latest, err := s.evaluationTask(ctx, m); err != nil || latest.Round > t.Round {
+			return form, nil, err
+		}
 	}
 	done, err := s.buildCompletedReport(ctx, m, form)
 	return done.form, done.findings, err

@@ -65,7 +65,7 @@ picture("correct", "tjj.sun", admission, "更正以后", async (page) => {
   await page.locator("button.correct-line", { hasText: "联系人" }).first().click();
   await page.locator("#f_contact").fill("示例-孙二");
 });
-picture("lists", "sq0101.tao", "/lists", "属于负面清单", (page) => page.locator("main input").first().fill("拆违"));
+picture("lists", "sq0101.tao", "/lists", "属于负面清单", (page) => page.getByLabel("描述这件工作").fill("拆违"));
 picture("admission", "office.qian", admission, "现在等");
 picture("vote", "ywh0103.wan", "/polls/XW-BJ-2026-002", "专有部分面积");
 picture("election", street, "/elections/XW-XJ-2026-001", "选民名单");

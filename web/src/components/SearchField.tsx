@@ -1,6 +1,7 @@
 import { SearchOutlined } from "@ant-design/icons";
 import { Input } from "antd";
-import { useEffect, useState } from "react";
+import { useEffect } from "react";
+import { useEditable } from "../lib/useEditable";
 
 interface Props {
   value: string;
@@ -13,8 +14,7 @@ interface Props {
 
 /** A debounced search input. */
 export function SearchField({ value, onSearch, placeholder, label, width = 240, size }: Props) {
-  const [text, setText] = useState(value);
-  useEffect(() => setText(value), [value]);
+  const [text, setText] = useEditable(value);
   useEffect(() => {
     if (text === value) {
       return;

@@ -1,4 +1,5 @@
-import { useEffect, useRef, useState } from "react";
+import { useEffect, useRef } from "react";
+import { useEditable } from "../lib/useEditable";
 import { Problem, Screen } from "./Screen";
 
 interface Props {
@@ -10,9 +11,8 @@ interface Props {
 
 /** Asks for the personal code from the letter. */
 export function CodeScreen({ code, busy, problem, onOpen }: Props) {
-  const [text, setText] = useState(code);
+  const [text, setText] = useEditable(code);
   const field = useRef<HTMLInputElement>(null);
-  useEffect(() => setText(code), [code]);
   // What is wrong is mended in the field; a screen reader reads it there again.
   useEffect(() => {
     if (problem) {

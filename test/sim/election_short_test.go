@@ -386,6 +386,14 @@ func TestStations_MoreBallotsThanOwnVotersAreQuestioned(t *testing.T) {
 		e.sheet("二站", 150, 150, evenVotes(120, fiveWinners...))
 		e.W.Observe()
 		require.Contains(t, string(e.witness.Get("/elections/"+e.Number).Must().Body), "发出选票 120 张，在本站投票的小组只有 100 名选民")
+
+		stations := []Object{{"name": "一站", "place": "服务中心"}, {"name": "二站", "place": "小学", "groups": []string{"1组"}}}
+		correct(e.Case, e.organiser, Object{"stations": stations}).Must()
+		confirmCorrection(e.Case)
+		e.do(e.witness, "witness", "agree", nil)
+		page := string(e.witness.Get("/elections/" + e.Number).Must().Body)
+		require.NotContains(t, page, "发出选票 120 张，在本站投票的小组", "the doubt follows the corrected groups")
+		require.Contains(t, page, "发出选票 150 张，在本站投票的小组只有 100 名选民")
 	})
 }
 

@@ -230,22 +230,35 @@ func (s *Service) checkPollOpen(ctx context.Context, number string, b count.Ball
 	return b.CheckHandout(station, sheets)
 }
 
-// addAttendance adds the handout counts to b and its sheets, and notes on each agreed sheet if its ballot papers issued differ from them.
-// Without a roll it adds nothing. Without any handout it notes no difference, and adds the zero counts only if b has no result yet.
-func (s *Service) addAttendance(ctx context.Context, number string, b *ElectionBallot) error {
-	t, err := s.Electorates.Attendance(ctx, number, b.N)
-	if err != nil || t.Voters == 0 || t.Came == 0 && b.Result != nil {
+// addAttendance adds the handout counts to b and its sheets, and notes on each agreed sheet if its ballot papers issued differ from them
+// or exceed the station's own voters. Without a roll it adds nothing. Without any handout it notes no difference, and adds the zero
+// counts only if b has no result yet.
+func (s *Service) addAttendance(ctx context.Context, kase record.Case, b *ElectionBallot, sheets []count.Sheet) error {
+	t, err := s.Electorates.Attendance(ctx, kase.Number, b.N)
+	if err != nil || t.Voters == 0 {
 		return err
 	}
-	b.Came = &t
+	franchise, err := s.loadFranchise(ctx, kase)
+	if err != nil {
+		return err
+	}
+	if t.Came > 0 || b.Result == nil {
+		b.Came = &t
+	}
 	for i := range b.Sheets {
 		sheet := &b.Sheets[i]
 		sheet.Came = t.Stations[sheet.Station]
+		sheet.noteMismatch(count.SheetAt(sheets, sheet.Station).DescribeExcess(t.AssignedTo(franchise.Places, sheet.Station)))
 		if t.Came > 0 && sheet.Agreed {
-			sheet.Mismatch = strings.Trim(describeMismatch(int64(sheet.Came), sheet.Issued)+"；"+sheet.Mismatch, "；")
+			sheet.noteMismatch(describeMismatch(int64(sheet.Came), sheet.Issued))
 		}
 	}
 	return nil
+}
+
+// noteMismatch puts text, which may be empty, before the sheet's other mismatches.
+func (v *CountSheetView) noteMismatch(text string) {
+	v.Mismatch = strings.Trim(text+"；"+v.Mismatch, "；")
 }
 
 // describeMismatch says how the number of handouts differs from the ballot papers on the count sheet, or "" if it does not.

@@ -243,11 +243,7 @@ func (s *Service) enterCount(ctx context.Context, in *countInput) (*rest.Reply[C
 	if err != nil {
 		return nil, err
 	}
-	for _, group := range attendance.Groups {
-		if electing.IsAssignedTo(franchise.Places, group.Name, in.Body.Station) {
-			entry.Assigned += int64(group.Voters)
-		}
-	}
+	entry.Assigned = attendance.AssignedTo(franchise.Places, in.Body.Station)
 	var sheet count.Sheet
 	err = s.Access.WithTwoPeople(ctx, access.Step{Title: "录入计票单", Case: kase.Number, Unit: kase.Unit}, func(ctx context.Context) (err error) {
 		sheet, err = s.Counting.EnterCount(ctx, in.Number, in.Ballot, in.Body.Station, entry.Renamed(names))

@@ -126,8 +126,9 @@ type Entry struct {
 	Ask bool `json:"-"`
 	// Came is how many voters had been noted as collecting a ballot paper at the station.
 	Came int64 `json:"came,omitempty"`
-	// Assigned is how many voters the residents' groups of the station have; 0 if it has no groups of its own.
-	Assigned int64 `json:"assigned,omitempty"`
+	// Assigned is how many voters the residents' groups of the station have; 0 if it has no groups of its own. It is not
+	// stored, because the groups can be corrected after the count: see Sheet.DescribeExcess.
+	Assigned int64 `json:"-"`
 }
 
 // Sheet is the count of one polling station, as two people entered it.

@@ -16,6 +16,9 @@ const CodeDoubtful = "count.doubtful"
 // UnreturnedFigure is the share of a station's ballots, in per cent, that may stay out of the box without an explanation.
 const UnreturnedFigure = "sheet_unreturned"
 
+// excessFormat says that a station has issued more ballot papers than its own groups have voters.
+const excessFormat = "发出选票 %d 张，在本站投票的小组只有 %d 名选民"
+
 // doubt is an implausible fact on a sheet. check is what the user who enters the sheet should verify.
 type doubt struct{ fact, check string }
 
@@ -50,12 +53,31 @@ func (b Ballot) doubtsOnAgreedSheet(s Sheet) (q electing.Questioned, ok bool) {
 	for _, d := range b.findDoubts(s.Station, *last) {
 		q.Doubts = append(q.Doubts, d.fact)
 	}
+	q.Explanations = s.explanations()
+	return q, len(q.Doubts) > 0
+}
+
+// explanations returns the different explanations of an agreed sheet's two entries.
+func (s Sheet) explanations() (said []string) {
 	for _, e := range []*Entry{s.First, s.Second} {
-		if e.Explanation != "" && !slices.Contains(q.Explanations, e.Explanation) {
-			q.Explanations = append(q.Explanations, e.Explanation)
+		if e.Explanation != "" && !slices.Contains(said, e.Explanation) {
+			said = append(said, e.Explanation)
 		}
 	}
-	return q, len(q.Doubts) > 0
+	return said
+}
+
+// DescribeExcess says, with the sheet's explanations, that an agreed sheet has issued more ballot papers than the station's own groups
+// have voters. It returns "" if that is not so, or if assigned, the number of those voters, is 0.
+func (s Sheet) DescribeExcess(assigned int64) string {
+	if !s.Agreed() || assigned == 0 || s.First.Count.Issued <= assigned {
+		return ""
+	}
+	text := fmt.Sprintf(excessFormat, s.First.Count.Issued, assigned)
+	if said := s.explanations(); len(said) > 0 {
+		text += "（说明：" + strings.Join(said, "；") + "）"
+	}
+	return text
 }
 
 // WhyLeftOut returns why the ballots of a station are in no total, or "" if they count.
@@ -95,7 +117,7 @@ func (b Ballot) findDoubts(station string, e Entry) (d doubts) {
 		d.add("每人只能领一张", "发出选票 %d 张，公布的流动投票人只有 %d 人", s.Issued, mobile)
 	}
 	if e.Assigned > 0 && s.Issued > e.Assigned {
-		d.add("是否写错了投票站，或者有别的站的选民来投票", "发出选票 %d 张，在本站投票的小组只有 %d 名选民", s.Issued, e.Assigned)
+		d.add("是否写错了投票站，或者有别的站的选民来投票", excessFormat, s.Issued, e.Assigned)
 	}
 	if e.Came > 0 && e.Came != s.Issued {
 		d.add("领票登记是否有漏记、错记", "发出选票 %d 张，领票登记是 %d 人", s.Issued, e.Came)

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 	"time"
+
+	"gongzhi/procedure/election/electing"
 )
 
 // Handout records that a voter collected a ballot paper (领票), in person or by proxy. It never holds what is written
@@ -24,6 +26,16 @@ type Attendance struct {
 	Groups []GroupAttendance `json:"groups" doc:"the lowest share first"`
 	// Stations is the number of ballot papers that each polling station issued.
 	Stations map[string]int `json:"-"`
+}
+
+// AssignedTo returns how many voters have the named station, one of places, as their own.
+func (a Attendance) AssignedTo(places []electing.Place, station string) (voters int64) {
+	for _, group := range a.Groups {
+		if electing.IsAssignedTo(places, group.Name, station) {
+			voters += int64(group.Voters)
+		}
+	}
+	return voters
 }
 
 // GroupAttendance is the attendance of one group of residents.

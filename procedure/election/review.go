@@ -33,9 +33,12 @@ func (f Form) CheckStage(ctx context.Context, r Records, who procedure.Filer, no
 	return procedure.Check{Findings: k.Findings, Proposed: k.proposed, Derived: k.derived}, err
 }
 
-// loadVoters sets k.form.Voters to the size of the imported roll, if there is one.
+// loadVoters sets k.form.Voters to the size of the imported roll, if there is one. An earlier pre-selection keeps the size of its day.
 func (k *checker) loadVoters(ctx context.Context, r Records, _ *history) error {
 	voters, err := r.VotersOn(ctx, k.number)
+	if k.past && voters > 0 {
+		voters = cmp.Or(k.form.PreVoters, voters)
+	}
 	k.form.Voters = cmp.Or(voters, k.form.Voters)
 	return err
 }

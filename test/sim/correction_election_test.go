@@ -113,6 +113,32 @@ func TestFewerSeatsBringAPreselectionAndMoreTakeItAway(t *testing.T) {
 	})
 }
 
+func TestPreselectionVotesAreCorrectedAfterAVoterWasStruckOff(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		rows := func(third, fourth int) []Object {
+			return []Object{
+				{"name": "主丁", "office": "chair", "votes": fourth}, {"name": "主丙", "office": "chair", "votes": third},
+				{"name": "主乙", "office": "chair", "votes": 150}, {"name": "主甲", "office": "chair", "votes": 200},
+			}
+		}
+		e.fileShort("representatives")
+		e.untilMethod()
+		e.method()
+		e.to("2026-10-28")
+		e.importGroupedRoll("主丙", "主丁")
+		e.submit("roll", Object{"voters": shortVoters})
+		e.submit("nomination", Object{"people": scriptedPeople(append(slices.Clone(scriptedNames), "主丙", "主丁")...)})
+		e.to("2026-11-03")
+		e.do(e.street, "vetting", "agree", nil)
+		e.submit("preselection", Object{"pre_issued": shortVoters, "pre_returned": shortVoters, "pre_votes": rows(90, 80)})
+		e.strikeFirst()
+
+		e.corrects(e.organiser, Object{"pre_votes": rows(80, 90)})
+
+		require.Equal(t, "主丁", e.Form()["ranking"].([]any)[2].(map[string]any)["name"])
+	})
+}
+
 func TestSwappedPreselectionVotesPutTheRightPersonOnTheBallot(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		votes := func(second, third int) []Object {

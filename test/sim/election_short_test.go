@@ -23,13 +23,14 @@ func shortVoterName(i int) string {
 	return string([]rune{[]rune("陈林周吴郑王冯褚卫蒋沈韩杨朱秦")[i/20], []rune("安平原桦兰宁成亮和文明芳强丽军敏伟静磊燕")[i%20], '华'})
 }
 
-// importGroupedRoll brings a roll of three equal groups, in which only 主甲 is a Party member.
-func (e *scriptedElection) importGroupedRoll() {
+// importGroupedRoll brings a roll of three equal groups, in which only 主甲 is a Party member. It has the scriptedNames and others.
+func (e *scriptedElection) importGroupedRoll(others ...string) {
+	named := slices.Concat(others, scriptedNames)
 	table := "姓名,身份证号,出生日期,居民小组,房号,类别,政治面貌\n"
 	for i := range shortVoters {
 		name, party := shortVoterName(i), "群众"
-		if at := i - (shortVoters - len(scriptedNames)); at >= 0 {
-			name = scriptedNames[at]
+		if at := i - (shortVoters - len(named)); at >= 0 {
+			name = named[at]
 		}
 		if name == "主甲" {
 			party = "中共党员"

@@ -158,10 +158,11 @@ func findSwappedRows(edit procedure.Edit, form, wanted json.RawMessage) []json.R
 		return nil
 	}
 	at, err := strconv.Atoi(edit.Path[1])
-	if err != nil {
+	rows, right := readRows(form, edit.Field()), readRows(wanted, edit.Field())
+	if err != nil || at < 0 || at >= min(len(rows), len(right)) { // an object may have a member that is named by a number
 		return nil
 	}
-	rows, name := readRows(form, edit.Field()), nameOfRow(readRows(wanted, edit.Field())[at])
+	name := nameOfRow(right[at])
 	hasName := func(row json.RawMessage) bool { return procedure.IsSameJSON(nameOfRow(row), name) }
 	other := slices.IndexFunc(rows, hasName)
 	if other < 0 || hasName(rows[at]) {

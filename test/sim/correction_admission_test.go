@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"net/http"
 	"strings"
 	"testing"
 
@@ -69,6 +70,13 @@ func TestAnApplicationIsCorrectedFreelyUntilSomebodyHasAnswered(t *testing.T) {
 		admitUntil(c, "decision")
 		sendAnswer(c, "decision", procedure.AgreeIf, reply{opinion: "经费须足额。", form: wholeForm(c, Object{"fen": 100_000})}).Must()
 		require.True(t, c.At("publication"), "the meeting chooses among the corrected communities")
+	})
+}
+
+func TestAnObjectInPlaceOfATextIsRefused(t *testing.T) {
+	admissionStory(t, func(_ *World, c *Case) {
+		r := correct(c, applicantOf(c), Object{"contact": Object{"0": "孙老师"}})
+		require.Equal(t, http.StatusUnprocessableEntity, r.Status, "%s", r)
 	})
 }
 

@@ -91,7 +91,8 @@ func (s *Service) loadTender(ctx context.Context, c record.Case) (t purchasing.T
 	if readTender == nil {
 		return t, false, nil
 	}
-	if cached, found := s.tenders.get(c.Number, c.Seq); found {
+	isCurrent := !procedure.IsPast(ctx) // c.Seq is the present one even when a correction reads the past
+	if cached, found := s.tenders.get(c.Number, c.Seq); found && isCurrent {
 		return cached, len(cached.Rounds) > 0, nil
 	}
 	current, err := s.Reader.CaseForm(ctx, c.Number)
@@ -105,7 +106,9 @@ func (s *Service) loadTender(ctx context.Context, c record.Case) (t purchasing.T
 	if t, err = readTender(current, events); err != nil {
 		return t, false, err
 	}
-	s.tenders.put(c.Number, c.Seq, t)
+	if isCurrent {
+		s.tenders.put(c.Number, c.Seq, t)
+	}
 	return t, len(t.Rounds) > 0, nil
 }
 

@@ -106,7 +106,7 @@ type rollState struct {
 // pollState is how far the poll is prepared.
 type pollState struct {
 	arranged bool // place and proxies are published
-	placed   bool // the final list has just published them
+	placed   bool // the final list has just published the places and proxies
 	pending  int  // how many further nominations and changes of the day the poll waits for
 	lacking  bool // a withdrawal has left too few candidates, and others are being nominated
 	unmet    bool // the candidates' meeting has not been recorded

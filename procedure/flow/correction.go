@@ -272,6 +272,11 @@ func differIn(was, is Values, names ...string) bool {
 	return slices.ContainsFunc(names, func(name string) bool { return !was.Get(name).isSame(is.Get(name)) })
 }
 
+// differInUnits reports whether a field names other units in is than in was, in whatever order.
+func differInUnits(was, is Values, name string) bool {
+	return !slices.Equal(unitsOf(was.Get(name)), unitsOf(is.Get(name)))
+}
+
 // compareRouting finds out whether the corrected case concerns other communities or streets, or becomes a complaint.
 func (c *tracer) compareRouting(ctx context.Context) error {
 	d := c.Definition

@@ -23,7 +23,7 @@ func (c *tracer) traceCopy(l Line, was, is Values, s *stretch) {
 		s.copies = append(slices.Clip(s.copies), l.Name)
 	}
 	addressed := who.At
-	if procedure.Where(who.At) == procedure.AtCommunities && d.ConcernedLevel() == procedure.Community {
+	if procedure.Where(who.At) == procedure.AtCommunities {
 		addressed = d.Concerned
 	}
 	q := requotedCopy{line: l, was: was.Fill(l.Copy.Why), is: is.Fill(l.Copy.Why)}

@@ -206,7 +206,7 @@ func (c *tracer) isMisaddressed(who Who, was, is Values) bool {
 	case procedure.AtStreets:
 		return c.streets
 	case procedure.AtCommunities:
-		return !slices.Equal(unitsOf(was.Get(c.Definition.Concerned)), unitsOf(is.Get(c.Definition.Concerned)))
+		return differInUnits(was, is, c.Definition.Concerned)
 	}
 	return differIn(was, is, who.At)
 }
@@ -359,7 +359,7 @@ func (c *tracer) traceNested(l Line, known, was, is Values, s stretch) stretch {
 		lanes = append(lanes, c.traceList(lane.Do, known, stretch{changed: s.changed}))
 	}
 	if l.Each != nil {
-		if !slices.Equal(unitsOf(was.Get(l.Each.Of)), unitsOf(is.Get(l.Each.Of))) {
+		if differInUnits(was, is, l.Each.Of) {
 			c.noteChange(&s, &c.rework.Lines, l)
 		}
 		for _, h := range was.Get(l.Each.Of).Holders {

@@ -180,6 +180,9 @@ func flatten(path string, raw json.RawMessage) (lines []string) {
 // replacementNote is true of a notice even if only the slip has published the earlier one.
 const replacementNote = "本公告代替此前的同名公告，以本公告为准"
 
+// seatedAgainNote is in the sentence with which a result notice gives back a seat that the slip had taken.
+const seatedAgainNote = "：原来没有当选，现在当选"
+
 // splitSentences returns the sentences of a text, without the replacementNote.
 func splitSentences(text string) []string {
 	text = strings.ReplaceAll(text, replacementNote, "")
@@ -207,7 +210,7 @@ type comparison struct {
 	daysAside bool
 	// periodsAside is set if the slip is a day, or a task has ended before its correction. Periods are on record as they have run.
 	periodsAside bool
-	givenUp      []string // the cases of which only the outcome is compared
+	uncompleted  []string // the cases of which only the outcome is compared
 }
 
 func (c comparison) mask(text string) string {
@@ -243,7 +246,7 @@ func (c comparison) compare(want, got ending) {
 	}
 	for _, number := range numbers {
 		c.compareOutcomes(want.cases[number], got.cases[number])
-		if !slices.Contains(c.givenUp, number) {
+		if !slices.Contains(c.uncompleted, number) {
 			c.compareContents(want.cases[number], got.cases[number])
 		}
 	}
@@ -341,9 +344,10 @@ func withoutReplaced(e caseEnding) []cases.NoticeView {
 // compareNotices holds that each notice of the clean run is in force, as published or as corrected, and that any other is corrected.
 func (c comparison) compareNotices(want, got caseEnding) {
 	for _, n := range withoutReplaced(got) {
-		wrong := sentencesOf(n)
+		said := slices.DeleteFunc(sentencesOf(n), func(sentence string) bool { return strings.Contains(sentence, seatedAgainNote) })
+		wrong := said
 		for _, clean := range want.notices {
-			if other := c.findMissing(sentencesOf(n), sentencesOf(clean)); len(other) < len(wrong) {
+			if other := c.findMissing(said, sentencesOf(clean)); len(other) < len(wrong) {
 				wrong = other
 			}
 		}

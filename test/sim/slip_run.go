@@ -58,14 +58,14 @@ func (s *slipRun) play() {
 		s.slip.Verdict = Corrected
 		return
 	}
-	omitted, givenUp := s.listOmittedNotices(published), s.listGivenUp()
+	omitted, uncompleted := s.listOmittedNotices(published), s.listUncompleted()
 	if !s.finishTape(loses) {
 		return
 	}
 	isOmitted := func(n cases.NoticeView) bool { return slices.Contains(omitted, n.What) }
 	want := s.clean.ending.withoutTenders(s.number, endedTenders).withoutNotices(s.number, isOmitted)
 	got := s.readEnding(s.states).withoutTenders(s.number, endedTenders).withoutNotices(s.number, isOmitted)
-	c := comparison{w: s.World, daysAside: s.made.preview.GoesBack || s.lag > 0, periodsAside: havePeriodsRun, givenUp: givenUp}
+	c := comparison{w: s.World, daysAside: s.made.preview.GoesBack || s.lag > 0, periodsAside: havePeriodsRun, uncompleted: uncompleted}
 	if s.made.closed { // its result stands, and so does what others have done with it
 		c.compareContents(want.cases[s.number], got.cases[s.number])
 		c.compareRegisters(want, got)
@@ -75,8 +75,8 @@ func (s *slipRun) play() {
 	s.slip.Verdict = Corrected
 }
 
-// listGivenUp returns the other cases that have ended without being completed. Nobody is warned of what they have read.
-func (s *slipRun) listGivenUp() (numbers []string) {
+// listUncompleted returns the other cases that have ended without being completed. Nobody is warned of what they have read.
+func (s *slipRun) listUncompleted() (numbers []string) {
 	for number, c := range s.states {
 		if number != s.number && !c.State.Open() && c.State != procedure.Completed {
 			numbers = append(numbers, number)

@@ -276,7 +276,7 @@ func (s *Service) getElection(ctx context.Context, in *rest.CasePath) (*rest.Rep
 			view.CloseDoubt, view.MayReopen = ballot.DoubtOnEarlyClose(sheets), enters && ballot.MayReopenPolls(s.Clock.Now())
 		}
 		if b.Roll {
-			if err := s.addAttendance(ctx, kase, &view, sheets); err != nil {
+			if err := s.addAttendance(ctx, in.Number, &view, sheets, franchise.Places); err != nil {
 				return nil, err
 			}
 		}

@@ -233,13 +233,9 @@ func (s *Service) checkPollOpen(ctx context.Context, number string, b count.Ball
 // addAttendance adds the handout counts to b and its sheets, and notes on each agreed sheet if its ballot papers issued differ from them
 // or exceed the station's own voters. Without a roll it adds nothing. Without any handout it notes no difference, and adds the zero
 // counts only if b has no result yet.
-func (s *Service) addAttendance(ctx context.Context, kase record.Case, b *ElectionBallot, sheets []count.Sheet) error {
-	t, err := s.Electorates.Attendance(ctx, kase.Number, b.N)
+func (s *Service) addAttendance(ctx context.Context, number string, b *ElectionBallot, sheets []count.Sheet, places []electing.Place) error {
+	t, err := s.Electorates.Attendance(ctx, number, b.N)
 	if err != nil || t.Voters == 0 {
-		return err
-	}
-	franchise, err := s.loadFranchise(ctx, kase)
-	if err != nil {
 		return err
 	}
 	if t.Came > 0 || b.Result == nil {
@@ -248,7 +244,7 @@ func (s *Service) addAttendance(ctx context.Context, kase record.Case, b *Electi
 	for i := range b.Sheets {
 		sheet := &b.Sheets[i]
 		sheet.Came = t.Stations[sheet.Station]
-		sheet.noteMismatch(count.SheetAt(sheets, sheet.Station).DescribeExcess(t.AssignedTo(franchise.Places, sheet.Station)))
+		sheet.noteMismatch(count.SheetAt(sheets, sheet.Station).DescribeExcess(t.AssignedTo(places, sheet.Station)))
 		if t.Came > 0 && sheet.Agreed {
 			sheet.noteMismatch(describeMismatch(int64(sheet.Came), sheet.Issued))
 		}

@@ -25,6 +25,8 @@ type casePast struct {
 	progress procedure.Progress
 	hidden   []string // the fields that the user may not read
 	erased   []string // the private fields, once their retention period is over
+
+	substitutes map[string]procedure.Holder // see findSubstitutes
 }
 
 // entry is the filing, or an answer that brought a form.
@@ -80,7 +82,8 @@ func (s *Service) loadPast(ctx context.Context, m Loaded) (p casePast, err error
 		}
 	}
 	p.entries[len(p.entries)-1].Fields = p.form // restating only approximates the derived values
-	return p, nil
+	p.substitutes, err = s.findSubstitutes(ctx, p)
+	return p, err
 }
 
 // loadEventsWithFiledForm returns the stored events of a case up to c.Seq, as procedure.WithFiledForm does, and whether their
@@ -219,25 +222,29 @@ func (m Loaded) fieldTitle(field string) string {
 	return cmp.Or(titles[field], field)
 }
 
-// ownersOf returns the posts that may correct an entry, the one that made it first. Residents, schedules and other systems cannot
+// ownersOf returns the posts that may correct an entry, first the one to ask. Residents, schedules and other systems cannot
 // correct anything, so the posts that have taken over their entry act for them.
-func (m Loaded) ownersOf(e entry) []procedure.Holder {
-	if m.Case.IsPersonal() && (e.task.ID == "" || e.task.Holder.User == m.Case.Initiator) { // not his colleagues
-		k := m.Case
+func (p casePast) ownersOf(e entry) []procedure.Holder {
+	if p.Case.IsPersonal() && (e.task.ID == "" || e.task.Holder.User == p.Case.Initiator) { // not his colleagues
+		k := p.Case
 		return []procedure.Holder{{Unit: k.Unit, UnitName: k.UnitName, Role: k.InitiatorRole, User: k.Initiator, UserName: k.InitiatorName}}
 	}
 	if e.task.ID != "" && e.task.Holder.Role != procedure.Service {
-		return append([]procedure.Holder{e.task.Post(), e.task.Holder}, m.substitutesOf(e)...)
+		posts := []procedure.Holder{e.task.Post(), e.task.Holder}
+		if substitute, isRecused := p.substitutes[e.task.ID]; isRecused && !e.isOpinion { // an opinion stays with the post that signed it
+			return slices.Insert(posts, 0, substitute)
+		}
+		return posts
 	}
 	if e.task.ID == "" && e.Actor.IsStaff() {
-		return []procedure.Holder{{Unit: m.Case.Unit, UnitName: m.Case.UnitName, Role: e.Actor.Role}}
+		return []procedure.Holder{{Unit: p.Case.Unit, UnitName: p.Case.UnitName, Role: e.Actor.Role}}
 	}
 	stage := e.task.Stage
-	if stage == "" && len(m.Tasks) > 0 {
-		stage = m.Tasks[0].Stage
+	if stage == "" && len(p.Tasks) > 0 {
+		stage = p.Tasks[0].Stage
 	}
 	var posts []procedure.Holder
-	for _, t := range m.Tasks {
+	for _, t := range p.Tasks {
 		if t.Stage == stage && t.Added == "" && t.Holder.Role != procedure.Service {
 			posts = append(posts, t.Post())
 		}
@@ -245,30 +252,36 @@ func (m Loaded) ownersOf(e entry) []procedure.Holder {
 	return posts
 }
 
-// substitutesOf returns the posts that have got a task because everybody in the post of an entry is recused. They correct its
-// values. An opinion stays with the post that signed it.
-func (m Loaded) substitutesOf(e entry) (posts []procedure.Holder) {
-	if e.isOpinion {
-		return nil
+// findSubstitutes returns, by the task of an entry, the post that would get that task today because everybody in its own post has
+// become a party to the case.
+func (s *Service) findSubstitutes(ctx context.Context, p casePast) (map[string]procedure.Holder, error) {
+	substitutes := map[string]procedure.Holder{}
+	if len(p.parties) == 0 {
+		return substitutes, nil
 	}
-	for _, t := range m.Tasks {
-		if t.Recused != nil && t.Recused.To != nil && t.WasOpenedFor(e.task.Post()) {
-			posts = append(posts, *t.Recused.To)
+	staffing := &cachedStaffing{Staffing: s.People, people: map[procedure.Holder][]procedure.Person{}}
+	for _, e := range p.entries[1:] {
+		seats, err := s.newSeating(p.Loaded, e.task.Stage, staffing).Assign(ctx, []procedure.Holder{e.task.Post()}, nil)
+		if err != nil {
+			return nil, err
+		}
+		if recused := seats[0].Recused; recused != nil && recused.To != nil {
+			substitutes[e.task.ID] = *recused.To
 		}
 	}
-	return posts
+	return substitutes, nil
 }
 
 // correctorOf returns the actor as which the user corrects what an entry has under a title, or the refusal. The recusal of its stage
 // applies.
-func (m Loaded) correctorOf(e entry, title string) (procedure.Actor, *procedure.Error) {
-	if by, applicant := m.applicantActor(); applicant && e.task.ID == "" && by.IsStaff() {
+func (p casePast) correctorOf(e entry, title string) (procedure.Actor, *procedure.Error) {
+	if by, applicant := p.applicantActor(); applicant && e.task.ID == "" && by.IsStaff() {
 		return by, nil
 	}
-	owners := m.ownersOf(e)
+	owners := p.ownersOf(e)
 	for _, post := range owners {
-		if by, holds := m.who.ActorFor(post, m.Case.Kind); holds {
-			return by, m.checkStageRecusal(by, e.task.Stage, post.Unit)
+		if by, holds := p.who.ActorFor(post, p.Case.Kind); holds {
+			return by, p.checkStageRecusal(by, e.task.Stage, post.Unit)
 		}
 	}
 	who := "别的岗位"

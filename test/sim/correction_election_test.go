@@ -265,17 +265,13 @@ func TestTheSubstituteOfARecusedPostCorrectsItsValuesButNotItsOpinion(t *testing
 		e.submit("nomination", Object{"people": people})
 		people[0]["education"] = "本科"
 		e.refused(correct(e.Case, candidate, Object{"people": people}), "task.recused", "候选人")
-		e.W.housekeep() // passes the task on
-		e.W.Observe()
-		task := e.open("nomination")
-		require.NotNil(t, task.Recused)
-		substitute := e.W.Actor(task.Holder.Unit, task.Holder.Role)
+		substitute := e.street // no task has moved to it yet
 		signed := e.Tasks[slices.IndexFunc(e.Tasks, func(t cases.TaskView) bool { return t.Stage == "nomination" })]
 		rewritten := Object{"opinions": []cases.RightOpinion{{Task: signed.ID, Text: "另写的意见。"}}, "reason": "录入时写错了。"}
 		e.refused(substitute.Post("/cases/"+e.Number+"/corrections", rewritten), "correction.not_yours", "意见")
 		e.corrects(substitute, Object{"people": people})
 		require.Contains(t, fmt.Sprint(e.Form()["people"]), "本科")
-		e.corrects(substitute, Object{"delegates": 30}) // of a stage that had ended before the recusal
+		e.corrects(candidate, Object{"delegates": 30}) // candidates are not recused from that stage
 	})
 }
 

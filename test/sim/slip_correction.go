@@ -28,7 +28,7 @@ var clericalField = regexp.MustCompile(`^(contact|phone)$`)
 func (s *slipRun) correctSlip() bool {
 	s.racing = true
 	defer func() { s.racing = false }()
-	before, by := s.states[s.number], s.chooseCorrector()
+	before := s.states[s.number]
 	moment := "after the end (" + string(before.State) + ")"
 	if before.State.Open() {
 		moment = "at " + describeTasks(before.open)
@@ -40,7 +40,9 @@ func (s *slipRun) correctSlip() bool {
 	}
 	path, body := "/cases/"+s.number+"/corrections", Object{"values": s.withOwnRows(values), "reason": "录入时写错了。"}
 	hashes := s.readHashes()
-	s.checkOthersRefused(path, body)
+	substitutes := s.listSubstitutes(path, body)
+	by := s.chooseCorrector(substitutes)
+	s.checkOthersRefused(path, body, substitutes)
 	made := &madeCorrection{closed: !before.State.Open()}
 	by.Post(path+"/preview", body).Into(&made.preview)
 	if made.preview.Evidence != "" {
@@ -63,9 +65,9 @@ func (s *slipRun) correctSlip() bool {
 
 // chooseCorrector returns who has made the slip, or the substitute of his post once that is recused. Somebody who was handed a task no
 // longer reads its private fields once it has ended, so the post of the stage corrects those.
-func (s *slipRun) chooseCorrector() *Client {
+func (s *slipRun) chooseCorrector(substitutes []*Actor) *Client {
 	typist, task := s.clientOf(s.entry), s.entry.task
-	if substitutes := s.listSubstitutes(); len(substitutes) > 0 {
+	if len(substitutes) > 0 {
 		return substitutes[0].Client
 	}
 	if task.ID == "" || task.Holder.IsSame(task.Post()) {
@@ -80,14 +82,25 @@ func (s *slipRun) chooseCorrector() *Client {
 	return typist
 }
 
-// listSubstitutes returns who has got a task of the case because the post that made the slip is recused.
-func (s *slipRun) listSubstitutes() (actors []*Actor) {
-	for _, t := range slices.Concat(s.states[s.number].open, s.states[s.number].ended) {
-		if s.entry.task.ID != "" && t.Recused != nil && t.Recused.To != nil && t.WasOpenedFor(s.entry.task.Post()) {
-			actors = append(actors, s.whoMayAnswer(*t.Recused.To)...)
-		}
+// listSubstitutes returns who acts for the post that made the slip, if its preview of the correction is refused because of a recusal:
+// the colleagues who are not recused, or else the street's office for a community and its head for anybody else.
+func (s *slipRun) listSubstitutes(path string, body Object) []*Actor {
+	isRecused := func(c *Client) bool {
+		var preview cases.CorrectionPreview
+		c.Post(path+"/preview", body).Into(&preview)
+		return len(preview.Findings) > 0 && preview.Findings[0].Code == "task.recused"
 	}
-	return actors
+	post := s.entry.task.Post()
+	if s.entry.task.ID == "" || !isRecused(s.clientOf(s.entry)) {
+		return nil
+	}
+	if colleagues := slices.DeleteFunc(s.whoMayAnswer(post), func(a *Actor) bool { return isRecused(a.Client) }); len(colleagues) > 0 {
+		return colleagues
+	}
+	if post.Role.Level() == procedure.Community {
+		return s.Holders(s.StreetOf(post.Unit), procedure.StreetOffice)
+	}
+	return s.Holders(post.Unit, procedure.StreetHead)
 }
 
 // trueValue returns what a field would hold now without the slip. Of a table it leaves out the rows that the case does not have yet.
@@ -129,10 +142,10 @@ func (s *slipRun) readHashes() []string {
 }
 
 // checkOthersRefused has somebody of another unit, if possible with a task of the case, send the correction.
-func (s *slipRun) checkOthersRefused(path string, body Object) {
+func (s *slipRun) checkOthersRefused(path string, body Object, substitutes []*Actor) {
 	own := s.entry.actors[slices.IndexFunc(s.entry.actors, func(a *Actor) bool { return a.Client == s.entry.client })]
 	isNear := func(a *Actor) bool {
-		near := slices.Concat(s.Holders(own.Unit, ""), s.whoMayAnswer(s.entry.task.Post()), s.listSubstitutes())
+		near := slices.Concat(s.Holders(own.Unit, ""), s.whoMayAnswer(s.entry.task.Post()), substitutes)
 		return slices.ContainsFunc(near, func(o *Actor) bool { return o.User == a.User })
 	}
 	others := []*Actor{s.Operator}

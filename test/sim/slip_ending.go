@@ -210,6 +210,8 @@ type comparison struct {
 	daysAside bool
 	// periodsAside is set if the slip is a day, or a task has ended before its correction. Periods are on record as they have run.
 	periodsAside bool
+	// talliesAside is set if the slip is a day. It may have added a reporting period, whose tasks stay on record.
+	talliesAside bool
 	uncompleted  []string // the cases of which only the outcome is compared
 }
 
@@ -280,6 +282,9 @@ func (c comparison) compareContents(want, got caseEnding) {
 			for _, row := range []*regexp.Regexp{daysAndTimes, tallyOfStage, droppedTask} {
 				missing = slices.DeleteFunc(missing, row.MatchString)
 			}
+		}
+		if c.talliesAside && kind == "approval" {
+			missing = slices.DeleteFunc(missing, tallyOfStage.MatchString)
 		}
 		if got.ResultNote != "" { // the result stands, and says that it may quote a wrong value
 			missing = slices.DeleteFunc(missing, func(line string) bool { return c.quotes(line, want.Result) })

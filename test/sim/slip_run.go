@@ -46,7 +46,8 @@ func (s *slipRun) play() {
 	loses := s.Chance(50)
 	ended := len(s.states[s.number].ended)
 	onCourse := s.goOnUntil(cmp.Or(s.moment, s.drawMoment()), loses)
-	havePeriodsRun := len(s.states[s.number].ended) > ended || s.value.schema.Format == "date"
+	isDay := s.value.schema.Format == "date"
+	havePeriodsRun := len(s.states[s.number].ended) > ended || isDay
 	s.seatStaff()
 	endedTenders, published := s.countTendersOnOldTerms(), s.readPage(s.number).Notices
 	if !s.correctSlip() {
@@ -65,7 +66,8 @@ func (s *slipRun) play() {
 	isOmitted := func(n cases.NoticeView) bool { return slices.Contains(omitted, n.What) }
 	want := s.clean.ending.withoutTenders(s.number, endedTenders).withoutNotices(s.number, isOmitted)
 	got := s.readEnding(s.states).withoutTenders(s.number, endedTenders).withoutNotices(s.number, isOmitted)
-	c := comparison{w: s.World, daysAside: s.made.preview.GoesBack || s.lag > 0, periodsAside: havePeriodsRun, uncompleted: uncompleted}
+	c := comparison{w: s.World, daysAside: s.made.preview.GoesBack || s.lag > 0, periodsAside: havePeriodsRun, talliesAside: isDay,
+		uncompleted: uncompleted}
 	if s.made.closed { // its result stands, and so does what others have done with it
 		c.compareContents(want.cases[s.number], got.cases[s.number])
 		c.compareRegisters(want, got)

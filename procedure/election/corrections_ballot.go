@@ -47,15 +47,15 @@ func ListSupersededNotices(p procedure.Progress) []string {
 // ballotReader reads what a ballot takes from a form.
 type ballotReader struct{ electing.Hooks }
 
-// changesPaper reports whether the correction changes what is printed on the ballot papers and count sheets that were used last.
+// changesPaper reports whether the correction changes what is printed on the ballot papers and count sheets of any ballot so far.
 // The spelling of a candidate's name does not count.
 func (r ballotReader) changesPaper(p procedure.Progress) bool {
 	paper := func(form []byte) any {
 		e, stations, _ := r.Elect(form, p.Pinned.Figures) // an unreadable form is refused by its check
 		return []any{e.Mode, e.Contests, e.Seated, procedure.Map(stations, func(s electing.Station) string { return s.Name })}
 	}
-	opened, found := lastOpening(p)
-	return found && changesAt(p, opened.Form, paper) || isCounting(p) && changesAt(p, p.Form, paper)
+	wasUsed := func(e procedure.StageEntry) bool { return e.Stage == Count.Name && changesAt(p, e.Form, paper) }
+	return slices.ContainsFunc(p.Entries, wasUsed) || isCounting(p) && changesAt(p, p.Form, paper)
 }
 
 // changesCount reports whether the correction changes a figure or a fact from which a standing result was computed, or one that

@@ -199,6 +199,9 @@ func (s *slipRun) goOnUntil(moment int, loses bool) (onCourse bool) {
 // replacesSlip reports whether a step writes a field that has the slip.
 func (s *slipRun) replacesSlip(step *tapedStep) bool {
 	field := s.value.path[0]
+	if step.request.Path == "/public/cases/correction" { // a resident sends his whole application again
+		return true
+	}
 	if step.form == nil || step.task.Case == "" {
 		return false
 	}
@@ -277,7 +280,8 @@ func (s *slipRun) takeAfterCorrection(step *tapedStep) (no *misfit) {
 			continue
 		}
 		first = cmp.Or(first, no)
-		isBehind := no != nil && no.response == nil || isLast && s.states[s.number].State.Open()
+		lacksTask := no != nil && (no.response == nil || no.response.Problem.Code == "resident.not_asked")
+		isBehind := lacksTask || isLast && s.states[s.number].State.Open()
 		if !isBehind {
 			return no
 		}

@@ -14,7 +14,7 @@ func corrections() procedure.CorrectionRules {
 		Sections:   [][]string{procedure.Map(Procedure().Stages, func(s procedure.Stage) string { return s.Name })},
 		Consequences: []procedure.Consequence{
 			{ // other people are invited, and get the full period of notice
-				Trigger: procedure.Trigger{Fields: []string{"body"}, Once: isMeetingCalled},
+				Trigger: procedure.Trigger{Fields: []string{"body"}, Once: needsNewNotice},
 				Rework:  &procedure.Rework{Notices: []string{NoticeMeeting}},
 			},
 			{
@@ -30,8 +30,14 @@ func corrections() procedure.CorrectionRules {
 	}
 }
 
-// isMeetingCalled reports whether the notice of a meeting is out whose result has not been entered.
-func isMeetingCalled(p procedure.Progress) bool {
+// needsNewNotice reports whether the notice of a meeting is out whose result has not been entered. That meeting is needless if the
+// correction gives the earlier one its quorum.
+func needsNewNotice(p procedure.Progress) bool {
+	was, _ := Parse(p.Form) // both have been checked
+	is, _ := Parse(p.Corrected)
+	if is.Valid() && !was.Valid() {
+		return false
+	}
 	held, _ := p.LastAnswer(Assembly.Name)
 	return slices.ContainsFunc(p.Notices, func(n procedure.PostedNotice) bool { return n.What == NoticeMeeting && n.Seq > held.Seq })
 }

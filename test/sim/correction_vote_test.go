@@ -148,6 +148,16 @@ func TestAMeetingWithAMistypedAttendanceIsNotHeldAgain(t *testing.T) {
 	})
 }
 
+func TestAMeetingThatLackedAQuorumOnlyAsAnotherBodyIsNotCalledAgain(t *testing.T) {
+	conventionStory(t, func(c *Case) {
+		correctAndConfirm(c, Object{"body": "representatives"})
+		enterMeeting(c, 58, 40)
+		require.Empty(t, openStageNames(c), "representatives need two thirds")
+		correctAndConfirm(c, Object{"body": "residents"})
+		require.Equal(t, []string{"report"}, openStageNames(c))
+	})
+}
+
 func TestTheStreetConfirmsThePublishedNumbersOfAConvention(t *testing.T) {
 	conventionStory(t, func(c *Case) {
 		enterMeeting(c, 80, 60)

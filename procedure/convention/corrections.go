@@ -31,14 +31,15 @@ func corrections() procedure.CorrectionRules {
 }
 
 // needsNewNotice reports whether the notice of a meeting is out whose result has not been entered. That meeting is needless if the
-// correction gives the earlier one its quorum.
+// correction gives an earlier one on the same draft its quorum.
 func needsNewNotice(p procedure.Progress) bool {
 	was, _ := Parse(p.Form) // both have been checked
 	is, _ := Parse(p.Corrected)
-	if is.Valid() && !was.Valid() {
+	held, _ := p.LastAnswer(Assembly.Name)
+	drafted, _ := p.LastAnswer(Draft.Name)
+	if held.Seq > drafted.Seq && is.Valid() && !was.Valid() {
 		return false
 	}
-	held, _ := p.LastAnswer(Assembly.Name)
 	return slices.ContainsFunc(p.Notices, func(n procedure.PostedNotice) bool { return n.What == NoticeMeeting && n.Seq > held.Seq })
 }
 

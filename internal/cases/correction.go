@@ -125,7 +125,13 @@ func (s *Service) assessValuesRequest(ctx context.Context, past casePast, in Cor
 		}
 		by = cmp.Or(by, actor)
 	}
-	return s.assess(ctx, past, slips, wanted, by)
+	made, err := s.assess(ctx, past, slips, wanted, by)
+	if procedure.AsError(err) != nil && slices.ContainsFunc(slips, slip.hasLaterChance) { // the value may fit only with what came later
+		if later, err := s.assess(ctx, past, procedure.Map(slips, slip.atLastChance), wanted, by); err == nil {
+			return later, nil
+		}
+	}
+	return made, err
 }
 
 var errErased = procedure.Conflictf("correction.final", "保密栏目保存期满，已经删除，不能再更正。")

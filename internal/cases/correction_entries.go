@@ -114,7 +114,18 @@ type slip struct {
 	entry      entry
 	opinion    string // the right one
 	wrongFiles []string
+	lastChance entry // of an empty field: the last entry of the same post that has left it out
 }
+
+// atLastChance returns the slip as one of the last entry that has left its field out, if there is a later one.
+func (s slip) atLastChance() slip {
+	if s.hasLaterChance() {
+		s.entry = s.lastChance
+	}
+	return s
+}
+
+func (s slip) hasLaterChance() bool { return s.lastChance.Seq > s.entry.Seq }
 
 func (s slip) isOpinion() bool { return s.field == "" }
 
@@ -145,11 +156,16 @@ func (p casePast) findSlips(wanted json.RawMessage, opinions []RightOpinion, isO
 			progress.Corrected = wanted
 			return nil, cmp.Or(p.intake.Corrections.FindFinal([]string{edit.Field()}, nil, progress), p.errNotEntered(edit.Field()))
 		}
-		i := 0
+		found := slip{field: edit.Field(), entry: able[0]}
 		if !slices.Contains(procedure.NewPatch(nil, p.form).Members(), edit.Field()) {
-			i = max(slices.IndexFunc(able, isOwn), 0)
+			found.entry = able[max(slices.IndexFunc(able, isOwn), 0)]
+			for _, e := range able {
+				if e.task.Post().IsSame(found.entry.task.Post()) && isOwn(e) {
+					found.lastChance = e
+				}
+			}
 		}
-		slips = append(slips, slip{field: edit.Field(), entry: able[i]})
+		slips = append(slips, found)
 	}
 	return slips, nil
 }
@@ -253,7 +269,7 @@ func (p casePast) ownersOf(e entry) []procedure.Holder {
 }
 
 // findSubstitutes returns, by the task of an entry, the post that would get that task today because everybody in its own post has
-// become a party to the case.
+// become a party to the case, or has left the post for that reason.
 func (s *Service) findSubstitutes(ctx context.Context, p casePast) (map[string]procedure.Holder, error) {
 	substitutes := map[string]procedure.Holder{}
 	if len(p.parties) == 0 {
@@ -261,12 +277,21 @@ func (s *Service) findSubstitutes(ctx context.Context, p casePast) (map[string]p
 	}
 	staffing := &cachedStaffing{Staffing: s.People, people: map[procedure.Holder][]procedure.Person{}}
 	for _, e := range p.entries[1:] {
-		seats, err := s.newSeating(p.Loaded, e.task.Stage, staffing).Assign(ctx, []procedure.Holder{e.task.Post()}, nil)
+		seating, post := s.newSeating(p.Loaded, e.task.Stage, staffing), e.task.Post()
+		vacant, why, err := seating.Check(ctx, post, post.Unit)
 		if err != nil {
 			return nil, err
 		}
-		if recused := seats[0].Recused; recused != nil && recused.To != nil {
-			substitutes[e.task.ID] = *recused.To
+		wasRecused := slices.ContainsFunc(p.Tasks, func(t record.Task) bool { return t.Recused != nil && t.WasOpenedFor(post) })
+		if why == "" && !(vacant && wasRecused) {
+			continue
+		}
+		substitute, err := seating.FindSubstitute(ctx, post, nil)
+		if err != nil {
+			return nil, err
+		}
+		if substitute != nil {
+			substitutes[e.task.ID] = *substitute
 		}
 	}
 	return substitutes, nil

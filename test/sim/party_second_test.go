@@ -204,6 +204,24 @@ func TestParty_AnUnseatedSecretaryIsElectedAnewAndTheSeatStaysOpen(t *testing.T)
 	})
 }
 
+func TestParty_AForgottenDeputyIsAddedWhereTheSecretaryWasEntered(t *testing.T) {
+	story(t, func(w *World) {
+		p := deployParty(w)
+		p.display(partyCandidates...)
+		votes := partyVotes(45, 40, 38, 10)
+		stepTo(p.Case, "meeting")
+		meeting := Object{"held": w.Today(), "due": 50, "present": 50, "issued": 50, "returned": 50, "votes": votes}
+		sendAnswer(p.Case, "meeting", procedure.Submit, reply{form: meeting, attach: true}).Must()
+		p.recheck(votes).Must()
+		sendAnswer(p.Case, "session", procedure.Submit, reply{form: Object{"secretary": "于二"}, attach: true}).Must()
+
+		correct(p.Case, p.secretary, Object{"deputies": []string{"王三"}}).Must()
+		confirmCorrection(p.Case)
+
+		require.Equal(t, []any{"王三"}, p.Form()["deputies"])
+	})
+}
+
 func TestParty_ASecretaryWhoWasEnteredByMistakeNeedsNoSuccessor(t *testing.T) {
 	story(t, func(w *World) {
 		p := deployParty(w)

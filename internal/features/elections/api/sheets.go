@@ -42,7 +42,7 @@ type CountInput struct {
 	Third       bool             `json:"third,omitempty" doc:"enter although two others have, and differ: it joins the entry that it equals, or replaces the older"`
 	Reopens     bool             `json:"reopens,omitempty" doc:"replace an agreed sheet that the session has entered; a second person then enters it again"`
 	Explanation string           `json:"explanation,omitempty" maxLength:"200" doc:"why an implausible sheet is right. It is published with the result"`
-	Ask         bool             `json:"ask,omitempty" doc:"refuse an implausible sheet without an explanation, with count.doubtful. Otherwise it is accepted and marked for the witness"`
+	Ask         bool             `json:"ask,omitempty" doc:"refuse an implausible sheet without an explanation, with count.doubtful. Otherwise it is accepted, and the count page shows the doubt"`
 }
 
 // CountSheetView is the count sheet of a polling station. It has no figure of another person's entry until two agree.
@@ -56,7 +56,7 @@ type CountSheetView struct {
 	Returned    int64              `json:"returned,omitempty"`
 	Differences []count.Difference `json:"differences,omitempty"`
 	Came        int                `json:"came,omitempty" doc:"voters who were noted as having collected a ballot paper there"`
-	Mismatch    string             `json:"mismatch,omitempty" doc:"how that number differs from the ballots issued, once two people agree on the sheet"`
+	Mismatch    string             `json:"mismatch,omitempty" doc:"how the ballots issued differ from that number, or exceed the station's own voters, once two people agree on the sheet"`
 	LeftOut     string             `json:"left_out,omitempty" doc:"why its ballots are in no total"`
 	BoxView
 }

@@ -65,7 +65,7 @@ PREFIX ?= /usr/local
 release: need-go web
 	@[ -n '$(VERSION)' ] || { echo 'git names no version here: add VERSION=1.0' >&2; exit 1; }
 	@$(OLDER_GO)
-	CGO_ENABLED=0 $(GO_BUILD) -ldflags='-s -w -X gongzhi/internal/installation/config.version=$(VERSION)' -o bin/release/ $(PROGRAMS)
+	CGO_ENABLED=0 $(GO_BUILD) -ldflags='-s -w -X gongzhi/app/installation/config.version=$(VERSION)' -o bin/release/ $(PROGRAMS)
 	set -e; for name in gongzhi gongzhi-server gongzhi-worker; do \
 		GOARCH= GOOS= go run github.com/CycloneDX/cyclonedx-gomod/cmd/cyclonedx-gomod@v1.10.0 bin -json -std -version '$(VERSION)' -output bin/release/$$name.cdx.json bin/release/$$name; \
 	done
@@ -154,7 +154,7 @@ fmt: web/node_modules/.package-lock.json ## format the Go code and the console
 
 .PHONY: unit
 unit: $(TOOLS)/kubernetes.json ## every Go test that needs no database server and no running system
-	$(GO_TEST) $$($(LIST) | grep -v -e '^gongzhi/test/' -e '^gongzhi/store' -e '^gongzhi/internal/features/[^/]*/store$$') ./test/api
+	$(GO_TEST) $$($(LIST) | grep -v -e '^gongzhi/test/' -e '^gongzhi/store' -e '^gongzhi/features/[^/]*/store$$') ./test/api
 
 .PHONY: replay
 replay: ## replay the recorded histories on today's workflows
@@ -163,7 +163,7 @@ replay: ## replay the recorded histories on today's workflows
 
 .PHONY: store
 store: need-postgres $(PGSTART) ## the store on SQLite and on a PostgreSQL in a temporary folder
-	$(PGSTART) -- $(GO_TEST) ./store/... ./internal/features/*/store ./test/stores
+	$(PGSTART) -- $(GO_TEST) ./store/... ./features/*/store ./test/stores
 
 .PHONY: system
 system: need-postgres build $(PGSTART) ## the real programs, driven through the API
@@ -218,10 +218,10 @@ FUZZTIME ?= 1m
 fuzz: need-go ## fuzz every parser; FUZZTIME=10m gives each ten minutes
 	@tools/scripts/fuzz $(FUZZTIME)
 
-GUARDS ?= ./server/... ./internal/access ./internal/cases $(wildcard ./internal/features/*/api) ./test/api
+GUARDS ?= ./server/... ./internal/access ./internal/cases $(wildcard ./features/*/api) ./test/api
 
 .PHONY: guards
-guards: $(TOOLS)/guards ## take each check away in turn and name those that no test misses; GUARDS="./store ./internal/features/polls/store" chooses others
+guards: $(TOOLS)/guards ## take each check away in turn and name those that no test misses; GUARDS="./store ./features/polls/store" chooses others
 	$(TOOLS)/guards $(GUARDS)
 
 FAULTS ?= 12

@@ -7,7 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"gongzhi/internal/installation/config"
+	"gongzhi/app/installation/config"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store/stores"

@@ -8,11 +8,11 @@ import (
 	commonpb "go.temporal.io/api/common/v1"
 	"go.temporal.io/sdk/client"
 
+	"gongzhi/app/installation/binding"
+	"gongzhi/app/installation/codec"
+	"gongzhi/app/installation/config"
+	"gongzhi/app/installation/keyring"
 	"gongzhi/internal/engine"
-	"gongzhi/internal/installation/binding"
-	"gongzhi/internal/installation/codec"
-	"gongzhi/internal/installation/config"
-	"gongzhi/internal/installation/keyring"
 	"gongzhi/internal/jobs"
 	"gongzhi/store/stores"
 )

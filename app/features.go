@@ -4,10 +4,9 @@ import (
 	"context"
 	"slices"
 
+	"gongzhi/app/installation/keyring"
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
-	"gongzhi/internal/installation/keyring"
-	"gongzhi/internal/module"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/catalog"
@@ -15,6 +14,7 @@ import (
 	"gongzhi/procedure/election/electing"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
+	"gongzhi/server/module"
 )
 
 // addFeatures builds the listed features' modules and connects them to the case service and the intakes. For a feature that is not

@@ -10,12 +10,12 @@ import (
 	"golang.org/x/sync/semaphore"
 
 	"gongzhi/activities"
-	pollstore "gongzhi/internal/features/polls/store"
-	"gongzhi/internal/forecast"
+	pollstore "gongzhi/features/polls/store"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
 	"gongzhi/store/stores"
 	"gongzhi/workflows"
+	"gongzhi/workflows/forecast"
 )
 
 // forecaster simulates cases with the program's workflows and the read-only part of the store.

@@ -10,11 +10,11 @@ import (
 
 	"go.temporal.io/sdk/client"
 
+	"gongzhi/app/installation/config"
+	"gongzhi/app/maintenance/repair"
 	"gongzhi/internal/engine"
-	"gongzhi/internal/installation/config"
-	"gongzhi/internal/maintenance/repair"
 	"gongzhi/internal/ops"
-	"gongzhi/internal/recovery"
+	"gongzhi/workflows/recovery"
 )
 
 // SkippedTime is a virtual clock that the caller advances.

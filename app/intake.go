@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"gongzhi/internal/installation/config"
+	"gongzhi/app/installation/config"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/catalog"

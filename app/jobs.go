@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"gongzhi/internal/jobs"
-	"gongzhi/internal/module"
 	"gongzhi/internal/telemetry"
+	"gongzhi/server/module"
 )
 
 // startJobs runs periodic jobs in the background until the program closes.

@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/jobs"
-	"gongzhi/internal/module"
+	"gongzhi/server/module"
 )
 
 func TestHealthAndMetricsShowTroubledJobs(t *testing.T) {

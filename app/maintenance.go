@@ -9,21 +9,21 @@ import (
 	"log/slog"
 	"time"
 
-	"gongzhi/internal/features/purchases"
-	"gongzhi/internal/installation/backupfile"
-	"gongzhi/internal/installation/config"
-	"gongzhi/internal/installation/keyring"
+	"gongzhi/app/installation/backupfile"
+	"gongzhi/app/installation/config"
+	"gongzhi/app/installation/keyring"
+	"gongzhi/app/maintenance/backup"
+	"gongzhi/app/maintenance/integrity"
+	"gongzhi/app/maintenance/keys"
+	"gongzhi/app/maintenance/move"
+	"gongzhi/app/maintenance/repair"
+	"gongzhi/features/purchases"
 	"gongzhi/internal/jobs"
-	"gongzhi/internal/maintenance/backup"
-	"gongzhi/internal/maintenance/integrity"
-	"gongzhi/internal/maintenance/keys"
-	"gongzhi/internal/maintenance/move"
-	"gongzhi/internal/maintenance/repair"
 	"gongzhi/procedure"
 	"gongzhi/store/stores"
 )
 
-// This file gives the commands of internal/maintenance the parts of the program that they need, and runs the periodic ones.
+// This file gives the commands of app/maintenance the parts of the program that they need, and runs the periodic ones.
 
 // Recover rebuilds open cases in the engine from their records. It calls repair.Recover with the program's workflows and features.
 func Recover(ctx context.Context, cfg config.Config, out io.Writer, o repair.RecoverOptions) error {

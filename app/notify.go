@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"gongzhi/activities"
-	"gongzhi/internal/features/polls"
-	"gongzhi/internal/features/polls/ballot"
-	"gongzhi/internal/installation/config"
+	"gongzhi/app/installation/config"
+	"gongzhi/features/polls"
+	"gongzhi/features/polls/ballot"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/platform/retry"

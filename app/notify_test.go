@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/installation/config"
+	"gongzhi/app/installation/config"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/notify/channel"
 )

@@ -7,8 +7,8 @@ import (
 
 	"go.temporal.io/sdk/client"
 
+	"gongzhi/app/maintenance/repair"
 	"gongzhi/internal/engine"
-	"gongzhi/internal/maintenance/repair"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/store/stores"

@@ -6,8 +6,8 @@ import (
 	"gongzhi/activities"
 	"gongzhi/internal/engine"
 	"gongzhi/internal/record"
-	"gongzhi/internal/recovery"
 	"gongzhi/procedure"
+	"gongzhi/workflows/recovery"
 )
 
 // newRecovery returns the service that rebuilds cases from their records. It may be used once the modules are built.

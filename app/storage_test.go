@@ -14,9 +14,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/installation/backupfile"
-	"gongzhi/internal/installation/config"
-	"gongzhi/internal/installation/filestore"
+	"gongzhi/app/installation/backupfile"
+	"gongzhi/app/installation/config"
+	"gongzhi/app/installation/filestore"
 	"gongzhi/internal/platform/outbound"
 	"gongzhi/server/opsapi"
 	"gongzhi/server/rest"

@@ -13,8 +13,8 @@ import (
 	"go.temporal.io/sdk/client"
 	"go.temporal.io/sdk/interceptor"
 
+	"gongzhi/app/installation/config"
 	"gongzhi/internal/engine"
-	"gongzhi/internal/installation/config"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/telemetry"

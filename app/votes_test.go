@@ -13,12 +13,12 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/demo"
-	pollapi "gongzhi/internal/features/polls/api"
-	"gongzhi/internal/features/polls/ballot"
-	pollstore "gongzhi/internal/features/polls/store"
-	"gongzhi/internal/installation/config"
-	"gongzhi/internal/maintenance/repair"
+	"gongzhi/app/demo"
+	"gongzhi/app/installation/config"
+	"gongzhi/app/maintenance/repair"
+	pollapi "gongzhi/features/polls/api"
+	"gongzhi/features/polls/ballot"
+	pollstore "gongzhi/features/polls/store"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/catalog"

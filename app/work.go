@@ -12,10 +12,10 @@ import (
 	sdkworker "go.temporal.io/sdk/worker"
 
 	"gongzhi/activities"
+	"gongzhi/app/installation/config"
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/engine"
-	"gongzhi/internal/installation/config"
 	"gongzhi/internal/jobs"
 	"gongzhi/internal/notify"
 	"gongzhi/procedure/catalog"

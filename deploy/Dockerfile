@@ -18,7 +18,7 @@ RUN go mod download
 COPY . .
 COPY --from=console /src/web/dist ./web/dist
 ARG VERSION
-RUN mkdir /out && go build -trimpath -ldflags="-s -w -X gongzhi/internal/installation/config.version=$VERSION" -o /out/ ./cmd/gongzhi-server ./cmd/gongzhi-worker
+RUN mkdir /out && go build -trimpath -ldflags="-s -w -X gongzhi/app/installation/config.version=$VERSION" -o /out/ ./cmd/gongzhi-server ./cmd/gongzhi-worker
 
 # For backup and restore: pg_dump has to be of the database's own version.
 FROM postgres:16.10-bookworm AS backup
@@ -26,7 +26,7 @@ RUN useradd --system --uid 10001 --home-dir /var/lib/gongzhi --create-home gongz
 COPY --from=build /out/gongzhi-server /usr/local/bin/
 # For an object store with https.
 COPY --from=build /etc/ssl/certs/ca-certificates.crt /etc/ssl/certs/
-COPY internal/identity/strokes/NOTICE /usr/share/doc/gongzhi/
+COPY rules/identity/strokes/NOTICE /usr/share/doc/gongzhi/
 USER 10001
 ENTRYPOINT ["gongzhi-server"]
 
@@ -38,7 +38,7 @@ RUN apt-get update \
  && install --directory --owner=gongzhi --group=gongzhi --mode=700 /var/lib/gongzhi-checkpoints \
  && install --directory --owner=gongzhi --group=gongzhi --mode=770 /var/lib/gongzhi-sms
 COPY --from=build /out/ /usr/local/bin/
-COPY internal/identity/strokes/NOTICE /usr/share/doc/gongzhi/
+COPY rules/identity/strokes/NOTICE /usr/share/doc/gongzhi/
 USER 10001
 # Attachments, when GONGZHI_BLOB_URL names a folder and not an object store.
 VOLUME /var/lib/gongzhi

@@ -163,7 +163,7 @@ var setting = regexp.MustCompile(`GONGZHI_[A-Z_]*[A-Z]`)
 
 // sets tells whether the programs, or Compose, know the settings of a line. Each may also be given as NAME_FILE.
 func (p project) sets(line string) bool {
-	known := setting.FindAllString(p.files["internal/installation/config/config.go"]+p.files["cmd/internal/program/settings.go"]+p.files["docker-compose.yml"]+
+	known := setting.FindAllString(p.files["app/installation/config/config.go"]+p.files["cmd/internal/program/settings.go"]+p.files["docker-compose.yml"]+
 		p.files["cmd/internal/caseclient/client.go"], -1)
 	return !slices.ContainsFunc(setting.FindAllString(line, -1), func(s string) bool {
 		return !slices.Contains(known, s) && !slices.Contains(known, strings.TrimSuffix(s, "_FILE"))
@@ -329,7 +329,7 @@ func TestFalseNamesAreFound(t *testing.T) {
 func TestEverySettingIsInTheHandbook(t *testing.T) {
 	t.Parallel()
 	p := read(t)
-	settings := regexp.MustCompile(`\{"(GONGZHI_[A-Z_]+)"`).FindAllStringSubmatch(p.files["internal/installation/config/config.go"], -1)
+	settings := regexp.MustCompile(`\{"(GONGZHI_[A-Z_]+)"`).FindAllStringSubmatch(p.files["app/installation/config/config.go"], -1)
 	require.NotEmpty(t, settings)
 	for _, s := range settings {
 		require.Contains(t, p.files["docs/handbook/settings.md"], "`"+s[1]+"`")

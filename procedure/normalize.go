@@ -6,7 +6,7 @@ import (
 	"reflect"
 	"strings"
 
-	"gongzhi/internal/identity"
+	"gongzhi/rules/identity"
 )
 
 // WidgetTable marks rows in the layout of a defined procedure. Their columns are named with a dot: members.income.

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"gongzhi/internal/identity"
+	"gongzhi/rules/identity"
 )
 
 // Recusal (回避) is checked for the acting user, however the task was assigned. The server refuses; a workflow never does, so that

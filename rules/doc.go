@@ -4,5 +4,5 @@
 // renovation (表决); counting elections (选举) of residents' committees and Party
 // organisations; and the limits, channels and scores of purchases (政府购买服务).
 // It is pure and uses no floating point. Of this project it imports only
-// internal/identity.
+// rules/identity.
 package rules

@@ -3,7 +3,7 @@ package rules
 import (
 	"slices"
 
-	"gongzhi/internal/identity"
+	"gongzhi/rules/identity"
 )
 
 // Short reports whether a contest has too few candidates: the candidates must outnumber the seats (art. 18).

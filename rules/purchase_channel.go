@@ -7,7 +7,7 @@ import (
 	"time"
 	"unicode"
 
-	"gongzhi/internal/identity"
+	"gongzhi/rules/identity"
 )
 
 // Purchase describes a planned purchase, as input to ChooseChannel.

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/internal/identity"
+	"gongzhi/rules/identity"
 )
 
 // Assessor is a member of the committee (评标委员会) or of the group (谈判小组, 磋商小组) that judges the offers.

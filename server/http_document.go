@@ -13,10 +13,10 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access/policy"
-	"gongzhi/internal/module"
 	"gongzhi/internal/platform/urlpath"
 	"gongzhi/procedure"
 	"gongzhi/server/auth"
+	"gongzhi/server/module"
 	"gongzhi/server/rest"
 )
 

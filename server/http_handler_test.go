@@ -11,8 +11,8 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/access/policy"
-	"gongzhi/internal/module"
 	"gongzhi/procedure"
+	"gongzhi/server/module"
 	"gongzhi/server/rest"
 )
 

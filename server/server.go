@@ -1,6 +1,6 @@
 // Package server is the HTTP server: it registers the routes and pages of modules behind one guard (session, policy, idempotency key, strict
 // body), and serves the OpenAPI document, the live stream, the health probes and the console. The handlers are in the packages below it and in
-// internal/features.
+// features.
 package server
 
 import (
@@ -21,9 +21,9 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/clock"
-	"gongzhi/internal/module"
 	"gongzhi/internal/record"
 	"gongzhi/server/auth"
+	"gongzhi/server/module"
 	"gongzhi/server/rest"
 )
 

@@ -19,7 +19,7 @@ func TestResponsesKeepTheBasePath(t *testing.T) {
 		require.Regexp(t, mistake, line)
 	}
 	project := os.DirFS("..")
-	for _, folder := range []string{"server", "internal"} {
+	for _, folder := range []string{"server", "internal", "features", "app"} {
 		require.NoError(t, fs.WalkDir(project, folder, func(name string, _ fs.DirEntry, err error) error {
 			if err != nil || !strings.HasSuffix(name, ".go") || strings.HasSuffix(name, "_test.go") || name == "server/rest/site.go" {
 				return err

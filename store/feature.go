@@ -15,7 +15,7 @@ import (
 	"gongzhi/store/rolls"
 )
 
-// This file is what the stores below this package and those of the features (internal/features/*/store) build on.
+// This file is what the stores below this package and those of the features (features/*/store) build on.
 
 // ReadDB returns the read-only connections.
 func (r *Reader) ReadDB() *db.Reader { return r.db }

@@ -10,9 +10,9 @@ import (
 
 	"gorm.io/gorm"
 
-	"gongzhi/internal/identity"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/rules/identity"
 	"gongzhi/store/db"
 )
 

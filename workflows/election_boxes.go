@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/features/elections/count"
+	"gongzhi/features/elections/count"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/electing"

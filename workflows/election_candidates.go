@@ -2,7 +2,7 @@ package workflows
 
 import (
 	"gongzhi/calendar"
-	"gongzhi/internal/features/elections/count"
+	"gongzhi/features/elections/count"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/rules"

@@ -1,8 +1,8 @@
 package workflows
 
 import (
-	"gongzhi/internal/features/elections/count"
-	"gongzhi/internal/features/elections/electorate"
+	"gongzhi/features/elections/count"
+	"gongzhi/features/elections/electorate"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/electing"

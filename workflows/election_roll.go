@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/features/elections/electorate"
+	"gongzhi/features/elections/electorate"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 )

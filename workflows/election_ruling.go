@@ -6,8 +6,8 @@ import (
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/features/elections/count"
-	"gongzhi/internal/features/elections/postponement"
+	"gongzhi/features/elections/count"
+	"gongzhi/features/elections/postponement"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/committee"

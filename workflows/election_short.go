@@ -1,7 +1,7 @@
 package workflows
 
 import (
-	"gongzhi/internal/features/elections/electorate"
+	"gongzhi/features/elections/electorate"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 )

@@ -14,9 +14,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/activities"
-	"gongzhi/internal/forecast"
 	"gongzhi/procedure"
 	"gongzhi/procedure/catalog"
+	"gongzhi/workflows/forecast"
 )
 
 // foresee asks how a case goes on of which the harness's first lines are on record.

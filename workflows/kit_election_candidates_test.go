@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"gongzhi/internal/features/elections/count"
+	"gongzhi/features/elections/count"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/rules"

@@ -1,7 +1,7 @@
 package workflows
 
 import (
-	"gongzhi/internal/features/elections/count"
+	"gongzhi/features/elections/count"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 )

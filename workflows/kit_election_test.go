@@ -10,8 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/features/elections/count"
-	"gongzhi/internal/features/elections/electorate"
+	"gongzhi/features/elections/count"
+	"gongzhi/features/elections/electorate"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/electing"

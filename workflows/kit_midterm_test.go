@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/features/elections/count"
+	"gongzhi/features/elections/count"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/byelection"

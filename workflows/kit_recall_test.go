@@ -3,7 +3,7 @@ package workflows
 import (
 	"encoding/json"
 
-	"gongzhi/internal/features/elections/count"
+	"gongzhi/features/elections/count"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/recall"

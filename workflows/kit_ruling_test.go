@@ -4,8 +4,8 @@ import (
 	"context"
 	"time"
 
-	"gongzhi/internal/features/elections/count"
-	"gongzhi/internal/features/elections/electorate"
+	"gongzhi/features/elections/count"
+	"gongzhi/features/elections/electorate"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/electing"

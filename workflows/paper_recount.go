@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/features/elections/count"
+	"gongzhi/features/elections/count"
 	"gongzhi/procedure"
 )
 

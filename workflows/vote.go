@@ -6,7 +6,7 @@ import (
 
 	"gongzhi/activities"
 	"gongzhi/calendar"
-	"gongzhi/internal/features/polls/ballot"
+	"gongzhi/features/polls/ballot"
 	"gongzhi/procedure"
 )
 

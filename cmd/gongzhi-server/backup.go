@@ -3,8 +3,8 @@ package main
 import (
 	"github.com/spf13/cobra"
 
-	"gongzhi/internal/installation/config"
-	"gongzhi/internal/maintenance/backup"
+	"gongzhi/app/installation/config"
+	"gongzhi/app/maintenance/backup"
 )
 
 func backupCommand(cfg config.Config) *cobra.Command {

@@ -12,11 +12,11 @@ import (
 	"github.com/spf13/cobra"
 
 	"gongzhi/app"
+	"gongzhi/app/installation/codec"
+	"gongzhi/app/installation/config"
+	"gongzhi/app/maintenance/repair"
 	"gongzhi/cmd/internal/program"
 	"gongzhi/cmd/internal/records"
-	"gongzhi/internal/installation/codec"
-	"gongzhi/internal/installation/config"
-	"gongzhi/internal/maintenance/repair"
 )
 
 func main() {

@@ -10,8 +10,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"gongzhi/app"
+	"gongzhi/app/installation/config"
 	"gongzhi/cmd/internal/program"
-	"gongzhi/internal/installation/config"
 )
 
 func main() {

@@ -6,9 +6,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"gongzhi/app/installation/config"
+	"gongzhi/app/maintenance/backup"
 	"gongzhi/internal/embedded"
-	"gongzhi/internal/installation/config"
-	"gongzhi/internal/maintenance/backup"
 )
 
 func backupCommand() *cobra.Command {

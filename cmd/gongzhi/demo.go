@@ -10,9 +10,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"gongzhi/app/demo"
 	"gongzhi/calendar"
 	"gongzhi/internal/apiclient"
-	"gongzhi/internal/demo"
 )
 
 func demoCommand() *cobra.Command {

@@ -9,9 +9,9 @@ import (
 	"path/filepath"
 	"strings"
 
+	"gongzhi/app/installation/config"
+	"gongzhi/app/maintenance/doctor"
 	"gongzhi/internal/embedded"
-	"gongzhi/internal/installation/config"
-	"gongzhi/internal/maintenance/doctor"
 )
 
 // configureForFolder points the settings of d at the database, key, attachments and embedded engine of its data folder.

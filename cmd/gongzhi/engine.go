@@ -10,9 +10,9 @@ import (
 	"path/filepath"
 	"time"
 
+	"gongzhi/app/installation/backupfile"
+	"gongzhi/app/installation/config"
 	"gongzhi/internal/embedded"
-	"gongzhi/internal/installation/backupfile"
-	"gongzhi/internal/installation/config"
 )
 
 // startEngine starts the embedded engine of a data folder, and refuses a damaged engine file. stop stops the engine; stop(true) also

@@ -8,11 +8,11 @@ import (
 	"github.com/spf13/cobra"
 
 	"gongzhi/app"
+	"gongzhi/app/installation/config"
+	"gongzhi/app/installation/datadir"
+	"gongzhi/app/maintenance/move"
 	"gongzhi/cmd/internal/records"
 	"gongzhi/internal/embedded"
-	"gongzhi/internal/installation/config"
-	"gongzhi/internal/installation/datadir"
-	"gongzhi/internal/maintenance/move"
 )
 
 func moveCommand() *cobra.Command {

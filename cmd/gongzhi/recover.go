@@ -12,9 +12,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"gongzhi/app"
+	"gongzhi/app/installation/datadir"
+	"gongzhi/app/maintenance/repair"
 	"gongzhi/cmd/internal/records"
-	"gongzhi/internal/installation/datadir"
-	"gongzhi/internal/maintenance/repair"
 )
 
 func recoverCommand() *cobra.Command {

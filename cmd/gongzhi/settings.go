@@ -5,9 +5,9 @@ import (
 	"os"
 	"path/filepath"
 
+	"gongzhi/app/installation/config"
+	"gongzhi/app/installation/datadir"
 	"gongzhi/internal/embedded"
-	"gongzhi/internal/installation/config"
-	"gongzhi/internal/installation/datadir"
 )
 
 // useFolder replaces the settings of a cluster by the database, key and attachments of the data folder dir. The caller sets the address

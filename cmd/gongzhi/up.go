@@ -16,12 +16,12 @@ import (
 	"github.com/spf13/cobra"
 
 	"gongzhi/app"
-	"gongzhi/internal/demo"
+	"gongzhi/app/demo"
+	"gongzhi/app/installation/binding"
+	"gongzhi/app/installation/config"
+	"gongzhi/app/installation/datadir"
+	"gongzhi/app/maintenance/backup"
 	"gongzhi/internal/embedded"
-	"gongzhi/internal/installation/binding"
-	"gongzhi/internal/installation/config"
-	"gongzhi/internal/installation/datadir"
-	"gongzhi/internal/maintenance/backup"
 	"gongzhi/store"
 )
 

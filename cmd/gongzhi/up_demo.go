@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"gongzhi/app"
+	"gongzhi/app/demo"
 	"gongzhi/calendar"
-	"gongzhi/internal/demo"
 	"gongzhi/server/auth"
 	"gongzhi/store"
 	"gongzhi/store/stores"

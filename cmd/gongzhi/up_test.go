@@ -7,9 +7,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/app/installation/datadir"
+	"gongzhi/app/installation/filestore"
 	"gongzhi/internal/embedded"
-	"gongzhi/internal/installation/datadir"
-	"gongzhi/internal/installation/filestore"
 	"gongzhi/internal/platform/outbound"
 )
 

@@ -5,9 +5,9 @@ import (
 	"slices"
 
 	"gongzhi/internal/access"
-	"gongzhi/internal/identity"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/rules/identity"
 )
 
 // This file applies the rule that a right ends with its post (access.Tenure), and that an exclusion does not. A workflow knows no posts and

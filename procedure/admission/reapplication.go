@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/internal/identity"
 	"gongzhi/procedure"
+	"gongzhi/rules/identity"
 )
 
 // Rejected is an application that the joint meeting has rejected.

@@ -26,7 +26,7 @@ import (
 	"gongzhi/procedure/revision"
 )
 
-// The names of the features (internal/features).
+// The names of the features (features).
 const (
 	Polls     = "polls"
 	Elections = "elections"

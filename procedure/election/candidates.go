@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/rules"
+	"gongzhi/rules/identity"
 )
 
 // Nominate is the answer that asks for a further nomination before the stage is answered.

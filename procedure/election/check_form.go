@@ -6,9 +6,9 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/rules"
+	"gongzhi/rules/identity"
 )
 
 // checker collects the findings on a form at a stage.

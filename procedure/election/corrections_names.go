@@ -4,9 +4,9 @@ import (
 	"context"
 	"slices"
 
-	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/rules/identity"
 )
 
 // refuseOtherCandidate refuses a correction that puts another person in the place of a candidate on whom people have voted.

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
+	"gongzhi/rules/identity"
 )
 
 // mention is a place where the form names a person who may be on the roll.

@@ -3,7 +3,7 @@ package election
 import (
 	"strings"
 
-	"gongzhi/internal/identity/strokes"
+	"gongzhi/rules/identity/strokes"
 )
 
 // inBallotOrder returns the candidates for an office in the order of notices and ballots (四川 arts. 21, 22).

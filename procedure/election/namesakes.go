@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/internal/identity"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/rules/identity"
 )
 
 // noteNamesakes adds to the stored field "namesakes" the nominees and staff who gave a roll number and share their name with a voter.

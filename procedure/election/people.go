@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strconv"
 
-	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/rules/identity"
 )
 
 // Candidate is the kind of party who stands in the election.

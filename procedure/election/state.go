@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/identity/strokes"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
+	"gongzhi/rules/identity/strokes"
 )
 
 // State is the state that is folded from the events of an election or a by-election. Checks, notices and documents read only it.

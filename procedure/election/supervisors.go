@@ -3,7 +3,7 @@ package election
 import (
 	"slices"
 
-	"gongzhi/internal/identity"
+	"gongzhi/rules/identity"
 )
 
 // checkSupervisorsIndependent refuses winners and their declared close relatives as supervisors (art. 36).

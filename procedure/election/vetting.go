@@ -5,10 +5,10 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
+	"gongzhi/rules/identity"
 )
 
 // asVettingStage makes a stage ask for a decision on each person. An answer without the form finds all of them eligible.

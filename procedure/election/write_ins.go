@@ -4,8 +4,8 @@ import (
 	"context"
 	"slices"
 
-	"gongzhi/internal/identity"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/rules/identity"
 )
 
 // resolveWriteIns maps each write-in whose bracketed remark identifies one roll line to the name on the ballot or, for a non-candidate,

@@ -4,8 +4,8 @@ import (
 	"strconv"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/identity"
 	"gongzhi/procedure"
+	"gongzhi/rules/identity"
 )
 
 // sampleRegion is the code of no real region, so that a sample identity number is nobody's.

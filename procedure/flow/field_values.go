@@ -8,9 +8,9 @@ import (
 	"unicode/utf8"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/rules"
+	"gongzhi/rules/identity"
 )
 
 // The intake of decimals, several choices, identity numbers and rows.

@@ -17,8 +17,8 @@ import (
 	"golang.org/x/text/width"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/identity"
 	"gongzhi/procedure"
+	"gongzhi/rules/identity"
 )
 
 // Reads is the read access needed to validate a definition's form.

@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/identity"
 	"gongzhi/procedure"
+	"gongzhi/rules/identity"
 )
 
 type noEarlierCases struct{ district }

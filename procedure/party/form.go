@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/rules"
+	"gongzhi/rules/identity"
 )
 
 // Form is the application. The secretary files term, day and seats, or the street does instead; the rest comes stage by stage.

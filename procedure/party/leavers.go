@@ -4,10 +4,10 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/internal/identity/strokes"
 	"gongzhi/procedure"
 	"gongzhi/procedure/blocks"
 	"gongzhi/rules"
+	"gongzhi/rules/identity/strokes"
 )
 
 // NoticeLeavers is the code of the notice that candidates no longer stand.

@@ -4,10 +4,10 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/internal/identity/strokes"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
+	"gongzhi/rules/identity/strokes"
 )
 
 // Hooks returns the function with which the elections feature reads the data for a Party election's documents.

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/rules/identity"
 )
 
 // Particulars is what the vetting bodies need to know of a candidate.

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
-	"gongzhi/internal/identity"
 	"gongzhi/procedure"
+	"gongzhi/rules/identity"
 )
 
 // The stages in which the street enters the numbers of a meeting a second time, from its signed sheet. Only version 2 has them.

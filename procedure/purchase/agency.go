@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/identity"
 	"gongzhi/procedure"
+	"gongzhi/rules/identity"
 )
 
 // Agency acts for the buyer (采购代理机构), under a written mandate.

@@ -6,10 +6,10 @@ import (
 	"fmt"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
+	"gongzhi/rules/identity"
 )
 
 // loadRule returns the purchase rule pack and the rule built from its figures.

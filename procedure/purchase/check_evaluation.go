@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
+	"gongzhi/rules/identity"
 )
 
 // deriveEvaluation completes the report in k.form, and returns the fields to store, including how each final price was submitted.

@@ -7,10 +7,10 @@ import (
 	"strings"
 	"sync"
 
-	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
+	"gongzhi/rules/identity"
 )
 
 // AdmitsConsortia reports whether a consortium (联合体) may bid. It may unless the notice says no (财政部令第87号 art. 19).

@@ -2,7 +2,7 @@ package purchase
 
 import (
 	"gongzhi/calendar"
-	"gongzhi/internal/identity"
+	"gongzhi/rules/identity"
 )
 
 // Contact is how suppliers reach the buyer. Notices publish it.

@@ -6,10 +6,10 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
+	"gongzhi/rules/identity"
 )
 
 // SignedContract returns the purchase's contract, or nil if none is signed.

@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"slices"
 
-	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
+	"gongzhi/rules/identity"
 )
 
 // This file says which suppliers have dropped out of a purchase, and what follows for them and for the others.

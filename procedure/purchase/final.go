@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
+	"gongzhi/rules/identity"
 )
 
 // FinalCall asks the qualified bidders of a 磋商 or 谈判 for their final prices. Answered again while the prices are sealed, it changes that

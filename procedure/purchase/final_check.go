@@ -7,10 +7,10 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
+	"gongzhi/rules/identity"
 )
 
 // Finals is the state of the final prices in the current round of offers.

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/rules"
+	"gongzhi/rules/identity"
 )
 
 // Earlier releases recorded no facts with a notice. This file reads them from its text, in the wording of those releases.

@@ -8,10 +8,10 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
+	"gongzhi/rules/identity"
 )
 
 // demand adds a finding about something that a notice or a record must state. It blocks in version 2. In the first version it only

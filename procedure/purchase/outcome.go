@@ -1,10 +1,10 @@
 package purchase
 
 import (
-	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
+	"gongzhi/rules/identity"
 )
 
 // Outcomes returns how firm fared in each round in which it bid and whose end is published, keyed by position in State.Tenders, from 1.

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/internal/identity"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
+	"gongzhi/rules/identity"
 )
 
 // Reserve is what the documents set aside for small and medium firms (预留份额). It is asked where suppliers compete and procurement law

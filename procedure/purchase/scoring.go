@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/internal/identity"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
+	"gongzhi/rules/identity"
 )
 
 // The scoring rules (评审办法) are published with the notice and can be corrected until offers close. A notice that states none publishes the

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
+	"gongzhi/rules/identity"
 )
 
 // emptyMark holds the place of a mark that is not entered yet.

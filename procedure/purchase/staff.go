@@ -4,9 +4,9 @@ import (
 	"context"
 	"slices"
 
-	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/rules"
+	"gongzhi/rules/identity"
 )
 
 // loadStaff sets c.Staff and c.Counsels, if the form names an expert.

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"time"
 
-	"gongzhi/internal/identity"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
+	"gongzhi/rules/identity"
 )
 
 // Standings returns the evaluation table of a form; published scoring rules override the form's.

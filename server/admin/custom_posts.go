@@ -11,9 +11,9 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/domain/staff"
-	"gongzhi/internal/identity"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/rules/identity"
 	"gongzhi/server/rest"
 )
 

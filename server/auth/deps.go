@@ -15,8 +15,8 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/clock"
-	"gongzhi/internal/module"
 	"gongzhi/internal/record"
+	"gongzhi/server/module"
 	"gongzhi/server/rest"
 )
 

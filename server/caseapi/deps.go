@@ -14,10 +14,10 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/clock"
 	"gongzhi/internal/domain/personal"
-	"gongzhi/internal/module"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/auth"
+	"gongzhi/server/module"
 	"gongzhi/server/rest"
 )
 

@@ -5,9 +5,9 @@ import (
 	"context"
 
 	"gongzhi/internal/access"
-	"gongzhi/internal/module"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/server/module"
 	"gongzhi/server/rest"
 )
 

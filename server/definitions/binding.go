@@ -7,10 +7,10 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/domain/vacancy"
-	"gongzhi/internal/identity"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
+	"gongzhi/rules/identity"
 )
 
 // bindToDistrict replaces the placeholders in the copy of a template by a district's departments and custom posts. A post that the

@@ -10,10 +10,10 @@ import (
 	"gongzhi/internal/access/policy"
 	"gongzhi/internal/clock"
 	"gongzhi/internal/jobs"
-	"gongzhi/internal/module"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/server/module"
 	"gongzhi/server/rest"
 )
 

@@ -7,9 +7,9 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/clock"
-	"gongzhi/internal/module"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
+	"gongzhi/server/module"
 	"gongzhi/server/rest"
 )
 

@@ -8,10 +8,10 @@ import (
 	"slices"
 
 	"gongzhi/internal/access"
-	"gongzhi/internal/module"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/server/module"
 	"gongzhi/server/rest"
 )
 

@@ -11,11 +11,11 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/clock"
-	"gongzhi/internal/module"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/server/auth"
+	"gongzhi/server/module"
 	"gongzhi/server/rest"
 )
 

@@ -6,8 +6,8 @@ import (
 	"sync"
 	"time"
 
-	"gongzhi/internal/module"
 	"gongzhi/internal/ops"
+	"gongzhi/server/module"
 )
 
 // Storage queries the file store, the disks and the backups. Each query may fail alone.

@@ -8,9 +8,9 @@ import (
 	"strings"
 	"time"
 
-	"gongzhi/internal/module"
 	"gongzhi/internal/ops"
 	"gongzhi/procedure"
+	"gongzhi/server/module"
 )
 
 // Trouble is a problem of one component.

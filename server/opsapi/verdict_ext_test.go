@@ -7,8 +7,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/module"
 	"gongzhi/internal/ops"
+	"gongzhi/server/module"
 	"gongzhi/server/opsapi"
 	"gongzhi/server/servertest"
 )

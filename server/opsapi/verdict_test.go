@@ -6,8 +6,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/module"
 	"gongzhi/internal/ops"
+	"gongzhi/server/module"
 )
 
 func wellMachine() HealthView {

@@ -4,9 +4,9 @@ import (
 	"time"
 
 	"gongzhi/internal/cases"
-	"gongzhi/internal/module"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
+	"gongzhi/server/module"
 )
 
 // IncidentView is a row of the incident list. Cases are the first few that the session may see; Count is how many the

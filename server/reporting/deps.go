@@ -10,9 +10,9 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/clock"
 	"gongzhi/internal/domain/indicators"
-	"gongzhi/internal/module"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/server/module"
 	"gongzhi/server/rest"
 )
 

@@ -10,12 +10,12 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/cases"
-	"gongzhi/internal/module"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
 	"gongzhi/server/auth"
+	"gongzhi/server/module"
 	"gongzhi/server/reporting"
 	"gongzhi/server/servertest"
 	"gongzhi/store/storetest"

@@ -8,8 +8,8 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/clock"
 	"gongzhi/internal/domain/personal"
-	"gongzhi/internal/module"
 	"gongzhi/server/auth"
+	"gongzhi/server/module"
 )
 
 // Deps are the dependencies of the Service. All are required unless they say otherwise.

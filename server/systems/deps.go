@@ -12,11 +12,11 @@ import (
 	"gongzhi/internal/clock"
 	"gongzhi/internal/events"
 	"gongzhi/internal/jobs"
-	"gongzhi/internal/module"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/server/auth"
+	"gongzhi/server/module"
 	"gongzhi/server/rest"
 )
 

@@ -13,11 +13,11 @@ import (
 	"gongzhi/internal/clock"
 	"gongzhi/internal/domain/staff"
 	"gongzhi/internal/jobs"
-	"gongzhi/internal/module"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/internal/workplace"
 	"gongzhi/procedure"
+	"gongzhi/server/module"
 	"gongzhi/server/rest"
 )
 

@@ -4,8 +4,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/features/purchases/contracts"
-	"gongzhi/internal/features/purchases/purchasestest"
+	"gongzhi/features/purchases/contracts"
+	"gongzhi/features/purchases/purchasestest"
 	"gongzhi/procedure"
 	"gongzhi/rules"
 	"gongzhi/server/servertest"

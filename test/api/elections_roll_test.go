@@ -5,8 +5,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/features/elections/electionstest"
-	"gongzhi/internal/features/elections/electorate"
+	"gongzhi/features/elections/electionstest"
+	"gongzhi/features/elections/electorate"
 	"gongzhi/server/servertest"
 )
 

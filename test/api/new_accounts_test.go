@@ -10,9 +10,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/features/elections/electionstest"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
-	"gongzhi/internal/features/elections/electionstest"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/admin"

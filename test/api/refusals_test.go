@@ -10,12 +10,12 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/features/elections/electorate"
+	"gongzhi/features/purchases/bidding"
+	"gongzhi/features/purchases/contracts"
+	"gongzhi/features/purchases/purchasestest"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
-	"gongzhi/internal/features/elections/electorate"
-	"gongzhi/internal/features/purchases/bidding"
-	"gongzhi/internal/features/purchases/contracts"
-	"gongzhi/internal/features/purchases/purchasestest"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"

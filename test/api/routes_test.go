@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/app"
-	"gongzhi/internal/features/polls/pollstest"
+	"gongzhi/features/polls/pollstest"
 	"gongzhi/internal/platform/urlpath"
 	"gongzhi/server/rest"
 	"gongzhi/server/servertest"

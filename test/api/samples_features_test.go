@@ -10,10 +10,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/features/elections/electionstest"
-	"gongzhi/internal/features/polls/ballot"
-	"gongzhi/internal/features/polls/pollstest"
-	"gongzhi/internal/features/purchases/purchasestest"
+	"gongzhi/features/elections/electionstest"
+	"gongzhi/features/polls/ballot"
+	"gongzhi/features/polls/pollstest"
+	"gongzhi/features/purchases/purchasestest"
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"

@@ -9,10 +9,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/features/elections/electionstest"
+	"gongzhi/features/polls/ballot"
+	"gongzhi/features/polls/pollstest"
 	"gongzhi/internal/access"
-	"gongzhi/internal/features/elections/electionstest"
-	"gongzhi/internal/features/polls/ballot"
-	"gongzhi/internal/features/polls/pollstest"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/admin"

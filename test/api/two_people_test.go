@@ -8,10 +8,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/features/elections/electionstest"
+	"gongzhi/features/polls/pollstest"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
-	"gongzhi/internal/features/elections/electionstest"
-	"gongzhi/internal/features/polls/pollstest"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/admin"

@@ -4,9 +4,9 @@ package api
 import (
 	"testing"
 
-	"gongzhi/internal/features/elections/electionstest"
-	"gongzhi/internal/features/polls/pollstest"
-	"gongzhi/internal/features/purchases/purchasestest"
+	"gongzhi/features/elections/electionstest"
+	"gongzhi/features/polls/pollstest"
+	"gongzhi/features/purchases/purchasestest"
 	"gongzhi/server/servertest"
 )
 

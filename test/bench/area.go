@@ -6,7 +6,7 @@ import (
 	"math/rand/v2"
 	"strings"
 
-	"gongzhi/internal/demo"
+	"gongzhi/app/demo"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/auth"

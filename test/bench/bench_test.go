@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"context"
 	"fmt"
-	pollstore "gongzhi/internal/features/polls/store"
+	pollstore "gongzhi/features/polls/store"
 	"log/slog"
 	"os"
 	"path/filepath"
@@ -14,7 +14,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/features/polls/ballot"
+	"gongzhi/features/polls/ballot"
 	"gongzhi/internal/record"
 )
 

@@ -8,8 +8,8 @@ import (
 	"net/url"
 	"time"
 
+	"gongzhi/app/demo"
 	"gongzhi/internal/apiclient"
-	"gongzhi/internal/demo"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )

@@ -15,9 +15,9 @@ import (
 	"sync"
 	"time"
 
+	"gongzhi/app/demo"
 	"gongzhi/calendar"
 	"gongzhi/internal/apiclient"
-	"gongzhi/internal/demo"
 	"gongzhi/internal/record"
 	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"gongzhi/internal/demo"
+	"gongzhi/app/demo"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"

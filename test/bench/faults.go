@@ -12,8 +12,8 @@ import (
 
 	"go.temporal.io/sdk/client"
 
+	"gongzhi/app/demo"
 	"gongzhi/calendar"
-	"gongzhi/internal/demo"
 	"gongzhi/internal/engine"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"

@@ -16,10 +16,10 @@ import (
 	"time"
 
 	"gongzhi/app"
+	"gongzhi/app/installation/config"
+	"gongzhi/app/maintenance/repair"
 	"gongzhi/calendar"
 	"gongzhi/internal/apiclient"
-	"gongzhi/internal/installation/config"
-	"gongzhi/internal/maintenance/repair"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store/stores"

@@ -19,9 +19,9 @@ import (
 	"go.temporal.io/sdk/client"
 	sdklog "go.temporal.io/sdk/log"
 
+	"gongzhi/app/demo"
+	"gongzhi/app/installation/config"
 	"gongzhi/internal/apiclient"
-	"gongzhi/internal/demo"
-	"gongzhi/internal/installation/config"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"

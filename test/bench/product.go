@@ -16,9 +16,9 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"gongzhi/app"
-	"gongzhi/internal/demo"
+	"gongzhi/app/demo"
+	"gongzhi/app/installation/config"
 	"gongzhi/internal/embedded"
-	"gongzhi/internal/installation/config"
 	"gongzhi/server/auth"
 	"gongzhi/store"
 	"gongzhi/store/stores"

@@ -14,8 +14,8 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"gongzhi/app/installation/config"
 	"gongzhi/internal/embedded"
-	"gongzhi/internal/installation/config"
 )
 
 // size is how many a cluster has of each.

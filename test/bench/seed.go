@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"gongzhi/internal/demo"
+	"gongzhi/app/demo"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
+	"gongzhi/app/demo"
 	"gongzhi/calendar"
-	"gongzhi/internal/demo"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/server/opsapi"

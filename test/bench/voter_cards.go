@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"time"
 
-	"gongzhi/internal/features/elections/electorate"
-	electionstore "gongzhi/internal/features/elections/store"
+	"gongzhi/features/elections/electorate"
+	electionstore "gongzhi/features/elections/store"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"

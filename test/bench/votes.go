@@ -7,9 +7,9 @@ import (
 	"strconv"
 	"time"
 
-	"gongzhi/internal/demo"
-	"gongzhi/internal/features/polls/ballot"
-	pollstore "gongzhi/internal/features/polls/store"
+	"gongzhi/app/demo"
+	"gongzhi/features/polls/ballot"
+	pollstore "gongzhi/features/polls/store"
 	"gongzhi/procedure/refusal"
 	"gongzhi/rules"
 	"gongzhi/store/stores"

@@ -14,7 +14,7 @@ import (
 	"strings"
 	"time"
 
-	"gongzhi/internal/features/polls/ballot"
+	"gongzhi/features/polls/ballot"
 	"gongzhi/rules"
 	"gongzhi/store"
 	"gongzhi/store/stores"

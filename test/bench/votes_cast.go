@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"strconv"
 
-	"gongzhi/internal/features/polls/ballot"
+	"gongzhi/features/polls/ballot"
 	"gongzhi/store/stores"
 )
 

@@ -16,8 +16,8 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"gongzhi/internal/features/polls/ballot"
-	pollstore "gongzhi/internal/features/polls/store"
+	"gongzhi/features/polls/ballot"
+	pollstore "gongzhi/features/polls/store"
 	"gongzhi/store/stores"
 	"gongzhi/verify"
 )

@@ -11,9 +11,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/app"
+	"gongzhi/app/installation/config"
+	"gongzhi/app/maintenance/integrity"
 	"gongzhi/internal/apiclient"
-	"gongzhi/internal/installation/config"
-	"gongzhi/internal/maintenance/integrity"
 	"gongzhi/procedure"
 	"gongzhi/store"
 	"gongzhi/store/storetest"

@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
+	purchaseapi "gongzhi/features/purchases/api"
 	"gongzhi/internal/apiclient"
-	purchaseapi "gongzhi/internal/features/purchases/api"
 	"gongzhi/procedure/purchase/purchasing"
 )
 

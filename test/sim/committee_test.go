@@ -8,8 +8,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	purchaseapi "gongzhi/internal/features/purchases/api"
-	"gongzhi/internal/features/purchases/committee"
+	purchaseapi "gongzhi/features/purchases/api"
+	"gongzhi/features/purchases/committee"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"

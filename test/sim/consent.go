@@ -3,7 +3,7 @@ package sim
 import (
 	"time"
 
-	"gongzhi/internal/features/polls/ballot"
+	"gongzhi/features/polls/ballot"
 	"gongzhi/procedure"
 )
 

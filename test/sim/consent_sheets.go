@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"gongzhi/internal/features/polls/ballot"
+	"gongzhi/features/polls/ballot"
 	"gongzhi/procedure"
 )
 

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/features/purchases/contracts"
+	"gongzhi/features/purchases/contracts"
 	"gongzhi/procedure"
 )
 

@@ -8,9 +8,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	purchaseapi "gongzhi/features/purchases/api"
+	"gongzhi/features/purchases/contracts"
 	"gongzhi/internal/cases"
-	purchaseapi "gongzhi/internal/features/purchases/api"
-	"gongzhi/internal/features/purchases/contracts"
 	"gongzhi/procedure"
 )
 

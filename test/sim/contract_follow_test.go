@@ -6,8 +6,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/features/purchases/contracts"
-	purchasestore "gongzhi/internal/features/purchases/store"
+	"gongzhi/features/purchases/contracts"
+	purchasestore "gongzhi/features/purchases/store"
 	"gongzhi/procedure"
 )
 

@@ -12,10 +12,10 @@ import (
 	"gongzhi/internal/domain/personal"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
-	"gongzhi/internal/recovery"
 	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
 	"gongzhi/server/notifyapi"
+	"gongzhi/workflows/recovery"
 )
 
 // closeParty returns a Party election that has been completed with these votes.

@@ -8,8 +8,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	electionapi "gongzhi/features/elections/api"
 	"gongzhi/internal/cases"
-	electionapi "gongzhi/internal/features/elections/api"
 	"gongzhi/internal/platform/urlpath"
 	"gongzhi/procedure"
 )

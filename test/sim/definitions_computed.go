@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
+	"gongzhi/rules/identity"
 )
 
 // Computed fields: an evaluator that shares no code with the intake, and generators that put their sources on both sides of each limit.

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"github.com/xuri/excelize/v2"
 
-	electionapi "gongzhi/internal/features/elections/api"
+	electionapi "gongzhi/features/elections/api"
 )
 
 // row is the election's row on the street's board.

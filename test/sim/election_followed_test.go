@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	electionapi "gongzhi/internal/features/elections/api"
+	electionapi "gongzhi/features/elections/api"
 	"gongzhi/procedure"
 )
 

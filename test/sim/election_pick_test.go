@@ -6,8 +6,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	electionapi "gongzhi/internal/features/elections/api"
-	"gongzhi/internal/features/elections/electorate"
+	electionapi "gongzhi/features/elections/api"
+	"gongzhi/features/elections/electorate"
 	"gongzhi/procedure"
 )
 

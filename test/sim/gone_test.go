@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/activities"
-	electionapi "gongzhi/internal/features/elections/api"
+	electionapi "gongzhi/features/elections/api"
 	"gongzhi/procedure"
 )
 

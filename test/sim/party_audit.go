@@ -7,8 +7,8 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
-	"gongzhi/internal/identity/strokes"
 	"gongzhi/procedure"
+	"gongzhi/rules/identity/strokes"
 )
 
 // partyCount is who sits by the votes of a meeting.

@@ -5,8 +5,8 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
-	"gongzhi/internal/identity"
 	"gongzhi/procedure"
+	"gongzhi/rules/identity"
 )
 
 // leavers are the candidates who no longer stand.

@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	purchaseapi "gongzhi/internal/features/purchases/api"
+	purchaseapi "gongzhi/features/purchases/api"
 	"gongzhi/procedure"
 )
 

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
+	purchaseapi "gongzhi/features/purchases/api"
 	"gongzhi/internal/cases"
-	purchaseapi "gongzhi/internal/features/purchases/api"
 	"gongzhi/procedure"
 )
 

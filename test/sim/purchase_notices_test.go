@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	purchaseapi "gongzhi/internal/features/purchases/api"
+	purchaseapi "gongzhi/features/purchases/api"
 	"gongzhi/procedure"
 )
 

@@ -7,8 +7,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/features/purchases/contracts"
-	"gongzhi/internal/features/purchases/contracts/ocdstest"
+	"gongzhi/features/purchases/contracts"
+	"gongzhi/features/purchases/contracts/ocdstest"
 )
 
 // jsonText is a part of a release as it was sent.

@@ -11,8 +11,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	purchaseapi "gongzhi/features/purchases/api"
 	"gongzhi/internal/domain/document/documenttest"
-	purchaseapi "gongzhi/internal/features/purchases/api"
 	"gongzhi/procedure"
 )
 

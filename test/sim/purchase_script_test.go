@@ -12,8 +12,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	purchaseapi "gongzhi/features/purchases/api"
 	"gongzhi/internal/cases"
-	purchaseapi "gongzhi/internal/features/purchases/api"
 	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
 )

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
-	purchaseapi "gongzhi/internal/features/purchases/api"
+	purchaseapi "gongzhi/features/purchases/api"
 	"gongzhi/procedure"
 )
 

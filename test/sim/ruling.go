@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
-	electionapi "gongzhi/internal/features/elections/api"
+	electionapi "gongzhi/features/elections/api"
 	"gongzhi/procedure"
 )
 

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
+	"gongzhi/features/purchases/contracts"
 	"gongzhi/internal/cases"
-	"gongzhi/internal/features/purchases/contracts"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
 )

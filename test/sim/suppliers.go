@@ -11,9 +11,9 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
+	"gongzhi/features/purchases/bidding"
+	purchasestore "gongzhi/features/purchases/store"
 	"gongzhi/internal/cases"
-	"gongzhi/internal/features/purchases/bidding"
-	purchasestore "gongzhi/internal/features/purchases/store"
 	"gongzhi/procedure"
 )
 

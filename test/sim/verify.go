@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"gongzhi/app"
-	"gongzhi/internal/installation/config"
+	"gongzhi/app/installation/config"
 )
 
 // verifyResults runs the check of `gongzhi verify all` on the cases of a seed. What it names is a wrong result, or a false alarm.

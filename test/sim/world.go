@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"gongzhi/app"
+	"gongzhi/app/installation/config"
 	"gongzhi/calendar"
-	"gongzhi/internal/installation/config"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/test/sim/memengine"

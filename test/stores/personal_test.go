@@ -8,10 +8,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/features/elections/electorate"
+	"gongzhi/features/polls/ballot"
+	pollstore "gongzhi/features/polls/store"
 	"gongzhi/internal/domain/personal"
-	"gongzhi/internal/features/elections/electorate"
-	"gongzhi/internal/features/polls/ballot"
-	pollstore "gongzhi/internal/features/polls/store"
 	"gongzhi/internal/notify"
 	"gongzhi/store"
 	"gongzhi/store/storetest"

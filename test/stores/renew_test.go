@@ -9,7 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/features/purchases/committee"
+	"gongzhi/features/purchases/committee"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/platform/seal"
 	"gongzhi/internal/record"

@@ -4,14 +4,14 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	pollstore "gongzhi/internal/features/polls/store"
+	pollstore "gongzhi/features/polls/store"
 	"gongzhi/store/storetest"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/features/elections/electorate"
 	"gongzhi/internal/domain/personal"
-	"gongzhi/internal/features/elections/electorate"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )

@@ -10,10 +10,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/features/elections/electionstest"
-	"gongzhi/internal/features/elections/electorate"
-	"gongzhi/internal/features/polls/ballot"
-	"gongzhi/internal/features/purchases/bidding"
+	"gongzhi/features/elections/electionstest"
+	"gongzhi/features/elections/electorate"
+	"gongzhi/features/polls/ballot"
+	"gongzhi/features/purchases/bidding"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"

@@ -2,9 +2,9 @@
 package stores
 
 import (
-	electionstore "gongzhi/internal/features/elections/store"
-	pollstore "gongzhi/internal/features/polls/store"
-	purchasestore "gongzhi/internal/features/purchases/store"
+	electionstore "gongzhi/features/elections/store"
+	pollstore "gongzhi/features/polls/store"
+	purchasestore "gongzhi/features/purchases/store"
 	"gongzhi/store"
 	"gongzhi/store/storetest"
 	"gongzhi/test/pgtest"

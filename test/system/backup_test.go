@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/demo"
+	"gongzhi/app/demo"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
 	"gongzhi/store/storetest"

@@ -8,8 +8,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/demo"
-	"gongzhi/internal/features/polls/ballot"
+	"gongzhi/app/demo"
+	"gongzhi/features/polls/ballot"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"

@@ -17,10 +17,10 @@ import (
 	"go.temporal.io/sdk/client"
 	sdklog "go.temporal.io/sdk/log"
 
+	"gongzhi/app/demo"
+	"gongzhi/app/installation/config"
 	"gongzhi/calendar"
-	"gongzhi/internal/demo"
 	"gongzhi/internal/embedded"
-	"gongzhi/internal/installation/config"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/internal/sampleform"

@@ -10,7 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/demo"
+	"gongzhi/app/demo"
 )
 
 // TestDemoPlaysTheSample: the player asserts every date and state of the worked example itself.

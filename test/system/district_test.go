@@ -10,9 +10,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/app/demo"
 	"gongzhi/calendar"
 	"gongzhi/internal/apiclient"
-	"gongzhi/internal/demo"
 	"gongzhi/internal/record"
 	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"

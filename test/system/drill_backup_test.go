@@ -13,7 +13,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/demo"
+	"gongzhi/app/demo"
 )
 
 // TestDrillBackupWhileWorking: backups of one machine disturb nobody, and the last goes on with all that was acknowledged before it. The

@@ -10,8 +10,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/app/installation/config"
 	"gongzhi/internal/embedded"
-	"gongzhi/internal/installation/config"
 	"gongzhi/internal/ops"
 	"gongzhi/procedure/admission"
 	"gongzhi/store/storetest"

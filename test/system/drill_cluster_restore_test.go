@@ -17,8 +17,8 @@ import (
 	"go.temporal.io/api/workflowservice/v1"
 	"go.temporal.io/sdk/client"
 
+	"gongzhi/app/installation/config"
 	"gongzhi/internal/embedded"
-	"gongzhi/internal/installation/config"
 	"gongzhi/internal/ops"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"

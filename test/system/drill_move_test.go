@@ -13,9 +13,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/app"
-	"gongzhi/internal/demo"
-	"gongzhi/internal/installation/backupfile"
-	"gongzhi/internal/installation/config"
+	"gongzhi/app/demo"
+	"gongzhi/app/installation/backupfile"
+	"gongzhi/app/installation/config"
 	"gongzhi/procedure"
 	"gongzhi/store/stores"
 	"gongzhi/store/storetest"

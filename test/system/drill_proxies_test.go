@@ -16,7 +16,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/demo"
+	"gongzhi/app/demo"
 	"gongzhi/procedure/admission"
 	"gongzhi/test/filetest"
 )

@@ -13,7 +13,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/demo"
+	"gongzhi/app/demo"
 	"gongzhi/procedure"
 	"gongzhi/test/filetest"
 )

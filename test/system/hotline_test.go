@@ -10,8 +10,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/app/demo"
 	"gongzhi/internal/cases"
-	"gongzhi/internal/demo"
 	"gongzhi/internal/events"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"

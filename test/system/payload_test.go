@@ -13,8 +13,8 @@ import (
 	"github.com/stretchr/testify/require"
 	historypb "go.temporal.io/api/history/v1"
 
+	"gongzhi/app/demo"
 	"gongzhi/internal/apiclient"
-	"gongzhi/internal/demo"
 	"gongzhi/internal/ops"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"

@@ -12,8 +12,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/app/demo"
 	"gongzhi/internal/apiclient"
-	"gongzhi/internal/demo"
 	"gongzhi/server/servertest"
 )
 

@@ -14,9 +14,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/app/demo"
 	"gongzhi/calendar"
-	"gongzhi/internal/demo"
-	"gongzhi/internal/features/polls/ballot"
+	"gongzhi/features/polls/ballot"
 	"gongzhi/internal/record"
 	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"

@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
+	"gongzhi/app/demo"
 	"gongzhi/calendar"
-	"gongzhi/internal/demo"
 	"gongzhi/procedure"
 )
 

@@ -9,8 +9,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/app/demo"
 	"gongzhi/internal/cases"
-	"gongzhi/internal/demo"
 	"gongzhi/internal/record"
 	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"

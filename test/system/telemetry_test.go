@@ -26,9 +26,9 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"gongzhi/app"
-	"gongzhi/internal/demo"
+	"gongzhi/app/demo"
+	"gongzhi/app/installation/config"
 	"gongzhi/internal/embedded"
-	"gongzhi/internal/installation/config"
 	"gongzhi/internal/telemetry"
 	"gongzhi/internal/telemetry/temporal"
 	"gongzhi/procedure"

@@ -11,9 +11,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/demo"
-	"gongzhi/internal/features/polls/ballot"
-	pollstore "gongzhi/internal/features/polls/store"
+	"gongzhi/app/demo"
+	"gongzhi/features/polls/ballot"
+	pollstore "gongzhi/features/polls/store"
 	"gongzhi/rules"
 	"gongzhi/store"
 	"gongzhi/store/stores"

@@ -16,8 +16,8 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.temporal.io/api/enums/v1"
 
-	"gongzhi/internal/demo"
-	"gongzhi/internal/features/polls/ballot"
+	"gongzhi/app/demo"
+	"gongzhi/features/polls/ballot"
 	"gongzhi/procedure"
 	"gongzhi/rules"
 )

@@ -7,8 +7,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/features/elections/electorate"
-	"gongzhi/internal/features/polls/ballot"
+	"gongzhi/features/elections/electorate"
+	"gongzhi/features/polls/ballot"
 	"gongzhi/rules"
 )
 

@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/features/elections/electorate"
+	"gongzhi/features/elections/electorate"
 	"gongzhi/rules"
 )
 

@@ -12,18 +12,18 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/features/elections/electorate"
+	"gongzhi/features/polls/ballot"
+	"gongzhi/features/purchases/contracts"
 	"gongzhi/internal/domain/lists"
 	"gongzhi/internal/domain/registers"
 	"gongzhi/internal/domain/staff"
 	"gongzhi/internal/domain/table"
-	"gongzhi/internal/features/elections/electorate"
-	"gongzhi/internal/features/polls/ballot"
-	"gongzhi/internal/features/purchases/contracts"
-	"gongzhi/internal/identity"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
 	"gongzhi/rules"
+	"gongzhi/rules/identity"
 )
 
 // result is what an importer has read.

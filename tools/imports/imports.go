@@ -95,7 +95,7 @@ func findLayer(folder string) (found Layer, known bool) {
 
 // featureOf returns the name of the feature that a folder belongs to, or "".
 func featureOf(folder string) string {
-	below, isFeature := strings.CutPrefix(folder, "internal/features/")
+	below, isFeature := strings.CutPrefix(folder, "features/")
 	if !isFeature {
 		return ""
 	}

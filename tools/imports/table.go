@@ -51,7 +51,7 @@ var Table = []Layer{
 		"internal/platform/retry"}, Uses: []string{"primitives"}, Never: impure},
 	// The platform knows nothing of cases.
 	{Name: "platform", Folders: []string{"internal/platform", "internal/jobs", "internal/telemetry"}, Uses: []string{"primitives", "platform"}, Never: frameworks},
-	{Name: "law", Folders: []string{"calendar", "rules", "procedure", "internal/identity"}, Uses: []string{"law"}, Never: impure},
+	{Name: "law", Folders: []string{"calendar", "rules", "procedure", "rules/identity"}, Uses: []string{"law"}, Never: impure},
 	{Name: "domain", Folders: []string{"internal/domain", "internal/record", "internal/clock", "internal/notify", "internal/sampleform"},
 		Uses: pure, Never: impure},
 
@@ -66,36 +66,36 @@ var Table = []Layer{
 	{Name: "store", Folders: []string{"store"}, Uses: with(base, "adapters", "database", "store"), Never: with(exceptGORM, catalog)},
 
 	// Handlers reach neither the database nor the engine. No area imports another, and the router is given the areas that it serves.
-	{Name: "HTTP", Folders: []string{"server/rest", "server/htmlpage", "server/auth", "internal/module"}, Uses: handling, Never: exceptGin},
+	{Name: "HTTP", Folders: []string{"server/rest", "server/htmlpage", "server/auth", "server/module"}, Uses: handling, Never: exceptGin},
 	{Name: "API area", Folders: []string{"server/*"}, Uses: handling, Never: frameworks},
 	{Name: "router", Folders: []string{"server"}, Uses: handling, Never: exceptGin},
 	{Name: "API fixture", Folders: []string{"server/servertest"}, Uses: with(handling, "store", "API area", "router", "tests"),
 		Never: with(exceptGin, catalog, "gongzhi/procedure/purchase", "gongzhi/procedure/election")},
 
 	// Who may vote, and how many voted for whom, are kept apart.
-	{Name: "tallies", Folders: []string{"internal/features/elections/electorate", "internal/features/elections/count"}, Uses: pure, Never: impure},
-	{Name: "feature domain", Folders: []string{"internal/features/*/*"}, Uses: with(pure, featureDomain...), Never: impure},
-	{Name: "feature store", Folders: []string{"internal/features/*/store"}, Uses: slices.Concat(with(base, "adapters", "database", "store"), featureDomain),
+	{Name: "tallies", Folders: []string{"features/elections/electorate", "features/elections/count"}, Uses: pure, Never: impure},
+	{Name: "feature domain", Folders: []string{"features/*/*"}, Uses: with(pure, featureDomain...), Never: impure},
+	{Name: "feature store", Folders: []string{"features/*/store"}, Uses: slices.Concat(with(base, "adapters", "database", "store"), featureDomain),
 		Never: exceptGORM},
-	{Name: "feature API", Folders: []string{"internal/features/*/api"}, Uses: with(handling, featureDomain...), Never: exceptGin},
-	{Name: "feature", Folders: []string{"internal/features/*"}, Uses: slices.Concat(with(handling, "store", "feature store", "feature API"), featureDomain),
+	{Name: "feature API", Folders: []string{"features/*/api"}, Uses: with(handling, featureDomain...), Never: exceptGin},
+	{Name: "feature", Folders: []string{"features/*"}, Uses: slices.Concat(with(handling, "store", "feature store", "feature API"), featureDomain),
 		Never: frameworks},
-	{Name: "feature fixture", Folders: []string{"internal/features/*/*test"},
+	{Name: "feature fixture", Folders: []string{"features/*/*test"},
 		Uses: slices.Concat(with(handling, "store", "API fixture", "feature store", "feature API", "feature"), featureDomain), Never: frameworks},
 
 	// Workflows and forecasts name the features' activities, which lie in their domain packages.
 	{Name: "engine", Folders: []string{"internal/engine", "internal/telemetry/temporal"}, Uses: base, Never: exceptSDK},
 	{Name: "activities", Folders: []string{"activities"}, Uses: base, Never: exceptSDK},
 	{Name: "workflows", Folders: []string{"workflows"}, Uses: slices.Concat(with(pure, "activities"), featureDomain), Never: with(exceptSDK, effects...)},
-	{Name: "forecast", Folders: []string{"internal/forecast"}, Uses: slices.Concat(with(pure, "activities"), featureDomain), Never: exceptSDK},
-	{Name: "workers", Folders: []string{"worker", "internal/recovery"}, Uses: with(base, "activities", "workflows"), Never: exceptSDK},
+	{Name: "forecast", Folders: []string{"workflows/forecast"}, Uses: slices.Concat(with(pure, "activities"), featureDomain), Never: exceptSDK},
+	{Name: "workers", Folders: []string{"worker", "workflows/recovery"}, Uses: with(base, "activities", "workflows"), Never: exceptSDK},
 	{Name: "embedded engine", Folders: []string{"internal/embedded"}, Uses: base, Never: []string{gin, gorm}},
 
 	// The installation is what programs and commands share: settings, keys and files.
-	{Name: "installation", Folders: []string{"internal/installation"}, Uses: with(handling, "store", "engine", "installation"), Never: exceptSDK},
-	{Name: "maintenance", Folders: []string{"internal/maintenance"}, Uses: []string{"*"},
+	{Name: "installation", Folders: []string{"app/installation"}, Uses: with(handling, "store", "engine", "installation"), Never: exceptSDK},
+	{Name: "maintenance", Folders: []string{"app/maintenance"}, Uses: []string{"*"},
 		Never: with(exceptSDK, "gongzhi/app", "gongzhi/store/db", "gongzhi/internal/embedded", "gongzhi/test")},
-	{Name: "demo", Folders: []string{"internal/demo"}, Uses: slices.Concat(with(base, "adapters", "recount"), featureDomain), Never: exceptSDK},
+	{Name: "demo", Folders: []string{"app/demo"}, Uses: slices.Concat(with(base, "adapters", "recount"), featureDomain), Never: exceptSDK},
 	{Name: "assets", Folders: []string{"web", "docs", "deploy"}, Never: frameworks},
 	// Only the program for one machine contains Temporal's server.
 	{Name: "programs", Folders: []string{"app", "cmd"}, Uses: []string{"*"},
@@ -106,20 +106,20 @@ var Table = []Layer{
 
 // knowers are the folders that may know every kind of procedure: the catalogue, the demo, and tests. A programme of renewal opens the elections of
 // both committees of a community.
-var knowers = []string{"procedure/catalog", "procedure/election/programme", "internal/demo", "internal/sampleform", "server/servertest", "internal/features/elections/electionstest", "internal/features/polls/pollstest", "test"}
+var knowers = []string{"procedure/catalog", "procedure/election/programme", "app/demo", "internal/sampleform", "server/servertest", "features/elections/electionstest", "features/polls/pollstest", "test"}
 
 // ports are the packages of hooks and reads below a kind, each with the one feature that may import it. They hold no law, so every
 // procedure may import them too.
 var ports = map[string]string{
-	"procedure/consent/polling":     "internal/features/polls",
-	"procedure/election/electing":   "internal/features/elections",
-	"procedure/purchase/purchasing": "internal/features/purchases",
+	"procedure/consent/polling":     "features/polls",
+	"procedure/election/electing":   "features/elections",
+	"procedure/purchase/purchasing": "features/purchases",
 }
 
 // related are the workflows of procedures that lie below another kind: they are written with its parts.
 var related = map[string][]string{"election": {"paper_vote.go", "recall.go", "departure.go", "byelection.go"}, "purchase": {"grant.go", "grant_project.go"}}
 
 // portUsers may import every port: they connect procedures and features, or check their results.
-var portUsers = []string{"app", "internal/maintenance/integrity"}
+var portUsers = []string{"app", "app/maintenance/integrity"}
 
 func with(list []string, more ...string) []string { return slices.Concat(list, more) }

@@ -14,9 +14,9 @@ import (
 
 var (
 	// free are the folders that may read the wall clock: they inject it into all others.
-	free = []string{"cmd", "app", "internal/embedded", "internal/maintenance", "server/servertest", "test"}
+	free = []string{"cmd", "app", "internal/embedded", "app/maintenance", "server/servertest", "test"}
 	// injecting are the folders that may name time.Now as the default of an injected clock, but not call it.
-	injecting = []string{"store", "internal/installation/config"}
+	injecting = []string{"store", "app/installation/config"}
 )
 
 // directive allows one use of the wall clock, on its own line or on the line before, when a reason follows it.

@@ -11,8 +11,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"gongzhi/internal/installation/config"
-	"gongzhi/internal/maintenance/doctor"
+	"gongzhi/app/installation/config"
+	"gongzhi/app/maintenance/doctor"
 	"gongzhi/internal/record"
 )
 

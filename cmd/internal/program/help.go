@@ -8,7 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"gongzhi/internal/installation/config"
+	"gongzhi/app/installation/config"
 )
 
 // Help says what a program's --help shows first. All other commands and settings follow as advanced.

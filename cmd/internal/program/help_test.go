@@ -7,7 +7,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/installation/config"
+	"gongzhi/app/installation/config"
 )
 
 func TestHelpShowsTheEverydayFirstAndOmitsNothing(t *testing.T) {

@@ -11,8 +11,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"gongzhi/internal/installation/config"
-	"gongzhi/internal/maintenance/integrity"
+	"gongzhi/app/installation/config"
+	"gongzhi/app/maintenance/integrity"
 )
 
 // Main adds the command version and the help to root, runs it with a context that SIGINT and SIGTERM cancel, and exits on an error.

@@ -10,7 +10,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/installation/datadir"
+	"gongzhi/app/installation/datadir"
 	"gongzhi/internal/record"
 	"gongzhi/store"
 	"gongzhi/store/stores"

@@ -10,9 +10,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"gongzhi/app"
-	"gongzhi/internal/installation/config"
-	"gongzhi/internal/installation/datadir"
-	"gongzhi/internal/installation/keyring"
+	"gongzhi/app/installation/config"
+	"gongzhi/app/installation/datadir"
+	"gongzhi/app/installation/keyring"
 	"gongzhi/store/stores"
 )
 

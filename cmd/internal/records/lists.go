@@ -13,9 +13,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"gongzhi/app"
+	"gongzhi/app/installation/keyring"
 	"gongzhi/internal/domain/lists"
 	"gongzhi/internal/domain/table"
-	"gongzhi/internal/installation/keyring"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store/stores"

@@ -14,10 +14,10 @@ import (
 	"github.com/spf13/cobra"
 
 	"gongzhi/app"
+	"gongzhi/app/installation/keyring"
 	"gongzhi/calendar"
 	"gongzhi/internal/domain/staff"
 	"gongzhi/internal/domain/table"
-	"gongzhi/internal/installation/keyring"
 	"gongzhi/internal/record"
 	"gongzhi/server/admin"
 	"gongzhi/store/stores"

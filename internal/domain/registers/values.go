@@ -9,11 +9,11 @@ import (
 	"strings"
 
 	"gongzhi/internal/domain/table"
-	"gongzhi/internal/identity"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
 	"gongzhi/rules"
+	"gongzhi/rules/identity"
 )
 
 var (

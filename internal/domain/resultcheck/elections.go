@@ -3,8 +3,8 @@ package resultcheck
 import (
 	"slices"
 
-	"gongzhi/internal/identity"
 	"gongzhi/procedure"
+	"gongzhi/rules/identity"
 )
 
 // checkSeats adds a finding if an election has filled more seats than there are.

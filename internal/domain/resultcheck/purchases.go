@@ -6,9 +6,9 @@ import (
 	"strings"
 	"time"
 
-	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/rules"
+	"gongzhi/rules/identity"
 )
 
 type bid struct {

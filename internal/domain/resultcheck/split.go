@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/internal/identity"
 	"gongzhi/rules"
+	"gongzhi/rules/identity"
 )
 
 // Purchase is what a buyer buys by its own rules, below the purchase limit: a case, or a contract without one. Money is in fen.

@@ -7,7 +7,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/domain/table"
-	"gongzhi/internal/identity"
+	"gongzhi/rules/identity"
 )
 
 // The columns that all rolls have. Each roll sets what is its own: whether it is required, and the note of the template.

@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"gongzhi/internal/domain/table"
-	"gongzhi/internal/identity"
+	"gongzhi/rules/identity"
 )
 
 // Home is a row of a roll in which each home may stand only once.

@@ -8,7 +8,7 @@ import (
 	"unicode"
 
 	"gongzhi/internal/domain/table"
-	"gongzhi/internal/identity"
+	"gongzhi/rules/identity"
 )
 
 // Places holds the indexes of the Spec's columns that locate a home.

@@ -10,9 +10,9 @@ import (
 	"strings"
 
 	"gongzhi/internal/domain/table"
-	"gongzhi/internal/identity"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/rules/identity"
 )
 
 // Listed is a person in one department of the directory of 企业微信 or 钉钉.

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"gongzhi/internal/domain/table"
-	"gongzhi/internal/identity"
 	"gongzhi/procedure"
+	"gongzhi/rules/identity"
 )
 
 // synonym is a usual name of a built-in post at one level. Its pattern matches a whole folded title, so 副主任, 主任助理 and 原主任 are no 主任.

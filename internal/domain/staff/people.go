@@ -11,8 +11,8 @@ import (
 	"github.com/mozillazg/go-pinyin"
 
 	"gongzhi/internal/domain/table"
-	"gongzhi/internal/identity"
 	"gongzhi/internal/record"
+	"gongzhi/rules/identity"
 )
 
 var loginPattern = regexp.MustCompile(`^[a-z0-9][a-z0-9._-]{1,63}$`)

@@ -8,8 +8,8 @@ import (
 	"unicode"
 
 	"gongzhi/internal/domain/table"
-	"gongzhi/internal/identity"
 	"gongzhi/procedure"
+	"gongzhi/rules/identity"
 )
 
 // place is where a row says that its person works. The names are as written; the units may not exist yet.

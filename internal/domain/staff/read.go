@@ -10,9 +10,9 @@ import (
 
 	"gongzhi/internal/domain/table"
 	"gongzhi/internal/domain/vacancy"
-	"gongzhi/internal/identity"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/rules/identity"
 )
 
 // Report is what importing a table would add.

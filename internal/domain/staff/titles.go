@@ -9,9 +9,9 @@ import (
 	"strings"
 
 	"gongzhi/internal/domain/table"
-	"gongzhi/internal/identity"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/rules/identity"
 )
 
 // The meaning of a job title is one of these prefixes, followed by a role or a title. It is the value of the answer to the title's question.

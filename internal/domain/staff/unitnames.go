@@ -4,8 +4,8 @@ import (
 	"regexp"
 	"strings"
 
-	"gongzhi/internal/identity"
 	"gongzhi/procedure"
+	"gongzhi/rules/identity"
 )
 
 // What the name of a unit says about it. The patterns match folded names.

@@ -7,9 +7,9 @@ import (
 	"strings"
 
 	"gongzhi/internal/domain/table"
-	"gongzhi/internal/identity"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/rules/identity"
 )
 
 // unnamedStreet holds the communities of a table that names no street. The administrator renames it, or moves them, later.

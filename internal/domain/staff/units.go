@@ -9,9 +9,9 @@ import (
 	"strings"
 
 	"gongzhi/internal/domain/table"
-	"gongzhi/internal/identity"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/rules/identity"
 )
 
 var codePattern = regexp.MustCompile(`^[A-Za-z0-9-]{1,32}$`)

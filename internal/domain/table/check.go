@@ -10,7 +10,7 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
-	"gongzhi/internal/identity"
+	"gongzhi/rules/identity"
 )
 
 // copyDittos replaces ditto marks with the value above, unless the user answers no when asked: the rows may have been sorted

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"unicode"
 
-	"gongzhi/internal/identity"
+	"gongzhi/rules/identity"
 )
 
 // contents describes what an unused column holds, on all sheets with the same headings.

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/internal/identity"
+	"gongzhi/rules/identity"
 )
 
 // takeHeadedPeople reads a table that has a column of names for each value of a Column with Heads, such as a row for each community

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"unicode"
 
-	"gongzhi/internal/identity"
+	"gongzhi/rules/identity"
 )
 
 const footnoteSigns = "△▲※☆★◆◇●○#＃"

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"gongzhi/internal/identity"
+	"gongzhi/rules/identity"
 )
 
 // The answers to a question about rows. An Outcome is answered with asOutcome and its index.

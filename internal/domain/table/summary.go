@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/internal/identity"
+	"gongzhi/rules/identity"
 )
 
 // MaxReported is the most entries of one kind that a Summary lists.

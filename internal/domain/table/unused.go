@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/internal/identity"
+	"gongzhi/rules/identity"
 )
 
 // The answers to a question about an unused column, besides byHeading and pointOut.

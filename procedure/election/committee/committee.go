@@ -12,11 +12,11 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
+	"gongzhi/rules/identity"
 )
 
 // The procedures between two elections.

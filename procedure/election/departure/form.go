@@ -7,10 +7,10 @@ import (
 	"unicode/utf8"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/committee"
 	"gongzhi/rules"
+	"gongzhi/rules/identity"
 )
 
 // Form is the application of a departure, with the figures of the meeting that considered a resignation.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strconv"
 
-	"gongzhi/internal/identity"
+	"gongzhi/rules/identity"
 )
 
 // RollLine is a voter on the roll of an election (选民名单), as far as a form refers to one.

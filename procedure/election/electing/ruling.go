@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/rules"
+	"gongzhi/rules/identity"
 )
 
 // The procedures that rule on an election. Each is a case of its own, so it can follow an election that has closed.

@@ -6,11 +6,11 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
+	"gongzhi/rules/identity"
 )
 
 // Form is the application. The street files the terms of the call; later stages add the rest. Money is in fen.

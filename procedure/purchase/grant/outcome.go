@@ -1,9 +1,9 @@
 package grant
 
 import (
-	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/rules/identity"
 )
 
 // Outcomes returns a firm's score and rank, or why it was excluded, keyed by the number of the call's last round. It returns nil

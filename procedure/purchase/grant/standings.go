@@ -5,10 +5,10 @@ import (
 	"slices"
 	"time"
 
-	"gongzhi/internal/identity"
 	"gongzhi/procedure/purchase"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
+	"gongzhi/rules/identity"
 )
 
 // Standings decodes a form and returns its review table.

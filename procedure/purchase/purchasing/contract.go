@@ -7,9 +7,9 @@ import (
 	"unicode"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/rules"
+	"gongzhi/rules/identity"
 )
 
 // SignedContract is a contract as recorded in the purchase case that led to it. Money is in fen.

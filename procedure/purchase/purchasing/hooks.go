@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/rules"
+	"gongzhi/rules/identity"
 )
 
 // Hooks are the functions through which the purchases feature asks a procedure about its cases. The catalogue has them for each

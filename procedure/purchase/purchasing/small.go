@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/rules"
+	"gongzhi/rules/identity"
 )
 
 // Small is the kind of a purchase below the purchase limit that follows the buyer's own rules (小额采购).

@@ -3,7 +3,7 @@ package purchasing
 import (
 	"slices"
 
-	"gongzhi/internal/identity"
+	"gongzhi/rules/identity"
 )
 
 // Standings is the table of an evaluation. Points are computed exactly and rounded once, to two decimals.

@@ -2,9 +2,9 @@ package remedy
 
 import (
 	"gongzhi/calendar"
-	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/rules/identity"
 )
 
 // Form holds a supplier's letter as the receiving office registers it.

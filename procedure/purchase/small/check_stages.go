@@ -7,10 +7,10 @@ import (
 	"unicode"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/identity"
 	"gongzhi/procedure/purchase"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
+	"gongzhi/rules/identity"
 )
 
 // checkPastDay reports whether day is set and not after today, and otherwise adds a blocking finding on field, whose label is name.

@@ -5,11 +5,11 @@ import (
 	"strings"
 	"time"
 
-	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
+	"gongzhi/rules/identity"
 )
 
 // SignedContract returns the purchase's written contract, or nil if none is signed.

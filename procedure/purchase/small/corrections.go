@@ -5,10 +5,10 @@ import (
 	"slices"
 	"time"
 
-	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
+	"gongzhi/rules/identity"
 )
 
 // correctionRules returns what follows when a value of a small purchase is corrected. If the tier changes, the approvals that are

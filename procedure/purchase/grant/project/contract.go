@@ -5,10 +5,10 @@ import (
 	"context"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/identity"
 	"gongzhi/procedure/purchase/grant"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
+	"gongzhi/rules/identity"
 )
 
 // contractParts returns the grant's nonzero instalments for the contract ledger. The first is an advance that is due on firstDue.

@@ -17,9 +17,9 @@ import (
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/app"
-	"gongzhi/internal/demo"
+	"gongzhi/app/demo"
+	"gongzhi/app/installation/config"
 	"gongzhi/internal/embedded"
-	"gongzhi/internal/installation/config"
 	"gongzhi/procedure"
 	"gongzhi/procedure/refusal"
 	"gongzhi/server/auth"

@@ -1,0 +1,247 @@
+package demo
+
+import (
+	"errors"
+	"fmt"
+	"net/http"
+
+	"gongzhi/features/polls/ballot"
+	"gongzhi/internal/apiclient"
+	"gongzhi/internal/sampleform"
+	"gongzhi/procedure"
+	"gongzhi/procedure/admission"
+	"gongzhi/procedure/convention"
+	"gongzhi/procedure/election"
+	"gongzhi/procedure/election/byelection"
+	"gongzhi/procedure/election/departure"
+	"gongzhi/procedure/election/recall"
+	"gongzhi/procedure/refusal"
+	"gongzhi/procedure/revision"
+	"gongzhi/rules"
+)
+
+// fileStep returns a step that files a case and makes it the player's current one.
+func (p *player) fileStep(login string, kind procedure.Kind, form any) func() error {
+	return func() (err error) {
+		p.number, err = p.file(login, kind, form)
+		if problem, ok := errors.AsType[*apiclient.Problem](err); ok {
+			return fmt.Errorf("%s：%w %v", kind, err, problem.Errors)
+		}
+		return err
+	}
+}
+
+// advanceStep returns a step that advances the demo's clock to moment, written as "2006-01-02 15:04".
+func (p *player) advanceStep(moment string) func() error {
+	return func() error { return p.advanceTo(moment) }
+}
+
+// sendStep returns a step that sends a request and discards the response.
+func (p *player) sendStep(login, method, path string, body map[string]any) func() error {
+	return func() error { return p.send(login, method, path, body, nil) }
+}
+
+// answerStep returns a step in which each of logins answers its task in a stage of the current case.
+func (p *player) answerStep(stage string, answer procedure.Answer, opinion string, logins ...string) func() error {
+	return func() error {
+		if err := p.answerAll(stage, answer, opinion, logins...); err != nil {
+			return fmt.Errorf("%s：%w", p.number, err)
+		}
+		return nil
+	}
+}
+
+// awaitChildStep returns a step that waits until any case of kind exists, so that a child case is opened before the clock advances.
+func (p *player) awaitChildStep(kind procedure.Kind) func() error {
+	return func() error {
+		return apiclient.WaitUntil(p.ctx, "子办件", func() (bool, error) {
+			var opened struct{ Items []struct{} }
+			err := p.get("ops.bai", "/cases?kind="+string(kind), &opened)
+			return len(opened.Items) > 0, err
+		})
+	}
+}
+
+// fate is what happens to an application.
+type fate int
+
+const (
+	smooth     fate = iota
+	slow            // the office is a week late
+	returned        // it waits to be completed
+	completed       // it is returned, and completed a week later
+	turnedDown      // by the office
+	opposed         // by a community, and then by the joint meeting
+	forgotten       // by one department
+	unread          // by the office
+	orphaned        // its holder's account is disabled
+)
+
+// application is an admission of the past, for the first few communities.
+type application struct {
+	week        int
+	by          string
+	title, work string
+	communities int
+	fate        fate
+}
+
+func (a *agenda) planAdmissions() {
+	const statistics, trade, health = "tjj.sun", "swj.zhou", "wjj.wu"
+	for _, m := range []application{
+		{0, statistics, "劳动力抽样调查入户引导", "为调查员带路，向住户说明来意", 2, smooth},
+		{1, trade, "商铺促销横幅悬挂", "挨家动员沿街商铺挂横幅", 5, turnedDown},
+		{3, health, "夏季灭蚊药具发放", "在服务站设点，供居民自取", 1, slow},
+		{5, trade, "夜市摊位每晚清点", "每晚清点摊位，拍照留存", 2, opposed},
+		{8, health, "老年人免费体检预约", "在活动室帮不会用手机的老人预约", 1, completed},
+		{10, statistics, "企业月报代填", "替辖区企业填写月报", 3, turnedDown},
+		{12, trade, "一刻钟便民生活圈需求座谈", "请十位居民座谈一次", 2, slow},
+		{16, statistics, "住户收支记账户换户", "介绍调查员认识新抽中的住户", 3, slow},
+		{16, health, "急救培训场地借用", "借出活动室两个半天", 2, forgotten},
+		{17, trade, "旧家电回收点选址", "陪同踏勘，提出可以设点的位置", 5, completed},
+		{18, health, "托育需求问卷", "把问卷转发到居民群", 5, opposed},
+		{19, statistics, "人口变动抽样住址核对", "核对楼栋图上的门牌", 5, smooth},
+		{19, trade, "早餐网点分布核实", "指认已经歇业的网点", 2, unread},
+		{20, statistics, "时间利用调查预约", "替调查员约定上门的时间", 3, returned},
+		{20, health, "家庭医生义诊日", "腾出场地，张贴海报", 5, smooth},
+		{20, trade, "社区菜场价格牌更换", "联系菜场管理方", 1, orphaned},
+		{20, statistics, "个体经营户名录复核", "辨认名录上找不到的门面", 4, unread},
+	} {
+		a.planAdmission(m)
+	}
+}
+
+// planAdmission schedules the steps of an admission case week by week. m.fate decides which steps happen and where they stop.
+func (a *agenda) planAdmission(m application) {
+	p, f, n := a.newStory(), sampleform.Admission(), m.week
+	f.Title, f.Content, f.Need, f.Exit = m.title, m.work, "社区熟悉情况，居民信得过", "到期自动退出"
+	f.Legal, f.Training, f.Impact = "本年度工作计划（文号示例）", "提供一页操作说明", "居民自愿参加"
+	f.Start, f.End, f.Communities = week(n+8), week(n+10), f.Communities[:m.communities]
+	f.Contact = personOf(m.by).Name
+	asked, streets := directors[:m.communities], []string{"jd01.jin", "jd02.wei"}[:1+m.communities/4]
+	a.planInWeek(n, p.fileStep(m.by, admission.Kind, f))
+	switch m.fate {
+	case unread:
+		return
+	case orphaned:
+		a.planInWeek(n, p.transferToLeaver)
+		return
+	case turnedDown:
+		a.planInWeek(n, p.answerStep("formal-review", procedure.Refuse, "这是部门自己的职责，不应交给社区。", "office.qian"))
+		return
+	case returned, completed:
+		a.planInWeek(n, func() error {
+			body := map[string]any{"opinion": "请写明依据文件的文号。", "disputed": []string{"legal"}}
+			return p.answerWithBody("office.qian", "formal-review", procedure.Supplement, body)
+		})
+		n++
+		f.Legal = "本年度工作计划（示例〔2026〕12 号）"
+		a.planInWeek(n, func() error {
+			return p.answerWithBody(m.by, admission.Correction.Name, procedure.Submit, map[string]any{"form": f, "opinion": "已补上文号。"})
+		})
+	case slow:
+		n++
+	}
+	a.planInWeek(n, p.answerStep("formal-review", procedure.Accept, "材料齐全，予以受理。", "office.qian"))
+	last := p.answerStep("community-hearing", procedure.AgreeIf, "经费先到位，不占周末。", asked[len(asked)-1])
+	if m.fate == opposed {
+		last = p.answerStep("community-hearing", procedure.Object, "这个月只有三个人在岗，接不下来。", asked[len(asked)-1])
+	}
+	a.planInWeek(n, last)
+	a.planInWeek(n+1, p.answerStep("street-hearing", procedure.Agree, "", streets...), p.answerStep("community-hearing", procedure.Agree, "", asked[:len(asked)-1]...),
+		p.answerStep("joint-review", procedure.Agree, "", "zzb.he", "sgb.lv"))
+	a.planInWeek(n+2, p.answerStep("joint-review", procedure.Agree, "", "mzj.shi", "sfj.kong", "jw.cao"))
+	if m.fate == forgotten {
+		return
+	}
+	a.planInWeek(n+2, p.answerStep("joint-review", procedure.Agree, "经费已列入部门预算。", "czj.zhang"))
+	if m.fate == opposed {
+		a.planInWeek(n+3, p.answerStep("decision", procedure.Object, "社区负担过重，请部门自行安排。", "lxh.zhao"))
+		return
+	}
+	a.planInWeek(n+3, p.answerStep("decision", procedure.Agree, "", "lxh.zhao"), p.answerStep("publication", procedure.Publish, "", "office.qian"))
+	a.planInWeek(n+4, p.attachStep(m.by, "funding", procedure.Paid, nil), p.answerStep("handover", procedure.Received, "", asked...))
+	a.planInWeek(m.week+9, p.answerStep("progress", procedure.Report, "已经做完，没有加码。", asked...))
+}
+
+// transferToLeaver creates an account, transfers the formal review to it, and disables it without a handover, so that the task is stuck.
+func (p *player) transferToLeaver() error {
+	const login = "office.gu"
+	task, err := p.waitForTask("office.qian", "formal-review")
+	if err != nil {
+		return err
+	}
+	return runSteps(
+		p.sendStep("admin.shui", http.MethodPost, "/users", map[string]any{"id": login, "name": "示例-顾远", "password": Password}),
+		p.sendStep("admin.shui", http.MethodPost, "/posts", map[string]any{"user": login, "unit": "XW-SGB", "role": procedure.AdmissionOffice, "from": week(0)}),
+		p.sendStep("office.qian", http.MethodPost, "/tasks/"+task.ID+"/actions",
+			map[string]any{"action": procedure.ActTransfer, "opinion": "请顾远办理。", "target": map[string]string{"unit": "XW-SGB", "user": login}}),
+		p.sendStep("admin.shui", http.MethodPut, "/users/"+login, map[string]any{"disabled": true}),
+	)
+}
+
+// planRefusals plans three cases in which a community refuses work that was never admitted.
+func (a *agenda) planRefusals() {
+	for i, matter := range []string{"每周上报商户扫码率", "派人到会场凑人数", "替部门值夜班"} {
+		p, n := a.newStory(), 6+7*i
+		form := refusal.Form{Matter: matter, Department: "XW-SWJ", Demanded: week(n).AddDays(-1).String()}
+		a.planInWeek(n, p.fileStep(directors[i%len(directors)], refusal.Kind, form), p.answerStep(refusal.OfficeKnows.Name, procedure.Known, "", "office.qian"))
+		a.planInWeek(n+1, p.answerStep(refusal.SupervisionKnows.Name, procedure.Known, "", "dc.hua"), p.answerStep(refusal.DepartmentKnows.Name, procedure.Known, "", "swj.zhou"))
+	}
+}
+
+// planVotes plans three polls: one that has passed, one that is open, and one whose roll is on display.
+func (a *agenda) planVotes() {
+	for _, m := range []struct {
+		week                int
+		title, effect, cost string
+	}{
+		{0, "雨污分流管网改造", "开挖主干道更换管网，工期 90 日。", "预算 45 万元，从住宅专项维修资金列支。"},
+		{14, "电动自行车充电棚", "在北门空地建 60 个充电位，工期 30 日。", "预算 12 万元，从公共收益列支。"},
+	} {
+		v := sampleVotes(a.newStory())[0]
+		v.form = sampleform.OwnersVote(m.title, m.effect)
+		v.form.Cost = m.cost
+		all := v.choices
+		if m.week > 0 {
+			v.choices = func(letters []letter) map[string]ballot.Choice { return all(letters[:len(letters)/2]) }
+		}
+		a.planInWeek(m.week, v.propose, v.publishRoll)
+		a.planInWeek(m.week+3, v.submitScheme)
+		a.planInWeek(m.week+6, v.castBallots)
+		a.planInWeek(m.week+11, v.submitAndConfirmCount)
+		a.planInWeek(m.week+13, v.settleAndVerify)
+	}
+	v := sampleVotes(a.newStory())[2] // of 槐荫社区's households
+	v.form.Title, v.form.Question, v.form.Effect = "单元门禁更新", "是否同意更新单元门禁？", "更换各单元的门禁，工期 15 日。"
+	v.form.Cost = "预算 6 万元，由区财政补助，居民不出钱。"
+	a.planInWeek(19, v.propose, v.publishRoll)
+}
+
+// planDepartureAndRecall plans a member's death, which opens a by-election, and a request to recall another member.
+func (a *agenda) planDepartureAndRecall() {
+	gone := a.newStory()
+	a.planInWeek(19, gone.fileStep("jd01.jin", departure.Kind, departure.Form{Community: "0101", Name: "示例-海平", Cause: departure.Death,
+		Day: week(18), Proof: "死亡证明（示例）", Serving: 5}),
+		gone.answerStep(departure.Verify.Name, procedure.Agree, "", "jd01.jin"), gone.answerStep("change", procedure.Publish, "", "jd01.jin"), a.awaitChildStep(byelection.Kind))
+	a.planInWeek(20, a.newStory().fileStep("jd01.jin", recall.Kind, recall.Form{Community: "0101", Received: week(20), By: rules.AllVoters, Signed: 260, All: 2400,
+		People: []recall.Person{{Name: "示例-江岸", Office: rules.Member}}, Reasons: "分管的账目一年没有公开。", Serving: 4}))
+}
+
+// planOtherCases plans two residents' conventions, a revision of the task lists, and the start of an election.
+func (a *agenda) planOtherCases() {
+	for i, n := range []int{16, 20} {
+		p := a.newStory()
+		a.planInWeek(n, p.fileStep(directors[i], convention.Kind, convention.Form{Title: []string{"槐荫", "石榴巷"}[i] + "社区居民公约", Why: "补上养犬和充电的约定。",
+			Text: "一、遛狗牵绳，随手清理。\n二、电动自行车不进楼道。\n三、晚十点以后不装修。", Meeting: convention.Meeting{Body: rules.Representatives}}))
+		a.planInWeek(n+1, p.answerStep(convention.Study.Name, procedure.Agree, "", "sq0101.jing"))
+	}
+
+	p := a.newStory()
+	a.planInWeek(20, p.fileStep("office.xu", revision.Kind, sampleform.Revision()), p.answerStep(revision.Hearing.Name, procedure.Agree, "", "jd02.wei"))
+
+	r := &communityElection{player: a.newStory(), name: "听雨社区", street: "jd01.jin", chair: "sq0103.qi", organiser: "sq0103.cheng", mode: rules.HouseholdReps, members: 3,
+		form: election.Form{Version: election.ShortVersion, Community: "0103", Term: 7, Day: mustParseDate("2026-10-25"), Chooser: election.Representatives}}
+	a.planInWeek(19, func() error { return fileProgrammes(r.player, []*communityElection{r}) })
+	a.planInWeek(20, r.answerStep(election.Audit.Name, procedure.Publish, "审计没有发现问题。", r.street), r.chooseOrganisers, r.adoptMethod)
+}

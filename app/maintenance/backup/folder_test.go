@@ -1,0 +1,41 @@
+package backup
+
+import (
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/app/installation/config"
+	"gongzhi/app/installation/datadir"
+	"gongzhi/app/installation/datadir/datadirtest"
+	"gongzhi/test/pgtest"
+)
+
+func TestFolder_WhereBackupsGo(t *testing.T) {
+	t.Parallel()
+	f, file, link := Folder{Dir: datadirtest.Stopped(t)}, filepath.Join(t.TempDir(), "b.zip"), filepath.Join(t.TempDir(), "link")
+	require.NoError(t, os.Symlink(filepath.Join(f.Dir, datadir.FilesFolder), link))
+	require.ErrorContains(t, f.Backup(t.Context(), io.Discard, filepath.Join(link, "b.zip"), true), "附件目录")
+	require.NoError(t, f.Backup(t.Context(), io.Discard, file, true))
+
+	disk := Folder{Dir: t.TempDir()}
+	require.NoError(t, os.Mkdir(filepath.Join(disk.Dir, "lost+found"), 0o700))
+	require.NoError(t, disk.Restore(t.Context(), io.Discard, file))
+	require.ErrorContains(t, disk.Restore(t.Context(), io.Discard, file), "已经存在")
+
+	err := Folder{Dir: t.TempDir(), Config: config.Config{BallotKey: strings.Repeat("1e", 32)}}.Restore(t.Context(), io.Discard, file)
+	require.Regexp(t, "(?s)问题只在密钥.*GONGZHI_BALLOT_KEY 优先于备份里的 ballot.key", err)
+}
+
+func TestBackup_NamesTheSetting(t *testing.T) {
+	t.Parallel()
+	empty, file := pgtest.Schema(t), filepath.Join(t.TempDir(), "b.zip")
+	cfg := config.Config{DatabaseURL: empty, TemporalDatabaseURL: empty, BlobURL: t.TempDir()}
+	require.Regexp(t, "GONGZHI_BLOB_URL：开头要有", WriteCluster(t.Context(), io.Discard, cfg, file, false))
+	cfg.BlobURL = "file://" + cfg.BlobURL
+	require.Regexp(t, `没有该有的表\n.*GONGZHI_TEMPORAL_DATABASE_URL`, WriteCluster(t.Context(), io.Discard, cfg, file, false))
+}

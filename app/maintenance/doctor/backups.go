@@ -1,0 +1,84 @@
+package doctor
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"gongzhi/app/installation/backupfile"
+	"gongzhi/app/installation/datadir"
+	"gongzhi/calendar"
+)
+
+const backupDir = "GONGZHI_BACKUP_DIR"
+
+// backupChecks returns the check of the daily backup's settings and, for a server, that of the backups that were really made.
+func (e *examination) backupChecks() (checks []Check) {
+	if e.Folder != "" || e.Config.Backup.Dir != "" {
+		checks = append(checks, Check{Name: "定时备份", Target: e.Config.Backup.Dir, Settings: backupDir, Run: e.checkDailyBackup})
+	}
+	if e.Server {
+		checks = append(checks, Check{Name: "最近的备份", Settings: e.settingName("GONGZHI_DATABASE_URL"), Run: e.checkLastBackup})
+	}
+	return checks
+}
+
+// checkDailyBackup checks that the program will take a daily backup, and can write it. The backup does not create its folder, which
+// may be a disk that is not mounted.
+func (e *examination) checkDailyBackup(context.Context) Finding {
+	settings := e.Config.Backup
+	schedule, wrong := settings.Schedule()
+	maxAge, _ := settings.MaxAge() // a mistake is reported with the settings
+	switch {
+	case e.Folder == "":
+		return Findingf(Warning, "集群不做定时备份，%s 不起作用。请把 gongzhi-server backup 放进 cron", backupDir)
+	case settings.Dir == "" && maxAge == 0:
+		return Findingf(Skipped, "没有设置，备份的告警也关了")
+	case settings.Dir == "":
+		return Findingf(Warning, "没有设置 %s，程序不会自己备份", backupDir)
+	case wrong != nil:
+		return Findingf(Skipped, "先要改正设置")
+	}
+	if err := datadir.CheckBackupDir(e.Config.BlobURL, settings.Dir); err != nil {
+		return Finding{Level: Failed, Text: err.Error(), Advice: backupDir}
+	}
+	if err := CheckWritableFolder(settings.Dir, false); err != nil {
+		f := Explain(err, backupDir)
+		f.Text += "，备份做不成。这个目录要先建好，并且属于运行程序的账号"
+		return f
+	}
+	encryption := "不加密"
+	if schedule.Encrypted {
+		encryption = "加密"
+	}
+	return Findingf(OK, "目录可以写入。按设置每天 %s 备份，保留 %d 份，%s", time.Time{}.Add(schedule.At).Format("15:04"), schedule.Keep, encryption)
+}
+
+// checkLastBackup reports when a backup last passed its check, by the figures that the health page shows. It does not look for the file.
+func (e *examination) checkLastBackup(ctx context.Context) Finding {
+	s, err := e.store()
+	if err != nil {
+		return Findingf(Skipped, "先要打得开数据库")
+	}
+	history, err := backupfile.ReadHistory(ctx, s.Setting)
+	if err != nil {
+		return Explain(err, e.settingName("GONGZHI_DATABASE_URL"))
+	}
+	format := func(t time.Time) string { return t.In(calendar.Zone).Format("2006-01-02 15:04") }
+	text := "还没有通过核验的备份"
+	if !history.Good.IsZero() {
+		text = fmt.Sprintf("最近一份通过核验的是 %s 做的，文件还在不在没有查", format(history.Good))
+	}
+	maxAge, _ := e.Config.Backup.MaxAge()
+	switch {
+	case e.Folder != "" && e.Config.Backup.Dir != "" && history.HasFailedSince():
+		return Findingf(Warning, "%s 的定时备份没有成功，原因在日志的 backup failed 一行。%s", format(history.Failed), text)
+	case history.Good.IsZero() && maxAge == 0:
+		return Findingf(Skipped, "本系统没有做过备份；别的办法做的，这里看不到")
+	case history.Good.IsZero():
+		return Findingf(Warning, "%s", text)
+	case history.IsOverdue(time.Now(), maxAge):
+		return Findingf(Warning, "超过 %d 小时没有备份。%s", int(maxAge.Hours()), text)
+	}
+	return Findingf(OK, "%s", text)
+}

@@ -1,0 +1,60 @@
+package doctor
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/app/installation/backupfile"
+	"gongzhi/app/installation/config"
+	"gongzhi/app/installation/datadir"
+	"gongzhi/app/installation/datadir/datadirtest"
+)
+
+func TestDoctorSaysWhetherADailyBackupIsTaken(t *testing.T) {
+	t.Parallel()
+	data, there := t.TempDir(), t.TempDir()
+	require.NoError(t, os.Mkdir(filepath.Join(data, datadir.FilesFolder), 0o700))
+	for _, c := range []struct {
+		folder   string
+		settings config.BackupSettings
+		level    Level
+		says     string
+	}{
+		{data, config.BackupSettings{Dir: there}, OK, "每天 02:30 备份，保留 7 份，不加密"},
+		{data, config.BackupSettings{Dir: filepath.Join(there, "missing")}, Failed, "不存在，备份做不成"},
+		{data, config.BackupSettings{Dir: filepath.Join(data, datadir.FilesFolder)}, Failed, "不能放在附件目录"},
+		{data, config.BackupSettings{Dir: there, Keep: "0"}, Skipped, "改正设置"},
+		{data, config.BackupSettings{}, Warning, "不会自己备份"},
+		{data, config.BackupSettings{AlertHours: "0"}, Skipped, "没有设置"},
+		{"", config.BackupSettings{Dir: there}, Warning, "集群不做定时备份"},
+	} {
+		e := &examination{Diagnosis: Diagnosis{Folder: c.folder, Config: config.Config{Backup: c.settings, BlobURL: datadir.FilesURL(data)}}}
+		found := e.checkDailyBackup(t.Context())
+		require.Contains(t, found.Text, c.says)
+		require.Equal(t, c.level, found.Level, found.Text)
+	}
+}
+
+func TestDoctorReportsTheBackupsThatWereMade(t *testing.T) {
+	t.Parallel()
+	dir := datadirtest.Stopped(t)
+	for _, step := range []struct {
+		setting  string
+		hoursAgo time.Duration
+		says     string
+	}{
+		{backupfile.FirstStartSetting, 60, `\[注意\] 最近的备份：还没有`},
+		{backupfile.GoodSetting, 50, `\[注意\] 最近的备份：超过 48 小时`},
+		{backupfile.GoodSetting, 2, `\[正常\] 最近的备份`},
+		{backupfile.FailedSetting, 1, `\[注意\] 最近的备份：.*定时备份没有成功`},
+	} {
+		at := time.Now().Add(-step.hoursAgo * time.Hour).Format(time.RFC3339Nano)
+		execIn(t, filepath.Join(dir, datadir.RecordFile), "REPLACE INTO settings (id, value) VALUES ('"+step.setting+"', '"+at+"')")
+		out, _ := diagnosed(t, dir, func(d *Diagnosis) { d.Config.Backup.Dir = t.TempDir() })
+		require.Regexp(t, step.says, out)
+	}
+}

@@ -1,0 +1,224 @@
+// Package repair makes the engine agree with the record: for one case on an operator's request, or for all with Recover.
+package repair
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"strings"
+	"time"
+
+	"gongzhi/app/installation/config"
+	"gongzhi/internal/engine"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/module"
+	"gongzhi/store/stores"
+	"gongzhi/workflows/recovery"
+)
+
+// Repairer repairs cases whose workflow is stuck, lost or out of step with the event log.
+type Repairer struct {
+	*engine.Inspector
+	Store    *stores.Store
+	Tell     func(ctx context.Context, numbers []string, signal string, payload any) error
+	Features []module.Module // set by assemble
+	Recovery *recovery.Service
+}
+
+// Opener connects to the database and the engine of some settings, and calls use with a repairer on them. Package app provides it.
+type Opener func(ctx context.Context, cfg config.Config, use func(Repairer) error) error
+
+// Retry retries the unfinished activities of a case at once, and marks its stored faults as stale, so that the next sweep rechecks them.
+func (m Repairer) Retry(ctx context.Context, number string, by record.RepairRequest) error {
+	if err := m.Inspector.Retry(ctx, number, by); err != nil {
+		return err
+	}
+	return m.Store.MarkFaultsStale(ctx, number)
+}
+
+// Reconcile makes engine and event log agree, and ends no case. It rebuilds the case's projections, and its workflow if that is
+// lost, out of step, unreadable or near a limit of the engine. For a closed case it sends the outcome to the parent again.
+func (m Repairer) Reconcile(ctx context.Context, number string, by record.RepairRequest) error {
+	drift, err := m.Examine(ctx, number)
+	if err != nil {
+		return err
+	}
+	if drift == record.Unrecorded {
+		return m.refile(ctx, number)
+	}
+	if err := m.Store.Refold(ctx, number); err != nil {
+		return err
+	}
+	if drift != record.InStep {
+		return explainFailedRebuild(m.Rebuild(ctx, number, drift, by), drift)
+	}
+	kase, err := m.Store.Case(ctx, record.Scope{{Everything: true}}, number)
+	if err != nil || kase.State.Open() {
+		return err
+	}
+	return m.signalParent(ctx, kase, procedure.Outcome{State: kase.State, Result: kase.Result}) // the parent may have missed the signal
+}
+
+// explainFailedRebuild adds advice for the operator to the refusal of a rebuild. It returns other errors unchanged.
+func explainFailedRebuild(err error, drift record.Drift) error {
+	why := procedure.AsError(err)
+	if why == nil {
+		return err
+	}
+	advice := "找回引擎的备份，或者「放弃并终止」以后重新发起。"
+	if drift == record.Long {
+		advice = "请通知发起单位尽早办结，余下的另行发起；已经办不动的，「放弃并终止」。"
+	}
+	return procedure.Errorf(why.Kind, why.Code, "不能按记录重建：%s。办件没有改动。%s", why.Message, advice)
+}
+
+// refile repairs a case that has no events, if its filing is still pending: it deletes the ended workflow, so that the filing is
+// resent. Otherwise it returns a refusal, because the database is an older copy that lacks the form and the opinions.
+func (m Repairer) refile(ctx context.Context, number string) error {
+	waits, err := m.Store.IsFilingPending(ctx, number)
+	if err != nil {
+		return err
+	}
+	if waits {
+		return m.Forget(ctx, number)
+	}
+	return procedure.Errorf(procedure.Conflict, recovery.CodeUnrecoverable,
+		"记录里没有这件办件，申请和意见都不在了，不能校正。有更新的数据库备份就恢复它；没有的，「放弃并终止」以后请申请人重新发起。")
+}
+
+// MayAbandon returns nil if a case may be abandoned, and a refusal if it is in step or Reconcile would repair it. A failed
+// workflow may be abandoned, because it could fail again after a rebuild.
+func (m Repairer) MayAbandon(ctx context.Context, number string) error {
+	drift, err := m.Examine(ctx, number)
+	waits, err2 := m.Store.IsFilingPending(ctx, number)
+	in, _, err3 := m.Inside(ctx, number)
+	switch err := errors.Join(err, err2, err3); {
+	case err != nil:
+		return err
+	case drift == record.InStep:
+		return procedure.Errorf(procedure.Conflict, "machine.sound", "这件办件的记录与引擎已经一致，不必放弃。")
+	case drift == record.Unrecorded && !waits, drift == record.Ended && in.Status == "Failed":
+		return nil
+	case !waits && drift != record.Outlived:
+		if err := m.TryRebuild(ctx, number); procedure.AsError(err) != nil {
+			return nil
+		} else if err != nil {
+			return err
+		}
+	}
+	return procedure.Errorf(procedure.Conflict, "machine.mendable", "这件办件「校正」就能恢复，不必放弃。确实不办了的，校正以后在办件上终止。")
+}
+
+// Abandon terminates a case that its workflow cannot end, in the name of by.Actor, unless MayAbandon refuses. It stops the workflow
+// and appends the closing events. For a case without events it only stops the workflow and keeps the number from being reused.
+func (m Repairer) Abandon(ctx context.Context, number string, by record.RepairRequest) error {
+	if err := m.MayAbandon(ctx, number); err != nil {
+		return err
+	}
+	last, err := m.Store.LastEvent(ctx, number)
+	if err != nil {
+		return err
+	}
+	in, _, err := m.Inside(ctx, number)
+	if err != nil {
+		return err
+	}
+	if in.Running() {
+		if err := m.Terminate(ctx, in, by); err != nil {
+			return err
+		}
+	}
+	if last.Seq == 0 {
+		return m.Store.SkipCaseNumber(ctx, number)
+	}
+	if err := m.Store.Refold(ctx, number); err != nil {
+		return err
+	}
+	return m.recordTermination(ctx, number, by)
+}
+
+// SkipLostNumbers advances the case number counters past the cases that the engine began after the database's last one, so that a restored
+// database does not reuse their numbers. If demo is true it reads all of the engine's cases, because a demo's case time is virtual.
+func (m Repairer) SkipLostNumbers(ctx context.Context, demo bool) error {
+	ctx, cancel := context.WithTimeout(ctx, 30*time.Second)
+	defer cancel()
+	last, err := m.Store.LastStart(ctx)
+	if err != nil {
+		return err
+	}
+	if demo {
+		last = time.Unix(1, 0)
+	}
+	numbers, err := m.BegunSince(ctx, last.Add(-time.Second))
+	highest := map[string]string{} // by counter
+	for _, number := range numbers {
+		counter := number[:strings.LastIndex(number, "-")+1]
+		if other := highest[counter]; cmp.Or(cmp.Compare(len(number), len(other)), cmp.Compare(number, other)) > 0 {
+			highest[counter] = number
+		}
+	}
+	for _, number := range highest {
+		err = cmp.Or(err, m.Store.SkipCaseNumber(ctx, number))
+	}
+	return err
+}
+
+// recordTermination terminates a case whose workflow is gone: it appends the events that close its tasks, stop its clocks, undo its
+// effects and close it, and signals its parent and children. It assigns the events' sequence numbers itself, as no workflow does any more.
+func (m Repairer) recordTermination(ctx context.Context, number string, by record.RepairRequest) error {
+	desk, err := m.Store.CaseDesk(ctx, record.Scope{{Everything: true}}, number)
+	if err != nil {
+		return err
+	}
+	deadlines, err := m.Store.CaseDeadlines(ctx, number)
+	if err != nil {
+		return err
+	}
+	const why = "办件在流程引擎中不能继续，由运行监控人员终止"
+	cleanup, err := loadCleanup(ctx, m.Store, desk.Case)
+	if err != nil {
+		return err
+	}
+	c := &caseCloser{ctx: ctx, store: m.Store, features: m.Features, kase: desk.Case, at: by.At}
+	for _, t := range desk.Tasks {
+		if t.State == record.TaskOpen || t.State == record.TaskBlocked {
+			c.addEvent(procedure.TaskClosed, procedure.SystemEngine, procedure.Dropped{Task: t.ID, Cause: procedure.DropUnneeded, Why: why})
+		}
+	}
+	if p := desk.Case.Correction; p != nil {
+		c.addEvent(procedure.CorrectionDropped, procedure.SystemEngine, procedure.Abandoned{Proposal: p.Seq, CaseEnded: true})
+	}
+	for _, d := range deadlines {
+		if d.State != "stopped" {
+			c.addEvent(procedure.ClockStopped, procedure.SystemEngine, procedure.Clocked{Clock: d.Clock, Title: d.Title, Basis: d.Basis, Deadline: d.Deadline})
+		}
+	}
+	o := procedure.Outcome{State: procedure.Terminated, Result: why + "：" + by.Reason}
+	cleanup.Run(c, "办件终止，事项退出清单："+desk.Case.Title)
+	if c.err != nil {
+		return c.err
+	}
+	c.addEvent(procedure.CaseClosed, by.Actor, procedure.Closed{Outcome: o})
+	if _, err = m.Store.Append(ctx, number, c.events); err != nil {
+		return err
+	}
+	return errors.Join(m.signalParent(ctx, desk.Case, o), m.signalChildren(ctx, number, o))
+}
+
+// signalParent sends the outcome of a case to its parent, as its workflow would have done.
+func (m Repairer) signalParent(ctx context.Context, c record.Case, o procedure.Outcome) error {
+	if c.Parent == "" {
+		return nil
+	}
+	return m.Tell(ctx, []string{c.Parent}, procedure.FamilySignal, procedure.FamilyNews{Case: c.Number, Outcome: o})
+}
+
+// signalChildren sends the outcome of a case to the children that end with it.
+func (m Repairer) signalChildren(ctx context.Context, number string, o procedure.Outcome) error {
+	ending, err := m.Store.ChildrenEndingWith(ctx, number)
+	if err != nil {
+		return err
+	}
+	return m.Tell(ctx, ending, procedure.FamilySignal, procedure.FamilyNews{Case: number, Outcome: o})
+}

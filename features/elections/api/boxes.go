@@ -1,0 +1,31 @@
+package api
+
+import (
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/features/elections/count"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
+)
+
+// BoxView is what has been decided about a polling station in one ballot.
+type BoxView struct {
+	State electing.BoxState `json:"state,omitempty" enum:"suspended,void,repolled"`
+	Note  string            `json:"note,omitempty" doc:"the decision in force, in Chinese"`
+	// NoHandouts and NoSheet are set where a decision about some station is the cause.
+	NoHandouts string `json:"no_handouts,omitempty" doc:"why it issues no ballot papers now"`
+	NoSheet    string `json:"no_sheet,omitempty" doc:"why its count sheet cannot be entered now"`
+}
+
+// addStationDecisions adds to each sheet of v the decision in force about its station, and what that decision blocks.
+func addStationDecisions(v *ElectionBallot, b count.Ballot, now time.Time) {
+	why := func(refusal error) string {
+		h, _ := procedure.AsBlockReason(refusal)
+		return h.Why
+	}
+	for i, s := range v.Sheets {
+		v.Sheets[i].BoxView = BoxView{State: b.Box(s.Station).State, Note: b.BoxNote(s.Station),
+			NoHandouts: why(b.CheckIssuing(s.Station, calendar.DateOf(now))), NoSheet: why(b.CheckCounting(s.Station, now))}
+	}
+}

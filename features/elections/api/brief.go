@@ -1,0 +1,76 @@
+package api
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"gongzhi/features/elections/count"
+	"gongzhi/features/elections/electorate"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
+)
+
+// completeBrief adds to the task of a stage the page on which its work is done, the objections to the roll, and for the witness the count.
+func (s *Service) completeBrief(ctx context.Context, kase record.Case, stage string, b *procedure.Brief) error {
+	switch stage {
+	case "roll":
+		b.AddLink("导入和核对选民名单", "%s/roll", electionLink(kase.Number))
+	case "decision":
+		b.AddLink("登记和答复申诉", "%s/roll", electionLink(kase.Number))
+		return s.addRollObjections(ctx, kase.Number, b)
+	case electing.CorrectRollStage:
+		b.AddLink("选民名单", "%s/roll", electionLink(kase.Number))
+	case electing.ReviewStage:
+		return errors.Join(s.addStruckToBrief(ctx, kase, b), s.warnOfObjections(ctx, kase.Number, b))
+	case "count":
+		b.AddLink("登记领票，录入计票单", "%s", electionLink(kase.Number))
+	case "leaders":
+		return s.warnOfFormerDirector(ctx, kase, b)
+	case "witness":
+		ballots, err := s.Counting.ElectionBallots(ctx, kase.Number)
+		if err != nil || len(ballots) == 0 || ballots[len(ballots)-1].Result == nil {
+			return err
+		}
+		counted := slices.DeleteFunc(slices.Clone(ballots), func(b count.Ballot) bool { return b.Result == nil })
+		tallies := procedure.Map(counted, func(b count.Ballot) electing.Tally { return electing.Tally(*b.Result) })
+		*b = electing.BriefOfTallies(tallies, ballots[len(ballots)-1].Election.Mode)
+		b.Headline = "待您确认：" + b.Headline
+		b.AddLink("各投票站的计票单", "%s", electionLink(kase.Number))
+	}
+	return nil
+}
+
+// addRollObjections adds how many objections to the roll there are, and how many are open or upheld. It names nobody.
+func (s *Service) addRollObjections(ctx context.Context, number string, b *procedure.Brief) error {
+	all, err := s.Electorates.RollObjections(ctx, number)
+	if err != nil {
+		return err
+	}
+	upheld := slices.DeleteFunc(slices.Clone(all), func(a electorate.Appeal) bool { return !a.Upheld })
+	b.Headline = "没有登记对选民名单的申诉"
+	if len(all) > 0 {
+		b.Headline = fmt.Sprintf("收到 %d 件申诉，%d 件成立", len(all), len(upheld))
+	}
+	return s.warnOfObjections(ctx, number, b)
+}
+
+// listSecondEntries returns the stations of a ballot whose count sheet somebody else has entered once, if the user may enter it again.
+func (s *Service) listSecondEntries(ctx context.Context, kase record.Case, ballot int) (stations []string, err error) {
+	by, err := s.requireCountActor(ctx, kase)
+	if procedure.AsError(err) != nil {
+		return nil, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	sheets, err := s.Counting.CountSheets(ctx, kase.Number, ballot)
+	for _, sheet := range sheets {
+		if sheet.First != nil && sheet.Second == nil && sheet.First.By != by.User {
+			stations = append(stations, sheet.Station)
+		}
+	}
+	return stations, err
+}

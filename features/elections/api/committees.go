@@ -1,0 +1,217 @@
+package api
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/features/elections/count"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
+	"gongzhi/rules"
+	"gongzhi/rules/identity"
+	"gongzhi/server/rest"
+)
+
+// Committees holds the statistics (统计) of the most recently elected committees.
+type Committees struct {
+	Total CommitteeFigures `json:"total"`
+	Items []CommitteeView  `json:"items"`
+}
+
+// CommitteeView is the committee of one community.
+type CommitteeView struct {
+	Number string `json:"number" doc:"of its election"`
+	Title  string `json:"title"`
+	Day    string `json:"day" doc:"of the election"`
+	CommitteeFigures
+}
+
+// CommitteeFigures counts committee members. Unknown values are counted separately, not as zero.
+type CommitteeFigures struct {
+	Committees int `json:"committees"`
+	People     int `json:"people"`
+	Women      int `json:"women"`
+	Party      int `json:"party" doc:"Party members"`
+	PartyOpen  int `json:"party_open" doc:"people of whom nobody has said whether they are"`
+	Both       int `json:"both" doc:"chairs who are also secretary of the Party organisation (一肩挑)"`
+	Elsewhere  int `json:"elsewhere" doc:"people registered elsewhere (外地户籍)"`
+	HukouOpen  int `json:"hukou_open" doc:"people of whom nobody has said where they are registered"`
+}
+
+func (f *CommitteeFigures) add(o CommitteeFigures) {
+	f.Committees += o.Committees
+	f.People += o.People
+	f.Women += o.Women
+	f.Party += o.Party
+	f.PartyOpen += o.PartyOpen
+	f.Both += o.Both
+	f.Elsewhere += o.Elsewhere
+	f.HukouOpen += o.HukouOpen
+}
+
+type unitInput struct {
+	Unit string `query:"unit" maxLength:"32" doc:"with everything below it"`
+}
+
+// listCommittees returns statistics on the members of the current residents' committees in or below a unit.
+func (s *Service) listCommittees(ctx context.Context, in *unitInput) (*rest.Reply[Committees], error) {
+	cases, err := s.listElectionCases(ctx, record.CaseFilter{Unit: in.Unit})
+	if err != nil {
+		return nil, err
+	}
+	return rest.ReplyOf(s.currentCommittees(ctx, cases, in.Unit))
+}
+
+// departure records that a member left the committee of a unit.
+type departure struct {
+	unit, name string
+	at         time.Time
+}
+
+// currentCommittees returns member statistics for the last elected committee of each community in or below a unit. It omits void
+// elections, and members who were since recalled, unseated or have left. cases must be all election cases in or below that unit.
+func (s *Service) currentCommittees(ctx context.Context, cases []record.Case, unit string) (Committees, error) {
+	all := Committees{Items: []CommitteeView{}}
+	gone, err := s.listDepartures(ctx, unit)
+	if err != nil {
+		return all, err
+	}
+	rulings, err := s.Terms.Rulings(ctx)
+	if err != nil {
+		return all, err
+	}
+	newest := slices.DeleteFunc(slices.Clone(cases), func(c record.Case) bool { return rulings.About(c.Number).Void() })
+	slices.SortStableFunc(newest, func(a, b record.Case) int { return b.StartedAt.Compare(a.StartedAt) })
+	type sitting struct {
+		of       record.Case
+		day      string
+		elected  count.Result
+		profiles map[string]electing.Profile
+		whole    bool // profiles covers every member
+	}
+	var now []*sitting
+	of := map[string]*sitting{}
+	planned, err := s.loadSchedules(ctx, newest)
+	if err != nil {
+		return all, err
+	}
+	for i, c := range newest {
+		p := planned[i]
+		confirmed := p.announced.ballots
+		if len(confirmed) == 0 {
+			continue
+		}
+		r := new(*confirmed[len(confirmed)-1].Result)
+		r.Result = rulings.About(c.Number).Reseat(r.Result)
+		for _, o := range r.Result.Offices {
+			if o.Office == rules.Recalled {
+				for _, name := range o.Elected {
+					gone = append(gone, departure{p.unit, name, r.At})
+				}
+			}
+		}
+		for _, ruling := range rulings.About(c.Number) {
+			for _, name := range ruling.Unseated {
+				gone = append(gone, departure{p.unit, name, ruling.At})
+			}
+		}
+		if len(r.Result.Seated) == 0 {
+			continue
+		}
+		if of[p.unit] == nil {
+			of[p.unit] = &sitting{of: c, day: p.row.Day, elected: *r, profiles: map[string]electing.Profile{}}
+			now = append(now, of[p.unit])
+		}
+		if sits := of[p.unit]; !sits.whole { // a member who stayed at a by-election has a profile in an earlier case
+			for name, profile := range p.profiles {
+				if _, known := sits.profiles[name]; !known {
+					sits.profiles[name] = profile
+				}
+			}
+			sits.whole = !slices.ContainsFunc(r.Result.Seated, func(m rules.Seated) bool { return m.Sitting })
+		}
+	}
+	for _, g := range gone {
+		if c := of[g.unit]; c != nil && g.at.After(c.elected.At) {
+			c.elected.Result.Seated = slices.DeleteFunc(slices.Clone(c.elected.Result.Seated), func(m rules.Seated) bool { return identity.SameName(m.Name, g.name) })
+		}
+	}
+	for _, c := range now {
+		v := CommitteeView{Number: c.of.Number, Title: c.of.Title, Day: c.day, CommitteeFigures: CommitteeFigures{Committees: 1}}
+		lines, err := s.Electorates.Namesakes(ctx, c.of.Number, procedure.Map(c.elected.Result.Seated, func(m rules.Seated) string { return m.Name }))
+		if err != nil {
+			return all, err
+		}
+		roll := electing.IndexRoll(lines)
+		for _, member := range c.elected.Result.Seated {
+			profile := c.profiles[member.Name]
+			if meant := roll.Find(member.Name, ""); profile.Party == "" && len(meant) == 1 {
+				profile.Party = meant[0].Party
+			}
+			v.addMember(profile, member.Office, slices.Contains(c.elected.Women, member.Name))
+		}
+		all.Items = append(all.Items, v)
+		all.Total.add(v.CommitteeFigures)
+	}
+	return all, nil
+}
+
+// listDepartures returns the members in or below a unit whose office ended by resignation or by law.
+func (s *Service) listDepartures(ctx context.Context, unit string) ([]departure, error) {
+	f := record.CaseFilter{State: procedure.Completed, Unit: unit}
+	for kind, hooks := range s.Hooks {
+		if hooks.Leaves != nil {
+			f.Kinds = append(f.Kinds, kind)
+		}
+	}
+	cases, err := s.listAllCases(ctx, f)
+	if err != nil {
+		return nil, err
+	}
+	all := make([]departure, 0, len(cases))
+	for _, c := range cases {
+		p, known := s.elections.find(c.Number, c.Seq, calendar.Date{}, "") // a closed case's entry never expires
+		if !known {
+			current, err := s.Reader.CaseForm(ctx, c.Number)
+			if err != nil {
+				return nil, err
+			}
+			if p.unit, p.left, err = s.Hooks[c.Kind].Leaves(current); err != nil {
+				return nil, err
+			}
+			s.elections.put(c.Number, cachedSchedule{seq: c.Seq, plannedElection: p})
+		}
+		if c.ClosedAt != nil {
+			all = append(all, departure{p.unit, p.left, *c.ClosedAt})
+		}
+	}
+	return all, nil
+}
+
+// addMember counts one member in each figure that applies. The member counts as a woman if either woman or the profile says so.
+func (f *CommitteeFigures) addMember(is electing.Profile, office rules.Office, woman bool) {
+	f.People++
+	if woman || is.Woman {
+		f.Women++
+	}
+	switch is.Party {
+	case "secretary":
+		f.Party++
+		if office == rules.Chair {
+			f.Both++
+		}
+	case "member":
+		f.Party++
+	case "":
+		f.PartyOpen++
+	}
+	switch is.Hukou {
+	case "elsewhere":
+		f.Elsewhere++
+	case "":
+		f.HukouOpen++
+	}
+}

@@ -1,0 +1,82 @@
+// Package api has the routes of elections: the board, the voters' roll, the polling table, count sheets, terms, and the public notice board.
+package api
+
+import (
+	"context"
+	"encoding/json"
+	"log/slog"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/access"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/clock"
+	"gongzhi/internal/domain/roll"
+	"gongzhi/internal/domain/table"
+	"gongzhi/internal/notify"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
+	"gongzhi/rules/identity"
+	"gongzhi/server/module"
+	"gongzhi/server/rest"
+)
+
+// Deps are the dependencies of the Service. All are required unless they say otherwise.
+type Deps struct {
+	Access       *access.Directory
+	Cases        *cases.Service
+	Hooks        map[procedure.Kind]electing.Hooks
+	Reader       Reader
+	Counting     Counting
+	Electorates  Electorates
+	Terms        Terms
+	TableAnswers table.Memory
+	Readings     roll.Readings
+	// PeopleKey returns the digest key by which the people of a scope are matched across rolls.
+	PeopleKey func(ctx context.Context, scope string) (identity.Key, error)
+	// QueueMessages sends messages that no event causes, each source once.
+	QueueMessages func(ctx context.Context, list []notify.Message) error
+	Proxies       rest.Proxies
+	Clock         clock.Clock
+	Logger        *slog.Logger
+}
+
+// Service holds the handlers.
+type Service struct {
+	Deps
+	elections scheduleCache
+}
+
+// New returns the service.
+func New(d Deps) *Service {
+	return &Service{Deps: d}
+}
+
+// Module returns what the service adds to the program.
+func (s *Service) Module() module.Module {
+	return module.Module{Name: "elections", Routes: s.routes(), Documents: s.documentKinds(),
+		Pages:   []rest.Page{rest.PublicPages(s.Proxies, s.serveNoticeBoard, s.isNoticeBoard)},
+		Schemas: rest.Schemas{Prefixes: map[string]string{rest.PackageOf[electing.Station](): "Procedure"}},
+		Cases: &cases.Extension{
+			Serves:   func(p procedure.Procedure) bool { return p.Board == procedure.Elections },
+			Blockers: s.electionBlockers, LastCount: s.lastCount, Archive: s.archiveReadings, Recounts: s, Brief: s.completeBrief,
+			MarkNotices: s.markNotices,
+		},
+		Topic: record.Topic{Title: "换届"},
+		Menu: func(role procedure.Role) []string {
+			return module.MenuEntry("elections", role == procedure.StreetParty || s.Access.FollowsBoard(role, procedure.Elections))
+		},
+	}
+}
+
+// Reader is the part of the store that this package reads.
+type Reader interface {
+	// Calendar returns a version of the calendar. The empty version means the current one.
+	Calendar(ctx context.Context, version string) (*calendar.Calendar, error)
+	Case(ctx context.Context, scope record.Scope, number string) (record.Case, error)
+	// CaseDesk returns a consistent snapshot of a case with its tasks and stages.
+	CaseDesk(ctx context.Context, scope record.Scope, number string) (record.Desk, error)
+	CaseForm(ctx context.Context, number string) (json.RawMessage, error)
+	CaseNotices(ctx context.Context, number string) ([]record.Notice, error)
+	Cases(ctx context.Context, scope record.Scope, filter record.CaseFilter) (record.Page[record.Case], error)
+}

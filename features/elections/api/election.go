@@ -1,0 +1,381 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/features/elections/count"
+	"gongzhi/features/elections/electorate"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
+	"gongzhi/rules"
+	"gongzhi/server/rest"
+)
+
+// Counting stores the counts of paper ballots.
+type Counting interface {
+	count.Reader
+	// AllBallots returns the ballots of a case in order, with those that do not stand.
+	AllBallots(ctx context.Context, number string) ([]count.Ballot, error)
+	// LastBallots returns the voting progress of many cases. Cases without a ballot are omitted.
+	LastBallots(ctx context.Context, numbers []string) (map[string]count.Held, error)
+	// CountReadings returns every entry that was made for a ballot, by round and station, oldest first.
+	CountReadings(ctx context.Context, number string, n int) ([]count.Reading, error)
+	EnterCount(ctx context.Context, number string, n int, station string, e count.Entry) (count.Sheet, error)
+	// Discarded returns, for those of some voters whose ballot paper a repeated poll has discarded, the station that issued it.
+	Discarded(ctx context.Context, number string, ballot int, voters []string) (map[string]string, error)
+	// ChangeBallot runs f while a ballot is locked, and saves what f changed of it.
+	ChangeBallot(ctx context.Context, number string, n int, f func(*count.Ballot) error) error
+}
+
+// ElectionRow is one community's election on the overview board.
+type ElectionRow struct {
+	Case    cases.CaseRow   `json:"case"`
+	Day     string          `json:"day" doc:"election day; empty while it is not chosen"`
+	Left    int             `json:"left" doc:"days until the election day; negative once it has passed"`
+	Line    []cases.DayMark `json:"line"`
+	Late    int             `json:"late" doc:"steps whose day has passed and that are not done"`
+	Parts   []ElectionPart  `json:"parts" doc:"the same, by the parts of the stage bar"`
+	Turnout *TurnoutView    `json:"turnout,omitempty" doc:"of the last ballot, once people count"`
+	Ballot  string          `json:"ballot,omitempty" doc:"title of the last ballot"`
+	Boxes   []string        `json:"boxes,omitempty" doc:"a sentence for each of its stations that is suspended, polls again or does not count"`
+	Quorum  *QuorumView     `json:"quorum,omitempty" doc:"of the last ballot"`
+	Outcome *BallotOutcome  `json:"outcome,omitempty" doc:"of the last ballot"`
+
+	Rulings []electing.Ruling `json:"rulings,omitempty" doc:"complaints, annulments and postponements that concern it"`
+}
+
+// ElectionPart is a part of an election as one cell of the board.
+type ElectionPart struct {
+	Title string `json:"title"`
+	Day   string `json:"day" doc:"the last day of the part; once it is over, of its last step"`
+	State string `json:"state" enum:"done,late,today,next,coming,failed" doc:"next: the part in which the election is"`
+	Next  string `json:"next,omitempty" doc:"what is to be done there next"`
+}
+
+// TurnoutView is how many people have taken part.
+type TurnoutView struct {
+	Day      string `json:"day"`
+	Voters   int64  `json:"voters" doc:"on the roll"`
+	Issued   int64  `json:"issued"`
+	Returned int64  `json:"returned"`
+	Stations int    `json:"stations"`
+	Counted  int    `json:"counted" doc:"stations whose sheets are agreed on"`
+}
+
+// ElectionBoard is the election of one community.
+type ElectionBoard struct {
+	ElectionRow
+	Roll     bool                `json:"roll" doc:"it has a voters' roll: a recall has none"`
+	Findings []procedure.Finding `json:"findings" doc:"what the law says against the days as they stand"`
+	Contests []ContestView       `json:"contests" doc:"who stands, as the application has it now"`
+	Ballots  []ElectionBallot    `json:"ballots"`
+	May      ElectionRights      `json:"may"`
+}
+
+// ElectionRights is what the session may do in an election.
+type ElectionRights struct {
+	Enter bool `json:"enter" doc:"count sheets of the last ballot"`
+}
+
+// ElectionBallot is one round of voting.
+type ElectionBallot struct {
+	N           int                    `json:"n"`
+	Title       string                 `json:"title"`
+	Day         string                 `json:"day"`
+	Voters      int64                  `json:"voters" doc:"on the roll"`
+	Contests    []ContestView          `json:"contests"`
+	Sheets      []CountSheetView       `json:"sheets" doc:"one for each polling station"`
+	Quorum      QuorumView             `json:"quorum"`
+	Outcome     BallotOutcome          `json:"outcome"`
+	Result      *CountedView           `json:"result,omitempty"`
+	Came        *electorate.Attendance `json:"came,omitempty" doc:"who has collected a ballot paper, by group; none without a voters' roll"`
+	Readings    []CountReading         `json:"readings,omitempty" doc:"every entry of its count sheets"`
+	Repeated    []string               `json:"repeated,omitempty" doc:"a sentence for everybody who entered one sheet more than twice"`
+	Closes      time.Time              `json:"closes,omitzero" doc:"when the polls close, if the published hours say so"`
+	Polling     bool                   `json:"polling,omitempty" doc:"they have not closed: no count sheet is accepted yet"`
+	Recount     *RecountView           `json:"recount,omitempty"`
+	ClosedEarly *EnteredBy             `json:"closed_early,omitempty" doc:"who has recorded that everybody had voted before that time"`
+	CloseDoubt  string                 `json:"close_doubt,omitempty" doc:"how the count sheets contradict closed_early"`
+	MayReopen   bool                   `json:"may_reopen,omitempty" doc:"the session may take closed_early back"`
+	MayCorrect  bool                   `json:"may_correct,omitempty" doc:"the session may propose a correction that names this ballot"`
+}
+
+// ContestView is an office on the ballot paper.
+type ContestView struct {
+	rules.Contest
+	Label string `json:"label"`
+}
+
+// CountedView is the result of a round of voting.
+type CountedView struct {
+	Text      string                `json:"text"`
+	Issued    int64                 `json:"issued"`
+	Returned  int64                 `json:"returned"`
+	Offices   []OfficeVotes         `json:"offices"`
+	Void      []string              `json:"void,omitempty" doc:"mobile boxes that do not count: more ballots than voters"`
+	Doubts    []electing.Questioned `json:"doubts,omitempty" doc:"stations whose sheets are implausible"`
+	Seated    []SeatView            `json:"seated" doc:"who has been elected so far, from the highest office down"`
+	Signed    []string              `json:"signed" doc:"who entered the sheets"`
+	At        time.Time             `json:"at"`
+	Confirmed bool                  `json:"confirmed" doc:"by the witness; until then nobody is elected, and elected and seated say who would be"`
+}
+
+// SeatView is an elected member of the committee.
+type SeatView struct {
+	Name  string `json:"name"`
+	Label string `json:"label" doc:"office"`
+}
+
+// OfficeVotes holds the votes for an office, in descending order.
+type OfficeVotes struct {
+	Office rules.Office `json:"office" doc:"recalled: it was voted on a recall, and elected are those who are recalled"`
+	Label  string       `json:"label"`
+	Seats  int64        `json:"seats"`
+	Need   int64        `json:"need,omitempty" doc:"the least number of votes that elects; none if the ballot is not valid, or more votes win"`
+	Votes  []PersonVote `json:"votes"`
+}
+
+// PersonVote is the votes that one person received.
+type PersonVote struct {
+	rules.Votes
+	Elected bool  `json:"elected"`
+	Missing int64 `json:"missing,omitempty" doc:"votes short of the office's need"`
+}
+
+// electionBlockers returns those answers of task t whose precondition is not met, each with the reason. The workflow checks the same.
+func (s *Service) electionBlockers(ctx context.Context, p procedure.Procedure, t record.Task) (map[procedure.Answer]cases.Blocker, error) {
+	blocked := map[procedure.Answer]cases.Blocker{}
+	stage, _ := p.Stage(t.Stage)
+	for _, option := range stage.Options {
+		if option.Requires == electing.OnDays {
+			passed, err := s.findPassedDeadline(ctx, t.Case, t.Stage)
+			if passed.Why != nil {
+				blocked[option.Answer] = passed
+			}
+			if err != nil {
+				return nil, err
+			}
+			continue
+		}
+		reason, first, err := s.checkPrecondition(ctx, t.Case, option.Requires)
+		if err != nil {
+			return nil, err
+		}
+		if reason.Why != "" {
+			blocked[option.Answer] = cases.Blocker{Why: procedure.Conflictf(reason.Code, "%s", reason.Why), First: first}
+		}
+	}
+	return blocked, nil
+}
+
+// lastCount returns the summary of an election's last ballot and, as JSON, its full result with names; nil before the count.
+func (s *Service) lastCount(ctx context.Context, number string) (*procedure.Counted, json.RawMessage, error) {
+	ballots, err := s.Counting.ElectionBallots(ctx, number)
+	if err != nil || len(ballots) == 0 || ballots[len(ballots)-1].Result == nil {
+		return nil, nil, err
+	}
+	last := ballots[len(ballots)-1]
+	counted := last.Counted()
+	names, err := json.Marshal(last.Result)
+	return &counted, names, err
+}
+
+// checkPrecondition returns why the precondition named by on is not met (zero if it is), and a link to the page where it can be met.
+func (s *Service) checkPrecondition(ctx context.Context, number string, on procedure.Precondition) (h procedure.BlockReason, first *cases.FirstStep, err error) {
+	switch on {
+	case electing.OnSheets:
+		h, err = procedure.AsBlockReason(s.checkSheetsReady(ctx, number))
+		return h, &cases.FirstStep{Label: "录入计票单", Link: electionLink(number)}, err
+	case electing.OnElectorate:
+		f, err := s.loadRollAccess(ctx, number)
+		if err != nil {
+			return h, nil, err
+		}
+		h, err = procedure.AsBlockReason(electorate.Ready(ctx, s.Electorates, number, f.place))
+		return h, &cases.FirstStep{Label: "核对选民名单", Link: electionLink(number) + "/roll"}, err
+	}
+	return h, nil, nil
+}
+
+// getElection returns the page of a visible election: its schedule, candidates, ballots with their sheets, and the user's rights.
+func (s *Service) getElection(ctx context.Context, in *rest.CasePath) (*rest.Reply[ElectionBoard], error) {
+	kase, err := s.Access.VisibleCase(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	if kind, _ := s.Cases.Procedure(kase.Kind); kind.Board != procedure.Elections {
+		return nil, procedure.Errorf(procedure.NotFound, "election.not_found", "%s不是居民委员会的选举，请到「办件」里查看。", kase.Number)
+	}
+	cases, err := s.Cases.Rows(ctx, []record.Case{kase})
+	if err != nil {
+		return nil, err
+	}
+	b := ElectionBoard{Ballots: []ElectionBallot{}}
+	franchise, err := s.loadFranchise(ctx, kase)
+	if err != nil {
+		return nil, err
+	}
+	b.Roll = franchise.Community != ""
+	p, err := s.loadSchedule(ctx, kase)
+	if err != nil {
+		return nil, err
+	}
+	b.ElectionRow, b.Findings = p.row, p.findings
+	if b.Findings == nil {
+		b.Findings = []procedure.Finding{}
+	}
+	rulings, err := s.Terms.Rulings(ctx)
+	if err != nil {
+		return nil, err
+	}
+	b.Case, b.Rulings = cases[0], rulingsOn(rulings, kase, p.unit)
+	if b.Contests, err = s.loadContests(ctx, kase); err != nil {
+		return nil, err
+	}
+	ballots, err := s.Counting.ElectionBallots(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	who, enters, err := s.findCountActor(ctx, kase)
+	if err != nil {
+		return nil, err
+	}
+	if enters && len(ballots) > 0 {
+		if enters, err = s.isFreeOfRecusal(ctx, kase, electing.OnSheets); err != nil {
+			return nil, err
+		}
+	}
+	state, err := procedure.ReadState(ctx, s.Cases.Reader, in.Number, electing.Fold)
+	if err != nil {
+		return nil, err
+	}
+	for _, ballot := range ballots {
+		sheets, err := s.Counting.CountSheets(ctx, in.Number, ballot.N)
+		if err != nil {
+			return nil, err
+		}
+		ballot.Election.Voters = electing.Rulings(b.Rulings).TrueVoters(ballot.Election.Voters)
+		view := newBallotView(ballot, p.announced, sheets, who.User, enters)
+		if view.Readings, err = s.listCountReadings(ctx, kase, ballot, sheets); err != nil {
+			return nil, err
+		}
+		view.Repeated = warnOfRepeatedEntries(view.Readings)
+		addStationDecisions(&view, ballot, s.Clock.Now())
+		view.Closes, view.Polling = ballot.ClosesAt(), ballot.CheckPollsClosed(s.Clock.Now()) != nil
+		view.Recount = recountView(ballot)
+		view.MayCorrect = enters && checkReopening(state, b.Rulings, ballot.N) == nil
+		if c := ballot.ClosedEarly; c != nil {
+			view.ClosedEarly = &EnteredBy{c.Name, c.At}
+			view.CloseDoubt, view.MayReopen = ballot.DoubtOnEarlyClose(sheets), enters && ballot.MayReopenPolls(s.Clock.Now())
+		}
+		if b.Roll {
+			if err := s.addAttendance(ctx, in.Number, &view, sheets, franchise.Places); err != nil {
+				return nil, err
+			}
+		}
+		view.Result.markVoided(ballots)
+		view.applyRulings(b.Rulings)
+		b.Ballots = append(b.Ballots, view)
+		p.addLastBallot(&b.ElectionRow, count.Held{Ballot: ballot, Sheets: sheets})
+		b.applyRulings(b.Rulings)
+		b.May.Enter = enters && ballot.Result == nil
+	}
+	return rest.Answer(b), nil
+}
+
+// loadContests returns the offices with the candidates that the current form names.
+func (s *Service) loadContests(ctx context.Context, kase record.Case) ([]ContestView, error) {
+	elect := s.Hooks[kase.Kind].Elect
+	if elect == nil {
+		return nil, nil
+	}
+	filed, err := s.Cases.Filed(ctx, kase.Number)
+	if err != nil {
+		return nil, err
+	}
+	current, err := s.Reader.CaseForm(ctx, kase.Number)
+	if err != nil {
+		return nil, err
+	}
+	e, _, err := elect(current, filed.Figures)
+	return contestViews(e.Contests), err
+}
+
+func contestViews(contests []rules.Contest) []ContestView {
+	views := make([]ContestView, 0, len(contests))
+	for _, c := range contests {
+		views = append(views, ContestView{c, c.Office.Label()})
+	}
+	return views
+}
+
+// newBallotView builds the view of a ballot for the user with the id who. enters is whether that user may enter count
+// sheets.
+func newBallotView(b count.Ballot, a confirmedResults, sheets []count.Sheet, who string, enters bool) ElectionBallot {
+	v := ElectionBallot{N: b.N, Title: b.Kind.Title(), Day: b.Day.String(), Voters: b.Election.Voters, Contests: contestViews(b.Contests()), Sheets: []CountSheetView{}}
+	v.Quorum, v.Outcome = quorumView(b, sheets), a.outcome(b)
+	for _, station := range b.Stations {
+		sheet := count.SheetAt(sheets, station.Name)
+		view := sheetView(sheet, station.Mobile, who, enters)
+		view.LeftOut = b.WhyLeftOut(sheet)
+		v.Sheets = append(v.Sheets, view)
+	}
+	if b.Result != nil {
+		v.Result = newCountedView(*b.Result)
+		v.Result.addVerdict(b, a.isConfirmed(b))
+		for i, o := range v.Result.Offices { // a ballot that is not valid has no result by office
+			if at := slices.IndexFunc(b.Contests(), func(c rules.Contest) bool { return c.Office == o.Office }); o.Seats == 0 && at >= 0 {
+				v.Result.Offices[i].Seats = b.Contests()[at].Seats
+			}
+		}
+	}
+	return v
+}
+
+// markVoided clears Elected, and adds a note to v.Text, for each winner who is listed as barred in any ballot's result. v may be nil.
+func (v *CountedView) markVoided(ballots []count.Ballot) {
+	if v == nil {
+		return
+	}
+	for _, o := range v.Offices {
+		for i, p := range o.Votes {
+			if p.Elected && slices.ContainsFunc(ballots, func(b count.Ballot) bool { return b.Result != nil && slices.Contains(b.Result.Barred, p.Name) }) {
+				o.Votes[i].Elected = false
+				v.Text += p.Name + "的当选后来公告无效。"
+			}
+		}
+	}
+}
+
+func newCountedView(r count.Result) *CountedView {
+	v := &CountedView{Text: r.Result.String(), Issued: r.Sheet.Issued, Returned: r.Sheet.Returned, Void: r.Void, Doubts: r.Doubts, Signed: r.Signed, At: r.At}
+	v.Text += strings.Join(r.Incidents, "")
+	if len(r.Unlisted) > 0 {
+		v.Text += strings.Join(r.Unlisted, "、") + "不在选民名单上，由街道在备案时认定有没有被选举权。"
+	}
+	for _, seat := range r.Result.Seated {
+		if !seat.Sitting {
+			v.Seated = append(v.Seated, SeatView{seat.Name, seat.Office.Label()})
+		}
+	}
+	for _, o := range r.Sheet.Offices {
+		votes := OfficeVotes{Office: o.Office, Label: o.Office.Label()}
+		var elected []string
+		if i := slices.IndexFunc(r.Result.Offices, func(c rules.OfficeResult) bool { return c.Office == o.Office }); i >= 0 {
+			votes.Seats, elected = r.Result.Offices[i].Seats, r.Result.Offices[i].Elected
+		}
+		for _, p := range o.Votes {
+			votes.Votes = append(votes.Votes, PersonVote{Votes: p, Elected: slices.Contains(elected, p.Name)})
+		}
+		slices.SortStableFunc(votes.Votes, func(a, b PersonVote) int { return cmp.Compare(b.For, a.For) })
+		v.Offices = append(v.Offices, votes)
+	}
+	return v
+}

@@ -1,0 +1,273 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"embed"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+
+	"github.com/gin-gonic/gin"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/access"
+	"gongzhi/internal/platform/urlpath"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/blocks"
+	"gongzhi/procedure/election/electing"
+	"gongzhi/rules/identity"
+	"gongzhi/server/htmlpage"
+	"gongzhi/server/rest"
+)
+
+//go:embed noticeboard.html
+var boardFile embed.FS
+
+var boardTemplate = htmlpage.Screen(boardFile, nil, "noticeboard.html")
+
+// boardPage is the notice board of an election, for residents without an account.
+type boardPage struct {
+	Title   string
+	Now     string
+	Ended   bool       // the case was withdrawn or terminated
+	Voting  *votingDay // nil unless a vote is announced for today or later
+	Notices []boardNotice
+}
+
+// votingDay is the published day, hours and places of the next vote.
+type votingDay struct {
+	Today bool
+	Day   string
+	Rows  []blocks.Row
+}
+
+type boardNotice struct {
+	record.Notice
+	Anchor string // its place on the page
+	Day    string
+	Object string // last day for objections; empty if none are accepted
+	Masked bool   // names are shortened to the surname
+	// Corrections are the anchors of the notices that correct it.
+	Corrections []string
+	Superseded  bool   // its result no longer stands
+	Ruled       string // how rulings have changed its result; empty if none has
+}
+
+// isNoticeBoard reports whether a request asks for an election's public page. It loads the case, because polls use the same path.
+func (s *Service) isNoticeBoard(r *http.Request) bool {
+	_, err := s.boardCase(r)
+	return err == nil
+}
+
+// boardCase returns the election that the path of a GET or HEAD request names, or else ErrNotFound. It checks no permission.
+func (s *Service) boardCase(r *http.Request) (record.Case, error) {
+	number, err := url.PathUnescape(strings.TrimPrefix(r.URL.EscapedPath(), urlpath.Public))
+	if err != nil || number == "" || strings.Contains(number, "/") || r.Method != http.MethodGet && r.Method != http.MethodHead {
+		return record.Case{}, procedure.ErrNotFound
+	}
+	ctx, cancel := context.WithTimeout(r.Context(), rest.RequestTimeout)
+	defer cancel()
+	kase, err := s.Reader.Case(ctx, access.Everything, number)
+	if kind, _ := s.Cases.Procedure(kase.Kind); err == nil && kind.Board != procedure.Elections {
+		err = procedure.ErrNotFound
+	}
+	return kase, err
+}
+
+// serveNoticeBoard serves the notices of an election, the newest first.
+func (s *Service) serveNoticeBoard(g *gin.Context) {
+	if err := s.writeNoticeBoard(g); err != nil {
+		htmlpage.SendError(g, s.Logger, err)
+	}
+}
+
+// writeNoticeBoard renders the public page of the election that the request's path names.
+func (s *Service) writeNoticeBoard(g *gin.Context) error {
+	ctx := g.Request.Context()
+	kase, err := s.boardCase(g.Request)
+	if err != nil {
+		return err
+	}
+	notices, err := s.Reader.CaseNotices(ctx, kase.Number)
+	if err != nil {
+		return err
+	}
+	if notices, err = s.withRulingNotices(ctx, kase, notices); err != nil {
+		return err
+	}
+	day, err := s.nextPollingDay(ctx, kase)
+	if err != nil {
+		return err
+	}
+	page := newBoardPage(kase, notices, day, calendar.DateOf(s.Clock.Now()))
+	state, err := procedure.ReadState(ctx, s.Cases.Reader, kase.Number, electing.Fold)
+	if err != nil {
+		return err
+	}
+	page.markWhatStands(state)
+	ruled, err := s.describeRuledChanges(ctx, kase.Number, state)
+	if err != nil {
+		return err
+	}
+	for i, n := range page.Notices {
+		if n.What == electing.NoticeResult && !n.Superseded {
+			page.Notices[i].Ruled = ruled
+		}
+	}
+	if page.Voting != nil && slices.ContainsFunc(notices, func(n record.Notice) bool { return n.What == procedure.NoticeOfCorrection }) {
+		if page.Voting.Rows, err = s.readPollingRows(ctx, kase); err != nil {
+			return err
+		}
+	}
+	boardTemplate.Send(g, s.Logger, http.StatusOK, page)
+	return nil
+}
+
+// markWhatStands marks the notices of results that no longer stand. A result on file stands even if the case has ended early.
+func (p *boardPage) markWhatStands(state electing.State) {
+	superseded := state.SupersededNotices()
+	for i, n := range p.Notices {
+		p.Notices[i].Superseded = slices.Contains(superseded, n.ID)
+	}
+	p.Ended = p.Ended && !state.IsOnFile()
+}
+
+// describeRuledChanges returns the note for the result notices of a case whose result rulings have corrected or voided, or else "".
+func (s *Service) describeRuledChanges(ctx context.Context, number string, state electing.State) (note string, err error) {
+	if len(state.Counts) == 0 {
+		return "", nil
+	}
+	all, err := s.Terms.Rulings(ctx)
+	for _, r := range all.About(number) {
+		if r.ChangesResult() {
+			note += r.Text
+		}
+	}
+	if note != "" {
+		note += "本公告与此不一致的内容不再有效。"
+	}
+	return note, err
+}
+
+// markNotices marks the result notices that a later count or a ruling has changed. The marks are for the console and for print, in the
+// title and before the text.
+func (s *Service) markNotices(ctx context.Context, c record.Case, notices []record.Notice) error {
+	state, err := procedure.ReadState(ctx, s.Cases.Reader, c.Number, electing.Fold)
+	if err != nil {
+		return err
+	}
+	ruled, err := s.describeRuledChanges(ctx, c.Number, state)
+	superseded := state.SupersededNotices()
+	for i, n := range notices {
+		var mark, note string
+		switch {
+		case slices.Contains(superseded, n.ID):
+			mark, note = "（已失效）", "本公告的结果已经不再有效，以此后的公告为准。"
+		case n.What == electing.NoticeResult && ruled != "":
+			mark, note = "（结果有变动）", ruled
+		default:
+			continue
+		}
+		notices[i].Title, notices[i].Text = n.Title+mark, blocks.Text(note, n.Text).String()
+		notices[i].Body = blocks.Join(blocks.Text(note), n.Body)
+	}
+	return err
+}
+
+// readPollingRows returns the polling hours and places from the form. After a correction, the notice that announced them is outdated.
+func (s *Service) readPollingRows(ctx context.Context, kase record.Case) ([]blocks.Row, error) {
+	form, err := s.Reader.CaseForm(ctx, kase.Number)
+	if err != nil {
+		return nil, err
+	}
+	events, err := s.Cases.Reader.Events(ctx, kase.Number, 0, 0)
+	if err != nil {
+		return nil, err
+	}
+	r, err := s.Hooks[kase.Kind].Record(form, events)
+	rows := []blocks.Row{{Head: "投票时间", Text: r.Hours}}
+	for _, p := range r.Places {
+		rows = append(rows, blocks.Row{Head: p.Name, Text: p.Address})
+	}
+	return rows, err
+}
+
+// nextPollingDay returns the day of the next vote. It is zero if the vote is over or suspended, or has no day yet.
+func (s *Service) nextPollingDay(ctx context.Context, kase record.Case) (calendar.Date, error) {
+	held, err := s.Counting.LastBallots(ctx, []string{kase.Number})
+	if err != nil || !kase.State.Open() {
+		return calendar.Date{}, err
+	}
+	if last, voted := held[kase.Number]; voted {
+		if last.Ballot.Result != nil || len(last.Ballot.SuspendedStations()) > 0 { // the notice of a suspension stays on top
+			return calendar.Date{}, nil
+		}
+		return last.Ballot.Day, nil
+	}
+	p, err := s.loadSchedule(ctx, kase)
+	if err != nil || p.row.Day == "" {
+		return calendar.Date{}, err
+	}
+	return calendar.ParseDate(p.row.Day)
+}
+
+// findVotingDay returns day with the polling hours and places of the latest notice that has them; nil if none has, or day has passed.
+func findVotingDay(notices []record.Notice, day, today calendar.Date) *votingDay {
+	if day.Before(today) {
+		return nil
+	}
+	for _, n := range slices.Backward(notices) {
+		if n.Former {
+			n.Body = formerPolling(n.Body)
+		}
+		for _, b := range n.Body.Map(blocks.RemoveDigitSpaces) {
+			if b.What == electing.BlockPolling {
+				return &votingDay{Today: day == today, Day: day.Long(), Rows: b.Rows}
+			}
+		}
+	}
+	return nil
+}
+
+// newBoardPage builds an election's public page, newest notice first, and masks the names in Local notices. day is the next polling day.
+func newBoardPage(kase record.Case, notices []record.Notice, day, today calendar.Date) boardPage {
+	page := boardPage{Title: kase.Title, Now: today.Long(), Voting: findVotingDay(notices, day, today)}
+	page.Ended = kase.State == procedure.Withdrawn || kase.State == procedure.Terminated
+	for _, n := range slices.Backward(notices) {
+		n.Body = n.Body.Layout()
+		shown := boardNotice{Notice: n, Anchor: anchorOf(n.ID), Day: calendar.DateOf(n.From).Long()}
+		shown.Corrections = procedure.Map(n.CorrectedBy, anchorOf)
+		shown.Subject = cmp.Or(n.Subject, n.Title)
+		if last, err := calendar.ParseDate(n.Objections); err == nil && n.MayObject(today.String()) {
+			shown.Object = last.Long()
+		}
+		switch {
+		case n.Local && n.Corrects != "": // it quotes whole sentences, in which names cannot be found
+			shown.Body = blocks.Join(n.Body[:min(1, len(n.Body))], blocks.Text("更正的内容可能涉及姓名，见社区公告栏。"))
+		case n.Local:
+			shown.Masked = maskNames(shown.Body)
+		}
+		page.Notices = append(page.Notices, shown)
+	}
+	return page
+}
+
+// anchorOf returns the place of a notice on the page.
+func anchorOf(id string) string { return id[strings.LastIndexByte(id, '.')+1:] }
+
+// maskNames masks, in place, body's name lists and all table cells below the header row, and reports whether there were any.
+func maskNames(body blocks.Body) (hid bool) {
+	for _, b := range body {
+		hid = hid || len(b.Names) > 0 || len(b.Rows) > 1
+		for i := range b.Names {
+			b.Names[i] = identity.MaskName(b.Names[i])
+		}
+		for i := 1; i < len(b.Rows); i++ {
+			b.Rows[i] = blocks.Row{Head: identity.MaskName(b.Rows[i].Head), Text: identity.MaskName(b.Rows[i].Text)}
+		}
+	}
+	return hid
+}

@@ -1,0 +1,25 @@
+package api
+
+import (
+	"context"
+
+	"gongzhi/features/elections/papers"
+	"gongzhi/internal/domain/document"
+	"gongzhi/internal/record"
+	"gongzhi/procedure/election/electing"
+)
+
+func (s *Service) documentKinds() []document.Kind {
+	return papers.Kinds(papers.Source{Hooks: s.Hooks, Counts: s.Counting, Rolls: s.Electorates, Readings: s.Readings, MayReadRoll: s.checkRollAccess,
+		Struck:  s.listStruck,
+		Rulings: func(ctx context.Context) (electing.Rulings, error) { return s.Terms.Rulings(ctx) }})
+}
+
+// checkRollAccess refuses a session that may not see who is on the roll of a case.
+func (s *Service) checkRollAccess(ctx context.Context, kase record.Case, community string) error {
+	f, err := s.addRollRights(ctx, rollAccess{kase: kase, rules: electing.Franchise{Community: community}})
+	if err == nil && !f.may.People {
+		return errRollPersons
+	}
+	return err
+}

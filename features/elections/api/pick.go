@@ -1,0 +1,56 @@
+package api
+
+import (
+	"context"
+
+	"gongzhi/features/elections/electorate"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
+	"gongzhi/server/rest"
+)
+
+var errRollPersons = procedure.Errorf(procedure.Forbidden, "electorate.persons", "选民名单涉及个人信息，只有组织选举、监票和审计的人可以在这里查看。")
+
+// RollSearch is a search of the voters' roll for several people at once.
+type RollSearch struct {
+	Terms []string `json:"terms" minItems:"1" maxItems:"500" doc:"each a number, a name, a group or a home"`
+}
+
+// searchRoll looks up several terms on a roll for a user who may see its voters, and logs that the roll was read.
+func (s *Service) searchRoll(ctx context.Context, in *rest.CaseBody[RollSearch]) (*rest.Reply[[]electorate.Found], error) {
+	f, err := s.loadRollAccess(ctx, in.Number)
+	switch {
+	case err != nil:
+		return nil, err
+	case !f.may.People:
+		return nil, errRollPersons
+	}
+	found, err := electorate.Search(ctx, s.Electorates, in.Number, in.Body.Terms)
+	if err != nil {
+		return nil, err
+	}
+	return rest.Answer(found), s.Readings.Read(ctx, f.kase)
+}
+
+// FormChoices holds the lists from which the form of an election chooses.
+type FormChoices struct {
+	Lists map[string][]electing.Choice `json:"lists" doc:"vetted, standing, elected and groups; none for a recall"`
+}
+
+// formChoices returns the people whom a user can pick in the form of a visible election: the vetted, the candidates and the elected.
+func (s *Service) formChoices(ctx context.Context, in *rest.CasePath) (*rest.Reply[FormChoices], error) {
+	kase, err := s.Access.VisibleCase(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	listChoices := s.Hooks[kase.Kind].Choices
+	if listChoices == nil {
+		return rest.Answer(FormChoices{Lists: map[string][]electing.Choice{}}), nil
+	}
+	current, err := s.Reader.CaseForm(ctx, kase.Number)
+	if err != nil {
+		return nil, err
+	}
+	lists, err := listChoices(ctx, kase.Number, current)
+	return rest.Answer(FormChoices{Lists: lists}), err
+}

@@ -1,0 +1,145 @@
+package api
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/features/elections/count"
+	"gongzhi/internal/access"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// CountReading is one entry of a count sheet, also one that was corrected or set aside.
+type CountReading struct {
+	Station string    `json:"station"`
+	Round   int       `json:"round" doc:"how often the ballots had been ordered to be counted again"`
+	Name    string    `json:"name"`
+	At      time.Time `json:"at"`
+	Attempt int       `json:"attempt" doc:"of this person for this station and round, from 1"`
+	Outcome string    `json:"outcome" doc:"how it compared with the other person's entry"`
+	Figures []string  `json:"figures,omitempty" doc:"for witnesses and auditors; while the station's sheet is open, for nobody who could enter it"`
+
+	user string
+}
+
+// listCountReadings returns every entry of a ballot's count sheets; sheets are the current ones. All users see who entered
+// when. Only witnesses and auditors see the figures, after the polls close, and not while they could still enter that sheet.
+func (s *Service) listCountReadings(ctx context.Context, kase record.Case, b count.Ballot, sheets []count.Sheet) ([]CountReading, error) {
+	all, err := s.Counting.CountReadings(ctx, kase.Number, b.N)
+	if err != nil || len(all) == 0 {
+		return nil, err
+	}
+	who := access.From(ctx)
+	kind, _ := s.Cases.Procedure(kase.Kind)
+	reviews, err := s.isCountReviewer(ctx, kase, kind)
+	if err != nil {
+		return nil, err
+	}
+	counts := holdsAnyRole(who, access.Enterers(kind)) || slices.ContainsFunc(all, func(r count.Reading) bool { return r.By == who.User.ID })
+	type author struct {
+		round         int
+		station, user string
+	}
+	attempts := map[author]int{}
+	var views []CountReading
+	for _, r := range all {
+		by := author{r.Round, r.Station, r.By}
+		attempts[by]++
+		v := CountReading{Station: r.Station, Round: r.Round, Name: r.Name, At: r.At, Attempt: attempts[by], Outcome: describeReading(r), user: r.By}
+		// The current sheet decides for earlier rounds too: a recount must not be copied from them.
+		settled := count.SheetAt(sheets, r.Station).Agreed()
+		if reviews && (settled || !counts) && b.CheckPollsClosed(s.Clock.Now()) == nil {
+			v.Figures = r.Figures()
+			if len(r.Differs) > 0 {
+				v.Outcome += "：" + strings.Join(r.Differs, "；")
+			}
+		}
+		views = append(views, v)
+	}
+	return views, nil
+}
+
+// isCountReviewer reports whether the session is an auditor, or a witness of the election.
+func (s *Service) isCountReviewer(ctx context.Context, kase record.Case, kind procedure.Procedure) (bool, error) {
+	if slices.ContainsFunc(access.From(ctx).Seats(kase.Kind), func(seat access.Seat) bool { return seat.Post.Role == procedure.Auditor }) {
+		return true, nil
+	}
+	_, witnesses, err := s.findActor(ctx, kase, kind.Witnesses)
+	return witnesses, err
+}
+
+// holdsAnyRole reports whether a user has one of the roles in any own or delegated post, not only in the active one.
+func holdsAnyRole(who *access.Principal, roles []procedure.Role) bool {
+	posts := slices.Clone(who.Posts)
+	for _, r := range who.Represents {
+		posts = append(posts, r.Posts...)
+	}
+	return slices.ContainsFunc(posts, func(p record.Post) bool { return slices.Contains(roles, p.Role) })
+}
+
+// describeReading says in Chinese how an entry compared with the other person's entry.
+func describeReading(r count.Reading) string {
+	text := "先录入"
+	switch {
+	case r.Agreed:
+		text = "与另一人一致"
+	case len(r.Differs) > 0:
+		text = fmt.Sprintf("与另一人有 %d 处不一致", len(r.Differs))
+	}
+	if r.Third {
+		text = "作为第三人录入，" + text
+	}
+	return text
+}
+
+// warnOfRepeatedEntries returns a warning for each user who entered a sheet more than twice, perhaps guessing the other's figures.
+func warnOfRepeatedEntries(readings []CountReading) (notes []string) {
+	for i, r := range readings {
+		last := !slices.ContainsFunc(readings[i+1:], func(o CountReading) bool { return o.Round == r.Round && o.Station == r.Station && o.user == r.user })
+		if last && r.Attempt > 2 {
+			notes = append(notes, fmt.Sprintf("%s的计票单，%s录入了 %d 次。", r.Station, r.Name, r.Attempt))
+		}
+	}
+	return notes
+}
+
+// archiveReadings adds one file to a for each entry of the case's count sheets. Figures that the user may not see are left out.
+func (s *Service) archiveReadings(ctx context.Context, kase record.Case, a *cases.Archive) error {
+	ballots, err := s.Counting.AllBallots(ctx, kase.Number)
+	if err != nil {
+		return err
+	}
+	for _, b := range ballots {
+		sheets, err := s.Counting.CountSheets(ctx, kase.Number, b.N)
+		if err != nil {
+			return err
+		}
+		readings, err := s.listCountReadings(ctx, kase, b, sheets)
+		if err != nil {
+			return err
+		}
+		for _, r := range readings {
+			a.Add("计票单的录入记录", r.archiveFile(kase.Number, b))
+		}
+	}
+	return nil
+}
+
+// archiveFile returns the entry as a file of the archive. It has content only if the user may see the figures.
+func (r CountReading) archiveFile(number string, b count.Ballot) cases.ArchiveFile {
+	p := cases.ArchiveFile{Name: fmt.Sprintf("第 %d 次投票，%s的计票单", b.N, r.Station), What: fmt.Sprintf("%s第 %d 次录入，%s", r.Name, r.Attempt, r.Outcome),
+		At: r.At, Link: electionLink(number), Folder: "计票单", By: procedure.Actor{Name: r.Name}}
+	if r.Round > 0 {
+		p.Name += fmt.Sprintf("（第 %d 次重新清点）", r.Round)
+	}
+	if r.Figures != nil {
+		text := p.Name + "\n" + p.What + "\n\n" + strings.Join(r.Figures, "\n") + "\n"
+		p.Content = func(context.Context) ([]byte, error) { return []byte(text), nil }
+	}
+	return p
+}

@@ -1,0 +1,230 @@
+package api
+
+import (
+	"context"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"gongzhi/features/elections/electorate"
+	"gongzhi/internal/access"
+	"gongzhi/internal/domain/roll"
+	"gongzhi/internal/domain/table"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// Electorates stores the voters' rolls of elections.
+type Electorates interface {
+	electorate.Reader
+	BringElectorate(ctx context.Context, number string, p electorate.Place, voters []electorate.Elector, v electorate.Edition) (electorate.Edition, error)
+	CorrectElectorate(ctx context.Context, number string, strike []string, add []electorate.Elector, v electorate.Edition) (electorate.Edition, error)
+	RestoreVoters(ctx context.Context, number string, back []electorate.Elector, v electorate.Edition) (electorate.Edition, error)
+	AddRollObjection(ctx context.Context, number string, o electorate.Appeal) (electorate.Appeal, error)
+	AnswerRollObjection(ctx context.Context, number string, o electorate.Appeal) error
+	HandOut(ctx context.Context, number string, h electorate.Handout) (electorate.Handout, error)
+	TakeBackHandout(ctx context.Context, number string, h electorate.Handout) error
+}
+
+type electorateTemplateInput struct {
+	Format string `query:"format" enum:"xlsx,csv" default:"xlsx"`
+}
+
+func (s *Service) downloadRollTemplate(_ context.Context, in *electorateTemplateInput) (*rest.Stream, error) {
+	content, err := electorate.Template(in.Format)
+	if err != nil {
+		return nil, err
+	}
+	kind := "text/csv; charset=utf-8"
+	if in.Format == "xlsx" {
+		kind = rest.XLSX
+	}
+	return rest.File("选民名单模板."+in.Format, kind, content), nil
+}
+
+type electorateCheckInput struct {
+	rest.CasePath
+	RawBody huma.MultipartFormFiles[struct {
+		File    huma.FormFile `form:"file" required:"true"`
+		Answers string        `form:"answers" required:"false" maxLength:"200000" doc:"answers to the questions of the last report: a JSON object of their values by the questions' IDs"`
+		Add     bool          `form:"add" required:"false" doc:"true: add the file to the current version; a file of corrections always is"`
+	}]
+}
+
+type electorateImportInput struct {
+	rest.CasePath
+	RawBody huma.MultipartFormFiles[struct {
+		File    huma.FormFile `form:"file" required:"true"`
+		Accept  bool          `form:"accept" required:"false" doc:"true: the report was read and the voters are to be stored"`
+		SkipBad bool          `form:"skip_bad" required:"false" doc:"true: leave out the rows that cannot be used"`
+		Why     string        `form:"why" required:"false" maxLength:"200" doc:"what is corrected; needed from the second version on"`
+		Answers string        `form:"answers" required:"false" maxLength:"200000" doc:"as in the check"`
+		Add     bool          `form:"add" required:"false" doc:"true: add the file to the current version; a file of corrections always is"`
+	}]
+}
+
+// ElectorateReport is the result of a dry run of a roll import.
+type ElectorateReport struct {
+	electorate.Report
+	Good        int                        `json:"good"`
+	Groups      []electorate.ResidentGroup `json:"groups"`
+	Twice       []TwiceView                `json:"twice" doc:"who is on the roll of another community too"`
+	Fingerprint string                     `json:"fingerprint"`
+}
+
+// loadRollReadOptions returns the eligibility rules for importing a roll, and the district's key that matches people across rolls.
+func (s *Service) loadRollReadOptions(ctx context.Context, f rollAccess) (electorate.Occasion, error) {
+	key, err := s.PeopleKey(ctx, "elections of "+f.place.District)
+	return electorate.Occasion{Day: f.rules.Day, Mode: f.rules.Mode, Months: f.rules.Months, Residence: f.rules.Residence, ResidenceLaw: f.rules.ResidenceLaw, Key: key}, err
+}
+
+var rollImport = roll.Import{Name: "选民名单", NotAccepted: "electorate.accept", NoReason: "electorate.why", Unanswered: "electorate.questions", BadRows: "electorate.bad_rows"}
+
+// readElectorate parses an uploaded roll without storing it. answered is the JSON of the user's answers to the importer's questions;
+// the community's saved answers apply too. With add, the file extends the current roll instead of replacing it.
+func (s *Service) readElectorate(ctx context.Context, f rollAccess, file huma.FormFile, answered string, add bool) (electorate.Report, error) {
+	upload, err := rest.TableUpload(file, answered, electorate.MaxBytes)
+	if err != nil {
+		return electorate.Report{}, err
+	}
+	o, err := s.loadRollReadOptions(ctx, f)
+	if err != nil {
+		return electorate.Report{}, err
+	}
+	if o.Answers, err = table.WithRemembered(ctx, s.TableAnswers, f.place.Community, upload.Answers); err != nil {
+		return electorate.Report{}, err
+	}
+	if o.Current, err = electorate.AllVoters(ctx, s.Electorates, f.kase.Number); err != nil {
+		return electorate.Report{}, err
+	}
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return electorate.Report{}, err
+	}
+	o.Add, o.Community = add, record.Tree(units).CommunityName(f.place.Community)
+	return electorate.Read(upload.Name, upload.Content, o)
+}
+
+// previewRollImport reads an uploaded roll and reports what an import would store. It stores nothing.
+func (s *Service) previewRollImport(ctx context.Context, in *electorateCheckInput) (*rest.Reply[ElectorateReport], error) {
+	f, err := s.authorizeRollChange(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	form := in.RawBody.Data()
+	r, err := s.readElectorate(ctx, f, form.File, form.Answers, form.Add)
+	if err != nil {
+		return nil, err
+	}
+	if err := r.OfferCorrections(); err != nil {
+		return nil, err
+	}
+	v := ElectorateReport{Report: r, Good: len(r.Voters), Groups: []electorate.ResidentGroup{}, Fingerprint: electorate.Fingerprint(r.Voters)}
+	if r.Kept > 0 {
+		v.Fingerprint = "" // the numbers of those who are added are given when they are stored
+	}
+	for _, voter := range r.Voters {
+		if n := len(v.Groups); n == 0 || v.Groups[n-1].Name != voter.Group {
+			v.Groups = append(v.Groups, electorate.ResidentGroup{Name: voter.Group})
+		}
+		v.Groups[len(v.Groups)-1].Voters++
+	}
+	twice, err := s.Electorates.OnRolls(ctx, in.Number, f.place, r.Voters)
+	if err != nil {
+		return nil, err
+	}
+	v.Twice, err = s.duplicateViews(ctx, roll.TruncateList(twice))
+	return rest.Answer(v), err
+}
+
+// importElectorate stores an uploaded roll as a new version that replaces or extends the current one. The user must have accepted
+// the preview. It also saves the user's answers about the file for the next import.
+func (s *Service) importElectorate(ctx context.Context, in *electorateImportInput) (*rest.Reply[electorate.Edition], error) {
+	f, err := s.authorizeRollChange(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	form := in.RawBody.Data()
+	if err := rollImport.CheckAccepted(form.Accept); err != nil {
+		return nil, err
+	}
+	current, err := s.Electorates.Electorate(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	if err := rest.OneLine("why", form.Why); err != nil {
+		return nil, err
+	}
+	why, err := rollImport.Reason(form.Why, current.Version)
+	if err != nil {
+		return nil, err
+	}
+	r, err := s.readElectorate(ctx, f, form.File, form.Answers, form.Add)
+	if err != nil {
+		return nil, err
+	}
+	if err := rollImport.CheckReport(r.Questions, r.BadRows, form.SkipBad); err != nil {
+		return nil, err
+	}
+	if err := s.TableAnswers.SaveTableAnswers(ctx, f.place.Community, r.Remembered(), f.by.Title(), s.Clock.Now()); err != nil {
+		return nil, err
+	}
+	v := electorate.Edition{Why: why, By: f.by.Title(), At: s.Clock.Now()}
+	switch {
+	case r.Kept == 0:
+		v, err = s.Electorates.BringElectorate(ctx, in.Number, f.place, r.Voters, v)
+	case len(r.Voters) == 0:
+		err = procedure.Invalidf(electorate.CodeEmpty, "文件里没有可以补充的人，没有导入。")
+	default:
+		v, err = s.Electorates.CorrectElectorate(ctx, in.Number, nil, r.Voters, v)
+	}
+	return rest.Answer(v), err
+}
+
+// findFormerRoll returns the community's last roll if f's case is a by-election in the same mode as that roll's election, or else nil.
+func (s *Service) findFormerRoll(ctx context.Context, f rollAccess) (*electorate.Former, error) {
+	if !f.rules.Partial || f.rules.Mode == "" {
+		return nil, nil
+	}
+	former, err := s.Electorates.FormerRoll(ctx, f.kase.Number, f.place)
+	if err != nil || former.Case == "" {
+		return nil, err
+	}
+	kase, err := s.Reader.Case(ctx, access.Everything, former.Case)
+	if err != nil {
+		return nil, err
+	}
+	if of, err := s.loadFranchise(ctx, kase); err != nil || of.Mode != f.rules.Mode {
+		return nil, err
+	}
+	return &former, nil
+}
+
+// copyFormerRoll stores the community's last roll, renumbered, as a by-election's first version. It refuses a case that has a version.
+func (s *Service) copyFormerRoll(ctx context.Context, in *rest.CasePath) (*rest.Reply[electorate.Edition], error) {
+	f, err := s.authorizeRollChange(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	roll, err := s.Electorates.Electorate(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	if roll.Version > 0 {
+		return nil, procedure.Errorf(procedure.Conflict, electorate.CodeFormer, "选民名单已有第 %d 版，请在它上面更正。", roll.Version)
+	}
+	former, err := s.findFormerRoll(ctx, f)
+	if err != nil {
+		return nil, err
+	}
+	if former == nil {
+		return nil, procedure.Errorf(procedure.NotFound, electorate.CodeFormer, "本平台没有可以沿用的名单：只有补选可以沿用，而且由谁投票须与上次相同。请导入名单。")
+	}
+	voters, err := electorate.AllVoters(ctx, s.Electorates, former.Case)
+	if err != nil {
+		return nil, err
+	}
+	electorate.AssignNumbers(voters)
+	v, err := s.Electorates.BringElectorate(ctx, in.Number, f.place, voters, electorate.Edition{Why: "沿用 " + former.Case + " 的选民名单", By: f.by.Title(), At: s.Clock.Now()})
+	return rest.Answer(v), err
+}

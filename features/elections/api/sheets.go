@@ -1,0 +1,281 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"net/url"
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/features/elections/count"
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
+	"gongzhi/rules"
+	"gongzhi/server/rest"
+)
+
+type electionsInput struct {
+	rest.Paging
+	Unit string `query:"unit" maxLength:"32" doc:"with everything below it"`
+}
+
+// BallotPath names a ballot of an election.
+type BallotPath struct {
+	rest.CasePath
+	Ballot int `path:"ballot" minimum:"1" maximum:"99"`
+}
+
+type countInput struct {
+	BallotPath
+	Body CountInput
+}
+
+// CountInput is one person's entry of a polling station's count sheet.
+type CountInput struct {
+	Station     string           `json:"station" minLength:"1" maxLength:"30"`
+	Count       rules.CountSheet `json:"count"`
+	Women       []string         `json:"women,omitempty" maxItems:"60" doc:"who among others than the candidates is a woman"`
+	Third       bool             `json:"third,omitempty" doc:"enter although two others have, and differ: it joins the entry that it equals, or replaces the older"`
+	Reopens     bool             `json:"reopens,omitempty" doc:"replace an agreed sheet that the session has entered; a second person then enters it again"`
+	Explanation string           `json:"explanation,omitempty" maxLength:"200" doc:"why an implausible sheet is right. It is published with the result"`
+	Ask         bool             `json:"ask,omitempty" doc:"refuse an implausible sheet without an explanation, with count.doubtful. Otherwise it is accepted, and the count page shows the doubt"`
+}
+
+// CountSheetView is the count sheet of a polling station. It has no figure of another person's entry until two agree.
+type CountSheetView struct {
+	Station     string             `json:"station"`
+	Mobile      int64              `json:"mobile,omitempty" doc:"voters announced for a mobile box"`
+	Entered     []EnteredBy        `json:"entered"`
+	Mine        *CountInput        `json:"mine,omitempty" doc:"what the session's person has entered"`
+	Agreed      bool               `json:"agreed"`
+	Issued      int64              `json:"issued,omitempty" doc:"ballots, once two people agree"`
+	Returned    int64              `json:"returned,omitempty"`
+	Differences []count.Difference `json:"differences,omitempty"`
+	Came        int                `json:"came,omitempty" doc:"voters who were noted as having collected a ballot paper there"`
+	Mismatch    string             `json:"mismatch,omitempty" doc:"how the ballots issued differ from that number, or exceed the station's own voters, once two people agree on the sheet"`
+	LeftOut     string             `json:"left_out,omitempty" doc:"why its ballots are in no total"`
+	BoxView
+}
+
+// EnteredBy is who entered a sheet.
+type EnteredBy struct {
+	Name string    `json:"name"`
+	At   time.Time `json:"at"`
+}
+
+func electionLink(number string) string { return "/elections/" + url.PathEscape(number) }
+
+// findCountActor reports whether, and as which actor, the user has a role that may enter count sheets. It does not check recusal.
+func (s *Service) findCountActor(ctx context.Context, kase record.Case) (procedure.Actor, bool, error) {
+	kind, _ := s.Cases.Procedure(kase.Kind)
+	return s.findActor(ctx, kase, access.Enterers(kind))
+}
+
+// findActor reports whether, and as which actor, the user has one of the roles at an election's community or above it.
+func (s *Service) findActor(ctx context.Context, kase record.Case, roles []procedure.Role) (procedure.Actor, bool, error) {
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return procedure.Actor{}, false, err
+	}
+	filed, err := s.Cases.Filed(ctx, kase.Number)
+	if err != nil {
+		return procedure.Actor{}, false, err
+	}
+	if s.Hooks[kase.Kind].Elect == nil {
+		return procedure.Actor{}, false, nil
+	}
+	by, enters := access.FindVoteActor(access.From(ctx).Seats(kase.Kind), roles, electing.CommunityOf(filed.Facts), units)
+	return by, enters, nil
+}
+
+// checkRecusal returns an error if the user is recused from the first stage with an answer that requires work (OnSheets or OnElectorate).
+func (s *Service) checkRecusal(ctx context.Context, kase record.Case, work procedure.Precondition) error {
+	kind, _ := s.Cases.Procedure(kase.Kind)
+	for _, stage := range kind.Stages {
+		if slices.ContainsFunc(stage.Options, func(o procedure.Option) bool { return o.Requires == work }) {
+			return s.Cases.CheckRecusal(ctx, kase.Number, stage.Name)
+		}
+	}
+	return nil
+}
+
+// isFreeOfRecusal reports whether checkRecusal passes. Pages use it to decide which buttons to show.
+func (s *Service) isFreeOfRecusal(ctx context.Context, kase record.Case, work procedure.Precondition) (bool, error) {
+	h, err := procedure.AsBlockReason(s.checkRecusal(ctx, kase, work))
+	return h.Why == "", err
+}
+
+// sheetView returns a station's count sheet as seen by the user with the id who: other people's figures are hidden until two entries
+// agree. enters is whether the user may enter sheets; mobile is the number of voters announced for a mobile box, or 0.
+func sheetView(s count.Sheet, mobile int64, who string, enters bool) CountSheetView {
+	v := CountSheetView{Station: s.Station, Mobile: mobile, Entered: []EnteredBy{}, Agreed: s.Agreed()}
+	for _, e := range []*count.Entry{s.First, s.Second} {
+		if e == nil {
+			continue
+		}
+		v.Entered = append(v.Entered, EnteredBy{e.Name, e.At})
+		if e.By == who && enters {
+			v.Mine = &CountInput{Station: s.Station, Count: e.Count, Women: e.Women, Explanation: e.Explanation}
+		}
+	}
+	if v.Agreed {
+		v.Issued, v.Returned = s.First.Count.Issued, s.First.Count.Returned
+		if v.Returned > v.Issued {
+			v.Mismatch = fmt.Sprintf("收回选票比发出的多 %d 张", v.Returned-v.Issued)
+		}
+	}
+	if enters {
+		v.Differences = s.DifferencesFor(who)
+	}
+	return v
+}
+
+// checkSheetsReady returns a refusal while a count cannot end: the polls are open, or sheets are missing or differ.
+func (s *Service) checkSheetsReady(ctx context.Context, number string) error {
+	ballots, err := s.Counting.ElectionBallots(ctx, number)
+	if err != nil {
+		return err
+	}
+	if len(ballots) == 0 {
+		return count.Ready(ctx, s.Counting, number)
+	}
+	last, now := ballots[len(ballots)-1], s.Clock.Now()
+	sheets, err := s.Counting.CountSheets(ctx, number, last.N)
+	if err != nil {
+		return err
+	}
+	return cmp.Or(last.CheckPollsClosed(now), last.CheckReady(sheets), last.CheckEarlyClose(sheets, now))
+}
+
+var errNotCounting = procedure.Errorf(procedure.Forbidden, "count.forbidden", "只有选举委员会、监票人和街道可以录入计票单。请交给他们办理。")
+
+// requireCountActor returns the actor as which the user works on the count, or the refusal: for the wrong role, or for recusal.
+func (s *Service) requireCountActor(ctx context.Context, kase record.Case) (procedure.Actor, error) {
+	by, enters, err := s.findCountActor(ctx, kase)
+	if err != nil {
+		return by, err
+	}
+	if !enters {
+		return by, errNotCounting
+	}
+	return by, s.checkRecusal(ctx, kase, electing.OnSheets)
+}
+
+// CloseInput is the report that everybody has voted.
+type CloseInput struct {
+	Issued int64 `json:"issued" minimum:"1" doc:"ballot papers that all stations together have issued"`
+}
+
+type closeInput struct {
+	BallotPath
+	Body CloseInput
+}
+
+// closePollsEarly records that everybody has voted, so that the sheets can be entered before the announced hour.
+func (s *Service) closePollsEarly(ctx context.Context, in *closeInput) (*rest.Done, error) {
+	kase, err := s.Access.VisibleCase(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	by, err := s.requireCountActor(ctx, kase)
+	if err != nil {
+		return nil, err
+	}
+	came, err := s.Electorates.Came(ctx, []string{in.Number})
+	if err != nil {
+		return nil, err
+	}
+	closing := count.EarlyClose{By: by.User, Name: by.Name, At: s.Clock.Now()}
+	return &rest.Done{}, s.Counting.ChangeBallot(ctx, in.Number, in.Ballot, func(b *count.Ballot) error {
+		return b.CloseEarly(closing, in.Body.Issued, int64(came[in.Number][in.Ballot]))
+	})
+}
+
+// reopenPolls takes back a mistaken early close.
+func (s *Service) reopenPolls(ctx context.Context, in *BallotPath) (*rest.Done, error) {
+	kase, err := s.Access.VisibleCase(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	by, err := s.requireCountActor(ctx, kase)
+	if err != nil {
+		return nil, err
+	}
+	sheets, err := s.Counting.CountSheets(ctx, in.Number, in.Ballot)
+	if err != nil {
+		return nil, err
+	}
+	return &rest.Done{}, s.Counting.ChangeBallot(ctx, in.Number, in.Ballot, func(b *count.Ballot) error {
+		return b.ReopenPolls(count.EarlyClose{By: by.User, Name: by.Name, At: s.Clock.Now()}, sheets)
+	})
+}
+
+// enterCount stores the user's entry of a station's count sheet. It checks the user's role and recusal, and that the two
+// entries come from two people. The last sheet that is agreed on may end the task of the count.
+func (s *Service) enterCount(ctx context.Context, in *countInput) (*rest.Reply[CountSheetView], error) {
+	kase, err := s.Access.VisibleCase(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	by, err := s.requireCountActor(ctx, kase)
+	if err != nil {
+		return nil, err
+	}
+	if err := s.checkNotHeldBack(ctx, in.BallotPath); err != nil {
+		return nil, err
+	}
+	names, err := s.resolveWriteIns(ctx, kase, in.Ballot, in.Body.Count)
+	if err != nil {
+		return nil, err
+	}
+	attendance, err := s.Electorates.Attendance(ctx, in.Number, in.Ballot)
+	if err != nil {
+		return nil, err
+	}
+	entry := count.Entry{By: by.User, Name: by.Name, At: s.Clock.Now(), Count: in.Body.Count, Women: in.Body.Women, Third: in.Body.Third, Ask: in.Body.Ask,
+		Reopens:     in.Body.Reopens,
+		Explanation: strings.Join(strings.Fields(in.Body.Explanation), " "), Came: int64(attendance.Stations[in.Body.Station])}
+	franchise, err := s.loadFranchise(ctx, kase)
+	if err != nil {
+		return nil, err
+	}
+	entry.Assigned = attendance.AssignedTo(franchise.Places, in.Body.Station)
+	var sheet count.Sheet
+	err = s.Access.WithTwoPeople(ctx, access.Step{Title: "录入计票单", Case: kase.Number, Unit: kase.Unit}, func(ctx context.Context) (err error) {
+		sheet, err = s.Counting.EnterCount(ctx, in.Number, in.Ballot, in.Body.Station, entry.Renamed(names))
+		return err
+	})
+	if err != nil {
+		return nil, err
+	}
+	if sheet.Agreed() {
+		s.Cases.EndReadyTasks(ctx, in.Number)
+	}
+	return rest.Answer(sheetView(sheet, 0, by.User, true)), nil
+}
+
+// resolveWriteIns maps the write-ins with a bracketed remark on a sheet of ballot n to the names under which they are counted.
+func (s *Service) resolveWriteIns(ctx context.Context, kase record.Case, n int, sheet rules.CountSheet) (map[string]string, error) {
+	resolve := s.Hooks[kase.Kind].ResolveWriteIns
+	if resolve == nil {
+		return nil, nil
+	}
+	ballots, err := s.Counting.ElectionBallots(ctx, kase.Number)
+	at := slices.IndexFunc(ballots, func(b count.Ballot) bool { return b.N == n })
+	if err != nil || at < 0 {
+		return nil, err
+	}
+	names := ballots[at].RemarkedWriteIns(sheet)
+	if len(names) == 0 {
+		return nil, nil
+	}
+	_, form, err := s.Cases.FiledForm(ctx, kase.Number)
+	if err != nil {
+		return nil, err
+	}
+	return resolve(ctx, kase.Number, form, names)
+}

@@ -1,0 +1,61 @@
+package electorate
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"gongzhi/procedure/election/electing"
+	"gongzhi/rules/identity"
+)
+
+// Struck is a person who was on the published roll, and is not on its newest version.
+type Struck struct {
+	Elector
+	Key string    `json:"key" doc:"names the person in a correction that restores him; his number may have been given to another"`
+	Why string    `json:"why"`
+	By  string    `json:"by"`
+	At  time.Time `json:"at"`
+	// IsNumberReused reports that a later import has given the person's number to somebody else.
+	IsNumberReused bool `json:"-"`
+}
+
+// ListStruck returns who has been struck off a roll since it was published, by a correction or by an import that replaces the roll.
+func ListStruck(ctx context.Context, r Reader, number string, published time.Time) ([]Struck, error) {
+	versions, err := r.ElectorateVersions(ctx, number)
+	if err != nil || len(versions) == 0 || !versions[0].At.After(published) {
+		return nil, err
+	}
+	first := 1
+	if i := slices.IndexFunc(versions, func(v Edition) bool { return !v.At.After(published) }); i >= 0 {
+		first = versions[i].Version
+	}
+	return r.StruckSince(ctx, number, first)
+}
+
+// FindObjector returns the person of struck whose removal an objection contests: the one with its number or, if it has none, the only
+// one with the objector's name. A reused number means its new holder, unless the objector has the name of the former one.
+// An objection that is older than a removal does not contest it.
+func FindObjector(struck []Struck, o Appeal) (Struck, bool) {
+	meant := slices.DeleteFunc(slices.Clone(struck), func(s Struck) bool {
+		hasNumber, hasName := s.No == electing.RollNumber(o.Voter), identity.SameName(s.Name, o.Who)
+		isMeant := hasNumber && (hasName || !s.IsNumberReused) || o.Voter == "" && hasName
+		return !isMeant || s.At.After(o.At)
+	})
+	if len(meant) != 1 {
+		return Struck{}, false
+	}
+	return meant[0], true
+}
+
+// CountUnheeded returns how many upheld objections have led to nothing: the person is still struck off, or the roll has no version
+// since the objection. versions are sorted newest first.
+func CountUnheeded(objections []Appeal, struck []Struck, versions []Edition) (n int) {
+	for _, o := range objections {
+		_, isStruck := FindObjector(struck, o)
+		if o.Upheld && (isStruck || len(versions) > 0 && versions[0].At.Before(o.At)) {
+			n++
+		}
+	}
+	return n
+}

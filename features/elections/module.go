@@ -1,0 +1,95 @@
+// Package elections is the module of elections (换届选举): it joins the count, the voters' rolls, the store and the HTTP handlers.
+package elections
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+
+	"gongzhi/features/elections/api"
+	"gongzhi/features/elections/complaints"
+	"gongzhi/features/elections/count"
+	"gongzhi/features/elections/electorate"
+	electionstore "gongzhi/features/elections/store"
+	"gongzhi/internal/access"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/clock"
+	"gongzhi/internal/domain/roll"
+	"gongzhi/internal/notify"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
+	"gongzhi/rules/identity"
+	"gongzhi/server/module"
+	"gongzhi/server/rest"
+	"gongzhi/store/stores"
+)
+
+// Deps are the module's dependencies. All are required.
+type Deps struct {
+	Store  *stores.Store
+	Access *access.Directory
+	Cases  *cases.Service
+	Hooks  map[procedure.Kind]electing.Hooks
+	// Filed reads cases without checking a scope.
+	Filed   procedure.Cases
+	Proxies rest.Proxies
+	Clock   clock.Clock
+	Logger  *slog.Logger
+}
+
+// New builds the module and the Reads through which intakes read its tables. It calls none of the dependencies.
+func New(d Deps) (module.Module, Reads) {
+	s := electionstore.New(d.Store.Core, d.Hooks)
+	service := api.New(api.Deps{
+		Access: d.Access, Cases: d.Cases, Reader: d.Store.Reader(), Counting: s, Electorates: s, Terms: s, TableAnswers: d.Store,
+		Hooks: d.Hooks, Readings: roll.Readings{AuditLog: d.Store}, Proxies: d.Proxies, Clock: d.Clock, Logger: d.Logger,
+		QueueMessages: func(ctx context.Context, list []notify.Message) error { return d.Store.Core.QueueMessages(ctx, list) },
+		PeopleKey: func(ctx context.Context, scope string) (identity.Key, error) {
+			secret, err := d.Store.CaseSecret(ctx, "")
+			return secret.RollFingerprintKey(scope), err
+		},
+	})
+	m := service.Module()
+	counts, rolls := newCountActivities(d, s), &electorate.Activities{Store: s}
+	m.Activities = []any{counts, rolls, newPostponementActivities(d), newOrderActivities(d), &count.Summaries{Cases: d.Filed, Rulings: s.Rulings}}
+	m.PastActivityResults = pastActivityResults(counts, rolls)
+	m.Documents = append(m.Documents, complaints.Answers())
+	m.Remind = func(ctx context.Context) error {
+		posts, err := service.ListPostMessages(ctx)
+		return errors.Join(err, d.Store.Core.QueueMessages(ctx, posts), remindTerms(ctx, s, d.Clock.Now()))
+	}
+	return m, Reads{s.Reader}
+}
+
+func newCountActivities(d Deps, s *electionstore.Store) *count.Activities {
+	return &count.Activities{
+		Store: s, Filed: d.Filed.Filed, Events: d.Filed, Hooks: d.Hooks, Now: d.Clock.Now,
+		Voters: func(ctx context.Context, number string) (int64, error) {
+			roll, err := s.Electorate(ctx, number)
+			if !roll.Settled {
+				return 0, err
+			}
+			return int64(roll.Voters), err
+		},
+	}
+}
+
+// Reads lets the intakes of elections read rolls, ballots and terms. It implements electing.Electorates.
+type Reads struct{ *electionstore.Reader }
+
+// VotersOn returns the number of voters on a case's roll, or 0 if it has none.
+func (r Reads) VotersOn(ctx context.Context, number string) (int64, error) {
+	roll, err := r.Electorate(ctx, number)
+	return int64(roll.Voters), err
+}
+
+// GroupsOn returns the names of the residents' groups on a case's roll.
+func (r Reads) GroupsOn(ctx context.Context, number string) (names []string, err error) {
+	groups, err := r.ElectorateGroups(ctx, number)
+	for _, g := range groups {
+		if g.Name != "" {
+			names = append(names, g.Name)
+		}
+	}
+	return names, err
+}

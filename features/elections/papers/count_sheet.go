@@ -1,0 +1,119 @@
+package papers
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strconv"
+	"time"
+
+	"gongzhi/features/elections/electorate"
+	"gongzhi/internal/domain/document"
+	"gongzhi/procedure/election/electing"
+	"gongzhi/rules"
+)
+
+// CountSheets are the blank count sheets (计票单) of a ballot. Their lines are in the order in which the console asks for them.
+type CountSheets struct {
+	Heading
+	Round    string        `doc:"轮次" help:"如：第 2 次投票：另行选举，或者预选；第一次投票是空的"`
+	Stations []SheetHead   `doc:"投票站,required" help:"每个投票站、流动票箱一项"`
+	Offices  []SheetOffice `doc:"职务,required" help:"选票上的职务"`
+}
+
+// SheetHead is the station of one count sheet.
+type SheetHead struct {
+	Name   string    `doc:"站名" help:"投票站或者流动票箱的名称；预选是空的"`
+	Day    time.Time `doc:"投票日" help:"这个投票站投票的日期；预选是空的"`
+	Mobile int64     `doc:"流动投票人数" help:"流动票箱公布的人数；投票站是 0"`
+	Note   string    `doc:"情况" help:"中止、继续或者重新投票的决定"`
+	Rows   []string  `doc:"正字行" help:"唱票记录上每位候选人的行，每行 100 票；本项是到这一行末的票数"`
+}
+
+const (
+	// votesInRow fill one row of the tally: 20 times 正.
+	votesInRow = 100
+	// mostTallyRows fill one page.
+	mostTallyRows = 30
+)
+
+// tallyRows returns the running totals of the rows in which the votes of so many voters can be tallied.
+func tallyRows(voters int64) (totals []string) {
+	for row := range min(max((voters+votesInRow-1)/votesInRow, 1), mostTallyRows) {
+		totals = append(totals, strconv.FormatInt((row+1)*votesInRow, 10))
+	}
+	return totals
+}
+
+// expectedVoters returns how many people may vote at a station: those of its groups, or else an equal share of all.
+func (e election) expectedVoters(r round, station electing.Station, groups []electorate.ResidentGroup) (voters int64) {
+	if station.Mobile > 0 {
+		return station.Mobile
+	}
+	for _, g := range groups {
+		if own, _ := electing.StationOf(e.Places, g.Name); own.Name == station.Name {
+			voters += int64(g.Voters)
+		}
+	}
+	fixed := int64(len(slices.DeleteFunc(slices.Clone(r.Stations), func(s electing.Station) bool { return s.Mobile > 0 })))
+	return cmp.Or(voters, (r.Election.Voters+fixed-1)/fixed)
+}
+
+// SheetOffice is the part of a count sheet for one office.
+type SheetOffice struct {
+	Label      string   `doc:"名称" help:"如：主任（应选 1 人）"`
+	Candidates []string `doc:"候选人,required" help:"顺序与选票相同"`
+	WriteIns   []string `doc:"另选栏" help:"空白项；不能另选他人的没有"`
+}
+
+// leastWriteInLines leaves room for the different names that voters write in for a single seat.
+const leastWriteInLines = 2
+
+// sheetOffices returns the blank lines of a count sheet for each contest. writeIns adds lines for write-ins.
+func sheetOffices(contests []rules.Contest, writeIns bool) (offices []SheetOffice) {
+	for _, c := range contests {
+		o := SheetOffice{Label: fmt.Sprintf("%s（应选 %d 人）", c.Office.Label(), c.Seats), Candidates: c.Candidates}
+		if c.Office == rules.Recalled {
+			o.Label = "罢免（同意罢免的记赞成）"
+		} else if writeIns {
+			o.WriteIns = blanks(max(c.Seats, leastWriteInLines))
+		}
+		offices = append(offices, o)
+	}
+	return offices
+}
+
+func (s Source) defineCountSheet() document.Kind {
+	const title = "计票单"
+	return document.Define(document.Spec[CountSheets]{Key: "election.count_sheet", Title: title, Procedures: electionAndRecallKinds(), Template: mustReadTemplate("count_sheet"), NoArchive: true,
+		Sample: CountSheets{Heading: sampleHeading(), Stations: []SheetHead{{Name: "第一投票站", Day: sampleDay(), Rows: tallyRows(votesInRow)}}, Offices: sheetOffices(sampleContests(), true)},
+		List: listUntilUsed(s, func(ctx context.Context, e election) ([]document.Document[CountSheets], error) {
+			if pre := e.Preselection; pre.Known() && !pre.Held && e.kase.State.Open() {
+				return listOnceKnown(e.kase, pre.Fact, newDocument("preselection", title+"（预选）", func() CountSheets {
+					return CountSheets{e.heading(pre.At), "预选", []SheetHead{{Rows: tallyRows(e.Election.Voters)}}, sheetOffices(pre.Contests, false)}
+				})), nil
+			}
+			r, err := s.currentRound(ctx, e)
+			if err != nil {
+				return nil, err
+			}
+			groups, err := s.Rolls.ElectorateGroups(ctx, e.kase.Number)
+			ready := r.And(e.Arranged)
+			return listOnceKnown(e.kase, ready, newDocument(r.id(), r.title(title), func() CountSheets {
+				sheets := CountSheets{Heading: e.heading(ready.At), Round: r.name(), Offices: sheetOffices(r.Contests(), r.Tie == nil)}
+				for _, station := range r.Stations {
+					if r.Box(station.Name).State != electing.BoxVoid {
+						sheets.Stations = append(sheets.Stations, SheetHead{station.Name, r.dayAt(station.Name), station.Mobile, r.BoxNote(station.Name),
+							tallyRows(e.expectedVoters(r, station, groups))})
+					}
+				}
+				return sheets
+			})), err
+		})})
+}
+
+// dayAt returns the day on which a station votes: a decision may have moved it.
+func (r round) dayAt(station string) time.Time {
+	return cmp.Or(r.Box(station).Day, r.Day).Start()
+}

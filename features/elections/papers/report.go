@@ -1,0 +1,311 @@
+package papers
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/features/elections/count"
+	"gongzhi/internal/domain/document"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
+	"gongzhi/rules"
+)
+
+// Report is the report of a ballot's result (选举结果报告单).
+type Report struct {
+	Heading
+	Title    string          `doc:"单名" help:"选举结果报告单，或者罢免投票结果报告单"`
+	Round    string          `doc:"轮次" help:"如：第 2 次投票：另行选举；第一次投票是空的"`
+	Changed  bool            `doc:"结果有变动" help:"公布以后，结果经过更正或者被认定无效"`
+	Day      time.Time       `doc:"投票日" help:"这次投票的日期"`
+	Mode     string          `doc:"投票人" help:"全体有选举权的居民、每户派代表或者居民代表"`
+	Voters   int64           `doc:"名单人数" help:"有权投票的人数"`
+	Issued   int64           `doc:"发出选票" help:"计入结果的各站合计"`
+	Returned int64           `doc:"收回选票" help:"计入结果的各站合计"`
+	Turnout  string          `doc:"参加投票" help:"参加的人数、比例和法定的最少人数"`
+	Stations []ReportStation `doc:"投票站" help:"每个投票站、流动票箱一项"`
+	Offices  []ReportOffice  `doc:"职务,required" help:"各职务的得票"`
+	Outcome  string          `doc:"结果,required" help:"谁当选，接下来怎样"`
+	Seated   string          `doc:"已经当选" help:"连同以前各次投票当选的人"`
+	Open     string          `doc:"缺额" help:"还没有选出的名额"`
+	Remarks  []string        `doc:"说明" help:"没有计入的票箱、有疑点的计票单、后来的更正"`
+}
+
+// ReportStation is the ballots of one station.
+type ReportStation struct {
+	Name     string `doc:"站名" help:"投票站或者流动票箱的名称"`
+	Issued   string `doc:"本站发出" help:"没有计票单的是“—”"`
+	Returned string `doc:"本站收回" help:"没有计票单的是“—”"`
+	Note     string `doc:"情况" help:"没有计入的原因，或者中止、重新投票的决定"`
+}
+
+// ReportOffice is the votes for one office.
+type ReportOffice struct {
+	Label string       `doc:"名称" help:"如：主任（应选 1 人）"`
+	Need  string       `doc:"所需票数" help:"如：当选至少须 601 票"`
+	Void  int64        `doc:"无效票" help:"这个职务的无效票"`
+	Blank int64        `doc:"弃权票" help:"这个职务没有选任何人的票"`
+	Votes []ReportLine `doc:"得票,required" help:"每个得票的人一项，票多的在前"`
+}
+
+// ReportLine is one person's votes.
+type ReportLine struct {
+	Name    string `doc:"姓名,required" help:"候选人或者另选的人"`
+	For     int64  `doc:"赞成,required" help:"赞成票"`
+	Against int64  `doc:"反对" help:"反对票"`
+	Abstain int64  `doc:"弃权" help:"弃权票"`
+	Note    string `doc:"备注" help:"如：另选他人，当选"`
+}
+
+// confirmedResult is a result as the event log has it, with its ballot.
+type confirmedResult struct {
+	electing.Confirmed
+	ballot round
+	result count.Result
+}
+
+// loadResults returns a case's confirmed results in order. It takes them from the events, because a recount replaces the stored result.
+// It skips a confirmation that has no tally or whose ballot is no longer stored.
+func (s Source) loadResults(ctx context.Context, e election) (all []confirmedResult, err error) {
+	rounds, err := s.loadRounds(ctx, e)
+	if err != nil {
+		return nil, err
+	}
+	for _, c := range e.Counts {
+		at := slices.IndexFunc(rounds, func(r round) bool { return r.N == c.Ballot })
+		if at < 0 || c.Tally == nil {
+			continue
+		}
+		all = append(all, confirmedResult{Confirmed: c, ballot: rounds[at], result: count.Result(*c.Tally)})
+	}
+	return all, nil
+}
+
+func (s Source) defineReport() document.Kind {
+	return document.Define(document.Spec[Report]{Key: "election.report", Title: "选举结果报告单", Procedures: electionAndRecallKinds(), Template: mustReadTemplate("report"), Sample: sampleReport(),
+		List: listFromRecord(s, func(ctx context.Context, e election) (docs []document.Document[Report], err error) {
+			title := "选举结果报告单"
+			if e.isRecall() {
+				title = "罢免投票结果报告单"
+			}
+			all, err := s.loadResults(ctx, e)
+			times := map[int]int{}
+			for i, a := range all {
+				d := document.Document[Report]{ID: a.ballot.id(), Title: a.ballot.title(title), At: a.At, Data: func(ctx context.Context) (Report, error) {
+					return s.fillReport(ctx, e, title, a, all[i+1:])
+				}}
+				times[a.Ballot]++
+				if times[a.Ballot] > 1 {
+					d.ID, d.Title = fmt.Sprintf("%s-%d", d.ID, times[a.Ballot]), d.Title+"，重新确定的结果"
+				}
+				docs = append(docs, d)
+			}
+			if err != nil || e.Coming.Fact == (electing.Fact{}) {
+				return docs, err
+			}
+			return append(docs, listOnceKnown(e.kase, electing.Fact{WaitsFor: "监票人确认计票结果以后"}, document.Document[Report]{Title: title})...), nil
+		})})
+}
+
+// fillReport returns the data of the report on result a. later are the results confirmed after it.
+func (s Source) fillReport(ctx context.Context, e election, title string, a confirmedResult, later []confirmedResult) (Report, error) {
+	b := a.ballot
+	r := Report{Heading: e.heading(a.At), Title: title, Round: b.name(), Day: b.Day.Start(), Mode: b.Election.Mode.Label(), Voters: a.Voters,
+		Issued: a.result.Sheet.Issued, Returned: a.result.Sheet.Returned, Turnout: a.describeTurnout(), Remarks: a.remarks(later, e.Election.Retired)}
+	rulings, err := s.loadRulingsAbout(ctx, e)
+	if err != nil {
+		return r, err
+	}
+	changes := describeAnnulments(rulings)
+	r.Changed, r.Remarks = len(changes) > 0, append(r.Remarks, changes...)
+	if slices.ContainsFunc(later, func(l confirmedResult) bool { return l.Ballot <= a.Ballot }) {
+		rulings = nil // they are about the result that has replaced this one
+	}
+	ruled := a.afterRulings(rulings)
+	r.Outcome = ruled.result.Result.String()
+	if rulings.Void() || len(ruled.winners()) < len(a.winners()) {
+		r.Outcome = strings.Join(changes, "")
+	}
+	if e.isBeingRecounted(b) && len(later) == 0 {
+		r.Remarks = append(r.Remarks, "这次投票的计票单正在重新录入，以此后的报告单为准。")
+	}
+	for _, o := range a.result.Sheet.Offices {
+		r.Offices = append(r.Offices, a.reportOffice(o, rulings))
+	}
+	if !e.isRecall() {
+		r.Seated, r.Open = ruled.describeWinners(), a.describeOpenSeats()
+	}
+	if b.Result == nil || !reflect.DeepEqual(b.Result.Sheet, a.result.Sheet) { // the sheets are no longer those of this result
+		return r, nil
+	}
+	sheets, err := s.Counts.CountSheets(ctx, e.kase.Number, b.N)
+	for _, station := range b.Stations {
+		line := ReportStation{Name: station.Name, Issued: "—", Returned: "—"}
+		if b.BoxNote(station.Name) != "" {
+			line.Note = map[electing.BoxState]string{electing.BoxVoid: "票箱作废，", electing.BoxRepolled: "重新投票，"}[b.Box(station.Name).State] + "见说明"
+		}
+		if at := slices.IndexFunc(sheets, func(s count.Sheet) bool { return s.Station == station.Name && s.Agreed() }); at >= 0 {
+			line.Issued, line.Returned = fmt.Sprint(sheets[at].First.Count.Issued), fmt.Sprint(sheets[at].First.Count.Returned)
+			line.Note = cmp.Or(line.Note, b.WhyLeftOut(sheets[at]))
+		}
+		r.Stations = append(r.Stations, line)
+	}
+	return r, err
+}
+
+// afterRulings returns the result with the winners whom the rulings have seated, and without those whom they have unseated.
+func (a confirmedResult) afterRulings(rulings electing.Rulings) confirmedResult {
+	result := rulings.Reseat(a.result.Result)
+	result.Seated = slices.DeleteFunc(result.Seated, func(s rules.Seated) bool { return !s.Sitting && rulings.Unseats(s.Name) })
+	a.result.Result = result
+	return a
+}
+
+// describeTurnout returns, in Chinese, the turnout and whether it meets the legal minimum. It returns "" for a tie-break.
+func (a confirmedResult) describeTurnout() string {
+	t, tested := a.result.Result.Turnout()
+	if !tested || a.ballot.Tie != nil || t.Whole == 0 {
+		return ""
+	}
+	verdict := "没有达到"
+	if t.Pass {
+		verdict = "已经达到"
+	}
+	hundredths := t.Part * 10000 / t.Whole // cut, so that it never shows more than there is
+	return fmt.Sprintf("%d 人，占 %d.%02d%%；须%s，即至少 %d 人，%s", t.Part, hundredths/100, hundredths%100, t.Ratio, t.Least(t.Whole), verdict)
+}
+
+// reportOffice returns the report's table for one office, with the most votes first. It notes the seats that rulings have moved.
+func (a confirmedResult) reportOffice(o rules.OfficeCount, rulings electing.Rulings) ReportOffice {
+	var contest rules.Contest
+	if at := slices.IndexFunc(a.ballot.Contests(), func(c rules.Contest) bool { return c.Office == o.Office }); at >= 0 {
+		contest = a.ballot.Contests()[at]
+	}
+	var decided rules.OfficeResult
+	if at := slices.IndexFunc(a.result.Result.Offices, func(r rules.OfficeResult) bool { return r.Office == o.Office }); at >= 0 {
+		decided = a.result.Result.Offices[at]
+	}
+	out, wins := ReportOffice{Label: fmt.Sprintf("%s（应选 %d 人）", o.Office.Label(), contest.Seats), Void: o.Void, Blank: o.Blank}, "当选"
+	if o.Office == rules.Recalled {
+		out.Label, wins = "罢免（赞成即同意罢免）", "罢免通过"
+	}
+	switch {
+	case a.State != rules.ElectionValid:
+	case a.ballot.Tie != nil:
+		out.Need = "得票多的当选"
+	case decided.Need != rules.Unreachable:
+		out.Need = fmt.Sprintf("%s至少须 %d 票", wins, decided.Need)
+	}
+	elected := procedure.Map(decided.Elected, rulings.TrueWinner)
+	for _, v := range o.Votes {
+		var notes []string
+		note := func(holds bool, text string) {
+			if holds {
+				notes = append(notes, text)
+			}
+		}
+		tie := a.result.Result.Revote
+		note(!electing.HasName(contest.Candidates, v.Name), "另选他人")
+		wasElected, isElected := electing.HasName(decided.Elected, v.Name), electing.HasName(elected, v.Name)
+		isVoid := isElected && o.Office != rules.Recalled && rulings.Unseats(v.Name)
+		recounted, _ := rulings.RecountedVotes(v.Name)
+		note(wasElected && isElected && !isVoid, wins)
+		note(wasElected && !isElected, "票数有误，更正以后没有当选")
+		note(!wasElected && isElected, fmt.Sprintf("重新清点得 %d 票，更正以后当选", recounted))
+		note(isVoid, "当选无效")
+		note(electing.HasName(decided.GaveWay, v.Name) && !electing.HasName(decided.Retired, v.Name), "不能任职")
+		note(electing.HasName(decided.Retired, v.Name), "已经不是候选人")
+		note(tie != nil && tie.Office == o.Office && electing.HasName(tie.Names, v.Name), "得票相同")
+		out.Votes = append(out.Votes, ReportLine{v.Name, v.For, v.Against, v.Abstain, strings.Join(notes, "，")})
+	}
+	slices.SortStableFunc(out.Votes, func(a, b ReportLine) int { return cmp.Compare(b.For, a.For) })
+	return out
+}
+
+// winners returns the members whom the case has elected so far.
+func (a confirmedResult) winners() []rules.Seated {
+	return slices.DeleteFunc(slices.Clone(a.result.Result.Seated), func(s rules.Seated) bool { return s.Sitting })
+}
+
+func (a confirmedResult) describeWinners() string {
+	var names []string
+	for _, s := range a.winners() {
+		names = append(names, officeLabel(s.Office)+s.Name)
+	}
+	return strings.Join(names, "、")
+}
+
+// describeOpenSeats lists in Chinese the seats left open. It returns "" if the ballot is not valid or a tie-break is due.
+func (a confirmedResult) describeOpenSeats() string {
+	var open []string
+	switch result := a.result.Result; {
+	case result.State != rules.ElectionValid || result.Revote != nil:
+	case len(a.result.Open) > 0:
+		for _, c := range a.result.Open {
+			open = append(open, fmt.Sprintf("%s %d 人", c.Office.Label(), c.Seats))
+		}
+	default:
+		for _, o := range result.Offices {
+			if o.Open > 0 {
+				open = append(open, fmt.Sprintf("%s %d 人", o.Office.Label(), o.Open))
+			}
+		}
+	}
+	return strings.Join(open, "、")
+}
+
+// remarks returns the report's notes on stations, on winners who are unlisted, barred or retired, and on a later result that
+// replaces this one.
+func (a confirmedResult) remarks(later []confirmedResult, retired []string) (remarks []string) {
+	r := a.result
+	remarks = slices.Concat(r.Incidents, electing.Tally(r).StationRemarks())
+	if len(r.Unlisted) > 0 {
+		remarks = append(remarks, strings.Join(r.Unlisted, "、")+"不在选民名单上，由街道在备案时认定有没有被选举权。")
+	}
+	for _, s := range a.winners() {
+		if slices.ContainsFunc(later, func(l confirmedResult) bool { return electing.HasName(l.result.Barred, s.Name) }) {
+			remarks = append(remarks, s.Name+"的当选后来公告无效。")
+		} else if electing.HasName(retired, s.Name) {
+			remarks = append(remarks, s.Name+"后来不再是候选人，不计入当选。")
+		}
+	}
+	if len(later) > 0 && later[0].Ballot == a.Ballot {
+		remarks = append(remarks, fmt.Sprintf("本报告单已由%s%s 确定结果的报告单代替。", calendar.DateOf(later[0].At).Long(), later[0].At.In(calendar.Zone).Format(" 15:04")))
+	}
+	return remarks
+}
+
+func (s Source) loadRulingsAbout(ctx context.Context, e election) (electing.Rulings, error) {
+	all, err := s.Rulings(ctx)
+	return all.About(e.kase.Number), err
+}
+
+func describeAnnulments(rulings electing.Rulings) (sentences []string) {
+	for _, r := range rulings {
+		if r.ChangesResult() {
+			sentences = append(sentences, r.Text)
+		}
+	}
+	return sentences
+}
+
+// officeLabel returns the label of an office. The seat reserved for a woman is labelled as a member's.
+func officeLabel(o rules.Office) string {
+	if o == rules.WomanMember {
+		o = rules.Member
+	}
+	return o.Label()
+}
+
+func sampleReport() Report {
+	return Report{Heading: sampleHeading(), Title: "选举结果报告单", Day: sampleDay(), Mode: rules.AllVoters.Label(), Voters: 1000, Issued: 850, Returned: 850,
+		Turnout: "850 人，占 85.00%；须超过 1/2，即至少 501 人，已经达到", Stations: []ReportStation{{"第一投票站", "850", "850", ""}},
+		Offices: []ReportOffice{{"主任（应选 1 人）", "当选至少须 426 票", 4, 6, []ReportLine{{"示例-丁一", 600, 200, 40, "当选"}, {"示例-王槐", 240, 560, 40, ""}}}},
+		Outcome: "主任应选 1 人：示例-丁一当选。", Seated: "主任示例-丁一"}
+}

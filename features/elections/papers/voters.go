@@ -1,0 +1,255 @@
+package papers
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"strings"
+	"time"
+	"unicode/utf8"
+
+	"gongzhi/features/elections/electorate"
+	"gongzhi/internal/domain/document"
+	"gongzhi/procedure/election/electing"
+	"gongzhi/rules"
+)
+
+// Voter is a line of the roll. In a blank form all fields are empty.
+type Voter struct {
+	No    string `doc:"编号" help:"选民名单上的编号"`
+	Name  string `doc:"姓名,required" help:"没有导入名单的是空的，留给手填"`
+	Group string `doc:"小组" help:"居民小组"`
+	Home  string `doc:"房号" help:"如：3-1-201"`
+	Agent string `doc:"受托人" help:"公布的委托名单上替他投票的人；只用于发票登记册"`
+}
+
+// VoterGroup is the voters of one group of residents.
+type VoterGroup struct {
+	Name   string  `doc:"组名" help:"居民小组的名称"`
+	Voters []Voter `doc:"选民,required" help:"按编号排列"`
+	// Places hides VoterCards.Places within the group, so that a template need not know whether groups have stations.
+	Places string `doc:"投票地点" help:"这个小组的投票站和地点；没有按小组分站的，是各投票站"`
+}
+
+// VoterCards are the voter cards (选民证) of an election.
+type VoterCards struct {
+	Heading
+	Title  string       `doc:"证名" help:"选民证；由户代表、居民代表选举的加以注明"`
+	Day    time.Time    `doc:"选举日" help:"现在定的选举日"`
+	Hours  string       `doc:"投票时间" help:"如：8:00 至 17:00"`
+	Places string       `doc:"投票地点" help:"各投票站和地点；一张证上写不下的，只写站名，或者请看公告"`
+	Groups []VoterGroup `doc:"居民小组,required" help:"每个居民小组一项"`
+}
+
+const (
+	// placesOnCard is how many characters a card has room for.
+	placesOnCard = 64
+	// cardsOnPage and linesOnPage fill one page of a blank form.
+	cardsOnPage = 8
+	linesOnPage = 18
+	// linesForVisitors are for voters of other stations who are let vote here.
+	linesForVisitors = 5
+	// mostRepresentatives limits the empty lines that a mistyped number of voters would print.
+	mostRepresentatives = 300
+)
+
+// formatPlaces lists the polling stations, without mobile boxes, for a voter card. If they do not fit, the text refers to the notice.
+func formatPlaces(places []electing.Place) string {
+	var full, names []string
+	for _, p := range places {
+		if p.Mobile == 0 {
+			full, names = append(full, p.Name+"（"+p.Address+"）"), append(names, p.Name)
+		}
+	}
+	for _, text := range []string{strings.Join(full, "、"), strings.Join(names, "、") + "，地点见公告"} {
+		if len(names) > 0 && utf8.RuneCountInString(text) <= placesOnCard {
+			return text
+		}
+	}
+	return "见投票时间和地点公告"
+}
+
+// formatPlaceOf returns where a group votes: at its own station, or else at any.
+func formatPlaceOf(places []electing.Place, group string) string {
+	if own, assigned := electing.StationOf(places, group); assigned && group != "" {
+		places = []electing.Place{own}
+	}
+	return formatPlaces(places)
+}
+
+// factOnceRollSettled returns the fact from which a document with voters' names is available; normally that is the argument then. If an
+// imported roll is not settled, it returns a pending fact. If the roll is erased, it returns the zero fact, which lists no document.
+func (s Source) factOnceRollSettled(ctx context.Context, e election, then electing.Fact) (electing.Fact, error) {
+	r, err := s.Rolls.Electorate(ctx, e.kase.Number)
+	switch {
+	case err != nil || r.Anonymous:
+		return electing.Fact{}, err
+	case then.Known() && r.Version > 0 && !r.Settled:
+		return electing.Fact{WaitsFor: "选民名单确定以后"}, nil
+	}
+	return then, nil
+}
+
+// representatives returns a line for each voting residents' representative, blank if unnamed, or nil in other election modes.
+func (e election) representatives() []Voter {
+	if e.Election.Mode != rules.ResidentReps {
+		return nil
+	}
+	lines := make([]Voter, max(len(e.Representatives), int(min(e.Election.Voters, mostRepresentatives))))
+	for i, name := range e.Representatives {
+		lines[i].Name = name
+	}
+	return lines
+}
+
+// loadVotersAndLog reads the whole roll and logs that the document titled paper is printed. Without a roll it returns e.representatives.
+func (s Source) loadVotersAndLog(ctx context.Context, e election, paper string) (all []Voter, err error) {
+	for page, err := range electorate.Pages(ctx, s.Rolls, e.kase.Number) {
+		if err != nil {
+			return nil, err
+		}
+		for _, v := range page {
+			all = append(all, Voter{No: v.No, Name: v.Name, Group: v.Group, Home: v.Home})
+		}
+	}
+	if len(all) == 0 {
+		return e.representatives(), nil
+	}
+	return all, s.Readings.Print(ctx, e.kase.Case, paper, "")
+}
+
+// groupVoters groups voters by residents' group, in order of first appearance. On the roll, voters added later stand outside their group.
+func groupVoters(voters []Voter, places []electing.Place) (groups []VoterGroup) {
+	at := map[string]int{}
+	for _, v := range voters {
+		if _, seen := at[v.Group]; !seen {
+			at[v.Group] = len(groups)
+			groups = append(groups, VoterGroup{Name: v.Group, Places: formatPlaceOf(places, v.Group)})
+		}
+		groups[at[v.Group]].Voters = append(groups[at[v.Group]].Voters, v)
+	}
+	return groups
+}
+
+func (s Source) defineVoterCards() document.Kind {
+	const title = "选民证"
+	return document.Define(document.Spec[VoterCards]{Key: "election.voter_cards", Title: title, Procedures: electionKinds(), Template: mustReadTemplate("voter_cards"),
+		NoArchive: true, MayRead: s.checkVoterAccess,
+		Sample: VoterCards{sampleHeading(), title, sampleDay(), "8:00 至 17:00", formatPlaces(samplePlaces()), groupVoters(sampleVoters(), samplePlaces())},
+		List: listUntilUsed(s, func(ctx context.Context, e election) ([]document.Document[VoterCards], error) {
+			ready, err := s.factOnceRollSettled(ctx, e, e.Arranged)
+			if !e.kase.State.Open() || e.Coming.Fact == (electing.Fact{}) { // nobody votes any more
+				return nil, err
+			}
+			day := cmp.Or(e.Coming.Day, e.Day)
+			if len(e.Counts) > 0 {
+				ready = ready.And(e.Coming.Fact)
+			}
+			return listOnceKnown(e.kase, ready, document.Document[VoterCards]{Data: func(ctx context.Context) (VoterCards, error) {
+				voters, err := s.loadVotersAndLog(ctx, e, title)
+				if len(voters) == 0 {
+					voters = make([]Voter, cardsOnPage)
+				}
+				holder := map[rules.ElectionMode]string{rules.HouseholdReps: "（户代表）", rules.ResidentReps: "（居民代表）"}[e.Election.Mode]
+				return VoterCards{e.heading(ready.At), title + holder, day.Start(), e.Hours, formatPlaces(e.Places), groupVoters(voters, e.Places)}, err
+			}}), err
+		})})
+}
+
+// Register is the list in which voters sign for their ballot papers at one station (发票登记册).
+type Register struct {
+	Heading
+	Round   string    `doc:"轮次" help:"如：第 2 次投票：另行选举；第一次投票是空的"`
+	Station string    `doc:"投票站" help:"投票站或者流动票箱的名称"`
+	Day     time.Time `doc:"投票日" help:"这个投票站投票的日期"`
+	Note    string    `doc:"情况" help:"中止、继续或者重新投票的决定"`
+	OnRoll  int64     `doc:"名单人数" help:"有权投票的人数"`
+	Groups  string    `doc:"本站小组" help:"在这个投票站投票的居民小组；没有按小组分站的是空的"`
+	Here    int       `doc:"本站人数" help:"这些小组的选民人数"`
+	Mobile  int64     `doc:"流动投票人数" help:"流动票箱公布的人数；投票站是 0"`
+	Proxies int       `doc:"委托人数" help:"公布的委托名单上的人数"`
+	ByProxy bool      `doc:"可以委托" help:"由居民代表投票的不能委托"`
+	Voters  []Voter   `doc:"选民,required" help:"本站的选民，按居民小组排列；没有按小组分站的是全部选民；流动票箱和没有导入名单的是空行"`
+}
+
+func (s Source) defineHandoutRegister() document.Kind {
+	const title = "发票登记册"
+	return document.Define(document.Spec[Register]{Key: "election.register", Title: title, Procedures: electionAndRecallKinds(), Template: mustReadTemplate("register"),
+		NoArchive: true, MayRead: s.checkVoterAccess,
+		Sample: Register{Heading: sampleHeading(), Station: "第一投票站", Day: sampleDay(), OnRoll: 3, Proxies: 1, ByProxy: true, Voters: sampleVoters()},
+		List: listUntilUsed(s, func(ctx context.Context, e election) (docs []document.Document[Register], err error) {
+			r, err := s.currentRound(ctx, e)
+			if err != nil {
+				return nil, err
+			}
+			ready := r.And(e.Arranged)
+			if e.ProxyList != (electing.Fact{}) {
+				ready = ready.And(e.ProxyList)
+			}
+			if ready, err = s.factOnceRollSettled(ctx, e, ready); !ready.Known() {
+				return listOnceKnown(e.kase, ready, document.Document[Register]{}), err
+			}
+			for i, station := range r.Stations {
+				if r.Box(station.Name).State == electing.BoxVoid {
+					continue
+				}
+				docs = append(docs, document.Document[Register]{ID: fmt.Sprintf("%d-%d", r.N, i+1), Title: r.title(title) + "：" + station.Name, At: ready.At,
+					Data: func(ctx context.Context) (Register, error) { return s.fillRegister(ctx, e, r, station, ready.At) }})
+			}
+			return docs, nil
+		})})
+}
+
+// fillRegister returns the data of a station's register (发票登记册), and logs that voters' names are printed. It lists the
+// groups that the station serves. A mobile box gets empty lines.
+func (s Source) fillRegister(ctx context.Context, e election, r round, station electing.Station, at time.Time) (Register, error) {
+	reg := Register{Heading: e.heading(at), Round: r.name(), Station: station.Name, Day: r.dayAt(station.Name), Note: r.BoxNote(station.Name),
+		OnRoll: r.Election.Voters, Mobile: station.Mobile, Proxies: len(e.Proxies), ByProxy: r.Election.Mode != rules.ResidentReps}
+	if station.Mobile > 0 {
+		reg.Voters = make([]Voter, station.Mobile)
+		return reg, nil
+	}
+	voters, err := s.loadVotersAndLog(ctx, e, "发票登记册")
+	if err != nil {
+		return reg, err
+	}
+	if len(voters) == 0 {
+		for _, p := range e.Proxies {
+			reg.Voters = append(reg.Voters, Voter{No: electing.RollNumber(p.VoterNo), Name: p.Voter, Agent: electing.WithRollNumber(p.Agent, p.AgentNo)})
+		}
+		reg.Voters = append(reg.Voters, make([]Voter, linesOnPage)...)
+		if len(e.Proxies) > 0 {
+			err = s.Readings.Print(ctx, e.kase.Case, "发票登记册", "")
+		}
+		return reg, err
+	}
+	proxies, err := s.loadProxiesWithRollNumbers(ctx, e)
+	agents := map[string]string{}
+	for _, p := range proxies {
+		agents[p.VoterNo] = electing.WithRollNumber(p.Agent, p.AgentNo)
+	}
+	for i := range voters {
+		voters[i].Agent = agents[voters[i].No]
+	}
+	reg.OnRoll = int64(len(voters))
+	var served []string
+	groups := groupVoters(voters, e.Places)
+	for _, g := range groups {
+		if electing.IsServedAt(e.Places, g.Name, station.Name) {
+			reg.Voters, served = append(reg.Voters, g.Voters...), append(served, g.Name)
+		}
+	}
+	if len(served) < len(groups) {
+		reg.Groups, reg.Here = strings.Join(served, "、"), len(reg.Voters)
+		reg.Voters = append(reg.Voters, make([]Voter, linesForVisitors)...)
+	}
+	return reg, err
+}
+
+func samplePlaces() []electing.Place {
+	return []electing.Place{{Station: electing.Station{Name: "第一投票站"}, Address: "党群服务中心"}}
+}
+
+func sampleVoters() []Voter {
+	return []Voter{{"00001", "示例-陈一", "1组", "3-1-201", ""}, {"00002", "示例-林二", "1组", "3-1-202", "示例-陈一（00001）"}, {"00003", "示例-吴四", "2组", "5-2-102", ""}}
+}

@@ -1,0 +1,173 @@
+package store_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	"golang.org/x/sync/errgroup"
+
+	"gongzhi/features/elections/electionstest"
+	"gongzhi/features/elections/electorate"
+	"gongzhi/procedure/election/electing"
+	"gongzhi/store/db"
+	"gongzhi/store/storetest"
+)
+
+// testElectorate: a voters' roll is brought, corrected person by person, found against those of other communities, and settled. Earlier
+// versions stay, and nobody's number is given to another.
+func testElectorate(t *testing.T, b bundle) {
+	ctx, number := t.Context(), "XW-XJ-2026-001"
+	at := electorate.Place{District: "XW", Community: "0201", Day: "2026-11-22"}
+	v := electorate.Edition{Why: "导入", By: "示例-池选", At: storetest.Now.UTC()}
+	none, err := b.Electorate(ctx, number)
+	require.NoError(t, err)
+	require.Zero(t, none)
+	voters, err := b.SettleElectorate(ctx, number)
+	require.NoError(t, err)
+	require.Zero(t, voters, "an election without a roll")
+	_, err = b.CorrectElectorate(ctx, number, []string{"00001"}, nil, v)
+	storetest.Refused(t, err, electorate.CodeNone)
+
+	roll := electionstest.Voters(1, 1200) // more than one statement has
+	for range 2 {
+		first, err := b.BringElectorate(ctx, number, at, roll, v)
+		require.NoError(t, err)
+		require.Equal(t, electorate.Edition{Version: 1, Fingerprint: electorate.Fingerprint(roll), Voters: 1200, Why: "导入", By: "示例-池选", At: storetest.Now.UTC()}, first, "told twice it is one")
+	}
+	groups, err := b.ElectorateGroups(ctx, number)
+	require.NoError(t, err)
+	require.Len(t, groups, 120)
+	require.Equal(t, electorate.ResidentGroup{Name: "2组", Voters: 10}, groups[1])
+	page, err := b.RollVoters(ctx, number, electorate.Filter{Group: "2组"}, "00011", 3)
+	require.NoError(t, err)
+	require.Equal(t, roll[11:14], page)
+	page, err = b.RollVoters(ctx, number, electorate.Filter{Text: "选1200"}, "", 3)
+	require.NoError(t, err)
+	require.Equal(t, roll[1199:], page)
+	page, err = b.RollVoters(ctx, number, electorate.Filter{Text: "选　12 00"}, "", 3)
+	require.NoError(t, err)
+	require.Equal(t, roll[1199:], page, "spaces make no difference")
+
+	namesakes, err := b.Namesakes(ctx, number, []string{"示例-选7", "示例 - 选7（1组）", "示例-某人"})
+	require.NoError(t, err)
+	require.Equal(t, []electing.RollLine{{No: roll[6].No, Name: "示例-选7", Group: roll[6].Group, Home: roll[6].Home}}, namesakes)
+
+	v.Why = "更正"
+	more := electionstest.Voters(2000, 2000)
+	_, err = b.CorrectElectorate(ctx, number, []string{"09999"}, nil, v)
+	storetest.Refused(t, err, electorate.CodeNone)
+	_, err = b.CorrectElectorate(ctx, number, nil, electionstest.Voters(5, 5), v)
+	storetest.Refused(t, err, electorate.CodePerson)
+	_, err = b.CorrectElectorate(ctx, number, nil, append(electionstest.Voters(3000, 3000), electionstest.Voters(3000, 3000)...), v)
+	storetest.Refused(t, err, electorate.CodePerson)
+	second, err := b.CorrectElectorate(ctx, number, []string{"00001", "01200"}, more, v)
+	require.NoError(t, err)
+	require.Equal(t, [2]int{2, 1199}, [2]int{second.Version, second.Voters})
+	page, err = b.RollVoters(ctx, number, electorate.Filter{}, "01198", 9)
+	require.NoError(t, err)
+	require.Len(t, page, 2)
+	require.Equal(t, "01201", page[1].No, "a number is never given twice")
+	versions, err := b.ElectorateVersions(ctx, number)
+	require.NoError(t, err)
+	require.Equal(t, []string{"更正", "导入"}, []string{versions[0].Why, versions[1].Why})
+
+	other := electorate.Place{District: "XW", Community: "0202", Day: "2026-12-06"}
+	theirs := electionstest.Voters(3, 4)
+	theirs[1].Number = "" // masked there
+	_, err = b.BringElectorate(ctx, "XW-XJ-2026-002", other, theirs, v)
+	require.NoError(t, err)
+	twice, err := electorate.FindDuplicates(ctx, b, number, at)
+	require.NoError(t, err)
+	require.Equal(t, []electorate.Twice{{No: "00003", Name: "示例-选3", Case: "XW-XJ-2026-002", Community: "0202"}, {No: "00004", Name: "示例-选4", Case: "XW-XJ-2026-002", Community: "0202"}}, twice)
+	storetest.Refused(t, electorate.Ready(ctx, b, number, at), electorate.CodeTwice)
+	for _, elsewhere := range []electorate.Place{{District: "YZ", Community: "0202", Day: "2026-12-06"}, {District: "XW", Community: "0202", Day: "2028-12-06"}} {
+		found, err := b.OnRolls(ctx, "x", elsewhere, roll)
+		require.NoError(t, err)
+		require.Empty(t, found, "%+v", elsewhere)
+	}
+	_, err = b.CorrectElectorate(ctx, number, []string{"00003", "00004"}, nil, v)
+	require.NoError(t, err)
+	require.NoError(t, electorate.Ready(ctx, b, number, at))
+
+	o := electorate.Appeal{ID: "o1", Who: "示例-吴四", Text: "漏了我", At: storetest.Now.UTC(), Due: "2026-11-05"}
+	for range 2 {
+		_, err = b.AddRollObjection(ctx, number, o)
+		require.NoError(t, err)
+	}
+	storetest.Refused(t, electorate.Ready(ctx, b, number, at), electorate.CodeObjection)
+	answered := storetest.Now.UTC().Add(time.Hour)
+	o.Answer, o.Upheld, o.By, o.Answered = "已补登", true, "示例-池选", &answered
+	for range 2 {
+		require.NoError(t, b.AnswerRollObjection(ctx, number, o))
+	}
+	objections, err := b.RollObjections(ctx, number)
+	require.NoError(t, err)
+	require.Equal(t, []electorate.Appeal{o}, objections)
+	o.Answer = "另一个答复"
+	storetest.Refused(t, b.AnswerRollObjection(ctx, number, o), electorate.CodeObjection)
+	require.NoError(t, electorate.Ready(ctx, b, number, at))
+
+	voters, err = b.SettleElectorate(ctx, number)
+	require.NoError(t, err)
+	require.EqualValues(t, 1197, voters)
+	_, err = b.BringElectorate(ctx, number, at, electionstest.Voters(1, 3), v)
+	storetest.Refused(t, err, electorate.CodeSettled)
+	_, err = b.CorrectElectorate(ctx, number, []string{"00005"}, nil, v)
+	storetest.Refused(t, err, electorate.CodeSettled)
+	_, err = b.AddRollObjection(ctx, number, electorate.Appeal{ID: "o2", Who: "某人", Text: "晚了", At: storetest.Now.UTC()})
+	storetest.Refused(t, err, electorate.CodeSettled)
+	require.NoError(t, b.ReopenElectorate(ctx, number))
+	_, err = b.CorrectElectorate(ctx, number, nil, []electorate.Elector{{Name: "x\x00", Prints: electorate.Prints{Shown: "x"}}}, v)
+	storetest.Refused(t, err, db.CodeText)
+
+	var both errgroup.Group // two people correct it at the same moment: nothing is lost
+	for _, no := range []string{"00010", "00011"} {
+		both.Go(func() error { _, err := b.CorrectElectorate(ctx, number, []string{no}, nil, v); return err })
+	}
+	require.NoError(t, both.Wait())
+	now, err := b.Electorate(ctx, number)
+	require.NoError(t, err)
+	require.Equal(t, 1195, now.Voters)
+}
+
+// testStruckVoters: whoever is struck off is listed with the reason until he is restored, also on a settled roll.
+func testStruckVoters(t *testing.T, b bundle) {
+	ctx, number := t.Context(), "XW-XJ-2026-001"
+	at := electorate.Place{District: "XW", Community: "0201", Day: "2026-11-22"}
+	edition := func(why string) electorate.Edition {
+		return electorate.Edition{Why: why, By: "示例-池选", At: storetest.Now.UTC(), BeforePoll: true}
+	}
+	listSince := func(version int) (all []electorate.Struck, lines []string) {
+		all, err := b.StruckSince(ctx, number, version)
+		require.NoError(t, err)
+		for _, s := range all {
+			lines = append(lines, s.No+" "+s.Why)
+		}
+		return all, lines
+	}
+	_, err := b.BringElectorate(ctx, number, at, electionstest.Voters(1, 5), edition("导入"))
+	require.NoError(t, err)
+	_, err = b.BringElectorate(ctx, number, at, electionstest.Voters(1, 4), edition("重新导入"))
+	require.NoError(t, err)
+	_, err = b.SettleElectorate(ctx, number)
+	require.NoError(t, err)
+	_, err = b.CorrectElectorate(ctx, number, []string{"00002"}, nil, edition("迁出"))
+	require.NoError(t, err)
+	_, lines := listSince(1)
+	require.Equal(t, []string{"00005 重新导入", "00002 迁出"}, lines)
+	struck, lines := listSince(2)
+	require.Equal(t, []string{"00002 迁出"}, lines)
+
+	back := []electorate.Elector{struck[0].Elector}
+	restored, err := b.RestoreVoters(ctx, number, back, edition("申诉成立"))
+	require.NoError(t, err)
+	require.Equal(t, 4, restored.Voters)
+	_, lines = listSince(1)
+	require.Equal(t, []string{"00005 重新导入"}, lines)
+	found, err := b.Namesakes(ctx, number, []string{back[0].Name})
+	require.NoError(t, err)
+	require.Equal(t, "00002", found[0].No, "he keeps his number")
+	_, err = b.RestoreVoters(ctx, number, back, edition("申诉成立"))
+	storetest.Refused(t, err, electorate.CodePerson)
+}

@@ -1,0 +1,158 @@
+package api
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"gongzhi/features/polls/ballot"
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// rollReaderRoles may read who is on a roll and how they voted without organising the vote, because an audit needs that.
+var rollReaderRoles = []procedure.Role{procedure.Auditor}
+
+// loadedPoll is a poll loaded for one request, with its case and the caller's rights.
+type loadedPoll struct {
+	kase        record.Case
+	proc        procedure.Procedure
+	poll        ballot.Poll
+	who         *access.Principal // the caller, limited to the posts that see the case
+	actor       procedure.Actor   // in which post, and for whom, the person acts
+	isOrganiser bool              // the person organises the vote
+	canEnter    bool              // the person may enter what came in on paper or at the door
+}
+
+// loadPoll reads the poll of a case. If the session cannot see the case, the poll is not found.
+func (h *Handlers) loadPoll(ctx context.Context, number string) (loadedPoll, error) {
+	kase, err := h.Access.VisibleCase(ctx, number)
+	if err != nil {
+		return loadedPoll{}, err
+	}
+	of, _ := h.Cases.Procedure(kase.Kind)
+	m := loadedPoll{kase: kase, proc: of}
+	if m.poll, err = h.Store.Poll(ctx, number); err != nil {
+		return loadedPoll{}, err
+	}
+	if m.who, err = h.Access.ForCase(ctx, access.From(ctx), number); err != nil {
+		return loadedPoll{}, err
+	}
+	units := m.who.Units()
+	seats := m.who.Seats(kase.Kind)
+	if m.actor, m.isOrganiser = access.FindVoteActor(seats, of.Organisers, m.poll.Unit, units); m.isOrganiser {
+		m.canEnter = true
+		return m, nil
+	}
+	m.actor, m.canEnter = access.FindVoteActor(seats, access.Enterers(of), m.poll.Unit, units)
+	return m, nil
+}
+
+// refuseWithoutRole returns the error for a user who has none of the roles at the organising unit or its street.
+func refuseWithoutRole(roles []procedure.Role) error {
+	var titles []string
+	for _, r := range roles {
+		titles = record.AppendOnce(titles, r.Title())
+	}
+	return procedure.Errorf(procedure.Forbidden, "poll.forbidden", "只有组织本次表决的单位或者所在街道的这些岗位可以这样做：%s。请交给他们办理。", strings.Join(titles, "、"))
+}
+
+// loadAsOrganiser loads a poll, and refuses a caller who does not organise it.
+func (h *Handlers) loadAsOrganiser(ctx context.Context, number string) (loadedPoll, error) {
+	m, err := h.loadPoll(ctx, number)
+	if err == nil && !m.isOrganiser {
+		return m, refuseWithoutRole(m.proc.Organisers)
+	}
+	return m, err
+}
+
+// loadForBallotEntry loads a poll, and refuses a caller who may not enter its paper ballots.
+func (h *Handlers) loadForBallotEntry(ctx context.Context, number string) (loadedPoll, error) {
+	m, err := h.loadPoll(ctx, number)
+	if err == nil && !m.canEnter {
+		return m, refuseWithoutRole(access.Enterers(m.proc))
+	}
+	return m, err
+}
+
+// loadForDoor loads a poll for a caller who may take ballots at the door: one who may enter paper ballots, or a canvasser while
+// the poll is not over. A canvasser need not see the case.
+func (h *Handlers) loadForDoor(ctx context.Context, number string) (loadedPoll, error) {
+	m, refusal := h.loadForBallotEntry(ctx, number)
+	if procedure.AsError(refusal) == nil {
+		return m, refusal
+	}
+	who := access.From(ctx)
+	p, err := h.Store.Poll(ctx, number)
+	if err != nil && procedure.AsError(err) == nil {
+		return m, err
+	}
+	if !isCanvasser(p, who.User.ID) {
+		return m, refusal
+	}
+	kase, err := h.Reader.Case(ctx, access.Everything, number)
+	of, _ := h.Cases.Procedure(kase.Kind)
+	return loadedPoll{kase: kase, proc: of, poll: p, actor: who.Actor()}, err
+}
+
+// isCanvasser reports whether a user is a canvasser of a poll that is not over.
+func isCanvasser(p ballot.Poll, user string) bool {
+	return isRunning(p) && slices.ContainsFunc(p.Canvassers, func(c ballot.Canvasser) bool { return c.User == user })
+}
+
+// loadForRollAccess loads a poll, and refuses if the caller may not read who is on its roll or that data has been erased.
+func (h *Handlers) loadForRollAccess(ctx context.Context, number string) (loadedPoll, error) {
+	m, err := h.loadPoll(ctx, number)
+	switch {
+	case err != nil:
+		return m, err
+	case m.poll.Anonymous:
+		return m, errErased
+	case !m.canReadRoll():
+		return m, procedure.Errorf(procedure.Forbidden, "poll.persons", "名册和表决票涉及个人信息，只有组织本次表决的单位和审计可以查看。")
+	}
+	return m, nil
+}
+
+var errErased = procedure.Errorf(procedure.NotFound, "roll.erased", "保存期满，名单上的个人信息已经删除。")
+
+func (m loadedPoll) canReadRoll() bool { return m.canEnter || m.who.Has(rollReaderRoles...) }
+
+// CheckBallotFileAccess returns an error unless the session may read the attachments of a vote's ballots. A photo of a ballot
+// shows the choice, so it refuses everybody while choices are secret; cases.Service.CheckFileAccess exempts the uploader.
+func (h *Handlers) CheckBallotFileAccess(ctx context.Context, number string) error {
+	m, err := h.loadForRollAccess(ctx, number)
+	if err == nil && hidesChoices(m.poll) {
+		err = procedure.Errorf(procedure.NotFound, "attachment.not_found", "开票以前不公开各户的选择，票的照片到开票以后才能查看。")
+	}
+	return err
+}
+
+// isRunning reports whether a poll is being prepared, is open, or still takes paper ballots after its close.
+func isRunning(p ballot.Poll) bool { return p.State == ballot.Preparing || p.TakesSheets() }
+
+// hidesChoices reports whether all choices are secret now: while ballots are entered after the close and, if p.Hidden is set, also before
+// the close. A hidden poll that was voided without a result stays secret; otherwise a user could end a vote to read its choices.
+func hidesChoices(p ballot.Poll) bool {
+	return p.Entering || p.Hidden && (isRunning(p) || p.State == ballot.Void && p.Result == nil)
+}
+
+// isPrintable reports whether letters and ballot papers may be printed: the roll is frozen, and the vote is held here and not over.
+func isPrintable(p ballot.Poll) bool {
+	return p.Frozen && isRunning(p) && !p.Entering && p.Platform == ""
+}
+
+// rights returns what the session may do to the vote now. The store may still refuse.
+func (m loadedPoll) rights() PollRights {
+	p := m.poll
+	open := p.State == ballot.Open
+	return PollRights{
+		People: m.canReadRoll() && !p.Anonymous,
+		Import: m.isOrganiser && p.State == ballot.Preparing && !p.Frozen, Letters: m.isOrganiser && isPrintable(p),
+		Enter: m.canEnter && p.TakesSheets(), Remind: m.isOrganiser && open,
+		Door: p.TakesSheets() && (m.canEnter || isCanvasser(p, m.who.User.ID)), Canvassers: m.isOrganiser && isRunning(p) && p.Platform == "",
+		Resume:     p.Held && m.who.Has(procedure.Admin),
+		Objections: m.isOrganiser && p.State != ballot.Void, Certify: m.isOrganiser && p.Platform != "" && p.Result == nil && p.State != ballot.Void,
+	}
+}

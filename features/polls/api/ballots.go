@@ -1,0 +1,77 @@
+package api
+
+import (
+	"context"
+	"net/http"
+	"slices"
+	"strings"
+
+	"gongzhi/features/polls/ballot"
+	"gongzhi/internal/platform/urlpath"
+	"gongzhi/rules"
+	"gongzhi/server/htmlpage"
+)
+
+const ballotsSuffix = "/ballots"
+
+// formatBallotNumber splits a ballot's list number into groups of four characters.
+func formatBallotNumber(number string) string {
+	var groups []string
+	for group := range slices.Chunk([]byte(number), 4) {
+		groups = append(groups, string(group))
+	}
+	return strings.Join(groups, " ")
+}
+
+// ballotsPage is the data of the page with the two lists of a vote: each choice with the numbers under which it was cast, and who
+// has voted.
+type ballotsPage struct {
+	Poll   ballot.Poll
+	Back   string
+	Total  int
+	Cast   []castBallots
+	ByArea bool
+	Voters []listedVoter
+}
+
+type listedVoter struct {
+	Masked string
+	Area   int64
+	Voted  bool
+}
+
+type castBallots struct {
+	Choice  string
+	Numbers []string
+}
+
+// buildBallotsPage returns a ballotsPage, which lists ballot numbers by choice and who has voted. It returns a 404 unless hasBallotList.
+func (h *Handlers) buildBallotsPage(ctx context.Context, poll ballot.Poll) (any, error) {
+	if !hasBallotList(poll) {
+		return nil, htmlpage.Message{Status: http.StatusNotFound, Title: "票表还没有公布", Text: "计票以后在这里查看。"}
+	}
+	read := func(after string, limit int) ([]ballot.CountedVoter, error) {
+		return h.Store.CountedVoters(ctx, poll.Number, after, limit)
+	}
+	page := ballotsPage{Poll: poll, Back: urlpath.PublicPage(poll.Number), ByArea: poll.Options.Counting == rules.ByOwner}
+	lists, err := ballot.BuildLists(read, false, func(v ballot.ListedVoter) {
+		page.Voters = append(page.Voters, listedVoter{Masked: v.Masked, Area: v.Area, Voted: v.Sealed != ""})
+	})
+	if err != nil {
+		return nil, err
+	}
+	page.Total = len(lists.Ballots)
+	for _, c := range []ballot.Choice{ballot.Yes, ballot.No, ballot.Abstain} {
+		cast := castBallots{Choice: c.Label()}
+		for _, b := range lists.Ballots {
+			if b.Choice == c {
+				cast.Numbers = append(cast.Numbers, b.Number)
+			}
+		}
+		page.Cast = append(page.Cast, cast)
+	}
+	return page, nil
+}
+
+// hasBallotList reports whether a vote publishes its list of ballots: its choices are commitments (封票), and it was counted here.
+func hasBallotList(p ballot.Poll) bool { return p.Sealed && isExportable(p) }

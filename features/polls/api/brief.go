@@ -1,0 +1,78 @@
+package api
+
+import (
+	"context"
+	"net/url"
+	"slices"
+
+	"gongzhi/features/polls/ballot"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+// completeBrief adds the result of a vote, once it is counted, and the page on which a stage's work is done. The approval form, whose
+// stage is empty, has the public result.
+func (h *Handlers) completeBrief(ctx context.Context, kase record.Case, stage string, b *procedure.Brief) error {
+	m, err := h.loadPoll(ctx, kase.Number)
+	if procedure.AsError(err) != nil { // the vote is not set up before its roll is
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	result := m.poll.Result
+	if stage == "" || m.secrecy().Restricted {
+		result = m.poll.PublicResult()
+	}
+	if result != nil {
+		addResult(b, *result)
+	}
+	board := "/polls/" + url.PathEscape(kase.Number)
+	switch {
+	case slices.Contains([]string{"roll", "roll-objections"}, stage):
+		b.AddLink("清册和异议", "%s?tab=roll", board)
+	case slices.Contains([]string{procedure.SecondEntryStage, "count", "witness"}, stage):
+		b.AddLink("录入的表决票", "%s?tab=ballots", board)
+	case stage == "settle":
+		b.AddLink("收到的异议", "%s?tab=objections", board)
+	}
+	return nil
+}
+
+// addResult adds the outcome of a vote, the fraction of each threshold that decides it, and the sums of the choices.
+func addResult(b *procedure.Brief, r ballot.Result) {
+	counting := r.Totals.Counting
+	b.Headline = "计票结果：" + r.Verdict.Outcome.Label()
+	tests := procedure.NewTestTable()
+	for _, t := range r.Verdict.Tests {
+		least := t.Needed(counting) + "（" + t.Ratio.String() + "）"
+		switch {
+		case !t.Decides:
+		case r.Withholds(t) && t.Met:
+			tests.AddRow("同意的面积不公布", least, "达到")
+		case r.Withholds(t):
+			tests.AddRow("同意的面积不公布", least, "未达到")
+		default:
+			tests.AddTest(procedure.BriefBar{Value: t.Left, Need: min(t.Ratio.Least(t.Right), t.Right+1), Total: t.Right}, t.Fraction(counting), least)
+		}
+	}
+	b.AddTable(tests)
+	choices := procedure.BriefTable{Columns: []procedure.BriefColumn{{Title: "意见", Main: true}, {Title: measureTitle(counting, rules.Heads), Numeric: true}}}
+	if r.Totals.All.Area > 0 && !r.AreasWithheld {
+		choices.Columns = append(choices.Columns, procedure.BriefColumn{Title: "面积（平方米）", Numeric: true})
+	}
+	add := func(choice string, w rules.Weight) {
+		choices.AddRow([]string{choice, formatCount(w.Heads), formatArea(w.Area)}[:len(choices.Columns)]...)
+	}
+	add("同意", r.Totals.Yes)
+	add("不同意", r.Totals.No)
+	add("弃权", r.Totals.Abstain)
+	b.AddTable(choices)
+	if r.Verdict.Warning != "" {
+		b.Findings.Warn("poll.rule", "", "%s", r.Verdict.Warning)
+	}
+	for _, condition := range r.Verdict.Conditions {
+		b.Findings.Warn("poll.condition", "", "票数以外还须具备：%s", condition)
+	}
+}

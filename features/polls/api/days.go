@@ -1,0 +1,94 @@
+package api
+
+import (
+	"context"
+
+	"gongzhi/calendar"
+	"gongzhi/features/polls/ballot"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// DaysView is the voting days of a notice that is published today.
+type DaysView struct {
+	First    calendar.Date `json:"first"`
+	Last     calendar.Date `json:"last"`
+	Earliest calendar.Date `json:"earliest" doc:"the first day after the notice's minimum period"`
+}
+
+// DaysInput is the first and the last day of voting.
+type DaysInput struct {
+	First calendar.Date `json:"first"`
+	Last  calendar.Date `json:"last"`
+}
+
+// maxDaysAhead is how many days ahead a vote may end. A notice cannot be taken back, so a mistyped year is refused.
+const maxDaysAhead = 366
+
+// previewVotingDays returns the voting days that a notice published today would name. It returns nil if the days are already fixed, the
+// vote is on an official platform, or the case has no schedule. p must be a result of withVotingWindow.
+func (h *Handlers) previewVotingDays(ctx context.Context, kind procedure.Kind, p ballot.Poll) (*DaysView, error) {
+	if p.State != ballot.Preparing || p.Opens != nil || p.Platform != "" {
+		return nil, nil
+	}
+	schedule, cal, err := h.loadSchedule(ctx, kind, p.Number)
+	if err != nil || cal == nil {
+		return nil, err
+	}
+	usual, err := schedule.From(cal, h.Clock.Now())
+	if err != nil {
+		return nil, err
+	}
+	schedule.Days = p.Days
+	chosen, err := schedule.From(cal, h.Clock.Now())
+	if err != nil || chosen.Voting == nil {
+		return nil, err
+	}
+	return &DaysView{First: chosen.Notice.Day.AddDays(1), Last: chosen.Voting.Day, Earliest: usual.Notice.Day.AddDays(1)}, nil
+}
+
+// loadSchedule returns the periods of a vote and the current calendar. cal is nil if the case has no schedule.
+func (h *Handlers) loadSchedule(ctx context.Context, kind procedure.Kind, number string) (s procedure.Schedule, cal *calendar.Calendar, _ error) {
+	schedule := h.Hooks[kind].Schedule
+	if schedule == nil {
+		return s, nil, nil
+	}
+	f, err := h.Cases.FiledAsCorrected(ctx, number)
+	if err != nil || len(f.Facts) == 0 {
+		return s, nil, err
+	}
+	if s, err = schedule(f); err != nil {
+		return s, nil, err
+	}
+	cal, err = h.Reader.Calendar(ctx, "")
+	return s, cal, err
+}
+
+// ChooseDays stores the voting days that the organiser chose for the coming notice. It refuses days within the notice's minimum period
+// or more than maxDaysAhead ahead, and refuses once the notice is published.
+func (h *Handlers) ChooseDays(ctx context.Context, in *rest.CaseBody[DaysInput]) (*rest.Done, error) {
+	m, err := h.loadAsOrganiser(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	p, err := h.withVotingWindow(ctx, m.kase.Kind, m.poll)
+	if err != nil {
+		return nil, err
+	}
+	now, err := h.previewVotingDays(ctx, m.kase.Kind, p)
+	if err != nil {
+		return nil, err
+	}
+	days := procedure.VotingDays(in.Body)
+	switch {
+	case now == nil:
+		return nil, procedure.Errorf(procedure.Conflict, ballot.CodeTerms, "表决公告已经发布，或者在官方平台表决，不能在这里选定日期。")
+	case days.First.Before(now.Earliest):
+		return nil, procedure.Invalidf("poll.days", "公告期满才能表决：今天发布公告，最早%s开始。", now.Earliest.Long())
+	case days.Last.Before(days.First):
+		return nil, procedure.Invalidf("poll.days", "最后一天不能早于第一天。")
+	case calendar.DateOf(h.Clock.Now()).DaysUntil(days.Last) > maxDaysAhead:
+		return nil, procedure.Invalidf("poll.days", "最后一天在一年以后，请核对年份。")
+	}
+	return &rest.Done{}, h.Store.ChooseDays(ctx, in.Number, days)
+}

@@ -1,0 +1,155 @@
+package api
+
+import (
+	"context"
+	"slices"
+
+	"gongzhi/features/polls/ballot"
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+	"gongzhi/server/rest"
+)
+
+// Sheets lists the entered paper ballots. Until the count it applies redactSheet, so that a ballot's two entries are independent.
+func (h *Handlers) Sheets(ctx context.Context, in *sheetsInput) (*rest.Reply[record.Page[ballot.Sheet]], error) {
+	m, err := h.loadForRollAccess(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	sheets, err := h.Store.Sheets(ctx, in.Number, in.State, in.After, in.Limit+1)
+	if err != nil {
+		return nil, err
+	}
+	out := cutPage(sheets, in.Limit, func(s ballot.Sheet) string { return s.Voter })
+	out.Items = slices.Clone(out.Items)
+	for i, sheet := range out.Items {
+		if isRunning(m.poll) || m.poll.Result == nil { // after the count no entry can be copied any more
+			out.Items[i] = redactSheet(sheet, m.who.User.ID, hidesChoices(m.poll))
+		}
+	}
+	return rest.Answer(out), nil
+}
+
+// redactSheet returns s with the choice and proxy blanked in the entries of everybody but user, unless s is already counted. If hidden
+// is true, it blanks them in all entries, counted or not.
+func redactSheet(s ballot.Sheet, user string, hidden bool) ballot.Sheet {
+	cover := func(e *ballot.Entry) *ballot.Entry {
+		if e == nil || !hidden && (s.State == ballot.SheetCounted || e.By == user) {
+			return e
+		}
+		covered := *e
+		covered.Choice, covered.Proxy = "", ""
+		return &covered
+	}
+	s.First, s.Second = cover(s.First), cover(s.Second)
+	s.Past = slices.Clone(s.Past)
+	for i := range s.Past {
+		s.Past[i] = *cover(&s.Past[i])
+	}
+	return s
+}
+
+// redactCertified returns p without the totals of its certified result if somebody other than user entered them and they are unconfirmed.
+func redactCertified(p ballot.Poll, user string) ballot.Poll {
+	if c := p.Imported; c != nil && c.Second == "" && c.By != user {
+		covered := *c
+		covered.Totals = rules.Totals{Counting: c.Totals.Counting}
+		p.Imported = &covered
+	}
+	return p
+}
+
+// EnterSheet stores one person's entry of a paper ballot. The ballot is accepted once a second person's entry agrees (double entry).
+func (h *Handlers) EnterSheet(ctx context.Context, in *rest.CaseBody[SheetInput]) (*rest.Reply[SheetResult], error) {
+	m, err := h.loadForBallotEntry(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	if _, err := h.Cases.UsableFiles(ctx, ballot.AttachmentIDs(in.Body.Files, in.Body.Signed)); err != nil {
+		return nil, err
+	}
+	sheet, receipt, err := h.enterSheet(ctx, m, ballot.Cast{
+		Number: in.Number, Voter: in.Body.Voter, Choice: in.Body.Choice, Channel: ballot.Paper, Request: requestKey(m.actor.User, rest.CallOf(ctx).Key),
+		By: m.actor, Proxy: in.Body.Proxy, Files: in.Body.Files, Signed: in.Body.Signed, Received: in.Body.Received,
+	})
+	if err != nil {
+		return nil, err
+	}
+	out := SheetResult{Sheet: redactSheet(sheet, m.actor.User, false)}
+	if receipt != nil {
+		out.Receipt = new(h.receiptView(ctx, *receipt))
+	}
+	return rest.Answer(out), nil
+}
+
+// enterSheet stores one entry of a paper or door ballot, and updates the task for second entries. It refuses a second entry by
+// the person who made the first. The receipt is nil until both entries agree.
+func (h *Handlers) enterSheet(ctx context.Context, m loadedPoll, c ballot.Cast) (sheet ballot.Sheet, receipt *ballot.Receipt, err error) {
+	err = h.Access.WithTwoPeople(ctx, access.Step{Title: "录入表决票", Case: c.Number, Unit: m.poll.Unit}, func(ctx context.Context) (err error) {
+		sheet, receipt, err = h.Store.EnterSheet(ctx, c, h.Clock.Mapping().Case)
+		return err
+	})
+	if err == nil {
+		h.refreshSecondEntryTask(ctx, m)
+	}
+	return sheet, receipt, err
+}
+
+// SetAside records that a paper ballot does not count, and why.
+func (h *Handlers) SetAside(ctx context.Context, in *rest.CaseBody[AsideInput]) (*rest.Reply[ballot.Sheet], error) {
+	m, err := h.loadForBallotEntry(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	sheet, err := h.Store.SetAside(ctx, in.Number, in.Body.Voter, in.Body.Reason, m.actor, h.Clock.Mapping().Case)
+	if err != nil {
+		return nil, err
+	}
+	h.refreshSecondEntryTask(ctx, m)
+	return rest.Answer(redactSheet(sheet, m.actor.User, true)), nil
+}
+
+// MarkSigned records that a voter signed for the receipt of a ballot paper.
+func (h *Handlers) MarkSigned(ctx context.Context, in *rest.CaseBody[SignedInput]) (*rest.Done, error) {
+	if _, err := h.loadForBallotEntry(ctx, in.Number); err != nil {
+		return nil, err
+	}
+	return &rest.Done{}, h.Store.MarkSigned(ctx, in.Number, in.Body.Voter, h.Clock.Mapping().Case)
+}
+
+// SaveCertified stores the result of an official platform (double entry). It is not counted until a second person has
+// entered the same from the certificate.
+func (h *Handlers) SaveCertified(ctx context.Context, in *rest.CaseBody[CertifiedInput]) (*rest.Reply[ballot.Certified], error) {
+	m, err := h.loadAsOrganiser(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	if in.Body.Totals.Counting != m.poll.Options.Counting {
+		return nil, procedure.Invalidf("poll.counting", "本次表决按%s计票，认证结果的计票单位与此不同。", m.poll.Options.Counting.Label())
+	}
+	c := ballot.Certified{Platform: in.Body.Platform, Document: in.Body.Document, File: in.Body.File, Totals: in.Body.Totals, By: m.actor.User}
+	if err := m.poll.Certify(&c); err != nil {
+		return nil, err
+	}
+	if old := m.poll.Imported; old == nil || old.File != c.File {
+		if _, err := h.Cases.UsableFiles(ctx, []string{c.File}); err != nil {
+			return nil, err
+		}
+	}
+	step := access.Step{Title: "录入认证结果", Case: in.Number, Unit: m.poll.Unit}
+	if err := h.Access.WithTwoPeople(ctx, step, func(ctx context.Context) error { return h.Store.SaveCertified(ctx, in.Number, c) }); err != nil {
+		return nil, err
+	}
+	p, err := h.Store.Poll(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	return rest.Answer(*p.Imported), nil
+}
+
+// receiptView returns r together with the link to the public page that verifies it.
+func (h *Handlers) receiptView(ctx context.Context, r ballot.Receipt) ReceiptView {
+	return ReceiptView{Receipt: r, Link: h.publicPageURL(ctx, r.Number) + "?receipt=" + r.Tracker}
+}

@@ -1,0 +1,113 @@
+package api_test
+
+import (
+	"context"
+	"net/http"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/calendar"
+	"gongzhi/features/polls/ballot"
+	"gongzhi/features/polls/pollstest"
+	"gongzhi/internal/notify"
+	"gongzhi/procedure"
+	"gongzhi/procedure/consent"
+	"gongzhi/server/servertest"
+)
+
+func enterPaper(w *pollstest.Voting, who, voter string) {
+	w.T.Helper()
+	require.Equal(w.T, 200, w.As(who).Do(http.MethodPost, pollPath+"/sheets", `{"voter":"`+voter+`","choice":"no"}`).Code)
+}
+
+func enterAtDoor(w *pollstest.Voting, witness, voter string) {
+	w.T.Helper()
+	body := `{"voter":"` + voter + `","choice":"no","files":["p1"],"witness_user":"` + witness + `"}`
+	require.Equal(w.T, 200, w.As("director").Do(http.MethodPost, pollPath+"/door", body).Code)
+}
+
+// remindTwice runs the housekeeping twice and returns the new messages with a subject.
+func remindTwice(w *pollstest.Voting, told *outbox, subject string) (messages []notify.Message) {
+	w.T.Helper()
+	before := len(told.list)
+	for range 2 {
+		require.NoError(w.T, w.API.Module().Remind(w.T.Context()))
+	}
+	for _, m := range told.list[before:] {
+		if m.Subject == subject {
+			messages = append(messages, m)
+		}
+	}
+	return messages
+}
+
+func TestSecondEntryMovesToAPostThatCanEnter(t *testing.T) {
+	t.Parallel()
+	w := pollstest.Opened(t)
+	var asked procedure.Holder
+	w.API.Signal = func(_ context.Context, _ []string, _ string, holder any) error {
+		asked = holder.(procedure.Holder)
+		return nil
+	}
+	enterAtDoor(w, "street", "0001")
+	require.Equal(t, procedure.CommunityDirector, asked.Role, "no post of the unit can enter it")
+	w.OpenTask(servertest.PollNumber, procedure.Opened{Stage: consent.SecondEntry.Name, Round: 1, Holder: asked})
+	w.Later(2 * time.Hour)
+	enterPaper(w, "director", "0002")
+	require.Equal(t, procedure.Witness, asked.Role)
+}
+
+func TestThoseWhoCanEnterAreReminded(t *testing.T) {
+	t.Parallel()
+	w := pollstest.Preparing(t)
+	w.Freeze()
+	first := calendar.DateOf(servertest.Monday)
+	window := ballot.Window{Number: servertest.PollNumber, Opens: first.Start(), Closes: first.AddDays(5).Start()}
+	require.NoError(t, w.Activities.OpenPoll(t.Context(), window))
+	told := new(outbox)
+	w.API.Messages = told
+	enterAtDoor(w, "street", "0001")
+	require.Contains(t, told.list[0].Remark, "0001 号")
+	enterPaper(w, "director", "0002")
+	enterPaper(w, "director", "0003")
+	enterPaper(w, "witness", "0004")
+	days := map[string][]int{}
+	last := map[string]string{}
+	for day := range 7 {
+		for _, m := range remindTwice(w, told, "请录第二遍") {
+			days[m.To.User] = append(days[m.To.User], day)
+			last[m.To.User] = m.Remark
+		}
+		if day == 4 {
+			endVoting(w)
+		} else {
+			w.Later(24 * time.Hour)
+		}
+	}
+	until := calendar.DateOf(procedure.LastMoment(*board(w, "director").Poll.EntryUntil)).Long()
+	for user, numbers := range map[string]string{"street": "0001", "witness": "0002、0003", "director": "0004"} {
+		require.Equal(t, []int{1, 4, 5, 6}, days[user], user)
+		require.Regexp(t, "^"+numbers+" 号票", last[user])
+		require.Contains(t, last[user], until)
+	}
+}
+
+func TestLateEntryIsAnnouncedOnce(t *testing.T) {
+	t.Parallel()
+	const subject = "已收到的票还可以录入"
+	w := pollstest.Opened(t)
+	told := new(outbox)
+	w.API.Messages = told
+	require.Equal(t, 204, w.As("director").Do(http.MethodPost, pollPath+"/canvassers", `{"users":["clerk"]}`).Code)
+	require.Empty(t, remindTwice(w, told, subject))
+	endVoting(w)
+	messages := remindTwice(w, told, subject)
+	require.Len(t, messages, 2)
+	require.Equal(t, procedure.CommunityDirector, messages[0].To.Role)
+	require.Equal(t, "clerk", messages[1].To.User)
+	require.Contains(t, messages[1].Remark, calendar.DateOf(servertest.Monday).AddDays(7).Long())
+	w.Later(24 * time.Hour)
+	require.Empty(t, remindTwice(w, told, subject))
+}

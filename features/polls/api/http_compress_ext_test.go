@@ -1,0 +1,67 @@
+package api_test
+
+import (
+	"compress/gzip"
+	"io"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/features/polls/pollstest"
+	"gongzhi/internal/platform/urlpath"
+	"gongzhi/server/servertest"
+)
+
+// TestCompression: pages and JSON are sent compressed, unless another site may have had the browser ask, or a secret is in the answer.
+func TestCompression(t *testing.T) {
+	t.Parallel()
+	w := pollstest.NewVoting(t, func(o *servertest.Config) { o.TrustedProxies = []string{"127.0.0.1"} })
+	w.Prepare()
+	w.Enrol()
+	w.Freeze()
+	w.Begin()
+	code := `{"code":"` + codeOf(w, "0003") + `"}`
+	for _, tc := range []struct {
+		name, method, path, body string
+		heads                    map[string]string
+		packed                   bool
+	}{
+		{"a public page", "GET", "/gs/" + servertest.PollNumber, "", nil, true},
+		{"a public page over TLS", "GET", "/gs/" + servertest.PollNumber, "", map[string]string{"X-Forwarded-Proto": "https"}, true},
+		{"JSON without TLS", "GET", urlpath.API + "/public/polls/" + servertest.PollNumber, "", nil, true},
+		{"JSON for our own page", "GET", urlpath.API + "/public/polls/" + servertest.PollNumber, "", map[string]string{"X-Forwarded-Proto": "https", "Sec-Fetch-Site": "same-origin"}, true},
+		{"JSON that a link of another site asks for", "GET", urlpath.API + "/public/polls/" + servertest.PollNumber, "", map[string]string{"X-Forwarded-Proto": "https", "Sec-Fetch-Site": "cross-site"}, false},
+		{"the same behind a proxy that nobody named", "GET", urlpath.API + "/public/polls/" + servertest.PollNumber, "", map[string]string{"Sec-Fetch-Site": "cross-site"}, false},
+		{"JSON over TLS for whoever does not say", "GET", urlpath.API + "/public/polls/" + servertest.PollNumber, "", map[string]string{"X-Forwarded-Proto": "https"}, false},
+		{"what a personal code opens", "POST", urlpath.API + "/vote/open", code, nil, false},
+		{"a browser that cannot", "GET", "/gs/" + servertest.PollNumber, "", map[string]string{"Accept-Encoding": "identity"}, false},
+	} {
+		t.Run(tc.name, func(t *testing.T) {
+			r := httptest.NewRequestWithContext(t.Context(), tc.method, tc.path, strings.NewReader(tc.body))
+			r.RemoteAddr = "127.0.0.1:1"
+			r.Header.Set("Accept-Encoding", "gzip, deflate, br")
+			r.Header.Set("Content-Type", "application/json")
+			for name, value := range tc.heads {
+				r.Header.Set(name, value)
+			}
+			rec := httptest.NewRecorder()
+			w.App.Server.Handler().ServeHTTP(rec, r)
+			require.Equal(t, http.StatusOK, rec.Code)
+			if !tc.packed {
+				require.Empty(t, rec.Header().Get("Content-Encoding"))
+				require.Contains(t, rec.Body.String(), servertest.PollNumber)
+				return
+			}
+			require.Equal(t, "gzip", rec.Header().Get("Content-Encoding"))
+			require.Contains(t, rec.Header().Get("Vary"), "Accept-Encoding")
+			unpacked, err := gzip.NewReader(rec.Body)
+			require.NoError(t, err)
+			text, err := io.ReadAll(unpacked)
+			require.NoError(t, err)
+			require.Contains(t, string(text), servertest.PollNumber)
+		})
+	}
+}

@@ -1,0 +1,106 @@
+package api
+
+import (
+	"context"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/features/polls/ballot"
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+	"gongzhi/server/rest"
+)
+
+type pollsInput struct {
+	rest.Paging
+	PollQuery
+}
+
+// PollQuery is the filter of the list of votes and of its export.
+type PollQuery struct {
+	State ballot.PollState `query:"state"`
+	Unit  string           `query:"unit" maxLength:"32" doc:"subtree of this unit"`
+	Text  string           `query:"text" maxLength:"100" doc:"number, estate, title, unit or person"`
+}
+
+// PollRow is a row of the list of votes. For a running vote it has only what every reader of the case may
+// know.
+type PollRow struct {
+	Number    string           `json:"number"`
+	Title     string           `json:"title"`
+	Estate    string           `json:"estate"`
+	Unit      string           `json:"unit"`
+	UnitName  string           `json:"unit_name"`
+	Rule      string           `json:"rule" doc:"its name"`
+	Counting  string           `json:"counting" doc:"业主, 户 or 居民"`
+	Platform  string           `json:"platform,omitempty" doc:"where it is held, if not here"`
+	State     ballot.PollState `json:"state"`
+	Opens     *time.Time       `json:"opens"`
+	Closes    *time.Time       `json:"closes"`
+	Extended  int              `json:"extended"`
+	Turnout   Turnout          `json:"turnout"`
+	Prospects Prospects        `json:"prospects"`
+	Result    string           `json:"result,omitempty" doc:"通过 or 未通过, once it is known"`
+	Passed    bool             `json:"passed,omitempty" doc:"the result is known, and is 通过"`
+	Next      PollNext         `json:"next"`
+}
+
+// PollNext is what the case of a vote waits for.
+type PollNext struct {
+	Title string              `json:"title,omitempty"`
+	Who   string              `json:"who,omitempty"`
+	Day   string              `json:"day,omitempty" doc:"civil day"`
+	Card  string              `json:"card,omitempty" enum:"yellow,red"`
+	State procedure.CaseState `json:"state"`
+	Left  *procedure.TimeLeft `json:"left,omitempty"`
+}
+
+// List lists the votes of the cases that the session sees.
+func (h *Handlers) List(ctx context.Context, in *pollsInput) (*rest.Reply[record.Page[PollRow]], error) {
+	return rest.ReplyOf(h.loadPollPage(ctx, in.PollQuery, in.After, in.Limit))
+}
+
+func (h *Handlers) loadPollPage(ctx context.Context, q PollQuery, after string, limit int) (out record.Page[PollRow], _ error) {
+	polls, err := h.Store.PollPage(ctx, access.From(ctx).Scope, ballot.PollFilter{State: q.State, Unit: q.Unit, Text: q.Text, After: after, Limit: limit})
+	if err != nil {
+		return out, err
+	}
+	units := access.From(ctx).Units()
+	out.Next = polls.Next
+	for _, l := range polls.Items {
+		row, err := h.buildPollRow(ctx, l)
+		if err != nil {
+			return out, err
+		}
+		row.UnitName = units[l.Unit].Name
+		out.Items = append(out.Items, row)
+	}
+	return out, nil
+}
+
+func (h *Handlers) buildPollRow(ctx context.Context, l ballot.Listed) (PollRow, error) {
+	p := l.Poll
+	row := PollRow{
+		Number: p.Number, Title: p.Title, Estate: p.Estate, Unit: p.Unit, Rule: p.Rule.Title, Counting: p.Options.Counting.Label(), Platform: p.Platform, State: p.State,
+		Opens: p.Opens, Closes: p.Closes, Extended: p.Extended, Result: outcomeLabel(p),
+		Passed: p.Result != nil && p.Result.Verdict.Outcome == rules.Passed,
+		Next:   PollNext{Title: l.Case.NextTitle, Who: l.Case.NextWho, Day: l.Case.NextDay, Card: l.Case.Card, State: l.Case.State},
+	}
+	cal, err := h.Reader.Calendar(ctx, "")
+	if err != nil {
+		return PollRow{}, err
+	}
+	row.Next.Left = h.Cases.CaseLeft(l.Case, cal)
+	if p.State == ballot.Open { // a case has no task while people vote
+		row.Next = PollNext{Title: "投票", Who: p.Options.Counting.Label(), Day: calendar.DateOf(procedure.LastMoment(*p.Closes)).String(), State: l.Case.State, Left: windowLeft(p, h.Clock.Now())}
+	}
+	row.Turnout.fill(p, l.Totals)
+	for _, n := range l.Channels {
+		row.Turnout.Ballots += n
+	}
+	p.Hidden = p.Hidden || p.WithholdAreas // a forecast changes with single ballots
+	row.Prospects, err = h.assessProspects(ctx, pollStanding{p, l.Totals, l.Channels})
+	return row, err
+}

@@ -1,0 +1,31 @@
+package api_test
+
+import (
+	"net/http"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/features/polls/ballot"
+	"gongzhi/features/polls/pollstest"
+	"gongzhi/internal/cases"
+	"gongzhi/procedure"
+	"gongzhi/server/servertest"
+)
+
+func TestTheCaseOfAVoteBeginsWithItsTurnoutAndThenItsResult(t *testing.T) {
+	t.Parallel()
+	w := pollstest.Opened(t)
+	firstFact := func() procedure.MatterFact {
+		d := servertest.Read[cases.CaseDetail](t, w.As("director").Do(http.MethodGet, "/cases/"+servertest.PollNumber, nil))
+		return d.Matter.Facts[0]
+	}
+	for _, no := range []string{"0001", "0002", "0003", "0004", "0005", "0006", "0007", "0008", "0009"} {
+		w.Votes(no, ballot.Yes)
+	}
+	w.Votes("0010", ballot.No)
+	require.Equal(t, procedure.MatterFact{Title: "已投票", Text: "10/12 人"}, firstFact())
+
+	w.Counted()
+	require.Equal(t, procedure.MatterFact{Title: "计票结果", Text: "通过，参与 10/12 人，同意 9/10 人"}, firstFact())
+}

@@ -1,0 +1,229 @@
+package api
+
+import (
+	"context"
+	"embed"
+	"encoding/base64"
+	"errors"
+	"html/template"
+	"net/http"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/gin-gonic/gin"
+
+	"gongzhi/calendar"
+	"gongzhi/features/polls/ballot"
+	"gongzhi/internal/domain/document"
+	"gongzhi/internal/platform/urlpath"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+	"gongzhi/server/htmlpage"
+	"gongzhi/server/rest"
+)
+
+//go:embed *.html
+var pageFiles embed.FS
+
+var (
+	pageFuncs       = template.FuncMap{"spaced": formatBallotNumber, "area": formatArea, "moment": formatDateTime, "threshold": formatThreshold, "qr": qrURL}
+	noticeTemplate  = htmlpage.Screen(pageFiles, pageFuncs, "page.html")
+	wallTemplate    = htmlpage.Wall(pageFiles, pageFuncs, "roll.html")
+	ballotsTemplate = htmlpage.Wall(pageFiles, pageFuncs, "ballots.html")
+)
+
+var errNoPoll = htmlpage.Message{Status: http.StatusNotFound, Title: "没有这个表决", Text: "请核对网址，或向组织单位询问。"}
+
+// noticePage is the data of the template of a vote's main public page.
+type noticePage struct {
+	Poll  PublicPoll
+	Self  string
+	State string
+	Shown string // last day on which the roll is on display; empty: it is not
+	Check *receiptCheck
+	Rows  []countRow
+	// Corrections are the case's correction notices, oldest first.
+	Corrections []record.Notice
+}
+
+// receiptCheck is the result of looking up a receipt: its proof, or in Why the reason that there is none.
+type receiptCheck struct {
+	Proof *ballot.Proof
+	Place int64  // the ballot's position in the ledger, from 1
+	Cast  string // 同意，3月2日 00:00 收到
+	// Listed is the ballot's number on the list of ballots, which is there after the count.
+	Listed string
+	Why    string
+}
+
+var pollStates = map[ballot.PollState]string{
+	ballot.Preparing: "准备中，还没有开始表决。", ballot.Open: "正在表决。", ballot.Closed: "表决已经结束，正在计票。",
+	ballot.Counted: "初步统计结果公示，正在询异。", ballot.Final: "结果已经确定。", ballot.Void: "本次表决已经终止，没有结果。",
+}
+
+// Page serves the public pages of a vote: its notice and, under that path, its roll and its list of ballots.
+func (h *Handlers) Page(g *gin.Context) {
+	escaped, roll := strings.CutSuffix(strings.TrimPrefix(g.Request.URL.EscapedPath(), urlpath.Public), wallSuffix)
+	escaped, ballots := strings.CutSuffix(escaped, ballotsSuffix)
+	number, err := url.PathUnescape(escaped)
+	reads := g.Request.Method == http.MethodGet || g.Request.Method == http.MethodHead
+	switch {
+	case err != nil || number == "" || strings.Contains(number, "/") || !reads || roll && ballots:
+		err = errNoPoll
+	case roll:
+		err = h.sendList(g, number, wallTemplate, h.buildWallPage)
+	case ballots:
+		err = h.sendList(g, number, ballotsTemplate, h.buildBallotsPage)
+	default:
+		err = h.sendNotice(g, number)
+	}
+	if refusal := procedure.AsError(err); refusal != nil && refusal.Kind == procedure.NotFound {
+		err = errNoPoll
+	}
+	if err != nil {
+		htmlpage.SendError(g, h.Logger, err)
+	}
+}
+
+// sendList renders template t with the data that read builds for poll number. Since read loads the whole poll, sendList holds one of the
+// maxExports export slots meanwhile; if none is free, it returns an error with status 429.
+func (h *Handlers) sendList(g *gin.Context, number string, t htmlpage.Template, read func(context.Context, ballot.Poll) (any, error)) error {
+	select {
+	case h.exports <- struct{}{}:
+		defer func() { <-h.exports }()
+	default:
+		g.Header("Retry-After", "30")
+		return htmlpage.Message{Status: http.StatusTooManyRequests, Title: "正在有人查看", Text: "请过半分钟再打开。"}
+	}
+	poll, err := h.Store.Poll(g.Request.Context(), number)
+	if err != nil {
+		return err
+	}
+	page, err := read(g.Request.Context(), poll)
+	if err != nil {
+		return err
+	}
+	t.Send(g, h.Logger, http.StatusOK, page)
+	return nil
+}
+
+// sendNotice responds with the main public page of a vote, and checks the receipt that the query names.
+func (h *Handlers) sendNotice(g *gin.Context, number string) error {
+	poll, err := h.loadPublicView(g.Request.Context(), number)
+	if err != nil {
+		return err
+	}
+	page := noticePage{Poll: poll, Self: urlpath.PublicPage(number), State: pollStates[poll.State]}
+	if poll.State == ballot.Preparing {
+		shown, err := h.loadRollDisplay(g.Request.Context(), number)
+		if err != nil {
+			return err
+		}
+		if shown != nil && shown.State == "running" {
+			page.Shown = shown.Deadline.Day.Long()
+		}
+	}
+	notices, err := h.Reader.CaseNotices(g.Request.Context(), number)
+	if err != nil {
+		return err
+	}
+	page.Corrections = slices.DeleteFunc(notices, func(n record.Notice) bool { return n.Corrects == "" })
+	if poll.Result != nil {
+		page.Rows = countRows(*poll.Result)
+	}
+	if asked := g.Query("receipt"); asked != "" {
+		page.Check, err = h.checkReceipt(g, number, asked)
+		if err != nil {
+			return err
+		}
+	}
+	noticeTemplate.Send(g, h.Logger, http.StatusOK, page)
+	return nil
+}
+
+// checkReceipt looks up asked, a tracker as a visitor typed it, and returns its inclusion proof or, in Why, the reason that there is none.
+func (h *Handlers) checkReceipt(g *gin.Context, number, asked string) (*receiptCheck, error) {
+	proof, err := h.Checkpointer.Proof(g.Request.Context(), number, normalizeTracker(asked))
+	if refusal, ok := errors.AsType[*procedure.Error](err); ok {
+		return &receiptCheck{Why: refusal.Message}, nil
+	}
+	check := &receiptCheck{Proof: &proof, Place: proof.Index + 1, Listed: ballot.ListedAs(proof.Leaf)}
+	if choice, at, ok := ballot.ReadLeaf(proof.Leaf); ok {
+		check.Cast = choice.Label() + "，" + h.formatShortTime(at) + " 收到"
+	}
+	return check, err
+}
+
+// formatShortTime formats a time in China Standard Time, and omits the year if it is the current one.
+func (h *Handlers) formatShortTime(t time.Time) string {
+	t, now := t.In(calendar.Zone), h.Clock.Now().In(calendar.Zone)
+	if t.Year() != now.Year() {
+		return t.Format("2006年1月2日 15:04")
+	}
+	return t.Format("1月2日 15:04")
+}
+
+// qrURL returns the QR code of a text as the source of an image.
+func qrURL(text string) (template.URL, error) {
+	code, err := document.QRCode(text, 0)
+	return template.URL("data:image/png;base64," + base64.StdEncoding.EncodeToString(code.PNG)), err
+}
+
+// Window formats the voting period.
+func (p noticePage) Window() string {
+	if p.Poll.Opens == nil || p.Poll.Closes == nil {
+		return "还没有确定。"
+	}
+	return formatDateTime(*p.Poll.Opens) + " 至 " + rest.EndTime(*p.Poll.Closes)
+}
+
+func formatDateTime(t time.Time) string {
+	return calendar.DateOf(t).Long() + t.In(calendar.Zone).Format(" 15:04")
+}
+
+// ByArea reports whether the vote is also counted by floor area.
+func (p noticePage) ByArea() bool { return p.Poll.counting == rules.ByOwner }
+
+// Heads returns the heading of the head count: 人数 or 户数.
+func (p noticePage) Heads() string { return headUnit(p.Poll.counting) + "数" }
+
+// Weight formats a number of heads and, if the vote counts it, their floor area.
+func (p noticePage) Weight(w rules.Weight) string {
+	text := formatCount(w.Heads) + " " + headUnit(p.Poll.counting)
+	if p.ByArea() {
+		text += "，专有部分面积 " + formatArea(w.Area) + " 平方米"
+	}
+	return text
+}
+
+// formatThreshold formats a test's threshold: 不少于 3/4, 超过 1/2.
+func formatThreshold(r rules.Ratio) string {
+	word := "不少于"
+	if r.Strict {
+		word = "超过"
+	}
+	return word + " " + strconv.FormatInt(r.Num, 10) + "/" + strconv.FormatInt(r.Den, 10)
+}
+
+// formatArea formats an area given in 0.01 m² as square metres: 5,440.00.
+func formatArea(area int64) string {
+	cents := strconv.FormatInt(100+area%100, 10)
+	return formatCount(area/100) + "." + cents[1:]
+}
+
+// formatCount formats a number with thousands separators.
+func formatCount(n int64) string {
+	digits := strconv.FormatInt(n, 10)
+	var b strings.Builder
+	for i, d := range digits {
+		if i > 0 && (len(digits)-i)%3 == 0 {
+			b.WriteByte(',')
+		}
+		b.WriteRune(d)
+	}
+	return b.String()
+}

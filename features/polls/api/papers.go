@@ -1,0 +1,95 @@
+package api
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/features/polls/ballot"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/blocks"
+)
+
+// Paper is the preview of a vote's notice, shown to the person about to publish it.
+type Paper struct {
+	Answer procedure.Answer `json:"answer" doc:"the answer that publishes it"`
+	Title  string           `json:"title"`
+	Text   string           `json:"text"`
+	Body   blocks.Body      `json:"body" doc:"the text as it is laid out"`
+	Signed string           `json:"signed,omitempty"`
+	Day    string           `json:"day" doc:"civil day on which it would be published"`
+}
+
+// previewNotice returns the notice that the next answer of an open task would publish, or nil if there is none. It uses the same
+// sources of texts and dates as the case. versions are those of the roll, newest first.
+func (h *Handlers) previewNotice(ctx context.Context, kind procedure.Kind, p ballot.Poll, tasks []cases.OpenTask, versions []ballot.RollVersion) (*Paper, error) {
+	hooks := h.Hooks[kind]
+	if hooks.Paper == nil || len(tasks) == 0 {
+		return nil, nil
+	}
+	f, err := h.Cases.FiledAsCorrected(ctx, p.Number)
+	if err != nil || len(f.Facts) == 0 {
+		return nil, err
+	}
+	on := procedure.NoticeInputs{Now: h.Clock.Now(), Days: p.Days}
+	if on.Calendar, err = h.Reader.Calendar(ctx, ""); err != nil {
+		return nil, err
+	}
+	if len(versions) > 0 {
+		on.Roll = new(versions[0].Head())
+	}
+	if p.Result != nil {
+		on.Tally = p.PublicResult().Tally().Text
+	}
+	for _, t := range tasks {
+		posted, answer, err := hooks.Paper(f, t.Stage, on, p.Disclosure())
+		if err != nil {
+			return nil, err
+		}
+		if posted != nil {
+			return &Paper{Answer: answer, Title: posted.Title, Text: posted.Text, Body: posted.Blocks().Layout(),
+				Signed: posted.Signed, Day: h.Clock.Today()}, nil
+		}
+	}
+	return nil, nil
+}
+
+// withVotingWindow returns p with Opens and Closes computed, if its notice was published before notices named the voting days;
+// such a poll opens when the notice's period ends. It returns any other poll unchanged.
+func (h *Handlers) withVotingWindow(ctx context.Context, kind procedure.Kind, p ballot.Poll) (ballot.Poll, error) {
+	if p.Opens != nil || !p.Frozen || p.State != ballot.Preparing || p.Platform != "" {
+		return p, nil
+	}
+	deadlines, err := h.Reader.CaseDeadlines(ctx, p.Number)
+	i := slices.IndexFunc(deadlines, func(d record.Deadline) bool { return d.Clock == "notice" && d.State == "running" })
+	if err != nil || i < 0 {
+		return p, err
+	}
+	schedule, cal, err := h.loadSchedule(ctx, kind, p.Number)
+	if err != nil || cal == nil {
+		return p, err
+	}
+	opens := deadlines[i].Deadline.Due
+	voting, err := cal.Deadline(opens, calendar.Within(schedule.Voting), nil)
+	if err != nil {
+		return p, err
+	}
+	p.Opens, p.Closes = &opens, &voting.Due
+	return p, nil
+}
+
+// signalRoll signals a new version of the roll to the case. A failure is only logged: the case still refuses to freeze a roll
+// that was not displayed.
+func (h *Handlers) signalRoll(ctx context.Context, number string) {
+	if h.Signal == nil {
+		return
+	}
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 5*time.Second)
+	defer cancel()
+	if err := h.Signal(ctx, []string{number}, procedure.RollSignal, nil); err != nil {
+		h.Logger.WarnContext(ctx, "the case does not know of its new roll", "case", number, "error", err)
+	}
+}

@@ -1,0 +1,122 @@
+package api
+
+import (
+	"cmp"
+	"net/url"
+	"slices"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/features/polls/ballot"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// PathStep is one step of a vote's timeline.
+type PathStep struct {
+	Key   string `json:"key" enum:"roll,display,scheme,notice,letters,vote,result"`
+	Title string `json:"title"`
+	State string `json:"state" enum:"done,now,todo"`
+	From  string `json:"from,omitempty" doc:"civil day"`
+	Until string `json:"until,omitempty" doc:"civil day"`
+}
+
+// NextStep is the one thing that the session's person has to do next for a vote.
+type NextStep struct {
+	Label string `json:"label"`
+	Link  string `json:"link" doc:"page of the console"`
+	Why   string `json:"why,omitempty" doc:"what it is good for, or what it waits for"`
+}
+
+// buildTimeline returns a vote's steps with dates and states. imported is when the roll was imported, letters whether any are printed.
+func buildTimeline(p ballot.Poll, deadlines []record.Deadline, imported *time.Time, letters bool) []PathStep {
+	clock := func(name string) (from, until, state string) {
+		i := slices.IndexFunc(deadlines, func(d record.Deadline) bool { return d.Clock == name })
+		if i < 0 {
+			return "", "", ""
+		}
+		d := deadlines[i]
+		return calendar.DateOf(d.Deadline.Anchor).String(), d.Deadline.Day.String(), d.State
+	}
+	roll := PathStep{Key: "roll", Title: "清册"}
+	if imported != nil {
+		roll.From = calendar.DateOf(*imported).String()
+	}
+	display, notice := PathStep{Key: "display", Title: "公示"}, PathStep{Key: "notice", Title: "公告"}
+	display.From, display.Until, _ = clock("roll")
+	noticed := ""
+	notice.From, notice.Until, noticed = clock("notice")
+	scheme := PathStep{Key: "scheme", Title: "方案", From: notice.From}
+	vote := PathStep{Key: "vote", Title: "表决"}
+	if p.Opens != nil && p.Closes != nil {
+		vote.From, vote.Until = calendar.DateOf(*p.Opens).String(), calendar.DateOf(procedure.LastMoment(*p.Closes)).String()
+	}
+	result := PathStep{Key: "result", Title: "结果"}
+	if p.Result != nil {
+		result.From = calendar.DateOf(p.Result.At).String()
+	}
+	opened := p.State != ballot.Preparing
+	voted := opened && p.State != ballot.Open || p.Result != nil
+	steps := []struct {
+		PathStep
+		begun, done bool
+	}{
+		{roll, true, p.Frozen || p.Roll > 0 && display.From != ""},
+		{display, display.From != "", p.Frozen},
+		{scheme, p.Frozen, notice.From != "" || opened},
+		{notice, notice.From != "", noticed == "stopped" || opened},
+		{PathStep{Key: "letters", Title: "信"}, p.Opens != nil, letters || voted}, // printed during the notice's period
+		{vote, opened || noticed == "stopped", voted},
+		{result, voted, p.State == ballot.Final},
+	}
+	path := make([]PathStep, 0, len(steps))
+	for _, s := range steps {
+		if s.Key == "letters" && p.Platform != "" {
+			continue // the platform asks its own voters
+		}
+		s.State = "todo"
+		switch {
+		case s.done:
+			s.State = "done"
+		case s.begun && p.State != ballot.Void:
+			s.State = "now"
+		}
+		path = append(path, s.PathStep)
+	}
+	return path
+}
+
+// findNextStep returns what the caller should do next, or nil if nothing. letters is whether voters' letters have been printed.
+func findNextStep(p ballot.Poll, tasks []cases.OpenTask, may PollRights, letters bool) *NextStep {
+	page := "/polls/" + url.PathEscape(p.Number)
+	for _, t := range tasks {
+		if !t.Mine {
+			continue
+		}
+		step := NextStep{Label: cmp.Or(t.Next, t.Does), Link: "/cases/" + url.PathEscape(p.Number) + "?act=" + url.QueryEscape(t.ID)}
+		if p.Entering {
+			step.Label, step.Why = "票已录完，开票计票", "截止前收到、还没有录入的纸质票，请先在「票」里录入。开票以后不能再录。"
+		}
+		for _, lack := range t.Refused {
+			switch {
+			case lack.First != nil:
+				return &NextStep{Label: lack.First.Label, Link: lack.First.Link, Why: lack.Why.Message}
+			case lack.Why.Code == ballot.CodeShown:
+				step.Label, step.Why = "重新公示更正后的清册", lack.Why.Message
+			}
+		}
+		return &step
+	}
+	switch {
+	case may.Letters && !letters:
+		return &NextStep{Label: "打印每户的口令信", Link: page + "/letters", Why: "每户一封，表决开始以前送到。"}
+	case may.Enter && p.Entering:
+		return &NextStep{Label: "录入截止前收到的票", Link: page + "?tab=ballots"}
+	case may.Door && !may.Enter:
+		return &NextStep{Label: "录入入户票", Link: doorPage(p.Number)}
+	case may.Remind:
+		return &NextStep{Label: "走访还没有表决的人家", Link: page + "?tab=visits"}
+	}
+	return nil
+}

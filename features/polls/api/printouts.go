@@ -1,0 +1,237 @@
+package api
+
+import (
+	"context"
+	_ "embed"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"gongzhi/features/polls/ballot"
+	"gongzhi/internal/domain/document"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// batchSize is how many voter numbers one printout covers. It bounds the time of a request and the pages in a browser.
+const batchSize = 2000
+
+var (
+	//go:embed templates/letters.txt
+	lettersTemplate string
+	//go:embed templates/sheets.txt
+	sheetsTemplate string
+	//go:embed templates/visits.txt
+	visitsTemplate string
+)
+
+type printedPoll struct {
+	Project   string `doc:"项目" help:"小区和表决的名称"`
+	Question  string `doc:"表决事项" help:"请表决人回答的问题"`
+	Effect    string `doc:"通过以后" help:"做什么、多少钱、谁出"`
+	Organiser string `doc:"组织单位" help:"如：听雨花园业主委员会"`
+	Opens     string `doc:"开始时间" help:"表决开始的日期和时刻"`
+	Closes    string `doc:"截止时间" help:"表决截止的日期和时刻"`
+	Rule      string `doc:"怎样算通过" help:"计票单位和各项比例"`
+	Revisable bool   `doc:"可以更改" help:"网上的票在截止以前可以改"`
+	ByProxy   bool   `doc:"可以委托" help:"可以书面委托他人表决"`
+	Personal  string `doc:"个人信息告知" help:"收集哪些个人信息，保存多久"`
+	Link      string `doc:"公示网址" help:"公告和结果的网页"`
+}
+
+type printedVoter struct {
+	No      string   `doc:"票号,required" help:"如：0001"`
+	Names   []string `doc:"姓名" help:"共有的列出各人"`
+	Speaker string   `doc:"代表人" help:"替共有人或者未成年人表决的人；只有本人的是空的"`
+	Address string   `doc:"地址" help:"如：1号楼1单元101室"`
+	Units   string   `doc:"合计各处" help:"名下几处合计一票的，各处的编号；只有一处的是空的"`
+	Area    string   `doc:"面积" help:"专有部分面积，平方米；不按面积计票的是空的"`
+}
+
+// printout is the data of a document for many voters, with one T for each voter or building.
+type printout[T any] struct {
+	printedPoll
+	ReadBy string `doc:"谁看得到选择,required" help:"表决人在选择以前须知道的话"`
+	Items  []T    `doc:"各项,required" help:"信和表决票每户一项，走访单每栋楼一项"`
+}
+
+type printedLetter struct {
+	printedVoter
+	Code string         `doc:"投票口令,required" help:"16 位，等于这一户的票"`
+	Page string         `doc:"投票网址" help:"输入投票口令的网页"`
+	QR   document.Image `doc:"二维码" help:"扫码直接打开这一户的票，四周要留白"`
+}
+
+type printedSheet struct {
+	printedVoter
+	QR document.Image `doc:"二维码" help:"录入时扫码得到票号，四周要留白"`
+}
+
+type printedVisit struct {
+	printedVoter
+	Contact string `doc:"电话" help:"清册上的联系电话"`
+}
+
+type printedBuilding struct {
+	Name   string         `doc:"楼栋" help:"如：3 号楼"`
+	Count  int            `doc:"票数" help:"这栋楼列出的表决人数"`
+	Voters []printedVisit `doc:"表决人,required" help:"按票号排列"`
+}
+
+var samplePoll = printedPoll{Project: "示例花园外墙改造", Question: "是否同意《示例花园外墙改造方案》？", Effect: "预算 60 万元，从维修资金列支。",
+	Organiser: "示例花园业主委员会", Opens: "2026年11月2日（周一） 00:00", Closes: "2026年11月16日（周一） 24:00", Revisable: true, ByProxy: true,
+	Rule: "参与和同意的人数、面积都须达到规定的比例。", Personal: "清册上的个人信息只用于本次表决。", Link: "https://vote.example.cn/gs/XW-0001"}
+
+// documents returns the printouts of a poll. None is archived: they hold voting codes or names in bulk, or are signed by hand.
+func (h *Handlers) documents() []document.Kind {
+	voter := printedVoter{No: "0001", Names: []string{"示例-陈一"}, Address: "1号楼1单元101室", Area: "80.00"}
+	code, _ := document.QRCode("示例", 36) // only a long text fails
+	return []document.Kind{
+		definePrintout(h, "poll.letters", "投票口令信", lettersTemplate, h.loadForPrinting, h.issuePrintedLetters,
+			printedLetter{voter, "0000-0000-0000-0000", "https://vote.example.cn/v", code}),
+		definePrintout(h, "poll.sheets", "表决票", sheetsTemplate, h.loadForPrinting, h.buildPrintedSheets, printedSheet{voter, code}),
+		definePrintout(h, "poll.visits", "走访单", visitsTemplate, h.loadForRollAccess, h.buildVisitLists,
+			printedBuilding{"1 号楼", 1, []printedVisit{{voter, "13900000000"}}}),
+		h.defineTallySheet(),
+	}
+}
+
+// definePrintout returns a kind of document that is made from the roll, one for each batch of voters. Each printing is written to
+// the audit log. load must refuse a session that may not print it, and return a conflict while it cannot be printed at all. fill
+// builds the items for a batch.
+func definePrintout[T any](h *Handlers, key, title, template string, load func(context.Context, string) (loadedPoll, error),
+	fill func(context.Context, loadedPoll, ballot.VoterFilter, []ballot.Voter) ([]T, error), sample T,
+) document.Kind {
+	read := func(ctx context.Context, m loadedPoll, f ballot.VoterFilter, after string) (out printout[T], err error) {
+		voters, err := h.Store.Voters(ctx, m.poll.Number, f, after, int(m.poll.Voters))
+		if err != nil {
+			return out, err
+		}
+		if len(voters) == 0 {
+			return out, procedure.Conflictf("poll.nobody", "按这个条件没有要打印%s的人家。", title)
+		}
+		out.printedPoll, err = h.describePoll(ctx, m.poll)
+		if err != nil {
+			return out, err
+		}
+		if err := h.Readings.Print(ctx, m.kase, title, ""); err != nil {
+			return out, err
+		}
+		out.ReadBy = describeWhoReadsChoices(m.poll)
+		out.Items, err = fill(ctx, m, f, voters)
+		return out, err
+	}
+	return document.Define(document.Spec[printout[T]]{Key: key, Title: title, Procedures: pollProcedures, Template: template, NoArchive: true,
+		Sample: printout[T]{samplePoll, describeWhoReadsChoices(ballot.Poll{}), []T{sample}},
+		MayRead: func(ctx context.Context, c document.Case) error {
+			if _, err := load(ctx, c.Number); !isConflict(err) {
+				return err
+			}
+			return nil
+		},
+		List: func(ctx context.Context, c document.Case) (docs []document.Document[printout[T]], err error) {
+			m, err := load(ctx, c.Number)
+			p := m.poll
+			switch {
+			case err != nil && !isConflict(err):
+				return nil, err
+			case err != nil && p.Platform != "", !p.Frozen && !isRunning(p):
+				return nil, nil
+			case err != nil, !p.Frozen:
+				return append(docs, document.Document[printout[T]]{ID: "1", WaitsFor: "清册确定、表决公告发布以后", Used: p.Frozen && !isPrintable(p)}), nil
+			}
+			f := ballot.VoterFilter{Building: c.Filter["building"], Silent: c.Filter["silent"] == "true", Text: c.Filter["text"]}
+			all, size := int(p.Voters), batchSize
+			if f.Building != "" || f.Text != "" { // few voters, from anywhere in the roll
+				size = all
+			}
+			for done := 0; done < all; done += size {
+				batch := f
+				batch.Last = ballot.VoterNo(min(done+size, all), all)
+				d := document.Document[printout[T]]{ID: strconv.Itoa(len(docs) + 1), At: h.Clock.Now(),
+					Data: func(ctx context.Context) (printout[T], error) { return read(ctx, m, batch, ballot.VoterNo(done, all)) }}
+				if all > size {
+					d.Title = fmt.Sprintf("%s（%s 至 %s 号）", title, ballot.VoterNo(done+1, all), batch.Last)
+				}
+				docs = append(docs, d)
+			}
+			return docs, nil
+		}})
+}
+
+func isConflict(err error) bool {
+	refusal := procedure.AsError(err)
+	return refusal != nil && refusal.Kind == procedure.Conflict
+}
+
+// describePoll returns the template data about a poll that all its printouts share.
+func (h *Handlers) describePoll(ctx context.Context, p ballot.Poll) (printedPoll, error) {
+	head, err := h.buildPollHead(ctx, p)
+	out := printedPoll{Project: p.Title, Question: p.Question, Effect: head.Effect, Organiser: head.Organiser, Rule: head.Notice,
+		Revisable: p.Revisable, ByProxy: head.ByProxy, Personal: head.Personal.Text, Link: head.PublicLink}
+	if !strings.Contains(p.Title, p.Estate) {
+		out.Project = p.Estate + " " + p.Title
+	}
+	if p.Opens != nil && p.Closes != nil {
+		out.Opens, out.Closes = formatDateTime(*p.Opens), rest.EndTime(*p.Closes)
+	}
+	return out, err
+}
+
+// describeVoter returns the template data about a voter.
+func describeVoter(v ballot.Voter) printedVoter {
+	out := printedVoter{No: v.No, Names: v.Names, Address: v.Address}
+	if !slices.Equal(v.Names, []string{v.Speaker}) {
+		out.Speaker = v.Speaker
+	}
+	if len(v.Units) > 1 {
+		out.Units = strings.Join(v.Units, "、")
+	}
+	if v.Weight.Area > 0 {
+		out.Area = formatArea(v.Weight.Area)
+	}
+	return out
+}
+
+// issuePrintedLetters returns the template data of the voters' letters with their voting codes, and records who took the codes.
+func (h *Handlers) issuePrintedLetters(ctx context.Context, m loadedPoll, f ballot.VoterFilter, voters []ballot.Voter) ([]printedLetter, error) {
+	letters, err := h.issueLetters(ctx, m, LettersInput{Building: f.Building, Silent: f.Silent}, voters)
+	if err != nil {
+		return nil, err
+	}
+	out := make([]printedLetter, len(letters))
+	for i, l := range letters {
+		code, err := document.QRCode(l.Link, 32)
+		if err != nil {
+			return nil, err
+		}
+		out[i] = printedLetter{describeVoter(voters[i]), l.Code, strings.TrimSuffix(l.Link, "#"+l.Code), code}
+	}
+	return out, nil
+}
+
+// buildPrintedSheets returns the template data of the voters' ballot papers.
+func (h *Handlers) buildPrintedSheets(_ context.Context, m loadedPoll, _ ballot.VoterFilter, voters []ballot.Voter) ([]printedSheet, error) {
+	out := make([]printedSheet, len(voters))
+	for i, v := range voters {
+		code, err := document.QRCode(m.poll.Number+"#"+v.No, 24)
+		if err != nil {
+			return nil, err
+		}
+		out[i] = printedSheet{describeVoter(v), code}
+	}
+	return out, nil
+}
+
+// buildVisitLists returns the template data of the door-to-door lists, one for each building.
+func (h *Handlers) buildVisitLists(_ context.Context, _ loadedPoll, _ ballot.VoterFilter, voters []ballot.Voter) (out []printedBuilding, _ error) {
+	for _, b := range groupByBuilding(voters, func(v ballot.Voter) string { return v.Building }) {
+		visits := make([]printedVisit, len(b.Lines))
+		for i, v := range b.Lines {
+			visits[i] = printedVisit{describeVoter(v), v.Contact}
+		}
+		out = append(out, printedBuilding{b.Name, len(visits), visits})
+	}
+	return out, nil
+}

@@ -1,0 +1,132 @@
+package api
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/features/polls/ballot"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+// Prospects states in one sentence whether, and until when, a vote can still pass.
+type Prospects struct {
+	Chance  string     `json:"chance" enum:"waiting,open,passes,fails,over" doc:"passes and fails: as things stand; over: no ballot changes it any more"`
+	Certain bool       `json:"certain" doc:"nothing that may still happen changes it"`
+	Text    string     `json:"text"`
+	Until   *time.Time `json:"until,omitempty" doc:"from this moment on it cannot pass, unless it has or is extended"`
+	Latest  *time.Time `json:"latest,omitempty" doc:"the same, should the window be extended as the notice allows"`
+}
+
+// pollStanding is a poll with everything that its prospects depend on.
+type pollStanding struct {
+	poll     ballot.Poll
+	totals   rules.Totals
+	channels map[ballot.Channel]int64
+}
+
+// forecast predicts from the ballots so far whether the vote will pass. It returns nil while choices are secret or the roll is not frozen.
+func (v pollStanding) forecast() (*rules.Forecast, error) {
+	p := v.poll
+	if hidesChoices(p) || p.All.Heads == 0 {
+		return nil, nil
+	}
+	// A paper ballot may replace a web ballot, so ballots are final only if none came from the web, or after the close.
+	final := !isRunning(p) || !p.Revisable && v.channels[ballot.Web] == 0
+	f, err := rules.Predict(p.Rule, v.totals, final)
+	return &f, err
+}
+
+// assessProspects returns whether, and until when, a vote can still pass.
+func (h *Handlers) assessProspects(ctx context.Context, v pollStanding) (Prospects, error) {
+	p := v.poll
+	switch {
+	case p.State != ballot.Open:
+		return prospectsWhenNotOpen(p), nil
+	case p.Closes == nil:
+		return Prospects{}, fmt.Errorf("the poll %s is open without end", p.Number)
+	}
+	f, err := v.forecast()
+	if err != nil {
+		return Prospects{}, err
+	}
+	o := Prospects{Chance: "open", Until: p.Closes}
+	end := formatLastDay(*p.Closes)
+	if f != nil && f.Prospect != rules.Open {
+		return prospectsWhenDecided(o, *f, end), nil
+	}
+	o.Text = "在" + end + "截止之前都还可以通过，截止时没有达到比例的，不能通过。"
+	more, err := p.Rule.Extendable(v.totals)
+	if err != nil || !more || p.Extension == 0 || p.Extended > 0 {
+		return o, err
+	}
+	cal, err := h.Reader.Calendar(ctx, "")
+	if err != nil {
+		return o, err
+	}
+	d, err := procedure.ExtendedDeadline(cal, *p.Closes, p.Extension)
+	if err != nil {
+		return o, err
+	}
+	o.Latest = &d.Due
+	o.Text = fmt.Sprintf("在%s截止之前都还可以通过；截止时参与不足规定比例的，按公告延长一次 %d 日，到%s为止，此后不能再通过。", end, p.Extension, formatLastDay(d.Due))
+	return o, nil
+}
+
+func prospectsWhenNotOpen(p ballot.Poll) Prospects {
+	o := Prospects{Chance: "over", Certain: true}
+	switch p.State {
+	case ballot.Preparing:
+		o = Prospects{Chance: "waiting", Text: "表决还没有开始，时间以表决公告为准。"}
+		if p.Opens != nil && p.Closes != nil {
+			o.Text = "表决还没有开始，" + calendar.DateOf(*p.Opens).Long() + "开始，" + formatLastDay(*p.Closes) + "截止。"
+		}
+		if p.Platform != "" {
+			o.Text = "在" + p.Platform + "表决，结果以该平台认证的为准。"
+		}
+	case ballot.Closed:
+		o.Text = "表决已经截止，票不再变动，能否通过以计票为准。"
+		if p.Entering {
+			o.Text = "表决已经截止，纸质票录完才开票，开票以前不显示票数。"
+		}
+	case ballot.Counted:
+		o.Certain = false // until 询异 is over the count may be looked at again
+		o.Text = "初步统计结果是" + outcomeLabel(p) + "，询异结束后确定。"
+	case ballot.Final:
+		o.Text = "结果是" + outcomeLabel(p) + "，已经确定。"
+	default:
+		o.Text = "表决已作废，没有结果。"
+	}
+	return o
+}
+
+// prospectsWhenDecided returns o with the chance and text of an open vote that f says will pass or fail. end is the last voting day.
+func prospectsWhenDecided(o Prospects, f rules.Forecast, end string) Prospects {
+	o.Certain = f.Certain
+	switch {
+	case f.Prospect == rules.WillFail && f.Certain:
+		o.Chance, o.Text = "fails", "已经确定不能通过：已投的票不能再改，其余全部同意也达不到比例，延长也改变不了。"
+	case f.Prospect == rules.WillFail:
+		o.Chance, o.Text = "fails", "按已投的票已不能通过；票还可以改，到"+end+"截止时才能确定。"
+	case f.Certain:
+		o.Chance, o.Text = "passes", "票数已经确定达到比例，此后的票改变不了。"
+	default:
+		o.Chance, o.Text = "passes", "按已投的票将会通过；票还可以改，到"+end+"截止时才能确定。"
+	}
+	return o
+}
+
+// windowLeft returns the time until an open vote closes, or nil if it is not open.
+func windowLeft(p ballot.Poll, now time.Time) *procedure.TimeLeft {
+	if p.State != ballot.Open || p.Closes == nil {
+		return nil
+	}
+	return procedure.DaysLeft(*p.Closes, now)
+}
+
+// formatLastDay formats the day at whose end a period closes.
+func formatLastDay(closes time.Time) string {
+	return calendar.DateOf(procedure.LastMoment(closes)).Long()
+}

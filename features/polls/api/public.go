@@ -1,0 +1,150 @@
+package api
+
+import (
+	"context"
+	"io"
+	"net/http"
+	"net/url"
+	"strings"
+
+	"github.com/danielgtaylor/huma/v2"
+	"github.com/danielgtaylor/huma/v2/adapters/humagin"
+
+	"gongzhi/features/polls/ballot"
+	"gongzhi/internal/platform/urlpath"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+const (
+	shownCheckpoints = 20
+	maxExports       = 2 // written at the same time: each reads the whole poll
+)
+
+// Public returns the public view of a vote.
+func (h *Handlers) Public(ctx context.Context, in *PollPath) (*rest.Reply[PublicPoll], error) {
+	return rest.ReplyOf(h.loadPublicView(ctx, in.Number))
+}
+
+// loadPublicView returns the public data of a vote: its terms, its roll's fingerprint, its checkpoints and its result.
+func (h *Handlers) loadPublicView(ctx context.Context, number string) (PublicPoll, error) {
+	p, err := h.Store.Poll(ctx, number)
+	if err != nil {
+		return PublicPoll{}, err
+	}
+	v := PublicPoll{LegalKind: p.LegalKind, State: p.State, Extended: p.Extended, Hidden: p.Hidden, Proxies: p.Proxies, Rule: p.Rule, Frozen: p.Frozen,
+		Result: p.PublicResult(), Now: h.Clock.Now(), counting: p.Options.Counting, Listed: hasBallotList(p)}
+	if v.PollHead, err = h.buildPollHead(ctx, p); err != nil {
+		return v, err
+	}
+	versions, err := h.Store.RollVersions(ctx, number)
+	if err != nil {
+		return v, err
+	}
+	if len(versions) > 0 {
+		roll := versions[0]
+		roll.By = "" // the names of officials are not public
+		v.Roll = &roll
+	}
+	if v.Checkpoints, err = h.Store.LastCheckpoints(ctx, number, shownCheckpoints); err != nil {
+		return v, err
+	}
+	if v.Gaps, err = h.loadGaps(ctx, p); err != nil {
+		return v, err
+	}
+	for i := range v.Gaps {
+		v.Gaps[i].By = ""
+	}
+	if v.Verifier, err = ballot.VerifierOf(ctx, h.Secret, number); err != nil {
+		return v, err
+	}
+	if p.Result != nil {
+		v.Headline, v.Bars = v.Result.Headline(), publicBars(*v.Result)
+		v.ResultTitle = "初步统计结果"
+		if p.State == ballot.Final {
+			v.ResultTitle = "结果"
+		}
+	}
+	if c := p.Imported; c != nil && p.Result != nil {
+		v.Certified = &PublicCertified{Platform: c.Platform, Document: c.Document, Totals: c.Totals}
+	}
+	if isExportable(p) {
+		v.Export = rest.Path(ctx, urlpath.API+"/public/polls/"+url.PathEscape(number)+"/export")
+	}
+	return v, nil
+}
+
+// isExportable reports whether a vote has ballots to export: it is counted, and was not held on an official platform.
+func isExportable(p ballot.Poll) bool {
+	return (p.State == ballot.Counted || p.State == ballot.Final) && p.Imported == nil
+}
+
+// Receipt returns the inclusion proof of the ballot with a tracker.
+func (h *Handlers) Receipt(ctx context.Context, in *receiptPath) (*rest.Reply[ballot.Proof], error) {
+	if _, err := h.Store.Poll(ctx, in.Number); err != nil {
+		return nil, err
+	}
+	return rest.ReplyOf(h.Checkpointer.Proof(ctx, in.Number, normalizeTracker(in.Tracker)))
+}
+
+// normalizeTracker upper-cases a typed tracker, drops dashes and spaces, and reads O as 0 and I or L as 1.
+func normalizeTracker(text string) string {
+	text = strings.ToUpper(strings.NewReplacer("-", "", " ", "").Replace(text))
+	return strings.NewReplacer("O", "0", "I", "1", "L", "1").Replace(text)
+}
+
+// Export streams the public data for an independent recount.
+func (h *Handlers) Export(ctx context.Context, in *PollPath) (*rest.Stream, error) {
+	p, err := h.Store.Poll(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	return h.streamExport(ctx, p, in.Number+".ndjson", ballot.Export)
+}
+
+// streamExport streams write's output as a download called name. It refuses unless isExportable(p), and with 429 if all slots are busy.
+func (h *Handlers) streamExport(ctx context.Context, p ballot.Poll, name string,
+	write func(context.Context, io.Writer, ballot.Reader, ballot.Secret, string) error,
+) (*rest.Stream, error) {
+	if !isExportable(p) {
+		return nil, procedure.Errorf(procedure.Conflict, ballot.CodeNotOpen, "表决结束并完成计票以后，才能下载表决数据。")
+	}
+	secret, err := h.Secret.Of(ctx, p.Number)
+	if err != nil {
+		return nil, err
+	}
+	select {
+	case h.exports <- struct{}{}:
+	default:
+		return nil, rest.NewProblem(http.StatusTooManyRequests, "export.busy", "正在有人下载，请稍后再试。").RetryIn(30)
+	}
+	return &rest.Stream{Body: func(hc huma.Context) {
+		defer func() { <-h.exports }()
+		out := &exportWriter{hc: hc, name: name}
+		err := write(ctx, out, h.Store, secret, p.Number)
+		switch {
+		case err != nil && !out.begun:
+			rest.Explain(ctx, h.Logger, err).Write(humagin.Unwrap(hc).Writer)
+		case err != nil:
+			h.Logger.WarnContext(ctx, "export broke off", "poll", p.Number, "error", err)
+			panic(http.ErrAbortHandler) // half an export must not look like a whole one
+		}
+	}}, nil
+}
+
+// exportWriter sends the response headers on the first write, so that an earlier error can still be sent as the response.
+type exportWriter struct {
+	hc    huma.Context
+	name  string
+	begun bool
+}
+
+func (w *exportWriter) Write(b []byte) (int, error) {
+	if !w.begun {
+		w.begun = true
+		w.hc.SetHeader("Content-Type", "application/x-ndjson")
+		w.hc.SetHeader("Content-Disposition", rest.Disposition(w.name))
+		w.hc.SetStatus(http.StatusOK)
+	}
+	return w.hc.BodyWriter().Write(b)
+}

@@ -1,0 +1,288 @@
+package api
+
+import (
+	"context"
+	"crypto/rand"
+	"net/http"
+	"slices"
+	"strings"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"gongzhi/calendar"
+	"gongzhi/features/polls/ballot"
+	"gongzhi/internal/domain/roll"
+	"gongzhi/internal/domain/table"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+const maxRollBytes = 10 << 20
+
+var rollImport = roll.Import{Name: "清册", NotAccepted: "roll.accept", NoReason: "roll.why", Unanswered: "roll.questions", BadRows: "roll.bad_lines"}
+
+var errRollTooLarge = rest.NewProblem(http.StatusRequestEntityTooLarge, "file.too_large", "清册文件超过 10 MB。请只保留模板里的栏目，或另存为 CSV。")
+
+// RollTemplate returns an empty roll file with the columns for owners, households or residents.
+func (h *Handlers) RollTemplate(_ context.Context, in *templateInput) (*rest.Stream, error) {
+	content, err := ballot.Template(in.Counting, in.Format)
+	if err != nil {
+		return nil, err
+	}
+	kind := "text/csv; charset=utf-8"
+	if in.Format == "xlsx" {
+		kind = rest.XLSX
+	}
+	return rest.File("清册模板（"+in.Counting.Label()+"）."+in.Format, kind, content), nil
+}
+
+// readRoll parses and validates an uploaded roll, and stores nothing. With add, the report also includes the current roll's lines.
+// answered is the JSON of the user's answers to the import's questions; the unit's saved answers fill in the missing ones.
+func (h *Handlers) readRoll(ctx context.Context, file huma.FormFile, answered string, add bool, p ballot.Poll) (ballot.Report, error) {
+	upload, err := rest.TableUpload(file, answered, maxRollBytes)
+	if err != nil {
+		return ballot.Report{}, err
+	}
+	if why := table.CheckName(upload.Name); why != "" {
+		return ballot.Report{}, procedure.Invalidf("file.type", "%s。", why)
+	}
+	if err := upload.CheckSize(maxRollBytes, errRollTooLarge); err != nil {
+		return ballot.Report{}, err
+	}
+	answers, err := table.WithRemembered(ctx, h.TableAnswers, p.Unit, upload.Answers)
+	if err != nil {
+		return ballot.Report{}, err
+	}
+	current, err := ballot.CurrentLines(ctx, h.Store, p.Number)
+	if err != nil {
+		return ballot.Report{}, err
+	}
+	secret, err := h.Secret.Of(ctx, p.Number)
+	if err != nil {
+		return ballot.Report{}, err
+	}
+	units, err := h.Access.Units(ctx)
+	if err != nil {
+		return ballot.Report{}, err
+	}
+	return ballot.ReadRoll(upload.Name, upload.Content, ballot.Occasion{
+		Counting: p.Options.Counting, Answers: answers, Key: secret.People(p.Number), Day: calendar.DateOf(h.Clock.Now()), Current: current, Add: add,
+		Community: record.Tree(units).CommunityName(p.Unit),
+	}, ballot.DefaultLimits())
+}
+
+// CheckRoll validates a roll file and returns the report. It is a dry run of ImportRoll.
+func (h *Handlers) CheckRoll(ctx context.Context, in *rollCheckInput) (*rest.Reply[RollReport], error) {
+	m, err := h.loadAsOrganiser(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	form := in.RawBody.Data()
+	file, err := h.readRoll(ctx, form.File, form.Answers, form.Add, m.poll)
+	if err != nil {
+		return nil, err
+	}
+	if err := file.OfferCorrections(); err != nil {
+		return nil, err
+	}
+	r := RollReport{Summary: file.Summary, Rows: file.Rows, Good: len(file.Lines) - file.Kept, Kept: file.Kept}
+	if len(file.Lines) > 0 {
+		secret, err := h.Secret.Of(ctx, in.Number)
+		if err != nil {
+			return nil, err
+		}
+		voters, total, excluded, err := ballot.BuildVoters(in.Number, file.Lines, m.poll.Options, secret) // as the freezing of the roll will
+		if err != nil {
+			return nil, err
+		}
+		r.Voters, r.Total, r.Fingerprint = len(voters), total, ballot.Fingerprint(file.Lines)
+		r.Excluded = roll.TruncateList(excluded)
+		m.poll.Exposure = ballot.VotersExposure(voters)
+		r.Reveals, r.Risk = m.poll.Reveals(), m.poll.Risk()
+	}
+	return rest.Answer(r), nil
+}
+
+// ImportRoll stores a new version of the roll and the reusable answers to the import's questions, and signals the workflow. It refuses
+// a frozen roll, a report of CheckRoll that the user has not accepted, open questions, and bad rows that the user has not chosen to skip.
+func (h *Handlers) ImportRoll(ctx context.Context, in *rollImportInput) (*rest.Reply[ballot.RollVersion], error) {
+	m, err := h.loadAsOrganiser(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	form := in.RawBody.Data()
+	if err := rollImport.CheckAccepted(form.Accept); err != nil {
+		return nil, err
+	}
+	if m.poll.Frozen || m.poll.State != ballot.Preparing {
+		return nil, procedure.Errorf(procedure.Conflict, ballot.CodeRoll, "清册已经确定，不能再改。错的行影响表决的，表决公告发布以前请撤销办件，"+
+			"发布以后请运行监控终止，再按正确的清册重新发起。")
+	}
+	why, err := h.checkRollReason(ctx, in.Number, form.Why)
+	if err != nil {
+		return nil, err
+	}
+	file, err := h.readRoll(ctx, form.File, form.Answers, form.Add, m.poll)
+	if err != nil {
+		return nil, err
+	}
+	if err := rollImport.CheckReport(file.Questions, file.BadRows, form.SkipBad); err != nil {
+		return nil, err
+	}
+	if len(file.Lines) == file.Kept {
+		return nil, procedure.Invalidf("roll.empty", "文件里没有可用的行，没有导入。")
+	}
+	secret, err := h.Secret.Of(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	voters, total, excluded, err := ballot.BuildVoters(in.Number, file.Lines, m.poll.Options, secret)
+	if err != nil {
+		return nil, err
+	}
+	if err := h.TableAnswers.SaveTableAnswers(ctx, m.poll.Unit, file.Remembered(), m.actor.Title(), h.Clock.Now()); err != nil {
+		return nil, err
+	}
+	next := 0
+	if file.Kept > 0 {
+		next = m.poll.Roll + 1
+	}
+	v, err := h.Store.AddRoll(ctx, in.Number, file.Lines, ballot.RollVersion{
+		Version: next, Fingerprint: ballot.Fingerprint(file.Lines), Lines: len(file.Lines), Voters: len(voters), Total: total, Excluded: len(excluded),
+		Why: why, By: m.actor.Title(), At: h.Clock.Now(), Exposure: ballot.VotersExposure(voters),
+	})
+	if err == nil && v.Version > m.poll.Roll {
+		h.signalRoll(ctx, in.Number)
+	}
+	return rest.Answer(v), err
+}
+
+// checkRollReason returns the reason to store with a new version of the roll. It refuses an empty why if an earlier version exists.
+func (h *Handlers) checkRollReason(ctx context.Context, number, why string) (string, error) {
+	why = strings.TrimSpace(why)
+	if err := rest.OneLine("why", why); err != nil {
+		return "", err
+	}
+	versions, err := h.Store.RollVersions(ctx, number)
+	if err != nil {
+		return "", err
+	}
+	current := 0
+	if len(versions) > 0 {
+		current = versions[0].Version
+	}
+	return rollImport.Reason(why, current)
+}
+
+// Roll returns the versions of a vote's roll and the objections to it.
+func (h *Handlers) Roll(ctx context.Context, in *PollPath) (*rest.Reply[RollView], error) {
+	m, err := h.loadPoll(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	var v RollView
+	if v.Versions, err = h.Store.RollVersions(ctx, in.Number); err != nil {
+		return nil, err
+	}
+	v.Objections, err = h.loadObjections(ctx, m, "roll")
+	return rest.Answer(v), err
+}
+
+// RollLines returns a page of a roll, and records the access to personal data in the audit log.
+func (h *Handlers) RollLines(ctx context.Context, in *rollLinesInput) (*rest.Reply[record.Page[ballot.Line]], error) {
+	m, err := h.loadForRollAccess(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	lines, err := h.Store.RollLines(ctx, in.Number, in.Version, in.After, in.Limit+1)
+	if err != nil {
+		return nil, err
+	}
+	if err := h.Readings.Read(ctx, m.kase); err != nil {
+		return nil, err
+	}
+	for _, l := range lines {
+		for i := range l.Owners {
+			l.Owners[i].Person = "" // only for counting; it must not identify anybody to the client
+		}
+	}
+	return rest.Answer(cutPage(lines, in.Limit, func(l ballot.Line) string { return l.Code })), nil
+}
+
+// cutPage returns the first limit items as a page. If items has more, the key of the page's last item is the next cursor.
+func cutPage[T any](items []T, limit int, key func(T) string) record.Page[T] {
+	if len(items) <= limit {
+		return record.Page[T]{Items: items}
+	}
+	items = items[:limit]
+	return record.Page[T]{Items: items, Next: key(items[limit-1])}
+}
+
+// loadObjections returns a poll's objections about "roll" or "result". For a caller who may not read the roll it removes who made
+// them and, of objections to the result, the texts.
+func (h *Handlers) loadObjections(ctx context.Context, m loadedPoll, about string) ([]ballot.Objection, error) {
+	list, err := h.Store.Objections(ctx, m.poll.Number, about)
+	if err != nil || m.canReadRoll() {
+		return list, err
+	}
+	list = slices.Clone(list)
+	for i := range list {
+		o := &list[i]
+		o.Who = ""
+		if about == "result" { // the text and the answer often name a home and its choice
+			o.Line, o.Text = "", withheldText
+			if o.Answer != "" {
+				o.Answer = withheldText
+			}
+		}
+	}
+	return list, nil
+}
+
+const withheldText = "（可能写有本人的选择，不显示）"
+
+// Objections lists the objections to a vote's roll, its result, or both.
+func (h *Handlers) Objections(ctx context.Context, in *objectionsInput) (*rest.Reply[record.Page[ballot.Objection]], error) {
+	m, err := h.loadPoll(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	about := []string{"roll", "result"}
+	if in.About != "" {
+		about = []string{in.About}
+	}
+	var all []ballot.Objection
+	for _, a := range about {
+		list, err := h.loadObjections(ctx, m, a)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, list...)
+	}
+	return rest.Answer(record.Page[ballot.Objection]{Items: all}), nil
+}
+
+// Object records an objection to the roll or the result that was made at the counter or in writing. The organiser enters it, as
+// residents have no account.
+func (h *Handlers) Object(ctx context.Context, in *rest.CaseBody[ObjectionInput]) (*rest.Reply[ballot.Objection], error) {
+	if _, err := h.loadAsOrganiser(ctx, in.Number); err != nil {
+		return nil, err
+	}
+	o, err := h.Store.AddObjection(ctx, in.Number, ballot.Objection{
+		ID: rand.Text(), About: in.Body.About, Who: in.Body.Who, Line: in.Body.Line, Text: in.Body.Text, At: h.Clock.Now(),
+	})
+	return rest.Answer(o), err
+}
+
+// AnswerObjection records the organiser's answer to an objection.
+func (h *Handlers) AnswerObjection(ctx context.Context, in *answerObjectionInput) (*rest.Done, error) {
+	m, err := h.loadAsOrganiser(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	now := h.Clock.Now()
+	return &rest.Done{}, h.Store.AnswerObjection(ctx, in.Number, ballot.Objection{
+		ID: in.ID, Answer: in.Body.Answer, Upheld: in.Body.Upheld, Answered: &now, By: m.actor.Title(),
+	})
+}

@@ -1,0 +1,69 @@
+package api
+
+import (
+	"context"
+	"slices"
+
+	"gongzhi/features/polls/ballot"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// Secrecy tells the organiser what the result of a vote can reveal, and what voters are told about it.
+type Secrecy struct {
+	Reveals     bool   `json:"reveals" doc:"exact area totals can reveal choices on this roll"`
+	Risk        string `json:"risk" doc:"the same in words"`
+	Told        string `json:"told" doc:"what voters are told before they choose"`
+	MayWithhold bool   `json:"may_withhold" doc:"the caller may still decide that areas are withheld"`
+	Restricted  bool   `json:"restricted" doc:"the caller gets only the public result: no totals, forecast or choices by building"`
+}
+
+// secrecy returns what the vote's result can reveal, and what the caller may see and decide about it.
+func (m loadedPoll) secrecy() Secrecy {
+	p := m.poll
+	return Secrecy{Reveals: p.Reveals(), Risk: p.Risk(), Told: describeWhoReadsChoices(p), Restricted: p.WithholdAreas && !m.canReadRoll(),
+		MayWithhold: m.isOrganiser && !p.WithholdAreas && p.CheckWithhold() == nil}
+}
+
+// removeNonPublic removes from a board whatever is not public in a vote that withholds areas. Running
+// totals go too: the difference between two readings is one voter's choice.
+func (b *Board) removeNonPublic() {
+	b.Poll.Result, b.Totals, b.Forecast = b.Poll.PublicResult(), nil, nil
+	for i, m := range b.Measures {
+		b.Measures[i].Tests = slices.DeleteFunc(m.Tests, func(t TestView) bool { return !t.Quorum })
+	}
+}
+
+// WithholdAreas switches a vote to publishing only whether the area thresholds are met, not the area of each choice. It is
+// idempotent and cannot be undone.
+func (h *Handlers) WithholdAreas(ctx context.Context, in *PollPath) (*rest.Done, error) {
+	m, err := h.loadAsOrganiser(ctx, in.Number)
+	if err != nil || m.poll.WithholdAreas {
+		return &rest.Done{}, err
+	}
+	p, err := h.withVotingWindow(ctx, m.kase.Kind, m.poll)
+	if err != nil {
+		return nil, err
+	}
+	if err := p.CheckWithhold(); err != nil {
+		return nil, err
+	}
+	return &rest.Done{}, h.Store.WithholdAreas(ctx, in.Number)
+}
+
+// FullExport streams the export with the exact areas, for those who may read each voter's choice anyway.
+func (h *Handlers) FullExport(ctx context.Context, in *PollPath) (*rest.Stream, error) {
+	m, err := h.loadPoll(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	if !m.canReadRoll() {
+		return nil, procedure.Errorf(procedure.Forbidden, "poll.persons", "完整的表决数据只有%s可以下载。公开的数据在表决的公开页面上。", choiceReaders)
+	}
+	if isExportable(m.poll) {
+		if err := h.Readings.Read(ctx, m.kase); err != nil {
+			return nil, err
+		}
+	}
+	return h.streamExport(ctx, m.poll, in.Number+"（完整，不得公开）.ndjson", ballot.FullExport)
+}

@@ -1,0 +1,172 @@
+package api
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+
+	"gongzhi/calendar"
+	"gongzhi/features/polls/ballot"
+	"gongzhi/internal/access"
+	"gongzhi/internal/notify"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+// urgentDays is how many days before a vote opens or closes its reminders become urgent.
+const urgentDays = 3
+
+// sendReminders sends the messages of running votes about letters, turnout and ballots to enter, and updates the tasks of second
+// entries. It is idempotent.
+func (h *Handlers) sendReminders(ctx context.Context) error {
+	numbers, err := h.Store.OpenPolls(ctx)
+	if err != nil {
+		return err
+	}
+	announced, err := h.Store.AnnouncedPolls(ctx)
+	if err != nil {
+		return err
+	}
+	var failures []error
+	for _, number := range append(numbers, announced...) {
+		if err := h.sendPollReminders(ctx, number); err != nil {
+			failures = append(failures, fmt.Errorf("reminders of the poll %s: %w", number, err))
+		}
+	}
+	return errors.Join(failures...)
+}
+
+// sendPollReminders queues the due messages of one running poll, and updates its task for second entries.
+func (h *Handlers) sendPollReminders(ctx context.Context, number string) error {
+	p, err := h.Store.Poll(ctx, number)
+	if err != nil || !isRunning(p) {
+		return err
+	}
+	kase, err := h.Reader.Case(ctx, access.Everything, number)
+	if err != nil {
+		return err
+	}
+	runs, err := h.Store.LetterRuns(ctx, number, 1)
+	if err != nil {
+		return err
+	}
+	unprinted := len(runs) == 0
+	if unprinted && isPrintable(p) {
+		if err := h.remindToPrintLetters(ctx, kase, p); err != nil {
+			return err
+		}
+	}
+	if err := h.notifyTurnout(ctx, kase, p, unprinted); err != nil {
+		return err
+	}
+	return errors.Join(h.notifyLateEntry(ctx, kase, p), h.notifyWaitingSheets(ctx, kase, p), h.signalSecondEntryTask(ctx, kase, p, false))
+}
+
+// remindToPrintLetters reminds the organiser when the notice is published, shortly before the vote opens, and when it has opened.
+func (h *Handlers) remindToPrintLetters(ctx context.Context, kase record.Case, p ballot.Poll) error {
+	first := calendar.DateOf(*p.Opens)
+	occasion := "announced"
+	switch left := calendar.DateOf(h.Clock.Now()).DaysUntil(first); {
+	case left <= 0:
+		occasion = "open"
+	case left <= urgentDays:
+		occasion = "soon"
+	}
+	message := h.newMessage(kase, "letters."+occasion, organiserOf(kase))
+	message.Subject = "请打印投票口令信"
+	message.Remark = "表决从" + first.Long() + "起，投票口令信还没有打印。请打印并送到每户，没有信不能在网上表决。"
+	message.Page = "/polls/" + p.Number
+	return h.Messages.QueueMessages(ctx, []notify.Message{message})
+}
+
+// notifyTurnout sends the organiser of an open vote one message when turnout meets the rule. Until then it reports the shortfall, halfway
+// through the voting window and on each of the last urgentDays. With unprinted, the report adds that no letters with codes were printed.
+func (h *Handlers) notifyTurnout(ctx context.Context, kase record.Case, p ballot.Poll, unprinted bool) error {
+	now := h.Clock.Now()
+	if p.State != ballot.Open || !now.Before(*p.Closes) {
+		return nil
+	}
+	totals, err := h.Store.Totals(ctx, p.Number)
+	if err != nil {
+		return err
+	}
+	text, enough, err := describeTurnout(p, totals)
+	if err != nil || text == "" {
+		return err
+	}
+	occasion, subject := "half", "还需要走访"
+	text += "。" + formatLastDay(*p.Closes) + " 24:00 截止。"
+	switch {
+	case enough:
+		occasion, subject = "enough", "参与已达到比例"
+	case now.Sub(*p.Opens) < p.Closes.Sub(now):
+		return nil
+	case calendar.DateOf(now).DaysUntil(calendar.DateOf(procedure.LastMoment(*p.Closes))) < urgentDays:
+		occasion = h.Clock.Today()
+	}
+	message := h.newMessage(kase, "turnout."+occasion, organiserOf(kase))
+	message.Subject, message.Remark = subject, text
+	message.Page = "/polls/" + p.Number
+	if !enough {
+		message.Remark += "请走访还没有表决的人家；已收到的纸质票，录完两遍才算参与。"
+		message.Page += "?tab=visits"
+		if unprinted {
+			message.Remark += "投票口令信还没有打印，居民不能在网上表决。"
+		}
+		if p.Extension > 0 && p.Extended == 0 {
+			message.Remark += "是否延长，按截止时已经录完的票判断。"
+		}
+	}
+	return h.Messages.QueueMessages(ctx, []notify.Message{message})
+}
+
+// describeTurnout returns a text that compares turnout with each of the rule's thresholds on the whole roll. enough reports that
+// all are met; it is always false if one of them counts votes in favour, because the answer would reveal choices.
+func describeTurnout(p ballot.Poll, totals rules.Totals) (text string, enough bool, _ error) {
+	rule := p.Rule
+	if rule.Silent == rules.SilentFollows { // it would reveal whether there is a majority
+		rule.Silent = rules.SilentAbsent
+	}
+	verdict, err := rules.Judge(rule, totals)
+	if err != nil {
+		return "", false, err
+	}
+	var turnout Turnout
+	turnout.fill(p, totals)
+	var parts []string
+	enough = true
+	for _, t := range verdict.Tests {
+		if t.Whole != rules.Everybody {
+			continue
+		}
+		amount, unit, present := formatCount, headUnit(p.Options.Counting), turnout.Cast.Heads
+		if t.Measure == rules.Area {
+			amount, unit, present = formatArea, "平方米", turnout.Cast.Area
+		}
+		if t.Quorum() {
+			present = t.Left // with those whom the rule counts because they have signed
+		}
+		least := t.Ratio.Least(t.Right)
+		part := fmt.Sprintf("已参与 %s/%s %s，至少须 %s %s", amount(present), amount(t.Right), unit, amount(least), unit)
+		if !t.Quorum() {
+			part += "同意"
+			enough = false
+		}
+		if present < least {
+			part += fmt.Sprintf("，参与还差 %s %s", amount(least-present), unit)
+			enough = false
+		}
+		parts = append(parts, part)
+	}
+	return strings.Join(parts, "；"), enough, nil
+}
+
+// newMessage returns a message about a vote, without its text. A recipient gets only one message for each occasion.
+func (h *Handlers) newMessage(kase record.Case, occasion string, to procedure.Holder) notify.Message {
+	return notify.Message{
+		Source: "vote." + kase.Number + "." + occasion, Kind: notify.VoteNews, To: to, At: h.Clock.Now(),
+		Case: kase.Number, Title: kase.Title, Procedure: kase.Kind,
+	}
+}

@@ -1,0 +1,268 @@
+package api
+
+import (
+	"time"
+
+	"gongzhi/features/polls/ballot"
+	"gongzhi/internal/domain/personal"
+	"gongzhi/internal/domain/roll"
+	"gongzhi/internal/domain/table"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+// Board is what the organiser of a vote sees at any moment. What is hidden until the close is left out.
+type Board struct {
+	Poll       ballot.Poll         `json:"poll"`
+	Notice     string              `json:"notice" doc:"what the rule says, for the notice"`
+	Channels   []ChannelCount      `json:"channels"`
+	Cells      []ballot.Cell       `json:"cells" doc:"by building; small buildings are merged"`
+	Totals     *rules.Totals       `json:"totals,omitempty"`
+	Forecast   *rules.Forecast     `json:"forecast,omitempty"`
+	Prospects  Prospects           `json:"prospects"`
+	Turnout    Turnout             `json:"turnout"`
+	Measures   []MeasureView       `json:"measures" doc:"heads, and area where the rule asks for it, with their tests"`
+	Left       *procedure.TimeLeft `json:"left,omitempty" doc:"of the window, while the vote is open"`
+	Checkpoint *ballot.Checkpoint  `json:"checkpoint,omitempty"`
+	Witnesses  []ballot.Sent       `json:"witnesses" doc:"who else keeps the checkpoints, and what they have"`
+	Letters    []ballot.LetterRun  `json:"letters" doc:"runs of letters with personal codes, newest first, at most 20; empty for whoever may not know who is on the roll"`
+	Readings   []roll.Reading      `json:"readings" doc:"who has seen who is on the roll, newest first, at most 50; empty for whoever may not know it"`
+	Now        time.Time           `json:"now"`
+	May        PollRights          `json:"may"`
+	Secrecy    Secrecy             `json:"secrecy"`
+	Path       []PathStep          `json:"path" doc:"the way of the vote with its days"`
+	Gaps       []GapView           `json:"gaps,omitempty" doc:"what the ledger lacks since an older copy of the data was opened; no ballot is taken while one is not decided"`
+	Next       *NextStep           `json:"next,omitempty" doc:"what the caller has to do next; nothing while it is somebody else's turn"`
+	Paper      *Paper              `json:"paper,omitempty" doc:"the notice that the next answer publishes"`
+	Sheets     ballot.SheetCounts  `json:"sheets"`
+	Canvassers []ballot.Canvasser  `json:"canvassers,omitempty" doc:"who may take ballots at the door beside the posts that enter them"`
+	Days       *DaysView           `json:"days,omitempty" doc:"while the caller may choose the voting days"`
+}
+
+// ChannelCount is the number of counting ballots that came through one channel.
+type ChannelCount struct {
+	Channel ballot.Channel `json:"channel" enum:"web,paper,door"`
+	Label   string         `json:"label"`
+	Ballots int64          `json:"ballots"`
+}
+
+// Turnout is the participation in a vote. The percentages are rounded down.
+type Turnout struct {
+	Voters       int64        `json:"voters"`
+	Ballots      int64        `json:"ballots"`
+	Cast         rules.Weight `json:"cast"`
+	All          rules.Weight `json:"all"`
+	HeadsPercent string       `json:"heads_percent"`
+	AreaPercent  string       `json:"area_percent,omitempty"`
+}
+
+// PollRights is what the session may do to a vote now.
+type PollRights struct {
+	People     bool `json:"people" doc:"read the roll, the voters and the sheets"`
+	Import     bool `json:"import"`
+	Letters    bool `json:"letters"`
+	Enter      bool `json:"enter" doc:"paper, at the door, and who signed"`
+	Objections bool `json:"objections"`
+	Certify    bool `json:"certify"`
+	Remind     bool `json:"remind"`
+	Door       bool `json:"door,omitempty" doc:"take and witness ballots at the door"`
+	Canvassers bool `json:"canvassers,omitempty" doc:"name the people who may do so"`
+	Resume     bool `json:"resume,omitempty" doc:"decide that a vote goes on without what its ledger lacks"`
+}
+
+// RollView is the versions of a roll and the objections to it.
+type RollView struct {
+	Versions   []ballot.RollVersion `json:"versions" doc:"newest first"`
+	Objections []ballot.Objection   `json:"objections"`
+}
+
+// RollReport is the result of a dry run of a roll import.
+type RollReport struct {
+	table.Summary
+	Rows        int          `json:"rows"`
+	Good        int          `json:"good"`
+	Kept        int          `json:"kept" doc:"lines of the current version, to which the file is added; 0: it replaces them"`
+	Voters      int          `json:"voters"`
+	Total       rules.Weight `json:"total"`
+	Excluded    []string     `json:"excluded" doc:"codes that do not count, at most 500"`
+	Fingerprint string       `json:"fingerprint"`
+	Reveals     bool         `json:"reveals,omitempty" doc:"exact area totals can reveal choices on this roll"`
+	Risk        string       `json:"risk,omitempty" doc:"the same in words"`
+}
+
+// VoterView is one household of the door-to-door list. Its choice is omitted while results are hidden.
+type VoterView struct {
+	No        string         `json:"no"`
+	Units     []string       `json:"units"`
+	Building  string         `json:"building"`
+	Address   string         `json:"address"`
+	Names     []string       `json:"names"`
+	Speaker   string         `json:"speaker,omitempty" doc:"who votes for joint owners or a minor"`
+	Contact   string         `json:"contact,omitempty"`
+	Weight    rules.Weight   `json:"weight"`
+	Developer bool           `json:"developer,omitempty"`
+	Signed    bool           `json:"signed"`
+	Voted     bool           `json:"voted"`
+	Channel   ballot.Channel `json:"channel,omitempty"`
+	Choice    ballot.Choice  `json:"choice,omitempty"`
+}
+
+// PollHead is the header of every printout of a vote.
+type PollHead struct {
+	Number     string          `json:"number"`
+	Title      string          `json:"title"`
+	Question   string          `json:"question"`
+	Effect     string          `json:"effect,omitempty" doc:"what is done when it passes, what it costs and who pays"`
+	Work       string          `json:"work,omitempty" doc:"effect without the text of cost"`
+	Cost       string          `json:"cost,omitempty" doc:"what it costs and who pays, if that was given apart"`
+	Estate     string          `json:"estate"`
+	Organiser  string          `json:"organiser"`
+	Notice     string          `json:"notice"`
+	Opens      *time.Time      `json:"opens"`
+	Closes     *time.Time      `json:"closes"`
+	Revisable  bool            `json:"revisable"`
+	ByProxy    bool            `json:"by_proxy" doc:"somebody else may vote with a written mandate"`
+	Counting   string          `json:"counting" doc:"业主, 户 or 居民"`
+	PublicLink string          `json:"public_link" doc:"the public page of the vote"`
+	ReadBy     string          `json:"read_by,omitempty" doc:"who can read how somebody voted, before the close and after it"`
+	Caution    string          `json:"caution,omitempty" doc:"read_by in one sentence"`
+	Personal   personal.Notice `json:"personal" doc:"what becomes of the data of voters"`
+	Follows
+}
+
+// Letters is a page of letters.
+type Letters struct {
+	Poll  PollHead     `json:"poll"`
+	Items []CodeLetter `json:"items"`
+	Next  string       `json:"next,omitempty"`
+}
+
+// CodeLetter is the letter with one voter's personal code.
+type CodeLetter struct {
+	No      string   `json:"no"`
+	Address string   `json:"address"`
+	Names   []string `json:"names"`
+	Units   []string `json:"units"`
+	Code    string   `json:"code" doc:"grouped: 4-4-4-4"`
+	Link    string   `json:"link"`
+}
+
+// PrintSheets is a page of numbered ballot sheets.
+type PrintSheets struct {
+	Poll  PollHead     `json:"poll"`
+	Items []PrintSheet `json:"items"`
+	Next  string       `json:"next,omitempty"`
+}
+
+// PrintSheet is one ballot sheet to print.
+type PrintSheet struct {
+	No      string       `json:"no"`
+	Address string       `json:"address"`
+	Names   []string     `json:"names"`
+	Speaker string       `json:"speaker,omitempty"`
+	Units   []string     `json:"units"`
+	Weight  rules.Weight `json:"weight"`
+}
+
+// SheetResult is the result of entering a paper ballot. Receipt is set if the ballot was accepted.
+type SheetResult struct {
+	Sheet   ballot.Sheet `json:"sheet"`
+	Receipt *ReceiptView `json:"receipt,omitempty"`
+}
+
+// ReceiptView is a receipt with the public link that verifies it.
+type ReceiptView struct {
+	ballot.Receipt
+	Link string `json:"link" doc:"the public page that checks the receipt"`
+}
+
+// DoorResult is the receipt of a ballot from the door, empty until the witness has confirmed it.
+type DoorResult struct {
+	ReceiptView
+	Sheet ballot.Sheet `json:"sheet"`
+}
+
+// BallotView is one version of a voter's ballot. What shows the choice is left out while results are hidden.
+type BallotView struct {
+	N       int            `json:"n"`
+	Channel ballot.Channel `json:"channel"`
+	At      time.Time      `json:"at"`
+	Counts  bool           `json:"counts" doc:"the last one does"`
+	Choice  ballot.Choice  `json:"choice,omitempty"`
+	Tracker string         `json:"tracker,omitempty"`
+	Leaf    string         `json:"leaf,omitempty"`
+	// By, Second and Proxy name who handled a ballot on paper or at the door. A photo in Files shows the
+	// choice.
+	By     string              `json:"by,omitempty"`
+	Second string              `json:"second,omitempty" doc:"who read the paper again, or the witness at the door"`
+	Proxy  string              `json:"proxy,omitempty" doc:"who voted for the voter: a voter's number, or a name"`
+	Notice int                 `json:"notice,omitempty" doc:"version of the notice about personal data that the voter was shown"`
+	Files  []record.Attachment `json:"files"`
+}
+
+// Reminder counts the voters who have not voted, and links to their letters.
+type Reminder struct {
+	Silent  int64        `json:"silent" doc:"voters without a ballot"`
+	Weight  rules.Weight `json:"weight"`
+	Letters string       `json:"letters" doc:"page that prints the letters"`
+	Told    []string     `json:"told" doc:"posts that were told, today at most once of each building"`
+}
+
+// OpenedVote is the voter's page, opened with a personal code.
+type OpenedVote struct {
+	Poll     OpenedPoll    `json:"poll"`
+	Voter    OpenedVoter   `json:"voter"`
+	Ballots  []ReceiptView `json:"ballots" doc:"every version of the voter's ballot, newest first: the first counts; at most 50"`
+	MayVote  bool          `json:"may_vote" doc:"on the web, now; with a ballot already: change it"`
+	Verifier string        `json:"verifier"`
+	Now      time.Time     `json:"now"`
+	Training bool          `json:"training,omitempty" doc:"this is a demonstration or a training district"`
+}
+
+// OpenedPoll is the vote as its voter sees it.
+type OpenedPoll struct {
+	PollHead
+	State  ballot.PollState `json:"state"`
+	Result string           `json:"result,omitempty" doc:"通过 or 未通过, once it is known"`
+}
+
+// OpenedVoter is the voter with a masked name, so that a code does not reveal its owner.
+type OpenedVoter struct {
+	Masked string       `json:"masked"`
+	Units  []string     `json:"units"`
+	Weight rules.Weight `json:"weight"`
+}
+
+// PublicPoll is what everybody may know of a vote.
+type PublicPoll struct {
+	PollHead
+	LegalKind   ballot.LegalKind    `json:"animal"`
+	State       ballot.PollState    `json:"state"`
+	Extended    int                 `json:"extended"`
+	Hidden      bool                `json:"hidden"`
+	Proxies     int64               `json:"proxies"`
+	Rule        rules.ConsentRule   `json:"rule"`
+	Roll        *ballot.RollVersion `json:"roll,omitempty"`
+	Frozen      bool                `json:"frozen"`
+	Result      *ballot.Result      `json:"result,omitempty"`
+	ResultTitle string              `json:"result_title,omitempty" doc:"初步统计结果, or 结果"`
+	Headline    string              `json:"headline,omitempty" doc:"the result as people pass it on: 通过：同意 45/59 人"`
+	Bars        []ResultBar         `json:"bars,omitempty" doc:"the result drawn: heads, and area where the rule asks for it"`
+	Certified   *PublicCertified    `json:"certified,omitempty"`
+	Checkpoints []ballot.Checkpoint `json:"checkpoints" doc:"newest first, at most 20"`
+	Gaps        []GapView           `json:"gaps,omitempty" doc:"what the ledger lacks since an older copy of the data was opened"`
+	Verifier    string              `json:"verifier"`
+	Export      string              `json:"export,omitempty" doc:"address of the export, after the count"`
+	Now         time.Time           `json:"now"`
+
+	counting rules.Counting
+	Listed   bool `json:"-"` // the list of ballots is published
+}
+
+// PublicCertified is a certified result without the names of officials.
+type PublicCertified struct {
+	Platform string       `json:"platform"`
+	Document string       `json:"document"`
+	Totals   rules.Totals `json:"totals"`
+}

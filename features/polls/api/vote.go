@@ -1,0 +1,115 @@
+package api
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"gongzhi/features/polls/ballot"
+	"gongzhi/internal/domain/personal"
+	"gongzhi/internal/platform/idempotency"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// findVoterByCode returns the poll and voter numbers of a voting code. A wrong code counts against the client's rate limit. The
+// code itself never appears in an error or in the log.
+func (h *Handlers) findVoterByCode(ctx context.Context, code string) (number, no string, err error) {
+	number, no, err = h.Store.VoterByCode(ctx, ballot.CodeHash(code))
+	if _, refused := errors.AsType[*procedure.Error](err); refused {
+		err = h.refuseWrongCode(ctx)
+	}
+	return number, no, err
+}
+
+// OpenVote returns the vote of a voting code and the voter's ballots. While the vote is open, it also marks the voter as signed,
+// which some rules count as participation (rules.SilentAbstains).
+func (h *Handlers) OpenVote(ctx context.Context, in *rest.Body[CodeInput]) (*rest.Reply[OpenedVote], error) {
+	number, no, err := h.findVoterByCode(ctx, in.Body.Code)
+	if err != nil {
+		return nil, err
+	}
+	v, err := h.Store.Voter(ctx, number, no)
+	if err != nil {
+		return nil, err
+	}
+	p, err := h.Store.Poll(ctx, number)
+	if err != nil {
+		return nil, err
+	}
+	now := h.Clock.Now()
+	if p.State == ballot.Open && !v.Signed && p.Opens != nil && !now.Before(*p.Opens) && p.Closes != nil && now.Before(*p.Closes) {
+		err := h.Store.MarkSigned(ctx, p.Number, v.No, h.Clock.Mapping().Case)
+		if _, refused := errors.AsType[*procedure.Error](err); err != nil && !refused { // refused: it has closed just now
+			return nil, err
+		}
+	}
+	head, err := h.buildPollHead(ctx, p)
+	if err != nil {
+		return nil, err
+	}
+	o := OpenedVote{
+		Poll:  OpenedPoll{PollHead: head, State: p.State, Result: outcomeLabel(p)},
+		Voter: OpenedVoter{Masked: v.Masked, Units: v.Units, Weight: v.Weight}, Now: now, Training: rest.SiteOf(ctx).Training,
+	}
+	if o.Ballots, err = h.loadReceipts(ctx, p.Number, v.No); err != nil {
+		return nil, err
+	}
+	o.MayVote = mayVote(p, now, o.Ballots)
+	o.Verifier, err = ballot.VerifierOf(ctx, h.Secret, p.Number)
+	return rest.Answer(o), err
+}
+
+// mayVote reports whether the vote is open and the voter either has no ballot or may revise the newest, cast[0], which must not be paper.
+func mayVote(p ballot.Poll, now time.Time, cast []ReceiptView) bool {
+	if p.State != ballot.Open || p.Closes == nil || !now.Before(*p.Closes) {
+		return false
+	}
+	return len(cast) == 0 || p.Revisable && cast[0].Channel != ballot.Paper
+}
+
+// shownBallots is how many versions of a voter's ballot the page shows. Each is numbered, so the cut is visible.
+const shownBallots = 50
+
+// loadReceipts returns the receipts of a voter's last shownBallots ballots, newest first.
+func (h *Handlers) loadReceipts(ctx context.Context, number, voter string) ([]ReceiptView, error) {
+	receipts, err := h.Store.Ballots(ctx, number, voter)
+	if err != nil {
+		return nil, err
+	}
+	receipts = receipts[max(0, len(receipts)-shownBallots):]
+	views := make([]ReceiptView, 0, len(receipts))
+	for _, r := range slices.Backward(receipts) {
+		views = append(views, h.receiptView(ctx, r))
+	}
+	return views, nil
+}
+
+// CastVote casts a web ballot. It is idempotent: a repeated request returns the same receipt. The idempotency key is
+// scoped to the voter, because two voters may send the same key.
+func (h *Handlers) CastVote(ctx context.Context, in *rest.Body[VoteInput]) (*rest.Reply[ReceiptView], error) {
+	number, no, err := h.findVoterByCode(ctx, in.Body.Code)
+	if err != nil {
+		return nil, err
+	}
+	r, err := h.Box.Cast(ctx, ballot.Cast{
+		Number: number, Voter: no, Choice: in.Body.Choice, Channel: ballot.Web, Request: requestKey(no, rest.CallOf(ctx).Key),
+		Notice: personal.NoticeVersion(personal.Resident, in.Body.Notice).Version,
+	})
+	if err != nil {
+		return nil, err
+	}
+	return rest.Answer(h.receiptView(ctx, r)), nil
+}
+
+// requestKey returns a digest of an idempotency key and its sender's id, so that two senders may use the same key.
+func requestKey(whose, key string) string { return idempotency.Digest(whose, key) }
+
+// outcomeLabel returns the result in one word, or "" before the count.
+func outcomeLabel(p ballot.Poll) string {
+	if p.Result == nil {
+		return ""
+	}
+	return p.Result.Verdict.Outcome.Label()
+}

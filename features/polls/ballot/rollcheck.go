@@ -1,0 +1,301 @@
+package ballot
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"gongzhi/internal/domain/roll"
+	"gongzhi/internal/domain/table"
+	"gongzhi/rules"
+	"gongzhi/rules/identity"
+)
+
+// checker applies the rules of a roll to the rows of a table.
+type checker struct {
+	*table.Table
+	layout
+	Occasion
+	drafts []*draft       // the lines of the current version, then the file's
+	codes  map[string]int // how often each code has been assigned
+	// byFloor means that room numbers restart on each floor, so a generated code must include the floor.
+	byFloor bool
+	// hasHandoverDates: some row has a date of handover. marksOnlyDelivered: the column 已交付 has yes in some rows, never no.
+	hasHandoverDates, marksOnlyDelivered bool
+}
+
+// draft is a row of the file with the line parsed from it, which may be incomplete.
+type draft struct {
+	row     *table.Row
+	line    Line
+	numbers []identity.Number // the owners' identity numbers, as complete as the file has them; never stored
+	adult   []roll.Adulthood  // when each owner comes of age
+}
+
+// addCurrentLines puts the stored roll's lines into k.drafts, so that they are kept and the file's rows are compared with them.
+func (k *checker) addCurrentLines() {
+	for _, l := range k.Current {
+		l.Owners = slices.Clone(l.Owners)
+		d := &draft{row: table.NewStoredRow("现有清册的 " + l.Code + " "), line: l, numbers: make([]identity.Number, len(l.Owners))}
+		for i, o := range l.Owners {
+			d.numbers[i], _ = identity.ReadNumber(o.ID)
+		}
+		k.drafts = append(k.drafts, d)
+		k.codes[l.Code] = 1
+	}
+}
+
+// readRows parses the file's rows into k.drafts, and rejects those that are invalid or contradict each other. In a roll of owners
+// it first merges the rows of co-owners and moves parking spaces to rows of their own.
+func (k *checker) readRows() {
+	k.addressColumns().Read(k.Table)
+	if k.Counting == rules.ByOwner {
+		k.mergeOwnerRows()
+		k.splitParking()
+		says := func(f field, text string) bool {
+			return slices.ContainsFunc(k.Rows, func(row *table.Row) bool { return k.text(row, f) != "" && (text == "" || k.text(row, f) == text) })
+		}
+		k.hasHandoverDates, k.marksOnlyDelivered = says(fieldHandover, ""), says(fieldDelivered, table.Yes) && !says(fieldDelivered, table.No)
+	}
+	k.byFloor = k.numbersRoomsByFloor()
+	for _, row := range k.Rows {
+		r := rowReader{checker: k, draft: &draft{row: row}}
+		r.readRow()
+		k.drafts = append(k.drafts, r.draft)
+	}
+	k.rejectConflictingLines()
+	k.doubtHugeHomes()
+}
+
+// doubtHugeHomes marks each home with more than ten times the median area of the homes, as a lost decimal point gives it.
+func (k *checker) doubtHugeHomes() {
+	homes := slices.DeleteFunc(slices.Clone(k.drafts), func(d *draft) bool { return d.line.Use != rules.Residential || d.line.Area == 0 })
+	slices.SortFunc(homes, func(a, b *draft) int { return cmp.Compare(a.line.Area, b.line.Area) })
+	for _, d := range homes {
+		if median := homes[(len(homes)-1)/2].line.Area; d.line.Area > 10*median {
+			d.row.Doubt(k.at[fieldArea], "是一般住宅的十倍以上，请核对小数点")
+		}
+	}
+}
+
+// buildReport returns the accepted lines with the file's summary. It adds a note if the file's stated total area differs from the
+// sum of its rows.
+func (k *checker) buildReport() (report Report) {
+	var read int64
+	for _, d := range k.drafts {
+		if d.row.IsStored() {
+			report.Kept++
+		} else {
+			report.Rows++
+			read += d.line.Area
+		}
+		if d.row.Good() {
+			report.Lines = append(report.Lines, d.line)
+			report.Area += d.line.Area
+		}
+	}
+	if k.Counting == rules.ByOwner {
+		total, _ := k.Total(k.at[fieldArea])
+		if stated, why := parseArea(stripAreaFormatting(total.Rounded()), total.Number); why == "" && stated != read {
+			k.Note("", 0, "文件里写的合计是 %s 平方米，读到的各行加起来是 %s 平方米，请核对", formatArea(stated), formatArea(read))
+		}
+	}
+	report.Summary = k.Summary()
+	return report
+}
+
+// formatArea formats an area given in 0.01 m² as square metres.
+func formatArea(area int64) string { return fmt.Sprintf("%d.%02d", area/100, area%100) }
+
+// text returns what a row has in a field: nothing if this roll has no such column, or if the cell is unusable.
+func (k *checker) text(row *table.Row, f field) string {
+	if k.at[f] < 0 {
+		return ""
+	}
+	return row.Text(k.at[f])
+}
+
+// rejectDraft marks a draft's row as bad, with a message about field f.
+func (k *checker) rejectDraft(d *draft, f field, format string, args ...any) {
+	d.row.Reject(k.at[f], format, args...)
+}
+
+// heading returns the heading of a field's column.
+func (k *checker) heading(f field) string { return k.Head(k.at[f]) }
+
+// rowReader parses one row of a roll file into its draft.
+type rowReader struct {
+	*checker
+	draft *draft
+}
+
+func (r rowReader) fieldText(f field) string { return r.text(r.draft.row, f) }
+
+func (r rowReader) cell(f field) *table.Cell { return &r.draft.row.Cells[r.at[f]] }
+
+// require returns the text of a field, and rejects the row if it is empty.
+func (r rowReader) require(f field) string { return r.draft.row.Require(r.at[f]) }
+
+// reject marks the row as bad, with a message about field f.
+func (r rowReader) reject(f field, format string, args ...any) {
+	r.rejectDraft(r.draft, f, format, args...)
+}
+
+// hyphens replaces the dashes that users type in a code with ASCII hyphens.
+var hyphens = strings.NewReplacer("‐", "-", "‑", "-", "–", "-", "—", "-", "−", "-")
+
+// readRow fills the draft's line from its row, and rejects the row for each invalid field.
+func (r rowReader) readRow() {
+	l := &r.draft.line
+	r.readAddress()
+	l.Buyer, l.Contact, l.Guardian = r.fieldText(fieldBuyer), r.fieldText(fieldContact), r.fieldText(fieldGuardian)
+	if l.Voter = r.fieldText(fieldVoter); l.Voter == selfName {
+		l.Voter = "" // joint owners have still to choose their voter
+	}
+	l.Developer = r.fieldText(fieldDeveloper) == table.Yes
+	if r.Counting == rules.ByResident && r.Has[r.at[fieldIDs]] {
+		r.require(fieldIDs)
+	}
+	r.readOwners()
+	if r.Counting == rules.ByOwner {
+		l.AreaSource, l.Delivered = parseAreaSource(r.fieldText(fieldSource)), r.readDelivered()
+		r.readArea()
+		r.checkOwnership()
+	}
+	if r.Has[r.at[fieldIDs]] && r.needsNumbers(*l) && !hasAllOwnerIDs(*l) {
+		r.draft.row.Doubt(r.at[fieldIDs], "没有能区分同名人的号码")
+	}
+}
+
+// readArea reads the home's area. A number that a spreadsheet stores with more than two decimals is rounded, as it is shown.
+func (r rowReader) readArea() {
+	if r.require(fieldArea) == "" {
+		return
+	}
+	cell := r.cell(fieldArea)
+	text := cell.Rounded()
+	if text != cell.Text {
+		r.Note("", 0, "面积有两位以上小数的，四舍五入到两位")
+	}
+	area, why := parseArea(stripAreaFormatting(text), cell.Number)
+	if why != "" {
+		r.reject(fieldArea, "%s", why)
+		return
+	}
+	r.draft.line.Area, cell.Text = area, formatArea(area)
+}
+
+// readAddress reads the home's address, use and code. An unreadable address is reported once, not for each missing part.
+func (r rowReader) readAddress() {
+	l, row := &r.draft.line, r.draft.row
+	p := r.addressColumns().Of(row)
+	l.Building, l.Stair, l.Floor, l.Room = p.Building, p.Stair, p.Floor, p.Room
+	if r.Counting == rules.ByOwner {
+		l.Use = parseUse(r.require(fieldUse))
+	}
+	if r.Has[r.at[fieldAddress]] && r.cell(fieldBuilding).Text == "" {
+		r.require(fieldAddress)
+		if row.IsCellRejected(r.at[fieldAddress]) {
+			return
+		}
+	}
+	r.require(fieldBuilding)
+	switch l.Code = hyphens.Replace(r.fieldText(fieldCode)); {
+	case l.Code != "":
+	case r.Has[r.at[fieldCode]] && !r.Corrected:
+		r.require(fieldCode)
+	case l.Room == "":
+		r.reject(fieldRoom, "没有填写，文件里又没有“编号”一列，无法与别处区分")
+	default:
+		l.Code = r.generateCode(*l)
+	}
+}
+
+// numbersRoomsByFloor reports whether generated codes need the floor: codes may be missing, and a room number recurs on another floor.
+func (k *checker) numbersRoomsByFloor() bool {
+	floors := map[identity.Place]string{}
+	again := func(p identity.Place) bool {
+		floor := p.Floor
+		p.Floor = ""
+		first, there := floors[p]
+		floors[p] = floor
+		return there && first != floor
+	}
+	return (!k.Has[k.at[fieldCode]] || k.Corrected) && (slices.ContainsFunc(k.drafts, func(d *draft) bool { return again(addressOf(d.line)) }) ||
+		slices.ContainsFunc(k.Rows, func(row *table.Row) bool { return again(k.addressColumns().Of(row)) }))
+}
+
+// generateCode builds a code from the address, for a row without one: 1-1-101. Residents of one home also get a serial number.
+func (k *checker) generateCode(l Line) string {
+	var parts []string
+	room := l.Room
+	if k.byFloor {
+		room = addressOf(l).Door()
+	}
+	for _, part := range []string{l.Building, l.Stair, room} {
+		for _, word := range []string{"号楼", "号", "楼", "幢", "栋", "座", "单元", "室"} {
+			if rest := strings.TrimSuffix(part, word); isDigits(rest) {
+				part = rest
+			}
+		}
+		if part != "" {
+			parts = append(parts, part)
+		}
+	}
+	home := strings.Join(parts, "-")
+	if l.Use == rules.Parking {
+		home += "车位"
+	}
+	for k.Counting == rules.ByResident {
+		k.codes[home+"-"]++
+		if code := home + "-" + strconv.Itoa(k.codes[home+"-"]); k.codes[code] == 0 {
+			return code
+		}
+	}
+	return home
+}
+
+// readDelivered reports whether a home was handed over to its buyer; a sold home without any information counts as handed over. It rejects
+// the row for an unusable date. If the row is ambiguous it asks the user, and writes the answer into the row.
+func (r rowReader) readDelivered() bool {
+	row, column := r.draft.row, r.at[fieldDelivered]
+	word, text := r.fieldText(fieldDelivered), r.fieldText(fieldHandover)
+	if word == "" && !r.draft.line.Developer {
+		word = r.spec.Columns[column].Meaning(text)
+	}
+	switch {
+	case word != "" || r.draft.line.Developer:
+		return word == table.Yes
+	case text != "":
+		first, last, why := r.cell(fieldHandover).Span()
+		if why == "" && !r.Day.IsZero() && last.After(r.Day) && !first.After(r.Day) {
+			why = "到今天交付了没有，要看是哪一天：请写成 2026-03-02"
+		}
+		if why != "" {
+			r.reject(fieldHandover, "%s", why)
+		}
+		return why != "" || r.Day.IsZero() || !first.After(r.Day)
+	case r.marksOnlyDelivered && !row.IsCellRejected(column):
+		word = r.AskBlank(row, column)
+	case r.hasHandoverDates && !r.Has[column]:
+		answer, _ := r.Ask(table.Question{
+			Row: row.Number, Column: r.heading(fieldHandover), About: "handover",
+			Text:    fmt.Sprintf("%s没有“%s”。没有这个日期的房屋，都还没有交付吗？", row.At(), r.heading(fieldHandover)),
+			Choices: []table.Choice{{Value: answerNo, Label: "还没有交付，由建设单位投票"}, {Value: answerYes, Label: "已经交付，由业主投票"}},
+		})
+		word = yesOrNo(answer != answerNo)
+	default:
+		return true
+	}
+	r.cell(fieldDelivered).Text = word
+	return word == table.Yes
+}
+
+func yesOrNo(yes bool) string {
+	if yes {
+		return table.Yes
+	}
+	return table.No
+}

@@ -1,0 +1,296 @@
+package ballot
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gongzhi/internal/domain/roll"
+	"gongzhi/internal/domain/table"
+	"gongzhi/rules"
+	"gongzhi/rules/identity"
+)
+
+// rollPerson is one person of a roll, merged from all lines that mention the person.
+type rollPerson struct {
+	number      string // digest of the complete number, where the roll hides a part of it
+	oldNumber   string // digest of a number with 15 places, of which one is computed
+	text        string // the first of the ways in which name and id are written
+	code        string // the lowest code of the person's lines
+	hasVariants bool   // name and id are written in several ways, or the name stands alone on several lines
+}
+
+// identifyPeople decides which owners are the same person, and asks the user in cases of doubt. It sets Owner.Person wherever name and
+// masked id do not identify the person. It rejects the rows whose identity number is shared by implausibly many names.
+func (k *checker) identifyPeople() {
+	type place struct{ draft, owner int }
+	var mentions []identity.Mention
+	before := collectNumberDigests(k.Current)
+	var places []place
+	for i, d := range k.drafts {
+		for j, o := range d.line.Owners {
+			mentions = append(mentions, k.newMention(d, o, j, before))
+			places = append(places, place{i, j})
+		}
+	}
+	for _, i := range findFilledDownNumbers(mentions) {
+		k.rejectDraft(k.drafts[places[i].draft], fieldIDs, "许多姓名不同的人都是这一个号码，可能是向下填充造成的，请核对")
+		mentions[i].Number, mentions[i].Known = identity.Number{}, ""
+	}
+	first := make([]int, len(mentions))
+	for i := range first {
+		first[i] = i // each household votes, whoever stands for it
+	}
+	if k.Counting != rules.ByHousehold {
+		first = identity.Compare(mentions, func(d identity.Doubt) bool {
+			a, b := places[d.First], places[d.Second]
+			return k.askSamePerson(k.drafts[a.draft], k.drafts[b.draft], a.owner, b.owner, d)
+		})
+		storedAs := map[string]int{} // those whom the current version has as one person stay one
+		same := map[int]int{}
+		for i, at := range places {
+			if d := k.drafts[at.draft]; d.row.IsStored() && d.line.Owners[at.owner].Person != "" {
+				person := d.line.Owners[at.owner].Person
+				if _, known := storedAs[person]; !known {
+					storedAs[person] = first[i]
+				}
+				same[first[i]] = storedAs[person]
+			}
+		}
+		for i := range first {
+			if to, moved := same[first[i]]; moved {
+				first[i] = to
+			}
+		}
+	}
+	people := map[int]*rollPerson{}
+	for i, m := range mentions {
+		d := k.drafts[places[i].draft]
+		o := d.line.Owners[places[i].owner]
+		text := o.Name + "\t" + o.ID
+		p := people[first[i]]
+		if p == nil {
+			p = &rollPerson{text: text, code: d.line.Code}
+			people[first[i]] = p
+		}
+		p.hasVariants = p.hasVariants || text != p.text || m.Unnumbered && first[i] != i
+		p.text, p.code = min(p.text, text), min(p.code, d.line.Code)
+		p.number = max(p.number, m.Known)
+		if hidden := m.Number.Hidden(); hidden != "" && !m.Number.Complete() {
+			p.oldNumber = max(p.oldNumber, k.digestNumber(hidden))
+		}
+	}
+	holders, numbers := map[string]int{}, map[string]int{} // how many people are written so, or have the number
+	for i, p := range people {
+		p.number = cmp.Or(p.number, p.oldNumber)
+		numbers[p.number]++
+		if !mentions[i].Number.IsZero() || mentions[i].Unnumbered {
+			holders[p.text]++
+		}
+	}
+	for i, at := range places {
+		p := people[first[i]]
+		if p.number == "" && (k.Counting == rules.ByHousehold || !p.hasVariants && holders[p.text] < 2) {
+			continue
+		}
+		person := p.number
+		switch {
+		case p.number == "" && holders[p.text] < 2:
+			person = k.Key.Digest("text", p.text)
+		case p.number == "" || numbers[p.number] > 1 && k.Counting != rules.ByHousehold: // written alike, and yet several people
+			person = k.Key.Digest("text", p.number, p.text, p.code)
+		}
+		k.drafts[at.draft].line.Owners[at.owner].Person = person
+	}
+}
+
+// findFilledDownNumbers returns the indexes of the mentions whose number is shared by implausibly many names, as when a spreadsheet
+// cell was copied down a column. Asking the user about each such pair would never end.
+func findFilledDownNumbers(mentions []identity.Mention) []int {
+	names := map[identity.Number]map[string]bool{}
+	most := func(n identity.Number) int {
+		if n.Complete() {
+			return 3
+		}
+		return max(20, len(mentions)/500) // what a masked number shows, many people have
+	}
+	for _, m := range mentions {
+		if m.Number.IsZero() {
+			continue
+		}
+		if names[m.Number] == nil {
+			names[m.Number] = make(map[string]bool, 1)
+		}
+		if len(names[m.Number]) <= most(m.Number) {
+			names[m.Number][identity.FoldName(m.Name)] = true
+		}
+	}
+	var found []int
+	for i, m := range mentions {
+		if len(names[m.Number]) > most(m.Number) {
+			found = append(found, i)
+		}
+	}
+	return found
+}
+
+// numberDigestPrefix begins each Person that is the digest of a complete number: a later version of the roll finds the same one.
+const numberDigestPrefix = "n"
+
+// digestNumber returns the keyed digest of an identity number, as it is stored in Owner.Person.
+func (k *checker) digestNumber(number string) string {
+	return numberDigestPrefix + k.Key.Digest("number", number)
+}
+
+// ownerLineKey returns a key that identifies an owner on the line with a code, across versions of a roll.
+func ownerLineKey(code string, o Owner) string {
+	return code + "\t" + identity.FoldName(o.Name) + "\t" + o.ID
+}
+
+// collectNumberDigests returns the digests of identity numbers in a version of a roll, by ownerLineKey. When a later file has only masked
+// numbers, its owners inherit these digests.
+func collectNumberDigests(lines []Line) map[string]string {
+	before := map[string]string{}
+	for _, l := range lines {
+		for _, o := range l.Owners {
+			if strings.HasPrefix(o.Person, numberDigestPrefix) {
+				before[ownerLineKey(l.Code, o)] = o.Person
+			}
+		}
+	}
+	return before
+}
+
+// newMention converts o, owner i of d, for identity.Compare. before has the stored roll's digests, from collectNumberDigests. For a unit
+// that the developer votes for, newMention leaves the identity number out.
+func (k *checker) newMention(d *draft, o Owner, i int, before map[string]string) identity.Mention {
+	m := identity.Mention{Name: o.Name, Number: d.numbers[i], Known: o.Person, Unnumbered: o.ID == "" && k.needsNumbers(d.line)}
+	if n := m.Number; n.Complete() && n.Hidden() != "" {
+		m.Known = k.digestNumber(n.Hidden())
+	} else if m.Known == "" && len(before) > 0 {
+		m.Known = before[ownerLineKey(d.line.Code, o)]
+	}
+	switch l := d.line; {
+	case k.Counting != rules.ByOwner:
+	case l.Developer:
+		return identity.Mention{Name: o.Name, Circle: "developer"}
+	case !l.Delivered:
+		return identity.Mention{Name: o.Name}
+	case l.Buyer != "":
+		m.Circle = "buyer " + l.Buyer
+	}
+	return m
+}
+
+const (
+	answerYes = "yes"
+	answerNo  = "no"
+)
+
+// askSamePerson reports whether the user says that owner i of a is owner j of b; two stored lines are compared without asking.
+func (k *checker) askSamePerson(a, b *draft, i, j int, doubt identity.Doubt) bool {
+	x, y, oneNumber := a.line.Owners[i], b.line.Owners[j], doubt.OneNumber
+	if a.row.IsStored() && b.row.IsStored() {
+		return ownerID(x) == ownerID(y) && x.ID+x.Person != ""
+	}
+	namesakes := roll.Namesakes{Table: k.Table, Column: k.at[fieldNames]}
+	switch {
+	case doubt.Namesakes && k.Counting == rules.ByOwner:
+		return a != b && namesakes.AreOneOwner(a.namesake(i), b.namesake(j))
+	case doubt.Namesakes:
+		return namesakes.AreOneResident(a.namesake(i), b.namesake(j))
+	}
+	text := fmt.Sprintf("%s和%s都有“%s”，证件号码是 %s 和 %s，看不出是否相同。是同一人吗？", a.row.At(), b.row.At(), table.Shorten(x.Name), x.ID, y.ID)
+	if oneNumber {
+		text = fmt.Sprintf("%s的“%s”和%s的“%s”证件号码相同，姓名不同。是同一人吗？", a.row.At(), table.Shorten(x.Name), b.row.At(), table.Shorten(y.Name))
+	}
+	whole := func(n identity.Number) bool { return n.Complete() || n.Hidden() != "" }
+	if oneNumber && !(whole(a.numbers[i]) && whole(b.numbers[j])) {
+		text = fmt.Sprintf("%s的“%s”和%s的“%s”姓名相近，证件号码看得见的数位相同。是同一人吗？", a.row.At(), table.Shorten(x.Name), b.row.At(), table.Shorten(y.Name))
+	}
+	answer, _ := k.Ask(table.Question{
+		Row: b.row.Number, Column: k.heading(fieldNames), Text: text,
+		About:   fmt.Sprintf("person\n%s\n%s\n%s\n%s\n%s\n%s", a.line.Code, x.Name, x.ID, b.line.Code, y.Name, y.ID),
+		Choices: []table.Choice{{Value: answerYes, Label: "同一人"}, {Value: answerNo, Label: "不是同一人"}},
+	})
+	return answer == answerYes
+}
+
+func (d *draft) namesake(owner int) roll.Namesake {
+	return roll.Namesake{Row: d.row, Name: d.line.Owners[owner].Name, Home: addressOf(d.line).String(), Phone: d.line.Contact}
+}
+
+// checkAges leaves out the residents who are minors, and rejects a household that a minor stands for. The voting days are not known yet,
+// so ages are computed at the day of the import, and the user is asked about anybody who turns 18 within a year.
+func (k *checker) checkAges() {
+	for _, d := range k.drafts {
+		const minor = "未满十八周岁：表决日还没有定，按今天 %s计算是 %d 周岁"
+		switch age, young := k.isMinor(d, 0, "满，列入清册", "不满，不列入"); {
+		case young && k.Counting == rules.ByResident:
+			d.row.LeaveOut(minor, k.Day.Long(), age)
+		case young:
+			k.rejectDraft(d, fieldNames, minor, k.Day.Long(), age)
+		}
+	}
+}
+
+// isMinor reports whether the owner at that index of d is known to be under 18, and if so the age. For an owner who turns 18 within a
+// year, it asks the user whether that happens before voting begins; yes and no are the labels of the answers.
+func (k *checker) isMinor(d *draft, owner int, yes, no string) (age int, young bool) {
+	if k.Day.IsZero() || owner >= len(d.adult) || !d.adult[owner].Last.After(k.Day) {
+		return 0, false
+	}
+	from := d.adult[owner].Last
+	for age = 17; age > 0 && from.After(k.Day.AddMonths(12*(18-age))); {
+		age--
+	}
+	if d.adult[owner].First.After(k.Day.AddMonths(12)) {
+		return age, true
+	}
+	name := d.line.Owners[owner].Name
+	answer, _ := k.Ask(table.Question{
+		Row: d.row.Number, Column: k.heading(fieldNames), About: "age\n" + d.line.Code + "\n" + name,
+		Text:    fmt.Sprintf("%s的“%s”到%s才满十八周岁。表决从哪天开始还没有定：到那天满十八周岁吗？", d.row.At(), table.Shorten(name), from.Long()),
+		Choices: []table.Choice{{Value: answerYes, Label: yes}, {Value: answerNo, Label: no}},
+	})
+	return age, answer != answerYes
+}
+
+// checkGuardians rejects homes for which only a minor could vote and no guardian is named (民法典第二十三条).
+func (k *checker) checkGuardians() {
+	var spoken map[string]bool // sets of owners whose guardian another row names
+	for _, d := range k.drafts {
+		l := d.line
+		if isVotedByDeveloper(l) || l.Guardian != "" || len(l.Owners) == 0 {
+			continue
+		}
+		voters := l.Owners // any of them may be chosen
+		if l.Voter != "" {
+			voters = slices.DeleteFunc(slices.Clone(voters), func(o Owner) bool { return !identity.SameName(o.Name, l.Voter) })
+		}
+		children := 0
+		for j, o := range l.Owners {
+			if slices.Contains(voters, o) {
+				if _, young := k.isMinor(d, j, "满，由本人投票", "不满，由监护人投票"); !young {
+					break
+				}
+				children++
+			}
+		}
+		if children == 0 || children < len(voters) {
+			continue
+		}
+		if spoken == nil {
+			spoken = map[string]bool{}
+			for _, other := range k.drafts {
+				if other.line.Guardian != "" {
+					spoken[ownerSetKey(other.line)] = true
+				}
+			}
+		}
+		if !spoken[ownerSetKey(l)] {
+			k.rejectDraft(d, fieldGuardian, "“%s”未满十八周岁，由监护人投票，请填写监护人的姓名", table.Shorten(voters[0].Name))
+		}
+	}
+}

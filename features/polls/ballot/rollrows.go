@@ -1,0 +1,121 @@
+package ballot
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"gongzhi/internal/domain/table"
+	"gongzhi/rules/identity"
+)
+
+// An owners' roll has one line for each property. Files may have several rows for one, or two properties in one row.
+
+// mergeOwnerRows merges the rows of co-owners into the first row of their home. In such a row the home's columns are empty, are
+// merged cells shared with the row above, or are repeated.
+func (k *checker) mergeOwnerRows() {
+	area := k.at[fieldArea]
+	var last, origin *table.Row      // origin has the area that the rows below it may share
+	homes := map[string]*table.Row{} // where each home stands first
+	for _, row := range k.Rows {
+		into, name := last, row.Cells[k.at[fieldNames]]
+		if name.Text == "" || name.Joined || last == nil || last.Sheet != row.Sheet || !k.Continues(row) {
+			home := k.homeKey(row)
+			if into = homes[home]; into == nil {
+				homes[home] = row
+			} else if home == "" || !k.isCoOwnerRow(into, row) {
+				into = nil
+			}
+		}
+		switch c := row.Cells[area]; {
+		case into != nil:
+			k.Merge(into, row, k.at[fieldNames], k.at[fieldIDs], k.at[fieldShares])
+			continue
+		case c.Text != "" && !c.Joined:
+			origin = row
+		case c.Joined && origin != nil && origin.Cells[area].Text == c.Text:
+			for _, r := range []*table.Row{origin, row} {
+				r.Reject(area, "是合并单元格，无法判断是每一处的面积还是合计，请拆开后逐行填写")
+			}
+		}
+		last = row
+	}
+	k.Compact()
+}
+
+// homeKey returns a key that is equal for rows with the same home, area and use, or "" for a row without a code or room.
+func (k *checker) homeKey(row *table.Row) string {
+	p, code := k.addressColumns().Of(row), hyphens.Replace(k.text(row, fieldCode))
+	if code == "" && p.Room == "" {
+		return ""
+	}
+	size := k.text(row, fieldArea)
+	if n, why := parseArea(stripAreaFormatting(size), row.Cells[k.at[fieldArea]].Number); why == "" {
+		size = strconv.FormatInt(n, 10)
+	}
+	floor := p.Floor
+	if n, known := p.Level(); known {
+		floor = strconv.Itoa(n)
+	}
+	return strings.Join([]string{code, p.Key(), floor, k.text(row, fieldUse), size, k.text(row, fieldSource)}, "\n")
+}
+
+// isCoOwnerRow reports whether row names co-owners of the home in the earlier row before. It is false if the rows share a name or one
+// has none. Otherwise it asks the user, and assumes yes until there is an answer.
+func (k *checker) isCoOwnerRow(before, row *table.Row) bool {
+	first, next := identity.Parts(k.text(before, fieldNames)), identity.Parts(k.text(row, fieldNames))
+	named := func(n string) bool {
+		return slices.ContainsFunc(first, func(o string) bool { return identity.SameName(n, o) })
+	}
+	if len(first) == 0 || len(next) == 0 || slices.ContainsFunc(next, named) {
+		return false // the same line twice
+	}
+	answer, _ := k.Ask(table.Question{
+		Row: row.Number, Column: k.heading(fieldNames), About: "owners in rows",
+		Text: fmt.Sprintf("%s和%s是同一处房屋，业主分别是“%s”和“%s”。这样的几行，写的是同一处的共有人吗？",
+			before.At(), row.At(), table.Shorten(first[0]), table.Shorten(next[0])),
+		Choices: []table.Choice{{Value: answerYes, Label: "是共有人，合为一处"}, {Value: answerNo, Label: "不是，逐行指出来"}},
+	})
+	return answer != answerNo
+}
+
+// splitParking moves each parking space that is listed in a home's row to a row of its own. It drops a space without an area, which has no
+// title deed of its own. It adds notes on both to the report.
+func (k *checker) splitParking() {
+	space, size := k.at[fieldSpace], k.at[fieldSpaceArea]
+	if !k.Has[space] && !k.Has[size] {
+		return
+	}
+	split, bare := 0, 0
+	k.Split(func(row, second *table.Row) bool {
+		number, area := row.Cells[space], row.Cells[size]
+		if row.IsCellRejected(space) || row.IsCellRejected(size) {
+			return false
+		}
+		for _, r := range []*table.Row{row, second} {
+			r.Cells[space], r.Cells[size] = table.Cell{}, table.Cell{}
+		}
+		if strings.Trim(area.Text, "0.") == "" {
+			if number.Text != "" {
+				bare++
+			}
+			return false
+		}
+		if code := &second.Cells[k.at[fieldCode]]; code.Text != "" {
+			code.Text += "车位"
+		}
+		if number.Text != "" {
+			second.Cells[k.at[fieldStair]], second.Cells[k.at[fieldFloor]], second.Cells[k.at[fieldRoom]] = table.Cell{}, table.Cell{}, number
+		}
+		second.Cells[k.at[fieldUse]], second.Cells[k.at[fieldArea]] = table.Cell{Text: "车位"}, area
+		split++
+		return true
+	})
+	if split > 0 {
+		k.Note("", 0, "有 %d 行另写着车位面积，各另列为一处车位，业主相同；车位计不计票，按这次表决的规定", split)
+	}
+	if bare > 0 {
+		k.Note("", 0, "有 %d 行只有车位号，没有车位面积，这些车位没有列入", bare)
+	}
+}

@@ -1,0 +1,246 @@
+package ballot
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"iter"
+	"slices"
+	"strconv"
+	"strings"
+
+	"gongzhi/procedure"
+	"gongzhi/rules"
+	"gongzhi/rules/identity"
+)
+
+// DeveloperName is the default name of the developer, used if no line names it.
+const DeveloperName = "建设单位"
+
+// DeliveryOrder returns the indexes of the lines in delivery order for letters: by building, stair, floor and room,
+// comparing numbers numerically. Lines without an address are sorted by code.
+func DeliveryOrder(lines []Line) []int32 {
+	order, keys := make([]int32, len(lines)), make([]string, len(lines)) // sort indexes: a roll may be large
+	for i, l := range lines {
+		order[i] = int32(i)
+		keys[i] = identity.Place{Building: l.Building, Stair: l.Stair, Floor: l.Floor, Room: l.Room}.Order() + identity.Order(l.Code)
+	}
+	slices.SortFunc(order, func(a, b int32) int {
+		return cmp.Or(strings.Compare(keys[a], keys[b]), strings.Compare(lines[a].Code, lines[b].Code))
+	})
+	return order
+}
+
+// BuildVoters groups the lines of a roll into voters, each entitled to one ballot, and numbers them (see VoterNo) in the
+// DeliveryOrder of their first units. It also returns the roll's total weight and the codes of the units that do not count.
+func BuildVoters(number string, lines []Line, o rules.RollOptions, s Secret) ([]Voter, rules.Weight, []string, error) {
+	order := DeliveryOrder(lines)
+	each := func(yield func(Line, error) bool) {
+		for _, i := range order {
+			if !yield(lines[i], nil) {
+				return
+			}
+		}
+	}
+	roll, again, err := groupLinesIntoHeads(each, len(lines), o)
+	if err != nil {
+		return nil, rules.Weight{}, nil, err
+	}
+	voters := make([]Voter, 0, len(roll.Entries))
+	for v, err := range iterateVoters(number, again, roll, s) {
+		if err != nil {
+			return nil, rules.Weight{}, nil, err
+		}
+		voters = append(voters, v)
+	}
+	slices.SortFunc(voters, func(a, b Voter) int { return strings.Compare(a.No, b.No) })
+	return voters, roll.Total, roll.Excluded, nil
+}
+
+// groupLinesIntoHeads groups the n lines of a roll, given in roll order, into one entry (head) for each voter. It also returns
+// the lines for a second pass, reduced to the fields that newVoter needs.
+func groupLinesIntoHeads(lines iter.Seq2[Line, error], n int, o rules.RollOptions) (rules.Roll, iter.Seq[Line], error) {
+	units := make([]rules.RollUnit, 0, n)
+	var kept packedLines
+	kept.all.Grow(n * typicalPackedSize)
+	for l, err := range lines {
+		if err != nil {
+			return rules.Roll{}, nil, err
+		}
+		kept.add(l)
+		u := newRollUnit(l, o)
+		u.Place = int64(len(units) + 1)
+		units = append(units, u)
+	}
+	roll, err := rules.CountRoll(units, o)
+	if refusal, ok := errors.AsType[*rules.Error](err); ok {
+		err = refuse(procedure.Invalid, refusal.Code, "%s", refusal.Text)
+	}
+	for i := range roll.Entries {
+		roll.Entries[i].Owners = nil // they would stay in memory as long as the heads
+	}
+	return roll, kept.lines(), err
+}
+
+// iterateVoters yields a voter for each entry of roll once all its lines are read, so not always in the order of voter numbers.
+// lines and roll must be the results of groupLinesIntoHeads.
+func iterateVoters(number string, lines iter.Seq[Line], roll rules.Roll, s Secret) iter.Seq2[Voter, error] {
+	return func(yield func(Voter, error) bool) {
+		keys := s.deriver()
+		further := map[string]int{} // heads by the codes of their units after the first
+		for i, e := range roll.Entries {
+			for _, code := range e.Units[1:] {
+				further[code] = i
+			}
+		}
+		come := map[int][]Line{} // of a head with more units than have come
+		next := 0                // the head whose first unit has not come
+		var mine []Line
+		for l := range lines {
+			i, counts := further[l.Code]
+			if !counts && next < len(roll.Entries) && roll.Entries[next].Key == l.Code {
+				i, counts = next, true
+				next++
+			}
+			if !counts {
+				continue // excluded
+			}
+			e := roll.Entries[i]
+			if len(come[i])+1 < len(e.Units) {
+				come[i] = append(come[i], l)
+				continue
+			}
+			mine = append(append(mine[:0], come[i]...), l)
+			delete(come, i)
+			v, err := newVoter(e, mine)
+			if err != nil {
+				yield(Voter{}, err)
+				return
+			}
+			v.No = VoterNo(i+1, len(roll.Entries))
+			v.Pseudonym = keys.pseudonym(number, v.No)
+			if !yield(v, nil) {
+				return
+			}
+		}
+	}
+}
+
+// VoterNo returns the number of the nth of all voters, padded so that numbers sort as text.
+func VoterNo(n, all int) string {
+	no := strconv.Itoa(n)
+	return strings.Repeat("0", max(4, len(strconv.Itoa(all)))-len(no)) + no
+}
+
+// newRollUnit converts a line for rules.CountRoll. The buyer key identifies the buyer; without one the owners do. An owner without
+// an id cannot be matched with the owners of other units, so that unit is counted alone.
+func newRollUnit(l Line, o rules.RollOptions) rules.RollUnit {
+	u := rules.RollUnit{Code: l.Code, Area: l.Area, Use: l.Use}
+	if o.Counting != rules.ByOwner {
+		// Fields that only an owners' roll may have are passed on, so that CountRoll refuses them.
+		u.Developer = l.Developer
+		return u
+	}
+	u.Developer = isVotedByDeveloper(l)
+	if l.Buyer != "" {
+		u.Owners = append(u.Owners, "buyer\t"+l.Buyer)
+	}
+	if l.Buyer == "" || o.BuyerKey == rules.AnySharedOwner {
+		for _, owner := range l.Owners {
+			id := "owner\t" + ownerID(owner)
+			if owner.ID == "" && owner.Person == "" {
+				id += l.Code
+			}
+			u.Owners = append(u.Owners, id)
+		}
+	}
+	if l.Developer && len(u.Owners) == 0 { // an unsold unit needs no name
+		u.Owners = []string{DeveloperName}
+	}
+	return u
+}
+
+// newVoter builds the voter of entry e, without number or pseudonym. It refuses lines that name different people to vote.
+func newVoter(e rules.RollEntry, lines []Line) (Voter, error) {
+	v := Voter{Key: e.Key, Units: e.Units, Building: lines[0].Building, Weight: e.Weight, Developer: e.Developer}
+	people := lines
+	if e.Developer {
+		// The buyer of a unit that is not delivered neither votes nor speaks for the developer.
+		people = slices.DeleteFunc(slices.Clone(lines), func(l Line) bool { return !l.Developer })
+	}
+	from, named := "", map[string]bool{}
+	for _, l := range people {
+		for _, o := range l.Owners {
+			if !slices.Contains(v.Names, o.Name) && (o.Person == "" || !named[o.Person]) {
+				v.Names = append(v.Names, o.Name)
+			}
+			named[o.Person] = true
+		}
+		v.Contact = cmp.Or(v.Contact, l.Contact)
+		speaker := cmp.Or(l.Guardian, l.Voter)
+		switch {
+		case speaker == "" || v.Speaker != "" && identity.SameName(speaker, v.Speaker):
+		case v.Speaker != "":
+			return Voter{}, refuse(procedure.Invalid, CodeRollSpeaker, "%s与%s是同一买受人，投票人却不同（%s、%s），请先由其确定一人",
+				from, l.Code, v.Speaker, speaker)
+		default:
+			v.Speaker, from = speaker, l.Code
+		}
+	}
+	if e.Developer && len(v.Names) == 0 {
+		v.Names = []string{DeveloperName}
+	}
+	if v.Speaker == "" && len(v.Names) == 1 {
+		v.Speaker = v.Names[0] // joint owners have still to choose one of them
+	}
+	v.Address = formatAddress(lines[0])
+	v.Masked = maskCode(e.Key)
+	if n := len(lines); n > 1 {
+		v.Address += fmt.Sprintf("等%d处", n)
+		v.Masked += fmt.Sprintf("等%d处", n)
+	}
+	v.Masked += " " + maskNames(v)
+	return v, nil
+}
+
+// formatAddress returns a unit's address, such as 1号楼1单元101室, or its code if it has no room.
+func formatAddress(l Line) string {
+	var b strings.Builder
+	for _, part := range []struct{ text, word string }{{l.Building, "号楼"}, {l.Stair, "单元"}, {l.Room, "室"}} {
+		switch {
+		case part.text == "":
+		case isDigits(part.text):
+			b.WriteString(part.text + part.word)
+		default:
+			b.WriteString(part.text)
+		}
+	}
+	if l.Room == "" {
+		return l.Code
+	}
+	return b.String()
+}
+
+// maskCode replaces the last two characters of a unit's code with stars: 1-1-101 becomes 1-1-1**.
+func maskCode(code string) string {
+	last := []rune(code[strings.LastIndex(code, "-")+1:])
+	keep := max(0, len(last)-2)
+	return code[:len(code)-len(string(last))] + string(last[:keep]) + "**"
+}
+
+// maskNames returns a voter's first three names with the given names hidden, or DeveloperName for the developer, which is a company.
+func maskNames(v Voter) string {
+	if v.Developer {
+		return DeveloperName
+	}
+	const most = 3
+	var masked []string
+	for _, name := range v.Names[:min(most, len(v.Names))] {
+		masked = append(masked, identity.MaskName(name))
+	}
+	text := strings.Join(masked, "、")
+	if len(v.Names) > most {
+		text += fmt.Sprintf("等%d人", len(v.Names))
+	}
+	return text
+}

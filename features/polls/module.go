@@ -1,0 +1,123 @@
+// Package polls is the module of polls (表决): it joins the ballot logic, the store and the HTTP handlers, and runs the background work.
+package polls
+
+import (
+	"context"
+	"log/slog"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/features/polls/api"
+	"gongzhi/features/polls/ballot"
+	pollstore "gongzhi/features/polls/store"
+	"gongzhi/internal/access"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/clock"
+	"gongzhi/internal/domain/personal"
+	"gongzhi/internal/domain/roll"
+	"gongzhi/internal/jobs"
+	"gongzhi/internal/ops"
+	"gongzhi/procedure"
+	"gongzhi/procedure/consent/polling"
+	"gongzhi/server/module"
+	"gongzhi/server/rest"
+	"gongzhi/store/stores"
+)
+
+// Deps are the module's dependencies. All are required unless they say otherwise.
+type Deps struct {
+	Store   *stores.Store
+	Access  *access.Directory
+	Cases   *cases.Service
+	Proxies rest.Proxies
+	// Hooks are those of the feature's procedures.
+	Hooks map[procedure.Kind]polling.Hooks
+	Clock clock.Clock
+	// CaseTime converts the database's time to case time.
+	CaseTime func(time.Time) time.Time
+	Logger   *slog.Logger
+	// Periods, PublicURL and Signal are those of api.Deps, and optional.
+	Periods   personal.Periods
+	PublicURL string
+	Signal    func(ctx context.Context, numbers []string, signal string, payload any) error
+	// CheckpointDirs are folders that keep each poll's newest checkpoint outside of the database. Optional.
+	CheckpointDirs []string
+	// Witnesses receive checkpoints while a poll is open. Optional.
+	Witnesses []ballot.Witness
+}
+
+// New returns the polls module, and the reader with which intakes look up earlier votes. It calls none of the dependencies.
+func New(d Deps) (module.Module, polling.Votes) {
+	s, secret := pollstore.New(d.Store.Core), secrets{d.Store}
+	box := &ballot.Box{Store: s, Clock: d.CaseTime}
+	checkpointer := &ballot.Checkpointer{Store: s, Secret: secret, Now: d.Clock.Now}
+	if len(d.CheckpointDirs) > 0 {
+		checkpointer.Copies = copies(d.CheckpointDirs)
+	}
+	acts := &ballot.Activities{
+		Store: s, Secret: secret, Clock: d.CaseTime, Now: d.Clock.Now,
+		Calendar: func(ctx context.Context) (*calendar.Calendar, error) { return d.Store.Calendar(ctx, "") },
+		Checkpoint: func(ctx context.Context, number string) error {
+			_, err := checkpointer.Checkpoint(ctx, number)
+			return err
+		},
+	}
+	m := api.New(api.Deps{
+		Access: d.Access, Cases: d.Cases, Hooks: d.Hooks, Reader: d.Store.Reader(), Messages: d.Store, Readings: roll.Readings{AuditLog: d.Store}, TableAnswers: d.Store,
+		Proxies: d.Proxies, Clock: d.Clock, Logger: d.Logger,
+		Store: s, Box: box, Checkpointer: checkpointer, Secret: secret, Periods: d.Periods, PublicURL: d.PublicURL, Signal: d.Signal,
+	}).Module()
+	m.Activities, m.PastActivityResults = []any{acts}, ballot.PastActivityResults(acts)
+	m.Detectors = []ops.Detector{ops.LostDetector{Votes: s.Reader}}
+	m.Abandon, m.Close = acts.VoidPoll, box.Wait
+	m.Start = func(ctx context.Context) error {
+		err := checkpointer.DetectRollbacks(ctx, func(number string, err error) {
+			d.Logger.ErrorContext(ctx, "checkpoint not signed", "poll", number, "error", err)
+		})
+		if err != nil {
+			return err
+		}
+		if err := voidAbandoned(ctx, d.Store, acts); err != nil {
+			d.Logger.WarnContext(ctx, "polls of ended cases may still be open", "error", err)
+		}
+		return nil
+	}
+	m.Jobs = []jobs.Job{{Name: "checkpoints", Title: "给表决的检查点签名", Every: ballot.SignEvery, Run: checkpointer.SignOpenPolls}}
+	if len(d.Witnesses) > 0 {
+		courier := ballot.Courier{Store: s, Witnesses: d.Witnesses, Now: d.Clock.Wall}
+		m.Jobs = append(m.Jobs, jobs.Job{Name: "witnesses", Title: "给见证人发检查点", Every: courierInterval, AtStart: true, Run: courier.SendDue})
+	}
+	return m, intakeReader{s.Reader}
+}
+
+// secrets derives the secrets of a poll from the key of its case.
+type secrets struct{ store *stores.Store }
+
+// Of returns the secret of a poll, which is derived from the key of its case.
+func (s secrets) Of(ctx context.Context, number string) (ballot.Secret, error) {
+	return s.OfRoll(ctx, number, "")
+}
+
+// OfRoll returns the secret from which voting codes are derived for the roll version that has the given fingerprint.
+func (s secrets) OfRoll(ctx context.Context, number, fingerprint string) (ballot.Secret, error) {
+	secret, err := s.store.CaseKey(ctx, number, fingerprint)
+	return ballot.Secret(secret), err
+}
+
+// voidAbandoned voids the polls that are open although their case has ended. Data of earlier releases can have such polls.
+func voidAbandoned(ctx context.Context, cases *stores.Store, acts *ballot.Activities) error {
+	numbers, err := acts.Store.OpenPolls(ctx)
+	if err != nil {
+		return err
+	}
+	for _, number := range numbers {
+		state, err := cases.CaseState(ctx, number)
+		if err == nil && state != "" && !state.Open() {
+			err = acts.VoidPoll(ctx, number)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,108 @@
+package store
+
+import (
+	"cmp"
+	"context"
+
+	"gorm.io/gorm"
+
+	"gongzhi/features/polls/ballot"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	core "gongzhi/store"
+	"gongzhi/store/db"
+)
+
+// certifiedEntries is what is stored of a certified result: the first entry, and the last one by another person that differed from it.
+type certifiedEntries struct {
+	ballot.Certified
+	Differing *ballot.Certified `json:"differing,omitempty"`
+}
+
+func sameCertificateAndTotals(a, b ballot.Certified) bool {
+	return a.Platform == b.Platform && a.Document == b.Document && a.Totals == b.Totals
+}
+
+// SaveCertified stores one person's entry of an official platform's result, and confirms the result once two people have entered the
+// same; a third person may settle a disagreement. Until then the first person may correct the entry. A differing entry by another person
+// is stored, yet a refusal is returned. A confirmed result cannot be changed. The audit log keeps each entry.
+func (w *Writer) SaveCertified(ctx context.Context, number string, c ballot.Certified) error {
+	if err := db.CheckText(c.Platform, c.Document, c.File, c.By, c.Second); err != nil {
+		return err
+	}
+	if c.Platform == "" || c.Document == "" || c.By == "" || c.By == c.Second {
+		return db.Invalid(ballot.CodeResult, "须写明平台、证明编号和录入人，复核须由另一人")
+	}
+	var differs error // returned once its audit entry is committed
+	err := w.changePoll(ctx, number, func(tx *gorm.DB, p *pollRow) error {
+		differs = nil
+		terms, err := p.terms()
+		if err != nil {
+			return err
+		}
+		if terms.Platform == "" {
+			return db.Conflict(ballot.CodeResult, "表决 %s 在本系统进行，不能以外来的结果代替表决票", number)
+		}
+		audit := func(what string) error {
+			return core.Audit(tx, record.AuditEntry{Kind: record.AuditOperation, What: what, Thing: number, Name: terms.Title, Changes: describeCertified(c)})
+		}
+		what := "录入认证结果"
+		if p.Certified != "" {
+			old, err := db.Decode[certifiedEntries](p.Certified)
+			if err != nil {
+				return err
+			}
+			if d := old.Differing; d != nil && sameCertificateAndTotals(*d, c) && c.By != d.By && c.By != old.By {
+				old.Certified = *d
+			}
+			same := sameCertificateAndTotals(old.Certified, c)
+			switch {
+			case same && (old.Second != "" || c.By == old.By && c.File == old.File):
+				return nil
+			case old.Second != "":
+				return db.Conflict(ballot.CodeResult, "表决 %s 已有经复核的平台结果，不可更改。两人都录错了的，"+
+					"请运行监控在结果确定以前终止办件，重新发起以后再录", number)
+			case c.By == old.By:
+				what = "改正认证结果"
+			case !same:
+				differs = procedure.Errorf(procedure.Conflict, ballot.CodeResult, "您录入的与第一人录入的不同。请两人一起核对认证文件；由第一人改正后，您再录入一次。"+
+					"第一人不在的，请第三个人再录一遍：有两人一致即有效。")
+				old.Differing = &c
+				if p.Certified, err = db.Encode(old); err != nil {
+					return err
+				}
+				if err := core.Attach(tx, number, []string{c.File}); err != nil {
+					return err
+				}
+				return audit("复核认证结果不一致")
+			default:
+				if err := record.CheckSecond(ctx, record.Act{User: old.By}); err != nil {
+					return err
+				}
+				old.Second = c.By
+				if p.Certified, err = db.Encode(old.Certified); err != nil {
+					return err
+				}
+				return audit("复核认证结果")
+			}
+		}
+		if p.Result != "" || p.State == string(ballot.Void) {
+			return db.Conflict(ballot.CodeResult, "表决 %s 已有结果或已作废，不能导入平台结果", number)
+		}
+		if err := core.Attach(tx, number, []string{c.File}); err != nil {
+			return err
+		}
+		if p.Certified, err = db.Encode(c); err != nil {
+			return err
+		}
+		return audit(what)
+	})
+	return cmp.Or(err, differs)
+}
+
+// describeCertified returns the figures of a certified result as fields of an audit entry.
+func describeCertified(c ballot.Certified) []record.AuditChange {
+	t := c.Totals
+	return []record.AuditChange{{Name: "证明编号", After: c.Document}, {Name: "同意", After: t.Yes.Text(t.Counting)}, {Name: "不同意", After: t.No.Text(t.Counting)},
+		{Name: "弃权", After: t.Abstain.Text(t.Counting)}, {Name: "已签收未投票", After: t.Signed.Text(t.Counting)}}
+}

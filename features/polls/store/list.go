@@ -1,0 +1,43 @@
+package store
+
+import (
+	"context"
+
+	"gongzhi/features/polls/ballot"
+	"gongzhi/internal/record"
+	core "gongzhi/store"
+	"gongzhi/store/db"
+)
+
+var newestFirst = db.Descending("polls", "prepared", "number")
+
+// PollPage lists the polls whose cases the scope may see, newest first, with their running totals and their cases.
+func (r *Reader) PollPage(ctx context.Context, s record.Scope, f ballot.PollFilter) (record.Page[ballot.Listed], error) {
+	var page record.Page[ballot.Listed]
+	q := core.FilterCases(r.db.Read(ctx), s, "polls", f.Unit, f.Text)
+	if f.State != "" {
+		q = q.Where("state = ?", string(f.State))
+	}
+	rows, next, err := db.ReadPage(newestFirst, q, f.After, f.Limit, func(p pollRow) (int64, string) { return p.Prepared, p.Number })
+	if err != nil {
+		return page, err
+	}
+	page.Next = next
+	numbers := make([]string, len(rows))
+	for i, row := range rows {
+		numbers[i] = row.Number
+	}
+	sums, err := r.loadSums(ctx, numbers)
+	if err != nil {
+		return page, err
+	}
+	cases, err := r.core.CasesByNumber(ctx, numbers)
+	if err != nil {
+		return page, err
+	}
+	page.Items, err = db.Convert(rows, func(row pollRow) (ballot.Listed, error) {
+		p, err := row.poll()
+		return ballot.Listed{Poll: p, Case: cases[row.Number], Totals: sums[row.Number].totals(p.Options.Counting), Channels: row.channels()}, err
+	})
+	return page, err
+}

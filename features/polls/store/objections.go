@@ -1,0 +1,155 @@
+package store
+
+import (
+	"context"
+	"fmt"
+	"strconv"
+
+	"gorm.io/gorm"
+
+	"gongzhi/features/polls/ballot"
+	"gongzhi/internal/domain/roll"
+	"gongzhi/store/db"
+	"gongzhi/store/rolls"
+)
+
+type objectionRow struct {
+	Poll     string `gorm:"primaryKey"`
+	ID       string `gorm:"primaryKey"`
+	N        int64
+	About    string
+	Answered bool
+	Body     string
+}
+
+func (objectionRow) TableName() string { return "poll_objections" }
+
+// What an objection is about.
+const (
+	aboutRoll   = "roll"
+	aboutResult = "result"
+)
+
+// AddObjection stores and returns an objection to a roll that is not frozen, or to a result that is not final. An empty o.ID becomes
+// the next serial number. For a known o.ID it returns the stored objection, or refuses if the contents differ.
+func (w *Writer) AddObjection(ctx context.Context, number string, o ballot.Objection) (ballot.Objection, error) {
+	o = ballot.Objection{ID: o.ID, About: o.About, Who: o.Who, Line: o.Line, Text: o.Text, At: db.Clean(o.At)} // without an answer
+	if err := db.CheckText(o.ID, o.Who, o.Line, o.Text); err != nil {
+		return o, err
+	}
+	if (o.About != aboutRoll && o.About != aboutResult) || o.Who == "" || o.Text == "" {
+		return o, db.Invalid(ballot.CodeObjection, "异议须写明对清册还是对结果、异议人和内容")
+	}
+	err := w.changePoll(ctx, number, func(tx *gorm.DB, p *pollRow) error {
+		if o.ID != "" {
+			old, found, err := w.loadObjection(tx, number, o.ID)
+			if err != nil {
+				return err
+			}
+			if found {
+				return replayObjection(old, &o)
+			}
+		}
+		switch {
+		case o.About == aboutRoll && (p.Frozen || p.State != string(ballot.Preparing)):
+			return errRollFrozen(number)
+		case o.About == aboutResult && p.State != string(ballot.Counted):
+			return db.Conflict(ballot.CodeResult, "表决 %s 不在结果询异期内", number)
+		}
+		var n int64
+		if err := tx.Model(&objectionRow{}).Where("poll = ?", number).Count(&n).Error; err != nil {
+			return fmt.Errorf("count objections: %w", err)
+		}
+		if o.ID == "" {
+			o.ID = strconv.FormatInt(n+1, 10)
+		}
+		body, err := w.encryptObjection(tx, number, o)
+		if err != nil {
+			return err
+		}
+		row := objectionRow{Poll: number, ID: o.ID, N: n + 1, About: o.About, Body: body}
+		return db.ErrorOf(tx.Create(&row), "keep the objection")
+	})
+	return o, err
+}
+
+// replayObjection sets o to the objection stored under the same id, or refuses if their contents differ.
+func replayObjection(old ballot.Objection, o *ballot.Objection) error {
+	if old.About != o.About || old.Who != o.Who || old.Line != o.Line || old.Text != o.Text {
+		return db.Conflict(ballot.CodeAgain, "编号为 %.40q 的异议已有不同的内容", o.ID)
+	}
+	*o = old
+	return nil
+}
+
+// objectionLabel returns the label to which the encryption of an objection is bound.
+func objectionLabel(id string) string { return "objection " + id }
+
+func (w *Writer) encryptObjection(tx *gorm.DB, number string, o ballot.Objection) (string, error) {
+	people, err := w.rolls.Roll(tx, number)
+	if err != nil {
+		return "", err
+	}
+	return people.Seal(objectionLabel(o.ID), o)
+}
+
+func (w *Writer) loadObjection(tx *gorm.DB, number, id string) (ballot.Objection, bool, error) {
+	row, found, err := db.Optional[objectionRow](tx.Where("poll = ? AND id = ?", number, id), "the objection")
+	if !found {
+		return ballot.Objection{}, false, err
+	}
+	people, err := w.rolls.Roll(tx, number)
+	if err != nil {
+		return ballot.Objection{}, false, err
+	}
+	o, err := rolls.Open[ballot.Objection](people, objectionLabel(id), row.Body)
+	return o, true, err
+}
+
+// AnswerObjection stores o's answer on the objection with o.ID. Repeating the answer changes nothing; another answer is refused.
+func (w *Writer) AnswerObjection(ctx context.Context, number string, o ballot.Objection) error {
+	if err := db.CheckText(o.Answer, o.By); err != nil {
+		return err
+	}
+	if o.Answer == "" || o.By == "" || o.Answered == nil {
+		return db.Invalid(ballot.CodeObjection, "须写明答复、答复人和时间")
+	}
+	return w.changePoll(ctx, number, func(tx *gorm.DB, _ *pollRow) error {
+		old, found, err := w.loadObjection(tx, number, o.ID)
+		switch {
+		case err != nil:
+			return err
+		case !found:
+			return db.NotFound(ballot.CodeObjection, "没有编号为 %.40q 的异议", o.ID)
+		case old.Answered != nil:
+			first := roll.ObjectionAnswer{Answer: old.Answer, Upheld: old.Upheld}
+			return first.Repeat(roll.ObjectionAnswer{Answer: o.Answer, Upheld: o.Upheld}, ballot.CodeObjection, "异议")
+		}
+		old.Answer = o.Answer
+		old.Upheld = o.Upheld
+		old.Answered = db.CleanPtr(o.Answered)
+		old.By = o.By
+		body, err := w.encryptObjection(tx, number, old)
+		if err != nil {
+			return err
+		}
+		result := tx.Model(&objectionRow{}).Where("poll = ? AND id = ?", number, o.ID).
+			Updates(map[string]any{"answered": true, "body": body})
+		return db.ErrorOf(result, "answer the objection")
+	})
+}
+
+// Objections lists the objections about the roll or the result, oldest first. An empty about selects both.
+func (r *Reader) Objections(ctx context.Context, number, about string) ([]ballot.Objection, error) {
+	q := r.db.Read(ctx).Where("poll = ?", number)
+	if about != "" {
+		q = q.Where("about = ?", about)
+	}
+	people, err := r.rolls.Roll(r.db.Read(ctx), number)
+	if err != nil {
+		return nil, err
+	}
+	return db.List(q.Order("n"), "objections", func(row objectionRow) (ballot.Objection, error) {
+		return rolls.Open[ballot.Objection](people, objectionLabel(row.ID), row.Body)
+	})
+}

@@ -1,0 +1,188 @@
+package store
+
+import (
+	"context"
+	"fmt"
+	"iter"
+	"slices"
+	"strconv"
+
+	"gorm.io/gorm"
+
+	"gongzhi/features/polls/ballot"
+	"gongzhi/rules"
+	"gongzhi/store/db"
+)
+
+type pollRollRow struct {
+	Poll        string `gorm:"primaryKey"`
+	Version     int    `gorm:"primaryKey;autoIncrement:false"`
+	Fingerprint string
+	Lines       int
+	Voters      int
+	Heads       int64
+	Area        int64
+	Excluded    int
+	Why         string
+	ByName      string
+	At          int64
+}
+
+func (pollRollRow) TableName() string { return "poll_rolls" }
+
+func (r pollRollRow) version() (ballot.RollVersion, error) {
+	return ballot.RollVersion{
+		Version: r.Version, Fingerprint: r.Fingerprint, Lines: r.Lines, Voters: r.Voters,
+		Total: rules.Weight{Heads: r.Heads, Area: r.Area}, Excluded: r.Excluded, Why: r.Why, By: r.ByName, At: db.Moment(r.At),
+	}, nil
+}
+
+type pollLineRow struct {
+	Poll    string `gorm:"primaryKey"`
+	Version int    `gorm:"primaryKey;autoIncrement:false"`
+	Code    string `gorm:"primaryKey"`
+	Body    string
+	// Place is where the line stands in the order of the roll, from 1; 0 in each line of a roll that is in the order of its codes.
+	Place int64
+}
+
+func (pollLineRow) TableName() string { return "poll_lines" }
+
+func (r pollLineRow) encryptionLabel() string {
+	return "line " + strconv.Itoa(r.Version) + " " + r.Code
+}
+
+// rollBatch rows go into one statement: few enough for the parameters that SQLite allows.
+const rollBatch = 500
+
+func errRollFrozen(number string) error {
+	return db.Conflict(ballot.CodeRoll, "表决 %s 的清册已经确定，不能更改", number)
+}
+
+// AddRoll stores and returns a new version of the roll, or returns the newest one if that has the same fingerprint and is not
+// outdated. It refuses an empty roll, any roll after the freeze, and a v.Version that is neither 0 nor the next number.
+func (w *Writer) AddRoll(ctx context.Context, number string, lines []ballot.Line, v ballot.RollVersion) (ballot.RollVersion, error) {
+	if len(lines) == 0 || v.Fingerprint == "" {
+		return v, db.Invalid(ballot.CodeRoll, "清册是空的")
+	}
+	v.At = db.Clean(v.At)
+	err := w.changePoll(ctx, number, func(tx *gorm.DB, p *pollRow) error {
+		if p.Frozen || p.State != string(ballot.Preparing) {
+			return errRollFrozen(number)
+		}
+		newest, err := loadRollVersion(tx, number, p.Roll)
+		if err != nil {
+			return err
+		}
+		terms, err := p.terms()
+		if err != nil {
+			return err
+		}
+		if p.Roll > terms.OutdatedRoll && newest.Fingerprint == v.Fingerprint {
+			v, err = newest.version()
+			return err
+		}
+		p.Roll++
+		if v.Version != 0 && v.Version != p.Roll {
+			return db.Conflict(ballot.CodeRoll, "清册刚刚有了新的一版，没有导入。请重新选择文件核对")
+		}
+		if p.Exposure, err = db.Encode(v.Exposure); err != nil {
+			return err
+		}
+		v.Version, v.Lines = p.Roll, len(lines)
+		row := pollRollRow{
+			Poll: number, Version: v.Version, Fingerprint: v.Fingerprint, Lines: v.Lines, Voters: v.Voters, Heads: v.Total.Heads,
+			Area: v.Total.Area, Excluded: v.Excluded, Why: v.Why, ByName: v.By, At: db.Micros(v.At),
+		}
+		if err := tx.Create(&row).Error; err != nil {
+			return fmt.Errorf("store the roll: %w", err)
+		}
+		people, err := w.rolls.Roll(tx, number)
+		if err != nil {
+			return err
+		}
+		place := int64(1)
+		for part := range slices.Chunk(ballot.DeliveryOrder(lines), rollBatch) {
+			rows := make([]pollLineRow, len(part))
+			for i, at := range part {
+				rows[i] = pollLineRow{Poll: number, Version: v.Version, Code: lines[at].Code, Place: place}
+				if err := db.CheckText(rows[i].Code); err != nil {
+					return err
+				}
+				if rows[i].Body, err = people.Seal(rows[i].encryptionLabel(), lines[at]); err != nil {
+					return err
+				}
+				place++
+			}
+			if err := tx.Create(&rows).Error; err != nil {
+				return fmt.Errorf("store the lines of the roll: %w", err)
+			}
+		}
+		return nil
+	})
+	return v, err
+}
+
+// loadRollVersion reads a version of the roll. It returns the zero row for version 0.
+func loadRollVersion(tx *gorm.DB, number string, version int) (pollRollRow, error) {
+	var row pollRollRow
+	if version == 0 {
+		return row, nil
+	}
+	result := tx.Where("poll = ? AND version = ?", number, version).Take(&row)
+	return row, db.ErrorOf(result, "read the roll")
+}
+
+// FreezeRoll stores the voters and the digests of their voting codes, and marks the roll as frozen; a frozen roll stays as it is. The
+// parameter "of" is the roll version that they come from. It refuses unless that is the newest and all roll objections are answered.
+func (w *Writer) FreezeRoll(ctx context.Context, number string, of int, codes iter.Seq2[string, ballot.Digest], voters iter.Seq2[ballot.Voter, error]) error {
+	return w.changePollInScript(ctx, number, func(c *db.Script, p *pollRow) error {
+		tx := c.TX
+		switch {
+		case p.Frozen:
+			return nil
+		case p.State != string(ballot.Preparing):
+			return errRollFrozen(number)
+		case p.Roll == 0:
+			return db.Conflict(ballot.CodeRoll, "表决 %s 还没有清册", number)
+		}
+		if err := checkRollObjectionsAnswered(tx, number); err != nil {
+			return err
+		}
+		version, err := loadRollVersion(tx, number, p.Roll)
+		if err != nil {
+			return err
+		}
+		if of != version.Version {
+			return errRollMismatch(version)
+		}
+		people, err := w.rolls.Roll(tx, number)
+		if err != nil {
+			return err
+		}
+		f := newRollFreezer(c, people, version)
+		if err := f.save(codes, voters); err != nil {
+			return err
+		}
+		if p.Exposure, err = db.Encode(ballot.ExposureOf(f.areas)); err != nil {
+			return err
+		}
+		p.Frozen = true
+		p.Voters = int64(version.Voters)
+		p.Heads = version.Heads
+		p.Area = version.Area
+		return nil
+	})
+}
+
+func checkRollObjectionsAnswered(tx *gorm.DB, number string) error {
+	var open int64
+	err := tx.Model(&objectionRow{}).Where("poll = ? AND about = ? AND answered = ?", number, aboutRoll, false).Count(&open).Error
+	if err != nil {
+		return fmt.Errorf("count objections: %w", err)
+	}
+	if open > 0 {
+		return db.Conflict(ballot.CodeObjection, "对清册的异议还有 %d 件没有答复，答复后才能确定清册", open)
+	}
+	return nil
+}

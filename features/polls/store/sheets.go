@@ -1,0 +1,274 @@
+package store
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongzhi/features/polls/ballot"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store/db"
+	"gongzhi/store/rolls"
+)
+
+type sheetRow struct {
+	Poll     string `gorm:"primaryKey"`
+	Voter    string `gorm:"primaryKey"`
+	State    string
+	Late     bool
+	Aside    bool // then State means nothing
+	Restored bool // entered anew after it was set aside
+	Body     string
+}
+
+func (sheetRow) TableName() string { return "poll_sheets" }
+
+func (r sheetRow) encryptionLabel() string { return "sheet " + r.Voter }
+
+// sheetDoc is the stored form of a sheet. It adds the fields that the API does not return.
+type sheetDoc struct {
+	ballot.Sheet
+	FirstBy  procedure.Actor         `json:"first_by"`
+	Signed   string                  `json:"signed"`   // the signed list
+	Readings map[string]ballot.Entry `json:"readings"` // all entries ever made, by request
+}
+
+// EnterSheet stores one person's entry of a paper or door ballot, and returns its sheet. If a second person's entry agrees, it accepts
+// the ballot and returns the receipt, which is otherwise nil. If the entries differ, two people must enter the ballot again. For a door
+// ballot c.Second names the witness, who must be one of the two. clock converts the database's time to case time.
+func (w *Writer) EnterSheet(
+	ctx context.Context, c ballot.Cast, clock func(time.Time) time.Time,
+) (ballot.Sheet, *ballot.Receipt, error) {
+	var witness ballot.Canvasser
+	if c.Channel == ballot.Door {
+		witness = ballot.Canvasser{User: c.Second.User, Name: strings.TrimSpace(c.Second.Name)}
+	} else {
+		c.Channel = ballot.Paper
+	}
+	c.Proxy, c.Second = strings.TrimSpace(c.Proxy), procedure.Actor{}
+	var doc sheetDoc
+	var receipt *ballot.Receipt
+	err := w.db.Script(ctx, func(script *db.Script) error {
+		tx := script.TX
+		b, err := w.lockBallots(script, []ballot.Cast{c}, clock, false)
+		if err != nil {
+			return err
+		}
+		p, ok := b.polls[c.Number]
+		if !ok {
+			return errNoPoll(c.Number)
+		}
+		if doc, err = readSheet(tx, p.people, c.Number, c.Voter); err != nil {
+			return err
+		}
+		if known, err := p.isRepeatedEntry(doc, c); known || err != nil {
+			if err == nil && doc.State == ballot.SheetCounted {
+				receipt, err = loadSheetReceipt(tx, c)
+			}
+			return err
+		}
+		if c.DoorOnly && (doc.Aside != nil || doc.Waiting() && !doc.wasTakenBy(c.By)) {
+			return procedure.Errorf(procedure.Forbidden, ballot.CodeSheet, "第 %s 号已有别人经手的票，请交给组织者", c.Voter)
+		}
+		if doc.Waiting() {
+			c.Channel = cmp.Or(doc.Channel, ballot.Paper) // the first entry's channel, whichever page makes the second
+		} else {
+			anew := ballot.Sheet{Voter: c.Voter, Witness: witness.Name, WitnessUser: witness.User, Former: doc.History()}
+			doc = sheetDoc{Sheet: anew, Readings: doc.Readings}
+		}
+		if err := b.attachments.checkUsable(c); err != nil {
+			return err
+		}
+		b.attachments.attachToCase(c)
+		doc.replaceWitness(c.By.User, witness)
+		if receipt, err = p.applyEntry(&doc, c); err != nil {
+			return err
+		}
+		if doc.Second != nil {
+			if err := record.CheckSecond(ctx, record.Act{User: doc.First.By, At: doc.First.At}); err != nil {
+				return err
+			}
+		}
+		if err := saveSheet(tx, p.people, c.Number, doc); err != nil {
+			return err
+		}
+		return b.save()
+	})
+	if err != nil {
+		return ballot.Sheet{}, nil, err
+	}
+	return doc.Sheet, receipt, nil
+}
+
+// replaceWitness changes the witness of a waiting door ballot and restarts its double entry, keeping the earlier entries. It does
+// nothing if witness is empty or unchanged, or if user did not make the ballot's first entry.
+func (doc *sheetDoc) replaceWitness(user string, witness ballot.Canvasser) {
+	same := witness.Name == doc.Witness && witness.User == doc.WitnessUser
+	if doc.Channel != ballot.Door || witness.Name == "" || same || doc.oldestEntry().By != user {
+		return
+	}
+	doc.Witness, doc.WitnessUser = witness.Name, witness.User
+	if doc.State == ballot.SheetOnce {
+		doc.Past, doc.State = append(doc.Past, *doc.First), ""
+	}
+}
+
+// wasTakenBy reports whether the sheet is a door ballot that the actor entered first or witnessed.
+func (doc *sheetDoc) wasTakenBy(a procedure.Actor) bool {
+	return doc.Channel == ballot.Door && (doc.oldestEntry().By == a.User || doc.IsWitness(a.User, a.Name))
+}
+
+func (doc *sheetDoc) oldestEntry() ballot.Entry {
+	if len(doc.Past) > 0 {
+		return doc.Past[0]
+	}
+	return *doc.First
+}
+
+// isRepeatedEntry reports whether the request has already made its entry. It refuses a request that was used for another ballot.
+func (p *pollBallots) isRepeatedEntry(doc sheetDoc, c ballot.Cast) (bool, error) {
+	old, known := doc.Readings[c.Request]
+	_, other := p.accepted[c.Request]
+	if known && (old.Choice != c.Choice || old.Proxy != c.Proxy || old.By != c.By.User) || other && !known {
+		return false, db.Conflict(ballot.CodeAgain, "同一请求编号已用于另一张票，请换用新的编号")
+	}
+	return known, nil
+}
+
+// applyEntry validates c as the first or second entry of a paper ballot, and adds it to doc. If c is the second entry and agrees
+// with the first, it accepts the ballot and returns the receipt; otherwise the receipt is nil.
+func (p *pollBallots) applyEntry(doc *sheetDoc, c ballot.Cast) (*ballot.Receipt, error) {
+	if c.By.User == "" {
+		return nil, db.Invalid(ballot.CodeSheet, "缺少录入人")
+	}
+	c.Signed = cmp.Or(doc.Signed, c.Signed)
+	c.Files = record.AppendOnce(slices.Clone(doc.Files), c.Files...)
+	v, err := p.checkBallot(c, p.row.checkEntryWindow(p.at, doc.WasEntered()))
+	if err != nil {
+		return nil, err
+	}
+	if err := p.setReceivedTime(doc, c.Received); err != nil {
+		return nil, err
+	}
+	entry := ballot.Entry{Choice: c.Choice, Proxy: c.Proxy, By: c.By.User, Name: c.By.Name, At: p.at}
+	if doc.State == ballot.SheetOnce && doc.First.By == entry.By {
+		return nil, db.Conflict(ballot.CodeSheet, "第 %s 号的纸质票须由另一人作第二次录入。录错了的，请他照原票录，两遍不一致以后可以重录", c.Voter)
+	}
+	if doc.State == ballot.SheetOnce && !doc.Admits(entry.By, entry.Name) {
+		return nil, db.Conflict(ballot.CodeSheet, "第 %s 号是入户票，须由见证人%s用自己的账号确认。他不能确认的，请%s在「入户表决」里重录，改写见证人",
+			c.Voter, doc.Witness, doc.oldestEntry().Name)
+	}
+	doc.Signed, doc.Files = c.Signed, c.Files
+	doc.Readings[c.Request] = entry
+	if c.Channel == ballot.Door && doc.Witness == "" {
+		return nil, db.Invalid(ballot.CodeSheet, "第 %s 号没有等待确认的入户票；第一次录入须附照片并写明见证人", c.Voter)
+	}
+	if c.Channel == ballot.Door && c.Proxy != "" && len(c.Files) < 2 {
+		return nil, db.Invalid(ballot.CodeProxy, "受托代投须附委托书")
+	}
+	if doc.State != ballot.SheetOnce { // a new sheet, or one whose two readings differ
+		if doc.State == ballot.SheetDifferent {
+			doc.Past = append(doc.Past, *doc.First, *doc.Second)
+		}
+		doc.First = &entry
+		doc.FirstBy = c.By
+		doc.Second = nil
+		doc.State = ballot.SheetOnce
+		doc.Channel = ""
+		if c.Channel == ballot.Door {
+			doc.Channel = ballot.Door
+		}
+		return nil, nil
+	}
+	doc.Second, doc.State = &entry, ballot.SheetDifferent
+	if entry.Choice != doc.First.Choice || entry.Proxy != doc.First.Proxy {
+		return nil, nil
+	}
+	doc.State, doc.Late = ballot.SheetCounted, p.row.Entering
+	c.By, c.Second = doc.FirstBy, c.By
+	if err := checkAttestation(c); err != nil {
+		return nil, err
+	}
+	receipt, err := p.accept(v, c)
+	return &receipt, err
+}
+
+// setReceivedTime sets doc.Received, if unset, to the stated time if that is past, and otherwise to now or, during late entry, to
+// the last moment of voting. It refuses a stated time at or after the close.
+func (p *pollBallots) setReceivedTime(doc *sheetDoc, stated time.Time) error {
+	closes := db.Moment(p.row.Closes)
+	switch {
+	case !stated.IsZero() && !stated.Before(closes):
+		return db.Conflict(ballot.CodeOver, "截止以后收到的票不能计入")
+	case !doc.Received.IsZero():
+	case !stated.IsZero() && stated.Before(p.at):
+		doc.Received = db.Clean(stated)
+	case p.row.Entering:
+		doc.Received = procedure.LastMoment(closes)
+	default:
+		doc.Received = p.at
+	}
+	return nil
+}
+
+// readSheet reads a voter's sheet, or returns an empty one.
+func readSheet(tx *gorm.DB, people rolls.Roll, number, voter string) (sheetDoc, error) {
+	row, found, err := db.Optional[sheetRow](tx.Where("poll = ? AND voter = ?", number, voter), "the sheet")
+	if !found {
+		return sheetDoc{Sheet: ballot.Sheet{Voter: voter}, Readings: map[string]ballot.Entry{}}, err
+	}
+	return rolls.Open[sheetDoc](people, row.encryptionLabel(), row.Body)
+}
+
+func saveSheet(tx *gorm.DB, people rolls.Roll, number string, doc sheetDoc) (err error) {
+	row := sheetRow{Poll: number, Voter: doc.Voter, State: string(doc.State), Late: doc.Late, Restored: len(doc.Former) > 0}
+	if doc.State == ballot.SheetAside {
+		row.State, row.Aside = string(ballot.SheetOnce), true
+	}
+	if row.Body, err = people.Seal(row.encryptionLabel(), doc); err != nil {
+		return err
+	}
+	return db.ErrorOf(db.Replace(tx, "poll", "voter").Create(&row), "keep the sheet")
+}
+
+// loadSheetReceipt returns the receipt of the voter's latest paper or door ballot.
+func loadSheetReceipt(tx *gorm.DB, c ballot.Cast) (*ballot.Receipt, error) {
+	var leaf leafRow
+	err := tx.Where("poll = ? AND voter = ? AND channel <> ?", c.Number, c.Voter, ballot.Web).Order("n DESC").Take(&leaf).Error
+	if err != nil {
+		return nil, fmt.Errorf("read the ballot of the sheet: %w", err)
+	}
+	receipt, err := leaf.receipt()
+	return &receipt, err
+}
+
+// Sheets lists, by voter number, up to limit paper ballots in a state ("": any), starting behind the voter number after. SheetAside
+// also selects ballots that were entered again after being set aside; SheetLate selects those accepted after voting closed.
+func (r *Reader) Sheets(
+	ctx context.Context, number string, state ballot.SheetState, after string, limit int,
+) ([]ballot.Sheet, error) {
+	q := r.db.Read(ctx).Where("poll = ? AND voter > ?", number, after)
+	switch state {
+	case "":
+	case ballot.SheetAside:
+		q = q.Where("(aside OR restored)")
+	case ballot.SheetLate:
+		q = q.Where("late")
+	default:
+		q = q.Where("state = ? AND NOT aside", state)
+	}
+	people, err := r.rolls.Roll(r.db.Read(ctx), number)
+	if err != nil {
+		return nil, err
+	}
+	return db.List(q.Order("voter").Limit(limitOrDefault(limit)), "the sheets", func(row sheetRow) (ballot.Sheet, error) {
+		doc, err := rolls.Open[sheetDoc](people, row.encryptionLabel(), row.Body)
+		return doc.Sheet, err
+	})
+}

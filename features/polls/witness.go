@@ -1,0 +1,58 @@
+package polls
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"time"
+
+	"gongzhi/features/polls/ballot"
+	"gongzhi/internal/notify"
+)
+
+// The intervals at which witnesses get checkpoints while a poll is open. Mail goes once a day.
+const (
+	courierInterval = time.Minute
+	folderInterval  = 10 * time.Minute
+	webhookInterval = time.Hour
+	mailInterval    = 24 * time.Hour
+	mailPreamble    = "请保存这封邮件。它签下了到这时为止收到的全部票：以后谁改动其中任何一张，都会与它对不上。核对的办法见表决公示页。\n\n"
+	checkpointKind  = notify.Kind("checkpoint")
+)
+
+// WitnessAddress says where a witness gets its checkpoints. Exactly one of Folder, URL and Mail is set.
+type WitnessAddress struct {
+	Name              string
+	Folder, URL, Mail string
+}
+
+// NewWitness returns the witness at an address. senders must have the channel that the address needs.
+func NewWitness(at WitnessAddress, senders map[notify.Channel]notify.Sender) ballot.Witness {
+	w := ballot.Witness{Name: at.Name}
+	switch {
+	case at.URL != "":
+		w.Every, w.Send = webhookInterval, newChannelSender(senders[notify.Webhook], notify.Choice{URL: at.URL, Form: notify.Plain}, "")
+	case at.Mail != "":
+		w.Every, w.Send = mailInterval, newChannelSender(senders[notify.Mail], notify.Choice{Address: at.Mail}, mailPreamble)
+	default:
+		w.Every, w.Send = folderInterval, newFolderSender(at.Folder)
+	}
+	return w
+}
+
+// newFolderSender returns a function that writes each checkpoint to a file of its own in folder.
+func newFolderSender(folder string) func(context.Context, string, ballot.Checkpoint) error {
+	return func(_ context.Context, number string, c ballot.Checkpoint) error {
+		return writeFileAtomically(folder, fmt.Sprintf("%s-%08d%s", strings.TrimSuffix(checkpointFileName(number), copySuffix), c.Size, copySuffix), c.Note)
+	}
+}
+
+// newChannelSender returns a function that sends a checkpoint through by to the recipient to, with the text before as a preamble.
+func newChannelSender(by notify.Sender, to notify.Choice, before string) func(context.Context, string, ballot.Checkpoint) error {
+	return func(ctx context.Context, number string, c ballot.Checkpoint) error {
+		return by.Send(ctx, []notify.Parcel{{
+			ID: fmt.Sprintf("checkpoint-%s-%d", number, c.Size), Kind: checkpointKind, Case: number, At: c.At, Choice: to,
+			Letter: notify.Letter{Subject: fmt.Sprintf("表决 %s 的签名检查点：%d 条记录", number, c.Size), Text: before + c.Note},
+		}})[0]
+	}
+}

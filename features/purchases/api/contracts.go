@@ -1,0 +1,352 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/features/purchases/contracts"
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+	"gongzhi/server/rest"
+)
+
+// ContractRow is a contract in the list.
+type ContractRow struct {
+	contracts.Summary
+	Buyer string `json:"buyer"`
+	Late  bool   `json:"late" doc:"something that was due is not done"`
+}
+
+type contractsInput struct {
+	rest.Paging
+	ContractFilter
+}
+
+// ContractFilter selects contracts.
+type ContractFilter struct {
+	Unit string `query:"unit" maxLength:"32" doc:"buyer or community, with everything below it"`
+}
+
+// ContractView is one contract with all its ledger entries.
+type ContractView struct {
+	ID          string                 `json:"id"`
+	Terms       contracts.Terms        `json:"terms"`
+	Channel     string                 `json:"channel" doc:"in Chinese"`
+	Buyer       string                 `json:"buyer"`
+	Places      []ContractPlace        `json:"places" doc:"the communities that are served"`
+	Total       int64                  `json:"total" doc:"price with supplements"`
+	Stages      []contracts.Stage      `json:"stages"`
+	Dues        []contracts.Due        `json:"dues" doc:"what is to be done, and by when"`
+	Years       []ContractYear         `json:"years"`
+	Bonds       []ContractDeposit      `json:"bonds"`
+	Accounts    []ContractAccount      `json:"accounts" doc:"of the ledger; together they are always zero"`
+	Lines       []ContractLine         `json:"lines" doc:"the newest first"`
+	Settles     bool                   `json:"settles,omitempty" doc:"it is a grant whose expenses are not settled yet"`
+	Back        int64                  `json:"back,omitempty" doc:"what was paid too much, and has to come back"`
+	WrittenOff  int64                  `json:"written_off,omitempty" doc:"what was paid too much, and has been given up or passed on"`
+	Accepted    int64                  `json:"accepted,omitempty" doc:"with earned, the final sum of a termination"`
+	Earned      int64                  `json:"earned,omitempty" doc:"what a termination states as earned"`
+	EarnedOpen  bool                   `json:"earned_open,omitempty" doc:"the terms do not settle earned, so a termination may state another sum"`
+	FollowsCase bool                   `json:"follows_case,omitempty" doc:"its signing has registered it, and a correction of the case still changes it"`
+	ClosesTasks bool                   `json:"closes_tasks,omitempty" doc:"an entry also answers the task of its case that waits for it"`
+	Account     string                 `json:"account,omitempty" doc:"the payee's account of the last payment, for those who may pay"`
+	Terminable  bool                   `json:"terminable,omitempty" doc:"it can be ended early"`
+	Termination *contracts.Termination `json:"termination,omitempty" doc:"how it was ended early"`
+	Freed       int64                  `json:"freed,omitempty" doc:"budget that the termination has given back"`
+	Finished    bool                   `json:"finished"`
+	Void        bool                   `json:"void,omitempty" doc:"it was registered by mistake"`
+	Rejected    bool                   `json:"rejected,omitempty" doc:"it has no case and its reviewer has refused it, so it cannot be paid"`
+	Closed      bool                   `json:"closed,omitempty" doc:"its case is archived, so it takes no more entries"`
+	Small       bool                   `json:"small,omitempty" doc:"its case is a small purchase, so it takes no supplement"`
+	Unrecorded  bool                   `json:"unrecorded,omitempty" doc:"its case has yet to record a correction"`
+	Group       []string               `json:"group,omitempty" doc:"the group of the last acceptance, as a proposal for the next"`
+	Head        string                 `json:"head" doc:"hash over everything that was written down (核对码)"`
+	Broken      int                    `json:"broken,omitempty" doc:"the first entry that was changed in the database; 0: none"`
+	May         ContractRights         `json:"may"`
+	Today       string                 `json:"today"`
+	Said        []string               `json:"said,omitempty" doc:"what the communities have answered in the purchase about the part that is accepted now"`
+}
+
+// ContractPlace is a community that is served.
+type ContractPlace struct {
+	Code string `json:"code"`
+	Name string `json:"name"`
+}
+
+// ContractYear is the budget of a year and what was paid of it.
+type ContractYear struct {
+	Year    int   `json:"year"`
+	Granted int64 `json:"granted"`
+	Paid    int64 `json:"paid"`
+}
+
+// ContractDeposit is a deposit that was given.
+type ContractDeposit struct {
+	contracts.Bond
+	Title    string `json:"title"`
+	Returned string `json:"returned,omitempty" doc:"the day; empty: it is held"`
+	Kept     int64  `json:"kept,omitempty" doc:"what the buyer has kept after a breach"`
+}
+
+// ContractAccount is an account of the ledger.
+type ContractAccount struct {
+	Account contracts.Account `json:"account"`
+	Title   string            `json:"title"`
+	Fen     int64             `json:"fen"`
+}
+
+// ContractLine is one entry of the contract's ledger.
+type ContractLine struct {
+	Seq       int                 `json:"seq"`
+	What      string              `json:"what"`
+	Text      string              `json:"text"`
+	By        string              `json:"by"`
+	At        time.Time           `json:"at"`
+	Moves     []contracts.Posting `json:"moves"`
+	Agreement bool                `json:"agreement,omitempty" doc:"it is the contract itself or a supplement to it"`
+	WriteOff  bool                `json:"write_off,omitempty" doc:"it gives up a debt, or passes it on"`
+	Undo      bool                `json:"undo,omitempty" doc:"it is a payment that can be taken back"`
+	Reverse   bool                `json:"reverse,omitempty" doc:"the session may reverse it, whatever its kind"`
+	Reversed  bool                `json:"reversed,omitempty" doc:"a later entry has reversed it"`
+	Pending   bool                `json:"pending,omitempty" doc:"it awaits the review of a second person"`
+	Demands   string              `json:"demands,omitempty" doc:"of a contract without a case: what a case would have required"`
+	Review    bool                `json:"review,omitempty" doc:"the session may review it"`
+	Warnings  []procedure.Finding `json:"warnings,omitempty" doc:"the doubts with which it was accepted"`
+}
+
+// ContractRights says which entries the session may add.
+type ContractRights struct {
+	Buy    bool `json:"buy" doc:"everything"`
+	Pay    bool `json:"pay,omitempty" doc:"payments, repayments and refunds of deposits"`
+	Serve  bool `json:"serve" doc:"records of service"`
+	Review bool `json:"review,omitempty" doc:"the review of budget that somebody else has added"`
+}
+
+var serviceRecordRoles = []procedure.Role{procedure.StreetOffice, procedure.CommunityDirector}
+
+// canSeeAnyUnit reports whether the user's scope or post in a finance office covers one of the unit codes. Other permissions for only
+// some procedures do not count.
+func (s *Service) canSeeAnyUnit(ctx context.Context, codes []string, units map[string]record.Unit) bool {
+	var financed []string
+	for _, seat := range access.From(ctx).Seats("") {
+		if slices.Contains(procedure.FinanceRoles(), seat.Post.Role) {
+			financed = append(financed, units[seat.Post.Unit].Path)
+		}
+	}
+	return slices.ContainsFunc(codes, func(code string) bool {
+		return access.IsBelowAny(units[code].Path, financed) || slices.ContainsFunc(access.From(ctx).Scope, func(g record.Grant) bool {
+			return len(g.Kinds) == 0 && (g.Everything || access.IsBelowAny(units[code].Path, g.Paths))
+		})
+	})
+}
+
+// visibleContracts returns the contracts whose buyer or served communities the user may see. If unit is not empty, the buyer or one
+// of the communities must also be that unit or lie below it.
+func (s *Service) visibleContracts(ctx context.Context, unit string) ([]ContractRow, error) {
+	all, err := s.Contracts.Contracts(ctx)
+	if err != nil {
+		return nil, err
+	}
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return nil, err
+	}
+	today, rows := s.Clock.Today(), []ContractRow{}
+	for _, c := range all {
+		about := append([]string{c.Unit}, c.Communities...)
+		within := unit == "" || slices.ContainsFunc(about, func(code string) bool { return access.IsBelowAny(units[code].Path, []string{units[unit].Path}) })
+		if !within || !s.canSeeAnyUnit(ctx, about, units) {
+			continue
+		}
+		row := ContractRow{Summary: c, Buyer: units[c.Unit].Name}
+		for _, day := range []string{c.PayBy.String(), c.BondBy.String(), c.WorkBy.String()} {
+			row.Late = row.Late || day != "" && day < today
+		}
+		rows = append(rows, row)
+	}
+	return rows, nil
+}
+
+func (s *Service) listContracts(ctx context.Context, in *contractsInput) (*rest.Reply[record.Page[ContractRow]], error) {
+	rows, err := s.visibleContracts(ctx, in.Unit)
+	if err != nil {
+		return nil, err
+	}
+	at := slices.IndexFunc(rows, func(r ContractRow) bool { return r.ID == in.After })
+	if in.After != "" {
+		rows = rows[at+1:]
+	}
+	page := record.Page[ContractRow]{Items: rows[:min(in.Limit, len(rows))]}
+	if len(rows) > in.Limit {
+		page.Next = rows[in.Limit-1].ID
+	}
+	return rest.Answer(page), nil
+}
+
+// visibleContract is a contract that the session sees, with the actors as which it may write each kind of entry.
+type visibleContract struct {
+	id                                      string
+	book                                    *contracts.Book
+	units                                   map[string]record.Unit
+	buyer, payer, serviceRecorder, reviewer procedure.Actor
+	may                                     ContractRights
+}
+
+// canRecordService reports whether the session may write and reverse the service records of a community.
+func (h visibleContract) canRecordService(community string) bool {
+	return h.may.Buy || h.may.Serve && access.IsBelowAny(h.units[community].Path, []string{h.units[h.serviceRecorder.Unit].Path})
+}
+
+// loadContract reads a contract with the session's rights to it. A contract that the session may not see is not found.
+func (s *Service) loadContract(ctx context.Context, id string) (h visibleContract, err error) {
+	h.id = id
+	if h.book, err = s.Contracts.Contract(ctx, id); err != nil {
+		return h, err
+	}
+	if h.units, err = s.Access.Units(ctx); err != nil {
+		return h, err
+	}
+	if !s.canSeeAnyUnit(ctx, append([]string{h.book.Unit}, h.book.Communities...), h.units) {
+		return h, procedure.Errorf(procedure.NotFound, contracts.CodeNone, "没有这份合同。")
+	}
+	seats := access.From(ctx).Seats("") // a delegation that is limited to some procedures does not cover contracts
+	h.buyer, h.may.Buy = access.FindVoteActor(seats, access.Buyers, h.book.Unit, h.units)
+	h.reviewer, h.may.Review = access.FindVoteActor(seats, budgetReviewerRoles, h.book.Unit, h.units)
+	if h.payer, h.may.Pay = h.buyer, h.may.Buy; !h.may.Pay {
+		street := record.Tree(h.units).Successor(h.book.Unit)
+		h.payer, h.may.Pay = access.FindVoteActor(seats, []procedure.Role{procedure.StreetCashier}, street, h.units)
+	}
+	h.serviceRecorder, h.may.Serve = h.buyer, h.may.Buy
+	for _, community := range h.book.Communities {
+		if !h.may.Serve {
+			h.serviceRecorder, h.may.Serve = access.FindVoteActor(seats, serviceRecordRoles, community, h.units)
+		}
+	}
+	return h, nil
+}
+
+// getContract returns the page of a visible contract, with what its case adds and what the user may do to each entry.
+func (s *Service) getContract(ctx context.Context, in *rest.IDPath) (*rest.Reply[ContractView], error) {
+	h, err := s.loadContract(ctx, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	limits, err := s.loadLimits(ctx, h.book.Unit, h.book.Case)
+	if err != nil {
+		return nil, err
+	}
+	v := s.contractView(h, limits)
+	if b := h.book; b.Case != "" && b.Channel != rules.Grant && !b.Void && v.Termination == nil {
+		cancelled, _, err := s.isCancelledInCase(ctx, b)
+		if err != nil {
+			return nil, err
+		}
+		if cancelled { // nothing else is due under it
+			v.Terminable, v.Dues = true, []contracts.Due{{Day: calendar.DateOf(s.Clock.Now()).String(), What: cancelledText(b)}}
+		}
+	}
+	if err := s.addCaseState(ctx, h.book, &v); err != nil {
+		return nil, err
+	}
+	if err := s.addLineActions(ctx, h, &v); err != nil {
+		return nil, err
+	}
+	v.Said, err = s.communityFeedback(ctx, h)
+	return rest.Answer(v), err
+}
+
+// ledgerAccounts are the accounts in the order in which the contract's page shows them.
+var ledgerAccounts = []contracts.Account{contracts.Funds, contracts.Granted, contracts.Open, contracts.Owed, contracts.Claim, contracts.Paid, contracts.Held, contracts.Given, contracts.Forfeit}
+
+// contractView builds a contract's page from its book alone.
+func (s *Service) contractView(h visibleContract, l contracts.Limits) ContractView {
+	b := h.book
+	place := func(code string) string { return h.units[code].Name }
+	if b.Void {
+		h.may = ContractRights{}
+	}
+	v := ContractView{ID: h.id, Terms: b.Terms, Channel: b.Channel.Label(), Buyer: place(b.Unit), Places: []ContractPlace{}, Total: b.Summary(h.id).Price,
+		Stages: b.Stages, Dues: b.Dues(calendar.DateOf(s.Clock.Now()), l), Years: []ContractYear{}, Bonds: []ContractDeposit{}, Lines: []ContractLine{}, Settles: b.Unsettled(), Back: b.Overpayment(), Finished: b.Finished(), Void: b.Void, Head: b.Head, Broken: b.Broken, May: h.may, Today: s.Clock.Today(),
+		Terminable: b.Terminable(), Termination: b.Termination(), Freed: b.FreedBudget(), Rejected: b.Rejected(),
+		WrittenOff: b.WrittenOff(), Accepted: b.AcceptedValue(), FollowsCase: b.FollowsCase()}
+	earned, isExact := b.EarnedAdvance()
+	v.Earned, v.EarnedOpen = earned, !isExact
+	if h.may.Pay {
+		v.Account = b.LastAccount()
+	}
+	unrecovered := b.FindUnrecoveredAdvances()
+	for _, code := range b.Communities {
+		v.Places = append(v.Places, ContractPlace{code, place(code)})
+	}
+	for _, f := range b.Funds {
+		if !slices.ContainsFunc(v.Years, func(y ContractYear) bool { return y.Year == f.Year }) {
+			v.Years = append(v.Years, ContractYear{f.Year, b.FundsOf(f.Year), b.DrawnFrom(f.Year)})
+		}
+	}
+	slices.SortFunc(v.Years, func(a, b ContractYear) int { return a.Year - b.Year })
+	for _, bond := range b.Bonds {
+		v.Bonds = append(v.Bonds, ContractDeposit{bond, bond.Kind.Title(), b.Returned(bond.Kind).String(), b.Refund(bond.Kind).Kept})
+	}
+	for _, a := range ledgerAccounts {
+		v.Accounts = append(v.Accounts, ContractAccount{a, a.Title(), b.Balances[a]})
+	}
+	for _, e := range slices.Backward(b.Entries) {
+		line := ContractLine{Seq: e.Seq, What: b.EntryTitle(e), Text: b.DescribeEntry(e, place), By: e.By.Title(), At: e.At, Moves: []contracts.Posting{},
+			Agreement: b.IsAgreement(e.Seq), Reversed: b.Undone(e.Seq), Pending: b.AwaitsReview(e.Seq) && !b.Void, Demands: e.Demands, Warnings: e.Warnings}
+		line.WriteOff = e.WriteOff != nil
+		for _, u := range unrecovered {
+			if u.Seq == e.Seq {
+				text := u.Text + "。应当扣回的，请冲销这次验收，按全额重新验收"
+				line.Warnings = append(slices.Clip(line.Warnings), procedure.Finding{Level: procedure.Warn, Code: contracts.CodeAbove, Message: text})
+			}
+		}
+		if e.Acceptance != nil && v.Group == nil {
+			v.Group = e.Acceptance.Group
+		}
+		for _, p := range b.Postings {
+			if p.Seq == e.Seq {
+				line.Moves = append(line.Moves, p)
+			}
+		}
+		v.Lines = append(v.Lines, line)
+	}
+	return v
+}
+
+// addLineActions marks the entries in v.Lines that the user may reverse or review, and refreshes Demands (see recheckReview) if pending.
+func (s *Service) addLineActions(ctx context.Context, h visibleContract, v *ContractView) error {
+	kase, err := s.loadContractCase(ctx, h.book)
+	if err != nil {
+		return err
+	}
+	for i := range v.Lines {
+		line := &v.Lines[i]
+		e, undoable := h.book.Entries[line.Seq-1], h.book.Undoable(line.Seq) && !v.Closed
+		line.Undo = undoable && (e.Payment != nil || e.Return != nil)
+		line.Reverse = undoable && (v.May.Buy || v.May.Pay && e.MovesMoney() || e.Work != nil && h.canRecordService(e.Work.Community))
+		if undoable && isClosedSmall(kase, v.ClosesTasks) {
+			if _, line.Reverse, err = s.findReverser(ctx, h, line.Seq); err != nil {
+				return err
+			}
+		}
+		if !line.Pending || v.Closed {
+			continue
+		}
+		by, may, err := s.reviewActor(ctx, h, line.Seq)
+		if err != nil {
+			return err
+		}
+		line.Review = may && e.By.User != by.User
+		current, err := s.recheckReview(ctx, h, contracts.Review{Seq: line.Seq})
+		if err != nil {
+			return err
+		}
+		line.Demands = cmp.Or(current, line.Demands)
+	}
+	return nil
+}

@@ -1,0 +1,159 @@
+package api
+
+import (
+	"context"
+	"slices"
+
+	"gongzhi/features/purchases/contracts"
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
+)
+
+// loadContractCase returns the case of a contract, or the zero value if there is none.
+func (s *Service) loadContractCase(ctx context.Context, b *contracts.Book) (record.Case, error) {
+	if b.Case == "" {
+		return record.Case{}, nil
+	}
+	kase, err := s.Reader.Case(ctx, access.Everything, b.Case)
+	if procedure.AsError(err) != nil {
+		return record.Case{}, nil
+	}
+	return kase, err
+}
+
+// isArchived reports whether a book takes no more entries: its case is completed or revoked, and the contract is finished and settled. A
+// small purchase that the last entry has closed keeps its book open, or nobody could correct that entry.
+func isArchived(b *contracts.Book, kase record.Case, isVersion2 bool) bool {
+	if kase.Kind == purchasing.Small && isVersion2 {
+		return false
+	}
+	return (kase.State == procedure.Completed || kase.State == procedure.Revoked) && b.Finished() && !b.Unsettled()
+}
+
+// isClosedSmall reports whether a case is a closed small purchase whose book stays open. A superior reverses its entries, and the buyer
+// replaces them.
+func isClosedSmall(kase record.Case, isVersion2 bool) bool {
+	return kase.Kind == purchasing.Small && isVersion2 && (kase.State == procedure.Completed || kase.State == procedure.Revoked)
+}
+
+// checkEntryAgainstCase refuses an entry that would contradict the contract's case, and any entry once the book is archived. It sets
+// e.Corrects if the case must record the entry as a correction. An entry that the book already has passes unchecked.
+func (s *Service) checkEntryAgainstCase(ctx context.Context, h visibleContract, e *contracts.Entry) error {
+	b := h.book
+	kase, err := s.loadContractCase(ctx, b)
+	if err != nil || kase.Number == "" || slices.ContainsFunc(b.Entries, func(o contracts.Entry) bool { return o.Key == e.Key }) {
+		return err
+	}
+	isVersion2, err := s.isVersion2(ctx, kase)
+	if err != nil {
+		return err
+	}
+	archived := isArchived(b, kase, isVersion2)
+	closed := isClosedSmall(kase, isVersion2) && !b.FollowsCase()
+	if e.Void != nil && (closed || kase.State == procedure.Completed && isVersion2 && !archived) {
+		return procedure.Errorf(procedure.Conflict, contracts.CodeVoid, "办件 %s 已经办结，登记不能再作废。验收、支付写错的，冲销以后重新登记。", b.Case)
+	}
+	replaces := slices.ContainsFunc(b.Entries, func(o contracts.Entry) bool { return b.Undone(o.Seq) && o.What() == e.What() })
+	changesTerms := e.Supplement != nil || (e.Reduction != nil || e.Termination != nil) && !replaces
+	if closed && e.Undo == nil && (b.Finished() || changesTerms) {
+		return procedure.Conflictf(contracts.CodeClosed, "办件 %s 已经办结，不能再登记。验收、支付写错的，请街道负责人冲销以后重新登记。", b.Case)
+	}
+	if archived && kase.Kind == purchasing.Small {
+		return procedure.Errorf(procedure.Conflict, contracts.CodeClosed, "办件 %s 已经办结，台账不能再登记或者冲销。发现有错的，请写书面说明，经街道负责人签字后与档案一同保存。", b.Case)
+	}
+	if archived {
+		return procedure.Errorf(procedure.Conflict, contracts.CodeClosed,
+			"办件 %s 已经归档，台账随档案封存，不能再登记或者冲销（政府采购法第四十二条）。发现有错的，请写书面说明，经街道负责人签字后与档案一同保存。", b.Case)
+	}
+	if t := b.Termination(); t != nil && t.Ground == contracts.Annulled { // the case has gone on without this contract
+		if b.Subject(*e).Termination == nil {
+			return nil
+		}
+		if other, err := s.findContractID(ctx, b.Case); err != nil || other == "" {
+			return err
+		}
+		return procedure.Errorf(procedure.Conflict, contracts.CodePurchase, "采购 %s 已经登记了新的合同：须先作废它，才能冲销这次解除。", b.Case)
+	}
+	hooks := s.Hooks[kase.Kind]
+	if hooks.TakenOver == nil || !kase.State.Open() {
+		return nil
+	}
+	if e.Void != nil {
+		return s.checkVoid(ctx, b, hooks)
+	}
+	if t := e.Termination; t != nil && t.Ground != contracts.Annulled && b.IsAllJudged() && b.Terminable() {
+		taken, err := hooks.TakenOver(ctx, b.Case, b.BookedMilestone(b.LastReducedMilestone()))
+		if err != nil {
+			return err
+		}
+		if taken.Paid {
+			return procedure.Errorf(procedure.Conflict, contracts.CodePurchase, "办件 %s 已经按验收结果办完最后一期的支付，不能再解除。承接单位中途退出的，请在绩效评价里写明。", b.Case)
+		}
+	}
+	taken, err := hooks.TakenOver(ctx, b.Case, b.MilestoneOf(*e))
+	if err != nil {
+		return err
+	}
+	e.Corrects, err = b.Corrects(*e, taken)
+	return err
+}
+
+// checkVoid refuses to void b if its case has recorded an acceptance, termination or settlement of b, or has yet to record a correction.
+func (s *Service) checkVoid(ctx context.Context, b *contracts.Book, hooks purchasing.Hooks) error {
+	for _, e := range slices.Backward(b.EntriesInForce()) {
+		if e.Acceptance == nil && e.Termination == nil && e.Settlement == nil {
+			continue
+		}
+		taken, err := hooks.TakenOver(ctx, b.Case, b.MilestoneOf(e))
+		if err != nil {
+			return err
+		}
+		if corrects, err := b.Corrects(contracts.Entry{Undo: &contracts.Undo{Seq: e.Seq}}, taken); err != nil {
+			return procedure.Errorf(procedure.Conflict, contracts.CodeVoid, "办件 %s 已经确认%s，登记不能再作废：请在办件里继续办理。", b.Case, e.What())
+		} else if corrects {
+			return procedure.Errorf(procedure.Conflict, contracts.CodeVoid, "办件 %s 已经记下第 %d 笔验收：请先冲销它，在办件里更正，再作废。", b.Case, e.Seq)
+		}
+	}
+	h, err := procedure.ReadState(ctx, s.Reader, b.Case, purchasing.FoldHistory)
+	if err == nil && len(purchasing.UnrecordedCorrections(b.ForCase(), h)) > 0 {
+		return procedure.Errorf(procedure.Conflict, contracts.CodeVoid, "请先在办件 %s 里办理「更正验收和支付」，再作废。", b.Case)
+	}
+	return err
+}
+
+// addCaseState sets v.Small, v.ClosesTasks, v.Closed and v.Unrecorded from the contract's case, and clears the rights in v.May if it is closed.
+func (s *Service) addCaseState(ctx context.Context, b *contracts.Book, v *ContractView) error {
+	kase, err := s.loadContractCase(ctx, b)
+	if err != nil {
+		return err
+	}
+	v.Small = kase.Kind == purchasing.Small
+	if v.ClosesTasks, err = s.isVersion2(ctx, kase); err != nil {
+		return err
+	}
+	if v.Closed = isArchived(b, kase, v.ClosesTasks); v.Closed {
+		v.May, v.Account = ContractRights{}, ""
+	}
+	if !kase.State.Open() || kase.Number == "" || !slices.ContainsFunc(b.Entries, func(e contracts.Entry) bool { return e.Corrects }) {
+		return nil
+	}
+	h, err := procedure.ReadState(ctx, s.Reader, b.Case, purchasing.FoldHistory)
+	v.Unrecorded = len(purchasing.UnrecordedCorrections(b.ForCase(), h)) > 0
+	return err
+}
+
+// openChangeRevocation opens the task for a new change notice, if the contract's case has published a change that is now reversed.
+func (s *Service) openChangeRevocation(ctx context.Context, b *contracts.Book) error {
+	kase, err := s.loadContractCase(ctx, b)
+	settles := s.Hooks[kase.Kind].Settles
+	if err != nil || settles == nil {
+		return err
+	}
+	due, err := settles(ctx, b.Case, purchasing.ChangeStage)
+	if err != nil || due == nil || due.Lacks != nil {
+		return err
+	}
+	return s.openAmendment(ctx, b.Case, purchasing.ChangeStage)
+}

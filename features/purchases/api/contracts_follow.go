@@ -1,0 +1,234 @@
+package api
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"gongzhi/features/purchases/contracts"
+	"gongzhi/internal/access"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/platform/idempotency"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
+)
+
+// In a case of version 2 a fact is entered once: the signing registers the contract, and an entry in the book answers the task that
+// waits for it. Both happen in the request of the user who has entered the fact, after it is stored. If that second step is refused or
+// lost, the user registers or answers by hand, as in version 1.
+
+// buyerOf returns the code of the street that buys in a case. A community may have filed it.
+func buyerOf(ctx context.Context, c record.Case) string {
+	units := access.From(ctx).Units()
+	if units[c.Unit].Level == procedure.Community {
+		return units.StreetOf(c.Unit)
+	}
+	return c.Unit // a merged street keeps its contracts
+}
+
+// buyerActor returns the actor as which the session registers the contract of a case, and whether it may.
+func buyerActor(ctx context.Context, c record.Case) (procedure.Actor, bool) {
+	by, may := access.Buyer(access.From(ctx), buyerOf(ctx, c))
+	return by, may && by.Unit == buyerOf(ctx, c)
+}
+
+// isVersion2 is purchasing.IsVersion2 for a stored case. It is false for the zero case.
+func (s *Service) isVersion2(ctx context.Context, c record.Case) (bool, error) {
+	if c.Number == "" {
+		return false, nil
+	}
+	filing, err := s.Cases.Filed(ctx, c.Number)
+	return filing.HasSecondSteps(), err
+}
+
+// followCase brings the contract's book and the open tasks into step with a case that has just changed.
+func (s *Service) followCase(ctx context.Context, c record.Case) error {
+	if follows, err := s.isVersion2(ctx, c); err != nil || !follows || s.Hooks[c.Kind].SignedContract == nil {
+		return err
+	}
+	if err := s.followSigning(ctx, c); err != nil {
+		return err
+	}
+	s.closeSettledTask(ctx, c)
+	return nil
+}
+
+// followSigning runs registerSigned under the buyer's lock. It only logs a refusal, because the buyer can register by hand.
+func (s *Service) followSigning(ctx context.Context, c record.Case) error {
+	_, err := procedure.WithClaims(ctx, s.Cases.Reader, func(ctx context.Context) (struct{}, error) {
+		return struct{}{}, s.registerSigned(ctx, c)
+	})
+	if refusal := procedure.AsError(err); refusal != nil {
+		s.Logger.WarnContext(ctx, "a signed contract is not registered", "case", c.Number, "error", refusal.Code)
+		return nil
+	}
+	return err
+}
+
+// registerSigned registers the contract that a case has signed, unless it has a book or the buyer has voided it. A book that still
+// follows its case is voided by the system once the case has other terms or none. Its author is the author of the next book too, so
+// that confirming a correction does not change who may review an advance.
+func (s *Service) registerSigned(ctx context.Context, c record.Case) error {
+	all, err := s.Contracts.Contracts(ctx)
+	if err != nil {
+		return err
+	}
+	books := slices.DeleteFunc(all, func(o contracts.Summary) bool { return o.Case != c.Number })
+	terms, err := s.signedTerms(ctx, c)
+	if err != nil {
+		return err
+	}
+	by, may := buyerActor(ctx, c)
+	replaces := slices.ContainsFunc(books, func(o contracts.Summary) bool { return o.IsInForceFor(c.Number) })
+	for _, o := range books {
+		b, err := s.Contracts.Contract(ctx, o.ID)
+		if err != nil {
+			return err
+		}
+		voidKey := o.ID + ".void"
+		switch {
+		case o.IsInForceFor(c.Number):
+			if !isOutdated(b, terms) {
+				return nil
+			}
+			void := contracts.Entry{Key: voidKey, Void: &contracts.Void{Why: "办件里的合同已经更正或者撤销，以办件为准。"}}
+			if _, err := s.appendEntry(ctx, o.ID, procedure.SystemEngine, b.Terms, void); err != nil {
+				return err
+			}
+			by, may = b.Entries[0].By, true
+		case replaces || terms == nil || !isSameProvider(o, *terms):
+		case slices.ContainsFunc(b.Entries, func(e contracts.Entry) bool { return e.Key == voidKey }): // its replacement has failed
+			if !may {
+				by, may = b.Entries[0].By, true
+			}
+		case !o.Signed.Before(terms.Signed): // the buyer has voided it, to register it in more detail
+			return nil
+		}
+	}
+	if terms == nil || !may {
+		return nil
+	}
+	id := newContractID(c.Number, len(books))
+	return s.openBook(ctx, id, by, contracts.Entry{Key: id, Agreed: terms, FromSigning: true})
+}
+
+func isSameProvider(s contracts.Summary, t contracts.Terms) bool {
+	return s.Provider == t.Provider.Label()
+}
+
+// signedTerms returns the terms that the signing of a case registers, or nil if there is none.
+func (s *Service) signedTerms(ctx context.Context, c record.Case) (*contracts.Terms, error) {
+	signed, err := s.Hooks[c.Kind].SignedContract(ctx, c.Number)
+	if err != nil || signed == nil || !signed.Registers {
+		return nil, err
+	}
+	limits, err := s.loadLimits(ctx, c.Unit, c.Number)
+	if err != nil {
+		return nil, err
+	}
+	terms, _ := contracts.FromSigning(c.Number, buyerOf(ctx, c), *signed, limits).MatchCase(*signed) // openBook reports a refusal
+	return &terms, nil
+}
+
+// isOutdated reports whether a book follows its case and lacks the given terms.
+func isOutdated(b *contracts.Book, terms *contracts.Terms) bool {
+	if !b.FollowsCase() {
+		return false
+	}
+	was, _ := json.Marshal(b.Entries[0].Agreed) // terms always encode
+	now, _ := json.Marshal(terms)
+	return string(was) != string(now)
+}
+
+// requireCurrentTerms refuses an entry in a book that has missed a correction of its case, after registering the corrected terms.
+func (s *Service) requireCurrentTerms(ctx context.Context, b *contracts.Book) error {
+	if !b.FollowsCase() {
+		return nil
+	}
+	kase, err := s.loadContractCase(ctx, b)
+	if err != nil || kase.Number == "" {
+		return err
+	}
+	terms, err := s.signedTerms(ctx, kase)
+	if err != nil || terms == nil || !isOutdated(b, terms) { // checkContractInForce deals with a cancelled contract
+		return err
+	}
+	if err := s.followSigning(ctx, kase); err != nil {
+		return err
+	}
+	return procedure.Conflictf(contracts.CodePurchase, "办件 %s 里的合同已经更正，这份登记不再有效：请从办件里重新打开合同，核对以后再登记。", b.Case)
+}
+
+// closeSettledTask answers one of the session's tasks in a case, if the session's own entry has completed it. That answer calls
+// followCase, which goes on with the next. It only logs a failure, because the holder can still answer the task.
+func (s *Service) closeSettledTask(ctx context.Context, c record.Case) {
+	if err := s.answerSettledTask(ctx, c); err != nil {
+		s.Logger.WarnContext(ctx, "a task whose work is done stays open", "case", c.Number, "error", err)
+	}
+}
+
+func (s *Service) answerSettledTask(ctx context.Context, c record.Case) error {
+	settles := s.Hooks[c.Kind].Settles
+	if settles == nil || !c.State.Open() {
+		return nil
+	}
+	desk, err := s.Reader.CaseDesk(ctx, access.Everything, c.Number)
+	if err != nil {
+		return err
+	}
+	for _, t := range desk.Tasks {
+		if _, holds := access.From(ctx).ActorFor(t.Holder, c.Kind); !holds || t.State != record.TaskOpen || t.Added != "" {
+			continue
+		}
+		settled, err := s.findOwnSettlement(ctx, c, t.Stage)
+		if err == nil && settled != nil {
+			if err = s.answerFromBook(ctx, desk.Case, t, settled.Answer); err == nil {
+				return nil
+			}
+		}
+		if err != nil && procedure.AsError(err) == nil { // a refusal leaves the task open
+			return err
+		}
+	}
+	return nil
+}
+
+// findOwnSettlement returns the settlement that closes a stage, or nil if there is none or another user's entry has brought it about.
+func (s *Service) findOwnSettlement(ctx context.Context, c record.Case, stage string) (*purchasing.Settlement, error) {
+	settled, err := s.Hooks[c.Kind].Settles(ctx, c.Number, stage)
+	if err != nil || settled == nil || !settled.Closes {
+		return nil, err
+	}
+	id, err := s.findContractID(ctx, c.Number)
+	if err != nil {
+		return nil, err
+	}
+	b, err := s.Contracts.Contract(ctx, id)
+	if err != nil || b.LastAuthor(settled.Accepts) != access.From(ctx).Actor().User {
+		return nil, err
+	}
+	return settled, nil
+}
+
+// answerFromBook gives an answer to a task, with the values that its form proposes from the book.
+func (s *Service) answerFromBook(ctx context.Context, c record.Case, t record.Task, answer procedure.Answer) error {
+	action := cases.TaskAction{Action: procedure.ActAnswer, Answer: answer}
+	p, _ := s.Cases.Procedure(c.Kind)
+	if stage, _ := p.Stage(t.Stage); stage.Corrects {
+		check, err := s.Cases.CheckCorrection(ctx, t.ID, json.RawMessage("{}"), nil)
+		if err != nil {
+			return err
+		}
+		if action.Form, err = json.Marshal(check.Proposed); err != nil {
+			return err
+		}
+	}
+	if _, err := s.Cases.PrepareOnTask(ctx, t.ID, action); err != nil { // ActOnTask would keep a refused answer as a draft
+		return err
+	}
+	key := "book." + idempotency.SubKey(t.ID, fmt.Sprint(c.Seq))
+	_, err := s.Cases.ActOnTask(ctx, idempotency.ForKey(key), t.ID, action)
+	return err
+}

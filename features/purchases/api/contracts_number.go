@@ -1,0 +1,45 @@
+package api
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+
+	"gongzhi/features/purchases/contracts"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/rules/identity"
+)
+
+// completeForm returns a task's form as it will be submitted, with findings. At the signing it returns a blocking finding if the
+// contract number is taken. At the evaluation it adds the stored marks and the signs of collusion to the form.
+func (s *Service) completeForm(ctx context.Context, c record.Case, t record.Task, form json.RawMessage) (json.RawMessage, []procedure.Finding, error) {
+	const field = "contract_no"
+	if p, _ := s.Cases.Procedure(c.Kind); !slices.Contains(p.Writable(t.Stage), field) {
+		return s.completeReport(ctx, c, t, form)
+	}
+	var typed struct {
+		Number string `json:"contract_no"`
+	}
+	_ = json.Unmarshal(form, &typed) // the intake reports a malformed form
+	other, err := s.findContractByNumber(ctx, c, typed.Number)
+	var found procedure.Findings
+	if other != nil {
+		found.Block("purchase.contract_no", field, "合同台账里已经有编号为 %s 的合同（%s）：请给这份合同另编一个号", other.Number, other.Title)
+	}
+	return form, found, err
+}
+
+// findContractByNumber returns the buyer's contract with a number, or nil. It skips void contracts and the one in force of case c.
+func (s *Service) findContractByNumber(ctx context.Context, c record.Case, number string) (*contracts.Summary, error) {
+	if oneLine(number) == "" {
+		return nil, nil
+	}
+	all, err := s.Contracts.Contracts(ctx)
+	for _, o := range all {
+		if o.Unit == buyerOf(ctx, c) && !o.IsInForceFor(c.Number) && !o.Void && identity.SameReference(o.Number, number) {
+			return &o, nil
+		}
+	}
+	return nil, err
+}

@@ -1,0 +1,139 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"net/url"
+	"slices"
+
+	"gongzhi/features/purchases/contracts"
+	"gongzhi/internal/access"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// ContractAwaited is a contract that was signed in a purchase, and is not registered yet.
+type ContractAwaited struct {
+	Case        string          `json:"case"`
+	Terms       contracts.Terms `json:"terms" doc:"as far as the purchase knows them"`
+	SignedKnown bool            `json:"signed_known,omitempty" doc:"the purchase has recorded the date on the paper, so it cannot be changed"`
+}
+
+// listAwaitedContracts lists the signed contracts that the session has yet to register, from up to 200 open cases of each kind.
+func (s *Service) listAwaitedContracts(ctx context.Context, _ *rest.None) (*rest.Reply[[]ContractAwaited], error) {
+	list := []ContractAwaited{}
+	who := access.From(ctx)
+	if _, may := access.Buyer(who, ""); !may {
+		return rest.Answer(list), nil
+	}
+	all, err := s.Contracts.Contracts(ctx)
+	if err != nil {
+		return nil, err
+	}
+	for kind, hooks := range s.Hooks {
+		if hooks.SignedContract == nil {
+			continue
+		}
+		cases, err := s.Reader.Cases(ctx, who.Scope, record.CaseFilter{Kind: kind, Open: new(true), Limit: 200})
+		if err != nil {
+			return nil, err
+		}
+		for _, c := range cases.Items {
+			if _, may := buyerActor(ctx, c); !may {
+				continue
+			}
+			signed, err := hooks.SignedContract(ctx, c.Number)
+			if err != nil {
+				return nil, err
+			}
+			// A book from before the signing was possible is that of a cancelled contract.
+			if signed != nil && !slices.ContainsFunc(all, func(o contracts.Summary) bool { return o.IsInForceFor(c.Number) && !o.Signed.Before(signed.Earliest) }) {
+				list = append(list, ContractAwaited{c.Number, contracts.FromPurchase(c.Number, *signed), signed.Earliest == signed.Signed})
+			}
+		}
+	}
+	return rest.Answer(list), nil
+}
+
+// contractLink returns the link from a purchase to its contract. The id is empty if the session has yet to register the contract, and
+// the result is nil if there is nothing to open or register.
+func (s *Service) contractLink(ctx context.Context, kase record.Case) (*cases.CaseContract, error) {
+	signedContract := s.Hooks[kase.Kind].SignedContract
+	if signedContract == nil {
+		return nil, nil
+	}
+	if id, err := s.findContractID(ctx, kase.Number); err != nil || id != "" {
+		return &cases.CaseContract{ID: id}, err
+	}
+	if _, may := buyerActor(ctx, kase); !may || !kase.State.Open() {
+		return nil, nil
+	}
+	signed, err := signedContract(ctx, kase.Number)
+	if err != nil || signed == nil {
+		return nil, err
+	}
+	return &cases.CaseContract{}, nil
+}
+
+// ledgerBlockers returns a Blocker for each answer that moves the case forward, if t's stage takes its facts from the contract's book.
+// Blocker.Why is set while the book lacks the entry that the stage needs; with a nil Why the answer is not blocked.
+func (s *Service) ledgerBlockers(ctx context.Context, p procedure.Procedure, t record.Task) (map[procedure.Answer]cases.Blocker, error) {
+	settles := s.Hooks[p.Kind].Settles
+	if settles == nil {
+		return nil, nil
+	}
+	found, err := settles(ctx, t.Case, t.Stage)
+	if err != nil || found == nil {
+		return nil, err
+	}
+	blocker := cases.Blocker{Why: found.Lacks, Says: found.Says}
+	if blocker.Why != nil {
+		if blocker.First, err = s.linkToContractBook(ctx, t.Case, found.First); err != nil {
+			return nil, err
+		}
+	}
+	blocked := map[procedure.Answer]cases.Blocker{}
+	stage, _ := p.Stage(t.Stage)
+	for _, option := range stage.Options {
+		if option.Effect != procedure.Forward {
+			continue
+		}
+		blocked[option.Answer] = blocker
+		right := slices.IndexFunc(t.Answers(), func(o procedure.Option) bool { return o.Answer == found.Answer })
+		if right >= 0 && option.Answer != found.Answer {
+			why := procedure.Conflictf(contracts.CodePurchase, "与合同里登记的不符，请选择「%s」。", t.Answers()[right].Label)
+			blocked[option.Answer] = cases.Blocker{Why: why}
+		}
+	}
+	return blocked, nil
+}
+
+// openAmendment opens the task in which a case records an entry of the book. It returns nil if the case refuses, as during a
+// remedy, because the case asks for the amendment later. It returns any other error, and the request can be repeated safely.
+func (s *Service) openAmendment(ctx context.Context, number, stage string) error {
+	_, err := s.Cases.ActOnCase(ctx, rest.CallOf(ctx), number, cases.CaseAction{Action: procedure.ActAmend, Stage: stage}, s.Auth.RequireProof)
+	if procedure.AsError(err) != nil {
+		return nil
+	}
+	return err
+}
+
+// linkToContractBook returns a link to a case's contract, with label, if set, as its text. If none is registered, it links to registration.
+func (s *Service) linkToContractBook(ctx context.Context, number, label string) (*cases.FirstStep, error) {
+	id, err := s.findContractID(ctx, number)
+	if id == "" {
+		return &cases.FirstStep{Label: "登记合同", Link: "/contracts/new?case=" + url.QueryEscape(number)}, err
+	}
+	return &cases.FirstStep{Label: cmp.Or(label, "打开合同"), Link: "/contracts/" + url.PathEscape(id)}, err
+}
+
+// findContractID returns the id of the contract in force of a case, or "".
+func (s *Service) findContractID(ctx context.Context, number string) (string, error) {
+	all, err := s.Contracts.Contracts(ctx)
+	if i := slices.IndexFunc(all, func(c contracts.Summary) bool { return c.IsInForceFor(number) }); i >= 0 {
+		return all[i].ID, err
+	}
+	return "", err
+}

@@ -1,0 +1,201 @@
+package api
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"gongzhi/calendar"
+	"gongzhi/features/purchases/bidding"
+	"gongzhi/features/purchases/contracts"
+	"gongzhi/internal/access"
+	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/rules"
+	"gongzhi/rules/identity"
+)
+
+// checkTermsAgainstCase refuses the new contract e.Agreed if it differs from its purchase's award, if the purchase has not signed it
+// (signing waits for the end of the 质疑 period), or if the purchase has a contract other than id, the new one's id. It sets the case's
+// values and the warnings in e, and marks e for review if the contract has an advance payment that the case did not agree.
+func (s *Service) checkTermsAgainstCase(ctx context.Context, id string, e *contracts.Entry) error {
+	terms := *e.Agreed
+	kase, err := s.Access.VisibleCase(ctx, terms.Case)
+	if err != nil {
+		return err
+	}
+	signedContract := s.Hooks[kase.Kind].SignedContract
+	if signedContract == nil || buyerOf(ctx, kase) != terms.Unit {
+		return procedure.Invalidf(contracts.CodePurchase, "%s不是本街道的采购。", terms.Case)
+	}
+	signed, err := signedContract(ctx, terms.Case)
+	if err != nil {
+		return err
+	}
+	if signed == nil && kase.Kind == purchasing.Small {
+		return procedure.Errorf(procedure.Conflict, contracts.CodePurchase, "小额采购 %s 没有签订合同：须签合同的，办理「签订合同」以后才能登记；不须签的，验收和支付在办件里办理。", terms.Case)
+	}
+	if signed == nil {
+		return procedure.Errorf(procedure.Conflict, contracts.CodePurchase, "采购 %s 还没有签订合同：质疑期满、办理「签订合同」以后才能登记（政府采购质疑和投诉办法（财政部令第94号）第十条、政府采购法第四十六条）。", terms.Case)
+	}
+	switch other, err := s.findContractID(ctx, terms.Case); {
+	case err != nil:
+		return err
+	case other != "" && other != id:
+		return procedure.Errorf(procedure.Conflict, contracts.CodePurchase, "采购 %s 的合同已经登记。撤销后重新签订的，先作废原来的登记；已经付款的，登记解除。", terms.Case)
+	}
+	if other, err := s.findContractByNumber(ctx, kase, signed.Number); err != nil {
+		return err
+	} else if other != nil { // another contract has taken the number since the signing
+		signed.Number = ""
+	}
+	e.Warnings = terms.CaseDoubts(*signed)
+	e.Demands = terms.UnagreedAdvance(kase.Kind, *signed)
+	e.Pending = e.Demands != ""
+	*e.Agreed, err = terms.MatchCase(*signed)
+	return err
+}
+
+// checkTermsWithoutCase checks a contract without a case against the purchase limits, together with all other purchases of its buyer
+// and of the units merged into it. It completes the entry with its warnings and with what a case would have required.
+func (s *Service) checkTermsWithoutCase(ctx context.Context, id string, e *contracts.Entry, who procedure.Filer, l contracts.Limits) error {
+	terms := *e.Agreed
+	earlier, err := s.otherPurchases(ctx, id, terms.Unit, who)
+	if err != nil {
+		return err
+	}
+	if err := terms.CheckWithoutCase(l, earlier); err != nil {
+		return err
+	}
+	e.Warnings = terms.DoubtsWithoutCase(l, earlier)
+	e.Demands, err = s.describeCaseDemands(ctx, terms, who, l, earlier)
+	return err
+}
+
+// checkSupplementWithoutCase checks a supplement to a contract without a case against the purchase limit, and marks it for review.
+func (s *Service) checkSupplementWithoutCase(ctx context.Context, h visibleContract, e *contracts.Entry) error {
+	b := h.book
+	if e.Supplement == nil || b.Case != "" || slices.ContainsFunc(b.Entries, func(o contracts.Entry) bool { return o.Key == e.Key }) {
+		return nil
+	}
+	who := procedure.Filer{Actor: h.buyer, District: access.DistrictOf(b.Unit, h.units)}
+	limits, err := s.loadLimits(ctx, b.Unit, "")
+	if err != nil {
+		return err
+	}
+	earlier, err := s.otherPurchases(ctx, h.id, b.Unit, who)
+	if err != nil {
+		return err
+	}
+	terms, err := b.WithSupplement(*e.Supplement, limits, earlier)
+	if err != nil {
+		return err
+	}
+	e.Pending = true
+	e.Demands, err = s.describeCaseDemands(ctx, terms, who, limits, earlier)
+	return err
+}
+
+// otherPurchases returns the purchases that count towards a buyer's limits: those in the cases of the buyer who, and those in the
+// contract books of unit and of the units merged into it. It leaves out the contract with the given id.
+func (s *Service) otherPurchases(ctx context.Context, id, unit string, who procedure.Filer) ([]rules.Bought, error) {
+	var earlier []rules.Bought
+	for _, hooks := range s.Hooks {
+		if hooks.Purchases != nil {
+			bought, err := hooks.Purchases(ctx, who)
+			if err != nil {
+				return nil, err
+			}
+			earlier = append(earlier, bought...)
+		}
+	}
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return nil, err
+	}
+	for _, code := range slices.Sorted(maps.Keys(units)) {
+		if code != unit && units[code].MergedInto != unit {
+			continue
+		}
+		if earlier, err = contracts.Purchases(ctx, s.Contracts, code, id, earlier); err != nil {
+			return nil, err
+		}
+	}
+	return earlier, nil
+}
+
+// warnOfProviderCode adds a warning to e if the provider's credit code belongs to a supplier account that has another name and an
+// unrejected mandate. Only suppliers with whom the buyer deals count, or the warning would reveal who has registered to bid.
+func (s *Service) warnOfProviderCode(ctx context.Context, e *contracts.Entry) error {
+	p := e.Agreed.Provider
+	owner, _, err := s.Bidding.Store.Supplier(ctx, p.Code)
+	if procedure.AsError(err) != nil { // nobody has registered it
+		return nil
+	}
+	if err != nil || identity.SimilarFirm(owner.Name, p.Name) {
+		return err
+	}
+	known, err := s.loadDealtSupplier(ctx, owner.ID)
+	if procedure.AsError(err) != nil {
+		return nil
+	}
+	if trust := known.Mandate.Trust(); err != nil || trust == bidding.Unproven || trust == bidding.Distrust {
+		return err
+	}
+	e.Warnings.Doubt(contracts.CodeProvider, "provider", "%s 在供应商网页上是以另一个名称注册的：请对照%s的登记证书核对", p.Code, p.Name)
+	return nil
+}
+
+// checkContractInForce refuses an acceptance, a payment or an ordinary termination if a remedy has cancelled the contract in its case.
+// If the case has not cancelled the contract, it refuses a termination on the ground contracts.Annulled.
+func (s *Service) checkContractInForce(ctx context.Context, b *contracts.Book, e ContractEntry) error {
+	if b.Case == "" || b.Termination() != nil || e.Acceptance == nil && e.Payment == nil && e.Termination == nil && e.Reduction == nil {
+		return nil
+	}
+	cancelled, known, err := s.isCancelledInCase(ctx, b)
+	if err != nil || !known {
+		return err
+	}
+	annuls := e.Termination != nil && e.Termination.Ground == contracts.Annulled
+	switch {
+	case cancelled && !annuls:
+		return procedure.Errorf(procedure.Conflict, contracts.CodePurchase, "%s。", cancelledText(b))
+	case annuls && !cancelled:
+		return procedure.Invalidf(contracts.CodePurchase, "采购 %s 没有撤销这份合同：请选择其他解除事由。", b.Case)
+	}
+	return nil
+}
+
+// checkSettlement refuses to settle a grant before its project ends, unless all work is accepted: then it only adds a warning to e.
+func (s *Service) checkSettlement(ctx context.Context, b *contracts.Book, e *contracts.Entry) error {
+	if !b.Unsettled() {
+		return nil
+	}
+	kase, err := s.loadContractCase(ctx, b)
+	checkSettlement := s.Hooks[kase.Kind].CheckSettlement
+	if checkSettlement == nil || err != nil {
+		return err
+	}
+	err = checkSettlement(ctx, b.Case, calendar.DateOf(s.Clock.Now()))
+	if running := procedure.AsError(err); running != nil && b.IsAllJudged() {
+		e.Warnings.Doubt(running.Code, "day", "项目还没有期满，已经全部验收并结算：请核对是不是确实提前做完")
+		return nil
+	}
+	return err
+}
+
+// cancelledText says what to do about a contract that a remedy has cancelled.
+func cancelledText(b *contracts.Book) string {
+	return "这份合同已在采购 " + b.Case + " 里被撤销：请作废登记；已经付款的，以「质疑或者投诉成立」为事由登记解除"
+}
+
+// isCancelledInCase reports whether a remedy has cancelled a contract. known is false if no case records the signing.
+func (s *Service) isCancelledInCase(ctx context.Context, b *contracts.Book) (cancelled, known bool, err error) {
+	kase, err := s.loadContractCase(ctx, b)
+	signedContract := s.Hooks[kase.Kind].SignedContract
+	if err != nil || signedContract == nil {
+		return false, false, err
+	}
+	signed, err := signedContract(ctx, b.Case)
+	return signed == nil || b.Signed.Before(signed.Earliest), true, err
+}

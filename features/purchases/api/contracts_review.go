@@ -1,0 +1,207 @@
+package api
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"gongzhi/features/purchases/contracts"
+	"gongzhi/internal/access"
+	"gongzhi/internal/notify"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/rules"
+	"gongzhi/server/rest"
+)
+
+// budgetReviewerRoles are the roles that review added budget. A colleague of the clerk may, so that a vacant post blocks no payment.
+var budgetReviewerRoles = []procedure.Role{procedure.StreetHead, procedure.StreetOffice}
+
+// requireSecondPerson refuses an approval from another account that the entry's author controls. The book itself refuses self-approval.
+func (s *Service) requireSecondPerson(ctx context.Context, b *contracts.Book, r contracts.Review) error {
+	if !r.Approved || !b.AwaitsReview(r.Seq) {
+		return nil
+	}
+	first, title := b.Entries[r.Seq-1], "增加年度预算"
+	if b.IsAgreement(r.Seq) {
+		title = "直接登记合同"
+	}
+	if first.WriteOff != nil {
+		title = first.What()
+	}
+	return s.Access.RequireTwoPeople(ctx, access.Step{Title: title, Case: b.Case, Unit: b.Unit}, record.Act{User: first.By.User, At: first.At})
+}
+
+// describeCaseDemands says in Chinese what a case would have required of a contract that has none.
+func (s *Service) describeCaseDemands(ctx context.Context, t contracts.Terms, who procedure.Filer, l contracts.Limits, earlier []rules.Bought) (string, error) {
+	if t.Channel == rules.Grant {
+		return "公益创投须经征集、评审和公示，这些不在本系统里。", nil
+	}
+	total, err := t.YearTotal(l, earlier)
+	if err != nil {
+		return "", err
+	}
+	text := "同一品目全年的预算合计 " + rules.Yuan(total) + " 元，"
+	if warning := purchasing.ProhibitedWarning(t.Title, t.Item); warning != "" {
+		text = warning + "。" + text
+	}
+	if t.Channel != rules.BelowLimit {
+		return text + t.Channel.Label() + "的审批、评审和成交结果不在本系统里。", nil
+	}
+	if who, err = s.Cases.FilerIn(ctx, who.District, who.Actor); err != nil {
+		return "", err
+	}
+	pack, err := who.Load(contracts.PackID)
+	if describe := s.Hooks[purchasing.Small].DescribeTier; describe != nil && err == nil {
+		return text + "按小额采购" + describe(pack, t.Budget) + "。", nil
+	}
+	return text + "审批不在本系统里。", err
+}
+
+// recheckReview recomputes, from the year's current total, the text of describeCaseDemands for the pending contract or supplement
+// that r reviews; it returns "" for other entries and for a contract with a case. It refuses an approval with which the year's
+// below-limit purchases would reach the purchase limit. Contracts that are not approved do not count towards that sum.
+func (s *Service) recheckReview(ctx context.Context, h visibleContract, r contracts.Review) (string, error) {
+	b := h.book
+	if b.Case != "" || !b.IsAgreement(r.Seq) || !b.AwaitsReview(r.Seq) {
+		return "", nil
+	}
+	who := procedure.Filer{Actor: procedure.Actor{Unit: b.Unit}, District: access.DistrictOf(b.Unit, h.units)}
+	limits, err := s.loadLimits(ctx, b.Unit, "")
+	if err != nil {
+		return "", err
+	}
+	others, err := s.otherPurchases(ctx, h.id, b.Unit, who)
+	if err != nil {
+		return "", err
+	}
+	terms := b.Terms
+	terms.Budget = max(terms.Budget, b.Total())
+	demands, err := s.describeCaseDemands(ctx, terms, who, limits, others)
+	if err != nil || !r.Approved || terms.Channel != rules.BelowLimit {
+		return demands, err
+	}
+	all, err := s.Contracts.Contracts(ctx)
+	if err != nil {
+		return "", err
+	}
+	others = slices.DeleteFunc(others, func(o rules.Bought) bool {
+		unapproved := func(c contracts.Summary) bool {
+			return c.Unit == b.Unit && c.Number == o.Number && !c.Void && (c.Review || c.Rejected)
+		}
+		return o.Channel != rules.BelowLimit || slices.ContainsFunc(all, unapproved)
+	})
+	total, err := terms.YearTotal(limits, others)
+	if limit := limits.Thresholds.Limit * 100; err == nil && total >= limit {
+		return "", procedure.Errorf(procedure.Conflict, rules.CodePurchaseSplit, "同一品目全年自行采购合计 %s 元，达到采购限额 %s 元，不能复核同意。请选择不同意，改按政府采购办理。",
+			rules.Yuan(total), rules.Yuan(limit))
+	}
+	return demands, err
+}
+
+// hasIndependentHead reports whether the buying street has a head today, and the author of entry seq is not one of its heads.
+func (s *Service) hasIndependentHead(ctx context.Context, b *contracts.Book, seq int) (bool, error) {
+	manned, err := s.Reader.Manned(ctx, procedure.Holder{Unit: b.Unit, Role: procedure.StreetHead}, s.Clock.Today())
+	if err != nil || !manned {
+		return false, err
+	}
+	posts, err := s.Reader.PostsOf(ctx, b.Entries[seq-1].By.User, s.Clock.Today())
+	return !slices.ContainsFunc(posts, func(p record.Post) bool { return p.Unit == b.Unit && p.Role == procedure.StreetHead }), err
+}
+
+// reviewActor returns the actor as which the session may review an entry. A contract, supplement or write-off is reviewed by the
+// head of the street or the district's government office, and by a colleague only if no head is available.
+func (s *Service) reviewActor(ctx context.Context, h visibleContract, seq int) (by procedure.Actor, may bool, err error) {
+	if !h.book.NeedsHead(seq) {
+		return h.reviewer, h.may.Review, nil
+	}
+	return s.findSuperior(ctx, h, seq)
+}
+
+// findReverser returns the actor as which the session may reverse an entry of a closed small purchase: a superior other than its author.
+func (s *Service) findReverser(ctx context.Context, h visibleContract, seq int) (procedure.Actor, bool, error) {
+	by, may, err := s.findSuperior(ctx, h, seq)
+	return by, may && by.User != h.book.Entries[seq-1].By.User, err
+}
+
+// findSuperior returns the session's actor as the head of the street or the government office or, if the entry has no independent
+// head, as a colleague.
+func (s *Service) findSuperior(ctx context.Context, h visibleContract, seq int) (by procedure.Actor, may bool, err error) {
+	seats := access.From(ctx).Seats("")
+	if by, may = access.FindVoteActor(seats, []procedure.Role{procedure.StreetHead}, h.book.Unit, h.units); may {
+		return by, true, nil
+	}
+	for _, seat := range seats {
+		if seat.Post.Role == procedure.GovernmentOffice && access.DistrictOf(seat.Post.Unit, h.units) == access.DistrictOf(h.book.Unit, h.units) {
+			return seat.Actor, true, nil
+		}
+	}
+	available, err := s.hasIndependentHead(ctx, h.book, seq)
+	return h.reviewer, h.may.Review && !available, err
+}
+
+// contractReviewers returns the posts that are asked to review a contract or a supplement.
+func (s *Service) contractReviewers(ctx context.Context, b *contracts.Book, seq int) ([]procedure.Holder, error) {
+	if available, err := s.hasIndependentHead(ctx, b, seq); err != nil || available {
+		return []procedure.Holder{{Unit: b.Unit, Role: procedure.StreetHead}}, err
+	}
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return nil, err
+	}
+	above, err := s.Reader.Holders(ctx, record.HolderQuery{Seat: procedure.Seat{Role: procedure.GovernmentOffice, Where: procedure.AtDistrict},
+		District: access.DistrictOf(b.Unit, units), Day: s.Clock.Today()})
+	return append(above, procedure.Holder{Unit: b.Unit, Role: procedure.StreetOffice}), err
+}
+
+// notifyReviewers queues a message to the reviewers of each entry that awaits its review.
+func (s *Service) notifyReviewers(ctx context.Context, id string, b *contracts.Book) (err error) {
+	var list []notify.Message
+	for _, e := range b.Entries {
+		if !b.AwaitsReview(e.Seq) {
+			continue
+		}
+		told, what := []procedure.Holder{{Unit: b.Unit, Role: procedure.StreetHead}}, "增加的年度预算"
+		if b.NeedsHead(e.Seq) {
+			switch {
+			case e.Seq != contracts.Registration:
+				what = e.What()
+			case b.Case != "":
+				what = "有预付款的合同"
+			default:
+				what = "没有办件的合同"
+			}
+			if told, err = s.contractReviewers(ctx, b, e.Seq); err != nil {
+				return err
+			}
+		}
+		for _, to := range told {
+			list = append(list, notify.Message{Source: fmt.Sprintf("contract.%s.review.%d", id, e.Seq), Kind: notify.Funding, At: e.At, Title: b.Title,
+				TaskTitle: what, From: e.By.Title(), Contract: id, To: to})
+		}
+	}
+	return s.Outbox.QueueMessages(ctx, list)
+}
+
+// contractsToReview lists the contracts with an entry that the session may review.
+func (s *Service) contractsToReview(ctx context.Context, _ *rest.None) (*rest.Reply[[]ContractRow], error) {
+	rows, err := s.visibleContracts(ctx, "")
+	if err != nil {
+		return nil, err
+	}
+	list := []ContractRow{}
+	for _, row := range rows {
+		if !row.Review {
+			continue
+		}
+		page, err := s.getContract(ctx, &rest.IDPath{ID: row.ID})
+		if err != nil {
+			return nil, err
+		}
+		if slices.ContainsFunc(page.Body.Lines, func(l ContractLine) bool { return l.Review }) {
+			list = append(list, row)
+		}
+	}
+	return rest.Answer(list), nil
+}

@@ -1,0 +1,41 @@
+package api
+
+import (
+	"context"
+
+	"gongzhi/features/purchases/contracts"
+	"gongzhi/internal/access"
+	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
+)
+
+// checkAgainstSmallPurchases refuses a payment whose voucher a purchase without a contract has used, and a supplement to the contract of
+// a small purchase, which nobody would have approved. It adds a doubt to e if such a purchase has paid its invoice.
+func (s *Service) checkAgainstSmallPurchases(ctx context.Context, h visibleContract, e *contracts.Entry) error {
+	if e.Supplement != nil {
+		kase, err := s.loadContractCase(ctx, h.book)
+		if err != nil {
+			return err
+		}
+		if kase.Kind == purchasing.Small {
+			return procedure.Errorf(procedure.Conflict, contracts.CodePurchase, "小额采购的合同不能超过批准的金额。追加的部分请另办一件「小额采购」，同一品目合并计算。")
+		}
+	}
+	caseWithVoucher := s.Hooks[purchasing.Small].CaseWithVoucher
+	if caseWithVoucher == nil || e.Payment == nil {
+		return nil
+	}
+	buyer := procedure.Filer{Actor: h.payer, District: access.DistrictOf(h.payer.Unit, h.units)}
+	paidIn, err := s.Hooks[purchasing.Small].CaseWithInvoice(ctx, buyer, e.Payment.Invoice)
+	if err != nil {
+		return err
+	}
+	if paidIn != "" {
+		e.Warnings = append(e.Warnings, purchasing.DoubtInvoice(contracts.CodeTwice, e.Payment.Invoice, "办件 "+paidIn)...)
+	}
+	number, err := caseWithVoucher(ctx, buyer, e.Payment.Voucher, e.Payment.Day.Year)
+	if err != nil || number == "" {
+		return err
+	}
+	return procedure.Errorf(procedure.Conflict, contracts.CodeTwice, "凭证 %.60s 已经登记在办件 %s 里，不能重复登记。一张凭证确有几笔的，在凭证号后写明第几笔。", e.Payment.Voucher, number)
+}

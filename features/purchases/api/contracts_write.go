@@ -1,0 +1,391 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"gongzhi/calendar"
+	"gongzhi/features/purchases/contracts"
+	"gongzhi/internal/access"
+	"gongzhi/internal/domain/table"
+	"gongzhi/internal/platform/idempotency"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/server/rest"
+)
+
+// ContractEntry is a request to add an entry to a contract's ledger. Exactly one field is set.
+type ContractEntry struct {
+	Work       *contracts.Work       `json:"work,omitempty"`
+	Acceptance *contracts.Acceptance `json:"acceptance,omitempty"`
+	Payment    *contracts.Payment    `json:"payment,omitempty"`
+	Undo       *contracts.Undo       `json:"undo,omitempty"`
+	Void       *contracts.Void       `json:"void,omitempty"`
+	Supplement *contracts.Supplement `json:"supplement,omitempty"`
+	Change     *contracts.Change     `json:"change,omitempty"`
+	Fund       *contracts.Fund       `json:"fund,omitempty"`
+	Refund     *contracts.Refund     `json:"refund,omitempty"`
+	Settlement *contracts.Settlement `json:"settlement,omitempty"`
+	Return     *contracts.Return     `json:"return,omitempty"`
+
+	Termination *contracts.Termination `json:"termination,omitempty"`
+	Review      *contracts.Review      `json:"review,omitempty"`
+	Reduction   *contracts.Reduction   `json:"reduction,omitempty"`
+	WriteOff    *contracts.WriteOff    `json:"write_off,omitempty"`
+}
+
+func (e ContractEntry) countSetFields() (n int) {
+	for _, there := range []bool{e.Work != nil, e.Acceptance != nil, e.Payment != nil, e.Undo != nil, e.Void != nil, e.Supplement != nil, e.Change != nil, e.Fund != nil, e.Refund != nil, e.Settlement != nil,
+		e.Return != nil, e.Termination != nil, e.Review != nil, e.Reduction != nil, e.WriteOff != nil} {
+		if there {
+			n++
+		}
+	}
+	return n
+}
+
+var errNotBuying = procedure.Errorf(procedure.Forbidden, "contract.forbidden", "只有购买服务的街道可以登记合同、验收和支付；出纳可以登记支付，社区可以填写服务记录。请切换到相应的岗位。")
+
+// periodEnd returns the last day of a period of n units that is counted from day.
+func (s *Service) periodEnd(ctx context.Context, day calendar.Date, n int, unit calendar.Unit) (calendar.Date, error) {
+	if !day.Valid() {
+		return calendar.Date{}, procedure.Invalidf(contracts.CodeDay, "请填写日期。")
+	}
+	cal, err := s.Reader.Calendar(ctx, "")
+	if err != nil {
+		return calendar.Date{}, err
+	}
+	due, err := cal.Deadline(day.Start(), calendar.Within(calendar.Period{N: n, Unit: unit}), nil)
+	return due.Day, err
+}
+
+// loadLimits returns the limits on a unit's contract: those that its case was filed with, or without a case those in force in the district.
+func (s *Service) loadLimits(ctx context.Context, unit, number string) (contracts.Limits, error) {
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return contracts.Limits{}, err
+	}
+	buyer, err := s.Cases.FilerIn(ctx, access.DistrictOf(unit, units), procedure.Actor{Unit: unit})
+	if err != nil {
+		return contracts.Limits{}, err
+	}
+	var filed procedure.Filing
+	if number != "" {
+		if filed, err = s.Cases.Filed(ctx, number); err != nil {
+			return contracts.Limits{}, err
+		}
+	}
+	return contracts.LoadLimits(filed.WithFallback(buyer))
+}
+
+// requestKey returns a digest of the request's user and idempotency key, so that a repeated request writes its entry only once.
+func requestKey(ctx context.Context) string {
+	call := rest.CallOf(ctx)
+	return idempotency.Digest(call.User, call.Key)
+}
+
+// appendEntry stamps e with actor and time and, unless it has one, the request's key. It appends it to book id, and returns the
+// book. of.Unit and of.Case pick the limits.
+func (s *Service) appendEntry(ctx context.Context, id string, by procedure.Actor, of contracts.Terms, e contracts.Entry) (*contracts.Book, error) {
+	limits, err := s.loadLimits(ctx, of.Unit, of.Case)
+	if err != nil {
+		return nil, err
+	}
+	e.Key, e.By, e.At = cmp.Or(e.Key, requestKey(ctx)), by, s.Clock.Now()
+	return s.Contracts.WriteContract(ctx, id, e, limits, calendar.DateOf(s.Clock.Now()))
+}
+
+// newContractID derives the id of a book from what identifies its registration.
+func newContractID(by, key any) string {
+	const length = 16 // short enough for an address
+	return idempotency.Digest("contract", by, key)[:length]
+}
+
+// streetOfTerms returns the street that a new contract belongs to: that of its purchase, or else of its first community.
+func (s *Service) streetOfTerms(ctx context.Context, terms contracts.Terms, units map[string]record.Unit) string {
+	if kase, err := s.Access.VisibleCase(ctx, terms.Case); err == nil {
+		return buyerOf(ctx, kase)
+	}
+	if len(terms.Communities) > 0 {
+		return units[terms.Communities[0]].Parent
+	}
+	return ""
+}
+
+// registerContract checks a new contract's terms, creates its book, notifies any reviewers, and returns the contract's page.
+func (s *Service) registerContract(ctx context.Context, in *rest.Body[contracts.Terms]) (*rest.Reply[ContractView], error) {
+	return procedure.WithClaims(ctx, s.Cases.Reader, func(ctx context.Context) (*rest.Reply[ContractView], error) {
+		return s.attemptRegistration(ctx, in)
+	})
+}
+
+// attemptRegistration is one attempt of registerContract: it checks the user's right and the terms, creates the book and notifies any
+// reviewers. It calls purchasing.ClaimPurchases, so that concurrent purchases of the buyer are checked one after another.
+func (s *Service) attemptRegistration(ctx context.Context, in *rest.Body[contracts.Terms]) (*rest.Reply[ContractView], error) {
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return nil, err
+	}
+	terms := in.Body
+	by, may := access.Buyer(access.From(ctx), s.streetOfTerms(ctx, terms, units))
+	if !may {
+		return nil, errNotBuying
+	}
+	terms.Unit, terms.Provider = by.Unit, terms.Provider.Normalized()
+	for i := range terms.Milestones {
+		terms.Milestones[i].SetOff = 0
+	}
+	if units[by.Unit].Disabled && terms.Case == "" { // a case that runs on after a merger still needs its contract
+		return nil, procedure.Invalidf(contracts.CodeTerms, "%s已经停用，不能再登记合同。", units[by.Unit].Name)
+	}
+	for i, code := range terms.Communities {
+		if u := units[code]; u.Level != procedure.Community || u.District != access.DistrictOf(by.Unit, units) || slices.Contains(terms.Communities[:i], code) {
+			return nil, procedure.Invalidf(contracts.CodeTerms, "编码为 %.32s 的不是本区的社区，或者写了两次。", code)
+		}
+		if terms.Case == "" && units[code].Parent != by.Unit { // a case has settled its communities
+			return nil, procedure.Invalidf(contracts.CodeTerms, "%s不属于%s：请只选择本街道的社区，其他社区由它所在的街道登记。", units[code].Name, units[by.Unit].Name)
+		}
+	}
+	call := rest.CallOf(ctx)
+	id := newContractID(call.User, call.Key)
+	if err := s.openBook(ctx, id, by, contracts.Entry{Agreed: &terms, Pending: terms.Case == ""}); err != nil {
+		return nil, err
+	}
+	return s.getContract(ctx, &rest.IDPath{ID: id})
+}
+
+// openBook checks the terms in entry against their case or the purchase limits, creates the book id, and notifies any reviewers. Call
+// it within procedure.WithClaims.
+func (s *Service) openBook(ctx context.Context, id string, by procedure.Actor, entry contracts.Entry) error {
+	terms := entry.Agreed
+	limits, err := s.loadLimits(ctx, terms.Unit, terms.Case)
+	if err != nil {
+		return err
+	}
+	if err := purchasing.ClaimPurchases(ctx, terms.Unit); err != nil {
+		return err
+	}
+	if terms.Case != "" {
+		err = s.checkTermsAgainstCase(ctx, id, &entry)
+	} else {
+		err = s.checkTermsWithoutCase(ctx, id, &entry, procedure.Filer{Actor: by, District: access.DistrictOf(by.Unit, access.From(ctx).Units())}, limits)
+	}
+	if err != nil {
+		return err
+	}
+	if err := s.warnOfProviderCode(ctx, &entry); err != nil {
+		return err
+	}
+	doubts, err := terms.ProviderDoubts(ctx, s.Contracts)
+	if err != nil {
+		return err
+	}
+	entry.Warnings = append(entry.Warnings, doubts...)
+	terms.Bonds = slices.Clone(terms.Bonds)
+	for i := range terms.Bonds {
+		if terms.Bonds[i].Kind != contracts.BidBond {
+			continue
+		}
+		if terms.Bonds[i].Due, err = s.periodEnd(ctx, terms.Signed, limits.BondReturn, calendar.Workday); err != nil {
+			return err
+		}
+	}
+	book, err := s.appendEntry(ctx, id, by, *terms, entry)
+	if err != nil {
+		return err
+	}
+	return s.notifyReviewers(ctx, id, book)
+}
+
+// writeContract adds an entry to a contract's book (see attemptEntry), serialised with other writes to the buyer's purchases.
+func (s *Service) writeContract(ctx context.Context, in *rest.IDBody[ContractEntry]) (*rest.Reply[ContractView], error) {
+	h, err := s.loadContract(ctx, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	return procedure.WithClaims(ctx, s.Cases.Reader, func(ctx context.Context) (*rest.Reply[ContractView], error) {
+		if err := purchasing.ClaimPurchases(ctx, h.book.Unit); err != nil {
+			return nil, err
+		}
+		return s.attemptEntry(ctx, in)
+	})
+}
+
+// attemptEntry checks the user's right and the entry, computes its payment deadline, appends it, requests any review or
+// amendment that it needs, and closes the task that has waited for it. It is one attempt of writeContract.
+func (s *Service) attemptEntry(ctx context.Context, in *rest.IDBody[ContractEntry]) (*rest.Reply[ContractView], error) {
+	h, err := s.loadContract(ctx, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	b := in.Body
+	e := contracts.Entry{Key: requestKey(ctx), Work: b.Work, Acceptance: b.Acceptance, Payment: b.Payment, Undo: b.Undo, Void: b.Void, Supplement: b.Supplement,
+		Change: b.Change, Fund: b.Fund, Refund: b.Refund, Settlement: b.Settlement, Return: b.Return, Termination: b.Termination, Review: b.Review,
+		Reduction: b.Reduction, WriteOff: b.WriteOff}
+	kase, err := s.loadContractCase(ctx, h.book)
+	if err != nil {
+		return nil, err
+	}
+	isVersion2, err := s.isVersion2(ctx, kase)
+	if err != nil {
+		return nil, err
+	}
+	by, may := h.buyer, h.may.Buy
+	work := h.book.Subject(e).Work
+	switch {
+	case b.Undo != nil && isClosedSmall(kase, isVersion2) && h.book.HasEntry(b.Undo.Seq):
+		if by, may, err = s.findReverser(ctx, h, b.Undo.Seq); err != nil {
+			return nil, err
+		}
+		if !may {
+			return nil, procedure.Errorf(procedure.Forbidden, contracts.CodeSecond, "办件 %s 已经办结：请街道负责人或者区政府办冲销这一笔，再由经办人重新登记。", kase.Number)
+		}
+	case work != nil:
+		by, may = h.serviceRecorder, h.may.Serve
+	case h.book.Subject(e).MovesMoney():
+		by, may = h.payer, h.may.Pay
+	case b.Review != nil:
+		if by, may, err = s.reviewActor(ctx, h, b.Review.Seq); err != nil {
+			return nil, err
+		}
+		if !may && h.book.IsAgreement(b.Review.Seq) {
+			return nil, procedure.Errorf(procedure.Forbidden, errNotBuying.Code, "您不能复核这份合同：%s。", contracts.Confirmers)
+		}
+		if !may && h.book.NeedsHead(b.Review.Seq) {
+			return nil, procedure.Errorf(procedure.Forbidden, errNotBuying.Code, "核销、转追偿由街道负责人或者区政府办复核。")
+		}
+	}
+	if !may {
+		return nil, errNotBuying
+	}
+	if in.Body.countSetFields() != 1 {
+		return nil, procedure.Invalidf(contracts.CodeEntry, "一次只登记一项。")
+	}
+	if work != nil && by == h.serviceRecorder && !h.canRecordService(work.Community) {
+		return nil, procedure.Invalidf(contracts.CodeEntry, "只能填写、冲销本社区的服务记录。")
+	}
+	if b.Void == nil {
+		if err := s.requireCurrentTerms(ctx, h.book); err != nil {
+			return nil, err
+		}
+	}
+	if err := s.checkEntryAgainstCase(ctx, h, &e); err != nil {
+		return nil, err
+	}
+	if b.Review != nil {
+		if err := s.requireSecondPerson(ctx, h.book, *b.Review); err != nil {
+			return nil, err
+		}
+		if e.Demands, err = s.recheckReview(ctx, h, *b.Review); err != nil {
+			return nil, err
+		}
+	}
+	if b.Acceptance != nil {
+		b.Acceptance.Gross = b.Acceptance.Gross || isVersion2
+		if b.Acceptance.PayBy, err = s.paymentDeadline(ctx, h.book, e); err != nil {
+			return nil, err
+		}
+		if err := s.addCommunityOpinions(ctx, h, &e); err != nil {
+			return nil, err
+		}
+	}
+	if b.Settlement != nil {
+		if err := s.checkSettlement(ctx, h.book, &e); err != nil {
+			return nil, err
+		}
+		if b.Settlement.PayBy, err = s.paymentDeadline(ctx, h.book, e); err != nil {
+			return nil, err
+		}
+	}
+	if t := b.Termination; t != nil {
+		if t.PayBy, err = s.periodEnd(ctx, t.Day, h.book.PayWithin, calendar.Day); err != nil {
+			return nil, err
+		}
+	}
+	if err := s.checkAgainstSmallPurchases(ctx, h, &e); err != nil {
+		return nil, err
+	}
+	if err := s.checkSupplementWithoutCase(ctx, h, &e); err != nil {
+		return nil, err
+	}
+	if err := s.checkContractInForce(ctx, h.book, b); err != nil {
+		return nil, err
+	}
+	book, err := s.appendEntry(ctx, in.ID, by, h.book.Terms, e)
+	if err != nil {
+		return nil, err
+	}
+	if err := s.requestFollowUp(ctx, in.ID, book, e.Key); err != nil {
+		return nil, err
+	}
+	s.closeSettledTask(ctx, kase)
+	if b.Review != nil && isVersion2 { // the reviewer holds none of the case's tasks
+		s.Cases.EndReadyTasks(ctx, kase.Number)
+	}
+	return s.getContract(ctx, &in.IDPath)
+}
+
+// requestFollowUp notifies the reviewers if the entry with the request key awaits review, or else opens the amendment task that
+// the entry needs in the contract's case, if any. b must contain that entry.
+func (s *Service) requestFollowUp(ctx context.Context, id string, b *contracts.Book, key string) error {
+	e := b.Entries[slices.IndexFunc(b.Entries, func(e contracts.Entry) bool { return e.Key == key })]
+	switch {
+	case e.Pending:
+		return s.notifyReviewers(ctx, id, b)
+	case e.Undo != nil && b.Subject(e).IsAmendment():
+		return s.openChangeRevocation(ctx, b)
+	case e.Corrects:
+		return s.openAmendment(ctx, b.Case, purchasing.CorrectionStage)
+	case e.Termination != nil && e.Termination.Ground != contracts.Annulled && b.Case != "":
+		return s.openAmendment(ctx, b.Case, purchasing.TerminationStage)
+	case e.IsAmendment() && b.Case != "":
+		return s.openAmendment(ctx, b.Case, purchasing.ChangeStage)
+	}
+	return nil
+}
+
+type scheduleInput struct {
+	RawBody huma.MultipartFormFiles[struct {
+		File    huma.FormFile `form:"file" required:"true"`
+		Answers string        `form:"answers" required:"false" maxLength:"200000" doc:"answers to the questions of the last report: a JSON object of their values by the questions' IDs"`
+	}]
+}
+
+// scheduleTemplate returns an empty workbook for the milestones of a contract.
+func (s *Service) scheduleTemplate(context.Context, *rest.None) (*rest.Stream, error) {
+	content, err := contracts.Template()
+	if err != nil {
+		return nil, err
+	}
+	return rest.File("合同节点表.xlsx", rest.XLSX, content), nil
+}
+
+// readSchedule parses an uploaded table of milestones, and returns them with suggested corrections. It stores only the meanings
+// of the columns, once the table is in order: taking the milestones into the form is no request.
+func (s *Service) readSchedule(ctx context.Context, in *scheduleInput) (*rest.Reply[contracts.Schedule], error) {
+	form := in.RawBody.Data()
+	upload, err := rest.TableUpload(form.File, form.Answers, contracts.MaxBytes)
+	if err != nil {
+		return nil, err
+	}
+	who := access.From(ctx)
+	answers, err := table.WithRemembered(ctx, s.TableAnswers, who.Active.Unit, upload.Answers)
+	if err != nil {
+		return nil, err
+	}
+	schedule, err := contracts.ReadSchedule(upload.Name, upload.Content, answers)
+	if err != nil {
+		return nil, err
+	}
+	if schedule.BadRows == 0 && table.CountUnanswered(schedule.Questions) == 0 {
+		if err := s.TableAnswers.SaveTableAnswers(ctx, who.Active.Unit, schedule.Remembered(), who.Actor().Title(), s.Clock.Now()); err != nil {
+			return nil, err
+		}
+	}
+	err = schedule.OfferCorrections()
+	return rest.Answer(schedule), err
+}

@@ -1,0 +1,113 @@
+// Package api has the routes of purchases: offers and letters of suppliers, the contract register, and the suppliers' own pages.
+package api
+
+import (
+	"context"
+	"encoding/json"
+	"log/slog"
+	"reflect"
+	"slices"
+
+	"gongzhi/calendar"
+	"gongzhi/features/purchases/bidding"
+	"gongzhi/features/purchases/committee"
+	"gongzhi/features/purchases/contracts"
+	"gongzhi/features/purchases/placement"
+	"gongzhi/internal/access"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/clock"
+	"gongzhi/internal/domain/table"
+	"gongzhi/internal/notify"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/server/auth"
+	"gongzhi/server/module"
+	"gongzhi/server/rest"
+)
+
+// Deps are the dependencies of the Service. All are required unless they say otherwise.
+type Deps struct {
+	Access     *access.Directory
+	Cases      *cases.Service
+	Hooks      map[procedure.Kind]purchasing.Hooks
+	Auth       *auth.Service
+	Reader     Reader
+	Bidding    bidding.Safe
+	Contracts  contracts.Store
+	Placements placement.Store
+	Outbox     Outbox
+	// TableAnswers remembers what the columns of imported schedules mean.
+	TableAnswers table.Memory
+	// Committees stores the links and marks of committee members. PublicURL is the base of these links and of the public pages;
+	// if it is empty, the request's origin is used.
+	Committees committee.Store
+	PublicURL  string
+	// Channels are the configured notification channels. Post sends one email or SMS synchronously; it is nil if
+	// neither is configured.
+	Channels []notify.Channel
+	Post     func(ctx context.Context, way notify.Channel, p notify.Parcel) error
+	Proxies  rest.Proxies
+	Clock    clock.Clock
+	Logger   *slog.Logger
+}
+
+// Service holds the handlers.
+type Service struct {
+	Deps
+	listings        cache[[]listedNotice]    // by case number, until the case's next event
+	tenders         cache[purchasing.Tender] // by case number, until the case's next event
+	uploads         uploads
+	examined        cache[committee.File] // by blob key, because a report is checked whenever typing pauses
+	runInBackground func(func())          // runs a function without delaying the response
+}
+
+// New returns the service.
+func New(d Deps) *Service {
+	return &Service{Deps: d, runInBackground: func(f func()) { go f() }}
+}
+
+const moduleName = "purchases"
+
+// Module returns the purchases module: its routes, the pages for suppliers and experts, its documents and its hooks into cases.
+func (s *Service) Module() module.Module {
+	return module.Module{Name: moduleName, Routes: s.routes(), SendExternal: s.sendMessage, Documents: s.documentSource().Kinds(),
+		Pages: []rest.Page{{Name: "supplier", Prefix: suppliersPath, Handler: s.supplierPages()}, {Name: "expert", Prefix: expertsPath, Handler: s.expertPages()}},
+		Schemas: rest.Schemas{
+			Prefixes: map[string]string{rest.PackageOf[contracts.Terms](): "Contract", rest.PackageOf[purchasing.Standings](): "Bid"},
+			Names:    map[reflect.Type]string{reflect.TypeFor[purchasing.ConsortiumMember](): "ProcedureConsortiumMember"},
+			Aliases:  []rest.Alias{rest.EnumOf[bidding.Trust](), rest.EnumOf[contracts.BondKind]()},
+		},
+		Cases: &cases.Extension{Serves: s.servesPurchase, GrownStages: grownStages, Blockers: s.ledgerBlockers, Complete: s.completeForm, Detail: s.addCaseDetail, Archive: s.addArchiveFiles,
+			NoticeText: s.printedText, MarkNotices: s.markNotices, Follow: s.followCase},
+		Topic: record.Topic{Title: "购买服务"},
+		Menu: func(role procedure.Role) []string {
+			readers := slices.Concat(serviceRecordRoles, procedure.FinanceRoles(), access.DistrictRoles, []procedure.Role{procedure.StreetHead, procedure.UnitReader})
+			return module.MenuEntry("contracts", slices.Contains(readers, role))
+		},
+	}
+}
+
+// Reader is the part of the store that this package reads.
+type Reader interface {
+	Manned(ctx context.Context, h procedure.Holder, day string) (bool, error)
+	Holders(ctx context.Context, q record.HolderQuery) ([]procedure.Holder, error)
+	PostsOf(ctx context.Context, user, day string) ([]record.Post, error)
+	Attachments(ctx context.Context, ids []string) ([]record.Attachment, error)
+	// Calendar returns a version of the calendar. The empty version means the current one.
+	Calendar(ctx context.Context, version string) (*calendar.Calendar, error)
+	Case(ctx context.Context, scope record.Scope, number string) (record.Case, error)
+	// CaseDesk returns a consistent snapshot of a case with its tasks and stages.
+	CaseDesk(ctx context.Context, scope record.Scope, number string) (record.Desk, error)
+	CaseFiling(ctx context.Context, number string) (record.Filing, error)
+	CaseForm(ctx context.Context, number string) (json.RawMessage, error)
+	CaseNotices(ctx context.Context, number string) ([]record.Notice, error)
+	Cases(ctx context.Context, scope record.Scope, filter record.CaseFilter) (record.Page[record.Case], error)
+	Command(ctx context.Context, id string) (record.Command, error)
+	Events(ctx context.Context, number string, afterSeq int64, limit int) ([]procedure.Event, error)
+}
+
+// Outbox queues messages to officials and suppliers. QueueMessages is idempotent by source and holder.
+type Outbox interface {
+	QueueMessages(ctx context.Context, list []notify.Message) error
+}

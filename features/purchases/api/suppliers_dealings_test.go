@@ -1,0 +1,46 @@
+package api_test
+
+import (
+	"net/http"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/features/purchases/purchasestest"
+)
+
+// TestRejectingAMandateRevealsNoBidder: a buyer cannot use rejections to see who uploads a mandate in order to offer.
+func TestRejectingAMandateRevealsNoBidder(t *testing.T) {
+	t.Parallel()
+	for steps, shown := range map[string]bool{
+		"reject round upload":        false,
+		"reject round reject upload": false,
+		"round upload reject":        false,
+		"round reject upload":        true, // the supplier could offer without it
+		"reject upload round":        true,
+	} {
+		t.Run(steps, func(t *testing.T) {
+			t.Parallel()
+			m := newMarket(t)
+			b := m.Registers(purchasestest.Sunny)
+			require.Equal(t, http.StatusSeeOther, b.Offers("5", "服务").Code)
+			m.Opens()
+			who := suppliers(m, "street")[0]
+			for i, step := range strings.Fields(steps) {
+				m.At(m.App.Clock.Now().Add(time.Minute))
+				switch step {
+				case "round":
+					reopens(m, m.App.Clock.Now())
+				case "upload":
+					require.Equal(t, http.StatusSeeOther, b.Sends("/gys/unit", nil, "授权.txt:新的委托").Code)
+				case "reject":
+					verdict := map[string]any{"confirmed": false, "why": strings.Repeat("不符", i+1)}
+					require.Equal(t, http.StatusOK, m.As("street").Do(http.MethodPost, "/suppliers/"+who.ID+"/mandates/"+who.Mandate.ID, verdict).Code)
+				}
+			}
+			require.Equal(t, shown, suppliers(m, "street")[0].Mandate.ID != who.Mandate.ID)
+		})
+	}
+}

@@ -1,0 +1,42 @@
+package api
+
+import (
+	"context"
+
+	"gongzhi/features/purchases/bidding"
+	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/rules/identity"
+)
+
+// ownOutcomes returns a supplier's results by round number, from 1. Anybody can register a name, so without a confirmed mandate it returns
+// only the rounds in which the supplier bid online. In a call for projects, a proposal in any round counts for all rounds.
+func (s *Service) ownOutcomes(ctx context.Context, t tenderView, who *bidding.Supplier, trust bidding.Trust) (map[int]*purchasing.Outcome, error) {
+	outcomes := s.Hooks[t.kind].Outcomes
+	if outcomes == nil || len(t.Rounds) == 1 && !t.last.Opened {
+		return nil, nil
+	}
+	events, err := s.Reader.Events(ctx, t.Number, 0, 0)
+	if err != nil {
+		return nil, err
+	}
+	all, err := outcomes(events, identity.Firm{Name: who.Name, Code: who.Code})
+	if err != nil || len(all) == 0 || trust == bidding.Confirmed {
+		return all, err
+	}
+	receipts, err := s.Bidding.Receipts(ctx, t.rounds(), who.ID)
+	for no := range all {
+		if _, offered := receipts[no-1]; !offered && (t.Call == nil || len(receipts) == 0) { // an extended call keeps its earlier proposals
+			delete(all, no)
+		}
+	}
+	return all, err
+}
+
+// rounds returns all rounds of the tender as bidding.Safe identifies them.
+func (t tenderView) rounds() []bidding.Round {
+	rounds := make([]bidding.Round, len(t.Rounds))
+	for i := range t.Rounds {
+		rounds[i] = roundOf(t.Number, t.Tender, i+1)
+	}
+	return rounds
+}

@@ -1,0 +1,114 @@
+package api
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"gongzhi/features/purchases/bidding"
+	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/server/rest"
+)
+
+// roundView is one bidding round, as a supplier sees it afterwards.
+type roundView struct {
+	No      int
+	Until   string // empty: it ended before anybody could say when
+	State   string
+	Receipt *receiptView
+	Finals  []finalView
+	Outcome *purchasing.Outcome
+	Former  []formerView
+	Letters []ownLetter
+}
+
+// formerView is an offer that was replaced or withdrawn.
+type formerView struct {
+	Receipt receiptView
+	How     string
+	Files   string // what has become of its files; empty: it had none
+}
+
+// viewFormer formats a replaced or withdrawn offer: its receipt, how it ended, and when its files are deleted.
+func viewFormer(f bidding.Former, now time.Time) formerView {
+	v := formerView{Receipt: receiptView{At: preciseTime(f.At), Fingerprint: chunks(f.Fingerprint)}, How: preciseTime(f.Ended) + " 撤回"}
+	if f.Replaced {
+		v.How = preciseTime(f.Ended) + " 由新的一份代替"
+	}
+	if f.Files != nil {
+		v.Files = "文件加密保存到" + rest.EndTime(f.Clears) + "，然后删除"
+		if !now.Before(f.Clears) {
+			v.Files = "文件正在删除"
+		}
+	}
+	return v
+}
+
+// roundAt returns the number of the round of a purchase that was current at a time, from 1.
+func roundAt(t purchasing.Tender, at time.Time) int {
+	for i, r := range slices.Backward(t.Rounds) {
+		if !at.Before(r.From) {
+			return i + 1
+		}
+	}
+	return 1
+}
+
+func describeRoundState(r purchasing.TenderRound) string {
+	switch {
+	case r.Opened:
+		return "已经开启"
+	case r.Taking:
+		return "正在征集"
+	}
+	return "没有开启就终止了：递交的内容仍然加密，谁也看不到"
+}
+
+// ownRoundsPage shows everything that a supplier has submitted and written about a purchase, the last round first.
+func (s *Service) ownRoundsPage(ctx context.Context, v supplierVisit) (supplierPage, error) {
+	page, err := s.loadTenderPage(ctx, v)
+	if err != nil {
+		return page, err
+	}
+	t := page.Tender
+	rounds := t.rounds()
+	reset, err := s.lastOfficialReset(ctx, v.who)
+	if err != nil {
+		return page, err
+	}
+	receipts, err := s.Bidding.Receipts(ctx, rounds, v.who.ID)
+	if err != nil {
+		return page, err
+	}
+	former, err := s.Bidding.Formers(ctx, rounds, v.who.ID)
+	if err != nil {
+		return page, err
+	}
+	letters, err := s.ownLetters(ctx, t.Number, v.who)
+	if err != nil {
+		return page, err
+	}
+	for i, r := range slices.Backward(t.Rounds) {
+		view := roundView{No: i + 1, State: describeRoundState(r), Outcome: page.outcomes[i+1]}
+		if view.Finals, err = s.ownFinals(ctx, *t, i+1, v.who); err != nil {
+			return page, err
+		}
+		if !r.Until.IsZero() {
+			view.Until = rest.EndTime(r.Until)
+		}
+		if kept, has := receipts[i]; has {
+			view.Receipt = t.viewReceipt(kept, r.Opened, reset)
+		}
+		for _, f := range former[i] {
+			view.Former = append(view.Former, viewFormer(f, s.Clock.Now()))
+		}
+		for _, l := range letters {
+			if roundAt(t.Tender, l.at) == i+1 {
+				view.Letters = append(view.Letters, l)
+			}
+		}
+		page.Rounds = append(page.Rounds, view)
+	}
+	page.Show, page.Title = "rounds", "递交和来函的记录"
+	return page, nil
+}

@@ -1,0 +1,95 @@
+package committee
+
+import (
+	"encoding/json"
+	"slices"
+	"strings"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/rules/identity"
+)
+
+// Report is the part of a form that every procedure with a committee has: see purchasing.Hooks.Standings.
+type Report struct {
+	Judges   []Judge                  `json:"judges"`
+	Sheets   []purchasing.Sheet       `json:"sheets"`
+	Signs    []purchasing.Sign        `json:"signs"`
+	Replaced []purchasing.Replacement `json:"replaced"`
+}
+
+// Judge is a member as the form lists it.
+type Judge struct {
+	Name   string `json:"name"`
+	Expert bool   `json:"expert"`
+}
+
+// Judge returns the committee member with that name in r.Judges, and whether there is one.
+func (r Report) Judge(name string) (Judge, bool) {
+	if at := slices.IndexFunc(r.Judges, func(j Judge) bool { return identity.SameName(j.Name, name) }); at >= 0 {
+		return r.Judges[at], true
+	}
+	return Judge{}, false
+}
+
+// Complete returns the report with the online sheets and the replacements taken from members, and with signs, each of which keeps the
+// decision typed for it in r. It drops the sheets of replaced members. found blocks a report that changes online marks, omits a member
+// who scores online, or lists a replaced member.
+func (r Report) Complete(members []Member, signs []purchasing.Sign) (done Report, found procedure.Findings) {
+	done.Judges = r.Judges
+	done.Sheets = slices.DeleteFunc(slices.Clone(r.Sheets), func(s purchasing.Sheet) bool { return s.Online }) // only the store knows those
+	for _, m := range members {
+		judge, listed := r.Judge(m.Name)
+		typedFor := func(s purchasing.Sheet) bool { return !s.Online && identity.SameName(s.Expert, m.Name) }
+		switch {
+		case m.Replaced != "":
+			done.Replaced = append(done.Replaced, purchasing.Replacement{Name: m.Name, Why: m.Replaced})
+			done.Sheets = slices.DeleteFunc(done.Sheets, typedFor)
+			if listed {
+				found.Block(CodeMember, "judges", "%s已经更换（%s），不能列为评审人员。更换错了的，请撤销更换", m.Name, m.Replaced)
+			}
+		case !listed && len(m.Sheets) > 0:
+			found.Block(CodeOwnMarks, "judges", "%s已经在线打分，须列为评审人员。不能继续评审的，请更换并写明原因", m.Name)
+		case !listed && m.Declared():
+			found.Block(CodeMember, "judges", "%s正在通过链接评审，须列为评审人员。不再参加的，请更换并写明原因", m.Name)
+		default:
+			for _, own := range m.Sheets {
+				done.Sheets = slices.DeleteFunc(done.Sheets, func(s purchasing.Sheet) bool {
+					same := typedFor(s) && identity.SameName(s.Bidder, own.Bidder)
+					if same && !slices.Equal(strings.Fields(s.Marks), strings.Fields(own.Marks)) {
+						found.Block(CodeOwnMarks, "sheets", "%s给%s的分是本人在线打的，不能更改。有疑问的，请本人复核", m.Name, own.Bidder)
+					}
+					return same
+				})
+				own.Expert = judge.Name
+				done.Sheets = append(done.Sheets, own)
+			}
+		}
+	}
+	for _, sign := range signs {
+		if at := slices.IndexFunc(r.Signs, func(typed purchasing.Sign) bool { return typed.Key == sign.Key }); at >= 0 {
+			sign.Decision, sign.Reason = r.Signs[at].Decision, r.Signs[at].Reason
+		}
+		done.Signs = append(done.Signs, sign)
+	}
+	return done, found
+}
+
+// WriteInto returns a form with the report's sheets, signs and replacements in place of its own.
+func (r Report) WriteInto(form json.RawMessage) (json.RawMessage, error) {
+	var fields map[string]json.RawMessage
+	if err := json.Unmarshal(form, &fields); err != nil {
+		return nil, err
+	}
+	for name, list := range map[string]any{"sheets": r.Sheets, "signs": r.Signs, "replaced": r.Replaced} {
+		raw, err := json.Marshal(list)
+		if err != nil {
+			return nil, err
+		}
+		fields[name] = raw
+		if string(raw) == "null" || string(raw) == "[]" {
+			delete(fields, name)
+		}
+	}
+	return json.Marshal(fields)
+}

@@ -1,0 +1,150 @@
+package contracts
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+
+	"gongzhi/calendar"
+	"gongzhi/rules"
+	"gongzhi/rules/identity"
+)
+
+// Review is a second person's decision on added budget, a write-off or a contract without a case (复核).
+type Review struct {
+	Seq      int    `json:"seq" doc:"of the entry that awaits it, or 1 for the contract itself"`
+	Approved bool   `json:"approved"`
+	Why      string `json:"why,omitempty" maxLength:"500" doc:"of a refusal"`
+}
+
+// findReview returns the review of the entry seq, or nil.
+func (b *Book) findReview(seq int) *Entry {
+	if i := slices.IndexFunc(b.Entries, func(e Entry) bool { return e.Review != nil && e.Review.Seq == seq }); i >= 0 {
+		return &b.Entries[i]
+	}
+	return nil
+}
+
+// AwaitsReview reports whether an entry needs a second person, and none has decided.
+func (b *Book) AwaitsReview(seq int) bool {
+	return seq >= 1 && seq <= len(b.Entries) && b.Entries[seq-1].Pending && !b.Undone(seq) && b.findReview(seq) == nil
+}
+
+// isRefused reports whether a reviewer has rejected the entry seq.
+func (b *Book) isRefused(seq int) bool {
+	r := b.findReview(seq)
+	return r != nil && !r.Review.Approved
+}
+
+// grantedFunds returns the budgets in force: the agreed ones, and added ones that are not reversed, rejected or awaiting review.
+func (b *Book) grantedFunds() []Fund {
+	funds := slices.Clone(b.Entries[0].Agreed.Funds)
+	for _, e := range b.EntriesInForce() {
+		if e.Fund != nil && !b.AwaitsReview(e.Seq) && !b.isRefused(e.Seq) {
+			funds = append(funds, *e.Fund)
+		}
+	}
+	return funds
+}
+
+// applyFund recomputes b.Funds, and posts the added budget f to the ledger under the entry number seq.
+func (b *Book) applyFund(seq int, f Fund) {
+	b.Funds = b.grantedFunds()
+	b.post(seq, Granted, Funds, f.Fen)
+}
+
+// checkFund refuses added budget for too late a year, without a document number, entered twice, or beyond the contract's needs.
+func (b *Book) checkFund(f Fund, today calendar.Date) error {
+	if err := f.check(b.Terms); err != nil {
+		return err
+	}
+	if until, _ := calendar.ParseDate(b.Term.Until); f.Year > max(until.Year+1, today.Year) {
+		return invalidf(CodeBudget, "合同 %s 到期，用不到 %d 年的预算：请核对年度。", until, f.Year)
+	}
+	if !strings.ContainsFunc(f.Basis, unicode.IsDigit) {
+		return invalidf(CodeBudget, "“%.40s”不是批复文件：请照预算批复填写文号，如“财预〔2027〕12号”。", f.Basis)
+	}
+	have := b.FundsOf(f.Year)
+	for _, e := range b.EntriesInForce() {
+		if e.Fund == nil || e.Fund.Year != f.Year || b.isRefused(e.Seq) {
+			continue
+		}
+		if e.Fund.Fen == f.Fen && identity.SameReference(e.Fund.Basis, f.Basis) {
+			return conflictf(CodeTwice, "%s 批复的这笔预算已经登记在第 %d 笔。", e.Fund.Basis, e.Seq)
+		}
+		if b.AwaitsReview(e.Seq) {
+			have += e.Fund.Fen
+		}
+	}
+	if most := max(b.Budget, b.Total()); have+f.Fen > most {
+		return conflictf(CodeBudget, "%d 年已有预算 %s 元（含待复核的），最多再增加 %s 元：一年的预算不超过采购预算或者合同总额 %s 元。批复里还有其他项目的，只填这份合同的部分。",
+			f.Year, rules.Yuan(have), rules.Yuan(max(most-have, 0)), rules.Yuan(most))
+	}
+	return nil
+}
+
+// checkReview refuses a review of an entry that awaits none, a review by the entry's author, and a rejection without a reason.
+func (b *Book) checkReview(e Entry) error {
+	r := e.Review
+	if !b.AwaitsReview(r.Seq) {
+		return conflictf(CodeEntry, "第 %d 笔不在等待复核：它不须复核，或者已经复核、冲销。请刷新页面。", r.Seq)
+	}
+	switch debt := b.Entries[r.Seq-1].WriteOff; {
+	case b.IsAgreement(r.Seq) && b.Entries[r.Seq-1].By.User == e.By.User:
+		return conflictf(CodeSecond, "合同和补充合同须由登记人以外的人复核：%s。", Confirmers)
+	case debt != nil && b.Entries[r.Seq-1].By.User == e.By.User:
+		return conflictf(CodeSecond, "%s须由登记人以外的人复核：请街道负责人或者区政府办办理。", debt.title())
+	case debt != nil && r.Approved && debt.Fen > b.Overpayment():
+		return conflictf(CodeAbove, "登记以后又收回了款项，现在只差 %s 元：请选择不同意，由经办人重新登记。", rules.Yuan(b.Overpayment()))
+	case b.Entries[r.Seq-1].By.User == e.By.User:
+		return conflictf(CodeSecond, "增加的预算须由另一个人复核：请街道负责人或者社区办的另一位同事办理。登记错的，可以自己冲销。")
+	case !r.Approved && isBlank(r.Why):
+		return invalidf(CodeEntry, "请写明为什么不同意。")
+	}
+	return nil
+}
+
+// isOverdrawn reports whether the payments of some year exceed the sum of its budget and the unspent budget of the year before.
+func (b *Book) isOverdrawn() bool {
+	return slices.ContainsFunc(b.EntriesInForce(), func(e Entry) bool {
+		if e.Payment == nil {
+			return false
+		}
+		before := e.Payment.Day.Year - 1
+		return b.DrawnFrom(before) > b.FundsOf(before)
+	})
+}
+
+// PaidIn returns the amount paid in a year.
+func (b *Book) PaidIn(year int) (fen int64) {
+	for _, e := range b.EntriesInForce() {
+		if e.Payment != nil && e.Payment.Day.Year == year {
+			fen += e.Payment.Fen
+		}
+	}
+	return fen
+}
+
+// FundsOf returns the budget of a year.
+func (b *Book) FundsOf(year int) (fen int64) {
+	for _, f := range b.Funds {
+		if f.Year == year {
+			fen += f.Fen
+		}
+	}
+	return fen
+}
+
+// DrawnFrom returns what was paid out of a year's budget: in that year, and in the next year beyond that year's own budget (结转, 预算法第四十二条).
+func (b *Book) DrawnFrom(year int) int64 {
+	return min(b.PaidIn(year), b.FundsOf(year)) + max(b.PaidIn(year+1)-b.FundsOf(year+1), 0)
+}
+
+// availableFunds returns what can still be paid in a year: the rest of its own budget, and then that of the year before.
+func (b *Book) availableFunds(year int) int64 {
+	own := b.FundsOf(year) - b.DrawnFrom(year)
+	if b.PaidIn(year+1) > b.FundsOf(year+1) { // the next year has drawn on this one, so this one never went beyond its own
+		return own
+	}
+	return own + b.FundsOf(year-1) - b.DrawnFrom(year-1)
+}

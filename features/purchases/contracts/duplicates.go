@@ -1,0 +1,80 @@
+package contracts
+
+import (
+	"slices"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/rules"
+	"gongzhi/rules/identity"
+)
+
+// anyYear makes paymentsWithVoucher compare the vouchers of all years.
+const anyYear = 0
+
+// asPayment returns the entry's payment, or its repayment (Return) converted to a Payment. It returns nil for any other entry.
+func (e Entry) asPayment() *Payment {
+	if r := e.Return; r != nil {
+		return &Payment{Fen: r.Fen, Day: r.Day, Voucher: r.Voucher}
+	}
+	return e.Payment
+}
+
+// paymentsWithVoucher returns the book's payments of a year that have the voucher of e. If e is a return, it searches the returns.
+func (b *Book) paymentsWithVoucher(e Entry, year int) (found []Payment) {
+	for _, o := range b.Entries {
+		old := o.asPayment()
+		if old == nil || (o.Return == nil) != (e.Return == nil) || b.Undone(o.Seq) || year != anyYear && old.Day.Year != year {
+			continue
+		}
+		if identity.SameReference(old.Voucher, e.asPayment().Voucher) {
+			found = append(found, *old)
+		}
+	}
+	return found
+}
+
+// checkVoucher refuses a payment or a return whose voucher the book already has.
+func (b *Book) checkVoucher(e Entry) error {
+	if found := b.paymentsWithVoucher(e, anyYear); len(found) > 0 {
+		return b.duplicateVoucherError(found[0])
+	}
+	return nil
+}
+
+func (b *Book) duplicateVoucherError(old Payment) error {
+	return conflictf(CodeTwice, "凭证 %s 的 %s 元已于 %s 登记在合同 %s 里，不能重复登记。一张凭证确有几笔的，在凭证号后写明第几笔。",
+		old.Voucher, rules.Yuan(old.Fen), old.Day, b.Number)
+}
+
+// HasUniqueNumber reports whether an entry has a contract number or a voucher, which must be unique among the contracts of
+// its buyer.
+func (e Entry) HasUniqueNumber() bool { return e.Agreed != nil || e.asPayment() != nil }
+
+// CheckUnique checks an entry of another contract of the same buyer against b, unless b is void. It refuses b's contract number, and the
+// same sum on the same voucher. A voucher can pay several contracts, so another sum only raises a doubt. Vouchers are numbered anew yearly.
+// An invoice that b has paid raises a doubt too.
+func (b *Book) CheckUnique(e Entry) (doubts procedure.Findings, err error) {
+	switch {
+	case b.Void || len(b.Entries) == 0:
+	case e.Agreed != nil && identity.SameReference(e.Agreed.Number, b.Number):
+		return nil, conflictf(CodeNumber, "编号为 %.60s 的合同已经登记。", b.Number)
+	case e.asPayment() != nil:
+		for _, old := range b.paymentsWithVoucher(e, e.asPayment().Day.Year) {
+			if old.Fen == e.asPayment().Fen {
+				return nil, b.duplicateVoucherError(old)
+			}
+			doubts.Doubt(CodeTwice, "voucher", "凭证 %s 也登记在合同 %s 里：请核对是不是一张凭证有几笔", old.Voucher, b.Number)
+		}
+		if invoice := e.asPayment().Invoice; b.hasPaidInvoice(invoice) {
+			doubts = append(doubts, purchasing.DoubtInvoice(CodeTwice, invoice, "合同 "+b.Number)...)
+		}
+	}
+	return doubts, nil
+}
+
+func (b *Book) hasPaidInvoice(invoice string) bool {
+	return slices.ContainsFunc(b.EntriesInForce(), func(e Entry) bool {
+		return e.Payment != nil && purchasing.IsSameInvoice(e.Payment.Invoice, invoice)
+	})
+}

@@ -1,0 +1,249 @@
+package contracts
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+	"gongzhi/rules/identity"
+)
+
+// checkEntry refuses an entry that law, contract or budget do not admit.
+func (b *Book) checkEntry(e Entry, l Limits, today calendar.Date) error {
+	switch {
+	case e.Agreed != nil && len(b.Entries) > 0:
+		return conflictf(CodeTwice, "合同已经登记。")
+	case e.Agreed != nil:
+		if e.Agreed.Signed.After(today) {
+			return invalidf(CodeDay, "签订日期不能晚于今天。")
+		}
+		err := e.Agreed.Check(l.PurchaseRule, l.PayMost)
+		if no, note := procedure.AsError(err), l.Local.Note("term", "term_long"); no != nil && no.Code == rules.CodeTerm && note != "" {
+			return invalidf(no.Code, "%s%s。", strings.TrimSuffix(no.Message, "。"), note)
+		}
+		return err
+	case len(b.Entries) == 0:
+		return conflictf(CodeNone, "合同还没有登记。")
+	case b.Void:
+		return conflictf(CodeVoid, "合同登记已经作废，不能再登记。")
+	case b.Termination() != nil && (e.Work != nil || e.Acceptance != nil || e.IsAmendment()):
+		return conflictf(CodeMilestone, "合同已经解除，只能再登记支付、退回和退还保证金。还需要这项服务的，请重新采购。")
+	case e.Void != nil:
+		return b.checkVoid(*e.Void)
+	case e.Work != nil:
+		return b.checkServiceRecord(*e.Work, today)
+	case e.Acceptance != nil:
+		return b.checkAcceptance(e, today)
+	case e.Payment != nil:
+		return b.checkPayment(*e.Payment, today)
+	case e.Undo != nil:
+		return b.checkUndo(*e.Undo)
+	case e.Supplement != nil:
+		return b.checkSupplement(*e.Supplement, l, today)
+	case e.Change != nil:
+		return b.checkDueDateChange(*e.Change)
+	case e.Fund != nil:
+		return b.checkFund(*e.Fund, today)
+	case e.Review != nil:
+		return b.checkReview(e)
+	case e.Refund != nil:
+		return b.checkDepositRefund(*e.Refund, today)
+	case e.Settlement != nil:
+		return b.checkSettlement(*e.Settlement, today)
+	case e.Termination != nil:
+		return b.checkTermination(*e.Termination, today)
+	case e.Reduction != nil:
+		return b.checkReduction(*e.Reduction, today)
+	case e.WriteOff != nil:
+		return b.checkWriteOff(*e.WriteOff, today)
+	case e.Return != nil:
+		return b.checkReturn(*e.Return, today)
+	}
+	return invalidf(CodeEntry, "没有写明要登记什么。")
+}
+
+// stageAt returns the milestone at a position, from 1, or an error if there is none or it was reversed.
+func (b *Book) stageAt(milestone int) (Stage, error) {
+	if milestone < 1 || milestone > len(b.Stages) || b.Stages[milestone-1].Reversed {
+		return Stage{}, invalidf(CodeMilestone, "合同没有第 %d 个节点。", milestone)
+	}
+	return b.Stages[milestone-1], nil
+}
+
+func (b *Book) checkServiceRecord(w Work, today calendar.Date) error {
+	s, err := b.stageAt(w.Milestone)
+	if err != nil {
+		return err
+	}
+	const most = 1_000_000 // people in one record
+	switch {
+	case s.Settled():
+		return conflictf(CodeMilestone, "节点“%s”已经验收完毕，不能再补服务记录。", s.Name)
+	case isBlank(w.Text):
+		return invalidf(CodeEntry, "请写明做了什么。")
+	case w.People < 0 || w.People > most:
+		return invalidf(CodeEntry, "服务人次无效。")
+	case w.Satisfied < 0 || w.Satisfied > w.Asked || w.Asked > most:
+		return invalidf(CodeOpinion, "满意的人数须在听取意见的人数之内。")
+	case !slices.Contains(b.Communities, w.Community):
+		return invalidf(CodeEntry, "这个社区不在合同的服务范围内。")
+	}
+	return cmp.Or(b.checkDaySinceSigning(w.Day, today), b.checkServiceBegun(w.Day))
+}
+
+// checkAcceptance validates the acceptance e. What the communities have said stands for an opinion that it leaves blank.
+func (b *Book) checkAcceptance(e Entry, today calendar.Date) error {
+	a := *e.Acceptance
+	s, err := b.stageAt(a.Milestone)
+	if err != nil {
+		return err
+	}
+	if s.Settled() {
+		return conflictf(CodeMilestone, "节点“%s”已经验收完毕。写错的，先在「经过」里冲销那次验收。", s.Name)
+	}
+	seen := map[int]bool{}
+	for _, j := range a.Items {
+		if j.Item < 1 || j.Item > len(s.Items) || seen[j.Item] || !s.Items[j.Item-1].awaitsAcceptance() {
+			return invalidf(CodeMilestone, "验收的服务内容无效：没有这一项，或者已经验收。")
+		}
+		seen[j.Item] = true
+		item := s.Items[j.Item-1]
+		switch {
+		case !slices.Contains([]Verdict{Passed, Rework, Reduced}, j.Verdict):
+			return invalidf(CodeMilestone, "请选择“%s”的验收结论。", item.Name)
+		case j.Verdict != Passed && isBlank(j.Why):
+			return invalidf(CodeMilestone, "“%s”没有通过验收，请写明原因。", item.Name)
+		case j.Verdict == Reduced && (j.Fen < 0 || j.Fen >= e.StatedPrice(item)):
+			return invalidf(CodeMilestone, "“%s”减价后的金额须低于原来的 %s 元。", item.Name, rules.Yuan(e.StatedPrice(item)))
+		}
+	}
+	for i, item := range s.Items {
+		if item.awaitsAcceptance() && !seen[i+1] {
+			return invalidf(CodeMilestone, "“%s”还没有验收结论：须逐项验收%s。", item.Name, b.cite("政府采购法实施条例第四十五条"))
+		}
+	}
+	// Below the limit a street also buys goods and services for itself, which have no recipients to hear.
+	unheard := b.Channel == rules.BelowLimit && a.Asked == 0 && a.Satisfied == 0
+	if !unheard && (a.Asked < 1 || a.Asked > 1_000_000 || a.Satisfied < 0 || a.Satisfied > a.Asked || isBlank(a.Opinion) && len(e.Said) == 0) {
+		return invalidf(CodeOpinion, "验收公共服务须邀请服务对象参加并出具意见：请填写听取了多少人的意见、其中多少人满意，以及意见内容%s。", b.cite("政府采购法实施条例第四十五条"))
+	}
+	if a.PayBy.Before(a.Day) {
+		return invalidf(CodeDay, "付款期限早于验收日。")
+	}
+	return cmp.Or(checkGroup(a.Group), b.checkAcceptanceDay(a, today))
+}
+
+func (b *Book) checkPayment(p Payment, today calendar.Date) error {
+	s, err := b.stageAt(p.Milestone)
+	if err != nil {
+		return err
+	}
+	if err := cmp.Or(b.checkConfirmed(), b.checkSupplementConfirmed(s), fromRuleError(rules.CheckMoney("支付金额", p.Fen)), b.checkDaySinceSigning(p.Day, today)); err != nil {
+		return err
+	}
+	if isBlank(p.Voucher) {
+		return invalidf(CodeEntry, "请填写支付凭证号。")
+	}
+	if err := b.checkVoucher(Entry{Payment: &p}); err != nil {
+		return err
+	}
+	if due := s.Accepted - s.Paid; p.Fen > due {
+		return conflictf(CodeAbove, "支付 %s 元超过节点“%s”已验收未付的 %s 元：按合同约定和验收结果支付%s。",
+			rules.Yuan(p.Fen), s.Name, rules.Yuan(due), b.cite("政府采购法实施条例第四十五条、第五十一条"))
+	}
+	if err := b.checkPaymentDay(p); err != nil {
+		return err
+	}
+	if left := b.availableFunds(p.Day.Year); p.Fen > left {
+		return conflictf(CodeBudget, "支付 %s 元超过 %d 年预算和上年结转剩余的 %s 元%s。这一年另有预算的，先点「增加年度预算」，经另一个人复核后再登记支付。", rules.Yuan(p.Fen), p.Day.Year, rules.Yuan(left), b.cite("政府采购法第六条：严格按照批准的预算执行"))
+	}
+	return nil
+}
+
+// checkVoid refuses to void the contract without a reason, or after a payment, a repayment or the refund of a deposit.
+func (b *Book) checkVoid(v Void) error {
+	if b.Balances[Paid] > 0 || slices.ContainsFunc(b.EntriesInForce(), func(e Entry) bool { return e.Refund != nil || e.Return != nil }) {
+		return conflictf(CodeVoid, "已经付款或者退还保证金的合同不能作废。支付、退还写错的，先冲销。")
+	}
+	if isBlank(v.Why) {
+		return invalidf(CodeEntry, "请写明为什么作废。")
+	}
+	return nil
+}
+
+func (b *Book) checkSupplement(s Supplement, l Limits, today calendar.Date) error {
+	if b.Channel == rules.Grant {
+		return conflictf(CodeAbove, "资助金额在征集时已经确定，不能签补充合同。")
+	}
+	if isBlank(s.Number) || isBlank(s.Why) {
+		return invalidf(CodeTerms, "请填写补充合同的编号和理由。")
+	}
+	earlier := int64(0)
+	for _, stage := range b.Stages {
+		if stage.Reversed {
+			continue
+		}
+		if stage.Supplement != "" && identity.SameReference(stage.Supplement, s.Number) || stage.Name == s.Milestone.Name {
+			return conflictf(CodeTwice, "补充合同 %s 或者节点“%s”已经登记。", s.Number, s.Milestone.Name)
+		}
+		if stage.Supplement != "" {
+			earlier += stage.Milestone.Sum()
+		}
+	}
+	from, err := calendar.ParseDate(b.Term.From)
+	if err != nil {
+		return err
+	}
+	until, err := calendar.ParseDate(b.Term.Until)
+	if err != nil {
+		return err
+	}
+	if err := cmp.Or(s.Milestone.check(from, until), b.checkDaySinceSigning(s.Signed, today)); err != nil {
+		return err
+	}
+	if s.Milestone.Due.Before(s.Signed) {
+		return invalidf(CodeDay, "补充的服务不能在补充合同签订以前完成：请核对两个日期。")
+	}
+	if s.Signed.After(until) {
+		return conflictf(CodeDay, "合同已于 %s 到期，不能再签补充合同（政府采购法第四十九条：在合同履行中）。", until)
+	}
+	return fromRuleError(l.CheckSupplement(b.Price, earlier, s.Milestone.Sum()))
+}
+
+func (b *Book) checkDueDateChange(c Change) error {
+	s, err := b.stageAt(c.Milestone)
+	if err != nil {
+		return err
+	}
+	if s.Settled() {
+		return conflictf(CodeMilestone, "节点“%s”已经验收完毕，不能再变更。", s.Name)
+	}
+	if isBlank(c.Why) {
+		return invalidf(CodeEntry, "请写明为什么变更。")
+	}
+	if c.Due.String() < b.Term.From || c.Due.String() > b.Term.Until {
+		return invalidf(CodeDay, "完成日期须在合同期限 %s 至 %s 之内：不得擅自变更合同期限%s。", b.Term.From, b.Term.Until, b.cite("政府采购法第五十条"))
+	}
+	return nil
+}
+
+func (b *Book) checkDepositRefund(r Refund, today calendar.Date) error {
+	if b.findBond(r.Kind).Fen == 0 {
+		return invalidf(CodeBond, "合同没有这种保证金。")
+	}
+	if day := b.Returned(r.Kind); !day.IsZero() {
+		return conflictf(CodeBond, "%s已于 %s 退还。写错的，先冲销那一笔。", r.Kind.Title(), day)
+	}
+	switch bond := b.findBond(r.Kind).Fen; {
+	case r.Kept < 0 || r.Kept > bond:
+		return invalidf(CodeBond, "扣留的金额须在 0 至 %s 元之间。", rules.Yuan(bond))
+	case r.Kept > 0 && r.Kind != PerformanceBond:
+		return invalidf(CodeBond, "合同已经签订，投标保证金须全部退还（政府采购法实施条例第三十三条）。")
+	case r.Kept > 0 && isBlank(r.Why):
+		return invalidf(CodeBond, "请写明违约的事实，以及合同怎样约定扣留。")
+	}
+	return b.checkDaySinceSigning(r.Day, today)
+}

@@ -1,0 +1,59 @@
+package contracts
+
+import (
+	"slices"
+	"strings"
+
+	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/rules/identity"
+)
+
+// Label names the provider: 甲, or 联合体（甲、乙）.
+func (p Provider) Label() string { return purchasing.BidderName(p.Name, p.Members) }
+
+// Normalized returns the provider with its credit codes in half-width capitals.
+func (p Provider) Normalized() Provider {
+	p.Code, _ = identity.CreditCode(p.Code)
+	p.Members = slices.Clone(p.Members)
+	for i, m := range p.Members {
+		p.Members[i].Code, _ = identity.CreditCode(m.Code)
+	}
+	return p
+}
+
+// checkMembers validates the firms of a consortium.
+func (p Provider) checkMembers() error {
+	if len(p.Members) == 0 {
+		return nil
+	}
+	if lead := p.Members[0]; len(p.Members) < 2 || lead.Code != p.Code || !identity.SameName(lead.Name, p.Name) {
+		return invalidf(CodeTerms, "联合体至少有两个成员，第一个是牵头单位，也就是承接单位。")
+	}
+	var shares int64
+	for i, m := range p.Members {
+		code, valid := identity.CreditCode(m.Code)
+		switch {
+		case isBlank(m.Name) || len([]rune(m.Name)) > 120 || !valid || code != m.Code:
+			return invalidf(CodeTerms, "请对照登记证书，填写联合体第 %d 个成员的名称和统一社会信用代码。", i+1)
+		case slices.ContainsFunc(p.Members[:i], func(o purchasing.ConsortiumMember) bool { return o.Code == m.Code }):
+			return invalidf(CodeTerms, "联合体成员的统一社会信用代码 %s 写了两次。", m.Code)
+		case m.Share < 0 || m.Share > 100:
+			return invalidf(CodeTerms, "%s所占的份额须在 0 至 100%% 之间。", m.Name)
+		}
+		shares += m.Share
+	}
+	if shares > 100 {
+		return invalidf(CodeTerms, "联合体各成员的份额合计 %d%%，不能超过 100%%。", shares)
+	}
+	return nil
+}
+
+// checkGroup refuses a blank, overlong, multi-line or repeated name in an acceptance group (验收小组). Older clients send no names.
+func checkGroup(names []string) error {
+	for i, name := range names {
+		if isBlank(name) || len([]rune(name)) > 40 || strings.ContainsAny(name, "\r\n") || slices.Contains(names[:i], name) {
+			return invalidf(CodeEntry, "验收小组的第 %d 名成员没有姓名、超过 40 个字或者写了两次。同名的，在姓名后写明单位。", i+1)
+		}
+	}
+	return nil
+}

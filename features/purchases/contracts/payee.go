@@ -1,0 +1,45 @@
+package contracts
+
+import (
+	"slices"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/rules/identity"
+)
+
+// LastAccount returns the bank account of the last payment that names one, or "".
+func (b *Book) LastAccount() string {
+	for _, e := range slices.Backward(b.EntriesInForce()) {
+		if e.Payment != nil && e.Payment.Account != "" {
+			return e.Payment.Account
+		}
+	}
+	return ""
+}
+
+// payeeDoubts warns if p goes to somebody other than the provider, to another account than the last payment, or repeats the invoice and
+// the sum of an earlier one.
+func (b *Book) payeeDoubts(p Payment) procedure.Findings {
+	firms := procedure.Map(b.Provider.firms(), func(firm purchasing.ConsortiumMember) string { return firm.Name })
+	found := purchasing.DoubtPayee(CodeProvider, p.Payee, b.Provider.Label(), firms...)
+	if last := b.LastAccount(); last != "" && !isBlank(p.Account) && !identity.SameReference(last, p.Account) {
+		found.Doubt(CodeProvider, "account", "收款账号与上一次支付的不同：请向承接单位核实")
+	}
+	repeats := func(e Entry) bool {
+		return e.Payment != nil && e.Payment.Fen == p.Fen && purchasing.IsSameInvoice(e.Payment.Invoice, p.Invoice)
+	}
+	if slices.ContainsFunc(b.EntriesInForce(), repeats) {
+		found.Doubt(CodeTwice, "invoice", "发票 %s 已经付过同样的金额：请核对是不是重复支付", p.Invoice)
+	}
+	return found
+}
+
+// describePayee returns the sentences on a payment's invoice and payee. Of the account it shows the last four characters.
+func (p Payment) describePayee() string {
+	text := labelledSentence("发票 ", p.Invoice) + labelledSentence("收款单位：", p.Payee)
+	if account := []rune(identity.FoldReference(p.Account)); len(account) > 0 {
+		text += "收款账号尾号 " + string(account[max(len(account)-4, 0):]) + "。"
+	}
+	return text
+}

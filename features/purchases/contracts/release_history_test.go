@@ -1,0 +1,165 @@
+package contracts
+
+import (
+	"encoding/json"
+	"flag"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/features/purchases/contracts/ocdstest"
+	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/rules"
+)
+
+var sampleFile = flag.String("sample", "", "write a release package to this file, for the standard's own tools")
+
+var publication = Publication{Prefix: "ocds-213czf", URI: "urn:gongzhi:test", Unit: "XW-01", Buyer: "梧桐里街道"}
+
+func hour(n int) time.Time { return time.Date(2026, 9, 1, n, 0, 0, 0, time.UTC) }
+
+// stored dates the entries of a book an hour apart.
+func stored(id string, b *Book, from int) StoredBook {
+	for i := range b.Entries {
+		b.Entries[i].At = hour(from + i)
+	}
+	return StoredBook{id, b}
+}
+
+// twoLots: lot 1 goes to a consortium, whose contract is registered twice and ends early. Lot 2 fails, and is awarded in a second round.
+func twoLots(t *testing.T) []Source {
+	invite := purchasing.Notice{ID: "P-5", At: hour(2), Step: purchasing.Invited, Process: "P", Title: "养老服务", Channel: rules.Talks, Budget: 1_200_000_00,
+		Term: care(t).Term, Closes: hour(3), Lots: []purchasing.InvitedLot{{Title: "照护", Budget: 960_000_00}, {Title: "助餐", Budget: 240_000_00}}}
+	firms := []purchasing.ConsortiumMember{{Name: "示例-春晖", Code: "52510100MJ0000018W"}, {Name: "示例-邻里", Code: "91350100M000100Y43"}}
+	mistaken, p := started(t), started(t)
+	mistaken.does(supplement(t))
+	mistaken.does(Entry{Void: &Void{Why: "登记错了"}})
+	p.does(accepted(t, 1, Judged{Item: 1, Verdict: Passed}, Judged{Item: 2, Verdict: Passed}))
+	p.does(paid(t, 1, 456_000_00, "P1"))
+	p.does(undo(3))
+	p.does(undo(2))
+	p.does(accepted(t, 1, Judged{Item: 1, Verdict: Passed}, Judged{Item: 2, Verdict: Reduced, Why: "示例-周六说没有做"}))
+	p.does(paid(t, 1, 400_000_00, "P1"))
+	p.does(termination(t))
+	again := purchasing.Notice{ID: "L2-20", At: hour(6), Step: purchasing.Invited, Process: "L2-r2", Retries: "P", Title: "助餐", Channel: rules.Talks, Budget: 240_000_00}
+	return []Source{
+		{Notices: []purchasing.Notice{{ID: "P-2", At: hour(1), Step: purchasing.Planned, Process: "P", Title: "养老服务", Need: "上门照护"}, invite}},
+		{Notices: []purchasing.Notice{
+			{ID: "L1-9", At: hour(4), Step: purchasing.Awarded, Process: "P", Lot: 1, Awards: []purchasing.PublicAward{{ID: "L1-9", Firms: firms, Fen: 912_000_00}}},
+			{ID: "L1-15", At: hour(9), Step: purchasing.Contracted, Process: "P", Lot: 1, Award: "L1-9"}},
+			Books: []StoredBook{stored("b1", mistaken.book, 8), stored("b2", p.book, 12)}},
+		{Notices: []purchasing.Notice{{ID: "L2-9", At: hour(4), Step: purchasing.Failed, Process: "P", Lot: 2}, again,
+			{ID: "L2-30", At: hour(7), Step: purchasing.Awarded, Process: "L2-r2", Awards: []purchasing.PublicAward{{ID: "L2-30", Firms: []purchasing.ConsortiumMember{{Name: "示例-暖阳"}}, Fen: 1}}}}},
+	}
+}
+
+func TestReleasesOfAPurchase(t *testing.T) {
+	t.Parallel()
+	sources := twoLots(t)
+	all, err := Releases(publication, sources)
+	require.NoError(t, err)
+	var tags []string
+	for i, r := range all.Releases {
+		tags = append(tags, strings.Join(r.Tag, "+"))
+		require.True(t, i == 0 || r.OCID != all.Releases[i-1].OCID || r.Date.After(all.Releases[i-1].Date), r.ID)
+	}
+	require.Equal(t, "planning tender award tenderUpdate contract contractUpdate contract implementation implementation implementationUpdate implementationUpdate "+
+		"implementation implementation contractTermination tender award", strings.Join(tags, " "))
+	last, retry := all.Releases[13], all.Releases[15]
+	require.Equal(t, []string{"open", "complete", "complete", "unsuccessful"}, []string{last.Tender.Method, last.Tender.Status, last.Tender.Lots[0].Status, last.Tender.Lots[1].Status})
+	require.Len(t, last.Awards[0].Suppliers, 2)
+	c := last.Contracts[0]
+	require.Equal(t, []string{"terminated", "partiallyMet", "notMet"}, []string{c.Status, c.Implementation.Milestones[0].Status, c.Implementation.Milestones[1].Status})
+	require.Equal(t, ocdsValueOfFen(400_000_00), c.Value)
+	require.Equal(t, []ocdsRelated{{"P", []string{"unsuccessfulProcess"}, "ocid", "ocds-213czf-P"}}, retry.Related)
+	require.Equal(t, last.Date, all.PublishedDate)
+
+	raw, err := json.Marshal(all)
+	require.NoError(t, err)
+	require.NotContains(t, string(raw), "周六")
+	latest, err := json.Marshal(last)
+	require.NoError(t, err)
+	require.Contains(t, string(latest), `"id":"3-reversal"`)
+	paid := c.Implementation.Transactions
+	require.Equal(t, []ocdsValue{ocdsValueOfFen(456_000_00), ocdsValueOfFen(-456_000_00), ocdsValueOfFen(400_000_00)}, []ocdsValue{paid[0].Value, paid[1].Value, paid[2].Value})
+	ocdstest.Validate(t, raw)
+	if *sampleFile != "" {
+		require.NoError(t, os.WriteFile(*sampleFile, raw, 0o644))
+	}
+
+	sources[1].Books = sources[1].Books[:1]
+	before, err := Releases(publication, sources)
+	require.NoError(t, err)
+	require.Equal(t, all.Releases[:6], before.Releases[:6], "what is published never changes")
+	require.Empty(t, before.Releases[5].Contracts, "a void entry is no contract")
+
+	sources = twoLots(t)
+	sources[1].Notices = sources[1].Notices[:1]
+	unannounced, err := Releases(publication, sources)
+	require.NoError(t, err)
+	require.False(t, slices.ContainsFunc(unannounced.Releases, func(r ocdsRelease) bool { return len(r.Contracts) > 0 }))
+	preview, err := LatestRelease(publication, sources, sources[1].Books[1])
+	require.NoError(t, err)
+	require.Equal(t, c, preview.Releases[0].Contracts[0])
+}
+
+func TestContractKeepsTheIDOfItsNotice(t *testing.T) {
+	t.Parallel()
+	registered := care(t).Number
+	for _, c := range []struct {
+		name, stated string
+		notice       int // its hour; the first registration is at 8, and is void at 10
+		id           string
+	}{
+		{"stated", "HT-X", 7, "HT-X"},
+		{"unknown", "", 7, "L1-9"},
+		{"registered before", "", 9, registered},
+		{"void before", "", 11, "L1-9"},
+	} {
+		sources := twoLots(t)
+		n := &sources[1].Notices[1]
+		n.At, n.Contract = hour(c.notice), &purchasing.PublicContract{Number: c.stated, Title: "照护", Signed: care(t).Signed, Term: care(t).Term}
+		all, err := Releases(publication, sources)
+		require.NoError(t, err)
+		first := slices.IndexFunc(all.Releases, func(r ocdsRelease) bool { return len(r.Contracts) > 0 })
+		require.Equal(t, []any{n.ID, []string{"contract"}, ocdsValueOfFen(912_000_00)}, []any{all.Releases[first].ID, all.Releases[first].Tag, all.Releases[first].Contracts[0].Value}, c.name)
+		for _, r := range all.Releases[first+1 : len(all.Releases)-2] { // the last two are of the other lot's second round
+			require.Equal(t, c.id, r.Contracts[0].ID, c.name)
+			require.NotContains(t, r.Tag, "contract", c.name)
+		}
+		own, err := LatestRelease(publication, sources, sources[1].Books[1])
+		require.NoError(t, err)
+		require.Equal(t, registered, own.Releases[0].Contracts[0].ID, c.name)
+	}
+}
+
+func TestReleaseOfAGrant(t *testing.T) {
+	t.Parallel()
+	terms, p := care(t), &play{t, &Book{}, day(t, "2027-12-01")}
+	terms.Channel, terms.Bonds, terms.Milestones[0].Advance = rules.Grant, nil, true
+	latest := func() ocdsRelease {
+		r, err := LatestRelease(publication, nil, StoredBook{"c", p.book})
+		require.NoError(t, err)
+		return r.Releases[0]
+	}
+	status := func(i int) string { return latest().Contracts[0].Implementation.Milestones[i].Status }
+	p.does(Entry{Agreed: &terms})
+	require.Equal(t, "scheduled", status(0), "the advance is not paid")
+	p.does(paid(t, 1, 456_000_00, "P1"))
+	require.Equal(t, "met", status(0))
+	p.does(accepted(t, 2, Judged{Item: 1, Verdict: Reduced, Why: "没有做"}))
+	require.Equal(t, "notMet", status(1))
+	p.does(Entry{Settlement: &Settlement{Spent: 400_000_00, Day: p.today, Text: "已核对", PayBy: p.today}})
+	p.does(Entry{Return: &Return{Fen: 56_000_00, Day: p.today, Voucher: "T1"}})
+	back := latest().Contracts[0].Implementation.Transactions[1]
+	require.Equal(t, []any{terms.Provider.Code, "XW-01", ocdsValueOfFen(56_000_00)}, []any{back.Payer.ID, back.Payee.ID, back.Value})
+
+	p = started(t)
+	p.does(Entry{Void: &Void{Why: "登记错了"}})
+	require.Equal(t, "withdrawn", latest().Tender.Status)
+	require.Empty(t, latest().Contracts)
+}

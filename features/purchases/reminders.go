@@ -1,0 +1,92 @@
+package purchases
+
+import (
+	"context"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/features/purchases/api"
+	"gongzhi/features/purchases/contracts"
+	"gongzhi/internal/notify"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+// contractLister lists all contracts.
+type contractLister interface {
+	Contracts(ctx context.Context) ([]contracts.Summary, error)
+}
+
+// districtRules reads the units, their posts, and the rules of their districts.
+type districtRules interface {
+	Manned(ctx context.Context, h procedure.Holder, day string) (bool, error)
+	Units(ctx context.Context) ([]record.Unit, error)
+	DistrictRules(ctx context.Context, district string) (rules.District, error)
+}
+
+// loadReminderDays returns, by unit, how many days ahead its district reminds of a contract's dates.
+func loadReminderDays(ctx context.Context, r districtRules) (map[string]int, error) {
+	units, err := r.Units(ctx)
+	leads, byDistrict := map[string]int{}, map[string]int{}
+	for _, u := range units {
+		if _, read := byDistrict[u.District]; !read {
+			own, err := r.DistrictRules(ctx, u.District)
+			if err != nil {
+				return nil, err
+			}
+			limits, err := contracts.LoadLimits(own)
+			if err != nil {
+				return nil, err
+			}
+			byDistrict[u.District] = limits.Remind
+		}
+		leads[u.Code] = byDistrict[u.District]
+	}
+	return leads, err
+}
+
+// remindContracts notifies the buying street of each payment, deposit refund and milestone that is due soon or overdue, and its
+// cashier of the money. A message's source names the contract and the due day, so the outbox drops repeats.
+func remindContracts(ctx context.Context, s contractLister, districts districtRules, outbox api.Outbox, now time.Time) error {
+	leads, err := loadReminderDays(ctx, districts)
+	if err != nil {
+		return err
+	}
+	all, err := s.Contracts(ctx)
+	if err != nil {
+		return err
+	}
+	var list []notify.Message
+	for _, c := range all {
+		last := calendar.DateOf(now).AddDays(leads[c.Unit])
+		for _, due := range []struct {
+			key, what string
+			day       calendar.Date
+		}{{"pay", "付款", c.PayBy}, {"bond", "保证金退还", c.BondBy}, {"work", "服务和验收", c.WorkBy}} {
+			if due.day.IsZero() || due.day.After(last) {
+				continue
+			}
+			message := notify.Message{
+				Source: "contract." + c.ID + "." + due.key + "." + due.day.String(), Kind: notify.Owing, At: now, Title: c.Title, TaskTitle: due.what,
+				Day: due.day.String(), Contract: c.ID, To: procedure.Holder{Unit: c.Unit, Role: procedure.StreetOffice},
+			}
+			list = append(list, message)
+			if due.key == "work" {
+				continue
+			}
+			message.To.Role = procedure.StreetCashier
+			manned, err := districts.Manned(ctx, message.To, calendar.DateOf(now).String())
+			if err != nil {
+				return err
+			}
+			if manned {
+				list = append(list, message)
+			}
+		}
+	}
+	if len(list) == 0 {
+		return nil
+	}
+	return outbox.QueueMessages(ctx, list)
+}

@@ -1,0 +1,85 @@
+package purchases
+
+import (
+	"context"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/calendar"
+	"gongzhi/features/purchases/contracts"
+	"gongzhi/internal/notify"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+// agreements are contracts in memory. A message of a known source is passed over, as in the store.
+type agreements struct {
+	all  []contracts.Summary
+	told map[string]notify.Message
+	own  rules.District
+	held []procedure.Holder
+	sent []notify.Message
+}
+
+func (s *agreements) Contracts(context.Context) ([]contracts.Summary, error) { return s.all, nil }
+func (s *agreements) Manned(_ context.Context, h procedure.Holder, _ string) (bool, error) {
+	return slices.Contains(s.held, h), nil
+}
+func (s *agreements) Units(context.Context) ([]record.Unit, error) {
+	return []record.Unit{{Code: "01", District: "XW"}, {Code: "02", District: "XW"}}, nil
+}
+func (s *agreements) DistrictRules(context.Context, string) (rules.District, error) {
+	return s.own, nil
+}
+func (s *agreements) QueueMessages(_ context.Context, list []notify.Message) error {
+	s.sent = list
+	for _, m := range list {
+		if _, known := s.told[m.Source]; !known {
+			s.told[m.Source] = m
+		}
+	}
+	return nil
+}
+
+// TestRemindContracts: a street hears of a payment, a deposit or a milestone a week before its day, once.
+func TestRemindContracts(t *testing.T) {
+	t.Parallel()
+	on := func(day int) calendar.Date { return calendar.Date{Year: 2026, Month: 9, Day: day} }
+	s := &agreements{told: map[string]notify.Message{}, all: []contracts.Summary{
+		{ID: "c1", Title: "居家养老", Unit: "01", PayBy: on(14), WorkBy: on(15)}, {ID: "c2", Title: "助餐", Unit: "02", BondBy: on(1)}, {ID: "c3", Title: "助洁", Unit: "02"},
+	}}
+	now := time.Date(2026, 9, 7, 9, 0, 0, 0, calendar.Zone)
+	for range 3 {
+		require.NoError(t, remindContracts(t.Context(), s, s, s, now))
+	}
+	require.Len(t, s.told, 2)
+	require.Equal(t, notify.Message{Source: "contract.c1.pay.2026-09-14", Kind: notify.Owing, At: now, Title: "居家养老", TaskTitle: "付款", Day: "2026-09-14", Contract: "c1",
+		To: procedure.Holder{Unit: "01", Role: procedure.StreetOffice}}, s.told["contract.c1.pay.2026-09-14"])
+	require.Contains(t, s.told, "contract.c2.bond.2026-09-01", "what is late is told, too")
+	now = now.AddDate(0, 0, 1)
+	require.NoError(t, remindContracts(t.Context(), s, s, s, now))
+	require.Len(t, s.told, 3)
+
+	s.all[2].PayBy = on(28)
+	require.NoError(t, remindContracts(t.Context(), s, s, s, now))
+	require.Len(t, s.told, 3)
+	s.own.Settings = []rules.Setting{{Pack: contracts.PackID, Key: "contract_reminder", Value: 20, Document: "合同管理办法", Number: "3号"}}
+	require.NoError(t, remindContracts(t.Context(), s, s, s, now))
+	require.Contains(t, s.told, "contract.c3.pay.2026-09-28", "the district reminds earlier")
+}
+
+func TestRemindContracts_TellsTheCashierOfMoneyOnly(t *testing.T) {
+	t.Parallel()
+	due, cashier := calendar.Date{Year: 2026, Month: 9, Day: 14}, procedure.Holder{Unit: "01", Role: procedure.StreetCashier}
+	s := &agreements{told: map[string]notify.Message{}, held: []procedure.Holder{cashier},
+		all: []contracts.Summary{{ID: "c1", Unit: "01", PayBy: due, WorkBy: due}, {ID: "c2", Unit: "02", PayBy: due}}}
+	require.NoError(t, remindContracts(t.Context(), s, s, s, due.Start()))
+	toCashiers := slices.DeleteFunc(s.sent, func(m notify.Message) bool { return m.To.Role != procedure.StreetCashier })
+	require.Len(t, toCashiers, 1)
+	require.Equal(t, cashier, toCashiers[0].To)
+	require.Equal(t, "付款", toCashiers[0].TaskTitle)
+}

@@ -1,0 +1,188 @@
+package store
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
+
+	"gongzhi/calendar"
+	"gongzhi/features/purchases/contracts"
+	"gongzhi/procedure"
+	"gongzhi/store"
+	"gongzhi/store/db"
+)
+
+type contractRow struct {
+	ID      string `gorm:"primaryKey"`
+	Unit    string
+	Number  string
+	Signed  string
+	Summary string
+	Head    string // the chain of the last entry
+}
+
+func (contractRow) TableName() string { return "contracts" }
+
+type entryRow struct {
+	Contract string `gorm:"primaryKey"`
+	Seq      int    `gorm:"primaryKey"`
+	Body     string
+	Chain    string
+}
+
+func (entryRow) TableName() string { return "contract_entries" }
+
+// Contracts returns the summaries of all contracts, most recently signed first.
+func (r *Reader) Contracts(ctx context.Context) ([]contracts.Summary, error) {
+	q := r.db.Read(ctx).Order("signed DESC, id")
+	return db.List(q, "the contracts", func(r contractRow) (contracts.Summary, error) { return db.Decode[contracts.Summary](r.Summary) })
+}
+
+// Contract returns a contract's book up to the first entry that was altered in the database. It fails if that is the first entry.
+func (r *Reader) Contract(ctx context.Context, id string) (*contracts.Book, error) {
+	row, err := db.One[contractRow](r.db.Read(ctx).Where("id = ?", id), "a contract", noContractError())
+	if err != nil {
+		return nil, err
+	}
+	b, err := loadBook(r.db.Read(ctx), row)
+	if err == nil && len(b.Entries) == 0 {
+		return nil, alteredContractError() // not even the terms are left
+	}
+	return b, err
+}
+
+func noContractError() error { return db.NotFound(contracts.CodeNone, "没有这份合同。") }
+
+func alteredContractError() error {
+	return db.Conflict(contracts.CodeBroken, "这份合同的记录在数据库里被改动过。请联系系统管理员，用备份核对。")
+}
+
+// loadBook builds a contract's book from its entries. It stops where their hash chain breaks, and sets Book.Broken to that entry.
+func loadBook(tx *gorm.DB, row contractRow) (*contracts.Book, error) {
+	var rows []entryRow
+	if err := tx.Where("contract = ?", row.ID).Order("seq").Find(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read a contract: %w", err)
+	}
+	head, whole := "", 0
+	for whole < len(rows) && rows[whole].Seq == whole+1 && rows[whole].Chain == chainHash(head, rows[whole].Body) {
+		head = rows[whole].Chain
+		whole++
+	}
+	entries, err := db.Convert(rows[:whole], func(r entryRow) (contracts.Entry, error) { return db.Decode[contracts.Entry](r.Body) })
+	if err != nil {
+		return nil, err
+	}
+	b, err := contracts.Fold(entries)
+	if err != nil {
+		return nil, err
+	}
+	b.Head = head
+	if head != row.Head {
+		b.Broken = whole + 1
+	}
+	return b, nil
+}
+
+// chainHash returns the hash of an entry's body, chained to before, which is the hash of the previous entry.
+func chainHash(before, body string) string {
+	return db.Hash([]byte(before + "\n" + body))
+}
+
+// WriteContract validates e, appends it to contract id (e.Agreed creates it) and returns the book; a repeated entry changes nothing. It
+// refuses an altered book, a number or voucher that the buyer has used, and what store.LockClaims refuses of the claims in ctx.
+func (w *Writer) WriteContract(ctx context.Context, id string, e contracts.Entry, l contracts.Limits, today calendar.Date) (b *contracts.Book, err error) {
+	err = w.db.Transaction(ctx, func(tx *gorm.DB) error {
+		if e.Agreed != nil {
+			begun := contractRow{ID: id, Unit: e.Agreed.Unit, Number: e.Agreed.Number}
+			if err := db.CheckText(begun.Number); err != nil {
+				return err
+			}
+			if err := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&begun).Error; err != nil {
+				return fmt.Errorf("begin a contract: %w", err)
+			}
+		}
+		others, err := lockOthers(tx, id, e)
+		if err != nil {
+			return err
+		}
+		missing := noContractError()
+		if e.Agreed != nil {
+			missing = db.Conflict(contracts.CodeNumber, "编号为 %.60s 的合同已经登记。", e.Agreed.Number)
+		}
+		row, err := db.One[contractRow](db.ForUpdate(tx).Where("id = ?", id), "a contract", missing)
+		if err != nil {
+			return err
+		}
+		before, err := loadBook(tx, row)
+		if err != nil {
+			return err
+		}
+		if before.Broken > 0 {
+			return alteredContractError()
+		}
+		var duplicate error // reported only for an entry that is valid and new
+		for _, o := range others {
+			other, err := loadBook(tx, o)
+			if err != nil {
+				return err
+			}
+			doubts, err := other.CheckUnique(e)
+			duplicate = cmp.Or(duplicate, err)
+			e.Warnings = slices.Concat(e.Warnings, doubts)
+		}
+		var added bool
+		if b, added, err = before.Add(e, l, today); err != nil || !added {
+			return err
+		}
+		if err := store.LockClaims(tx, procedure.TakeClaims(ctx), ""); err != nil {
+			return err
+		}
+		if duplicate != nil {
+			return duplicate
+		}
+		return saveLastEntry(tx, row, b, before.Head)
+	})
+	if err != nil {
+		return nil, err
+	}
+	return b, nil
+}
+
+// lockOthers returns the buyer's contracts other than id, or nil unless e.HasUniqueNumber. It locks all of the buyer's
+// contracts in id order, so that two requests cannot write one voucher into two books.
+func lockOthers(tx *gorm.DB, id string, e contracts.Entry) ([]contractRow, error) {
+	if !e.HasUniqueNumber() {
+		return nil, nil
+	}
+	var rows []contractRow
+	err := db.ForUpdate(tx).Where("unit IN (SELECT unit FROM contracts WHERE id = ?)", id).Order("id").Find(&rows).Error
+	if err != nil {
+		return nil, fmt.Errorf("lock the contracts of a buyer: %w", err)
+	}
+	return slices.DeleteFunc(rows, func(r contractRow) bool { return r.ID == id }), nil
+}
+
+// saveLastEntry stores b's last entry, chained to the previous hash head, and updates row. A void contract's number becomes free.
+func saveLastEntry(tx *gorm.DB, row contractRow, b *contracts.Book, head string) error {
+	last := b.Entries[len(b.Entries)-1]
+	body, err := db.Encode(last)
+	if err != nil {
+		return err
+	}
+	row.Signed = b.Signed.String()
+	if b.Void {
+		row.Number = "void " + row.ID // the number may be used again
+	}
+	if row.Summary, err = db.Encode(b.Summary(row.ID)); err != nil {
+		return err
+	}
+	row.Head = chainHash(head, body)
+	if err := tx.Create(&entryRow{Contract: row.ID, Seq: last.Seq, Body: body, Chain: row.Head}).Error; err != nil {
+		return fmt.Errorf("write into a contract: %w", err)
+	}
+	return db.ErrorOf(tx.Save(&row), "sum a contract up")
+}

@@ -1,0 +1,114 @@
+package store_test
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/calendar"
+	"gongzhi/features/purchases/contracts"
+	"gongzhi/features/purchases/purchasestest"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+	"gongzhi/store/db"
+	"gongzhi/store/storetest"
+)
+
+// testContracts: what is written into a contract is there once, whole, and never too much, also when many write at the same moment.
+func testContracts(t *testing.T, b bundle) {
+	ctx, today := t.Context(), calendar.DateOf(storetest.Now)
+	l, err := contracts.LoadLimits(rules.District{})
+	require.NoError(t, err)
+	by := procedure.Actor{User: "zhou", Name: "示例-周六", Unit: "XW-01", Role: procedure.StreetOffice, For: "wu", ForName: "示例-吴七"}
+	write := func(id, key string, e contracts.Entry) error {
+		e.Key, e.By, e.At = key, by, storetest.Now.UTC()
+		_, err := b.WriteContract(ctx, id, e, l, today)
+		return err
+	}
+	terms := purchasestest.AContract("HT-1")
+	for range 2 { // told twice
+		require.NoError(t, write("c1", "k1", contracts.Entry{Agreed: &terms}))
+	}
+	storetest.Refused(t, write("c2", "k2", contracts.Entry{Agreed: &terms}), contracts.CodeNumber)
+	storetest.Refused(t, write("c3", "k1", contracts.Entry{Fund: &terms.Funds[0]}), contracts.CodeNone)
+	dear := purchasestest.AContract("HT-3")
+	dear.Price++
+	storetest.Refused(t, write("c3", "k1", contracts.Entry{Agreed: &dear}), contracts.CodeTerms)
+	_, err = b.Contract(ctx, "c3")
+	storetest.Refused(t, err, contracts.CodeNone)
+	bad := purchasestest.AContract("HT\x00")
+	storetest.Refused(t, write("c4", "k1", contracts.Entry{Agreed: &bad}), db.CodeText)
+
+	accepted := contracts.Entry{Acceptance: &contracts.Acceptance{Milestone: 1, Day: today, WhyEarly: "次数已经做完", Items: []contracts.Judged{{Item: 1, Verdict: contracts.Passed}},
+		Asked: 20, Satisfied: 19, Opinion: "菜可以再软一些", PayBy: today.AddDays(30)}}
+	require.NoError(t, write("c1", "k3", accepted))
+	refused := storetest.Race(8, func(i int) error {
+		voucher := string(rune('A' + i))
+		return write("c1", "pay"+voucher, contracts.Entry{Payment: &contracts.Payment{Milestone: 1, Fen: 4_000_00, Day: today, Voucher: voucher}})
+	})
+	require.Len(t, storetest.Winners(t, refused, contracts.CodeAbove), 2, "two of 4,000 fit into 10,000")
+
+	book, err := b.Contract(ctx, "c1")
+	require.NoError(t, err)
+	require.Len(t, book.Entries, 4)
+	require.Equal(t, by, book.Entries[3].By)
+	require.True(t, book.Entries[3].At.Equal(storetest.Now))
+	require.Equal(t, terms, *book.Entries[0].Agreed)
+	all, err := b.Contracts(ctx)
+	require.NoError(t, err)
+	require.Len(t, all, 1)
+	require.Equal(t, book.Summary("c1"), all[0])
+	require.Equal(t, int64(2_000_00), all[0].Owed)
+
+	later := purchasestest.AContract("HT-2")
+	later.Signed = later.Signed.AddDays(5)
+	require.NoError(t, write("c5", "k1", contracts.Entry{Agreed: &later}))
+	all, err = b.Contracts(ctx)
+	require.NoError(t, err)
+	require.Equal(t, "c5", all[0].ID, "the last signed first")
+
+	again := purchasestest.AContract("ｈｔ－２")
+	storetest.Refused(t, write("c7", "k1", contracts.Entry{Agreed: &again}), contracts.CodeNumber)
+
+	require.NoError(t, write("c5", "k2", contracts.Entry{Void: &contracts.Void{Why: "重复登记"}}))
+	require.NoError(t, write("c6", "k1", contracts.Entry{Agreed: &later}), "its number may be used again")
+
+	require.NoError(t, write("c6", "k2", accepted))
+	refused = storetest.Race(4, func(i int) error { // one voucher, in two books at the same moment
+		id := []string{"c1", "c6"}[i%2]
+		voucher := []string{"P-1", "p-1", "Ｐ－１", "P-1 "}[i]
+		return write(id, "pay"+voucher, contracts.Entry{Payment: &contracts.Payment{Milestone: 1, Fen: 1, Day: today, Voucher: voucher}})
+	})
+	twice := slices.DeleteFunc(refused, func(err error) bool { return err == nil })
+	require.Len(t, twice, 3)
+	for _, err := range twice {
+		storetest.Refused(t, err, contracts.CodeTwice)
+	}
+
+	for seq, how := range []string{ // the first entry that is wrong, from 1
+		"UPDATE contract_entries SET body = replace(body, 'HT-1', 'HT-9') WHERE contract = 'c1' AND seq = 1",
+		"DELETE FROM contract_entries WHERE contract = 'c1' AND seq = 2",
+		"UPDATE contract_entries SET body = replace(body, '\"fen\":400000', '\"fen\":300000') WHERE contract = 'c1' AND seq = 3",
+		"DELETE FROM contract_entries WHERE contract = 'c1' AND seq = 4",
+	} {
+		keep := func(statements ...string) {
+			for _, text := range statements {
+				storetest.Exec(t, b.Bundle, text)
+			}
+		}
+		keep("CREATE TABLE spare AS SELECT * FROM contract_entries", how)
+		changed, err := b.Contract(ctx, "c1")
+		if seq == 0 {
+			storetest.Refused(t, err, contracts.CodeBroken)
+		} else {
+			require.NoError(t, err)
+			require.Equal(t, seq+1, changed.Broken, how)
+		}
+		storetest.Refused(t, write("c1", "later", accepted), contracts.CodeBroken)
+		keep("DELETE FROM contract_entries", "INSERT INTO contract_entries SELECT * FROM spare", "DROP TABLE spare")
+		whole, err := b.Contract(ctx, "c1")
+		require.NoError(t, err)
+		require.Zero(t, whole.Broken)
+	}
+}

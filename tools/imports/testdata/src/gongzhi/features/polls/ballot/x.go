@@ -1,0 +1,6 @@
+package ballot
+
+import (
+	_ "gongzhi/procedure"
+	_ "gongzhi/server" // want `features/polls/ballot must not import gongzhi/server`
+)

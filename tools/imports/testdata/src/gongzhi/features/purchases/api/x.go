@@ -1,0 +1,5 @@
+package api
+
+import (
+	_ "gongzhi/features/purchases/store" // want `features/purchases/api must not import gongzhi/features/purchases/store`
+)

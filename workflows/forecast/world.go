@@ -1,0 +1,184 @@
+package forecast
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"go.temporal.io/sdk/interceptor"
+	"go.temporal.io/sdk/workflow"
+
+	"gongzhi/activities"
+	"gongzhi/features/elections/count"
+	"gongzhi/features/polls/ballot"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+// simulationInterceptor routes a workflow's activities, signals and update handler to the simulation.
+type simulationInterceptor struct {
+	interceptor.WorkerInterceptorBase
+	p *simulation
+}
+
+// InterceptWorkflow wraps a workflow in an inboundInterceptor.
+func (e *simulationInterceptor) InterceptWorkflow(_ workflow.Context, next interceptor.WorkflowInboundInterceptor) interceptor.WorkflowInboundInterceptor {
+	return &inboundInterceptor{interceptor.WorkflowInboundInterceptorBase{Next: next}, e.p}
+}
+
+type inboundInterceptor struct {
+	interceptor.WorkflowInboundInterceptorBase
+	p *simulation
+}
+
+// Init installs the outboundInterceptor.
+func (e *inboundInterceptor) Init(next interceptor.WorkflowOutboundInterceptor) error {
+	return e.Next.Init(&outboundInterceptor{interceptor.WorkflowOutboundInterceptorBase{Next: next}, e.p})
+}
+
+type outboundInterceptor struct {
+	interceptor.WorkflowOutboundInterceptorBase
+	p *simulation
+}
+
+// SetUpdateHandler stores the workflow's command handler in the simulation, which calls it directly.
+func (w *outboundInterceptor) SetUpdateHandler(_ workflow.Context, _ string, handler any, _ workflow.UpdateHandlerOptions) error {
+	w.p.act = handler.(func(workflow.Context, procedure.Command) (procedure.Reply, error))
+	return nil
+}
+
+// GetSignalChannel returns the simulation's own channel for a signal.
+func (w *outboundInterceptor) GetSignalChannel(ctx workflow.Context, name string) workflow.ReceiveChannel {
+	return w.p.signalChannel(ctx, name)
+}
+
+// SignalExternalWorkflow drops the signal and reports success.
+func (w *outboundInterceptor) SignalExternalWorkflow(workflow.Context, string, string, string, any) workflow.Future {
+	return readyFuture{}
+}
+
+func (w *outboundInterceptor) ExecuteLocalActivity(ctx workflow.Context, name string, args ...any) workflow.Future {
+	return w.ExecuteActivity(ctx, name, args...)
+}
+
+// ExecuteActivity returns a simulated result instead of running the activity.
+func (w *outboundInterceptor) ExecuteActivity(ctx workflow.Context, name string, args ...any) workflow.Future {
+	if name == "CallSystem" {
+		return w.p.callSystem(ctx, args[0].(procedure.SystemCall))
+	}
+	result, err := w.p.simulateActivity(name, args)
+	return readyFuture{result, err}
+}
+
+type readyFuture struct {
+	result any
+	err    error
+}
+
+func (readyFuture) IsReady() bool { return true }
+
+// Get returns the stored error, or copies the stored result to into through JSON.
+func (r readyFuture) Get(_ workflow.Context, into any) error {
+	if r.err != nil || r.result == nil || into == nil {
+		return r.err
+	}
+	raw, err := json.Marshal(r.result)
+	if err != nil {
+		return err
+	}
+	return json.Unmarshal(raw, into)
+}
+
+func (p *simulation) signalChannel(ctx workflow.Context, name string) workflow.Channel {
+	if p.signals[name] == nil {
+		p.signals[name] = workflow.NewBufferedChannel(ctx, 1)
+	}
+	return p.signals[name]
+}
+
+// simulateActivity returns the named activity's result as the event log shows it, or else assumes success. The activity Record adds
+// its events to the timeline. The activity Plan calls the real planner and keeps only red-card alarms. Unknown activities return nil.
+func (p *simulation) simulateActivity(name string, args []any) (any, error) {
+	switch name {
+	case "Record":
+		p.timeline.addEvents(args[1].([]procedure.Event)...)
+	case "Plan":
+		plan, err := p.Plan(p.request, args[0].(activities.PlanRequest))
+		plan = p.applyRecordedHolders(args[0].(activities.PlanRequest), plan)
+		plan.Alarms = slices.DeleteFunc(plan.Alarms, func(a procedure.Alarm) bool { return a.Rung != procedure.RungRed }) // only it ends a step
+		return plan, err
+	case "DatePoll":
+		d := args[0].(ballot.Dating)
+		d.Schedule.Days = p.Days
+		return d.Schedule.From(p.Calendar, d.Published)
+	case "QuoratePoll":
+		return record.FirstPayload(p.Events, procedure.NoticePosted, func(n procedure.Posted) bool { return n.What == "extended" }) == nil, nil
+	case "EndVoting":
+		return args[0].(ballot.Ending).LateEntry, nil
+	case "CountPoll":
+		if why := p.recordedCountRefusal(); why != "" {
+			return ballot.Tally{Why: why}, nil
+		}
+		if p.Tally != nil {
+			return p.Tally, nil
+		}
+		p.noteAssumption("表决通过")
+		return ballot.Tally{Passed: true}, nil
+	case "ElectorateChanges":
+		return map[string]bool{"corrected": record.FirstPayload(p.Events, procedure.NoticePosted, func(n procedure.Posted) bool { return n.What == "corrected" }) != nil}, nil
+	case "IsElectorateUnchallenged":
+		return p.isRollUnchallenged(), nil
+	case "CountBallot":
+		return p.judgeBallot(args[0].(count.Opening)), nil
+	case "CancelBallot":
+		return true, nil
+	case "RestoreLaterBallots":
+		return record.FirstPayload(p.Events, procedure.NoticePosted, func(n procedure.Posted) bool { return n.What == "set_aside" }) == nil, nil
+	case "MoveElections":
+		if o := record.FirstPayload(p.Events, procedure.TaskOpened, func(o procedure.Opened) bool { return o.Stage == "follow" }); o != nil {
+			return []string{o.Subject}, nil
+		}
+	case "OpenCase":
+		return p.openChild(args[0].(procedure.Opening).Parent.Key), nil
+	}
+	return nil, nil
+}
+
+// openChild returns the recorded result of the next attempt to open a child case. An attempt beyond the event log succeeds.
+func (p *simulation) openChild(key string) procedure.Child {
+	earlier := p.attempts[key]
+	p.attempts[key]++
+	for _, e := range p.Events {
+		if e.Type != procedure.ChildOpened && e.Type != procedure.ChildRefused {
+			continue
+		}
+		if child := decodePayload[procedure.Child](p.timeline, e); child.Key == key {
+			earlier--
+			if earlier < 0 {
+				return child
+			}
+		}
+	}
+	if p.Filing.Kind == rehearsalKind { // it ends its children, and tells them apart by their numbers
+		return procedure.Child{Key: key, Name: "子办件", Case: fmt.Sprint("预演 ", len(p.attempts), "-", p.attempts[key])}
+	}
+	return procedure.Child{Key: key, Name: "子办件", Case: "还没有发起"}
+}
+
+// nextCount returns the election's next count from the event log, or else notes an assumption and returns a valid, final count.
+func (p *simulation) nextCount(o count.Opening) count.Judged {
+	earlier := p.timeline.counts
+	if c := record.FirstPayload(p.Events, procedure.BallotCounted, func(procedure.Counted) bool { earlier--; return earlier < 0 }); c != nil {
+		return count.Judged{Counted: *c}
+	}
+	p.noteAssumption("投票有效，一次得出结果")
+	return count.Judged{Counted: procedure.Counted{Ballot: o.N, State: rules.ElectionValid, Next: rules.NextCompleted, Filled: 1}}
+}
+
+// noteAssumption adds text to the assumptions that the forecast shows, unless it is empty or already listed.
+func (p *simulation) noteAssumption(text string) {
+	if text != "" && !slices.Contains(p.supposed, text) {
+		p.supposed = append(p.supposed, text)
+	}
+}

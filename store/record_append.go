@@ -99,11 +99,8 @@ func (s *Store) appendBatch(ctx context.Context, batch []*pendingAppend) error {
 		var parts []newEvents
 		for _, a := range batch {
 			chain := chains[a.number]
-			list, err := withTitle(tx, slices.Clone(a.list))
+			list, err := skipStoredEvents(tx, chain, slices.Clone(a.list))
 			if err != nil {
-				return err
-			}
-			if list, err = skipStoredEvents(tx, chain, list); err != nil {
 				return err
 			}
 			a.head = chain.Head
@@ -364,8 +361,7 @@ func settleAndCopyCommands(tx *gorm.DB, parts []newEvents) error {
 		if sent.Action == procedure.ActObject || sent.Action == procedure.ActReply { // the applicant may read the record
 			return nil
 		}
-		c.first.Note, c.first.Fields, c.first.Files = sent.Opinion, sent.Fields, sent.Files
-		return setAmendedTitle(c.first, sent.Amended)
+		return copyInput(c.first, sent)
 	}
 	return db.Wrap(db.Each(tx, said, settleCommands, []any{db.Padded(settled)}), "settle the commands")
 }

@@ -27,18 +27,15 @@ func commandOf(tx *gorm.DB, e procedure.Event) (record.Command, error) {
 
 // completeCorrection copies the corrected form and title from the command that made the correction take effect into its event.
 func completeCorrection(tx *gorm.DB, e *procedure.Event) error {
-	var p procedure.Corrected
-	if json.Unmarshal(e.Data, &p) != nil { // the fold refuses it
+	if _, isReadable := e.AsCorrected(); !isReadable { // the fold refuses it
 		return nil
 	}
 	c, err := commandOf(tx, *e)
 	if err != nil {
 		return err
 	}
-	p.Amends.Title = c.Amended.Title
 	e.Fields, e.Files = c.Fields, record.AppendAttachmentIDs(e.Files, c.Papers)
-	e.Data, err = json.Marshal(p)
-	return err
+	return e.AddToPayload("amends.title", c.Amended.Title)
 }
 
 // completeCorrectedOpinion copies the right text of an opinion from its command into its event.

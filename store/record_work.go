@@ -20,12 +20,14 @@ func (s *Store) completeEvents(tx *gorm.DB, parts []newEvents) error {
 			e := &p.list[i]
 			var err error
 			switch {
+			case e.Type == procedure.CaseStarted:
+				err = completeStart(tx, e)
 			case e.Type == procedure.TaskAnswered:
-				if err = completeEarlierAnswer(tx, e); err == nil {
+				if err = completeEarlierDay(tx, e); err == nil {
 					err = s.completeLaneAnswer(tx, e, p.list[:i])
 				}
 			case e.Type == procedure.CorrectionProposed:
-				err = completeProposedDay(tx, e)
+				err = completeEarlierDay(tx, e)
 			case e.Type == procedure.CaseCorrected:
 				err = completeCorrection(tx, e)
 			case e.Type == procedure.OpinionCorrected:

@@ -7,12 +7,14 @@ import (
 	"gongzhi/procedure"
 )
 
-// eventsMatch reports whether an emitted event equals a recorded one in what happened. Wording and exact times are ignored: a later
-// release may word an event differently or say more, and a move's time may be off by the duration of an activity.
+// eventsMatch reports whether an emitted event equals a recorded one in what happened, apart from what the store has
+// added. Wording and exact times are ignored: a later release may word an event differently or say more, and a move's
+// time may be off by the duration of an activity.
 func eventsMatch(recorded, emitted procedure.Event) bool {
 	if recorded.Type != emitted.Type || recorded.Command != emitted.Command || recorded.Actor.User != emitted.Actor.User {
 		return false
 	}
+	recorded, emitted = recorded.WithoutAdditions(), emitted.WithoutAdditions()
 	return recorded.Type == procedure.CaseStarted || payloadsMatch(payload[any](recorded), payload[any](emitted))
 }
 

@@ -34,3 +34,15 @@ func TestMatches(t *testing.T) {
 		require.False(t, eventsMatch(e, other), other)
 	}
 }
+
+func TestAnEarlierDayMatchesWithoutItsReason(t *testing.T) {
+	t.Parallel()
+	for _, kind := range []procedure.EventType{procedure.TaskAnswered, procedure.CorrectionProposed} {
+		event := func(happened string) procedure.Event {
+			return procedure.Event{Type: kind, Data: json.RawMessage(`{"task":"a.4","happened":` + happened + `}`)}
+		}
+		recorded := event(`{"day":"2026-09-10","reason":"经办人外出"}`)
+		require.True(t, eventsMatch(recorded, event(`{"day":"2026-09-10"}`)), kind)
+		require.False(t, eventsMatch(recorded, event(`{"day":"2026-09-11"}`)), kind)
+	}
+}

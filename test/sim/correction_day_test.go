@@ -47,7 +47,9 @@ func TestANoticePostedInTimeAndTypedLateKeepsTheElectionDay(t *testing.T) {
 		require.Contains(t, waiting.Pending.Reason, "经办人外出")
 		require.Contains(t, waiting.Pending.Changes[0].Now, "16")
 
+		e.W.loseEngine()
 		confirmCorrection(e.Case)
+		e.W.loseEngine()
 		place := findAnswered(t, e.Case, "place")
 		require.Equal(t, "2026-11-16", place.HappenedOn.String())
 		require.False(t, place.Late)
@@ -112,6 +114,7 @@ func TestTheNextPeriodRunsFromTheDayOfTheAct(t *testing.T) {
 		w.Advance(happened.AddDays(1).End().Add(-time.Hour))
 		sendAnswer(p.Case, "recommend", procedure.Submit, reply{form: Object{"people": partyCandidates}, happened: happened.String()}).Must()
 		require.Equal(t, []string{"vetting"}, openStageNames(p.Case), "it was timely on either day, so nobody confirms")
+		w.loseEngine()
 		last := p.Deadlines[len(p.Deadlines)-1]
 		require.True(t, procedure.Happened{Day: happened}.Time().Equal(last.Deadline.Deadline.Anchor), "%+v", last)
 	})

@@ -178,7 +178,7 @@ try-package: need-postgres package $(PGSTART) ## unpack both packages into empty
 	done
 
 # The last release from which an upgrade needs a stop. The upgrade drill makes that upgrade, and then a rolling one with today's programs.
-FORMER := b10c125
+FORMER := de3fe92
 DRILL ?= .
 KILLS ?= 40
 

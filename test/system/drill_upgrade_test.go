@@ -47,8 +47,9 @@ func balancer(t *testing.T) (base string, to func(...*program)) {
 	return front.URL, func(all ...*program) { servers.Store(&all) }
 }
 
-// TestDrillUpgrade follows the handbook twice. It stops the programs of the last release, which cannot read encrypted private fields, and
-// starts today's. Then it replaces those one by one while people work. No request fails, and no acknowledged write is lost.
+// TestDrillUpgrade follows the handbook twice. It stops the programs of the last release that today's schema does not
+// serve, and starts today's. Then it replaces those one by one while people work. No request fails, and no acknowledged
+// write is lost.
 func TestDrillUpgrade(t *testing.T) {
 	former, err := filepath.Abs(*formerPrograms)
 	require.NoError(t, err)

@@ -56,13 +56,6 @@ func TestConformance_EveryStageIsPlayed(t *testing.T) {
 	}
 }
 
-func TestConformance_EveryProcedureHasARecordedHistory(t *testing.T) {
-	t.Parallel()
-	for _, p := range catalog.All() {
-		require.NotEmpty(t, filesOf(t, "histories", p.Kind, "json"), "%s: record one with `go test -tags record -run Record ./workflows`", p.Kind)
-	}
-}
-
 // filesOf lists the recorded files of a kind: admission.txt, admission-exit.txt.
 func filesOf(t *testing.T, folder string, kind procedure.Kind, ext string) []string {
 	t.Helper()

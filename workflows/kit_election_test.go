@@ -29,6 +29,8 @@ type fakeCount struct {
 	aside   int             // how often sheets were set aside
 	left    int64           // members of the committee, by the record
 	fakeElectorate
+
+	outcomeDiffers bool // a ballot that is counted again has another outcome, so later ballots do not stand
 }
 
 func (f *fakeCount) OpenBallot(_ context.Context, o count.Opening) error {
@@ -57,6 +59,9 @@ func (f *fakeCount) CountBallot(_ context.Context, o count.Opening) (count.Judge
 type fakeElectorate struct {
 	twice int      // how often somebody stands on two rolls when objections end
 	did   []string // what the workflow asked for
+
+	challengedFrom int // from which look on, counting from 1, an objection is on record; 0: never
+	looks          int
 }
 
 func (f *fakeElectorate) ReadyElectorate(context.Context, string, electorate.Place) (procedure.BlockReason, error) {
@@ -72,7 +77,8 @@ func (f *fakeElectorate) ElectorateChanges(context.Context, string, time.Time, i
 }
 
 func (f *fakeElectorate) IsElectorateUnchallenged(context.Context, string, electorate.Place, time.Time, int64) (bool, error) {
-	return true, nil
+	f.looks++
+	return f.challengedFrom == 0 || f.looks < f.challengedFrom, nil
 }
 
 func (f *fakeElectorate) SettleElectorate(context.Context, string) error {

@@ -22,6 +22,7 @@ type script struct {
 	count  fakeCount // of an election
 	bars   string    // why the first other case cannot be opened
 	street string    // the one above the communities concerned; empty: both
+	vacant string    // a unit in whose posts nobody works
 }
 
 // scene is what people do at one moment.
@@ -32,11 +33,15 @@ type scene struct {
 	signal  string // comes first
 	news    any    // that it carries
 	refused string // the code with which the commands are refused; empty: they are carried out
+	stage   string // whose task the commands are about, if says or does has made the scene
+	long    bool   // the history becomes so long that the case continues as new
+
+	answer procedure.Answer // that says gives
 }
 
 // says is a scene of answers to the open tasks of a stage.
 func says(moment, stage string, a procedure.Answer, by ...procedure.Actor) scene {
-	return scene{at: moment, acts: func(c *harness) (out []procedure.Command) {
+	return scene{at: moment, stage: stage, answer: a, acts: func(c *harness) (out []procedure.Command) {
 		for _, who := range by {
 			out = append(out, procedure.Command{Action: procedure.ActAnswer, Task: c.task(stage, who.Unit).Task, Actor: who, Answer: a})
 		}
@@ -46,7 +51,7 @@ func says(moment, stage string, a procedure.Answer, by ...procedure.Actor) scene
 
 // does is a scene of one act; a stage names the task it is about.
 func does(moment, stage string, cmd procedure.Command) scene {
-	return scene{at: moment, acts: func(c *harness) []procedure.Command {
+	return scene{at: moment, stage: stage, acts: func(c *harness) []procedure.Command {
 		if stage != "" {
 			cmd.Task = c.task(stage, "").Task
 		}

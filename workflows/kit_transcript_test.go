@@ -23,13 +23,24 @@ func performBefore(t *testing.T, s script, prepare func(*harness)) *harness {
 	return c
 }
 
+// prepareFakes makes the activities answer as the script says.
+func (c *harness) prepareFakes(s script) {
+	c.poll, c.paper, c.street, c.kin.refuses = s.poll, s.count, s.street, s.bars
+	c.poll.missing = maps.Clone(s.poll.missing) // the play uses it up
+	if s.vacant != "" {
+		c.empty[s.vacant] = true
+	}
+}
+
 // playScenes plays a script on a harness that has been prepared.
 func (c *harness) playScenes(s script) {
 	c.t.Helper()
-	c.poll, c.paper, c.street, c.kin.refuses = s.poll, s.count, s.street, s.bars
-	c.poll.missing = maps.Clone(s.poll.missing) // the play uses it up
+	c.prepareFakes(s)
 	for i, scene := range s.scenes {
 		act := func() {
+			if scene.long {
+				c.SetContinueAsNewSuggested(true)
+			}
 			if scene.signal != "" {
 				c.SignalWorkflow(scene.signal, scene.news)
 			}
@@ -52,7 +63,7 @@ func (c *harness) playScenes(s script) {
 
 func TestTranscripts(t *testing.T) {
 	t.Parallel()
-	for _, s := range scripts() {
+	for _, s := range recordedScripts() {
 		t.Run(s.name, func(t *testing.T) {
 			t.Parallel()
 			c := perform(t, s)

@@ -3,12 +3,19 @@
 package workflows
 
 import (
+	"bytes"
+	"cmp"
+	"compress/gzip"
 	"context"
 	"encoding/json"
+	"flag"
+	"fmt"
 	"log/slog"
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -19,21 +26,30 @@ import (
 	"go.temporal.io/sdk/client"
 	sdklog "go.temporal.io/sdk/log"
 	"go.temporal.io/sdk/worker"
-	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/activities"
+	"gongzhi/calendar"
 	"gongzhi/internal/embedded"
 	"gongzhi/procedure"
 )
 
-// TestRecord plays every script on a real engine and keeps the histories, which replay_test.go then replays:
+var release = flag.String("release", unreleased, "the release whose code this is: the folder that gets the histories")
+
+// scriptsAtOnce is how many scripts are played at the same time. They mostly wait for the engine.
+const scriptsAtOnce = 16
+
+// TestRecord plays scripts on a real engine and keeps their histories, which replay_test.go then replays. It never
+// replaces a history. Without a flag it records the scripts that have no history in any release, into the folder
+// "unreleased":
 //
-//	go test -tags record -run TestRecord/NAME ./workflows
+//	go test -tags record -run 'TestRecord$' ./workflows
+//
+// In the checkout of a release, it records every script into the folder of that release:
+//
+//	go test -tags record -run 'TestRecord$' -timeout 30m ./workflows -release=NAME
 func TestRecord(t *testing.T) {
-	ctx, cancel := context.WithTimeout(context.Background(), 10*time.Minute)
-	defer cancel()
 	quiet := slog.New(slog.DiscardHandler)
-	engine, err := embedded.Start(ctx, embedded.Options{Dir: t.TempDir(), Logger: quiet})
+	engine, err := embedded.Start(t.Context(), embedded.Options{Dir: t.TempDir(), Logger: quiet})
 	require.NoError(t, err)
 	defer func() { require.NoError(t, engine.Stop()) }()
 	c, err := client.Dial(client.Options{HostPort: engine.HostPort(), Namespace: engine.Namespace(),
@@ -41,23 +57,64 @@ func TestRecord(t *testing.T) {
 		Identity:          "recorder", Logger: sdklog.NewStructuredLogger(quiet)})
 	require.NoError(t, err)
 	defer c.Close()
-	for _, s := range append(scripts(), journalScripts()...) {
-		if _, err := os.Stat(historyFile(s.name)); err == nil {
-			continue // a history that is kept is one that runs somewhere: another way of a procedure is recorded under another name
+	if *release != unreleased {
+		keepProcedureList(t)
+	}
+
+	var playing sync.WaitGroup
+	places := make(chan struct{}, scriptsAtOnce)
+	for _, s := range recordedScripts() {
+		if isRecorded(t, s.name) {
+			continue
 		}
-		t.Run(s.name, func(t *testing.T) { recordScript(ctx, t, c, s) })
+		places <- struct{}{}
+		playing.Go(func() {
+			defer func() { <-places }()
+			t.Run(s.name, func(t *testing.T) { recordScript(t, c, s) })
+		})
+	}
+	playing.Wait()
+}
+
+// isRecorded reports whether a script has a history in the release that is being recorded or, without one, in any
+// folder.
+func isRecorded(t *testing.T, name string) bool {
+	t.Helper()
+	folder := *release
+	if folder == unreleased {
+		folder = "*"
+	}
+	files, err := filepath.Glob(historyFile(folder, name, 1))
+	require.NoError(t, err)
+	return len(files) > 0
+}
+
+// historyFile returns the file for a run of a script. Runs count from 1.
+func historyFile(folder, name string, run int) string {
+	if run > 1 {
+		name = fmt.Sprintf("%s.run%d", name, run)
+	}
+	return filepath.Join(historiesFolder, folder, name+".json.gz")
+}
+
+// keepProcedureList writes the procedures and versions that the release has, unless that list exists.
+func keepProcedureList(t *testing.T) {
+	t.Helper()
+	file := filepath.Join(historiesFolder, *release, procedureList)
+	if _, err := os.Stat(file); err != nil {
+		writeNewFile(t, file, []byte(strings.Join(offeredVersions(t), "\n")+"\n"))
 	}
 }
 
-// journalScripts are scripts whose first histories were recorded without a journal, under another name.
-func journalScripts() (list []script) {
-	for _, s := range scripts() {
-		if slices.Contains([]string{"admission-return", "consent", "flow-verbs"}, s.name) {
-			s.name = "journal-" + s.name
-			list = append(list, s)
-		}
-	}
-	return list
+// writeNewFile fails if the file exists.
+func writeNewFile(t *testing.T, file string, content []byte) {
+	t.Helper()
+	require.NoError(t, os.MkdirAll(filepath.Dir(file), 0o755))
+	f, err := os.OpenFile(file, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644)
+	require.NoError(t, err)
+	_, err = f.Write(content)
+	require.NoError(t, err)
+	require.NoError(t, f.Close())
 }
 
 // TestRecordCheckpoints keeps the journals of scripts that have given a checkpoint halfway.
@@ -82,102 +139,171 @@ func TestRecordCheckpoints(t *testing.T) {
 	}
 }
 
-// fast is how the case's time runs while a scene is awaited: two hours in a second, so that alarms ring by real timers.
-const fast = 7200
+// recording is the case of one script on the real engine. Its calls go to the case's latest run.
+type recording struct {
+	*harness
+	ctx     context.Context
+	engine  client.Client
+	id      string    // of the workflow
+	reached time.Time // the moment to which the case's clock was last set
+}
 
-func recordScript(ctx context.Context, t *testing.T, c client.Client, s script) {
+// recordScript plays a script to its end, and keeps the history of each run.
+func recordScript(t *testing.T, c client.Client, s script) {
 	t.Helper()
-	harness := newHarness(t, s.start)
-	harness.poll, harness.paper, harness.street, harness.kin.refuses = s.poll, s.count, s.street, s.bars
-	w := worker.New(c, s.name, worker.Options{Identity: "recorder"})
-	for kind, carry := range carriers() {
-		w.RegisterWorkflowWithOptions((func(workflow.Context, procedure.Filing) (procedure.Outcome, error))(Journalled(carry)), workflow.RegisterOptions{Name: string(kind)})
-	}
-	w.RegisterActivity(&activities.Activities{Recorder: harness, Directory: harness, Calendars: harness, Lists: harness, Connections: harness})
-	w.RegisterActivity(&activities.Calls{Caller: harness})
-	w.RegisterActivity(&harness.poll)
-	w.RegisterActivity(&activities.Family{Opener: &harness.kin})
-	w.RegisterActivity(&harness.paper)
+	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Minute)
+	defer cancel()
+	r := &recording{harness: newHarness(t, s.start), ctx: ctx, engine: c, id: "case:" + s.name, reached: at(s.start)}
+	r.prepareFakes(s)
+	defer func() {
+		if t.Failed() {
+			t.Log(r.transcript())
+		}
+	}()
+	w := worker.New(c, s.name, worker.Options{Identity: "recorder", DeadlockDetectionTimeout: patience})
+	registerWorkflows(w, carriers())
+	w.RegisterActivity(&activities.Activities{Recorder: r, Directory: r, Calendars: r, Lists: r, Connections: r})
+	w.RegisterActivity(&activities.Calls{Caller: r})
+	w.RegisterActivity(&r.poll)
+	w.RegisterActivity(&activities.Family{Opener: &r.kin})
+	w.RegisterActivity(&r.paper)
 	require.NoError(t, w.Start())
 	defer w.Stop()
 
-	s.filing.Clock = procedure.Clock{Since: time.Now(), At: at(s.start), Speed: 1}
-	defer func() {
-		if t.Failed() {
-			t.Log(harness.transcript())
-		}
-	}()
-	r, err := c.ExecuteWorkflow(ctx, client.StartWorkflowOptions{ID: "case:" + s.name, TaskQueue: s.name}, string(s.filing.Kind), s.filing)
+	s.filing.Clock = procedure.Clock{Since: time.Now(), At: r.reached, Speed: 1}
+	options := client.StartWorkflowOptions{ID: r.id, TaskQueue: s.name, WorkflowTaskTimeout: patience}
+	run, err := c.ExecuteWorkflow(ctx, options, string(s.filing.Kind), s.filing)
 	require.NoError(t, err)
-	rest(ctx, t, c, r)
-	for _, scene := range s.scenes {
-		reach(ctx, t, c, r, at(scene.at), s.start)
-		if scene.signal != "" {
-			require.NoError(t, c.SignalWorkflow(ctx, r.GetID(), r.GetRunID(), scene.signal, scene.news))
-			rest(ctx, t, c, r)
-		}
-		for _, cmd := range scene.acts(harness) {
-			harness.n++
-			cmd.ID, cmd.Case, cmd.Head = "command-"+time.Duration(harness.n).String(), s.filing.Case, harness.head()
-			h, err := c.UpdateWorkflow(ctx, client.UpdateWorkflowOptions{WorkflowID: r.GetID(), UpdateID: cmd.ID,
-				UpdateName: procedure.ActUpdate, Args: []any{cmd}, WaitForStage: client.WorkflowUpdateStageCompleted})
-			require.NoError(t, err)
-			var reply procedure.Reply
-			if scene.refused != "" {
-				require.Error(t, h.Get(ctx, &reply), "%s: %+v", s.name, cmd)
-				continue
-			}
-			require.NoError(t, h.Get(ctx, &reply), "%s: %+v", s.name, cmd)
-			_, err = harness.Append(ctx, cmd.Case, reply.Events)
-			require.NoError(t, err)
-		}
+	firstRun := run.GetRunID()
+	r.rest()
+	byTime := func(a, b scene) int { return cmp.Compare(a.at, b.at) }
+	for _, next := range slices.SortedStableFunc(slices.Values(s.scenes), byTime) {
+		r.reach(at(next.at))
+		r.playScene(s.filing.Case, next)
 	}
 	if s.until != "" {
-		reach(ctx, t, c, r, at(s.until), s.start)
+		r.reach(at(s.until))
 	}
-	var o procedure.Outcome
-	require.NoError(t, r.Get(ctx, &o))
-	require.Equal(t, s.state, o.State)
-	require.Empty(t, harness.ledger().faults)
-	keep(ctx, t, c, r, s.name)
+	var outcome procedure.Outcome
+	require.NoError(t, run.Get(ctx, &outcome))
+	require.Equal(t, s.state, outcome.State)
+	require.Empty(t, r.ledger().faults)
+
+	runs := r.readRuns(firstRun)
+	if slices.ContainsFunc(s.scenes, func(c scene) bool { return c.long }) {
+		require.Greater(t, len(runs), 1, "the case has not continued as new")
+	}
+	for i, history := range runs {
+		writeNewFile(t, historyFile(*release, s.name, i+1), r.compressHistory(history))
+	}
 }
 
-// rest waits until the workflow waits for the world.
-func rest(ctx context.Context, t *testing.T, c client.Client, r client.WorkflowRun) {
-	t.Helper()
-	require.Eventually(t, func() bool {
-		d, err := c.DescribeWorkflowExecution(ctx, r.GetID(), r.GetRunID())
-		return err == nil && d.GetPendingWorkflowTask() == nil && len(d.GetPendingActivities()) == 0
-	}, time.Minute, 10*time.Millisecond)
+// playScene sends the signal and the commands of a scene, and records the events of their replies as the server does.
+func (r *recording) playScene(number string, s scene) {
+	if s.long {
+		r.lengthenHistory()
+	}
+	if s.signal != "" {
+		r.signal(s.signal, s.news)
+	}
+	for _, cmd := range s.acts(r.harness) {
+		r.n++
+		cmd.ID, cmd.Case, cmd.Head = fmt.Sprint("command-", r.n), number, r.head()
+		update, err := r.engine.UpdateWorkflow(r.ctx, client.UpdateWorkflowOptions{WorkflowID: r.id, UpdateID: cmd.ID,
+			UpdateName: procedure.ActUpdate, Args: []any{cmd}, WaitForStage: client.WorkflowUpdateStageCompleted})
+		r.must(err)
+		var reply procedure.Reply
+		err = update.Get(r.ctx, &reply)
+		if s.refused != "" {
+			r.refused(s.refused)(err)
+			continue
+		}
+		require.NoError(r.t, err, "%s: %+v", s.at, cmd)
+		_, err = r.Append(r.ctx, number, reply.Events)
+		r.must(err)
+	}
+	r.rest()
 }
 
-// reach jumps to two hours before a moment and lets the time run up to it.
-func reach(ctx context.Context, t *testing.T, c client.Client, r client.WorkflowRun, moment time.Time, start string) {
-	t.Helper()
-	if !moment.After(at(start)) {
+// lengthenHistory makes the engine suggest continue-as-new, which it does from 4 MiB on. No case reads these signals,
+// and they take little room in a compressed history.
+func (r *recording) lengthenHistory() {
+	padding := strings.Repeat(" ", 1<<20)
+	for range 4 {
+		r.signal("padding", padding)
+	}
+	r.setClock(r.reached.Add(time.Minute)) // the case looks at the suggestion when it next has an input
+}
+
+// signal sends a signal, and waits until the case has reacted to it.
+func (r *recording) signal(name string, value any) {
+	r.must(r.engine.SignalWorkflow(r.ctx, r.id, "", name, value))
+	r.rest()
+}
+
+// rest waits until the workflow has nothing left to do without a new input, and reports whether it has ended.
+func (r *recording) rest() (ended bool) {
+	for ; ; time.Sleep(50 * time.Millisecond) {
+		d, err := r.engine.DescribeWorkflowExecution(r.ctx, r.id, "")
+		r.must(err)
+		status := d.GetWorkflowExecutionInfo().GetStatus()
+		isBusy := d.GetPendingWorkflowTask() != nil || len(d.GetPendingActivities()) > 0
+		if !isBusy && status != enums.WORKFLOW_EXECUTION_STATUS_CONTINUED_AS_NEW {
+			return status != enums.WORKFLOW_EXECUTION_STATUS_RUNNING
+		}
+	}
+}
+
+// reach sets the case's clock to a later moment. Before a moment of the night it lets midnight pass in real time, so
+// that the periods that end then do so by a timer of the engine. The clock never runs fast, so a busy machine cannot
+// make a scene late.
+func (r *recording) reach(moment time.Time) {
+	if !moment.After(r.reached) {
 		return
 	}
-	k := procedure.Clock{Since: time.Now(), At: moment.Add(-2 * time.Hour), Speed: fast}
-	require.NoError(t, c.SignalWorkflow(ctx, r.GetID(), r.GetRunID(), procedure.ClockSignal, k))
-	require.Eventually(t, func() bool { return !k.Case(time.Now()).Before(moment) }, time.Minute, 10*time.Millisecond)
-	rest(ctx, t, c, r)
+	midnight := calendar.DateOf(moment).Start()
+	if midnight.After(r.reached) && moment.Sub(midnight) <= 2*time.Hour {
+		r.setClock(midnight.Add(-time.Second))
+		time.Sleep(2 * time.Second)
+		if r.rest() {
+			return
+		}
+	}
+	r.setClock(moment.Add(5 * time.Second)) // not before the seconds that have passed since midnight
 }
 
-func historyFile(name string) string { return filepath.Join("testdata", "histories", name+".json") }
+func (r *recording) setClock(moment time.Time) {
+	r.reached = moment
+	r.signal(procedure.ClockSignal, procedure.Clock{Since: time.Now(), At: moment, Speed: 1})
+}
 
-func keep(ctx context.Context, t *testing.T, c client.Client, r client.WorkflowRun, name string) {
-	t.Helper()
-	var h historypb.History
-	for events := c.GetWorkflowHistory(ctx, r.GetID(), r.GetRunID(), false, enums.HISTORY_EVENT_FILTER_TYPE_ALL_EVENT); events.HasNext(); {
-		e, err := events.Next()
-		require.NoError(t, err)
-		if q := e.GetWorkflowTaskScheduledEventAttributes().GetTaskQueue(); q.GetKind() == enums.TASK_QUEUE_KIND_STICKY {
-			q.Name = "recorder" // it would name the machine
+// readRuns returns the histories of a run and of those that continue it.
+func (r *recording) readRuns(runID string) (runs []*historypb.History) {
+	for runID != "" {
+		history := &historypb.History{}
+		events := r.engine.GetWorkflowHistory(r.ctx, r.id, runID, false, enums.HISTORY_EVENT_FILTER_TYPE_ALL_EVENT)
+		for events.HasNext() {
+			e, err := events.Next()
+			r.must(err)
+			if q := e.GetWorkflowTaskScheduledEventAttributes().GetTaskQueue(); q.GetKind() == enums.TASK_QUEUE_KIND_STICKY {
+				q.Name = "recorder" // it would name the machine
+			}
+			history.Events = append(history.Events, e)
+			runID = e.GetWorkflowExecutionContinuedAsNewEventAttributes().GetNewExecutionRunId()
 		}
-		h.Events = append(h.Events, e)
+		runs = append(runs, history)
 	}
-	raw, err := temporalproto.CustomJSONMarshalOptions{}.Marshal(&h)
-	require.NoError(t, err)
-	require.NoError(t, os.WriteFile(historyFile(name), append(raw, '\n'), 0o644))
-	t.Logf("%s: %d events, %d bytes", name, len(h.Events), len(raw))
+	return runs
+}
+
+// compressHistory returns a history as gzipped JSON.
+func (r *recording) compressHistory(history *historypb.History) []byte {
+	raw, err := temporalproto.CustomJSONMarshalOptions{}.Marshal(history)
+	r.must(err)
+	var out bytes.Buffer
+	w := gzip.NewWriter(&out)
+	_, err = w.Write(raw)
+	r.must(err)
+	r.must(w.Close())
+	return out.Bytes()
 }

@@ -2,6 +2,7 @@ package workflows
 
 import (
 	"encoding/json"
+	"io/fs"
 	"log/slog"
 	"os"
 	"path/filepath"
@@ -19,29 +20,50 @@ import (
 	"gongzhi/procedure/revision"
 )
 
-// Recorded histories of a real engine replay on today's code: a running case survives the next release. They are recorded by
-// record_test.go, except those named recovered-*: they are cases of the demonstration after gongzhi recover.
+// Recorded histories of a real engine replay on today's code: a running case survives the next release. record_test.go
+// records them into one folder for each release. The files beside those folders come from earlier releases; those named
+// recovered-* are cases of the demonstration after gongzhi recover.
 
-func replay(file string, catalog map[procedure.Kind]Func) error {
-	r := worker.NewWorkflowReplayer()
+// workflowRegistry is a worker or a replayer.
+type workflowRegistry interface {
+	RegisterWorkflowWithOptions(any, workflow.RegisterOptions)
+}
+
+// registerWorkflows registers the workflows of a catalogue as a worker of the product does.
+func registerWorkflows(r workflowRegistry, catalog map[procedure.Kind]Func) {
 	for kind, carry := range catalog {
 		r.RegisterWorkflowWithOptions((func(workflow.Context, procedure.Filing) (procedure.Outcome, error))(Journalled(carry)), workflow.RegisterOptions{Name: string(kind)})
 	}
 	find := func(f procedure.Filing) Func { return catalog[f.WorkflowType()] }
 	r.RegisterWorkflowWithOptions(Recovered(find), workflow.RegisterOptions{Name: record.RecoveredWorkflow})
-	return r.ReplayWorkflowHistoryFromJSONFile(log.NewStructuredLogger(slog.New(slog.DiscardHandler)), file)
+}
+
+func replay(file string, catalog map[procedure.Kind]Func) error {
+	history, err := readHistory(file)
+	if err != nil {
+		return err
+	}
+	r, err := worker.NewWorkflowReplayerWithOptions(worker.WorkflowReplayerOptions{DisableDeadlockDetection: true})
+	if err != nil {
+		return err
+	}
+	registerWorkflows(r, catalog)
+	return r.ReplayWorkflowHistory(log.NewStructuredLogger(slog.New(slog.DiscardHandler)), history)
 }
 
 func TestReplay_EveryRecordedHistory(t *testing.T) {
 	t.Parallel()
-	files, err := filepath.Glob(filepath.Join("testdata", "histories", "*.json"))
-	require.NoError(t, err)
-	require.NotEmpty(t, files)
-	for _, file := range files {
-		t.Run(strings.TrimSuffix(filepath.Base(file), ".json"), func(t *testing.T) {
-			t.Parallel()
-			require.NoError(t, replay(file, carriers()))
-		})
+	for _, pattern := range []string{"*.json", "*/*.json.gz"} {
+		files, err := fs.Glob(os.DirFS(historiesFolder), pattern)
+		require.NoError(t, err)
+		require.NotEmpty(t, files)
+		for _, file := range files {
+			name, _, _ := strings.Cut(file, ".json")
+			t.Run(name, func(t *testing.T) {
+				t.Parallel()
+				require.NoError(t, replay(filepath.Join(historiesFolder, file), carriers()))
+			})
+		}
 	}
 }
 

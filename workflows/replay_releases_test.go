@@ -1,0 +1,174 @@
+package workflows
+
+import (
+	"compress/gzip"
+	"encoding/json"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	historypb "go.temporal.io/api/history/v1"
+	"go.temporal.io/api/temporalproto"
+	"go.temporal.io/sdk/client"
+	"go.temporal.io/sdk/converter"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/catalog"
+)
+
+const (
+	historiesFolder = "testdata/histories"
+	// unreleased is the folder for the histories of paths that no release has yet.
+	unreleased = "unreleased"
+	// procedureList is the file in a release's folder that lists what offeredVersions returned in that release.
+	procedureList = "procedures.txt"
+	// keptReleases has a folder for each release whose data must still open.
+	keptReleases = "../test/system/testdata/released"
+)
+
+// releasesWithoutFolder were made before each release had its own histories.
+var releasesWithoutFolder = []string{"2805cae", "b10c125", "de3fe92"}
+
+// recordedScripts returns every script that has a transcript and a history.
+func recordedScripts() []script {
+	all := scripts()
+	all = append(all, version2Scripts(all)...)
+	all = append(all, correctionScripts(newScriptSet(all))...)
+	return append(all, continuedScripts(newScriptSet(all))...)
+}
+
+func TestReplay_EveryKeptReleaseHasItsFolder(t *testing.T) {
+	t.Parallel()
+	releases, err := os.ReadDir(keptReleases)
+	require.NoError(t, err)
+	for _, r := range releases {
+		if !slices.Contains(releasesWithoutFolder, r.Name()) {
+			require.DirExists(t, filepath.Join(historiesFolder, r.Name()), "record the release: see TestRecord")
+		}
+	}
+}
+
+// A release needs histories of the procedures and versions that it has listed. What is newer needs one in any folder.
+func TestReplay_EveryVersionHasAJournalledHistory(t *testing.T) {
+	t.Parallel()
+	entries, err := os.ReadDir(historiesFolder)
+	require.NoError(t, err)
+	recordedAnywhere := map[string]bool{}
+	for _, entry := range entries {
+		if !entry.IsDir() {
+			continue
+		}
+		folder := filepath.Join(historiesFolder, entry.Name())
+		recorded := journalledVersions(t, folder)
+		for _, version := range recorded {
+			recordedAnywhere[version] = true
+		}
+		if entry.Name() == unreleased {
+			continue
+		}
+		listed, err := os.ReadFile(filepath.Join(folder, procedureList))
+		require.NoError(t, err)
+		for version := range strings.FieldsSeq(string(listed)) {
+			require.True(t, slices.Contains(recorded, version), "%s has no journalled history of %s", folder, version)
+		}
+	}
+	for _, version := range offeredVersions(t) {
+		require.True(t, recordedAnywhere[version], "%s has no journalled history: write a script, and see TestRecord", version)
+	}
+}
+
+// versionName names one version of a procedure's steps, such as "purchase/2". Version 0 is that of a filing that asks
+// for none.
+func versionName(kind procedure.Kind, version int) string {
+	return fmt.Sprintf("%s/%d", kind, max(version, 1))
+}
+
+// offeredVersions lists the interpreter of definitions, and each built-in procedure in each version that its form
+// accepts.
+func offeredVersions(t *testing.T) []string {
+	t.Helper()
+	versions := []string{versionName(procedure.Interpreter, 1)}
+	for _, p := range catalog.All() {
+		var schema struct {
+			Properties struct{ Version struct{ Maximum int } }
+		}
+		require.NoError(t, json.Unmarshal(p.Schema, &schema))
+		for version := 1; version <= max(schema.Properties.Version.Maximum, 1); version++ {
+			versions = append(versions, versionName(p.Kind, version))
+		}
+	}
+	slices.Sort(versions)
+	return versions
+}
+
+// journalledVersions lists the procedure and version of each case in a folder that began with a journal.
+func journalledVersions(t *testing.T, folder string) (versions []string) {
+	t.Helper()
+	files, err := filepath.Glob(filepath.Join(folder, "*.json.gz"))
+	require.NoError(t, err)
+	payloads := converter.GetDefaultDataConverter()
+	for _, file := range files {
+		events := readOpeningEvents(t, file)
+		var gate string
+		if id := events[len(events)-1].GetMarkerRecordedEventAttributes().GetDetails()["change-id"]; id != nil {
+			require.NoError(t, payloads.FromPayloads(id, &gate))
+		}
+		if gate != "journal" {
+			continue
+		}
+		var filing procedure.Filing
+		require.NoError(t, payloads.FromPayloads(events[0].GetWorkflowExecutionStartedEventAttributes().GetInput(), &filing))
+		var facts struct{ Version int }
+		require.NoError(t, json.Unmarshal(filing.Facts, &facts))
+		versions = append(versions, versionName(procedure.Kind(filing.WorkflowType()), facts.Version))
+	}
+	return versions
+}
+
+// readOpeningEvents returns the events of a compressed history up to its first marker, and leaves the rest unread.
+func readOpeningEvents(t *testing.T, file string) (events []*historypb.HistoryEvent) {
+	t.Helper()
+	f, err := os.Open(file)
+	require.NoError(t, err)
+	defer f.Close()
+	text, err := gzip.NewReader(f)
+	require.NoError(t, err)
+	decoder := json.NewDecoder(text)
+	for _, want := range []json.Token{json.Delim('{'), "events", json.Delim('[')} {
+		token, err := decoder.Token()
+		require.NoError(t, err)
+		require.Equal(t, want, token, file)
+	}
+	for decoder.More() {
+		var raw json.RawMessage
+		require.NoError(t, decoder.Decode(&raw))
+		e := &historypb.HistoryEvent{}
+		require.NoError(t, temporalproto.CustomJSONUnmarshalOptions{}.Unmarshal(raw, e))
+		events = append(events, e)
+		if e.GetMarkerRecordedEventAttributes() != nil {
+			break
+		}
+	}
+	return events
+}
+
+// readHistory reads a history from a JSON file, which may be compressed.
+func readHistory(file string) (*historypb.History, error) {
+	f, err := os.Open(file)
+	if err != nil {
+		return nil, err
+	}
+	defer f.Close()
+	if filepath.Ext(file) != ".gz" {
+		return client.HistoryFromJSON(f, client.HistoryJSONOptions{})
+	}
+	text, err := gzip.NewReader(f)
+	if err != nil {
+		return nil, err
+	}
+	return client.HistoryFromJSON(text, client.HistoryJSONOptions{})
+}

@@ -10,10 +10,6 @@ import (
 // Application is a wildcard in Stage.Writes for all fields of the filing: those that no stage asks for, except the procedure's Fixed ones.
 const Application = "*"
 
-// VersionField is the field with which the filing of a built-in procedure asks for a later version of its steps. A filing without it
-// gets the first. The console sends the schema's default, and the layout hides the field with WidgetHidden.
-const VersionField = "version"
-
 // WidgetHidden marks a field that nobody types or reads.
 const WidgetHidden = "hidden"
 

@@ -19,7 +19,7 @@ func (p Procedure) Private() (map[string][]string, error) {
 	if err := json.Unmarshal(p.UI, &ui); err != nil {
 		return nil, fmt.Errorf("ui of %s: %w", p.Kind, err)
 	}
-	for _, field := range p.unusedFields {
+	for _, field := range p.UnusedFields {
 		delete(ui.Only, field)
 	}
 	return ui.Only, nil

@@ -91,6 +91,8 @@ type Procedure struct {
 	Stages   []Stage  `json:"stages"`
 	// Graph is its flowchart. It is shared, and must not be changed.
 	Graph *Graph `json:"-"`
+	// Differences are how this version of its steps differs from today's: see Versions.
+	Differences Differences `json:"-"`
 	// Second is what differs in version 2 of its steps; nil: no declaration does.
 	Second *SecondSteps `json:"-"`
 	// NoAddedSigners: its tasks offer no 前加签 and 后加签, because the law names everybody who signs.
@@ -121,7 +123,7 @@ type Procedure struct {
 	WaitTexts
 	Origin
 
-	unusedFields []string // see SecondSteps.PrivateFields
+	versions *versioned // nil if its steps have never changed: see WithVersions
 }
 
 // FieldRules name the fields of a form that are not simply entered by the applicant and corrected later.
@@ -132,6 +134,9 @@ type FieldRules struct {
 	Early []string `json:"-"`
 	// Computed are fields that nobody enters: the intake derives them (Check.Derived) and never empties one.
 	Computed []string `json:"-"`
+	// UnusedFields are private fields that this version does not store. They hide nothing, so that the hashes of its
+	// cases stay readable.
+	UnusedFields []string `json:"-"`
 	// Tables keep the fields that are filled in for each unit or period.
 	Tables []Table `json:"-"`
 }

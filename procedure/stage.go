@@ -273,6 +273,17 @@ func SignerOptions() []Option {
 	}
 }
 
+// WithReason returns a copy of the stage in which an answer has another label, and needs an opinion.
+func (s Stage) WithReason(answer Answer, label string) Stage {
+	s.Options = slices.Clone(s.Options)
+	for i, o := range s.Options {
+		if o.Answer == answer {
+			s.Options[i].Label, s.Options[i].Opinion = label, true
+		}
+	}
+	return s
+}
+
 // Option finds an answer among those open to the stage.
 func (s Stage) Option(a Answer) (Option, bool) {
 	i := slices.IndexFunc(s.Options, func(o Option) bool { return o.Answer == a })

@@ -29,10 +29,10 @@ func (f Filing) HasSecondSteps() bool {
 // ForFiling returns the procedure with the steps that a filing has asked for.
 func (p Procedure) ForFiling(f Filing) Procedure {
 	if p.Second == nil {
-		return p
+		return p.InVersion(f.StepsVersion())
 	}
 	if !f.HasSecondSteps() {
-		p.unusedFields = p.Second.PrivateFields
+		p.UnusedFields = p.Second.PrivateFields
 		return p
 	}
 	p.Stages, p.NoAddedSigners = slices.Clone(p.Stages), p.Second.NoAddedSigners

@@ -9,6 +9,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
+	"gongzhi/workflows/gate"
 )
 
 // removeFromList is the cleanup that removes the admitted work from the district's list.
@@ -77,19 +78,19 @@ func (c admissionCase) admitAndFund(heard *[]string) *procedure.Outcome {
 		return nil
 	}
 	c.stopCatchingUp() // undoAdmission has reversed what an earlier pass did from here on
-	if c.hasExpired("expired-unpublished") {
+	if c.hasExpired(gate.AdmissionExpiresUnpublished) {
 		return &procedure.Outcome{State: procedure.Lapsed, Result: "公布时已经过了事项的结束日期，没有列入清单；仍要开展的，请重新申请"}
 	}
 	c.addToList(decision)
 	c.notifyExcluded(*heard)
-	if c.usesNewPath("admitted communities are told") {
+	if c.usesNewPath(gate.AdmittedCommunitiesAreTold) {
 		c.CopyTo("这项工作已经准入；经费拨付以后请确认，经费到位以前不用开始", admission.CommunityHearing.Seat, "")
 	}
 	c.run.regularised = true
 	c.followUrgency()
 
 	c.askForFunds()
-	if c.hasExpired("expired-unfunded") {
+	if c.hasExpired(gate.AdmissionExpiresUnfunded) {
 		c.cleanUp(removeFromList, "到期自动退出")
 		return &procedure.Outcome{State: procedure.Lapsed, Result: "拨付经费时已经过了事项的结束日期，没有交给社区执行"}
 	}
@@ -120,7 +121,7 @@ func (c admissionCase) isPastLastDay() bool {
 }
 
 // hasExpired reports whether the matter's last day has passed and usesNewPath(change) is true. change is the id of a version gate.
-func (c admissionCase) hasExpired(change string) bool {
+func (c admissionCase) hasExpired(change gate.ID) bool {
 	return c.isPastLastDay() && c.usesNewPath(change)
 }
 
@@ -232,7 +233,7 @@ func (c admissionCase) addToList(decision procedure.Answer) {
 // notifyExcluded notifies the communities that were heard but not admitted that they need not do the work.
 func (c admissionCase) notifyExcluded(heard []string) {
 	for _, unit := range heard {
-		if slices.Contains(c.matter.Communities, unit) || !c.usesNewPath("left-out communities are told") {
+		if slices.Contains(c.matter.Communities, unit) || !c.usesNewPath(gate.LeftOutCommunitiesAreTold) {
 			continue
 		}
 		p, _ := c.resolvePlan(activities.PlanRequest{Seat: admission.Target(), Target: unit, People: true}, "抄送")

@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
+	"gongzhi/workflows/gate"
 )
 
 // followCorrection updates what an admission has derived from the corrected values. Tasks and waits that depend on the dates or the
@@ -29,7 +30,7 @@ func (c admissionCase) followCorrection(k Case, made procedure.Correction) {
 		side.CopyTo("这项工作的「"+strings.Join(made.Titles, "」「")+"」已经更正，请按更正后的办理", admission.CommunityHearing.Seat, "")
 	}
 	wasHeard := c.rounds[admission.CommunityHearing.Name] > 0
-	if wasHeard && changes(admission.AssessedFields...) && side.usesNewPath("admission-tells-heard") {
+	if wasHeard && changes(admission.AssessedFields...) && side.usesNewPath(gate.HeardCommunitiesAreTold) {
 		why := "征求过意见的这项工作，" + procedure.QuoteTitles(made.Titles) + "已经更正"
 		side.CopyTo(why, admission.StreetHearing.Seat, "")
 		if !told {

@@ -6,6 +6,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
+	"gongzhi/workflows/gate"
 )
 
 // period is one reporting period of an admitted matter.
@@ -121,7 +122,7 @@ func (c admissionCase) collectReports(n int) (next int, continues bool) {
 
 // isInquiring reports whether a complaint is being examined, even if its task is not open yet.
 func (c admissionCase) isInquiring() bool {
-	return c.run.inquiring && c.usesNewPath("an inquiry stays in its run")
+	return c.run.inquiring && c.usesNewPath(gate.InquiryStaysInItsRun)
 }
 
 // hasMoved reports whether a correction has given the period p other days.

@@ -10,6 +10,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
+	"gongzhi/workflows/gate"
 )
 
 // Each community confirms its money on a lane of its own. The execution begins with the first confirmation, and the other lanes go on beside it.
@@ -52,7 +53,7 @@ func (c admissionCase) watchLastDay() {
 	workflow.Go(c.ctx, func(ctx workflow.Context) {
 		side := c.onLane(Case{ctx: ctx, lane: c.newDetachedLane(), caseState: c.caseState})
 		finished := func() bool { return unneeded() || side.isOver() }
-		for !side.usesNewPath("separate-starts@" + side.today().String()) {
+		for !side.usesNewPath(gate.SeparateStarts.At(side.today())) {
 			seq := c.seq
 			if workflow.Await(ctx, func() bool { return c.seq != seq || finished() }) != nil || finished() {
 				return
@@ -228,7 +229,7 @@ func (c admissionCase) fundingSubject() string {
 // notifyOfUnconfirmed tells the applicant and the admission office which communities, if any, have not confirmed their money.
 func (c admissionCase) notifyOfUnconfirmed() {
 	names := c.unconfirmedCommunities()
-	if len(names) == 0 || !c.usesNewPath("unconfirmed communities are reported") {
+	if len(names) == 0 || !c.usesNewPath(gate.UnconfirmedCommunitiesAreReported) {
 		return
 	}
 	why := "事项已经开始；" + listCommunities(names) + "还没有确认经费到位，没有开始执行"

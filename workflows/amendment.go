@@ -104,7 +104,7 @@ func (c Case) runAmendment(stage procedure.Stage) {
 		c.opening[stage.Name] = false
 		return
 	}
-	answer := c.Decide(stage, Until(func() bool { return c.areOtherLanesIdle() && !stage.Amends.IsPossible(c.state, c.openNames()) }))
+	answer := c.Decide(stage, exactly(stage), Until(func() bool { return c.areOtherLanesIdle() && !stage.Amends.IsPossible(c.state, c.openNames()) }))
 	c.opening[stage.Name] = false
 	if o, _ := stage.Option(answer); o.Effect == procedure.Forward {
 		c.made[stage.Name]++

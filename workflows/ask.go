@@ -12,6 +12,7 @@ import (
 	"gongzhi/activities"
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/workflows/gate"
 )
 
 // Option configures one round of a stage.
@@ -37,6 +38,7 @@ type askOptions struct {
 	command      string        // the server's command that has the stage opened, by which a forecast replays it
 	round        **round       // receives the round when it opens
 	precondition precondition
+	edits        []func(procedure.Stage) procedure.Stage
 }
 
 // precondition refuses an answer whose precondition is not met. It may run activities. It is called before the answer is accepted, so a refused
@@ -95,10 +97,57 @@ func (r *round) taskText(h procedure.Holder) string {
 // inSeries numbers the stage's rounds under the key series instead of the target unit, so each new key starts at round 1.
 func inSeries(series string) Option { return func(a *askOptions) { a.series = &series } }
 
-// withoutAnswer returns a copy of a stage that does not offer an answer, for a round in which the case cannot take it.
-func withoutAnswer(s procedure.Stage, answer procedure.Answer) procedure.Stage {
-	s.Options = slices.DeleteFunc(slices.Clone(s.Options), func(o procedure.Option) bool { return o.Answer == answer })
-	return s
+// Edited changes the stage for this round. edit gets the stage as the case's version declares it, and may change its
+// options in place. Edits apply in the order of the options.
+func Edited(edit func(procedure.Stage) procedure.Stage) Option {
+	return func(a *askOptions) { a.edits = append(a.edits, edit) }
+}
+
+// WithoutAnswer leaves out an answer that the case cannot take in this round.
+func WithoutAnswer(answer procedure.Answer) Option {
+	return Edited(func(s procedure.Stage) procedure.Stage {
+		s.Options = slices.DeleteFunc(s.Options, func(o procedure.Option) bool { return o.Answer == answer })
+		return s
+	})
+}
+
+// WithReason gives an answer another label in this round, and makes it need an opinion.
+func WithReason(answer procedure.Answer, label string) Option {
+	return Edited(func(s procedure.Stage) procedure.Stage { return s.WithReason(answer, label) })
+}
+
+// Worded replaces what the task asks its holder to do (Stage.Does) in this round.
+func Worded(does string) Option {
+	return Edited(func(s procedure.Stage) procedure.Stage {
+		s.Does = does
+		return s
+	})
+}
+
+// AtSeat asks another seat than the stage's own in this round.
+func AtSeat(seat procedure.Seat) Option {
+	return Edited(func(s procedure.Stage) procedure.Stage {
+		s.Seat = seat
+		return s
+	})
+}
+
+// exactly asks stage as it is given. It is for stages that were taken from the case's own declaration and then edited.
+func exactly(stage procedure.Stage) Option {
+	return Edited(func(procedure.Stage) procedure.Stage { return stage })
+}
+
+// declaredStage returns the stage that a round asks: the one of the same name in the case's version of the procedure,
+// with the round's edits. The interpreter of a definition builds the stage of each round itself.
+func (c Case) declaredStage(stage procedure.Stage, a askOptions) procedure.Stage {
+	if declared, found := c.def.Stage(stage.Name); found && c.filing.Definition == "" {
+		stage = declared
+	}
+	for _, edit := range a.edits {
+		stage.Options = slices.Clone(stage.Options)
+		stage = edit(stage)
+	}
+	return stage
 }
 
 // DueOn fixes the due day.
@@ -153,6 +202,7 @@ func (c Case) runRound(stage procedure.Stage, opts ...Option) *round {
 	for _, o := range opts {
 		o(&a)
 	}
+	stage = c.declaredStage(stage, a)
 	stage.Seat = c.def.SeatOf(stage, c.filing.Initiator.Role)
 	if stage.ForRequester && stage.Seat.Role == procedure.Member { // unrelated posts of the unit share this role
 		stage.Seat.User = c.filing.Initiator.User
@@ -209,7 +259,7 @@ func (c Case) finishRound(r *round, a askOptions) *round {
 	if left.Happened != nil {
 		c.lane.reached = left.Happened.Day
 	}
-	if stage.Sign.IsCosigned() && !r.isSettled() && r.answer != procedure.NoAnswer && c.usesNewPath("cosigning-cut-short") {
+	if stage.Sign.IsCosigned() && !r.isSettled() && r.answer != procedure.NoAnswer && c.usesNewPath(gate.CosigningCutShort) {
 		left.Answer, left.Text = procedure.NoAnswer, "会签没有完成，不形成结论（已有的答复："+r.text+"）"
 	}
 	for _, t := range r.tasks {
@@ -238,7 +288,7 @@ func (r *round) report(a askOptions) {
 // applyOperatorReturn makes Return r's answer if an operator gave it on an added signer's task (前加签), which r.conclude ignores.
 func (c Case) applyOperatorReturn(r *round) {
 	i := slices.IndexFunc(r.tasks, func(t *task) bool { return t.state == taskDone && t.answer == procedure.Return })
-	if i >= 0 && r.answer != procedure.Return && c.usesNewPath("sent back from an adviser's task") {
+	if i >= 0 && r.answer != procedure.Return && c.usesNewPath(gate.SentBackFromAdviser) {
 		r.answer = procedure.Return
 		r.back = r.tasks[i]
 		r.text = procedure.Option{Answer: procedure.Return}.Word()
@@ -299,7 +349,7 @@ func (c Case) openRound(r *round, a askOptions) bool {
 		name := r.stage.Clock
 		if name == "" {
 			name = fmt.Sprintf("%s#%d%s", r.stage.Name, r.n, a.target)
-			if a.series != nil && c.runningClock(name) != nil && c.usesNewPath("clock-of-series") { // one post is asked about each of several units
+			if a.series != nil && c.runningClock(name) != nil && c.usesNewPath(gate.ClockOfSeries) { // one post is asked about each of several units
 				name += "/" + *a.series
 			}
 		}
@@ -381,7 +431,7 @@ func (r *round) isOverdue(now time.Time) bool {
 // fireAlarm records a reminder for each open task, unless the stage has NoReminders. A red card also closes the tasks as unanswered and
 // drops the holders whose turn has not come. If the stage's Silence is Duty the tasks stay open, and an urgent case escalates at once.
 func (c Case) fireAlarm(r *round, a procedure.Alarm) {
-	if r.stage.NoReminders && c.usesNewPath("no reminders of an optional stage") {
+	if r.stage.NoReminders && c.usesNewPath(gate.NoRemindersOfOptionalStage) {
 		return
 	}
 	for _, t := range r.tasks {

@@ -10,6 +10,7 @@ import (
 	"gongzhi/procedure/election/byelection"
 	"gongzhi/procedure/election/committee"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/workflows/gate"
 )
 
 // ByElection is the workflow of a by-election, from its scheme to the certificate.
@@ -28,7 +29,7 @@ func ByElection(ctx workflow.Context, filing procedure.Filing) (procedure.Outcom
 		c.prepareByElection()
 	}
 	members, follows := c.holdElection().Sitting, ""
-	if c.usesNewPath("vacancies after a by-election") { // a member may have won a higher office, or left meanwhile
+	if c.usesNewPath(gate.VacanciesAfterByElection) { // a member may have won a higher office, or left meanwhile
 		c.recordEvents(c.ctx)
 		members = c.countMembers(members)
 		if committee.IsTooSmall(members, filing.Figures) {
@@ -41,7 +42,7 @@ func ByElection(ctx workflow.Context, filing procedure.Filing) (procedure.Outcom
 // prepareByElection runs a by-election from its scheme to the final list of candidates, with a roll of its own if the rules say so.
 func (c electionCase) prepareByElection() {
 	c.postNotices(byelection.Scheme.Name, c.Decide(byelection.Scheme))
-	if election.HasOwnRoll(c.filing.Figures) && c.usesNewPath("by-election roll") {
+	if election.HasOwnRoll(c.filing.Figures) && c.usesNewPath(gate.ByElectionRoll) {
 		c.registerVoters()
 		c.selectCandidates()
 	} else {
@@ -64,14 +65,14 @@ func (c Case) countMembers(own int64) int64 {
 // announceVacancy publishes a vacancy. If too few members remain, it returns the text of openByElection, which it calls; otherwise "".
 // left is the caller's count of remaining members (see countMembers). notice builds the notice around a sentence on the next steps.
 func (c Case) announceVacancy(community string, left int64, notice func(follows string) procedure.Posted) string {
-	if c.usesNewPath("members left by the record") { // others may have left since the case was filed
+	if c.usesNewPath(gate.MembersLeftByRecord) { // others may have left since the case was filed
 		left = c.countMembers(left)
 	}
 	c.Post(notice(committee.VacancyNote(left, c.filing.Figures)))
 	if !committee.IsTooSmall(left, c.filing.Figures) {
 		return ""
 	}
-	if c.usesNewPath("vacancy on record") { // the by-election is checked against the record, which would get the notice only with the reply
+	if c.usesNewPath(gate.VacancyOnRecord) { // the by-election is checked against the record, which would get the notice only with the reply
 		c.recordEvents(c.ctx)
 	}
 	return c.openByElection(community)

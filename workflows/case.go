@@ -14,6 +14,7 @@ import (
 	"gongzhi/activities"
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/workflows/gate"
 )
 
 // Case is the API that procedures are written with; its methods are the verbs. It is a small value: the calling coroutine's context and the case's
@@ -124,6 +125,8 @@ func (f *caseState) receiveClock() {
 
 // Decide runs a stage and returns its answer, or NoAnswer if the case or the round ends without one. It opens tasks for one holder,
 // or for several according to Stage.Sign, and sends reminders and escalations while it waits.
+//
+// Only the stage's name counts: the case asks it as its version of the procedure declares it. Edited changes one round.
 func (c Case) Decide(stage procedure.Stage, opts ...Option) procedure.Answer {
 	r := c.runRound(stage, opts...)
 	if r == nil {
@@ -134,7 +137,7 @@ func (c Case) Decide(stage procedure.Stage, opts ...Option) procedure.Answer {
 
 // usesNewPath is the version gate (workflow.GetVersion): it reports whether the case takes the new code path of a change. It is
 // false if the case is over or passed this point on older code. Call it before the first command that differs.
-func (c Case) usesNewPath(change string) bool {
+func (c Case) usesNewPath(change gate.ID) bool {
 	return !c.isOver() && c.isNew(c.ctx, change)
 }
 
@@ -376,7 +379,7 @@ func (c Case) CloseWith(outcome procedure.Outcome) (procedure.Outcome, error) {
 		if c.onEarlyEnd != nil {
 			c.onEarlyEnd(k)
 		}
-		if c.abortNotice != nil && k.usesNewPath("an early end is announced") {
+		if c.abortNotice != nil && k.usesNewPath(gate.EarlyEndIsAnnounced) {
 			k.Post(*c.abortNotice) // directly before the closing event, from which the recorder takes the reason
 		}
 	}

@@ -1,10 +1,10 @@
 package workflows
 
 import (
-	"fmt"
 	"slices"
 
 	"gongzhi/procedure"
+	"gongzhi/workflows/gate"
 )
 
 // Step is one link of a chain: the stages it opens and how it runs.
@@ -89,7 +89,7 @@ func (c Case) Chain(steps ...Step) procedure.Answer {
 			if last.back.mode == procedure.Straight {
 				straight = i
 			}
-		case straight > next && c.rewrites != returned && c.usesNewPath(fmt.Sprint("rerun-corrected-", c.corrections)):
+		case straight > next && c.rewrites != returned && c.usesNewPath(gate.RerunAfterRewrite.At(c.corrections)):
 			straight = -1
 		case straight > i:
 			c.lane.section.restoreRounds(left, stageNames(steps[i+1:straight]))

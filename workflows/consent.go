@@ -10,6 +10,7 @@ import (
 	"gongzhi/features/polls/ballot"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
+	"gongzhi/workflows/gate"
 )
 
 // Consent is the workflow of a vote of owners or residents on a renovation, from the proposal to the end of the project, or to the cooling-off period
@@ -42,7 +43,7 @@ func Consent(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, 
 
 	var counted *ballot.Tally
 	if c.matter.Platform != "" {
-		c.askOrganiser(consent.Certify, c.requirePollReadyIfNew(resultChecked, nil))
+		c.askOrganiser(consent.Certify, c.requirePollReadyIfNew(gate.ResultIsChecked, nil))
 	} else if entering := c.Vote(c.voteSettings(dates)); entering {
 		counted = c.countAfterEntry()
 	}
@@ -119,13 +120,6 @@ type consentCase struct {
 	rolls  *int // how many versions of the roll have been imported while the case was listening
 }
 
-// Change ids for usesNewPath.
-const (
-	rollChecked   = "roll-checked"   // nothing is published or frozen before there is a roll
-	noticeDated   = "notice-dated"   // the notice names the days of the vote
-	resultChecked = "result-checked" // no result is settled over an objection, or on one person's word
-)
-
 // countRollImports increments *c.rolls for each signal that a new version of the roll was imported. It never returns.
 func (c consentCase) countRollImports(ctx workflow.Context) {
 	for imported := openInbox(ctx, procedure.RollSignal); ; {
@@ -135,7 +129,7 @@ func (c consentCase) countRollImports(ctx workflow.Context) {
 }
 
 // requirePollReadyIfNew returns requirePollReady(shown) if usesNewPath(change) is true, and otherwise an option that refuses nothing.
-func (c consentCase) requirePollReadyIfNew(change string, shown *time.Time) Option {
+func (c consentCase) requirePollReadyIfNew(change gate.ID, shown *time.Time) Option {
 	if !c.usesNewPath(change) {
 		return Provided(nil)
 	}
@@ -168,7 +162,7 @@ func (c consentCase) pollTerms() ballot.Terms {
 
 // askOrganiser runs a stage with the owners' committee if it proposed the vote, otherwise with the residents' committee.
 func (c consentCase) askOrganiser(s procedure.Stage, opts ...Option) procedure.Answer {
-	return c.Decide(c.matter.Stage(s), opts...)
+	return c.Decide(s, append(opts, Edited(c.matter.Stage))...)
 }
 
 // askPartyAdvice returns the Party organisation's answer on whether the matter goes to a vote. If the owners' committee organises
@@ -192,9 +186,9 @@ func (c consentCase) rejectBeforeVote(why string) (procedure.Outcome, error) {
 
 // prepareRoll has the roll compiled and displayed and its objections answered, and freezes it. A new version restarts the display.
 func (c consentCase) prepareRoll() {
-	checked := c.usesNewPath(rollChecked)
+	checked := c.usesNewPath(gate.RollIsChecked)
 	var shown time.Time
-	c.askOrganiser(consent.Roll, c.requirePollReadyIfNew(rollChecked, &shown))
+	c.askOrganiser(consent.Roll, c.requirePollReadyIfNew(gate.RollIsChecked, &shown))
 	for again := true; again && !c.isOver(); {
 		version := *c.rolls
 		corrected := func() bool { return *c.rolls != version }
@@ -204,7 +198,7 @@ func (c consentCase) prepareRoll() {
 			continue
 		}
 		for why := ""; ; {
-			answer := c.askOrganiser(consent.RollObjections, About(why), c.requirePollReadyIfNew(rollChecked, &shown))
+			answer := c.askOrganiser(consent.RollObjections, About(why), c.requirePollReadyIfNew(gate.RollIsChecked, &shown))
 			again = answer == consent.Renew
 			if answer != procedure.Submit {
 				break
@@ -217,7 +211,7 @@ func (c consentCase) prepareRoll() {
 }
 
 // showRoll publishes the notice of the roll, and waits until its display period is over or corrected reports a new version. checked
-// is the result of the version gate rollChecked; without it the notice has no figures.
+// is the result of gate.RollIsChecked; without it the notice has no figures.
 func (c consentCase) showRoll(checked bool, corrected func() bool) {
 	span, basis := c.matter.RollDisplay()
 	if !checked {
@@ -254,7 +248,7 @@ func (c consentCase) announceVote() *procedure.Dates {
 	span, basis := c.matter.Display()
 	var dates *procedure.Dates
 	var k *clock
-	if c.usesNewPath(noticeDated) {
+	if c.usesNewPath(gate.VoteNoticeIsDated) {
 		d := c.fixVoteDates()
 		notice, err := c.matter.VoteNotice(d.Dates, d.Disclosure)
 		c.fail(err)
@@ -291,7 +285,7 @@ func (c consentCase) fixVoteDates() (d ballot.Dated) {
 // settleResult counts the ballots, has the count witnessed, shows it as 初步统计结果, has objections answered, and publishes and returns
 // the final result. It recounts if the witness or the organiser rejects the count. counted, unless nil, replaces the first count.
 func (c consentCase) settleResult(counted *ballot.Tally) (t ballot.Tally) {
-	checked := c.usesNewPath(resultChecked)
+	checked := c.usesNewPath(gate.ResultIsChecked)
 	for ; !c.isOver(); counted = nil {
 		if counted != nil {
 			t = *counted
@@ -299,7 +293,7 @@ func (c consentCase) settleResult(counted *ballot.Tally) (t ballot.Tally) {
 			t = c.countAndCheck(checked)
 		}
 		if t.Why != "" { // the certified result is not complete
-			c.askOrganiser(consent.Certify, About(t.Why), c.requirePollReadyIfNew(resultChecked, nil))
+			c.askOrganiser(consent.Certify, About(t.Why), c.requirePollReadyIfNew(gate.ResultIsChecked, nil))
 			continue
 		}
 		if c.Decide(consent.Witnessing, About(t.Marks)) != procedure.Agree {
@@ -317,8 +311,8 @@ func (c consentCase) settleResult(counted *ballot.Tally) (t ballot.Tally) {
 	return t
 }
 
-// countAndCheck counts the ballots and, if that succeeds, has the organiser check the count. checked is the result of the version
-// gate resultChecked, and only selects the task's subject.
+// countAndCheck counts the ballots and, if that succeeds, has the organiser check the count. checked is the result of
+// gate.ResultIsChecked, and only selects the task's subject.
 func (c consentCase) countAndCheck(checked bool) ballot.Tally {
 	t := c.countPoll()
 	if t.Why != "" {
@@ -344,7 +338,7 @@ func (c consentCase) holdResidentsMeeting() bool {
 	if !c.matter.Meeting {
 		return true
 	}
-	passed := c.Decide(c.matter.Stage(consent.Meeting)) != procedure.Object
+	passed := c.Decide(consent.Meeting, Edited(c.matter.Stage)) != procedure.Object
 	word := "通过"
 	if !passed {
 		word = "未通过"
@@ -385,7 +379,7 @@ func (c consentCase) runProject() (procedure.Outcome, error) {
 
 // finalizeResult has objections answered and makes the result final. It returns false if the ballots must be recounted.
 func (c consentCase) finalizeResult() bool {
-	for why := ""; c.askOrganiser(consent.Settle, About(why), c.requirePollReadyIfNew(resultChecked, nil)) == procedure.Submit; {
+	for why := ""; c.askOrganiser(consent.Settle, About(why), c.requirePollReadyIfNew(gate.ResultIsChecked, nil)) == procedure.Submit; {
 		var f ballot.Finished
 		c.writeActivity("确认结果", pollActivities.FinishPoll, &f, c.filing.Case)
 		if why = f.Why; why == "" {

@@ -45,12 +45,12 @@ func (c consentCase) receiveSheets(ctx workflow.Context, s *secondEntry) {
 func (c Case) askSecondEntry(s *secondEntry) {
 	for s.holder != (procedure.Holder{}) && !c.isOver() {
 		holder := s.holder
-		stage := consent.SecondEntry
-		stage.Seat.Role = holder.Role
+		seat := consent.SecondEntry.Seat
+		seat.Role = holder.Role
 		changed := func() bool { return s.holder.Role != holder.Role }
 		s.tasks++
 		first := inSeries(strconv.Itoa(s.tasks)) // each task is a first round: the vote is not held again
-		c.Decide(stage, first, Until(changed), withCloseReason("这个岗位没有要录第二遍的票了"), requirePollReady(nil))
+		c.Decide(consent.SecondEntry, AtSeat(seat), first, Until(changed), withCloseReason("这个岗位没有要录第二遍的票了"), requirePollReady(nil))
 		if !changed() {
 			s.holder = procedure.Holder{}
 		}
@@ -67,7 +67,7 @@ func (c Case) askSecondEntry(s *secondEntry) {
 // count is refused, as when the entry of a ballot began after the answer.
 func (c consentCase) countAfterEntry() *ballot.Tally {
 	for why := ""; ; {
-		c.askOrganiser(consent.SealedCount(), About(why), requirePollReady(nil))
+		c.askOrganiser(consent.Count, Edited(consent.SealedCount), About(why), requirePollReady(nil))
 		t := c.countPoll()
 		if t.Why == "" {
 			return &t

@@ -186,7 +186,7 @@ func (c Case) askToConfirm(p *pendingCorrection, who procedure.Confirmer) {
 		stage = stage.AsConfirmationOfDay()
 	}
 	isMoot := func() bool { return p.refused || p.withdrawn || p.answer != nil && !c.tasks[p.Task].isLive() }
-	answer := c.Decide(stage, toPeople([]procedure.Holder{who.Holder}), inSeries(""), About(who.Why),
+	answer := c.Decide(stage, exactly(stage), toPeople([]procedure.Holder{who.Holder}), inSeries(""), About(who.Why),
 		Until(isMoot), withCloseReason(procedure.WhyNotConfirmed))
 	switch answer {
 	case procedure.Object:

@@ -45,11 +45,11 @@ func (c Case) decideDeparture(matter *departure.Facts) procedure.Outcome {
 			return procedure.Outcome{State: procedure.Rejected, Result: matter.Body.Name() + "没有通过辞职，继续任职：" + matter.Result()}
 		}
 	}
-	change := departure.Change
+	how := WithoutAnswer(procedure.Object)
 	if matter.Doubt != "" {
-		change = departure.DoubtfulChange
+		how = WithReason(procedure.Publish, "经核实属实，写明依据，公布并备案")
 	}
-	if c.Decide(change, About(matter.Doubt)) == procedure.Object {
+	if c.Decide(departure.Change, how, About(matter.Doubt)) == procedure.Object {
 		return procedure.Outcome{State: procedure.Rejected, Result: "经街道核实，辞职不成立，继续任职"}
 	}
 	return procedure.Outcome{}

@@ -8,6 +8,7 @@ import (
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/procedure"
+	"gongzhi/workflows/gate"
 )
 
 // Journalled wraps a procedure's workflow for registration. The result runs the case through a journal, so that the case takes one
@@ -15,7 +16,7 @@ import (
 // earlier release began goes on without a journal.
 func Journalled(carry Func) Func {
 	return func(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
-		if workflow.GetVersion(ctx, "journal", workflow.DefaultVersion, 1) == workflow.DefaultVersion {
+		if !isNewInHistory(ctx, gate.Journal) {
 			return carry(workflow.WithValue(ctx, earlierRunKey{}, true), filing)
 		}
 		return drive(ctx, carry, filing, 0, Script{})

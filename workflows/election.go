@@ -13,6 +13,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/rules"
+	"gongzhi/workflows/gate"
 )
 
 // Election is the workflow of the election of a residents' committee, from the announcement of its day to the handover.
@@ -129,7 +130,6 @@ type pollState struct {
 func newElectionCase(k Case, matter *election.Facts) electionCase {
 	c := electionCase{newPaperVote(k, election.Count, election.Witnessing), matter, &rollState{}, &pollState{},
 		map[string]procedure.Answer{}}
-	c.counting = c.stageOf(c.counting)
 	c.boxes = k.watchStations(func() *election.Decided { return matter.Decided })
 	c.postResult = func(j count.Judged) {
 		c.poll.leadersNamed = false // a supervisor, or a relative of one, may be among the new winners (art. 36)
@@ -169,7 +169,7 @@ func (c electionCase) postNoticesWithResult(stage string, answer procedure.Answe
 		c.announced[stage] = answer
 	}
 	for _, n := range c.matter.NoticesAfter(stage, answer) {
-		if !n.Added || c.usesNewPath("notice-"+n.What) {
+		if !n.Added || c.usesNewPath(gate.AddedNotice.At(n.What)) {
 			c.Post(c.matter.Notice(n.What, result))
 		}
 	}
@@ -177,7 +177,7 @@ func (c electionCase) postNoticesWithResult(stage string, answer procedure.Answe
 
 // decideByPlan runs a stage that is due on its day of the election plan.
 func (c electionCase) decideByPlan(s procedure.Stage, how ...Option) procedure.Answer {
-	return c.Decide(c.stageOf(s), append(how, DueOn(c.matter.Due(s.Name)))...)
+	return c.Decide(s, append(how, DueOn(c.matter.Due(s.Name)))...)
 }
 
 // prepareElection has the outgoing chair's audit published, the election committee chosen, and the method settled.
@@ -251,7 +251,7 @@ func (c electionCase) aboutNominees() Option {
 // nominations. It does nothing unless c.matter.Timed is set.
 func (c electionCase) awaitNominations() {
 	last, closed := c.matter.Due(election.Nomination.Name), false
-	if !c.matter.Timed || c.today().After(last) || !c.usesNewPath("nomination window") {
+	if !c.matter.Timed || c.today().After(last) || !c.usesNewPath(gate.NominationWindow) {
 		return
 	}
 	c.Together(
@@ -260,11 +260,10 @@ func (c electionCase) awaitNominations() {
 			closed = true
 		},
 		func(k Case) {
-			stage := election.Nomination
-			stage.Does = "登记又收到的提名（没有的，不用办理）"
+			does := Worded("登记又收到的提名（没有的，不用办理）")
 			about := About("已经登记。" + last.Long() + "截止以前又收到提名的再提交，没有的不用办理")
 			for more := true; more && !closed; {
-				more = k.Decide(stage, about, Until(func() bool { return closed })) == procedure.Submit
+				more = k.Decide(election.Nomination, does, about, Until(func() bool { return closed })) == procedure.Submit
 			}
 		})
 }
@@ -364,7 +363,7 @@ func (c electionCase) runBallots(n int, kind count.Kind, day calendar.Date) (pro
 			if answer != procedure.Object {
 				return t, n
 			}
-			if c.Decide(c.stageOf(election.Bar)) == procedure.Submit {
+			if c.Decide(election.Bar) == procedure.Submit {
 				c.postNotices(election.Bar.Name, procedure.Submit)
 				t = c.announceResult(c.computeResult(n, kind, day))
 			}
@@ -395,37 +394,38 @@ func (c electionCase) runBallots(n int, kind count.Kind, day calendar.Date) (pro
 // reviewResult asks the street to accept the result for its records (备案), and returns the answer. The task names the doubts.
 // Accepting a winner who is not on the roll, or a poll that closed too early, needs a reason.
 func (c electionCase) reviewResult() procedure.Answer {
-	stage, doubts := c.stageOf(election.Review), []string{}
+	var how []Option
+	var doubts []string
 	for _, n := range c.poll.closedTooEarly {
-		stage = election.WithReason(stage, procedure.Agree, "疑点已经查明，写明理由，予以备案")
+		how = append(how, WithReason(procedure.Agree, "疑点已经查明，写明理由，予以备案"))
 		doubts = append(doubts, fmt.Sprintf("第 %d 次投票还有人没有投票就登记了投票结束，请查明是否影响结果", n))
 	}
 	if n := c.poll.unlisted; n > 0 {
-		stage = election.WithReason(stage, procedure.Agree, "经核实有被选举权，写明理由，予以备案")
+		how = append(how, WithReason(procedure.Agree, "经核实有被选举权，写明理由，予以备案"))
 		doubts = append(doubts, fmt.Sprintf("当选的人里有 %d 人不在选民名单上（姓名见计票结果），请认定有没有被选举权", n))
 	}
 	if c.poll.unmet {
 		doubts = append(doubts, "候选人见面会没有登记，请核实是否召开")
 	}
-	return c.Decide(stage, About(strings.Join(doubts, "；")), Until(c.isResultOutdated))
+	return c.Decide(election.Review, append(how, About(strings.Join(doubts, "；")), Until(c.isResultOutdated))...)
 }
 
 // arrangeNextBallot has the next ballot's day set and published; it returns false if a withdrawal outdates the last result meanwhile.
 // With short (too few candidates) the task also offers further nominations. last, the previous ballot's day, serves only old histories.
 func (c electionCase) arrangeNextBallot(last calendar.Date, short bool) bool {
-	if last != c.matter.Day && c.usesNewPath("another ballot is due from the election day") {
+	if last != c.matter.Day && c.usesNewPath(gate.NextBallotDueFromElectionDay) {
 		last = c.matter.Day
 	}
-	stage := election.Arrange
+	how := []Option{DueOn(last.AddDays(int(c.filing.Figures["second_ballot"]))), Until(c.isResultOutdated)}
 	if !short {
-		stage = withoutAnswer(stage, election.Nominate)
+		how = append(how, WithoutAnswer(election.Nominate))
 	}
-	for c.Decide(stage, DueOn(last.AddDays(int(c.filing.Figures["second_ballot"]))), Until(c.isResultOutdated)) == election.Nominate || c.takeTooFewCandidates() {
+	for c.Decide(election.Arrange, how...) == election.Nominate || c.takeTooFewCandidates() {
 		c.renominate()
 	}
 	if c.isResultOutdated() {
 		return false
 	}
-	c.postNotices(stage.Name, procedure.Submit)
+	c.postNotices(election.Arrange.Name, procedure.Submit)
 	return true
 }

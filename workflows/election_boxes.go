@@ -88,10 +88,9 @@ func (c paperVote) awaitStations() calendar.Date {
 
 // ruleOnSuspension asks the post that decides on ballot boxes to rule on the suspended stations.
 func (c paperVote) ruleOnSuspension() {
-	stage, _ := c.def.Stage(election.PollRuling.Name)
-	stage.Seat = election.VoidBox.Decider(c.filing.Figures)
+	decider := AtSeat(election.VoidBox.Decider(c.filing.Figures))
 	about := strings.Join(c.boxes.ballot.SuspendedStations(), "、") + "已经中止投票，原因和封存情况见公告"
-	if c.Decide(stage, About(about), Until(c.boxes.watchDecisions())) == procedure.Submit {
+	if c.Decide(election.PollRuling, decider, About(about), Until(c.boxes.watchDecisions())) == procedure.Submit {
 		c.boxes.applyDecision(c.Case)
 	}
 }

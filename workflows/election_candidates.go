@@ -6,6 +6,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/rules"
+	"gongzhi/workflows/gate"
 )
 
 // ballotState is what an election remembers of its ballots, for candidates who leave from the polling day on.
@@ -102,7 +103,7 @@ func (c electionCase) renominateAfterWithdrawals() {
 
 // vetWriteIns has the street vet write-ins who are elected, and reports whether it has voided the election of one.
 func (c electionCase) vetWriteIns() (voided bool) {
-	if c.poll.ballot.unvetted == 0 || c.isResultOutdated() || !c.usesNewPath("write-in vetting") {
+	if c.poll.ballot.unvetted == 0 || c.isResultOutdated() || !c.usesNewPath(gate.WriteInVetting) {
 		return false
 	}
 	if c.Decide(election.WriteInVetting, Until(c.isResultOutdated)) != procedure.Agree {

@@ -5,6 +5,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/rules"
+	"gongzhi/workflows/gate"
 )
 
 // applyNewDay carries out the amendment that moves the election day: it publishes the notices, redates the open tasks, and has an
@@ -37,7 +38,7 @@ func (c electionCase) watchDayMoves() func() bool {
 // preparePoll publishes the polling arrangements and waits for election day. Meanwhile candidates may withdraw and, if meet is
 // set, meet the residents. It returns false if the preparations end too late for that day (see awaitPoll).
 func (c electionCase) preparePoll(meet bool) (inTime bool) {
-	open, polling := c.matter.Timed && c.usesNewPath("open until the poll"), false
+	open, polling := c.matter.Timed && c.usesNewPath(gate.OpenUntilPoll), false
 	polls := func() bool { return polling }
 	c.poll.placed = meet && c.matter.IsShort()
 	work := []func(Case){func(k Case) {
@@ -47,7 +48,7 @@ func (c electionCase) preparePoll(meet bool) (inTime bool) {
 			polling = true
 		}
 	}}
-	if meet && election.HasCandidatesMeeting(c.filing.Figures) && c.usesNewPath("candidates' meeting") {
+	if meet && election.HasCandidatesMeeting(c.filing.Figures) && c.usesNewPath(gate.CandidatesMeeting) {
 		work = append([]func(Case){func(k Case) {
 			c.poll.unmet = c.onLane(k).decideByPlan(election.Meeting, Until(polls)) == procedure.NoAnswer
 		}}, work...)
@@ -82,7 +83,7 @@ func (c electionCase) publishArrangements() {
 		}
 		dayMoved, modes := c.watchDayMoves(), c.poll.modeChanges
 		outdated := func() bool { return dayMoved() || c.poll.modeChanges != modes }
-		if c.matter.Timed && c.usesNewPath("arrangements stay open") {
+		if c.matter.Timed && c.usesNewPath(gate.ArrangementsStayOpen) {
 			c.Together(
 				func(k Case) { c.onLane(k).keepOpen(election.Place, outdated) },
 				func(k Case) {
@@ -116,10 +117,10 @@ func (c electionCase) keepOpen(stage procedure.Stage, outdated func() bool) {
 	if c.today().After(last) || outdated() {
 		return
 	}
-	stage.Does = "补充或者更改已经公布的" + stage.Title + "（没有的，不用办理）"
+	does := "补充或者更改已经公布的" + stage.Title + "（没有的，不用办理）"
 	about := About("已经公布。到" + last.Long() + "为止可以再提交，没有变化的不用办理")
 	if c.matter.IsShort() && stage.Name == election.Proxies.Name { // no list may be published yet
-		stage.Does = "登记并公布又收到的委托（没有的，不用办理）"
+		does = "登记并公布又收到的委托（没有的，不用办理）"
 		about = About("到" + last.Long() + "为止可以登记委托，没有的不用办理")
 	}
 	c.Together(
@@ -128,7 +129,7 @@ func (c electionCase) keepOpen(stage procedure.Stage, outdated func() bool) {
 			closed = true
 		},
 		func(k Case) {
-			for !closed && k.Decide(stage, about, Until(func() bool { return closed })) == procedure.Submit {
+			for !closed && k.Decide(stage, Worded(does), about, Until(func() bool { return closed })) == procedure.Submit {
 				c.onLane(k).postNotices(stage.Name, procedure.Submit)
 			}
 		})
@@ -136,7 +137,7 @@ func (c electionCase) keepOpen(stage procedure.Stage, outdated func() bool) {
 
 // askForProxies runs the stage that lists proxy voters. Its task closes when moved is true, or on election day if no proxy is entered.
 func (c electionCase) askForProxies(moved func() bool) (answer procedure.Answer) {
-	if !c.usesNewPath("proxies end at the poll") {
+	if !c.usesNewPath(gate.ProxiesEndAtPoll) {
 		return c.decideByPlan(election.Proxies, Until(moved))
 	}
 	poll, begun, ended := c.matter.Day.Start(), false, false
@@ -153,10 +154,10 @@ func (c electionCase) askForProxies(moved func() bool) (answer procedure.Answer)
 // Meanwhile candidates may withdraw, if the rules allow that and the ballot is not a tie-break (tied).
 func (c electionCase) awaitNextBallot(tied bool) (inTime bool) {
 	what := election.WaitPolling
-	if c.usesNewPath("wait for another ballot") {
+	if c.usesNewPath(gate.WaitForNextBallot) {
 		what = election.WaitNextBallot
 	}
-	if !c.offersWithdrawals() || tied || !c.today().Before(c.matter.Next) || !c.usesNewPath("withdrawals before another ballot") {
+	if !c.offersWithdrawals() || tied || !c.today().Before(c.matter.Next) || !c.usesNewPath(gate.WithdrawalsBeforeNextBallot) {
 		return c.awaitPoll(what, &c.matter.Next)
 	}
 	polling := false
@@ -190,7 +191,7 @@ func (c electionCase) awaitPoll(what string, day *calendar.Date) (inTime bool) {
 // true for elections of earlier releases, which lack that rule.
 func (c electionCase) votesAfterShortage() bool {
 	choice, set := c.filing.Figures[election.ShortageFigure]
-	return !set || choice == election.SameDay || !c.usesNewPath("a shortage on the polling day")
+	return !set || choice == election.SameDay || !c.usesNewPath(gate.ShortageOnPollingDay)
 }
 
 // offersWithdrawals reports whether a task stays open for candidates' withdrawals. In election.ShortVersion they are an amendment.

@@ -6,6 +6,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
+	"gongzhi/workflows/gate"
 )
 
 // reviewAndHandOver has the street review the result, and reports whether the result was outdated when that task ended. In an election
@@ -40,7 +41,7 @@ func (c electionCase) listHandoverWork(moot func() bool) (work []func(Case)) {
 		return nil
 	}
 	created := c.now(c.ctx)
-	if c.matter.IsShort() || c.usesNewPath("the handover is due from the last ballot") {
+	if c.matter.IsShort() || c.usesNewPath(gate.HandoverDueFromLastBallot) {
 		created = c.ballots.opened[len(c.ballots.opened)-1].day.Start()
 	}
 	optionsOf := func(figure string, remarks ...string) []Option {
@@ -59,7 +60,7 @@ func (c electionCase) listHandoverWork(moot func() bool) (work []func(Case)) {
 	handover, leaders := optionsOf("handover"), optionsOf("leaders", again...)
 	if !c.poll.handedOver {
 		work = append(work, func(k Case) {
-			c.poll.handedOver = k.Decide(c.stageOf(election.Handover), handover...) == procedure.Submit
+			c.poll.handedOver = k.Decide(election.Handover, handover...) == procedure.Submit
 		})
 	}
 	if !c.poll.leadersNamed {

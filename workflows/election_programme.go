@@ -9,6 +9,7 @@ import (
 	"gongzhi/features/elections/count"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/programme"
+	"gongzhi/workflows/gate"
 )
 
 // summaryActivities names the activity of a programme by method; its value is never used.
@@ -42,7 +43,7 @@ func (c Case) summarizeElections(matter programme.Facts, opened []*procedure.Chi
 		numbers = append(numbers, child.Case)
 	}
 	var annulled []count.Annulled
-	if c.usesNewPath("the summary applies annulments") {
+	if c.usesNewPath(gate.SummaryAppliesAnnulments) {
 		c.writeActivity("核对选举无效的认定", summaryActivities.AnnulledElections, &annulled, numbers)
 	}
 	held, repeated := map[procedure.Kind]int{}, 0

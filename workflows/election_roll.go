@@ -7,6 +7,7 @@ import (
 	"gongzhi/features/elections/electorate"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
+	"gongzhi/workflows/gate"
 )
 
 // electorateActivities names the activities of a voters' roll by method; its value is never used.
@@ -16,7 +17,7 @@ var electorateActivities *electorate.Activities
 func (c electionCase) registerVoters() {
 	wait := procedure.Waiting{What: election.WaitRegistration, For: "选民登记", Court: procedure.Time, Outside: true,
 		Until: new(c.matter.Days["registration_to"].End()), Basis: election.Roll.Basis}
-	if c.usesNewPath("segment of the registration") {
+	if c.usesNewPath(gate.RegistrationSegment) {
 		wait.Segment = election.Roll.Segment
 	}
 	c.Await(wait, never)
@@ -33,7 +34,7 @@ func (c electionCase) publishRoll(how ...Option) bool {
 	c.roll.unheard = true
 	c.roll.published, c.roll.madeFor, c.roll.outdated = c.now(c.ctx), c.matter.Day, false
 	// The days were counted when the form was sent. A signer after it makes the publication later.
-	if c.matter.Timed && c.today().After(c.matter.Due(election.Roll.Name)) && c.usesNewPath("objections from publication") {
+	if c.matter.Timed && c.today().After(c.matter.Due(election.Roll.Name)) && c.usesNewPath(gate.ObjectionsFromPublication) {
 		from := c.today()
 		for _, p := range [][2]string{{"objection", "roll_objection"}, {"decision", "objection_decision"}} {
 			from = c.deadlineFrom(from.Start(), p[1], calendar.Days(int(c.filing.Figures[p[1]]))).Day
@@ -49,7 +50,7 @@ func (c electionCase) publishRoll(how ...Option) bool {
 func (c electionCase) markRollIfOutdated() {
 	if made := c.roll.madeFor; !made.IsZero() && c.matter.Day.After(made.AddDays(int(c.filing.Figures["postponement"]))) {
 		c.roll.outdated = true
-	} else if c.roll.outdated && c.usesNewPath("a roll holds again") {
+	} else if c.roll.outdated && c.usesNewPath(gate.RollHoldsAgain) {
 		c.roll.outdated = false
 	}
 }
@@ -69,7 +70,7 @@ func (c electionCase) renewRoll() {
 
 // republishRoll reopens the voters' roll, has it published again, and hears the objections to it.
 func (c electionCase) republishRoll() {
-	kept := c.usesNewPath("voters' roll")
+	kept := c.usesNewPath(gate.VotersRoll)
 	if kept {
 		c.writeActivity("重新核实选民名单", electorateActivities.ReopenElectorate, nil, c.filing.Case)
 	}
@@ -78,7 +79,7 @@ func (c electionCase) republishRoll() {
 		c.resumeRoll(reopened)
 		return
 	}
-	if c.usesNewPath("objections to a renewed roll") { // voters who are missing now may object too
+	if c.usesNewPath(gate.ObjectionsToRenewedRoll) { // voters who are missing now may object too
 		c.hearRollObjections()
 		return
 	}
@@ -117,7 +118,7 @@ func (c electionCase) hearRollObjections() {
 		}
 		return
 	}
-	kept, how := c.usesNewPath("voters' roll"), []Option{Until(outdated)}
+	kept, how := c.usesNewPath(gate.VotersRoll), []Option{Until(outdated)}
 	if kept {
 		how = append(how, Provided(c.checkRollReady))
 	}
@@ -126,7 +127,7 @@ func (c electionCase) hearRollObjections() {
 		return
 	}
 	c.roll.unheard = false
-	if kept && c.usesNewPath("corrections of the roll") && c.isRollCorrected() {
+	if kept && c.usesNewPath(gate.RollCorrections) && c.isRollCorrected() {
 		answer = procedure.Publish
 	}
 	c.postNotices(election.Objections.Name, answer)

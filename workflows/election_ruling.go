@@ -12,6 +12,7 @@ import (
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/committee"
 	"gongzhi/procedure/election/ruling"
+	"gongzhi/workflows/gate"
 )
 
 // postponementActivities names the activity of a postponement by method; its value is never used.
@@ -114,7 +115,7 @@ const recountAdvice = "选举还没有备案的，在它的计票页重新录入
 
 // orderRecount reopens the ballot that the complaint is about in the name of by, if its election has not been filed.
 func (c rulingCase) orderRecount(by procedure.Actor) {
-	if c.usesNewPath("an ordered recount reopens its ballot") {
+	if c.usesNewPath(gate.RecountReopensBallot) {
 		c.recordEvents(c.ctx)
 		c.writeActivity("退回计票单", complaintActivities.ReopenOrderedBallot, nil, c.filing.Case, c.seq, by)
 	}

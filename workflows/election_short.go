@@ -2,17 +2,8 @@ package workflows
 
 import (
 	"gongzhi/features/elections/electorate"
-	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 )
-
-// stageOf returns a stage as this election declares it: see election.ShortVersion.
-func (c electionCase) stageOf(s procedure.Stage) procedure.Stage {
-	if c.matter.IsShort() {
-		s, _ = c.def.Stage(s.Name)
-	}
-	return s
-}
 
 // awaitUnchallengedRoll reports whether an election of ShortVersion needs no task for objections to its roll. If none is recorded when
 // their period ends, it waits for the last day for answering them and looks again, because one may be typed late.

@@ -11,10 +11,11 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
+	"gongzhi/workflows/gate"
 )
 
 // Flow is the workflow of every procedure defined as data. It interprets the definition that came with the filing, using the same verbs as all
-// other procedures. A change here affects the running cases of every office: what a line records must not change without workflow.GetVersion.
+// other procedures. A change here affects the running cases of every office: what a line records must not change without a gate.
 func Flow(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var def flow.Definition
 	if err := json.Unmarshal(filing.Text, &def); err != nil || !flow.IsReadableFormat(def.Format) {
@@ -44,7 +45,7 @@ func Flow(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, err
 		return procedure.Outcome{}, err
 	}
 	c := flowCase{Case: k, flow: &def, text: &text, matter: &matter, entered: new([]flow.Entry),
-		sets: &flow.Sets{}, changes: map[string]int{}, frames: &frames{}}
+		sets: &flow.Sets{}, changes: map[gate.Series]int{}, frames: &frames{}}
 	c.main = c.Case
 	c.receiveMigrations()
 	c.receiveCorrections()
@@ -76,8 +77,8 @@ type flowCase struct {
 	period string          // the label of the current period of a repetition
 	change procedure.Stage // the stage with which this lane's change began, with the seat of the post that started it
 
-	entered *[]flow.Entry  // the register entries that the case has written
-	changes map[string]int // how often each version gate was passed; -1 once it takes the new path
+	entered *[]flow.Entry       // the register entries that the case has written
+	changes map[gate.Series]int // how often each version gate was passed; -1 once it takes the new path
 
 	main   Case // on the workflow's own coroutine
 	frames *frames
@@ -86,12 +87,12 @@ type flowCase struct {
 
 // usesNewPathFromNow reports whether the case takes the new code path of a change. Unlike usesNewPath it decides anew at each
 // call, so a running case switches at its first call after an upgrade, and then stays on the new path.
-func (c flowCase) usesNewPathFromNow(change string) bool {
+func (c flowCase) usesNewPathFromNow(change gate.Series) bool {
 	if c.changes[change] < 0 {
 		return !c.isOver()
 	}
 	c.changes[change]++
-	if !c.usesNewPath(fmt.Sprint(change, "-", c.changes[change])) {
+	if !c.usesNewPath(change.At(c.changes[change])) {
 		return false
 	}
 	c.changes[change] = -1 // the rest of the history is of this code
@@ -129,7 +130,7 @@ func (c flowCase) walkLines(f *frame) flow.Walk {
 			c.takeOverLine(f, f.standing.Result)
 			continue
 		case line.Ask == nil:
-			if why := c.flow.ExplainFailedCount(line, values); why != "" && c.usesNewPathFromNow("flow-failed-count") {
+			if why := c.flow.ExplainFailedCount(line, values); why != "" && c.usesNewPathFromNow(gate.FlowFailedCount) {
 				again = append(again, withFailedCount(why))
 			}
 			result = c.runLineWithTotals(line, values, f.Walk.Known)
@@ -168,7 +169,7 @@ func (c flowCase) walkLines(f *frame) flow.Walk {
 			answered = answeredStep{f.Walk, r}
 		}
 		next, acts := c.flow.Advance(f.Walk, f.list, result, f.form, flow.Change{Form: c.formValues(), Filled: asked != nil && asked.facts != nil,
-			Allowed: func() bool { return c.usesNewPathFromNow("flow-reevaluate") }})
+			Allowed: func() bool { return c.usesNewPathFromNow(gate.FlowReevaluates) }})
 		for _, a := range acts {
 			c.applyClockAct(a, c.formValues().With(next.Known...))
 		}
@@ -193,7 +194,7 @@ func (c flowCase) beginLine(f *frame) bool {
 // The checker refuses such a line, but versions that were published under an earlier checker stay in force.
 // The call passes a version guard, so it must not be moved or repeated.
 func (c flowCase) wouldSilenceConsent(line flow.Line, values flow.Values) bool {
-	return line.Ask.Lapses(values) && c.flow.SilenceConsents(line.Name, values) != nil && c.usesNewPathFromNow("flow-silence")
+	return line.Ask.Lapses(values) && c.flow.SilenceConsents(line.Name, values) != nil && c.usesNewPathFromNow(gate.FlowSilenceIsNoConsent)
 }
 
 // stopLineClock stops the running clock that has the line's name, if any. It is used when a take-back or a migration cancels the stage.

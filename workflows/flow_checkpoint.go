@@ -2,7 +2,6 @@ package workflows
 
 import (
 	"encoding/json"
-	"fmt"
 	"reflect"
 	"slices"
 
@@ -10,6 +9,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
+	"gongzhi/workflows/gate"
 )
 
 // A checkpoint is the state of an interpreted case as data. It holds what is open and little of the past, so a case can run for any time.
@@ -90,7 +90,7 @@ func (c flowCase) hasTooManyLanesToRecover() bool {
 func (c flowCase) prepareUnjournalledEnd() bool {
 	info := workflow.GetInfo(c.ctx)
 	length := info.GetCurrentHistoryLength()
-	if !c.usesNewPath(fmt.Sprint("checkpoint@", length)) {
+	if !c.usesNewPath(gate.Checkpoint.At(length)) {
 		_ = workflow.Await(c.ctx, func() bool { return info.GetCurrentHistoryLength() != length })
 		return false
 	}

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
+	"gongzhi/workflows/gate"
 )
 
 // runChildCase opens a child, waits for it and returns its decision, or Rejected if this case or lane ends first. If the child
@@ -27,7 +28,7 @@ func (c flowCase) runChildCase(line flow.Line, values flow.Values) flow.Result {
 	}
 	for {
 		c.rounds[name]++
-		sub.Key, sub.Ends = flow.ChildKey(name, c.rounds[name]), c.usesNewPathFromNow("flow-child-ends")
+		sub.Key, sub.Ends = flow.ChildKey(name, c.rounds[name]), c.usesNewPathFromNow(gate.FlowChildEnds)
 		child := c.Launch(sub)
 		if child == nil {
 			return over
@@ -47,7 +48,7 @@ func (c flowCase) runChildCase(line flow.Line, values flow.Values) flow.Result {
 				failure = child.Title() + "没有结论就结束了：" + child.Outcome.Result
 			}
 		}
-		if c.isLaneCancelled() || !c.usesNewPathFromNow("flow-child-failure") {
+		if c.isLaneCancelled() || !c.usesNewPathFromNow(gate.FlowChildFailure) {
 			return over
 		}
 		stage, givesUp := c.flow.FailureStage(name), "不再发起，本件没有结论"

@@ -16,7 +16,7 @@ func (c Case) learnOfGone(gone procedure.Gone, command string) {
 	c.runDetached(func(k Case) {
 		var by procedure.Actor
 		onCommand := func(a *askOptions) { a.command = command }
-		if k.Decide(stage, About(gone.Why), AnsweredBy(&by), onCommand) == procedure.Object {
+		if k.Decide(stage, exactly(stage), About(gone.Why), AnsweredBy(&by), onCommand) == procedure.Object {
 			k.setOutcome(procedure.Outcome{State: procedure.Terminated, Result: gone.Why + "，经街道决定不再办理"}, by, "")
 		}
 		c.opening[stage.Name] = false // later news asks again

@@ -11,6 +11,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
 	"gongzhi/procedure/purchase/grant"
+	"gongzhi/workflows/gate"
 )
 
 // Grant is the workflow of a call for projects (公益创投), from its scheme to the outcome of all projects.
@@ -179,7 +180,7 @@ func (c grantCase) reviewProposals() procedure.Answer {
 		}}
 	}
 	decision := Step{[]procedure.Stage{grant.Decision}, func(k Case, again []Option) *round {
-		if stale && k.usesNewPath("a new list after a new review") {
+		if stale && k.usesNewPath(gate.NewGrantListAfterReview) {
 			step(grant.Selection, false).run(k, nil)
 		}
 		return k.runRound(grant.Decision, again...)

@@ -2,7 +2,6 @@ package workflows
 
 import (
 	"errors"
-	"fmt"
 	"slices"
 
 	"go.temporal.io/sdk/temporal"
@@ -10,6 +9,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/workflows/gate"
 )
 
 // toApplicationError converts a refusal into a Temporal application error: its type is the stable code, its detail the kind.
@@ -91,7 +91,7 @@ func (c Case) awaitTurn() {
 	}
 	if !c.serial { // a history may have earlier overlaps, which were not kept apart
 		c.overlaps++
-		c.serial = c.usesNewPath(fmt.Sprint("one command at a time@", c.overlaps))
+		c.serial = c.usesNewPath(gate.OneCommandAtATime.At(c.overlaps))
 	}
 	if c.serial {
 		_ = workflow.Await(c.ctx, free) // nobody cancels a command

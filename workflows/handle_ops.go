@@ -8,6 +8,7 @@ import (
 	"gongzhi/activities"
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/workflows/gate"
 )
 
 // applyRepair applies an operator's escalation, extension or return of a task.
@@ -15,7 +16,7 @@ func (c Case) applyRepair(t *task, cmd procedure.Command) error {
 	switch cmd.Action {
 	case procedure.ActEscalate:
 		to := cmd.Target
-		if to == nil || !c.usesNewPath("a report goes to the superior that its command names") {
+		if to == nil || !c.usesNewPath(gate.ReportGoesToNamedSuperior) {
 			t.round.superior = cmp.Or(t.round.superior, cmd.Target)
 			to = c.superiorOf(t)
 		}

@@ -8,6 +8,7 @@ import (
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/activities"
+	"gongzhi/workflows/gate"
 )
 
 // heartbeat is the heartbeat timeout of scheduled activities. It is short because the next run waits for this one.
@@ -35,17 +36,17 @@ func Housekeeping(ctx workflow.Context) (activities.Swept, error) {
 	if err := workflow.ExecuteActivity(ctx, chores.RemindTerms).Get(ctx, nil); err != nil {
 		return s, err
 	}
-	if workflow.GetVersion(ctx, "contracts", workflow.DefaultVersion, 1) == workflow.DefaultVersion {
+	if !isNewInHistory(ctx, gate.HousekeepingRemindsOfContracts) {
 		return s, nil // a sweep that an older program began
 	}
 	if err := workflow.ExecuteActivity(ctx, chores.RemindContracts).Get(ctx, nil); err != nil {
 		return s, err
 	}
-	if workflow.GetVersion(ctx, "schedules", workflow.DefaultVersion, 1) == workflow.DefaultVersion {
+	if !isNewInHistory(ctx, gate.HousekeepingFilesScheduledCases) {
 		return s, nil
 	}
 	filed := workflow.ExecuteActivity(ctx, chores.FileScheduled).Get(ctx, nil)
-	if workflow.GetVersion(ctx, "polls", workflow.DefaultVersion, 1) == workflow.DefaultVersion {
+	if !isNewInHistory(ctx, gate.HousekeepingRemindsOfPolls) {
 		return s, filed
 	}
 	reminded := workflow.ExecuteActivity(ctx, chores.RemindPolls).Get(ctx, nil) // also if filing has failed

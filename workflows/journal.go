@@ -11,6 +11,7 @@ import (
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/procedure"
+	"gongzhi/workflows/gate"
 )
 
 // journal feeds a case its inputs one at a time, and stores them. After each input the case runs until all its coroutines are
@@ -154,12 +155,13 @@ func (j *journal) takeInputs() *procedure.Inputs {
 
 // isNew reports whether a journalled case takes the new code path of a change, as workflow.GetVersion would, and notes that in the
 // current move. During a replay, a change that the moves do not name takes the old path.
-func (j *journal) isNew(ctx workflow.Context, change string) bool {
+func (j *journal) isNew(ctx workflow.Context, id gate.ID) bool {
+	change := string(id)
 	isNew, asked := j.changes[change]
 	if asked {
 		return isNew
 	}
-	isNew = !j.replaying && workflow.GetVersion(ctx, change, workflow.DefaultVersion, 1) > workflow.DefaultVersion
+	isNew = !j.replaying && isNewInHistory(ctx, id)
 	j.changes[change] = isNew
 	if isNew {
 		current := &j.moves[len(j.moves)-1]

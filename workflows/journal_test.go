@@ -21,6 +21,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
+	"gongzhi/workflows/gate"
 )
 
 // recordedMoves returns the journal that came with the events since the last checkpoint, its filing, and those events.
@@ -198,7 +199,7 @@ func TestJournal_KeepsTheCodePathsThatItTook(t *testing.T) {
 	release := func(changes ...string) Func {
 		return func(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, error) {
 			c := openCase(ctx, procedure.Procedure{Kind: "trial"}, f, Facts{Title: "试办"})
-			taken := slices.DeleteFunc(slices.Clone(changes), func(change string) bool { return !c.usesNewPath(change) })
+			taken := slices.DeleteFunc(slices.Clone(changes), func(change string) bool { return !c.usesNewPath(gate.ID(change)) })
 			return c.Close(procedure.Completed, strings.Join(taken, " "))
 		}
 	}

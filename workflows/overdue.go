@@ -1,7 +1,6 @@
 package workflows
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
@@ -10,6 +9,7 @@ import (
 	"gongzhi/activities"
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/workflows/gate"
 )
 
 // A holder is not late before receiving a task. A task that arrives after its stage's deadline gets a deadline of its own
@@ -24,7 +24,7 @@ type ownDeadline struct {
 // usesOwnDeadlines reports whether a task that arrives late gets a deadline of its own. It is a version gate: earlier releases had
 // no such deadlines.
 func (f *caseState) usesOwnDeadlines(ctx workflow.Context) bool {
-	return f.isNew(ctx, fmt.Sprintf("own-deadline#%d", f.seq))
+	return f.isNew(ctx, gate.OwnDeadline.At(f.seq))
 }
 
 // isLate reports whether the round's deadline has passed at now, and the task's own deadline too if it has one.
@@ -41,10 +41,10 @@ func (c Case) isAnswerLate(t *task, cmd procedure.Command) bool {
 	if !t.isLate(c.now(c.ctx)) {
 		return false
 	}
-	if t.round.isSilencePostponed(c.now(c.ctx)) && c.usesNewPath("in time until silence counts") {
+	if t.round.isSilencePostponed(c.now(c.ctx)) && c.usesNewPath(gate.InTimeUntilSilenceCounts) {
 		return false
 	}
-	return cmd.At.IsZero() || t.isLate(cmd.At) || !c.usesNewPath("late by acceptance")
+	return cmd.At.IsZero() || t.isLate(cmd.At) || !c.usesNewPath(gate.LateByAcceptance)
 }
 
 // isSilencePostponed reports whether a round that ends by silence is still open past its deadline, because the case was suspended.
@@ -169,7 +169,7 @@ func (t *task) superior() *procedure.Holder {
 // superiorOf returns the holder to whom a late task is escalated: task.superior, or in histories of earlier releases the one
 // superior of its whole round.
 func (c Case) superiorOf(t *task) *procedure.Holder {
-	if t.superior() != t.round.superior && c.usesNewPath("superior of each community") {
+	if t.superior() != t.round.superior && c.usesNewPath(gate.SuperiorOfEachCommunity) {
 		return t.superior()
 	}
 	return t.round.superior

@@ -74,11 +74,11 @@ func (c paperVote) countBallot(n int, kind count.Kind, day calendar.Date) proced
 		if why = j.Why; why != "" {
 			continue
 		}
-		witnesses := c.witnesses
+		how := []Option{DueOn(due), About(j.ForWitness()), Until(changed)}
 		if j.Doubtful > 0 || j.ClosedTooEarly {
-			witnesses = election.WithReason(witnesses, procedure.Agree, "疑点已经查明，写明理由，确认并公布")
+			how = append(how, WithReason(procedure.Agree, "疑点已经查明，写明理由，确认并公布"))
 		}
-		switch answer := c.Decide(witnesses, DueOn(due), About(j.ForWitness()), Until(changed)); {
+		switch answer := c.Decide(c.witnesses, how...); {
 		case changed():
 		case answer == procedure.Agree:
 			c.ballots.opened[n-1].counted = true

@@ -8,6 +8,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/party"
+	"gongzhi/workflows/gate"
 )
 
 // Party is the workflow of the election of a community's Party organisation, from the request to the approval of its result.
@@ -27,9 +28,9 @@ func Party(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, er
 	var elected int64
 	c.Repeatable(func() {
 		if filing.Initiator.Unit != matter.Community { // the street has opened it
-			c.Decide(matter.Stage(party.Request))
+			c.Decide(party.Request)
 		}
-		if reply = c.Decide(matter.Stage(party.Reply)); reply != procedure.Object {
+		if reply = c.Decide(party.Reply); reply != procedure.Object {
 			elected = c.holdPartyElection(&matter)
 		}
 	})
@@ -53,10 +54,11 @@ func (c Case) holdPartyElection(matter *party.Facts) (elected int64) {
 	led := matter.Led && c.findEarlierRound(party.Session) == nil // the secretary came with the count
 	for approved := false; !approved && !c.isOver(); led = false {
 		if !led {
-			c.Decide(matter.Stage(party.Session))
+			c.Decide(party.Session)
 		}
-		stage, subject := matter.ApprovalStage()
-		approved = c.Decide(stage, About(subject), Until(hasLeaderLeft), withCloseReason("书记、副书记须重新选举")) == procedure.Agree
+		answer := c.Decide(party.Approval, Edited(matter.ApprovalStage), About(matter.ApprovalSubject()),
+			Until(hasLeaderLeft), withCloseReason("书记、副书记须重新选举"))
+		approved = answer == procedure.Agree
 	}
 	c.Post(matter.Notice(party.NoticeResult))
 	c.keepResultOnEarlyEnd()
@@ -80,7 +82,7 @@ func (c Case) displayPartyCandidates(matter *party.Facts) {
 func (c Case) electPartyCommittee(matter *party.Facts) (elected int64, short bool) {
 	isShort := func() bool { return matter.Short }
 	for !c.isOver() {
-		if matter.Short || c.Decide(matter.Stage(party.Assembly), Until(isShort), withCloseReason("候选人不足，先补充人选")) == procedure.NoAnswer {
+		if matter.Short || c.Decide(party.Assembly, Until(isShort), withCloseReason("候选人不足，先补充人选")) == procedure.NoAnswer {
 			return 0, true
 		}
 		if !matter.Valid { // one to which too few have come is held again
@@ -93,21 +95,21 @@ func (c Case) electPartyCommittee(matter *party.Facts) (elected int64, short boo
 		if matter.Confirm == 0 && !matter.Tied {
 			break
 		}
-		if stage, subject := matter.RulingStage(); c.Decide(stage, About(subject)) == procedure.Agree {
+		if c.Decide(party.Base, Edited(matter.RulingStage), About(matter.RulingSubject())) == procedure.Agree {
 			// The facts of a case of an earlier release count the tied among Confirm.
-			tied := (matter.Tied || matter.Elected+matter.Confirm > matter.Seats) && c.usesNewPath("party runoff")
+			tied := (matter.Tied || matter.Elected+matter.Confirm > matter.Seats) && c.usesNewPath(gate.PartyRunoff)
 			for again := tied; again; again = c.isPartyCountReturned(matter, party.RunoffRecheck) {
-				c.Decide(matter.Stage(party.Runoff))
+				c.Decide(party.Runoff)
 			}
 			return min(matter.Elected+matter.Confirm, matter.Seats), false
 		}
 		if matter.Elected > 0 && matter.Unfilled {
 			for again := true; again; again = matter.Revoted && c.isPartyCountReturned(matter, party.RunoffRecheck) {
-				c.Decide(matter.Stage(party.Refill))
+				c.Decide(party.Refill)
 			}
 			return matter.Elected + matter.Refilled, false
 		}
-		if matter.Elected > 0 || !c.usesNewPath("party meeting after a ruling that elects nobody") {
+		if matter.Elected > 0 || !c.usesNewPath(gate.PartyMeetsAgainIfNobodyIsElected) {
 			break
 		}
 	}
@@ -117,17 +119,17 @@ func (c Case) electPartyCommittee(matter *party.Facts) (elected int64, short boo
 // isPartyCountReturned has the street enter a count a second time in the stage recheck, if the election's version has it, and reports
 // whether the street has returned the count.
 func (c Case) isPartyCountReturned(matter *party.Facts, recheck procedure.Stage) bool {
-	return matter.IsSecondVersion() && c.Decide(matter.Stage(recheck)) == procedure.Object
+	return matter.IsSecondVersion() && c.Decide(recheck) == procedure.Object
 }
 
 // findPartyCandidates has lists recommended until the departments and the street approve one. listed means that there is a first one.
 func (c Case) findPartyCandidates(matter *party.Facts, listed bool) {
 	for fit := false; !fit && !c.isOver(); {
 		if !listed {
-			c.Decide(matter.Stage(party.Recommend))
+			c.Decide(party.Recommend)
 		}
 		fit, listed = c.vetPartyCandidates(matter)
-		fit = fit && c.Decide(matter.ApproveStage()) == procedure.Agree
+		fit = fit && c.Decide(party.Approve, Edited(matter.ApproveStage)) == procedure.Agree
 	}
 }
 
@@ -144,10 +146,10 @@ func (c Case) vetPartyCandidates(matter *party.Facts) (fit, replaced bool) {
 			return
 		}
 		fit = false
-		if !k.usesNewPath("an objection asks for a new list at once") {
+		if !k.usesNewPath(gate.PartyObjectionAsksForNewList) {
 			return
 		}
-		k.Decide(matter.Stage(party.Recommend))
+		k.Decide(party.Recommend)
 		replaced = true
 		for _, t := range c.openTasksOn(c.lane) {
 			c.markBusy(t.round.lane) // the secretary's answer returns when these tasks are closed

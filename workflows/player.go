@@ -10,6 +10,7 @@ import (
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/procedure"
+	"gongzhi/workflows/gate"
 )
 
 // Source supplies the inputs of a workflow that is played: a Script, or the search for one.
@@ -264,11 +265,12 @@ func (p *player) sleep(ctx workflow.Context, l *lane, until time.Time, why strin
 
 // isNew reports whether the case takes the new code path of a change, as workflow.GetVersion would. A journalled or recovered case
 // keeps the paths that its journal or script names.
-func (f *caseState) isNew(ctx workflow.Context, change string) bool {
+func (f *caseState) isNew(ctx workflow.Context, id gate.ID) bool {
 	if j := f.journal(); j != nil {
-		return j.isNew(ctx, change)
+		return j.isNew(ctx, id)
 	}
 	if p := f.player; p != nil {
+		change := string(id)
 		if _, asked := p.old[change]; !asked && !p.live {
 			p.old[change] = p.source.IsOld(change)
 		}
@@ -276,5 +278,11 @@ func (f *caseState) isNew(ctx workflow.Context, change string) bool {
 			return false
 		}
 	}
-	return workflow.GetVersion(ctx, change, workflow.DefaultVersion, 1) > workflow.DefaultVersion
+	return isNewInHistory(ctx, id)
+}
+
+// isNewInHistory asks Temporal whether a workflow takes the new path of a gate. A case must use usesNewPath instead,
+// which also writes the answer to its journal.
+func isNewInHistory(ctx workflow.Context, id gate.ID) bool {
+	return workflow.GetVersion(ctx, string(id), workflow.DefaultVersion, 1) > workflow.DefaultVersion
 }

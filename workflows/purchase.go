@@ -13,6 +13,7 @@ import (
 	"gongzhi/procedure/purchase"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
+	"gongzhi/workflows/gate"
 )
 
 // Purchase is the workflow of the purchase of a service, from the need to the archive.
@@ -100,12 +101,6 @@ func (c purchaseCase) onLane(k Case) purchaseCase {
 	return c
 }
 
-// stageOfVersion returns the stage s as the case's version declares it.
-func (c purchaseCase) stageOfVersion(s procedure.Stage) procedure.Stage {
-	declared, _ := c.def.Stage(s.Name)
-	return declared
-}
-
 // consultOnNeed publishes the notice that asks for opinions on the need (需求征求意见). It waits for the end of the display, and for
 // the stage that collects opinions meanwhile.
 func (c purchaseCase) consultOnNeed() {
@@ -140,7 +135,7 @@ func (c purchaseCase) reviewPurchase() procedure.Answer {
 // reviewSteps returns the steps of the counsel and of the review group.
 func (c purchaseCase) reviewSteps() []Step {
 	if purchasing.IsVersion2(c.matter.Version) {
-		return []Step{One(c.stageOfVersion(purchase.Counsel)), One(purchase.Review)}
+		return []Step{One(purchase.Counsel), One(purchase.Review)}
 	}
 	return []Step{One(purchase.Counsel), One(purchase.General), One(purchase.Focused)}
 }
@@ -183,7 +178,7 @@ func (c purchaseCase) inviteAfter(review procedure.Answer) {
 		return
 	}
 	c.signing = false
-	if c.pendingRuling() != nil && c.usesNewPath("a ruling between rounds") { // it was about the round that has ended
+	if c.pendingRuling() != nil && c.usesNewPath(gate.RulingBetweenRounds) { // it was about the round that has ended
 		c.takeRulings()
 	}
 	c.publisher = procedure.Actor{}
@@ -251,26 +246,24 @@ func (c purchaseCase) awardInOrder() bool {
 // decideOnCandidate asks the street's head whether the candidate at c.place gets the contract. Without an answer the order of the
 // evaluation applies. Once a candidate has dropped out, the head may also order a new tender (政府采购法实施条例 art. 49).
 func (c purchaseCase) decideOnCandidate() procedure.Answer {
-	stage := purchase.Award
-	if c.place <= 1 || !c.usesNewPath("a new tender instead of the next candidate") {
-		stage = withoutAnswer(stage, purchase.Anew)
+	how := []Option{About(fmt.Sprintf(purchase.CandidateSubject, c.place))}
+	if c.place <= 1 || !c.usesNewPath(gate.NewTenderInsteadOfNextCandidate) {
+		how = append(how, WithoutAnswer(purchase.Anew))
 	}
-	return c.decideUnlessOverruled(stage, About(fmt.Sprintf(purchase.CandidateSubject, c.place)))
+	return c.decideUnlessOverruled(purchase.Award, how...)
 }
 
 // askAfterFailedTender asks the buyer how to go on after a failed tender, and also waits until its deposits have been returned.
 func (c purchaseCase) askAfterFailedTender() (answer procedure.Answer) {
 	due := c.depositsDue || c.depositHeld
 	c.depositsDue = false
-	if !due || !c.usesNewPath(depositsOfEveryRound) {
+	if !due || !c.usesNewPath(gate.DepositsReturnedInEveryRound) {
 		return c.Decide(purchase.Again)
 	}
 	c.depositHeld = false
 	c.Together(func(k Case) { k.Decide(purchase.Losers) }, func(k Case) { answer = k.Decide(purchase.Again) })
 	return answer
 }
-
-const depositsOfEveryRound = "deposits are returned in every round"
 
 // runInvitationStage asks the buyer to publish the invitation, and stores the user who answers in c.publisher. If the answer is
 // Publish, it posts the notice and sets c.depositsDue. Nothing is published if a ruling sends the purchase back, or the reviews lapse.
@@ -320,7 +313,7 @@ func (c purchaseCase) publishIntent(moot func() bool) {
 		c.postNotice(purchase.NoticeIntent)
 		c.intentDay = c.today()
 		c.CopyTo("审查已经通过，采购意向已经公开。请把它登到政府采购网，再到「文件」里登记发布情况", purchase.Invitation.Seat, "")
-	case c.usesNewPath("intent after a change of channel") && c.decideUnless(moot, purchase.Publicity) == procedure.Publish:
+	case c.usesNewPath(gate.IntentAfterChangeOfChannel) && c.decideUnless(moot, purchase.Publicity) == procedure.Publish:
 		c.intentDay = c.today()
 		c.postNotice(purchase.NoticeIntent)
 	}
@@ -336,7 +329,7 @@ func (c purchaseCase) awaitOffers() bool {
 			return false
 		}
 	}
-	change := c.stageOfVersion(purchase.Change)
+	change := purchase.Change
 	if single {
 		change = procedure.Stage{}
 	}
@@ -386,7 +379,7 @@ func (c purchaseCase) awardAndSign(place int) (signed bool) {
 	}
 	period := c.Start(purchase.SigningClock, purchase.Signature.Title, *purchase.Signature.Within, purchase.Signature.Basis)
 	lanes := []func(Case){func(k Case) { signed = c.onLane(k).signAndPerformContract(period) }}
-	if c.matter.Deposit && place == 1 || c.depositHeld || c.depositsDue && c.usesNewPath(depositsOfEveryRound) {
+	if c.matter.Deposit && place == 1 || c.depositHeld || c.depositsDue && c.usesNewPath(gate.DepositsReturnedInEveryRound) {
 		c.depositHeld, c.depositsDue = false, false
 		lanes = append(lanes, func(k Case) { k.Decide(purchase.Losers) })
 	}

@@ -5,6 +5,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
+	"gongzhi/workflows/gate"
 )
 
 // postNotice publishes the notice with the code what; a lot posts only an excerpt of a notice that repeats its parent's. An
@@ -30,7 +31,7 @@ func (c purchaseCase) postNotice(what string) {
 // tasks, so they get a copy, which stays unread until they open it.
 func (c purchaseCase) remindOfDeposits() {
 	held := c.abortNotice != nil && c.takesDeposits() && c.matter.Lots == 0
-	if !held || !c.usesNewPath("deposits are recalled at an early end") {
+	if !held || !c.usesNewPath(gate.DepositsRecalledAtEarlyEnd) {
 		return
 	}
 	period, err := purchase.Losers.Within.Period(c.filing.Figures)

@@ -9,6 +9,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
 	"gongzhi/procedure/purchase/remedy"
+	"gongzhi/workflows/gate"
 )
 
 // remedyCase is a supplier's inquiry, challenge or complaint about a purchase.
@@ -86,7 +87,7 @@ func PurchaseChallenge(ctx workflow.Context, filing procedure.Filing) (procedure
 	}
 	answer := c.Decide(remedy.Answer, c.dueFromReceipt(remedy.Answer))
 	changesResult := answer == purchase.Next || answer == purchase.Anew
-	if changesResult && !c.matter.BelowLimit && c.usesNewPath("finance is told of a changed result") {
+	if changesResult && !c.matter.BelowLimit && c.usesNewPath(gate.FinanceIsToldOfChangedResult) {
 		c.reportChangedResult()
 	}
 	return c.closeWithRuling("质疑", answer)
@@ -161,7 +162,7 @@ func PurchaseComplaint(ctx workflow.Context, filing procedure.Filing) (procedure
 
 // closeAsRefused has the supplier notified in writing that the 投诉 is not accepted, and closes the case.
 func (c remedyCase) closeAsRefused(result string) (procedure.Outcome, error) {
-	if c.usesNewPath("told of a refusal") {
+	if c.usesNewPath(gate.RefusedComplaintIsTold) {
 		c.Decide(remedy.Refusal)
 	}
 	return c.Close(procedure.Refused, result)

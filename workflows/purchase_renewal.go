@@ -72,7 +72,7 @@ func (c purchaseCase) runRenewal() (procedure.Outcome, error) {
 	case procedure.Abandon:
 		return c.Close(procedure.Rejected, "街道不再续签")
 	}
-	if c.Decide(purchase.RenewalSignature(), DueOn(c.laterOfTodayAnd(c.matter.From.AddDays(-1)))) != procedure.Submit {
+	if c.Decide(purchase.Signature, Edited(purchase.RenewalSignature), DueOn(c.laterOfTodayAnd(c.matter.From.AddDays(-1)))) != procedure.Submit {
 		return c.Close(procedure.Rejected, "续签的合同没有签成")
 	}
 	c.Forbid()

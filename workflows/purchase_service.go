@@ -9,6 +9,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/workflows/gate"
 )
 
 // performContract has a signed contract published and filed, and the winner's deposit returned, and in parallel runs the service from
@@ -29,12 +30,12 @@ func (c purchaseCase) performContract() bool {
 	lanes := []func(Case){func(k Case) {
 		begin := func() time.Time { return c.matter.From.Start() }
 		c.onLane(k).awaitContractDay(purchase.WaitBegin, "服务开始", begin, purchase.Signature.Basis)
-		if stands() && k.usesNewPath("the service begins beside the duties of the signing") {
+		if stands() && k.usesNewPath(gate.ServiceBeginsBesideDuties) {
 			c.onLane(k).runService()
 		}
 	}}
 	var until []Option
-	if c.usesNewPath("a ruling ends the duties of the signing") {
+	if c.usesNewPath(gate.RulingEndsDuties) {
 		until = append(until, Until(func() bool { return c.pendingRuling() != nil }))
 	}
 	for _, s := range duties {
@@ -94,7 +95,7 @@ func (c purchaseCase) archiveAndClose() (procedure.Outcome, error) {
 	if !c.serving { // in histories whose service waited for the duties of the signing
 		c.runService()
 	}
-	c.Decide(c.stageOfVersion(purchase.Archive))
+	c.Decide(purchase.Archive)
 	if c.isTerminated() {
 		return c.Close(procedure.Revoked, "合同提前解除，没有履行的部分不再履行，款项已结清，档案已归档")
 	}
@@ -149,7 +150,7 @@ func (c purchaseCase) settleTermination() {
 			}
 		})
 	}
-	lanes = append(lanes, func(k Case) { decide(k, c.stageOfVersion(purchase.FinalAccount), withCashier(c.matter.Version)) })
+	lanes = append(lanes, func(k Case) { decide(k, purchase.FinalAccount, withCashier(c.matter.Version)) })
 	if purchase.UnderProcurementLaw(c.matter.Channel) {
 		lanes = append(lanes, func(k Case) { decide(k, purchase.TerminationFiling) })
 	}

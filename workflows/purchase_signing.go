@@ -8,6 +8,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/workflows/gate"
 )
 
 // signAndPerformContract waits out the challenge or display period, has the contract signed, stops period (the signing clock), and
@@ -36,7 +37,7 @@ func (c purchaseCase) signAndPerformContract(period *clock) bool {
 // before today.
 func (c purchaseCase) dueFromSigning(s procedure.Stage) []Option {
 	signed := c.matter.SignedOn
-	if signed.IsZero() || !signed.Before(c.today()) || !c.usesNewPath("duties count from the day on the paper") {
+	if signed.IsZero() || !signed.Before(c.today()) || !c.usesNewPath(gate.DutiesCountFromDayOnPaper) {
 		return nil
 	}
 	return c.dueCountedFrom(signed, s)

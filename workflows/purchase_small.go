@@ -10,6 +10,7 @@ import (
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/procedure/purchase/small"
 	"gongzhi/rules"
+	"gongzhi/workflows/gate"
 )
 
 // SmallPurchase is the workflow of a purchase below the purchase limit, from its approval to its payment.
@@ -33,7 +34,7 @@ func SmallPurchase(ctx workflow.Context, filing procedure.Filing) (procedure.Out
 			answer = c.runApplication()
 		}
 	}
-	if (answer == procedure.Object || answer == procedure.Abandon) && c.abortNotice != nil && c.usesNewPath("a displayed small purchase ends with a notice") {
+	if (answer == procedure.Object || answer == procedure.Abandon) && c.abortNotice != nil && c.usesNewPath(gate.SmallPurchaseEndsWithNotice) {
 		c.Post(*c.abortNotice)
 	}
 	switch answer {
@@ -149,7 +150,7 @@ func (c smallCase) runContract() procedure.Answer {
 func (c smallCase) acceptAndPay() procedure.Answer {
 	due := c.dueAfter(c.matter.LastDay, small.Acceptance)
 	for {
-		answer := c.Decide(small.AcceptanceFor(c.filing.Initiator.Role), due...)
+		answer := c.Decide(small.Acceptance, append(due, Edited(func(procedure.Stage) procedure.Stage { return small.AcceptanceFor(c.filing.Initiator.Role) }))...)
 		c.Forbid()
 		c.bought = c.bought || answer == procedure.Submit
 		due = nil // a repeated acceptance has the full period, unless the delivery is still to come

@@ -93,7 +93,7 @@ func (c *recallCase) verifyPetition() procedure.Answer {
 	if c.matter.Unconfirmed == 0 {
 		return c.Decide(recall.Check)
 	}
-	return c.Decide(election.WithReason(recall.Check, procedure.Accept, "全体人数和联名都属实，写明依据，请本人申辩"),
+	return c.Decide(recall.Check, WithReason(procedure.Accept, "全体人数和联名都属实，写明依据，请本人申辩"),
 		About(fmt.Sprintf("联名的全体人数 %d 人没有选民名单可以印证，请核实", c.matter.Unconfirmed)))
 }
 
@@ -108,9 +108,9 @@ func (c *recallCase) callVote() {
 		c.street, c.missed = true, true
 	}
 	if c.today().After(c.matter.CallBy) {
-		c.Decide(recall.ByStreet())
+		c.Decide(recall.Call, Edited(recall.ByStreet))
 	} else {
-		c.Decide(recall.ByStreet(), DueOn(c.matter.CallBy))
+		c.Decide(recall.Call, Edited(recall.ByStreet), DueOn(c.matter.CallBy))
 	}
 }
 

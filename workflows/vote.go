@@ -8,6 +8,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/features/polls/ballot"
 	"gongzhi/procedure"
+	"gongzhi/workflows/gate"
 )
 
 // pollActivities names the activities of a vote by method; its value is never used.
@@ -86,7 +87,7 @@ func (c Case) Vote(v voteOptions) (entering bool) {
 		c.Await(wait, never)
 	}
 	c.Stop(k)
-	if !c.usesNewPath("entry-after-close") {
+	if !c.usesNewPath(gate.EntryAfterClose) {
 		c.writeActivity("截止表决", pollActivities.ClosePoll, nil, number)
 		return false
 	}
@@ -114,7 +115,7 @@ func (c Case) startVotingClock(v voteOptions) (*clock, time.Time) {
 
 // extendVote extends a vote that ends at closes by v.extension days, redates its clock k, posts a notice and returns the new end.
 func (c Case) extendVote(k *clock, closes time.Time, v voteOptions) time.Time {
-	redated := c.usesNewPath("extension-on-its-clock")
+	redated := c.usesNewPath(gate.ExtensionOnItsClock)
 	d := c.deadlineFrom(procedure.LastMoment(closes), "延长表决期", calendar.Period{N: v.extension, Unit: calendar.Day})
 	c.writeActivity("延长表决期", pollActivities.ExtendPoll, nil, ballot.Window{Number: c.filing.Case, N: 1, Closes: d.Due})
 	last := calendar.DateOf(procedure.LastMoment(d.Due))

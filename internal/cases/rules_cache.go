@@ -1,6 +1,7 @@
 package cases
 
 import (
+	"fmt"
 	"reflect"
 	"slices"
 	"sync"
@@ -41,9 +42,7 @@ func (c *pinnedCache) get(kase record.Case, read func() (procedure.Filing, error
 	}
 	filed, err := read()
 	pinned := &procedure.Filing{Pack: filed.Pack, Figures: filed.Figures, Sources: filed.Sources}
-	if filed.HasSecondSteps() {
-		pinned.Facts = []byte(`{"version":2}`)
-	}
+	pinned.Facts = fmt.Appendf(nil, `{%q:%d}`, procedure.VersionField, filed.StepsVersion())
 	if err != nil || filed.Case == "" {
 		return *pinned, err
 	}

@@ -173,9 +173,9 @@ var (
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "已整改，办结", Effect: procedure.Forward, Opinion: true, Attachment: true}}}
 )
 
-// SealedCount returns the Count stage as worded while paper ballots can still be entered: its answer ends entry and reveals the totals.
-func SealedCount() procedure.Stage {
-	s := Count
+// SealedCount words the stage Count for the time in which paper ballots can still be entered: its answer ends the
+// entry, and reveals the totals.
+func SealedCount(s procedure.Stage) procedure.Stage {
 	s.Does = "录完截止前收到的表决票，再开票计票"
 	s.Options = slices.Clone(s.Options)
 	s.Options[0].Label = "票已全部录完，开票并送监票"

@@ -4,7 +4,6 @@ package election
 
 import (
 	_ "embed"
-	"slices"
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
@@ -42,17 +41,6 @@ func singleSubmitOption(label string) []procedure.Option {
 
 func singlePublishOption(label string) []procedure.Option {
 	return []procedure.Option{{Answer: procedure.Publish, Label: label, Effect: procedure.Forward}}
-}
-
-// WithReason returns a stage in which one answer has another label and needs an opinion.
-func WithReason(s procedure.Stage, answer procedure.Answer, label string) procedure.Stage {
-	s.Options = slices.Clone(s.Options)
-	for i, o := range s.Options {
-		if o.Answer == answer {
-			s.Options[i].Label, s.Options[i].Opinion = label, true
-		}
-	}
-	return s
 }
 
 func legalBasis(article, tag string) procedure.Basis { return procedure.Basis{Text: article, Tag: tag} }

@@ -35,12 +35,12 @@ var shortSteps = newShortSteps()
 
 func newShortSteps() *procedure.SecondSteps {
 	stages := []procedure.Stage{shortMeetingNotice(), shortCorrectRoll(), shortVetting(), shortFinal(), shortStandDown(), shortCount(),
-		shortReview(), WithReason(Bar, procedure.Submit, "写明理由，随当选无效一并公布"), shortHandover()}
+		shortReview(), Bar.WithReason(procedure.Submit, "写明理由，随当选无效一并公布"), shortHandover()}
 	return &procedure.SecondSteps{Stages: stages, Graph: shortFlowchart(stages), NoAddedSigners: true}
 }
 
 func shortMeetingNotice() procedure.Stage {
-	return WithReason(MeetingNotice, procedure.Publish, "写明开会的时间和地点，公布通知")
+	return MeetingNotice.WithReason(procedure.Publish, "写明开会的时间和地点，公布通知")
 }
 
 // shortCorrectRoll also changes the list of representatives, which the first version does with the final list.

@@ -1,23 +1,23 @@
 package party
 
 import (
-	"slices"
 	"strings"
 
 	"gongzhi/procedure"
 )
 
-// ApprovalStage returns the stage Approval and its task's subject. If the counts are implausible, approving needs a reason.
-func (f Facts) ApprovalStage() (stage procedure.Stage, subject string) {
-	stage = f.Stage(Approval)
+// ApprovalStage edits the stage Approval. If the counts are implausible, approving needs a reason.
+func (f Facts) ApprovalStage(s procedure.Stage) procedure.Stage {
 	if len(f.Doubts) == 0 {
-		return stage, ""
+		return s
 	}
-	stage.Options = slices.Clone(stage.Options)
-	for i, o := range stage.Options {
-		if o.Answer == procedure.Agree {
-			stage.Options[i].Label, stage.Options[i].Opinion = "疑点已经查明，写明理由，批准并公布", true
-		}
+	return s.WithReason(procedure.Agree, "疑点已经查明，写明理由，批准并公布")
+}
+
+// ApprovalSubject returns the subject of the task of Approval, which names the doubts about the counts.
+func (f Facts) ApprovalSubject() string {
+	if len(f.Doubts) == 0 {
+		return ""
 	}
-	return stage, "计票有疑点，请看「计票说明」并核实：" + strings.Join(f.Doubts, "；")
+	return "计票有疑点，请看「计票说明」并核实：" + strings.Join(f.Doubts, "；")
 }

@@ -32,7 +32,7 @@ func TestImplausibleCountsWithoutAnExplanationRaiseADoubt(t *testing.T) {
 		require.False(t, doubted(), says)
 		facts, err := f.Facts(rules.District{}, "槐荫社区", "0101")
 		require.NoError(t, err)
-		stage, subject := facts.ApprovalStage()
+		stage, subject := facts.ApprovalStage(Approval), facts.ApprovalSubject()
 		require.Contains(t, subject, says)
 		require.Equal(t, says != "", stage.Options[0].Opinion, says)
 	}

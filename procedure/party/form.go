@@ -86,11 +86,10 @@ type Facts struct {
 	LeaderLeft bool  `json:"leader_left,omitempty"` // the secretary or a deputy is one of them
 }
 
-// RulingStage returns the stage Base and its task's subject. There the street rules whether a majority of those present is enough.
-func (f Facts) RulingStage() (stage procedure.Stage, subject string) {
-	stage = f.Stage(Base)
+// RulingStage edits the stage Base, in which the street rules whether a majority of those present is enough.
+func (f Facts) RulingStage(stage procedure.Stage) procedure.Stage {
 	if f.Due == 0 { // facts of an earlier release
-		return stage, ""
+		return stage
 	}
 	stage.Options = slices.Clone(stage.Options)
 	for i, o := range stage.Options {
@@ -103,7 +102,15 @@ func (f Facts) RulingStage() (stage procedure.Stage, subject string) {
 			stage.Options[i].Then = []string{Refill.Name}
 		}
 	}
-	return stage, fmt.Sprintf("应到 %d 人，实到 %d 人：得票不少于 %d 票、不足 %d 票的人是否当选", f.Due, f.Present, f.Present/2+1, f.Due/2+1)
+	return stage
+}
+
+// RulingSubject returns the subject of the task of Base, which says whom the ruling concerns.
+func (f Facts) RulingSubject() string {
+	if f.Due == 0 { // facts of an earlier release
+		return ""
+	}
+	return fmt.Sprintf("应到 %d 人，实到 %d 人：得票不少于 %d 票、不足 %d 票的人是否当选", f.Due, f.Present, f.Present/2+1, f.Due/2+1)
 }
 
 // Parse decodes the JSON of a form, and refuses unknown fields.

@@ -22,14 +22,6 @@ func secondSteps(stages []procedure.Stage) *procedure.SecondSteps {
 // IsSecondVersion reports whether the election has the steps of SecondVersion.
 func (f Facts) IsSecondVersion() bool { return f.Version >= SecondVersion }
 
-// Stage returns a stage as the election's version has it.
-func (f Facts) Stage(s procedure.Stage) procedure.Stage {
-	if f.IsSecondVersion() {
-		return inSecondVersion(s)
-	}
-	return s
-}
-
 // inSecondVersion returns a stage as version 2 has it.
 func inSecondVersion(s procedure.Stage) procedure.Stage {
 	if s.Seat == street {
@@ -56,11 +48,11 @@ func inSecondVersion(s procedure.Stage) procedure.Stage {
 	return s
 }
 
-// ApproveStage returns the stage Approve. If no department has vetted on the platform, approving needs their signed form.
-func (f Facts) ApproveStage() procedure.Stage {
-	stage := f.Stage(Approve)
+// ApproveStage edits the stage Approve. If no department has vetted on the platform, approving needs their signed form.
+func (f Facts) ApproveStage(s procedure.Stage) procedure.Stage {
 	if f.IsSecondVersion() && len(f.Departments) == 0 {
-		stage.Options[0].Label, stage.Options[0].Attachment = "附上联审表，批准并公示人选", true
+		s.Options = slices.Clone(s.Options)
+		s.Options[0].Label, s.Options[0].Attachment = "附上联审表，批准并公示人选", true
 	}
-	return stage
+	return s
 }

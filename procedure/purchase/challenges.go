@@ -68,7 +68,7 @@ func (i intake) RefusedAnswers(ctx context.Context, number, stage string, _ time
 		return i.refuseRenewal(ctx, number, Appraisal)
 	}
 	if r.Form.IsRenewal() {
-		return i.refuseRenewal(ctx, r.Form.Origin.Case, RenewalSignature())
+		return i.refuseRenewal(ctx, r.Form.Origin.Case, RenewalSignature(Signature))
 	}
 	refusal := r.Form.refuseUnlawfulAward(r.State)
 	if refusal == nil {

@@ -48,9 +48,8 @@ var (
 		}}
 )
 
-// RenewalSignature returns the Signature stage as a renewal uses it: it has no deadline, and declining to sign ends the case.
-func RenewalSignature() procedure.Stage {
-	s := Signature
+// RenewalSignature edits the stage Signature for a renewal: it has no deadline, and declining to sign ends the case.
+func RenewalSignature(s procedure.Stage) procedure.Stage {
 	s.Basis, s.Within, s.Clock = newBasis("本平台设定：在下一年度的服务开始以前签订", "D"), nil, ""
 	s.Options = []procedure.Option{s.Options[0],
 		{Answer: Declined, Label: "没有签成，不再续签", Said: "没有签成", Effect: procedure.Stop, Opinion: true, Danger: true, After: "本件结束；还需要这项服务的，另行采购"}}
@@ -263,7 +262,7 @@ func (f Form) renewalPlan(cal *calendar.Calendar, done map[string]calendar.Date)
 		signing = cmp.Or(f.SignedOn, day)
 	}
 	return procedure.DayPlan{Calendar: cal.Version(), Findings: []procedure.Finding{}, Steps: []procedure.DayStep{
-		{Key: Signed, Stage: Signed, Title: "签订续签合同", Day: signing, Basis: RenewalSignature().Basis},
+		{Key: Signed, Stage: Signed, Title: "签订续签合同", Day: signing, Basis: RenewalSignature(Signature).Basis},
 		{Key: WaitBegin, Title: "服务开始", Day: f.From, Basis: newBasis("合同约定", "D")},
 	}}
 }

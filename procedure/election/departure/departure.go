@@ -48,9 +48,8 @@ var (
 			{Answer: procedure.Agree, Label: "事实清楚，职务终止", Said: "职务终止", Effect: procedure.Forward, Then: []string{"change"}},
 			{Answer: procedure.Object, Label: "事实不成立，继续任职", Said: "事实不成立", Effect: procedure.Stop, Opinion: true, Danger: true},
 		}}
-	Change = committee.ChangeStage("公布")
-	// DoubtfulChange takes the place of Change where the facts have a Doubt.
-	DoubtfulChange = election.WithReason(withRefusal(Change), procedure.Publish, "经核实属实，写明依据，公布并备案")
+	// Change offers its refusal only where the facts have a Doubt.
+	Change = withRefusal(committee.ChangeStage("公布"))
 )
 
 // withRefusal returns a copy of s with one more answer, which ends the case because the resignation has not taken effect.
@@ -74,6 +73,6 @@ func Procedure() procedure.Procedure {
 
 		Pauses: procedure.StreetOffice, Start: "登记辞职或者职务终止", EndsOffices: true,
 		Withdrawal: procedure.Withdrawal{Sealed: Adopt.Name, SealedWhy: "辞职已经审议，不能撤回。"},
-		Stages:     []procedure.Stage{Adopt, Verify, withRefusal(Change)}, Graph: flowchart, Segments: flowchart.PhaseNames(), Schema: schema, UI: ui,
+		Stages:     []procedure.Stage{Adopt, Verify, Change}, Graph: flowchart, Segments: flowchart.PhaseNames(), Schema: schema, UI: ui,
 	}
 }

@@ -10,7 +10,7 @@ import (
 // Suppose returns what a forecast assumes at a stage: that the vote is called for the last lawful day. The answers on a repeated or
 // suspended vote are unknown.
 func (intake) Suppose(s procedure.Supposing) (procedure.Supposed, error) {
-	if s.Stage != Call.Name && s.Stage != ByStreet().Name {
+	if s.Stage != Call.Name {
 		return procedure.Supposed{Unknown: s.Stage == Again.Name || s.Stage == election.PollRuling.Name}, nil
 	}
 	var f Facts

@@ -1,0 +1,103 @@
+package procedure
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"slices"
+)
+
+// Clients rely on the steps of a built-in procedure, so other steps get a new version, which a filing asks for.
+// A procedure declares today's steps. Its versions.go lists how each earlier version differs from them, and all other
+// code asks for those differences by name.
+
+// VersionField is the field with which a filing names the version of its steps. A filing without it gets version 1.
+// The console sends the schema's default, which is today's version, and the layout hides the field with WidgetHidden.
+const VersionField = "version"
+
+// StepsVersion is the value of VersionField. Zero means 1. Only a versions.go may compare it or write one as a number.
+type StepsVersion int
+
+// Difference names one way in which an earlier version differs from today's steps.
+type Difference string
+
+// Differences are the ways in which a version differs from today's steps. Today's version has none.
+type Differences []Difference
+
+// Has reports whether the version has the difference d.
+func (all Differences) Has(d Difference) bool { return slices.Contains(all, d) }
+
+// Versions lists the earlier versions of a procedure, from version 1 on. Each entry says how its version differs from
+// the next one. To release new steps, append an entry with what the steps until now have and the new ones lack.
+type Versions []Differences
+
+// Latest returns today's version.
+func (v Versions) Latest() StepsVersion { return StepsVersion(len(v) + 1) }
+
+// Of returns how a version differs from today's steps: its own differences, and those of all later versions.
+func (v Versions) Of(version StepsVersion) Differences {
+	first := min(max(version, 1), v.Latest()) - 1
+	return slices.Concat(v[first:]...)
+}
+
+// versioned is what a procedure needs to declare any version of its steps.
+type versioned struct {
+	list    Versions
+	today   Procedure
+	declare func(*Procedure)
+}
+
+// WithVersions gives today's declaration p its earlier versions. declare changes a copy of p into the version whose
+// Differences the copy has; it is nil if all versions declare the same. The form's schema must have VersionField with
+// only a title, and gets the rest here.
+//
+// The result is version 1, because that is what a filing gets unless it names another. ForFiling gives a case's own.
+func (p Procedure) WithVersions(list Versions, declare func(*Procedure)) Procedure {
+	const described = `"type": "integer", "minimum": 1, "maximum": %[1]d, "default": %[1]d, ` +
+		`"description": "不填的按第 1 版的步骤办理，不会自动取默认值。要按现在的步骤办理，请填 %[1]d", `
+	field := `"` + VersionField + `": {`
+	p.Schema = bytes.Replace(p.Schema, []byte(field), fmt.Appendf([]byte(field), described, list.Latest()), 1)
+	p.Fixed = append(slices.Clip(p.Fixed), VersionField)
+	p.versions = &versioned{list: list, today: p, declare: declare}
+	return p.InVersion(1)
+}
+
+// Versions returns the procedure's earlier versions. It is empty if its steps have never changed.
+func (p Procedure) Versions() Versions {
+	if p.versions == nil {
+		return nil
+	}
+	return p.versions.list
+}
+
+// InVersion returns the procedure as a version declares it.
+func (p Procedure) InVersion(version StepsVersion) Procedure {
+	v := p.versions
+	if v == nil {
+		return p
+	}
+	p = v.today
+	p.versions = v
+	p.Differences = v.list.Of(version)
+	if v.declare != nil && len(p.Differences) > 0 {
+		p.Stages = slices.Clone(p.Stages)
+		v.declare(&p)
+	}
+	return p
+}
+
+// EditStage changes the procedure's declaration of a stage. It is for the function that declares an earlier version.
+func (p *Procedure) EditStage(stage Stage, edit func(*Stage)) {
+	s := &p.Stages[slices.IndexFunc(p.Stages, func(s Stage) bool { return s.Name == stage.Name })]
+	s.Options = slices.Clone(s.Options)
+	edit(s)
+}
+
+// StepsVersion returns the version that the filing's facts name, or zero.
+func (f Filing) StepsVersion() StepsVersion {
+	var facts struct {
+		Version StepsVersion `json:"version"`
+	}
+	_ = json.Unmarshal(f.Facts, &facts) // facts that cannot be read name none
+	return facts.Version
+}

@@ -1,0 +1,126 @@
+// Package gate lists every gate in the code of the workflows. A gate guards a change: a case that passed the place on
+// older code keeps the old path, and every other case takes the new one. Case.UsesNewPath asks a gate.
+//
+// Histories and journals store the ids, so an id never changes, and a gate stays for as long as the cases of the
+// releases before it are promised to run. The comment after each gate names the first release that has it.
+package gate
+
+import "fmt"
+
+// ID identifies a gate. A case asks it once, and keeps the answer.
+type ID string
+
+// Series is a gate that a case asks again under a new id each time. A running case can thus take the new path at a
+// later pass, although it took the old one before.
+type Series string
+
+// At returns the id of one gate of the series.
+func (s Series) At(pass any) ID { return ID(fmt.Sprint(string(s), pass)) }
+
+// The gates of every procedure.
+const (
+	CosigningCutShort          ID = "cosigning-cut-short"                                  // de3fe92
+	ClockOfSeries              ID = "clock-of-series"                                      // de3fe92
+	EarlyEndIsAnnounced        ID = "an early end is announced"                            // de3fe92
+	LateByAcceptance           ID = "late by acceptance"                                   // de3fe92
+	Journal                    ID = "journal"                                              // a58e6f1
+	SentBackFromAdviser        ID = "sent back from an adviser's task"                     // a58e6f1
+	NoRemindersOfOptionalStage ID = "no reminders of an optional stage"                    // a58e6f1
+	ReportGoesToNamedSuperior  ID = "a report goes to the superior that its command names" // a58e6f1
+	InTimeUntilSilenceCounts   ID = "in time until silence counts"                         // a58e6f1
+	SuperiorOfEachCommunity    ID = "superior of each community"                           // a58e6f1
+)
+
+// The gates of the housekeeping workflow.
+const (
+	HousekeepingRemindsOfContracts  ID = "contracts" // b10c125
+	HousekeepingFilesScheduledCases ID = "schedules" // de3fe92
+	HousekeepingRemindsOfPolls      ID = "polls"     // a58e6f1
+)
+
+// The gates of admissions.
+const (
+	AdmissionExpiresUnpublished       ID = "expired-unpublished"                  // de3fe92
+	AdmissionExpiresUnfunded          ID = "expired-unfunded"                     // de3fe92
+	AdmittedCommunitiesAreTold        ID = "admitted communities are told"        // a58e6f1
+	LeftOutCommunitiesAreTold         ID = "left-out communities are told"        // a58e6f1
+	HeardCommunitiesAreTold           ID = "admission-tells-heard"                // a58e6f1
+	InquiryStaysInItsRun              ID = "an inquiry stays in its run"          // a58e6f1
+	UnconfirmedCommunitiesAreReported ID = "unconfirmed communities are reported" // a58e6f1
+)
+
+// The gates of polls.
+const (
+	RollIsChecked       ID = "roll-checked"           // b10c125
+	VoteNoticeIsDated   ID = "notice-dated"           // b10c125
+	ResultIsChecked     ID = "result-checked"         // b10c125
+	ExtensionOnItsClock ID = "extension-on-its-clock" // b10c125
+	EntryAfterClose     ID = "entry-after-close"      // a58e6f1
+)
+
+// The gates of elections.
+//
+// Some also need a mark in the filing, which an election of an earlier release lacks. Facts.Timed is needed for
+// NominationWindow, OpenUntilPoll, ArrangementsStayOpen and ObjectionsFromPublication, and the figure ShortageFigure
+// for ShortageOnPollingDay.
+const (
+	ByElectionRoll                   ID = "by-election roll"                                // b10c125
+	CandidatesMeeting                ID = "candidates' meeting"                             // b10c125
+	VotersRoll                       ID = "voters' roll"                                    // b10c125
+	ObjectionsToRenewedRoll          ID = "objections to a renewed roll"                    // b10c125
+	VacanciesAfterByElection         ID = "vacancies after a by-election"                   // de3fe92
+	MembersLeftByRecord              ID = "members left by the record"                      // de3fe92
+	VacancyOnRecord                  ID = "vacancy on record"                               // de3fe92
+	NominationWindow                 ID = "nomination window"                               // de3fe92
+	NextBallotDueFromElectionDay     ID = "another ballot is due from the election day"     // de3fe92
+	WriteInVetting                   ID = "write-in vetting"                                // de3fe92
+	OpenUntilPoll                    ID = "open until the poll"                             // de3fe92
+	ProxiesEndAtPoll                 ID = "proxies end at the poll"                         // de3fe92
+	WaitForNextBallot                ID = "wait for another ballot"                         // de3fe92
+	WithdrawalsBeforeNextBallot      ID = "withdrawals before another ballot"               // de3fe92
+	ShortageOnPollingDay             ID = "a shortage on the polling day"                   // de3fe92
+	SummaryAppliesAnnulments         ID = "the summary applies annulments"                  // de3fe92
+	RegistrationSegment              ID = "segment of the registration"                     // de3fe92
+	ObjectionsFromPublication        ID = "objections from publication"                     // de3fe92
+	RollCorrections                  ID = "corrections of the roll"                         // de3fe92
+	PartyRunoff                      ID = "party runoff"                                    // de3fe92
+	PartyMeetsAgainIfNobodyIsElected ID = "party meeting after a ruling that elects nobody" // de3fe92
+	ArrangementsStayOpen             ID = "arrangements stay open"                          // a58e6f1
+	ElectionEndIsAnnounced           ID = "the early end of an election is announced"       // a58e6f1
+	HandoverDueFromLastBallot        ID = "the handover is due from the last ballot"        // a58e6f1
+	RollHoldsAgain                   ID = "a roll holds again"                              // a58e6f1
+	RecountReopensBallot             ID = "an ordered recount reopens its ballot"           // a58e6f1
+	PartyObjectionAsksForNewList     ID = "an objection asks for a new list at once"        // a58e6f1
+)
+
+// The gates of purchases and grants.
+const (
+	RefusedComplaintIsTold          ID = "told of a refusal"                                   // b10c125
+	NewGrantListAfterReview         ID = "a new list after a new review"                       // de3fe92
+	RulingBetweenRounds             ID = "a ruling between rounds"                             // de3fe92
+	DepositsReturnedInEveryRound    ID = "deposits are returned in every round"                // de3fe92
+	IntentAfterChangeOfChannel      ID = "intent after a change of channel"                    // de3fe92
+	DepositsRecalledAtEarlyEnd      ID = "deposits are recalled at an early end"               // de3fe92
+	RulingEndsDuties                ID = "a ruling ends the duties of the signing"             // de3fe92
+	DutiesCountFromDayOnPaper       ID = "duties count from the day on the paper"              // de3fe92
+	SmallPurchaseEndsWithNotice     ID = "a displayed small purchase ends with a notice"       // de3fe92
+	NewTenderInsteadOfNextCandidate ID = "a new tender instead of the next candidate"          // a58e6f1
+	FinanceIsToldOfChangedResult    ID = "finance is told of a changed result"                 // a58e6f1
+	ServiceBeginsBesideDuties       ID = "the service begins beside the duties of the signing" // a58e6f1
+)
+
+// The series, each with what tells its gates apart. The search for the inputs of a run without a journal assumes that a
+// series whose id ends in @ stays on the old path once it has taken it.
+const (
+	RerunAfterRewrite      Series = "rerun-corrected-"       // de3fe92: by the number of changes of the form
+	OwnDeadline            Series = "own-deadline#"          // de3fe92: by the number of the case's last event
+	OneCommandAtATime      Series = "one command at a time@" // a58e6f1: by the number of overlapping commands
+	SeparateStarts         Series = "separate-starts@"       // a58e6f1: by the day
+	Checkpoint             Series = "checkpoint@"            // a58e6f1: by the length of the history
+	AddedNotice            Series = "notice-"                // b10c125: by the code of a notice that has "added" in an election's notices.json
+	FlowFailedCount        Series = "flow-failed-count-"     // de3fe92: by how often it was asked
+	FlowReevaluates        Series = "flow-reevaluate-"       // de3fe92: by how often it was asked
+	FlowSilenceIsNoConsent Series = "flow-silence-"          // de3fe92: by how often it was asked
+	FlowChildEnds          Series = "flow-child-ends-"       // de3fe92: by how often it was asked
+	FlowChildFailure       Series = "flow-child-failure-"    // de3fe92: by how often it was asked
+)

@@ -5,8 +5,10 @@ import (
 	"encoding/json"
 	"maps"
 	"slices"
+	"time"
 
 	"gongzhi/features/elections/count"
+	"gongzhi/features/polls/ballot"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/flow"
@@ -15,6 +17,8 @@ import (
 )
 
 // Scripts with corrections and with earlier days. Their commands carry the assessments that the server would have made.
+
+func (f *fakePoll) CorrectPoll(context.Context, ballot.Terms) error { return nil }
 
 func (f *fakeCount) ReopenBallot(context.Context, string, int) error { return nil }
 
@@ -73,12 +77,14 @@ func askingAgain(stages ...string) *procedure.Rework { return &procedure.Rework{
 
 // correctionScripts returns a script for each way of going back, for corrections that wait, and for earlier days.
 func correctionScripts(set scriptSet) []script {
-	return slices.Concat(sectionScripts(set), pendingScripts(set), rewindScripts(set), earlierDayScripts(set),
+	return slices.Concat(sectionScripts(set), askedAgainScripts(set), followedScripts(set),
+		pendingScripts(set), rewindScripts(set), earlierDayScripts(set),
 		reopenedScripts(set, "election"), reopenedScripts(set, "election-v2"),
 		repairScripts(set, "election"), repairScripts(set, "election-v2"))
 }
 
-// sectionScripts go back in a Repeatable section of each procedure that has one, in both versions of the steps.
+// sectionScripts go back in the Repeatable sections of purchases, projects and elections, in both versions of the
+// steps.
 func sectionScripts(set scriptSet) (all []script) {
 	office := street("XW-01")
 	for _, version := range []string{"", "-v2"} {
@@ -140,6 +146,61 @@ func sectionScripts(set scriptSet) (all []script) {
 			terminates("2026-10-14 10:00")))
 	}
 	return all
+}
+
+// askedAgainScripts go back in the sections of the other procedures. A correction of the title, with a notice and a
+// copy, has the stage asked again that was answered last.
+func askedAgainScripts(set scriptSet) (all []script) {
+	for _, back := range []struct {
+		name, from string
+		scene      int // the index of the answer in the script from
+	}{
+		{"admission-back", "admission-exit", 3},
+		{"revision-back", "revision", 1},
+		{"consent-back", "consent", 0},
+		{"convention-back", "convention", 0},
+		{"departure-back", "departure", 0},
+		{"recall-back", "recall", 0},
+		{"grant-back", "grant-declined", 4},
+		{"grant-v2-back", "grant-v2-declined", 4},
+	} {
+		s := set.get(back.from)
+		answer := s.scenes[back.scene]
+		title := slip{by: s.filing.Initiator, before: s.filing.Facts, right: map[string]any{"title": "更正以后"}, rework: askingAgain(answer.stage)}
+		corrected := title.corrected(answer.shifted(10 * time.Minute)).withCommands(func(cmd *procedure.Command) {
+			cmd.Correction.Notices = []procedure.Posted{{What: procedure.NoticeOfCorrection, Title: "更正公告", Text: "名称有误，现予更正。", Signed: "示例单位"}}
+			cmd.Correction.Copies = []procedure.Copied{{To: holder(procedure.Supervision, "XW-DC"), Why: "内容已更正"}}
+		})
+		again := answer
+		again.at = answer.shifted(20 * time.Minute)
+		all = append(all, s.branch(back.name, corrected.at, procedure.Terminated, corrected, again, terminates(answer.shifted(30*time.Minute))))
+	}
+	return all
+}
+
+// followedScripts have corrections that move deadlines or change a result while the path stands, and the reopened
+// ballot of a recall.
+func followedScripts(set scriptSet) []script {
+	office, witness := street("XW-02"), person("骆监", "0201", procedure.Witness)
+	bought, elected, recalled := set.get("purchase-v2"), set.get("election-v2-plain"), set.get("recall-chair")
+	signedOn := slip{by: street("XW-01"), before: bought.filing.Facts, right: map[string]any{"signed_on": "2026-11-19"}}
+	barred := slip{by: office, before: listedFacts(elected), right: map[string]any{"barred": nil}}
+	sheets := slip{by: organiser, before: recalled.filing.Facts, ballot: 1, rework: askingAgain(), confirmer: office}
+	return []script{
+		bought.branch("purchase-v2-redated", "2026-11-23", procedure.Terminated,
+			signedOn.corrected("2026-11-23 10:00"),
+			terminates("2026-11-23 11:00")),
+		elected.branch("election-v2-repaired-result", "2026-11-23", procedure.Terminated,
+			barred.corrected("2026-11-23 10:00"),
+			says("2026-11-24 10:00", "review", procedure.Agree, office),
+			terminates("2026-11-24 11:00")),
+		recalled.branch("recall-reopened", "2027-04-12", procedure.Completed,
+			sheets.corrected("2027-04-12 09:00"),
+			sheets.confirmed("2027-04-12 10:00", procedure.Agree),
+			says("2027-04-12 11:00", "count", procedure.Submit, organiser),
+			says("2027-04-12 12:00", "witness", procedure.Agree, witness),
+			says("2027-04-13 10:00", "change", procedure.Publish, office)),
+	}
 }
 
 // pendingScripts have corrections that are refused, withdrawn and reconsidered, and one that still waits when the case

@@ -37,7 +37,8 @@ var releasesWithoutFolder = []string{"2805cae", "b10c125", "de3fe92"}
 func recordedScripts() []script {
 	all := scripts()
 	all = append(all, version2Scripts(all)...)
-	all = append(all, correctionScripts(newScriptSet(all))...)
+	set := newScriptSet(all)
+	all = slices.Concat(all, rareElectionScripts(set, "election"), rareElectionScripts(set, "election-v2"), correctionScripts(set))
 	return append(all, continuedScripts(newScriptSet(all))...)
 }
 

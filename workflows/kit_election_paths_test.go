@@ -1,0 +1,79 @@
+package workflows
+
+import (
+	"slices"
+
+	"gongzhi/features/elections/count"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election"
+	"gongzhi/procedure/election/electing"
+	"gongzhi/rules"
+)
+
+// rareElectionScripts returns the paths of an election that its main scripts do not take. name is "election" or
+// "election-v2".
+func rareElectionScripts(set scriptSet, name string) []script {
+	plain := set.get(name + "-plain")
+	return slices.Concat(repeatedElectionScripts(plain, name), furtherBallotScripts(plain, name), []script{dayMovedBack(plain, name)})
+}
+
+// repeatedElectionScripts repeat a void election from each step that a ruling can name.
+func repeatedElectionScripts(plain script, name string) (all []script) {
+	for _, from := range []struct {
+		step     electing.Step
+		firstDay string
+	}{{electing.FromCommittee, "2026-10-13"}, {electing.FromCandidates, "2026-10-30"}, {electing.FromVote, "2026-11-16"}} {
+		s := plain.withFacts("", map[string]any{"repeat": election.Repeat{From: from.step, RollFor: date("2026-11-22")}})
+		s.name = name + "-repeated-from-" + string(from.step)
+		s.scenes = slices.DeleteFunc(s.scenes, func(c scene) bool { return c.at < from.firstDay })
+		if from.step != electing.FromCommittee { // objections are answered only for a new roll
+			s = s.withoutStages(election.Objections.Name)
+		}
+		all = append(all, s)
+	}
+	return all
+}
+
+// furtherBallotScripts have a tie, a void ballot, and a second ballot for which more people must be nominated.
+func furtherBallotScripts(plain script, name string) []script {
+	office, witness := street("XW-02"), person("骆监", "0201", procedure.Witness)
+	full := plain.count.judged[0]
+	arranged := procedure.Command{Action: procedure.ActAnswer, Actor: organiser, Answer: procedure.Submit,
+		Amended: &procedure.Amended{Title: "选举", Facts: setFacts(listedFacts(plain), map[string]any{"next": "2026-11-29"})}}
+	votesAgain := func(suffix string, next rules.ElectionNext, before ...scene) script {
+		s := plain.branch(name+suffix, "2026-11-23", procedure.Terminated, append(before,
+			does("2026-11-25 10:00", "arrange", arranged),
+			passes("2026-11-29 01:00"),
+			says("2026-11-29 19:00", "count", procedure.Submit, organiser),
+			says("2026-11-29 19:10", "witness", procedure.Agree, witness),
+			says("2026-11-30 10:00", "review", procedure.Agree, office),
+			terminates("2026-11-30 11:00"))...)
+		first := full
+		first.Next, first.Short = next, len(before) > 0
+		s.count.judged = []count.Judged{first, full}
+		return s
+	}
+	return []script{
+		votesAgain("-tie", rules.NextRevote),
+		votesAgain("-void-ballot", rules.NextAnew),
+		votesAgain("-second-nominated", rules.NextSecond,
+			says("2026-11-23 10:00", "arrange", election.Nominate, organiser),
+			says("2026-11-24 10:00", "renomination", procedure.Submit, organiser),
+			says("2026-11-24 15:00", "revetting", procedure.Agree, office)),
+	}
+}
+
+// dayMovedBack puts an election off for so long that its roll is reopened, and then returns to the first day.
+func dayMovedBack(plain script, name string) script {
+	office := street("XW-02")
+	movedTo := func(moment, day string) scene {
+		return does(moment, election.MoveDay.Name, procedure.Command{Action: procedure.ActAnswer, Actor: office, Answer: procedure.Submit,
+			Amended: &procedure.Amended{Title: "选举", Facts: setFacts(listedFacts(plain), map[string]any{"day": day})}})
+	}
+	return plain.branch(name+"-moved-back", "2026-11-09", procedure.Terminated,
+		movesDay("2026-11-09 09:00", office),
+		movedTo("2026-11-09 10:00", "2026-12-27"),
+		movesDay("2026-11-10 09:00", office),
+		movedTo("2026-11-10 10:00", "2026-11-22"),
+		terminates("2026-11-11 10:00"))
+}

@@ -205,10 +205,7 @@ func (c grantCase) runProjects() {
 
 // launchProject opens the child case of the project at a place of the ranking, with its funding in fen, in the name of by.
 func (c grantCase) launchProject(place int, fen int64, by procedure.Actor) *procedure.Child {
-	form := map[string]any{"call": c.filing.Case, "place": place, "fen": fen}
-	if c.matter.Version > 0 {
-		form[procedure.VersionField] = c.matter.Version
-	}
+	form := c.matter.ProjectForm(c.filing.Case, place, fen)
 	return c.Launch(Subcase{Key: strconv.Itoa(place), Kind: grant.Project, By: by, Segment: grant.Succession.Segment, Form: form})
 }
 

@@ -73,7 +73,7 @@ func (c projectCase) decideUnlessTerminated(s procedure.Stage, opts ...Option) p
 
 // payInstalment runs the payment stage s through ask, and adds fen to *c.paid if it was paid. It does nothing unless fen is positive.
 func (c projectCase) payInstalment(s procedure.Stage, fen int64, ask func(procedure.Stage, ...Option) procedure.Answer) {
-	if fen > 0 && ask(s, withCashier(c.matter.Version)) == procedure.Paid {
+	if fen > 0 && ask(s, withCashier(c.matter)) == procedure.Paid {
 		*c.paid += fen
 	}
 }
@@ -113,7 +113,7 @@ func (c projectCase) settleAccounts() (back int64, returned bool) {
 	}
 	c.payInstalment(project.Rest, c.matter.Spent-*c.paid, c.Decide)
 	if back = *c.paid - c.matter.Spent; back > 0 {
-		returned = c.Decide(project.Refund, withCashier(c.matter.Version)) != project.WrittenOff
+		returned = c.Decide(project.Refund, withCashier(c.matter)) != project.WrittenOff
 	}
 	return max(back, 0), returned
 }

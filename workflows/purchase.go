@@ -11,7 +11,6 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
-	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 	"gongzhi/workflows/gate"
 )
@@ -29,7 +28,7 @@ func Purchase(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 	c.onEarlyEnd = func(k Case) { c.onLane(k).remindOfDeposits() }
 	c.OnAmendment(purchase.FinalCall, func(k Case) { c.onLane(k).awaitFinalPrices() })
 	c.OnAmendment(purchase.ContractChange, func(k Case) { c.onLane(k).postNotice(purchase.NoticeContractChange) })
-	if purchasing.IsVersion2(matter.Version) {
+	if !matter.Has(purchase.TerminationNoticeApart) {
 		c.OnAmendment(purchase.Termination, func(k Case) { c.onLane(k).postNotice(purchase.NoticeTerminated) })
 	}
 	c.registerCorrectionNotices()
@@ -118,7 +117,7 @@ func (c purchaseCase) consultOnNeed() {
 // publication by a task, and the review group. A reviewer can return the case. It returns the chain's answer.
 func (c purchaseCase) reviewPurchase() procedure.Answer {
 	steps := append([]Step{One(purchase.Need), One(purchase.Funding)}, c.reviewSteps()...)
-	if c.matter.NeedsIntent() && !purchasing.IsVersion2(c.matter.Version) {
+	if c.matter.NeedsIntent() && c.matter.Has(purchase.IntentByTask) {
 		const afterCounsel = 3
 		steps = slices.Insert(steps, afterCounsel, Step{[]procedure.Stage{purchase.Publicity}, func(k Case, again []Option) *round {
 			r := k.runRound(purchase.Publicity, again...)
@@ -134,10 +133,7 @@ func (c purchaseCase) reviewPurchase() procedure.Answer {
 
 // reviewSteps returns the steps of the counsel and of the review group.
 func (c purchaseCase) reviewSteps() []Step {
-	if purchasing.IsVersion2(c.matter.Version) {
-		return []Step{One(purchase.Counsel), One(purchase.Review)}
-	}
-	return []Step{One(purchase.Counsel), One(purchase.General), One(purchase.Focused)}
+	return procedure.Map(purchase.ReviewStages(c.matter), func(s procedure.Stage) Step { return One(s) })
 }
 
 // repeatLapsedReviews asks again for the reviews whose content the last answer has rewritten, if any, and returns the chain's answer.
@@ -305,11 +301,11 @@ func (c purchaseCase) askToInvite(moot func() bool) procedure.Answer {
 	return c.decideUnless(moot, purchase.Invitation, DueOn(c.laterOfTodayAnd(first)), AnsweredBy(&c.publisher))
 }
 
-// publishIntent publishes the intention of a purchase that has passed its reviews. In the first version the buyer does so by a task,
+// publishIntent publishes the intention of a purchase that has passed its reviews. With IntentByTask the buyer does so by a task,
 // which ends once moot is true.
 func (c purchaseCase) publishIntent(moot func() bool) {
 	switch {
-	case purchasing.IsVersion2(c.matter.Version):
+	case !c.matter.Has(purchase.IntentByTask):
 		c.postNotice(purchase.NoticeIntent)
 		c.intentDay = c.today()
 		c.CopyTo("审查已经通过，采购意向已经公开。请把它登到政府采购网，再到「文件」里登记发布情况", purchase.Invitation.Seat, "")

@@ -17,7 +17,7 @@ import (
 func (c purchaseCase) performContract() bool {
 	duties := []procedure.Stage{purchase.Contract}
 	mustFile := purchase.UnderProcurementLaw(c.matter.Channel)
-	if mustFile && !purchasing.IsVersion2(c.matter.Version) {
+	if mustFile && c.matter.Has(purchase.FilingByTask) {
 		duties = append(duties, purchase.Copy)
 	}
 	if c.matter.Deposit {
@@ -43,7 +43,7 @@ func (c purchaseCase) performContract() bool {
 			switch answer := k.Decide(s, append(c.onLane(k).dueFromSigning(s), until...)...); {
 			case answer == procedure.Publish:
 				c.onLane(k).postNotice(purchase.NoticeContract)
-				if mustFile && purchasing.IsVersion2(c.matter.Version) {
+				if mustFile && !c.matter.Has(purchase.FilingByTask) {
 					c.onLane(k).fileContract()
 				}
 			case answer == procedure.NoAnswer && s.Name == purchase.Winner.Name && until != nil:
@@ -71,8 +71,8 @@ func (c purchaseCase) fileContract() {
 }
 
 // withCashier returns the option that asks the street's cashier beside the clerk, in a case of a version that has it.
-func withCashier(version int) Option {
-	if purchasing.IsVersion2(version) {
+func withCashier(v purchasing.Versioned) Option {
+	if !v.Has(purchasing.NoCashier) {
 		return Beside(procedure.StreetCashier)
 	}
 	return func(*askOptions) {}
@@ -85,7 +85,7 @@ func (c purchaseCase) isTerminated() bool { return c.Amendments(purchase.Termina
 func (c purchaseCase) runService() {
 	c.serveAndOfferRenewal()
 	c.settleTermination()
-	if !purchasing.IsVersion2(c.matter.Version) {
+	if c.matter.Has(purchase.PerformanceApart) {
 		c.Decide(purchase.Performance)
 	}
 }
@@ -103,7 +103,7 @@ func (c purchaseCase) archiveAndClose() (procedure.Outcome, error) {
 }
 
 // acceptAndPayParts has each part of the service appraised by its users, accepted and paid, unless the contract is terminated.
-// A cancelled part has no task in version 2. In the first version it has its payment stage, which confirms that nothing is owed.
+// A cancelled part has no task, except with CancelledPartIsPaid.
 func (c purchaseCase) acceptAndPayParts() {
 	c.serving = true
 	if c.isTerminated() {
@@ -126,10 +126,10 @@ func (c purchaseCase) acceptAndPayParts() {
 		var due []Option
 		if !moot() {
 			due = c.dueByContract()
-		} else if purchasing.IsVersion2(c.matter.Version) {
+		} else if !c.matter.Has(purchase.CancelledPartIsPaid) {
 			continue
 		}
-		c.decideUnless(c.isTerminated, purchase.Payment, append(due, part, withCashier(c.matter.Version))...)
+		c.decideUnless(c.isTerminated, purchase.Payment, append(due, part, withCashier(c.matter))...)
 	}
 }
 
@@ -143,14 +143,14 @@ func (c purchaseCase) settleTermination() {
 		return k.Decide(s, append(c.onLane(k).dueCountedFrom(c.matter.TerminatedOn, s), opts...)...)
 	}
 	var lanes []func(Case)
-	if !purchasing.IsVersion2(c.matter.Version) { // in version 2 the amendment has published it
+	if c.matter.Has(purchase.TerminationNoticeApart) { // otherwise the amendment has published it
 		lanes = append(lanes, func(k Case) {
 			if decide(k, purchase.TerminationNotice) == procedure.Publish {
 				c.onLane(k).postNotice(purchase.NoticeTerminated)
 			}
 		})
 	}
-	lanes = append(lanes, func(k Case) { decide(k, purchase.FinalAccount, withCashier(c.matter.Version)) })
+	lanes = append(lanes, func(k Case) { decide(k, purchase.FinalAccount, withCashier(c.matter)) })
 	if purchase.UnderProcurementLaw(c.matter.Channel) {
 		lanes = append(lanes, func(k Case) { decide(k, purchase.TerminationFiling) })
 	}

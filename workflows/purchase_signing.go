@@ -7,7 +7,6 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
-	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/workflows/gate"
 )
 
@@ -24,7 +23,7 @@ func (c purchaseCase) signAndPerformContract(period *clock) bool {
 	if answer != procedure.Submit {
 		// A winner whom a remedy has set aside gets the deposit back; one who refuses to sign does not.
 		c.depositsDue = c.depositsDue || c.matter.Deposit && answer == procedure.NoAnswer
-		if answer == purchase.Declined && c.takesDeposits() && purchasing.IsVersion2(c.matter.Version) {
+		if answer == purchase.Declined && c.takesDeposits() && !c.matter.Has(purchase.NoForfeit) {
 			c.Decide(purchase.Forfeit)
 		}
 		return false

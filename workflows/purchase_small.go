@@ -7,7 +7,6 @@ import (
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/procedure"
-	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/procedure/purchase/small"
 	"gongzhi/rules"
 	"gongzhi/workflows/gate"
@@ -45,7 +44,7 @@ func SmallPurchase(ctx workflow.Context, filing procedure.Filing) (procedure.Out
 	case small.Ended:
 		return c.Close(procedure.Revoked, "合同提前解除，款项已结清")
 	}
-	if matter.AcceptedOn.IsZero() && purchasing.IsVersion2(matter.Version) {
+	if matter.AcceptedOn.IsZero() && !matter.Has(small.TierOfYear) {
 		return c.Close(procedure.Completed, "合同金额 "+rules.Yuan(matter.Fen)+" 元，已按验收结果付清")
 	}
 	if matter.AcceptedOn.IsZero() {
@@ -139,7 +138,7 @@ func (c smallCase) runContract() procedure.Answer {
 		if answer != procedure.Submit {
 			return answer
 		}
-		if answer = c.Decide(small.Performance, withCashier(c.matter.Version)); answer != small.Redo {
+		if answer = c.Decide(small.Performance, withCashier(c.matter)); answer != small.Redo {
 			return answer
 		}
 	}
@@ -165,7 +164,7 @@ func (c smallCase) acceptAndPay() procedure.Answer {
 		case c.matter.Overrun && c.collectApprovals(tier.OverrunApprovals(), tier.Display, small.NoticeOverrun) == procedure.Object:
 			continue
 		}
-		paying := append(c.dueAfter(c.matter.AcceptedOn, small.Payment), withCashier(c.matter.Version))
+		paying := append(c.dueAfter(c.matter.AcceptedOn, small.Payment), withCashier(c.matter))
 		if answer = c.Decide(small.Payment, paying...); answer != small.Redo {
 			return answer
 		}

@@ -45,7 +45,7 @@ func (a *agenda) planDisputedPurchase() {
 
 // planGrants plans a call for projects that has funded one, and a call that has just been filed.
 func (a *agenda) planGrants() {
-	f := grant.Form{Version: 2, Title: "望潮街道 2026 年公益创投", Budget: 120_000_00, Source: "社区公益金", Ceiling: 60_000_00, Expected: 1,
+	f := grant.Form{Version: grant.Versions.Latest(), Title: "望潮街道 2026 年公益创投", Budget: 120_000_00, Source: "社区公益金", Ceiling: 60_000_00, Expected: 1,
 		Needs:      []grant.Need{{Community: "0201", Field: "为老", Text: "独居老人白天没有人说话"}},
 		Conditions: "依法登记，在本区开展过服务。", From: mustParseDate("2026-12-01"), Until: mustParseDate("2027-11-30"),
 		Criteria: []purchasing.Criterion{{Name: "切合需求", Most: 60}, {Name: "方案可行", Most: 40}}}

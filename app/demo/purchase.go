@@ -57,7 +57,7 @@ func Purchase(ctx context.Context, base string, out io.Writer) error {
 
 func newHomeCareBuyer(p *player) *buyer {
 	f := sampleform.Purchase(mustParseDate("2026-08-03"), "0101", "0102", "0103")
-	f.Version = 2
+	f.Version = purchase.Procedure().Versions().Latest()
 	f.Contact = purchase.Contact{Name: personOf(buyerLogin).Name, Phone: "010-5550100", Address: "梧桐路 1 号"}
 	f.Title, f.Item, f.Deposit = "三个社区居家养老服务", "居家养老服务", 10_000_00
 	f.Start, f.From, f.Until = mustParseDate("2026-09-24"), mustParseDate("2026-12-01"), mustParseDate("2027-11-30")

@@ -12,7 +12,7 @@ import (
 var objection = purchasing.Opinion{Text: "听雨社区：不满意，送餐晚", Rating: "听雨社区：不满意", Objects: true}
 
 // checkerAtAcceptance returns a checker whose first part has passed in the book, with the lines said. A community has objected to it.
-func checkerAtAcceptance(t *testing.T, version int, said ...string) *checker {
+func checkerAtAcceptance(t *testing.T, version procedure.StepsVersion, said ...string) *checker {
 	t.Helper()
 	k := &checker{form: homeCare(t)}
 	k.form.Version = version
@@ -27,7 +27,7 @@ func checkerAtAcceptance(t *testing.T, version int, said ...string) *checker {
 
 func TestAcceptanceNotice_QuotesOnlyWhatWasWrittenForIt(t *testing.T) {
 	t.Parallel()
-	for version, want := range map[int]string{1: objection.Rating, 2: objection.Text} {
+	for version, want := range map[procedure.StepsVersion]string{1: objection.Rating, 2: objection.Text} {
 		k := checkerAtAcceptance(t, version, objection.Text, "听雨社区：3 栋的示例-王奶奶失禁")
 		require.Equal(t, []string{want}, k.deriveAcceptance()["booked"].(Booked).Said)
 	}

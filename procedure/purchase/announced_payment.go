@@ -3,7 +3,6 @@ package purchase
 import (
 	"fmt"
 
-	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -50,7 +49,7 @@ func (k *checker) checkPaymentAsAnnounced(price int64) {
 		case rate > 0:
 			k.Doubt("purchase."+field, field, "采购文件写的%s是%s，即 %s 元，合同里是 %s 元：请核对，不得改变实质性内容（%s第四十六条）",
 				what, rateText(rate), rules.Yuan(announced), rules.Yuan(fen), lawBuy)
-		case purchasing.IsVersion2(f.Version):
+		case !f.Has(UnannouncedPayments):
 			k.Doubt("purchase."+field, field, "采购文件没有写%s，合同里却有 %s 元：请核对，不得改变实质性内容（%s第四十六条）", what, rules.Yuan(fen), lawBuy)
 		case field == "performance_bond":
 			k.Warn("purchase."+field, field, "履约保证金须是采购文件或者更正公告里要求过的，请核对（%s第四十八条）", lawDetail)

@@ -69,7 +69,7 @@ func (k *checker) checkEvaluation() {
 		return
 	}
 	k.checkTies(ranked)
-	if first, found := f.candidateAt(k.rule, 1); found && f.isReserved() && purchasing.IsVersion2(f.Version) && f.lacksDeclaration(first) {
+	if first, found := f.candidateAt(k.rule, 1); found && f.isReserved() && !f.Has(AllDeclareSize) && f.lacksDeclaration(first) {
 		k.Block("purchase.declaration", "offers", "请填写排名第一的%s的《中小企业声明函》，成交后随结果公布（%s第十三条）", first.Name, lawSmall)
 	}
 	for i := 1; i < len(ranked) && isScored(f.Channel); i++ {
@@ -178,7 +178,7 @@ func (k *checker) warnOfOmittedBidder(b Bidder) {
 	switch {
 	case !priceIsFinal(f.Channel):
 		k.Warn(code, "offers", "%s通过了资格审查，这里没有列出：按没有提交最后报价、自行退出处理。提交了而被认定无效的，请列出，勾选「响应无效」并写明理由", name)
-	case f.Channel == rules.Tender && purchasing.IsVersion2(f.Version):
+	case f.Channel == rules.Tender && !f.Has(OptionalDetails):
 		k.Block(code, "offers", "%s通过了资格审查，请列出它的报价；投标无效的，勾选「响应无效」并写明理由（%s）", name, basis)
 	case price > f.Limit(), f.hasFailed(k.rule, k.Pack), f.Channel == rules.BelowLimit && !lowest:
 		k.Warn(code, "offers", "%s通过了资格审查，这里没有列出：按响应无效处理，请在评审报告里写明理由", name)

@@ -98,7 +98,7 @@ func (k *checker) checkSignature() {
 			last.Long(), f.Until.Long(), lawDetail)
 	}
 	won, found := f.winningOffer(k.rule, k.Result())
-	k.Findings = append(k.Findings, CheckProviderCode(f.ProviderCode, f.firmOf(won).Code, f.Version)...)
+	k.Findings = append(k.Findings, CheckProviderCode(f.ProviderCode, f.firmOf(won).Code, f)...)
 	switch {
 	case !found:
 		k.Block("purchase.award", "parts", "还没有确定供应商")

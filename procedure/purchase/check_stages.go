@@ -36,7 +36,7 @@ func (k *checker) checkPlanFields() {
 	k.checkProcurementMethod()
 	k.checkReserve()
 	k.checkAnnouncedPayment()
-	if purchasing.IsVersion2(k.form.Version) {
+	if !k.form.Has(LateScoring) {
 		k.checkScoringToPublish()
 	}
 }
@@ -136,7 +136,7 @@ func (k *checker) checkClosing() {
 // entered), the corrected text of the requirements, and the deduction for consortia, for which it assumes no default.
 func (k *checker) deriveChange() map[string]any {
 	k.form.OpenAt = cmp.Or(k.form.OpenAt, k.Stored.OpenAt)
-	if purchasing.IsVersion2(k.form.Version) {
+	if !k.form.Has(ChangeRewritesNeed) {
 		return k.keepReviewedScoring(k.deriveTerms(0))
 	}
 	need, _ := k.form.correctedNeed(k.Today)
@@ -155,7 +155,7 @@ func (k *checker) checkChange() {
 	k.checkScoringAsReviewed()
 	k.checkLateChange()
 	k.checkNoticeFields()
-	if purchasing.IsVersion2(k.form.Version) {
+	if !k.form.Has(ChangeRewritesNeed) {
 		k.checkClarification()
 		return
 	}
@@ -204,7 +204,7 @@ func (k *checker) checkUniqueNames(field string, n int, name func(int) string) {
 // restartProposals suggests the scoring rules that a new method needs, and a reason for reserving no share for small firms if too few
 // of them bid in the previous round.
 func (k *checker) restartProposals() (proposed map[string]any) {
-	if purchasing.IsVersion2(k.form.Version) {
+	if !k.form.Has(LateScoring) {
 		proposed = k.scoringToReview()
 	}
 	if f := k.form; f.Reserve != KeptOpen || strings.TrimSpace(f.KeptWhy) != "" || !f.hadTooFewForReserve(k.rule) {
@@ -249,11 +249,11 @@ func (k *checker) deriveAcceptance() map[string]any {
 	}
 	milestones := k.form.milestonesOfPart(k.Book, k.Paid+1)
 	booked := summarizeAcceptances(k.Book.Number, milestones)
-	if purchasing.IsVersion2(k.form.Version) {
+	if !k.form.Has(UnnumberedAcceptances) {
 		booked.Part = k.Paid + 1
 	}
 	for _, opinion := range k.Opinions[k.Paid+1] {
-		booked.Said = append(booked.Said, opinion.PublicText(k.form.Version))
+		booked.Said = append(booked.Said, opinion.PublicText(k.form))
 	}
 	return withText(map[string]any{"booked": booked, "pay_by": earliestPayDay(milestones)}, "served", k.Served)
 }

@@ -7,7 +7,7 @@ import (
 	"unicode"
 )
 
-// In version 2 the stage Change publishes clarifications without a review. What the review group has passed is changed by a correction
+// The stage Change publishes clarifications without a review. What the review group has passed is changed by a correction
 // of the form, which that group confirms, and which all notices and papers follow.
 
 // unchangedByClarification is what the notice of such a clarification says of the reviewed terms.

@@ -47,7 +47,7 @@ func (f Form) currentAwardee(stale bool) Awardee {
 // Booked holds the details of the last acceptance from the contract ledger, without its verdicts.
 type Booked struct {
 	Number    string        `json:"number,omitempty"` // the contract number
-	Part      int           `json:"part,omitempty"`   // from 1; only in version 2
+	Part      int           `json:"part,omitempty"`   // from 1; zero with UnnumberedAcceptances
 	Day       calendar.Date `json:"day,omitzero"`
 	Group     []string      `json:"group,omitempty"`
 	Opinion   string        `json:"opinion,omitempty"` // the opinion of the service's users

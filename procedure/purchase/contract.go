@@ -31,7 +31,7 @@ func (i intake) SignedContract(ctx context.Context, number string) (*purchasing.
 	c := &purchasing.SignedContract{Number: oneLine(f.ContractNo), Title: f.Title, Item: f.Item, Communities: f.Communities,
 		Channel: f.Channel, Provider: firm.Name, Members: f.MembersOf(won), Others: f.otherBiddersByCode(firm, sealed), Budget: f.Budget,
 		BudgetLine: f.BudgetLine, Earliest: cmp.Or(f.SignedOn, s.SignableFrom), Signed: f.signingDay(s.Days[Signed]), Term: f.serviceTerm(),
-		PayWithin: f.PayWithin, Bond: f.Bond, Registers: purchasing.IsVersion2(f.Version)}
+		PayWithin: f.PayWithin, Bond: f.Bond, Registers: !f.Has(purchasing.LedgerByHand)}
 	c.ProviderCode, _ = identity.CreditCode(cmp.Or(firm.Code, f.ProviderCode))
 	c.Parts = f.contractParts(c.Signed)
 	for n, p := range c.Parts {
@@ -52,8 +52,8 @@ func AcceptanceStandard(need string) string {
 }
 
 // CheckProviderCode validates the credit code that is typed at a signing. known is the code that the case already has, if any. Without
-// either, a signing of version 2 cannot register its contract.
-func CheckProviderCode(typed, known string, version int) (found procedure.Findings) {
+// either, the signing cannot register its contract.
+func CheckProviderCode(typed, known string, v purchasing.Versioned) (found procedure.Findings) {
 	const field = "provider_code"
 	code, valid := identity.CreditCode(typed)
 	own, isKnown := identity.CreditCode(known)
@@ -62,7 +62,7 @@ func CheckProviderCode(typed, known string, version int) (found procedure.Findin
 		found.Block("purchase.provider_code", field, "统一社会信用代码应为 18 位数字和大写字母，末位是校验码。请对照营业执照或者登记证书")
 	case code != "" && isKnown && code != own:
 		found.Warn("purchase.provider_code", field, "开标时登记的代码是 %s，合同按它登记。它写错了的，请更正开标记录", own)
-	case code == "" && !isKnown && purchasing.IsVersion2(version):
+	case code == "" && !isKnown && !v.Has(purchasing.LedgerByHand):
 		found.Warn("purchase.provider_code", field, "请填写供应商的统一社会信用代码，合同随即登记到台账；不填的，签订以后须另行登记")
 	}
 	return found

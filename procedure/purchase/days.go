@@ -9,7 +9,6 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
-	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -81,7 +80,7 @@ func (f Form) buildSchedule(cal *calendar.Calendar, pack rules.Pack, done map[st
 		if _, is := Procedure().Stage(s.Key); is {
 			p.Steps[i].Stage = s.Key
 		}
-		if s.Key == Copy.Name && purchasing.IsVersion2(f.Version) { // the contract's notice files it
+		if s.Key == Copy.Name && !f.Has(FilingByTask) { // the contract's notice files it
 			_, filed := done[Contract.Name]
 			p.Steps[i].Stage, p.Steps[i].Done = "", &filed
 		}

@@ -12,8 +12,8 @@ import (
 
 // Form is the application. The street files its need and budget; later stages add the other fields. Money is in fen.
 type Form struct {
-	// Version selects the steps: from 2 on, or those of the first version for a filing without it.
-	Version int `json:"version,omitempty"`
+	// Version selects the steps: see versions.go.
+	Version procedure.StepsVersion `json:"version,omitempty"`
 
 	Title       string        `json:"title"`
 	Item        string        `json:"item"` // 采购品目
@@ -147,27 +147,27 @@ type Checked struct {
 
 // Facts holds what the workflow decides on: no names.
 type Facts struct {
-	Version     int             `json:"version,omitempty"` // see Form.Version
-	Title       string          `json:"title"`
-	Host        string          `json:"host"` // the street, as its notices are signed
-	Communities []string        `json:"communities"`
-	Channel     rules.Channel   `json:"channel"`
-	Start       calendar.Date   `json:"start"`
-	IntentOn    calendar.Date   `json:"intent_on,omitzero"`
-	Open        calendar.Date   `json:"open,omitzero"`
-	OpenAt      string          `json:"open_at,omitempty"`
-	FinalUntil  time.Time       `json:"final_until,omitzero"`
-	From        calendar.Date   `json:"from"`
-	Urgent      bool            `json:"urgent,omitempty"`
-	Deposit     bool            `json:"deposit,omitempty"`
-	Enough      bool            `json:"enough,omitempty"` // enough suppliers have qualified
-	Ranked      int             `json:"ranked,omitempty"` // candidates; 0 when too few offers are valid
-	SignedOn    calendar.Date   `json:"signed_on,omitzero"`
-	Parts       []calendar.Date `json:"parts,omitempty"`
-	Refused     int             `json:"refused,omitempty"`   // failed items of the last acceptance
-	Cancelled   []int           `json:"cancelled,omitempty"` // the parts, from 1, of which an agreement has left nothing
-	Advance     bool            `json:"advance,omitempty"`   // the contract of a case of version 2 has an advance
-	Mandate     *Mandate        `json:"mandate,omitempty"`
+	Version     procedure.StepsVersion `json:"version,omitempty"` // see Form.Version
+	Title       string                 `json:"title"`
+	Host        string                 `json:"host"` // the street, as its notices are signed
+	Communities []string               `json:"communities"`
+	Channel     rules.Channel          `json:"channel"`
+	Start       calendar.Date          `json:"start"`
+	IntentOn    calendar.Date          `json:"intent_on,omitzero"`
+	Open        calendar.Date          `json:"open,omitzero"`
+	OpenAt      string                 `json:"open_at,omitempty"`
+	FinalUntil  time.Time              `json:"final_until,omitzero"`
+	From        calendar.Date          `json:"from"`
+	Urgent      bool                   `json:"urgent,omitempty"`
+	Deposit     bool                   `json:"deposit,omitempty"`
+	Enough      bool                   `json:"enough,omitempty"` // enough suppliers have qualified
+	Ranked      int                    `json:"ranked,omitempty"` // candidates; 0 when too few offers are valid
+	SignedOn    calendar.Date          `json:"signed_on,omitzero"`
+	Parts       []calendar.Date        `json:"parts,omitempty"`
+	Refused     int                    `json:"refused,omitempty"`   // failed items of the last acceptance
+	Cancelled   []int                  `json:"cancelled,omitempty"` // the parts, from 1, of which an agreement has left nothing
+	Advance     bool                   `json:"advance,omitempty"`   // the contract has an advance, of which the cashier is told
+	Mandate     *Mandate               `json:"mandate,omitempty"`
 
 	// Order has a digest of each candidate's row at the opening and its price, the best first. First repeats the best one's.
 	Order []string `json:"order,omitempty"`
@@ -194,7 +194,7 @@ func (f Form) Facts(r procedure.Rules, street string) (Facts, error) {
 		Urgent: f.Urgent, Deposit: f.Deposit > 0, SignedOn: f.SignedOn, TerminatedOn: f.TerminatedOn, Refused: CountRefused(f.Checked)}
 	facts.IntentOn, facts.OpenAt, facts.FinalUntil = f.IntentOn, f.OpenAt, f.finalUntil()
 	facts.PayBy, facts.Corrected = f.PayBy, len(f.Corrected)
-	facts.Advance = f.Advance > 0 && purchasing.IsVersion2(f.Version)
+	facts.Advance = f.Advance > 0 && !f.Has(purchasing.NoCashier)
 	for _, p := range f.Parts {
 		facts.Parts = append(facts.Parts, p.Day)
 	}

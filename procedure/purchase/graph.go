@@ -3,32 +3,37 @@ package purchase
 import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/graph"
-	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
 var (
-	withIntentTask = graph.Facts(func(f Facts) bool { return !purchasing.IsVersion2(f.Version) && f.NeedsIntent() })
-	withTwoReviews = graph.Facts(func(f Facts) bool { return !purchasing.IsVersion2(f.Version) })
+	withIntentTask = graph.Facts(func(f Facts) bool { return f.Has(IntentByTask) && f.NeedsIntent() })
+	withTwoReviews = graph.Facts(func(f Facts) bool { return f.Has(TwoReviews) })
 	negotiated     = graph.Facts(func(f Facts) bool { return f.Lots == 0 && isNegotiated(f.Channel) })
 	underLaw       = graph.Facts(func(f Facts) bool { return UnderProcurementLaw(f.Channel) })
 	outsideLaw     = graph.Facts(func(f Facts) bool { return !UnderProcurementLaw(f.Channel) })
 	fromSoleSource = graph.Facts(func(f Facts) bool { return f.Channel == rules.SoleSource })
 	inCompetition  = graph.Facts(func(f Facts) bool { return f.Channel != rules.SoleSource })
 	withDeposit    = graph.Facts(func(f Facts) bool { return f.Deposit })
-	mayForfeit     = graph.Facts(func(f Facts) bool { return f.Deposit && purchasing.IsVersion2(f.Version) })
-	paysCancelled  = graph.Facts(func(f Facts) bool { return len(f.Cancelled) > 0 && !purchasing.IsVersion2(f.Version) })
-	skipsCancelled = graph.Facts(func(f Facts) bool { return len(f.Cancelled) > 0 && purchasing.IsVersion2(f.Version) })
-	announcesApart = graph.Facts(func(f Facts) bool { return !f.TerminatedOn.IsZero() && !purchasing.IsVersion2(f.Version) })
+	mayForfeit     = graph.Facts(func(f Facts) bool { return f.Deposit && !f.Has(NoForfeit) })
+	paysCancelled  = graph.Facts(func(f Facts) bool { return len(f.Cancelled) > 0 && f.Has(CancelledPartIsPaid) })
+	skipsCancelled = graph.Facts(func(f Facts) bool { return len(f.Cancelled) > 0 && !f.Has(CancelledPartIsPaid) })
+	announcesApart = graph.Facts(func(f Facts) bool { return !f.TerminatedOn.IsZero() && f.Has(TerminationNoticeApart) })
 	withLots       = graph.Facts(func(f Facts) bool { return f.Lots > 0 })
 	withoutLots    = graph.Facts(func(f Facts) bool { return f.Lots == 0 })
 	inSeveralParts = graph.Facts(func(f Facts) bool { return len(f.Parts) > 1 })
 	asRenewal      = graph.Facts(func(f Facts) bool { return f.Renewal })
 	mayBeRenewed   = graph.Facts(func(f Facts) bool { return !f.RenewsAfter.IsZero() })
-	filedByHand    = graph.Facts(func(f Facts) bool { return UnderProcurementLaw(f.Channel) && !purchasing.IsVersion2(f.Version) })
-	reportsApart   = graph.Facts(func(f Facts) bool { return !purchasing.IsVersion2(f.Version) })
+	filedByHand    = graph.Facts(func(f Facts) bool { return UnderProcurementLaw(f.Channel) && f.Has(FilingByTask) })
+	reportsApart   = graph.Facts(func(f Facts) bool { return f.Has(PerformanceApart) })
 	wasTerminated  = graph.Facts(func(f Facts) bool { return !f.TerminatedOn.IsZero() })
 )
+
+// titled returns a stage with the title of its step in the flowchart, which serves every version.
+func titled(s procedure.Stage, title string) procedure.Stage {
+	s.Title = title
+	return s
+}
 
 var flowchart = graph.New(
 	graph.Step(Voices).With(NoticeNeed),
@@ -78,13 +83,13 @@ var flowchart = graph.New(
 	graph.Step(Acceptance).If("不合格", Rectify.Name),
 	graph.Step(Rectify).Exception().Then(Acceptance.Name),
 	graph.Step(Payment).If("下一期", graph.WaitID(WaitService)).For(inSeveralParts),
-	graph.Optional(ContractChange, Termination, Correction),
+	graph.Optional(ContractChange, titled(Termination, "解除合同"), Correction),
 	graph.Optional(Appraisal).Only(mayBeRenewed),
 	graph.Optional(TerminationNotice).Only(announcesApart),
 	graph.Optional(TerminationFiling, FinalAccount).Only(wasTerminated),
 	graph.Background(WaitRenewal),
 
 	graph.Step(Performance).Only(reportsApart).Maybe(),
-	graph.Step(Archive),
+	graph.Step(titled(Archive, "归档")),
 	graph.End(procedure.Revoked),
 )

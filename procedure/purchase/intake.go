@@ -132,9 +132,10 @@ func (i intake) claimAndListPurchases(ctx context.Context, who procedure.Filer) 
 func (i intake) buildTimetable(ctx context.Context, f Form, c Context, who procedure.Filer, now time.Time) ([]procedure.PlanStep, error) {
 	t := procedure.Timetable{Seats: i, Calendar: c.Calendar, Who: who, Figures: procedure.Figures(c.Pack), Sources: c.Pack.Local, Communities: f.Communities}
 	at, start := now, f.Start
-	stages, beforeIntent := []procedure.Stage{Voices, Need, Funding, Counsel, General, Focused}, Counsel.Name
-	if purchasing.IsVersion2(f.Version) {
-		stages, beforeIntent = []procedure.Stage{Voices, Need, Funding, Counsel, Review}, Review.Name
+	stages := append([]procedure.Stage{Voices, Need, Funding}, ReviewStages(f)...)
+	beforeIntent := Review.Name
+	if f.Has(IntentByTask) {
+		beforeIntent = Counsel.Name
 	}
 	for _, s := range stages {
 		at = t.Stage(ctx, s, at)

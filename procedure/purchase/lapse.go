@@ -43,7 +43,7 @@ func (f Form) reviewedContent(other Form) []string {
 	for _, lot := range f.Lots {
 		content = append(content, oneLine(lot.Need))
 	}
-	if purchasing.IsVersion2(f.Version) {
+	if !f.Has(LateScoring) {
 		terms := fmt.Sprint(f.Channel, f.Reserve, f.Kept, f.KeptSmall, f.NoConsortia, f.Deposit, f.Renewals, f.AnnouncedPayment)
 		content = append(content, terms, f.scoringTerms(other))
 	}

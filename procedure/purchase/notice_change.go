@@ -9,9 +9,10 @@ import (
 )
 
 // ContractChange publishes the supplements and moved deadlines of the contract ledger. Such an entry opens it.
+// Its answer tells the workflow which parts have been cancelled.
 var ContractChange = procedure.Stage{Name: purchasing.ChangeStage, Title: "合同变更公告", Segment: "履约", Does: "公告补充合同或者合同的变更", Seat: buyer, EscalateTo: head,
 	Basis: newBasis("财办库〔2023〕243号：合同变更之日起 2 个工作日内公告", "X"), Within: Workdays("contract_notice"), RemindDays: 1,
-	Editing: procedure.Editing{Corrects: true}, Optional: true, Binding: true,
+	Editing: procedure.Editing{Corrects: true, Recomputes: true}, Optional: true, Binding: true,
 	Options: []procedure.Option{
 		{Answer: procedure.Publish, Label: "公告合同变更", Said: "已公告", Effect: procedure.Forward, Opinion: true, After: "合同里登记的变更和您写的说明随公告公开"},
 		{Answer: procedure.Abandon, Label: "暂不公告", Said: "暂不公告", Effect: procedure.Stop, After: "办件照原样继续办理"},
@@ -19,13 +20,6 @@ var ContractChange = procedure.Stage{Name: purchasing.ChangeStage, Title: "合�
 	Amends: &procedure.Amendment{
 		During: slices.Concat(Termination.Amends.During, []string{procedure.WaitRemedy, TerminationNotice.Name, TerminationFiling.Name, FinalAccount.Name, Performance.Name, Archive.Name}),
 		Closed: "合同签订以后、归档以前才能公告合同变更"}}
-
-// changeWithFacts returns the stage ContractChange of version 2, whose answer tells the workflow which parts have been cancelled.
-func changeWithFacts() procedure.Stage {
-	s := ContractChange
-	s.Recomputes = true
-	return s
-}
 
 // settleChange returns the text of the ledger's unpublished changes for the stage ContractChange, or a refusal if there are none.
 func settleChange(book *purchasing.ContractBook, s State) *purchasing.Settlement {

@@ -14,12 +14,11 @@ import (
 	"gongzhi/rules/identity"
 )
 
-// demand adds a finding about something that a notice or a record must state. It blocks in version 2. In the first version it only
-// warns, because the clients of that version may not know the field.
+// demand adds a finding about something that a notice or a record must state. It blocks, except with OptionalDetails.
 func (k *checker) demand(code, field, format string, args ...any) {
-	level := procedure.Warn
-	if purchasing.IsVersion2(k.form.Version) {
-		level = procedure.Block
+	level := procedure.Block
+	if k.form.Has(OptionalDetails) {
+		level = procedure.Warn
 	}
 	k.Add(level, code, field, format, args...)
 }

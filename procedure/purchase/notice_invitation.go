@@ -9,7 +9,6 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/blocks"
-	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -197,7 +196,7 @@ func (n *notice) writeCorrection() (err error) {
 	}
 	n.facts.Scoring = scoring != ""
 	unchanged := ""
-	if purchasing.IsVersion2(f.Version) {
+	if !f.Has(ChangeRewritesNeed) {
 		unchanged = unchangedByClarification
 	}
 	n.Section("其他补充事宜", Field(f.offerWord()+"截止时间", f.closingInBeijingTime()), blocks.Text(unchanged, scoring))

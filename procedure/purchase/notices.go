@@ -112,7 +112,7 @@ func (intake) WriteNotice(posted procedure.Posted, raw []byte, before []procedur
 	case NoticeContractChange:
 		n.writeContractChange("变更内容", ContractChange)
 	case NoticeTerminated:
-		n.writeContractChange("解除情况", n.form.stageAnnouncingTermination())
+		n.writeContractChange("解除情况", stageAnnouncingTermination(n.form))
 	case NoticeCorrected:
 		n.writeCorrectedAcceptance()
 	case NoticeAccepted:
@@ -186,12 +186,12 @@ func VerdictRows(checked []Checked) (rows blocks.Body) {
 
 // noticeOfStage maps a stage to the code of the notice that its answer publishes.
 var noticeOfStage = map[string]string{Publicity.Name: NoticeIntent, Invitation.Name: NoticeStart, Change.Name: NoticeChange, Contract.Name: NoticeContract, Acceptance.Name: NoticeAccepted,
-	TerminationNotice.Name: NoticeTerminated, Notice.Name: NoticeResult, ContractChange.Name: NoticeContractChange}
+	Notice.Name: NoticeResult, ContractChange.Name: NoticeContractChange}
 
 // announce returns the notice that an answer to a stage will publish, if any. It publishes nothing itself.
 func (f Facts) announce(stage string, answer procedure.Answer, _ procedure.NoticeInputs) []procedure.Posted {
 	what := noticeOfStage[stage]
-	if stage == Termination.Name && purchasing.IsVersion2(f.Version) {
+	if stage == stageAnnouncingTermination(f).Name {
 		what = NoticeTerminated
 	}
 	if what == "" || what == NoticeStart && f.Lapse.Reviews || answer == procedure.Return || answer == procedure.Abandon {

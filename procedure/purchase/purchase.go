@@ -121,7 +121,7 @@ var (
 		Basis:  newBasis(lawNeed+"第二十三条、第二十五条：合同文本经法律顾问审定；期限为本平台设定的 5 个工作日", "D"),
 		Within: Workdays("counsel"), RemindDays: 2, Reviews: counselledFields,
 		Options: []procedure.Option{
-			{Answer: procedure.Agree, Label: "合同文本可以使用", Said: "已审定", Effect: procedure.Forward, Then: []string{Intent}},
+			{Answer: procedure.Agree, Label: "合同文本可以使用", Said: "已审定", Effect: procedure.Forward, Then: []string{"review"}},
 			sendBackOption("合同文本须修改，退回"),
 		}}
 	// Review is both reviews of 政府采购需求管理办法 in one task, because one group does them on the same papers.
@@ -132,35 +132,6 @@ var (
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "一般性审查、重点审查都通过", Said: "通过", Effect: procedure.Forward, Opinion: true,
 				After: "须公开采购意向的随即公开，期满后街道发布采购公告"},
-			sendBackOption("没有通过，修改后再审"),
-		}}
-)
-
-// counselBeforeReview returns the stage Counsel as it leads to Review.
-func counselBeforeReview() procedure.Stage {
-	s := Counsel
-	s.Options = slices.Clone(s.Options)
-	s.Options[0].Then = []string{Review.Name}
-	return s
-}
-
-// The stages that a purchase of the first version has in place of Review.
-var (
-	Publicity = procedure.Stage{Name: Intent, Title: "采购意向公开", Segment: "审查", Does: "公开采购意向", Seat: buyer, EscalateTo: head,
-		Basis: newBasis("财库〔2020〕10号：原则上不得晚于采购活动开始前 30 日", "X").WithFigure("intent"), Undated: "公开满 30 日才能开始采购，越早越好",
-		Options: publishOnlyOptions("公开采购意向")}
-	General = procedure.Stage{Name: "general", Title: "一般性审查", Segment: "审查", Does: "审查需求和实施计划是否完整、程序是否合规", Seat: reviewers, EscalateTo: head,
-		Basis:  newBasis(lawNeed+"第二十九条、第三十条；期限为本平台设定的 5 个工作日", "D"),
-		Within: Workdays("review"), RemindDays: 2,
-		Options: []procedure.Option{
-			{Answer: procedure.Agree, Label: "通过，转入重点审查", Said: "通过", Effect: procedure.Forward, Then: []string{"focused"}},
-			sendBackOption("没有通过，修改后再审"),
-		}}
-	Focused = procedure.Stage{Name: "focused", Title: "重点审查", Segment: "审查", Does: "审查有没有歧视、是否充分竞争、政策是否落实、履约风险", Seat: reviewers, EscalateTo: head,
-		Basis:  newBasis(lawNeed+"第三十一条：面向公众的服务须做重点审查；期限为本平台设定的 5 个工作日", "D"),
-		Within: Workdays("review"), RemindDays: 2,
-		Options: []procedure.Option{
-			{Answer: procedure.Agree, Label: "通过，可以采购", Said: "通过", Effect: procedure.Forward, Attachment: true, Then: []string{Start}},
 			sendBackOption("没有通过，修改后再审"),
 		}}
 )
@@ -185,12 +156,9 @@ func Procedure() procedure.Procedure {
 		Stages: []procedure.Stage{Voices, Need, Funding, Counsel, Review, Publicity, General, Focused,
 			Invitation, Objections, Change, Opening, Evaluation, FinalCall, Award, Notice, Again, Losers, Forfeit, Retry, RenewalTerms, RenewalFunding, Signature,
 			Contract, Winner, Copy, Opinion, Acceptance, Rectify, Payment, Appraisal, Correction, ContractChange, Termination, TerminationNotice, TerminationFiling, FinalAccount, Performance, Archive},
-		Second: &procedure.SecondSteps{
-			Stages: []procedure.Stage{counselBeforeReview(), clarificationOnly(), noticeWithForm(), terminationWithNotice(),
-				changeWithFacts(), finalAccountByLedger(), reportAndArchive()}},
 		Graph: flowchart, Segments: flowchart.PhaseNames(),
-		FieldRules: procedure.FieldRules{Early: scoringFields, Fixed: []string{"version"},
+		FieldRules: procedure.FieldRules{Early: scoringFields,
 			Computed: []string{"origin", "final_round", "final_record", "booked", "pay_by", "corrected", "corrected_results", "served", "ranking"}}, // the earlier the scoring rules are known, the better
 		Schema: schema, UI: ui,
-	}
+	}.WithVersions(versions, declareVersion)
 }

@@ -122,9 +122,9 @@ func (f Form) lacksDeclaration(o Offer) bool {
 }
 
 // checkSizeDeclarations requires a 中小企业声明函 of each valid offer that counts as small. A reserved purchase deducts nothing from
-// prices, so in version 2 it needs only the winner's, which checkEvaluation and checkResultNotice require.
+// prices, so it needs only the winner's, which checkEvaluation and checkResultNotice require.
 func (k *checker) checkSizeDeclarations() {
-	if k.form.isReserved() && purchasing.IsVersion2(k.form.Version) {
+	if k.form.isReserved() && !k.form.Has(AllDeclareSize) {
 		return
 	}
 	for _, o := range k.form.Offers {

@@ -83,7 +83,7 @@ func (k *checker) checkScoringToPublish() {
 	case f.hasOwnScoring():
 		k.checkScoringIsLawful()
 		k.requireStandards()
-	case f.isCompetitive() && purchasing.IsVersion2(f.Version):
+	case f.isCompetitive() && !f.Has(LateScoring):
 		k.Block("form.required", k.scoringField(), "请填写评审办法，它须和需求一起审查（%s第三十一条）", lawNeed)
 	case f.isCompetitive():
 		k.Warn("purchase.scoring_default", k.scoringField(), "请按采购文件填写评审办法，开标以后不能再改。不填的，公告按本平台的默认办法公布：%s",
@@ -143,7 +143,7 @@ func (i intake) LockedFields(ctx context.Context, number, stage string) ([]strin
 		return nil, nil
 	}
 	r, err := Read(ctx, i, number)
-	if r != nil && stage == Change.Name && purchasing.IsVersion2(r.Form.Version) {
+	if r != nil && stage == Change.Name && !r.Form.Has(LateScoring) {
 		return noticeScoringFields, err
 	}
 	if r != nil && stage != Evaluation.Name {

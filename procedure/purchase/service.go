@@ -133,8 +133,8 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 			says = "结算的 " + rules.Yuan(*book.Spent) + " 元已经结清。"
 		}
 		return &purchasing.Settlement{Says: says + strings.Join(book.Returns, ""), Answer: procedure.Submit,
-			Closes: purchasing.IsVersion2(r.Form.Version)}, nil
-	case stage == r.Form.stageAnnouncingTermination().Name && len(CollectVerdicts(book.Milestones)) > 0: // the termination has ended the tasks that publish them
+			Closes: !r.Form.Has(purchasing.LedgerByHand)}, nil
+	case stage == stageAnnouncingTermination(r.Form).Name && len(CollectVerdicts(book.Milestones)) > 0: // the termination has ended the tasks that publish them
 		return &purchasing.Settlement{Says: oneLine(book.Termination + "验收结果：" + verdictText(CollectVerdicts(book.Milestones)) + "。")}, nil
 	case ending:
 		return &purchasing.Settlement{Says: book.Termination}, nil
@@ -149,12 +149,13 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 // settlePart returns a refusal until the ledger has the acceptance or payment that stage records for the contract's current part.
 // Otherwise it returns the text of the payments, which is empty for an acceptance.
 func (f Form) settlePart(state State, stage string, book *purchasing.ContractBook) *purchasing.Settlement {
-	owed, s := int64(0), &purchasing.Settlement{Answer: procedure.Submit, Closes: purchasing.IsVersion2(f.Version)}
+	owed, s := int64(0), &purchasing.Settlement{Answer: procedure.Submit, Closes: !f.Has(purchasing.LedgerByHand)}
 	for _, m := range f.milestonesOfPart(book, state.Paid+1) {
 		bad := slices.ContainsFunc(m.Items, func(item purchasing.AcceptedItem) bool { return !item.Passed })
 		switch {
 		case m.Stopped:
-			return purchasing.BlockStage("", "purchase.terminated", "合同已经解除，“%s”不再履行：请在本办件里办理「%s」。", m.Name, Termination.Title)
+			ending, _ := Procedure().InVersion(f.Version).Stage(Termination.Name)
+			return purchasing.BlockStage("", "purchase.terminated", "合同已经解除，“%s”不再履行：请在本办件里办理「%s」。", m.Name, ending.Title)
 		case stage == Payment.Name && (m.Unjudged || bad): // its acceptance was reversed
 			return purchasing.BlockStage("到合同里逐项验收", "purchase.unjudged", "“%s”在合同里还没有通过验收：请先逐项验收，再登记支付。", m.Name)
 		case stage == Payment.Name:

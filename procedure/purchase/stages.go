@@ -23,7 +23,8 @@ var (
 			{Answer: procedure.Agree, Label: "没有异议，或者论证后异议不成立", Said: "异议不成立", Effect: procedure.Forward, Opinion: true, Then: []string{Open}},
 			{Answer: Hold, Label: "异议成立，改用其他采购方式", Said: "异议成立", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"again"}},
 		}}
-	Change = procedure.Stage{Name: "change", Title: "澄清和修改", Segment: "采购", Does: "接收响应文件；采购文件须澄清、修改的，公布更正公告", Next: "公布更正公告", Seat: buyer,
+	Change = procedure.Stage{Name: "change", Title: "澄清和修改", Segment: "采购", Next: "公布更正公告", Seat: buyer,
+		Does:  "接收响应文件；须澄清或者改时间、地点的，公布更正公告。改需求、资格要求、评审办法的，在办件页点「更正」",
 		Basis: newBasis(lawDetail+"第三十一条：临近截止才更正的，顺延截止时间", "T"), Undated: "截止以前都可以更正",
 		Editing: procedure.Editing{Corrects: true, Asks: []string{"change_was", "change"}, Anew: true,
 			Writes: append([]string{"ceiling", "open", "open_at", "place", "contact"}, noticeScoringFields...)},
@@ -52,7 +53,7 @@ var (
 		}}
 	Notice = procedure.Stage{Name: Result, Title: "结果公告和通知书", Segment: "采购", Does: "公告结果，发出通知书，告知其他供应商得分和排名", Seat: buyer, EscalateTo: head,
 		Basis: newBasis(lawDetail+"第四十三条", "T"), Within: Workdays("result"), RemindDays: 1,
-		Editing: procedure.Editing{Corrects: true, Asks: []string{"awardee"}, Anew: true, FormOptional: true},
+		Editing: procedure.Editing{Corrects: true, Asks: []string{"awardee"}, Anew: true},
 		Options: publishOnlyOptions("公告结果，发出通知书")}
 	Again = procedure.Stage{Name: "again", Title: "重新采购", Segment: "采购", Does: "决定重新采购、改用其他方式，还是不再采购", Seat: buyer, EscalateTo: head,
 		Basis: newBasis(lawBuy+"第三十六条、第三十七条：废标后重新组织招标，须改用其他方式的先经批准", "T"), Undated: "法律没有规定期限",
@@ -84,23 +85,7 @@ var (
 		Basis: newBasis(lawDetail+"第五十条", "T"), Within: Workdays("contract_notice"), RemindDays: 1, Options: publishOnlyOptions("公告合同")}
 	Winner = procedure.Stage{Name: "bond_winner", Title: "退还成交供应商保证金", Segment: "签约", Does: "退还成交供应商的保证金", Seat: buyer, EscalateTo: head,
 		Basis: newBasis(lawDetail+"第三十三条", "T"), Within: Workdays("bond_winner"), RemindDays: 1, Options: submitOptions("已退还", "已退还")}
-	Copy = procedure.Stage{Name: "contract_filing", Title: "合同备案", Segment: "签约", Does: "把合同副本报财政部门备案", Seat: buyer, EscalateTo: head,
-		Basis: newBasis(lawBuy+"第四十七条", "T"), Within: Workdays("contract_filing"), RemindDays: 2, Options: submitOptions("已报财政部门备案", "已备案")}
 )
-
-// noticeWithForm returns the stage Notice of version 2, which cannot be answered without the winner's details.
-func noticeWithForm() procedure.Stage {
-	s := Notice
-	s.FormOptional = false
-	return s
-}
-
-// clarificationOnly returns the stage Change of version 2, which leaves the reviewed terms as they are.
-func clarificationOnly() procedure.Stage {
-	s := Change
-	s.Does = "接收响应文件；须澄清或者改时间、地点的，公布更正公告。改需求、资格要求、评审办法的，在办件页点「更正」"
-	return s
-}
 
 // SigningClock is the period in which the contract is signed. It is paused while a 质疑 or a 投诉 holds the purchase.
 const SigningClock = "signing"

@@ -10,7 +10,7 @@ import (
 	"gongzhi/procedure/purchase/purchasing"
 )
 
-// From version 2 on the scoring rules are settled with the need, with a standard for each factor, and are published as they were reviewed.
+// The scoring rules are settled with the need, with a standard for each factor, and are published as they were reviewed.
 
 // hasStandards reports whether the form has factors, each with its standard.
 func (f Form) hasStandards() bool {
@@ -33,7 +33,7 @@ func (f Form) standardsText() string {
 // requireStandards blocks scoring rules to be reviewed whose points beside the price lack a factor, or a factor its standard.
 func (k *checker) requireStandards() {
 	f := k.form
-	if !purchasing.IsVersion2(f.Version) || !isScored(f.Channel) {
+	if f.Has(LateScoring) || !isScored(f.Channel) {
 		return
 	}
 	if len(f.Criteria) == 0 && f.Weight < 100 {
@@ -114,7 +114,7 @@ func (k *checker) keepReviewedScoring(derived map[string]any) map[string]any {
 
 // checkScoringAsReviewed blocks a correction of the invitation that would publish other scoring rules than the reviewed ones.
 func (k *checker) checkScoringAsReviewed() {
-	if purchasing.IsVersion2(k.form.Version) && k.form.scoringTerms(k.Stored) != k.Stored.scoringTerms(k.Stored) {
+	if !k.form.Has(LateScoring) && k.form.scoringTerms(k.Stored) != k.Stored.scoringTerms(k.Stored) {
 		k.Block("purchase.scoring_reviewed", k.scoringField(), "评审办法已经审查过。要改的，请在办件页点「更正」：审查小组确认以后，系统发布更正公告（%s第三十四条）", lawNeed)
 	}
 }

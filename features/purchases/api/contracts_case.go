@@ -25,8 +25,8 @@ func (s *Service) loadContractCase(ctx context.Context, b *contracts.Book) (reco
 
 // isArchived reports whether a book takes no more entries: its case is completed or revoked, and the contract is finished and settled. A
 // small purchase that the last entry has closed keeps its book open, or nobody could correct that entry.
-func isArchived(b *contracts.Book, kase record.Case, isVersion2 bool) bool {
-	if kase.Kind == purchasing.Small && isVersion2 {
+func isArchived(b *contracts.Book, kase record.Case, closesTasks bool) bool {
+	if kase.Kind == purchasing.Small && closesTasks {
 		return false
 	}
 	return (kase.State == procedure.Completed || kase.State == procedure.Revoked) && b.Finished() && !b.Unsettled()
@@ -34,8 +34,8 @@ func isArchived(b *contracts.Book, kase record.Case, isVersion2 bool) bool {
 
 // isClosedSmall reports whether a case is a closed small purchase whose book stays open. A superior reverses its entries, and the buyer
 // replaces them.
-func isClosedSmall(kase record.Case, isVersion2 bool) bool {
-	return kase.Kind == purchasing.Small && isVersion2 && (kase.State == procedure.Completed || kase.State == procedure.Revoked)
+func isClosedSmall(kase record.Case, closesTasks bool) bool {
+	return kase.Kind == purchasing.Small && closesTasks && (kase.State == procedure.Completed || kase.State == procedure.Revoked)
 }
 
 // checkEntryAgainstCase refuses an entry that would contradict the contract's case, and any entry once the book is archived. It sets
@@ -46,13 +46,13 @@ func (s *Service) checkEntryAgainstCase(ctx context.Context, h visibleContract, 
 	if err != nil || kase.Number == "" || slices.ContainsFunc(b.Entries, func(o contracts.Entry) bool { return o.Key == e.Key }) {
 		return err
 	}
-	isVersion2, err := s.isVersion2(ctx, kase)
+	closesTasks, err := s.closesTasks(ctx, kase)
 	if err != nil {
 		return err
 	}
-	archived := isArchived(b, kase, isVersion2)
-	closed := isClosedSmall(kase, isVersion2) && !b.FollowsCase()
-	if e.Void != nil && (closed || kase.State == procedure.Completed && isVersion2 && !archived) {
+	archived := isArchived(b, kase, closesTasks)
+	closed := isClosedSmall(kase, closesTasks) && !b.FollowsCase()
+	if e.Void != nil && (closed || kase.State == procedure.Completed && closesTasks && !archived) {
 		return procedure.Errorf(procedure.Conflict, contracts.CodeVoid, "办件 %s 已经办结，登记不能再作废。验收、支付写错的，冲销以后重新登记。", b.Case)
 	}
 	replaces := slices.ContainsFunc(b.Entries, func(o contracts.Entry) bool { return b.Undone(o.Seq) && o.What() == e.What() })
@@ -130,7 +130,7 @@ func (s *Service) addCaseState(ctx context.Context, b *contracts.Book, v *Contra
 		return err
 	}
 	v.Small = kase.Kind == purchasing.Small
-	if v.ClosesTasks, err = s.isVersion2(ctx, kase); err != nil {
+	if v.ClosesTasks, err = s.closesTasks(ctx, kase); err != nil {
 		return err
 	}
 	if v.Closed = isArchived(b, kase, v.ClosesTasks); v.Closed {

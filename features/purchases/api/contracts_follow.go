@@ -15,9 +15,9 @@ import (
 	"gongzhi/procedure/purchase/purchasing"
 )
 
-// In a case of version 2 a fact is entered once: the signing registers the contract, and an entry in the book answers the task that
-// waits for it. Both happen in the request of the user who has entered the fact, after it is stored. If that second step is refused or
-// lost, the user registers or answers by hand, as in version 1.
+// A fact is entered once: the signing registers the contract, and an entry in the book answers the task that waits for
+// it. Both happen in the request of the user who has entered the fact, after it is stored. If that second step is refused
+// or lost, the user registers or answers by hand, as in a case with purchasing.LedgerByHand.
 
 // buyerOf returns the code of the street that buys in a case. A community may have filed it.
 func buyerOf(ctx context.Context, c record.Case) string {
@@ -34,18 +34,19 @@ func buyerActor(ctx context.Context, c record.Case) (procedure.Actor, bool) {
 	return by, may && by.Unit == buyerOf(ctx, c)
 }
 
-// isVersion2 is purchasing.IsVersion2 for a stored case. It is false for the zero case.
-func (s *Service) isVersion2(ctx context.Context, c record.Case) (bool, error) {
-	if c.Number == "" {
+// closesTasks reports whether entries in the book answer the tasks of a case. It is false for the zero case.
+func (s *Service) closesTasks(ctx context.Context, c record.Case) (bool, error) {
+	p, found := s.Cases.Procedure(c.Kind)
+	if !found {
 		return false, nil
 	}
 	filing, err := s.Cases.Filed(ctx, c.Number)
-	return filing.HasSecondSteps(), err
+	return !p.ForFiling(filing).Differences.Has(purchasing.LedgerByHand), err
 }
 
 // followCase brings the contract's book and the open tasks into step with a case that has just changed.
 func (s *Service) followCase(ctx context.Context, c record.Case) error {
-	if follows, err := s.isVersion2(ctx, c); err != nil || !follows || s.Hooks[c.Kind].SignedContract == nil {
+	if follows, err := s.closesTasks(ctx, c); err != nil || !follows || s.Hooks[c.Kind].SignedContract == nil {
 		return err
 	}
 	if err := s.followSigning(ctx, c); err != nil {

@@ -230,14 +230,14 @@ func (s *Service) attemptEntry(ctx context.Context, in *rest.IDBody[ContractEntr
 	if err != nil {
 		return nil, err
 	}
-	isVersion2, err := s.isVersion2(ctx, kase)
+	closesTasks, err := s.closesTasks(ctx, kase)
 	if err != nil {
 		return nil, err
 	}
 	by, may := h.buyer, h.may.Buy
 	work := h.book.Subject(e).Work
 	switch {
-	case b.Undo != nil && isClosedSmall(kase, isVersion2) && h.book.HasEntry(b.Undo.Seq):
+	case b.Undo != nil && isClosedSmall(kase, closesTasks) && h.book.HasEntry(b.Undo.Seq):
 		if by, may, err = s.findReverser(ctx, h, b.Undo.Seq); err != nil {
 			return nil, err
 		}
@@ -285,7 +285,7 @@ func (s *Service) attemptEntry(ctx context.Context, in *rest.IDBody[ContractEntr
 		}
 	}
 	if b.Acceptance != nil {
-		b.Acceptance.Gross = b.Acceptance.Gross || isVersion2
+		b.Acceptance.Gross = b.Acceptance.Gross || closesTasks
 		if b.Acceptance.PayBy, err = s.paymentDeadline(ctx, h.book, e); err != nil {
 			return nil, err
 		}
@@ -323,7 +323,7 @@ func (s *Service) attemptEntry(ctx context.Context, in *rest.IDBody[ContractEntr
 		return nil, err
 	}
 	s.closeSettledTask(ctx, kase)
-	if b.Review != nil && isVersion2 { // the reviewer holds none of the case's tasks
+	if b.Review != nil && closesTasks { // the reviewer holds none of the case's tasks
 		s.Cases.EndReadyTasks(ctx, kase.Number)
 	}
 	return s.getContract(ctx, &in.IDPath)

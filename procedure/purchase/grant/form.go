@@ -15,8 +15,8 @@ import (
 
 // Form is the application. The street files the terms of the call; later stages add the rest. Money is in fen.
 type Form struct {
-	// Version selects the steps of the projects: see purchasing.IsVersion2.
-	Version int `json:"version,omitempty"`
+	// Version selects the steps of the projects: see versions.go.
+	Version procedure.StepsVersion `json:"version,omitempty"`
 
 	Title      string                 `json:"title"`
 	Needs      []Need                 `json:"needs"`
@@ -79,17 +79,17 @@ type Grant struct {
 
 // Facts holds what the workflow decides on: no names of organisations.
 type Facts struct {
-	Version     int           `json:"version,omitempty"` // see Form.Version
-	Title       string        `json:"title"`
-	Host        string        `json:"host"` // the street, as its notices are signed
-	Communities []string      `json:"communities"`
-	Places      []string      `json:"places"` // the names of Communities
-	Last        calendar.Date `json:"last,omitzero"`
-	Passed      int           `json:"passed,omitempty"`
-	Expected    int           `json:"expected"`
-	Budget      int64         `json:"budget"`
-	Ranking     []Ranked      `json:"ranking,omitempty"`
-	Scores      string        `json:"scores,omitempty"` // a digest of the proposals' scores
+	Version     procedure.StepsVersion `json:"version,omitempty"` // see Form.Version
+	Title       string                 `json:"title"`
+	Host        string                 `json:"host"` // the street, as its notices are signed
+	Communities []string               `json:"communities"`
+	Places      []string               `json:"places"` // the names of Communities
+	Last        calendar.Date          `json:"last,omitzero"`
+	Passed      int                    `json:"passed,omitempty"`
+	Expected    int                    `json:"expected"`
+	Budget      int64                  `json:"budget"`
+	Ranking     []Ranked               `json:"ranking,omitempty"`
+	Scores      string                 `json:"scores,omitempty"` // a digest of the proposals' scores
 }
 
 // Ranked holds the amounts asked for and granted at one place of the ranking.

@@ -170,7 +170,7 @@ func Procedure() procedure.Procedure {
 		Stages: []procedure.Stage{Approval, Revision, Notice, Change, Screening, Completion, None, Few,
 			Review, Selection, Decision, Objections, Result, Opening, Succession, Summary},
 		Graph: flowchart, Segments: flowchart.PhaseNames(),
-		FieldRules: procedure.FieldRules{Fixed: []string{procedure.VersionField}, Computed: []string{"served"}},
+		FieldRules: procedure.FieldRules{Computed: []string{"served"}},
 		Schema:     schema, UI: ui,
-	}
+	}.WithVersions(Versions, nil)
 }

@@ -82,8 +82,8 @@ type Opinion struct {
 }
 
 // PublicText returns what a notice prints of the opinion. In version 1 the note was written for the buyer alone.
-func (o Opinion) PublicText(version int) string {
-	if IsVersion2(version) {
+func (o Opinion) PublicText(v Versioned) string {
+	if !v.Has(UnquotedOpinions) {
 		return o.Text
 	}
 	return o.Rating
@@ -127,10 +127,6 @@ func Apportion(sum int64, amounts []int64) []int64 {
 	}
 	return shares
 }
-
-// IsVersion2 reports whether a case has the steps of version 2. Its scoring rules are reviewed with the need, in one stage; the signing
-// registers the contract; an entry in the ledger closes its task; the cashier is asked to pay; and a small purchase has its own tier.
-func IsVersion2(version int) bool { return version >= 2 }
 
 // BlockStage returns a Settlement that blocks a stage with a Conflict error. first names what the user must do first, and may be empty.
 func BlockStage(first, code, format string, args ...any) *Settlement {

@@ -29,8 +29,8 @@ const SmallDisplay = "choice"
 
 // SmallForm is the form of a small purchase. Other purchases, the ledger and the documents read it. Money is in fen.
 type SmallForm struct {
-	// Version selects the steps. From 2 on the tier follows the single purchase, and IsVersion2 holds.
-	Version int `json:"version,omitempty"`
+	// Version selects the steps: see versions.go of package small.
+	Version procedure.StepsVersion `json:"version,omitempty"`
 
 	Title       string        `json:"title"`
 	Item        string        `json:"item"` // 品目

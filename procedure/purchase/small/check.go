@@ -252,7 +252,7 @@ func (k *checker) warnOfSameSupplier(own total) {
 	if len(twice) > 0 {
 		k.Warn("small.twice", "supplier", "%s 也是同一天向%s购买，名称或者金额相同，请核对是不是重复申请", purchase.ListNumbers(twice), f.Supplier)
 	}
-	if purchasing.IsVersion2(f.Version) && len(twice) == 0 && len(sameDay) > 0 && TierOf(k.Pack, dayFen).No > own.tier.No {
+	if !differencesOf(f).Has(TierOfYear) && len(twice) == 0 && len(sameDay) > 0 && TierOf(k.Pack, dayFen).No > own.tier.No {
 		k.Warn(rules.CodePurchaseSplit, "supplier", "连同同一天向%s购买的 %s，合计 %s 元，属于%s：请核对是不是把一次采购拆开了",
 			f.Supplier, purchase.ListNumbers(sameDay), rules.Yuan(dayFen), TierOf(k.Pack, dayFen).name())
 	}
@@ -263,7 +263,7 @@ func (k *checker) warnOfSameSupplier(own total) {
 	result := "属于" + tier.name()
 	if limit := k.Pack.Figures[rules.PurchaseLimit].Value * 100; fen >= limit && own.fen < limit {
 		result = "达到采购限额"
-	} else if tier.No == own.tier.No || purchasing.IsVersion2(f.Version) {
+	} else if tier.No == own.tier.No || !differencesOf(f).Has(TierOfYear) {
 		return
 	}
 	k.Warn("small.same_supplier", "supplier", "同一年度的 %s 也是向%s购买，品目不同。如果是同一类东西，合计 %s 元，%s，品目须写成一样的", purchase.ListNumbers(others), f.Supplier, rules.Yuan(fen), result)

@@ -44,7 +44,7 @@ func (k *checker) signingDefaults() map[string]any {
 func (k *checker) checkSigning() {
 	f := k.form
 	k.checkDates()
-	k.Findings = append(k.Findings, purchase.CheckProviderCode(f.ProviderCode, "", f.Version)...)
+	k.Findings = append(k.Findings, purchase.CheckProviderCode(f.ProviderCode, "", differencesOf(f))...)
 	if f.Advance < 0 || f.Advance >= f.Amount {
 		k.Block("purchase.advance", "advance", "预付款须少于合同金额 %s 元，留出验收以后支付的款项", rules.Yuan(f.Amount))
 	}

@@ -30,7 +30,7 @@ func (i intake) SignedContract(ctx context.Context, number string) (*purchasing.
 	}
 	c := &purchasing.SignedContract{Number: strings.TrimSpace(f.ContractNo), Title: f.Title, Item: f.Item, Communities: f.Communities,
 		Channel: rules.BelowLimit, Provider: f.Supplier, Budget: f.Amount, BudgetLine: f.BudgetLine, Earliest: f.SignedOn, Signed: f.SignedOn,
-		Term: deliveryPeriodOf(f), Registers: purchasing.IsVersion2(f.Version)}
+		Term: deliveryPeriodOf(f), Registers: !differencesOf(f).Has(purchasing.LedgerByHand)}
 	c.ProviderCode, _ = identity.CreditCode(f.ProviderCode)
 	if f.Advance > 0 {
 		c.Parts = append(c.Parts, purchase.AdvancePart(f.Advance, f.SignedOn, f.LastDay(), 0))
@@ -59,7 +59,7 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 	if err != nil {
 		return nil, err
 	}
-	s := &purchasing.Settlement{Answer: procedure.Paid, Closes: f != nil && purchasing.IsVersion2(f.Version)}
+	s := &purchasing.Settlement{Answer: procedure.Paid, Closes: f != nil && !differencesOf(*f).Has(purchasing.LedgerByHand)}
 	if book.Termination != "" {
 		s.Answer = Ended
 	}

@@ -12,10 +12,10 @@ type Form = purchasing.SmallForm
 
 // Facts holds what the workflow decides on: no names.
 type Facts struct {
-	Version     int      `json:"version,omitempty"` // see Form.Version
-	Title       string   `json:"title"`
-	Host        string   `json:"host"` // the street, as its notices are signed
-	Communities []string `json:"communities,omitempty"`
+	Version     procedure.StepsVersion `json:"version,omitempty"` // see Form.Version
+	Title       string                 `json:"title"`
+	Host        string                 `json:"host"` // the street, as its notices are signed
+	Communities []string               `json:"communities,omitempty"`
 	// Tier is that of Fen when the form was last written: of the amount applied for or, after an acceptance, of the final sum.
 	Tier       Tier          `json:"tier"`
 	Fen        int64         `json:"fen"`

@@ -171,7 +171,7 @@ func Procedure() procedure.Procedure {
 		Stages: []procedure.Stage{Review, Approval, Meeting, Revision, Signing, Performance,
 			Acceptance, OverrunReview, OverrunApproval, OverrunMeeting, Payment},
 		Graph: flowchart, Segments: flowchart.PhaseNames(),
-		FieldRules: procedure.FieldRules{Fixed: []string{procedure.VersionField}, Computed: []string{"assessment", "variance"}},
+		FieldRules: procedure.FieldRules{Computed: []string{"assessment", "variance"}},
 		Schema:     schema, UI: ui,
-	}
+	}.WithVersions(versions, nil)
 }

@@ -24,20 +24,21 @@ type total struct {
 }
 
 // totalOf returns fen plus the year's other purchases of f's item, with the tier. Those that went through a procurement method count
-// only for the tier of version 1, never for the limit. It fails if the item, day or amount is invalid.
+// only for the tier with TierOfYear, never for the limit. It fails if the item, day or amount is invalid.
 func (c Context) totalOf(f Form, fen int64) (total, error) {
 	own := rules.Purchase{Item: f.Item, Kind: rules.Services, Day: f.From.String(), Budget: fen}
 	choice, err := rules.ChooseChannel(own, purchasing.SelfBought(slices.Concat(c.Earlier, c.Later)), c.Pack.Limits())
 	overLimit := !slices.Contains(choice.Open, rules.BelowLimit)
+	isAlone := !differencesOf(f).Has(TierOfYear)
 	switch {
 	case overLimit:
-	case purchasing.IsVersion2(f.Version):
+	case isAlone:
 		choice, err = rules.ChooseChannel(own, purchasing.SelfBought(c.Earlier), c.Pack.Limits())
 	default:
 		choice, err = rules.ChooseChannel(own, c.Earlier, c.Pack.Limits())
 	}
 	t := total{item: strings.TrimSpace(f.Item), year: f.From.Year, own: fen, fen: choice.Total, with: choice.With, tier: TierOf(c.Pack, choice.Total),
-		overLimit: overLimit, isAlone: purchasing.IsVersion2(f.Version)}
+		overLimit: overLimit, isAlone: isAlone}
 	if t.isAlone {
 		t.tier = TierOf(c.Pack, fen)
 	}

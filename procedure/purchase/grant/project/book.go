@@ -52,7 +52,7 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 	if err != nil || r == nil {
 		return nil, err
 	}
-	f, closes := r.Form, purchasing.IsVersion2(r.Form.Version)
+	f, closes := r.Form, !r.Form.Has(purchasing.LedgerByHand)
 	if slices.Contains([]string{First.Name, Second.Name, Acceptance.Name}, stage) && slices.ContainsFunc(f.milestonesOfStage(book, stage), func(m purchasing.BookedMilestone) bool {
 		return m.Stopped || m.Advance && book.Spent != nil && len(m.Payments) == 0
 	}) {

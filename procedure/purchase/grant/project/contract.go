@@ -45,7 +45,7 @@ func (i intake) SignedContract(ctx context.Context, number string) (*purchasing.
 	c := &purchasing.SignedContract{Title: projectTitle(p), Item: rules.Grant.Label(), Communities: f.Communities, Channel: rules.Grant, Provider: p.Name,
 		Others: map[string]string{}, Budget: f.Fen, BudgetLine: call.Source, Earliest: cmp.Or(f.SignedOn, s.Opened),
 		Signed: cmp.Or(f.SignedOn, calendar.DateOf(s.Signing.At)), Term: rules.Term{From: f.From.String(), Until: f.Until.String()}, Parts: f.contractParts(due),
-		Registers: purchasing.IsVersion2(f.Version)}
+		Registers: !f.Has(purchasing.LedgerByHand)}
 	c.ProviderCode, _ = identity.CreditCode(p.Code)
 	for _, other := range call.Proposals {
 		if other.Code != "" && other.Code != p.Code {

@@ -12,8 +12,8 @@ import (
 
 // Form is the application. The call files the project's place and grant; later stages add the rest. Money is in fen.
 type Form struct {
-	// Version is that of the call: see purchasing.IsVersion2.
-	Version int `json:"version,omitempty"`
+	// Version is that of the call: see versions.go.
+	Version procedure.StepsVersion `json:"version,omitempty"`
 
 	Call  string `json:"call"` // the case number of the call
 	Place int    `json:"place"`
@@ -36,17 +36,17 @@ type Form struct {
 
 // Facts holds what the workflow decides on.
 type Facts struct {
-	Version     int           `json:"version,omitempty"` // see Form.Version
-	Title       string        `json:"title"`
-	Host        string        `json:"host"`
-	Communities []string      `json:"communities"`
-	Mid         calendar.Date `json:"mid,omitzero"`
-	Until       calendar.Date `json:"until,omitzero"`
-	First       int64         `json:"first,omitempty"`
-	Second      int64         `json:"second,omitempty"`
-	Spent       int64         `json:"spent,omitempty"`
-	Paid        *int64        `json:"paid,omitempty"`    // paid before the settlement; nil if unsettled or settled by an earlier release
-	Refused     int           `json:"refused,omitempty"` // how many items failed the last acceptance
+	Version     procedure.StepsVersion `json:"version,omitempty"` // see Form.Version
+	Title       string                 `json:"title"`
+	Host        string                 `json:"host"`
+	Communities []string               `json:"communities"`
+	Mid         calendar.Date          `json:"mid,omitzero"`
+	Until       calendar.Date          `json:"until,omitzero"`
+	First       int64                  `json:"first,omitempty"`
+	Second      int64                  `json:"second,omitempty"`
+	Spent       int64                  `json:"spent,omitempty"`
+	Paid        *int64                 `json:"paid,omitempty"`    // paid before the settlement; nil if unsettled or settled by an earlier release
+	Refused     int                    `json:"refused,omitempty"` // how many items failed the last acceptance
 }
 
 // Parse decodes a form strictly.

@@ -109,12 +109,12 @@ func Procedure() procedure.Procedure {
 		Prepare:  []string{"征集办件公布资助名单以后自动发起"},
 		Decides:  []string{"街道评估和验收，社区和服务对象参加"},
 		Prefix:   "XM", Pack: grant.PackID, Initiator: procedure.StreetOffice, Pauses: procedure.StreetOffice, Child: true,
-		Readers: procedure.FinanceRoles(), FieldRules: procedure.FieldRules{Fixed: []string{procedure.VersionField}},
+		Readers: procedure.FinanceRoles(),
 		Withdrawal: procedure.Withdrawal{Bound: true,
 			SealedWhy: "资助名单已经公布，项目不能撤销。社会组织放弃的，在「签订资助协议」里登记；要停止的，办理「终止项目」。"},
 		Ends:   map[procedure.CaseState]string{procedure.Revoked: "终止资助"},
 		Stages: []procedure.Stage{Agreement, First, Midterm, Mending, Second, Opinion, Acceptance, Rework, Correction, Termination, Settlement, Rest, Refund, Closing},
 		Graph:  flowchart, Segments: flowchart.PhaseNames(),
 		Schema: schema, UI: ui,
-	}
+	}.WithVersions(grant.Versions, nil)
 }

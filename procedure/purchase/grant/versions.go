@@ -1,0 +1,22 @@
+package grant
+
+import (
+	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
+)
+
+// Versions lists the earlier versions of a call and of its projects. They share one list, because a project has the
+// version of its call. So far only the steps of projects differ.
+var Versions = procedure.Versions{
+	{purchasing.LedgerByHand, purchasing.NoCashier, purchasing.UnquotedOpinions}, // version 1
+}
+
+// ProjectForm returns the form with which the call of the given number files the project at a place of its ranking. The
+// form names a version only if the call does.
+func (f Facts) ProjectForm(call string, place int, fen int64) map[string]any {
+	form := map[string]any{"call": call, "place": place, "fen": fen}
+	if f.Version > 0 {
+		form[procedure.VersionField] = f.Version
+	}
+	return form
+}

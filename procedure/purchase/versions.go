@@ -1,0 +1,123 @@
+package purchase
+
+import (
+	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
+)
+
+// The ways in which earlier versions of a purchase differ from today's steps.
+const (
+	// TwoReviews: the review group answers General and Focused instead of Review.
+	TwoReviews procedure.Difference = "two reviews"
+	// IntentByTask: the buyer publishes the intention at Publicity, before the review group is asked.
+	IntentByTask procedure.Difference = "intent by task"
+	// LateScoring: the scoring rules are not reviewed with the need, need no standards, and may change until the opening.
+	LateScoring procedure.Difference = "late scoring"
+	// ChangeRewritesNeed: the stage Change may rewrite the need and the qualifications, and not only clarify them.
+	ChangeRewritesNeed procedure.Difference = "a change rewrites the need"
+	// OptionalDetails: a missing detail of a notice or a record only warns, because clients may not know its field.
+	OptionalDetails procedure.Difference = "optional details"
+	// UnannouncedPayments: an advance or a bond that the documents do not state raises no doubt.
+	UnannouncedPayments procedure.Difference = "unannounced payments"
+	// AllDeclareSize: in a reserved purchase every valid offer needs its 中小企业声明函, and not only the first.
+	AllDeclareSize procedure.Difference = "all declare their size"
+	// NoForfeit: nobody is asked about the deposit of a winner who refuses to sign.
+	NoForfeit procedure.Difference = "no forfeit"
+	// FilingByTask: the buyer files the contract at Copy, and the contract's notice sends no copy to finance.
+	FilingByTask procedure.Difference = "filing by task"
+	// UnnumberedAcceptances: the form does not record to which part an acceptance belongs.
+	UnnumberedAcceptances procedure.Difference = "unnumbered acceptances"
+	// CancelledPartIsPaid: a cancelled part still has its Payment, which confirms that nothing is owed.
+	CancelledPartIsPaid procedure.Difference = "a cancelled part is paid"
+	// TerminationNoticeApart: Termination only confirms the end of a contract, and TerminationNotice publishes it.
+	TerminationNoticeApart procedure.Difference = "termination notice apart"
+	// PerformanceApart: the service is evaluated at Performance, and Archive only archives.
+	PerformanceApart procedure.Difference = "performance apart"
+)
+
+var versions = procedure.Versions{
+	{ // version 1
+		TwoReviews, IntentByTask, LateScoring, ChangeRewritesNeed, OptionalDetails, UnannouncedPayments, AllDeclareSize,
+		NoForfeit, FilingByTask, UnnumberedAcceptances, CancelledPartIsPaid, TerminationNoticeApart, PerformanceApart,
+		purchasing.LedgerByHand, purchasing.NoCashier, purchasing.UnquotedOpinions,
+	},
+}
+
+// Has reports whether the case's version differs from today's steps by d.
+func (f Form) Has(d procedure.Difference) bool { return versions.Of(f.Version).Has(d) }
+
+// Has reports whether the case's version differs from today's steps by d.
+func (f Facts) Has(d procedure.Difference) bool { return versions.Of(f.Version).Has(d) }
+
+// The stages that only earlier versions ask.
+var (
+	Publicity = procedure.Stage{Name: Intent, Title: "采购意向公开", Segment: "审查", Does: "公开采购意向", Seat: buyer, EscalateTo: head,
+		Basis: newBasis("财库〔2020〕10号：原则上不得晚于采购活动开始前 30 日", "X").WithFigure("intent"), Undated: "公开满 30 日才能开始采购，越早越好",
+		Options: publishOnlyOptions("公开采购意向")}
+	General = procedure.Stage{Name: "general", Title: "一般性审查", Segment: "审查", Does: "审查需求和实施计划是否完整、程序是否合规", Seat: reviewers, EscalateTo: head,
+		Basis:  newBasis(lawNeed+"第二十九条、第三十条；期限为本平台设定的 5 个工作日", "D"),
+		Within: Workdays("review"), RemindDays: 2,
+		Options: []procedure.Option{
+			{Answer: procedure.Agree, Label: "通过，转入重点审查", Said: "通过", Effect: procedure.Forward, Then: []string{"focused"}},
+			sendBackOption("没有通过，修改后再审"),
+		}}
+	Focused = procedure.Stage{Name: "focused", Title: "重点审查", Segment: "审查", Does: "审查有没有歧视、是否充分竞争、政策是否落实、履约风险", Seat: reviewers, EscalateTo: head,
+		Basis:  newBasis(lawNeed+"第三十一条：面向公众的服务须做重点审查；期限为本平台设定的 5 个工作日", "D"),
+		Within: Workdays("review"), RemindDays: 2,
+		Options: []procedure.Option{
+			{Answer: procedure.Agree, Label: "通过，可以采购", Said: "通过", Effect: procedure.Forward, Attachment: true, Then: []string{Start}},
+			sendBackOption("没有通过，修改后再审"),
+		}}
+	Copy = procedure.Stage{Name: "contract_filing", Title: "合同备案", Segment: "签约", Does: "把合同副本报财政部门备案", Seat: buyer, EscalateTo: head,
+		Basis: newBasis(lawBuy+"第四十七条", "T"), Within: Workdays("contract_filing"), RemindDays: 2, Options: submitOptions("已报财政部门备案", "已备案")}
+	TerminationNotice = procedure.Stage{Name: "termination_notice", Title: "解除公告", Segment: "履约", Does: "公告合同已经解除", Seat: buyer, EscalateTo: head,
+		Basis: Termination.Basis, Within: Workdays("contract_notice"), RemindDays: 1, Options: publishOnlyOptions("公告解除合同")}
+	Performance = procedure.Stage{Name: "performance", Title: "绩效评价", Segment: "归档", Does: "评价这次购买服务的绩效", Seat: buyer, EscalateTo: head,
+		Basis: newBasis("本平台设定：全部验收后 20 个工作日内；结果作为以后年度预算和选择供应商的依据", "D"), Within: Workdays("performance"), RemindDays: 3,
+		Options: []procedure.Option{{Answer: procedure.Submit, Label: "提交绩效报告", Said: "已评价", Effect: procedure.Forward, Opinion: true, Then: []string{"archive"}}}}
+)
+
+// declareVersion changes today's stages into those of the version whose differences p has.
+func declareVersion(p *procedure.Procedure) {
+	edit := func(d procedure.Difference, stage procedure.Stage, change func(*procedure.Stage)) {
+		if p.Differences.Has(d) {
+			p.EditStage(stage, change)
+		}
+	}
+	edit(IntentByTask, Counsel, func(s *procedure.Stage) { s.Options[0].Then = []string{Publicity.Name} })
+	edit(ChangeRewritesNeed, Change, func(s *procedure.Stage) {
+		s.Does = "接收响应文件；采购文件须澄清、修改的，公布更正公告"
+	})
+	edit(OptionalDetails, Notice, func(s *procedure.Stage) { s.FormOptional = true })
+	edit(CancelledPartIsPaid, ContractChange, func(s *procedure.Stage) { s.Recomputes = false })
+	edit(purchasing.LedgerByHand, FinalAccount, func(s *procedure.Stage) { s.EndsWhenReady = false })
+	edit(TerminationNoticeApart, Termination, func(s *procedure.Stage) {
+		s.Title, s.Does = "解除合同", "确认合同已经解除，停止后续履行"
+		s.Basis = newBasis(lawBuy+"第五十条，民法典第五百六十二条、第五百六十三条", "T")
+		s.Within, s.RemindDays = nil, 0
+		s.Optional, s.Undated = true, "解除的事由发生时办理"
+		s.Options[0] = procedure.Option{Answer: procedure.Submit, Label: "合同已解除，停止履行", Said: "已解除",
+			Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{TerminationNotice.Name}}
+	})
+	edit(PerformanceApart, Archive, func(s *procedure.Stage) {
+		s.Title, s.Does = "归档", "整理采购文件并归档，至少保存 15 年"
+		s.Basis = newBasis(lawBuy+"第四十二条；期限为本平台设定的 10 个工作日", "D")
+		s.Within, s.Options = Workdays("archiving"), submitOptions("已归档", "已归档")
+	})
+}
+
+// ReviewStages returns the stages of the counsel and of the review group in the version of a case, in their order.
+func ReviewStages(v purchasing.Versioned) []procedure.Stage {
+	if v.Has(TwoReviews) {
+		return []procedure.Stage{Counsel, General, Focused}
+	}
+	return []procedure.Stage{Counsel, Review}
+}
+
+// stageAnnouncingTermination returns the stage whose answer publishes the notice of a termination.
+func stageAnnouncingTermination(v purchasing.Versioned) procedure.Stage {
+	if v.Has(TerminationNoticeApart) {
+		return TerminationNotice
+	}
+	return Termination
+}

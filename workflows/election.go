@@ -38,7 +38,7 @@ func Election(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 	}
 	elected := c.holdElection()
 	c.keepResultOnEarlyEnd()
-	if !matter.IsShort() {
+	if matter.Has(election.HandoverAfterReview) {
 		c.Together(c.listHandoverWork(never)...)
 	}
 	mandates := &procedure.Mandates{Seats: matter.Chairs + matter.Vices + matter.Members, Filled: elected.Sitting}
@@ -233,7 +233,7 @@ func (c electionCase) nominate() {
 		}
 	}
 	c.postNotices(election.Vetting.Name, procedure.Agree)
-	if !c.matter.IsShort() {
+	if c.matter.Has(election.NomineesByTask) {
 		c.postNotices(election.Nominees.Name, c.decideByPlan(election.Nominees))
 	}
 	c.preselect()

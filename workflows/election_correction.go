@@ -53,7 +53,7 @@ func (c electionCase) followCorrection(made procedure.Correction) {
 // postMissingNotices publishes the notices that earlier answers would have published with the corrected facts, but not with was.
 func (c electionCase) postMissingNotices(was election.Facts) {
 	stages := []procedure.Stage{election.Method, election.Roll, election.Vetting, election.Nominees, election.Place}
-	if _, again := c.announced[election.Place.Name]; c.matter.IsShort() && !again {
+	if _, again := c.announced[election.Place.Name]; !c.matter.Has(election.ArrangementsByTask) && !again {
 		stages = append(stages, election.Final)
 	}
 	for _, stage := range stages {

@@ -40,7 +40,7 @@ func (c electionCase) watchDayMoves() func() bool {
 func (c electionCase) preparePoll(meet bool) (inTime bool) {
 	open, polling := c.matter.Timed && c.usesNewPath(gate.OpenUntilPoll), false
 	polls := func() bool { return polling }
-	c.poll.placed = meet && c.matter.IsShort()
+	c.poll.placed = meet && !c.matter.Has(election.ArrangementsByTask)
 	work := []func(Case){func(k Case) {
 		c.onLane(k).publishArrangements()
 		if open {
@@ -87,7 +87,7 @@ func (c electionCase) publishArrangements() {
 			c.Together(
 				func(k Case) { c.onLane(k).keepOpen(election.Place, outdated) },
 				func(k Case) {
-					isListed := c.matter.IsShort() && (placed || c.matter.Proxies == 0) && c.matter.Mode != rules.ResidentReps
+					isListed := !c.matter.Has(election.ArrangementsByTask) && (placed || c.matter.Proxies == 0) && c.matter.Mode != rules.ResidentReps
 					if isListed || c.onLane(k).publishProxies(outdated) {
 						c.onLane(k).keepOpen(election.Proxies, outdated)
 					}
@@ -119,7 +119,7 @@ func (c electionCase) keepOpen(stage procedure.Stage, outdated func() bool) {
 	}
 	does := "补充或者更改已经公布的" + stage.Title + "（没有的，不用办理）"
 	about := About("已经公布。到" + last.Long() + "为止可以再提交，没有变化的不用办理")
-	if c.matter.IsShort() && stage.Name == election.Proxies.Name { // no list may be published yet
+	if !c.matter.Has(election.ArrangementsByTask) && stage.Name == election.Proxies.Name { // no list may be published yet
 		does = "登记并公布又收到的委托（没有的，不用办理）"
 		about = About("到" + last.Long() + "为止可以登记委托，没有的不用办理")
 	}
@@ -194,10 +194,10 @@ func (c electionCase) votesAfterShortage() bool {
 	return !set || choice == election.SameDay || !c.usesNewPath(gate.ShortageOnPollingDay)
 }
 
-// offersWithdrawals reports whether a task stays open for candidates' withdrawals. In election.ShortVersion they are an amendment.
+// offersWithdrawals reports whether a task stays open for candidates' withdrawals. Otherwise they are an amendment.
 func (c electionCase) offersWithdrawals() bool {
 	_, may := c.filing.Figures[election.StandDownFigure]
-	return may && !c.matter.IsShort()
+	return may && c.matter.Has(election.WithdrawalsByTask)
 }
 
 // handleWithdrawals keeps a task open for candidates' withdrawals until late is true.

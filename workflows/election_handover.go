@@ -9,10 +9,10 @@ import (
 	"gongzhi/workflows/gate"
 )
 
-// reviewAndHandOver has the street review the result, and reports whether the result was outdated when that task ended. In an election
-// of ShortVersion the handover runs beside the review, because its period does not wait for it. Its tasks close if the result changes.
+// reviewAndHandOver has the street review the result, and reports whether the result was outdated when that task ended.
+// The handover runs beside the review, because its period does not wait for it. Its tasks close if the result changes.
 func (c electionCase) reviewAndHandOver() (answer procedure.Answer, isOutdated bool) {
-	if !c.matter.IsShort() || c.matter.Partial {
+	if c.matter.Has(election.HandoverAfterReview) || c.matter.Partial {
 		answer = c.reviewResult()
 		return answer, c.isResultOutdated()
 	}
@@ -41,7 +41,7 @@ func (c electionCase) listHandoverWork(moot func() bool) (work []func(Case)) {
 		return nil
 	}
 	created := c.now(c.ctx)
-	if c.matter.IsShort() || c.usesNewPath(gate.HandoverDueFromLastBallot) {
+	if !c.matter.Has(election.HandoverAfterReview) || c.usesNewPath(gate.HandoverDueFromLastBallot) {
 		created = c.ballots.opened[len(c.ballots.opened)-1].day.Start()
 	}
 	optionsOf := func(figure string, remarks ...string) []Option {

@@ -6,11 +6,11 @@ import (
 	"gongzhi/procedure/election"
 )
 
-// shortElectionScript plays an election of election.ShortVersion in which one candidate withdraws. method and listed fill in its form.
+// shortElectionScript plays an election of version 2 in which one candidate withdraws. method and listed fill in its form.
 func shortElectionScript(start string, method, listed func(*election.Form), result count.Judged) script {
 	short := func(fill func(*election.Form)) func(*election.Form) {
 		return func(f *election.Form) {
-			f.Version = election.ShortVersion
+			f.Version = 2
 			fill(f)
 		}
 	}

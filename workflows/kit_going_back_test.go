@@ -300,7 +300,7 @@ func listedFacts(s script) json.RawMessage {
 	return electionForm(func(f *election.Form) {
 		listedVoters(f)
 		if s.filing.HasSecondSteps() {
-			f.Version = election.ShortVersion
+			f.Version = 2
 		}
 	})
 }

@@ -66,13 +66,13 @@ func partyScripts() []script {
 		says("2026-09-18 10:00", "vetting", procedure.Agree, member("XW-ZZB")),
 	}
 	second, partyOffice := opened, person("党建", "XW-01", procedure.StreetParty)
-	second.Facts = partyFacts(func(f *party.Form) { f.Version = party.SecondVersion })
+	second.Facts = partyFacts(func(f *party.Form) { f.Version = 2 })
 	inSecond := func(changes ...func(*party.Form)) func(*party.Form) {
 		return func(f *party.Form) {
 			for _, change := range changes {
 				change(f)
 			}
-			f.Version, f.Departments = party.SecondVersion, nil
+			f.Version, f.Departments = 2, nil
 		}
 	}
 	opens := func(moment string, stage procedure.Stage) scene {

@@ -242,7 +242,7 @@ func electionBranchesOfVersion2(set scriptSet) []script {
 	filled := func(day string) func(*election.Form) {
 		return func(f *election.Form) {
 			listedVoters(f)
-			f.Version, f.Day = election.ShortVersion, date(day)
+			f.Version, f.Day = 2, date(day)
 		}
 	}
 

@@ -62,7 +62,7 @@ func (c Case) holdPartyElection(matter *party.Facts) (elected int64) {
 	}
 	c.Post(matter.Notice(party.NoticeResult))
 	c.keepResultOnEarlyEnd()
-	if !matter.IsSecondVersion() {
+	if matter.Has(party.HandoverByTask) {
 		c.Decide(party.Handover)
 	}
 	return elected
@@ -119,7 +119,7 @@ func (c Case) electPartyCommittee(matter *party.Facts) (elected int64, short boo
 // isPartyCountReturned has the street enter a count a second time in the stage recheck, if the election's version has it, and reports
 // whether the street has returned the count.
 func (c Case) isPartyCountReturned(matter *party.Facts, recheck procedure.Stage) bool {
-	return matter.IsSecondVersion() && c.Decide(recheck) == procedure.Object
+	return !matter.Has(party.CountEnteredOnce) && c.Decide(recheck) == procedure.Object
 }
 
 // findPartyCandidates has lists recommended until the departments and the street approve one. listed means that there is a first one.
@@ -136,7 +136,7 @@ func (c Case) findPartyCandidates(matter *party.Facts, listed bool) {
 // vetPartyCandidates has all departments vet the candidates in parallel, and reports whether all agreed and whether the list was
 // replaced. The first objection opens the task for a new list; the other departments can answer until that list is submitted.
 func (c Case) vetPartyCandidates(matter *party.Facts) (fit, replaced bool) {
-	if matter.IsSecondVersion() && len(matter.Departments) == 0 { // they vet on paper
+	if matter.IsVettedOnPaper() {
 		return true, false
 	}
 	fit = true

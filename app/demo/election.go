@@ -98,7 +98,7 @@ func sampleElections(p *player) []*communityElection {
 	of := func(community, name, street, chair, organiser, witness string) *communityElection {
 		own := *p
 		return &communityElection{player: &own, ballot: 1, members: 3, afterFirstBallot: (*communityElection).certify, name: name, street: street, chair: chair, organiser: organiser, witness: witness,
-			secretary: secretaries[community], form: election.Form{Version: election.ShortVersion, Community: community, Term: 7, Day: day, Chooser: election.Representatives}}
+			secretary: secretaries[community], form: election.Form{Version: election.Procedure().Versions().Latest(), Community: community, Term: 7, Day: day, Chooser: election.Representatives}}
 	}
 	candidates := map[rules.Office][]string{
 		rules.Chair: {"示例-沈安", "示例-韩平"}, rules.ViceChair: {"示例-丁原", "示例-白桦"},
@@ -153,7 +153,7 @@ func fileProgrammes(p *player, races []*communityElection) error {
 	}
 	for _, street := range slices.Sorted(maps.Keys(of)) {
 		first := of[street][0].form
-		form := programme.Form{Version: party.SecondVersion, Term: first.Term, Day: first.Day, Chooser: first.Chooser,
+		form := programme.Form{Version: programme.Procedure().Versions().Latest(), Term: first.Term, Day: first.Day, Chooser: first.Chooser,
 			Parts: programme.Both, PartyTerm: 5, PartyDay: first.Day.AddDays(-30), PartySeats: 5}
 		for _, r := range of[street] {
 			form.Communities = append(form.Communities, r.form.Community)

@@ -17,7 +17,7 @@ func (p *player) playPartyElection() (err error) {
 	if err := p.advanceTo("2026-09-07 09:30"); err != nil {
 		return err
 	}
-	form := party.Form{Version: party.SecondVersion, Term: 5, Day: calendar.Date{Year: 2026, Month: 9, Day: 16}, Seats: 5}
+	form := party.Form{Version: party.Procedure().Versions().Latest(), Term: 5, Day: calendar.Date{Year: 2026, Month: 9, Day: 16}, Seats: 5}
 	if p.number, err = p.file(secretary, party.Kind, form); err != nil {
 		return err
 	}

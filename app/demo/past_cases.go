@@ -241,7 +241,7 @@ func (a *agenda) planOtherCases() {
 	a.planInWeek(20, p.fileStep("office.xu", revision.Kind, sampleform.Revision()), p.answerStep(revision.Hearing.Name, procedure.Agree, "", "jd02.wei"))
 
 	r := &communityElection{player: a.newStory(), name: "听雨社区", street: "jd01.jin", chair: "sq0103.qi", organiser: "sq0103.cheng", mode: rules.HouseholdReps, members: 3,
-		form: election.Form{Version: election.ShortVersion, Community: "0103", Term: 7, Day: mustParseDate("2026-10-25"), Chooser: election.Representatives}}
+		form: election.Form{Version: election.Procedure().Versions().Latest(), Community: "0103", Term: 7, Day: mustParseDate("2026-10-25"), Chooser: election.Representatives}}
 	a.planInWeek(19, func() error { return fileProgrammes(r.player, []*communityElection{r}) })
 	a.planInWeek(20, r.answerStep(election.Audit.Name, procedure.Publish, "审计没有发现问题。", r.street), r.chooseOrganisers, r.adoptMethod)
 }

@@ -34,7 +34,7 @@ func newOrderActivities(d Deps) *count.Orders {
 		_, err := d.Cases.ReopenBallot(ctx, cases.OrderedRecount{Key: key, By: by, Case: number, Ballot: ballot, Reason: reason})
 		return err
 	}
-	return &count.Orders{Cases: d.Filed, Reopen: reopen}
+	return &count.Orders{Cases: d.Filed, Hooks: d.Hooks, Reopen: reopen}
 }
 
 // TermEnds returns the last day of the term of a community's committee, or zero if it is unknown.

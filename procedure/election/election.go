@@ -4,6 +4,7 @@ package election
 
 import (
 	_ "embed"
+	"slices"
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
@@ -48,7 +49,8 @@ func legalBasis(article, tag string) procedure.Basis { return procedure.Basis{Te
 // The stages, in the order in which people go through them.
 var (
 	MeetingNotice = procedure.Stage{Name: "meeting_notice", Title: "居民会议通知", Segment: "筹备", Does: "公布居民会议的时间和议题", Undated: undatedPlanned,
-		Basis: legalBasis(lawCommittee+"第二十六条", "T"), Seat: Outgoing, EscalateTo: street, Options: singlePublishOption("公布会议通知")}
+		Basis: legalBasis(lawCommittee+"第二十六条", "T"), Seat: Outgoing, EscalateTo: street,
+		Options: []procedure.Option{{Answer: procedure.Publish, Label: "写明开会的时间和地点，公布通知", Effect: procedure.Forward, Opinion: true}}}
 	Audit = procedure.Stage{Name: "audit", Title: "离任审计", Segment: "筹备", Does: "公布居民委员会主任的离任审计结果", Undated: undatedPlanned,
 		Basis: legalBasis(lawCommittee+"第三十八条", "T"), Seat: street, RecusalRule: communityRecuses,
 		Options: []procedure.Option{{Answer: procedure.Publish, Label: "写明审计结果并公布", Effect: procedure.Forward, Opinion: true}}}
@@ -79,26 +81,25 @@ var (
 		Basis: legalBasis(lawCommittee+"第十八条", "T"), Seat: organisers, EscalateTo: street,
 		Editing: procedure.Editing{Corrects: true, Asks: []string{"people"}, Writes: []string{"withdrawn", "deceased", "reinstated"}},
 		Options: singleSubmitOption("提交资格审查")}
-	Vetting = asVettingStage(procedure.Stage{Name: "vetting", Title: "资格审查", Segment: "候选人", Does: "审查被提名人的资格", Undated: undatedPlanned,
+	Vetting = asVettingStage(procedure.Stage{Name: "vetting", Title: "资格审查", Segment: "候选人", Does: "审查被提名人的资格，合格的随即公布", Undated: undatedPlanned,
 		RecusalRule: communityRecuses,
 		Basis:       legalBasis(lawCommittee+"第十八条", "T"), Seat: street, Options: []procedure.Option{
-			{Answer: procedure.Agree, Label: "提交审查结论", Said: "已审查", Effect: procedure.Forward, Then: []string{"nominees"}}, sendBackOption("nomination"),
+			{Answer: procedure.Agree, Label: "提交审查结论，公布被提名人名单", Said: "已审查", Effect: procedure.Forward, Requires: electing.OnDays},
+			sendBackOption("nomination"),
 		}})
-	Nominees = procedure.Stage{Name: "nominees", Title: "被提名人名单", Segment: "候选人", Does: "公布被提名人名单", Undated: undatedPlanned,
-		RecusalRule: candidatesRecuse,
-		Basis:       procedure.DefaultBasis("nominees_notice", "选举日的 15 日前公布"), Seat: organisers, EscalateTo: street,
-		Options: []procedure.Option{{Answer: procedure.Publish, Label: "公布被提名人名单", Effect: procedure.Forward, Requires: electing.OnDays}}}
 	Preselection = procedure.Stage{Name: "preselection", Title: "预选", Segment: "候选人", Does: "组织预选，登记每个人的得票", Undated: undatedPlanned,
 		Editing: procedure.Editing{Corrects: true, Asks: []string{"pre_issued", "pre_returned", "pre_votes"}, Anew: true,
 			Writes: []string{"people"}, FormOptional: true}, RecusalRule: candidatesRecuse,
 		Basis: procedure.DefaultBasis(provisionPreselection, "被提名人过多的，先预选"), Seat: organisers, EscalateTo: street,
 		Options: singleSubmitOption("登记预选结果")}
-	Final = procedure.Stage{Name: "final", Title: "正式候选人", Segment: "候选人", Does: "确定并公布正式候选人", Undated: undatedPlanned,
-		Editing: procedure.Editing{Corrects: true,
-			Writes: []string{"people", "withdrawn", "deceased", "voters", "roll_note", "representatives", "women"}},
+	Final = procedure.Stage{Name: "final", Title: "正式候选人和投票安排", Segment: "候选人", Undated: undatedPlanned,
+		Does: "公布正式候选人，以及投票的时间、地点和方式",
+		Editing: procedure.Editing{Corrects: true, Asks: slices.Concat(Place.Asks, Proxies.Asks),
+			Writes: []string{"people", "withdrawn", "deceased"}},
 		RecusalRule: candidatesRecuse,
 		Basis:       procedure.DefaultBasis("final_notice", "选举日的 5 日前公布"), Seat: organisers, EscalateTo: street,
-		Reviews: []string{}, Options: withNominateOption(singleSubmitOption("公布正式候选人"), "补充提名")}
+		Reviews: []string{}, Options: withNominateOption([]procedure.Option{{Answer: procedure.Submit, Label: "公布候选人、投票时间和地点",
+			Effect: procedure.Forward, After: "打印选票和选民证，组织候选人与居民见面，等投票日"}}, "补充提名")}
 
 	Place = procedure.Stage{Name: "place", Title: "投票安排", Segment: "投票", Does: "公布投票的时间、地点和方式", Undated: undatedPlanned,
 		RecusalRule: candidatesRecuse, OptionalDuring: WaitPlace,
@@ -115,8 +116,8 @@ var (
 		Basis:       legalBasis(lawCommittee+"第十八条", "T"), Seat: organisers, EscalateTo: street,
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "见面会已经召开，写明时间、地点和问答情况", Said: "见面会已经召开", Effect: procedure.Forward, Opinion: true}}}
 	Count = procedure.Stage{Name: "count", Title: "投票计票", Segment: "投票", Does: "组织投票，当日开箱计票，两人分别录入计票单", Next: "录入计票单", Undated: undatedOnPollingDay,
-		RecusalRule: candidatesRecuse,
-		Basis:       legalBasis(lawCommittee+"第十九条", "T"), Seat: organisers, EscalateTo: street, Options: []procedure.Option{
+		RecusalRule: candidatesRecuse, EndsWhenReady: true,
+		Basis: legalBasis(lawCommittee+"第十九条", "T"), Seat: organisers, EscalateTo: street, Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "计票单已核对一致，请监票人确认", Effect: procedure.Forward, Requires: electing.OnSheets, Then: []string{"witness"}}}}
 	Witnessing = procedure.Stage{Name: "witness", Title: "监票", Segment: "投票", Does: "确认计票结果", Undated: undatedOnPollingDay,
 		RecusalRule: procedure.RecusalRule{Excludes: candidatesRecuse.Excludes, Confirms: []string{Count.Name}}, Reviews: []string{},
@@ -139,7 +140,8 @@ var (
 		AwaitsCorrection: true,
 		RecusalRule:      communityRecuses,
 		Basis:            procedure.DefaultBasis(provisionCertificates, "审查当选人的资格，颁发当选证书，备案"), Seat: street, Options: []procedure.Option{
-			{Answer: procedure.Agree, Label: "予以备案，颁发当选证书", Said: "已备案", Effect: procedure.Forward, Then: []string{"handover"}},
+			{Answer: procedure.Agree, Label: "予以备案，颁发当选证书", Said: "已备案", Effect: procedure.Forward,
+				After: "打印当选证书并颁发；社区办完工作移交、公布监督委员会名单，选举即办结"},
 			{Answer: procedure.Object, Label: "有人当选无效，重新确定", Said: "有人当选无效", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"bar"}},
 			{Answer: Recount, Label: "按申诉的处理要求，重新清点", Said: "重新清点", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"count"},
 				Replaced: true},
@@ -149,12 +151,12 @@ var (
 		Basis:       legalBasis(lawCommittee+"第二十二条", "T"), Seat: street,
 		Editing: procedure.Editing{Corrects: true, Asks: []string{"barred"}, Irrevocable: true},
 		Options: []procedure.Option{
-			{Answer: procedure.Submit, Label: "公布当选无效，重新确定结果", Effect: procedure.Forward, Then: []string{"review"}},
+			{Answer: procedure.Submit, Label: "写明理由，随当选无效一并公布", Effect: procedure.Forward, Opinion: true, Then: []string{"review"}},
 			{Answer: procedure.Abandon, Label: "没有人当选无效，回到备案", Said: "没有人当选无效", Effect: procedure.Stop, Opinion: true, After: "结果不变，街道备案"},
 		}}
-	Handover = procedure.Stage{Name: "handover", Title: "工作移交", Segment: "交接", Does: "主持新老居民委员会移交工作和选举档案", Undated: undatedPlanned,
-		RecusalRule: candidatesRecuse,
-		Basis:       legalBasis(lawCommittee+"第二十五条", "T"), Seat: organisers, EscalateTo: street, Options: singleSubmitOption("已移交，移交清单随附")}
+	// Handover is recorded by the committee that takes over, whose members were candidates. The election committee presides.
+	Handover = procedure.Stage{Name: "handover", Title: "工作移交", Segment: "交接", Does: "在选举委员会主持、街道监督下移交工作，各方在清单上签字", Undated: undatedPlanned,
+		Basis: legalBasis(lawCommittee+"第二十五条", "T"), Seat: Outgoing, EscalateTo: street, Options: singleSubmitOption("已移交，各方签字的清单随附")}
 	Leaders = procedure.Stage{Name: "leaders", Title: "小组长和监督委员会", Segment: "交接", Does: "推选居民小组长和居务监督委员会，公布监督委员会名单（小组长名单另行张贴）", Undated: undatedPlanned,
 		Basis: procedure.DefaultBasis("leaders", "新一届居民委员会产生后 15 日内"),
 		Seat:  Outgoing, EscalateTo: street, Editing: procedure.Editing{Corrects: true, Asks: []string{"supervisors"}},
@@ -162,8 +164,13 @@ var (
 )
 
 // Procedure returns the procedure's definition for the catalogue.
-func Procedure() procedure.Procedure {
-	return procedure.Procedure{
+func Procedure() procedure.Procedure { return declaration }
+
+// declaration is built once, because drawing its flowchart takes time.
+var declaration = declareToday().WithVersions(versions, declareVersion)
+
+func declareToday() procedure.Procedure {
+	p := procedure.Procedure{
 		Kind: Kind, Version: 1, Name: "居民委员会换届选举",
 		Summary:  "从部署到交接，每一天由选举日倒排；计票单两人分别录入，当选由系统按法律判定。",
 		Duration: "选举日前约 60 日开始；选举日后 10 日内移交工作，15 日内推选小组长和居务监督委员会",
@@ -184,9 +191,12 @@ func Procedure() procedure.Procedure {
 			StandDown, Renomination, Revetting, Place, Proxies, Meeting, MoveDay, AddStation, Count, SuspendPoll, PollRuling, VoidBox, Repoll, RevokeBox,
 			Witnessing, Arrange, MoveNext, NewDay, EarlyLeave, LateLeave, Disqualify, CorrectRoll, ChangeOrganisers, Merged,
 			WriteInVetting, Review, Bar, Handover, Leaders},
-		Graph: flowchart, Segments: flowchart.PhaseNames(), Second: shortSteps, DoneNeedsAnswer: true,
-		WaitTexts: Waits(), Schema: schema, UI: ui, FieldRules: procedure.FieldRules{Computed: ComputedFields(), Fixed: []string{"version"}},
+		NoAddedSigners: true, DoneNeedsAnswer: true,
+		WaitTexts: Waits(), Schema: schema, UI: ui, FieldRules: procedure.FieldRules{Computed: ComputedFields()},
 	}
+	p.Graph = newFlowchart(p)
+	p.Segments = p.Graph.PhaseNames()
+	return p
 }
 
 // offices returns the offices that the form has seats for, from the highest down, without candidates.

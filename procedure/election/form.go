@@ -17,8 +17,8 @@ type Form struct {
 	Term      int64         `json:"term"` // 第几届
 	Day       calendar.Date `json:"day"`  // 选举日
 	Chooser   Chooser       `json:"chooser"`
-	// Version selects the steps: see ShortVersion. A filing without it gets one task for each step of the plan.
-	Version int64 `json:"version,omitempty"`
+
+	Version procedure.StepsVersion `json:"version,omitempty"`
 
 	// Repeats is the number of the ruling that has declared the last election void: see Repeat.
 	Repeats string `json:"repeats,omitempty"`
@@ -232,7 +232,7 @@ type Facts struct {
 	Term      int64  `json:"term"`
 	Street    string `json:"street"` // the street's name; its guidance group announces the election day
 
-	Version int64 `json:"version,omitempty"` // see Form.Version
+	Version procedure.StepsVersion `json:"version,omitempty"`
 
 	Chooser Chooser                  `json:"chooser"`
 	Day     calendar.Date            `json:"day"`

@@ -17,21 +17,35 @@ func followsPartyElection(f procedure.Filing) bool {
 	return f.Parent != nil && f.Parent.After != "" && f.Figures[OrderFigure] == OrderWaits
 }
 
-var flowchart = graph.New(openingSteps(), SharedSteps(nil), graph.Together(graph.Step(Handover), graph.Step(Leaders)), graph.End())
+// declaredIn returns a stage as p declares it.
+func declaredIn(p procedure.Procedure, stage procedure.Stage) procedure.Stage {
+	declared, _ := p.Stage(stage.Name)
+	return declared
+}
 
-func openingSteps() graph.Node {
-	return graph.Sequence(
+// newFlowchart draws the version of the election that p declares.
+func newFlowchart(p procedure.Procedure) *procedure.Graph {
+	handover := []graph.Node{graph.Step(declaredIn(p, Handover)), graph.Step(Leaders)}
+	rest := SharedSteps(p, nil, handover...)
+	if p.Differences.Has(HandoverAfterReview) {
+		rest = graph.Sequence(SharedSteps(p, nil), graph.Together(handover...))
+	}
+	g := graph.New(
 		graph.Together(graph.Step(Audit), graph.Step(MeetingNotice).When("由居民会议推选的", chosenByAssembly)),
 		graph.Step(Committee).Entry(),
 		graph.Step(Method),
 		graph.Optional(ChangeOrganisers),
+		rest,
+		graph.End(),
 	)
+	graph.Remove(g, func(s procedure.GraphStep) bool { return s.ID == Nominees.Name && !p.Differences.Has(NomineesByTask) })
+	return g
 }
 
 // SharedSteps returns the steps from the registration of voters to the street's review, which a by-election has too. hasRoll reports
 // whether a case makes a roll of its own; nil means that all do. A repeated election may begin at several of the steps.
-// besideReview are steps that run at the same time as the review.
-func SharedSteps(hasRoll procedure.CaseTest, besideReview ...graph.Node) graph.Node {
+// p is the version of the election to draw. besideReview are steps that run at the same time as the review.
+func SharedSteps(p procedure.Procedure, hasRoll procedure.CaseTest, besideReview ...graph.Node) graph.Node {
 	review := graph.Step(Review).On(procedure.Object, Bar.Name).On(Recount, Count.Name)
 	if len(besideReview) > 0 {
 		review = graph.Together(append([]graph.Node{review}, besideReview...)...)
@@ -40,30 +54,38 @@ func SharedSteps(hasRoll procedure.CaseTest, besideReview ...graph.Node) graph.N
 	if hasRoll != nil {
 		registration, roll = registration.When("另造名单的", hasRoll), roll.When("另造名单的", hasRoll)
 	}
+	objections := graph.Step(Objections).Maybe()
+	if !p.Differences.Has(ObjectionsByTask) {
+		objections = objections.When("有申诉或者更正的", nil)
+	}
+	place, proxies := graph.Step(Place).When("有变化或者改期的", nil), graph.Step(Proxies).When("又有人委托的", withProxies)
+	if p.Differences.Has(ArrangementsByTask) {
+		place, proxies = graph.Step(Place).Maybe(), graph.Step(Proxies).When("居民代表选举的除外", withProxies)
+	}
 	partyElection := graph.WaitID(procedure.WaitChild)
 	return graph.Sequence(
 		registration,
 		roll.Also("", partyElection),
 		graph.Wait(WaitObjections, "申诉期").With(WaitRollAnswers).By("选民").Only(hasRoll),
-		graph.Step(Objections).Maybe().Then(Final.Name),
+		objections.Then(Final.Name),
 
 		graph.Wait(procedure.WaitChild, "等党组织换届").In(Nomination.Segment).When("先换党组织的", followsPartyElection),
 		graph.Step(Nomination).Entry(),
 		graph.Step(Vetting).On(Replace, partyElection).If("人数不够", partyElection),
 		graph.Step(Nominees).Maybe(),
 		graph.Step(Preselection).When("被提名人过多的", nil),
-		graph.Step(Final).Entry().On(Nominate, Preselection.Name).As("补充提名"),
+		graph.Step(declaredIn(p, Final)).Entry().On(Nominate, Preselection.Name).As("补充提名"),
 		graph.Optional(Renomination, Revetting),
 
-		graph.Together(graph.Step(Place).Maybe(), graph.Step(Meeting).When("本地规定要开的", meetsResidents)),
-		graph.Step(Proxies).When("居民代表选举的除外", withProxies),
+		graph.Together(place, graph.Step(Meeting).When("本地规定要开的", meetsResidents)),
+		proxies,
 		graph.Wait(WaitPolling, "等投票日").If("来不及", NewDay.Name),
 		graph.Step(Count).With(WaitStationPoll),
 		graph.Step(Witnessing).On(procedure.Object, Count.Name).If("投票人数不够", NewDay.Name).If("没有选足", Arrange.Name),
 		graph.Step(NewDay).Exception().Then(Place.Name).If("名单过期", Roll.Name).For(hasRoll),
 		graph.Step(Arrange).Exception().Then(graph.WaitID(WaitNextBallot)).On(Nominate, Arrange.Name).As(""),
 		graph.Wait(WaitNextBallot, "等再次投票").Exception().Then(Count.Name).If("来不及", Arrange.Name),
-		graph.Optional(StandDown, MoveDay, MoveNext, EarlyLeave, LateLeave, Disqualify, CorrectRoll),
+		graph.Optional(declaredIn(p, StandDown), MoveDay, MoveNext, EarlyLeave, LateLeave, Disqualify, CorrectRoll),
 		graph.Optional(IncidentStages()...),
 		graph.Optional(Merged),
 

@@ -60,7 +60,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 }
 
 // hasStep reports whether the election has a step. It lacks the meeting notice if representatives choose the committee, the pre-selection
-// if its nominees (one or more) are few enough, proxies if representatives vote or ShortVersion has none, and the candidates' meeting if
+// if its nominees (one or more) are few enough, proxies if representatives vote or the final list has none, and the candidates' meeting if
 // figures omit it.
 func (f Form) hasStep(step string, figures map[string]int64) bool {
 	switch step {
@@ -69,7 +69,7 @@ func (f Form) hasStep(step string, figures map[string]int64) bool {
 	case Preselection.Name:
 		return len(f.People) == 0 || f.needsPreselection(figures)
 	case Proxies.Name:
-		return f.Mode != rules.ResidentReps && (!f.IsShort() || len(f.Proxies) > 0)
+		return f.Mode != rules.ResidentReps && (f.Has(ArrangementsByTask) || len(f.Proxies) > 0)
 	case Meeting.Name:
 		return HasCandidatesMeeting(figures)
 	}

@@ -130,7 +130,7 @@ func (f Facts) Due(stage string) calendar.Date {
 	if stage == Nomination.Name {
 		return f.Days[nominations.to]
 	}
-	if place := f.Days[Place.Name]; f.IsShort() && stage == Final.Name && place.Before(f.Days[stage]) {
+	if place := f.Days[Place.Name]; !f.Has(ArrangementsByTask) && stage == Final.Name && place.Before(f.Days[stage]) {
 		return place
 	}
 	return f.Days[stage]

@@ -78,7 +78,7 @@ func (f Form) noticeBody(n procedure.Posted, s State) blocks.Body {
 	case NoticeAudit:
 		return blocks.Text(s.LastOpinion(Audit))
 	case NoticeMeeting:
-		if f.IsShort() { // its answer says when and where
+		if !f.Has(MeetingNoticeWithoutPlace) {
 			return blocks.Text(s.LastOpinion(MeetingNotice))
 		}
 	case NoticeCorrected:
@@ -212,7 +212,7 @@ func (f Form) barredWinnersBody(last *tally) blocks.Body {
 
 // barringReason returns the row with the street's reason for voiding an election. The grounds of a vetting stay private.
 func (s State) barringReason() blocks.Body {
-	if s.voidedBy.Stage != Bar.Name || !s.recorded.IsShort() { // the first version does not tell the street that it is published
+	if s.voidedBy.Stage != Bar.Name || s.recorded.Has(BarWithoutReason) {
 		return nil
 	}
 	return blocks.Pair("理由", s.voidedBy.Note)

@@ -47,7 +47,7 @@ func (i Shared) documentRecord(raw []byte, events []procedure.Event) (r electing
 	} else {
 		r.ProxyList = s.arrangement(Proxies, "公布委托投票名单以后（没有人委托的，提交空的名单）")
 		isRepublished := !r.Arranged.Known() && s.HasEntered(Place.Name) // the day has moved
-		if isRepublished || f.IsShort() && len(f.Proxies) == 0 {
+		if isRepublished || !f.Has(ArrangementsByTask) && len(f.Proxies) == 0 {
 			r.ProxyList = r.Arranged
 		}
 	}
@@ -77,7 +77,7 @@ func (i Shared) documentRecord(raw []byte, events []procedure.Event) (r electing
 // open meanwhile, for changes.
 func (s State) arrangement(stage procedure.Stage, waitsFor string) electing.Fact {
 	stages := []string{stage.Name}
-	if s.recorded.IsShort() {
+	if !s.recorded.Has(ArrangementsByTask) {
 		stages = append(stages, Final.Name)
 	}
 	published, moved := s.LastExit(procedure.Submit, stages...), s.LastExit(procedure.Submit, MoveDay.Name, NewDay.Name)

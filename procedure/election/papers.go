@@ -102,9 +102,9 @@ func (f Facts) fillPlaceholders(text, result string) procedure.Posted {
 		"再次投票日": f.Next.Long(), "投票结果": result, "预选日": day(Preselection.Name), "居民代表": formatNumber(f.Delegates),
 		"代表人数": formatHeadcountWithWomen(f.Chosen, f.Women), "流动票箱": formatNumber(int64(f.Mobile)), "居住条件": residence,
 	}
-	values["会期"], values["会场"] = "定于"+day(Committee.Name)+"前后", "具体时间、地点见现场通知。"
-	if f.IsShort() {
-		values["会期"], values["会场"] = "决定", "时间和地点如下："
+	values["会期"], values["会场"] = "决定", "时间和地点如下："
+	if f.Has(MeetingNoticeWithoutPlace) {
+		values["会期"], values["会场"] = "定于"+day(Committee.Name)+"前后", "具体时间、地点见现场通知。"
 	}
 	overmarked, twice := "这个职务的部分无效，其他职务照计", ""
 	if f.OvermarkVoidsAll {

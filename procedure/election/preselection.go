@@ -134,7 +134,8 @@ func (k *checker) keepVotedContests(h *history, crowded []rules.Contest) []rules
 }
 
 // checkListWithoutVotes checks a form with people but no votes, as clients of earlier releases send it. It clears the stored votes
-// and the ranking of the offices in crowded. It blocks the form and sets k.unsettled if too many nominees remain, or in ShortVersion.
+// and the ranking of the offices in crowded. It blocks the form and sets k.unsettled if too many nominees remain,
+// or if the votes are required.
 func (k *checker) checkListWithoutVotes(crowded []rules.Contest) {
 	for _, c := range crowded {
 		if k.form.Preselected(c.Office) {
@@ -145,7 +146,7 @@ func (k *checker) checkListWithoutVotes(crowded []rules.Contest) {
 	for _, field := range []string{"pre_votes", "pre_issued", "pre_returned"} {
 		k.derive(field, nil)
 	}
-	if k.unsettled = k.form.needsPreselection(k.figures) || k.form.IsShort() && !k.past && len(crowded) > 0; k.unsettled {
+	if k.unsettled = k.form.needsPreselection(k.figures) || !k.form.Has(PreselectionWithoutVotes) && !k.past && len(crowded) > 0; k.unsettled {
 		k.Block(rules.CodeElection, "pre_votes", "被提名人过多，须先预选：请填写每个人的得票")
 		return
 	}

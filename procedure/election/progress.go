@@ -184,9 +184,7 @@ func (f Form) PlanFrom(cal *calendar.Calendar, events []procedure.Event, other, 
 			plan.Steps[i].Stage = Roll.Name
 		}
 	}
-	if f.IsShort() {
-		h.markShortSteps(plan, today)
-	}
+	h.markDaysWithoutTask(f, plan, today)
 	return plan, err
 }
 
@@ -204,4 +202,23 @@ func (p progress) isRepeatedStepDone(s Step, heard bool) *bool {
 		return new(republished && heard)
 	}
 	return nil
+}
+
+// markDaysWithoutTask says of the days of a plan that need no task of their own whether they are done.
+func (h *history) markDaysWithoutTask(f Form, plan Plan, today calendar.Date) {
+	_, published := h.progress.draft.Chosen[rollStep]
+	_, republished := h.progress.draft.Chosen[RollAgain]
+	decision, _ := plan.Step(Objections.Name)
+	isSettled := h.heard || today.After(decision.Day) && !h.IsUnfinished(Objections.Name)
+	for i, s := range plan.Steps {
+		switch {
+		case s.Key == Nominees.Name && !f.Has(NomineesByTask):
+			plan.Steps[i].Stage, plan.Steps[i].Done = Vetting.Name, new(s.Chosen)
+		case f.Has(ObjectionsByTask):
+		case s.Key == Objections.Name && !h.progress.draft.Renewed:
+			plan.Steps[i].Done = new(published && isSettled)
+		case s.Key == Objections.Name, s.Key == "objection" && h.progress.draft.Renewed:
+			plan.Steps[i].Done = new(republished && isSettled)
+		}
+	}
 }

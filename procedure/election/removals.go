@@ -98,7 +98,7 @@ func (s *State) findGround(stage string, form Form, p Person) removalGround {
 		return removedByReturn
 	case canRestoreAt(stage) && indexOfPerson(s.vetted, p) >= 0, stage == Disqualify.Name:
 		return removedByRestoration
-	case form.IsShort() && indexOfPerson(s.vetted, p) >= 0 && !s.recorded.needsPreselection(s.Pinned.Figures):
+	case !form.Has(FaultsAreDoubts) && indexOfPerson(s.vetted, p) >= 0 && !s.recorded.needsPreselection(s.Pinned.Figures):
 		return removedByStriking // checkNobodyDropped admits no other cause, and the person may be back on the roll by now
 	}
 	return removedWithoutGround

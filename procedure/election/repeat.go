@@ -197,7 +197,8 @@ func (i intake) Inherit(ctx context.Context, raw []byte) ([]byte, error) {
 	}
 	old := g.Void.Asked
 	f.inheritVettingFailures(g.Void)
-	f.Term, f.Chooser, f.Version = old.Term, old.Chooser, max(f.Version, old.Version)
+	f.inheritVersion(old)
+	f.Term, f.Chooser = old.Term, old.Chooser
 	if g.From != electing.FromCommittee {
 		f.Organisers, f.Reserves, f.Representatives, f.Women = old.Organisers, old.Reserves, old.Representatives, old.Women
 		f.Chairs, f.Vices, f.Members = old.Chairs, old.Vices, old.Members

@@ -70,9 +70,9 @@ func reportFigures(raw []byte, done map[string]calendar.Date, voters int64) ([]e
 		}
 		return ""
 	}
-	place, proxies := Place, Proxies
-	if f.IsShort() {
-		place, proxies = Final, Final
+	place, proxies := Final, Final
+	if f.Has(ArrangementsByTask) {
+		place, proxies = Place, Proxies
 	}
 	var women, party, mobile int64
 	for _, p := range f.People {

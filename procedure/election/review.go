@@ -27,10 +27,21 @@ func (f Form) CheckStage(ctx context.Context, r Records, who procedure.Filer, no
 	}
 	k.form.Deceased = union(f.Deceased, h.diedBefore...)
 	err = rulesByStage[who.Stage].run(ctx, r, &k, h)
-	if err == nil && f.IsShort() {
-		err = k.checkShortStage(ctx, r, h)
+	if err == nil && who.Stage == Final.Name && !f.Has(ArrangementsByTask) {
+		err = k.checkArrangements(ctx, r, h)
 	}
 	return procedure.Check{Findings: k.Findings, Proposed: k.proposed, Derived: k.derived}, err
+}
+
+// checkArrangements checks the polling places and the proxies that come with the final list.
+func (k *checker) checkArrangements(ctx context.Context, r Records, h *history) error {
+	for _, stage := range []string{Place.Name, Proxies.Name} {
+		k.stage = stage
+		if err := rulesByStage[stage].checkForm(ctx, r, k, h); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // loadVoters sets k.form.Voters to the size of the imported roll, if there is one. An earlier pre-selection keeps the size of its day.

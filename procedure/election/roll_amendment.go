@@ -13,6 +13,10 @@ import (
 	"gongzhi/rules"
 )
 
+// WaitRollAnswers is the wait for the last day on which objections to the roll are answered. An objection that was
+// handed in on the last day for them can still be recorded then.
+const WaitRollAnswers = "roll_answers"
+
 // fromRollToPoll are the stages and waits of which one is open between the publication of the roll and the poll.
 var fromRollToPoll = []string{WaitObjections, WaitRollAnswers, Objections.Name, procedure.WaitChild, Nomination.Name, WaitNominations,
 	Vetting.Name, Nominees.Name, Preselection.Name, Final.Name, StandDown.Name, Renomination.Name, Revetting.Name, Place.Name, Proxies.Name,
@@ -24,7 +28,8 @@ var CorrectRoll = procedure.Stage{Name: electing.CorrectRollStage, Title: "更�
 	Undated: "有更正才办理，到投票日为止",
 	Basis:   procedure.Basis{Text: "本平台设定：选民名单公布以后到投票日以前，核实有误的可以更正并公布", Tag: string(rules.Default)},
 	Seat:    organisers, EscalateTo: street, RecusalRule: candidatesRecuse,
-	Editing:  procedure.Editing{Corrects: true, Asks: []string{"struck_voters", "added_voters"}},
+	Editing: procedure.Editing{Corrects: true, Asks: []string{"struck_voters", "added_voters"},
+		Writes: []string{"representatives", "women"}},
 	Optional: true, Binding: true, Options: procedure.AmendmentOptions("写明核实的情况，公布更正"),
 	Amends: &procedure.Amendment{During: fromRollToPoll, Unless: []string{Roll.Name, WaitNextBallot}, Also: []procedure.Seat{street},
 		Closed: "选民名单公布以后、投票日以前才能更正。人数填错了的，请点「更正」；投票以后有异议的，请发起「选举结果申诉」"}}

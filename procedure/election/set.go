@@ -211,13 +211,7 @@ func listNoticeSeries(facts []byte) ([]electing.Issue, error) {
 	}
 	var all []electing.Issue
 	for _, p := range f.noticeTemplates() {
-		stage := p.After
-		if stage == Registered {
-			stage = Roll.Name
-		}
-		if f.IsShort() {
-			stage = shortStageOf(stage)
-		}
+		stage := f.publishingStage(p.After)
 		all = append(all, electing.Issue{What: p.What, No: f.noticeNumber(p), Title: p.Title, By: f.issuer(p.By), Stage: stage, Step: p.Day, If: noticeConditions[p.If].label})
 	}
 	return all, nil
@@ -239,4 +233,30 @@ func ReadNumbers(text string) (map[string]string, error) {
 		numbers[what] = no
 	}
 	return numbers, nil
+}
+
+// stagesPublishedBy returns the stages whose notices an answer to a stage publishes.
+func (f Facts) stagesPublishedBy(stage string, answer procedure.Answer) []string {
+	switch {
+	case stage == Vetting.Name && answer == procedure.Agree && !f.Has(NomineesByTask):
+		return []string{stage, Nominees.Name}
+	case stage != Final.Name || f.Has(ArrangementsByTask):
+		return []string{stage}
+	case f.Proxies > 0:
+		return []string{stage, Place.Name, Proxies.Name}
+	}
+	return []string{stage, Place.Name}
+}
+
+// publishingStage returns the stage that first publishes the notices of a stage, or after which they cannot come.
+func (f Facts) publishingStage(stage string) string {
+	switch {
+	case stage == Registered:
+		return Roll.Name
+	case stage == Nominees.Name && !f.Has(NomineesByTask):
+		return Vetting.Name
+	case stage == Place.Name && !f.Has(ArrangementsByTask), stage == Objections.Name && !f.Has(ObjectionsByTask):
+		return Final.Name
+	}
+	return stage
 }

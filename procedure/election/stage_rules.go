@@ -57,7 +57,8 @@ var rulesByStage = map[string]stageRules{
 	StandDown.Name: {
 		derive: []historyStep{(*checker).restoreLeavers, (*checker).fillPeople, (*checker).recordLeavers},
 		list:   "people", alone: (*checker).checkRemainingCandidates,
-		checks: []historyStep{(*checker).checkWithdrawals, (*checker).checkVoteOrder, (*checker).warnIfNoWoman},
+		checks: []historyStep{(*checker).checkWithdrawals, (*checker).checkVoteOrder, (*checker).warnIfNoWoman,
+			(*checker).refuseDuringTieBreak},
 	},
 	EarlyLeave.Name: {
 		derive: []historyStep{(*checker).restoreLeavers, (*checker).fillPeople, (*checker).recordLeavers},

@@ -12,14 +12,32 @@ import (
 // no such stage.
 const StandDownFigure = "stand_down"
 
-// StandDown is open until the poll. Nobody does anything about it unless a candidate withdraws or dies.
-var StandDown = procedure.Stage{Name: "stand_down", Title: "候选人退出", Segment: "投票", Does: "登记书面退出或者去世的候选人和递补的人（没有的，不用办理）", Optional: true,
+// StandDown is the amendment for a candidate who withdraws or dies before the poll. Its form says who, and why.
+var StandDown = procedure.Stage{Name: "stand_down", Title: "候选人退出", Segment: "投票", Does: "登记书面退出或者去世的候选人和递补的人", Optional: true,
 	Undated: "有人退出才办理，到投票日自动结束",
 	Basis:   procedure.Basis{Text: "本平台设定：候选人书面退出，得票次多的递补，不够的补充提名；候选人仍须多于应选名额（" + lawCommittee + "第十八条）", Tag: string(rules.Default)},
 	Seat:    organisers, EscalateTo: street,
 	Editing:     procedure.Editing{Corrects: true, Asks: []string{"withdrawn", "deceased"}, Writes: []string{"people", "reinstated"}},
-	RecusalRule: candidatesRecuse,
-	Options:     singleSubmitOption("公布候选人变动")}
+	RecusalRule: candidatesRecuse, Binding: true, Options: withoutOpinion(procedure.AmendmentOptions("公布候选人变动")),
+	Amends: &procedure.Amendment{
+		During: []string{Place.Name, Proxies.Name, Meeting.Name, WaitPolling, WaitNextBallot},
+		Unless: []string{Renomination.Name, Revetting.Name, Preselection.Name, Final.Name},
+		Closed: "正式候选人公布以后、投票日以前才办理。还没有公布的、正在补充提名的，请在那个待办里勾选；已经到投票日的，请办理「" +
+			EarlyLeave.Title + "」或者「" + LateLeave.Title + "」",
+	}}
+
+// withoutOpinion lets the first of the options be chosen without an opinion.
+func withoutOpinion(options []procedure.Option) []procedure.Option {
+	options[0].Opinion = false
+	return options
+}
+
+// refuseDuringTieBreak blocks a withdrawal before a ballot among those with equal votes, where nobody can step in.
+func (k *checker) refuseDuringTieBreak(h *history) {
+	if !k.form.Has(WithdrawalsByTask) && h.voting && h.last != nil && h.last.Result.Next == rules.NextRevote {
+		k.Block("election.withdrawn", "withdrawn", "这次只在得票相同的人之间投票，不再递补：请办理「%s」", LateLeave.Title)
+	}
+}
 
 // checkRemainingCandidates blocks a form in which nobody leaves or is reinstated, and runs checkContests, allowing too few candidates.
 func (k *checker) checkRemainingCandidates() {

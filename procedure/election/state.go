@@ -271,3 +271,21 @@ func (s *State) notePreselection(at time.Time) {
 	}
 	s.preselection = electing.Preselection{Fact: electing.Fact{At: at}, Contests: crowded}
 }
+
+// applyNotice records the day of the plan that a notice takes together with the answer before it.
+func (s *State) applyNotice(what string) {
+	stage, isPlanned := map[string]string{NoticeNominees: Nominees.Name, NoticePlace: Place.Name, NoticeProxies: Proxies.Name}[what]
+	ownTask := ArrangementsByTask
+	if what == NoticeNominees {
+		ownTask = NomineesByTask
+	}
+	if !isPlanned || len(s.steps) == 0 || s.recorded.Has(ownTask) {
+		return
+	}
+	step := s.steps[len(s.steps)-1]
+	step.stage = stage
+	s.steps = append(s.steps, step)
+	if what == NoticeNominees {
+		s.notePreselection(s.Last.At)
+	}
+}

@@ -6,6 +6,17 @@ import (
 	"gongzhi/procedure"
 )
 
+// ApproveStage edits the stage Approve. If no department has vetted on the platform, approving needs their signed form.
+func (f Facts) ApproveStage(s procedure.Stage) procedure.Stage {
+	if f.IsVettedOnPaper() {
+		s.Options[0].Label, s.Options[0].Attachment = "附上联审表，批准并公示人选", true
+	}
+	return s
+}
+
+// IsVettedOnPaper reports whether the departments vet the candidates on a printed form, and so get no task.
+func (f Facts) IsVettedOnPaper() bool { return len(f.Departments) == 0 && !f.Has(NoVettingOnPaper) }
+
 // ApprovalStage edits the stage Approval. If the counts are implausible, approving needs a reason.
 func (f Facts) ApprovalStage(s procedure.Stage) procedure.Stage {
 	if len(f.Doubts) == 0 {

@@ -13,7 +13,8 @@ import (
 
 // Form is the application. The secretary files term, day and seats, or the street does instead; the rest comes stage by stage.
 type Form struct {
-	Version     int64         `json:"version,omitempty"`   // see SecondVersion
+	Version procedure.StepsVersion `json:"version,omitempty"`
+
 	Community   string        `json:"community,omitempty"` // empty for the filer's own community
 	Term        int64         `json:"term"`                // 第几届
 	Day         calendar.Date `json:"day"`                 // the planned day of the members' meeting
@@ -61,7 +62,8 @@ type Vote struct {
 
 // Facts holds what the workflow decides on: numbers, nobody's name.
 type Facts struct {
-	Version     int64    `json:"version,omitempty"`
+	Version procedure.StepsVersion `json:"version,omitempty"`
+
 	Title       string   `json:"title"`
 	Community   string   `json:"community"`
 	Host        string   `json:"host"` // the organisation, as its notices are signed
@@ -180,7 +182,7 @@ func (k *checker) checkRequest() {
 	switch {
 	case len(k.form.People) > 0:
 		k.checkCandidates()
-	case k.form.Version >= SecondVersion:
+	case !k.form.Has(CandidatesByTask):
 		k.Warn("party.no_people", "people", "人选已经推荐出来的，请现在填写，街道党工委可以接着批准；不填的，批复以后另办「%s」", Recommend.Title)
 	}
 }
@@ -188,7 +190,7 @@ func (k *checker) checkRequest() {
 func (k *checker) checkDepartments() {
 	switch {
 	case len(k.form.Departments) > 0:
-	case k.form.Version >= SecondVersion:
+	case !k.form.Has(NoVettingOnPaper):
 		k.Fine("party.on_paper", "departments", "不选部门就是线下联审：打印联审表送各部门盖章，批准候选人时上传")
 	default:
 		k.Block("form.required", "departments", "请选择参加联审的部门")
@@ -211,7 +213,7 @@ func (k *checker) checkCandidates() {
 	if left := without(k.form.People, k.form.standing()); len(left) > 0 {
 		k.Warn("party.leaver", "people", "%s已经不再是候选人，不算在人数里", strings.Join(left, "、"))
 	}
-	if k.form.Version >= SecondVersion {
+	if !k.form.Has(NoParticulars) {
 		k.checkParticulars()
 	}
 }

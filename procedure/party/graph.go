@@ -9,8 +9,10 @@ import (
 const superior = "街道党工委"
 
 var (
-	firstVersion  = graph.Facts(func(f Facts) bool { return !f.IsSecondVersion() })
-	secondVersion = graph.Facts(Facts.IsSecondVersion)
+	enteredOnce  = graph.Facts(func(f Facts) bool { return f.Has(CountEnteredOnce) })
+	enteredTwice = graph.Facts(func(f Facts) bool { return !f.Has(CountEnteredOnce) })
+	refills      = graph.Facts(func(f Facts) bool { return !f.Has(NoRefill) })
+	handsOver    = graph.Facts(func(f Facts) bool { return f.Has(HandoverByTask) })
 )
 
 var flowchart = graph.New(
@@ -23,18 +25,18 @@ var flowchart = graph.New(
 	graph.Wait(NoticeCandidates, "人选公示"),
 	graph.Step(Disqualify).By(superior).WhenNeeded(),
 
-	graph.Step(Assembly).If("须认定", Base.Name).For(firstVersion),
-	graph.Step(Recheck).By(superior).Only(secondVersion).Maybe().On(procedure.Object, Assembly.Name).If("须认定", Base.Name),
+	graph.Step(Assembly).If("须认定", Base.Name).For(enteredOnce),
+	graph.Step(Recheck).By(superior).Only(enteredTwice).Maybe().On(procedure.Object, Assembly.Name).If("须认定", Base.Name),
 	graph.Step(Base).By(superior).Exception().If("票数相同", Runoff.Name).If("无人当选", Assembly.Name).
-		If("有缺额", Refill.Name).For(secondVersion),
-	graph.Step(Refill).Only(secondVersion).Exception().If("复核", RunoffRecheck.Name),
-	graph.Step(Runoff).Exception().If("复核", RunoffRecheck.Name).For(secondVersion),
-	graph.Step(RunoffRecheck).By(superior).Exception().On(procedure.Object, Runoff.Name).If("缺额的计票有误", Refill.Name).For(secondVersion),
+		If("有缺额", Refill.Name).For(refills),
+	graph.Step(Refill).Only(refills).Exception().If("复核", RunoffRecheck.Name),
+	graph.Step(Runoff).Exception().If("复核", RunoffRecheck.Name).For(enteredTwice),
+	graph.Step(RunoffRecheck).By(superior).Exception().On(procedure.Object, Runoff.Name).If("缺额的计票有误", Refill.Name).For(enteredTwice),
 	graph.Step(Session).When("还没有登记书记的", nil),
 	graph.Step(MoveDay).By(superior).WhenNeeded(),
 
 	graph.Step(Approval).By(superior).On(procedure.Object, Session.Name),
-	graph.Step(Handover).Only(firstVersion).Maybe(),
+	graph.Step(Handover).Only(handsOver).Maybe(),
 	graph.Step(Unseat).By(superior).WhenNeeded(),
 	graph.Step(Merged).By(superior).WhenNeeded(),
 	graph.End(),

@@ -162,17 +162,21 @@ func (i intake) planTimetable(ctx context.Context, pack rules.Pack, who procedur
 	}
 	home := f.electingCommunity(who.Actor.Unit)
 	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: procedure.Figures(pack), Sources: pack.Local, Communities: []string{home}}
-	at := t.Stage(ctx, Reply, now)
+	at := t.Stage(ctx, withoutPartyOffice(Reply), now) // the timetable names the street, which may have no Party office
 	at = t.Stage(ctx, Recommend, at)
 	at = t.Period(Vetting.Title, "街道选定的部门", *Vetting.Within, Vetting.Basis, at)
-	at = t.Stage(ctx, Approve, at)
+	at = t.Stage(ctx, withoutPartyOffice(Approve), at)
 	at = t.Period("人选公示", "在社区公示", *newSpan("display", calendar.Workday), Display, at)
-	last := []procedure.Stage{Assembly, Session, Approval, Handover}
-	if f.Version >= SecondVersion {
-		last = []procedure.Stage{Assembly, Recheck, Approval}
+	at = t.Stage(ctx, Assembly, at)
+	if !f.Has(CountEnteredOnce) {
+		at = t.Stage(ctx, withoutPartyOffice(Recheck), at)
 	}
-	for _, s := range last {
-		at = t.Stage(ctx, s, at)
+	if f.Has(SecretaryByTask) {
+		at = t.Stage(ctx, Session, at)
+	}
+	at = t.Stage(ctx, withoutPartyOffice(Approval), at)
+	if f.Has(HandoverByTask) {
+		t.Stage(ctx, Handover, at)
 	}
 	return t.Plan, t.Err
 }
@@ -205,11 +209,11 @@ func (f Form) Facts(r procedure.Rules, community, code string) (Facts, error) {
 		Due: f.Due, Present: f.Present, Doubts: f.findDoubts(),
 		Short: len(f.formerCandidates()) > 0 && !f.hasEnoughCandidates(), Unseated: int64(len(f.Unseated)), LeaderLeft: f.hasUnseatedLeader(),
 	}
-	if facts.IsSecondVersion() {
-		facts.Listed = f.hasEnoughCandidates()
+	facts.Listed = !f.Has(CandidatesByTask) && f.hasEnoughCandidates()
+	facts.Led = !f.Has(SecretaryByTask) && t.isClear() && len(without(f.leaders(), without(t.elected, f.Unseated))) == 0
+	if !f.Has(NoRefill) {
 		facts.Unfilled = t.valid && int64(len(t.elected)) < f.Seats && !f.hasConsentToFewer()
 		facts.Revoted, facts.Refilled = len(f.Refill) > 0, int64(len(f.listRefilled(pack.Values(), t.elected)))
-		facts.Led = t.isClear() && len(without(f.leaders(), without(t.elected, f.Unseated))) == 0
 	}
 	return facts, nil
 }

@@ -72,7 +72,7 @@ func (k *checker) checkMeeting() {
 // checkLeadersOfMeeting checks the secretary and the deputies if they come with the count, which has the tally t.
 func (k *checker) checkLeadersOfMeeting(t tally) {
 	switch {
-	case k.form.Version < SecondVersion, k.form.Secretary == "" && len(k.form.Deputies) == 0:
+	case k.form.Has(SecretaryByTask), k.form.Secretary == "" && len(k.form.Deputies) == 0:
 	case t.isClear():
 		k.checkSecretaryAndDeputies()
 	case t.valid:

@@ -49,9 +49,9 @@ func (f Facts) announce(stage string, answer procedure.Answer, _ procedure.Notic
 	return nil
 }
 
-// describeMeetings returns the attendance and the votes for the result notice of version 2.
+// describeMeetings returns the attendance and the votes for the result notice.
 func (f Form) describeMeetings() (body blocks.Body) {
-	if f.Version < SecondVersion {
+	if f.Has(ResultWithoutVotes) {
 		return nil
 	}
 	for _, m := range f.meetings() {

@@ -11,6 +11,9 @@ import (
 	"gongzhi/rules/identity"
 )
 
+// particularsField is the private field with what vetting bodies need to know of each candidate.
+const particularsField = "particulars"
+
 // Particulars is what the vetting bodies need to know of a candidate.
 type Particulars struct {
 	Name   string `json:"name"`
@@ -44,15 +47,15 @@ func (k *checker) checkParticulars() {
 	}
 }
 
-// deriveParticulars returns the change that drops the particulars in version 1, where they would not be private.
+// deriveParticulars returns the change that drops the particulars with NoParticulars, where they are not private.
 func (f Form) deriveParticulars() map[string]any {
-	if f.Version >= SecondVersion || f.Particulars == nil {
+	if !f.Has(NoParticulars) || f.Particulars == nil {
 		return nil
 	}
 	return map[string]any{particularsField: nil}
 }
 
-// listLockedFields returns the particulars for the recommendation in version 1, which does not store them.
+// listLockedFields locks the particulars in the recommendation if the case does not store them (NoParticulars).
 func (i intake) listLockedFields(ctx context.Context, number, stage string) ([]string, error) {
 	if stage != Recommend.Name {
 		return nil, nil
@@ -62,7 +65,7 @@ func (i intake) listLockedFields(ctx context.Context, number, stage string) ([]s
 		return nil, err
 	}
 	f, err := Parse(filed.Form)
-	if err != nil || f.Version >= SecondVersion {
+	if err != nil || !f.Has(NoParticulars) {
 		return nil, err
 	}
 	return []string{particularsField}, nil

@@ -7,6 +7,7 @@ package party
 
 import (
 	_ "embed"
+	"slices"
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
@@ -38,7 +39,18 @@ var (
 	street    = procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtStreets}
 	district  = procedure.Seat{Role: procedure.GovernmentOffice, Where: procedure.AtDistrict}
 	members   = procedure.Seat{Role: procedure.AdmissionMember, Where: procedure.AtTarget}
+
+	// partyOffice acts for the superior committee. In a street without one, its stages fall back to the seat street.
+	partyOffice = procedure.Seat{Role: procedure.StreetParty, Where: procedure.AtStreets}
 )
+
+// withoutPartyOffice gives a stage of the Party office to the street's community office.
+func withoutPartyOffice(s procedure.Stage) procedure.Stage {
+	if s.Seat == partyOffice {
+		s.Seat, s.Fallback = street, ""
+	}
+	return s
+}
 
 // Candidate is the party kind of somebody who stands or was elected. The outgoing secretary still convenes the meeting, but no candidate vets, rules
 // or approves.
@@ -58,46 +70,52 @@ func submitOnlyOptions(label string) []procedure.Option {
 	return []procedure.Option{{Answer: procedure.Submit, Label: label, Effect: procedure.Forward}}
 }
 
+// countFields are the fields with the count of a members' meeting.
+var countFields = []string{"held", "due", "present", "issued", "returned", "votes", "again", "more", "fewer", "explanation"}
+
 // The stages. Their order is defined in workflows/party.go.
 var (
 	// Request is there only when the street has opened the case: nobody but the organisation itself asks to elect.
-	Request = procedure.Stage{Name: "request", Title: "请示", Segment: "请示", Does: "核对街道填写的届次、名额和大会日期，请示换届", Seat: secretary,
+	Request = procedure.Stage{Name: "request", Title: "请示", Segment: "请示", Seat: secretary,
+		Does:       "核对街道填写的届次、名额和大会日期，请示换届；已经推荐出人选的，一并填写",
 		EscalateTo: street, Basis: newBasis(law+"：换届选举先报上级党组织同意", "X"), Undated: "没有统一的期限，为批复、推荐和联审留足时间",
-		Editing: procedure.Editing{Corrects: true, Writes: []string{"term", "day", "seats"}},
-		Options: []procedure.Option{{Answer: procedure.Submit, Label: "向街道党工委请示", Said: "已请示", Effect: procedure.Forward, Then: []string{"reply"}}}}
-	Reply = procedure.Stage{Name: "reply", Title: "批复", Segment: "请示", Does: "批复换届请示，选定联审部门", Seat: street, EscalateTo: district,
+		Editing: procedure.Editing{Corrects: true, Asks: Recommend.Asks, FormOptional: true, Writes: []string{"term", "day", "seats"}},
+		Options: []procedure.Option{{Answer: procedure.Submit, Label: "向街道党工委请示", Said: "已请示", Effect: procedure.Forward}}}
+	Reply = procedure.Stage{Name: "reply", Title: "批复", Segment: "请示", Does: "批复换届请示，选定联审部门",
+		Seat: partyOffice, Fallback: street.Role, EscalateTo: district,
 		Basis: newBasis(law+"：换届选举先报上级党组织同意；期限为本平台设定", "D"), Within: newSpan("reply", calendar.Workday), RemindDays: 3,
 		Editing:     procedure.Editing{Corrects: true, Asks: []string{"departments"}},
 		RecusalRule: procedure.RecusalRule{Excludes: interested.Excludes, Confirms: []string{Request.Name}, Approves: true},
 		Options: []procedure.Option{
-			{Answer: procedure.Agree, Label: "同意换届", Effect: procedure.Forward, Then: []string{"recommend"}},
+			{Answer: procedure.Agree, Label: "同意换届", Effect: procedure.Forward},
 			{Answer: procedure.Object, Label: "暂不换届", Effect: procedure.Stop, Opinion: true, Danger: true},
 		}}
 	Recommend = procedure.Stage{Name: "recommend", Title: "推荐", Segment: "候选人", Does: "组织党员推荐和群众推荐，提出人选", Seat: secretary, EscalateTo: street,
 		Basis: newBasis("各地普遍做法：两推一选；期限为本平台设定", "D"), Within: newSpan("recommend", calendar.Day), RemindDays: 3,
-		Editing: procedure.Editing{Corrects: true, Asks: []string{"people", particularsField}}, Options: submitOnlyOptions("提交联审")}
+		Editing: procedure.Editing{Corrects: true, Asks: []string{"people", particularsField}}, Options: submitOnlyOptions("提交人选")}
 	Vetting = procedure.Stage{Name: "vetting", Title: "联审", Segment: "候选人", Does: "审查人选的资格", Seat: members, EscalateTo: district, RecusalRule: interested,
 		Basis: newBasis("本平台设定：各部门同时审查，有一家不同意就更换人选", "D"), Within: newSpan("vetting", calendar.Workday), RemindDays: 3,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "没有问题", Effect: procedure.Forward},
 			{Answer: procedure.Object, Label: "有人不宜作为候选人", Said: "有人不宜", Effect: procedure.Forward, Opinion: true, Danger: true},
 		}}
-	Approve = procedure.Stage{Name: "approve", Title: "批准候选人", Segment: "候选人", Does: "批准候选人预备人选", Seat: street, EscalateTo: district, RecusalRule: interested,
+	Approve = procedure.Stage{Name: "approve", Title: "批准候选人", Segment: "候选人", Does: "批准候选人预备人选",
+		Seat: partyOffice, Fallback: street.Role, EscalateTo: district, RecusalRule: interested,
 		Basis: newBasis(law+"：候选人预备人选报上级党组织批准；期限为本平台设定", "D"), Within: newSpan("approve", calendar.Workday), RemindDays: 2,
 		Options: []procedure.Option{
-			{Answer: procedure.Agree, Label: "批准，公示人选", Effect: procedure.Forward, Then: []string{"meeting"}},
+			{Answer: procedure.Agree, Label: "批准，公示人选", Effect: procedure.Forward},
 			{Answer: procedure.Object, Label: "更换人选", Effect: procedure.Forward, Opinion: true, Then: []string{"recommend"}},
 		}}
-	Assembly = procedure.Stage{Name: "meeting", Title: "党员大会", Segment: "选举", Does: "召开党员大会选举，登记计票结果", Seat: secretary, EscalateTo: street,
-		AwaitsCorrection: true,
-		Basis:            newBasis(law+"：应到会的五分之四以上到会，无记名投票，差额选举", "X"), Undated: "公示期满后召开，哪一天由党组织定",
-		Editing: procedure.Editing{Corrects: true,
-			Asks: []string{"held", "due", "present", "issued", "returned", "votes", "again", "more", "fewer", "explanation"}, Anew: true},
-		Options: []procedure.Option{{Answer: procedure.Submit, Label: "登记选举结果", Said: "已登记", Effect: procedure.Forward, Attachment: true, Then: []string{"session"}}}}
-	Base = procedure.Stage{Name: "base", Title: "认定", Segment: "选举", Does: "认定只过实到会半数的人是否当选", Seat: street, EscalateTo: district, RecusalRule: interested,
+	Assembly = procedure.Stage{Name: "meeting", Title: "党员大会", Segment: "选举", Does: "召开党员大会选举，登记计票结果；委员会已经选出书记的，一并填写",
+		Seat: secretary, EscalateTo: street, AwaitsCorrection: true,
+		Basis: newBasis(law+"：应到会的五分之四以上到会，无记名投票，差额选举", "X"), Undated: "公示期满后召开，哪一天由党组织定",
+		Editing: procedure.Editing{Corrects: true, Asks: slices.Concat(countFields, Session.Asks), Anew: true},
+		Options: []procedure.Option{{Answer: procedure.Submit, Label: "登记选举结果", Said: "已登记", Effect: procedure.Forward, Attachment: true}}}
+	Base = procedure.Stage{Name: "base", Title: "认定", Segment: "选举", Does: "认定只过实到会半数的人是否当选",
+		Seat: partyOffice, Fallback: street.Role, EscalateTo: district, RecusalRule: interested,
 		Basis: newBasis(law+"的转述不一致：过半数是应到会还是实到会的半数，由上级党组织认定", "D"), Undated: "须查对正式文本",
 		Options: []procedure.Option{
-			{Answer: procedure.Agree, Label: "以实到会计算，当选", Said: "当选", Effect: procedure.Forward, Opinion: true, Then: []string{"session"}},
+			{Answer: procedure.Agree, Label: "以实到会计算，当选", Said: "当选", Effect: procedure.Forward, Opinion: true},
 			{Answer: procedure.Object, Label: "以应到会计算，没有当选", Said: "没有当选", Effect: procedure.Forward, Opinion: true, Then: []string{"session"}},
 		}}
 	// Runoff is there only when the street's ruling elects more people than there are seats, because the last of them have equal votes.
@@ -105,23 +123,28 @@ var (
 		Basis: newBasis(law+"：得票相同、不能确定当选人的，就得票相同的人重新投票", "X"), Undated: "认定以后尽快召开，哪一天由党组织定",
 		Editing: procedure.Editing{Corrects: true,
 			Asks: []string{"runoff_held", "runoff_present", "runoff_issued", "runoff_returned", "again"}},
-		Options: []procedure.Option{{Answer: procedure.Submit, Label: "登记再次投票的结果", Said: "已登记", Effect: procedure.Forward, Attachment: true, Then: []string{"session"}}}}
+		Options: []procedure.Option{{Answer: procedure.Submit, Label: "登记再次投票的结果", Said: "已登记", Effect: procedure.Forward, Attachment: true}}}
 	Session = procedure.Stage{Name: "session", Title: "选举书记", Segment: "选举", Does: "召开新委员会第一次会议，选举书记、副书记，报告结果", Seat: secretary,
 		EscalateTo: street, Basis: newBasis(law+"：书记、副书记由委员会等额选举；期限为本平台设定", "D"), Within: newSpan("report", calendar.Workday), RemindDays: 1,
 		Editing: procedure.Editing{Corrects: true, Asks: []string{"secretary", "deputies"}},
-		Options: []procedure.Option{{Answer: procedure.Submit, Label: "报告选举结果", Said: "已报告", Effect: procedure.Forward, Attachment: true, Then: []string{"approval"}}}}
-	Approval = procedure.Stage{Name: "approval", Title: "批准", Segment: "批准", Does: "批准书记、副书记", Seat: street, EscalateTo: district, RecusalRule: interested,
+		Options: []procedure.Option{{Answer: procedure.Submit, Label: "报告选举结果", Said: "已报告", Effect: procedure.Forward, Attachment: true}}}
+	Approval = procedure.Stage{Name: "approval", Title: "批准", Segment: "批准", Does: "批准书记、副书记",
+		Seat: partyOffice, Fallback: street.Role, EscalateTo: district, RecusalRule: interested,
 		Basis: newBasis("党章第三十一条：书记、副书记选举产生后报上级党组织批准；期限为本平台设定", "D"), Within: newSpan("approval", calendar.Workday), RemindDays: 3,
 		Options: []procedure.Option{
-			{Answer: procedure.Agree, Label: "批准，公布结果", Effect: procedure.Forward, Then: []string{"handover"}},
+			{Answer: procedure.Agree, Label: "批准，公布结果", Effect: procedure.Forward, Last: true},
 			{Answer: procedure.Object, Label: "不批准，重新选举书记", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"session"}},
 		}}
-	Handover = procedure.Stage{Name: "handover", Title: "交接", Segment: "批准", Does: "新老班子交接，归档", Seat: secretary, EscalateTo: street,
-		Basis: newBasis("本平台设定：批准后 10 日内交接", "D"), Within: newSpan("handover", calendar.Day), RemindDays: 3, Options: submitOnlyOptions("已交接，清单随附")}
 )
 
 // Merged is there only when the community is merged into another while the election runs.
-var Merged = electing.MergedStage("批准")
+var Merged = newMergedStage()
+
+func newMergedStage() procedure.Stage {
+	s := electing.MergedStage("批准")
+	s.Seat, s.Fallback = partyOffice, street.Role
+	return s
+}
 
 // Display is the basis for displaying the names before the meeting.
 var Display = newBasis("本平台设定：候选人预备人选公示 5 个工作日", "D")
@@ -130,7 +153,7 @@ var Display = newBasis("本平台设定：候选人预备人选公示 5 个工�
 func Procedure() procedure.Procedure {
 	stages := []procedure.Stage{Request, Reply, Recommend, Vetting, Approve, Disqualify, MoveDay, Assembly, Recheck, Base, Runoff, Refill, RunoffRecheck,
 		Session, Unseat, Merged, Approval, Handover}
-	return procedure.Procedure{
+	p := procedure.Procedure{
 		Kind: Kind, Version: 1, Name: "社区党组织换届选举",
 		Summary:  "从请示、推荐、联审到党员大会选举和批准。到会、差额、过半数由系统按规则判定。",
 		Duration: "约两个月：批复、推荐、联审、公示 5 个工作日、开会、批准", Prepare: []string{"本届是第几届", "委员名额", "大会日期"},
@@ -142,8 +165,11 @@ func Procedure() procedure.Procedure {
 
 		Pauses:     procedure.StreetOffice,
 		Withdrawal: procedure.Withdrawal{Sealed: Assembly.Name, SealedWhy: "党员大会以后，选举不能撤销。"},
-		Stages:     stages, Second: secondSteps(stages), FieldRules: procedure.FieldRules{Fixed: []string{procedure.VersionField}},
+		Stages:     stages, NoAddedSigners: true,
 		Displays: []procedure.Display{{What: NoticeCandidates, Title: "人选公示", Basis: Display, Before: []string{Assembly.Name}}},
 		Graph:    flowchart, Segments: flowchart.PhaseNames(), Schema: schema, UI: ui,
-	}
+	}.WithVersions(versions, declareVersion)
+	// The store takes the fields to encrypt from the catalogue, for the cases of every version.
+	p.UnusedFields = nil
+	return p
 }

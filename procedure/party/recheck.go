@@ -8,7 +8,7 @@ import (
 	"gongzhi/rules/identity"
 )
 
-// The stages in which the street enters the numbers of a meeting a second time, from its signed sheet. Only version 2 has them.
+// The stages in which the street enters the numbers of a meeting a second time, from its signed sheet.
 var (
 	Recheck       = newRecheck("recheck", Assembly)
 	RunoffRecheck = newRecheck("runoff_recheck", Runoff)
@@ -18,7 +18,8 @@ const secondEntryField = "second"
 
 // newRecheck returns the stage that checks the count which was entered in the stage counting.
 func newRecheck(name string, counting procedure.Stage) procedure.Stage {
-	return procedure.Stage{Name: name, Title: "复核计票", Segment: "选举", Does: "照签了字的计票结果报告单，把数字再录入一遍", Seat: street, EscalateTo: district,
+	return procedure.Stage{Name: name, Title: "复核计票", Segment: "选举", Does: "照签了字的计票结果报告单，把数字再录入一遍",
+		Seat: partyOffice, Fallback: street.Role, EscalateTo: district,
 		Basis: newBasis("本平台设定：计票结果由两个人分别录入", "D"), Undated: "收到计票结果以后尽快办理", NoEarlierDay: true,
 		RecusalRule: procedure.RecusalRule{Excludes: interested.Excludes, Confirms: []string{counting.Name}, Approves: true},
 		Editing:     procedure.Editing{Corrects: true, Asks: []string{secondEntryField}},

@@ -205,7 +205,8 @@ func TestNobodyOfTheCommunityRulesOnItsRequest(t *testing.T) {
 func TestRulingSaysWhomItConcernsAndWhatFollows(t *testing.T) {
 	t.Parallel()
 	next := func(f Facts) []string {
-		stage, subject := f.RulingStage(Base), f.RulingSubject()
+		base, _ := Procedure().Stage(Base.Name)
+		stage, subject := f.RulingStage(base), f.RulingSubject()
 		require.Equal(t, "应到 46 人，实到 37 人：得票不少于 19 票、不足 24 票的人是否当选", subject)
 		return []string{stage.Options[0].Then[0], stage.Options[1].Then[0]}
 	}

@@ -33,10 +33,8 @@ func (w *World) checkPaths(ctx context.Context) {
 // loadGraph returns the whole graph of the procedure that a case runs under. The API leaves out which answer takes which edge.
 func (w *World) loadGraph(ctx context.Context, c *Case) (*procedure.Graph, error) {
 	if p, builtIn := catalog.Find(c.Case.Kind); builtIn {
-		if c.Form()[procedure.VersionField] == float64(2) && p.Second != nil && p.Second.Graph != nil {
-			return p.Second.Graph, nil
-		}
-		return p.Graph, nil
+		version, _ := c.Form()[procedure.VersionField].(float64)
+		return p.InVersion(procedure.StepsVersion(version)).Graph, nil
 	}
 	published, err := w.program.Store.Reader().Published(ctx, c.Case.Kind, max(c.Case.Version, 1))
 	if published == nil {

@@ -143,13 +143,13 @@ func (s *Service) publishRollChange(ctx context.Context, f rollAccess, version i
 	return nil
 }
 
-// restoreObjector puts back on the roll the person whose removal the open objection id contests, if there is one. It does nothing in an
-// election of the first version, whose clients enrol the person themselves. A refused restoration is no error: the objection is upheld
-// all the same, and warnOfObjections reports that the person is still struck off.
+// restoreObjector puts back on the roll the person whose removal the open objection id contests, if there is one. A
+// refused restoration is no error: the objection is upheld all the same, and warnOfObjections reports that the person
+// is still struck off.
 func (s *Service) restoreObjector(ctx context.Context, f rollAccess, id string) error {
 	number := f.kase.Number
 	state, err := procedure.ReadState(ctx, s.Cases.Reader, number, electing.Fold)
-	if err != nil || !state.HasSecondSteps {
+	if err != nil || state.Has(s.Hooks, electing.ObjectorEnrolledByHand) {
 		return err
 	}
 	objections, err := s.Electorates.RollObjections(ctx, number)

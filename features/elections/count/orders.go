@@ -11,13 +11,13 @@ import (
 // Orders holds the Temporal activity with which a complaint has a ballot counted again. Recorded histories depend on the method name.
 type Orders struct {
 	Cases procedure.Cases
+	Hooks map[procedure.Kind]electing.Hooks
 	// Reopen corrects the count sheets of a ballot in an actor's name, unless the election refuses. It is idempotent by key.
 	Reopen func(ctx context.Context, key string, by procedure.Actor, number string, ballot int, reason string) error
 }
 
-// ReopenOrderedBallot reopens the ballot that a complaint is about. seq tells the orders of one complaint apart. If the complaint names
-// no ballot and the result of an election of the first version awaits its filing, it leaves that to the street, whose task has an answer
-// for it. It is idempotent.
+// ReopenOrderedBallot reopens the ballot that a complaint is about. seq tells the orders of one complaint apart. If the
+// complaint names no ballot, it may leave that to the street (electing.RecountFromReview). It is idempotent.
 func (o *Orders) ReopenOrderedBallot(ctx context.Context, complaint string, seq int64, by procedure.Actor) error {
 	filed, err := o.Cases.Filed(ctx, complaint)
 	if err != nil {
@@ -34,7 +34,7 @@ func (o *Orders) ReopenOrderedBallot(ctx context.Context, complaint string, seq 
 	if err != nil {
 		return err
 	}
-	if r.Ballot == 0 && s.IsStageOpen(electing.ReviewStage) && !s.HasSecondSteps {
+	if r.Ballot == 0 && s.IsStageOpen(electing.ReviewStage) && s.Has(o.Hooks, electing.RecountFromReview) {
 		return nil
 	}
 	return o.Reopen(ctx, fmt.Sprintf("%s.recount.%d", complaint, seq), by, r.Election, s.OrderedBallot(r), "申诉 "+complaint+" 的处理机关要求重新清点")

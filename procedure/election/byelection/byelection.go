@@ -37,17 +37,20 @@ var Scheme = procedure.Stage{Name: election.SchemeStage, Title: "补选方案", 
 // stages returns Scheme followed by an election's stages from the roll to the street's review, adapted to keep the scheme's seats.
 func stages() []procedure.Stage {
 	all := []procedure.Stage{Scheme}
-	roll := election.Roll
-	roll.Asks = []string{"voters"}
-	final := election.Final
-	final.Writes = []string{"people", "withdrawn", "deceased", "voters", "roll_note"}
-	for _, s := range []procedure.Stage{roll, election.Objections, election.Nomination, election.Vetting, election.Nominees, election.Preselection, final,
+	for _, s := range []procedure.Stage{election.Roll, election.Objections, election.Nomination, election.Vetting,
+		election.Nominees, election.Preselection, election.Final,
 		election.StandDown, election.Renomination, election.Revetting, election.Place, election.Proxies, election.Meeting, election.MoveDay,
 		election.AddStation, election.Count, election.SuspendPoll, election.PollRuling, election.VoidBox, election.Repoll, election.RevokeBox,
 		election.Witnessing, election.Arrange, election.MoveNext, election.NewDay,
 		election.EarlyLeave, election.LateLeave, election.Disqualify, election.CorrectRoll, election.Merged,
 		election.WriteInVetting, election.Review, election.Bar} {
-		if s.Name == election.Review.Name { // nothing is handed over
+		s = election.SharedStage(s)
+		switch s.Name {
+		case election.Roll.Name:
+			s.Asks = []string{"voters"}
+		case election.Final.Name:
+			s.Writes = []string{"people", "withdrawn", "deceased", "voters", "roll_note"}
+		case election.Review.Name: // nothing is handed over
 			s.Options = slices.Clone(s.Options)
 			s.Options[0].Then, s.Options[0].Last = nil, true
 		}

@@ -8,6 +8,6 @@ import (
 
 var flowchart = graph.New(
 	graph.Step(Scheme),
-	election.SharedSteps(func(f procedure.Filing) bool { return election.HasOwnRoll(f.Figures) }),
+	election.SharedSteps(election.Procedure(), func(f procedure.Filing) bool { return election.HasOwnRoll(f.Figures) }),
 	graph.End(),
 )

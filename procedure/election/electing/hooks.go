@@ -11,6 +11,9 @@ import (
 // Hooks are what the elections feature asks of one procedure. A nil function means that the procedure has no such thing. In all of them,
 // form is the application in force, figures are those that the case was filed with, and number is the case's.
 type Hooks struct {
+	// Versions are the earlier versions of the steps: see State.Has.
+	Versions procedure.Versions
+
 	// Elect returns the election and its polling stations. It is set where people vote on paper ballots.
 	Elect func(form []byte, figures map[string]int64) (rules.Election, []Station, error)
 	// Hours returns the published polling hours (投票时间) as they were written. No count sheet is accepted before their end.

@@ -14,8 +14,6 @@ type State struct {
 	procedure.History
 	Title   string
 	Started time.Time
-	// HasSecondSteps is true if the case was filed for version 2 of its steps.
-	HasSecondSteps bool
 	// Counts are the results that the witness has confirmed, in order. A ballot that was counted again has several.
 	Counts []Count
 	// Reopened is the ballot that is being counted again after its result was announced; 0: none.
@@ -23,6 +21,8 @@ type State struct {
 	// Reopening says why; zero while Reopened is.
 	Reopening Reopening
 
+	kind     procedure.Kind
+	version  procedure.StepsVersion
 	proposed string // the reason of the latest proposed correction
 }
 
@@ -50,7 +50,8 @@ func Fold(events []procedure.Event) (s State, err error) {
 func (s *State) Apply(m procedure.Moment, payload any) error {
 	switch p := payload.(type) {
 	case procedure.Started:
-		s.Title, s.Started, s.HasSecondSteps = p.Title, m.At, p.Filing.HasSecondSteps()
+		s.Title, s.Started = p.Title, m.At
+		s.kind, s.version = p.Filing.Kind, p.Filing.StepsVersion()
 	case procedure.Counted:
 		c := Count{Moment: m, Counted: p, Reopening: s.Reopening}
 		if len(m.Fields) > 0 {

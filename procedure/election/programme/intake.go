@@ -18,7 +18,7 @@ import (
 // Form is what a street files.
 type Form struct {
 	// Version is handed to the elections, whose steps it selects.
-	Version int64 `json:"version,omitempty"`
+	Version procedure.StepsVersion `json:"version,omitempty"`
 
 	Communities []string         `json:"communities"`
 	Term        int64            `json:"term"`

@@ -55,6 +55,6 @@ func Procedure() procedure.Procedure {
 		Prefix:  "HJ", Pack: election.PackID, Initiator: procedure.StreetOffice, Pauses: procedure.StreetOffice,
 		Children: []procedure.Kind{party.Kind, election.Kind},
 		Start:    "部署几个社区的选举", Stages: []procedure.Stage{Again, Conclude}, Graph: flowchart, Segments: flowchart.PhaseNames(),
-		Schema: schema, UI: ui, FieldRules: procedure.FieldRules{Fixed: []string{procedure.VersionField}},
-	}
+		Schema: schema, UI: ui,
+	}.WithVersions(versions, nil)
 }

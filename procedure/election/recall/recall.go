@@ -66,6 +66,7 @@ var (
 
 // forRecall adapts a counting stage of an election to a recall: it cites art. 20 and recuses the members concerned.
 func forRecall(s procedure.Stage) procedure.Stage {
+	s = election.SharedStage(s)
 	s.Basis = procedure.Basis{Text: lawCommittee + "第二十条", Tag: "T"}
 	return committee.WithRecusal(s)
 }

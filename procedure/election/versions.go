@@ -1,0 +1,119 @@
+package election
+
+import (
+	"slices"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
+)
+
+// The ways in which version 1 differs from today's steps. It has one task for each day of the plan, where today's steps
+// ask only if somebody has something to decide or to enter. A by-election and a recall have no versions: they ask the
+// stages that they share with an election as version 1 does.
+const (
+	// MeetingNoticeWithoutPlace: the notice of the residents' meeting does not say when and where it is held.
+	MeetingNoticeWithoutPlace procedure.Difference = "meeting notice without place"
+	// ObjectionsByTask: Objections is asked even about an imported roll that nobody has challenged.
+	ObjectionsByTask procedure.Difference = "objections by task"
+	// NomineesByTask: the stage Nominees publishes the nominees, not the street's vetting.
+	NomineesByTask procedure.Difference = "nominees by task"
+	// PreselectionWithoutVotes: a pre-selection may be answered with its outcome alone.
+	PreselectionWithoutVotes procedure.Difference = "preselection without votes"
+	// FaultsAreDoubts: a list that drops a vetted nominee or leaves too few organisers is accepted with a doubt.
+	FaultsAreDoubts procedure.Difference = "faults are doubts"
+	// RollChangesWithFinalList: Final may change the number of voters and the representatives, without naming anybody.
+	RollChangesWithFinalList procedure.Difference = "roll changes with the final list"
+	// ArrangementsByTask: Place and Proxies always publish the polling places and the proxies, and Final does not.
+	ArrangementsByTask procedure.Difference = "arrangements by task"
+	// WithdrawalsByTask: StandDown is a task that stays open until the poll, not an amendment.
+	WithdrawalsByTask procedure.Difference = "withdrawals by task"
+	// CountEndsByAnswer: the count goes to the witness when the organisers say so, not as soon as the sheets agree.
+	CountEndsByAnswer procedure.Difference = "count ends by answer"
+	// BarWithoutReason: the street voids a winner's election without publishing why.
+	BarWithoutReason procedure.Difference = "bar without reason"
+	// HandoverAfterReview: the handover waits for the street's review, and the election committee records it.
+	HandoverAfterReview procedure.Difference = "handover after review"
+	// AddedSigners: tasks offer 前加签 and 后加签.
+	AddedSigners procedure.Difference = "added signers"
+)
+
+var versions = procedure.Versions{
+	{MeetingNoticeWithoutPlace, ObjectionsByTask, NomineesByTask, PreselectionWithoutVotes, FaultsAreDoubts,
+		RollChangesWithFinalList, ArrangementsByTask, WithdrawalsByTask, CountEndsByAnswer, BarWithoutReason,
+		HandoverAfterReview, AddedSigners, electing.ObjectorEnrolledByHand, electing.RecountFromReview},
+}
+
+// Has reports whether the form's version of the steps has a difference.
+func (f Form) Has(d procedure.Difference) bool { return versions.Of(f.Version).Has(d) }
+
+// Has reports whether the case's version of the steps has a difference.
+func (f Facts) Has(d procedure.Difference) bool { return versions.Of(f.Version).Has(d) }
+
+// inheritVersion gives a repeated election the steps of the void one, unless it asks for later ones.
+func (f *Form) inheritVersion(void Form) { f.Version = max(f.Version, void.Version) }
+
+// SharedStage returns a stage as a by-election or a recall asks it.
+func SharedStage(s procedure.Stage) procedure.Stage { return declaredIn(Procedure(), s) }
+
+// Nominees is asked only with NomineesByTask.
+var Nominees = procedure.Stage{Name: "nominees", Title: "被提名人名单", Segment: "候选人", Does: "公布被提名人名单", Undated: undatedPlanned,
+	RecusalRule: candidatesRecuse,
+	Basis:       procedure.DefaultBasis("nominees_notice", "选举日的 15 日前公布"), Seat: organisers, EscalateTo: street,
+	Options: []procedure.Option{{Answer: procedure.Publish, Label: "公布被提名人名单", Effect: procedure.Forward, Requires: electing.OnDays}}}
+
+// declareVersion changes today's declaration into that of the version with p's differences.
+func declareVersion(p *procedure.Procedure) {
+	for _, e := range stageEdits {
+		if p.Differences.Has(e.with) {
+			p.EditStage(e.stage, e.edit)
+		}
+	}
+	p.NoAddedSigners = !p.Differences.Has(AddedSigners)
+	p.Graph = newFlowchart(*p)
+}
+
+// stageEdits say how each difference changes today's stages.
+var stageEdits = []struct {
+	with  procedure.Difference
+	stage procedure.Stage
+	edit  func(*procedure.Stage)
+}{
+	{MeetingNoticeWithoutPlace, MeetingNotice, func(s *procedure.Stage) { s.Options = singlePublishOption("公布会议通知") }},
+	{NomineesByTask, Vetting, func(s *procedure.Stage) {
+		s.Does = "审查被提名人的资格"
+		agree := &s.Options[0]
+		agree.Label, agree.Requires, agree.Then = "提交审查结论", "", []string{Nominees.Name}
+	}},
+	{RollChangesWithFinalList, CorrectRoll, func(s *procedure.Stage) { s.Writes = nil }},
+	{RollChangesWithFinalList, Final, func(s *procedure.Stage) {
+		s.Writes = slices.Concat(s.Writes, []string{"voters", "roll_note", "representatives", "women"})
+	}},
+	{ArrangementsByTask, Final, func(s *procedure.Stage) {
+		s.Title, s.Does, s.Asks = "正式候选人", "确定并公布正式候选人", nil
+		s.Options[0].Label, s.Options[0].After = "公布正式候选人", ""
+	}},
+	{WithdrawalsByTask, StandDown, func(s *procedure.Stage) {
+		s.Does += "（没有的，不用办理）"
+		s.Amends, s.Binding, s.Options = nil, false, singleSubmitOption(s.Options[0].Label)
+	}},
+	{CountEndsByAnswer, Count, func(s *procedure.Stage) { s.EndsWhenReady = false }},
+	{BarWithoutReason, Bar, func(s *procedure.Stage) {
+		s.Options[0].Label, s.Options[0].Opinion = "公布当选无效，重新确定结果", false
+	}},
+	{HandoverAfterReview, Review, func(s *procedure.Stage) {
+		s.Options[0].Then, s.Options[0].After = []string{Handover.Name}, ""
+	}},
+	{HandoverAfterReview, Handover, func(s *procedure.Stage) {
+		s.Seat, s.RecusalRule = organisers, candidatesRecuse
+		s.Does, s.Options = "主持新老居民委员会移交工作和选举档案", singleSubmitOption("已移交，移交清单随附")
+	}},
+}
+
+// blockOrDoubt blocks the form. With FaultsAreDoubts it accepts it, and shows the finding to the street as a doubt.
+func (k *checker) blockOrDoubt(code, field, format string, args ...any) {
+	if k.form.Has(FaultsAreDoubts) {
+		k.Doubt(code, field, format, args...)
+		return
+	}
+	k.Block(code, field, format, args...)
+}

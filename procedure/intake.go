@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure/blocks"
 	"gongzhi/rules"
 )
 
@@ -70,9 +69,8 @@ type Intake struct {
 	WriteNotice func(n Posted, form []byte, before []Event) (Content, error)
 	// DraftNotice returns the part of the published notice n that the workflow words, as it would read with these facts. A correction
 	// compares two drafts, so whatever does not come from the facts may be left out. It is nil if no notice quotes a fact.
+	// For a case that has issued a receipt, it is also asked for that text, under the code NoticeReceipt.
 	DraftNotice func(facts []byte, n Posted) (Posted, error)
-	// DraftReceipt returns the text of the receipt that the workflow issues with these facts. A correction that changes it issues it again.
-	DraftReceipt func(facts []byte) (string, error)
 	// ReadFormerNotice upgrades a notice whose event, from an early release, does not say what kind of notice it is.
 	ReadFormerNotice func(f Filing, n Posted) (Posted, error)
 
@@ -81,9 +79,8 @@ type Intake struct {
 	// Publishes returns a preview of how a case will change the list.
 	Publishes func(ctx context.Context, number string) (ListPreview, error)
 	// ListEntry returns the entry with which a case puts its own matter on the list, from its form and its answers; nil if there is nothing
-	// to add to the workflow's. names resolves unit codes. ListNotice, which is set with it, words the entry for the list's notice.
-	ListEntry  func(form []byte, answers []Event, names func(codes []string) ([]string, error)) (*Work, error)
-	ListNotice func(w Work) blocks.Body
+	// to add to the workflow's. names resolves unit codes.
+	ListEntry func(form []byte, answers []Event, names func(codes []string) ([]string, error)) (*Work, error)
 
 	// Linked cases.
 

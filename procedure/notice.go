@@ -8,6 +8,9 @@ import (
 	"gongzhi/procedure/blocks"
 )
 
+// NoticeReceipt is the code under which Intake.DraftNotice is asked for the text of a case's receipt.
+const NoticeReceipt = "receipt"
+
 // Content is what Intake.WriteNotice adds to a notice when it is recorded. It may name people, so it does not pass through the workflow.
 type Content struct {
 	Body blocks.Body // follows the workflow's text

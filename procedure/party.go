@@ -41,7 +41,7 @@ func (p Party) includes(who Person) bool {
 // and nobody is from a stage AtFiler or from entering a change during the execution.
 // Others are, unless s is their own work: its post could have filed the case at the same level, s.Judges is unset, and s.Screens is unset
 // or the post is filedAs. A director who is also the Party secretary (一肩挑) files as a duty, and so may act in the secretary's stages
-// without Judges, if they are advisory or a secretary could have filed the case.
+// without Judges, if voters decide the matter or a secretary could have filed the case.
 func (p Procedure) ExcludesApplicant(s Stage, filedAs Role) bool {
 	if filedAs == Resident || s.Name == ConfirmationStage || slices.Contains(p.ExOfficio, filedAs) {
 		return false
@@ -53,7 +53,7 @@ func (p Procedure) ExcludesApplicant(s Stage, filedAs Role) bool {
 		return false
 	}
 	director := filedAs == CommunityDirector || filedAs == ""
-	if director && s.Seat.Role == PartySecretary && (s.Advises || p.CanBeOpenedFor(PartySecretary)) {
+	if director && s.Seat.Role == PartySecretary && (p.Voters != "" || p.CanBeOpenedFor(PartySecretary)) {
 		return s.Judges
 	}
 	own := p.CanBeOpenedFor(s.Seat.Role) && (filedAs == "" || filedAs == Service || s.Seat.Role.Level() == filedAs.Level()) // the oldest rows do not name the post

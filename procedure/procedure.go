@@ -5,6 +5,7 @@ package procedure
 import (
 	"encoding/json"
 	"slices"
+	"strings"
 )
 
 // Kind names a procedure in code, in the API and in workflow type names.
@@ -70,9 +71,8 @@ type Procedure struct {
 	Requesters []Role `json:"-"`
 	// Readers are posts that a district has defined, and that see all its cases in their unit and below.
 	Readers []Role `json:"-"`
-	// Within are further posts in whose name a parent case may open it, as a street opens its communities' Party elections.
-	Within []Role `json:"-"`
-	// ExOfficio are the posts that file it as a duty and apply for nothing: a street deploys an election. They recuse themselves from no stage.
+	// ExOfficio are the posts that file it as a duty and apply for nothing: a street deploys an election. They recuse
+	// themselves from no stage. A parent case may open it in their name, even if they cannot start it themselves.
 	ExOfficio []Role `json:"-"`
 	// Child is set if only another case can open it.
 	Child   bool `json:"child,omitempty"`
@@ -86,9 +86,8 @@ type Procedure struct {
 	// EndsOffices is set if a case can end the office of a person whom other running cases are about: see Gone.
 	EndsOffices bool `json:"-"`
 	// Refuses is set if a community uses it to refuse work that is on no list.
-	Refuses  bool     `json:"refuses,omitempty"`
-	Segments []string `json:"segments"` // the parts of the stage bar, in order
-	Stages   []Stage  `json:"stages"`
+	Refuses bool    `json:"refuses,omitempty"`
+	Stages  []Stage `json:"stages"`
 	// Graph is its flowchart. It is shared, and must not be changed.
 	Graph *Graph `json:"-"`
 	// Differences are how this version of its steps differs from today's: see Versions.
@@ -97,8 +96,6 @@ type Procedure struct {
 	Second *SecondSteps `json:"-"`
 	// NoAddedSigners: its tasks offer no 前加签 and 后加签, because the law names everybody who signs.
 	NoAddedSigners bool `json:"-"`
-	// DoneNeedsAnswer makes its DayPlan show a stage that closed without an answer as not done.
-	DoneNeedsAnswer bool `json:"-"`
 	// Displays are the notices without which the matter may not go on (公示).
 	Displays []Display `json:"displays,omitempty"`
 	// Investigations are the stages that reply to objections to its notices.
@@ -143,12 +140,11 @@ type FieldRules struct {
 
 // Withdrawal says until when the applicant can withdraw a case (撤销). The zero value means until its end.
 type Withdrawal struct {
-	// Sealed names the stage whose answer, or noted silence, makes the case irrevocable; empty: none.
+	// Sealed names the stage whose answer, or noted silence, makes the case irrevocable; empty: none. A case that
+	// skips it is irrevocable once it is being executed.
 	Sealed string `json:"sealed,omitempty"`
 	// SealedToo names a later stage that does the same, for cases that skip Sealed.
 	SealedToo string `json:"-"`
-	// SealedExecuting makes a case irrevocable once it is being executed, whichever stages it has passed.
-	SealedExecuting bool `json:"-"`
 	// Bound makes a case irrevocable from its filing, because a third party has requested it.
 	Bound bool `json:"bound,omitempty"`
 	// SealedWhy is the message for an attempt to withdraw an irrevocable case.
@@ -176,12 +172,11 @@ type Voting struct {
 
 // WaitTexts says how pages describe the waits of a case.
 type WaitTexts struct {
-	// Beginnings are the waits, by Waiting.What, that end when a day begins. Pages name that day, not the one before.
-	Beginnings []string `json:"-"`
+	// Beginnings has the waits, by Waiting.What, that end when a day begins. Pages name that day, not the one before.
+	// A value says what begins then, and replaces the recorded text of the wait unless it is empty.
+	Beginnings map[string]string `json:"-"`
 	// Awaits names the party that acts during a wait for time, by Waiting.What.
 	Awaits map[string]AwaitedParty `json:"-"`
-	// WaitNames replace the recorded text of a wait on pages, by Waiting.What.
-	WaitNames map[string]string `json:"-"`
 }
 
 // Origin is set for a procedure that a district has defined as data (package flow).
@@ -235,7 +230,7 @@ func (p Procedure) SeatOf(s Stage, filedAs Role) Seat {
 
 // CanBeOpenedFor reports whether another case may open the procedure in the name of a post.
 func (p Procedure) CanBeOpenedFor(r Role) bool {
-	return p.namesStarter(r) || slices.Contains(p.Within, r)
+	return p.namesStarter(r) || slices.Contains(p.ExOfficio, r)
 }
 
 // Stage finds a stage by its stable name.
@@ -248,6 +243,21 @@ func (p Procedure) Stage(name string) (Stage, bool) {
 		return Stage{}, false
 	}
 	return p.Stages[i], true
+}
+
+// Segments returns the parts of the stage bar, in order: the phases of the graph. A definition's graph also has phases
+// in which nobody acts, so there the stages give them.
+func (p Procedure) Segments() (names []string) {
+	if p.Definition == "" && p.Graph != nil {
+		return p.Graph.PhaseNames()
+	}
+	for _, s := range p.Stages {
+		isRepair := strings.HasSuffix(s.Name, CallFailedSuffix) || strings.HasSuffix(s.Name, ChildFailedSuffix)
+		if s.Segment != "" && s.Amends == nil && !isRepair && !slices.Contains(names, s.Segment) {
+			names = append(names, s.Segment)
+		}
+	}
+	return names
 }
 
 // Display is a notice that must have been published before the matter goes on. The notice itself has the display period.

@@ -136,8 +136,6 @@ type Stage struct {
 	// NoLaterThan names an earlier stage. A task without a deadline is expected on the due day of that stage at the latest.
 	NoLaterThan string `json:"-"`
 	RemindDays  int    `json:"remind_days,omitempty"` // working days before the due day; 0 means no early reminder
-	// NoReminders: the due day only says until when the holder may act. It brings no reminder and no card.
-	NoReminders bool `json:"-"`
 	// NoEarlierDay: the step counts from its answer, although Procedure.AllowsEarlierDay would derive otherwise. It is done on the
 	// platform, or sets a day on which others vote.
 	NoEarlierDay bool    `json:"-"`
@@ -182,12 +180,14 @@ type RecusalRule struct {
 	Judges bool `json:"-"`
 	// Screens marks a first check by one of the posts that file the case. An applicant who filed in another post is recused.
 	Screens bool `json:"-"`
-	// Advises marks a stage in which the Party secretary records the Party's advice on a matter that residents decide.
-	Advises bool `json:"-"`
 }
 
 // MayBeOptional reports whether the stage is optional, always or during a wait.
 func (s Stage) MayBeOptional() bool { return s.Optional || s.OptionalDuring != "" }
+
+// HasReminders reports whether the stage's due day brings reminders and cards. It does not if the stage is optional
+// during a wait and no superior follows it up: that day only says until when the holder may act.
+func (s Stage) HasReminders() bool { return s.OptionalDuring == "" || s.EscalateTo.Role != "" }
 
 // Option is one answer open to the holder of a task.
 type Option struct {
@@ -203,7 +203,8 @@ type Option struct {
 	To *Addressee `json:"to,omitempty"`
 	// Requires is the precondition that must be met before the answer can be given.
 	Requires Precondition `json:"stands,omitempty"`
-	// Then names the stages that follow, for display before the user answers. The workflow alone defines the order.
+	// Then names the stages that follow. The workflow defines the order, but other code decides by this list: who is
+	// told, who would have to recuse themselves, and whether the case has gone back. A test compares it with the graph.
 	Then []string `json:"then,omitempty"`
 	// Last is set if the answer completes the case.
 	Last bool `json:"last,omitempty"`

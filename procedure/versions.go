@@ -101,3 +101,13 @@ func (f Filing) StepsVersion() StepsVersion {
 	_ = json.Unmarshal(f.Facts, &facts) // facts that cannot be read name none
 	return facts.Version
 }
+
+// CheckVersionNamed returns a finding that tells a client which steps a form without a version gets, and how to get
+// today's. It returns nil if the form names a version, or the procedure has only one.
+func (p Procedure) CheckVersionNamed(form json.RawMessage) (found Findings) {
+	if len(p.Versions()) > 0 && (Filing{Facts: form}).StepsVersion() == 0 {
+		found.Fine("form.version_missing", VersionField,
+			"没有填写 version，按第 1 版的步骤办理。要按现在的步骤办理，请在 form 里填 \"version\": %d", p.Versions().Latest())
+	}
+	return found
+}

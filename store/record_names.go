@@ -27,7 +27,7 @@ func (s *Store) completeNotice(tx *gorm.DB, e *procedure.Event, before, after []
 	var added procedure.Content
 	switch {
 	case n.Version != "":
-		added.Body, err = s.describeListedWork(tx, e.Case, n.Version, before)
+		added.Body, err = describeListedWork(tx, e.Case, n.Version, before)
 	case n.What != "":
 		added, err = s.composeNoticePart(tx, e.Case, n.Renamed(r.Renaming), before, after)
 	}

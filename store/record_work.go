@@ -116,11 +116,7 @@ func latestForm(filed string, answers []procedure.Event) []byte {
 }
 
 // describeListedWork returns the notice text about the work that the case added to a version of the task list, or nil.
-func (s *Store) describeListedWork(tx *gorm.DB, number, version string, before []procedure.Event) (blocks.Body, error) {
-	intake, err := s.intakeOf(tx, number, before)
-	if intake.ListEntry == nil || err != nil {
-		return nil, err
-	}
+func describeListedWork(tx *gorm.DB, number, version string, before []procedure.Event) (blocks.Body, error) {
 	lists, err := readEarlierEvents(tx, number, before, procedure.ListPublished)
 	if err != nil {
 		return nil, err
@@ -129,7 +125,7 @@ func (s *Store) describeListedWork(tx *gorm.DB, number, version string, before [
 		var p procedure.Published
 		var w procedure.Work
 		if json.Unmarshal(l.Data, &p) == nil && p.Version == version && json.Unmarshal(l.Fields, &w) == nil {
-			return intake.ListNotice(w), nil
+			return w.Describe(), nil
 		}
 	}
 	return nil, nil

@@ -223,11 +223,8 @@ func (c admissionCase) notifyOfUrgency() {
 func (c admissionCase) addToList(decision procedure.Answer) {
 	c.OnAbort(removeFromList)
 	c.run.listed = true
-	why := "准入"
-	if decision == procedure.AgreeIf {
-		why = "附条件准入"
-	}
-	c.PublishList(why+"："+c.matter.Title, []procedure.ListChange{{Op: "add", Item: c.matter.Item(c.filing.Case)}})
+	why := procedure.ListReason("add", c.matter.Title, decision == procedure.AgreeIf)
+	c.PublishList(why, []procedure.ListChange{{Op: "add", Item: c.matter.Item(c.filing.Case)}})
 }
 
 // notifyExcluded notifies the communities that were heard but not admitted that they need not do the work.

@@ -69,7 +69,7 @@ func (c admissionCase) correctListedItem() {
 		item.Title, item.Basis, item.ValidUntil = right.Title, right.Basis, right.ValidUntil
 		changes = append(changes, procedure.ListChange{Op: "change", Item: item})
 	}
-	c.PublishList("更正："+c.matter.Title, changes)
+	c.PublishList(procedure.ListReason("change", c.matter.Title, false), changes)
 }
 
 // undoAdmission takes back the approval and the list item of an earlier pass, so that no community is bound while the case is heard

@@ -428,10 +428,10 @@ func (r *round) isOverdue(now time.Time) bool {
 	return due != nil && !now.Before(*due)
 }
 
-// fireAlarm records a reminder for each open task, unless the stage has NoReminders. A red card also closes the tasks as unanswered and
+// fireAlarm records a reminder for each open task, if the stage HasReminders. A red card also closes the tasks as unanswered and
 // drops the holders whose turn has not come. If the stage's Silence is Duty the tasks stay open, and an urgent case escalates at once.
 func (c Case) fireAlarm(r *round, a procedure.Alarm) {
-	if r.stage.NoReminders && c.usesNewPath(gate.NoRemindersOfOptionalStage) {
+	if !r.stage.HasReminders() && c.usesNewPath(gate.NoRemindersOfOptionalStage) {
 		return
 	}
 	for _, t := range r.tasks {

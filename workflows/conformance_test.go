@@ -103,7 +103,7 @@ func faultsOf(t *testing.T, p procedure.Procedure) (faults []string) {
 		for _, f := range stageFaults(s, pack) {
 			fault("%s: %s", s.Name, f)
 		}
-		if !slices.Contains(p.Segments, s.Segment) {
+		if !slices.Contains(p.Segments(), s.Segment) {
 			fault("%s: the segment %q is not on the stage bar", s.Name, s.Segment)
 		}
 	}
@@ -124,7 +124,7 @@ func faultsOf(t *testing.T, p procedure.Procedure) (faults []string) {
 			fault("the display %s says not what it is, why, or before what", d.What)
 		}
 	}
-	for _, s := range p.Segments {
+	for _, s := range p.Segments() {
 		if !used[s] {
 			fault("no stage belongs to the segment %s", s)
 		}

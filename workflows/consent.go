@@ -235,7 +235,7 @@ func (c consentCase) freezeRoll() string {
 	if c.isOver() || f.Why != "" {
 		return f.Why
 	}
-	c.Post(procedure.Posted{What: "frozen", Title: c.matter.Title + "：清册已冻结", Signed: c.matter.Host, Text: fmt.Sprintf("清册第 %d 版已冻结，共 %d 张表决票。清册核对码：%s。", f.Version, f.Voters, f.Fingerprint)})
+	c.Post(procedure.Posted{What: consent.NoticeFrozen, Title: c.matter.NoticeTitle(consent.NoticeFrozen), Signed: c.matter.Host, Text: fmt.Sprintf("清册第 %d 版已冻结，共 %d 张表决票。清册核对码：%s。", f.Version, f.Voters, f.Fingerprint)})
 	return ""
 }
 
@@ -326,10 +326,10 @@ func (c consentCase) countAndCheck(checked bool) ballot.Tally {
 	return t
 }
 
-// showDecision publishes a notice of kind what for a result's display period, without waiting. title is appended to the case's title.
-func (c consentCase) showDecision(what, title, text string) {
+// showDecision publishes a notice of kind what for a result's display period, without waiting.
+func (c consentCase) showDecision(what, text string) {
 	span, basis := c.matter.ResultDisplay()
-	c.Show(procedure.Posted{What: what, Title: c.matter.Title + title, Signed: c.matter.Host, Until: c.lastDay("结果公示", span), Text: text}, span, basis)
+	c.Show(procedure.Posted{What: what, Title: c.matter.NoticeTitle(what), Signed: c.matter.Host, Until: c.lastDay("结果公示", span), Text: text}, span, basis)
 }
 
 // holdResidentsMeeting has the residents' meeting decide, publishes its decision, and reports whether it agreed. It returns true
@@ -343,7 +343,7 @@ func (c consentCase) holdResidentsMeeting() bool {
 	if !passed {
 		word = "未通过"
 	}
-	c.showDecision(consent.NoticeMeeting, "：居民会议决定公告", "居民会议（居民代表会议）的决定："+word+"。")
+	c.showDecision(consent.NoticeMeeting, "居民会议（居民代表会议）的决定："+word+"。")
 	return passed
 }
 
@@ -351,22 +351,22 @@ func (c consentCase) holdResidentsMeeting() bool {
 func (c consentCase) runProject() (procedure.Outcome, error) {
 	works := c.askOrganiser(consent.Works)
 	for n := 1; works == consent.Disclose; n++ {
-		c.Post(procedure.Posted{What: "progress", Title: c.matter.Title + "：施工进展公开", Signed: c.matter.Host,
+		c.Post(procedure.Posted{What: consent.NoticeProgress, Title: c.matter.Title + "：施工进展公开", Signed: c.matter.Host,
 			Text: fmt.Sprintf("第 %d 次公开施工进展和资金使用情况，内容由组织者在公示栏张贴，并记入办件 %s。", n, c.filing.Case)})
 		works = c.askOrganiser(consent.Works)
 	}
 	if works == procedure.Abandon {
-		c.Post(procedure.Posted{What: "progress", Title: c.matter.Title + "：工程中止公告", Signed: c.matter.Host,
+		c.Post(procedure.Posted{What: consent.NoticeProgress, Title: c.matter.Title + "：工程中止公告", Signed: c.matter.Host,
 			Text: "工程已中止，不再实施。原因和已用资金由组织者在公示栏张贴。"})
 		return c.Close(procedure.Withdrawn, "表决通过，开工后中止")
 	}
 	c.askOrganiser(consent.Accounts)
 	const account = "工程已验收，决算由组织者在公示栏张贴，并附于办件。"
 	if !c.matter.IsResidentsVote() {
-		c.Post(procedure.Posted{What: consent.NoticeAccounts, Title: c.matter.Title + "：决算公告", Signed: c.matter.Host, Text: account})
+		c.Post(procedure.Posted{What: consent.NoticeAccounts, Title: c.matter.NoticeTitle(consent.NoticeAccounts), Signed: c.matter.Host, Text: account})
 		return c.Close(procedure.Completed, "表决通过，已实施并公示决算")
 	}
-	c.showDecision(consent.NoticeAccounts, "：决算公告", account)
+	c.showDecision(consent.NoticeAccounts, account)
 	opinion := c.askOrganiser(consent.Appraisal)
 	said, _ := consent.Appraisal.Option(opinion)
 	result := "表决通过，已实施并公示决算，居民评议：" + said.Word()

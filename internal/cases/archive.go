@@ -60,7 +60,7 @@ func (s *Service) Archive(ctx context.Context, number string) ([]ArchivePart, er
 		return nil, err
 	}
 	var list Archive
-	for _, segment := range m.proc.Segments { // in the order of the procedure, whatever comes in first
+	for _, segment := range m.proc.Segments() { // in the order of the procedure, whatever comes in first
 		list = append(list, ArchivePart{Title: segment})
 	}
 	for _, part := range []func(context.Context, Loaded, *Archive) error{s.archiveCase, s.archiveDocuments, s.archiveModuleFiles, s.archiveChildCases} {
@@ -74,8 +74,8 @@ func (s *Service) Archive(ctx context.Context, number string) ([]ArchivePart, er
 // archiveCase adds a case's application form, attachments and notices to the archive.
 func (s *Service) archiveCase(ctx context.Context, m Loaded, list *Archive) error {
 	first := "申请"
-	if len(m.proc.Segments) > 0 {
-		first = m.proc.Segments[0]
+	if segments := m.proc.Segments(); len(segments) > 0 {
+		first = segments[0]
 	}
 	list.Add(first, ArchiveFile{Name: "申请表", What: "全部栏目和每次修改", At: m.Case.StartedAt, Link: CasePage(m.Case.Number, "?tab=materials")})
 	if err := s.archiveAttachments(ctx, m, list, func(stage procedure.Stage) string { return cmp.Or(stage.Segment, first) }); err != nil {

@@ -124,7 +124,8 @@ func (s *Service) CheckFiling(ctx context.Context, kind procedure.Kind, form jso
 	if err != nil {
 		return nil, err
 	}
-	c.Findings = append(c.Findings, vacant...)
+	p, _ := s.Procedure(kind)
+	c.Findings = append(append(c.Findings, vacant...), p.CheckVersionNamed(form)...)
 	if err := s.showSubstitutesInPlan(ctx, kind, who, c.Plan); err != nil {
 		return nil, err
 	}

@@ -90,11 +90,19 @@ func (a *assessment) writeEnclosure(v variant, n procedure.Posted) (blocks.Body,
 		text, _ := form[field].(string)
 		return blocks.Text(text), err
 	}
-	hasWork := func(e procedure.Event) bool {
+	for _, e := range v.events {
 		var list procedure.Published
-		return e.Type == procedure.ListPublished && len(e.Fields) > 0 && json.Unmarshal(e.Data, &list) == nil && list.Version == n.Version
+		if e.Type == procedure.ListPublished && json.Unmarshal(e.Data, &list) == nil && list.Version == n.Version {
+			return a.writeListedWork(v, list, len(e.Fields) > 0)
+		}
 	}
-	if a.intake.ListEntry == nil || !slices.ContainsFunc(v.events, hasWork) {
+	return nil, nil
+}
+
+// writeListedWork returns what the notice of a list says about the case's own work. The notices of early releases name
+// the work and do not describe it.
+func (a *assessment) writeListedWork(v variant, list procedure.Published, isDescribed bool) (blocks.Body, error) {
+	if a.intake.ListEntry == nil || len(list.Changes) == 0 {
 		return nil, nil
 	}
 	units := a.who.Units()
@@ -104,24 +112,33 @@ func (a *assessment) writeEnclosure(v variant, n procedure.Posted) (blocks.Body,
 	if work == nil || err != nil {
 		return nil, err
 	}
-	return a.intake.ListNotice(*work), nil
+	op := list.Changes[0].Op
+	if op == "remove" { // the reason does not come from the form
+		return blocks.Text(work.Title), nil
+	}
+	body := blocks.Text(procedure.ListReason(op, work.Title, work.Conditions != ""))
+	if isDescribed {
+		body = blocks.Join(body, work.Describe())
+	}
+	return body, nil
 }
 
 // draftNewReceipt returns the receipt to issue when the facts change from was to is, or nil if the case has none or its text stays.
 func (a *assessment) draftNewReceipt(was, is json.RawMessage) (*procedure.Issued, error) {
-	draft := a.intake.DraftReceipt
-	if draft == nil {
+	isReceipt := func(e procedure.Event) bool { return e.Type == procedure.ReceiptIssued }
+	if a.intake.DraftNotice == nil || !slices.ContainsFunc(a.events, isReceipt) {
 		return nil, nil
 	}
-	wrong, err := draft(was)
+	receipt := procedure.Posted{What: procedure.NoticeReceipt}
+	wrong, err := a.intake.DraftNotice(was, receipt)
 	if err != nil {
 		return nil, err
 	}
-	right, err := draft(is)
-	if err != nil || right == wrong {
+	right, err := a.intake.DraftNotice(is, receipt)
+	if err != nil || right.Text == wrong.Text {
 		return nil, err
 	}
-	return &procedure.Issued{Receipt: a.Case.Number, Text: right}, nil
+	return &procedure.Issued{Receipt: a.Case.Number, Text: right.Text}, nil
 }
 
 // retractNotices declares void, instead of correcting them, the notices that cease to stand because the case goes back.

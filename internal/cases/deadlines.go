@@ -120,7 +120,7 @@ func withAwaitedParty(p procedure.Procedure, w record.Wait) record.Wait {
 		w.Court = party.Who
 		w.For = party.Does
 	}
-	w.For = cmp.Or(p.WaitNames[w.What], w.For)
+	w.For = cmp.Or(p.Beginnings[w.What], w.For)
 	return w
 }
 
@@ -131,7 +131,7 @@ func waitViews(p procedure.Procedure, waits []record.Wait, now time.Time) []Wait
 		if party, named := p.Awaits[w.What]; named {
 			views[i].Party = &party
 		}
-		if w.Until != nil && slices.Contains(p.Beginnings, w.What) {
+		if _, begins := p.Beginnings[w.What]; begins && w.Until != nil {
 			views[i].Begins = calendar.DateOf(*w.Until).String()
 		}
 		if w.Closed == nil && w.Until != nil {

@@ -37,7 +37,7 @@ func TestAWaitForABeginningNamesItsDay(t *testing.T) {
 	t.Parallel()
 	first := calendar.Date{Year: 2027, Month: 4, Day: 20}.Start()
 	now := first.AddDate(0, 0, -5)
-	p := procedure.Procedure{WaitTexts: procedure.WaitTexts{Beginnings: []string{"start"}}}
+	p := procedure.Procedure{WaitTexts: procedure.WaitTexts{Beginnings: map[string]string{"start": ""}}}
 	waits := waitViews(p, []record.Wait{{What: "start", Until: &first}, {What: "display", Until: &first}}, now)
 	require.Equal(t, []string{"2027-04-20", ""}, []string{waits[0].Begins, waits[1].Begins})
 	said := procedure.Situation{Now: now, State: procedure.Running, Waits: []procedure.Waiting{{For: "等待事项开始", Until: &first, Begins: true}}}.Say()
@@ -46,7 +46,7 @@ func TestAWaitForABeginningNamesItsDay(t *testing.T) {
 
 func TestACaseThatWaitsForADaySaysWhatHappensOnIt(t *testing.T) {
 	t.Parallel()
-	texts := procedure.WaitTexts{Beginnings: []string{"start"}, WaitNames: map[string]string{"start": "发布采购公告"}}
+	texts := procedure.WaitTexts{Beginnings: map[string]string{"start": "发布采购公告"}}
 	day := time.Date(2026, time.September, 24, 0, 0, 0, 0, calendar.Zone)
 	waits := []record.Wait{{What: "start", Until: &day}}
 	said, _ := describePlannedStart(procedure.Procedure{WaitTexts: texts}, waits, day.AddDate(0, 0, -9))

@@ -3,6 +3,7 @@ package cases_test
 import (
 	"errors"
 	"net/http"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -66,4 +67,29 @@ func TestANamesakeIsNotNamedByAnotherPost(t *testing.T) {
 		servertest.Expect(t, http.StatusCreated, w.As("director").Do(http.MethodPost, "/cases", `{"kind":"admission","form":{}}`))
 		require.Equal(t, want, w.Sent[0].Filing.Initiator.Name)
 	}
+}
+
+func TestTheCheckTellsAClientWithoutAVersionWhatItGets(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	check := func(form string) []procedure.Finding {
+		r := w.As("clerk").Do(http.MethodPost, "/procedures/admission/check", `{"form":`+form+`}`)
+		c := servertest.Read[procedure.Check](t, r)
+		require.True(t, c.OK)
+		return slices.DeleteFunc(c.Findings, func(f procedure.Finding) bool { return f.Code != "form.version_missing" })
+	}
+	require.Empty(t, check(`{}`), "its steps have never changed")
+
+	w.Kind.Schema = []byte(`{"properties": {"version": {"title": "版本"}}}`)
+	w.Kind = w.Kind.WithVersions(procedure.Versions{{"two reviews"}, {"no copy"}}, nil)
+	require.Empty(t, check(`{"version":1}`))
+	require.Empty(t, check(`{"version":3}`))
+	told := check(`{}`)
+	require.Len(t, told, 1)
+	require.Equal(t, procedure.Fine, told[0].Level)
+	require.Contains(t, told[0].Message, "第 1 版")
+	require.Contains(t, told[0].Message, `"version": 3`)
+
+	servertest.Expect(t, http.StatusCreated, w.As("clerk").Do(http.MethodPost, "/cases", `{"kind":"admission","form":{}}`))
+	require.Empty(t, w.Sent[0].Warnings)
 }

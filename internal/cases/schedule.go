@@ -11,14 +11,14 @@ import (
 )
 
 // stageEndDays returns the day on which each stage last ended, by name, and the day of filing under "". A stage that is open again
-// is left out. With kind.DoneNeedsAnswer, a round that ended without an answer does not count.
+// is left out. In an election, a round that ended without an answer does not count.
 func stageEndDays(kind procedure.Procedure, c record.Case, stages []record.Stage) map[string]calendar.Date {
 	done := map[string]calendar.Date{"": calendar.DateOf(c.StartedAt)}
 	for _, stage := range stages {
 		switch {
 		case stage.Left == nil:
 			delete(done, stage.Stage)
-		case stage.Text != "" || !kind.DoneNeedsAnswer:
+		case stage.Text != "" || kind.Board != procedure.Elections:
 			done[stage.Stage] = calendar.DateOf(*stage.Left)
 		}
 	}

@@ -48,8 +48,9 @@ func (s *Service) describeCase(ctx context.Context, m Loaded, waits []record.Wai
 	for _, w := range waits {
 		if w.Closed == nil {
 			w = withAwaitedParty(m.proc, w)
+			_, begins := m.proc.Beginnings[w.What]
 			sit.Waits = append(sit.Waits, procedure.Waiting{Wait: w.Wait, For: w.For, Court: w.Court, Until: w.Until, Basis: w.Basis,
-				Begins: slices.Contains(m.proc.Beginnings, w.What)})
+				Begins: begins})
 		}
 	}
 	if len(sit.Open) == 0 && sit.Still == nil && slices.ContainsFunc(waits, isOpenWaitForChild) {
@@ -78,10 +79,10 @@ func describePlannedStart(p procedure.Procedure, waits []record.Wait, now time.T
 		return procedure.Sentence{}, false
 	}
 	w := waits[i]
-	if w.Until == nil || p.WaitNames[w.What] == "" || !slices.Contains(p.Beginnings, w.What) {
+	if w.Until == nil || p.Beginnings[w.What] == "" {
 		return procedure.Sentence{}, false
 	}
-	lead, day, rest := "现在等到 ", calendar.DateOf(*w.Until).Seen(now), " "+p.WaitNames[w.What]+"。"
+	lead, day, rest := "现在等到 ", calendar.DateOf(*w.Until).Seen(now), " "+p.Beginnings[w.What]+"。"
 	parts := []procedure.Phrase{{Text: lead}, {Text: day, Strong: true}, {Text: rest}}
 	return procedure.Sentence{Text: lead + day + rest, Parts: parts, Tone: procedure.ToneNormal}, true
 }

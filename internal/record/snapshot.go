@@ -16,7 +16,7 @@ func (d Desk) Snapshot(of procedure.Procedure, clocks []Deadline, now time.Time)
 	snapshot := procedure.Snapshot{
 		Of: of, Now: now, State: k.State, Still: k.Suspended, Applicant: k.UnitName, Joined: k.JoinedTo != "", Correction: k.Correction,
 		Initiator: procedure.Actor{User: k.Initiator, Name: k.InitiatorName, Unit: k.Unit, Role: k.InitiatorRole},
-		Sealed:    of.SealedExecuting && k.State == procedure.Executing,
+		Sealed:    of.Sealed != "" && k.State == procedure.Executing,
 
 		EndRecorded: !k.State.Open(),
 	}

@@ -172,7 +172,7 @@ func Procedure() procedure.Procedure {
 		Summary:   "清单以外的工作，部门须先申请准入、备足经费，经联席会议审定后才能交给社区。",
 		Duration:  "自受理起 15 个工作日内审定；须在开始前 30 个工作日申请",
 		Prepare:   []string{"法定或政策依据", "每个社区的工作量和经费", "开始与结束日期、退出条件", "培训、物资和系统安排"},
-		WaitTexts: procedure.WaitTexts{Beginnings: []string{"start"}, WaitNames: map[string]string{"start": "社区开始这项工作"}},
+		WaitTexts: procedure.WaitTexts{Beginnings: map[string]string{"start": "社区开始这项工作"}},
 		Prefix:    "ZR", Pack: PackID, Initiator: procedure.DepartmentClerk, Pauses: office.Role,
 		Ends:       map[procedure.CaseState]string{procedure.Cancelled: "准入后撤销", procedure.Revoked: "撤销准入"},
 		Bears:      &procedure.Bears{Stage: Handover.Name, Answer: procedure.Received},
@@ -180,7 +180,7 @@ func Procedure() procedure.Procedure {
 		Decides:    []string{"准入办受理", "街道、社区填报意见", "六部门会签评估", "准入联席会议审定"},
 		Stages: []procedure.Stage{FormalReview, Correction, StreetHearing, CommunityHearing, JointReview, Decision, Publication,
 			Funding, Handover, Progress, Inquiry},
-		Graph: flowchart, Segments: flowchart.PhaseNames(),
+		Graph: flowchart,
 		Elsewhere: []string{
 			"北京市西城区（2018）：提前 30 个工作日申请，自受理起 15 个工作日内完成审批",
 			"郑州市二七区（2020）：由联席会议审定；不得对社区另行考核排名，发现加码即撤销",

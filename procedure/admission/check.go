@@ -263,9 +263,9 @@ func (k *checker) checkLists(f Form, c Context) {
 			k.Warn("admission.other_communities", "communities", "清单第 %s 项「%s」只对当时申请的社区准入。所选的社区有 %d 个不在其中，须为它们申请准入",
 				hit.Item.No, hit.Item.Title, len(c.Uncovered[hit.Item.No]))
 		case hit.Item.ValidUntil != nil && (f.End.IsZero() || f.End.String() > *hit.Item.ValidUntil):
-			k.Warn("admission.other_days", "title", "清单第 %s 项「%s」%s到期：如属同一事项，此后的工作须申请准入", hit.Item.No, hit.Item.Title, formatDay(*hit.Item.ValidUntil))
+			k.Warn("admission.other_days", "title", "清单第 %s 项「%s」%s到期：如属同一事项，此后的工作须申请准入", hit.Item.No, hit.Item.Title, procedure.FormatLongDay(*hit.Item.ValidUntil))
 		case !f.Start.IsZero() && f.Start.String() < hit.Item.Start:
-			k.Warn("admission.other_days", "title", "清单第 %s 项「%s」自 %s起：如属同一事项，此前的工作须申请准入", hit.Item.No, hit.Item.Title, formatDay(hit.Item.Start))
+			k.Warn("admission.other_days", "title", "清单第 %s 项「%s」自 %s起：如属同一事项，此前的工作须申请准入", hit.Item.No, hit.Item.Title, procedure.FormatLongDay(hit.Item.Start))
 		default:
 			k.Warn("admission.on_list", "title", "与清单第 %s 项「%s」相近：如属同一事项，无须申请准入", hit.Item.No, hit.Item.Title)
 		}

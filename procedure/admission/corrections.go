@@ -1,10 +1,6 @@
 package admission
 
-import (
-	"strings"
-
-	"gongzhi/procedure"
-)
+import "gongzhi/procedure"
 
 // ListedFields are the fields of the form that the district's list shows, apart from the communities.
 var ListedFields = []string{"title", "legal", "content", "term", "start", "end"}
@@ -39,14 +35,4 @@ func corrections() procedure.CorrectionRules {
 		},
 		Instead: "请撤销这件事，按正确的内容重新申请",
 	}
-}
-
-// draftNotice returns the sentence in which the notice n of a new list names the work, after the reason for the change.
-func (f Facts) draftNotice(n procedure.Posted) procedure.Posted {
-	_, change, _ := strings.Cut(n.Text, "。")
-	why, _, isNamed := strings.Cut(change, "：")
-	if n.Version == "" || !isNamed {
-		return procedure.Posted{}
-	}
-	return procedure.Posted{Text: why + "：" + f.Title}
 }

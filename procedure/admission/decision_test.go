@@ -23,7 +23,3 @@ func TestAStruckDemandWithAnUnchangedTextIsWarnedOf(t *testing.T) {
 	decided.Content = "入户摸排"
 	require.Empty(t, checkRemovedDemands(decided, reviewed))
 }
-
-func TestTheStreetOfANamesakeDoesNotHeadAListOfCommunities(t *testing.T) {
-	require.Equal(t, "潮声社区、灯塔社区、梧桐里街道槐荫社区", joinCommunities([]string{"梧桐里街道槐荫社区", "潮声社区", "灯塔社区"}))
-}

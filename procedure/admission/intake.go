@@ -19,7 +19,7 @@ func Intake(r procedure.Reads) procedure.Intake {
 	i := intake{r}
 	return procedure.Intake{
 		Check: i.Check, File: procedure.FileParsed(Parse, i.File), Alike: i.Alike, RefusedAnswers: i.RefusedAnswers, Publishes: i.Publishes,
-		ListEntry: i.ListEntry, ListNotice: i.ListNotice, Corrections: corrections(), DraftNotice: procedure.DraftParsed(Facts.draftNotice),
+		ListEntry: i.ListEntry, Corrections: corrections(),
 		Matter: describeMatter, Shows: shownFields(), Brief: brief, WarnsOnly: warnedStages(),
 	}
 }
@@ -228,13 +228,9 @@ func (i intake) Publishes(ctx context.Context, number string) (procedure.ListPre
 	if err != nil {
 		return procedure.ListPreview{}, err
 	}
-	conditions, why := s.Conditions(), "准入"
-	if conditions != "" {
-		why = "附条件准入"
-	}
-	work := form.Work(names[1:], conditions)
+	work := form.Work(names[1:], s.Conditions())
 	item := work.ApplyTo(form.Facts(names[0]).Item(number))
-	view := procedure.PreviewList(why+"："+form.Title, i.ListNotice(work).String())
+	view := procedure.PreviewList(procedure.ListReason("add", work.Title, work.Conditions != ""), work.Describe().String())
 	view.Changes = append(view.Changes, procedure.ItemChange{Op: "add", New: &item})
 	return view, nil
 }

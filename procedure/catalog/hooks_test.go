@@ -52,7 +52,6 @@ func TestFunctionsThatBelongTogetherAreSetTogether(t *testing.T) {
 	t.Parallel()
 	for kind, i := range Intakes(nil) {
 		assert.True(t, i.Check != nil && i.File != nil, "%s: Check and File", kind)
-		assert.Equal(t, i.ListEntry != nil, i.ListNotice != nil, "%s: ListEntry and ListNotice", kind)
 		assert.Equal(t, i.ChildForm != nil, i.RepeatedForm != nil, "%s: ChildForm and RepeatedForm", kind)
 	}
 	for kind, h := range PurchaseHooks(nil) {

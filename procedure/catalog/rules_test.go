@@ -180,10 +180,11 @@ func (s *subject) recusal() {
 	excludes := false
 	for _, stage := range s.Stages {
 		excludes = excludes || len(stage.Excludes) > 0
-		judges := stage.Amends == nil && !stage.Advises && slices.ContainsFunc(stage.Options, func(o procedure.Option) bool {
+		advises := s.Voters != "" && stage.Seat.Role == procedure.PartySecretary
+		judges := stage.Amends == nil && !advises && slices.ContainsFunc(stage.Options, func(o procedure.Option) bool {
 			return o.Answer == procedure.Object || o.Answer == procedure.Refuse || o.Effect == procedure.Back
 		})
-		for _, role := range slices.Concat([]procedure.Role{s.Initiator}, s.Also, s.Within) {
+		for _, role := range slices.Concat([]procedure.Role{s.Initiator}, s.Also, s.ExOfficio) {
 			if judges && !slices.Contains(s.ExOfficio, role) && !s.ExcludesApplicant(stage, role) && !s.excepted(ownWork, stage.Name) {
 				s.fault("%s judges an application, and does not exclude an applicant who is %s", stage.Name, role)
 			}

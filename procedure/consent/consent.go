@@ -62,9 +62,8 @@ const (
 // The stages. Their order is defined in workflows/consent.go.
 var (
 	Advice = procedure.Stage{Name: "advice", Title: "前置审查", Segment: "提议", Does: "研究提议并提出意见", Binding: true,
-		RecusalRule: procedure.RecusalRule{Advises: true},
-		Basis:       procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第十条第七项：指导业主大会；期限为本平台设定的 5 日", Tag: "D"},
-		Seat:        secretary, Within: daySpan(AdvicePeriod), RemindDays: 1, EscalateTo: street,
+		Basis: procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第十条第七项：指导业主大会；期限为本平台设定的 5 日", Tag: "D"},
+		Seat:  secretary, Within: daySpan(AdvicePeriod), RemindDays: 1, EscalateTo: street,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "同意提交表决，核定清册", Effect: procedure.Forward, Then: []string{"roll"}},
 			{Answer: procedure.Object, Label: "不宜提交表决", Effect: procedure.Stop, Opinion: true, Danger: true},
@@ -210,7 +209,7 @@ func Procedure() procedure.Procedure {
 			{What: NoticeResult, Title: "表决结果公告", Before: []string{Conditions.Name, Meeting.Name, Permit.Name},
 				Basis: procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第三十四条：居民表决的结果居务公开；业主表决的结果公示由本平台设定", Tag: "D", Figure: ResultDisplay}},
 		},
-		Graph: flowchart, Segments: flowchart.PhaseNames(),
+		Graph: flowchart,
 		Elsewhere: []string{
 			"北京、杭州：方案、预算、费用分摊和补偿须随议题公示，未公示的事项不得表决",
 			"济南（莱芜、钢城）：加装电梯的方案公示 15 日",

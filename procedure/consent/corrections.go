@@ -1,9 +1,7 @@
 package consent
 
 import (
-	"encoding/json"
 	"slices"
-	"strings"
 
 	"gongzhi/procedure"
 )
@@ -56,20 +54,16 @@ func hasFollowedLegalKind(p procedure.Progress) bool {
 }
 
 // draftNotice returns the parts of the published notice n that quote facts which can still be corrected once it is out.
-func draftNotice(facts []byte, n procedure.Posted) (procedure.Posted, error) {
-	var f Facts
-	if err := json.Unmarshal(facts, &f); err != nil {
-		return n, err
+func (f Facts) draftNotice(n procedure.Posted) procedure.Posted {
+	switch {
+	case n.What == NoticeRoll:
+		return f.BareRollNotice("", "")
+	case n.What == NoticeVote:
+		return procedure.Posted{Title: f.NoticeTitle(n.What), Text: "提议人：" + f.ProposedBy()}
+	case n.What == NoticeProgress: // the rest of its title depends on an answer
+		return procedure.Posted{Title: f.Title}
+	case noticeNames[n.What] != "":
+		return procedure.Posted{Title: f.NoticeTitle(n.What)}
 	}
-	var drafted procedure.Posted
-	switch n.What {
-	case NoticeRoll:
-		drafted = f.BareRollNotice("", "")
-	case NoticeVote:
-		drafted.Text = "提议人：" + f.ProposedBy()
-	}
-	if i := strings.LastIndex(n.Title, "："); i >= 0 { // the scheme's name, and then the notice's own
-		drafted.Title = f.Title + n.Title[i:]
-	}
-	return drafted, nil
+	return procedure.Posted{}
 }

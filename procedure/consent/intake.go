@@ -16,7 +16,7 @@ func Intake(r polling.Reads) procedure.Intake {
 	i := intake{r}
 	return procedure.Intake{
 		Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File), ReadFormerNotice: i.ReadFormerNotice,
-		Corrections: corrections(), DraftNotice: draftNotice,
+		Corrections: corrections(), DraftNotice: procedure.DraftParsed(Facts.draftNotice),
 		Matter: describeMatter, Shows: shownFields(),
 	}
 }

@@ -21,7 +21,18 @@ const (
 	NoticeResult      = "result"      // 表决结果公告
 	NoticeMeeting     = "meeting"     // 居民会议决定公告
 	NoticeAccounts    = "accounts"    // 决算公告
+	NoticeFrozen      = "frozen"      // 清册已冻结
+	NoticeProgress    = "progress"    // 施工进展公开 or 工程中止公告
 )
+
+// noticeNames has the names of the notices whose code says what they are called.
+var noticeNames = map[string]string{
+	NoticeRoll: "清册公示", NoticeFrozen: "清册已冻结", NoticeVote: "表决公告", NoticeProvisional: "初步统计结果",
+	NoticeResult: "表决结果公告", NoticeMeeting: "居民会议决定公告", NoticeAccounts: "决算公告",
+}
+
+// NoticeTitle returns the title of the notice with the code what.
+func (f Facts) NoticeTitle(what string) string { return f.Title + "：" + noticeNames[what] }
 
 // chapter is a part of a notice under its own heading.
 type chapter struct{ title, text string }
@@ -45,7 +56,7 @@ func (f Facts) RollNotice(r procedure.RollHead, until calendar.Date) procedure.P
 		subjects = "户、居民或表决人"
 	}
 	return procedure.Posted{
-		What: NoticeRoll, Title: f.Title + "：清册公示", Signed: f.Host, Until: until.String(), Objections: until.String(),
+		What: NoticeRoll, Title: f.NoticeTitle(NoticeRoll), Signed: f.Host, Until: until.String(), Objections: until.String(),
 	}.WithBody(numberChapters(
 		chapter{"公示什么", fmt.Sprintf("清册第 %d 版已核定，现予公示：共 %d 张表决票，%s。按楼栋排列的名单随本公告张贴，姓名、证件号码和电话已隐去。",
 			r.Version, r.Voters, r.Total.Text(f.Options.Counting))},
@@ -66,7 +77,7 @@ func (f Facts) VoteNotice(d procedure.Dates, reveals string) (procedure.Posted, 
 		after += "事项涉及全体居民，表决通过以后由居民会议或者居民代表会议决定。"
 	}
 	return procedure.Posted{
-		What: NoticeVote, Title: f.Title + "：表决公告", Signed: f.Host, Until: d.Notice.Day.String(),
+		What: NoticeVote, Title: f.NoticeTitle(NoticeVote), Signed: f.Host, Until: d.Notice.Day.String(),
 	}.WithBody(numberChapters(
 		chapter{"表决什么", f.Question + "\n提议人：" + f.ProposedBy() + "。"},
 		chapter{"通过后做什么、多少钱、谁出", effect},
@@ -143,7 +154,7 @@ func (f Facts) describeChoiceReaders(reveals string) string {
 // ProvisionalResultNotice returns the notice of the provisional result (初步统计结果). until is the last day for objections.
 func (f Facts) ProvisionalResultNotice(tally, until string) procedure.Posted {
 	return procedure.Posted{
-		What: NoticeProvisional, Title: f.Title + "：初步统计结果", Signed: f.Host, Until: until, Objections: until,
+		What: NoticeProvisional, Title: f.NoticeTitle(NoticeProvisional), Signed: f.Host, Until: until, Objections: until,
 		Text: "初步统计结果：" + tally + "。对结果有异议的，请在询异期内提出。",
 	}
 }
@@ -155,6 +166,6 @@ func (f Facts) ResultNotice(tally, until string) procedure.Posted {
 		remedy = "决定违反法律、法规的，区、街道可以责令改正（城市居民委员会组织法（2025年修订）第三十一条）。"
 	}
 	return procedure.Posted{
-		What: NoticeResult, Title: f.Title + "：表决结果公告", Signed: f.Host, Until: until, Text: "表决结果：" + tally + "。" + remedy,
+		What: NoticeResult, Title: f.NoticeTitle(NoticeResult), Signed: f.Host, Until: until, Text: "表决结果：" + tally + "。" + remedy,
 	}
 }

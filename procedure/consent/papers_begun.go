@@ -21,7 +21,7 @@ func (f Facts) BareRollNotice(until, objections string) procedure.Posted {
 	if f.IsResidentsVote() {
 		subjects = "户、居民或表决人"
 	}
-	return procedure.Posted{What: NoticeRoll, Title: f.Title + "：清册公示", Until: until, Objections: objections,
+	return procedure.Posted{What: NoticeRoll, Title: f.NoticeTitle(NoticeRoll), Until: until, Objections: objections,
 		Text: "清册已核定，现予公示。对" + subjects + "有异议的，请在公示期内向组织者提出，由组织者在表决前复核并答复。"}
 }
 
@@ -47,6 +47,6 @@ func (f Facts) UndatedVoteNotice(until string) (procedure.Posted, error) {
 	if !f.IsResidentsVote() {
 		more += "表决票无法送达的，在小区内公告（业主大会和业主委员会指导规则第二十二条）。"
 	}
-	return procedure.Posted{What: NoticeVote, Title: f.Title + "：表决公告", Until: until,
+	return procedure.Posted{What: NoticeVote, Title: f.NoticeTitle(NoticeVote), Until: until,
 		Text: fmt.Sprintf("提议人：%s。表决问题：「%s」。%s%s", f.ProposedBy(), f.Question, rule, more)}, nil
 }

@@ -49,9 +49,8 @@ var (
 // The stages. Their order is defined in workflows/convention.go.
 var (
 	Study = procedure.Stage{Name: "study", Title: "党组织研究", Segment: "起草", Does: "研究公约草案", Binding: true,
-		RecusalRule: procedure.RecusalRule{Advises: true},
-		Basis:       procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第三十条：重要事项先经社区党组织研究；期限为本平台设定的 5 个工作日", Tag: "D"},
-		Seat:        secretary, Within: &procedure.Span{Figure: StudyPeriod, Unit: calendar.Workday}, RemindDays: 2, EscalateTo: street,
+		Basis: procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第三十条：重要事项先经社区党组织研究；期限为本平台设定的 5 个工作日", Tag: "D"},
+		Seat:  secretary, Within: &procedure.Span{Figure: StudyPeriod, Unit: calendar.Workday}, RemindDays: 2, EscalateTo: street,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "同意，公示草案征求意见", Effect: procedure.Forward, Then: []string{"draft"}},
 			{Answer: procedure.Object, Label: "暂不修订", Effect: procedure.Stop, Opinion: true, Danger: true},
@@ -118,7 +117,7 @@ func Procedure() procedure.Procedure {
 			{What: NoticeOpinions, Title: "草案公示", Basis: Opinions, Before: []string{Draft.Name}},
 			{What: NoticeMeeting, Title: "会议通知", Basis: Notice, Before: []string{Assembly.Name}},
 		},
-		Graph: flowchart, Segments: flowchart.PhaseNames(),
+		Graph:  flowchart,
 		Schema: schema, UI: ui,
 	}
 }

@@ -191,11 +191,10 @@ func declareToday() procedure.Procedure {
 			StandDown, Renomination, Revetting, Place, Proxies, Meeting, MoveDay, AddStation, Count, SuspendPoll, PollRuling, VoidBox, Repoll, RevokeBox,
 			Witnessing, Arrange, MoveNext, NewDay, EarlyLeave, LateLeave, Disqualify, CorrectRoll, ChangeOrganisers, Merged,
 			WriteInVetting, Review, Bar, Handover, Leaders},
-		NoAddedSigners: true, DoneNeedsAnswer: true,
-		WaitTexts: Waits(), Schema: schema, UI: ui, FieldRules: procedure.FieldRules{Computed: ComputedFields()},
+		NoAddedSigners: true,
+		WaitTexts:      Waits(), Schema: schema, UI: ui, FieldRules: procedure.FieldRules{Computed: ComputedFields()},
 	}
 	p.Graph = newFlowchart(p)
-	p.Segments = p.Graph.PhaseNames()
 	return p
 }
 

@@ -28,7 +28,7 @@ func (d *Definition) Procedure() procedure.Procedure {
 	return p
 }
 
-// compileList adds to p the stages of list and its nested lists, with their periods and segments. around has the enclosing lines.
+// compileList adds to p the stages of list and its nested lists, with their periods. around has the enclosing lines.
 func (d *Definition) compileList(p *procedure.Procedure, around []Line, list []Line) {
 	for i, l := range list {
 		for _, inner := range l.Lists() {
@@ -46,9 +46,6 @@ func (d *Definition) compileList(p *procedure.Procedure, around []Line, list []L
 		s := d.compileStage(list, i, around)
 		if len(l.Ask.Within) == 1 { // otherwise the period depends on the case's values
 			p.Figures[l.Name] = int64(l.Ask.Within[0].N)
-		}
-		if !slices.Contains(p.Segments, s.Segment) && !l.Ask.Anytime {
-			p.Segments = append(p.Segments, s.Segment)
 		}
 		p.Stages = append(p.Stages, s)
 		if !d.isInChange(l.Name) {

@@ -59,9 +59,6 @@ func (d *Definition) compileOpen(p *procedure.Procedure, l Line) {
 		if o.Within != nil {
 			p.Figures[s.Name] = int64(o.Within.N)
 		}
-		if !slices.Contains(p.Segments, s.Segment) {
-			p.Segments = append(p.Segments, s.Segment)
-		}
 		p.Stages, p.Decides = append(p.Stages, s), append(p.Decides, o.Name())
 	}
 	p.Stages = append(p.Stages, d.FailureStage(l.Name))

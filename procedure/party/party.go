@@ -159,7 +159,7 @@ func Procedure() procedure.Procedure {
 		Duration: "约两个月：批复、推荐、联审、公示 5 个工作日、开会、批准", Prepare: []string{"本届是第几届", "委员名额", "大会日期"},
 		Decides: []string{"街道党工委批复", "各部门联审", "党员大会选举", "街道党工委复核计票并批准"},
 		Voting:  procedure.Voting{Voters: "党员"},
-		Prefix:  "DZ", Pack: PackID, Initiator: procedure.PartySecretary, Within: []procedure.Role{procedure.StreetOffice},
+		Prefix:  "DZ", Pack: PackID, Initiator: procedure.PartySecretary,
 
 		ExOfficio: []procedure.Role{procedure.StreetOffice},
 
@@ -167,7 +167,7 @@ func Procedure() procedure.Procedure {
 		Withdrawal: procedure.Withdrawal{Sealed: Assembly.Name, SealedWhy: "党员大会以后，选举不能撤销。"},
 		Stages:     stages, NoAddedSigners: true,
 		Displays: []procedure.Display{{What: NoticeCandidates, Title: "人选公示", Basis: Display, Before: []string{Assembly.Name}}},
-		Graph:    flowchart, Segments: flowchart.PhaseNames(), Schema: schema, UI: ui,
+		Graph:    flowchart, Schema: schema, UI: ui,
 	}.WithVersions(versions, declareVersion)
 	// The store takes the fields to encrypt from the catalogue, for the cases of every version.
 	p.UnusedFields = nil

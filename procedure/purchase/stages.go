@@ -28,8 +28,8 @@ var (
 		Basis: newBasis(lawDetail+"第三十一条：临近截止才更正的，顺延截止时间", "T"), Undated: "截止以前都可以更正",
 		Editing: procedure.Editing{Corrects: true, Asks: []string{"change_was", "change"}, Anew: true,
 			Writes: append([]string{"ceiling", "open", "open_at", "place", "contact"}, noticeScoringFields...)},
-		OptionalDuring: "offers", NoReminders: true,
-		Options: []procedure.Option{{Answer: procedure.Publish, Label: "公布更正公告", Said: "已更正", Effect: procedure.Forward}}}
+		OptionalDuring: "offers",
+		Options:        []procedure.Option{{Answer: procedure.Publish, Label: "公布更正公告", Said: "已更正", Effect: procedure.Forward}}}
 	Opening = procedure.Stage{Name: Open, Title: "开标", Segment: "采购", Does: "开标，登记供应商和资格审查", Seat: buyer, EscalateTo: head,
 		NoEarlierDay: true,
 		Basis:        newBasis("按采购文件写明的时间；采用公开招标的，另见"+lawTender+"第四十一条、第四十三条、第四十四条", "T"), Undated: datedByPlan,

@@ -1,10 +1,6 @@
 package refusal
 
-import (
-	"encoding/json"
-
-	"gongzhi/procedure"
-)
+import "gongzhi/procedure"
 
 // corrections returns what follows when a value of a refusal is corrected. Nobody approves a refusal, so the case never goes back.
 func corrections() procedure.CorrectionRules {
@@ -18,9 +14,7 @@ func corrections() procedure.CorrectionRules {
 	}
 }
 
-// draftReceipt returns the text of the receipt in the facts of a refusal.
-func draftReceipt(facts []byte) (string, error) {
-	var f Facts
-	err := json.Unmarshal(facts, &f)
-	return f.Receipt, err
+// draftReceipt returns the text of the receipt, which is all that a refusal issues.
+func (f Facts) draftReceipt(procedure.Posted) procedure.Posted {
+	return procedure.Posted{Text: f.Receipt}
 }

@@ -18,7 +18,7 @@ func Intake(r procedure.Reads) procedure.Intake {
 	i := intake{r}
 	return procedure.Intake{
 		Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File),
-		Corrections: corrections(), DraftReceipt: draftReceipt,
+		Corrections: corrections(), DraftNotice: procedure.DraftParsed(Facts.draftReceipt),
 		Matter: describeMatter,
 	}
 }

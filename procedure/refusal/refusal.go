@@ -47,7 +47,7 @@ func Procedure() procedure.Procedure {
 		Decides: []string{"社区自行决定，不需审批", "准入办、督查、布置部门收到回执"},
 		Prefix:  "JJ", Pack: "local.xw.admission", Initiator: procedure.CommunityDirector, Pauses: procedure.AdmissionOffice, AtOnce: true,
 		Refuses: true, Start: "拒绝一项工作",
-		Stages: []procedure.Stage{OfficeKnows, SupervisionKnows, DepartmentKnows}, Graph: flowchart, Segments: flowchart.PhaseNames(),
+		Stages: []procedure.Stage{OfficeKnows, SupervisionKnows, DepartmentKnows}, Graph: flowchart,
 		Elsewhere: []string{"上海市居民委员会工作条例第二十七条、成都市社区发展治理促进条例第四十四条：清单以外的工作，社区可以拒绝"},
 		Schema:    schema, UI: ui,
 	}

@@ -56,7 +56,7 @@ func Procedure() procedure.Procedure {
 		Duration: "每年一次；审定 15 个工作日内", Prepare: []string{"要增加、修改、删除的事项", "每一项的依据和牵头部门"},
 		Decides: []string{"街道填报意见", "准入联席会议审定", "准入办公布"},
 		Prefix:  "QD", Pack: "local.xw.admission", Initiator: procedure.AdmissionOffice, Pauses: procedure.AdmissionOffice,
-		Stages: []procedure.Stage{Hearing, Decision, Publication}, Graph: flowchart, Segments: flowchart.PhaseNames(),
+		Stages: []procedure.Stage{Hearing, Decision, Publication}, Graph: flowchart,
 		Elsewhere: []string{"北京市街道办事处条例第三十二条：清单定期调整并公布"},
 		Schema:    schema, UI: ui,
 	}

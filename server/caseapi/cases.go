@@ -157,12 +157,13 @@ func (s *Service) countCasesBySegment(ctx context.Context, in *rest.KindPath) (*
 		return nil, cases.ErrNoProcedure
 	}
 	counted, err := s.Reader.Standings(ctx, access.From(ctx).Scope, p.Kind)
-	all := make([]record.Standing, len(p.Segments))
-	for i, segment := range p.Segments {
+	segments := p.Segments()
+	all := make([]record.Standing, len(segments))
+	for i, segment := range segments {
 		all[i].Segment = segment
 	}
 	for _, c := range counted {
-		if i := slices.Index(p.Segments, c.Segment); i >= 0 {
+		if i := slices.Index(segments, c.Segment); i >= 0 {
 			all[i] = c
 		} else {
 			all = append(all, c) // it has entered no stage yet

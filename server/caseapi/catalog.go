@@ -90,8 +90,14 @@ func (s *Service) findProcedure(ctx context.Context, kind string) (procedure.Pro
 	return p, nil
 }
 
+// Procedure is a procedure with what clients need and its declaration implies.
+type Procedure struct {
+	procedure.Procedure
+	Segments []string `json:"segments"`
+}
+
 // getProcedure returns a procedure with its form's layout, under the rules of the caller's district.
-func (s *Service) getProcedure(ctx context.Context, in *rest.KindPath) (*rest.Reply[procedure.Procedure], error) {
+func (s *Service) getProcedure(ctx context.Context, in *rest.KindPath) (*rest.Reply[Procedure], error) {
 	p, err := s.findProcedure(ctx, in.Kind)
 	if err != nil {
 		return nil, err
@@ -104,5 +110,5 @@ func (s *Service) getProcedure(ctx context.Context, in *rest.KindPath) (*rest.Re
 	if p.UI, err = p.Layout(""); err != nil {
 		return nil, err
 	}
-	return rest.Answer(p.WithFieldAccess()), nil
+	return rest.Answer(Procedure{p.WithFieldAccess(), p.Segments()}), nil
 }

@@ -49,7 +49,7 @@ func TestWhereCasesStand(t *testing.T) {
 	w.Record(servertest.PollNumber, procedure.StageEntered, procedure.Entered{Stage: consent.Roll.Name, Segment: consent.Roll.Segment, Round: 1})
 	for login, n := range map[string]int{"director": 1, "stranger": 0} {
 		got := servertest.Read[[]record.Standing](t, w.As(login).Do(http.MethodGet, "/procedures/consent/standing", nil))
-		require.Len(t, got, len(consent.Procedure().Segments))
+		require.Len(t, got, len(consent.Procedure().Segments()))
 		require.Contains(t, got, record.Standing{Segment: consent.Roll.Segment, Cases: n})
 	}
 	servertest.RefusedWith(t, w.As("director").Do(http.MethodGet, "/procedures/none/standing", nil), 404, "procedure.not_found")

@@ -193,7 +193,7 @@ func countKind(p procedure.Procedure, o record.Overview) OverviewKind {
 		}
 	}
 	slices.SortStableFunc(k.Segments, func(a, b OverviewSegment) int {
-		return slices.Index(p.Segments, a.Segment) - slices.Index(p.Segments, b.Segment)
+		return slices.Index(p.Segments(), a.Segment) - slices.Index(p.Segments(), b.Segment)
 	})
 	return k
 }

@@ -256,7 +256,7 @@ func kindFigures(catalog []procedure.Procedure, sums []record.SpellSum, units ma
 		if len(own) == 0 && p.Kind != only {
 			continue
 		}
-		k := KindFigures{Kind: p.Kind, Name: p.Name, Segments: p.Segments, Figures: summarizeDurations(own)}
+		k := KindFigures{Kind: p.Kind, Name: p.Name, Segments: p.Segments(), Figures: summarizeDurations(own)}
 		for _, stage := range p.Stages {
 			here := slices.DeleteFunc(slices.Clone(own), func(sum record.SpellSum) bool { return sum.Stage != stage.Name })
 			f := StageFigures{

@@ -72,13 +72,18 @@ func requireNoticed(t *testing.T, c *Case, faults []recordFault) {
 func inCalmDistrict(t *testing.T, script func(w *World)) {
 	t.Helper()
 	playScript(t, scriptSeed, admissionModel(), func(w *World) {
-		for _, d := range departments {
-			for _, role := range d.roles {
-				w.Actor(DistrictCode+"-"+d.code, role)
-			}
-		}
+		staffDepartments(w)
 		script(w)
 	})
+}
+
+// staffDepartments puts somebody into every post of the district's departments.
+func staffDepartments(w *World) {
+	for _, d := range departments {
+		for _, role := range d.roles {
+			w.Actor(DistrictCode+"-"+d.code, role)
+		}
+	}
 }
 
 // answerStage has the holder of a stage of an admission give an answer that must be accepted.

@@ -15,13 +15,15 @@ import (
 // voteStory plays a script on an owners' vote whose roll has two homes.
 func voteStory(t *testing.T, script func(p *consentPoll)) {
 	t.Helper()
-	story(t, func(w *World) {
-		form := Object{"animal": ownersVote, "rule": "cc278.ordinary", "estate": "望江花园", "title": "屋面改照", "question": "是否同意改造方案？",
-			"effect": "预算 6 万元。", "proposer": "residents_committee", "counting": "owner"}
-		c, r := w.FileDriven(w.Actor("0101", procedure.CommunityDirector), "consent", form, func(*Case) Driver { return Driver{} })
-		r.Must()
-		script(&consentPoll{Case: c})
-	})
+	story(t, func(w *World) { script(fileMisnamedVote(w)) })
+}
+
+func fileMisnamedVote(w *World) *consentPoll {
+	form := Object{"animal": ownersVote, "rule": "cc278.ordinary", "estate": "望江花园", "title": "屋面改照", "question": "是否同意改造方案？",
+		"effect": "预算 6 万元。", "proposer": "residents_committee", "counting": "owner"}
+	c, r := w.FileDriven(w.Actor("0101", procedure.CommunityDirector), "consent", form, func(*Case) Driver { return Driver{} })
+	r.Must()
+	return &consentPoll{Case: c}
 }
 
 func importTwoHomes(p *consentPoll) {

@@ -68,6 +68,8 @@ func TestNoResultDependsOnTheWordingOfANotice(t *testing.T) {
 		"a Party election":                 toItsEnd(partyModel()),
 		"a vote":                           toItsEnd(consentModel()),
 		"an admission":                     toItsEnd(admissionModel()),
+		"a corrected admission":            {admissionModel(), correctAListedWork},
+		"a corrected vote":                 {consentModel(), correctTheNameOfAVote},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -87,7 +89,7 @@ func TestNoResultDependsOnTheWordingOfANotice(t *testing.T) {
 			}
 			want, got := play(keepNotices), play(keepNotices, rewordNotices)
 			for i := range min(len(want), len(got)) {
-				require.Equal(t, steady(want[i]), steady(got[i]))
+				require.Equal(t, withoutQuotedTitles(steady(want[i])), withoutQuotedTitles(steady(got[i])))
 			}
 			require.Len(t, got, len(want))
 		})
@@ -107,6 +109,11 @@ var reprints = []string{"notice"}
 
 // linkedTitle matches the title under which the open data link to a notice.
 var linkedTitle = regexp.MustCompile(`("documentType":"\w+","format":"text/html","id":"[^"]*","title":")[^"]*`)
+
+// quotedTitle matches the title by which a correction notice names the notice that it corrects.
+var quotedTitle = regexp.MustCompile(`更正公告：[^"\n]*|发布的《[^》]*》`)
+
+func withoutQuotedTitles(result string) string { return quotedTitle.ReplaceAllString(result, "") }
 
 // resultsOf returns all that the cases of a world have come to, apart from the stored words of their notices.
 func resultsOf(t *testing.T, w *World, db *sql.DB) []string {
@@ -220,4 +227,21 @@ func complainAboutAnElection(t *testing.T, w *World) {
 	e.handOver()
 	complaint.do(e.street, "decide", "annul", nil)
 	complaint.try(e.street, "annul", "submit", Object{"scope": "winners", "winners": []string{"委甲"}, "reason": "贿选"}).Must()
+}
+
+// correctAListedWork corrects the name of work that is on the district's list.
+func correctAListedWork(t *testing.T, w *World) {
+	staffDepartments(w)
+	c := beginWork(fileSampleAdmission(w, false))
+	correctAndConfirm(c, Object{"title": "协助网点核对"})
+	require.Len(t, noticeTexts(c, procedure.NoticeOfCorrection), 1)
+}
+
+// correctTheNameOfAVote corrects a name that three notices have in their titles.
+func correctTheNameOfAVote(t *testing.T, w *World) {
+	p := fileMisnamedVote(w)
+	reachScheme(p)
+	sendAnswer(p.Case, "scheme", procedure.Submit, reply{attach: true}).Must()
+	correctAndConfirm(p.Case, Object{"title": "屋面改造"})
+	require.Len(t, noticeTexts(p.Case, procedure.NoticeOfCorrection), 3)
 }

@@ -239,10 +239,10 @@ func summarizeSegments(kind procedure.Procedure, line []cases.DayMark) []Electio
 		if stage, ok := kind.Stage(line[i].Stage); ok {
 			segment = stage.Segment
 		}
-		of[i] = cmp.Or(segment, kind.Segments[len(kind.Segments)-1])
+		of[i] = cmp.Or(segment, kind.Segments()[len(kind.Segments())-1])
 	}
 	now := true // until the first part that is not over
-	for _, title := range kind.Segments {
+	for _, title := range kind.Segments() {
 		part := ElectionPart{Title: title, State: "done"}
 		for i, m := range line {
 			if of[i] != title || m.State == daySkipped {

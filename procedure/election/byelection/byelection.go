@@ -77,7 +77,7 @@ func Procedure() procedure.Procedure {
 		FieldRules: procedure.FieldRules{Early: []string{"day"}, Computed: election.ComputedFields()},
 		Ends:       map[procedure.CaseState]string{election.VoidState: "选举无效"},
 		Withdrawal: procedure.Withdrawal{Sealed: election.Count.Name, SealedWhy: "居民已经投票，补选不能撤销。"},
-		Stages:     stages(), Graph: flowchart, Segments: flowchart.PhaseNames(),
-		DoneNeedsAnswer: true, WaitTexts: election.Waits(), Schema: schema, UI: ui,
+		Stages:     stages(), Graph: flowchart,
+		WaitTexts: election.Waits(), Schema: schema, UI: ui,
 	}
 }

@@ -54,7 +54,7 @@ func Procedure() procedure.Procedure {
 		Decides: []string{"各社区分别选举", "街道汇总"},
 		Prefix:  "HJ", Pack: election.PackID, Initiator: procedure.StreetOffice, Pauses: procedure.StreetOffice,
 		Children: []procedure.Kind{party.Kind, election.Kind},
-		Start:    "部署几个社区的选举", Stages: []procedure.Stage{Again, Conclude}, Graph: flowchart, Segments: flowchart.PhaseNames(),
+		Start:    "部署几个社区的选举", Stages: []procedure.Stage{Again, Conclude}, Graph: flowchart,
 		Schema: schema, UI: ui,
 	}.WithVersions(versions, nil)
 }

@@ -96,7 +96,7 @@ func Procedure() procedure.Procedure {
 		Pauses: procedure.StreetOffice, Start: "登记罢免要求",
 		Withdrawal: procedure.Withdrawal{Sealed: Count.Name, SealedWhy: "居民已经投票，罢免要求不能撤回。"},
 		Stages:     slices.Concat([]procedure.Stage{Check, Defence, Call, MoveDay, Vacated, Merged, Count}, incidentStages(), []procedure.Stage{Witnesses, Again, Change}),
-		Graph:      flowchart, Segments: flowchart.PhaseNames(), DoneNeedsAnswer: true, Schema: schema, UI: ui,
+		Graph:      flowchart, Schema: schema, UI: ui,
 		WaitTexts: election.Waits(),
 	}
 }

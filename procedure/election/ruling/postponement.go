@@ -48,7 +48,7 @@ func Postponements() procedure.Procedure {
 		Initiator: procedure.StreetOffice, Pauses: procedure.GovernmentOffice,
 		Withdrawal: procedure.Withdrawal{Sealed: Approve.Name,
 			SealedWhy: "延期已经批复，不能撤销。可以提前换届的，照常部署或者变更选举日。"},
-		Stages: []procedure.Stage{Approve, Follow}, Graph: postponementFlowchart, Segments: postponementFlowchart.PhaseNames(),
+		Stages: []procedure.Stage{Approve, Follow}, Graph: postponementFlowchart,
 		Schema: postponementSchema, UI: postponementUI}
 }
 

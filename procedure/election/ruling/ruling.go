@@ -108,7 +108,7 @@ func Complaints() procedure.Procedure {
 	p.Bound, p.SealedWhy = true, "申诉只能由申诉人撤回：在办理时登记。"
 	p.Stages = []procedure.Stage{Street.Decide, District.Decide, Street.Recount, District.Recount, Street.Reseat, District.Reseat,
 		Street.Annul, District.Annul, Repeat}
-	p.Graph, p.Segments = complaintFlowchart, complaintFlowchart.PhaseNames()
+	p.Graph = complaintFlowchart
 	p.Schema, p.UI = complaintSchema, complaintUI
 	return p
 }
@@ -122,7 +122,7 @@ func Annulments() procedure.Procedure {
 	p.Prepare, p.Decides = []string{"哪个社区的选举", "查明的事实"}, []string{"街道或者区级机关认定", "街道发起重新选举"}
 	p.Bound, p.SealedWhy = true, "不再认定的，请在待办里点「不认定无效」。已经公布的认定不能撤销。"
 	p.Stages = []procedure.Stage{Street.Annul, District.Annul, Repeat}
-	p.Graph, p.Segments = annulmentFlowchart, annulmentFlowchart.PhaseNames()
+	p.Graph = annulmentFlowchart
 	p.Schema, p.UI = annulmentSchema, annulmentUI
 	return p
 }

@@ -76,8 +76,8 @@ var (
 		Editing: procedure.Editing{Corrects: true, Asks: []string{"last"}, Anew: true, Writes: termFields},
 		Options: []procedure.Option{{Answer: procedure.Publish, Label: "发布公告，开始征集", Said: "已发布", Effect: procedure.Forward, Attachment: true, Then: []string{"screening"}}}}
 	Change = procedure.Stage{Name: "change", Title: "更正征集公告", Segment: "征集", Does: "接收申报书；公告须更正的，公布更正公告", Next: "公布更正公告", Seat: office,
-		OptionalDuring: "proposals", NoReminders: true,
-		Basis: PlatformBasis("临近截止才更正的，顺延截止日"), Undated: "截止以前都可以更正",
+		OptionalDuring: "proposals",
+		Basis:          PlatformBasis("临近截止才更正的，顺延截止日"), Undated: "截止以前都可以更正",
 		Editing: procedure.Editing{Corrects: true, Asks: []string{"change"}, Anew: true, Writes: append([]string{"last"}, termFields...)},
 		Options: []procedure.Option{{Answer: procedure.Publish, Label: "公布更正公告", Said: "已更正", Effect: procedure.Forward}}}
 	Screening = procedure.Stage{Name: "screening", Title: "资格初审", Segment: "评审", Does: "开启申报书，逐份初审", Seat: office, EscalateTo: head,
@@ -169,7 +169,7 @@ func Procedure() procedure.Procedure {
 		WaitTexts: procedure.WaitTexts{Awaits: map[string]procedure.AwaitedParty{"proposals": {Who: "社会组织", Does: "申报项目"}}},
 		Stages: []procedure.Stage{Approval, Revision, Notice, Change, Screening, Completion, None, Few,
 			Review, Selection, Decision, Objections, Result, Opening, Succession, Summary},
-		Graph: flowchart, Segments: flowchart.PhaseNames(),
+		Graph:      flowchart,
 		FieldRules: procedure.FieldRules{Computed: []string{"served"}},
 		Schema:     schema, UI: ui,
 	}.WithVersions(Versions, nil)

@@ -128,7 +128,7 @@ func Inquiries() procedure.Procedure {
 		Prefix: "XN", Pack: purchase.PackID, Initiator: procedure.StreetOffice, Pauses: procedure.PurchaseOffice, Start: "登记询问",
 		Withdrawal: procedure.Withdrawal{Bound: true, SealedWhy: noWithdrawalText},
 		Stages:     []procedure.Stage{Reply},
-		Graph:      inquiryFlowchart, Segments: inquiryFlowchart.PhaseNames(), Schema: inquirySchema, UI: ui,
+		Graph:      inquiryFlowchart, Schema: inquirySchema, UI: ui,
 	}
 }
 
@@ -140,7 +140,7 @@ func Challenges() procedure.Procedure {
 		Prefix: "ZY", Pack: purchase.PackID, Initiator: procedure.StreetOffice, Pauses: procedure.PurchaseOffice, Start: "登记质疑",
 		Withdrawal: procedure.Withdrawal{Bound: true, SealedWhy: noWithdrawalText},
 		Stages:     []procedure.Stage{Receipt, Answer, Dismissal},
-		Graph:      challengeFlowchart, Segments: challengeFlowchart.PhaseNames(), Schema: challengeSchema, UI: ui,
+		Graph:      challengeFlowchart, Schema: challengeSchema, UI: ui,
 	}
 }
 
@@ -152,6 +152,6 @@ func Complaints() procedure.Procedure {
 		Prefix: "TS", Pack: purchase.PackID, Initiator: procedure.PurchaseOffice, Pauses: procedure.PurchaseOffice, Start: "登记投诉",
 		Withdrawal: procedure.Withdrawal{Bound: true, SealedWhy: noWithdrawalText},
 		Stages:     []procedure.Stage{Admission, Correction, Refusal, Copies, Defence, Decision},
-		Graph:      complaintFlowchart, Segments: complaintFlowchart.PhaseNames(), Schema: complaintSchema, UI: ui,
+		Graph:      complaintFlowchart, Schema: complaintSchema, UI: ui,
 	}
 }

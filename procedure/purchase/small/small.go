@@ -170,7 +170,7 @@ func Procedure() procedure.Procedure {
 			AbortHint: reasonIsPublic + "。"},
 		Stages: []procedure.Stage{Review, Approval, Meeting, Revision, Signing, Performance,
 			Acceptance, OverrunReview, OverrunApproval, OverrunMeeting, Payment},
-		Graph: flowchart, Segments: flowchart.PhaseNames(),
+		Graph:      flowchart,
 		FieldRules: procedure.FieldRules{Computed: []string{"assessment", "variance"}},
 		Schema:     schema, UI: ui,
 	}.WithVersions(versions, nil)

@@ -79,7 +79,7 @@ var begin, conclude = stage("begin", "发起两件拒绝"), stage("conclude", "�
 
 func definition() procedure.Procedure {
 	return procedure.Procedure{Kind: "campaign", Version: 1, Name: "集中拒绝", Prefix: "JZ", Pack: "local.xw.admission",
-		Summary: "一次拒绝两件没有准入的工作。", Initiator: procedure.CommunityDirector, Segments: []string{"办理"},
+		Summary: "一次拒绝两件没有准入的工作。", Initiator: procedure.CommunityDirector,
 		Stages: []procedure.Stage{begin, conclude},
 		Schema: []byte(`{"type":"object","properties":{"matter":{"type":"string","title":"什么工作"}}}`), UI: []byte(`{}`)}
 }

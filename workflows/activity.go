@@ -5,6 +5,8 @@ import (
 
 	"go.temporal.io/sdk/temporal"
 	"go.temporal.io/sdk/workflow"
+
+	"gongzhi/procedure"
 )
 
 // readActivity runs a read as a local activity with a short timeout, and falls back to a regular activity, which operators can see and
@@ -46,4 +48,28 @@ func executeRegular(ctx workflow.Context, budget time.Duration, summary string, 
 		RetryPolicy: &temporal.RetryPolicy{InitialInterval: time.Second, MaximumInterval: time.Minute},
 	})
 	return workflow.ExecuteActivity(visible, activity, args...).Get(ctx, result)
+}
+
+// writeTimeout is the timeout of one attempt of Write. It is long, because a million ballots are counted one by one.
+const writeTimeout = 5 * time.Minute
+
+// Read runs an activity without side effects, and stores its result. An error fails the case.
+func (c Case) Read(summary string, activity, result any, args ...any) {
+	c.Fail(readActivity(c.ctx, summary, activity, result, args...))
+}
+
+// Write runs an activity with side effects unless the case is over. An error fails the case.
+func (c Case) Write(summary string, activity, result any, args ...any) {
+	if !c.IsOver() {
+		c.Fail(writeActivity(c.ctx, writeTimeout, summary, activity, result, args...))
+	}
+}
+
+// CheckReady runs an activity that returns a procedure.BlockReason, and converts a reason into a refusal.
+func (c Case) CheckReady(summary string, activity any, args ...any) error {
+	var reason procedure.BlockReason
+	if err := readActivity(c.ctx, summary, activity, &reason, args...); err != nil || reason.Why == "" {
+		return err
+	}
+	return procedure.Conflictf(reason.Code, "%s", reason.Why)
 }

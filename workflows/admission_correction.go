@@ -10,11 +10,11 @@ import (
 )
 
 // followCorrection updates what an admission has derived from the corrected values. Tasks and waits that depend on the dates or the
-// amount follow by themselves, once it has returned: see changeOf.
+// amount follow by themselves, once it has returned: see ChangeOf.
 func (c admissionCase) followCorrection(k Case, made procedure.Correction) {
 	side := c.onLane(k)
 	side.followUrgency()
-	if c.isUnwinding() { // the case goes back, and publishes the work anew
+	if c.IsGoingBack() { // the case goes back, and publishes the work anew
 		return
 	}
 	changes := func(fields ...string) bool {
@@ -29,8 +29,8 @@ func (c admissionCase) followCorrection(k Case, made procedure.Correction) {
 	if told {
 		side.CopyTo("这项工作的「"+strings.Join(made.Titles, "」「")+"」已经更正，请按更正后的办理", admission.CommunityHearing.Seat, "")
 	}
-	wasHeard := c.rounds[admission.CommunityHearing.Name] > 0
-	if wasHeard && changes(admission.AssessedFields...) && side.usesNewPath(gate.HeardCommunitiesAreTold) {
+	wasHeard := c.Rounds(admission.CommunityHearing) > 0
+	if wasHeard && changes(admission.AssessedFields...) && side.UsesNewPath(gate.HeardCommunitiesAreTold) {
 		why := "征求过意见的这项工作，" + procedure.QuoteTitles(made.Titles) + "已经更正"
 		side.CopyTo(why, admission.StreetHearing.Seat, "")
 		if !told {
@@ -38,34 +38,25 @@ func (c admissionCase) followCorrection(k Case, made procedure.Correction) {
 		}
 	}
 	if changes("start") {
-		c.explainReplacement(admission.Funding)
+		c.ExplainReplacement(admission.Funding)
 	}
 	if p := c.run.period; p != nil && c.hasMoved(*p) {
-		c.explainReplacement(admission.Progress)
+		c.ExplainReplacement(admission.Progress)
 	}
 	if c.run.reporting && changes("end") {
 		side.Settle(c.executionWait())
 		side.Expect(c.executionWait())
 	}
-	if c.approved && c.state != procedure.Executing && changes("end") {
+	if c.IsApproved() && c.State() != procedure.Executing && changes("end") {
 		c.watchLastDay()
-	}
-}
-
-// explainReplacement gives the open tasks of a stage the correction as the reason for closing them.
-func (c admissionCase) explainReplacement(stage procedure.Stage) {
-	for _, t := range c.liveTasks() {
-		if t.round.stage.Name == stage.Name {
-			t.round.overtaken = whyReplaced
-		}
 	}
 }
 
 // correctListedItem publishes a version of the district's list in which the matter's item is as the form says now.
 func (c admissionCase) correctListedItem() {
-	right := c.matter.Item(c.filing.Case)
+	right := c.matter.Item(c.Filing().Case)
 	var changes []procedure.ListChange
-	for _, item := range (cleaner{c.Case}).ListedItems() {
+	for _, item := range c.ListedItems() {
 		item.Title, item.Basis, item.ValidUntil = right.Title, right.Basis, right.ValidUntil
 		changes = append(changes, procedure.ListChange{Op: "change", Item: item})
 	}
@@ -75,11 +66,21 @@ func (c admissionCase) correctListedItem() {
 // undoAdmission takes back the approval and the list item of an earlier pass, so that no community is bound while the case is heard
 // and decided again. In the first pass it does nothing.
 func (c admissionCase) undoAdmission() {
-	c.approved = false
+	c.UndoApproval()
 	c.run.lastDayWatch++
 	if c.run.listed {
 		c.run.listed = false
-		c.stopCatchingUp()
-		c.cleanUp(removeFromList, "更正以后重新办理，暂时移出")
+		c.StopCatchingUp()
+		c.CleanUp(removeFromList, "更正以后重新办理，暂时移出")
+	}
+}
+
+// askForFunds has the applicant pay: no community takes the matter on before the money has arrived. A corrected start or amount
+// replaces the task.
+func (c admissionCase) askForFunds() {
+	for again := true; again && !c.IsOver(); {
+		changed := ChangeOf(c.Case, func() string { return c.matter.Start.String() + c.fundingSubject() })
+		answer := c.Decide(admission.Funding, DueOn(c.matter.Start), About(c.fundingSubject()), Until(changed), WithCloseReason(WhyReplaced))
+		again = answer == procedure.NoAnswer && changed()
 	}
 }

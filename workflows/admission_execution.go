@@ -18,7 +18,7 @@ type period struct {
 
 // reportingPeriod returns the nth reporting period. All communities share it, whenever they have started.
 func (c admissionCase) reportingPeriod(n int) period {
-	months := max(int(c.filing.Figures[admission.ProgressInterval]), 1)
+	months := max(int(c.Filing().Figures[admission.ProgressInterval]), 1)
 	p := period{n: n, first: c.matter.Start.AddMonths((n - 1) * months), end: c.matter.Start.AddMonths(n * months).AddDays(-1)}
 	if !c.matter.End.IsZero() && !p.end.Before(c.matter.End) {
 		p.end, p.last = c.matter.End, true
@@ -37,7 +37,7 @@ func (c admissionCase) firstPeriod() int {
 // currentPeriod returns the reporting period in which today lies, or else the first or the last one.
 func (c admissionCase) currentPeriod() period {
 	p := c.reportingPeriod(1)
-	for !p.last && c.today().After(p.end) {
+	for !p.last && c.Today().After(p.end) {
 		p = c.reportingPeriod(p.n + 1)
 	}
 	return p
@@ -45,8 +45,8 @@ func (c admissionCase) currentPeriod() period {
 
 // awaitStart waits for the matter's first day, wherever a correction moves it.
 func (c admissionCase) awaitStart() {
-	for again := true; again && !c.isOver(); {
-		moved := changeOf(c.Case, func() calendar.Date { return c.matter.Start })
+	for again := true; again && !c.IsOver(); {
+		moved := ChangeOf(c.Case, func() calendar.Date { return c.matter.Start })
 		c.Await(procedure.Waiting{What: "start", For: "等待事项开始", Court: procedure.Time, Outside: true, Until: new(c.matter.Start.Start()),
 			Basis: admission.Handover.Basis}, moved)
 		again = moved()
@@ -75,16 +75,16 @@ func (c admissionCase) execute(n int) (procedure.Outcome, error) {
 		ended = !continues
 	})
 	if continues && !run.revoked {
-		return c.ContinueAsNew(n, run.handovers...)
+		return c.ContinueAsNew(n, &run.handovers)
 	}
 	run.reporting = false
 	c.endHandovers()
 	c.Settle(c.executionWait())
 	if run.revoked {
-		c.cleanUp(removeFromList, "撤销准入")
+		c.CleanUp(removeFromList, "撤销准入")
 		return c.Close(procedure.Revoked, "查实加码，撤销准入")
 	}
-	c.cleanUp(removeFromList, "到期自动退出")
+	c.CleanUp(removeFromList, "到期自动退出")
 	c.Expire()
 	return c.Close(procedure.Completed, c.endText())
 }
@@ -93,24 +93,24 @@ func (c admissionCase) execute(n int) (procedure.Outcome, error) {
 // before that, it returns the next period and true. After a correction of the dates it goes on with the period in which today lies.
 func (c admissionCase) collectReports(n int) (next int, continues bool) {
 	opened := 0 // the last period in this run: a new run would not know who has reported on it
-	for !c.isOver() && !c.run.revoked {
-		if n > opened && c.shouldContinueAsNew(c.run.handovers...) && !c.isInquiring() {
+	for !c.IsOver() && !c.run.revoked {
+		if n > opened && c.ShouldContinueAsNew(&c.run.handovers) && !c.isInquiring() {
 			return n, true
 		}
 		opened = max(opened, n)
 		p := c.reportingPeriod(n)
 		c.runPeriod(p)
 		if c.reportingPeriod(n).last && !c.run.revoked { // a pending correction may move the last day
-			c.awaitChanges()
+			c.AwaitChanges()
 		}
 		switch now := c.currentPeriod(); {
 		case !c.hasMoved(p) && c.reportingPeriod(n).last:
 			return n, false
 		case !c.hasMoved(p):
 			n++
-		case c.today().After(now.end):
+		case c.Today().After(now.end):
 			return n, false
-		case c.today().Before(now.first):
+		case c.Today().Before(now.first):
 			c.awaitStart()
 			n = c.currentPeriod().n
 		default:
@@ -122,7 +122,7 @@ func (c admissionCase) collectReports(n int) (next int, continues bool) {
 
 // isInquiring reports whether a complaint is being examined, even if its task is not open yet.
 func (c admissionCase) isInquiring() bool {
-	return c.run.inquiring && c.usesNewPath(gate.InquiryStaysInItsRun)
+	return c.run.inquiring && c.UsesNewPath(gate.InquiryStaysInItsRun)
 }
 
 // hasMoved reports whether a correction has given the period p other days.
@@ -133,22 +133,22 @@ func (c admissionCase) hasMoved(p period) bool {
 
 // isCutShort reports whether the period p ends early: the admission is revoked, or a correction that has moved p is complete.
 func (c admissionCase) isCutShort(p period) bool {
-	return c.run.revoked || c.runningConsequences == 0 && c.hasMoved(p)
+	return c.run.revoked || !c.IsFollowingChanges() && c.hasMoved(p)
 }
 
 // runPeriod asks each community that has started for its progress report of p. It waits for all reports and p's end, unless p is cut short.
 func (c admissionCase) runPeriod(p period) {
 	c.run.period = &p
-	c.Each(c.executing, func(k Case, unit string) { c.onLane(k).askForProgress(unit, p) })
-	c.waitUntil(new(p.end.End()), "等待下一期", func() bool { return c.isCutShort(p) })
+	c.Each(c.Executing(), func(k Case, unit string) { c.onLane(k).askForProgress(unit, p) })
+	c.WaitUntil(new(p.end.End()), "等待下一期", func() bool { return c.isCutShort(p) })
 	c.run.period = nil
-	c.waitUntil(nil, "等待本期报送", func() bool { return c.run.lateReports == 0 })
+	c.WaitUntil(nil, "等待本期报送", func() bool { return c.run.lateReports == 0 })
 }
 
 // joinPeriod asks a community that has just started for the open period's report, and waits for it. Between periods it does nothing.
 func (c admissionCase) joinPeriod(unit string) {
 	p := c.run.period
-	if p == nil || c.today().After(p.end) {
+	if p == nil || c.Today().After(p.end) {
 		return
 	}
 	c.run.lateReports++
@@ -171,12 +171,10 @@ func (c admissionCase) askForProgress(unit string, p period) {
 // examineComplaints awaits complaints of excess demands (加码) and runs an inquiry on each, until ended is true or an inquiry
 // revokes the admission. It reports whether one did.
 func (c admissionCase) examineComplaints(ended func() bool) (revoked bool) {
-	for !c.isOver() && !ended() {
-		c.waitUntil(nil, "等待反映", func() bool { return len(c.complaints) > 0 || ended() })
-		if c.isOver() || len(c.complaints) == 0 {
+	for !c.IsOver() && !ended() {
+		if !c.AwaitComplaint(ended) {
 			continue
 		}
-		c.caseState.complaints = c.complaints[1:]
 		c.run.inquiring = true
 		c.CopyTo("社区反映加码", admission.Supervisor(), "")
 		answer := c.Decide(admission.Inquiry, Until(ended))

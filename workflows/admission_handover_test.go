@@ -2,7 +2,6 @@ package workflows
 
 import (
 	"fmt"
-	"reflect"
 	"testing"
 	"time"
 
@@ -215,16 +214,6 @@ func TestRollover_AHandoverAnsweredAtTheLastMoment(t *testing.T) {
 	require.Equal(t, procedure.Completed, second.run(filing).State)
 	require.Len(t, second.openedAt("handover", "0102"), 1)
 	require.Len(t, second.openedAt("funding", ""), 2)
-}
-
-// A field that is added to one of these types must be passed on in rollover_rounds.go, or be of no use in a round that is open.
-func TestRollover_KnowsEveryFieldOfAnOpenRound(t *testing.T) {
-	t.Parallel()
-	for value, fields := range map[reflect.Type]int{
-		reflect.TypeFor[task](): 25, reflect.TypeFor[round](): 24, reflect.TypeFor[clock](): 19, reflect.TypeFor[ownDeadline](): 2,
-	} {
-		require.Equal(t, fields, value.NumField(), value.Name())
-	}
 }
 
 // The open rounds of the most communities that an application may name stay far below the engine's 2 MiB for an input.

@@ -16,17 +16,15 @@ type amendments struct {
 	opening             map[string]bool       // amendments that are open, by stage
 	runningConsequences int                   // how many amendments are running their consequences
 	everOpened          bool                  // an amendment or a correction has been opened
-	// interpretAmendment runs an amendment of a defined procedure, with all that follows from it. It is nil in a procedure in Go.
-	interpretAmendment func(k Case, stage procedure.Stage)
 
 	waits   map[string]string     // what the open waits are for, by id
 	segment string                // the case's current segment of the stage bar
-	parked  map[*lane]func() bool // the wake condition of each waiting lane
+	parked  map[*Lane]func() bool // the wake condition of each waiting lane
 }
 
 func newAmendments() amendments {
 	return amendments{consequences: map[string]func(Case){}, made: map[string]int{}, opening: map[string]bool{},
-		waits: map[string]string{}, parked: map[*lane]func() bool{}}
+		waits: map[string]string{}, parked: map[*Lane]func() bool{}}
 }
 
 // OnAmendment registers follow to run each time the amendment (变更) that stage decides is made. follow runs on the amendment's own
@@ -99,8 +97,8 @@ func (c Case) openAmendment(cmd procedure.Command) error {
 
 // runAmendment runs an amendment's stage while the amendment is possible. If it is made, it counts it and calls OnAmendment's function.
 func (c Case) runAmendment(stage procedure.Stage) {
-	if c.interpretAmendment != nil {
-		c.interpretAmendment(c, stage)
+	if c.interpreter != nil {
+		c.interpreter.Amend(c, stage)
 		c.opening[stage.Name] = false
 		return
 	}
@@ -123,11 +121,11 @@ func (c Case) areOtherLanesIdle() bool {
 	if c.lane.busy {
 		own = 1
 	}
-	return c.busyLanes == own && !c.isAnyLaneWaking(func(l *lane) bool { return !l.isAmendment })
+	return c.busyLanes == own && !c.isAnyLaneWaking(func(l *Lane) bool { return !l.isAmendment })
 }
 
 // isAnyLaneWaking reports whether any waiting lane that the filter some accepts has a wake condition that is true now.
-func (f *caseState) isAnyLaneWaking(some func(*lane) bool) bool {
+func (f *caseState) isAnyLaneWaking(some func(*Lane) bool) bool {
 	//workflowcheck:ignore the conditions change nothing, so their order does not matter
 	for l, enough := range f.parked {
 		if some(l) && enough() {
@@ -137,11 +135,11 @@ func (f *caseState) isAnyLaneWaking(some func(*lane) bool) bool {
 	return false
 }
 
-// awaitChanges waits until no correction is pending, and the consequences of amendments and corrections have been carried out. On
+// AwaitChanges waits until no correction is pending, and the consequences of amendments and corrections have been carried out. On
 // their own lanes it returns at once.
-func (c Case) awaitChanges() {
+func (c Case) AwaitChanges() {
 	if !c.areChangesSettled() && !c.lane.isAmendment {
-		c.waitUntil(nil, "变更", c.areChangesSettled)
+		c.WaitUntil(nil, "变更", c.areChangesSettled)
 	}
 }
 

@@ -15,166 +15,19 @@ import (
 	"gongzhi/workflows/gate"
 )
 
-// Option configures one round of a stage.
-type Option func(*askOptions)
-
-type askOptions struct {
-	target       string             // the unit of a seat at AtTarget
-	ofEach       bool               // the stage is asked of each community of the case
-	person       *procedure.Holder  // the person in that unit who is asked by name
-	assignee     *procedure.Holder  // receives the assignee that the answer names
-	people       []procedure.Holder // people who are asked by name, each with a task
-	beside       procedure.Role     // a post that is asked too: see Beside
-	answerer     *procedure.Actor   // receives the actor who answered
-	subject      string             // «2026年10月»
-	failedCount  string             // why the previous count, such as of a quorum, failed
-	set          procedure.Set
-	series       *string       // the key under which rounds are numbered; nil: the target unit
-	dueDay       calendar.Date // a fixed due day
-	keptAnswers  []*task       // answers that stay valid when a step is asked again after 撤回
-	takenBack    *task         // the answer that was taken back, whose holder is asked again
-	moot         func() bool   // reports that the round is no longer needed
-	mootWhy      string        // the reason with which its tasks are then closed
-	command      string        // the server's command that has the stage opened, by which a forecast replays it
-	round        **round       // receives the round when it opens
-	precondition precondition
-	edits        []func(procedure.Stage) procedure.Stage
-}
-
-// precondition refuses an answer whose precondition is not met. It may run activities. It is called before the answer is accepted, so a refused
-// answer has no effect.
-type precondition func(k Case, stage string, a procedure.Answer) error
-
-// For assigns the stage to one unit.
-func For(unit string) Option { return func(a *askOptions) { a.target = unit } }
-
-// ForCommunity assigns the stage to one of the case's communities, when each of them gets a round. Of communities that have merged
-// since the filing, only one is asked; the rounds of the others do not open.
-func ForCommunity(unit string) Option { return func(a *askOptions) { a.target, a.ofEach = unit, true } }
-
-// To assigns the stage to the holder that an earlier answer named (派单). who is read when the stage opens.
-func To(who *procedure.Holder) Option {
-	return func(a *askOptions) {
-		a.target = who.Unit
-		if who.User != "" {
-			a.person = new(*who)
-		}
-	}
-}
-
-// toPeople assigns the stage to the given people, with one task each. people must not be empty.
-func toPeople(people []procedure.Holder) Option {
-	return func(a *askOptions) { a.target, a.people = people[0].Unit, people }
-}
-
-// Beside also asks a post of the filing unit, if somebody holds it. The first answer then decides (或签).
-func Beside(role procedure.Role) Option { return func(a *askOptions) { a.beside = role } }
-
-// Naming returns the option that stores in *who the assignee whom the round's answer names, if it names one.
-func Naming(who *procedure.Holder) Option { return func(a *askOptions) { a.assignee = who } }
-
-// AnsweredBy stores in who the actor who answered, so that later steps can act in their name.
-func AnsweredBy(who *procedure.Actor) Option { return func(a *askOptions) { a.answerer = who } }
-
-// About sets the subject that tells similar tasks apart.
-func About(subject string) Option { return func(a *askOptions) { a.subject = subject } }
-
-// withFailedCount adds why, the reason that the previous count (such as of a quorum) failed, to the stage's event and task texts.
-func withFailedCount(why string) Option { return func(a *askOptions) { a.failedCount = why } }
-
-// taskText returns the instruction on h's task: Stage.Does with the reason for a failed previous count, if any. In a stage that an
-// external system answers, a human holder is told to follow up on that system's answer instead.
-func (r *round) taskText(h procedure.Holder) string {
-	if r.stage.System != "" && h.Role != procedure.Service {
-		return "跟进「" + r.stage.System + "」的答复，对方不答复的代为登记"
-	}
-	if r.failed == "" {
-		return r.stage.Does
-	}
-	return r.stage.Does + "（上次" + r.failed + "）"
-}
-
-// inSeries numbers the stage's rounds under the key series instead of the target unit, so each new key starts at round 1.
-func inSeries(series string) Option { return func(a *askOptions) { a.series = &series } }
-
-// Edited changes the stage for this round. edit gets the stage as the case's version declares it, and may change its
-// options in place. Edits apply in the order of the options.
-func Edited(edit func(procedure.Stage) procedure.Stage) Option {
-	return func(a *askOptions) { a.edits = append(a.edits, edit) }
-}
-
-// WithoutAnswer leaves out an answer that the case cannot take in this round.
-func WithoutAnswer(answer procedure.Answer) Option {
-	return Edited(func(s procedure.Stage) procedure.Stage {
-		s.Options = slices.DeleteFunc(s.Options, func(o procedure.Option) bool { return o.Answer == answer })
-		return s
-	})
-}
-
-// WithReason gives an answer another label in this round, and makes it need an opinion.
-func WithReason(answer procedure.Answer, label string) Option {
-	return Edited(func(s procedure.Stage) procedure.Stage { return s.WithReason(answer, label) })
-}
-
-// Worded replaces what the task asks its holder to do (Stage.Does) in this round.
-func Worded(does string) Option {
-	return Edited(func(s procedure.Stage) procedure.Stage {
-		s.Does = does
-		return s
-	})
-}
-
-// AtSeat asks another seat than the stage's own in this round.
-func AtSeat(seat procedure.Seat) Option {
-	return Edited(func(s procedure.Stage) procedure.Stage {
-		s.Seat = seat
-		return s
-	})
-}
-
-// exactly asks stage as it is given. It is for stages that were taken from the case's own declaration and then edited.
-func exactly(stage procedure.Stage) Option {
-	return Edited(func(procedure.Stage) procedure.Stage { return stage })
-}
-
-// declaredStage returns the stage that a round asks: the one of the same name in the case's version of the procedure,
-// with the round's edits. The interpreter of a definition builds the stage of each round itself.
-func (c Case) declaredStage(stage procedure.Stage, a askOptions) procedure.Stage {
-	if declared, found := c.def.Stage(stage.Name); found && c.filing.Definition == "" {
-		stage = declared
-	}
-	for _, edit := range a.edits {
-		stage.Options = slices.Clone(stage.Options)
-		stage = edit(stage)
-	}
-	return stage
-}
-
-// DueOn fixes the due day.
-func DueOn(d calendar.Date) Option { return func(a *askOptions) { a.dueDay = d } }
-
-// Until ends the round without an answer once moot returns true.
-func Until(moot func() bool) Option { return func(a *askOptions) { a.moot = moot } }
-
-// withCloseReason sets the reason with which the tasks are closed when Until ends the round.
-func withCloseReason(why string) Option { return func(a *askOptions) { a.mootWhy = why } }
-
-// Provided makes the round refuse each answer for which p returns an error.
-func Provided(p precondition) Option { return func(a *askOptions) { a.precondition = p } }
-
-// round is one entry of a case into a stage, with its own tasks and deadline.
-type round struct {
+// Round is one entry of a case into a stage, with its own tasks and deadline.
+type Round struct {
 	stage        procedure.Stage
 	n            int
-	step         string // «形式审查#2»: labels the round's activities and timers in the history
+	label        string // «形式审查#2»: labels the round's activities and timers in the history
 	tasks        []*task
 	waiting      []assignment // 依次: the holders whose turn has not come
-	clock        *clock
+	clock        *Clock
 	superior     *procedure.Holder
 	superiors    map[string]procedure.Holder // by unit, if the communities are in several streets
-	lane         *lane
+	lane         *Lane
 	subject      string
-	failed       string // why the previous count failed: see withFailedCount
+	failed       string // why the previous count failed: see WithFailedCount
 	set          procedure.Set
 	facts        json.RawMessage // the facts of the form that came with its answer; nil: no form came
 	opened       int64           // the event that opened it: rounds are ordered by it
@@ -194,8 +47,8 @@ type round struct {
 
 // runRound opens a stage's tasks, waits for the answers while reminders fire, closes the stage and returns the round. It returns nil
 // if the case is over, or if the community has been merged (ForCommunity).
-func (c Case) runRound(stage procedure.Stage, opts ...Option) *round {
-	if c.isOver() {
+func (c Case) runRound(stage procedure.Stage, opts ...Option) *Round {
+	if c.IsOver() {
 		return nil
 	}
 	var a askOptions
@@ -217,35 +70,60 @@ func (c Case) runRound(stage procedure.Stage, opts ...Option) *round {
 		standing.report(a)
 		return standing
 	}
-	if c.isCatchingUp() && !a.dueDay.IsZero() { // the day was computed in the past
-		c.stopCatchingUp()
-		a.dueDay = c.laterOfTodayAnd(a.dueDay)
+	if c.IsCatchingUp() && !a.dueDay.IsZero() { // the day was computed in the past
+		c.StopCatchingUp()
+		a.dueDay = c.LaterOfTodayAnd(a.dueDay)
 	}
-	c.stopCatchingUp()
+	c.StopCatchingUp()
 	key := stage.Name + *cmp.Or(a.series, &a.target)
 	c.rounds[key]++
-	r := &round{stage: stage, n: c.rounds[key], lane: c.lane, subject: a.subject, failed: a.failedCount, set: a.set, moot: a.moot, precondition: a.precondition}
+	r := &Round{stage: stage, n: c.rounds[key], lane: c.lane, subject: a.subject, failed: a.failedCount, set: a.set, moot: a.moot, precondition: a.precondition}
 	r.overtaken = a.mootWhy
-	r.step = fmt.Sprintf("%s#%d", stage.Title, r.n)
+	r.label = fmt.Sprintf("%s#%d", stage.Title, r.n)
 	c.markStep(fmt.Sprintf("%s#%d", key, r.n))
 	if !c.openRound(r, a) {
 		return nil
 	}
-	c.noteStep(step{key: roundKey(stage, a), round: r})
+	c.noteEntry(pathEntry{key: roundKey(stage, a), round: r})
 	if a.round != nil {
 		*a.round = r
 	}
 	return c.finishRound(r, a)
 }
 
+// taskText returns the instruction on h's task: Stage.Does with the reason for a failed previous count, if any. In a stage that an
+// external system answers, a human holder is told to follow up on that system's answer instead.
+func (r *Round) taskText(h procedure.Holder) string {
+	if r.stage.System != "" && h.Role != procedure.Service {
+		return "跟进「" + r.stage.System + "」的答复，对方不答复的代为登记"
+	}
+	if r.failed == "" {
+		return r.stage.Does
+	}
+	return r.stage.Does + "（上次" + r.failed + "）"
+}
+
+// declaredStage returns the stage that a round asks: the one of the same name in the case's version of the procedure,
+// with the round's edits. The interpreter of a definition builds the stage of each round itself.
+func (c Case) declaredStage(stage procedure.Stage, a askOptions) procedure.Stage {
+	if declared, found := c.def.Stage(stage.Name); found && c.interpreter == nil {
+		stage = declared
+	}
+	for _, edit := range a.edits {
+		stage.Options = slices.Clone(stage.Options)
+		stage = edit(stage)
+	}
+	return stage
+}
+
 // finishRound waits for the answers of an open round, closes its remaining tasks and its clock, and records that the stage was
 // left. It returns r with its answer set, or nil when the case is over.
-func (c Case) finishRound(r *round, a askOptions) *round {
+func (c Case) finishRound(r *Round, a askOptions) *Round {
 	stage := r.stage
-	for !r.isSettled() && !c.isOver() && !r.isCancelled() {
+	for !r.isSettled() && !c.IsOver() && !r.isCancelled() {
 		c.awaitRoundChange(r)
 	}
-	if c.isOver() {
+	if c.IsOver() {
 		return nil
 	}
 	if !r.replaced {
@@ -259,7 +137,7 @@ func (c Case) finishRound(r *round, a askOptions) *round {
 	if left.Happened != nil {
 		c.lane.reached = left.Happened.Day
 	}
-	if stage.Sign.IsCosigned() && !r.isSettled() && r.answer != procedure.NoAnswer && c.usesNewPath(gate.CosigningCutShort) {
+	if stage.Sign.IsCosigned() && !r.isSettled() && r.answer != procedure.NoAnswer && c.UsesNewPath(gate.CosigningCutShort) {
 		left.Answer, left.Text = procedure.NoAnswer, "会签没有完成，不形成结论（已有的答复："+r.text+"）"
 	}
 	for _, t := range r.tasks {
@@ -275,20 +153,23 @@ func (c Case) finishRound(r *round, a askOptions) *round {
 	return r
 }
 
-// report stores the assignee and the author of the round's answer where a asks for them.
-func (r *round) report(a askOptions) {
+// report stores what a asks to know of the round's answer.
+func (r *Round) report(a askOptions) {
 	if to := r.namedAssignees(); to != nil && a.assignee != nil {
 		*a.assignee = to[0]
 	}
 	if a.answerer != nil {
 		*a.answerer = r.decider()
 	}
+	if a.hasForm != nil {
+		*a.hasForm = r.facts != nil
+	}
 }
 
 // applyOperatorReturn makes Return r's answer if an operator gave it on an added signer's task (前加签), which r.conclude ignores.
-func (c Case) applyOperatorReturn(r *round) {
+func (c Case) applyOperatorReturn(r *Round) {
 	i := slices.IndexFunc(r.tasks, func(t *task) bool { return t.state == taskDone && t.answer == procedure.Return })
-	if i >= 0 && r.answer != procedure.Return && c.usesNewPath(gate.SentBackFromAdviser) {
+	if i >= 0 && r.answer != procedure.Return && c.UsesNewPath(gate.SentBackFromAdviser) {
 		r.answer = procedure.Return
 		r.back = r.tasks[i]
 		r.text = procedure.Option{Answer: procedure.Return}.Word()
@@ -303,21 +184,21 @@ func (c Case) markStep(step string) {
 	}
 	var recorded string
 	err := workflow.SideEffect(c.ctx, func(workflow.Context) any { return step }).Get(&recorded)
-	c.fail(err)
+	c.Fail(err)
 	if err == nil && recorded != step {
 		panic(fmt.Sprintf("the history goes on with %s, the code with %s", recorded, step))
 	}
 }
 
 // openRound resolves r's holders and deadline, enters the stage and opens the tasks. It returns false where runRound returns nil.
-func (c Case) openRound(r *round, a askOptions) bool {
+func (c Case) openRound(r *Round, a askOptions) bool {
 	req := activities.PlanRequest{Seat: r.stage.Seat, Target: a.target, Person: a.person, Chosen: a.people, EscalateTo: r.stage.EscalateTo, RemindDays: r.stage.RemindDays, People: true}
 	reminds := req
 	req.Stage, req.Round, req.OfEach, req.System = r.stage.Name, r.n, a.ofEach, r.stage.System
 	req.Beside = a.beside
 	req.Opening = &activities.Opening{Kind: c.filing.Kind, Version: c.filing.Version, Filer: c.filing.Initiator, Excludes: r.stage.Excludes, Sign: r.stage.Sign,
 		Judges: c.excludesApplicant(r.stage)}
-	running := c.runningClock(r.stage.Clock)
+	running := c.RunningClock(r.stage.Clock)
 	switch {
 	case running != nil:
 		req.Running = &running.deadline
@@ -326,13 +207,13 @@ func (c Case) openRound(r *round, a askOptions) bool {
 	case r.stage.Within != nil:
 		period, err := r.stage.Within.Period(c.filing.Figures)
 		if err != nil {
-			c.fail(err)
+			c.Fail(err)
 			return false
 		}
 		req.Reckon = &activities.DeadlineInput{Anchor: c.periodStart(r.stage), Rule: calendar.Within(period)}
 	}
-	p, ok := c.resolvePlan(req, r.step+"：开启")
-	if !ok || c.isOver() || p.Merged {
+	p, ok := c.resolvePlan(req, r.label+"：开启")
+	if !ok || c.IsOver() || p.Merged {
 		return false
 	}
 	if a.beside != "" && len(p.Holders) > 1 {
@@ -349,11 +230,11 @@ func (c Case) openRound(r *round, a askOptions) bool {
 		name := r.stage.Clock
 		if name == "" {
 			name = fmt.Sprintf("%s#%d%s", r.stage.Name, r.n, a.target)
-			if a.series != nil && c.runningClock(name) != nil && c.usesNewPath(gate.ClockOfSeries) { // one post is asked about each of several units
+			if a.series != nil && c.RunningClock(name) != nil && c.UsesNewPath(gate.ClockOfSeries) { // one post is asked about each of several units
 				name += "/" + *a.series
 			}
 		}
-		r.clock = c.addClock(name, r.stage.Title, r.stage.Under(c.filing.Sources).Basis, *p.Deadline, p.Alarms)
+		r.clock = c.AddClock(name, r.stage.Title, r.stage.Under(c.filing.Sources).Basis, *p.Deadline, p.Alarms)
 		r.clock.reminds, r.clock.fixed = reminds, !a.dueDay.IsZero()
 	}
 	c.openTasks(r, p, a)
@@ -362,7 +243,7 @@ func (c Case) openRound(r *round, a askOptions) bool {
 
 // awaitRoundChange opens or unblocks the tasks whose turn has come, and then waits for an answer, an alarm or a clock change. If an
 // alarm comes first, it records the reminder.
-func (c Case) awaitRoundChange(r *round) {
+func (c Case) awaitRoundChange(r *Round) {
 	if len(r.waiting) > 0 && !slices.ContainsFunc(r.tasks, (*task).isLive) {
 		c.openSeatTask(r, r.waiting[0], "")
 		r.waiting = r.waiting[1:]
@@ -399,7 +280,7 @@ func (c Case) awaitRoundChange(r *round) {
 		return c.frozenSince(r) != still || r.clock != nil && r.clock.version != version || r.taskWithNextOwnAlarm() != own || own != nil && own.own != due
 	}
 	progress := r.stateFingerprint()
-	if c.waitUntil(until, r.step, func() bool { return r.isSettled() || r.isCancelled() || changed() || r.stateFingerprint() != progress }) || c.isOver() {
+	if c.WaitUntil(until, r.label, func() bool { return r.isSettled() || r.isCancelled() || changed() || r.stateFingerprint() != progress }) || c.IsOver() {
 		return
 	}
 	switch {
@@ -412,15 +293,15 @@ func (c Case) awaitRoundChange(r *round) {
 }
 
 // isCancelled reports whether a take-back, a return in a parallel round, a migration or the condition of Until ends the round.
-func (r *round) isCancelled() bool {
+func (r *Round) isCancelled() bool {
 	return r.undone != nil || r.off || r.replaced || r.moot != nil && r.moot()
 }
 
 // hasEnded reports whether the round takes no more answers, although its tasks may still be open.
-func (r *round) hasEnded() bool { return r.isSettled() || r.isCancelled() }
+func (r *Round) hasEnded() bool { return r.isSettled() || r.isCancelled() }
 
 // isOverdue reports whether now is past the round's deadline. A paused clock has none.
-func (r *round) isOverdue(now time.Time) bool {
+func (r *Round) isOverdue(now time.Time) bool {
 	if r.clock == nil {
 		return false
 	}
@@ -430,8 +311,8 @@ func (r *round) isOverdue(now time.Time) bool {
 
 // fireAlarm records a reminder for each open task, if the stage HasReminders. A red card also closes the tasks as unanswered and
 // drops the holders whose turn has not come. If the stage's Silence is Duty the tasks stay open, and an urgent case escalates at once.
-func (c Case) fireAlarm(r *round, a procedure.Alarm) {
-	if !r.stage.HasReminders() && c.usesNewPath(gate.NoRemindersOfOptionalStage) {
+func (c Case) fireAlarm(r *Round, a procedure.Alarm) {
+	if !r.stage.HasReminders() && c.UsesNewPath(gate.NoRemindersOfOptionalStage) {
 		return
 	}
 	for _, t := range r.tasks {

@@ -17,7 +17,7 @@ import (
 func ByElection(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter byelection.Facts
 	describe := func() Facts { return Facts{Title: matter.Title, Communities: []string{matter.Community}} }
-	k, err := openWithFacts(ctx, byelection.Procedure(), filing, &matter, describe)
+	k, err := Open(ctx, byelection.Procedure(), filing, &matter, describe)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
@@ -29,11 +29,11 @@ func ByElection(ctx workflow.Context, filing procedure.Filing) (procedure.Outcom
 		c.prepareByElection()
 	}
 	members, follows := c.holdElection().Sitting, ""
-	if c.usesNewPath(gate.VacanciesAfterByElection) { // a member may have won a higher office, or left meanwhile
-		c.recordEvents(c.ctx)
-		members = c.countMembers(members)
+	if c.UsesNewPath(gate.VacanciesAfterByElection) { // a member may have won a higher office, or left meanwhile
+		c.AwaitRecord()
+		members = countMembers(c.Case, members)
 		if committee.IsTooSmall(members, filing.Figures) {
-			follows = c.openByElection(matter.Community)
+			follows = openByElection(c.Case, matter.Community)
 		}
 	}
 	return c.Close(procedure.Completed, fmt.Sprintf("补选完成：居民委员会现有成员 %d 人，补选的任期到本届届满", members)+follows)
@@ -42,7 +42,7 @@ func ByElection(ctx workflow.Context, filing procedure.Filing) (procedure.Outcom
 // prepareByElection runs a by-election from its scheme to the final list of candidates, with a roll of its own if the rules say so.
 func (c electionCase) prepareByElection() {
 	c.postNotices(byelection.Scheme.Name, c.Decide(byelection.Scheme))
-	if election.HasOwnRoll(c.filing.Figures) && c.usesNewPath(gate.ByElectionRoll) {
+	if election.HasOwnRoll(c.Filing().Figures) && c.UsesNewPath(gate.ByElectionRoll) {
 		c.registerVoters()
 		c.selectCandidates()
 	} else {
@@ -53,9 +53,9 @@ func (c electionCase) prepareByElection() {
 
 // countMembers returns how many members the residents' committee has now, from the event logs of its cases. It returns own, the
 // caller's figure, if the committee was not elected in this system.
-func (c Case) countMembers(own int64) int64 {
+func countMembers(c Case, own int64) int64 {
 	var now electing.Remaining
-	c.writeActivity("核对现任成员", countActivities.CountMembers, &now, c.filing.Case)
+	c.Write("核对现任成员", countActivities.CountMembers, &now, c.Filing().Case)
 	if now.Known {
 		return now.Members
 	}
@@ -64,23 +64,23 @@ func (c Case) countMembers(own int64) int64 {
 
 // announceVacancy publishes a vacancy. If too few members remain, it returns the text of openByElection, which it calls; otherwise "".
 // left is the caller's count of remaining members (see countMembers). notice builds the notice around a sentence on the next steps.
-func (c Case) announceVacancy(community string, left int64, notice func(follows string) procedure.Posted) string {
-	if c.usesNewPath(gate.MembersLeftByRecord) { // others may have left since the case was filed
-		left = c.countMembers(left)
+func announceVacancy(c Case, community string, left int64, notice func(follows string) procedure.Posted) string {
+	if c.UsesNewPath(gate.MembersLeftByRecord) { // others may have left since the case was filed
+		left = countMembers(c, left)
 	}
-	c.Post(notice(committee.VacancyNote(left, c.filing.Figures)))
-	if !committee.IsTooSmall(left, c.filing.Figures) {
+	c.Post(notice(committee.VacancyNote(left, c.Filing().Figures)))
+	if !committee.IsTooSmall(left, c.Filing().Figures) {
 		return ""
 	}
-	if c.usesNewPath(gate.VacancyOnRecord) { // the by-election is checked against the record, which would get the notice only with the reply
-		c.recordEvents(c.ctx)
+	if c.UsesNewPath(gate.VacancyOnRecord) { // the by-election is checked against the record, which would get the notice only with the reply
+		c.AwaitRecord()
 	}
-	return c.openByElection(community)
+	return openByElection(c, community)
 }
 
 // openByElection opens a by-election, and returns the text to append to the case's result.
-func (c Case) openByElection(community string) string {
-	child := c.Launch(Subcase{Key: "by-election", Kind: committee.ByElection, Form: map[string]any{"community": community, "since": c.today()}})
+func openByElection(c Case, community string) string {
+	child := c.Launch(Subcase{Key: "by-election", Kind: committee.ByElection, Form: map[string]any{"community": community, "since": c.Today()}})
 	switch {
 	case child == nil: // the case is over
 		return ""

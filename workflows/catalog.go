@@ -1,8 +1,6 @@
 package workflows
 
 import (
-	"go.temporal.io/sdk/workflow"
-
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
 	"gongzhi/procedure/consent"
@@ -20,9 +18,6 @@ import (
 	"gongzhi/procedure/refusal"
 	"gongzhi/procedure/revision"
 )
-
-// Func is the signature of every procedure's workflow.
-type Func func(workflow.Context, procedure.Filing) (procedure.Outcome, error)
 
 // Catalog maps each procedure to its workflow. The kind is the workflow's type name in Temporal.
 func Catalog() map[procedure.Kind]Func {
@@ -49,9 +44,4 @@ func Catalog() map[procedure.Kind]Func {
 		grant.Kind:            Grant,
 		grant.Project:         GrantProject,
 	}
-}
-
-// NewCase opens a Case for a procedure whose workflow is defined outside this package.
-func NewCase(ctx workflow.Context, def procedure.Procedure, filing procedure.Filing, facts Facts) Case {
-	return openCase(ctx, def, filing, facts)
 }

@@ -11,8 +11,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// clock is a running period of the case: of one round, or of the case as a whole (审批时限).
-type clock struct {
+// Clock is a running period of the case: of one round, or of the case as a whole (审批时限).
+type Clock struct {
 	name     string
 	title    string
 	basis    procedure.Basis
@@ -34,22 +34,30 @@ type clock struct {
 	version  int                            // grows whenever the dates change
 }
 
-func (k *clock) isPaused() bool { return k.held || k.ordered }
+// Deadline returns the end of the clock's period.
+func (k *Clock) Deadline() calendar.Deadline { return k.deadline }
 
-func (k *clock) isPausable() bool { return !k.isPaused() && !k.stopped && !k.fixed }
+// Fix keeps every pause from moving the deadline, because it has been announced.
+func (k *Clock) Fix() { k.fixed = true }
 
-func (k *clock) nextAlarm() *procedure.Alarm {
-	if k.isPaused() || len(k.alarms) == 0 {
+// IsPaused reports whether the procedure or an official has paused the clock.
+func (k *Clock) IsPaused() bool { return k.held || k.ordered }
+
+// IsPausable reports whether the clock runs, and a pause would move its deadline.
+func (k *Clock) IsPausable() bool { return !k.IsPaused() && !k.stopped && !k.fixed }
+
+func (k *Clock) nextAlarm() *procedure.Alarm {
+	if k.IsPaused() || len(k.alarms) == 0 {
 		return nil
 	}
 	return &k.alarms[0]
 }
 
-func (k *clock) removeAlarm(a *procedure.Alarm) {
+func (k *Clock) removeAlarm(a *procedure.Alarm) {
 	k.alarms = slices.DeleteFunc(slices.Clone(k.alarms), func(o procedure.Alarm) bool { return o == *a })
 }
 
-func (k *clock) postponeAlarms(d time.Duration) {
+func (k *Clock) postponeAlarms(d time.Duration) {
 	k.alarms = slices.Clone(k.alarms)
 	for i := range k.alarms {
 		k.alarms[i].At = k.alarms[i].At.Add(d)
@@ -57,42 +65,42 @@ func (k *clock) postponeAlarms(d time.Duration) {
 }
 
 // due returns the deadline's moment, its day and whether it is provisional; zero values while the clock is paused.
-func (k *clock) due() (*time.Time, string, bool) {
-	if k.isPaused() || k.deadline.Open {
+func (k *Clock) due() (*time.Time, string, bool) {
+	if k.IsPaused() || k.deadline.Open {
 		return nil, "", false
 	}
 	return new(k.deadline.Due), k.deadline.Day.String(), k.deadline.Provisional
 }
 
-// runningClock returns the clock with this name that has not been stopped, or nil. It may be paused.
-func (f *caseState) runningClock(name string) *clock {
+// RunningClock returns the clock with this name that has not been stopped, or nil. It may be paused.
+func (f *caseState) RunningClock(name string) *Clock {
 	if name == "" {
 		return nil
 	}
-	i := slices.IndexFunc(f.clocks, func(k *clock) bool { return k.name == name && !k.stopped })
+	i := slices.IndexFunc(f.clocks, func(k *Clock) bool { return k.name == name && !k.stopped })
 	if i < 0 {
 		return nil
 	}
 	return f.clocks[i]
 }
 
-// addClock starts a clock with a deadline that is already computed.
-func (c Case) addClock(name, title string, basis procedure.Basis, d calendar.Deadline, alarms []procedure.Alarm) *clock {
-	k := &clock{name: name, title: title, basis: basis, deadline: d, started: d.Anchor, alarms: alarms}
+// AddClock starts a clock with a deadline that is already computed.
+func (c Case) AddClock(name, title string, basis procedure.Basis, d calendar.Deadline, alarms []procedure.Alarm) *Clock {
+	k := &Clock{name: name, title: title, basis: basis, deadline: d, started: d.Anchor, alarms: alarms}
 	c.clocks = append(c.clocks, k)
 	c.emit(c.ctx, procedure.ClockStarted, procedure.SystemEngine, "", procedure.Clocked{Clock: name, Title: title, Basis: basis, Deadline: d})
 	return k
 }
 
 // Start starts a named clock of the case (审批时限) that runs for span from now. It returns nil if the case is over.
-func (c Case) Start(name, title string, span procedure.Span, basis procedure.Basis) *clock {
-	return c.startClockFrom(c.now(c.ctx), name, title, span, basis, false)
+func (c Case) Start(name, title string, span procedure.Span, basis procedure.Basis) *Clock {
+	return c.StartFrom(c.now(c.ctx), name, title, span, basis, false)
 }
 
-// startClockFrom is Start for a clock that counts from anchor. If longest is set, span is a legal maximum, so an end on a day off
+// StartFrom is Start for a clock that counts from anchor. If longest is set, span is a legal maximum, so an end on a day off
 // does not move to the next working day.
-func (c Case) startClockFrom(anchor time.Time, name, title string, span procedure.Span, basis procedure.Basis, longest bool) *clock {
-	if c.isOver() {
+func (c Case) StartFrom(anchor time.Time, name, title string, span procedure.Span, basis procedure.Basis, longest bool) *Clock {
+	if c.IsOver() {
 		return nil
 	}
 	key := "clock " + name
@@ -104,7 +112,7 @@ func (c Case) startClockFrom(anchor time.Time, name, title string, span procedur
 	}
 	period, err := span.Period(c.filing.Figures)
 	if err != nil {
-		c.fail(err)
+		c.Fail(err)
 		return nil
 	}
 	rule := calendar.Within(period)
@@ -115,14 +123,24 @@ func (c Case) startClockFrom(anchor time.Time, name, title string, span procedur
 	if !ok {
 		return nil
 	}
-	k := c.addClock(name, title, basis.Under(c.filing.Sources, &span), *p.Deadline, p.Alarms)
-	c.noteStep(step{key: key, clock: k})
+	k := c.AddClock(name, title, basis.Under(c.filing.Sources, &span), *p.Deadline, p.Alarms)
+	c.noteEntry(pathEntry{key: key, clock: k})
 	return k
+}
+
+// DeadlineFrom computes the end of a period that begins at anchor, by the current working calendar. title labels the activity. An
+// error fails the case, and the result is then zero.
+func (c Case) DeadlineFrom(anchor time.Time, title string, period calendar.Period) calendar.Deadline {
+	p, ok := c.resolvePlan(activities.PlanRequest{Reckon: &activities.DeadlineInput{Anchor: anchor, Rule: calendar.Within(period)}}, title)
+	if !ok {
+		return calendar.Deadline{}
+	}
+	return *p.Deadline
 }
 
 // Pause pauses the named clock, if it is running. ground is the code of the reason, and wait says on whom the case waits.
 func (c Case) Pause(name, ground, wait string) {
-	if k := c.runningClock(name); k != nil && !c.isOver() {
+	if k := c.RunningClock(name); k != nil && !c.IsOver() {
 		c.pauseClock(c.ctx, k, ground, wait, procedure.SystemEngine, "")
 		k.held = true
 	}
@@ -130,8 +148,8 @@ func (c Case) Pause(name, ground, wait string) {
 
 // Resume ends the pause that Pause began; the clock keeps its remaining days. It stays paused if an official has paused it too.
 func (c Case) Resume(name string) {
-	k := c.runningClock(name)
-	if k == nil || !k.held || c.isOver() {
+	k := c.RunningClock(name)
+	if k == nil || !k.held || c.IsOver() {
 		return
 	}
 	if k.ordered {
@@ -139,13 +157,13 @@ func (c Case) Resume(name string) {
 		return
 	}
 	_, err := c.resumeClock(c.ctx, k, procedure.SystemEngine, "")
-	c.fail(err)
+	c.Fail(err)
 }
 
 // Extend lengthens the named clock (延期) by the period `by`. If its unit is not the clock's, it counts from the current deadline.
 func (c Case) Extend(name string, by calendar.Period) {
-	k := c.runningClock(name)
-	if k == nil || c.isOver() {
+	k := c.RunningClock(name)
+	if k == nil || c.IsOver() {
 		return
 	}
 	in := k.countedFrom(k.deadline.Anchor, k.deadline.Rule)
@@ -157,22 +175,22 @@ func (c Case) Extend(name string, by calendar.Period) {
 }
 
 // applyDeadline gives a clock and its tasks the recomputed dates of p, and records the change.
-func (c Case) applyDeadline(k *clock, p activities.Plan, by procedure.Actor, command string) {
+func (c Case) applyDeadline(k *Clock, p activities.Plan, by procedure.Actor, command string) {
 	was := k.deadline.Day.String()
 	k.deadline, k.alarms = *p.Deadline, p.Alarms
 	k.version++
 	c.emit(c.ctx, procedure.ClockRedated, by, command, procedure.Clocked{Clock: k.name, Title: k.title, Basis: k.basis, Deadline: k.deadline, Was: was})
-	c.redateTasks(c.ctx, k, k.isPaused())
+	c.redateTasks(c.ctx, k, k.IsPaused())
 }
 
 // Stop stops a clock because its duty is fulfilled. It does nothing if k is nil or already stopped, or while the case goes back.
-func (c Case) Stop(k *clock) {
-	if !c.isUnwinding() {
+func (c Case) Stop(k *Clock) {
+	if !c.IsGoingBack() {
 		c.stopClock(c.ctx, k)
 	}
 }
 
-func (f *caseState) stopClock(ctx workflow.Context, k *clock) {
+func (f *caseState) stopClock(ctx workflow.Context, k *Clock) {
 	if k == nil || k.stopped {
 		return
 	}
@@ -182,8 +200,8 @@ func (f *caseState) stopClock(ctx workflow.Context, k *clock) {
 }
 
 // pauseClock records k's pause and clears its tasks' deadlines, unless k is paused already. The caller then sets k.held or k.ordered.
-func (f *caseState) pauseClock(ctx workflow.Context, k *clock, ground, wait string, by procedure.Actor, command string) {
-	if k.isPaused() {
+func (f *caseState) pauseClock(ctx workflow.Context, k *Clock, ground, wait string, by procedure.Actor, command string) {
+	if k.IsPaused() {
 		return
 	}
 	k.version++
@@ -194,14 +212,14 @@ func (f *caseState) pauseClock(ctx workflow.Context, k *clock, ground, wait stri
 
 // resumeClock ends a clock's pause, and recomputes and records its deadline, alarms and task dates. It reports whether this call
 // resumed the clock: during the computation another command may have resumed it, or the case may have ended.
-func (c Case) resumeClock(ctx workflow.Context, k *clock, by procedure.Actor, command string) (bool, error) {
+func (c Case) resumeClock(ctx workflow.Context, k *Clock, by procedure.Actor, command string) (bool, error) {
 	now := c.now(ctx)
 	pauses := slices.Clone(k.pauses)
 	pauses[len(pauses)-1].To = &now
 	r := k.reminds
 	r.Reckon = &activities.DeadlineInput{Anchor: k.deadline.Anchor, Rule: k.deadline.Rule, Pauses: pauses}
 	p, err := c.runPlanActivity(ctx, r, k.title+"：恢复计时")
-	if err != nil || !k.isPaused() || k.stopped || c.isOver() {
+	if err != nil || !k.IsPaused() || k.stopped || c.IsOver() {
 		return false, err
 	}
 	k.held, k.ordered = false, false
@@ -213,7 +231,7 @@ func (c Case) resumeClock(ctx workflow.Context, k *clock, by procedure.Actor, co
 }
 
 // redateTasks records a new deadline for each open task on clock k. If paused is set, it records that the tasks have no deadline.
-func (f *caseState) redateTasks(ctx workflow.Context, k *clock, paused bool) {
+func (f *caseState) redateTasks(ctx workflow.Context, k *Clock, paused bool) {
 	for _, t := range f.liveTasks() {
 		if t.round.clock == k {
 			p := procedure.Redated{Task: t.id}

@@ -2,11 +2,9 @@ package workflows
 
 import (
 	"fmt"
-	"time"
 
 	"go.temporal.io/sdk/workflow"
 
-	"gongzhi/calendar"
 	"gongzhi/features/polls/ballot"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
@@ -18,18 +16,18 @@ import (
 func Consent(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var facts consent.Facts
 	describe := func() Facts { return Facts{Title: facts.Title, Communities: []string{facts.Community}} }
-	k, err := openWithFacts(ctx, consent.Procedure(), filing, &facts, describe)
+	k, err := Open(ctx, consent.Procedure(), filing, &facts, describe)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
 	c := consentCase{k, &facts, new(int)}
-	workflow.Go(ctx, c.countRollImports)
+	OnSignal(k, procedure.RollSignal, func(Case, any) { *c.rolls++ })
 	second := new(secondEntry)
-	workflow.Go(ctx, func(ctx workflow.Context) { c.receiveSheets(ctx, second) })
+	OnSignal(k, procedure.SheetSignal, second.follow)
 	c.OnAbort(procedure.Cleanup{Poll: true})
-	c.writeActivity("登记表决", pollActivities.PreparePoll, nil, c.pollTerms())
+	c.Write("登记表决", pollActivities.PreparePoll, nil, c.pollTerms())
 	c.OnCorrection(func(k Case, _ procedure.Correction) {
-		k.writeActivity("更正表决设定", pollActivities.CorrectPoll, nil, c.pollTerms())
+		k.Write("更正表决设定", pollActivities.CorrectPoll, nil, c.pollTerms())
 	})
 
 	var refusal string
@@ -44,7 +42,7 @@ func Consent(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, 
 	var counted *ballot.Tally
 	if c.matter.Platform != "" {
 		c.askOrganiser(consent.Certify, c.requirePollReadyIfNew(gate.ResultIsChecked, nil))
-	} else if entering := c.Vote(c.voteSettings(dates)); entering {
+	} else if entering := c.holdVote(c.voteSettings(dates)); entering {
 		counted = c.countAfterEntry()
 	}
 	second.end()
@@ -90,7 +88,7 @@ func (c consentCase) prepareVote() (refusal string) {
 // soon as a correction says so.
 func (c consentCase) awaitPermit() procedure.Answer {
 	if c.matter.VoteOnly { // a pending correction may say otherwise
-		c.awaitChanges()
+		c.AwaitChanges()
 	}
 	if c.matter.VoteOnly {
 		return procedure.NoAnswer
@@ -98,66 +96,13 @@ func (c consentCase) awaitPermit() procedure.Answer {
 	// The gate: nothing of the project may begin before this line.
 	c.Approve()
 	c.Phase(procedure.Executing, "表决通过，项目可以启动")
-	return c.askOrganiser(consent.Permit, Until(func() bool { return c.matter.VoteOnly }), withCloseReason(whyReplaced))
-}
-
-// voteSettings returns the settings of the vote. dates are those of its notice.
-func (c consentCase) voteSettings(dates *procedure.Dates) voteOptions {
-	basis := procedure.Basis{Text: "本平台设定：表决期 30 日，本地另有规定的从其规定", Tag: "D", Figure: consent.VotingPeriod}
-	if dates != nil && dates.Voting.Rule.Period.N == 0 {
-		basis = procedure.Basis{Text: "表决公告载明的起止日期，由组织者选定", Tag: "D"}
-	}
-	return voteOptions{
-		span: procedure.Span{Figure: consent.VotingPeriod, Unit: calendar.Day}, basis: basis, segment: consent.Count.Segment,
-		extension: c.matter.Extension, dates: dates, signed: c.matter.Host,
-		entryDays: int(c.filing.Figures[consent.CountingPeriod]), lateEntry: c.matter.EntryDays > 0,
-	}
+	return c.askOrganiser(consent.Permit, Until(func() bool { return c.matter.VoteOnly }), WithCloseReason(WhyReplaced))
 }
 
 type consentCase struct {
 	Case
 	matter *consent.Facts
 	rolls  *int // how many versions of the roll have been imported while the case was listening
-}
-
-// countRollImports increments *c.rolls for each signal that a new version of the roll was imported. It never returns.
-func (c consentCase) countRollImports(ctx workflow.Context) {
-	for imported := openInbox(ctx, procedure.RollSignal); ; {
-		imported.Receive(ctx, nil)
-		*c.rolls++
-	}
-}
-
-// requirePollReadyIfNew returns requirePollReady(shown) if usesNewPath(change) is true, and otherwise an option that refuses nothing.
-func (c consentCase) requirePollReadyIfNew(change gate.ID, shown *time.Time) Option {
-	if !c.usesNewPath(change) {
-		return Provided(nil)
-	}
-	return requirePollReady(shown)
-}
-
-// requirePollReady returns the option that refuses an answer until the poll meets the answer's precondition (Option.Requires). The
-// API offers answers by the same check. shown points to the start of the roll's display, or is nil.
-func requirePollReady(shown *time.Time) Option {
-	return Provided(func(k Case, stage string, a procedure.Answer) error {
-		asked, _ := k.def.Stage(stage)
-		option, _ := asked.Option(a)
-		r := ballot.Answering{Number: k.filing.Case, Stage: stage, Answer: a, Stands: option.Requires}
-		if shown != nil {
-			r.Shown = *shown
-		}
-		return k.checkReady("核对能否办理", pollActivities.ReadyPoll, r)
-	})
-}
-
-// pollTerms returns the question, rule and settings of the case's poll.
-func (c consentCase) pollTerms() ballot.Terms {
-	m := c.matter
-	return ballot.Terms{Number: c.filing.Case, District: c.filing.District, Unit: m.Community, Host: m.Host, LegalKind: ballot.LegalKind(m.LegalKind),
-		Title: m.Title, Question: m.Question, Effect: m.Effect, Cost: m.Cost, Estate: m.Estate, Rule: m.Rule, Options: m.Options,
-		Revisable: m.Revisable, Hidden: m.Hidden, Sealed: m.Sealed, WithholdAreas: m.WithholdAreas,
-		Proxies: m.Proxies, Platform: m.Platform, Extension: m.Extension, Meeting: m.Meeting,
-		CoolOff: int(c.filing.Figures[consent.CoolOff])}
 }
 
 // askOrganiser runs a stage with the owners' committee if it proposed the vote, otherwise with the residents' committee.
@@ -179,157 +124,15 @@ func (c consentCase) askPartyAdvice() (answer procedure.Answer) {
 
 // rejectBeforeVote voids the poll and closes the case as rejected, with why as its result.
 func (c consentCase) rejectBeforeVote(why string) (procedure.Outcome, error) {
-	c.writeActivity("表决作废", pollActivities.VoidPoll, nil, c.filing.Case)
+	c.Write("表决作废", pollActivities.VoidPoll, nil, c.Filing().Case)
 	c.Report(procedure.VoteResult{Void: true})
 	return c.Close(procedure.Rejected, why)
-}
-
-// prepareRoll has the roll compiled and displayed and its objections answered, and freezes it. A new version restarts the display.
-func (c consentCase) prepareRoll() {
-	checked := c.usesNewPath(gate.RollIsChecked)
-	var shown time.Time
-	c.askOrganiser(consent.Roll, c.requirePollReadyIfNew(gate.RollIsChecked, &shown))
-	for again := true; again && !c.isOver(); {
-		version := *c.rolls
-		corrected := func() bool { return *c.rolls != version }
-		shown = c.now(c.ctx)
-		c.showRoll(checked, corrected)
-		if corrected() {
-			continue
-		}
-		for why := ""; ; {
-			answer := c.askOrganiser(consent.RollObjections, About(why), c.requirePollReadyIfNew(gate.RollIsChecked, &shown))
-			again = answer == consent.Renew
-			if answer != procedure.Submit {
-				break
-			}
-			if why = c.freezeRoll(); why == "" {
-				break
-			}
-		}
-	}
-}
-
-// showRoll publishes the notice of the roll, and waits until its display period is over or corrected reports a new version. checked
-// is the result of gate.RollIsChecked; without it the notice has no figures.
-func (c consentCase) showRoll(checked bool, corrected func() bool) {
-	span, basis := c.matter.RollDisplay()
-	if !checked {
-		c.Show(c.matter.BareRollNotice(c.lastDay("清册公示", span), c.lastDay("清册异议", span)), span, basis)
-		c.awaitDisplay(c.Start("roll", "清册公示", span, basis), corrected)
-		return
-	}
-	k := c.Start("roll", "清册公示", span, basis)
-	var head procedure.RollHead
-	c.writeActivity("读取清册", pollActivities.RollHead, &head, c.filing.Case)
-	if !c.isOver() {
-		c.Show(c.matter.RollNotice(head, k.deadline.Day), span, basis)
-	}
-	c.awaitDisplay(k, corrected)
-}
-
-// freezeRoll freezes the roll, publishes a notice of that and returns "". If the roll cannot be frozen yet, it returns the reason.
-func (c consentCase) freezeRoll() string {
-	var f ballot.Frozen
-	c.writeActivity("冻结清册", pollActivities.FreezeRoll, &f, c.filing.Case)
-	if c.isOver() || f.Why != "" {
-		return f.Why
-	}
-	c.Post(procedure.Posted{What: consent.NoticeFrozen, Title: c.matter.NoticeTitle(consent.NoticeFrozen), Signed: c.matter.Host, Text: fmt.Sprintf("清册第 %d 版已冻结，共 %d 张表决票。清册核对码：%s。", f.Version, f.Voters, f.Fingerprint)})
-	return ""
-}
-
-// announceVote publishes the notice of the vote, sends the required copies, and waits for the legal notice period. It returns the
-// voting dates, or nil if the notice names none.
-func (c consentCase) announceVote() *procedure.Dates {
-	if c.isOver() {
-		return nil
-	}
-	span, basis := c.matter.Display()
-	var dates *procedure.Dates
-	var k *clock
-	if c.usesNewPath(gate.VoteNoticeIsDated) {
-		d := c.fixVoteDates()
-		notice, err := c.matter.VoteNotice(d.Dates, d.Disclosure)
-		c.fail(err)
-		c.Show(notice, span, basis)
-		if d.Voting != nil {
-			dates = &d.Dates
-		}
-		if !c.isOver() {
-			k = c.addClock("notice", "表决公告", basis, d.Notice, nil)
-		}
-	} else {
-		notice, err := c.matter.UndatedVoteNotice(c.lastDay("表决公告", span))
-		c.fail(err)
-		c.Show(notice, span, basis)
-	}
-	for _, seat := range c.matter.SeatsToInform() {
-		c.CopyTo("会议通知和议题已公示，依照物业管理条例第十四条告知", seat, "")
-	}
-	if k == nil {
-		k = c.Start("notice", "表决公告", span, basis)
-	}
-	c.awaitDisplay(k, never)
-	return dates
-}
-
-// fixVoteDates computes the dates of a vote whose notice is published now, stores them with the poll, and returns them.
-func (c consentCase) fixVoteDates() (d ballot.Dated) {
-	schedule, err := c.matter.Schedule(c.filing.Figures)
-	c.fail(err)
-	c.writeActivity("定下表决时间", pollActivities.DatePoll, &d, ballot.Dating{Number: c.filing.Case, Published: c.now(c.ctx), Schedule: schedule})
-	return d
-}
-
-// settleResult counts the ballots, has the count witnessed, shows it as 初步统计结果, has objections answered, and publishes and returns
-// the final result. It recounts if the witness or the organiser rejects the count. counted, unless nil, replaces the first count.
-func (c consentCase) settleResult(counted *ballot.Tally) (t ballot.Tally) {
-	checked := c.usesNewPath(gate.ResultIsChecked)
-	for ; !c.isOver(); counted = nil {
-		if counted != nil {
-			t = *counted
-		} else {
-			t = c.countAndCheck(checked)
-		}
-		if t.Why != "" { // the certified result is not complete
-			c.askOrganiser(consent.Certify, About(t.Why), c.requirePollReadyIfNew(gate.ResultIsChecked, nil))
-			continue
-		}
-		if c.Decide(consent.Witnessing, About(t.Marks)) != procedure.Agree {
-			continue
-		}
-		span, basis := c.matter.Opinions()
-		c.Show(c.matter.ProvisionalResultNotice(t.Text, c.lastDay("询异", span)), span, basis)
-		c.AwaitDisplay("opinions", "询异", span, basis)
-		if c.finalizeResult() {
-			break
-		}
-	}
-	span, basis := c.matter.ResultDisplay()
-	c.Show(c.matter.ResultNotice(t.Text, c.lastDay("结果公示", span)), span, basis)
-	return t
-}
-
-// countAndCheck counts the ballots and, if that succeeds, has the organiser check the count. checked is the result of
-// gate.ResultIsChecked, and only selects the task's subject.
-func (c consentCase) countAndCheck(checked bool) ballot.Tally {
-	t := c.countPoll()
-	if t.Why != "" {
-		return t
-	}
-	subject := t.Text
-	if checked { // the figures stand above the answers
-		subject = t.Outcome()
-	}
-	c.askOrganiser(consent.Count, About(subject))
-	return t
 }
 
 // showDecision publishes a notice of kind what for a result's display period, without waiting.
 func (c consentCase) showDecision(what, text string) {
 	span, basis := c.matter.ResultDisplay()
-	c.Show(procedure.Posted{What: what, Title: c.matter.NoticeTitle(what), Signed: c.matter.Host, Until: c.lastDay("结果公示", span), Text: text}, span, basis)
+	c.Show(procedure.Posted{What: what, Title: c.matter.NoticeTitle(what), Signed: c.matter.Host, Until: c.LastDay("结果公示", span), Text: text}, span, basis)
 }
 
 // holdResidentsMeeting has the residents' meeting decide, publishes its decision, and reports whether it agreed. It returns true
@@ -352,7 +155,7 @@ func (c consentCase) runProject() (procedure.Outcome, error) {
 	works := c.askOrganiser(consent.Works)
 	for n := 1; works == consent.Disclose; n++ {
 		c.Post(procedure.Posted{What: consent.NoticeProgress, Title: c.matter.Title + "：施工进展公开", Signed: c.matter.Host,
-			Text: fmt.Sprintf("第 %d 次公开施工进展和资金使用情况，内容由组织者在公示栏张贴，并记入办件 %s。", n, c.filing.Case)})
+			Text: fmt.Sprintf("第 %d 次公开施工进展和资金使用情况，内容由组织者在公示栏张贴，并记入办件 %s。", n, c.Filing().Case)})
 		works = c.askOrganiser(consent.Works)
 	}
 	if works == procedure.Abandon {
@@ -375,31 +178,4 @@ func (c consentCase) runProject() (procedure.Outcome, error) {
 		result += "，已整改"
 	}
 	return c.Close(procedure.Completed, result)
-}
-
-// finalizeResult has objections answered and makes the result final. It returns false if the ballots must be recounted.
-func (c consentCase) finalizeResult() bool {
-	for why := ""; c.askOrganiser(consent.Settle, About(why), c.requirePollReadyIfNew(gate.ResultIsChecked, nil)) == procedure.Submit; {
-		var f ballot.Finished
-		c.writeActivity("确认结果", pollActivities.FinishPoll, &f, c.filing.Case)
-		if why = f.Why; why == "" {
-			return true
-		}
-	}
-	return false
-}
-
-// closeAsNotPassed closes the case as rejected. Its result names the day after which the same scheme may be voted on again.
-func (c consentCase) closeAsNotPassed(t ballot.Tally) (procedure.Outcome, error) {
-	period, err := procedure.Span{Figure: consent.CoolOff, Unit: calendar.Day}.Period(c.filing.Figures)
-	c.fail(err)
-	last := ""
-	if !c.isOver() {
-		last = c.deadlineFrom(t.At, "再次表决的间隔", period).Day.Long()
-	}
-	back := ""
-	if c.matter.IsResidentsVote() {
-		back = "退回协商；"
-	}
-	return c.Close(procedure.Rejected, fmt.Sprintf("%s。%s同一方案在%s之后才可以再次表决", t.Short, back, last))
 }

@@ -12,7 +12,7 @@ import (
 func Convention(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var facts convention.Facts
 	describe := func() Facts { return Facts{Title: facts.Title, Communities: []string{facts.Community}} }
-	k, err := openWithFacts(ctx, convention.Procedure(), filing, &facts, describe)
+	k, err := Open(ctx, convention.Procedure(), filing, &facts, describe)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
@@ -52,10 +52,11 @@ func (c conventionCase) revise() procedure.Outcome {
 
 // holdAssembly convenes the residents or their representatives, repeatedly until they have a quorum.
 func (c conventionCase) holdAssembly() {
-	for valid := false; !valid && !c.isOver(); {
+	for valid := false; !valid && !c.IsOver(); {
 		c.displayNotice(convention.NoticeMeeting, convention.MeetingNotice, convention.Notice)
-		r := c.runRound(convention.Assembly)
-		valid = r != nil && r.facts != nil && c.matter.Valid() // the numbers of an earlier meeting decide nothing
+		entered := false
+		c.Decide(convention.Assembly, NotingForm(&entered))
+		valid = entered && c.matter.Valid() // the numbers of an earlier meeting decide nothing
 	}
 }
 
@@ -63,7 +64,7 @@ func (c conventionCase) holdAssembly() {
 func (c conventionCase) displayNotice(what, figure string, basis procedure.Basis) {
 	span := procedure.Span{Figure: figure, Unit: calendar.Day}
 	title, notice := c.matter.DisplayNotice(what)
-	notice.Until = c.lastDay(title, span)
+	notice.Until = c.LastDay(title, span)
 	c.Show(notice, span, basis)
 	c.AwaitDisplay(what, title, span, basis)
 }

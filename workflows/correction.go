@@ -9,16 +9,14 @@ import (
 	"gongzhi/procedure"
 )
 
-// whyReplaced is the reason with which a task is closed that a correction has outdated.
-const whyReplaced = "内容已更正，按更正后的内容重新安排"
+// WhyReplaced is the reason with which a task is closed that a correction has outdated.
+const WhyReplaced = "内容已更正，按更正后的内容重新安排"
 
 // correctionState is the state of a case's corrections (更正). It adds nothing to the history until one is made.
 type correctionState struct {
 	pending   *pendingCorrection
 	lastMove  int64 // the last event that an assessment must have seen
 	followers []func(Case, procedure.Correction)
-	// goesBackItself is set if a follower makes the case go back, so that it needs no section.
-	goesBackItself bool
 }
 
 // pendingCorrection is a correction that waits for its confirmation.
@@ -38,10 +36,22 @@ func (c Case) OnCorrection(follow func(k Case, made procedure.Correction)) {
 	c.correction.followers = append(c.correction.followers, follow)
 }
 
-// changeOf returns a condition that is true once read has another result than now, and the followers of the correction have finished.
-func changeOf[T comparable](c Case, read func() T) func() bool {
+// ChangeOf returns a condition that is true once read has another result than now, and the followers of the correction have finished.
+func ChangeOf[T comparable](c Case, read func() T) func() bool {
 	was := read()
 	return func() bool { return c.runningConsequences == 0 && read() != was }
+}
+
+// IsFollowingChanges reports whether the followers of a correction or an amendment are still running.
+func (c Case) IsFollowingChanges() bool { return c.runningConsequences > 0 }
+
+// ExplainReplacement gives the open tasks of a stage the correction as the reason for closing them.
+func (c Case) ExplainReplacement(stage procedure.Stage) {
+	for _, t := range c.liveTasks() {
+		if t.round.stage.Name == stage.Name {
+			t.round.overtaken = WhyReplaced
+		}
+	}
 }
 
 // isHeld reports whether the case waits for a correction that will send it back.
@@ -50,7 +60,7 @@ func (f *caseState) isHeld() bool {
 }
 
 // frozenSince returns since when nobody can answer a round, because of a suspension or a correction, or nil.
-func (f *caseState) frozenSince(r *round) *time.Time {
+func (f *caseState) frozenSince(r *Round) *time.Time {
 	if f.suspended == nil && f.isHeld() && r.stage.Name != procedure.ConfirmationStage {
 		return f.correction.pending.heldSince
 	}
@@ -80,7 +90,7 @@ func (c Case) checkAssessment(cmd procedure.Command) error {
 	case a == nil:
 	case a.Base < c.correction.lastMove:
 		return procedure.AssessmentOutdated()
-	case (a.Rework != nil || cmd.Answer == procedure.Reconsider) && c.section == nil && !c.correction.goesBackItself:
+	case (a.Rework != nil || cmd.Answer == procedure.Reconsider) && c.section == nil && c.interpreter == nil:
 		return procedure.CannotGoBack("")
 	}
 	return nil
@@ -113,9 +123,7 @@ func (c Case) runDetached(work func(Case)) {
 	workflow.Go(ctx, func(ctx workflow.Context) {
 		k := Case{ctx: ctx, lane: side, caseState: c.caseState}
 		work(k)
-		if !k.isOver() { // a case that has ended records what is left itself
-			k.flush(ctx)
-		}
+		k.Flush()
 		k.markIdle(side)
 	})
 }
@@ -131,7 +139,7 @@ func (c Case) holdTasks() {
 // new assessment, which may name further posts.
 func (c Case) settleCorrection(p *pendingCorrection) {
 	var asked []procedure.Holder
-	for !p.refused && !p.withdrawn && !c.isOver() {
+	for !p.refused && !p.withdrawn && !c.IsOver() {
 		var work []func(Case)
 		for _, who := range p.last.Correction.Confirmers {
 			if !slices.ContainsFunc(asked, who.Holder.IsSame) {
@@ -144,7 +152,7 @@ func (c Case) settleCorrection(p *pendingCorrection) {
 		}
 		c.Together(work...)
 	}
-	if c.isOver() {
+	if c.IsOver() {
 		return
 	}
 	if p.heldSince != nil {
@@ -186,8 +194,8 @@ func (c Case) askToConfirm(p *pendingCorrection, who procedure.Confirmer) {
 		stage = stage.AsConfirmationOfDay()
 	}
 	isMoot := func() bool { return p.refused || p.withdrawn || p.answer != nil && !c.tasks[p.Task].isLive() }
-	answer := c.Decide(stage, exactly(stage), toPeople([]procedure.Holder{who.Holder}), inSeries(""), About(who.Why),
-		Until(isMoot), withCloseReason(procedure.WhyNotConfirmed))
+	answer := c.Decide(stage, exactly(stage), ToPeople([]procedure.Holder{who.Holder}), InSeries(""), About(who.Why),
+		Until(isMoot), WithCloseReason(procedure.WhyNotConfirmed))
 	switch answer {
 	case procedure.Object:
 		p.refused = true

@@ -12,22 +12,22 @@ import (
 func Departure(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter departure.Facts
 	describe := func() Facts { return Facts{Title: matter.Title, Communities: []string{matter.Community}} }
-	c, err := openWithFacts(ctx, departure.Procedure(), filing, &matter, describe)
+	c, err := Open(ctx, departure.Procedure(), filing, &matter, describe)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
-	c.redateOnCorrection("day", func(Case) calendar.Date { return matter.Deemed })
+	c.RedateOnCorrection("day", func(Case) calendar.Date { return matter.Deemed })
 
 	var stays procedure.Outcome
-	c.Repeatable(func() { stays = c.decideDeparture(&matter) })
+	c.Repeatable(func() { stays = decideDeparture(c, &matter) })
 	if stays.State != "" {
 		return c.CloseWith(stays)
 	}
-	return c.Close(procedure.Completed, "职务已终止"+c.announceVacancy(matter.Community, matter.Serving-1, matter.Notice))
+	return c.Close(procedure.Completed, "职务已终止"+announceVacancy(c, matter.Community, matter.Serving-1, matter.Notice))
 }
 
 // decideDeparture has the end of an office decided and filed. It returns the case's outcome if the member stays, and otherwise zero.
-func (c Case) decideDeparture(matter *departure.Facts) procedure.Outcome {
+func decideDeparture(c Case, matter *departure.Facts) procedure.Outcome {
 	if matter.Cause != departure.Resignation {
 		if c.Decide(departure.Verify) == procedure.Object {
 			return procedure.Outcome{State: procedure.Rejected, Result: "职务终止的事实不成立，继续任职"}

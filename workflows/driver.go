@@ -16,7 +16,7 @@ import (
 // earlier release began goes on without a journal.
 func Journalled(carry Func) Func {
 	return func(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
-		if !isNewInHistory(ctx, gate.Journal) {
+		if !gate.Journal.IsNewInHistory(ctx) {
 			return carry(workflow.WithValue(ctx, earlierRunKey{}, true), filing)
 		}
 		return drive(ctx, carry, filing, 0, Script{})
@@ -173,3 +173,6 @@ func (d *driver) isFinished() bool {
 }
 
 func (d *driver) caseTime(ctx workflow.Context) time.Time { return d.clock.Case(workflow.Now(ctx)) }
+
+// Func is the signature of every procedure's workflow.
+type Func func(workflow.Context, procedure.Filing) (procedure.Outcome, error)

@@ -131,7 +131,7 @@ func (d *driver) setTimer(ctx workflow.Context) {
 	d.timer = timer
 	ctx, timer.cancel = workflow.WithCancel(ctx)
 	workflow.Go(ctx, func(ctx workflow.Context) {
-		_, err := workflow.AwaitWithOptions(ctx, options, never)
+		_, err := workflow.AwaitWithOptions(ctx, options, Never)
 		if err == nil && d.timer == timer {
 			d.timer = nil
 			d.due = timer.until

@@ -25,7 +25,7 @@ func (d *driver) prepareNewRun(ctx workflow.Context) bool {
 		d.endRun(newRun{filing: *next})
 		return true
 	}
-	if !d.wantsNewRun(ctx) || !d.progressed || d.tooLong || d.ended || d.kase.isOver() || !d.isReadyForCommand() {
+	if !d.wantsNewRun(ctx) || !d.progressed || d.tooLong || d.ended || d.kase.IsOver() || !d.isReadyForCommand() {
 		return false
 	}
 	if !d.long {

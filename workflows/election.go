@@ -20,7 +20,7 @@ import (
 func Election(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter election.Facts
 	describe := func() Facts { return Facts{Title: matter.Title, Communities: []string{matter.Community}} }
-	k, err := openWithFacts(ctx, election.Procedure(), filing, &matter, describe)
+	k, err := Open(ctx, election.Procedure(), filing, &matter, describe)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
@@ -37,9 +37,9 @@ func Election(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 		c.selectCandidates()
 	}
 	elected := c.holdElection()
-	c.keepResultOnEarlyEnd()
+	keepResultOnEarlyEnd(c.Case)
 	if matter.Has(election.HandoverAfterReview) {
-		c.Together(c.listHandoverWork(never)...)
+		c.Together(c.listHandoverWork(Never)...)
 	}
 	mandates := &procedure.Mandates{Seats: matter.Chairs + matter.Vices + matter.Members, Filled: elected.Sitting}
 	result := fmt.Sprintf("新一届居民委员会已产生：应选 %d 人，当选 %d 人", mandates.Seats, mandates.Filled)
@@ -51,7 +51,7 @@ func Election(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 // new day set and starts again.
 func (c electionCase) holdElection() (elected procedure.Counted) {
 	c.holdBallots(func(last int, _ procedure.Counted) {
-		for n, first := max(last, 1), true; !c.isOver(); first = false {
+		for n, first := max(last, 1), true; !c.IsOver(); first = false {
 			held := true
 			switch {
 			case first && last > 0:
@@ -130,7 +130,7 @@ type pollState struct {
 func newElectionCase(k Case, matter *election.Facts) electionCase {
 	c := electionCase{newPaperVote(k, election.Count, election.Witnessing), matter, &rollState{}, &pollState{},
 		map[string]procedure.Answer{}}
-	c.boxes = k.watchStations(func() *election.Decided { return matter.Decided })
+	c.boxes = watchStations(k, func() *election.Decided { return matter.Decided })
 	c.postResult = func(j count.Judged) {
 		c.poll.leadersNamed = false // a supervisor, or a relative of one, may be among the new winners (art. 36)
 		c.poll.unlisted, c.poll.ballot.unvetted = j.Unlisted, j.Unvetted
@@ -142,7 +142,7 @@ func newElectionCase(k Case, matter *election.Facts) electionCase {
 	}
 	c.heading = func() election.Heading { return matter.Heading() }
 	c.endWhenVoid()
-	c.announceEarlyEnd(func() (string, string) { return matter.Title, matter.Street })
+	announceEarlyEnd(c.Case, func() (string, string) { return matter.Title, matter.Street })
 	c.cancelled = func() bool { return c.poll.ballot.cancelled }
 	c.watchCandidates()
 	c.watchRemovals()
@@ -165,11 +165,11 @@ func (c electionCase) postNotices(stage string, answer procedure.Answer) {
 
 // postNoticesWithResult is postNotices for notices that quote a ballot's result.
 func (c electionCase) postNoticesWithResult(stage string, answer procedure.Answer, result string) {
-	if !c.isOver() {
+	if !c.IsOver() {
 		c.announced[stage] = answer
 	}
 	for _, n := range c.matter.NoticesAfter(stage, answer) {
-		if !n.Added || c.usesNewPath(gate.AddedNotice.At(n.What)) {
+		if !n.Added || c.UsesNewPath(gate.AddedNotice.At(n.What)) {
 			c.Post(c.matter.Notice(n.What, result))
 		}
 	}
@@ -212,7 +212,7 @@ func (c electionCase) nominate() {
 	// onlyToFill is set if the nomination is repeated only because the vetting has left too few.
 	var onlyToFill []Option
 	// A replacement has as long as the vetting.
-	for fit, step := false, election.Nomination.Name; !fit && !c.isOver(); step = election.Vetting.Name {
+	for fit, step := false, election.Nomination.Name; !fit && !c.IsOver(); step = election.Vetting.Name {
 		about := c.awaitPartyElection()
 		if step == election.Vetting.Name {
 			about = "街道审查以后，须更换或者补足被提名人"
@@ -222,7 +222,7 @@ func (c electionCase) nominate() {
 			break
 		}
 		c.awaitNominations()
-		for c.matter.Incomplete && !c.isOver() {
+		for c.matter.Incomplete && !c.IsOver() {
 			c.Decide(election.Nomination, DueOn(c.matter.Due(election.Vetting.Name)), About("被提名人还不够，补足以后才交街道审查"),
 				c.untilEnoughAreNominated())
 		}
@@ -251,7 +251,7 @@ func (c electionCase) aboutNominees() Option {
 // nominations. It does nothing unless c.matter.Timed is set.
 func (c electionCase) awaitNominations() {
 	last, closed := c.matter.Due(election.Nomination.Name), false
-	if !c.matter.Timed || c.today().After(last) || !c.usesNewPath(gate.NominationWindow) {
+	if !c.matter.Timed || c.Today().After(last) || !c.UsesNewPath(gate.NominationWindow) {
 		return
 	}
 	c.Together(
@@ -282,7 +282,7 @@ func (c electionCase) preselect() {
 // has made necessary.
 func (c electionCase) publishFinalList() {
 	c.poll.listed = false
-	for again := true; again && !c.isOver(); {
+	for again := true; again && !c.IsOver(); {
 		if c.poll.crowdings > 0 {
 			c.preselect()
 		}
@@ -321,16 +321,16 @@ func (c electionCase) renominate() {
 // awaitPartyElection waits, if the rules say so, for the Party's election, which by custom comes first. The wait ends with that
 // election or on the last day for nominations. It returns a remark for the nomination task if that election is not complete.
 func (c electionCase) awaitPartyElection() string {
-	number, order := c.precedingSibling(), c.filing.Figures[election.OrderFigure]
+	number, order := c.PrecedingSibling(), c.Filing().Figures[election.OrderFigure]
 	if number == "" || order == election.AnyOrder {
 		return ""
 	}
 	last := c.matter.Days["nomination_to"].Start()
 	if order == election.OrderWaits {
 		c.Await(procedure.Waiting{What: procedure.WaitChild, For: "社区党组织换届（" + number + "）办结", Court: procedure.Time, Outside: true, Until: &last,
-			Basis: procedure.Basis{Text: "各地普遍做法：先换党组织，再换居民委员会", Tag: "M", Figure: election.OrderFigure}}, func() bool { return c.predecessor != nil })
+			Basis: procedure.Basis{Text: "各地普遍做法：先换党组织，再换居民委员会", Tag: "M", Figure: election.OrderFigure}}, func() bool { return c.Predecessor() != nil })
 	}
-	switch o := c.predecessor; {
+	switch o := c.Predecessor(); {
 	case o == nil:
 		return "社区党组织换届 " + number + " 还没有办结"
 	case o.State == procedure.Completed || o.State == "":
@@ -344,10 +344,10 @@ func (c electionCase) awaitPartyElection() string {
 // records, and returns that result and its ballot's number. If a new election day is needed, it returns a result
 // in the state ElectionTooFew and the next ballot's number.
 func (c electionCase) runBallots(n int, kind count.Kind, day calendar.Date) (procedure.Counted, int) {
-	for tied := kind == count.Tied; !c.isOver(); n++ {
+	for tied := kind == count.Tied; !c.IsOver(); n++ {
 		var t procedure.Counted
 		t, n, kind = c.holdBallot(n, kind, day)
-		for !c.isOver() && (t.Next == rules.NextCompleted || t.Next == rules.NextMayRest) {
+		for !c.IsOver() && (t.Next == rules.NextCompleted || t.Next == rules.NextMayRest) {
 			if c.vetWriteIns() || c.isResultOutdated() {
 				t = c.reviseResult(day)
 				continue
@@ -379,7 +379,7 @@ func (c electionCase) runBallots(n int, kind count.Kind, day calendar.Date) (pro
 		default:
 			kind, tied = count.Second, false
 		}
-		for inTime := false; !inTime && !c.isOver() && !c.isResultOutdated(); {
+		for inTime := false; !inTime && !c.IsOver() && !c.isResultOutdated(); {
 			inTime = c.arrangeNextBallot(day, t.Short) && c.awaitNextBallot(tied)
 		}
 		if c.isResultOutdated() { // the same ballot is counted again
@@ -413,10 +413,10 @@ func (c electionCase) reviewResult() procedure.Answer {
 // arrangeNextBallot has the next ballot's day set and published; it returns false if a withdrawal outdates the last result meanwhile.
 // With short (too few candidates) the task also offers further nominations. last, the previous ballot's day, serves only old histories.
 func (c electionCase) arrangeNextBallot(last calendar.Date, short bool) bool {
-	if last != c.matter.Day && c.usesNewPath(gate.NextBallotDueFromElectionDay) {
+	if last != c.matter.Day && c.UsesNewPath(gate.NextBallotDueFromElectionDay) {
 		last = c.matter.Day
 	}
-	how := []Option{DueOn(last.AddDays(int(c.filing.Figures["second_ballot"]))), Until(c.isResultOutdated)}
+	how := []Option{DueOn(last.AddDays(int(c.Filing().Figures["second_ballot"]))), Until(c.isResultOutdated)}
 	if !short {
 		how = append(how, WithoutAnswer(election.Nominate))
 	}

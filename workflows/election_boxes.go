@@ -23,7 +23,7 @@ type boxState struct {
 }
 
 // watchStations returns a new boxState, and registers its applyDecision for each amendment about a polling station.
-func (c Case) watchStations(decided func() *election.Decided) *boxState {
+func watchStations(c Case, decided func() *election.Decided) *boxState {
 	boxes := &boxState{decided: decided, ended: map[int]count.Ballot{}}
 	for _, stage := range election.IncidentStages() {
 		if stage.Amends != nil {
@@ -52,8 +52,8 @@ func (b *boxState) applyDecision(c Case) {
 			b.ballot.Stations = append(b.ballot.Stations, station)
 		}
 	}
-	c.writeActivity("执行对投票站的决定", countActivities.DecideStations, nil,
-		count.Deciding{Number: c.filing.Case, N: b.ballot.N, Decision: d.Decision, Figures: c.filing.Figures, AsOf: c.asOf})
+	c.Write("执行对投票站的决定", countActivities.DecideStations, nil,
+		count.Deciding{Number: c.Filing().Case, N: b.ballot.N, Decision: d.Decision, Figures: c.Filing().Figures, AsOf: c.AsOf()})
 }
 
 // beginBallot makes ballot n the current one, keeping its station decisions if it is a recount, and returns the function that ends it.
@@ -72,12 +72,12 @@ func (b *boxState) watchDecisions() func() bool {
 // returns that day.
 func (c paperVote) awaitStations() calendar.Date {
 	b := c.boxes
-	for !c.isOver() {
-		c.waitUntil(nil, "投票站的决定", func() bool { return b.pending == 0 })
+	for !c.IsOver() {
+		c.WaitUntil(nil, "投票站的决定", func() bool { return b.pending == 0 })
 		switch last := b.ballot.LastDay(); {
 		case len(b.ballot.SuspendedStations()) > 0:
 			c.ruleOnSuspension()
-		case last.After(b.ballot.Day) && c.today().Before(last):
+		case last.After(b.ballot.Day) && c.Today().Before(last):
 			c.awaitMomentOr(election.WaitStationPoll, "投票站重新投票或者继续投票的日期", last.Start(), election.Repoll.Basis, b.watchDecisions())
 		default:
 			return last
@@ -88,7 +88,7 @@ func (c paperVote) awaitStations() calendar.Date {
 
 // ruleOnSuspension asks the post that decides on ballot boxes to rule on the suspended stations.
 func (c paperVote) ruleOnSuspension() {
-	decider := AtSeat(election.VoidBox.Decider(c.filing.Figures))
+	decider := AtSeat(election.VoidBox.Decider(c.Filing().Figures))
 	about := strings.Join(c.boxes.ballot.SuspendedStations(), "、") + "已经中止投票，原因和封存情况见公告"
 	if c.Decide(election.PollRuling, decider, About(about), Until(c.boxes.watchDecisions())) == procedure.Submit {
 		c.boxes.applyDecision(c.Case)

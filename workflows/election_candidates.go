@@ -27,7 +27,7 @@ func (c electionCase) watchCandidates() {
 	c.OnAmendment(election.LateLeave, func(k Case) { c.onLane(k).postNotices(election.LateLeave.Name, procedure.Submit) })
 	c.OnAmendment(election.EarlyLeave, func(k Case) {
 		stage, gone := election.EarlyLeave, false
-		k.writeActivity("撤回选票", countActivities.CancelBallot, &gone, c.filing.Case, c.ballots.number(c.poll.ballot.open))
+		k.Write("撤回选票", countActivities.CancelBallot, &gone, c.Filing().Case, c.ballots.number(c.poll.ballot.open))
 		if !gone { // a ballot paper was handed out just now
 			stage = election.LateLeave
 		}
@@ -50,7 +50,7 @@ func (c electionCase) isResultOutdated() bool {
 // n is cancelled and needs another day, it returns the previous ballot's result or, for a first ballot, ElectionTooFew and n-1.
 func (c electionCase) holdBallot(n int, kind count.Kind, day calendar.Date) (procedure.Counted, int, count.Kind) {
 	b := &c.poll.ballot
-	for n > b.counted && !c.isOver() {
+	for n > b.counted && !c.IsOver() {
 		b.open, b.retirements = n, c.countRetirements()
 		t := c.openAndCountBallot(n, kind, day)
 		if !b.cancelled {
@@ -66,7 +66,7 @@ func (c electionCase) holdBallot(n int, kind count.Kind, day calendar.Date) (pro
 		}
 		c.renominate()
 		switch {
-		case c.filing.Figures[election.ShortageFigure] == election.SameDay && !c.today().After(day):
+		case c.Filing().Figures[election.ShortageFigure] == election.SameDay && !c.Today().After(day):
 		case kind == count.First:
 			return procedure.Counted{State: rules.ElectionTooFew}, n - 1, kind
 		default:
@@ -78,16 +78,16 @@ func (c electionCase) holdBallot(n int, kind count.Kind, day calendar.Date) (pro
 
 // reviseResult evaluates the last counted ballot again for the remaining candidates, returns the result, and publishes it if it changed.
 func (c electionCase) reviseResult(day calendar.Date) procedure.Counted {
-	if c.isOver() {
+	if c.IsOver() {
 		return procedure.Counted{}
 	}
 	b := &c.poll.ballot
 	b.retirements = c.countRetirements()
-	c.recordEvents(c.ctx) // the recorder reads a result's names from the ballot, which is about to change
+	c.AwaitRecord() // the recorder reads a result's names from the ballot, which is about to change
 	var j count.Judged
 	o := c.ballotOpening(b.counted, b.kind, day)
 	o.Revised = true
-	c.writeActivity("计票", countActivities.CountBallot, &j, o)
+	c.Write("计票", countActivities.CountBallot, &j, o)
 	if j.Changed {
 		c.announceResult(j)
 	}
@@ -96,14 +96,14 @@ func (c electionCase) reviseResult(day calendar.Date) procedure.Counted {
 
 // renominateAfterWithdrawals has further people nominated if withdrawals during a ballot have left too few candidates (art. 18).
 func (c electionCase) renominateAfterWithdrawals() {
-	if c.Amendments(election.LateLeave)+c.Amendments(election.Disqualify) > 0 && c.matter.Short && !c.isOver() {
+	if c.Amendments(election.LateLeave)+c.Amendments(election.Disqualify) > 0 && c.matter.Short && !c.IsOver() {
 		c.renominate()
 	}
 }
 
 // vetWriteIns has the street vet write-ins who are elected, and reports whether it has voided the election of one.
 func (c electionCase) vetWriteIns() (voided bool) {
-	if c.poll.ballot.unvetted == 0 || c.isResultOutdated() || !c.usesNewPath(gate.WriteInVetting) {
+	if c.poll.ballot.unvetted == 0 || c.isResultOutdated() || !c.UsesNewPath(gate.WriteInVetting) {
 		return false
 	}
 	if c.Decide(election.WriteInVetting, Until(c.isResultOutdated)) != procedure.Agree {

@@ -15,7 +15,7 @@ func (c electionCase) followCorrection(made procedure.Correction) {
 		return
 	}
 	var was election.Facts
-	c.fail(json.Unmarshal(made.FactsBefore, &was))
+	c.Fail(json.Unmarshal(made.FactsBefore, &was))
 	is := *c.matter
 	was.Lacking = is.Lacking // the workflow has cleared it
 	if slices.Contains(made.Fields, "barred") {

@@ -26,7 +26,7 @@ func (c electionCase) applyNewDay() {
 }
 
 // redatePlanned moves each open task with a fixed due day to its stage's day in the election plan, unless that day has passed.
-func (c electionCase) redatePlanned() { c.redateFixedTasks("按新的选举日重排", c.matter.Due) }
+func (c electionCase) redatePlanned() { c.RedateFixedTasks("按新的选举日重排", c.matter.Due) }
 
 // watchDayMoves returns a condition that becomes true when the day of a ballot is next moved.
 func (c electionCase) watchDayMoves() func() bool {
@@ -38,7 +38,7 @@ func (c electionCase) watchDayMoves() func() bool {
 // preparePoll publishes the polling arrangements and waits for election day. Meanwhile candidates may withdraw and, if meet is
 // set, meet the residents. It returns false if the preparations end too late for that day (see awaitPoll).
 func (c electionCase) preparePoll(meet bool) (inTime bool) {
-	open, polling := c.matter.Timed && c.usesNewPath(gate.OpenUntilPoll), false
+	open, polling := c.matter.Timed && c.UsesNewPath(gate.OpenUntilPoll), false
 	polls := func() bool { return polling }
 	c.poll.placed = meet && !c.matter.Has(election.ArrangementsByTask)
 	work := []func(Case){func(k Case) {
@@ -48,7 +48,7 @@ func (c electionCase) preparePoll(meet bool) (inTime bool) {
 			polling = true
 		}
 	}}
-	if meet && election.HasCandidatesMeeting(c.filing.Figures) && c.usesNewPath(gate.CandidatesMeeting) {
+	if meet && election.HasCandidatesMeeting(c.Filing().Figures) && c.UsesNewPath(gate.CandidatesMeeting) {
 		work = append([]func(Case){func(k Case) {
 			c.poll.unmet = c.onLane(k).decideByPlan(election.Meeting, Until(polls)) == procedure.NoAnswer
 		}}, work...)
@@ -74,7 +74,7 @@ func (c electionCase) preparePoll(meet bool) (inTime bool) {
 // only those are asked again.
 func (c electionCase) publishArrangements() {
 	c.poll.arranged = false
-	for again := true; again && !c.isOver(); {
+	for again := true; again && !c.IsOver(); {
 		placed := c.poll.placed
 		asksPlaces := !placed && !c.poll.keepsPlaces
 		c.poll.placed, c.poll.keepsPlaces = false, false
@@ -83,7 +83,7 @@ func (c electionCase) publishArrangements() {
 		}
 		dayMoved, modes := c.watchDayMoves(), c.poll.modeChanges
 		outdated := func() bool { return dayMoved() || c.poll.modeChanges != modes }
-		if c.matter.Timed && c.usesNewPath(gate.ArrangementsStayOpen) {
+		if c.matter.Timed && c.UsesNewPath(gate.ArrangementsStayOpen) {
 			c.Together(
 				func(k Case) { c.onLane(k).keepOpen(election.Place, outdated) },
 				func(k Case) {
@@ -113,8 +113,8 @@ func (c electionCase) publishProxies(outdated func() bool) bool {
 // keepOpen offers Place or Proxies as an optional task until its last lawful day has ended or outdated is true, and publishes each
 // further answer.
 func (c electionCase) keepOpen(stage procedure.Stage, outdated func() bool) {
-	last, closed := election.LastDayOf(stage, c.matter.Day, c.filing.Figures), false
-	if c.today().After(last) || outdated() {
+	last, closed := election.LastDayOf(stage, c.matter.Day, c.Filing().Figures), false
+	if c.Today().After(last) || outdated() {
 		return
 	}
 	does := "补充或者更改已经公布的" + stage.Title + "（没有的，不用办理）"
@@ -137,7 +137,7 @@ func (c electionCase) keepOpen(stage procedure.Stage, outdated func() bool) {
 
 // askForProxies runs the stage that lists proxy voters. Its task closes when moved is true, or on election day if no proxy is entered.
 func (c electionCase) askForProxies(moved func() bool) (answer procedure.Answer) {
-	if !c.usesNewPath(gate.ProxiesEndAtPoll) {
+	if !c.UsesNewPath(gate.ProxiesEndAtPoll) {
 		return c.decideByPlan(election.Proxies, Until(moved))
 	}
 	poll, begun, ended := c.matter.Day.Start(), false, false
@@ -146,7 +146,7 @@ func (c electionCase) askForProxies(moved func() bool) (answer procedure.Answer)
 			answer = c.onLane(k).decideByPlan(election.Proxies, Until(func() bool { return moved() || begun && c.matter.Proxies == 0 }))
 			ended = true
 		},
-		func(k Case) { begun = !k.waitUntil(&poll, "投票日", func() bool { return ended }) })
+		func(k Case) { begun = !k.WaitUntil(&poll, "投票日", func() bool { return ended }) })
 	return answer
 }
 
@@ -154,10 +154,10 @@ func (c electionCase) askForProxies(moved func() bool) (answer procedure.Answer)
 // Meanwhile candidates may withdraw, if the rules allow that and the ballot is not a tie-break (tied).
 func (c electionCase) awaitNextBallot(tied bool) (inTime bool) {
 	what := election.WaitPolling
-	if c.usesNewPath(gate.WaitForNextBallot) {
+	if c.UsesNewPath(gate.WaitForNextBallot) {
 		what = election.WaitNextBallot
 	}
-	if !c.offersWithdrawals() || tied || !c.today().Before(c.matter.Next) || !c.usesNewPath(gate.WithdrawalsBeforeNextBallot) {
+	if !c.offersWithdrawals() || tied || !c.Today().Before(c.matter.Next) || !c.UsesNewPath(gate.WithdrawalsBeforeNextBallot) {
 		return c.awaitPoll(what, &c.matter.Next)
 	}
 	polling := false
@@ -173,14 +173,14 @@ func (c electionCase) awaitNextBallot(tied bool) (inTime bool) {
 // awaitPoll waits for the voting day *day, which an amendment may move, and for pending preparations; what is the wait's code. It returns
 // false if the preparations outlast the day, or if the day began with too few candidates and the rules then forbid the vote.
 func (c electionCase) awaitPoll(what string, day *calendar.Date) (inTime bool) {
-	for again := true; again && !c.isOver() && !c.isResultOutdated(); {
+	for again := true; again && !c.IsOver() && !c.isResultOutdated(); {
 		dayMoved := c.watchDayMoves()
 		moved := func() bool { return dayMoved() || c.isResultOutdated() }
 		c.awaitMomentOr(what, "投票日", day.Start(), c.counting.Basis, moved)
 		if inTime = c.poll.pending == 0; !inTime {
 			lacking := c.poll.lacking
-			c.waitUntil(nil, "投票前的准备", func() bool { return moved() || c.poll.pending == 0 })
-			inTime = !c.today().After(*day) && (!lacking || c.votesAfterShortage())
+			c.WaitUntil(nil, "投票前的准备", func() bool { return moved() || c.poll.pending == 0 })
+			inTime = !c.Today().After(*day) && (!lacking || c.votesAfterShortage())
 		}
 		again = moved()
 	}
@@ -190,13 +190,13 @@ func (c electionCase) awaitPoll(what string, day *calendar.Date) (inTime bool) {
 // votesAfterShortage reports whether the rules let the vote go ahead on a polling day that began with too few candidates. It is
 // true for elections of earlier releases, which lack that rule.
 func (c electionCase) votesAfterShortage() bool {
-	choice, set := c.filing.Figures[election.ShortageFigure]
-	return !set || choice == election.SameDay || !c.usesNewPath(gate.ShortageOnPollingDay)
+	choice, set := c.Filing().Figures[election.ShortageFigure]
+	return !set || choice == election.SameDay || !c.UsesNewPath(gate.ShortageOnPollingDay)
 }
 
 // offersWithdrawals reports whether a task stays open for candidates' withdrawals. Otherwise they are an amendment.
 func (c electionCase) offersWithdrawals() bool {
-	_, may := c.filing.Figures[election.StandDownFigure]
+	_, may := c.Filing().Figures[election.StandDownFigure]
 	return may && c.matter.Has(election.WithdrawalsByTask)
 }
 
@@ -215,8 +215,8 @@ func (c electionCase) followWithdrawal() {
 
 // handleEarlyWithdrawals runs handleWithdrawals until some days before the poll. It is the code path of older histories.
 func (c electionCase) handleEarlyWithdrawals() {
-	last, late := c.matter.Day.AddDays(-int(c.filing.Figures[election.StandDownFigure])), false
-	if c.today().After(last) {
+	last, late := c.matter.Day.AddDays(-int(c.Filing().Figures[election.StandDownFigure])), false
+	if c.Today().After(last) {
 		return
 	}
 	c.Together(

@@ -1,6 +1,7 @@
 package workflows
 
 import (
+	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/workflows/gate"
@@ -8,18 +9,18 @@ import (
 
 // announceEarlyEnd makes an election or a recall that has published a notice publish another if it ends early. heading returns the
 // case's title and who signs. A void election is announced by its ruling.
-func (c Case) announceEarlyEnd(heading func() (title, signed string)) {
-	c.onEarlyEnd = func(k Case) {
-		if k.hasPosted && k.outcome.State != election.VoidState && k.usesNewPath(gate.ElectionEndIsAnnounced) {
+func announceEarlyEnd(c Case, heading func() (title, signed string)) {
+	c.OnEarlyEnd(func(k Case, o procedure.Outcome) {
+		if k.HasPosted() && o.State != election.VoidState && k.UsesNewPath(gate.ElectionEndIsAnnounced) {
 			title, signed := heading()
-			k.Post(electing.EndedNotice(title, signed, *k.outcome))
+			k.Post(electing.EndedNotice(title, signed, o))
 		}
-	}
+	})
 }
 
 // keepResultOnEarlyEnd undoes announceEarlyEnd once the street has accepted the result, which stands however the case ends.
-func (c Case) keepResultOnEarlyEnd() {
-	if !c.isOver() {
-		c.onEarlyEnd = nil
+func keepResultOnEarlyEnd(c Case) {
+	if !c.IsOver() {
+		c.OnEarlyEnd(nil)
 	}
 }

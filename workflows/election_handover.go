@@ -22,12 +22,10 @@ func (c electionCase) reviewAndHandOver() (answer procedure.Answer, isOutdated b
 		isOutdated = c.isResultOutdated()
 		isInDoubt = isOutdated || answer != procedure.Agree
 		if !isInDoubt {
-			k.keepResultOnEarlyEnd()
+			keepResultOnEarlyEnd(k)
 			return
 		}
-		for _, t := range c.openTasksOn(c.lane) {
-			c.markBusy(t.round.lane) // the street's answer returns when these tasks are closed
-		}
+		c.WakeOpenRounds() // the street's answer returns when these tasks are closed
 	}
 	c.Together(append([]func(Case){review}, c.listHandoverWork(func() bool { return isInDoubt })...)...)
 	return answer, isOutdated
@@ -37,21 +35,21 @@ func (c electionCase) reviewAndHandOver() (answer procedure.Answer, isOutdated b
 // from the day of the last ballot, which has created the committee (art. 25). A task that opens after its period is due today,
 // and names the day that has passed. The tasks close when moot is true.
 func (c electionCase) listHandoverWork(moot func() bool) (work []func(Case)) {
-	if c.isOver() {
+	if c.IsOver() {
 		return nil
 	}
-	created := c.now(c.ctx)
-	if !c.matter.Has(election.HandoverAfterReview) || c.usesNewPath(gate.HandoverDueFromLastBallot) {
+	created := c.Now()
+	if !c.matter.Has(election.HandoverAfterReview) || c.UsesNewPath(gate.HandoverDueFromLastBallot) {
 		created = c.ballots.opened[len(c.ballots.opened)-1].day.Start()
 	}
 	optionsOf := func(figure string, remarks ...string) []Option {
-		period := calendar.Period{N: int(c.filing.Figures[figure]), Unit: calendar.Day}
-		last := c.deadlineFrom(created, figure, period).Day
-		if last.Before(c.today()) {
+		period := calendar.Period{N: int(c.Filing().Figures[figure]), Unit: calendar.Day}
+		last := c.DeadlineFrom(created, figure, period).Day
+		if last.Before(c.Today()) {
 			remarks = append(remarks, "规定的期限到"+last.Long()+"，已经过去，请今天补办")
 		}
-		return []Option{DueOn(c.laterOfTodayAnd(last)), About(strings.Join(remarks, "；")), Until(moot),
-			withCloseReason("选举结果须重新确定，确定以后再办")}
+		return []Option{DueOn(c.LaterOfTodayAnd(last)), About(strings.Join(remarks, "；")), Until(moot),
+			WithCloseReason("选举结果须重新确定，确定以后再办")}
 	}
 	var again []string
 	if _, wasPublished := c.announced[election.Leaders.Name]; wasPublished {

@@ -20,31 +20,31 @@ var summaryActivities *count.Summaries
 func ElectionProgramme(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter programme.Facts
 	describe := func() Facts { return Facts{Title: matter.Title, Communities: matter.Communities} }
-	c, err := openWithFacts(ctx, programme.Procedure(), filing, &matter, describe)
+	c, err := Open(ctx, programme.Procedure(), filing, &matter, describe)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
-	opened, failed := c.openElections(matter)
+	opened, failed := openElections(c, matter)
 	for failed > 0 && c.Decide(programme.Again) == procedure.Submit {
-		opened, failed = c.openElections(matter)
+		opened, failed = openElections(c, matter)
 	}
 	for _, child := range opened {
 		c.Result(child)
 	}
 	c.Decide(programme.Conclude)
-	return c.Close(procedure.Completed, c.summarizeElections(matter, opened))
+	return c.Close(procedure.Completed, summarizeElections(c, matter, opened))
 }
 
 // summarizeElections returns the programme's result: how many communities have elected. A void election counts only once it has
 // been repeated.
-func (c Case) summarizeElections(matter programme.Facts, opened []*procedure.Child) string {
+func summarizeElections(c Case, matter programme.Facts, opened []*procedure.Child) string {
 	var numbers []string
 	for _, child := range opened {
 		numbers = append(numbers, child.Case)
 	}
 	var annulled []count.Annulled
-	if c.usesNewPath(gate.SummaryAppliesAnnulments) {
-		c.writeActivity("核对选举无效的认定", summaryActivities.AnnulledElections, &annulled, numbers)
+	if c.UsesNewPath(gate.SummaryAppliesAnnulments) {
+		c.Write("核对选举无效的认定", summaryActivities.AnnulledElections, &annulled, numbers)
 	}
 	held, repeated := map[procedure.Kind]int{}, 0
 	for _, child := range opened {
@@ -70,7 +70,7 @@ func (c Case) summarizeElections(matter programme.Facts, opened []*procedure.Chi
 }
 
 // openElections opens the programme's elections that have no case yet. It returns all cases, ended ones too, and how many were refused.
-func (c Case) openElections(matter programme.Facts) (opened []*procedure.Child, failed int) {
+func openElections(c Case, matter programme.Facts) (opened []*procedure.Child, failed int) {
 	for _, community := range matter.Communities {
 		var first string
 		var elections []Subcase

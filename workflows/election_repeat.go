@@ -12,14 +12,14 @@ import (
 func (c electionCase) endWhenVoid() {
 	c.OnDemand(election.Annul, func(by string) {
 		c.Report(procedure.VoteResult{Void: true})
-		c.setOutcome(procedure.Outcome{State: election.VoidState, Result: "选举经认定无效（" + by + "），须重新选举"}, procedure.SystemEngine, "")
+		c.End(procedure.Outcome{State: election.VoidState, Result: "选举经认定无效（" + by + "），须重新选举"}, procedure.SystemEngine)
 	})
 }
 
 // recount has the sheets of ballot n entered, counted and witnessed again after its result was announced, and returns the result.
 func (c electionCase) recount(n int, kind count.Kind) procedure.Counted {
-	c.writeActivity("重新清点", countActivities.RecountBallot, nil, c.filing.Case, c.ballots.number(n))
-	return c.countBallot(n, kind, c.today())
+	c.Write("重新清点", countActivities.RecountBallot, nil, c.Filing().Case, c.ballots.number(n))
+	return c.countBallot(n, kind, c.Today())
 }
 
 // prepareRepeat runs a repeated election's steps, from the one that its ruling names until the final list of candidates is published.
@@ -33,8 +33,8 @@ func (c electionCase) prepareRepeat() {
 	c.CopyTo("请按重新选举的日期做好准备", election.Outgoing, "")
 	c.roll.madeFor = r.RollFor
 	if !r.RollFor.IsZero() {
-		at := electorate.Place{District: c.filing.District, Community: c.matter.Community, Day: c.matter.Day.String()}
-		c.writeActivity("沿用选民名单", electorateActivities.CopyElectorate, nil, r.Of, c.filing.Case, at, c.filing.Initiator.Title(), c.now(c.ctx))
+		at := electorate.Place{District: c.Filing().District, Community: c.matter.Community, Day: c.matter.Day.String()}
+		c.Write("沿用选民名单", electorateActivities.CopyElectorate, nil, r.Of, c.Filing().Case, at, c.Filing().Initiator.Title(), c.Now())
 		c.markRollIfOutdated()
 	}
 	if r.From == electing.FromCandidates && !c.matter.Partial {

@@ -17,10 +17,10 @@ var electorateActivities *electorate.Activities
 func (c electionCase) registerVoters() {
 	wait := procedure.Waiting{What: election.WaitRegistration, For: "选民登记", Court: procedure.Time, Outside: true,
 		Until: new(c.matter.Days["registration_to"].End()), Basis: election.Roll.Basis}
-	if c.usesNewPath(gate.RegistrationSegment) {
+	if c.UsesNewPath(gate.RegistrationSegment) {
 		wait.Segment = election.Roll.Segment
 	}
-	c.Await(wait, never)
+	c.Await(wait, Never)
 	c.publishRoll()
 }
 
@@ -28,16 +28,16 @@ func (c electionCase) registerVoters() {
 // objections and for their answers. It returns false if the task has ended without an answer.
 func (c electionCase) publishRoll(how ...Option) bool {
 	answer := c.decideByPlan(election.Roll, how...)
-	if c.isOver() || answer == procedure.NoAnswer {
+	if c.IsOver() || answer == procedure.NoAnswer {
 		return false
 	}
 	c.roll.unheard = true
-	c.roll.published, c.roll.madeFor, c.roll.outdated = c.now(c.ctx), c.matter.Day, false
+	c.roll.published, c.roll.madeFor, c.roll.outdated = c.Now(), c.matter.Day, false
 	// The days were counted when the form was sent. A signer after it makes the publication later.
-	if c.matter.Timed && c.today().After(c.matter.Due(election.Roll.Name)) && c.usesNewPath(gate.ObjectionsFromPublication) {
-		from := c.today()
+	if c.matter.Timed && c.Today().After(c.matter.Due(election.Roll.Name)) && c.UsesNewPath(gate.ObjectionsFromPublication) {
+		from := c.Today()
 		for _, p := range [][2]string{{"objection", "roll_objection"}, {"decision", "objection_decision"}} {
-			from = c.deadlineFrom(from.Start(), p[1], calendar.Days(int(c.filing.Figures[p[1]]))).Day
+			from = c.DeadlineFrom(from.Start(), p[1], calendar.Days(int(c.Filing().Figures[p[1]]))).Day
 			c.matter.Days[p[0]] = from
 		}
 	}
@@ -48,9 +48,9 @@ func (c electionCase) publishRoll(how ...Option) bool {
 // markRollIfOutdated marks the roll for new verification if the election is postponed too long (四川 art. 17), and removes the mark if the
 // day has been moved back.
 func (c electionCase) markRollIfOutdated() {
-	if made := c.roll.madeFor; !made.IsZero() && c.matter.Day.After(made.AddDays(int(c.filing.Figures["postponement"]))) {
+	if made := c.roll.madeFor; !made.IsZero() && c.matter.Day.After(made.AddDays(int(c.Filing().Figures["postponement"]))) {
 		c.roll.outdated = true
-	} else if c.roll.outdated && c.usesNewPath(gate.RollHoldsAgain) {
+	} else if c.roll.outdated && c.UsesNewPath(gate.RollHoldsAgain) {
 		c.roll.outdated = false
 	}
 }
@@ -61,8 +61,8 @@ func (c electionCase) renewRoll() {
 		return
 	}
 	c.roll.renewing = true
-	c.waitUntil(nil, "选民名单", func() bool { return !c.roll.hearing })
-	for c.roll.outdated && !c.isOver() {
+	c.WaitUntil(nil, "选民名单", func() bool { return !c.roll.hearing })
+	for c.roll.outdated && !c.IsOver() {
 		c.republishRoll()
 	}
 	c.roll.renewing = false
@@ -70,21 +70,21 @@ func (c electionCase) renewRoll() {
 
 // republishRoll reopens the voters' roll, has it published again, and hears the objections to it.
 func (c electionCase) republishRoll() {
-	kept := c.usesNewPath(gate.VotersRoll)
+	kept := c.UsesNewPath(gate.VotersRoll)
 	if kept {
-		c.writeActivity("重新核实选民名单", electorateActivities.ReopenElectorate, nil, c.filing.Case)
+		c.Write("重新核实选民名单", electorateActivities.ReopenElectorate, nil, c.Filing().Case)
 	}
-	reopened := c.now(c.ctx)
-	if !c.publishRoll(Until(func() bool { return !c.roll.outdated })) && !c.isOver() {
+	reopened := c.Now()
+	if !c.publishRoll(Until(func() bool { return !c.roll.outdated })) && !c.IsOver() {
 		c.resumeRoll(reopened)
 		return
 	}
-	if c.usesNewPath(gate.ObjectionsToRenewedRoll) { // voters who are missing now may object too
+	if c.UsesNewPath(gate.ObjectionsToRenewedRoll) { // voters who are missing now may object too
 		c.hearRollObjections()
 		return
 	}
 	if kept {
-		c.writeActivity("确定选民名单", electorateActivities.SettleElectorate, nil, c.filing.Case)
+		c.Write("确定选民名单", electorateActivities.SettleElectorate, nil, c.Filing().Case)
 	}
 }
 
@@ -98,7 +98,7 @@ func (c electionCase) resumeRoll(reopened time.Time) {
 	if c.isRollCorrectedSince(reopened, c.matter.OnRoll) {
 		c.postNotices(election.Objections.Name, procedure.Publish)
 	}
-	c.writeActivity("确定选民名单", electorateActivities.SettleElectorate, nil, c.filing.Case)
+	c.Write("确定选民名单", electorateActivities.SettleElectorate, nil, c.Filing().Case)
 }
 
 // hearRollObjections waits out the period for objections to the roll, has them answered, publishes the outcome and makes the roll
@@ -114,11 +114,11 @@ func (c electionCase) hearRollObjections() {
 	if c.awaitUnchallengedRoll(outdated) {
 		if !outdated() {
 			c.roll.unheard = false
-			c.writeActivity("确定选民名单", electorateActivities.SettleElectorate, nil, c.filing.Case)
+			c.Write("确定选民名单", electorateActivities.SettleElectorate, nil, c.Filing().Case)
 		}
 		return
 	}
-	kept, how := c.usesNewPath(gate.VotersRoll), []Option{Until(outdated)}
+	kept, how := c.UsesNewPath(gate.VotersRoll), []Option{Until(outdated)}
 	if kept {
 		how = append(how, Provided(c.checkRollReady))
 	}
@@ -127,12 +127,12 @@ func (c electionCase) hearRollObjections() {
 		return
 	}
 	c.roll.unheard = false
-	if kept && c.usesNewPath(gate.RollCorrections) && c.isRollCorrected() {
+	if kept && c.UsesNewPath(gate.RollCorrections) && c.isRollCorrected() {
 		answer = procedure.Publish
 	}
 	c.postNotices(election.Objections.Name, answer)
 	if kept {
-		c.writeActivity("确定选民名单", electorateActivities.SettleElectorate, nil, c.filing.Case)
+		c.Write("确定选民名单", electorateActivities.SettleElectorate, nil, c.Filing().Case)
 	}
 }
 
@@ -145,15 +145,15 @@ func (c electionCase) isRollCorrected() bool {
 // isRollCorrectedSince is isRollCorrected for the roll as it was at a time, with so many voters.
 func (c electionCase) isRollCorrectedSince(at time.Time, voters int64) bool {
 	var changes electorate.Changes
-	c.fail(readActivity(c.ctx, "核对名单的更正", electorateActivities.ElectorateChanges, &changes, c.filing.Case, at, voters))
+	c.Read("核对名单的更正", electorateActivities.ElectorateChanges, &changes, c.Filing().Case, at, voters)
 	c.matter.OnRoll = changes.Voters
 	return changes.Corrected
 }
 
 // checkRollReady refuses to settle the roll while an objection is unanswered, or a voter is also on another community's roll.
 func (c electionCase) checkRollReady(k Case, _ string, _ procedure.Answer) error {
-	at := electorate.Place{District: c.filing.District, Community: c.matter.Community, Day: c.matter.Day.String()}
-	return k.checkReady("核对选民名单", electorateActivities.ReadyElectorate, c.filing.Case, at)
+	at := electorate.Place{District: c.Filing().District, Community: c.matter.Community, Day: c.matter.Day.String()}
+	return k.CheckReady("核对选民名单", electorateActivities.ReadyElectorate, c.Filing().Case, at)
 }
 
 // awaitUnchallengedRoll reports whether the election needs no task for objections to its roll. If none is recorded when
@@ -163,15 +163,15 @@ func (c electionCase) awaitUnchallengedRoll(outdated func() bool) bool {
 		return false
 	}
 	c.awaitMomentOr(election.WaitRollAnswers, "处理对选民名单的申诉", c.matter.Due(election.Objections.Name).End(), election.Objections.Basis, outdated)
-	return outdated() || c.isOver() || c.isRollUnchallenged()
+	return outdated() || c.IsOver() || c.isRollUnchallenged()
 }
 
 func (c electionCase) isRollUnchallenged() (unchallenged bool) {
-	if c.isOver() {
+	if c.IsOver() {
 		return false
 	}
-	at := electorate.Place{District: c.filing.District, Community: c.matter.Community, Day: c.matter.Day.String()}
-	c.fail(readActivity(c.ctx, "核对有没有申诉", electorateActivities.IsElectorateUnchallenged, &unchallenged,
-		c.filing.Case, at, c.roll.published, c.matter.Voters))
+	at := electorate.Place{District: c.Filing().District, Community: c.matter.Community, Day: c.matter.Day.String()}
+	c.Read("核对有没有申诉", electorateActivities.IsElectorateUnchallenged, &unchallenged,
+		c.Filing().Case, at, c.roll.published, c.matter.Voters)
 	return unchallenged
 }

@@ -31,7 +31,7 @@ type rulingCase struct {
 func openRuling(ctx workflow.Context, def procedure.Procedure, filing procedure.Filing) (rulingCase, error) {
 	var matter ruling.Facts
 	describe := func() Facts { return Facts{Title: matter.Title, Communities: []string{matter.Community}} }
-	k, err := openWithFacts(ctx, def, filing, &matter, describe)
+	k, err := Open(ctx, def, filing, &matter, describe)
 	if err != nil {
 		return rulingCase{}, err
 	}
@@ -42,7 +42,7 @@ func openRuling(ctx workflow.Context, def procedure.Procedure, filing procedure.
 // decideAndPost runs a stage, publishes the notices that follow its answer, and returns the answer.
 func (c rulingCase) decideAndPost(stage procedure.Stage, how ...Option) procedure.Answer {
 	answer := c.Decide(stage, how...)
-	for _, n := range c.matter.Notices(stage.Name, answer, c.filing.Figures) {
+	for _, n := range c.matter.Notices(stage.Name, answer, c.Filing().Figures) {
 		c.Post(n)
 	}
 	return answer
@@ -66,23 +66,23 @@ func ElectionComplaint(ctx workflow.Context, filing procedure.Filing) (procedure
 	}
 	level, subject := c.matter.Level(), strings.Join(notes, "。")
 	lastDay := func(k Case) calendar.Date {
-		return k.deadlineFrom(c.matter.Received.Start(), level.Decide.Title, calendar.Days(int(filing.Figures[ruling.DecisionFigure]))).Day
+		return k.DeadlineFrom(c.matter.Received.Start(), level.Decide.Title, calendar.Days(int(filing.Figures[ruling.DecisionFigure]))).Day
 	}
 	day := lastDay(c.Case)
-	due := func(a *askOptions) { a.dueDay = day }
-	c.redateOnCorrection("received", func(k Case) calendar.Date {
+	due := func() Option { return DueOn(day) } // a correction may move the day
+	c.RedateOnCorrection("received", func(k Case) calendar.Date {
 		day = lastDay(k)
 		return day
 	})
-	for !c.isOver() {
+	for !c.IsOver() {
 		var by procedure.Actor
-		stage, answer := level.Decide, c.decideAndPost(level.Decide, due, About(subject), AnsweredBy(&by))
+		stage, answer := level.Decide, c.decideAndPost(level.Decide, due(), About(subject), AnsweredBy(&by))
 		if answer == election.Recount {
 			c.orderRecount(by)
-			stage, answer = level.Recount, c.decideAndPost(level.Recount, due, About(recountAdvice))
+			stage, answer = level.Recount, c.decideAndPost(level.Recount, due(), About(recountAdvice))
 		}
 		if answer == ruling.Reseat {
-			if c.decideAndPost(level.Reseat, due) == procedure.Submit {
+			if c.decideAndPost(level.Reseat, due()) == procedure.Submit {
 				return c.Close(procedure.Completed, c.matter.Outcome(level.Reseat.Name, procedure.Submit))
 			}
 			continue
@@ -95,7 +95,7 @@ func ElectionComplaint(ctx workflow.Context, filing procedure.Filing) (procedure
 		case procedure.Keep:
 			return c.Close(procedure.Completed, c.matter.Outcome(stage.Name, answer))
 		}
-		if c.decideAndPost(level.Annul, due) == procedure.Submit {
+		if c.decideAndPost(level.Annul, due()) == procedure.Submit {
 			return c.Close(procedure.Completed, "申诉成立，"+c.carryOutAnnulment())
 		}
 	}
@@ -115,9 +115,9 @@ const recountAdvice = "选举还没有备案的，在它的计票页重新录入
 
 // orderRecount reopens the ballot that the complaint is about in the name of by, if its election has not been filed.
 func (c rulingCase) orderRecount(by procedure.Actor) {
-	if c.usesNewPath(gate.RecountReopensBallot) {
-		c.recordEvents(c.ctx)
-		c.writeActivity("退回计票单", complaintActivities.ReopenOrderedBallot, nil, c.filing.Case, c.seq, by)
+	if c.UsesNewPath(gate.RecountReopensBallot) {
+		c.AwaitRecord()
+		c.Write("退回计票单", complaintActivities.ReopenOrderedBallot, nil, c.Filing().Case, c.LastEvent(), by)
 	}
 }
 
@@ -136,7 +136,7 @@ func ElectionAnnulment(ctx workflow.Context, filing procedure.Filing) (procedure
 // carryOutAnnulment ends the election if it is wholly void, and asks a post to open the repeated election or by-election. It
 // returns the text of this case's result.
 func (c rulingCase) carryOutAnnulment() string {
-	c.recordEvents(c.ctx) // the election and its repetition are checked against the record
+	c.AwaitRecord() // the election and its repetition are checked against the record
 	if c.matter.WhollyVoid() {
 		c.Demand(election.Annul)
 	}
@@ -145,9 +145,9 @@ func (c rulingCase) carryOutAnnulment() string {
 		if c.Decide(ruling.Repeat, About(why), AnsweredBy(&by)) != procedure.Submit {
 			return c.matter.Finding() + "；重新选举另行发起"
 		}
-		kind, form := election.Kind, map[string]any{"community": c.matter.Community, "day": c.matter.Day, "repeats": c.filing.Case}
+		kind, form := election.Kind, map[string]any{"community": c.matter.Community, "day": c.matter.Day, "repeats": c.Filing().Case}
 		if c.matter.Partial {
-			kind, form["since"] = committee.ByElection, c.today()
+			kind, form["since"] = committee.ByElection, c.Today()
 		} else {
 			form["term"], form["chooser"] = c.matter.Term, c.matter.Chooser
 		}
@@ -166,7 +166,7 @@ func (c rulingCase) carryOutAnnulment() string {
 func ElectionPostponement(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter ruling.Postponing
 	describe := func() Facts { return Facts{Title: matter.Title, Communities: matter.Communities} }
-	c, err := openWithFacts(ctx, ruling.Postponements(), filing, &matter, describe)
+	c, err := Open(ctx, ruling.Postponements(), filing, &matter, describe)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
@@ -176,16 +176,11 @@ func ElectionPostponement(ctx workflow.Context, filing procedure.Filing) (proced
 	c.Forbid()
 	c.Post(matter.Notice())
 	c.CopyTo("换届已经批准延期", election.Outgoing, "")
-	c.recordEvents(c.ctx) // the new days are checked against the new end of the term
+	c.AwaitRecord() // the new days are checked against the new end of the term
 	var refused []string
-	if !c.isOver() {
-		c.fail(writeActivity(c.ctx, moveTimeout, "变更各社区的选举日", postponementActivities.MoveElections, &refused, filing.Case, filing.Initiator))
-	}
+	c.Write("变更各社区的选举日", postponementActivities.MoveElections, &refused, filing.Case, filing.Initiator)
 	if len(refused) > 0 {
 		c.Decide(ruling.Follow, About(strings.Join(refused, "；")))
 	}
 	return c.Close(procedure.Completed, "批准延期到"+matter.Until.Long())
 }
-
-// moveTimeout is the timeout of one attempt to move the elections of a street. A retry goes on with those that are left.
-const moveTimeout = 4 * openTimeout

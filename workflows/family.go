@@ -53,23 +53,23 @@ const openTimeout = 30 * time.Second
 // Launch opens a child case, or returns the one already opened under the same key. A child that could not be opened has the reason in Refused and may
 // be launched again. The result is nil when the case is over.
 func (c Case) Launch(s Subcase) *procedure.Child {
-	if c.isOver() {
+	if c.IsOver() {
 		return nil
 	}
-	if child := c.findChild(s.Key); child != nil {
+	if child := c.FindChild(s.Key); child != nil {
 		return child
 	}
-	c.receiveFamily()
+	c.ReceiveFamily()
 	c.markStep("child " + s.Key)
 	if s.By.User == "" {
 		s.By = c.filing.Initiator
 	}
 	form, err := json.Marshal(s.Form)
-	c.fail(err)
+	c.Fail(err)
 	if err != nil {
 		return nil
 	}
-	parent, before := procedure.Parent{Case: c.filing.Case, Key: s.Key}, c.findChild(s.After)
+	parent, before := procedure.Parent{Case: c.filing.Case, Key: s.Key}, c.FindChild(s.After)
 	if before != nil {
 		parent.After = before.Case
 	}
@@ -82,7 +82,7 @@ func (c Case) Launch(s Subcase) *procedure.Child {
 	child := &procedure.Child{}
 	err = writeActivity(ctx, openTimeout, "发起子办件", familyActivities.OpenCase, child, procedure.Opening{
 		Parent: parent, Kind: s.Kind, By: s.By, Form: form, Take: s.Take, AsOf: c.asOf, Answered: s.Answered})
-	c.fail(err)
+	c.Fail(err)
 	if err != nil {
 		return nil
 	}
@@ -105,26 +105,33 @@ func (c Case) Launch(s Subcase) *procedure.Child {
 // Repeat copies this case's last answer that had a form, and submits it as the answer to the child's stage, in the name of by. It returns
 // why the child refused it, or "". A zero by means the user who gave the original answer.
 func (c Case) Repeat(child *procedure.Child, stage procedure.Stage, by procedure.Actor) (refused string) {
-	if c.isOver() {
+	if c.IsOver() {
 		return ""
 	}
-	c.fail(writeActivity(c.ctx, openTimeout, "同步到子办件", familyActivities.RepeatAnswer, &refused, procedure.Repetition{
+	c.Fail(writeActivity(c.ctx, openTimeout, "同步到子办件", familyActivities.RepeatAnswer, &refused, procedure.Repetition{
 		ID: fmt.Sprintf("%s.%s.%d", c.filing.Case, child.Key, c.seq), Child: child.Case, Stage: stage.Name, By: by, AsOf: c.asOf}))
 	return refused
 }
 
-// notifyLinkedCase signals a linked case. It ignores the error that the case has ended.
-func (c Case) notifyLinkedCase(number string, news procedure.FamilyNews) {
+// NotifyLinkedCase signals a linked case. It ignores the error that the case has ended.
+func (c Case) NotifyLinkedCase(number string, news procedure.FamilyNews) {
 	_ = sendSignal(c.ctx, number, procedure.FamilySignal, news).Get(c.ctx, nil)
 }
 
-// precedingSibling returns the number of the sibling case that this one follows (Subcase.After), or "".
-func (c Case) precedingSibling() string {
+// PrecedingSibling returns the number of the sibling case that this one follows (Subcase.After), or "".
+func (c Case) PrecedingSibling() string {
 	if c.filing.Parent == nil {
 		return ""
 	}
 	return c.filing.Parent.After
 }
+
+// Predecessor returns the outcome of the preceding sibling, or nil while it runs. It is zero if the parent has ended
+// without reporting it.
+func (c Case) Predecessor() *procedure.Outcome { return c.predecessor }
+
+// Children returns the cases that this one has opened or that were filed about it, in that order of time.
+func (c Case) Children() []*procedure.Child { return c.children }
 
 // Result waits until a child has ended and returns its outcome. It returns the zero Outcome if the child is nil or was refused, or
 // if this case is over.
@@ -134,7 +141,7 @@ func (c Case) Result(child *procedure.Child) procedure.Outcome {
 	}
 	c.Await(procedure.Waiting{What: procedure.WaitChild, For: child.Title() + "办结", Court: procedure.Time, Outside: true, Segment: child.Segment},
 		func() bool { return child.Outcome != nil })
-	if c.isOver() {
+	if c.IsOver() {
 		return procedure.Outcome{}
 	}
 	return *child.Outcome
@@ -153,7 +160,8 @@ func (f *caseState) recordChildOutcome(ctx workflow.Context, child *procedure.Ch
 	}
 }
 
-func (f *caseState) findChild(key string) *procedure.Child {
+// FindChild returns the child that was opened under a key, or nil.
+func (f *caseState) FindChild(key string) *procedure.Child {
 	for _, child := range f.children {
 		if child.Key == key {
 			return child
@@ -167,14 +175,14 @@ func notifyNextSibling(ctx workflow.Context, before, next *procedure.Child) {
 	sendSignal(ctx, next.Case, procedure.FamilySignal, procedure.FamilyNews{Case: before.Case, Outcome: *before.Outcome})
 }
 
-// receiveFamily starts the coroutine that applies the signals of linked cases, unless it is running already.
-func (c Case) receiveFamily() {
+// ReceiveFamily starts the coroutine that applies the signals of linked cases, unless it is running already.
+func (c Case) ReceiveFamily() {
 	if c.news != nil {
 		return
 	}
 	c.news = openInbox(c.ctx, procedure.FamilySignal)
 	workflow.Go(c.ctx, func(ctx workflow.Context) {
-		k := Case{ctx: ctx, lane: &lane{}, caseState: c.caseState}
+		k := Case{ctx: ctx, lane: &Lane{}, caseState: c.caseState}
 		// Blocking in Receive would take a signal that is then lost if the case continues as new.
 		for workflow.Await(ctx, k.hasFamilySignals) == nil {
 			k.applyFamilySignals()
@@ -192,7 +200,7 @@ func (c Case) applyFamilySignals() {
 		c.news.ReceiveAsync(&n)
 		parent := c.filing.Parent
 		switch {
-		case c.isOver():
+		case c.IsOver():
 		case n.Joins != nil:
 			c.linkFiledCase(*n.Joins)
 		case c.demands[n.Outcome.Asks] != nil:
@@ -225,19 +233,19 @@ func (c Case) linkFiledCase(j procedure.Joining) {
 // Join registers this case as a child of the case that it was filed about, as a challenge (质疑) is about a purchase. holds puts that case
 // on hold; a later call can release it. The signal is ignored if that case has ended. Join is unrelated to joined cases (并案).
 func (c Case) Join(holds bool) {
-	if c.isOver() || c.filing.Parent == nil {
+	if c.IsOver() || c.filing.Parent == nil {
 		return
 	}
 	news := procedure.FamilyNews{Case: c.filing.Case, Joins: &procedure.Joining{By: c.filing.Initiator,
 		Child: procedure.Child{Key: c.filing.Case, Kind: c.def.Kind, Name: c.def.Name, Case: c.filing.Case, Holds: holds}}}
-	c.notifyLinkedCase(c.filing.Parent.Case, news)
+	c.NotifyLinkedCase(c.filing.Parent.Case, news)
 }
 
 // Demand signals the parent case to run its OnDemand handler for answer now, whereas Case.Ask defers that until this case ends.
 // The signal is ignored if the parent has ended.
 func (c Case) Demand(answer procedure.Answer) {
-	if !c.isOver() && c.filing.Parent != nil {
-		c.notifyLinkedCase(c.filing.Parent.Case, procedure.FamilyNews{Case: c.filing.Case, Outcome: procedure.Outcome{Asks: answer}})
+	if !c.IsOver() && c.filing.Parent != nil {
+		c.NotifyLinkedCase(c.filing.Parent.Case, procedure.FamilyNews{Case: c.filing.Case, Outcome: procedure.Outcome{Asks: answer}})
 	}
 }
 
@@ -248,7 +256,7 @@ func (c Case) OnDemand(answer procedure.Answer, follow func(by string)) {
 		c.demands = map[procedure.Answer]func(string){}
 	}
 	c.demands[answer] = follow
-	c.receiveFamily()
+	c.ReceiveFamily()
 }
 
 // handleChildEnd records a child's outcome, or stores it for Launch if the child has ended before it was recorded as opened.
@@ -267,7 +275,7 @@ func (c Case) handleChildEnd(n procedure.FamilyNews) {
 
 // Report sets the vote's result that is sent to the parent case when this case ends. Only a parent defined as data gets it.
 func (c Case) Report(r procedure.VoteResult) {
-	if parent := c.filing.Parent; !c.isOver() && parent != nil && len(parent.Kinds) > 0 {
+	if parent := c.filing.Parent; !c.IsOver() && parent != nil && len(parent.Kinds) > 0 {
 		c.vote = &r
 	}
 }
@@ -295,11 +303,22 @@ func (c Case) notifyFamilyOfEnd(ctx workflow.Context, early bool) {
 }
 
 // decider returns the actor of the first task that gave the round's answer, or the zero Actor if no task gave it.
-func (r *round) decider() procedure.Actor {
+func (r *Round) decider() procedure.Actor {
 	for _, t := range r.tasks {
 		if t.state == taskDone && t.answer == r.answer {
 			return t.actor
 		}
 	}
 	return procedure.Actor{}
+}
+
+// noteFiling stores cmd's id under task t if its answer files a child case, so that the child can be opened with cmd's form.
+func (f *family) noteFiling(t *task, cmd procedure.Command) {
+	if o, _ := t.round.stage.Option(cmd.Answer); o.Opens == nil {
+		return
+	}
+	if f.filings == nil {
+		f.filings = map[string]string{}
+	}
+	f.filings[t.id] = cmd.ID
 }

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
 	"go.temporal.io/sdk/workflow"
 
@@ -29,8 +28,8 @@ func Flow(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, err
 	figures := map[string]int64{}
 	var saved *flowCheckpoint
 	if filing.Resume != nil {
-		if err := decompress(filing.Resume.Flow, &saved); err != nil {
-			return procedure.Outcome{}, fmt.Errorf("checkpoint of %s: %w", filing.Case, err)
+		if err := ReadCheckpoint(filing, &saved); err != nil {
+			return procedure.Outcome{}, err
 		}
 		filing.Resume = &saved.Resume
 		maps.Copy(figures, filing.Figures)
@@ -40,35 +39,38 @@ func Flow(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, err
 	describe := func() Facts {
 		return Facts{Title: matter.Title, Communities: matter.Communities, Urgent: matter.Urgent}
 	}
-	k, err := openWithFacts(ctx, kind, filing, &matter, describe)
+	k, err := Open(ctx, kind, filing, &matter, describe)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
-	c := flowCase{Case: k, flow: &def, text: &text, matter: &matter, entered: new([]flow.Entry),
+	c := flowCase{Control: Control{Case: k}, flow: &def, text: &text, matter: &matter, entered: new([]flow.Entry),
 		sets: &flow.Sets{}, changes: map[gate.Series]int{}, frames: &frames{}}
 	c.main = c.Case
-	c.receiveMigrations()
-	c.receiveCorrections()
-	c.receiveChanges()
+	c.Interpret(Interpreter{
+		Amend:    func(k Case, stage procedure.Stage) { c.onLane(k).runChange(stage) },
+		Migrate:  func(k Case, cmd procedure.Command) error { return c.onLane(k).migrateTo(cmd) },
+		Position: c.position,
+	})
+	c.OnCorrection(func(k Case, made procedure.Correction) { c.onLane(k).followCorrection(made) })
 	if def.Joins() {
-		c.receiveJoins()
+		c.ReceiveJoins()
 	}
-	workflow.Go(ctx, c.checkpointWhenLong)
+	c.CheckpointWhenLong(c.hasTooManyLanesToRecover, c.canSave, c.saveCheckpoint)
 	if saved == nil {
 		c.walk(c.pushFrame(def.Order, nil))
 	} else {
 		c.walk(c.restoreCheckpoint(saved))
 	}
-	if c.continued != nil {
-		return procedure.Outcome{}, c.err
+	if err := c.Continuation(); err != nil {
+		return procedure.Outcome{}, err
 	}
 	outcome, err := c.Close(procedure.Completed, "") // a line has said how it ends
-	c.closeJoins(outcome.State)
+	c.CloseJoins(outcome.State)
 	return outcome, err
 }
 
 type flowCase struct {
-	Case
+	Control
 	flow   *flow.Definition
 	text   *json.RawMessage // the definition's JSON, for checkpoints
 	matter *flow.Facts
@@ -85,14 +87,20 @@ type flowCase struct {
 	frame  *frame // this lane's current frame
 }
 
-// usesNewPathFromNow reports whether the case takes the new code path of a change. Unlike usesNewPath it decides anew at each
+// onLane returns the same case for use on k's lane.
+func (c flowCase) onLane(k Case) flowCase {
+	c.Case = k
+	return c
+}
+
+// usesNewPathFromNow reports whether the case takes the new code path of a change. Unlike UsesNewPath it decides anew at each
 // call, so a running case switches at its first call after an upgrade, and then stays on the new path.
 func (c flowCase) usesNewPathFromNow(change gate.Series) bool {
 	if c.changes[change] < 0 {
-		return !c.isOver()
+		return !c.IsOver()
 	}
 	c.changes[change]++
-	if !c.usesNewPath(change.At(c.changes[change])) {
+	if !c.UsesNewPath(change.At(c.changes[change])) {
 		return false
 	}
 	c.changes[change] = -1 // the rest of the history is of this code
@@ -101,28 +109,28 @@ func (c flowCase) usesNewPathFromNow(change gate.Series) bool {
 
 // formValues returns the form's current values and the case's communities. Fields filled in per lane are empty: see flow.Walk.Known.
 func (c flowCase) formValues() flow.Values {
-	return c.matter.Values.With(append(c.flow.EmptyLaneValues(), flow.Communities(c.matter.Communities))...).With(c.flow.ExecutionMark(c.state)...)
+	return c.matter.Values.With(append(c.flow.EmptyLaneValues(), flow.Communities(c.matter.Communities))...).With(c.flow.ExecutionMark(c.State())...)
 }
 
 // answeredStep is an answered round that can be taken back (撤回), with the walk's position before it.
 type answeredStep struct {
 	from  flow.Walk
-	round *round
+	round *Round
 }
 
 // walkLines runs a frame's lines (the steps of a definition) until its list ends, a line jumps out or the lane is cancelled, and
 // returns the position. A frame that was restored from a checkpoint resumes its current line.
 func (c flowCase) walkLines(f *frame) flow.Walk {
 	var again []Option
-	for f.restored || !f.Walk.IsOver(f.list) && !c.isOver() && !c.isLaneCancelled() {
+	for f.restored || !f.Walk.IsOver(f.list) && !c.IsOver() && !c.isLaneCancelled() {
 		carried := f.restored || c.beginLine(f)
 		line, values := f.line(), f.values()
 		if !f.restored {
 			c.followSupplement(line, values)
 		}
 		var result flow.Result
-		var asked *round
-		var stands bool
+		var asked *Round
+		var stands, filled bool
 		f.standing, stands = f.TakeStanding(line.Name)
 		switch {
 		case !carried:
@@ -131,50 +139,51 @@ func (c flowCase) walkLines(f *frame) flow.Walk {
 			continue
 		case line.Ask == nil:
 			if why := c.flow.ExplainFailedCount(line, values); why != "" && c.usesNewPathFromNow(gate.FlowFailedCount) {
-				again = append(again, withFailedCount(why))
+				again = append(again, WithFailedCount(why))
 			}
 			result = c.runLineWithTotals(line, values, f.Walk.Known)
 		default:
 			if f.takeRestored() {
-				asked = c.resumeStage()
+				asked = c.ResumeRound(f.round, f.last.round, c.isLaneCancelled)
 			} else {
-				asked = c.runStageLine(line, values, f.last.round, slices.Concat(c.keepSignatures(f.standing), again))
+				asked = c.runStageLine(line, values, f.last.round, slices.Concat(c.KeepingTasks(f.standing.Signed), again))
 			}
 			f.round = nil
 			again = nil
 			if asked == nil || c.isLaneCancelled() {
 				return f.Walk
 			}
-			result = asked.flowResult()
-			result.Learnt = slices.Concat(c.takeFilledFields(asked), c.flow.AnsweringUnit(line.Name, asked.answeringUnits()))
-			c.lapseStanding(asked.facts != nil)
+			result = asked.Result()
+			result.Learnt = slices.Concat(c.takeFilledFields(asked), c.flow.AnsweringUnit(line.Name, asked.AnsweringUnits()))
+			form, _ := asked.Form()
+			filled = form != nil
+			c.lapseStanding(filled)
 		}
 		line, values = f.line(), f.values() // the case may have been migrated meanwhile
 		var answered answeredStep
 		switch r := asked; {
 		case r == nil:
-		case r.undone != nil:
-			f.last.round.undone = r.undone
+		case r.IsTakenBack():
 			c.stopLineClock(line)
-			f.Walk, again, f.last = f.last.from, []Option{withKeptAnswers(f.last.round)}, answeredStep{}
+			f.Walk, again, f.last = f.last.from, []Option{AfterTakeBack(f.last.round, r)}, answeredStep{}
 			continue
-		case r.replaced:
+		case r.IsReplaced():
 			c.stopLineClock(line)
-			again = []Option{withKeptAnswers(r)}
+			again = []Option{KeepingAnswers(r)}
 			continue
-		case r.answer == procedure.Silent && c.wouldSilenceConsent(line, values): // it was asked by older code
+		case r.Answer() == procedure.Silent && c.wouldSilenceConsent(line, values): // it was asked by older code
 			f.last = answeredStep{}
 			continue
-		case r.stage.CanTakeBack && r.answer != procedure.Silent:
+		case r.Stage().CanTakeBack && r.Answer() != procedure.Silent:
 			answered = answeredStep{f.Walk, r}
 		}
-		next, acts := c.flow.Advance(f.Walk, f.list, result, f.form, flow.Change{Form: c.formValues(), Filled: asked != nil && asked.facts != nil,
+		next, acts := c.flow.Advance(f.Walk, f.list, result, f.form, flow.Change{Form: c.formValues(), Filled: filled,
 			Allowed: func() bool { return c.usesNewPathFromNow(gate.FlowReevaluates) }})
 		for _, a := range acts {
 			c.applyClockAct(a, c.formValues().With(next.Known...))
 		}
 		if asked != nil {
-			c.applyAnswerEffects(line.Ask, asked, values)
+			c.applyAnswerEffects(line.Ask, asked, filled, values)
 		}
 		f.Move(f.list, next, result)
 		f.last = answered
@@ -198,10 +207,10 @@ func (c flowCase) wouldSilenceConsent(line flow.Line, values flow.Values) bool {
 }
 
 // stopLineClock stops the running clock that has the line's name, if any. It is used when a take-back or a migration cancels the stage.
-func (c flowCase) stopLineClock(line flow.Line) { c.Stop(c.runningClock(line.Name)) }
+func (c flowCase) stopLineClock(line flow.Line) { c.Stop(c.RunningClock(line.Name)) }
 
 func (c flowCase) stageWithOfferedAnswers(line flow.Line, values flow.Values) procedure.Stage {
-	stage, _ := c.def.Stage(line.Name)
+	stage := c.Declared(line.Name)
 	offered := line.Ask.OfferedAnswers(values)
 	stage.Options = slices.DeleteFunc(slices.Clone(stage.Options), func(o procedure.Option) bool {
 		return line.Ask.Answer(o.Answer) != nil && !slices.ContainsFunc(offered, func(a flow.Answer) bool { return a.Answer == o.Answer })
@@ -211,13 +220,13 @@ func (c flowCase) stageWithOfferedAnswers(line flow.Line, values flow.Values) pr
 
 // runStageLine runs one round of a line's stage and returns it, or nil if the case is over. led is the preceding round, whose
 // answer can be taken back meanwhile; again holds extra options for a stage that is asked again.
-func (c flowCase) runStageLine(line flow.Line, values flow.Values, led *round, again []Option) *round {
+func (c flowCase) runStageLine(line flow.Line, values flow.Values, led *Round, again []Option) *Round {
 	s, stage := line.Ask, c.stageWithOfferedAnswers(line, values)
 	unit, subject := values.Get(flow.Unit), c.period
 	if s.Who.At != flow.Unit {
 		subject = unit.Text + subject
 	}
-	opts := append([]Option{Until(c.isLaneCancelled), About(subject), inSeries(unit.Is), forSet(c.flow.SetAt(line.Name, values))}, again...)
+	opts := append([]Option{Until(c.isLaneCancelled), About(subject), InSeries(unit.Is), ForSet(c.flow.SetAt(line.Name, values))}, again...)
 	named := values.Get(s.Who.At).Holders
 	if s.Anytime {
 		stage.Seat, stage.Segment = c.change.Seat, c.change.Segment
@@ -226,7 +235,7 @@ func (c flowCase) runStageLine(line flow.Line, values flow.Values, led *round, a
 		stage.Seat.User = leader
 	}
 	if people := c.flow.PeopleOf(s.Who, values); len(people) > 0 && (!s.Anytime || stage.Seat.Where == procedure.AtFiler) {
-		opts = append(opts, toPeople(people))
+		opts = append(opts, ToPeople(people))
 	} else if stage.Seat.Where == procedure.AtTarget {
 		opts = append(opts, To(&named[0]))
 		if named[0].Role != "" {
@@ -247,41 +256,5 @@ func (c flowCase) runStageLine(line flow.Line, values flow.Values, led *round, a
 	case s.Due != "":
 		opts = append(opts, DueOn(c.parseDate(values.Get(s.Due))))
 	}
-	c.lane.chain = append(slices.Clone(s.Back), line.Name)
-	return c.runRoundAfter(led, stage, append(opts, func(a *askOptions) { a.round = &c.frame.round })...)
-}
-
-// resumeStage waits for the answer of the round that was open at a checkpoint, and returns the round; nil if the case is over.
-func (c flowCase) resumeStage() *round {
-	r := c.frame.round
-	r.moot = c.isLaneCancelled
-	c.lane.previous = c.frame.last.round
-	r = c.finishRound(r, askOptions{})
-	c.lane.previous = nil
-	return r
-}
-
-// answeringUnits returns the names of the units whose answer the round has ended with, joined by 、. Added signers are left out.
-func (r *round) answeringUnits() string {
-	var names []string
-	for _, t := range r.tasks {
-		if t.state == taskDone && t.added == "" && t.answer == r.answer && !slices.Contains(names, t.holder.UnitName) {
-			names = append(names, t.holder.UnitName)
-		}
-	}
-	return strings.Join(names, "、")
-}
-
-// flowResult converts the round's answer, assignees and return into the input of flow.Definition.Advance.
-func (r *round) flowResult() flow.Result {
-	result := flow.Result{Answer: r.answer}
-	if named := r.namedAssignees(); named != nil {
-		result.Named = named[0]
-		result.Also = named[1:]
-	}
-	if r.back != nil {
-		result.ReturnTo = r.back.returnTo
-		result.Mode = r.back.mode
-	}
-	return result
+	return c.RunRound(stage, s.Back, led, append(opts, Tracking(&c.frame.round))...)
 }

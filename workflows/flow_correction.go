@@ -12,16 +12,6 @@ import (
 // A defined case has no section. The server names the lines that a correction changes, and the lists that have passed one of them
 // go back to it with their standing results (flow.Definition.Rewind). Other lanes keep their tasks.
 
-// receiveCorrections makes the case follow its corrections.
-func (c flowCase) receiveCorrections() {
-	c.correction.goesBackItself = true
-	c.OnCorrection(func(k Case, made procedure.Correction) {
-		follower := c
-		follower.Case = k
-		follower.followCorrection(made)
-	})
-}
-
 // followCorrection updates all that the case has copied from the form, and sends back the lists whose path changes.
 func (c flowCase) followCorrection(made procedure.Correction) {
 	if len(c.frames.active) == 0 {
@@ -39,17 +29,17 @@ func (c flowCase) followCorrection(made procedure.Correction) {
 	}
 	isCorrected := func(name string) bool { return slices.Contains(made.Fields, name) }
 	rerouted := slices.ContainsFunc(c.flow.RoutingFields(), isCorrected)
-	if c.lead != "" && (rerouted || made.Rework != nil) {
-		c.undoJoin(procedure.SystemEngine, "", "本件作了更正")
+	if rerouted || made.Rework != nil {
+		c.LeaveLead("本件作了更正")
 	}
 	var before flow.Facts
-	c.fail(json.Unmarshal(made.FactsBefore, &before))
+	c.Fail(json.Unmarshal(made.FactsBefore, &before))
 	c.recomputeClocks(before.Values.With(root.Walk.Known...), c.matter.Values.With(root.Walk.Known...))
 	for _, f := range slices.Clone(c.frames.active) {
 		c.redateStage(f, before.Values.With(f.Walk.Known...))
 	}
 	if rerouted {
-		c.notifyFollowers(procedure.JoinReleased)
+		c.NotifyFollowers(procedure.JoinReleased)
 	}
 }
 
@@ -58,7 +48,7 @@ func (c flowCase) restateFrames(made procedure.Correction) {
 	r := flow.Restatement{Form: c.formValues(), Fields: made.Fields, Sets: c.sets}
 	for _, lane := range made.Lanes {
 		corrected := flow.CorrectedLane{Stage: lane.Stage, Set: lane.Set}
-		c.fail(json.Unmarshal(lane.Facts, &corrected.Values))
+		c.Fail(json.Unmarshal(lane.Facts, &corrected.Values))
 		r.Lanes = append(r.Lanes, corrected)
 	}
 	c.sets.Correct(c.flow, r.Lanes, r.Form)
@@ -75,7 +65,7 @@ func (c flowCase) restateFrames(made procedure.Correction) {
 func (s answeredStep) restate(w flow.Walk, list []flow.Line) answeredStep {
 	s = s.migrate(w, list)
 	if s.round != nil {
-		isAnswer := func(v flow.Value) bool { return v.Name == s.round.stage.Name }
+		isAnswer := func(v flow.Value) bool { return v.Name == s.round.Stage().Name }
 		s.from.Known = s.from.Known.With(slices.DeleteFunc(slices.Clone(w.Known), isAnswer)...)
 	}
 	return s
@@ -92,23 +82,21 @@ func (c flowCase) rewindFrames(f *frame, redo flow.Redo) {
 	}
 	for _, o := range c.frames.active {
 		if o.round != nil {
-			o.Asking = &flow.Asking{Signed: o.round.answeredTasks()}
+			o.Asking = &flow.Asking{Signed: o.round.AnsweredTasks()}
 		}
 	}
 	f.rewound = c.flow.Rewind(track, f.list, redo)
 	for _, k := range c.flow.Clocks {
-		if c.runningClock(k.Name) == nil {
+		if c.RunningClock(k.Name) == nil {
 			f.rewound.Stopped = append(f.rewound.Stopped, k.Name)
 		}
 	}
 	for _, o := range c.frames.active {
 		o.Asking = nil
 		if o.round != nil && o.isRewinding() {
-			o.round.overtaken = whyReplaced
+			o.round.Explain(WhyReplaced)
 		}
-		if wake := c.parked[o.lane]; wake != nil && wake() { // the command's reply waits for the new tasks
-			c.markBusy(o.lane)
-		}
+		c.WakeIfDue(o.lane) // the command's reply waits for the new tasks
 	}
 }
 
@@ -124,7 +112,7 @@ func (c flowCase) walk(f *frame) flow.Walk {
 	c.frame = f
 	for {
 		w := c.walkLines(f)
-		if f.rewound == nil || c.isOver() {
+		if f.rewound == nil || c.IsOver() {
 			return w
 		}
 		*f.Track = *f.rewound
@@ -149,31 +137,6 @@ func (c flowCase) takeOverLine(f *frame, result flow.Result) {
 	f.last = answeredStep{}
 }
 
-// keepSignatures returns the option that keeps the answers which a stage had when its list went back, or nil. A checkpoint has only
-// the tasks of open rounds, so after one their holders are asked again.
-func (c flowCase) keepSignatures(standing flow.Standing) []Option {
-	var kept []*task
-	for _, id := range standing.Signed {
-		if t := c.tasks[id]; t != nil {
-			kept = append(kept, t)
-		}
-	}
-	if len(kept) == 0 {
-		return nil
-	}
-	return []Option{func(a *askOptions) { a.keptAnswers = kept }}
-}
-
-// answeredTasks returns the ids of the round's tasks that have been answered.
-func (r *round) answeredTasks() (ids []string) {
-	for _, t := range r.tasks {
-		if t.state == taskDone {
-			ids = append(ids, t.id)
-		}
-	}
-	return ids
-}
-
 // lapseStanding drops the standing results that a new answer to the current line outdates, in its list and those around it.
 func (c flowCase) lapseStanding(filled bool) {
 	for f := c.frame; f != nil; f = f.outer {
@@ -182,23 +145,27 @@ func (c flowCase) lapseStanding(filled bool) {
 }
 
 // redateStage gives the open stage of a frame the period or the last day of the corrected form. before are the uncorrected values.
-// A period in which others may speak does not become shorter.
 func (c flowCase) redateStage(f *frame, before flow.Values) {
-	if f.round == nil || f.round.clock == nil || f.isRewinding() {
+	if f.round == nil || f.isRewinding() {
 		return
 	}
-	s, k, values := f.line().Ask, f.round.clock, f.values()
-	in := k.countedFrom(k.started, calendar.Rule{})
-	switch {
+	s, values := f.line().Ask, f.values()
+	switch due := values.Get(s.Due); {
 	case len(s.Within) > 0 && values.Period(s.Within).Length() != before.Period(s.Within).Length():
-		in.Rule = calendar.Within(values.Period(s.Within).Length())
-	case values.Get(s.Due).Is != "" && values.Get(s.Due).Is != k.deadline.Day.String():
-		in.On = c.parseDate(values.Get(s.Due))
-	default:
-		return
+		c.RedateRound(f.round, calendar.Within(values.Period(s.Within).Length()), calendar.Date{})
+	case due.Is != "" && due.Is != f.round.LastDay().String():
+		c.RedateRound(f.round, calendar.Rule{}, c.parseDate(due))
 	}
-	hearsOthers := f.round.stage.HearsOthers()
-	if p, ok := c.planDeadline(k, "更正", in); ok && (!hearsOthers || p.Deadline.Due.After(k.deadline.Due)) {
-		c.applyDeadline(k, p, procedure.SystemEngine, "")
+}
+
+// keepObjectionsUndecided notes if the objections to one of the displays that a correction repeats are being investigated. That stage
+// then follows the new display too, even if every objection has its reply.
+func (c flowCase) keepObjectionsUndecided(displays []string) {
+	for _, name := range displays {
+		stage := c.flow.Line(name).Show.Objections
+		isInvestigating := func(f *frame) bool { return f.round != nil && f.round.Stage().Name == stage }
+		if slices.ContainsFunc(c.frames.active, isInvestigating) {
+			c.KeepObjectionsUndecided()
+		}
 	}
 }

@@ -12,9 +12,9 @@ type frame struct {
 	list  []flow.Line
 	form  flow.Values  // the form's values when the current line began
 	last  answeredStep // the answer that can be taken back
-	lane  *lane
+	lane  *Lane
 	outer *frame // the list around it, or nil
-	round *round // the current line's round, while it is open
+	round *Round // the current line's round, while it is open
 
 	learnt     flow.Values // values set by the current line's lanes that have ended
 	repetition repetition  // the progress of the current line, if it repeats
@@ -55,7 +55,7 @@ type frames struct {
 // pushFrame registers and returns a frame for list, nested in the current line of c.frame. known holds the values set so far.
 func (c flowCase) pushFrame(list []flow.Line, known flow.Values) *frame {
 	c.frames.begun++
-	f := &frame{Track: &flow.Track{ID: c.frames.begun, Walk: flow.Walk{Known: known}}, list: list, lane: c.lane, outer: c.frame}
+	f := &frame{Track: &flow.Track{ID: c.frames.begun, Walk: flow.Walk{Known: known}}, list: list, lane: c.Lane(), outer: c.frame}
 	if outer := c.frame; outer != nil {
 		done := &outer.Done[len(outer.Done)-1]
 		if outer.line().Every != nil {

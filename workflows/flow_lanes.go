@@ -3,23 +3,20 @@ package workflows
 import (
 	"encoding/json"
 
-	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
 )
 
-// forSet returns the option that tells a round for which unit and period its fields are filled in.
-func forSet(set procedure.Set) Option { return func(a *askOptions) { a.set = set } }
-
 // takeFilledFields adds the numbers in the form that came with a round's answer to c.sets, and returns the values of the fields that
 // belong to the round's lane. It returns nil if no form came.
-func (c flowCase) takeFilledFields(r *round) flow.Values {
-	if r.facts == nil {
+func (c flowCase) takeFilledFields(r *Round) flow.Values {
+	form, set := r.Form()
+	if form == nil {
 		return nil
 	}
 	var facts flow.Facts
-	c.fail(json.Unmarshal(r.facts, &facts))
-	c.sets.Take(c.flow, r.stage.Name, r.set, facts)
-	return c.flow.Own(r.stage.Name, facts.Values)
+	c.Fail(json.Unmarshal(form, &facts))
+	c.sets.Take(c.flow, r.Stage().Name, set, facts)
+	return c.flow.Own(r.Stage().Name, facts.Values)
 }
 
 // runLineWithTotals calls runLine. If the line's lanes fill in fields, it clears those first and adds their totals to the result.

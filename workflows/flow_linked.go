@@ -3,8 +3,8 @@ package workflows
 import (
 	"cmp"
 	"encoding/json"
-	"slices"
 
+	"gongzhi/activities"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
 	"gongzhi/workflows/gate"
@@ -27,8 +27,7 @@ func (c flowCase) runChildCase(line flow.Line, values flow.Values) flow.Result {
 		}
 	}
 	for {
-		c.rounds[name]++
-		sub.Key, sub.Ends = flow.ChildKey(name, c.rounds[name]), c.usesNewPathFromNow(gate.FlowChildEnds)
+		sub.Key, sub.Ends = flow.ChildKey(name, c.NextRound(name)), c.usesNewPathFromNow(gate.FlowChildEnds)
 		child := c.Launch(sub)
 		if child == nil {
 			return over
@@ -54,7 +53,7 @@ func (c flowCase) runChildCase(line flow.Line, values flow.Values) flow.Result {
 		stage, givesUp := c.flow.FailureStage(name), "不再发起，本件没有结论"
 		if o.Who == nil {
 			givesUp = "申请单位" + givesUp
-			if role := c.filing.Initiator.Role; role != procedure.Service { // a system's case goes to the first post that may start it
+			if role := c.Filing().Initiator.Role; role != procedure.Service { // a system's case goes to the first post that may start it
 				stage.Seat.Role = role
 			}
 		}
@@ -70,19 +69,18 @@ func (c flowCase) askToFile(stage procedure.Stage, sub *Subcase, subject, givenU
 	typed := stage.Options[0].Opens != nil
 	if typed {
 		form, err := json.Marshal(sub.Form)
-		c.fail(err)
+		c.Fail(err)
 		stage.Options[0].Opens = &procedure.Prefill{Kind: sub.Kind, Form: form, Take: sub.Take}
 	}
-	c.lane.chain = []string{stage.Name}
-	r := c.runRound(stage, About(subject), Until(c.isLaneCancelled), AnsweredBy(&sub.By))
-	if r != nil && r.answer == flow.GiveUp {
-		c.setOutcome(procedure.Outcome{State: procedure.Terminated, Result: givenUp}, sub.By, "")
+	r := c.RunRound(stage, nil, nil, About(subject), Until(c.isLaneCancelled), AnsweredBy(&sub.By))
+	if r != nil && r.Answer() == flow.GiveUp {
+		c.End(procedure.Outcome{State: procedure.Terminated, Result: givenUp}, sub.By)
 	}
-	if r == nil || c.isOver() || c.isLaneCancelled() {
+	if r == nil || c.IsOver() || c.isLaneCancelled() {
 		return false
 	}
-	if i := slices.IndexFunc(r.tasks, func(t *task) bool { return t.state == taskDone && t.answer == r.answer }); typed && i >= 0 {
-		sub.Answered = c.filings[r.tasks[i].id]
+	if typed {
+		sub.Answered = c.FilingCommand(r)
 	}
 	return true
 }
@@ -91,18 +89,8 @@ func (c flowCase) askToFile(stage procedure.Stage, sub *Subcase, subject, givenU
 func (c flowCase) voteFigures(line flow.Line, child *procedure.Child) flow.Values {
 	var winners string
 	if c.flow.ReadsWinners(line.Name) {
-		c.writeActivity("读取当选人", familyActivities.ChildWinners, &winners, *child)
+		var family *activities.Family // it only names the activity
+		c.Write("读取当选人", family.ChildWinners, &winners, *child)
 	}
 	return line.Figures(*cmp.Or(child.Outcome.Vote, &procedure.VoteResult{}), winners)
-}
-
-// noteFiling stores cmd's id under task t if its answer files a child case, so that the child can be opened with cmd's form.
-func (f *family) noteFiling(t *task, cmd procedure.Command) {
-	if o, _ := t.round.stage.Option(cmd.Answer); o.Opens == nil {
-		return
-	}
-	if f.filings == nil {
-		f.filings = map[string]string{}
-	}
-	f.filings[t.id] = cmd.ID
 }

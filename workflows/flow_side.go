@@ -9,7 +9,7 @@ import (
 // laneGroup is a group of parallel lanes. When one of them jumps to a line outside the group, the others end.
 type laneGroup struct {
 	outer *laneGroup
-	lanes []*lane    // the running lanes, including nested ones
+	lanes []*Lane    // the running lanes, including nested ones
 	left  *flow.Walk // the walk that has jumped out; nil: none
 }
 
@@ -38,7 +38,7 @@ type branch struct {
 func (c flowCase) runInParallel(lists [][]flow.Line, own []flow.Values, known flow.Values) flow.Result {
 	f := c.frame
 	var branches []branch
-	var lanes []*lane
+	var lanes []*Lane
 	if f.takeRestored() {
 		for _, inner := range c.framesWithin(f) {
 			branches = append(branches, branch{began: f.Walk.Known.With(inner.Own...), ofUnit: f.line().Each != nil, restored: inner})
@@ -46,49 +46,48 @@ func (c flowCase) runInParallel(lists [][]flow.Line, own []flow.Values, known fl
 		}
 		return c.walkBranches(branches, lanes)
 	}
-	if c.isOver() {
+	if c.IsOver() {
 		return flow.Result{}
 	}
 	for i, list := range lists {
 		branches = append(branches, branch{list: list, began: known.With(own[i]...), ofUnit: len(own[i]) > 0, standing: f.standing.OfLane(i, own[i])})
-		lanes = append(lanes, c.lane.newChild())
+		lanes = append(lanes, c.NewLane())
 	}
 	return c.walkBranches(branches, lanes)
 }
 
 // walkBranches walks branches[i] on lanes[i], all concurrently, and returns the values that they set. If one jumps out of its list,
 // the others end, and the result names the line that it jumped to.
-func (c flowCase) walkBranches(branches []branch, lanes []*lane) flow.Result {
+func (c flowCase) walkBranches(branches []branch, lanes []*Lane) flow.Result {
 	f := c.frame
 	b := &laneGroup{outer: c.group}
 	work := make([]func(Case), len(branches))
 	for i, branch := range branches {
 		work[i] = func(k Case) {
-			one := c
-			one.Case = k
+			one := c.onLane(k)
 			one.group = b
-			b.addLane(k.lane)
+			b.addLane(one.Lane())
 			inner := branch.restored
 			if inner == nil {
 				inner = one.pushFrame(branch.list, branch.began)
 				inner.Standing = branch.standing
 			}
 			w := one.walk(inner)
-			b.removeLane(k.lane)
+			b.removeLane(one.Lane())
 			switch {
 			case b.left != nil || f.isRewinding():
 			case w.Out != "":
 				b.left = &w
 				f.learnt = w.Known.Since(branch.began)
 				for _, l := range b.lanes { // the command's reply waits until they have ended too
-					c.markBusy(l)
+					c.Wake(l)
 				}
 			case !branch.ofUnit:
 				f.learnt = f.learnt.With(w.Known.Since(branch.began)...)
 			}
 		}
 	}
-	c.runLanes(lanes, work)
+	c.RunLanes(lanes, work)
 	result := flow.Result{Learnt: f.learnt}
 	f.learnt = nil
 	if b.left != nil {
@@ -97,14 +96,14 @@ func (c flowCase) walkBranches(branches []branch, lanes []*lane) flow.Result {
 	return result
 }
 
-func (b *laneGroup) addLane(l *lane) {
+func (b *laneGroup) addLane(l *Lane) {
 	for ; b != nil; b = b.outer {
 		b.lanes = append(b.lanes, l)
 	}
 }
 
-func (b *laneGroup) removeLane(l *lane) {
+func (b *laneGroup) removeLane(l *Lane) {
 	for ; b != nil; b = b.outer {
-		b.lanes = slices.DeleteFunc(b.lanes, func(o *lane) bool { return o == l })
+		b.lanes = slices.DeleteFunc(b.lanes, func(o *Lane) bool { return o == l })
 	}
 }

@@ -10,22 +10,23 @@ const supplementGround = "等申请人补正"
 // filed day, keeps running.
 func (c flowCase) followSupplement(line flow.Line, values flow.Values) {
 	for _, def := range c.flow.Clocks {
-		k := c.runningClock(def.Name)
+		k := c.RunningClock(def.Name)
 		switch {
 		case k == nil || def.Lapses != "" || values.Get(def.Until).Is != "" || line.End != nil:
 		case c.flow.AwaitsApplicant(line):
-			if k.isPausable() && k.deadline.Due.After(c.now(c.ctx)) { // a missed deadline stays missed
-				c.Pause(k.name, supplementGround, "")
+			if k.IsPausable() && k.Deadline().Due.After(c.Now()) { // a missed deadline stays missed
+				c.Pause(def.Name, supplementGround, "")
 			}
-		case k.isHeldForSupplement():
-			c.Resume(k.name)
+		case isHeldForSupplement(k):
+			c.Resume(def.Name)
 			if c.flow.WasIncomplete(values) {
-				c.redateClock(k, "补正以后重新起算", k.countedFrom(c.now(c.ctx), k.deadline.Rule))
+				c.Recount(k, "补正以后重新起算", c.Now(), k.Deadline().Rule)
 			}
 		}
 	}
 }
 
-func (k *clock) isHeldForSupplement() bool {
-	return k.held && len(k.pauses) > 0 && k.pauses[len(k.pauses)-1].Ground == supplementGround
+func isHeldForSupplement(k *Clock) bool {
+	ground, _ := k.HeldFor()
+	return ground == supplementGround
 }

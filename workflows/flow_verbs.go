@@ -49,9 +49,9 @@ func (c flowCase) runLine(line flow.Line, values, known flow.Values) flow.Result
 		c.Approve()
 		c.Phase(procedure.Executing, values.Fill(line.Phase))
 	case line.End != nil:
-		c.awaitChanges()
+		c.AwaitChanges()
 		if !c.frame.isRewinding() {
-			c.setOutcome(procedure.Outcome{State: line.End.State, Result: c.frame.values().Fill(line.End.Text)}, procedure.SystemEngine, "")
+			c.End(procedure.Outcome{State: line.End.State, Result: c.frame.values().Fill(line.End.Text)}, procedure.SystemEngine)
 		}
 	}
 	return flow.Result{Go: line.Go}
@@ -67,17 +67,17 @@ func (c flowCase) enterRow(e flow.Entry, row procedure.Registered) {
 	c.OnAbort(c.flow.Cleanup(*c.entered)) // a line that ends the case comes before Close too
 }
 
-// registerSpan stores a period's length in c.filing.Figures and returns a Span that refers to it, as Start and Show require.
+// registerSpan stores a period's length in c.Filing().Figures and returns a Span that refers to it, as Start and Show require.
 func (c flowCase) registerSpan(p flow.Period) procedure.Span {
 	figure := strconv.Itoa(p.N)
-	c.filing.Figures[figure] = int64(p.N)
+	c.Filing().Figures[figure] = int64(p.N)
 	return procedure.Span{Figure: figure, Unit: p.Unit}
 }
 
 // parseDate returns the date in a value. An invalid date fails the case.
 func (c flowCase) parseDate(v flow.Value) calendar.Date {
 	day, err := calendar.ParseDate(v.Is)
-	c.fail(err)
+	c.Fail(err)
 	return day
 }
 
@@ -85,12 +85,12 @@ func (c flowCase) parseDate(v flow.Value) calendar.Date {
 func (c flowCase) applyClockAct(a flow.Act, values flow.Values) {
 	switch a.Do {
 	case flow.Start:
-		if c.runningClock(a.Clock) == nil {
+		if c.RunningClock(a.Clock) == nil {
 			c.startClock(*c.flow.Clock(a.Clock), values)
 		}
 	case flow.Stop:
-		if !c.isOver() {
-			c.Stop(c.runningClock(a.Clock))
+		if !c.IsOver() {
+			c.Stop(c.RunningClock(a.Clock))
 		}
 	case flow.Pause:
 		c.Pause(a.Clock, a.Why, "")
@@ -103,25 +103,25 @@ func (c flowCase) applyClockAct(a flow.Act, values flow.Values) {
 
 // startClock starts a clock of the definition with the period and the first day that values select, and watches for its expiry.
 func (c flowCase) startClock(k flow.Clock, values flow.Values) {
-	anchor := c.now(c.ctx)
+	anchor := c.Now()
 	if from := values.Get(k.From); from.Is != "" {
 		anchor = c.parseDate(from).Start()
 	}
-	started := c.startClockFrom(anchor, k.Name, k.Title, c.registerSpan(values.Period(k.Within)), k.Basis, false)
-	if until := values.Get(k.Until); until.Is != "" {
-		c.once("limit "+k.Name, func() { c.limitClock(started, until) })
+	started := c.StartFrom(anchor, k.Name, k.Title, c.registerSpan(values.Period(k.Within)), k.Basis, false)
+	if until := values.Get(k.Until); until.Is != "" && !c.IsOver() {
+		c.limitClock(started, until)
 	}
 	c.watchClock(started, k)
 }
 
 // limitClock makes the clock k end on the day in until, if that is earlier than its deadline. It ignores an empty value, and a day
 // that had passed when the clock started, as it has when a case is handled again.
-func (c flowCase) limitClock(k *clock, until flow.Value) {
+func (c flowCase) limitClock(k *Clock, until flow.Value) {
 	if k == nil || until.Is == "" {
 		return
 	}
-	day, anchor := c.parseDate(until), k.started
-	if day.Before(calendar.DateOf(anchor)) || !day.Before(k.deadline.Day) {
+	day, anchor := c.parseDate(until), k.Started()
+	if day.Before(calendar.DateOf(anchor)) || !day.Before(k.Deadline().Day) {
 		return
 	}
 	if day == calendar.DateOf(anchor) { // a period has at least one day, and begins after the day of its anchor
@@ -129,12 +129,12 @@ func (c flowCase) limitClock(k *clock, until flow.Value) {
 	}
 	rule := calendar.Within(calendar.Period{N: calendar.DateOf(anchor).DaysUntil(day), Unit: calendar.Day})
 	rule.Roll = calendar.None
-	c.redateClock(k, "最迟的日期", k.countedFrom(anchor, rule))
+	c.Recount(k, "最迟的日期", anchor, rule)
 }
 
 // watchClock has a clock's consequences applied when it expires: a copy to a supervisor (督办), or the lapse of the case. It returns
 // at once. The consequences are read from the version of the definition that the case has at that time.
-func (c flowCase) watchClock(clock *clock, k flow.Clock) {
+func (c flowCase) watchClock(clock *Clock, k flow.Clock) {
 	if k.Late == nil && k.Lapses == "" {
 		return
 	}
@@ -144,7 +144,7 @@ func (c flowCase) watchClock(clock *clock, k flow.Clock) {
 			late.CopyTo(k.Late.Why, c.flow.Seat(k.Late.Who), "")
 		}
 		if k.Lapses != "" {
-			c.setOutcome(procedure.Outcome{State: procedure.Lapsed, Result: k.Lapses}, procedure.SystemClock, "")
+			c.End(procedure.Outcome{State: procedure.Lapsed, Result: k.Lapses}, procedure.SystemClock)
 		}
 	})
 }
@@ -158,20 +158,23 @@ func (c flowCase) publishNotice(line flow.Line, values flow.Values) procedure.An
 		c.Post(notice)
 		return procedure.NoAnswer
 	}
-	if n.Objections != "" {
-		return c.displayForObjections(name, notice, n)
-	}
 	span := c.registerSpan(*n.For)
-	notice.Until = c.lastDay(notice.Title, span)
+	if n.Objections != "" {
+		if c.DisplayForObjections(notice, "display:"+name, span, n.Basis, c.isLaneCancelled) {
+			return flow.Opposed
+		}
+		return flow.Unopposed
+	}
+	notice.Until = c.LastDay(notice.Title, span)
 	c.Show(notice, span, n.Basis)
-	c.awaitDisplay(c.Start(flow.DisplayClock(name, values), notice.Title, span, n.Basis), c.isLaneCancelled)
+	c.AwaitClock(c.Start(flow.DisplayClock(name, values), notice.Title, span, n.Basis), c.isLaneCancelled)
 	return procedure.NoAnswer
 }
 
 func (c flowCase) runCopyLine(to flow.Copy, values flow.Values) {
 	if people := c.flow.PeopleOf(to.Who, values); len(people) > 0 {
 		for _, person := range people {
-			c.sendCopyTo(c.ctx, person, values.Fill(to.Why), procedure.SystemEngine, "")
+			c.CopyToHolder(person, values.Fill(to.Why))
 		}
 		return
 	}
@@ -204,7 +207,7 @@ func (c flowCase) isWaitInterrupted() bool { return c.isLaneCancelled() || c.fra
 func (c flowCase) awaitLine(name string, w flow.Wait, values flow.Values) {
 	waiting := procedure.Waiting{What: name, For: w.Title, Court: procedure.Time, Outside: true, Basis: w.Basis}
 	if w.For != nil {
-		waiting.Until = new(c.deadlineFrom(c.now(c.ctx), w.Title, w.For.Length()).Due)
+		waiting.Until = new(c.DeadlineFrom(c.Now(), w.Title, w.For.Length()).Due)
 	} else {
 		waiting.Until = new(w.End(values))
 	}
@@ -213,7 +216,7 @@ func (c flowCase) awaitLine(name string, w flow.Wait, values flow.Values) {
 
 // awaitUnlessPast records the wait w and blocks until w.Until or an interruption. It does nothing if w.Until has passed.
 func (c flowCase) awaitUnlessPast(w procedure.Waiting) {
-	if w.Until.After(c.now(c.ctx)) {
+	if w.Until.After(c.Now()) {
 		c.Await(w, c.isWaitInterrupted)
 	}
 }
@@ -229,11 +232,11 @@ type repetition struct {
 func (c flowCase) runRepetition(line flow.Line, known flow.Values) flow.Result {
 	f := c.frame
 	if !f.restored {
-		f.repetition = repetition{First: c.today(), N: 1, Known: known}
+		f.repetition = repetition{First: c.Today(), N: 1, Known: known}
 	}
 	r := &f.repetition
 	out := ""
-	for ; f.restored || r.N <= line.Every.Times && out == "" && !c.isOver() && !c.isLaneCancelled(); r.N++ {
+	for ; f.restored || r.N <= line.Every.Times && out == "" && !c.IsOver() && !c.isLaneCancelled(); r.N++ {
 		c.period = fmt.Sprintf("第 %d 期", r.N)
 		w := c.walk(c.awaitPeriodEnd(line, known))
 		r.Known = w.Known
@@ -275,6 +278,16 @@ func (c flowCase) resumeWait() bool {
 	if !c.frame.takeRestored() {
 		return false
 	}
-	c.finishWait(*c.lane.wait, c.isWaitInterrupted)
+	c.ResumeWait(c.isWaitInterrupted)
 	return true
+}
+
+// issueLetter records the letter of an `issue` line, with the case's number, today's date and the filing unit filled in.
+func (c flowCase) issueLetter(line flow.Line, values flow.Values) {
+	values = values.With(
+		flow.Value{Name: flow.CaseNumber, Is: c.Filing().Case},
+		flow.Value{Name: flow.CaseToday, Is: c.Today().Long()},
+		flow.Value{Name: flow.CaseHost, Is: c.matter.Host},
+	)
+	c.Record(procedure.LetterIssued, procedure.SystemEngine, c.flow.Letter(line, values))
 }

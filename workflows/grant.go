@@ -18,14 +18,14 @@ import (
 func Grant(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter grant.Facts
 	describe := func() Facts { return Facts{Title: matter.Title, Communities: matter.Communities} }
-	k, err := openWithFacts(ctx, grant.Procedure(), filing, &matter, describe)
+	k, err := Open(ctx, grant.Procedure(), filing, &matter, describe)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
 	c := grantCase{k, &matter, &grantFunds{taken: map[int]bool{}}}
 	c.OnCorrection(func(Case, procedure.Correction) {
-		if c.abortNotice != nil {
-			c.abortNotice = new(matter.Notice(grant.NoticeVoid))
+		if c.AbortNotice() != nil {
+			c.SetAbortNotice(new(matter.Notice(grant.NoticeVoid)))
 		}
 	})
 
@@ -81,17 +81,17 @@ func (c grantCase) onLane(k Case) grantCase {
 	return c
 }
 
-// postNotice publishes the notice with the code what. NoticeCall also sets c.abortNotice; NoticeResult and NoticeNobody clear it.
+// postNotice publishes the notice with the code what. NoticeCall also sets the abort notice; NoticeResult and NoticeNobody clear it.
 func (c grantCase) postNotice(what string) {
-	if c.isOver() {
+	if c.IsOver() {
 		return
 	}
 	c.Post(c.matter.Notice(what))
 	switch what {
 	case grant.NoticeCall:
-		c.abortNotice = new(c.matter.Notice(grant.NoticeVoid))
+		c.SetAbortNotice(new(c.matter.Notice(grant.NoticeVoid)))
 	case grant.NoticeResult, grant.NoticeNobody:
-		c.abortNotice = nil
+		c.SetAbortNotice(nil)
 	}
 }
 
@@ -109,7 +109,7 @@ func (c grantCase) collectProposals() {
 	if c.Decide(grant.Notice) == procedure.Publish {
 		c.postNotice(grant.NoticeCall)
 	}
-	c.awaitSubmissionDeadline(grant.Change, func() (calendar.Date, time.Time) { return c.matter.Last, c.matter.Last.End() }, func(k Case, end time.Time, moved func() bool) {
+	awaitSubmissionDeadline(c.Case, grant.Change, func() (calendar.Date, time.Time) { return c.matter.Last, c.matter.Last.End() }, func(k Case, end time.Time, moved func() bool) {
 		k.Await(procedure.Waiting{What: "proposals", For: "社会组织申报截止", Court: procedure.Time, Outside: true, Until: &end,
 			Basis: grant.Notice.Basis, Segment: grant.Notice.Segment}, moved)
 	}, func(k Case) { c.onLane(k).postNotice(grant.NoticeChange) })
@@ -151,10 +151,10 @@ func (c grantCase) selectProjects() bool {
 		if c.reviewProposals() != procedure.Agree {
 			return false
 		}
-		c.startAfresh() // a list that is decided again is displayed again
+		c.StartAfresh() // a list that is decided again is displayed again
 		const title = "拟资助名单公示"
 		notice := c.matter.Notice(grant.NoticeList)
-		notice.Until = c.lastDay(title, grant.Display)
+		notice.Until = c.LastDay(title, grant.Display)
 		c.Show(notice, grant.Display, grant.Shown)
 		c.AwaitDisplay(grant.NoticeList, title, grant.Display, grant.Shown)
 		held = c.Decide(grant.Objections) == purchase.Hold
@@ -171,20 +171,15 @@ func (c grantCase) selectProjects() bool {
 // the list is drawn up again, even if the case was to return straight to the street's head (直达).
 func (c grantCase) reviewProposals() procedure.Answer {
 	stale := false // the list is older than the review
-	step := func(s procedure.Stage, outdates bool) Step {
-		return Step{[]procedure.Stage{s}, func(k Case, again []Option) *round {
-			stale = outdates
-			r := k.runRound(s, again...)
-			c.reviewed = c.reviewed || r != nil
-			return r
-		}}
+	step := func(s procedure.Stage, outdates bool) ChainLink {
+		return One(s).Before(func(Case, bool) { stale = outdates }).After(func(Case, procedure.Answer) { c.reviewed = true })
 	}
-	decision := Step{[]procedure.Stage{grant.Decision}, func(k Case, again []Option) *round {
-		if stale && k.usesNewPath(gate.NewGrantListAfterReview) {
-			step(grant.Selection, false).run(k, nil)
+	decision := One(grant.Decision).Before(func(k Case, _ bool) {
+		if stale && k.UsesNewPath(gate.NewGrantListAfterReview) {
+			stale = false
+			k.Decide(grant.Selection)
 		}
-		return k.runRound(grant.Decision, again...)
-	}}
+	})
 	return c.Chain(step(grant.Review, true), step(grant.Selection, false), decision)
 }
 
@@ -205,7 +200,7 @@ func (c grantCase) runProjects() {
 
 // launchProject opens the child case of the project at a place of the ranking, with its funding in fen, in the name of by.
 func (c grantCase) launchProject(place int, fen int64, by procedure.Actor) *procedure.Child {
-	form := c.matter.ProjectForm(c.filing.Case, place, fen)
+	form := c.matter.ProjectForm(c.Filing().Case, place, fen)
 	return c.Launch(Subcase{Key: strconv.Itoa(place), Kind: grant.Project, By: by, Segment: grant.Succession.Segment, Form: form})
 }
 

@@ -16,7 +16,7 @@ import (
 func GrantProject(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter project.Facts
 	describe := func() Facts { return Facts{Title: matter.Title, Communities: matter.Communities} }
-	k, err := openWithFacts(ctx, project.Procedure(), filing, &matter, describe)
+	k, err := Open(ctx, project.Procedure(), filing, &matter, describe)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}

@@ -60,7 +60,7 @@ func (c Case) handleUpdate(ctx workflow.Context, cmd procedure.Command) (procedu
 
 // asHandler returns a Case for the coroutine that handles a command. It shares c's state, runs on ctx and has a new, empty lane.
 func (c Case) asHandler(ctx workflow.Context) Case {
-	return Case{ctx: ctx, lane: &lane{}, caseState: c.caseState}
+	return Case{ctx: ctx, lane: &Lane{}, caseState: c.caseState}
 }
 
 // runCommand waits for a command's turn, applies it, and returns its receipt once the case is idle again. The receipt has no Seq
@@ -91,7 +91,7 @@ func (c Case) awaitTurn() {
 	}
 	if !c.serial { // a history may have earlier overlaps, which were not kept apart
 		c.overlaps++
-		c.serial = c.usesNewPath(gate.OneCommandAtATime.At(c.overlaps))
+		c.serial = c.UsesNewPath(gate.OneCommandAtATime.At(c.overlaps))
 	}
 	if c.serial {
 		_ = workflow.Await(c.ctx, free) // nobody cancels a command
@@ -117,7 +117,7 @@ func (f *caseState) isIdle() bool {
 	if f.outcome != nil || f.err != nil {
 		return f.finished || f.err != nil
 	}
-	return f.busyLanes == 0 && !(f.everOpened && f.isAnyLaneWaking(func(*lane) bool { return true })) // an amendment wakes other lanes, and they close it
+	return f.busyLanes == 0 && !(f.everOpened && f.isAnyLaneWaking(func(*Lane) bool { return true })) // an amendment wakes other lanes, and they close it
 }
 
 // checkCommand returns why a command is not allowed now, or nil. The console's buttons use the same rules: procedure.Snapshot.
@@ -173,7 +173,7 @@ func (c Case) applyCommand(cmd procedure.Command) error {
 		c.sendCopyTo(c.ctx, *cmd.Target, "抄送", cmd.Actor, cmd.ID)
 	case procedure.ActPause:
 		for _, k := range c.clocks {
-			if k.isPausable() {
+			if k.IsPausable() {
 				c.pauseClock(c.ctx, k, cmd.Ground, cmd.Actor.Title(), cmd.Actor, cmd.ID)
 				k.ordered = true
 			}
@@ -204,7 +204,7 @@ func (c Case) applyCommand(cmd procedure.Command) error {
 	case procedure.ActRedate:
 		return c.redateAll(cmd)
 	case procedure.ActMigrate:
-		return c.migrate(c, cmd)
+		return c.migrate(cmd)
 	case procedure.ActReseat:
 		c.reseat(cmd)
 	default:
@@ -233,7 +233,7 @@ func (c Case) resumeOrderedPauses(cmd procedure.Command) error {
 }
 
 // wakeRound marks the round's lane as busy if the round can go on, so that the command's reply waits for it.
-func (c Case) wakeRound(r *round) {
+func (c Case) wakeRound(r *Round) {
 	if r.hasEnded() || slices.ContainsFunc(r.tasks, func(t *task) bool { return t.state == taskBlocked && !t.mustWait(r) }) || len(r.waiting) > 0 {
 		c.markBusy(r.lane)
 	}

@@ -16,7 +16,7 @@ func (c Case) applyRepair(t *task, cmd procedure.Command) error {
 	switch cmd.Action {
 	case procedure.ActEscalate:
 		to := cmd.Target
-		if to == nil || !c.usesNewPath(gate.ReportGoesToNamedSuperior) {
+		if to == nil || !c.UsesNewPath(gate.ReportGoesToNamedSuperior) {
 			t.round.superior = cmp.Or(t.round.superior, cmd.Target)
 			to = c.superiorOf(t)
 		}
@@ -75,7 +75,7 @@ func (c Case) republish(cmd procedure.Command) {
 
 // cancelParallelRounds ends the rounds parallel to one that an operator has returned. The whole step is repeated, and must not
 // wait for holders who may have caused the delay.
-func (c Case) cancelParallelRounds(back *round) {
+func (c Case) cancelParallelRounds(back *Round) {
 	for _, o := range c.openTasksOn(back.lane.chainOwner()) {
 		if o.round != back {
 			o.round.off = true

@@ -7,12 +7,12 @@ import (
 	"gongzhi/procedure"
 )
 
-func (c Case) isAwaitingAnswers(r *round) bool {
+func (c Case) isAwaitingAnswers(r *Round) bool {
 	return slices.ContainsFunc(r.tasks, (*task).isLive) && !r.hasEnded()
 }
 
 // comesAfter reports whether task o comes after t in a stage whose holders act in turn (依次).
-func (r *round) comesAfter(o, t *task) bool {
+func (r *Round) comesAfter(o, t *task) bool {
 	return r.stage.Sign == procedure.InTurn && o.parent != t && slices.Index(r.tasks, o) > slices.Index(r.tasks, t)
 }
 

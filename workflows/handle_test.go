@@ -38,7 +38,7 @@ func (h *heldUpdates) ExecuteUpdate(ctx workflow.Context, in *interceptor.Update
 func TestHandle_OneCommandAtATime(t *testing.T) {
 	t.Parallel()
 	paying := func(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, error) {
-		c := openCase(ctx, procedure.Procedure{Kind: "trial"}, f, Facts{Title: "试办"})
+		c := NewCase(ctx, procedure.Procedure{Kind: "trial"}, f, Facts{Title: "试办"})
 		c.Decide(trialStage("pay", officeSeat, ""))
 		c.Forbid()
 		c.Decide(trialStage("papers", clerkSeat, ""))

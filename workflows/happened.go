@@ -50,7 +50,7 @@ func (c Case) applyConfirmedAnswer(p *pendingCorrection) {
 }
 
 // happened returns the earlier day on which the round's step was taken, or nil. An answer without one, as of an added signer, cancels it.
-func (r *round) happened() (h *procedure.Happened) {
+func (r *Round) happened() (h *procedure.Happened) {
 	for _, t := range r.tasks {
 		if t.state != taskDone || t.added == addedBefore {
 			continue
@@ -72,7 +72,7 @@ func (c Case) periodStart(stage procedure.Stage) time.Time {
 }
 
 // dayReachedTogether returns the day of the last step of some lanes that have ended, or zero if none of them has an earlier day.
-func dayReachedTogether(lanes []*lane, today calendar.Date) (day calendar.Date) {
+func dayReachedTogether(lanes []*Lane, today calendar.Date) (day calendar.Date) {
 	hasEarlier := false
 	for _, l := range lanes {
 		hasEarlier = hasEarlier || !l.reached.IsZero()

@@ -36,17 +36,17 @@ func Housekeeping(ctx workflow.Context) (activities.Swept, error) {
 	if err := workflow.ExecuteActivity(ctx, chores.RemindTerms).Get(ctx, nil); err != nil {
 		return s, err
 	}
-	if !isNewInHistory(ctx, gate.HousekeepingRemindsOfContracts) {
+	if !gate.HousekeepingRemindsOfContracts.IsNewInHistory(ctx) {
 		return s, nil // a sweep that an older program began
 	}
 	if err := workflow.ExecuteActivity(ctx, chores.RemindContracts).Get(ctx, nil); err != nil {
 		return s, err
 	}
-	if !isNewInHistory(ctx, gate.HousekeepingFilesScheduledCases) {
+	if !gate.HousekeepingFilesScheduledCases.IsNewInHistory(ctx) {
 		return s, nil
 	}
 	filed := workflow.ExecuteActivity(ctx, chores.FileScheduled).Get(ctx, nil)
-	if !isNewInHistory(ctx, gate.HousekeepingRemindsOfPolls) {
+	if !gate.HousekeepingRemindsOfPolls.IsNewInHistory(ctx) {
 		return s, filed
 	}
 	reminded := workflow.ExecuteActivity(ctx, chores.RemindPolls).Get(ctx, nil) // also if filing has failed

@@ -29,7 +29,7 @@ type journal struct {
 
 	replaying bool // the moves were first applied in an earlier run
 	applying  bool // the case is running on a move
-	decisions int  // how often computeOnce was called in this move
+	decisions int  // how often ComputeOnce was called in this move
 	long      bool // the case was asked for a checkpoint
 
 	barrier int64 // events up to this one are recorded before a later call is made
@@ -161,7 +161,7 @@ func (j *journal) isNew(ctx workflow.Context, id gate.ID) bool {
 	if asked {
 		return isNew
 	}
-	isNew = !j.replaying && isNewInHistory(ctx, id)
+	isNew = !j.replaying && id.IsNewInHistory(ctx)
 	j.changes[change] = isNew
 	if isNew {
 		current := &j.moves[len(j.moves)-1]
@@ -170,8 +170,8 @@ func (j *journal) isNew(ctx workflow.Context, id gate.ID) bool {
 	return isNew
 }
 
-// computeOnce stores compute's result in into and records it. A replay reads the recorded value, so compute may change between releases.
-func (c Case) computeOnce(compute func() any, into any) error {
+// ComputeOnce stores compute's result in into and records it. A replay reads the recorded value, so compute may change between releases.
+func (c Control) ComputeOnce(compute func() any, into any) error {
 	record := func(into any) error {
 		return workflow.SideEffect(c.ctx, func(workflow.Context) any { return compute() }).Get(into)
 	}

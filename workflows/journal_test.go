@@ -198,8 +198,8 @@ func TestJournal_AnEarlierRunChangesOver(t *testing.T) {
 func TestJournal_KeepsTheCodePathsThatItTook(t *testing.T) {
 	release := func(changes ...string) Func {
 		return func(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, error) {
-			c := openCase(ctx, procedure.Procedure{Kind: "trial"}, f, Facts{Title: "试办"})
-			taken := slices.DeleteFunc(slices.Clone(changes), func(change string) bool { return !c.usesNewPath(gate.ID(change)) })
+			c := NewCase(ctx, procedure.Procedure{Kind: "trial"}, f, Facts{Title: "试办"})
+			taken := slices.DeleteFunc(slices.Clone(changes), func(change string) bool { return !c.UsesNewPath(gate.ID(change)) })
 			return c.Close(procedure.Completed, strings.Join(taken, " "))
 		}
 	}
@@ -217,9 +217,9 @@ func TestJournal_KeepsTheCodePathsThatItTook(t *testing.T) {
 func TestJournal_KeepsADecision(t *testing.T) {
 	release := func(rule string) Func {
 		return func(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, error) {
-			c := openCase(ctx, procedure.Procedure{Kind: "trial"}, f, Facts{Title: "试办"})
+			c := NewCase(ctx, procedure.Procedure{Kind: "trial"}, f, Facts{Title: "试办"})
 			var result string
-			c.fail(c.computeOnce(func() any { return rule }, &result))
+			c.Fail(Control{Case: c}.ComputeOnce(func() any { return rule }, &result))
 			return c.Close(procedure.Completed, result)
 		}
 	}
@@ -235,7 +235,7 @@ func TestJournal_ANewRunThatDiffersWaitsForOtherCode(t *testing.T) {
 	script, err := Script{Journal: true, Exact: true, Moves: []Move{{At: at(monday), Begin: true}}}.Encode()
 	require.NoError(t, err)
 	closing := func(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, error) {
-		return openCase(ctx, procedure.Procedure{Kind: "trial"}, f, Facts{}).Close(procedure.Completed, "")
+		return NewCase(ctx, procedure.Procedure{Kind: "trial"}, f, Facts{}).Close(procedure.Completed, "")
 	}
 
 	c.ExecuteWorkflow(Recovered(func(procedure.Filing) Func { return closing }), e6(), int64(1), script)
@@ -246,12 +246,10 @@ func TestJournal_ANewRunThatDiffersWaitsForOtherCode(t *testing.T) {
 
 func TestJournal_AnEarlierRunWithManyLanesChangesOverAtOnce(t *testing.T) {
 	c := trialHarness(t)
-	earlier := func(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, error) {
-		return Flow(workflow.WithValue(ctx, earlierRunKey{}, true), f)
-	}
+	c.OnGetVersion(string(gate.Journal), workflow.DefaultVersion, 1).Return(workflow.DefaultVersion)
 	units := []string{"01", "02", "03", "04", "05", "06", "07", "08", "09"}
 
-	c.ExecuteWorkflow(earlier, flowFiling(monthly(2), street("XW-01"), flow.Values{unitsValue("places", units...)}))
+	c.ExecuteWorkflow(Journalled(Flow), flowFiling(monthly(2), street("XW-01"), flow.Values{unitsValue("places", units...)}))
 
 	require.True(t, workflow.IsContinueAsNewError(c.GetWorkflowError()))
 	require.Equal(t, len(units), c.count(procedure.WaitOpened))
@@ -261,7 +259,7 @@ func TestJournal_AnEarlierRunWithManyLanesChangesOverAtOnce(t *testing.T) {
 func TestJournal_ManyLanesGetARunWithALongerTimeout(t *testing.T) {
 	c := trialHarness(t)
 	var units []string
-	for n := range manyLanes {
+	for n := range 30 {
 		units = append(units, strconv.Itoa(n))
 	}
 

@@ -39,8 +39,9 @@ func (c *harness) amendableTrial(figures map[string]int64, body func(Case)) {
 		f.Figures[name] = value
 	}
 	c.play(func(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, error) {
-		k := openCase(ctx, amendable, f, Facts{Title: "试办", Communities: communities})
-		k.OnAmend(func(json.RawMessage) (Facts, error) { return k.facts, nil })
+		facts := Facts{Title: "试办", Communities: communities}
+		k := NewCase(ctx, amendable, f, facts)
+		k.OnAmend(func(json.RawMessage) (Facts, error) { return facts, nil })
 		body(k)
 		return k.Close(procedure.Completed, "办成")
 	}, f)
@@ -128,7 +129,7 @@ func TestAmendment_ConsequencesAndWaitingLanes(t *testing.T) {
 	c.amendableTrial(nil, func(k Case) {
 		k.OnAmendment(moveDay, func(k Case) { k.Post(procedure.Posted{Title: "变更公告"}) })
 		k.Await(procedure.Waiting{What: "pause", For: "投票日"}, func() bool { return k.Amendments(moveDay) == 1 })
-		asOf = k.asOf
+		asOf = k.AsOf()
 		k.Decide(rightFirst)
 	})
 

@@ -135,7 +135,7 @@ func TestPause_BothMustLetGo(t *testing.T) {
 		k.Pause("whole", "补正", "申请单位")
 		k.Decide(second)
 		k.Resume("whole")
-		k.Await(procedure.Waiting{For: "等一个日子", Court: procedure.Time}, never)
+		k.Await(procedure.Waiting{For: "等一个日子", Court: procedure.Time}, Never)
 		return k.Close(procedure.Completed, "办成")
 	})
 
@@ -147,7 +147,7 @@ var tenDays = procedure.Span{Figure: "urgent_regularisation", Unit: calendar.Wor
 func lapsing(c Case) (procedure.Outcome, error) {
 	c.Lapse("补办时限", tenDays, procedure.Basis{}, "逾期未补办，已失效")
 	c.Decide(stageA)
-	c.Stop(c.runningClock("补办时限"))
+	c.Stop(c.RunningClock("补办时限"))
 	c.Decide(stageC)
 	return c.Close(procedure.Completed, "办成")
 }
@@ -241,7 +241,7 @@ func TestDemoClock_AJumpOverSeveralAlarmsRingsThemInOrder(t *testing.T) {
 
 	c.trialOf(demo(1), func(k Case) (procedure.Outcome, error) {
 		k.Together(func(k Case) { k.Decide(stageA) }, func(k Case) {
-			k.Await(procedure.Waiting{For: "等一个日子", Court: procedure.Time, Until: new(at("2026-11-01 00:00"))}, never)
+			k.Await(procedure.Waiting{For: "等一个日子", Court: procedure.Time, Until: new(at("2026-11-01 00:00"))}, Never)
 		})
 		return k.Close(procedure.Completed, "办成")
 	})

@@ -119,7 +119,7 @@ func TestCancelledInTheEngineWhileSeveralLanesWait(t *testing.T) {
 
 	o := c.trial(func(k Case) (procedure.Outcome, error) {
 		k.Together(func(k Case) { k.Decide(stageB) }, func(k Case) {
-			k.Await(procedure.Waiting{For: "等一个日子", Court: procedure.Time, Until: new(at("2026-12-01 00:00"))}, never)
+			k.Await(procedure.Waiting{For: "等一个日子", Court: procedure.Time, Until: new(at("2026-12-01 00:00"))}, Never)
 		})
 		return k.Close(procedure.Completed, "办成")
 	})

@@ -67,7 +67,7 @@ func (k *kinship) hear(_, id, _, _ string, news any) error {
 // renewal is the order of an election in a community: the Party organisation first, then the residents' committee. Each is a case of its
 // own, which somebody there decides to begin.
 func renewal(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, error) {
-	c := openCase(ctx, procedure.Procedure{Kind: familyKind}, f, Facts{Title: "槐荫社区换届", Communities: communities[:1]})
+	c := NewCase(ctx, procedure.Procedure{Kind: familyKind}, f, Facts{Title: "槐荫社区换届", Communities: communities[:1]})
 	var who procedure.Actor
 	elect := func(key string) procedure.CaseState {
 		var child *procedure.Child
@@ -234,11 +234,11 @@ func TestFamily_ChildEndsWithItsParent(t *testing.T) {
 func TestFamily_ANewRunKnowsTheChildren(t *testing.T) {
 	t.Parallel()
 	body := func(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, error) {
-		c := openCase(ctx, procedure.Procedure{Kind: familyKind}, f, Facts{Title: "换届"})
+		c := NewCase(ctx, procedure.Procedure{Kind: familyKind}, f, Facts{Title: "换届"})
 		party := c.Launch(Subcase{Key: "party"})
 		committee := c.Launch(Subcase{Key: "committee"})
 		if f.Resume == nil {
-			return c.ContinueAsNew(1)
+			return c.ContinueAsNew(1, &UnitLanes{})
 		}
 		return c.Close(procedure.Completed, c.Result(party).Result+"，"+c.Result(committee).Result)
 	}

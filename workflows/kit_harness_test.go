@@ -47,7 +47,7 @@ func deciding(stage procedure.Stage) func(Case) (procedure.Outcome, error) {
 // chaining is the procedure of several stages, one after the other.
 func chaining(stages ...procedure.Stage) func(Case) (procedure.Outcome, error) {
 	return func(c Case) (procedure.Outcome, error) {
-		steps := make([]Step, len(stages))
+		steps := make([]ChainLink, len(stages))
 		for i, s := range stages {
 			steps[i] = One(s)
 		}
@@ -66,7 +66,7 @@ func (c *harness) trial(body func(Case) (procedure.Outcome, error)) procedure.Ou
 func (c *harness) trialOf(f procedure.Filing, body func(Case) (procedure.Outcome, error)) procedure.Outcome {
 	c.t.Helper()
 	return c.play(func(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, error) {
-		return body(openCase(ctx, procedure.Procedure{Kind: "trial", Pauses: procedure.AdmissionOffice}, f, Facts{Title: "试办", Communities: communities}))
+		return body(NewCase(ctx, procedure.Procedure{Kind: "trial", Pauses: procedure.AdmissionOffice}, f, Facts{Title: "试办", Communities: communities}))
 	}, f)
 }
 

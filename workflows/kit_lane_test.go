@@ -117,12 +117,11 @@ func TestSideBySide_AChainWithinAStep(t *testing.T) {
 	c.say("2026-09-07 18:00", "c", meeting, procedure.Agree, "")
 
 	c.trial(func(k Case) (procedure.Outcome, error) {
-		within := Step{[]procedure.Stage{stageC}, func(k Case, again []Option) *round {
-			if k.rounds["c"] == 0 {
+		within := One(stageC).Before(func(k Case, _ bool) {
+			if k.Rounds(stageC) == 0 {
 				k.Chain(One(rightFirst), One(rightLast))
 			}
-			return k.runRound(stageC, again...)
-		}}
+		})
 		return k.Close(procedure.Completed, string(k.Chain(One(stageA), within)))
 	})
 

@@ -110,7 +110,7 @@ func TestLate_ReportNamesWhoMissedTheDeadline(t *testing.T) {
 
 			c.trial(func(k Case) (procedure.Outcome, error) {
 				k.Start("whole", "总期限", *fiveDays, procedure.Basis{}) // until the end of the 14th
-				k.Await(procedure.Waiting{For: "开工", Court: procedure.Time, Until: new(at(moment))}, never)
+				k.Await(procedure.Waiting{For: "开工", Court: procedure.Time, Until: new(at(moment))}, Never)
 				return deciding(stage)(k)
 			})
 

@@ -172,7 +172,7 @@ func riot(t *rapid.T, wf Func, f procedure.Filing, stages []string) []procedure.
 
 // everything is a chain of every way of signing on one running clock, with another chain and a single stage beside it.
 func everything(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, error) {
-	c := openCase(ctx, procedure.Procedure{Kind: "trial", Pauses: procedure.AdmissionOffice}, f, Facts{Title: "试办", Communities: communities})
+	c := NewCase(ctx, procedure.Procedure{Kind: "trial", Pauses: procedure.AdmissionOffice}, f, Facts{Title: "试办", Communities: communities})
 	hearS, hearC := trialStage("hear-s", streetSeat, procedure.Collect), trialStage("hear-c", communitySeat, procedure.Collect)
 	hearS.Silence, hearC.Silence = procedure.Noted, procedure.Noted
 	b, last := stageB, stageC

@@ -76,7 +76,7 @@ func TestSuspend_AClockThatBeganMeanwhile(t *testing.T) {
 	c.order("2026-09-09 10:00", suspending, "")
 	c.order("2026-09-16 10:00", continuing, "")
 	c.trial(func(c Case) (procedure.Outcome, error) {
-		c.Await(procedure.Waiting{For: "开工", Court: procedure.Time, Until: new(at("2026-09-14 00:00")), Basis: stage.Basis}, never)
+		c.Await(procedure.Waiting{For: "开工", Court: procedure.Time, Until: new(at("2026-09-14 00:00")), Basis: stage.Basis}, Never)
 		return c.Close(procedure.Completed, string(c.Decide(stage)))
 	})
 

@@ -24,7 +24,7 @@ func carriers() map[procedure.Kind]Func {
 // dispatched gives a matter to a community and has another office look at it, each in a chain of its own, while the inspectors watch
 // over the whole.
 func dispatched(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, error) {
-	c := openCase(ctx, procedure.Procedure{Kind: trialKind}, f, Facts{Title: "路灯不亮", Communities: communities})
+	c := NewCase(ctx, procedure.Procedure{Kind: trialKind}, f, Facts{Title: "路灯不亮", Communities: communities})
 	dispatch, sign := dispatching()
 	dispatch.Within = &procedure.Span{Figure: "hearing", Unit: calendar.Hour}
 	whole := c.Start("whole", "全程时限", *fiveDays, procedure.Basis{})

@@ -75,7 +75,7 @@ func TestWatch_TheCaseEndsWhileOthersAreTold(t *testing.T) {
 			}
 			k.Start("again", "再办时限", *fiveDays, procedure.Basis{})
 		})
-		k.Await(procedure.Waiting{For: "等到期", Court: procedure.Time, Until: &whole.deadline.Due}, never)
+		k.Await(procedure.Waiting{For: "等到期", Court: procedure.Time, Until: new(whole.Deadline().Due)}, Never)
 		return k.Close(procedure.Completed, "办成")
 	})
 

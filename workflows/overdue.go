@@ -41,14 +41,14 @@ func (c Case) isAnswerLate(t *task, cmd procedure.Command) bool {
 	if !t.isLate(c.now(c.ctx)) {
 		return false
 	}
-	if t.round.isSilencePostponed(c.now(c.ctx)) && c.usesNewPath(gate.InTimeUntilSilenceCounts) {
+	if t.round.isSilencePostponed(c.now(c.ctx)) && c.UsesNewPath(gate.InTimeUntilSilenceCounts) {
 		return false
 	}
-	return cmd.At.IsZero() || t.isLate(cmd.At) || !c.usesNewPath(gate.LateByAcceptance)
+	return cmd.At.IsZero() || t.isLate(cmd.At) || !c.UsesNewPath(gate.LateByAcceptance)
 }
 
 // isSilencePostponed reports whether a round that ends by silence is still open past its deadline, because the case was suspended.
-func (r *round) isSilencePostponed(now time.Time) bool {
+func (r *Round) isSilencePostponed(now time.Time) bool {
 	ahead := func(a procedure.Alarm) bool { return a.Rung == procedure.RungRed && a.At.After(now) }
 	return r.stage.Silence != procedure.Duty && slices.ContainsFunc(r.clock.alarms, ahead)
 }
@@ -73,7 +73,7 @@ func (f *caseState) noteMissedDeadline(ctx workflow.Context, t *task) bool {
 }
 
 // notePassedOn stores that a user has passed on a late task, and the holder (post) for which the user acted.
-func (k *clock) notePassedOn(user string, as procedure.Holder) {
+func (k *Clock) notePassedOn(user string, as procedure.Holder) {
 	if k.missedIn == nil {
 		k.missedIn = map[string]procedure.Holder{}
 	}
@@ -82,7 +82,7 @@ func (k *clock) notePassedOn(user string, as procedure.Holder) {
 
 // inheritDelay marks the named person to as late if that person has earlier passed on a task that was late in their post. A user
 // thus cannot clear a delay by having the task transferred back by name.
-func (k *clock) inheritDelay(to procedure.Holder) {
+func (k *Clock) inheritDelay(to procedure.Holder) {
 	if k == nil {
 		return
 	}
@@ -144,10 +144,10 @@ func (f *caseState) refreshTaskDeadline(ctx workflow.Context, t *task) procedure
 }
 
 // taskWithNextOwnAlarm returns the open task whose own deadline has the earliest pending alarm, or nil.
-func (r *round) taskWithNextOwnAlarm() *task {
+func (r *Round) taskWithNextOwnAlarm() *task {
 	var first *task
 	for _, t := range r.tasks {
-		if t.state == taskOpen && t.own != nil && t.own.alarm != nil && !r.clock.isPaused() && (first == nil || t.own.alarm.At.Before(first.own.alarm.At)) {
+		if t.state == taskOpen && t.own != nil && t.own.alarm != nil && !r.clock.IsPaused() && (first == nil || t.own.alarm.At.Before(first.own.alarm.At)) {
 			first = t
 		}
 	}
@@ -169,7 +169,7 @@ func (t *task) superior() *procedure.Holder {
 // superiorOf returns the holder to whom a late task is escalated: task.superior, or in histories of earlier releases the one
 // superior of its whole round.
 func (c Case) superiorOf(t *task) *procedure.Holder {
-	if t.superior() != t.round.superior && c.usesNewPath(gate.SuperiorOfEachCommunity) {
+	if t.superior() != t.round.superior && c.UsesNewPath(gate.SuperiorOfEachCommunity) {
 		return t.superior()
 	}
 	return t.round.superior
@@ -189,7 +189,7 @@ func (c Case) fireOwnAlarm(t *task) {
 	}
 	req := r.clock.reminds
 	req.Reckon = &activities.DeadlineInput{Anchor: r.clock.deadline.Anchor, On: calendar.DateOf(own.due.Add(-time.Nanosecond))}
-	plan, _ := c.resolvePlan(req, r.step+"：上报")
+	plan, _ := c.resolvePlan(req, r.label+"：上报")
 	if i := slices.IndexFunc(plan.Alarms, func(a procedure.Alarm) bool { return a.Rung == procedure.RungEscalate }); i >= 0 {
 		own.alarm = &plan.Alarms[i]
 	}
@@ -215,4 +215,11 @@ func (c Case) reminderFor(t *task, rung procedure.Rung) (p procedure.Reminded, o
 		return p, !c.usesOwnDeadlines(c.ctx)
 	}
 	return p, true
+}
+
+// escalateAtOnce records the escalation of the late task t to its superior now, if it has one. Emergencies do not wait a working day.
+func (c Case) escalateAtOnce(t *task) {
+	if p, concerned := c.reminderFor(t, procedure.RungEscalate); concerned && p.To != nil {
+		c.emit(c.ctx, procedure.TaskReminded, procedure.SystemClock, "", p)
+	}
 }

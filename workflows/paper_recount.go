@@ -44,8 +44,8 @@ func (l *ballotLog) followCorrection(c Case, made procedure.Correction) {
 		}
 	}
 	if made.Ballot == 0 && len(l.opened) > 0 {
-		c.recordEvents(c.ctx) // the activity reads the correction from the record
-		c.writeActivity("更正选票上的内容", countActivities.CorrectBallots, nil, c.filing.Case, c.filing.Figures)
+		c.AwaitRecord() // the activity reads the correction from the record
+		c.Write("更正选票上的内容", countActivities.CorrectBallots, nil, c.Filing().Case, c.Filing().Figures)
 	}
 }
 
@@ -57,8 +57,7 @@ func (c paperVote) holdBallots(vote func(last int, result procedure.Counted)) {
 			vote(0, procedure.Counted{})
 			return
 		}
-		c.section.earlier = nil // no step after a result stands once that result is in doubt
-		c.stopCatchingUp()
+		c.ForgetEarlierPass() // no step after a result stands once that result is in doubt
 		result := c.recountReopenedBallot()
 		vote(len(c.ballots.opened), result)
 	})
@@ -71,22 +70,22 @@ func (c paperVote) recountReopenedBallot() procedure.Counted {
 	n, last := l.reopened, len(l.opened)
 	if !l.opened[last-1].counted {
 		var gone bool
-		c.writeActivity("撤回选票", countActivities.CancelBallot, &gone, c.filing.Case, l.number(last))
+		c.Write("撤回选票", countActivities.CancelBallot, &gone, c.Filing().Case, l.number(last))
 		if gone {
 			delete(c.boxes.ended, l.number(last))
 			l.opened = l.opened[:last-1]
 		}
 	}
-	c.writeActivity("退回计票单", countActivities.ReopenBallot, nil, c.filing.Case, l.number(n))
+	c.Write("退回计票单", countActivities.ReopenBallot, nil, c.Filing().Case, l.number(n))
 	later := l.opened[n:]
 	c.Post(c.heading().ReopeningNotice(l.number(n), l.ordered, len(later) > 0))
-	result := c.countBallot(n, l.opened[n-1].kind, c.today())
-	if len(later) == 0 || c.isOver() {
+	result := c.countBallot(n, l.opened[n-1].kind, c.Today())
+	if len(later) == 0 || c.IsOver() {
 		return result
 	}
 
 	var stand bool
-	c.writeActivity("核对以后的投票", countActivities.RestoreLaterBallots, &stand, c.filing.Case, l.number(n))
+	c.Write("核对以后的投票", countActivities.RestoreLaterBallots, &stand, c.Filing().Case, l.number(n))
 	if !stand {
 		var numbers []int
 		for i := range later {
@@ -100,7 +99,7 @@ func (c paperVote) recountReopenedBallot() procedure.Counted {
 		if !b.counted {
 			return procedure.Counted{}
 		}
-		c.recordEvents(c.ctx) // the recorder reads a result's names from its ballot
+		c.AwaitRecord() // the recorder reads a result's names from its ballot
 		result = c.announceResult(c.computeResult(n+1+i, b.kind, b.day))
 	}
 	return result

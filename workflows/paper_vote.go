@@ -25,7 +25,7 @@ type paperVote struct {
 }
 
 func (c paperVote) awaitMoment(what, title string, moment time.Time, basis procedure.Basis) {
-	c.awaitMomentOr(what, title, moment, basis, never)
+	c.awaitMomentOr(what, title, moment, basis, Never)
 }
 
 // awaitMomentOr records a wait with the code what, and blocks until moment or until moot is true.
@@ -42,23 +42,23 @@ func newPaperVote(k Case, counting, witnesses procedure.Stage) paperVote {
 
 // openAndCountBallot opens the n-th ballot, has it counted and announced, and returns the result.
 func (c paperVote) openAndCountBallot(n int, kind count.Kind, day calendar.Date) procedure.Counted {
-	if !c.isOver() {
+	if !c.IsOver() {
 		c.ballots.opened = append(c.ballots.opened[:n-1], openedBallot{kind: kind, day: day})
 	}
-	c.writeActivity("准备计票单", countActivities.OpenBallot, nil, c.ballotOpening(n, kind, day))
+	c.Write("准备计票单", countActivities.OpenBallot, nil, c.ballotOpening(n, kind, day))
 	return c.countBallot(n, kind, day)
 }
 
 // ballotOpening returns the input of the activities that open and count ballot n.
 func (c paperVote) ballotOpening(n int, kind count.Kind, day calendar.Date) count.Opening {
-	return count.Opening{Number: c.filing.Case, N: c.ballots.number(n), Kind: kind, Day: day, Figures: c.filing.Figures, AsOf: c.asOf}
+	return count.Opening{Number: c.Filing().Case, N: c.ballots.number(n), Kind: kind, Day: day, Figures: c.Filing().Figures, AsOf: c.AsOf()}
 }
 
 // countBallot has the sheets of a ballot entered, counts them, has the witness confirm the result, and announces and returns it.
 // The case is irrevocable from the count on. It returns the zero value if the ballot is cancelled or the case is over.
 func (c paperVote) countBallot(n int, kind count.Kind, day calendar.Date) procedure.Counted {
 	defer c.boxes.beginBallot(c.ballots.number(n), day)()
-	for why := ""; !c.isOver(); {
+	for why := ""; !c.IsOver(); {
 		due := c.awaitStations()
 		changed := c.boxes.watchDecisions() // a decision about a station starts the count anew
 		cancelled := func() bool { return c.cancelled != nil && c.cancelled() }
@@ -84,7 +84,7 @@ func (c paperVote) countBallot(n int, kind count.Kind, day calendar.Date) proced
 			c.ballots.opened[n-1].counted = true
 			return c.announceResult(j)
 		default:
-			c.writeActivity("重新清点", countActivities.RecountBallot, nil, c.filing.Case, c.ballots.number(n))
+			c.Write("重新清点", countActivities.RecountBallot, nil, c.Filing().Case, c.ballots.number(n))
 		}
 	}
 	return procedure.Counted{}
@@ -92,8 +92,8 @@ func (c paperVote) countBallot(n int, kind count.Kind, day calendar.Date) proced
 
 // announceResult records a ballot's result, publishes its notice, and returns its numbers.
 func (c paperVote) announceResult(j count.Judged) procedure.Counted {
-	if !c.isOver() {
-		c.emit(c.ctx, procedure.BallotCounted, procedure.SystemEngine, "", j.Counted)
+	if !c.IsOver() {
+		c.Record(procedure.BallotCounted, procedure.SystemEngine, j.Counted)
 		c.postResult(j)
 	}
 	return j.Counted
@@ -101,11 +101,11 @@ func (c paperVote) announceResult(j count.Judged) procedure.Counted {
 
 // computeResult runs the activity that evaluates a ballot's count sheets.
 func (c paperVote) computeResult(n int, kind count.Kind, day calendar.Date) (j count.Judged) {
-	c.writeActivity("计票", countActivities.CountBallot, &j, c.ballotOpening(n, kind, day))
+	c.Write("计票", countActivities.CountBallot, &j, c.ballotOpening(n, kind, day))
 	return j
 }
 
 // checkSheetsAgree refuses to end a count while a station's sheet is missing, or its two entries differ.
 func (c paperVote) checkSheetsAgree(k Case, _ string, _ procedure.Answer) error {
-	return k.checkReady("核对计票单", countActivities.ReadyBallot, c.filing.Case)
+	return k.CheckReady("核对计票单", countActivities.ReadyBallot, c.Filing().Case)
 }

@@ -15,14 +15,15 @@ import (
 func Party(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter party.Facts
 	describe := func() Facts { return Facts{Title: matter.Title, Communities: []string{matter.Community}} }
-	c, err := openWithFacts(ctx, party.Procedure(), filing, &matter, describe)
+	k, err := Open(ctx, party.Procedure(), filing, &matter, describe)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
+	c := partyCase{k, &matter}
 
 	c.OnAmendment(party.MoveDay, func(k Case) { k.Post(matter.Notice(party.NoticeMoved)) })
 	c.OnAmendment(party.Disqualify, func(k Case) { k.Post(matter.Notice(party.NoticeLeavers)) })
-	c.announceEarlyEnd(func() (string, string) { return matter.Title, matter.Host })
+	announceEarlyEnd(c.Case, func() (string, string) { return matter.Title, matter.Host })
 
 	var reply procedure.Answer
 	var elected int64
@@ -31,7 +32,7 @@ func Party(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, er
 			c.Decide(party.Request)
 		}
 		if reply = c.Decide(party.Reply); reply != procedure.Object {
-			elected = c.holdPartyElection(&matter)
+			elected = c.holdElection()
 		}
 	})
 	if reply == procedure.Object {
@@ -42,118 +43,121 @@ func Party(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, er
 	return c.CloseWith(procedure.Outcome{State: procedure.Completed, Result: result, Mandates: &procedure.Mandates{Seats: matter.Seats, Filled: elected}})
 }
 
-// holdPartyElection runs the steps from the recommendation of candidates to the end, and returns how many the members have elected.
-func (c Case) holdPartyElection(matter *party.Facts) (elected int64) {
-	listed := matter.Listed && c.findEarlierRound(party.Recommend) == nil // the candidates came with the request
-	for short := true; short && !c.isOver(); listed = false {
-		c.findPartyCandidates(matter, listed)
-		c.displayPartyCandidates(matter)
-		elected, short = c.electPartyCommittee(matter)
+type partyCase struct {
+	Case
+	matter *party.Facts
+}
+
+// holdElection runs the steps from the recommendation of candidates to the end, and returns how many the members have elected.
+func (c partyCase) holdElection() (elected int64) {
+	listed := c.matter.Listed && !c.HasEarlierRound(party.Recommend) // the candidates came with the request
+	for short := true; short && !c.IsOver(); listed = false {
+		c.findCandidates(listed)
+		c.displayCandidates()
+		elected, short = c.electCommittee()
 	}
-	hasLeaderLeft := func() bool { return matter.LeaderLeft }
-	led := matter.Led && c.findEarlierRound(party.Session) == nil // the secretary came with the count
-	for approved := false; !approved && !c.isOver(); led = false {
+	hasLeaderLeft := func() bool { return c.matter.LeaderLeft }
+	led := c.matter.Led && !c.HasEarlierRound(party.Session) // the secretary came with the count
+	for approved := false; !approved && !c.IsOver(); led = false {
 		if !led {
 			c.Decide(party.Session)
 		}
-		answer := c.Decide(party.Approval, Edited(matter.ApprovalStage), About(matter.ApprovalSubject()),
-			Until(hasLeaderLeft), withCloseReason("书记、副书记须重新选举"))
+		answer := c.Decide(party.Approval, Edited(c.matter.ApprovalStage), About(c.matter.ApprovalSubject()),
+			Until(hasLeaderLeft), WithCloseReason("书记、副书记须重新选举"))
 		approved = answer == procedure.Agree
 	}
-	c.Post(matter.Notice(party.NoticeResult))
-	c.keepResultOnEarlyEnd()
-	if matter.Has(party.HandoverByTask) {
+	c.Post(c.matter.Notice(party.NoticeResult))
+	keepResultOnEarlyEnd(c.Case)
+	if c.matter.Has(party.HandoverByTask) {
 		c.Decide(party.Handover)
 	}
 	return elected
 }
 
-// displayPartyCandidates publishes the candidates, and waits until their display is over or too few of them are left.
-func (c Case) displayPartyCandidates(matter *party.Facts) {
+// displayCandidates publishes the candidates, and waits until their display is over or too few of them are left.
+func (c partyCase) displayCandidates() {
 	span := procedure.Span{Figure: "display", Unit: calendar.Workday}
-	candidates := matter.Notice(party.NoticeCandidates)
-	candidates.Until = c.lastDay("人选公示", span)
+	candidates := c.matter.Notice(party.NoticeCandidates)
+	candidates.Until = c.LastDay("人选公示", span)
 	c.Show(candidates, span, party.Display)
-	c.awaitDisplay(c.Start(party.NoticeCandidates, "人选公示", span, party.Display), func() bool { return matter.Short })
+	c.AwaitClock(c.Start(party.NoticeCandidates, "人选公示", span, party.Display), func() bool { return c.matter.Short })
 }
 
-// electPartyCommittee has the members meet until they have elected a committee, and returns its size. short is true if they cannot
+// electCommittee has the members meet until they have elected a committee, and returns its size. short is true if they cannot
 // meet, because too few candidates are left.
-func (c Case) electPartyCommittee(matter *party.Facts) (elected int64, short bool) {
-	isShort := func() bool { return matter.Short }
-	for !c.isOver() {
-		if matter.Short || c.Decide(party.Assembly, Until(isShort), withCloseReason("候选人不足，先补充人选")) == procedure.NoAnswer {
+func (c partyCase) electCommittee() (elected int64, short bool) {
+	isShort := func() bool { return c.matter.Short }
+	for !c.IsOver() {
+		if c.matter.Short || c.Decide(party.Assembly, Until(isShort), WithCloseReason("候选人不足，先补充人选")) == procedure.NoAnswer {
 			return 0, true
 		}
-		if !matter.Valid { // one to which too few have come is held again
+		if !c.matter.Valid { // one to which too few have come is held again
 			continue
 		}
 		c.Forbid()
-		if c.isPartyCountReturned(matter, party.Recheck) {
+		if c.isCountReturned(party.Recheck) {
 			continue
 		}
-		if matter.Confirm == 0 && !matter.Tied {
+		if c.matter.Confirm == 0 && !c.matter.Tied {
 			break
 		}
-		if c.Decide(party.Base, Edited(matter.RulingStage), About(matter.RulingSubject())) == procedure.Agree {
+		if c.Decide(party.Base, Edited(c.matter.RulingStage), About(c.matter.RulingSubject())) == procedure.Agree {
 			// The facts of a case of an earlier release count the tied among Confirm.
-			tied := (matter.Tied || matter.Elected+matter.Confirm > matter.Seats) && c.usesNewPath(gate.PartyRunoff)
-			for again := tied; again; again = c.isPartyCountReturned(matter, party.RunoffRecheck) {
+			tied := (c.matter.Tied || c.matter.Elected+c.matter.Confirm > c.matter.Seats) && c.UsesNewPath(gate.PartyRunoff)
+			for again := tied; again; again = c.isCountReturned(party.RunoffRecheck) {
 				c.Decide(party.Runoff)
 			}
-			return min(matter.Elected+matter.Confirm, matter.Seats), false
+			return min(c.matter.Elected+c.matter.Confirm, c.matter.Seats), false
 		}
-		if matter.Elected > 0 && matter.Unfilled {
-			for again := true; again; again = matter.Revoted && c.isPartyCountReturned(matter, party.RunoffRecheck) {
+		if c.matter.Elected > 0 && c.matter.Unfilled {
+			for again := true; again; again = c.matter.Revoted && c.isCountReturned(party.RunoffRecheck) {
 				c.Decide(party.Refill)
 			}
-			return matter.Elected + matter.Refilled, false
+			return c.matter.Elected + c.matter.Refilled, false
 		}
-		if matter.Elected > 0 || !c.usesNewPath(gate.PartyMeetsAgainIfNobodyIsElected) {
+		if c.matter.Elected > 0 || !c.UsesNewPath(gate.PartyMeetsAgainIfNobodyIsElected) {
 			break
 		}
 	}
-	return matter.Elected, false
+	return c.matter.Elected, false
 }
 
-// isPartyCountReturned has the street enter a count a second time in the stage recheck, if the election's version has it, and reports
+// isCountReturned has the street enter a count a second time in the stage recheck, if the election's version has it, and reports
 // whether the street has returned the count.
-func (c Case) isPartyCountReturned(matter *party.Facts, recheck procedure.Stage) bool {
-	return !matter.Has(party.CountEnteredOnce) && c.Decide(recheck) == procedure.Object
+func (c partyCase) isCountReturned(recheck procedure.Stage) bool {
+	return !c.matter.Has(party.CountEnteredOnce) && c.Decide(recheck) == procedure.Object
 }
 
-// findPartyCandidates has lists recommended until the departments and the street approve one. listed means that there is a first one.
-func (c Case) findPartyCandidates(matter *party.Facts, listed bool) {
-	for fit := false; !fit && !c.isOver(); {
+// findCandidates has lists recommended until the departments and the street approve one. listed means that there is a first one.
+func (c partyCase) findCandidates(listed bool) {
+	for fit := false; !fit && !c.IsOver(); {
 		if !listed {
 			c.Decide(party.Recommend)
 		}
-		fit, listed = c.vetPartyCandidates(matter)
-		fit = fit && c.Decide(party.Approve, Edited(matter.ApproveStage)) == procedure.Agree
+		fit, listed = c.vetCandidates()
+		fit = fit && c.Decide(party.Approve, Edited(c.matter.ApproveStage)) == procedure.Agree
 	}
 }
 
-// vetPartyCandidates has all departments vet the candidates in parallel, and reports whether all agreed and whether the list was
+// vetCandidates has all departments vet the candidates in parallel, and reports whether all agreed and whether the list was
 // replaced. The first objection opens the task for a new list; the other departments can answer until that list is submitted.
-func (c Case) vetPartyCandidates(matter *party.Facts) (fit, replaced bool) {
-	if matter.IsVettedOnPaper() {
+func (c partyCase) vetCandidates() (fit, replaced bool) {
+	if c.matter.IsVettedOnPaper() {
 		return true, false
 	}
 	fit = true
-	c.Each(matter.Departments, func(k Case, unit string) {
-		answer := k.Decide(party.Vetting, For(unit), Until(func() bool { return replaced }), withCloseReason("人选已经更换，按新名单重新联审"))
+	c.Each(c.matter.Departments, func(k Case, unit string) {
+		answer := k.Decide(party.Vetting, For(unit), Until(func() bool { return replaced }), WithCloseReason("人选已经更换，按新名单重新联审"))
 		if answer == procedure.Agree || !fit {
 			return
 		}
 		fit = false
-		if !k.usesNewPath(gate.PartyObjectionAsksForNewList) {
+		if !k.UsesNewPath(gate.PartyObjectionAsksForNewList) {
 			return
 		}
 		k.Decide(party.Recommend)
 		replaced = true
-		for _, t := range c.openTasksOn(c.lane) {
-			c.markBusy(t.round.lane) // the secretary's answer returns when these tasks are closed
-		}
+		c.WakeOpenRounds() // the secretary's answer returns when these tasks are closed
 	})
 	return fit, replaced
 }

@@ -79,16 +79,16 @@ func Play(ctx workflow.Context, carry Func, filing procedure.Filing, start time.
 // player mediates between a workflow and Temporal: always in a journalled case, and otherwise while a script is played. Other
 // workflows have a nil player, which the methods that a case calls accept.
 type player struct {
-	source  Source   // nil in a journalled case
-	journal *journal // nil in any other
-	kase    Case
-	live    bool // the script has ended
-	blocked Blocked
-	calls   int
-	inboxes map[string][]json.RawMessage // signals that the case has not read, by name
-	old     map[string]bool
-	steps   int // counts what coroutines do, to tell when all are blocked
-	err     error
+	source   Source   // nil in a journalled case
+	journal  *journal // nil in any other
+	kase     Case
+	live     bool // the script has ended
+	blocked  Blocked
+	calls    int
+	inboxes  map[string][]json.RawMessage // signals that the case has not read, by name
+	old      map[string]bool
+	progress int // counts what coroutines do, to tell when all are blocked
+	err      error
 
 	ended   bool
 	outcome procedure.Outcome
@@ -121,7 +121,7 @@ func (p *player) isApplyingMove() bool {
 // noteProgress counts a step of some coroutine, so that awaitAllBlocked does not yet take the case for blocked.
 func (p *player) noteProgress() {
 	if p != nil {
-		p.steps++
+		p.progress++
 	}
 }
 
@@ -177,9 +177,9 @@ const quietRounds = 3
 // awaitAllBlocked yields until all other coroutines are blocked. The SDK has no call for that within a workflow task.
 func (p *player) awaitAllBlocked(ctx workflow.Context) {
 	for quiet := 0; quiet < quietRounds; quiet++ {
-		steps := p.steps
+		steps := p.progress
 		yield(ctx)
-		if p.steps != steps {
+		if p.progress != steps {
 			quiet = -1
 		}
 	}
@@ -255,7 +255,7 @@ func (p *player) makeCall(ctx workflow.Context, c *Call, result any) error {
 }
 
 // sleep registers a timer for l at until, labelled why. It blocks until a move fires it (fired), wake is true or the script ends.
-func (p *player) sleep(ctx workflow.Context, l *lane, until time.Time, why string, wake func() bool) (fired bool, err error) {
+func (p *player) sleep(ctx workflow.Context, l *Lane, until time.Time, why string, wake func() bool) (fired bool, err error) {
 	t := &Timer{Lane: l.name, Until: until, Watches: !l.isSelfOrDescendantOf(p.kase.lane), why: why}
 	p.blocked.Timers = append(p.blocked.Timers, t)
 	err = workflow.Await(ctx, func() bool { return t.fired || p.live || wake() })
@@ -278,11 +278,5 @@ func (f *caseState) isNew(ctx workflow.Context, id gate.ID) bool {
 			return false
 		}
 	}
-	return isNewInHistory(ctx, id)
-}
-
-// isNewInHistory asks Temporal whether a workflow takes the new path of a gate. A case must use usesNewPath instead,
-// which also writes the answer to its journal.
-func isNewInHistory(ctx workflow.Context, id gate.ID) bool {
-	return workflow.GetVersion(ctx, string(id), workflow.DefaultVersion, 1) > workflow.DefaultVersion
+	return id.IsNewInHistory(ctx)
 }

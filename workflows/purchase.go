@@ -19,13 +19,13 @@ import (
 func Purchase(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter purchase.Facts
 	describe := func() Facts { return Facts{Title: matter.Title, Communities: matter.Communities} }
-	k, err := openWithFacts(ctx, purchase.Procedure(), filing, &matter, describe)
+	k, err := Open(ctx, purchase.Procedure(), filing, &matter, describe)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
 	c := purchaseCase{k, &matter, &purchaseProgress{appliedRemedies: map[string]bool{}}}
-	c.entrusted = c.agentFor
-	c.onEarlyEnd = func(k Case) { c.onLane(k).remindOfDeposits() }
+	c.Entrust(c.agentFor)
+	c.OnEarlyEnd(func(k Case, _ procedure.Outcome) { c.onLane(k).remindOfDeposits() })
 	c.OnAmendment(purchase.FinalCall, func(k Case) { c.onLane(k).awaitFinalPrices() })
 	c.OnAmendment(purchase.ContractChange, func(k Case) { c.onLane(k).postNotice(purchase.NoticeContractChange) })
 	if !matter.Has(purchase.TerminationNoticeApart) {
@@ -33,7 +33,7 @@ func Purchase(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 	}
 	c.registerCorrectionNotices()
 	c.OnCorrection(func(k Case, made procedure.Correction) { c.onLane(k).followCorrection(made) })
-	c.receiveFamily() // 质疑 and 投诉 are cases of their own
+	c.ReceiveFamily() // 质疑 and 投诉 are cases of their own
 
 	review := procedure.NoAnswer
 	switch {
@@ -50,7 +50,7 @@ func Purchase(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 			c.inviteAfter(review)
 		})
 	}
-	for !c.isOver() {
+	for !c.IsOver() {
 		switch review {
 		case procedure.Refuse:
 			return c.Close(procedure.Rejected, "没有列入预算，不得采购")
@@ -106,7 +106,7 @@ func (c purchaseCase) consultOnNeed() {
 	const title = "需求征求意见"
 	span := procedure.Span{Figure: "opinions", Unit: calendar.Day}
 	notice := c.matter.Notice(purchase.NoticeNeed)
-	notice.Until = c.lastDay(title, span)
+	notice.Until = c.LastDay(title, span)
 	c.Show(notice, span, purchase.Hearing)
 	c.Together(
 		func(k Case) { k.AwaitDisplay(purchase.NoticeNeed, title, span, purchase.Hearing) },
@@ -116,24 +116,22 @@ func (c purchaseCase) consultOnNeed() {
 // reviewPurchase runs the chain of reviews before the tender: need, funding, counsel, the intention where the law requires its
 // publication by a task, and the review group. A reviewer can return the case. It returns the chain's answer.
 func (c purchaseCase) reviewPurchase() procedure.Answer {
-	steps := append([]Step{One(purchase.Need), One(purchase.Funding)}, c.reviewSteps()...)
+	steps := append([]ChainLink{One(purchase.Need), One(purchase.Funding)}, c.reviews()...)
 	if c.matter.NeedsIntent() && c.matter.Has(purchase.IntentByTask) {
 		const afterCounsel = 3
-		steps = slices.Insert(steps, afterCounsel, Step{[]procedure.Stage{purchase.Publicity}, func(k Case, again []Option) *round {
-			r := k.runRound(purchase.Publicity, again...)
-			if r != nil && r.answer == procedure.Publish {
-				c.intentDay = k.today()
+		steps = slices.Insert(steps, afterCounsel, One(purchase.Publicity).After(func(k Case, answer procedure.Answer) {
+			if answer == procedure.Publish {
+				c.intentDay = k.Today()
 				k.Post(c.matter.Notice(purchase.NoticeIntent))
 			}
-			return r
-		}})
+		}))
 	}
 	return c.Chain(steps...)
 }
 
-// reviewSteps returns the steps of the counsel and of the review group.
-func (c purchaseCase) reviewSteps() []Step {
-	return procedure.Map(purchase.ReviewStages(c.matter), func(s procedure.Stage) Step { return One(s) })
+// reviews returns the steps of the counsel and of the review group.
+func (c purchaseCase) reviews() []ChainLink {
+	return procedure.Map(purchase.ReviewStages(c.matter), func(s procedure.Stage) ChainLink { return One(s) })
 }
 
 // repeatLapsedReviews asks again for the reviews whose content the last answer has rewritten, if any, and returns the chain's answer.
@@ -146,35 +144,28 @@ func (c purchaseCase) repeatLapsedReviews() (answer procedure.Answer) {
 	c.Repeatable(func() {
 		answer = procedure.NoAnswer
 		if len(c.lapsed) > 0 {
-			answer = c.Chain(append([]Step{c.stepIfLapsed(purchase.Need), c.stepIfLapsed(purchase.Funding)}, c.reviewSteps()...)...)
+			answer = c.Chain(append([]ChainLink{c.ifLapsed(purchase.Need), c.ifLapsed(purchase.Funding)}, c.reviews()...)...)
 		}
 	})
 	c.matter.Lapse = purchase.Lapse{}
 	return answer
 }
 
-// stepIfLapsed returns the step of a single stage. Unless the stage has lapsed, it is asked only after the chain has been returned.
-func (c purchaseCase) stepIfLapsed(stage procedure.Stage) Step {
+// ifLapsed returns the step of a single stage. Unless the stage has lapsed, it is asked only after the chain has been returned.
+func (c purchaseCase) ifLapsed(stage procedure.Stage) ChainLink {
 	if slices.Contains(c.lapsed, stage.Name) {
 		return One(stage)
 	}
-	skipped := false
-	return Step{[]procedure.Stage{stage}, func(c Case, again []Option) *round {
-		if !skipped {
-			skipped = true
-			return &round{stage: stage}
-		}
-		return c.runRound(stage, again...)
-	}}
+	return One(stage).OnlyAfterReturn()
 }
 
 // inviteAfter begins a tender with its invitation, unless the answer of the reviews has ended the purchase.
 func (c purchaseCase) inviteAfter(review procedure.Answer) {
-	if c.isOver() || review == procedure.Refuse || review == procedure.Abandon {
+	if c.IsOver() || review == procedure.Refuse || review == procedure.Abandon {
 		return
 	}
 	c.signing = false
-	if c.pendingRuling() != nil && c.usesNewPath(gate.RulingBetweenRounds) { // it was about the round that has ended
+	if c.pendingRuling() != nil && c.UsesNewPath(gate.RulingBetweenRounds) { // it was about the round that has ended
 		c.takeRulings()
 	}
 	c.publisher = procedure.Actor{}
@@ -207,12 +198,12 @@ func (c purchaseCase) runTender() (answer procedure.Answer) {
 // concludeTender runs a tender from its opening, or only its failure unless offered is true. It returns what runTender does. After a
 // correction the opening and the evaluation stand, and the rest is done again.
 func (c purchaseCase) concludeTender(offered bool) procedure.Answer {
-	ranked := offered && c.decideUnlessOverruled(purchase.Opening, DueOn(c.laterOfTodayAnd(c.matter.Open))) != procedure.NoAnswer &&
+	ranked := offered && c.decideUnlessOverruled(purchase.Opening, DueOn(c.LaterOfTodayAnd(c.matter.Open))) != procedure.NoAnswer &&
 		c.matter.Enough && c.decideUnlessOverruled(purchase.Evaluation) != procedure.NoAnswer
-	if !c.isOver() && (!ranked || !c.isCatchingUp()) { // a new evaluation begins with its first candidate
+	if !c.IsOver() && (!ranked || !c.IsCatchingUp()) { // a new evaluation begins with its first candidate
 		c.place = 1
 	}
-	c.startAfresh()
+	c.StartAfresh()
 	signed := ranked && c.awardInOrder()
 	c.takeRulings() // the end of this round satisfies any pending ruling
 	if signed {
@@ -224,7 +215,7 @@ func (c purchaseCase) concludeTender(offered bool) procedure.Answer {
 
 // awardInOrder offers the contract to the candidates from c.place on, and reports whether one of them has signed and kept it.
 func (c purchaseCase) awardInOrder() bool {
-	for ; c.place <= c.matter.Ranked && !c.isOver(); c.place++ {
+	for ; c.place <= c.matter.Ranked && !c.IsOver(); c.place++ {
 		answer := c.decideOnCandidate()
 		if answer == purchase.Anew {
 			return false
@@ -232,7 +223,7 @@ func (c purchaseCase) awardInOrder() bool {
 		if answer != purchase.Next && c.awardAndSign(c.place) {
 			return true
 		}
-		if c.isOver() || c.takeRulings() == purchase.Anew {
+		if c.IsOver() || c.takeRulings() == purchase.Anew {
 			return false
 		}
 	}
@@ -243,7 +234,7 @@ func (c purchaseCase) awardInOrder() bool {
 // evaluation applies. Once a candidate has dropped out, the head may also order a new tender (政府采购法实施条例 art. 49).
 func (c purchaseCase) decideOnCandidate() procedure.Answer {
 	how := []Option{About(fmt.Sprintf(purchase.CandidateSubject, c.place))}
-	if c.place <= 1 || !c.usesNewPath(gate.NewTenderInsteadOfNextCandidate) {
+	if c.place <= 1 || !c.UsesNewPath(gate.NewTenderInsteadOfNextCandidate) {
 		how = append(how, WithoutAnswer(purchase.Anew))
 	}
 	return c.decideUnlessOverruled(purchase.Award, how...)
@@ -253,7 +244,7 @@ func (c purchaseCase) decideOnCandidate() procedure.Answer {
 func (c purchaseCase) askAfterFailedTender() (answer procedure.Answer) {
 	due := c.depositsDue || c.depositHeld
 	c.depositsDue = false
-	if !due || !c.usesNewPath(gate.DepositsReturnedInEveryRound) {
+	if !due || !c.UsesNewPath(gate.DepositsReturnedInEveryRound) {
 		return c.Decide(purchase.Again)
 	}
 	c.depositHeld = false
@@ -264,7 +255,7 @@ func (c purchaseCase) askAfterFailedTender() (answer procedure.Answer) {
 // runInvitationStage asks the buyer to publish the invitation, and stores the user who answers in c.publisher. If the answer is
 // Publish, it posts the notice and sets c.depositsDue. Nothing is published if a ruling sends the purchase back, or the reviews lapse.
 func (c purchaseCase) runInvitationStage() {
-	for !c.isOver() {
+	for !c.IsOver() {
 		was := *c.matter
 		corrected := func() bool {
 			return c.matter.Start != was.Start || c.matter.IntentOn != was.IntentOn || c.matter.Urgent != was.Urgent || c.matter.Channel != was.Channel
@@ -293,12 +284,12 @@ func (c purchaseCase) askToInvite(moot func() bool) procedure.Answer {
 	}
 	first, basis := c.matter.Start, purchase.ChosenStart
 	if public := cmp.Or(c.matter.IntentOn, c.intentDay); !public.IsZero() && !c.matter.Urgent {
-		if open := public.AddDays(int(c.filing.Figures["intent"])); first.Before(open) {
+		if open := public.AddDays(int(c.Filing().Figures["intent"])); first.Before(open) {
 			first, basis = open, purchase.Publicity.Basis
 		}
 	}
 	c.awaitUnlessOverruled("start", fmt.Sprintf("采购公告的等待期（%d月%d日起可以发布）", first.Month, first.Day), first.Start(), basis, moot)
-	return c.decideUnless(moot, purchase.Invitation, DueOn(c.laterOfTodayAnd(first)), AnsweredBy(&c.publisher))
+	return c.decideUnless(moot, purchase.Invitation, DueOn(c.LaterOfTodayAnd(first)), AnsweredBy(&c.publisher))
 }
 
 // publishIntent publishes the intention of a purchase that has passed its reviews. With IntentByTask the buyer does so by a task,
@@ -307,10 +298,10 @@ func (c purchaseCase) publishIntent(moot func() bool) {
 	switch {
 	case !c.matter.Has(purchase.IntentByTask):
 		c.postNotice(purchase.NoticeIntent)
-		c.intentDay = c.today()
+		c.intentDay = c.Today()
 		c.CopyTo("审查已经通过，采购意向已经公开。请把它登到政府采购网，再到「文件」里登记发布情况", purchase.Invitation.Seat, "")
-	case c.usesNewPath(gate.IntentAfterChangeOfChannel) && c.decideUnless(moot, purchase.Publicity) == procedure.Publish:
-		c.intentDay = c.today()
+	case c.UsesNewPath(gate.IntentAfterChangeOfChannel) && c.decideUnless(moot, purchase.Publicity) == procedure.Publish:
+		c.intentDay = c.Today()
 		c.postNotice(purchase.NoticeIntent)
 	}
 }
@@ -329,7 +320,7 @@ func (c purchaseCase) awaitOffers() bool {
 	if single {
 		change = procedure.Stage{}
 	}
-	c.awaitSubmissionDeadline(change, func() (calendar.Date, time.Time) { return c.matter.Open, c.matter.Closes() }, func(k Case, end time.Time, moved func() bool) {
+	awaitSubmissionDeadline(c.Case, change, func() (calendar.Date, time.Time) { return c.matter.Open, c.matter.Closes() }, func(k Case, end time.Time, moved func() bool) {
 		c.onLane(k).awaitUnlessOverruled("offers", "响应截止", end, purchase.Opening.Basis, moved)
 	}, func(k Case) {
 		c.onLane(k).postNotice(purchase.NoticeChange)
@@ -341,14 +332,14 @@ func (c purchaseCase) awaitOffers() bool {
 // awaitSubmissionDeadline waits for the deadline for submitting offers or proposals. Meanwhile amendStage, unless it is the zero Stage, stays
 // open, and each Publish answer to it may postpone the deadline and is followed by onAmended. deadline returns the current last
 // day and its end. wait must block until end, or until moved reports that the deadline has changed.
-func (c Case) awaitSubmissionDeadline(amendStage procedure.Stage, deadline func() (calendar.Date, time.Time),
+func awaitSubmissionDeadline(c Case, amendStage procedure.Stage, deadline func() (calendar.Date, time.Time),
 	wait func(k Case, end time.Time, moved func() bool), onAmended func(k Case),
 ) {
 	day := func() calendar.Date { d, _ := deadline(); return d }
 	end := func() time.Time { _, t := deadline(); return t }
 	shut := false
 	c.Together(func(k Case) {
-		for !shut && !c.isOver() {
+		for !shut && !c.IsOver() {
 			was := end()
 			moved := func() bool { return !end().Equal(was) }
 			wait(k, was, moved)
@@ -375,7 +366,7 @@ func (c purchaseCase) awardAndSign(place int) (signed bool) {
 	}
 	period := c.Start(purchase.SigningClock, purchase.Signature.Title, *purchase.Signature.Within, purchase.Signature.Basis)
 	lanes := []func(Case){func(k Case) { signed = c.onLane(k).signAndPerformContract(period) }}
-	if c.matter.Deposit && place == 1 || c.depositHeld || c.depositsDue && c.usesNewPath(gate.DepositsReturnedInEveryRound) {
+	if c.matter.Deposit && place == 1 || c.depositHeld || c.depositsDue && c.UsesNewPath(gate.DepositsReturnedInEveryRound) {
 		c.depositHeld, c.depositsDue = false, false
 		lanes = append(lanes, func(k Case) { k.Decide(purchase.Losers) })
 	}

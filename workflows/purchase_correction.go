@@ -11,11 +11,11 @@ import (
 // followCorrection updates what the workflow has copied from corrected values: the notice of an early end, the place of the current
 // candidate, the lapsed reviews, the holders of the entrusted tasks, and the deadlines that count from the signing.
 func (c purchaseCase) followCorrection(made procedure.Correction) {
-	if c.abortNotice != nil {
-		c.abortNotice = new(c.matter.Notice(purchase.NoticeVoid))
+	if c.AbortNotice() != nil {
+		c.SetAbortNotice(new(c.matter.Notice(purchase.NoticeVoid)))
 	}
 	var before purchase.Facts
-	c.fail(json.Unmarshal(made.FactsBefore, &before))
+	c.Fail(json.Unmarshal(made.FactsBefore, &before))
 	for i, candidate := range c.matter.Order { // those who have dropped out stay out while their places stand
 		if i >= len(before.Order) || before.Order[i] != candidate {
 			c.place = min(c.place, i+1)
@@ -29,11 +29,11 @@ func (c purchaseCase) followCorrection(made procedure.Correction) {
 		c.lapsed = slices.DeleteFunc(slices.Concat(c.lapsed, made.Rework.Stages), isInvitation)
 	}
 	if slices.Contains(made.Fields, "agency") {
-		c.reassignEntrustedTasks()
+		c.ReassignEntrusted(purchase.IsEntrusted)
 	}
 	if slices.Contains(made.Fields, "signed_on") {
 		for _, s := range []procedure.Stage{purchase.Contract, purchase.Copy, purchase.Winner} {
-			c.moveDueDay(s, func() []Option { return c.dueAfter(c.matter.SignedOn, s) })
+			c.MoveDueDay(s, func() []Option { return c.DueAfter(c.matter.SignedOn, s) })
 		}
 	}
 }
@@ -41,7 +41,7 @@ func (c purchaseCase) followCorrection(made procedure.Correction) {
 // resumeTender restores the progress of a tender whose offers have been opened, when a correction has sent the case back.
 func (c purchaseCase) resumeTender() {
 	c.signing, c.depositHeld, c.depositsDue = false, false, c.takesDeposits()
-	c.abortNotice = new(c.matter.Notice(purchase.NoticeVoid))
+	c.SetAbortNotice(new(c.matter.Notice(purchase.NoticeVoid)))
 }
 
 // registerCorrectionNotices registers the handler that posts a notice for each amendment that corrects an acceptance.
@@ -72,5 +72,5 @@ func (c purchaseCase) dueByContract() []Option {
 	if c.matter.PayBy.IsZero() {
 		return nil
 	}
-	return []Option{DueOn(c.laterOfTodayAnd(c.matter.PayBy))}
+	return []Option{DueOn(c.LaterOfTodayAnd(c.matter.PayBy))}
 }

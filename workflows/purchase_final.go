@@ -1,8 +1,6 @@
 package workflows
 
 import (
-	"slices"
-
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
 )
@@ -14,6 +12,6 @@ func (c purchaseCase) awaitFinalPrices() {
 	c.Await(procedure.Waiting{What: purchase.WaitFinal, For: "最后报价的最迟时间（各家都提交了就提前开启）", Court: procedure.Time, Outside: true, Until: &until,
 		Basis: purchase.FinalCall.Basis, Segment: purchase.FinalCall.Segment},
 		func() bool {
-			return c.Amendments(purchase.FinalCall) != calls || !slices.Contains(c.openNames(), purchase.Evaluation.Name)
+			return c.Amendments(purchase.FinalCall) != calls || !c.IsOpen(purchase.Evaluation.Name)
 		})
 }

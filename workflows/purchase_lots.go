@@ -15,13 +15,13 @@ import (
 // beginAsLot treats the waiting period after the purchase intention as over: the lot's parent has published the intention and waited.
 func (c purchaseCase) beginAsLot() {
 	if purchase.UnderProcurementLaw(c.matter.Channel) {
-		c.intentDay = c.today().AddDays(-int(c.filing.Figures["intent"]))
+		c.intentDay = c.Today().AddDays(-int(c.Filing().Figures["intent"]))
 	}
 }
 
 // isRepeatingParent reports whether this case is a lot whose last answer with a form was copied from its parent by Case.Repeat.
 func (c purchaseCase) isRepeatingParent() bool {
-	return c.matter.Lot > 0 && purchase.IsRepeated(c.asOf.Command, c.filing.Parent)
+	return c.matter.Lot > 0 && purchase.IsRepeated(c.AsOf().Command, c.Filing().Parent)
 }
 
 // runLots opens the lots of a published purchase. It forwards to them the purchase's corrections until offers close, and its remedies
@@ -29,7 +29,7 @@ func (c purchaseCase) isRepeatingParent() bool {
 func (c purchaseCase) runLots() (procedure.Outcome, error) {
 	var opened, closed, awarded bool
 	c.OnDemand(purchase.Awarded, func(string) { awarded = true })
-	ended := func() bool { return opened && !slices.ContainsFunc(c.children, isRunningLot) }
+	ended := func() bool { return opened && !slices.ContainsFunc(c.Children(), isRunningLot) }
 	c.Together(func(k Case) {
 		c.onLane(k).passToLots(purchase.Invitation, c.publisher)
 		opened = true
@@ -41,14 +41,14 @@ func (c purchaseCase) runLots() (procedure.Outcome, error) {
 	}, func(k Case) {
 		c.onLane(k).forwardRemedies(ended)
 	}, func(k Case) {
-		k.waitUntil(nil, "采购包成交", func() bool { return awarded || ended() })
+		k.WaitUntil(nil, "采购包成交", func() bool { return awarded || ended() })
 		if awarded {
-			c.abortNotice = nil // that lot goes on, whatever becomes of this case
+			c.SetAbortNotice(nil) // that lot goes on, whatever becomes of this case
 			k.Forbid()
 			k.Phase(procedure.Executing, "已有采购包成交，各包分别签订合同和履约")
 		} else if ended() && !closed { // every lot was withdrawn while offers could still come
 			state, result := c.lotsOutcome()
-			c.setOutcome(procedure.Outcome{State: state, Result: result}, procedure.SystemEngine, "")
+			c.End(procedure.Outcome{State: state, Result: result}, procedure.SystemEngine)
 		}
 	})
 	return c.Close(c.lotsOutcome())
@@ -67,7 +67,7 @@ func (c purchaseCase) lotsOutcome() (procedure.CaseState, string) {
 
 // findLot returns the case of lot n, from 1, or nil.
 func (c purchaseCase) findLot(n int) *procedure.Child {
-	return c.findChild(fmt.Sprintf(purchase.LotKey, n))
+	return c.FindChild(fmt.Sprintf(purchase.LotKey, n))
 }
 
 func isRunningLot(child *procedure.Child) bool {
@@ -114,10 +114,10 @@ func (c purchaseCase) passToLot(n int, stage procedure.Stage, by procedure.Actor
 
 // childApplicant returns in whose name a child is filed: answerer if it has the applicant's role and is no deputy, else the applicant.
 func (c purchaseCase) childApplicant(answerer procedure.Actor) procedure.Actor {
-	if answerer.Role == c.filing.Initiator.Role && answerer.For == "" {
+	if answerer.Role == c.Filing().Initiator.Role && answerer.For == "" {
 		return answerer
 	}
-	return c.filing.Initiator
+	return c.Filing().Initiator
 }
 
 // forwardRemedies keeps signalling to every running lot the holds and outcomes of the purchase's 质疑 and 投诉, until ended is true.
@@ -125,8 +125,8 @@ func (c purchaseCase) forwardRemedies(ended func() bool) {
 	type state struct{ holds, ended bool }
 	told := map[[2]string]state{}
 	next := func() (lot, remedy *procedure.Child) {
-		for _, lot := range c.children {
-			for _, remedy := range c.children {
+		for _, lot := range c.Children() {
+			for _, remedy := range c.Children() {
 				was, known := told[[2]string{lot.Case, remedy.Case}]
 				changed := known && was != state{remedy.Holds, remedy.Outcome != nil} || !known && remedy.Outcome == nil
 				if isRunningLot(lot) && (remedy.Kind == purchase.Challenge || remedy.Kind == purchase.Complaint) && changed {
@@ -136,10 +136,10 @@ func (c purchaseCase) forwardRemedies(ended func() bool) {
 		}
 		return nil, nil
 	}
-	for !c.isOver() && !ended() {
+	for !c.IsOver() && !ended() {
 		lot, remedy := next()
 		if lot == nil {
-			c.waitUntil(nil, "质疑、投诉", func() bool { lot, _ := next(); return lot != nil || ended() })
+			c.WaitUntil(nil, "质疑、投诉", func() bool { lot, _ := next(); return lot != nil || ended() })
 			continue
 		}
 		told[[2]string{lot.Case, remedy.Case}] = state{remedy.Holds, remedy.Outcome != nil}
@@ -147,6 +147,6 @@ func (c purchaseCase) forwardRemedies(ended func() bool) {
 		if remedy.Outcome != nil {
 			news = procedure.FamilyNews{Case: remedy.Case, Outcome: *remedy.Outcome}
 		}
-		c.notifyLinkedCase(lot.Case, news)
+		c.NotifyLinkedCase(lot.Case, news)
 	}
 }

@@ -21,7 +21,7 @@ type remedyCase struct {
 // openRemedy opens the case of a supplier's inquiry, challenge or complaint.
 func openRemedy(ctx workflow.Context, def procedure.Procedure, filing procedure.Filing) (remedyCase, error) {
 	var matter remedy.Facts
-	k, err := openWithFacts(ctx, def, filing, &matter, func() Facts { return Facts{Title: matter.Title} })
+	k, err := Open(ctx, def, filing, &matter, func() Facts { return Facts{Title: matter.Title} })
 	if err != nil {
 		return remedyCase{}, err
 	}
@@ -31,30 +31,30 @@ func openRemedy(ctx workflow.Context, def procedure.Procedure, filing procedure.
 
 // followCorrection tells the purchase whether a corrected 质疑 holds it, and moves the deadlines that count from the letter's receipt.
 func (c remedyCase) followCorrection(made procedure.Correction) {
-	if slices.Contains(made.Fields, "holds") && c.def.Kind == purchase.Challenge && !c.matter.Untimely {
+	if slices.Contains(made.Fields, "holds") && c.Filing().Kind == purchase.Challenge && !c.matter.Untimely {
 		c.Join(c.matter.Holds)
 	}
 	if !slices.Contains(made.Fields, "received") {
 		return
 	}
-	if k := c.runningClock(remedy.DecisionClock); k != nil {
-		c.redateClock(k, "更正", k.countedFrom(c.matter.Received.Start(), k.deadline.Rule))
+	if k := c.RunningClock(remedy.DecisionClock); k != nil {
+		c.Recount(k, "更正", c.matter.Received.Start(), k.Deadline().Rule)
 	}
 	for _, s := range []procedure.Stage{remedy.Reply, remedy.Dismissal, remedy.Answer, remedy.Admission, remedy.Copies} {
-		if c.rounds[s.Name] == 1 { // the review after a 补正 counts from its own day
-			c.moveDueDay(s, func() []Option { return []Option{c.dueFromReceipt(s)} })
+		if c.Rounds(s) == 1 { // the review after a 补正 counts from its own day
+			c.MoveDueDay(s, func() []Option { return []Option{c.dueFromReceipt(s)} })
 		}
 	}
 }
 
 // dueFromReceipt returns the option that counts a stage's period from the day on which the supplier's letter was received.
 func (c remedyCase) dueFromReceipt(s procedure.Stage) Option {
-	if c.isOver() {
+	if c.IsOver() {
 		return DueOn(calendar.Date{})
 	}
-	period, err := s.Within.Period(c.filing.Figures)
-	c.fail(err)
-	return DueOn(c.deadlineFrom(c.matter.Received.Start(), s.Title, period).Day)
+	period, err := s.Within.Period(c.Filing().Figures)
+	c.Fail(err)
+	return DueOn(c.DeadlineFrom(c.matter.Received.Start(), s.Title, period).Day)
 }
 
 // PurchaseInquiry is the workflow that answers a supplier's question (询问) about a purchase.
@@ -87,7 +87,7 @@ func PurchaseChallenge(ctx workflow.Context, filing procedure.Filing) (procedure
 	}
 	answer := c.Decide(remedy.Answer, c.dueFromReceipt(remedy.Answer))
 	changesResult := answer == purchase.Next || answer == purchase.Anew
-	if changesResult && !c.matter.BelowLimit && c.usesNewPath(gate.FinanceIsToldOfChangedResult) {
+	if changesResult && !c.matter.BelowLimit && c.UsesNewPath(gate.FinanceIsToldOfChangedResult) {
 		c.reportChangedResult()
 	}
 	return c.closeWithRuling("质疑", answer)
@@ -96,7 +96,7 @@ func PurchaseChallenge(ctx workflow.Context, filing procedure.Filing) (procedure
 // reportChangedResult sends the finance department a copy of a 质疑 that changes the result of a purchase (财政部令第94号 art. 16). If
 // nobody holds that post, it tells the buyer and the head to report the change themselves.
 func (c remedyCase) reportChangedResult() {
-	if c.isManned(purchase.FiledWith()) {
+	if c.IsManned(purchase.FiledWith()) {
 		c.CopyTo("报告财政部门：质疑成立，采购结果改变，答复在本办件的「文件」里", purchase.FiledWith(), "")
 		return
 	}
@@ -131,7 +131,7 @@ func PurchaseComplaint(ctx workflow.Context, filing procedure.Filing) (procedure
 		return procedure.Outcome{}, err
 	}
 	c.Join(false)
-	period := c.startClockFrom(c.matter.Received.Start(), remedy.DecisionClock, "投诉处理时限", *remedy.Decision.Within, remedy.Decision.Basis, false)
+	period := c.StartFrom(c.matter.Received.Start(), remedy.DecisionClock, "投诉处理时限", *remedy.Decision.Within, remedy.Decision.Basis, false)
 	answer := c.Decide(remedy.Admission, c.dueFromReceipt(remedy.Admission))
 	for answer == procedure.Supplement {
 		c.Pause(remedy.DecisionClock, "supplement", "投诉人")
@@ -162,7 +162,7 @@ func PurchaseComplaint(ctx workflow.Context, filing procedure.Filing) (procedure
 
 // closeAsRefused has the supplier notified in writing that the 投诉 is not accepted, and closes the case.
 func (c remedyCase) closeAsRefused(result string) (procedure.Outcome, error) {
-	if c.usesNewPath(gate.RefusedComplaintIsTold) {
+	if c.UsesNewPath(gate.RefusedComplaintIsTold) {
 		c.Decide(remedy.Refusal)
 	}
 	return c.Close(procedure.Refused, result)
@@ -172,5 +172,5 @@ func (c remedyCase) closeAsRefused(result string) (procedure.Outcome, error) {
 func (c remedyCase) suspendPurchase() {
 	c.Join(true)
 	span := procedure.Span{Figure: "suspension", Unit: calendar.Day}
-	c.Watch(c.startClockFrom(c.now(c.ctx), remedy.SuspensionClock, "暂停采购活动", span, remedy.Suspension, true), func(k Case) { k.Join(false) })
+	c.Watch(c.StartFrom(c.Now(), remedy.SuspensionClock, "暂停采购活动", span, remedy.Suspension, true), func(k Case) { k.Join(false) })
 }

@@ -26,8 +26,8 @@ func (c purchaseCase) serveAndOfferRenewal() {
 func (c purchaseCase) offerRenewal(served func() bool) {
 	for last := (calendar.Date{}); last != c.matter.RenewsAfter; { // a correction may move the end of the year
 		last = c.matter.RenewsAfter
-		from := last.AddDays(-int(c.filing.Figures["renewal_lead"])).Start()
-		if !from.After(c.now(c.ctx)) {
+		from := last.AddDays(-int(c.Filing().Figures["renewal_lead"])).Start()
+		if !from.After(c.Now()) {
 			break
 		}
 		c.Await(procedure.Waiting{What: purchase.WaitRenewal, For: "续签考核开始", Court: procedure.Time, Outside: true, Until: &from,
@@ -47,9 +47,9 @@ func (c purchaseCase) offerRenewal(served func() bool) {
 			subject = "续签的办件没有发起：" + next.Refused
 			continue
 		}
-		c.waitUntil(nil, "续签", func() bool { return next.Outcome != nil || served() || c.isTerminated() })
+		c.WaitUntil(nil, "续签", func() bool { return next.Outcome != nil || served() || c.isTerminated() })
 		if next.Outcome == nil && c.isTerminated() {
-			c.notifyLinkedCase(next.Case, procedure.FamilyNews{Case: c.filing.Case, Outcome: procedure.Outcome{State: procedure.Revoked, Asks: purchase.Declined}})
+			c.NotifyLinkedCase(next.Case, procedure.FamilyNews{Case: c.Filing().Case, Outcome: procedure.Outcome{State: procedure.Revoked, Asks: purchase.Declined}})
 		}
 		if next.Outcome == nil || next.Outcome.State != procedure.Withdrawn {
 			return
@@ -62,8 +62,8 @@ func (c purchaseCase) offerRenewal(served func() bool) {
 // early if the previous year's contract is terminated before this one is signed.
 func (c purchaseCase) runRenewal() (procedure.Outcome, error) {
 	c.OnDemand(purchase.Declined, func(previous string) {
-		if !c.irrevocable {
-			c.setOutcome(procedure.Outcome{State: procedure.Terminated, Result: "上一年度的合同（" + previous + "）已经提前解除，不再续签"}, procedure.SystemEngine, "")
+		if !c.IsIrrevocable() {
+			c.End(procedure.Outcome{State: procedure.Terminated, Result: "上一年度的合同（" + previous + "）已经提前解除，不再续签"}, procedure.SystemEngine)
 		}
 	})
 	switch c.Chain(One(purchase.RenewalTerms), One(purchase.RenewalFunding)) {
@@ -72,7 +72,7 @@ func (c purchaseCase) runRenewal() (procedure.Outcome, error) {
 	case procedure.Abandon:
 		return c.Close(procedure.Rejected, "街道不再续签")
 	}
-	if c.Decide(purchase.Signature, Edited(purchase.RenewalSignature), DueOn(c.laterOfTodayAnd(c.matter.From.AddDays(-1)))) != procedure.Submit {
+	if c.Decide(purchase.Signature, Edited(purchase.RenewalSignature), DueOn(c.LaterOfTodayAnd(c.matter.From.AddDays(-1)))) != procedure.Submit {
 		return c.Close(procedure.Rejected, "续签的合同没有签成")
 	}
 	c.Forbid()

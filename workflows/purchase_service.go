@@ -23,19 +23,19 @@ func (c purchaseCase) performContract() bool {
 	if c.matter.Deposit {
 		duties = append(duties, purchase.Winner)
 	}
-	if c.matter.Advance && c.isManned(purchase.Cashier()) {
+	if c.matter.Advance && c.IsManned(purchase.Cashier()) {
 		c.CopyTo("合同已经签订，有预付款待支付：请打开合同，付款以后登记", purchase.Cashier(), "")
 	}
-	stands := func() bool { return !c.isOver() && (c.isTerminated() || c.pendingRuling() == nil) }
+	stands := func() bool { return !c.IsOver() && (c.isTerminated() || c.pendingRuling() == nil) }
 	lanes := []func(Case){func(k Case) {
 		begin := func() time.Time { return c.matter.From.Start() }
 		c.onLane(k).awaitContractDay(purchase.WaitBegin, "服务开始", begin, purchase.Signature.Basis)
-		if stands() && k.usesNewPath(gate.ServiceBeginsBesideDuties) {
+		if stands() && k.UsesNewPath(gate.ServiceBeginsBesideDuties) {
 			c.onLane(k).runService()
 		}
 	}}
 	var until []Option
-	if c.usesNewPath(gate.RulingEndsDuties) {
+	if c.UsesNewPath(gate.RulingEndsDuties) {
 		until = append(until, Until(func() bool { return c.pendingRuling() != nil }))
 	}
 	for _, s := range duties {
@@ -58,13 +58,13 @@ func (c purchaseCase) performContract() bool {
 // fileContract sends the finance department its copy of a published contract. If nobody holds that post, it tells the buyer and the head
 // by when they must file the contract themselves.
 func (c purchaseCase) fileContract() {
-	if c.isManned(purchase.FiledWith()) {
+	if c.IsManned(purchase.FiledWith()) {
 		c.CopyTo("合同备案：合同已经签订、公告，文本在本办件的「文件」里", purchase.FiledWith(), "")
 		return
 	}
-	period, err := purchase.Copy.Within.Period(c.filing.Figures)
-	c.fail(err)
-	due := c.deadlineFrom(cmp.Or(c.matter.SignedOn, c.today()).Start(), purchase.Copy.Title, period).Day
+	period, err := purchase.Copy.Within.Period(c.Filing().Figures)
+	c.Fail(err)
+	due := c.DeadlineFrom(cmp.Or(c.matter.SignedOn, c.Today()).Start(), purchase.Copy.Title, period).Day
 	for _, seat := range []procedure.Seat{purchase.Copy.Seat, purchase.Copy.EscalateTo} {
 		c.CopyTo("区财政局没有人在系统里接收合同备案：请在"+due.Long()+"以前另行报送合同副本", seat, "")
 	}
@@ -75,7 +75,7 @@ func withCashier(v purchasing.Versioned) Option {
 	if !v.Has(purchasing.NoCashier) {
 		return Beside(procedure.StreetCashier)
 	}
-	return func(*askOptions) {}
+	return Beside("")
 }
 
 // isTerminated reports whether an amendment has ended the contract early (解除). The case itself goes on to settle the money.

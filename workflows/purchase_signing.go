@@ -12,7 +12,7 @@ import (
 
 // signAndPerformContract waits out the challenge or display period, has the contract signed, stops period (the signing clock), and
 // calls performContract. It returns false if the contract is not signed, or an upheld remedy cancels it before the service begins.
-func (c purchaseCase) signAndPerformContract(period *clock) bool {
+func (c purchaseCase) signAndPerformContract(period *Clock) bool {
 	if purchase.UnderProcurementLaw(c.matter.Channel) {
 		c.awaitUnlessOverruled("challenge", "质疑期届满", c.challengeDeadline(), purchase.Protests, nil)
 	} else {
@@ -28,7 +28,7 @@ func (c purchaseCase) signAndPerformContract(period *clock) bool {
 		}
 		return false
 	}
-	c.abortNotice = nil // a signed contract is not ended by a notice
+	c.SetAbortNotice(nil) // a signed contract is not ended by a notice
 	return c.performContract()
 }
 
@@ -36,7 +36,7 @@ func (c purchaseCase) signAndPerformContract(period *clock) bool {
 // before today.
 func (c purchaseCase) dueFromSigning(s procedure.Stage) []Option {
 	signed := c.matter.SignedOn
-	if signed.IsZero() || !signed.Before(c.today()) || !c.usesNewPath(gate.DutiesCountFromDayOnPaper) {
+	if signed.IsZero() || !signed.Before(c.Today()) || !c.UsesNewPath(gate.DutiesCountFromDayOnPaper) {
 		return nil
 	}
 	return c.dueCountedFrom(signed, s)
@@ -45,40 +45,29 @@ func (c purchaseCase) dueFromSigning(s procedure.Stage) []Option {
 // dueCountedFrom returns the option that counts a stage's period from day, ending today at the earliest; nil unless day is before
 // today.
 func (c purchaseCase) dueCountedFrom(day calendar.Date, s procedure.Stage) []Option {
-	if day.IsZero() || !day.Before(c.today()) {
+	if day.IsZero() || !day.Before(c.Today()) {
 		return nil
 	}
-	return c.dueAfter(day, s)
-}
-
-// dueAfter returns the option that counts a stage's period from a day. A period that has already passed ends today. It returns nil
-// without a day.
-func (c Case) dueAfter(day calendar.Date, s procedure.Stage) []Option {
-	if c.isOver() || day.IsZero() {
-		return nil
-	}
-	period, err := s.Within.Period(c.filing.Figures)
-	c.fail(err)
-	return []Option{DueOn(c.laterOfTodayAnd(c.deadlineFrom(day.Start(), s.Title, period).Day))}
+	return c.DueAfter(day, s)
 }
 
 // challengeDeadline returns the end of the period for challenging the result, counted from the end of a result notice that begins now.
 func (c purchaseCase) challengeDeadline() time.Time {
-	if c.isOver() {
+	if c.IsOver() {
 		return time.Time{}
 	}
-	days := func(figure string) calendar.Period { return calendar.Workdays(int(c.filing.Figures[figure])) }
-	notice := c.deadlineFrom(c.now(c.ctx), "结果公告", days("result_notice"))
-	if c.isOver() {
+	days := func(figure string) calendar.Period { return calendar.Workdays(int(c.Filing().Figures[figure])) }
+	notice := c.DeadlineFrom(c.Now(), "结果公告", days("result_notice"))
+	if c.IsOver() {
 		return time.Time{}
 	}
-	return c.deadlineFrom(notice.Day.Start(), "对采购结果的质疑", days("challenge")).Due
+	return c.DeadlineFrom(notice.Day.Start(), "对采购结果的质疑", days("challenge")).Due
 }
 
 // decideUnlessOverruled runs a stage and returns its answer. It waits while a remedy holds the purchase, and returns NoAnswer if
 // a ruling sends the purchase back.
 func (c purchaseCase) decideUnlessOverruled(s procedure.Stage, opts ...Option) procedure.Answer {
-	return c.decideUnless(never, s, opts...)
+	return c.decideUnless(Never, s, opts...)
 }
 
 // decideUnless is decideUnlessOverruled, and also returns NoAnswer once moot is true.
@@ -94,7 +83,7 @@ func (c purchaseCase) decideUnless(moot func() bool, s procedure.Stage, opts ...
 // awaitUnlessOverruled waits until moment, and while a remedy holds the purchase. A ruling, or moved (optional) being true, ends it early.
 func (c purchaseCase) awaitUnlessOverruled(what, title string, moment time.Time, basis procedure.Basis, moved func() bool) {
 	other := func() bool { return moved != nil && moved() }
-	for c.awaitRemedies() && !other() && moment.After(c.now(c.ctx)) {
+	for c.awaitRemedies() && !other() && moment.After(c.Now()) {
 		c.Await(procedure.Waiting{What: what, For: title, Court: procedure.Time, Outside: true, Until: &moment, Basis: basis, Segment: c.currentSegment()},
 			func() bool { return c.isInterrupted() || other() })
 	}
@@ -128,7 +117,7 @@ func (c purchaseCase) isInterrupted() bool {
 
 // holdingRemedy returns the remedy that holds the purchase, or nil. A 质疑 holds the signing and later steps, a 投诉 all.
 func (c purchaseCase) holdingRemedy() *procedure.Child {
-	for _, child := range c.children {
+	for _, child := range c.Children() {
 		if child.Holds && child.Outcome == nil && (c.signing || child.Kind == purchase.Complaint) {
 			return child
 		}
@@ -140,8 +129,8 @@ func (c purchaseCase) holdingRemedy() *procedure.Child {
 // a ruling is pending.
 func (c purchaseCase) awaitRemedies() bool {
 	held := c.holdingRemedy()
-	if held == nil || c.isOver() {
-		return !c.isOver() && c.pendingRuling() == nil
+	if held == nil || c.IsOver() {
+		return !c.IsOver() && c.pendingRuling() == nil
 	}
 	who := c.matter.Host
 	if held.Kind == purchase.Complaint {
@@ -151,13 +140,13 @@ func (c purchaseCase) awaitRemedies() bool {
 	c.Await(procedure.Waiting{What: procedure.WaitRemedy, For: held.Title() + "处理完毕", Court: procedure.Time, Outside: true, Basis: purchase.Held, Segment: c.currentSegment()},
 		func() bool { return c.holdingRemedy() == nil })
 	c.Resume(purchase.SigningClock)
-	return !c.isOver() && c.pendingRuling() == nil
+	return !c.IsOver() && c.pendingRuling() == nil
 }
 
 // pendingRuling returns a remedy whose ruling has not been applied yet, or nil. Once the service has begun there is none: the
 // injured supplier is compensated instead.
 func (c purchaseCase) pendingRuling() *procedure.Child {
-	for _, child := range c.children {
+	for _, child := range c.Children() {
 		if !c.serving && child.Outcome != nil && child.Outcome.Asks != procedure.NoAnswer && !c.appliedRemedies[child.Case] {
 			return child
 		}
@@ -167,7 +156,7 @@ func (c purchaseCase) pendingRuling() *procedure.Child {
 
 // takeRulings marks the pending rulings as applied and returns their demand: Anew (new tender), else Next (next supplier), else NoAnswer.
 func (c purchaseCase) takeRulings() (asks procedure.Answer) {
-	for child := c.pendingRuling(); child != nil && !c.isUnwinding(); child = c.pendingRuling() {
+	for child := c.pendingRuling(); child != nil && !c.IsGoingBack(); child = c.pendingRuling() {
 		c.appliedRemedies[child.Case] = true
 		if asks != purchase.Anew {
 			asks = child.Outcome.Asks

@@ -16,7 +16,7 @@ import (
 func SmallPurchase(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter small.Facts
 	describe := func() Facts { return Facts{Title: matter.Title, Communities: matter.Communities} }
-	k, err := openWithFacts(ctx, small.Procedure(), filing, &matter, describe)
+	k, err := Open(ctx, small.Procedure(), filing, &matter, describe)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
@@ -27,14 +27,14 @@ func SmallPurchase(ctx workflow.Context, filing procedure.Filing) (procedure.Out
 
 	answer := c.runApplication()
 	for answer == procedure.Supplement || answer == small.Revise {
-		c.approved = false
+		c.UndoApproval()
 		matter = c.applied // an acceptance has replaced the tier and the sum, and a revision may change nothing
 		if answer = c.Decide(small.Revision); answer == procedure.Submit {
 			answer = c.runApplication()
 		}
 	}
-	if (answer == procedure.Object || answer == procedure.Abandon) && c.abortNotice != nil && c.usesNewPath(gate.SmallPurchaseEndsWithNotice) {
-		c.Post(*c.abortNotice)
+	if (answer == procedure.Object || answer == procedure.Abandon) && c.AbortNotice() != nil && c.UsesNewPath(gate.SmallPurchaseEndsWithNotice) {
+		c.Post(*c.AbortNotice())
 	}
 	switch answer {
 	case procedure.Object:
@@ -69,7 +69,7 @@ type smallProgress struct {
 func (c smallCase) runApplication() (answer procedure.Answer) {
 	*c.smallProgress = smallProgress{applied: *c.matter}
 	c.Repeatable(func() {
-		c.approved = false
+		c.UndoApproval()
 		answer = c.approveAndBuy(c.applied.Tier)
 	})
 	return answer
@@ -78,7 +78,7 @@ func (c smallCase) runApplication() (answer procedure.Answer) {
 // followCorrection updates the copy of the application, the notice of an early end, and the deadlines that count from a corrected day.
 func (c smallCase) followCorrection(made procedure.Correction) {
 	var before small.Facts
-	c.fail(json.Unmarshal(made.FactsBefore, &before))
+	c.Fail(json.Unmarshal(made.FactsBefore, &before))
 	c.applied.Title, c.applied.Communities = c.matter.Title, c.matter.Communities
 	decidesTier := func(field string) bool { return field == "amount" || field == "item" || field == "from" }
 	if tier := c.matter.Requested; tier.No > 0 && tier != before.Requested && slices.ContainsFunc(made.Fields, decidesTier) {
@@ -87,15 +87,15 @@ func (c smallCase) followCorrection(made procedure.Correction) {
 		}
 		c.applied.Tier = tier
 	}
-	if c.abortNotice != nil {
-		c.abortNotice = new(c.matter.TerminationNotice())
+	if c.AbortNotice() != nil {
+		c.SetAbortNotice(new(c.matter.TerminationNotice()))
 	}
 	if c.matter.LastDay != before.LastDay {
 		c.applied.LastDay = c.matter.LastDay
-		c.moveDueDay(small.Acceptance, func() []Option { return c.dueAfter(c.matter.LastDay, small.Acceptance) })
+		c.MoveDueDay(small.Acceptance, func() []Option { return c.DueAfter(c.matter.LastDay, small.Acceptance) })
 	}
 	if c.matter.AcceptedOn != before.AcceptedOn {
-		c.moveDueDay(small.Payment, func() []Option { return c.dueAfter(c.matter.AcceptedOn, small.Payment) })
+		c.MoveDueDay(small.Payment, func() []Option { return c.DueAfter(c.matter.AcceptedOn, small.Payment) })
 	}
 }
 
@@ -120,9 +120,9 @@ func (c smallCase) collectApprovals(stages []procedure.Stage, display bool, noti
 		}
 	}
 	c.Approve()
-	if display && !c.isOver() {
-		c.abortNotice = new(c.matter.TerminationNotice())
-		c.Show(c.matter.DisplayNotice(notice, c.lastDay(small.DisplayTitle, small.DisplayPeriod)), small.DisplayPeriod, small.DisplayBasis)
+	if display && !c.IsOver() {
+		c.SetAbortNotice(new(c.matter.TerminationNotice()))
+		c.Show(c.matter.DisplayNotice(notice, c.LastDay(small.DisplayTitle, small.DisplayPeriod)), small.DisplayPeriod, small.DisplayBasis)
 		c.AwaitDisplay(notice, small.DisplayTitle, small.DisplayPeriod, small.DisplayBasis)
 	}
 	return procedure.Agree
@@ -147,14 +147,14 @@ func (c smallCase) runContract() procedure.Answer {
 // acceptAndPay has the delivery accepted, any overrun approved and the sum paid, and returns the last answer. The first answer
 // makes the case irrevocable; a rework, a refused overrun or Redo repeats the acceptance.
 func (c smallCase) acceptAndPay() procedure.Answer {
-	due := c.dueAfter(c.matter.LastDay, small.Acceptance)
+	due := c.DueAfter(c.matter.LastDay, small.Acceptance)
 	for {
-		answer := c.Decide(small.Acceptance, append(due, Edited(func(procedure.Stage) procedure.Stage { return small.AcceptanceFor(c.filing.Initiator.Role) }))...)
+		answer := c.Decide(small.Acceptance, append(due, Edited(func(procedure.Stage) procedure.Stage { return small.AcceptanceFor(c.Filing().Initiator.Role) }))...)
 		c.Forbid()
 		c.bought = c.bought || answer == procedure.Submit
 		due = nil // a repeated acceptance has the full period, unless the delivery is still to come
-		if c.matter.LastDay.After(c.today()) {
-			due = c.dueAfter(c.matter.LastDay, small.Acceptance)
+		if c.matter.LastDay.After(c.Today()) {
+			due = c.DueAfter(c.matter.LastDay, small.Acceptance)
 		}
 		switch tier := c.matter.Tier; {
 		case answer == small.Rework:
@@ -164,7 +164,7 @@ func (c smallCase) acceptAndPay() procedure.Answer {
 		case c.matter.Overrun && c.collectApprovals(tier.OverrunApprovals(), tier.Display, small.NoticeOverrun) == procedure.Object:
 			continue
 		}
-		paying := append(c.dueAfter(c.matter.AcceptedOn, small.Payment), withCashier(c.matter))
+		paying := append(c.DueAfter(c.matter.AcceptedOn, small.Payment), withCashier(c.matter))
 		if answer = c.Decide(small.Payment, paying...); answer != small.Redo {
 			return answer
 		}

@@ -14,7 +14,7 @@ type voteCount struct {
 }
 
 // countVotes counts the round's seats and the votes needed, for and against. An answer that awaits a later signer is no vote yet.
-func (r *round) countVotes() voteCount {
+func (r *Round) countVotes() voteCount {
 	var v voteCount
 	for _, t := range r.tasks {
 		if t.added != "" || t.seat.IsMissing() {
@@ -43,17 +43,17 @@ func (v voteCount) hasEnoughYesVotes() bool { return v.yes >= v.needed }
 // hasFailed reports whether so many have objected that the quorum can no longer be reached. Too few seats are no failure.
 func (v voteCount) hasFailed() bool { return !v.hasTooFewSeats() && v.seats-v.no < v.needed }
 
-func (r *round) hasQuorumRule() bool { return r.stage.Sign == procedure.ByQuorum }
+func (r *Round) hasQuorumRule() bool { return r.stage.Sign == procedure.ByQuorum }
 
 // isResultCertain reports whether no further answer can change the result of a round with a quorum.
-func (r *round) isResultCertain() bool {
+func (r *Round) isResultCertain() bool {
 	v := r.countVotes()
 	return v.hasEnoughYesVotes() || v.hasFailed()
 }
 
 // concludeCount sets r.text to the tally, and r.answer to the first agreeing answer if the quorum is met, to Silent if the count is
 // undecided and a task has lapsed, and otherwise to Object. It leaves returned rounds and undecided cancelled ones unchanged.
-func (r *round) concludeCount() {
+func (r *Round) concludeCount() {
 	v := r.countVotes()
 	switch {
 	case r.answer == procedure.Return || r.isCancelled() && !r.isResultCertain():
@@ -71,7 +71,7 @@ func (r *round) concludeCount() {
 }
 
 // openMissingSeat opens a vacant task while a round has too few seats for its quorum. It is an incident until more are appointed.
-func (c Case) openMissingSeat(r *round, command string) {
+func (c Case) openMissingSeat(r *Round, command string) {
 	if r.hasQuorumRule() && r.countVotes().hasTooFewSeats() && !slices.ContainsFunc(r.tasks, func(t *task) bool { return t.isLive() && t.holder.IsMissing() }) {
 		c.openSeatTask(r, assignment{Holder: procedure.NoPost(c.filing.District, r.stage.Seat.Role), Vacant: true}, command)
 	}

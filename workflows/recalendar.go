@@ -17,16 +17,16 @@ func (c Case) receiveCalendar(ctx workflow.Context) {
 	for {
 		var news procedure.CalendarNews
 		loaded.Receive(ctx, &news)
-		k := Case{ctx: ctx, lane: &lane{}, caseState: c.caseState}
+		k := Case{ctx: ctx, lane: &Lane{}, caseState: c.caseState}
 		c.redating = true
 		for _, clock := range slices.Clone(c.clocks) {
 			switch {
-			case !clock.deadline.Provisional || clock.stopped || clock.isPaused() || c.isOver():
+			case !clock.deadline.Provisional || clock.stopped || clock.IsPaused() || c.IsOver():
 			case news.Version == "":
 				k.recomputeLegacyClock(clock)
 			default:
 				_, err := k.recomputeClock(clock, procedure.SystemSchedule, "")
-				c.fail(err)
+				c.Fail(err)
 			}
 		}
 		c.redating = false
@@ -36,20 +36,20 @@ func (c Case) receiveCalendar(ctx workflow.Context) {
 
 // recomputeLegacyClock recomputes a provisional deadline after a calendar signal without a version, as commit 2805cae sent it.
 // Unlike recomputeClock, it records even an unchanged day.
-func (c Case) recomputeLegacyClock(k *clock) {
+func (c Case) recomputeLegacyClock(k *Clock) {
 	r := k.reminds
 	r.Reckon = &activities.DeadlineInput{Anchor: k.deadline.Anchor, Rule: k.deadline.Rule, Pauses: k.pauses}
 	if k.fixed {
 		r.Reckon = &activities.DeadlineInput{Anchor: k.deadline.Anchor, On: k.deadline.Day}
 	}
 	p, ok := c.resolvePlan(r, k.title+"：按新的放假安排重算")
-	if ok && !k.stopped && !k.isPaused() && !c.isOver() {
+	if ok && !k.stopped && !k.IsPaused() && !c.IsOver() {
 		c.applyDeadline(k, p, procedure.SystemSchedule, "")
 	}
 }
 
 // recomputeClock recomputes k's deadline and alarms by the current calendar, unless k is fixed. It records and reports a changed last day.
-func (c Case) recomputeClock(k *clock, by procedure.Actor, command string) (moved bool, err error) {
+func (c Case) recomputeClock(k *Clock, by procedure.Actor, command string) (moved bool, err error) {
 	if k.fixed {
 		return false, nil
 	}
@@ -61,7 +61,7 @@ func (c Case) recomputeClock(k *clock, by procedure.Actor, command string) (move
 		r := k.reminds
 		r.Reckon = &activities.DeadlineInput{Anchor: k.deadline.Anchor, Rule: k.deadline.Rule, Pauses: slices.Clone(k.pauses)}
 		p, err := c.runPlanActivity(c.ctx, r, k.title+"：按现行日历重算")
-		if err != nil || k.stopped || k.isPaused() || c.isOver() {
+		if err != nil || k.stopped || k.IsPaused() || c.IsOver() {
 			return false, err
 		}
 		next, alarms = *p.Deadline, p.Alarms
@@ -85,7 +85,7 @@ func (c Case) recomputeClock(k *clock, by procedure.Actor, command string) (move
 func (c Case) redateAll(cmd procedure.Command) error {
 	moved := false
 	for _, k := range slices.Clone(c.clocks) {
-		if k.stopped || k.isPaused() || c.isOver() {
+		if k.stopped || k.IsPaused() || c.IsOver() {
 			continue
 		}
 		ok, err := c.recomputeClock(k, cmd.Actor, cmd.ID)

@@ -19,7 +19,7 @@ import (
 func Recall(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter recall.Facts
 	describe := func() Facts { return Facts{Title: matter.Title, Communities: []string{matter.Community}} }
-	k, err := openWithFacts(ctx, recall.Procedure(), filing, &matter, describe)
+	k, err := Open(ctx, recall.Procedure(), filing, &matter, describe)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
@@ -41,9 +41,9 @@ func Recall(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, e
 
 	t := c.holdVote()
 	if t.Filled == 0 {
-		return c.Close(procedure.Rejected, "罢免没有通过"+recall.WaitingPeriodClause(t.State, c.today(), filing.Figures))
+		return c.Close(procedure.Rejected, "罢免没有通过"+recall.WaitingPeriodClause(t.State, c.Today(), filing.Figures))
 	}
-	follows := c.announceVacancy(matter.Community, matter.Serving-t.Filled, func(follows string) procedure.Posted {
+	follows := announceVacancy(c.Case, matter.Community, matter.Serving-t.Filled, func(follows string) procedure.Posted {
 		return c.notice(committee.NoticeChange, follows)
 	})
 	return c.Close(procedure.Completed, fmt.Sprintf("罢免通过：%d 人不再担任居民委员会职务", t.Filled)+follows)
@@ -63,10 +63,10 @@ func newRecallCase(k Case, matter *recall.Facts) *recallCase {
 	c.heading = func() election.Heading {
 		return election.Heading{Title: matter.Title, Community: matter.Name, Street: matter.Street}
 	}
-	c.boxes = k.watchStations(func() *election.Decided { return matter.Decided })
-	c.announceEarlyEnd(func() (string, string) { return matter.Title, matter.Street })
+	c.boxes = watchStations(k, func() *election.Decided { return matter.Decided })
+	announceEarlyEnd(c.Case, func() (string, string) { return matter.Title, matter.Street })
 	k.OnAmendment(recall.MoveDay, func(k Case) { k.Post(matter.Notice(recall.NoticeMoved, "", true)) })
-	k.redateOnCorrection("received", func(Case) calendar.Date {
+	k.RedateOnCorrection("received", func(Case) calendar.Date {
 		if len(c.ballots.opened) > 0 { // the count is due on the polling day
 			return calendar.Date{}
 		}
@@ -81,7 +81,7 @@ func (c *recallCase) notice(what, result string) procedure.Posted {
 
 // awaitPollingDay waits until the day *day begins, which a correction or an amendment may change.
 func (c *recallCase) awaitPollingDay(day *calendar.Date) {
-	for corrected := true; corrected && !c.isOver(); {
+	for corrected := true; corrected && !c.IsOver(); {
 		awaited := *day
 		c.awaitMomentOr(election.WaitPolling, "投票日", awaited.Start(), c.counting.Basis, func() bool { return *day != awaited })
 		corrected = *day != awaited
@@ -102,12 +102,12 @@ func (c *recallCase) verifyPetition() procedure.Answer {
 func (c *recallCase) callVote() {
 	c.street = c.matter.Chief || c.missed
 	if !c.street {
-		if c.Decide(recall.Call, DueOn(c.matter.CallBy)) == procedure.Submit || c.isOver() {
+		if c.Decide(recall.Call, DueOn(c.matter.CallBy)) == procedure.Submit || c.IsOver() {
 			return
 		}
 		c.street, c.missed = true, true
 	}
-	if c.today().After(c.matter.CallBy) {
+	if c.Today().After(c.matter.CallBy) {
 		c.Decide(recall.Call, Edited(recall.ByStreet))
 	} else {
 		c.Decide(recall.Call, Edited(recall.ByStreet), DueOn(c.matter.CallBy))

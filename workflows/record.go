@@ -25,6 +25,16 @@ func (f *caseState) flush(ctx workflow.Context) {
 	}
 }
 
+// Flush makes the case's events durable, unless the case is over and records them itself. Every wait does so.
+func (c Case) Flush() {
+	if !c.IsOver() {
+		c.flush(c.ctx)
+	}
+}
+
+// AwaitRecord blocks until all events are in the store. Call it before an activity that reads them.
+func (c Case) AwaitRecord() { c.recordEvents(c.ctx) }
+
 // recordEvents writes all events not known to be recorded, in order: one writer at a time, while the others wait for their events. Events sent
 // in a reply are nearly always recorded already, and are resent only if they are missing. It uses a disconnected context, so that events
 // are recorded even while the case is being cancelled.

@@ -14,14 +14,14 @@ import (
 func Refusal(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var facts refusal.Facts
 	describe := func() Facts { return Facts{Title: facts.Title, Communities: []string{facts.Community}} }
-	c, err := openWithFacts(ctx, refusal.Procedure(), filing, &facts, describe)
+	c, err := Open(ctx, refusal.Procedure(), filing, &facts, describe)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
-	c.emit(c.ctx, procedure.ReceiptIssued, filing.Initiator, "", procedure.Issued{Receipt: filing.Case, Text: facts.Receipt})
+	c.Record(procedure.ReceiptIssued, filing.Initiator, procedure.Issued{Receipt: filing.Case, Text: facts.Receipt})
 	notifyDepartment := func(c Case) {
 		unit := facts.Department
-		c.Decide(refusal.DepartmentKnows, For(unit), Until(func() bool { return facts.Department != unit }), withCloseReason(whyReplaced))
+		c.Decide(refusal.DepartmentKnows, For(unit), Until(func() bool { return facts.Department != unit }), WithCloseReason(WhyReplaced))
 	}
 	c.OnCorrection(func(k Case, made procedure.Correction) {
 		if slices.Contains(made.Fields, "department") {

@@ -129,7 +129,7 @@ func TestReplay_NoticesChangedSteps(t *testing.T) {
 				if err := json.Unmarshal(filing.Facts, &f); err != nil {
 					return procedure.Outcome{}, err
 				}
-				c := openCase(ctx, revision.Procedure(), filing, Facts{Title: f.Title})
+				c := NewCase(ctx, revision.Procedure(), filing, Facts{Title: f.Title})
 				change(c, f)
 				return c.Close(procedure.Completed, "新版清单已公布")
 			}
@@ -143,8 +143,8 @@ func TestReplay_NoticesChangedSteps(t *testing.T) {
 func TestReplay_NoticesLikeStepsInAnotherOrder(t *testing.T) {
 	t.Parallel()
 	changed := func(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
-		c := openCase(ctx, admission.Procedure(), filing, Facts{Title: "换序", Communities: []string{"0101", "0102"}})
-		c.Chain(Step{[]procedure.Stage{admission.FormalReview}, runFormalReview}, Side(admission.StreetHearing, admission.CommunityHearing),
+		c := NewCase(ctx, admission.Procedure(), filing, Facts{Title: "换序", Communities: []string{"0101", "0102"}})
+		c.Chain(formalReview(), Side(admission.StreetHearing, admission.CommunityHearing),
 			One(admission.Decision), One(admission.JointReview))
 		return c.Close(procedure.Completed, "办成")
 	}

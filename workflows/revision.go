@@ -11,7 +11,7 @@ import (
 func Revision(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var form revision.Form
 	describe := func() Facts { return Facts{Title: form.Title} }
-	c, err := openWithFacts(ctx, revision.Procedure(), filing, &form, describe)
+	c, err := Open(ctx, revision.Procedure(), filing, &form, describe)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}

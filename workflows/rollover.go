@@ -24,38 +24,38 @@ func (c Case) isHistoryLong() bool {
 	return !c.player.isPlaying() && workflow.GetInfo(c.ctx).GetContinueAsNewSuggested()
 }
 
-// shouldContinueAsNew reports whether the history has grown long and nothing is open but rounds that the next run resumes. It is checked
+// ShouldContinueAsNew reports whether the history has grown long and nothing is open but rounds that the next run resumes. It is checked
 // only between two periods of execution: during approval the case's position is its call stack, which a new run cannot restore.
-func (c Case) shouldContinueAsNew(resumable ...*resumableRound) bool {
+func (c Case) ShouldContinueAsNew(lanes *UnitLanes) bool {
 	long := c.isHistoryLong() || !c.player.isPlaying() && len(c.seen) > manyCommands
-	watched := slices.ContainsFunc(c.clocks, func(k *clock) bool { return k.watched && !k.stopped })
+	watched := slices.ContainsFunc(c.clocks, func(k *Clock) bool { return k.watched && !k.stopped })
 	busy := slices.ContainsFunc(c.liveTasks(), func(t *task) bool {
-		return !slices.ContainsFunc(resumable, func(r *resumableRound) bool { return r.round == t.round })
+		return !slices.ContainsFunc(lanes.All, func(r *UnitLane) bool { return r.round == t.round })
 	})
 	return long && !busy && len(c.complaints) == 0 && c.suspended == nil && !watched && c.runningConsequences == 0
 }
 
 // ContinueAsNew records all events and continues the case in a new run, which resumes at the given period of execution with the
-// resumable rounds still open. Its number, event log and commands are unaffected. A case that ends meanwhile is closed instead.
-func (c Case) ContinueAsNew(period int, resumable ...*resumableRound) (procedure.Outcome, error) {
+// rounds of lanes still open. Its number, event log and commands are unaffected. A case that ends meanwhile is closed instead.
+func (c Case) ContinueAsNew(period int, lanes *UnitLanes) (procedure.Outcome, error) {
 	idle := func() bool {
-		return c.handlersFinished() && (c.isOver() || c.areChangesSettled() && !slices.ContainsFunc(resumable, (*resumableRound).isBetweenRounds))
+		return c.handlersFinished() && (c.IsOver() || c.areChangesSettled() && !slices.ContainsFunc(lanes.All, (*UnitLane).isBetweenRounds))
 	}
-	for !c.isOver() {
+	for !c.IsOver() {
 		c.markBusy(c.lane)
 		c.applyFamilySignals()
 		c.recordEvents(c.ctx)
 		c.markIdle(c.lane)
-		c.fail(workflow.Await(c.ctx, idle))
+		c.Fail(workflow.Await(c.ctx, idle))
 		unrecorded := c.journal() == nil && c.recorded < c.seq // a driver records them itself
 		if !unrecorded && !c.hasFamilySignals() {
 			break
 		}
 	}
-	if c.isOver() { // somebody ended the case meanwhile
+	if c.IsOver() { // somebody ended the case meanwhile
 		return c.Close(procedure.Terminated, "")
 	}
-	open, err := saveRounds(resumable)
+	open, err := saveRounds(lanes.All)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}

@@ -13,28 +13,9 @@ import (
 	"gongzhi/procedure"
 )
 
-// A round that may stay open for years is passed to the next run with its tasks and its clock. Closing it and asking again would change
-// the tasks' ids and holders, and would record events that a case rebuilt from its record does not emit.
-
-// resumableRound is the round that a lane for one unit waits for.
-type resumableRound struct {
-	unit     string
-	unitName string
-	round    *round // nil: none has opened yet
-	done     bool   // the lane waits for no further round
-}
-
-// track returns the option that stores each new round in r.
-func (r *resumableRound) track() Option { return func(a *askOptions) { a.round = &r.round } }
-
-// isBetweenRounds reports whether the lane has yet to act on an answer, or to open its next round. It cannot be saved until it has.
-func (r *resumableRound) isBetweenRounds() bool {
-	return !r.done && (r.round == nil || r.round.isSettled())
-}
-
 // savedRound is the serialised form of a round, whose precondition cannot be saved. Histories and the store contain this format.
 type savedRound struct {
-	Unit      string                      `json:"unit,omitempty"` // of a resumableRound
+	Unit      string                      `json:"unit,omitempty"` // of a UnitLane
 	UnitName  string                      `json:"unit_name,omitempty"`
 	Stage     string                      `json:"stage"`
 	N         int                         `json:"n,omitempty"`
@@ -106,15 +87,15 @@ type missedDeadline struct {
 }
 
 // saveRounds encodes the rounds that are not done; nil if there is none.
-func saveRounds(rounds []*resumableRound) (json.RawMessage, error) {
+func saveRounds(rounds []*UnitLane) (json.RawMessage, error) {
 	var saved []savedRound
 	for _, r := range rounds {
-		if r.done {
+		if r.Done {
 			continue
 		}
 		s := r.round.save()
-		s.Unit = r.unit
-		s.UnitName = r.unitName
+		s.Unit = r.Unit
+		s.UnitName = r.UnitName
 		s.Clock = r.round.clock.save()
 		saved = append(saved, s)
 	}
@@ -125,7 +106,7 @@ func saveRounds(rounds []*resumableRound) (json.RawMessage, error) {
 }
 
 // save returns the round and its tasks in their serialisable form, without its clock.
-func (r *round) save() savedRound {
+func (r *Round) save() savedRound {
 	s := savedRound{Stage: r.stage.Name, N: r.n, Subject: r.subject, Opened: r.opened, Superior: r.superior, Superiors: r.superiors,
 		Waiting: r.waiting, Failed: r.failed, Set: r.set, Facts: r.facts}
 	for _, t := range r.tasks {
@@ -148,7 +129,7 @@ func (t *task) save() savedTask {
 	return s
 }
 
-func (k *clock) save() *savedClock {
+func (k *Clock) save() *savedClock {
 	if k == nil {
 		return nil
 	}
@@ -164,24 +145,26 @@ func (k *clock) save() *savedClock {
 	return s
 }
 
-// restoreRounds rebuilds the rounds that saveRounds encoded, without an event. The caller gives each a lane and waits for its answer.
-func (c Case) restoreRounds(encoded json.RawMessage) []*resumableRound {
+// RestoreUnits rebuilds the lanes that had an open round when the case continued as new. It emits no event. The caller
+// starts each with StartUnit, and waits for its answer with ResumeOn.
+func (c Case) RestoreUnits() []*UnitLane {
+	encoded := c.filing.Resume.Open
 	if len(encoded) == 0 {
 		return nil
 	}
 	var saved []savedRound
-	c.fail(json.Unmarshal(encoded, &saved))
-	rounds := make([]*resumableRound, len(saved))
+	c.Fail(json.Unmarshal(encoded, &saved))
+	rounds := make([]*UnitLane, len(saved))
 	for i, s := range saved {
-		rounds[i] = &resumableRound{unit: s.Unit, unitName: s.UnitName, round: c.restoreRound(s)}
+		rounds[i] = &UnitLane{Unit: s.Unit, UnitName: s.UnitName, round: c.restoreRound(s)}
 	}
 	return rounds
 }
 
 // restoreRound rebuilds a saved round, and registers its tasks and clock with the case. It emits no event.
-func (c Case) restoreRound(s savedRound) *round {
+func (c Case) restoreRound(s savedRound) *Round {
 	stage, _ := c.def.Stage(s.Stage)
-	r := &round{stage: stage, n: s.N, step: fmt.Sprintf("%s#%d", stage.Title, s.N), subject: s.Subject, opened: s.Opened,
+	r := &Round{stage: stage, n: s.N, label: fmt.Sprintf("%s#%d", stage.Title, s.N), subject: s.Subject, opened: s.Opened,
 		superior: s.Superior, superiors: s.Superiors, lane: c.lane, waiting: s.Waiting, failed: s.Failed, set: s.Set, facts: s.Facts}
 	if s.Clock != nil {
 		r.clock = s.Clock.restore()
@@ -207,8 +190,8 @@ func (s savedTask) restore() *task {
 	return t
 }
 
-func (s savedClock) restore() *clock {
-	k := &clock{name: s.Name, title: s.Title, basis: s.Basis, deadline: s.Deadline, started: s.Started, alarms: s.Alarms,
+func (s savedClock) restore() *Clock {
+	k := &Clock{name: s.Name, title: s.Title, basis: s.Basis, deadline: s.Deadline, started: s.Started, alarms: s.Alarms,
 		fixed: !s.Movable, reminds: s.Reminds, missedBy: s.MissedBy, missed: map[procedure.Holder]time.Time{}, missedIn: s.MissedIn,
 		pauses: s.Pauses, held: s.Held, ordered: s.Ordered, stopped: s.Stopped, watched: s.Watched, expired: s.Expired, extended: s.Extended}
 	if k.started.IsZero() {

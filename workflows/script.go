@@ -25,7 +25,7 @@ type Script struct {
 	// Pending are signals to a journalled case that it has not had yet.
 	Pending []Move `json:"pending,omitempty"`
 
-	// Of a script that was found: its start, and the changes (see usesNewPath) that the case passed before they were made.
+	// Of a script that was found: its start, and the changes (see UsesNewPath) that the case passed before they were made.
 	Start time.Time `json:"start"`
 	Old   []string  `json:"old,omitempty"`
 }
@@ -52,7 +52,7 @@ type Move struct {
 	Cancel    bool              `json:"cancel,omitempty"`     // the workflow is cancelled in Temporal
 	CommandID string            `json:"command_id,omitempty"` // stands for Command in the store
 	New       []string          `json:"new,omitempty"`        // the changes whose new code path the case first took in this move
-	Decided   []json.RawMessage `json:"decided,omitempty"`    // the results of computeOnce in this move
+	Decided   []json.RawMessage `json:"decided,omitempty"`    // the results of ComputeOnce in this move
 }
 
 // Encode compresses a script, so that a case with thousands of commands fits into one payload.

@@ -34,7 +34,7 @@ func (f *caseState) upsertIndex(ctx workflow.Context) {
 	var now searchAttributes
 	for _, t := range f.liveTasks() {
 		now.holders, now.stages = append(now.holders, t.holder.Unit), append(now.stages, t.round.stage.Title)
-		if k := t.round.clock; k != nil && !k.isPaused() {
+		if k := t.round.clock; k != nil && !k.IsPaused() {
 			day := k.deadline.Day.String()
 			now.due = min(day, cmp.Or(now.due, day))
 		}

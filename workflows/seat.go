@@ -39,21 +39,21 @@ func (c Case) chooseSeat(stage procedure.Stage) procedure.Seat {
 		return r.stage.Seat
 	}
 	seat := stage.Seat
-	if !c.isManned(seat) {
+	if !c.IsManned(seat) {
 		seat.Role = stage.Fallback
 	}
 	return seat
 }
 
-// isManned reports whether somebody holds a seat today.
-func (c Case) isManned(seat procedure.Seat) bool {
+// IsManned reports whether somebody holds a seat today.
+func (c Case) IsManned(seat procedure.Seat) bool {
 	p, _ := c.resolvePlan(activities.PlanRequest{Seat: seat, People: true}, "核对岗位")
 	return len(p.Unmanned) < len(p.Holders)
 }
 
 // openTasks opens a round's task for each holder, or for the first only where they act in turn. A holder whose earlier answer is
 // kept gets none. Without any holder, or with too few for a quorum, it opens a vacant task, so that the stage is never skipped.
-func (c Case) openTasks(r *round, p activities.Plan, a askOptions) {
+func (c Case) openTasks(r *Round, p activities.Plan, a askOptions) {
 	for _, s := range assignmentsOf(p) {
 		kept := findKeptAnswer(a.keptAnswers, s.Holder)
 		switch {
@@ -76,7 +76,7 @@ func (c Case) openTasks(r *round, p activities.Plan, a askOptions) {
 
 // openSeatTask opens the task for s's holder or, after a recusal, for the substitute post. If nobody can act on the task, it is marked
 // as unmanned, which raises an incident; it is never skipped.
-func (c Case) openSeatTask(r *round, s assignment, command string) {
+func (c Case) openSeatTask(r *Round, s assignment, command string) {
 	t := &task{round: r, seat: s.Holder, post: s.Holder, holder: s.Holder}
 	if s.Recused != nil && s.Recused.To != nil {
 		t.post, t.holder, t.recused = *s.Recused.To, *s.Recused.To, s.Recused
@@ -103,7 +103,7 @@ func (t *task) isForMissingPost() bool {
 }
 
 // newAssignments returns the assignments in places whose holder has neither a task nor a queued turn in the round.
-func (r *round) newAssignments(places []assignment) []assignment {
+func (r *Round) newAssignments(places []assignment) []assignment {
 	return slices.DeleteFunc(slices.Clone(places), func(s assignment) bool {
 		return slices.ContainsFunc(r.waiting, func(o assignment) bool { return o.Holder.IsSame(s.Holder) }) ||
 			slices.ContainsFunc(r.tasks, func(o *task) bool { return o.added == "" && !o.seat.IsMissing() && o.seat.IsSame(s.Holder) })
@@ -113,7 +113,7 @@ func (r *round) newAssignments(places []assignment) []assignment {
 // checkReseat refuses an ActReseat that is out of date. The server derives these commands from projections, which may lag.
 func (c Case) checkReseat(cmd procedure.Command) error {
 	switch t := c.tasks[cmd.Task]; {
-	case c.isOver():
+	case c.IsOver():
 		return procedure.CaseOver()
 	case cmd.Gone != nil && !c.opening[cmd.Gone.Stage]:
 		return nil
@@ -173,4 +173,23 @@ func (c Case) fillPosts(missing *task, cmd procedure.Command) {
 		c.openSeatTask(r, s, cmd.ID)
 	}
 	c.openMissingSeat(r, cmd.ID)
+}
+
+// Entrust has agentFor name the person who does a stage in place of its post, or nil.
+func (c Case) Entrust(agentFor func(procedure.Stage) *procedure.Holder) { c.entrusted = agentFor }
+
+// ReassignEntrusted replaces each open task of an entrusted stage that the function of Entrust now gives to somebody
+// else. Its deadline stays.
+func (c Case) ReassignEntrusted(isEntrusted func(stage string) bool) {
+	for _, t := range c.liveTasks() {
+		stage := t.round.stage
+		if !isEntrusted(stage.Name) || t.added != "" || t.state != taskOpen {
+			continue
+		}
+		p, ok := c.resolvePlan(activities.PlanRequest{Seat: stage.Seat, Person: c.entrusted(stage), People: true}, stage.Title+"：核对办理人")
+		if ok && t.isLive() && len(p.Holders) > 0 && !t.seat.IsSame(p.Holders[0]) {
+			c.dropTask(c.ctx, t, procedure.DropUnneeded, WhyReplaced)
+			c.openTasks(t.round, p, askOptions{})
+		}
+	}
 }

@@ -20,6 +20,17 @@ func openInbox(ctx workflow.Context, name string) *inbox {
 	return &inbox{name, workflow.GetSignalChannel(ctx, name), playerOf(ctx)}
 }
 
+// OnSignal calls handle with the payload of each signal of that name. It returns at once, and handle must not block.
+func OnSignal[T any](c Case, name string, handle func(k Case, payload T)) {
+	workflow.Go(c.ctx, func(ctx workflow.Context) {
+		for signals := openInbox(ctx, name); ; {
+			var payload T
+			signals.Receive(ctx, &payload)
+			handle(c.onLane(ctx, c.lane), payload)
+		}
+	})
+}
+
 // Len is the number of signals that can be received.
 func (i *inbox) Len() int {
 	if i.player.isPlaying() {

@@ -55,8 +55,8 @@ func (c Case) snapshot(cmd procedure.Command) procedure.Snapshot {
 	return d
 }
 
-func (k *clock) snapshot() procedure.ClockSnapshot {
-	return procedure.ClockSnapshot{Name: k.name, Title: k.title, Most: k.deadline.Rule.Period.N, Stopped: k.stopped, Stands: k.isPaused(),
+func (k *Clock) snapshot() procedure.ClockSnapshot {
+	return procedure.ClockSnapshot{Name: k.name, Title: k.title, Most: k.deadline.Rule.Period.N, Stopped: k.stopped, Stands: k.IsPaused(),
 		ByHand: k.ordered && !k.held, Fixed: k.fixed, Extended: k.extended}
 }
 

@@ -25,8 +25,8 @@ type caseState struct {
 	rewrites    int                                  // how many answers have changed more of it than clerical fields
 	// entrusted returns the person who does a stage for its post, or nil. It is nil where a procedure has no agents.
 	entrusted func(procedure.Stage) *procedure.Holder
-	// migrate carries out ActMigrate. It is nil where a procedure is not defined as data.
-	migrate func(Case, procedure.Command) error
+	// interpreter is nil in a procedure in Go.
+	interpreter *Interpreter
 	// The last correction: its command, as of which activities read the form, and its event.
 	asOf    procedure.AsOf
 	amended int64
@@ -48,19 +48,19 @@ type caseState struct {
 	serial   bool              // such commands wait for their turn
 
 	state       procedure.CaseState
-	outcome     *procedure.Outcome // set once by whatever ends the case early
-	endedBy     procedure.Actor    // the actor who ended the case
-	endCommand  string             // the id of the command that ended it
-	irrevocable bool               // the case can no longer be withdrawn
-	approved    bool               // a withdrawal from here on undoes what was approved
-	abortNotice *procedure.Posted  // is published if the case ends early
-	hasPosted   bool               // it has published a notice
-	onEarlyEnd  func(Case)         // runs before abortNotice is published
-	cleanup     procedure.Cleanup  // what is still to do when the case ends early
-	expired     bool               // it ends because its time is up
-	asks        procedure.Answer   // what its result asks of the case that it is about
-	suspended   *time.Time         // since when it is suspended by an operator; nil: it is not
-	published   int                // list versions so far: the key of the next number
+	outcome     *procedure.Outcome            // set once by whatever ends the case early
+	endedBy     procedure.Actor               // the actor who ended the case
+	endCommand  string                        // the id of the command that ended it
+	irrevocable bool                          // the case can no longer be withdrawn
+	approved    bool                          // a withdrawal from here on undoes what was approved
+	abortNotice *procedure.Posted             // is published if the case ends early
+	hasPosted   bool                          // it has published a notice
+	onEarlyEnd  func(Case, procedure.Outcome) // runs before abortNotice is published
+	cleanup     procedure.Cleanup             // what is still to do when the case ends early
+	expired     bool                          // it ends because its time is up
+	asks        procedure.Answer              // what its result asks of the case that it is about
+	suspended   *time.Time                    // since when it is suspended by an operator; nil: it is not
+	published   int                           // list versions so far: the key of the next number
 	finished    bool
 	err         error
 
@@ -73,7 +73,7 @@ type caseState struct {
 	copies         map[string]*sentCopy // 抄送 by id
 	copyIDs        []string             // in the order of sending
 	order          []string             // task ids in opening order: map iteration is not deterministic
-	clocks         []*clock
+	clocks         []*Clock
 	seen           map[string]procedure.Receipt // the receipts of commands by id, for deduplication
 	sent           []string                     // ids of the commands carried out, in order
 

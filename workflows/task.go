@@ -31,7 +31,7 @@ const (
 // task is a task of one holder.
 type task struct {
 	id      string
-	round   *round
+	round   *Round
 	seat    procedure.Holder // the holder to which the stage assigned it, before any 转办
 	post    procedure.Holder // the post that it belongs to: the seat, or its substitute after a recusal
 	recused *procedure.Recused
@@ -71,7 +71,7 @@ func (t *task) label() string {
 func (t *task) isLive() bool { return t.state == taskOpen || t.state == taskBlocked }
 
 // mustWait reports whether t still waits for a signer added before it or, if t was added after a task, for that task's answer.
-func (t *task) mustWait(r *round) bool {
+func (t *task) mustWait(r *Round) bool {
 	if t.added == addedAfter && t.parent.state != taskDone {
 		return true
 	}
@@ -133,7 +133,7 @@ func findKeptAnswer(kept []*task, seat procedure.Holder) *task {
 }
 
 // stateFingerprint returns a number that changes when a task is added or changes its state.
-func (r *round) stateFingerprint() int {
+func (r *Round) stateFingerprint() int {
 	n := 0
 	for _, t := range r.tasks {
 		n += 1 + int(t.state)*100
@@ -142,7 +142,7 @@ func (r *round) stateFingerprint() int {
 }
 
 // isSettled reports whether the round needs no further answers.
-func (r *round) isSettled() bool {
+func (r *Round) isSettled() bool {
 	if len(r.waiting) == 0 && !slices.ContainsFunc(r.tasks, (*task).isLive) {
 		return true
 	}
@@ -177,12 +177,12 @@ func (t *task) vetoes() bool {
 }
 
 // hasPendingSignerAfter reports whether a signer who was added after t (后加签) has yet to answer.
-func (r *round) hasPendingSignerAfter(t *task) bool {
+func (r *Round) hasPendingSignerAfter(t *task) bool {
 	return slices.ContainsFunc(r.tasks, func(o *task) bool { return o.parent == t && o.added == addedAfter && o.isLive() })
 }
 
 // conclude sets the round's answer and summary from the answers of its tasks.
-func (r *round) conclude() {
+func (r *Round) conclude() {
 	count := map[procedure.Answer]int{}
 	for _, t := range r.tasks {
 		if t.state != taskDone && t.state != taskSilent {
@@ -210,7 +210,7 @@ func (r *round) conclude() {
 }
 
 // namedAssignees returns the holders to whom the round's answer assigns the case (派单), or nil.
-func (r *round) namedAssignees() []procedure.Holder {
+func (r *Round) namedAssignees() []procedure.Holder {
 	for _, t := range r.tasks {
 		if t.state == taskDone && t.answer == r.answer && t.to != nil {
 			return append([]procedure.Holder{*t.to}, t.also...)
@@ -220,7 +220,7 @@ func (r *round) namedAssignees() []procedure.Holder {
 }
 
 // summary counts the answers in words: 「同意 4，附条件同意 1」.
-func (r *round) summary(count map[procedure.Answer]int) string {
+func (r *Round) summary(count map[procedure.Answer]int) string {
 	asked := 0
 	for _, t := range r.tasks {
 		if t.added == "" {
@@ -246,7 +246,7 @@ func (r *round) summary(count map[procedure.Answer]int) string {
 var implicitOptions = []procedure.Option{{Answer: procedure.Known}, {Answer: procedure.Return}, {Answer: procedure.Silent}}
 
 // dropReason returns the cause and the Chinese reason with which the round's unanswered tasks are closed.
-func (r *round) dropReason() (procedure.DropCause, string) {
+func (r *Round) dropReason() (procedure.DropCause, string) {
 	if r.undone != nil {
 		return procedure.DropUnneeded, "前一环节已撤回"
 	}

@@ -1,37 +1,31 @@
 package workflows
 
 import (
-	"go.temporal.io/sdk/workflow"
-
 	"gongzhi/procedure"
 )
 
 // Watch calls late when a clock of the case runs out before it is stopped, for example to notify a supervisor (督办) or to end the
 // case. It returns at once; late runs on its own lane, outside any chain. Pauses and extensions move the timer.
-func (c Case) Watch(k *clock, late func(Case)) {
-	if k == nil || k.watched && c.isCatchingUp() {
+func (c Case) Watch(k *Clock, late func(Case)) {
+	if k == nil || k.watched && c.IsCatchingUp() {
 		return
 	}
 	k.watched = true
-	workflow.Go(c.ctx, func(ctx workflow.Context) {
-		side := Case{ctx: ctx, lane: c.newDetachedLane(), caseState: c.caseState}
-		defer c.markIdle(side.lane)
+	c.Background(func(side Case) {
 		for expired := false; !expired; {
 			version, due := k.version, &k.deadline.Due
-			if k.isPaused() {
+			if k.IsPaused() {
 				due = nil
 			}
-			expired = !side.waitUntil(due, k.title, func() bool { return k.stopped || k.version != version })
-			if k.stopped || side.isOver() {
+			expired = !side.WaitUntil(due, k.title, func() bool { return k.stopped || k.version != version })
+			if k.stopped || side.IsOver() {
 				return
 			}
 		}
 		k.expired = true
 		c.runningWatches++
 		late(side)
-		if !side.isOver() { // a case that has ended records what is left itself
-			side.flush(ctx)
-		}
+		side.Flush()
 		c.runningWatches--
 	})
 }

@@ -5,10 +5,20 @@
 // releases before it are promised to run. The comment after each gate names the first release that has it.
 package gate
 
-import "fmt"
+import (
+	"fmt"
+
+	"go.temporal.io/sdk/workflow"
+)
 
 // ID identifies a gate. A case asks it once, and keeps the answer.
 type ID string
+
+// IsNewInHistory asks Temporal whether a workflow takes the new path. A procedure must use Case.UsesNewPath instead,
+// which also writes the answer to the case's journal.
+func (id ID) IsNewInHistory(ctx workflow.Context) bool {
+	return workflow.GetVersion(ctx, string(id), workflow.DefaultVersion, 1) > workflow.DefaultVersion
+}
 
 // Series is a gate that a case asks again under a new id each time. A running case can thus take the new path at a
 // later pass, although it took the old one before.

@@ -14,8 +14,8 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
 	"gongzhi/store/stores"
-	"gongzhi/workflows"
 	"gongzhi/workflows/forecast"
+	"gongzhi/workflows/interpreter"
 )
 
 // forecaster simulates cases with the program's workflows and the read-only part of the store.
@@ -48,7 +48,7 @@ func (f forecaster) Forecast(ctx context.Context, filing procedure.Filing, form 
 		if p == nil {
 			return out, cmp.Or[error](err, forecast.ErrDiffers)
 		}
-		c.Procedure, c.Workflow, c.Filing.Text, c.Suppose = p.Procedure, workflows.Flow, p.Text, p.Definition.Suppose
+		c.Procedure, c.Workflow, c.Filing.Text, c.Suppose = p.Procedure, interpreter.Flow, p.Text, p.Definition.Suppose
 	}
 	if c.Calendar, err = f.store.Calendar(ctx, ""); err != nil {
 		return out, err
@@ -80,7 +80,7 @@ func (f forecaster) Rehearse(ctx context.Context, district string, d *flow.Defin
 		return nil, err
 	}
 	defer f.turn.Release(1)
-	c := forecast.Case{Workflow: workflows.Flow, Filing: procedure.Filing{District: district},
+	c := forecast.Case{Workflow: interpreter.Flow, Filing: procedure.Filing{District: district},
 		Plan: (&activities.Activities{Directory: f.store, Calendars: f.store, Connections: f.store}).Plan}
 	if c.Calendar, err = f.store.Calendar(ctx, ""); err != nil {
 		return nil, err

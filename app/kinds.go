@@ -12,12 +12,14 @@ import (
 	"gongzhi/procedure/catalog"
 	"gongzhi/store/stores"
 	"gongzhi/workflows"
+	"gongzhi/workflows/caserun"
+	"gongzhi/workflows/interpreter"
 )
 
 // Procedure is a procedure added to the catalogue, with its workflow and its intake.
 type Procedure struct {
 	procedure.Procedure
-	Carry  workflows.Func // the procedure's workflow
+	Carry  caserun.Func // the procedure's workflow
 	Intake procedure.Intake
 }
 
@@ -63,9 +65,9 @@ func (k procedureSet) intakes(r catalog.Reads) map[procedure.Kind]procedure.Inta
 }
 
 // workflow returns the workflow that runs a filing, or nil.
-func (k procedureSet) workflow(f procedure.Filing) workflows.Func {
+func (k procedureSet) workflow(f procedure.Filing) caserun.Func {
 	if f.WorkflowType() == procedure.Interpreter {
-		return workflows.Flow
+		return interpreter.Flow
 	}
 	for _, own := range k.own {
 		if own.Kind == f.Kind {
@@ -77,9 +79,9 @@ func (k procedureSet) workflow(f procedure.Filing) workflows.Func {
 
 // registerWorkflows registers with w the workflows of Parts.Procedures, and the workflow that continues a recovered case.
 func (k procedureSet) registerWorkflows(w sdkworker.Worker) {
-	w.RegisterWorkflowWithOptions(workflows.Recovered(k.workflow), workflow.RegisterOptions{Name: record.RecoveredWorkflow})
+	w.RegisterWorkflowWithOptions(caserun.Recovered(k.workflow), workflow.RegisterOptions{Name: record.RecoveredWorkflow})
 	for _, own := range k.own {
-		w.RegisterWorkflowWithOptions(workflows.Journalled(own.Carry), workflow.RegisterOptions{Name: string(own.Kind)})
+		w.RegisterWorkflowWithOptions(caserun.Journalled(own.Carry), workflow.RegisterOptions{Name: string(own.Kind)})
 	}
 }
 

@@ -33,7 +33,7 @@ import (
 	"gongzhi/store/stores"
 	"gongzhi/web"
 	"gongzhi/worker"
-	"gongzhi/workflows"
+	"gongzhi/workflows/background"
 )
 
 // services holds the dependencies of the modules and, once assemble has run, the modules.
@@ -100,7 +100,7 @@ func (a *App) newServices(cfg config.Config, demo *Demo, eng *engine.Engine, swe
 		clock: platformclock.Clock{Engine: k.engineNow, Mapping: k.Mapping, Wall: time.Now},
 		store: s, reader: storeReader{s.Reader(), k}, writer: storeWriter{s, k, a.kinds}, sessions: s.Sessions(), caseClock: k, engine: eng, signal: eng.Tell,
 		kinds: a.kinds, intakeReads: newIntakeReader(cfg, s.Reader()), forecaster: a.newForecaster(s, k), repairer: m,
-		starter: engine.NewBatches(sweeps, worker.Sweeps, workflows.BatchWorkflow, workflows.BatchGo),
+		starter: engine.NewBatches(sweeps, worker.Sweeps, background.BatchWorkflow, background.BatchGo),
 	}
 	if c.notifying, err = newNotifying(cfg, s, a.log); err != nil {
 		return nil, err

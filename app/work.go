@@ -21,7 +21,7 @@ import (
 	"gongzhi/procedure/catalog"
 	"gongzhi/store/stores"
 	"gongzhi/worker"
-	"gongzhi/workflows"
+	"gongzhi/workflows/background"
 )
 
 // clients are the connections to the two namespaces.
@@ -66,7 +66,7 @@ func (a *App) startWorkers(ctx context.Context, built *services, c clients, pool
 	if err := a.activateWorkerVersion(ctx, cfg, c); err != nil {
 		return err
 	}
-	for name, every := range map[string]time.Duration{workflows.MessagesWorkflow: promptedScheduleEvery, worker.Chores: promptedScheduleEvery, worker.Sweep: sweepEvery} {
+	for name, every := range map[string]time.Duration{background.MessagesWorkflow: promptedScheduleEvery, worker.Chores: promptedScheduleEvery, worker.Sweep: sweepEvery} {
 		if err := worker.Schedule(ctx, c.sweeps, name, every, time.Now()); err != nil {
 			return err
 		}
@@ -76,7 +76,7 @@ func (a *App) startWorkers(ctx context.Context, built *services, c clients, pool
 
 // workerJobs returns the periodic jobs that run beside the workers: they send messages, queue digests and trigger housekeeping.
 func (c *services) workerJobs(sweeps client.Client) []jobs.Job {
-	messages := &worker.Prompter{Client: sweeps, Name: workflows.MessagesWorkflow, Former: notifyEvery, Rarely: promptedScheduleEvery}
+	messages := &worker.Prompter{Client: sweeps, Name: background.MessagesWorkflow, Former: notifyEvery, Rarely: promptedScheduleEvery}
 	messages.Due = func(ctx context.Context) (bool, error) {
 		f, err := c.fanOut(ctx)
 		return f.More || f.Due, err

@@ -301,7 +301,7 @@ func TestFalseNamesAreFound(t *testing.T) {
 		"```sh\ndeploy/new-secrets\n```":                    "```sh\ndeploy/old-secrets\n```",
 		"`procedure.Stage`":                                 "`procedure.Platform`",
 		"`Stage.Writes`":                                    "`Stage.Decide`",
-		"`workflows.Case.Decide`":                           "`procedure.Case.Decide`",
+		"`caserun.Case.Decide`":                             "`procedure.Case.Decide`",
 		"`AwaitDisplay`":                                    "`AwaitNothing`",
 		"`make lint test-web`":                              "`make lint test-wab`",
 		"`GONGZHI_LISTEN_FILE`":                             "`GONGZHI_HEAR`",

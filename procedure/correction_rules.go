@@ -18,7 +18,7 @@ type CorrectionRules struct {
 	Names []string
 	// Enclosures has, by the code of a notice, the text field that is displayed with it. A correction notice quotes it too.
 	Enclosures map[string]string
-	// Sections has the stages of each part of the workflow that can be run again (workflows.Case.Repeatable).
+	// Sections has the stages of each part of the workflow that can be run again (caserun.Case.Repeatable).
 	Sections     [][]string
 	Consequences []Consequence
 	Finals       []Final

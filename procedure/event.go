@@ -93,7 +93,7 @@ type Event struct {
 type Inputs struct {
 	// Checkpoint is the filing, with the saved state, from which these and later inputs are replayed. Earlier ones are not needed any more.
 	Checkpoint *Filing `json:"checkpoint,omitempty"`
-	// Moves are the inputs in their order: a JSON list of workflows.Move.
+	// Moves are the inputs in their order: a JSON list of caserun.Move.
 	Moves json.RawMessage `json:"moves"`
 }
 

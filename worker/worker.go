@@ -10,6 +10,9 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/workflows"
+	"gongzhi/workflows/background"
+	"gongzhi/workflows/caserun"
+	"gongzhi/workflows/interpreter"
 )
 
 // Sweeps is the task queue of the housekeeping that runs on schedules.
@@ -25,9 +28,9 @@ const (
 func Cases(c client.Client, queue string, options worker.Options, acts ...any) worker.Worker {
 	w := worker.New(c, queue, options)
 	for kind, procedure := range workflows.Catalog() {
-		w.RegisterWorkflowWithOptions(workflows.Journalled(procedure), workflow.RegisterOptions{Name: string(kind)})
+		w.RegisterWorkflowWithOptions(caserun.Journalled(procedure), workflow.RegisterOptions{Name: string(kind)})
 	}
-	w.RegisterWorkflowWithOptions(workflows.Journalled(workflows.Flow), workflow.RegisterOptions{Name: string(procedure.Interpreter)})
+	w.RegisterWorkflowWithOptions(caserun.Journalled(interpreter.Flow), workflow.RegisterOptions{Name: string(procedure.Interpreter)})
 	for _, a := range acts {
 		w.RegisterActivity(a)
 	}
@@ -39,11 +42,11 @@ func Cases(c client.Client, queue string, options worker.Options, acts ...any) w
 func Housekeeping(c client.Client, options worker.Options, acts ...any) worker.Worker {
 	options.Interceptors = append(slices.Clone(options.Interceptors), NewHeartbeatSender())
 	w := worker.New(c, Sweeps, options)
-	w.RegisterWorkflowWithOptions(workflows.Housekeeping, workflow.RegisterOptions{Name: Chores})
-	w.RegisterWorkflowWithOptions(workflows.Sweep, workflow.RegisterOptions{Name: Sweep})
-	w.RegisterWorkflowWithOptions(workflows.Batch, workflow.RegisterOptions{Name: workflows.BatchWorkflow})
-	w.RegisterWorkflowWithOptions(workflows.Messages, workflow.RegisterOptions{Name: workflows.MessagesWorkflow})
-	w.RegisterWorkflowWithOptions(workflows.Deliveries, workflow.RegisterOptions{Name: workflows.DeliveriesWorkflow})
+	w.RegisterWorkflowWithOptions(background.Housekeeping, workflow.RegisterOptions{Name: Chores})
+	w.RegisterWorkflowWithOptions(background.Sweep, workflow.RegisterOptions{Name: Sweep})
+	w.RegisterWorkflowWithOptions(background.Batch, workflow.RegisterOptions{Name: background.BatchWorkflow})
+	w.RegisterWorkflowWithOptions(background.Messages, workflow.RegisterOptions{Name: background.MessagesWorkflow})
+	w.RegisterWorkflowWithOptions(background.Deliveries, workflow.RegisterOptions{Name: background.DeliveriesWorkflow})
 	for _, a := range acts {
 		w.RegisterActivity(a)
 	}

@@ -8,6 +8,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
+	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )
 
@@ -17,8 +18,8 @@ var removeFromList = procedure.Cleanup{List: true}
 // Admission is the workflow of a department's application, from filing until the matter leaves the list.
 func Admission(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var facts admission.Facts
-	describe := func() Facts { return Facts{Title: facts.Title, Communities: facts.Communities} }
-	k, err := Open(ctx, admission.Procedure(), filing, &facts, describe)
+	describe := func() caserun.Facts { return caserun.Facts{Title: facts.Title, Communities: facts.Communities} }
+	k, err := caserun.Open(ctx, admission.Procedure(), filing, &facts, describe)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
@@ -46,18 +47,18 @@ func Admission(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome
 }
 
 type admissionCase struct {
-	Case
+	caserun.Case
 	matter *admission.Facts
 	run    *execution
 }
 
 // onLane returns the same admission for use on k's lane.
-func (c admissionCase) onLane(k Case) admissionCase { return admissionCase{k, c.matter, c.run} }
+func (c admissionCase) onLane(k caserun.Case) admissionCase { return admissionCase{k, c.matter, c.run} }
 
 // admitAndFund runs the steps from the formal review to the funding. It returns the outcome of an application that ends
 // on the way, or nil.
 func (c admissionCase) admitAndFund() *procedure.Outcome {
-	decision := c.Chain(formalReview(), c.hearings(), One(admission.JointReview), One(admission.Decision))
+	decision := c.Chain(formalReview(), c.hearings(), caserun.One(admission.JointReview), caserun.One(admission.Decision))
 	c.Stop(c.RunningClock(admission.DecisionClock))
 	switch {
 	case c.IsGoingBack():
@@ -95,13 +96,13 @@ func (c admissionCase) admitAndFund() *procedure.Outcome {
 
 // formalReview returns the formal review with its supplements (补正). The period of the decision begins when it
 // accepts the application, and has not begun if that answer is taken back.
-func formalReview() ChainLink {
-	review := Reviewing(admission.FormalReview, admission.Correction, admission.AcceptanceClock)
-	return review.Before(func(c Case, isTakenBack bool) {
+func formalReview() caserun.ChainLink {
+	review := caserun.Reviewing(admission.FormalReview, admission.Correction, admission.AcceptanceClock)
+	return review.Before(func(c caserun.Case, isTakenBack bool) {
 		if isTakenBack {
 			c.Stop(c.RunningClock(admission.DecisionClock))
 		}
-	}).After(func(c Case, answer procedure.Answer) {
+	}).After(func(c caserun.Case, answer procedure.Answer) {
 		if answer == procedure.Accept {
 			c.Stop(c.RunningClock(admission.AcceptanceClock))
 			startDecisionClock(c)
@@ -110,7 +111,7 @@ func formalReview() ChainLink {
 }
 
 // startDecisionClock starts the period of the decision (审批时限), unless it runs already.
-func startDecisionClock(c Case) {
+func startDecisionClock(c caserun.Case) {
 	if running := c.RunningClock(admission.DecisionClock); running != nil {
 		c.KeepClock(running)
 		return
@@ -120,8 +121,8 @@ func startDecisionClock(c Case) {
 }
 
 // hearings returns the step that consults the streets and the communities in parallel.
-func (c admissionCase) hearings() ChainLink {
-	return Side(admission.StreetHearing, admission.CommunityHearing).Before(func(Case, bool) {
+func (c admissionCase) hearings() caserun.ChainLink {
+	return caserun.Side(admission.StreetHearing, admission.CommunityHearing).Before(func(caserun.Case, bool) {
 		for _, unit := range c.matter.Communities {
 			if !slices.Contains(c.run.heard, unit) {
 				c.run.heard = append(c.run.heard, unit)

@@ -6,12 +6,13 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
+	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )
 
 // followCorrection updates what an admission has derived from the corrected values. Tasks and waits that depend on the dates or the
 // amount follow by themselves, once it has returned: see ChangeOf.
-func (c admissionCase) followCorrection(k Case, made procedure.Correction) {
+func (c admissionCase) followCorrection(k caserun.Case, made procedure.Correction) {
 	side := c.onLane(k)
 	side.followUrgency()
 	if c.IsGoingBack() { // the case goes back, and publishes the work anew
@@ -79,8 +80,8 @@ func (c admissionCase) undoAdmission() {
 // replaces the task.
 func (c admissionCase) askForFunds() {
 	for again := true; again && !c.IsOver(); {
-		changed := ChangeOf(c.Case, func() string { return c.matter.Start.String() + c.fundingSubject() })
-		answer := c.Decide(admission.Funding, DueOn(c.matter.Start), About(c.fundingSubject()), Until(changed), WithCloseReason(WhyReplaced))
+		changed := caserun.ChangeOf(c.Case, func() string { return c.matter.Start.String() + c.fundingSubject() })
+		answer := c.Decide(admission.Funding, caserun.DueOn(c.matter.Start), caserun.About(c.fundingSubject()), caserun.Until(changed), caserun.WithCloseReason(caserun.WhyReplaced))
 		again = answer == procedure.NoAnswer && changed()
 	}
 }

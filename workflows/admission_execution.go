@@ -6,6 +6,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
+	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )
 
@@ -46,7 +47,7 @@ func (c admissionCase) currentPeriod() period {
 // awaitStart waits for the matter's first day, wherever a correction moves it.
 func (c admissionCase) awaitStart() {
 	for again := true; again && !c.IsOver(); {
-		moved := ChangeOf(c.Case, func() calendar.Date { return c.matter.Start })
+		moved := caserun.ChangeOf(c.Case, func() calendar.Date { return c.matter.Start })
 		c.Await(procedure.Waiting{What: "start", For: "等待事项开始", Court: procedure.Time, Outside: true, Until: new(c.matter.Start.Start()),
 			Basis: admission.Handover.Basis}, moved)
 		again = moved()
@@ -68,9 +69,9 @@ func (c admissionCase) execute(n int) (procedure.Outcome, error) {
 	run := c.run
 	run.reporting = true
 	ended, continues := false, false
-	c.Together(func(k Case) {
+	c.Together(func(k caserun.Case) {
 		run.revoked = c.onLane(k).examineComplaints(func() bool { return ended || continues })
-	}, func(k Case) {
+	}, func(k caserun.Case) {
 		n, continues = c.onLane(k).collectReports(n)
 		ended = !continues
 	})
@@ -139,7 +140,7 @@ func (c admissionCase) isCutShort(p period) bool {
 // runPeriod asks each community that has started for its progress report of p. It waits for all reports and p's end, unless p is cut short.
 func (c admissionCase) runPeriod(p period) {
 	c.run.period = &p
-	c.Each(c.Executing(), func(k Case, unit string) { c.onLane(k).askForProgress(unit, p) })
+	c.Each(c.Executing(), func(k caserun.Case, unit string) { c.onLane(k).askForProgress(unit, p) })
 	c.WaitUntil(new(p.end.End()), "等待下一期", func() bool { return c.isCutShort(p) })
 	c.run.period = nil
 	c.WaitUntil(nil, "等待本期报送", func() bool { return c.run.lateReports == 0 })
@@ -162,7 +163,7 @@ func (c admissionCase) askForProgress(unit string, p period) {
 		return
 	}
 	subject := fmt.Sprintf("第 %d 期：%s至%s", p.n, p.first.Long(), p.end.Seen(p.first.Start()))
-	answer := c.Decide(admission.Progress, ForCommunity(unit), DueOn(p.end), About(subject), Until(func() bool { return c.isCutShort(p) }))
+	answer := c.Decide(admission.Progress, caserun.ForCommunity(unit), caserun.DueOn(p.end), caserun.About(subject), caserun.Until(func() bool { return c.isCutShort(p) }))
 	if answer != procedure.NoAnswer {
 		c.run.reported[unit] = p.n
 	}
@@ -177,7 +178,7 @@ func (c admissionCase) examineComplaints(ended func() bool) (revoked bool) {
 		}
 		c.run.inquiring = true
 		c.CopyTo("社区反映加码", admission.Supervisor(), "")
-		answer := c.Decide(admission.Inquiry, Until(ended))
+		answer := c.Decide(admission.Inquiry, caserun.Until(ended))
 		c.run.inquiring = false
 		if answer == procedure.Revoke {
 			return true

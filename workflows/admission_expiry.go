@@ -2,6 +2,7 @@ package workflows
 
 import (
 	"gongzhi/procedure"
+	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )
 
@@ -23,7 +24,7 @@ func (c admissionCase) watchLastDay() {
 	c.run.lastDayWatch++
 	watch := c.run.lastDayWatch
 	unneeded := func() bool { return c.run.started || c.run.lastDayWatch != watch }
-	c.Background(func(k Case) {
+	c.Background(func(k caserun.Case) {
 		side := c.onLane(k)
 		finished := func() bool { return unneeded() || side.IsOver() }
 		for !side.UsesNewPath(gate.SeparateStarts.At(side.Today())) {

@@ -7,6 +7,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
+	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )
 
@@ -26,7 +27,7 @@ type execution struct {
 	accepted       bool // a community has confirmed its money
 	started        bool // the execution has begun
 
-	handovers UnitLanes
+	handovers caserun.UnitLanes
 
 	reporting   bool           // the reporting periods have begun and not ended
 	reported    map[string]int // the last period for which each community's task has ended, in this run
@@ -45,7 +46,7 @@ func (c admissionCase) startHandovers() {
 	}
 	c.run.funded = true
 	for _, unit := range c.matter.Communities {
-		c.startHandover(&UnitLane{Unit: unit})
+		c.startHandover(&caserun.UnitLane{Unit: unit})
 	}
 	c.AwaitUnits(&c.run.handovers, func() bool { return c.run.separateStarts && c.run.accepted })
 	c.run.started = true
@@ -62,19 +63,19 @@ func (c admissionCase) resumeExecution(period int) (procedure.Outcome, error) {
 }
 
 // startHandover starts runHandover for one community on a lane of its own.
-func (c admissionCase) startHandover(h *UnitLane) {
-	c.StartUnit(&c.run.handovers, h, func(k Case) { c.onLane(k).runHandover(h) })
+func (c admissionCase) startHandover(h *caserun.UnitLane) {
+	c.StartUnit(&c.run.handovers, h, func(k caserun.Case) { c.onLane(k).runHandover(h) })
 }
 
 // runHandover asks one community to confirm that its money has arrived. While the money is missing, the applicant is asked to pay
 // again. After the confirmation the community counts as executing, and is asked for the current period's report.
-func (c admissionCase) runHandover(h *UnitLane) {
+func (c admissionCase) runHandover(h *caserun.UnitLane) {
 	ended := func() bool { return c.run.ended }
 	confirm := func() (procedure.Answer, bool) {
-		return c.DecideOn(h, admission.Handover, ForCommunity(h.Unit), Until(ended))
+		return c.DecideOn(h, admission.Handover, caserun.ForCommunity(h.Unit), caserun.Until(ended))
 	}
 	readStart := func() calendar.Date { return c.matter.Start }
-	moved := ChangeOf(c.Case, readStart)
+	moved := caserun.ChangeOf(c.Case, readStart)
 	isOutdated := func() bool { return h.Stage() == admission.Funding.Name && moved() }
 	moot := func() bool { return ended() || isOutdated() }
 	var answer procedure.Answer
@@ -90,8 +91,8 @@ func (c admissionCase) runHandover(h *UnitLane) {
 			continue
 		}
 		h.UnitName = handoverCommunityName(h)
-		moved = ChangeOf(c.Case, readStart)
-		answer, asked = c.DecideOn(h, admission.Funding, DueOn(c.matter.Start), About("补拨："+h.UnitName), Until(moot))
+		moved = caserun.ChangeOf(c.Case, readStart)
+		answer, asked = c.DecideOn(h, admission.Funding, caserun.DueOn(c.matter.Start), caserun.About("补拨："+h.UnitName), caserun.Until(moot))
 	}
 	if c.IsOver() || ended() {
 		return
@@ -106,7 +107,7 @@ func (c admissionCase) runHandover(h *UnitLane) {
 	c.joinPeriod(h.Unit)
 }
 
-func handoverCommunityName(h *UnitLane) string {
+func handoverCommunityName(h *caserun.UnitLane) string {
 	if h.Stage() == admission.Handover.Name {
 		return h.AskedUnit()
 	}

@@ -10,14 +10,17 @@ import (
 	"gongzhi/procedure/election/byelection"
 	"gongzhi/procedure/election/committee"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )
 
 // ByElection is the workflow of a by-election, from its scheme to the certificate.
 func ByElection(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter byelection.Facts
-	describe := func() Facts { return Facts{Title: matter.Title, Communities: []string{matter.Community}} }
-	k, err := Open(ctx, byelection.Procedure(), filing, &matter, describe)
+	describe := func() caserun.Facts {
+		return caserun.Facts{Title: matter.Title, Communities: []string{matter.Community}}
+	}
+	k, err := caserun.Open(ctx, byelection.Procedure(), filing, &matter, describe)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
@@ -53,7 +56,7 @@ func (c electionCase) prepareByElection() {
 
 // countMembers returns how many members the residents' committee has now, from the event logs of its cases. It returns own, the
 // caller's figure, if the committee was not elected in this system.
-func countMembers(c Case, own int64) int64 {
+func countMembers(c caserun.Case, own int64) int64 {
 	var now electing.Remaining
 	c.Write("核对现任成员", countActivities.CountMembers, &now, c.Filing().Case)
 	if now.Known {
@@ -64,7 +67,7 @@ func countMembers(c Case, own int64) int64 {
 
 // announceVacancy publishes a vacancy. If too few members remain, it returns the text of openByElection, which it calls; otherwise "".
 // left is the caller's count of remaining members (see countMembers). notice builds the notice around a sentence on the next steps.
-func announceVacancy(c Case, community string, left int64, notice func(follows string) procedure.Posted) string {
+func announceVacancy(c caserun.Case, community string, left int64, notice func(follows string) procedure.Posted) string {
 	if c.UsesNewPath(gate.MembersLeftByRecord) { // others may have left since the case was filed
 		left = countMembers(c, left)
 	}
@@ -79,8 +82,8 @@ func announceVacancy(c Case, community string, left int64, notice func(follows s
 }
 
 // openByElection opens a by-election, and returns the text to append to the case's result.
-func openByElection(c Case, community string) string {
-	child := c.Launch(Subcase{Key: "by-election", Kind: committee.ByElection, Form: map[string]any{"community": community, "since": c.Today()}})
+func openByElection(c caserun.Case, community string) string {
+	child := c.Launch(caserun.Subcase{Key: "by-election", Kind: committee.ByElection, Form: map[string]any{"community": community, "since": c.Today()}})
 	switch {
 	case child == nil: // the case is over
 		return ""

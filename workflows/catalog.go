@@ -1,3 +1,6 @@
+// Package workflows holds the workflows of the built-in procedures. Each has a file that reads like its regulation, and
+// is written with the verbs of package caserun. The files beside it have its longer parts, what follows from its
+// corrections, and the paths of earlier releases.
 package workflows
 
 import (
@@ -17,11 +20,12 @@ import (
 	"gongzhi/procedure/purchase/small"
 	"gongzhi/procedure/refusal"
 	"gongzhi/procedure/revision"
+	"gongzhi/workflows/caserun"
 )
 
 // Catalog maps each procedure to its workflow. The kind is the workflow's type name in Temporal.
-func Catalog() map[procedure.Kind]Func {
-	return map[procedure.Kind]Func{
+func Catalog() map[procedure.Kind]caserun.Func {
+	return map[procedure.Kind]caserun.Func{
 		admission.Kind:        Admission,
 		refusal.Kind:          Refusal,
 		revision.Kind:         Revision,

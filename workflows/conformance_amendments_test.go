@@ -11,6 +11,7 @@ import (
 	"gongzhi/procedure/catalog"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/byelection"
+	"gongzhi/workflows/caserun"
 )
 
 // Every amendment is made in some story and has consequences there, and its window names stages and waits that exist.
@@ -69,7 +70,7 @@ func amendmentFaults(p procedure.Procedure, records [][]procedure.Event) (faults
 
 func TestConformance_NoticesAnAmendmentWithoutConsequences(t *testing.T) {
 	t.Parallel()
-	play := func(body func(Case)) []string {
+	play := func(body func(caserun.Case)) []string {
 		c := newHarness(t, monday)
 		c.order("2026-09-07 10:00", amending(mover), "")
 		c.on("2026-09-07 11:00", "move", "", moving(0), "")
@@ -78,8 +79,8 @@ func TestConformance_NoticesAnAmendmentWithoutConsequences(t *testing.T) {
 		return amendmentFaults(amendable, [][]procedure.Event{c.events})
 	}
 	require.Equal(t, []string{"in no story does anything follow from the amendment move",
-		"the window of move names pause, which is no stage and no wait of any story"}, play(func(k Case) { k.Decide(stageA) }))
-	require.Empty(t, play(func(k Case) {
+		"the window of move names pause, which is no stage and no wait of any story"}, play(func(k caserun.Case) { k.Decide(stageA) }))
+	require.Empty(t, play(func(k caserun.Case) {
 		k.Await(procedure.Waiting{What: "pause", For: "改期"}, func() bool { return k.Amendments(moveDay) > 0 })
 		k.Decide(stageA)
 	}))

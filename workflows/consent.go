@@ -8,6 +8,7 @@ import (
 	"gongzhi/features/polls/ballot"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
+	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )
 
@@ -15,18 +16,18 @@ import (
 // of a rejected scheme.
 func Consent(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var facts consent.Facts
-	describe := func() Facts { return Facts{Title: facts.Title, Communities: []string{facts.Community}} }
-	k, err := Open(ctx, consent.Procedure(), filing, &facts, describe)
+	describe := func() caserun.Facts { return caserun.Facts{Title: facts.Title, Communities: []string{facts.Community}} }
+	k, err := caserun.Open(ctx, consent.Procedure(), filing, &facts, describe)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
 	c := consentCase{k, &facts, new(int)}
-	OnSignal(k, procedure.RollSignal, func(Case, any) { *c.rolls++ })
+	caserun.OnSignal(k, procedure.RollSignal, func(caserun.Case, any) { *c.rolls++ })
 	second := new(secondEntry)
-	OnSignal(k, procedure.SheetSignal, second.follow)
+	caserun.OnSignal(k, procedure.SheetSignal, second.follow)
 	c.OnAbort(procedure.Cleanup{Poll: true})
 	c.Write("登记表决", pollActivities.PreparePoll, nil, c.pollTerms())
-	c.OnCorrection(func(k Case, _ procedure.Correction) {
+	c.OnCorrection(func(k caserun.Case, _ procedure.Correction) {
 		k.Write("更正表决设定", pollActivities.CorrectPoll, nil, c.pollTerms())
 	})
 
@@ -96,27 +97,27 @@ func (c consentCase) awaitPermit() procedure.Answer {
 	// The gate: nothing of the project may begin before this line.
 	c.Approve()
 	c.Phase(procedure.Executing, "表决通过，项目可以启动")
-	return c.askOrganiser(consent.Permit, Until(func() bool { return c.matter.VoteOnly }), WithCloseReason(WhyReplaced))
+	return c.askOrganiser(consent.Permit, caserun.Until(func() bool { return c.matter.VoteOnly }), caserun.WithCloseReason(caserun.WhyReplaced))
 }
 
 type consentCase struct {
-	Case
+	caserun.Case
 	matter *consent.Facts
 	rolls  *int // how many versions of the roll have been imported while the case was listening
 }
 
 // askOrganiser runs a stage with the owners' committee if it proposed the vote, otherwise with the residents' committee.
-func (c consentCase) askOrganiser(s procedure.Stage, opts ...Option) procedure.Answer {
-	return c.Decide(s, append(opts, Edited(c.matter.Stage))...)
+func (c consentCase) askOrganiser(s procedure.Stage, opts ...caserun.Option) procedure.Answer {
+	return c.Decide(s, append(opts, caserun.Edited(c.matter.Stage))...)
 }
 
 // askPartyAdvice returns the Party organisation's answer on whether the matter goes to a vote. If the owners' committee organises
 // an owners' vote, the residents' committee is consulted in parallel; the Party's refusal closes that task.
 func (c consentCase) askPartyAdvice() (answer procedure.Answer) {
-	pieces := []func(Case){func(k Case) { answer = consentCase{k, c.matter, c.rolls}.askOrganiser(consent.Advice) }}
+	pieces := []func(caserun.Case){func(k caserun.Case) { answer = consentCase{k, c.matter, c.rolls}.askOrganiser(consent.Advice) }}
 	if c.matter.Organiser == procedure.OwnersCommittee && !c.matter.IsResidentsVote() {
 		refused := func() bool { return answer == procedure.Object }
-		pieces = append(pieces, func(k Case) { k.Decide(consent.CommitteeAdvice, Until(refused)) })
+		pieces = append(pieces, func(k caserun.Case) { k.Decide(consent.CommitteeAdvice, caserun.Until(refused)) })
 	}
 	c.Together(pieces...)
 	return answer
@@ -141,7 +142,7 @@ func (c consentCase) holdResidentsMeeting() bool {
 	if !c.matter.Meeting {
 		return true
 	}
-	passed := c.Decide(consent.Meeting, Edited(c.matter.Stage)) != procedure.Object
+	passed := c.Decide(consent.Meeting, caserun.Edited(c.matter.Stage)) != procedure.Object
 	word := "通过"
 	if !passed {
 		word = "未通过"

@@ -6,6 +6,7 @@ import (
 	"gongzhi/features/polls/ballot"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
+	"gongzhi/workflows/caserun"
 )
 
 // secondEntry is the state of the one task that a vote has for all its half-entered paper ballots.
@@ -21,7 +22,7 @@ func (s *secondEntry) end() { s.holder, s.ended = procedure.Holder{}, true }
 
 // follow opens, moves or closes the task for the second entry of paper ballots, as a procedure.SheetSignal says.
 // Nothing happens before the first signal, so it needs no gate.
-func (s *secondEntry) follow(c Case, holder procedure.Holder) {
+func (s *secondEntry) follow(c caserun.Case, holder procedure.Holder) {
 	if s.ended || c.IsOver() {
 		return
 	}
@@ -33,14 +34,14 @@ func (s *secondEntry) follow(c Case, holder procedure.Holder) {
 }
 
 // ask keeps a task open for the current holder until no ballot paper awaits its second entry.
-func (s *secondEntry) ask(c Case) {
+func (s *secondEntry) ask(c caserun.Case) {
 	for s.holder != (procedure.Holder{}) && !c.IsOver() {
 		seat := consent.SecondEntry.Seat
 		seat.Role = s.holder.Role
 		changed := func() bool { return s.holder.Role != seat.Role }
 		s.tasks++
-		first := InSeries(strconv.Itoa(s.tasks)) // each task is a first round: the vote is not held again
-		c.Decide(consent.SecondEntry, AtSeat(seat), first, Until(changed), WithCloseReason("这个岗位没有要录第二遍的票了"),
+		first := caserun.InSeries(strconv.Itoa(s.tasks)) // each task is a first round: the vote is not held again
+		c.Decide(consent.SecondEntry, caserun.AtSeat(seat), first, caserun.Until(changed), caserun.WithCloseReason("这个岗位没有要录第二遍的票了"),
 			requirePollReady(nil))
 		if !changed() {
 			s.holder = procedure.Holder{}
@@ -54,7 +55,7 @@ func (s *secondEntry) ask(c Case) {
 // count is refused, as when the entry of a ballot began after the answer.
 func (c consentCase) countAfterEntry() *ballot.Tally {
 	for why := ""; ; {
-		c.askOrganiser(consent.Count, Edited(consent.SealedCount), About(why), requirePollReady(nil))
+		c.askOrganiser(consent.Count, caserun.Edited(consent.SealedCount), caserun.About(why), requirePollReady(nil))
 		t := c.countPoll()
 		if t.Why == "" {
 			return &t

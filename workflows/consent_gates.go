@@ -3,15 +3,16 @@ package workflows
 import (
 	"time"
 
+	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )
 
 // This file has the paths that votes of earlier releases take.
 
 // requirePollReadyIfNew returns requirePollReady(shown) if UsesNewPath(change) is true, and otherwise an option that refuses nothing.
-func (c consentCase) requirePollReadyIfNew(change gate.ID, shown *time.Time) Option {
+func (c consentCase) requirePollReadyIfNew(change gate.ID, shown *time.Time) caserun.Option {
 	if !c.UsesNewPath(change) {
-		return Provided(nil)
+		return caserun.Provided(nil)
 	}
 	return requirePollReady(shown)
 }

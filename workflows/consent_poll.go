@@ -6,6 +6,7 @@ import (
 	"gongzhi/features/polls/ballot"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
+	"gongzhi/workflows/caserun"
 )
 
 // pollActivities names the activities of a vote by method; its value is never used.
@@ -23,8 +24,8 @@ func (c consentCase) pollTerms() ballot.Terms {
 
 // requirePollReady returns the option that refuses an answer until the poll meets the answer's precondition (Option.Requires). The
 // API offers answers by the same check. shown points to the start of the roll's display, or is nil.
-func requirePollReady(shown *time.Time) Option {
-	return Provided(func(k Case, stage string, a procedure.Answer) error {
+func requirePollReady(shown *time.Time) caserun.Option {
+	return caserun.Provided(func(k caserun.Case, stage string, a procedure.Answer) error {
 		option, _ := k.Declared(stage).Option(a)
 		r := ballot.Answering{Number: k.Filing().Case, Stage: stage, Answer: a, Stands: option.Requires}
 		if shown != nil {

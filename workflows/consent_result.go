@@ -7,6 +7,7 @@ import (
 	"gongzhi/features/polls/ballot"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
+	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )
 
@@ -21,10 +22,10 @@ func (c consentCase) settleResult(counted *ballot.Tally) (t ballot.Tally) {
 			t = c.countAndCheck(checked)
 		}
 		if t.Why != "" { // the certified result is not complete
-			c.askOrganiser(consent.Certify, About(t.Why), c.requirePollReadyIfNew(gate.ResultIsChecked, nil))
+			c.askOrganiser(consent.Certify, caserun.About(t.Why), c.requirePollReadyIfNew(gate.ResultIsChecked, nil))
 			continue
 		}
-		if c.Decide(consent.Witnessing, About(t.Marks)) != procedure.Agree {
+		if c.Decide(consent.Witnessing, caserun.About(t.Marks)) != procedure.Agree {
 			continue
 		}
 		span, basis := c.matter.Opinions()
@@ -50,7 +51,7 @@ func (c consentCase) countAndCheck(checked bool) ballot.Tally {
 	if checked { // the figures stand above the answers
 		subject = t.Outcome()
 	}
-	c.askOrganiser(consent.Count, About(subject))
+	c.askOrganiser(consent.Count, caserun.About(subject))
 	return t
 }
 
@@ -62,7 +63,7 @@ func (c consentCase) countPoll() (t ballot.Tally) {
 
 // finalizeResult has objections answered and makes the result final. It returns false if the ballots must be recounted.
 func (c consentCase) finalizeResult() bool {
-	for why := ""; c.askOrganiser(consent.Settle, About(why), c.requirePollReadyIfNew(gate.ResultIsChecked, nil)) == procedure.Submit; {
+	for why := ""; c.askOrganiser(consent.Settle, caserun.About(why), c.requirePollReadyIfNew(gate.ResultIsChecked, nil)) == procedure.Submit; {
 		var f ballot.Finished
 		c.Write("确认结果", pollActivities.FinishPoll, &f, c.Filing().Case)
 		if why = f.Why; why == "" {

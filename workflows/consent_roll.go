@@ -7,6 +7,7 @@ import (
 	"gongzhi/features/polls/ballot"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
+	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )
 
@@ -27,7 +28,7 @@ func (c consentCase) prepareRoll() {
 			continue
 		}
 		for why := ""; ; {
-			answer := c.askOrganiser(consent.RollObjections, About(why), c.requirePollReadyIfNew(gate.RollIsChecked, &shown))
+			answer := c.askOrganiser(consent.RollObjections, caserun.About(why), c.requirePollReadyIfNew(gate.RollIsChecked, &shown))
 			again = answer == consent.Renew
 			if answer != procedure.Submit {
 				break

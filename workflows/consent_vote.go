@@ -8,6 +8,7 @@ import (
 	"gongzhi/features/polls/ballot"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
+	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )
 
@@ -31,7 +32,7 @@ func (c consentCase) announceVote() *procedure.Dates {
 	}
 	period := c.AddClock("notice", "表决公告", basis, d.Notice, nil)
 	c.informOfVote()
-	c.AwaitClock(period, Never)
+	c.AwaitClock(period, caserun.Never)
 	if d.Voting == nil {
 		return nil
 	}
@@ -89,11 +90,11 @@ func (c consentCase) holdVote(v voteOptions) (entering bool) {
 	c.Write("开始表决", pollActivities.OpenPoll, nil, ballot.Window{Number: number, Opens: opens, Closes: k.Deadline().Due})
 	closes := k.Deadline().Due
 	wait := procedure.Waiting{What: procedure.VotingClock, For: "投票", Court: "业主、居民", Outside: true, Until: &closes, Basis: v.basis, Segment: v.segment}
-	c.Await(wait, Never)
+	c.Await(wait, caserun.Never)
 	if v.extension > 0 && !c.hasTurnoutQuorum() {
 		closes = c.extendVote(k, closes, v)
 		wait.For = "在延长的表决期内投票"
-		c.Await(wait, Never)
+		c.Await(wait, caserun.Never)
 	}
 	c.Stop(k)
 	if !c.UsesNewPath(gate.EntryAfterClose) {
@@ -106,7 +107,7 @@ func (c consentCase) holdVote(v voteOptions) (entering bool) {
 
 // startVotingClock starts the clock of a vote, and returns it (nil if the case is over) with the opening time. It uses the notice's
 // dates; without dates the window counts from now. If the dates have passed, it also counts from now, and a correction is posted.
-func (c consentCase) startVotingClock(v voteOptions) (*Clock, time.Time) {
+func (c consentCase) startVotingClock(v voteOptions) (*caserun.Clock, time.Time) {
 	if c.IsOver() {
 		return nil, time.Time{}
 	}
@@ -123,7 +124,7 @@ func (c consentCase) startVotingClock(v voteOptions) (*Clock, time.Time) {
 }
 
 // extendVote extends a vote that ends at closes by v.extension days, redates its clock k, posts a notice and returns the new end.
-func (c consentCase) extendVote(k *Clock, closes time.Time, v voteOptions) time.Time {
+func (c consentCase) extendVote(k *caserun.Clock, closes time.Time, v voteOptions) time.Time {
 	redated := c.UsesNewPath(gate.ExtensionOnItsClock)
 	d := c.DeadlineFrom(procedure.LastMoment(closes), "延长表决期", calendar.Period{N: v.extension, Unit: calendar.Day})
 	c.Write("延长表决期", pollActivities.ExtendPoll, nil, ballot.Window{Number: c.Filing().Case, N: 1, Closes: d.Due})

@@ -6,13 +6,14 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/convention"
+	"gongzhi/workflows/caserun"
 )
 
 // Convention is the workflow of a revision of the residents' convention, from the draft to its publication.
 func Convention(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var facts convention.Facts
-	describe := func() Facts { return Facts{Title: facts.Title, Communities: []string{facts.Community}} }
-	k, err := Open(ctx, convention.Procedure(), filing, &facts, describe)
+	describe := func() caserun.Facts { return caserun.Facts{Title: facts.Title, Communities: []string{facts.Community}} }
+	k, err := caserun.Open(ctx, convention.Procedure(), filing, &facts, describe)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
@@ -24,7 +25,7 @@ func Convention(ctx workflow.Context, filing procedure.Filing) (procedure.Outcom
 }
 
 type conventionCase struct {
-	Case
+	caserun.Case
 	matter *convention.Facts
 }
 
@@ -55,7 +56,7 @@ func (c conventionCase) holdAssembly() {
 	for valid := false; !valid && !c.IsOver(); {
 		c.displayNotice(convention.NoticeMeeting, convention.MeetingNotice, convention.Notice)
 		entered := false
-		c.Decide(convention.Assembly, NotingForm(&entered))
+		c.Decide(convention.Assembly, caserun.NotingForm(&entered))
 		valid = entered && c.matter.Valid() // the numbers of an earlier meeting decide nothing
 	}
 }

@@ -13,14 +13,17 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/rules"
+	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )
 
 // Election is the workflow of the election of a residents' committee, from the announcement of its day to the handover.
 func Election(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter election.Facts
-	describe := func() Facts { return Facts{Title: matter.Title, Communities: []string{matter.Community}} }
-	k, err := Open(ctx, election.Procedure(), filing, &matter, describe)
+	describe := func() caserun.Facts {
+		return caserun.Facts{Title: matter.Title, Communities: []string{matter.Community}}
+	}
+	k, err := caserun.Open(ctx, election.Procedure(), filing, &matter, describe)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
@@ -39,7 +42,7 @@ func Election(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 	elected := c.holdElection()
 	keepResultOnEarlyEnd(c.Case)
 	if matter.Has(election.HandoverAfterReview) {
-		c.Together(c.listHandoverWork(Never)...)
+		c.Together(c.listHandoverWork(caserun.Never)...)
 	}
 	mandates := &procedure.Mandates{Seats: matter.Chairs + matter.Vices + matter.Members, Filled: elected.Sitting}
 	result := fmt.Sprintf("新一届居民委员会已产生：应选 %d 人，当选 %d 人", mandates.Seats, mandates.Filled)
@@ -127,7 +130,7 @@ type pollState struct {
 }
 
 // newElectionCase returns the state of an election, and registers what follows from its amendments and from its annulment.
-func newElectionCase(k Case, matter *election.Facts) electionCase {
+func newElectionCase(k caserun.Case, matter *election.Facts) electionCase {
 	c := electionCase{newPaperVote(k, election.Count, election.Witnessing), matter, &rollState{}, &pollState{},
 		map[string]procedure.Answer{}}
 	c.boxes = watchStations(k, func() *election.Decided { return matter.Decided })
@@ -146,14 +149,14 @@ func newElectionCase(k Case, matter *election.Facts) electionCase {
 	c.cancelled = func() bool { return c.poll.ballot.cancelled }
 	c.watchCandidates()
 	c.watchRemovals()
-	c.OnCorrection(func(k Case, made procedure.Correction) { c.onLane(k).followCorrection(made) })
-	c.OnAmendment(election.MoveDay, func(k Case) { c.onLane(k).applyNewDay() })
-	c.OnAmendment(election.MoveNext, func(k Case) { c.onLane(k).postNotices(election.MoveNext.Name, procedure.Submit) })
+	c.OnCorrection(func(k caserun.Case, made procedure.Correction) { c.onLane(k).followCorrection(made) })
+	c.OnAmendment(election.MoveDay, func(k caserun.Case) { c.onLane(k).applyNewDay() })
+	c.OnAmendment(election.MoveNext, func(k caserun.Case) { c.onLane(k).postNotices(election.MoveNext.Name, procedure.Submit) })
 	return c
 }
 
 // onLane returns the same election for use on k's lane.
-func (c electionCase) onLane(k Case) electionCase {
+func (c electionCase) onLane(k caserun.Case) electionCase {
 	c.Case = k
 	return c
 }
@@ -176,18 +179,18 @@ func (c electionCase) postNoticesWithResult(stage string, answer procedure.Answe
 }
 
 // decideByPlan runs a stage that is due on its day of the election plan.
-func (c electionCase) decideByPlan(s procedure.Stage, how ...Option) procedure.Answer {
-	return c.Decide(s, append(how, DueOn(c.matter.Due(s.Name)))...)
+func (c electionCase) decideByPlan(s procedure.Stage, how ...caserun.Option) procedure.Answer {
+	return c.Decide(s, append(how, caserun.DueOn(c.matter.Due(s.Name)))...)
 }
 
 // prepareElection has the outgoing chair's audit published, the election committee chosen, and the method settled.
 func (c electionCase) prepareElection() {
 	c.Repeatable(func() {
-		pieces := []func(Case){func(k Case) {
+		pieces := []func(caserun.Case){func(k caserun.Case) {
 			c.onLane(k).postNotices(election.Audit.Name, c.onLane(k).decideByPlan(election.Audit))
 		}}
 		if c.matter.Chooser == election.Assembly {
-			pieces = append(pieces, func(k Case) {
+			pieces = append(pieces, func(k caserun.Case) {
 				c.onLane(k).postNotices(election.MeetingNotice.Name, c.onLane(k).decideByPlan(election.MeetingNotice))
 			})
 		}
@@ -200,7 +203,7 @@ func (c electionCase) prepareElection() {
 // selectCandidates runs the nominations, in parallel with objections to the roll, and publishes the final list.
 func (c electionCase) selectCandidates() {
 	c.postNotices(election.Registered, procedure.NoAnswer)
-	c.Together(func(k Case) { c.onLane(k).hearRollObjections() }, func(k Case) { c.onLane(k).nominate() })
+	c.Together(func(k caserun.Case) { c.onLane(k).hearRollObjections() }, func(k caserun.Case) { c.onLane(k).nominate() })
 	c.publishFinalList()
 	if c.Amendments(election.MoveDay) == 0 { // in histories from before the amendment, any form may have moved the day until here
 		c.roll.madeFor = c.matter.Day
@@ -210,26 +213,26 @@ func (c electionCase) selectCandidates() {
 // nominate has people nominated and vetted until enough are eligible, publishes them, and preselects if there are too many.
 func (c electionCase) nominate() {
 	// onlyToFill is set if the nomination is repeated only because the vetting has left too few.
-	var onlyToFill []Option
+	var onlyToFill []caserun.Option
 	// A replacement has as long as the vetting.
 	for fit, step := false, election.Nomination.Name; !fit && !c.IsOver(); step = election.Vetting.Name {
 		about := c.awaitPartyElection()
 		if step == election.Vetting.Name {
 			about = "街道审查以后，须更换或者补足被提名人"
 		}
-		nominated := c.Decide(election.Nomination, append(onlyToFill, DueOn(c.matter.Due(step)), About(about))...)
+		nominated := c.Decide(election.Nomination, append(onlyToFill, caserun.DueOn(c.matter.Due(step)), caserun.About(about))...)
 		if nominated == procedure.NoAnswer && onlyToFill != nil {
 			break
 		}
 		c.awaitNominations()
 		for c.matter.Incomplete && !c.IsOver() {
-			c.Decide(election.Nomination, DueOn(c.matter.Due(election.Vetting.Name)), About("被提名人还不够，补足以后才交街道审查"),
+			c.Decide(election.Nomination, caserun.DueOn(c.matter.Due(election.Vetting.Name)), caserun.About("被提名人还不够，补足以后才交街道审查"),
 				c.untilEnoughAreNominated())
 		}
 		answer := c.decideByPlan(election.Vetting, c.aboutNominees())
 		fit, onlyToFill = !c.takeTooFewCandidates() && answer == procedure.Agree, nil
 		if answer == procedure.Agree {
-			onlyToFill = []Option{c.untilEnoughAreNominated()}
+			onlyToFill = []caserun.Option{c.untilEnoughAreNominated()}
 		}
 	}
 	c.postNotices(election.Vetting.Name, procedure.Agree)
@@ -240,11 +243,11 @@ func (c electionCase) nominate() {
 }
 
 // aboutNominees returns the task subject that warns the vetting office of nominees who are not on the roll.
-func (c electionCase) aboutNominees() Option {
+func (c electionCase) aboutNominees() caserun.Option {
 	if c.matter.Unlisted == 0 {
-		return About("")
+		return caserun.About("")
 	}
-	return About(fmt.Sprintf("有 %d 位被提名人不在选民名单上，请核实有没有被选举权", c.matter.Unlisted))
+	return caserun.About(fmt.Sprintf("有 %d 位被提名人不在选民名单上，请核实有没有被选举权", c.matter.Unlisted))
 }
 
 // awaitNominations waits until the announced last day for nominations has ended, and meanwhile keeps a task open for entering further
@@ -255,15 +258,15 @@ func (c electionCase) awaitNominations() {
 		return
 	}
 	c.Together(
-		func(k Case) {
+		func(k caserun.Case) {
 			c.onLane(k).awaitMoment(election.WaitNominations, "提名截止", last.End(), election.Nomination.Basis)
 			closed = true
 		},
-		func(k Case) {
-			does := Worded("登记又收到的提名（没有的，不用办理）")
-			about := About("已经登记。" + last.Long() + "截止以前又收到提名的再提交，没有的不用办理")
+		func(k caserun.Case) {
+			does := caserun.Worded("登记又收到的提名（没有的，不用办理）")
+			about := caserun.About("已经登记。" + last.Long() + "截止以前又收到提名的再提交，没有的不用办理")
 			for more := true; more && !closed; {
-				more = k.Decide(election.Nomination, does, about, Until(func() bool { return closed })) == procedure.Submit
+				more = k.Decide(election.Nomination, does, about, caserun.Until(func() bool { return closed })) == procedure.Submit
 			}
 		})
 }
@@ -273,7 +276,7 @@ func (c electionCase) preselect() {
 	if !c.matter.Crowded {
 		return
 	}
-	if answer := c.decideByPlan(election.Preselection, Until(c.watchCrowding())); answer != procedure.NoAnswer {
+	if answer := c.decideByPlan(election.Preselection, caserun.Until(c.watchCrowding())); answer != procedure.NoAnswer {
 		c.postNotices(election.Preselection.Name, answer)
 	}
 }
@@ -287,7 +290,7 @@ func (c electionCase) publishFinalList() {
 			c.preselect()
 		}
 		corrected := c.watchCrowding()
-		answer := c.decideByPlan(election.Final, Until(corrected))
+		answer := c.decideByPlan(election.Final, caserun.Until(corrected))
 		again = answer == election.Nominate || corrected()
 		if answer == election.Nominate {
 			c.renominate()
@@ -303,9 +306,9 @@ func (c electionCase) publishFinalList() {
 func (c electionCase) renominate() {
 	vetted := procedure.NoAnswer
 	for again := true; again; {
-		var onlyToFill []Option
+		var onlyToFill []caserun.Option
 		if vetted != election.Replace {
-			onlyToFill = []Option{c.untilEnoughAreNominated()}
+			onlyToFill = []caserun.Option{c.untilEnoughAreNominated()}
 		}
 		if c.Decide(election.Renomination, onlyToFill...) == procedure.NoAnswer {
 			break
@@ -394,20 +397,20 @@ func (c electionCase) runBallots(n int, kind count.Kind, day calendar.Date) (pro
 // reviewResult asks the street to accept the result for its records (备案), and returns the answer. The task names the doubts.
 // Accepting a winner who is not on the roll, or a poll that closed too early, needs a reason.
 func (c electionCase) reviewResult() procedure.Answer {
-	var how []Option
+	var how []caserun.Option
 	var doubts []string
 	for _, n := range c.poll.closedTooEarly {
-		how = append(how, WithReason(procedure.Agree, "疑点已经查明，写明理由，予以备案"))
+		how = append(how, caserun.WithReason(procedure.Agree, "疑点已经查明，写明理由，予以备案"))
 		doubts = append(doubts, fmt.Sprintf("第 %d 次投票还有人没有投票就登记了投票结束，请查明是否影响结果", n))
 	}
 	if n := c.poll.unlisted; n > 0 {
-		how = append(how, WithReason(procedure.Agree, "经核实有被选举权，写明理由，予以备案"))
+		how = append(how, caserun.WithReason(procedure.Agree, "经核实有被选举权，写明理由，予以备案"))
 		doubts = append(doubts, fmt.Sprintf("当选的人里有 %d 人不在选民名单上（姓名见计票结果），请认定有没有被选举权", n))
 	}
 	if c.poll.unmet {
 		doubts = append(doubts, "候选人见面会没有登记，请核实是否召开")
 	}
-	return c.Decide(election.Review, append(how, About(strings.Join(doubts, "；")), Until(c.isResultOutdated))...)
+	return c.Decide(election.Review, append(how, caserun.About(strings.Join(doubts, "；")), caserun.Until(c.isResultOutdated))...)
 }
 
 // arrangeNextBallot has the next ballot's day set and published; it returns false if a withdrawal outdates the last result meanwhile.
@@ -416,9 +419,9 @@ func (c electionCase) arrangeNextBallot(last calendar.Date, short bool) bool {
 	if last != c.matter.Day && c.UsesNewPath(gate.NextBallotDueFromElectionDay) {
 		last = c.matter.Day
 	}
-	how := []Option{DueOn(last.AddDays(int(c.Filing().Figures["second_ballot"]))), Until(c.isResultOutdated)}
+	how := []caserun.Option{caserun.DueOn(last.AddDays(int(c.Filing().Figures["second_ballot"]))), caserun.Until(c.isResultOutdated)}
 	if !short {
-		how = append(how, WithoutAnswer(election.Nominate))
+		how = append(how, caserun.WithoutAnswer(election.Nominate))
 	}
 	for c.Decide(election.Arrange, how...) == election.Nominate || c.takeTooFewCandidates() {
 		c.renominate()

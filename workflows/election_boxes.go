@@ -9,6 +9,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/workflows/caserun"
 )
 
 // boxState is the state of the polling stations in the current ballot. It adds no command or event to the history until there is
@@ -23,7 +24,7 @@ type boxState struct {
 }
 
 // watchStations returns a new boxState, and registers its applyDecision for each amendment about a polling station.
-func watchStations(c Case, decided func() *election.Decided) *boxState {
+func watchStations(c caserun.Case, decided func() *election.Decided) *boxState {
 	boxes := &boxState{decided: decided, ended: map[int]count.Ballot{}}
 	for _, stage := range election.IncidentStages() {
 		if stage.Amends != nil {
@@ -34,7 +35,7 @@ func watchStations(c Case, decided func() *election.Decided) *boxState {
 }
 
 // applyDecision publishes the latest decision about a station, and applies it to the current ballot.
-func (b *boxState) applyDecision(c Case) {
+func (b *boxState) applyDecision(c caserun.Case) {
 	d := b.decided()
 	if d == nil {
 		return
@@ -88,9 +89,9 @@ func (c paperVote) awaitStations() calendar.Date {
 
 // ruleOnSuspension asks the post that decides on ballot boxes to rule on the suspended stations.
 func (c paperVote) ruleOnSuspension() {
-	decider := AtSeat(election.VoidBox.Decider(c.Filing().Figures))
+	decider := caserun.AtSeat(election.VoidBox.Decider(c.Filing().Figures))
 	about := strings.Join(c.boxes.ballot.SuspendedStations(), "、") + "已经中止投票，原因和封存情况见公告"
-	if c.Decide(election.PollRuling, decider, About(about), Until(c.boxes.watchDecisions())) == procedure.Submit {
+	if c.Decide(election.PollRuling, decider, caserun.About(about), caserun.Until(c.boxes.watchDecisions())) == procedure.Submit {
 		c.boxes.applyDecision(c.Case)
 	}
 }

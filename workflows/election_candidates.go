@@ -6,6 +6,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/rules"
+	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )
 
@@ -23,9 +24,9 @@ type ballotState struct {
 // watchCandidates registers what follows when a candidate withdraws by an amendment: a notice, and on a polling day the cancellation
 // of the ballot if no ballot paper has been handed out. The main lane corrects the result.
 func (c electionCase) watchCandidates() {
-	c.OnAmendment(election.StandDown, func(k Case) { c.onLane(k).followWithdrawal() })
-	c.OnAmendment(election.LateLeave, func(k Case) { c.onLane(k).postNotices(election.LateLeave.Name, procedure.Submit) })
-	c.OnAmendment(election.EarlyLeave, func(k Case) {
+	c.OnAmendment(election.StandDown, func(k caserun.Case) { c.onLane(k).followWithdrawal() })
+	c.OnAmendment(election.LateLeave, func(k caserun.Case) { c.onLane(k).postNotices(election.LateLeave.Name, procedure.Submit) })
+	c.OnAmendment(election.EarlyLeave, func(k caserun.Case) {
 		stage, gone := election.EarlyLeave, false
 		k.Write("撤回选票", countActivities.CancelBallot, &gone, c.Filing().Case, c.ballots.number(c.poll.ballot.open))
 		if !gone { // a ballot paper was handed out just now
@@ -106,7 +107,7 @@ func (c electionCase) vetWriteIns() (voided bool) {
 	if c.poll.ballot.unvetted == 0 || c.isResultOutdated() || !c.UsesNewPath(gate.WriteInVetting) {
 		return false
 	}
-	if c.Decide(election.WriteInVetting, Until(c.isResultOutdated)) != procedure.Agree {
+	if c.Decide(election.WriteInVetting, caserun.Until(c.isResultOutdated)) != procedure.Agree {
 		return false
 	}
 	c.postNotices(election.WriteInVetting.Name, procedure.Agree)

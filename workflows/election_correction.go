@@ -7,6 +7,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/rules"
+	"gongzhi/workflows/caserun"
 )
 
 // followCorrection brings the election in line with corrected values: its due days, its notices, its candidates and its result.
@@ -28,7 +29,7 @@ func (c electionCase) followCorrection(made procedure.Correction) {
 
 	c.poll.pending++
 	defer func() { c.poll.pending-- }()
-	var work []func(Case)
+	var work []func(caserun.Case)
 	if was.Crowded != is.Crowded {
 		c.poll.crowdings++
 	}
@@ -36,13 +37,13 @@ func (c electionCase) followCorrection(made procedure.Correction) {
 		c.poll.completions++
 	}
 	if c.poll.listed && (is.Short && !was.Short || is.Crowded && !was.Crowded) {
-		work = append(work, func(k Case) { c.onLane(k).repairFinalList() })
+		work = append(work, func(k caserun.Case) { c.onLane(k).repairFinalList() })
 	}
 	if (was.Mode == rules.ResidentReps) != (is.Mode == rules.ResidentReps) {
 		c.poll.modeChanges++
 		if c.poll.arranged {
 			c.poll.keepsPlaces = true
-			work = append(work, func(k Case) { c.onLane(k).publishArrangements() })
+			work = append(work, func(k caserun.Case) { c.onLane(k).publishArrangements() })
 		}
 	}
 	if len(work) > 0 {
@@ -80,9 +81,9 @@ func (c electionCase) repairFinalList() {
 }
 
 // untilEnoughAreNominated ends a task that asks for the missing nominees once a correction shows that none is missing.
-func (c electionCase) untilEnoughAreNominated() Option {
+func (c electionCase) untilEnoughAreNominated() caserun.Option {
 	before := c.poll.completions
-	return Until(func() bool { return c.poll.completions != before })
+	return caserun.Until(func() bool { return c.poll.completions != before })
 }
 
 // watchCrowding returns a condition that becomes true when a correction next changes whether a pre-selection is needed.

@@ -5,6 +5,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/rules"
+	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )
 
@@ -17,8 +18,8 @@ func (c electionCase) applyNewDay() {
 	c.markRollIfOutdated()
 	c.redatePlanned()
 	c.Together(
-		func(k Case) { c.onLane(k).renewRoll() },
-		func(k Case) {
+		func(k caserun.Case) { c.onLane(k).renewRoll() },
+		func(k caserun.Case) {
 			if c.poll.arranged {
 				c.onLane(k).publishArrangements()
 			}
@@ -41,7 +42,7 @@ func (c electionCase) preparePoll(meet bool) (inTime bool) {
 	open, polling := c.matter.Timed && c.UsesNewPath(gate.OpenUntilPoll), false
 	polls := func() bool { return polling }
 	c.poll.placed = meet && !c.matter.Has(election.ArrangementsByTask)
-	work := []func(Case){func(k Case) {
+	work := []func(caserun.Case){func(k caserun.Case) {
 		c.onLane(k).publishArrangements()
 		if open {
 			inTime = c.onLane(k).awaitPoll(election.WaitPolling, &c.matter.Day)
@@ -49,14 +50,14 @@ func (c electionCase) preparePoll(meet bool) (inTime bool) {
 		}
 	}}
 	if meet && election.HasCandidatesMeeting(c.Filing().Figures) && c.UsesNewPath(gate.CandidatesMeeting) {
-		work = append([]func(Case){func(k Case) {
-			c.poll.unmet = c.onLane(k).decideByPlan(election.Meeting, Until(polls)) == procedure.NoAnswer
+		work = append([]func(caserun.Case){func(k caserun.Case) {
+			c.poll.unmet = c.onLane(k).decideByPlan(election.Meeting, caserun.Until(polls)) == procedure.NoAnswer
 		}}, work...)
 	}
 	if may := c.offersWithdrawals(); may && open {
-		work = append(work, func(k Case) { c.onLane(k).handleWithdrawals(polls) })
+		work = append(work, func(k caserun.Case) { c.onLane(k).handleWithdrawals(polls) })
 	} else if may {
-		work = append(work, func(k Case) { c.onLane(k).handleEarlyWithdrawals() })
+		work = append(work, func(k caserun.Case) { c.onLane(k).handleEarlyWithdrawals() })
 	}
 	if len(work) == 1 {
 		work[0](c.Case)
@@ -85,8 +86,8 @@ func (c electionCase) publishArrangements() {
 		outdated := func() bool { return dayMoved() || c.poll.modeChanges != modes }
 		if c.matter.Timed && c.UsesNewPath(gate.ArrangementsStayOpen) {
 			c.Together(
-				func(k Case) { c.onLane(k).keepOpen(election.Place, outdated) },
-				func(k Case) {
+				func(k caserun.Case) { c.onLane(k).keepOpen(election.Place, outdated) },
+				func(k caserun.Case) {
 					isListed := !c.matter.Has(election.ArrangementsByTask) && (placed || c.matter.Proxies == 0) && c.matter.Mode != rules.ResidentReps
 					if isListed || c.onLane(k).publishProxies(outdated) {
 						c.onLane(k).keepOpen(election.Proxies, outdated)
@@ -118,18 +119,18 @@ func (c electionCase) keepOpen(stage procedure.Stage, outdated func() bool) {
 		return
 	}
 	does := "补充或者更改已经公布的" + stage.Title + "（没有的，不用办理）"
-	about := About("已经公布。到" + last.Long() + "为止可以再提交，没有变化的不用办理")
+	about := caserun.About("已经公布。到" + last.Long() + "为止可以再提交，没有变化的不用办理")
 	if !c.matter.Has(election.ArrangementsByTask) && stage.Name == election.Proxies.Name { // no list may be published yet
 		does = "登记并公布又收到的委托（没有的，不用办理）"
-		about = About("到" + last.Long() + "为止可以登记委托，没有的不用办理")
+		about = caserun.About("到" + last.Long() + "为止可以登记委托，没有的不用办理")
 	}
 	c.Together(
-		func(k Case) {
+		func(k caserun.Case) {
 			c.onLane(k).awaitMomentOr(stage.OptionalDuring, stage.Title+"截止", last.End(), stage.Basis, outdated)
 			closed = true
 		},
-		func(k Case) {
-			for !closed && k.Decide(stage, Worded(does), about, Until(func() bool { return closed })) == procedure.Submit {
+		func(k caserun.Case) {
+			for !closed && k.Decide(stage, caserun.Worded(does), about, caserun.Until(func() bool { return closed })) == procedure.Submit {
 				c.onLane(k).postNotices(stage.Name, procedure.Submit)
 			}
 		})
@@ -138,15 +139,15 @@ func (c electionCase) keepOpen(stage procedure.Stage, outdated func() bool) {
 // askForProxies runs the stage that lists proxy voters. Its task closes when moved is true, or on election day if no proxy is entered.
 func (c electionCase) askForProxies(moved func() bool) (answer procedure.Answer) {
 	if !c.UsesNewPath(gate.ProxiesEndAtPoll) {
-		return c.decideByPlan(election.Proxies, Until(moved))
+		return c.decideByPlan(election.Proxies, caserun.Until(moved))
 	}
 	poll, begun, ended := c.matter.Day.Start(), false, false
 	c.Together(
-		func(k Case) {
-			answer = c.onLane(k).decideByPlan(election.Proxies, Until(func() bool { return moved() || begun && c.matter.Proxies == 0 }))
+		func(k caserun.Case) {
+			answer = c.onLane(k).decideByPlan(election.Proxies, caserun.Until(func() bool { return moved() || begun && c.matter.Proxies == 0 }))
 			ended = true
 		},
-		func(k Case) { begun = !k.WaitUntil(&poll, "投票日", func() bool { return ended }) })
+		func(k caserun.Case) { begun = !k.WaitUntil(&poll, "投票日", func() bool { return ended }) })
 	return answer
 }
 
@@ -162,11 +163,11 @@ func (c electionCase) awaitNextBallot(tied bool) (inTime bool) {
 	}
 	polling := false
 	c.Together(
-		func(k Case) {
+		func(k caserun.Case) {
 			inTime = c.onLane(k).awaitPoll(what, &c.matter.Next)
 			polling = true
 		},
-		func(k Case) { c.onLane(k).handleWithdrawals(func() bool { return polling }) })
+		func(k caserun.Case) { c.onLane(k).handleWithdrawals(func() bool { return polling }) })
 	return inTime
 }
 
@@ -202,7 +203,7 @@ func (c electionCase) offersWithdrawals() bool {
 
 // handleWithdrawals keeps a task open for candidates' withdrawals until late is true.
 func (c electionCase) handleWithdrawals(late func() bool) {
-	for !late() && c.Decide(election.StandDown, Until(late)) == procedure.Submit {
+	for !late() && c.Decide(election.StandDown, caserun.Until(late)) == procedure.Submit {
 		c.followWithdrawal()
 	}
 }
@@ -220,9 +221,9 @@ func (c electionCase) handleEarlyWithdrawals() {
 		return
 	}
 	c.Together(
-		func(k Case) {
+		func(k caserun.Case) {
 			c.onLane(k).awaitMoment(election.StandDown.Name, "候选人书面退出的最后一天", last.End(), election.StandDown.Basis)
 			late = true
 		},
-		func(k Case) { c.onLane(k).handleWithdrawals(func() bool { return late }) })
+		func(k caserun.Case) { c.onLane(k).handleWithdrawals(func() bool { return late }) })
 }

@@ -9,6 +9,7 @@ import (
 	"gongzhi/features/elections/count"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/programme"
+	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )
 
@@ -19,8 +20,8 @@ var summaryActivities *count.Summaries
 // all have ended.
 func ElectionProgramme(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter programme.Facts
-	describe := func() Facts { return Facts{Title: matter.Title, Communities: matter.Communities} }
-	c, err := Open(ctx, programme.Procedure(), filing, &matter, describe)
+	describe := func() caserun.Facts { return caserun.Facts{Title: matter.Title, Communities: matter.Communities} }
+	c, err := caserun.Open(ctx, programme.Procedure(), filing, &matter, describe)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
@@ -37,7 +38,7 @@ func ElectionProgramme(ctx workflow.Context, filing procedure.Filing) (procedure
 
 // summarizeElections returns the programme's result: how many communities have elected. A void election counts only once it has
 // been repeated.
-func summarizeElections(c Case, matter programme.Facts, opened []*procedure.Child) string {
+func summarizeElections(c caserun.Case, matter programme.Facts, opened []*procedure.Child) string {
 	var numbers []string
 	for _, child := range opened {
 		numbers = append(numbers, child.Case)
@@ -70,15 +71,15 @@ func summarizeElections(c Case, matter programme.Facts, opened []*procedure.Chil
 }
 
 // openElections opens the programme's elections that have no case yet. It returns all cases, ended ones too, and how many were refused.
-func openElections(c Case, matter programme.Facts) (opened []*procedure.Child, failed int) {
+func openElections(c caserun.Case, matter programme.Facts) (opened []*procedure.Child, failed int) {
 	for _, community := range matter.Communities {
 		var first string
-		var elections []Subcase
+		var elections []caserun.Subcase
 		if form := matter.PartyForm(community); form != nil {
 			first = "party-" + community
-			elections = append(elections, Subcase{Key: first, Kind: programme.Party, Form: form})
+			elections = append(elections, caserun.Subcase{Key: first, Kind: programme.Party, Form: form})
 		}
-		for _, s := range append(elections, Subcase{Key: community, Kind: programme.Committee, Form: matter.ElectionForm(community), After: first}) {
+		for _, s := range append(elections, caserun.Subcase{Key: community, Kind: programme.Committee, Form: matter.ElectionForm(community), After: first}) {
 			s.Ends, s.Segment = true, programme.Elections
 			child := c.Launch(s)
 			if child == nil {

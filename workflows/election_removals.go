@@ -3,14 +3,15 @@ package workflows
 import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
+	"gongzhi/workflows/caserun"
 )
 
 // watchRemovals registers what follows when the roll is corrected, the election committee changes, or a candidate is disqualified.
 func (c electionCase) watchRemovals() {
 	for _, stage := range []procedure.Stage{election.CorrectRoll, election.ChangeOrganisers} {
-		c.OnAmendment(stage, func(k Case) { c.onLane(k).postAmendmentNotice(stage) })
+		c.OnAmendment(stage, func(k caserun.Case) { c.onLane(k).postAmendmentNotice(stage) })
 	}
-	c.OnAmendment(election.Disqualify, func(k Case) { c.onLane(k).followDisqualification() })
+	c.OnAmendment(election.Disqualify, func(k caserun.Case) { c.onLane(k).followDisqualification() })
 }
 
 func (c electionCase) postAmendmentNotice(stage procedure.Stage) {

@@ -6,6 +6,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/workflows/caserun"
 )
 
 // endWhenVoid registers the handler that ends the election as void when a ruling annuls it.
@@ -40,7 +41,7 @@ func (c electionCase) prepareRepeat() {
 	if r.From == electing.FromCandidates && !c.matter.Partial {
 		c.postNotices(election.Registered, procedure.NoAnswer)
 	}
-	c.Together(func(k Case) { c.onLane(k).renewRoll() }, func(k Case) {
+	c.Together(func(k caserun.Case) { c.onLane(k).renewRoll() }, func(k caserun.Case) {
 		if r.From == electing.FromCandidates {
 			c.onLane(k).nominate()
 		}

@@ -7,6 +7,7 @@ import (
 	"gongzhi/features/elections/electorate"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
+	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )
 
@@ -20,13 +21,13 @@ func (c electionCase) registerVoters() {
 	if c.UsesNewPath(gate.RegistrationSegment) {
 		wait.Segment = election.Roll.Segment
 	}
-	c.Await(wait, Never)
+	c.Await(wait, caserun.Never)
 	c.publishRoll()
 }
 
 // publishRoll has the voters' roll submitted, and publishes its notices. If that is later than planned, it moves the last days for
 // objections and for their answers. It returns false if the task has ended without an answer.
-func (c electionCase) publishRoll(how ...Option) bool {
+func (c electionCase) publishRoll(how ...caserun.Option) bool {
 	answer := c.decideByPlan(election.Roll, how...)
 	if c.IsOver() || answer == procedure.NoAnswer {
 		return false
@@ -75,7 +76,7 @@ func (c electionCase) republishRoll() {
 		c.Write("重新核实选民名单", electorateActivities.ReopenElectorate, nil, c.Filing().Case)
 	}
 	reopened := c.Now()
-	if !c.publishRoll(Until(func() bool { return !c.roll.outdated })) && !c.IsOver() {
+	if !c.publishRoll(caserun.Until(func() bool { return !c.roll.outdated })) && !c.IsOver() {
 		c.resumeRoll(reopened)
 		return
 	}
@@ -118,9 +119,9 @@ func (c electionCase) hearRollObjections() {
 		}
 		return
 	}
-	kept, how := c.UsesNewPath(gate.VotersRoll), []Option{Until(outdated)}
+	kept, how := c.UsesNewPath(gate.VotersRoll), []caserun.Option{caserun.Until(outdated)}
 	if kept {
-		how = append(how, Provided(c.checkRollReady))
+		how = append(how, caserun.Provided(c.checkRollReady))
 	}
 	answer := c.decideByPlan(election.Objections, how...)
 	if answer == procedure.NoAnswer {
@@ -151,7 +152,7 @@ func (c electionCase) isRollCorrectedSince(at time.Time, voters int64) bool {
 }
 
 // checkRollReady refuses to settle the roll while an objection is unanswered, or a voter is also on another community's roll.
-func (c electionCase) checkRollReady(k Case, _ string, _ procedure.Answer) error {
+func (c electionCase) checkRollReady(k caserun.Case, _ string, _ procedure.Answer) error {
 	at := electorate.Place{District: c.Filing().District, Community: c.matter.Community, Day: c.matter.Day.String()}
 	return k.CheckReady("核对选民名单", electorateActivities.ReadyElectorate, c.Filing().Case, at)
 }

@@ -12,6 +12,7 @@ import (
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/committee"
 	"gongzhi/procedure/election/ruling"
+	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )
 
@@ -23,15 +24,17 @@ var complaintActivities *count.Orders
 
 // rulingCase is a complaint against an election, or its annulment.
 type rulingCase struct {
-	Case
+	caserun.Case
 	matter *ruling.Facts
 }
 
 // openRuling opens the case of a complaint against an election or of its annulment. The case is irrevocable from the start.
 func openRuling(ctx workflow.Context, def procedure.Procedure, filing procedure.Filing) (rulingCase, error) {
 	var matter ruling.Facts
-	describe := func() Facts { return Facts{Title: matter.Title, Communities: []string{matter.Community}} }
-	k, err := Open(ctx, def, filing, &matter, describe)
+	describe := func() caserun.Facts {
+		return caserun.Facts{Title: matter.Title, Communities: []string{matter.Community}}
+	}
+	k, err := caserun.Open(ctx, def, filing, &matter, describe)
 	if err != nil {
 		return rulingCase{}, err
 	}
@@ -40,7 +43,7 @@ func openRuling(ctx workflow.Context, def procedure.Procedure, filing procedure.
 }
 
 // decideAndPost runs a stage, publishes the notices that follow its answer, and returns the answer.
-func (c rulingCase) decideAndPost(stage procedure.Stage, how ...Option) procedure.Answer {
+func (c rulingCase) decideAndPost(stage procedure.Stage, how ...caserun.Option) procedure.Answer {
 	answer := c.Decide(stage, how...)
 	for _, n := range c.matter.Notices(stage.Name, answer, c.Filing().Figures) {
 		c.Post(n)
@@ -65,21 +68,21 @@ func ElectionComplaint(ctx workflow.Context, filing procedure.Filing) (procedure
 		notes = append(notes, ruling.Irreversible)
 	}
 	level, subject := c.matter.Level(), strings.Join(notes, "。")
-	lastDay := func(k Case) calendar.Date {
+	lastDay := func(k caserun.Case) calendar.Date {
 		return k.DeadlineFrom(c.matter.Received.Start(), level.Decide.Title, calendar.Days(int(filing.Figures[ruling.DecisionFigure]))).Day
 	}
 	day := lastDay(c.Case)
-	due := func() Option { return DueOn(day) } // a correction may move the day
-	c.RedateOnCorrection("received", func(k Case) calendar.Date {
+	due := func() caserun.Option { return caserun.DueOn(day) } // a correction may move the day
+	c.RedateOnCorrection("received", func(k caserun.Case) calendar.Date {
 		day = lastDay(k)
 		return day
 	})
 	for !c.IsOver() {
 		var by procedure.Actor
-		stage, answer := level.Decide, c.decideAndPost(level.Decide, due(), About(subject), AnsweredBy(&by))
+		stage, answer := level.Decide, c.decideAndPost(level.Decide, due(), caserun.About(subject), caserun.AnsweredBy(&by))
 		if answer == election.Recount {
 			c.orderRecount(by)
-			stage, answer = level.Recount, c.decideAndPost(level.Recount, due(), About(recountAdvice))
+			stage, answer = level.Recount, c.decideAndPost(level.Recount, due(), caserun.About(recountAdvice))
 		}
 		if answer == ruling.Reseat {
 			if c.decideAndPost(level.Reseat, due()) == procedure.Submit {
@@ -142,7 +145,7 @@ func (c rulingCase) carryOutAnnulment() string {
 	}
 	for why := ""; ; {
 		var by procedure.Actor
-		if c.Decide(ruling.Repeat, About(why), AnsweredBy(&by)) != procedure.Submit {
+		if c.Decide(ruling.Repeat, caserun.About(why), caserun.AnsweredBy(&by)) != procedure.Submit {
 			return c.matter.Finding() + "；重新选举另行发起"
 		}
 		kind, form := election.Kind, map[string]any{"community": c.matter.Community, "day": c.matter.Day, "repeats": c.Filing().Case}
@@ -151,7 +154,7 @@ func (c rulingCase) carryOutAnnulment() string {
 		} else {
 			form["term"], form["chooser"] = c.matter.Term, c.matter.Chooser
 		}
-		child := c.Launch(Subcase{Key: "repeat", Kind: kind, By: by, Form: form})
+		child := c.Launch(caserun.Subcase{Key: "repeat", Kind: kind, By: by, Form: form})
 		switch {
 		case child == nil: // the case is over
 			return ""
@@ -165,8 +168,8 @@ func (c rulingCase) carryOutAnnulment() string {
 // ElectionPostponement is the workflow in which the district postpones the regular elections (换届); running elections get new days.
 func ElectionPostponement(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter ruling.Postponing
-	describe := func() Facts { return Facts{Title: matter.Title, Communities: matter.Communities} }
-	c, err := Open(ctx, ruling.Postponements(), filing, &matter, describe)
+	describe := func() caserun.Facts { return caserun.Facts{Title: matter.Title, Communities: matter.Communities} }
+	c, err := caserun.Open(ctx, ruling.Postponements(), filing, &matter, describe)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
@@ -180,7 +183,7 @@ func ElectionPostponement(ctx workflow.Context, filing procedure.Filing) (proced
 	var refused []string
 	c.Write("变更各社区的选举日", postponementActivities.MoveElections, &refused, filing.Case, filing.Initiator)
 	if len(refused) > 0 {
-		c.Decide(ruling.Follow, About(strings.Join(refused, "；")))
+		c.Decide(ruling.Follow, caserun.About(strings.Join(refused, "；")))
 	}
 	return c.Close(procedure.Completed, "批准延期到"+matter.Until.Long())
 }

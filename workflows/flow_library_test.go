@@ -14,6 +14,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
 	"gongzhi/workflows/forecast"
+	"gongzhi/workflows/interpreter"
 )
 
 // staffed is a district in which every post is held.
@@ -29,7 +30,7 @@ func (s staffed) Holders(ctx context.Context, q record.HolderQuery) ([]procedure
 func rehearse(t judge, d *flow.Definition, way flow.Way) []procedure.Event {
 	t.Helper()
 	c := staffed{&harness{cal: calendar.Official(), street: "XW-01"}}
-	events, err := forecast.Rehearse(context.Background(), forecast.Case{Workflow: Flow, Filing: procedure.Filing{District: "XW"}, Calendar: c.cal,
+	events, err := forecast.Rehearse(context.Background(), forecast.Case{Workflow: interpreter.Flow, Filing: procedure.Filing{District: "XW"}, Calendar: c.cal,
 		Plan: (&activities.Activities{Directory: c, Calendars: c}).Plan}, d, way, at(monday))
 	require.NoError(t, err)
 	return events

@@ -15,6 +15,8 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
+	"gongzhi/workflows/caserun"
+	"gongzhi/workflows/interpreter"
 )
 
 // Random cases move to a random version of their definition, at a random moment.
@@ -114,11 +116,11 @@ func playSteps(t judge, d *flow.Definition, form flow.Values, step func(c *harne
 		c.RegisterDelayedCallback(func() { tick(n + 1) }, step(c, n))
 	}
 	c.RegisterDelayedCallback(func() { tick(0) }, time.Minute)
-	c.RegisterWorkflowWithOptions(Journalled(Flow), workflow.RegisterOptions{Name: "flow"})
+	c.RegisterWorkflowWithOptions(caserun.Journalled(interpreter.Flow), workflow.RegisterOptions{Name: "flow"})
 	filing := flowFiling(d, street("XW-01"), form)
 	c.ExecuteWorkflow("flow", filing)
 	require.NoError(t, c.GetWorkflowError())
-	c.requireReplay(Flow, filing)
+	c.requireReplay(interpreter.Flow, filing)
 	require.Empty(t, c.broken)
 	require.Empty(t, c.ledger().faults)
 	return c

@@ -13,6 +13,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
 	"gongzhi/rules"
+	"gongzhi/workflows/interpreter"
 )
 
 // Random definitions go to the checker and to the workflow, which must say the same of them.
@@ -208,7 +209,7 @@ func TestProperty_NothingUnprovenHappens(t *testing.T) {
 			{Name: "quota", Is: fmt.Sprint(quota)}, {Name: "cost", Is: fmt.Sprint(min(quota, sums.Draw(t, "cost")))},
 			{Name: flow.FiledOn, Is: "2026-09-07"}, {Name: "born", Is: rapid.SampledFrom([]string{"1946-09-07", "1946-09-08"}).Draw(t, "born")},
 			unitsValue("places", "0101", "0201")}
-		for _, e := range riot(t, Flow, flowFiling(d, street("XW-01"), form), stages) {
+		for _, e := range riot(t, interpreter.Flow, flowFiling(d, street("XW-01"), form), stages) {
 			switch e.Type {
 			case procedure.StageEntered:
 				stage := payload[procedure.Entered](e).Stage

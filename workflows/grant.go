@@ -11,19 +11,20 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
 	"gongzhi/procedure/purchase/grant"
+	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )
 
 // Grant is the workflow of a call for projects (公益创投), from its scheme to the outcome of all projects.
 func Grant(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter grant.Facts
-	describe := func() Facts { return Facts{Title: matter.Title, Communities: matter.Communities} }
-	k, err := Open(ctx, grant.Procedure(), filing, &matter, describe)
+	describe := func() caserun.Facts { return caserun.Facts{Title: matter.Title, Communities: matter.Communities} }
+	k, err := caserun.Open(ctx, grant.Procedure(), filing, &matter, describe)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
 	c := grantCase{k, &matter, &grantFunds{taken: map[int]bool{}}}
-	c.OnCorrection(func(Case, procedure.Correction) {
+	c.OnCorrection(func(caserun.Case, procedure.Correction) {
 		if c.AbortNotice() != nil {
 			c.SetAbortNotice(new(matter.Notice(grant.NoticeVoid)))
 		}
@@ -54,7 +55,7 @@ func Grant(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, er
 }
 
 type grantCase struct {
-	Case
+	caserun.Case
 	matter *grant.Facts
 	*grantFunds
 }
@@ -76,7 +77,7 @@ func (p *grantFunds) allocate(place int, fen int64) {
 }
 
 // onLane returns a copy of c that runs on k's lane and shares c's state.
-func (c grantCase) onLane(k Case) grantCase {
+func (c grantCase) onLane(k caserun.Case) grantCase {
 	c.Case = k
 	return c
 }
@@ -109,10 +110,10 @@ func (c grantCase) collectProposals() {
 	if c.Decide(grant.Notice) == procedure.Publish {
 		c.postNotice(grant.NoticeCall)
 	}
-	awaitSubmissionDeadline(c.Case, grant.Change, func() (calendar.Date, time.Time) { return c.matter.Last, c.matter.Last.End() }, func(k Case, end time.Time, moved func() bool) {
+	awaitSubmissionDeadline(c.Case, grant.Change, func() (calendar.Date, time.Time) { return c.matter.Last, c.matter.Last.End() }, func(k caserun.Case, end time.Time, moved func() bool) {
 		k.Await(procedure.Waiting{What: "proposals", For: "社会组织申报截止", Court: procedure.Time, Outside: true, Until: &end,
 			Basis: grant.Notice.Basis, Segment: grant.Notice.Segment}, moved)
-	}, func(k Case) { c.onLane(k).postNotice(grant.NoticeChange) })
+	}, func(k caserun.Case) { c.onLane(k).postNotice(grant.NoticeChange) })
 }
 
 // judgeProposals runs the steps from the screening to the answer that publishes the list, and then returns Publish. It returns Submit
@@ -126,7 +127,7 @@ func (c grantCase) judgeProposals() procedure.Answer {
 	if !c.selectProjects() {
 		return procedure.Object
 	}
-	c.Decide(grant.Result, AnsweredBy(&c.clerk))
+	c.Decide(grant.Result, caserun.AnsweredBy(&c.clerk))
 	return procedure.Publish
 }
 
@@ -171,10 +172,10 @@ func (c grantCase) selectProjects() bool {
 // the list is drawn up again, even if the case was to return straight to the street's head (直达).
 func (c grantCase) reviewProposals() procedure.Answer {
 	stale := false // the list is older than the review
-	step := func(s procedure.Stage, outdates bool) ChainLink {
-		return One(s).Before(func(Case, bool) { stale = outdates }).After(func(Case, procedure.Answer) { c.reviewed = true })
+	step := func(s procedure.Stage, outdates bool) caserun.ChainLink {
+		return caserun.One(s).Before(func(caserun.Case, bool) { stale = outdates }).After(func(caserun.Case, procedure.Answer) { c.reviewed = true })
 	}
-	decision := One(grant.Decision).Before(func(k Case, _ bool) {
+	decision := caserun.One(grant.Decision).Before(func(k caserun.Case, _ bool) {
 		if stale && k.UsesNewPath(gate.NewGrantListAfterReview) {
 			stale = false
 			k.Decide(grant.Selection)
@@ -187,12 +188,12 @@ func (c grantCase) reviewProposals() procedure.Answer {
 func (c grantCase) runProjects() {
 	c.Phase(procedure.Executing, "名单已公布，逐个项目签订协议")
 	c.unallocated = c.matter.Budget
-	var lanes []func(Case)
+	var lanes []func(caserun.Case)
 	for i, r := range c.matter.Ranking {
 		if r.Fen > 0 {
 			c.allocate(i+1, r.Fen)
 			child := c.launchProject(i+1, r.Fen, c.clerk)
-			lanes = append(lanes, func(k Case) { c.onLane(k).followProject(i+1, r.Fen, child) })
+			lanes = append(lanes, func(k caserun.Case) { c.onLane(k).followProject(i+1, r.Fen, child) })
 		}
 	}
 	c.Together(lanes...)
@@ -201,15 +202,15 @@ func (c grantCase) runProjects() {
 // launchProject opens the child case of the project at a place of the ranking, with its funding in fen, in the name of by.
 func (c grantCase) launchProject(place int, fen int64, by procedure.Actor) *procedure.Child {
 	form := c.matter.ProjectForm(c.Filing().Case, place, fen)
-	return c.Launch(Subcase{Key: strconv.Itoa(place), Kind: grant.Project, By: by, Segment: grant.Succession.Segment, Form: form})
+	return c.Launch(caserun.Subcase{Key: strconv.Itoa(place), Kind: grant.Project, By: by, Segment: grant.Succession.Segment, Form: form})
 }
 
 // followProject waits for a project's outcome and counts it. If its organisation declines, the money is offered to the next reserve
 // that the budget allows. A project that could not be opened is retried once a user has removed the cause.
 func (c grantCase) followProject(place int, fen int64, child *procedure.Child) {
 	for {
-		by, which := c.clerk, About(fmt.Sprintf(grant.PlaceSubject, place))
-		for child != nil && child.Case == "" && c.Decide(grant.Opening, which, AnsweredBy(&by)) == procedure.Submit {
+		by, which := c.clerk, caserun.About(fmt.Sprintf(grant.PlaceSubject, place))
+		for child != nil && child.Case == "" && c.Decide(grant.Opening, which, caserun.AnsweredBy(&by)) == procedure.Submit {
 			child = c.launchProject(place, fen, by)
 		}
 		o := c.Result(child)
@@ -228,7 +229,7 @@ func (c grantCase) followProject(place int, fen int64, child *procedure.Child) {
 		}
 		fen = c.matter.Ranking[place-1].Asked
 		c.allocate(place, fen) // reserve it during the decision, so that no other lane takes it
-		if c.Decide(grant.Succession, About(fmt.Sprintf(grant.PlaceSubject, place))) != procedure.Agree {
+		if c.Decide(grant.Succession, caserun.About(fmt.Sprintf(grant.PlaceSubject, place))) != procedure.Agree {
 			c.unallocated += fen
 			return
 		}

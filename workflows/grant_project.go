@@ -10,13 +10,14 @@ import (
 	"gongzhi/procedure/purchase"
 	"gongzhi/procedure/purchase/grant/project"
 	"gongzhi/rules"
+	"gongzhi/workflows/caserun"
 )
 
 // GrantProject is the workflow of one project of a call, from its agreement to the final settlement.
 func GrantProject(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter project.Facts
-	describe := func() Facts { return Facts{Title: matter.Title, Communities: matter.Communities} }
-	k, err := Open(ctx, project.Procedure(), filing, &matter, describe)
+	describe := func() caserun.Facts { return caserun.Facts{Title: matter.Title, Communities: matter.Communities} }
+	k, err := caserun.Open(ctx, project.Procedure(), filing, &matter, describe)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
@@ -56,7 +57,7 @@ func GrantProject(ctx workflow.Context, filing procedure.Filing) (procedure.Outc
 }
 
 type projectCase struct {
-	Case
+	caserun.Case
 	matter *project.Facts
 	paid   *int64 // fen so far
 }
@@ -64,15 +65,15 @@ type projectCase struct {
 // isTerminated reports whether an amendment has ended the project early. The case itself goes on to settle the accounts.
 func (c projectCase) isTerminated() bool { return c.Amendments(project.Termination) > 0 }
 
-func (c projectCase) decideUnlessTerminated(s procedure.Stage, opts ...Option) procedure.Answer {
+func (c projectCase) decideUnlessTerminated(s procedure.Stage, opts ...caserun.Option) procedure.Answer {
 	if c.isTerminated() {
 		return procedure.NoAnswer
 	}
-	return c.Decide(s, append(opts, Until(c.isTerminated))...)
+	return c.Decide(s, append(opts, caserun.Until(c.isTerminated))...)
 }
 
 // payInstalment runs the payment stage s through ask, and adds fen to *c.paid if it was paid. It does nothing unless fen is positive.
-func (c projectCase) payInstalment(s procedure.Stage, fen int64, ask func(procedure.Stage, ...Option) procedure.Answer) {
+func (c projectCase) payInstalment(s procedure.Stage, fen int64, ask func(procedure.Stage, ...caserun.Option) procedure.Answer) {
 	if fen > 0 && ask(s, withCashier(c.matter)) == procedure.Paid {
 		*c.paid += fen
 	}
@@ -99,7 +100,7 @@ func (c projectCase) runAcceptance() {
 	c.decideUnlessTerminated(project.Opinion)
 	c.decideUnlessTerminated(project.Acceptance)
 	moot := func() bool { return c.isTerminated() || c.matter.Refused == 0 } // a correction may leave nothing to mend
-	for !moot() && c.Decide(project.Rework, Until(moot)) == procedure.Submit {
+	for !moot() && c.Decide(project.Rework, caserun.Until(moot)) == procedure.Submit {
 		c.decideUnlessTerminated(project.Acceptance)
 	}
 }

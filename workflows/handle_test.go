@@ -9,6 +9,7 @@ import (
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/procedure"
+	"gongzhi/workflows/caserun"
 )
 
 // oneTask runs the handlers of two updates directly after each other, as Temporal does when both arrive in one workflow task.
@@ -38,13 +39,13 @@ func (h *heldUpdates) ExecuteUpdate(ctx workflow.Context, in *interceptor.Update
 func TestHandle_OneCommandAtATime(t *testing.T) {
 	t.Parallel()
 	paying := func(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, error) {
-		c := NewCase(ctx, procedure.Procedure{Kind: "trial"}, f, Facts{Title: "试办"})
+		c := caserun.NewCase(ctx, procedure.Procedure{Kind: "trial"}, f, caserun.Facts{Title: "试办"})
 		c.Decide(trialStage("pay", officeSeat, ""))
 		c.Forbid()
 		c.Decide(trialStage("papers", clerkSeat, ""))
 		return c.Close(procedure.Completed, "已发放")
 	}
-	for name, wf := range map[string]Func{"with a journal": Journalled(paying), "of an earlier release": paying} {
+	for name, wf := range map[string]caserun.Func{"with a journal": caserun.Journalled(paying), "of an earlier release": paying} {
 		t.Run(name, func(t *testing.T) {
 			c := trialHarness(t)
 			c.SetWorkerOptions(worker.Options{DeadlockDetectionTimeout: patience, Interceptors: []interceptor.WorkerInterceptor{&oneTask{}}})

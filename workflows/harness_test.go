@@ -27,6 +27,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
 	"gongzhi/rules"
+	"gongzhi/workflows/caserun"
 )
 
 // judge is a test, or one try of a property.
@@ -388,7 +389,7 @@ func (c *harness) run(f procedure.Filing) procedure.Outcome {
 }
 
 // play plays any workflow of the kit.
-func (c *harness) play(wf Func, f procedure.Filing) procedure.Outcome {
+func (c *harness) play(wf caserun.Func, f procedure.Filing) procedure.Outcome {
 	c.t.Helper()
 	c.RegisterWorkflowWithOptions((func(workflow.Context, procedure.Filing) (procedure.Outcome, error))(c.restarting(wf)), workflow.RegisterOptions{Name: string(f.Kind)})
 	c.OnSignalExternalWorkflow(mock.Anything, mock.Anything, "", procedure.FamilySignal, mock.Anything).Return(c.kin.hear)

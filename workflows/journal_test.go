@@ -21,18 +21,20 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
+	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
+	"gongzhi/workflows/interpreter"
 )
 
 // recordedMoves returns the journal that came with the events since the last checkpoint, its filing, and those events.
-func (c *harness) recordedMoves(f procedure.Filing) (procedure.Filing, []Move, []procedure.Event) {
-	var moves []Move
+func (c *harness) recordedMoves(f procedure.Filing) (procedure.Filing, []caserun.Move, []procedure.Event) {
+	var moves []caserun.Move
 	events := c.events
 	for i, e := range c.events {
 		if e.Inputs == nil {
 			continue
 		}
-		var more []Move
+		var more []caserun.Move
 		c.must(json.Unmarshal(e.Inputs.Moves, &more))
 		if len(more) > 0 && more[0].Begin {
 			moves = nil
@@ -54,7 +56,7 @@ func (c *harness) recordedMoves(f procedure.Filing) (procedure.Filing, []Move, [
 	return f, moves, events
 }
 
-func replayMoves(wf Func, f procedure.Filing, moves []Move) (out Replayed, err error) {
+func replayMoves(wf caserun.Func, f procedure.Filing, moves []caserun.Move) (out caserun.Replayed, err error) {
 	var s testsuite.WorkflowTestSuite
 	s.SetLogger(log.NewStructuredLogger(slog.New(slog.DiscardHandler)))
 	env := s.NewTestWorkflowEnvironment()
@@ -62,14 +64,14 @@ func replayMoves(wf Func, f procedure.Filing, moves []Move) (out Replayed, err e
 	env.SetTestTimeout(patience)
 	env.SetWorkerOptions(worker.Options{DeadlockDetectionTimeout: patience})
 	env.ExecuteWorkflow(func(ctx workflow.Context) error {
-		out, err = Replay(ctx, wf, f, moves, time.Time{})
+		out, err = caserun.Replay(ctx, wf, f, moves, time.Time{})
 		return nil
 	})
 	return out, errors.Join(err, env.GetWorkflowError())
 }
 
 // requireReplay checks that the journal of a case gives its record again, to the last byte.
-func (c *harness) requireReplay(wf Func, f procedure.Filing) {
+func (c *harness) requireReplay(wf caserun.Func, f procedure.Filing) {
 	c.t.Helper()
 	f, moves, recorded := c.recordedMoves(f)
 	replayed, err := replayMoves(wf, f, moves)
@@ -83,16 +85,16 @@ func (c *harness) requireReplay(wf Func, f procedure.Filing) {
 }
 
 // restarting is Journalled within one test environment, which starts no new runs itself.
-func (c *harness) restarting(wf Func) Func {
+func (c *harness) restarting(wf caserun.Func) caserun.Func {
 	return func(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, error) {
-		outcome, err := Journalled(wf)(ctx, f)
+		outcome, err := caserun.Journalled(wf)(ctx, f)
 		for next := new(workflow.ContinueAsNewError); errors.As(err, &next); {
 			var filing procedure.Filing
 			var head int64
 			var script []byte
 			c.must(converter.GetDefaultDataConverter().FromPayloads(next.Input, &filing, &head, &script))
 			c.runs = append(c.runs, next.Input.Size())
-			outcome, err = Recovered(func(procedure.Filing) Func { return wf })(ctx, filing, head, script)
+			outcome, err = caserun.Recovered(func(procedure.Filing) caserun.Func { return wf })(ctx, filing, head, script)
 		}
 		return outcome, err
 	}
@@ -162,7 +164,7 @@ func TestJournal_ACheckpointDoesNotGrow(t *testing.T) {
 		}
 	}
 
-	require.Equal(t, procedure.Completed, c.play(Flow, f).State)
+	require.Equal(t, procedure.Completed, c.play(interpreter.Flow, f).State)
 
 	require.Equal(t, 2*months, c.count(procedure.TaskAnswered))
 	require.Equal(t, 2*months, c.count(procedure.TaskOpened))
@@ -176,7 +178,7 @@ func TestJournal_AnEarlierRunChangesOver(t *testing.T) {
 	f := flowFiling(monthly(2), street("XW-01"), flow.Values{unitsValue("places", "0101", "0102")})
 	c.say("2026-10-09 10:00", "report", director("0101"), procedure.Agree, "")
 	c.at("2026-10-09 10:30", func() { c.SetContinueAsNewSuggested(true) })
-	c.ExecuteWorkflow(Flow, f)
+	c.ExecuteWorkflow(interpreter.Flow, f)
 	var next *workflow.ContinueAsNewError
 	require.ErrorAs(t, c.GetWorkflowError(), &next)
 	c.must(converter.GetDefaultDataConverter().FromPayloads(next.Input, &f))
@@ -188,7 +190,7 @@ func TestJournal_AnEarlierRunChangesOver(t *testing.T) {
 	second.say("2026-11-10 10:00", "report", director("0101"), procedure.Agree, "")
 	second.say("2026-11-10 11:00", "report", director("0102"), procedure.Agree, "")
 
-	require.Equal(t, procedure.Completed, second.play(Flow, f).State)
+	require.Equal(t, procedure.Completed, second.play(interpreter.Flow, f).State)
 	require.Equal(t, 4, second.count(procedure.TaskOpened))
 	require.Equal(t, 4, second.count(procedure.WaitClosed))
 	require.Equal(t, 1, second.checkpoints())
@@ -196,9 +198,9 @@ func TestJournal_AnEarlierRunChangesOver(t *testing.T) {
 
 // A change that is made after a move was recorded does not apply to that move.
 func TestJournal_KeepsTheCodePathsThatItTook(t *testing.T) {
-	release := func(changes ...string) Func {
+	release := func(changes ...string) caserun.Func {
 		return func(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, error) {
-			c := NewCase(ctx, procedure.Procedure{Kind: "trial"}, f, Facts{Title: "试办"})
+			c := caserun.NewCase(ctx, procedure.Procedure{Kind: "trial"}, f, caserun.Facts{Title: "试办"})
 			taken := slices.DeleteFunc(slices.Clone(changes), func(change string) bool { return !c.UsesNewPath(gate.ID(change)) })
 			return c.Close(procedure.Completed, strings.Join(taken, " "))
 		}
@@ -215,11 +217,11 @@ func TestJournal_KeepsTheCodePathsThatItTook(t *testing.T) {
 
 // A decision is read from the journal, so the rule that made it can change.
 func TestJournal_KeepsADecision(t *testing.T) {
-	release := func(rule string) Func {
+	release := func(rule string) caserun.Func {
 		return func(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, error) {
-			c := NewCase(ctx, procedure.Procedure{Kind: "trial"}, f, Facts{Title: "试办"})
+			c := caserun.NewCase(ctx, procedure.Procedure{Kind: "trial"}, f, caserun.Facts{Title: "试办"})
 			var result string
-			c.Fail(Control{Case: c}.ComputeOnce(func() any { return rule }, &result))
+			c.Fail(caserun.Control{Case: c}.ComputeOnce(func() any { return rule }, &result))
 			return c.Close(procedure.Completed, result)
 		}
 	}
@@ -232,13 +234,13 @@ func TestJournal_KeepsADecision(t *testing.T) {
 // A new run whose code makes more of the journal than was recorded must not append that to the record.
 func TestJournal_ANewRunThatDiffersWaitsForOtherCode(t *testing.T) {
 	c := trialHarness(t)
-	script, err := Script{Journal: true, Exact: true, Moves: []Move{{At: at(monday), Begin: true}}}.Encode()
+	script, err := caserun.Script{Journal: true, Exact: true, Moves: []caserun.Move{{At: at(monday), Begin: true}}}.Encode()
 	require.NoError(t, err)
 	closing := func(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, error) {
-		return NewCase(ctx, procedure.Procedure{Kind: "trial"}, f, Facts{}).Close(procedure.Completed, "")
+		return caserun.NewCase(ctx, procedure.Procedure{Kind: "trial"}, f, caserun.Facts{}).Close(procedure.Completed, "")
 	}
 
-	c.ExecuteWorkflow(Recovered(func(procedure.Filing) Func { return closing }), e6(), int64(1), script)
+	c.ExecuteWorkflow(caserun.Recovered(func(procedure.Filing) caserun.Func { return closing }), e6(), int64(1), script)
 
 	require.ErrorContains(t, c.GetWorkflowError(), "leads to event 2, not 1")
 	require.Empty(t, c.events)
@@ -249,7 +251,7 @@ func TestJournal_AnEarlierRunWithManyLanesChangesOverAtOnce(t *testing.T) {
 	c.OnGetVersion(string(gate.Journal), workflow.DefaultVersion, 1).Return(workflow.DefaultVersion)
 	units := []string{"01", "02", "03", "04", "05", "06", "07", "08", "09"}
 
-	c.ExecuteWorkflow(Journalled(Flow), flowFiling(monthly(2), street("XW-01"), flow.Values{unitsValue("places", units...)}))
+	c.ExecuteWorkflow(caserun.Journalled(interpreter.Flow), flowFiling(monthly(2), street("XW-01"), flow.Values{unitsValue("places", units...)}))
 
 	require.True(t, workflow.IsContinueAsNewError(c.GetWorkflowError()))
 	require.Equal(t, len(units), c.count(procedure.WaitOpened))
@@ -263,7 +265,7 @@ func TestJournal_ManyLanesGetARunWithALongerTimeout(t *testing.T) {
 		units = append(units, strconv.Itoa(n))
 	}
 
-	c.ExecuteWorkflow(Journalled(Flow), flowFiling(monthly(2), street("XW-01"), flow.Values{unitsValue("places", units...)}))
+	c.ExecuteWorkflow(caserun.Journalled(interpreter.Flow), flowFiling(monthly(2), street("XW-01"), flow.Values{unitsValue("places", units...)}))
 
 	var next *workflow.ContinueAsNewError
 	require.ErrorAs(t, c.GetWorkflowError(), &next)

@@ -8,6 +8,7 @@ import (
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/procedure"
+	"gongzhi/workflows/caserun"
 )
 
 // Named amendments (变更).
@@ -31,7 +32,7 @@ func moving(base int64) procedure.Command {
 }
 
 // amendableTrial plays a procedure that has the amendment, in one street.
-func (c *harness) amendableTrial(figures map[string]int64, body func(Case)) {
+func (c *harness) amendableTrial(figures map[string]int64, body func(caserun.Case)) {
 	c.t.Helper()
 	f := e6()
 	f.Kind, c.street = amendable.Kind, streets[0]
@@ -39,16 +40,16 @@ func (c *harness) amendableTrial(figures map[string]int64, body func(Case)) {
 		f.Figures[name] = value
 	}
 	c.play(func(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, error) {
-		facts := Facts{Title: "试办", Communities: communities}
-		k := NewCase(ctx, amendable, f, facts)
-		k.OnAmend(func(json.RawMessage) (Facts, error) { return facts, nil })
+		facts := caserun.Facts{Title: "试办", Communities: communities}
+		k := caserun.NewCase(ctx, amendable, f, facts)
+		k.OnAmend(func(json.RawMessage) (caserun.Facts, error) { return facts, nil })
 		body(k)
 		return k.Close(procedure.Completed, "办成")
 	}, f)
 	require.Empty(c.t, c.ledger().faults)
 }
 
-func inOrder(k Case) {
+func inOrder(k caserun.Case) {
 	k.Decide(stageA)
 	k.Decide(stageC)
 	k.Decide(rightFirst)
@@ -68,8 +69,8 @@ func TestAmendment_OnlyItsDeciderOpensItWithinItsWindow(t *testing.T) {
 	c.order("2026-09-07 13:00", amending(mover), "amend.closed")
 	c.say("2026-09-07 14:00", "d", inspector, procedure.Agree, "")
 
-	c.amendableTrial(nil, func(k Case) {
-		k.OnAmendment(moveDay, func(k Case) { k.Post(procedure.Posted{Title: "变更公告"}) })
+	c.amendableTrial(nil, func(k caserun.Case) {
+		k.OnAmendment(moveDay, func(k caserun.Case) { k.Post(procedure.Posted{Title: "变更公告"}) })
 		inOrder(k)
 	})
 
@@ -86,7 +87,7 @@ func TestAmendment_AFigureNamesTheDecider(t *testing.T) {
 	c.say("2026-09-07 10:02", "move", office, procedure.Abandon, "")
 	c.say("2026-09-07 11:00", "a", office, procedure.Agree, "")
 
-	c.amendableTrial(map[string]int64{"mover": 1}, func(k Case) { k.Decide(stageA) })
+	c.amendableTrial(map[string]int64{"mover": 1}, func(k caserun.Case) { k.Decide(stageA) })
 }
 
 // The task outlasts the step from one stage of the window to the next. The reply that ends the window closes it too.
@@ -126,8 +127,8 @@ func TestAmendment_ConsequencesAndWaitingLanes(t *testing.T) {
 	c.say("2026-09-07 12:00", "d", inspector, procedure.Agree, "")
 	var asOf procedure.AsOf
 
-	c.amendableTrial(nil, func(k Case) {
-		k.OnAmendment(moveDay, func(k Case) { k.Post(procedure.Posted{Title: "变更公告"}) })
+	c.amendableTrial(nil, func(k caserun.Case) {
+		k.OnAmendment(moveDay, func(k caserun.Case) { k.Post(procedure.Posted{Title: "变更公告"}) })
 		k.Await(procedure.Waiting{What: "pause", For: "投票日"}, func() bool { return k.Amendments(moveDay) == 1 })
 		asOf = k.AsOf()
 		k.Decide(rightFirst)
@@ -145,8 +146,8 @@ func TestAmendment_TheCaseWaitsForTheConsequences(t *testing.T) {
 	c.say("2026-09-07 12:00", "a", office, procedure.Agree, "")
 	c.say("2026-09-07 13:00", "d", inspector, procedure.Agree, "")
 
-	c.amendableTrial(nil, func(k Case) {
-		k.OnAmendment(moveDay, func(k Case) { k.Decide(rightFirst) })
+	c.amendableTrial(nil, func(k caserun.Case) {
+		k.OnAmendment(moveDay, func(k caserun.Case) { k.Decide(rightFirst) })
 		k.Decide(stageA)
 	})
 
@@ -167,7 +168,7 @@ func TestAmendment_RefusesAStaleForm(t *testing.T) {
 	})
 	c.say("2026-09-07 15:00", "a", office, procedure.Agree, "")
 
-	c.amendableTrial(nil, func(k Case) {
+	c.amendableTrial(nil, func(k caserun.Case) {
 		k.Decide(stageA)
 		require.Equal(t, 2, k.Amendments(moveDay))
 	})

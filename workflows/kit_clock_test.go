@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/workflows/caserun"
 )
 
 // 暂停, 恢复, 失效, and the demo's time.
@@ -81,8 +82,8 @@ func TestPause_ADayNamedByTheMatterDoesNotMove(t *testing.T) {
 	c.order("2026-09-07 10:00", pausing("review"), "clock.none")
 	c.say("2026-09-07 11:00", "a", office, procedure.Agree, "")
 
-	c.trial(func(k Case) (procedure.Outcome, error) {
-		k.Decide(stage, DueOn(date("2026-10-26")))
+	c.trial(func(k caserun.Case) (procedure.Outcome, error) {
+		k.Decide(stage, caserun.DueOn(date("2026-10-26")))
 		return k.Close(procedure.Completed, "办成")
 	})
 
@@ -98,7 +99,7 @@ func TestPause_WhatTheProcedurePausedAnOfficialCannotResume(t *testing.T) {
 	c.say("2026-09-11 10:00", "b", street("XW-01"), procedure.Agree, "")
 	c.say("2026-09-11 10:00", "b", street("XW-02"), procedure.Agree, "")
 
-	c.trial(func(k Case) (procedure.Outcome, error) {
+	c.trial(func(k caserun.Case) (procedure.Outcome, error) {
 		k.Start("whole", "总期限", *fiveDays, procedure.Basis{})
 		k.Pause("whole", "补正", "申请单位")
 		plain := stageC
@@ -127,7 +128,7 @@ func TestPause_BothMustLetGo(t *testing.T) {
 	c.order("2026-09-11 10:00", resuming, "")
 	c.order("2026-09-11 11:00", withdrawing(clerk), "")
 
-	c.trial(func(k Case) (procedure.Outcome, error) {
+	c.trial(func(k caserun.Case) (procedure.Outcome, error) {
 		first, second := stageA, stageC
 		first.Clock, second.Within = "whole", nil
 		k.Start("whole", "总期限", *fiveDays, procedure.Basis{})
@@ -135,7 +136,7 @@ func TestPause_BothMustLetGo(t *testing.T) {
 		k.Pause("whole", "补正", "申请单位")
 		k.Decide(second)
 		k.Resume("whole")
-		k.Await(procedure.Waiting{For: "等一个日子", Court: procedure.Time}, Never)
+		k.Await(procedure.Waiting{For: "等一个日子", Court: procedure.Time}, caserun.Never)
 		return k.Close(procedure.Completed, "办成")
 	})
 
@@ -144,7 +145,7 @@ func TestPause_BothMustLetGo(t *testing.T) {
 
 var tenDays = procedure.Span{Figure: "urgent_regularisation", Unit: calendar.Workday}
 
-func lapsing(c Case) (procedure.Outcome, error) {
+func lapsing(c caserun.Case) (procedure.Outcome, error) {
 	c.Lapse("补办时限", tenDays, procedure.Basis{}, "逾期未补办，已失效")
 	c.Decide(stageA)
 	c.Stop(c.RunningClock("补办时限"))
@@ -239,9 +240,9 @@ func TestDemoClock_AJumpOverSeveralAlarmsRingsThemInOrder(t *testing.T) {
 	c.jump(2*time.Minute, "2026-12-01 00:00", 1)
 	c.later(3*time.Minute, func() { require.Len(t, c.of(procedure.StageEntered), 1); c.send(withdrawing(clerk), c.must) })
 
-	c.trialOf(demo(1), func(k Case) (procedure.Outcome, error) {
-		k.Together(func(k Case) { k.Decide(stageA) }, func(k Case) {
-			k.Await(procedure.Waiting{For: "等一个日子", Court: procedure.Time, Until: new(at("2026-11-01 00:00"))}, Never)
+	c.trialOf(demo(1), func(k caserun.Case) (procedure.Outcome, error) {
+		k.Together(func(k caserun.Case) { k.Decide(stageA) }, func(k caserun.Case) {
+			k.Await(procedure.Waiting{For: "等一个日子", Court: procedure.Time, Until: new(at("2026-11-01 00:00"))}, caserun.Never)
 		})
 		return k.Close(procedure.Completed, "办成")
 	})

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
+	"gongzhi/workflows/caserun"
 )
 
 // 撤销, 终止, the ends that nobody chose, and what comes twice or too late.
@@ -17,7 +18,7 @@ func withdrawing(by procedure.Actor) procedure.Command {
 }
 
 // approving is approved by the office and then carried out by the meeting.
-func approving(c Case) (procedure.Outcome, error) {
+func approving(c caserun.Case) (procedure.Outcome, error) {
 	c.Decide(stageA)
 	c.Approve()
 	c.OnAbort(procedure.Cleanup{Rows: []procedure.Registered{{Register: "项目清单", State: "已中止"}}})
@@ -80,7 +81,7 @@ func TestWithdraw_NotOnceSealed(t *testing.T) {
 	c.order("2026-09-07 10:00", withdrawing(clerk), "case.sealed")
 	c.say("2026-09-07 11:00", "a", office, procedure.Agree, "")
 
-	o := c.trial(func(k Case) (procedure.Outcome, error) {
+	o := c.trial(func(k caserun.Case) (procedure.Outcome, error) {
 		k.Forbid()
 		k.Decide(stageA)
 		return k.Close(procedure.Completed, "办成")
@@ -117,9 +118,9 @@ func TestCancelledInTheEngineWhileSeveralLanesWait(t *testing.T) {
 	c := trialHarness(t)
 	c.at("2026-09-08 10:00", c.CancelWorkflow)
 
-	o := c.trial(func(k Case) (procedure.Outcome, error) {
-		k.Together(func(k Case) { k.Decide(stageB) }, func(k Case) {
-			k.Await(procedure.Waiting{For: "等一个日子", Court: procedure.Time, Until: new(at("2026-12-01 00:00"))}, Never)
+	o := c.trial(func(k caserun.Case) (procedure.Outcome, error) {
+		k.Together(func(k caserun.Case) { k.Decide(stageB) }, func(k caserun.Case) {
+			k.Await(procedure.Waiting{For: "等一个日子", Court: procedure.Time, Until: new(at("2026-12-01 00:00"))}, caserun.Never)
 		})
 		return k.Close(procedure.Completed, "办成")
 	})

@@ -14,6 +14,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/grant"
+	"gongzhi/workflows/caserun"
 )
 
 // kinship stands for the other cases: it gives numbers to those that are opened, and keeps what they are told.
@@ -67,13 +68,13 @@ func (k *kinship) hear(_, id, _, _ string, news any) error {
 // renewal is the order of an election in a community: the Party organisation first, then the residents' committee. Each is a case of its
 // own, which somebody there decides to begin.
 func renewal(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, error) {
-	c := NewCase(ctx, procedure.Procedure{Kind: familyKind}, f, Facts{Title: "槐荫社区换届", Communities: communities[:1]})
+	c := caserun.NewCase(ctx, procedure.Procedure{Kind: familyKind}, f, caserun.Facts{Title: "槐荫社区换届", Communities: communities[:1]})
 	var who procedure.Actor
 	elect := func(key string) procedure.CaseState {
 		var child *procedure.Child
 		for asked := true; asked; asked = child != nil && child.Refused != "" {
-			c.Decide(trialStage("begin-"+key, procedure.Seat{Role: procedure.CommunityDirector, Where: procedure.AtCommunities}, procedure.Single), AnsweredBy(&who))
-			child = c.Launch(Subcase{Key: key, Kind: "election-" + procedure.Kind(key), By: who, Form: map[string]string{"community": "0101"}, Ends: key == "party"})
+			c.Decide(trialStage("begin-"+key, procedure.Seat{Role: procedure.CommunityDirector, Where: procedure.AtCommunities}, procedure.Single), caserun.AnsweredBy(&who))
+			child = c.Launch(caserun.Subcase{Key: key, Kind: "election-" + procedure.Kind(key), By: who, Form: map[string]string{"community": "0101"}, Ends: key == "party"})
 		}
 		return c.Result(child).State
 	}
@@ -215,7 +216,7 @@ func TestFamily_ChildEndsWithItsParent(t *testing.T) {
 		if sealed {
 			c.say("2026-09-08 11:00", "a", meeting, procedure.Agree, "")
 		}
-		o := c.trialOf(child(), func(k Case) (procedure.Outcome, error) {
+		o := c.trialOf(child(), func(k caserun.Case) (procedure.Outcome, error) {
 			if sealed {
 				k.Forbid()
 			}
@@ -234,11 +235,11 @@ func TestFamily_ChildEndsWithItsParent(t *testing.T) {
 func TestFamily_ANewRunKnowsTheChildren(t *testing.T) {
 	t.Parallel()
 	body := func(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, error) {
-		c := NewCase(ctx, procedure.Procedure{Kind: familyKind}, f, Facts{Title: "换届"})
-		party := c.Launch(Subcase{Key: "party"})
-		committee := c.Launch(Subcase{Key: "committee"})
+		c := caserun.NewCase(ctx, procedure.Procedure{Kind: familyKind}, f, caserun.Facts{Title: "换届"})
+		party := c.Launch(caserun.Subcase{Key: "party"})
+		committee := c.Launch(caserun.Subcase{Key: "committee"})
 		if f.Resume == nil {
-			return c.ContinueAsNew(1, &UnitLanes{})
+			return c.ContinueAsNew(1, &caserun.UnitLanes{})
 		}
 		return c.Close(procedure.Completed, c.Result(party).Result+"，"+c.Result(committee).Result)
 	}

@@ -12,6 +12,8 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/catalog"
 	"gongzhi/procedure/flow"
+	"gongzhi/workflows/caserun"
+	"gongzhi/workflows/interpreter"
 )
 
 // Procedures that are written as data: 我要报事 as the library has it, and one that uses every verb.
@@ -158,7 +160,7 @@ func TestFlow_ALaterFormatWaits(t *testing.T) {
 	d := everyVerb()
 	d.Format = flow.Format + 1
 	c := newHarness(t, monday)
-	c.ExecuteWorkflow(Journalled(Flow), flowFiling(d, clerk, nil))
+	c.ExecuteWorkflow(caserun.Journalled(interpreter.Flow), flowFiling(d, clerk, nil))
 	require.ErrorAs(t, c.GetWorkflowError(), new(*temporal.PanicError))
 }
 

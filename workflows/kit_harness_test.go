@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/workflows/caserun"
 )
 
 // Small procedures to try the kit with: one body or several, five working days, every kind of answer.
@@ -38,35 +39,35 @@ func trialStage(name string, seat procedure.Seat, sign procedure.Sign) procedure
 }
 
 // deciding is the procedure of one stage; its outcome says what was answered.
-func deciding(stage procedure.Stage) func(Case) (procedure.Outcome, error) {
-	return func(c Case) (procedure.Outcome, error) {
+func deciding(stage procedure.Stage) func(caserun.Case) (procedure.Outcome, error) {
+	return func(c caserun.Case) (procedure.Outcome, error) {
 		return c.Close(procedure.Completed, string(c.Decide(stage)))
 	}
 }
 
 // chaining is the procedure of several stages, one after the other.
-func chaining(stages ...procedure.Stage) func(Case) (procedure.Outcome, error) {
-	return func(c Case) (procedure.Outcome, error) {
-		steps := make([]ChainLink, len(stages))
+func chaining(stages ...procedure.Stage) func(caserun.Case) (procedure.Outcome, error) {
+	return func(c caserun.Case) (procedure.Outcome, error) {
+		steps := make([]caserun.ChainLink, len(stages))
 		for i, s := range stages {
-			steps[i] = One(s)
+			steps[i] = caserun.One(s)
 		}
 		return c.Close(procedure.Completed, string(c.Chain(steps...)))
 	}
 }
 
 // trial plays a procedure written in a test.
-func (c *harness) trial(body func(Case) (procedure.Outcome, error)) procedure.Outcome {
+func (c *harness) trial(body func(caserun.Case) (procedure.Outcome, error)) procedure.Outcome {
 	c.t.Helper()
 	f := e6()
 	f.Kind = "trial"
 	return c.trialOf(f, body)
 }
 
-func (c *harness) trialOf(f procedure.Filing, body func(Case) (procedure.Outcome, error)) procedure.Outcome {
+func (c *harness) trialOf(f procedure.Filing, body func(caserun.Case) (procedure.Outcome, error)) procedure.Outcome {
 	c.t.Helper()
 	return c.play(func(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, error) {
-		return body(NewCase(ctx, procedure.Procedure{Kind: "trial", Pauses: procedure.AdmissionOffice}, f, Facts{Title: "试办", Communities: communities}))
+		return body(caserun.NewCase(ctx, procedure.Procedure{Kind: "trial", Pauses: procedure.AdmissionOffice}, f, caserun.Facts{Title: "试办", Communities: communities}))
 	}, f)
 }
 

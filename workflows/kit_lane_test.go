@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
+	"gongzhi/workflows/caserun"
 )
 
 // Chains side by side: each returns and takes back within its own lane.
@@ -32,11 +33,11 @@ func (c *harness) lanes() (left, right string) {
 }
 
 // sideBySide runs two chains at once.
-func sideBySide(k Case) (procedure.Outcome, error) {
+func sideBySide(k caserun.Case) (procedure.Outcome, error) {
 	var left, right procedure.Answer
 	k.Together(
-		func(k Case) { left = k.Chain(One(leftFirst), One(leftLast)) },
-		func(k Case) { right = k.Chain(One(rightFirst), One(rightLast)) },
+		func(k caserun.Case) { left = k.Chain(caserun.One(leftFirst), caserun.One(leftLast)) },
+		func(k caserun.Case) { right = k.Chain(caserun.One(rightFirst), caserun.One(rightLast)) },
 	)
 	return k.Close(procedure.Completed, string(left+"、"+right))
 }
@@ -116,13 +117,13 @@ func TestSideBySide_AChainWithinAStep(t *testing.T) {
 	c.say("2026-09-07 17:00", "a", office, procedure.Agree, "")
 	c.say("2026-09-07 18:00", "c", meeting, procedure.Agree, "")
 
-	c.trial(func(k Case) (procedure.Outcome, error) {
-		within := One(stageC).Before(func(k Case, _ bool) {
+	c.trial(func(k caserun.Case) (procedure.Outcome, error) {
+		within := caserun.One(stageC).Before(func(k caserun.Case, _ bool) {
 			if k.Rounds(stageC) == 0 {
-				k.Chain(One(rightFirst), One(rightLast))
+				k.Chain(caserun.One(rightFirst), caserun.One(rightLast))
 			}
 		})
-		return k.Close(procedure.Completed, string(k.Chain(One(stageA), within)))
+		return k.Close(procedure.Completed, string(k.Chain(caserun.One(stageA), within)))
 	})
 
 	require.Equal(t, "a1 d1 e1 d2 e2 c1 a2 c2", c.path())

@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
+	"gongzhi/workflows/caserun"
 )
 
 // 派单: an answer names to whom the matter goes.
@@ -36,10 +37,10 @@ func TestNaming_TheMatterGoesToWhomTheAnswerNames(t *testing.T) {
 	c.on("2026-09-07 11:00", "dispatch", "", naming("0102", procedure.CommunityDirector, procedure.Community), "")
 	c.say("2026-09-07 12:00", "sign", director("0102"), procedure.Agree, "")
 
-	o := c.trial(func(k Case) (procedure.Outcome, error) {
+	o := c.trial(func(k caserun.Case) (procedure.Outcome, error) {
 		var to procedure.Holder
-		answer := k.Decide(dispatch, Naming(&to))
-		k.Decide(sign, To(&to))
+		answer := k.Decide(dispatch, caserun.Naming(&to))
+		k.Decide(sign, caserun.To(&to))
 		return k.Close(procedure.Completed, string(answer)+" "+to.Unit)
 	})
 
@@ -59,10 +60,10 @@ func TestNaming_APersonIsAskedByName(t *testing.T) {
 	c.on("2026-09-07 12:00", "sign", "", agreeing(person("副主任", "0102", procedure.CommunityDirector)), "task.not_holder")
 	c.on("2026-09-07 13:00", "sign", "", agreeing(she), "")
 
-	c.trial(func(k Case) (procedure.Outcome, error) {
+	c.trial(func(k caserun.Case) (procedure.Outcome, error) {
 		var to procedure.Holder
-		answer := k.Decide(dispatch, Naming(&to))
-		k.Decide(sign, To(&to))
+		answer := k.Decide(dispatch, caserun.Naming(&to))
+		k.Decide(sign, caserun.To(&to))
 		return k.Close(procedure.Completed, string(answer))
 	})
 
@@ -81,8 +82,8 @@ func TestNaming_InAChain(t *testing.T) {
 	c.say("2026-09-07 15:00", "sign", director("0103"), procedure.Agree, "")
 
 	var handler procedure.Holder
-	c.trial(func(k Case) (procedure.Outcome, error) {
-		return k.Close(procedure.Completed, string(k.Chain(One(dispatch, Naming(&handler)), One(sign, To(&handler)))))
+	c.trial(func(k caserun.Case) (procedure.Outcome, error) {
+		return k.Close(procedure.Completed, string(k.Chain(caserun.One(dispatch, caserun.Naming(&handler)), caserun.One(sign, caserun.To(&handler)))))
 	})
 
 	var asked []string

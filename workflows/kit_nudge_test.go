@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
+	"gongzhi/workflows/caserun"
 )
 
 // 提前提醒, 黄牌, 到期, 红牌, 上报上级; 催办; 抄送 and 已阅; empty posts.
@@ -85,9 +86,9 @@ func TestLate_NotInAStageThatBeganAfterTheDay(t *testing.T) {
 	c.say("2026-09-16 10:00", "a", office, procedure.Agree, "")
 	c.say("2026-09-16 11:00", "c", meeting, procedure.Agree, "")
 
-	c.trial(func(k Case) (procedure.Outcome, error) {
+	c.trial(func(k caserun.Case) (procedure.Outcome, error) {
 		k.Start("whole", "总期限", *fiveDays, procedure.Basis{})
-		k.Chain(One(first), One(second))
+		k.Chain(caserun.One(first), caserun.One(second))
 		return k.Close(procedure.Completed, "办成")
 	})
 
@@ -108,9 +109,9 @@ func TestLate_ReportNamesWhoMissedTheDeadline(t *testing.T) {
 			c.on("2026-09-15 08:00", "a", "", procedure.Command{Action: procedure.ActTransfer, Actor: office, Target: named(third)}, "")
 			c.on("2026-09-15 10:00", "a", "", agreeing(third), "")
 
-			c.trial(func(k Case) (procedure.Outcome, error) {
+			c.trial(func(k caserun.Case) (procedure.Outcome, error) {
 				k.Start("whole", "总期限", *fiveDays, procedure.Basis{}) // until the end of the 14th
-				k.Await(procedure.Waiting{For: "开工", Court: procedure.Time, Until: new(at(moment))}, Never)
+				k.Await(procedure.Waiting{For: "开工", Court: procedure.Time, Until: new(at(moment))}, caserun.Never)
 				return deciding(stage)(k)
 			})
 

@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
+	"gongzhi/workflows/caserun"
 )
 
 var operator = person("白运", "XW", procedure.Operator)
@@ -119,8 +120,8 @@ func TestSendBack_EndsWhatRunsBesideIt(t *testing.T) {
 	c.on("2026-09-07 11:00", "c", "", procedure.Command{Action: procedure.ActSendBack, Actor: operator, ReturnTo: "a", Mode: procedure.Straight}, "")
 	c.say("2026-09-08 10:00", "a", office, procedure.Agree, "")
 	c.order("2026-09-08 12:00", withdrawing(clerk), "")
-	c.trial(func(k Case) (procedure.Outcome, error) {
-		k.Chain(One(stageA), Side(stageC, beside))
+	c.trial(func(k caserun.Case) (procedure.Outcome, error) {
+		k.Chain(caserun.One(stageA), caserun.Side(stageC, beside))
 		return k.Close(procedure.Completed, "办成")
 	})
 

@@ -13,6 +13,7 @@ import (
 	"pgregory.net/rapid"
 
 	"gongzhi/procedure"
+	"gongzhi/workflows/caserun"
 )
 
 // Random officials do random things to a case. Whatever they do, the record stays in order. The seed is fixed; -rapid.seed=0 draws
@@ -122,7 +123,7 @@ func someone(h procedure.Holder, n int) procedure.Actor {
 }
 
 // riot plays moves against a workflow and checks the record.
-func riot(t *rapid.T, wf Func, f procedure.Filing, stages []string) []procedure.Event {
+func riot(t *rapid.T, wf caserun.Func, f procedure.Filing, stages []string) []procedure.Event {
 	c := newHarness(t, monday)
 	moment := 10 * time.Minute
 	type attempt struct {
@@ -147,7 +148,7 @@ func riot(t *rapid.T, wf Func, f procedure.Filing, stages []string) []procedure.
 	}
 	c.RegisterDelayedCallback(func() { try(procedure.Command{ID: "end", Action: procedure.ActTerminate, Actor: ops}) }, moment+24*time.Hour)
 
-	c.RegisterWorkflowWithOptions((func(workflow.Context, procedure.Filing) (procedure.Outcome, error))(Journalled(wf)), workflow.RegisterOptions{Name: "riot"})
+	c.RegisterWorkflowWithOptions((func(workflow.Context, procedure.Filing) (procedure.Outcome, error))(caserun.Journalled(wf)), workflow.RegisterOptions{Name: "riot"})
 	c.ExecuteWorkflow("riot", f)
 
 	require.True(t, c.IsWorkflowCompleted())
@@ -172,26 +173,26 @@ func riot(t *rapid.T, wf Func, f procedure.Filing, stages []string) []procedure.
 
 // everything is a chain of every way of signing on one running clock, with another chain and a single stage beside it.
 func everything(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, error) {
-	c := NewCase(ctx, procedure.Procedure{Kind: "trial", Pauses: procedure.AdmissionOffice}, f, Facts{Title: "试办", Communities: communities})
+	c := caserun.NewCase(ctx, procedure.Procedure{Kind: "trial", Pauses: procedure.AdmissionOffice}, f, caserun.Facts{Title: "试办", Communities: communities})
 	hearS, hearC := trialStage("hear-s", streetSeat, procedure.Collect), trialStage("hear-c", communitySeat, procedure.Collect)
 	hearS.Silence, hearC.Silence = procedure.Noted, procedure.Noted
 	b, last := stageB, stageC
 	b.Clock, last.Clock = "whole", "whole"
 	c.OnAbort(procedure.Cleanup{Rows: []procedure.Registered{{Register: "项目清单", State: "已中止"}}})
-	c.Watch(c.Start("whole", "总期限", tenDays, procedure.Basis{}), func(k Case) {
+	c.Watch(c.Start("whole", "总期限", tenDays, procedure.Basis{}), func(k caserun.Case) {
 		k.CopyTo("逾期未办结，请督办", supervisionSeat, "")
 		k.Decide(trialStage("pressed", superiorSeat, procedure.Single))
 	})
 	var end procedure.Answer
 	c.Together(
-		func(k Case) {
-			end = k.Chain(One(stageA), Side(hearS, hearC), One(b), One(trialStage("turn", communitySeat, procedure.InTurn)),
-				One(trialStage("any", memberSeat, procedure.Any)), One(last))
+		func(k caserun.Case) {
+			end = k.Chain(caserun.One(stageA), caserun.Side(hearS, hearC), caserun.One(b), caserun.One(trialStage("turn", communitySeat, procedure.InTurn)),
+				caserun.One(trialStage("any", memberSeat, procedure.Any)), caserun.One(last))
 		},
-		func(k Case) {
-			k.Chain(One(trialStage("left", supervisionSeat, procedure.Single)), One(trialStage("right", superiorSeat, procedure.Single)))
+		func(k caserun.Case) {
+			k.Chain(caserun.One(trialStage("left", supervisionSeat, procedure.Single)), caserun.One(trialStage("right", superiorSeat, procedure.Single)))
 		},
-		func(k Case) { k.Decide(trialStage("beside", clerkSeat, procedure.Single)) },
+		func(k caserun.Case) { k.Decide(trialStage("beside", clerkSeat, procedure.Single)) },
 	)
 	return c.Close(procedure.Completed, string(end))
 }

@@ -13,6 +13,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
+	"gongzhi/workflows/caserun"
 )
 
 var (
@@ -75,8 +76,8 @@ func TestSuspend_AClockThatBeganMeanwhile(t *testing.T) {
 	stage.Silence = procedure.Noted
 	c.order("2026-09-09 10:00", suspending, "")
 	c.order("2026-09-16 10:00", continuing, "")
-	c.trial(func(c Case) (procedure.Outcome, error) {
-		c.Await(procedure.Waiting{For: "开工", Court: procedure.Time, Until: new(at("2026-09-14 00:00")), Basis: stage.Basis}, Never)
+	c.trial(func(c caserun.Case) (procedure.Outcome, error) {
+		c.Await(procedure.Waiting{For: "开工", Court: procedure.Time, Until: new(at("2026-09-14 00:00")), Basis: stage.Basis}, caserun.Never)
 		return c.Close(procedure.Completed, string(c.Decide(stage)))
 	})
 

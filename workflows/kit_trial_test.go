@@ -7,6 +7,8 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/workflows/caserun"
+	"gongzhi/workflows/interpreter"
 )
 
 // What the kit can do and no procedure of the catalogue does yet has a procedure of its own here: a history of it is kept too, so that
@@ -15,27 +17,29 @@ import (
 const trialKind procedure.Kind = "kit"
 
 // carriers are the procedures of the catalogue and that of the tests.
-func carriers() map[procedure.Kind]Func {
+func carriers() map[procedure.Kind]caserun.Func {
 	all := maps.Clone(Catalog())
-	all[trialKind], all[familyKind], all[procedure.Interpreter] = dispatched, renewal, Flow
+	all[trialKind], all[familyKind], all[procedure.Interpreter] = dispatched, renewal, interpreter.Flow
 	return all
 }
 
 // dispatched gives a matter to a community and has another office look at it, each in a chain of its own, while the inspectors watch
 // over the whole.
 func dispatched(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, error) {
-	c := NewCase(ctx, procedure.Procedure{Kind: trialKind}, f, Facts{Title: "路灯不亮", Communities: communities})
+	c := caserun.NewCase(ctx, procedure.Procedure{Kind: trialKind}, f, caserun.Facts{Title: "路灯不亮", Communities: communities})
 	dispatch, sign := dispatching()
 	dispatch.Within = &procedure.Span{Figure: "hearing", Unit: calendar.Hour}
 	whole := c.Start("whole", "全程时限", *fiveDays, procedure.Basis{})
-	c.Watch(whole, func(k Case) {
+	c.Watch(whole, func(k caserun.Case) {
 		k.CopyTo("逾期未办结，请督办", supervisionSeat, "")
 		k.Decide(trialStage("why", superiorSeat, procedure.Single))
 	})
 	var handler procedure.Holder
 	c.Together(
-		func(k Case) { k.Chain(One(dispatch, Naming(&handler)), One(sign, To(&handler))) },
-		func(k Case) { k.Chain(One(rightFirst), One(rightLast)) },
+		func(k caserun.Case) {
+			k.Chain(caserun.One(dispatch, caserun.Naming(&handler)), caserun.One(sign, caserun.To(&handler)))
+		},
+		func(k caserun.Case) { k.Chain(caserun.One(rightFirst), caserun.One(rightLast)) },
 	)
 	c.Stop(whole)
 	return c.Close(procedure.Completed, handler.UnitName+"已办理")

@@ -6,14 +6,15 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
+	"gongzhi/workflows/caserun"
 )
 
 // A clock of the case that is watched (督办).
 
 // pressed has the whole case take five working days: after that the inspectors are told, and somebody must say why it is late.
-func pressed(c Case) (procedure.Outcome, error) {
+func pressed(c caserun.Case) (procedure.Outcome, error) {
 	whole := c.Start("whole", "全程时限", *fiveDays, procedure.Basis{})
-	c.Watch(whole, func(k Case) {
+	c.Watch(whole, func(k caserun.Case) {
 		k.CopyTo("逾期未办结，请督办", supervisionSeat, "")
 		k.Decide(trialStage("why", superiorSeat, procedure.Single))
 	})
@@ -67,15 +68,15 @@ func TestWatch_EndsWithTheCase(t *testing.T) {
 func TestWatch_TheCaseEndsWhileOthersAreTold(t *testing.T) {
 	c := trialHarness(t)
 
-	o := c.trial(func(k Case) (procedure.Outcome, error) {
+	o := c.trial(func(k caserun.Case) (procedure.Outcome, error) {
 		whole := k.Start("whole", "全程时限", *fiveDays, procedure.Basis{})
-		k.Watch(whole, func(k Case) {
+		k.Watch(whole, func(k caserun.Case) {
 			for range 3 {
 				k.CopyTo("逾期未办结，请督办", supervisionSeat, "")
 			}
 			k.Start("again", "再办时限", *fiveDays, procedure.Basis{})
 		})
-		k.Await(procedure.Waiting{For: "等到期", Court: procedure.Time, Until: new(whole.Deadline().Due)}, Never)
+		k.Await(procedure.Waiting{For: "等到期", Court: procedure.Time, Until: new(whole.Deadline().Due)}, caserun.Never)
 		return k.Close(procedure.Completed, "办成")
 	})
 
@@ -93,9 +94,9 @@ func TestWatch_IsNoPartOfAChain(t *testing.T) {
 	c.say("2026-09-15 13:00", "why", governor, procedure.Agree, "")
 	c.say("2026-09-15 14:00", "d", inspector, procedure.Agree, "")
 
-	c.trial(func(k Case) (procedure.Outcome, error) {
-		k.Watch(k.Start("whole", "全程时限", *fiveDays, procedure.Basis{}), func(k Case) { k.Decide(trialStage("why", superiorSeat, procedure.Single)) })
-		k.Chain(One(stageA), One(stageC))
+	c.trial(func(k caserun.Case) (procedure.Outcome, error) {
+		k.Watch(k.Start("whole", "全程时限", *fiveDays, procedure.Basis{}), func(k caserun.Case) { k.Decide(trialStage("why", superiorSeat, procedure.Single)) })
+		k.Chain(caserun.One(stageA), caserun.One(stageC))
 		k.Decide(rightFirst)
 		return k.Close(procedure.Completed, "办成")
 	})

@@ -6,6 +6,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/features/elections/count"
 	"gongzhi/procedure"
+	"gongzhi/workflows/caserun"
 )
 
 // A correction that names a ballot has its count sheets entered again. It leaves the section in which the ballots are held, and the
@@ -37,7 +38,7 @@ func (l *ballotLog) number(place int) int {
 }
 
 // followCorrection notes the ballot that a correction reopens, or passes corrected values on to the stored ballots.
-func (l *ballotLog) followCorrection(c Case, made procedure.Correction) {
+func (l *ballotLog) followCorrection(c caserun.Case, made procedure.Correction) {
 	for i := range l.opened {
 		if l.number(i+1) == made.Ballot {
 			l.reopened, l.ordered = i+1, len(made.Confirmers) == 0

@@ -7,6 +7,7 @@ import (
 	"gongzhi/features/elections/count"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
+	"gongzhi/workflows/caserun"
 )
 
 // countActivities names the activities of a count on paper by method; its value is never used.
@@ -14,7 +15,7 @@ var countActivities *count.Activities
 
 // paperVote is a case in which people vote on paper: an election, a by-election, a recall.
 type paperVote struct {
-	Case
+	caserun.Case
 	counting, witnesses procedure.Stage
 	postResult          func(count.Judged) // publishes a ballot's result; the recorder adds the names
 	heading             func() election.Heading
@@ -25,7 +26,7 @@ type paperVote struct {
 }
 
 func (c paperVote) awaitMoment(what, title string, moment time.Time, basis procedure.Basis) {
-	c.awaitMomentOr(what, title, moment, basis, Never)
+	c.awaitMomentOr(what, title, moment, basis, caserun.Never)
 }
 
 // awaitMomentOr records a wait with the code what, and blocks until moment or until moot is true.
@@ -34,7 +35,7 @@ func (c paperVote) awaitMomentOr(what, title string, moment time.Time, basis pro
 }
 
 // newPaperVote returns the state of a vote on paper, and registers what a correction does to its ballots.
-func newPaperVote(k Case, counting, witnesses procedure.Stage) paperVote {
+func newPaperVote(k caserun.Case, counting, witnesses procedure.Stage) paperVote {
 	c := paperVote{Case: k, counting: counting, witnesses: witnesses, ballots: &ballotLog{}}
 	k.OnCorrection(c.ballots.followCorrection)
 	return c
@@ -62,7 +63,7 @@ func (c paperVote) countBallot(n int, kind count.Kind, day calendar.Date) proced
 		due := c.awaitStations()
 		changed := c.boxes.watchDecisions() // a decision about a station starts the count anew
 		cancelled := func() bool { return c.cancelled != nil && c.cancelled() }
-		c.Decide(c.counting, DueOn(due), About(why), Provided(c.checkSheetsAgree), Until(func() bool { return changed() || cancelled() }))
+		c.Decide(c.counting, caserun.DueOn(due), caserun.About(why), caserun.Provided(c.checkSheetsAgree), caserun.Until(func() bool { return changed() || cancelled() }))
 		if cancelled() {
 			break
 		}
@@ -74,9 +75,9 @@ func (c paperVote) countBallot(n int, kind count.Kind, day calendar.Date) proced
 		if why = j.Why; why != "" {
 			continue
 		}
-		how := []Option{DueOn(due), About(j.ForWitness()), Until(changed)}
+		how := []caserun.Option{caserun.DueOn(due), caserun.About(j.ForWitness()), caserun.Until(changed)}
 		if j.Doubtful > 0 || j.ClosedTooEarly {
-			how = append(how, WithReason(procedure.Agree, "疑点已经查明，写明理由，确认并公布"))
+			how = append(how, caserun.WithReason(procedure.Agree, "疑点已经查明，写明理由，确认并公布"))
 		}
 		switch answer := c.Decide(c.witnesses, how...); {
 		case changed():
@@ -106,6 +107,6 @@ func (c paperVote) computeResult(n int, kind count.Kind, day calendar.Date) (j c
 }
 
 // checkSheetsAgree refuses to end a count while a station's sheet is missing, or its two entries differ.
-func (c paperVote) checkSheetsAgree(k Case, _ string, _ procedure.Answer) error {
+func (c paperVote) checkSheetsAgree(k caserun.Case, _ string, _ procedure.Answer) error {
 	return k.CheckReady("核对计票单", countActivities.ReadyBallot, c.Filing().Case)
 }

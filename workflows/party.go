@@ -8,21 +8,24 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/party"
+	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )
 
 // Party is the workflow of the election of a community's Party organisation, from the request to the approval of its result.
 func Party(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter party.Facts
-	describe := func() Facts { return Facts{Title: matter.Title, Communities: []string{matter.Community}} }
-	k, err := Open(ctx, party.Procedure(), filing, &matter, describe)
+	describe := func() caserun.Facts {
+		return caserun.Facts{Title: matter.Title, Communities: []string{matter.Community}}
+	}
+	k, err := caserun.Open(ctx, party.Procedure(), filing, &matter, describe)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
 	c := partyCase{k, &matter}
 
-	c.OnAmendment(party.MoveDay, func(k Case) { k.Post(matter.Notice(party.NoticeMoved)) })
-	c.OnAmendment(party.Disqualify, func(k Case) { k.Post(matter.Notice(party.NoticeLeavers)) })
+	c.OnAmendment(party.MoveDay, func(k caserun.Case) { k.Post(matter.Notice(party.NoticeMoved)) })
+	c.OnAmendment(party.Disqualify, func(k caserun.Case) { k.Post(matter.Notice(party.NoticeLeavers)) })
 	announceEarlyEnd(c.Case, func() (string, string) { return matter.Title, matter.Host })
 
 	var reply procedure.Answer
@@ -44,7 +47,7 @@ func Party(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, er
 }
 
 type partyCase struct {
-	Case
+	caserun.Case
 	matter *party.Facts
 }
 
@@ -62,8 +65,8 @@ func (c partyCase) holdElection() (elected int64) {
 		if !led {
 			c.Decide(party.Session)
 		}
-		answer := c.Decide(party.Approval, Edited(c.matter.ApprovalStage), About(c.matter.ApprovalSubject()),
-			Until(hasLeaderLeft), WithCloseReason("书记、副书记须重新选举"))
+		answer := c.Decide(party.Approval, caserun.Edited(c.matter.ApprovalStage), caserun.About(c.matter.ApprovalSubject()),
+			caserun.Until(hasLeaderLeft), caserun.WithCloseReason("书记、副书记须重新选举"))
 		approved = answer == procedure.Agree
 	}
 	c.Post(c.matter.Notice(party.NoticeResult))
@@ -88,7 +91,7 @@ func (c partyCase) displayCandidates() {
 func (c partyCase) electCommittee() (elected int64, short bool) {
 	isShort := func() bool { return c.matter.Short }
 	for !c.IsOver() {
-		if c.matter.Short || c.Decide(party.Assembly, Until(isShort), WithCloseReason("候选人不足，先补充人选")) == procedure.NoAnswer {
+		if c.matter.Short || c.Decide(party.Assembly, caserun.Until(isShort), caserun.WithCloseReason("候选人不足，先补充人选")) == procedure.NoAnswer {
 			return 0, true
 		}
 		if !c.matter.Valid { // one to which too few have come is held again
@@ -101,7 +104,7 @@ func (c partyCase) electCommittee() (elected int64, short bool) {
 		if c.matter.Confirm == 0 && !c.matter.Tied {
 			break
 		}
-		if c.Decide(party.Base, Edited(c.matter.RulingStage), About(c.matter.RulingSubject())) == procedure.Agree {
+		if c.Decide(party.Base, caserun.Edited(c.matter.RulingStage), caserun.About(c.matter.RulingSubject())) == procedure.Agree {
 			// The facts of a case of an earlier release count the tied among Confirm.
 			tied := (c.matter.Tied || c.matter.Elected+c.matter.Confirm > c.matter.Seats) && c.UsesNewPath(gate.PartyRunoff)
 			for again := tied; again; again = c.isCountReturned(party.RunoffRecheck) {
@@ -135,7 +138,7 @@ func (c partyCase) findCandidates(listed bool) {
 			c.Decide(party.Recommend)
 		}
 		fit, listed = c.vetCandidates()
-		fit = fit && c.Decide(party.Approve, Edited(c.matter.ApproveStage)) == procedure.Agree
+		fit = fit && c.Decide(party.Approve, caserun.Edited(c.matter.ApproveStage)) == procedure.Agree
 	}
 }
 
@@ -146,8 +149,8 @@ func (c partyCase) vetCandidates() (fit, replaced bool) {
 		return true, false
 	}
 	fit = true
-	c.Each(c.matter.Departments, func(k Case, unit string) {
-		answer := k.Decide(party.Vetting, For(unit), Until(func() bool { return replaced }), WithCloseReason("人选已经更换，按新名单重新联审"))
+	c.Each(c.matter.Departments, func(k caserun.Case, unit string) {
+		answer := k.Decide(party.Vetting, caserun.For(unit), caserun.Until(func() bool { return replaced }), caserun.WithCloseReason("人选已经更换，按新名单重新联审"))
 		if answer == procedure.Agree || !fit {
 			return
 		}

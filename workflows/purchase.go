@@ -12,27 +12,28 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
 	"gongzhi/rules"
+	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )
 
 // Purchase is the workflow of the purchase of a service, from the need to the archive.
 func Purchase(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter purchase.Facts
-	describe := func() Facts { return Facts{Title: matter.Title, Communities: matter.Communities} }
-	k, err := Open(ctx, purchase.Procedure(), filing, &matter, describe)
+	describe := func() caserun.Facts { return caserun.Facts{Title: matter.Title, Communities: matter.Communities} }
+	k, err := caserun.Open(ctx, purchase.Procedure(), filing, &matter, describe)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
 	c := purchaseCase{k, &matter, &purchaseProgress{appliedRemedies: map[string]bool{}}}
 	c.Entrust(c.agentFor)
-	c.OnEarlyEnd(func(k Case, _ procedure.Outcome) { c.onLane(k).remindOfDeposits() })
-	c.OnAmendment(purchase.FinalCall, func(k Case) { c.onLane(k).awaitFinalPrices() })
-	c.OnAmendment(purchase.ContractChange, func(k Case) { c.onLane(k).postNotice(purchase.NoticeContractChange) })
+	c.OnEarlyEnd(func(k caserun.Case, _ procedure.Outcome) { c.onLane(k).remindOfDeposits() })
+	c.OnAmendment(purchase.FinalCall, func(k caserun.Case) { c.onLane(k).awaitFinalPrices() })
+	c.OnAmendment(purchase.ContractChange, func(k caserun.Case) { c.onLane(k).postNotice(purchase.NoticeContractChange) })
 	if !matter.Has(purchase.TerminationNoticeApart) {
-		c.OnAmendment(purchase.Termination, func(k Case) { c.onLane(k).postNotice(purchase.NoticeTerminated) })
+		c.OnAmendment(purchase.Termination, func(k caserun.Case) { c.onLane(k).postNotice(purchase.NoticeTerminated) })
 	}
 	c.registerCorrectionNotices()
-	c.OnCorrection(func(k Case, made procedure.Correction) { c.onLane(k).followCorrection(made) })
+	c.OnCorrection(func(k caserun.Case, made procedure.Correction) { c.onLane(k).followCorrection(made) })
 	c.ReceiveFamily() // 质疑 and 投诉 are cases of their own
 
 	review := procedure.NoAnswer
@@ -74,7 +75,7 @@ func Purchase(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 }
 
 type purchaseCase struct {
-	Case
+	caserun.Case
 	matter *purchase.Facts
 	*purchaseProgress
 }
@@ -95,7 +96,7 @@ type purchaseProgress struct {
 }
 
 // onLane returns a copy of c that runs on k's lane and shares c's state.
-func (c purchaseCase) onLane(k Case) purchaseCase {
+func (c purchaseCase) onLane(k caserun.Case) purchaseCase {
 	c.Case = k
 	return c
 }
@@ -109,17 +110,17 @@ func (c purchaseCase) consultOnNeed() {
 	notice.Until = c.LastDay(title, span)
 	c.Show(notice, span, purchase.Hearing)
 	c.Together(
-		func(k Case) { k.AwaitDisplay(purchase.NoticeNeed, title, span, purchase.Hearing) },
-		func(k Case) { k.Decide(purchase.Voices) })
+		func(k caserun.Case) { k.AwaitDisplay(purchase.NoticeNeed, title, span, purchase.Hearing) },
+		func(k caserun.Case) { k.Decide(purchase.Voices) })
 }
 
 // reviewPurchase runs the chain of reviews before the tender: need, funding, counsel, the intention where the law requires its
 // publication by a task, and the review group. A reviewer can return the case. It returns the chain's answer.
 func (c purchaseCase) reviewPurchase() procedure.Answer {
-	steps := append([]ChainLink{One(purchase.Need), One(purchase.Funding)}, c.reviews()...)
+	steps := append([]caserun.ChainLink{caserun.One(purchase.Need), caserun.One(purchase.Funding)}, c.reviews()...)
 	if c.matter.NeedsIntent() && c.matter.Has(purchase.IntentByTask) {
 		const afterCounsel = 3
-		steps = slices.Insert(steps, afterCounsel, One(purchase.Publicity).After(func(k Case, answer procedure.Answer) {
+		steps = slices.Insert(steps, afterCounsel, caserun.One(purchase.Publicity).After(func(k caserun.Case, answer procedure.Answer) {
 			if answer == procedure.Publish {
 				c.intentDay = k.Today()
 				k.Post(c.matter.Notice(purchase.NoticeIntent))
@@ -130,8 +131,8 @@ func (c purchaseCase) reviewPurchase() procedure.Answer {
 }
 
 // reviews returns the steps of the counsel and of the review group.
-func (c purchaseCase) reviews() []ChainLink {
-	return procedure.Map(purchase.ReviewStages(c.matter), func(s procedure.Stage) ChainLink { return One(s) })
+func (c purchaseCase) reviews() []caserun.ChainLink {
+	return procedure.Map(purchase.ReviewStages(c.matter), func(s procedure.Stage) caserun.ChainLink { return caserun.One(s) })
 }
 
 // repeatLapsedReviews asks again for the reviews whose content the last answer has rewritten, if any, and returns the chain's answer.
@@ -144,7 +145,7 @@ func (c purchaseCase) repeatLapsedReviews() (answer procedure.Answer) {
 	c.Repeatable(func() {
 		answer = procedure.NoAnswer
 		if len(c.lapsed) > 0 {
-			answer = c.Chain(append([]ChainLink{c.ifLapsed(purchase.Need), c.ifLapsed(purchase.Funding)}, c.reviews()...)...)
+			answer = c.Chain(append([]caserun.ChainLink{c.ifLapsed(purchase.Need), c.ifLapsed(purchase.Funding)}, c.reviews()...)...)
 		}
 	})
 	c.matter.Lapse = purchase.Lapse{}
@@ -152,11 +153,11 @@ func (c purchaseCase) repeatLapsedReviews() (answer procedure.Answer) {
 }
 
 // ifLapsed returns the step of a single stage. Unless the stage has lapsed, it is asked only after the chain has been returned.
-func (c purchaseCase) ifLapsed(stage procedure.Stage) ChainLink {
+func (c purchaseCase) ifLapsed(stage procedure.Stage) caserun.ChainLink {
 	if slices.Contains(c.lapsed, stage.Name) {
-		return One(stage)
+		return caserun.One(stage)
 	}
-	return One(stage).OnlyAfterReturn()
+	return caserun.One(stage).OnlyAfterReturn()
 }
 
 // inviteAfter begins a tender with its invitation, unless the answer of the reviews has ended the purchase.
@@ -198,7 +199,7 @@ func (c purchaseCase) runTender() (answer procedure.Answer) {
 // concludeTender runs a tender from its opening, or only its failure unless offered is true. It returns what runTender does. After a
 // correction the opening and the evaluation stand, and the rest is done again.
 func (c purchaseCase) concludeTender(offered bool) procedure.Answer {
-	ranked := offered && c.decideUnlessOverruled(purchase.Opening, DueOn(c.LaterOfTodayAnd(c.matter.Open))) != procedure.NoAnswer &&
+	ranked := offered && c.decideUnlessOverruled(purchase.Opening, caserun.DueOn(c.LaterOfTodayAnd(c.matter.Open))) != procedure.NoAnswer &&
 		c.matter.Enough && c.decideUnlessOverruled(purchase.Evaluation) != procedure.NoAnswer
 	if !c.IsOver() && (!ranked || !c.IsCatchingUp()) { // a new evaluation begins with its first candidate
 		c.place = 1
@@ -233,9 +234,9 @@ func (c purchaseCase) awardInOrder() bool {
 // decideOnCandidate asks the street's head whether the candidate at c.place gets the contract. Without an answer the order of the
 // evaluation applies. Once a candidate has dropped out, the head may also order a new tender (政府采购法实施条例 art. 49).
 func (c purchaseCase) decideOnCandidate() procedure.Answer {
-	how := []Option{About(fmt.Sprintf(purchase.CandidateSubject, c.place))}
+	how := []caserun.Option{caserun.About(fmt.Sprintf(purchase.CandidateSubject, c.place))}
 	if c.place <= 1 || !c.UsesNewPath(gate.NewTenderInsteadOfNextCandidate) {
-		how = append(how, WithoutAnswer(purchase.Anew))
+		how = append(how, caserun.WithoutAnswer(purchase.Anew))
 	}
 	return c.decideUnlessOverruled(purchase.Award, how...)
 }
@@ -248,7 +249,7 @@ func (c purchaseCase) askAfterFailedTender() (answer procedure.Answer) {
 		return c.Decide(purchase.Again)
 	}
 	c.depositHeld = false
-	c.Together(func(k Case) { k.Decide(purchase.Losers) }, func(k Case) { answer = k.Decide(purchase.Again) })
+	c.Together(func(k caserun.Case) { k.Decide(purchase.Losers) }, func(k caserun.Case) { answer = k.Decide(purchase.Again) })
 	return answer
 }
 
@@ -289,7 +290,7 @@ func (c purchaseCase) askToInvite(moot func() bool) procedure.Answer {
 		}
 	}
 	c.awaitUnlessOverruled("start", fmt.Sprintf("采购公告的等待期（%d月%d日起可以发布）", first.Month, first.Day), first.Start(), basis, moot)
-	return c.decideUnless(moot, purchase.Invitation, DueOn(c.LaterOfTodayAnd(first)), AnsweredBy(&c.publisher))
+	return c.decideUnless(moot, purchase.Invitation, caserun.DueOn(c.LaterOfTodayAnd(first)), caserun.AnsweredBy(&c.publisher))
 }
 
 // publishIntent publishes the intention of a purchase that has passed its reviews. With IntentByTask the buyer does so by a task,
@@ -320,9 +321,9 @@ func (c purchaseCase) awaitOffers() bool {
 	if single {
 		change = procedure.Stage{}
 	}
-	awaitSubmissionDeadline(c.Case, change, func() (calendar.Date, time.Time) { return c.matter.Open, c.matter.Closes() }, func(k Case, end time.Time, moved func() bool) {
+	awaitSubmissionDeadline(c.Case, change, func() (calendar.Date, time.Time) { return c.matter.Open, c.matter.Closes() }, func(k caserun.Case, end time.Time, moved func() bool) {
 		c.onLane(k).awaitUnlessOverruled("offers", "响应截止", end, purchase.Opening.Basis, moved)
-	}, func(k Case) {
+	}, func(k caserun.Case) {
 		c.onLane(k).postNotice(purchase.NoticeChange)
 		c.onLane(k).passToLots(purchase.Change, procedure.Actor{})
 	})
@@ -332,21 +333,21 @@ func (c purchaseCase) awaitOffers() bool {
 // awaitSubmissionDeadline waits for the deadline for submitting offers or proposals. Meanwhile amendStage, unless it is the zero Stage, stays
 // open, and each Publish answer to it may postpone the deadline and is followed by onAmended. deadline returns the current last
 // day and its end. wait must block until end, or until moved reports that the deadline has changed.
-func awaitSubmissionDeadline(c Case, amendStage procedure.Stage, deadline func() (calendar.Date, time.Time),
-	wait func(k Case, end time.Time, moved func() bool), onAmended func(k Case),
+func awaitSubmissionDeadline(c caserun.Case, amendStage procedure.Stage, deadline func() (calendar.Date, time.Time),
+	wait func(k caserun.Case, end time.Time, moved func() bool), onAmended func(k caserun.Case),
 ) {
 	day := func() calendar.Date { d, _ := deadline(); return d }
 	end := func() time.Time { _, t := deadline(); return t }
 	shut := false
-	c.Together(func(k Case) {
+	c.Together(func(k caserun.Case) {
 		for !shut && !c.IsOver() {
 			was := end()
 			moved := func() bool { return !end().Equal(was) }
 			wait(k, was, moved)
 			shut = !moved()
 		}
-	}, func(k Case) {
-		for amendStage.Name != "" && k.Decide(amendStage, DueOn(day()), Until(func() bool { return shut })) == procedure.Publish {
+	}, func(k caserun.Case) {
+		for amendStage.Name != "" && k.Decide(amendStage, caserun.DueOn(day()), caserun.Until(func() bool { return shut })) == procedure.Publish {
 			onAmended(k)
 		}
 	})
@@ -365,10 +366,10 @@ func (c purchaseCase) awardAndSign(place int) (signed bool) {
 		c.Demand(purchase.Awarded)
 	}
 	period := c.Start(purchase.SigningClock, purchase.Signature.Title, *purchase.Signature.Within, purchase.Signature.Basis)
-	lanes := []func(Case){func(k Case) { signed = c.onLane(k).signAndPerformContract(period) }}
+	lanes := []func(caserun.Case){func(k caserun.Case) { signed = c.onLane(k).signAndPerformContract(period) }}
 	if c.matter.Deposit && place == 1 || c.depositHeld || c.depositsDue && c.UsesNewPath(gate.DepositsReturnedInEveryRound) {
 		c.depositHeld, c.depositsDue = false, false
-		lanes = append(lanes, func(k Case) { k.Decide(purchase.Losers) })
+		lanes = append(lanes, func(k caserun.Case) { k.Decide(purchase.Losers) })
 	}
 	c.Together(lanes...)
 	return signed

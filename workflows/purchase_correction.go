@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
+	"gongzhi/workflows/caserun"
 )
 
 // followCorrection updates what the workflow has copied from corrected values: the notice of an early end, the place of the current
@@ -33,7 +34,7 @@ func (c purchaseCase) followCorrection(made procedure.Correction) {
 	}
 	if slices.Contains(made.Fields, "signed_on") {
 		for _, s := range []procedure.Stage{purchase.Contract, purchase.Copy, purchase.Winner} {
-			c.MoveDueDay(s, func() []Option { return c.DueAfter(c.matter.SignedOn, s) })
+			c.MoveDueDay(s, func() []caserun.Option { return c.DueAfter(c.matter.SignedOn, s) })
 		}
 	}
 }
@@ -47,7 +48,7 @@ func (c purchaseCase) resumeTender() {
 // registerCorrectionNotices registers the handler that posts a notice for each amendment that corrects an acceptance.
 func (c purchaseCase) registerCorrectionNotices() {
 	published := c.matter.Corrected
-	c.OnAmendment(purchase.Correction, func(k Case) {
+	c.OnAmendment(purchase.Correction, func(k caserun.Case) {
 		if c.matter.Corrected > published {
 			published = c.matter.Corrected
 			c.onLane(k).postNotice(purchase.NoticeCorrected)
@@ -57,10 +58,10 @@ func (c purchaseCase) registerCorrectionNotices() {
 
 // rectify runs the stage in which items refused at an acceptance are reworked; part names the milestone. It waits while a remedy holds
 // the purchase, and ends early if the contract is terminated or a correction leaves no item refused.
-func (c purchaseCase) rectify(part Option) {
+func (c purchaseCase) rectify(part caserun.Option) {
 	moot := func() bool { return c.isTerminated() || c.matter.Refused == 0 }
 	for !moot() && c.awaitRemedies() {
-		if c.Decide(purchase.Rectify, part, Until(func() bool { return c.isInterrupted() || moot() })) != procedure.NoAnswer {
+		if c.Decide(purchase.Rectify, part, caserun.Until(func() bool { return c.isInterrupted() || moot() })) != procedure.NoAnswer {
 			return
 		}
 	}
@@ -68,9 +69,9 @@ func (c purchaseCase) rectify(part Option) {
 
 // dueByContract returns the option that makes a payment due on the day that the contract sets, today at the earliest; nil if it
 // sets none.
-func (c purchaseCase) dueByContract() []Option {
+func (c purchaseCase) dueByContract() []caserun.Option {
 	if c.matter.PayBy.IsZero() {
 		return nil
 	}
-	return []Option{DueOn(c.LaterOfTodayAnd(c.matter.PayBy))}
+	return []caserun.Option{caserun.DueOn(c.LaterOfTodayAnd(c.matter.PayBy))}
 }

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
+	"gongzhi/workflows/caserun"
 )
 
 // A purchase that is divided into lots (采购包) publishes the notice and its corrections. Each lot is a case of its own that repeats these
@@ -30,7 +31,7 @@ func (c purchaseCase) runLots() (procedure.Outcome, error) {
 	var opened, closed, awarded bool
 	c.OnDemand(purchase.Awarded, func(string) { awarded = true })
 	ended := func() bool { return opened && !slices.ContainsFunc(c.Children(), isRunningLot) }
-	c.Together(func(k Case) {
+	c.Together(func(k caserun.Case) {
 		c.onLane(k).passToLots(purchase.Invitation, c.publisher)
 		opened = true
 		if !ended() {
@@ -38,9 +39,9 @@ func (c purchaseCase) runLots() (procedure.Outcome, error) {
 		}
 		closed = true
 		k.Await(procedure.Waiting{What: procedure.WaitChild, For: "各采购包办结", Court: procedure.Time, Outside: true, Segment: purchase.Opening.Segment}, ended)
-	}, func(k Case) {
+	}, func(k caserun.Case) {
 		c.onLane(k).forwardRemedies(ended)
-	}, func(k Case) {
+	}, func(k caserun.Case) {
 		k.WaitUntil(nil, "采购包成交", func() bool { return awarded || ended() })
 		if awarded {
 			c.SetAbortNotice(nil) // that lot goes on, whatever becomes of this case
@@ -90,7 +91,7 @@ func (c purchaseCase) passToLots(stage procedure.Stage, by procedure.Actor) {
 			}
 			return why == ""
 		})
-		if len(left) == 0 || c.Decide(purchase.Retry, About(strings.Join(reasons, "")), AnsweredBy(&by)) != procedure.Submit {
+		if len(left) == 0 || c.Decide(purchase.Retry, caserun.About(strings.Join(reasons, "")), caserun.AnsweredBy(&by)) != procedure.Submit {
 			return
 		}
 	}
@@ -101,7 +102,7 @@ func (c purchaseCase) passToLots(stage procedure.Stage, by procedure.Actor) {
 func (c purchaseCase) passToLot(n int, stage procedure.Stage, by procedure.Actor) (refused string) {
 	lot := c.findLot(n)
 	if stage.Name == purchase.Invitation.Name {
-		lot = c.Launch(Subcase{Key: fmt.Sprintf(purchase.LotKey, n), Kind: purchase.Kind, By: c.childApplicant(by), Ends: true})
+		lot = c.Launch(caserun.Subcase{Key: fmt.Sprintf(purchase.LotKey, n), Kind: purchase.Kind, By: c.childApplicant(by), Ends: true})
 	}
 	switch {
 	case lot == nil || lot.Outcome != nil:

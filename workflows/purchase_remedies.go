@@ -9,23 +9,24 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
 	"gongzhi/procedure/purchase/remedy"
+	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )
 
 // remedyCase is a supplier's inquiry, challenge or complaint about a purchase.
 type remedyCase struct {
-	Case
+	caserun.Case
 	matter *remedy.Facts
 }
 
 // openRemedy opens the case of a supplier's inquiry, challenge or complaint.
 func openRemedy(ctx workflow.Context, def procedure.Procedure, filing procedure.Filing) (remedyCase, error) {
 	var matter remedy.Facts
-	k, err := Open(ctx, def, filing, &matter, func() Facts { return Facts{Title: matter.Title} })
+	k, err := caserun.Open(ctx, def, filing, &matter, func() caserun.Facts { return caserun.Facts{Title: matter.Title} })
 	if err != nil {
 		return remedyCase{}, err
 	}
-	k.OnCorrection(func(k Case, made procedure.Correction) { remedyCase{k, &matter}.followCorrection(made) })
+	k.OnCorrection(func(k caserun.Case, made procedure.Correction) { remedyCase{k, &matter}.followCorrection(made) })
 	return remedyCase{k, &matter}, nil
 }
 
@@ -42,19 +43,19 @@ func (c remedyCase) followCorrection(made procedure.Correction) {
 	}
 	for _, s := range []procedure.Stage{remedy.Reply, remedy.Dismissal, remedy.Answer, remedy.Admission, remedy.Copies} {
 		if c.Rounds(s) == 1 { // the review after a 补正 counts from its own day
-			c.MoveDueDay(s, func() []Option { return []Option{c.dueFromReceipt(s)} })
+			c.MoveDueDay(s, func() []caserun.Option { return []caserun.Option{c.dueFromReceipt(s)} })
 		}
 	}
 }
 
 // dueFromReceipt returns the option that counts a stage's period from the day on which the supplier's letter was received.
-func (c remedyCase) dueFromReceipt(s procedure.Stage) Option {
+func (c remedyCase) dueFromReceipt(s procedure.Stage) caserun.Option {
 	if c.IsOver() {
-		return DueOn(calendar.Date{})
+		return caserun.DueOn(calendar.Date{})
 	}
 	period, err := s.Within.Period(c.Filing().Figures)
 	c.Fail(err)
-	return DueOn(c.DeadlineFrom(c.matter.Received.Start(), s.Title, period).Day)
+	return caserun.DueOn(c.DeadlineFrom(c.matter.Received.Start(), s.Title, period).Day)
 }
 
 // PurchaseInquiry is the workflow that answers a supplier's question (询问) about a purchase.
@@ -151,7 +152,7 @@ func PurchaseComplaint(ctx workflow.Context, filing procedure.Filing) (procedure
 		c.suspendPurchase()
 	}
 	c.Decide(remedy.Copies, c.dueFromReceipt(remedy.Copies))
-	c.Decide(remedy.Defence, For(c.matter.Buyer))
+	c.Decide(remedy.Defence, caserun.For(c.matter.Buyer))
 	decision := c.Decide(remedy.Decision)
 	c.Stop(period)
 	if decision != procedure.Abandon {
@@ -172,5 +173,5 @@ func (c remedyCase) closeAsRefused(result string) (procedure.Outcome, error) {
 func (c remedyCase) suspendPurchase() {
 	c.Join(true)
 	span := procedure.Span{Figure: "suspension", Unit: calendar.Day}
-	c.Watch(c.StartFrom(c.Now(), remedy.SuspensionClock, "暂停采购活动", span, remedy.Suspension, true), func(k Case) { k.Join(false) })
+	c.Watch(c.StartFrom(c.Now(), remedy.SuspensionClock, "暂停采购活动", span, remedy.Suspension, true), func(k caserun.Case) { k.Join(false) })
 }

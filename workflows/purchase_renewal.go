@@ -6,6 +6,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
+	"gongzhi/workflows/caserun"
 )
 
 // serveAndOfferRenewal runs acceptAndPayParts, in parallel with offerRenewal if the notice announced a renewal (续签).
@@ -15,10 +16,10 @@ func (c purchaseCase) serveAndOfferRenewal() {
 		return
 	}
 	served := false
-	c.Together(func(k Case) {
+	c.Together(func(k caserun.Case) {
 		c.onLane(k).acceptAndPayParts()
 		served = true
-	}, func(k Case) { c.onLane(k).offerRenewal(func() bool { return served }) })
+	}, func(k caserun.Case) { c.onLane(k).offerRenewal(func() bool { return served }) })
 }
 
 // offerRenewal asks before the year ends whether to renew, and opens the renewal's case. It asks again if that cannot be opened, or
@@ -36,10 +37,10 @@ func (c purchaseCase) offerRenewal(served func() bool) {
 	subject := ""
 	for attempt := 1; !c.isTerminated() && !c.matter.RenewsAfter.IsZero(); attempt++ {
 		var by procedure.Actor
-		if c.Decide(purchase.Appraisal, About(subject), Until(c.isTerminated), AnsweredBy(&by)) != procedure.Agree {
+		if c.Decide(purchase.Appraisal, caserun.About(subject), caserun.Until(c.isTerminated), caserun.AnsweredBy(&by)) != procedure.Agree {
 			return
 		}
-		next := c.Launch(Subcase{Key: fmt.Sprintf(purchase.RenewalKey, attempt), Kind: purchase.Kind, By: c.childApplicant(by), Ends: true})
+		next := c.Launch(caserun.Subcase{Key: fmt.Sprintf(purchase.RenewalKey, attempt), Kind: purchase.Kind, By: c.childApplicant(by), Ends: true})
 		if next == nil {
 			return
 		}
@@ -66,13 +67,13 @@ func (c purchaseCase) runRenewal() (procedure.Outcome, error) {
 			c.End(procedure.Outcome{State: procedure.Terminated, Result: "上一年度的合同（" + previous + "）已经提前解除，不再续签"}, procedure.SystemEngine)
 		}
 	})
-	switch c.Chain(One(purchase.RenewalTerms), One(purchase.RenewalFunding)) {
+	switch c.Chain(caserun.One(purchase.RenewalTerms), caserun.One(purchase.RenewalFunding)) {
 	case procedure.Refuse:
 		return c.Close(procedure.Rejected, "没有列入预算，不得续签")
 	case procedure.Abandon:
 		return c.Close(procedure.Rejected, "街道不再续签")
 	}
-	if c.Decide(purchase.Signature, Edited(purchase.RenewalSignature), DueOn(c.LaterOfTodayAnd(c.matter.From.AddDays(-1)))) != procedure.Submit {
+	if c.Decide(purchase.Signature, caserun.Edited(purchase.RenewalSignature), caserun.DueOn(c.LaterOfTodayAnd(c.matter.From.AddDays(-1)))) != procedure.Submit {
 		return c.Close(procedure.Rejected, "续签的合同没有签成")
 	}
 	c.Forbid()

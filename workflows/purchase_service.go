@@ -9,6 +9,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )
 
@@ -27,19 +28,19 @@ func (c purchaseCase) performContract() bool {
 		c.CopyTo("合同已经签订，有预付款待支付：请打开合同，付款以后登记", purchase.Cashier(), "")
 	}
 	stands := func() bool { return !c.IsOver() && (c.isTerminated() || c.pendingRuling() == nil) }
-	lanes := []func(Case){func(k Case) {
+	lanes := []func(caserun.Case){func(k caserun.Case) {
 		begin := func() time.Time { return c.matter.From.Start() }
 		c.onLane(k).awaitContractDay(purchase.WaitBegin, "服务开始", begin, purchase.Signature.Basis)
 		if stands() && k.UsesNewPath(gate.ServiceBeginsBesideDuties) {
 			c.onLane(k).runService()
 		}
 	}}
-	var until []Option
+	var until []caserun.Option
 	if c.UsesNewPath(gate.RulingEndsDuties) {
-		until = append(until, Until(func() bool { return c.pendingRuling() != nil }))
+		until = append(until, caserun.Until(func() bool { return c.pendingRuling() != nil }))
 	}
 	for _, s := range duties {
-		lanes = append(lanes, func(k Case) {
+		lanes = append(lanes, func(k caserun.Case) {
 			switch answer := k.Decide(s, append(c.onLane(k).dueFromSigning(s), until...)...); {
 			case answer == procedure.Publish:
 				c.onLane(k).postNotice(purchase.NoticeContract)
@@ -71,11 +72,11 @@ func (c purchaseCase) fileContract() {
 }
 
 // withCashier returns the option that asks the street's cashier beside the clerk, in a case of a version that has it.
-func withCashier(v purchasing.Versioned) Option {
+func withCashier(v purchasing.Versioned) caserun.Option {
 	if !v.Has(purchasing.NoCashier) {
-		return Beside(procedure.StreetCashier)
+		return caserun.Beside(procedure.StreetCashier)
 	}
-	return Beside("")
+	return caserun.Beside("")
 }
 
 // isTerminated reports whether an amendment has ended the contract early (解除). The case itself goes on to settle the money.
@@ -111,7 +112,7 @@ func (c purchaseCase) acceptAndPayParts() {
 	}
 	c.Phase(procedure.Executing, "合同已签订，开始服务")
 	for i := 0; i < len(c.matter.Parts) && !c.isTerminated(); i++ { // a correction may change the parts
-		part := About(fmt.Sprintf("第 %d 期", i+1))
+		part := caserun.About(fmt.Sprintf("第 %d 期", i+1))
 		end := func() time.Time { return c.matter.Parts[min(i, len(c.matter.Parts)-1)].End() }
 		c.awaitContractDay(purchase.WaitService, fmt.Sprintf("第 %d 期服务期满", i+1), end, purchase.Acceptance.Basis)
 		moot := func() bool { return c.isTerminated() || slices.Contains(c.matter.Cancelled, i+1) }
@@ -123,7 +124,7 @@ func (c purchaseCase) acceptAndPayParts() {
 			}
 			c.rectify(part)
 		}
-		var due []Option
+		var due []caserun.Option
 		if !moot() {
 			due = c.dueByContract()
 		} else if !c.matter.Has(purchase.CancelledPartIsPaid) {
@@ -139,20 +140,20 @@ func (c purchaseCase) settleTermination() {
 		return
 	}
 	c.Phase(procedure.Executing, "合同已解除，办理公告和结算")
-	decide := func(k Case, s procedure.Stage, opts ...Option) procedure.Answer {
+	decide := func(k caserun.Case, s procedure.Stage, opts ...caserun.Option) procedure.Answer {
 		return k.Decide(s, append(c.onLane(k).dueCountedFrom(c.matter.TerminatedOn, s), opts...)...)
 	}
-	var lanes []func(Case)
+	var lanes []func(caserun.Case)
 	if c.matter.Has(purchase.TerminationNoticeApart) { // otherwise the amendment has published it
-		lanes = append(lanes, func(k Case) {
+		lanes = append(lanes, func(k caserun.Case) {
 			if decide(k, purchase.TerminationNotice) == procedure.Publish {
 				c.onLane(k).postNotice(purchase.NoticeTerminated)
 			}
 		})
 	}
-	lanes = append(lanes, func(k Case) { decide(k, purchase.FinalAccount, withCashier(c.matter)) })
+	lanes = append(lanes, func(k caserun.Case) { decide(k, purchase.FinalAccount, withCashier(c.matter)) })
 	if purchase.UnderProcurementLaw(c.matter.Channel) {
-		lanes = append(lanes, func(k Case) { decide(k, purchase.TerminationFiling) })
+		lanes = append(lanes, func(k caserun.Case) { decide(k, purchase.TerminationFiling) })
 	}
 	c.Together(lanes...)
 }

@@ -7,12 +7,13 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
+	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )
 
 // signAndPerformContract waits out the challenge or display period, has the contract signed, stops period (the signing clock), and
 // calls performContract. It returns false if the contract is not signed, or an upheld remedy cancels it before the service begins.
-func (c purchaseCase) signAndPerformContract(period *Clock) bool {
+func (c purchaseCase) signAndPerformContract(period *caserun.Clock) bool {
 	if purchase.UnderProcurementLaw(c.matter.Channel) {
 		c.awaitUnlessOverruled("challenge", "质疑期届满", c.challengeDeadline(), purchase.Protests, nil)
 	} else {
@@ -34,7 +35,7 @@ func (c purchaseCase) signAndPerformContract(period *Clock) bool {
 
 // dueFromSigning returns the option that counts a stage's period from the date written on the contract; nil unless that date is
 // before today.
-func (c purchaseCase) dueFromSigning(s procedure.Stage) []Option {
+func (c purchaseCase) dueFromSigning(s procedure.Stage) []caserun.Option {
 	signed := c.matter.SignedOn
 	if signed.IsZero() || !signed.Before(c.Today()) || !c.UsesNewPath(gate.DutiesCountFromDayOnPaper) {
 		return nil
@@ -44,7 +45,7 @@ func (c purchaseCase) dueFromSigning(s procedure.Stage) []Option {
 
 // dueCountedFrom returns the option that counts a stage's period from day, ending today at the earliest; nil unless day is before
 // today.
-func (c purchaseCase) dueCountedFrom(day calendar.Date, s procedure.Stage) []Option {
+func (c purchaseCase) dueCountedFrom(day calendar.Date, s procedure.Stage) []caserun.Option {
 	if day.IsZero() || !day.Before(c.Today()) {
 		return nil
 	}
@@ -66,14 +67,14 @@ func (c purchaseCase) challengeDeadline() time.Time {
 
 // decideUnlessOverruled runs a stage and returns its answer. It waits while a remedy holds the purchase, and returns NoAnswer if
 // a ruling sends the purchase back.
-func (c purchaseCase) decideUnlessOverruled(s procedure.Stage, opts ...Option) procedure.Answer {
-	return c.decideUnless(Never, s, opts...)
+func (c purchaseCase) decideUnlessOverruled(s procedure.Stage, opts ...caserun.Option) procedure.Answer {
+	return c.decideUnless(caserun.Never, s, opts...)
 }
 
 // decideUnless is decideUnlessOverruled, and also returns NoAnswer once moot is true.
-func (c purchaseCase) decideUnless(moot func() bool, s procedure.Stage, opts ...Option) procedure.Answer {
+func (c purchaseCase) decideUnless(moot func() bool, s procedure.Stage, opts ...caserun.Option) procedure.Answer {
 	for !moot() && c.awaitRemedies() {
-		if a := c.Decide(s, append(slices.Clip(opts), Until(func() bool { return c.isInterrupted() || moot() }))...); a != procedure.NoAnswer {
+		if a := c.Decide(s, append(slices.Clip(opts), caserun.Until(func() bool { return c.isInterrupted() || moot() }))...); a != procedure.NoAnswer {
 			return a
 		}
 	}

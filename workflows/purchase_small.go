@@ -9,19 +9,20 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/small"
 	"gongzhi/rules"
+	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )
 
 // SmallPurchase is the workflow of a purchase below the purchase limit, from its approval to its payment.
 func SmallPurchase(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter small.Facts
-	describe := func() Facts { return Facts{Title: matter.Title, Communities: matter.Communities} }
-	k, err := Open(ctx, small.Procedure(), filing, &matter, describe)
+	describe := func() caserun.Facts { return caserun.Facts{Title: matter.Title, Communities: matter.Communities} }
+	k, err := caserun.Open(ctx, small.Procedure(), filing, &matter, describe)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
 	c := smallCase{k, &matter, &smallProgress{}}
-	c.OnCorrection(func(k Case, made procedure.Correction) {
+	c.OnCorrection(func(k caserun.Case, made procedure.Correction) {
 		smallCase{k, c.matter, c.smallProgress}.followCorrection(made)
 	})
 
@@ -54,7 +55,7 @@ func SmallPurchase(ctx workflow.Context, filing procedure.Filing) (procedure.Out
 }
 
 type smallCase struct {
-	Case
+	caserun.Case
 	matter *small.Facts
 	*smallProgress
 }
@@ -92,10 +93,10 @@ func (c smallCase) followCorrection(made procedure.Correction) {
 	}
 	if c.matter.LastDay != before.LastDay {
 		c.applied.LastDay = c.matter.LastDay
-		c.MoveDueDay(small.Acceptance, func() []Option { return c.DueAfter(c.matter.LastDay, small.Acceptance) })
+		c.MoveDueDay(small.Acceptance, func() []caserun.Option { return c.DueAfter(c.matter.LastDay, small.Acceptance) })
 	}
 	if c.matter.AcceptedOn != before.AcceptedOn {
-		c.MoveDueDay(small.Payment, func() []Option { return c.DueAfter(c.matter.AcceptedOn, small.Payment) })
+		c.MoveDueDay(small.Payment, func() []caserun.Option { return c.DueAfter(c.matter.AcceptedOn, small.Payment) })
 	}
 }
 
@@ -149,7 +150,7 @@ func (c smallCase) runContract() procedure.Answer {
 func (c smallCase) acceptAndPay() procedure.Answer {
 	due := c.DueAfter(c.matter.LastDay, small.Acceptance)
 	for {
-		answer := c.Decide(small.Acceptance, append(due, Edited(func(procedure.Stage) procedure.Stage { return small.AcceptanceFor(c.Filing().Initiator.Role) }))...)
+		answer := c.Decide(small.Acceptance, append(due, caserun.Edited(func(procedure.Stage) procedure.Stage { return small.AcceptanceFor(c.Filing().Initiator.Role) }))...)
 		c.Forbid()
 		c.bought = c.bought || answer == procedure.Submit
 		due = nil // a repeated acceptance has the full period, unless the delivery is still to come

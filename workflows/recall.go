@@ -13,13 +13,16 @@ import (
 	"gongzhi/procedure/election/electing"
 	"gongzhi/procedure/election/recall"
 	"gongzhi/rules"
+	"gongzhi/workflows/caserun"
 )
 
 // Recall is the workflow of the recall of members of a residents' committee, from the petition to the notice of who has left.
 func Recall(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter recall.Facts
-	describe := func() Facts { return Facts{Title: matter.Title, Communities: []string{matter.Community}} }
-	k, err := Open(ctx, recall.Procedure(), filing, &matter, describe)
+	describe := func() caserun.Facts {
+		return caserun.Facts{Title: matter.Title, Communities: []string{matter.Community}}
+	}
+	k, err := caserun.Open(ctx, recall.Procedure(), filing, &matter, describe)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
@@ -57,7 +60,7 @@ type recallCase struct {
 }
 
 // newRecallCase returns the state of a recall, and registers what follows from its amendments and corrections.
-func newRecallCase(k Case, matter *recall.Facts) *recallCase {
+func newRecallCase(k caserun.Case, matter *recall.Facts) *recallCase {
 	c := &recallCase{paperVote: newPaperVote(k, recall.Count, recall.Witnesses), matter: matter}
 	c.postResult = func(j count.Judged) { k.Post(c.notice(electing.NoticeResult, j.Text()+"。")) }
 	c.heading = func() election.Heading {
@@ -65,8 +68,8 @@ func newRecallCase(k Case, matter *recall.Facts) *recallCase {
 	}
 	c.boxes = watchStations(k, func() *election.Decided { return matter.Decided })
 	announceEarlyEnd(c.Case, func() (string, string) { return matter.Title, matter.Street })
-	k.OnAmendment(recall.MoveDay, func(k Case) { k.Post(matter.Notice(recall.NoticeMoved, "", true)) })
-	k.RedateOnCorrection("received", func(Case) calendar.Date {
+	k.OnAmendment(recall.MoveDay, func(k caserun.Case) { k.Post(matter.Notice(recall.NoticeMoved, "", true)) })
+	k.RedateOnCorrection("received", func(caserun.Case) calendar.Date {
 		if len(c.ballots.opened) > 0 { // the count is due on the polling day
 			return calendar.Date{}
 		}
@@ -93,8 +96,8 @@ func (c *recallCase) verifyPetition() procedure.Answer {
 	if c.matter.Unconfirmed == 0 {
 		return c.Decide(recall.Check)
 	}
-	return c.Decide(recall.Check, WithReason(procedure.Accept, "全体人数和联名都属实，写明依据，请本人申辩"),
-		About(fmt.Sprintf("联名的全体人数 %d 人没有选民名单可以印证，请核实", c.matter.Unconfirmed)))
+	return c.Decide(recall.Check, caserun.WithReason(procedure.Accept, "全体人数和联名都属实，写明依据，请本人申辩"),
+		caserun.About(fmt.Sprintf("联名的全体人数 %d 人没有选民名单可以印证，请核实", c.matter.Unconfirmed)))
 }
 
 // callVote asks the committee to call the recall vote. It asks the street instead if the committee does not call the vote in time or
@@ -102,15 +105,15 @@ func (c *recallCase) verifyPetition() procedure.Answer {
 func (c *recallCase) callVote() {
 	c.street = c.matter.Chief || c.missed
 	if !c.street {
-		if c.Decide(recall.Call, DueOn(c.matter.CallBy)) == procedure.Submit || c.IsOver() {
+		if c.Decide(recall.Call, caserun.DueOn(c.matter.CallBy)) == procedure.Submit || c.IsOver() {
 			return
 		}
 		c.street, c.missed = true, true
 	}
 	if c.Today().After(c.matter.CallBy) {
-		c.Decide(recall.Call, Edited(recall.ByStreet))
+		c.Decide(recall.Call, caserun.Edited(recall.ByStreet))
 	} else {
-		c.Decide(recall.Call, Edited(recall.ByStreet), DueOn(c.matter.CallBy))
+		c.Decide(recall.Call, caserun.Edited(recall.ByStreet), caserun.DueOn(c.matter.CallBy))
 	}
 }
 

@@ -18,6 +18,8 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
 	"gongzhi/procedure/revision"
+	"gongzhi/workflows/caserun"
+	"gongzhi/workflows/interpreter"
 )
 
 // Recorded histories of a real engine replay on today's code: a running case survives the next release. record_test.go
@@ -30,15 +32,15 @@ type workflowRegistry interface {
 }
 
 // registerWorkflows registers the workflows of a catalogue as a worker of the product does.
-func registerWorkflows(r workflowRegistry, catalog map[procedure.Kind]Func) {
+func registerWorkflows(r workflowRegistry, catalog map[procedure.Kind]caserun.Func) {
 	for kind, carry := range catalog {
-		r.RegisterWorkflowWithOptions((func(workflow.Context, procedure.Filing) (procedure.Outcome, error))(Journalled(carry)), workflow.RegisterOptions{Name: string(kind)})
+		r.RegisterWorkflowWithOptions((func(workflow.Context, procedure.Filing) (procedure.Outcome, error))(caserun.Journalled(carry)), workflow.RegisterOptions{Name: string(kind)})
 	}
-	find := func(f procedure.Filing) Func { return catalog[f.WorkflowType()] }
-	r.RegisterWorkflowWithOptions(Recovered(find), workflow.RegisterOptions{Name: record.RecoveredWorkflow})
+	find := func(f procedure.Filing) caserun.Func { return catalog[f.WorkflowType()] }
+	r.RegisterWorkflowWithOptions(caserun.Recovered(find), workflow.RegisterOptions{Name: record.RecoveredWorkflow})
 }
 
-func replay(file string, catalog map[procedure.Kind]Func) error {
+func replay(file string, catalog map[procedure.Kind]caserun.Func) error {
 	history, err := readHistory(file)
 	if err != nil {
 		return err
@@ -70,7 +72,7 @@ func TestReplay_EveryRecordedHistory(t *testing.T) {
 // keptJournal is a checkpoint as the store has it, with the moves and the events that followed.
 type keptJournal struct {
 	Filing procedure.Filing
-	Moves  []Move
+	Moves  []caserun.Move
 	Events []procedure.EventType
 }
 
@@ -92,7 +94,7 @@ func TestReplay_EveryRecordedCheckpoint(t *testing.T) {
 		var kept keptJournal
 		require.NoError(t, json.Unmarshal(raw, &kept))
 
-		replayed, err := replayMoves(Flow, kept.Filing, kept.Moves)
+		replayed, err := replayMoves(interpreter.Flow, kept.Filing, kept.Moves)
 
 		require.NoError(t, err, file)
 		require.Equal(t, kept.Events, eventTypes(replayed.Events), file)
@@ -102,23 +104,23 @@ func TestReplay_EveryRecordedCheckpoint(t *testing.T) {
 // The guard itself: code whose steps have changed places does not replay.
 func TestReplay_NoticesChangedSteps(t *testing.T) {
 	t.Parallel()
-	for name, change := range map[string]func(Case, revision.Form){
-		"two steps have changed places": func(c Case, f revision.Form) {
-			c.Chain(One(revision.Decision), One(revision.Hearing))
+	for name, change := range map[string]func(caserun.Case, revision.Form){
+		"two steps have changed places": func(c caserun.Case, f revision.Form) {
+			c.Chain(caserun.One(revision.Decision), caserun.One(revision.Hearing))
 			c.Decide(revision.Publication)
 			c.PublishList(f.Title, f.Changes)
 		},
-		"a step is left out": func(c Case, f revision.Form) {
-			c.Chain(One(revision.Hearing), One(revision.Decision))
+		"a step is left out": func(c caserun.Case, f revision.Form) {
+			c.Chain(caserun.One(revision.Hearing), caserun.One(revision.Decision))
 			c.PublishList(f.Title, f.Changes)
 		},
-		"a step is new": func(c Case, f revision.Form) {
-			c.Chain(One(revision.Hearing), One(revision.Publication), One(revision.Decision))
+		"a step is new": func(c caserun.Case, f revision.Form) {
+			c.Chain(caserun.One(revision.Hearing), caserun.One(revision.Publication), caserun.One(revision.Decision))
 			c.Decide(revision.Publication)
 			c.PublishList(f.Title, f.Changes)
 		},
-		"the end comes before the list": func(c Case, _ revision.Form) {
-			c.Chain(One(revision.Hearing), One(revision.Decision))
+		"the end comes before the list": func(c caserun.Case, _ revision.Form) {
+			c.Chain(caserun.One(revision.Hearing), caserun.One(revision.Decision))
 			c.Decide(revision.Publication)
 		},
 	} {
@@ -129,11 +131,11 @@ func TestReplay_NoticesChangedSteps(t *testing.T) {
 				if err := json.Unmarshal(filing.Facts, &f); err != nil {
 					return procedure.Outcome{}, err
 				}
-				c := NewCase(ctx, revision.Procedure(), filing, Facts{Title: f.Title})
+				c := caserun.NewCase(ctx, revision.Procedure(), filing, caserun.Facts{Title: f.Title})
 				change(c, f)
 				return c.Close(procedure.Completed, "新版清单已公布")
 			}
-			err := replay(filepath.Join("testdata", "histories", "revision.json"), map[procedure.Kind]Func{revision.Kind: changed})
+			err := replay(filepath.Join("testdata", "histories", "revision.json"), map[procedure.Kind]caserun.Func{revision.Kind: changed})
 			require.Error(t, err)
 		})
 	}
@@ -143,13 +145,13 @@ func TestReplay_NoticesChangedSteps(t *testing.T) {
 func TestReplay_NoticesLikeStepsInAnotherOrder(t *testing.T) {
 	t.Parallel()
 	changed := func(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
-		c := NewCase(ctx, admission.Procedure(), filing, Facts{Title: "换序", Communities: []string{"0101", "0102"}})
-		c.Chain(formalReview(), Side(admission.StreetHearing, admission.CommunityHearing),
-			One(admission.Decision), One(admission.JointReview))
+		c := caserun.NewCase(ctx, admission.Procedure(), filing, caserun.Facts{Title: "换序", Communities: []string{"0101", "0102"}})
+		c.Chain(formalReview(), caserun.Side(admission.StreetHearing, admission.CommunityHearing),
+			caserun.One(admission.Decision), caserun.One(admission.JointReview))
 		return c.Close(procedure.Completed, "办成")
 	}
 
-	err := replay(filepath.Join("testdata", "histories", "admission-exit.json"), map[procedure.Kind]Func{admission.Kind: changed})
+	err := replay(filepath.Join("testdata", "histories", "admission-exit.json"), map[procedure.Kind]caserun.Func{admission.Kind: changed})
 
 	require.ErrorContains(t, err, "the history goes on with joint-review#1, the code with decision#1")
 }

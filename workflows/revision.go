@@ -5,19 +5,20 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/revision"
+	"gongzhi/workflows/caserun"
 )
 
 // Revision is the workflow of a change of the district's list, from the office's proposal to the published version.
 func Revision(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var form revision.Form
-	describe := func() Facts { return Facts{Title: form.Title} }
-	c, err := Open(ctx, revision.Procedure(), filing, &form, describe)
+	describe := func() caserun.Facts { return caserun.Facts{Title: form.Title} }
+	c, err := caserun.Open(ctx, revision.Procedure(), filing, &form, describe)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
 	var decision procedure.Answer
 	c.Repeatable(func() {
-		if decision = c.Chain(One(revision.Hearing), One(revision.Decision)); decision != procedure.Object {
+		if decision = c.Chain(caserun.One(revision.Hearing), caserun.One(revision.Decision)); decision != procedure.Object {
 			c.Decide(revision.Publication)
 		}
 	})

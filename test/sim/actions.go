@@ -8,7 +8,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
-	"gongzhi/workflows"
+	"gongzhi/workflows/background"
 )
 
 // delegation lets a deputy act for somebody (委托).
@@ -84,7 +84,7 @@ func (w *World) changeStaff(c *Case) {
 // housekeep runs what the product runs on a schedule.
 func (w *World) housekeep() {
 	err := w.change(func(w *World) error {
-		return errors.Join(w.program.Reseat(context.Background()), w.engine.Run(workflows.Housekeeping))
+		return errors.Join(w.program.Reseat(context.Background()), w.engine.Run(background.Housekeeping))
 	})
 	if err != nil {
 		w.Failf("housekeeping.failed", "", "%v", err)

@@ -17,6 +17,8 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/test/sim/memengine"
 	"gongzhi/workflows"
+	"gongzhi/workflows/caserun"
+	"gongzhi/workflows/interpreter"
 )
 
 // World is one district with its program, for one seed.
@@ -101,11 +103,11 @@ func (w *World) open(ctx context.Context, databaseURL, dir string) error {
 
 func (w *World) startEngine(now time.Time) {
 	catalog := workflows.Catalog()
-	catalog[procedure.Interpreter] = workflows.Flow
-	find := func(f procedure.Filing) workflows.Func { return catalog[f.WorkflowType()] }
-	carriers := map[string]any{record.RecoveredWorkflow: workflows.Recovered(find)}
+	catalog[procedure.Interpreter] = interpreter.Flow
+	find := func(f procedure.Filing) caserun.Func { return catalog[f.WorkflowType()] }
+	carriers := map[string]any{record.RecoveredWorkflow: caserun.Recovered(find)}
 	for kind, fn := range catalog {
-		carriers[string(kind)] = workflows.Journalled(fn)
+		carriers[string(kind)] = caserun.Journalled(fn)
 	}
 	w.engine = memengine.New(now, carriers)
 	w.engine.RunLength = runLengths[w.Seed%uint64(len(runLengths))]

@@ -39,6 +39,7 @@ import (
 	"gongzhi/test/filetest"
 	"gongzhi/test/pgtest"
 	"gongzhi/workflows"
+	"gongzhi/workflows/caserun"
 )
 
 // sample is what a scrape shows of one name: the labels that it has.
@@ -356,7 +357,7 @@ func replays(t *testing.T, eng *embedded.Server, number string) {
 		r, err := sdkworker.NewWorkflowReplayerWithOptions(sdkworker.WorkflowReplayerOptions{Interceptors: interceptors})
 		require.NoError(t, err)
 		for kind, carry := range workflows.Catalog() {
-			r.RegisterWorkflowWithOptions(workflows.Journalled(carry), workflow.RegisterOptions{Name: string(kind)})
+			r.RegisterWorkflowWithOptions(caserun.Journalled(carry), workflow.RegisterOptions{Name: string(kind)})
 		}
 		require.NoError(t, r.ReplayWorkflowHistory(sdklog.NewStructuredLogger(slog.New(slog.DiscardHandler)), history))
 	}

@@ -19,7 +19,7 @@ var areas = []area{
 	{"votes", "consent", [][]string{
 		{"rules/consent_*.go", "rules/ratio.go"},
 		{"procedure/consent/*.go"},
-		{"workflows/consent*.go", "workflows/vote.go", "workflows/paper_vote.go"},
+		{"workflows/consent*.go", "workflows/paper_vote.go"},
 	}},
 	{"elections", "election", [][]string{
 		{"rules/election*.go"},
@@ -33,6 +33,6 @@ var areas = []area{
 		{"workflows/purchase*.go"},
 	}},
 	{"reminders", "admission", [][]string{
-		{"workflows/clock.go", "workflows/overdue.go", "workflows/ask.go"},
+		{"workflows/caserun/clock.go", "workflows/caserun/overdue.go", "workflows/caserun/ask.go"},
 	}},
 }

@@ -10,16 +10,16 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
-	"gongzhi/workflows"
+	"gongzhi/workflows/caserun"
 )
 
-// attempt is one run of a search. It implements workflows.Source.
+// attempt is one run of a search. It implements caserun.Source.
 type attempt struct {
 	*search
 	picks   map[string]int // where it departs from the likeliest, by choice
 	choices []choice
 
-	script  workflows.Script
+	script  caserun.Script
 	sent    []Signal // to other cases
 	matched int      // events reproduced so far
 	failure error
@@ -35,7 +35,7 @@ type attempt struct {
 
 // newAttempt returns one trial run of the search s. picks maps a choice's key to the alternative to take instead of the likeliest.
 func newAttempt(s *search, picks map[string]int) *attempt {
-	return &attempt{search: s, picks: picks, script: workflows.Script{Start: s.events[0].At}, sentCommands: map[string]bool{"": true, s.filing.Command: true},
+	return &attempt{search: s, picks: picks, script: caserun.Script{Start: s.events[0].At}, sentCommands: map[string]bool{"": true, s.filing.Command: true},
 		sentShownSignals: map[int]bool{}, arrived: map[int]bool{}, lanes: map[string]string{}, seated: map[string][]procedure.Holder{}}
 }
 
@@ -50,7 +50,7 @@ var (
 )
 
 // Emitted compares an event of the played workflow with the next recorded one. It advances a.matched, or fails the attempt. It
-// implements workflows.Source.
+// implements caserun.Source.
 func (a *attempt) Emitted(e procedure.Event) {
 	switch {
 	case a.failure != nil:
@@ -65,7 +65,7 @@ func (a *attempt) Emitted(e procedure.Event) {
 	}
 }
 
-// IsOld implements workflows.Source. It guesses whether the case took the old code path at a versioned change, and if so adds the change
+// IsOld implements caserun.Source. It guesses whether the case took the old code path at a versioned change, and if so adds the change
 // to a.script.Old. For a change that is checked repeatedly (name@when), it first guesses the old path if an earlier check took it.
 func (a *attempt) IsOld(change string) bool {
 	name, _, repeated := strings.Cut(change, "@")
@@ -94,20 +94,20 @@ func (a *attempt) pick(key string, n int, lasting bool) int {
 const maxSilent = 2000
 
 // option is a possible move. It is completed only if it is picked; false ends the script.
-type option func(key string) (workflows.Move, bool)
+type option func(key string) (caserun.Move, bool)
 
 // Next chooses the next input for the blocked workflow and appends it to the script. It returns false when the script is complete or the
-// attempt has failed. It implements workflows.Source.
-func (a *attempt) Next(b workflows.Blocked) (workflows.Move, bool) {
+// attempt has failed. It implements caserun.Source.
+func (a *attempt) Next(b caserun.Blocked) (caserun.Move, bool) {
 	a.recordSentSignals(b)
 	if a.failure != nil || a.err != nil || a.ctx.Err() != nil {
-		return workflows.Move{}, false
+		return caserun.Move{}, false
 	}
 	options := a.options(b)
 	a.silentMoves++
 	if len(options) == 0 || a.silentMoves > maxSilent {
 		a.failure = errStuck
-		return workflows.Move{}, false
+		return caserun.Move{}, false
 	}
 	key := fmt.Sprint(a.matched, ".", a.silentMoves)
 	m, ok := options[a.pick(key, len(options), false)](key)
@@ -122,7 +122,7 @@ func (a *attempt) Next(b workflows.Blocked) (workflows.Move, bool) {
 }
 
 // options lists the blocked workflow's possible next inputs (commands, signals, activity results, timers), the likeliest first.
-func (a *attempt) options(b workflows.Blocked) []option {
+func (a *attempt) options(b caserun.Blocked) []option {
 	if a.matched == len(a.events) {
 		return a.optionsAfterLastEvent(b)
 	}
@@ -151,7 +151,7 @@ func (a *attempt) options(b workflows.Blocked) []option {
 	signals, later := a.signalOptions(b.Now, next.At)
 	commands := a.commandOptions()
 	unlikely = append(later, unlikely...) // in a demonstration the clocks of two cases do not jump at the same moment
-	var last workflows.Move
+	var last caserun.Move
 	if n := len(a.script.Moves); n > 0 {
 		last = a.script.Moves[n-1]
 	}
@@ -168,7 +168,7 @@ func (a *attempt) options(b workflows.Blocked) []option {
 
 // optionsAfterLastEvent lists the moves that emit no event after the last recorded one (signals, expired timers with Watches),
 // and finally the option that ends the script. The other calls of an open case are left to the engine.
-func (a *attempt) optionsAfterLastEvent(b workflows.Blocked) (options []option) {
+func (a *attempt) optionsAfterLastEvent(b caserun.Blocked) (options []option) {
 	closed := a.events[a.matched-1].Type == procedure.CaseClosed
 	var silent []option
 	if !closed {
@@ -177,8 +177,8 @@ func (a *attempt) optionsAfterLastEvent(b workflows.Blocked) (options []option) 
 	}
 	for _, t := range b.Timers {
 		if t.Watches && !t.Until.After(a.now) {
-			silent = append(silent, func(string) (workflows.Move, bool) {
-				return workflows.Move{At: latestOf(b.Now, t.Until), Timer: t.Lane}, true
+			silent = append(silent, func(string) (caserun.Move, bool) {
+				return caserun.Move{At: latestOf(b.Now, t.Until), Timer: t.Lane}, true
 			})
 		}
 	}
@@ -187,39 +187,39 @@ func (a *attempt) optionsAfterLastEvent(b workflows.Blocked) (options []option) 
 			options = append(options, a.callOption(c, b.Now))
 		}
 	}
-	return append(append(options, silent...), func(string) (workflows.Move, bool) { return workflows.Move{}, false })
+	return append(append(options, silent...), func(string) (caserun.Move, bool) { return caserun.Move{}, false })
 }
 
 func latestOf(times ...time.Time) time.Time { return slices.MaxFunc(times, time.Time.Compare) }
 
 // recordActivityOption returns the move that completes the activity Record: now or, as after an outage, at the next event's time.
-func (a *attempt) recordActivityOption(c *workflows.Call, now time.Time) option {
-	return func(key string) (workflows.Move, bool) {
+func (a *attempt) recordActivityOption(c *caserun.Call, now time.Time) option {
+	return func(key string) (caserun.Move, bool) {
 		if next := a.events[a.matched].At; calendar.DateOf(next) != calendar.DateOf(now) && a.pick(key+" late", 2, false) == 1 {
 			now = next
 		}
-		return workflows.Move{At: now, Call: c.ID}, true
+		return caserun.Move{At: now, Call: c.ID}, true
 	}
 }
 
 // timerOptions returns moves that fire timers. named fires those that would cause the event next; due fires the others expired at next.At.
-func (a *attempt) timerOptions(b workflows.Blocked, next procedure.Event) (named, due []option) {
-	names := func(*workflows.Timer) bool { return false }
+func (a *attempt) timerOptions(b caserun.Blocked, next procedure.Event) (named, due []option) {
+	names := func(*caserun.Timer) bool { return false }
 	switch {
 	case next.Type == procedure.TaskReminded && next.Command == "":
 		lane := a.lanes[payload[procedure.Reminded](next).Task]
-		names = func(t *workflows.Timer) bool { return t.Lane == lane }
+		names = func(t *caserun.Timer) bool { return t.Lane == lane }
 	case next.Type == procedure.WaitClosed:
 		if until := payload[procedure.Waiting](next).Until; until != nil && !until.After(next.At) {
-			names = func(t *workflows.Timer) bool { return t.Until.Equal(*until) }
+			names = func(t *caserun.Timer) bool { return t.Until.Equal(*until) }
 		}
 	}
-	for _, t := range slices.SortedStableFunc(slices.Values(b.Timers), func(a, b *workflows.Timer) int { return a.Until.Compare(b.Until) }) {
+	for _, t := range slices.SortedStableFunc(slices.Values(b.Timers), func(a, b *caserun.Timer) int { return a.Until.Compare(b.Until) }) {
 		at := next.At
 		if t.Watches && next.Command != "" { // it has left no event, but may have sent a signal
 			at = latestOf(b.Now, t.Until)
 		}
-		fire := func(string) (workflows.Move, bool) { return workflows.Move{At: at, Timer: t.Lane}, true }
+		fire := func(string) (caserun.Move, bool) { return caserun.Move{At: at, Timer: t.Lane}, true }
 		switch {
 		case names(t):
 			named = append(named, fire)
@@ -237,20 +237,20 @@ func (a *attempt) commandOptions() []option {
 	if first < 0 {
 		return nil
 	}
-	return []option{func(string) (workflows.Move, bool) {
+	return []option{func(string) (caserun.Move, bool) {
 		e := rest[first]
 		a.sentCommands[e.Command] = true
 		// Commands of one workflow task have the same time, and nothing between their events.
 		after := slices.IndexFunc(rest[first:], func(o procedure.Event) bool { return o.Command != e.Command })
 		more := after > 0 && !a.sentCommands[rest[first+after].Command] && rest[first+after].At.Equal(e.At)
-		return workflows.Move{At: rest[0].At, Command: new(a.commands[e.Command]), More: more}, true
+		return caserun.Move{At: rest[0].At, Command: new(a.commands[e.Command]), More: more}, true
 	}}
 }
 
-func (a *attempt) sortedLikeliestFirst(calls []*workflows.Call) []*workflows.Call {
+func (a *attempt) sortedLikeliestFirst(calls []*caserun.Call) []*caserun.Call {
 	scores := make(map[int]int, len(calls))
 	for _, c := range calls {
 		scores[c.ID] = a.likelihood(c)
 	}
-	return slices.SortedStableFunc(slices.Values(calls), func(x, y *workflows.Call) int { return cmp.Compare(scores[y.ID], scores[x.ID]) })
+	return slices.SortedStableFunc(slices.Values(calls), func(x, y *caserun.Call) int { return cmp.Compare(scores[y.ID], scores[x.ID]) })
 }

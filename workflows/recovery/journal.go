@@ -9,7 +9,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/workflows"
+	"gongzhi/workflows/caserun"
 )
 
 // replayJournal runs a case on its recorded inputs. It stores the script in out if they reproduce the case's events, and otherwise sets
@@ -28,9 +28,9 @@ func (out *replayResult) replayJournal(s *search, inputs []record.RecordedInputs
 	if err != nil {
 		return err
 	}
-	var result workflows.Replayed
+	var result caserun.Replayed
 	failure := runInMemory(func(ctx workflow.Context) (err error) {
-		result, err = workflows.Replay(ctx, s.caseWorkflow, out.filing, moves, s.now)
+		result, err = caserun.Replay(ctx, s.caseWorkflow, out.filing, moves, s.now)
 		return err
 	})
 	for _, signal := range result.Signals {
@@ -46,22 +46,22 @@ func (out *replayResult) replayJournal(s *search, inputs []record.RecordedInputs
 		out.noteMismatch(s, events[len(events)-1], errRefused) // the workflow's own words may name people
 		return nil
 	}
-	script := workflows.Script{Journal: true, Moves: moves}
+	script := caserun.Script{Journal: true, Moves: moves}
 	for _, signal := range currentSignals(s.incoming, false) { // one that came after the last event is not in the journal
 		payload, err := json.Marshal(signal.Payload)
 		if err != nil {
 			return err
 		}
-		script.Pending = append(script.Pending, workflows.Move{Signal: signal.Name, Value: payload})
+		script.Pending = append(script.Pending, caserun.Move{Signal: signal.Name, Value: payload})
 	}
 	return out.encodeScript(script)
 }
 
 // decodeMoves decodes recorded inputs into moves, and loads the commands that they refer to.
-func (s *search) decodeMoves(inputs []record.RecordedInputs) ([]workflows.Move, error) {
-	var all []workflows.Move
+func (s *search) decodeMoves(inputs []record.RecordedInputs) ([]caserun.Move, error) {
+	var all []caserun.Move
 	for _, in := range inputs {
-		var moves []workflows.Move
+		var moves []caserun.Move
 		if err := json.Unmarshal(in.Moves, &moves); err != nil {
 			return nil, errors.Join(errUnrecoverable("第 %d 条记录的办理经过读不出来", in.Seq), err)
 		}

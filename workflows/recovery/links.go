@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"gongzhi/procedure"
-	"gongzhi/workflows"
+	"gongzhi/workflows/caserun"
 )
 
 // isFiledAboutParent reports whether a child was filed about its parent, as a complaint is, and not opened by it.
@@ -62,7 +62,7 @@ func impliedSignals(filing procedure.Filing, events []procedure.Event) (sent []S
 	for _, e := range events {
 		tell := func(to, about string, o procedure.Outcome) {
 			news := procedure.FamilyNews{Case: about, Outcome: o}
-			sent = append(sent, Signal{workflows.Outgoing{To: to, Name: procedure.FamilySignal, Payload: news}, e.At})
+			sent = append(sent, Signal{caserun.Outgoing{To: to, Name: procedure.FamilySignal, Payload: news}, e.At})
 		}
 		switch e.Type {
 		case procedure.ChildEnded:

@@ -7,11 +7,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
-	"gongzhi/workflows"
+	"gongzhi/workflows/caserun"
 )
 
 func toPurchase(payload any) Signal {
-	return Signal{Outgoing: workflows.Outgoing{To: "purchase", Payload: payload}}
+	return Signal{Outgoing: caserun.Outgoing{To: "purchase", Payload: payload}}
 }
 
 func holds(on bool) Signal {

@@ -13,14 +13,14 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/workflows"
+	"gongzhi/workflows/caserun"
 )
 
 // What the activity Plan returned in the past. Holders and deadlines are taken from the record, because posts and calendars have
 // changed since. What no event shows yet, such as the superior and the later holders of a stage in turn, is as it would be today.
 
 // planRequest returns the argument of a call to the activity Plan; ok is false for any other call.
-func planRequest(c *workflows.Call) (r activities.PlanRequest, ok bool) {
+func planRequest(c *caserun.Call) (r activities.PlanRequest, ok bool) {
 	if len(c.Args) == 1 {
 		r, ok = c.Args[0].(activities.PlanRequest)
 	}
@@ -57,7 +57,7 @@ func (a *attempt) nextOpening() *opening {
 }
 
 // likelihood scores from 0 to 4 how well a call to the activity Plan fits the next recorded event. Any other call scores 0.
-func (a *attempt) likelihood(c *workflows.Call) (score int) {
+func (a *attempt) likelihood(c *caserun.Call) (score int) {
 	r, isPlan := planRequest(c)
 	if !isPlan {
 		return 0

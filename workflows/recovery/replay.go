@@ -8,7 +8,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/workflows"
+	"gongzhi/workflows/caserun"
 )
 
 // CodeUnrecoverable is the code of the refusal that says why a case cannot be rebuilt.
@@ -144,11 +144,11 @@ func formatEventTime(e procedure.Event) string {
 	return e.At.In(calendar.Zone).Format("2006-01-02 15:04")
 }
 
-// encodeScript sets out.script to the encoded script. If that exceeds workflows.MaxScript, it sets out.why and returns no error.
-func (out *replayResult) encodeScript(script workflows.Script) (err error) {
+// encodeScript sets out.script to the encoded script. If that exceeds caserun.MaxScript, it sets out.why and returns no error.
+func (out *replayResult) encodeScript(script caserun.Script) (err error) {
 	out.script, err = script.Encode()
-	if len(out.script) > workflows.MaxScript {
-		out.why = errUnrecoverable("办件的经过太长，压缩后有 %d KiB，超过了 %d KiB", len(out.script)>>10, workflows.MaxScript>>10)
+	if len(out.script) > caserun.MaxScript {
+		out.why = errUnrecoverable("办件的经过太长，压缩后有 %d KiB，超过了 %d KiB", len(out.script)>>10, caserun.MaxScript>>10)
 	}
 	return err
 }

@@ -13,11 +13,11 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/workflows"
+	"gongzhi/workflows/caserun"
 )
 
 // activityName is the name under which Temporal knows the activity of a call. It is empty for a signal.
-func activityName(c *workflows.Call) string {
+func activityName(c *caserun.Call) string {
 	if c.Activity == nil {
 		return ""
 	}
@@ -26,9 +26,9 @@ func activityName(c *workflows.Call) string {
 }
 
 // callOption returns the move that completes an activity or an outgoing signal at a time, with a reconstructed result.
-func (a *attempt) callOption(c *workflows.Call, at time.Time) option {
-	return func(key string) (workflows.Move, bool) {
-		m := workflows.Move{At: at, Call: c.ID}
+func (a *attempt) callOption(c *caserun.Call, at time.Time) option {
+	return func(key string) (caserun.Move, bool) {
+		m := caserun.Move{At: at, Call: c.ID}
 		var result any
 		if request, isPlan := planRequest(c); isPlan {
 			result = a.reconstructPlan(key, request, c.Lane)
@@ -46,7 +46,7 @@ func (a *attempt) callOption(c *workflows.Call, at time.Time) option {
 
 // possibleResults lists what an activity may have returned, the likeliest first. An empty list stands for the zero value, which
 // for a precondition check means that it passed.
-func (a *attempt) possibleResults(c *workflows.Call) []any {
+func (a *attempt) possibleResults(c *caserun.Call) []any {
 	past := record.PastCall{Activity: activityName(c), Args: c.Args, Before: a.events[:a.matched], After: a.events[a.matched:]}
 	switch past.Activity {
 	case "Record":

@@ -2,7 +2,7 @@
 // backup.
 //
 // A case records its inputs with its events. The package replays them in memory and checks that today's workflow code emits the recorded
-// events (journal.go). The engine then plays the same inputs (a workflows.Script), which has no side effect, and the case goes on.
+// events (journal.go). The engine then plays the same inputs (a caserun.Script), which has no side effect, and the case goes on.
 //
 // A case that an earlier release began has commands and events, but not what its activities returned, in which order parallel lanes ran,
 // or which code paths it took. For these the package searches for a script: it takes the likeliest input at each point, and revises its
@@ -23,7 +23,7 @@ import (
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/procedure"
-	"gongzhi/workflows"
+	"gongzhi/workflows/caserun"
 )
 
 type search struct {
@@ -31,7 +31,7 @@ type search struct {
 	ctx          context.Context
 	now          time.Time
 	filing       procedure.Filing
-	caseWorkflow workflows.Func
+	caseWorkflow caserun.Func
 	events       []procedure.Event
 	commands     map[string]procedure.Command
 	incoming     []Signal // of which the record has no event, oldest first
@@ -105,7 +105,7 @@ func (s *search) runAttempt(picks map[string]int) *attempt {
 	s.attempts++
 	a := newAttempt(s, picks)
 	err := runInMemory(func(ctx workflow.Context) error {
-		return workflows.Play(ctx, s.caseWorkflow, s.filing, a.script.Start, a)
+		return caserun.Play(ctx, s.caseWorkflow, s.filing, a.script.Start, a)
 	})
 	if err != nil && a.failure == nil {
 		a.failure = errRefused // the workflow's own words may name people

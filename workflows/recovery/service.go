@@ -11,7 +11,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/workflows"
+	"gongzhi/workflows/caserun"
 )
 
 // Store reads the record.
@@ -45,7 +45,7 @@ type Service struct {
 	Engine    Engine
 	Inspector Inspector
 	// Workflow returns the workflow of a filing, or nil.
-	Workflow func(procedure.Filing) workflows.Func
+	Workflow func(procedure.Filing) caserun.Func
 	// Plan is the activity. PastActivityResults answers for all others that have a result: see module.Module.
 	Plan                func(context.Context, activities.PlanRequest) (activities.Plan, error)
 	PastActivityResults func(context.Context, record.PastCall) ([]any, error)
@@ -156,7 +156,7 @@ func (b *Batch) Recover(ctx context.Context, number string) error {
 			return err
 		}
 		news := procedure.CalendarNews{Version: cal.Version()}
-		b.signals = append(b.signals, Signal{Outgoing: workflows.Outgoing{To: number, Name: procedure.CalendarSignal, Payload: news}})
+		b.signals = append(b.signals, Signal{Outgoing: caserun.Outgoing{To: number, Name: procedure.CalendarSignal, Payload: news}})
 	}
 	b.signals = append(append(b.signals, c.missed...), currentSignals(c.sent, false)...)
 	return nil

@@ -7,12 +7,12 @@ import (
 	"time"
 
 	"gongzhi/procedure"
-	"gongzhi/workflows"
+	"gongzhi/workflows/caserun"
 )
 
 // Signal is a signal from one case to another.
 type Signal struct {
-	workflows.Outgoing
+	caserun.Outgoing
 	At time.Time
 }
 
@@ -34,10 +34,10 @@ func (s Signal) isDemand() bool {
 }
 
 // recordSentSignals adds to a.sent the signals to other cases that the workflow has issued since the last move.
-func (a *attempt) recordSentSignals(b workflows.Blocked) {
+func (a *attempt) recordSentSignals(b caserun.Blocked) {
 	for _, c := range b.Calls {
 		if c.ID > a.lastCall && c.Activity == nil && a.failure == nil {
-			a.sent = append(a.sent, Signal{c.Args[0].(workflows.Outgoing), b.Now})
+			a.sent = append(a.sent, Signal{c.Args[0].(caserun.Outgoing), b.Now})
 		}
 		a.lastCall = max(a.lastCall, c.ID)
 	}
@@ -95,7 +95,7 @@ func (a *attempt) shownSignalOptions() (now, early []option) {
 		if name == "" || a.sentShownSignals[i] {
 			continue
 		}
-		deliver := func(key string) (workflows.Move, bool) {
+		deliver := func(key string) (caserun.Move, bool) {
 			a.sentShownSignals[i] = true
 			m := a.signalMove(name, payloads[a.pick(key+" payload", len(payloads), false)], a.events[a.matched].At)
 			if i+1 < len(a.events) && name != procedure.CalendarSignal {
@@ -129,7 +129,7 @@ func (a *attempt) signalOptions(now, by time.Time) (due, later []option) {
 		if s.At.After(by) {
 			options, at = &later, latestOf(now, by)
 		}
-		*options = append(*options, func(string) (workflows.Move, bool) {
+		*options = append(*options, func(string) (caserun.Move, bool) {
 			a.arrived[i] = true
 			a.choices = append(a.choices, choice{key: delay, picked: a.matched, lasting: true, delay: true})
 			return a.signalMove(s.Name, s.Payload, at), true
@@ -153,8 +153,8 @@ func (a *attempt) isLinkedLater(number string) bool {
 }
 
 // signalMove returns the move that delivers a signal at a time. It overwrites a.failure with the error of encoding payload, even if nil.
-func (a *attempt) signalMove(name string, payload any, at time.Time) workflows.Move {
-	m := workflows.Move{At: at, Signal: name}
+func (a *attempt) signalMove(name string, payload any, at time.Time) caserun.Move {
+	m := caserun.Move{At: at, Signal: name}
 	m.Value, a.failure = json.Marshal(payload)
 	return m
 }

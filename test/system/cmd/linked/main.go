@@ -25,7 +25,7 @@ import (
 	"gongzhi/server/auth"
 	"gongzhi/store"
 	"gongzhi/store/stores"
-	"gongzhi/workflows"
+	"gongzhi/workflows/caserun"
 )
 
 func main() {
@@ -93,13 +93,13 @@ func fileForm(context.Context, []byte, procedure.Filer, time.Time) (procedure.Fi
 	return procedure.Filing{Facts: []byte(`{}`)}, "集中拒绝", nil
 }
 
-func campaign(dying bool) workflows.Func {
+func campaign(dying bool) caserun.Func {
 	return func(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, error) {
-		c := workflows.NewCase(ctx, definition(), f, workflows.Facts{Title: "集中拒绝"})
+		c := caserun.NewCase(ctx, definition(), f, caserun.Facts{Title: "集中拒绝"})
 		var who procedure.Actor
-		c.Decide(begin, workflows.AnsweredBy(&who))
+		c.Decide(begin, caserun.AnsweredBy(&who))
 		refuse := func(key string, ends bool) *procedure.Child {
-			return c.Launch(workflows.Subcase{Key: key, Kind: refusal.Kind, By: who, Take: map[string]string{"matter": "matter"}, Ends: ends,
+			return c.Launch(caserun.Subcase{Key: key, Kind: refusal.Kind, By: who, Take: map[string]string{"matter": "matter"}, Ends: ends,
 				Form: map[string]string{"department": "XW-SWJ", "demanded": "2026-09-04", "reason": string(refusal.Negative)}})
 		}
 		first := refuse("first", true)

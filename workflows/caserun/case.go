@@ -1,0 +1,225 @@
+// Package caserun runs a case as a Temporal workflow. It has the verbs that procedures are written with, which are the
+// methods of Case, and all that lies below them: tasks, clocks, commands, corrections and the journal. It knows no
+// procedure. The methods of Control are only for the interpreter of definitions. All I/O goes through activities.
+package caserun
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+	"time"
+
+	"go.temporal.io/sdk/temporal"
+	"go.temporal.io/sdk/workflow"
+
+	"gongzhi/activities"
+	"gongzhi/procedure"
+	"gongzhi/workflows/gate"
+)
+
+// Case is the API that procedures are written with; its methods are the verbs. It is a small value: the calling coroutine's context and the case's
+// shared state. After a withdrawal, a termination or an error every verb does nothing and returns its zero value, so that a procedure needs no error
+// handling and Close reports what happened. Loops must therefore continue only on a positive answer.
+type Case struct {
+	ctx  workflow.Context
+	lane *Lane
+	*caseState
+	aborting bool // the cleanup of an early end is running, so verbs work although the case is over
+}
+
+// IsOver reports whether verbs must do nothing: the case has ended or failed, or is going back. It is false during the cleanup.
+func (c Case) IsOver() bool { return !c.aborting && (c.caseState.isOver() || c.IsGoingBack()) }
+
+// now returns the case time, or the time of the last step that the lane has taken over from an earlier pass of its section.
+func (c Case) now(ctx workflow.Context) time.Time {
+	if c.IsCatchingUp() {
+		return c.lane.past
+	}
+	return c.caseState.now(ctx)
+}
+
+// Open decodes a filing's facts into *matter and opens its case; each later correction overwrites *matter. describe must
+// return the general Facts, such as title and communities, of the current *matter.
+func Open[F any](ctx workflow.Context, def procedure.Procedure, filing procedure.Filing, matter *F, describe func() Facts) (Case, error) {
+	read := func(raw json.RawMessage) (Facts, error) {
+		var decoded F
+		err := json.Unmarshal(raw, &decoded)
+		*matter = decoded
+		return describe(), err
+	}
+	facts, err := read(filing.Facts)
+	if err != nil {
+		return Case{}, fmt.Errorf("facts of %s: %w", filing.Case, err)
+	}
+	c := NewCase(ctx, def.ForFiling(filing), filing, facts)
+	c.OnAmend(read)
+	c.encodeFacts = func() json.RawMessage {
+		encoded, _ := json.Marshal(matter) // they were decoded from JSON
+		return encoded
+	}
+	return c, nil
+}
+
+// NewCase creates the state of a case and registers its update and signal handlers. It emits CaseStarted, or restores the saved
+// state if the case has continued as new.
+func NewCase(ctx workflow.Context, def procedure.Procedure, filing procedure.Filing, facts Facts) Case {
+	f := &caseState{def: def, filing: filing, facts: facts, clock: filing.Clock, state: procedure.Running, amendments: newAmendments(),
+		rounds: map[string]int{}, tasks: map[string]*task{}, copies: map[string]*sentCopy{}, seen: map[string]procedure.Receipt{}}
+	if f.clock.Speed == 0 {
+		f.clock = procedure.RealClock()
+	}
+	f.searched = workflow.GetTypedSearchAttributes(ctx).ContainsKey(temporal.NewSearchAttributeKeyKeyword(procedure.SearchUnit))
+	c := Case{ctx: ctx, lane: &Lane{name: "1"}, caseState: f}
+	f.markBusy(c.lane)
+	f.clockSignals = workflow.GetSignalChannel(ctx, procedure.ClockSignal) // before the handler: a waiting command comes at once
+	if f.player = playerOf(ctx); f.player == nil {
+		c.acceptCommands(ctx)
+	} else {
+		f.player.kase = c
+	}
+	if f.journal() == nil {
+		workflow.Go(ctx, f.followClock)
+	}
+	workflow.Go(ctx, c.receiveCalendar)
+	if filing.Parent != nil {
+		c.ReceiveFamily()
+	}
+	if filing.Resume != nil {
+		f.restoreCommon(*filing.Resume)
+		if len(f.children) > 0 {
+			c.ReceiveFamily()
+		}
+		return c
+	}
+	f.emit(ctx, procedure.CaseStarted, filing.Initiator, filing.Command, procedure.Started{Filing: filing, Title: facts.Title})
+	return c
+}
+
+// acceptCommands registers the Temporal update handler, with its validator, through which users' commands reach the case.
+func (c Case) acceptCommands(ctx workflow.Context) {
+	c.Fail(workflow.SetUpdateHandlerWithOptions(ctx, procedure.ActUpdate, c.handleUpdate,
+		workflow.UpdateHandlerOptions{Validator: c.validateUpdate, Description: "操作"}))
+}
+
+// followClock applies each signal that changes the case time (setClock), until ctx ends. It does not block in Receive, which would take
+// a signal away before the command that arrives with it could see it.
+func (f *caseState) followClock(ctx workflow.Context) {
+	for workflow.Await(ctx, func() bool { return f.clockSignals.Len() > 0 }) == nil {
+		f.receiveClock()
+	}
+}
+
+// setClock replaces the mapping from engine time to case time, which makes every wait reset its timer.
+func (f *caseState) setClock(k procedure.Clock) { f.clock, f.jumps = k, f.jumps+1 }
+
+// receiveClock applies all pending clock signals without blocking. Update handlers need it: they run before followClock does.
+func (f *caseState) receiveClock() {
+	for {
+		var k procedure.Clock
+		if !f.clockSignals.ReceiveAsync(&k) {
+			return
+		}
+		f.setClock(k)
+	}
+}
+
+// Decide runs a stage and returns its answer, or NoAnswer if the case or the round ends without one. It opens tasks for one holder,
+// or for several according to Stage.Sign, and sends reminders and escalations while it waits.
+//
+// Only the stage's name counts: the case asks it as its version of the procedure declares it. Edited changes one round.
+func (c Case) Decide(stage procedure.Stage, opts ...Option) procedure.Answer {
+	r := c.runRound(stage, opts...)
+	if r == nil {
+		return procedure.NoAnswer
+	}
+	return r.answer
+}
+
+// UsesNewPath is the version gate (workflow.GetVersion): it reports whether the case takes the new code path of a change. It is
+// false if the case is over or passed this point on older code. Call it before the first command that differs.
+func (c Case) UsesNewPath(change gate.ID) bool {
+	return !c.IsOver() && c.isNew(c.ctx, change)
+}
+
+// Phase sets the case's state, for example to Executing after the approval, and records the change with text.
+func (c Case) Phase(state procedure.CaseState, text string) {
+	c.once("phase", func() {
+		c.caseState.state = state
+		c.emit(c.ctx, procedure.CasePhased, procedure.SystemEngine, "", procedure.Phased{State: state, Text: text})
+	})
+}
+
+// Record adds an event that no other verb emits, such as a count's result or a letter. It does nothing if the case is over.
+func (c Case) Record(kind procedure.EventType, by procedure.Actor, payload any) {
+	if !c.IsOver() {
+		c.emit(c.ctx, kind, by, "", payload)
+	}
+}
+
+// Enter emits the event that adds a row to a register (台账). The activity that stores the event fills in the row's values.
+func (c Case) Enter(row procedure.Registered) {
+	key := "entry " + row.Register + "/" + row.State + "/" + row.Set.Unit + "/" + row.Set.Period
+	c.once(key, func() { c.emit(c.ctx, procedure.RegisterEntered, procedure.SystemEngine, "", row) })
+}
+
+// Forbid makes the case irrevocable: its initiator can no longer withdraw it, and it does not end with its parent.
+func (c Case) Forbid() { c.irrevocable = c.irrevocable || !c.IsGoingBack() }
+
+// Approve marks the application as approved: a later withdrawal ends the case in another state (准入后撤销).
+func (c Case) Approve() {
+	if !c.IsOver() {
+		c.approved = true
+	}
+}
+
+// UndoApproval takes Approve back, because the application is decided again.
+func (c Case) UndoApproval() { c.approved = false }
+
+// OnAmend registers renew, which decodes and applies the new facts whenever the form changes, by a correction (补正) or an amendment.
+func (c Case) OnAmend(renew func(json.RawMessage) (Facts, error)) { c.caseState.applyFacts = renew }
+
+// applyForm replaces the case's facts by those of the corrected application in cmd, and returns the Amends for the answer's
+// event. If the facts cannot be decoded, it fails the case and returns nil.
+func (f *caseState) applyForm(cmd procedure.Command, at procedure.Stage) *procedure.Amends {
+	a := cmd.Amended
+	facts, err := f.applyFacts(a.Facts)
+	if err != nil {
+		f.err = fmt.Errorf("facts of the corrected %s: %w", f.filing.Case, err)
+		return nil
+	}
+	community := ""
+	moves := at.Revises() || cmd.Correction != nil && f.filing.Definition != ""
+	if moves && len(facts.Communities) == 1 && !slices.Equal(facts.Communities, f.facts.Communities) {
+		community = facts.Communities[0]
+	}
+	f.facts, f.filing.Facts = facts, a.Facts
+	f.corrections++
+	f.asOf = procedure.AsOf{Case: f.filing.Case, Command: cmd.ID}
+	if a.Part == nil {
+		f.amended = f.seq + 1
+	}
+	filled := a.Filled || (at.Anew || at.Decides) && f.filing.Definition != "" // such a stage of a definition corrects nothing
+	return &procedure.Amends{Version: f.corrections + 1, Title: a.Title, Filled: filled, Clerical: a.Clerical, KeptFrom: a.KeptFrom, Urgency: a.Urgency,
+		Community: community, Part: a.Part}
+}
+
+// Fail stores the case's first error, which ends the case. It ignores nil.
+func (c Case) Fail(err error) {
+	if err != nil && c.err == nil {
+		c.err = err
+	}
+}
+
+// resolvePlan runs the activity that resolves holders and deadlines. On an error it fails the case and returns false.
+func (c Case) resolvePlan(r activities.PlanRequest, summary string) (activities.Plan, bool) {
+	p, err := c.runPlanActivity(workflow.WithValue(c.ctx, laneKey{}, c.lane.name), r, summary)
+	c.Fail(err)
+	return p, err == nil
+}
+
+// runPlanActivity completes r with the case's own data, and runs the activity that resolves holders and deadlines.
+func (f *caseState) runPlanActivity(ctx workflow.Context, r activities.PlanRequest, summary string) (p activities.Plan, err error) {
+	r.Case, r.District, r.Initiator, r.Communities, r.Now = f.filing.Case, f.filing.District, f.filing.Initiator.Unit, f.facts.Communities, f.now(ctx)
+	r.AsOf = f.asOf
+	return p, readActivity(ctx, summary, coreActivities.Plan, &p, r)
+}

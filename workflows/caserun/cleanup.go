@@ -1,0 +1,36 @@
+package caserun
+
+import (
+	"gongzhi/activities"
+	"gongzhi/features/polls/ballot"
+	"gongzhi/procedure"
+)
+
+// OnAbort sets the compensations that run from here on if the case ends early: 撤销, 终止, 失效, or a cancellation in Temporal.
+func (c Case) OnAbort(u procedure.Cleanup) {
+	if !c.IsOver() {
+		c.cleanup = u
+	}
+}
+
+// CleanUp runs the compensations u now. why is the reason given in the notice of a new list version.
+func (c Case) CleanUp(u procedure.Cleanup, why string) { u.Run(cleaner{c}, why+"："+c.facts.Title) }
+
+// cleaner runs the steps of a procedure.Cleanup within a case's workflow.
+type cleaner struct{ Case }
+
+// VoidPoll voids the case's poll, unless its result is final.
+func (c cleaner) VoidPoll() {
+	var polls *ballot.Activities // it only names the activity
+	c.Write("表决作废", polls.VoidPoll, nil, c.filing.Case)
+}
+
+// ListedItems records the pending events, and then returns the items that the case has added to the district's current list.
+func (c Case) ListedItems() (items []procedure.ListItem) {
+	if c.IsOver() {
+		return nil
+	}
+	c.recordEvents(c.ctx) // the list is read back from the record
+	c.Read("清单退出", coreActivities.FindItems, &items, activities.ItemRequest{District: c.filing.District, Case: c.filing.Case})
+	return items
+}

@@ -1,0 +1,85 @@
+package caserun
+
+import (
+	"slices"
+	"time"
+
+	"gongzhi/activities"
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+)
+
+// This file moves the deadlines of running clocks, after the facts from which they were counted have changed.
+
+// countedFrom returns the description of a deadline that runs from anchor by rule, with the pauses that the clock has had.
+func (k *Clock) countedFrom(anchor time.Time, rule calendar.Rule) activities.DeadlineInput {
+	return activities.DeadlineInput{Anchor: anchor, Rule: rule, Pauses: slices.Clone(k.pauses)}
+}
+
+// planDeadline computes the deadline that in describes for the clock k, and reports whether k still runs. why labels the activity.
+func (c Case) planDeadline(k *Clock, why string, in activities.DeadlineInput) (activities.Plan, bool) {
+	r := k.reminds
+	r.Reckon = &in
+	p, ok := c.resolvePlan(r, k.title+"："+why)
+	return p, ok && !k.stopped && !c.IsOver()
+}
+
+// redateClock gives the clock k the deadline that in describes, unless it has stopped. why labels the activity.
+func (c Case) redateClock(k *Clock, why string, in activities.DeadlineInput) {
+	if p, ok := c.planDeadline(k, why, in); ok {
+		c.applyDeadline(k, p, procedure.SystemEngine, "")
+	}
+}
+
+// Recount gives the clock k the deadline that runs from anchor by rule, unless it has stopped. Its pauses still count.
+// why labels the activity.
+func (c Case) Recount(k *Clock, why string, anchor time.Time, rule calendar.Rule) {
+	c.redateClock(k, why, k.countedFrom(anchor, rule))
+}
+
+// SetDeadline gives a clock without tasks a deadline that is already computed, with another legal basis.
+func (c Case) SetDeadline(k *Clock, d calendar.Deadline, basis procedure.Basis) {
+	was := k.deadline.Day.String()
+	k.deadline, k.basis = d, basis
+	k.version++
+	c.emit(c.ctx, procedure.ClockRedated, procedure.SystemEngine, "", procedure.Clocked{
+		Clock: k.name, Title: k.title, Basis: k.basis, Deadline: d, Was: was})
+}
+
+// MoveDueDay gives the open round of the stage s, if there is one, the day that the options of due set with DueOn.
+func (c Case) MoveDueDay(s procedure.Stage, due func() []Option) {
+	tasks := c.liveTasks()
+	i := slices.IndexFunc(tasks, func(t *task) bool { return t.round.stage.Name == s.Name && t.round.clock != nil })
+	if i < 0 {
+		return
+	}
+	var a askOptions
+	for _, o := range due() {
+		o(&a)
+	}
+	if k := tasks[i].round.clock; !a.dueDay.IsZero() && a.dueDay != k.deadline.Day {
+		k.fixed = true
+		c.redateClock(k, "更正", activities.DeadlineInput{Anchor: k.deadline.Anchor, On: a.dueDay})
+	}
+}
+
+// RedateFixedTasks moves each open task with a fixed due day to the day that due returns for its stage, unless that day is zero or
+// has passed. why labels the activity.
+func (c Case) RedateFixedTasks(why string, due func(stage string) calendar.Date) {
+	for _, t := range c.liveTasks() {
+		k, day := t.round.clock, due(t.round.stage.Name)
+		if k != nil && k.fixed && !day.Before(c.Today()) && day != k.deadline.Day {
+			c.redateClock(k, why, activities.DeadlineInput{Anchor: c.now(c.ctx), On: day})
+		}
+	}
+}
+
+// RedateOnCorrection has the open tasks with a fixed due day moved to the day that due returns, after each correction of a field.
+func (c Case) RedateOnCorrection(field string, due func(k Case) calendar.Date) {
+	c.OnCorrection(func(k Case, made procedure.Correction) {
+		if slices.Contains(made.Fields, field) {
+			day := due(k)
+			k.RedateFixedTasks("更正", func(string) calendar.Date { return day })
+		}
+	})
+}

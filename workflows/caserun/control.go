@@ -1,0 +1,91 @@
+package caserun
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"go.temporal.io/sdk/workflow"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
+)
+
+// Control is a case with the further verbs that the interpreter of definitions needs. A procedure in Go keeps its
+// position on the call stack. The interpreter keeps it as data, so it handles lanes and rounds itself.
+type Control struct{ Case }
+
+// Interpreter is what the interpreter does in place of the case.
+type Interpreter struct {
+	// Amend runs an amendment, with all that follows from it.
+	Amend func(k Case, stage procedure.Stage)
+	// Migrate moves an idle case to the version of its definition that cmd carries, or returns a refusal and changes nothing.
+	Migrate func(k Case, cmd procedure.Command) error
+	// Position answers the query flow.PositionQuery, and changes nothing.
+	Position func() (flow.Position, error)
+}
+
+// Interpret hands the case to an interpreter, which also takes it back after a correction, without a section.
+func (c Control) Interpret(i Interpreter) {
+	c.interpreter = &i
+	if err := workflow.SetQueryHandler(c.ctx, flow.PositionQuery, i.Position); err != nil {
+		c.Fail(fmt.Errorf("the query of %s: %w", c.filing.Case, err))
+	}
+}
+
+// IsAmending reports whether an amendment is open.
+func (c Control) IsAmending() bool {
+	return slices.ContainsFunc(c.def.Stages, func(s procedure.Stage) bool { return c.opening[s.Name] })
+}
+
+// NextRound counts a pass through a line that is no stage, and returns its number.
+func (c Control) NextRound(line string) int {
+	c.rounds[line]++
+	return c.rounds[line]
+}
+
+// Lane returns the lane on which c runs.
+func (c Control) Lane() *Lane { return c.lane }
+
+// NewLane returns a new lane below c's, for RunLanes.
+func (c Control) NewLane() *Lane { return c.lane.newChild() }
+
+// RunLanes runs work[i] on lanes[i], all concurrently, and waits for all of them.
+func (c Control) RunLanes(lanes []*Lane, work []func(Case)) { c.runLanes(lanes, work) }
+
+// Wake makes the reply to the current command wait until the lane l has reacted to it.
+func (c Control) Wake(l *Lane) { c.markBusy(l) }
+
+// WakeIfDue is Wake for a lane that waits, and whose condition has become true.
+func (c Control) WakeIfDue(l *Lane) {
+	if enough := c.parked[l]; enough != nil && enough() {
+		c.markBusy(l)
+	}
+}
+
+// IsWaiting reports whether the lane is within Await.
+func (l *Lane) IsWaiting() bool { return l.wait != nil }
+
+// ResumeWait is Await for the wait that was open on c's lane at a checkpoint.
+func (c Control) ResumeWait(enough func() bool) { c.finishWait(*c.lane.wait, enough) }
+
+// Started returns the moment from which the clock counts. An extension may give its deadline another anchor.
+func (k *Clock) Started() time.Time { return k.started }
+
+// IsWatched reports whether Watch has been called for the clock.
+func (k *Clock) IsWatched() bool { return k.watched }
+
+// HeldFor returns the title of the ground for which Pause has paused the clock. held is false if it has not.
+func (k *Clock) HeldFor() (ground string, held bool) {
+	if !k.held || len(k.pauses) == 0 {
+		return "", k.held
+	}
+	return k.pauses[len(k.pauses)-1].Ground, true
+}
+
+// MoveStart makes the clock k count from start. It keeps its length.
+func (c Control) MoveStart(k *Clock, start time.Time) {
+	anchor := k.deadline.Anchor.Add(start.Sub(k.started)) // an extension in another unit counts from the first deadline
+	k.started = start
+	c.Recount(k, "更正", anchor, k.deadline.Rule)
+}

@@ -1,0 +1,248 @@
+package caserun
+
+import (
+	"slices"
+	"time"
+
+	"go.temporal.io/sdk/workflow"
+
+	"gongzhi/procedure"
+)
+
+// WhyReplaced is the reason with which a task is closed that a correction has outdated.
+const WhyReplaced = "内容已更正，按更正后的内容重新安排"
+
+// correctionState is the state of a case's corrections (更正). It adds nothing to the history until one is made.
+type correctionState struct {
+	pending   *pendingCorrection
+	lastMove  int64 // the last event that an assessment must have seen
+	followers []func(Case, procedure.Correction)
+}
+
+// pendingCorrection is a correction that waits for its confirmation.
+type pendingCorrection struct {
+	procedure.PendingCorrection
+	heldSince *time.Time         // since when the other tasks wait; nil: they do not
+	last      procedure.Command  // the proposal or the last confirmation, with the newest assessment
+	answer    *procedure.Command // the answer that waits in place of a correction: see proposeAnswer
+	reviews   []string           // the stages whose holders want to decide again
+	refused   bool
+	withdrawn bool
+}
+
+// OnCorrection registers follow to run after each correction has been recorded. It updates what was copied or computed from the
+// corrected values. It runs on the correction's own lane; other lanes continue when it first waits or calls an activity.
+func (c Case) OnCorrection(follow func(k Case, made procedure.Correction)) {
+	c.correction.followers = append(c.correction.followers, follow)
+}
+
+// ChangeOf returns a condition that is true once read has another result than now, and the followers of the correction have finished.
+func ChangeOf[T comparable](c Case, read func() T) func() bool {
+	was := read()
+	return func() bool { return c.runningConsequences == 0 && read() != was }
+}
+
+// IsFollowingChanges reports whether the followers of a correction or an amendment are still running.
+func (c Case) IsFollowingChanges() bool { return c.runningConsequences > 0 }
+
+// ExplainReplacement gives the open tasks of a stage the correction as the reason for closing them.
+func (c Case) ExplainReplacement(stage procedure.Stage) {
+	for _, t := range c.liveTasks() {
+		if t.round.stage.Name == stage.Name {
+			t.round.overtaken = WhyReplaced
+		}
+	}
+}
+
+// isHeld reports whether the case waits for a correction that will send it back.
+func (f *caseState) isHeld() bool {
+	return f.correction.pending != nil && f.correction.pending.heldSince != nil
+}
+
+// frozenSince returns since when nobody can answer a round, because of a suspension or a correction, or nil.
+func (f *caseState) frozenSince(r *Round) *time.Time {
+	if f.suspended == nil && f.isHeld() && r.stage.Name != procedure.ConfirmationStage {
+		return f.correction.pending.heldSince
+	}
+	return f.suspended
+}
+
+// noteMove remembers the events that outdate an assessment: those of the case's own steps.
+func (f *caseState) noteMove(payload any) {
+	stage := ""
+	switch p := payload.(type) {
+	case procedure.Answered:
+		stage = p.Stage
+	case procedure.Entered:
+		stage = p.Stage
+	case procedure.Posted, procedure.Corrected:
+	default:
+		return
+	}
+	if stage != procedure.ConfirmationStage {
+		f.correction.lastMove = f.seq
+	}
+}
+
+// checkAssessment refuses a correction, or its confirmation, if its assessment is outdated or the case cannot go back as it must.
+func (c Case) checkAssessment(cmd procedure.Command) error {
+	switch a := cmd.Correction; {
+	case a == nil:
+	case a.Base < c.correction.lastMove:
+		return procedure.AssessmentOutdated()
+	case (a.Rework != nil || cmd.Answer == procedure.Reconsider) && c.section == nil && c.interpreter == nil:
+		return procedure.CannotGoBack("")
+	}
+	return nil
+}
+
+// startCorrection applies ActCorrect. It makes the correction on a detached lane, after its confirmation if it needs one.
+func (c Case) startCorrection(cmd procedure.Command) {
+	a := cmd.Correction
+	if len(a.Confirmers) == 0 {
+		c.runDetached(func(k Case) { k.makeCorrection(cmd, cmd.Actor, 0, a.Rework) })
+		return
+	}
+	proposal := procedure.Proposal{CorrectedFields: a.CorrectedFields, Holds: a.Rework != nil}
+	p := &pendingCorrection{PendingCorrection: procedure.PendingCorrection{By: cmd.Actor, Titles: a.Titles}, last: cmd}
+	p.Seq = c.emit(c.ctx, procedure.CorrectionProposed, cmd.Actor, cmd.ID, proposal)
+	c.correction.pending = p
+	if proposal.Holds {
+		c.holdTasks()
+	}
+	c.runDetached(func(k Case) { k.settleCorrection(p) })
+}
+
+// runDetached starts work on a lane of its own, which outlives the command and ends with the case.
+func (c Case) runDetached(work func(Case)) {
+	c.everOpened = true
+	side := c.newDetachedLane()
+	side.isAmendment = true
+	c.markBusy(side)
+	ctx, _ := workflow.NewDisconnectedContext(c.ctx)
+	workflow.Go(ctx, func(ctx workflow.Context) {
+		k := Case{ctx: ctx, lane: side, caseState: c.caseState}
+		work(k)
+		k.Flush()
+		k.markIdle(side)
+	})
+}
+
+// holdTasks stops answers to the case's other tasks, and their reminders, until the pending correction is settled.
+func (c Case) holdTasks() {
+	if p := c.correction.pending; !p.Holds {
+		p.Holds, p.heldSince = true, new(c.now(c.ctx))
+	}
+}
+
+// settleCorrection asks those who must confirm the pending correction p, and then makes it or drops it. Each confirmation brings a
+// new assessment, which may name further posts.
+func (c Case) settleCorrection(p *pendingCorrection) {
+	var asked []procedure.Holder
+	for !p.refused && !p.withdrawn && !c.IsOver() {
+		var work []func(Case)
+		for _, who := range p.last.Correction.Confirmers {
+			if !slices.ContainsFunc(asked, who.Holder.IsSame) {
+				asked = append(asked, who.Holder)
+				work = append(work, func(k Case) { k.askToConfirm(p, who) })
+			}
+		}
+		if len(work) == 0 {
+			break
+		}
+		c.Together(work...)
+	}
+	if c.IsOver() {
+		return
+	}
+	if p.heldSince != nil {
+		c.postponeAlarmsSince(*p.heldSince)
+	}
+	c.correction.pending = nil
+	switch {
+	case p.withdrawn:
+	case p.refused:
+		c.emit(c.ctx, procedure.CorrectionDropped, procedure.SystemEngine, "", procedure.Abandoned{Proposal: p.Seq, Refused: true, Task: p.Task})
+	case p.answer != nil:
+		c.applyConfirmedAnswer(p)
+	default:
+		c.makeCorrection(p.last, procedure.SystemEngine, p.Seq, withReviews(p.last.Correction.Rework, p.reviews))
+	}
+}
+
+// withReviews returns rework, which may be nil, with further stages to ask again.
+func withReviews(rework *procedure.Rework, reviews []string) *procedure.Rework {
+	if len(reviews) == 0 {
+		return rework
+	}
+	if rework == nil {
+		return &procedure.Rework{Stages: reviews}
+	}
+	wider := *rework
+	wider.Stages = slices.Concat(rework.Stages, reviews)
+	return &wider
+}
+
+// askToConfirm asks one post to confirm the pending correction p, and notes its answer in p.
+func (c Case) askToConfirm(p *pendingCorrection, who procedure.Confirmer) {
+	stage, _ := c.def.Stage(procedure.ConfirmationStage)
+	stage.Segment, stage.Seat.Role = c.segment, who.Holder.Role
+	if who.Review == "" {
+		stage.Options = slices.DeleteFunc(stage.Options, func(o procedure.Option) bool { return o.Answer == procedure.Reconsider })
+	}
+	if p.answer != nil {
+		stage = stage.AsConfirmationOfDay()
+	}
+	isMoot := func() bool { return p.refused || p.withdrawn || p.answer != nil && !c.tasks[p.Task].isLive() }
+	answer := c.Decide(stage, exactly(stage), ToPeople([]procedure.Holder{who.Holder}), InSeries(""), About(who.Why),
+		Until(isMoot), WithCloseReason(procedure.WhyNotConfirmed))
+	switch answer {
+	case procedure.Object:
+		p.refused = true
+	case procedure.Reconsider:
+		p.reviews = append(p.reviews, who.Review)
+		c.holdTasks()
+	}
+}
+
+// withdrawCorrection applies ActDropCorrection.
+func (c Case) withdrawCorrection(cmd procedure.Command) {
+	p := c.correction.pending
+	p.withdrawn = true
+	c.emit(c.ctx, procedure.CorrectionDropped, cmd.Actor, cmd.ID, procedure.Abandoned{Proposal: p.Seq, Task: p.Task})
+}
+
+// makeCorrection records the correction that cmd brings, with its papers, and goes back if rework is not nil.
+// proposal is the event that proposed it, or 0.
+func (c Case) makeCorrection(cmd procedure.Command, by procedure.Actor, proposal int64, rework *procedure.Rework) {
+	a := *cmd.Correction
+	amended := *cmd.Amended
+	amended.Facts = procedure.NewPatch(a.FactsBefore, amended.Facts).Overwrite(c.encodeFacts())
+	cmd.Amended = &amended
+	amends := c.applyForm(cmd, procedure.Stage{})
+	if amends == nil {
+		return
+	}
+	c.emit(c.ctx, procedure.CaseCorrected, by, cmd.ID, procedure.Corrected{
+		CorrectedFields: a.CorrectedFields, Amends: *amends, Proposal: proposal, GoesBack: rework != nil, AffectsResult: a.AffectsResult,
+	})
+	a.EmitPapers(c.filing.Case, c.now(c.ctx), c.nextSeq, func(kind procedure.EventType, payload any) {
+		if sent, isCopy := payload.(procedure.Copied); isCopy {
+			c.addCopy(sent.Copy, sent.To)
+		}
+		c.emit(c.ctx, kind, procedure.SystemEngine, cmd.ID, payload)
+	})
+	s := c.section
+	a.Rework = rework
+	if rework != nil && s != nil {
+		s.leave(*rework)
+	}
+	c.runningConsequences++
+	for _, follow := range c.correction.followers {
+		follow(c, a)
+	}
+	c.runningConsequences--
+	if rework != nil && s != nil {
+		c.stopUnreachedClocks(s)
+	}
+}

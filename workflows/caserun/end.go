@@ -1,0 +1,102 @@
+package caserun
+
+import (
+	"go.temporal.io/sdk/temporal"
+	"go.temporal.io/sdk/workflow"
+
+	"gongzhi/procedure"
+	"gongzhi/workflows/gate"
+)
+
+// Ask sets Outcome.Asks: what this case demands of its parent when it ends, such as a new tender after an upheld 质疑.
+func (c Case) Ask(answer procedure.Answer) { c.asks = answer }
+
+// Expire marks the case as ending because its time is up, so that the schedule is recorded as the actor who closes it.
+func (c Case) Expire() { c.expired = true }
+
+// End ends the case from any lane, in the name of by. The main lane's verbs then do nothing, and its Close records o.
+func (c Case) End(o procedure.Outcome, by procedure.Actor) { c.setOutcome(o, by, "") }
+
+// OnEarlyEnd registers what the case does when it ends early, before its abort notice. nil removes it.
+func (c Case) OnEarlyEnd(last func(k Case, o procedure.Outcome)) { c.onEarlyEnd = last }
+
+// SetAbortNotice sets the notice that is published if the case ends early. nil removes it.
+func (c Case) SetAbortNotice(n *procedure.Posted) { c.abortNotice = n }
+
+// AbortNotice returns the notice that SetAbortNotice has set, or nil.
+func (c Case) AbortNotice() *procedure.Posted { return c.abortNotice }
+
+// setOutcome ends the case, so that every verb does nothing from here on. The first outcome wins.
+func (f *caseState) setOutcome(o procedure.Outcome, by procedure.Actor, command string) {
+	if f.outcome == nil {
+		f.outcome, f.endedBy, f.endCommand = &o, by, command
+	}
+}
+
+// Close ends the case with a state and a sentence, as CloseWith does. The workflow must return its results.
+func (c Case) Close(state procedure.CaseState, result string) (procedure.Outcome, error) {
+	return c.CloseWith(procedure.Outcome{State: state, Result: result})
+}
+
+// CloseWith ends the case: it closes the open tasks and clocks, records the outcome and signals it to the linked cases. An earlier
+// outcome, such as a withdrawal, takes precedence over the argument, and the cleanup of OnAbort then runs. If the case has failed,
+// it only returns that error.
+func (c Case) CloseWith(outcome procedure.Outcome) (procedure.Outcome, error) {
+	c.AwaitChanges()
+	ctx, cancel := workflow.NewDisconnectedContext(c.ctx)
+	defer cancel()
+	if temporal.IsCanceledError(c.err) { // cancelled in the engine, not by an official
+		c.err = nil
+		c.setOutcome(procedure.Outcome{State: procedure.Terminated, Result: "办件在流程引擎中被取消"}, procedure.SystemEngine, "")
+	}
+	if c.err != nil {
+		return procedure.Outcome{}, c.err
+	}
+	early := c.outcome != nil
+	by := procedure.SystemEngine
+	if c.expired {
+		by = procedure.SystemSchedule
+	}
+	outcome.Asks = c.asks
+	c.setOutcome(outcome, by, "")
+	if c.runningWatches > 0 { // nothing is recorded after the case has been closed
+		c.Fail(workflow.Await(ctx, func() bool { return c.runningWatches == 0 }))
+	}
+	for _, t := range c.liveTasks() {
+		c.dropTask(ctx, t, procedure.DropCaseEnded, "办件已结束："+c.outcome.Result)
+	}
+	if p := c.correction.pending; p != nil && !p.withdrawn {
+		c.emit(ctx, procedure.CorrectionDropped, procedure.SystemEngine, "", procedure.Abandoned{Proposal: p.Seq, CaseEnded: true})
+	}
+	for _, k := range c.clocks {
+		c.stopClock(ctx, k)
+	}
+	if early {
+		c.flush(ctx)
+		k := Case{ctx: ctx, lane: c.lane, caseState: c.caseState, aborting: true}
+		k.CleanUp(c.cleanup, c.outcome.Result)
+		if c.onEarlyEnd != nil {
+			c.onEarlyEnd(k, *c.outcome)
+		}
+		if c.abortNotice != nil && k.UsesNewPath(gate.EarlyEndIsAnnounced) {
+			k.Post(*c.abortNotice) // directly before the closing event, from which the recorder takes the reason
+		}
+	}
+	c.emit(ctx, procedure.CaseClosed, c.endedBy, c.endCommand, procedure.Closed{Outcome: *c.outcome})
+	c.recordEvents(ctx) // no later command could carry the last event
+	c.finished = true
+	c.markIdle(c.lane)
+	c.updateSearchIndex(ctx)
+	c.notifyFamilyOfEnd(ctx, early)
+	err := workflow.Await(ctx, c.handlersFinished)
+	return *c.outcome, err
+}
+
+// handlersFinished reports whether no command is being applied. In a journalled case, queued commands do not count: the driver
+// answers them.
+func (c Case) handlersFinished() bool {
+	if j := c.journal(); j != nil {
+		return !j.acting
+	}
+	return workflow.AllHandlersFinished(c.ctx)
+}

@@ -1,0 +1,24 @@
+package caserun
+
+import "gongzhi/procedure"
+
+// learnOfGone ends a case whose subject has gone, or has the stage gone.Stage decide, once, whether it goes on.
+func (c Case) learnOfGone(gone procedure.Gone, command string) {
+	stage, asks := c.def.Stage(gone.Stage)
+	if !asks {
+		c.setOutcome(procedure.Outcome{State: procedure.Terminated, Result: gone.Why + "，不再办理"}, procedure.SystemEngine, command)
+		return
+	}
+	if c.segment != "" { // the case stays where it is on the stage bar
+		stage.Segment = c.segment
+	}
+	c.opening[stage.Name] = true
+	c.runDetached(func(k Case) {
+		var by procedure.Actor
+		onCommand := func(a *askOptions) { a.command = command }
+		if k.Decide(stage, exactly(stage), About(gone.Why), AnsweredBy(&by), onCommand) == procedure.Object {
+			k.setOutcome(procedure.Outcome{State: procedure.Terminated, Result: gone.Why + "，经街道决定不再办理"}, by, "")
+		}
+		c.opening[stage.Name] = false // later news asks again
+	})
+}

@@ -1,0 +1,105 @@
+package caserun
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"gongzhi/activities"
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/workflows/gate"
+)
+
+// applyRepair applies an operator's escalation, extension or return of a task.
+func (c Case) applyRepair(t *task, cmd procedure.Command) error {
+	switch cmd.Action {
+	case procedure.ActEscalate:
+		to := cmd.Target
+		if to == nil || !c.UsesNewPath(gate.ReportGoesToNamedSuperior) {
+			t.round.superior = cmp.Or(t.round.superior, cmd.Target)
+			to = c.superiorOf(t)
+		}
+		t.told = append(t.told, c.now(c.ctx))
+		c.emit(c.ctx, procedure.TaskReminded, cmd.Actor, cmd.ID, procedure.Reminded{Task: t.id, Rung: procedure.RungEscalate, To: to})
+	case procedure.ActExtend:
+		return c.extendTask(t, cmd)
+	case procedure.ActSendBack:
+		cmd.Answer = procedure.Return
+		t.owner = nil // so that it does not count as a helper's advice
+		c.applyAnswer(t, cmd)
+		c.cancelParallelRounds(t.round)
+	}
+	return nil
+}
+
+// applySuspension suspends a case or lifts the suspension. No law moves deadlines for this, so they stay. But no user could act
+// meanwhile, so reminders and the moment from which silence counts are postponed by the time that their clock was suspended.
+func (c Case) applySuspension(cmd procedure.Command) {
+	now := c.now(c.ctx)
+	kind, since := procedure.CaseSuspended, now
+	if cmd.Action == procedure.ActContinue {
+		kind, since = procedure.CaseContinued, *c.suspended
+		c.suspended = nil
+		c.postponeAlarmsSince(since)
+	} else {
+		c.suspended = &since
+	}
+	c.emit(c.ctx, kind, cmd.Actor, cmd.ID, procedure.Suspended{Since: since})
+	for _, t := range c.liveTasks() {
+		c.markBusy(t.round.lane) // every round waits for something else now
+	}
+}
+
+// postponeAlarmsSince postpones the alarms of all clocks by the time in which they have run, since a moment, while nobody could act.
+func (c Case) postponeAlarmsSince(since time.Time) {
+	for _, k := range c.clocks {
+		k.postponeAlarms(c.now(c.ctx).Sub(laterOf(since, k.deadline.Anchor)))
+	}
+}
+
+func laterOf(a, b time.Time) time.Time {
+	if a.After(b) {
+		return a
+	}
+	return b
+}
+
+// republish records a notice as displayed again (补公示), from now on for cmd.Days days. The day of publication does not count.
+func (c Case) republish(cmd procedure.Command) {
+	now := c.now(c.ctx)
+	c.emit(c.ctx, procedure.NoticePosted, cmd.Actor, cmd.ID, procedure.Posted{Notice: c.nextNoticeID(),
+		Title: cmd.Notice.Title, Text: cmd.Notice.Text, Body: cmd.Notice.Body, Signed: cmd.Notice.Signed, What: cmd.Notice.What, Least: cmd.Notice.Least,
+		Basis: cmd.Notice.Basis, From: now, Until: calendar.DateOf(now).AddDays(cmd.Days).String()})
+}
+
+// cancelParallelRounds ends the rounds parallel to one that an operator has returned. The whole step is repeated, and must not
+// wait for holders who may have caused the delay.
+func (c Case) cancelParallelRounds(back *Round) {
+	for _, o := range c.openTasksOn(back.lane.chainOwner()) {
+		if o.round != back {
+			o.round.off = true
+			c.markBusy(o.round.lane)
+		}
+	}
+}
+
+// extendTask recomputes a task's clock with more days. It checks the command again, since the task may be answered meanwhile.
+func (c Case) extendTask(t *task, cmd procedure.Command) error {
+	k := t.round.clock
+	rule := k.deadline.Rule
+	rule.Period.N += cmd.Days
+	r := k.reminds
+	r.Reckon = &activities.DeadlineInput{Anchor: k.deadline.Anchor, Rule: rule, Pauses: slices.Clone(k.pauses)}
+	p, err := c.runPlanActivity(c.ctx, r, k.title+"：延期")
+	if err != nil {
+		return err
+	}
+	if err := c.checkCommand(cmd); err != nil {
+		return err
+	}
+	k.extended = true
+	c.applyDeadline(k, p, cmd.Actor, cmd.ID)
+	c.markBusy(t.round.lane) // the round waits for other alarms now
+	return nil
+}

@@ -1,0 +1,87 @@
+package caserun
+
+import (
+	"cmp"
+	"encoding/json"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+)
+
+// An answer may name an earlier day on which its step happened. The lane passes that day on to the stages that follow at once. Waits,
+// displays and the clocks that Start starts always run from the present.
+
+// proposeAnswer holds back an answer whose earlier day needs a confirmation, and asks for that. The task stays open meanwhile.
+func (c Case) proposeAnswer(t *task, cmd procedure.Command) {
+	stage := t.round.stage
+	fields := procedure.CorrectedFields{Fields: stage.Asks, Titles: []string{stage.Title + "的办理日期"}}
+	p := &pendingCorrection{
+		PendingCorrection: procedure.PendingCorrection{By: cmd.Actor, Titles: fields.Titles, Task: t.id, HappenedOn: cmd.Happened.Day},
+		last:              procedure.Command{Correction: &procedure.Correction{Confirmers: []procedure.Confirmer{*cmd.Confirmer}}},
+	}
+	cmd.Confirmer = nil
+	p.answer = &cmd
+	p.Seq = c.emit(c.ctx, procedure.CorrectionProposed, cmd.Actor, cmd.ID,
+		procedure.Proposal{CorrectedFields: fields, Task: t.id, Happened: cmd.Happened})
+	c.correction.pending = p
+	c.runDetached(func(k Case) { k.settleCorrection(p) })
+}
+
+// renewFacts replaces the facts of the answer that p holds back, if it has any. p may be nil.
+func (p *pendingCorrection) renewFacts(facts json.RawMessage) {
+	if p == nil || p.answer == nil || p.answer.Amended == nil {
+		return
+	}
+	amended := *p.answer.Amended
+	amended.Facts = facts
+	p.answer.Amended = &amended
+}
+
+// applyConfirmedAnswer applies the answer that p has held back, or drops it if the case has changed so that it is no longer valid.
+func (c Case) applyConfirmedAnswer(p *pendingCorrection) {
+	err := c.checkCommand(*p.answer)
+	if err == nil {
+		err = c.actOnTask(*p.answer)
+	}
+	if err != nil {
+		c.emit(c.ctx, procedure.CorrectionDropped, procedure.SystemEngine, "", procedure.Abandoned{Proposal: p.Seq, Task: p.Task, Outdated: true})
+	}
+}
+
+// happened returns the earlier day on which the round's step was taken, or nil. An answer without one, as of an added signer, cancels it.
+func (r *Round) happened() (h *procedure.Happened) {
+	for _, t := range r.tasks {
+		if t.state != taskDone || t.added == addedBefore {
+			continue
+		}
+		if t.happened == nil {
+			return nil
+		}
+		h = t.happened
+	}
+	return h
+}
+
+// periodStart returns the moment from which the period of a stage that opens now runs.
+func (c Case) periodStart(stage procedure.Stage) time.Time {
+	if c.lane.reached.IsZero() || stage.HearsOthers() {
+		return c.now(c.ctx)
+	}
+	return procedure.Happened{Day: c.lane.reached}.Time()
+}
+
+// dayReachedTogether returns the day of the last step of some lanes that have ended, or zero if none of them has an earlier day.
+func dayReachedTogether(lanes []*Lane, today calendar.Date) (day calendar.Date) {
+	hasEarlier := false
+	for _, l := range lanes {
+		hasEarlier = hasEarlier || !l.reached.IsZero()
+		if own := cmp.Or(l.reached, l.endedOn); own.After(day) {
+			day = own
+		}
+	}
+	if !hasEarlier || !day.Before(today) {
+		return calendar.Date{}
+	}
+	return day
+}

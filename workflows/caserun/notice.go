@@ -1,0 +1,76 @@
+package caserun
+
+import (
+	"gongzhi/activities"
+	"gongzhi/procedure"
+)
+
+// Post publishes the notice n under a new id, with the current case time as its publication time.
+func (c Case) Post(n procedure.Posted) {
+	c.once(noticeKey(n.What), func() {
+		c.StopCatchingUp()
+		c.hasPosted = true
+		n.Notice, n.From = c.nextNoticeID(), c.now(c.ctx)
+		c.emit(c.ctx, procedure.NoticePosted, procedure.SystemEngine, "", n)
+	})
+}
+
+// Show publishes the notice n, and records span as its minimum display period (公示). It does not wait for that period.
+func (c Case) Show(n procedure.Posted, span procedure.Span, basis procedure.Basis) {
+	if c.IsOver() {
+		return
+	}
+	least, err := span.Period(c.filing.Figures)
+	c.Fail(err)
+	n.Least, n.Basis = &least, basis.Under(c.filing.Sources, &span)
+	c.Post(n)
+}
+
+// AwaitDisplay starts a clock for a notice's display period (公示), and waits until its last day has ended. No pause moves that day.
+func (c Case) AwaitDisplay(clock, title string, span procedure.Span, basis procedure.Basis) {
+	c.AwaitClock(c.Start(clock, title, span, basis), Never)
+}
+
+// AwaitClock waits until the display clock k runs out or changed is true, and then stops the clock. It does nothing if k is nil.
+func (c Case) AwaitClock(k *Clock, changed func() bool) {
+	if k == nil {
+		return
+	}
+	k.Fix()
+	c.Await(procedure.Waiting{What: k.name, For: k.title + "届满", Court: procedure.Time, Outside: true, Until: &k.deadline.Due, Basis: k.basis}, changed)
+	c.Stop(k)
+}
+
+// LastDay returns the last day of a span that begins now as YYYY-MM-DD, or "" if the case is over. title labels the activity.
+func (c Case) LastDay(title string, span procedure.Span) string {
+	if c.IsOver() {
+		return ""
+	}
+	period, err := span.Period(c.filing.Figures)
+	if err != nil {
+		c.Fail(err)
+		return ""
+	}
+	return c.DeadlineFrom(c.now(c.ctx), title, period).Day.String()
+}
+
+// CopyTo sends the case for information (抄送) to each holder of seat, with the note why. target is the unit of a seat at AtTarget.
+func (c Case) CopyTo(why string, seat procedure.Seat, target string) {
+	if c.IsOver() {
+		return
+	}
+	for _, h := range c.Holders(seat, target) {
+		c.once("copy "+h.Unit+"/"+string(h.Role)+"/"+why, func() { c.CopyToHolder(h, why) })
+	}
+}
+
+// CopyToHolder sends the case for information to one holder. Unlike CopyTo it does so in every pass of a section.
+func (c Case) CopyToHolder(h procedure.Holder, why string) {
+	c.sendCopyTo(c.ctx, h, why, procedure.SystemEngine, "")
+}
+
+// Holders returns who holds a seat today. target is the unit of a seat at AtTarget.
+func (c Case) Holders(seat procedure.Seat, target string) []procedure.Holder {
+	p, _ := c.resolvePlan(activities.PlanRequest{Seat: seat, Target: target, People: true}, "抄送")
+	return p.Holders
+}

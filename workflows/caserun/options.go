@@ -1,0 +1,149 @@
+package caserun
+
+import (
+	"slices"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+)
+
+// Option configures one round of a stage.
+type Option func(*askOptions)
+
+type askOptions struct {
+	target       string             // the unit of a seat at AtTarget
+	ofEach       bool               // the stage is asked of each community of the case
+	person       *procedure.Holder  // the person in that unit who is asked by name
+	assignee     *procedure.Holder  // receives the assignee that the answer names
+	people       []procedure.Holder // people who are asked by name, each with a task
+	beside       procedure.Role     // a post that is asked too: see Beside
+	answerer     *procedure.Actor   // receives the actor who answered
+	hasForm      *bool              // receives whether a form came with the answer
+	subject      string             // «2026年10月»
+	failedCount  string             // why the previous count, such as of a quorum, failed
+	set          procedure.Set
+	series       *string       // the key under which rounds are numbered; nil: the target unit
+	dueDay       calendar.Date // a fixed due day
+	keptAnswers  []*task       // answers that stay valid when a step is asked again after 撤回
+	takenBack    *task         // the answer that was taken back, whose holder is asked again
+	moot         func() bool   // reports that the round is no longer needed
+	mootWhy      string        // the reason with which its tasks are then closed
+	command      string        // the server's command that has the stage opened, by which a forecast replays it
+	round        **Round       // receives the round when it opens
+	precondition precondition
+	edits        []func(procedure.Stage) procedure.Stage
+}
+
+// precondition refuses an answer whose precondition is not met. It may run activities. It is called before the answer is accepted, so a refused
+// answer has no effect.
+type precondition func(k Case, stage string, a procedure.Answer) error
+
+// For assigns the stage to one unit.
+func For(unit string) Option { return func(a *askOptions) { a.target = unit } }
+
+// ForCommunity assigns the stage to one of the case's communities, when each of them gets a round. Of communities that have merged
+// since the filing, only one is asked; the rounds of the others do not open.
+func ForCommunity(unit string) Option { return func(a *askOptions) { a.target, a.ofEach = unit, true } }
+
+// To assigns the stage to the holder that an earlier answer named (派单). who is read when the stage opens.
+func To(who *procedure.Holder) Option {
+	return func(a *askOptions) {
+		a.target = who.Unit
+		if who.User != "" {
+			a.person = new(*who)
+		}
+	}
+}
+
+// ToPeople assigns the stage to the given people, with one task each. people must not be empty.
+func ToPeople(people []procedure.Holder) Option {
+	return func(a *askOptions) { a.target, a.people = people[0].Unit, people }
+}
+
+// Beside also asks a post of the filing unit, if somebody holds it. The first answer then decides (或签).
+// An empty role asks nobody.
+func Beside(role procedure.Role) Option { return func(a *askOptions) { a.beside = role } }
+
+// Naming returns the option that stores in *who the assignee whom the round's answer names, if it names one.
+func Naming(who *procedure.Holder) Option { return func(a *askOptions) { a.assignee = who } }
+
+// AnsweredBy stores in who the actor who answered, so that later steps can act in their name.
+func AnsweredBy(who *procedure.Actor) Option { return func(a *askOptions) { a.answerer = who } }
+
+// NotingForm stores in came whether the round has ended with an answer that brought the form.
+func NotingForm(came *bool) Option { return func(a *askOptions) { a.hasForm = came } }
+
+// About sets the subject that tells similar tasks apart.
+func About(subject string) Option { return func(a *askOptions) { a.subject = subject } }
+
+// WithFailedCount adds why, the reason that the previous count (such as of a quorum) failed, to the stage's event and task texts.
+func WithFailedCount(why string) Option { return func(a *askOptions) { a.failedCount = why } }
+
+// InSeries numbers the stage's rounds under the key series instead of the target unit, so each new key starts at round 1.
+func InSeries(series string) Option { return func(a *askOptions) { a.series = &series } }
+
+// Edited changes the stage for this round. edit gets the stage as the case's version declares it, and may change its
+// options in place. Edits apply in the order of the options.
+func Edited(edit func(procedure.Stage) procedure.Stage) Option {
+	return func(a *askOptions) { a.edits = append(a.edits, edit) }
+}
+
+// WithoutAnswer leaves out an answer that the case cannot take in this round.
+func WithoutAnswer(answer procedure.Answer) Option {
+	return Edited(func(s procedure.Stage) procedure.Stage {
+		s.Options = slices.DeleteFunc(s.Options, func(o procedure.Option) bool { return o.Answer == answer })
+		return s
+	})
+}
+
+// WithReason gives an answer another label in this round, and makes it need an opinion.
+func WithReason(answer procedure.Answer, label string) Option {
+	return Edited(func(s procedure.Stage) procedure.Stage { return s.WithReason(answer, label) })
+}
+
+// Worded replaces what the task asks its holder to do (Stage.Does) in this round.
+func Worded(does string) Option {
+	return Edited(func(s procedure.Stage) procedure.Stage {
+		s.Does = does
+		return s
+	})
+}
+
+// AtSeat asks another seat than the stage's own in this round.
+func AtSeat(seat procedure.Seat) Option {
+	return Edited(func(s procedure.Stage) procedure.Stage {
+		s.Seat = seat
+		return s
+	})
+}
+
+// exactly asks stage as it is given. It is for stages that were taken from the case's own declaration and then edited.
+func exactly(stage procedure.Stage) Option {
+	return Edited(func(procedure.Stage) procedure.Stage { return stage })
+}
+
+// DueOn fixes the due day.
+func DueOn(d calendar.Date) Option { return func(a *askOptions) { a.dueDay = d } }
+
+// Until ends the round without an answer once moot returns true.
+func Until(moot func() bool) Option { return func(a *askOptions) { a.moot = moot } }
+
+// WithCloseReason sets the reason with which the tasks are closed when Until ends the round.
+func WithCloseReason(why string) Option { return func(a *askOptions) { a.mootWhy = why } }
+
+// Provided makes the round refuse each answer for which p returns an error.
+func Provided(p precondition) Option { return func(a *askOptions) { a.precondition = p } }
+
+// DueAfter counts the period of the stage s from a day. A period that has already passed ends today. It returns no
+// option without a day.
+func (c Case) DueAfter(day calendar.Date, s procedure.Stage) []Option {
+	if c.IsOver() || day.IsZero() {
+		return nil
+	}
+	period, err := s.Within.Period(c.filing.Figures)
+	c.Fail(err)
+	return []Option{DueOn(c.LaterOfTodayAnd(c.DeadlineFrom(day.Start(), s.Title, period).Day))}
+}
+
+// Tracking stores the round in *r when it opens.
+func Tracking(r **Round) Option { return func(a *askOptions) { a.round = r } }

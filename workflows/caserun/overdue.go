@@ -1,0 +1,225 @@
+package caserun
+
+import (
+	"slices"
+	"time"
+
+	"go.temporal.io/sdk/workflow"
+
+	"gongzhi/activities"
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/workflows/gate"
+)
+
+// A holder is not late before receiving a task. A task that arrives after its stage's deadline gets a deadline of its own
+// (procedure.Overdue); the clock of the stage is not touched.
+
+// ownDeadline is the deadline of a task that reached its holder late.
+type ownDeadline struct {
+	due   time.Time
+	alarm *procedure.Alarm // the next one: 红牌, then 上报上级
+}
+
+// usesOwnDeadlines reports whether a task that arrives late gets a deadline of its own. It is a version gate: earlier releases had
+// no such deadlines.
+func (f *caseState) usesOwnDeadlines(ctx workflow.Context) bool {
+	return f.isNew(ctx, gate.OwnDeadline.At(f.seq))
+}
+
+// isLate reports whether the round's deadline has passed at now, and the task's own deadline too if it has one.
+func (t *task) isLate(now time.Time) bool {
+	return t.round.isOverdue(now) && (t.own == nil || !now.Before(t.own.due))
+}
+
+// isAnswerLate reports whether an answer was late when the API accepted it. Time that it then waited, while the engine was down
+// or the case had failed, does not count. An answer with an earlier day is judged by that day.
+func (c Case) isAnswerLate(t *task, cmd procedure.Command) bool {
+	if cmd.Happened != nil {
+		return t.isLate(cmd.Happened.Time())
+	}
+	if !t.isLate(c.now(c.ctx)) {
+		return false
+	}
+	if t.round.isSilencePostponed(c.now(c.ctx)) && c.UsesNewPath(gate.InTimeUntilSilenceCounts) {
+		return false
+	}
+	return cmd.At.IsZero() || t.isLate(cmd.At) || !c.UsesNewPath(gate.LateByAcceptance)
+}
+
+// isSilencePostponed reports whether a round that ends by silence is still open past its deadline, because the case was suspended.
+func (r *Round) isSilencePostponed(now time.Time) bool {
+	ahead := func(a procedure.Alarm) bool { return a.Rung == procedure.RungRed && a.At.After(now) }
+	return r.stage.Silence != procedure.Duty && slices.ContainsFunc(r.clock.alarms, ahead)
+}
+
+// noteMissedDeadline is called when the holder stops working on a task. It reports whether the holder was late, and if so stores
+// that in the round's clock, so that the holder stays late if the task comes back.
+func (f *caseState) noteMissedDeadline(ctx workflow.Context, t *task) bool {
+	if t.state != taskOpen || t.unmanned || !t.isLate(f.now(ctx)) {
+		return false
+	}
+	k := t.round.clock
+	if k.missed == nil {
+		k.missed = map[procedure.Holder]time.Time{}
+	}
+	k.missed[t.holder] = k.deadline.Due
+	if t.own != nil {
+		k.missed[t.holder] = t.own.due
+	} else if k.missedBy == nil {
+		k.missedBy = new(t.holder)
+	}
+	return true
+}
+
+// notePassedOn stores that a user has passed on a late task, and the holder (post) for which the user acted.
+func (k *Clock) notePassedOn(user string, as procedure.Holder) {
+	if k.missedIn == nil {
+		k.missedIn = map[string]procedure.Holder{}
+	}
+	k.missedIn[user] = as
+}
+
+// inheritDelay marks the named person to as late if that person has earlier passed on a task that was late in their post. A user
+// thus cannot clear a delay by having the task transferred back by name.
+func (k *Clock) inheritDelay(to procedure.Holder) {
+	if k == nil {
+		return
+	}
+	if as, passed := k.missedIn[to.User]; passed {
+		if due, late := k.missed[as]; late {
+			k.missed[to] = due
+		}
+	}
+}
+
+// startHolderDeadline clears t.unmanned. If the stage is overdue and must be answered, it sets and returns the task's own deadline: the
+// end of today, or the deadline that this holder has already missed. It returns nil if the stage's deadline still applies.
+func (f *caseState) startHolderDeadline(ctx workflow.Context, t *task) *procedure.Redated {
+	now := f.now(ctx)
+	t.unmanned = false
+	if !t.round.isOverdue(now) || t.round.stage.Silence != procedure.Duty {
+		return nil
+	}
+	due, wasLate := t.round.clock.missed[t.holder]
+	if t.own == nil && (wasLate && due.Equal(t.round.clock.deadline.Due) || !f.usesOwnDeadlines(ctx)) {
+		return nil
+	}
+	t.own = &ownDeadline{due: due}
+	if !wasLate {
+		t.own.due = calendar.DateOf(now).End()
+		t.own.alarm = &procedure.Alarm{At: t.own.due, Rung: procedure.RungRed}
+	}
+	return t.ownDeadlinePayload()
+}
+
+// resumeTask clears t.unmanned after the task was blocked or vacant; it does not change t.state. If the stage's deadline has passed
+// meanwhile, it records the holder's own deadline.
+func (c Case) resumeTask(t *task) {
+	if p := c.startHolderDeadline(c.ctx, t); p != nil {
+		c.emit(c.ctx, procedure.TaskRedated, procedure.SystemEngine, "", p)
+	}
+}
+
+// ownDeadlinePayload returns the task's own deadline, with that of its stage, as an event's payload.
+func (t *task) ownDeadlinePayload() *procedure.Redated {
+	k := t.round.clock
+	return &procedure.Redated{Task: t.id, Due: new(t.own.due), Day: calendar.DateOf(t.own.due.Add(-time.Nanosecond)).String(),
+		Overdue: &procedure.Overdue{Due: k.deadline.Due, Day: k.deadline.Day.String(), By: k.missedBy}}
+}
+
+// refreshTaskDeadline updates and returns a task's deadline after the dates of its clock have changed.
+func (f *caseState) refreshTaskDeadline(ctx workflow.Context, t *task) procedure.Redated {
+	p := procedure.Redated{Task: t.id}
+	p.Due, p.Day, _ = t.round.clock.due()
+	switch {
+	case !t.round.isOverdue(f.now(ctx)):
+		t.own, t.round.clock.missed, t.round.clock.missedBy = nil, nil, nil
+	case t.own != nil && t.own.alarm != nil && t.own.alarm.Rung == procedure.RungRed && !t.unmanned: // the pause does not use up the holder's time
+		return *f.startHolderDeadline(ctx, t)
+	case t.own != nil:
+		return *t.ownDeadlinePayload()
+	}
+	return p
+}
+
+// taskWithNextOwnAlarm returns the open task whose own deadline has the earliest pending alarm, or nil.
+func (r *Round) taskWithNextOwnAlarm() *task {
+	var first *task
+	for _, t := range r.tasks {
+		if t.state == taskOpen && t.own != nil && t.own.alarm != nil && !r.clock.IsPaused() && (first == nil || t.own.alarm.At.Before(first.own.alarm.At)) {
+			first = t
+		}
+	}
+	return first
+}
+
+// superior returns to whom a late task is escalated: the superior of the unit first assigned, if known, or else the round's.
+func (t *task) superior() *procedure.Holder {
+	if t.parent != nil {
+		return t.parent.superior()
+	}
+	own, known := t.round.superiors[t.seat.Unit]
+	if known && own != *t.round.superior {
+		return &own
+	}
+	return t.round.superior
+}
+
+// superiorOf returns the holder to whom a late task is escalated: task.superior, or in histories of earlier releases the one
+// superior of its whole round.
+func (c Case) superiorOf(t *task) *procedure.Holder {
+	if t.superior() != t.round.superior && c.UsesNewPath(gate.SuperiorOfEachCommunity) {
+		return t.superior()
+	}
+	return t.round.superior
+}
+
+// fireOwnAlarm records the pending alarm of t's own deadline: a red card or an escalation. After a red card it schedules the escalation.
+func (c Case) fireOwnAlarm(t *task) {
+	r, own := t.round, t.own
+	p := procedure.Reminded{Task: t.id, Rung: own.alarm.Rung}
+	own.alarm = nil
+	if p.Rung == procedure.RungEscalate {
+		p.To = c.superiorOf(t)
+	}
+	c.emit(c.ctx, procedure.TaskReminded, procedure.SystemClock, "", p)
+	if p.Rung != procedure.RungRed || r.superior == nil {
+		return
+	}
+	req := r.clock.reminds
+	req.Reckon = &activities.DeadlineInput{Anchor: r.clock.deadline.Anchor, On: calendar.DateOf(own.due.Add(-time.Nanosecond))}
+	plan, _ := c.resolvePlan(req, r.label+"：上报")
+	if i := slices.IndexFunc(plan.Alarms, func(a procedure.Alarm) bool { return a.Rung == procedure.RungEscalate }); i >= 0 {
+		own.alarm = &plan.Alarms[i]
+	}
+}
+
+// reminderFor returns the payload of a stage's alarm for one task, and whether the alarm concerns it. A task that is blocked or
+// arrived after the deadline gets no red card. The escalation names the holder who missed the deadline.
+func (c Case) reminderFor(t *task, rung procedure.Rung) (p procedure.Reminded, ok bool) {
+	p = procedure.Reminded{Task: t.id, Rung: rung}
+	if t.holder.Role == procedure.Service { // the post that follows it up is reminded and reported; the red card marks its own delay
+		return p, rung == procedure.RungRed
+	}
+	if rung == procedure.RungEscalate {
+		p.To = c.superiorOf(t)
+	}
+	_, wasLate := t.round.clock.missed[t.holder]
+	switch {
+	case wasLate || t.round.stage.Silence != procedure.Duty:
+	case t.own != nil:
+		p.Late = t.round.clock.missedBy
+		return p, rung == procedure.RungEscalate && p.Late != nil && t.parent == nil
+	case t.state == taskBlocked && (rung == procedure.RungRed || rung == procedure.RungEscalate):
+		return p, !c.usesOwnDeadlines(c.ctx)
+	}
+	return p, true
+}
+
+// escalateAtOnce records the escalation of the late task t to its superior now, if it has one. Emergencies do not wait a working day.
+func (c Case) escalateAtOnce(t *task) {
+	if p, concerned := c.reminderFor(t, procedure.RungEscalate); concerned && p.To != nil {
+		c.emit(c.ctx, procedure.TaskReminded, procedure.SystemClock, "", p)
+	}
+}

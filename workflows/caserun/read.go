@@ -1,0 +1,58 @@
+package caserun
+
+import (
+	"slices"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+)
+
+// This file has the verbs that only read the case.
+
+// Filing returns the filing with which the case began, with the facts of its last correction.
+func (c Case) Filing() procedure.Filing { return c.filing }
+
+// Declared returns the stage of that name as the case's version of the procedure declares it.
+func (c Case) Declared(stage string) procedure.Stage {
+	declared, _ := c.def.Stage(stage)
+	return declared
+}
+
+// State returns the state that Phase has set, or Running.
+func (c Case) State() procedure.CaseState { return c.state }
+
+// Now returns the case time. On a lane that takes over the steps of an earlier pass, it is the time of the last of them.
+func (c Case) Now() time.Time { return c.now(c.ctx) }
+
+// Today returns the day of Now.
+func (c Case) Today() calendar.Date { return calendar.DateOf(c.now(c.ctx)) }
+
+// LaterOfTodayAnd returns d, or today if d has passed.
+func (c Case) LaterOfTodayAnd(d calendar.Date) calendar.Date {
+	if today := c.Today(); d.Before(today) {
+		return today
+	}
+	return d
+}
+
+// AsOf names the last correction. An activity that reads the form needs it.
+func (c Case) AsOf() procedure.AsOf { return c.asOf }
+
+// LastEvent returns the sequence number of the case's last event.
+func (c Case) LastEvent() int64 { return c.seq }
+
+// Rounds returns how often a stage has been asked. It does not count the rounds for a single unit or in a series.
+func (c Case) Rounds(stage procedure.Stage) int { return c.rounds[stage.Name] }
+
+// IsOpen reports whether a stage has an open task, or a wait with that code is open.
+func (c Case) IsOpen(name string) bool { return slices.Contains(c.openNames(), name) }
+
+// IsApproved reports whether Approve has been called, and not undone.
+func (c Case) IsApproved() bool { return c.approved }
+
+// IsIrrevocable reports whether Forbid has been called.
+func (c Case) IsIrrevocable() bool { return c.irrevocable }
+
+// HasPosted reports whether the case has published a notice.
+func (c Case) HasPosted() bool { return c.hasPosted }

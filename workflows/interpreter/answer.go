@@ -1,0 +1,60 @@
+package interpreter
+
+import (
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
+	"gongzhi/workflows/caserun"
+)
+
+// Only definitions of format 2 have answers that revise or join a case, so no earlier history meets this code.
+
+// applyAnswerEffects applies what an answer does besides moving the case on. A payment makes the case irrevocable. A revision
+// recomputes the clocks and releases the joined cases. A join (并案) blocks in AwaitLead. filled says that a form
+// came with the answer, and before is the form as the stage saw it.
+func (c flowCase) applyAnswerEffects(s *flow.Stage, r *caserun.Round, filled bool, before flow.Values) {
+	a := s.Answer(r.Answer())
+	if a != nil && a.Pays {
+		c.Forbid()
+	}
+	switch {
+	case !filled:
+	case len(s.Updates) > 0:
+		c.followUpdate(before)
+	case a == nil || len(a.Revises) == 0:
+		c.moveClockStarts(before, c.matter.Values)
+	}
+	switch {
+	case a == nil || c.IsOver():
+	case len(a.Revises) > 0:
+		c.recomputeClocks(before, before.With(c.matter.Values...))
+		c.NotifyFollowers(procedure.JoinReleased) // their subject may differ now, and a complaint must stay hidden from them
+	case a.Joins && r.JoinedCase() != "":
+		c.AwaitLead(r.JoinedCase(), procedure.Map(c.flow.Clocks, func(k flow.Clock) string { return k.Name }))
+	}
+}
+
+// recomputeClocks gives each running clock the period and the latest day of the revised form, counted from its start.
+func (c flowCase) recomputeClocks(before, after flow.Values) {
+	c.moveClockStarts(before, after)
+	for _, def := range c.flow.Clocks {
+		k, period := c.RunningClock(def.Name), after.Period(def.Within).Length()
+		until := after.Get(def.Until)
+		if k == nil || period == before.Period(def.Within).Length() && until.Is == before.Get(def.Until).Is {
+			continue
+		}
+		c.Recount(k, "更正", k.Started(), calendar.Within(period))
+		c.limitClock(k, until)
+	}
+}
+
+// moveClockStarts makes each running clock whose `from` date has been entered or changed count from that day. It keeps its length.
+func (c flowCase) moveClockStarts(before, after flow.Values) {
+	for _, def := range c.flow.Clocks {
+		k, from := c.RunningClock(def.Name), after.Get(def.From)
+		if k == nil || from.Is == "" || from.Is == before.Get(def.From).Is {
+			continue
+		}
+		c.MoveStart(k, c.parseDate(from).Start())
+	}
+}

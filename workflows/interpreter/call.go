@@ -1,0 +1,32 @@
+package interpreter
+
+import (
+	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
+	"gongzhi/workflows/caserun"
+)
+
+// callSystem sends a line's fields to another system. If the first attempts fail, a post gets a task while the attempts go on. It
+// blocks until the call is delivered, the post skips the call, or the case or lane ends.
+func (c flowCase) callSystem(line flow.Line) {
+	request, stage := c.flow.Request(line), c.flow.CallFailedStage(line.Name)
+	request.Case, request.Kind, request.District, request.Round = c.Filing().Case, c.Filing().Kind, c.Filing().District, c.NextRound(line.Name)
+	reached := c.Now()
+	for !c.IsOver() && !c.isLaneCancelled() {
+		request.Persistent = false
+		first := c.StartSystemCall(request, reached)
+		c.Await(procedure.Waiting{What: procedure.WaitCall, For: "发给「" + request.Connection + "」的结果", Court: procedure.Time, Outside: true},
+			func() bool { return first.Ended || c.isLaneCancelled() })
+		first.Stop()
+		if first.IsDelivered() || c.IsOver() || c.isLaneCancelled() {
+			return
+		}
+		request.Persistent = true
+		later := c.StartSystemCall(request, reached)
+		r := c.RunRound(stage, nil, nil, caserun.About(first.Failure), caserun.Until(func() bool { return later.Ended || c.isLaneCancelled() }), caserun.Tracking(&later.Round))
+		later.Stop()
+		if later.IsDelivered() || r == nil || r.Answer() == flow.SkipCall {
+			return
+		}
+	}
+}

@@ -1,0 +1,40 @@
+package interpreter
+
+import (
+	"slices"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
+)
+
+// runChange runs the lines of a stage that is started during the case's execution (flow.Stage.Anytime). They have a frame
+// of their own, outside the case's track, so the case is neither saved nor migrated meanwhile.
+func (c flowCase) runChange(stage procedure.Stage) {
+	if len(c.frames.active) == 0 {
+		return
+	}
+	known := c.frames.active[0].Walk.Known
+	c.change = stage
+	f := c.pushFrame(c.flow.Order, known)
+	f.Walk = c.flow.BeginChange(stage.Name, known)
+	c.walk(f)
+}
+
+// followUpdate moves the running clocks, waits and deadlines whose day a stage has updated. before is the form as that stage saw it.
+func (c flowCase) followUpdate(before flow.Values) {
+	c.recomputeClocks(before, before.With(c.matter.Values...))
+	for _, f := range slices.Clone(c.frames.active) {
+		if f.Walk.IsOver(f.list) {
+			continue
+		}
+		line, was, is := f.line(), f.values(), c.formValues().With(f.Walk.Known...)
+		switch {
+		case line.Wait != nil && f.lane.IsWaiting() && is.Get(line.Wait.Until).Is != was.Get(line.Wait.Until).Is:
+			f.form, f.waitMoved = c.formValues(), true
+			c.WakeIfDue(f.lane) // the command's reply waits for the new wait
+		case f.round != nil && is.Get(line.Ask.Due).Is != was.Get(line.Ask.Due).Is:
+			f.form = c.formValues()
+			c.redateStage(f, was)
+		}
+	}
+}

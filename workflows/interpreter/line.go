@@ -1,0 +1,294 @@
+package interpreter
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
+	"gongzhi/workflows/caserun"
+)
+
+// runLine runs a definition's line that is not a stage. known holds the values set by earlier lines; values adds the form's.
+func (c flowCase) runLine(line flow.Line, values, known flow.Values) flow.Result {
+	switch {
+	case len(line.Side) > 0:
+		var lists [][]flow.Line
+		for _, lane := range line.Side {
+			lists = append(lists, lane.Do)
+		}
+		return c.runInParallel(lists, make([]flow.Values, len(lists)), known)
+	case line.Each != nil:
+		var own []flow.Values
+		for _, h := range values.Get(line.Each.Of).Holders {
+			own = append(own, flow.Values{flow.UnitValue(h)})
+		}
+		return c.runInParallel(slices.Repeat([][]flow.Line{line.Each.Do}, len(own)), own, known)
+	case line.Every != nil:
+		return c.runRepetition(line, known)
+	case line.Open != nil:
+		return c.runChildCase(line, values)
+	case line.Call != nil:
+		c.callSystem(line)
+	case line.Show != nil:
+		return flow.Result{Answer: c.publishNotice(line, values)}
+	case line.Copy != nil:
+		c.runCopyLine(*line.Copy, values)
+	case line.Wait != nil:
+		c.runWaitLine(line.Name, *line.Wait, values)
+	case line.Clock != nil:
+		c.applyClockAct(*line.Clock, values)
+	case line.Issue != nil:
+		c.issueLetter(line, values)
+	case line.Enter != nil:
+		c.enterRow(*line.Enter, c.flow.RowAt(line, values))
+	case line.Phase != "":
+		c.Approve()
+		c.Phase(procedure.Executing, values.Fill(line.Phase))
+	case line.End != nil:
+		c.AwaitChanges()
+		if !c.frame.isRewinding() {
+			c.End(procedure.Outcome{State: line.End.State, Result: c.frame.values().Fill(line.End.Text)}, procedure.SystemEngine)
+		}
+	}
+	return flow.Result{Go: line.Go}
+}
+
+// enterRow writes a register row, and updates the cleanup that finalises the row when the case ends.
+func (c flowCase) enterRow(e flow.Entry, row procedure.Registered) {
+	c.Enter(row)
+	for f := c.frame; f != nil; f = f.outer {
+		c.flow.LapseEntries(f.Track, e.Register)
+	}
+	*c.entered = append(flow.WithoutEntry(*c.entered, e), e)
+	c.OnAbort(c.flow.Cleanup(*c.entered)) // a line that ends the case comes before Close too
+}
+
+// registerSpan stores a period's length in c.Filing().Figures and returns a Span that refers to it, as Start and Show require.
+func (c flowCase) registerSpan(p flow.Period) procedure.Span {
+	figure := strconv.Itoa(p.N)
+	c.Filing().Figures[figure] = int64(p.N)
+	return procedure.Span{Figure: figure, Unit: p.Unit}
+}
+
+// parseDate returns the date in a value. An invalid date fails the case.
+func (c flowCase) parseDate(v flow.Value) calendar.Date {
+	day, err := calendar.ParseDate(v.Is)
+	c.Fail(err)
+	return day
+}
+
+// applyClockAct starts, stops, pauses, resumes or extends a clock, as a says. A clock that already runs is not started again.
+func (c flowCase) applyClockAct(a flow.Act, values flow.Values) {
+	switch a.Do {
+	case flow.Start:
+		if c.RunningClock(a.Clock) == nil {
+			c.startClock(*c.flow.Clock(a.Clock), values)
+		}
+	case flow.Stop:
+		if !c.IsOver() {
+			c.Stop(c.RunningClock(a.Clock))
+		}
+	case flow.Pause:
+		c.Pause(a.Clock, a.Why, "")
+	case flow.Resume:
+		c.Resume(a.Clock)
+	case flow.Extend:
+		c.Extend(a.Clock, a.By.Length())
+	}
+}
+
+// startClock starts a clock of the definition with the period and the first day that values select, and watches for its expiry.
+func (c flowCase) startClock(k flow.Clock, values flow.Values) {
+	anchor := c.Now()
+	if from := values.Get(k.From); from.Is != "" {
+		anchor = c.parseDate(from).Start()
+	}
+	started := c.StartFrom(anchor, k.Name, k.Title, c.registerSpan(values.Period(k.Within)), k.Basis, false)
+	if until := values.Get(k.Until); until.Is != "" && !c.IsOver() {
+		c.limitClock(started, until)
+	}
+	c.watchClock(started, k)
+}
+
+// limitClock makes the clock k end on the day in until, if that is earlier than its deadline. It ignores an empty value, and a day
+// that had passed when the clock started, as it has when a case is handled again.
+func (c flowCase) limitClock(k *caserun.Clock, until flow.Value) {
+	if k == nil || until.Is == "" {
+		return
+	}
+	day, anchor := c.parseDate(until), k.Started()
+	if day.Before(calendar.DateOf(anchor)) || !day.Before(k.Deadline().Day) {
+		return
+	}
+	if day == calendar.DateOf(anchor) { // a period has at least one day, and begins after the day of its anchor
+		anchor = day.Start().Add(-time.Second)
+	}
+	rule := calendar.Within(calendar.Period{N: calendar.DateOf(anchor).DaysUntil(day), Unit: calendar.Day})
+	rule.Roll = calendar.None
+	c.Recount(k, "最迟的日期", anchor, rule)
+}
+
+// watchClock has a clock's consequences applied when it expires: a copy to a supervisor (督办), or the lapse of the case. It returns
+// at once. The consequences are read from the version of the definition that the case has at that time.
+func (c flowCase) watchClock(clock *caserun.Clock, k flow.Clock) {
+	if k.Late == nil && k.Lapses == "" {
+		return
+	}
+	c.Watch(clock, func(late caserun.Case) {
+		k = *cmp.Or(c.flow.Clock(k.Name), &flow.Clock{})
+		if k.Late != nil {
+			late.CopyTo(k.Late.Why, c.flow.Seat(k.Late.Who), "")
+		}
+		if k.Lapses != "" {
+			c.End(procedure.Outcome{State: procedure.Lapsed, Result: k.Lapses}, procedure.SystemClock)
+		}
+	})
+}
+
+// publishNotice publishes a notice and waits for its display period, if any. It returns flow.Opposed or flow.Unopposed for a notice
+// that takes objections, and NoAnswer otherwise.
+func (c flowCase) publishNotice(line flow.Line, values flow.Values) procedure.Answer {
+	name, n := line.Name, *line.Show
+	notice := n.Draft(name, c.flow.Signer(line, c.matter.Host, values), values)
+	if n.For == nil {
+		c.Post(notice)
+		return procedure.NoAnswer
+	}
+	span := c.registerSpan(*n.For)
+	if n.Objections != "" {
+		if c.DisplayForObjections(notice, "display:"+name, span, n.Basis, c.isLaneCancelled) {
+			return flow.Opposed
+		}
+		return flow.Unopposed
+	}
+	notice.Until = c.LastDay(notice.Title, span)
+	c.Show(notice, span, n.Basis)
+	c.AwaitClock(c.Start(flow.DisplayClock(name, values), notice.Title, span, n.Basis), c.isLaneCancelled)
+	return procedure.NoAnswer
+}
+
+func (c flowCase) runCopyLine(to flow.Copy, values flow.Values) {
+	if people := c.flow.PeopleOf(to.Who, values); len(people) > 0 {
+		for _, person := range people {
+			c.CopyToHolder(person, values.Fill(to.Why))
+		}
+		return
+	}
+	seat, target := c.flow.Seat(to.Who), ""
+	if seat.Where == procedure.AtTarget {
+		named := values.Get(to.Who.At).Holders[0]
+		target = named.Unit
+		if named.Role != "" {
+			seat.Role = named.Role
+		}
+	}
+	c.CopyTo(values.Fill(to.Why), seat, target)
+}
+
+// runWaitLine blocks until a line's wait is over. It waits anew each time an update changes the day.
+func (c flowCase) runWaitLine(name string, w flow.Wait, values flow.Values) {
+	if !c.resumeWait() {
+		c.awaitLine(name, w, values)
+	}
+	for f := c.frame; f.waitMoved; {
+		f.waitMoved = false
+		c.awaitLine(f.line().Name, *f.line().Wait, f.values())
+	}
+}
+
+// isWaitInterrupted reports whether the current line's wait must end before its time.
+func (c flowCase) isWaitInterrupted() bool { return c.isLaneCancelled() || c.frame.waitMoved }
+
+// awaitLine waits for the period or the day of w.
+func (c flowCase) awaitLine(name string, w flow.Wait, values flow.Values) {
+	waiting := procedure.Waiting{What: name, For: w.Title, Court: procedure.Time, Outside: true, Basis: w.Basis}
+	if w.For != nil {
+		waiting.Until = new(c.DeadlineFrom(c.Now(), w.Title, w.For.Length()).Due)
+	} else {
+		waiting.Until = new(w.End(values))
+	}
+	c.awaitUnlessPast(waiting)
+}
+
+// awaitUnlessPast records the wait w and blocks until w.Until or an interruption. It does nothing if w.Until has passed.
+func (c flowCase) awaitUnlessPast(w procedure.Waiting) {
+	if w.Until.After(c.Now()) {
+		c.Await(w, c.isWaitInterrupted)
+	}
+}
+
+// repetition is how far a line `every` has come.
+type repetition struct {
+	First calendar.Date `json:"first"` // the day on which it began
+	N     int           `json:"n"`     // the current period, from 1
+	Known flow.Values   `json:"known,omitempty"`
+}
+
+// runRepetition runs the body of an `every` line after each period. All periods count from the first day, so none is moved by delays.
+func (c flowCase) runRepetition(line flow.Line, known flow.Values) flow.Result {
+	f := c.frame
+	if !f.restored {
+		f.repetition = repetition{First: c.Today(), N: 1, Known: known}
+	}
+	r := &f.repetition
+	out := ""
+	for ; f.restored || r.N <= line.Every.Times && out == "" && !c.IsOver() && !c.isLaneCancelled(); r.N++ {
+		c.period = fmt.Sprintf("第 %d 期", r.N)
+		w := c.walk(c.awaitPeriodEnd(line, known))
+		r.Known = w.Known
+		out = w.Out
+	}
+	result := flow.Result{Go: out, Learnt: r.Known.Since(known)}
+	f.repetition = repetition{}
+	return result
+}
+
+// awaitPeriodEnd waits until the current period of an `every` line ends, and returns a registered frame for the line's body.
+func (c flowCase) awaitPeriodEnd(line flow.Line, known flow.Values) *frame {
+	f := c.frame
+	if f.restored {
+		if within := c.framesWithin(f); len(within) > 0 {
+			f.restored = false
+			return within[0]
+		}
+	}
+	e := line.Every
+	r := f.repetition
+	last := r.First.AddDays(r.N * e.Period.N)
+	switch e.Period.Unit {
+	case calendar.Month:
+		last = r.First.AddMonths(r.N * e.Period.N)
+	case calendar.Year:
+		last = r.First.AddMonths(12 * r.N * e.Period.N)
+	}
+	if !c.resumeWait() {
+		c.awaitUnlessPast(procedure.Waiting{What: line.Name, For: known.Get(flow.Unit).Text + c.period + "届满", Court: procedure.Time, Outside: true,
+			Until: new(last.End()), Basis: e.Basis})
+	}
+	round := flow.Value{Name: flow.Round, Is: strconv.Itoa(r.N)}
+	return c.pushFrame(f.line().Every.Do, r.Known.With(c.flow.InitialLaneValues(f.line())...).With(round))
+}
+
+// resumeWait reports whether the current line was restored from a checkpoint. If so, it first blocks until the line's wait ends.
+func (c flowCase) resumeWait() bool {
+	if !c.frame.takeRestored() {
+		return false
+	}
+	c.ResumeWait(c.isWaitInterrupted)
+	return true
+}
+
+// issueLetter records the letter of an `issue` line, with the case's number, today's date and the filing unit filled in.
+func (c flowCase) issueLetter(line flow.Line, values flow.Values) {
+	values = values.With(
+		flow.Value{Name: flow.CaseNumber, Is: c.Filing().Case},
+		flow.Value{Name: flow.CaseToday, Is: c.Today().Long()},
+		flow.Value{Name: flow.CaseHost, Is: c.matter.Host},
+	)
+	c.Record(procedure.LetterIssued, procedure.SystemEngine, c.flow.Letter(line, values))
+}

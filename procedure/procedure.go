@@ -92,8 +92,6 @@ type Procedure struct {
 	Graph *Graph `json:"-"`
 	// Differences are how this version of its steps differs from today's: see Versions.
 	Differences Differences `json:"-"`
-	// Second is what differs in version 2 of its steps; nil: no declaration does.
-	Second *SecondSteps `json:"-"`
 	// NoAddedSigners: its tasks offer no 前加签 and 后加签, because the law names everybody who signs.
 	NoAddedSigners bool `json:"-"`
 	// Displays are the notices without which the matter may not go on (公示).

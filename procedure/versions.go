@@ -86,6 +86,9 @@ func (p Procedure) InVersion(version StepsVersion) Procedure {
 	return p
 }
 
+// ForFiling returns the procedure with the steps that a filing has asked for.
+func (p Procedure) ForFiling(f Filing) Procedure { return p.InVersion(f.StepsVersion()) }
+
 // EditStage changes the procedure's declaration of a stage. It is for the function that declares an earlier version.
 func (p *Procedure) EditStage(stage Stage, edit func(*Stage)) {
 	s := &p.Stages[slices.IndexFunc(p.Stages, func(s Stage) bool { return s.Name == stage.Name })]

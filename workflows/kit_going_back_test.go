@@ -299,7 +299,7 @@ func earlierDayScripts(set scriptSet) []script {
 func listedFacts(s script) json.RawMessage {
 	return electionForm(func(f *election.Form) {
 		listedVoters(f)
-		if s.filing.HasSecondSteps() {
+		if s.filing.StepsVersion() > 1 {
 			f.Version = 2
 		}
 	})

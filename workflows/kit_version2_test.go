@@ -117,7 +117,7 @@ func askingForVersion2(s script) script {
 // version2Scripts returns the scripts of version 2 that are made from the scripts first.
 func version2Scripts(first []script) (all []script) {
 	for _, s := range first {
-		if s.filing.HasSecondSteps() {
+		if s.filing.StepsVersion() > 1 {
 			continue
 		}
 		switch s.filing.Kind {

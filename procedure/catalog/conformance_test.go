@@ -27,7 +27,12 @@ func TestConformance_EveryProcedureKeepsTheRulesOfCaseData(t *testing.T) {
 		assert.Empty(t, strings.Join(s.faults, "\n"), p.Kind)
 		maps.Copy(used, s.used)
 	}
-	for _, e := range slices.Concat(append(slices.Collect(maps.Values(rewrites)), names, ownWork)...) {
+	assertAllNeeded(t, slices.Concat(append(slices.Collect(maps.Values(rewrites)), names, ownWork)...), used)
+}
+
+func assertAllNeeded(t *testing.T, exceptions []exception, used map[exception]bool) {
+	t.Helper()
+	for _, e := range exceptions {
 		for kind := range strings.FieldsSeq(e.kinds) {
 			for what := range strings.FieldsSeq(e.what) {
 				assert.True(t, used[exception{kind, what, e.why}], "%s of %s needs no exception any more", what, kind)

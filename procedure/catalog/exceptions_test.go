@@ -110,3 +110,25 @@ var ownWork = []exception{
 	{"transfer", "review", "the secretary files for a Party member, and the street follows"},
 	{"pairing", "match record check", "the street judges a pairing of a community and a unit, also one that it has proposed"},
 }
+
+// sharedNames are the fields and stages that a procedure names and lacks, because it shares a list with another one.
+var sharedNames = []exception{
+	{"election recall", "sitting", "all votes on paper share the terms of a ballot; a by-election has this one"},
+	{"recall", "chairs vices members ranking", "the same; elections have these"},
+	{"recall", "proxies", "it shares an amendment with the election, which has this stage"},
+	{"by-election", "meeting_notice audit committee method chooser organisers reserves",
+		"it shares the election's rules, and chooses no election committee"},
+	{"election-void", "by phone against_street appeals ballot round", "it shares the rules of a complaint"},
+	{"purchase-inquiry purchase-complaint", "about", "they share the rules of a challenge"},
+}
+
+// otherThen are the stages of an Option.Then to which the graph does not lead, as stage:answer>next.
+var otherThen = []exception{
+	{"consent", "certify:submit>witness", "the count comes first; released clients and stored tasks have this Then"},
+}
+
+// amendmentGaps are the steps at which an amendment is closed although it opens again later, as amendment>step.
+var amendmentGaps = []exception{
+	{elections, "add_station>witness add_station>arrange", "no ballot is ahead until the next one has been arranged"},
+	{"election", "stand_down>count stand_down>witness stand_down>arrange", "it opens again before the next ballot"},
+}

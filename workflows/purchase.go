@@ -93,6 +93,7 @@ type purchaseProgress struct {
 	// depositsDue: deposits of this round are held, and no task has been opened for their return.
 	depositsDue bool
 	publisher   procedure.Actor // the user who answered the invitation stage of this tender
+	seenScoring string          // the last Facts.Scoring that the review group has reviewed or got a copy of
 }
 
 // onLane returns a copy of c that runs on k's lane and shares c's state.
@@ -127,7 +128,26 @@ func (c purchaseCase) reviewPurchase() procedure.Answer {
 			}
 		}))
 	}
-	return c.Chain(steps...)
+	return c.runReviews(steps)
+}
+
+// runReviews runs a chain that ends with the review group, and notes which scoring rules that group has seen.
+func (c purchaseCase) runReviews(steps []caserun.ChainLink) procedure.Answer {
+	answer := c.Chain(steps...)
+	if !c.IsCatchingUp() {
+		c.seenScoring = c.matter.Scoring
+	}
+	return answer
+}
+
+// copyLateScoring sends the review group a copy if scoring rules are in use that it has not seen. A lot leaves that to
+// the purchase whose notice it repeats.
+func (c purchaseCase) copyLateScoring() {
+	isUnseen := c.matter.Scoring != "" && c.matter.Scoring != c.seenScoring
+	c.seenScoring = c.matter.Scoring
+	if isUnseen && !c.isRepeatingParent() && c.UsesNewPath(gate.ReviewersGetLateScoring) {
+		c.CopyTo("评审办法是审查以后才填写或者修改的，没有经过审查：请打开办件查看，有歧视性条件的告知经办人更正", purchase.Review.Seat, "")
+	}
 }
 
 // reviews returns the steps of the counsel and of the review group.
@@ -145,7 +165,7 @@ func (c purchaseCase) repeatLapsedReviews() (answer procedure.Answer) {
 	c.Repeatable(func() {
 		answer = procedure.NoAnswer
 		if len(c.lapsed) > 0 {
-			answer = c.Chain(append([]caserun.ChainLink{c.ifLapsed(purchase.Need), c.ifLapsed(purchase.Funding)}, c.reviews()...)...)
+			answer = c.runReviews(append([]caserun.ChainLink{c.ifLapsed(purchase.Need), c.ifLapsed(purchase.Funding)}, c.reviews()...))
 		}
 	})
 	c.matter.Lapse = purchase.Lapse{}
@@ -205,6 +225,9 @@ func (c purchaseCase) concludeTender(offered bool) procedure.Answer {
 		c.place = 1
 	}
 	c.StartAfresh()
+	if ranked {
+		c.copyLateScoring()
+	}
 	signed := ranked && c.awardInOrder()
 	c.takeRulings() // the end of this round satisfies any pending ruling
 	if signed {
@@ -264,6 +287,7 @@ func (c purchaseCase) runInvitationStage() {
 		answer := c.askToInvite(corrected)
 		if answer == procedure.Publish && !c.matter.Lapse.Reviews {
 			c.postNotice(purchase.NoticeStart)
+			c.copyLateScoring()
 			c.depositsDue = c.takesDeposits()
 		}
 		if answer != procedure.NoAnswer || !corrected() {
@@ -325,6 +349,7 @@ func (c purchaseCase) awaitOffers() bool {
 		c.onLane(k).awaitUnlessOverruled("offers", "响应截止", end, purchase.Opening.Basis, moved)
 	}, func(k caserun.Case) {
 		c.onLane(k).postNotice(purchase.NoticeChange)
+		c.onLane(k).copyLateScoring()
 		c.onLane(k).passToLots(purchase.Change, procedure.Actor{})
 	})
 	return true

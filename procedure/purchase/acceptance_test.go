@@ -9,7 +9,7 @@ import (
 	"gongzhi/procedure/purchase/purchasing"
 )
 
-var objection = purchasing.Opinion{Text: "听雨社区：不满意，送餐晚", Rating: "听雨社区：不满意", Objects: true}
+var objection = purchasing.Opinion{Text: "听雨社区：不满意，送餐晚", Objects: true}
 
 // checkerAtAcceptance returns a checker whose first part has passed in the book, with the lines said. A community has objected to it.
 func checkerAtAcceptance(t *testing.T, version procedure.StepsVersion, said ...string) *checker {
@@ -27,8 +27,14 @@ func checkerAtAcceptance(t *testing.T, version procedure.StepsVersion, said ...s
 
 func TestAcceptanceNotice_QuotesOnlyWhatWasWrittenForIt(t *testing.T) {
 	t.Parallel()
-	for version, want := range map[procedure.StepsVersion]string{1: objection.Rating, 2: objection.Text} {
-		k := checkerAtAcceptance(t, version, objection.Text, "听雨社区：3 栋的示例-王奶奶失禁")
+	// The releases whose task did not say that the opinion is published recorded no lane.
+	for lane, want := range map[string]string{"1": "听雨社区：不满意，送餐晚", "": "听雨社区：不满意"} {
+		answer := eventOn(t, "2027-06-02", procedure.TaskAnswered, procedure.Answered{Task: "t1", Stage: Opinion.Name,
+			Holder: procedure.Holder{UnitName: "听雨社区"}, Answer: procedure.Dissatisfied, Label: "不满意"})
+		answer.Note = "送餐晚"
+		asked := eventOn(t, "2027-06-01", procedure.TaskOpened, procedure.Opened{Task: "t1", Stage: Opinion.Name, Lane: lane})
+		k := checkerAtAcceptance(t, 1, objection.Text, "听雨社区：3 栋的示例-王奶奶失禁")
+		k.Opinions = folded(t, asked, answer).Opinions
 		require.Equal(t, []string{want}, k.deriveAcceptance()["booked"].(Booked).Said)
 	}
 }

@@ -30,6 +30,7 @@ var barriers = []struct {
 		`|` + placeName + `(?:民政|市场监管|行政审批)` + clause + `{0,4}(?:登记|注册)` +
 		`|` + placeName + `(?:范围|辖区)?内?的?(?:同类|类似)?(?:业绩|奖项|表彰)` +
 		`|(?:(?:承接|承担|完成|实施|服务|做)过|[只仅][算限认计]|限于|须[为是])` + clause + `{0,10}` + placeName + clause + `{0,8}(?:项目|业绩|合同|` + firmKind + `)`)},
+	{"以与采购人合作过为条件", regexp.MustCompile(`[与和同]` + clause + `{0,6}(?:街道|采购人|[本我]单位)` + clause + `{0,3}合作(?:过|的?(?:经历|经验|业绩|年限|记录))`)},
 	{"以规模为条件", regexp.MustCompile(`注册资[本金]|资产总额|净资产|营业收入|营业额|年利润|纳税额|从业人员(?:人数|不少于|达到|\d)`)},
 	{"以经营年限为条件", regexp.MustCompile(`(?:成立|注册|设立|经营)` + clause + `{0,5}[\d一二两三四五六七八九十]+周?年|(?:成立|注册|经营)年限`)},
 	{"限定所有制或者组织形式", regexp.MustCompile(`国有企业|国有控股|国企|民营企业|外资|所有制`)},
@@ -66,5 +67,12 @@ func (k *checker) doubtUnreviewedBarriers() {
 			barrier.Doubt = !isReviewed
 			k.Findings = append(k.Findings, barrier)
 		}
+	}
+}
+
+// checkLateBarriers runs doubtUnreviewedBarriers at a stage that may enter scoring rules without a review.
+func (k *checker) checkLateBarriers() {
+	if k.form.Has(LateScoring) {
+		k.doubtUnreviewedBarriers()
 	}
 }

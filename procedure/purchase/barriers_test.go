@@ -16,6 +16,7 @@ func TestConditionsThatKeepOutsidersOutAreFlagged(t *testing.T) {
 		"在本街道注册满五年": true, "注册资本500万元以上": true, "只许本街道的单位": true, "在江宁区注册的社会组织": true, "成立 3 年以上": true,
 		"在本市设有分支机构": true, "有本区同类业绩": true, "须为国有企业": true, "年营业收入 1000 万元": true,
 		"供应商须为青岚区民政局登记的社会组织": true, "近三年承接过东湖街道的养老项目": true, "只算青岚区内的项目": true, "只算本街道的项目": true,
+		"与街道合作的经历": true, "与医院合作提供义诊": false, "与街道合作开展活动": false,
 		"有江宁市同类业绩": true, "近三年承接过社区养老项目": false, "东湖街道居家养老项目": false, "服务对象仅限东湖街道的老人": false,
 		"具有食品经营许可证": false, "为本街道 75 岁以上的老人送餐": false, "依法登记的社会组织或者企业": false, "近三年有同类业绩，不限地域": false,
 	} {
@@ -35,6 +36,31 @@ func TestABarrierThatIsPublishedWithoutAReviewStaysOnTheRecord(t *testing.T) {
 	require.True(t, hasDoubt(Check(f, Invitation.Name, c), "purchase.barrier"))
 	f.Version, c.Stored.Version = 2, 2
 	require.False(t, hasDoubt(Check(f, Invitation.Name, c), "purchase.barrier"), "it is reviewed first")
+}
+
+func TestScoringRulesThatComeAfterTheReviewAreChecked(t *testing.T) {
+	t.Parallel()
+	f, c := homeCare(t), contextOf(t, "2026-09-24")
+	c.Stored = f
+	f.Criteria = []purchasing.Criterion{{Name: "注册资本500万元以上", Most: 80}}
+	for _, stage := range []procedure.Stage{Invitation, Change, Evaluation, Again} {
+		require.True(t, hasDoubt(Check(f, stage.Name, c), "purchase.barrier"), stage.Name)
+	}
+	warnsOfStandard := func(f procedure.Finding) bool { return f.Code == "purchase.standard" && f.Level == procedure.Warn }
+	require.True(t, slices.ContainsFunc(Check(f, Invitation.Name, c).Findings, warnsOfStandard))
+}
+
+func TestFactsTellScoringRulesApartOnlyWhereNoReviewHoldsThem(t *testing.T) {
+	t.Parallel()
+	f := homeCare(t)
+	published, other := f, f
+	published.ConsortiumDeduction = 4
+	other.Criteria = []purchasing.Criterion{{Name: "与街道合作的经历", Most: 80}}
+	require.NotEmpty(t, f.lateScoringDigest())
+	require.Equal(t, f.lateScoringDigest(), published.lateScoringDigest())
+	require.NotEqual(t, f.lateScoringDigest(), other.lateScoringDigest())
+	other.Version = 2
+	require.Empty(t, other.lateScoringDigest())
 }
 
 func TestAContractIsHeldAgainstTheAnnouncedPayment(t *testing.T) {

@@ -24,6 +24,7 @@ func (k *checker) checkEvaluation() {
 	k.checkCommittee()
 	k.checkExpertsAreOutsiders()
 	k.warnOfOutlyingMarks()
+	k.checkLateBarriers()
 	k.Findings = append(k.Findings, CheckSigns(f.Signs, k.standings(), "勾选「响应无效」")...)
 	if !k.checkFinalPrices() {
 		return

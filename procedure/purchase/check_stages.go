@@ -222,6 +222,7 @@ func (k *checker) checkNewRoundForm() {
 		k.Block("purchase.start", "start", "重新发布采购公告的日期不能早于今天")
 	}
 	k.checkCommonTerms()
+	k.checkLateBarriers()
 	k.warnOfLapse(Again)
 }
 
@@ -253,7 +254,7 @@ func (k *checker) deriveAcceptance() map[string]any {
 		booked.Part = k.Paid + 1
 	}
 	for _, opinion := range k.Opinions[k.Paid+1] {
-		booked.Said = append(booked.Said, opinion.PublicText(k.form))
+		booked.Said = append(booked.Said, opinion.Public)
 	}
 	return withText(map[string]any{"booked": booked, "pay_by": earliestPayDay(milestones)}, "served", k.Served)
 }

@@ -173,6 +173,8 @@ type Facts struct {
 	Order []string `json:"order,omitempty"`
 	First string   `json:"first,omitempty"`
 	Lapse Lapse    `json:"lapse,omitzero"`
+	// Scoring is a digest of the scoring rules if they can change without a review (LateScoring).
+	Scoring string `json:"scoring,omitempty"`
 
 	TerminatedOn calendar.Date `json:"terminated_on,omitzero"`
 	PayBy        calendar.Date `json:"pay_by,omitzero"`
@@ -194,6 +196,7 @@ func (f Form) Facts(r procedure.Rules, street string) (Facts, error) {
 		Urgent: f.Urgent, Deposit: f.Deposit > 0, SignedOn: f.SignedOn, TerminatedOn: f.TerminatedOn, Refused: CountRefused(f.Checked)}
 	facts.IntentOn, facts.OpenAt, facts.FinalUntil = f.IntentOn, f.OpenAt, f.finalUntil()
 	facts.PayBy, facts.Corrected = f.PayBy, len(f.Corrected)
+	facts.Scoring = f.lateScoringDigest()
 	facts.Advance = f.Advance > 0 && !f.Has(purchasing.NoCashier)
 	for _, p := range f.Parts {
 		facts.Parts = append(facts.Parts, p.Day)

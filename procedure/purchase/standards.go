@@ -30,18 +30,22 @@ func (f Form) standardsText() string {
 	return text.String()
 }
 
-// requireStandards blocks scoring rules to be reviewed whose points beside the price lack a factor, or a factor its standard.
+// requireStandards blocks scoring rules to be reviewed whose points beside the price lack a factor, or a factor its
+// standard. With LateScoring it only warns of a missing standard.
 func (k *checker) requireStandards() {
 	f := k.form
-	if f.Has(LateScoring) || !isScored(f.Channel) {
+	if !isScored(f.Channel) {
 		return
 	}
-	if len(f.Criteria) == 0 && f.Weight < 100 {
+	level := procedure.Block
+	if f.Has(LateScoring) {
+		level = procedure.Warn
+	} else if len(f.Criteria) == 0 && f.Weight < 100 {
 		k.Block("purchase.standard", "criteria", "请填写价格以外的 %d 分怎样评：评审因素、分值和评分标准", 100-f.Weight)
 	}
 	for _, c := range f.Criteria {
 		if lacksStandard(c) {
-			k.Block("purchase.standard", "criteria", "请填写“%s”的评分标准：采购文件没有写明的标准，评审时不能用", c.Name)
+			k.Add(level, "purchase.standard", "criteria", "请填写“%s”的评分标准：采购文件没有写明的标准，评审时不能用", c.Name)
 		}
 	}
 }
@@ -94,6 +98,16 @@ func (f Form) scoringTerms(was Form) string {
 	f.ConsortiumDeduction = cmp.Or(f.ConsortiumDeduction, was.ConsortiumDeduction)
 	objective := procedure.Map(f.Criteria, func(c purchasing.Criterion) bool { return c.Objective && isScored(f.Channel) })
 	return fmt.Sprint(f.scoringText(), f.standardsText(), objective)
+}
+
+// lateScoringDigest returns the value of Facts.Scoring. It leaves out the deduction for consortia, which a notice adds
+// by itself.
+func (f Form) lateScoringDigest() string {
+	if !f.Has(LateScoring) || !f.hasOwnScoring() {
+		return ""
+	}
+	f.ConsortiumDeduction = 0
+	return purchasing.Digest(f.scoringTerms(f))
 }
 
 // keepReviewedScoring puts the reviewed scoring rules into k.form and derived if a correction of the invitation omits them.

@@ -39,7 +39,7 @@ var versions = procedure.Versions{
 	{ // version 1
 		TwoReviews, IntentByTask, LateScoring, ChangeRewritesNeed, OptionalDetails, UnannouncedPayments, AllDeclareSize,
 		NoForfeit, FilingByTask, UnnumberedAcceptances, CancelledPartIsPaid, TerminationNoticeApart, PerformanceApart,
-		purchasing.LedgerByHand, purchasing.NoCashier, purchasing.UnquotedOpinions,
+		purchasing.LedgerByHand, purchasing.NoCashier, purchasing.NetAcceptances,
 	},
 }
 

@@ -34,14 +34,19 @@ func buyerActor(ctx context.Context, c record.Case) (procedure.Actor, bool) {
 	return by, may && by.Unit == buyerOf(ctx, c)
 }
 
-// closesTasks reports whether entries in the book answer the tasks of a case. It is false for the zero case.
-func (s *Service) closesTasks(ctx context.Context, c record.Case) (bool, error) {
+// isAsToday reports whether the version of a case lacks the difference d. It is false for the zero case.
+func (s *Service) isAsToday(ctx context.Context, c record.Case, d procedure.Difference) (bool, error) {
 	p, found := s.Cases.Procedure(c.Kind)
 	if !found {
 		return false, nil
 	}
 	filing, err := s.Cases.Filed(ctx, c.Number)
-	return !p.ForFiling(filing).Differences.Has(purchasing.LedgerByHand), err
+	return !p.ForFiling(filing).Differences.Has(d), err
+}
+
+// closesTasks reports whether entries in the book answer the tasks of a case.
+func (s *Service) closesTasks(ctx context.Context, c record.Case) (bool, error) {
+	return s.isAsToday(ctx, c, purchasing.LedgerByHand)
 }
 
 // followCase brings the contract's book and the open tasks into step with a case that has just changed.

@@ -285,7 +285,11 @@ func (s *Service) attemptEntry(ctx context.Context, in *rest.IDBody[ContractEntr
 		}
 	}
 	if b.Acceptance != nil {
-		b.Acceptance.Gross = b.Acceptance.Gross || closesTasks
+		isGross, err := s.isAsToday(ctx, kase, purchasing.NetAcceptances)
+		if err != nil {
+			return nil, err
+		}
+		b.Acceptance.Gross = b.Acceptance.Gross || isGross
 		if b.Acceptance.PayBy, err = s.paymentDeadline(ctx, h.book, e); err != nil {
 			return nil, err
 		}

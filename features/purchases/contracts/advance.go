@@ -148,6 +148,22 @@ func (b *Book) sumReducedShares(a Acceptance, match func(Judged) bool) (fen int6
 	return fen
 }
 
+// inFullValues returns a with gross amounts if it accepts an item with a share of the advance at nothing: such work has
+// earned none of the advance, whatever Acceptance.Gross says. The other amounts keep their meaning.
+func (b *Book) inFullValues(a *Acceptance) *Acceptance {
+	if a == nil || a.Gross || b.sumReducedShares(*a, isReducedToNothing) == 0 {
+		return a
+	}
+	full := *a
+	full.Gross, full.Items = true, slices.Clone(a.Items)
+	for i, j := range a.Items {
+		if j.Fen > 0 {
+			full.Items[i].Fen += b.sumReducedShares(Acceptance{Milestone: a.Milestone, Items: []Judged{j}}, isReduced)
+		}
+	}
+	return &full
+}
+
 // UnrecoveredAdvance is an acceptance without Entry.Gross that has reduced an item and left the advance untouched. That is right if its
 // author has stated what is owed beside the advance, and wrong if the author has stated what the work is worth.
 type UnrecoveredAdvance struct {

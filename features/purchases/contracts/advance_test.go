@@ -165,6 +165,7 @@ func TestAmountWithoutGross_IsWhatIsOwed(t *testing.T) {
 	p := advanced(t)
 	p.refused(CodeMilestone, net(153_000_00))
 	p.does(net(140_000_00))
+	require.Contains(t, p.book.Entries[2].Warnings[0].Message, "102,000.00 元")
 	require.Equal(t, int64(140_000_00), p.book.Balances[Owed])
 	require.Contains(t, p.book.BookedMilestone(2).Items[0].Note, "153,000.00 元减为 140,000.00 元")
 	p.does(accepted(t, 3, Judged{Item: 1, Verdict: Passed}))
@@ -173,6 +174,35 @@ func TestAmountWithoutGross_IsWhatIsOwed(t *testing.T) {
 	require.False(t, found.Overpaid)
 	require.True(t, found.Doubtful)
 	require.Contains(t, found.Text, "最多应付 497,000.00 元；是全额的，最多应付 395,000.00 元，已付 497,000.00 元")
+}
+
+func TestWorkAcceptedAtNothing_KeepsNoAdvance(t *testing.T) {
+	t.Parallel()
+	p := advanced(t)
+	e := reducedTo(t, 2, 0)
+	e.Acceptance.Gross = false
+	p.does(e)
+	p.does(accepted(t, 3, Judged{Item: 1, Verdict: Passed}))
+	p.payAll()
+	require.Equal(t, int64(255_000_00), p.book.Balances[Paid])
+	require.Empty(t, p.book.FindUnrecoveredAdvances())
+}
+
+func TestAmountWithoutGross_KeepsItsMeaningBesideWorkAcceptedAtNothing(t *testing.T) {
+	t.Parallel()
+	terms := advanced(t).book.Terms
+	terms.Milestones[1].Items = []Item{{Name: "照护", Fen: 76_500_00}, {Name: "助浴", Fen: 76_500_00}}
+	p := &play{t, &Book{}, day(t, "2027-12-01")}
+	p.does(Entry{Agreed: &terms})
+	p.payAll()
+	e := accepted(t, 2, Judged{Item: 1, Verdict: Reduced, Why: "没做"}, Judged{Item: 2, Verdict: Reduced, Fen: 60_000_00, Why: "少做"})
+	e.Key, e.Acceptance.Gross = "mixed", false
+	book, _, err := p.book.Add(e, Limits{}, p.today)
+	require.NoError(t, err)
+	require.Equal(t, int64(60_000_00-51_000_00), book.Balances[Owed], "the first item's share is set off")
+	_, added, err := book.Add(e, Limits{}, p.today)
+	require.NoError(t, err)
+	require.False(t, added, "the request was sent again")
 }
 
 func TestSplitPart_SharesItsAdvanceAmongItsMilestones(t *testing.T) {

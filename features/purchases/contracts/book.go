@@ -107,6 +107,7 @@ func Fold(entries []Entry) (*Book, error) {
 // Add validates e and returns a new book that ends with it; b is never changed. It numbers e, adds its warnings, and marks added
 // budget and a write-off as pending review. If e.Key is known, it returns b with added false, or refuses e if its content differs.
 func (b *Book) Add(e Entry, l Limits, today calendar.Date) (next *Book, added bool, err error) {
+	e.Acceptance = b.inFullValues(e.Acceptance)
 	if i := slices.IndexFunc(b.Entries, func(o Entry) bool { return o.Key == e.Key }); i >= 0 {
 		if !b.Entries[i].hasSameContent(e) {
 			return b, false, conflictf(CodeMoved, "这个请求已用于另一项登记，请刷新页面后重试。")

@@ -100,7 +100,7 @@ type Acceptance struct {
 	Opinion   string        `json:"opinion" maxLength:"1000" text:"lines" doc:"what they say"`
 	Group     []string      `json:"group,omitempty" maxItems:"20" doc:"names of the members of the acceptance group (验收小组)"`
 	WhyEarly  string        `json:"why_early,omitempty" maxLength:"500" doc:"how the work came to be done before the milestone's day"`
-	Gross     bool          `json:"gross,omitempty" doc:"the amounts of reduced items include their shares of the advance; implied in a case of version 2"`
+	Gross     bool          `json:"gross,omitempty" doc:"the amounts of reduced items include their shares of the advance; implied in a case of version 2, and for an item that is reduced to 0"`
 	PayBy     calendar.Date `json:"pay_by" required:"false" doc:"reckoned from the day, whatever is sent"`
 }
 

@@ -5,10 +5,14 @@ import (
 	"gongzhi/procedure/purchase/purchasing"
 )
 
+// UnquotedOpinions is a difference of earlier versions: the result of a project prints a community's rating without its
+// note, unless the project's facts say that its opinions are quoted.
+const UnquotedOpinions procedure.Difference = "unquoted opinions"
+
 // Versions lists the earlier versions of a call and of its projects. They share one list, because a project has the
 // version of its call. So far only the steps of projects differ.
 var Versions = procedure.Versions{
-	{purchasing.LedgerByHand, purchasing.NoCashier, purchasing.UnquotedOpinions}, // version 1
+	{purchasing.LedgerByHand, purchasing.NoCashier, purchasing.NetAcceptances, UnquotedOpinions}, // version 1
 }
 
 // ProjectForm returns the form with which the call of the given number files the project at a place of its ranking. The

@@ -78,15 +78,7 @@ type Settlement struct {
 type Opinion struct {
 	Text    string // 槐荫社区：不满意，送餐常常晚到
 	Objects bool
-	Rating  string // Text without the note: 槐荫社区：不满意
-}
-
-// PublicText returns what a notice prints of the opinion. In version 1 the note was written for the buyer alone.
-func (o Opinion) PublicText(v Versioned) string {
-	if !v.Has(UnquotedOpinions) {
-		return o.Text
-	}
-	return o.Rating
+	Public  string // what a notice prints: Text, or only the rating if the note was written for the buyer alone
 }
 
 // ListUnheard returns the opinions that were given after the acceptances of the milestones had been entered.
@@ -101,14 +93,18 @@ func IsRating(a procedure.Answer) bool {
 	return a == procedure.Satisfied || a == procedure.Fair || a == procedure.Dissatisfied
 }
 
-// OpinionOf returns a community's answer as an Opinion.
-func OpinionOf(a procedure.TaskAnswer) Opinion {
+// OpinionOf returns a community's answer as an Opinion. isQuoted says that its task has announced its publication.
+func OpinionOf(a procedure.TaskAnswer, isQuoted bool) Opinion {
 	rating := a.Holder.UnitName + "：" + a.Label
 	text := rating
 	if note := strings.Join(strings.Fields(a.Note), " "); note != "" {
 		text += "，" + note
 	}
-	return Opinion{Text: text, Objects: a.Answer == procedure.Dissatisfied, Rating: rating}
+	o := Opinion{Text: text, Objects: a.Answer == procedure.Dissatisfied, Public: rating}
+	if isQuoted {
+		o.Public = text
+	}
+	return o
 }
 
 // Apportion divides a sum in proportion to some amounts. The last amount that is not 0 takes the remainder.

@@ -16,3 +16,9 @@ func RequiredUpload(h procedure.History, stage string, at procedure.Moment) bool
 	}
 	return false
 }
+
+// WasAskedInPrivate reports whether an opinion answers a task of a release that did not say that opinions are published.
+// Those releases recorded no lane with a task.
+func WasAskedInPrivate(h procedure.History, a procedure.TaskAnswer) bool {
+	return slices.ContainsFunc(h.Tasks, func(t procedure.OpenedTask) bool { return t.Task == a.Task && t.Lane == "" })
+}

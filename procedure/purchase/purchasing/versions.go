@@ -8,8 +8,8 @@ const (
 	LedgerByHand procedure.Difference = "ledger by hand"
 	// NoCashier: the street's cashier is neither asked to pay nor told of an advance.
 	NoCashier procedure.Difference = "no cashier"
-	// UnquotedOpinions: a notice prints a community's rating without its note.
-	UnquotedOpinions procedure.Difference = "unquoted opinions"
+	// NetAcceptances: unless its request says otherwise, a reduced amount above zero is what is owed beside the advance.
+	NetAcceptances procedure.Difference = "net acceptances"
 )
 
 // Versioned is a form or the facts of a case. Has reports whether the case's version differs from today's steps by d.

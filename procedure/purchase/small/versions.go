@@ -9,7 +9,7 @@ import (
 const TierOfYear procedure.Difference = "tier of the year"
 
 var versions = procedure.Versions{
-	{TierOfYear, purchasing.LedgerByHand, purchasing.NoCashier}, // version 1
+	{TierOfYear, purchasing.LedgerByHand, purchasing.NoCashier, purchasing.NetAcceptances}, // version 1
 }
 
 // differencesOf returns how the version of a form differs from today's steps. Form is a type of another package, so it

@@ -37,6 +37,7 @@ type Form struct {
 // Facts holds what the workflow decides on.
 type Facts struct {
 	Version     procedure.StepsVersion `json:"version,omitempty"` // see Form.Version
+	Quoted      bool                   `json:"quoted,omitempty"`  // see State.quotesOpinions
 	Title       string                 `json:"title"`
 	Host        string                 `json:"host"`
 	Communities []string               `json:"communities"`
@@ -55,7 +56,7 @@ func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
 // Facts returns the form's values that the workflow decides on, with the project's title and the street's name.
 func (f Form) Facts(title, street string) Facts {
 	facts := Facts{Version: f.Version, Title: title, Host: street, Communities: f.Communities,
-		Mid: f.Mid, Until: f.Until, First: f.First, Second: f.Second}
+		Mid: f.Mid, Until: f.Until, First: f.First, Second: f.Second, Quoted: f.Has(grant.UnquotedOpinions)}
 	if f.Spent != nil {
 		facts.Spent = *f.Spent
 	}

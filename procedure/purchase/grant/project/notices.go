@@ -33,7 +33,7 @@ func (intake) WriteNotice(_ procedure.Posted, raw []byte, before []procedure.Eve
 		lines = append(lines, fmt.Sprintf("听取 %d 名服务对象的意见，%d 人满意", f.Heard, f.Satisfied))
 	}
 	for _, opinion := range s.opinions() {
-		lines = append(lines, opinion.PublicText(f))
+		lines = append(lines, opinion.Public)
 	}
 	if f.Spent != nil {
 		lines = append(lines, fmt.Sprintf("资助 %s 元，认定支出 %s 元", rules.Yuan(f.Fen), rules.Yuan(*f.Spent)))

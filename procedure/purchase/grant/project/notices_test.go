@@ -1,6 +1,7 @@
 package project
 
 import (
+	"encoding/json"
 	"testing"
 	"time"
 
@@ -23,5 +24,21 @@ func TestResultNamesTerminationAndRefund(t *testing.T) {
 		text, err := intake{}.WriteNotice(procedure.Posted{}, []byte(`{"fen":100000,"spent":20000}`), events)
 		require.NoError(t, err)
 		require.Equal(t, want, text.Body.String())
+	}
+}
+
+func TestResultQuotesTheOpinionsOfEveryNewProject(t *testing.T) {
+	t.Parallel()
+	filedToday, err := json.Marshal(Form{}.Facts("助餐", "望潮街道"))
+	require.NoError(t, err)
+	said := procedure.NewEvent(procedure.TaskAnswered, time.Unix(2, 0), procedure.SystemEngine, "", procedure.Answered{Stage: Opinion.Name,
+		Holder: procedure.Holder{UnitName: "听雨社区"}, Answer: procedure.Dissatisfied, Label: "不满意"})
+	said.Note = "只来了三次"
+	for facts, want := range map[string]string{string(filedToday): "听雨社区：不满意，只来了三次", `{"version":2}`: "听雨社区：不满意，只来了三次", `{}`: "听雨社区：不满意"} {
+		filed := procedure.NewEvent(procedure.CaseStarted, time.Unix(1, 0), procedure.SystemEngine, "",
+			procedure.Started{Filing: procedure.Filing{Facts: []byte(facts)}})
+		text, err := intake{}.WriteNotice(procedure.Posted{}, []byte(`{}`), []procedure.Event{filed, said})
+		require.NoError(t, err)
+		require.Equal(t, want, text.Body.String(), facts)
 	}
 }

@@ -64,7 +64,7 @@ func (s *State) applyEvent(m procedure.Moment, payload any) (err error) {
 func (s State) opinions() (all []purchasing.Opinion) {
 	for _, a := range s.Answers {
 		if a.Stage == Opinion.Name && purchasing.IsRating(a.Answer) {
-			all = append(all, purchasing.OpinionOf(a))
+			all = append(all, purchasing.OpinionOf(a, s.quotesOpinions()))
 		}
 	}
 	return all

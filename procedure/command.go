@@ -84,6 +84,8 @@ type Command struct {
 	Head     int64      `json:"head,omitempty"`    // last recorded event when the API accepted it: the reply need not repeat it
 
 	Objections []int `json:"objections,omitempty"` // the numbers of the objections that ActReply answers
+	// Covers are the keys of the records of a module that an answer takes into the case. Its note only words them.
+	Covers []string `json:"covers,omitempty"`
 
 	AlsoTo []Holder     `json:"also_to,omitempty"` // further assignees beside Target, if an answer names several people
 	Others []string     `json:"others,omitempty"`  // further tasks whose holders ActUrge reminds

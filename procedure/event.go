@@ -223,6 +223,7 @@ type Opened struct {
 	Parent      string     `json:"parent,omitempty"` // the task it was added to
 	Options     []Option   `json:"options"`
 	Subject     string     `json:"subject,omitempty"` // «2026年10月» for a monthly report
+	Ordinal     int        `json:"ordinal,omitempty"` // the place or the part that Subject names, from 1
 	Set         Set        `json:"set,omitzero"`      // the unit and period whose fields it reads and fills in
 	Returns     []string   `json:"returns,omitzero"`  // stages to which the case can be returned from here; nil: not recorded
 	Lane        string     `json:"lane,omitempty"`    // its lane, as an outline number: 1, and below it 1.1; empty: not recorded
@@ -309,6 +310,7 @@ type Answered struct {
 	Amends   *Amends    `json:"amends,omitempty"`
 	To       *Holder    `json:"to,omitempty"`      // the assignee that the answer names (派单)
 	AlsoTo   []Holder   `json:"also_to,omitempty"` // further assignees, if it names several people
+	Covers   []string   `json:"covers,omitempty"`  // see Command.Covers
 }
 
 // Words returns the answer's label with the assignee's name, if any: 受理，派给 槐荫社区.

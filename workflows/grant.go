@@ -209,7 +209,7 @@ func (c grantCase) launchProject(place int, fen int64, by procedure.Actor) *proc
 // that the budget allows. A project that could not be opened is retried once a user has removed the cause.
 func (c grantCase) followProject(place int, fen int64, child *procedure.Child) {
 	for {
-		by, which := c.clerk, caserun.About(fmt.Sprintf(grant.PlaceSubject, place))
+		by, which := c.clerk, caserun.AboutNth("第 %d 名", place)
 		for child != nil && child.Case == "" && c.Decide(grant.Opening, which, caserun.AnsweredBy(&by)) == procedure.Submit {
 			child = c.launchProject(place, fen, by)
 		}
@@ -229,7 +229,7 @@ func (c grantCase) followProject(place int, fen int64, child *procedure.Child) {
 		}
 		fen = c.matter.Ranking[place-1].Asked
 		c.allocate(place, fen) // reserve it during the decision, so that no other lane takes it
-		if c.Decide(grant.Succession, caserun.About(fmt.Sprintf(grant.PlaceSubject, place))) != procedure.Agree {
+		if c.Decide(grant.Succession, caserun.AboutNth("第 %d 名", place)) != procedure.Agree {
 			c.unallocated += fen
 			return
 		}

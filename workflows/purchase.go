@@ -257,7 +257,7 @@ func (c purchaseCase) awardInOrder() bool {
 // decideOnCandidate asks the street's head whether the candidate at c.place gets the contract. Without an answer the order of the
 // evaluation applies. Once a candidate has dropped out, the head may also order a new tender (政府采购法实施条例 art. 49).
 func (c purchaseCase) decideOnCandidate() procedure.Answer {
-	how := []caserun.Option{caserun.About(fmt.Sprintf(purchase.CandidateSubject, c.place))}
+	how := []caserun.Option{caserun.AboutNth("第 %d 名候选供应商", c.place)}
 	if c.place <= 1 || !c.UsesNewPath(gate.NewTenderInsteadOfNextCandidate) {
 		how = append(how, caserun.WithoutAnswer(purchase.Anew))
 	}

@@ -112,7 +112,7 @@ func (c purchaseCase) acceptAndPayParts() {
 	}
 	c.Phase(procedure.Executing, "合同已签订，开始服务")
 	for i := 0; i < len(c.matter.Parts) && !c.isTerminated(); i++ { // a correction may change the parts
-		part := caserun.About(fmt.Sprintf("第 %d 期", i+1))
+		part := caserun.AboutNth("第 %d 期", i+1)
 		end := func() time.Time { return c.matter.Parts[min(i, len(c.matter.Parts)-1)].End() }
 		c.awaitContractDay(purchase.WaitService, fmt.Sprintf("第 %d 期服务期满", i+1), end, purchase.Acceptance.Basis)
 		moot := func() bool { return c.isTerminated() || slices.Contains(c.matter.Cancelled, i+1) }

@@ -149,8 +149,12 @@ func (c smallCase) runContract() procedure.Answer {
 // makes the case irrevocable; a rework, a refused overrun or Redo repeats the acceptance.
 func (c smallCase) acceptAndPay() procedure.Answer {
 	due := c.DueAfter(c.matter.LastDay, small.Acceptance)
+	notByPayer := caserun.Edited(func(s procedure.Stage) procedure.Stage { // who pays does not accept as well
+		s.ForRequester = !slices.Contains(procedure.FinanceRoles(), c.Filing().Initiator.Role)
+		return s
+	})
 	for {
-		answer := c.Decide(small.Acceptance, append(due, caserun.Edited(func(procedure.Stage) procedure.Stage { return small.AcceptanceFor(c.Filing().Initiator.Role) }))...)
+		answer := c.Decide(small.Acceptance, append(due, notByPayer)...)
 		c.Forbid()
 		c.bought = c.bought || answer == procedure.Submit
 		due = nil // a repeated acceptance has the full period, unless the delivery is still to come

@@ -121,7 +121,7 @@ func (s *Service) PrepareOnTask(ctx context.Context, id string, b TaskAction) (P
 	if err := s.recheckApproval(ctx, t, c); err != nil {
 		return a, err
 	}
-	a.Input.Opinion = a.action.opinionToRecord(w.Opinion)
+	a.Input.Opinion, c.Covers = a.action.opinionToRecord(w.Opinion), a.action.covers
 	if c.Target, err = s.Target(ctx, a.action, b.Target); err != nil {
 		return a, err
 	}

@@ -15,6 +15,7 @@ type Action struct {
 	refusal *procedure.Error // nil when allowed
 	// defaultOpinion is recorded if the user writes none.
 	defaultOpinion string
+	covers         []string // see Blocker.Covers
 }
 
 // withRefusal returns the action marked as refused by err. The first refusal wins, and a nil err refuses nothing.
@@ -146,7 +147,7 @@ func (m Loaded) answerAction(t record.Task, option procedure.Option) Action {
 		o.Needs.EarliestDay = m.earliestDay(t, option)
 	}
 	if lacks, ok := m.blockers[t.ID][option.Answer]; ok && o.refusal == nil {
-		o.First, o.defaultOpinion = lacks.First, lacks.Says
+		o.First, o.defaultOpinion, o.covers = lacks.First, lacks.Says, lacks.Covers
 		o = m.withBlocker(o, lacks)
 		if o.defaultOpinion != "" {
 			o.Next, o.Needs.Opinion = o.Next+"记入经过："+o.defaultOpinion, false // the reason is not typed twice

@@ -56,6 +56,8 @@ type Blocker struct {
 	LastDay calendar.Date
 	// Says is a default opinion, recorded if the user types none. If it is set, Why is nil and the answer is not blocked.
 	Says string
+	// Covers are the keys of the records that Says words: see procedure.Command.Covers.
+	Covers []string
 }
 
 // FirstStep is what has to be done before an answer can be given, and where.

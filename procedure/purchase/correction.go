@@ -31,15 +31,15 @@ func NewCorrectionStage(segment string, asks []string, after string, during ...s
 // SettleCorrections checks a stage against the ledger corrections that the case has not recorded yet. For the correction stage it returns
 // their text, or a refusal if there are none. For any other stage it returns a refusal if there are some, and otherwise nil.
 func SettleCorrections(h procedure.History, stage string, book *purchasing.ContractBook) *purchasing.Settlement {
-	var texts []string
+	var texts, keys []string
 	for _, c := range purchasing.UnrecordedCorrections(book, h) {
-		texts = append(texts, c.Text)
+		texts, keys = append(texts, c.Text), append(keys, c.Key)
 	}
 	switch correcting := stage == purchasing.CorrectionStage; {
 	case correcting && len(texts) == 0:
 		return purchasing.BlockStage("到合同里冲销", "purchase.uncorrected", "合同里没有须记入办件的改动。验收、支付写错的，先在合同的「经过」里点「冲销」，再重新登记。")
 	case correcting:
-		return &purchasing.Settlement{Says: strings.Join(texts, "\n")}
+		return &purchasing.Settlement{Says: strings.Join(texts, "\n"), Covers: keys}
 	case len(texts) > 0:
 		return purchasing.BlockStage("", "purchase.correction_due", "办件记下的验收或者支付已在合同里改动：请先在本办件里办理「%s」。", Correction.Title)
 	}

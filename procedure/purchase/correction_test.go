@@ -13,19 +13,30 @@ import (
 
 func TestReversedChangeIsRevokedInPublic(t *testing.T) {
 	t.Parallel()
-	const change, revoked = "签订补充合同 B-1", purchasing.Revoked + "签订补充合同 B-1"
-	notices := func(texts ...string) State {
-		var events []procedure.Event
-		for _, text := range texts {
-			events = append(events, procedure.Event{Type: procedure.NoticePosted, Data: json.RawMessage(`{"what":"contract_change"}`), Note: text + "\n"})
+	change := purchasing.BookChange{Key: "k", Text: "签订补充合同 B-1"}
+	revoked := purchasing.BookChange{Key: "k", Text: change.Text, Revokes: true}
+	type changes = []purchasing.BookChange
+	for _, isFormer := range []bool{false, true} {
+		due := func(booked changes, published ...purchasing.BookChange) changes {
+			var events []procedure.Event
+			for _, c := range published {
+				settled := settleChange(&purchasing.ContractBook{Changes: changes{c}}, folded(t, events...).History)
+				answer, note := procedure.Answered{Stage: ContractChange.Name, Answer: procedure.Publish, Covers: settled.Covers}, "另一种写法"
+				if isFormer {
+					answer.Covers, note = nil, settled.Says
+				}
+				event := eventOn(t, "2027-05-01", procedure.TaskAnswered, answer)
+				event.Note = note
+				events = append(events, event)
+			}
+			return unpublishedChanges(&purchasing.ContractBook{Changes: booked}, folded(t, events...).History)
 		}
-		return folded(t, events...)
+		require.Empty(t, due(changes{revoked}), "it was never public")
+		require.Equal(t, changes{revoked}, due(changes{revoked}, change))
+		require.Empty(t, due(changes{revoked}, change, revoked))
+		require.Empty(t, due(changes{revoked, change}, change), "it was entered again")
+		require.Equal(t, changes{change}, due(changes{revoked, change}, change, revoked))
 	}
-	require.Empty(t, unpublishedChanges([]string{revoked}, notices()), "it was never public")
-	require.Equal(t, []string{revoked}, unpublishedChanges([]string{revoked}, notices(change)))
-	require.Empty(t, unpublishedChanges([]string{revoked}, notices(change, revoked)))
-	require.Empty(t, unpublishedChanges([]string{revoked, change}, notices(change)), "it was entered again")
-	require.Equal(t, []string{change}, unpublishedChanges([]string{revoked, change}, notices(change, revoked)))
 }
 
 func TestCorrectionQuotesTheNoticeOfItsPart(t *testing.T) {
@@ -60,13 +71,15 @@ func TestRecordedCorrectionDoesNotDependOnWording(t *testing.T) {
 	t.Parallel()
 	const reference = "合同 HT-1 第 4 笔："
 	book := &purchasing.ContractBook{Corrections: []purchasing.BookCorrection{
-		{Reference: reference, Text: reference + "冲销支付。", At: day(t, "2027-06-02").Start()},
+		{Key: "k", Reference: reference, Text: reference + "冲销支付。", At: day(t, "2027-06-02").Start()},
 	}}
-	unrecordedAfter := func(on, note string) []purchasing.BookCorrection {
-		answer := eventOn(t, on, procedure.TaskAnswered, procedure.Answered{Stage: Correction.Name, Answer: procedure.Publish})
+	unrecordedAfter := func(on, note string, covers ...string) []purchasing.BookCorrection {
+		answer := eventOn(t, on, procedure.TaskAnswered, procedure.Answered{Stage: Correction.Name, Answer: procedure.Publish, Covers: covers})
 		answer.Note = note
 		return purchasing.UnrecordedCorrections(book, folded(t, answer).History)
 	}
+	require.Empty(t, unrecordedAfter("2027-06-03", "另一种写法。", "k"))
+	require.Len(t, unrecordedAfter("2027-06-03", reference, "other"), 1, "only its keys count")
 	require.Empty(t, unrecordedAfter("2027-06-03", reference+"另一种写法。"))
 	require.Len(t, unrecordedAfter("2027-06-03", "合同 HT-1 第 5 笔：冲销支付。"), 1, "another entry")
 	require.Len(t, unrecordedAfter("2027-06-01", reference+"另一种写法。"), 1, "a voided registration")

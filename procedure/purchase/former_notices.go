@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
 )
@@ -38,10 +39,18 @@ func formerFacts(n procedure.PostedNotice) *NoticeFacts {
 		for _, m := range formerCorrected.FindAllStringSubmatch(n.Note, -1) {
 			facts.Corrected = append(facts.Corrected, CorrectedResult{Milestone: m[2], Result: m[1]})
 		}
-	case NoticeContractChange:
-		facts.Changes = n.Note
 	}
 	return &facts
+}
+
+// formerlyPublic reports whether a change is public after an answer of an earlier release, which names the changes only
+// by their lines. wasPublic says whether it was before.
+func formerlyPublic(c purchasing.BookChange, a procedure.TaskAnswer, wasPublic bool) bool {
+	note, line := a.Note+"\n", strings.TrimSpace(c.Text)+"\n"
+	if strings.Contains(note, "以下变更登记有误，现予撤销："+line) {
+		return false
+	}
+	return wasPublic || strings.Contains(note, line)
 }
 
 // formerWinner finds the winner of a result that an old release recorded: the offer that its text names, or else the one ranked at a.Place.

@@ -142,8 +142,6 @@ func (n *notice) writeContractChange(title string, stage procedure.Stage) {
 	text := n.state.LastOpinion(stage)
 	if stage.Name != ContractChange.Name { // the ledger's line is public, the clerk's opinion below it is not
 		text, _, _ = strings.Cut(text, "\n")
-	} else {
-		n.facts.Changes = text + "\n"
 	}
 	n.Section(title, blocks.Text(text))
 	n.Item("公告日期", calendar.DateOf(n.posted.From).Long())

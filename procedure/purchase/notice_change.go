@@ -21,31 +21,52 @@ var ContractChange = procedure.Stage{Name: purchasing.ChangeStage, Title: "合�
 		During: slices.Concat(Termination.Amends.During, []string{procedure.WaitRemedy, TerminationNotice.Name, TerminationFiling.Name, FinalAccount.Name, Performance.Name, Archive.Name}),
 		Closed: "合同签订以后、归档以前才能公告合同变更"}}
 
-// settleChange returns the text of the ledger's unpublished changes for the stage ContractChange, or a refusal if there are none.
-func settleChange(book *purchasing.ContractBook, s State) *purchasing.Settlement {
-	var changes []string
-	if book != nil {
-		changes = unpublishedChanges(book.Changes, s)
+// settleChange returns the ledger's unpublished changes for the stage ContractChange, or a refusal if there are none.
+func settleChange(book *purchasing.ContractBook, h procedure.History) *purchasing.Settlement {
+	var lines, keys []string
+	for _, c := range unpublishedChanges(book, h) {
+		if c.Revokes {
+			c.Key, c.Text = revokedKey(c), "以下变更登记有误，现予撤销："+c.Text
+		}
+		lines, keys = append(lines, c.Text), append(keys, c.Key)
 	}
-	if len(changes) == 0 {
+	if len(lines) == 0 {
 		return purchasing.BlockStage("到合同里登记变更", "purchase.unchanged", "合同里没有还未公告的变更：请先在合同里登记补充合同或者变更，内容自动带到这里。")
 	}
-	return &purchasing.Settlement{Says: strings.Join(changes, "\n")}
+	return &purchasing.Settlement{Says: strings.Join(lines, "\n"), Covers: keys}
 }
 
-// unpublishedChanges returns the changes that no notice states, and the revocations of changes that a notice still states.
-func unpublishedChanges(changes []string, s State) (due []string) {
-	var notices strings.Builder
-	for _, p := range s.Publications {
-		notices.WriteString(p.Stated.Changes)
+// unpublishedChanges returns the changes that are not public, and the reversals of changes that still are.
+func unpublishedChanges(book *purchasing.ContractBook, h procedure.History) (due []purchasing.BookChange) {
+	if book == nil {
+		return nil
 	}
-	for _, c := range changes {
-		change, revoked := strings.CutPrefix(c, purchasing.Revoked)
-		line := strings.TrimSpace(change) + "\n"
-		stated := strings.Count(notices.String(), line) > 2*strings.Count(notices.String(), purchasing.Revoked+line) // a revocation repeats its line
-		if stated == revoked && !(revoked && slices.Contains(changes, change)) && !slices.Contains(due, c) {
+	for _, c := range book.Changes {
+		isMadeAgain := c.Revokes && slices.ContainsFunc(book.Changes, func(o purchasing.BookChange) bool { return o.Key == c.Key && !o.Revokes })
+		if isChangePublic(c, h) == c.Revokes && !isMadeAgain && !slices.Contains(due, c) {
 			due = append(due, c)
 		}
 	}
 	return due
+}
+
+// revokedKey returns the key with which an answer covers the reversal of a change.
+func revokedKey(c purchasing.BookChange) string { return "-" + c.Key }
+
+// isChangePublic reports whether a change stands published.
+func isChangePublic(c purchasing.BookChange, h procedure.History) (isPublic bool) {
+	for _, a := range h.Answers {
+		if a.Stage != ContractChange.Name || a.Answer != procedure.Publish {
+			continue
+		}
+		switch {
+		case len(a.Covers) == 0:
+			isPublic = formerlyPublic(c, a, isPublic)
+		case slices.Contains(a.Covers, c.Key):
+			isPublic = true
+		case slices.Contains(a.Covers, revokedKey(c)):
+			isPublic = false
+		}
+	}
+	return isPublic
 }

@@ -14,8 +14,6 @@ type NoticeFacts struct {
 	Verdicts string `json:"verdicts,omitempty"`
 	// Corrected are the results that the correction of an acceptance publishes.
 	Corrected []CorrectedResult `json:"corrected,omitempty"`
-	// Changes are the lines of the contract ledger that the notice of a change publishes, each with its line break.
-	Changes string `json:"changes,omitempty"`
 }
 
 // NamedWinner is the offer that a result names.

@@ -103,7 +103,7 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 		return nil, err
 	}
 	if stage == ContractChange.Name {
-		return settleChange(book, r.State), nil
+		return settleChange(book, r.State.History), nil
 	}
 	if stage == Rectify.Name {
 		return r.Form.settleRework(r.State, book), nil

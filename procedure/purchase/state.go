@@ -3,9 +3,7 @@ package purchase
 import (
 	"cmp"
 	"context"
-	"regexp"
 	"slices"
-	"strconv"
 	"time"
 
 	"gongzhi/calendar"
@@ -171,29 +169,21 @@ func (i intake) requireRecord(ctx context.Context, number string) (*Record, erro
 	return purchasing.RequireRecord[Form](ctx, i, number, Fold)
 }
 
-// CandidateSubject is the subject of the task that decides on a candidate. Fold takes its first number as the place, so
-// its words may change.
-const CandidateSubject = "第 %d 名候选供应商"
-
-var firstNumber = regexp.MustCompile(`\d+`)
-
 // candidateOf returns the place of the candidate on whom a task decides. It returns 0 for a task of another stage, and for that of an
 // added signer, which may have no subject.
 func candidateOf(t procedure.Opened) int {
-	place, err := strconv.Atoi(firstNumber.FindString(t.Subject))
-	if err != nil || t.Stage != Decided {
+	if t.Stage != Decided {
 		return 0
 	}
-	return place
+	return purchasing.OrdinalOf(t)
 }
 
 // servedPartOf returns the part of the contract, from 1, that a task rates or accepts. It returns 0 for other tasks.
 func servedPartOf(t procedure.Opened) int {
-	part, err := strconv.Atoi(firstNumber.FindString(t.Subject))
-	if err != nil || t.Stage != Opinion.Name && t.Stage != Acceptance.Name {
+	if t.Stage != Opinion.Name && t.Stage != Acceptance.Name {
 		return 0
 	}
-	return part
+	return purchasing.OrdinalOf(t)
 }
 
 // Fold computes the state of a purchase from its events. The writer of a notice passes only some types of events (procedure.Writer): what

@@ -2,7 +2,6 @@ package purchase
 
 import (
 	"encoding/json"
-	"fmt"
 	"testing"
 	"time"
 
@@ -88,11 +87,12 @@ func TestFoldVoidsResultsAndEndsRounds(t *testing.T) {
 
 func TestCandidateDoesNotDependOnWording(t *testing.T) {
 	t.Parallel()
-	opened := func(stage, subject string) procedure.Event {
-		return eventOn(t, "2026-10-20", procedure.TaskOpened, procedure.Opened{Stage: stage, Subject: subject})
+	opened := func(stage, subject string, ordinal int) procedure.Event {
+		return eventOn(t, "2026-10-20", procedure.TaskOpened, procedure.Opened{Stage: stage, Subject: subject, Ordinal: ordinal})
 	}
-	for _, subject := range []string{fmt.Sprintf(CandidateSubject, 12), "第 12 名候选供应商", "候选人（排名12）"} {
-		s := folded(t, opened(Decided, subject), opened(Decided, ""), opened(Payment.Name, "第 3 期"))
+	const unrecorded = 0 // by earlier releases
+	for subject, ordinal := range map[string]int{"第 12 名候选供应商": unrecorded, "第 1 包的第十二名": 12} {
+		s := folded(t, opened(Decided, subject, ordinal), opened(Decided, "", 0), opened(Payment.Name, "第 3 期", 3))
 		require.Equal(t, 12, s.Candidate, subject)
 	}
 }

@@ -27,6 +27,7 @@ type Round struct {
 	superiors    map[string]procedure.Holder // by unit, if the communities are in several streets
 	lane         *Lane
 	subject      string
+	ordinal      int
 	failed       string // why the previous count failed: see WithFailedCount
 	set          procedure.Set
 	facts        json.RawMessage // the facts of the form that came with its answer; nil: no form came
@@ -77,7 +78,7 @@ func (c Case) runRound(stage procedure.Stage, opts ...Option) *Round {
 	c.StopCatchingUp()
 	key := stage.Name + *cmp.Or(a.series, &a.target)
 	c.rounds[key]++
-	r := &Round{stage: stage, n: c.rounds[key], lane: c.lane, subject: a.subject, failed: a.failedCount, set: a.set, moot: a.moot, precondition: a.precondition}
+	r := &Round{stage: stage, n: c.rounds[key], lane: c.lane, subject: a.subject, ordinal: a.ordinal, failed: a.failedCount, set: a.set, moot: a.moot, precondition: a.precondition}
 	r.overtaken = a.mootWhy
 	r.label = fmt.Sprintf("%s#%d", stage.Title, r.n)
 	c.markStep(fmt.Sprintf("%s#%d", key, r.n))

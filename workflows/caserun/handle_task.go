@@ -233,7 +233,7 @@ func (c Case) applyAnswer(t *task, cmd procedure.Command) {
 			t.round.lane.section.lapseAnswers()
 		}
 	}
-	c.emit(c.ctx, procedure.TaskAnswered, cmd.Actor, cmd.ID, procedure.Answered{Amends: amends, To: t.to, AlsoTo: t.also,
+	c.emit(c.ctx, procedure.TaskAnswered, cmd.Actor, cmd.ID, procedure.Answered{Amends: amends, To: t.to, AlsoTo: t.also, Covers: cmd.Covers,
 		Task: t.id, Stage: t.round.stage.Name, Title: t.round.stage.Title, Round: t.round.n, Holder: t.holder,
 		Answer: cmd.Answer, Label: t.label(), ReturnTo: cmd.ReturnTo, Mode: cmd.Mode, Late: c.isAnswerLate(t, cmd), Happened: cmd.Happened})
 	if t.added == addedAfter && t.answer == procedure.Object && !t.vetoes() && t.round.stage.Sign != procedure.Collect {

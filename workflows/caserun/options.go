@@ -1,6 +1,7 @@
 package caserun
 
 import (
+	"fmt"
 	"slices"
 
 	"gongzhi/calendar"
@@ -20,6 +21,7 @@ type askOptions struct {
 	answerer     *procedure.Actor   // receives the actor who answered
 	hasForm      *bool              // receives whether a form came with the answer
 	subject      string             // «2026年10月»
+	ordinal      int                // the number that subject states
 	failedCount  string             // why the previous count, such as of a quorum, failed
 	set          procedure.Set
 	series       *string       // the key under which rounds are numbered; nil: the target unit
@@ -75,6 +77,12 @@ func NotingForm(came *bool) Option { return func(a *askOptions) { a.hasForm = ca
 
 // About sets the subject that tells similar tasks apart.
 func About(subject string) Option { return func(a *askOptions) { a.subject = subject } }
+
+// AboutNth is About for the nth of several things, such as a place in a ranking. format has one %d. The task records n
+// beside the words.
+func AboutNth(format string, n int) Option {
+	return func(a *askOptions) { a.subject, a.ordinal = fmt.Sprintf(format, n), n }
+}
 
 // WithFailedCount adds why, the reason that the previous count (such as of a quorum) failed, to the stage's event and task texts.
 func WithFailedCount(why string) Option { return func(a *askOptions) { a.failedCount = why } }

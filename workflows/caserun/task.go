@@ -83,7 +83,7 @@ func (f *caseState) openTask(ctx workflow.Context, t *task, by procedure.Actor, 
 	r := t.round
 	t.id, t.read = f.nextTaskID(), map[string]bool{}
 	e := procedure.Opened{Task: t.id, Stage: r.stage.Name, Title: r.stage.Title, Does: r.taskText(t.holder), Round: r.n, Holder: t.holder, Seat: t.postIfNotHolder(), Recused: t.recused,
-		Sign: r.stage.Sign, Added: t.added, Options: r.stage.Options, Subject: r.subject, Set: r.set, Lane: r.lane.name, Returns: r.lane.returnTargets(r.stage.Name)}
+		Sign: r.stage.Sign, Added: t.added, Options: r.stage.Options, Subject: r.subject, Ordinal: r.ordinal, Set: r.set, Lane: r.lane.name, Returns: r.lane.returnTargets(r.stage.Name)}
 	if local := r.stage.Under(f.filing.Sources).Basis; local != r.stage.Basis {
 		e.Basis = local
 	}

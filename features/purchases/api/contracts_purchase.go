@@ -88,7 +88,7 @@ func (s *Service) ledgerBlockers(ctx context.Context, p procedure.Procedure, t r
 	if err != nil || found == nil {
 		return nil, err
 	}
-	blocker := cases.Blocker{Why: found.Lacks, Says: found.Says}
+	blocker := cases.Blocker{Why: found.Lacks, Says: found.Says, Covers: found.Covers}
 	if blocker.Why != nil {
 		if blocker.First, err = s.linkToContractBook(ctx, t.Case, found.First); err != nil {
 			return nil, err

@@ -128,7 +128,7 @@ func TestReduction_LowersThePriceOfOpenWork(t *testing.T) {
 	require.Equal(t, int64(510_000_00), p.book.Total())
 
 	p.does(cut(3, 200_000_00))
-	require.Contains(t, p.book.ForCase().Changes[1], "核减合同金额 200,000.00 元")
+	require.Contains(t, p.book.ForCase().Changes[1].Text, "核减合同金额 200,000.00 元")
 	for _, milestone := range []int{2, 3} {
 		p.does(accepted(t, milestone, Judged{Item: 1, Verdict: Passed}))
 		p.payAll()

@@ -135,15 +135,16 @@ func (b *Book) ForCase() *purchasing.ContractBook {
 			told.PaidBefore += e.Payment.Fen
 		}
 		if e.IsAmendment() && !b.Undone(e.Seq) {
-			told.Changes = append(told.Changes, b.DescribeEntry(e, nil))
+			told.Changes = append(told.Changes, b.changeOf(e, false))
 		}
 		subject := b.Subject(e)
 		if e.Undo != nil && subject.IsAmendment() {
-			told.Changes = append(told.Changes, purchasing.Revoked+b.DescribeEntry(subject, nil))
+			told.Changes = append(told.Changes, b.changeOf(subject, true))
 		}
 		if e.Corrects {
 			reference := fmt.Sprintf("合同 %s 第 %d 笔：", b.Number, e.Seq)
-			told.Corrections = append(told.Corrections, purchasing.BookCorrection{Milestone: b.BookedMilestone(subject.milestoneNumber()).Name, Acceptance: subject.Acceptance != nil,
+			told.Corrections = append(told.Corrections, purchasing.BookCorrection{Key: purchasing.Digest(e.Key, e.Seq),
+				Milestone: b.BookedMilestone(subject.milestoneNumber()).Name, Acceptance: subject.Acceptance != nil,
 				Text: reference + procedure.FullStop(b.DescribeEntry(e, nil)), Reference: reference, At: e.At})
 		}
 		if e.Return != nil && !b.Undone(e.Seq) {
@@ -162,6 +163,15 @@ func (b *Book) ForCase() *purchasing.ContractBook {
 		}
 	}
 	return told
+}
+
+// changeOf returns the amendment e, or its reversal, as a change. Its key is that of the first entry with e's content.
+func (b *Book) changeOf(e Entry, revokes bool) purchasing.BookChange {
+	first := b.Entries[slices.IndexFunc(b.Entries, func(o Entry) bool {
+		o.Key = e.Key
+		return o.hasSameContent(e)
+	})]
+	return purchasing.BookChange{Key: purchasing.Digest(first.Key, first.Seq), Revokes: revokes, Text: b.DescribeEntry(e, nil)}
 }
 
 // MilestoneOf returns the milestone that an entry, or the entry that it reverses, is about.

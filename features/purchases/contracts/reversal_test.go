@@ -158,11 +158,24 @@ func TestMembersAndGroupAreChecked(t *testing.T) {
 	require.ErrorContains(t, err, "不能再冲销")
 }
 
-// Stored notices are matched by these lines. In other words, a published change would be due again, and its reversal never.
+// The answers of earlier releases are matched by these lines. In other words, a published change would be due again, and its reversal never.
 func TestPublishedChangesKeepTheirWords(t *testing.T) {
 	t.Parallel()
 	b := &Book{Stages: []Stage{{Milestone: Milestone{Name: "全年"}}}}
 	require.Equal(t, "2027年5月1日（周六）签订补充合同 B-1，增加 91,200.00 元：示例-周六提出新增两栋楼", b.DescribeEntry(supplement(t), nil))
 	require.Equal(t, "“全年”改为2027年11月20日（周六）完成：提前", b.DescribeEntry(Entry{Change: &Change{Milestone: 1, Due: day(t, "2027-11-20"), Why: "提前"}}, nil))
-	require.Equal(t, "以下变更登记有误，现予撤销：", purchasing.Revoked)
+}
+
+func TestChangeThatIsEnteredAgainKeepsItsKey(t *testing.T) {
+	t.Parallel()
+	p := started(t)
+	moved := func(due string) Entry { return Entry{Change: &Change{Milestone: 1, Due: day(t, due), Why: "提前"}} }
+	p.does(moved("2027-05-20"))
+	p.does(undo(2))
+	p.does(moved("2027-05-20"))
+	p.does(moved("2027-05-10"))
+	changes := p.book.ForCase().Changes
+	require.True(t, changes[0].Revokes)
+	require.Equal(t, changes[0].Key, changes[1].Key)
+	require.NotEqual(t, changes[1].Key, changes[2].Key)
 }

@@ -27,18 +27,25 @@ func Intake(r purchasing.Reads) procedure.Intake {
 	}
 }
 
-// PlaceSubject is the subject of a task about one place of the ranking.
-const PlaceSubject = "第 %d 名"
-
-// NameSubject returns the organisation, title and amount of the proposal whose rank subject states. It returns "" except at Succession.
+// NameSubject returns the organisation, title and amount of the proposal that a task of Succession is about. It returns
+// "" at other stages.
 func (i intake) NameSubject(ctx context.Context, number, stage, subject string) (string, error) {
-	var place int
-	if n, _ := fmt.Sscanf(subject, PlaceSubject, &place); n == 0 || stage != Succession.Name {
+	if stage != Succession.Name {
 		return "", nil
 	}
 	f, err := Read(ctx, i, number)
 	if err != nil || f == nil {
 		return "", err
+	}
+	s, err := procedure.ReadState(ctx, i, number, Fold)
+	if err != nil {
+		return "", err
+	}
+	place := 0
+	for _, t := range s.Tasks {
+		if t.Stage == stage && t.Subject == subject {
+			place = purchasing.OrdinalOf(t.Opened)
+		}
 	}
 	p, found := f.ProposalAt(place)
 	if !found {

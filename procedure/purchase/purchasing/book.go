@@ -27,18 +27,27 @@ type ContractBook struct {
 	Owed, Back int64
 	Returns    []string
 	WrittenOff bool // some of it will not come back
-	// Changes are the supplements, reductions and moved deadlines, in Chinese, oldest first.
-	Changes []string
+	// Changes are the supplements, reductions and moved deadlines, and their reversals, oldest first.
+	Changes []BookChange
 	// Corrections are the entries that changed what the case had already recorded, oldest first.
 	Corrections []BookCorrection
 }
 
+// BookChange is a change of the contract, or its reversal.
+type BookChange struct {
+	// Key identifies the change. Its reversals, and an entry that makes the same change again, have the same key.
+	Key     string
+	Revokes bool   // it is a reversal
+	Text    string // of the change itself, in Chinese
+}
+
 // BookCorrection is a reversal, or the entry that replaces a reversed one.
 type BookCorrection struct {
+	Key        string // identifies the entry
 	Milestone  string // its name; empty for money that came back
 	Acceptance bool   // false: it concerns money
 	Text       string // in Chinese
-	// Reference names the contract and the entry, and begins Text. Stored answers are found by it, so its format must not change.
+	// Reference names the contract and the entry, and begins Text. Answers of earlier releases are found by it, so its format must not change.
 	Reference string
 	At        time.Time // when the entry was made
 }

@@ -66,6 +66,8 @@ type Settlement struct {
 	First string
 	// Says is the text that the case's event log copies from the ledger: 2027年6月2日支付 456,000.00 元，凭证 P-1。
 	Says string
+	// Covers are the keys of the changes or restatements that Says words. The answer records them.
+	Covers []string
 	// Answer is the answer that follows from the ledger; empty: any may be given.
 	Answer procedure.Answer
 	// Closes: the entry that has completed the stage gives that answer, so nobody has to confirm it.

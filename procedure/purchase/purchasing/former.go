@@ -1,7 +1,11 @@
 package purchasing
 
 import (
+	"cmp"
+	"regexp"
 	"slices"
+	"strconv"
+	"strings"
 
 	"gongzhi/procedure"
 )
@@ -21,4 +25,20 @@ func RequiredUpload(h procedure.History, stage string, at procedure.Moment) bool
 // Those releases recorded no lane with a task.
 func WasAskedInPrivate(h procedure.History, a procedure.TaskAnswer) bool {
 	return slices.ContainsFunc(h.Tasks, func(t procedure.OpenedTask) bool { return t.Task == a.Task && t.Lane == "" })
+}
+
+var firstNumber = regexp.MustCompile(`\d+`)
+
+// OrdinalOf returns the place or the part that a task is about, or 0. Earlier releases stated it only as the first number
+// of the subject.
+func OrdinalOf(t procedure.Opened) int {
+	stated, _ := strconv.Atoi(firstNumber.FindString(t.Subject)) // a subject without a number states 0
+	return cmp.Or(t.Ordinal, stated)
+}
+
+// isQuotedBy reports whether an answer of an earlier release, which covers no keys, has recorded c. Its note then contains
+// c's Text, or its Reference if the answer is later than the entry: an earlier answer may refer to a voided registration
+// under the same number.
+func (c BookCorrection) isQuotedBy(a procedure.TaskAnswer) bool {
+	return len(a.Covers) == 0 && (strings.Contains(a.Note, c.Text) || a.At.After(c.At) && strings.Contains(a.Note, c.Reference))
 }

@@ -3,7 +3,6 @@ package remedy
 import (
 	"context"
 	"encoding/json"
-	"fmt"
 	"maps"
 	"slices"
 	"testing"
@@ -313,7 +312,7 @@ func TestChallengeFacts(t *testing.T) {
 func TestRefusedRulings(t *testing.T) {
 	t.Parallel()
 	candidate := func(place int) procedure.Event {
-		return procedure.NewEvent(procedure.TaskOpened, time.Time{}, procedure.SystemEngine, "", procedure.Opened{Stage: purchase.Decided, Subject: fmt.Sprintf(purchase.CandidateSubject, place)})
+		return procedure.NewEvent(procedure.TaskOpened, time.Time{}, procedure.SystemEngine, "", procedure.Opened{Stage: purchase.Decided, Ordinal: place})
 	}
 	void := procedure.NewEvent(procedure.NoticePosted, time.Time{}, procedure.SystemEngine, "", procedure.Posted{What: purchase.NoticeVoid})
 	for name, c := range map[string]struct {

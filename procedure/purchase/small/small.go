@@ -5,7 +5,6 @@ package small
 
 import (
 	_ "embed"
-	"slices"
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
@@ -130,13 +129,6 @@ var (
 			{Answer: Redo, Label: "验收情况有误，重新验收", Said: "重新验收", Effect: procedure.Stop, Opinion: true, Then: []string{purchasing.SmallAcceptance}},
 		}}
 )
-
-// AcceptanceFor returns the stage Acceptance of a case that was filed in the post filedAs. Who pays does not accept as well.
-func AcceptanceFor(filedAs procedure.Role) procedure.Stage {
-	s := Acceptance
-	s.ForRequester = !slices.Contains(procedure.FinanceRoles(), filedAs)
-	return s
-}
 
 // meetingOptions copies all options, prefixes each label with 会议, and makes each require an opinion, in which the meeting is named.
 func meetingOptions(options []procedure.Option) (all []procedure.Option) {

@@ -8,7 +8,7 @@ import (
 )
 
 func opensCorrection(moment string) scene {
-	return does(moment, "", procedure.Command{Action: procedure.ActAmend, Stage: purchase.Correction.Name, Actor: street("XW-01")})
+	return does(moment, "", procedure.Command{Action: procedure.ActAmend, Stage: purchase.Restatement.Name, Actor: street("XW-01")})
 }
 
 // correctedPurchase: a refusal was entered by mistake, so nothing is to be mended. Later a payment is corrected, which needs no notice.

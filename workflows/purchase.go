@@ -32,7 +32,7 @@ func Purchase(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 	if !matter.Has(purchase.TerminationNoticeApart) {
 		c.OnAmendment(purchase.Termination, func(k caserun.Case) { c.onLane(k).postNotice(purchase.NoticeTerminated) })
 	}
-	c.registerCorrectionNotices()
+	c.registerRestatementNotices()
 	c.OnCorrection(func(k caserun.Case, made procedure.Correction) { c.onLane(k).followCorrection(made) })
 	c.ReceiveFamily() // 质疑 and 投诉 are cases of their own
 

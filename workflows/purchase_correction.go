@@ -45,10 +45,10 @@ func (c purchaseCase) resumeTender() {
 	c.SetAbortNotice(new(c.matter.Notice(purchase.NoticeVoid)))
 }
 
-// registerCorrectionNotices registers the handler that posts a notice for each amendment that corrects an acceptance.
-func (c purchaseCase) registerCorrectionNotices() {
+// registerRestatementNotices registers the handler that posts a notice for each amendment that corrects an acceptance.
+func (c purchaseCase) registerRestatementNotices() {
 	published := c.matter.Corrected
-	c.OnAmendment(purchase.Correction, func(k caserun.Case) {
+	c.OnAmendment(purchase.Restatement, func(k caserun.Case) {
 		if c.matter.Corrected > published {
 			published = c.matter.Corrected
 			c.onLane(k).postNotice(purchase.NoticeCorrected)

@@ -43,7 +43,7 @@ type Deps struct {
 	Logger   *slog.Logger
 }
 
-// clearEvery is the interval at which the files of former offers are deleted.
+// clearEvery is the interval at which the files of withdrawn offers are deleted.
 const clearEvery = 10 * time.Minute
 
 // notifyEvery is the interval at which suppliers are notified of new events.

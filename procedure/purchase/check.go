@@ -109,7 +109,7 @@ var stageChecks = map[string]stageCheck{
 		check: (*checker).checkSignature},
 	Acceptance.Name: {load: []loader{intake.loadServed, intake.loadBook}, propose: (*checker).acceptanceProposals,
 		derive: (*checker).deriveAcceptance, check: (*checker).checkAcceptanceItems},
-	Correction.Name: {load: []loader{intake.loadBook}, propose: (*checker).correctionProposals, derive: (*checker).deriveCorrection},
+	Restatement.Name: {load: []loader{intake.loadBook}, propose: (*checker).restatementProposals, derive: (*checker).deriveRestatement},
 	Termination.Name: {load: []loader{intake.loadBook}, propose: (*checker).terminationDayFromLedger, derive: (*checker).terminationDayFromLedger,
 		check: (*checker).checkTermination},
 }

@@ -83,7 +83,7 @@ var flowchart = graph.New(
 	graph.Step(Acceptance).If("不合格", Rectify.Name),
 	graph.Step(Rectify).Exception().Then(Acceptance.Name),
 	graph.Step(Payment).If("下一期", graph.WaitID(WaitService)).For(inSeveralParts),
-	graph.Optional(ContractChange, titled(Termination, "解除合同"), Correction),
+	graph.Optional(ContractChange, titled(Termination, "解除合同"), Restatement),
 	graph.Optional(Appraisal).Only(mayBeRenewed),
 	graph.Optional(TerminationNotice).Only(announcesApart),
 	graph.Optional(TerminationFiling, FinalAccount).Only(wasTerminated),

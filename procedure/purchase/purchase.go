@@ -155,7 +155,7 @@ func Procedure() procedure.Procedure {
 			Awaits: map[string]procedure.AwaitedParty{"offers": {Who: "供应商", Does: "提交响应文件"}, WaitFinal: {Who: "供应商", Does: "提交最后报价"}}},
 		Stages: []procedure.Stage{Voices, Need, Funding, Counsel, Review, Publicity, General, Focused,
 			Invitation, Objections, Change, Opening, Evaluation, FinalCall, Award, Notice, Again, Losers, Forfeit, Retry, RenewalTerms, RenewalFunding, Signature,
-			Contract, Winner, Copy, Opinion, Acceptance, Rectify, Payment, Appraisal, Correction, ContractChange, Termination, TerminationNotice, TerminationFiling, FinalAccount, Performance, Archive},
+			Contract, Winner, Copy, Opinion, Acceptance, Rectify, Payment, Appraisal, Restatement, ContractChange, Termination, TerminationNotice, TerminationFiling, FinalAccount, Performance, Archive},
 		Graph: flowchart,
 		FieldRules: procedure.FieldRules{Early: scoringFields,
 			Computed: []string{"origin", "final_round", "final_record", "booked", "pay_by", "corrected", "corrected_results", "served", "ranking"}}, // the earlier the scoring rules are known, the better

@@ -10,15 +10,15 @@ import (
 	"gongzhi/procedure/purchase/purchasing"
 )
 
-// Correction is the amendment that updates a purchase after an entry of the contract ledger was reversed.
-var Correction = NewCorrectionStage("履约", []string{"checked"}, "改动记入经过；改动了验收的，同时公布验收结果更正公告",
+// Restatement is the amendment that updates a purchase after an entry of the contract ledger was reversed.
+var Restatement = NewRestatementStage("履约", []string{"checked"}, "改动记入经过；改动了验收的，同时公布验收结果更正公告",
 	WaitService, procedure.WaitRemedy, Opinion.Name, Acceptance.Name, Rectify.Name, Payment.Name,
 	TerminationNotice.Name, TerminationFiling.Name, FinalAccount.Name, Performance.Name, Archive.Name)
 
-// NewCorrectionStage returns the amendment that records corrections of the contract ledger (Publish) or defers them (Abandon).
+// NewRestatementStage returns the amendment that records restatements of the contract ledger (Publish) or defers them (Abandon).
 // asks are its form fields, after is the text on the effect of Publish, and during are the stages and waits that allow it.
-func NewCorrectionStage(segment string, asks []string, after string, during ...string) procedure.Stage {
-	return procedure.Stage{Name: purchasing.CorrectionStage, Title: "更正验收和支付", Segment: segment, Does: "把合同里冲销、重新登记的验收和支付记入办件", Seat: buyer, EscalateTo: head,
+func NewRestatementStage(segment string, asks []string, after string, during ...string) procedure.Stage {
+	return procedure.Stage{Name: purchasing.RestatementStage, Title: "更正验收和支付", Segment: segment, Does: "把合同里冲销、重新登记的验收和支付记入办件", Seat: buyer, EscalateTo: head,
 		Basis: newBasis("本平台设定：办件和公告须与合同台账一致", "D"), Undated: "合同里冲销以后办理，办完才能归档",
 		Editing: procedure.Editing{Corrects: true, Asks: asks, Anew: true}, Optional: true, Binding: true,
 		Options: []procedure.Option{
@@ -28,20 +28,20 @@ func NewCorrectionStage(segment string, asks []string, after string, during ...s
 		Amends: &procedure.Amendment{During: during, Closed: "办件还没有记下验收或者支付，不用更正：写错的，在合同的「经过」里冲销"}}
 }
 
-// SettleCorrections checks a stage against the ledger corrections that the case has not recorded yet. For the correction stage it returns
+// SettleRestatements checks a stage against the ledger's restatements that the case has not recorded yet. For their own stage it returns
 // their text, or a refusal if there are none. For any other stage it returns a refusal if there are some, and otherwise nil.
-func SettleCorrections(h procedure.History, stage string, book *purchasing.ContractBook) *purchasing.Settlement {
+func SettleRestatements(h procedure.History, stage string, book *purchasing.ContractBook) *purchasing.Settlement {
 	var texts, keys []string
-	for _, c := range purchasing.UnrecordedCorrections(book, h) {
+	for _, c := range purchasing.UnrecordedRestatements(book, h) {
 		texts, keys = append(texts, c.Text), append(keys, c.Key)
 	}
-	switch correcting := stage == purchasing.CorrectionStage; {
-	case correcting && len(texts) == 0:
+	switch restating := stage == purchasing.RestatementStage; {
+	case restating && len(texts) == 0:
 		return purchasing.BlockStage("到合同里冲销", "purchase.uncorrected", "合同里没有须记入办件的改动。验收、支付写错的，先在合同的「经过」里点「冲销」，再重新登记。")
-	case correcting:
+	case restating:
 		return &purchasing.Settlement{Says: strings.Join(texts, "\n"), Covers: keys}
 	case len(texts) > 0:
-		return purchasing.BlockStage("", "purchase.correction_due", "办件记下的验收或者支付已在合同里改动：请先在本办件里办理「%s」。", Correction.Title)
+		return purchasing.BlockStage("", "purchase.correction_due", "办件记下的验收或者支付已在合同里改动：请先在本办件里办理「%s」。", Restatement.Title)
 	}
 	return nil
 }
@@ -53,8 +53,8 @@ func (i intake) TakenOver(ctx context.Context, number string, m purchasing.Booke
 		return t, err
 	}
 	part, s := r.Form.partOf(m), r.State
-	t.Closing, t.Returned = s.HasPassed(Termination.Name), s.HasPassed(FinalAccount.Name)
-	if !t.Closing && (s.IsStageOpen(Archive.Name) || s.HasPassed(Archive.Name)) {
+	t.FinalSum, t.Returned = s.HasPassed(Termination.Name), s.HasPassed(FinalAccount.Name)
+	if !t.FinalSum && (s.IsStageOpen(Archive.Name) || s.HasPassed(Archive.Name)) {
 		s.Paid = len(r.Form.Parts) // cancelled last parts have had no payment stage
 	}
 	t.Paid = part <= s.Paid || t.Returned
@@ -63,16 +63,16 @@ func (i intake) TakenOver(ctx context.Context, number string, m purchasing.Booke
 	return t, nil
 }
 
-// correctionProposals returns the ledger's acceptance items as the suggested value of the form field "checked", or nil if none.
-func (k *checker) correctionProposals() map[string]any {
-	if checked := k.deriveCorrection()["checked"]; checked != nil {
+// restatementProposals returns the ledger's acceptance items as the suggested value of the form field "checked", or nil if none.
+func (k *checker) restatementProposals() map[string]any {
+	if checked := k.deriveRestatement()["checked"]; checked != nil {
 		return map[string]any{"checked": checked}
 	}
 	return nil
 }
 
-// deriveCorrection returns the form fields that a correction takes from the ledger: the last acceptance, and the notice's text.
-func (k *checker) deriveCorrection() map[string]any {
+// deriveRestatement returns the form fields that a restatement takes from the ledger: the last acceptance, and the notice's text.
+func (k *checker) deriveRestatement() map[string]any {
 	f, book := k.Stored, k.Book
 	if book == nil {
 		return nil
@@ -87,9 +87,9 @@ func (k *checker) deriveCorrection() map[string]any {
 	}
 	var lines []string
 	var results []CorrectedResult
-	unrecorded := purchasing.UnrecordedCorrections(book, k.History)
+	unrecorded := purchasing.UnrecordedRestatements(book, k.History)
 	for _, m := range book.Milestones {
-		if slices.ContainsFunc(unrecorded, func(c purchasing.BookCorrection) bool { return c.Acceptance && c.Milestone == m.Name }) {
+		if slices.ContainsFunc(unrecorded, func(c purchasing.BookRestatement) bool { return c.Acceptance && c.Milestone == m.Name }) {
 			lines = append(lines, f.correctionText(m, k.State))
 			results = append(results, CorrectedResult{m.Name, correctedResult(m)})
 		}

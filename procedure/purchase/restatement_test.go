@@ -52,15 +52,15 @@ func TestCorrectionQuotesTheNoticeOfItsPart(t *testing.T) {
 func TestCorrectionPublishesOnlyAcceptances(t *testing.T) {
 	t.Parallel()
 	book := &purchasing.ContractBook{Milestones: []purchasing.BookedMilestone{{Name: "全年", Unjudged: true}},
-		Corrections: []purchasing.BookCorrection{{Milestone: "全年", Text: "冲销支付"}}}
+		Restatements: []purchasing.BookRestatement{{Milestone: "全年", Text: "冲销支付"}}}
 	derived := func(events ...procedure.Event) map[string]any {
 		c := contextOf(t, "2027-12-01")
 		c.Book, c.State, c.Stored.Parts = book, folded(t, events...), []Part{{}}
 		c.Paid = 1
-		return Check(c.Stored, Correction.Name, c).Derived
+		return Check(c.Stored, Restatement.Name, c).Derived
 	}
 	require.NotContains(t, derived(), "corrected")
-	book.Corrections = append(book.Corrections, purchasing.BookCorrection{Milestone: "全年", Acceptance: true, Text: "冲销验收"})
+	book.Restatements = append(book.Restatements, purchasing.BookRestatement{Milestone: "全年", Acceptance: true, Text: "冲销验收"})
 	require.Equal(t, []string{"更正内容：“全年”原来的验收结果撤销，重新验收以后另行公布。"}, derived()["corrected"])
 	require.Equal(t, []CorrectedResult{{"全年", "“全年”原来的验收结果撤销，重新验收以后另行公布。"}}, derived()["corrected_results"])
 	recorded := []procedure.Event{{Type: procedure.TaskAnswered, Data: json.RawMessage(`{"stage":"correction","answer":"publish"}`), Note: "冲销支付\n冲销验收"}}
@@ -70,13 +70,13 @@ func TestCorrectionPublishesOnlyAcceptances(t *testing.T) {
 func TestRecordedCorrectionDoesNotDependOnWording(t *testing.T) {
 	t.Parallel()
 	const reference = "合同 HT-1 第 4 笔："
-	book := &purchasing.ContractBook{Corrections: []purchasing.BookCorrection{
+	book := &purchasing.ContractBook{Restatements: []purchasing.BookRestatement{
 		{Key: "k", Reference: reference, Text: reference + "冲销支付。", At: day(t, "2027-06-02").Start()},
 	}}
-	unrecordedAfter := func(on, note string, covers ...string) []purchasing.BookCorrection {
-		answer := eventOn(t, on, procedure.TaskAnswered, procedure.Answered{Stage: Correction.Name, Answer: procedure.Publish, Covers: covers})
+	unrecordedAfter := func(on, note string, covers ...string) []purchasing.BookRestatement {
+		answer := eventOn(t, on, procedure.TaskAnswered, procedure.Answered{Stage: Restatement.Name, Answer: procedure.Publish, Covers: covers})
 		answer.Note = note
-		return purchasing.UnrecordedCorrections(book, folded(t, answer).History)
+		return purchasing.UnrecordedRestatements(book, folded(t, answer).History)
 	}
 	require.Empty(t, unrecordedAfter("2027-06-03", "另一种写法。", "k"))
 	require.Len(t, unrecordedAfter("2027-06-03", reference, "other"), 1, "only its keys count")

@@ -91,7 +91,7 @@ func CollectVerdicts(milestones []purchasing.BookedMilestone) (all []Checked) {
 // and returns nil for a stage that does not depend on the ledger.
 func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.Settlement, error) {
 	ending := slices.Contains([]string{Termination.Name, TerminationNotice.Name, FinalAccount.Name}, stage)
-	if !ending && !slices.Contains([]string{Acceptance.Name, Rectify.Name, Payment.Name, Correction.Name, ContractChange.Name, Archive.Name}, stage) {
+	if !ending && !slices.Contains([]string{Acceptance.Name, Rectify.Name, Payment.Name, Restatement.Name, ContractChange.Name, Archive.Name}, stage) {
 		return nil, nil
 	}
 	book, err := i.ContractBook(ctx, number)
@@ -111,8 +111,8 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 	if book == nil {
 		return purchasing.BlockStage("", "purchase.unregistered", "合同还没有登记。验收、支付和解除登记在合同里，这里直接读取。"), nil
 	}
-	if stage == Correction.Name || stage == Payment.Name || stage == Archive.Name {
-		if s := SettleCorrections(r.State.History, stage, book); s != nil {
+	if stage == Restatement.Name || stage == Payment.Name || stage == Archive.Name {
+		if s := SettleRestatements(r.State.History, stage, book); s != nil {
 			return s, nil
 		}
 	}

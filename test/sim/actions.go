@@ -118,7 +118,7 @@ func (c *Case) remedy() bool {
 	}
 	for _, t := range c.OpenTasks() {
 		// The end of a contract blocks the other tasks, and advice that is asked for blocks its amendment.
-		if c.stage(t.Stage).Optional && t.Stage != purchasing.TerminationStage && t.Stage != purchasing.CorrectionStage && t.Added == "" && t.Owner == nil {
+		if c.stage(t.Stage).Optional && t.Stage != purchasing.TerminationStage && t.Stage != purchasing.RestatementStage && t.Added == "" && t.Owner == nil {
 			continue
 		}
 		seat := c.seat(t.ID)

@@ -39,7 +39,7 @@ func isClosedSmall(kase record.Case, closesTasks bool) bool {
 }
 
 // checkEntryAgainstCase refuses an entry that would contradict the contract's case, and any entry once the book is archived. It sets
-// e.Corrects if the case must record the entry as a correction. An entry that the book already has passes unchecked.
+// e.Restates if the case must record the entry as a restatement. An entry that the book already has passes unchecked.
 func (s *Service) checkEntryAgainstCase(ctx context.Context, h visibleContract, e *contracts.Entry) error {
 	b := h.book
 	kase, err := s.loadContractCase(ctx, b)
@@ -96,11 +96,11 @@ func (s *Service) checkEntryAgainstCase(ctx context.Context, h visibleContract, 
 	if err != nil {
 		return err
 	}
-	e.Corrects, err = b.Corrects(*e, taken)
+	e.Restates, err = b.Restates(*e, taken)
 	return err
 }
 
-// checkVoid refuses to void b if its case has recorded an acceptance, termination or settlement of b, or has yet to record a correction.
+// checkVoid refuses to void b if its case has recorded an acceptance, termination or settlement of b, or has yet to record a restatement.
 func (s *Service) checkVoid(ctx context.Context, b *contracts.Book, hooks purchasing.Hooks) error {
 	for _, e := range slices.Backward(b.EntriesInForce()) {
 		if e.Acceptance == nil && e.Termination == nil && e.Settlement == nil {
@@ -110,14 +110,14 @@ func (s *Service) checkVoid(ctx context.Context, b *contracts.Book, hooks purcha
 		if err != nil {
 			return err
 		}
-		if corrects, err := b.Corrects(contracts.Entry{Undo: &contracts.Undo{Seq: e.Seq}}, taken); err != nil {
+		if corrects, err := b.Restates(contracts.Entry{Undo: &contracts.Undo{Seq: e.Seq}}, taken); err != nil {
 			return procedure.Errorf(procedure.Conflict, contracts.CodeVoid, "办件 %s 已经确认%s，登记不能再作废：请在办件里继续办理。", b.Case, e.What())
 		} else if corrects {
 			return procedure.Errorf(procedure.Conflict, contracts.CodeVoid, "办件 %s 已经记下第 %d 笔验收：请先冲销它，在办件里更正，再作废。", b.Case, e.Seq)
 		}
 	}
 	h, err := procedure.ReadState(ctx, s.Reader, b.Case, purchasing.FoldHistory)
-	if err == nil && len(purchasing.UnrecordedCorrections(b.ForCase(), h)) > 0 {
+	if err == nil && len(purchasing.UnrecordedRestatements(b.ForCase(), h)) > 0 {
 		return procedure.Errorf(procedure.Conflict, contracts.CodeVoid, "请先在办件 %s 里办理「更正验收和支付」，再作废。", b.Case)
 	}
 	return err
@@ -136,11 +136,11 @@ func (s *Service) addCaseState(ctx context.Context, b *contracts.Book, v *Contra
 	if v.Closed = isArchived(b, kase, v.ClosesTasks); v.Closed {
 		v.May, v.Account = ContractRights{}, ""
 	}
-	if !kase.State.Open() || kase.Number == "" || !slices.ContainsFunc(b.Entries, func(e contracts.Entry) bool { return e.Corrects }) {
+	if !kase.State.Open() || kase.Number == "" || !slices.ContainsFunc(b.Entries, func(e contracts.Entry) bool { return e.Restates }) {
 		return nil
 	}
 	h, err := procedure.ReadState(ctx, s.Reader, b.Case, purchasing.FoldHistory)
-	v.Unrecorded = len(purchasing.UnrecordedCorrections(b.ForCase(), h)) > 0
+	v.Unrecorded = len(purchasing.UnrecordedRestatements(b.ForCase(), h)) > 0
 	return err
 }
 

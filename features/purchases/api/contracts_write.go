@@ -342,8 +342,8 @@ func (s *Service) requestFollowUp(ctx context.Context, id string, b *contracts.B
 		return s.notifyReviewers(ctx, id, b)
 	case e.Undo != nil && b.Subject(e).IsAmendment():
 		return s.openChangeRevocation(ctx, b)
-	case e.Corrects:
-		return s.openAmendment(ctx, b.Case, purchasing.CorrectionStage)
+	case e.Restates:
+		return s.openAmendment(ctx, b.Case, purchasing.RestatementStage)
 	case e.Termination != nil && e.Termination.Ground != contracts.Annulled && b.Case != "":
 		return s.openAmendment(ctx, b.Case, purchasing.TerminationStage)
 	case e.IsAmendment() && b.Case != "":

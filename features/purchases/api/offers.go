@@ -79,14 +79,14 @@ type openedOffer struct {
 
 // openedRounds is what the session sees of the offers of a case.
 type openedRounds struct {
-	offers []openedOffer
-	former []bidding.Former // replaced or withdrawn before the opening
-	last   bidding.Round
-	opened []bidding.Round
-	unit   string // the buyer's unit code
-	tender purchasing.Tender
-	count  int    // the number of rounds
-	state  string // as in CaseOffers
+	offers    []openedOffer
+	withdrawn []bidding.Withdrawn // replaced or withdrawn before the opening
+	last      bidding.Round
+	opened    []bidding.Round
+	unit      string // the buyer's unit code
+	tender    purchasing.Tender
+	count     int    // the number of rounds
+	state     string // as in CaseOffers
 }
 
 // loadVisibleOffers decrypts the opened offers of the round numbered no, from 1. If no is 0, it takes all rounds of a call for projects,
@@ -125,11 +125,11 @@ func (s *Service) loadVisibleOffers(ctx context.Context, number string, no int) 
 		for _, o := range offers {
 			v.offers = append(v.offers, openedOffer{o, v.last})
 		}
-		former, err := s.Bidding.Replaced(ctx, v.last)
+		withdrawn, err := s.Bidding.Replaced(ctx, v.last)
 		if err != nil {
 			return v, err
 		}
-		v.former, v.opened = append(v.former, former...), append(v.opened, v.last)
+		v.withdrawn, v.opened = append(v.withdrawn, withdrawn...), append(v.opened, v.last)
 	}
 	switch r := t.Rounds[until-1]; {
 	case r.Opened:
@@ -145,7 +145,7 @@ type offersInput struct {
 	Round int `query:"round" minimum:"0" doc:"from 1; 0: those that count now"`
 }
 
-// getCaseOffers returns the offers that the user may read, with the former offers, password resets and final prices of their
+// getCaseOffers returns the offers that the user may read, with the withdrawn offers, password resets and final prices of their
 // rounds.
 func (s *Service) getCaseOffers(ctx context.Context, in *offersInput) (*rest.Reply[CaseOffers], error) {
 	opened, err := s.loadVisibleOffers(ctx, in.Number, in.Round)
@@ -175,7 +175,7 @@ func (s *Service) getCaseOffers(ctx context.Context, in *offersInput) (*rest.Rep
 			return nil, err
 		}
 	}
-	for _, f := range opened.former {
+	for _, f := range opened.withdrawn {
 		v.Former = append(v.Former, FormerOffer{Print: f.Fingerprint, At: f.At, Ended: f.Ended, Replaced: f.Replaced, AfterReset: slices.Contains(afterReset, f.Fingerprint)})
 	}
 	for _, o := range opened.offers {

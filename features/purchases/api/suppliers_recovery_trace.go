@@ -43,13 +43,13 @@ func (s *Service) offerActs(ctx context.Context, tenders []tenderView, supplier 
 	if err != nil {
 		return nil, err
 	}
-	formers, err := s.Bidding.Formers(ctx, rounds, supplier)
+	withdrawn, err := s.Bidding.Withdrawals(ctx, rounds, supplier)
 	if err != nil {
 		return nil, err
 	}
 	for i, r := range rounds {
 		what := "递交"
-		for _, f := range formers[i] {
+		for _, f := range withdrawn[i] {
 			acts = append(acts, offerAct{of[i], r.No, f.At, what, f.Fingerprint})
 			what = "重新递交，代替了原来的一份"
 			if !f.Replaced {

@@ -12,26 +12,26 @@ import (
 
 // roundView is one bidding round, as a supplier sees it afterwards.
 type roundView struct {
-	No      int
-	Until   string // empty: it ended before anybody could say when
-	State   string
-	Receipt *receiptView
-	Finals  []finalView
-	Outcome *purchasing.Outcome
-	Former  []formerView
-	Letters []ownLetter
+	No        int
+	Until     string // empty: it ended before anybody could say when
+	State     string
+	Receipt   *receiptView
+	Finals    []finalView
+	Outcome   *purchasing.Outcome
+	Withdrawn []withdrawnView
+	Letters   []ownLetter
 }
 
-// formerView is an offer that was replaced or withdrawn.
-type formerView struct {
+// withdrawnView is an offer that was replaced or withdrawn.
+type withdrawnView struct {
 	Receipt receiptView
 	How     string
 	Files   string // what has become of its files; empty: it had none
 }
 
-// viewFormer formats a replaced or withdrawn offer: its receipt, how it ended, and when its files are deleted.
-func viewFormer(f bidding.Former, now time.Time) formerView {
-	v := formerView{Receipt: receiptView{At: preciseTime(f.At), Fingerprint: chunks(f.Fingerprint)}, How: preciseTime(f.Ended) + " 撤回"}
+// viewWithdrawn formats a replaced or withdrawn offer: its receipt, how it ended, and when its files are deleted.
+func viewWithdrawn(f bidding.Withdrawn, now time.Time) withdrawnView {
+	v := withdrawnView{Receipt: receiptView{At: preciseTime(f.At), Fingerprint: chunks(f.Fingerprint)}, How: preciseTime(f.Ended) + " 撤回"}
 	if f.Replaced {
 		v.How = preciseTime(f.Ended) + " 由新的一份代替"
 	}
@@ -80,7 +80,7 @@ func (s *Service) ownRoundsPage(ctx context.Context, v supplierVisit) (supplierP
 	if err != nil {
 		return page, err
 	}
-	former, err := s.Bidding.Formers(ctx, rounds, v.who.ID)
+	withdrawn, err := s.Bidding.Withdrawals(ctx, rounds, v.who.ID)
 	if err != nil {
 		return page, err
 	}
@@ -99,8 +99,8 @@ func (s *Service) ownRoundsPage(ctx context.Context, v supplierVisit) (supplierP
 		if kept, has := receipts[i]; has {
 			view.Receipt = t.viewReceipt(kept, r.Opened, reset)
 		}
-		for _, f := range former[i] {
-			view.Former = append(view.Former, viewFormer(f, s.Clock.Now()))
+		for _, f := range withdrawn[i] {
+			view.Withdrawn = append(view.Withdrawn, viewWithdrawn(f, s.Clock.Now()))
 		}
 		for _, l := range letters {
 			if roundAt(t.Tender, l.at) == i+1 {

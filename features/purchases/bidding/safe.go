@@ -26,7 +26,7 @@ type Safe struct {
 	Blobs Blobs // holds the files; without it no file can be read
 	Key   Keys
 	Clock func(time.Time) time.Time // converts the database's time to case time
-	// Filed returns the filing of a case, whose rules say how long former offers are retained. If nil, the embedded pack applies.
+	// Filed returns the filing of a case, whose rules say how long withdrawn offers are retained. If nil, the embedded pack applies.
 	Filed func(ctx context.Context, number string) (procedure.Filing, error)
 }
 
@@ -78,7 +78,7 @@ func (s Safe) putReplacing(ctx context.Context, r Round, o, current Offer) (Rece
 	return Receipt{At: kept.At, Fingerprint: Fingerprint(kept.Body), Files: len(o.Files)}, nil
 }
 
-// Drop withdraws a supplier's offer, and keeps a record of it (Former). It refuses after the deadline, or if there is no offer.
+// Drop withdraws a supplier's offer, and keeps a record of it (Withdrawn). It refuses after the deadline, or if there is no offer.
 func (s Safe) Drop(ctx context.Context, r Round, supplier string) error {
 	key, err := s.Key.Of(ctx, r.Case)
 	if err != nil {

@@ -23,9 +23,9 @@ type Reader interface {
 	Usage(ctx context.Context, round, bidder string) (Usage, error)
 	// Reset returns the reset code that was sent to a supplier, or the zero value if there is none.
 	Reset(ctx context.Context, supplier string) (Reset, error)
-	// FormerOffers returns the former offers of the bidders, and FormerOffersOf those of a round, in the order in which they ended.
-	FormerOffers(ctx context.Context, bidders []string) ([]Former, error)
-	FormerOffersOf(ctx context.Context, round string) ([]Former, error)
+	// WithdrawnOffers returns the withdrawn offers of the bidders, and WithdrawnOffersOf those of a round, in the order in which they ended.
+	WithdrawnOffers(ctx context.Context, bidders []string) ([]Withdrawn, error)
+	WithdrawnOffersOf(ctx context.Context, round string) ([]Withdrawn, error)
 	// SealedOffers returns the encrypted offers of the bidders, given by pseudonym.
 	SealedOffers(ctx context.Context, bidders []string) ([]Sealed, error)
 	// Letters returns the letters about a purchase, oldest first.
@@ -45,7 +45,7 @@ type Reset struct {
 }
 
 // Handover identifies an offer to store or withdraw. Files holds the encrypted file keys of a new offer; Keep is the
-// retention of the former offer's files.
+// retention of the withdrawn offer's files.
 type Handover struct {
 	Round  string
 	Bidder string
@@ -94,9 +94,9 @@ type Store interface {
 	PutOffer(ctx context.Context, h Handover, clock func(time.Time) time.Time, seal func(at time.Time) ([]byte, error)) (Sealed, error)
 	// DropOffer withdraws an offer and keeps its record. It returns CodeNone if there is none.
 	DropOffer(ctx context.Context, h Handover, clock func(time.Time) time.Time) error
-	// UnclearedOffers returns a batch of former offers whose files are due for deletion. ClearOffer records the deletion.
-	UnclearedOffers(ctx context.Context, clock func(time.Time) time.Time) ([]Former, error)
-	ClearOffer(ctx context.Context, f Former) error
+	// UnclearedOffers returns a batch of withdrawn offers whose files are due for deletion. ClearOffer records the deletion.
+	UnclearedOffers(ctx context.Context, clock func(time.Time) time.Time) ([]Withdrawn, error)
+	ClearOffer(ctx context.Context, f Withdrawn) error
 	// EndRound closes a round to further offers and returns them in order of arrival. Before the deadline it returns CodeSealed.
 	EndRound(ctx context.Context, round string, until time.Time, clock func(time.Time) time.Time) ([]Sealed, error)
 }

@@ -9,8 +9,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// Former records that an offer was replaced or withdrawn, without its content.
-type Former struct {
+// Withdrawn records that an offer was replaced or withdrawn, without its content.
+type Withdrawn struct {
 	Bidder      string // the supplier's pseudonym within the round
 	At          time.Time
 	Fingerprint string // the fingerprint on the offer's receipt
@@ -58,14 +58,14 @@ func blobKeys(files []File) (keys []string) {
 	return keys
 }
 
-// Formers returns a supplier's replaced and withdrawn offers, by index in rounds.
-func (s Safe) Formers(ctx context.Context, rounds []Round, supplier string) (map[int][]Former, error) {
+// Withdrawals returns a supplier's replaced and withdrawn offers, by index in rounds.
+func (s Safe) Withdrawals(ctx context.Context, rounds []Round, supplier string) (map[int][]Withdrawn, error) {
 	at, bidders, err := s.bidderPseudonyms(ctx, rounds, supplier)
 	if err != nil {
 		return nil, err
 	}
-	list, err := s.Store.FormerOffers(ctx, bidders)
-	all := map[int][]Former{}
+	list, err := s.Store.WithdrawnOffers(ctx, bidders)
+	all := map[int][]Withdrawn{}
 	for _, f := range list {
 		all[at[f.Bidder]] = append(all[at[f.Bidder]], f)
 	}
@@ -73,7 +73,7 @@ func (s Safe) Formers(ctx context.Context, rounds []Round, supplier string) (map
 }
 
 // Replaced closes a round to offers, and returns its replaced and withdrawn ones. It refuses before the round's deadline.
-func (s Safe) Replaced(ctx context.Context, r Round) ([]Former, error) {
+func (s Safe) Replaced(ctx context.Context, r Round) ([]Withdrawn, error) {
 	key, err := s.Key.Of(ctx, r.Case)
 	if err != nil {
 		return nil, err
@@ -82,7 +82,7 @@ func (s Safe) Replaced(ctx context.Context, r Round) ([]Former, error) {
 	if _, err := s.Store.EndRound(ctx, round, r.Until, s.Clock); err != nil {
 		return nil, err
 	}
-	return s.Store.FormerOffersOf(ctx, round)
+	return s.Store.WithdrawnOffersOf(ctx, round)
 }
 
 // Clear deletes the files of one batch of replaced or withdrawn offers whose retention is over. n counts the offers, whose records stay.

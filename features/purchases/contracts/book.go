@@ -134,7 +134,7 @@ func (b *Book) Add(e Entry, l Limits, today calendar.Date) (next *Book, added bo
 
 // hasSameContent reports whether two entries are equal apart from their author, time and the fields that the server computes.
 func (e Entry) hasSameContent(o Entry) bool {
-	e.Seq, e.By, e.At, e.Pending, e.Demands, e.Corrects = o.Seq, o.By, o.At, o.Pending, o.Demands, o.Corrects
+	e.Seq, e.By, e.At, e.Pending, e.Demands, e.Restates = o.Seq, o.By, o.At, o.Pending, o.Demands, o.Restates
 	e.Warnings, e.Gross, e.Said = o.Warnings, o.Gross, o.Said
 	one, err := json.Marshal(e)
 	other, err2 := json.Marshal(o)

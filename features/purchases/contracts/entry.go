@@ -47,8 +47,8 @@ type Entry struct {
 	Pending bool `json:"pending,omitempty"`
 	// Demands tells the reviewer of a contract without a case what a case would have required. A review has it as of its own day.
 	Demands string `json:"demands,omitempty"`
-	// Corrects marks an entry that changes what the contract's case had already taken over. The case must record it.
-	Corrects bool `json:"corrects,omitempty"`
+	// Restates marks an entry that changes what the contract's case had already taken over. The case must record it.
+	Restates bool `json:"corrects,omitempty"`
 	// Warnings are the doubts with which the entry was accepted.
 	Warnings procedure.Findings `json:"warnings,omitempty"`
 }

@@ -141,9 +141,9 @@ func (b *Book) ForCase() *purchasing.ContractBook {
 		if e.Undo != nil && subject.IsAmendment() {
 			told.Changes = append(told.Changes, b.changeOf(subject, true))
 		}
-		if e.Corrects {
+		if e.Restates {
 			reference := fmt.Sprintf("合同 %s 第 %d 笔：", b.Number, e.Seq)
-			told.Corrections = append(told.Corrections, purchasing.BookCorrection{Key: purchasing.Digest(e.Key, e.Seq),
+			told.Restatements = append(told.Restatements, purchasing.BookRestatement{Key: purchasing.Digest(e.Key, e.Seq),
 				Milestone: b.BookedMilestone(subject.milestoneNumber()).Name, Acceptance: subject.Acceptance != nil,
 				Text: reference + procedure.FullStop(b.DescribeEntry(e, nil)), Reference: reference, At: e.At})
 		}
@@ -179,11 +179,11 @@ func (b *Book) MilestoneOf(e Entry) purchasing.BookedMilestone {
 	return b.BookedMilestone(b.Subject(e).milestoneNumber())
 }
 
-// Corrects reports whether e adds or reverses an acceptance, payment or repayment after the purchase's case has recorded that step. taken
+// Restates reports whether e adds or reverses an acceptance, payment or repayment after the purchase's case has recorded that step. taken
 // says which steps the case has recorded. It refuses to reverse a termination or a settlement on which the case has acted.
-func (b *Book) Corrects(e Entry, taken purchasing.Taken) (bool, error) {
+func (b *Book) Restates(e Entry, taken purchasing.Taken) (bool, error) {
 	switch subject := b.Subject(e); {
-	case e.Undo != nil && (subject.Termination != nil || subject.Settlement != nil) && taken.Closing:
+	case e.Undo != nil && (subject.Termination != nil || subject.Settlement != nil) && taken.FinalSum:
 		return false, conflictf(CodeEntry, "办件 %s 已经确认这次%s，并按它继续办理，不能再冲销。其中的事实有误的，请在办件后面的环节里写明，随档案保存。", b.Case, subject.What())
 	case subject.Acceptance != nil:
 		return taken.Accepted || taken.Assessed && e.Undo != nil, nil

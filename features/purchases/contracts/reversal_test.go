@@ -152,9 +152,9 @@ func TestMembersAndGroupAreChecked(t *testing.T) {
 	require.Equal(t, e.Acceptance.Group, p.book.BookedMilestone(2).Group)
 
 	p.does(termination(t))
-	_, err := p.book.Corrects(undo(3), purchasing.Taken{})
+	_, err := p.book.Restates(undo(3), purchasing.Taken{})
 	require.NoError(t, err)
-	_, err = p.book.Corrects(undo(3), purchasing.Taken{Closing: true})
+	_, err = p.book.Restates(undo(3), purchasing.Taken{FinalSum: true})
 	require.ErrorContains(t, err, "不能再冲销")
 }
 

@@ -199,7 +199,7 @@ func (w *Writer) PutOffer(
 	return kept, err
 }
 
-// DropOffer withdraws a bidder's offer by moving it to the former offers. It refuses from the deadline on, or if there is no offer.
+// DropOffer withdraws a bidder's offer by moving it to the withdrawn offers. It refuses from the deadline on, or if there is no offer.
 func (w *Writer) DropOffer(ctx context.Context, h bidding.Handover, clock func(time.Time) time.Time) error {
 	return w.withRoundLock(ctx, h.Round, clock, func(tx *gorm.DB, now time.Time) error {
 		if !now.Before(h.Until) {

@@ -11,7 +11,7 @@ import (
 	"gongzhi/store/db"
 )
 
-type formerRow struct {
+type withdrawnRow struct {
 	Print    string `gorm:"primaryKey"`
 	Bidder   string
 	Round    string
@@ -23,18 +23,18 @@ type formerRow struct {
 	Size     int64
 }
 
-func (formerRow) TableName() string { return "former_offers" }
+func (withdrawnRow) TableName() string { return "former_offers" }
 
-func (r formerRow) toFormer() (bidding.Former, error) {
-	return bidding.Former{Bidder: r.Bidder, At: db.Moment(r.At), Fingerprint: r.Print, Ended: db.Moment(r.Ended), Replaced: r.Replaced, Clears: db.Moment(r.Clears), Files: r.Files}, nil
+func (r withdrawnRow) toWithdrawn() (bidding.Withdrawn, error) {
+	return bidding.Withdrawn{Bidder: r.Bidder, At: db.Moment(r.At), Fingerprint: r.Print, Ended: db.Moment(r.Ended), Replaced: r.Replaced, Clears: db.Moment(r.Clears), Files: r.Files}, nil
 }
 
-// retireOffer moves a bidder's offer to the former offers, as replaced or else withdrawn, and reports whether there was one. Its files
+// retireOffer moves a bidder's offer to the withdrawn offers, as replaced or else withdrawn, and reports whether there was one. Its files
 // are due for deletion after h.Keep. It refuses any existing offer if h.Once is set, and a mismatch with h.Replaces if that is set.
 func retireOffer(tx *gorm.DB, h bidding.Handover, now time.Time, replaced bool) (was bool, err error) {
 	var old []offerRow
 	if err := tx.Where("bidder = ? AND round = ?", h.Bidder, h.Round).Find(&old).Error; err != nil {
-		return false, fmt.Errorf("read the former offer: %w", err)
+		return false, fmt.Errorf("read the withdrawn offer: %w", err)
 	}
 	if h.Once && len(old) > 0 {
 		return false, db.Conflict(bidding.CodeChanged, "贵单位已经提交过，不能再更改。请看下面的回执。")
@@ -48,7 +48,7 @@ func retireOffer(tx *gorm.DB, h bidding.Handover, now time.Time, replaced bool) 
 	if len(old) == 0 {
 		return false, nil
 	}
-	row := formerRow{Print: bidding.Fingerprint(old[0].Body), Bidder: h.Bidder, Round: h.Round, At: old[0].At, Ended: db.Micros(now), Replaced: replaced,
+	row := withdrawnRow{Print: bidding.Fingerprint(old[0].Body), Bidder: h.Bidder, Round: h.Round, At: old[0].At, Ended: db.Micros(now), Replaced: replaced,
 		Files: old[0].Files, Size: old[0].Size, Clears: db.Micros(now.Add(h.Keep))}
 	if err := tx.Create(&row).Error; err != nil {
 		return true, fmt.Errorf("keep that there was an offer: %w", err)
@@ -56,43 +56,43 @@ func retireOffer(tx *gorm.DB, h bidding.Handover, now time.Time, replaced bool) 
 	return true, db.ErrorOf(tx.Delete(&old[0]), "take an offer away")
 }
 
-// FormerOffers returns the replaced and withdrawn offers of the bidders, given by pseudonym.
-func (r *Reader) FormerOffers(ctx context.Context, bidders []string) ([]bidding.Former, error) {
-	var all []formerRow
+// WithdrawnOffers returns the replaced and withdrawn offers of the bidders, given by pseudonym.
+func (r *Reader) WithdrawnOffers(ctx context.Context, bidders []string) ([]bidding.Withdrawn, error) {
+	var all []withdrawnRow
 	for piece := range db.Pieces(bidders) {
-		var rows []formerRow
+		var rows []withdrawnRow
 		if err := r.db.Read(ctx).Where("bidder IN ?", piece).Order("ended, at").Find(&rows).Error; err != nil {
-			return nil, fmt.Errorf("read the former offers: %w", err)
+			return nil, fmt.Errorf("read the withdrawn offers: %w", err)
 		}
 		all = append(all, rows...)
 	}
-	return db.Convert(all, formerRow.toFormer)
+	return db.Convert(all, withdrawnRow.toWithdrawn)
 }
 
-// FormerOffersOf returns the replaced and withdrawn offers of a round, in the order in which they ended.
-func (r *Reader) FormerOffersOf(ctx context.Context, round string) ([]bidding.Former, error) {
-	return db.List(r.db.Read(ctx).Where("round = ?", round).Order("ended, at"), "the former offers of a round", formerRow.toFormer)
+// WithdrawnOffersOf returns the replaced and withdrawn offers of a round, in the order in which they ended.
+func (r *Reader) WithdrawnOffersOf(ctx context.Context, round string) ([]bidding.Withdrawn, error) {
+	return db.List(r.db.Read(ctx).Where("round = ?", round).Order("ended, at"), "the withdrawn offers of a round", withdrawnRow.toWithdrawn)
 }
 
 // maxCleared is how many offers are cleared at a time.
 const maxCleared = 200
 
-// UnclearedOffers returns up to maxCleared former offers whose files are due for deletion.
-func (w *Writer) UnclearedOffers(ctx context.Context, clock func(time.Time) time.Time) (offers []bidding.Former, err error) {
+// UnclearedOffers returns up to maxCleared withdrawn offers whose files are due for deletion.
+func (w *Writer) UnclearedOffers(ctx context.Context, clock func(time.Time) time.Time) (offers []bidding.Withdrawn, err error) {
 	err = w.db.Transaction(ctx, func(tx *gorm.DB) error {
 		now, err := w.db.Clock(tx, clock)
 		if err != nil {
 			return err
 		}
 		due := tx.Where("files IS NOT NULL AND clears <= ?", db.Micros(now)).Order("clears").Limit(maxCleared)
-		offers, err = db.List(due, "the offers with files to delete", formerRow.toFormer)
+		offers, err = db.List(due, "the offers with files to delete", withdrawnRow.toWithdrawn)
 		return err
 	})
 	return offers, err
 }
 
-// ClearOffer records that the files of a former offer are deleted.
-func (w *Writer) ClearOffer(ctx context.Context, f bidding.Former) error {
-	result := w.db.Write(ctx).Model(&formerRow{}).Where("print = ?", f.Fingerprint).Update("files", nil)
+// ClearOffer records that the files of a withdrawn offer are deleted.
+func (w *Writer) ClearOffer(ctx context.Context, f bidding.Withdrawn) error {
+	result := w.db.Write(ctx).Model(&withdrawnRow{}).Where("print = ?", f.Fingerprint).Update("files", nil)
 	return db.ErrorOf(result, "note that files are deleted")
 }

@@ -10,7 +10,7 @@ import (
 	"gongzhi/store/db"
 )
 
-// Usage returns the number and size of the current and former offers in a round, of one bidder and of all.
+// Usage returns the number and size of the current and withdrawn offers in a round, of one bidder and of all.
 func (r *Reader) Usage(ctx context.Context, round, bidder string) (bidding.Usage, error) {
 	return readUsage(r.db.Read(ctx), round, bidder)
 }

@@ -19,7 +19,7 @@ func TestPostgres(t *testing.T) {
 }
 
 var suite = map[string]func(*testing.T, bundle){
-	"Offers/Former":      testFormerOffers,
+	"Offers/Former":      testWithdrawnOffers,
 	"Suppliers/Password": testSupplierPassword,
 	"Suppliers/Mandate":  testMandate,
 	"Contracts":          testContracts,

@@ -12,9 +12,9 @@ import (
 	"gongzhi/store/storetest"
 )
 
-// testFormerOffers: of an offer that was replaced or taken back the record stays; its files are deleted when their time has come, and those of the
+// testWithdrawnOffers: of an offer that was replaced or taken back the record stays; its files are deleted when their time has come, and those of the
 // offer that stands are not.
-func testFormerOffers(t *testing.T, b bundle) {
+func testWithdrawnOffers(t *testing.T, b bundle) {
 	ctx, blobs := t.Context(), &files{all: map[string][]byte{}}
 	came := until.Add(-time.Hour)
 	safe := bidding.Safe{Store: b.purchaseStore, Blobs: blobs, Key: bidding.Key{7}, Clock: at(came)}
@@ -36,7 +36,7 @@ func testFormerOffers(t *testing.T, b bundle) {
 
 	keep, err := bidding.FileRetention(procedure.Filing{})
 	require.NoError(t, err)
-	former, err := safe.Formers(ctx, []bidding.Round{r}, ASupplier(0).ID)
+	former, err := safe.Withdrawals(ctx, []bidding.Round{r}, ASupplier(0).ID)
 	require.NoError(t, err)
 	require.Len(t, former[0], 1)
 	require.Equal(t, first.Fingerprint, former[0][0].Fingerprint)

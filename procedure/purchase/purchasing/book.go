@@ -29,8 +29,8 @@ type ContractBook struct {
 	WrittenOff bool // some of it will not come back
 	// Changes are the supplements, reductions and moved deadlines, and their reversals, oldest first.
 	Changes []BookChange
-	// Corrections are the entries that changed what the case had already recorded, oldest first.
-	Corrections []BookCorrection
+	// Restatements are the entries that changed what the case had already recorded, oldest first.
+	Restatements []BookRestatement
 }
 
 // BookChange is a change of the contract, or its reversal.
@@ -41,8 +41,8 @@ type BookChange struct {
 	Text    string // of the change itself, in Chinese
 }
 
-// BookCorrection is a reversal, or the entry that replaces a reversed one.
-type BookCorrection struct {
+// BookRestatement is a reversal, or the entry that replaces a reversed one.
+type BookRestatement struct {
 	Key        string // identifies the entry
 	Milestone  string // its name; empty for money that came back
 	Acceptance bool   // false: it concerns money

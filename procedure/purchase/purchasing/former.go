@@ -39,6 +39,6 @@ func OrdinalOf(t procedure.Opened) int {
 // isQuotedBy reports whether an answer of an earlier release, which covers no keys, has recorded c. Its note then contains
 // c's Text, or its Reference if the answer is later than the entry: an earlier answer may refer to a voided registration
 // under the same number.
-func (c BookCorrection) isQuotedBy(a procedure.TaskAnswer) bool {
+func (c BookRestatement) isQuotedBy(a procedure.TaskAnswer) bool {
 	return len(a.Covers) == 0 && (strings.Contains(a.Note, c.Text) || a.At.After(c.At) && strings.Contains(a.Note, c.Reference))
 }

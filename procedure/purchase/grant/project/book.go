@@ -38,7 +38,7 @@ func (f Form) payingStage(m purchasing.BookedMilestone) string {
 // Settles returns the text that a stage copies from the contract ledger, or why the ledger blocks the stage. It returns nil for a
 // stage that does not depend on the ledger.
 func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.Settlement, error) {
-	if !slices.Contains([]string{First.Name, Second.Name, Acceptance.Name, Settlement.Name, Rest.Name, Refund.Name, Correction.Name, Closing.Name}, stage) {
+	if !slices.Contains([]string{First.Name, Second.Name, Acceptance.Name, Settlement.Name, Rest.Name, Refund.Name, Restatement.Name, Closing.Name}, stage) {
 		return nil, nil
 	}
 	book, err := i.ContractBook(ctx, number)
@@ -59,13 +59,13 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 		return purchasing.BlockStage("", "project.settled", "协议已经在合同里结算，这一期不再履行：请在本办件里办理「%s」。", Termination.Title), nil
 	}
 	if stage == Settlement.Name || stage == Closing.Name {
-		if s := purchase.SettleCorrections(r.State.History, stage, book); s != nil {
+		if s := purchase.SettleRestatements(r.State.History, stage, book); s != nil {
 			return s, nil
 		}
 	}
 	switch stage {
-	case Correction.Name:
-		return f.correctionSettlement(r.State, book), nil
+	case Restatement.Name:
+		return f.settleRestatement(r.State, book), nil
 	case Acceptance.Name:
 		for _, m := range f.milestonesOfStage(book, stage) {
 			bad := slices.ContainsFunc(m.Items, func(item purchasing.AcceptedItem) bool { return !item.Passed })

@@ -41,11 +41,11 @@ var stageChecks = map[string]struct {
 	check   func(*checker)
 	propose func(*checker) map[string]any // values for the fields that nobody has filled in yet; may be nil
 }{
-	"":              {check: (*checker).checkFiling},
-	Agreement.Name:  {check: (*checker).checkAgreement, propose: (*checker).agreementDefaults},
-	Acceptance.Name: {booked: true, check: (*checker).checkAcceptance, propose: (*checker).acceptanceDefaults},
-	Correction.Name: {booked: true, check: (*checker).deriveCorrection, propose: (*checker).correctionDefaults},
-	Settlement.Name: {booked: true, check: (*checker).checkSettlement, propose: (*checker).settlementDefaults},
+	"":               {check: (*checker).checkFiling},
+	Agreement.Name:   {check: (*checker).checkAgreement, propose: (*checker).agreementDefaults},
+	Acceptance.Name:  {booked: true, check: (*checker).checkAcceptance, propose: (*checker).acceptanceDefaults},
+	Restatement.Name: {booked: true, check: (*checker).deriveRestatement, propose: (*checker).restatementDefaults},
+	Settlement.Name:  {booked: true, check: (*checker).checkSettlement, propose: (*checker).settlementDefaults},
 }
 
 // Check validates a form at a stage; the empty stage is the filing.

@@ -15,7 +15,7 @@ var flowchart = graph.New(
 	graph.Step(Mending).Exception().Then(Midterm.Name),
 	graph.Step(Second).Maybe(),
 	graph.Wait(WaitEnd, "后期实施").By("社会组织"),
-	graph.Optional(Correction, Termination),
+	graph.Optional(Restatement, Termination),
 
 	graph.Step(Opinion),
 	graph.Step(Acceptance).If("不合格", Rework.Name),

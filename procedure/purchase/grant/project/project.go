@@ -113,7 +113,7 @@ func Procedure() procedure.Procedure {
 		Withdrawal: procedure.Withdrawal{Bound: true,
 			SealedWhy: "资助名单已经公布，项目不能撤销。社会组织放弃的，在「签订资助协议」里登记；要停止的，办理「终止项目」。"},
 		Ends:   map[procedure.CaseState]string{procedure.Revoked: "终止资助"},
-		Stages: []procedure.Stage{Agreement, First, Midterm, Mending, Second, Opinion, Acceptance, Rework, Correction, Termination, Settlement, Rest, Refund, Closing},
+		Stages: []procedure.Stage{Agreement, First, Midterm, Mending, Second, Opinion, Acceptance, Rework, Restatement, Termination, Settlement, Rest, Refund, Closing},
 		Graph:  flowchart,
 		Schema: schema, UI: ui,
 	}.WithVersions(grant.Versions, nil)

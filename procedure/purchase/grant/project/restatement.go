@@ -9,8 +9,8 @@ import (
 	"gongzhi/procedure/purchase/purchasing"
 )
 
-// Correction is the amendment that follows a reversal in the contract ledger.
-var Correction = purchase.NewCorrectionStage("实施", []string{"checked", "heard", "satisfied"}, "改动记入经过，项目结果按更正以后的公布",
+// Restatement is the amendment that follows a reversal in the contract ledger.
+var Restatement = purchase.NewRestatementStage("实施", []string{"checked", "heard", "satisfied"}, "改动记入经过，项目结果按更正以后的公布",
 	Midterm.Name, Mending.Name, Second.Name, WaitEnd, Opinion.Name, Acceptance.Name, Rework.Name, Settlement.Name, Rest.Name, Refund.Name, Closing.Name)
 
 // TakenOver returns a flag for each ledger entry that the case has already recorded: milestone m's acceptance and payments, and the
@@ -23,31 +23,31 @@ func (i intake) TakenOver(ctx context.Context, number string, m purchasing.Booke
 	paidIn, s := r.Form.payingStage(m), r.State
 	t.Assessed = paidIn == Rest.Name && s.HasPassed(Acceptance.Name)
 	t.Accepted, t.Paid = t.Assessed && s.HasEntered(Settlement.Name), s.HasPassed(paidIn)
-	t.Closing, t.Returned = s.HasPassed(Settlement.Name), s.HasPassed(Refund.Name)
+	t.FinalSum, t.Returned = s.HasPassed(Settlement.Name), s.HasPassed(Refund.Name)
 	return t, nil
 }
 
-// correctionDefaults returns the ledger's current verdicts and participant counts by form field, or nil before an acceptance.
-func (k *checker) correctionDefaults() map[string]any {
+// restatementDefaults returns the ledger's current verdicts and participant counts by form field, or nil before an acceptance.
+func (k *checker) restatementDefaults() map[string]any {
 	if !k.Assessed || len(k.Accepted) == 0 {
 		return nil
 	}
 	return map[string]any{"checked": k.Accepted, "heard": k.Heard, "satisfied": k.Satisfied}
 }
 
-// deriveCorrection sets the derived acceptance fields to the contract ledger's current values, or clears them before an acceptance.
-func (k *checker) deriveCorrection() {
+// deriveRestatement sets the derived acceptance fields to the contract ledger's current values, or clears them before an acceptance.
+func (k *checker) deriveRestatement() {
 	k.derived = map[string]any{"checked": nil, "heard": nil, "satisfied": nil}
-	maps.Copy(k.derived, k.correctionDefaults())
+	maps.Copy(k.derived, k.restatementDefaults())
 }
 
-// correctionSettlement returns the ledger's corrections that the stage Correction is to record, or a blocking error while a
+// settleRestatement returns the ledger's restatements that the stage Restatement is to record, or a blocking error while a
 // reversed final acceptance has not been repeated.
-func (f Form) correctionSettlement(s State, book *purchasing.ContractBook) *purchasing.Settlement {
+func (f Form) settleRestatement(s State, book *purchasing.ContractBook) *purchasing.Settlement {
 	for _, m := range f.milestonesOfStage(book, Acceptance.Name) {
-		if m.Unjudged && slices.ContainsFunc(book.Corrections, func(c purchasing.BookCorrection) bool { return c.Acceptance && c.Milestone == m.Name }) {
+		if m.Unjudged && slices.ContainsFunc(book.Restatements, func(c purchasing.BookRestatement) bool { return c.Acceptance && c.Milestone == m.Name }) {
 			return purchasing.BlockStage("", "project.unjudged", "“%s”的验收已经冲销：请先在合同里重新逐项验收，结论自动带到这里。", m.Name)
 		}
 	}
-	return purchase.SettleCorrections(s.History, Correction.Name, book)
+	return purchase.SettleRestatements(s.History, Restatement.Name, book)
 }

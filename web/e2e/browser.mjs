@@ -1,7 +1,7 @@
 // Starts the built program and the system's Chromium, and gathers what went wrong in a page.
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
-import { existsSync, mkdirSync, mkdtempSync, openSync, rmSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, openSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename } from "node:path";
 import { after, before } from "node:test";
@@ -30,8 +30,8 @@ const brief = [
   "--js-flags=--no-turbofan --single-threaded-gc --min-semi-space-size=64 --initial-old-space-size=512 --no-flush-bytecode",
 ];
 
-export async function launch(...flags) {
-  return chromium.launch({
+function launchOptions(flags) {
+  return {
     executablePath: executable(),
     headless: true,
     args: [
@@ -48,7 +48,23 @@ export async function launch(...flags) {
       "--enable-features=NetworkServiceInProcess2", // likewise for answers
       ...flags,
     ],
-  });
+  };
+}
+
+export async function launch(...flags) {
+  return chromium.launch(launchOptions(flags));
+}
+
+/**
+ * A context in a browser of its own whose profile allows third-party cookies. Other contexts are private windows, in
+ * which the full Chromium blocks them.
+ */
+export async function contextWithThirdPartyCookies(options) {
+  const profile = mkdtempSync(`${tmpdir()}/gongzhi-profile-`);
+  after(() => rmSync(profile, { recursive: true, force: true }));
+  mkdirSync(`${profile}/Default`);
+  writeFileSync(`${profile}/Default/Preferences`, JSON.stringify({ profile: { cookie_controls_mode: 0 } }));
+  return chromium.launchPersistentContext(profile, { ...launchOptions(brief), ...options });
 }
 
 export const program = fileURLToPath(new URL("../../bin/gongzhi", import.meta.url));

@@ -1,7 +1,7 @@
 // The product below a base path behind the real nginx, and in a portal's frame. No request and no link may leave the base path.
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import { overflow, serving, shot, sizes, told } from "./browser.mjs";
+import { contextWithThirdPartyCookies, overflow, serving, shot, sizes, told } from "./browser.mjs";
 import { base, freePorts, startNginx } from "./nginx.mjs";
 import { demoPassword } from "./sessions.mjs";
 import { organiser, Vote } from "./vote.mjs";
@@ -18,9 +18,9 @@ const leaves = (url) => url.startsWith(origin) && !`${url}/`.startsWith(`${home}
 const button = (within, name) => within.getByRole("button", { name, exact: true });
 
 /** Does some work in a new browser behind nginx, and expects no script error, no missing asset and no request outside the base path. */
-async function behindNginx({ size = "wide", strips = false }, work) {
+async function behindNginx({ size = "wide", strips = false, newContext = (o) => at.browser.newContext(o) }, work) {
   const stop = await startNginx({ port, portals, upstream: at.url, strips });
-  const context = await at.browser.newContext({
+  const context = await newContext({
     ignoreHTTPSErrors: true,
     locale: "zh-CN",
     reducedMotion: "reduce",
@@ -186,13 +186,18 @@ it("takes a complaint about the administrator on a phone, and brings the answer"
   }));
 
 it("works in the frame of a listed portal, and in no other", () =>
-  behindNginx({}, async (page) => {
+  behindNginx({ newContext: contextWithThirdPartyCookies }, async (page, context) => {
     await page.goto(portal);
     const frame = page.frameLocator("iframe");
     await signIn(frame, "tjj.sun");
     await page.reload();
     await frame.locator(".who").waitFor();
     await shot(page, "gateway-frame");
+
+    // Single sign-on and printing use a window of their own, which a partitioned cookie would not reach.
+    const own = await context.newPage();
+    await open(own, "/desk", ".who");
+    await own.close();
 
     // The cookie is sent from other sites now, but they cannot write with it.
     const refusal = page.waitForResponse(`${home}/api/v1/me/messages/read-all`);

@@ -3,6 +3,8 @@ package system
 import (
 	"archive/tar"
 	"compress/gzip"
+	"encoding/json"
+	"errors"
 	"flag"
 	"net/http"
 	"os"
@@ -26,6 +28,7 @@ import (
 	"gongzhi/procedure/refusal"
 	"gongzhi/procedure/revision"
 	"gongzhi/rules"
+	"gongzhi/store/storetest"
 )
 
 // With these flags a release is kept for the tests of what is promised for good; CONTRIBUTING says when.
@@ -88,16 +91,21 @@ func keep(t *testing.T, name, release string) {
 	}
 	k.At = w.now(t)
 	lengths := map[string]int64{}
-	running := map[procedure.Kind]bool{}
+	running := map[stepsVersion]bool{}
 	for _, c := range w.allCases(t) {
 		if c.State.Open() {
-			lengths[c.Number], running[c.Kind] = w.inside(t, c.Number).Events, true
+			lengths[c.Number] = w.inside(t, c.Number).Events
+			running[w.stepsOf(t, c)] = true
 		}
 	}
 	for _, p := range catalog.All() {
-		require.True(t, running[p.Kind], "no case of %s is running: add one to releasedStories", p.Kind)
+		for _, steps := range stepsVersions(t, p) {
+			require.True(t, running[steps], "no case of %+v is running: add one to releasedStories", steps)
+		}
 	}
 	p.stop(t)
+	requireContinued(t, data, k.Stories[fromCheckpoint], true)
+	requireContinued(t, data, k.Stories[fromJournal], false)
 
 	// The folder will be opened in some months or years, and nothing may be overdue then: the cases are told that it is ten years ago,
 	// and sleep until they are told otherwise. Somebody must have been in office then, to see that they do.
@@ -113,6 +121,46 @@ func keep(t *testing.T, name, release string) {
 	require.NoError(t, os.Remove(filepath.Join(data, "lock")))
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "kept.json"), mustJSON(t, k), 0o644))
 	pack(t, dir, filepath.Join(into, "data.tar.gz"))
+}
+
+// stepsVersion is one version of the steps of a procedure.
+type stepsVersion struct {
+	kind    procedure.Kind
+	version int
+}
+
+// stepsVersions returns the versions that a filing of p can ask for.
+func stepsVersions(t *testing.T, p procedure.Procedure) (all []stepsVersion) {
+	t.Helper()
+	var schema struct {
+		Properties struct{ Version struct{ Maximum int } }
+	}
+	require.NoError(t, json.Unmarshal(p.Schema, &schema))
+	for n := range max(schema.Properties.Version.Maximum, 1) {
+		all = append(all, stepsVersion{p.Kind, n + 1})
+	}
+	return all
+}
+
+// stepsOf returns the version of the steps that a case was filed with.
+func (w *town) stepsOf(t *testing.T, c record.Case) stepsVersion {
+	t.Helper()
+	var d struct {
+		Filing struct{ Form struct{ Version int } }
+	}
+	w.as(t, "audit.dou").get(t, "/cases/"+c.Number, &d)
+	return stepsVersion{c.Kind, max(d.Filing.Form.Version, 1)}
+}
+
+// requireContinued checks in a stopped folder that a case has continued as new, with or without a checkpoint.
+func requireContinued(t *testing.T, data, number string, hasCheckpoint bool) {
+	t.Helper()
+	engine, own := openFile(t, filepath.Join(data, "temporal.db")), openFile(t, filepath.Join(data, "gongzhi.db"))
+	runs := storetest.QueryRows(t, engine, "SELECT hex(run_id) FROM executions WHERE workflow_id = $1", procedure.WorkflowID(number))
+	require.Greater(t, len(runs), 1, number)
+	first := storetest.QueryRows(t, own, "SELECT min(seq) FROM case_inputs WHERE case_number = $1", number)
+	require.Equal(t, hasCheckpoint, first[0] != "1", "the journal of %s begins at %s", number, first)
+	require.NoError(t, errors.Join(engine.Close(), own.Close()))
 }
 
 // compact makes each database of a stopped program one small file.

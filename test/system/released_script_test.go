@@ -67,6 +67,11 @@ func (s *script) resume(numbers map[string]string, at time.Time) {
 	s.steps = slices.DeleteFunc(s.steps, func(x scriptStep) bool { return x.at.Before(at) || numbers[x.story] == "" })
 }
 
+// retire drops the steps of a story before a moment. Only the releases that were kept with it go on with the rest.
+func (s *script) retire(story string, at time.Time) {
+	s.steps = slices.DeleteFunc(s.steps, func(x scriptStep) bool { return x.story == story && x.at.Before(at) })
+}
+
 // play plays the steps before a moment, each as a subtest.
 func (s *script) play(t *testing.T, w *town, before time.Time) {
 	t.Helper()
@@ -93,19 +98,38 @@ func files(login string, kind procedure.Kind, form fields) scriptAct {
 // filesTemplate has the district publish a template, and files a case of it. papers are the form's file fields.
 func filesTemplate(login, template string, form fields, papers ...string) scriptAct {
 	return func(t *testing.T, c scriptCase) {
-		var draft struct {
-			Kind     procedure.Kind
-			Revision any
-		}
-		c.as(t, "admin.shui").post(t, "/definitions", fields{"template": template}, &draft)
-		path := "/definitions/" + string(draft.Kind)
-		c.as(t, "admin.shui").post(t, path+"/versions", fields{"revision": draft.Revision}, &draft)
-		c.as(t, "ops.bai").post(t, path+"/review", fields{"revision": draft.Revision, "agree": true}, nil)
+		kind := c.publishDefinition(t, fields{"template": template})
 		for _, field := range papers {
 			form[field] = []string{c.attach(t, login)}
 		}
-		files(login, draft.Kind, form)(t, c)
+		files(login, kind, form)(t, c)
 	}
+}
+
+// publishDefinition has the district create a definition from a template or a file, and publish it.
+func (c scriptCase) publishDefinition(t *testing.T, source fields) procedure.Kind {
+	t.Helper()
+	var draft struct {
+		Kind     procedure.Kind
+		Revision any
+	}
+	c.as(t, "admin.shui").post(t, "/definitions", source, &draft)
+	path := "/definitions/" + string(draft.Kind)
+	c.as(t, "admin.shui").post(t, path+"/versions", fields{"revision": draft.Revision}, &draft)
+	c.as(t, "ops.bai").post(t, path+"/review", fields{"revision": draft.Revision, "agree": true}, nil)
+	return draft.Kind
+}
+
+// imports publishes the file of a definition. Its story has the definition's kind in the place of a case number.
+func imports(file string) scriptAct {
+	return func(t *testing.T, c scriptCase) {
+		c.numbers[c.story] = string(c.publishDefinition(t, fields{"file": file}))
+	}
+}
+
+// filesImported files a case of the definition that another story has imported.
+func filesImported(login, story string, form fields) scriptAct {
+	return func(t *testing.T, c scriptCase) { files(login, procedure.Kind(c.numbers[story]), form)(t, c) }
 }
 
 // filesAbout files a case whose form names other cases: refs maps a field to a story.
@@ -140,9 +164,15 @@ func says(login, stage string, a procedure.Answer) scriptAct { return fills(logi
 
 // fills answers a task with an opinion and a file. With changes it sends the whole form: as it is stored, with these changes.
 func fills(login, stage string, a procedure.Answer, changes fields) scriptAct {
+	return sends(login, stage, a, changes, nil)
+}
+
+// sends is fills with further members of the request.
+func sends(login, stage string, a procedure.Answer, changes, more fields) scriptAct {
 	return func(t *testing.T, c scriptCase) {
 		task, who := c.task(t, c.number(), stage, login), c.as(t, login)
 		body := decision(a, "见附件。", c.attach(t, login))
+		maps.Copy(body, more)
 		if changes != nil {
 			var d struct{ Filing struct{ Form fields } }
 			who.get(t, "/cases/"+c.number(), &d)

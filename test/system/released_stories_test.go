@@ -1,6 +1,8 @@
 package system
 
 import (
+	"maps"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -31,6 +33,10 @@ func releasedStories() *script {
 	s.purchases()
 	s.grants()
 	s.templates()
+	s.secondVersions()
+	s.earlierDays()
+	s.correctedDefinitions()
+	s.continuedCases()
 
 	s.on("small purchase", civil("2026-12-21"), files(buyer, "small-purchase", fields{"title": "音响租赁", "item": "活动服务", "supplier": "示例-东风商行",
 		"amount": 3000_00, "budget_line": "社区工作经费", "from": "2026-12-21"}), says(buyerHead, "approval", "agree"))
@@ -129,25 +135,35 @@ func (c community) prepares() []scriptAct {
 		fills(c.organiser, "method", "submit", fields{"mode": "all_voters", "chairs": 1, "vices": 1, "members": 3})}
 }
 
+// arrangements returns the hours, the station and the staff of a poll.
+func (c community) arrangements() fields {
+	var staff []fields
+	for i, duty := range []string{"scrutineer", "scrutineer", "issuer", "counter", "writer"} {
+		staff = append(staff, fields{"name": voterName(c.code, 30+i), "duty": duty})
+	}
+	return fields{"hours": "8:00 至 18:00", "stations": []fields{{"name": pollingStation, "place": "党群服务中心"}}, "staff": staff}
+}
+
+// nominees has voters 0 and 1 stand for the chair, 2 and 3 for the deputy, and 4 to 7 for three seats.
+func (c community) nominees() []fields {
+	return slices.Concat(c.candidates("chair", 0, 1), c.candidates("vice_chair", 2, 3), c.candidates("member", 4, 7))
+}
+
 // campaign goes from the roll to the eve of the poll.
 func (s *script) campaign(story string, c community, day calendar.Date, people []fields) {
 	s.on(story, day.AddDays(-25), enrols(c.organiser, c.code, votersOnRoll), fills(c.organiser, "roll", "submit", fields{"voters": votersOnRoll}))
 	s.on(story, day.AddDays(-18), fills(c.organiser, "nomination", "submit", fields{"people": people}), says(c.street, "vetting", "agree"),
 		says(c.organiser, "nominees", "publish"), says(c.organiser, "decision", "submit"))
-	var staff []fields
-	for i, duty := range []string{"scrutineer", "scrutineer", "issuer", "counter", "writer"} {
-		staff = append(staff, fields{"name": voterName(c.code, 30+i), "duty": duty})
-	}
 	s.on(story, day.AddDays(-6), fills(c.organiser, "final", "submit", fields{}),
-		fills(c.organiser, "place", "submit", fields{"hours": "8:00 至 18:00", "stations": []fields{{"name": pollingStation, "place": "党群服务中心"}}, "staff": staff}),
+		fills(c.organiser, "place", "submit", c.arrangements()),
 		fills(c.organiser, "proxies", "submit", fields{}), says(c.organiser, "candidates_meeting", "submit"))
 }
 
-// election goes from the filing to the first count. Voters 0 and 1 stand for the chair, 2 and 3 for the deputy, 4 to 7 for three seats.
+// election goes from the filing to the first count.
 func (s *script) election(story string, c community, day calendar.Date, members ...int) {
 	s.on(story, day.AddDays(-60), files(c.street, "election", fields{"community": c.code, "term": 7, "day": day, "chooser": "representatives"}))
 	s.on(story, day.AddDays(-46), c.prepares()...)
-	s.campaign(story, c, day, append(append(c.candidates("chair", 0, 1), c.candidates("vice_chair", 2, 3)...), c.candidates("member", 4, 7)...))
+	s.campaign(story, c, day, c.nominees())
 	s.at(story, evening(day), c.counts(1, c.votes("chair", 0, 70, 30), c.votes("vice_chair", 2, 65, 35), c.votes("member", 4, members...))...)
 }
 
@@ -166,6 +182,7 @@ func (s *script) elections() {
 		s.election(e.story, e.in, civil(e.day), 90, 85, 80, 45)
 		s.on(e.story, civil(e.day).AddDays(1), e.in.certifies()...)
 	}
+	s.retire("election before nomination", keptOn.Start()) // its community has the election of version 2
 
 	const second = "election before a second ballot"
 	s.election(second, dengta, civil("2026-12-20"), 95, 90, 50, 45)
@@ -375,23 +392,30 @@ func (s *script) purchases() {
 	s.on(story, civil("2026-12-28"), reaches(buyer, "open"))
 }
 
-func (s *script) grants() {
-	const who = "示例-邻里互助社"
+// grantCall goes from the filing of a call to the grant for its only proposal, which is due on the day last. form and
+// applicant complete the call and the proposal.
+func (s *script) grantCall(story string, last calendar.Date, form, applicant fields) {
+	who := applicant["name"].(string)
 	var judges, sheets []fields
 	for _, judge := range []string{"示例-岑评", "示例-卞评", "示例-邵评"} {
 		judges = append(judges, fields{"name": judge})
 		sheets = append(sheets, fields{"expert": judge, "bidder": who, "marks": "52 33", "total": "85"})
 	}
+	maps.Copy(form, fields{"budget": 120_000_00, "source": "社区公益金", "ceiling": 60_000_00, "expected": 1,
+		"needs": []fields{{"community": "0101", "field": "助残", "text": "坐轮椅的居民出门要人陪"}}, "conditions": "依法登记。",
+		"criteria": []fields{{"name": "切合需求", "most": 60}, {"name": "方案可行", "most": 40}}})
+	maps.Copy(applicant, fields{"title": "陪您出门", "price": 50_000_00, "passed": true})
+	s.on(story, last.AddDays(-28), files(buyer, "grant", form),
+		says(buyerHead, "approval", "agree"), fills(buyer, "notice", "publish", fields{"last": last}))
+	s.on(story, last.AddDays(1), fills(buyer, "screening", "submit", fields{"proposals": []fields{applicant}}),
+		fills(buyer, "review", "submit", fields{"judges": judges, "sheets": sheets}),
+		fills(buyer, "selection", "submit", fields{"grants": []fields{{"name": who, "points": "85.00", "fen": 50_000_00}}}), says(buyerHead, "decision", "agree"))
+	s.on(story, last.AddDays(15), fills(buyer, "objections", "agree", fields{"answers": "没有收到异议。"}), says(buyer, "result", "publish"), publishes(who))
+}
+
+func (s *script) grants() {
 	for _, g := range []struct{ story, title, last string }{{"grant with a project", "助残公益创投", "2026-11-22"}, {"grant before screening", "为老公益创投", "2026-12-21"}} {
-		last := civil(g.last)
-		s.on(g.story, last.AddDays(-28), files(buyer, "grant", fields{"title": g.title, "budget": 120_000_00, "source": "社区公益金", "ceiling": 60_000_00, "expected": 1,
-			"needs": []fields{{"community": "0101", "field": "助残", "text": "坐轮椅的居民出门要人陪"}}, "conditions": "依法登记。", "from": "2027-03-01", "until": "2027-11-30",
-			"criteria": []fields{{"name": "切合需求", "most": 60}, {"name": "方案可行", "most": 40}}}),
-			says(buyerHead, "approval", "agree"), fills(buyer, "notice", "publish", fields{"last": last}))
-		s.on(g.story, last.AddDays(1), fills(buyer, "screening", "submit", fields{"proposals": []fields{{"name": who, "title": "陪您出门", "price": 50_000_00, "passed": true}}}),
-			fills(buyer, "review", "submit", fields{"judges": judges, "sheets": sheets}),
-			fills(buyer, "selection", "submit", fields{"grants": []fields{{"name": who, "points": "85.00", "fen": 50_000_00}}}), says(buyerHead, "decision", "agree"))
-		s.on(g.story, last.AddDays(15), fills(buyer, "objections", "agree", fields{"answers": "没有收到异议。"}), says(buyer, "result", "publish"), publishes(who))
+		s.grantCall(g.story, civil(g.last), fields{"title": g.title, "from": "2027-03-01", "until": "2027-11-30"}, fields{"name": "示例-邻里互助社"})
 	}
 	s.on("grant project", civil("2026-12-07"), openedBy("grant with a project", "grant-project"))
 	s.on("grant project", keptOn, says(buyer, "agreement", "declined"), endsWith(procedure.Rejected, "放弃资助"))

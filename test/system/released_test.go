@@ -183,17 +183,23 @@ func corrects(login, field string, value any, confirmation procedure.Answer) scr
 func (w *town) correct(t *testing.T, login, number, field string, value any, confirmation procedure.Answer) {
 	t.Helper()
 	w.as(t, login).post(t, "/cases/"+number+"/corrections", fields{"values": fields{field: value}, "reason": "录入时写错了。"}, nil)
-	for _, task := range w.look(t, number).Tasks {
-		if task.Stage == procedure.ConfirmationStage && task.Unfinished() {
-			w.answer(t, loginOf(t, task.Holder), number, task.Stage, confirmation, "")
-		}
-	}
+	w.confirm(t, number, confirmation)
 	var d struct {
 		Filing struct{ Form map[string]json.RawMessage }
 	}
 	w.as(t, login).get(t, "/cases/"+number, &d)
 	require.JSONEq(t, string(mustJSON(t, value)), string(d.Filing.Form[field]))
 	w.requireWhole(t, number)
+}
+
+// confirm has everybody who is asked to confirm a correction give an answer.
+func (w *town) confirm(t *testing.T, number string, confirmation procedure.Answer) {
+	t.Helper()
+	for _, task := range w.look(t, number).Tasks {
+		if task.Stage == procedure.ConfirmationStage && task.Unfinished() {
+			w.answer(t, loginOf(t, task.Holder), number, task.Stage, confirmation, "")
+		}
+	}
 }
 
 // loginOf returns a person of the demo whose first post is h.

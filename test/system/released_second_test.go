@@ -1,0 +1,148 @@
+package system
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+)
+
+// secondVersions has a running case of every procedure whose steps have a version 2.
+func (s *script) secondVersions() {
+	s.secondElection()
+	s.secondParty()
+	s.secondPurchase("purchase 2 in service", "探访服务", civil("2026-11-09"), civil("2026-12-01"))
+	s.secondPurchase("purchase 2 before the opening", "陪诊服务", civil("2026-12-28"), civil("2027-01-18"))
+	s.secondGrant()
+}
+
+// secondElection has a programme open an election, whose count sheets are open again on keptOn.
+func (s *script) secondElection() {
+	const programme, story = "programme 2", "election 2 with reopened sheets"
+	c, day := tingyu, civil("2026-12-20")
+	s.on(programme, day.AddDays(-60), files(c.street, "election-programme", fields{"version": 2, "parts": "committee",
+		"communities": []string{c.code}, "term": 7, "day": day, "chooser": "representatives"}))
+	s.on(story, day.AddDays(-60), openedBy(programme, "election"))
+	s.on(story, day.AddDays(-46), c.prepares()...)
+	s.on(story, day.AddDays(-25), enrols(c.organiser, c.code, votersOnRoll),
+		fills(c.organiser, "roll", "submit", fields{"voters": votersOnRoll}))
+	s.on(story, day.AddDays(-18), fills(c.organiser, "nomination", "submit", fields{"people": c.nominees()}),
+		says(c.street, "vetting", "agree"))
+	s.on(story, day.AddDays(-6), fills(c.organiser, "final", "submit", c.arrangements()),
+		says(c.organiser, "candidates_meeting", "submit"))
+	counts := func(members ...int) []scriptAct {
+		sheet := fields{"issued": 100, "returned": 100, "offices": []fields{
+			c.votes("chair", 0, 70, 30), c.votes("vice_chair", 2, 65, 35), c.votes("member", 4, members...)}}
+		return []scriptAct{enters(c.organiser, 1, sheet), enters(c.witness, 1, sheet), says(c.witness, "witness", "agree")}
+	}
+	s.at(story, evening(day), counts(90, 85, 80, 45)...)
+	s.on(story, day.AddDays(1), reaches(c.street, "review"), proposes(c.street, fields{"ballot": 1}), confirms,
+		reaches(c.organiser, "count"))
+	s.on(story, keptOn, counts(90, 85, 45, 80)...)
+	s.on(story, keptOn, publishes("计票单已经更正"), says(c.director, "handover", "submit"),
+		fills(c.director, "leaders", "submit", fields{"supervisors": c.names(40, 41, 42)}),
+		says(c.street, "review", "agree"), endsWith(procedure.Completed, "应选 5 人，当选 5 人"))
+	s.on(programme, keptOn, says(c.street, "conclude", "submit"), endsWith(procedure.Completed, "共 1 个"))
+}
+
+// secondParty has a Party election that has gone back to its vetting, because a correction names a department.
+func (s *script) secondParty() {
+	const story, secretary, office = "party 2 gone back", "sq0202.yin", "jd02.zhu"
+	c, day := dengta, civil("2027-01-06")
+	s.on(story, civil("2026-12-21"), files(secretary, "party", fields{"version": 2, "term": 5, "day": day, "seats": 3}),
+		fills(office, "reply", "agree", fields{}),
+		fills(secretary, "recommend", "submit", fields{"people": c.names(50, 51, 52, 53)}),
+		says(office, "approve", "agree"),
+		proposes(office, fields{"values": fields{"departments": []string{"XW-ZZB"}}}), confirms, hasGoneBack)
+	s.on(story, keptOn, says("zzb.he", "vetting", "agree"), says(office, "approve", "agree"))
+
+	votes := c.votes("", 50, 36, 33, 30, 10)["votes"].([]fields)
+	second := []fields{{"item": "due", "count": 46}}
+	for _, item := range []string{"present", "issued", "returned"} {
+		second = append(second, fields{"item": item, "count": 37})
+	}
+	for _, v := range votes {
+		second = append(second, fields{"item": "votes", "name": v["name"], "count": v["for"]})
+	}
+	s.on(story, day, fills(secretary, "meeting", "submit", fields{"held": day, "due": 46, "present": 37, "issued": 37,
+		"returned": 37, "votes": votes, "secretary": voterName(c.code, 50)}),
+		fills(office, "recheck", "agree", fields{"second": second}), says(office, "approval", "agree"),
+		endsWith(procedure.Completed, "应选 3 人，当选 3 人"))
+}
+
+// secondPurchase goes from the filing to the archive. Its offers are opened on one day, and its service begins on
+// another.
+func (s *script) secondPurchase(story, item string, open, from calendar.Date) {
+	until := civil("2027-07-11")
+	s.on(story, open.AddDays(-63), files(buyer, "purchase", fields{"version": 2, "title": item, "item": item,
+		"nature": "service", "communities": []string{"0101"}, "need": "为 75 岁以上独居老人服务。", "from": from, "until": until,
+		"budget": 960_000_00, "budget_line": item + "（2026 年度）", "channel": "talks", "reserve": "open",
+		"kept_why": "按政策优先由社会组织承接", "start": open.AddDays(-14)}), says("sq0101.tao", "voices", "agree"))
+	s.on(story, open.AddDays(-49), fills(buyer, "need", "submit", fields{"survey": open.AddDays(-50),
+		"asked": []string{ankang.name, nuanyang.name, linli.name}, "heard": "已采纳居民的意见。", "weight": 20, "deduction": 10,
+		"criteria": []fields{{"name": "服务方案", "most": 80, "standard": "每缺一个方面扣 10 分"}}}),
+		says(regulator, "funding", "accept"), says("jd01.rong", "counsel", "agree"), says("jd01.ren", "review", "agree"))
+	s.on(story, open.AddDays(-14), fills(buyer, "start", "publish", fields{"open": open, "place": "街道三楼会议室",
+		"contact": fields{"name": "示例-岑联", "phone": "010-5550123", "address": "东关路 12 号"}}))
+	s.opening(story, open)
+
+	judges := []fields{{"name": "示例-邵评"}, {"name": "示例-岑评", "expert": true}, {"name": "示例-卞评", "expert": true}}
+	var offers, sheets []fields
+	for _, firm := range suppliers {
+		offers = append(offers, fields{"name": firm.name, "price": prices[firm.name]})
+		for _, judge := range judges {
+			sheets = append(sheets, fields{"expert": judge["name"], "bidder": firm.name, "marks": "70", "total": "70"})
+		}
+	}
+	s.on(story, open, fills(buyer, "report", "submit", fields{"judges": judges, "offers": offers, "sheets": sheets}),
+		says(buyerHead, "decide", "agree"),
+		fills(buyer, "result", "publish", fields{"awardee": fields{"address": "江宁路 20 号", "phone": "010-5550166"}}))
+	s.on(story, open.AddDays(14), fills(buyer, "signed", "submit", fields{"contract_no": "HT-" + open.String(),
+		"parts": []fields{{"day": until, "price": 900_000_00}}}), says(buyer, "contract_notice", "publish"), hasContract)
+
+	day := until.AddDays(1)
+	s.on(story, day, says("sq0101.tao", "opinion", "satisfied"), accepts(1, day), pays(1, 900_000_00, day),
+		says(buyer, "archive", "submit"), endsWith(procedure.Completed, "分 1 期验收并支付"))
+}
+
+// secondGrant has a call whose project has got its first instalment on keptOn.
+func (s *script) secondGrant() {
+	const call, project = "grant 2", "grant project 2"
+	last, mid, until := civil("2026-11-22"), civil("2027-01-06"), civil("2027-07-11")
+	s.grantCall(call, last, fields{"version": 2, "title": "助学公益创投", "from": keptOn, "until": until},
+		fields{"name": linli.name, "code": linli.code})
+	s.on(project, last.AddDays(15), openedBy(call, "grant-project"),
+		fills(buyer, "agreement", "submit", fields{"communities": []string{"0101"}, "from": keptOn, "until": until,
+			"mid": mid, "first": 30_000_00, "rest": 20_000_00}), hasContract, pays(1, 30_000_00, last.AddDays(15)))
+	s.on(project, mid, says(buyer, "midterm", "agree"))
+	day := until.AddDays(1)
+	s.on(project, day, says("sq0101.tao", "opinion", "satisfied"), accepts(2, day), reaches(buyer, "settlement"),
+		books(buyer, fields{"settlement": fields{"spent": 50_000_00, "day": day, "text": "票据已经核对。"}}),
+		fills(buyer, "settlement", "submit", fields{"spent": 50_000_00}), pays(2, 20_000_00, day),
+		says(buyer, "closing", "publish"), endsWith(procedure.Completed, "项目完成，支出 50,000.00 元"))
+	s.on(call, day, says(buyer, "summary", "publish"), endsWith(procedure.Completed, "资助 1 个项目"))
+}
+
+// hasContract notes the contract that the signing has registered.
+func hasContract(t *testing.T, c scriptCase) {
+	var d struct{ Contract struct{ ID string } }
+	c.as(t, buyer).get(t, "/cases/"+c.number(), &d)
+	require.NotEmpty(t, d.Contract.ID)
+	c.numbers[c.story+" contract"] = d.Contract.ID
+}
+
+// accepts books the acceptance of a milestone that has one item.
+func accepts(milestone int, day calendar.Date) scriptAct {
+	return books(buyer, fields{"acceptance": fields{"milestone": milestone, "day": day, "asked": 40, "satisfied": 38,
+		"items": []fields{{"item": 1, "verdict": "passed"}}, "opinion": "准时", "group": []string{"示例-岑评", "示例-卞评"}}})
+}
+
+// pays books a payment.
+func pays(milestone int, fen int64, day calendar.Date) scriptAct {
+	return func(t *testing.T, c scriptCase) {
+		voucher := c.number() + " " + day.String()
+		books(buyer, fields{"payment": fields{"milestone": milestone, "fen": fen, "day": day, "voucher": voucher}})(t, c)
+	}
+}

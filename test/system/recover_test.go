@@ -2,6 +2,7 @@ package system
 
 import (
 	"errors"
+	"fmt"
 	"net/http"
 	"os"
 	"path/filepath"
@@ -14,6 +15,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
+	"gongzhi/store/storetest"
 )
 
 // loseEngine deletes the engine's data in a folder.
@@ -56,6 +58,24 @@ func refusesToStart(t *testing.T, data, why string) {
 	out, code := runs(t, "", "up", "--demo", "--data", data, "--listen", "127.0.0.1:0")
 	require.NotZero(t, code)
 	require.Contains(t, out, why)
+}
+
+// TestAReleaseIsRecoveredWhole deletes the engine of the first release that has journals, corrections and earlier days.
+// Every open case is rebuilt, and the stories go on to their ends.
+func TestAReleaseIsRecoveredWhole(t *testing.T) {
+	t.Parallel()
+	goesOn(t, filepath.Join("testdata", "released", "a58e6f1"), func(data string) {
+		db := openFile(t, filepath.Join(data, "gongzhi.db"))
+		open := storetest.QueryRows(t, db, "SELECT number FROM cases WHERE open")
+		withReason := storetest.QueryRows(t, db, `SELECT DISTINCT type FROM events JOIN cases ON number = case_number
+			WHERE open AND json_extract(data, '$.happened.reason') <> ''`)
+		require.NoError(t, db.Close())
+		require.ElementsMatch(t, []string{"task.answered", "correction.proposed"}, withReason, "the control")
+
+		loseEngine(t, data)
+		whole := fmt.Sprintf("共 %[1]d 件：0 件本来就一致，%[1]d 件[^，]*重建，0 件不能重建", len(open))
+		require.Regexp(t, whole, must(t, "recover", "--data", data))
+	})
 }
 
 // TestAnEngineOfAnotherTime follows one folder through an older engine, an empty one and a foreign one.

@@ -9,7 +9,7 @@ import (
 // stores a command, and the workflow when the command arrives, so that a refusal has one rule, one code and one message.
 //
 // A workflow calls it again on replay and must get the same result. Messages and codes may change here; what is allowed and refused
-// may not, unless the workflow tells old histories apart (workflow.GetVersion).
+// may not, unless the workflow tells old histories apart with a gate.
 
 // May returns nil if the actor may perform the command now, and the refusal otherwise. It looks at the action, the task, the answer
 // and the actor; CheckArguments validates the other arguments.

@@ -16,10 +16,11 @@ import (
 	"gongzhi/tools/ifheader"
 	"gongzhi/tools/imports"
 	"gongzhi/tools/nofloat"
+	"gongzhi/tools/past"
 	"gongzhi/tools/wallclock"
 )
 
 func main() {
-	own := []*analysis.Analyzer{imports.Analyzer, nofloat.Analyzer, wallclock.Analyzer, gormsql.Analyzer, ifheader.Analyzer}
+	own := []*analysis.Analyzer{imports.Analyzer, nofloat.Analyzer, wallclock.Analyzer, gormsql.Analyzer, ifheader.Analyzer, past.Analyzer}
 	unitchecker.Main(wanted(os.Args, own)...)
 }

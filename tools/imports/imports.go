@@ -103,6 +103,15 @@ func featureOf(folder string) string {
 	return name
 }
 
+// isUpward reports whether target lies in a top folder that stands before folder's in Order. A test fixture may import any.
+func isUpward(folder, target string) bool {
+	rank := func(folder string) int {
+		top, _, _ := strings.Cut(folder, "/")
+		return slices.Index(Order, top)
+	}
+	return !strings.HasSuffix(folder, "test") && 0 <= rank(target) && rank(target) < rank(folder)
+}
+
 // refuse returns why a file in a folder may not import a package, or "" if it may.
 func refuse(folder, file, imported string) string {
 	layer, _ := findLayer(folder)
@@ -120,6 +129,9 @@ func refuse(folder, file, imported string) string {
 	}
 	if kind := kindOf(imported); kind != "" && !knows(folder, file, kind) && !usesPort(folder, imported) {
 		return "only the catalogue, the workflow of the kind and the demonstration know a kind of procedure"
+	}
+	if isUpward(folder, target) {
+		return "imports among the top folders run only in this order: " + strings.Join(Order, ", ")
 	}
 	other, _ := findLayer(target)
 	switch {

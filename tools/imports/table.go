@@ -38,7 +38,10 @@ var (
 	handling = with(base, "services", "adapters", "HTTP")
 )
 
-// Table lists the layers from the bottom up. A package that none covers fails the check, so that nobody adds a folder without deciding
+// Order lists the top folders from the top down. None imports one that stands before it, test fixtures apart.
+var Order = []string{"cmd", "app", "worker", "workflows", "features", "server", "store", "activities", "internal", "procedure", "rules", "calendar"}
+
+// Table has the finer rules. It lists the layers from the bottom up. A package that none covers fails the check, so that nobody adds a folder without deciding
 // where it stands. Whatever their layers, no feature imports another.
 //
 //	write   console -> API area -> services -> engine -> workflow; the sender stores the events that it returns
@@ -51,7 +54,7 @@ var Table = []Layer{
 		"internal/platform/retry"}, Uses: []string{"primitives"}, Never: impure},
 	// The platform knows nothing of cases.
 	{Name: "platform", Folders: []string{"internal/platform", "internal/jobs", "internal/telemetry"}, Uses: []string{"primitives", "platform"}, Never: frameworks},
-	{Name: "law", Folders: []string{"calendar", "rules", "procedure", "rules/identity"}, Uses: []string{"law"}, Never: impure},
+	{Name: "law", Folders: []string{"calendar", "rules", "procedure"}, Uses: []string{"law"}, Never: impure},
 	{Name: "domain", Folders: []string{"internal/domain", "internal/record", "internal/clock", "internal/notify", "internal/sampleform"},
 		Uses: pure, Never: impure},
 
@@ -83,18 +86,22 @@ var Table = []Layer{
 	{Name: "feature fixture", Folders: []string{"features/*/*test"},
 		Uses: slices.Concat(with(handling, "store", "API fixture", "feature store", "feature API", "feature"), featureDomain), Never: frameworks},
 
-	// Workflows and forecasts name the features' activities, which lie in their domain packages.
+	// Workflows and forecasts name the features' activities, which lie in their domain packages. The runtime, the
+	// interpreter and the gates lie below the procedures' folder, and do not import it.
 	{Name: "engine", Folders: []string{"internal/engine", "internal/telemetry/temporal"}, Uses: base, Never: exceptSDK},
 	{Name: "activities", Folders: []string{"activities"}, Uses: base, Never: exceptSDK},
-	{Name: "workflows", Folders: []string{"workflows"}, Uses: slices.Concat(with(pure, "activities"), featureDomain), Never: with(exceptSDK, effects...)},
+	{Name: "runtime", Folders: []string{"workflows/*"}, Uses: slices.Concat(with(pure, "activities", "runtime"), featureDomain),
+		Never: with(exceptSDK, effects...)},
+	{Name: "workflows", Folders: []string{"workflows"}, Uses: slices.Concat(with(pure, "activities", "runtime"), featureDomain), Never: with(exceptSDK, effects...)},
 	{Name: "forecast", Folders: []string{"workflows/forecast"}, Uses: slices.Concat(with(pure, "activities"), featureDomain), Never: exceptSDK},
-	{Name: "workers", Folders: []string{"worker", "workflows/recovery"}, Uses: with(base, "activities", "workflows"), Never: exceptSDK},
+	{Name: "workers", Folders: []string{"worker", "workflows/recovery"}, Uses: with(base, "activities", "runtime", "workflows"), Never: exceptSDK},
 	{Name: "embedded engine", Folders: []string{"internal/embedded"}, Uses: base, Never: []string{gin, gorm}},
 
 	// The installation is what programs and commands share: settings, keys and files.
 	{Name: "installation", Folders: []string{"app/installation"}, Uses: with(handling, "store", "engine", "installation"), Never: exceptSDK},
-	{Name: "maintenance", Folders: []string{"app/maintenance"}, Uses: []string{"*"},
-		Never: with(exceptSDK, "gongzhi/app", "gongzhi/store/db", "gongzhi/internal/embedded", "gongzhi/test")},
+	{Name: "maintenance", Folders: []string{"app/maintenance"}, Never: with(exceptSDK, "gongzhi/store/db"),
+		Uses: slices.Concat(handling, featureDomain, []string{"recount", "database", "store", "feature store", "feature", "engine", "activities",
+			"runtime", "workers", "installation", "maintenance"})},
 	{Name: "demo", Folders: []string{"app/demo"}, Uses: slices.Concat(with(base, "adapters", "recount"), featureDomain), Never: exceptSDK},
 	{Name: "assets", Folders: []string{"web", "docs", "deploy"}, Never: frameworks},
 	// Only the program for one machine contains Temporal's server.

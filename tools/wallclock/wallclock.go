@@ -14,7 +14,9 @@ import (
 
 var (
 	// free are the folders that may read the wall clock: they inject it into all others.
-	free = []string{"cmd", "app", "internal/embedded", "app/maintenance", "server/servertest", "test"}
+	free = []string{"cmd", "app", "internal/embedded", "server/servertest", "test"}
+	// bound are the folders below those that get the clock injected all the same.
+	bound = []string{"app/demo", "app/installation"}
 	// injecting are the folders that may name time.Now as the default of an injected clock, but not call it.
 	injecting = []string{"store", "app/installation/config"}
 )
@@ -32,7 +34,7 @@ var Analyzer = &analysis.Analyzer{
 
 func run(pass *analysis.Pass) (any, error) {
 	folder, ours := module.Rel(pass)
-	if !ours || within(folder, free) {
+	if !ours || within(folder, free) && !within(folder, bound) {
 		return nil, nil
 	}
 	for _, file := range module.Product(pass) {

@@ -135,8 +135,8 @@ func (c Case) Decide(stage procedure.Stage, opts ...Option) procedure.Answer {
 	return r.answer
 }
 
-// UsesNewPath is the version gate (workflow.GetVersion): it reports whether the case takes the new code path of a change. It is
-// false if the case is over or passed this point on older code. Call it before the first command that differs.
+// UsesNewPath asks a gate: it reports whether the case takes the new code path of a change. It is false if the case is
+// over or passed this point on older code. Call it before the first command that differs.
 func (c Case) UsesNewPath(change gate.ID) bool {
 	return !c.IsOver() && c.isNew(c.ctx, change)
 }

@@ -3,7 +3,7 @@ package rules
 import (
 	_ "gongzhi/calendar"
 	_ "gongzhi/rules/cn"
-	_ "gongzhi/store" // want `it is in the layer "store", and "law" may import only law`
+	_ "gongzhi/store" // want `run only in this order: cmd, app`
 	_ "net/http"      // want `rules must not import net/http`
 	_ "net/url"
 	_ "os" // want `rules must not import os: os is forbidden in the layer "law"`

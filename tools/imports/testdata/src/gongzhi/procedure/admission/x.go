@@ -3,5 +3,5 @@ package admission
 import (
 	_ "github.com/gin-gonic/gin" // want `procedure/admission must not import github.com/gin-gonic/gin`
 	_ "gongzhi/rules"
-	_ "gongzhi/store" // want `"law" may import only law`
+	_ "gongzhi/store" // want `run only in this order`
 )

@@ -1,6 +1,6 @@
 package db
 
 import (
-	_ "gongzhi/features/polls/ballot" // want `it is in the layer "feature domain"`
+	_ "gongzhi/features/polls/ballot" // want `run only in this order`
 	_ "gongzhi/procedure"
 )

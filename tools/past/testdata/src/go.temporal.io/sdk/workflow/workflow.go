@@ -1,0 +1,3 @@
+package workflow
+
+func GetVersion(id string) int { return len(id) }

@@ -1,0 +1,3 @@
+package planted
+
+func (f Form) HasTwoReviews() bool { return f.Version < 2 }

@@ -50,9 +50,5 @@ func (a Addressee) checkFurtherAssignees(first Holder, more []Holder) *Error {
 
 // Titles returns the display names of some holders as one text.
 func Titles(holders []Holder) string {
-	titles := make([]string, len(holders))
-	for i, h := range holders {
-		titles[i] = h.Title()
-	}
-	return strings.Join(titles, "、")
+	return strings.Join(Map(holders, Holder.Title), "、")
 }

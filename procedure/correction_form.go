@@ -26,7 +26,7 @@ func (p Procedure) WithValues(form, values json.RawMessage) (json.RawMessage, []
 		}
 		found = append(found, p.findOutOfBounds(schema, field, edited[field], given[field])...)
 		edited[field] = given[field]
-		if decodeTree(given[field]) == nil {
+		if DecodeTree(given[field]) == nil {
 			delete(edited, field)
 		}
 	}

@@ -196,7 +196,7 @@ func (p Procedure) File(who Filer, facts any) (Filing, error) {
 		return Filing{}, err
 	}
 	return Filing{Kind: p.Kind, Version: p.Version, District: who.District, Initiator: who.Actor,
-		Pack: pack.ID, PackDigest: pack.Digest(), Figures: Figures(pack), Sources: pack.Local, Facts: raw}, nil
+		Pack: pack.ID, PackDigest: pack.Digest(), Figures: pack.Values(), Sources: pack.Local, Facts: raw}, nil
 }
 
 // Period returns the length of a stage's time limit (span), from p.Figures or else from the embedded rule pack. known is false if
@@ -208,15 +208,6 @@ func (p Procedure) Period(span Span) (period calendar.Period, known bool) {
 		n = pack.Figures[span.Figure].Value
 	}
 	return calendar.Period{N: int(n), Unit: span.Unit}, n > 0
-}
-
-// Figures returns the values of a rule pack by key.
-func Figures(pack rules.Pack) map[string]int64 {
-	m := make(map[string]int64, len(pack.Figures))
-	for key, f := range pack.Figures {
-		m[key] = f.Value
-	}
-	return m
 }
 
 // PreviewList returns a ListPreview with the notice of a new list version and no Changes. why is the reason, more an optional last line.

@@ -15,10 +15,11 @@ type Patch struct{ before, after any }
 
 // NewPatch returns the patch that turns before into after.
 func NewPatch(before, after json.RawMessage) Patch {
-	return Patch{decodeTree(before), decodeTree(after)}
+	return Patch{DecodeTree(before), DecodeTree(after)}
 }
 
-func decodeTree(raw json.RawMessage) (tree any) {
+// DecodeTree decodes raw with numbers as json.Number. It returns nil if raw is empty or invalid.
+func DecodeTree(raw json.RawMessage) (tree any) {
 	d := json.NewDecoder(bytes.NewReader(raw))
 	d.UseNumber()
 	_ = d.Decode(&tree) // it is stored JSON, or absent
@@ -66,7 +67,7 @@ func isSameObject(one, other map[string]any) bool {
 }
 
 // IsSameJSON reports whether two JSON values are equal, if absent, false, zero and empty values count as equal.
-func IsSameJSON(a, b json.RawMessage) bool { return isSameTree(decodeTree(a), decodeTree(b)) }
+func IsSameJSON(a, b json.RawMessage) bool { return isSameTree(DecodeTree(a), DecodeTree(b)) }
 
 // Members returns the names of the top-level members that differ, sorted.
 func (p Patch) Members() []string { return changedMembers(asObject(p.before), asObject(p.after)) }
@@ -85,12 +86,12 @@ func changedMembers(before, after map[string]any) []string {
 
 // Merge applies the patch to another version of the object. A value that is not the one which the patch replaces stays as it is.
 func (p Patch) Merge(version json.RawMessage) json.RawMessage {
-	return encodeTree(mergeTrees(decodeTree(version), p.before, p.after, false))
+	return encodeTree(mergeTrees(DecodeTree(version), p.before, p.after, false))
 }
 
 // Overwrite applies the patch to another version of the object, whatever values that has.
 func (p Patch) Overwrite(version json.RawMessage) json.RawMessage {
-	return encodeTree(mergeTrees(decodeTree(version), p.before, p.after, true))
+	return encodeTree(mergeTrees(DecodeTree(version), p.before, p.after, true))
 }
 
 // mergeTrees is a three-way merge. force decides a conflict for after, and otherwise for version. It changes none of its arguments.
@@ -187,7 +188,7 @@ func (p Patch) Edits() []Edit {
 
 // AppliesTo reports whether another version of the object has the value that the edit replaces.
 func (e Edit) AppliesTo(version json.RawMessage) bool {
-	value := asObject(decodeTree(version))[e.Field()]
+	value := asObject(DecodeTree(version))[e.Field()]
 	before := asObject(e.whole)[e.Field()]
 	return !isSameTree(value, mergeTrees(value, before, withValue(before, e.Path[1:], e.after), false))
 }

@@ -29,7 +29,7 @@ func (p Patch) RespellCandidates(value json.RawMessage) json.RawMessage {
 	if len(names) == 0 || len(value) == 0 {
 		return value
 	}
-	return encodeTree(mapTexts(decodeTree(value), func(text string) string {
+	return encodeTree(mapTexts(DecodeTree(value), func(text string) string {
 		name, _, _ := strings.Cut(text, "（") // a namesake has a number after the name
 		for _, wrong := range []string{text, name} {
 			if right, found := names[wrong]; found {

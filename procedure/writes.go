@@ -1,7 +1,6 @@
 package procedure
 
 import (
-	"bytes"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -133,11 +132,7 @@ func (f formField) isSameValue(was, sent json.RawMessage) bool {
 
 // decodeForComparison decodes JSON with normalised texts. Absent, null, false, zero and empty values become nil, at any depth.
 func decodeForComparison(raw json.RawMessage) any {
-	var v any
-	d := json.NewDecoder(bytes.NewReader(raw))
-	d.UseNumber()
-	_ = d.Decode(&v) // it is part of a form that was read, or absent
-	return pruneEmpty(v)
+	return pruneEmpty(DecodeTree(raw))
 }
 
 // pruneEmpty returns decoded JSON with normalised texts, and nil for false, zero and empty values. Objects lose their nil members.

@@ -24,7 +24,7 @@ func conventionFiling() procedure.Filing {
 		panic(err)
 	}
 	return procedure.Filing{Case: e6().Case, Kind: convention.Kind, Version: 1, District: "XW", Initiator: director("0101"),
-		Pack: pack.ID, Figures: procedure.Figures(pack), Facts: conventionFacts(convention.Meeting{}), Command: "start"}
+		Pack: pack.ID, Figures: pack.Values(), Facts: conventionFacts(convention.Meeting{}), Command: "start"}
 }
 
 // fills is a scene in which the committee completes the form: who is to decide, or how the meeting went.

@@ -116,7 +116,7 @@ func electionFiling(change func(*election.Form)) procedure.Filing {
 		panic(err)
 	}
 	return procedure.Filing{Case: e6().Case, Kind: election.Kind, Version: 1, District: "XW", Initiator: street("XW-02"),
-		Pack: pack.ID, Figures: procedure.Figures(pack), Facts: electionForm(change), Command: "start"}
+		Pack: pack.ID, Figures: pack.Values(), Facts: electionForm(change), Command: "start"}
 }
 
 var organiser = person("池选", "0201", procedure.ElectionCommittee)

@@ -51,7 +51,7 @@ func grantFiling(kind procedure.Kind, facts json.RawMessage) procedure.Filing {
 		panic(err)
 	}
 	return procedure.Filing{Case: e6().Case, Kind: kind, Version: 1, District: "XW", Initiator: street("XW-01"),
-		Pack: pack.ID, Figures: procedure.Figures(pack), Facts: facts, Command: "start"}
+		Pack: pack.ID, Figures: pack.Values(), Facts: facts, Command: "start"}
 }
 
 func unaltered(*grant.Form) {}

@@ -29,7 +29,7 @@ func departureFacts(cause departure.Cause, serving int64, m rules.Meeting) json.
 		panic(err)
 	}
 	f := departure.Form{Community: "0201", Cause: cause, Day: date("2027-03-02"), Serving: serving, Meeting: m}
-	raw, err := json.Marshal(f.Facts("潮声社区", "望潮街道办事处", procedure.Figures(pack)))
+	raw, err := json.Marshal(f.Facts("潮声社区", "望潮街道办事处", pack.Values()))
 	if err != nil {
 		panic(err)
 	}

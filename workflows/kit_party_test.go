@@ -31,7 +31,7 @@ func partyScripts() []script {
 		panic(err)
 	}
 	filing := procedure.Filing{Case: e6().Case, Kind: party.Kind, Version: 1, District: "XW", Initiator: partySecretary,
-		Pack: pack.ID, Figures: procedure.Figures(pack), Facts: partyFacts(func(*party.Form) {}), Command: "start"}
+		Pack: pack.ID, Figures: pack.Values(), Facts: partyFacts(func(*party.Form) {}), Command: "start"}
 	office := street("XW-01")
 	opened := filing
 	opened.Initiator = office

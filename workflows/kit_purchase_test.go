@@ -49,7 +49,7 @@ func purchaseFiling(f purchase.Form) procedure.Filing {
 		panic(err)
 	}
 	return procedure.Filing{Case: e6().Case, Kind: purchase.Kind, Version: 1, District: "XW", Initiator: street("XW-01"),
-		Pack: pack.ID, Figures: procedure.Figures(pack), Facts: purchaseFacts(f), Command: "start"}
+		Pack: pack.ID, Figures: pack.Values(), Facts: purchaseFacts(f), Command: "start"}
 }
 
 func asIs(*purchase.Form) {}

@@ -20,7 +20,7 @@ func recallFacts(change func(*recall.Form)) json.RawMessage {
 	f := recall.Form{Community: "0201", Received: date("2027-03-02"), By: rules.AllVoters, Signed: 240, All: 2400, Serving: 7,
 		People: []recall.Person{{Name: "甲", Office: rules.Member}}}
 	change(&f)
-	raw, err := json.Marshal(f.Facts("潮声社区", "望潮街道办事处", procedure.Figures(pack)))
+	raw, err := json.Marshal(f.Facts("潮声社区", "望潮街道办事处", pack.Values()))
 	if err != nil {
 		panic(err)
 	}

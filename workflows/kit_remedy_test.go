@@ -23,7 +23,7 @@ func remedyFiling(kind procedure.Kind, by procedure.Actor, received string, hold
 		panic(err)
 	}
 	return procedure.Filing{Case: e6().Case, Kind: kind, Version: 1, District: "XW", Initiator: by, Parent: &procedure.Parent{Case: "XW-CG-2026-001"},
-		Pack: pack.ID, Figures: procedure.Figures(pack), Facts: raw, Command: "start"}
+		Pack: pack.ID, Figures: pack.Values(), Facts: raw, Command: "start"}
 }
 
 // remedyScripts are letters of suppliers about the purchase of 居家养老, each registered on the day after it came.

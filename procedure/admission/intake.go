@@ -66,7 +66,7 @@ func (i intake) loadContext(ctx context.Context, form Form, who procedure.Filer,
 	if err != nil {
 		return Context{}, err
 	}
-	c := Context{Today: calendar.DateOf(now), Calendar: cal, Figures: procedure.Figures(pack), Sources: pack.Local, Filed: filedOn(who)}
+	c := Context{Today: calendar.DateOf(now), Calendar: cal, Figures: pack.Values(), Sources: pack.Local, Filed: filedOn(who)}
 	list, err := i.CurrentList(ctx, who.District)
 	if err != nil {
 		return c, err

@@ -1,8 +1,6 @@
 package consent
 
 import (
-	"encoding/json"
-	"fmt"
 	"strings"
 
 	"gongzhi/procedure"
@@ -29,9 +27,9 @@ func (intake) ReadFormerNotice(f procedure.Filing, n procedure.Posted) (procedur
 		if !strings.HasSuffix(n.Title, p.title) {
 			continue
 		}
-		var facts Facts
-		if err := json.Unmarshal(f.Facts, &facts); err != nil {
-			return n, fmt.Errorf("facts of a vote: %w", err)
+		facts, err := decodeFacts(f)
+		if err != nil {
+			return n, err
 		}
 		span, basis := p.shown(facts)
 		n.What, n.Basis = p.what, basis

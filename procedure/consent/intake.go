@@ -27,7 +27,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	if err != nil {
 		return procedure.Check{}, err
 	}
-	figures := procedure.Figures(pack)
+	figures := pack.Values()
 	failed, err := i.loadFailedVotes(ctx, who.Actor.Unit, cal, figures)
 	if err != nil {
 		return procedure.Check{}, err
@@ -88,7 +88,7 @@ func (i intake) File(ctx context.Context, form Form, who procedure.Filer, _ time
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
-	facts, err := form.Facts(who.Actor, procedure.Figures(pack)[ProxiesPerAgent])
+	facts, err := form.Facts(who.Actor, pack.Values()[ProxiesPerAgent])
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
@@ -98,7 +98,7 @@ func (i intake) File(ctx context.Context, form Form, who procedure.Filer, _ time
 	}
 	facts.Host = HostName(names[0], who.Actor.Role)
 	if form.LateEntry && form.Platform == "" {
-		facts.EntryDays = int(procedure.Figures(pack)[CountingPeriod])
+		facts.EntryDays = int(pack.Values()[CountingPeriod])
 	}
 	filing, err := Procedure().File(who, facts)
 	return filing, facts.Title, err

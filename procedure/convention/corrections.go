@@ -1,7 +1,6 @@
 package convention
 
 import (
-	"encoding/json"
 	"slices"
 
 	"gongzhi/procedure"
@@ -44,9 +43,7 @@ func needsNewNotice(p procedure.Progress) bool {
 }
 
 // draftNotice returns the published notice n as it would read with these facts.
-func draftNotice(facts []byte, n procedure.Posted) (procedure.Posted, error) {
-	var f Facts
-	err := json.Unmarshal(facts, &f)
+func (f Facts) draftNotice(n procedure.Posted) procedure.Posted {
 	_, drafted := f.DisplayNotice(n.What)
-	return drafted, err
+	return drafted
 }

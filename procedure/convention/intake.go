@@ -16,7 +16,8 @@ func Intake(r procedure.Reads) procedure.Intake {
 	i := intake{r}
 	return procedure.Intake{
 		Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File),
-		Announce: procedure.AnnounceParsed(Facts.previewNotices), Suppose: i.Suppose, Corrections: corrections(), DraftNotice: draftNotice,
+		Announce: procedure.AnnounceParsed(Facts.previewNotices), Suppose: i.Suppose,
+		Corrections: corrections(), DraftNotice: procedure.DraftParsed(Facts.draftNotice),
 		Matter: describeMatter, Shows: shownFields(), Brief: brief,
 	}
 }
@@ -56,7 +57,7 @@ func (i intake) planTimetable(ctx context.Context, who procedure.Filer, now time
 	if err != nil {
 		return nil, err
 	}
-	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: procedure.Figures(pack), Sources: pack.Local, Communities: []string{who.Actor.Unit}}
+	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: pack.Values(), Sources: pack.Local, Communities: []string{who.Actor.Unit}}
 	at := t.Stage(ctx, Study, now)
 	at = t.Period("草案征求意见", "在社区公示", *daySpan(OpinionPeriod), Opinions, at)
 	at = t.Stage(ctx, Draft, at)

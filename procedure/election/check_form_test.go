@@ -31,7 +31,7 @@ func whole(t *testing.T) Form {
 // TestCheck: what the law forbids does not pass, and the message names the article; one less passes.
 func TestCheck(t *testing.T) {
 	t.Parallel()
-	figures, today := procedure.Figures(pack(t)), day(t, "2026-11-22")
+	figures, today := pack(t).Values(), day(t, "2026-11-22")
 	for name, tc := range map[string]struct {
 		stage  procedure.Stage
 		change func(*Form)
@@ -94,7 +94,7 @@ func TestAnOrganiserIsNominated(t *testing.T) {
 	t.Parallel()
 	f := whole(t)
 	f.People[0].Name, f.Reserves = "子", []string{"甲二", "甲三"}
-	found := Check(f, Nomination.Name, procedure.Figures(pack(t)), day(t, "2026-10-30"))
+	found := Check(f, Nomination.Name, pack(t).Values(), day(t, "2026-10-30"))
 	require.Len(t, found, 1)
 	require.Equal(t, procedure.Warn, found[0].Level)
 	require.Contains(t, found[0].Message, "由甲二递补（城市居民委员会组织法（2025年修订）第十五条）")
@@ -104,5 +104,5 @@ func TestAnOrganiserIsNominated(t *testing.T) {
 	f.People[1].Name = "甲二" // who is nominated too
 	require.Equal(t, []string{"甲三"}, f.organiserSuccessors())
 	f.Reserves = nil
-	require.Contains(t, Check(f, Nomination.Name, procedure.Figures(pack(t)), day(t, "2026-10-30"))[0].Message, "另行推选以后")
+	require.Contains(t, Check(f, Nomination.Name, pack(t).Values(), day(t, "2026-10-30"))[0].Message, "另行推选以后")
 }

@@ -6,7 +6,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
 	"gongzhi/rules"
 )
 
@@ -24,7 +23,7 @@ func candidates(names ...string) (all []Person) {
 // Five were nominated as members, and four stand for three seats.
 func TestStandDown(t *testing.T) {
 	t.Parallel()
-	figures := procedure.Figures(pack(t))
+	figures := pack(t).Values()
 	for name, tc := range map[string]struct {
 		withdrawn []string
 		people    []Person

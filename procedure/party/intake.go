@@ -161,7 +161,7 @@ func (i intake) planTimetable(ctx context.Context, pack rules.Pack, who procedur
 		return nil, err
 	}
 	home := f.electingCommunity(who.Actor.Unit)
-	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: procedure.Figures(pack), Sources: pack.Local, Communities: []string{home}}
+	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: pack.Values(), Sources: pack.Local, Communities: []string{home}}
 	at := t.Stage(ctx, withoutPartyOffice(Reply), now) // the timetable names the street, which may have no Party office
 	at = t.Stage(ctx, Recommend, at)
 	at = t.Period(Vetting.Title, "街道选定的部门", *Vetting.Within, Vetting.Basis, at)

@@ -32,7 +32,7 @@ func (i intake) Dossier(ctx context.Context, number string, unsent purchasing.Un
 	}
 	b := dossierBuilder{intake: i, Record: r, number: number}
 	f := r.Form
-	b.dossier = purchasing.Dossier{Figures: procedure.Figures(b.State.pack), Channel: f.Channel, Divided: len(f.Lots) > 0, Renewal: f.IsRenewal(),
+	b.dossier = purchasing.Dossier{Figures: b.State.pack.Values(), Channel: f.Channel, Divided: len(f.Lots) > 0, Renewal: f.IsRenewal(),
 		ProjectNumber: f.ProjectNumber(number)}
 	for n, round := range r.State.Rounds {
 		if err := b.addRound(ctx, n+1, round); err != nil {

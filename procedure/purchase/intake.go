@@ -130,7 +130,7 @@ func (i intake) claimAndListPurchases(ctx context.Context, who procedure.Filer) 
 
 // buildTimetable schedules the reviews, each taking its full period, and then the steps of the purchase.
 func (i intake) buildTimetable(ctx context.Context, f Form, c Context, who procedure.Filer, now time.Time) ([]procedure.PlanStep, error) {
-	t := procedure.Timetable{Seats: i, Calendar: c.Calendar, Who: who, Figures: procedure.Figures(c.Pack), Sources: c.Pack.Local, Communities: f.Communities}
+	t := procedure.Timetable{Seats: i, Calendar: c.Calendar, Who: who, Figures: c.Pack.Values(), Sources: c.Pack.Local, Communities: f.Communities}
 	at, start := now, f.Start
 	stages := append([]procedure.Stage{Voices, Need, Funding}, ReviewStages(f)...)
 	beforeIntent := Review.Name

@@ -1,10 +1,6 @@
 package revision
 
-import (
-	"encoding/json"
-
-	"gongzhi/procedure"
-)
+import "gongzhi/procedure"
 
 // corrections returns what follows when a value of a revision is corrected. All up to the publication is one section.
 func corrections() procedure.CorrectionRules {
@@ -19,8 +15,4 @@ func corrections() procedure.CorrectionRules {
 }
 
 // draftNotice returns the part of the new list's notice that quotes the facts: the title of the revision.
-func draftNotice(facts []byte, _ procedure.Posted) (procedure.Posted, error) {
-	var f Form
-	err := json.Unmarshal(facts, &f)
-	return procedure.Posted{Text: f.Title}, err
-}
+func (f Form) draftNotice(procedure.Posted) procedure.Posted { return procedure.Posted{Text: f.Title} }

@@ -17,7 +17,7 @@ func Intake(r procedure.Reads) procedure.Intake {
 	i := intake{r}
 	return procedure.Intake{
 		Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File), Publishes: i.Publishes,
-		Corrections: corrections(), DraftNotice: draftNotice,
+		Corrections: corrections(), DraftNotice: procedure.DraftParsed(Form.draftNotice),
 		Matter: i.describeMatter, Shows: shownFields(),
 	}
 }

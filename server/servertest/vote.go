@@ -64,7 +64,7 @@ func voteFiling(t *testing.T) procedure.Filing {
 	pack, err := rules.Load(consent.PackID)
 	require.NoError(t, err)
 	return procedure.Filing{Kind: consent.Kind, Version: 1, District: "XW", Initiator: by, Pack: consent.PackID, Clock: procedure.RealClock(),
-		Figures: procedure.Figures(pack), Facts: raw}
+		Figures: pack.Values(), Facts: raw}
 }
 
 // Uploads adds an attachment uploaded by a user.

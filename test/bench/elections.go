@@ -126,7 +126,7 @@ func loadElections(ctx context.Context, s *stores.Store, n int) error {
 		}
 		c := record.Command{Request: "bench"}
 		c.ID, c.Action, c.Actor, c.At = "election-"+unit.Code, procedure.ActStart, by, now
-		c.Filing = &procedure.Filing{Kind: election.Kind, Version: 1, District: "XW", Initiator: by, Pack: pack.ID, Clock: procedure.RealClock(), Figures: procedure.Figures(pack)}
+		c.Filing = &procedure.Filing{Kind: election.Kind, Version: 1, District: "XW", Initiator: by, Pack: pack.ID, Clock: procedure.RealClock(), Figures: pack.Values()}
 		if c.Filing.Facts, err = json.Marshal(facts); err != nil {
 			return err
 		}

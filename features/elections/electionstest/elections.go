@@ -113,7 +113,7 @@ func Files(v *servertest.World, t *testing.T, kind procedure.Kind, prefix string
 	require.NoError(t, err)
 	require.Contains(t, v.App.Cases.Intakes, kind, "With must add the procedure")
 	filing := procedure.Filing{Kind: kind, Version: 1, District: "XW", Initiator: servertest.Actor("street"), Pack: pack.ID,
-		Clock: procedure.RealClock(), Figures: procedure.Figures(pack)}
+		Clock: procedure.RealClock(), Figures: pack.Values()}
 	filing.Facts, err = json.Marshal(facts)
 	require.NoError(t, err)
 	raw, err := json.Marshal(form)
@@ -132,7 +132,7 @@ func Tallying(v *servertest.World, t *testing.T) (*count.Activities, count.Openi
 		return &procedure.Filed{Number: number, Kind: election.Kind, Form: filing.Form}, nil
 	}, Voters: func(context.Context, string) (int64, error) { return 0, nil },
 		Hooks: map[procedure.Kind]electing.Hooks{election.Kind: {Elect: election.Hooks(nil).Elect}}} // the others would read the roll
-	return acts, count.Opening{Number: ElectionNumber, N: 1, Kind: count.First, Day: calendar.Date{Year: 2026, Month: 11, Day: 22}, Figures: procedure.Figures(pack)}
+	return acts, count.Opening{Number: ElectionNumber, N: 1, Kind: count.First, Day: calendar.Date{Year: 2026, Month: 11, Day: 22}, Figures: pack.Values()}
 }
 
 // CountSheet returns the request body of the only station's count sheet. It includes a write-in, and explains the ballots that have no vote.

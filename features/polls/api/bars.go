@@ -78,7 +78,7 @@ func resultBars(v rules.Verdict) []ResultBar {
 func newBar(v rules.Verdict, m rules.Measure) ResultBar {
 	t := v.Totals
 	b := ResultBar{Name: measureTitle(t.Counting, m)}
-	amount := formatCount
+	amount := rules.Thousands
 	if m == rules.Area {
 		b.Name, amount = b.Name+"（平方米）", formatArea
 	}

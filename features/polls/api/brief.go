@@ -63,7 +63,7 @@ func addResult(b *procedure.Brief, r ballot.Result) {
 		choices.Columns = append(choices.Columns, procedure.BriefColumn{Title: "面积（平方米）", Numeric: true})
 	}
 	add := func(choice string, w rules.Weight) {
-		choices.AddRow([]string{choice, formatCount(w.Heads), formatArea(w.Area)}[:len(choices.Columns)]...)
+		choices.AddRow([]string{choice, rules.Thousands(w.Heads), formatArea(w.Area)}[:len(choices.Columns)]...)
 	}
 	add("同意", r.Totals.Yes)
 	add("不同意", r.Totals.No)

@@ -32,7 +32,7 @@ func (h *Handlers) loadMatterFacts(ctx context.Context, kase record.Case) ([]pro
 	}
 	var turnout Turnout
 	turnout.fill(m.poll, totals)
-	cast := fmt.Sprintf("%s/%s %s", formatCount(turnout.Cast.Heads), formatCount(turnout.All.Heads), headUnit(m.poll.Options.Counting))
+	cast := fmt.Sprintf("%s/%s %s", rules.Thousands(turnout.Cast.Heads), rules.Thousands(turnout.All.Heads), headUnit(m.poll.Options.Counting))
 	return []procedure.MatterFact{{Title: "已投票", Text: cast}}, nil
 }
 

@@ -54,7 +54,7 @@ func (v pollStanding) measures() ([]MeasureView, error) {
 }
 
 func newTestView(t rules.TestResult, c rules.Counting) TestView {
-	amount := formatCount
+	amount := rules.Thousands
 	if t.Measure == rules.Area {
 		amount = formatArea
 	}

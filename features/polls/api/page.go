@@ -193,7 +193,7 @@ func (p noticePage) Heads() string { return headUnit(p.Poll.counting) + "数" }
 
 // Weight formats a number of heads and, if the vote counts it, their floor area.
 func (p noticePage) Weight(w rules.Weight) string {
-	text := formatCount(w.Heads) + " " + headUnit(p.Poll.counting)
+	text := rules.Thousands(w.Heads) + " " + headUnit(p.Poll.counting)
 	if p.ByArea() {
 		text += "，专有部分面积 " + formatArea(w.Area) + " 平方米"
 	}
@@ -212,18 +212,5 @@ func formatThreshold(r rules.Ratio) string {
 // formatArea formats an area given in 0.01 m² as square metres: 5,440.00.
 func formatArea(area int64) string {
 	cents := strconv.FormatInt(100+area%100, 10)
-	return formatCount(area/100) + "." + cents[1:]
-}
-
-// formatCount formats a number with thousands separators.
-func formatCount(n int64) string {
-	digits := strconv.FormatInt(n, 10)
-	var b strings.Builder
-	for i, d := range digits {
-		if i > 0 && (len(digits)-i)%3 == 0 {
-			b.WriteByte(',')
-		}
-		b.WriteRune(d)
-	}
-	return b.String()
+	return rules.Thousands(area/100) + "." + cents[1:]
 }

@@ -58,7 +58,7 @@ type countRow struct {
 
 // newCountRow formats weight w and its percentage of all as a row of the count. With withheld, the row shows no area.
 func newCountRow(name string, w, all rules.Weight, withheld bool) countRow {
-	row := countRow{Name: name, Heads: formatCount(w.Heads), Area: "不公布", Share: rules.PercentFloor(w.Heads, all.Heads)}
+	row := countRow{Name: name, Heads: rules.Thousands(w.Heads), Area: "不公布", Share: rules.PercentFloor(w.Heads, all.Heads)}
 	if withheld {
 		return row
 	}
@@ -123,7 +123,7 @@ func (h *Handlers) buildTallySheet(ctx context.Context, number string) (tallyShe
 	sheet := tallySheet{LegalKind: legalKinds[p.LegalKind], RuleTitle: p.Rule.Title, Extended: p.Extended, Counted: formatDateTime(r.At),
 		Internal: p.WithholdAreas && !r.AreasWithheld, Heads: headUnit(p.Options.Counting) + "数", ByArea: p.Options.Counting == rules.ByOwner,
 		Rows: slices.Insert(countRows(*r), 1, newCountRow("收回有效票", cast, t.All, false)), Marks: r.Marks(), Outcome: verdict.Outcome.Label(),
-		Proof:   fmt.Sprintf("清册第 %d 版，核对码 %s。账本 %s 条，根 %s。", r.Roll, r.Print, formatCount(r.Leaves), r.Root),
+		Proof:   fmt.Sprintf("清册第 %d 版，核对码 %s。账本 %s 条，根 %s。", r.Roll, r.Print, rules.Thousands(r.Leaves), r.Root),
 		Printed: formatDateTime(b.Now)}
 	for _, test := range verdict.Tests {
 		sheet.Tests = append(sheet.Tests, tallyTest{test.Title, test.Shown, formatThreshold(test.Ratio), test.Decides, test.Met})
@@ -142,7 +142,7 @@ func (h *Handlers) buildTallySheet(ctx context.Context, number string) (tallyShe
 	} else {
 		var channels []string
 		for _, c := range b.Channels {
-			channels = append(channels, c.Label+" "+formatCount(c.Ballots)+" 张")
+			channels = append(channels, c.Label+" "+rules.Thousands(c.Ballots)+" 张")
 		}
 		sheet.Channels = strings.Join(channels, "，")
 	}

@@ -141,7 +141,7 @@ func describeTurnout(p ballot.Poll, totals rules.Totals) (text string, enough bo
 		if t.Whole != rules.Everybody {
 			continue
 		}
-		amount, unit, present := formatCount, headUnit(p.Options.Counting), turnout.Cast.Heads
+		amount, unit, present := rules.Thousands, headUnit(p.Options.Counting), turnout.Cast.Heads
 		if t.Measure == rules.Area {
 			amount, unit, present = formatArea, "平方米", turnout.Cast.Area
 		}

@@ -85,17 +85,9 @@ func newFormFormatter(filing cases.FilingView, units record.Tree, closed *time.T
 	return formFormatter{fields: root.Properties, widgets: ui.Widgets, units: units, closed: closed}, nil
 }
 
-// decodeJSON decodes raw with numbers as json.Number. It returns nil if raw is empty or invalid.
-func decodeJSON(raw json.RawMessage) (value any) {
-	d := json.NewDecoder(bytes.NewReader(raw))
-	d.UseNumber()
-	_ = d.Decode(&value) // stored forms are JSON
-	return value
-}
-
 // formatFields returns a line for each filled field of a form, and for each row of a table.
 func (f formFormatter) formatFields(raw json.RawMessage) (all []line) {
-	values, _ := decodeJSON(raw).(map[string]any)
+	values, _ := procedure.DecodeTree(raw).(map[string]any)
 	for _, s := range f.fields {
 		if rows, is := values[s.name].([]any); is && s.Items != nil && f.widgets[s.name] == procedure.WidgetTable {
 			all = append(all, f.formatTable(s, rows)...)

@@ -150,7 +150,7 @@ func (l *Letter) addFields(values map[string]string, c document.Case, filing rec
 	if err != nil {
 		return err
 	}
-	fields, _ := decodeJSON(l.formAtIssue(filing)).(map[string]any)
+	fields, _ := procedure.DecodeTree(l.formAtIssue(filing)).(map[string]any)
 	for _, name := range slices.Concat(l.Private, l.Tables) {
 		var s schema
 		if i := slices.IndexFunc(f.fields, func(s schema) bool { return s.name == name }); i >= 0 {

@@ -25,7 +25,7 @@ func vacant(t *testing.T) (Form, Context) {
 	f.Partial, f.Sitting = true, stay
 	known := committee.Committee{Election: "XW-XJ-2026-001", Mode: rules.AllVoters, Members: stay,
 		Seats: map[rules.Office]int64{rules.Chair: 1, rules.ViceChair: 1, rules.Member: 3}}
-	return f, Context{Today: calendar.Date{Year: 2027, Month: 4, Day: 12}, Figures: procedure.Figures(pack), Committee: known}
+	return f, Context{Today: calendar.Date{Year: 2027, Month: 4, Day: 12}, Figures: pack.Values(), Committee: known}
 }
 
 func TestExamine(t *testing.T) {

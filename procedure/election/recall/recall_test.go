@@ -30,7 +30,7 @@ func judged(t *testing.T) (Form, Context) {
 	return Form{Community: "0201", Received: day(t, "2027-03-02"), By: rules.AllVoters, Signed: 240, All: 2400, Reasons: "账目不公开", Serving: 3,
 			People: []Person{{"乙", rules.Member}}, Mode: rules.AllVoters, Voters: 2400, Day: day(t, "2027-03-21"), Hours: "8:00 至 17:00",
 			Stations: []election.Station{{Name: "一站", Place: "党群服务中心"}}},
-		Context{Context: committee.Context{Today: day(t, "2027-03-03"), Figures: procedure.Figures(pack), Committee: known,
+		Context{Context: committee.Context{Today: day(t, "2027-03-03"), Figures: pack.Values(), Committee: known,
 			Rolls: committee.Rolls{rules.AllVoters: {Case: "XW-XJ-2026-001", Voters: 2400}}},
 			Earlier: []Earlier{{Number: "XW-BM-2027-001", People: []string{"甲"}, Again: day(t, "2027-07-10")}, {Number: "XW-BM-2027-002", People: []string{"丙"}}}}
 }

@@ -134,7 +134,7 @@ func listOnlineProposals(ctx context.Context, i Records, f Form, number string) 
 
 // buildTimetable returns the call's schedule from now until the grants are published, if each stage takes its full period.
 func (i intake) buildTimetable(ctx context.Context, c Context, who procedure.Filer, now time.Time) ([]procedure.PlanStep, error) {
-	t := procedure.Timetable{Seats: i, Calendar: c.Calendar, Who: who, Figures: procedure.Figures(c.Pack), Sources: c.Pack.Local}
+	t := procedure.Timetable{Seats: i, Calendar: c.Calendar, Who: who, Figures: c.Pack.Values(), Sources: c.Pack.Local}
 	at := now
 	for _, s := range []procedure.Stage{Approval, Notice, Screening, Review, Selection, Decision, Objections, Result} {
 		switch s.Name { // what passes before it

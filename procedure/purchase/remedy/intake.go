@@ -53,7 +53,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	if err != nil {
 		return check, err
 	}
-	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: procedure.Figures(pack), Sources: pack.Local}
+	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: pack.Values(), Sources: pack.Local}
 	from := now
 	if received := form.Received; !received.IsZero() && !received.Before(k.today.AddMonths(-maxLetterAge)) && !received.After(k.today) {
 		from = received.Start()

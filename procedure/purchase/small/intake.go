@@ -111,7 +111,7 @@ func (i intake) buildTimetable(ctx context.Context, f Form, c Context, who proce
 	if err != nil {
 		return nil, err
 	}
-	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: procedure.Figures(c.Pack), Sources: c.Pack.Local}
+	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: c.Pack.Values(), Sources: c.Pack.Local}
 	at := now
 	for _, s := range total.tier.Approvals() {
 		at = t.Stage(ctx, s, at)

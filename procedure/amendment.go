@@ -3,7 +3,7 @@ package procedure
 import "slices"
 
 // Amendment says when a stage that changes an established fact (变更) can be opened, and by whom. The stage's Writes and Asks are
-// the fields that it changes. Such a stage has Corrects, Optional and Binding set, and offers AmendmentOptions.
+// the fields that it changes. Such a stage has EditsForm, Optional and Binding set, and offers AmendmentOptions.
 type Amendment struct {
 	// During names the stages and the waits (Waiting.What) of which one must be open.
 	During []string
@@ -102,9 +102,9 @@ func NotDecider(s Stage, seat Seat) *Error {
 
 // checkAmend refuses to open an amendment that is unknown, already open, not possible now, or not for the actor to decide.
 func (d Snapshot) checkAmend(c Command) *Error {
-	s, _ := d.Of.Stage(c.Stage)
+	s, _ := d.Procedure.Stage(c.Stage)
 	if s.Amends == nil {
-		return NoAmendment(d.Of)
+		return NoAmendment(d.Procedure)
 	}
 	seat := s.DeciderFor(d.Figures, c.Actor.Role)
 	switch {

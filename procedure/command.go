@@ -103,7 +103,7 @@ type Command struct {
 	Correction *Correction `json:"correction,omitempty"` // with ActCorrect, and with an answer that confirms it
 }
 
-// Amended is what the workflow needs of a corrected application (补正). The form itself stays in the database, as the fields of the event that
+// Amended is what the workflow needs of a supplemented application (补正). The form itself stays in the database, as the fields of the event that
 // records the answer.
 type Amended struct {
 	Title string          `json:"title"`

@@ -10,7 +10,7 @@ func (d Snapshot) CheckArguments(c Command) *Error {
 	}
 	switch c.Action {
 	case ActAnswer:
-		if c.Amended != nil && c.Correction == nil && !t.Corrects {
+		if c.Amended != nil && c.Correction == nil && !t.EditsForm {
 			return Errorf(Invalid, "form.unexpected", "只有申请单位在补正时才能更改申请表。")
 		}
 		if c.Amended != nil && 0 < c.Amended.Base && c.Amended.Base < d.Amended {

@@ -106,11 +106,11 @@ type Filer struct {
 	District string // unit code
 	// Rules are the district's rules for a new application, and the case's own for a correction; nil: the embedded packs.
 	Rules Rules
-	// For an application that is being corrected (补正): its case, and when it was filed. Its own case does not count as a conflicting one,
+	// For an application that is being supplemented (补正): its case, and when it was filed. Its own case does not count as a conflicting one,
 	// and its lead time counts from the filing day.
 	Case  string
 	Filed time.Time
-	Stage string // the stage at which the application is corrected
+	Stage string // the stage at which the application is supplemented
 	// Applicant is who filed that case, if Actor is somebody else.
 	Applicant Actor
 	// Opened is when the case came to that stage; rounds that follow each other directly count as one. Zero: not known.

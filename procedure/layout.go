@@ -66,7 +66,7 @@ func (p Procedure) Writable(stage string) []string {
 func (p Procedure) WithFieldAccess() Procedure {
 	schema, stages := p.schema(), slices.Clone(p.Stages)
 	for i, s := range stages {
-		if s.Corrects {
+		if s.EditsForm {
 			a := p.classifyFields(schema, s.Name)
 			stages[i].Writes, stages[i].Settled = a.writable, a.readOnly
 		}

@@ -30,8 +30,8 @@ func (d Snapshot) checkCaseActive(c Command) *Error {
 	if !d.State.Open() {
 		return d.checkEndedCase(c)
 	}
-	if d.Still != nil && !slices.Contains(allowedWhileSuspended, c.Action) {
-		return CaseIsSuspended(d.Still.By)
+	if d.Suspended != nil && !slices.Contains(allowedWhileSuspended, c.Action) {
+		return CaseIsSuspended(d.Suspended.By)
 	}
 	return nil
 }
@@ -82,12 +82,12 @@ func (p Procedure) bearerRole() Role {
 
 // checkPost refuses an action that is reserved for other posts than the actor's.
 func (d Snapshot) checkPost(c Command) *Error {
-	posts := d.Of.Posts(c.Action)
+	posts := d.Procedure.Posts(c.Action)
 	switch {
 	case len(posts) == 0 || slices.Contains(posts, c.Actor.Role) && c.Actor.Role != "":
 		return nil
 	case posts[0] == "":
-		return Errorf(Forbidden, "auth.forbidden", "「%s」没有「%s」这项操作。", d.Of.Name, c.Action.Title())
+		return Errorf(Forbidden, "auth.forbidden", "「%s」没有「%s」这项操作。", d.Procedure.Name, c.Action.Title())
 	}
 	return NotInPost(c.Action, posts[0], c.Actor.Role)
 }
@@ -120,7 +120,7 @@ func (d Snapshot) checkCaseAction(c Command) *Error {
 			return Errorf(Conflict, "join.none", "本件没有并入别的办件。")
 		}
 	case ActContinue:
-		if d.Still == nil {
+		if d.Suspended == nil {
 			return Errorf(Conflict, "case.not_suspended", "办件没有挂起。")
 		}
 	case ActComplain:
@@ -147,8 +147,8 @@ func (d Snapshot) checkWithdraw(by Actor) *Error {
 		return Errorf(Forbidden, "case.not_initiator", "按期自动发起的办件不能撤销；确实不用办的，请运行监控终止。")
 	}
 	person := i.User != "" && (by.User == i.User || by.For == i.User)
-	post := by.Unit == i.Unit && by.Role != Service && (by.Role == i.Role || (i.Role == "" || i.Role == Service) && d.Of.CanBeStartedBy(by.Role))
-	post = post && !(d.Of.Confined && i.IsStaff()) // such a case is the person's own
+	post := by.Unit == i.Unit && by.Role != Service && (by.Role == i.Role || (i.Role == "" || i.Role == Service) && d.Procedure.CanBeStartedBy(by.Role))
+	post = post && !(d.Procedure.Confined && i.IsStaff()) // such a case is the person's own
 	switch {
 	case by.Role == Resident && d.State != Running:
 		return Errorf(Conflict, "case.sealed", "申请已经批准，不能在这里撤回，请联系办理单位。")
@@ -156,8 +156,8 @@ func (d Snapshot) checkWithdraw(by Actor) *Error {
 		return Errorf(Forbidden, "case.not_initiator", "居民提交的事不能撤销，要办到答复为止。")
 	case !person && !post && by.Role != Resident:
 		return NotInitiator(d.Applicant)
-	case d.Sealed || d.Of.Bound:
-		return Errorf(Conflict, "case.sealed", "%s", cmp.Or(d.Of.SealedWhy, "这件办件已不能撤销，只能由有权的机关终止。"))
+	case d.Sealed || d.Procedure.Bound:
+		return Errorf(Conflict, "case.sealed", "%s", cmp.Or(d.Procedure.SealedWhy, "这件办件已不能撤销，只能由有权的机关终止。"))
 	}
 	return nil
 }

@@ -58,7 +58,7 @@ func (d Snapshot) checkTaskAction(c Command) *Error {
 // CheckHolder returns nil if the actor may work on a task, and the refusal otherwise. It ignores whether the case is suspended.
 func (d Snapshot) CheckHolder(task string, by Actor) *Error {
 	c := Command{Action: ActAnswer, Task: task, Actor: by}
-	d.Still = nil
+	d.Suspended = nil
 	if err := d.checkCaseActive(c); err != nil {
 		return err
 	}
@@ -78,7 +78,7 @@ func (d Snapshot) CheckHolder(task string, by Actor) *Error {
 func (d Snapshot) checkActsForHolder(t TaskSnapshot, c Command) *Error {
 	switch {
 	case t.Holder.IsHeldBy(c.Actor),
-		c.Action == ActTransfer && slices.Contains(d.Of.Posts(ActTransfer), c.Actor.Role),
+		c.Action == ActTransfer && slices.Contains(d.Procedure.Posts(ActTransfer), c.Actor.Role),
 		c.Action == ActTransfer && c.Actor.Role == Admin && c.Leaver != "" && c.Leaver == t.Holder.User,
 		c.Action == ActAnswer && c.Actor == SystemEngine && t.Stage.EndsWhenReady,
 		c.Action == ActRead && t.Owner != nil && t.Owner.IsHeldBy(c.Actor),

@@ -33,7 +33,7 @@ func (p Procedure) Hidden(stages []string) ([]string, error) {
 	}
 	var written []string
 	for _, name := range slices.Compact(slices.Sorted(slices.Values(stages))) {
-		if s, _ := p.Stage(name); s.Corrects {
+		if s, _ := p.Stage(name); s.EditsForm {
 			written = append(written, p.Writable(name)...)
 		}
 	}

@@ -123,7 +123,7 @@ type Procedure struct {
 
 // FieldRules name the fields of a form that are not simply entered by the applicant and corrected later.
 type FieldRules struct {
-	// Fixed are form fields that no correction can change, because they have already taken effect.
+	// Fixed are form fields that no supplement (补正) can change, because they have already taken effect.
 	Fixed []string `json:"fixed,omitempty"`
 	// Early are fields that a stage asks for and a filing may propose already.
 	Early []string `json:"-"`

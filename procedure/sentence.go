@@ -43,17 +43,17 @@ const (
 
 // Situation is the current status of a case, as input to Say.
 type Situation struct {
-	Now    time.Time
-	State  CaseState
-	Ending string      // the procedure's own label of the final state; empty: the default label
-	Result string      // the outcome's sentence, if the case has ended
-	Reason string      // the opinion of the answer that refused the case
-	Closed *time.Time  // when the case ended; nil while it is open
-	Open   []Pending   // open tasks that the case waits for, the nearest deadline first
-	Waits  []Waiting   // waits that have no task
-	Pause  *Standing   // a paused clock of the case
-	Still  *Suspension // set if the whole case is suspended
-	AtOnce bool        // the case took effect when it was filed; its tasks only acknowledge that
+	Now       time.Time
+	State     CaseState
+	Ending    string      // the procedure's own label of the final state; empty: the default label
+	Result    string      // the outcome's sentence, if the case has ended
+	Reason    string      // the opinion of the answer that refused the case
+	Closed    *time.Time  // when the case ended; nil while it is open
+	Open      []Pending   // open tasks that the case waits for, the nearest deadline first
+	Waits     []Waiting   // waits that have no task
+	Pause     *Standing   // a paused clock of the case
+	Suspended *Suspension // set if the whole case is suspended
+	AtOnce    bool        // the case took effect when it was filed; its tasks only acknowledge that
 }
 
 // Suspension records that an operator has suspended a case (挂起), and why.
@@ -91,7 +91,7 @@ type Pending struct {
 	Delay       *Delay // set if its stage was overdue before the task reached the holder
 	Blocked     bool   // the task waits for a signer added before it, or for a helper
 	Pause       *Standing
-	Still       *Suspension // set if the whole case is suspended
+	Suspended   *Suspension // set if the whole case is suspended
 }
 
 // Applicant is the event log's placeholder for the unit that filed the case, where a clock waits for it. Readers are shown the unit's name.
@@ -111,8 +111,8 @@ func (s Situation) Say() Sentence {
 	switch {
 	case !s.State.Open():
 		return s.describeEnded()
-	case s.Still != nil:
-		return s.Still.describe(s.Now)
+	case s.Suspended != nil:
+		return s.Suspended.describe(s.Now)
 	case s.AtOnce:
 		return s.describeInForce()
 	case s.Pause != nil:
@@ -127,10 +127,10 @@ func (s Situation) Say() Sentence {
 
 // Say describes who must act on one task, and by when.
 func (p Pending) Say(now time.Time) Sentence {
-	if p.Optional && p.Still == nil {
+	if p.Optional && p.Suspended == nil {
 		return sentenceBuilder{}.addStrong(p.Holder.Title()).addPlain(" 需要时可以办理「" + p.Title + "」，不办不影响办件。").build(ToneNormal)
 	}
-	said := Situation{Now: now, State: Running, Open: []Pending{p}, Pause: p.Pause, Still: p.Still}.Say()
+	said := Situation{Now: now, State: Running, Open: []Pending{p}, Pause: p.Pause, Suspended: p.Suspended}.Say()
 	if said.Tone == ToneRed && !p.Unmanned && !p.isLate() { // the stage is late, but not this holder
 		said.Tone = ToneYellow
 	}

@@ -77,7 +77,7 @@ func TestSituationSay(t *testing.T) {
 		{"paused by a person", Situation{State: Running, Pause: &Standing{Who: "示例-钱二", For: "听证", Since: now}},
 			"已暂停计时：等听证的结果，由 **示例-钱二** 登记，自9月21日（周一）起不计入期限。", TonePaused},
 		{"a result that repeats the ending", Situation{State: Refused, Closed: &closed, Result: "不予受理"}, "**不予受理**，12月21日（周一）。", ToneDone},
-		{"suspended", Situation{State: Running, Open: []Pending{red}, Pause: &Standing{For: "听证"}, Still: &Suspension{By: "示例-白运（运行监控）",
+		{"suspended", Situation{State: Running, Open: []Pending{red}, Pause: &Standing{For: "听证"}, Suspended: &Suspension{By: "示例-白运（运行监控）",
 			Since: day(t, "2026-09-09").Add(15 * time.Hour), Why: "核查中。"}},
 			"已挂起：**示例-白运（运行监控）** 自9月9日（周三）起暂停办理，解除以后才能办理。理由：核查中。", TonePaused},
 		{"calendar days are named", Situation{State: Running, Open: []Pending{ask(street, &calendar.Left{Unit: calendar.Day, N: 2})}},

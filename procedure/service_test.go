@@ -9,7 +9,7 @@ import (
 func TestTheUnitOfASystemWithdrawsItsCase(t *testing.T) {
 	t.Parallel()
 	system := Actor{User: ServiceUser("hotline"), Unit: "XW-TJ", Role: Service}
-	d := Snapshot{Initiator: system, State: Running, Of: Procedure{Initiator: DepartmentClerk}}
+	d := Snapshot{Initiator: system, State: Running, Procedure: Procedure{Initiator: DepartmentClerk}}
 	for by, may := range map[Actor]bool{
 		system: true,
 		{User: "clerk", Unit: "XW-TJ", Role: DepartmentClerk}:     true,

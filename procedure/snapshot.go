@@ -10,10 +10,10 @@ import (
 // its own state and the server from the projections, so that buttons and workflow agree. What the projections lack is left out there and
 // refuses nobody; the workflow has the final say.
 type Snapshot struct {
-	Of        Procedure
+	Procedure Procedure
 	Now       time.Time // case time
 	State     CaseState
-	Still     *Suspension     // set while an operator has suspended the case
+	Suspended *Suspension     // set while an operator has suspended the case
 	Initiator Actor           // who filed it, in which post. Without a role: any post that may start the procedure
 	Applicant string          // the initiator's unit by name, where it is known
 	Sealed    bool            // the case is irrevocable
@@ -62,12 +62,12 @@ type TaskSnapshot struct {
 	Name    string // the display name of User
 	Shut    string // the reason why the task was or will be closed without an answer
 
-	Back     []string  // the stages to which the case can be returned from here
-	Corrects bool      // the answer may correct the application
-	Alone    bool      // the holder has no superior to escalate to
-	Told     time.Time // when an operator last escalated it
-	Urged    time.Time // when it was last urged
-	Nudges   int       // how often it was urged on that day
+	Back      []string  // the stages to which the case can be returned from here
+	EditsForm bool      // the answer may edit the form
+	Alone     bool      // the holder has no superior to escalate to
+	Told      time.Time // when an operator last escalated it
+	Urged     time.Time // when it was last urged
+	Nudges    int       // how often it was urged on that day
 
 	Unmanned bool   // nobody is in the post
 	Reader   string // the name of the user who has read it; empty: it is unread

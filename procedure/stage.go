@@ -148,15 +148,16 @@ type Stage struct {
 
 // Editing says what the answer to a stage does with the case's form. The zero value leaves the form as it is.
 type Editing struct {
-	// Corrects: the applicant answers with the application itself, corrected (补正).
-	Corrects bool `json:"corrects,omitempty"`
-	// Asks are fields of the application that are asked for here and not before: what the stage itself establishes. Such a stage Corrects.
+	// EditsForm: the answer comes with the form, as a supplement (补正) or with the fields in Asks and Writes.
+	EditsForm bool `json:"corrects,omitempty"`
+	// Asks are fields of the application that are asked for here and not before: what the stage itself establishes.
+	// Such a stage has EditsForm.
 	Asks []string `json:"asks,omitempty"`
 	// Anew: the fields in Asks start empty in each round, since another meeting has another result.
 	Anew bool `json:"anew,omitempty"`
 	// Writes are the fields beside Asks that an answer may change. Every other field is read-only at this stage. See Application.
 	Writes []string `json:"writes,omitempty"`
-	// Settled are the read-only fields of a stage that Corrects. Procedure.WithFieldAccess computes them.
+	// Settled are the read-only fields of a stage with EditsForm. Procedure.WithFieldAccess computes them.
 	Settled []string `json:"settled,omitempty"`
 	// FormOptional: an answer may come without the form although the stage Asks, as clients sent it before the stage had fields.
 	FormOptional bool `json:"-"`
@@ -214,7 +215,7 @@ type Option struct {
 	Told bool `json:"told,omitempty"`
 	// Resident is the label with which that resident may give the answer in place of the holder (回访); empty: they may not.
 	Resident string `json:"resident,omitempty"`
-	// Applicant: with Resident, the answer belongs to the applicant's own correction (补正) and is no call back.
+	// Applicant: with Resident, the answer belongs to the applicant's own supplement (补正) and is no call back.
 	Applicant bool `json:"applicant,omitempty"`
 	// SkipsForm: the answer is given without the fields of its stage, and leaves the form as it is.
 	SkipsForm bool `json:"skips_form,omitempty"`

@@ -74,7 +74,7 @@ func TestScreen(t *testing.T) {
 func TestBounds(t *testing.T) {
 	t.Parallel()
 	p := Procedure{UI: []byte(`{"widgets":{"parts.price":"money"}}`), Stages: []Stage{{Name: "correction",
-		Editing: Editing{Corrects: true, Writes: []string{Application}}}},
+		Editing: Editing{EditsForm: true, Writes: []string{Application}}}},
 		Schema: []byte(`{"properties":{"text":{},"last":{"title":"截止日期","format":"date"},
 			"parts":{"items":{"properties":{"day":{"format":"date"},"price":{},"count":{},"duty":{"oneOf":[{"const":"caller","title":"唱票人"}]}}}}}}`)}
 	for form, want := range map[string]string{

@@ -61,6 +61,7 @@ var pinnedNames = map[string]string{
 	"ProcedureItemChange": "ItemChange", "ProcedureAlikeCase": "AlikeCase",
 	"ActionView": "ActionOffer", "ArchiveFile": "ArchivePaper", "AuditEntry": "Deed", "AuditChange": "DeedChange", "PageAuditEntry": "PageDeed",
 	"ProcedureSuspension": "ProcedureStillness", "RemedyAction": "RemedyOffer",
+	"ResidentSupplement": "ResidentCorrection", "EarlierSheet": "FormerSheet",
 }
 
 // schemaName returns the OpenAPI name of a type: its Go name after the prefix that prefixes has for its package (procedure.Stage is

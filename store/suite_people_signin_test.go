@@ -85,10 +85,10 @@ func testPasswords(t *testing.T, b storetest.Bundle) {
 	require.True(t, userOf(t, b, "li").PasswordGiven)
 	require.NoError(t, b.SetPassword(ctx, "li", "own"))
 	require.False(t, userOf(t, b, "li").PasswordGiven)
-	former, err := b.FormerPasswords(ctx, "li", 5)
+	former, err := b.PreviousPasswords(ctx, "li", 5)
 	require.NoError(t, err)
 	require.NotEmpty(t, former)
-	former, err = b.FormerPasswords(ctx, "sun", 5)
+	former, err = b.PreviousPasswords(ctx, "sun", 5)
 	require.NoError(t, err)
 	require.Empty(t, former)
 }

@@ -97,7 +97,7 @@ func (c admissionCase) admitAndFund() *procedure.Outcome {
 // formalReview returns the formal review with its supplements (补正). The period of the decision begins when it
 // accepts the application, and has not begun if that answer is taken back.
 func formalReview() caserun.ChainLink {
-	review := caserun.Reviewing(admission.FormalReview, admission.Correction, admission.AcceptanceClock)
+	review := caserun.Reviewing(admission.FormalReview, admission.Supplement, admission.AcceptanceClock)
 	return review.Before(func(c caserun.Case, isTakenBack bool) {
 		if isTakenBack {
 			c.Stop(c.RunningClock(admission.DecisionClock))

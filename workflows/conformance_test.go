@@ -167,7 +167,7 @@ func stageFaults(s procedure.Stage, pack rules.Pack) (faults []string) {
 			fault("the rule pack has no %s of %s", s.Within.Unit, s.Within.Figure)
 		}
 	}
-	if len(s.Asks) > 0 && !s.Corrects {
+	if len(s.Asks) > 0 && !s.EditsForm {
 		fault("fields are asked for, and nobody can fill them in")
 	}
 	if len(s.Options) == 0 {

@@ -15,7 +15,7 @@ import (
 
 var (
 	moveDay = procedure.Stage{Name: "move", Title: "变更日期", Seat: streetSeat,
-		Editing: procedure.Editing{Corrects: true, Writes: []string{"day"}}, Optional: true, Binding: true,
+		Editing: procedure.Editing{EditsForm: true, Writes: []string{"day"}}, Optional: true, Binding: true,
 		Options: procedure.AmendmentOptions("公布新的日期"),
 		Amends: &procedure.Amendment{During: []string{"a", "pause", "c"}, Closed: "已经表决，不能再改期",
 			Figure: "mover", Deciders: map[int64]procedure.Seat{1: officeSeat}}}

@@ -137,7 +137,7 @@ func (a *agenda) planAdmission(m application) {
 		n++
 		f.Legal = "本年度工作计划（示例〔2026〕12 号）"
 		a.planInWeek(n, func() error {
-			return p.answerWithBody(m.by, admission.Correction.Name, procedure.Submit, map[string]any{"form": f, "opinion": "已补上文号。"})
+			return p.answerWithBody(m.by, admission.Supplement.Name, procedure.Submit, map[string]any{"form": f, "opinion": "已补上文号。"})
 		})
 	case slow:
 		n++

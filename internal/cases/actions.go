@@ -134,7 +134,7 @@ func (m Loaded) answerAction(t record.Task, option procedure.Option) Action {
 	}
 	o := Action{ActionView: ActionView{
 		Action: procedure.ActAnswer, Task: t.ID, Answer: option.Answer, Label: option.Label, Danger: option.Danger, Replaced: declared.Replaced,
-		Needs: Needs{Opinion: option.Opinion, Told: option.Told, Attachment: option.Attachment, Target: option.To != nil, To: option.To, Disputed: m.requestsCorrection(t, option),
+		Needs: Needs{Opinion: option.Opinion, Told: option.Told, Attachment: option.Attachment, Target: option.To != nil, To: option.To, Disputed: m.requestsSupplement(t, option),
 			Form: m.takesForm(t) && option.TakesForm(), Revises: option.Revises, Join: option.Joins}, Next: m.describeNextStep(option, t),
 	}}
 	o.Button = m.nameConsequence(option, t)

@@ -17,17 +17,17 @@ import (
 
 const (
 	amendedCase   = "/cases/XW-ZR-2026-014"
-	correctionID  = servertest.CorrectionID
+	correctionID  = servertest.SupplementID
 	amendmentTask = "XW-ZR-2026-014.11"
 )
 
 // amendable is a world in which the clerk corrects the title, and may move the day meanwhile.
 func amendable(t *testing.T) *servertest.World {
-	w := servertest.Correcting(t)
+	w := servertest.Supplementing(t)
 	w.Kind.Schema, w.Kind.UI = []byte(`{"properties":{"title":{"title":"事项"},"day":{"title":"日期","format":"date"}}}`), []byte(`{}`)
 	w.Kind.Stages[len(w.Kind.Stages)-1].Writes = []string{"title"}
 	w.Kind.Stages = append(w.Kind.Stages, procedure.Stage{Name: "move", Title: "改期",
-		Editing: procedure.Editing{Corrects: true, Writes: []string{"day"}}, Optional: true, Binding: true,
+		Editing: procedure.Editing{EditsForm: true, Writes: []string{"day"}}, Optional: true, Binding: true,
 		Options: procedure.AmendmentOptions("改期"), Seat: procedure.Seat{Role: procedure.DepartmentClerk, Where: procedure.AtInitiator},
 		Amends: &procedure.Amendment{During: []string{"correction"}, Closed: "已经受理，不能改期，请撤销后重新申请"}})
 	return w
@@ -35,7 +35,7 @@ func amendable(t *testing.T) *servertest.World {
 
 // withAmendment opens the task of the amendment, as the case would.
 func withAmendment(w *servertest.World) *servertest.World {
-	task := servertest.CorrectionTask()
+	task := servertest.SupplementTask()
 	task.Task = amendmentTask
 	task.Stage, task.Title = "move", "改期"
 	task.Options = procedure.AmendmentOptions("改期")

@@ -102,15 +102,15 @@ func (m Loaded) withBlocker(o Action, b Blocker) Action {
 	return o.withRefusal(&hinted)
 }
 
-// checkFormOfTask is checkCorrectedForm, with earlierDayHint added to the first blocking finding that an earlier day would avoid.
+// checkFormOfTask is checkEditedForm, with earlierDayHint added to the first blocking finding that an earlier day would avoid.
 func (s *Service) checkFormOfTask(ctx context.Context, m Loaded, t record.Task, sent json.RawMessage) (answerForm, error) {
-	c, err := s.checkCorrectedForm(ctx, m, t, sent)
+	c, err := s.checkEditedForm(ctx, m, t, sent)
 	earliest := m.earliestDayOfTask(t, procedure.NoAnswer)
 	if err != nil || c.check.OK || m.happened != nil || earliest.IsZero() {
 		return c, err
 	}
 	m.happened = &procedure.Happened{Day: earliest}
-	then, err := s.checkCorrectedForm(ctx, m, t, sent)
+	then, err := s.checkEditedForm(ctx, m, t, sent)
 	if procedure.AsError(err) != nil { // that day is no way out
 		return c, nil
 	}

@@ -13,8 +13,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// CheckCorrection validates the form being entered for a task: a correction (补正), or a child case's form. It never writes.
-func (s *Service) CheckCorrection(ctx context.Context, task string, form json.RawMessage, happened *HappenedInput) (*procedure.Check, error) {
+// CheckTaskForm validates the form being entered for a task: a supplement (补正), or a child case's form. It never writes.
+func (s *Service) CheckTaskForm(ctx context.Context, task string, form json.RawMessage, happened *HappenedInput) (*procedure.Check, error) {
 	m, t, err := s.loadTask(ctx, task)
 	if err != nil {
 		return nil, err
@@ -33,7 +33,7 @@ func (s *Service) CheckCorrection(ctx context.Context, task string, form json.Ra
 		return &check, err
 	}
 	if !m.takesForm(t) {
-		return nil, errNoCorrection
+		return nil, errUnexpectedForm
 	}
 	if m, err = m.withEarlierDay(t, procedure.NoAnswer, happened); err != nil {
 		return nil, err
@@ -42,20 +42,20 @@ func (s *Service) CheckCorrection(ctx context.Context, task string, form json.Ra
 	return &c.check, err
 }
 
-var errNoCorrection = procedure.Invalidf("form.unexpected", "只有申请单位在补正时才能更改申请表。")
+var errUnexpectedForm = procedure.Invalidf("form.unexpected", "只有申请单位在补正时才能更改申请表。")
 
-// takesForm reports whether the holder of a task answers it by filling in or correcting the case's form.
+// takesForm reports whether the holder of a task answers it by filling in or editing the case's form.
 func (m Loaded) takesForm(t record.Task) bool {
 	stage, _ := m.proc.Stage(t.Stage)
-	return stage.Corrects && isDecidingTask(t)
+	return stage.EditsForm && isDecidingTask(t)
 }
 
-// requestsCorrection reports whether an answer sends the form to another seat for correction.
-func (m Loaded) requestsCorrection(t record.Task, o procedure.Option) bool {
+// requestsSupplement reports whether an answer sends the form to another seat for a supplement (补正).
+func (m Loaded) requestsSupplement(t record.Task, o procedure.Option) bool {
 	here, _ := m.proc.Stage(t.Stage)
 	return isDecidingTask(t) && o.Opinion && slices.ContainsFunc(o.Then, func(name string) bool {
 		stage, _ := m.proc.Stage(name)
-		return stage.Corrects && !stage.Revises() && !stage.Decides && stage.Seat != here.Seat
+		return stage.EditsForm && !stage.Revises() && !stage.Decides && stage.Seat != here.Seat
 	})
 }
 
@@ -112,8 +112,8 @@ func (m Loaded) applyAnswerForm(t record.Task, stored, sent json.RawMessage) (pr
 	return m.proc.Write(t.Stage, current, sent)
 }
 
-// checkCorrectedForm applies sent to the stored form and validates the result. A blocking finding is no error: it clears check.OK.
-func (s *Service) checkCorrectedForm(ctx context.Context, m Loaded, t record.Task, sent json.RawMessage) (answerForm, error) {
+// checkEditedForm applies sent to the stored form and validates the result. A blocking finding is no error: it clears check.OK.
+func (s *Service) checkEditedForm(ctx context.Context, m Loaded, t record.Task, sent json.RawMessage) (answerForm, error) {
 	intake, err := s.IntakeOf(ctx, m.proc)
 	if err != nil {
 		return answerForm{}, err
@@ -137,7 +137,7 @@ func (s *Service) checkCorrectedForm(ctx context.Context, m Loaded, t record.Tas
 		}
 		w.Refused = append(w.Refused, found...)
 	}
-	c, who := answerForm{form: w.Form}, m.correctionFiler(t)
+	c, who := answerForm{form: w.Form}, m.formFiler(t)
 	check, err := intake.Check(ctx, c.form, who, m.actTime())
 	check.Findings = withUnitFindings(check.Findings, c.form, who.Actor, units, false)
 	if c.check, err = mergeFindings(check, err, w.Refused); err != nil {
@@ -198,8 +198,8 @@ func withDerivedFields(form json.RawMessage, derived map[string]any) (json.RawMe
 	return json.Marshal(fields)
 }
 
-// correctionFiler returns the filer in whose name a form is corrected: the unit that filed the case, even if another holds the task.
-func (m Loaded) correctionFiler(t record.Task) procedure.Filer {
+// formFiler returns the filer in whose name a form is edited: the unit that filed the case, even if another holds the task.
+func (m Loaded) formFiler(t record.Task) procedure.Filer {
 	by, _ := m.who.ActorFor(t.Holder, m.Case.Kind)
 	who := m.filerOfTask(t, by)
 	if m.happened != nil {
@@ -208,7 +208,7 @@ func (m Loaded) correctionFiler(t record.Task) procedure.Filer {
 	return who
 }
 
-// filerOfTask is correctionFiler for the answer of by.
+// filerOfTask is formFiler for the answer of by.
 func (m Loaded) filerOfTask(t record.Task, by procedure.Actor) procedure.Filer {
 	stage, _ := m.proc.Stage(t.Stage)
 	by.Unit, by.Role = m.Case.Unit, stage.Seat.Role
@@ -234,7 +234,7 @@ func (m Loaded) stageReachedAt(t record.Task) time.Time {
 	return first.OpenedAt
 }
 
-// checkAnswerForm validates the form sent with the answer o, and returns the correction. It refuses a form that is unexpected, has a
+// checkAnswerForm validates the form sent with the answer o, and returns it as edited. It refuses a form that is unexpected, has a
 // blocking finding, or is required and missing. If an optional form is missing, it validates the stored one with checkStoredForm.
 func (s *Service) checkAnswerForm(ctx context.Context, m Loaded, t record.Task, o Action, form json.RawMessage) (answerForm, error) {
 	if len(form) == 0 || bytes.Equal(form, []byte("null")) {
@@ -246,7 +246,7 @@ func (s *Service) checkAnswerForm(ctx context.Context, m Loaded, t record.Task, 
 		return answerForm{warnings: doubts}, err
 	}
 	if !o.Needs.Form {
-		return answerForm{}, errNoCorrection
+		return answerForm{}, errUnexpectedForm
 	}
 	c, err := s.checkFormOfTask(ctx, m, t, form)
 	if err == nil && !c.check.OK {

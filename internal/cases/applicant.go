@@ -12,15 +12,15 @@ import (
 
 // This file serves the routes of residents who are applicants.
 
-// PrepareResidentCorrection validates a resident's corrected form and returns an unstored command with the form, its facts and its
+// PrepareResidentSupplement validates a resident's supplement (补正) and returns an unstored command with the form, its facts and its
 // identity numbers; all are empty if nothing has changed. The caller has checked that the resident may answer the task.
-func (s *Service) PrepareResidentCorrection(ctx context.Context, desk record.Desk, t record.Task, form json.RawMessage) (record.Command, error) {
+func (s *Service) PrepareResidentSupplement(ctx context.Context, desk record.Desk, t record.Task, form json.RawMessage) (record.Command, error) {
 	m, err := s.loadFrom(ctx, desk)
 	if err != nil {
 		return record.Command{}, err
 	}
 	m.who = access.From(ctx)
-	c, err := s.checkCorrectedForm(ctx, m, t, form)
+	c, err := s.checkEditedForm(ctx, m, t, form)
 	if err == nil && !c.check.OK {
 		err = blockedFilingError(c.check)
 	}

@@ -14,8 +14,8 @@ import (
 
 func TestCorrection_TheReasonComesFirst(t *testing.T) {
 	t.Parallel()
-	w := servertest.Correcting(t)
-	d := servertest.Read[cases.TaskDetail](t, w.As("clerk").Do(http.MethodGet, w.TaskPath(servertest.CorrectionID), nil))
+	w := servertest.Supplementing(t)
+	d := servertest.Read[cases.TaskDetail](t, w.As("clerk").Do(http.MethodGet, w.TaskPath(servertest.SupplementID), nil))
 	require.Equal(t, &cases.Asked{By: "示例-李四", How: "退回补正", Text: "事项写得不清", Disputed: []string{"title"}}, d.Task.Asked)
 	require.True(t, d.Actions[0].Needs.Form)
 }
@@ -23,8 +23,8 @@ func TestCorrection_TheReasonComesFirst(t *testing.T) {
 // Whoever is asked for an opinion (加签) is told by whom and what, before all else that led to the task.
 func TestAddedSigner_TheQuestionComesFirst(t *testing.T) {
 	t.Parallel()
-	w := servertest.Correcting(t)
-	signer := servertest.CorrectionTask()
+	w := servertest.Supplementing(t)
+	signer := servertest.SupplementTask()
 	signer.Task = servertest.SampleNumber + ".11"
 	signer.Parent, signer.Added = w.TaskID, "before"
 	adding := servertest.NewCommand("member", servertest.SampleNumber)
@@ -36,8 +36,8 @@ func TestAddedSigner_TheQuestionComesFirst(t *testing.T) {
 
 func TestCorrection_OfTheApplicationItself(t *testing.T) {
 	t.Parallel()
-	w := servertest.Correcting(t)
-	path := w.TaskPath(servertest.CorrectionID)
+	w := servertest.Supplementing(t)
+	path := w.TaskPath(servertest.SupplementID)
 	submit := func(form string) map[string]any {
 		body := map[string]any{"action": "answer", "answer": "submit", "opinion": "已更正"}
 		if form != "" {
@@ -68,7 +68,7 @@ func TestCorrection_OfTheApplicationItself(t *testing.T) {
 
 func TestCorrection_NamesWhatIsDisputed(t *testing.T) {
 	t.Parallel()
-	w := servertest.Correcting(t)
+	w := servertest.Supplementing(t)
 	c := w.As("member")
 	path := w.TaskPath(w.TaskID) + "/actions"
 	body := map[string]any{"action": "answer", "answer": "supplement", "opinion": "请更正", "disputed": []string{"nothing"}}

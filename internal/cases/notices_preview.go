@@ -60,7 +60,7 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 		}
 		form = written.Form
 		if len(m.proc.Computed) > 0 {
-			corrected, err := s.checkCorrectedForm(ctx, m, t, sent)
+			corrected, err := s.checkEditedForm(ctx, m, t, sent)
 			if err != nil {
 				return nil, err
 			}
@@ -72,7 +72,7 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 			}
 		}
 	}
-	filed, _, err := intake.File(ctx, form, m.correctionFiler(t), m.actTime())
+	filed, _, err := intake.File(ctx, form, m.formFiler(t), m.actTime())
 	if procedure.AsError(err) != nil { // it is not filled in far enough: the check says where
 		return previews, nil
 	}

@@ -27,7 +27,7 @@ func TestPrivateFields(t *testing.T) {
 	correction := servertest.NewCommand("clerk", number)
 	correction.Fields = json.RawMessage(form)
 	w.RecordCommand(correction, procedure.TaskAnswered, procedure.Answered{
-		Task: w.OpenTask(number, servertest.CorrectionTask()), Label: "提交", Amends: &procedure.Amends{Version: 2, Title: "路灯不亮"},
+		Task: w.OpenTask(number, servertest.SupplementTask()), Label: "提交", Amends: &procedure.Amends{Version: 2, Title: "路灯不亮"},
 	})
 	hashes := servertest.Ask[string](w, "SELECT group_concat(hash, '|') FROM (SELECT hash FROM events UNION SELECT form_hash FROM filings)")
 

@@ -44,7 +44,7 @@ func (s *Service) loadParties(ctx context.Context, kind procedure.Procedure, num
 	if err != nil {
 		return nil, fmt.Errorf("parties of a case of %s: %w", kind.Kind, err)
 	}
-	return s.withFormerStaff(ctx, number, parties)
+	return s.withPastStaff(ctx, number, parties)
 }
 
 // stageRecusal returns who is excluded from a stage. Depending on the stage, these are the applicant, the parties to the case, the users
@@ -166,7 +166,7 @@ func (m Loaded) checkServerRules(c procedure.Command) *procedure.Error {
 			t.Title, t.Holder.Role.Title())
 	}
 	// The form of an answer is in force at once, and an optional stage can end before the added signer has acted.
-	if stage, _ := m.proc.Stage(t.Stage); c.Action == procedure.ActAddAfter && (stage.Irrevocable || stage.Optional && stage.Corrects) {
+	if stage, _ := m.proc.Stage(t.Stage); c.Action == procedure.ActAddAfter && (stage.Irrevocable || stage.Optional && stage.EditsForm) {
 		return procedure.NoSignerAfter(stage)
 	}
 	return m.checkTaskRecusal(t)

@@ -20,7 +20,7 @@ func (s *Service) describeCase(ctx context.Context, m Loaded, waits []record.Wai
 	}
 	now := s.Clock.Now()
 	sit := procedure.Situation{Now: now, State: m.Case.State, Ending: m.proc.Ending(m.Case.State), Result: m.Case.NotedResult(),
-		Closed: m.Case.ClosedAt, Still: m.Case.Suspended, AtOnce: m.proc.AtOnce, Reason: m.findRefusalReason()}
+		Closed: m.Case.ClosedAt, Suspended: m.Case.Suspended, AtOnce: m.proc.AtOnce, Reason: m.findRefusalReason()}
 	for _, t := range m.Tasks {
 		if !t.Unfinished() || t.Optional || m.waitsForCorrection(t) {
 			continue
@@ -53,10 +53,10 @@ func (s *Service) describeCase(ctx context.Context, m Loaded, waits []record.Wai
 				Begins: begins})
 		}
 	}
-	if len(sit.Open) == 0 && sit.Still == nil && slices.ContainsFunc(waits, isOpenWaitForChild) {
+	if len(sit.Open) == 0 && sit.Suspended == nil && slices.ContainsFunc(waits, isOpenWaitForChild) {
 		return s.describeAwaitedChild(ctx, m, sit.Say())
 	}
-	if len(sit.Open) == 0 && sit.Still == nil && sit.Pause == nil && m.Case.State.Open() {
+	if len(sit.Open) == 0 && sit.Suspended == nil && sit.Pause == nil && m.Case.State.Open() {
 		if said, named := describePlannedStart(m.proc, waits, now); named {
 			return said, nil
 		}
@@ -183,7 +183,7 @@ func (s *Service) pendingTask(t record.Task, cal *calendar.Calendar) procedure.P
 	expected, _ := calendar.ParseDate(t.Expected) // zero if it has none
 	return procedure.Pending{
 		Holder: t.Holder, Stage: t.Stage, Title: t.Title, Does: t.Asks(), Due: t.Due, Card: t.Card, Escalated: t.Escalated,
-		Unmanned: t.Unmanned, Blocked: t.State == record.TaskBlocked, Still: t.Suspended, Left: s.TaskLeft(t, cal),
+		Unmanned: t.Unmanned, Blocked: t.State == record.TaskBlocked, Suspended: t.Suspended, Left: s.TaskLeft(t, cal),
 		Recused: t.AllRecused, Delay: s.inheritedDelay(t, cal), Expected: expected, Optional: t.Optional,
 	}
 }

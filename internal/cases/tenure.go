@@ -59,9 +59,9 @@ func (m Loaded) requireHolder(t record.Task) *procedure.Error {
 	return m.requirePost(procedure.Command{Action: procedure.ActAnswer, Task: t.ID, Actor: by})
 }
 
-// withFormerStaff returns parties, plus the users who have worked in a party's unit since the case was filed (only those of the
+// withPastStaff returns parties, plus the users who have worked in a party's unit since the case was filed (only those of the
 // party's name, if it has one). They stay parties when they leave the unit, or when it is merged.
-func (s *Service) withFormerStaff(ctx context.Context, number string, parties []procedure.Party) ([]procedure.Party, error) {
+func (s *Service) withPastStaff(ctx context.Context, number string, parties []procedure.Party) ([]procedure.Party, error) {
 	all := slices.Clone(parties)
 	staff := map[string][]record.User{}
 	for _, party := range parties {

@@ -63,7 +63,7 @@ func (m Loaded) strictnessTowardsApplicant(t record.Task, stage procedure.Stage)
 	switch {
 	case stage.Seat.Role != procedure.Witness:
 		return access.RefuseNever
-	case t.Sign.IsCosigned(), m.proc.Definition != "" && !stage.Corrects: // the witness signs, and enters no count
+	case t.Sign.IsCosigned(), m.proc.Definition != "" && !stage.EditsForm: // the witness signs, and enters no count
 		return access.RefuseResets
 	}
 	return access.RefuseAlways

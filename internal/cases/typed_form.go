@@ -33,7 +33,7 @@ func (s *Service) TypedForm(ctx context.Context, number, stage string, typed jso
 		return TypedForm{}, no
 	}
 	if !m.takesForm(t) {
-		return TypedForm{}, errNoCorrection
+		return TypedForm{}, errUnexpectedForm
 	}
 	stored, err := s.Reader.CaseForm(ctx, number)
 	if err != nil {

@@ -79,7 +79,7 @@ func (s *Service) recheckApproval(ctx context.Context, t record.Task, c procedur
 	return err
 }
 
-// lastApplicationCommand returns the id of the command that last wrote the whole application: a correction, or else the filing.
+// lastApplicationCommand returns the id of the command that last wrote the whole application: a supplement, or else the filing.
 func (m Loaded) lastApplicationCommand(filing record.Filing) string {
 	for i, v := range slices.Backward(filing.Versions) {
 		stage, _ := m.proc.Stage(v.Stage)

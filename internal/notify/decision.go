@@ -42,7 +42,7 @@ func (s CaseState) passesReview(t record.Task) bool {
 	returns := func(o procedure.Option) bool { return slices.ContainsFunc(o.Then, isEarlier) }
 	return !returns(o) && !slices.ContainsFunc(o.Then, func(name string) bool {
 		next, _ := s.Procedure.Stage(name)
-		return next.Corrects && slices.ContainsFunc(next.Options, returns)
+		return next.EditsForm && slices.ContainsFunc(next.Options, returns)
 	})
 }
 

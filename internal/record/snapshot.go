@@ -14,7 +14,7 @@ func (d Desk) Snapshot(of procedure.Procedure, clocks []Deadline, now time.Time)
 	k := d.Case
 	of.Confined = k.Confined // a migration does not change it
 	snapshot := procedure.Snapshot{
-		Of: of, Now: now, State: k.State, Still: k.Suspended, Applicant: k.UnitName, Joined: k.JoinedTo != "", Correction: k.Correction,
+		Procedure: of, Now: now, State: k.State, Suspended: k.Suspended, Applicant: k.UnitName, Joined: k.JoinedTo != "", Correction: k.Correction,
 		Initiator: procedure.Actor{User: k.Initiator, Name: k.InitiatorName, Unit: k.Unit, Role: k.InitiatorRole},
 		Sealed:    of.Sealed != "" && k.State == procedure.Executing,
 
@@ -116,8 +116,8 @@ func (t Task) taskSnapshot(of procedure.Procedure, round int64) procedure.TaskSn
 		Task: t.ID, Lane: t.Lane, Parent: t.Parent, Added: t.Added, Stage: stage, Options: t.Options, Round: round, Holder: t.Holder, Owner: t.Owner,
 		Live: t.Unfinished(), Blocked: t.State == TaskBlocked, Done: t.State == TaskDone, Answer: t.Answer, Label: t.Label,
 		User: t.ActorUser, For: t.ActorFor, Name: t.ActorName, Shut: t.WhyClosed,
-		Corrects: stage.Corrects && t.Added == "" && t.Owner == nil,
-		Nudges:   t.UrgedToday, Unmanned: t.Unmanned,
+		EditsForm: stage.EditsForm && t.Added == "" && t.Owner == nil,
+		Nudges:    t.UrgedToday, Unmanned: t.Unmanned,
 	}
 	if t.ToldAt != nil {
 		u.Told = *t.ToldAt

@@ -60,8 +60,8 @@ var (
 			{Answer: procedure.Supplement, Label: "退回申请单位补正（暂停计时）", Effect: procedure.Forward, Opinion: true, Then: []string{"correction"}},
 			{Answer: procedure.Refuse, Label: "不予受理", After: "办件结束，申请单位可以看到理由", Effect: procedure.Stop, Opinion: true, Danger: true},
 		}}
-	Correction = procedure.Stage{Name: "correction", Title: "补正材料", Segment: "受理", Does: "补正材料", CanTakeBack: true,
-		Editing: procedure.Editing{Corrects: true, Writes: []string{procedure.Application}}, Halts: AcceptanceClock,
+	Supplement = procedure.Stage{Name: "correction", Title: "补正材料", Segment: "受理", Does: "补正材料", CanTakeBack: true,
+		Editing: procedure.Editing{EditsForm: true, Writes: []string{procedure.Application}}, Halts: AcceptanceClock,
 		Basis: procedure.Basis{Text: "补正期间不计入审查期限", Tag: "D"}, Seat: applicant, EscalateTo: head,
 		Undated: "补正没有法定期限，审查期限在此期间暂停计时",
 		Options: []procedure.Option{
@@ -89,7 +89,7 @@ var (
 		}}
 	// With 附条件准入 the meeting may change the scope. All that follows reads the form in force, and the earlier version stays on record.
 	Decision = procedure.Stage{Name: "decision", Title: "联席会议审定", Segment: "审定", Does: "审定",
-		Editing: procedure.Editing{Corrects: true,
+		Editing: procedure.Editing{EditsForm: true,
 			Writes: []string{"content", "communities", "term", "start", "end", "fen", "payer", "systems", "demands"}, Decides: true},
 		Basis: procedure.Basis{Text: "本平台设定：自受理起 15 个工作日内由联席会议审定", Tag: "D", Figure: DecisionPeriod},
 		Seat:  procedure.Seat{Role: procedure.JointMeeting, Where: procedure.AtDistrict},
@@ -178,7 +178,7 @@ func Procedure() procedure.Procedure {
 		Bears:      &procedure.Bears{Stage: Handover.Name, Answer: procedure.Received},
 		FieldRules: procedure.FieldRules{Fixed: []string{"urgent", "reapplies"}},
 		Decides:    []string{"准入办受理", "街道、社区填报意见", "六部门会签评估", "准入联席会议审定"},
-		Stages: []procedure.Stage{FormalReview, Correction, StreetHearing, CommunityHearing, JointReview, Decision, Publication,
+		Stages: []procedure.Stage{FormalReview, Supplement, StreetHearing, CommunityHearing, JointReview, Decision, Publication,
 			Funding, Handover, Progress, Inquiry},
 		Graph: flowchart,
 		Elsewhere: []string{

@@ -26,7 +26,7 @@ type Context struct {
 	Uncovered map[string][]string
 	// Earlier holds, by number, the cases that Form.Renews and Form.Reapplies name, if the applicant's unit filed them.
 	Earlier map[string]Earlier
-	// Filed is the filing day of a form under correction (补正), from which its lead time counts. It is zero for a new form.
+	// Filed is the filing day of a form that is being supplemented (补正), from which its lead time counts. It is zero for a new form.
 	Filed calendar.Date
 }
 

@@ -14,7 +14,7 @@ var AssessedFields = []string{"legal", "need", "content", "not_negative", "term"
 func corrections() procedure.CorrectionRules {
 	return procedure.CorrectionRules{
 		Clerical: []string{"contact"},
-		Sections: [][]string{{FormalReview.Name, Correction.Name, StreetHearing.Name, CommunityHearing.Name, JointReview.Name,
+		Sections: [][]string{{FormalReview.Name, Supplement.Name, StreetHearing.Name, CommunityHearing.Name, JointReview.Name,
 			Decision.Name, Publication.Name, Funding.Name}},
 		Consequences: []procedure.Consequence{{ // the meeting decides only after every community has been heard
 			Trigger: procedure.Trigger{Fields: []string{"communities"}, Once: procedure.OnceEntered(CommunityHearing.Name)},

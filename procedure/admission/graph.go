@@ -6,8 +6,8 @@ import (
 )
 
 var flowchart = graph.New(
-	graph.Step(FormalReview).On(procedure.Supplement, Correction.Name).Ends(procedure.Refuse, procedure.Refused, "不予受理"),
-	graph.Step(Correction).Exception().Then(FormalReview.Name).Ends(procedure.Abandon, procedure.Withdrawn, "放弃补正"),
+	graph.Step(FormalReview).On(procedure.Supplement, Supplement.Name).Ends(procedure.Refuse, procedure.Refused, "不予受理"),
+	graph.Step(Supplement).Exception().Then(FormalReview.Name).Ends(procedure.Abandon, procedure.Withdrawn, "放弃补正"),
 	graph.Together(graph.Step(StreetHearing), graph.Step(CommunityHearing)),
 	graph.Step(JointReview).On(procedure.Return, FormalReview.Name),
 	graph.Step(Decision).On(procedure.Return, FormalReview.Name).Ends(procedure.Object, procedure.Rejected, "不予准入"),

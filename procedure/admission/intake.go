@@ -140,7 +140,7 @@ func (i intake) loadEarlierCases(ctx context.Context, f Form, who procedure.File
 	return found, nil
 }
 
-// filedOn returns the day on which an application under correction was filed, or the zero date for a new one.
+// filedOn returns the day on which an application that is edited was filed, or the zero date for a new one.
 func filedOn(who procedure.Filer) calendar.Date {
 	if who.Filed.IsZero() {
 		return calendar.Date{}

@@ -40,7 +40,7 @@ func (s *State) applyEvent(m procedure.Moment, payload any) error {
 			s.applied = m.Fields
 		}
 	case procedure.Answered:
-		if p.Stage == Correction.Name && p.Amends != nil {
+		if p.Stage == Supplement.Name && p.Amends != nil {
 			s.applied, s.appliedAt = m.Fields, m.Seq
 		}
 		if p.Stage == Decision.Name {

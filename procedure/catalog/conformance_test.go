@@ -50,8 +50,8 @@ func lawful() procedure.Procedure {
 			"parts":{"items":{"properties":{"fen":{"type":"integer","title":"金额"}}}}}}`),
 		Stages: []procedure.Stage{
 			{Name: "review", Seat: street, Options: append(slices.Clone(submit), procedure.Option{Answer: procedure.Object, Effect: procedure.Stop})},
-			{Name: "report", Editing: procedure.Editing{Corrects: true, Asks: []string{"parts"}}, Options: submit},
-			{Name: "move", Seat: street, Editing: procedure.Editing{Corrects: true, Writes: []string{"day"}},
+			{Name: "report", Editing: procedure.Editing{EditsForm: true, Asks: []string{"parts"}}, Options: submit},
+			{Name: "move", Seat: street, Editing: procedure.Editing{EditsForm: true, Writes: []string{"day"}},
 				Optional: true, Binding: true, Options: procedure.AmendmentOptions("改期"),
 				Amends: &procedure.Amendment{During: []string{"review"}, Closed: "请重新申请"}},
 		}}
@@ -69,7 +69,7 @@ func TestConformance_FindsPlantedViolations(t *testing.T) {
 	for want, plant := range map[string]func(*P){
 		"move writes hour, which the form does not have": func(p *P) { p.Stages[move].Writes = []string{"hour"} },
 		"report lists settled fields":                    func(p *P) { p.Stages[report].Settled = []string{"day"} },
-		"review takes the form exactly when":             func(p *P) { p.Stages[review].Corrects = true },
+		"review takes the form exactly when":             func(p *P) { p.Stages[review].EditsForm = true },
 		"report writes day again after the filing":       func(p *P) { p.Stages[report].Writes = []string{"day"} },
 		"move must take the form, be optional":           func(p *P) { p.Stages[move].Optional = false },
 		"move has no decider":                            func(p *P) { p.Stages[move].Seat = procedure.Seat{} },

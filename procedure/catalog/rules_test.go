@@ -88,12 +88,12 @@ func (s *subject) declaredWrites() {
 		switch {
 		case stage.Settled != nil:
 			s.fault("%s lists settled fields: declare what it writes", stage.Name)
-		case stage.Corrects != (len(declared) > 0) && stage.Amends == nil:
+		case stage.EditsForm != (len(declared) > 0) && stage.Amends == nil:
 			s.fault("%s takes the form exactly when it declares fields", stage.Name)
 		}
 		for _, name := range slices.Sorted(maps.Keys(titles)) {
 			filed := slices.Contains(declared, procedure.Application) && slices.Contains(s.Writable(""), name)
-			if !stage.Corrects || filed || slices.Contains(declared, name) || slices.Contains(s.Computed, name) { // the intake replaces these
+			if !stage.EditsForm || filed || slices.Contains(declared, name) || slices.Contains(s.Computed, name) { // the intake replaces these
 				continue
 			}
 			w, err := s.Write(stage.Name, fmt.Appendf(nil, `{%q:"old"}`, name), fmt.Appendf(nil, `{%q:"new"}`, name))
@@ -131,7 +131,7 @@ func (s *subject) enteredOnce() {
 func (s *subject) namedAmendments() {
 	for _, stage := range s.Amendments() {
 		a := stage.Amends
-		if !stage.Corrects && !a.Executing || !stage.Optional || !stage.Binding {
+		if !stage.EditsForm && !a.Executing || !stage.Optional || !stage.Binding {
 			s.fault("the amendment %s must take the form, be optional and be binding", stage.Name)
 		}
 		for _, seat := range append(slices.Collect(maps.Values(a.Deciders)), stage.Seat) {
@@ -248,7 +248,7 @@ func (s *subject) refusedAtTheDoor(name, value string) bool {
 		return fmt.Sprintf(`{%q:%s}`, path[0], nest(f.Properties[path[0]], path[1:]))
 	}
 	p, path := s.Procedure, strings.Split(name, ".")
-	p.Stages = []procedure.Stage{{Name: "any", Editing: procedure.Editing{Corrects: true, Writes: path[:1]}}}
+	p.Stages = []procedure.Stage{{Name: "any", Editing: procedure.Editing{EditsForm: true, Writes: path[:1]}}}
 	w, err := p.Write("any", []byte(`{}`), []byte(nest(root, path)))
 	return err == nil && len(w.Refused) == 1
 }

@@ -56,7 +56,7 @@ var (
 			{Answer: procedure.Object, Label: "暂不修订", Effect: procedure.Stop, Opinion: true, Danger: true},
 		}}
 	Draft = procedure.Stage{Name: "draft", Title: "定稿", Segment: "起草", Does: "汇总意见，写定公约文本", Binding: true,
-		Editing: procedure.Editing{Corrects: true, Asks: []string{"body"}, Writes: []string{procedure.Application}},
+		Editing: procedure.Editing{EditsForm: true, Asks: []string{"body"}, Writes: []string{procedure.Application}},
 		Basis:   procedure.Basis{Text: "本平台设定：汇总居民的意见，写定文本，再通知会议", Tag: "D"},
 		Seat:    committee, EscalateTo: street, Undated: "意见多少不一，定稿没有统一的期限",
 		Options: []procedure.Option{
@@ -64,7 +64,7 @@ var (
 			{Answer: procedure.Abandon, Label: "不再修订", Said: "不再修订", Effect: procedure.Stop, Opinion: true, Danger: true},
 		}}
 	Assembly = procedure.Stage{Name: "assembly", Title: "会议决定", Segment: "决定", Does: "召开会议，登记到会和同意的人数", Binding: true,
-		Editing: procedure.Editing{Corrects: true, Asks: []string{"held", "eligible", "present", "yes"}, Anew: true},
+		Editing: procedure.Editing{EditsForm: true, Asks: []string{"held", "eligible", "present", "yes"}, Anew: true},
 		Basis:   procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第二十七条、第二十九条、第三十条：居民会议过半数到会，或者受其授权的居民代表会议三分之二以上到会，到会的过半数同意", Tag: "T"},
 		Seat:    committee, EscalateTo: street, Undated: "通知期满后召开，哪一天由居民委员会定", Lengthy: true,
 		Options: []procedure.Option{

@@ -23,7 +23,7 @@ var (
 	Renomination = procedure.Stage{Name: "renomination", Title: "补充提名", Segment: "候选人", Does: "登记补充提名的人", Undated: "须在投票以前办完",
 		Basis: procedure.DefaultBasis(provisionRenomination, "候选人不够的，依次递补或者补充提名"),
 		Seat:  organisers, EscalateTo: street,
-		Editing:     procedure.Editing{Corrects: true, Writes: []string{"people", "withdrawn", "deceased", "reinstated"}},
+		Editing:     procedure.Editing{EditsForm: true, Writes: []string{"people", "withdrawn", "deceased", "reinstated"}},
 		RecusalRule: candidatesRecuse,
 		Options:     []procedure.Option{{Answer: procedure.Submit, Label: "提交资格审查", Effect: procedure.Forward, Then: []string{"revetting"}}}}
 	Revetting = asVettingStage(procedure.Stage{Name: "revetting", Title: "补充提名审查", Segment: "候选人", Does: "审查补充提名的人的资格", Undated: "须在投票以前办完",

@@ -14,7 +14,7 @@ import (
 var Disqualify = procedure.Stage{Name: "disqualify", Title: "取消候选人资格", Segment: "候选人", Does: "取消审查以后发现不合格的人的资格，或者撤销这样的决定",
 	Undated: "发现了才办理，到备案为止", Seat: street, RecusalRule: communityRecuses,
 	Basis:    procedure.Basis{Text: "本平台设定：审查以后发现不具备资格的，由街道取消资格并公布", Tag: string(rules.Default)},
-	Editing:  procedure.Editing{Corrects: true, Asks: []string{"checks"}, Anew: true},
+	Editing:  procedure.Editing{EditsForm: true, Asks: []string{"checks"}, Anew: true},
 	Optional: true, Binding: true, Options: procedure.AmendmentOptions("写明依据的文书，公布决定"),
 	Amends: &procedure.Amendment{
 		During: []string{Nominees.Name, WaitObjections, WaitRollAnswers, Objections.Name, Preselection.Name, Final.Name, StandDown.Name,

@@ -56,17 +56,17 @@ var (
 		Options: []procedure.Option{{Answer: procedure.Publish, Label: "写明审计结果并公布", Effect: procedure.Forward, Opinion: true}}}
 	Committee = procedure.Stage{Name: "committee", Title: "选举委员会", Segment: "筹备", Does: "推选居民选举委员会，登记并公布名单", Undated: undatedPlanned,
 		Basis: legalBasis(lawCommittee+"第十五条", "T"), Seat: Outgoing, EscalateTo: street,
-		Editing: procedure.Editing{Corrects: true, Asks: []string{"organisers", "reserves", "meetings"}},
+		Editing: procedure.Editing{EditsForm: true, Asks: []string{"organisers", "reserves", "meetings"}},
 		Options: singleSubmitOption("公布选举委员会名单")}
 	Method = procedure.Stage{Name: "method", Title: "选举办法", Segment: "筹备", Does: "提请居民（代表）会议通过选举办法，登记方式和名额", Undated: undatedPlanned,
 		Basis: legalBasis(lawCommittee+"第十四条", "T"), Seat: organisers, EscalateTo: street,
-		Editing: procedure.Editing{Corrects: true, Asks: []string{"meetings", "mode", "chairs", "vices", "members", "delegates"}},
+		Editing: procedure.Editing{EditsForm: true, Asks: []string{"meetings", "mode", "chairs", "vices", "members", "delegates"}},
 		Options: singleSubmitOption("办法已通过，公布选民登记公告")}
 
 	Roll = procedure.Stage{Name: "roll", Title: "选民名单", Segment: "登记", Does: "核定并公布选民名单", Undated: undatedPlanned,
 		RecusalRule: candidatesRecuse,
 		Basis:       legalBasis(lawCommittee+"第十六条、第十七条", "T"), Seat: organisers, EscalateTo: street,
-		Editing: procedure.Editing{Corrects: true, Asks: []string{"voters", "representatives", "women"}},
+		Editing: procedure.Editing{EditsForm: true, Asks: []string{"voters", "representatives", "women"}},
 		Options: singleSubmitOption("公布选民名单")}
 	Objections = procedure.Stage{Name: "decision", Title: "名单申诉", Segment: "登记", Does: "答复对选民名单的申诉，公布更正", Undated: undatedPlanned,
 		RecusalRule: candidatesRecuse,
@@ -79,7 +79,7 @@ var (
 	Nomination = procedure.Stage{Name: "nomination", Title: "提名", Segment: "候选人", Does: "登记被提名人", Undated: undatedPlanned,
 		RecusalRule: candidatesRecuse, OptionalDuring: WaitNominations,
 		Basis: legalBasis(lawCommittee+"第十八条", "T"), Seat: organisers, EscalateTo: street,
-		Editing: procedure.Editing{Corrects: true, Asks: []string{"people"}, Writes: []string{"withdrawn", "deceased", "reinstated"}},
+		Editing: procedure.Editing{EditsForm: true, Asks: []string{"people"}, Writes: []string{"withdrawn", "deceased", "reinstated"}},
 		Options: singleSubmitOption("提交资格审查")}
 	Vetting = asVettingStage(procedure.Stage{Name: "vetting", Title: "资格审查", Segment: "候选人", Does: "审查被提名人的资格，合格的随即公布", Undated: undatedPlanned,
 		RecusalRule: communityRecuses,
@@ -88,13 +88,13 @@ var (
 			sendBackOption("nomination"),
 		}})
 	Preselection = procedure.Stage{Name: "preselection", Title: "预选", Segment: "候选人", Does: "组织预选，登记每个人的得票", Undated: undatedPlanned,
-		Editing: procedure.Editing{Corrects: true, Asks: []string{"pre_issued", "pre_returned", "pre_votes"}, Anew: true,
+		Editing: procedure.Editing{EditsForm: true, Asks: []string{"pre_issued", "pre_returned", "pre_votes"}, Anew: true,
 			Writes: []string{"people"}, FormOptional: true}, RecusalRule: candidatesRecuse,
 		Basis: procedure.DefaultBasis(provisionPreselection, "被提名人过多的，先预选"), Seat: organisers, EscalateTo: street,
 		Options: singleSubmitOption("登记预选结果")}
 	Final = procedure.Stage{Name: "final", Title: "正式候选人和投票安排", Segment: "候选人", Undated: undatedPlanned,
 		Does: "公布正式候选人，以及投票的时间、地点和方式",
-		Editing: procedure.Editing{Corrects: true, Asks: slices.Concat(Place.Asks, Proxies.Asks),
+		Editing: procedure.Editing{EditsForm: true, Asks: slices.Concat(Place.Asks, Proxies.Asks),
 			Writes: []string{"people", "withdrawn", "deceased"}},
 		RecusalRule: candidatesRecuse,
 		Basis:       procedure.DefaultBasis("final_notice", "选举日的 5 日前公布"), Seat: organisers, EscalateTo: street,
@@ -104,12 +104,12 @@ var (
 	Place = procedure.Stage{Name: "place", Title: "投票安排", Segment: "投票", Does: "公布投票的时间、地点和方式", Undated: undatedPlanned,
 		RecusalRule: candidatesRecuse, OptionalDuring: WaitPlace,
 		Basis: procedure.DefaultBasis("place_notice", "选举日的 5 日前公布"),
-		Seat:  organisers, EscalateTo: street, Editing: procedure.Editing{Corrects: true, Asks: []string{"hours", "stations", "staff"}},
+		Seat:  organisers, EscalateTo: street, Editing: procedure.Editing{EditsForm: true, Asks: []string{"hours", "stations", "staff"}},
 		Options: singleSubmitOption("公布投票时间和地点")}
 	Proxies = procedure.Stage{Name: "proxies", Title: "委托投票", Segment: "投票", Does: "核对并公布委托投票名单", Undated: undatedPlanned,
 		RecusalRule: candidatesRecuse, OptionalDuring: WaitProxies,
 		Basis: legalBasis(lawCommittee+"第十九条", "T"), Seat: organisers, EscalateTo: street,
-		Editing: procedure.Editing{Corrects: true, Asks: []string{"proxies"}}, Options: singleSubmitOption("公布委托投票名单")}
+		Editing: procedure.Editing{EditsForm: true, Asks: []string{"proxies"}}, Options: singleSubmitOption("公布委托投票名单")}
 	// Meeting is held while the polling is prepared. It has no notice of its own: what was asked and answered stays on record.
 	Meeting = procedure.Stage{Name: "candidates_meeting", Title: "候选人见面会", Segment: "投票", Does: "组织候选人与居民见面，回答居民的问题", Undated: undatedPlanned,
 		RecusalRule: candidatesRecuse,
@@ -129,11 +129,11 @@ var (
 		NoEarlierDay: true,
 		RecusalRule:  candidatesRecuse,
 		Basis:        procedure.DefaultBasis("second_ballot", "当日或者选举日后 10 日内"), Seat: organisers, EscalateTo: street,
-		Editing: procedure.Editing{Corrects: true, Asks: []string{"next", "runners"}, Writes: []string{"hours"}},
+		Editing: procedure.Editing{EditsForm: true, Asks: []string{"next", "runners"}, Writes: []string{"hours"}},
 		Reviews: []string{}, Options: withNominateOption(singleSubmitOption("公布再次投票的日期"), "候选人不够，先补充提名")}
 	NewDay = procedure.Stage{Name: "new_day", Title: "另定选举日", Segment: "投票", Does: "另定选举日并公布", Undated: "法律没有规定期限",
 		NoEarlierDay: true,
-		Editing:      procedure.Editing{Corrects: true, Writes: []string{"day"}}, RecusalRule: candidatesRecuse,
+		Editing:      procedure.Editing{EditsForm: true, Writes: []string{"day"}}, RecusalRule: candidatesRecuse,
 		Basis: legalBasis(lawCommittee+"第十九条", "T"), Seat: street, Options: singleSubmitOption("公布新的选举日")}
 
 	Review = procedure.Stage{Name: electing.ReviewStage, Title: "备案", Segment: "交接", Does: "备案，颁发当选证书", Undated: "法律要求及时办理",
@@ -149,7 +149,7 @@ var (
 	Bar = procedure.Stage{Name: "bar", Title: "当选无效", Segment: "交接", Does: "登记当选无效的人", Undated: "法律要求及时办理",
 		RecusalRule: communityRecuses,
 		Basis:       legalBasis(lawCommittee+"第二十二条", "T"), Seat: street,
-		Editing: procedure.Editing{Corrects: true, Asks: []string{"barred"}, Irrevocable: true},
+		Editing: procedure.Editing{EditsForm: true, Asks: []string{"barred"}, Irrevocable: true},
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "写明理由，随当选无效一并公布", Effect: procedure.Forward, Opinion: true, Then: []string{"review"}},
 			{Answer: procedure.Abandon, Label: "没有人当选无效，回到备案", Said: "没有人当选无效", Effect: procedure.Stop, Opinion: true, After: "结果不变，街道备案"},
@@ -159,7 +159,7 @@ var (
 		Basis: legalBasis(lawCommittee+"第二十五条", "T"), Seat: Outgoing, EscalateTo: street, Options: singleSubmitOption("已移交，各方签字的清单随附")}
 	Leaders = procedure.Stage{Name: "leaders", Title: "小组长和监督委员会", Segment: "交接", Does: "推选居民小组长和居务监督委员会，公布监督委员会名单（小组长名单另行张贴）", Undated: undatedPlanned,
 		Basis: procedure.DefaultBasis("leaders", "新一届居民委员会产生后 15 日内"),
-		Seat:  Outgoing, EscalateTo: street, Editing: procedure.Editing{Corrects: true, Asks: []string{"supervisors"}},
+		Seat:  Outgoing, EscalateTo: street, Editing: procedure.Editing{EditsForm: true, Asks: []string{"supervisors"}},
 		Options: singleSubmitOption("公布名单")}
 )
 

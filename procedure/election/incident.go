@@ -59,7 +59,7 @@ var districtOffice = procedure.Seat{Role: procedure.GovernmentOffice, Where: pro
 var PollRuling = procedure.Stage{Name: "poll_ruling", Title: "中止投票的处理", Segment: "投票", Does: "决定中止的投票是恢复、作废还是重新进行", Undated: "法律没有规定期限，应当尽快决定",
 	Basis: procedure.DefaultBasis(BoxDeciderFigure, "没有查到规定，中止的投票由街道决定恢复、作废或者重新进行；由谁决定可以在规则包里改"),
 	Seat:  street,
-	Editing: procedure.Editing{Corrects: true,
+	Editing: procedure.Editing{EditsForm: true,
 		Asks: []string{"boxes", "every_box", "outcome", "poll_day", "poll_hours", "poll_open", "box_voters"}, Anew: true,
 		Irrevocable: true}, Binding: true, RecusalRule: communityRecuses,
 	Options: []procedure.Option{{Answer: procedure.Submit, Label: "写明理由，公布处理决定", Said: "已决定", Effect: procedure.Forward, Opinion: true, After: "决定立即生效并公布"}}}
@@ -91,7 +91,7 @@ const afterResult = "投票开始以后、监票人确认结果以前才能办�
 func incidentStage(m electing.Measure, title, does, figure, basis string, asks, during []string, closed string) procedure.Stage {
 	s := procedure.Stage{Name: string(m), Title: title, Segment: "投票", Does: does, Undated: "发生了才办理",
 		Basis: procedure.DefaultBasis(figure, basis+"；由谁决定可以在规则包里改"),
-		Seat:  organisers, EscalateTo: street, Editing: procedure.Editing{Corrects: true, Asks: asks, Anew: m != electing.AddStation},
+		Seat:  organisers, EscalateTo: street, Editing: procedure.Editing{EditsForm: true, Asks: asks, Anew: m != electing.AddStation},
 		Optional: true, Binding: true, RecusalRule: candidatesRecuse,
 		Options: procedure.AmendmentOptions("写明理由，" + does),
 		Amends:  &procedure.Amendment{During: during, Closed: closed, Figure: figure, Deciders: map[int64]procedure.Seat{0: organisers, 1: street}}}

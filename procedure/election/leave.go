@@ -20,7 +20,7 @@ const SameDay int64 = 1
 // newLeaveStage makes s an amendment that records a withdrawal or death. It is allowed in the stages during; closed is the refusal's text.
 func newLeaveStage(s procedure.Stage, closed string, during ...string) procedure.Stage {
 	s.Segment, s.Undated, s.Seat, s.RecusalRule = "投票", "有人退出或者去世才办理", organisers, candidatesRecuse
-	s.Corrects, s.Optional, s.Binding, s.Writes = true, true, true, append([]string{"withdrawn", "deceased"}, s.Writes...)
+	s.EditsForm, s.Optional, s.Binding, s.Writes = true, true, true, append([]string{"withdrawn", "deceased"}, s.Writes...)
 	s.Options = procedure.AmendmentOptions("写明情况，公布变动")
 	s.Amends = &procedure.Amendment{During: during, Closed: closed, Figure: "leave_decider",
 		Deciders: map[int64]procedure.Seat{StreetDecides: street, OrganisersDecide: organisers}}

@@ -34,7 +34,7 @@ const WaitNextBallot = "next_ballot"
 // MoveDay is the amendment that moves the election day before anybody has voted. After a vote that has failed, NewDay does.
 var MoveDay = procedure.Stage{Name: "move_day", Title: "变更选举日", Segment: "投票", Does: "写明理由，另定选举日并公布", Undated: "需要变更才办理，到投票日为止",
 	Basis: procedure.Basis{Text: "本平台设定：变更选举日须公告，各项法定期限不得缩短（" + lawCommittee + "第十七条）", Tag: string(rules.Default)},
-	Seat:  street, Editing: procedure.Editing{Corrects: true, Writes: []string{"day"}},
+	Seat:  street, Editing: procedure.Editing{EditsForm: true, Writes: []string{"day"}},
 	Optional: true, Binding: true, RecusalRule: candidatesRecuse,
 	Options: procedure.AmendmentOptions("写明理由，公布新的选举日"),
 	Amends: &procedure.Amendment{
@@ -49,7 +49,7 @@ var MoveDay = procedure.Stage{Name: "move_day", Title: "变更选举日", Segmen
 // MoveNext is the amendment that moves the announced day of another ballot.
 var MoveNext = procedure.Stage{Name: "move_next", Title: "再次投票改期", Segment: "投票", Does: "写明理由，另定再次投票的日期并公布", Undated: "需要改期才办理，到投票日为止",
 	Basis: procedure.DefaultBasis("second_ballot", "再次投票改期须公告，期限不变"),
-	Seat:  organisers, EscalateTo: street, Editing: procedure.Editing{Corrects: true, Writes: []string{"next", "hours"}},
+	Seat:  organisers, EscalateTo: street, Editing: procedure.Editing{EditsForm: true, Writes: []string{"next", "hours"}},
 	Optional: true, Binding: true, RecusalRule: candidatesRecuse,
 	Options: procedure.AmendmentOptions("写明理由，公布新的日期"),
 	Amends: &procedure.Amendment{During: []string{WaitNextBallot},

@@ -12,7 +12,7 @@ import (
 var ChangeOrganisers = procedure.Stage{Name: "change_organisers", Title: "选举委员会成员变动", Segment: "筹备",
 	Does: "从名单里删去不再担任的人，加上补推的人", Undated: "有缺额才办理", Basis: legalBasis(lawCommittee+"第十五条", "T"),
 	Seat: organisers, EscalateTo: street, RecusalRule: candidatesRecuse,
-	Editing:  procedure.Editing{Corrects: true, Writes: []string{"organisers", "reserves"}},
+	Editing:  procedure.Editing{EditsForm: true, Writes: []string{"organisers", "reserves"}},
 	Optional: true, Binding: true, Options: procedure.AmendmentOptions("写明原因和推选的会议，公布变动"),
 	Amends: &procedure.Amendment{
 		During: slices.Concat(fromRollToPoll, []string{Method.Name, WaitRegistration, Roll.Name, Count.Name, PollRuling.Name, WaitStationPoll,

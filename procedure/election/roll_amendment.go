@@ -28,7 +28,7 @@ var CorrectRoll = procedure.Stage{Name: electing.CorrectRollStage, Title: "更�
 	Undated: "有更正才办理，到投票日为止",
 	Basis:   procedure.Basis{Text: "本平台设定：选民名单公布以后到投票日以前，核实有误的可以更正并公布", Tag: string(rules.Default)},
 	Seat:    organisers, EscalateTo: street, RecusalRule: candidatesRecuse,
-	Editing: procedure.Editing{Corrects: true, Asks: []string{"struck_voters", "added_voters"},
+	Editing: procedure.Editing{EditsForm: true, Asks: []string{"struck_voters", "added_voters"},
 		Writes: []string{"representatives", "women"}},
 	Optional: true, Binding: true, Options: procedure.AmendmentOptions("写明核实的情况，公布更正"),
 	Amends: &procedure.Amendment{During: fromRollToPoll, Unless: []string{Roll.Name, WaitNextBallot}, Also: []procedure.Seat{street},

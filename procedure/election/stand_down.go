@@ -17,7 +17,7 @@ var StandDown = procedure.Stage{Name: "stand_down", Title: "候选人退出", Se
 	Undated: "有人退出才办理，到投票日自动结束",
 	Basis:   procedure.Basis{Text: "本平台设定：候选人书面退出，得票次多的递补，不够的补充提名；候选人仍须多于应选名额（" + lawCommittee + "第十八条）", Tag: string(rules.Default)},
 	Seat:    organisers, EscalateTo: street,
-	Editing:     procedure.Editing{Corrects: true, Asks: []string{"withdrawn", "deceased"}, Writes: []string{"people", "reinstated"}},
+	Editing:     procedure.Editing{EditsForm: true, Asks: []string{"withdrawn", "deceased"}, Writes: []string{"people", "reinstated"}},
 	RecusalRule: candidatesRecuse, Binding: true, Options: withoutOpinion(procedure.AmendmentOptions("公布候选人变动")),
 	Amends: &procedure.Amendment{
 		During: []string{Place.Name, Proxies.Name, Meeting.Name, WaitPolling, WaitNextBallot},

@@ -13,7 +13,7 @@ import (
 
 // asVettingStage makes a stage ask for a decision on each person. An answer without the form finds all of them eligible.
 func asVettingStage(s procedure.Stage) procedure.Stage {
-	s.Corrects, s.Anew, s.FormOptional, s.Asks, s.Writes = true, true, true, []string{"checks"}, []string{"checks"}
+	s.EditsForm, s.Anew, s.FormOptional, s.Asks, s.Writes = true, true, true, []string{"checks"}, []string{"checks"}
 	return s
 }
 

@@ -88,7 +88,7 @@ func (w Wait) End(values Values) time.Time {
 func (d *Definition) compileChange(s *Stage, out *procedure.Stage) {
 	if len(s.Updates) > 0 {
 		out.Writes = append(out.Writes, s.Updates...)
-		out.Corrects, out.Decides = true, true
+		out.EditsForm, out.Decides = true, true
 		out.Recomputes = slices.ContainsFunc(s.Updates, func(name string) bool { return slices.Contains(d.computedFields(), name) })
 		for i, a := range s.Answers {
 			out.Options[i].SkipsForm = out.Options[i].SkipsForm || a.Means == MeansRefusal || a.Means == MeansReturn

@@ -82,8 +82,8 @@ func (d *Definition) compileStage(list []Line, i int, around []Line) procedure.S
 	if s.Corrects {
 		out.Writes = []string{procedure.Application}
 	}
-	out.Corrects, out.Anew = s.Corrects || len(out.Asks) > 0, len(out.Asks) > 0 && !s.Corrects
-	out.Binding = s.Binding || out.Corrects || s.recordsPayment() || s.System != ""
+	out.EditsForm, out.Anew = s.Corrects || len(out.Asks) > 0, len(out.Asks) > 0 && !s.Corrects
+	out.Binding = s.Binding || out.EditsForm || s.recordsPayment() || s.System != ""
 	out.CanTakeBack = !out.Binding && s.Sign == procedure.Single
 	for _, a := range s.Answers {
 		o, next := d.compileOption(a, list, i, around)

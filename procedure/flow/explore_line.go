@@ -142,7 +142,7 @@ func (e *explorer) exploreStage(l Line, t trail, after func(trail, Result)) {
 		if a.Names != nil {
 			r.Named = procedure.Holder{Unit: "named", Role: a.Names.Role}
 		}
-		if stage.Corrects && stage.Options[n].TakesForm() {
+		if stage.EditsForm && stage.Options[n].TakesForm() {
 			forms = e.cachedForms(t.form, l.Name)
 		}
 		for _, form := range forms {

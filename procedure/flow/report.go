@@ -122,7 +122,7 @@ func (s *Stage) compileReporting(out *procedure.Stage) {
 		switch {
 		case len(a.Revises) > 0:
 			o.Revises, o.Then, o.After = true, nil, "按更正后的内容重新确定由谁办理、何时办完"
-			out.Corrects, out.Writes, out.CanTakeBack = true, a.Revises, false
+			out.EditsForm, out.Writes, out.CanTakeBack = true, a.Revises, false
 		case a.Joins:
 			o.Joins, o.Then, o.After = true, nil, "本件不再单独办理，随所选的那一件答复居民、办结；并错了可以撤销"
 			out.CanTakeBack = false

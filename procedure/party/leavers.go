@@ -17,7 +17,7 @@ const NoticeLeavers = "leavers"
 var Disqualify = procedure.Stage{Name: "disqualify", Title: "候选人变动", Segment: "候选人", Does: "登记不宜作为候选人、退出或者去世的人",
 	Undated: "有变动才办理，从公示到开会为止", Basis: newBasis("本平台设定：批准以后的候选人变动，由街道党工委决定并公布", "D"),
 	Seat: partyOffice, Fallback: street.Role,
-	Editing:  procedure.Editing{Corrects: true, Asks: []string{"unfit", "withdrawn", "deceased"}},
+	Editing:  procedure.Editing{EditsForm: true, Asks: []string{"unfit", "withdrawn", "deceased"}},
 	Optional: true, Binding: true, RecusalRule: interested, Options: procedure.AmendmentOptions("写明理由，公布变动"),
 	Amends: &procedure.Amendment{During: []string{NoticeCandidates, Assembly.Name},
 		Closed: "候选人公示以后、开会以前才办理。公示以前的，在「批准候选人」里选「更换人选」；选出以后的，请办理「当选人变动」"}}
@@ -26,7 +26,7 @@ var Disqualify = procedure.Stage{Name: "disqualify", Title: "候选人变动", S
 var Unseat = procedure.Stage{Name: "unseat", Title: "当选人变动", Segment: "批准", Does: "登记当选以后查出不合格、辞去或者去世的人",
 	Undated: "有变动才办理，到批准为止", Basis: newBasis("本平台设定：批准以前的当选人变动，由街道党工委决定，名额空缺", "D"),
 	Seat: partyOffice, Fallback: street.Role,
-	Editing:  procedure.Editing{Corrects: true, Asks: []string{"unseated"}},
+	Editing:  procedure.Editing{EditsForm: true, Asks: []string{"unseated"}},
 	Optional: true, Binding: true, RecusalRule: interested, Options: procedure.AmendmentOptions("写明理由（随结果公布），不列入新一届委员会"),
 	Amends: &procedure.Amendment{During: []string{Session.Name, Approval.Name},
 		Closed: "委员选出以后、批准以前才办理。开会以前的，请办理「候选人变动」"}}

@@ -79,12 +79,12 @@ var (
 	Request = procedure.Stage{Name: "request", Title: "请示", Segment: "请示", Seat: secretary,
 		Does:       "核对街道填写的届次、名额和大会日期，请示换届；已经推荐出人选的，一并填写",
 		EscalateTo: street, Basis: newBasis(law+"：换届选举先报上级党组织同意", "X"), Undated: "没有统一的期限，为批复、推荐和联审留足时间",
-		Editing: procedure.Editing{Corrects: true, Asks: Recommend.Asks, FormOptional: true, Writes: []string{"term", "day", "seats"}},
+		Editing: procedure.Editing{EditsForm: true, Asks: Recommend.Asks, FormOptional: true, Writes: []string{"term", "day", "seats"}},
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "向街道党工委请示", Said: "已请示", Effect: procedure.Forward}}}
 	Reply = procedure.Stage{Name: "reply", Title: "批复", Segment: "请示", Does: "批复换届请示，选定联审部门",
 		Seat: partyOffice, Fallback: street.Role, EscalateTo: district,
 		Basis: newBasis(law+"：换届选举先报上级党组织同意；期限为本平台设定", "D"), Within: newSpan("reply", calendar.Workday), RemindDays: 3,
-		Editing:     procedure.Editing{Corrects: true, Asks: []string{"departments"}},
+		Editing:     procedure.Editing{EditsForm: true, Asks: []string{"departments"}},
 		RecusalRule: procedure.RecusalRule{Excludes: interested.Excludes, Confirms: []string{Request.Name}, Approves: true},
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "同意换届", Effect: procedure.Forward},
@@ -92,7 +92,7 @@ var (
 		}}
 	Recommend = procedure.Stage{Name: "recommend", Title: "推荐", Segment: "候选人", Does: "组织党员推荐和群众推荐，提出人选", Seat: secretary, EscalateTo: street,
 		Basis: newBasis("各地普遍做法：两推一选；期限为本平台设定", "D"), Within: newSpan("recommend", calendar.Day), RemindDays: 3,
-		Editing: procedure.Editing{Corrects: true, Asks: []string{"people", particularsField}}, Options: submitOnlyOptions("提交人选")}
+		Editing: procedure.Editing{EditsForm: true, Asks: []string{"people", particularsField}}, Options: submitOnlyOptions("提交人选")}
 	Vetting = procedure.Stage{Name: "vetting", Title: "联审", Segment: "候选人", Does: "审查人选的资格", Seat: members, EscalateTo: district, RecusalRule: interested,
 		Basis: newBasis("本平台设定：各部门同时审查，有一家不同意就更换人选", "D"), Within: newSpan("vetting", calendar.Workday), RemindDays: 3,
 		Options: []procedure.Option{
@@ -109,7 +109,7 @@ var (
 	Assembly = procedure.Stage{Name: "meeting", Title: "党员大会", Segment: "选举", Does: "召开党员大会选举，登记计票结果；委员会已经选出书记的，一并填写",
 		Seat: secretary, EscalateTo: street, AwaitsCorrection: true,
 		Basis: newBasis(law+"：应到会的五分之四以上到会，无记名投票，差额选举", "X"), Undated: "公示期满后召开，哪一天由党组织定",
-		Editing: procedure.Editing{Corrects: true, Asks: slices.Concat(countFields, Session.Asks), Anew: true},
+		Editing: procedure.Editing{EditsForm: true, Asks: slices.Concat(countFields, Session.Asks), Anew: true},
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "登记选举结果", Said: "已登记", Effect: procedure.Forward, Attachment: true}}}
 	Base = procedure.Stage{Name: "base", Title: "认定", Segment: "选举", Does: "认定只过实到会半数的人是否当选",
 		Seat: partyOffice, Fallback: street.Role, EscalateTo: district, RecusalRule: interested,
@@ -121,12 +121,12 @@ var (
 	// Runoff is there only when the street's ruling elects more people than there are seats, because the last of them have equal votes.
 	Runoff = procedure.Stage{Name: "runoff", Title: "再次投票", Segment: "选举", Does: "组织党员在得票相同的人之间再次投票，登记结果", Seat: secretary, EscalateTo: street,
 		Basis: newBasis(law+"：得票相同、不能确定当选人的，就得票相同的人重新投票", "X"), Undated: "认定以后尽快召开，哪一天由党组织定",
-		Editing: procedure.Editing{Corrects: true,
+		Editing: procedure.Editing{EditsForm: true,
 			Asks: []string{"runoff_held", "runoff_present", "runoff_issued", "runoff_returned", "again"}},
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "登记再次投票的结果", Said: "已登记", Effect: procedure.Forward, Attachment: true}}}
 	Session = procedure.Stage{Name: "session", Title: "选举书记", Segment: "选举", Does: "召开新委员会第一次会议，选举书记、副书记，报告结果", Seat: secretary,
 		EscalateTo: street, Basis: newBasis(law+"：书记、副书记由委员会等额选举；期限为本平台设定", "D"), Within: newSpan("report", calendar.Workday), RemindDays: 1,
-		Editing: procedure.Editing{Corrects: true, Asks: []string{"secretary", "deputies"}},
+		Editing: procedure.Editing{EditsForm: true, Asks: []string{"secretary", "deputies"}},
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "报告选举结果", Said: "已报告", Effect: procedure.Forward, Attachment: true}}}
 	Approval = procedure.Stage{Name: "approval", Title: "批准", Segment: "批准", Does: "批准书记、副书记",
 		Seat: partyOffice, Fallback: street.Role, EscalateTo: district, RecusalRule: interested,

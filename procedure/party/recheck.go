@@ -22,7 +22,7 @@ func newRecheck(name string, counting procedure.Stage) procedure.Stage {
 		Seat: partyOffice, Fallback: street.Role, EscalateTo: district,
 		Basis: newBasis("本平台设定：计票结果由两个人分别录入", "D"), Undated: "收到计票结果以后尽快办理", NoEarlierDay: true,
 		RecusalRule: procedure.RecusalRule{Excludes: interested.Excludes, Confirms: []string{counting.Name}, Approves: true},
-		Editing:     procedure.Editing{Corrects: true, Asks: []string{secondEntryField}},
+		Editing:     procedure.Editing{EditsForm: true, Asks: []string{secondEntryField}},
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "两次录入一致，确认计票", Said: "两次录入一致", Effect: procedure.Forward},
 			{Answer: procedure.Object, Label: "社区登记的与报告单不符，退回重新登记", Said: "退回重新登记", Effect: procedure.Forward, Opinion: true,

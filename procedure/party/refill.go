@@ -12,7 +12,7 @@ import (
 var Refill = procedure.Stage{Name: "refill", Title: "缺额再次投票", Segment: "选举", Does: "再次开会：对缺额投票，或者经到会的半数以上同意减少名额",
 	Seat: secretary, EscalateTo: street, Basis: newBasis(law+"：当选人少于应选名额的，对不足的名额重新选举，或者经同意减少名额", "X"),
 	Undated: "认定以后尽快召开，哪一天由党组织定",
-	Editing: procedure.Editing{Corrects: true,
+	Editing: procedure.Editing{EditsForm: true,
 		Asks: []string{"runoff_held", "runoff_present", "runoff_issued", "runoff_returned", "refill", "refill_again", "refill_fewer"}},
 	Options: []procedure.Option{{Answer: procedure.Submit, Label: "登记再次开会的结果", Said: "已登记", Effect: procedure.Forward, Attachment: true}}}
 

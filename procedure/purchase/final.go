@@ -17,7 +17,7 @@ import (
 var FinalCall = procedure.Stage{Name: purchasing.FinalCallStage, Title: "征集最后报价", Segment: "采购", Seat: buyer, EscalateTo: head,
 	Does:  "写明最后报价的截止时间；意见里写对报价的要求，合格的供应商都会看到",
 	Basis: newBasis(lawTalks+"第二十一条、政府采购非招标采购方式管理办法（财政部令第74号）第三十三条", "T"), Undated: "磋商、谈判结束以后办理",
-	Editing: procedure.Editing{Corrects: true, Asks: []string{"final_day", "final_at", "final_paper"}}, Optional: true, Binding: true,
+	Editing: procedure.Editing{EditsForm: true, Asks: []string{"final_day", "final_at", "final_paper"}}, Optional: true, Binding: true,
 	Options: []procedure.Option{
 		{Answer: procedure.Submit, Label: "通知供应商提交最后报价", Said: "已通知", Effect: procedure.Forward, Opinion: true,
 			After: "合格的供应商在自己的网页上看到截止时间和这段意见；到时间或者都提交以后，报价带到评审报告"},

@@ -103,7 +103,7 @@ var (
 		NoEarlierDay: true,
 		Basis:        newBasis(lawNeed+"第十条、第十一条：面向公众的服务须做需求调查；期限为本平台设定的 20 个工作日", "D"),
 		Within:       Workdays("needing"), RemindDays: 3,
-		Editing: procedure.Editing{Corrects: true, Asks: needFields, Writes: planFields},
+		Editing: procedure.Editing{EditsForm: true, Asks: needFields, Writes: planFields},
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "需求已写定，落实预算", Said: "需求已写定", Effect: procedure.Forward, Then: []string{"funding"}},
 			{Answer: procedure.Abandon, Label: "不再采购", Said: "不再采购", Effect: procedure.Stop, Opinion: true, Danger: true},

@@ -33,7 +33,7 @@ var (
 	RenewalTerms = procedure.Stage{Name: "renewal_terms", Title: "续签的期限和预算", Segment: "审查", Does: "核对下一年度的服务期限，填写预算", Seat: buyer, EscalateTo: head,
 		Basis:  newBasis(lawBuy+"第三十三条：按批准的预算执行；期限为本平台设定的 5 个工作日", "D"),
 		Within: Workdays("review"), RemindDays: 2,
-		Editing: procedure.Editing{Corrects: true, Writes: []string{"from", "until", "budget", "budget_line"}},
+		Editing: procedure.Editing{EditsForm: true, Writes: []string{"from", "until", "budget", "budget_line"}},
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "报财政部门核对预算", Said: "已报送", Effect: procedure.Forward, Then: []string{"renewal_funding"}},
 			{Answer: procedure.Abandon, Label: "不再续签", Said: "不再续签", Effect: procedure.Stop, Opinion: true, Danger: true},

@@ -20,7 +20,7 @@ var Restatement = NewRestatementStage("履约", []string{"checked"}, "改动记�
 func NewRestatementStage(segment string, asks []string, after string, during ...string) procedure.Stage {
 	return procedure.Stage{Name: purchasing.RestatementStage, Title: "更正验收和支付", Segment: segment, Does: "把合同里冲销、重新登记的验收和支付记入办件", Seat: buyer, EscalateTo: head,
 		Basis: newBasis("本平台设定：办件和公告须与合同台账一致", "D"), Undated: "合同里冲销以后办理，办完才能归档",
-		Editing: procedure.Editing{Corrects: true, Asks: asks, Anew: true}, Optional: true, Binding: true,
+		Editing: procedure.Editing{EditsForm: true, Asks: asks, Anew: true}, Optional: true, Binding: true,
 		Options: []procedure.Option{
 			{Answer: procedure.Publish, Label: "按合同更正", Said: "已更正", Effect: procedure.Forward, Opinion: true, After: after},
 			{Answer: procedure.Abandon, Label: "暂不办理", Said: "暂不办理", Effect: procedure.Stop, After: "办件照原样继续办理；合同里有改动的，归档以前仍须更正"},

@@ -19,7 +19,7 @@ var (
 	Acceptance = procedure.Stage{Name: Accepted, Title: "验收", Segment: "履约", Does: "逐项验收，公布结果", Seat: buyer, EscalateTo: head,
 		Basis:  newBasis(lawDetail+"第四十五条：按合同逐项验收，公共服务的验收结果向社会公告；期限为本平台设定的 10 个工作日", "D"),
 		Within: Workdays("acceptance"), RemindDays: 2,
-		Editing: procedure.Editing{Corrects: true, Asks: []string{"checked"}, Anew: true},
+		Editing: procedure.Editing{EditsForm: true, Asks: []string{"checked"}, Anew: true},
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "登记验收结果并公布", Said: "已登记", Effect: procedure.Forward, Then: []string{"payment"},
 			After: "支付，期限按合同的约定从验收日算起；有不合格项目的，先整改"}}}
 	Rectify = procedure.Stage{Name: "rectify", Title: "整改", Segment: "履约", Does: "督促供应商整改没有通过的项目", Seat: buyer, EscalateTo: head,
@@ -55,7 +55,7 @@ var (
 	// Termination publishes the end of a contract. Until it is answered, the entry in the ledger can be reversed.
 	Termination = procedure.Stage{Name: purchasing.TerminationStage, Title: "解除合同公告", Segment: "履约", Does: "公告合同已经解除", Seat: buyer, EscalateTo: head,
 		Basis: newBasis("财办库〔2023〕243号：合同变更后 2 个工作日内公告，解除参照办理", "D"), Within: Workdays("contract_notice"), RemindDays: 1,
-		Editing: procedure.Editing{Corrects: true, Asks: []string{"terminated_on"}}, Binding: true,
+		Editing: procedure.Editing{EditsForm: true, Asks: []string{"terminated_on"}}, Binding: true,
 		Options: []procedure.Option{
 			{Answer: procedure.Publish, Label: "公告解除合同", Said: "已解除、公告", Effect: procedure.Forward, Opinion: true, Danger: true,
 				After: "没有履行的部分不再评价和验收；合同里的解除不能再冲销"},

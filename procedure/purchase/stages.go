@@ -12,7 +12,7 @@ var (
 	Invitation = procedure.Stage{Name: Start, Title: "采购公告", Segment: "采购", Does: "发布采购公告，提供采购文件", Seat: buyer, EscalateTo: head,
 		AwaitsCorrection: true,
 		Basis:            newBasis(lawBuy+"第三十五条、"+lawDetail+"第三十一条", "T"), Undated: datedByPlan,
-		Editing: procedure.Editing{Corrects: true,
+		Editing: procedure.Editing{EditsForm: true,
 			Asks: []string{"open", "open_at", "place", "deposit_account", "sole", "sole_experts", "finance"}, Anew: true,
 			Writes: append([]string{"agency", "lots", "ceiling", "no_consortia", "from", "until", "contact"}, noticeScoringFields...)},
 		Options: []procedure.Option{{Answer: procedure.Publish, Label: "发布公告，提供采购文件", Said: "已发布", Effect: procedure.Forward, Then: []string{Open}}}}
@@ -26,18 +26,18 @@ var (
 	Change = procedure.Stage{Name: "change", Title: "澄清和修改", Segment: "采购", Next: "公布更正公告", Seat: buyer,
 		Does:  "接收响应文件；须澄清或者改时间、地点的，公布更正公告。改需求、资格要求、评审办法的，在办件页点「更正」",
 		Basis: newBasis(lawDetail+"第三十一条：临近截止才更正的，顺延截止时间", "T"), Undated: "截止以前都可以更正",
-		Editing: procedure.Editing{Corrects: true, Asks: []string{"change_was", "change"}, Anew: true,
+		Editing: procedure.Editing{EditsForm: true, Asks: []string{"change_was", "change"}, Anew: true,
 			Writes: append([]string{"ceiling", "open", "open_at", "place", "contact"}, noticeScoringFields...)},
 		OptionalDuring: "offers",
 		Options:        []procedure.Option{{Answer: procedure.Publish, Label: "公布更正公告", Said: "已更正", Effect: procedure.Forward}}}
 	Opening = procedure.Stage{Name: Open, Title: "开标", Segment: "采购", Does: "开标，登记供应商和资格审查", Seat: buyer, EscalateTo: head,
 		NoEarlierDay: true,
 		Basis:        newBasis("按采购文件写明的时间；采用公开招标的，另见"+lawTender+"第四十一条、第四十三条、第四十四条", "T"), Undated: datedByPlan,
-		Editing: procedure.Editing{Corrects: true, Asks: []string{"bidders"}, Anew: true},
+		Editing: procedure.Editing{EditsForm: true, Asks: []string{"bidders"}, Anew: true},
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "登记开标结果", Said: "已登记", Effect: procedure.Forward, Then: []string{Reported}}}}
 	Evaluation = procedure.Stage{Name: Reported, Title: "评审报告", Segment: "采购", Does: "登记评审结果，送交评审报告", Seat: buyer, EscalateTo: head,
 		Basis: newBasis(lawDetail+"第四十三条", "T"), Within: Workdays("report"), RemindDays: 1,
-		Editing: procedure.Editing{Corrects: true,
+		Editing: procedure.Editing{EditsForm: true,
 			Asks: []string{"meeting", "judges", "replaced", "signs", "offers", "sheets", "tie_by", "tie_note", "ranking"}, Anew: true,
 			Writes: scoringFields},
 		// only where the notice stated none: see checkScoringAsPublished
@@ -53,11 +53,11 @@ var (
 		}}
 	Notice = procedure.Stage{Name: Result, Title: "结果公告和通知书", Segment: "采购", Does: "公告结果，发出通知书，告知其他供应商得分和排名", Seat: buyer, EscalateTo: head,
 		Basis: newBasis(lawDetail+"第四十三条", "T"), Within: Workdays("result"), RemindDays: 1,
-		Editing: procedure.Editing{Corrects: true, Asks: []string{"awardee"}, Anew: true},
+		Editing: procedure.Editing{EditsForm: true, Asks: []string{"awardee"}, Anew: true},
 		Options: publishOnlyOptions("公告结果，发出通知书")}
 	Again = procedure.Stage{Name: "again", Title: "重新采购", Segment: "采购", Does: "决定重新采购、改用其他方式，还是不再采购", Seat: buyer, EscalateTo: head,
 		Basis: newBasis(lawBuy+"第三十六条、第三十七条：废标后重新组织招标，须改用其他方式的先经批准", "T"), Undated: "法律没有规定期限",
-		Editing: procedure.Editing{Corrects: true, Writes: slices.Concat(needFields, planFields)},
+		Editing: procedure.Editing{EditsForm: true, Writes: slices.Concat(needFields, planFields)},
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "重新采购", Said: "重新采购", Effect: procedure.Forward, Then: []string{Start}},
 			{Answer: procedure.Abandon, Label: "不再采购", Said: "不再采购", Effect: procedure.Stop, Opinion: true, Danger: true},
@@ -75,7 +75,7 @@ var (
 		AwaitsCorrection: true,
 		Basis:            newBasis(lawBuy+"第四十六条", "T"), Within: newSpan("signing", calendar.Day), Clock: SigningClock, RemindDays: 5,
 		Reviews: []string{},
-		Editing: procedure.Editing{Corrects: true, Asks: contractFields, Anew: true, Writes: serviceDays},
+		Editing: procedure.Editing{EditsForm: true, Asks: contractFields, Anew: true, Writes: serviceDays},
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "合同已签订", Said: "已签订", Effect: procedure.Forward, Then: []string{"contract_notice"}},
 			{Answer: Declined, Label: "供应商拒绝签订", Said: "供应商拒绝签订", Effect: procedure.Stop, Opinion: true, Danger: true, Then: []string{Decided},

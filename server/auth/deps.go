@@ -126,8 +126,8 @@ type Logins interface {
 	// AssignedUser returns the account to which an administrator has bound a login, or "".
 	AssignedUser(ctx context.Context, login string) (string, error)
 
-	// FormerPasswords returns the hashes of a user's previous passwords, newest first.
-	FormerPasswords(ctx context.Context, user string, limit int) ([]string, error)
+	// PreviousPasswords returns the hashes of a user's previous passwords, newest first.
+	PreviousPasswords(ctx context.Context, user string, limit int) ([]string, error)
 	// Setting returns a stored setting; ok is false if it is not set.
 	Setting(ctx context.Context, name string) (value string, ok bool, err error)
 	SaveSetting(ctx context.Context, name, value string) error

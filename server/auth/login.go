@@ -282,7 +282,7 @@ func (s *Service) changePassword(ctx context.Context, in *rest.Body[PasswordInpu
 	if in.Body.New == in.Body.Old {
 		return nil, procedure.Invalidf("password.same", "新密码不能与原密码相同。")
 	}
-	switch n, was, err := s.isFormerPassword(ctx, who.User.ID, in.Body.New); {
+	switch n, was, err := s.isPreviousPassword(ctx, who.User.ID, in.Body.New); {
 	case err != nil:
 		return nil, err
 	case was:

@@ -64,7 +64,7 @@ func (s *Service) saveSignInRules(ctx context.Context, in *rest.Body[SignInRules
 	}
 	yes := map[bool]string{true: "是", false: "否"}
 	said := fmt.Sprintf("必须使用动态口令：%s；密码有效 %d 天；不能再用最近 %d 个；新账号先改密码：%s；重要操作再输密码：%s",
-		yes[r.Factor], r.Days, r.Former, yes[r.Initial], yes[r.Again])
+		yes[r.Factor], r.Days, r.Previous, yes[r.Initial], yes[r.Again])
 	return rest.Answer(r.SignInRules), s.Audit.WriteAudit(ctx, record.AuditEntry{Kind: record.AuditAccount, What: "修改登录规则", Area: record.Everywhere,
 		Changes: []record.AuditChange{{Name: "登录规则", After: said}}})
 }
@@ -117,20 +117,20 @@ func (s *Service) updatePendingSetup(ctx context.Context) error {
 	return err
 }
 
-// isFormerPassword returns n, how many former passwords the sign-in rules forbid, and whether password is among the user's last n.
-func (s *Service) isFormerPassword(ctx context.Context, user, password string) (int, bool, error) {
+// isPreviousPassword returns n, how many previous passwords the sign-in rules forbid, and whether password is among the user's last n.
+func (s *Service) isPreviousPassword(ctx context.Context, user, password string) (int, bool, error) {
 	r, err := s.SignInRules(ctx)
-	if err != nil || r.Former == 0 {
+	if err != nil || r.Previous == 0 {
 		return 0, false, err
 	}
-	former, err := s.Logins.FormerPasswords(ctx, user, r.Former)
+	previous, err := s.Logins.PreviousPasswords(ctx, user, r.Previous)
 	if err != nil {
 		return 0, false, err
 	}
-	for _, hash := range former {
+	for _, hash := range previous {
 		if ok, err := s.hasher.matches(ctx, password, hash); ok || err != nil {
-			return r.Former, ok, err
+			return r.Previous, ok, err
 		}
 	}
-	return r.Former, false, nil
+	return r.Previous, false, nil
 }

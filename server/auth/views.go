@@ -74,9 +74,9 @@ type Recoveries struct {
 
 // SignInRules is the installation's policy for passwords and second factors. It is both input and output.
 type SignInRules struct {
-	Factor bool `json:"factor" doc:"who operates, administers or audits must have a second factor"`
-	Days   int  `json:"days" minimum:"0" maximum:"3650" doc:"after how many days a password must be changed; 0: never"`
-	Former int  `json:"former" minimum:"0" maximum:"10" doc:"how many former passwords cannot be used again"`
+	Factor   bool `json:"factor" doc:"who operates, administers or audits must have a second factor"`
+	Days     int  `json:"days" minimum:"0" maximum:"3650" doc:"after how many days a password must be changed; 0: never"`
+	Previous int  `json:"former" minimum:"0" maximum:"10" doc:"how many former passwords cannot be used again"`
 	// These two are optional and off by default, so that older clients keep working.
 	Initial bool `json:"initial,omitempty" doc:"whoever gets a new account changes its password first"`
 	Again   bool `json:"again,omitempty" doc:"whoever has no second factor gives the password again before what cannot be undone"`

@@ -122,8 +122,8 @@ func (s *Service) listTasks(ctx context.Context, in *tasksInput) (*rest.Reply[*r
 		Kind: procedure.Kind(in.Kind), Sort: in.Sort, After: in.After, Limit: in.Limit}))
 }
 
-func (s *Service) checkCorrectedForm(ctx context.Context, in *rest.TaskBody[CheckInput]) (*rest.Reply[*procedure.Check], error) {
-	return rest.ReplyOf(s.Cases.CheckCorrection(ctx, in.ID, in.Body.Form, in.Body.Happened))
+func (s *Service) checkTaskForm(ctx context.Context, in *rest.TaskBody[CheckInput]) (*rest.Reply[*procedure.Check], error) {
+	return rest.ReplyOf(s.Cases.CheckTaskForm(ctx, in.ID, in.Body.Form, in.Body.Happened))
 }
 
 func (s *Service) previewNotices(ctx context.Context, in *rest.TaskBody[cases.PreviewInput]) (*rest.Reply[[]cases.NoticePreview], error) {

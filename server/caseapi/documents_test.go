@@ -59,7 +59,7 @@ func TestApprovalFormShowsWhatTheReaderMayRead(t *testing.T) {
 	correction := servertest.NewCommand("clerk", admissionCase)
 	correction.Fields = []byte(`{"fee":960000,"asks":{"plaque":false,"rank":true},` + rest)
 	w.RecordCommand(correction, procedure.TaskAnswered, procedure.Answered{
-		Task: w.OpenTask(admissionCase, servertest.CorrectionTask()), Amends: &procedure.Amends{Version: 2, Title: "摸底登记"},
+		Task: w.OpenTask(admissionCase, servertest.SupplementTask()), Amends: &procedure.Amends{Version: 2, Title: "摸底登记"},
 	})
 	text := wordText(t, w.As("clerk").Do(http.MethodGet, approvalFile, nil))
 	require.Contains(t, text, "经费 | 9,600.00 元\n联系电话 | 13800138000\n开始 | 2026年11月22日（周日）\n社区 | 槐荫社区\n方式 | 入户\n人员 | 1. 姓名：{{表名}}<b>；有补贴：否\n要求 | 排名\n附件 | 无")

@@ -68,7 +68,7 @@ func (s *Service) routes() []rest.Route {
 		rest.Get("/tasks/{id}", "task", access.Sees, "待办", rest.Bind(s.getTask)).ForSystems(record.ScopeAnswer),
 		rest.Post("/tasks/{id}/actions", "actOnTask", access.Acts, "对待办的操作", rest.BindCommand(http.StatusOK, s.actOnTask)).ForSystems(record.ScopeAnswer, record.ScopeStart).MayBePending(),
 		rest.Get("/tasks/{id}/duplicates", "duplicates", access.Sees, "可以并入的办件", rest.Bind(s.listDuplicates)),
-		rest.Post("/tasks/{id}/check", "checkCorrection", access.Acts, "补正申请表前校核", rest.Bind(s.checkCorrectedForm)).ForSystems(record.ScopeAnswer).WithoutKey(),
+		rest.Post("/tasks/{id}/check", "checkCorrection", access.Acts, "补正申请表前校核", rest.Bind(s.checkTaskForm)).ForSystems(record.ScopeAnswer).WithoutKey(),
 		rest.Post("/tasks/{id}/notices", "previewNotices", access.Acts, "办理以后会公布的公告", rest.Bind(s.previewNotices)).WithoutKey().
 			Described("什么也不保存。form 是正在填的申请表，没有就按现在的；填得还不够写出公告的，回空的列表。"),
 		rest.Get("/copies", "copies", access.Sees, "抄送", rest.Bind(s.listCopies)),

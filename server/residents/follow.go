@@ -49,7 +49,7 @@ type Followed struct {
 	Objection *ResidentObjection `json:"objection,omitempty" doc:"it is sent like an answer"`
 
 	Application bool                `json:"application,omitempty" doc:"it is no report of a problem"`
-	Correction  *ResidentCorrection `json:"correction,omitempty"`
+	Supplement  *ResidentSupplement `json:"correction,omitempty"`
 	Withdrawal  *FollowedAsk        `json:"withdrawal,omitempty" doc:"it is sent like an answer"`
 
 	Objector bool `json:"objector,omitempty" doc:"the code is that of an objection to a notice of the case"`
@@ -228,7 +228,7 @@ func (f *Followed) addTask(t record.Task, d *flow.Definition) {
 	}
 	for _, o := range t.Options {
 		switch {
-		case isAnswerable(t) && o.Resident != "" && !isCorrection(o):
+		case isAnswerable(t) && o.Resident != "" && !isSupplement(o):
 			if !slices.ContainsFunc(f.Asks, func(a FollowedAsk) bool { return a.Answer == o.Answer }) {
 				f.Asks = append(f.Asks, FollowedAsk{t.ID, o.Answer, o.Resident, o.Opinion})
 			}
@@ -249,7 +249,7 @@ func (f *Followed) addTask(t record.Task, d *flow.Definition) {
 // describeSilence says whose answer did not come for a task with these options: the resident's if he could give one, or else that of who.
 func describeSilence(options []procedure.Option, who string) string {
 	switch {
-	case slices.ContainsFunc(options, isCorrection):
+	case slices.ContainsFunc(options, isSupplement):
 		return "到期没有收到您的补正"
 	case slices.ContainsFunc(options, func(o procedure.Option) bool { return o.Resident != "" }):
 		return "到期没有收到您的答复"

@@ -19,13 +19,13 @@ import (
 	"gongzhi/server/rest"
 )
 
-// An applicant corrects (补正) or withdraws an application with its tracking code, even if a clerk has filed it.
+// An applicant supplements (补正) or withdraws an application with its tracking code, even if a clerk has filed it.
 
 // withdraw is sent like an answer, with the number of the case as its task.
 const withdraw procedure.Answer = "withdraw"
 
-// ResidentCorrection asks the applicant to correct the application.
-type ResidentCorrection struct {
+// ResidentSupplement asks the applicant to supplement the application.
+type ResidentSupplement struct {
 	Answers  []FollowedAsk              `json:"answers" doc:"with which he sends the form"`
 	Missing  []string                   `json:"missing" doc:"what he was asked for"`
 	Disputed []string                   `json:"disputed,omitempty" doc:"the fields that were named as wrong"`
@@ -37,7 +37,7 @@ type ResidentCorrection struct {
 	Notice   personal.Notice            `json:"notice"`
 }
 
-type correctionInput struct {
+type supplementInput struct {
 	RawBody huma.MultipartFormFiles[struct {
 		Code    string          `form:"code" required:"true" maxLength:"64"`
 		Task    string          `form:"task" required:"true" maxLength:"80"`
@@ -63,10 +63,10 @@ func isAnswerable(t record.Task) bool {
 	return t.State == record.TaskOpen && t.Owner == nil && t.Suspended == nil && t.Added == ""
 }
 
-// isCorrection reports whether the applicant gives this answer together with a corrected form.
-func isCorrection(o procedure.Option) bool { return o.Applicant && o.TakesForm() }
+// isSupplement reports whether the applicant gives this answer together with a supplemented form.
+func isSupplement(o procedure.Option) bool { return o.Applicant && o.TakesForm() }
 
-// addApplicantActions sets f.Application, and f.Withdrawal and f.Correction if available; a question or correction sets f.Sentence.
+// addApplicantActions sets f.Application, and f.Withdrawal and f.Supplement if available; a question or supplement sets f.Sentence.
 // If a clerk filed the case, it removes the follow-up question (回访) from f.Asks, since the clerk has seen the tracking code.
 func (s *Service) addApplicantActions(ctx context.Context, f *Followed, desk record.Desk, version *flow.Published, filer procedure.Actor) error {
 	k, d := desk.Case, version.Definition
@@ -91,7 +91,7 @@ func (s *Service) addApplicantActions(ctx context.Context, f *Followed, desk rec
 	case len(f.Asks) > 0:
 		f.Sentence = "请您答复。"
 	}
-	i := slices.IndexFunc(desk.Tasks, func(t record.Task) bool { return isAnswerable(t) && slices.ContainsFunc(t.Options, isCorrection) })
+	i := slices.IndexFunc(desk.Tasks, func(t record.Task) bool { return isAnswerable(t) && slices.ContainsFunc(t.Options, isSupplement) })
 	if i < 0 {
 		return nil
 	}
@@ -100,20 +100,20 @@ func (s *Service) addApplicantActions(ctx context.Context, f *Followed, desk rec
 		return err
 	}
 	t, fields := desk.Tasks[i], d.ResidentFields()
-	c := &ResidentCorrection{Unit: t.Holder.UnitName, Due: s.correctionDue(t, d), Fields: fields, Fixed: d.RoutingFields(), Form: pickFields(form, fields),
+	c := &ResidentSupplement{Unit: t.Holder.UnitName, Due: s.supplementDue(t, d), Fields: fields, Fixed: d.RoutingFields(), Form: pickFields(form, fields),
 		Notice: s.privacyNotice(d, audienceOf(d))}
 	for _, o := range t.Options {
-		if isCorrection(o) {
+		if isSupplement(o) {
 			c.Answers = append(c.Answers, FollowedAsk{t.ID, o.Answer, o.Resident, o.Opinion})
 		}
 	}
 	c.addRequestedChanges(desk.Tasks, t)
-	f.Correction, f.Sentence = c, "请您补正：材料不全，或者有的内容要改。"
+	f.Supplement, f.Sentence = c, "请您补正：材料不全，或者有的内容要改。"
 	return nil
 }
 
 // addRequestedChanges fills c.Missing and c.Disputed from the answers that sent the case to open's stage since that stage last ended.
-func (c *ResidentCorrection) addRequestedChanges(tasks []record.Task, open record.Task) {
+func (c *ResidentSupplement) addRequestedChanges(tasks []record.Task, open record.Task) {
 	since := int64(-1)
 	for _, t := range tasks {
 		if t.Stage == open.Stage && t.Round != open.Round && !t.Unfinished() {
@@ -131,12 +131,12 @@ func (c *ResidentCorrection) addRequestedChanges(tasks []record.Task, open recor
 	c.Disputed = slices.DeleteFunc(c.Disputed, func(name string) bool { return !c.hasField(name) })
 }
 
-func (c *ResidentCorrection) hasField(field string) bool {
+func (c *ResidentSupplement) hasField(field string) bool {
 	return slices.ContainsFunc(c.Fields, func(f flow.Field) bool { return f.Name == field })
 }
 
-// correctionDue returns a sentence with the deadline of the correction task t, even if past, or "" if t has none or is paused.
-func (s *Service) correctionDue(t record.Task, d *flow.Definition) string {
+// supplementDue returns a sentence with the deadline of the supplement task t, even if past, or "" if t has none or is paused.
+func (s *Service) supplementDue(t record.Task, d *flow.Definition) string {
 	if t.Due == nil || t.Paused {
 		return ""
 	}
@@ -154,8 +154,8 @@ func (s *Service) correctionDue(t record.Task, d *flow.Definition) string {
 	return "请最迟 " + last + "补正。"
 }
 
-// correctAsResident submits an applicant's corrected form with a tracking code, and returns the updated case.
-func (s *Service) correctAsResident(ctx context.Context, in *correctionInput) (*rest.Reply[Followed], error) {
+// supplementAsResident submits an applicant's supplemented form with a tracking code, and returns the updated case.
+func (s *Service) supplementAsResident(ctx context.Context, in *supplementInput) (*rest.Reply[Followed], error) {
 	sent := in.RawBody.Data()
 	filed, err := s.findFilingByCode(ctx, sent.Code)
 	if err != nil {
@@ -167,20 +167,20 @@ func (s *Service) correctAsResident(ctx context.Context, in *correctionInput) (*
 	}
 	b := ResidentAnswer{Task: sent.Task, Answer: procedure.Answer(sent.Answer), Opinion: strings.TrimSpace(sent.Opinion)}
 	ctx = withResidentCaller(ctx, filed.Actor.Unit, idempotency.Digest(filed.Case, b.Task, b.Answer, form, b.Opinion))
-	return s.sendOnce(ctx, filed, func() (*record.Command, error) { return s.storeCorrection(ctx, filed, b, form, sent.Papers) })
+	return s.sendOnce(ctx, filed, func() (*record.Command, error) { return s.storeSupplement(ctx, filed, b, form, sent.Papers) })
 }
 
-// maxCorrections is how many corrections with new attachments one address may send before it must pause.
-const maxCorrections = 60
+// maxSupplements is how many supplements with new attachments one address may send before it must pause.
+const maxSupplements = 60
 
-// storeCorrection validates the corrected form sent, and stores its new files and then the command that answers the task.
-// It refuses a correction that nobody asked for, or that has neither a change nor an opinion. Uploads are rate-limited.
-func (s *Service) storeCorrection(ctx context.Context, filed record.Command, b ResidentAnswer, sent []byte, files []huma.FormFile) (*record.Command, error) {
+// storeSupplement validates the supplemented form sent, and stores its new files and then the command that answers the task.
+// It refuses a supplement that nobody asked for, or that has neither a change nor an opinion. Uploads are rate-limited.
+func (s *Service) storeSupplement(ctx context.Context, filed record.Command, b ResidentAnswer, sent []byte, files []huma.FormFile) (*record.Command, error) {
 	now, err := s.buildResidentView(ctx, filed)
 	if err != nil {
 		return nil, err
 	}
-	asked := now.Body.Correction
+	asked := now.Body.Supplement
 	if asked == nil {
 		return nil, errNotAsked
 	}
@@ -204,15 +204,15 @@ func (s *Service) storeCorrection(ctx context.Context, filed record.Command, b R
 		return nil, err
 	}
 	task := desk.Tasks[slices.IndexFunc(desk.Tasks, func(t record.Task) bool { return t.ID == b.Task })] // a task is never removed
-	c, err := s.Cases.PrepareResidentCorrection(ctx, desk, task, form)
+	c, err := s.Cases.PrepareResidentSupplement(ctx, desk, task, form)
 	if err == nil && len(papers) > 0 {
-		if err := s.rateLimit(ctx, "correction", maxCorrections); err != nil {
+		if err := s.rateLimit(ctx, "correction", maxSupplements); err != nil {
 			return nil, err
 		}
 		if form, err = s.storeAttachments(ctx, version.Definition, form, papers); err != nil {
 			return nil, err
 		}
-		c, err = s.Cases.PrepareResidentCorrection(ctx, desk, task, form)
+		c, err = s.Cases.PrepareResidentSupplement(ctx, desk, task, form)
 	}
 	if err != nil {
 		return nil, asked.hideStaffFindings(err)
@@ -229,7 +229,7 @@ func (s *Service) storeCorrection(ctx context.Context, filed record.Command, b R
 
 // mergeForm returns the filed form with the applicant's editable fields taken from sent, and without the fields of later stages.
 // Other fields of sent are ignored, so that no refusal reveals whether the applicant has guessed a field of the staff.
-func (c *ResidentCorrection) mergeForm(d *flow.Definition, current, sent []byte) ([]byte, error) {
+func (c *ResidentSupplement) mergeForm(d *flow.Definition, current, sent []byte) ([]byte, error) {
 	var own, others []flow.Field
 	for _, f := range d.Form {
 		switch {
@@ -247,7 +247,7 @@ func (c *ResidentCorrection) mergeForm(d *flow.Definition, current, sent []byte)
 
 // hideStaffFindings removes from a refusal the findings on fields of the staff, which may quote their values. If none remains, it
 // returns a refusal that sends the applicant to the counter.
-func (c *ResidentCorrection) hideStaffFindings(err error) error {
+func (c *ResidentSupplement) hideStaffFindings(err error) error {
 	p := procedure.AsError(err)
 	if p == nil || len(p.Fields) == 0 {
 		return err

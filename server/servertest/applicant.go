@@ -13,9 +13,9 @@ import (
 	"gongzhi/server/residents"
 )
 
-// AskedToCorrect sets up an application that the director has filed for a resident, whose slip has the code of LampKey. Its task t1 asks
+// AskedToSupplement sets up an application that the director has filed for a resident, whose slip has the code of LampKey. Its task t1 asks
 // him for a correction.
-func (w *World) AskedToCorrect() {
+func (w *World) AskedToSupplement() {
 	d := flow.Template("report")
 	d.Template, d.Reopen = "", nil
 	w.Defines("xw-report", d, true)

@@ -75,17 +75,17 @@ func (w *World) Answer(c *Client, key string, body map[string]any) (int, string)
 	return r.Code, r.Body.String()
 }
 
-// Correcting returns a World in which the clerk has been asked to correct an application.
-func Correcting(t *testing.T) *World {
+// Supplementing returns a World in which the clerk has been asked to correct an application.
+func Supplementing(t *testing.T) *World {
 	supplement := procedure.Option{Answer: procedure.Supplement, Label: "退回补正", Effect: procedure.Forward, Opinion: true, Then: []string{"correction"}}
 	review := SampleTask()
 	review.Options = append(review.Options, supplement)
 	w := New(t, func(c *Config) { c.Task = review })
 	w.Kind.Schema, w.Kind.Fixed = []byte(`{"properties":{"title":{"title":"事项"},"urgent":{"title":"紧急通道"}}}`), []string{"urgent"}
 	w.Kind.Stages[0].Options = review.Options
-	correction := CorrectionTask()
+	correction := SupplementTask()
 	w.Kind.Stages = append(w.Kind.Stages, procedure.Stage{Name: "correction", Title: "补正材料",
-		Editing: procedure.Editing{Corrects: true, Writes: []string{procedure.Application}},
+		Editing: procedure.Editing{EditsForm: true, Writes: []string{procedure.Application}},
 		Options: correction.Options, Seat: procedure.Seat{Role: procedure.DepartmentClerk, Where: procedure.AtInitiator}})
 	asking := NewCommand("member", SampleNumber)
 	asking.Opinion = "事项写得不清"
@@ -93,16 +93,16 @@ func Correcting(t *testing.T) *World {
 	w.RecordCommand(asking, procedure.TaskAnswered, procedure.Answered{
 		Task: w.OpenTask(SampleNumber, review), Stage: review.Stage, Round: 1, Answer: supplement.Answer, Label: supplement.Label,
 	})
-	correction.Task = CorrectionID
+	correction.Task = SupplementID
 	w.OpenTask(SampleNumber, correction)
 	return w
 }
 
-// CorrectionID is the id of the clerk's task in the World of Correcting.
-const CorrectionID = SampleNumber + ".10"
+// SupplementID is the id of the clerk's task in the World of Supplementing.
+const SupplementID = SampleNumber + ".10"
 
-// CorrectionTask returns that task without its id.
-func CorrectionTask() procedure.Opened {
+// SupplementTask returns that task without its id.
+func SupplementTask() procedure.Opened {
 	return procedure.Opened{
 		Stage: "correction", Title: "补正材料", Does: "补正材料",
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "提交补正", Effect: procedure.Forward, Then: []string{"review"}}},

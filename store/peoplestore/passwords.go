@@ -32,8 +32,8 @@ func (s *Store) retirePassword(tx *gorm.DB, user string) error {
 	return db.ErrorOf(result, "forget older passwords")
 }
 
-// FormerPasswords returns the hashes of a user's previous passwords, newest first.
-func (r *Reader) FormerPasswords(ctx context.Context, user string, limit int) ([]string, error) {
+// PreviousPasswords returns the hashes of a user's previous passwords, newest first.
+func (r *Reader) PreviousPasswords(ctx context.Context, user string, limit int) ([]string, error) {
 	q := r.db.Read(ctx).Model(&formerPasswordRow{}).Where("user_id = ?", user).Order("until DESC").Limit(limit)
 	return db.Column[string](q, "hash", "former passwords")
 }

@@ -34,10 +34,10 @@ func TestWhyNobodyStartsIt(t *testing.T) {
 
 func TestAnAnswerThatNeedsItsForm(t *testing.T) {
 	t.Parallel()
-	w := servertest.Correcting(t)
+	w := servertest.Supplementing(t)
 	w.Kind.Stages[len(w.Kind.Stages)-1].Asks = []string{"title"}
 	answer := func(form string) *httptest.ResponseRecorder {
-		return w.As("clerk").Do(http.MethodPost, w.TaskPath(servertest.CorrectionID)+"/actions", `{"action":"answer","answer":"submit"`+form+`}`)
+		return w.As("clerk").Do(http.MethodPost, w.TaskPath(servertest.SupplementID)+"/actions", `{"action":"answer","answer":"submit"`+form+`}`)
 	}
 	servertest.RefusedWith(t, answer(""), 422, "form.required")
 	delete(w.App.Cases.Intakes, "admission")

@@ -324,8 +324,8 @@ func residentSamples() map[string]sample {
 		"filePublicly":      {path: "/public/cases", prepare: (*servertest.World).TakesReports, roll: map[string]string{"kind": "xw-report", "form": servertest.LampForm}},
 		"followCase":        {path: "/public/cases/follow", prepare: (*servertest.World).CalledBack, body: code + `}`},
 		"computeForm":       {path: "/public/forms/computed", prepare: (*servertest.World).TakesReports, body: `{"kind":"xw-report","form":"{}"}`},
-		"issueSlip":         {path: "/cases/" + servertest.ReportNumber + "/slip", by: "director", prepare: (*servertest.World).AskedToCorrect},
-		"correctAsResident": {path: "/public/cases/correction", prepare: (*servertest.World).AskedToCorrect, roll: map[string]string{
+		"issueSlip":         {path: "/cases/" + servertest.ReportNumber + "/slip", by: "director", prepare: (*servertest.World).AskedToSupplement},
+		"correctAsResident": {path: "/public/cases/correction", prepare: (*servertest.World).AskedToSupplement, roll: map[string]string{
 			"code": residents.CodeOf(servertest.LampKey), "task": "t1", "answer": "submit", "form": servertest.LampForm, "opinion": "不用补"}},
 		"answerAsResident": {path: "/public/cases/answer", prepare: (*servertest.World).CalledBack, body: code + `,"task":"t3","answer":"satisfied"}`},
 		"residentLetter":   {path: "/public/cases/letter", prepare: issuedToResident, body: code + `,"id":"7"}`},
@@ -375,7 +375,7 @@ func samples(w *servertest.World) map[string]sample {
 		"task":               {path: w.TaskPath(w.TaskID), by: "member"},
 		"actOnTask":          {path: w.TaskPath(w.TaskID) + "/actions", by: "member", body: `{"action":"answer","answer":"agree"}`},
 		"checkCorrection": {path: w.TaskPath(w.TaskID) + "/check", by: "member", body: `{"form":{}}`,
-			prepare: func(w *servertest.World) { w.Kind.Stages[0].Corrects = true }},
+			prepare: func(w *servertest.World) { w.Kind.Stages[0].EditsForm = true }},
 		"copies":      {path: "/copies", by: "street", prepare: (*servertest.World).CopyToStreet},
 		"readCopy":    {path: "/copies/" + servertest.CopyID + "/read", by: "street", prepare: (*servertest.World).CopyToStreet},
 		"command":     {path: "/commands/c1", by: "clerk"},

@@ -67,8 +67,8 @@ func (s *script) meet(by procedure.Actor) {
 		s.turn(k, review, 1, office, review.Options[1], "")
 		s.add(procedure.ClockPaused, procedure.SystemEngine, "", procedure.Clocked{Clock: k.Clock, Title: k.Title, Basis: k.Basis,
 			Deadline: k.Deadline, Ground: "supplement", Wait: procedure.Applicant})
-		s.enter(admission.Correction, 1)
-		s.task(nil, admission.Correction, 1, s.seat(by))
+		s.enter(admission.Supplement, 1)
+		s.task(nil, admission.Supplement, 1, s.seat(by))
 	case awaiting:
 		s.accepted(k)
 		s.add(procedure.WaitOpened, procedure.SystemEngine, "", procedure.Waiting{Wait: "wait#1", For: "专家评审意见", Court: "市级评审机构",

@@ -37,7 +37,7 @@ func (d *definitionCase) actAsApplicant(resident *Client, code string, seen resi
 		w.Observe()
 		return
 	}
-	c := seen.Correction
+	c := seen.Supplement
 	if c == nil {
 		return
 	}

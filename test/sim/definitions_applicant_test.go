@@ -84,10 +84,10 @@ func TestAnApplicantCorrectsAndWithdraws(t *testing.T) {
 		require.Contains(t, computed[0].Problem, "须达到 80")
 
 		online, code := file()
-		require.Nil(t, follow(code).Correction)
+		require.Nil(t, follow(code).Supplement)
 		require.True(t, director.Post("/cases/"+online.Number+"/slip", nil).Says("slip.none"))
 		askFor(online, "缺户口簿")
-		asked := follow(code).Correction
+		asked := follow(code).Supplement
 		require.Equal(t, []string{"缺户口簿"}, asked.Missing)
 		require.Contains(t, asked.Due, "过期不再等候")
 		require.Contains(t, asked.Form, "card")
@@ -105,7 +105,7 @@ func TestAnApplicantCorrectsAndWithdraws(t *testing.T) {
 		require.True(t, correctAsResident(resident, code, ask, form, "再来").Says("resident.not_asked"))
 
 		askFor(online, "姓名不对")
-		asked = follow(code).Correction
+		asked = follow(code).Supplement
 		require.Equal(t, []string{"姓名不对"}, asked.Missing)
 		correctAsResident(resident, code, asked.Answers[0], with(Object{"who": "王方", "book": now["book"]}), "").Must()
 		require.Equal(t, now["book"], online.Form()["book"])
@@ -117,7 +117,7 @@ func TestAnApplicantCorrectsAndWithdraws(t *testing.T) {
 		lost, slip := w.issueSlip(director, counter.Number), w.issueSlip(director, counter.Number)
 		require.True(t, resident.Post("/public/cases/follow", Object{"code": lost}).Says("resident.code"))
 		askFor(counter, "缺户口簿")
-		correctAsResident(resident, slip, follow(slip).Correction.Answers[0], with(Object{"book": []string{"upload:0"}}), "", pdf).Must()
+		correctAsResident(resident, slip, follow(slip).Supplement.Answers[0], with(Object{"book": []string{"upload:0"}}), "", pdf).Must()
 		require.Contains(t, follow(slip).Steps[2].Text, "您答复")
 		withdraw(counter, slip).Must()
 		require.Equal(t, procedure.Withdrawn, counter.Case.State)

@@ -176,7 +176,7 @@ func (e *electionRun) answer(t *Turn) {
 	if e.poll.decideBoxes(t) || t.Skip {
 		return
 	}
-	corrects := e.stage(t.Task.Stage).Corrects
+	corrects := e.stage(t.Task.Stage).EditsForm
 	switch {
 	case corrects && e.late && !e.hasStage("move_day"): // without the amendment the day is an ordinary field
 		e.newDay(t)

@@ -11,14 +11,14 @@ import (
 // long-running case has thousands.
 func (c Case) snapshot(cmd procedure.Command) procedure.Snapshot {
 	d := procedure.Snapshot{
-		Of: c.def, Now: c.caseState.now(c.ctx), State: c.state, Initiator: c.filing.Initiator, Sealed: c.irrevocable, Bearers: c.executing,
+		Procedure: c.def, Now: c.caseState.now(c.ctx), State: c.state, Initiator: c.filing.Initiator, Sealed: c.irrevocable, Bearers: c.executing,
 		Amended: c.amended, Figures: c.filing.Figures, Joined: c.lead != "", Objections: c.objections,
 		Passed: func(t procedure.TaskSnapshot) bool {
 			r := c.tasks[t.Task].round
 			return !c.isAwaitingAnswers(r) && r.lane.previous != r
 		},
 	}
-	d.Of.Confined = c.filing.Confined // a migration does not change it
+	d.Procedure.Confined = c.filing.Confined // a migration does not change it
 	if cmd.Action == procedure.ActAmend || c.everOpened {
 		d.Open = c.openNames()
 	}
@@ -29,7 +29,7 @@ func (c Case) snapshot(cmd procedure.Command) procedure.Snapshot {
 		d.State = procedure.Terminated
 	}
 	if c.suspended != nil {
-		d.Still = &procedure.Suspension{Since: *c.suspended}
+		d.Suspended = &procedure.Suspension{Since: *c.suspended}
 	}
 	switch t := c.tasks[cmd.Task]; {
 	case cmd.Action == procedure.ActAmend: // an agent's right depends on the agent's open tasks
@@ -66,7 +66,7 @@ func (t *task) snapshot(f *caseState) procedure.TaskSnapshot {
 		Task: t.id, Lane: r.lane.name, Added: t.added, Stage: r.stage, Options: r.stage.Options, Round: r.opened, Holder: t.holder, Owner: t.owner,
 		Live: t.isLive(), Blocked: t.state == taskBlocked, Late: r.hasEnded(), Done: t.state == taskDone, Answer: t.answer,
 		User: t.actor.User, For: t.actor.For, Name: t.actor.Title(),
-		Corrects: r.stage.Corrects && t.owner == nil && t.parent == nil && f.applyFacts != nil, Back: r.lane.returnTargets(r.stage.Name),
+		EditsForm: r.stage.EditsForm && t.owner == nil && t.parent == nil && f.applyFacts != nil, Back: r.lane.returnTargets(r.stage.Name),
 	}
 	if t.parent != nil {
 		u.Parent, u.Options = t.parent.id, procedure.SignerOptions()

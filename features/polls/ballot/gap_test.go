@@ -9,24 +9,24 @@ import (
 	"gongzhi/features/polls/ballot"
 )
 
-// drawer keeps checkpoints outside, in one place.
-type drawer map[string]string
+// memoryCopies keeps the outside copies of checkpoints in memory.
+type memoryCopies map[string]string
 
-func (d drawer) Numbers() (numbers []string, _ error) {
+func (d memoryCopies) Numbers() (numbers []string, _ error) {
 	for number := range d {
 		numbers = append(numbers, number)
 	}
 	return numbers, nil
 }
 
-func (d drawer) Read(number string) (notes []string, _ error) {
+func (d memoryCopies) Read(number string) (notes []string, _ error) {
 	if note, kept := d[number]; kept {
 		notes = append(notes, note)
 	}
 	return notes, nil
 }
 
-func (d drawer) Write(number, note string) error {
+func (d memoryCopies) Write(number, note string) error {
 	d[number] = note
 	return nil
 }
@@ -35,14 +35,14 @@ func (d drawer) Write(number, note string) error {
 func TestOlderCopyIsHeld(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct {
-		older func(s *shelf)
+		older func(s *memoryPoll)
 		says  string
 	}{
-		"older":              {func(s *shelf) { s.leaves = s.leaves[:2] }, "缺少表决记录第 3 至 5 条，共 3 条"},
-		"a minute older":     {func(s *shelf) { s.leaves = s.leaves[:4] }, "缺少表决记录第 5 条"},
-		"with other ballots": {func(s *shelf) { s.leaves = s.leaves[:4]; s.cast(7, ballot.No); s.cast(8, ballot.No) }, "前 5 条的内容与签过名的不同"},
+		"older":              {func(s *memoryPoll) { s.leaves = s.leaves[:2] }, "缺少表决记录第 3 至 5 条，共 3 条"},
+		"a minute older":     {func(s *memoryPoll) { s.leaves = s.leaves[:4] }, "缺少表决记录第 5 条"},
+		"with other ballots": {func(s *memoryPoll) { s.leaves = s.leaves[:4]; s.cast(7, ballot.No); s.cast(8, ballot.No) }, "前 5 条的内容与签过名的不同"},
 	} {
-		s, kept := vote(t, 10), drawer{}
+		s, kept := vote(t, 10), memoryCopies{}
 		k := checkpointer(s)
 		k.Copies = kept
 		for i := range 5 {
@@ -50,7 +50,7 @@ func TestOlderCopyIsHeld(t *testing.T) {
 		}
 		signed, err := k.Checkpoint(t.Context(), number)
 		require.NoError(t, err)
-		require.Equal(t, drawer{number: signed.Note}, kept)
+		require.Equal(t, memoryCopies{number: signed.Note}, kept)
 
 		s.points = nil
 		c.older(s)
@@ -68,7 +68,7 @@ func TestOlderCopyIsHeld(t *testing.T) {
 		require.Contains(t, s.gaps[0].Text(), c.says)
 		_, err = k.Checkpoint(t.Context(), number)
 		require.Equal(t, ballot.CodeHeld, code(err), "nothing is signed meanwhile")
-		require.Equal(t, drawer{number: signed.Note}, kept, "and the evidence stays")
+		require.Equal(t, memoryCopies{number: signed.Note}, kept, "and the evidence stays")
 
 		now := time.Now()
 		s.gaps[0].Decided, s.poll.Held = &now, false
@@ -76,7 +76,7 @@ func TestOlderCopyIsHeld(t *testing.T) {
 		after, err := k.Checkpoint(t.Context(), number)
 		require.NoError(t, err, name)
 		require.EqualValues(t, len(s.leaves), after.Size)
-		require.Equal(t, drawer{number: after.Note}, kept)
+		require.Equal(t, memoryCopies{number: after.Note}, kept)
 		proof, err := k.Proof(t.Context(), number, ballot.Tracker(s.leaves[len(s.leaves)-1].Text))
 		require.NoError(t, err)
 		require.NoError(t, ballot.VerifyProof(proof, verifierKey(t)), "not by a ledger that was in memory")
@@ -93,7 +93,7 @@ func TestVoteThatIsGone(t *testing.T) {
 	require.NoError(t, err)
 	var told []string
 	report := func(number string, err error) { told = append(told, number+": "+err.Error()) }
-	k.Copies = drawer{number: signed.Note, "XW-ZR-2026-015": signed.Note}
+	k.Copies = memoryCopies{number: signed.Note, "XW-ZR-2026-015": signed.Note}
 	require.NoError(t, k.DetectRollbacks(t.Context(), report))
 	require.Equal(t, []string{"XW-ZR-2026-015: was signed, and is not in the database: it is older than the vote"}, told)
 }
@@ -101,7 +101,7 @@ func TestVoteThatIsGone(t *testing.T) {
 // TestCheckpointOfALostVoteHaltsNoOther: after a restore, a new vote has the number of a lost one whose checkpoint is still kept.
 func TestCheckpointOfALostVoteHaltsNoOther(t *testing.T) {
 	t.Parallel()
-	lost, kept := vote(t, 5), drawer{}
+	lost, kept := vote(t, 5), memoryCopies{}
 	for i := range 5 {
 		lost.cast(i, ballot.Yes)
 	}
@@ -123,7 +123,7 @@ func TestCheckpointOfALostVoteHaltsNoOther(t *testing.T) {
 	signed, err := k.Checkpoint(t.Context(), number)
 	require.NoError(t, err)
 	require.False(t, s.poll.Held)
-	require.Equal(t, drawer{number: signed.Note}, kept)
+	require.Equal(t, memoryCopies{number: signed.Note}, kept)
 
 	kept[number] = "x" + signed.Note
 	_, err = k.Checkpoint(t.Context(), number)

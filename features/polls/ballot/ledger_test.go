@@ -181,10 +181,10 @@ func TestNewBallotWaitsForItsCheckpoint(t *testing.T) {
 
 func TestRewrittenLedgerIsNotSigned(t *testing.T) {
 	t.Parallel()
-	for name, rewrite := range map[string]func(*shelf){
-		"changed": func(s *shelf) { s.leaves[1].Text = strings.Replace(s.leaves[1].Text, "yes", "no", 1) },
-		"removed": func(s *shelf) { s.leaves = s.leaves[:2] },
-		"swapped": func(s *shelf) { s.leaves[0].Text, s.leaves[1].Text = s.leaves[1].Text, s.leaves[0].Text },
+	for name, rewrite := range map[string]func(*memoryPoll){
+		"changed": func(s *memoryPoll) { s.leaves[1].Text = strings.Replace(s.leaves[1].Text, "yes", "no", 1) },
+		"removed": func(s *memoryPoll) { s.leaves = s.leaves[:2] },
+		"swapped": func(s *memoryPoll) { s.leaves[0].Text, s.leaves[1].Text = s.leaves[1].Text, s.leaves[0].Text },
 	} {
 		s := vote(t, 9)
 		for i := range 4 {

@@ -15,8 +15,8 @@ import (
 	"gongzhi/rules"
 )
 
-// shelf is one poll in memory. What it does not have panics.
-type shelf struct {
+// memoryPoll is one poll in memory. A method that it does not implement panics.
+type memoryPoll struct {
 	ballot.Reader
 	mu     sync.Mutex
 	poll   ballot.Poll
@@ -30,7 +30,7 @@ type shelf struct {
 	counted   map[string]ballot.CountedVoter // of a sealed vote, by number: the ballots that count
 }
 
-func (s *shelf) Poll(_ context.Context, number string) (ballot.Poll, error) {
+func (s *memoryPoll) Poll(_ context.Context, number string) (ballot.Poll, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if number != s.poll.Number {
@@ -41,11 +41,13 @@ func (s *shelf) Poll(_ context.Context, number string) (ballot.Poll, error) {
 	return p, nil
 }
 
-func (s *shelf) Overruled(context.Context, string) (bool, error) { return s.overruled, nil }
+func (s *memoryPoll) Overruled(context.Context, string) (bool, error) { return s.overruled, nil }
 
-func (s *shelf) OpenPolls(context.Context) ([]string, error) { return []string{s.poll.Number}, nil }
+func (s *memoryPoll) OpenPolls(context.Context) ([]string, error) {
+	return []string{s.poll.Number}, nil
+}
 
-func (s *shelf) MaskedVoters(_ context.Context, _, after string, limit int) ([]ballot.MaskedVoter, error) {
+func (s *memoryPoll) MaskedVoters(_ context.Context, _, after string, limit int) ([]ballot.MaskedVoter, error) {
 	var found []ballot.MaskedVoter
 	for _, v := range s.voters {
 		if v.No > after && len(found) < limit {
@@ -55,7 +57,7 @@ func (s *shelf) MaskedVoters(_ context.Context, _, after string, limit int) ([]b
 	return found, nil
 }
 
-func (s *shelf) CountedVoters(ctx context.Context, number, after string, limit int) ([]ballot.CountedVoter, error) {
+func (s *memoryPoll) CountedVoters(ctx context.Context, number, after string, limit int) ([]ballot.CountedVoter, error) {
 	masked, err := s.MaskedVoters(ctx, number, after, limit)
 	voters := make([]ballot.CountedVoter, len(masked))
 	for i, v := range masked {
@@ -65,7 +67,7 @@ func (s *shelf) CountedVoters(ctx context.Context, number, after string, limit i
 	return voters, err
 }
 
-func (s *shelf) Leaves(_ context.Context, _ string, from int64, limit int) ([]ballot.LeafRow, error) {
+func (s *memoryPoll) Leaves(_ context.Context, _ string, from int64, limit int) ([]ballot.LeafRow, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	rows := s.leaves[min(int(from), len(s.leaves)):min(int(from)+limit, len(s.leaves))]
@@ -73,7 +75,7 @@ func (s *shelf) Leaves(_ context.Context, _ string, from int64, limit int) ([]ba
 	return append([]ballot.LeafRow(nil), rows...), nil
 }
 
-func (s *shelf) LeafByTracker(_ context.Context, _, tracker string) (ballot.LeafRow, error) {
+func (s *memoryPoll) LeafByTracker(_ context.Context, _, tracker string) (ballot.LeafRow, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, l := range s.leaves {
@@ -84,26 +86,26 @@ func (s *shelf) LeafByTracker(_ context.Context, _, tracker string) (ballot.Leaf
 	return ballot.LeafRow{}, procedure.Errorf(procedure.NotFound, ballot.CodeReceipt, "没有这张回执")
 }
 
-func (s *shelf) Checkpoints(context.Context, string) ([]ballot.Checkpoint, error) {
+func (s *memoryPoll) Checkpoints(context.Context, string) ([]ballot.Checkpoint, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return append([]ballot.Checkpoint(nil), s.points...), nil
 }
 
-func (s *shelf) LastCheckpoints(ctx context.Context, number string, limit int) ([]ballot.Checkpoint, error) {
+func (s *memoryPoll) LastCheckpoints(ctx context.Context, number string, limit int) ([]ballot.Checkpoint, error) {
 	newest, err := s.Checkpoints(ctx, number)
 	slices.Reverse(newest)
 	return newest[:min(limit, len(newest))], err
 }
 
-func (s *shelf) AddCheckpoint(_ context.Context, _ string, c ballot.Checkpoint) error {
+func (s *memoryPoll) AddCheckpoint(_ context.Context, _ string, c ballot.Checkpoint) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.points = append(s.points, c)
 	return nil
 }
 
-func (s *shelf) HoldPoll(_ context.Context, _ string, g ballot.Gap) (bool, error) {
+func (s *memoryPoll) HoldPoll(_ context.Context, _ string, g ballot.Gap) (bool, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, old := range s.gaps {
@@ -116,7 +118,7 @@ func (s *shelf) HoldPoll(_ context.Context, _ string, g ballot.Gap) (bool, error
 	return true, nil
 }
 
-func (s *shelf) add(text string) {
+func (s *memoryPoll) add(text string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.leaves = append(s.leaves, ballot.LeafRow{Index: int64(len(s.leaves)), Text: text})
@@ -130,11 +132,11 @@ var (
 	secret = ballot.Secret{1, 2, 3}
 )
 
-// vote fills a shelf with n owners of 80.00 m² who vote in turn, every second at one second after the other.
-func vote(t *testing.T, n int) *shelf {
+// vote fills a memoryPoll with n owners of 80.00 m² who vote in turn, every second at one second after the other.
+func vote(t *testing.T, n int) *memoryPoll {
 	rule, err := rules.FindConsentRule("cc278.special")
 	require.NoError(t, err)
-	s := &shelf{poll: ballot.Poll{Terms: ballot.Terms{Number: number, LegalKind: ballot.Owners278, Title: "听雨花园<外墙>改造", Question: "是否同意",
+	s := &memoryPoll{poll: ballot.Poll{Terms: ballot.Terms{Number: number, LegalKind: ballot.Owners278, Title: "听雨花园<外墙>改造", Question: "是否同意",
 		Estate: "听雨花园", Rule: rule, Options: rules.RollOptions{Counting: rules.ByOwner, BuyerKey: rules.ExactSet}},
 		State: ballot.Open, Roll: 1, Frozen: true, Opens: &opens, Closes: &closes, Voters: int64(n)}}
 	for i := range n {
@@ -147,7 +149,7 @@ func vote(t *testing.T, n int) *shelf {
 	return s
 }
 
-func (s *shelf) cast(i int, c ballot.Choice) string {
+func (s *memoryPoll) cast(i int, c ballot.Choice) string {
 	v := &s.voters[i]
 	v.N, v.Choice = v.N+1, c
 	text := ballot.LeafText(number, v.Pseudonym, v.N, c, v.Weight, ballot.Web, opens.Add(time.Duration(len(s.leaves))*time.Second), "cc278.special")
@@ -164,7 +166,7 @@ func (s *shelf) cast(i int, c ballot.Choice) string {
 }
 
 // count closes the poll and judges it.
-func (s *shelf) count(t *testing.T, k *ballot.Checkpointer) {
+func (s *memoryPoll) count(t *testing.T, k *ballot.Checkpointer) {
 	totals := rules.Totals{Counting: rules.ByOwner, All: s.poll.All}
 	for _, v := range s.voters {
 		part := map[ballot.Choice]*rules.Weight{ballot.Yes: &totals.Yes, ballot.No: &totals.No, ballot.Abstain: &totals.Abstain}[v.Choice]
@@ -190,7 +192,7 @@ func (s *shelf) count(t *testing.T, k *ballot.Checkpointer) {
 	s.poll.Result = &ballot.Result{Totals: totals, Verdict: verdict, Roll: 1, Print: "ab12", Leaves: c.Size, Root: c.Root, At: closes}
 }
 
-func checkpointer(s *shelf) *ballot.Checkpointer {
+func checkpointer(s *memoryPoll) *ballot.Checkpointer {
 	return &ballot.Checkpointer{Store: s, Secret: secret, Now: func() time.Time {
 		s.mu.Lock()
 		defer s.mu.Unlock()

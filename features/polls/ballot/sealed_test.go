@@ -17,7 +17,7 @@ import (
 )
 
 // sealedVote is a vote of 30 owners, each home of its own area, in which the last did not vote and the first changed the mind.
-func sealedVote(t *testing.T) *shelf {
+func sealedVote(t *testing.T) *memoryPoll {
 	s := vote(t, 30)
 	s.poll.Sealed = true
 	s.poll.All.Area = 0
@@ -33,14 +33,14 @@ func sealedVote(t *testing.T) *shelf {
 }
 
 // published exports a vote.
-func (s *shelf) published(t *testing.T) []byte {
+func (s *memoryPoll) published(t *testing.T) []byte {
 	var file bytes.Buffer
 	require.NoError(t, ballot.Export(t.Context(), &file, s, secret, number))
 	return file.Bytes()
 }
 
 // receipt is the file that a voter keeps.
-func (s *shelf) receipt(t *testing.T, k *ballot.Checkpointer, index int) string {
+func (s *memoryPoll) receipt(t *testing.T, k *ballot.Checkpointer, index int) string {
 	proof, err := k.Proof(t.Context(), number, ballot.Tracker(s.leaves[index].Text))
 	require.NoError(t, err)
 	text, err := json.Marshal(proof)

@@ -24,12 +24,12 @@ type Sheet struct {
 	Received    time.Time `json:"received,omitzero"`
 	Late        bool      `json:"late,omitempty" doc:"counted by an entry after the close"`
 	Aside       *Aside    `json:"aside,omitempty"`
-	// Former are the times it was set aside before it was entered anew, oldest first.
-	Former []FormerSheet `json:"former,omitempty"`
+	// Earlier are the times it was set aside before it was entered anew, oldest first.
+	Earlier []EarlierSheet `json:"former,omitempty"`
 }
 
-// FormerSheet is what a sheet had when it was set aside. Its entries are without their choices.
-type FormerSheet struct {
+// EarlierSheet is what a sheet had when it was set aside. Its entries are without their choices.
+type EarlierSheet struct {
 	Aside   Aside    `json:"aside"`
 	Entries []Entry  `json:"entries,omitempty"`
 	Files   []string `json:"files,omitempty"`
@@ -89,13 +89,13 @@ func (s Sheet) Admits(user, name string) bool {
 
 // WasEntered reports whether anybody has ever entered the sheet.
 func (s Sheet) WasEntered() bool {
-	return s.First != nil || slices.ContainsFunc(s.Former, func(f FormerSheet) bool { return len(f.Entries) > 0 })
+	return s.First != nil || slices.ContainsFunc(s.Earlier, func(f EarlierSheet) bool { return len(f.Entries) > 0 })
 }
 
-// History returns a FormerSheet, without choices or proxies, for each time that the sheet was set aside, including now, oldest first.
-func (s Sheet) History() []FormerSheet {
+// History returns an EarlierSheet, without choices or proxies, for each time that the sheet was set aside, including now, oldest first.
+func (s Sheet) History() []EarlierSheet {
 	if s.Aside == nil {
-		return s.Former
+		return s.Earlier
 	}
 	entries := slices.Clone(s.Past)
 	for _, e := range []*Entry{s.First, s.Second} {
@@ -106,7 +106,7 @@ func (s Sheet) History() []FormerSheet {
 	for i := range entries {
 		entries[i].Choice, entries[i].Proxy = "", ""
 	}
-	return append(slices.Clip(s.Former), FormerSheet{Aside: *s.Aside, Entries: entries, Files: s.Files})
+	return append(slices.Clip(s.Earlier), EarlierSheet{Aside: *s.Aside, Entries: entries, Files: s.Files})
 }
 
 // SheetCounts counts the paper and door ballots of a poll that need attention.

@@ -13,7 +13,7 @@ import (
 
 // memorySendings is an in-memory store of the witnesses' delivery state.
 type memorySendings struct {
-	*shelf
+	*memoryPoll
 	sent map[string]ballot.Sent
 }
 

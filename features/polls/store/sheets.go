@@ -79,7 +79,7 @@ func (w *Writer) EnterSheet(
 		if doc.Waiting() {
 			c.Channel = cmp.Or(doc.Channel, ballot.Paper) // the first entry's channel, whichever page makes the second
 		} else {
-			anew := ballot.Sheet{Voter: c.Voter, Witness: witness.Name, WitnessUser: witness.User, Former: doc.History()}
+			anew := ballot.Sheet{Voter: c.Voter, Witness: witness.Name, WitnessUser: witness.User, Earlier: doc.History()}
 			doc = sheetDoc{Sheet: anew, Readings: doc.Readings}
 		}
 		if err := b.attachments.checkUsable(c); err != nil {
@@ -227,7 +227,7 @@ func readSheet(tx *gorm.DB, people rolls.Roll, number, voter string) (sheetDoc, 
 }
 
 func saveSheet(tx *gorm.DB, people rolls.Roll, number string, doc sheetDoc) (err error) {
-	row := sheetRow{Poll: number, Voter: doc.Voter, State: string(doc.State), Late: doc.Late, Restored: len(doc.Former) > 0}
+	row := sheetRow{Poll: number, Voter: doc.Voter, State: string(doc.State), Late: doc.Late, Restored: len(doc.Earlier) > 0}
 	if doc.State == ballot.SheetAside {
 		row.State, row.Aside = string(ballot.SheetOnce), true
 	}

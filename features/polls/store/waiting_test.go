@@ -127,9 +127,9 @@ func testWaitingSheetsHoldTheCount(t *testing.T, b bundle) {
 	by := map[string]string{}
 	for _, s := range aside {
 		if s.Voter == "0002" {
-			require.Equal(t, "没有签名", s.Former[0].Aside.Reason)
-			require.Equal(t, reader1.User, s.Former[0].Entries[0].By)
-			require.Empty(t, s.Former[0].Entries[0].Choice)
+			require.Equal(t, "没有签名", s.Earlier[0].Aside.Reason)
+			require.Equal(t, reader1.User, s.Earlier[0].Entries[0].By)
+			require.Empty(t, s.Earlier[0].Entries[0].Choice)
 			continue
 		}
 		require.NotEmpty(t, s.Aside.Reason)

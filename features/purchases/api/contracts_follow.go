@@ -222,8 +222,8 @@ func (s *Service) findOwnSettlement(ctx context.Context, c record.Case, stage st
 func (s *Service) answerFromBook(ctx context.Context, c record.Case, t record.Task, answer procedure.Answer) error {
 	action := cases.TaskAction{Action: procedure.ActAnswer, Answer: answer}
 	p, _ := s.Cases.Procedure(c.Kind)
-	if stage, _ := p.Stage(t.Stage); stage.Corrects {
-		check, err := s.Cases.CheckCorrection(ctx, t.ID, json.RawMessage("{}"), nil)
+	if stage, _ := p.Stage(t.Stage); stage.EditsForm {
+		check, err := s.Cases.CheckTaskForm(ctx, t.ID, json.RawMessage("{}"), nil)
 		if err != nil {
 			return err
 		}

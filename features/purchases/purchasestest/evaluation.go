@@ -11,7 +11,7 @@ import (
 // Evaluates turns the open task of the world's sample case into the report of a committee.
 func Evaluates(w *servertest.World) {
 	stage := &w.Kind.Stages[0]
-	stage.Corrects, stage.Asks = true, []string{"judges"}
+	stage.EditsForm, stage.Asks = true, []string{"judges"}
 	w.Kind.Schema = []byte(`{"properties":{"judges":{}}}`)
 	Invites(w)
 	Hook(w, w.Kind.Kind, func(h *purchasing.Hooks) {

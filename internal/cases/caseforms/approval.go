@@ -38,7 +38,7 @@ type approval struct {
 	MainLines   []line        `doc:"主要栏目,either" help:"申请表里与审批有关的各栏，不含打印的人不能看的保密栏目"`
 	Lines       []line        `doc:"栏目,either" help:"申请表里填了的各栏，不含打印的人不能看的保密栏目"`
 	Attachments []string      `doc:"附件" help:"附件的文件名"`
-	Corrections []correction  `doc:"更改" help:"申请表的历次更改"`
+	Corrections []changeRow   `doc:"更改" help:"申请表的历次更改"`
 	Tallies     []string      `doc:"汇总" help:"听取意见的和人多的环节，各种意见有几家，一个环节一句"`
 	Opinions    []opinion     `doc:"意见,required" help:"各环节已经办理的意见"`
 	Deadlines   []deadline    `doc:"期限" help:"各项期限"`
@@ -140,7 +140,7 @@ func newApproval(d *cases.Summary, of document.Case) (approval, error) {
 	}
 	a.Lines, a.MainLines = f.formatFields(d.Filing.Form), f.only(d.Brief.Fields).formatFields(d.Filing.Form)
 	a.Objections = listObjections(d.Tasks)
-	a.Corrections = listCorrections(d.Changes)
+	a.Corrections = listChangeRows(d.Changes)
 	a.addResult(d.Brief)
 	return a, nil
 }
@@ -195,7 +195,7 @@ func sampleApproval() approval {
 		Tables:     []resultTable{{Title: "表决", Heads: []resultRow{{"计得", "须达到", "结论", ""}}, Rows: []resultRow{{"同意 45/59 人", "30 人", "达到", ""}}}},
 		Objections: []line{{"不同意见", "东湖街道（听取街道意见）：不同意\n人手不够。"}},
 		Lines:      lines, MainLines: lines, Attachments: []string{"依据.pdf"},
-		Corrections: []correction{{Version: 2, By: "丁一", At: day + " 11:00", Why: "经费算错了。", Changes: []change{{"经费", "8,000.00 元", "9,600.00 元"}}}},
+		Corrections: []changeRow{{Version: 2, By: "丁一", At: day + " 11:00", Why: "经费算错了。", Changes: []change{{"经费", "8,000.00 元", "9,600.00 元"}}}},
 		Tallies:     []string{"联审：同意 3"}, Opinions: []opinion{{"审定", "区准入办", "准入\n同意。", "于二", day + " 15:00"}},
 		Deadlines: []deadline{{"形式审查", day + " 10:00", "3 个工作日", "2026年9月24日（周四）", "按期结束", "本区准入办法"}},
 		Seals:     []string{"申请单位", "受理单位", "审定单位"}, AsOf: day + " 15:00", Events: 12}

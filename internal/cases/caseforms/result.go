@@ -23,7 +23,7 @@ type resultRow struct {
 	Fourth string `doc:"第四列" help:"第四列的内容"`
 }
 
-type correction struct {
+type changeRow struct {
 	Version int      `doc:"版次" help:"改成了第几版"`
 	By      string   `doc:"修改人" help:"更改的人"`
 	At      string   `doc:"时间" help:"更改的时间"`
@@ -60,11 +60,11 @@ func newResultRow(cells []string) resultRow {
 	return resultRow{cells[0], cells[1], cells[2], cells[3]}
 }
 
-// listCorrections converts the changes of a form, which are newest first, to the rows of the approval form, oldest first.
-func listCorrections(changes []cases.FormChange) (all []correction) {
+// listChangeRows converts the changes of a form, which are newest first, to the rows of the approval form, oldest first.
+func listChangeRows(changes []cases.FormChange) (all []changeRow) {
 	for _, c := range slices.Backward(changes) {
 		values := procedure.Map(c.Values, func(v procedure.ChangedValue) change { return change{v.Title, cmp.Or(v.Was, "—"), v.Now} })
-		all = append(all, correction{Version: c.Version, By: c.By, At: formatMoment(c.At), Why: c.Why, Changes: values})
+		all = append(all, changeRow{Version: c.Version, By: c.By, At: formatMoment(c.At), Why: c.Why, Changes: values})
 	}
 	return all
 }

@@ -51,7 +51,7 @@ func (f *finder) askSource(b *block, c Column, choices []Choice, all []*block, l
 	}
 	ask := func(q Question) string {
 		if strings.HasPrefix(q.Default, byHeading) { // the Grid shows it as the column's meaning
-			return cmp.Or(f.recall(q).Value, q.Default)
+			return cmp.Or(f.findAnswer(q).Value, q.Default)
 		}
 		answer, answered := f.Ask(q)
 		f.blocked = f.blocked || !answered

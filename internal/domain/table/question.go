@@ -72,7 +72,7 @@ func (i *Interview) Ask(q Question) (answer string, answered bool) {
 // decide is Ask, and also says where the answer comes from.
 func (i *Interview) decide(q Question) verdict {
 	q.ID = q.id()
-	given := i.recall(q)
+	given := i.findAnswer(q)
 	q.Answer = cmp.Or(given.Value, q.Default)
 	v := verdict{answer: q.Answer, question: q.ID, assumed: q.Default != "", given: given.Value != ""}
 	if i.asked[q.ID] {
@@ -93,9 +93,9 @@ func (i *Interview) decide(q Question) verdict {
 	return v
 }
 
-// recall returns the choice that i.Answers has for q, or the zero Choice, without asking. Clients of earlier releases and stored
+// findAnswer returns the choice that i.Answers has for q, or the zero Choice, without asking. Clients of earlier releases and stored
 // answers reply to questions that are not shown, and these answers have their effect.
-func (i *Interview) recall(q Question) Choice {
+func (i *Interview) findAnswer(q Question) Choice {
 	if len(i.Answers) == 0 {
 		return Choice{}
 	}

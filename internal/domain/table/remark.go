@@ -143,7 +143,7 @@ func (f *finder) askAllValues(m *remark, c *contents, open bool) int {
 		q.Text = fmt.Sprintf("“%s”这一列里还有证件号码，如 %s，它不导入。这些人也要列入吗？", c.title, excerpt(values[0]))
 		q.Choices = []Choice{{Value: keep, Label: "不用列入"}, {Value: pointOut, Label: "要列入，把这些行指出来，改好再导入"}}
 	}
-	v := verdict{answer: f.recall(q).Value, given: true}
+	v := verdict{answer: f.findAnswer(q).Value, given: true}
 	if open {
 		v = f.decide(q)
 	} else if v.answer == "" {

@@ -85,7 +85,7 @@ func (f *finder) askMeaning(blocks []*block, at int, c *contents) (answer string
 	subject, rival, word := f.spec.Columns[f.spec.Subject], f.rivalledColumn(blocks, at, c), f.contradictedColumn(b, c)
 	switch {
 	case likely >= 0:
-		return cmp.Or(f.recall(q).Value, byHeading+f.Head(likely))
+		return cmp.Or(f.findAnswer(q).Value, byHeading+f.Head(likely))
 	case rival >= 0:
 		other := b.title(b.columns[rival][0])
 		q.Text = fmt.Sprintf("%s，和“%s”一列不一样。按哪一列算？", says, other)
@@ -101,7 +101,7 @@ func (f *finder) askMeaning(blocks []*block, at int, c *contents) (answer string
 		q.Text = says + "。这些人也要列入吗？"
 		q.Choices = []Choice{{Value: ownRows, Label: "也列入，一人算一行"}, {Value: notRead, Label: "不列入"}}
 	default:
-		return f.recall(q).Value
+		return f.findAnswer(q).Value
 	}
 	return f.askAboutColumns(q)
 }

@@ -27,7 +27,7 @@ var schemeFields = []string{"mode", "chairs", "vices", "members", "size", "sitti
 // Scheme is the first stage: a by-election that opens by itself knows no more than its community.
 var Scheme = procedure.Stage{Name: election.SchemeStage, Title: "补选方案", Segment: "筹备", Does: "定下补选的名额、方式和投票日",
 	NoEarlierDay: true,
-	Editing:      procedure.Editing{Corrects: true, Asks: schemeFields},
+	Editing:      procedure.Editing{EditsForm: true, Asks: schemeFields},
 	Seat:         procedure.Seat{Role: procedure.ElectionCommittee, Where: procedure.AtCommunities},
 	EscalateTo:   procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtStreets},
 	Basis:        procedure.Basis{Text: lawCommittee + "第二十四条：由居民会议或者居民代表会议补选；期限为本平台设定", Tag: "D"},

@@ -35,7 +35,7 @@ var (
 	Adopt = procedure.Stage{Name: "adopt", Title: "审议辞职", Segment: "审议", Does: "召开居民（代表）会议审议辞职，登记结果", Seat: director, EscalateTo: street,
 		Basis:   procedure.Basis{Text: lawCommittee + "第二十一条：书面提出，经居民会议或者居民代表会议通过；本平台设定：6 个月没有审议的，视为辞职", Tag: "D", Figure: "resignation"},
 		Undated: "提出书面辞职后 6 个月内审议", Silence: procedure.Noted,
-		Editing:     procedure.Editing{Corrects: true, Asks: []string{"held", "body", "eligible", "present", "yes", "roll_note"}, Anew: true},
+		Editing:     procedure.Editing{EditsForm: true, Asks: []string{"held", "body", "eligible", "present", "yes", "roll_note"}, Anew: true},
 		RecusalRule: concerned,
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "登记会议结果", Said: "已登记会议结果", Effect: procedure.Forward, Attachment: true, Then: []string{"change"}},

@@ -11,7 +11,7 @@ const NoticeMoved = "moved"
 // MoveDay is the amendment that moves the announced day of the vote.
 var MoveDay = procedure.Stage{Name: "move_day", Title: "投票改期", Segment: "投票", Does: "写明理由，另定罢免投票的日期", Undated: "需要改期才办理，到投票日的前一天为止",
 	Basis: procedure.Basis{Text: "本平台设定：公布以后的投票日由街道变更并公告", Tag: "D"}, Seat: street,
-	Editing: procedure.Editing{Corrects: true, Writes: []string{"day"}}, Optional: true, Binding: true, RecusalRule: concerned,
+	Editing: procedure.Editing{EditsForm: true, Writes: []string{"day"}}, Optional: true, Binding: true, RecusalRule: concerned,
 	Options: procedure.AmendmentOptions("写明理由，公布新的投票日"),
 	Amends: &procedure.Amendment{During: []string{election.WaitPolling},
 		Closed: "投票日公布以后、投票开始以前才能改期。当天不能投票的，请办理「中止投票」"}}

@@ -44,13 +44,13 @@ var (
 	Defence = procedure.Stage{Name: "defence", Title: "申辩", Segment: "提出", Does: "听取被提出罢免的成员申辩，登记下来", Seat: street, EscalateTo: district,
 		Basis:  procedure.Basis{Text: lawCommittee + "第二十条：被提出罢免的成员有权提出申辩意见；期限为本平台设定", Tag: "D"},
 		Within: &procedure.Span{Figure: "recall_defence", Unit: calendar.Day}, RemindDays: 2, RecusalRule: concerned,
-		Editing: procedure.Editing{Corrects: true, Asks: []string{"defence", "verified"}, Writes: []string{"roll_note"}},
+		Editing: procedure.Editing{EditsForm: true, Asks: []string{"defence", "verified"}, Writes: []string{"roll_note"}},
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "登记完毕，召集投票", Said: "已登记", Effect: procedure.Forward, Then: []string{"call"}}}}
 	// Call is the committee's business. When it lets the time pass, or its chair is to be recalled, it becomes the street's: see ByStreet.
 	Call = procedure.Stage{Name: "call", Title: "召集投票", Segment: "投票", Does: "定下并公布投票的日期、时间和地点", Seat: director, EscalateTo: street,
 		Basis:   procedure.Basis{Text: lawCommittee + "第二十条；期限为本平台设定的 3 个月", Tag: "D", Figure: "recall_vote"},
 		Undated: "收到罢免要求后 3 个月内投票，提前 10 日通知", Silence: procedure.Noted,
-		Editing:     procedure.Editing{Corrects: true, Asks: []string{"mode", "voters", "day", "hours", "stations"}},
+		Editing:     procedure.Editing{EditsForm: true, Asks: []string{"mode", "voters", "day", "hours", "stations"}},
 		RecusalRule: concerned,
 		Options:     []procedure.Option{{Answer: procedure.Submit, Label: "公布投票的日期", Said: "已公布", Effect: procedure.Forward, Then: []string{"count"}}}}
 	Count     = forRecall(election.Count)
@@ -58,7 +58,7 @@ var (
 	Again     = procedure.Stage{Name: "again", Title: "重新投票", Segment: "投票", Does: "定下并公布重新投票的日期", Seat: organisers, EscalateTo: street,
 		NoEarlierDay: true,
 		Basis:        procedure.DefaultBasis(election.ProvisionVoid, "收回的选票多于发出的，投票无效"), Undated: "法律没有规定期限",
-		Editing:     procedure.Editing{Corrects: true, Asks: []string{"next"}, Writes: []string{"hours"}},
+		Editing:     procedure.Editing{EditsForm: true, Asks: []string{"next"}, Writes: []string{"hours"}},
 		RecusalRule: concerned,
 		Options:     []procedure.Option{{Answer: procedure.Submit, Label: "公布重新投票的日期", Said: "已公布", Effect: procedure.Forward, Then: []string{"count"}}}}
 	Change = committee.ChangeStage("结果")

@@ -24,7 +24,7 @@ func newReseatStage(seat procedure.Seat, suffix, prefix string) procedure.Stage 
 	return procedure.Stage{Name: "reseat" + suffix, Title: prefix + "更正结果", Segment: "处理", Does: "写明更正的当选人、名单人数或者其他内容，公布",
 		Seat: seat, EscalateTo: district, Undated: "在处理申诉的期限内办完", RecusalRule: interestedRecuse,
 		Basis:   procedure.Basis{Text: "本平台设定：备案以后查明结果有误的，由街道或者区级机关更正", Tag: "D"},
-		Editing: procedure.Editing{Corrects: true, Asks: []string{"reseated", "voters", "erratum"}, Irrevocable: true},
+		Editing: procedure.Editing{EditsForm: true, Asks: []string{"reseated", "voters", "erratum"}, Irrevocable: true},
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "附上清点或者核对的记录，公布更正", Said: "更正结果", Effect: procedure.Forward, Attachment: true, Last: true,
 				After: "立即生效；备案表重新打印；当选人有变的，重新打印当选证书，收回原来的"},

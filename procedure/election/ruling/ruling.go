@@ -76,7 +76,7 @@ func newLevel(seat procedure.Seat, suffix, prefix string) Level {
 		NoEarlierDay: true,
 		Basis:        procedure.Basis{Text: "本平台设定：选举违反程序的，由街道或者区级机关认定无效", Tag: "D"},
 		Undated:      "查清以后及时认定", RecusalRule: interestedRecuse,
-		Editing: procedure.Editing{Corrects: true, Asks: []string{"scope", "offices", "winners", "ground", "from", "reason"},
+		Editing: procedure.Editing{EditsForm: true, Asks: []string{"scope", "offices", "winners", "ground", "from", "reason"},
 			Irrevocable: true},
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "公布无效的认定", Said: "认定无效", Effect: procedure.Forward, After: "立即生效，不能撤回，复核也不能撤销；街道随后定下重新选举的日期"},
@@ -91,7 +91,7 @@ var Repeat = procedure.Stage{Name: "repeat", Title: "重新选举", Segment: "�
 	NoEarlierDay:     true,
 	Basis:            procedure.DefaultBasis(election.RepeatFigure, "认定无效后 30 日内重新选举"),
 	Within:           &procedure.Span{Figure: "void_scheduling", Unit: calendar.Day}, RemindDays: 1,
-	Editing:     procedure.Editing{Corrects: true, Asks: []string{"day"}, Irrevocable: true},
+	Editing:     procedure.Editing{EditsForm: true, Asks: []string{"day"}, Irrevocable: true},
 	RecusalRule: procedure.RecusalRule{Excludes: []procedure.PartyKind{election.Candidate, procedure.Electing}},
 	Options: []procedure.Option{
 		{Answer: procedure.Submit, Label: "发起重新选举，公布选举日", Said: "已定日期", Effect: procedure.Forward, Last: true},

@@ -64,7 +64,7 @@ var (
 			stopOption(procedure.Object, "不开展这次征集", "不开展"),
 		}}
 	Revision = procedure.Stage{Name: "revision", Title: "修改方案", Segment: "征集", Does: "按意见修改征集方案", Seat: office, EscalateTo: head,
-		Editing: procedure.Editing{Corrects: true, Writes: filingFields},
+		Editing: procedure.Editing{EditsForm: true, Writes: filingFields},
 		Basis:   PlatformBasis("改好以后再次审定"), Undated: "改好为止",
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "已修改，再次审定", Said: "已修改", Effect: procedure.Forward, Then: []string{"approval"}},
@@ -73,17 +73,17 @@ var (
 	Notice = procedure.Stage{Name: "notice", Title: "征集公告", Segment: "征集", Does: "发布征集公告，提供申报书格式", Seat: office, EscalateTo: head,
 		AwaitsCorrection: true,
 		Basis:            PlatformBasis("方案审定后 5 个工作日内发布"), Within: purchase.Workdays("call_notice"), RemindDays: 1,
-		Editing: procedure.Editing{Corrects: true, Asks: []string{"last"}, Anew: true, Writes: termFields},
+		Editing: procedure.Editing{EditsForm: true, Asks: []string{"last"}, Anew: true, Writes: termFields},
 		Options: []procedure.Option{{Answer: procedure.Publish, Label: "发布公告，开始征集", Said: "已发布", Effect: procedure.Forward, Attachment: true, Then: []string{"screening"}}}}
 	Change = procedure.Stage{Name: "change", Title: "更正征集公告", Segment: "征集", Does: "接收申报书；公告须更正的，公布更正公告", Next: "公布更正公告", Seat: office,
 		OptionalDuring: "proposals",
 		Basis:          PlatformBasis("临近截止才更正的，顺延截止日"), Undated: "截止以前都可以更正",
-		Editing: procedure.Editing{Corrects: true, Asks: []string{"change"}, Anew: true, Writes: append([]string{"last"}, termFields...)},
+		Editing: procedure.Editing{EditsForm: true, Asks: []string{"change"}, Anew: true, Writes: append([]string{"last"}, termFields...)},
 		Options: []procedure.Option{{Answer: procedure.Publish, Label: "公布更正公告", Said: "已更正", Effect: procedure.Forward}}}
 	Screening = procedure.Stage{Name: "screening", Title: "资格初审", Segment: "评审", Does: "开启申报书，逐份初审", Seat: office, EscalateTo: head,
 		NoEarlierDay: true,
 		Basis:        PlatformBasis("截止后 5 个工作日内"), Within: purchase.Workdays("screening"), RemindDays: 1,
-		Editing: procedure.Editing{Corrects: true, Asks: []string{"proposals"}},
+		Editing: procedure.Editing{EditsForm: true, Asks: []string{"proposals"}},
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "初审完成", Said: "已初审", Effect: procedure.Forward, Then: []string{"review"}},
 			{Answer: procedure.Supplement, Label: "材料不全，通知补正", Said: "通知补正", Effect: procedure.Forward, Opinion: true, Then: []string{"completion"}},
@@ -113,11 +113,11 @@ var (
 var (
 	Review = procedure.Stage{Name: "review", Title: "专家评审", Segment: "评审", Does: "组织专家评审，录入评分表", Seat: office, EscalateTo: head,
 		Basis: PlatformBasis("评审人员为单数，按评分表打分"), Within: purchase.Workdays("review"), RemindDays: 3,
-		Editing: procedure.Editing{Corrects: true, Asks: []string{"judges", "replaced", "signs", "sheets"}, Writes: []string{"proposals"}},
+		Editing: procedure.Editing{EditsForm: true, Asks: []string{"judges", "replaced", "signs", "sheets"}, Writes: []string{"proposals"}},
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "评分表已录入", Said: "已评审", Effect: procedure.Forward, Then: []string{"selection"}}}}
 	Selection = procedure.Stage{Name: "selection", Title: "拟定资助名单", Segment: "评审", Does: "按得分拟定资助名单和金额", Seat: office, EscalateTo: head,
 		Basis: PlatformBasis("得分高的在前，同分的申请金额低的在前；总额不超过预算"), Within: purchase.Workdays("decision"), RemindDays: 1,
-		Editing: procedure.Editing{Corrects: true, Asks: []string{"grants"}, Anew: true},
+		Editing: procedure.Editing{EditsForm: true, Asks: []string{"grants"}, Anew: true},
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "送审资助名单", Said: "已送审", Effect: procedure.Forward, Then: []string{"decision"}}}}
 	Decision = procedure.Stage{Name: "decision", Title: "审定资助名单", Segment: "评审", Does: "审定资助名单", Seat: head, EscalateTo: district,
 		Basis: PlatformBasis("由街道负责人审定"), Within: purchase.Workdays("decision"), RemindDays: 1,
@@ -128,7 +128,7 @@ var (
 		}}
 	Objections = procedure.Stage{Name: "objections", Title: "处理异议", Segment: "公示", Does: "处理公示期内收到的异议", Seat: office, EscalateTo: head,
 		Basis: PlatformBasis("公示期满后 5 个工作日内"), Within: purchase.Workdays("objection"), RemindDays: 1,
-		Editing: procedure.Editing{Corrects: true, Asks: []string{"answers"}, Anew: true},
+		Editing: procedure.Editing{EditsForm: true, Asks: []string{"answers"}, Anew: true},
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "没有异议，或者异议不成立", Said: "名单不变", Effect: procedure.Forward, Then: []string{"result"}},
 			{Answer: purchase.Hold, Label: "异议成立，重新拟定名单", Said: "异议成立", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"review"}},

@@ -73,7 +73,7 @@ var (
 		RecusalRule: procedure.RecusalRule{Confirms: []string{revision}, Approves: true}, Options: meetingOptions(approvalOptions)}
 	Revision = procedure.Stage{Name: revision, Title: "修改申请", Segment: "审批", Does: "修改申请，重新报批", Seat: buyer, ForRequester: true, EscalateTo: head,
 		Basis: procedure.DefaultBasis("tier_approval", "3 个工作日内修改"), Within: purchase.Workdays("tier_approval"), RemindDays: 1,
-		Editing: procedure.Editing{Corrects: true, Writes: []string{procedure.Application}},
+		Editing: procedure.Editing{EditsForm: true, Writes: []string{procedure.Application}},
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "已修改，重新报批", Said: "已修改", Effect: procedure.Forward, After: "按修改后的金额所在的一档重新审批"}, abandon}}
 )
 
@@ -87,7 +87,7 @@ var (
 var (
 	Signing = procedure.Stage{Name: purchasing.SmallSigning, Title: "签订合同", Segment: "购买和验收", Does: "与供应商签订书面合同", Seat: buyer, EscalateTo: head,
 		Basis: procedure.DefaultBasis("tier_signing", "10 个工作日内签订"), Within: purchase.Workdays("tier_signing"), RemindDays: 2,
-		Editing: procedure.Editing{Corrects: true, Asks: []string{"signed_on", "contract_no", "provider_code", "advance"}, Anew: true,
+		Editing: procedure.Editing{EditsForm: true, Asks: []string{"signed_on", "contract_no", "provider_code", "advance"}, Anew: true,
 			Writes: []string{"from", "until"}},
 		Binding: true,
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "合同已签订", Said: "已签订", Effect: procedure.Forward, Then: []string{"performance"}}, revise, abandon}}
@@ -107,7 +107,7 @@ var (
 	Acceptance = procedure.Stage{Name: purchasing.SmallAcceptance, Title: "验收", Segment: "购买和验收", Does: "购买，办完以后验收", Next: "验收", Seat: buyer,
 		ForRequester: true, EscalateTo: head,
 		Basis: procedure.DefaultBasis("acceptance", "完成后 10 个工作日内验收"), Within: purchase.Workdays("acceptance"), RemindDays: 2,
-		Editing: procedure.Editing{Corrects: true, Asks: []string{"accepted_on", "final", "why_over", "why_unmet"}, Anew: true},
+		Editing: procedure.Editing{EditsForm: true, Asks: []string{"accepted_on", "final", "why_over", "why_unmet"}, Anew: true},
 		Binding: true,
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "验收合格", Said: "合格", Effect: procedure.Forward, After: "支付；实际金额超过批准的，先重新审批"},
@@ -123,7 +123,7 @@ var (
 	Payment = procedure.Stage{Name: purchasing.SmallPayment, Title: "支付", Segment: "支付", Does: "付款，登记凭证号", Seat: buyer, EscalateTo: head,
 		Basis:  procedure.Basis{Text: "保障中小企业款项支付条例（2025年修订）第九条、第十条：验收后付款的，自验收合格之日起 30 日内；对其他供应商照此办理", Tag: "T"},
 		Within: &procedure.Span{Figure: "payment", Unit: calendar.Day}, RemindDays: 5,
-		Editing: procedure.Editing{Corrects: true, Asks: []string{"paid_on", "voucher", "invoice", "payee", "account"}}, Binding: true,
+		Editing: procedure.Editing{EditsForm: true, Asks: []string{"paid_on", "voucher", "invoice", "payee", "account"}}, Binding: true,
 		Options: []procedure.Option{
 			{Answer: procedure.Paid, Label: "已支付，办结", Said: "已支付", Effect: procedure.Forward, Last: true},
 			{Answer: Redo, Label: "验收情况有误，重新验收", Said: "重新验收", Effect: procedure.Stop, Opinion: true, Then: []string{purchasing.SmallAcceptance}},

@@ -20,9 +20,9 @@ interface Props<T> {
   emptyTitle?: string;
   widen: string;
   children: (rows: T[]) => ReactNode;
-  /** What has to be begun before it is in the list. */
+  /** Content shown above the list, such as drafts. */
   above?: ReactNode;
-  /** What the list adds up to. */
+  /** Content shown below the list, such as totals. */
   below?: ReactNode;
 }
 

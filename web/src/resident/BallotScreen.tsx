@@ -5,7 +5,7 @@ import { withBase } from "../lib/base";
 import { newKey } from "../lib/ids";
 import { choiceLabels } from "../lib/votes";
 import { castVote } from "./api";
-import { forget, type Pending, recall, remember } from "./pending";
+import { forget, type Pending, loadPending, remember } from "./pending";
 import { Problem, Screen } from "./Screen";
 import { Essentials, Particulars, Standing } from "./VoteFacts";
 
@@ -23,7 +23,7 @@ interface Props {
 export function BallotScreen({ vote, code, onReceipt, onLeave, onDone }: Props) {
   const { poll, voter } = vote;
   // A ballot that was sent before the page was loaded anew waits for its answer.
-  const pending = useRef<Pending | undefined>(poll.state === "open" ? recall(code) : undefined);
+  const pending = useRef<Pending | undefined>(poll.state === "open" ? loadPending(code) : undefined);
   const [choice, setChoice] = useState<Choice | undefined>(pending.current?.choice);
   const [confirming, setConfirming] = useState(Boolean(pending.current));
   const [busy, setBusy] = useState(false);

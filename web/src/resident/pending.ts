@@ -19,7 +19,7 @@ export function remember(pending: Pending): void {
   }
 }
 
-export function recall(code: string): Pending | undefined {
+export function loadPending(code: string): Pending | undefined {
   try {
     const pending = JSON.parse(sessionStorage.getItem(name) || "null") as Pending | null;
     return pending && pending.code === code ? pending : undefined;

@@ -40,7 +40,7 @@ const WrittenOff procedure.Answer = "written_off"
 var (
 	Agreement = procedure.Stage{Name: "agreement", Title: "签订资助协议", Segment: "协议", Does: "与社会组织签订资助协议", Seat: office, EscalateTo: head,
 		Basis: grant.PlatformBasis("名单公布后 15 个工作日内"), Within: purchase.Workdays("signing"), RemindDays: 3,
-		Editing: procedure.Editing{Corrects: true,
+		Editing: procedure.Editing{EditsForm: true,
 			Asks: []string{"communities", "signed_on", "from", "until", "mid", "first", "second", "rest"}, Anew: true},
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "协议已签订", Said: "已签订", Effect: procedure.Forward, Then: []string{"first"}},
@@ -67,7 +67,7 @@ var (
 		}}
 	Acceptance = procedure.Stage{Name: "acceptance", Title: "项目验收", Segment: "验收", Does: "请服务对象参加，逐项验收", Seat: office, EscalateTo: head,
 		Basis: grant.PlatformBasis("社区提出意见后 15 个工作日内"), Within: purchase.Workdays("acceptance"), RemindDays: 3,
-		Editing: procedure.Editing{Corrects: true, Asks: []string{"checked", "heard", "satisfied"}, Anew: true},
+		Editing: procedure.Editing{EditsForm: true, Asks: []string{"checked", "heard", "satisfied"}, Anew: true},
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "提交验收结果", Said: "已验收", Effect: procedure.Forward, Then: []string{"settlement"}}}}
 	Rework = procedure.Stage{Name: "rework", Title: "验收整改", Segment: "验收", Does: "督促社会组织整改不合格的项目", Seat: office, EscalateTo: head,
 		Basis: grant.PlatformBasis("15 个工作日内整改，再次验收"), Within: purchase.Workdays("rectification"), RemindDays: 3,
@@ -77,7 +77,7 @@ var (
 		}}
 	Termination = procedure.Stage{Name: "termination", Title: "终止项目", Segment: "实施", Does: "提前终止项目，转入结算", Seat: office, EscalateTo: head,
 		Basis: grant.PlatformBasis("社会组织退出或者项目不能继续的，终止并结算"), Undated: "终止的事由发生时办理",
-		Editing: procedure.Editing{Corrects: true}, Optional: true, Binding: true,
+		Editing: procedure.Editing{EditsForm: true}, Optional: true, Binding: true,
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "终止项目，结算", Said: "终止项目", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"settlement"}},
 			{Answer: procedure.Abandon, Label: "不再终止", Said: "不再终止", Effect: procedure.Stop, After: "项目照原样继续"},
@@ -86,7 +86,7 @@ var (
 			Closed: "只有签订了协议、还没有转入结算的项目可以终止。社会组织放弃资助的，在「签订资助协议」里登记"}}
 	Settlement = procedure.Stage{Name: "settlement", Title: "结算", Segment: "结清", Does: "核对票据，认定项目支出", Seat: office, EscalateTo: head,
 		Basis: grant.PlatformBasis("验收后 10 个工作日内；没有用完的退回"), Within: purchase.Workdays("settlement"), RemindDays: 2,
-		Editing: procedure.Editing{Corrects: true, Asks: []string{"spent"}, Anew: true},
+		Editing: procedure.Editing{EditsForm: true, Asks: []string{"spent"}, Anew: true},
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "支出已认定", Said: "已结算", Effect: procedure.Forward, Attachment: true, Then: []string{"closing"}}}}
 	Rest   = newPaymentStage("rest", "拨付尾款", "结清", "结算后 10 个工作日内")
 	Refund = procedure.Stage{Name: purchasing.RefundStage, Title: "收回结余", Segment: "结清", Does: "收回没有用完的资助款", Seat: office, EscalateTo: head,

@@ -4,7 +4,7 @@ import { createRoot } from "react-dom/client";
 import { trackUserActivity } from "../../api/activity";
 import { caseQuery } from "../../components/useCase";
 // The forms are part of the first load: fetching them later would cost a slow line one more round trip.
-import "../../features/act/CorrectionForm";
+import "../../features/act/EditedForm";
 import "../../features/act/LinkedForm";
 import { LoginPage } from "../../features/login/LoginPage";
 import { Component as SSOPage } from "../../features/login/SSOPage";

@@ -32,12 +32,12 @@ import { draftName, forgetOpinions, useOpinionDraft } from "./opinionDraft";
 import { TaskBrief } from "./TaskBrief";
 import { ActingPost, CaseFiles, OtherAnswers, TaskHelp } from "./TaskContext";
 import { UnsentOpinion } from "./UnsentOpinion";
-import { useCorrection } from "./useCorrection";
+import { useEditedForm } from "./useEditedForm";
 import { useLinkedForm } from "./useLinkedForm";
 import "./act.css";
 
-// The form and its fields are a third of the console: only whoever corrects an application fetches them.
-const CorrectionForm = lazy(() => import("./CorrectionForm"));
+// The form and its fields are a third of the console: only whoever edits an application fetches them.
+const EditedForm = lazy(() => import("./EditedForm"));
 const LinkedForm = lazy(() => import("./LinkedForm"));
 
 interface FormProps {
@@ -99,12 +99,12 @@ export function ActForm({
   const decides = !defined && formIsOptional(offers);
   // The fields of a stage can be filled in before its answer is chosen.
   const hasForm = !decides && offers.some(takesForm);
-  const corrects = chosen ? (chosen.needs.form ?? false) : hasForm;
+  const editsForm = chosen ? (chosen.needs.form ?? false) : hasForm;
   const linking = offers.find((o) => o.allowed && o.needs.opens);
   const today = useToday();
   const [typedDay, setTypedDay] = useState(() => preparedDay(prepared));
   const happened = chosen && earlierDayToSend(chosen.needs, typedDay, today);
-  const correction = useCorrection(detail, task, corrects, happened?.day);
+  const edited = useEditedForm(detail, task, editsForm, happened?.day);
   const opens = (chosen ?? linking)?.needs.opens;
   const linked = useLinkedForm(task?.id, opens);
   const written = prepared && { opinion: prepared.content.opinion, attachments: prepared.attachments };
@@ -120,14 +120,14 @@ export function ActForm({
 
   // An assistant's text is the user's only once it is changed.
   const own = opinion === written?.opinion && chosen?.answer === prepared?.content.answer ? "" : opinion;
-  const keepsChoice = decides && corrects; // the task page hands such an answer over to the console
+  const keepsChoice = decides && editsForm; // the task page hands such an answer over to the console
   useEffect(() => memory.keep(own, files, chosen?.answer, keepsChoice), [own, files, chosen, keepsChoice, memory]);
   const needs = chosen?.needs;
   const missing = useMemo(
     () =>
       chosen
         ? [
-            ...(corrects && correction.judged ? blocksOf(correction.findings) : []),
+            ...(editsForm && edited.judged ? blocksOf(edited.findings) : []),
             ...(opens && linked.judged ? blocksOf(linked.findings) : []),
             ...missingIn(chosen, { ...input, opinion }, files.length),
             ...missingInDay(chosen.needs, typedDay, today),
@@ -138,9 +138,9 @@ export function ActForm({
       opens,
       linked.judged,
       linked.findings,
-      corrects,
-      correction.judged,
-      correction.findings,
+      editsForm,
+      edited.judged,
+      edited.findings,
       input,
       opinion,
       files.length,
@@ -168,7 +168,7 @@ export function ActForm({
           ...input,
           opinion: opinion.trim(),
           files: files.map((f) => f.id),
-          form: opens ? linked.sent : corrects ? correction.sent : undefined,
+          form: opens ? linked.sent : editsForm ? edited.sent : undefined,
           also_to: chosen.needs.to?.people ? input.also_to : undefined,
           disputed: chosen.needs.disputed ? input.disputed : undefined,
           join: chosen.needs.join ? input.join : undefined,
@@ -178,7 +178,7 @@ export function ActForm({
       });
       memory.forget();
       forgetOpinions(ownDraft);
-      correction.forget();
+      edited.forget();
       linked.forget();
       const waits = happened && result?.case?.correction?.task === task?.id;
       const done = waits ? "已提交，等上级确认办理日期" : `已办理：${chosen.label.replace(/…$/, "")}`;
@@ -197,7 +197,7 @@ export function ActForm({
     );
   }
   const held = act.error instanceof ApiError ? act.error.fields : [];
-  const refused = stillRefused(held, act.variables?.input.form, (opens ? linked.sent : correction.sent) ?? {});
+  const refused = stillRefused(held, act.variables?.input.form, (opens ? linked.sent : edited.sent) ?? {});
   const mended = held.length > 0 && refused.length === 0;
   const isAnswer = offers[0]?.action === "answer";
   const stage = detail.tasks.find((t) => t.id === offers[0]?.task)?.stage;
@@ -210,16 +210,16 @@ export function ActForm({
   const labelOf = (offer: ActionOffer) =>
     preparing ? `交${task?.holder.role_name}签发` : (offer.button ?? offer.label);
   const obstacle = isAnswer ? describeObstacle(offers) : undefined;
-  const form = corrects && (
+  const form = editsForm && (
     <Suspense fallback={<p className="muted">正在打开申请表…</p>}>
-      <CorrectionForm
+      <EditedForm
         detail={detail}
         disputed={task?.asked?.disputed ?? []}
-        ui={correction.ui}
-        isTyped={correction.isTyped}
-        form={correction.form}
-        onChange={correction.setForm}
-        findings={correction.findings}
+        ui={edited.ui}
+        isTyped={edited.isTyped}
+        form={edited.form}
+        onChange={edited.setForm}
+        findings={edited.findings}
         refused={refused}
         tried={tried}
       />
@@ -233,7 +233,7 @@ export function ActForm({
         if (e.key === "Enter" && (e.ctrlKey || e.metaKey)) {
           e.preventDefault();
           e.currentTarget.requestSubmit();
-        } else if (e.key === "Enter" && (corrects || opens) && e.target instanceof HTMLInputElement) {
+        } else if (e.key === "Enter" && (editsForm || opens) && e.target instanceof HTMLInputElement) {
           e.preventDefault(); // it ends a date or an amount, and does not send an answer that takes effect at once
         }
       }}
@@ -258,7 +258,7 @@ export function ActForm({
           <p className="muted">{detail.matter.line}</p>
         )}
         {atStage && !preparing && <CaseObjections detail={detail} inTask repeated={(task?.round ?? 1) > 1} />}
-        {corrects && correction.prefilled && (
+        {editsForm && edited.prefilled && (
           <Alert type="info" showIcon title="下面是上一次填写的内容，请核对，有变化的改过来。" />
         )}
         {!decides && form}
@@ -270,13 +270,13 @@ export function ActForm({
         {atStage && (
           <Slot
             name="answerBrief"
-            props={{ detail, stage, answer: chosen?.answer, opinion, form: corrects ? correction.sent : undefined }}
+            props={{ detail, stage, answer: chosen?.answer, opinion, form: editsForm ? edited.sent : undefined }}
           />
         )}
         {informs && task && <OtherAnswers detail={detail} task={task} />}
         {informs && <CaseFiles detail={detail} />}
         <SimilarCases detail={detail} />
-        {atStage && detail.procedure.lists && !corrects && <ListPreview number={detail.case.number} stage={stage} />}
+        {atStage && detail.procedure.lists && !editsForm && <ListPreview number={detail.case.number} stage={stage} />}
         {atStage && task && <TaskHelp detail={detail} task={task} />}
       </div>
       <div className="act-column act-answer">
@@ -322,7 +322,7 @@ export function ActForm({
             task={task.id}
             answer={chosen.answer}
             opinion={opinion}
-            form={corrects ? correction.sent : undefined}
+            form={editsForm ? edited.sent : undefined}
             day={happened?.day}
             isClosed={act.isPending || act.isSuccess || Boolean(outcome)}
           />

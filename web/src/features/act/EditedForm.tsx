@@ -19,8 +19,8 @@ interface Props {
   isTyped: boolean;
 }
 
-/** The application itself, to be corrected, with what the reviewer disputes marked at its field. */
-export default function CorrectionForm(props: Props) {
+/** The application itself, to be edited, with what the reviewer disputes marked at its field. */
+export default function EditedForm(props: Props) {
   const { detail, disputed, ui, form, onChange, findings, refused, tried, isTyped } = props;
   const { filing } = detail;
   const open = disputed.filter((f) => JSON.stringify(form[f]) === JSON.stringify(filing.form[f]));
@@ -36,7 +36,7 @@ export default function CorrectionForm(props: Props) {
     ),
   ];
   return (
-    <div className="correction">
+    <div className="edited-form">
       <FormFields
         procedure={{ ...detail.procedure, schema: filing.schema, ui } as Procedure}
         form={form}

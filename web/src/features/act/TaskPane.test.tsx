@@ -7,7 +7,7 @@ import { keys } from "../../api/keys";
 import type { CaseDetail, Me, Task } from "../../api/types";
 import { MeContext } from "../../app/session";
 import { TaskPane } from "./TaskPane";
-import { enteredBefore } from "./useCorrection";
+import { enteredBefore } from "./useEditedForm";
 
 vi.stubGlobal("sessionStorage", { getItem: () => null });
 afterAll(() => vi.unstubAllGlobals());

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { completeForm } from "./useCorrection";
+import { completeForm } from "./useEditedForm";
 
 const filed = { title: "普查", amount: 9600 };
 

@@ -12,7 +12,7 @@ import { useDebounced } from "../../lib/useDebounced";
  * The application of a case while the holder of a task fills it in. It is kept in this tab until it is sent, and judged as it is typed,
  * as a new one is. Of an answer that was refused the server has kept it. `day` is the earlier day of the step, if it has one.
  */
-export function useCorrection(detail: CaseDetail, opened: Task | undefined, active: boolean, day?: string) {
+export function useEditedForm(detail: CaseDetail, opened: Task | undefined, active: boolean, day?: string) {
   const { schema } = detail.filing;
   const hints = (opened?.ui as FormHints | undefined) ?? detail.filing.ui;
   const at = opened?.stage ?? "";

@@ -31,7 +31,7 @@ export function UnitDrawer({ unit, onClose }: { unit?: Unit; onClose: () => void
 
 function Facts({ unit }: { unit: Unit }) {
   const unitName = useUnitName();
-  const former = new Set(
+  const pastNames = new Set(
     unit.former?.map((f) => f.name).filter((name) => name !== unit.name && name !== unit.own_name),
   );
   const state = unit.disabled ? "已停用，不再接收新的办件、待办和任职" : "在用";
@@ -47,10 +47,10 @@ function Facts({ unit }: { unit: Unit }) {
       </dd>
       <dt>上级</dt>
       <dd>{unit.parent ? unitName(unit.parent) : "没有"}</dd>
-      {former.size > 0 && (
+      {pastNames.size > 0 && (
         <>
           <dt>曾用名</dt>
-          <dd>{[...former].join("、")}</dd>
+          <dd>{[...pastNames].join("、")}</dd>
         </>
       )}
       <dt>状态</dt>

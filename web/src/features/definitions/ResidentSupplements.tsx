@@ -1,10 +1,10 @@
 import { useEditor } from "./context";
 import { CheckField, FormRow } from "./controls";
-import { withResidentCorrecting } from "./correcting";
+import { withResidentSupplement } from "./residentSupplement";
 import type { Stage } from "./types";
 
-/** Whether the applicant answers a correcting stage (补正) himself. */
-export function ResidentCorrects({ name, stage }: { name: string; stage: Stage }) {
+/** Whether the applicant answers the stage of a supplement (补正) himself. */
+export function ResidentSupplements({ name, stage }: { name: string; stage: Stage }) {
   const { d, edit } = useEditor();
   if (!d.public || !stage.corrects) {
     return null;
@@ -18,7 +18,7 @@ export function ResidentCorrects({ name, stage }: { name: string; stage: Stage }
       <CheckField
         label="居民可以凭查询码自己补正"
         value={on}
-        onChange={(is) => edit((old) => withResidentCorrecting(old, name, Boolean(is)))}
+        onChange={(is) => edit((old) => withResidentSupplement(old, name, Boolean(is)))}
       />
     </FormRow>
   );

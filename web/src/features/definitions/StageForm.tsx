@@ -9,7 +9,7 @@ import { clockOptions, fieldOptions, lineOptions, optionsOf } from "./labels";
 import { type Placed, reachOf } from "./order";
 import { BasisInput, Periods } from "./Periods";
 import { QuorumInput } from "./QuorumInput";
-import { ResidentCorrects } from "./ResidentCorrects";
+import { ResidentSupplements } from "./ResidentSupplements";
 import { SupplementInput } from "./SupplementInput";
 import { SystemCodes, SystemInput } from "./SystemForms";
 import type { Editing, Option, Stage } from "./types";
@@ -121,7 +121,7 @@ export function StageForm({ value: s, onChange, at }: Editing<Stage> & { at: Pla
             <CheckField label="内部环节，居民看不到" value={s.internal} onChange={(internal) => put({ internal })} />
           )}
         </FormRow>
-        <ResidentCorrects name={at.name} stage={s} />
+        <ResidentSupplements name={at.name} stage={s} />
         <FormRow lead="超期报给">
           <CheckField
             label="和整个事项不同"

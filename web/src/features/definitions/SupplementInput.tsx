@@ -7,7 +7,7 @@ import { type Placed, reachOf } from "./order";
 import { withTarget } from "./references";
 import type { Editing, Stage } from "./types";
 
-/** Whether a stage can return the application to the applicant for correction (补正). */
+/** Whether a stage can return the application to the applicant for a supplement (补正). */
 export function SupplementInput({ value: s, onChange, at }: Editing<Stage> & { at: Placed }) {
   const { d } = useEditor();
   const { supplement } = s;

@@ -25,7 +25,7 @@ export function fillingStages(d: Definition): string[] {
  * narrows that. A paper can be opened to all who see the case. Every private field is read by the stages that fill in the form.
  */
 export function withReaders(before: Definition, after: Definition): Definition {
-  const [stages, former, filling] = [stagesOf(after), stagesOf(before), fillingStages(after)];
+  const [stages, previous, filling] = [stagesOf(after), stagesOf(before), fillingStages(after)];
   const readers = (f: Field) => {
     const was = fieldOf(before, f.name);
     const kept = f.only?.filter((s) => stages.includes(s)) ?? [];
@@ -34,9 +34,9 @@ export function withReaders(before: Definition, after: Definition): Definition {
     if ((isPersonal || isNewPaper) && kept.length === 0) {
       return stages;
     }
-    const followsAll = (isPersonal || f.type === "file") && former.every((s) => was?.only?.includes(s));
+    const followsAll = (isPersonal || f.type === "file") && previous.every((s) => was?.only?.includes(s));
     return f.only?.length
-      ? [...new Set([...f.only, ...filling, ...stages.filter((s) => followsAll && !former.includes(s))])]
+      ? [...new Set([...f.only, ...filling, ...stages.filter((s) => followsAll && !previous.includes(s))])]
       : f.only;
   };
   const form = after.form.map((f) => {

@@ -1,8 +1,8 @@
 import { placesOf } from "./order";
 import type { Definition } from "./types";
 
-/** Lets the applicant answer a correcting stage, or not. The answers that lead there must then tell him what is missing. */
-export function withResidentCorrecting(old: Definition, stage: string, on: boolean): Definition {
+/** Lets the applicant answer a supplement's stage, or not. The answers that lead there must then tell him what is missing. */
+export function withResidentSupplement(old: Definition, stage: string, on: boolean): Definition {
   const d: Definition = JSON.parse(JSON.stringify(old));
   for (const { line, name, list } of placesOf(d)) {
     const answers = line.ask?.answers ?? [];

@@ -128,18 +128,18 @@ function Hits({ hits }: { hits: Check["hits"] }) {
 }
 
 /** The days as they were before the form was changed last, by step: what moves is marked. */
-function useFormer(plan: Check["plan"]): Map<string, string | undefined> {
-  const [kept, setKept] = useState({ now: plan, former: plan });
+function usePreviousDays(plan: Check["plan"]): Map<string, string | undefined> {
+  const [kept, setKept] = useState({ now: plan, previous: plan });
   if (daysOf(plan) !== daysOf(kept.now)) {
-    setKept({ now: plan, former: kept.now });
+    setKept({ now: plan, previous: kept.now });
   }
-  return new Map(kept.former.map((p) => [p.title, p.due_day]));
+  return new Map(kept.previous.map((p) => [p.title, p.due_day]));
 }
 
 const daysOf = (plan: Check["plan"]) => plan.map((p) => `${p.title} ${p.due_day ?? ""}`).join("\n");
 
 function Plan({ plan }: { plan: Check["plan"] }) {
-  const former = useFormer(plan);
+  const previous = usePreviousDays(plan);
   return (
     <section className="panel panel-pad stack">
       <h2>如果现在提交</h2>
@@ -155,8 +155,8 @@ function Plan({ plan }: { plan: Check["plan"] }) {
               {p.who.join("、") || "待确定"}
               {p.due_day ? `，${shortDay(p.due_day)}${p.on ? "" : "前"}` : ""}
               {p.provisional ? "（暂定）" : ""}
-              {former.get(p.title) && former.get(p.title) !== p.due_day && (
-                <span className="tag tag-yellow">原 {shortDay(former.get(p.title))}</span>
+              {previous.get(p.title) && previous.get(p.title) !== p.due_day && (
+                <span className="tag tag-yellow">原 {shortDay(previous.get(p.title))}</span>
               )}
             </p>
           </li>

@@ -4,7 +4,7 @@ import { moment } from "../../lib/dates";
 import { Problem, Screen } from "../Screen";
 import { type Followed, follow, whyNotRead } from "./api";
 import { CallBack } from "./CallBack";
-import { CorrectionScreen, Missing } from "./CorrectionScreen";
+import { SupplementScreen, Missing } from "./SupplementScreen";
 import { Danger } from "./Danger";
 import { Letters } from "./Letters";
 import type { Navigate } from "./place";
@@ -13,7 +13,7 @@ import { forget, isKept, keep } from "./savedReports";
 import { Withdrawal } from "./Withdrawal";
 
 /** Where a report stands, by when it is answered, and what has been done. */
-export function FollowScreen({ code, correcting, go }: { code: string; correcting?: boolean; go: Navigate }) {
+export function FollowScreen({ code, supplementing, go }: { code: string; supplementing?: boolean; go: Navigate }) {
   const [seen, setSeen] = useState<Followed>();
   const [error, setError] = useState<unknown>();
   const [busy, setBusy] = useState(true);
@@ -90,18 +90,18 @@ export function FollowScreen({ code, correcting, go }: { code: string; correctin
     setSeen(now);
     setSaid(words);
   };
-  const { correction } = seen;
-  if (correcting && correction) {
+  const supplement = seen.correction;
+  if (supplementing && supplement) {
     const leave = () => go({ at: "follow", code }, "instead");
     const done: typeof answered = (words, now) => {
       leave();
       answered(words, now);
     };
     return (
-      <CorrectionScreen
-        key={correction.answers?.[0]?.task}
+      <SupplementScreen
+        key={supplement.answers?.[0]?.task}
         code={code}
-        correction={correction}
+        supplement={supplement}
         onDone={done}
         onLeave={leave}
       />
@@ -114,19 +114,19 @@ export function FollowScreen({ code, correcting, go }: { code: string; correctin
         <p>
           <strong>{seen.sentence}</strong>
         </p>
-        {correction ? <Missing correction={correction} /> : seen.due && <p>{seen.due}</p>}
+        {supplement ? <Missing supplement={supplement} /> : seen.due && <p>{seen.due}</p>}
         {/* He is asked about the reply: it stands before the question, not only among the steps below. */}
-        {asks.length > 0 && !correction && steps[0]?.note && <p className="r-pre r-note">{steps[0].note}</p>}
+        {asks.length > 0 && !supplement && steps[0]?.note && <p className="r-pre r-note">{steps[0].note}</p>}
         <p role="status" className="r-ok r-said">
           {said}
         </p>
       </div>
       {problem}
-      {correction && (
+      {supplement && (
         <button
           type="button"
           className="r-button r-main-button"
-          onClick={() => go({ at: "follow", code, correcting: true })}
+          onClick={() => go({ at: "follow", code, supplementing: true })}
         >
           去补正
         </button>

@@ -2,8 +2,8 @@ import { useRef, useState } from "react";
 import { ApiError, errorMessage } from "../../api/errors";
 import { newKey } from "../../lib/ids";
 import { Problem, Screen } from "../Screen";
-import { type Ask, type Correction, correct, type Field, type Followed } from "./api";
-import { correctionDraft, drafts, newDraft, saveDraft } from "./draft";
+import { type Ask, type Supplement, sendSupplement, type Field, type Followed } from "./api";
+import { supplementDraft, drafts, newDraft, saveDraft } from "./draft";
 import { FieldBox } from "./FieldBox";
 import { Fields } from "./Fields";
 import { check, fill, problemsOf, type Values } from "./form";
@@ -13,7 +13,7 @@ import { parse, typedOf } from "./values";
 
 interface Props {
   code: string;
-  correction: Correction;
+  supplement: Supplement;
   /** Without the case as it is now, it has to be read again. */
   onDone: (words: string, now?: Followed) => void;
   onLeave: () => void;
@@ -23,7 +23,7 @@ interface Props {
 const remark: Field = { name: "the-remark", title: "要说明的话", type: "long", most: 500, optional: true };
 
 /** What the applicant was asked for, and by when. */
-export function Missing({ correction: c }: { correction: Correction }) {
+export function Missing({ supplement: c }: { supplement: Supplement }) {
   return (
     <>
       {c.missing?.length ? <p className="r-pre r-note">{c.missing.join("\n")}</p> : <p>要补什么，请问{c.unit}。</p>}
@@ -32,10 +32,10 @@ export function Missing({ correction: c }: { correction: Correction }) {
   );
 }
 
-/** The application as it was filed, to be corrected (补正). */
-export function CorrectionScreen({ code, correction: c, onDone, onLeave }: Props) {
+/** The application as it was filed, to be supplemented (补正). */
+export function SupplementScreen({ code, supplement: c, onDone, onLeave }: Props) {
   const answers = c.answers ?? [];
-  const name = correctionDraft(code, answers[0]?.task);
+  const name = supplementDraft(code, answers[0]?.task);
   const [draft, setDraft] = useState(() => drafts()[name] ?? newDraft());
   const latest = useRef(draft);
   const fields = (c.fields ?? []).map((f) =>
@@ -76,7 +76,7 @@ export function CorrectionScreen({ code, correction: c, onDone, onLeave }: Props
     setPercent(0);
     try {
       const body = { code, task, answer, opinion: String(value), form: JSON.stringify(filled.values) };
-      done("您的补正已收到。", await correct(body, filled.papers, draft.key, setPercent));
+      done("您的补正已收到。", await sendSupplement(body, filled.papers, draft.key, setPercent));
     } catch (error) {
       if (!(error instanceof ApiError) || error.status === 0 || error.status >= 500) {
         setProblem("还不知道刚才是否送到。您改的都还在，请再点一次，不会重复提交。");
@@ -94,7 +94,7 @@ export function CorrectionScreen({ code, correction: c, onDone, onLeave }: Props
   return (
     <Screen title="补正申请">
       <div className="r-state">
-        <Missing correction={c} />
+        <Missing supplement={c} />
       </div>
       <p>下面是您交过的申请，只改要改的。不方便用手机的，请带上材料到{c.unit}办理。</p>
       <form noValidate onSubmit={(e) => e.preventDefault()}>

@@ -10,9 +10,9 @@ export type Community = S["PublicCommunity"];
 export type Receipt = S["PublicReceipt"];
 export type Followed = S["Followed"];
 export type Ask = S["FollowedAsk"];
-export type Correction = S["ResidentCorrection"];
+export type Supplement = S["ResidentCorrection"];
 export type Computed = S["ComputedValue"];
-/** A new application by its kind, or one that is corrected by its code. */
+/** A new application by its kind, or one that is supplemented by its code. */
 export type FormOf = Omit<S["UnsentForm"], "form">;
 
 /** A line that breaks often says nothing: after so long without a sign of life the resident gets his button back. */
@@ -67,7 +67,7 @@ export function file(
   return upload("/api/v1/public/cases", { kind, form, notice: String(notice) }, { pictures, papers }, key, onProgress);
 }
 
-export function correct(
+export function sendSupplement(
   fields: Record<string, string>,
   papers: Blob[],
   key: string,

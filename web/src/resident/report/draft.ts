@@ -57,13 +57,13 @@ export function saveDraft(kind: string, draft: Draft | undefined): void {
   }
 }
 
-/** The name of a correction among the drafts. */
-export function correctionDraft(code: string, task = ""): string {
+/** The name of a supplement among the drafts. */
+export function supplementDraft(code: string, task = ""): string {
   return `${code} ${task}`;
 }
 
-export function dropCorrections(code: string): void {
-  for (const name of Object.keys(drafts()).filter((n) => n.startsWith(correctionDraft(code)))) {
+export function dropSupplements(code: string): void {
+  for (const name of Object.keys(drafts()).filter((n) => n.startsWith(supplementDraft(code)))) {
     saveDraft(name, undefined);
   }
 }

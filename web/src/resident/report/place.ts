@@ -11,7 +11,7 @@ export type Place =
   | { at: "notice"; id: string }
   | { at: "objected"; report: SavedReport }
   | { at: "code"; typed?: string }
-  | { at: "follow"; code: string; correcting?: boolean };
+  | { at: "follow"; code: string; supplementing?: boolean };
 
 /** With `instead` the back key does not lead to the screen that is left: a form that was sent, a code that was forgotten. */
 export type Navigate = (to: Place, how?: "instead") => void;

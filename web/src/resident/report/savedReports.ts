@@ -1,6 +1,6 @@
 // The reports whose codes this phone keeps (我报过的事).
 
-import { dropCorrections } from "./draft";
+import { dropSupplements } from "./draft";
 import { read, write } from "./storage";
 
 export interface SavedReport {
@@ -31,5 +31,5 @@ export function forget(code: string): void {
   const rest = savedReports().filter((m) => m.code !== code);
   write("mine", rest.length > 0 ? rest : undefined);
   write("answer", undefined, "sessionStorage");
-  dropCorrections(code);
+  dropSupplements(code);
 }

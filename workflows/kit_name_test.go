@@ -28,6 +28,16 @@ func naming(unit string, role procedure.Role, level procedure.Level) procedure.C
 	return procedure.Command{Action: procedure.ActAnswer, Actor: office, Answer: procedure.Accept, Target: &h, Level: level}
 }
 
+// dispatchTo returns the stage dispatch, and stores in *who the holder whom its answer names.
+func dispatchTo(dispatch procedure.Stage, who *procedure.Holder) caserun.ChainLink {
+	var r *caserun.Round
+	return caserun.One(dispatch, caserun.Tracking(&r)).After(func(caserun.Case, procedure.Answer) {
+		if named := r.Result().Named; named.Unit != "" {
+			*who = named
+		}
+	})
+}
+
 func TestNaming_TheMatterGoesToWhomTheAnswerNames(t *testing.T) {
 	c := trialHarness(t)
 	dispatch, sign := dispatching()
@@ -39,7 +49,7 @@ func TestNaming_TheMatterGoesToWhomTheAnswerNames(t *testing.T) {
 
 	o := c.trial(func(k caserun.Case) (procedure.Outcome, error) {
 		var to procedure.Holder
-		answer := k.Decide(dispatch, caserun.Naming(&to))
+		answer := k.Chain(dispatchTo(dispatch, &to))
 		k.Decide(sign, caserun.To(&to))
 		return k.Close(procedure.Completed, string(answer)+" "+to.Unit)
 	})
@@ -62,7 +72,7 @@ func TestNaming_APersonIsAskedByName(t *testing.T) {
 
 	c.trial(func(k caserun.Case) (procedure.Outcome, error) {
 		var to procedure.Holder
-		answer := k.Decide(dispatch, caserun.Naming(&to))
+		answer := k.Chain(dispatchTo(dispatch, &to))
 		k.Decide(sign, caserun.To(&to))
 		return k.Close(procedure.Completed, string(answer))
 	})
@@ -83,7 +93,7 @@ func TestNaming_InAChain(t *testing.T) {
 
 	var handler procedure.Holder
 	c.trial(func(k caserun.Case) (procedure.Outcome, error) {
-		return k.Close(procedure.Completed, string(k.Chain(caserun.One(dispatch, caserun.Naming(&handler)), caserun.One(sign, caserun.To(&handler)))))
+		return k.Close(procedure.Completed, string(k.Chain(dispatchTo(dispatch, &handler), caserun.One(sign, caserun.To(&handler)))))
 	})
 
 	var asked []string

@@ -37,7 +37,7 @@ func dispatched(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, er
 	var handler procedure.Holder
 	c.Together(
 		func(k caserun.Case) {
-			k.Chain(caserun.One(dispatch, caserun.Naming(&handler)), caserun.One(sign, caserun.To(&handler)))
+			k.Chain(dispatchTo(dispatch, &handler), caserun.One(sign, caserun.To(&handler)))
 		},
 		func(k caserun.Case) { k.Chain(caserun.One(rightFirst), caserun.One(rightLast)) },
 	)

@@ -34,7 +34,8 @@ type Module struct {
 	// Activities are values whose methods the worker registers as activities, under the methods' names.
 	Activities []any
 	// PastActivityResults returns what one of those activities may have returned in the past, the likeliest result first, and nothing
-	// for other activities. It writes nothing. An activity with a result needs it, so that its cases can be rebuilt from their records.
+	// for other activities. It writes nothing. Only the recovery of a run without a journal reads it, so a new activity
+	// does not need it.
 	PastActivityResults func(context.Context, record.PastCall) ([]any, error)
 	// Detectors find incidents in the module's data, in every sweep.
 	Detectors []ops.Detector

@@ -156,9 +156,6 @@ func (c Case) finishRound(r *Round, a askOptions) *Round {
 
 // report stores what a asks to know of the round's answer.
 func (r *Round) report(a askOptions) {
-	if to := r.namedAssignees(); to != nil && a.assignee != nil {
-		*a.assignee = to[0]
-	}
 	if a.answerer != nil {
 		*a.answerer = r.decider()
 	}

@@ -98,7 +98,7 @@ func (c Control) isAtRest() bool {
 		return false
 	}
 	isBusy := c.busyLanes > 0 || c.carriers > 0 || c.runningWatches > 0 || c.redating
-	return !c.IsOver() && !isBusy && c.correction.pending == nil && !c.IsAmending()
+	return !c.IsOver() && !isBusy && c.correction.pending == nil && !c.isAmending()
 }
 
 // Save returns the state of the case for a checkpoint. It calls saveRounds with a function that saves a round, or nil.

@@ -33,8 +33,8 @@ func (c Control) Interpret(i Interpreter) {
 	}
 }
 
-// IsAmending reports whether an amendment is open.
-func (c Control) IsAmending() bool {
+// isAmending reports whether an amendment is open.
+func (c Control) isAmending() bool {
 	return slices.ContainsFunc(c.def.Stages, func(s procedure.Stage) bool { return c.opening[s.Name] })
 }
 

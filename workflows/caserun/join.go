@@ -43,12 +43,12 @@ func (c Control) AwaitLead(lead string, clocks []string) {
 	}
 }
 
-// IsJoined reports whether the case waits for a lead case.
-func (c Control) IsJoined() bool { return c.lead != "" }
+// isJoined reports whether the case waits for a lead case.
+func (c Control) isJoined() bool { return c.lead != "" }
 
 // LeaveLead separates the case from its lead case, if it has one.
 func (c Control) LeaveLead(why string) {
-	if c.IsJoined() {
+	if c.isJoined() {
 		c.undoJoin(procedure.SystemEngine, "", why)
 	}
 }

@@ -40,7 +40,7 @@ func (c Case) migrate(cmd procedure.Command) error {
 // Position returns what the case itself knows of where it stands. Its clocks are those that run; Held is set if Pause holds one.
 func (c Control) Position() flow.Position {
 	p := flow.Position{Version: c.filing.Version, Now: c.now(c.ctx), Filer: c.filing.Initiator.Role, State: c.state,
-		Suspended: c.suspended != nil, Joined: c.IsJoined(), Changing: c.IsAmending()}
+		Suspended: c.suspended != nil, Joined: c.isJoined(), Changing: c.isAmending()}
 	for _, k := range c.clocks {
 		if !k.stopped {
 			p.Clocks = append(p.Clocks, flow.RunningClock{Name: k.name, Deadline: k.deadline, Held: k.held})

@@ -15,7 +15,6 @@ type askOptions struct {
 	target       string             // the unit of a seat at AtTarget
 	ofEach       bool               // the stage is asked of each community of the case
 	person       *procedure.Holder  // the person in that unit who is asked by name
-	assignee     *procedure.Holder  // receives the assignee that the answer names
 	people       []procedure.Holder // people who are asked by name, each with a task
 	beside       procedure.Role     // a post that is asked too: see Beside
 	answerer     *procedure.Actor   // receives the actor who answered
@@ -65,9 +64,6 @@ func ToPeople(people []procedure.Holder) Option {
 // Beside also asks a post of the filing unit, if somebody holds it. The first answer then decides (或签).
 // An empty role asks nobody.
 func Beside(role procedure.Role) Option { return func(a *askOptions) { a.beside = role } }
-
-// Naming returns the option that stores in *who the assignee whom the round's answer names, if it names one.
-func Naming(who *procedure.Holder) Option { return func(a *askOptions) { a.assignee = who } }
 
 // AnsweredBy stores in who the actor who answered, so that later steps can act in their name.
 func AnsweredBy(who *procedure.Actor) Option { return func(a *askOptions) { a.answerer = who } }

@@ -299,6 +299,7 @@ func (c electionCase) publishFinalList() {
 	}
 	c.postNotices(election.Final.Name, procedure.Submit)
 	c.poll.listed = true
+	c.reportCutOfRoll()
 }
 
 // renominate has further people nominated (补充提名) and vetted until there are enough, and publishes the result. It stops asking if a

@@ -1,6 +1,7 @@
 package workflows
 
 import (
+	"fmt"
 	"time"
 
 	"gongzhi/calendar"
@@ -175,4 +176,14 @@ func (c electionCase) isRollUnchallenged() (unchallenged bool) {
 	c.Read("核对有没有申诉", electorateActivities.IsElectorateUnchallenged, &unchallenged,
 		c.Filing().Case, at, c.roll.published, c.matter.Voters)
 	return unchallenged
+}
+
+// reportCutOfRoll sends the street a copy if the final list has lowered the number of voters, which lowers the quorum.
+func (c electionCase) reportCutOfRoll() {
+	if c.matter.CutFrom == 0 || !c.UsesNewPath(gate.CutOfRollIsReported) {
+		return
+	}
+	why := fmt.Sprintf("选举委员会公布正式候选人时，把选民人数由 %d 人减为 %d 人，没有写明除名的是谁。选举是否有效按 %[2]d 人计算，请在投票以前核实",
+		c.matter.CutFrom, c.matter.Voters)
+	c.CopyTo(why, election.Review.Seat, "")
 }

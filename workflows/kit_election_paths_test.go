@@ -77,3 +77,10 @@ func dayMovedBack(plain script, name string) script {
 		movedTo("2026-11-10 10:00", "2026-11-22"),
 		terminates("2026-11-11 10:00"))
 }
+
+// rollIsCut has the final list of an election lower the number of voters, which only version 1 allows.
+func rollIsCut(plain script) script {
+	s := plain.withFacts("2026-11-16", map[string]any{"voters": 640, "cut_from": 2400})
+	s.name = "election-roll-cut"
+	return s
+}

@@ -259,6 +259,8 @@ type Facts struct {
 	ReplacesMore bool `json:"replaces_more,omitempty"`
 	// Unlisted is how many nominees are missing from an imported roll of all voters.
 	Unlisted int `json:"unlisted,omitempty"`
+	// CutFrom is the published number of voters, if the final list has lowered it (RollChangesWithFinalList).
+	CutFrom int64 `json:"cut_from,omitempty"`
 	// Timed marks facts whose days follow from the acts on record. Those of earlier releases have the days of the plan.
 	Timed bool `json:"timed,omitempty"`
 

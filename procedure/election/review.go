@@ -126,6 +126,9 @@ func (f Form) Replan(ctx context.Context, r Records, who procedure.Filer, now ti
 	}
 	if facts.OnRoll == 0 && h.isRollResized(f) {
 		facts.OnRoll, facts.Republished = f.Voters, []string{NoticeCorrected}
+		if who.Stage == Final.Name && f.Has(RollChangesWithFinalList) && f.Voters < h.roll.Voters {
+			facts.CutFrom = h.roll.Voters
+		}
 	}
 	if len(f.Representatives) > 0 && (!slices.Equal(f.Representatives, h.roll.Representatives) || f.Women != h.roll.Women) {
 		facts.Republished = append(facts.Republished, NoticeDelegates)

@@ -100,6 +100,10 @@ func TestRemovals_TheStreetIsWarnedOfAQuorumThatOnlyAShrunkRollMeets(t *testing.
 		e.untilFinal(scriptedPeople(scriptedNames...))
 		e.submit("final", Object{"voters": 300, "roll_note": "迁出"})
 		requireWords(t, e.lastNotice("更正公告"), "更正后共 300 人", "名单公布时是 1000 人")
+		copies := EventsOf[procedure.Copied](e.Case, procedure.CaseCopied)
+		last := copies[len(copies)-1].Value
+		requireWords(t, last.Why, "由 1000 人减为 300 人")
+		require.Equal(t, procedure.StreetOffice, last.To.Role)
 		e.place("一站")
 		e.to("2026-11-22")
 		e.vote(160, map[string]int{"主甲": 150, "副甲": 150, "委甲": 150, "委乙": 150, "委戊": 150})

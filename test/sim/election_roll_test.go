@@ -38,6 +38,7 @@ func TestElection_CorrectionAtTheObjectionsIsTheReasonForAnotherSize(t *testing.
 		e.vetAndPublish()
 		e.submit("final", Object{"voters": 302})
 		require.Contains(t, e.lastNotice("更正公告"), "更正后共 302 人")
+		require.Len(t, copyReasons(e.Case), 1, "only a cut is copied to the street")
 	})
 }
 

@@ -101,6 +101,7 @@ const (
 	RollHoldsAgain                   ID = "a roll holds again"                              // a58e6f1
 	RecountReopensBallot             ID = "an ordered recount reopens its ballot"           // a58e6f1
 	PartyObjectionAsksForNewList     ID = "an objection asks for a new list at once"        // a58e6f1
+	CutOfRollIsReported              ID = "a cut of the roll is reported"                   // next
 )
 
 // The gates of purchases and grants.

@@ -141,7 +141,7 @@ func newElectionCase(k caserun.Case, matter *election.Facts) electionCase {
 		if j.ClosedTooEarly {
 			c.poll.closedTooEarly = append(c.poll.closedTooEarly, j.Ballot)
 		}
-		c.postNoticesWithResult(election.Witnessing.Name, procedure.Agree, matter.ResultText(j.Counted))
+		c.postNoticesWithResult(election.Witnessing.Name, procedure.Agree, j.Counted)
 	}
 	c.heading = func() election.Heading { return matter.Heading() }
 	c.endWhenVoid()
@@ -163,17 +163,17 @@ func (c electionCase) onLane(k caserun.Case) electionCase {
 
 // postNotices publishes the notices that follow an answer to a stage (notices.json). The recorder adds the names.
 func (c electionCase) postNotices(stage string, answer procedure.Answer) {
-	c.postNoticesWithResult(stage, answer, "")
+	c.postNoticesWithResult(stage, answer, procedure.Counted{})
 }
 
 // postNoticesWithResult is postNotices for notices that quote a ballot's result.
-func (c electionCase) postNoticesWithResult(stage string, answer procedure.Answer, result string) {
+func (c electionCase) postNoticesWithResult(stage string, answer procedure.Answer, result procedure.Counted) {
 	if !c.IsOver() {
 		c.announced[stage] = answer
 	}
 	for _, n := range c.matter.NoticesAfter(stage, answer) {
 		if !n.Added || c.UsesNewPath(gate.AddedNotice.At(n.What)) {
-			c.Post(c.matter.Notice(n.What, result))
+			c.Post(c.matter.NoticeAfterCount(n.What, result))
 		}
 	}
 }

@@ -61,7 +61,7 @@ func (c electionCase) postMissingNotices(was election.Facts) {
 		answer, announced := c.announced[stage.Name]
 		for _, n := range c.matter.NoticesAfter(stage.Name, answer) {
 			if announced && !slices.Contains(was.NoticesAfter(stage.Name, answer), n) {
-				c.Post(c.matter.Notice(n.What, ""))
+				c.Post(c.matter.Notice(n.What))
 			}
 		}
 	}

@@ -46,7 +46,7 @@ func TestWhoMovesTheDaySignsItsNotice(t *testing.T) {
 		who := procedure.Filer{Case: "XW-XJ-2026-001", Stage: tc.stage}
 		facts, err = f.Replan(t.Context(), stubRecords{events: record(t, f, figures)}, who, day(t, "2026-09-24").Start(), facts)
 		require.NoError(t, err)
-		require.Equal(t, tc.signed, facts.Notice(NoticeNewDay, "").Signed)
+		require.Equal(t, tc.signed, facts.Notice(NoticeNewDay).Signed)
 	}
 }
 

@@ -1,6 +1,7 @@
 package election
 
 import (
+	"encoding/json"
 	"fmt"
 	"slices"
 	"strconv"
@@ -10,18 +11,26 @@ import (
 	"gongzhi/rules"
 )
 
-// Notice returns the notice with the code what, and panics if there is none. result is the text of a ballot's result, without names.
-func (f Facts) Notice(what, result string) procedure.Posted {
+// Notice returns the notice with the code what, and panics if there is none. For NoticeResult, see NoticeAfterCount.
+func (f Facts) Notice(what string) procedure.Posted {
+	return f.NoticeAfterCount(what, procedure.Counted{})
+}
+
+// NoticeAfterCount is Notice for the notices that follow a count. That of the result records the count as its facts.
+func (f Facts) NoticeAfterCount(what string, counted procedure.Counted) procedure.Posted {
 	set := f.noticeTemplates()
 	p := set[slices.IndexFunc(set, func(p noticeTemplate) bool { return p.What == what })]
 	if what == NoticeNewDay && f.OrganisersMoved {
 		p.By = "committee"
 	}
-	no, filled := f.noticeNumber(p), f.fillPlaceholders(p.Text, result)
+	no, filled := f.noticeNumber(p), f.fillPlaceholders(p.Text, f.resultText(counted))
 	posted := procedure.Posted{What: what, Title: f.Title + "：" + p.Title, Series: f.Title + "公告", No: no, Subject: p.Title,
 		Signed: f.issuer(p.By), Text: filled.Text, Missing: filled.Missing, Objections: f.objectionDeadline(what), Local: p.Local}
 	if no != "" {
 		posted.Title = fmt.Sprintf("%s第 %s 号：%s", posted.Series, no, p.Title)
+	}
+	if what == NoticeResult && f.Reworded {
+		return posted.WithFacts(counted)
 	}
 	return posted
 }
@@ -58,9 +67,11 @@ func (f Facts) redraftNotice(n procedure.Posted) procedure.Posted {
 	if n.What == NoticeDay && f.Repeat != nil {
 		return f.RepeatNotice()
 	}
-	drafted := f.Notice(n.What, "")
-	if _, figures, found := strings.Cut(n.Text, electionOfTerm); found && n.What == NoticeResult { // the figures stay as published
-		drafted.Text = f.nameElection() + figures
+	var counted procedure.Counted // the figures of a result stay as published
+	isRecorded := json.Unmarshal(n.Facts, &counted) == nil
+	drafted := f.NoticeAfterCount(n.What, counted)
+	if n.What == NoticeResult && !isRecorded {
+		drafted.Text, drafted.Facts = f.redraftFormerResult(n.Text), nil
 	}
 	if holds := noticeConditions[set[i].If].holds; holds != nil && !holds(f) {
 		drafted.Text = "本公告不再适用。"
@@ -130,19 +141,12 @@ func (f Facts) formatSeats() string {
 	return strings.Join(seats, "、")
 }
 
-// electionOfTerm ends the name of an election, after the number of its term.
-const electionOfTerm = "届居民委员会选举"
-
-func (f Facts) nameElection() string {
-	return fmt.Sprintf("%s第 %d %s", f.Name, f.Term, electionOfTerm)
-}
-
-// ResultText returns the opening of the notice of a ballot's result: what was voted on, the turnout, and whether the ballot is valid.
-func (f Facts) ResultText(c procedure.Counted) string {
+// resultText returns the opening of the notice of a ballot's result: what was voted on, the turnout, and whether the ballot is valid.
+func (f Facts) resultText(c procedure.Counted) string {
 	if !f.Reworded {
 		return c.Text() + "。"
 	}
-	subject := f.nameElection()
+	subject := fmt.Sprintf("%s第 %d 届居民委员会选举", f.Name, f.Term)
 	if f.Partial {
 		subject = f.Name + "居民委员会补选"
 	}

@@ -12,19 +12,35 @@ import (
 func TestNotices_NameOnlyTheOfficesWithSeats(t *testing.T) {
 	t.Parallel()
 	f := Facts{Name: "槐荫社区", Mode: rules.AllVoters, Partial: true, Members: 1, Reworded: true}
-	require.Contains(t, f.Notice(NoticeDay, "").Text, "补选委员 1 人，任期")
+	require.Contains(t, f.Notice(NoticeDay).Text, "补选委员 1 人，任期")
 
 	f.Reworded = false
-	require.Contains(t, f.Notice(NoticeDay, "").Text, "补选主任 0 人、副主任 0 人、委员 1 人", "recorded facts keep their words")
+	require.Contains(t, f.Notice(NoticeDay).Text, "补选主任 0 人、副主任 0 人、委员 1 人", "recorded facts keep their words")
 }
 
-func TestResultText_CallsOnlyAValidBallotValid(t *testing.T) {
+func TestresultText_CallsOnlyAValidBallotValid(t *testing.T) {
 	t.Parallel()
 	f := Facts{Name: "槐荫社区", Partial: true, Reworded: true}
 	count := procedure.Counted{Ballot: 2, State: rules.ElectionValid, Voters: 200, Issued: 160, Returned: 158, Seats: 1, Filled: 1}
 	require.Equal(t, "槐荫社区居民委员会补选第 2 次投票的结果公布如下。名单上有 200 人，发出选票 160 张，收回 158 张，选举有效。应选 1 人，当选 1 人。",
-		f.ResultText(count))
+		f.resultText(count))
 
 	count.State = rules.ElectionTooFew
-	require.NotContains(t, f.ResultText(count), "有效")
+	require.NotContains(t, f.resultText(count), "有效")
+}
+
+func TestResultNotice_IsRedraftedFromItsCountNotFromItsWords(t *testing.T) {
+	t.Parallel()
+	f := Facts{Name: "槐荫社区", Term: 7, Reworded: true}
+	count := procedure.Counted{Ballot: 1, State: rules.ElectionValid, Voters: 90, Issued: 80, Returned: 79, Seats: 5, Filled: 5}
+	published := f.NoticeAfterCount(NoticeResult, count)
+	f.Term = 8
+	want := "槐荫社区第 8 届居民委员会选举的结果公布如下。名单上有 90 人，发出选票 80 张，收回 79 张，选举有效。应选 5 人，当选 5 人。"
+
+	reworded := published
+	reworded.Text = "别的措辞"
+	require.Equal(t, want, f.redraftNotice(reworded).Text)
+
+	published.Facts = nil
+	require.Equal(t, want, f.redraftNotice(published).Text, "an earlier release recorded no count")
 }

@@ -211,7 +211,7 @@ func (i intake) Inherit(ctx context.Context, raw []byte) ([]byte, error) {
 
 // RepeatNotice returns the first notice of a repeated election.
 func (f Facts) RepeatNotice() procedure.Posted {
-	n, r := f.Notice(NoticeDay, ""), f.Repeat
+	n, r := f.Notice(NoticeDay), f.Repeat
 	var seats []string
 	for _, c := range (Form{Chairs: f.Chairs, Vices: f.Vices, Members: f.Members}).offices() {
 		seats = append(seats, fmt.Sprintf("%s %d 名", c.Office.Label(), c.Seats))

@@ -198,7 +198,7 @@ func (f Facts) announce(stage string, answer procedure.Answer, on procedure.Noti
 	}
 	posted := make([]procedure.Posted, len(hung))
 	for i, h := range hung {
-		posted[i] = f.Notice(h.What, f.ResultText(on.Counted))
+		posted[i] = f.NoticeAfterCount(h.What, on.Counted)
 	}
 	return posted
 }

@@ -49,7 +49,7 @@ func TestTheSetOfNoticesIsWhole(t *testing.T) {
 		if p.If != "" {
 			require.Contains(t, noticeConditions, p.If, p.What)
 		}
-		paper := f.Notice(p.What, "")
+		paper := f.Notice(p.What)
 		require.False(t, strings.ContainsAny(paper.Text+paper.Title, "{}"), "%s: %s", p.What, paper.Text)
 	}
 	var numbers []string
@@ -91,12 +91,12 @@ func TestAPlaceNumbersItsNoticesItself(t *testing.T) {
 	own, err := ReadNumbers(" result=17, leaders=17-1,void=")
 	require.NoError(t, err)
 	f := facts(t, func(*Form) {})
-	require.Equal(t, "潮声社区第 7 届居民委员会换届选举公告第 16 号：选举结果公告", f.Notice(NoticeResult, "").Title)
+	require.Equal(t, "潮声社区第 7 届居民委员会换届选举公告第 16 号：选举结果公告", f.Notice(NoticeResult).Title)
 	f.Numbers = own
-	require.Equal(t, "潮声社区第 7 届居民委员会换届选举公告第 17 号：选举结果公告", f.Notice(NoticeResult, "").Title)
-	require.Equal(t, "17-1", f.Notice(NoticeLeaders, "").No)
-	require.Equal(t, "潮声社区第 7 届居民委员会换届选举：无效票认定规则公告", f.Notice("void", "").Title)
-	require.Equal(t, "9", f.Notice(NoticeFinal, "").No, "others stay")
+	require.Equal(t, "潮声社区第 7 届居民委员会换届选举公告第 17 号：选举结果公告", f.Notice(NoticeResult).Title)
+	require.Equal(t, "17-1", f.Notice(NoticeLeaders).No)
+	require.Equal(t, "潮声社区第 7 届居民委员会换届选举：无效票认定规则公告", f.Notice("void").Title)
+	require.Equal(t, "9", f.Notice(NoticeFinal).No, "others stay")
 	for _, wrong := range []string{"results=17", "result", "result=" + strings.Repeat("1", 21)} {
 		_, err := ReadNumbers(wrong)
 		require.Error(t, err, wrong)

@@ -124,7 +124,7 @@ func TestNotices(t *testing.T) {
 	for _, s := range Procedure().Stages {
 		for _, o := range s.Options {
 			for _, n := range facts.NoticesAfter(s.Name, o.Answer) {
-				p := facts.Notice(n.What, "结果")
+				p := facts.Notice(n.What)
 				require.NotEmpty(t, p.Text, n.What)
 				require.NotContains(t, p.Text, "{", n.What)
 				hung++
@@ -139,7 +139,7 @@ func TestNotices(t *testing.T) {
 	facts, err = form.Facts(rules.District{}, calendar.Official(), "潮声社区", "望潮街道办事处")
 	require.NoError(t, err)
 	require.Len(t, facts.NoticesAfter(Scheme.Name, procedure.Submit), 2)
-	require.Contains(t, facts.Notice("registration", "").Text, "自2027年4月20日（周二）起，至2027年4月29日")
+	require.Contains(t, facts.Notice("registration").Text, "自2027年4月20日（周二）起，至2027年4月29日")
 }
 
 // A by-election is planned from the registration on, and has the roll published twenty days ahead. One that was filed before it had a roll of

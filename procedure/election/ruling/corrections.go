@@ -1,7 +1,7 @@
 package ruling
 
 import (
-	"strings"
+	"encoding/json"
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
@@ -56,23 +56,13 @@ func (f Facts) redraftNotice(n procedure.Posted) procedure.Posted {
 	case electing.NoticeReseated:
 		return f.reseatingNotice()
 	case electing.NoticeDecided:
-		return f.redraftDecision(n)
+		var d decided
+		if json.Unmarshal(n.Facts, &d) != nil || d.Stage == "" {
+			return f.redraftFormerDecision(n)
+		}
+		return f.complaintNotice(d)
 	}
 	return n
-}
-
-// redraftDecision is redraftNotice for the decision on a complaint. Its facts are what the written answer to the complainant repeats.
-func (f Facts) redraftDecision(n procedure.Posted) procedure.Posted {
-	drafted := procedure.Posted{Title: n.Title, Text: f.receiptSentence()}
-	if f.Scope == "" {
-		return drafted
-	}
-	decision := f.decisionSentence(f.Outcome(f.Level().Annul.Name, procedure.Submit))
-	if _, rightOfAppeal, has := strings.Cut(n.Text, "\n"); has {
-		decision += "\n" + rightOfAppeal
-	}
-	drafted.Text += decision
-	return drafted.WithFacts(electing.ComplaintDecision{Election: f.Name, Decision: decision})
 }
 
 // postponementCorrections returns what follows when a value of a postponement is corrected.

@@ -153,15 +153,24 @@ func (f Facts) AnnulmentNotice() procedure.Posted {
 	return n
 }
 
-// ComplaintNotice returns the notice of the decision on a complaint. It says nothing about the complainant.
-func (f Facts) ComplaintNotice(outcome string, figures map[string]int64) procedure.Posted {
-	title, decision := "申诉复核结果公告", f.decisionSentence(outcome)
+// decided holds the facts of the notice of a decision: what the written answer repeats, and the inputs of its wording.
+type decided struct {
+	electing.ComplaintDecision
+	Stage      string           `json:"stage"`
+	Answer     procedure.Answer `json:"answer"`
+	AppealDays int64            `json:"appeal_days"`
+}
+
+// complaintNotice returns the notice of the decision on a complaint. It says nothing about the complainant.
+func (f Facts) complaintNotice(d decided) procedure.Posted {
+	title, decision := "申诉复核结果公告", f.decisionSentence(f.Outcome(d.Stage, d.Answer))
 	if !f.Appeal {
 		title = "申诉处理结果公告"
-		decision += fmt.Sprintf("\n申诉人对处理决定不服的，可以在 %d 日内向上一级机关书面申请复核。", figures[AppealFigure])
+		decision += fmt.Sprintf("\n申诉人对处理决定不服的，可以在 %d 日内向上一级机关书面申请复核。", d.AppealDays)
 	}
 	n := procedure.Posted{What: electing.NoticeDecided, Title: f.Name + "：" + title, Signed: f.Host, Text: f.receiptSentence() + decision}
-	return n.WithFacts(electing.ComplaintDecision{Election: f.Name, Decision: decision})
+	d.Election, d.Decision = f.Name, decision
+	return n.WithFacts(d)
 }
 
 // decisionSentence says with which outcome the complaint or its review has ended.
@@ -213,8 +222,8 @@ func (f Facts) Notices(stage string, a procedure.Answer, figures map[string]int6
 	if stage == f.Level().Reseat.Name && a == procedure.Submit {
 		all = append(all, f.reseatingNotice())
 	}
-	if outcome := f.Outcome(stage, a); outcome != "" && !f.Received.IsZero() && !f.Own {
-		all = append(all, f.ComplaintNotice(outcome, figures))
+	if f.Outcome(stage, a) != "" && !f.Received.IsZero() && !f.Own {
+		all = append(all, f.complaintNotice(decided{Stage: stage, Answer: a, AppealDays: figures[AppealFigure]}))
 	}
 	return all
 }

@@ -135,8 +135,9 @@ func (e *expectations) undatedItem(ctx context.Context, t record.Task, stage pro
 		return awaited.Item{}, err
 	}
 	item := planner.TaskItem(t, stage, e.open[t.Case].Tasks)
-	if !awaited.AwaitsFormDay(t) {
-		return item, nil
+	p, err := e.procedureOf(ctx, t.Kind, t.Version)
+	if err != nil || !awaited.AwaitsFormDay(p, t.Stage) {
+		return item, err
 	}
 	raw, err := e.reader.CaseForm(ctx, t.Case)
 	if err != nil {

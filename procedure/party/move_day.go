@@ -6,6 +6,7 @@ import "gongzhi/procedure"
 const NoticeMoved = "moved"
 
 // MoveDay is the amendment that moves the planned day of the members' meeting, for example when the 换届 is postponed.
+// Assembly comes last in During, which makes its task expected on that day.
 var MoveDay = procedure.Stage{Name: "move_day", Title: "党员大会改期", Segment: "选举", Does: "写明理由，另定党员大会的日期", Undated: "需要改期才办理，到开会为止",
 	Basis: newBasis("本平台设定：党员大会改期由街道党工委同意", "D"),
 	Seat:  partyOffice, Fallback: street.Role,

@@ -2,6 +2,7 @@ package awaited
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"gongzhi/calendar"
@@ -117,8 +118,17 @@ func pausedSince(d calendar.Deadline) time.Time {
 	return d.Anchor
 }
 
-// AwaitsFormDay reports whether a task records a meeting whose planned day is the field "day" of its case's form.
-func AwaitsFormDay(t record.Task) bool { return t.Kind == "party" && t.Stage == "meeting" }
+// AwaitsFormDay reports whether a stage of p takes place on the day that the form's field "day" plans. That is the last
+// stage during which an amendment can still move that day.
+func AwaitsFormDay(p procedure.Procedure, stage string) bool {
+	return slices.ContainsFunc(p.Stages, func(s procedure.Stage) bool {
+		if s.Amends == nil || !slices.Contains(s.Writes, "day") {
+			return false
+		}
+		during := s.Amends.During
+		return len(during) > 0 && during[len(during)-1] == stage
+	})
+}
 
 // NotBefore returns the item with day as its expected day, if that is later.
 func (i Item) NotBefore(day calendar.Date, stage procedure.Stage) Item {

@@ -415,13 +415,14 @@ func (c electionCase) reviewResult() procedure.Answer {
 }
 
 // arrangeNextBallot has the next ballot's day set and published; it returns false if a withdrawal outdates the last result meanwhile.
-// With short (too few candidates) the task also offers further nominations. last, the previous ballot's day, serves only old histories.
-func (c electionCase) arrangeNextBallot(last calendar.Date, short bool) bool {
+// With tooFew (candidates) the task also offers further nominations. last, the previous ballot's day, serves only old
+// histories.
+func (c electionCase) arrangeNextBallot(last calendar.Date, tooFew bool) bool {
 	if last != c.matter.Day && c.UsesNewPath(gate.NextBallotDueFromElectionDay) {
 		last = c.matter.Day
 	}
 	how := []caserun.Option{caserun.DueOn(last.AddDays(int(c.Filing().Figures["second_ballot"]))), caserun.Until(c.isResultOutdated)}
-	if !short {
+	if !tooFew {
 		how = append(how, caserun.WithoutAnswer(election.Nominate))
 	}
 	for c.Decide(election.Arrange, how...) == election.Nominate || c.takeTooFewCandidates() {

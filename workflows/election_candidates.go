@@ -62,7 +62,7 @@ func (c electionCase) holdBallot(n int, kind count.Kind, day calendar.Date) (pro
 			break
 		}
 		b.cancelled, c.ballots.opened = false, c.ballots.opened[:n-1]
-		if !c.matter.Short {
+		if !c.matter.TooFewCandidates {
 			continue
 		}
 		c.renominate()
@@ -97,7 +97,7 @@ func (c electionCase) reviseResult(day calendar.Date) procedure.Counted {
 
 // renominateAfterWithdrawals has further people nominated if withdrawals during a ballot have left too few candidates (art. 18).
 func (c electionCase) renominateAfterWithdrawals() {
-	if c.Amendments(election.LateLeave)+c.Amendments(election.Disqualify) > 0 && c.matter.Short && !c.IsOver() {
+	if c.Amendments(election.LateLeave)+c.Amendments(election.Disqualify) > 0 && c.matter.TooFewCandidates && !c.IsOver() {
 		c.renominate()
 	}
 }

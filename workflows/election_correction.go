@@ -33,10 +33,10 @@ func (c electionCase) followCorrection(made procedure.Correction) {
 	if was.Crowded != is.Crowded {
 		c.poll.crowdings++
 	}
-	if was.Short && !is.Short {
+	if was.TooFewCandidates && !is.TooFewCandidates {
 		c.poll.completions++
 	}
-	if c.poll.listed && (is.Short && !was.Short || is.Crowded && !was.Crowded) {
+	if c.poll.listed && (is.TooFewCandidates && !was.TooFewCandidates || is.Crowded && !was.Crowded) {
 		work = append(work, func(k caserun.Case) { c.onLane(k).repairFinalList() })
 	}
 	if (was.Mode == rules.ResidentReps) != (is.Mode == rules.ResidentReps) {
@@ -70,7 +70,7 @@ func (c electionCase) postMissingNotices(was election.Facts) {
 // repairFinalList has further people nominated if the published candidates are too few, and some preselected if they are too many.
 func (c electionCase) repairFinalList() {
 	c.poll.listed = false
-	if c.matter.Short {
+	if c.matter.TooFewCandidates {
 		c.renominate()
 	}
 	if c.matter.Crowded {

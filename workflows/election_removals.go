@@ -36,7 +36,7 @@ func (c electionCase) followDisqualification() {
 
 // refillCandidates has further people nominated if too few candidates are left, unless that is under way. The poll waits for it.
 func (c electionCase) refillCandidates() {
-	if !c.matter.Short || c.poll.lacking {
+	if !c.matter.TooFewCandidates || c.poll.lacking {
 		return
 	}
 	c.poll.pending++

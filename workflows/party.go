@@ -54,10 +54,10 @@ type partyCase struct {
 // holdElection runs the steps from the recommendation of candidates to the end, and returns how many the members have elected.
 func (c partyCase) holdElection() (elected int64) {
 	listed := c.matter.Listed && !c.HasEarlierRound(party.Recommend) // the candidates came with the request
-	for short := true; short && !c.IsOver(); listed = false {
+	for tooFew := true; tooFew && !c.IsOver(); listed = false {
 		c.findCandidates(listed)
 		c.displayCandidates()
-		elected, short = c.electCommittee()
+		elected, tooFew = c.electCommittee()
 	}
 	hasLeaderLeft := func() bool { return c.matter.LeaderLeft }
 	led := c.matter.Led && !c.HasEarlierRound(party.Session) // the secretary came with the count
@@ -83,15 +83,15 @@ func (c partyCase) displayCandidates() {
 	candidates := c.matter.Notice(party.NoticeCandidates)
 	candidates.Until = c.LastDay("人选公示", span)
 	c.Show(candidates, span, party.Display)
-	c.AwaitClock(c.Start(party.NoticeCandidates, "人选公示", span, party.Display), func() bool { return c.matter.Short })
+	c.AwaitClock(c.Start(party.NoticeCandidates, "人选公示", span, party.Display), func() bool { return c.matter.TooFewCandidates })
 }
 
-// electCommittee has the members meet until they have elected a committee, and returns its size. short is true if they cannot
-// meet, because too few candidates are left.
-func (c partyCase) electCommittee() (elected int64, short bool) {
-	isShort := func() bool { return c.matter.Short }
+// electCommittee has the members meet until they have elected a committee, and returns its size. tooFew is true if they
+// cannot meet, because too few candidates are left.
+func (c partyCase) electCommittee() (elected int64, tooFew bool) {
+	hasTooFew := func() bool { return c.matter.TooFewCandidates }
 	for !c.IsOver() {
-		if c.matter.Short || c.Decide(party.Assembly, caserun.Until(isShort), caserun.WithCloseReason("候选人不足，先补充人选")) == procedure.NoAnswer {
+		if c.matter.TooFewCandidates || c.Decide(party.Assembly, caserun.Until(hasTooFew), caserun.WithCloseReason("候选人不足，先补充人选")) == procedure.NoAnswer {
 			return 0, true
 		}
 		if !c.matter.Valid { // one to which too few have come is held again

@@ -93,8 +93,8 @@ func (i Shared) briefOfReview(ctx context.Context, in procedure.Briefing, f Form
 		return b, err
 	}
 	s.addRollChanges(&b, f)
-	if short := s.describeTooFewOrganisers(f, s.Pinned.Figures["organisers_least"]); short != "" {
-		b.Findings.Warn("election.organiser", "", "%s，没有登记补推的人。", short)
+	if tooFew := s.describeTooFewOrganisers(f, s.Pinned.Figures["organisers_least"]); tooFew != "" {
+		b.Findings.Warn("election.organiser", "", "%s，没有登记补推的人。", tooFew)
 	}
 	if s.HasEntered(Meeting.Name) && !s.met {
 		b.Findings.Warn("election.no_meeting", "", "候选人见面会没有登记。请向选举委员会核实是否举行。")

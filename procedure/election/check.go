@@ -4,19 +4,20 @@ import "gongzhi/calendar"
 
 // Codes of findings about a legal limit.
 const (
-	codeLate   = "election.late"   // a step is planned after the limit
+	codeLate   = "election.late"   // a milestone is planned after the limit
 	codePassed = "election.passed" // the limit or the planned day has passed
 )
 
 // formatDay formats a day, with its year if that is not the current one.
 func (k *planner) formatDay(d calendar.Date) string { return d.Seen(k.draft.Today.Start()) }
 
-// checkDays sets each step's earliest day, and adds findings for days that break a legal limit, are out of order, are past or are days
-// off. It also warns if the roll must be published again, or if objections to it may still be open when the nominees are published.
+// checkDays sets each milestone's earliest day, and adds findings for days that break a legal limit, are out of order,
+// are past or are days off. It also warns if the roll must be published again, or if objections to it may still be open
+// when the nominees are published.
 func (k *planner) checkDays() {
 	k.setEarliestDays()
 	for i, r := range k.rows {
-		s := k.steps[i]
+		s := k.milestones[i]
 		switch {
 		case (r.limit != "" || r.after != "") && s.Day.After(s.Latest):
 			k.reportLate(r, s)
@@ -30,22 +31,22 @@ func (k *planner) checkDays() {
 			k.reportPassed(r, s)
 		}
 	}
-	if i, again := k.at[RollAgain]; again && !k.steps[i].Chosen {
+	if i, again := k.at[RollAgain]; again && !k.milestones[i].Chosen {
 		n, basis := k.figure("postponement")
 		k.Warn("election.roll_again", RollAgain, "选举日推迟超过 %d 日，选民名单须重新核实并公布（%s）。", n, basis.Text)
 	}
 	if k.draft.Partial && !k.draft.Enrolled { // there is no roll to object to
 		return
 	}
-	decision, nominees := k.step("decision"), k.step("nominees")
+	decision, nominees := k.milestone("decision"), k.milestone("nominees")
 	if decision.Day.After(nominees.Day) {
 		k.Warn("election.objections_open", "decision", "对选民名单的申诉可能到%s才处理完，被提名人名单%s就公布了：选民名单宜更早公布。", k.formatDay(decision.Day), k.formatDay(nominees.Day))
 	}
 }
 
-// reportLate blocks a step after its legal limit, or warns if the law allows exceptions.
-// In a running election, a late step that is dated today is reported as overdue instead.
-func (k *planner) reportLate(r stepRule, s Step) {
+// reportLate blocks a milestone after its legal limit, or warns if the law allows exceptions.
+// In a running election, a late milestone that is dated today is reported as overdue instead.
+func (k *planner) reportLate(r milestoneRule, s Milestone) {
 	if r.usual {
 		k.Warn(codeLate, r.key, "%s一般最迟%s，特殊情况除外（%s）。", r.title, k.formatDay(s.Latest), s.Basis.Text)
 		return
@@ -71,9 +72,10 @@ func (k *planner) moveDayHint() string {
 	return "请在办件里办理「变更选举日」。"
 }
 
-// reportWrongOrder blocks a step that is not before its next step. It only warns if no rule sets the order and it precedes election day.
-func (k *planner) reportWrongOrder(r stepRule, s Step) {
-	next := k.step(r.next)
+// reportWrongOrder blocks a milestone that is not before its next milestone. It only warns if no rule sets the order
+// and it precedes election day.
+func (k *planner) reportWrongOrder(r milestoneRule, s Milestone) {
+	next := k.milestone(r.next)
 	if r.provision != "" {
 		r.order = k.pack.Local.Cite(r.provision)
 	}
@@ -87,8 +89,9 @@ func (k *planner) reportWrongOrder(r stepRule, s Step) {
 	}
 }
 
-// reportPassed reports a step not yet taken although its day is past. It blocks if the legal limit or election day is past, or else warns.
-func (k *planner) reportPassed(r stepRule, s Step) {
+// reportPassed reports a milestone not yet reached although its day is past. It blocks if the legal limit or election
+// day is past, or else warns.
+func (k *planner) reportPassed(r milestoneRule, s Milestone) {
 	switch {
 	case r.key == Vote:
 		k.Block(codePassed, r.key, "选举日%s已经过去。%s", k.formatDay(s.Day), k.moveDayHint())
@@ -101,10 +104,10 @@ func (k *planner) reportPassed(r stepRule, s Step) {
 	}
 }
 
-// setEarliestDays sets each step's Earliest from today and from the steps before it.
+// setEarliestDays sets each milestone's Earliest from today and from the milestones before it.
 func (k *planner) setEarliestDays() {
 	for i, r := range k.rows {
-		day := k.steps[i].Day
+		day := k.milestones[i].Day
 		switch {
 		case r.next != "" && r.same:
 			k.raiseEarliest(r.next, day)
@@ -118,9 +121,9 @@ func (k *planner) setEarliestDays() {
 	}
 }
 
-// raiseEarliest sets Earliest of the step with this key to day, unless it is already later.
+// raiseEarliest sets Earliest of the milestone with this key to day, unless it is already later.
 func (k *planner) raiseEarliest(key string, day calendar.Date) {
-	if s := k.step(key); s.Earliest.Before(day) {
+	if s := k.milestone(key); s.Earliest.Before(day) {
 		s.Earliest = day
 	}
 }

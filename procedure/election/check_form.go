@@ -30,7 +30,7 @@ type checker struct {
 	// unsettled is true if the list of people depends on votes that were refused. The list is then not checked.
 	unsettled         bool
 	proposed, derived map[string]any
-	typedOn           calendar.Date // see takenStep
+	typedOn           calendar.Date // see reachedMilestone
 }
 
 // Check runs those checks of a stage that need only the form, not the case's history or plan of days. The empty stage is the filing.

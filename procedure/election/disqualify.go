@@ -48,7 +48,7 @@ func (k *checker) disqualify(h *history) {
 	case len(failed) == 0 || h.isBallotOpen():
 	case !h.decided:
 		k.replaceDisqualified(h)
-	case !h.isRevisedBy(k.form) && h.isShortAfter(k.form):
+	case !h.isRevisedBy(k.form) && h.leavesTooFew(k.form):
 		k.Warn("election.renomination", "checks", "再次投票的候选人不多于应选名额：选举委员会须补充提名，经街道审查才能投票")
 	}
 }

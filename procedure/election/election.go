@@ -28,6 +28,10 @@ var (
 	witness    = procedure.Seat{Role: procedure.Witness, Where: procedure.AtCommunities}
 )
 
+// PaperVoting says who votes and who counts in an election, a by-election and a recall.
+var PaperVoting = procedure.Voting{Voters: "居民", Board: procedure.Elections,
+	Organisers: []procedure.Role{procedure.ElectionCommittee}, Witnesses: []procedure.Role{procedure.Witness, procedure.StreetOffice}}
+
 const (
 	undatedPlanned      = "日期由选举日倒排"
 	undatedOnPollingDay = "投票当日办理"
@@ -176,9 +180,7 @@ func declareToday() procedure.Procedure {
 		Duration: "选举日前约 60 日开始；选举日后 10 日内移交工作，15 日内推选小组长和居务监督委员会",
 		Prepare:  []string{"选举日", "由居民会议还是居民代表会议推选选举委员会", "本届是第几届"},
 		Decides:  []string{"居民选举委员会组织", "居民投票", "街道备案并颁发当选证书"},
-		Voting: procedure.Voting{Voters: "居民", Board: procedure.Elections, Organisers: []procedure.Role{procedure.ElectionCommittee},
-			Witnesses: []procedure.Role{procedure.Witness, procedure.StreetOffice}},
-		Prefix: "XJ", Pack: PackID, Initiator: procedure.StreetOffice, Pauses: procedure.StreetOffice,
+		Voting:   PaperVoting, Prefix: "XJ", Pack: PackID, Initiator: procedure.StreetOffice, Pauses: procedure.StreetOffice,
 
 		ExOfficio: []procedure.Role{procedure.StreetOffice},
 

@@ -234,19 +234,19 @@ type Facts struct {
 
 	Version procedure.StepsVersion `json:"version,omitempty"`
 
-	Chooser Chooser                  `json:"chooser"`
-	Day     calendar.Date            `json:"day"`
-	Days    map[string]calendar.Date `json:"days"` // the plan, by step
-	Mode    rules.ElectionMode       `json:"mode,omitempty"`
-	Chairs  int64                    `json:"chairs,omitempty"`
-	Vices   int64                    `json:"vices,omitempty"`
-	Members int64                    `json:"members,omitempty"`
-	Voters  int64                    `json:"voters,omitempty"`
-	Crowded bool                     `json:"crowded,omitempty"` // a pre-selection is needed
-	Next    calendar.Date            `json:"next,omitzero"`
-	Replace int                      `json:"replace,omitempty"` // members of the election committee who were nominated, and leave it
-	Short   bool                     `json:"short,omitempty"`   // an office has too few candidates
-	Proxies int                      `json:"proxies,omitempty"` // the number of proxies on the current list
+	Chooser          Chooser                  `json:"chooser"`
+	Day              calendar.Date            `json:"day"`
+	Days             map[string]calendar.Date `json:"days"` // the plan, by milestone
+	Mode             rules.ElectionMode       `json:"mode,omitempty"`
+	Chairs           int64                    `json:"chairs,omitempty"`
+	Vices            int64                    `json:"vices,omitempty"`
+	Members          int64                    `json:"members,omitempty"`
+	Voters           int64                    `json:"voters,omitempty"`
+	Crowded          bool                     `json:"crowded,omitempty"` // a pre-selection is needed
+	Next             calendar.Date            `json:"next,omitzero"`
+	Replace          int                      `json:"replace,omitempty"` // members of the election committee who were nominated, and leave it
+	TooFewCandidates bool                     `json:"short,omitempty"`   // an office has too few candidates
+	Proxies          int                      `json:"proxies,omitempty"` // the number of proxies on the current list
 	// Incomplete: nobody is vetted yet, and too few are nominated for an office.
 	Incomplete bool `json:"incomplete,omitempty"`
 	// Lacking: the answer has left too few people, and a further nomination comes before its notices.

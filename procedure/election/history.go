@@ -43,7 +43,8 @@ func (f Form) loadHistory(ctx context.Context, r Records, number string) (*histo
 	return h, h.inherit(ctx, r, f)
 }
 
-// newHistory builds a history from s: it loads the case's figures and records the days of its steps. partial means a by-election.
+// newHistory builds a history from s: it loads the case's figures and records the days of its milestones. partial means
+// a by-election.
 func newHistory(s State, cal *calendar.Calendar, partial bool) (*history, error) {
 	pack, err := rules.Load(PackID)
 	if err != nil {
@@ -62,8 +63,8 @@ func newHistory(s State, cal *calendar.Calendar, partial bool) (*history, error)
 			return nil, err
 		}
 	}
-	for _, step := range s.steps {
-		if err := h.progress.recordStage(step); err != nil {
+	for _, milestone := range s.milestones {
+		if err := h.progress.recordStage(milestone); err != nil {
 			return nil, err
 		}
 	}

@@ -48,10 +48,10 @@ type incidentChecker struct {
 	submitted bool
 	published bool // its result was announced, and it is being counted again
 
-	decision electing.Decision
-	boxes    []electing.BallotBox // the boxes that the decision concerns
-	effect   electing.VoidEffect
-	former   []Station // the stations that were added before this answer
+	decision    electing.Decision
+	boxes       []electing.BallotBox // the boxes that the decision concerns
+	effect      electing.VoidEffect
+	addedBefore []Station // the stations that were added before this answer
 }
 
 // CheckIncident validates an answer to one of IncidentStages, and clears the form fields left over from an earlier decision.
@@ -298,8 +298,8 @@ func (k *incidentChecker) countVotersInBoxes() (sum int64) {
 	return sum
 }
 
-// checkAddedStations validates the form's added stations against the stored ones, which it keeps in k.former. It blocks adding a
-// station after polling has closed, and removing one that was used.
+// checkAddedStations validates the form's added stations against the stored ones, which it keeps in k.addedBefore. It
+// blocks adding a station after polling has closed, and removing one that was used.
 func (k *incidentChecker) checkAddedStations(ctx context.Context, r Records, number string) error {
 	filed, err := r.Filed(ctx, number)
 	if err != nil || filed == nil {
@@ -309,17 +309,17 @@ func (k *incidentChecker) checkAddedStations(ctx context.Context, r Records, num
 	if err := json.Unmarshal(filed.Form, &before); err != nil {
 		return fmt.Errorf("the form of %s: %w", number, err)
 	}
-	k.former = before.Added
-	if slices.EqualFunc(k.Added, k.former, Station.equals) {
+	k.addedBefore = before.Added
+	if slices.EqualFunc(k.Added, k.addedBefore, Station.equals) {
 		k.Block("amend.unchanged", "added", "请加上要增设的投票站。增设错了的，删去那一行")
 	}
 	voting := k.poll.Ballot > 0 && !k.poll.Counted
 	closes, timed := electing.ClosingTime(k.Hours, k.poll.Day)
-	if voting && len(stationsExcept(k.Added, k.former)) > 0 &&
+	if voting && len(stationsExcept(k.Added, k.addedBefore)) > 0 &&
 		(k.submitted || timed && !k.now.Before(closes) || k.today().After(k.poll.Day) || slices.ContainsFunc(k.poll.Boxes, func(b electing.BallotBox) bool { return b.Entered })) {
 		k.Block(codeBox, "added", "投票已经结束，不能再增设投票站。有选民没有能投票的，请报告街道，由它决定是否重新投票")
 	}
-	for _, s := range stationsExcept(k.former, k.Added) {
+	for _, s := range stationsExcept(k.addedBefore, k.Added) {
 		if voting && slices.ContainsFunc(k.poll.Boxes, func(b electing.BallotBox) bool {
 			return b.Name == s.Name && (k.submitted || b.Used() || b.Latest != "")
 		}) {
@@ -329,7 +329,7 @@ func (k *incidentChecker) checkAddedStations(ctx context.Context, r Records, num
 	taken := stationNames(slices.DeleteFunc(slices.Clone(k.Stations), func(s Station) bool { return s.Added }))
 	for i, s := range k.Added {
 		switch {
-		case slices.ContainsFunc(k.former, s.equals) && !slices.ContainsFunc(k.Added[:i], s.equals):
+		case slices.ContainsFunc(k.addedBefore, s.equals) && !slices.ContainsFunc(k.Added[:i], s.equals):
 		case strings.TrimSpace(s.Name) == "" || strings.TrimSpace(s.Place) == "" || len([]rune(s.Name)) > maxStationName:
 			k.Block("election.station", "added", "第 %d 个须写明名称（至多 %d 个字）和地点", i+1, maxStationName)
 		case hasName(taken, s.Name) || hasName(stationNames(slices.Concat(k.Added[:i], k.Added[i+1:])), s.Name):

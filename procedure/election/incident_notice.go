@@ -129,10 +129,10 @@ func (k *incidentChecker) countDisclosure() string {
 
 func (k *incidentChecker) addedStationsText() (subject, text string) {
 	subject = "投票站变动公告"
-	if removed := stationsExcept(k.former, k.Added); len(removed) > 0 {
+	if removed := stationsExcept(k.addedBefore, k.Added); len(removed) > 0 {
 		text = "撤销原来增设的" + strings.Join(stationNames(removed), "、") + "。"
 	}
-	if added := stationsExcept(k.Added, k.former); len(added) > 0 {
+	if added := stationsExcept(k.Added, k.addedBefore); len(added) > 0 {
 		if text == "" {
 			subject = "增设投票站公告"
 		}

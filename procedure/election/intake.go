@@ -49,8 +49,8 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	}
 	check.Findings = append(check.Findings, form.RemainingFindings(plan, who.Stage, pack.Values())...)
 	for _, s := range plan.Steps {
-		if form.hasStep(s.Key, pack.Values()) {
-			check.Plan = append(check.Plan, procedure.PlanStep{Stage: s.Key, Title: s.Title, Who: []string{stepActor(s.Key)}, DueDay: s.Day.String(), On: true,
+		if form.hasMilestone(s.Key, pack.Values()) {
+			check.Plan = append(check.Plan, procedure.PlanStep{Stage: s.Key, Title: s.Title, Who: []string{milestoneActor(s.Key)}, DueDay: s.Day.String(), On: true,
 				Provisional: s.Provisional, Basis: s.Basis})
 		}
 	}
@@ -59,11 +59,11 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	return check, err
 }
 
-// hasStep reports whether the election has a step. It lacks the meeting notice if representatives choose the committee, the pre-selection
-// if its nominees (one or more) are few enough, proxies if representatives vote or the final list has none, and the candidates' meeting if
-// figures omit it.
-func (f Form) hasStep(step string, figures map[string]int64) bool {
-	switch step {
+// hasMilestone reports whether the election has a milestone. It lacks the meeting notice if representatives choose the
+// committee, the pre-selection if its nominees (one or more) are few enough, proxies if representatives vote or the
+// final list has none, and the candidates' meeting if figures omit it.
+func (f Form) hasMilestone(milestone string, figures map[string]int64) bool {
+	switch milestone {
 	case MeetingNotice.Name:
 		return f.Chooser != Representatives
 	case Preselection.Name:
@@ -82,9 +82,9 @@ func HasCandidatesMeeting(figures map[string]int64) bool {
 	return planned
 }
 
-// stepActor returns the Chinese name of the body that takes a step.
-func stepActor(step string) string {
-	switch step {
+// milestoneActor returns the Chinese name of the body that is in charge of a milestone.
+func milestoneActor(milestone string) string {
+	switch milestone {
 	case "programme", Audit.Name, Vetting.Name:
 		return "街道"
 	case MeetingNotice.Name, Committee.Name, Leaders.Name:
@@ -93,34 +93,35 @@ func stepActor(step string) string {
 	return "选举委员会"
 }
 
-// stepOf is the step of the plan with which a stage ends, where they have different names.
-var stepOf = map[string]string{"": "programme", Nomination.Name: "nomination_to"}
+// milestoneOf is the milestone of the plan with which a stage ends, where they have different names.
+var milestoneOf = map[string]string{"": "programme", Nomination.Name: "nomination_to"}
 
-// stageOf returns the stage that ends with a step of the plan, or "" if the step is only a day that passes.
-func stageOf(step string) string {
-	switch step {
+// stageOf returns the stage that ends with a milestone of the plan, or "" if the milestone is only a day that passes.
+func stageOf(milestone string) string {
+	switch milestone {
 	case Vote:
 		return Witnessing.Name
 	case "nomination_to":
 		return Nomination.Name
 	}
-	if _, ok := Procedure().Stage(step); ok {
-		return step
+	if _, ok := Procedure().Stage(milestone); ok {
+		return milestone
 	}
 	return ""
 }
 
-// RemainingFindings returns the plan's findings about the steps from stage onward, on the field "day"; nil if the plan lacks the stage.
+// RemainingFindings returns the plan's findings about the milestones from stage onward, on the field "day"; nil if the
+// plan lacks the stage.
 func (f Form) RemainingFindings(plan Plan, stage string, figures map[string]int64) []procedure.Finding {
-	step := cmp.Or(stepOf[stage], stage)
-	from := slices.IndexFunc(plan.Steps, func(s Step) bool { return s.Key == step })
+	milestone := cmp.Or(milestoneOf[stage], stage)
+	from := slices.IndexFunc(plan.Steps, func(s Milestone) bool { return s.Key == milestone })
 	if from < 0 {
 		return nil
 	}
 	var out []procedure.Finding
 	for _, found := range plan.Findings {
-		at := slices.IndexFunc(plan.Steps, func(s Step) bool { return s.Key == found.Field })
-		if at < from || !f.hasStep(found.Field, figures) {
+		at := slices.IndexFunc(plan.Steps, func(s Milestone) bool { return s.Key == found.Field })
+		if at < from || !f.hasMilestone(found.Field, figures) {
 			continue
 		}
 		found.Field = "day"
@@ -211,10 +212,10 @@ func (f Form) Facts(r procedure.Rules, cal *calendar.Calendar, community, street
 	facts := Facts{
 		Title: f.caseTitle(community), Community: f.Community, Name: community, Term: f.Term, Street: street, Chooser: f.Chooser,
 		Version: f.Version, Reworded: true,
-		Day: f.Day, Days: daysByStep(plan), Timed: true, Mode: f.Mode, Chairs: f.Chairs, Vices: f.Vices, Members: f.Members, Voters: f.Voters,
+		Day: f.Day, Days: daysByMilestone(plan), Timed: true, Mode: f.Mode, Chairs: f.Chairs, Vices: f.Vices, Members: f.Members, Voters: f.Voters,
 		Crowded: f.needsPreselection(pack.Values()), Next: f.Next, Replace: len(f.nominatedOrganisers()), Nominated: len(f.People), Delegates: f.Delegates,
 		Chosen: len(f.Representatives), Women: f.Women, Writers: len(f.staffWithDuty(WriterFor)), Staff: len(f.Staff) - len(f.staffWithDuty(WriterFor)),
-		Residence: pack.Figures[electing.ResidenceFigure].Value, Proxies: len(f.Proxies), Partial: f.Partial, Short: len(f.People) > 0 && slices.ContainsFunc(f.contests(), rules.Contest.Short),
+		Residence: pack.Figures[electing.ResidenceFigure].Value, Proxies: len(f.Proxies), Partial: f.Partial, TooFewCandidates: len(f.People) > 0 && slices.ContainsFunc(f.contests(), rules.Contest.Short),
 	}
 	rule, err := rules.NewElectionRule(pack.Values())
 	if err != nil {

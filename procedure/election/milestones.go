@@ -6,45 +6,51 @@ import (
 	"gongzhi/procedure/election/electing"
 )
 
-// The keys of steps that other code refers to.
+// The keys of milestones that other code refers to.
 const (
-	rollStep  = "roll"
+	rollKey   = "roll"
 	RollAgain = "roll_again"
-	Vote      = electing.VoteStep
+	Vote      = electing.VoteMilestone
 
-	meetingStep = "candidates_meeting"
+	meetingKey = "candidates_meeting"
 )
 
-// meetingFigure is the day on which residents meet the candidates. An election that was filed without it has no such step.
+// meetingFigure is the day on which residents meet the candidates. An election that was filed without it has no such
+// milestone.
 const meetingFigure = "plan_candidates_meeting"
 
-// stepRule says how the day of one step is found.
-type stepRule struct {
+// milestoneRule says how the day of one milestone is found.
+type milestoneRule struct {
 	key, title string
-	// act marks a step that an office takes: on a day off it moves to the working day before. Other steps ignore days off.
+	// act marks a milestone at which an office acts: on a day off it moves to the working day before. Other milestones
+	// ignore days off.
 	act bool
 	// plan is the figure of the days before the election that are proposed. Without it the limit is proposed.
 	plan string
-	// limit is the figure of the last day that the law leaves, counted back from the step of; without of from the election day.
+	// limit is the figure of the last day that the law leaves, counted back from the milestone of; without of from the
+	// election day.
 	limit, of string
 	// usual marks a limit that the law sets aside in special cases (特殊情况除外).
 	usual bool
-	// through makes the step the first day of a window that ends with another one.
+	// through makes the milestone the first day of a window that ends with another one.
 	through string
-	// next is the step that must come later, or not earlier where same is set. order is the national law that says so, and provision the
-	// key of a rule that the platform or the province sets. Without either, another order is only a warning.
+	// next is the milestone that must come later, or not earlier where same is set. order is the national law that says
+	// so, and provision the key of a rule that the platform or the province sets. Without either, another order is only
+	// a warning.
 	next             string
 	same             bool
 	order, provision string
-	// after and within make the step the last day of a period that begins with another step. fixed: it does not move over days off.
+	// after and within make the milestone the last day of a period that begins with another milestone. fixed: it does
+	// not move over days off.
 	after, within string
 	fixed         bool
-	// basis is where the step comes from when no figure says so.
+	// basis is where the milestone comes from when no figure says so.
 	basis string
 }
 
-// isChoosable reports whether users may choose the step's day: any but the vote and the last days for roll objections and their decision.
-func (r stepRule) isChoosable() bool {
+// isChoosable reports whether users may choose the milestone's day: any but the vote and the last days for roll
+// objections and their decision.
+func (r milestoneRule) isChoosable() bool {
 	return r.key != Vote && r.key != "objection" && r.key != "decision"
 }
 
@@ -63,49 +69,51 @@ const (
 	ProvisionVoid = "void"
 )
 
-// allStepRules lists the steps in the order in which people go through them. again adds the second publication of the roll.
-func allStepRules(again bool) []stepRule {
-	roll := rollStep
-	all := []stepRule{
+// allMilestoneRules lists the milestones in the order in which people go through them. again adds the second
+// publication of the roll.
+func allMilestoneRules(again bool) []milestoneRule {
+	roll := rollKey
+	all := []milestoneRule{
 		{key: "programme", title: "部署选举，印发工作方案", act: true, plan: "plan_programme", next: "meeting_notice"},
 		{key: "audit", title: "公布离任审计结果", act: true, plan: "plan_audit", next: "committee", provision: provisionAudit},
 		{key: "meeting_notice", title: "通知居民会议（由居民会议推选选举委员会的）", act: true, limit: "meeting_notice", of: "committee", usual: true},
 		{key: "committee", title: "推选居民选举委员会", act: true, plan: "plan_committee", next: "method"},
 		{key: "method", title: "通过选举办法", act: true, plan: "plan_method", next: "registration_from", provision: provisionMethod},
 		{key: "registration_from", title: "选民登记第一天", plan: "plan_registration_from", through: "registration_to", next: "registration_to", same: true},
-		{key: "registration_to", title: "选民登记最后一天", plan: "plan_registration_to", next: rollStep},
-		{key: rollStep, title: "公布选民名单", act: true, plan: "plan_roll", limit: "roll_notice", next: "nomination_from"},
+		{key: "registration_to", title: "选民登记最后一天", plan: "plan_registration_to", next: rollKey},
+		{key: rollKey, title: "公布选民名单", act: true, plan: "plan_roll", limit: "roll_notice", next: "nomination_from"},
 	}
 	if again {
 		roll = RollAgain
-		all = append(all, stepRule{key: RollAgain, title: "重新核实并公布选民名单", act: true, plan: "plan_roll", limit: "roll_notice", next: Vote})
+		all = append(all, milestoneRule{key: RollAgain, title: "重新核实并公布选民名单", act: true, plan: "plan_roll", limit: "roll_notice", next: Vote})
 	}
 	return append(all,
-		stepRule{key: "objection", title: "对选民名单提出申诉的最后一天", after: roll, within: "roll_objection"},
-		stepRule{key: "decision", title: "对申诉作出处理决定的最后一天", after: "objection", within: "objection_decision"},
-		stepRule{key: "nomination_from", title: "提名候选人第一天", plan: "plan_nomination_from", through: "nomination_to", next: "nomination_to", same: true},
-		stepRule{key: "nomination_to", title: "提名候选人最后一天", plan: "plan_nomination_to", next: "vetting"},
-		stepRule{key: "vetting", title: "资格审查结束", act: true, plan: "plan_vetting", next: "nominees", same: true},
-		stepRule{key: "nominees", title: "公布被提名人名单", act: true, plan: "plan_nominees", limit: "nominees_notice", next: "preselection"},
-		stepRule{key: "preselection", title: "预选（被提名人过多的）", act: true, plan: "plan_preselection", next: "final", provision: provisionPreselection},
-		stepRule{key: "final", title: "公布正式候选人名单", act: true, plan: "plan_final", limit: "final_notice", next: meetingStep},
-		stepRule{key: "place", title: "公布投票时间、地点和方式", act: true, plan: "plan_place", limit: "place_notice", next: Vote},
-		stepRule{key: "proxies", title: "公布委托投票名单", act: true, plan: "plan_proxies", limit: "proxies_notice", next: Vote},
-		stepRule{key: meetingStep, title: "组织候选人与居民见面", plan: meetingFigure, next: Vote, order: lawCommittee + "第十八条"}, // on days off people have time
-		stepRule{key: Vote, title: "投票、计票，当场公布结果", basis: lawCommittee + "第十九条"},
-		stepRule{key: electing.SecondBallotStep, title: "另行选举的最后一天", after: Vote, within: "second_ballot", fixed: true},
-		stepRule{key: "handover", title: "移交工作和选举档案的最后一天", after: Vote, within: "handover"},
-		stepRule{key: "leaders", title: "推选居民小组长、居务监督委员会的最后一天", after: Vote, within: "leaders"},
+		milestoneRule{key: "objection", title: "对选民名单提出申诉的最后一天", after: roll, within: "roll_objection"},
+		milestoneRule{key: "decision", title: "对申诉作出处理决定的最后一天", after: "objection", within: "objection_decision"},
+		milestoneRule{key: "nomination_from", title: "提名候选人第一天", plan: "plan_nomination_from", through: "nomination_to", next: "nomination_to", same: true},
+		milestoneRule{key: "nomination_to", title: "提名候选人最后一天", plan: "plan_nomination_to", next: "vetting"},
+		milestoneRule{key: "vetting", title: "资格审查结束", act: true, plan: "plan_vetting", next: "nominees", same: true},
+		milestoneRule{key: "nominees", title: "公布被提名人名单", act: true, plan: "plan_nominees", limit: "nominees_notice", next: "preselection"},
+		milestoneRule{key: "preselection", title: "预选（被提名人过多的）", act: true, plan: "plan_preselection", next: "final", provision: provisionPreselection},
+		milestoneRule{key: "final", title: "公布正式候选人名单", act: true, plan: "plan_final", limit: "final_notice", next: meetingKey},
+		milestoneRule{key: "place", title: "公布投票时间、地点和方式", act: true, plan: "plan_place", limit: "place_notice", next: Vote},
+		milestoneRule{key: "proxies", title: "公布委托投票名单", act: true, plan: "plan_proxies", limit: "proxies_notice", next: Vote},
+		milestoneRule{key: meetingKey, title: "组织候选人与居民见面", plan: meetingFigure, next: Vote, order: lawCommittee + "第十八条"}, // on days off people have time
+		milestoneRule{key: Vote, title: "投票、计票，当场公布结果", basis: lawCommittee + "第十九条"},
+		milestoneRule{key: electing.SecondBallotMilestone, title: "另行选举的最后一天", after: Vote, within: "second_ballot", fixed: true},
+		milestoneRule{key: "handover", title: "移交工作和选举档案的最后一天", after: Vote, within: "handover"},
+		milestoneRule{key: "leaders", title: "推选居民小组长、居务监督委员会的最后一天", after: Vote, within: "leaders"},
 	)
 }
 
-// byElectionSteps returns the steps of a by-election: no handover, and no registration unless it has its own roll.
-func byElectionSteps(all []stepRule, enrolled bool) []stepRule {
+// byElectionMilestones returns the milestones of a by-election: no handover, and no registration unless it has its own
+// roll.
+func byElectionMilestones(all []milestoneRule, enrolled bool) []milestoneRule {
 	first := "nomination_from"
 	if enrolled {
 		first = "registration_from"
 	}
-	from := slices.IndexFunc(all, func(r stepRule) bool { return r.key == first })
-	to := slices.IndexFunc(all, func(r stepRule) bool { return r.key == electing.SecondBallotStep })
+	from := slices.IndexFunc(all, func(r milestoneRule) bool { return r.key == first })
+	to := slices.IndexFunc(all, func(r milestoneRule) bool { return r.key == electing.SecondBallotMilestone })
 	return all[from : to+1]
 }

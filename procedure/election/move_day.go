@@ -87,13 +87,13 @@ func (k *checker) checkMovedDay(h *history) error {
 
 // listShortenedPeriods plans the election for day, and returns the progress and a sentence for each legal period that would be too short.
 func (k *checker) listShortenedPeriods(h *history, day calendar.Date) (p progress, tooSoon []string, err error) {
-	if p, err = h.progress.afterStage(takenStep{stage: k.stage, on: k.today, electionDay: day}); err != nil {
+	if p, err = h.progress.afterStage(reachedMilestone{stage: k.stage, on: k.today, electionDay: day}); err != nil {
 		return p, nil, err
 	}
 	plan, err := p.plan(day, k.today)
-	for _, r := range p.draft.stepRules(p.draft.Renewed) {
+	for _, r := range p.draft.milestoneRules(p.draft.Renewed) {
 		s, planned := plan.Step(r.key)
-		if !planned || h.isInherited(r.key) || r.limit == "" || r.usual || !k.form.hasStep(r.key, h.figures) || !laterOf(s.Day, k.today).After(s.Latest) || s.Chosen && !s.Day.After(s.Latest) {
+		if !planned || h.isInherited(r.key) || r.limit == "" || r.usual || !k.form.hasMilestone(r.key, h.figures) || !laterOf(s.Day, k.today).After(s.Latest) || s.Chosen && !s.Day.After(s.Latest) {
 			continue
 		}
 		when := "最早是" + laterOf(s.Day, k.today).Long()

@@ -68,8 +68,8 @@ func (s State) describeTooFewOrganisers(f Form, least int64) string {
 // checkEnoughOrganisers blocks the final list while the election committee is below its minimum size. In the first version it only
 // raises a doubt, because its clients may have had a successor chosen on paper.
 func (k *checker) checkEnoughOrganisers(h *history) {
-	if short := h.describeTooFewOrganisers(k.form, k.figures["organisers_least"]); short != "" && !k.past {
-		k.blockOrDoubt("election.organiser", "people", "%s（%s第十五条）。请另行推选，在办件的「更多」里办理「%s」", short, lawCommittee, ChangeOrganisers.Title)
+	if tooFew := h.describeTooFewOrganisers(k.form, k.figures["organisers_least"]); tooFew != "" && !k.past {
+		k.blockOrDoubt("election.organiser", "people", "%s（%s第十五条）。请另行推选，在办件的「更多」里办理「%s」", tooFew, lawCommittee, ChangeOrganisers.Title)
 	}
 }
 

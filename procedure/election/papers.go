@@ -141,7 +141,8 @@ func (f Facts) formatSeats() string {
 	return strings.Join(seats, "、")
 }
 
-// resultText returns the opening of the notice of a ballot's result: what was voted on, the turnout, and whether the ballot is valid.
+// resultText returns the opening of the notice of a ballot's result: what was voted on, the turnout, and whether the
+// ballot is valid.
 func (f Facts) resultText(c procedure.Counted) string {
 	if !f.Reworded {
 		return c.Text() + "。"

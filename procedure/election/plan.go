@@ -15,13 +15,15 @@ type Draft struct {
 	Day calendar.Date `json:"day"`
 	// Today is the first day on which anything can still be done; without it every day can be planned.
 	Today calendar.Date `json:"today,omitzero"`
-	// Chosen are days that people have chosen, or on which a step was taken, by Step.Key. They stay when the election day moves.
+	// Chosen are days that people have chosen, or on which a milestone was reached, by its key. They stay when the
+	// election day moves.
 	Chosen map[string]calendar.Date `json:"chosen,omitempty"`
 	// RollFor is the election day for which the roll of voters was published, when the election has been postponed since.
 	RollFor calendar.Date `json:"roll_for,omitzero"`
 	// RollTypedOn is the day on which the roll was published here, if it was posted on paper before. Objections count from that day.
 	RollTypedOn calendar.Date `json:"-"`
-	// LastBallot is the day of a further ballot. The new committee then exists from that day, and the steps after the vote count from it.
+	// LastBallot is the day of a further ballot. The new committee then exists from that day, and the milestones after
+	// the vote count from it.
 	LastBallot calendar.Date `json:"-"`
 	// Renewed is true if the roll is published a second time, or has been, whatever the election day is now.
 	Renewed bool `json:"renewed,omitempty"`
@@ -34,21 +36,22 @@ type Draft struct {
 	Enrolled bool `json:"enrolled,omitempty"`
 }
 
-// Step and Plan are shared by all procedures that are planned from one day.
+// Milestone and Plan are shared by all procedures that are planned from one day.
 type (
-	Step = procedure.DayStep
-	Plan = procedure.DayPlan
+	Milestone = procedure.DayStep
+	Plan      = procedure.DayPlan
 )
 
 // MakePlan computes an election's schedule from its day, with the figures of pack (for a running case, use Pack.WithValues).
-// It returns an error for an invalid day, for a chosen day of an unknown or computed step, and for a missing figure.
+// It returns an error for an invalid day, for a chosen day of an unknown or computed milestone, and for a missing
+// figure.
 func MakePlan(cal *calendar.Calendar, d Draft, pack rules.Pack) (Plan, error) {
 	if !isPlannable(d.Day) || !d.RollFor.IsZero() && !isPlannable(d.RollFor) {
 		return Plan{}, procedure.Errorf(procedure.Invalid, "election.day", "选举日无效：请选择一个真实存在的日期。")
 	}
 	k := planner{cal: cal, draft: d, pack: pack, at: map[string]int{}, Findings: procedure.Findings{}}
-	k.rows = d.stepRules(d.Renewed || k.rollValidUntil().Before(d.Day))
-	k.steps = make([]Step, len(k.rows))
+	k.rows = d.milestoneRules(d.Renewed || k.rollValidUntil().Before(d.Day))
+	k.milestones = make([]Milestone, len(k.rows))
 	for i, r := range k.rows {
 		k.at[r.key] = i
 	}
@@ -57,7 +60,7 @@ func MakePlan(cal *calendar.Calendar, d Draft, pack rules.Pack) (Plan, error) {
 			return Plan{}, procedure.Errorf(procedure.Invalid, "election.step", "“%.40s”这一天不能选择，或者日期无效。", key)
 		}
 	}
-	for i := len(k.rows) - 1; i >= 0; i-- { // each step looks at the one that follows it
+	for i := len(k.rows) - 1; i >= 0; i-- { // each milestone looks at the one that follows it
 		if k.rows[i].after == "" {
 			k.planBackward(i)
 		}
@@ -75,15 +78,15 @@ func MakePlan(cal *calendar.Calendar, d Draft, pack rules.Pack) (Plan, error) {
 	if k.err != nil {
 		return Plan{}, k.err
 	}
-	return Plan{Steps: k.steps, Findings: k.Findings, RollHolds: k.rollValidUntil(), Calendar: cal.Version()}, nil
+	return Plan{Steps: k.milestones, Findings: k.Findings, RollHolds: k.rollValidUntil(), Calendar: cal.Version()}, nil
 }
 
-// stepRules returns the rules for the draft's steps. again adds the second publication of the roll.
-func (d Draft) stepRules(again bool) []stepRule {
+// milestoneRules returns the rules for the draft's milestones. again adds the second publication of the roll.
+func (d Draft) milestoneRules(again bool) []milestoneRule {
 	if d.Partial {
-		return byElectionSteps(allStepRules(again), d.Enrolled)
+		return byElectionMilestones(allMilestoneRules(again), d.Enrolled)
 	}
-	return allStepRules(again)
+	return allMilestoneRules(again)
 }
 
 // isPlannable reports whether a day is valid and within the years that the calendar can count.

@@ -101,7 +101,7 @@ func TestCalendars(t *testing.T) {
 func TestRollOnTheLastDay(t *testing.T) {
 	t.Parallel()
 	for _, tc := range [][4]string{{"2026-11-22", "2026-11-02", "2026-11-09", "2026-11-12"}, {"2027-03-21", "2027-03-01", "2027-03-08", "2027-03-11"}} {
-		p := plan(t, Draft{Day: day(t, tc[0]), Chosen: days(t, rollStep, tc[1], "nomination_from", tc[1], "nomination_to", tc[1])})
+		p := plan(t, Draft{Day: day(t, tc[0]), Chosen: days(t, rollKey, tc[1], "nomination_from", tc[1], "nomination_to", tc[1])})
 		objection, _ := p.Step("objection")
 		decision, _ := p.Step("decision")
 		require.Equal(t, tc[2:], []string{objection.Day.String(), decision.Day.String()})
@@ -156,7 +156,7 @@ func TestFindings(t *testing.T) {
 func TestPostponed(t *testing.T) {
 	t.Parallel()
 	first := day(t, "2026-11-22")
-	draft := Draft{Day: first.AddDays(30), RollFor: first, Chosen: days(t, rollStep, "2026-10-28")}
+	draft := Draft{Day: first.AddDays(30), RollFor: first, Chosen: days(t, rollKey, "2026-10-28")}
 	p := plan(t, draft)
 	require.Equal(t, "2026-12-22", p.RollHolds.String())
 	_, again := p.Step(RollAgain)
@@ -171,7 +171,7 @@ func TestPostponed(t *testing.T) {
 	require.Equal(t, []string{"2026-11-27", "2026-12-03"}, []string{roll.Day.String(), roll.Latest.String()})
 	objection, _ = later.Step("objection")
 	require.Equal(t, "2026-12-02", objection.Day.String())
-	old, _ := later.Step(rollStep)
+	old, _ := later.Step(rollKey)
 	require.Equal(t, "2026-10-28", old.Day.String(), "what was published stays")
 	require.Equal(t, []string{"warn election.roll_again roll_again"}, found(later))
 	require.Contains(t, later.Findings[0].Message, "超过 30 日，选民名单须重新核实并公布（四川省城市居民委员会选举条例第十七条）")
@@ -186,7 +186,7 @@ func TestPostponed(t *testing.T) {
 
 func TestAnotherDay(t *testing.T) {
 	t.Parallel()
-	draft := Draft{Day: day(t, "2026-11-22"), Chosen: days(t, rollStep, "2026-10-28")}
+	draft := Draft{Day: day(t, "2026-11-22"), Chosen: days(t, rollKey, "2026-10-28")}
 	p := plan(t, draft)
 	require.Empty(t, p.Moves(p))
 	draft.Day = day(t, "2026-11-15")
@@ -196,7 +196,7 @@ func TestAnotherDay(t *testing.T) {
 		keys = append(keys, m.Key)
 	}
 	require.Contains(t, keys, "final")
-	require.NotContains(t, keys, rollStep, "a published roll does not move")
+	require.NotContains(t, keys, rollKey, "a published roll does not move")
 	require.Contains(t, found(sooner), "block election.late roll", "and is now too late")
 	require.Equal(t, "公布正式候选人名单：2026年11月16日（周一） → 2026年11月9日（周一）", move(t, p.Moves(sooner), "final").String())
 	require.Equal(t, "甲：新增，2026年11月9日（周一）", procedure.DayMove{Title: "甲", To: day(t, "2026-11-09")}.String())
@@ -261,11 +261,11 @@ func TestRefusals(t *testing.T) {
 		"no such day":            {Draft{Day: calendar.Date{Year: 2026, Month: 2, Day: 30}}, "election.day"},
 		"an absurd year":         {Draft{Day: calendar.Date{Year: 9999, Month: 2, Day: 1}}, "election.day"},
 		"a roll for no day":      {Draft{Day: day(t, "2026-11-22"), RollFor: calendar.Date{Year: 1}}, "election.day"},
-		"a step long ago":        {Draft{Day: day(t, "2026-11-22"), Chosen: days(t, rollStep, "1026-11-01")}, "election.step"},
+		"a step long ago":        {Draft{Day: day(t, "2026-11-22"), Chosen: days(t, rollKey, "1026-11-01")}, "election.step"},
 		"an unknown step":        {Draft{Day: day(t, "2026-11-22"), Chosen: days(t, "party", "2026-11-01")}, "election.step"},
 		"the end of a right":     {Draft{Day: day(t, "2026-11-22"), Chosen: days(t, "objection", "2026-11-01")}, "election.step"},
 		"the election day twice": {Draft{Day: day(t, "2026-11-22"), Chosen: days(t, Vote, "2026-11-01")}, "election.step"},
-		"a step without its day": {Draft{Day: day(t, "2026-11-22"), Chosen: days(t, rollStep, "")}, "election.step"},
+		"a step without its day": {Draft{Day: day(t, "2026-11-22"), Chosen: days(t, rollKey, "")}, "election.step"},
 	} {
 		_, err := MakePlan(calendar.Official(), tc.draft, pack(t))
 		var refusal *procedure.Error

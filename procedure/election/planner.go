@@ -11,12 +11,12 @@ import (
 
 // planner computes the days of one plan. It stores the first error in err.
 type planner struct {
-	cal   *calendar.Calendar
-	draft Draft
-	pack  rules.Pack
-	rows  []stepRule
-	steps []Step
-	at    map[string]int // the index in rows and steps, by step key
+	cal        *calendar.Calendar
+	draft      Draft
+	pack       rules.Pack
+	rows       []milestoneRule
+	milestones []Milestone
+	at         map[string]int // the index in rows and milestones, by milestone key
 	procedure.Findings
 	err error
 }
@@ -33,8 +33,8 @@ func (k *planner) figure(key string) (int, procedure.Basis) {
 	return int(f.Value), procedure.BasisOf(f.Source)
 }
 
-// step returns the step with a key, for changing it in place. An unknown key returns the first step.
-func (k *planner) step(key string) *Step { return &k.steps[k.at[key]] }
+// milestone returns the milestone with a key, for changing it in place. An unknown key returns the first milestone.
+func (k *planner) milestone(key string) *Milestone { return &k.milestones[k.at[key]] }
 
 // rollElectionDay returns the election day for which the roll was or will be published.
 func (k *planner) rollElectionDay() calendar.Date { return cmp.Or(k.draft.RollFor, k.draft.Day) }
@@ -52,10 +52,11 @@ func (k *planner) workdayOnOrBefore(d calendar.Date) calendar.Date {
 	return d
 }
 
-// planBackward gives step i, on or before election day, the earliest of countBack's day, its legal limit and latestBeforeNext's day,
-// unless the draft chose a day. A step with stepRule.act moves back to a working day. It warns if the next step forces an earlier day.
+// planBackward gives milestone i, on or before election day, the earliest of countBack's day, its legal limit and
+// latestBeforeNext's day, unless the draft chose a day. A milestone with milestoneRule.act moves back to a working day.
+// It warns if the next milestone forces an earlier day.
 func (k *planner) planBackward(i int) {
-	r, s := k.rows[i], &k.steps[i]
+	r, s := k.rows[i], &k.milestones[i]
 	counted := k.countBack(i)
 	bound := k.latestBeforeNext(r)
 	s.Latest = bound
@@ -74,9 +75,10 @@ func (k *planner) planBackward(i int) {
 	k.assignDay(i, day)
 }
 
-// countBack counts step i's figure back in calendar days and returns the resulting day. It also sets the step's Counted and Basis.
+// countBack counts milestone i's figure back in calendar days and returns the resulting day. It also sets the
+// milestone's Counted and Basis.
 func (k *planner) countBack(i int) calendar.Date {
-	r, s := k.rows[i], &k.steps[i]
+	r, s := k.rows[i], &k.milestones[i]
 	s.Basis = procedure.Basis{Text: r.basis, Tag: "T"}
 	if r.plan == "" {
 		s.Counted = k.limitOrigin(r)
@@ -89,41 +91,42 @@ func (k *planner) countBack(i int) calendar.Date {
 	n, basis := k.figure(r.plan)
 	s.Basis = basis
 	from := k.draft.Day
-	if i <= k.at[rollStep] { // what led to the published roll does not happen again
+	if i <= k.at[rollKey] { // what led to the published roll does not happen again
 		from = k.rollElectionDay()
 	}
 	if r.through != "" { // a window keeps its length
 		end, _ := k.figure(k.rows[k.at[r.through]].plan)
-		from, n = k.step(r.through).Day, n-end
+		from, n = k.milestone(r.through).Day, n-end
 	}
 	s.Counted = from.AddDays(-n)
 	return s.Counted
 }
 
-// limitOrigin returns the day from which a step's legal limit is counted back.
-func (k *planner) limitOrigin(r stepRule) calendar.Date {
+// limitOrigin returns the day from which a milestone's legal limit is counted back.
+func (k *planner) limitOrigin(r milestoneRule) calendar.Date {
 	if r.of != "" {
-		return k.step(r.of).Day
+		return k.milestone(r.of).Day
 	}
 	return k.draft.Day
 }
 
-// latestBeforeNext returns the last day that keeps a step in order with its next step; zero if it has none.
-func (k *planner) latestBeforeNext(r stepRule) calendar.Date {
+// latestBeforeNext returns the last day that keeps a milestone in order with its next milestone; zero if it has none.
+func (k *planner) latestBeforeNext(r milestoneRule) calendar.Date {
 	switch {
 	case r.next == "":
 		return calendar.Date{}
 	case r.same:
-		return k.step(r.next).Day
+		return k.milestone(r.next).Day
 	}
-	return k.step(r.next).Day.AddDays(-1)
+	return k.milestone(r.next).Day.AddDays(-1)
 }
 
-// planForward gives step i the last day of the period that begins with the step stepRule.after, unless the draft chose a day.
+// planForward gives milestone i the last day of the period that begins with the milestone milestoneRule.after, unless
+// the draft chose a day.
 func (k *planner) planForward(i int) {
-	r, s := k.rows[i], &k.steps[i]
+	r, s := k.rows[i], &k.milestones[i]
 	n, basis := k.figure(r.within)
-	from := k.step(r.after).Day
+	from := k.milestone(r.after).Day
 	switch r.key {
 	case "objection":
 		from = laterOf(from, k.draft.RollTypedOn)
@@ -146,9 +149,9 @@ func (k *planner) planForward(i int) {
 	k.assignDay(i, s.Latest)
 }
 
-// assignDay fills in step i, with the day that the draft has chosen for it or else with day.
+// assignDay fills in milestone i, with the day that the draft has chosen for it or else with day.
 func (k *planner) assignDay(i int, day calendar.Date) {
-	r, s := k.rows[i], &k.steps[i]
+	r, s := k.rows[i], &k.milestones[i]
 	s.Key, s.Title, s.Day = r.key, r.title, day
 	if chosen, ok := k.draft.Chosen[r.key]; ok {
 		s.Day, s.Chosen = chosen, true

@@ -12,8 +12,8 @@ import (
 // SchemeStage is the name of the stage that announces the days of a by-election.
 const SchemeStage = "scheme"
 
-// progress is the part of a plan that no longer follows from the election day: the days on which steps were taken, and the windows that
-// were announced.
+// progress is the part of a plan that no longer follows from the election day: the days on which milestones were
+// reached, and the windows that were announced.
 type progress struct {
 	cal   *calendar.Calendar
 	pack  rules.Pack
@@ -24,7 +24,8 @@ type progress struct {
 	republished calendar.Date
 }
 
-// newProgress returns a progress with no step taken. partial means a by-election, and enrolled that it has a roll of its own.
+// newProgress returns a progress with no milestone reached. partial means a by-election, and enrolled that it has a
+// roll of its own.
 func newProgress(cal *calendar.Calendar, pack rules.Pack, partial, enrolled bool) progress {
 	return progress{cal: cal, pack: pack, draft: Draft{Running: true, Partial: partial, Enrolled: enrolled, Chosen: map[string]calendar.Date{}}}
 }
@@ -35,34 +36,34 @@ func (p progress) plan(day, today calendar.Date) (Plan, error) {
 	return MakePlan(p.cal, p.draft, p.pack)
 }
 
-// afterStage returns a copy of p with a further step taken. Only stages from which a period runs change it.
-func (p progress) afterStage(step takenStep) (progress, error) {
-	if !slices.Contains([]string{Method.Name, SchemeStage, Roll.Name, MoveDay.Name, NewDay.Name}, step.stage) {
+// afterStage returns a copy of p with a further milestone reached. Only stages from which a period runs change it.
+func (p progress) afterStage(milestone reachedMilestone) (progress, error) {
+	if !slices.Contains([]string{Method.Name, SchemeStage, Roll.Name, MoveDay.Name, NewDay.Name}, milestone.stage) {
 		return p, nil
 	}
 	p.draft.Chosen = maps.Clone(p.draft.Chosen)
-	err := p.recordStage(step)
+	err := p.recordStage(milestone)
 	return p, err
 }
 
 // recordStage records that a stage has ended, and fixes the periods that it announces.
-// A moved election day removes the days of the steps that must be repeated.
-func (p *progress) recordStage(step takenStep) error {
-	chosen, stage, on, day := p.draft.Chosen, step.stage, step.on, step.electionDay
+// A moved election day removes the days of the milestones that must be repeated.
+func (p *progress) recordStage(milestone reachedMilestone) error {
+	chosen, stage, on, day := p.draft.Chosen, milestone.stage, milestone.on, milestone.electionDay
 	switch stage {
 	case Method.Name:
 		chosen[stage] = on
-		return p.fixWindows(step, registration)
+		return p.fixWindows(milestone, registration)
 	case SchemeStage:
-		return p.fixWindows(step, registration, nominations)
+		return p.fixWindows(milestone, registration, nominations)
 	case Roll.Name:
-		return p.recordRollPublication(step)
+		return p.recordRollPublication(milestone)
 	case MoveDay.Name, NewDay.Name:
 		delete(chosen, Place.Name) // their notices name the day
 		delete(chosen, Proxies.Name)
 		p.judgeRoll(day)
 	default:
-		if slices.ContainsFunc(p.draft.stepRules(false), func(r stepRule) bool { return r.key == stage && r.isChoosable() }) {
+		if slices.ContainsFunc(p.draft.milestoneRules(false), func(r milestoneRule) bool { return r.key == stage && r.isChoosable() }) {
 			chosen[stage] = on
 		}
 	}
@@ -85,29 +86,30 @@ func (p *progress) judgeRoll(day calendar.Date) {
 
 // recordRollPublication records that the roll was published. The first publication also stores
 // the nomination period's days; if the announced period began earlier, it is planned again and p.shifted is set.
-func (p *progress) recordRollPublication(step takenStep) error {
-	chosen, on := p.draft.Chosen, step.on
-	p.draft.RollFor, p.draft.RollTypedOn = step.electionDay, step.typedOn
-	if _, again := chosen[rollStep]; again {
+func (p *progress) recordRollPublication(milestone reachedMilestone) error {
+	chosen, on := p.draft.Chosen, milestone.on
+	p.draft.RollFor, p.draft.RollTypedOn = milestone.electionDay, milestone.typedOn
+	if _, again := chosen[rollKey]; again {
 		chosen[RollAgain], p.draft.Renewed, p.republished = on, true, on
 		return nil
 	}
-	chosen[rollStep] = on
-	if from, announced := chosen[nominations.from]; announced && from.Before(laterOf(on, step.typedOn)) {
+	chosen[rollKey] = on
+	if from, announced := chosen[nominations.from]; announced && from.Before(laterOf(on, milestone.typedOn)) {
 		delete(chosen, nominations.from)
 		delete(chosen, nominations.to)
 		p.shifted = true
 	}
-	return p.fixWindows(step, nominations)
+	return p.fixWindows(milestone, nominations)
 }
 
-// fixWindows plans the election as of a step, and stores each window's first and last day in p.draft.Chosen. A window that was
-// announced on paper first begins as announced there, and ends no earlier than if it had been announced only here.
-func (p *progress) fixWindows(step takenStep, windows ...window) error {
-	if step.electionDay.IsZero() {
+// fixWindows plans the election as of a milestone, and stores each window's first and last day in p.draft.Chosen. A
+// window that was announced on paper first begins as announced there, and ends no earlier than if it had been announced
+// only here.
+func (p *progress) fixWindows(milestone reachedMilestone, windows ...window) error {
+	if milestone.electionDay.IsZero() {
 		return nil
 	}
-	plan, err := p.plan(step.electionDay, step.on)
+	plan, err := p.plan(milestone.electionDay, milestone.on)
 	if err != nil {
 		return err
 	}
@@ -117,8 +119,8 @@ func (p *progress) fixWindows(step takenStep, windows ...window) error {
 			continue
 		}
 		to, _ := plan.Step(w.to)
-		if !step.typedOn.IsZero() {
-			late, err := p.plan(step.electionDay, step.typedOn.AddDays(w.gap))
+		if !milestone.typedOn.IsZero() {
+			late, err := p.plan(milestone.electionDay, milestone.typedOn.AddDays(w.gap))
 			if err != nil {
 				return err
 			}
@@ -144,7 +146,7 @@ func (f Form) PlanFrom(cal *calendar.Calendar, events []procedure.Event, other, 
 	p := h.progress
 	if !other.IsZero() && other != f.Day {
 		f.Day = other
-		if p, err = p.afterStage(takenStep{stage: MoveDay.Name, on: today, electionDay: other}); err != nil {
+		if p, err = p.afterStage(reachedMilestone{stage: MoveDay.Name, on: today, electionDay: other}); err != nil {
 			return procedure.DayPlan{}, err
 		}
 	}
@@ -152,20 +154,20 @@ func (f Form) PlanFrom(cal *calendar.Calendar, events []procedure.Event, other, 
 		p.draft.LastBallot = f.Next
 	}
 	plan, err := p.plan(f.Day, today)
-	last := -1 // what comes before a step that was taken is over, whether or not anybody noted its day
+	last := -1 // what comes before a milestone that was reached is over, whether or not anybody noted its day
 	for i, s := range plan.Steps {
 		if s.Chosen && !isWindowBound(s.Key) {
 			last = i
 		}
 	}
-	omitted := func(s Step) bool { // on the election day, a list of proxies that nobody needed is no longer asked for
+	omitted := func(s Milestone) bool { // on the election day, a list of proxies that nobody needed is no longer asked for
 		if s.Key == Meeting.Name && !h.met && (h.counting || h.LastCount().Ballot > 0) { // its task has ended; the street is told when it files the result
 			return true
 		}
-		return !f.hasStep(s.Key, h.figures) || h.isInherited(s.Key) || s.Key == Proxies.Name && !s.Chosen && len(f.Proxies) == 0 && !today.Before(f.Day)
+		return !f.hasMilestone(s.Key, h.figures) || h.isInherited(s.Key) || s.Key == Proxies.Name && !s.Chosen && len(f.Proxies) == 0 && !today.Before(f.Day)
 	}
 	plan.Findings = slices.DeleteFunc(plan.Findings, func(found procedure.Finding) bool {
-		at := slices.IndexFunc(plan.Steps, func(s Step) bool { return s.Key == found.Field })
+		at := slices.IndexFunc(plan.Steps, func(s Milestone) bool { return s.Key == found.Field })
 		s := plan.Steps[at]
 		switch {
 		case omitted(s), h.voting && !s.Day.After(f.Day): // once people have voted, nothing moves the days before
@@ -179,7 +181,7 @@ func (f Form) PlanFrom(cal *calendar.Calendar, events []procedure.Event, other, 
 	})
 	plan.Steps = slices.DeleteFunc(plan.Steps, omitted)
 	for i, s := range plan.Steps {
-		plan.Steps[i].Stage, plan.Steps[i].Done = stageOf(s.Key), p.isRepeatedStepDone(s, h.heard)
+		plan.Steps[i].Stage, plan.Steps[i].Done = stageOf(s.Key), p.isRepeatedMilestoneDone(s, h.heard)
 		if s.Key == RollAgain {
 			plan.Steps[i].Stage = Roll.Name
 		}
@@ -188,12 +190,12 @@ func (f Form) PlanFrom(cal *calendar.Calendar, events []procedure.Event, other, 
 	return plan, err
 }
 
-// isRepeatedStepDone reports whether a step that a moved election day makes necessary again is done. It returns nil for any
-// other step. heard is true if the objections to the latest roll are answered.
-func (p progress) isRepeatedStepDone(s Step, heard bool) *bool {
+// isRepeatedMilestoneDone reports whether a milestone that a moved election day makes necessary again is done. It
+// returns nil for any other milestone. heard is true if the objections to the latest roll are answered.
+func (p progress) isRepeatedMilestoneDone(s Milestone, heard bool) *bool {
 	_, republished := p.draft.Chosen[RollAgain]
 	switch {
-	case s.Key == Place.Name, s.Key == Proxies.Name, p.draft.Renewed && s.Key == rollStep:
+	case s.Key == Place.Name, s.Key == Proxies.Name, p.draft.Renewed && s.Key == rollKey:
 		return &s.Chosen
 	case !p.draft.Renewed:
 	case s.Key == RollAgain:
@@ -204,9 +206,9 @@ func (p progress) isRepeatedStepDone(s Step, heard bool) *bool {
 	return nil
 }
 
-// markDaysWithoutTask says of the days of a plan that need no task of their own whether they are done.
+// markDaysWithoutTask says of the milestones that need no task of their own whether they are done.
 func (h *history) markDaysWithoutTask(f Form, plan Plan, today calendar.Date) {
-	_, published := h.progress.draft.Chosen[rollStep]
+	_, published := h.progress.draft.Chosen[rollKey]
 	_, republished := h.progress.draft.Chosen[RollAgain]
 	decision, _ := plan.Step(Objections.Name)
 	isSettled := h.heard || today.After(decision.Day) && !h.IsUnfinished(Objections.Name)

@@ -152,9 +152,9 @@ func (f Form) findStruckPeople(ctx context.Context, rolls electing.Electorates, 
 		return nil, err
 	}
 	struck, err := rolls.StruckOff(ctx, number, names)
-	roll, former := electing.IndexRoll(listed), electing.IndexRoll(struck)
+	roll, struckOff := electing.IndexRoll(listed), electing.IndexRoll(struck)
 	return slices.DeleteFunc(slices.Clone(people), func(p Person) bool {
-		return len(roll.Find(p.typedName(), p.No)) > 0 || len(former.Find(p.typedName(), p.No)) == 0
+		return len(roll.Find(p.typedName(), p.No)) > 0 || len(struckOff.Find(p.typedName(), p.No)) == 0
 	}), err
 }
 

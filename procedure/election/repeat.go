@@ -24,7 +24,7 @@ type Repeat struct {
 	Of      string                   `json:"of"` // number of the void election
 	From    electing.Step            `json:"from"`
 	Day     calendar.Date            `json:"day"`               // the new election day, as it was filed
-	Taken   map[string]calendar.Date `json:"taken,omitempty"`   // the days of the steps that remain valid, by step key
+	Taken   map[string]calendar.Date `json:"taken,omitempty"`   // the days of the milestones that remain valid, by milestone key
 	RollFor calendar.Date            `json:"roll_for,omitzero"` // the election day for which the roll was published; zero: no roll stands
 }
 
@@ -48,7 +48,7 @@ func (f Form) FindRepeatedRuling(ctx context.Context, r Records) (*Repeating, er
 // Partial reports whether the repeat is a by-election: the ruling voids only some seats, or the void election was a by-election.
 func (g Repeating) Partial() bool { return g.Scope != electing.Whole || g.Void.Asked.Partial }
 
-// newRepeat returns the steps and days of the void election that remain valid for the form.
+// newRepeat returns the milestones and days of the void election that remain valid for the form.
 func (g Repeating) newRepeat(f Form) Repeat {
 	old := g.Void.history.progress.draft
 	r := Repeat{Of: g.Void.Number, From: g.From, Day: f.Day, Taken: map[string]calendar.Date{}}
@@ -57,34 +57,35 @@ func (g Repeating) newRepeat(f Form) Repeat {
 	} else if enrols && r.From != electing.FromCommittee {
 		r.RollFor = old.RollFor
 	}
-	for _, step := range allStepRules(false) {
-		if day, taken := old.Chosen[step.key]; taken && r.keepsStep(step.key) {
-			r.Taken[step.key] = day
+	for _, milestone := range allMilestoneRules(false) {
+		if day, taken := old.Chosen[milestone.key]; taken && r.keepsMilestone(milestone.key) {
+			r.Taken[milestone.key] = day
 		}
 	}
-	if again, renewed := old.Chosen[RollAgain]; renewed && r.keepsStep(rollStep) {
-		r.Taken[rollStep] = again
+	if again, renewed := old.Chosen[RollAgain]; renewed && r.keepsMilestone(rollKey) {
+		r.Taken[rollKey] = again
 	}
 	return r
 }
 
-// keepsStep reports whether a step of the void election remains valid, and so is not taken again. It returns false if r is nil.
-func (r *Repeat) keepsStep(step string) bool {
+// keepsMilestone reports whether a milestone of the void election remains valid, and so is not repeated. It returns
+// false if r is nil.
+func (r *Repeat) keepsMilestone(milestone string) bool {
 	if r == nil {
 		return false
 	}
 	first := map[electing.Step]string{electing.FromCommittee: MeetingNotice.Name, electing.FromCandidates: nominations.from, electing.FromVote: Final.Name}[r.From]
-	all := allStepRules(false)
-	at := func(key string) int { return slices.IndexFunc(all, func(o stepRule) bool { return o.key == key }) }
-	return at(step) >= 0 && at(step) < at(first)
+	all := allMilestoneRules(false)
+	at := func(key string) int { return slices.IndexFunc(all, func(o milestoneRule) bool { return o.key == key }) }
+	return at(milestone) >= 0 && at(milestone) < at(first)
 }
 
 // initFromVoidElection copies the days that stay valid, decides whether the roll is published again, and fixes the nomination
 // period if the nomination is repeated. on is the filing day of the repeated election.
 func (p *progress) initFromVoidElection(r Repeat, on calendar.Date) error {
-	for _, step := range p.draft.stepRules(false) {
-		if day, taken := r.Taken[step.key]; taken {
-			p.draft.Chosen[step.key] = day
+	for _, milestone := range p.draft.milestoneRules(false) {
+		if day, taken := r.Taken[milestone.key]; taken {
+			p.draft.Chosen[milestone.key] = day
 		}
 	}
 	p.draft.RollFor = r.RollFor
@@ -92,16 +93,17 @@ func (p *progress) initFromVoidElection(r Repeat, on calendar.Date) error {
 	if r.From != electing.FromCandidates {
 		return nil
 	}
-	return p.fixWindows(takenStep{on: on, electionDay: r.Day}, nominations)
+	return p.fixWindows(reachedMilestone{on: on, electionDay: r.Day}, nominations)
 }
 
-// isInherited reports whether a step is taken over from the void election. Objections to a republished roll are not.
-func (h *history) isInherited(step string) bool {
-	return h.repeat.keepsStep(step) && !(h.progress.draft.Renewed && (step == "objection" || step == Objections.Name))
+// isInherited reports whether a milestone is taken over from the void election. Objections to a republished roll are
+// not.
+func (h *history) isInherited(milestone string) bool {
+	return h.repeat.keepsMilestone(milestone) && !(h.progress.draft.Renewed && (milestone == "objection" || milestone == Objections.Name))
 }
 
 // inherit adds the void election's deaths and unseated winners to a repeated election's history, and its roll and vetted nominees if
-// those steps remain valid. It does nothing for other elections.
+// those milestones remain valid. It does nothing for other elections.
 func (h *history) inherit(ctx context.Context, r Records, f Form) error {
 	if h.repeat == nil {
 		return nil
@@ -118,7 +120,7 @@ func (h *history) inherit(ctx context.Context, r Records, f Form) error {
 			h.unseated = union(h.unseated, ruling.Unseated...)
 		}
 	}
-	if err != nil || !h.repeat.keepsStep(rollStep) {
+	if err != nil || !h.repeat.keepsMilestone(rollKey) {
 		return err
 	}
 	if h.roll.Community == "" {
@@ -127,7 +129,7 @@ func (h *history) inherit(ctx context.Context, r Records, f Form) error {
 			return err
 		}
 	}
-	if !h.repeat.keepsStep(Vetting.Name) {
+	if !h.repeat.keepsMilestone(Vetting.Name) {
 		return nil
 	}
 	earlier := slices.DeleteFunc(f.eligiblePeople(void, void.history.vetted), func(p Person) bool { return indexOfPerson(h.vetted, p) >= 0 })

@@ -146,6 +146,6 @@ func (f Form) planRepeat(ctx context.Context, r Records, who procedure.Filer, to
 		return facts, err
 	}
 	plan, err := h.progress.plan(f.Day, today)
-	facts.Days, facts.Repeat = daysByStep(plan), h.repeat
+	facts.Days, facts.Repeat = daysByMilestone(plan), h.repeat
 	return facts, err
 }

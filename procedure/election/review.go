@@ -20,7 +20,7 @@ func (f Form) CheckStage(ctx context.Context, r Records, who procedure.Filer, no
 		return procedure.Check{}, err
 	}
 	k := checker{form: f, stage: who.Stage, number: who.Case, now: now, today: calendar.DateOf(now),
-		figures: h.progress.pack.Values(), sources: h.progress.pack.Local, vetted: h.vetted, typedOn: newTakenStep(who, now, f.Day).typedOn}
+		figures: h.progress.pack.Values(), sources: h.progress.pack.Local, vetted: h.vetted, typedOn: newReachedMilestone(who, now, f.Day).typedOn}
 	_, k.past = procedure.PastOf(ctx, who.Case)
 	if k.past && rulesByStage[who.Stage].deriveOnly { // a vetting has removed those who failed it, so it cannot be repeated
 		return procedure.Check{}, nil
@@ -54,14 +54,14 @@ func (k *checker) loadVoters(ctx context.Context, r Records, _ *history) error {
 	return err
 }
 
-// checkRemainingSteps replans the election as if the stage were answered today, and adds the findings about the steps that remain.
-// It does nothing without an election day, or at Proxies with an empty list.
-func (k *checker) checkRemainingSteps(h *history) error {
+// checkRemainingDays replans the election as if the stage were answered today, and adds the findings about the
+// milestones that remain. It does nothing without an election day, or at Proxies with an empty list.
+func (k *checker) checkRemainingDays(h *history) error {
 	stage := k.stage
 	if k.form.Day.IsZero() || stage == Proxies.Name && len(k.form.Proxies) == 0 { // the period protects a list; without one, the poll can be held
 		return nil
 	}
-	p, err := h.progress.afterStage(takenStep{stage, k.today, k.form.Day, k.typedOn})
+	p, err := h.progress.afterStage(reachedMilestone{stage, k.today, k.form.Day, k.typedOn})
 	if err != nil {
 		return err
 	}
@@ -70,7 +70,7 @@ func (k *checker) checkRemainingSteps(h *history) error {
 	if err != nil {
 		return err
 	}
-	plan.Findings = slices.DeleteFunc(plan.Findings, func(found procedure.Finding) bool { // a step that was already taken cannot be corrected
+	plan.Findings = slices.DeleteFunc(plan.Findings, func(found procedure.Finding) bool { // a milestone that was already reached cannot be corrected
 		s, _ := plan.Step(found.Field)
 		return s.Chosen && found.Code != codePassed || h.isInherited(found.Field)
 	})
@@ -103,7 +103,7 @@ func (f Form) Replan(ctx context.Context, r Records, who procedure.Filer, now ti
 		return facts, err
 	}
 	today := calendar.DateOf(now)
-	p, err := h.progress.afterStage(newTakenStep(who, now, f.Day))
+	p, err := h.progress.afterStage(newReachedMilestone(who, now, f.Day))
 	if err != nil {
 		return facts, err
 	}
@@ -111,9 +111,9 @@ func (f Form) Replan(ctx context.Context, r Records, who procedure.Filer, now ti
 	if err != nil {
 		return facts, err
 	}
-	facts.Days, facts.Shifted = daysByStep(plan), p.shifted
-	facts.Incomplete = facts.Short && len(h.vetted) == 0
-	facts.Short = facts.Short && !h.decided // a second ballot can be held with the candidates that are left
+	facts.Days, facts.Shifted = daysByMilestone(plan), p.shifted
+	facts.Incomplete = facts.TooFewCandidates && len(h.vetted) == 0
+	facts.TooFewCandidates = facts.TooFewCandidates && !h.decided // a second ballot can be held with the candidates that are left
 	facts = h.addSelectionFacts(f, who.Stage, facts)
 	facts.OrganisersMoved = who.Stage == MoveDay.Name && h.figures[DeciderFigure] == OrganisersDecide
 	if facts.OnRoll, err = r.VotersOn(ctx, who.Case); err != nil || who.Stage == Roll.Name || who.Stage == SchemeStage {
@@ -136,7 +136,7 @@ func (f Form) Replan(ctx context.Context, r Records, who procedure.Filer, now ti
 	return facts, nil
 }
 
-func daysByStep(plan Plan) map[string]calendar.Date {
+func daysByMilestone(plan Plan) map[string]calendar.Date {
 	days := make(map[string]calendar.Date, len(plan.Steps))
 	for _, s := range plan.Steps {
 		days[s.Key] = s.Day

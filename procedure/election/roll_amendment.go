@@ -148,8 +148,8 @@ func (s State) addRollChanges(b *procedure.Brief, f Form) {
 		table.AddRow(v.numberedName(), v.groundLabel())
 	}
 	b.AddTable(table)
-	switch text, isShort := s.describeRollChange(f); {
-	case isShort:
+	switch text, missesQuorum := s.describeRollChange(f); {
+	case missesQuorum:
 		b.Findings.Warn("election.voters", "", "%s请逐人核实除名的依据，再决定是否备案；除名没有依据的，请发起「认定选举无效」。", text)
 	case text != "":
 		b.Findings.Warn("election.voters", "", "%s", text)
@@ -169,8 +169,8 @@ func (s State) firstValidCount() *electing.Count {
 }
 
 // describeRollChange compares in Chinese the roll's published size with the counted one; the text is empty unless they differ.
-// isShort is true if too few have voted for the published size.
-func (s State) describeRollChange(f Form) (text string, isShort bool) {
+// missesQuorum is true if too few have voted for the published size.
+func (s State) describeRollChange(f Form) (text string, missesQuorum bool) {
 	count := s.firstValidCount()
 	if count == nil || len(s.rollSizes) == 0 || s.rollSizes[0] == count.Voters {
 		return "", false

@@ -66,7 +66,7 @@ func (k *checker) applyDeclines(h *history) {
 		k.Warn("election.staff", "runners", "%s已经公布为选举工作人员，不能同时是候选人（%s）。参选的，这次投票不能再担任工作人员；不参选的，请勾选不再参选",
 			strings.Join(names, "、"), k.sources.Cite(provisionStaff))
 	}
-	if h.isShortAtArranging(k.form) {
+	if h.leavesTooFewAtArranging(k.form) {
 		cause := "有人取消资格"
 		if len(declined) > 0 {
 			cause = strings.Join(declined, "、") + "不再参选"
@@ -85,35 +85,42 @@ func (f Form) staffAmong(contests []rules.Contest) (names []string) {
 	return names
 }
 
-// isShortAfter reports whether the withdrawals and disqualifications that a form brings leave the coming ballot with too few candidates.
-func (h *history) isShortAfter(f Form) bool {
+// leavesTooFew reports whether the withdrawals and disqualifications that a form brings leave the coming ballot with
+// too few candidates.
+func (h *history) leavesTooFew(f Form) bool {
 	leaving := len(except(f.Withdrawn, h.withdrawn)) + len(except(f.Disqualified, h.recorded.Disqualified))
 	return leaving > 0 && slices.ContainsFunc(h.last.nextContests(f), rules.Contest.Short)
 }
 
-// isShortAtArranging is isShortAfter for the stage Arrange. It also counts a disqualification that was made while that stage was open.
-func (h *history) isShortAtArranging(f Form) bool {
+// leavesTooFewAtArranging is leavesTooFew for the stage Arrange. It also counts a disqualification that was made while
+// that stage was open.
+func (h *history) leavesTooFewAtArranging(f Form) bool {
 	if h.nominating == Disqualify.Name && h.SinceCount().LastExit(procedure.Submit, Disqualify.Name).Stage != "" {
 		return slices.ContainsFunc(h.last.nextContests(f), rules.Contest.Short)
 	}
-	return h.isShortAfter(f)
+	return h.leavesTooFew(f)
 }
 
-// addSelectionFacts returns facts with what an answer does to the candidates: Lacking, Short, Voided, Revises and ReplacesMore.
+// addSelectionFacts returns facts with what an answer does to the candidates.
 func (h *history) addSelectionFacts(f Form, stage string, facts Facts) Facts {
 	if stage == Renomination.Name || stage == Revetting.Name {
 		facts.ReplacesMore = len(except(f.nominatedOrganisers(), f.withPeople(h.vetted).nominatedOrganisers())) > 0
 	}
 	switch stage {
 	case Vetting.Name, Revetting.Name:
-		facts.Lacking = facts.Short
+		facts.Lacking = facts.TooFewCandidates
 	case Disqualify.Name:
 		facts.Revises = h.isRevisedBy(f)
-		facts.Short = facts.Short || h.decided && h.called && !facts.Revises && h.isShortAfter(f)
+		awaitsNextBallot := h.decided && h.called && !facts.Revises // a revised result decides anew who stands
+		if awaitsNextBallot && h.leavesTooFew(f) {
+			facts.TooFewCandidates = true
+		}
 	case Arrange.Name:
-		facts.Lacking = h.isShortAtArranging(f)
+		facts.Lacking = h.leavesTooFewAtArranging(f)
 	case StandDown.Name, EarlyLeave.Name:
-		facts.Short = facts.Short || h.decided && h.isShortAfter(f)
+		if h.decided && h.leavesTooFew(f) {
+			facts.TooFewCandidates = true
+		}
 	case WriteInVetting.Name:
 		facts.Voided = len(except(f.Barred, h.recorded.Barred)) > 0
 	}

@@ -33,7 +33,7 @@ type noticeTemplate struct {
 	// After is the stage whose answer publishes it, and Answer the only one that does; empty: the filing, and any answer.
 	After  string           `json:"after"`
 	Answer procedure.Answer `json:"answer"`
-	Day    string           `json:"day"` // step of the plan on which it is due; empty: nothing plans it
+	Day    string           `json:"day"` // milestone on which it is due; empty: nothing plans it
 	If     string           `json:"if"`  // a key of noticeConditions; empty: every election has it
 	// Added is true for a notice that the first elections did not have. Set it on every new notice: a case that runs on would otherwise
 	// count its events differently from its record.
@@ -148,14 +148,14 @@ func (f Facts) noticeNumber(p noticeTemplate) string {
 	return p.No
 }
 
-// Hung identifies a notice that an answer publishes. What is the notice's code.
-type Hung struct {
+// NoticeDue identifies a notice that an answer publishes. What is the notice's code.
+type NoticeDue struct {
 	What  string
 	Added bool // elections that began before there was this notice have none
 }
 
 // NoticesAfter returns the notices that an answer to a stage publishes, in order; none if a further nomination must come first.
-func (f Facts) NoticesAfter(stage string, answer procedure.Answer) (all []Hung) {
+func (f Facts) NoticesAfter(stage string, answer procedure.Answer) (all []NoticeDue) {
 	switch {
 	case answer == procedure.Abandon || answer == Nominate:
 		return nil
@@ -168,17 +168,17 @@ func (f Facts) NoticesAfter(stage string, answer procedure.Answer) (all []Hung) 
 	case stage == MoveNext.Name:
 		stage = Arrange.Name
 	case stage == Revetting.Name && answer == procedure.Agree && f.ReplacesMore:
-		all = append(all, Hung{NoticeReplaced, true})
+		all = append(all, NoticeDue{NoticeReplaced, true})
 	case stage == Final.Name:
 		for _, what := range f.Republished {
-			all = append(all, Hung{what, true})
+			all = append(all, NoticeDue{what, true})
 		}
 	}
 	stages := f.stagesPublishedBy(stage, answer)
 	for _, p := range f.noticeTemplates() {
 		holds := noticeConditions[p.If].holds
 		if slices.Contains(stages, p.After) && (p.Answer == "" || p.Answer == answer) && (holds == nil || holds(f)) {
-			all = append(all, Hung{p.What, p.Added})
+			all = append(all, NoticeDue{p.What, p.Added})
 		}
 	}
 	return all
@@ -192,12 +192,12 @@ func (f Facts) announce(stage string, answer procedure.Answer, on procedure.Noti
 	if n, has := f.AmendmentNotice(stage); has && answer == procedure.Submit {
 		return []procedure.Posted{n}
 	}
-	hung := f.NoticesAfter(stage, answer)
+	due := f.NoticesAfter(stage, answer)
 	if stage == Roll.Name && f.Nominated == 0 {
-		hung = append(hung, f.NoticesAfter(Registered, answer)...)
+		due = append(due, f.NoticesAfter(Registered, answer)...)
 	}
-	posted := make([]procedure.Posted, len(hung))
-	for i, h := range hung {
+	posted := make([]procedure.Posted, len(due))
+	for i, h := range due {
 		posted[i] = f.NoticeAfterCount(h.What, on.Counted)
 	}
 	return posted
@@ -212,7 +212,7 @@ func listNoticeSeries(facts []byte) ([]electing.Issue, error) {
 	var all []electing.Issue
 	for _, p := range f.noticeTemplates() {
 		stage := f.publishingStage(p.After)
-		all = append(all, electing.Issue{What: p.What, No: f.noticeNumber(p), Title: p.Title, By: f.issuer(p.By), Stage: stage, Step: p.Day, If: noticeConditions[p.If].label})
+		all = append(all, electing.Issue{What: p.What, No: f.noticeNumber(p), Title: p.Title, By: f.issuer(p.By), Stage: stage, Milestone: p.Day, If: noticeConditions[p.If].label})
 	}
 	return all, nil
 }

@@ -2,26 +2,26 @@ package election
 
 import "context"
 
-// historyStep checks or completes a form with the case's history. readingStep reads other records too.
+// historyCheck checks or completes a form with the case's history. readingCheck reads other records too.
 type (
-	historyStep func(*checker, *history)
-	readingStep func(*checker, context.Context, Records, *history) error
+	historyCheck func(*checker, *history)
+	readingCheck func(*checker, context.Context, Records, *history) error
 )
 
 // stageRules say how the form of one stage is validated. The fields are optional, and are used in their order.
 type stageRules struct {
 	// load completes the form from other records.
-	load readingStep
-	// derive holds the steps that compute fields from the answer. With deriveOnly, nothing is checked after them.
-	derive     []historyStep
+	load readingCheck
+	// derive holds the functions that compute fields from the answer. With deriveOnly, nothing is checked after them.
+	derive     []historyCheck
 	deriveOnly bool
 	// list is the field with the people that the stage enters. They are compared with the voters' roll.
 	list string
 	// alone checks what can be judged from the form alone, checks compare it with the history, and consult with other records.
 	alone   func(*checker)
-	checks  []historyStep
-	consult readingStep
-	// movesDay: the stage sets another election day. At the others, the remaining steps of the plan are checked.
+	checks  []historyCheck
+	consult readingCheck
+	// movesDay: the stage sets another election day. At the others, the remaining milestones are checked.
 	movesDay bool
 }
 
@@ -32,67 +32,67 @@ var rulesByStage = map[string]stageRules{
 	Method.Name:    {alone: (*checker).checkMethod},
 	Roll.Name:      {alone: (*checker).checkVoterCount},
 	Nomination.Name: {
-		derive: []historyStep{(*checker).correctDeaths, (*checker).clearVettingDecisions, (*checker).warnIfNominationsOpen,
+		derive: []historyCheck{(*checker).correctDeaths, (*checker).clearVettingDecisions, (*checker).warnIfNominationsOpen,
 			(*checker).recordLeaversInNomination},
 		list: "people", alone: (*checker).checkNomination,
-		checks:  []historyStep{(*checker).warnOfEarlierFailures, (*checker).warnIfNoWoman},
+		checks:  []historyCheck{(*checker).warnOfEarlierFailures, (*checker).warnIfNoWoman},
 		consult: (*checker).checkNobodyDropped,
 	},
-	Vetting.Name:        {derive: []historyStep{(*checker).vetNominees}, deriveOnly: true},
-	Revetting.Name:      {derive: []historyStep{(*checker).vetNominees}, deriveOnly: true},
-	WriteInVetting.Name: {derive: []historyStep{(*checker).vetWriteIns}, deriveOnly: true},
+	Vetting.Name:        {derive: []historyCheck{(*checker).vetNominees}, deriveOnly: true},
+	Revetting.Name:      {derive: []historyCheck{(*checker).vetNominees}, deriveOnly: true},
+	WriteInVetting.Name: {derive: []historyCheck{(*checker).vetWriteIns}, deriveOnly: true},
 	Preselection.Name: {
 		load:   (*checker).loadVoters,
-		derive: []historyStep{(*checker).fillPeople, (*checker).applyPreselection},
+		derive: []historyCheck{(*checker).fillPeople, (*checker).applyPreselection},
 		list:   "people", alone: (*checker).checkFinalListAndVoterCount,
-		checks:  []historyStep{(*checker).checkVetted, (*checker).checkVoteOrder, (*checker).warnIfNoWoman},
+		checks:  []historyCheck{(*checker).checkVetted, (*checker).checkVoteOrder, (*checker).warnIfNoWoman},
 		consult: (*checker).checkNobodyDropped,
 	},
 	Final.Name: {
-		derive: []historyStep{(*checker).fillPeople, (*checker).recordLeavers},
+		derive: []historyCheck{(*checker).fillPeople, (*checker).recordLeavers},
 		list:   "people", alone: (*checker).checkFinalListAndVoterCount,
-		checks:  []historyStep{(*checker).checkVetted, (*checker).checkVoteOrder, (*checker).warnIfNoWoman, (*checker).checkEnoughOrganisers},
+		checks:  []historyCheck{(*checker).checkVetted, (*checker).checkVoteOrder, (*checker).warnIfNoWoman, (*checker).checkEnoughOrganisers},
 		consult: (*checker).checkNobodyDropped,
 	},
 	StandDown.Name: {
-		derive: []historyStep{(*checker).restoreLeavers, (*checker).fillPeople, (*checker).recordLeavers},
+		derive: []historyCheck{(*checker).restoreLeavers, (*checker).fillPeople, (*checker).recordLeavers},
 		list:   "people", alone: (*checker).checkRemainingCandidates,
-		checks: []historyStep{(*checker).checkWithdrawals, (*checker).checkVoteOrder, (*checker).warnIfNoWoman,
+		checks: []historyCheck{(*checker).checkWithdrawals, (*checker).checkVoteOrder, (*checker).warnIfNoWoman,
 			(*checker).refuseDuringTieBreak},
 	},
 	EarlyLeave.Name: {
-		derive: []historyStep{(*checker).restoreLeavers, (*checker).fillPeople, (*checker).recordLeavers},
+		derive: []historyCheck{(*checker).restoreLeavers, (*checker).fillPeople, (*checker).recordLeavers},
 		list:   "people", alone: (*checker).checkRemainingCandidates,
-		checks:  []historyStep{(*checker).checkWithdrawals, (*checker).checkVoteOrder, (*checker).warnIfNoWoman},
+		checks:  []historyCheck{(*checker).checkWithdrawals, (*checker).checkVoteOrder, (*checker).warnIfNoWoman},
 		consult: (*checker).checkBallotUnused,
 	},
 	LateLeave.Name: {
-		derive:  []historyStep{(*checker).recordLeavers},
-		checks:  []historyStep{(*checker).checkLateLeavers},
+		derive:  []historyCheck{(*checker).recordLeavers},
+		checks:  []historyCheck{(*checker).checkLateLeavers},
 		consult: (*checker).checkAnnulledSeats,
 	},
 	Renomination.Name: {
-		derive:  []historyStep{(*checker).correctDeaths, (*checker).restoreLeavers, (*checker).clearVettingDecisions, (*checker).recordLeaversInRenomination},
+		derive:  []historyCheck{(*checker).correctDeaths, (*checker).restoreLeavers, (*checker).clearVettingDecisions, (*checker).recordLeaversInRenomination},
 		list:    "people",
-		checks:  []historyStep{(*checker).checkRenomination, (*checker).warnOfEarlierFailures, (*checker).warnOfDisqualified, (*checker).warnIfNoWoman},
+		checks:  []historyCheck{(*checker).checkRenomination, (*checker).warnOfEarlierFailures, (*checker).warnOfDisqualified, (*checker).warnIfNoWoman},
 		consult: (*checker).checkNobodyDropped,
 	},
-	Disqualify.Name:       {derive: []historyStep{(*checker).disqualify}, deriveOnly: true},
-	ChangeOrganisers.Name: {derive: []historyStep{(*checker).changeOrganisers}},
+	Disqualify.Name:       {derive: []historyCheck{(*checker).disqualify}, deriveOnly: true},
+	ChangeOrganisers.Name: {derive: []historyCheck{(*checker).changeOrganisers}},
 	CorrectRoll.Name:      {consult: (*checker).correctRoll},
 
 	Place.Name:   {list: "staff", alone: (*checker).checkPollingPlaces, consult: (*checker).checkStationGroups},
 	Proxies.Name: {list: "proxies", alone: (*checker).checkProxies},
 	Arrange.Name: {
-		derive: []historyStep{(*checker).applyDeclines},
+		derive: []historyCheck{(*checker).applyDeclines},
 		alone:  (*checker).checkNextBallotDay,
-		checks: []historyStep{(*checker).warnOfFewCandidates, (*checker).checkNewElectionLimit},
+		checks: []historyCheck{(*checker).warnOfFewCandidates, (*checker).checkNewElectionLimit},
 	},
-	MoveNext.Name: {alone: (*checker).checkNextBallotDay, checks: []historyStep{(*checker).checkNewElectionLimit}},
-	NewDay.Name:   {alone: (*checker).checkElectionDayInFuture, checks: []historyStep{(*checker).checkNewElectionLimit}, movesDay: true},
-	MoveDay.Name:  {alone: (*checker).checkElectionDayInFuture, checks: []historyStep{(*checker).checkNewElectionLimit}, consult: (*checker).checkWithinTerm, movesDay: true},
-	Bar.Name:      {alone: (*checker).checkBarredNames, checks: []historyStep{(*checker).checkBarredWinners}, consult: (*checker).checkAnnulledSeats},
-	Leaders.Name:  {alone: (*checker).checkSupervisorNames, checks: []historyStep{(*checker).checkSupervisorsIndependent}},
+	MoveNext.Name: {alone: (*checker).checkNextBallotDay, checks: []historyCheck{(*checker).checkNewElectionLimit}},
+	NewDay.Name:   {alone: (*checker).checkElectionDayInFuture, checks: []historyCheck{(*checker).checkNewElectionLimit}, movesDay: true},
+	MoveDay.Name:  {alone: (*checker).checkElectionDayInFuture, checks: []historyCheck{(*checker).checkNewElectionLimit}, consult: (*checker).checkWithinTerm, movesDay: true},
+	Bar.Name:      {alone: (*checker).checkBarredNames, checks: []historyCheck{(*checker).checkBarredWinners}, consult: (*checker).checkAnnulledSeats},
+	Leaders.Name:  {alone: (*checker).checkSupervisorNames, checks: []historyCheck{(*checker).checkSupervisorsIndependent}},
 }
 
 // run applies the stage's rules to k.form, and checks it against the roll and the plan. If s.deriveOnly or k.unsettled, it only derives.
@@ -114,7 +114,7 @@ func (s stageRules) run(ctx context.Context, r Records, k *checker, h *history) 
 	if s.movesDay {
 		return k.checkMovedDay(h)
 	}
-	return k.checkRemainingSteps(h)
+	return k.checkRemainingDays(h)
 }
 
 // checkForm checks k.form against the roll, the history and other records.

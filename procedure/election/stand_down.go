@@ -137,7 +137,7 @@ func (k *checker) checkShortage(h *history) {
 	}
 	if h.decided {
 		k.warnOfFewCandidates(h)
-		if h.isShortAfter(k.form) {
+		if h.leavesTooFew(k.form) {
 			k.Warn("election.renomination", "withdrawn", "提交以后随即补充提名；没有人可以提名的，那一步照原样提交%s", limit)
 		}
 		return

@@ -16,9 +16,9 @@ import (
 type State struct {
 	electing.State
 	// recorded is the form as the last answer has left it; zero while it is as it was filed.
-	recorded Form
-	repeat   *Repeat     // nil: it repeats no void election
-	steps    []takenStep // in order
+	recorded   Form
+	repeat     *Repeat            // nil: it repeats no void election
+	milestones []reachedMilestone // in order
 	// published has the code of each notice so far.
 	published []string
 
@@ -66,21 +66,21 @@ type State struct {
 	voidedBy procedure.TaskAnswer
 }
 
-// takenStep is a stage that has ended, with the day on which it did and the election day at that time.
-type takenStep struct {
+// reachedMilestone is a stage that has ended, with the day on which it did and the election day at that time.
+type reachedMilestone struct {
 	stage           string
 	on, electionDay calendar.Date
 	// typedOn is the day on which its notices were published here, if they were posted on paper before; otherwise zero.
 	typedOn calendar.Date
 }
 
-// newTakenStep returns the step that an answer takes at now, for an election on day.
-func newTakenStep(who procedure.Filer, now time.Time, day calendar.Date) takenStep {
-	step := takenStep{stage: who.Stage, on: calendar.DateOf(now), electionDay: day}
+// newReachedMilestone returns the milestone that an answer reaches at now, for an election on day.
+func newReachedMilestone(who procedure.Filer, now time.Time, day calendar.Date) reachedMilestone {
+	milestone := reachedMilestone{stage: who.Stage, on: calendar.DateOf(now), electionDay: day}
 	if !who.Typed.IsZero() {
-		step.typedOn = calendar.DateOf(who.Typed)
+		milestone.typedOn = calendar.DateOf(who.Typed)
 	}
-	return step
+	return milestone
 }
 
 // Fold computes the state from the events of a case. Code that writes notices must not read reinstatable, called and counting,
@@ -198,7 +198,8 @@ func (s *State) applyEntry(stage string) {
 	}
 }
 
-// applyExit updates the state for a stage that ended at a moment, and appends the stage to s.steps if it counts for the plan.
+// applyExit updates the state for a stage that ended at a moment, and appends the stage to s.milestones if it counts
+// for the plan.
 func (s *State) applyExit(left procedure.Left, m procedure.Moment) {
 	if left.Answer == procedure.NoAnswer || left.Answer == procedure.Abandon {
 		return
@@ -226,11 +227,11 @@ func (s *State) applyExit(left procedure.Left, m procedure.Moment) {
 	case left.Stage == NewDay.Name:
 		s.voting = false
 	}
-	step := takenStep{stage: left.Stage, on: calendar.DateOf(m.At), electionDay: s.recorded.Day}
+	milestone := reachedMilestone{stage: left.Stage, on: calendar.DateOf(m.At), electionDay: s.recorded.Day}
 	if left.Happened != nil {
-		step.typedOn = calendar.DateOf(m.Typed)
+		milestone.typedOn = calendar.DateOf(m.Typed)
 	}
-	s.steps = append(s.steps, step)
+	s.milestones = append(s.milestones, milestone)
 }
 
 // noteNominees stores people in s.unreviewed, the list that the street is about to vet. New nominees get the nomination time at.
@@ -272,19 +273,19 @@ func (s *State) notePreselection(at time.Time) {
 	s.preselection = electing.Preselection{Fact: electing.Fact{At: at}, Contests: crowded}
 }
 
-// applyNotice records the day of the plan that a notice takes together with the answer before it.
+// applyNotice records the milestone that a notice reaches together with the answer before it.
 func (s *State) applyNotice(what string) {
 	stage, isPlanned := map[string]string{NoticeNominees: Nominees.Name, NoticePlace: Place.Name, NoticeProxies: Proxies.Name}[what]
 	ownTask := ArrangementsByTask
 	if what == NoticeNominees {
 		ownTask = NomineesByTask
 	}
-	if !isPlanned || len(s.steps) == 0 || s.recorded.Has(ownTask) {
+	if !isPlanned || len(s.milestones) == 0 || s.recorded.Has(ownTask) {
 		return
 	}
-	step := s.steps[len(s.steps)-1]
-	step.stage = stage
-	s.steps = append(s.steps, step)
+	milestone := s.milestones[len(s.milestones)-1]
+	milestone.stage = stage
+	s.milestones = append(s.milestones, milestone)
 	if what == NoticeNominees {
 		s.notePreselection(s.Last.At)
 	}

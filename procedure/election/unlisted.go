@@ -27,13 +27,13 @@ func (i Shared) findUnlistedWinners(ctx context.Context, number string, raw []by
 	if err != nil {
 		return nil, err
 	}
-	roll, former := electing.IndexRoll(listed), electing.IndexRoll(struck)
+	roll, struckOff := electing.IndexRoll(listed), electing.IndexRoll(struck)
 	for _, name := range elected {
 		p, at := Person{Name: name}, slices.IndexFunc(f.People, func(p Person) bool { return p.Name == name })
 		if at >= 0 {
 			p = f.People[at]
 		}
-		if len(roll.Find(p.typedName(), p.No)) == 0 && (len(former.Find(p.typedName(), p.No)) > 0 || at < 0 && f.Mode == rules.AllVoters) {
+		if len(roll.Find(p.typedName(), p.No)) == 0 && (len(struckOff.Find(p.typedName(), p.No)) > 0 || at < 0 && f.Mode == rules.AllVoters) {
 			unlisted = append(unlisted, name)
 		}
 	}

@@ -7,7 +7,7 @@ import (
 	"gongzhi/procedure/election/electing"
 )
 
-// The ways in which version 1 differs from today's steps. It has one task for each day of the plan, where today's steps
+// The ways in which version 1 differs from today's steps. It has one task for each milestone, where today's steps
 // ask only if somebody has something to decide or to enter. A by-election and a recall have no versions: they ask the
 // stages that they share with an election as version 1 does.
 const (

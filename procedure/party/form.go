@@ -77,15 +77,15 @@ type Facts struct {
 	Present     int64    `json:"present,omitempty"`
 	Doubts      []string `json:"doubts,omitempty"` // what is implausible in the counts
 
-	Unfilled bool  `json:"unfilled,omitempty"` // in version 2: a ruling for a majority of all leaves seats open, without the members' consent
+	Unfilled bool  `json:"unfilled,omitempty"` // a ruling for a majority of all leaves seats open, without the members' consent
 	Revoted  bool  `json:"revoted,omitempty"`  // the members have voted on those seats
 	Refilled int64 `json:"refilled,omitempty"` // how many they have elected to them
 
-	Listed     bool  `json:"listed,omitempty"`      // in version 2: enough candidates stand
-	Short      bool  `json:"short,omitempty"`       // candidates have dropped out, and too few are left
-	Led        bool  `json:"led,omitempty"`         // in version 2: the result needs no ruling, and the form names a secretary among the elected
-	Unseated   int64 `json:"unseated,omitempty"`    // how many of the elected have lost their seats
-	LeaderLeft bool  `json:"leader_left,omitempty"` // the secretary or a deputy is one of them
+	Listed           bool  `json:"listed,omitempty"`      // enough candidates stand
+	TooFewCandidates bool  `json:"short,omitempty"`       // candidates have dropped out, and too few are left
+	Led              bool  `json:"led,omitempty"`         // the result needs no ruling, and the form names a secretary among the elected
+	Unseated         int64 `json:"unseated,omitempty"`    // how many of the elected have lost their seats
+	LeaderLeft       bool  `json:"leader_left,omitempty"` // the secretary or a deputy is one of them
 }
 
 // RulingStage edits the stage Base, in which the street rules whether a majority of those present is enough.

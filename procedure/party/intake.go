@@ -207,7 +207,7 @@ func (f Form) Facts(r procedure.Rules, community, code string) (Facts, error) {
 		Version: f.Version, Title: fmt.Sprintf("%s第 %d 届党组织换届选举", community, f.Term), Community: code, Host: community + "党组织", Seats: f.Seats,
 		Departments: f.Departments, Valid: t.valid, Elected: int64(len(t.elected)), Confirm: int64(len(t.confirm)), Tied: len(t.tied) > 0,
 		Due: f.Due, Present: f.Present, Doubts: f.findDoubts(),
-		Short: len(f.formerCandidates()) > 0 && !f.hasEnoughCandidates(), Unseated: int64(len(f.Unseated)), LeaderLeft: f.hasUnseatedLeader(),
+		TooFewCandidates: len(f.droppedOut()) > 0 && !f.hasEnoughCandidates(), Unseated: int64(len(f.Unseated)), LeaderLeft: f.hasUnseatedLeader(),
 	}
 	facts.Listed = !f.Has(CandidatesByTask) && f.hasEnoughCandidates()
 	facts.Led = !f.Has(SecretaryByTask) && t.isClear() && len(without(f.leaders(), without(t.elected, f.Unseated))) == 0

@@ -39,11 +39,11 @@ type Leavers struct {
 	Unseated  []string `json:"unseated,omitempty"` // elected members
 }
 
-// formerCandidates returns those who no longer stand.
-func (l Leavers) formerCandidates() []string { return slices.Concat(l.Unfit, l.Withdrawn, l.Deceased) }
+// droppedOut returns those who no longer stand.
+func (l Leavers) droppedOut() []string { return slices.Concat(l.Unfit, l.Withdrawn, l.Deceased) }
 
 // standing returns the candidates who have not dropped out, in stroke order.
-func (f Form) standing() []string { return strokes.Sorted(without(f.People, f.formerCandidates())) }
+func (f Form) standing() []string { return strokes.Sorted(without(f.People, f.droppedOut())) }
 
 // hasEnoughCandidates reports whether a fifth more people stand than there are seats.
 func (f Form) hasEnoughCandidates() bool {
@@ -70,11 +70,11 @@ func (k *checker) checkDisqualification() {
 		field string
 		names []string
 	}{{"unfit", f.Unfit}, {"withdrawn", f.Withdrawn}, {"deceased", f.Deceased}} {
-		for _, name := range without(list.names, slices.Concat(f.People, before.formerCandidates())) {
+		for _, name := range without(list.names, slices.Concat(f.People, before.droppedOut())) {
 			k.Block("party.leaver", list.field, "%s不是候选人，请核对姓名", name)
 		}
 	}
-	all := f.formerCandidates()
+	all := f.droppedOut()
 	for i, name := range all {
 		if indexOfName(all[:i], name) >= 0 {
 			k.Block("party.leaver", "unfit", "%s选了两种原因，请只留一种", name)
@@ -114,7 +114,7 @@ func (f Form) hasUnseatedLeader() bool {
 // refuseVotesForLeavers blocks a count with a row for somebody who no longer stands, and reports whether there is one.
 func (k *checker) refuseVotesForLeavers() bool {
 	for _, v := range slices.Concat(k.form.Votes, k.form.More) {
-		if indexOfName(k.form.formerCandidates(), v.Name) >= 0 {
+		if indexOfName(k.form.droppedOut(), v.Name) >= 0 {
 			k.Block("party.leaver", "votes", "%s已经不再是候选人，得票不计，请删去这一行。变动登记错了的，请街道党工委在「候选人变动」里去掉", v.Name)
 			return true
 		}

@@ -73,7 +73,7 @@ func testErasure(t *testing.T, b bundle) {
 		return []any{masked, leaves, totals, shares}
 	}
 	former := func() string {
-		f, err := b.FormerRoll(ctx, "XW-BX-2027-001", electorate.Place{District: "XW", Community: "0201", Day: "2027-12-01"})
+		f, err := b.PreviousRoll(ctx, "XW-BX-2027-001", electorate.Place{District: "XW", Community: "0201", Day: "2027-12-01"})
 		require.NoError(t, err)
 		return f.Case
 	}

@@ -214,14 +214,14 @@ func (s *Service) computeSchedule(ctx context.Context, cal *calendar.Calendar, c
 		return empty, err
 	}
 	p.findings, p.row.Line = p.plan.Findings, days.Line
-	p.announced.markSteps(p.row.Line, today)
+	p.announced.markMilestones(p.row.Line, today)
 	p.row.Parts = summarizeSegments(kind, p.row.Line)
 	for _, m := range p.row.Line {
 		if m.State == "late" {
 			p.row.Late++
 		}
 	}
-	if vote, _ := p.plan.Step(electing.VoteStep); !vote.Day.IsZero() { // a by-election that has opened by itself has no day yet
+	if vote, _ := p.plan.Step(electing.VoteMilestone); !vote.Day.IsZero() { // a by-election that has opened by itself has no day yet
 		p.row.Day, p.row.Left = vote.Day.String(), today.DaysUntil(vote.Day)
 	}
 	p.unit = electing.CommunityOf(days.Filed.Facts)

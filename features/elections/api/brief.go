@@ -28,7 +28,7 @@ func (s *Service) completeBrief(ctx context.Context, kase record.Case, stage str
 	case "count":
 		b.AddLink("登记领票，录入计票单", "%s", electionLink(kase.Number))
 	case "leaders":
-		return s.warnOfFormerDirector(ctx, kase, b)
+		return s.warnOfOutgoingDirector(ctx, kase, b)
 	case "witness":
 		ballots, err := s.Counting.ElectionBallots(ctx, kase.Number)
 		if err != nil || len(ballots) == 0 || ballots[len(ballots)-1].Result == nil {

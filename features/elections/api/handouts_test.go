@@ -64,12 +64,12 @@ func TestRollIsTakenOver(t *testing.T) {
 	look := func() electionapi.ElectorateView {
 		return servertest.Read[electionapi.ElectorateView](t, w.As("street").Do(http.MethodGet, roll, nil))
 	}
-	require.Equal(t, &electorate.Former{Case: electionstest.ElectionNumber, Day: "2026-11-22", Voters: 2}, look().Former)
+	require.Equal(t, &electorate.Former{Case: electionstest.ElectionNumber, Day: "2026-11-22", Voters: 2}, look().Previous)
 	taken := servertest.Read[electorate.Edition](t, w.As("street").Do(http.MethodPost, roll+"/former", nil))
 	require.Equal(t, [2]int{1, 2}, [2]int{taken.Version, taken.Voters})
-	require.Nil(t, look().Former)
-	servertest.RefusedWith(t, w.As("street").Do(http.MethodPost, roll+"/former", nil), 409, electorate.CodeFormer)
+	require.Nil(t, look().Previous)
+	servertest.RefusedWith(t, w.As("street").Do(http.MethodPost, roll+"/former", nil), 409, electorate.CodeNoPreviousRoll)
 	fixed := w.As("street").Do(http.MethodPost, roll+"/corrections", `{"strike":["00001"],"why":"已经搬走"}`)
 	require.Equal(t, 1, servertest.Read[electorate.Edition](t, fixed).Voters)
-	servertest.RefusedWith(t, w.As("street").Do(http.MethodPost, "/elections/"+electionstest.ElectionNumber+"/roll/former", nil), 409, electorate.CodeFormer)
+	servertest.RefusedWith(t, w.As("street").Do(http.MethodPost, "/elections/"+electionstest.ElectionNumber+"/roll/former", nil), 409, electorate.CodeNoPreviousRoll)
 }

@@ -67,7 +67,7 @@ func (s *Service) listNoticeSeries(ctx context.Context, in *rest.CasePath) (*res
 			n.By = record.SignedBySuccessor(rename.Replace(n.By), units)
 		}
 		for _, d := range planned.row.Line {
-			if d.Key == issue.Step {
+			if d.Key == issue.Milestone {
 				n.Day = d.Day.String()
 			}
 		}

@@ -139,8 +139,9 @@ func comparePost(office electing.Office, holders []procedure.Person, changed cal
 	return post
 }
 
-// warnOfFormerDirector warns on a task of the new committee if the director's post, which holds it, has not followed the result.
-func (s *Service) warnOfFormerDirector(ctx context.Context, kase record.Case, b *procedure.Brief) error {
+// warnOfOutgoingDirector warns on a task of the new committee if the director's post, which holds it, has not followed
+// the result.
+func (s *Service) warnOfOutgoingDirector(ctx context.Context, kase record.Case, b *procedure.Brief) error {
 	form, err := s.Reader.CaseForm(ctx, kase.Number)
 	if err != nil {
 		return err

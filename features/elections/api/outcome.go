@@ -149,10 +149,11 @@ const (
 	dayHeld    = "held"
 )
 
-// markSteps sets, from the confirmed results, the states of the voting step and all later steps in line, the election's schedule. Dates
-// and stages are not enough: the witness's stage is also completed for a ballot that has failed, or that is counted again.
-func (a confirmedResults) markSteps(line []cases.DayMark, today calendar.Date) {
-	at := slices.IndexFunc(line, func(m cases.DayMark) bool { return m.Key == electing.VoteStep })
+// markMilestones sets, from the confirmed results, the states of the vote and all later milestones in line, the
+// election's schedule. Dates and stages are not enough: the witness's stage is also completed for a ballot that has
+// failed, or that is counted again.
+func (a confirmedResults) markMilestones(line []cases.DayMark, today calendar.Date) {
+	at := slices.IndexFunc(line, func(m cases.DayMark) bool { return m.Key == electing.VoteMilestone })
 	if at < 0 {
 		return
 	}
@@ -175,7 +176,7 @@ func (a confirmedResults) markSteps(line []cases.DayMark, today calendar.Date) {
 	}
 	for i := at + 1; i < len(line); i++ {
 		m := &line[i]
-		switch second := m.Key == electing.SecondBallotStep; {
+		switch second := m.Key == electing.SecondBallotMilestone; {
 		case second && last == outcomeDecided && len(further) == 0:
 			m.State, m.Risk = daySkipped, ""
 		case second && last == outcomeDecided:

@@ -31,7 +31,7 @@ func TestVotersRollsThatAreNotTaken(t *testing.T) {
 	bring := func(file string, more ...string) *httptest.ResponseRecorder {
 		return c.Brings(roll, file, append(more, "accept", "true")...)
 	}
-	servertest.RefusedWith(t, c.Do(http.MethodPost, roll+"/former", nil), 404, electorate.CodeFormer)
+	servertest.RefusedWith(t, c.Do(http.MethodPost, roll+"/former", nil), 404, electorate.CodeNoPreviousRoll)
 	servertest.RefusedWith(t, c.Brings(roll, electionstest.VotersFile), 422, "electorate.accept")
 	require.Equal(t, 4, bring(electionstest.VotersFile, "answers", "{").Code/100)
 	require.Equal(t, 400, bring(electionstest.VotersFile, "why", "一\n二").Code)

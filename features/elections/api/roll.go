@@ -28,7 +28,7 @@ type ElectorateView struct {
 	Twice      []TwiceView                `json:"twice" doc:"who is on the roll of another community too; it is settled only when nobody is"`
 	Readings   []roll.Reading             `json:"readings" doc:"who has seen who is on it, newest first, at most 50; empty for whoever may not know it"`
 	May        ElectorateRights           `json:"may"`
-	Former     *electorate.Former         `json:"former,omitempty" doc:"the last roll of the community, which a by-election can take over"`
+	Previous   *electorate.Former         `json:"former,omitempty" doc:"the last roll of the community, which a by-election can take over"`
 }
 
 // TwiceView is a person who is on two rolls.
@@ -145,7 +145,7 @@ func (s *Service) getElectorate(ctx context.Context, in *rest.CasePath) (*rest.R
 		return nil, err
 	}
 	if v.Version == 0 && f.may.Change {
-		if v.Former, err = s.findFormerRoll(ctx, f); err != nil {
+		if v.Previous, err = s.findPreviousRoll(ctx, f); err != nil {
 			return nil, err
 		}
 	}

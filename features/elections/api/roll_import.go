@@ -181,27 +181,29 @@ func (s *Service) importElectorate(ctx context.Context, in *electorateImportInpu
 	return rest.Answer(v), err
 }
 
-// findFormerRoll returns the community's last roll if f's case is a by-election in the same mode as that roll's election, or else nil.
-func (s *Service) findFormerRoll(ctx context.Context, f rollAccess) (*electorate.Former, error) {
+// findPreviousRoll returns the community's last roll if f's case is a by-election in the same mode as that roll's
+// election, or else nil.
+func (s *Service) findPreviousRoll(ctx context.Context, f rollAccess) (*electorate.Former, error) {
 	if !f.rules.Partial || f.rules.Mode == "" {
 		return nil, nil
 	}
-	former, err := s.Electorates.FormerRoll(ctx, f.kase.Number, f.place)
-	if err != nil || former.Case == "" {
+	previous, err := s.Electorates.PreviousRoll(ctx, f.kase.Number, f.place)
+	if err != nil || previous.Case == "" {
 		return nil, err
 	}
-	kase, err := s.Reader.Case(ctx, access.Everything, former.Case)
+	kase, err := s.Reader.Case(ctx, access.Everything, previous.Case)
 	if err != nil {
 		return nil, err
 	}
 	if of, err := s.loadFranchise(ctx, kase); err != nil || of.Mode != f.rules.Mode {
 		return nil, err
 	}
-	return &former, nil
+	return &previous, nil
 }
 
-// copyFormerRoll stores the community's last roll, renumbered, as a by-election's first version. It refuses a case that has a version.
-func (s *Service) copyFormerRoll(ctx context.Context, in *rest.CasePath) (*rest.Reply[electorate.Edition], error) {
+// copyPreviousRoll stores the community's last roll, renumbered, as a by-election's first version. It refuses a case
+// that has a version.
+func (s *Service) copyPreviousRoll(ctx context.Context, in *rest.CasePath) (*rest.Reply[electorate.Edition], error) {
 	f, err := s.authorizeRollChange(ctx, in.Number)
 	if err != nil {
 		return nil, err
@@ -211,20 +213,20 @@ func (s *Service) copyFormerRoll(ctx context.Context, in *rest.CasePath) (*rest.
 		return nil, err
 	}
 	if roll.Version > 0 {
-		return nil, procedure.Errorf(procedure.Conflict, electorate.CodeFormer, "选民名单已有第 %d 版，请在它上面更正。", roll.Version)
+		return nil, procedure.Errorf(procedure.Conflict, electorate.CodeNoPreviousRoll, "选民名单已有第 %d 版，请在它上面更正。", roll.Version)
 	}
-	former, err := s.findFormerRoll(ctx, f)
+	previous, err := s.findPreviousRoll(ctx, f)
 	if err != nil {
 		return nil, err
 	}
-	if former == nil {
-		return nil, procedure.Errorf(procedure.NotFound, electorate.CodeFormer, "本平台没有可以沿用的名单：只有补选可以沿用，而且由谁投票须与上次相同。请导入名单。")
+	if previous == nil {
+		return nil, procedure.Errorf(procedure.NotFound, electorate.CodeNoPreviousRoll, "本平台没有可以沿用的名单：只有补选可以沿用，而且由谁投票须与上次相同。请导入名单。")
 	}
-	voters, err := electorate.AllVoters(ctx, s.Electorates, former.Case)
+	voters, err := electorate.AllVoters(ctx, s.Electorates, previous.Case)
 	if err != nil {
 		return nil, err
 	}
 	electorate.AssignNumbers(voters)
-	v, err := s.Electorates.BringElectorate(ctx, in.Number, f.place, voters, electorate.Edition{Why: "沿用 " + former.Case + " 的选民名单", By: f.by.Title(), At: s.Clock.Now()})
+	v, err := s.Electorates.BringElectorate(ctx, in.Number, f.place, voters, electorate.Edition{Why: "沿用 " + previous.Case + " 的选民名单", By: f.by.Title(), At: s.Clock.Now()})
 	return rest.Answer(v), err
 }

@@ -30,7 +30,7 @@ func (s *Service) routes() []rest.Route {
 		rest.Get("/elections/{number}/choices", "electionChoices", access.Sees, "填表时可以选的候选人和当选人", rest.Bind(s.formChoices)),
 		rest.Post("/elections/{number}/roll/check", "checkElectorate", access.Organises, "选民名单导入前核对", rest.Bind(s.previewRollImport)).WithoutKey(),
 		rest.Post("/elections/{number}/roll", "importElectorate", access.Organises, "导入选民名单", rest.Once(s.importElectorate)),
-		rest.Post("/elections/{number}/roll/former", "takeOverRoll", access.Organises, "补选沿用上次的选民名单", rest.Once(s.copyFormerRoll)),
+		rest.Post("/elections/{number}/roll/former", "takeOverRoll", access.Organises, "补选沿用上次的选民名单", rest.Once(s.copyPreviousRoll)),
 		rest.Post("/elections/{number}/roll/corrections", "correctElectorate", access.Organises, "更正选民名单", rest.Once(s.correctElectorate)),
 		rest.Post("/elections/{number}/roll/objections", "objectToRoll", access.Organises, "登记对选民名单的申诉", rest.Once(s.addRollObjection)),
 		rest.Post("/elections/{number}/roll/objections/{id}/answer", "answerRollObjection", access.Organises, "答复对选民名单的申诉", rest.Once(s.answerRollObjection)),

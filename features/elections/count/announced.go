@@ -22,27 +22,28 @@ func (r Result) announcement() *electing.Announcement {
 	return a
 }
 
-// findAnnouncement returns the announced result whose winners a count of b must keep, or nil if there is none. former are the earlier
-// ballots, from which a tie-break takes it. revised is true if the result in b.Result has been announced.
-func (b Ballot) findAnnouncement(former []Ballot, sheets []Sheet, revised bool) *electing.Announcement {
+// findAnnouncement returns the announced result whose winners a count of b must keep, or nil if there is none. previous
+// are the earlier ballots, from which a tie-break takes it. revised is true if the result in b.Result has been
+// announced.
+func (b Ballot) findAnnouncement(previous []Ballot, sheets []Sheet, revised bool) *electing.Announcement {
 	switch {
 	case b.Result != nil && (revised || b.Result.Announced != nil):
 		return b.Result.announcement()
-	case b.Reopened != nil && b.confirms(b.Reopened.Announced, former, sheets):
+	case b.Reopened != nil && b.confirms(b.Reopened.Announced, previous, sheets):
 		return b.Reopened.Announced
-	case b.Tie != nil && len(former) > 0 && former[len(former)-1].Result != nil:
-		return former[len(former)-1].Result.Announced
+	case b.Tie != nil && len(previous) > 0 && previous[len(previous)-1].Result != nil:
+		return previous[len(previous)-1].Result.Announced
 	}
 	return nil
 }
 
 // confirms reports whether sheets elect the winners of a, which may be nil, if only those are barred and retired who were so then.
-func (b Ballot) confirms(a *electing.Announcement, former []Ballot, sheets []Sheet) bool {
+func (b Ballot) confirms(a *electing.Announcement, previous []Ballot, sheets []Sheet) bool {
 	if a == nil {
 		return false
 	}
 	b.Election.Retired, b.Election.Announced = a.Retired, nil
-	r, err := b.Count(former, sheets, a.Barred)
+	r, err := b.Count(previous, sheets, a.Barred)
 	if err != nil { // the count itself reports it
 		return false
 	}
@@ -69,12 +70,12 @@ func listKeptWinners(a *electing.Announcement, now rules.Election, women, disqua
 }
 
 // keepAnnouncedWinners prepares b for a count that leaves the announced winners their seats, and returns their announcement, if any.
-func (b *Ballot) keepAnnouncedWinners(former []Ballot, sheets []Sheet, now rules.Election, disqualified []string, revised bool) *electing.Announcement {
+func (b *Ballot) keepAnnouncedWinners(previous []Ballot, sheets []Sheet, now rules.Election, disqualified []string, revised bool) *electing.Announcement {
 	women := b.Election.Women
 	if b.Result != nil {
 		women, revised = b.Result.Women, revised || len(now.Barred) > len(b.Result.Barred) // only an announced winner is barred
 	}
-	a := b.findAnnouncement(former, sheets, revised)
+	a := b.findAnnouncement(previous, sheets, revised)
 	b.Election.Announced = listKeptWinners(a, now, women, disqualified)
 	return a
 }

@@ -7,12 +7,13 @@ import (
 	"gongzhi/rules"
 )
 
-// Prepare builds, without its day, the ballot that follows former; it stores nothing. list holds the current candidates. Kind First after
-// a second ballot (which had too few voters) repeats that second ballot. A ballot that continues the last one fails if that has no result.
-func Prepare(former []Ballot, kind Kind, list rules.Election, stations []electing.Station) (Ballot, error) {
+// Prepare builds, without its day, the ballot that follows previous; it stores nothing. list holds the current
+// candidates. Kind First after a second ballot (which had too few voters) repeats that second ballot. A ballot that
+// continues the last one fails if that has no result.
+func Prepare(previous []Ballot, kind Kind, list rules.Election, stations []electing.Station) (Ballot, error) {
 	var last Ballot
-	if len(former) > 0 {
-		last = former[len(former)-1]
+	if len(previous) > 0 {
+		last = previous[len(previous)-1]
 	}
 	b := Ballot{N: last.nextNumber(), Kind: kind, Election: list, Stations: stations}
 	switch {

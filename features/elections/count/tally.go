@@ -8,9 +8,10 @@ import (
 	"gongzhi/rules"
 )
 
-// Count computes b's result from its stations' sheets. barred names people who cannot be elected; former are the earlier ballots in order,
-// which a tie-break needs. It refuses sheets that fail b.CheckReady, and returns CodeResult if their summed figures are impossible.
-func (b Ballot) Count(former []Ballot, sheets []Sheet, barred []string) (Result, error) {
+// Count computes b's result from its stations' sheets. barred names people who cannot be elected; previous are the
+// earlier ballots in order, which a tie-break needs. It refuses sheets that fail b.CheckReady, and returns CodeResult
+// if their summed figures are impossible.
+func (b Ballot) Count(previous []Ballot, sheets []Sheet, barred []string) (Result, error) {
 	if err := b.CheckReady(sheets); err != nil {
 		return Result{}, err
 	}
@@ -18,7 +19,7 @@ func (b Ballot) Count(former []Ballot, sheets []Sheet, barred []string) (Result,
 	r := b.sumSheets(sheets, known)
 	main, revotes := r.Sheet, []Ballot(nil)
 	if b.Tie != nil {
-		tied, earlier, err := tiedBallot(former)
+		tied, earlier, err := tiedBallot(previous)
 		if err != nil {
 			return r, err
 		}
@@ -105,9 +106,10 @@ func (b Ballot) sumSheets(sheets []Sheet, known spellings) Result {
 	return r
 }
 
-// tiedBallot returns the last valid ballot in former that is no tie-break, and the valid tie-breaks after it. It fails if there is none.
-func tiedBallot(former []Ballot) (tied Ballot, revotes []Ballot, err error) {
-	for _, earlier := range slices.Backward(former) {
+// tiedBallot returns the last valid ballot in previous that is no tie-break, and the valid tie-breaks after it. It
+// fails if there is none.
+func tiedBallot(previous []Ballot) (tied Ballot, revotes []Ballot, err error) {
+	for _, earlier := range slices.Backward(previous) {
 		switch {
 		case earlier.Result == nil:
 			return tied, nil, fmt.Errorf("ballot %d of an election was never counted", earlier.N)
@@ -118,7 +120,7 @@ func tiedBallot(former []Ballot) (tied Ballot, revotes []Ballot, err error) {
 			revotes = slices.Insert(revotes, 0, earlier)
 		}
 	}
-	return tied, nil, fmt.Errorf("a re-vote follows none of %d ballots", len(former))
+	return tied, nil, fmt.Errorf("a re-vote follows none of %d ballots", len(previous))
 }
 
 // countWithRevotes counts election e from sheet main, and settles each tie with the matching tie-break in held. After a ruling has

@@ -8,14 +8,14 @@ import (
 	"gongzhi/rules"
 )
 
-// IfVoided returns what voiding some boxes would do to the result. former are the ballots before this one. takePart is
-// whether the voters of these boxes still count towards the turnout.
-func (b Ballot) IfVoided(former []Ballot, sheets []Sheet, boxes []electing.BallotBox, takePart bool) electing.VoidEffect {
+// IfVoided returns what voiding some boxes would do to the result. previous are the ballots before this one. takePart
+// is whether the voters of these boxes still count towards the turnout.
+func (b Ballot) IfVoided(previous []Ballot, sheets []Sheet, boxes []electing.BallotBox, takePart bool) electing.VoidEffect {
 	void := electing.Decision{Measure: electing.VoidBox, Issued: map[string]int64{}, TakePart: takePart}
 	for _, box := range boxes {
 		void.Stations, void.Issued[box.Name] = append(void.Stations, box.Name), box.Issued
 	}
-	return b.withDecision(void).voidEffect(former, sheets, void.Stations)
+	return b.withDecision(void).voidEffect(previous, sheets, void.Stations)
 }
 
 func (b Ballot) withDecision(d electing.Decision) Ballot {
@@ -25,8 +25,8 @@ func (b Ballot) withDecision(d electing.Decision) Ballot {
 
 // voidEffect returns whether voiding the stations in void changes, may change or cannot change the result, or leaves too few voters. It
 // tries their uncounted ballots as all spoilt and as all for each person in turn. It returns VoidUnknown if b cannot be counted.
-func (b Ballot) voidEffect(former []Ballot, sheets []Sheet, void []string) electing.VoidEffect {
-	without, err := b.Count(former, sheets, b.Election.Barred)
+func (b Ballot) voidEffect(previous []Ballot, sheets []Sheet, void []string) electing.VoidEffect {
+	without, err := b.Count(previous, sheets, b.Election.Barred)
 	if err != nil {
 		return electing.VoidUnknown
 	}
@@ -57,7 +57,7 @@ func (b Ballot) voidEffect(former []Ballot, sheets []Sheet, void []string) elect
 			e.Count = e.Count.Plus(b.uniformSheet(more, office, name))
 			all = append(all, Sheet{Station: station, First: &e, Second: &e})
 		}
-		r, err := counting.Count(former, all, b.Election.Barred)
+		r, err := counting.Count(previous, all, b.Election.Barred)
 		return r.Result, err
 	}
 	if most, err := try(true, "", ""); without.Result.State == rules.ElectionTooFew && (err != nil || most.State != rules.ElectionTooFew) {
@@ -134,14 +134,14 @@ func (b Ballot) voidBoxTurnout(signs bool) rules.CountSheet {
 }
 
 // incidentNotes returns a Chinese sentence for each station with a decision in force, and the effect of the void boxes on the result.
-func (b Ballot) incidentNotes(former []Ballot, sheets []Sheet) (notes []string, effect electing.VoidEffect) {
+func (b Ballot) incidentNotes(previous []Ballot, sheets []Sheet) (notes []string, effect electing.VoidEffect) {
 	for _, s := range b.Stations {
 		if note := b.BoxNote(s.Name); note != "" {
 			notes = append(notes, s.Name+note)
 		}
 	}
 	if void := b.VoidStations(); len(void) > 0 {
-		effect = b.voidEffect(former, sheets, void)
+		effect = b.voidEffect(previous, sheets, void)
 		notes = append(notes, effect.Text()+"。")
 	}
 	return notes, effect

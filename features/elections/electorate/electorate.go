@@ -159,8 +159,8 @@ type Reader interface {
 	StruckSince(ctx context.Context, number string, version int) ([]Struck, error)
 	// RollObjections returns the objections to a roll, oldest first.
 	RollObjections(ctx context.Context, number string) ([]Appeal, error)
-	// FormerRoll returns the roll of the community's last election before p.Day, or the zero value if none is stored.
-	FormerRoll(ctx context.Context, number string, p Place) (Former, error)
+	// PreviousRoll returns the roll of the community's last election before p.Day, or the zero value if none is stored.
+	PreviousRoll(ctx context.Context, number string, p Place) (Former, error)
 	// Compositions returns the composition of each case's newest roll. Cases without a roll are omitted.
 	Compositions(ctx context.Context, numbers []string) (map[string]Composition, error)
 	// Handouts returns the ballot papers that the given voters have collected, by voter number.
@@ -194,14 +194,14 @@ type Store interface {
 
 // Error codes.
 const (
-	CodeNone      = "electorate.none"      // no roll, or no such voter
-	CodeSettled   = "electorate.settled"   // the roll is already final
-	CodeObjection = "electorate.objection" // an objection is unknown, unanswered or already answered
-	CodeTwice     = "electorate.twice"     // a voter is on two rolls
-	CodeEmpty     = "electorate.empty"     // nobody would be left
-	CodePerson    = "electorate.person"    // a person who may not be on the roll
-	CodeFormer    = "electorate.former"    // no earlier roll can be taken over
-	CodeHandout   = "electorate.handout"   // a second ballot paper, or one before the roll is settled
+	CodeNone           = "electorate.none"      // no roll, or no such voter
+	CodeSettled        = "electorate.settled"   // the roll is already final
+	CodeObjection      = "electorate.objection" // an objection is unknown, unanswered or already answered
+	CodeTwice          = "electorate.twice"     // a voter is on two rolls
+	CodeEmpty          = "electorate.empty"     // nobody would be left
+	CodePerson         = "electorate.person"    // a person who may not be on the roll
+	CodeNoPreviousRoll = "electorate.former"    // no earlier roll can be taken over
+	CodeHandout        = "electorate.handout"   // a second ballot paper, or one before the roll is settled
 )
 
 // Ready returns a refusal while a roll cannot be settled: an objection has no answer, or a voter is on the roll of another

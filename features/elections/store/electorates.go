@@ -141,8 +141,9 @@ func (r *Reader) RollVoters(ctx context.Context, number string, f electorate.Fil
 	return decryptVoters(people, rows)
 }
 
-// FormerRoll returns the community's latest settled, unerased roll for a day before p.Day, other than case number's, or the zero value.
-func (r *Reader) FormerRoll(ctx context.Context, number string, p electorate.Place) (electorate.Former, error) {
+// PreviousRoll returns the community's latest settled, unerased roll for a day before p.Day, other than case number's,
+// or the zero value.
+func (r *Reader) PreviousRoll(ctx context.Context, number string, p electorate.Place) (electorate.Former, error) {
 	var last rollRow
 	result := r.db.Read(ctx).Where("community = ? AND case_number <> ? AND settled AND NOT anonymous AND day < ?", p.Community, number, p.Day).
 		Order("day DESC, case_number DESC").Limit(1).Find(&last)

@@ -108,11 +108,11 @@ func testFormerRoll(t *testing.T, b bundle) {
 	bring("B", "2026-11-22", told, true)
 	bring("C", "2027-01-10", electionstest.Voters(1, 4), false)
 	at.Day = "2027-05-30"
-	former, err := b.FormerRoll(ctx, "D", at)
+	former, err := b.PreviousRoll(ctx, "D", at)
 	require.NoError(t, err)
 	require.Equal(t, electorate.Former{Case: "B", Day: "2026-11-22", Voters: 3}, former)
 	at.Community = "0202"
-	former, err = b.FormerRoll(ctx, "D", at)
+	former, err = b.PreviousRoll(ctx, "D", at)
 	require.NoError(t, err)
 	require.Zero(t, former)
 

@@ -67,9 +67,7 @@ func Procedure() procedure.Procedure {
 		Duration: "约一个半月；成员不足 5 人的，3 个月内补选",
 		Prepare:  []string{"现任成员和缺额", "由居民会议还是居民代表会议补选", "投票日"},
 		Decides:  []string{"居民选举委员会组织", "居民或者居民代表投票", "街道备案并颁发当选证书"},
-		Voting: procedure.Voting{Voters: "居民", Board: procedure.Elections, Organisers: []procedure.Role{procedure.ElectionCommittee},
-			Witnesses: []procedure.Role{procedure.Witness, procedure.StreetOffice}},
-		Prefix: "BX", Pack: election.PackID, Initiator: procedure.StreetOffice, Also: []procedure.Role{procedure.CommunityDirector},
+		Voting:   election.PaperVoting, Prefix: "BX", Pack: election.PackID, Initiator: procedure.StreetOffice, Also: []procedure.Role{procedure.CommunityDirector},
 
 		ExOfficio: []procedure.Role{procedure.StreetOffice, procedure.CommunityDirector},
 

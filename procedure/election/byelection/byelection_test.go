@@ -120,18 +120,18 @@ func TestNotices(t *testing.T) {
 	form, _ := vacant(t)
 	facts, err := form.Facts(rules.District{}, calendar.Official(), "潮声社区", "望潮街道办事处")
 	require.NoError(t, err)
-	hung := 0
+	published := 0
 	for _, s := range Procedure().Stages {
 		for _, o := range s.Options {
 			for _, n := range facts.NoticesAfter(s.Name, o.Answer) {
 				p := facts.Notice(n.What)
 				require.NotEmpty(t, p.Text, n.What)
 				require.NotContains(t, p.Text, "{", n.What)
-				hung++
+				published++
 			}
 		}
 	}
-	require.Equal(t, 19, hung)
+	require.Equal(t, 19, published)
 
 	// With a roll of its own, the registration is announced with the scheme.
 	require.Len(t, facts.NoticesAfter(Scheme.Name, procedure.Submit), 1)

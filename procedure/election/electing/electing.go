@@ -23,10 +23,10 @@ const OnDays procedure.Precondition = "days"
 // NoticeResult is the code of the notice of a ballot's result, which is published as soon as the witness has confirmed the count.
 const NoticeResult = "result"
 
-// The keys of the steps of a plan whose state follows from the results.
+// The keys of the milestones of a plan whose state follows from the results.
 const (
-	VoteStep         = "vote"
-	SecondBallotStep = "second_ballot"
+	VoteMilestone         = "vote"
+	SecondBallotMilestone = "second_ballot"
 )
 
 // BlockPolling is the code of the table in a notice that says when and where people vote.
@@ -47,13 +47,13 @@ type Remaining struct {
 
 // Issue is one notice of a numbered set, whether or not it is published yet.
 type Issue struct {
-	What  string `json:"what"` // as Posted.What
-	No    string `json:"no,omitempty"`
-	Title string `json:"title"`
-	By    string `json:"by"`
-	Stage string `json:"stage,omitempty"` // the stage whose answer publishes the notice; empty for the filing
-	Step  string `json:"-"`               // the plan's step (DayStep.Key) on which the notice is due
-	If    string `json:"if,omitempty"`    // the condition for publishing the notice, in Chinese; empty: always
+	What      string `json:"what"` // as Posted.What
+	No        string `json:"no,omitempty"`
+	Title     string `json:"title"`
+	By        string `json:"by"`
+	Stage     string `json:"stage,omitempty"` // the stage whose answer publishes the notice; empty for the filing
+	Milestone string `json:"-"`               // the milestone (DayStep.Key) on which the notice is due
+	If        string `json:"if,omitempty"`    // the condition for publishing the notice, in Chinese; empty: always
 }
 
 // Choice is a person whom a form field offers.

@@ -87,9 +87,7 @@ func Procedure() procedure.Procedure {
 		Duration: "收到罢免要求后 3 个月内投票；通过的，5 日内公布并备案",
 		Prepare:  []string{"联名的罢免要求，写明理由", "联名人数和全体人数", "选举时的方式和名单"},
 		Decides:  []string{"街道核实联名", "居民委员会召集", "居民投票表决"},
-		Voting: procedure.Voting{Voters: "居民", Board: procedure.Elections, Organisers: []procedure.Role{procedure.ElectionCommittee},
-			Witnesses: []procedure.Role{procedure.Witness, procedure.StreetOffice}},
-		Prefix: "BM", Pack: election.PackID, Initiator: procedure.StreetOffice, Also: []procedure.Role{procedure.CommunityDirector},
+		Voting:   election.PaperVoting, Prefix: "BM", Pack: election.PackID, Initiator: procedure.StreetOffice, Also: []procedure.Role{procedure.CommunityDirector},
 
 		ExOfficio: []procedure.Role{procedure.StreetOffice},
 

@@ -70,7 +70,7 @@ function Roll({ board: { case: c, day }, roll }: { board: ElectionBoard; roll: E
         )}
       </PageHead>
       {roll.twice.length > 0 && <Twice of={roll.twice} />}
-      {change && roll.former && <TakeOver number={number} former={roll.former} />}
+      {change && roll.former && <TakeOver number={number} previous={roll.former} />}
       {change && version === 0 && <ElectorateImport number={number} first />}
       {version > 0 && may.people && <Voters number={number} groups={roll.groups} change={correct} />}
       {correct && version > 0 && <Enrol number={number} groups={roll.groups} />}
@@ -85,19 +85,19 @@ function Roll({ board: { case: c, day }, roll }: { board: ElectionBoard; roll: E
 }
 
 /** The first step of a by-election: everybody who could vote last time, to be checked and corrected. */
-function TakeOver({ number, former }: { number: string; former: NonNullable<Electorate["former"]> }) {
+function TakeOver({ number, previous }: { number: string; previous: NonNullable<Electorate["former"]> }) {
   const take = useRollWrite(number, () => takeOverRoll(number));
   return (
-    <section className="panel panel-pad stack" aria-labelledby="former-title">
-      <h2 id="former-title">沿用上次的名单</h2>
+    <section className="panel panel-pad stack" aria-labelledby="previous-title">
+      <h2 id="previous-title">沿用上次的名单</h2>
       <p>
-        {shortDay(former.day)}投票时的选民名单有 <strong className="num">{grouped(former.voters)}</strong>{" "}
+        {shortDay(previous.day)}投票时的选民名单有 <strong className="num">{grouped(previous.voters)}</strong>{" "}
         人。沿用以后照常核对：新满 18 周岁、新搬来的补登，已经搬走、去世的除名。
       </p>
       {take.error && <Alert type="warning" showIcon title={errorMessage(take.error)} />}
       <div>
         <Button type="primary" loading={take.isPending} onClick={() => take.mutate(undefined)}>
-          沿用 {grouped(former.voters)} 人的名单
+          沿用 {grouped(previous.voters)} 人的名单
         </Button>
       </div>
     </section>

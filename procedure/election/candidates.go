@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
 )
@@ -107,7 +108,7 @@ func (k *checker) checkRenomination(h *history) {
 	k.warnOfFewCandidates(h)
 	next := h.last.nextContests(k.form)
 	for _, p := range added {
-		if !slices.ContainsFunc(next, func(c rules.Contest) bool { return hasName(c.Candidates, p.Name) }) {
+		if !slices.ContainsFunc(next, func(c rules.Contest) bool { return electing.HasName(c.Candidates, p.Name) }) {
 			k.Block("election.renomination", "people", "%s不能列入这次投票：只为候选人不够的缺额提名；已经当选、当选无效的人和当选人的近亲属不能提名，妇女名额只提名妇女（%s第八条、第十九条）",
 				p.Name, lawCommittee)
 		}
@@ -129,10 +130,10 @@ func (k *checker) checkBarredWinners(h *history) {
 	elected, found := h.last.winners(), false
 	for _, name := range k.form.Barred {
 		switch near := slices.IndexFunc(elected, func(e string) bool { return identity.BareName(e) == identity.BareName(name) }); {
-		case hasName(elected, name):
+		case electing.HasName(elected, name):
 			found = true
 			k.warnOfQuotaSeat(h, "barred", name)
-		case hasName(h.recorded.Barred, name):
+		case electing.HasName(h.recorded.Barred, name):
 		case near >= 0:
 			k.Block("election.barred", "barred", "“%.30s”是不是%s？请照选举结果填写姓名", name, elected[near])
 			return
@@ -142,7 +143,7 @@ func (k *checker) checkBarredWinners(h *history) {
 		}
 	}
 	for _, name := range h.recorded.Barred {
-		if !hasName(k.form.Barred, name) {
+		if !electing.HasName(k.form.Barred, name) {
 			k.Block("election.barred", "barred", "%s的当选已经公告无效，请保留在名单里，把这次的人加在后面", name)
 		}
 	}

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
 )
@@ -60,7 +61,7 @@ func (k *checker) checkNames(field, what string, list []string, least, most int6
 		switch {
 		case strings.TrimSpace(name) == "":
 			k.Block("election.name", field, "%s第 %d 位没有写姓名", what, i+1)
-		case hasName(list[:i], name):
+		case electing.HasName(list[:i], name):
 			k.Block("election.name", field, "%s里“%.30s”写了两次，同名的请加以区别", what, name)
 		}
 	}
@@ -74,7 +75,7 @@ func (k *checker) checkCommittee() {
 	k.checkNames("organisers", "选举委员会", k.form.Organisers, k.figures["organisers_least"], k.figures["organisers_most"])
 	k.checkNames("reserves", "候补人员", k.form.Reserves, 0, 30)
 	for _, name := range k.form.Reserves {
-		if hasName(k.form.Organisers, name) {
+		if electing.HasName(k.form.Organisers, name) {
 			k.Block("election.name", "reserves", "%s已是选举委员会成员，不能同时候补", name)
 		}
 	}
@@ -130,7 +131,7 @@ func (k *checker) checkNominees(people []Person) {
 		k.checkAgainstSitting(p)
 		k.checkParticulars(p)
 		earlier := slices.ContainsFunc(k.vetted, func(o Person) bool { return o.isAmong([]string{p.Relative}) })
-		if p.Relative != "" && k.form.declaredRelativeOf(p) == "" && !earlier && !hasName(k.form.stillUnfit(), p.Relative) {
+		if p.Relative != "" && k.form.declaredRelativeOf(p) == "" && !earlier && !electing.HasName(k.form.stillUnfit(), p.Relative) {
 			k.Block("election.relative", "people", "%s的近亲属“%.30s”不在被提名人里：只填写同时被提名的近亲属，同名的写作 姓名（名单编号）", p.Name, p.Relative)
 		}
 	}
@@ -202,7 +203,7 @@ func (k *checker) checkPollingPlaces() {
 	}
 	var names []string
 	for _, s := range k.form.Stations {
-		if strings.TrimSpace(s.Name) == "" || hasName(names, s.Name) {
+		if strings.TrimSpace(s.Name) == "" || electing.HasName(names, s.Name) {
 			k.Block("election.station", "stations", "投票站“%.30s”没有名称，或者写了两次", s.Name)
 		}
 		names = append(names, s.Name)

@@ -53,7 +53,7 @@ func (i Shared) listChoices(ctx context.Context, number string, raw []byte) (map
 	}
 	for _, c := range h.last.nextContests(f) { // write-ins stand in a second ballot by their votes
 		for _, name := range c.Candidates {
-			if !hasName(h.withdrawn, name) && !slices.ContainsFunc(h.standing, func(p Person) bool { return p.isAmong([]string{name}) }) {
+			if !electing.HasName(h.withdrawn, name) && !slices.ContainsFunc(h.standing, func(p Person) bool { return p.isAmong([]string{name}) }) {
 				lists["standing"] = append(lists["standing"], electing.Choice{Name: name})
 			}
 		}

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/blocks"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
 
@@ -81,7 +82,7 @@ func (k *checker) removeDisqualified(h *history, p Person) {
 	k.form.Normalize()
 	then := "不再是候选人"
 	switch {
-	case hasName(h.last.winners(), p.Name):
+	case electing.HasName(h.last.winners(), p.Name):
 		k.form.Barred = union(k.form.Barred, p.Name)
 		k.warnOfQuotaSeat(h, "checks", p.Name)
 		then = "当选无效，名额另行选举，结果随即重新公布"

@@ -44,10 +44,6 @@ func singleSubmitOption(label string) []procedure.Option {
 	return []procedure.Option{{Answer: procedure.Submit, Label: label, Effect: procedure.Forward}}
 }
 
-func singlePublishOption(label string) []procedure.Option {
-	return []procedure.Option{{Answer: procedure.Publish, Label: label, Effect: procedure.Forward}}
-}
-
 func legalBasis(article, tag string) procedure.Basis { return procedure.Basis{Text: article, Tag: tag} }
 
 // The stages, in the order in which people go through them.

@@ -42,7 +42,7 @@ func (i Incidents) AllStations(announced []Station) []Station {
 	all := slices.Clone(announced)
 	for _, s := range i.Added {
 		s.Added = true
-		if !hasName(stationNames(announced), s.Name) {
+		if !electing.HasName(stationNames(announced), s.Name) {
 			all = append(all, s)
 		}
 	}

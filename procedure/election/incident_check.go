@@ -332,7 +332,7 @@ func (k *incidentChecker) checkAddedStations(ctx context.Context, r Records, num
 		case slices.ContainsFunc(k.addedBefore, s.equals) && !slices.ContainsFunc(k.Added[:i], s.equals):
 		case strings.TrimSpace(s.Name) == "" || strings.TrimSpace(s.Place) == "" || len([]rune(s.Name)) > maxStationName:
 			k.Block("election.station", "added", "第 %d 个须写明名称（至多 %d 个字）和地点", i+1, maxStationName)
-		case hasName(taken, s.Name) || hasName(stationNames(slices.Concat(k.Added[:i], k.Added[i+1:])), s.Name):
+		case electing.HasName(taken, s.Name) || electing.HasName(stationNames(slices.Concat(k.Added[:i], k.Added[i+1:])), s.Name):
 			k.Block("election.station", "added", "已经有“%.30s”这个投票站，请换一个名称", s.Name)
 		case s.Mobile < 0 || s.Mobile > k.Voters:
 			k.Block("election.station", "added", "“%.30s”的流动投票人数应在 0 至 %d 之间", s.Name, k.Voters)

@@ -157,7 +157,7 @@ func (p Polling) NoticeBody(n procedure.Posted, state electing.State) blocks.Bod
 		body = blocks.Join(body, blocks.Pair("封存情况", p.Seal))
 	case n.What == Repoll.Name, n.What == PollRuling.Name && p.Outcome != electing.VoidBox:
 		for _, s := range p.Stations {
-			if hasName(p.Boxes, s.Name) && !p.EveryBox {
+			if electing.HasName(p.Boxes, s.Name) && !p.EveryBox {
 				body = blocks.Join(body, blocks.Pair(s.Name, s.Place))
 			}
 		}

@@ -74,9 +74,9 @@ func (k *checker) recordLeaversInRenomination(h *history) {
 		unknown = except(unknown, c.Candidates)
 	}
 	for _, name := range fresh {
-		if hasName(h.last.winners(), name) {
+		if electing.HasName(h.last.winners(), name) {
 			k.Block("election.withdrawn", "withdrawn", "%s已经当选：请在补充提名审查以后办理「%s」", name, LateLeave.Title)
-		} else if hasName(unknown, name) {
+		} else if electing.HasName(unknown, name) {
 			k.Block("election.withdrawn", "withdrawn", "%.30s现在不是候选人。这次才提名的人不参选的，从名单里删去即可", name)
 		}
 	}

@@ -183,7 +183,7 @@ func (f Form) furtherBallotBody(s State) blocks.Body {
 
 // missingWomanNote returns the sentence that the committee needs a woman, if people are seated and none of them is one; otherwise "".
 func (c *tally) missingWomanNote() string {
-	if c == nil || len(c.Result.Seated) == 0 || slices.ContainsFunc(c.Result.Seated, func(s rules.Seated) bool { return hasName(c.Women, s.Name) }) {
+	if c == nil || len(c.Result.Seated) == 0 || slices.ContainsFunc(c.Result.Seated, func(s rules.Seated) bool { return electing.HasName(c.Women, s.Name) }) {
 		return ""
 	}
 	return "现有成员里没有妇女，居民委员会应当有妇女成员（" + lawCommittee + "第八条）。"
@@ -203,7 +203,7 @@ func (f Form) openSeatsBody(last *tally) blocks.Body {
 
 // barredWinnersBody lists, for a notice, the winners of the latest count who are in f.Barred; if there are none, it lists all of f.Barred.
 func (f Form) barredWinnersBody(last *tally) blocks.Body {
-	names := slices.DeleteFunc(slices.Clone(f.Barred), func(name string) bool { return !hasName(last.winners(), name) })
+	names := slices.DeleteFunc(slices.Clone(f.Barred), func(name string) bool { return !electing.HasName(last.winners(), name) })
 	if len(names) == 0 {
 		names = f.Barred
 	}

@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/blocks"
+	"gongzhi/procedure/election/electing"
 )
 
 // ChangeOrganisers is the amendment that records who has left the election committee and who succeeds (art. 15).
@@ -85,7 +86,7 @@ func (k *checker) changeOrganisers(h *history) {
 	k.checkNames("organisers", "选举委员会", f.Organisers, 0, 30)
 	members := except(f.Organisers, f.nominatedOrganisers())
 	for _, name := range f.freeReserves() {
-		if hasName(before.organiserSuccessors(), name) || len(members) < len(before.Organisers) {
+		if electing.HasName(before.organiserSuccessors(), name) || len(members) < len(before.Organisers) {
 			members = union(members, name)
 		}
 	}

@@ -1,6 +1,10 @@
 package election
 
-import "time"
+import (
+	"time"
+
+	"gongzhi/procedure/election/electing"
+)
 
 // checkParticulars checks a nominee's date of birth and list of nominators.
 func (k *checker) checkParticulars(p Person) {
@@ -14,7 +18,7 @@ func (k *checker) checkParticulars(p Person) {
 		}
 	}
 	for i, name := range p.Nominators {
-		if hasName(p.Nominators[:i], name) {
+		if electing.HasName(p.Nominators[:i], name) {
 			k.Block("election.nominators", "people", "联名提名%s的选民里，“%.30s”写了两次", p.Name, name)
 		}
 	}

@@ -56,7 +56,7 @@ func (p Person) typedName() string { return cmp.Or(p.Typed, p.Name) }
 
 // isAmong reports whether names contains p's name, either as it is on the ballot or followed by p's roll number.
 func (p Person) isAmong(names []string) bool {
-	return hasName(names, p.Name) || hasName(names, p.numberedName())
+	return electing.HasName(names, p.Name) || electing.HasName(names, p.numberedName())
 }
 
 // matches reports whether name is p's name. If both no and p.No are set, these roll numbers must be equal too.
@@ -110,9 +110,4 @@ func voterKey(name, no string) string {
 		return "#" + electing.RollNumber(no)
 	}
 	return identity.FoldName(name)
-}
-
-// hasName reports whether names contains name, compared by identity.SameName.
-func hasName(names []string, name string) bool {
-	return slices.ContainsFunc(names, func(other string) bool { return identity.SameName(name, other) })
 }

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/blocks"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
 
@@ -129,7 +130,7 @@ func (k *checker) keepVotedContests(h *history, crowded []rules.Contest) []rules
 		return v.Office != "" && !slices.ContainsFunc(crowded, func(c rules.Contest) bool { return c.Office == v.Office })
 	})
 	return slices.DeleteFunc(crowded, func(c rules.Contest) bool {
-		return !slices.ContainsFunc(k.form.PreVotes, func(v PreVotes) bool { return hasName(c.Candidates, v.Name) })
+		return !slices.ContainsFunc(k.form.PreVotes, func(v PreVotes) bool { return electing.HasName(c.Candidates, v.Name) })
 	})
 }
 
@@ -157,7 +158,7 @@ func (k *checker) checkListWithoutVotes(crowded []rules.Contest) {
 func (k *checker) collectPreVotes(wanted []PreVotes) []PreVotes {
 	rows := slices.Clone(wanted)
 	for _, v := range k.form.PreVotes {
-		at := slices.IndexFunc(rows, func(w PreVotes) bool { return hasName([]string{w.Name}, v.Name) })
+		at := slices.IndexFunc(rows, func(w PreVotes) bool { return electing.HasName([]string{w.Name}, v.Name) })
 		if at < 0 || rows[at].Votes != nil {
 			k.Block("election.pre_votes", "pre_votes", "%.30s不是参加预选的被提名人，或者写了两次", v.Name)
 			continue

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"gongzhi/procedure/blocks"
+	"gongzhi/procedure/election/electing"
 )
 
 // A withdrawal or a death that was recorded by mistake before ballot papers were issued is taken back by putting the person on the list
@@ -36,7 +37,7 @@ func (k *checker) restoreLeavers(h *history) {
 		k.setPeople(h.recorded.entered)
 	}
 	for _, l := range h.leavers {
-		if !hasName(k.form.Reinstated, l.Name) {
+		if !electing.HasName(k.form.Reinstated, l.Name) {
 			continue
 		}
 		others := func(names []string) []string {
@@ -59,7 +60,7 @@ func (k *checker) restoreLeavers(h *history) {
 		k.Warn("election.reinstated", "reinstated", "%s的登记撤销以后，他仍是候选人%s", l.Name, then)
 	}
 	for _, name := range h.offList {
-		if hasName(k.form.Reinstated, name) {
+		if electing.HasName(k.form.Reinstated, name) {
 			k.restoreReserveOrWriteIn(h, name)
 		}
 	}
@@ -81,7 +82,7 @@ func (k *checker) findReplacement(h *history, l leaver) (Person, bool) {
 
 // restoreHint returns the advice on how to put a leaver back, or "" if there is no leaver.
 func (h *history) restoreHint() string {
-	names := slices.DeleteFunc(h.leaverNames(), func(name string) bool { return !hasName(h.withdrawn, name) })
+	names := slices.DeleteFunc(h.leaverNames(), func(name string) bool { return !electing.HasName(h.withdrawn, name) })
 	if len(names) == 0 {
 		return ""
 	}

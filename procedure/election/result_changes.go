@@ -124,7 +124,7 @@ func changedSeatRows(f Form, before *electing.Tally, last electing.Count, replac
 		rows = blocks.Join(rows, blocks.Pair(name, "原来公布当选，现在不再当选："+f.explainLostSeat(name, before, last)))
 	}
 	for _, s := range last.Tally.Result.Seated {
-		if replaces && hasName(is, s.Name) && !hasName(was, s.Name) {
+		if replaces && electing.HasName(is, s.Name) && !electing.HasName(was, s.Name) {
 			rows = blocks.Join(rows, blocks.Pair(s.Name, "原来没有当选，现在当选"+SeatedMember(last.Tally, s).Office.Label()))
 		}
 	}
@@ -135,16 +135,20 @@ func changedSeatRows(f Form, before *electing.Tally, last electing.Count, replac
 func (f Form) explainLostSeat(name string, before *electing.Tally, last electing.Count) string {
 	now := last.Tally
 	gaveWay := func(list func(rules.OfficeResult) []string) bool {
-		return slices.ContainsFunc(now.Result.Offices, func(o rules.OfficeResult) bool { return hasName(list(o), name) })
+		return slices.ContainsFunc(now.Result.Offices, func(o rules.OfficeResult) bool { return electing.HasName(list(o), name) })
 	}
-	isVoidWoman := func(other string) bool { return hasName(now.Women, other) && !hasName(before.Barred, other) }
+	isVoidWoman := func(other string) bool {
+		return electing.HasName(now.Women, other) && !electing.HasName(before.Barred, other)
+	}
 	hasLostWoman := func(o rules.OfficeResult) bool {
-		return slices.ContainsFunc(o.Retired, func(other string) bool { return isVoidWoman(other) && hasName((*tally)(before).winners(), other) })
+		return slices.ContainsFunc(o.Retired, func(other string) bool {
+			return isVoidWoman(other) && electing.HasName((*tally)(before).winners(), other)
+		})
 	}
 	switch {
-	case hasName(now.Barred, name):
+	case electing.HasName(now.Barred, name):
 		return "当选无效"
-	case hasName(f.Died, name):
+	case electing.HasName(f.Died, name):
 		return "去世"
 	case gaveWay(func(o rules.OfficeResult) []string { return o.Retired }):
 		return "已经不是候选人"
@@ -181,6 +185,6 @@ func (c *tally) isOnlyWomanInHigherOffice(name string) bool {
 	if c == nil {
 		return false
 	}
-	women := slices.DeleteFunc(slices.Clone(c.Result.Seated), func(s rules.Seated) bool { return !hasName(c.Women, s.Name) })
-	return len(women) == 1 && hasName([]string{name}, women[0].Name) && (women[0].Office == rules.Chair || women[0].Office == rules.ViceChair)
+	women := slices.DeleteFunc(slices.Clone(c.Result.Seated), func(s rules.Seated) bool { return !electing.HasName(c.Women, s.Name) })
+	return len(women) == 1 && electing.HasName([]string{name}, women[0].Name) && (women[0].Office == rules.Chair || women[0].Office == rules.ViceChair)
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
 
@@ -20,7 +21,7 @@ type Runner struct {
 func (c *tally) listRunnersUp(left []string) (all []Runner) {
 	for _, r := range c.Runners {
 		for _, v := range r.Votes {
-			if !hasName(left, v.Name) && !slices.ContainsFunc(all, func(o Runner) bool { return o.Name == v.Name }) {
+			if !electing.HasName(left, v.Name) && !slices.ContainsFunc(all, func(o Runner) bool { return o.Name == v.Name }) {
 				all = append(all, Runner{Name: v.Name, Office: r.Office, Votes: v.For})
 			}
 		}
@@ -43,7 +44,7 @@ func (k *checker) applyDeclines(h *history) {
 	var declined []string
 	for _, r := range k.form.Runners {
 		switch {
-		case !slices.ContainsFunc(runners, func(o Runner) bool { return hasName([]string{o.Name}, r.Name) }) && !hasName(left, r.Name):
+		case !slices.ContainsFunc(runners, func(o Runner) bool { return electing.HasName([]string{o.Name}, r.Name) }) && !electing.HasName(left, r.Name):
 			k.Block("election.runner", "runners", "%.30s不在上一次投票没有当选的人里。要增加人选的，请补充提名", r.Name)
 		case r.Declines:
 			declined = union(declined, r.Name)
@@ -78,7 +79,7 @@ func (k *checker) applyDeclines(h *history) {
 // staffAmong returns the staff who have become candidates by write-in votes. A nominee of the same name is another person.
 func (f Form) staffAmong(contests []rules.Contest) (names []string) {
 	for _, s := range f.Staff {
-		if !f.hasNomineeNamed(s.Name) && slices.ContainsFunc(contests, func(c rules.Contest) bool { return hasName(c.Candidates, s.Name) }) {
+		if !f.hasNomineeNamed(s.Name) && slices.ContainsFunc(contests, func(c rules.Contest) bool { return electing.HasName(c.Candidates, s.Name) }) {
 			names = union(names, s.Name)
 		}
 	}

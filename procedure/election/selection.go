@@ -1,6 +1,10 @@
 package election
 
-import "slices"
+import (
+	"slices"
+
+	"gongzhi/procedure/election/electing"
+)
 
 // Selection holds the fields of the form in which nominees are vetted, pre-selected and leave.
 type Selection struct {
@@ -102,7 +106,7 @@ func (k *checker) warnIfNoWoman(h *history) {
 func union(list []string, more ...string) []string {
 	list = slices.Clone(list)
 	for _, name := range more {
-		if !hasName(list, name) {
+		if !electing.HasName(list, name) {
 			list = append(list, name)
 		}
 	}
@@ -111,5 +115,5 @@ func union(list []string, more ...string) []string {
 
 // except returns a copy of list without the given names. Names are compared with identity.SameName.
 func except(list, names []string) []string {
-	return slices.DeleteFunc(slices.Clone(list), func(name string) bool { return hasName(names, name) })
+	return slices.DeleteFunc(slices.Clone(list), func(name string) bool { return electing.HasName(names, name) })
 }

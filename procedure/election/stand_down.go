@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
 
@@ -58,7 +59,7 @@ func (k *checker) checkWithdrawals(h *history) {
 			if indexOfPerson(f.People, p) < 0 {
 				k.Block("election.withdrawn", "people", "%s还是候选人：本人书面退出的，写在“退出的候选人”里", p.Name)
 			}
-		case hasName(h.last.winners(), p.Name):
+		case electing.HasName(h.last.winners(), p.Name):
 			k.Block("election.withdrawn", "withdrawn", "%s已经当选：去世或者不愿任职的，请办理「%s」", p.Name, LateLeave.Title)
 			return
 		default:
@@ -66,11 +67,11 @@ func (k *checker) checkWithdrawals(h *history) {
 		}
 	}
 	writtenIn := func(name string) bool { // stands in a second ballot by the votes of the first
-		return h.last != nil && !hasName(h.withdrawn, name) && (slices.ContainsFunc(h.last.Open, func(c rules.Contest) bool { return hasName(c.Candidates, name) }) ||
-			slices.ContainsFunc(h.last.listRunnersUp(nil), func(r Runner) bool { return hasName([]string{r.Name}, name) }))
+		return h.last != nil && !electing.HasName(h.withdrawn, name) && (slices.ContainsFunc(h.last.Open, func(c rules.Contest) bool { return electing.HasName(c.Candidates, name) }) ||
+			slices.ContainsFunc(h.last.listRunnersUp(nil), func(r Runner) bool { return electing.HasName([]string{r.Name}, name) }))
 	}
 	unknown := slices.DeleteFunc(slices.Clone(f.Withdrawn), func(name string) bool {
-		return hasName(h.withdrawn, name) || writtenIn(name) || slices.ContainsFunc(slices.Concat(h.standing, h.vetted), func(p Person) bool { return p.isAmong([]string{name}) })
+		return electing.HasName(h.withdrawn, name) || writtenIn(name) || slices.ContainsFunc(slices.Concat(h.standing, h.vetted), func(p Person) bool { return p.isAmong([]string{name}) })
 	})
 	if len(free) == 0 && len(unknown) == 0 && len(f.Reinstated) == 0 && !slices.ContainsFunc(f.Withdrawn, writtenIn) {
 		if unknown = except(f.Withdrawn, h.withdrawn); len(unknown) == 0 && len(f.Withdrawn) > 0 {

@@ -57,7 +57,7 @@ func (k *checker) collectNamedGroups(places []electing.Place) (named []string) {
 			continue
 		}
 		for _, group := range p.Groups {
-			if hasName(named, group) {
+			if electing.HasName(named, group) {
 				k.Block(codeStationGroups, "stations", "“%.30s”选了两次：一个小组只在一个站投票", group)
 			}
 			named = append(named, group)

@@ -3,6 +3,7 @@ package election
 import (
 	"slices"
 
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules/identity"
 )
 
@@ -17,10 +18,10 @@ func (k *checker) checkSupervisorsIndependent(h *history) {
 			name = k.form.People[at].Name
 		}
 		related := slices.ContainsFunc(list.Relatives, func(pair [2]string) bool {
-			return hasName(pair[:], name) && (hasName(elected, pair[0]) || hasName(elected, pair[1]))
+			return electing.HasName(pair[:], name) && (electing.HasName(elected, pair[0]) || electing.HasName(elected, pair[1]))
 		})
 		switch {
-		case hasName(elected, name):
+		case electing.HasName(elected, name):
 			k.Block("election.supervisor", "supervisors", "%s已经当选居民委员会成员，不能担任监督委员会成员（%s第三十六条）。%s", typed, lawCommittee, remedy)
 		case related:
 			k.Block("election.supervisor", "supervisors", "%s是居民委员会成员的近亲属，不能担任监督委员会成员（%s第三十六条）。%s", typed, lawCommittee, remedy)

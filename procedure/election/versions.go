@@ -78,7 +78,9 @@ var stageEdits = []struct {
 	stage procedure.Stage
 	edit  func(*procedure.Stage)
 }{
-	{MeetingNoticeWithoutPlace, MeetingNotice, func(s *procedure.Stage) { s.Options = singlePublishOption("公布会议通知") }},
+	{MeetingNoticeWithoutPlace, MeetingNotice, func(s *procedure.Stage) {
+		s.Options[0].Label, s.Options[0].Opinion = "公布会议通知", false
+	}},
 	{NomineesByTask, Vetting, func(s *procedure.Stage) {
 		s.Does = "审查被提名人的资格"
 		agree := &s.Options[0]

@@ -30,7 +30,14 @@ func TestPurchase_ReviewersGetACopyOfScoringRulesThatTheyHaveNotSeen(t *testing.
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			require.Equal(t, tc.copies, strings.Count(perform(t, tc.script).transcript(), "没有经过审查"))
+			copies := 0
+			for _, e := range perform(t, tc.script).events {
+				if strings.Contains(string(e.Data), "没有经过审查") {
+					require.Equal(t, procedure.PurchaseReview, payload[procedure.Copied](e).To.Role)
+					copies++
+				}
+			}
+			require.Equal(t, tc.copies, copies)
 		})
 	}
 }

@@ -5,11 +5,9 @@ import (
 
 	"go.temporal.io/sdk/workflow"
 
-	"gongzhi/features/polls/ballot"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
 	"gongzhi/workflows/caserun"
-	"gongzhi/workflows/gate"
 )
 
 // Consent is the workflow of a vote of owners or residents on a renovation, from the proposal to the end of the project, or to the cooling-off period
@@ -21,15 +19,8 @@ func Consent(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, 
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
-	c := consentCase{k, &facts, new(int)}
-	caserun.OnSignal(k, procedure.RollSignal, func(caserun.Case, any) { *c.rolls++ })
-	second := new(secondEntry)
-	caserun.OnSignal(k, procedure.SheetSignal, second.follow)
-	c.OnAbort(procedure.Cleanup{Poll: true})
-	c.Write("登记表决", pollActivities.PreparePoll, nil, c.pollTerms())
-	c.OnCorrection(func(k caserun.Case, _ procedure.Correction) {
-		k.Write("更正表决设定", pollActivities.CorrectPoll, nil, c.pollTerms())
-	})
+	c := consentCase{k, &facts, new(int), new(secondEntry)}
+	c.preparePoll()
 
 	var refusal string
 	c.Repeatable(func() { refusal = c.prepareVote() })
@@ -39,15 +30,7 @@ func Consent(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, 
 	c.askOrganiser(consent.Scheme)
 	c.Forbid() // the case is irrevocable from the notice on
 	dates := c.announceVote()
-
-	var counted *ballot.Tally
-	if c.matter.Platform != "" {
-		c.askOrganiser(consent.Certify, c.requirePollReadyIfNew(gate.ResultIsChecked, nil))
-	} else if entering := c.holdVote(c.voteSettings(dates)); entering {
-		counted = c.countAfterEntry()
-	}
-	second.end()
-	result := c.settleResult(counted)
+	result := c.settleResult(c.collectBallots(dates))
 	c.Report(procedure.VoteResult{All: result.All, Cast: result.Cast, Agreed: result.Agreed, Text: result.Text})
 	if !result.Passed {
 		return c.closeAsNotPassed(result)
@@ -104,6 +87,13 @@ type consentCase struct {
 	caserun.Case
 	matter *consent.Facts
 	rolls  *int // how many versions of the roll have been imported while the case was listening
+	second *secondEntry
+}
+
+// onLane returns the same vote for use on k's lane.
+func (c consentCase) onLane(k caserun.Case) consentCase {
+	c.Case = k
+	return c
 }
 
 // askOrganiser runs a stage with the owners' committee if it proposed the vote, otherwise with the residents' committee.
@@ -114,7 +104,7 @@ func (c consentCase) askOrganiser(s procedure.Stage, opts ...caserun.Option) pro
 // askPartyAdvice returns the Party organisation's answer on whether the matter goes to a vote. If the owners' committee organises
 // an owners' vote, the residents' committee is consulted in parallel; the Party's refusal closes that task.
 func (c consentCase) askPartyAdvice() (answer procedure.Answer) {
-	pieces := []func(caserun.Case){func(k caserun.Case) { answer = consentCase{k, c.matter, c.rolls}.askOrganiser(consent.Advice) }}
+	pieces := []func(caserun.Case){func(k caserun.Case) { answer = c.onLane(k).askOrganiser(consent.Advice) }}
 	if c.matter.Organiser == procedure.OwnersCommittee && !c.matter.IsResidentsVote() {
 		refused := func() bool { return answer == procedure.Object }
 		pieces = append(pieces, func(k caserun.Case) { k.Decide(consent.CommitteeAdvice, caserun.Until(refused)) })

@@ -12,6 +12,18 @@ import (
 // pollActivities names the activities of a vote by method; its value is never used.
 var pollActivities *ballot.Activities
 
+// preparePoll registers the case's poll, and has the case follow it: new versions of its roll, paper ballots that wait
+// for their second entry, and corrections of its terms. The poll is void if the case ends early.
+func (c consentCase) preparePoll() {
+	caserun.OnSignal(c.Case, procedure.RollSignal, func(caserun.Case, any) { *c.rolls++ })
+	caserun.OnSignal(c.Case, procedure.SheetSignal, c.second.follow)
+	c.OnAbort(procedure.Cleanup{Poll: true})
+	c.Write("登记表决", pollActivities.PreparePoll, nil, c.pollTerms())
+	c.OnCorrection(func(k caserun.Case, _ procedure.Correction) {
+		k.Write("更正表决设定", pollActivities.CorrectPoll, nil, c.pollTerms())
+	})
+}
+
 // pollTerms returns the question, rule and settings of the case's poll.
 func (c consentCase) pollTerms() ballot.Terms {
 	m := c.matter

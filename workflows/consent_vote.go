@@ -46,6 +46,18 @@ func (c consentCase) informOfVote() {
 	}
 }
 
+// collectBallots holds the vote, or has the result of another platform certified. It returns the count if the entry of
+// paper ballots has ended with one, and otherwise nil.
+func (c consentCase) collectBallots(dates *procedure.Dates) *ballot.Tally {
+	defer c.second.end()
+	if c.matter.Platform != "" {
+		c.askOrganiser(consent.Certify, c.requirePollReadyIfNew(gate.ResultIsChecked, nil))
+	} else if entering := c.holdVote(c.voteSettings(dates)); entering {
+		return c.countAfterEntry()
+	}
+	return nil
+}
+
 // fixVoteDates computes the dates of a vote whose notice is published now, stores them with the poll, and returns them.
 func (c consentCase) fixVoteDates() (d ballot.Dated) {
 	schedule, err := c.matter.Schedule(c.Filing().Figures)

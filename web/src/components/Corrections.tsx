@@ -1,14 +1,12 @@
 import type { Filing } from "../api/types";
 import { longMoment } from "../lib/dates";
 import { type Change, changesOf } from "../lib/form";
-import { firstRecentVersion, isCorrected } from "../lib/versions";
+import { isCorrected } from "../lib/versions";
 import "./corrections.css";
 import { useUnitName } from "./useUnitName";
 
 interface Props {
   filing: Filing;
-  /** Only the last answer that changed the form, and the corrections since. */
-  last?: boolean;
   /** Of a closed case: units are named as they were then. */
   closedAt?: string;
 }
@@ -21,7 +19,7 @@ export function countChangedVersions({ versions = [], schema, ui }: Filing): num
 }
 
 /** Shows the old and new values of the fields that answers and corrections have changed. */
-export function Corrections({ filing, last, closedAt }: Props) {
+export function Corrections({ filing, closedAt }: Props) {
   const unitName = useUnitName(closedAt);
   const versions = filing.versions ?? [];
   const corrected = versions.slice(1).map((v, i) => ({
@@ -30,7 +28,7 @@ export function Corrections({ filing, last, closedAt }: Props) {
   }));
   return (
     <>
-      {(last ? corrected.slice(firstRecentVersion(filing) - 1) : corrected)
+      {corrected
         .filter((v) => v.changes.length > 0)
         .map((v) => (
           <section key={v.version} className="corrections" aria-label={`申请表第 ${v.version} 版`}>

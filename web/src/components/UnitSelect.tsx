@@ -17,8 +17,6 @@ interface Props {
   id?: string;
   /** For something new: a unit out of use cannot be chosen. */
   forNew?: boolean;
-  /** Only units at these levels can be chosen. */
-  levels?: string[];
 }
 
 /** Selects one unit of the own district, searchable by name. The own units come first; the rest is folded below them. */
@@ -30,7 +28,6 @@ export function UnitSelect({
   width = 200,
   id,
   forNew = false,
-  levels,
 }: Props) {
   const { data, isPending } = useUnits();
   const { posts } = useMe();
@@ -38,12 +35,12 @@ export function UnitSelect({
     const near = districtUnits(data ?? [], posts);
     const own = forNew ? near : ownUnits(data ?? [], posts);
     const others = near.filter((u) => !own.includes(u));
-    const selectable = (u: Unit) => !(forNew && u.disabled) && (levels?.includes(u.level) ?? true);
+    const selectable = (u: Unit) => !(forNew && u.disabled);
     const tops = unitTree(own, selectable);
     const rest = { value: "/others", title: "本区其他单位", selectable: false, children: unitTree(others, selectable) };
     const opened = near.length <= few ? [rest.value, ...near.map((u) => u.code)] : tops.map((node) => node.value);
     return { tree: others.length > 0 ? [...tops, rest] : tops, open: opened };
-  }, [data, posts, forNew, levels]);
+  }, [data, posts, forNew]);
   return (
     <TreeSelect
       key={String(isPending)}

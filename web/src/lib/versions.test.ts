@@ -1,17 +1,11 @@
 import { expect, it } from "vitest";
 import type { Filing } from "../api/types";
-import { firstRecentVersion, isCorrected } from "./versions";
+import { isCorrected } from "./versions";
 
 const filed = { form: { legal: "无", contact: "孙一" } };
 const answered = { form: { legal: "9 号文", contact: "孙一" } };
 const corrected = { form: { legal: "9 号文", contact: "孙二" }, correction: true };
 const filing = (...versions: object[]) => ({ versions }) as Filing;
-
-it("keeps the last answer's changes in view when a correction follows it", () => {
-  expect(firstRecentVersion(filing(filed, answered, corrected))).toBe(1);
-  expect(firstRecentVersion(filing(filed, corrected, answered))).toBe(2);
-  expect(firstRecentVersion(filing(filed, corrected))).toBe(1);
-});
 
 it("marks only the fields that a correction has changed", () => {
   const all = filing(filed, answered, corrected);

@@ -13,31 +13,24 @@ export interface TaskFilter {
   sort?: "due" | "opened";
 }
 
-export function useTasks(filter: TaskFilter, enabled = true) {
-  return usePages(
-    keys.tasks(filter),
-    (after) => data(api.GET("/api/v1/tasks", { params: { query: { ...compact({ ...filter, after }), limit } } })),
-    enabled,
+export function useTasks(filter: TaskFilter) {
+  return usePages(keys.tasks(filter), (after) =>
+    data(api.GET("/api/v1/tasks", { params: { query: { ...compact({ ...filter, after }), limit } } })),
   );
 }
 
-export function useCopies(unread: boolean, enabled = true) {
-  return usePages(
-    keys.copies({ unread }),
-    (after) => data(api.GET("/api/v1/copies", { params: { query: { ...compact({ unread, after }), limit } } })),
-    enabled,
+export function useCopies(unread: boolean) {
+  return usePages(keys.copies({ unread }), (after) =>
+    data(api.GET("/api/v1/copies", { params: { query: { ...compact({ unread, after }), limit } } })),
   );
 }
 
-export function useStarted(text: string | undefined, enabled = true) {
-  return usePages(
-    keys.cases({ mine: true, text }),
-    (after) =>
-      data(
-        api.GET("/api/v1/cases", {
-          params: { query: { ...compact({ text, after }), mine: true, sort: "due", limit } },
-        }),
-      ),
-    enabled,
+export function useStarted(text: string | undefined) {
+  return usePages(keys.cases({ mine: true, text }), (after) =>
+    data(
+      api.GET("/api/v1/cases", {
+        params: { query: { ...compact({ text, after }), mine: true, sort: "due", limit } },
+      }),
+    ),
   );
 }

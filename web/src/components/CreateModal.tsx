@@ -49,7 +49,6 @@ export function CreateModal<V>({
       onCancel={onClose}
       title={title}
       okText={submit}
-      cancelText="取消"
       confirmLoading={save.isPending}
       onOk={(e) => {
         if (e.currentTarget.closest("[role=dialog]")?.querySelector("form")?.reportValidity() !== false) {

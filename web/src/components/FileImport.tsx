@@ -3,6 +3,7 @@ import { useMutation } from "@tanstack/react-query";
 import { Alert, Button, Checkbox } from "antd";
 import { Fragment, type ReactNode, useRef, useState } from "react";
 import { errorMessage } from "../api/errors";
+import { FileInput } from "./FileInput";
 import { ImportGrid } from "./ImportGrid";
 import { type Answers, Assumptions, Questions } from "./Questions";
 import { type Summary, TableSummary } from "./TableSummary";
@@ -84,19 +85,11 @@ export function FileImport<R extends Summary>({
         {read ? "各列的含义已经选好。不对的列或者格子，点一下就能改。确认以前什么都不保存。" : hint}
       </p>
       <div className="row">
-        <input
+        <FileInput
           ref={input}
-          type="file"
-          hidden
           accept=".xlsx,.xlsm,.xls,.et,.csv,.tsv,.txt,.htm,.html,.xml"
-          aria-label={label}
-          onChange={(e) => {
-            const file = e.target.files?.[0];
-            if (file) {
-              choose(file);
-            }
-            e.target.value = "";
-          }}
+          label={label}
+          onFile={choose}
         />
         <Button
           type={read ? "default" : "primary"}

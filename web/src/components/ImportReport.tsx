@@ -1,13 +1,13 @@
 import type { UseMutationResult } from "@tanstack/react-query";
-import { Alert, App, Button, Checkbox, Input } from "antd";
+import { Alert, App, Button, Checkbox } from "antd";
 import { type ReactNode, useState } from "react";
 import type { idempotent } from "../api/client";
 import { errorMessage } from "../api/errors";
 import { formOf } from "../api/upload";
 import { useIdempotencyKey } from "../api/useIdempotencyKey";
 import { compact } from "../lib/filters";
-import { Field } from "./Field";
 import type { CheckedFile, Upload } from "./FileImport";
+import { InputField } from "./InputField";
 
 /** What the report of a roll says, whatever the roll is for. */
 interface Read {
@@ -94,17 +94,7 @@ export function ImportReport(p: Props) {
         </Checkbox>
       )}
       {!first && (
-        <Field label="更正了什么">
-          {(id) => (
-            <Input
-              id={id}
-              value={why}
-              maxLength={200}
-              onChange={(e) => setWhy(e.target.value)}
-              placeholder={p.example ?? ""}
-            />
-          )}
-        </Field>
+        <InputField label="更正了什么" value={why} maxLength={200} onChange={setWhy} placeholder={p.example ?? ""} />
       )}
       {store.error && <Alert type="warning" showIcon title={errorMessage(store.error)} />}
       <div className="row">

@@ -1,7 +1,7 @@
 import { Button } from "antd";
 import type { ReactNode } from "react";
-import { EmptyState, Loaded } from "./Loaded";
-import { LoadMore } from "./LoadMore";
+import { EmptyState } from "./Loaded";
+import { LoadedPages } from "./LoadedList";
 import { PageHead } from "./PageHead";
 import { useFilters } from "./useFilters";
 import type { Pages } from "./usePages";
@@ -42,28 +42,25 @@ export function ListPage<T>(props: Props<T>) {
       </search>
       {above}
       <div className="panel">
-        <Loaded query={pages} rows={8}>
-          {(rows) =>
-            rows.length === 0 ? (
-              <EmptyState
-                title={filtered ? `没有符合条件的${title}` : (emptyTitle ?? `还没有${title}`)}
-                hint={filtered ? `可以放宽筛选条件；${widen}` : empty}
-                action={
-                  filtered && (
-                    <Button onClick={() => set(Object.fromEntries(names.map((name) => [name, undefined])))}>
-                      清除筛选
-                    </Button>
-                  )
-                }
-              />
-            ) : (
-              <>
-                {children(rows)}
-                <LoadMore pages={pages} />
-              </>
-            )
+        <LoadedPages
+          pages={pages}
+          rows={8}
+          empty={
+            <EmptyState
+              title={filtered ? `没有符合条件的${title}` : (emptyTitle ?? `还没有${title}`)}
+              hint={filtered ? `可以放宽筛选条件；${widen}` : empty}
+              action={
+                filtered && (
+                  <Button onClick={() => set(Object.fromEntries(names.map((name) => [name, undefined])))}>
+                    清除筛选
+                  </Button>
+                )
+              }
+            />
           }
-        </Loaded>
+        >
+          {children}
+        </LoadedPages>
       </div>
       {below}
     </div>

@@ -2,6 +2,7 @@ import { DownloadOutlined } from "@ant-design/icons";
 import { Alert } from "antd";
 import type { components } from "../api/schema";
 import type { Question } from "../api/types";
+import { PlainTable } from "./PlainTable";
 
 type S = components["schemas"];
 
@@ -100,27 +101,16 @@ function RowNumber({ sheet, row }: { sheet?: string; row: number }) {
 export function BadCells({ caption, cells }: { caption: string; cells: Summary["bad"] }) {
   return (
     <div className="table-scroll">
-      <table className="plain-table">
-        <caption className="visually-hidden">{caption}</caption>
-        <thead>
-          <tr>
-            <th scope="col">行</th>
-            <th scope="col">栏目</th>
-            <th scope="col">填的是</th>
-            <th scope="col">原因</th>
+      <PlainTable caption={caption} titles={["行", "栏目", "填的是", "原因"]}>
+        {cells.map((b) => (
+          <tr key={`${b.sheet}:${b.row}:${b.column}:${b.why}`}>
+            <RowNumber {...b} />
+            <td>{b.column}</td>
+            <td className="bad-value">{b.value || "（空）"}</td>
+            <td>{b.why}</td>
           </tr>
-        </thead>
-        <tbody>
-          {cells.map((b) => (
-            <tr key={`${b.sheet}:${b.row}:${b.column}:${b.why}`}>
-              <RowNumber {...b} />
-              <td>{b.column}</td>
-              <td className="bad-value">{b.value || "（空）"}</td>
-              <td>{b.why}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+        ))}
+      </PlainTable>
     </div>
   );
 }

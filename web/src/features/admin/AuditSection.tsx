@@ -6,8 +6,8 @@ import { errorMessage } from "../../api/errors";
 import { keys } from "../../api/keys";
 import type { AuditEntry } from "../../api/types";
 import { DayInput } from "../../components/DayInput";
-import { EmptyState, Loaded } from "../../components/Loaded";
-import { LoadMore } from "../../components/LoadMore";
+import { EmptyState } from "../../components/Loaded";
+import { LoadedPages } from "../../components/LoadedList";
 import { SearchField } from "../../components/SearchField";
 import { useFilters } from "../../components/useFilters";
 import { usePages } from "../../components/usePages";
@@ -68,22 +68,19 @@ export function AuditSection() {
           <DayInput label="到哪一天" value={of("to")} onChange={(to) => set({ to: to || undefined })} />
         </span>
       </search>
-      <Loaded query={pages} rows={8}>
-        {(entries) =>
-          entries.length === 0 ? (
-            <EmptyState title="没有符合条件的记录" hint="换一个人、对象或日期。" />
-          ) : (
-            <>
-              <ol className="audit-entries">
-                {entries.map((d) => (
-                  <AuditLine key={d.seq} of={d} />
-                ))}
-              </ol>
-              <LoadMore pages={pages} />
-            </>
-          )
-        }
-      </Loaded>
+      <LoadedPages
+        pages={pages}
+        rows={8}
+        empty={<EmptyState title="没有符合条件的记录" hint="换一个人、对象或日期。" />}
+      >
+        {(entries) => (
+          <ol className="audit-entries">
+            {entries.map((d) => (
+              <AuditLine key={d.seq} of={d} />
+            ))}
+          </ol>
+        )}
+      </LoadedPages>
     </>
   );
 }

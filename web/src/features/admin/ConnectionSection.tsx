@@ -1,9 +1,10 @@
-import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { useMutation, useQuery } from "@tanstack/react-query";
 import { Alert, App, Button, Checkbox, Form, Input, Modal, Popconfirm, Select } from "antd";
 import { useState } from "react";
 import { api, data, once } from "../../api/client";
 import { errorMessage } from "../../api/errors";
 import type { components } from "../../api/schema";
+import { useWrite } from "../../api/useWrite";
 import { CreateModal } from "../../components/CreateModal";
 import { EmptyState, Loaded } from "../../components/Loaded";
 import "./setup.css";
@@ -82,15 +83,11 @@ function Item({
   accounts: Account[];
   onEdit: () => void;
 }) {
-  const client = useQueryClient();
   const params = () => ({ header: once(), path: { id: c.id } });
   const trial = useMutation({
     mutationFn: () => data(api.POST("/api/v1/connections/{id}/trial", { params: params() })),
   });
-  const remove = useMutation({
-    mutationFn: () => api.DELETE("/api/v1/connections/{id}", { params: params() }),
-    onSettled: () => client.invalidateQueries({ queryKey: connectionsKey }),
-  });
+  const remove = useWrite(connectionsKey, () => api.DELETE("/api/v1/connections/{id}", { params: params() }));
   const error = remove.error ?? trial.error;
   return (
     <li className="setup-line">

@@ -1,9 +1,9 @@
-import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { Alert, App, Button, Checkbox, Form, Input, Popconfirm, Select } from "antd";
 import { useState } from "react";
 import { Link } from "react-router";
 import { api, once } from "../../api/client";
 import { errorMessage } from "../../api/errors";
+import { useWrite } from "../../api/useWrite";
 import { CreateModal } from "../../components/CreateModal";
 import { EmptyState, Loaded } from "../../components/Loaded";
 import { type BuiltInPost, type CustomPost, dutyNames, levelNames, usePostTypes } from "./postTypes";
@@ -59,11 +59,9 @@ export function PostTypeSection() {
 }
 
 function CustomItem({ post, builtIn, onEdit }: { post: CustomPost; builtIn: BuiltInPost[]; onEdit: () => void }) {
-  const client = useQueryClient();
-  const remove = useMutation({
-    mutationFn: () => api.DELETE("/api/v1/post-types/{id}", { params: { header: once(), path: { id: post.id } } }),
-    onSettled: () => client.invalidateQueries({ queryKey: ["users"] }),
-  });
+  const remove = useWrite(["users"], () =>
+    api.DELETE("/api/v1/post-types/{id}", { params: { header: once(), path: { id: post.id } } }),
+  );
   return (
     <li className="setup-line">
       <strong>{post.title}</strong>

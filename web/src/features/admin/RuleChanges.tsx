@@ -1,9 +1,9 @@
-import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { Alert, App, Button } from "antd";
 import { useState } from "react";
 import { Link } from "react-router";
 import { api, data, once } from "../../api/client";
 import { errorMessage } from "../../api/errors";
+import { useWrite } from "../../api/useWrite";
 import { ReasonForm } from "../../components/ReasonForm";
 import { withBase } from "../../lib/base";
 import { moment } from "../../lib/dates";
@@ -72,19 +72,16 @@ interface DraftProps {
 
 /** What the unsaved choices would change, and the form that proposes them. */
 export function RuleDraftPanel({ rules, base, choices, preview, onEdit, onClose }: DraftProps) {
-  const client = useQueryClient();
   const { message } = App.useApp();
   const [reason, setReason] = useState("");
-  const propose = useMutation({
-    mutationFn: () =>
-      data(
-        api.POST("/api/v1/rules/proposal", {
-          params: { header: once() },
-          body: { district: rules.district, base, choices, reason: reason.trim() },
-        }),
-      ),
-    onSettled: () => client.invalidateQueries({ queryKey: ["rules"] }),
-  });
+  const propose = useWrite(["rules"], () =>
+    data(
+      api.POST("/api/v1/rules/proposal", {
+        params: { header: once() },
+        body: { district: rules.district, base, choices, reason: reason.trim() },
+      }),
+    ),
+  );
   const problems = preview?.problems ?? [];
   const without = (pack?: string, key?: string) => choices.settings.filter((s) => s.pack !== pack || s.key !== key);
   return (
@@ -155,12 +152,9 @@ interface ProposalProps {
 
 /** The change that waits for the second person, or the last one that failed. */
 export function RuleProposalPanel({ rules, of, onEdit }: ProposalProps) {
-  const client = useQueryClient();
-  const withdraw = useMutation({
-    mutationFn: () =>
-      api.DELETE("/api/v1/rules/proposal", { params: { header: once(), query: { district: rules.district } } }),
-    onSettled: () => client.invalidateQueries({ queryKey: ["rules"] }),
-  });
+  const withdraw = useWrite(["rules"], () =>
+    api.DELETE("/api/v1/rules/proposal", { params: { header: once(), query: { district: rules.district } } }),
+  );
   if (of.state !== "pending") {
     return (
       <Alert

@@ -1,6 +1,8 @@
-import { Alert, Button, Checkbox, Input, Modal, Select } from "antd";
+import { Alert, Button, Checkbox, Modal, Select } from "antd";
 import { useState } from "react";
+import { ChoiceField } from "../../components/ChoiceField";
 import { Field } from "../../components/Field";
+import { InputField } from "../../components/InputField";
 import { MoneyInput } from "../../components/MoneyInput";
 import { NumberInput } from "../../components/NumberInput";
 import {
@@ -63,31 +65,17 @@ export function RuleFigures({ packs, choices, saved, problems, locked, onEdit }:
   return (
     <>
       <div className="rule-place">
-        <Field label="规则包">
-          {(id) => (
-            <Select
-              id={id}
-              value={chosen}
-              options={packs.map((p) => ({ value: p.id, label: p.name }))}
-              onChange={(pack) => {
-                setChosen(pack);
-                setSearch("");
-                setOwnOnly(false);
-              }}
-            />
-          )}
-        </Field>
-        <Field label="在全部规则包里找">
-          {(id) => (
-            <Input
-              id={id}
-              allowClear
-              placeholder="如：限额"
-              value={search}
-              onChange={(e) => setSearch(e.target.value)}
-            />
-          )}
-        </Field>
+        <ChoiceField
+          label="规则包"
+          value={chosen}
+          options={packs.map((p) => ({ value: p.id, label: p.name }))}
+          onChange={(pack) => {
+            setChosen(pack);
+            setSearch("");
+            setOwnOnly(false);
+          }}
+        />
+        <InputField label="在全部规则包里找" allowClear placeholder="如：限额" value={search} onChange={setSearch} />
         <Checkbox checked={ownOnly} onChange={(e) => setOwnOnly(e.target.checked)}>
           只看本区设定的（{choices.settings.length} 项）
         </Checkbox>
@@ -203,7 +191,7 @@ function FigureDialog({ pack, figure, own, last, onSave, onClose }: DialogProps)
     }
   };
   return (
-    <Modal open title={figure.title} okText="加入修改" cancelText="取消" onOk={save} onCancel={onClose}>
+    <Modal open title={figure.title} okText="加入修改" onOk={save} onCancel={onClose}>
       <div className="stack">
         <p className="muted">
           不设定时是 {figure.inherited.text}（{figure.inherited.article}：{figure.inherited.says}）。
@@ -228,21 +216,15 @@ function FigureDialog({ pack, figure, own, last, onSave, onClose }: DialogProps)
             )
           }
         </Field>
-        <Field label="文件名称（可以写到条）">
-          {(id) => <Input id={id} maxLength={100} value={document} onChange={(e) => setDocument(e.target.value)} />}
-        </Field>
-        <Field label="文号">
-          {(id) => (
-            <Input
-              id={id}
-              maxLength={40}
-              placeholder="如：某政办〔2026〕3号"
-              value={number}
-              onChange={(e) => setNumber(e.target.value)}
-              onPressEnter={save}
-            />
-          )}
-        </Field>
+        <InputField label="文件名称（可以写到条）" maxLength={100} value={document} onChange={setDocument} />
+        <InputField
+          label="文号"
+          maxLength={40}
+          placeholder="如：某政办〔2026〕3号"
+          value={number}
+          onChange={setNumber}
+          onPressEnter={save}
+        />
         {tried && missing.length > 0 && <Alert type="warning" showIcon title={missing.join("；")} />}
       </div>
     </Modal>

@@ -1,10 +1,11 @@
 import { DownloadOutlined, UploadOutlined } from "@ant-design/icons";
 import { keepPreviousData, useMutation, useQuery } from "@tanstack/react-query";
-import { Alert, Button, Collapse, Select } from "antd";
+import { Alert, Button, Collapse } from "antd";
 import { useRef, useState } from "react";
 import { api, data } from "../../api/client";
 import { errorMessage } from "../../api/errors";
-import { Field } from "../../components/Field";
+import { ChoiceField } from "../../components/ChoiceField";
+import { FileInput } from "../../components/FileInput";
 import { Loaded } from "../../components/Loaded";
 import { useLeaveGuard } from "../../components/useLeaveGuard";
 import { withBase } from "../../lib/base";
@@ -85,20 +86,7 @@ function Editor({ rules, onDistrict }: { rules: DistrictRules; onDistrict: (code
           ))}
         </div>
       </div>
-      <input
-        ref={input}
-        type="file"
-        hidden
-        accept=".json"
-        aria-label="规则包文件"
-        onChange={(e) => {
-          const file = e.target.files?.[0];
-          if (file) {
-            read.mutate(file);
-          }
-          e.target.value = "";
-        }}
-      />
+      <FileInput ref={input} accept=".json" label="规则包文件" onFile={(file) => read.mutate(file)} />
       {read.error && <Alert type="warning" showIcon title={errorMessage(read.error)} />}
       {rules.proposal && (waiting || !draft) && <RuleProposalPanel rules={rules} of={rules.proposal} onEdit={edit} />}
       {draft && check.error && <Alert type="warning" showIcon title={errorMessage(check.error)} />}
@@ -117,43 +105,31 @@ function Editor({ rules, onDistrict }: { rules: DistrictRules; onDistrict: (code
       )}
       <div className="rule-place">
         {rules.districts.length > 1 && (
-          <Field label="区">
-            {(id) => (
-              <Select
-                id={id}
-                value={rules.district}
-                disabled={draft !== undefined}
-                onChange={onDistrict}
-                options={rules.districts.map((d) => ({ value: d.code, label: d.name }))}
-              />
-            )}
-          </Field>
+          <ChoiceField
+            label="区"
+            value={rules.district}
+            disabled={draft !== undefined}
+            onChange={onDistrict}
+            options={rules.districts.map((d) => ({ value: d.code, label: d.name }))}
+          />
         )}
-        <Field label="省份">
-          {(id) => (
-            <Select
-              id={id}
-              value={choices.province ?? ""}
-              disabled={waiting}
-              onChange={(province) => edit({ ...choices, province })}
-              options={[
-                { value: "", label: "其他省份（只按国家规定）" },
-                ...rules.provinces.map((p) => ({ value: p.name, label: p.name })),
-              ]}
-            />
-          )}
-        </Field>
-        <Field label="预算级次（决定采购限额）">
-          {(id) => (
-            <Select
-              id={id}
-              value={choices.level ?? ""}
-              disabled={waiting}
-              onChange={(level) => edit({ ...choices, level })}
-              options={levels}
-            />
-          )}
-        </Field>
+        <ChoiceField
+          label="省份"
+          value={choices.province ?? ""}
+          disabled={waiting}
+          onChange={(province) => edit({ ...choices, province })}
+          options={[
+            { value: "", label: "其他省份（只按国家规定）" },
+            ...rules.provinces.map((p) => ({ value: p.name, label: p.name })),
+          ]}
+        />
+        <ChoiceField
+          label="预算级次（决定采购限额）"
+          value={choices.level ?? ""}
+          disabled={waiting}
+          onChange={(level) => edit({ ...choices, level })}
+          options={levels}
+        />
       </div>
       <p className="muted">
         {choices.province

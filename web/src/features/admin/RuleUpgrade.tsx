@@ -4,6 +4,7 @@ import { Alert, Button } from "antd";
 import { useRef } from "react";
 import { api, data } from "../../api/client";
 import { errorMessage } from "../../api/errors";
+import { FileInput } from "../../components/FileInput";
 import { readText } from "./ruleDraft";
 
 /** What a new rule pack would change, before the program that brings it is installed. */
@@ -16,20 +17,7 @@ export function RuleUpgrade() {
   return (
     <div className="stack">
       <p className="muted">选择新版程序里的规则包文件，先看国家规定和平台默认的数值会怎样变。只对比，不保存。</p>
-      <input
-        ref={input}
-        type="file"
-        hidden
-        accept=".json"
-        aria-label="新版程序的规则文件"
-        onChange={(e) => {
-          const file = e.target.files?.[0];
-          if (file) {
-            preview.mutate(file);
-          }
-          e.target.value = "";
-        }}
-      />
+      <FileInput ref={input} accept=".json" label="新版程序的规则文件" onFile={(file) => preview.mutate(file)} />
       <div>
         <Button
           icon={<UploadOutlined aria-hidden />}

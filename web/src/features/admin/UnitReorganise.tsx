@@ -1,11 +1,11 @@
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
-import { Alert, App, Modal, Select } from "antd";
+import { Alert, App, Modal } from "antd";
 import { useState } from "react";
 import { api, data, once } from "../../api/client";
 import { errorMessage } from "../../api/errors";
 import type { Unit } from "../../api/types";
 import { useMe } from "../../app/session";
-import { Field } from "../../components/Field";
+import { ChoiceField } from "../../components/ChoiceField";
 import { useUnits } from "../../components/useUnits";
 import { levels } from "../../lib/names";
 import { districtUnits, unitGroups } from "../../lib/units";
@@ -55,30 +55,25 @@ export function UnitReorganise({ unit, action, onClose }: { unit: Unit; action: 
       open
       title={`${word}「${unit.name}」`}
       okText={`确认${word}`}
-      cancelText="取消"
       okButtonProps={{ disabled: !preview.isSuccess, danger: action === "merge" }}
       confirmLoading={save.isPending}
       onOk={() => save.mutate()}
       onCancel={onClose}
     >
       <div className="stack">
-        <Field label={`${action === "merge" ? "并入" : "划到"}哪个${levels[level]}`}>
-          {(id) => (
-            <Select
-              id={id}
-              value={to}
-              loading={preview.isFetching}
-              showSearch={{ optionFilterProp: "label" }}
-              placeholder="输入名称查找"
-              options={unitGroups(targets, all).map(({ label, options }) => ({ label, title: label, options }))}
-              onChange={(code: string) => {
-                save.reset();
-                setTo(code);
-              }}
-              style={{ width: "100%" }}
-            />
-          )}
-        </Field>
+        <ChoiceField
+          label={`${action === "merge" ? "并入" : "划到"}哪个${levels[level]}`}
+          value={to}
+          loading={preview.isFetching}
+          showSearch={{ optionFilterProp: "label" }}
+          placeholder="输入名称查找"
+          options={unitGroups(targets, all).map(({ label, options }) => ({ label, title: label, options }))}
+          onChange={(code: string) => {
+            save.reset();
+            setTo(code);
+          }}
+          style={{ width: "100%" }}
+        />
         {targets.length === 0 && (
           <Alert type="info" showIcon title={`还没有别的${levels[level]}。请先「新建单位」，再来${word}。`} />
         )}

@@ -4,6 +4,7 @@ import { useRef, useState } from "react";
 import { api, data, once } from "../../api/client";
 import { errorMessage } from "../../api/errors";
 import type { CalendarChanges, YearTable } from "../../api/types";
+import { FileInput } from "../../components/FileInput";
 import { spansOf } from "../../lib/dates";
 import { recomputeDeadlines } from "./calendarApi";
 import { type Choice, DeadlineChanges } from "./DeadlineChanges";
@@ -72,18 +73,10 @@ export function YearEditor({ start, onDone, onCancel }: Props) {
         <Button disabled={!text.trim()} loading={read.isPending} onClick={() => read.mutate(text)}>
           读取
         </Button>
-        <input
+        <FileInput
           ref={file}
-          type="file"
-          hidden
           accept=".json,.txt,application/json,text/plain"
-          onChange={async (e) => {
-            const chosen = e.target.files?.[0];
-            e.target.value = "";
-            if (chosen) {
-              read.mutate(await chosen.text());
-            }
-          }}
+          onFile={async (chosen) => read.mutate(await chosen.text())}
         />
         <Button onClick={() => file.current?.click()}>选择文件</Button>
         <span className="muted">文件可以是通知文字，也可以是 .json（本系统的，或通行的 isOffDay 格式）。</span>

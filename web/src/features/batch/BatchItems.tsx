@@ -1,8 +1,8 @@
 import { Select } from "antd";
 import { Link } from "react-router";
 import type { Batch, BatchItem } from "../../api/types";
-import { EmptyState, Loaded } from "../../components/Loaded";
-import { LoadMore } from "../../components/LoadMore";
+import { EmptyState } from "../../components/Loaded";
+import { LoadedPages } from "../../components/LoadedList";
 import { useFilters } from "../../components/useFilters";
 import { oneOf } from "../../lib/filters";
 import { useBatchItems } from "./api";
@@ -28,22 +28,15 @@ export function BatchItems({ batch }: { batch: Batch }) {
           ]}
         />
       </div>
-      <Loaded query={pages} rows={6}>
-        {(rows) =>
-          rows.length === 0 ? (
-            <EmptyState title="没有这种结果的办件" />
-          ) : (
-            <>
-              <ul>
-                {rows.map((it) => (
-                  <Item key={it.n} of={it} />
-                ))}
-              </ul>
-              <LoadMore pages={pages} />
-            </>
-          )
-        }
-      </Loaded>
+      <LoadedPages pages={pages} rows={6} empty={<EmptyState title="没有这种结果的办件" />}>
+        {(rows) => (
+          <ul>
+            {rows.map((it) => (
+              <Item key={it.n} of={it} />
+            ))}
+          </ul>
+        )}
+      </LoadedPages>
     </section>
   );
 }

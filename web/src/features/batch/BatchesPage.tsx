@@ -1,8 +1,8 @@
 import { Button } from "antd";
 import { Link } from "react-router";
 import type { Batch } from "../../api/types";
-import { EmptyState, Loaded } from "../../components/Loaded";
-import { LoadMore } from "../../components/LoadMore";
+import { EmptyState } from "../../components/Loaded";
+import { LoadedPages } from "../../components/LoadedList";
 import { PageHead } from "../../components/PageHead";
 import { moment } from "../../lib/dates";
 import { useOperates } from "../ops/api";
@@ -33,26 +33,25 @@ export function Component() {
         {operates && start}
       </PageHead>
       <div className="panel">
-        <Loaded query={pages} rows={6}>
-          {(rows) =>
-            rows.length === 0 ? (
-              <EmptyState
-                title="还没有批量处置"
-                hint="几十件办件因同一原因停住时，选定范围、看过预演，再一次办完。"
-                action={operates ? start : undefined}
-              />
-            ) : (
-              <>
-                <ul>
-                  {rows.map((b) => (
-                    <BatchLine key={b.id} of={b} />
-                  ))}
-                </ul>
-                <LoadMore pages={pages} />
-              </>
-            )
+        <LoadedPages
+          pages={pages}
+          rows={6}
+          empty={
+            <EmptyState
+              title="还没有批量处置"
+              hint="几十件办件因同一原因停住时，选定范围、看过预演，再一次办完。"
+              action={operates ? start : undefined}
+            />
           }
-        </Loaded>
+        >
+          {(rows) => (
+            <ul>
+              {rows.map((b) => (
+                <BatchLine key={b.id} of={b} />
+              ))}
+            </ul>
+          )}
+        </LoadedPages>
       </div>
     </div>
   );

@@ -2,7 +2,8 @@ import { Alert, Radio } from "antd";
 import { useState } from "react";
 import { Link, useNavigate } from "react-router";
 import type { BatchOrder, Remedy } from "../../api/types";
-import { EmptyState, Loaded } from "../../components/Loaded";
+import { EmptyState } from "../../components/Loaded";
+import { LoadedList } from "../../components/LoadedList";
 import { PageHead } from "../../components/PageHead";
 import { ReasonForm } from "../../components/ReasonForm";
 import { useFilters } from "../../components/useFilters";
@@ -60,15 +61,13 @@ export function Component() {
 function OrderForm({ source }: { source: Source }) {
   const remedies = useBatchRemedies(kindOf(source));
   return (
-    <Loaded query={remedies} rows={4}>
-      {(offers) =>
-        offers.length === 0 ? (
-          <p className="muted">这一种类没有成批的处置，请在运行监控里逐件处置。</p>
-        ) : (
-          <Order source={source} offers={offers} />
-        )
-      }
-    </Loaded>
+    <LoadedList
+      query={remedies}
+      rows={4}
+      empty={<p className="muted">这一种类没有成批的处置，请在运行监控里逐件处置。</p>}
+    >
+      {(offers) => <Order source={source} offers={offers} />}
+    </LoadedList>
   );
 }
 

@@ -1,10 +1,6 @@
-import { useQuery } from "@tanstack/react-query";
 import { Segmented, Select, Tag } from "antd";
-import { api, data, dataAs } from "../../api/client";
-import { keys } from "../../api/keys";
-import type { Procedure } from "../../api/types";
-import { SearchField } from "../../components/SearchField";
-import { UnitSelect } from "../../components/UnitSelect";
+import { TextFilter, UnitFilter } from "../../components/Filters";
+import { useProcedure, useProcedures } from "../launch/api";
 import { useIncidentCounts } from "../ops/api";
 import { incidentStates } from "../ops/incidents";
 
@@ -32,18 +28,10 @@ export function SourceFields({ search, set }: Props) {
       />
       <search className="filters" aria-label="选定范围">
         {incidents ? <IncidentFields search={search} set={set} /> : <CaseFields search={search} set={set} />}
-        <UnitSelect
-          label={incidents ? "在哪个单位" : "发起单位"}
-          placeholder={incidents ? "在哪个单位" : "发起单位"}
-          value={search.get("unit") ?? undefined}
-          onChange={(unit) => set({ unit })}
-          width={170}
-        />
-        <SearchField
-          value={search.get("text") ?? ""}
-          onSearch={(text) => set({ text })}
-          placeholder={incidents ? "问题的内容、单位、指派给谁" : "编号、标题、人员、单位"}
+        <UnitFilter label={incidents ? "在哪个单位" : "发起单位"} width={170} />
+        <TextFilter
           label="按文字缩小"
+          placeholder={incidents ? "问题的内容、单位、指派给谁" : "编号、标题、人员、单位"}
           width={212}
         />
       </search>
@@ -53,15 +41,8 @@ export function SourceFields({ search, set }: Props) {
 
 function CaseFields({ search, set }: Props) {
   const kind = search.get("kind") ?? undefined;
-  const procedures = useQuery({
-    queryKey: keys.procedures,
-    queryFn: () => data(api.GET("/api/v1/procedures")),
-  });
-  const procedure = useQuery({
-    queryKey: keys.procedure(kind ?? ""),
-    queryFn: () => dataAs<Procedure>(api.GET("/api/v1/procedures/{kind}", { params: { path: { kind: kind ?? "" } } })),
-    enabled: Boolean(kind),
-  });
+  const procedures = useProcedures();
+  const procedure = useProcedure(kind ?? "", Boolean(kind));
   return (
     <>
       <Select

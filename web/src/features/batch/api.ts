@@ -4,6 +4,7 @@ import { api, data, once } from "../../api/client";
 import { keys } from "../../api/keys";
 import type { Batch, BatchItem, BatchOrder, IncidentKind } from "../../api/types";
 import { useIdempotencyKey } from "../../api/useIdempotencyKey";
+import { useWrite } from "../../api/useWrite";
 import { usePages } from "../../components/usePages";
 import { compact } from "../../lib/filters";
 
@@ -75,22 +76,18 @@ type BatchAction = { what: "run" | "stop" | "resume" } | { what: "confirm"; reas
 
 /** What is done with a batch. It is refused when somebody else was first; the page then shows what they did. */
 export function useBatchAction(batch: Batch) {
-  const client = useQueryClient();
   const { id, version } = batch;
-  return useMutation({
-    mutationFn: (action: BatchAction) => {
-      const params = { path: { id }, header: once() };
-      switch (action.what) {
-        case "run":
-          return data(api.POST("/api/v1/batches/{id}/run", { params, body: { version } }));
-        case "stop":
-          return data(api.POST("/api/v1/batches/{id}/stop", { params, body: { version } }));
-        case "resume":
-          return data(api.POST("/api/v1/batches/{id}/resume", { params, body: { version } }));
-        default:
-          return data(api.POST("/api/v1/batches/{id}/confirm", { params, body: { version, reason: action.reason } }));
-      }
-    },
-    onSettled: () => client.invalidateQueries({ queryKey: keys.batches }),
+  return useWrite(keys.batches, (action: BatchAction) => {
+    const params = { path: { id }, header: once() };
+    switch (action.what) {
+      case "run":
+        return data(api.POST("/api/v1/batches/{id}/run", { params, body: { version } }));
+      case "stop":
+        return data(api.POST("/api/v1/batches/{id}/stop", { params, body: { version } }));
+      case "resume":
+        return data(api.POST("/api/v1/batches/{id}/resume", { params, body: { version } }));
+      default:
+        return data(api.POST("/api/v1/batches/{id}/confirm", { params, body: { version, reason: action.reason } }));
+    }
   });
 }

@@ -1,6 +1,7 @@
-import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
 import { api, data, once } from "../../api/client";
 import { keys } from "../../api/keys";
+import { useWrite } from "../../api/useWrite";
 import { usePages } from "../../components/usePages";
 import { compact } from "../../lib/filters";
 
@@ -44,10 +45,7 @@ export function useDeliveries(number: string) {
 
 /** Sends once more what was given up. */
 export function useResend(number: string) {
-  const client = useQueryClient();
-  return useMutation({
-    mutationFn: (id: string) =>
-      api.POST("/api/v1/cases/{number}/deliveries/{id}/retry", { params: { path: { number, id }, header: once() } }),
-    onSettled: () => client.invalidateQueries({ queryKey: keys.case(number, "deliveries") }),
-  });
+  return useWrite(keys.case(number, "deliveries"), (id: string) =>
+    api.POST("/api/v1/cases/{number}/deliveries/{id}/retry", { params: { path: { number, id }, header: once() } }),
+  );
 }

@@ -1,17 +1,16 @@
-import { useQuery } from "@tanstack/react-query";
 import { Button, Checkbox, Select, Tag } from "antd";
 import { Link } from "react-router";
 import { api, data } from "../../api/client";
 import { keys } from "../../api/keys";
 import { ExportButton } from "../../components/ExportButton";
+import { TextFilter, UnitFilter } from "../../components/Filters";
 import { ListPage } from "../../components/ListPage";
-import { SearchField } from "../../components/SearchField";
 import { caseStates, states } from "../../components/Tags";
-import { UnitSelect } from "../../components/UnitSelect";
 import { useFilters } from "../../components/useFilters";
 import { usePages } from "../../components/usePages";
 import { useUnitName } from "../../components/useUnitName";
 import { compact, oneOf } from "../../lib/filters";
+import { useProcedures } from "../launch/api";
 import { useOperates } from "../ops/api";
 import { batchLink } from "../ops/batchLink";
 import { CaseCards } from "./CaseCards";
@@ -42,10 +41,7 @@ export function Component() {
   const pages = usePages(keys.cases(filter), (after) =>
     data(api.GET("/api/v1/cases", { params: { query: { ...filter, ...compact({ after }), limit: 50 } } })),
   );
-  const procedures = useQuery({
-    queryKey: keys.procedures,
-    queryFn: () => data(api.GET("/api/v1/procedures")),
-  });
+  const procedures = useProcedures();
   const operates = useOperates();
   const unitName = useUnitName();
   // What a number of the overview has chosen. Neither a batch nor the counts by stage know these conditions.
@@ -90,13 +86,7 @@ export function Component() {
       widen="可以写几个词，用空格隔开，每个词都出现的才算。"
       filters={
         <>
-          <SearchField
-            value={filter.text ?? ""}
-            onSearch={(text) => set({ text })}
-            placeholder="编号、标题、单位、表内文字"
-            label="按文字查找"
-            width={240}
-          />
+          <TextFilter placeholder="编号、标题、单位、表内文字" />
           <Select
             aria-label="状态"
             allowClear
@@ -137,13 +127,7 @@ export function Component() {
               { value: "red", label: "红牌" },
             ]}
           />
-          <UnitSelect
-            label="发起单位"
-            placeholder="发起单位"
-            value={filter.unit}
-            onChange={(unit) => set({ unit })}
-            width={150}
-          />
+          <UnitFilter label="发起单位" width={150} />
           <Select
             aria-label="排序"
             value={filter.sort ?? "due"}

@@ -2,8 +2,8 @@ import { Drawer } from "antd";
 import { Link } from "react-router";
 import type { DueTask } from "../../api/types";
 import { ExportButton } from "../../components/ExportButton";
-import { EmptyState, Loaded } from "../../components/Loaded";
-import { LoadMore } from "../../components/LoadMore";
+import { EmptyState } from "../../components/Loaded";
+import { LoadedPages } from "../../components/LoadedList";
 import { DueTag, HolderTag } from "../../components/Tags";
 import { type BoardFilter, type CellChoice, requestWorkbook, useCell } from "./api";
 import { formatColumn } from "./board";
@@ -29,22 +29,18 @@ export function CellDrawer({ filter, cell, name, onClose }: Props) {
       destroyOnHidden
       extra={<ExportButton name="期限看板" request={() => requestWorkbook(filter, cell)} />}
     >
-      <Loaded query={pages}>
-        {(rows) =>
-          rows.length === 0 ? (
-            <EmptyState title="这一格现在没有待办" hint="可能刚刚办了，或者期限改了。关上再看看板。" />
-          ) : (
-            <>
-              <ul className="due-tasks">
-                {rows.map((t) => (
-                  <TaskLine key={t.id} of={t} />
-                ))}
-              </ul>
-              <LoadMore pages={pages} />
-            </>
-          )
-        }
-      </Loaded>
+      <LoadedPages
+        pages={pages}
+        empty={<EmptyState title="这一格现在没有待办" hint="可能刚刚办了，或者期限改了。关上再看看板。" />}
+      >
+        {(rows) => (
+          <ul className="due-tasks">
+            {rows.map((t) => (
+              <TaskLine key={t.id} of={t} />
+            ))}
+          </ul>
+        )}
+      </LoadedPages>
     </Drawer>
   );
 }

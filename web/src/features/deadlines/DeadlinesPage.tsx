@@ -1,9 +1,9 @@
 import { Segmented } from "antd";
 import type { DueBoard } from "../../api/types";
 import { ExportButton } from "../../components/ExportButton";
+import { UnitFilter } from "../../components/Filters";
 import { EmptyState, Loaded } from "../../components/Loaded";
 import { PageHead } from "../../components/PageHead";
-import { UnitSelect } from "../../components/UnitSelect";
 import { useFilters } from "../../components/useFilters";
 import { compact, oneOf } from "../../lib/filters";
 import { type BoardFilter, requestWorkbook, useBoard } from "./api";
@@ -34,13 +34,7 @@ export function Component() {
           onChange={(n) => set({ days: n === "14" ? undefined : n })}
           options={spans.map((n) => ({ value: n, label: `${n} 天` }))}
         />
-        <UnitSelect
-          label="单位（含下级）"
-          placeholder="全部单位"
-          value={filter.unit}
-          onChange={(unit) => set({ unit })}
-          width={200}
-        />
+        <UnitFilter label="单位（含下级）" placeholder="全部单位" />
       </search>
       <Loaded query={board} rows={8}>
         {(b) => (

@@ -1,7 +1,7 @@
 import { CheckCircleOutlined, ExclamationCircleOutlined, LoadingOutlined } from "@ant-design/icons";
-import { Select, Tabs } from "antd";
+import { Tabs } from "antd";
+import { ChoiceField } from "../../components/ChoiceField";
 import { DayInput } from "../../components/DayInput";
-import { Field } from "../../components/Field";
 import { Failure } from "../../components/Loaded";
 import { clockTime, dayOf, daysBetween, shortDay } from "../../lib/dates";
 import type { DryRunQuery } from "./api";
@@ -96,19 +96,15 @@ function Diary({ proof, onWay, from, onFrom }: { proof: Proof } & Pick<Props, "o
   }
   return (
     <div className="stack">
-      <Field label={`走哪条路（共 ${proof.ways.length} 条）`}>
-        {(id) => (
-          <Select
-            id={id}
-            className="def-way"
-            value={proof.way}
-            virtual={false}
-            classNames={{ popup: { root: "def-options def-ways" } }}
-            options={proof.ways.map((label, value) => ({ value, label: `${value + 1}. ${label}` }))}
-            onChange={onWay}
-          />
-        )}
-      </Field>
+      <ChoiceField
+        label={`走哪条路（共 ${proof.ways.length} 条）`}
+        className="def-way"
+        value={proof.way}
+        virtual={false}
+        classNames={{ popup: { root: "def-options def-ways" } }}
+        options={proof.ways.map((label, value) => ({ value, label: `${value + 1}. ${label}` }))}
+        onChange={onWay}
+      />
       <div className="row">
         <span>假如在</span>
         <DayInput label="假如在哪天发起" value={from || first} onChange={onFrom} />

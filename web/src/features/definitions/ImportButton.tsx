@@ -1,6 +1,7 @@
 import { App, Button } from "antd";
 import { useRef, useState } from "react";
 import { errorMessage } from "../../api/errors";
+import { FileInput } from "../../components/FileInput";
 import { base64Of } from "./decode";
 
 // The server takes 96 KB of UTF-8, which is about twice as much in UTF-16. In base64 it must fit a request of 256 KB.
@@ -30,19 +31,7 @@ export function ImportButton({ children, onFile }: { children: string; onFile: (
       <Button loading={busy} onClick={() => input.current?.click()}>
         {children}
       </Button>
-      <input
-        ref={input}
-        type="file"
-        hidden
-        accept=".yaml,.yml,.json,.txt"
-        onChange={(e) => {
-          const file = e.target.files?.[0];
-          e.target.value = ""; // the same file may be chosen again, mended
-          if (file) {
-            void read(file);
-          }
-        }}
-      />
+      <FileInput ref={input} accept=".yaml,.yml,.json,.txt" onFile={read} />
     </>
   );
 }

@@ -6,6 +6,7 @@ import { api, data, once } from "../../api/client";
 import { errorMessage } from "../../api/errors";
 import { keys } from "../../api/keys";
 import type { components } from "../../api/schema";
+import { useWrite } from "../../api/useWrite";
 import { ReasonForm } from "../../components/ReasonForm";
 import type { View } from "./types";
 
@@ -221,14 +222,11 @@ export function Migration({ view }: { view: View }) {
     enabled: view.version > 1,
     gcTime: 0,
   });
-  const moving = useMutation({
-    mutationFn: async (from: Order) => {
-      client.setQueryData(queryKey, from);
-      for (let now = from; now.state === "running"; client.setQueryData(queryKey, now)) {
-        now = await data(api.POST("/api/v1/definitions/{kind}/migration/progress", { params }));
-      }
-    },
-    onSettled: () => client.invalidateQueries({ queryKey: keys.definition(kind) }),
+  const moving = useWrite(keys.definition(kind), async (from: Order) => {
+    client.setQueryData(queryKey, from);
+    for (let now = from; now.state === "running"; client.setQueryData(queryKey, now)) {
+      now = await data(api.POST("/api/v1/definitions/{kind}/migration/progress", { params }));
+    }
   });
   const behind = view.versions.reduce((n, v) => n + (v.version < view.version ? v.running : 0), 0);
   const waiting = order?.state === "proposed" || order?.state === "running";

@@ -1,10 +1,10 @@
-import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
-import { App, Button, Popconfirm } from "antd";
+import { useQuery } from "@tanstack/react-query";
+import { Button, Popconfirm } from "antd";
 import { useState } from "react";
 import { api, data, once } from "../../api/client";
-import { errorMessage } from "../../api/errors";
 import { keys } from "../../api/keys";
 import type { Delegation } from "../../api/types";
+import { useButtonWrite } from "../../api/useWrite";
 import { useToday } from "../../app/now";
 import { EmptyState, Loaded } from "../../components/Loaded";
 import { PageHead } from "../../components/PageHead";
@@ -59,14 +59,10 @@ function List({ title, items, mine, empty }: { title: string; items: Delegation[
 
 function Item({ of: d, mine }: { of: Delegation; mine?: boolean }) {
   const today = useToday();
-  const client = useQueryClient();
-  const { message } = App.useApp();
   const procedures = useProcedures().data ?? [];
-  const revoke = useMutation({
-    mutationFn: () => api.DELETE("/api/v1/delegations/{id}", { params: { header: once(), path: { id: d.id } } }),
-    onSettled: () => client.invalidateQueries({ queryKey: keys.delegations }),
-    onError: (error) => message.warning(errorMessage(error)),
-  });
+  const revoke = useButtonWrite(keys.delegations, () =>
+    api.DELETE("/api/v1/delegations/{id}", { params: { header: once(), path: { id: d.id } } }),
+  );
   const state = d.revoked ? "已收回" : d.end < today ? "已到期" : d.begin > today ? "未开始" : "生效中";
   const kinds = d.kinds.map((k) => procedures.find((p) => p.kind === k)?.name ?? k).join("、") || "全部事项";
   return (

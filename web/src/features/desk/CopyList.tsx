@@ -5,8 +5,8 @@ import { api, once } from "../../api/client";
 import { errorMessage } from "../../api/errors";
 import { keys } from "../../api/keys";
 import type { Copy } from "../../api/types";
-import { EmptyState, Loaded } from "../../components/Loaded";
-import { LoadMore } from "../../components/LoadMore";
+import { EmptyState } from "../../components/Loaded";
+import { LoadedPages } from "../../components/LoadedList";
 import { moment } from "../../lib/dates";
 import { useCopies } from "./api";
 
@@ -18,25 +18,23 @@ export function CopyList({ unread, onUnread }: { unread: boolean; onUnread: (on:
       <div className="row desk-bar">
         <Switch size="small" checked={unread} onChange={onUnread} aria-label="只看未阅" /> 只看未阅
       </div>
-      <Loaded query={pages}>
-        {(rows) =>
-          rows.length === 0 ? (
-            <EmptyState
-              title={unread ? "没有未阅的抄送" : "还没有抄送给您的办件"}
-              hint="供您知晓、不需要您办理的办件会列在这里。"
-            />
-          ) : (
-            <>
-              <ul className="tasks">
-                {rows.map((copy) => (
-                  <CopyItem key={copy.id} copy={copy} />
-                ))}
-              </ul>
-              <LoadMore pages={pages} />
-            </>
-          )
+      <LoadedPages
+        pages={pages}
+        empty={
+          <EmptyState
+            title={unread ? "没有未阅的抄送" : "还没有抄送给您的办件"}
+            hint="供您知晓、不需要您办理的办件会列在这里。"
+          />
         }
-      </Loaded>
+      >
+        {(rows) => (
+          <ul className="tasks">
+            {rows.map((copy) => (
+              <CopyItem key={copy.id} copy={copy} />
+            ))}
+          </ul>
+        )}
+      </LoadedPages>
     </>
   );
 }

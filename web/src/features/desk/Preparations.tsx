@@ -1,11 +1,11 @@
-import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
-import { App, Button, Drawer, Popconfirm } from "antd";
+import { useQuery } from "@tanstack/react-query";
+import { Button, Drawer, Popconfirm } from "antd";
 import { useState } from "react";
 import { Link, useNavigate } from "react-router";
 import { api, dataAs, once } from "../../api/client";
-import { errorMessage } from "../../api/errors";
 import { type Preparation, preparationsKey, usePreparations } from "../../api/preparations";
 import type { CaseDetail } from "../../api/types";
+import { useButtonWrite } from "../../api/useWrite";
 import { useMe } from "../../app/session";
 import { Failure, Loaded } from "../../components/Loaded";
 import { moment, shortDay } from "../../lib/dates";
@@ -87,13 +87,9 @@ function stateOf(p: Preparation): string {
 }
 
 function Item({ of: p, onOpen }: { of: Preparation; onOpen: () => void }) {
-  const client = useQueryClient();
-  const { message } = App.useApp();
-  const withdraw = useMutation({
-    mutationFn: () => api.DELETE("/api/v1/preparations/{id}", { params: { header: once(), path: { id: p.id } } }),
-    onError: (error) => message.warning(errorMessage(error)),
-    onSettled: () => client.invalidateQueries({ queryKey: preparationsKey }),
-  });
+  const withdraw = useButtonWrite(preparationsKey, () =>
+    api.DELETE("/api/v1/preparations/{id}", { params: { header: once(), path: { id: p.id } } }),
+  );
   return (
     <li>
       <div>

@@ -5,6 +5,7 @@ import { errorMessage } from "../../api/errors";
 import { keys } from "../../api/keys";
 import type { DocumentKind } from "../../api/types";
 import { DocumentView } from "../../components/documents/DocumentView";
+import { FileInput } from "../../components/FileInput";
 import { Loaded } from "../../components/Loaded";
 import { moment } from "../../lib/dates";
 import { checkTemplate, readRedHead, resetTemplate, saveTemplate, templateLink, useSample } from "./api";
@@ -41,19 +42,7 @@ export function TemplateFiles({ district, kind }: { district: string; kind: Docu
         <Button href={templateLink(path, now?.version ?? 0)} download>
           下载模板
         </Button>
-        <input
-          ref={input}
-          type="file"
-          hidden
-          aria-label="模板文件"
-          onChange={(e) => {
-            const file = e.target.files?.[0];
-            if (file) {
-              choose(file);
-            }
-            e.target.value = "";
-          }}
-        />
+        <FileInput ref={input} label="模板文件" onFile={choose} />
         <Button loading={check.isPending} onClick={() => input.current?.click()}>
           上传模板
         </Button>

@@ -1,5 +1,6 @@
 import { CheckOutlined } from "@ant-design/icons";
 import type { CountedBallot } from "../../api/types";
+import { TableHead } from "../../components/PlainTable";
 import { longMoment } from "../../lib/dates";
 import { Doubts } from "./Doubts";
 
@@ -25,15 +26,7 @@ export function BallotResult({ result: r }: { result: CountedBallot }) {
                 </span>
               ) : null}
             </caption>
-            <thead>
-              <tr>
-                <th scope="col">姓名</th>
-                <th scope="col">赞成</th>
-                <th scope="col">反对</th>
-                <th scope="col">弃权</th>
-                <th scope="col">结果</th>
-              </tr>
-            </thead>
+            <TableHead titles={["姓名", "赞成", "反对", "弃权", "结果"]} />
             <tbody>
               {o.votes.map((v) => (
                 <tr key={v.name}>

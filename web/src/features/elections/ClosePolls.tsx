@@ -1,27 +1,24 @@
-import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { Alert, Button, Form, InputNumber, Modal, Popconfirm } from "antd";
 import { useState } from "react";
 import { api, data, once } from "../../api/client";
 import { errorMessage } from "../../api/errors";
 import { keys } from "../../api/keys";
 import type { ElectionBallot } from "../../api/types";
+import { useFormWrite } from "../../api/useWrite";
 import { moment } from "../../lib/dates";
 
 /** Records that everybody has voted, so that the count can begin before the announced hour. */
 export function ClosePolls({ number, ballot }: { number: string; ballot: ElectionBallot }) {
   const [open, setOpen] = useState(false);
   const [form] = Form.useForm<{ issued: number }>();
-  const client = useQueryClient();
-  const close = useMutation({
-    mutationFn: (body: { issued: number }) =>
-      data(
-        api.PUT("/api/v1/elections/{number}/ballots/{ballot}/close", {
-          params: { path: { number, ballot: ballot.n }, header: once() },
-          body,
-        }),
-      ),
-    onSuccess: () => client.invalidateQueries({ queryKey: keys.election(number) }),
-  });
+  const close = useFormWrite(keys.election(number), (body: { issued: number }) =>
+    data(
+      api.PUT("/api/v1/elections/{number}/ballots/{ballot}/close", {
+        params: { path: { number, ballot: ballot.n }, header: once() },
+        body,
+      }),
+    ),
+  );
   return (
     <div className="row">
       <span className="muted">名单上的 {ballot.voters} 人都已经投票的，不必等到这个时间：</span>
@@ -30,7 +27,6 @@ export function ClosePolls({ number, ballot }: { number: string; ballot: Electio
         open={open}
         title="登记投票结束"
         okText="都已投票，开始计票"
-        cancelText="取消"
         confirmLoading={close.isPending}
         onOk={() => form.submit()}
         onCancel={() => setOpen(false)}
@@ -48,16 +44,13 @@ export function ClosePolls({ number, ballot }: { number: string; ballot: Electio
 
 /** Who has closed the polls early, whether the count sheets contradict that, and the button that takes it back. */
 export function EarlyClose({ number, ballot }: { number: string; ballot: ElectionBallot }) {
-  const client = useQueryClient();
-  const reopen = useMutation({
-    mutationFn: () =>
-      data(
-        api.DELETE("/api/v1/elections/{number}/ballots/{ballot}/close", {
-          params: { path: { number, ballot: ballot.n }, header: once() },
-        }),
-      ),
-    onSuccess: () => client.invalidateQueries({ queryKey: keys.election(number) }),
-  });
+  const reopen = useFormWrite(keys.election(number), () =>
+    data(
+      api.DELETE("/api/v1/elections/{number}/ballots/{ballot}/close", {
+        params: { path: { number, ballot: ballot.n }, header: once() },
+      }),
+    ),
+  );
   if (!ballot.closed_early) return null;
   return (
     <>
@@ -69,7 +62,6 @@ export function EarlyClose({ number, ballot }: { number: string; ballot: Electio
           <Popconfirm
             title="已经录入的计票单作废，投票结束以后重新录入。"
             okText="继续投票"
-            cancelText="取消"
             onConfirm={() => reopen.mutate()}
           >
             <Button loading={reopen.isPending}>撤销登记，继续投票</Button>

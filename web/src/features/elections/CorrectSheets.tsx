@@ -24,7 +24,6 @@ export function CorrectSheets({ number, ballot }: { number: string; ballot: Elec
         open={open}
         title={`更正第 ${ballot.n} 次投票的计票单`}
         okText="提出更正"
-        cancelText="取消"
         confirmLoading={propose.isPending}
         onOk={() => form.submit()}
         onCancel={() => setOpen(false)}

@@ -1,8 +1,9 @@
-import { Alert, Button, DatePicker } from "antd";
+import { Button, DatePicker } from "antd";
 import dayjs from "dayjs";
 import { useState } from "react";
 import type { ElectionBoard, ElectionTrial } from "../../api/types";
 import { DayLine } from "../../components/DayLine";
+import { FindingsAlert } from "../../components/FindingsAlert";
 import { Loaded } from "../../components/Loaded";
 import { dayFormats, shortDay } from "../../lib/dates";
 import { useTrial } from "./api";
@@ -45,19 +46,10 @@ function Trial({ of: t }: { of: ElectionTrial }) {
   const against = t.findings.filter((f) => f.level === "block");
   return (
     <>
-      <Alert
+      <FindingsAlert
         type={against.length > 0 ? "error" : "info"}
-        showIcon
         title={`试算：选举日改为${shortDay(t.day)}，${t.moves.length} 项日期要变。办件没有改动。`}
-        description={
-          against.length > 0 && (
-            <ul>
-              {against.map((f) => (
-                <li key={f.code + f.field}>{f.message}</li>
-              ))}
-            </ul>
-          )
-        }
+        findings={against}
       />
       <DayLine line={t.line} moved={new Map(t.moves.map((m) => [m.key, m.from]))} />
     </>

@@ -1,6 +1,7 @@
 import { Alert, Button } from "antd";
 import { Link, useParams } from "react-router";
 import type { Contest, ElectionBallot, ElectionBoard } from "../../api/types";
+import { FindingsAlert } from "../../components/FindingsAlert";
 import { Loaded } from "../../components/Loaded";
 import { PageHead } from "../../components/PageHead";
 import { StateTag } from "../../components/Tags";
@@ -66,20 +67,7 @@ function BoardView({ board }: { board: ElectionBoard }) {
         <Button onClick={() => document.getElementById("papers")?.scrollIntoView()}>票证和表格</Button>
       </PageHead>
       <Rulings board={board} />
-      {findings.length > 0 && (
-        <Alert
-          type="warning"
-          showIcon
-          title="日期需要留意"
-          description={
-            <ul>
-              {findings.map((f) => (
-                <li key={f.code + f.field}>{f.message}</li>
-              ))}
-            </ul>
-          }
-        />
-      )}
+      {findings.length > 0 && <FindingsAlert title="日期需要留意" findings={findings} />}
       {[...board.ballots].reverse().map((b) => (
         <Ballot key={b.n} board={board} ballot={b} />
       ))}

@@ -2,8 +2,8 @@ import { DownloadOutlined } from "@ant-design/icons";
 import { Button } from "antd";
 import { Link } from "react-router";
 import type { ElectionPart, ElectionRow } from "../../api/types";
+import { UnitFilter } from "../../components/Filters";
 import { ListPage } from "../../components/ListPage";
-import { UnitSelect } from "../../components/UnitSelect";
 import { useFilters } from "../../components/useFilters";
 import { plainDay, shortDay } from "../../lib/dates";
 import { nextOf } from "../../lib/dayMarks";
@@ -20,7 +20,7 @@ import "./elections.css";
 
 /** Lists the communities' elections with their progress towards election day. */
 export function Component() {
-  const [search, set] = useFilters();
+  const [search] = useFilters();
   const filter = compact({ unit: search.get("unit") ?? undefined });
   return (
     <ListPage
@@ -43,15 +43,7 @@ export function Component() {
       emptyTitle="没有正在办的居委会换届"
       empty="街道在「发起事项」里选「换届工作」。已经办结的在「全部办件」里。"
       widen="可以选上一级的单位。"
-      filters={
-        <UnitSelect
-          label="街道或社区"
-          placeholder="街道或社区"
-          value={filter.unit}
-          onChange={(unit) => set({ unit })}
-          width={200}
-        />
-      }
+      filters={<UnitFilter label="街道或社区" />}
       above={
         <>
           <VotingNow filter={filter} />

@@ -5,6 +5,7 @@ import { keys } from "../../api/keys";
 import type { SeriesNotice } from "../../api/types";
 import type { CaseProps } from "../../app/feature";
 import { Fold } from "../../components/Fold";
+import { PlainTable } from "../../components/PlainTable";
 import { shortDay } from "../../lib/dates";
 
 /** Lists the numbered notices of an election: those published, and the dates of those to come. */
@@ -23,26 +24,17 @@ export default function NoticeSeries({ detail }: CaseProps) {
       title="全套公告"
       summary={`已公布 ${set.filter((n) => n.notice).length} 份，还有 ${set.filter((n) => !n.notice).length} 份`}
     >
-      <table className="plain-table">
-        <thead>
-          <tr>
-            <th scope="col">号</th>
-            <th scope="col">公告</th>
-            <th scope="col">什么时候</th>
+      <PlainTable titles={["号", "公告", "什么时候"]}>
+        {set.map((n) => (
+          <tr key={n.what}>
+            <td className="num">{n.no}</td>
+            <th scope="row">
+              {n.notice ? <Link to={`/notices/${encodeURIComponent(n.notice)}`}>{n.title}</Link> : n.title}
+            </th>
+            <td>{whenOf(n)}</td>
           </tr>
-        </thead>
-        <tbody>
-          {set.map((n) => (
-            <tr key={n.what}>
-              <td className="num">{n.no}</td>
-              <th scope="row">
-                {n.notice ? <Link to={`/notices/${encodeURIComponent(n.notice)}`}>{n.title}</Link> : n.title}
-              </th>
-              <td>{whenOf(n)}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+        ))}
+      </PlainTable>
     </Fold>
   );
 }

@@ -1,5 +1,6 @@
 import { Button } from "antd";
 import { Link } from "react-router";
+import { PlainTable } from "../../components/PlainTable";
 import { StateTag } from "../../components/Tags";
 import { shortDay } from "../../lib/dates";
 import { usePartyElections } from "./api";
@@ -13,32 +14,23 @@ export function PartyElections({ filter }: { filter: { unit?: string } }) {
   return (
     <section className="panel panel-pad stack" aria-labelledby="party-title">
       <h2 id="party-title">党组织换届</h2>
-      <table className="plain-table card-table">
-        <thead>
-          <tr>
-            <th scope="col">选举</th>
-            <th scope="col">状态</th>
-            <th scope="col">到哪一步，或者结果</th>
+      <PlainTable className="plain-table card-table" titles={["选举", "状态", "到哪一步，或者结果"]}>
+        {cases.map((c) => (
+          <tr key={c.number}>
+            <th scope="row" className="card-title">
+              <Link to={`/cases/${encodeURIComponent(c.number)}`}>{c.title}</Link>
+            </th>
+            <td>
+              <StateTag state={c.state} name={c.state_name} />
+            </td>
+            <td>
+              {c.result ?? [c.next_title ?? c.segment, c.next_who].filter(Boolean).join("，等")}{" "}
+              {c.next_day && <span className="muted num">{shortDay(c.next_day)}前</span>}
+              {c.card === "red" && <span className="tag tag-red">已超期</span>}
+            </td>
           </tr>
-        </thead>
-        <tbody>
-          {cases.map((c) => (
-            <tr key={c.number}>
-              <th scope="row" className="card-title">
-                <Link to={`/cases/${encodeURIComponent(c.number)}`}>{c.title}</Link>
-              </th>
-              <td>
-                <StateTag state={c.state} name={c.state_name} />
-              </td>
-              <td>
-                {c.result ?? [c.next_title ?? c.segment, c.next_who].filter(Boolean).join("，等")}{" "}
-                {c.next_day && <span className="muted num">{shortDay(c.next_day)}前</span>}
-                {c.card === "red" && <span className="tag tag-red">已超期</span>}
-              </td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+        ))}
+      </PlainTable>
       {hasNextPage && (
         <div>
           <Button onClick={() => void fetchNextPage()}>更早的</Button>

@@ -1,6 +1,7 @@
 import { Button, Checkbox } from "antd";
 import type { ReactNode } from "react";
 import type { Contest } from "../../api/types";
+import { PlainTable } from "../../components/PlainTable";
 import { type Cell, type Draft, type Line, officeLines, papers, readCount, sumsOf, ways } from "./sheet";
 
 interface Props {
@@ -51,43 +52,32 @@ export function OfficeGrid({ contest: c, draft, cell, onOthers }: OfficeProps) {
   return (
     <fieldset className="count-office">
       <legend>{c.label}</legend>
-      <table className="count-grid">
-        <thead>
-          <tr>
-            {["姓名", ...ways.map(([, word]) => word), "合计"].map((head) => (
-              <th key={head} scope="col">
-                {head}
-              </th>
+      <PlainTable className="count-grid" titles={["姓名", ...ways.map(([, word]) => word), "合计"]}>
+        {of("candidate").map((line) => (
+          <tr key={line.name}>
+            <th scope="row">{line.name}</th>
+            {line.cells.map((one) => (
+              <td key={one.key}>{cell(one)}</td>
             ))}
+            <td className="num muted">{total(line)}</td>
           </tr>
-        </thead>
-        <tbody>
-          {of("candidate").map((line) => (
-            <tr key={line.name}>
-              <th scope="row">{line.name}</th>
-              {line.cells.map((one) => (
-                <td key={one.key}>{cell(one)}</td>
-              ))}
-              <td className="num muted">{total(line)}</td>
-            </tr>
-          ))}
-          {of("other").map((line, i) => (
-            <tr key={line.cells[0]?.key}>
-              {line.cells.map((one) => (
-                <td key={one.key}>{cell(one)}</td>
-              ))}
-              <td colSpan={3}>
-                <Checkbox
-                  checked={women[i]}
-                  onChange={(e) => onOthers(women.map((w, n) => (n === i ? e.target.checked : w)))}
-                >
-                  女
-                </Checkbox>
-              </td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+        ))}
+        {of("other").map((line, i) => (
+          <tr key={line.cells[0]?.key}>
+            {line.cells.map((one) => (
+              <td key={one.key}>{cell(one)}</td>
+            ))}
+            <td colSpan={3}>
+              <Checkbox
+                checked={women[i]}
+                onChange={(e) => onOthers(women.map((w, n) => (n === i ? e.target.checked : w)))}
+              >
+                女
+              </Checkbox>
+            </td>
+          </tr>
+        ))}
+      </PlainTable>
       {of("rest").map((line) => (
         <Labelled key={line.name} line={line} cell={cell} />
       ))}

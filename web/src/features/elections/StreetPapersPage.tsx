@@ -1,9 +1,9 @@
 import { Alert } from "antd";
 import { useEffect } from "react";
 import { Link } from "react-router";
+import { UnitFilter } from "../../components/Filters";
 import { EmptyState, Loaded } from "../../components/Loaded";
 import { PageHead } from "../../components/PageHead";
-import { UnitSelect } from "../../components/UnitSelect";
 import { useFilters } from "../../components/useFilters";
 import { compact } from "../../lib/filters";
 import { useElections } from "./api";
@@ -14,7 +14,7 @@ const mostCases = 200;
 
 /** Prints the papers of all running elections of a street. */
 export function Component() {
-  const [search, set] = useFilters();
+  const [search] = useFilters();
   const filter = compact({ unit: search.get("unit") ?? undefined });
   const pages = useElections(filter);
   const { hasNextPage, isFetching, isError, fetchNextPage } = pages;
@@ -32,13 +32,7 @@ export function Component() {
         help="一次打印各社区的同一种票证，每个社区另起一页。"
       />
       <search className="filters" aria-label="筛选社区">
-        <UnitSelect
-          label="街道或社区"
-          placeholder="街道或社区"
-          value={filter.unit}
-          onChange={(unit) => set({ unit })}
-          width={200}
-        />
+        <UnitFilter label="街道或社区" />
       </search>
       <div className="panel panel-pad stack">
         <Loaded query={pages} rows={8}>

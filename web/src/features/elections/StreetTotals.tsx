@@ -1,4 +1,5 @@
 import type { StreetTotal } from "../../api/types";
+import { PlainTable } from "../../components/PlainTable";
 import { grouped } from "../../lib/votes";
 import { useTotals } from "./api";
 
@@ -22,33 +23,21 @@ export function StreetTotals({ filter }: { filter: { unit?: string } }) {
   return (
     <section className="panel panel-pad stack" aria-labelledby="totals-title">
       <h2 id="totals-title">街道合计</h2>
-      <table className="plain-table card-table">
-        <thead>
-          <tr>
-            <th scope="col">街道</th>
-            {columns.map(([title]) => (
-              <th key={title} scope="col">
-                {title}
-              </th>
+      <PlainTable className="plain-table card-table" titles={["街道", ...columns.map(([title]) => title)]}>
+        {rows.map((t) => (
+          <tr key={t.street}>
+            <th scope="row" className="card-title">
+              {t.street}
+            </th>
+            {columns.map(([title, cell]) => (
+              <td key={title} className="num">
+                <span className="only-card muted">{title} </span>
+                {cell(t)}
+              </td>
             ))}
           </tr>
-        </thead>
-        <tbody>
-          {rows.map((t) => (
-            <tr key={t.street}>
-              <th scope="row" className="card-title">
-                {t.street}
-              </th>
-              {columns.map(([title, cell]) => (
-                <td key={title} className="num">
-                  <span className="only-card muted">{title} </span>
-                  {cell(t)}
-                </td>
-              ))}
-            </tr>
-          ))}
-        </tbody>
-      </table>
+        ))}
+      </PlainTable>
       <p className="muted">每个社区按最近一次换届，含已经办结的。投票率只算监票人确认过的结果，不含另行选举。</p>
     </section>
   );

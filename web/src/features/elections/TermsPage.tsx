@@ -9,6 +9,7 @@ import type { TermList } from "../../api/types";
 import { DayInput } from "../../components/DayInput";
 import { EmptyState, Loaded } from "../../components/Loaded";
 import { PageHead } from "../../components/PageHead";
+import { PlainTable } from "../../components/PlainTable";
 import { useTerms } from "./api";
 import { sourceOf } from "./terms";
 import "./elections.css";
@@ -81,43 +82,34 @@ function Terms({ list }: { list: TermList }) {
           </Button>
         </div>
       )}
-      <table className="plain-table card-table">
-        <thead>
-          <tr>
-            <th scope="col">社区</th>
-            <th scope="col">届满日期</th>
-            <th scope="col">依据</th>
+      <PlainTable className="plain-table card-table" titles={["社区", "届满日期", "依据"]}>
+        {list.items.map((t) => (
+          <tr key={t.community}>
+            <th scope="row" className="card-title">
+              {t.name} <span className="muted">{t.street}</span>
+            </th>
+            <td>
+              {t.may ? (
+                <DayInput
+                  label={`${t.name}届满日期`}
+                  value={endOf(t)}
+                  onChange={(day) => setChanged({ ...changed, [t.community]: day })}
+                />
+              ) : (
+                <span className="num">{t.ends || "还没有填写"}</span>
+              )}
+            </td>
+            <td className="muted">
+              {t.community in changed ? "还没有保存" : sourceOf(t, list.years)}
+              {t.case && (
+                <>
+                  ，<Link to={`/elections/${encodeURIComponent(t.case)}`}>正在换届</Link>
+                </>
+              )}
+            </td>
           </tr>
-        </thead>
-        <tbody>
-          {list.items.map((t) => (
-            <tr key={t.community}>
-              <th scope="row" className="card-title">
-                {t.name} <span className="muted">{t.street}</span>
-              </th>
-              <td>
-                {t.may ? (
-                  <DayInput
-                    label={`${t.name}届满日期`}
-                    value={endOf(t)}
-                    onChange={(day) => setChanged({ ...changed, [t.community]: day })}
-                  />
-                ) : (
-                  <span className="num">{t.ends || "还没有填写"}</span>
-                )}
-              </td>
-              <td className="muted">
-                {t.community in changed ? "还没有保存" : sourceOf(t, list.years)}
-                {t.case && (
-                  <>
-                    ，<Link to={`/elections/${encodeURIComponent(t.case)}`}>正在换届</Link>
-                  </>
-                )}
-              </td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+        ))}
+      </PlainTable>
       {save.error && <Alert type="warning" showIcon title={errorMessage(save.error)} />}
       {list.items.some((t) => t.may) && (
         <div className="panel-pad">

@@ -1,7 +1,8 @@
-import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
 import { api, data, type idempotent } from "../../api/client";
 import { keys } from "../../api/keys";
 import type { CountInput } from "../../api/types";
+import { useFormWrite } from "../../api/useWrite";
 import { usePages } from "../../components/usePages";
 import { withBase } from "../../lib/base";
 import { compact } from "../../lib/filters";
@@ -81,15 +82,14 @@ export function usePartyElections(filter: { unit?: string }) {
 
 /** Submits one person's entry of a count sheet. */
 export function useCount(number: string, ballot: number) {
-  const client = useQueryClient();
-  return useMutation({
-    mutationFn: ({ body, header }: { body: CountInput; header: ReturnType<typeof idempotent> }) =>
+  return useFormWrite(
+    keys.election(number),
+    ({ body, header }: { body: CountInput; header: ReturnType<typeof idempotent> }) =>
       data(
         api.POST("/api/v1/elections/{number}/ballots/{ballot}/sheets", {
           params: { path: { number, ballot }, header },
           body,
         }),
       ),
-    onSuccess: () => client.invalidateQueries({ queryKey: keys.election(number) }),
-  });
+  );
 }

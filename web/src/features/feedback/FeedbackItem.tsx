@@ -1,8 +1,7 @@
-import { useMutation, useQueryClient } from "@tanstack/react-query";
-import { Alert, App, Button, Popconfirm } from "antd";
+import { Alert, Button, Popconfirm } from "antd";
 import { api, once } from "../../api/client";
-import { errorMessage } from "../../api/errors";
 import { keys } from "../../api/keys";
+import { useButtonWrite } from "../../api/useWrite";
 import { moment } from "../../lib/dates";
 import { deskNames, type Feedback, kindNames } from "./api";
 
@@ -62,13 +61,9 @@ export function FeedbackItem({ of, own, onAnswer }: { of: Feedback; own: boolean
 }
 
 function Withdraw({ id }: { id: string }) {
-  const client = useQueryClient();
-  const { message } = App.useApp();
-  const withdraw = useMutation({
-    mutationFn: () => api.DELETE("/api/v1/me/feedback/{id}", { params: { header: once(), path: { id } } }),
-    onSettled: () => client.invalidateQueries({ queryKey: keys.feedback() }),
-    onError: (error) => message.warning(errorMessage(error)),
-  });
+  const withdraw = useButtonWrite(keys.feedback(), () =>
+    api.DELETE("/api/v1/me/feedback/{id}", { params: { header: once(), path: { id } } }),
+  );
   return (
     <Popconfirm
       title="撤回这一条"

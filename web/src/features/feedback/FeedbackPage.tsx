@@ -1,7 +1,7 @@
 import { App, Button, Tabs } from "antd";
 import { useState } from "react";
-import { EmptyState, Loaded } from "../../components/Loaded";
-import { LoadMore } from "../../components/LoadMore";
+import { EmptyState } from "../../components/Loaded";
+import { LoadedPages } from "../../components/LoadedList";
 import { PageHead } from "../../components/PageHead";
 import { useFilters } from "../../components/useFilters";
 import { useWaitingFeedback } from "../../components/useWaitingFeedback";
@@ -50,22 +50,15 @@ export function Component() {
             ]}
           />
         )}
-        <Loaded query={pages}>
-          {(items) =>
-            items.length === 0 ? (
-              <EmptyState title={empty[tab]} />
-            ) : (
-              <>
-                <ul>
-                  {items.map((f) => (
-                    <FeedbackItem key={f.id} of={f} own={tab === "own"} onAnswer={() => setAnswering(f)} />
-                  ))}
-                </ul>
-                <LoadMore pages={pages} />
-              </>
-            )
-          }
-        </Loaded>
+        <LoadedPages pages={pages} empty={<EmptyState title={empty[tab]} />}>
+          {(items) => (
+            <ul>
+              {items.map((f) => (
+                <FeedbackItem key={f.id} of={f} own={tab === "own"} onAnswer={() => setAnswering(f)} />
+              ))}
+            </ul>
+          )}
+        </LoadedPages>
       </div>
       <WriteForm open={writing} onClose={() => setWriting(false)} onWritten={written} />
       {answering && <AnswerForm of={answering} onClose={() => setAnswering(undefined)} />}

@@ -1,5 +1,5 @@
-import { Alert } from "antd";
 import { DayLine } from "../../components/DayLine";
+import { FindingsAlert } from "../../components/FindingsAlert";
 import { Loaded } from "../../components/Loaded";
 import { useDays } from "./api";
 
@@ -11,20 +11,7 @@ export function Days({ number }: { number: string }) {
         const against = findings.filter((f) => f.level === "block");
         return (
           <div className="stack">
-            {against.length > 0 && (
-              <Alert
-                type="warning"
-                showIcon
-                title="有的日期不符合规定"
-                description={
-                  <ul>
-                    {against.map((f) => (
-                      <li key={f.code + f.field}>{f.message}</li>
-                    ))}
-                  </ul>
-                }
-              />
-            )}
+            {against.length > 0 && <FindingsAlert title="有的日期不符合规定" findings={against} />}
             <DayLine line={line} />
           </div>
         );

@@ -5,8 +5,8 @@ import { Link } from "react-router";
 import { errorMessage } from "../../api/errors";
 import type { Counts, Message } from "../../api/types";
 import { features } from "../../app/features";
-import { EmptyState, Loaded } from "../../components/Loaded";
-import { LoadMore } from "../../components/LoadMore";
+import { EmptyState } from "../../components/Loaded";
+import { LoadedPages } from "../../components/LoadedList";
 import { moment } from "../../lib/dates";
 import { useMessages, useRead } from "./api";
 import "./inbox.css";
@@ -74,25 +74,23 @@ function Messages({ unread, copied, onClose }: { unread: number; copied: number;
           抄送给我的，{copied} 件未阅
         </Link>
       </p>
-      <Loaded query={pages}>
-        {(rows) =>
-          rows.length === 0 ? (
-            <EmptyState
-              title={only ? "没有未读的消息" : "还没有消息"}
-              hint="有新的待办、快到期、被催办、被抄送的时候，消息会到这里。"
-            />
-          ) : (
-            <>
-              <ul className="messages">
-                {rows.map((m) => (
-                  <MessageItem key={m.id} of={m} onRead={() => mark({ id: m.id })} onClose={onClose} />
-                ))}
-              </ul>
-              <LoadMore pages={pages} />
-            </>
-          )
+      <LoadedPages
+        pages={pages}
+        empty={
+          <EmptyState
+            title={only ? "没有未读的消息" : "还没有消息"}
+            hint="有新的待办、快到期、被催办、被抄送的时候，消息会到这里。"
+          />
         }
-      </Loaded>
+      >
+        {(rows) => (
+          <ul className="messages">
+            {rows.map((m) => (
+              <MessageItem key={m.id} of={m} onRead={() => mark({ id: m.id })} onClose={onClose} />
+            ))}
+          </ul>
+        )}
+      </LoadedPages>
     </div>
   );
 }

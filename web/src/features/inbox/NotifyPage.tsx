@@ -1,9 +1,11 @@
-import { Alert, App, Button, Checkbox, Input, Radio, Select, TimePicker } from "antd";
+import { Alert, App, Button, Checkbox, Input, Radio, TimePicker } from "antd";
 import dayjs from "dayjs";
 import { useState } from "react";
 import { errorMessage } from "../../api/errors";
 import type { NotifyChoice } from "../../api/types";
+import { ChoiceField } from "../../components/ChoiceField";
 import { Field } from "../../components/Field";
+import { InputField } from "../../components/InputField";
 import { Loaded } from "../../components/Loaded";
 import { PageHead } from "../../components/PageHead";
 import { useNotifyChoice, useSaveChoice, useTryRobot } from "./api";
@@ -178,32 +180,24 @@ function Addresses({ choice: { available, contact }, form, change }: PartProps &
         </p>
       )}
       {shown.includes("mail") && (
-        <Field label="邮箱">
-          {(id) => (
-            <Input
-              id={id}
-              type="email"
-              maxLength={254}
-              placeholder={usual(contact.mail)}
-              value={form.address}
-              onChange={(e) => change({ address: e.target.value })}
-            />
-          )}
-        </Field>
+        <InputField
+          label="邮箱"
+          type="email"
+          maxLength={254}
+          placeholder={usual(contact.mail)}
+          value={form.address}
+          onChange={(address) => change({ address })}
+        />
       )}
       {shown.includes("sms") && (
-        <Field label="手机号">
-          {(id) => (
-            <Input
-              id={id}
-              inputMode="tel"
-              maxLength={40}
-              placeholder={usual(contact.phone)}
-              value={form.phone}
-              onChange={(e) => change({ phone: e.target.value })}
-            />
-          )}
-        </Field>
+        <InputField
+          label="手机号"
+          inputMode="tel"
+          maxLength={40}
+          placeholder={usual(contact.phone)}
+          value={form.phone}
+          onChange={(phone) => change({ phone })}
+        />
       )}
     </fieldset>
   );
@@ -213,29 +207,21 @@ function Addresses({ choice: { available, contact }, form, change }: PartProps &
 function Robot({ form, kept, change }: PartProps & { kept: boolean }) {
   return (
     <div className="notify-more">
-      <Field label="机器人的种类">
-        {(id) => (
-          <Select
-            id={id}
-            placeholder="选择种类"
-            value={form.form || undefined}
-            onChange={(v: ChoiceForm["form"]) => change({ form: v })}
-            options={robots}
-          />
-        )}
-      </Field>
-      <Field label="机器人地址">
-        {(id) => (
-          <Input
-            id={id}
-            type="url"
-            maxLength={1000}
-            placeholder="https://…"
-            value={form.url}
-            onChange={(e) => change({ url: e.target.value })}
-          />
-        )}
-      </Field>
+      <ChoiceField
+        label="机器人的种类"
+        placeholder="选择种类"
+        value={form.form || undefined}
+        onChange={(v: ChoiceForm["form"]) => change({ form: v })}
+        options={robots}
+      />
+      <InputField
+        label="机器人地址"
+        type="url"
+        maxLength={1000}
+        placeholder="https://…"
+        value={form.url}
+        onChange={(url) => change({ url })}
+      />
       <Field label={kept ? "签名密钥（已保存，不显示；要更换再填写）" : "签名密钥（可不填写）"}>
         {(id) => (
           <Input.Password

@@ -2,6 +2,7 @@ import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { api, data, once } from "../../api/client";
 import { keys } from "../../api/keys";
 import type { NotifyChoiceInput } from "../../api/types";
+import { useWrite } from "../../api/useWrite";
 import { usePages } from "../../components/usePages";
 import { compact } from "../../lib/filters";
 
@@ -44,9 +45,5 @@ export function useSaveChoice() {
 
 /** Sends a message to one's own robot, as it was saved last. */
 export function useTryRobot() {
-  const client = useQueryClient();
-  return useMutation({
-    mutationFn: () => data(api.POST("/api/v1/me/notify/trial", { params: { header: once() } })),
-    onSettled: () => client.invalidateQueries({ queryKey: keys.notifyChoice }),
-  });
+  return useWrite(keys.notifyChoice, () => data(api.POST("/api/v1/me/notify/trial", { params: { header: once() } })));
 }

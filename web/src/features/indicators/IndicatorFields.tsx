@@ -1,5 +1,7 @@
-import { AutoComplete, Button, Checkbox, Input, Select } from "antd";
+import { AutoComplete, Button, Checkbox, Select } from "antd";
+import { ChoiceField } from "../../components/ChoiceField";
 import { Field } from "../../components/Field";
+import { InputField } from "../../components/InputField";
 import { NumberInput } from "../../components/NumberInput";
 import type { Editing, Indicator, Source, Way } from "./api";
 import { isShare, ofRegister } from "./format";
@@ -44,12 +46,8 @@ export function IndicatorFields({ of: i, choices, onChange, onRemove }: Props) {
   return (
     <fieldset className="indicator-fields" aria-label={i.title || "新的指标"}>
       <div className="indicator-what">
-        <Field label="指标名称">
-          {(id) => (
-            <Input id={id} maxLength={30} value={i.title} onChange={(e) => onChange({ ...i, title: e.target.value })} />
-          )}
-        </Field>
-        <Field label="来源">{(id) => <Select id={id} value={way} options={ways} onChange={setWay} />}</Field>
+        <InputField label="指标名称" maxLength={30} value={i.title} onChange={(title) => onChange({ ...i, title })} />
+        <ChoiceField label="来源" value={way} options={ways} onChange={setWay} />
         <Of of={i.source} choices={choices} onChange={setSource} />
       </div>
       <div className="indicator-worth">
@@ -96,33 +94,25 @@ function ProcedureFields({ of: s, choices, onChange }: SourceProps) {
   );
   return (
     <>
-      <Field label="事项">
-        {(id) => (
-          <Select
-            id={id}
-            value={s.kind}
-            options={absent ? [{ value: s.kind, label: `${s.name ?? s.kind}（未发布）` }, ...kinds] : kinds}
-            showSearch={{ optionFilterProp: "label" }}
-            popupMatchSelectWidth={260}
-            onChange={(kind) => onChange({ way: s.way, kind })}
-          />
-        )}
-      </Field>
+      <ChoiceField
+        label="事项"
+        value={s.kind}
+        options={absent ? [{ value: s.kind, label: `${s.name ?? s.kind}（未发布）` }, ...kinds] : kinds}
+        showSearch={{ optionFilterProp: "label" }}
+        popupMatchSelectWidth={260}
+        onChange={(kind) => onChange({ way: s.way, kind })}
+      />
       {s.way === "answers" && (
         <>
-          <Field label="环节">
-            {(id) => (
-              <Select
-                id={id}
-                disabled={!chosen}
-                placeholder={later}
-                value={chosen && s.stage}
-                options={stages.map((o) => ({ value: o.name, label: o.title }))}
-                notFoundContent="这个事项没有可以选答复的环节"
-                onChange={(stage) => onChange({ ...s, stage, answers: undefined, except: undefined })}
-              />
-            )}
-          </Field>
+          <ChoiceField
+            label="环节"
+            disabled={!chosen}
+            placeholder={later}
+            value={chosen && s.stage}
+            options={stages.map((o) => ({ value: o.name, label: o.title }))}
+            notFoundContent="这个事项没有可以选答复的环节"
+            onChange={(stage) => onChange({ ...s, stage, answers: undefined, except: undefined })}
+          />
           <Field label="计入的答复">{answers("answers")}</Field>
           <Field label="剔除的答复（不算在总数里）">{answers("except")}</Field>
         </>

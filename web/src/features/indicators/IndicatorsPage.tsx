@@ -3,6 +3,7 @@ import { Link } from "react-router";
 import { HandbookLink } from "../../components/HandbookLink";
 import { Loaded } from "../../components/Loaded";
 import { PageHead } from "../../components/PageHead";
+import { PlainTable } from "../../components/PlainTable";
 import { useFilters } from "../../components/useFilters";
 import { useUnits } from "../../components/useUnits";
 import { unitTitle } from "../../lib/units";
@@ -93,21 +94,11 @@ function SystemScores({ of, onOpen }: { of: Scores["systems"][number]; onOpen: (
           {of.sum.of > 0 ? `${points(of.sum.tenths)} / ${of.sum.of} 分` : "没有数据"}
         </span>
       </h2>
-      <table className="plain-table num">
-        <thead>
-          <tr>
-            <th scope="col">指标和来源</th>
-            <th scope="col">实际</th>
-            <th scope="col">目标</th>
-            <th scope="col">得分</th>
-          </tr>
-        </thead>
-        <tbody>
-          {of.indicators.map((i) => (
-            <Line key={i.title} of={i} onOpen={() => onOpen(i.title)} />
-          ))}
-        </tbody>
-      </table>
+      <PlainTable className="plain-table num" titles={["指标和来源", "实际", "目标", "得分"]}>
+        {of.indicators.map((i) => (
+          <Line key={i.title} of={i} onOpen={() => onOpen(i.title)} />
+        ))}
+      </PlainTable>
     </section>
   );
 }

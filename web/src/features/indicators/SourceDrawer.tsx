@@ -1,7 +1,8 @@
 import { Drawer, Radio } from "antd";
 import { useState } from "react";
 import { Link } from "react-router";
-import { EmptyState, Loaded } from "../../components/Loaded";
+import { EmptyState } from "../../components/Loaded";
+import { LoadedList } from "../../components/LoadedList";
 import { LoadMore } from "../../components/LoadMore";
 import { useUnitName } from "../../components/useUnitName";
 import { shortDay } from "../../lib/dates";
@@ -44,33 +45,29 @@ export function SourceDrawer({ scores, of: i, onClose }: Props) {
             { value: "no", label: `未计入 ${whole - part}` },
           ]}
         />
-        <Loaded query={pages}>
-          {(items) =>
-            items.length === 0 ? (
-              <EmptyState title={shown === "no" ? "没有未计入的" : "没有计入的"} />
-            ) : (
-              <div>
-                <ul className="indicator-items">
-                  {items.map((item) => (
-                    <li key={item.id}>
-                      <div className="cell-title">
-                        <Link to={link(item)}>{item.title}</Link>
-                        {item.note && <span>{item.note}</span>}
-                        <span className="indicator-sub num">
-                          {[item.case, unitName(item.unit), shortDay(item.day)].filter(Boolean).join(" · ")}
-                        </span>
-                      </div>
-                      <span className={item.counts ? "tag tag-accent" : "tag tag-grey"}>
-                        {item.counts ? "计入" : "未计入"}
+        <LoadedList query={pages} empty={<EmptyState title={shown === "no" ? "没有未计入的" : "没有计入的"} />}>
+          {(items) => (
+            <div>
+              <ul className="indicator-items">
+                {items.map((item) => (
+                  <li key={item.id}>
+                    <div className="cell-title">
+                      <Link to={link(item)}>{item.title}</Link>
+                      {item.note && <span>{item.note}</span>}
+                      <span className="indicator-sub num">
+                        {[item.case, unitName(item.unit), shortDay(item.day)].filter(Boolean).join(" · ")}
                       </span>
-                    </li>
-                  ))}
-                </ul>
-                <LoadMore pages={pages} />
-              </div>
-            )
-          }
-        </Loaded>
+                    </div>
+                    <span className={item.counts ? "tag tag-accent" : "tag tag-grey"}>
+                      {item.counts ? "计入" : "未计入"}
+                    </span>
+                  </li>
+                ))}
+              </ul>
+              <LoadMore pages={pages} />
+            </div>
+          )}
+        </LoadedList>
       </div>
     </Drawer>
   );

@@ -1,10 +1,9 @@
-import { useMutation, useQueryClient } from "@tanstack/react-query";
-import { App, Button, Popconfirm } from "antd";
+import { Button, Popconfirm } from "antd";
 import { Link } from "react-router";
 import { api, once } from "../../api/client";
-import { errorMessage } from "../../api/errors";
 import { keys } from "../../api/keys";
 import type { Draft } from "../../api/types";
+import { useButtonWrite } from "../../api/useWrite";
 import { moment } from "../../lib/dates";
 import { useDrafts, useProcedures } from "./api";
 
@@ -35,13 +34,9 @@ function opinionOf(draft: Draft): { number: string; text: string } | undefined {
 }
 
 function DraftItem({ draft, name }: { draft: Draft; name: string }) {
-  const client = useQueryClient();
-  const { message } = App.useApp();
-  const remove = useMutation({
-    mutationFn: () => api.DELETE("/api/v1/drafts/{id}", { params: { header: once(), path: { id: draft.id } } }),
-    onSettled: () => client.invalidateQueries({ queryKey: keys.drafts }),
-    onError: (error) => message.warning(errorMessage(error)),
-  });
+  const remove = useButtonWrite(keys.drafts, () =>
+    api.DELETE("/api/v1/drafts/{id}", { params: { header: once(), path: { id: draft.id } } }),
+  );
   const title = draft.title || "未命名";
   const opinion = opinionOf(draft);
   const to = opinion

@@ -15,9 +15,10 @@ export function useProcedures() {
   });
 }
 
-export function useProcedure(kind: string) {
+export function useProcedure(kind: string, enabled = true) {
   return useQuery({
     queryKey: keys.procedure(kind),
+    enabled,
     queryFn: () => dataAs<Procedure>(api.GET("/api/v1/procedures/{kind}", { params: { path: { kind } } })),
     staleTime: 60_000,
   });

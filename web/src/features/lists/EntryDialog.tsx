@@ -26,7 +26,6 @@ export function EntryDialog({ entry, others, onSave, onClose }: Props) {
       open
       title={entry.title ? "修改事项" : "增加事项"}
       okText="确定"
-      cancelText="取消"
       onOk={() => form.submit()}
       onCancel={onClose}
     >

@@ -1,12 +1,12 @@
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
-import { Alert, App, Button, Input } from "antd";
+import { Alert, App, Button } from "antd";
 import { useState } from "react";
 import { api, data } from "../../api/client";
 import { ApiError, errorMessage } from "../../api/errors";
 import { keys } from "../../api/keys";
 import type { ListEntry } from "../../api/types";
 import { useIdempotencyKey } from "../../api/useIdempotencyKey";
-import { Field } from "../../components/Field";
+import { InputField } from "../../components/InputField";
 import { Loaded } from "../../components/Loaded";
 import { useLeaveGuard } from "../../components/useLeaveGuard";
 import { listKinds } from "../../lib/names";
@@ -126,9 +126,7 @@ function Draft({ district, first, start, onDone }: Props & { first: Base; start:
           <Changes changes={changes} />
         </div>
       )}
-      <Field label="改了什么（写进公告，可以不填）">
-        {(id) => <Input id={id} value={why} maxLength={200} onChange={(e) => setWhy(e.target.value)} />}
-      </Field>
+      <InputField label="改了什么（写进公告，可以不填）" value={why} maxLength={200} onChange={setWhy} />
       {publish.error && (
         <Alert
           type="warning"

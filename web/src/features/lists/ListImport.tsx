@@ -1,13 +1,13 @@
 import { DownloadOutlined } from "@ant-design/icons";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
-import { Alert, App, Button, Input } from "antd";
+import { Alert, App, Button } from "antd";
 import { useState } from "react";
 import { errorMessage } from "../../api/errors";
 import { keys } from "../../api/keys";
 import type { ListReport } from "../../api/types";
 import { useIdempotencyKey } from "../../api/useIdempotencyKey";
-import { Field } from "../../components/Field";
 import { type CheckedFile, FileImport } from "../../components/FileImport";
+import { InputField } from "../../components/InputField";
 import type { Answers } from "../../components/Questions";
 import { formatCounts } from "./changes";
 import { keywordFault } from "./draft";
@@ -81,9 +81,7 @@ function Report({ district, file, answers, report, onDone }: CheckedFile<ListRep
             <Changes changes={report.changes} />
           </div>
           <KeywordQuestions items={report.wordless} words={words} onChange={setWords} />
-          <Field label="改了什么（写进公告，可以不填）">
-            {(id) => <Input id={id} value={why} maxLength={200} onChange={(e) => setWhy(e.target.value)} />}
-          </Field>
+          <InputField label="改了什么（写进公告，可以不填）" value={why} maxLength={200} onChange={setWhy} />
         </>
       )}
       {store.error && <Alert type="warning" showIcon title={errorMessage(store.error)} />}

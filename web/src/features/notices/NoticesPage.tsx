@@ -1,6 +1,6 @@
 import { Checkbox, Select } from "antd";
+import { TextFilter } from "../../components/Filters";
 import { ListPage } from "../../components/ListPage";
-import { SearchField } from "../../components/SearchField";
 import { useFilters } from "../../components/useFilters";
 import { useUnits } from "../../components/useUnits";
 import { compact, oneOf } from "../../lib/filters";
@@ -28,13 +28,7 @@ export function Component() {
       widen="文字写标题或正文中的几个字即可。"
       filters={
         <>
-          <SearchField
-            value={filter.text ?? ""}
-            onSearch={(text) => set({ text })}
-            placeholder="标题、正文"
-            label="按文字查找"
-            width={230}
-          />
+          <TextFilter placeholder="标题、正文" width={230} />
           <Select
             aria-label="种类"
             allowClear

@@ -3,6 +3,7 @@ import { useEffect, useState } from "react";
 import { Link, useLocation, useNavigate } from "react-router";
 import type { Incident, IncidentDetail } from "../../api/types";
 import { Loaded } from "../../components/Loaded";
+import { LoadedList } from "../../components/LoadedList";
 import { LoadMore } from "../../components/LoadMore";
 import { Sentence } from "../../components/Sentence";
 import { moment } from "../../lib/dates";
@@ -113,30 +114,26 @@ function Affected({ incident }: { incident: Incident }) {
   return (
     <section className="stack" aria-labelledby="incident-cases">
       <h2 id="incident-cases">受影响的办件（{incident.count} 件）</h2>
-      <Loaded query={pages} rows={2}>
-        {(rows) =>
-          rows.length === 0 ? (
-            <p className="muted">这些办件不在您的查看范围内。</p>
-          ) : (
-            <>
-              <ul className="incident-cases">
-                {rows.map((c) => (
-                  <li key={`${c.number}/${c.task ?? ""}`}>
-                    <Link to={`/cases/${encodeURIComponent(c.number)}`}>{c.title || c.number}</Link>
-                    <span className="muted num"> {c.number}</span>
-                  </li>
-                ))}
-              </ul>
-              <LoadMore pages={pages} />
-              {operates && incident.count > 1 && incident.state !== "resolved" && (
-                <Link to={batchLink("incidents", { kind: incident.kind, id: incident.id })}>
-                  批量处置这 {incident.count} 件…
-                </Link>
-              )}
-            </>
-          )
-        }
-      </Loaded>
+      <LoadedList query={pages} rows={2} empty={<p className="muted">这些办件不在您的查看范围内。</p>}>
+        {(rows) => (
+          <>
+            <ul className="incident-cases">
+              {rows.map((c) => (
+                <li key={`${c.number}/${c.task ?? ""}`}>
+                  <Link to={`/cases/${encodeURIComponent(c.number)}`}>{c.title || c.number}</Link>
+                  <span className="muted num"> {c.number}</span>
+                </li>
+              ))}
+            </ul>
+            <LoadMore pages={pages} />
+            {operates && incident.count > 1 && incident.state !== "resolved" && (
+              <Link to={batchLink("incidents", { kind: incident.kind, id: incident.id })}>
+                批量处置这 {incident.count} 件…
+              </Link>
+            )}
+          </>
+        )}
+      </LoadedList>
     </section>
   );
 }

@@ -5,7 +5,7 @@ import { Link, Navigate, useParams } from "react-router";
 import { errorMessage } from "../../api/errors";
 import type { IncidentCounts } from "../../api/types";
 import { EmptyState, Failure, Loaded } from "../../components/Loaded";
-import { LoadMore } from "../../components/LoadMore";
+import { LoadedPages } from "../../components/LoadedList";
 import { PageHead } from "../../components/PageHead";
 import { useFilters } from "../../components/useFilters";
 import { moment } from "../../lib/dates";
@@ -119,20 +119,13 @@ function Incidents({ search, set }: ViewProps) {
       <OpsFilters filter={filter} set={set} />
       <div className="ops-columns">
         <div className="panel ops-list">
-          <Loaded query={pages} rows={8}>
+          <LoadedPages pages={pages} rows={8} empty={<Nothing filtered={filtered} clear={clear} />}>
             {(rows) =>
-              rows.length === 0 ? (
-                <Nothing filtered={filtered} clear={clear} />
-              ) : (
-                <>
-                  {byKind(rows).map((group) => (
-                    <KindGroup key={group.kind} group={group} filter={filter} search={search.toString()} />
-                  ))}
-                  <LoadMore pages={pages} />
-                </>
-              )
+              byKind(rows).map((group) => (
+                <KindGroup key={group.kind} group={group} filter={filter} search={search.toString()} />
+              ))
             }
-          </Loaded>
+          </LoadedPages>
         </div>
         <aside className="stack" aria-label="趋势和单位">
           <Aside counts={counts} unit={filter.unit} onUnit={(unit) => set({ unit })} />

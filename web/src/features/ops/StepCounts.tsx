@@ -5,7 +5,7 @@ import { Link } from "react-router";
 import { api, data } from "../../api/client";
 import { keys } from "../../api/keys";
 import { Loaded } from "../../components/Loaded";
-import { LoadMore } from "../../components/LoadMore";
+import { LoadedPages } from "../../components/LoadedList";
 import { CardTag } from "../../components/Tags";
 import { useFilters } from "../../components/useFilters";
 import { usePages } from "../../components/usePages";
@@ -59,30 +59,23 @@ function Standing(filter: { kind: string; step: string }) {
     data(api.GET("/api/v1/cases", { params: { query: { ...filter, ...compact({ after }), limit: 30 } } })),
   );
   return (
-    <Loaded query={pages} rows={3}>
-      {(rows) =>
-        rows.length === 0 ? (
-          <p className="muted">现在没有。</p>
-        ) : (
-          <>
-            <ul className="ops-standing">
-              {rows.map((c) => (
-                <li key={c.number}>
-                  <Link to={`/cases/${encodeURIComponent(c.number)}`}>{c.title}</Link>
-                  <span className="muted num">{c.number}</span>
-                  <CardTag card={c.card} />
-                  <span>
-                    {[c.next_who && `等 ${c.next_who}`, c.next_day && `${shortDay(c.next_day)}前`]
-                      .filter(Boolean)
-                      .join("，")}
-                  </span>
-                </li>
-              ))}
-            </ul>
-            <LoadMore pages={pages} />
-          </>
-        )
-      }
-    </Loaded>
+    <LoadedPages pages={pages} rows={3} empty={<p className="muted">现在没有。</p>}>
+      {(rows) => (
+        <ul className="ops-standing">
+          {rows.map((c) => (
+            <li key={c.number}>
+              <Link to={`/cases/${encodeURIComponent(c.number)}`}>{c.title}</Link>
+              <span className="muted num">{c.number}</span>
+              <CardTag card={c.card} />
+              <span>
+                {[c.next_who && `等 ${c.next_who}`, c.next_day && `${shortDay(c.next_day)}前`]
+                  .filter(Boolean)
+                  .join("，")}
+              </span>
+            </li>
+          ))}
+        </ul>
+      )}
+    </LoadedPages>
   );
 }

@@ -1,36 +1,17 @@
-import { BarChart } from "echarts/charts";
-import { GridComponent, LegendComponent, TooltipComponent } from "echarts/components";
-import { init, use } from "echarts/core";
-import { SVGRenderer } from "echarts/renderers";
-import { useEffect, useRef } from "react";
+import { useMemo } from "react";
 import type { IncidentDay } from "../../api/types";
 import { colors, fonts } from "../../app/theme";
+import { BarCanvas } from "../../components/BarCanvas";
 import { shortDay } from "../../lib/dates";
-
-use([BarChart, GridComponent, LegendComponent, TooltipComponent, SVGRenderer]);
 
 const height = 150;
 
 /** What came and what went on each day. The sums are in its label, for those who cannot see it. */
 export default function TrendChart({ days }: { days: IncidentDay[] }) {
-  const box = useRef<HTMLDivElement>(null);
-  useEffect(() => {
-    const element = box.current;
-    if (!element) {
-      return;
-    }
-    const chart = init(element, undefined, { renderer: "svg", height });
-    chart.setOption(optionOf(days));
-    const follow = new ResizeObserver(() => chart.resize());
-    follow.observe(element);
-    return () => {
-      follow.disconnect();
-      chart.dispose();
-    };
-  }, [days]);
+  const option = useMemo(() => optionOf(days), [days]);
   const sum = (of: (d: IncidentDay) => number) => days.reduce((n, d) => n + of(d), 0);
   const label = `近 ${days.length} 天新出现 ${sum((d) => d.opened)} 个问题，解决 ${sum((d) => d.ended)} 个`;
-  return <div ref={box} role="img" aria-label={label} style={{ height }} />;
+  return <BarCanvas option={option} label={label} height={height} />;
 }
 
 function optionOf(days: IncidentDay[]) {

@@ -3,7 +3,8 @@ import { useState } from "react";
 import { Link } from "react-router";
 import { errorMessage } from "../../api/errors";
 import type { SavedView } from "../../api/types";
-import { EmptyState, Loaded } from "../../components/Loaded";
+import { EmptyState } from "../../components/Loaded";
+import { LoadedList } from "../../components/LoadedList";
 import { fullUrl } from "../../lib/base";
 import { useDeleteView, useSaveView, useViews } from "./api";
 
@@ -59,19 +60,19 @@ function ViewList({ query, onClose }: { query: string; onClose: () => void }) {
         </Button>
       </form>
       {!query && <p className="muted">现在没有筛选条件。先筛选，再保存。</p>}
-      <Loaded query={views} rows={2}>
-        {(list) =>
-          list.length === 0 ? (
-            <EmptyState title="还没有保存的视图" hint="常用的筛选条件存成视图，一点就开，链接可以发给同事。" />
-          ) : (
-            <ul className="ops-views">
-              {list.map((v) => (
-                <ViewLine key={v.id} of={v} onClose={onClose} />
-              ))}
-            </ul>
-          )
-        }
-      </Loaded>
+      <LoadedList
+        query={views}
+        rows={2}
+        empty={<EmptyState title="还没有保存的视图" hint="常用的筛选条件存成视图，一点就开，链接可以发给同事。" />}
+      >
+        {(list) => (
+          <ul className="ops-views">
+            {list.map((v) => (
+              <ViewLine key={v.id} of={v} onClose={onClose} />
+            ))}
+          </ul>
+        )}
+      </LoadedList>
     </div>
   );
 }

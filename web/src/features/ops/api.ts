@@ -5,6 +5,7 @@ import { keys } from "../../api/keys";
 import { fetchAllPages } from "../../api/pages";
 import type { Incident, Remedy, RemedyOrder } from "../../api/types";
 import { useIdempotencyKey } from "../../api/useIdempotencyKey";
+import { useFormWrite, useWrite } from "../../api/useWrite";
 import { useMe } from "../../app/session";
 import { usePages } from "../../components/usePages";
 import { compact } from "../../lib/filters";
@@ -72,11 +73,7 @@ export function useOperates(): boolean {
 }
 
 export function useSweep() {
-  const client = useQueryClient();
-  return useMutation({
-    mutationFn: () => data(api.POST("/api/v1/incidents/sweep", { params: { header: once() } })),
-    onSettled: () => client.invalidateQueries({ queryKey: keys.incidents() }),
-  });
+  return useWrite(keys.incidents(), () => data(api.POST("/api/v1/incidents/sweep", { params: { header: once() } })));
 }
 
 export type IncidentAction =
@@ -85,29 +82,25 @@ export type IncidentAction =
 
 /** What is done about an incident itself. It is refused when somebody else was first; the page then shows what they did. */
 export function useIncidentAction(incident: Incident) {
-  const client = useQueryClient();
-  return useMutation({
-    mutationFn: (action: IncidentAction) => {
-      const params = { path: { id: incident.id }, header: once() };
-      const { version } = incident;
-      switch (action.what) {
-        case "acknowledge":
-          return api.POST("/api/v1/incidents/{id}/acknowledge", {
-            params,
-            body: { version, ...compact({ text: action.text }) },
-          });
-        case "assign":
-          return api.POST("/api/v1/incidents/{id}/assign", {
-            params,
-            body: { version, user: action.user, ...compact({ text: action.text }) },
-          });
-        case "comment":
-          return api.POST("/api/v1/incidents/{id}/comment", { params, body: { version, text: action.text } });
-        default:
-          return api.POST("/api/v1/incidents/{id}/resolve", { params, body: { version, text: action.text } });
-      }
-    },
-    onSettled: () => client.invalidateQueries({ queryKey: keys.incidents() }),
+  return useWrite(keys.incidents(), (action: IncidentAction) => {
+    const params = { path: { id: incident.id }, header: once() };
+    const { version } = incident;
+    switch (action.what) {
+      case "acknowledge":
+        return api.POST("/api/v1/incidents/{id}/acknowledge", {
+          params,
+          body: { version, ...compact({ text: action.text }) },
+        });
+      case "assign":
+        return api.POST("/api/v1/incidents/{id}/assign", {
+          params,
+          body: { version, user: action.user, ...compact({ text: action.text }) },
+        });
+      case "comment":
+        return api.POST("/api/v1/incidents/{id}/comment", { params, body: { version, text: action.text } });
+      default:
+        return api.POST("/api/v1/incidents/{id}/resolve", { params, body: { version, text: action.text } });
+    }
   });
 }
 
@@ -183,23 +176,18 @@ export function useView(id: string) {
 }
 
 export function useSaveView() {
-  const client = useQueryClient();
-  return useMutation({
-    mutationFn: ({ name, query }: { name: string; query: string }) =>
-      data(
-        api.PUT("/api/v1/views/{id}", {
-          params: { path: { id: newKey() }, header: once() },
-          body: { page, name, query },
-        }),
-      ),
-    onSuccess: () => client.invalidateQueries({ queryKey: keys.views(page) }),
-  });
+  return useFormWrite(keys.views(page), ({ name, query }: { name: string; query: string }) =>
+    data(
+      api.PUT("/api/v1/views/{id}", {
+        params: { path: { id: newKey() }, header: once() },
+        body: { page, name, query },
+      }),
+    ),
+  );
 }
 
 export function useDeleteView() {
-  const client = useQueryClient();
-  return useMutation({
-    mutationFn: (id: string) => api.DELETE("/api/v1/views/{id}", { params: { path: { id }, header: once() } }),
-    onSuccess: () => client.invalidateQueries({ queryKey: keys.views(page) }),
-  });
+  return useFormWrite(keys.views(page), (id: string) =>
+    api.DELETE("/api/v1/views/{id}", { params: { path: { id }, header: once() } }),
+  );
 }

@@ -1,7 +1,8 @@
-import { Alert, AutoComplete, Button, Input } from "antd";
+import { Alert, AutoComplete, Button } from "antd";
 import { useState } from "react";
 import { errorMessage } from "../../api/errors";
 import { Field } from "../../components/Field";
+import { InputField } from "../../components/InputField";
 import { voterNumber } from "../../lib/votes";
 import { setAside, usePollWrite } from "./api";
 
@@ -33,11 +34,7 @@ export function AsideForm({ number }: { number: string }) {
         }}
       >
         <p className="muted">收到而不能计入的票，写明原因。监票人看得到，张数随结果公布。</p>
-        <Field label="不计入的是几号">
-          {(id) => (
-            <Input id={id} value={no} inputMode="numeric" maxLength={20} onChange={(e) => setNo(e.target.value)} />
-          )}
-        </Field>
+        <InputField label="不计入的是几号" value={no} inputMode="numeric" maxLength={20} onChange={setNo} />
         <Field label="原因">
           {(id) => (
             <AutoComplete

@@ -4,7 +4,8 @@ import { errorMessage } from "../../api/errors";
 import type { Attachment, Board } from "../../api/types";
 import { attachmentUrl } from "../../api/upload";
 import { useMe } from "../../app/session";
-import { Field } from "../../components/Field";
+import { InputField } from "../../components/InputField";
+import { PlainTable } from "../../components/PlainTable";
 import { Uploads } from "../../components/Uploads";
 import { useFilters } from "../../components/useFilters";
 import { choiceLabels, grouped, headUnit, parseArea, squareMetres } from "../../lib/votes";
@@ -120,45 +121,35 @@ function CertifiedForm({ board: { poll, turnout }, onDone }: { board: Board; onD
       }}
     >
       <div className="form-pair">
-        <Field label="平台">
-          {(id) => <Input id={id} value={platform} maxLength={100} onChange={(e) => setPlatform(e.target.value)} />}
-        </Field>
-        <Field label="证书编号">
-          {(id) => <Input id={id} value={document} maxLength={100} onChange={(e) => setDocument(e.target.value)} />}
-        </Field>
+        <InputField label="平台" value={platform} maxLength={100} onChange={setPlatform} />
+        <InputField label="证书编号" value={document} maxLength={100} onChange={setDocument} />
       </div>
-      <table className="plain-table certified-table">
-        <caption className="visually-hidden">认证的票数</caption>
-        <thead>
-          <tr>
-            <th scope="col">选择</th>
-            <th scope="col">{headUnit(poll.options.counting) === "户" ? "户数" : "人数"}</th>
-            {owner && <th scope="col">面积（平方米）</th>}
+      <PlainTable
+        className="plain-table certified-table"
+        caption="认证的票数"
+        titles={["选择", headUnit(poll.options.counting) === "户" ? "户数" : "人数", owner && "面积（平方米）"]}
+      >
+        {choices.map((k) => (
+          <tr key={k}>
+            <th scope="row">{choiceLabels[k]}</th>
+            {(owner ? ["heads", "area"] : ["heads"]).map((m) => (
+              <td key={m}>
+                <Input
+                  aria-label={`${choiceLabels[k]}${m === "area" ? "面积" : "票数"}`}
+                  inputMode="decimal"
+                  value={text[`${k}.${m}`] ?? ""}
+                  onChange={(e) => setText({ ...text, [`${k}.${m}`]: e.target.value })}
+                />
+              </td>
+            ))}
           </tr>
-        </thead>
-        <tbody>
-          {choices.map((k) => (
-            <tr key={k}>
-              <th scope="row">{choiceLabels[k]}</th>
-              {(owner ? ["heads", "area"] : ["heads"]).map((m) => (
-                <td key={m}>
-                  <Input
-                    aria-label={`${choiceLabels[k]}${m === "area" ? "面积" : "票数"}`}
-                    inputMode="decimal"
-                    value={text[`${k}.${m}`] ?? ""}
-                    onChange={(e) => setText({ ...text, [`${k}.${m}`]: e.target.value })}
-                  />
-                </td>
-              ))}
-            </tr>
-          ))}
-          <tr>
-            <th scope="row">清册总数</th>
-            <td className="num">{grouped(turnout.all.heads)}</td>
-            {owner && <td className="num">{squareMetres(turnout.all.area)}</td>}
-          </tr>
-        </tbody>
-      </table>
+        ))}
+        <tr>
+          <th scope="row">清册总数</th>
+          <td className="num">{grouped(turnout.all.heads)}</td>
+          {owner && <td className="num">{squareMetres(turnout.all.area)}</td>}
+        </tr>
+      </PlainTable>
       {!second && (
         <div>
           <p id="certified-file">认证文件</p>

@@ -1,7 +1,6 @@
-import { Select } from "antd";
 import { useState } from "react";
 import type { Attachment, DoorView } from "../../api/types";
-import { Field } from "../../components/Field";
+import { ChoiceField } from "../../components/ChoiceField";
 import { Uploads } from "../../components/Uploads";
 import { choiceLabels, groupedCode } from "../../lib/votes";
 import { enterDoor } from "./api";
@@ -44,20 +43,16 @@ export function DoorForm({ door }: { door: DoorView }) {
       }}
     >
       <p>选择以前，请告诉本人：{door.told}</p>
-      <Field label="见证人">
-        {(id) => (
-          <Select
-            id={id}
-            value={witness ?? null}
-            onChange={setWitness}
-            options={options}
-            virtual={false}
-            showSearch={{ optionFilterProp: "label" }}
-            notFoundContent="没有这个人。请组织者把他加到入户人员里"
-            style={{ width: "100%" }}
-          />
-        )}
-      </Field>
+      <ChoiceField
+        label="见证人"
+        value={witness ?? null}
+        onChange={setWitness}
+        options={options}
+        virtual={false}
+        showSearch={{ optionFilterProp: "label" }}
+        notFoundContent="没有这个人。请组织者把他加到入户人员里"
+        style={{ width: "100%" }}
+      />
       <div>
         <p id="door-photo">签名表决票的照片</p>
         <Uploads value={photos} onChange={setPhotos} onBusy={setBusy} labelledBy="door-photo" />

@@ -1,10 +1,10 @@
-import { Alert, Button, Input, type InputRef } from "antd";
+import { Alert, Button, type InputRef } from "antd";
 import { type ReactNode, type Ref, useImperativeHandle, useRef, useState } from "react";
 import type { idempotent } from "../../api/client";
 import { ApiError, errorMessage } from "../../api/errors";
 import type { Attachment, Choice, Poll } from "../../api/types";
 import { useIdempotencyKey } from "../../api/useIdempotencyKey";
-import { Field } from "../../components/Field";
+import { InputField } from "../../components/InputField";
 import { Uploads } from "../../components/Uploads";
 import { voterNumber } from "../../lib/votes";
 import { usePollWrite } from "./api";
@@ -132,36 +132,35 @@ export function EntryForm<R>({ ref, poll, name, title, hint, action, missing, bu
           void submit();
         }}
       >
-        <Field label="票号">
-          {(id) => (
-            <Input
-              id={id}
-              ref={number}
-              value={no}
-              inputMode="numeric"
-              autoComplete="off"
-              maxLength={60}
-              aria-describedby={`${name}-hint`}
-              onChange={(e) => setNo(e.target.value)}
-              onKeyDown={(e) => {
-                // Enter in the number goes on to the choice; in the choice it sends.
-                if (e.key === "Enter" && no.trim() && !choice) {
-                  e.preventDefault();
-                  choices.current?.focus();
-                }
-              }}
-            />
-          )}
-        </Field>
+        <InputField
+          label="票号"
+          ref={number}
+          value={no}
+          inputMode="numeric"
+          autoComplete="off"
+          maxLength={60}
+          aria-describedby={`${name}-hint`}
+          onChange={setNo}
+          onKeyDown={(e) => {
+            // Enter in the number goes on to the choice; in the choice it sends.
+            if (e.key === "Enter" && no.trim() && !choice) {
+              e.preventDefault();
+              choices.current?.focus();
+            }
+          }}
+        />
         <ChoiceKeys name={name} ref={choices} value={choice} onChange={setChoice} />
         {children}
         {poll.proxies > 0 && (
           <details open={proxy.trim() || mandate.length > 0 ? true : undefined}>
             <summary>受托代投</summary>
             <div className="stack details-body">
-              <Field label={`受托人（票号或姓名），一人最多代 ${poll.proxies} 票`}>
-                {(id) => <Input id={id} value={proxy} maxLength={50} onChange={(e) => setProxy(e.target.value)} />}
-              </Field>
+              <InputField
+                label={`受托人（票号或姓名），一人最多代 ${poll.proxies} 票`}
+                value={proxy}
+                maxLength={50}
+                onChange={setProxy}
+              />
               <div>
                 <p id={`${name}-mandate`}>委托书</p>
                 <Uploads value={mandate} onChange={setMandate} onBusy={setBusyMandate} labelledBy={`${name}-mandate`} />
@@ -185,11 +184,12 @@ export function EntryForm<R>({ ref, poll, name, title, hint, action, missing, bu
           <details>
             <summary>收到的时间：{received ? received.replace("T", " ") : "截止以前"}</summary>
             <div className="details-body">
-              <Field label="票上记有收到时间的，可以填上">
-                {(id) => (
-                  <Input id={id} type="datetime-local" value={received} onChange={(e) => setReceived(e.target.value)} />
-                )}
-              </Field>
+              <InputField
+                label="票上记有收到时间的，可以填上"
+                type="datetime-local"
+                value={received}
+                onChange={setReceived}
+              />
             </div>
           </details>
         )}

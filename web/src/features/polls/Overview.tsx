@@ -4,6 +4,7 @@ import { Link } from "react-router";
 import type { Board } from "../../api/types";
 import { AccessLog } from "../../components/AccessLog";
 import { EmptyState } from "../../components/Loaded";
+import { PlainTable } from "../../components/PlainTable";
 import { withBase } from "../../lib/base";
 import { moment } from "../../lib/dates";
 import { amount, formatBuilding, grouped, percentFloor, pollKindLabels, squareMetres } from "../../lib/votes";
@@ -97,41 +98,31 @@ function Turnout({ board }: { board: Board }) {
       <details>
         <summary>以表格查看</summary>
         <div className="table-scroll">
-          <table className="plain-table wide-table">
-            <caption className="visually-hidden">各楼参与情况</caption>
-            <thead>
-              <tr>
-                <th scope="col">楼</th>
-                <th scope="col">已表决／应表决</th>
-                <th scope="col">参与率</th>
-                {area && <th scope="col">面积（平方米）</th>}
-                {totals && <th scope="col">同意／不同意／弃权</th>}
-              </tr>
-            </thead>
-            <tbody>
-              {cells.map((c) => (
-                <tr key={c.building}>
-                  <th scope="row">{formatBuilding(c.building)}</th>
+          <PlainTable
+            className="plain-table wide-table"
+            caption="各楼参与情况"
+            titles={["楼", "已表决／应表决", "参与率", area && "面积（平方米）", totals && "同意／不同意／弃权"]}
+          >
+            {cells.map((c) => (
+              <tr key={c.building}>
+                <th scope="row">{formatBuilding(c.building)}</th>
+                <td className="num">
+                  {grouped(c.cast.heads)}/{grouped(c.all.heads)}
+                </td>
+                <td className="num">{percentFloor(c.cast.heads, c.all.heads)}</td>
+                {area && (
                   <td className="num">
-                    {grouped(c.cast.heads)}/{grouped(c.all.heads)}
+                    {squareMetres(c.cast.area)}/{squareMetres(c.all.area)}
                   </td>
-                  <td className="num">{percentFloor(c.cast.heads, c.all.heads)}</td>
-                  {area && (
-                    <td className="num">
-                      {squareMetres(c.cast.area)}/{squareMetres(c.all.area)}
-                    </td>
-                  )}
-                  {totals && (
-                    <td className="num">
-                      {c.quiet
-                        ? "不显示"
-                        : `${grouped(c.yes.heads)}/${grouped(c.no.heads)}/${grouped(c.abstain.heads)}`}
-                    </td>
-                  )}
-                </tr>
-              ))}
-            </tbody>
-          </table>
+                )}
+                {totals && (
+                  <td className="num">
+                    {c.quiet ? "不显示" : `${grouped(c.yes.heads)}/${grouped(c.no.heads)}/${grouped(c.abstain.heads)}`}
+                  </td>
+                )}
+              </tr>
+            ))}
+          </PlainTable>
         </div>
       </details>
     </>

@@ -2,10 +2,9 @@ import { Select, Table, type TableColumnsType } from "antd";
 import { Link } from "react-router";
 import type { PollRow } from "../../api/types";
 import { ExportButton } from "../../components/ExportButton";
+import { TextFilter, UnitFilter } from "../../components/Filters";
 import { ListPage } from "../../components/ListPage";
-import { SearchField } from "../../components/SearchField";
 import { DueTag } from "../../components/Tags";
-import { UnitSelect } from "../../components/UnitSelect";
 import { useFilters } from "../../components/useFilters";
 import { dayOf, lastDay, shortDay } from "../../lib/dates";
 import { compact, oneOf } from "../../lib/filters";
@@ -34,13 +33,7 @@ export function Component() {
       widen="编号要写完整，小区或事项写其中几个字即可。"
       filters={
         <>
-          <SearchField
-            value={filter.text ?? ""}
-            onSearch={(text) => set({ text })}
-            placeholder="编号、小区、事项"
-            label="按文字查找"
-            width={212}
-          />
+          <TextFilter placeholder="编号、小区、事项" width={212} />
           <Select
             aria-label="状态"
             allowClear
@@ -50,13 +43,7 @@ export function Component() {
             style={{ width: 150 }}
             options={Object.entries(pollStates).map(([value, [label]]) => ({ value, label }))}
           />
-          <UnitSelect
-            label="组织单位"
-            placeholder="组织单位"
-            value={filter.unit}
-            onChange={(unit) => set({ unit })}
-            width={170}
-          />
+          <UnitFilter label="组织单位" width={170} />
         </>
       }
     >

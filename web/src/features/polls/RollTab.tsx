@@ -4,6 +4,7 @@ import type { Board, RollVersion } from "../../api/types";
 import { EmptyState, Loaded } from "../../components/Loaded";
 import { LoadMore } from "../../components/LoadMore";
 import { Retention } from "../../components/Retention";
+import { PlainTable } from "../../components/PlainTable";
 import { moment } from "../../lib/dates";
 import { grouped, squareMetres } from "../../lib/votes";
 import { useRoll, useRollLines } from "./api";
@@ -102,44 +103,36 @@ function Lines({ number, version, area }: { number: string; version: number; are
       {(lines) => (
         <>
           <div className="table-scroll">
-            <table className="plain-table card-table">
-              <caption className="visually-hidden">清册第 {version} 版</caption>
-              <thead>
-                <tr>
-                  <th scope="col">编号</th>
-                  <th scope="col">姓名</th>
-                  <th scope="col">证件</th>
-                  {area && <th scope="col">面积（平方米）</th>}
-                  <th scope="col">备注</th>
-                </tr>
-              </thead>
-              <tbody>
-                {lines.map((l) => (
-                  <tr key={l.code}>
-                    <th scope="row" className="num">
-                      {l.code}
-                    </th>
-                    <td>{l.owners.map((o) => `${o.name}${o.den ? `（${o.num}/${o.den}）` : ""}`).join("、")}</td>
-                    <td className="num">{l.owners.map((o) => o.id).join("、")}</td>
-                    {area && (
-                      <td className="num">
-                        {squareMetres(l.area ?? 0)} <span className="only-card">平方米</span>
-                      </td>
-                    )}
-                    <td>
-                      {[
-                        l.developer && "开发商",
-                        l.voter && `推选 ${l.voter} 表决`,
-                        l.guardian && `监护人 ${l.guardian}`,
-                        l.buyer && `同一买受人 ${l.buyer}`,
-                      ]
-                        .filter(Boolean)
-                        .join("；")}
+            <PlainTable
+              className="plain-table card-table"
+              caption={`清册第 ${version} 版`}
+              titles={["编号", "姓名", "证件", area && "面积（平方米）", "备注"]}
+            >
+              {lines.map((l) => (
+                <tr key={l.code}>
+                  <th scope="row" className="num">
+                    {l.code}
+                  </th>
+                  <td>{l.owners.map((o) => `${o.name}${o.den ? `（${o.num}/${o.den}）` : ""}`).join("、")}</td>
+                  <td className="num">{l.owners.map((o) => o.id).join("、")}</td>
+                  {area && (
+                    <td className="num">
+                      {squareMetres(l.area ?? 0)} <span className="only-card">平方米</span>
                     </td>
-                  </tr>
-                ))}
-              </tbody>
-            </table>
+                  )}
+                  <td>
+                    {[
+                      l.developer && "开发商",
+                      l.voter && `推选 ${l.voter} 表决`,
+                      l.guardian && `监护人 ${l.guardian}`,
+                      l.buyer && `同一买受人 ${l.buyer}`,
+                    ]
+                      .filter(Boolean)
+                      .join("；")}
+                  </td>
+                </tr>
+              ))}
+            </PlainTable>
           </div>
           <LoadMore pages={pages} />
         </>

@@ -1,41 +1,22 @@
-import { BarChart } from "echarts/charts";
-import { GridComponent, LegendComponent, TooltipComponent } from "echarts/components";
-import { init, use } from "echarts/core";
-import { SVGRenderer } from "echarts/renderers";
-import { useEffect, useRef } from "react";
+import { useMemo } from "react";
 import type { Cell } from "../../api/types";
 import { colors, fonts } from "../../app/theme";
+import { BarCanvas } from "../../components/BarCanvas";
 import { formatBuilding, percentFloor } from "../../lib/votes";
-
-use([BarChart, GridComponent, LegendComponent, TooltipComponent, SVGRenderer]);
 
 const row = 34;
 
 /** A bar chart of turnout by building, with the same data in a table for screen readers. */
 export default function TurnoutChart({ cells, open }: { cells: Cell[]; open: boolean }) {
-  const box = useRef<HTMLDivElement>(null);
   const height = cells.length * row + 70;
-  useEffect(() => {
-    const element = box.current;
-    if (!element) {
-      return;
-    }
-    const chart = init(element, undefined, { renderer: "svg", height });
-    chart.setOption(optionOf(cells, open));
-    const follow = new ResizeObserver(() => chart.resize());
-    follow.observe(element);
-    return () => {
-      follow.disconnect();
-      chart.dispose();
-    };
-  }, [cells, open, height]);
+  const option = useMemo(() => optionOf(cells, open), [cells, open]);
   const least = [...cells].sort((a, b) => a.cast.heads * b.all.heads - b.cast.heads * a.all.heads)[0];
   const label = `各楼参与情况，共 ${cells.length} 组${
     least
       ? `，参与率最低的是 ${formatBuilding(least.building)}，${percentFloor(least.cast.heads, least.all.heads)}`
       : ""
   }`;
-  return <div ref={box} role="img" aria-label={label} style={{ height }} />;
+  return <BarCanvas option={option} label={label} height={height} />;
 }
 
 const palette: Record<string, string> = {

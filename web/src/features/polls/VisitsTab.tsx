@@ -2,9 +2,10 @@ import { Alert, App, Button, Checkbox, Input } from "antd";
 import { Link } from "react-router";
 import { errorMessage } from "../../api/errors";
 import type { Board, Voter } from "../../api/types";
-import { EmptyState, Loaded } from "../../components/Loaded";
-import { LoadMore } from "../../components/LoadMore";
-import { SearchField } from "../../components/SearchField";
+import { TextFilter } from "../../components/Filters";
+import { EmptyState } from "../../components/Loaded";
+import { LoadedPages } from "../../components/LoadedList";
+import { PlainTable } from "../../components/PlainTable";
 import { useFilters } from "../../components/useFilters";
 import { compact } from "../../lib/filters";
 import { channelLabels, choiceLabels, formatSpeaker, grouped, headUnit, squareMetres } from "../../lib/votes";
@@ -38,13 +39,7 @@ export function VisitsTab({ board }: { board: Board }) {
           onPressEnter={(e) => set({ building: e.currentTarget.value.trim() || undefined })}
           onBlur={(e) => set({ building: e.currentTarget.value.trim() || undefined })}
         />
-        <SearchField
-          value={filter.text ?? ""}
-          onSearch={(text) => set({ text })}
-          placeholder="地址、姓名、房号"
-          label="按文字查找"
-          width={200}
-        />
+        <TextFilter placeholder="地址、姓名、房号" width={200} />
         <Checkbox checked={all} onChange={(e) => set({ all: e.target.checked ? "1" : undefined })}>
           也显示已表决的
         </Checkbox>
@@ -89,52 +84,42 @@ function List({ board, filter }: { board: Board; filter: { building?: string; te
   const narrowed = Boolean(filter.building || filter.text);
   return (
     <section className="panel" aria-label="走访名单">
-      <Loaded query={pages} rows={6}>
-        {(voters) =>
-          voters.length === 0 ? (
-            <EmptyState
-              title={narrowed ? "没有符合条件的人家" : poll.frozen ? "都已经表决" : "清册还没有确定"}
-              hint={
-                narrowed
-                  ? "可以清除楼号和文字后再看。"
-                  : poll.frozen
-                    ? "没有需要走访的人家。"
-                    : "清册确定后，还没有表决的人家按楼列在这里。"
-              }
-            />
-          ) : (
-            <>
-              <div className="table-scroll">
-                <table className="plain-table card-table visits">
-                  <caption className="visually-hidden">走访名单</caption>
-                  <thead>
-                    <tr>
-                      <th scope="col">票号</th>
-                      <th scope="col">地址</th>
-                      <th scope="col">姓名</th>
-                      <th scope="col">联系电话</th>
-                      {poll.options.counting === "owner" && <th scope="col">面积</th>}
-                      <th scope="col">情况</th>
-                    </tr>
-                  </thead>
-                  <tbody>
-                    {voters.map((v) => (
-                      <Row
-                        key={v.no}
-                        of={v}
-                        number={poll.number}
-                        area={poll.options.counting === "owner"}
-                        enter={may.enter && !poll.entering}
-                      />
-                    ))}
-                  </tbody>
-                </table>
-              </div>
-              <LoadMore pages={pages} />
-            </>
-          )
+      <LoadedPages
+        pages={pages}
+        rows={6}
+        empty={
+          <EmptyState
+            title={narrowed ? "没有符合条件的人家" : poll.frozen ? "都已经表决" : "清册还没有确定"}
+            hint={
+              narrowed
+                ? "可以清除楼号和文字后再看。"
+                : poll.frozen
+                  ? "没有需要走访的人家。"
+                  : "清册确定后，还没有表决的人家按楼列在这里。"
+            }
+          />
         }
-      </Loaded>
+      >
+        {(voters) => (
+          <div className="table-scroll">
+            <PlainTable
+              className="plain-table card-table visits"
+              caption="走访名单"
+              titles={["票号", "地址", "姓名", "联系电话", poll.options.counting === "owner" && "面积", "情况"]}
+            >
+              {voters.map((v) => (
+                <Row
+                  key={v.no}
+                  of={v}
+                  number={poll.number}
+                  area={poll.options.counting === "owner"}
+                  enter={may.enter && !poll.entering}
+                />
+              ))}
+            </PlainTable>
+          </div>
+        )}
+      </LoadedPages>
     </section>
   );
 }

@@ -1,8 +1,7 @@
-import { Input } from "antd";
 import { useEffect, useState } from "react";
 import { errorMessage } from "../../api/errors";
 import type { Board } from "../../api/types";
-import { Field } from "../../components/Field";
+import { InputField } from "../../components/InputField";
 import { longDay } from "../../lib/dates";
 import { chooseDays, usePollWrite } from "./api";
 
@@ -28,14 +27,8 @@ export function VotingDays({ number, days }: { number: string; days: Days }) {
       </summary>
       <div className="stack details-body">
         <p className="muted">最早{longDay(days.earliest)}开始。本地规定或者议事规则对天数有要求的，从其规定。</p>
-        <Field label="第一天">
-          {(id) => (
-            <Input id={id} type="date" min={days.earliest} value={first} onChange={(e) => setFirst(e.target.value)} />
-          )}
-        </Field>
-        <Field label="最后一天">
-          {(id) => <Input id={id} type="date" min={first} value={last} onChange={(e) => setLast(e.target.value)} />}
-        </Field>
+        <InputField label="第一天" type="date" min={days.earliest} value={first} onChange={setFirst} />
+        <InputField label="最后一天" type="date" min={first} value={last} onChange={setLast} />
         {save.error && <p role="alert">{errorMessage(save.error)}公告仍用上面的日期。</p>}
       </div>
     </details>

@@ -1,5 +1,6 @@
 import { AutoComplete } from "antd";
-import { useEffect, useState } from "react";
+import { useState } from "react";
+import { useDebounced } from "../../lib/useDebounced";
 import { useNames } from "./api";
 
 interface Props {
@@ -22,11 +23,7 @@ const longestSearch = 100;
 /** A text field that suggests the names in a register. Any other can be typed, also while no suggestion comes. */
 export function NameInput({ register, value, onChange, onBlur, ...control }: Props) {
   const [entered, setEntered] = useState(false);
-  const [asked, setAsked] = useState(value);
-  useEffect(() => {
-    const timer = window.setTimeout(() => setAsked(value), typingPause);
-    return () => window.clearTimeout(timer);
-  }, [value]);
+  const asked = useDebounced(value, typingPause);
   const names = useNames(register, [...asked].slice(0, longestSearch).join(""), entered).data ?? [];
   return (
     <AutoComplete

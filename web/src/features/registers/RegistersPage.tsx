@@ -1,11 +1,11 @@
 import { DownloadOutlined } from "@ant-design/icons";
 import { Button, Select, Tabs } from "antd";
 import { useCallback, useState } from "react";
+import { UnitFilter } from "../../components/Filters";
 import { EmptyState, Loaded } from "../../components/Loaded";
-import { LoadMore } from "../../components/LoadMore";
+import { LoadedPages } from "../../components/LoadedList";
 import { PageHead } from "../../components/PageHead";
 import { SearchField } from "../../components/SearchField";
-import { UnitSelect } from "../../components/UnitSelect";
 import { useFilters } from "../../components/useFilters";
 import { useUnitName } from "../../components/useUnitName";
 import { compact } from "../../lib/filters";
@@ -87,13 +87,7 @@ function Rows({ district, of: register }: { district: string; of: Register }) {
           value={filter.text ?? ""}
           onSearch={onSearch}
         />
-        <UnitSelect
-          label="记入单位（含下级）"
-          placeholder="全部单位"
-          value={filter.unit}
-          onChange={(unit) => set({ unit })}
-          width={170}
-        />
+        <UnitFilter label="记入单位（含下级）" placeholder="全部单位" width={170} />
         {register.states.length > 0 && (
           <Select
             aria-label="状态"
@@ -113,22 +107,19 @@ function Rows({ district, of: register }: { district: string; of: Register }) {
         </Button>
       </search>
       <div className="panel">
-        <Loaded query={pages} rows={8}>
-          {(rows) =>
-            rows.length === 0 ? (
-              <EmptyState
-                title="没有符合条件的记录"
-                hint="可以少输几个字，或者选上一级的单位。"
-                action={<Button onClick={() => set(unfiltered)}>清除筛选</Button>}
-              />
-            ) : (
-              <>
-                <RowTable of={register} rows={rows} onOpen={(id) => set({ register: register.title, row: id })} />
-                <LoadMore pages={pages} />
-              </>
-            )
+        <LoadedPages
+          pages={pages}
+          rows={8}
+          empty={
+            <EmptyState
+              title="没有符合条件的记录"
+              hint="可以少输几个字，或者选上一级的单位。"
+              action={<Button onClick={() => set(unfiltered)}>清除筛选</Button>}
+            />
           }
-        </Loaded>
+        >
+          {(rows) => <RowTable of={register} rows={rows} onOpen={(id) => set({ register: register.title, row: id })} />}
+        </LoadedPages>
       </div>
       {row && <RowDrawer district={district} of={register} id={row} onClose={() => set({ row: undefined })} />}
     </div>

@@ -4,10 +4,10 @@ import dayjs from "dayjs";
 import type { Performance } from "../../api/types";
 import { useToday } from "../../app/now";
 import { Columns } from "../../components/Columns";
+import { UnitFilter } from "../../components/Filters";
 import { HandbookLink } from "../../components/HandbookLink";
 import { EmptyState, Loaded } from "../../components/Loaded";
 import { PageHead } from "../../components/PageHead";
-import { UnitSelect } from "../../components/UnitSelect";
 import { useFilters } from "../../components/useFilters";
 import { compact } from "../../lib/filters";
 import { useProcedures } from "../launch/api";
@@ -74,13 +74,7 @@ function Filters({ filter, set }: FiltersProps) {
           ...(kinds.data ?? []).map((k) => ({ value: k.kind, label: k.name })),
         ]}
       />
-      <UnitSelect
-        label="单位（含下级）"
-        placeholder="全部单位"
-        value={filter.unit}
-        onChange={(unit) => set({ unit })}
-        width={200}
-      />
+      <UnitFilter label="单位（含下级）" placeholder="全部单位" />
     </search>
   );
 }

@@ -1,19 +1,34 @@
-import { Table, type TableColumnsType } from "antd";
-import type { ReactNode } from "react";
+import { Table, type TableColumnsType, type TableProps } from "antd";
 import type { Figures, KindFigures, MonthFigures, StageFigures, UnitFigures, WaitFigures } from "../../api/types";
 import { EmptyState } from "../../components/Loaded";
 import { Folded } from "./Folded";
 import { byStreet, cards, mostly, share, took } from "./figures";
 
 interface Row {
+  key: string;
+  title: string;
+  /** Below the title. */
+  sub?: string;
   figures: Figures;
+  /** What is overdue now. */
+  late?: string;
 }
 
 /** What every row of figures shows; of nothing there are none. */
-function columns<T extends Row>(late?: (row: T) => string): TableColumnsType<T> {
+function columns<T extends Row>(heading: string): TableColumnsType<T> {
   const number = (key: "median" | "p90" | "longest") => (_: unknown, r: T) =>
     r.figures.count === 0 ? "—" : took(r.figures[key]);
   return [
+    {
+      title: heading,
+      key: "title",
+      render: (_, r) => (
+        <>
+          {r.title}
+          {r.sub && <span className="report-sub">{r.sub}</span>}
+        </>
+      ),
+    },
     { title: "办理（次）", key: "count", width: 92, align: "right", render: (_, r) => r.figures.count },
     { title: "中位数", key: "median", width: 84, align: "right", render: number("median") },
     { title: "九成以内", key: "p90", width: 84, align: "right", render: number("p90") },
@@ -25,7 +40,7 @@ function columns<T extends Row>(late?: (row: T) => string): TableColumnsType<T> 
       render: (_, r) => (
         <>
           {share(r.figures.late, r.figures.dated, r.figures.late_percent)}
-          {late?.(r) && <span className="report-sub">{late(r)}</span>}
+          {r.late && <span className="report-sub">{r.late}</span>}
         </>
       ),
     },
@@ -41,7 +56,7 @@ function columns<T extends Row>(late?: (row: T) => string): TableColumnsType<T> 
 }
 
 /** The same on a narrow screen: each row is a card. */
-function Cards({ rows }: { rows: { key: string; title: ReactNode; sub?: string; figures: Figures; late?: string }[] }) {
+function Cards({ rows }: { rows: Row[] }) {
   return (
     <ul className="report-cards only-narrow">
       {rows.map(({ key, title, sub, figures: f, late }) => (
@@ -61,6 +76,30 @@ function Cards({ rows }: { rows: { key: string; title: ReactNode; sub?: string; 
   );
 }
 
+interface Props<T> {
+  /** Of the first column. */
+  heading: string;
+  rows: T[];
+  expandable?: TableProps<T>["expandable"];
+}
+
+/** Rows of figures: a table on a wide screen, and cards on a narrow one. */
+function FigureTable<T extends Row>({ heading, rows, expandable }: Props<T>) {
+  return (
+    <>
+      <Table<T>
+        className="num only-wide"
+        dataSource={rows}
+        pagination={false}
+        size="small"
+        expandable={expandable}
+        columns={columns<T>(heading)}
+      />
+      <Cards rows={rows} />
+    </>
+  );
+}
+
 const overdue = (u: UnitFigures) => (u.overdue_now > 0 ? `此刻超期未办 ${u.overdue_now} 项` : "");
 
 const period = (s: StageFigures) =>
@@ -68,35 +107,16 @@ const period = (s: StageFigures) =>
 
 /** Each stage, and each unit in it. */
 export function StageTable({ of: k }: { of: KindFigures }) {
-  const rows = k.stages.filter((s) => s.figures.count > 0);
+  const stages = k.stages.filter((s) => s.figures.count > 0);
   return (
-    <>
-      <Table<StageFigures>
-        className="num only-wide"
-        rowKey="stage"
-        dataSource={rows}
-        pagination={false}
-        size="small"
-        expandable={{
-          rowExpandable: (s) => s.units.length > 0,
-          expandedRowRender: (s) => <UnitTable rows={s.units} />,
-        }}
-        columns={[
-          {
-            title: "环节（工作日）",
-            key: "title",
-            render: (_, s) => (
-              <>
-                {s.title}
-                <span className="report-sub">{period(s)}</span>
-              </>
-            ),
-          },
-          ...columns<StageFigures>(),
-        ]}
-      />
-      <Cards rows={rows.map((s) => ({ key: s.stage, title: s.title, sub: period(s), figures: s.figures }))} />
-    </>
+    <FigureTable
+      heading="环节（工作日）"
+      rows={stages.map((s) => ({ key: s.stage, title: s.title, sub: period(s), figures: s.figures, units: s.units }))}
+      expandable={{
+        rowExpandable: (s) => s.units.length > 0,
+        expandedRowRender: (s) => <UnitTable rows={s.units} />,
+      }}
+    />
   );
 }
 
@@ -141,70 +161,19 @@ function UnitGroup({ title, rows, open }: { title: string; rows: UnitFigures[]; 
 }
 
 function UnitRows({ rows }: { rows: UnitFigures[] }) {
-  return (
-    <>
-      <Table<UnitFigures>
-        className="num only-wide"
-        rowKey="unit"
-        dataSource={rows}
-        pagination={false}
-        size="small"
-        columns={[
-          {
-            title: "单位（工作日）",
-            key: "name",
-            render: (_, u) => (
-              <>
-                {u.name}
-                {u.above && <span className="report-sub">{u.above}</span>}
-              </>
-            ),
-          },
-          ...columns<UnitFigures>(overdue),
-        ]}
-      />
-      <Cards
-        rows={rows.map((u) => ({ key: u.unit, title: u.name, sub: u.above, figures: u.figures, late: overdue(u) }))}
-      />
-    </>
-  );
+  const units = rows.map((u) => ({ key: u.unit, title: u.name, sub: u.above, figures: u.figures, late: overdue(u) }));
+  return <FigureTable heading="单位（工作日）" rows={units} />;
 }
 
 /** The course of the months: a line for each. */
 export function MonthTable({ rows }: { rows: MonthFigures[] }) {
-  const name = (m: MonthFigures) => `${m.month.slice(0, 4)}年${Number(m.month.slice(5))}月`;
-  return (
-    <>
-      <Table<MonthFigures>
-        className="num only-wide"
-        rowKey="month"
-        dataSource={rows}
-        pagination={false}
-        size="small"
-        columns={[
-          {
-            title: "月份",
-            key: "month",
-            render: (_, m) => (
-              <>
-                {name(m)}
-                {m.cases > 0 && <span className="report-sub">涉及 {m.cases} 件办件</span>}
-              </>
-            ),
-          },
-          ...columns<MonthFigures>(),
-        ]}
-      />
-      <Cards
-        rows={rows.map((m) => ({
-          key: m.month,
-          title: name(m),
-          sub: m.cases > 0 ? `涉及 ${m.cases} 件办件` : undefined,
-          figures: m.figures,
-        }))}
-      />
-    </>
-  );
+  const months = rows.map((m) => ({
+    key: m.month,
+    title: `${m.month.slice(0, 4)}年${Number(m.month.slice(5))}月`,
+    sub: m.cases > 0 ? `涉及 ${m.cases} 件办件` : undefined,
+    figures: m.figures,
+  }));
+  return <FigureTable heading="月份" rows={months} />;
 }
 
 export function WaitTable({ rows }: { rows: WaitFigures[] }) {

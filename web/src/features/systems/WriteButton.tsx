@@ -1,5 +1,5 @@
 import { Button, Popconfirm } from "antd";
-import { useWrite } from "./api";
+import { useSystemWrite } from "./api";
 
 interface Props {
   label: string;
@@ -12,7 +12,7 @@ interface Props {
 
 /** A small button that makes one write. */
 export function WriteButton({ label, write, confirm, danger }: Props) {
-  const act = useWrite(write);
+  const act = useSystemWrite(write);
   const button = (
     <Button size="small" danger={danger} loading={act.isPending} onClick={confirm ? undefined : () => act.mutate()}>
       {label}
@@ -26,7 +26,6 @@ export function WriteButton({ label, write, confirm, danger }: Props) {
       title={`${label}？`}
       description={<p className="system-confirm">{confirm}</p>}
       okText={label}
-      cancelText="取消"
       okButtonProps={{ danger }}
       onConfirm={() => act.mutate()}
     >

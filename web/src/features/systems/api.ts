@@ -27,7 +27,7 @@ export function useSystems(refetchInterval?: number) {
 }
 
 /** A write behind one button. It shows its refusal, or the text that it returns, and reloads the accounts. */
-export function useWrite(write: () => Promise<string | undefined>) {
+export function useSystemWrite(write: () => Promise<string | undefined>) {
   const client = useQueryClient();
   const { message } = App.useApp();
   return useMutation({

@@ -76,7 +76,6 @@ export function TemplateEditor({ template, fields }: Props) {
               title="恢复成程序自带的文字？"
               description="现在的文字不再保留。"
               okText="恢复默认"
-              cancelText="取消"
               onConfirm={() => send(template.default, "已恢复默认")}
             >
               <Button danger>恢复默认</Button>

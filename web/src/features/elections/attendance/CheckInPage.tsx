@@ -4,6 +4,7 @@ import { Link, useParams, useSearchParams } from "react-router";
 import { errorMessage } from "../../../api/errors";
 import type { ElectionBallot, ElectionBoard, TableVoter } from "../../../api/types";
 import { EmptyState, Loaded } from "../../../components/Loaded";
+import { LoadedList } from "../../../components/LoadedList";
 import { clockTime } from "../../../lib/dates";
 import { useElection } from "../api";
 import { useHandOut, useTableVoters } from "./api";
@@ -128,26 +129,28 @@ function Table({ board, ballot }: { board: ElectionBoard; ballot: ElectionBallot
           {asked === "" ? (
             <Summary station={station} ballot={ballot} last={last} onTakeBack={takeBack} busy={handOut.isPending} />
           ) : (
-            <Loaded query={found} rows={3}>
-              {(list) =>
-                list.length === 0 ? (
-                  <EmptyState title="名单上没有找到" hint="换编号或者姓名里的一个字再找。不在名单上的人不能领票。" />
-                ) : (
-                  <ul className="table-voters">
-                    {list.map((v) => (
-                      <Row
-                        key={v.no}
-                        of={v}
-                        isVisitor={isVisitorAt(station, v)}
-                        busy={handOut.isPending}
-                        onGive={give}
-                        onTakeBack={takeBack}
-                      />
-                    ))}
-                  </ul>
-                )
+            <LoadedList
+              query={found}
+              rows={3}
+              empty={
+                <EmptyState title="名单上没有找到" hint="换编号或者姓名里的一个字再找。不在名单上的人不能领票。" />
               }
-            </Loaded>
+            >
+              {(list) => (
+                <ul className="table-voters">
+                  {list.map((v) => (
+                    <Row
+                      key={v.no}
+                      of={v}
+                      isVisitor={isVisitorAt(station, v)}
+                      busy={handOut.isPending}
+                      onGive={give}
+                      onTakeBack={takeBack}
+                    />
+                  ))}
+                </ul>
+              )}
+            </LoadedList>
           )}
         </>
       )}

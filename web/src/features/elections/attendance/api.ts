@@ -1,6 +1,7 @@
-import { keepPreviousData, useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { api, data, once } from "../../../api/client";
 import { keys } from "../../../api/keys";
+import { useWrite } from "../../../api/useWrite";
 
 // Who has come is no part of the record either: whoever follows the day asks again.
 const askEvery = 30_000;
@@ -34,14 +35,13 @@ export function useTableVoters(number: string, ballot: number, text: string) {
 
 /** Records that a voter has received a ballot paper. Without a station, it undoes that. */
 export function useHandOut(number: string, ballot: number) {
-  const client = useQueryClient();
-  return useMutation({
-    mutationFn: async ({ no, station, elsewhere }: { no: string; station?: string; elsewhere?: boolean }) => {
+  // A refusal tells that another table was quicker: the list is old then, too.
+  return useWrite(
+    keys.election(number),
+    async ({ no, station, elsewhere }: { no: string; station?: string; elsewhere?: boolean }) => {
       const params = { path: { number, ballot, no }, header: once() };
       const path = "/api/v1/elections/{number}/ballots/{ballot}/voters/{no}";
       await (station ? api.PUT(path, { params, body: { station, elsewhere } }) : api.DELETE(path, { params }));
     },
-    // A refusal tells that another table was quicker: the list is old then, too.
-    onSettled: () => client.invalidateQueries({ queryKey: keys.election(number) }),
-  });
+  );
 }

@@ -1,8 +1,10 @@
-import { Alert, App, AutoComplete, Button, Input, Select } from "antd";
+import { Alert, App, AutoComplete, Button } from "antd";
 import { useState } from "react";
 import { errorMessage } from "../../../api/errors";
 import type { Electorate, Enrolment } from "../../../api/types";
+import { ChoiceField } from "../../../components/ChoiceField";
 import { Field } from "../../../components/Field";
+import { InputField } from "../../../components/InputField";
 import { correctElectorate, useRollWrite } from "./api";
 import { kindLabels } from "./labels";
 
@@ -47,12 +49,8 @@ export function Enrol({ number, groups }: { number: string; groups: Electorate["
         }}
       >
         <div className="form-pair">
-          <Field label="姓名">
-            {(id) => <Input id={id} value={who.name} maxLength={30} onChange={(e) => set({ name: e.target.value })} />}
-          </Field>
-          <Field label="完整的证件号码">
-            {(id) => <Input id={id} value={who.id} maxLength={60} onChange={(e) => set({ id: e.target.value })} />}
-          </Field>
+          <InputField label="姓名" value={who.name} maxLength={30} onChange={(name) => set({ name })} />
+          <InputField label="完整的证件号码" value={who.id} maxLength={60} onChange={(text) => set({ id: text })} />
           <Field label="居民小组">
             {(id) => (
               <AutoComplete
@@ -63,46 +61,30 @@ export function Enrol({ number, groups }: { number: string; groups: Electorate["
               />
             )}
           </Field>
-          <Field label="住址">
-            {(id) => (
-              <Input id={id} value={who.home ?? ""} maxLength={60} onChange={(e) => set({ home: e.target.value })} />
-            )}
-          </Field>
-          <Field label="类别">
-            {(id) => (
-              <Select
-                id={id}
-                value={who.kind}
-                onChange={(kind: Enrolment["kind"]) => set({ kind })}
-                options={Object.entries(kindLabels).map(([value, label]) => ({ value, label }))}
-              />
-            )}
-          </Field>
+          <InputField label="住址" value={who.home ?? ""} maxLength={60} onChange={(home) => set({ home })} />
+          <ChoiceField
+            label="类别"
+            value={who.kind}
+            onChange={(kind: Enrolment["kind"]) => set({ kind })}
+            options={Object.entries(kindLabels).map(([value, label]) => ({ value, label }))}
+          />
           {who.kind === "worker" && (
-            <Field label="从哪天起在本社区工作">
-              {(id) => (
-                <Input
-                  id={id}
-                  value={who.since ?? ""}
-                  maxLength={10}
-                  placeholder="2025-03-01"
-                  onChange={(e) => set({ since: e.target.value })}
-                />
-              )}
-            </Field>
-          )}
-        </div>
-        <Field label="为什么（写进名单的经过）">
-          {(id) => (
-            <Input
-              id={id}
-              value={why}
-              maxLength={200}
-              placeholder="例如：本人申诉，核对属实"
-              onChange={(e) => setWhy(e.target.value)}
+            <InputField
+              label="从哪天起在本社区工作"
+              value={who.since ?? ""}
+              maxLength={10}
+              placeholder="2025-03-01"
+              onChange={(since) => set({ since })}
             />
           )}
-        </Field>
+        </div>
+        <InputField
+          label="为什么（写进名单的经过）"
+          value={why}
+          maxLength={200}
+          placeholder="例如：本人申诉，核对属实"
+          onChange={setWhy}
+        />
         {save.error && <Alert type="warning" showIcon title={errorMessage(save.error)} />}
         <div className="row">
           <Button type="primary" htmlType="submit" disabled={!ready} loading={save.isPending}>

@@ -2,7 +2,8 @@ import { PrinterOutlined } from "@ant-design/icons";
 import { Button } from "antd";
 import { Link, useParams, useSearchParams } from "react-router";
 import type { Elector } from "../../../api/types";
-import { EmptyState, Loaded } from "../../../components/Loaded";
+import { EmptyState } from "../../../components/Loaded";
+import { LoadedList } from "../../../components/LoadedList";
 import { useElection } from "../api";
 import { useElectorate, useWholeRoll } from "./api";
 import { StruckSheet } from "./StruckVoters";
@@ -32,37 +33,33 @@ export function Component() {
           打印
         </Button>
       </div>
-      <Loaded query={voters} rows={12}>
-        {(all) =>
-          all.length === 0 ? (
-            <EmptyState title="名单上没有人" hint="导入选民名单以后再打印。" />
-          ) : (
-            <main className="sheet">
-              <h1>{onlyStruck ? "选民名单的更正" : "选民名单"}</h1>
-              <p className="roll-print-about">
-                {board.data?.case.title}，共 {all.length} 人。对名单有异议的，请在公告写明的日期以前向选举委员会提出。
-              </p>
-              {byGroup(onlyStruck ? [] : all).map(([name, people]) => (
-                <section key={name} className="roll-print-group">
-                  <h2>
-                    {name}（{people.length} 人）
-                  </h2>
-                  <ul className="roll-print-names">
-                    {people.map((v) => (
-                      <li key={v.no}>
-                        <span className="num">{v.no}</span> <strong>{v.name}</strong>{" "}
-                        <span className="num">{v.id && `尾号 ${v.id.slice(-4)}`}</span>
-                      </li>
-                    ))}
-                  </ul>
-                </section>
-              ))}
-              <StruckSheet struck={roll.data?.struck?.filter((v) => !group || v.group === group)} />
-              <p className="hash num">核对码 {roll.data?.versions[0]?.fingerprint}</p>
-            </main>
-          )
-        }
-      </Loaded>
+      <LoadedList query={voters} rows={12} empty={<EmptyState title="名单上没有人" hint="导入选民名单以后再打印。" />}>
+        {(all) => (
+          <main className="sheet">
+            <h1>{onlyStruck ? "选民名单的更正" : "选民名单"}</h1>
+            <p className="roll-print-about">
+              {board.data?.case.title}，共 {all.length} 人。对名单有异议的，请在公告写明的日期以前向选举委员会提出。
+            </p>
+            {byGroup(onlyStruck ? [] : all).map(([name, people]) => (
+              <section key={name} className="roll-print-group">
+                <h2>
+                  {name}（{people.length} 人）
+                </h2>
+                <ul className="roll-print-names">
+                  {people.map((v) => (
+                    <li key={v.no}>
+                      <span className="num">{v.no}</span> <strong>{v.name}</strong>{" "}
+                      <span className="num">{v.id && `尾号 ${v.id.slice(-4)}`}</span>
+                    </li>
+                  ))}
+                </ul>
+              </section>
+            ))}
+            <StruckSheet struck={roll.data?.struck?.filter((v) => !group || v.group === group)} />
+            <p className="hash num">核对码 {roll.data?.versions[0]?.fingerprint}</p>
+          </main>
+        )}
+      </LoadedList>
     </div>
   );
 }

@@ -1,9 +1,10 @@
-import { App, Button, Input, Modal } from "antd";
+import { App, Button, Modal } from "antd";
 import { useState } from "react";
 import { Link } from "react-router";
 import { errorMessage } from "../../../api/errors";
 import type { Electorate } from "../../../api/types";
-import { Field } from "../../../components/Field";
+import { InputField } from "../../../components/InputField";
+import { PlainTable } from "../../../components/PlainTable";
 import { moment } from "../../../lib/dates";
 import { correctElectorate, useRollWrite } from "./api";
 
@@ -25,43 +26,34 @@ export function StruckVoters({ number, roll }: { number: string; roll: Electorat
         </Link>
       </div>
       <div className="table-scroll">
-        <table className="plain-table card-table">
-          <caption className="visually-hidden">除名的人</caption>
-          <thead>
-            <tr>
-              <th scope="col">编号</th>
-              <th scope="col">姓名</th>
-              <th scope="col">小组和住址</th>
-              <th scope="col">原因</th>
-              <th scope="col">经办</th>
-              {may.restore && <th scope="col">更正</th>}
-            </tr>
-          </thead>
-          <tbody>
-            {struck.map((v) => (
-              <tr key={v.key}>
-                <th scope="row" className="num">
-                  {v.no}
-                </th>
-                <td>{v.name}</td>
+        <PlainTable
+          className="plain-table card-table"
+          caption="除名的人"
+          titles={["编号", "姓名", "小组和住址", "原因", "经办", may.restore && "更正"]}
+        >
+          {struck.map((v) => (
+            <tr key={v.key}>
+              <th scope="row" className="num">
+                {v.no}
+              </th>
+              <td>{v.name}</td>
+              <td>
+                {v.group} {v.home}
+              </td>
+              <td>{v.why}</td>
+              <td className="muted">
+                {v.by} · {moment(v.at)}
+              </td>
+              {may.restore && (
                 <td>
-                  {v.group} {v.home}
+                  <Button size="small" aria-label={`恢复 ${v.name}`} onClick={() => setRestoring(v)}>
+                    恢复
+                  </Button>
                 </td>
-                <td>{v.why}</td>
-                <td className="muted">
-                  {v.by} · {moment(v.at)}
-                </td>
-                {may.restore && (
-                  <td>
-                    <Button size="small" aria-label={`恢复 ${v.name}`} onClick={() => setRestoring(v)}>
-                      恢复
-                    </Button>
-                  </td>
-                )}
-              </tr>
-            ))}
-          </tbody>
-        </table>
+              )}
+            </tr>
+          ))}
+        </PlainTable>
       </div>
       {restoring && <Restore number={number} voter={restoring} onDone={() => setRestoring(undefined)} />}
     </section>
@@ -84,14 +76,11 @@ function Restore({ number, voter, onDone }: { number: string; voter: Struck; onD
       open
       title={`恢复${voter.name}的选民登记`}
       okText="恢复"
-      cancelText="取消"
       okButtonProps={{ disabled: !why.trim(), loading: save.isPending }}
       onCancel={onDone}
       onOk={() => save.mutate(undefined)}
     >
-      <Field label="为什么（写进名单的经过）">
-        {(id) => <Input id={id} value={why} maxLength={200} onChange={(e) => setWhy(e.target.value)} />}
-      </Field>
+      <InputField label="为什么（写进名单的经过）" value={why} maxLength={200} onChange={setWhy} />
       {save.error && <p role="alert">{errorMessage(save.error)}</p>}
     </Modal>
   );

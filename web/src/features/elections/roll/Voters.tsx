@@ -1,11 +1,13 @@
-import { App, Button, Input, Modal, Select } from "antd";
+import { App, Button, Modal, Select } from "antd";
 import { useState } from "react";
 import { errorMessage } from "../../../api/errors";
 import type { Elector, Electorate } from "../../../api/types";
-import { Field } from "../../../components/Field";
-import { EmptyState, Loaded } from "../../../components/Loaded";
+import { InputField } from "../../../components/InputField";
+import { EmptyState } from "../../../components/Loaded";
+import { LoadedList } from "../../../components/LoadedList";
 import { LoadMore } from "../../../components/LoadMore";
 import { SearchField } from "../../../components/SearchField";
+import { PlainTable } from "../../../components/PlainTable";
 import { grouped } from "../../../lib/votes";
 import { correctElectorate, useRollWrite, useVoters } from "./api";
 import { kindLabels } from "./labels";
@@ -38,51 +40,42 @@ export function Voters({ number, groups, change }: Props) {
         />
         <SearchField value={text ?? ""} onSearch={setText} label="找人" placeholder="姓名、住址或编号" />
       </div>
-      <Loaded query={pages} rows={6}>
-        {(voters) =>
-          voters.length === 0 ? (
-            <EmptyState title="没有找到" hint="换一个小组，或者只写姓名的一部分。" />
-          ) : (
-            <div className="table-scroll">
-              <table className="plain-table card-table">
-                <caption className="visually-hidden">选民名单</caption>
-                <thead>
-                  <tr>
-                    <th scope="col">编号</th>
-                    <th scope="col">姓名</th>
-                    <th scope="col">证件</th>
-                    <th scope="col">小组和住址</th>
-                    <th scope="col">类别</th>
-                    {change && <th scope="col">更正</th>}
-                  </tr>
-                </thead>
-                <tbody>
-                  {voters.map((v) => (
-                    <tr key={v.no}>
-                      <th scope="row" className="num">
-                        {v.no}
-                      </th>
-                      <td>{v.name}</td>
-                      <td className="num">{v.id}</td>
-                      <td>
-                        {v.group} {v.home}
-                      </td>
-                      <td>{kindLabels[v.kind]}</td>
-                      {change && (
-                        <td>
-                          <Button size="small" aria-label={`除名 ${v.name}`} onClick={() => setStruck(v)}>
-                            除名
-                          </Button>
-                        </td>
-                      )}
-                    </tr>
-                  ))}
-                </tbody>
-              </table>
-            </div>
-          )
-        }
-      </Loaded>
+      <LoadedList
+        query={pages}
+        rows={6}
+        empty={<EmptyState title="没有找到" hint="换一个小组，或者只写姓名的一部分。" />}
+      >
+        {(voters) => (
+          <div className="table-scroll">
+            <PlainTable
+              className="plain-table card-table"
+              caption="选民名单"
+              titles={["编号", "姓名", "证件", "小组和住址", "类别", change && "更正"]}
+            >
+              {voters.map((v) => (
+                <tr key={v.no}>
+                  <th scope="row" className="num">
+                    {v.no}
+                  </th>
+                  <td>{v.name}</td>
+                  <td className="num">{v.id}</td>
+                  <td>
+                    {v.group} {v.home}
+                  </td>
+                  <td>{kindLabels[v.kind]}</td>
+                  {change && (
+                    <td>
+                      <Button size="small" aria-label={`除名 ${v.name}`} onClick={() => setStruck(v)}>
+                        除名
+                      </Button>
+                    </td>
+                  )}
+                </tr>
+              ))}
+            </PlainTable>
+          </div>
+        )}
+      </LoadedList>
       <LoadMore pages={pages} />
       {struck && <Strike number={number} voter={struck} onDone={() => setStruck(undefined)} />}
     </section>
@@ -98,7 +91,6 @@ function Strike({ number, voter, onDone }: { number: string; voter: Elector; onD
       open
       title={`把${voter.name}从选民名单上除名`}
       okText="除名"
-      cancelText="取消"
       okButtonProps={{ danger: true, disabled: !why.trim(), loading: save.isPending }}
       onCancel={onDone}
       onOk={() =>
@@ -112,17 +104,13 @@ function Strike({ number, voter, onDone }: { number: string; voter: Elector; onD
         })
       }
     >
-      <Field label="为什么（写进名单的经过）">
-        {(id) => (
-          <Input
-            id={id}
-            value={why}
-            maxLength={200}
-            onChange={(e) => setWhy(e.target.value)}
-            placeholder="例如：已在潮声社区登记"
-          />
-        )}
-      </Field>
+      <InputField
+        label="为什么（写进名单的经过）"
+        value={why}
+        maxLength={200}
+        onChange={setWhy}
+        placeholder="例如：已在潮声社区登记"
+      />
       <p className="muted">名单公布以后除名的，姓名须随名单张贴；原因不张贴，街道备案时会看到。</p>
       {save.error && <p role="alert">{errorMessage(save.error)}</p>}
     </Modal>

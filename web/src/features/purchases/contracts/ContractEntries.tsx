@@ -1,5 +1,6 @@
 import { Button } from "antd";
 import type { Contract } from "../../../api/types";
+import { PlainTable } from "../../../components/PlainTable";
 import { moment } from "../../../lib/dates";
 import { formatYuan } from "../../../lib/money";
 import type { EntryTarget } from "./EntryForm";
@@ -35,31 +36,21 @@ export function ContractEntries({ of: c, onDo }: { of: Contract; onDo: (d: Entry
       <details>
         <summary>账簿</summary>
         <p className="muted">每一笔从一个账户转到另一个账户，各账户合计总是零。</p>
-        <table className="plain-table">
-          <thead>
-            <tr>
-              <th scope="col">序号</th>
-              <th scope="col">转出</th>
-              <th scope="col">转入</th>
-              <th scope="col">金额（元）</th>
-            </tr>
-          </thead>
-          <tbody>
-            {c.lines.flatMap((l) =>
-              l.moves.map((m, i) => (
-                // biome-ignore lint/suspicious/noArrayIndexKey: what is written down never moves
-                <tr key={`${l.seq}.${i}`}>
-                  <th scope="row" className="num">
-                    {m.seq}
-                  </th>
-                  <td>{titles.get(m.from)}</td>
-                  <td>{titles.get(m.to)}</td>
-                  <td className="num">{formatYuan(m.fen)}</td>
-                </tr>
-              )),
-            )}
-          </tbody>
-        </table>
+        <PlainTable titles={["序号", "转出", "转入", "金额（元）"]}>
+          {c.lines.flatMap((l) =>
+            l.moves.map((m, i) => (
+              // biome-ignore lint/suspicious/noArrayIndexKey: what is written down never moves
+              <tr key={`${l.seq}.${i}`}>
+                <th scope="row" className="num">
+                  {m.seq}
+                </th>
+                <td>{titles.get(m.from)}</td>
+                <td>{titles.get(m.to)}</td>
+                <td className="num">{formatYuan(m.fen)}</td>
+              </tr>
+            )),
+          )}
+        </PlainTable>
         <dl className="pairs num contract-accounts">
           {c.accounts.map((a) => (
             <div key={a.account} className="pairs-row">

@@ -3,8 +3,8 @@ import { Button } from "antd";
 import { Link } from "react-router";
 import type { ContractRow } from "../../../api/types";
 import { useMe } from "../../../app/session";
+import { UnitFilter } from "../../../components/Filters";
 import { ListPage } from "../../../components/ListPage";
-import { UnitSelect } from "../../../components/UnitSelect";
 import { useFilters } from "../../../components/useFilters";
 import { shortDay } from "../../../lib/dates";
 import { compact } from "../../../lib/filters";
@@ -16,7 +16,7 @@ import "./contracts.css";
 /** Lists a street's service contracts with price, amount paid and the next due date. */
 export function Component() {
   const me = useMe();
-  const [search, set] = useFilters();
+  const [search] = useFilters();
   const filter = compact({ unit: search.get("unit") ?? undefined });
   return (
     <ListPage
@@ -44,15 +44,7 @@ export function Component() {
       empty="街道签订购买服务的合同以后，在这里登记，再逐项记录服务、验收和支付。"
       widen="可以选上一级的单位。"
       above={me.may.buy && <Awaited />}
-      filters={
-        <UnitSelect
-          label="街道或社区"
-          placeholder="街道或社区"
-          value={filter.unit}
-          onChange={(unit) => set({ unit })}
-          width={200}
-        />
-      }
+      filters={<UnitFilter label="街道或社区" />}
     >
       {(rows) => (
         <ul>

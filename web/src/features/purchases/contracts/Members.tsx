@@ -1,5 +1,5 @@
-import { Button, Input } from "antd";
-import { Field } from "../../../components/Field";
+import { Button } from "antd";
+import { InputField } from "../../../components/InputField";
 import type { Member } from "./terms";
 
 /** Lists the firms of a consortium, the lead first. */
@@ -26,14 +26,18 @@ export function PartnersEditor({ partners, onChange }: { partners: Member[]; onC
       {partners.map((m, i) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: the rows have no identity while they are typed
         <div key={i} className="form-pair">
-          <Field label={`联合体成员 ${i + 2} 的名称`}>
-            {(id) => (
-              <Input id={id} maxLength={120} value={m.name} onChange={(e) => set(i, { name: e.target.value })} />
-            )}
-          </Field>
-          <Field label={`联合体成员 ${i + 2} 的信用代码`}>
-            {(id) => <Input id={id} maxLength={30} value={m.code} onChange={(e) => set(i, { code: e.target.value })} />}
-          </Field>
+          <InputField
+            label={`联合体成员 ${i + 2} 的名称`}
+            maxLength={120}
+            value={m.name}
+            onChange={(name) => set(i, { name })}
+          />
+          <InputField
+            label={`联合体成员 ${i + 2} 的信用代码`}
+            maxLength={30}
+            value={m.code}
+            onChange={(code) => set(i, { code })}
+          />
         </div>
       ))}
       <div className="row">

@@ -1,5 +1,5 @@
 import { useMutation, useQueryClient } from "@tanstack/react-query";
-import { Alert, Button, Checkbox, Input, Select } from "antd";
+import { Alert, Button, Checkbox } from "antd";
 import { useState } from "react";
 import { Link, useNavigate, useSearchParams } from "react-router";
 import { errorMessage } from "../../../api/errors";
@@ -8,8 +8,10 @@ import type { ContractTerms } from "../../../api/types";
 import { useIdempotencyKey } from "../../../api/useIdempotencyKey";
 import { useToday } from "../../../app/now";
 import { useMe } from "../../../app/session";
+import { ChoiceField } from "../../../components/ChoiceField";
 import { DayInput } from "../../../components/DayInput";
 import { Field } from "../../../components/Field";
+import { InputField } from "../../../components/InputField";
 import { Loaded } from "../../../components/Loaded";
 import { MoneyInput } from "../../../components/MoneyInput";
 import { NumberInput } from "../../../components/NumberInput";
@@ -136,18 +138,14 @@ function What({ f, set, known }: Part) {
         <Text label="合同编号" value={f.number} onChange={(number) => set({ number })} />
         <Text label="合同名称" value={f.title} onChange={(title) => set({ title })} long />
         <Text label="采购品目" value={f.item} onChange={(item) => set({ item })} disabled={fixed} />
-        <Field label="采购方式">
-          {(id) => (
-            <Select
-              id={id}
-              placeholder="请选择"
-              value={f.channel}
-              onChange={(channel) => set({ channel })}
-              options={channels}
-              disabled={fixed}
-            />
-          )}
-        </Field>
+        <ChoiceField
+          label="采购方式"
+          placeholder="请选择"
+          value={f.channel}
+          onChange={(channel) => set({ channel })}
+          options={channels}
+          disabled={fixed}
+        />
         <Text label="承接单位" value={f.provider} onChange={(provider) => set({ provider })} long disabled={fixed} />
         <Text
           label="统一社会信用代码"
@@ -303,17 +301,5 @@ interface TextProps {
 }
 
 function Text({ label, value, onChange, long, disabled = false }: TextProps) {
-  return (
-    <Field label={label}>
-      {(id) => (
-        <Input
-          id={id}
-          disabled={disabled}
-          value={value}
-          maxLength={long ? 120 : 60}
-          onChange={(e) => onChange(e.target.value)}
-        />
-      )}
-    </Field>
-  );
+  return <InputField label={label} disabled={disabled} value={value} maxLength={long ? 120 : 60} onChange={onChange} />;
 }

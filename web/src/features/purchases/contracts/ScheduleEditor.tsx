@@ -1,9 +1,10 @@
 import { DownloadOutlined } from "@ant-design/icons";
-import { Button, Checkbox, Input } from "antd";
+import { Button, Checkbox } from "antd";
 import type { ContractSchedule } from "../../../api/types";
 import { DayInput } from "../../../components/DayInput";
 import { Field } from "../../../components/Field";
 import { type CheckedFile, FileImport } from "../../../components/FileImport";
+import { InputField } from "../../../components/InputField";
 import { MoneyInput } from "../../../components/MoneyInput";
 import { formatYuan } from "../../../lib/money";
 import { readSchedule, templateLink } from "./api";
@@ -38,29 +39,17 @@ export function ScheduleEditor({ lines, onChange }: Props) {
           <fieldset key={i} className="contract-item stack">
             <legend>第 {i + 1} 项</legend>
             <div className="form-pair">
-              <Field label="节点">
-                {(id) => (
-                  <Input id={id} value={l.name} maxLength={60} onChange={(e) => set(i, { name: e.target.value })} />
-                )}
-              </Field>
+              <InputField label="节点" value={l.name} maxLength={60} onChange={(name) => set(i, { name })} />
               <Field label="节点完成日期">
                 {(id) => <DayInput id={id} value={l.due} onChange={(due) => set(i, { due })} />}
               </Field>
-              <Field label="服务内容">
-                {(id) => (
-                  <Input id={id} value={l.item} maxLength={200} onChange={(e) => set(i, { item: e.target.value })} />
-                )}
-              </Field>
-              <Field label="验收标准">
-                {(id) => (
-                  <Input
-                    id={id}
-                    value={l.standard}
-                    maxLength={200}
-                    onChange={(e) => set(i, { standard: e.target.value })}
-                  />
-                )}
-              </Field>
+              <InputField label="服务内容" value={l.item} maxLength={200} onChange={(item) => set(i, { item })} />
+              <InputField
+                label="验收标准"
+                value={l.standard}
+                maxLength={200}
+                onChange={(standard) => set(i, { standard })}
+              />
               <Field label="金额">
                 {(id) => <MoneyInput id={id} value={l.fen} onChange={(fen) => set(i, { fen })} />}
               </Field>

@@ -1,5 +1,6 @@
 import { Button } from "antd";
 import type { Contract, ContractStage } from "../../../api/types";
+import { PlainTable } from "../../../components/PlainTable";
 import { shortDay } from "../../../lib/dates";
 import { formatYuan } from "../../../lib/money";
 import type { EntryTarget } from "./EntryForm";
@@ -40,34 +41,24 @@ function Stage({
         <span className="num">{formatPayments(s, terms.channel === "grant")}</span>
       </div>
       <div className="panel-pad stack">
-        <table className="plain-table card-table contract-items">
-          <thead>
-            <tr>
-              <th scope="col">服务内容</th>
-              <th scope="col">验收标准</th>
-              <th scope="col">金额</th>
-              <th scope="col">验收</th>
+        <PlainTable className="plain-table card-table contract-items" titles={["服务内容", "验收标准", "金额", "验收"]}>
+          {s.items.map((item) => (
+            <tr key={item.name}>
+              <th scope="row" className="card-title">
+                {item.name}
+              </th>
+              <td>{item.standard}</td>
+              <td className="num">
+                {formatYuan(priceOf(item))} 元
+                {item.set_off ? <span className="muted">（含预付款 {formatYuan(item.set_off)} 元）</span> : null}
+              </td>
+              <td>
+                {s.advance ? "预付，不经验收" : formatVerdict(item)}
+                {item.why && <span className="muted">（{item.why}）</span>}
+              </td>
             </tr>
-          </thead>
-          <tbody>
-            {s.items.map((item) => (
-              <tr key={item.name}>
-                <th scope="row" className="card-title">
-                  {item.name}
-                </th>
-                <td>{item.standard}</td>
-                <td className="num">
-                  {formatYuan(priceOf(item))} 元
-                  {item.set_off ? <span className="muted">（含预付款 {formatYuan(item.set_off)} 元）</span> : null}
-                </td>
-                <td>
-                  {s.advance ? "预付，不经验收" : formatVerdict(item)}
-                  {item.why && <span className="muted">（{item.why}）</span>}
-                </td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
+          ))}
+        </PlainTable>
         {s.served > 0 && (
           <p className="muted num">
             已服务 {s.served} 人次{s.asked ? `，听取 ${s.asked} 人的意见，${s.satisfied ?? 0} 人满意` : ""}

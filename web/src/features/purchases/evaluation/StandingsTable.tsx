@@ -1,3 +1,4 @@
+import { PlainTable } from "../../../components/PlainTable";
 import { formatYuan } from "../../../lib/money";
 import type { Standing, Standings } from "./api";
 
@@ -17,36 +18,27 @@ export function StandingsTable({ of, call }: { of: Standings; call: boolean }) {
   const shown = columns.filter(([, is]) => is);
   return (
     <div className="eval-result">
-      <table className="eval-table eval-standings num">
-        <thead>
-          <tr>
-            <th scope="col">{call ? "社会组织" : "供应商"}</th>
-            {shown.map(([title]) => (
-              <th key={title} scope="col">
-                {title}
-              </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {of.bidders.map((b) => (
-            <tr key={b.label} className={b.rank === 1 ? "eval-first" : undefined}>
-              <th scope="row">{b.label}</th>
-              {b.status === "valid" ? (
-                shown.map(([title, , text]) => (
-                  <td key={title} data-title={title}>
-                    {text(b) || "—"}
-                  </td>
-                ))
-              ) : (
-                <td colSpan={shown.length} className="eval-out">
-                  {[call ? "未通过初审" : out[b.status], b.why].filter(Boolean).join("：")}
+      <PlainTable
+        className="eval-table eval-standings num"
+        titles={[call ? "社会组织" : "供应商", ...shown.map(([title]) => title)]}
+      >
+        {of.bidders.map((b) => (
+          <tr key={b.label} className={b.rank === 1 ? "eval-first" : undefined}>
+            <th scope="row">{b.label}</th>
+            {b.status === "valid" ? (
+              shown.map(([title, , text]) => (
+                <td key={title} data-title={title}>
+                  {text(b) || "—"}
                 </td>
-              )}
-            </tr>
-          ))}
-        </tbody>
-      </table>
+              ))
+            ) : (
+              <td colSpan={shown.length} className="eval-out">
+                {[call ? "未通过初审" : out[b.status], b.why].filter(Boolean).join("：")}
+              </td>
+            )}
+          </tr>
+        ))}
+      </PlainTable>
       {of.failed && <p className="eval-wrong">有效的响应不足，不排名。</p>}
     </div>
   );

@@ -1,9 +1,10 @@
-import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
 import { isUnattended } from "../../../api/activity";
 import { api, data, once } from "../../../api/client";
 import { keys } from "../../../api/keys";
 import type { components } from "../../../api/schema";
 import type { FormData } from "../../../api/types";
+import { useWrite } from "../../../api/useWrite";
 import { useDebounced } from "../../../lib/useDebounced";
 
 type S = components["schemas"];
@@ -49,20 +50,14 @@ export function useTypedEvaluation(number: string, form: FormData) {
 
 /** Makes a member's scoring link. */
 export function useInvitation(number: string) {
-  const client = useQueryClient();
-  return useMutation({
-    mutationFn: (body: { name: string; form: FormData; why?: string }) =>
-      data(api.POST("/api/v1/cases/{number}/evaluation/links", { params: { path: { number } }, body })),
-    onSettled: () => client.invalidateQueries({ queryKey: typedKey(number) }),
-  });
+  return useWrite(typedKey(number), (body: { name: string; form: FormData; why?: string }) =>
+    data(api.POST("/api/v1/cases/{number}/evaluation/links", { params: { path: { number } }, body })),
+  );
 }
 
 /** Revokes a member's link, asks the member to look again, or replaces or reinstates the member. */
 export function useMemberChange(number: string) {
-  const client = useQueryClient();
-  return useMutation({
-    mutationFn: (body: { name: string; action: MemberAction; why?: string }) =>
-      api.POST("/api/v1/cases/{number}/evaluation/members", { params: { path: { number }, header: once() }, body }),
-    onSettled: () => client.invalidateQueries({ queryKey: typedKey(number) }),
-  });
+  return useWrite(typedKey(number), (body: { name: string; action: MemberAction; why?: string }) =>
+    api.POST("/api/v1/cases/{number}/evaluation/members", { params: { path: { number }, header: once() }, body }),
+  );
 }

@@ -1,7 +1,8 @@
-import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
 import { api, data, once } from "../../../api/client";
 import { keys } from "../../../api/keys";
 import type { PlacementEntry } from "../../../api/types";
+import { useWrite } from "../../../api/useWrite";
 
 /** Loads the notices of a case with where they appeared outside. */
 export function usePlacements(number: string) {
@@ -13,10 +14,7 @@ export function usePlacements(number: string) {
 
 /** Records, corrects or retracts where a notice appeared. */
 export function usePlace(number: string) {
-  const client = useQueryClient();
-  return useMutation({
-    mutationFn: (body: PlacementEntry) =>
-      data(api.POST("/api/v1/cases/{number}/placements", { params: { path: { number }, header: once() }, body })),
-    onSettled: () => client.invalidateQueries({ queryKey: keys.case(number) }),
-  });
+  return useWrite(keys.case(number), (body: PlacementEntry) =>
+    data(api.POST("/api/v1/cases/{number}/placements", { params: { path: { number }, header: once() }, body })),
+  );
 }

@@ -3,6 +3,7 @@ import { Link } from "react-router";
 import { api, data } from "../../../api/client";
 import { keys } from "../../../api/keys";
 import { Fold } from "../../../components/Fold";
+import { PlainTable } from "../../../components/PlainTable";
 import { formatYuan } from "../../../lib/money";
 import "./lots.css";
 
@@ -23,38 +24,29 @@ export function Lots({ number }: { number: string }) {
       <p className="muted">
         {begun ? "开标、评审、签约和验收在各包自己的办件里办理。" : "发布采购公告以后，每个包另立一个办件。"}
       </p>
-      <table className="lots">
-        <thead>
-          <tr>
-            <th scope="col">采购包</th>
-            <th scope="col">预算</th>
-            {begun && <th scope="col">进展</th>}
-          </tr>
-        </thead>
-        <tbody>
-          {lots.map((lot) => {
-            const name = `第 ${lot.no} 包：${lot.title}`;
-            return (
-              <tr key={lot.no}>
-                <th scope="row">
-                  {lot.case && lot.visible ? <Link to={`/cases/${encodeURIComponent(lot.case)}`}>{name}</Link> : name}
-                </th>
-                <td className="num">{formatYuan(lot.budget)} 元</td>
-                {begun && (
-                  <td>
-                    {lot.status}
-                    {lot.winner && (
-                      <div className="muted">
-                        {lot.winner} <span className="num">{formatYuan(lot.price ?? 0)} 元</span>
-                      </div>
-                    )}
-                  </td>
-                )}
-              </tr>
-            );
-          })}
-        </tbody>
-      </table>
+      <PlainTable className="lots" titles={["采购包", "预算", begun && "进展"]}>
+        {lots.map((lot) => {
+          const name = `第 ${lot.no} 包：${lot.title}`;
+          return (
+            <tr key={lot.no}>
+              <th scope="row">
+                {lot.case && lot.visible ? <Link to={`/cases/${encodeURIComponent(lot.case)}`}>{name}</Link> : name}
+              </th>
+              <td className="num">{formatYuan(lot.budget)} 元</td>
+              {begun && (
+                <td>
+                  {lot.status}
+                  {lot.winner && (
+                    <div className="muted">
+                      {lot.winner} <span className="num">{formatYuan(lot.price ?? 0)} 元</span>
+                    </div>
+                  )}
+                </td>
+              )}
+            </tr>
+          );
+        })}
+      </PlainTable>
     </Fold>
   );
 }

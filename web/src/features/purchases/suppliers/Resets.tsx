@@ -2,7 +2,7 @@ import { Alert, Button, Input, Modal } from "antd";
 import { useState } from "react";
 import { errorMessage } from "../../../api/errors";
 import type { KnownSupplier, SupplierReset } from "../../../api/types";
-import { Loaded } from "../../../components/Loaded";
+import { LoadedList } from "../../../components/LoadedList";
 import { ReasonForm } from "../../../components/ReasonForm";
 import { moment } from "../../../lib/dates";
 import { useResetCode, useResetDecision, useResets } from "./api";
@@ -24,19 +24,15 @@ export function Resets({ quiet }: { quiet: boolean }) {
   return (
     <section className="panel" aria-labelledby="resets">
       <h2 id="resets">重设密码的申请</h2>
-      <Loaded query={query} rows={2}>
-        {(all) =>
-          all.length === 0 ? (
-            <p className="offers-note">没有申请。</p>
-          ) : (
-            <ul className="offers">
-              {all.map((r) => (
-                <Request key={r.id} of={r} />
-              ))}
-            </ul>
-          )
-        }
-      </Loaded>
+      <LoadedList query={query} rows={2} empty={<p className="offers-note">没有申请。</p>}>
+        {(all) => (
+          <ul className="offers">
+            {all.map((r) => (
+              <Request key={r.id} of={r} />
+            ))}
+          </ul>
+        )}
+      </LoadedList>
     </section>
   );
 }

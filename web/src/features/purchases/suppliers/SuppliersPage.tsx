@@ -4,7 +4,8 @@ import { Link } from "react-router";
 import { errorMessage } from "../../../api/errors";
 import type { KnownSupplier } from "../../../api/types";
 import { useMe } from "../../../app/session";
-import { EmptyState, Loaded } from "../../../components/Loaded";
+import { EmptyState } from "../../../components/Loaded";
+import { LoadedList } from "../../../components/LoadedList";
 import { PageHead } from "../../../components/PageHead";
 import { ReasonForm } from "../../../components/ReasonForm";
 import { SearchField } from "../../../components/SearchField";
@@ -43,22 +44,24 @@ function Suppliers({ text }: { text: string | undefined }) {
     !text || [s.name, s.code, s.contact, s.phone].some((v) => fold(v).includes(fold(text)));
   return (
     <section className="panel" aria-label="供应商">
-      <Loaded query={query} rows={6}>
-        {(all) =>
-          all.length === 0 ? (
-            <EmptyState
-              title="还没有往来过的供应商"
-              hint="响应文件开启以后，递交的单位才列在这里。把供应商网页的地址 /gys 写进采购文件。"
-            />
-          ) : (
-            <ul className="offers">
-              {all.filter(fits).map((s) => (
-                <Row key={s.id} of={s} />
-              ))}
-            </ul>
-          )
+      <LoadedList
+        query={query}
+        rows={6}
+        empty={
+          <EmptyState
+            title="还没有往来过的供应商"
+            hint="响应文件开启以后，递交的单位才列在这里。把供应商网页的地址 /gys 写进采购文件。"
+          />
         }
-      </Loaded>
+      >
+        {(all) => (
+          <ul className="offers">
+            {all.filter(fits).map((s) => (
+              <Row key={s.id} of={s} />
+            ))}
+          </ul>
+        )}
+      </LoadedList>
     </section>
   );
 }

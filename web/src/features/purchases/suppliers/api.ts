@@ -1,6 +1,7 @@
-import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
 import { api, data, once } from "../../../api/client";
 import { keys } from "../../../api/keys";
+import { useWrite } from "../../../api/useWrite";
 import { withBase } from "../../../lib/base";
 
 /** Loads the suppliers with whom the buyer deals, those awaiting verification first. */
@@ -15,29 +16,23 @@ export function mandateLink(id: string, mandate: string): string {
 
 /** Confirms or rejects a supplier's letter of authorisation. */
 export function useVerdict(id: string, mandate: string) {
-  const client = useQueryClient();
-  return useMutation({
-    mutationFn: (body: { confirmed: boolean; why?: string }) =>
-      data(
-        api.POST("/api/v1/suppliers/{id}/mandates/{mandate}", {
-          params: { path: { id, mandate }, header: once() },
-          body,
-        }),
-      ),
-    onSettled: () => client.invalidateQueries({ queryKey: keys.suppliers }),
-  });
+  return useWrite(keys.suppliers, (body: { confirmed: boolean; why?: string }) =>
+    data(
+      api.POST("/api/v1/suppliers/{id}/mandates/{mandate}", {
+        params: { path: { id, mandate }, header: once() },
+        body,
+      }),
+    ),
+  );
 }
 
 /** Requests a password reset, by a supplier's id or credit code. The code works once a second person confirms. */
 export function useResetCode() {
-  const client = useQueryClient();
-  return useMutation({
-    mutationFn: (of: { id: string } | { code: string }) =>
-      "id" in of
-        ? data(api.POST("/api/v1/suppliers/{id}/reset", { params: { path: of } }))
-        : data(api.POST("/api/v1/supplier-resets", { body: of })),
-    onSettled: () => client.invalidateQueries({ queryKey: keys.supplierResets }),
-  });
+  return useWrite(keys.supplierResets, (of: { id: string } | { code: string }) =>
+    "id" in of
+      ? data(api.POST("/api/v1/suppliers/{id}/reset", { params: { path: of } }))
+      : data(api.POST("/api/v1/supplier-resets", { body: of })),
+  );
 }
 
 /** Loads the requests to reset a password, newest first. */
@@ -47,12 +42,9 @@ export function useResets() {
 
 /** Confirms or declines a request to reset a password. */
 export function useResetDecision(id: string) {
-  const client = useQueryClient();
-  return useMutation({
-    mutationFn: (body: { confirmed: boolean; why?: string }) =>
-      data(api.POST("/api/v1/supplier-resets/{id}", { params: { path: { id }, header: once() }, body })),
-    onSettled: () => client.invalidateQueries({ queryKey: keys.supplierResets }),
-  });
+  return useWrite(keys.supplierResets, (body: { confirmed: boolean; why?: string }) =>
+    data(api.POST("/api/v1/supplier-resets/{id}", { params: { path: { id }, header: once() }, body })),
+  );
 }
 
 /** Loads the offers of a round. They are listed only once opened. */
@@ -73,15 +65,12 @@ export function useLetters(number: string) {
 
 /** Files a supplier's letter as a case. */
 export function useRegister(number: string) {
-  const client = useQueryClient();
-  return useMutation({
-    mutationFn: (letter: string) =>
-      data(
-        api.POST("/api/v1/cases/{number}/letters/{letter}", {
-          params: { path: { number, letter }, header: once() },
-          body: {},
-        }),
-      ),
-    onSettled: () => client.invalidateQueries({ queryKey: keys.case(number) }),
-  });
+  return useWrite(keys.case(number), (letter: string) =>
+    data(
+      api.POST("/api/v1/cases/{number}/letters/{letter}", {
+        params: { path: { number, letter }, header: once() },
+        body: {},
+      }),
+    ),
+  );
 }

@@ -20,7 +20,6 @@ type Housekeeping struct {
 	// Scheduled files the cases of definitions that start on a schedule; optional.
 	Scheduled func(context.Context) error
 	Now       func() time.Time // engine time
-	Clock     func() procedure.Clock
 }
 
 // Leftovers deletes expired data, such as sessions that have ended.

@@ -115,10 +115,7 @@ func (k *clock) saveAndSignal(ctx context.Context, next procedure.Clock) error {
 	if err != nil {
 		return err
 	}
-	numbers := make([]string, len(open))
-	for i, c := range open {
-		numbers[i] = c.Number
-	}
+	numbers := procedure.Map(open, func(c record.Case) string { return c.Number })
 	return k.signal(ctx, numbers, procedure.ClockSignal, next)
 }
 

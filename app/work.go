@@ -106,7 +106,7 @@ func (a *App) caseActivities(c *services) []any {
 
 func (c *services) housekeepingActivities(eng *engine.Engine) *activities.Housekeeping {
 	s, k := c.store, c.caseClock
-	return &activities.Housekeeping{Commands: s, Engine: eng, Leftovers: s, Opinions: s, Now: k.engineNow, Clock: k.Mapping,
+	return &activities.Housekeeping{Commands: s, Engine: eng, Leftovers: s, Opinions: s, Now: k.engineNow,
 		Scheduled:     cases.Scheduler{Cases: c.cases, Store: s}.Run,
 		TermReminders: c.feature(catalog.Elections).Remind, ContractReminders: c.feature(catalog.Purchases).Remind,
 		PollReminders: c.feature(catalog.Polls).Remind}

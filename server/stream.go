@@ -62,20 +62,14 @@ func groupByCase(changes []record.Change) []StreamChange {
 			out = append(out, StreamChange{Case: c.Case})
 		}
 		out[i].ID, out[i].Seq = max(out[i].ID, c.ID), max(out[i].Seq, c.Seq)
-		if !slices.Contains(out[i].Types, c.Type) {
-			out[i].Types = append(out[i].Types, c.Type)
-		}
+		out[i].Types = record.AppendOnce(out[i].Types, c.Type)
 	}
 	slices.SortFunc(out, func(a, b StreamChange) int { return int(a.ID - b.ID) })
 	return out
 }
 
 func caseNumbers(changes []StreamChange) []string {
-	numbers := make([]string, len(changes))
-	for i, c := range changes {
-		numbers[i] = c.Case
-	}
-	return numbers
+	return procedure.Map(changes, func(c StreamChange) string { return c.Case })
 }
 
 // stream sends live updates as server-sent events, starting after Last-Event-ID if the client gives one.

@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"time"
@@ -108,9 +109,7 @@ func Audit(tx *gorm.DB, d record.AuditEntry) error {
 	if !known {
 		return nil
 	}
-	if d.Area == "" {
-		d.Area = auditActor.Area
-	}
+	d.Area = cmp.Or(d.Area, auditActor.Area)
 	d.At, d.By, d.Post, d.Address = auditActor.At, auditActor.By, auditActor.Post, auditActor.Address
 	return appendAuditEntry(tx, d)
 }

@@ -10,7 +10,6 @@ import (
 	"gorm.io/gorm/clause"
 
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/store/db"
 	"gongzhi/store/rolls"
 )
@@ -25,9 +24,6 @@ func (s *Store) DB() *db.DB { return s.db }
 
 // Rolls returns the keys that encrypt the people on rolls.
 func (r *Reader) Rolls() *rolls.Safe { return r.safe }
-
-// Intakes returns each built-in procedure's code that checks a form and prepares the filing, by kind.
-func (r *Reader) Intakes() map[procedure.Kind]procedure.Intake { return r.intakes }
 
 // EngineTime returns the machine's time, as opposed to case time.
 func (s *Store) EngineTime() time.Time { return s.now() }

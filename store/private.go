@@ -113,8 +113,7 @@ func (r *Reader) loadPrivateKey(tx *gorm.DB, number string) (*privateKey, error)
 		if !ok || len(secret) != len(seal.Key{}) {
 			return nil, fmt.Errorf("%s: %w", number, ErrPrivateLocked)
 		}
-		lock := seal.Key([]byte(secret)).Lock()
-		k.lock = &lock
+		k.lock = new(seal.Key([]byte(secret)).Lock())
 	}
 	k.fields, err = db.Decode[[]string](row.Fields)
 	return k, err

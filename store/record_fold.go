@@ -237,10 +237,7 @@ func (f *fold) addHolder(h procedure.Holder) {
 	if f.c.Confined && h.Role != confinedRole { // saveAreas looks for the mark among the new rows
 		f.addHolder(procedure.Holder{Role: confinedRole})
 	}
-	row := newHolderRow(f.number, h)
-	if !slices.Contains(f.holders, row) {
-		f.holders = append(f.holders, row)
-	}
+	f.holders = record.AppendOnce(f.holders, newHolderRow(f.number, h))
 }
 
 // collectRows adds the rows that the fold has changed to w.

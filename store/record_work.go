@@ -7,6 +7,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/blocks"
 	"gongzhi/store/db"
@@ -158,9 +159,7 @@ func unitNames(tx *gorm.DB, codes []string) ([]string, error) {
 				name = r.Name
 			}
 		}
-		if !slices.Contains(names, name) {
-			names = append(names, name)
-		}
+		names = record.AppendOnce(names, name)
 	}
 	return names, nil
 }

@@ -294,11 +294,6 @@ func testDelegations(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, err)
 	require.Len(t, list, 1)
 	require.Equal(t, storetest.Now.UTC(), *list[0].Revoked)
-	got, err := b.Delegation(ctx, "d1")
-	require.NoError(t, err)
-	require.Equal(t, list[0], got)
-	_, err = b.Delegation(ctx, "d2")
-	storetest.Refused(t, err, store.CodeDelegation)
 	d.To = "li"
 	err = b.SaveDelegation(ctx, d)
 	storetest.Refused(t, err, store.CodeDelegation)

@@ -111,11 +111,7 @@ func (w *walk) fillForm(values flow.Values, stage, login string) error {
 		case f.Type == procedure.FieldChoice:
 			form[f.Name] = v.Is
 		case f.Type == procedure.FieldChoices:
-			var titles []string
-			for _, c := range v.Chosen {
-				titles = append(titles, c.Title)
-			}
-			form[f.Name] = titles
+			form[f.Name] = procedure.Map(v.Chosen, func(c flow.Choice) string { return c.Title })
 		case f.Type == procedure.FieldID || f.Type == procedure.FieldRows:
 			form[f.Name] = w.def.SampleFor(*f, values, w.filed)
 		case f.Type == procedure.FieldFile:

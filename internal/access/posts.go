@@ -60,11 +60,7 @@ func (p *Principal) Prefer(match func(record.Post) bool) *Principal {
 
 // InEachPost returns the principal once for each usable post, with that post as the active one.
 func (p *Principal) InEachPost() []*Principal {
-	var all []*Principal
-	for _, post := range p.Usable() {
-		all = append(all, p.Prefer(PostID(post.ID)))
-	}
-	return all
+	return procedure.Map(p.Usable(), func(post record.Post) *Principal { return p.Prefer(PostID(post.ID)) })
 }
 
 // InActivePost returns the principal without the rights and the scope of its other posts, or nil if p is nil.

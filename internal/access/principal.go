@@ -56,11 +56,7 @@ func (p *Principal) Actor() procedure.Actor { return p.actorIn(p.Active) }
 
 // Actors returns the user as an actor in each usable post, the active one first.
 func (p *Principal) Actors() []procedure.Actor {
-	var actors []procedure.Actor
-	for _, post := range p.Usable() {
-		actors = append(actors, p.actorIn(post))
-	}
-	return actors
+	return procedure.Map(p.Usable(), p.actorIn)
 }
 
 func (p *Principal) actorIn(post record.Post) procedure.Actor {

@@ -67,9 +67,6 @@ func admitService(p policy.Policy, a record.ServiceAccount) error {
 
 // MissingScope builds the refusal that says a service account needs one of the scopes. It does not check the account's scopes.
 func MissingScope(a record.ServiceAccount, scopes ...string) *procedure.Error {
-	titles := make([]string, len(scopes))
-	for i, scope := range scopes {
-		titles[i] = record.ScopeTitle(scope)
-	}
+	titles := procedure.Map(scopes, record.ScopeTitle)
 	return procedure.Errorf(procedure.Forbidden, "service.scope", "「%s」没有「%s」的权限。确有需要的，请联系系统管理员。", a.Name, strings.Join(titles, "」或「"))
 }

@@ -135,10 +135,7 @@ func Read(ctx context.Context, r Reader, who *access.Principal, q Query) (Batch,
 		b.Next = changes[len(changes)-1].ID
 	}
 	b.More = b.Next < head
-	numbers := make([]string, len(changes))
-	for i, c := range changes {
-		numbers[i] = c.Case
-	}
+	numbers := procedure.Map(changes, func(c record.Change) string { return c.Case })
 	cases, err := r.CasesByNumber(ctx, numbers)
 	if err != nil {
 		return b, err

@@ -228,10 +228,7 @@ func (m DigestInput) superiors(i awaited.Item) []Person {
 	if others := slices.DeleteFunc(m.People(toSuperior(i)), holds); len(others) > 0 {
 		return others
 	}
-	var operators []Person
-	for _, o := range m.Operators(i.Holder.Unit) {
-		operators = append(operators, o.Person)
-	}
+	operators := procedure.Map(m.Operators(i.Holder.Unit), func(o Officer) Person { return o.Person })
 	return slices.DeleteFunc(operators, holds)
 }
 

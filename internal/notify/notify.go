@@ -117,11 +117,7 @@ func (c Channel) Title() string { return channelTitles[c] }
 
 // Titles returns the display names of the channels, joined with 、.
 func Titles(channels []Channel) string {
-	titles := make([]string, len(channels))
-	for i, c := range channels {
-		titles[i] = c.Title()
-	}
-	return strings.Join(titles, "、")
+	return strings.Join(procedure.Map(channels, Channel.Title), "、")
 }
 
 // AddressTitle returns the display name of a person's address on the channel.

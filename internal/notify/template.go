@@ -329,10 +329,7 @@ func truncate(s string, most int) string {
 
 // FieldsOf returns the template data of a message to a recipient.
 func FieldsOf(m Message, p Person) Fields {
-	var items []Fields
-	for _, e := range m.Ending {
-		items = append(items, Fields{Title: e.Name, Day: formatDay(e.Day)})
-	}
+	items := procedure.Map(m.Ending, func(e Ending) Fields { return Fields{Title: e.Name, Day: formatDay(e.Day)} })
 	f := Fields{
 		Items: items, Name: p.Name, For: p.For, Case: m.Case, Title: m.Title, Task: m.TaskTitle, Subject: strings.TrimSuffix(m.Subject, "。"), Day: formatDay(m.Day), Who: m.Who, From: m.From,
 		Remark: m.Remark, State: m.State.Ending(), Silent: m.Silent, Building: m.Building,

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"slices"
 	"strings"
 	"time"
 
@@ -80,9 +79,7 @@ func newUnmannedFinding(cause string, tasks []UnmannedTask) Finding {
 	for _, t := range tasks {
 		units[t.Path] = t.Holder.UnitName
 		f.Cases = append(f.Cases, Affected{Number: t.Case, Title: t.CaseTitle, Task: t.ID})
-		if !slices.Contains(stages, t.Title) {
-			stages = append(stages, t.Title)
-		}
+		stages = record.AppendOnce(stages, t.Title)
 		// Only a task that is marked unmanned has a known start. For the others Merge uses the first sighting.
 		if since := *cmp.Or(t.VacatedAt, &t.OpenedAt); t.Unmanned && (f.Since.IsZero() || since.Before(f.Since)) {
 			f.Since = since
@@ -106,10 +103,7 @@ func newUnmannedFinding(cause string, tasks []UnmannedTask) Finding {
 		who, why = first.Holder.Title(), "已不在原岗位"
 	case len(units) > 1:
 		paths := sortedKeys(units)
-		names := make([]string, len(paths))
-		for i, path := range paths {
-			names[i] = units[path]
-		}
+		names := procedure.Map(paths, func(path string) string { return units[path] })
 		f.Court, f.Unit = fmt.Sprintf("%s等 %d 个单位", names[0], len(names)), commonUnit(paths[0], paths[len(paths)-1])
 		f.Facts["unit"], f.Facts["units"] = f.Unit, strings.Join(names, "、")
 		who = f.Court + "的「" + first.Holder.PostTitle() + "」岗位"

@@ -22,3 +22,18 @@ func AppendOnce[T comparable](list []T, values ...T) []T {
 	}
 	return list
 }
+
+// GroupBy groups items by a key, in the order in which the keys first occur.
+func GroupBy[T any](items []T, key func(T) string) (groups [][]T) {
+	at := map[string]int{}
+	for _, item := range items {
+		i, known := at[key(item)]
+		if !known {
+			i = len(groups)
+			at[key(item)] = i
+			groups = append(groups, nil)
+		}
+		groups[i] = append(groups[i], item)
+	}
+	return groups
+}

@@ -113,10 +113,7 @@ func (f Field) formatValue(n int64) string {
 // evaluate computes f from the values read so far, or gives the constant missing. A count of cases loads the person's cases.
 func (r *formReader) evaluate(ctx context.Context, f Field, form map[string]json.RawMessage) (computedValue, error) {
 	d, c := r.Definition, f.Computed
-	var of []int64
-	for _, name := range c.Of {
-		of = append(of, r.values.Get(name).number())
-	}
+	of := procedure.Map(c.Of, func(name string) int64 { return r.values.Get(name).number() })
 	switch {
 	case c.Op == OpBands:
 		if i := c.matchingBand(r.values); i >= 0 {

@@ -73,11 +73,7 @@ func textIf(condition bool, words string) string {
 
 // joinWords converts each element of a list to text, and joins the texts with 、.
 func joinWords[T any](list []T, word func(T) string) string {
-	var parts []string
-	for _, one := range list {
-		parts = append(parts, word(one))
-	}
-	return strings.Join(parts, "、")
+	return strings.Join(procedure.Map(list, word), "、")
 }
 
 func describeBasis(b procedure.Basis) string { return textIf(b.Text != "", b.Text+"〔"+b.Tag+"〕") }

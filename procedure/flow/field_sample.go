@@ -26,11 +26,7 @@ func (f Field) Sample(serial int) any {
 		}
 		return rows
 	case procedure.FieldChoices:
-		var titles []any
-		for _, c := range f.Choices[:max(f.Least, 1)] {
-			titles = append(titles, c.Title)
-		}
-		return titles
+		return procedure.Map(f.Choices[:max(f.Least, 1)], func(c Choice) any { return c.Title })
 	case procedure.FieldID:
 		return identity.NewCard(sampleRegion, calendar.Date{Year: 1940, Month: 3, Day: 2}, serial%1000)
 	case procedure.FieldChoice:

@@ -370,11 +370,7 @@ func (l Line) Lists() [][]Line {
 	case l.Every != nil:
 		return [][]Line{l.Every.Do}
 	}
-	var lists [][]Line
-	for _, lane := range l.Side {
-		lists = append(lists, lane.Do)
-	}
-	return lists
+	return procedure.Map(l.Side, func(lane Lane) []Line { return lane.Do })
 }
 
 // Length returns the period as a calendar.Period.

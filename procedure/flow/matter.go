@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"unicode/utf8"
@@ -35,9 +36,7 @@ func (i intake) describeMatter(_ context.Context, in procedure.MatterSource) (pr
 			}
 		}
 	}
-	if line.Text == "" {
-		line.Text = i.Definition.Summary
-	}
+	line.Text = cmp.Or(line.Text, i.Definition.Summary)
 	facts := append(amounts, others...)
 	if !slices.ContainsFunc(facts, func(f procedure.MatterFact) bool { return f.Text == in.Applicant }) {
 		facts = append(facts, in.Filer("发起单位"))

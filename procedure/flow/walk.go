@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -105,9 +106,7 @@ func (w *Walk) applyAnswer(list []Line, r Result) (to string, acts []Act) {
 		acts = append(acts, Act{Do: Stop, Clock: w.Aside})
 		w.Aside = ""
 	}
-	if to == "" {
-		to = straight
-	}
+	to = cmp.Or(to, straight)
 	return to, acts
 }
 

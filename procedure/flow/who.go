@@ -33,10 +33,7 @@ func (w Who) placedSeat() procedure.Seat {
 	if len(w.Units) == 0 {
 		return seat
 	}
-	codes := make([]string, len(w.Units))
-	for i, u := range w.Units {
-		codes[i] = u.Code
-	}
+	codes := procedure.Map(w.Units, func(u NamedUnit) string { return u.Code })
 	seat.Where, seat.Units = procedure.AtNamed, procedure.ListUnits(codes...)
 	if w.Person != nil {
 		seat.User = w.Person.Login

@@ -212,10 +212,7 @@ func (d *Definition) describeCondition(tests []Test) string {
 }
 
 func (d *Definition) describeTests(tests []Test) string {
-	var parts []string
-	for _, t := range tests {
-		parts = append(parts, d.describeWithAlternatives(t, len(tests) == 1))
-	}
+	parts := procedure.Map(tests, func(t Test) string { return d.describeWithAlternatives(t, len(tests) == 1) })
 	return strings.Join(parts, "并且")
 }
 

@@ -74,15 +74,6 @@ func (n Number) EighteenthBirthday() (calendar.Date, bool) {
 	return n.born.AddMonths(18 * 12), true
 }
 
-// Age returns the person's age in full years on a day, if the number has the date of birth.
-func (n Number) Age(day calendar.Date) (int, bool) {
-	years := day.Year - n.born.Year
-	if n.born.AddMonths(12 * years).After(day) {
-		years--
-	}
-	return years, !n.born.IsZero()
-}
-
 var (
 	digitRow  = regexp.MustCompile(`[0-9*]+X?`)
 	openRow   = regexp.MustCompile(`[0-9]+`)

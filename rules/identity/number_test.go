@@ -98,18 +98,11 @@ func TestAge(t *testing.T) {
 	from, known := n.EighteenthBirthday()
 	assert.True(t, known)
 	assert.Equal(t, calendar.Date{Year: 2027, Month: 2, Day: 28}, from)
-	for day, years := range map[calendar.Date]int{
-		{Year: 2027, Month: 2, Day: 27}: 17, {Year: 2027, Month: 2, Day: 28}: 18, {Year: 2027, Month: 1, Day: 29}: 17, {Year: 2027, Month: 12, Day: 1}: 18,
-	} {
-		age, known := n.Age(day)
-		assert.True(t, known)
-		assert.Equal(t, years, age, day)
-	}
 	leap, _ := ReadNumber("990101200802290012")
 	from, _ = leap.EighteenthBirthday()
 	assert.Equal(t, calendar.Date{Year: 2026, Month: 2, Day: 28}, from, "no such day: the last of the month")
 	hidden, _ := ReadNumber("990101********0037")
-	_, known = hidden.Age(calendar.Date{Year: 2027, Month: 1, Day: 1})
+	_, known = hidden.EighteenthBirthday()
 	assert.False(t, known)
 }
 

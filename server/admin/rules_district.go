@@ -240,10 +240,7 @@ func (s *Service) attemptRuleProposal(ctx context.Context, in *rest.Body[RulePro
 	case strings.TrimSpace(in.Body.Reason) == "":
 		return nil, procedure.Invalidf(rules.CodeOverrideReason, "请写明修改的理由。")
 	}
-	lines := make([]string, len(changes))
-	for i, c := range changes {
-		lines[i] = c.String()
-	}
+	lines := procedure.Map(changes, RuleChange.String)
 	version := record.RuleVersion{District: d.Code, Version: now.Version + 1, Rules: next}
 	err = s.propose(ctx, record.Post{Unit: d.Code}, ops.Proposal{ID: rand.Text(), Label: "修改规则", Details: fmt.Sprintf("%s第 %d 版", d.Name, version.Version),
 		Sentence: strings.Join(lines, "；"), Reason: strings.TrimSpace(in.Body.Reason)}, record.Watched{Rules: &version})

@@ -94,10 +94,7 @@ func (s *Service) changeSetup(ctx context.Context, in *rest.Body[SetupChange]) (
 
 // groupsOtherThan returns the keys of the groups that are not among keys. It refuses an unknown key.
 func groupsOtherThan(keys []string) ([]string, error) {
-	var all []string
-	for _, g := range groupsOf(record.DistrictSetup{}) {
-		all = append(all, g.Key)
-	}
+	all := procedure.Map(groupsOf(record.DistrictSetup{}), func(g ProcedureGroup) string { return g.Key })
 	for _, key := range keys {
 		if !slices.Contains(all, key) {
 			return nil, procedure.Invalidf("setup.group", "没有「%.40s」这一类事项。", key)

@@ -122,9 +122,7 @@ func officersItem(posts []record.Post, separated bool) SetupItem {
 	item := SetupItem{Key: "officers", Title: "管理员和复核人", State: setupDone, Link: SetupLink{"去任命", "/admin/users"}}
 	people := map[procedure.Role][]string{}
 	for _, p := range posts {
-		if !slices.Contains(people[p.Role], p.User) {
-			people[p.Role] = append(people[p.Role], p.User)
-		}
+		people[p.Role] = record.AppendOnce(people[p.Role], p.User)
 	}
 	if len(people[procedure.Operator]) == 0 {
 		item.State, item.Text = setupMissing, "还没有运行监控：停滞的办件没有人处置，要第二个人复核的事没有人复核。"

@@ -66,10 +66,7 @@ func (s *Service) getStaffTemplate(ctx context.Context, _ *rest.None) (*rest.Str
 	if err != nil {
 		return nil, err
 	}
-	var titles []string
-	for _, c := range custom {
-		titles = append(titles, c.Title)
-	}
+	titles := procedure.Map(custom, func(c CustomPostView) string { return c.Title })
 	content, err := staff.Template(slices.Compact(titles)...)
 	return rest.File("单位人员岗位表.xlsx", rest.XLSX, content), err
 }

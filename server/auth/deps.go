@@ -15,6 +15,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/clock"
+	"gongzhi/internal/platform/retry"
 	"gongzhi/internal/record"
 	"gongzhi/server/module"
 	"gongzhi/server/rest"
@@ -64,7 +65,7 @@ type Service struct {
 
 // New returns the service.
 func New(d Deps) *Service {
-	return &Service{Deps: d, hasher: newHasher(cmp.Or(d.HashParams, hashParams())), pause: sleep}
+	return &Service{Deps: d, hasher: newHasher(cmp.Or(d.HashParams, hashParams())), pause: retry.Sleep}
 }
 
 // Module returns the service's routes and pages. It also stores features in s, to build users' menus from their entries.

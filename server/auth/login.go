@@ -245,15 +245,6 @@ func (s *Service) uncountAttempt(ctx context.Context, account, pair string) erro
 	return errors.Join(s.Logins.DropLoginAttempt(ctx, pair), s.Logins.DropLoginAttempt(ctx, account))
 }
 
-func sleep(ctx context.Context, d time.Duration) error {
-	select {
-	case <-time.After(d):
-		return nil
-	case <-ctx.Done():
-		return ctx.Err()
-	}
-}
-
 func (s *Service) logout(ctx context.Context, _ *rest.None) (*rest.Done, error) {
 	return &rest.Done{}, SignOut(ctx)
 }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"io"
 	"net/http"
-	"slices"
 	"strings"
 
 	"github.com/danielgtaylor/huma/v2"
@@ -66,13 +65,8 @@ type CasesQuery struct {
 }
 
 // numbers returns the requested case numbers without duplicates, in the order given.
-func (q CasesQuery) numbers() (all []string) {
-	for _, number := range q.Cases {
-		if !slices.Contains(all, number) {
-			all = append(all, number)
-		}
-	}
-	return all
+func (q CasesQuery) numbers() []string {
+	return record.AppendOnce(nil, q.Cases...)
 }
 
 type documentInput struct {

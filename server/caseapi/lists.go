@@ -122,10 +122,7 @@ func (s *Service) askList(ctx context.Context, in *searchInput) (*rest.Reply[Lis
 
 // withStartDay returns a unchanged unless all items of hits start after today. It then names the first day, and turns "yes" into "ask".
 func withStartDay(a ListAnswer, hits []procedure.ListHit, today calendar.Date) ListAnswer {
-	var starts []string
-	for _, h := range hits {
-		starts = append(starts, h.Item.Start)
-	}
+	starts := procedure.Map(hits, func(h procedure.ListHit) string { return h.Item.Start })
 	if len(starts) == 0 || slices.Min(starts) <= today.String() {
 		return a
 	}
@@ -157,10 +154,7 @@ func (s *Service) restrictToCommunities(ctx context.Context, in *searchInput, hi
 		return yes, nil
 	}
 	const named = 5
-	var names []string
-	for _, code := range bound[:min(len(bound), named)] {
-		names = append(names, units[code].Name)
-	}
+	names := procedure.Map(bound[:min(len(bound), named)], func(code string) string { return units[code].Name })
 	only := "只对" + strings.Join(names, "、")
 	if len(bound) > named {
 		only += fmt.Sprintf("等 %d 个社区", len(bound))

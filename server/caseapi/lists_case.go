@@ -40,10 +40,7 @@ func (s *Service) listAlikeCases(ctx context.Context, in *rest.CasePath) (*rest.
 	if err != nil {
 		return nil, err
 	}
-	numbers := make([]string, len(alike))
-	for i, a := range alike {
-		numbers[i] = a.Number
-	}
+	numbers := procedure.Map(alike, func(a procedure.AlikeCase) string { return a.Number })
 	visible, err := s.Reader.Visible(ctx, access.From(ctx).Scope, numbers)
 	for _, a := range alike {
 		a.Visible = visible[a.Number]

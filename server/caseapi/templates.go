@@ -247,8 +247,7 @@ func (s *Service) uploadTemplate(ctx context.Context, in *templateUploadInput) (
 		return nil, err
 	}
 	added, err := s.addVersion(ctx, u.districtTemplate, "更换文书模板", rest.FormFile{Name: u.name, Content: u.Content})
-	review := u.Review()
-	added.Body.Review = &review
+	added.Body.Review = new(u.Review())
 	return added, err
 }
 

@@ -45,9 +45,7 @@ func (s *Service) addDistrictChoices(ctx context.Context, list *DefinitionList) 
 	}
 	held := map[string][]procedure.Role{}
 	for _, p := range roster.Posts() {
-		if !slices.Contains(held[p.Unit], p.Role) {
-			held[p.Unit] = append(held[p.Unit], p.Role)
-		}
+		held[p.Unit] = record.AppendOnce(held[p.Unit], p.Role)
 	}
 	for _, level := range []procedure.Level{procedure.Department, procedure.District, procedure.Street, procedure.Community} {
 		for _, u := range roster.Units(level) {

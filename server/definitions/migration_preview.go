@@ -101,9 +101,7 @@ func (s *Service) previewRow(ctx context.Context, number string, version int, ca
 		if stand.Who == "" && len(waits) == 1 && waits[0].Until != nil {
 			view.Day = calendar.DateOf(procedure.LastMoment(*waits[0].Until))
 		}
-		if !slices.Contains(row.Stands, view) {
-			row.Stands = append(row.Stands, view)
-		}
+		row.Stands = record.AppendOnce(row.Stands, view)
 	}
 	return row, nil
 }

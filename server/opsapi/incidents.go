@@ -42,10 +42,7 @@ func (s *Service) listIncidents(ctx context.Context, in *incidentsInput) (*rest.
 
 func (s *Service) incidentViews(ctx context.Context, list []ops.Incident) ([]IncidentView, error) {
 	units := access.From(ctx).Units()
-	ids := make([]string, len(list))
-	for i, one := range list {
-		ids[i] = one.ID
-	}
+	ids := procedure.Map(list, func(one ops.Incident) string { return one.ID })
 	cases, err := s.Incidents.FirstCases(ctx, access.From(ctx).Scope, ids, shownCases)
 	views := make([]IncidentView, len(list))
 	for i, one := range list {

@@ -28,10 +28,7 @@ type HealthVerdict struct {
 
 // overallHealth combines the health of the components, the detectors and their incidents, and the modules' checks.
 func (s *Service) overallHealth(ctx context.Context, h HealthView) HealthVerdict {
-	var all []module.Condition
-	for _, t := range h.Troubles {
-		all = append(all, t.Condition)
-	}
+	all := procedure.Map(h.Troubles, func(t Trouble) module.Condition { return t.Condition })
 	if h.Database.Error == "" { // without the database the checks cannot run
 		own := []module.Check{module.NewCheck("检测的情况", s.detectorRuns, RunsView.conditions), module.NewCheck("卡住的事", s.countIncidents, technicalIncidentConditions)}
 		for _, check := range append(own, s.Checks...) {

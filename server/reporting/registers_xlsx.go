@@ -78,9 +78,7 @@ func registerLine(row record.RegisterRow, columns []record.RegisterColumn, units
 	var last calendar.Date
 	for _, e := range row.Entries {
 		last = calendar.DateOf(e.At)
-		if !slices.Contains(numbers, e.Case) {
-			numbers = append(numbers, e.Case)
-		}
+		numbers = record.AppendOnce(numbers, e.Case)
 	}
 	return append(line, unitNameOrCode(units, row.Unit), row.State, last.String(), strings.Join(numbers, "、"))
 }

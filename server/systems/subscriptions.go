@@ -48,10 +48,7 @@ func (s *Service) parseCursor(ctx context.Context, cursor string) (int64, error)
 func checkEventTypes(types []procedure.EventType) error {
 	for _, t := range types {
 		if !events.IsKnownType(t) {
-			var known []string
-			for _, k := range events.Kinds() {
-				known = append(known, string(k.Type))
-			}
+			known := procedure.Map(events.Kinds(), func(k events.EventKind) string { return string(k.Type) })
 			return procedure.Invalidf("event.type", "没有 %.40s 这种事件。可以选：%s。", t, strings.Join(known, "、"))
 		}
 	}
@@ -211,10 +208,7 @@ func (s *Service) listPushes(ctx context.Context, in *pushesInput) (*rest.Reply[
 // hideInvisibleCases clears the bodies of pushes about cases that the session may not see: the responsible person may see less than the
 // account.
 func (s *Service) hideInvisibleCases(ctx context.Context, pushes []record.Push) error {
-	var numbers []string
-	for _, p := range pushes {
-		numbers = append(numbers, p.Case)
-	}
+	numbers := procedure.Map(pushes, func(p record.Push) string { return p.Case })
 	visible, err := s.Store.Visible(ctx, access.From(ctx).Scope, numbers)
 	for i, p := range pushes {
 		if p.Case != "" && !visible[p.Case] {

@@ -1,6 +1,7 @@
 package db
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
 	"errors"
@@ -264,9 +265,7 @@ func (d *DB) Close() error {
 		if err == nil {
 			err = db.Close() // closing a shared pool twice is harmless
 		}
-		if first == nil {
-			first = err
-		}
+		first = cmp.Or(first, err)
 	}
 	return first
 }

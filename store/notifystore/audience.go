@@ -71,9 +71,7 @@ func (a *audience) users() (users []string) {
 			users = append(users, p.User)
 		}
 	}
-	for user := range a.named {
-		users = append(users, user)
-	}
+	users = slices.AppendSeq(users, maps.Keys(a.named))
 	for _, list := range a.deputy {
 		for _, d := range list {
 			users = append(users, d.User)

@@ -85,11 +85,6 @@ func (s *Store) RevokeDelegation(ctx context.Context, id string, at time.Time) e
 	})
 }
 
-// Delegation finds a delegation by its id; CodeDelegation when there is none.
-func (r *Reader) Delegation(ctx context.Context, id string) (record.Delegation, error) {
-	return db.Get(r.delegationQuery(ctx).Where("delegations.id = ?", id), "the delegation", db.NotFound(store.CodeDelegation, "委托不存在"), delegationRow.delegation)
-}
-
 func (r *Reader) delegationQuery(ctx context.Context) *gorm.DB {
 	return r.db.Read(ctx).Select(delegationColumns + ", a.name AS from_name, b.name AS to_name").
 		Joins("JOIN users AS a ON a.id = delegations.from_user").

@@ -60,12 +60,8 @@ func Renewed(stored, current string) (string, seal.Age) {
 // Age says under which key a value is. The stores of features, which do not import seal, use it by this name.
 type Age = seal.Age
 
-// The ages.
-const (
-	Current    = seal.Current
-	Former     = seal.Former
-	Unreadable = seal.Unreadable
-)
+// Unreadable is the age of a value that no key opens.
+const Unreadable = seal.Unreadable
 
 // Tally counts the values of a column that are not encrypted with the current key.
 type Tally struct{ Former, Unreadable int }

@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"gongzhi/internal/platform/netfault"
+	"gongzhi/internal/platform/retry"
 	"gongzhi/internal/platform/urlpath"
 	"gongzhi/server/rest"
 )
@@ -124,19 +125,10 @@ func (c *client) sendWithRetries(ctx context.Context, r request, into any) error
 		}
 		wait := min(max(pause, again.pause), maxPause)
 		fmt.Fprintf(c.warn, "注意：%s；%s 后重试\n", strings.TrimSuffix(again.Error(), "。"), wait)
-		if err := sleep(ctx, wait); err != nil {
+		if err := retry.Sleep(ctx, wait); err != nil {
 			return err
 		}
 		pause = min(2*pause, maxPause)
-	}
-}
-
-func sleep(ctx context.Context, d time.Duration) error {
-	select {
-	case <-time.After(d):
-		return nil
-	case <-ctx.Done():
-		return ctx.Err()
 	}
 }
 

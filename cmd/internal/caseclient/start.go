@@ -21,6 +21,7 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/internal/platform/idempotency"
+	"gongzhi/internal/platform/retry"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
@@ -199,7 +200,7 @@ func (f *filing) send(ctx context.Context, pause time.Duration) (result cases.Fi
 			State        record.CommandState
 			Code, Reason string
 		}
-		if sleep(ctx, pause) != nil || f.api.get(ctx, "/commands/"+url.PathEscape(result.Command), &command) != nil {
+		if retry.Sleep(ctx, pause) != nil || f.api.get(ctx, "/commands/"+url.PathEscape(result.Command), &command) != nil {
 			break // it is stored, and its number is known
 		}
 		switch command.State {

@@ -18,6 +18,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/events"
 	"gongzhi/internal/platform/durable"
+	"gongzhi/internal/platform/retry"
 	"gongzhi/procedure"
 )
 
@@ -93,7 +94,7 @@ func (w watcher) followCase(ctx context.Context, number string) error {
 			seq, ended = e.Seq, ended || e.Type == procedure.CaseClosed
 		}
 		if !ended && len(page) < eventsPage {
-			if err := sleep(ctx, w.every); err != nil {
+			if err := retry.Sleep(ctx, w.every); err != nil {
 				return err
 			}
 		}
@@ -146,7 +147,7 @@ func (w watcher) followFeed(ctx context.Context, after, cursorFile string) error
 			saved = after
 		}
 		if !page.More {
-			if err := sleep(ctx, w.every); err != nil {
+			if err := retry.Sleep(ctx, w.every); err != nil {
 				return err
 			}
 		}

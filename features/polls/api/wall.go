@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/features/polls/ballot"
 	"gongzhi/internal/platform/urlpath"
+	"gongzhi/internal/record"
 	"gongzhi/rules"
 	"gongzhi/server/htmlpage"
 )
@@ -65,17 +66,9 @@ func (h *Handlers) buildWallPage(ctx context.Context, poll ballot.Poll) (any, er
 
 // groupByBuilding groups lines by nameOf, sorts the groups by compareBuildings, and adds 号楼 to names that are only a number.
 func groupByBuilding[T any](lines []T, nameOf func(T) string) []building[T] {
-	at := map[string]int{}
 	var all []building[T]
-	for _, l := range lines {
-		name := nameOf(l)
-		i, known := at[name]
-		if !known {
-			i = len(all)
-			at[name] = i
-			all = append(all, building[T]{Name: name})
-		}
-		all[i].Lines = append(all[i].Lines, l)
+	for _, group := range record.GroupBy(lines, nameOf) {
+		all = append(all, building[T]{Name: nameOf(group[0]), Lines: group})
 	}
 	slices.SortStableFunc(all, func(a, b building[T]) int { return compareBuildings(a.Name, b.Name) })
 	for i := range all {

@@ -48,8 +48,7 @@ func hasOtherSigner(signed, verifierKey string) bool {
 		return false
 	}
 	_, err = note.Open([]byte(signed), note.VerifierList(verifier))
-	var unverified *note.UnverifiedNoteError
-	return errors.As(err, &unverified)
+	return errors.As(err, new(*note.UnverifiedNoteError))
 }
 
 // openCheckpoint verifies the signature of a checkpoint's note and parses it.

@@ -39,10 +39,7 @@ func ExposureOf(areas []int64) Exposure {
 
 // VotersExposure returns ExposureOf the voters' areas. An owner of several homes counts once, with their total area.
 func VotersExposure(voters []Voter) *Exposure {
-	areas := make([]int64, len(voters))
-	for i, v := range voters {
-		areas[i] = v.Weight.Area
-	}
+	areas := procedure.Map(voters, func(v Voter) int64 { return v.Weight.Area })
 	return new(ExposureOf(areas))
 }
 

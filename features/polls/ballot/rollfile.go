@@ -11,7 +11,6 @@ import (
 
 // Error codes that reject a whole file. A problem in one line is a table.BadLine.
 const (
-	CodeRollEmpty    = "roll.empty"    // no line
 	CodeRollCounting = "roll.counting" // unknown unit of counting
 	CodeRollSpeaker  = "roll.speaker"  // one buyer with two voters
 )

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"gongzhi/internal/domain/table"
+	"gongzhi/procedure"
 	"gongzhi/rules"
 )
 
@@ -95,9 +96,5 @@ func (l Line) joinOwners(what func(Owner) string) string {
 
 // mapOwners applies what to each owner of the line.
 func (l Line) mapOwners(what func(Owner) string) []string {
-	texts := make([]string, len(l.Owners))
-	for i, o := range l.Owners {
-		texts[i] = what(o)
-	}
-	return texts
+	return procedure.Map(l.Owners, what)
 }

@@ -234,11 +234,7 @@ func maskNames(v Voter) string {
 		return DeveloperName
 	}
 	const most = 3
-	var masked []string
-	for _, name := range v.Names[:min(most, len(v.Names))] {
-		masked = append(masked, identity.MaskName(name))
-	}
-	text := strings.Join(masked, "、")
+	text := strings.Join(procedure.Map(v.Names[:min(most, len(v.Names))], identity.MaskName), "、")
 	if len(v.Names) > most {
 		text += fmt.Sprintf("等%d人", len(v.Names))
 	}

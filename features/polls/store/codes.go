@@ -54,10 +54,7 @@ type codeLookup struct {
 // newCodeLookups returns the batcher that resolves concurrent lookups of voting codes with one query.
 func newCodeLookups(r *db.Reader) *groupcommit.Writer[*codeLookup] {
 	return &groupcommit.Writer[*codeLookup]{Most: 64, Budget: 30 * time.Second, Write: func(ctx context.Context, all []*codeLookup) error {
-		hashes := make([][]byte, len(all))
-		for i, l := range all {
-			hashes[i] = l.hash[:]
-		}
+		hashes := db.Map(all, func(l *codeLookup) []byte { return l.hash[:] })
 		read := func(rows *sql.Rows) error {
 			var hash []byte
 			var poll, no string

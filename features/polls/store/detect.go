@@ -23,10 +23,7 @@ func (r *Reader) OpenVotes(ctx context.Context) ([]ops.Vote, error) {
 	if err != nil {
 		return nil, fmt.Errorf("read open votes: %w", err)
 	}
-	numbers := make([]string, len(rows))
-	for i, row := range rows {
-		numbers[i] = row.Row.Number
-	}
+	numbers := db.Map(rows, func(row pollWithUnitName) string { return row.Row.Number })
 	sums, err := r.loadSums(ctx, numbers)
 	if err != nil {
 		return nil, err

@@ -23,10 +23,7 @@ func (r *Reader) PollPage(ctx context.Context, s record.Scope, f ballot.PollFilt
 		return page, err
 	}
 	page.Next = next
-	numbers := make([]string, len(rows))
-	for i, row := range rows {
-		numbers[i] = row.Number
-	}
+	numbers := db.Map(rows, func(row pollRow) string { return row.Number })
 	sums, err := r.loadSums(ctx, numbers)
 	if err != nil {
 		return page, err

@@ -54,11 +54,7 @@ func (w *Writer) NameCanvassers(ctx context.Context, number string, people []bal
 }
 
 func canvasserNames(people []ballot.Canvasser) string {
-	names := make([]string, len(people))
-	for i, c := range people {
-		names[i] = c.Name + "（" + c.User + "）"
-	}
-	return strings.Join(names, "、")
+	return strings.Join(db.Map(people, func(c ballot.Canvasser) string { return c.Name + "（" + c.User + "）" }), "、")
 }
 
 func (r pollRow) writeAuditEntry(tx *gorm.DB, what string, change record.AuditChange) error {

@@ -141,9 +141,5 @@ func (r *Reader) loadSums(ctx context.Context, numbers []string) (map[string]sum
 	if err != nil {
 		return nil, fmt.Errorf("read the sums: %w", err)
 	}
-	sums := make(map[string]sumRow, len(rows))
-	for _, row := range rows {
-		sums[row.Poll] = row
-	}
-	return sums, nil
+	return db.Index(rows, func(row sumRow) (string, sumRow) { return row.Poll, row }), nil
 }

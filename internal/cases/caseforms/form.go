@@ -226,7 +226,7 @@ func (f formFormatter) unitName(code string) string {
 // as 全部 N 个社区, but not in a closed case, because the street's number of them may change later.
 func (f formFormatter) formatByStreet(codes []any) string {
 	lines := []string{fmt.Sprintf("共 %d 个社区", len(codes))}
-	for _, own := range groupBy(codes, func(code any) string { return f.units[fmt.Sprint(code)].Parent }) {
+	for _, own := range record.GroupBy(codes, func(code any) string { return f.units[fmt.Sprint(code)].Parent }) {
 		street, whole := f.units[fmt.Sprint(own[0])].Parent, len(own) > 1 && f.closed == nil
 		for _, u := range f.units {
 			if u.Parent == street && u.Level == procedure.Community && !u.Disabled && !slices.Contains(own, any(u.Code)) {

@@ -20,7 +20,7 @@ func opinionRows(tasks []cases.TaskView) (all []opinion) {
 		return t.Unfinished() || t.ClosedAt == nil || wasNotNeeded(t) || isDoneByColleague(t, tasks)
 	})
 	slices.SortStableFunc(ended, func(a, b cases.TaskView) int { return a.OpenedAt.Compare(b.OpenedAt) })
-	for _, group := range groupBy(ended, func(t cases.TaskView) string { return fmt.Sprint(t.Stage, "#", t.Round) }) {
+	for _, group := range record.GroupBy(ended, func(t cases.TaskView) string { return fmt.Sprint(t.Stage, "#", t.Round) }) {
 		for _, t := range group {
 			o := opinion{Stage: group[0].Title, Unit: t.Holder.UnitName, By: cmp.Or(t.ActorName, "系统"), At: formatMoment(*t.ClosedAt),
 				Text: strings.TrimSpace(describeOutcome(t) + "\n" + t.Opinion)}
@@ -96,25 +96,10 @@ func describeOutcome(t cases.TaskView) string {
 	return cmp.Or(t.Label, t.WhyClosed)
 }
 
-// groupBy groups items by a key, in the order in which the keys first occur.
-func groupBy[T any](items []T, key func(T) string) (groups [][]T) {
-	at := map[string]int{}
-	for _, item := range items {
-		i, known := at[key(item)]
-		if !known {
-			i = len(groups)
-			at[key(item)] = i
-			groups = append(groups, nil)
-		}
-		groups[i] = append(groups[i], item)
-	}
-	return groups
-}
-
 // latestByStage groups tasks by stage. A unit that was asked again counts once, and one that a correction has released from an
 // earlier round not at all.
 func latestByStage(tasks []cases.TaskView) (stages [][]cases.TaskView) {
-	for _, stage := range groupBy(tasks, func(t cases.TaskView) string { return t.Stage }) {
+	for _, stage := range record.GroupBy(tasks, func(t cases.TaskView) string { return t.Stage }) {
 		stages = append(stages, slices.DeleteFunc(slices.Clone(stage), func(t cases.TaskView) bool {
 			return t.Added == "" && slices.ContainsFunc(stage, func(later cases.TaskView) bool {
 				isReplaced := later.Holder.Unit == t.Holder.Unit || t.ClosedFor() == procedure.DropUnneeded
@@ -130,7 +115,7 @@ func latestByStage(tasks []cases.TaskView) (stages [][]cases.TaskView) {
 func tallyStages(tasks []cases.TaskView) (all []string) {
 	for _, stage := range latestByStage(tasks) {
 		var counts []string
-		for _, same := range groupBy(stage, answerLabel) {
+		for _, same := range record.GroupBy(stage, answerLabel) {
 			counts = append(counts, fmt.Sprintf("%s %d", answerLabel(same[0]), len(same)))
 		}
 		if len(stage) >= 3 || stage[0].Sign == procedure.Collect {

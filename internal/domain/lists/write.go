@@ -14,10 +14,7 @@ func Write(items []procedure.ListItem) ([]byte, error) {
 	}
 	form.Help = append(form.Help, nil, []any{"导入的是整张清单：表里没有的事项会从清单移出，导入前会列出全部差别。经准入列入的事项随办件进出，不用写在表里。"})
 	for _, item := range items {
-		row := make([]any, len(columns))
-		for i, c := range columns {
-			row[i] = c.text(item)
-		}
+		row := procedure.Map(columns, func(c column) any { return c.text(item) })
 		form.Rows = append(form.Rows, row)
 	}
 	return form.XLSX()

@@ -150,10 +150,7 @@ func ignoredColumn(head string, t procedure.FieldType, unit string) table.Column
 func (r Register) tableColumn(of procedure.Column) table.Column {
 	f := r.Definition.Field(of.Field)
 	c := table.Column{Head: of.Title, Kind: table.Label, Max: maxCell, Note: f.Help}
-	titles := make([]string, len(f.Choices))
-	for i, choice := range f.Choices {
-		titles[i] = choice.Title
-	}
+	titles := procedure.Map(f.Choices, func(choice flow.Choice) string { return choice.Title })
 	switch {
 	case r.isKeyField(of.Field) || of.Type == procedure.FieldID || of.Type == procedure.FieldText && documentTitle.MatchString(of.Title):
 		c.Kind, c.Also = table.Document, documentHeads

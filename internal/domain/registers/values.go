@@ -108,9 +108,7 @@ func parseChoices(f *flow.Field, text string) (chosen []string, why string) {
 			return nil, "没有“" + table.Shorten(rest[0]) + "”这个选项"
 		}
 		rest = rest[length:]
-		if !slices.Contains(chosen, title) {
-			chosen = append(chosen, title)
-		}
+		chosen = record.AppendOnce(chosen, title)
 	}
 	return chosen, ""
 }

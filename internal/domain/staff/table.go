@@ -90,10 +90,7 @@ const maxDropList = 255
 
 // Template returns the empty staff .xlsx. Its list of posts offers CustomDuties, and as many of the custom titles as fit in maxDropList.
 func Template(custom ...string) ([]byte, error) {
-	var roles []string
-	for _, r := range CustomDuties() {
-		roles = append(roles, r.Title())
-	}
+	roles := procedure.Map(CustomDuties(), procedure.Role.Title)
 	for _, title := range custom {
 		if longer := append(roles, title); len(utf16.Encode([]rune(strings.Join(longer, ",")))) <= maxDropList {
 			roles = longer

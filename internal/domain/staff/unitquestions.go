@@ -16,20 +16,8 @@ import (
 const unnamedStreet = "待定街道"
 
 // groupRows returns the rows for which key is not empty, grouped by it in the order of the table.
-func groupRows(rows []*placedRow, key func(*placedRow) string) (groups [][]*placedRow) {
-	at := map[string]int{}
-	for _, row := range rows {
-		k := key(row)
-		if k == "" {
-			continue
-		}
-		if _, seen := at[k]; !seen {
-			at[k] = len(groups)
-			groups = append(groups, nil)
-		}
-		groups[at[k]] = append(groups[at[k]], row)
-	}
-	return groups
+func groupRows(rows []*placedRow, key func(*placedRow) string) [][]*placedRow {
+	return slices.DeleteFunc(record.GroupBy(rows, key), func(group []*placedRow) bool { return key(group[0]) == "" })
 }
 
 // listNames returns the first few distinct names of the rows' places, for a question.

@@ -6,6 +6,8 @@ import (
 	"hash/maphash"
 	"slices"
 	"strings"
+
+	"gongzhi/procedure"
 )
 
 // finder looks for the table in the sheets of a file.
@@ -138,11 +140,7 @@ func (f *finder) chooseBlocks(all []*block) []*block {
 
 // joinHeadings returns the headings of the given columns of the Spec, separated by 、.
 func (f *finder) joinHeadings(columns []int) string {
-	heads := make([]string, len(columns))
-	for i, c := range columns {
-		heads[i] = f.Head(c)
-	}
-	return strings.Join(heads, "、")
+	return strings.Join(procedure.Map(columns, f.Head), "、")
 }
 
 // dropRepeatedSheets returns all without the blocks of which at least half the rows repeat earlier blocks, such as a full list beside

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"gongzhi/procedure"
 )
 
 // Row is one row of the table. It has one cell for each column of the Spec, in that order.
@@ -226,11 +228,7 @@ func (t *Table) Split(derive func(row, second *Row) bool) {
 
 // joinReasons returns all reasons why a row is rejected as one text, each with its column's heading.
 func (t *Table) joinReasons(row *Row) string {
-	texts := make([]string, len(row.cellErrors))
-	for i, f := range row.cellErrors {
-		texts[i] = t.explain(f)
-	}
-	return strings.Join(texts, "；")
+	return strings.Join(procedure.Map(row.cellErrors, t.explain), "；")
 }
 
 // explain returns an error or a doubt after the heading of its column.

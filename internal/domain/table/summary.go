@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"gongzhi/procedure"
 	"gongzhi/rules/identity"
 )
 
@@ -148,11 +149,7 @@ func (c Column) display(cell Cell) string {
 		return Shorten(strings.Join(strings.Fields(cell.Text), " "))
 	}
 	numbers, _ := identity.ReadNumbers(cell.Text)
-	shown := make([]string, len(numbers))
-	for i, n := range numbers {
-		shown[i] = n.Shown()
-	}
-	return strings.Join(shown, entrySeparator)
+	return strings.Join(procedure.Map(numbers, identity.Number.Shown), entrySeparator)
 }
 
 // reasonHead is the heading by which a file of corrections is recognised.

@@ -5,6 +5,8 @@ import (
 	"encoding/csv"
 
 	"github.com/xuri/excelize/v2"
+
+	"gongzhi/procedure"
 )
 
 // Guide describes one column of a template.
@@ -44,10 +46,7 @@ func Template(spec Spec, format string) ([]byte, error) {
 }
 
 func templateCSV(guides []Guide) ([]byte, error) {
-	heads := make([]string, len(guides))
-	for i, g := range guides {
-		heads[i] = g.Head
-	}
+	heads := procedure.Map(guides, func(g Guide) string { return g.Head })
 	var out bytes.Buffer
 	out.WriteString("\uFEFF") // by it Excel knows UTF-8
 	w := csv.NewWriter(&out)

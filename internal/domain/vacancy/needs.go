@@ -52,9 +52,7 @@ func (list *demands) add(role procedure.Role, reason string, in []record.Unit) {
 		i, *list = len(*list), append(*list, &demand{role: role, in: map[string]bool{}})
 	}
 	d := (*list)[i]
-	if !slices.Contains(d.reasons, reason) {
-		d.reasons = append(d.reasons, reason)
-	}
+	d.reasons = record.AppendOnce(d.reasons, reason)
 	for _, u := range in {
 		d.in[u.Code] = true
 	}

@@ -3,6 +3,7 @@
 package envfile
 
 import (
+	"cmp"
 	"regexp"
 	"strings"
 	"unicode/utf8"
@@ -45,9 +46,7 @@ func Parse(text string) File {
 		}
 		switch {
 		case !utf8.ValidString(name+"="+value) || strings.Contains(name+value, "\x00"):
-			if f.Invalid == 0 {
-				f.Invalid = line
-			}
+			f.Invalid = cmp.Or(f.Invalid, line)
 		case validName.MatchString(name):
 			f.Values[name] = value
 		default:

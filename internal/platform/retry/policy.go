@@ -3,6 +3,7 @@
 package retry
 
 import (
+	"context"
 	"errors"
 	"time"
 )
@@ -80,3 +81,13 @@ type Postponed struct {
 
 // Error returns the reason, in Chinese.
 func (e *Postponed) Error() string { return e.Reason }
+
+// Sleep waits for d. If ctx ends first, it returns the error of ctx.
+func Sleep(ctx context.Context, d time.Duration) error {
+	select {
+	case <-time.After(d):
+		return nil
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+}

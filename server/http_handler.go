@@ -3,7 +3,6 @@ package server
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"fmt"
 	"net/http"
 	"runtime/debug"
@@ -40,7 +39,7 @@ func (s *Server) buildHandler() http.Handler {
 		isAPI := strings.HasPrefix(r.URL.Path, "/api/")
 		switch page := s.findPageHandler(r); {
 		case r.URL.Path == "/healthz":
-			writeHealth(w, http.StatusOK, "ok")
+			telemetry.WriteHealth(w, http.StatusOK, "ok")
 		case r.URL.Path == "/readyz":
 			s.readyz(w, r)
 		case page != nil:
@@ -203,20 +202,8 @@ func (s *Server) readyz(w http.ResponseWriter, r *http.Request) {
 	defer cancel()
 	if err := s.Reader.Ping(ctx); err != nil {
 		s.Logger.WarnContext(ctx, "not ready", "error", err)
-		writeHealth(w, http.StatusServiceUnavailable, "database")
+		telemetry.WriteHealth(w, http.StatusServiceUnavailable, "database")
 		return
 	}
-	writeHealth(w, http.StatusOK, "ok")
-}
-
-func writeHealth(w http.ResponseWriter, status int, text string) {
-	w.Header().Set("Content-Type", "application/json")
-	w.Header().Set("Cache-Control", "no-store")
-	w.WriteHeader(status)
-	_ = json.NewEncoder(w).Encode(Health{Status: text}) // the prober may have gone away
-}
-
-// Health is the response of the health probes.
-type Health struct {
-	Status string `json:"status"`
+	telemetry.WriteHealth(w, http.StatusOK, "ok")
 }

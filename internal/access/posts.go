@@ -27,6 +27,15 @@ func (p *Principal) withPosts(usable []assignment) *Principal {
 	return &q
 }
 
+// AllPosts returns the user's own posts, followed by those of the people whom the user represents.
+func (p *Principal) AllPosts() []record.Post {
+	posts := slices.Clone(p.Posts)
+	for _, r := range p.Represents {
+		posts = append(posts, r.Posts...)
+	}
+	return posts
+}
+
 // Usable returns the posts whose rights apply to the request, the active one first.
 func (p *Principal) Usable() []record.Post {
 	posts := []record.Post{p.Active}

@@ -65,10 +65,7 @@ func (s *Service) SamePersonCases(ctx context.Context, kase record.Case) ([]proc
 	if err != nil || len(counted) == 0 {
 		return found, err
 	}
-	var numbers []string
-	for _, c := range counted {
-		numbers = append(numbers, c.Number)
-	}
+	numbers := procedure.Map(counted, func(c procedure.PersonCase) string { return c.Number })
 	visible, err := s.Reader.Visible(ctx, access.From(ctx).Scope, numbers)
 	for _, c := range counted {
 		if visible[c.Number] {

@@ -44,15 +44,7 @@ var errPreparationChanged = procedure.Conflictf("preparation.stale", "这份代�
 
 // unitPreparations returns the preparations (代拟稿) of the user's own and represented units, except those submitted over 7 days ago.
 func (s *Service) unitPreparations(ctx context.Context) ([]record.Preparation, error) {
-	who := access.From(ctx)
-	posts := slices.Clone(who.Posts)
-	for _, r := range who.Represents {
-		posts = append(posts, r.Posts...)
-	}
-	var units []string
-	for _, p := range posts {
-		units = append(units, p.Unit)
-	}
+	units := procedure.Map(access.From(ctx).AllPosts(), func(p record.Post) string { return p.Unit })
 	return s.Reader.Preparations(ctx, units, s.Clock.Now().Add(-submittedRetention))
 }
 

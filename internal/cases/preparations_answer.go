@@ -53,10 +53,7 @@ func (s *Service) preparableTasks(ctx context.Context) ([]record.Task, error) {
 	if err != nil {
 		return nil, err
 	}
-	var numbers []string
-	for _, t := range page.Items {
-		numbers = append(numbers, t.Case)
-	}
+	numbers := procedure.Map(page.Items, func(t record.Task) string { return t.Case })
 	visible, err := s.Reader.Visible(ctx, who.Scope, numbers)
 	if err != nil {
 		return nil, err

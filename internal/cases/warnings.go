@@ -49,9 +49,7 @@ func (s *Service) loadWarnings(ctx context.Context, m Loaded, filing record.Fili
 		}
 		for _, f := range found {
 			f.Level = procedure.Warn
-			if !slices.Contains(warnings, f) {
-				warnings = append(warnings, f)
-			}
+			warnings = record.AppendOnce(warnings, f)
 		}
 	}
 	return warnings, nil

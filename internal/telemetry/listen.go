@@ -21,7 +21,7 @@ const checkTimeout = 2 * time.Second
 func (m *Measures) Handler(log *slog.Logger, checks ...Check) http.Handler {
 	mux := http.NewServeMux()
 	mux.Handle("GET /metrics", m.metricsHandler())
-	mux.HandleFunc("GET /healthz", func(w http.ResponseWriter, _ *http.Request) { writeHealth(w, http.StatusOK, "ok") })
+	mux.HandleFunc("GET /healthz", func(w http.ResponseWriter, _ *http.Request) { WriteHealth(w, http.StatusOK, "ok") })
 	mux.HandleFunc("GET /readyz", func(w http.ResponseWriter, r *http.Request) {
 		for _, c := range checks {
 			ctx, cancel := context.WithTimeout(r.Context(), checkTimeout)
@@ -29,16 +29,17 @@ func (m *Measures) Handler(log *slog.Logger, checks ...Check) http.Handler {
 			cancel()
 			if err != nil {
 				log.WarnContext(r.Context(), "not ready", "source", c.Name, "error", err)
-				writeHealth(w, http.StatusServiceUnavailable, c.Name)
+				WriteHealth(w, http.StatusServiceUnavailable, c.Name)
 				return
 			}
 		}
-		writeHealth(w, http.StatusOK, "ok")
+		WriteHealth(w, http.StatusOK, "ok")
 	})
 	return mux
 }
 
-func writeHealth(w http.ResponseWriter, status int, text string) {
+// WriteHealth answers a health probe with an HTTP status and the JSON member "status".
+func WriteHealth(w http.ResponseWriter, status int, text string) {
 	w.Header().Set("Content-Type", "application/json")
 	w.Header().Set("Cache-Control", "no-store")
 	w.WriteHeader(status)

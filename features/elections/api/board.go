@@ -153,11 +153,7 @@ func (r ElectionRow) countFailedSegments() (n int) {
 }
 
 func caseNumbers(cases []record.Case) []string {
-	numbers := make([]string, len(cases))
-	for i, c := range cases {
-		numbers[i] = c.Number
-	}
-	return numbers
+	return procedure.Map(cases, func(c record.Case) string { return c.Number })
 }
 
 func (s *Service) loadSchedule(ctx context.Context, c record.Case) (plannedElection, error) {
@@ -252,9 +248,7 @@ func summarizeSegments(kind procedure.Procedure, line []cases.DayMark) []Electio
 			if m.State == "done" {
 				continue
 			}
-			if part.Next == "" {
-				part.Next = m.Title
-			}
+			part.Next = cmp.Or(part.Next, m.Title)
 			switch {
 			case m.State == dayFailed || part.State == dayFailed:
 				part.State = dayFailed

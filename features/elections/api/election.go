@@ -27,6 +27,7 @@ type Counting interface {
 	LastBallots(ctx context.Context, numbers []string) (map[string]count.Held, error)
 	// CountReadings returns every entry that was made for a ballot, by round and station, oldest first.
 	CountReadings(ctx context.Context, number string, n int) ([]count.Reading, error)
+	// EnterCount adds one person's entry to the sheet of a station.
 	EnterCount(ctx context.Context, number string, n int, station string, e count.Entry) (count.Sheet, error)
 	// Discarded returns, for those of some voters whose ballot paper a repeated poll has discarded, the station that issued it.
 	Discarded(ctx context.Context, number string, ballot int, voters []string) (map[string]string, error)

@@ -75,11 +75,7 @@ func (s *Service) isCountReviewer(ctx context.Context, kase record.Case, kind pr
 
 // holdsAnyRole reports whether a user has one of the roles in any own or delegated post, not only in the active one.
 func holdsAnyRole(who *access.Principal, roles []procedure.Role) bool {
-	posts := slices.Clone(who.Posts)
-	for _, r := range who.Represents {
-		posts = append(posts, r.Posts...)
-	}
-	return slices.ContainsFunc(posts, func(p record.Post) bool { return slices.Contains(roles, p.Role) })
+	return slices.ContainsFunc(who.AllPosts(), func(p record.Post) bool { return slices.Contains(roles, p.Role) })
 }
 
 // describeReading says in Chinese how an entry compared with the other person's entry.

@@ -312,10 +312,7 @@ func (s *Service) storeCorrection(ctx context.Context, f rollAccess, in Correcti
 
 // warnOfStruckNominees returns a warning for each nominee whose roll number is in strike.
 func (s *Service) warnOfStruckNominees(ctx context.Context, f rollAccess, strike []string) (warnings []string, err error) {
-	var names []string
-	for _, p := range f.rules.Nominees {
-		names = append(names, p.Name)
-	}
+	names := procedure.Map(f.rules.Nominees, func(p electing.RollLine) string { return p.Name })
 	lines, err := s.Electorates.Namesakes(ctx, f.kase.Number, names)
 	roll := electing.IndexRoll(lines)
 	for _, p := range f.rules.Nominees {

@@ -328,8 +328,6 @@ type Store interface {
 	OpenBallot(ctx context.Context, number string, b Ballot) error
 	// CancelBallot deletes a ballot unless a ballot paper was handed out or a sheet entered, and reports whether it is gone. It is idempotent.
 	CancelBallot(ctx context.Context, number string, n int) (bool, error)
-	// EnterCount adds one person's entry to the sheet of a station.
-	EnterCount(ctx context.Context, number string, n int, station string, e Entry) (Sheet, error)
 	// SettleBallot stores the result of a ballot. A nil result sets aside the sheets that the witness has chosen, or all.
 	SettleBallot(ctx context.Context, number string, n int, r *Result) error
 	// AddIncident applies a decision about stations. stations are those of the form. It is idempotent.

@@ -36,10 +36,7 @@ func (b Ballot) CheckPlausible(station string, e Entry) error {
 	if !e.Ask || len(found) == 0 || e.Explanation != "" {
 		return nil
 	}
-	var lines []string
-	for _, d := range found {
-		lines = append(lines, d.fact+"（"+d.check+"）")
-	}
+	lines := procedure.Map(found, func(d doubt) string { return d.fact + "（" + d.check + "）" })
 	return procedure.Errorf(procedure.Invalid, CodeDoubtful, "%s的计票单有疑点：%s。请对照纸质计票单核对；确实如此的，在「说明」里写明原因再提交。", station, strings.Join(lines, "；"))
 }
 

@@ -177,19 +177,10 @@ type Store interface {
 	// BringElectorate stores an imported roll as a new version. Importing the newest version again, as in a retry,
 	// adds none.
 	BringElectorate(ctx context.Context, number string, p Place, voters []Elector, v Edition) (Edition, error)
-	// CorrectElectorate strikes voters off the newest version and adds others, who get the next numbers.
-	CorrectElectorate(ctx context.Context, number string, strike []string, add []Elector, v Edition) (Edition, error)
 	// SettleElectorate finalizes the newest version and returns the number of voters, or 0 if no roll was imported.
 	SettleElectorate(ctx context.Context, number string) (int64, error)
 	// ReopenElectorate lets a settled roll be changed again: it is verified anew for a later election day.
 	ReopenElectorate(ctx context.Context, number string) error
-	AddRollObjection(ctx context.Context, number string, o Appeal) (Appeal, error)
-	AnswerRollObjection(ctx context.Context, number string, o Appeal) error
-	// HandOut records that a voter collected a ballot paper. It is idempotent for the same official; anybody else
-	// gets CodeHandout, because no voter gets a second ballot paper.
-	HandOut(ctx context.Context, number string, h Handout) (Handout, error)
-	// TakeBackHandout undoes a handout that was recorded by mistake. h.Name and h.At say who undoes it, and when.
-	TakeBackHandout(ctx context.Context, number string, h Handout) error
 }
 
 // Error codes.

@@ -234,10 +234,7 @@ func (a confirmedResult) winners() []rules.Seated {
 }
 
 func (a confirmedResult) describeWinners() string {
-	var names []string
-	for _, s := range a.winners() {
-		names = append(names, officeLabel(s.Office)+s.Name)
-	}
+	names := procedure.Map(a.winners(), func(s rules.Seated) string { return officeLabel(s.Office) + s.Name })
 	return strings.Join(names, "、")
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/features/elections/count"
+	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
@@ -91,10 +92,7 @@ func (s Source) loadRounds(ctx context.Context, e election) ([]round, error) {
 		if n := len(all); n > 0 && e.isBeingRecounted(all[n-1]) { // it follows from a result that has been taken back
 			return all, nil
 		}
-		stations := make([]electing.Station, len(e.Places))
-		for i, p := range e.Places {
-			stations[i] = p.Station
-		}
+		stations := procedure.Map(e.Places, func(p electing.Place) electing.Station { return p.Station })
 		next.Ballot, err = count.Prepare(stored, e.comingKind(), e.Election, stations)
 		next.Day = e.Coming.Day
 	}

@@ -52,10 +52,7 @@ func (s *Service) listSuppliers(ctx context.Context, _ *rest.None) (*rest.Reply[
 	if err != nil {
 		return nil, err
 	}
-	ids := make([]string, len(all))
-	for i, k := range all {
-		ids[i] = k.ID
-	}
+	ids := procedure.Map(all, func(k bidding.Known) string { return k.ID })
 	d, err := s.ownDealings(ctx, ids...)
 	if err != nil {
 		return nil, err

@@ -108,10 +108,7 @@ func (s *Service) sendLetter(ctx context.Context, v supplierVisit) (supplierPage
 	if err != nil {
 		return page, err
 	}
-	enclosed := make([]bidding.File, len(files))
-	for i, f := range files {
-		enclosed[i] = f.File
-	}
+	enclosed := procedure.Map(files, func(f enclosure) bidding.File { return f.File })
 	l, err := bidding.Letter{Case: page.Tender.Number, Supplier: *v.who, About: purchasing.LetterAbout(v.form.Get("about")), Points: v.form.Line("points")}.Check(enclosed...)
 	if err != nil {
 		return page, err

@@ -217,10 +217,7 @@ func (s *Service) participants(ctx context.Context, t tenderView) (all []bidding
 	if err != nil {
 		return nil, err
 	}
-	ids := make([]string, len(known))
-	for i, k := range known {
-		ids[i] = k.ID
-	}
+	ids := procedure.Map(known, func(k bidding.Known) string { return k.ID })
 	if ids, err = s.Bidding.Bidders(ctx, roundOf(t.Number, t.Tender, len(t.Rounds)), ids); err != nil {
 		return nil, err
 	}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
@@ -66,10 +67,7 @@ func (f caseFile) commonPlaceholders(a purchasing.Act, p purchasing.Project, dra
 
 // communityNames joins the names that the communities had at a.At, or returns a blank to fill in by hand if there are none.
 func (f caseFile) communityNames(a purchasing.Act, codes []string) string {
-	names := make([]string, len(codes))
-	for i, code := range codes {
-		names[i] = f.UnitName(code, a.At)
-	}
+	names := procedure.Map(codes, func(code string) string { return f.UnitName(code, a.At) })
 	return orBlank(strings.Join(names, "、"))
 }
 

@@ -235,11 +235,7 @@ func (f formFormatter) formatByStreet(codes []any) string {
 		}
 		text := fmt.Sprintf("全部 %d 个社区", len(own))
 		if !whole {
-			var names []string
-			for _, code := range own {
-				names = append(names, f.unitName(fmt.Sprint(code)))
-			}
-			text = strings.Join(names, "、")
+			text = strings.Join(procedure.Map(own, func(code any) string { return f.unitName(fmt.Sprint(code)) }), "、")
 		}
 		lines = append(lines, cmp.Or(f.unitName(street), "其他")+"："+text)
 	}

@@ -2,7 +2,6 @@ package sim
 
 import (
 	"net/http"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -202,7 +201,8 @@ func TestTheListFollowsACorrectedAdmission(t *testing.T) {
 		require.Empty(t, w.listedItems())
 
 		correctAndConfirm(c, Object{"title": "协助网点核查"})
-		requireWords(t, strings.Join(noticeTexts(c, procedure.NoticeOfCorrection), ""), "现为：到期自动退出：协助网点核查")
+		corrected := noticeTexts(c, procedure.NoticeOfCorrection)
+		requireWords(t, corrected[len(corrected)-1], "（2026.3）", "现为：协助网点核查")
 	})
 }
 

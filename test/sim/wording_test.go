@@ -89,7 +89,7 @@ func TestNoResultDependsOnTheWordingOfANotice(t *testing.T) {
 			}
 			want, got := play(keepNotices), play(keepNotices, rewordNotices)
 			for i := range min(len(want), len(got)) {
-				require.Equal(t, withoutQuotedTitles(steady(want[i])), withoutQuotedTitles(steady(got[i])))
+				require.Equal(t, withoutIncidentals(want[i]), withoutIncidentals(got[i]))
 			}
 			require.Len(t, got, len(want))
 		})
@@ -110,10 +110,11 @@ var reprints = []string{"notice"}
 // linkedTitle matches the title under which the open data link to a notice.
 var linkedTitle = regexp.MustCompile(`("documentType":"\w+","format":"text/html","id":"[^"]*","title":")[^"]*`)
 
-// quotedTitle matches the title by which a correction notice names the notice that it corrects.
-var quotedTitle = regexp.MustCompile(`更正公告：[^"\n]*|发布的《[^》]*》`)
+// incidental matches what may differ between the two runs: the title by which a correction notice names the notice
+// that it corrects, and the random code in a voter's letter.
+var incidental = regexp.MustCompile(`更正公告：[^"\n]*|发布的《[^》]*》|投票口令：[0-9A-Z-]+`)
 
-func withoutQuotedTitles(result string) string { return quotedTitle.ReplaceAllString(result, "") }
+func withoutIncidentals(result string) string { return incidental.ReplaceAllString(steady(result), "") }
 
 // resultsOf returns all that the cases of a world have come to, apart from the stored words of their notices.
 func resultsOf(t *testing.T, w *World, db *sql.DB) []string {

@@ -235,7 +235,7 @@ func TestHeard(t *testing.T) {
 	form.Parts = []Part{{Day: day(t, "2027-05-31")}, {Day: day(t, "2027-11-30")}}
 	events := []procedure.Event{said("槐荫社区", "满意", ""), said("听雨社区", "不满意", "送餐晚"), paid, said("听雨社区", "满意", "")}
 	for due, want := range map[string]string{
-		"2027-05-31": "[{槐荫社区：满意 false 槐荫社区：满意} {听雨社区：不满意，送餐晚 true 听雨社区：不满意}]",
+		"2027-05-31": "[{槐荫社区：满意 false 槐荫社区：满意} {听雨社区：不满意，送餐晚 true 听雨社区：不满意，送餐晚}]",
 		"2027-11-30": "[{听雨社区：满意 false 听雨社区：满意}]",
 	} {
 		got, err := Hooks(purchased{form: form, events: events}).Heard(t.Context(), "XW-CG-1", purchasing.BookedMilestone{Due: day(t, due)})

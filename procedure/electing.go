@@ -22,8 +22,8 @@ type Counted struct {
 	Seats    int64               `json:"seats"`
 	Filled   int64               `json:"filled"`  // seats that are filled for certain
 	Sitting  int64               `json:"sitting"` // members of the committee, including those of earlier ballots
-	// Short is set if the next ballot has too few candidates for an office.
-	Short bool `json:"short,omitempty"`
+	// TooFewCandidates is set if the next ballot has too few candidates for an office.
+	TooFewCandidates bool `json:"short,omitempty"`
 	// Recall is set if the vote was on a recall (罢免). Seats counts the members voted on, Filled those recalled.
 	Recall bool `json:"recall,omitempty"`
 }

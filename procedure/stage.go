@@ -227,6 +227,8 @@ type Option struct {
 	Pays bool `json:"pays,omitempty"`
 	// Opens is set if the answer comes with the form of a child case, which is filed in the answering user's name.
 	Opens *Prefill `json:"opens,omitempty"`
+	// Gained: the stage got this answer in a later release, so a task that was open before offers it too.
+	Gained bool `json:"-"`
 	// Replaced: a correction (更正) does the same. The console does not offer the answer, and the API still takes it. It is not
 	// stored with a task: read it from the declared stage.
 	Replaced bool `json:"-"`

@@ -59,7 +59,9 @@ func (p Procedure) WithVersions(list Versions, declare func(*Procedure)) Procedu
 	p.Schema = bytes.Replace(p.Schema, []byte(field), fmt.Appendf([]byte(field), described, list.Latest()), 1)
 	p.Fixed = append(slices.Clip(p.Fixed), VersionField)
 	p.versions = &versioned{list: list, today: p, declare: declare}
-	return p.InVersion(1)
+	p = p.InVersion(1)
+	p.UnusedFields = nil // the store reads from this declaration what to encrypt in the cases of every version
+	return p
 }
 
 // Versions returns the procedure's earlier versions. It is empty if its steps have never changed.

@@ -384,7 +384,7 @@ func (c electionCase) runBallots(n int, kind count.Kind, day calendar.Date) (pro
 			kind, tied = count.Second, false
 		}
 		for inTime := false; !inTime && !c.IsOver() && !c.isResultOutdated(); {
-			inTime = c.arrangeNextBallot(day, t.Short) && c.awaitNextBallot(tied)
+			inTime = c.arrangeNextBallot(day, t.TooFewCandidates) && c.awaitNextBallot(tied)
 		}
 		if c.isResultOutdated() { // the same ballot is counted again
 			n--

@@ -49,7 +49,7 @@ func furtherBallotScripts(plain script, name string) []script {
 			says("2026-11-30 10:00", "review", procedure.Agree, office),
 			terminates("2026-11-30 11:00"))...)
 		first := full
-		first.Next, first.Short = next, len(before) > 0
+		first.Next, first.TooFewCandidates = next, len(before) > 0
 		s.count.judged = []count.Judged{first, full}
 		return s
 	}

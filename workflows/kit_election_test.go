@@ -340,7 +340,7 @@ func TestElection_IsRepeatedFromTheStepOfItsRuling(t *testing.T) {
 func TestElection_NominatesForASecondBallot(t *testing.T) {
 	t.Parallel()
 	s := scriptNamed(t, "election-plain")
-	s.count.judged[0].Next, s.count.judged[0].Short, s.state = rules.NextSecond, true, procedure.Terminated
+	s.count.judged[0].Next, s.count.judged[0].TooFewCandidates, s.state = rules.NextSecond, true, procedure.Terminated
 	s.scenes = append(slices.DeleteFunc(s.scenes, func(c scene) bool { return c.at > "2026-11-23" }),
 		says("2026-11-23 10:00", "arrange", election.Nominate, organiser),
 		says("2026-11-24 10:00", "renomination", procedure.Submit, organiser),

@@ -17,8 +17,6 @@ type Extension struct {
 	Serves func(procedure.Procedure) bool
 	// Blockers returns the answers of an open task that wait for the module's own data.
 	Blockers func(ctx context.Context, p procedure.Procedure, t record.Task) (map[procedure.Answer]Blocker, error)
-	// GrownStages are the stages that have gained an answer since a release. Their open tasks offer the stage's present answers.
-	GrownStages []string
 	// Complete writes the module's own data into the form of an answer, before the intake checks it. Its findings block the answer.
 	Complete func(ctx context.Context, c record.Case, t record.Task, form json.RawMessage) (json.RawMessage, []procedure.Finding, error)
 	// Follow runs in the user's request after an answer or a correction has taken effect in an open case, to bring the module's own data
@@ -72,17 +70,6 @@ func (s *Service) extension(p procedure.Procedure) Extension {
 		return s.Extensions[i]
 	}
 	return Extension{}
-}
-
-// withPresentAnswers returns a copy of tasks in which the unfinished ones of GrownStages have the answers that p declares.
-func (e Extension) withPresentAnswers(p procedure.Procedure, tasks []record.Task) []record.Task {
-	tasks = slices.Clone(tasks)
-	for i, t := range tasks {
-		if stage, found := p.Stage(t.Stage); found && t.Unfinished() && isDecidingTask(t) && slices.Contains(e.GrownStages, t.Stage) {
-			tasks[i].Options = stage.Options
-		}
-	}
-	return tasks
 }
 
 // followInModule calls Extension.Follow for an open case, and returns the case as it is afterwards.

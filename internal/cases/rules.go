@@ -2,7 +2,9 @@ package cases
 
 import (
 	"context"
+	"slices"
 
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
 
@@ -30,7 +32,24 @@ func (s *Service) applyPinnedRules(ctx context.Context, m Loaded) (_ Loaded, err
 	m.filed, err = s.pinnedRules.get(m.Case, func() (procedure.Filing, error) { return s.Filed(ctx, m.Case.Number) })
 	if err == nil {
 		m.proc, err = m.proc.ForFiling(m.filed).Under(m.filed)
-		m.Tasks = s.extension(m.proc).withPresentAnswers(m.proc, m.Tasks)
+		m.Tasks = withGainedAnswers(m.proc, m.Tasks)
 	}
 	return m, err
+}
+
+// withGainedAnswers returns a copy of tasks in which the unfinished ones also offer the answers that their stage has gained.
+func withGainedAnswers(p procedure.Procedure, tasks []record.Task) []record.Task {
+	tasks = slices.Clone(tasks)
+	for i, t := range tasks {
+		if !t.Unfinished() || !isDecidingTask(t) {
+			continue
+		}
+		stage, _ := p.Stage(t.Stage)
+		for _, o := range stage.Options {
+			if o.Gained && !slices.ContainsFunc(t.Options, func(stored procedure.Option) bool { return stored.Answer == o.Answer }) {
+				tasks[i].Options = append(slices.Clip(tasks[i].Options), o)
+			}
+		}
+	}
+	return tasks
 }

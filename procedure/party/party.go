@@ -153,7 +153,7 @@ var Display = newBasis("本平台设定：候选人预备人选公示 5 个工�
 func Procedure() procedure.Procedure {
 	stages := []procedure.Stage{Request, Reply, Recommend, Vetting, Approve, Disqualify, MoveDay, Assembly, Recheck, Base, Runoff, Refill, RunoffRecheck,
 		Session, Unseat, Merged, Approval, Handover}
-	p := procedure.Procedure{
+	return procedure.Procedure{
 		Kind: Kind, Version: 1, Name: "社区党组织换届选举",
 		Summary:  "从请示、推荐、联审到党员大会选举和批准。到会、差额、过半数由系统按规则判定。",
 		Duration: "约两个月：批复、推荐、联审、公示 5 个工作日、开会、批准", Prepare: []string{"本届是第几届", "委员名额", "大会日期"},
@@ -169,7 +169,4 @@ func Procedure() procedure.Procedure {
 		Displays: []procedure.Display{{What: NoticeCandidates, Title: "人选公示", Basis: Display, Before: []string{Assembly.Name}}},
 		Graph:    flowchart, Schema: schema, UI: ui,
 	}.WithVersions(versions, declareVersion)
-	// The store takes the fields to encrypt from the catalogue, for the cases of every version.
-	p.UnusedFields = nil
-	return p
 }

@@ -239,7 +239,7 @@ func (b Ballot) Counted() procedure.Counted { return b.Result.summary(b) }
 // summary returns the result of ballot b in numbers, without names.
 func (r Result) summary(b Ballot) procedure.Counted {
 	c := procedure.Counted{Ballot: b.N, State: r.Result.State, Next: r.Result.Next, Voters: b.Election.Voters, Issued: r.Sheet.Issued, Returned: r.Sheet.Returned,
-		Sitting: int64(len(r.Result.Seated)), Short: slices.ContainsFunc(r.Open, rules.Contest.Short)}
+		Sitting: int64(len(r.Result.Seated)), TooFewCandidates: slices.ContainsFunc(r.Open, rules.Contest.Short)}
 	for _, o := range r.Result.Offices {
 		c.Recall = o.Office == rules.Recalled
 		c.Seats += o.Seats

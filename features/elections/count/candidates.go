@@ -28,7 +28,7 @@ func (c *Activities) assessCandidates(ctx context.Context, o Opening, b Ballot, 
 	}
 	if r.Result.Next == rules.NextSecond {
 		next := rules.Election{Contests: r.Open, Runners: r.Runners, Seated: r.Result.Seated, Women: r.Women, Barred: r.Barred}.Refill(list)
-		j.Short = j.Short || slices.ContainsFunc(next.Contests, rules.Contest.Short)
+		j.TooFewCandidates = j.TooFewCandidates || slices.ContainsFunc(next.Contests, rules.Contest.Short)
 	}
 	hooks, form, err := c.loadCase(ctx, o.Number)
 	if err != nil || hooks.Unvetted == nil {

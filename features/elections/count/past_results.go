@@ -22,9 +22,9 @@ func PastCountResults(ctx context.Context, c Activities, call record.PastCall) (
 		if j, err = c.CountBallot(ctx, o); err != nil {
 			return nil, err
 		}
-		short := j.Short
+		short := j.TooFewCandidates
 		j.Counted, j.Why = ballots[at].Counted(), ""
-		j.Short = j.Short || short
+		j.TooFewCandidates = j.TooFewCandidates || short
 	}
 	// A result that was published, or that a later count has replaced, is taken from the record.
 	ofBallot := func(counted procedure.Counted) bool { return counted.Ballot == o.N }
@@ -39,7 +39,7 @@ func PastCountResults(ctx context.Context, c Activities, call record.PastCall) (
 		j.Counted = *published
 	}
 	vetted, short, failed := j, j, Judged{Why: call.Subject()}
-	vetted.Unvetted, short.Short = 1-min(j.Unvetted, 1), !j.Short
+	vetted.Unvetted, short.TooFewCandidates = 1-min(j.Unvetted, 1), !j.TooFewCandidates
 	return []any{j, failed, vetted, short}, nil
 }
 

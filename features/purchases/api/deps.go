@@ -78,7 +78,7 @@ func (s *Service) Module() module.Module {
 			Names:    map[reflect.Type]string{reflect.TypeFor[purchasing.ConsortiumMember](): "ProcedureConsortiumMember"},
 			Aliases:  []rest.Alias{rest.EnumOf[bidding.Trust](), rest.EnumOf[contracts.BondKind]()},
 		},
-		Cases: &cases.Extension{Serves: s.servesPurchase, GrownStages: grownStages, Blockers: s.ledgerBlockers, Complete: s.completeForm, Detail: s.addCaseDetail, Archive: s.addArchiveFiles,
+		Cases: &cases.Extension{Serves: s.servesPurchase, Blockers: s.ledgerBlockers, Complete: s.completeForm, Detail: s.addCaseDetail, Archive: s.addArchiveFiles,
 			NoticeText: s.printedText, MarkNotices: s.markNotices, Follow: s.followCase},
 		Topic: record.Topic{Title: "购买服务"},
 		Menu: func(role procedure.Role) []string {

@@ -5,11 +5,7 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/procedure"
-	"gongzhi/procedure/purchase/purchasing"
 )
-
-// grownStages: a grant's refund has gained the answer for a write-off.
-var grownStages = []string{purchasing.RefundStage}
 
 // servesPurchase reports whether a procedure takes offers or leads to a contract.
 func (s *Service) servesPurchase(p procedure.Procedure) bool {

@@ -93,7 +93,8 @@ var (
 		Basis: grant.PlatformBasis("结算后 10 个工作日内"), Within: purchase.Workdays("refund"), RemindDays: 2,
 		Options: []procedure.Option{
 			{Answer: procedure.Received, Label: "结余已退回", Said: "已退回", Effect: procedure.Forward, Then: []string{"closing"}},
-			{Answer: WrittenOff, Label: "收不回，已核销或者转追偿", Said: "已核销或者转追偿", Effect: procedure.Forward, Then: []string{"closing"}},
+			{Answer: WrittenOff, Label: "收不回，已核销或者转追偿", Said: "已核销或者转追偿", Effect: procedure.Forward, Then: []string{"closing"},
+				Gained: true},
 		}}
 	Closing = procedure.Stage{Name: "closing", Title: "公布结果和归档", Segment: "结清", Does: "公布项目结果，归档", Seat: office, EscalateTo: head,
 		Basis: grant.PlatformBasis("结清后 10 个工作日内"), Within: purchase.Workdays("project_closing"), RemindDays: 2,

@@ -12,11 +12,13 @@ import (
 func TestAnOpenTaskOfAGrownStageOffersItsPresentAnswers(t *testing.T) {
 	t.Parallel()
 	both := []procedure.Option{{Answer: "received"}, {Answer: "written_off"}}
-	p := procedure.Procedure{Stages: []procedure.Stage{{Name: "refund", Options: both}, {Name: "decide", Options: both}}}
-	tasks := Extension{GrownStages: []string{"refund"}}.withPresentAnswers(p, []record.Task{
+	gained := []procedure.Option{both[0], {Answer: "written_off", Gained: true}}
+	p := procedure.Procedure{Stages: []procedure.Stage{{Name: "refund", Options: gained}, {Name: "decide", Options: both}}}
+	tasks := withGainedAnswers(p, []record.Task{
 		{Stage: "refund", State: record.TaskOpen, Options: both[:1]},
 		{Stage: "refund", State: record.TaskDone, Options: both[:1]},
 		{Stage: "decide", State: record.TaskOpen, Options: both[:1]},
+		{Stage: "refund", State: record.TaskOpen, Options: both},
 	})
-	require.Equal(t, []int{2, 1, 1}, procedure.Map(tasks, func(t record.Task) int { return len(t.Options) }))
+	require.Equal(t, []int{2, 1, 1, 2}, procedure.Map(tasks, func(t record.Task) int { return len(t.Options) }))
 }

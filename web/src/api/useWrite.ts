@@ -18,8 +18,8 @@ export function useButtonWrite<T, V = void>(queryKey: QueryKey, write: (input: V
   return useWrite(queryKey, write, (error) => message.warning(errorMessage(error)));
 }
 
-/** Like `useWrite`, but nothing is read again after a refusal, so that the form which shows it stays as it is. */
-export function useFormWrite<T, V = void>(queryKey: QueryKey, write: (input: V) => Promise<T>) {
+/** Like `useWrite`, but nothing is read again after a refusal, so that the screen stays as it is. */
+export function useWriteOrStay<T, V = void>(queryKey: QueryKey, write: (input: V) => Promise<T>) {
   const client = useQueryClient();
   return useMutation({ mutationFn: write, onSuccess: () => client.invalidateQueries({ queryKey }) });
 }

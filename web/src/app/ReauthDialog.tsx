@@ -22,7 +22,6 @@ export default function ReauthDialog({ proof, onClose }: { proof: ReauthMethod; 
       open
       title="确认是您本人"
       okText="确认"
-      cancelText="取消"
       width={400}
       confirmLoading={show.isPending}
       onOk={() => form.submit()}

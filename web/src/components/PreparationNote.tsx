@@ -47,7 +47,6 @@ function ReturnButton({ of: p, onReturned }: { of: Preparation; onReturned: () =
         open={open}
         title={`退回${p.by_name}`}
         okText="退回"
-        cancelText="取消"
         confirmLoading={send.isPending}
         onOk={() => send.mutate()}
         onCancel={() => setOpen(false)}

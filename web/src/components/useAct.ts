@@ -28,9 +28,9 @@ export interface ActInput {
   days?: number;
   /** 催办 goes to everybody who has not answered in the task's stage. */
   all?: boolean;
-  /** The application as corrected. */
+  /** The application as edited. */
   form?: Record<string, unknown>;
-  /** Fields of the application that must be corrected. */
+  /** Fields of the application that the applicant must change. */
   disputed?: string[];
   /** The case that this one is joined to. */
   join?: string;

@@ -31,7 +31,7 @@ export default function LinkedForm({ linked, refused, tried }: Props) {
     return name !== "" && isAsked(name, form, procedure.ui) && !procedure.ui.settled?.includes(name);
   };
   return (
-    <div className="correction">
+    <div className="edited-form">
       <h3>{procedure.name}</h3>
       {given.length > 0 && (
         <>

@@ -1,6 +1,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { useEffect, useMemo, useState } from "react";
 import { api, data } from "../../api/client";
+import { keys } from "../../api/keys";
 import { formOfPreparation } from "../../api/preparations";
 import type { CaseDetail, FormData } from "../../api/types";
 import { currentFindings, useSuggestions } from "../../lib/findings";
@@ -31,6 +32,7 @@ export function useEditedForm(detail: CaseDetail, opened: Task | undefined, acti
     () => withDefaults(schema, { ...unasked(detail.filing.form, stage), ...before, ...own }),
     [schema, detail, stage, before, own],
   );
+  // Browsers hold drafts of earlier releases under this key, so it stays as it is.
   const key = `correction:${opened?.id}${opened?.preparation ? `:${opened.preparation.at}` : ""}`;
   const [typed, setForm] = useState<FormData>(() => {
     const needed = (schema.required ?? []).filter((field) => !isFixed(field, ui));
@@ -61,7 +63,7 @@ export function useEditedForm(detail: CaseDetail, opened: Task | undefined, acti
   const checked = changed || asks || Boolean(ui.computed); // only the check tells computed values
   const settled = useDebounced(text, 600);
   const check = useQuery({
-    queryKey: ["correction", task, settled, day],
+    queryKey: keys.editedForm(task, settled, day),
     enabled: Boolean(task) && checked,
     queryFn: async () => {
       const of: FormData = JSON.parse(settled);

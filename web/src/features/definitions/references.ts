@@ -161,7 +161,7 @@ export function removeClock(d: Definition, name: string): Definition {
   return { ...acts.reduce((rest, p) => removeLine(rest, p.name), d), clocks: d.clocks?.filter((k) => k.name !== name) };
 }
 
-/** An answer, a correction or a hearing with where it leads; absent: where it usually does. */
+/** An answer, a supplement (补正) or a hearing with where it leads; absent: where it usually does. */
 export function withTarget<T extends { then?: string }>(from: T, to: string | undefined): T {
   // biome-ignore lint/suspicious/noThenProperty: the word of the format; a text does not make a promise
   return { ...from, then: to };

@@ -4,14 +4,14 @@ import { api, data, once } from "../../api/client";
 import { errorMessage } from "../../api/errors";
 import { keys } from "../../api/keys";
 import type { ElectionBallot } from "../../api/types";
-import { useFormWrite } from "../../api/useWrite";
+import { useWriteOrStay } from "../../api/useWrite";
 import { moment } from "../../lib/dates";
 
 /** Records that everybody has voted, so that the count can begin before the announced hour. */
 export function ClosePolls({ number, ballot }: { number: string; ballot: ElectionBallot }) {
   const [open, setOpen] = useState(false);
   const [form] = Form.useForm<{ issued: number }>();
-  const close = useFormWrite(keys.election(number), (body: { issued: number }) =>
+  const close = useWriteOrStay(keys.election(number), (body: { issued: number }) =>
     data(
       api.PUT("/api/v1/elections/{number}/ballots/{ballot}/close", {
         params: { path: { number, ballot: ballot.n }, header: once() },
@@ -44,7 +44,7 @@ export function ClosePolls({ number, ballot }: { number: string; ballot: Electio
 
 /** Who has closed the polls early, whether the count sheets contradict that, and the button that takes it back. */
 export function EarlyClose({ number, ballot }: { number: string; ballot: ElectionBallot }) {
-  const reopen = useFormWrite(keys.election(number), () =>
+  const reopen = useWriteOrStay(keys.election(number), () =>
     data(
       api.DELETE("/api/v1/elections/{number}/ballots/{ballot}/close", {
         params: { path: { number, ballot: ballot.n }, header: once() },

@@ -2,7 +2,7 @@ import { useQuery } from "@tanstack/react-query";
 import { api, data, type idempotent } from "../../api/client";
 import { keys } from "../../api/keys";
 import type { CountInput } from "../../api/types";
-import { useFormWrite } from "../../api/useWrite";
+import { useWriteOrStay } from "../../api/useWrite";
 import { usePages } from "../../components/usePages";
 import { withBase } from "../../lib/base";
 import { compact } from "../../lib/filters";
@@ -82,7 +82,7 @@ export function usePartyElections(filter: { unit?: string }) {
 
 /** Submits one person's entry of a count sheet. */
 export function useCount(number: string, ballot: number) {
-  return useFormWrite(
+  return useWriteOrStay(
     keys.election(number),
     ({ body, header }: { body: CountInput; header: ReturnType<typeof idempotent> }) =>
       data(

@@ -5,7 +5,7 @@ import { keys } from "../../api/keys";
 import { fetchAllPages } from "../../api/pages";
 import type { Incident, Remedy, RemedyOrder } from "../../api/types";
 import { useIdempotencyKey } from "../../api/useIdempotencyKey";
-import { useFormWrite, useWrite } from "../../api/useWrite";
+import { useWrite, useWriteOrStay } from "../../api/useWrite";
 import { useMe } from "../../app/session";
 import { usePages } from "../../components/usePages";
 import { compact } from "../../lib/filters";
@@ -176,7 +176,7 @@ export function useView(id: string) {
 }
 
 export function useSaveView() {
-  return useFormWrite(keys.views(page), ({ name, query }: { name: string; query: string }) =>
+  return useWriteOrStay(keys.views(page), ({ name, query }: { name: string; query: string }) =>
     data(
       api.PUT("/api/v1/views/{id}", {
         params: { path: { id: newKey() }, header: once() },
@@ -187,7 +187,7 @@ export function useSaveView() {
 }
 
 export function useDeleteView() {
-  return useFormWrite(keys.views(page), (id: string) =>
+  return useWriteOrStay(keys.views(page), (id: string) =>
     api.DELETE("/api/v1/views/{id}", { params: { path: { id }, header: once() } }),
   );
 }

@@ -2,7 +2,7 @@ import { useQuery } from "@tanstack/react-query";
 import { api, data, once } from "../../api/client";
 import { keys } from "../../api/keys";
 import type { Board, Choice, DoorResult, PollRow, RollReport, SheetResult } from "../../api/types";
-import { useFormWrite } from "../../api/useWrite";
+import { useWriteOrStay } from "../../api/useWrite";
 import { checkForm, type Import, importForm } from "../../components/ImportReport";
 import type { Answers } from "../../components/Questions";
 import { usePages } from "../../components/usePages";
@@ -170,7 +170,7 @@ export const chooseDays = (number: string, body: { first: string; last: string }
 
 /** A mutation that invalidates the queries of a vote. */
 export function usePollWrite<V, T>(number: string, write: (v: V) => Promise<T>) {
-  return useFormWrite(keys.poll(number), write);
+  return useWriteOrStay(keys.poll(number), write);
 }
 
 export const markSigned = (number: string, voter: string) =>

@@ -4,11 +4,11 @@ import { moment } from "../../lib/dates";
 import { Problem, Screen } from "../Screen";
 import { type Followed, follow, whyNotRead } from "./api";
 import { CallBack } from "./CallBack";
-import { SupplementScreen, Missing } from "./SupplementScreen";
 import { Danger } from "./Danger";
 import { Letters } from "./Letters";
 import type { Navigate } from "./place";
 import { SaveOptions, Slip } from "./Slip";
+import { Missing, SupplementScreen } from "./SupplementScreen";
 import { forget, isKept, keep } from "./savedReports";
 import { Withdrawal } from "./Withdrawal";
 
@@ -126,7 +126,7 @@ export function FollowScreen({ code, supplementing, go }: { code: string; supple
         <button
           type="button"
           className="r-button r-main-button"
-          onClick={() => go({ at: "follow", code, supplementing: true })}
+          onClick={() => go({ at: "follow", code, correcting: true })}
         >
           去补正
         </button>

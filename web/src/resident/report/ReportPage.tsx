@@ -41,7 +41,7 @@ export function ReportPage() {
     case "code":
       return <CodeScreen key={place.typed} typed={place.typed} go={go} />;
     case "follow":
-      return <FollowScreen key={place.code} code={place.code} supplementing={place.supplementing} go={go} />;
+      return <FollowScreen key={place.code} code={place.code} supplementing={place.correcting} go={go} />;
     default:
       return (
         <HomeScreen

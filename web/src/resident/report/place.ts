@@ -11,7 +11,8 @@ export type Place =
   | { at: "notice"; id: string }
   | { at: "objected"; report: SavedReport }
   | { at: "code"; typed?: string }
-  | { at: "follow"; code: string; supplementing?: boolean };
+  // `correcting` is set during a supplement (补正). Browsers keep a place in their history, so the name stays.
+  | { at: "follow"; code: string; correcting?: boolean };
 
 /** With `instead` the back key does not lead to the screen that is left: a form that was sent, a code that was forgotten. */
 export type Navigate = (to: Place, how?: "instead") => void;

@@ -38,7 +38,8 @@ interface DialogProps
   onCancel: () => void;
 }
 
-export function Modal({ open, title, okText, cancelText, confirmLoading, onOk, onCancel, children }: DialogProps) {
+export function Modal(props: DialogProps) {
+  const { open, title, okText, cancelText = "取消", confirmLoading, onOk, onCancel, children } = props;
   const id = useId();
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {

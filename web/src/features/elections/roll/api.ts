@@ -2,7 +2,7 @@ import { useQuery } from "@tanstack/react-query";
 import { api, data, once } from "../../../api/client";
 import { keys } from "../../../api/keys";
 import type { Elector, ElectorateReport, Enrolment } from "../../../api/types";
-import { useFormWrite } from "../../../api/useWrite";
+import { useWriteOrStay } from "../../../api/useWrite";
 import { checkForm, type Import, importForm } from "../../../components/ImportReport";
 import type { Answers } from "../../../components/Questions";
 import { printQueryOptions, usePages } from "../../../components/usePages";
@@ -56,7 +56,7 @@ export function useWholeRoll(number: string, filter: VoterFilter) {
 
 /** A mutation that invalidates the election and its roll. */
 export function useRollWrite<V, T>(number: string, write: (v: V) => Promise<T>) {
-  return useFormWrite(keys.election(number), write);
+  return useWriteOrStay(keys.election(number), write);
 }
 
 export function checkElectorate(number: string, file: File, answers: Answers, add: boolean): Promise<ElectorateReport> {

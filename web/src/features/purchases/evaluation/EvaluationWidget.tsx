@@ -2,6 +2,7 @@ import { useQueryClient } from "@tanstack/react-query";
 import { Alert, Button, Input, Select } from "antd";
 import { type ReactNode, useEffect, useRef } from "react";
 import { errorMessage } from "../../../api/errors";
+import { keys } from "../../../api/keys";
 import type { FormWidgetProps } from "../../../app/feature";
 import { useTypedEvaluation } from "./api";
 import { History } from "./History";
@@ -48,7 +49,7 @@ export default function EvaluationWidget({ form, fields, onFields, findings, num
   const steps = members.reduce((n, m) => n + m.history.length, 0);
   useEffect(() => {
     if (steps > 0) {
-      void client.invalidateQueries({ queryKey: ["correction"] }); // the form is the same, and what the check says of it is not
+      void client.invalidateQueries({ queryKey: keys.editedForm() }); // the form is the same, and what the check says of it is not
     }
   }, [client, steps]);
 

@@ -36,15 +36,16 @@ func (v Versions) Latest() StepsVersion { return StepsVersion(len(v) + 1) }
 
 // Of returns how a version differs from today's steps: its own differences, and those of all later versions.
 func (v Versions) Of(version StepsVersion) Differences {
-	first := min(max(version, 1), v.Latest()) - 1
-	return slices.Concat(v[first:]...)
+	return slices.Concat(v[v.indexOf(version):]...)
 }
 
-// versioned is what a procedure needs to declare any version of its steps.
+// indexOf returns the place of a version among all versions, from 0.
+func (v Versions) indexOf(version StepsVersion) int { return int(min(max(version, 1), v.Latest())) - 1 }
+
+// versioned holds the declaration of every version of a procedure's steps. They are shared, and must not be changed.
 type versioned struct {
-	list    Versions
-	today   Procedure
-	declare func(*Procedure)
+	list     Versions
+	declared []Procedure // from version 1 on
 }
 
 // WithVersions gives today's declaration p its earlier versions. declare changes a copy of p into the version whose
@@ -58,7 +59,16 @@ func (p Procedure) WithVersions(list Versions, declare func(*Procedure)) Procedu
 	field := `"` + VersionField + `": {`
 	p.Schema = bytes.Replace(p.Schema, []byte(field), fmt.Appendf([]byte(field), described, list.Latest()), 1)
 	p.Fixed = append(slices.Clip(p.Fixed), VersionField)
-	p.versions = &versioned{list: list, today: p, declare: declare}
+	p.versions = &versioned{list: list}
+	for version := StepsVersion(1); version <= list.Latest(); version++ {
+		declared := p
+		declared.Differences = list.Of(version)
+		if declare != nil && len(declared.Differences) > 0 {
+			declared.Stages = slices.Clone(p.Stages)
+			declare(&declared)
+		}
+		p.versions.declared = append(p.versions.declared, declared)
+	}
 	p = p.InVersion(1)
 	p.UnusedFields = nil // the store reads from this declaration what to encrypt in the cases of every version
 	return p
@@ -74,18 +84,10 @@ func (p Procedure) Versions() Versions {
 
 // InVersion returns the procedure as a version declares it.
 func (p Procedure) InVersion(version StepsVersion) Procedure {
-	v := p.versions
-	if v == nil {
+	if p.versions == nil {
 		return p
 	}
-	p = v.today
-	p.versions = v
-	p.Differences = v.list.Of(version)
-	if v.declare != nil && len(p.Differences) > 0 {
-		p.Stages = slices.Clone(p.Stages)
-		v.declare(&p)
-	}
-	return p
+	return p.versions.declared[p.versions.list.indexOf(version)]
 }
 
 // ForFiling returns the procedure with the steps that a filing has asked for.

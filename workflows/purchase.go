@@ -141,12 +141,13 @@ func (c purchaseCase) runReviews(steps []caserun.ChainLink) procedure.Answer {
 }
 
 // copyLateScoring sends the review group a copy if scoring rules are in use that it has not seen. A lot leaves that to
-// the purchase whose notice it repeats.
+// the purchase whose notice it repeats. A case that an earlier release has reviewed does not know what the group saw,
+// so it sends the copy too.
 func (c purchaseCase) copyLateScoring() {
 	isUnseen := c.matter.Has(purchase.LateScoring) && c.matter.Scoring != "" && c.matter.Scoring != c.seenScoring
 	c.seenScoring = c.matter.Scoring
 	if isUnseen && !c.isRepeatingParent() && c.UsesNewPath(gate.ReviewersGetLateScoring) {
-		c.CopyTo("评审办法是审查以后才填写或者修改的，没有经过审查：请打开办件查看，有歧视性条件的告知经办人更正", purchase.Review.Seat, "")
+		c.CopyTo("评审办法可能是审查以后才填写或者修改的：请打开办件查看，有歧视性条件的告知经办人更正", purchase.Review.Seat, "")
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/procedure/purchase/small"
 	"gongzhi/rules"
 	"gongzhi/workflows/caserun"
@@ -45,7 +46,7 @@ func SmallPurchase(ctx workflow.Context, filing procedure.Filing) (procedure.Out
 	case small.Ended:
 		return c.Close(procedure.Revoked, "合同提前解除，款项已结清")
 	}
-	if matter.AcceptedOn.IsZero() && !matter.Has(small.TierOfYear) {
+	if matter.AcceptedOn.IsZero() && !matter.Has(purchasing.LedgerByHand) {
 		return c.Close(procedure.Completed, "合同金额 "+rules.Yuan(matter.Fen)+" 元，已按验收结果付清")
 	}
 	if matter.AcceptedOn.IsZero() {

@@ -102,7 +102,7 @@ func keepProcedureList(t *testing.T) {
 	t.Helper()
 	file := filepath.Join(historiesFolder, *release, procedureList)
 	if _, err := os.Stat(file); err != nil {
-		writeNewFile(t, file, []byte(strings.Join(offeredVersions(t), "\n")+"\n"))
+		writeNewFile(t, file, []byte(strings.Join(offeredVersions(), "\n")+"\n"))
 	}
 }
 

@@ -78,7 +78,7 @@ func TestReplay_EveryVersionHasAJournalledHistory(t *testing.T) {
 			require.True(t, slices.Contains(recorded, version), "%s has no journalled history of %s", folder, version)
 		}
 	}
-	for _, version := range offeredVersions(t) {
+	for _, version := range offeredVersions() {
 		require.True(t, recordedAnywhere[version], "%s has no journalled history: write a script, and see TestRecord", version)
 	}
 }
@@ -91,15 +91,10 @@ func versionName(kind procedure.Kind, version int) string {
 
 // offeredVersions lists the interpreter of definitions, and each built-in procedure in each version that its form
 // accepts.
-func offeredVersions(t *testing.T) []string {
-	t.Helper()
+func offeredVersions() []string {
 	versions := []string{versionName(procedure.Interpreter, 1)}
 	for _, p := range catalog.All() {
-		var schema struct {
-			Properties struct{ Version struct{ Maximum int } }
-		}
-		require.NoError(t, json.Unmarshal(p.Schema, &schema))
-		for version := 1; version <= max(schema.Properties.Version.Maximum, 1); version++ {
+		for version := 1; version <= int(p.Versions().Latest()); version++ {
 			versions = append(versions, versionName(p.Kind, version))
 		}
 	}

@@ -124,6 +124,11 @@ func (s *Service) CheckFiling(ctx context.Context, kind procedure.Kind, form jso
 	if err != nil {
 		return nil, err
 	}
+	if intake.Inherit != nil && !slices.ContainsFunc(c.Findings, IsBlocking) { // the form may inherit a version
+		if form, err = intake.Inherit(ctx, form); err != nil {
+			return nil, err
+		}
+	}
 	p, _ := s.Procedure(kind)
 	c.Findings = append(append(c.Findings, vacant...), p.CheckVersionNamed(form)...)
 	if err := s.showSubstitutesInPlan(ctx, kind, who, c.Plan); err != nil {

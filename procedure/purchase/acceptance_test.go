@@ -27,12 +27,12 @@ func checkerAtAcceptance(t *testing.T, version procedure.StepsVersion, said ...s
 
 func TestAcceptanceNotice_QuotesOnlyWhatWasWrittenForIt(t *testing.T) {
 	t.Parallel()
-	// The releases whose task did not say that the opinion is published recorded no lane.
-	for lane, want := range map[string]string{"1": "听雨社区：不满意，送餐晚", "": "听雨社区：不满意"} {
+	// The task of de3fe92 did not say that the opinion is published.
+	for does, want := range map[string]string{Opinion.Does: "听雨社区：不满意，送餐晚", "听取服务对象的意见，评价服务": "听雨社区：不满意"} {
 		answer := eventOn(t, "2027-06-02", procedure.TaskAnswered, procedure.Answered{Task: "t1", Stage: Opinion.Name,
 			Holder: procedure.Holder{UnitName: "听雨社区"}, Answer: procedure.Dissatisfied, Label: "不满意"})
 		answer.Note = "送餐晚"
-		asked := eventOn(t, "2027-06-01", procedure.TaskOpened, procedure.Opened{Task: "t1", Stage: Opinion.Name, Lane: lane})
+		asked := eventOn(t, "2027-06-01", procedure.TaskOpened, procedure.Opened{Task: "t1", Stage: Opinion.Name, Lane: "1", Does: does})
 		k := checkerAtAcceptance(t, 1, objection.Text, "听雨社区：3 栋的示例-王奶奶失禁")
 		k.Opinions = folded(t, asked, answer).Opinions
 		require.Equal(t, []string{want}, k.deriveAcceptance()["booked"].(Booked).Said)

@@ -377,7 +377,7 @@ func (s *State) addAnswer(a procedure.TaskAnswer) error {
 	case a.Stage == Notice.Name:
 		s.StaleAwardee = a.Amends == nil
 	case a.Stage == Opinion.Name && purchasing.IsRating(a.Answer):
-		s.Opinions[s.Paid+1] = append(s.Opinions[s.Paid+1], purchasing.OpinionOf(a, !purchasing.WasAskedInPrivate(s.History, a)))
+		s.Opinions[s.Paid+1] = append(s.Opinions[s.Paid+1], purchasing.OpinionOf(a, purchasing.WasAskedForPublication(s.History, a)))
 	case a.Stage == FinalCall.Name && a.Amends != nil && a.Answer == procedure.Submit && len(s.Tenders) > 0:
 		f, err := Parse(a.Form)
 		if err != nil {

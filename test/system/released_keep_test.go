@@ -3,7 +3,6 @@ package system
 import (
 	"archive/tar"
 	"compress/gzip"
-	"encoding/json"
 	"errors"
 	"flag"
 	"net/http"
@@ -99,7 +98,7 @@ func keep(t *testing.T, name, release string) {
 		}
 	}
 	for _, p := range catalog.All() {
-		for _, steps := range stepsVersions(t, p) {
+		for _, steps := range stepsVersions(p) {
 			require.True(t, running[steps], "no case of %+v is running: add one to releasedStories", steps)
 		}
 	}
@@ -130,13 +129,8 @@ type stepsVersion struct {
 }
 
 // stepsVersions returns the versions that a filing of p can ask for.
-func stepsVersions(t *testing.T, p procedure.Procedure) (all []stepsVersion) {
-	t.Helper()
-	var schema struct {
-		Properties struct{ Version struct{ Maximum int } }
-	}
-	require.NoError(t, json.Unmarshal(p.Schema, &schema))
-	for n := range max(schema.Properties.Version.Maximum, 1) {
+func stepsVersions(p procedure.Procedure) (all []stepsVersion) {
+	for n := range int(p.Versions().Latest()) {
 		all = append(all, stepsVersion{p.Kind, n + 1})
 	}
 	return all

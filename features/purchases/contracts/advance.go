@@ -137,6 +137,8 @@ func isReduced(j Judged) bool { return j.Verdict == Reduced }
 
 func isReducedToNothing(j Judged) bool { return isReduced(j) && j.Fen == 0 }
 
+func isReducedInPart(j Judged) bool { return isReduced(j) && j.Fen > 0 }
+
 // sumReducedShares returns the share of the advance in the items of an acceptance that match. It skips items that do not exist.
 func (b *Book) sumReducedShares(a Acceptance, match func(Judged) bool) (fen int64) {
 	s, _ := b.stageAt(a.Milestone) // a missing milestone has no items

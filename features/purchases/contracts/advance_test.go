@@ -1,6 +1,7 @@
 package contracts
 
 import (
+	"fmt"
 	"math/rand/v2"
 	"strconv"
 	"testing"
@@ -200,6 +201,7 @@ func TestAmountWithoutGross_KeepsItsMeaningBesideWorkAcceptedAtNothing(t *testin
 	book, _, err := p.book.Add(e, Limits{}, p.today)
 	require.NoError(t, err)
 	require.Equal(t, int64(60_000_00-51_000_00), book.Balances[Owed], "the first item's share is set off")
+	require.Contains(t, fmt.Sprint(book.Entries[len(book.Entries)-1].Warnings), "元不扣回", "the second keeps its share")
 	_, added, err := book.Add(e, Limits{}, p.today)
 	require.NoError(t, err)
 	require.False(t, added, "the request was sent again")

@@ -107,9 +107,10 @@ func Fold(entries []Entry) (*Book, error) {
 // Add validates e and returns a new book that ends with it; b is never changed. It numbers e, adds its warnings, and marks added
 // budget and a write-off as pending review. If e.Key is known, it returns b with added false, or refuses e if its content differs.
 func (b *Book) Add(e Entry, l Limits, today calendar.Date) (next *Book, added bool, err error) {
+	given := e
 	e.Acceptance = b.inFullValues(e.Acceptance)
 	if i := slices.IndexFunc(b.Entries, func(o Entry) bool { return o.Key == e.Key }); i >= 0 {
-		if !b.Entries[i].hasSameContent(e) {
+		if old := b.Entries[i]; !old.hasSameContent(e) && !old.hasSameContent(given) { // earlier releases stored it as given
 			return b, false, conflictf(CodeMoved, "这个请求已用于另一项登记，请刷新页面后重试。")
 		}
 		return b, false, nil
@@ -119,7 +120,7 @@ func (b *Book) Add(e Entry, l Limits, today calendar.Date) (next *Book, added bo
 		return b, false, err
 	}
 	if e.Acceptance != nil {
-		e.Warnings = slices.Concat(e.Warnings, b.acceptanceDoubts(*e.Acceptance))
+		e.Warnings = slices.Concat(e.Warnings, b.acceptanceDoubts(*given.Acceptance))
 	}
 	if e.Payment != nil {
 		e.Warnings = slices.Concat(e.Warnings, b.payeeDoubts(*e.Payment))

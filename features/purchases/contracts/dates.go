@@ -58,7 +58,7 @@ func (b *Book) acceptanceDoubts(a Acceptance) (found procedure.Findings) {
 	if len(a.Group) == 1 && b.Channel != rules.BelowLimit {
 		found.Doubt(CodeOpinion, "group", "验收小组只有%s一人：支付以前请核对验收书上的签字", a.Group[0])
 	}
-	if share := b.sumReducedShares(a, isReduced); share > 0 && !a.Gross {
+	if share := b.sumReducedShares(a, isReducedInPart); share > 0 && !a.Gross {
 		found.Doubt(CodeAbove, "items", "减价以后的金额按预付款以外还须支付的登记，预付款里的 %s 元不扣回：支付以前请核对，写的是全部价款的，冲销以后重新登记", rules.Yuan(share))
 	}
 	return found

@@ -21,10 +21,12 @@ func RequiredUpload(h procedure.History, stage string, at procedure.Moment) bool
 	return false
 }
 
-// WasAskedInPrivate reports whether an opinion answers a task of a release that did not say that opinions are published.
-// Those releases recorded no lane with a task.
-func WasAskedInPrivate(h procedure.History, a procedure.TaskAnswer) bool {
-	return slices.ContainsFunc(h.Tasks, func(t procedure.OpenedTask) bool { return t.Task == a.Task && t.Lane == "" })
+// privateRequest is how b10c125 and de3fe92 asked for an opinion on a service. It does not say that the opinion is published.
+const privateRequest = "听取服务对象的意见，评价服务"
+
+// WasAskedForPublication reports whether an opinion answers a task that has said that it will be published.
+func WasAskedForPublication(h procedure.History, a procedure.TaskAnswer) bool {
+	return slices.ContainsFunc(h.Tasks, func(t procedure.OpenedTask) bool { return t.Task == a.Task && t.Does != privateRequest })
 }
 
 var firstNumber = regexp.MustCompile(`\d+`)

@@ -5,7 +5,8 @@ import "slices"
 // Amendment says when a stage that changes an established fact (变更) can be opened, and by whom. The stage's Writes and Asks are
 // the fields that it changes. Such a stage has EditsForm, Optional and Binding set, and offers AmendmentOptions.
 type Amendment struct {
-	// During names the stages and the waits (Waiting.What) of which one must be open.
+	// During names the stages and the waits (Waiting.What) of which one must be open. List them in their order: the
+	// last stage of an amendment that moves the form's day is the one that waits for that day.
 	During []string
 	// BeforeExecution names stages that count like those of During, but only until the case is Executing.
 	BeforeExecution []string

@@ -139,7 +139,7 @@ type FieldRules struct {
 // Withdrawal says until when the applicant can withdraw a case (撤销). The zero value means until its end.
 type Withdrawal struct {
 	// Sealed names the stage whose answer, or noted silence, makes the case irrevocable; empty: none. A case that
-	// skips it is irrevocable once it is being executed.
+	// skips it is shown as irrevocable once it is being executed, so its workflow must call Forbid by then.
 	Sealed string `json:"sealed,omitempty"`
 	// SealedToo names a later stage that does the same, for cases that skip Sealed.
 	SealedToo string `json:"-"`
@@ -158,7 +158,7 @@ func (w Withdrawal) IsSealedBy(stage string) bool {
 
 // Voting describes a procedure whose matter people decide by vote.
 type Voting struct {
-	// Voters decide the matter together; empty: posts do.
+	// Voters decide the matter together; empty: posts do. If it is set, the Party secretary only advises: see ExcludesApplicant.
 	Voters string `json:"voters,omitempty"`
 	// Board is the additional page that each of its cases has, such as Polls; empty: none.
 	Board string `json:"board,omitempty"`

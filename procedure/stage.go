@@ -138,9 +138,10 @@ type Stage struct {
 	RemindDays  int    `json:"remind_days,omitempty"` // working days before the due day; 0 means no early reminder
 	// NoEarlierDay: the step counts from its answer, although Procedure.AllowsEarlierDay would derive otherwise. It is done on the
 	// platform, or sets a day on which others vote.
-	NoEarlierDay bool    `json:"-"`
-	EscalateTo   Seat    `json:"escalate_to"`
-	Silence      Silence `json:"silence,omitempty"`
+	NoEarlierDay bool `json:"-"`
+	// EscalateTo is told of a late task. A stage with OptionalDuring and without it has no reminders: see HasReminders.
+	EscalateTo Seat    `json:"escalate_to"`
+	Silence    Silence `json:"silence,omitempty"`
 
 	Editing
 	RecusalRule

@@ -117,7 +117,7 @@ func handoverCommunityName(h *caserun.UnitLane) string {
 // endHandovers closes the handovers that are still open, and waits for their lanes.
 func (c admissionCase) endHandovers() {
 	c.run.ended = true
-	c.JoinUnits(&c.run.handovers)
+	c.AwaitAllUnits(&c.run.handovers)
 }
 
 func (c admissionCase) unconfirmedCommunities() (names []string) {

@@ -29,13 +29,14 @@ func TestConformance_ApplicantRecusal(t *testing.T) {
 	for name, p := range withTemplates() {
 		for _, filer := range slices.Concat([]procedure.Role{p.Initiator}, p.Also, p.ExOfficio) {
 			for _, s := range p.Stages {
+				advises := slices.Contains([]string{"consent/advice", "convention/study"}, string(p.Kind)+"/"+s.Name)
 				excluded := p.ExcludesApplicant(s, filer)
 				switch {
 				case slices.Contains(p.ExOfficio, filer):
 					require.False(t, excluded, "%s: %s filed as %s", name, s.Name, filer)
 				case s.Seat.Where == procedure.AtFiler, s.Amends != nil && s.Amends.Executing:
 					require.False(t, excluded, "%s: %s is the applicant's own, or enters a change", name, s.Name)
-				case p.Voters != "" && s.Seat.Role == procedure.PartySecretary && filer == procedure.CommunityDirector:
+				case advises && filer == procedure.CommunityDirector:
 					require.False(t, excluded, "%s: %s is taken from a secretary who is also the director", name, s.Name)
 				case !p.CanBeOpenedFor(s.Seat.Role):
 					require.True(t, excluded, "%s: %s is another post's and does not exclude the applicant", name, s.Name)

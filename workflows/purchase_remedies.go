@@ -39,7 +39,7 @@ func (c remedyCase) followCorrection(made procedure.Correction) {
 		return
 	}
 	if k := c.RunningClock(remedy.DecisionClock); k != nil {
-		c.Recount(k, "更正", c.matter.Received.Start(), k.Deadline().Rule)
+		c.RedateFrom(k, "更正", c.matter.Received.Start(), k.Deadline().Rule)
 	}
 	for _, s := range []procedure.Stage{remedy.Reply, remedy.Dismissal, remedy.Answer, remedy.Admission, remedy.Copies} {
 		if c.Rounds(s) == 1 { // the review after a 补正 counts from its own day

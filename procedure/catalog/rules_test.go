@@ -180,7 +180,7 @@ func (s *subject) recusal() {
 	excludes := false
 	for _, stage := range s.Stages {
 		excludes = excludes || len(stage.Excludes) > 0
-		advises := s.Voters != "" && stage.Seat.Role == procedure.PartySecretary
+		advises := slices.Contains([]string{"consent/advice", "convention/study"}, string(s.Kind)+"/"+stage.Name)
 		judges := stage.Amends == nil && !advises && slices.ContainsFunc(stage.Options, func(o procedure.Option) bool {
 			return o.Answer == procedure.Object || o.Answer == procedure.Refuse || o.Effect == procedure.Back
 		})

@@ -18,7 +18,7 @@ func TestNotices_NameOnlyTheOfficesWithSeats(t *testing.T) {
 	require.Contains(t, f.Notice(NoticeDay).Text, "补选主任 0 人、副主任 0 人、委员 1 人", "recorded facts keep their words")
 }
 
-func TestresultText_CallsOnlyAValidBallotValid(t *testing.T) {
+func TestResultText_CallsOnlyAValidBallotValid(t *testing.T) {
 	t.Parallel()
 	f := Facts{Name: "槐荫社区", Partial: true, Reworded: true}
 	count := procedure.Counted{Ballot: 2, State: rules.ElectionValid, Voters: 200, Issued: 160, Returned: 158, Seats: 1, Filled: 1}

@@ -53,12 +53,26 @@ func unpublishedChanges(book *purchasing.ContractBook, h procedure.History) (due
 // revokedKey returns the key with which an answer covers the reversal of a change.
 func revokedKey(c purchasing.BookChange) string { return "-" + c.Key }
 
-// isChangePublic reports whether a change stands published.
-func isChangePublic(c purchasing.BookChange, h procedure.History) (isPublic bool) {
-	for _, a := range h.Answers {
-		if a.Stage != ContractChange.Name || a.Answer != procedure.Publish {
+// publishedChangeAnswers returns the answer behind each notice of a change. An answer to which an added signer has
+// objected has no notice.
+func publishedChangeAnswers(h procedure.History) (answers []procedure.TaskAnswer) {
+	for _, n := range h.Notices {
+		if n.What != NoticeContractChange {
 			continue
 		}
+		for _, a := range slices.Backward(h.Answers) {
+			if a.Index < n.Index && a.Stage == ContractChange.Name && a.Answer == procedure.Publish {
+				answers = append(answers, a)
+				break
+			}
+		}
+	}
+	return answers
+}
+
+// isChangePublic reports whether a change stands published.
+func isChangePublic(c purchasing.BookChange, h procedure.History) (isPublic bool) {
+	for _, a := range publishedChangeAnswers(h) {
 		switch {
 		case len(a.Covers) == 0:
 			isPublic = formerlyPublic(c, a, isPublic)

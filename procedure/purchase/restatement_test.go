@@ -27,7 +27,7 @@ func TestReversedChangeIsRevokedInPublic(t *testing.T) {
 				}
 				event := eventOn(t, "2027-05-01", procedure.TaskAnswered, answer)
 				event.Note = note
-				events = append(events, event)
+				events = append(events, event, postedOn(t, "2027-05-01", NoticeContractChange, note))
 			}
 			return unpublishedChanges(&purchasing.ContractBook{Changes: booked}, folded(t, events...).History)
 		}
@@ -37,6 +37,15 @@ func TestReversedChangeIsRevokedInPublic(t *testing.T) {
 		require.Empty(t, due(changes{revoked, change}, change), "it was entered again")
 		require.Equal(t, changes{change}, due(changes{revoked, change}, change, revoked))
 	}
+}
+
+// An added signer (后加签) may object to the buyer's answer, and no notice follows.
+func TestAChangeWithoutItsNoticeIsNotPublic(t *testing.T) {
+	t.Parallel()
+	book := &purchasing.ContractBook{Changes: []purchasing.BookChange{{Key: "k", Text: "签订补充合同 B-1"}}}
+	answer := procedure.Answered{Stage: ContractChange.Name, Answer: procedure.Publish, Covers: []string{"k"}}
+	history := folded(t, eventOn(t, "2027-05-01", procedure.TaskAnswered, answer)).History
+	require.Equal(t, book.Changes, unpublishedChanges(book, history))
 }
 
 func TestCorrectionQuotesTheNoticeOfItsPart(t *testing.T) {

@@ -192,8 +192,9 @@ func countKind(p procedure.Procedure, o record.Overview) OverviewKind {
 			k.Segments = append(k.Segments, OverviewSegment{Segment: n.Segment, Cases: n.Open})
 		}
 	}
+	order := p.Segments()
 	slices.SortStableFunc(k.Segments, func(a, b OverviewSegment) int {
-		return slices.Index(p.Segments(), a.Segment) - slices.Index(p.Segments(), b.Segment)
+		return slices.Index(order, a.Segment) - slices.Index(order, b.Segment)
 	})
 	return k
 }

@@ -51,7 +51,7 @@ type SavedLineRound struct {
 // in a new run with the filing that save returns. A run without a journal also does so as soon as isHardToRecover is true.
 func (c Control) CheckpointWhenLong(isHardToRecover, canSave func() bool, save func() (procedure.Filing, error)) {
 	workflow.Go(c.ctx, func(ctx workflow.Context) {
-		c := Control{c.onLane(ctx, &Lane{})}
+		c := Control{c.inCoroutine(ctx, &Lane{})}
 		isDue := func() bool {
 			return c.isHistoryLong() || isHardToRecover() && !c.player.isPlaying() && ctx.Value(earlierRunKey{}) != nil
 		}

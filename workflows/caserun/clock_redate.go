@@ -31,9 +31,9 @@ func (c Case) redateClock(k *Clock, why string, in activities.DeadlineInput) {
 	}
 }
 
-// Recount gives the clock k the deadline that runs from anchor by rule, unless it has stopped. Its pauses still count.
+// RedateFrom gives the clock k the deadline that runs from anchor by rule, unless it has stopped. Its pauses still count.
 // why labels the activity.
-func (c Case) Recount(k *Clock, why string, anchor time.Time, rule calendar.Rule) {
+func (c Case) RedateFrom(k *Clock, why string, anchor time.Time, rule calendar.Rule) {
 	c.redateClock(k, why, k.countedFrom(anchor, rule))
 }
 

@@ -3,6 +3,7 @@ package caserun
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"time"
 
 	"go.temporal.io/sdk/workflow"
@@ -42,6 +43,14 @@ func (c Control) isAmending() bool {
 func (c Control) NextRound(line string) int {
 	c.rounds[line]++
 	return c.rounds[line]
+}
+
+// RegisterSpan stores a period's length among the case's figures, and returns a Span that refers to it, as Start and
+// Show require.
+func (c Control) RegisterSpan(p flow.Period) procedure.Span {
+	figure := strconv.Itoa(p.N)
+	c.filing.Figures[figure] = int64(p.N)
+	return procedure.Span{Figure: figure, Unit: p.Unit}
 }
 
 // Lane returns the lane on which c runs.
@@ -87,5 +96,5 @@ func (k *Clock) HeldFor() (ground string, held bool) {
 func (c Control) MoveStart(k *Clock, start time.Time) {
 	anchor := k.deadline.Anchor.Add(start.Sub(k.started)) // an extension in another unit counts from the first deadline
 	k.started = start
-	c.Recount(k, "更正", anchor, k.deadline.Rule)
+	c.RedateFrom(k, "更正", anchor, k.deadline.Rule)
 }

@@ -75,7 +75,7 @@ func (c Control) ReceiveJoins() {
 	}
 	c.joinNews = openInbox(c.ctx, procedure.JoinSignal)
 	workflow.Go(c.ctx, func(ctx workflow.Context) {
-		k := c.onLane(ctx, &Lane{})
+		k := c.inCoroutine(ctx, &Lane{})
 		for workflow.Await(ctx, func() bool { return c.joinNews.Len() > 0 && !c.IsOver() }) == nil {
 			k.applyJoinSignals()
 			k.Flush()

@@ -45,8 +45,8 @@ func (c Case) Each(units []string, work func(c Case, unit string)) {
 	c.Together(pieces...)
 }
 
-// onLane returns the same case for a coroutine with the context ctx, which runs on the lane l.
-func (c Case) onLane(ctx workflow.Context, l *Lane) Case {
+// inCoroutine returns the same case for a coroutine with the context ctx, which runs on the lane l.
+func (c Case) inCoroutine(ctx workflow.Context, l *Lane) Case {
 	return Case{ctx: ctx, lane: l, caseState: c.caseState}
 }
 
@@ -62,7 +62,7 @@ func (c Case) awaitLanes(done func() bool) {
 // to the current command does not wait for it.
 func (c Case) Background(work func(Case)) {
 	workflow.Go(c.ctx, func(ctx workflow.Context) {
-		side := c.onLane(ctx, c.newDetachedLane())
+		side := c.inCoroutine(ctx, c.newDetachedLane())
 		defer c.markIdle(side.lane)
 		work(side)
 	})
@@ -77,7 +77,7 @@ func (c Case) Detach(work func(Case)) {
 func (c Case) startLane(l *Lane, work func(Case)) {
 	c.markBusy(l)
 	workflow.Go(c.ctx, func(ctx workflow.Context) {
-		work(c.onLane(ctx, l))
+		work(c.inCoroutine(ctx, l))
 		c.markIdle(l)
 		c.updateSearchIndex(ctx)
 	})

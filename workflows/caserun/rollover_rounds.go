@@ -20,6 +20,7 @@ type savedRound struct {
 	Stage     string                      `json:"stage"`
 	N         int                         `json:"n,omitempty"`
 	Subject   string                      `json:"subject,omitempty"`
+	Ordinal   int                         `json:"ordinal,omitempty"`
 	Opened    int64                       `json:"opened,omitempty"`
 	Superior  *procedure.Holder           `json:"superior,omitempty"`
 	Superiors map[string]procedure.Holder `json:"superiors,omitempty"`
@@ -107,7 +108,7 @@ func saveRounds(rounds []*UnitLane) (json.RawMessage, error) {
 
 // save returns the round and its tasks in their serialisable form, without its clock.
 func (r *Round) save() savedRound {
-	s := savedRound{Stage: r.stage.Name, N: r.n, Subject: r.subject, Opened: r.opened, Superior: r.superior, Superiors: r.superiors,
+	s := savedRound{Stage: r.stage.Name, N: r.n, Subject: r.subject, Ordinal: r.ordinal, Opened: r.opened, Superior: r.superior, Superiors: r.superiors,
 		Waiting: r.waiting, Failed: r.failed, Set: r.set, Facts: r.facts}
 	for _, t := range r.tasks {
 		s.Tasks = append(s.Tasks, t.save())
@@ -164,7 +165,7 @@ func (c Case) RestoreUnits() []*UnitLane {
 // restoreRound rebuilds a saved round, and registers its tasks and clock with the case. It emits no event.
 func (c Case) restoreRound(s savedRound) *Round {
 	stage, _ := c.def.Stage(s.Stage)
-	r := &Round{stage: stage, n: s.N, label: fmt.Sprintf("%s#%d", stage.Title, s.N), subject: s.Subject, opened: s.Opened,
+	r := &Round{stage: stage, n: s.N, label: fmt.Sprintf("%s#%d", stage.Title, s.N), subject: s.Subject, ordinal: s.Ordinal, opened: s.Opened,
 		superior: s.Superior, superiors: s.Superiors, lane: c.lane, waiting: s.Waiting, failed: s.Failed, set: s.Set, facts: s.Facts}
 	if s.Clock != nil {
 		r.clock = s.Clock.restore()

@@ -11,7 +11,7 @@ import (
 func TestRollover_KnowsEveryFieldOfAnOpenRound(t *testing.T) {
 	t.Parallel()
 	for value, fields := range map[reflect.Type]int{
-		reflect.TypeFor[task](): 25, reflect.TypeFor[Round](): 24, reflect.TypeFor[Clock](): 19, reflect.TypeFor[ownDeadline](): 2,
+		reflect.TypeFor[task](): 25, reflect.TypeFor[Round](): 25, reflect.TypeFor[Clock](): 19, reflect.TypeFor[ownDeadline](): 2,
 	} {
 		require.Equal(t, fields, value.NumField(), value.Name())
 	}

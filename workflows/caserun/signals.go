@@ -26,7 +26,7 @@ func OnSignal[T any](c Case, name string, handle func(k Case, payload T)) {
 		for signals := openInbox(ctx, name); ; {
 			var payload T
 			signals.Receive(ctx, &payload)
-			handle(c.onLane(ctx, c.lane), payload)
+			handle(c.inCoroutine(ctx, c.lane), payload)
 		}
 	})
 }

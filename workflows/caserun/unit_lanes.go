@@ -91,7 +91,7 @@ func (c Case) WakeAwaiting(lanes *UnitLanes) {
 	}
 }
 
-// JoinUnits blocks until all lanes have ended. The caller must have told them to end.
-func (c Case) JoinUnits(lanes *UnitLanes) {
+// AwaitAllUnits blocks until all lanes have ended. The caller must have told them to end.
+func (c Case) AwaitAllUnits(lanes *UnitLanes) {
 	c.awaitLanes(func() bool { return lanes.running == 0 })
 }

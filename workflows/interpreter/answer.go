@@ -43,7 +43,7 @@ func (c flowCase) recomputeClocks(before, after flow.Values) {
 		if k == nil || period == before.Period(def.Within).Length() && until.Is == before.Get(def.Until).Is {
 			continue
 		}
-		c.Recount(k, "更正", k.Started(), calendar.Within(period))
+		c.RedateFrom(k, "更正", k.Started(), calendar.Within(period))
 		c.limitClock(k, until)
 	}
 }

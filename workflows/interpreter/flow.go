@@ -254,7 +254,7 @@ func (c flowCase) runStageLine(line flow.Line, values flow.Values, led *caserun.
 	case s.On != "": // a correction may have led back here after the clock was stopped
 		c.applyClockAct(flow.Act{Do: flow.Start, Clock: s.On}, values)
 	case len(s.Within) > 0:
-		stage.Within = new(c.registerSpan(values.Period(s.Within)))
+		stage.Within = new(c.RegisterSpan(values.Period(s.Within)))
 	case s.Due != "":
 		opts = append(opts, caserun.DueOn(c.parseDate(values.Get(s.Due))))
 	}

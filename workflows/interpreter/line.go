@@ -68,13 +68,6 @@ func (c flowCase) enterRow(e flow.Entry, row procedure.Registered) {
 	c.OnAbort(c.flow.Cleanup(*c.entered)) // a line that ends the case comes before Close too
 }
 
-// registerSpan stores a period's length in c.Filing().Figures and returns a Span that refers to it, as Start and Show require.
-func (c flowCase) registerSpan(p flow.Period) procedure.Span {
-	figure := strconv.Itoa(p.N)
-	c.Filing().Figures[figure] = int64(p.N)
-	return procedure.Span{Figure: figure, Unit: p.Unit}
-}
-
 // parseDate returns the date in a value. An invalid date fails the case.
 func (c flowCase) parseDate(v flow.Value) calendar.Date {
 	day, err := calendar.ParseDate(v.Is)
@@ -108,7 +101,7 @@ func (c flowCase) startClock(k flow.Clock, values flow.Values) {
 	if from := values.Get(k.From); from.Is != "" {
 		anchor = c.parseDate(from).Start()
 	}
-	started := c.StartFrom(anchor, k.Name, k.Title, c.registerSpan(values.Period(k.Within)), k.Basis, false)
+	started := c.StartFrom(anchor, k.Name, k.Title, c.RegisterSpan(values.Period(k.Within)), k.Basis, false)
 	if until := values.Get(k.Until); until.Is != "" && !c.IsOver() {
 		c.limitClock(started, until)
 	}
@@ -130,7 +123,7 @@ func (c flowCase) limitClock(k *caserun.Clock, until flow.Value) {
 	}
 	rule := calendar.Within(calendar.Period{N: calendar.DateOf(anchor).DaysUntil(day), Unit: calendar.Day})
 	rule.Roll = calendar.None
-	c.Recount(k, "最迟的日期", anchor, rule)
+	c.RedateFrom(k, "最迟的日期", anchor, rule)
 }
 
 // watchClock has a clock's consequences applied when it expires: a copy to a supervisor (督办), or the lapse of the case. It returns
@@ -159,7 +152,7 @@ func (c flowCase) publishNotice(line flow.Line, values flow.Values) procedure.An
 		c.Post(notice)
 		return procedure.NoAnswer
 	}
-	span := c.registerSpan(*n.For)
+	span := c.RegisterSpan(*n.For)
 	if n.Objections != "" {
 		if c.DisplayForObjections(notice, "display:"+name, span, n.Basis, c.isLaneCancelled) {
 			return flow.Opposed

@@ -21,7 +21,7 @@ func (c flowCase) runChildCase(line flow.Line, values flow.Values) flow.Result {
 		stage := c.flow.StartStage(name)
 		sub.Segment = stage.Segment
 		if o.Within != nil {
-			stage.Within = new(c.registerSpan(*o.Within))
+			stage.Within = new(c.RegisterSpan(*o.Within))
 		}
 		if !c.askToFile(stage, &sub, c.period, o.Name()+"没有发起，本件没有结论") {
 			return over

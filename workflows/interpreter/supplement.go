@@ -23,7 +23,7 @@ func (c flowCase) followSupplement(line flow.Line, values flow.Values) {
 		case isHeldForSupplement(k):
 			c.Resume(def.Name)
 			if c.flow.WasIncomplete(values) {
-				c.Recount(k, "补正以后重新起算", c.Now(), k.Deadline().Rule)
+				c.RedateFrom(k, "补正以后重新起算", c.Now(), k.Deadline().Rule)
 			}
 		}
 	}

@@ -86,12 +86,14 @@ func isDoneByColleague(t cases.TaskView, tasks []cases.TaskView) bool {
 	})
 }
 
-// describeOutcome returns the label of t's answer, or why t closed unanswered. The button of an answer that needs an
-// opinion may say what to write, so such an answer is printed as the record sums it up, if it has words for that.
+// describeOutcome returns the label of t's answer, or why t closed unanswered. If the label is an instruction (it contains
+// 写明), it returns the answer's recorded wording instead. It has to test the label's text, because a district words the
+// labels of its own procedures. It only chooses between two wordings of one answer.
 func describeOutcome(t cases.TaskView) string {
-	o, _ := procedure.Stage{Options: t.Options}.Option(t.Answer)
-	if o.Opinion && o.Effect == procedure.Forward && o.To == nil && (o.Said != "" || o.Answer == procedure.Publish) {
-		return o.Word()
+	for _, o := range t.Options {
+		if o.Label == t.Label && o.Effect == procedure.Forward && strings.Contains(o.Label, "写明") {
+			return o.Word()
+		}
 	}
 	return cmp.Or(t.Label, t.WhyClosed)
 }

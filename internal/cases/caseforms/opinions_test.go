@@ -12,14 +12,9 @@ import (
 
 func TestAnInstructionOnAButtonIsNotPrinted(t *testing.T) {
 	t.Parallel()
-	describe := func(o procedure.Option) string {
-		return describeOutcome(cases.TaskView{Task: record.Task{Answer: o.Answer, Label: o.Label, Options: []procedure.Option{o}}})
-	}
-	for _, label := range []string{"写明理由，公布新的选举日", "说明原因，公布新的选举日"} {
-		o := procedure.AmendmentOptions(label)[0]
-		require.Equal(t, "已变更", describe(o))
-		o.Opinion = false
-		require.Equal(t, label, describe(o), "a button that asks for no opinion says what was done")
+	for label, want := range map[string]string{"写明理由，公布新的选举日": "已变更", "公布新的选举日": "公布新的选举日"} {
+		task := record.Task{Answer: procedure.Submit, Label: label, Options: procedure.AmendmentOptions(label)}
+		require.Equal(t, want, describeOutcome(cases.TaskView{Task: task}))
 	}
 }
 

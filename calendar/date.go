@@ -109,6 +109,14 @@ func (d Date) Before(other Date) bool { return d.Compare(other) < 0 }
 // After reports whether d is later than other.
 func (d Date) After(other Date) bool { return d.Compare(other) > 0 }
 
+// Later returns the later of two days.
+func Later(a, b Date) Date {
+	if a.Before(b) {
+		return b
+	}
+	return a
+}
+
 // Start returns 00:00 of the day in Zone.
 func (d Date) Start() time.Time { return time.Date(d.Year, d.Month, d.Day, 0, 0, 0, 0, Zone) }
 

@@ -64,6 +64,12 @@ type Span struct {
 	Unit   calendar.Unit `json:"unit"`
 }
 
+// Workdays returns the span of as many working days as a figure of the rule pack states.
+func Workdays(figure string) *Span { return &Span{Figure: figure, Unit: calendar.Workday} }
+
+// Days returns the span of as many calendar days as a figure of the rule pack states.
+func Days(figure string) *Span { return &Span{Figure: figure, Unit: calendar.Day} }
+
 // Period resolves the span with the figures pinned in the case.
 func (s Span) Period(figures map[string]int64) (calendar.Period, error) {
 	n, ok := figures[s.Figure]

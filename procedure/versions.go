@@ -93,8 +93,12 @@ func (p Procedure) InVersion(version StepsVersion) Procedure {
 // ForFiling returns the procedure with the steps that a filing has asked for.
 func (p Procedure) ForFiling(f Filing) Procedure { return p.InVersion(f.StepsVersion()) }
 
-// EditStage changes the procedure's declaration of a stage. It is for the function that declares an earlier version.
-func (p *Procedure) EditStage(stage Stage, edit func(*Stage)) {
+// EditStage changes the declaration of a stage if the version has the difference d. It is for the function that declares
+// an earlier version.
+func (p *Procedure) EditStage(d Difference, stage Stage, edit func(*Stage)) {
+	if !p.Differences.Has(d) {
+		return
+	}
 	s := &p.Stages[slices.IndexFunc(p.Stages, func(s Stage) bool { return s.Name == stage.Name })]
 	s.Options = slices.Clone(s.Options)
 	edit(s)

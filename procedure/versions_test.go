@@ -12,12 +12,8 @@ func inThreeVersions() Procedure {
 	review := Stage{Name: "review", Title: "审查", Options: []Option{{Answer: Agree, Label: "同意"}}}
 	today := Procedure{Stages: []Stage{review}, Schema: []byte(`{"properties": {"version": {"title": "版本"}}}`)}
 	return today.WithVersions(Versions{{"title"}, {"label"}}, func(p *Procedure) {
-		if p.Differences.Has("title") {
-			p.EditStage(review, func(s *Stage) { s.Title = "初审" })
-		}
-		if p.Differences.Has("label") {
-			p.EditStage(review, func(s *Stage) { s.Options[0].Label = "通过" })
-		}
+		p.EditStage("title", review, func(s *Stage) { s.Title = "初审" })
+		p.EditStage("label", review, func(s *Stage) { s.Options[0].Label = "通过" })
 	})
 }
 

@@ -6,7 +6,6 @@ package admission
 import (
 	_ "embed"
 
-	"gongzhi/calendar"
 	"gongzhi/procedure"
 )
 
@@ -54,7 +53,7 @@ var back = procedure.Option{Answer: procedure.Return, Label: "退回前面的环
 var (
 	FormalReview = procedure.Stage{Name: "formal-review", Title: "形式审查", Segment: "受理", Does: "审查申请是否受理", CanTakeBack: true, Many: true,
 		Basis: procedure.Basis{Text: "本平台设定：收到申请后 3 个工作日内受理、要求补正或不予受理", Tag: "D"}, Seat: office,
-		Clock: AcceptanceClock, Within: workdaySpan(AcceptancePeriod), RemindDays: 2, EscalateTo: government,
+		Clock: AcceptanceClock, Within: procedure.Workdays(AcceptancePeriod), RemindDays: 2, EscalateTo: government,
 		Options: []procedure.Option{
 			{Answer: procedure.Accept, Label: "受理并听取街道社区意见", Effect: procedure.Forward, Then: []string{"street-hearing", "community-hearing"}},
 			{Answer: procedure.Supplement, Label: "退回申请单位补正（暂停计时）", Effect: procedure.Forward, Opinion: true, Then: []string{"correction"}},
@@ -70,17 +69,17 @@ var (
 		}}
 	StreetHearing = procedure.Stage{Name: "street-hearing", Title: "听取街道意见", Segment: "听取意见", Does: "填报意见",
 		Basis: procedure.Basis{Text: "本平台设定：审定以前听取街道意见，5 个工作日", Tag: "D"}, Seat: street, Sign: procedure.Collect, Many: true,
-		Within: workdaySpan(HearingPeriod), RemindDays: 2, EscalateTo: government, Silence: procedure.Noted, Options: opinions}
+		Within: procedure.Workdays(HearingPeriod), RemindDays: 2, EscalateTo: government, Silence: procedure.Noted, Options: opinions}
 	CommunityHearing = procedure.Stage{Name: "community-hearing", Title: "听取社区意见", Segment: "听取意见", Does: "填报意见",
 		Basis: procedure.Basis{Text: "本平台设定：审定以前听取社区意见，5 个工作日", Tag: "D"},
 		Seat:  procedure.Seat{Role: procedure.CommunityDirector, Where: procedure.AtCommunities}, Sign: procedure.Collect, Many: true,
-		Within: workdaySpan(HearingPeriod), RemindDays: 2, EscalateTo: procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtStreets},
+		Within: procedure.Workdays(HearingPeriod), RemindDays: 2, EscalateTo: procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtStreets},
 		Silence: procedure.Noted, Options: opinions}
 	// One refusal ends the review, but not the application: no department can stop it alone. The joint meeting sees who objects, and why.
 	JointReview = procedure.Stage{Name: "joint-review", Title: "评估会审", Segment: "评估会审", Does: "会签评估意见", CanTakeBack: true,
 		Basis: procedure.Basis{Text: "本平台设定：自受理起 15 个工作日内完成审批", Tag: "D", Figure: DecisionPeriod},
 		Seat:  procedure.Seat{Role: procedure.AdmissionMember, Where: procedure.AtDistrict}, Sign: procedure.All, Reviews: AssessedFields,
-		Clock: DecisionClock, Within: workdaySpan(DecisionPeriod), RemindDays: 5, EscalateTo: government,
+		Clock: DecisionClock, Within: procedure.Workdays(DecisionPeriod), RemindDays: 5, EscalateTo: government,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "建议准入", Effect: procedure.Forward, Then: []string{"decision"}},
 			{Answer: procedure.AgreeIf, Label: "建议附条件准入", Effect: procedure.Forward, Opinion: true, Then: []string{"decision"}},
@@ -93,7 +92,7 @@ var (
 			Writes: []string{"content", "communities", "term", "start", "end", "fen", "payer", "systems", "demands"}, Decides: true},
 		Basis: procedure.Basis{Text: "本平台设定：自受理起 15 个工作日内由联席会议审定", Tag: "D", Figure: DecisionPeriod},
 		Seat:  procedure.Seat{Role: procedure.JointMeeting, Where: procedure.AtDistrict},
-		Clock: DecisionClock, Within: workdaySpan(DecisionPeriod), RemindDays: 3, EscalateTo: government,
+		Clock: DecisionClock, Within: procedure.Workdays(DecisionPeriod), RemindDays: 3, EscalateTo: government,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "准入并转入公布", Effect: procedure.Forward, SkipsForm: true, Then: []string{"publication"}},
 			{Answer: procedure.AgreeIf, Label: "附条件准入并转入公布", Effect: procedure.Forward, Opinion: true, Then: []string{"publication"}},
@@ -102,7 +101,7 @@ var (
 		}}
 	Publication = procedure.Stage{Name: "publication", Title: "公布与下达", Segment: "公布", Does: "公布清单变更并下达任务书", Binding: true,
 		Basis: procedure.Basis{Text: "本平台设定：审定后 5 个工作日内公布并下达", Tag: "D"}, Seat: office,
-		Within: workdaySpan(PublicationPeriod), RemindDays: 2, EscalateTo: government,
+		Within: procedure.Workdays(PublicationPeriod), RemindDays: 2, EscalateTo: government,
 		Options: []procedure.Option{{Answer: procedure.Publish, Label: "公布清单变更并通知社区", Effect: procedure.Forward, Then: []string{"funding"}}}}
 	Funding = procedure.Stage{Name: "funding", Title: "拨付经费", Segment: "下达", Does: "向社区拨付经费并上传凭证", Binding: true,
 		AwaitsCorrection: true,
@@ -134,10 +133,6 @@ var opinions = []procedure.Option{
 	{Answer: procedure.Agree, Label: "同意", Effect: procedure.Forward, Then: []string{"joint-review"}},
 	{Answer: procedure.AgreeIf, Label: "附条件同意", Effect: procedure.Forward, Opinion: true, Then: []string{"joint-review"}},
 	{Answer: procedure.Object, Label: "不同意", Effect: procedure.Forward, Opinion: true, Then: []string{"joint-review"}},
-}
-
-func workdaySpan(figure string) *procedure.Span {
-	return &procedure.Span{Figure: figure, Unit: calendar.Workday}
 }
 
 // Execution is the basis on which admitted work ends without a decision.

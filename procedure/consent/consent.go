@@ -9,7 +9,6 @@ import (
 	_ "embed"
 	"slices"
 
-	"gongzhi/calendar"
 	"gongzhi/procedure"
 )
 
@@ -63,14 +62,14 @@ const (
 var (
 	Advice = procedure.Stage{Name: "advice", Title: "前置审查", Segment: "提议", Does: "研究提议并提出意见", Binding: true,
 		Basis: procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第十条第七项：指导业主大会；期限为本平台设定的 5 日", Tag: "D"},
-		Seat:  secretary, Within: daySpan(AdvicePeriod), RemindDays: 1, EscalateTo: street,
+		Seat:  secretary, Within: procedure.Days(AdvicePeriod), RemindDays: 1, EscalateTo: street,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "同意提交表决，核定清册", Effect: procedure.Forward, Then: []string{"roll"}},
 			{Answer: procedure.Object, Label: "不宜提交表决", Effect: procedure.Stop, Opinion: true, Danger: true},
 		}}
 	CommitteeAdvice = procedure.Stage{Name: "committee-advice", Title: "居委会意见", Segment: "提议", Does: "对提议提出意见", Binding: true,
 		Basis: procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第十条第七项：指导业主大会；期限为本平台设定的 5 日", Tag: "D"},
-		Seat:  committee, Within: daySpan(AdvicePeriod), RemindDays: 1, EscalateTo: street, Silence: procedure.Noted, Reviews: []string{},
+		Seat:  committee, Within: procedure.Days(AdvicePeriod), RemindDays: 1, EscalateTo: street, Silence: procedure.Noted, Reviews: []string{},
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "没有不同意见", Effect: procedure.Forward, Then: []string{"roll"}},
 			{Answer: procedure.Object, Label: "有不同意见，供社区党组织和业主参考", Effect: procedure.Forward, Opinion: true, Then: []string{"roll"}},
@@ -103,7 +102,7 @@ var (
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "已经录完", Requires: procedure.OnSheets, Effect: procedure.Forward}}}
 	Count = procedure.Stage{Name: "count", Title: "计票", Next: "核对计票表", Segment: "表决", Does: "核对计票表", Binding: true,
 		Basis: procedure.Basis{Text: "计票由组织者办理、监票人监督；期限为本平台设定的 3 日", Tag: "D"},
-		Seat:  organiser, Within: daySpan(CountingPeriod), RemindDays: 1, EscalateTo: street,
+		Seat:  organiser, Within: procedure.Days(CountingPeriod), RemindDays: 1, EscalateTo: street,
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "计票表核对无误，送监票", Requires: procedure.OnSheets,
 			Effect: procedure.Forward, Then: []string{"witness"}}}}
 	Certify = procedure.Stage{Name: "certify", Title: "录入平台结果", Next: "把认证结果送监票", Segment: "表决", Does: "录入官方平台认证的表决结果", Binding: true,
@@ -112,14 +111,14 @@ var (
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "认证结果已录入，送监票", Requires: procedure.OnResult, Effect: procedure.Forward, Then: []string{"witness"}}}}
 	Witnessing = procedure.Stage{Name: "witness", Title: "监票", Next: "核对计票并监票", Segment: "表决", Does: "监督计票并签字", Binding: true,
 		Basis: procedure.Basis{Text: "城市居民委员会组织法（2025年修订）：居务监督委员会监督；计票期限为本平台设定的 3 日", Tag: "D"},
-		Seat:  witness, Within: daySpan(CountingPeriod), RemindDays: 1, EscalateTo: street,
+		Seat:  witness, Within: procedure.Days(CountingPeriod), RemindDays: 1, EscalateTo: street,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "计票属实，公布初步统计结果", Effect: procedure.Forward, Then: []string{"settle"}},
 			{Answer: Recount, Label: "要求重新核对", Said: "要求重新核对", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"count"}},
 		}}
 	Settle = procedure.Stage{Name: "settle", Title: "处理询异", Next: "公布最终结果", Segment: "结果", Does: "答复对初步结果的异议并确认结果", Binding: true,
 		Basis: procedure.Basis{Text: "本平台设定：自决定作出之日起 3 日内公布", Tag: "D"},
-		Seat:  organiser, Within: daySpan(ResultPublication), RemindDays: 1, EscalateTo: street,
+		Seat:  organiser, Within: procedure.Days(ResultPublication), RemindDays: 1, EscalateTo: street,
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "异议已答复，公布最终结果", Requires: procedure.OnObjections, Effect: procedure.Forward},
 			{Answer: Recount, Label: "异议成立，重新核对计票", Said: "要求重新核对", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"count"}},
@@ -160,7 +159,7 @@ var (
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "已验收，公示决算", Effect: procedure.Forward, Attachment: true}}}
 	Appraisal = procedure.Stage{Name: "appraisal", Title: "居民评议", Segment: "实施", Does: "组织居民评议，登记结果", Binding: true,
 		Basis: procedure.Basis{Text: "本平台设定：实施完成后 30 日内由居民、居务监督委员会评议", Tag: "D"},
-		Seat:  witness, Within: daySpan(AppraisalPeriod), RemindDays: 3, EscalateTo: street,
+		Seat:  witness, Within: procedure.Days(AppraisalPeriod), RemindDays: 3, EscalateTo: street,
 		Options: []procedure.Option{
 			{Answer: procedure.Satisfied, Label: "评议结果：满意", Effect: procedure.Forward, Attachment: true},
 			{Answer: procedure.Fair, Label: "评议结果：基本满意", Effect: procedure.Forward, Attachment: true},
@@ -179,10 +178,6 @@ func SealedCount(s procedure.Stage) procedure.Stage {
 	s.Options = slices.Clone(s.Options)
 	s.Options[0].Label = "票已全部录完，开票并送监票"
 	return s
-}
-
-func daySpan(figure string) *procedure.Span {
-	return &procedure.Span{Figure: figure, Unit: calendar.Day}
 }
 
 // Procedure returns the procedure's definition for the catalogue.

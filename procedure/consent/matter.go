@@ -56,31 +56,31 @@ func (f Facts) chooseBasis(name string, ofOwners procedure.Basis) procedure.Basi
 
 // RollDisplay returns how long the roll is displayed before the vote, and the legal basis.
 func (f Facts) RollDisplay() (procedure.Span, procedure.Basis) {
-	return *daySpan(RollPublication), f.chooseBasis(Roll.Name, procedure.Basis{Text: "业主大会和业主委员会指导规则（建房〔2009〕274号）：业主身份、面积核定后，在首次会议 15 日前公示", Tag: "T"})
+	return *procedure.Days(RollPublication), f.chooseBasis(Roll.Name, procedure.Basis{Text: "业主大会和业主委员会指导规则（建房〔2009〕274号）：业主身份、面积核定后，在首次会议 15 日前公示", Tag: "T"})
 }
 
 // Display returns how long the vote's notice is displayed before voting opens, and the legal basis. Both depend on the legal kind.
 func (f Facts) Display() (procedure.Span, procedure.Basis) {
 	switch f.LegalKind {
 	case Resident:
-		return *daySpan(SchemePublicity), procedure.Basis{Text: "本平台设定：居民表决前公示方案 7 日", Tag: "D"}
+		return *procedure.Days(SchemePublicity), procedure.Basis{Text: "本平台设定：居民表决前公示方案 7 日", Tag: "D"}
 	case UnitLift:
-		return *daySpan(LiftPublicity), procedure.Basis{Text: "本平台设定：加装电梯的方案公示 15 日", Tag: "D"}
+		return *procedure.Days(LiftPublicity), procedure.Basis{Text: "本平台设定：加装电梯的方案公示 15 日", Tag: "D"}
 	}
-	return *daySpan(AgendaNotice), procedure.Basis{Text: "物业管理条例第十四条：会议召开 15 日前通知全体业主，同时告知居委会", Tag: "T"}
+	return *procedure.Days(AgendaNotice), procedure.Basis{Text: "物业管理条例第十四条：会议召开 15 日前通知全体业主，同时告知居委会", Tag: "T"}
 }
 
 // Opinions returns how long the provisional result is open to objections (询异), and the legal basis.
 func (f Facts) Opinions() (procedure.Span, procedure.Basis) {
-	return *daySpan(ResultOpinions), f.chooseBasis(opinions, procedure.Basis{Text: "本平台设定：初步结果征求业主意见 7 日", Tag: "D"})
+	return *procedure.Days(ResultOpinions), f.chooseBasis(opinions, procedure.Basis{Text: "本平台设定：初步结果征求业主意见 7 日", Tag: "D"})
 }
 
 // ResultDisplay returns the final result's minimum display period and its basis. No locality can shorten the legal one for residents.
 func (f Facts) ResultDisplay() (procedure.Span, procedure.Basis) {
 	if f.IsResidentsVote() {
-		return *daySpan(Disclosure), disclosure
+		return *procedure.Days(Disclosure), disclosure
 	}
-	return *daySpan(ResultDisplay), procedure.Basis{Text: "本平台设定：结果公示不少于 30 日", Tag: "D"}
+	return *procedure.Days(ResultDisplay), procedure.Basis{Text: "本平台设定：结果公示不少于 30 日", Tag: "D"}
 }
 
 // SeatsToInform returns the bodies that are notified of the agenda in addition to the owners: the residents' committee (物业管理条例第十四条)
@@ -104,6 +104,6 @@ func (f Facts) Schedule(figures map[string]int64) (procedure.Schedule, error) {
 	if s.Notice, err = span.Period(figures); err != nil || f.Platform != "" {
 		return s, err
 	}
-	s.Voting, err = daySpan(VotingPeriod).Period(figures)
+	s.Voting, err = procedure.Days(VotingPeriod).Period(figures)
 	return s, err
 }

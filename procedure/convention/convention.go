@@ -5,7 +5,6 @@ package convention
 import (
 	_ "embed"
 
-	"gongzhi/calendar"
 	"gongzhi/procedure"
 )
 
@@ -50,7 +49,7 @@ var (
 var (
 	Study = procedure.Stage{Name: "study", Title: "党组织研究", Segment: "起草", Does: "研究公约草案", Binding: true,
 		Basis: procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第三十条：重要事项先经社区党组织研究；期限为本平台设定的 5 个工作日", Tag: "D"},
-		Seat:  secretary, Within: &procedure.Span{Figure: StudyPeriod, Unit: calendar.Workday}, RemindDays: 2, EscalateTo: street,
+		Seat:  secretary, Within: procedure.Workdays(StudyPeriod), RemindDays: 2, EscalateTo: street,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "同意，公示草案征求意见", Effect: procedure.Forward, Then: []string{"draft"}},
 			{Answer: procedure.Object, Label: "暂不修订", Effect: procedure.Stop, Opinion: true, Danger: true},
@@ -72,13 +71,13 @@ var (
 		}}
 	Report = procedure.Stage{Name: "report", Title: "报送备案", Segment: "备案", Does: "把通过的公约报送街道备案", Binding: true,
 		Basis: procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第三十条、第三十一条：居民公约报街道备案；期限为本平台设定的 10 日", Tag: "D"},
-		Seat:  committee, Within: daySpan(ReportPeriod), RemindDays: 3, EscalateTo: street,
+		Seat:  committee, Within: procedure.Days(ReportPeriod), RemindDays: 3, EscalateTo: street,
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "已报送街道", Said: "已报送", Effect: procedure.Forward, Attachment: true, Then: []string{"filing"}},
 		}}
 	Filing = procedure.Stage{Name: "filing", Title: "街道备案", Segment: "备案", Does: "审查公约是否合法并备案", Binding: true,
 		Basis: procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第三十一条：违反法律、法规的，区、街道可以责令改正；期限为本平台设定的 10 个工作日", Tag: "D"},
-		Seat:  street, Within: &procedure.Span{Figure: FilingPeriod, Unit: calendar.Workday}, RemindDays: 3, EscalateTo: district,
+		Seat:  street, Within: procedure.Workdays(FilingPeriod), RemindDays: 3, EscalateTo: district,
 		Reviews: []string{"title", "text", "body", "held", "eligible", "present", "yes"},
 		Options: []procedure.Option{
 			{Answer: procedure.Accept, Label: "予以备案，可以公布", Said: "已备案", Effect: procedure.Forward, Then: []string{"publication"}},
@@ -86,13 +85,9 @@ var (
 		}}
 	Publication = procedure.Stage{Name: "publication", Title: "公布", Segment: "公布", Does: "公布居民公约", Binding: true,
 		Basis: procedure.Basis{Text: "本平台设定：备案后 5 个工作日内公布", Tag: "D"},
-		Seat:  committee, Within: &procedure.Span{Figure: "publication", Unit: calendar.Workday}, RemindDays: 2, EscalateTo: street,
+		Seat:  committee, Within: procedure.Workdays("publication"), RemindDays: 2, EscalateTo: street,
 		Options: []procedure.Option{{Answer: procedure.Publish, Label: "公布并在居务公开栏公示", Effect: procedure.Forward}}}
 )
-
-func daySpan(figure string) *procedure.Span {
-	return &procedure.Span{Figure: figure, Unit: calendar.Day}
-}
 
 // The legal bases of the display periods.
 var (

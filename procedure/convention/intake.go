@@ -59,13 +59,13 @@ func (i intake) planTimetable(ctx context.Context, who procedure.Filer, now time
 	}
 	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: pack.Values(), Sources: pack.Local, Communities: []string{who.Actor.Unit}}
 	at := t.Stage(ctx, Study, now)
-	at = t.Period("草案征求意见", "在社区公示", *daySpan(OpinionPeriod), Opinions, at)
+	at = t.Period("草案征求意见", "在社区公示", *procedure.Days(OpinionPeriod), Opinions, at)
 	at = t.Stage(ctx, Draft, at)
-	at = t.Period("会议通知", "在社区公示", *daySpan(MeetingNotice), Notice, at)
+	at = t.Period("会议通知", "在社区公示", *procedure.Days(MeetingNotice), Notice, at)
 	for _, s := range []procedure.Stage{Assembly, Report, Filing, Publication} {
 		at = t.Stage(ctx, s, at)
 	}
-	t.Period("居务公开", "在社区公示", *daySpan(DisplayPeriod), Display, at)
+	t.Period("居务公开", "在社区公示", *procedure.Days(DisplayPeriod), Display, at)
 	return t.Plan, t.Err
 }
 

@@ -28,7 +28,7 @@ var (
 		RecusalRule: candidatesRecuse,
 		Options:     []procedure.Option{{Answer: procedure.Submit, Label: "提交资格审查", Effect: procedure.Forward, Then: []string{"revetting"}}}}
 	Revetting = asVettingStage(procedure.Stage{Name: "revetting", Title: "补充提名审查", Segment: "候选人", Does: "审查补充提名的人的资格", Undated: "须在投票以前办完",
-		Basis: legalBasis(lawCommittee+"第十八条", "T"), Seat: street, RecusalRule: communityRecuses, Options: []procedure.Option{
+		Basis: legalBasis(electing.LawCommittee+"第十八条", "T"), Seat: street, RecusalRule: communityRecuses, Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "提交审查结论，公布名单", Said: "已审查", Effect: procedure.Forward}, sendBackOption("renomination"),
 		}})
 )
@@ -43,7 +43,7 @@ func (k *checker) checkVetted(h *history) {
 	for _, p := range k.form.People {
 		at := indexOfPerson(h.vetted, p)
 		if at < 0 {
-			k.Block("election.unvetted", "people", "%s没有被提名并通过资格审查，不能列为候选人（%s第十八条）。%s", p.Name, lawCommittee, remedy)
+			k.Block("election.unvetted", "people", "%s没有被提名并通过资格审查，不能列为候选人（%s第十八条）。%s", p.Name, electing.LawCommittee, remedy)
 			continue
 		}
 		k.checkUnchanged(p, h.vetted[at], remedy)
@@ -60,11 +60,11 @@ func (k *checker) checkVetted(h *history) {
 func (k *checker) checkUnchanged(p, vetted Person, remedy string) {
 	switch relative := k.form.declaredRelativeOf(vetted); {
 	case p.Office != vetted.Office:
-		k.Block("election.unvetted", "people", "%s被提名为%s，不能改为%s候选人（%s第十八条）。%s", p.Name, vetted.Office.Label(), p.Office.Label(), lawCommittee, remedy)
+		k.Block("election.unvetted", "people", "%s被提名为%s，不能改为%s候选人（%s第十八条）。%s", p.Name, vetted.Office.Label(), p.Office.Label(), electing.LawCommittee, remedy)
 	case p.Sex != vetted.Sex:
-		k.Block("election.unvetted", "people", "%s的性别与资格审查时不同（%s第八条）。%s", p.Name, lawCommittee, remedy)
+		k.Block("election.unvetted", "people", "%s的性别与资格审查时不同（%s第八条）。%s", p.Name, electing.LawCommittee, remedy)
 	case relative != "" && k.form.declaredRelativeOf(p) != relative:
-		k.Block("election.unvetted", "people", "资格审查时登记了%s是%s的近亲属（%s第八条）。%s", relative, p.Name, lawCommittee, remedy)
+		k.Block("election.unvetted", "people", "资格审查时登记了%s是%s的近亲属（%s第八条）。%s", relative, p.Name, electing.LawCommittee, remedy)
 	}
 }
 
@@ -74,7 +74,7 @@ func (k *checker) checkNotStaffOrProxy(p Person, remedy string) {
 		k.Block("election.staff", "people", "%s已经公布为选举工作人员，不能同时是候选人（%s）。%s", p.Name, k.sources.Cite(provisionStaff), remedy)
 	}
 	if slices.ContainsFunc(k.form.Proxies, func(o Proxy) bool { return p.matches(o.Agent, o.AgentNo) }) {
-		k.Block("election.proxy", "people", "%s已经接受了委托，候选人不能接受委托（%s第十九条）。%s", p.Name, lawCommittee, remedy)
+		k.Block("election.proxy", "people", "%s已经接受了委托，候选人不能接受委托（%s第十九条）。%s", p.Name, electing.LawCommittee, remedy)
 	}
 }
 
@@ -110,7 +110,7 @@ func (k *checker) checkRenomination(h *history) {
 	for _, p := range added {
 		if !slices.ContainsFunc(next, func(c rules.Contest) bool { return electing.HasName(c.Candidates, p.Name) }) {
 			k.Block("election.renomination", "people", "%s不能列入这次投票：只为候选人不够的缺额提名；已经当选、当选无效的人和当选人的近亲属不能提名，妇女名额只提名妇女（%s第八条、第十九条）",
-				p.Name, lawCommittee)
+				p.Name, electing.LawCommittee)
 		}
 	}
 }
@@ -138,7 +138,7 @@ func (k *checker) checkBarredWinners(h *history) {
 			k.Block("election.barred", "barred", "“%.30s”是不是%s？请照选举结果填写姓名", name, elected[near])
 			return
 		default:
-			k.Block("election.barred", "barred", "%.30s没有当选，不能宣布当选无效（%s第二十二条）。当选的是：%s", name, lawCommittee, strings.Join(elected, "、"))
+			k.Block("election.barred", "barred", "%.30s没有当选，不能宣布当选无效（%s第二十二条）。当选的是：%s", name, electing.LawCommittee, strings.Join(elected, "、"))
 			return
 		}
 	}

@@ -1,6 +1,9 @@
 package election
 
-import "gongzhi/calendar"
+import (
+	"gongzhi/calendar"
+	"gongzhi/procedure/election/electing"
+)
 
 // Codes of findings about a legal limit.
 const (
@@ -83,7 +86,7 @@ func (k *planner) reportWrongOrder(r milestoneRule, s Milestone) {
 	case r.order != "":
 		k.Block("election.order", r.key, "%s须在%s（%s）以前（%s）。", r.title, next.Title, k.formatDay(next.Day), r.order)
 	case !s.Day.Before(k.draft.Day):
-		k.Block("election.order", r.key, "%s须在选举日以前（%s）。", r.title, lawCommittee)
+		k.Block("election.order", r.key, "%s须在选举日以前（%s）。", r.title, electing.LawCommittee)
 	default:
 		k.Warn("election.order", r.key, "%s一般在%s（%s）以前。", r.title, next.Title, k.formatDay(next.Day))
 	}

@@ -85,14 +85,14 @@ func (k *checker) checkCommittee() {
 // checkMethod checks the mode of election, the numbers of seats, and the meeting that adopted them.
 func (k *checker) checkMethod() {
 	if k.form.Mode.Label() == "" {
-		k.Block("form.required", "mode", "请选择选举方式（%s第十四条）", lawCommittee)
+		k.Block("form.required", "mode", "请选择选举方式（%s第十四条）", electing.LawCommittee)
 	}
 	if k.form.Chairs != 1 {
-		k.Block("election.seats", "chairs", "主任应选 1 人（%s第八条）", lawCommittee)
+		k.Block("election.seats", "chairs", "主任应选 1 人（%s第八条）", electing.LawCommittee)
 	}
 	least, most := k.figures["committee_least"], k.figures["committee_most"]
 	if all := k.form.Chairs + k.form.Vices + k.form.Members; k.form.Vices < 0 || k.form.Members < 1 || all < least || all > most {
-		k.Block("election.seats", "members", "居民委员会共 %d 人：应为 %d 至 %d 人（%s第八条）", all, least, most, lawCommittee)
+		k.Block("election.seats", "members", "居民委员会共 %d 人：应为 %d 至 %d 人（%s第八条）", all, least, most, electing.LawCommittee)
 	}
 	k.checkMeeting(Method)
 }
@@ -121,7 +121,7 @@ func (k *checker) checkNominees(people []Person) {
 		}
 		switch {
 		case p.By == ByVoters && p.Signed < k.figures["nominators"]:
-			k.Block("election.nominators", "people", "%s由 %d 名选民联合提名：须 %d 名以上（%s第十八条）", p.Name, p.Signed, k.figures["nominators"], lawCommittee)
+			k.Block("election.nominators", "people", "%s由 %d 名选民联合提名：须 %d 名以上（%s第十八条）", p.Name, p.Signed, k.figures["nominators"], electing.LawCommittee)
 		case p.By != ByVoters && p.By != ByParty:
 			k.Block("form.required", "people", "请选择%s由谁提名", p.Name)
 		}
@@ -217,14 +217,14 @@ func (k *checker) checkPollingPlaces() {
 		}
 	}
 	if k.form.Mode == rules.ResidentReps && len(k.form.Stations) > 1 {
-		k.Block("election.station", "stations", "由居民代表选举的，召开一次会议投票，只有一个投票站（%s第十九条）", lawCommittee)
+		k.Block("election.station", "stations", "由居民代表选举的，召开一次会议投票，只有一个投票站（%s第十九条）", electing.LawCommittee)
 	}
 }
 
 // checkProxies blocks incomplete or repeated proxies, and unlawful ones (art. 19), such as those to a candidate or too many to one agent.
 func (k *checker) checkProxies() {
 	if k.form.Mode == rules.ResidentReps && len(k.form.Proxies) > 0 {
-		k.Block("election.proxy", "proxies", "由居民代表选举的，不能委托投票（%s第十九条）", lawCommittee)
+		k.Block("election.proxy", "proxies", "由居民代表选举的，不能委托投票（%s第十九条）", electing.LawCommittee)
 		return
 	}
 	most := int(k.figures["proxies_most"])
@@ -239,12 +239,12 @@ func (k *checker) checkProxies() {
 			k.Block("election.proxy", rowField("proxies", i), "%s委托了两次。是两位同名选民的，请各自填写名单编号", p.Voter)
 		}
 		if k.form.isNominee(p.Agent, p.AgentNo) {
-			k.Block("election.proxy", rowField("proxies", i), "%s是候选人，不能接受委托（%s第十九条）", p.Agent, lawCommittee)
+			k.Block("election.proxy", rowField("proxies", i), "%s是候选人，不能接受委托（%s第十九条）", p.Agent, electing.LawCommittee)
 		}
 		voters[voter] = true
 		agents[agent]++
 		if agents[agent] > most {
-			k.Block("election.proxy", rowField("proxies", i), "%s接受了 %d 人以上的委托：每人最多 %d 人（%s第十九条）", p.Agent, most+1, most, lawCommittee)
+			k.Block("election.proxy", rowField("proxies", i), "%s接受了 %d 人以上的委托：每人最多 %d 人（%s第十九条）", p.Agent, most+1, most, electing.LawCommittee)
 		}
 	}
 	for i, p := range k.form.Proxies {
@@ -259,7 +259,7 @@ func (k *checker) checkNextBallotDay() {
 	within := int(k.figures["second_ballot"])
 	last := k.form.Day.AddDays(within)
 	// No new roll is made for this ballot. One that is overdue already must still be held, and soon.
-	limit := laterOf(k.form.Day.AddDays(int(k.figures["postponement"])), k.today.AddDays(within))
+	limit := calendar.Later(k.form.Day.AddDays(int(k.figures["postponement"])), k.today.AddDays(within))
 	switch {
 	case k.form.Next.IsZero():
 		k.Block("form.required", "next", "请选择再次投票的日期")

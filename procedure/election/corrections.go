@@ -47,16 +47,16 @@ func dayFinals() []procedure.Final {
 	return []procedure.Final{
 		{
 			Trigger: procedure.Trigger{Fields: day, Once: hasBegunAfter(Roll.Name, SchemeStage, MoveDay.Name, NewDay.Name)},
-			Why:     "投票已经在公布的日期开始", Basis: legalBasis(lawCommittee+"第十九条", "T"), Instead: wrongPollingDay,
+			Why:     "投票已经在公布的日期开始", Basis: legalBasis(electing.LawCommittee+"第十九条", "T"), Instead: wrongPollingDay,
 		},
 		{
 			Trigger: procedure.Trigger{Fields: day, Once: arePeriodsAnnounced},
-			Why:     "已经按这个选举日公布了期限，期限不得缩短", Basis: legalBasis(lawCommittee+"第十七条", "T"),
+			Why:     "已经按这个选举日公布了期限，期限不得缩短", Basis: legalBasis(electing.LawCommittee+"第十七条", "T"),
 			Instead: "请在办件里办理「" + MoveDay.Title + "」，它核对各项期限并公告",
 		},
 		{
 			Trigger: procedure.Trigger{Fields: next, Once: hasBegunAfter(Arrange.Name, MoveNext.Name)},
-			Why:     "投票已经在公布的日期开始", Basis: legalBasis(lawCommittee+"第十九条", "T"), Instead: wrongPollingDay,
+			Why:     "投票已经在公布的日期开始", Basis: legalBasis(electing.LawCommittee+"第十九条", "T"), Instead: wrongPollingDay,
 		},
 		{
 			Trigger: procedure.Trigger{Fields: next},
@@ -65,7 +65,7 @@ func dayFinals() []procedure.Final {
 		},
 		{
 			Trigger: procedure.Trigger{Fields: []string{"proxies"}, Once: addsLateProxy},
-			Why:     "公布委托投票名单的最后一天已经过去，这是增加委托", Basis: legalBasis(lawCommittee+"第十九条", "T"),
+			Why:     "公布委托投票名单的最后一天已经过去，这是增加委托", Basis: legalBasis(electing.LawCommittee+"第十九条", "T"),
 			Instead: "请委托人本人投票；还没有到投票日的，也可以办理「" + MoveDay.Title + "」，推后以后重新公布名单",
 		},
 	}
@@ -101,7 +101,7 @@ func peopleFinals() []procedure.Final {
 	return []procedure.Final{
 		{
 			Trigger: procedure.Trigger{Fields: []string{"checks"}, Once: changes(func(f Form) any { return f.Checks })},
-			Why:     "资格审查的结论是已经作出的决定", Basis: legalBasis(lawCommittee+"第十八条", "T"),
+			Why:     "资格审查的结论是已经作出的决定", Basis: legalBasis(electing.LawCommittee+"第十八条", "T"),
 			Instead: "误判为不合格的，公布正式候选人以前可以补充提名，再次审查；误判为合格的，请街道办理「" + Disqualify.Title + "」；已经备案的，请发起「认定选举无效」",
 		},
 		{
@@ -122,13 +122,13 @@ func peopleFinals() []procedure.Final {
 			Trigger: procedure.Trigger{Fields: []string{"barred"}, Once: func(p procedure.Progress) bool {
 				return electing.State{History: p.History}.IsOnFile() && changes(barred)(p)
 			}},
-			Why: "选举结果已经备案", Basis: legalBasis(lawCommittee+"第二十二条", "T"), Instead: afterFiling,
+			Why: "选举结果已经备案", Basis: legalBasis(electing.LawCommittee+"第二十二条", "T"), Instead: afterFiling,
 		},
 		{
 			Trigger: procedure.Trigger{Fields: []string{"barred"}, Once: func(p procedure.Progress) bool {
 				return changesAt(p, formAtLatestBallot(p), func(form []byte) any { return barred(readForm(form)) })
 			}},
-			Why: "缺额已经按这份名单再次投票", Basis: legalBasis(lawCommittee+"第二十二条", "T"),
+			Why: "缺额已经按这份名单再次投票", Basis: legalBasis(electing.LawCommittee+"第二十二条", "T"),
 			Instead: "请先对产生这位当选人的那次投票点「更正计票单」，在重新录入期间更正名单",
 		},
 	}

@@ -21,13 +21,13 @@ func BallotFinals(hooks electing.Hooks) []procedure.Final {
 		},
 		{
 			Trigger: procedure.Trigger{Fields: terms, Once: r.changesPaper},
-			Why:     "选票和计票单已经按原来的方式、名额、人选和投票站启用", Basis: legalBasis(lawCommittee+"第十九条", "T"),
+			Why:     "选票和计票单已经按原来的方式、名额、人选和投票站启用", Basis: legalBasis(electing.LawCommittee+"第十九条", "T"),
 			Instead: "少了投票站的，投票结束以前「" + AddStation.Title + "」，多了的办理「" + VoidBox.Title +
 				"」；名称或者排列有出入的，照常计票。选举的方式、名额或者人选有误的，公布结果以后由街道发起「认定选举无效」",
 		},
 		{
 			Trigger: procedure.Trigger{Fields: terms, Once: r.changesCount},
-			Why:     "计票结果已经按原来的人数、性别和近亲属关系算出", Basis: legalBasis(lawCommittee+"第八条、第十九条", "T"),
+			Why:     "计票结果已经按原来的人数、性别和近亲属关系算出", Basis: legalBasis(electing.LawCommittee+"第八条、第十九条", "T"),
 			Instead: "请监票人要求重新清点，已经公布的点「更正计票单」，在重新录入期间更正；选举已经备案的，" + electing.OwnCorrectionAdvice,
 		},
 		{

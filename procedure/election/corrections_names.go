@@ -30,7 +30,7 @@ func (i Shared) refuseOtherCandidate(ctx context.Context, number string, p proce
 		if isRival || !isSamePerson(was, is, electing.IndexRoll(lines)) {
 			return procedure.Final{
 				Why:   "投票已经开始，姓名只能改写法，而把" + was.numberedName() + "改为" + is.numberedName() + "是换了一个人",
-				Basis: legalBasis(lawCommittee+"第十八条、第十九条", "T"),
+				Basis: legalBasis(electing.LawCommittee+"第十八条、第十九条", "T"),
 				Instead: "得票录到了别人名下的，请监票人要求重新清点，已经公布的点「更正计票单」，备案以后请发起「选举结果申诉」；" +
 					"选票上的人选有误的，公布结果以后由街道发起「认定选举无效」",
 			}.Refusal()

@@ -49,28 +49,28 @@ func legalBasis(article, tag string) procedure.Basis { return procedure.Basis{Te
 // The stages, in the order in which people go through them.
 var (
 	MeetingNotice = procedure.Stage{Name: "meeting_notice", Title: "居民会议通知", Segment: "筹备", Does: "公布居民会议的时间和议题", Undated: undatedPlanned,
-		Basis: legalBasis(lawCommittee+"第二十六条", "T"), Seat: Outgoing, EscalateTo: street,
+		Basis: legalBasis(electing.LawCommittee+"第二十六条", "T"), Seat: Outgoing, EscalateTo: street,
 		Options: []procedure.Option{{Answer: procedure.Publish, Label: "写明开会的时间和地点，公布通知", Effect: procedure.Forward, Opinion: true}}}
 	Audit = procedure.Stage{Name: "audit", Title: "离任审计", Segment: "筹备", Does: "公布居民委员会主任的离任审计结果", Undated: undatedPlanned,
-		Basis: legalBasis(lawCommittee+"第三十八条", "T"), Seat: street, RecusalRule: communityRecuses,
+		Basis: legalBasis(electing.LawCommittee+"第三十八条", "T"), Seat: street, RecusalRule: communityRecuses,
 		Options: []procedure.Option{{Answer: procedure.Publish, Label: "写明审计结果并公布", Effect: procedure.Forward, Opinion: true}}}
 	Committee = procedure.Stage{Name: "committee", Title: "选举委员会", Segment: "筹备", Does: "推选居民选举委员会，登记并公布名单", Undated: undatedPlanned,
-		Basis: legalBasis(lawCommittee+"第十五条", "T"), Seat: Outgoing, EscalateTo: street,
+		Basis: legalBasis(electing.LawCommittee+"第十五条", "T"), Seat: Outgoing, EscalateTo: street,
 		Editing: procedure.Editing{EditsForm: true, Asks: []string{"organisers", "reserves", "meetings"}},
 		Options: singleSubmitOption("公布选举委员会名单")}
 	Method = procedure.Stage{Name: "method", Title: "选举办法", Segment: "筹备", Does: "提请居民（代表）会议通过选举办法，登记方式和名额", Undated: undatedPlanned,
-		Basis: legalBasis(lawCommittee+"第十四条", "T"), Seat: organisers, EscalateTo: street,
+		Basis: legalBasis(electing.LawCommittee+"第十四条", "T"), Seat: organisers, EscalateTo: street,
 		Editing: procedure.Editing{EditsForm: true, Asks: []string{"meetings", "mode", "chairs", "vices", "members", "delegates"}},
 		Options: singleSubmitOption("办法已通过，公布选民登记公告")}
 
 	Roll = procedure.Stage{Name: "roll", Title: "选民名单", Segment: "登记", Does: "核定并公布选民名单", Undated: undatedPlanned,
 		RecusalRule: candidatesRecuse,
-		Basis:       legalBasis(lawCommittee+"第十六条、第十七条", "T"), Seat: organisers, EscalateTo: street,
+		Basis:       legalBasis(electing.LawCommittee+"第十六条、第十七条", "T"), Seat: organisers, EscalateTo: street,
 		Editing: procedure.Editing{EditsForm: true, Asks: []string{"voters", "representatives", "women"}},
 		Options: singleSubmitOption("公布选民名单")}
 	Objections = procedure.Stage{Name: "decision", Title: "名单申诉", Segment: "登记", Does: "答复对选民名单的申诉，公布更正", Undated: undatedPlanned,
 		RecusalRule: candidatesRecuse,
-		Basis:       legalBasis(lawCommittee+"第十七条", "T"), Seat: organisers, EscalateTo: street,
+		Basis:       legalBasis(electing.LawCommittee+"第十七条", "T"), Seat: organisers, EscalateTo: street,
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "没有申诉，或者都已答复并公布", Effect: procedure.Forward, Requires: electing.OnElectorate},
 			{Answer: procedure.Publish, Label: "名单有更正，公布补充公告", Said: "已更正并公布", Effect: procedure.Forward, Opinion: true, Requires: electing.OnElectorate},
@@ -78,12 +78,12 @@ var (
 
 	Nomination = procedure.Stage{Name: "nomination", Title: "提名", Segment: "候选人", Does: "登记被提名人", Undated: undatedPlanned,
 		RecusalRule: candidatesRecuse, OptionalDuring: WaitNominations,
-		Basis: legalBasis(lawCommittee+"第十八条", "T"), Seat: organisers, EscalateTo: street,
+		Basis: legalBasis(electing.LawCommittee+"第十八条", "T"), Seat: organisers, EscalateTo: street,
 		Editing: procedure.Editing{EditsForm: true, Asks: []string{"people"}, Writes: []string{"withdrawn", "deceased", "reinstated"}},
 		Options: singleSubmitOption("提交资格审查")}
 	Vetting = asVettingStage(procedure.Stage{Name: "vetting", Title: "资格审查", Segment: "候选人", Does: "审查被提名人的资格，合格的随即公布", Undated: undatedPlanned,
 		RecusalRule: communityRecuses,
-		Basis:       legalBasis(lawCommittee+"第十八条", "T"), Seat: street, Options: []procedure.Option{
+		Basis:       legalBasis(electing.LawCommittee+"第十八条", "T"), Seat: street, Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "提交审查结论，公布被提名人名单", Said: "已审查", Effect: procedure.Forward, Requires: electing.OnDays},
 			sendBackOption("nomination"),
 		}})
@@ -108,20 +108,20 @@ var (
 		Options: singleSubmitOption("公布投票时间和地点")}
 	Proxies = procedure.Stage{Name: "proxies", Title: "委托投票", Segment: "投票", Does: "核对并公布委托投票名单", Undated: undatedPlanned,
 		RecusalRule: candidatesRecuse, OptionalDuring: WaitProxies,
-		Basis: legalBasis(lawCommittee+"第十九条", "T"), Seat: organisers, EscalateTo: street,
+		Basis: legalBasis(electing.LawCommittee+"第十九条", "T"), Seat: organisers, EscalateTo: street,
 		Editing: procedure.Editing{EditsForm: true, Asks: []string{"proxies"}}, Options: singleSubmitOption("公布委托投票名单")}
 	// Meeting is held while the polling is prepared. It has no notice of its own: what was asked and answered stays on record.
 	Meeting = procedure.Stage{Name: "candidates_meeting", Title: "候选人见面会", Segment: "投票", Does: "组织候选人与居民见面，回答居民的问题", Undated: undatedPlanned,
 		RecusalRule: candidatesRecuse,
-		Basis:       legalBasis(lawCommittee+"第十八条", "T"), Seat: organisers, EscalateTo: street,
+		Basis:       legalBasis(electing.LawCommittee+"第十八条", "T"), Seat: organisers, EscalateTo: street,
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "见面会已经召开，写明时间、地点和问答情况", Said: "见面会已经召开", Effect: procedure.Forward, Opinion: true}}}
 	Count = procedure.Stage{Name: "count", Title: "投票计票", Segment: "投票", Does: "组织投票，当日开箱计票，两人分别录入计票单", Next: "录入计票单", Undated: undatedOnPollingDay,
 		RecusalRule: candidatesRecuse, EndsWhenReady: true,
-		Basis: legalBasis(lawCommittee+"第十九条", "T"), Seat: organisers, EscalateTo: street, Options: []procedure.Option{
+		Basis: legalBasis(electing.LawCommittee+"第十九条", "T"), Seat: organisers, EscalateTo: street, Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "计票单已核对一致，请监票人确认", Effect: procedure.Forward, Requires: electing.OnSheets, Then: []string{"witness"}}}}
 	Witnessing = procedure.Stage{Name: "witness", Title: "监票", Segment: "投票", Does: "确认计票结果", Undated: undatedOnPollingDay,
 		RecusalRule: procedure.RecusalRule{Excludes: candidatesRecuse.Excludes, Confirms: []string{Count.Name}}, Reviews: []string{},
-		Basis: legalBasis(lawCommittee+"第十九条", "T"), Seat: witness, EscalateTo: street, Options: []procedure.Option{
+		Basis: legalBasis(electing.LawCommittee+"第十九条", "T"), Seat: witness, EscalateTo: street, Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "确认结果，当场公布", Said: "已确认", Effect: procedure.Forward},
 			{Answer: procedure.Object, Label: "数字有疑问，重新清点", Said: "重新清点", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"count"}},
 		}}
@@ -134,7 +134,7 @@ var (
 	NewDay = procedure.Stage{Name: "new_day", Title: "另定选举日", Segment: "投票", Does: "另定选举日并公布", Undated: "法律没有规定期限",
 		NoEarlierDay: true,
 		Editing:      procedure.Editing{EditsForm: true, Writes: []string{"day"}}, RecusalRule: candidatesRecuse,
-		Basis: legalBasis(lawCommittee+"第十九条", "T"), Seat: street, Options: singleSubmitOption("公布新的选举日")}
+		Basis: legalBasis(electing.LawCommittee+"第十九条", "T"), Seat: street, Options: singleSubmitOption("公布新的选举日")}
 
 	Review = procedure.Stage{Name: electing.ReviewStage, Title: "备案", Segment: "交接", Does: "备案，颁发当选证书", Undated: "法律要求及时办理",
 		AwaitsCorrection: true,
@@ -148,7 +148,7 @@ var (
 		}}
 	Bar = procedure.Stage{Name: "bar", Title: "当选无效", Segment: "交接", Does: "登记当选无效的人", Undated: "法律要求及时办理",
 		RecusalRule: communityRecuses,
-		Basis:       legalBasis(lawCommittee+"第二十二条", "T"), Seat: street,
+		Basis:       legalBasis(electing.LawCommittee+"第二十二条", "T"), Seat: street,
 		Editing: procedure.Editing{EditsForm: true, Asks: []string{"barred"}, Irrevocable: true},
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "写明理由，随当选无效一并公布", Effect: procedure.Forward, Opinion: true, Then: []string{"review"}},
@@ -156,7 +156,7 @@ var (
 		}}
 	// Handover is recorded by the committee that takes over, whose members were candidates. The election committee presides.
 	Handover = procedure.Stage{Name: "handover", Title: "工作移交", Segment: "交接", Does: "在选举委员会主持、街道监督下移交工作，各方在清单上签字", Undated: undatedPlanned,
-		Basis: legalBasis(lawCommittee+"第二十五条", "T"), Seat: Outgoing, EscalateTo: street, Options: singleSubmitOption("已移交，各方签字的清单随附")}
+		Basis: legalBasis(electing.LawCommittee+"第二十五条", "T"), Seat: Outgoing, EscalateTo: street, Options: singleSubmitOption("已移交，各方签字的清单随附")}
 	Leaders = procedure.Stage{Name: "leaders", Title: "小组长和监督委员会", Segment: "交接", Does: "推选居民小组长和居务监督委员会，公布监督委员会名单（小组长名单另行张贴）", Undated: undatedPlanned,
 		Basis: procedure.DefaultBasis("leaders", "新一届居民委员会产生后 15 日内"),
 		Seat:  Outgoing, EscalateTo: street, Editing: procedure.Editing{EditsForm: true, Asks: []string{"supervisors"}},

@@ -150,7 +150,7 @@ func (k *checker) reportNotOnRoll(field string, strangers []mention) {
 	case field != "proxies":
 	case k.form.Mode == rules.AllVoters:
 		for _, m := range strangers {
-			k.Block("election.proxy", m.row, "选民名单上没有%s：只有选民可以委托和接受委托（%s第十九条）", m.name, lawCommittee)
+			k.Block("election.proxy", m.row, "选民名单上没有%s：只有选民可以委托和接受委托（%s第十九条）", m.name, electing.LawCommittee)
 		}
 	default: // the roll has one of each household
 		k.Warn("election.stranger", "proxies", "名单上没有%s，请核对是不是本社区的选民", said)

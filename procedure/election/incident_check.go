@@ -222,7 +222,7 @@ func (k *incidentChecker) checkPollTime() {
 	case k.PollDay.After(due):
 		k.Warn(codeBoxDay, "poll_day", "已经超过投票日后 %d 日（%s），请在理由里写明原因", days, cite)
 	}
-	closes, readable := electing.ClosingTime(k.PollHours, laterOf(k.PollDay, k.today()))
+	closes, readable := electing.ClosingTime(k.PollHours, calendar.Later(k.PollDay, k.today()))
 	switch {
 	case !readable:
 		k.Block("form.required", "poll_hours", "请写明投票从几点到几点，如：8:00 至 17:00")
@@ -339,7 +339,7 @@ func (k *incidentChecker) checkAddedStations(ctx context.Context, r Records, num
 		}
 	}
 	if k.Mode == rules.ResidentReps && len(k.Added) > 0 {
-		k.Block("election.station", "added", "由居民代表投票的，召开一次会议投票，只有一个投票站（%s第十九条）", lawCommittee)
+		k.Block("election.station", "added", "由居民代表投票的，召开一次会议投票，只有一个投票站（%s第十九条）", electing.LawCommittee)
 	}
 	return nil
 }

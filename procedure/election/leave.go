@@ -175,7 +175,7 @@ func (k *checker) checkLateLeavers(h *history) {
 		seat = "名额另行选举"
 	}
 	if slices.ContainsFunc(fresh, h.last.isOnlyWomanInHigherOffice) {
-		k.Warn("election.woman", "withdrawn", "她是唯一当选的妇女。其他已经公布的当选人不受影响；居民委员会成员中应当有妇女（%s第八条），另行选举宜提名妇女", lawCommittee)
+		k.Warn("election.woman", "withdrawn", "她是唯一当选的妇女。其他已经公布的当选人不受影响；居民委员会成员中应当有妇女（%s第八条），另行选举宜提名妇女", electing.LawCommittee)
 	}
 	written := ""
 	if len(except(fresh, k.form.Died)) > 0 {

@@ -54,8 +54,6 @@ func (r milestoneRule) isChoosable() bool {
 	return r.key != Vote && r.key != "objection" && r.key != "decision"
 }
 
-const lawCommittee = "城市居民委员会组织法（2025年修订）"
-
 // The keys of rules without a number that a province may have written into law: see rules.Sources.
 const (
 	provisionAudit        = "audit"
@@ -98,8 +96,8 @@ func allMilestoneRules(again bool) []milestoneRule {
 		milestoneRule{key: "final", title: "公布正式候选人名单", act: true, plan: "plan_final", limit: "final_notice", next: meetingKey},
 		milestoneRule{key: "place", title: "公布投票时间、地点和方式", act: true, plan: "plan_place", limit: "place_notice", next: Vote},
 		milestoneRule{key: "proxies", title: "公布委托投票名单", act: true, plan: "plan_proxies", limit: "proxies_notice", next: Vote},
-		milestoneRule{key: meetingKey, title: "组织候选人与居民见面", plan: meetingFigure, next: Vote, order: lawCommittee + "第十八条"}, // on days off people have time
-		milestoneRule{key: Vote, title: "投票、计票，当场公布结果", basis: lawCommittee + "第十九条"},
+		milestoneRule{key: meetingKey, title: "组织候选人与居民见面", plan: meetingFigure, next: Vote, order: electing.LawCommittee + "第十八条"}, // on days off people have time
+		milestoneRule{key: Vote, title: "投票、计票，当场公布结果", basis: electing.LawCommittee + "第十九条"},
 		milestoneRule{key: electing.SecondBallotMilestone, title: "另行选举的最后一天", after: Vote, within: "second_ballot", fixed: true},
 		milestoneRule{key: "handover", title: "移交工作和选举档案的最后一天", after: Vote, within: "handover"},
 		milestoneRule{key: "leaders", title: "推选居民小组长、居务监督委员会的最后一天", after: Vote, within: "leaders"},

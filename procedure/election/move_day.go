@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
 
@@ -33,7 +34,7 @@ const WaitNextBallot = "next_ballot"
 
 // MoveDay is the amendment that moves the election day before anybody has voted. After a vote that has failed, NewDay does.
 var MoveDay = procedure.Stage{Name: "move_day", Title: "变更选举日", Segment: "投票", Does: "写明理由，另定选举日并公布", Undated: "需要变更才办理，到投票日为止",
-	Basis: procedure.Basis{Text: "本平台设定：变更选举日须公告，各项法定期限不得缩短（" + lawCommittee + "第十七条）", Tag: string(rules.Default)},
+	Basis: procedure.Basis{Text: "本平台设定：变更选举日须公告，各项法定期限不得缩短（" + electing.LawCommittee + "第十七条）", Tag: string(rules.Default)},
 	Seat:  street, Editing: procedure.Editing{EditsForm: true, Writes: []string{"day"}},
 	Optional: true, Binding: true, RecusalRule: candidatesRecuse,
 	Options: procedure.AmendmentOptions("写明理由，公布新的选举日"),
@@ -93,10 +94,10 @@ func (k *checker) listShortenedPeriods(h *history, day calendar.Date) (p progres
 	plan, err := p.plan(day, k.today)
 	for _, r := range p.draft.milestoneRules(p.draft.Renewed) {
 		s, planned := plan.Step(r.key)
-		if !planned || h.isInherited(r.key) || r.limit == "" || r.usual || !k.form.hasMilestone(r.key, h.figures) || !laterOf(s.Day, k.today).After(s.Latest) || s.Chosen && !s.Day.After(s.Latest) {
+		if !planned || h.isInherited(r.key) || r.limit == "" || r.usual || !k.form.hasMilestone(r.key, h.figures) || !calendar.Later(s.Day, k.today).After(s.Latest) || s.Chosen && !s.Day.After(s.Latest) {
 			continue
 		}
-		when := "最早是" + laterOf(s.Day, k.today).Long()
+		when := "最早是" + calendar.Later(s.Day, k.today).Long()
 		if s.Chosen {
 			when = "是" + s.Day.Long()
 		}
@@ -109,7 +110,7 @@ func (k *checker) listShortenedPeriods(h *history, day calendar.Date) (p progres
 func (k *checker) refuseDay(h *history, why []string) error {
 	found := procedure.Finding{Level: procedure.Block, Code: codeLate, Field: "day", Message: strings.Join(slices.Compact(why), "；")}
 	for n := 1; n <= maxSearchDays && found.Earliest == ""; n++ {
-		day := laterOf(k.form.Day, k.today).AddDays(n)
+		day := calendar.Later(k.form.Day, k.today).AddDays(n)
 		_, tooSoon, err := k.listShortenedPeriods(h, day)
 		if err != nil {
 			return err

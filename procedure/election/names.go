@@ -186,7 +186,7 @@ func (c *tally) missingWomanNote() string {
 	if c == nil || len(c.Result.Seated) == 0 || slices.ContainsFunc(c.Result.Seated, func(s rules.Seated) bool { return electing.HasName(c.Women, s.Name) }) {
 		return ""
 	}
-	return "现有成员里没有妇女，居民委员会应当有妇女成员（" + lawCommittee + "第八条）。"
+	return "现有成员里没有妇女，居民委员会应当有妇女成员（" + electing.LawCommittee + "第八条）。"
 }
 
 // openSeatsBody returns the part of a notice that lists the seats still to be voted on; nil before the first ballot.

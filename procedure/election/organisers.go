@@ -11,7 +11,7 @@ import (
 
 // ChangeOrganisers is the amendment that records who has left the election committee and who succeeds (art. 15).
 var ChangeOrganisers = procedure.Stage{Name: "change_organisers", Title: "选举委员会成员变动", Segment: "筹备",
-	Does: "从名单里删去不再担任的人，加上补推的人", Undated: "有缺额才办理", Basis: legalBasis(lawCommittee+"第十五条", "T"),
+	Does: "从名单里删去不再担任的人，加上补推的人", Undated: "有缺额才办理", Basis: legalBasis(electing.LawCommittee+"第十五条", "T"),
 	Seat: organisers, EscalateTo: street, RecusalRule: candidatesRecuse,
 	Editing:  procedure.Editing{EditsForm: true, Writes: []string{"organisers", "reserves"}},
 	Optional: true, Binding: true, Options: procedure.AmendmentOptions("写明原因和推选的会议，公布变动"),
@@ -53,7 +53,7 @@ func (k *checker) warnOfNominatedOrganisers() {
 		if i < len(next) {
 			follows = "由" + next[i] + "递补"
 		}
-		k.Warn("election.organiser", "people", "%s是选举委员会成员，接受提名后不再担任，%s（%s第十五条）", name, follows, lawCommittee)
+		k.Warn("election.organiser", "people", "%s是选举委员会成员，接受提名后不再担任，%s（%s第十五条）", name, follows, electing.LawCommittee)
 	}
 }
 
@@ -70,7 +70,7 @@ func (s State) describeTooFewOrganisers(f Form, least int64) string {
 // raises a doubt, because its clients may have had a successor chosen on paper.
 func (k *checker) checkEnoughOrganisers(h *history) {
 	if tooFew := h.describeTooFewOrganisers(k.form, k.figures["organisers_least"]); tooFew != "" && !k.past {
-		k.blockOrDoubt("election.organiser", "people", "%s（%s第十五条）。请另行推选，在办件的「更多」里办理「%s」", tooFew, lawCommittee, ChangeOrganisers.Title)
+		k.blockOrDoubt("election.organiser", "people", "%s（%s第十五条）。请另行推选，在办件的「更多」里办理「%s」", tooFew, electing.LawCommittee, ChangeOrganisers.Title)
 	}
 }
 
@@ -80,7 +80,7 @@ func (k *checker) changeOrganisers(h *history) {
 	f, before := h.withAllNominees(k.form), h.withAllNominees(h.recorded)
 	for _, name := range except(f.nominatedOrganisers(), before.Organisers) {
 		if len(before.Organisers) > 0 {
-			k.Block("election.organiser", "organisers", "%s是本次选举的被提名人，不能担任选举委员会成员（%s第十五条）", name, lawCommittee)
+			k.Block("election.organiser", "organisers", "%s是本次选举的被提名人，不能担任选举委员会成员（%s第十五条）", name, electing.LawCommittee)
 		}
 	}
 	k.checkNames("organisers", "选举委员会", f.Organisers, 0, 30)

@@ -14,7 +14,7 @@ func (k *checker) checkParticulars(p Person) {
 		if err != nil || born.Year() < 1900 {
 			k.Block("election.born", "people", "%s的出生年月请写作 1978-05", p.Name)
 		} else if !k.form.Day.IsZero() && born.AddDate(adult, 0, 0).Format(time.DateOnly) > k.form.Day.String() {
-			k.Block("election.born", "people", "%s到选举日不满 %d 周岁，不能被提名（%s第十六条）", p.Name, adult, lawCommittee)
+			k.Block("election.born", "people", "%s到选举日不满 %d 周岁，不能被提名（%s第十六条）", p.Name, adult, electing.LawCommittee)
 		}
 	}
 	for i, name := range p.Nominators {

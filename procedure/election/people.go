@@ -30,7 +30,7 @@ func (i Shared) listParties(_ context.Context, raw []byte) ([]procedure.Party, e
 func (f Form) Parties() []procedure.Party {
 	parties := make([]procedure.Party, len(f.People))
 	for i, p := range f.People {
-		parties[i] = procedure.Party{Kind: Candidate, Name: p.typedName(), Unit: f.Community, Why: "是本次选举的候选人（" + lawCommittee + "第十五条）"}
+		parties[i] = procedure.Party{Kind: Candidate, Name: p.typedName(), Unit: f.Community, Why: "是本次选举的候选人（" + electing.LawCommittee + "第十五条）"}
 	}
 	return append(parties, procedure.ElectingIn(f.Community)...)
 }

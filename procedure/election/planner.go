@@ -129,9 +129,9 @@ func (k *planner) planForward(i int) {
 	from := k.milestone(r.after).Day
 	switch r.key {
 	case "objection":
-		from = laterOf(from, k.draft.RollTypedOn)
+		from = calendar.Later(from, k.draft.RollTypedOn)
 	case Handover.Name, Leaders.Name:
-		from = laterOf(from, k.draft.LastBallot)
+		from = calendar.Later(from, k.draft.LastBallot)
 	}
 	s.Basis, s.Earliest, s.Counted = basis, from, from.AddDays(n)
 	rule := calendar.Within(calendar.Days(n))

@@ -94,7 +94,7 @@ func (p *progress) recordRollPublication(milestone reachedMilestone) error {
 		return nil
 	}
 	chosen[rollKey] = on
-	if from, announced := chosen[nominations.from]; announced && from.Before(laterOf(on, milestone.typedOn)) {
+	if from, announced := chosen[nominations.from]; announced && from.Before(calendar.Later(on, milestone.typedOn)) {
 		delete(chosen, nominations.from)
 		delete(chosen, nominations.to)
 		p.shifted = true
@@ -125,7 +125,7 @@ func (p *progress) fixWindows(milestone reachedMilestone, windows ...window) err
 				return err
 			}
 			lateTo, _ := late.Step(w.to)
-			to.Day = laterOf(to.Day, lateTo.Day)
+			to.Day = calendar.Later(to.Day, lateTo.Day)
 		}
 		p.draft.Chosen[w.from], p.draft.Chosen[w.to] = from.Day, to.Day
 	}

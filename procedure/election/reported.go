@@ -33,10 +33,10 @@ func (k *checker) checkMeeting(about procedure.Stage) {
 	case last == nil:
 	case !last.Valid():
 		k.Block("election.quorum", "meetings", "%s：应到 %d 人，到会 %d 人，会议无效，至少要有 %d 人到会（%s第二十七条、第二十九条）",
-			about.Title, last.Eligible, last.Present, last.Quorum().Least(last.Eligible), lawCommittee)
+			about.Title, last.Eligible, last.Present, last.Quorum().Least(last.Eligible), electing.LawCommittee)
 	case about.Name == Method.Name && !last.Adopted():
 		k.Block("election.adopted", "meetings", "%s：%s，没有通过，至少要有 %d 人同意（%s第二十七条、第二十九条）",
-			about.Title, last.Result(), rules.MoreThanHalf.Least(last.Present), lawCommittee)
+			about.Title, last.Result(), rules.MoreThanHalf.Least(last.Present), electing.LawCommittee)
 	}
 }
 

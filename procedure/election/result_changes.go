@@ -153,13 +153,13 @@ func (f Form) explainLostSeat(name string, before *electing.Tally, last electing
 	case gaveWay(func(o rules.OfficeResult) []string { return o.Retired }):
 		return "已经不是候选人"
 	case gaveWay(func(o rules.OfficeResult) []string { return o.Related }):
-		return "有近亲属当选，须回避（" + lawCommittee + "第八条）"
+		return "有近亲属当选，须回避（" + electing.LawCommittee + "第八条）"
 	case last.Reopening != electing.Reopening{}:
 		return "按更正以后的计票单没有当选"
 	case slices.ContainsFunc(now.Result.Left, func(s rules.Seated) bool { return s.Name == name }):
 		return "本人已经退出、去世，或者有近亲属当选更高的职务"
 	case slices.ContainsFunc(now.Barred, isVoidWoman), slices.ContainsFunc(now.Result.Offices, hasLostWoman):
-		return "妇女的当选无效以后，须留出一个妇女名额（" + lawCommittee + "第八条）"
+		return "妇女的当选无效以后，须留出一个妇女名额（" + electing.LawCommittee + "第八条）"
 	}
 	return "此前的退出、去世或者当选无效有误，撤销以后按得票重新确定"
 }
@@ -176,7 +176,7 @@ func (k *checker) warnOfQuotaSeat(h *history, field, name string) {
 		votes := findOfficeCount(h.last.Sheet, o.Office)
 		last := slices.MinFunc(o.Elected, func(a, b string) int { return int(findVotesFor(votes, a) - findVotesFor(votes, b)) })
 		k.Warn("election.woman", field, "%s是唯一当选的妇女。她的当选无效以后，委员里须留出一个妇女名额（%s第八条）：得票最少的%s不再当选，结果公告里写明",
-			name, lawCommittee, last)
+			name, electing.LawCommittee, last)
 	}
 }
 

@@ -21,7 +21,7 @@ func (k *checker) checkRollSize(h *history, imported int64) {
 		k.checkVoterCount()
 	case !h.corrected && strings.TrimSpace(f.RollNote) == "":
 		k.Doubt("election.voters", "voters", "公布的名单是 %d 人，现在填的是 %d 人，没有写「人数变动的原因」。更正公告随即公布，选举是否有效按 %[2]d 人计算（%[3]s第十七条、第十九条）",
-			h.roll.Voters, f.Voters, lawCommittee)
+			h.roll.Voters, f.Voters, electing.LawCommittee)
 	case f.Voters < h.roll.Voters:
 		k.Doubt("election.voters", "voters", "名单人数由 %d 人减为 %d 人，没有写明除名的是谁。选举是否有效按 %[2]d 人计算；除名的人应当在「%[3]s」里逐人写明",
 			h.roll.Voters, f.Voters, CorrectRoll.Title)
@@ -48,11 +48,11 @@ func (k *checker) reportStruckNominees(h *history, mentions []mention, roll, str
 		const code = "election.struck"
 		switch name := electing.WithRollNumber(m.name, *m.no); {
 		case k.form.Mode == rules.AllVoters && k.stage == Final.Name:
-			k.Block(code, "people", "%s已经从选民名单上除名，不能列为候选人（%s第十六条）。请从候选人里去掉；人数不够的，点「补充提名」", name, lawCommittee)
+			k.Block(code, "people", "%s已经从选民名单上除名，不能列为候选人（%s第十六条）。请从候选人里去掉；人数不够的，点「补充提名」", name, electing.LawCommittee)
 		case k.form.Mode == rules.AllVoters && (k.stage == StandDown.Name || k.stage == EarlyLeave.Name):
-			k.Block(code, "people", "%s已经从选民名单上除名，不能列为候选人（%s第十六条）。请街道办理「%s」；本人退出或者去世的，请勾选他", name, lawCommittee, Disqualify.Title)
+			k.Block(code, "people", "%s已经从选民名单上除名，不能列为候选人（%s第十六条）。请街道办理「%s」；本人退出或者去世的，请勾选他", name, electing.LawCommittee, Disqualify.Title)
 		case k.form.Mode == rules.AllVoters && k.stage == Renomination.Name && !(Form{People: h.standing}).isNominee(m.name, *m.no):
-			k.Block(code, "people", "%s已经从选民名单上除名，不能列为候选人（%s第十六条）。请提名别的人", name, lawCommittee)
+			k.Block(code, "people", "%s已经从选民名单上除名，不能列为候选人（%s第十六条）。请提名别的人", name, electing.LawCommittee)
 		default:
 			k.Warn(code, "people", "%s已经从名单上除名，请核对是否还有被选举权", name)
 		}

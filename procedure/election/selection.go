@@ -98,7 +98,7 @@ func (k *checker) clearVettingDecisions(*history) { k.derive("checks", nil) }
 func (k *checker) warnIfNoWoman(h *history) {
 	woman := slices.ContainsFunc(k.form.People, func(p Person) bool { return p.Sex == female })
 	if !woman && len(k.form.People) > 0 && !h.decided && (!k.form.Partial || k.form.needsWoman()) {
-		k.Warn("election.no_woman", "people", "名单里没有妇女：居民委员会成员中至少要有 1 名妇女（%s第八条），没有妇女当选的，须留出一个名额另行选举。宜提名妇女", lawCommittee)
+		k.Warn("election.no_woman", "people", "名单里没有妇女：居民委员会成员中至少要有 1 名妇女（%s第八条），没有妇女当选的，须留出一个名额另行选举。宜提名妇女", electing.LawCommittee)
 	}
 }
 

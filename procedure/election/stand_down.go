@@ -16,7 +16,7 @@ const StandDownFigure = "stand_down"
 // StandDown is the amendment for a candidate who withdraws or dies before the poll. Its form says who, and why.
 var StandDown = procedure.Stage{Name: "stand_down", Title: "候选人退出", Segment: "投票", Does: "登记书面退出或者去世的候选人和递补的人", Optional: true,
 	Undated: "有人退出才办理，到投票日自动结束",
-	Basis:   procedure.Basis{Text: "本平台设定：候选人书面退出，得票次多的递补，不够的补充提名；候选人仍须多于应选名额（" + lawCommittee + "第十八条）", Tag: string(rules.Default)},
+	Basis:   procedure.Basis{Text: "本平台设定：候选人书面退出，得票次多的递补，不够的补充提名；候选人仍须多于应选名额（" + electing.LawCommittee + "第十八条）", Tag: string(rules.Default)},
 	Seat:    organisers, EscalateTo: street,
 	Editing:     procedure.Editing{EditsForm: true, Asks: []string{"withdrawn", "deceased"}, Writes: []string{"people", "reinstated"}},
 	RecusalRule: candidatesRecuse, Binding: true, Options: withoutOpinion(procedure.AmendmentOptions("公布候选人变动")),
@@ -108,7 +108,7 @@ func (k *checker) checkWithdrawals(h *history) {
 func (k *checker) checkSuccessor(h *history, p Person, free bool) {
 	switch at := indexOfPerson(h.vetted, p); {
 	case at < 0 || h.vetted[at].Office != p.Office:
-		k.Block("election.successor", "people", "%s没有被提名为%s并通过资格审查，不能递补（%s第十八条）。没有人递补的照常提交，随后补充提名", p.Name, p.Office.Label(), lawCommittee)
+		k.Block("election.successor", "people", "%s没有被提名为%s并通过资格审查，不能递补（%s第十八条）。没有人递补的照常提交，随后补充提名", p.Name, p.Office.Label(), electing.LawCommittee)
 	case p.isAmong(h.withdrawn):
 		k.Block("election.successor", "people", "%s已经退出，不能递补。登记错了的，请在“登记错了，撤销”里选他", p.Name)
 	case !free:
@@ -149,7 +149,7 @@ func (k *checker) checkShortage(h *history) {
 		}
 		if next := k.reserves(h, c.Office); len(next) > 0 {
 			k.Block(rules.CodeElection, "people", "%s应选 %d 人，候选人只剩 %d 人：候选人须多于应选名额（%s第十八条）。请由%s按得票递补；本人不愿递补的，也写进“退出的候选人”",
-				c.Office.Label(), c.Seats, len(c.Candidates), lawCommittee, joinNames(next))
+				c.Office.Label(), c.Seats, len(c.Candidates), electing.LawCommittee, joinNames(next))
 			continue
 		}
 		k.Warn("election.renomination", "people", "%s应选 %d 人，候选人只剩 %d 人，没有人可以递补：提交以后须补充提名，经街道审查才能投票（%s）%s",

@@ -22,11 +22,11 @@ func (k *checker) checkSupervisorsIndependent(h *history) {
 		})
 		switch {
 		case electing.HasName(elected, name):
-			k.Block("election.supervisor", "supervisors", "%s已经当选居民委员会成员，不能担任监督委员会成员（%s第三十六条）。%s", typed, lawCommittee, remedy)
+			k.Block("election.supervisor", "supervisors", "%s已经当选居民委员会成员，不能担任监督委员会成员（%s第三十六条）。%s", typed, electing.LawCommittee, remedy)
 		case related:
-			k.Block("election.supervisor", "supervisors", "%s是居民委员会成员的近亲属，不能担任监督委员会成员（%s第三十六条）。%s", typed, lawCommittee, remedy)
+			k.Block("election.supervisor", "supervisors", "%s是居民委员会成员的近亲属，不能担任监督委员会成员（%s第三十六条）。%s", typed, electing.LawCommittee, remedy)
 		case slices.ContainsFunc(elected, func(e string) bool { return identity.BareName(e) == identity.BareName(name) }):
-			k.Warn("election.supervisor", "supervisors", "%s与一位当选的成员同名：请核对不是同一人（%s第三十六条）", typed, lawCommittee)
+			k.Warn("election.supervisor", "supervisors", "%s与一位当选的成员同名：请核对不是同一人（%s第三十六条）", typed, electing.LawCommittee)
 		}
 	}
 }

@@ -63,52 +63,39 @@ var Nominees = procedure.Stage{Name: "nominees", Title: "被提名人名单", Se
 
 // declareVersion changes today's declaration into that of the version with p's differences.
 func declareVersion(p *procedure.Procedure) {
-	for _, e := range stageEdits {
-		if p.Differences.Has(e.with) {
-			p.EditStage(e.stage, e.edit)
-		}
-	}
-	p.NoAddedSigners = !p.Differences.Has(AddedSigners)
-	p.Graph = newFlowchart(*p)
-}
-
-// stageEdits say how each difference changes today's stages.
-var stageEdits = []struct {
-	with  procedure.Difference
-	stage procedure.Stage
-	edit  func(*procedure.Stage)
-}{
-	{MeetingNoticeWithoutPlace, MeetingNotice, func(s *procedure.Stage) {
+	p.EditStage(MeetingNoticeWithoutPlace, MeetingNotice, func(s *procedure.Stage) {
 		s.Options[0].Label, s.Options[0].Opinion = "公布会议通知", false
-	}},
-	{NomineesByTask, Vetting, func(s *procedure.Stage) {
+	})
+	p.EditStage(NomineesByTask, Vetting, func(s *procedure.Stage) {
 		s.Does = "审查被提名人的资格"
 		agree := &s.Options[0]
 		agree.Label, agree.Requires, agree.Then = "提交审查结论", "", []string{Nominees.Name}
-	}},
-	{RollChangesWithFinalList, CorrectRoll, func(s *procedure.Stage) { s.Writes = nil }},
-	{RollChangesWithFinalList, Final, func(s *procedure.Stage) {
+	})
+	p.EditStage(RollChangesWithFinalList, CorrectRoll, func(s *procedure.Stage) { s.Writes = nil })
+	p.EditStage(RollChangesWithFinalList, Final, func(s *procedure.Stage) {
 		s.Writes = slices.Concat(s.Writes, []string{"voters", "roll_note", "representatives", "women"})
-	}},
-	{ArrangementsByTask, Final, func(s *procedure.Stage) {
+	})
+	p.EditStage(ArrangementsByTask, Final, func(s *procedure.Stage) {
 		s.Title, s.Does, s.Asks = "正式候选人", "确定并公布正式候选人", nil
 		s.Options[0].Label, s.Options[0].After = "公布正式候选人", ""
-	}},
-	{WithdrawalsByTask, StandDown, func(s *procedure.Stage) {
+	})
+	p.EditStage(WithdrawalsByTask, StandDown, func(s *procedure.Stage) {
 		s.Does += "（没有的，不用办理）"
 		s.Amends, s.Binding, s.Options = nil, false, singleSubmitOption(s.Options[0].Label)
-	}},
-	{CountEndsByAnswer, Count, func(s *procedure.Stage) { s.EndsWhenReady = false }},
-	{BarWithoutReason, Bar, func(s *procedure.Stage) {
+	})
+	p.EditStage(CountEndsByAnswer, Count, func(s *procedure.Stage) { s.EndsWhenReady = false })
+	p.EditStage(BarWithoutReason, Bar, func(s *procedure.Stage) {
 		s.Options[0].Label, s.Options[0].Opinion = "公布当选无效，重新确定结果", false
-	}},
-	{HandoverAfterReview, Review, func(s *procedure.Stage) {
+	})
+	p.EditStage(HandoverAfterReview, Review, func(s *procedure.Stage) {
 		s.Options[0].Then, s.Options[0].After = []string{Handover.Name}, ""
-	}},
-	{HandoverAfterReview, Handover, func(s *procedure.Stage) {
+	})
+	p.EditStage(HandoverAfterReview, Handover, func(s *procedure.Stage) {
 		s.Seat, s.RecusalRule = organisers, candidatesRecuse
 		s.Does, s.Options = "主持新老居民委员会移交工作和选举档案", singleSubmitOption("已移交，移交清单随附")
-	}},
+	})
+	p.NoAddedSigners = !p.Differences.Has(AddedSigners)
+	p.Graph = newFlowchart(*p)
 }
 
 // blockOrDoubt blocks the form. With FaultsAreDoubts it accepts it, and shows the finding to the street as a doubt.

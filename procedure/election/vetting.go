@@ -24,7 +24,7 @@ func sendBackOption(stage string) procedure.Option {
 
 // WriteInVetting comes before the filing when a person is elected who was not on the list of candidates (四川 art. 33).
 var WriteInVetting = asVettingStage(procedure.Stage{Name: "write_in_vetting", Title: "另选人资格复核", Segment: "交接", Does: "审查不是候选人而当选的人的资格",
-	Undated: "须在备案以前办完", Basis: legalBasis(lawCommittee+"第十八条", "T"), Seat: street, RecusalRule: communityRecuses,
+	Undated: "须在备案以前办完", Basis: legalBasis(electing.LawCommittee+"第十八条", "T"), Seat: street, RecusalRule: communityRecuses,
 	Editing: procedure.Editing{Irrevocable: true},
 	Options: []procedure.Option{{Answer: procedure.Agree, Label: "提交复核结论", Said: "已复核", Effect: procedure.Forward, Then: []string{"review"}}}})
 
@@ -69,7 +69,7 @@ func (k *checker) applicableGrounds() (sources map[string]string, sentence strin
 	for _, g := range negativeList {
 		switch figure := "ground_" + g.key; {
 		case g.article != "":
-			sources[g.key] = lawCommittee + g.article
+			sources[g.key] = electing.LawCommittee + g.article
 		case k.figures[figure] == 1:
 			sources[g.key] = k.sources.Cite(figure)
 		default:

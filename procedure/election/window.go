@@ -33,11 +33,11 @@ func (k *planner) delayWindow(w window) {
 	from, to := k.milestone(w.from), k.milestone(w.to)
 	first := k.draft.Today
 	if i, planned := k.at[w.after]; planned {
-		first = laterOf(first, k.milestones[i].Day.AddDays(w.gap))
+		first = calendar.Later(first, k.milestones[i].Day.AddDays(w.gap))
 	}
 	if !from.Chosen && from.Day.Before(first) {
 		limit := k.workdayOnOrBefore(k.milestone(w.then[len(w.then)-1]).Latest).AddDays(-1)
-		k.moveMilestone(to, laterOf(first, earliestOf(first.AddDays(from.Day.DaysUntil(to.Day)), laterOf(limit, to.Day))))
+		k.moveMilestone(to, calendar.Later(first, earliestOf(first.AddDays(from.Day.DaysUntil(to.Day)), calendar.Later(limit, to.Day))))
 		k.moveMilestone(from, first)
 	}
 	for _, key := range w.then {
@@ -49,11 +49,4 @@ func (k *planner) delayWindow(w window) {
 
 func (k *planner) moveMilestone(s *Milestone, day calendar.Date) {
 	s.Day, s.Off, s.Counted = day, k.cal.DayOff(day), calendar.Date{}
-}
-
-func laterOf(a, b calendar.Date) calendar.Date {
-	if a.Before(b) {
-		return b
-	}
-	return a
 }

@@ -166,7 +166,7 @@ func (i intake) planTimetable(ctx context.Context, pack rules.Pack, who procedur
 	at = t.Stage(ctx, Recommend, at)
 	at = t.Period(Vetting.Title, "街道选定的部门", *Vetting.Within, Vetting.Basis, at)
 	at = t.Stage(ctx, withoutPartyOffice(Approve), at)
-	at = t.Period("人选公示", "在社区公示", *newSpan("display", calendar.Workday), Display, at)
+	at = t.Period("人选公示", "在社区公示", *procedure.Workdays("display"), Display, at)
 	at = t.Stage(ctx, Assembly, at)
 	if !f.Has(CountEnteredOnce) {
 		at = t.Stage(ctx, withoutPartyOffice(Recheck), at)

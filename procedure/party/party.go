@@ -9,7 +9,6 @@ import (
 	_ "embed"
 	"slices"
 
-	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
 )
@@ -61,11 +60,6 @@ var interested = procedure.RecusalRule{Excludes: []procedure.PartyKind{Candidate
 
 func newBasis(text, tag string) procedure.Basis { return procedure.Basis{Text: text, Tag: tag} }
 
-// newSpan returns a period whose length, in unit, is the rule pack's figure with the given key.
-func newSpan(figure string, unit calendar.Unit) *procedure.Span {
-	return &procedure.Span{Figure: figure, Unit: unit}
-}
-
 func submitOnlyOptions(label string) []procedure.Option {
 	return []procedure.Option{{Answer: procedure.Submit, Label: label, Effect: procedure.Forward}}
 }
@@ -83,7 +77,7 @@ var (
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "向街道党工委请示", Said: "已请示", Effect: procedure.Forward}}}
 	Reply = procedure.Stage{Name: "reply", Title: "批复", Segment: "请示", Does: "批复换届请示，选定联审部门",
 		Seat: partyOffice, Fallback: street.Role, EscalateTo: district,
-		Basis: newBasis(law+"：换届选举先报上级党组织同意；期限为本平台设定", "D"), Within: newSpan("reply", calendar.Workday), RemindDays: 3,
+		Basis: newBasis(law+"：换届选举先报上级党组织同意；期限为本平台设定", "D"), Within: procedure.Workdays("reply"), RemindDays: 3,
 		Editing:     procedure.Editing{EditsForm: true, Asks: []string{"departments"}},
 		RecusalRule: procedure.RecusalRule{Excludes: interested.Excludes, Confirms: []string{Request.Name}, Approves: true},
 		Options: []procedure.Option{
@@ -91,17 +85,17 @@ var (
 			{Answer: procedure.Object, Label: "暂不换届", Effect: procedure.Stop, Opinion: true, Danger: true},
 		}}
 	Recommend = procedure.Stage{Name: "recommend", Title: "推荐", Segment: "候选人", Does: "组织党员推荐和群众推荐，提出人选", Seat: secretary, EscalateTo: street,
-		Basis: newBasis("各地普遍做法：两推一选；期限为本平台设定", "D"), Within: newSpan("recommend", calendar.Day), RemindDays: 3,
+		Basis: newBasis("各地普遍做法：两推一选；期限为本平台设定", "D"), Within: procedure.Days("recommend"), RemindDays: 3,
 		Editing: procedure.Editing{EditsForm: true, Asks: []string{"people", particularsField}}, Options: submitOnlyOptions("提交人选")}
 	Vetting = procedure.Stage{Name: "vetting", Title: "联审", Segment: "候选人", Does: "审查人选的资格", Seat: members, EscalateTo: district, RecusalRule: interested,
-		Basis: newBasis("本平台设定：各部门同时审查，有一家不同意就更换人选", "D"), Within: newSpan("vetting", calendar.Workday), RemindDays: 3,
+		Basis: newBasis("本平台设定：各部门同时审查，有一家不同意就更换人选", "D"), Within: procedure.Workdays("vetting"), RemindDays: 3,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "没有问题", Effect: procedure.Forward},
 			{Answer: procedure.Object, Label: "有人不宜作为候选人", Said: "有人不宜", Effect: procedure.Forward, Opinion: true, Danger: true},
 		}}
 	Approve = procedure.Stage{Name: "approve", Title: "批准候选人", Segment: "候选人", Does: "批准候选人预备人选",
 		Seat: partyOffice, Fallback: street.Role, EscalateTo: district, RecusalRule: interested,
-		Basis: newBasis(law+"：候选人预备人选报上级党组织批准；期限为本平台设定", "D"), Within: newSpan("approve", calendar.Workday), RemindDays: 2,
+		Basis: newBasis(law+"：候选人预备人选报上级党组织批准；期限为本平台设定", "D"), Within: procedure.Workdays("approve"), RemindDays: 2,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "批准，公示人选", Effect: procedure.Forward},
 			{Answer: procedure.Object, Label: "更换人选", Effect: procedure.Forward, Opinion: true, Then: []string{"recommend"}},
@@ -125,12 +119,12 @@ var (
 			Asks: []string{"runoff_held", "runoff_present", "runoff_issued", "runoff_returned", "again"}},
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "登记再次投票的结果", Said: "已登记", Effect: procedure.Forward, Attachment: true}}}
 	Session = procedure.Stage{Name: "session", Title: "选举书记", Segment: "选举", Does: "召开新委员会第一次会议，选举书记、副书记，报告结果", Seat: secretary,
-		EscalateTo: street, Basis: newBasis(law+"：书记、副书记由委员会等额选举；期限为本平台设定", "D"), Within: newSpan("report", calendar.Workday), RemindDays: 1,
+		EscalateTo: street, Basis: newBasis(law+"：书记、副书记由委员会等额选举；期限为本平台设定", "D"), Within: procedure.Workdays("report"), RemindDays: 1,
 		Editing: procedure.Editing{EditsForm: true, Asks: []string{"secretary", "deputies"}},
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "报告选举结果", Said: "已报告", Effect: procedure.Forward, Attachment: true}}}
 	Approval = procedure.Stage{Name: "approval", Title: "批准", Segment: "批准", Does: "批准书记、副书记",
 		Seat: partyOffice, Fallback: street.Role, EscalateTo: district, RecusalRule: interested,
-		Basis: newBasis("党章第三十一条：书记、副书记选举产生后报上级党组织批准；期限为本平台设定", "D"), Within: newSpan("approval", calendar.Workday), RemindDays: 3,
+		Basis: newBasis("党章第三十一条：书记、副书记选举产生后报上级党组织批准；期限为本平台设定", "D"), Within: procedure.Workdays("approval"), RemindDays: 3,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "批准，公布结果", Effect: procedure.Forward, Last: true},
 			{Answer: procedure.Object, Label: "不批准，重新选举书记", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"session"}},

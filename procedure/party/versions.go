@@ -1,7 +1,6 @@
 package party
 
 import (
-	"gongzhi/calendar"
 	"gongzhi/procedure"
 )
 
@@ -44,7 +43,7 @@ func (f Facts) Has(d procedure.Difference) bool { return versions.Of(f.Version).
 
 // Handover is asked only with HandoverByTask.
 var Handover = procedure.Stage{Name: "handover", Title: "交接", Segment: "批准", Does: "新老班子交接，归档", Seat: secretary, EscalateTo: street,
-	Basis: newBasis("本平台设定：批准后 10 日内交接", "D"), Within: newSpan("handover", calendar.Day), RemindDays: 3, Options: submitOnlyOptions("已交接，清单随附")}
+	Basis: newBasis("本平台设定：批准后 10 日内交接", "D"), Within: procedure.Days("handover"), RemindDays: 3, Options: submitOnlyOptions("已交接，清单随附")}
 
 // declareVersion changes today's declaration into that of the version with p's differences.
 func declareVersion(p *procedure.Procedure) {
@@ -53,30 +52,20 @@ func declareVersion(p *procedure.Procedure) {
 	if has(StreetOfficeDecides) {
 		p.Stages = procedure.Map(p.Stages, withoutPartyOffice)
 	}
-	if has(CandidatesByTask) {
-		p.EditStage(Request, func(s *procedure.Stage) {
-			s.Does = "核对街道填写的届次、名额和大会日期，请示换届"
-			s.Asks, s.FormOptional = nil, false
-		})
-	}
-	if has(NoVettingOnPaper) {
-		p.EditStage(Recommend, func(s *procedure.Stage) { s.Options[0].Label = "提交联审" })
-	}
+	p.EditStage(CandidatesByTask, Request, func(s *procedure.Stage) {
+		s.Does = "核对街道填写的届次、名额和大会日期，请示换届"
+		s.Asks, s.FormOptional = nil, false
+	})
+	p.EditStage(NoVettingOnPaper, Recommend, func(s *procedure.Stage) { s.Options[0].Label = "提交联审" })
 	if has(NoParticulars) {
 		p.UnusedFields = []string{particularsField}
 	}
-	if has(SecretaryByTask) {
-		p.EditStage(Assembly, func(s *procedure.Stage) {
-			s.Does, s.Asks = "召开党员大会选举，登记计票结果", countFields
-		})
-	}
-	if has(HandoverByTask) {
-		p.EditStage(Approval, func(s *procedure.Stage) { s.Options[0].Last = false })
-	}
-	if has(NextStagesNamed) {
-		for _, pair := range [][2]procedure.Stage{{Request, Reply}, {Reply, Recommend}, {Approve, Assembly},
-			{Assembly, Session}, {Base, Session}, {Runoff, Session}, {Session, Approval}, {Approval, Handover}} {
-			p.EditStage(pair[0], func(s *procedure.Stage) { s.Options[0].Then = []string{pair[1].Name} })
-		}
+	p.EditStage(SecretaryByTask, Assembly, func(s *procedure.Stage) {
+		s.Does, s.Asks = "召开党员大会选举，登记计票结果", countFields
+	})
+	p.EditStage(HandoverByTask, Approval, func(s *procedure.Stage) { s.Options[0].Last = false })
+	for _, pair := range [][2]procedure.Stage{{Request, Reply}, {Reply, Recommend}, {Approve, Assembly},
+		{Assembly, Session}, {Base, Session}, {Runoff, Session}, {Session, Approval}, {Approval, Handover}} {
+		p.EditStage(NextStagesNamed, pair[0], func(s *procedure.Stage) { s.Options[0].Then = []string{pair[1].Name} })
 	}
 }

@@ -22,13 +22,13 @@ func (f Form) ChallengeDeadline(about purchasing.LetterAbout, s State, cal *cale
 	case purchasing.AboutOutcome:
 		return f.resultChallengeEnd(s, cal, pack)
 	case purchasing.AboutDocuments:
-		from = laterOf(from, s.Documents)
+		from = calendar.Later(from, s.Documents)
 		if f.Channel != rules.SoleSource { // anybody can get the documents until offers close (政府采购法实施条例 art. 53)
-			from = laterOf(from, f.Open)
+			from = calendar.Later(from, f.Open)
 		}
 	default:
 		for _, step := range []string{Open, Reported, Decided} {
-			from = laterOf(from, s.Days[step])
+			from = calendar.Later(from, s.Days[step])
 		}
 	}
 	day, _ := cal.AddWorkdays(from, int(pack.Figures["challenge"].Value))

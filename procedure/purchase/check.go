@@ -166,7 +166,7 @@ func (k *checker) usualFirstDay() calendar.Date {
 func (k *checker) earliestStart() calendar.Date {
 	f, day := k.form, k.Today.AddDays(int(k.figure("opinions"))+1)
 	if UnderProcurementLaw(f.Channel) && !f.Urgent {
-		day = laterOf(day, cmp.Or(f.IntentOn, day).AddDays(int(k.figure("intent"))))
+		day = calendar.Later(day, cmp.Or(f.IntentOn, day).AddDays(int(k.figure("intent"))))
 	}
 	day, _ = k.Calendar.AddWorkdays(day.AddDays(-1), 1)
 	return day

@@ -14,7 +14,7 @@ const lawContractFirst = lawBuy + "第四十四条、第四十六条：先确定
 // the service begins before the planned signing. chosen holds the days that the user has fixed, by step of the plan.
 func (k *checker) checkTermAfterNotice(notice calendar.Date, chosen map[string]calendar.Date) {
 	f := k.form
-	notice = laterOf(notice, k.Today)
+	notice = calendar.Later(notice, k.Today)
 	if f.From.IsZero() {
 		return
 	}
@@ -145,7 +145,7 @@ func (k *checker) checkChangedTerm() {
 	if f.From == announced.From && f.Until == announced.Until || f.From.IsZero() || f.Until.Before(f.From) {
 		return
 	}
-	earliest := laterOf(cmp.Or(f.SignedOn, k.Today), announced.From)
+	earliest := calendar.Later(cmp.Or(f.SignedOn, k.Today), announced.From)
 	if !f.From.Before(earliest.AddMonths(12)) { // a whole budget year later: not what was announced and priced
 		k.Block("purchase.term_late", "from", "服务%s就可以开始，现在填的是%s，晚了一年以上：不得改变实质性内容（%s第四十六条）。年份写错的请改正；确实推迟这么久的，须按那一年的预算重新采购",
 			earliest.Long(), f.From.Long(), lawBuy)

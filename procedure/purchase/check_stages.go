@@ -175,7 +175,7 @@ func (k *checker) checkLateChange() {
 	if k.form.Open.IsZero() || fits(k.form.Open) {
 		return
 	}
-	day := laterOf(k.form.Open, k.Today)
+	day := calendar.Later(k.form.Open, k.Today)
 	for !fits(day) || !k.Calendar.IsWorkday(day) {
 		day = day.AddDays(1)
 	}

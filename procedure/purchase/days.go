@@ -12,13 +12,6 @@ import (
 	"gongzhi/rules"
 )
 
-func laterOf(a, b calendar.Date) calendar.Date {
-	if a.Before(b) {
-		return b
-	}
-	return a
-}
-
 // PlanDays returns the schedule of a purchase, counted from the day of its notice.
 func (intake) PlanDays(in procedure.Planning) (procedure.DayPlan, error) {
 	f, err := Parse(in.Form)
@@ -52,9 +45,9 @@ func (f Form) buildSchedule(cal *calendar.Calendar, pack rules.Pack, done map[st
 	case !other.IsZero():
 		d.Start = other
 	default:
-		d.Start = laterOf(d.Start, today)
+		d.Start = calendar.Later(d.Start, today)
 		if day, public := done[Intent]; public && !f.Urgent {
-			d.Start = laterOf(d.Start, day.AddDays(int(pack.Figures["intent"].Value)))
+			d.Start = calendar.Later(d.Start, day.AddDays(int(pack.Figures["intent"].Value)))
 		}
 	}
 	if begun && !f.Open.IsZero() {

@@ -140,13 +140,13 @@ func (i intake) buildTimetable(ctx context.Context, f Form, c Context, who proce
 	for _, s := range stages {
 		at = t.Stage(ctx, s, at)
 		if s.Name == beforeIntent && UnderProcurementLaw(f.Channel) && !f.Urgent {
-			start = laterOf(start, cmp.Or(f.IntentOn, calendar.DateOf(at)).AddDays(int(c.Pack.Figures["intent"].Value)))
+			start = calendar.Later(start, cmp.Or(f.IntentOn, calendar.DateOf(at)).AddDays(int(c.Pack.Figures["intent"].Value)))
 		}
 	}
 	if t.Err != nil || !isPlannable(f.Start) || f.Channel.Label() == "" { // the findings say what is missing
 		return t.Plan, t.Err
 	}
-	start = laterOf(start, calendar.DateOf(at))
+	start = calendar.Later(start, calendar.DateOf(at))
 	for !c.Calendar.IsWorkday(start) {
 		start = start.AddDays(1)
 	}

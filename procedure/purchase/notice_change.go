@@ -11,7 +11,7 @@ import (
 // ContractChange publishes the supplements and moved deadlines of the contract ledger. Such an entry opens it.
 // Its answer tells the workflow which parts have been cancelled.
 var ContractChange = procedure.Stage{Name: purchasing.ChangeStage, Title: "合同变更公告", Segment: "履约", Does: "公告补充合同或者合同的变更", Seat: buyer, EscalateTo: head,
-	Basis: newBasis("财办库〔2023〕243号：合同变更之日起 2 个工作日内公告", "X"), Within: Workdays("contract_notice"), RemindDays: 1,
+	Basis: newBasis("财办库〔2023〕243号：合同变更之日起 2 个工作日内公告", "X"), Within: procedure.Workdays("contract_notice"), RemindDays: 1,
 	Editing: procedure.Editing{EditsForm: true, Recomputes: true}, Optional: true, Binding: true,
 	Options: []procedure.Option{
 		{Answer: procedure.Publish, Label: "公告合同变更", Said: "已公告", Effect: procedure.Forward, Opinion: true, After: "合同里登记的变更和您写的说明随公告公开"},

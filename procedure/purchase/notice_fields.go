@@ -8,6 +8,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
@@ -173,7 +174,7 @@ func summarizeAcceptances(number string, milestones []purchasing.BookedMilestone
 	b := Booked{Number: number}
 	var opinions []string
 	for _, m := range milestones {
-		b.Day = laterOf(b.Day, m.Day)
+		b.Day = calendar.Later(b.Day, m.Day)
 		for _, name := range m.Group {
 			if !slices.Contains(b.Group, name) {
 				b.Group = append(b.Group, name)

@@ -4,7 +4,6 @@ import (
 	_ "embed"
 	"slices"
 
-	"gongzhi/calendar"
 	"gongzhi/procedure"
 )
 
@@ -51,13 +50,6 @@ const (
 
 func newBasis(text, tag string) procedure.Basis { return procedure.Basis{Text: text, Tag: tag} }
 
-func newSpan(figure string, unit calendar.Unit) *procedure.Span {
-	return &procedure.Span{Figure: figure, Unit: unit}
-}
-
-// Workdays returns a period of as many working days as a figure of the rule pack states.
-func Workdays(figure string) *procedure.Span { return newSpan(figure, calendar.Workday) }
-
 // submitOptions returns Submit as a stage's only answer. label is the button's text, and said the text that the record shows.
 func submitOptions(label, said string) []procedure.Option {
 	return []procedure.Option{{Answer: procedure.Submit, Label: label, Said: said, Effect: procedure.Forward}}
@@ -93,7 +85,7 @@ var counselledFields = []string{"need", "qualifications", "budget", "from", "unt
 var (
 	Voices = procedure.Stage{Name: "voices", Title: "社区意见", Segment: "需求", Does: "说明居民对这项服务的需要", Seat: communityDirectors, Sign: procedure.Collect,
 		Basis:  newBasis(lawDetail+"第十五条：公共服务项目征求社会公众的意见；期限为本平台设定的 7 日", "D"),
-		Within: newSpan("opinions", calendar.Day), RemindDays: 2, EscalateTo: buyer, Silence: procedure.Noted, Reviews: []string{},
+		Within: procedure.Days("opinions"), RemindDays: 2, EscalateTo: buyer, Silence: procedure.Noted, Reviews: []string{},
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "需要这项服务", Said: "需要", Effect: procedure.Forward, Then: []string{"need"}},
 			{Answer: procedure.AgreeIf, Label: "需要，有具体要求", Said: "需要，有要求", Effect: procedure.Forward, Opinion: true, Then: []string{"need"}},
@@ -102,7 +94,7 @@ var (
 	Need = procedure.Stage{Name: "need", Title: "需求调查和定稿", Segment: "需求", Does: "完成需求调查，写定采购需求", Seat: buyer, EscalateTo: head,
 		NoEarlierDay: true,
 		Basis:        newBasis(lawNeed+"第十条、第十一条：面向公众的服务须做需求调查；期限为本平台设定的 20 个工作日", "D"),
-		Within:       Workdays("needing"), RemindDays: 3,
+		Within:       procedure.Workdays("needing"), RemindDays: 3,
 		Editing: procedure.Editing{EditsForm: true, Asks: needFields, Writes: planFields},
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "需求已写定，落实预算", Said: "需求已写定", Effect: procedure.Forward, Then: []string{"funding"}},
@@ -110,7 +102,7 @@ var (
 		}}
 	Funding = procedure.Stage{Name: "funding", Title: "预算和实施计划", Segment: "审查", Does: "核对预算，把采购实施计划备案", Seat: finance,
 		Basis:  newBasis(lawBuy+"第三十三条、"+lawDetail+"第二十九条：按批准的预算编制实施计划并备案；期限为本平台设定的 10 个工作日", "D"),
-		Within: Workdays("planning"), RemindDays: 3, EscalateTo: procedure.Seat{Role: procedure.GovernmentOffice, Where: procedure.AtDistrict},
+		Within: procedure.Workdays("planning"), RemindDays: 3, EscalateTo: procedure.Seat{Role: procedure.GovernmentOffice, Where: procedure.AtDistrict},
 		Reviews: fundedFields,
 		Options: []procedure.Option{
 			{Answer: procedure.Accept, Label: "预算已落实，计划已备案", Said: "已备案", Effect: procedure.Forward, Then: []string{"counsel"}},
@@ -119,7 +111,7 @@ var (
 		}}
 	Counsel = procedure.Stage{Name: "counsel", Title: "法律顾问审定", Segment: "审查", Does: "审定合同文本和风险处置措施", Seat: counsel, EscalateTo: head,
 		Basis:  newBasis(lawNeed+"第二十三条、第二十五条：合同文本经法律顾问审定；期限为本平台设定的 5 个工作日", "D"),
-		Within: Workdays("counsel"), RemindDays: 2, Reviews: counselledFields,
+		Within: procedure.Workdays("counsel"), RemindDays: 2, Reviews: counselledFields,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "合同文本可以使用", Said: "已审定", Effect: procedure.Forward, Then: []string{"review"}},
 			sendBackOption("合同文本须修改，退回"),
@@ -128,7 +120,7 @@ var (
 	Review = procedure.Stage{Name: "review", Title: "需求审查", Segment: "审查", Seat: reviewers, EscalateTo: head,
 		Does:   "审查需求和评审办法；一般性审查看内容是否完整、程序是否合规，重点审查看有没有歧视、是否充分竞争、政策是否落实、履约风险",
 		Basis:  newBasis(lawNeed+"第二十九条至第三十一条：面向公众的服务须做一般性审查和重点审查；期限为本平台设定的 5 个工作日", "D"),
-		Within: Workdays("review"), RemindDays: 2,
+		Within: procedure.Workdays("review"), RemindDays: 2,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "一般性审查、重点审查都通过", Said: "通过", Effect: procedure.Forward, Opinion: true,
 				After: "须公开采购意向的随即公开，期满后街道发布采购公告"},

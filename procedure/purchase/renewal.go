@@ -23,7 +23,7 @@ const WaitRenewal = "renewal"
 var (
 	Appraisal = procedure.Stage{Name: "renewal_appraisal", Title: "续签考核", Segment: "履约", Does: "考核本年度的服务，决定是否续签", Seat: buyer, EscalateTo: head,
 		Basis:  newBasis("本平台设定：公告载明可以续签的，考核合格、预算落实以后一年一签；期限为 10 个工作日", "D"),
-		Within: Workdays("acceptance"), RemindDays: 2,
+		Within: procedure.Workdays("acceptance"), RemindDays: 2,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "考核合格，办理续签", Said: "考核合格，续签", Effect: procedure.Forward, Opinion: true,
 				After: "下一年度另立一个办件：落实预算以后签订合同"},
@@ -32,7 +32,7 @@ var (
 		}}
 	RenewalTerms = procedure.Stage{Name: "renewal_terms", Title: "续签的期限和预算", Segment: "审查", Does: "核对下一年度的服务期限，填写预算", Seat: buyer, EscalateTo: head,
 		Basis:  newBasis(lawBuy+"第三十三条：按批准的预算执行；期限为本平台设定的 5 个工作日", "D"),
-		Within: Workdays("review"), RemindDays: 2,
+		Within: procedure.Workdays("review"), RemindDays: 2,
 		Editing: procedure.Editing{EditsForm: true, Writes: []string{"from", "until", "budget", "budget_line"}},
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "报财政部门核对预算", Said: "已报送", Effect: procedure.Forward, Then: []string{"renewal_funding"}},

@@ -3,7 +3,6 @@ package purchase
 import (
 	"slices"
 
-	"gongzhi/calendar"
 	"gongzhi/procedure"
 )
 
@@ -18,7 +17,7 @@ var (
 		Options: []procedure.Option{{Answer: procedure.Publish, Label: "发布公告，提供采购文件", Said: "已发布", Effect: procedure.Forward, Then: []string{Open}}}}
 	Objections = procedure.Stage{Name: "argument", Title: "单一来源异议", Segment: "采购", Does: "核对公示期内的异议，有异议的组织补充论证", Seat: buyer, EscalateTo: head,
 		Basis:  newBasis("政府采购非招标采购方式管理办法（财政部令第74号）第四十条", "T"),
-		Within: Workdays("single_argument"), RemindDays: 2,
+		Within: procedure.Workdays("single_argument"), RemindDays: 2,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "没有异议，或者论证后异议不成立", Said: "异议不成立", Effect: procedure.Forward, Opinion: true, Then: []string{Open}},
 			{Answer: Hold, Label: "异议成立，改用其他采购方式", Said: "异议成立", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"again"}},
@@ -36,7 +35,7 @@ var (
 		Editing: procedure.Editing{EditsForm: true, Asks: []string{"bidders"}, Anew: true},
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "登记开标结果", Said: "已登记", Effect: procedure.Forward, Then: []string{Reported}}}}
 	Evaluation = procedure.Stage{Name: Reported, Title: "评审报告", Segment: "采购", Does: "登记评审结果，送交评审报告", Seat: buyer, EscalateTo: head,
-		Basis: newBasis(lawDetail+"第四十三条", "T"), Within: Workdays("report"), RemindDays: 1,
+		Basis: newBasis(lawDetail+"第四十三条", "T"), Within: procedure.Workdays("report"), RemindDays: 1,
 		Editing: procedure.Editing{EditsForm: true,
 			Asks: []string{"meeting", "judges", "replaced", "signs", "offers", "sheets", "tie_by", "tie_note", "ranking"}, Anew: true,
 			Writes: scoringFields},
@@ -44,7 +43,7 @@ var (
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "送交评审报告", Said: "已送交", Effect: procedure.Forward, Then: []string{Decided}}}}
 	Award = procedure.Stage{Name: Decided, Title: "确定供应商", Segment: "采购", Does: "按评审报告的顺序确定供应商", Seat: head,
 		Basis:  newBasis(lawDetail+"第四十三条：逾期未确定又没有理由的，视为确定排名第一的供应商", "T"),
-		Within: Workdays("decision"), RemindDays: 2, EscalateTo: procedure.Seat{Role: procedure.GovernmentOffice, Where: procedure.AtDistrict}, Silence: procedure.Noted,
+		Within: procedure.Workdays("decision"), RemindDays: 2, EscalateTo: procedure.Seat{Role: procedure.GovernmentOffice, Where: procedure.AtDistrict}, Silence: procedure.Noted,
 		Reviews: resultFields,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "确定这名供应商", Said: "已确定", Effect: procedure.Forward, Then: []string{Result}},
@@ -52,7 +51,7 @@ var (
 			{Answer: Anew, Label: "不再递补，重新采购", Said: "重新采购", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"again"}},
 		}}
 	Notice = procedure.Stage{Name: Result, Title: "结果公告和通知书", Segment: "采购", Does: "公告结果，发出通知书，告知其他供应商得分和排名", Seat: buyer, EscalateTo: head,
-		Basis: newBasis(lawDetail+"第四十三条", "T"), Within: Workdays("result"), RemindDays: 1,
+		Basis: newBasis(lawDetail+"第四十三条", "T"), Within: procedure.Workdays("result"), RemindDays: 1,
 		Editing: procedure.Editing{EditsForm: true, Asks: []string{"awardee"}, Anew: true},
 		Options: publishOnlyOptions("公告结果，发出通知书")}
 	Again = procedure.Stage{Name: "again", Title: "重新采购", Segment: "采购", Does: "决定重新采购、改用其他方式，还是不再采购", Seat: buyer, EscalateTo: head,
@@ -63,9 +62,9 @@ var (
 			{Answer: procedure.Abandon, Label: "不再采购", Said: "不再采购", Effect: procedure.Stop, Opinion: true, Danger: true},
 		}}
 	Losers = procedure.Stage{Name: "bond_losers", Title: "退还保证金", Segment: "签约", Does: "退还未成交供应商的保证金", Seat: buyer, EscalateTo: head,
-		Basis: newBasis(lawDetail+"第三十三条", "T"), Within: Workdays("bond_losers"), RemindDays: 1, Options: submitOptions("已全部退还", "已退还")}
+		Basis: newBasis(lawDetail+"第三十三条", "T"), Within: procedure.Workdays("bond_losers"), RemindDays: 1, Options: submitOptions("已全部退还", "已退还")}
 	Forfeit = procedure.Stage{Name: "bond_declined", Title: "拒签供应商的保证金", Segment: "签约", Does: "决定拒绝签订合同的供应商的保证金退不退",
-		Seat: buyer, EscalateTo: head, Within: Workdays("bond_losers"), RemindDays: 1,
+		Seat: buyer, EscalateTo: head, Within: procedure.Workdays("bond_losers"), RemindDays: 1,
 		Basis: newBasis("按采购文件写明的情形，参照"+lawOtherways+"第二十条：除因不可抗力或者采购文件认可的情形以外不予退还；期限为本平台设定", "D"),
 		Options: []procedure.Option{
 			{Answer: procedure.Keep, Label: "没有正当理由，不予退还", Said: "不予退还", Effect: procedure.Forward},
@@ -73,7 +72,7 @@ var (
 		}}
 	Signature = procedure.Stage{Name: Signed, Title: "签订合同", Segment: "签约", Does: "与供应商签订合同", Seat: buyer, EscalateTo: head,
 		AwaitsCorrection: true,
-		Basis:            newBasis(lawBuy+"第四十六条", "T"), Within: newSpan("signing", calendar.Day), Clock: SigningClock, RemindDays: 5,
+		Basis:            newBasis(lawBuy+"第四十六条", "T"), Within: procedure.Days("signing"), Clock: SigningClock, RemindDays: 5,
 		Reviews: []string{},
 		Editing: procedure.Editing{EditsForm: true, Asks: contractFields, Anew: true, Writes: serviceDays},
 		Options: []procedure.Option{
@@ -82,9 +81,9 @@ var (
 				After: "街道负责人确定下一名候选供应商，或者决定重新采购；没有下一名的，转入重新采购"},
 		}}
 	Contract = procedure.Stage{Name: "contract_notice", Title: "合同公告", Segment: "签约", Does: "公告合同，附上删去秘密后的合同文本", Seat: buyer, EscalateTo: head,
-		Basis: newBasis(lawDetail+"第五十条", "T"), Within: Workdays("contract_notice"), RemindDays: 1, Options: publishOnlyOptions("公告合同")}
+		Basis: newBasis(lawDetail+"第五十条", "T"), Within: procedure.Workdays("contract_notice"), RemindDays: 1, Options: publishOnlyOptions("公告合同")}
 	Winner = procedure.Stage{Name: "bond_winner", Title: "退还成交供应商保证金", Segment: "签约", Does: "退还成交供应商的保证金", Seat: buyer, EscalateTo: head,
-		Basis: newBasis(lawDetail+"第三十三条", "T"), Within: Workdays("bond_winner"), RemindDays: 1, Options: submitOptions("已退还", "已退还")}
+		Basis: newBasis(lawDetail+"第三十三条", "T"), Within: procedure.Workdays("bond_winner"), RemindDays: 1, Options: submitOptions("已退还", "已退还")}
 )
 
 // SigningClock is the period in which the contract is signed. It is paused while a 质疑 or a 投诉 holds the purchase.

@@ -6,7 +6,6 @@ package revision
 import (
 	_ "embed"
 
-	"gongzhi/calendar"
 	"gongzhi/procedure"
 )
 
@@ -27,7 +26,7 @@ var (
 	Hearing = procedure.Stage{Name: "hearing", Title: "听取街道意见", Segment: "征集", Does: "填报对清单调整的意见", CanTakeBack: true,
 		Basis: procedure.Basis{Text: "本平台设定：5 个工作日内填报意见", Tag: "D"}, Sign: procedure.Collect, Silence: procedure.Noted,
 		Seat:   procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtDistrict, EveryUnit: true},
-		Within: &procedure.Span{Figure: "hearing", Unit: calendar.Workday}, RemindDays: 2, EscalateTo: government,
+		Within: procedure.Workdays("hearing"), RemindDays: 2, EscalateTo: government,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "同意", Effect: procedure.Forward, Then: []string{"decision"}},
 			{Answer: procedure.AgreeIf, Label: "附条件同意", Effect: procedure.Forward, Opinion: true, Then: []string{"decision"}},
@@ -36,7 +35,7 @@ var (
 	Decision = procedure.Stage{Name: "decision", Title: "联席会议审定", Segment: "审定", Does: "审定清单调整",
 		Basis: procedure.Basis{Text: "本平台设定：清单每年调整，自征求意见结束起 15 个工作日内审定", Tag: "D"}, EscalateTo: government, RemindDays: 3,
 		Seat:   procedure.Seat{Role: procedure.JointMeeting, Where: procedure.AtDistrict},
-		Within: &procedure.Span{Figure: "decision", Unit: calendar.Workday},
+		Within: procedure.Workdays("decision"),
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "同意调整并转入公布", Effect: procedure.Forward, Then: []string{"publication"}},
 			{Answer: procedure.Object, Label: "不同意调整", After: "办件结束，清单不变", Effect: procedure.Stop, Opinion: true, Danger: true},
@@ -44,7 +43,7 @@ var (
 		}}
 	Publication = procedure.Stage{Name: "publication", Title: "公布新版清单", Segment: "公布", Does: "公布新版清单", AwaitsCorrection: true,
 		Basis: procedure.Basis{Text: "本平台设定：审定后 5 个工作日内公布", Tag: "D"}, Seat: office, EscalateTo: government,
-		Within: &procedure.Span{Figure: "publication", Unit: calendar.Workday}, RemindDays: 2,
+		Within: procedure.Workdays("publication"), RemindDays: 2,
 		Options: []procedure.Option{{Answer: procedure.Publish, Label: "公布新版清单", Effect: procedure.Forward}}}
 )
 

@@ -29,12 +29,7 @@ func (c Case) Now() time.Time { return c.now(c.ctx) }
 func (c Case) Today() calendar.Date { return calendar.DateOf(c.now(c.ctx)) }
 
 // LaterOfTodayAnd returns d, or today if d has passed.
-func (c Case) LaterOfTodayAnd(d calendar.Date) calendar.Date {
-	if today := c.Today(); d.Before(today) {
-		return today
-	}
-	return d
-}
+func (c Case) LaterOfTodayAnd(d calendar.Date) calendar.Date { return calendar.Later(c.Today(), d) }
 
 // AsOf names the last correction. An activity that reads the form needs it.
 func (c Case) AsOf() procedure.AsOf { return c.asOf }

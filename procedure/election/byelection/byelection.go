@@ -5,10 +5,10 @@ import (
 	_ "embed"
 	"slices"
 
-	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/committee"
+	"gongzhi/procedure/election/electing"
 )
 
 // Kind is the name of the procedure.
@@ -20,8 +20,6 @@ var schema []byte
 //go:embed ui.json
 var ui []byte
 
-const lawCommittee = "城市居民委员会组织法（2025年修订）"
-
 var schemeFields = []string{"mode", "chairs", "vices", "members", "size", "sitting", "voters", "day"}
 
 // Scheme is the first stage: a by-election that opens by itself knows no more than its community.
@@ -30,8 +28,8 @@ var Scheme = procedure.Stage{Name: election.SchemeStage, Title: "补选方案", 
 	Editing:      procedure.Editing{EditsForm: true, Asks: schemeFields},
 	Seat:         procedure.Seat{Role: procedure.ElectionCommittee, Where: procedure.AtCommunities},
 	EscalateTo:   procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtStreets},
-	Basis:        procedure.Basis{Text: lawCommittee + "第二十四条：由居民会议或者居民代表会议补选；期限为本平台设定", Tag: "D"},
-	Within:       &procedure.Span{Figure: "vacancy_scheme", Unit: calendar.Workday}, RemindDays: 2,
+	Basis:        procedure.Basis{Text: electing.LawCommittee + "第二十四条：由居民会议或者居民代表会议补选；期限为本平台设定", Tag: "D"},
+	Within:       procedure.Workdays("vacancy_scheme"), RemindDays: 2,
 	Options: []procedure.Option{{Answer: procedure.Submit, Label: "公布补选方案", Said: "已公布", Effect: procedure.Forward}}}
 
 // stages returns Scheme followed by an election's stages from the roll to the street's review, adapted to keep the scheme's seats.

@@ -59,7 +59,7 @@ func Examine(f Form, stage string, c Context) []procedure.Finding {
 			k.Block("by_election.since", "since", "请填写从哪一天起出缺，不能晚于今天")
 		}
 		if c.Committee.Known() && int64(len(c.Committee.Members)) >= c.Committee.Size() {
-			k.Block("by_election.full", "community", "居民委员会共 %d 名，现有 %d 名，没有缺额（%s第二十四条）", c.Committee.Size(), len(c.Committee.Members), lawCommittee)
+			k.Block("by_election.full", "community", "居民委员会共 %d 名，现有 %d 名，没有缺额（%s第二十四条）", c.Committee.Size(), len(c.Committee.Members), electing.LawCommittee)
 		}
 	case Scheme.Name:
 		k.checkScheme()
@@ -72,7 +72,7 @@ func Examine(f Form, stage string, c Context) []procedure.Finding {
 // checkScheme checks a by-election's mode, number of voters, sitting members, seats and polling day.
 func (k *checker) checkScheme() {
 	if k.Mode.Label() == "" {
-		k.Block("form.required", "mode", "请选择由谁补选（%s第二十四条）", lawCommittee)
+		k.Block("form.required", "mode", "请选择由谁补选（%s第二十四条）", electing.LawCommittee)
 	}
 	if !k.Enrolled && (k.Voters < 1 || k.Voters > 1_000_000) {
 		k.Block("election.voters", "voters", "请填写名单上的人数")
@@ -117,9 +117,9 @@ func (k *checker) checkSittingMembers() {
 			k.Block("committee.office", "sitting", "%s的职务是%s", m.Name, known.Office.Label())
 		case known.Sex == m.Sex:
 		case electing.HasName(k.Committee.Vetted, m.Name):
-			k.Block("committee.sex", "sitting", "%s的性别与资格审查时登记的不同：它决定补选是否留妇女名额（%s第八条），请照当时的登记填写", m.Name, lawCommittee)
+			k.Block("committee.sex", "sitting", "%s的性别与资格审查时登记的不同：它决定补选是否留妇女名额（%s第八条），请照当时的登记填写", m.Name, electing.LawCommittee)
 		default:
-			k.Warn("committee.sex", "sitting", "%s的性别与当选时登记的不同，请核对：它决定补选是否留妇女名额（%s第八条）", m.Name, lawCommittee)
+			k.Warn("committee.sex", "sitting", "%s的性别与当选时登记的不同，请核对：它决定补选是否留妇女名额（%s第八条）", m.Name, electing.LawCommittee)
 		}
 	}
 	for _, m := range k.Committee.Members {
@@ -138,7 +138,7 @@ func (k *checker) checkSeats() {
 		if k.Committee.Known() {
 			text = fmt.Sprintf("本届定的是 %d 名", k.Committee.Size())
 		}
-		k.Block("by_election.size", "size", "居民委员会共几名成员：%s（%s第八条）", text, lawCommittee)
+		k.Block("by_election.size", "size", "居民委员会共几名成员：%s（%s第八条）", text, electing.LawCommittee)
 		return
 	}
 	wanted, open := k.Chairs+k.Vices+k.Members, k.Size-int64(len(k.Stay))
@@ -146,14 +146,14 @@ func (k *checker) checkSeats() {
 	case k.Chairs < 0 || k.Vices < 0 || k.Members < 0 || wanted < 1:
 		k.Block("by_election.seats", "members", "请填写补选的名额")
 	case wanted > open:
-		k.Block("by_election.seats", "members", "居民委员会共 %d 名，现有 %d 名，缺 %d 名：不能补选 %d 名（%s第二十四条）", k.Size, len(k.Stay), open, wanted, lawCommittee)
+		k.Block("by_election.seats", "members", "居民委员会共 %d 名，现有 %d 名，缺 %d 名：不能补选 %d 名（%s第二十四条）", k.Size, len(k.Stay), open, wanted, electing.LawCommittee)
 	case k.Chairs > 1 || k.Chairs == 1 && slices.ContainsFunc(k.Stay, func(m election.Member) bool { return m.Office == rules.Chair }):
-		k.Block("by_election.seats", "chairs", "主任只有 1 名，现在没有缺额（%s第八条）", lawCommittee)
+		k.Block("by_election.seats", "chairs", "主任只有 1 名，现在没有缺额（%s第八条）", electing.LawCommittee)
 	case k.Committee.Known() && k.Vices > k.Committee.Open(rules.ViceChair):
-		k.Block("by_election.seats", "vices", "副主任缺 %d 名（%s第二十四条）", k.Committee.Open(rules.ViceChair), lawCommittee)
+		k.Block("by_election.seats", "vices", "副主任缺 %d 名（%s第二十四条）", k.Committee.Open(rules.ViceChair), electing.LawCommittee)
 	case k.Committee.Known() && k.Form.Members > k.Committee.Open(rules.Member):
-		k.Block("by_election.seats", "members", "委员缺 %d 名（%s第二十四条）", k.Committee.Open(rules.Member), lawCommittee)
+		k.Block("by_election.seats", "members", "委员缺 %d 名（%s第二十四条）", k.Committee.Open(rules.Member), electing.LawCommittee)
 	case int64(len(k.Stay))+wanted < least:
-		k.Block("by_election.seats", "members", "补选后只有 %d 名：至少要有 %d 名（%s第八条）", int64(len(k.Stay))+wanted, least, lawCommittee)
+		k.Block("by_election.seats", "members", "补选后只有 %d 名：至少要有 %d 名（%s第八条）", int64(len(k.Stay))+wanted, least, electing.LawCommittee)
 	}
 }

@@ -140,7 +140,7 @@ func (i intake) checkFiling(ctx context.Context, check procedure.Check, f Form, 
 	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: against.Figures, Sources: against.Sources, Communities: []string{f.Community}}
 	t.Stage(ctx, Scheme, now)
 	check.Plan = append(t.Plan, procedure.PlanStep{Stage: election.Count.Name, Title: "提名、审查和投票", Who: []string{"选举委员会"},
-		Basis: procedure.Basis{Text: lawCommittee + "第十八条、第十九条", Tag: "T"}})
+		Basis: procedure.Basis{Text: electing.LawCommittee + "第十八条、第十九条", Tag: "T"}})
 	return check, t.Err
 }
 

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 
-	"gongzhi/calendar"
 	"gongzhi/procedure"
 )
 
@@ -26,7 +25,7 @@ func ChangeStage(segment string) procedure.Stage {
 		Basis:      procedure.DefaultBasis("change_notice", "成员变动，5 日内公布并备案"),
 		Seat:       procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtStreets},
 		EscalateTo: procedure.Seat{Role: procedure.GovernmentOffice, Where: procedure.AtDistrict},
-		Within:     &procedure.Span{Figure: "change_notice", Unit: calendar.Day}, RemindDays: 1,
+		Within:     procedure.Days("change_notice"), RemindDays: 1,
 		RecusalRule: procedure.RecusalRule{Excludes: []procedure.PartyKind{Concerned}},
 		Options:     []procedure.Option{{Answer: procedure.Publish, Label: "公布变动，已经备案", Said: "已公布并备案", Effect: procedure.Forward, Last: true}}}
 }

@@ -5,10 +5,10 @@ import (
 	_ "embed"
 	"slices"
 
-	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/committee"
+	"gongzhi/procedure/election/electing"
 )
 
 // Kind is the name of the procedure.
@@ -19,8 +19,6 @@ var schema []byte
 
 //go:embed ui.json
 var ui []byte
-
-const lawCommittee = "城市居民委员会组织法（2025年修订）"
 
 var (
 	street   = procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtStreets}
@@ -33,7 +31,7 @@ var concerned = procedure.RecusalRule{Excludes: []procedure.PartyKind{committee.
 // The stages. A resignation goes through Adopt, and an end of office by law through Verify.
 var (
 	Adopt = procedure.Stage{Name: "adopt", Title: "审议辞职", Segment: "审议", Does: "召开居民（代表）会议审议辞职，登记结果", Seat: director, EscalateTo: street,
-		Basis:   procedure.Basis{Text: lawCommittee + "第二十一条：书面提出，经居民会议或者居民代表会议通过；本平台设定：6 个月没有审议的，视为辞职", Tag: "D", Figure: "resignation"},
+		Basis:   procedure.Basis{Text: electing.LawCommittee + "第二十一条：书面提出，经居民会议或者居民代表会议通过；本平台设定：6 个月没有审议的，视为辞职", Tag: "D", Figure: "resignation"},
 		Undated: "提出书面辞职后 6 个月内审议", Silence: procedure.Noted,
 		Editing:     procedure.Editing{EditsForm: true, Asks: []string{"held", "body", "eligible", "present", "yes", "roll_note"}, Anew: true},
 		RecusalRule: concerned,
@@ -42,8 +40,8 @@ var (
 			{Answer: procedure.Abandon, Label: "会议通过以前，本人撤回了辞职", Said: "本人撤回辞职", Effect: procedure.Stop, Opinion: true},
 		}}
 	Verify = procedure.Stage{Name: "verify", Title: "核实", Segment: "审议", Does: "核实职务自行终止的事实和文书", Seat: street, EscalateTo: district,
-		Basis:  procedure.Basis{Text: lawCommittee + "第二十三条、第三十七条：职务自行终止；核实的期限为本平台设定", Tag: "D"},
-		Within: &procedure.Span{Figure: "departure_check", Unit: calendar.Workday}, RemindDays: 1, RecusalRule: concerned,
+		Basis:  procedure.Basis{Text: electing.LawCommittee + "第二十三条、第三十七条：职务自行终止；核实的期限为本平台设定", Tag: "D"},
+		Within: procedure.Workdays("departure_check"), RemindDays: 1, RecusalRule: concerned,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "事实清楚，职务终止", Said: "职务终止", Effect: procedure.Forward, Then: []string{"change"}},
 			{Answer: procedure.Object, Label: "事实不成立，继续任职", Said: "事实不成立", Effect: procedure.Stop, Opinion: true, Danger: true},

@@ -9,6 +9,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/committee"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
 )
@@ -112,12 +113,12 @@ func (k *checker) checkFiling() {
 		k.Block("departure.day", "day", "请填写提出书面辞职或者事实发生的日期，不能晚于今天")
 	}
 	if m, sits := k.Committee.Find(k.Name); sits && k.Cause == Resignation && !k.Day.IsZero() && k.Day.Before(k.Committee.Elected[m.Name]) {
-		k.Block("departure.day", "day", "%s是%s当选的，辞职不能早于这一天（%s第二十一条）。请照书面辞职核对日期", m.Name, k.Committee.Elected[m.Name].Long(), lawCommittee)
+		k.Block("departure.day", "day", "%s是%s当选的，辞职不能早于这一天（%s第二十一条）。请照书面辞职核对日期", m.Name, k.Committee.Elected[m.Name].Long(), electing.LawCommittee)
 	} else if doubt := k.deemedDoubt(); doubt != "" {
 		k.Warn("departure.deemed", "day", "%s", doubt)
 	}
 	if n := utf8.RuneCountInString(k.Proof); strings.TrimSpace(k.Proof) == "" || n > 500 {
-		k.Block("departure.proof", "proof", "请写明书面辞职或者文书的名称和编号，最多 500 字（%s第二十一条、第二十三条）", lawCommittee)
+		k.Block("departure.proof", "proof", "请写明书面辞职或者文书的名称和编号，最多 500 字（%s第二十一条、第二十三条）", electing.LawCommittee)
 	}
 	committee.CheckMemberCount(&k.Findings, k.Committee, k.Serving)
 }
@@ -128,7 +129,7 @@ var modes = map[rules.Body]rules.ElectionMode{rules.Residents: rules.AllVoters, 
 // checkMeeting adds findings on the body, day and numbers of the meeting on a resignation, and one that says whether it was accepted.
 func (k *checker) checkMeeting() {
 	if !k.Body.Known() {
-		k.Block("form.required", "body", "请选择由哪个会议审议（%s第二十一条）", lawCommittee)
+		k.Block("form.required", "body", "请选择由哪个会议审议（%s第二十一条）", electing.LawCommittee)
 	}
 	if k.Held.IsZero() || k.Held.After(k.Today) || k.Held.Before(k.Day) {
 		k.Block("departure.held", "held", "请填写会议日期：在提出辞职以后，不能晚于今天")

@@ -90,3 +90,6 @@ const CorrectRollStage = "correct_roll"
 
 // OwnCorrectionAdvice is the remedy for a slip in a result that is on file.
 const OwnCorrectionAdvice = "请街道发起「选举结果申诉」，类别选“自己发现登记有误”，在那里更正当选人、名单人数或者其他内容"
+
+// LawCommittee is the title under which legal bases cite the law on residents' committees.
+const LawCommittee = "城市居民委员会组织法（2025年修订）"

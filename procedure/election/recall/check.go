@@ -80,7 +80,7 @@ func (k *checker) checkFiling() {
 		k.Warn("recall.late", "received", "收到罢免要求已超过 %d 个月，本应在%s以前投票：请尽快办理（%s）", k.Figures["recall_vote"], k.lastVotingDay(k.Figures).Long(), k.Sources.Cite("recall_vote"))
 	}
 	if n := utf8.RuneCountInString(k.Reasons); strings.TrimSpace(k.Reasons) == "" || n > 2000 {
-		k.Block("recall.reasons", "reasons", "罢免要求须写明事实和理由，最多 2000 字（%s第二十条）", lawCommittee)
+		k.Block("recall.reasons", "reasons", "罢免要求须写明事实和理由，最多 2000 字（%s第二十条）", electing.LawCommittee)
 	}
 	k.checkPetition()
 	k.checkPeople()
@@ -102,7 +102,7 @@ func (k *checker) checkVerifiedVoters() {
 func (k *checker) warnIfUnverified() {
 	if roll := k.Rolls[k.By]; k.Verified == 0 && k.By == k.Committee.Mode && roll.Voters > 0 && k.All != roll.Voters && strings.TrimSpace(k.RollNote) != "" {
 		k.Doubt("recall.verified", "verified", "联名时填写的全体人数是 %d 人，%s 的选民名单上是 %d 人，街道没有填写核定的人数。过半数按有权投票的人数计算（%s第二十条）",
-			k.All, roll.Case, roll.Voters, lawCommittee)
+			k.All, roll.Case, roll.Voters, electing.LawCommittee)
 	}
 }
 
@@ -114,9 +114,9 @@ func (k *checker) checkVoters() {
 	case k.Voters < 1 || k.Voters > 1_000_000:
 		k.Block("election.voters", "voters", "请填写有权投票的人数")
 	case voters > 0 && k.Voters != voters && k.Verified == 0:
-		k.Doubt("recall.voters", "voters", "有权投票的人数，%s是 %d 人，现在填的是 %d 人，没有经过街道核定。过半数按它计算（%s第二十条），请核对", source, voters, k.Voters, lawCommittee)
+		k.Doubt("recall.voters", "voters", "有权投票的人数，%s是 %d 人，现在填的是 %d 人，没有经过街道核定。过半数按它计算（%s第二十条），请核对", source, voters, k.Voters, electing.LawCommittee)
 	case voters > 0 && k.Voters != voters:
-		k.Block("recall.voters", "voters", "有权投票的人数，%s是 %d 人，这里填写的是 %d 人：过半数按它计算（%s第二十条），请填写 %d", source, voters, k.Voters, lawCommittee, voters)
+		k.Block("recall.voters", "voters", "有权投票的人数，%s是 %d 人，这里填写的是 %d 人：过半数按它计算（%s第二十条），请填写 %d", source, voters, k.Voters, electing.LawCommittee, voters)
 	case voters == 0 && k.By == k.Mode && k.Voters != k.All:
 		k.Warn("recall.voters", "voters", "联名时的全体人数是 %d 人，这里填写的是 %d 人：请核对", k.All, k.Voters)
 	}
@@ -188,7 +188,7 @@ func (k *checker) checkCall() {
 	case k.Mode.Label() == "":
 		k.Block("form.required", "mode", "请选择投票方式")
 	case known.Known() && known.Mode != k.Mode:
-		k.Block("recall.mode", "mode", "本届居民委员会由%s选举，罢免也由%s投票（%s第二十条）", known.Mode.Label(), known.Mode.Label(), lawCommittee)
+		k.Block("recall.mode", "mode", "本届居民委员会由%s选举，罢免也由%s投票（%s第二十条）", known.Mode.Label(), known.Mode.Label(), electing.LawCommittee)
 	}
 	k.checkVoters()
 	notice, latest := int(k.Figures["meeting_notice"]), k.lastVotingDay(k.Figures)
@@ -200,7 +200,7 @@ func (k *checker) checkCall() {
 	case k.Day.After(latest):
 		k.Block("recall.late", "day", "最迟%s投票：收到罢免要求后 %d 个月内（%s）", latest.Long(), k.Figures["recall_vote"], k.Sources.Cite("recall_vote"))
 	case k.Today.AddDays(notice).After(k.Day):
-		k.Warn("recall.notice", "day", "投票一般提前 %d 日通知，特殊情况除外（%s第二十六条）", notice, lawCommittee)
+		k.Warn("recall.notice", "day", "投票一般提前 %d 日通知，特殊情况除外（%s第二十六条）", notice, electing.LawCommittee)
 	}
 	place := election.Form{Hours: k.Hours, Stations: k.Stations, Voters: k.Voters, Mode: k.Mode}
 	k.Findings = append(k.Findings, election.Check(place, election.Place.Name, k.Figures, k.Today)...)

@@ -11,7 +11,7 @@ import (
 
 // corrections returns what follows when a value of a recall is corrected. The steps up to the polling day are a section.
 func corrections(hooks electing.Hooks) procedure.CorrectionRules {
-	basis := procedure.Basis{Text: lawCommittee + "第二十条", Tag: "T"}
+	basis := procedure.Basis{Text: electing.LawCommittee + "第二十条", Tag: "T"}
 	const wrongDay = "当天不应投票的，请办理「中止投票」，由街道另定日期；已经公布结果的，日期以实际投票的为准"
 	own := []procedure.Final{
 		{
@@ -33,7 +33,7 @@ func corrections(hooks electing.Hooks) procedure.CorrectionRules {
 		},
 		{
 			Trigger: procedure.Trigger{Fields: []string{"day", "next"}, Once: shortensNotice},
-			Why:     "提前到这一天，居民来不及知道", Basis: procedure.Basis{Text: lawCommittee + "第二十六条", Tag: "T"},
+			Why:     "提前到这一天，居民来不及知道", Basis: procedure.Basis{Text: electing.LawCommittee + "第二十六条", Tag: "T"},
 			Instead: "请在公布的日期投票，或者更正为留足通知期限的一天",
 		},
 	}

@@ -3,6 +3,7 @@ package recall
 import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
+	"gongzhi/procedure/election/electing"
 )
 
 // NoticeMoved is the code of the notice of another day for the vote.
@@ -27,6 +28,6 @@ func (k *checker) checkNewDay() {
 	case k.Day.After(latest):
 		k.Doubt("recall.late", "day", "本应在%s以前投票（%s）", latest.Long(), k.Sources.Cite("recall_vote"))
 	case k.Today.AddDays(notice).After(k.Day):
-		k.Warn("recall.notice", "day", "投票一般提前 %d 日通知，特殊情况除外（%s第二十六条）", notice, lawCommittee)
+		k.Warn("recall.notice", "day", "投票一般提前 %d 日通知，特殊情况除外（%s第二十六条）", notice, electing.LawCommittee)
 	}
 }

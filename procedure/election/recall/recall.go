@@ -6,10 +6,10 @@ import (
 	_ "embed"
 	"slices"
 
-	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/committee"
+	"gongzhi/procedure/election/electing"
 )
 
 // Kind is the name of the procedure.
@@ -20,8 +20,6 @@ var schema []byte
 
 //go:embed ui.json
 var ui []byte
-
-const lawCommittee = "城市居民委员会组织法（2025年修订）"
 
 var (
 	street     = procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtStreets}
@@ -35,20 +33,20 @@ var concerned = procedure.RecusalRule{Excludes: []procedure.PartyKind{committee.
 // The stages, in the order in which people go through them.
 var (
 	Check = procedure.Stage{Name: "check", Title: "核实", Segment: "提出", Does: "核实联名的人数和罢免的理由", Seat: street, EscalateTo: district,
-		Basis:  procedure.Basis{Text: lawCommittee + "第二十条：联名达到法定人数，写明理由；期限为本平台设定", Tag: "D"},
-		Within: &procedure.Span{Figure: "recall_check", Unit: calendar.Workday}, RemindDays: 2, RecusalRule: concerned,
+		Basis:  procedure.Basis{Text: electing.LawCommittee + "第二十条：联名达到法定人数，写明理由；期限为本平台设定", Tag: "D"},
+		Within: procedure.Workdays("recall_check"), RemindDays: 2, RecusalRule: concerned,
 		Options: []procedure.Option{
 			{Answer: procedure.Accept, Label: "联名属实，请本人申辩", Said: "联名属实", Effect: procedure.Forward, Then: []string{"defence"}},
 			{Answer: procedure.Refuse, Label: "联名不足，或者没有写明理由，不予受理", Effect: procedure.Stop, Opinion: true, Danger: true},
 		}}
 	Defence = procedure.Stage{Name: "defence", Title: "申辩", Segment: "提出", Does: "听取被提出罢免的成员申辩，登记下来", Seat: street, EscalateTo: district,
-		Basis:  procedure.Basis{Text: lawCommittee + "第二十条：被提出罢免的成员有权提出申辩意见；期限为本平台设定", Tag: "D"},
-		Within: &procedure.Span{Figure: "recall_defence", Unit: calendar.Day}, RemindDays: 2, RecusalRule: concerned,
+		Basis:  procedure.Basis{Text: electing.LawCommittee + "第二十条：被提出罢免的成员有权提出申辩意见；期限为本平台设定", Tag: "D"},
+		Within: procedure.Days("recall_defence"), RemindDays: 2, RecusalRule: concerned,
 		Editing: procedure.Editing{EditsForm: true, Asks: []string{"defence", "verified"}, Writes: []string{"roll_note"}},
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "登记完毕，召集投票", Said: "已登记", Effect: procedure.Forward, Then: []string{"call"}}}}
 	// Call is the committee's business. When it lets the time pass, or its chair is to be recalled, it becomes the street's: see ByStreet.
 	Call = procedure.Stage{Name: "call", Title: "召集投票", Segment: "投票", Does: "定下并公布投票的日期、时间和地点", Seat: director, EscalateTo: street,
-		Basis:   procedure.Basis{Text: lawCommittee + "第二十条；期限为本平台设定的 3 个月", Tag: "D", Figure: "recall_vote"},
+		Basis:   procedure.Basis{Text: electing.LawCommittee + "第二十条；期限为本平台设定的 3 个月", Tag: "D", Figure: "recall_vote"},
 		Undated: "收到罢免要求后 3 个月内投票，提前 10 日通知", Silence: procedure.Noted,
 		Editing:     procedure.Editing{EditsForm: true, Asks: []string{"mode", "voters", "day", "hours", "stations"}},
 		RecusalRule: concerned,
@@ -67,7 +65,7 @@ var (
 // forRecall adapts a counting stage of an election to a recall: it cites art. 20 and recuses the members concerned.
 func forRecall(s procedure.Stage) procedure.Stage {
 	s = election.SharedStage(s)
-	s.Basis = procedure.Basis{Text: lawCommittee + "第二十条", Tag: "T"}
+	s.Basis = procedure.Basis{Text: electing.LawCommittee + "第二十条", Tag: "T"}
 	return committee.WithRecusal(s)
 }
 

@@ -30,7 +30,7 @@ const partyKind procedure.Kind = "party"
 var (
 	Approve = procedure.Stage{Name: "approve", Title: "批复", Segment: "批复", Does: "批复街道延期换届的请示", Seat: district, EscalateTo: district,
 		Basis:  procedure.DefaultBasis("postponement_approval", "延期换届由街道请示，区政府批准"),
-		Within: &procedure.Span{Figure: "postponement_reply", Unit: calendar.Workday}, RemindDays: 2,
+		Within: procedure.Workdays("postponement_reply"), RemindDays: 2,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "批准延期，公布", Said: "批准", Effect: procedure.Forward, Opinion: true, After: "任期随即延长，正在办的选举改到新的日期"},
 			{Answer: procedure.Object, Label: "不批准，按期换届", Said: "不批准", Effect: procedure.Stop, Opinion: true, Danger: true},

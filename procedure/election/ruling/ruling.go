@@ -5,7 +5,6 @@ package ruling
 import (
 	_ "embed"
 
-	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/electing"
@@ -56,7 +55,7 @@ func newLevel(seat procedure.Seat, suffix, prefix string) Level {
 	const answered = "公布处理结果；意见写进给申诉人的书面答复"
 	decide := procedure.Stage{Name: "decide" + suffix, Title: prefix + "处理申诉", Segment: "处理", Does: "调查申诉，作出处理决定", Seat: seat, EscalateTo: district,
 		Basis: procedure.DefaultBasis(DecisionFigure, "收到书面申诉后 30 日内作出处理决定"), RecusalRule: interestedRecuse,
-		Within: &procedure.Span{Figure: DecisionFigure, Unit: calendar.Day}, RemindDays: 5,
+		Within: procedure.Days(DecisionFigure), RemindDays: 5,
 		Options: []procedure.Option{
 			forward(procedure.Object, "申诉不成立，维持选举结果", "不成立", answered),
 			forward(procedure.Keep, "反映的问题属实，不影响选举结果", "属实，不影响结果", answered),
@@ -90,7 +89,7 @@ var Repeat = procedure.Stage{Name: "repeat", Title: "重新选举", Segment: "�
 	AwaitsCorrection: true,
 	NoEarlierDay:     true,
 	Basis:            procedure.DefaultBasis(election.RepeatFigure, "认定无效后 30 日内重新选举"),
-	Within:           &procedure.Span{Figure: "void_scheduling", Unit: calendar.Day}, RemindDays: 1,
+	Within:           procedure.Days("void_scheduling"), RemindDays: 1,
 	Editing:     procedure.Editing{EditsForm: true, Asks: []string{"day"}, Irrevocable: true},
 	RecusalRule: procedure.RecusalRule{Excludes: []procedure.PartyKind{election.Candidate, procedure.Electing}},
 	Options: []procedure.Option{

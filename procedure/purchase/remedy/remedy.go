@@ -67,21 +67,21 @@ func rulingOptions(what, withdrawn string, uploaded bool) []procedure.Option {
 // The stages.
 var (
 	Reply = procedure.Stage{Name: purchasing.LetterReply, Title: "答复询问", Segment: "答复", Does: "答复供应商的询问；网上来函的供应商看得到您的意见和附件", Seat: buyer, EscalateTo: head,
-		Basis: legalBasis(lawDetail + "第五十二条"), Within: purchase.Workdays("inquiry"), RemindDays: 1,
+		Basis: legalBasis(lawDetail + "第五十二条"), Within: procedure.Workdays("inquiry"), RemindDays: 1,
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "已答复", Said: "已答复", Effect: procedure.Forward, Opinion: true}}}
 	Receipt = procedure.Stage{Name: purchasing.LetterReceipt, Title: "登记质疑", Segment: "答复", Does: "登记供应商在网上送达的质疑函，交负责人答复", Seat: buyer, EscalateTo: head,
 		Basis:   procedure.Basis{Text: lawProtests + "第十三条：不得拒收质疑期内的质疑函；期限为本平台设定的 1 个工作日", Tag: "D"},
-		Within:  purchase.Workdays("challenge_receipt"),
+		Within:  procedure.Workdays("challenge_receipt"),
 		Options: []procedure.Option{{Answer: procedure.Accept, Label: "登记，交负责人答复", Said: "已登记", Effect: procedure.Forward, Then: []string{"answer"}}}}
 	Dismissal = procedure.Stage{Name: purchasing.LetterDismissal, Title: "答复不在质疑期内的来函", Segment: "答复", Does: "告知供应商质疑不在法定期限内；供应商在自己的网页上看到这段意见", Seat: buyer, EscalateTo: head,
-		Basis: legalBasis(lawProtests + "第十条、第十三条"), Within: purchase.Workdays("challenge_answer"), RemindDays: 2,
+		Basis: legalBasis(lawProtests + "第十条、第十三条"), Within: procedure.Workdays("challenge_answer"), RemindDays: 2,
 		Options: []procedure.Option{{Answer: procedure.Refuse, Label: "不予受理，把意见告知供应商", Said: "不予受理", Effect: procedure.Forward, Opinion: true, Told: true, Last: true}}}
 	Answer = procedure.Stage{Name: purchasing.LetterRuling, Title: "答复质疑", Segment: "答复", Does: "书面答复质疑，告知有关供应商；网上来函的供应商看得到您的意见和附件", Seat: head, EscalateTo: district,
-		Basis: legalBasis(lawBuy + "第五十三条、" + lawProtests + "第十三条、第十六条"), Within: purchase.Workdays("challenge_answer"), RemindDays: 2,
+		Basis: legalBasis(lawBuy + "第五十三条、" + lawProtests + "第十三条、第十六条"), Within: procedure.Workdays("challenge_answer"), RemindDays: 2,
 		Options: rulingOptions("质疑", "供应商撤回质疑", false)}
 
 	Admission = procedure.Stage{Name: "admission", Title: "审查投诉书", Segment: "受理", Does: "审查投诉书，决定是否受理", Seat: finance, EscalateTo: district,
-		Basis: legalBasis(lawProtests + "第二十一条"), Within: purchase.Workdays("complaint_review"), RemindDays: 1,
+		Basis: legalBasis(lawProtests + "第二十一条"), Within: procedure.Workdays("complaint_review"), RemindDays: 1,
 		Options: []procedure.Option{
 			{Answer: procedure.Accept, Label: "受理", Effect: procedure.Forward, Then: []string{"copies"}},
 			{Answer: Suspend, Label: "受理，并通知暂停采购活动", Said: "受理，暂停采购", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"copies"}},
@@ -96,16 +96,16 @@ var (
 			{Answer: procedure.Abandon, Label: "逾期没有补正，不予受理", Said: "没有补正", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"refusal"}},
 		}}
 	Refusal = procedure.Stage{Name: "refusal", Title: "告知不予受理", Segment: "受理", Does: "书面告知投诉人不予受理和理由；不属于本机关管辖的，告知向哪里投诉", Seat: finance, EscalateTo: district,
-		Basis: legalBasis(lawProtests + "第二十一条"), Within: purchase.Workdays("complaint_refusal"), RemindDays: 1,
+		Basis: legalBasis(lawProtests + "第二十一条"), Within: procedure.Workdays("complaint_refusal"), RemindDays: 1,
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "已书面告知投诉人", Said: "已告知", Effect: procedure.Forward, Attachment: true}}}
 	Copies = procedure.Stage{Name: "copies", Title: "发送副本", Segment: "处理", Does: "把投诉书副本和答复通知书发给有关当事人", Seat: finance, EscalateTo: district,
-		Basis: legalBasis(lawProtests + "第二十一条"), Within: purchase.Workdays("complaint_copies"), RemindDays: 1,
+		Basis: legalBasis(lawProtests + "第二十一条"), Within: procedure.Workdays("complaint_copies"), RemindDays: 1,
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "已发送", Said: "已发送", Effect: procedure.Forward, Then: []string{"defence"}}}}
 	Defence = procedure.Stage{Name: "defence", Title: "被投诉人说明", Segment: "处理", Does: "就投诉作出书面说明，提交证据", Seat: accused, EscalateTo: district,
-		Basis: legalBasis(lawProtests + "第二十二条"), Within: purchase.Workdays("complaint_reply"), RemindDays: 1, Silence: procedure.Noted,
+		Basis: legalBasis(lawProtests + "第二十二条"), Within: procedure.Workdays("complaint_reply"), RemindDays: 1, Silence: procedure.Noted,
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "提交说明", Said: "已说明", Effect: procedure.Forward, Opinion: true, Then: []string{"decision"}}}}
 	Decision = procedure.Stage{Name: "decision", Title: "处理决定", Segment: "处理", Does: "作出投诉处理决定并公告", Seat: finance, EscalateTo: district,
-		Basis: legalBasis(lawBuy + "第五十六条、" + lawProtests + "第二十六条、第三十一条、第三十二条"), Within: purchase.Workdays("complaint_decision"), Clock: DecisionClock, RemindDays: 5,
+		Basis: legalBasis(lawBuy + "第五十六条、" + lawProtests + "第二十六条、第三十一条、第三十二条"), Within: procedure.Workdays("complaint_decision"), Clock: DecisionClock, RemindDays: 5,
 		Options: rulingOptions("投诉", "投诉人撤回投诉", true)}
 )
 

@@ -6,7 +6,6 @@ package small
 import (
 	_ "embed"
 
-	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
 	"gongzhi/procedure/purchase/purchasing"
@@ -62,31 +61,31 @@ var (
 // The stages before the purchase. The tier says which of the first three a case has.
 var (
 	Review = procedure.Stage{Name: "review", Title: "同事审核", Segment: "审批", Does: "审核用途、供应商和金额", Seat: buyer, EscalateTo: head,
-		Basis: procedure.DefaultBasis("tier_approval", "3 个工作日内审核"), Within: purchase.Workdays("tier_approval"), RemindDays: 1,
+		Basis: procedure.DefaultBasis("tier_approval", "3 个工作日内审核"), Within: procedure.Workdays("tier_approval"), RemindDays: 1,
 		RecusalRule: procedure.RecusalRule{Confirms: []string{revision}, Approves: true, Judges: true}, Options: approvalOptions}
 	Approval = procedure.Stage{Name: "approval", Title: "负责人审批", Segment: "审批", Does: "审批这次购买", Seat: head, EscalateTo: district,
-		Basis: procedure.DefaultBasis("tier_approval", "3 个工作日内审批"), Within: purchase.Workdays("tier_approval"), RemindDays: 1,
+		Basis: procedure.DefaultBasis("tier_approval", "3 个工作日内审批"), Within: procedure.Workdays("tier_approval"), RemindDays: 1,
 		RecusalRule: procedure.RecusalRule{Confirms: []string{revision}, Approves: true}, Options: approvalOptions}
 	Meeting = procedure.Stage{Name: "meeting", Title: "会议研究", Segment: "审批", Does: "提交主任办公会或者党工委会研究，在意见里写明哪天的什么会议、怎样决定", Next: "登记会议的决定",
 		Seat: head, EscalateTo: district, Basis: procedure.DefaultBasis("tier_deliberation", "10 个工作日内集体研究（三重一大）"),
-		Within: purchase.Workdays("tier_deliberation"), RemindDays: 2,
+		Within: procedure.Workdays("tier_deliberation"), RemindDays: 2,
 		RecusalRule: procedure.RecusalRule{Confirms: []string{revision}, Approves: true}, Options: meetingOptions(approvalOptions)}
 	Revision = procedure.Stage{Name: revision, Title: "修改申请", Segment: "审批", Does: "修改申请，重新报批", Seat: buyer, ForRequester: true, EscalateTo: head,
-		Basis: procedure.DefaultBasis("tier_approval", "3 个工作日内修改"), Within: purchase.Workdays("tier_approval"), RemindDays: 1,
+		Basis: procedure.DefaultBasis("tier_approval", "3 个工作日内修改"), Within: procedure.Workdays("tier_approval"), RemindDays: 1,
 		Editing: procedure.Editing{EditsForm: true, Writes: []string{procedure.Application}},
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "已修改，重新报批", Said: "已修改", Effect: procedure.Forward, After: "按修改后的金额所在的一档重新审批"}, abandon}}
 )
 
 // DisplayPeriod and DisplayBasis are those of the public display of an approved purchase.
 var (
-	DisplayPeriod = *purchase.Workdays("display")
+	DisplayPeriod = *procedure.Workdays("display")
 	DisplayBasis  = procedure.DefaultBasis("display", "公示 3 个工作日")
 )
 
 // The stages of a purchase with a written contract. Acceptances and payments are entered in the ledger.
 var (
 	Signing = procedure.Stage{Name: purchasing.SmallSigning, Title: "签订合同", Segment: "购买和验收", Does: "与供应商签订书面合同", Seat: buyer, EscalateTo: head,
-		Basis: procedure.DefaultBasis("tier_signing", "10 个工作日内签订"), Within: purchase.Workdays("tier_signing"), RemindDays: 2,
+		Basis: procedure.DefaultBasis("tier_signing", "10 个工作日内签订"), Within: procedure.Workdays("tier_signing"), RemindDays: 2,
 		Editing: procedure.Editing{EditsForm: true, Asks: []string{"signed_on", "contract_no", "provider_code", "advance"}, Anew: true,
 			Writes: []string{"from", "until"}},
 		Binding: true,
@@ -106,7 +105,7 @@ var (
 var (
 	Acceptance = procedure.Stage{Name: purchasing.SmallAcceptance, Title: "验收", Segment: "购买和验收", Does: "购买，办完以后验收", Next: "验收", Seat: buyer,
 		ForRequester: true, EscalateTo: head,
-		Basis: procedure.DefaultBasis("acceptance", "完成后 10 个工作日内验收"), Within: purchase.Workdays("acceptance"), RemindDays: 2,
+		Basis: procedure.DefaultBasis("acceptance", "完成后 10 个工作日内验收"), Within: procedure.Workdays("acceptance"), RemindDays: 2,
 		Editing: procedure.Editing{EditsForm: true, Asks: []string{"accepted_on", "final", "why_over", "why_unmet"}, Anew: true},
 		Binding: true,
 		Options: []procedure.Option{
@@ -122,7 +121,7 @@ var (
 
 	Payment = procedure.Stage{Name: purchasing.SmallPayment, Title: "支付", Segment: "支付", Does: "付款，登记凭证号", Seat: buyer, EscalateTo: head,
 		Basis:  procedure.Basis{Text: "保障中小企业款项支付条例（2025年修订）第九条、第十条：验收后付款的，自验收合格之日起 30 日内；对其他供应商照此办理", Tag: "T"},
-		Within: &procedure.Span{Figure: "payment", Unit: calendar.Day}, RemindDays: 5,
+		Within: procedure.Days("payment"), RemindDays: 5,
 		Editing: procedure.Editing{EditsForm: true, Asks: []string{"paid_on", "voucher", "invoice", "payee", "account"}}, Binding: true,
 		Options: []procedure.Option{
 			{Answer: procedure.Paid, Label: "已支付，办结", Said: "已支付", Effect: procedure.Forward, Last: true},

@@ -26,7 +26,7 @@ var (
 // newPaymentStage returns a stage in which the street's office confirms a payment of the ledger. why is the text of its basis.
 func newPaymentStage(name, title, segment, why string) procedure.Stage {
 	return procedure.Stage{Name: name, Title: title, Segment: segment, Does: title, Seat: office, EscalateTo: head,
-		Basis: grant.PlatformBasis(why), Within: purchase.Workdays("payment"), RemindDays: 2,
+		Basis: grant.PlatformBasis(why), Within: procedure.Workdays("payment"), RemindDays: 2,
 		Options: []procedure.Option{{Answer: procedure.Paid, Label: "已拨付", Said: "已拨付", Effect: procedure.Forward}}}
 }
 
@@ -39,7 +39,7 @@ const WrittenOff procedure.Answer = "written_off"
 // The stages.
 var (
 	Agreement = procedure.Stage{Name: "agreement", Title: "签订资助协议", Segment: "协议", Does: "与社会组织签订资助协议", Seat: office, EscalateTo: head,
-		Basis: grant.PlatformBasis("名单公布后 15 个工作日内"), Within: purchase.Workdays("signing"), RemindDays: 3,
+		Basis: grant.PlatformBasis("名单公布后 15 个工作日内"), Within: procedure.Workdays("signing"), RemindDays: 3,
 		Editing: procedure.Editing{EditsForm: true,
 			Asks: []string{"communities", "signed_on", "from", "until", "mid", "first", "second", "rest"}, Anew: true},
 		Options: []procedure.Option{
@@ -48,29 +48,29 @@ var (
 		}}
 	First   = newPaymentStage("first", "拨付首期款", "实施", "签订协议后 10 个工作日内")
 	Midterm = procedure.Stage{Name: "midterm", Title: "中期评估", Segment: "实施", Does: "检查项目进度、服务记录和支出", Seat: office, EscalateTo: head,
-		Basis: grant.PlatformBasis("到协议约定的日期后 10 个工作日内"), Within: purchase.Workdays("midterm"), RemindDays: 2,
+		Basis: grant.PlatformBasis("到协议约定的日期后 10 个工作日内"), Within: procedure.Workdays("midterm"), RemindDays: 2,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "通过中期评估", Said: "通过", Effect: procedure.Forward, Opinion: true, Then: []string{"second"}},
 			{Answer: procedure.Supplement, Label: "没有通过，须整改", Said: "须整改", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"mending"}},
 			{Answer: procedure.Revoke, Label: "终止项目，结算", Said: "终止项目", Effect: procedure.Stop, Opinion: true, Danger: true, Then: []string{"settlement"}},
 		}}
 	Mending = procedure.Stage{Name: "mending", Title: "中期整改", Segment: "实施", Does: "督促社会组织整改", Seat: office, EscalateTo: head,
-		Basis: grant.PlatformBasis("15 个工作日内整改，再次评估"), Within: purchase.Workdays("rectification"), RemindDays: 3,
+		Basis: grant.PlatformBasis("15 个工作日内整改，再次评估"), Within: procedure.Workdays("rectification"), RemindDays: 3,
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "已整改，再次评估", Said: "已整改", Effect: procedure.Forward, Opinion: true, Then: []string{"midterm"}}}}
 	Second  = newPaymentStage("second", "拨付中期款", "实施", "通过中期评估后 10 个工作日内")
 	Opinion = procedure.Stage{Name: "opinion", Title: "社区意见", Segment: "验收", Does: "听取服务对象的意见，评价项目；意见照原话随项目结果公布", Seat: communityDirectors, Sign: procedure.Collect, EscalateTo: office,
-		Basis: grant.PlatformBasis("项目期满后 5 个工作日内"), Within: purchase.Workdays("served"), RemindDays: 2, Silence: procedure.Noted,
+		Basis: grant.PlatformBasis("项目期满后 5 个工作日内"), Within: procedure.Workdays("served"), RemindDays: 2, Silence: procedure.Noted,
 		Options: []procedure.Option{
 			{Answer: procedure.Satisfied, Label: "满意", Effect: procedure.Forward, Then: []string{"acceptance"}},
 			{Answer: procedure.Fair, Label: "基本满意", Effect: procedure.Forward, Opinion: true, Then: []string{"acceptance"}},
 			{Answer: procedure.Dissatisfied, Label: "不满意", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"acceptance"}},
 		}}
 	Acceptance = procedure.Stage{Name: "acceptance", Title: "项目验收", Segment: "验收", Does: "请服务对象参加，逐项验收", Seat: office, EscalateTo: head,
-		Basis: grant.PlatformBasis("社区提出意见后 15 个工作日内"), Within: purchase.Workdays("acceptance"), RemindDays: 3,
+		Basis: grant.PlatformBasis("社区提出意见后 15 个工作日内"), Within: procedure.Workdays("acceptance"), RemindDays: 3,
 		Editing: procedure.Editing{EditsForm: true, Asks: []string{"checked", "heard", "satisfied"}, Anew: true},
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "提交验收结果", Said: "已验收", Effect: procedure.Forward, Then: []string{"settlement"}}}}
 	Rework = procedure.Stage{Name: "rework", Title: "验收整改", Segment: "验收", Does: "督促社会组织整改不合格的项目", Seat: office, EscalateTo: head,
-		Basis: grant.PlatformBasis("15 个工作日内整改，再次验收"), Within: purchase.Workdays("rectification"), RemindDays: 3,
+		Basis: grant.PlatformBasis("15 个工作日内整改，再次验收"), Within: procedure.Workdays("rectification"), RemindDays: 3,
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "已整改，再次验收", Said: "已整改", Effect: procedure.Forward, Opinion: true, Then: []string{"acceptance"}},
 			{Answer: procedure.Keep, Label: "不能整改，结算时核减", Said: "不再整改", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"settlement"}},
@@ -85,19 +85,19 @@ var (
 		Amends: &procedure.Amendment{During: []string{First.Name, Midterm.Name, Mending.Name, Second.Name, WaitEnd, Opinion.Name, Acceptance.Name, Rework.Name},
 			Closed: "只有签订了协议、还没有转入结算的项目可以终止。社会组织放弃资助的，在「签订资助协议」里登记"}}
 	Settlement = procedure.Stage{Name: "settlement", Title: "结算", Segment: "结清", Does: "核对票据，认定项目支出", Seat: office, EscalateTo: head,
-		Basis: grant.PlatformBasis("验收后 10 个工作日内；没有用完的退回"), Within: purchase.Workdays("settlement"), RemindDays: 2,
+		Basis: grant.PlatformBasis("验收后 10 个工作日内；没有用完的退回"), Within: procedure.Workdays("settlement"), RemindDays: 2,
 		Editing: procedure.Editing{EditsForm: true, Asks: []string{"spent"}, Anew: true},
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "支出已认定", Said: "已结算", Effect: procedure.Forward, Attachment: true, Then: []string{"closing"}}}}
 	Rest   = newPaymentStage("rest", "拨付尾款", "结清", "结算后 10 个工作日内")
 	Refund = procedure.Stage{Name: purchasing.RefundStage, Title: "收回结余", Segment: "结清", Does: "收回没有用完的资助款", Seat: office, EscalateTo: head,
-		Basis: grant.PlatformBasis("结算后 10 个工作日内"), Within: purchase.Workdays("refund"), RemindDays: 2,
+		Basis: grant.PlatformBasis("结算后 10 个工作日内"), Within: procedure.Workdays("refund"), RemindDays: 2,
 		Options: []procedure.Option{
 			{Answer: procedure.Received, Label: "结余已退回", Said: "已退回", Effect: procedure.Forward, Then: []string{"closing"}},
 			{Answer: WrittenOff, Label: "收不回，已核销或者转追偿", Said: "已核销或者转追偿", Effect: procedure.Forward, Then: []string{"closing"},
 				Gained: true},
 		}}
 	Closing = procedure.Stage{Name: "closing", Title: "公布结果和归档", Segment: "结清", Does: "公布项目结果，归档", Seat: office, EscalateTo: head,
-		Basis: grant.PlatformBasis("结清后 10 个工作日内"), Within: purchase.Workdays("project_closing"), RemindDays: 2,
+		Basis: grant.PlatformBasis("结清后 10 个工作日内"), Within: procedure.Workdays("project_closing"), RemindDays: 2,
 		Options: []procedure.Option{{Answer: procedure.Publish, Label: "公布结果，归档", Said: "已归档", Effect: procedure.Forward}}}
 )
 

@@ -7,8 +7,8 @@ import { keys } from "../../api/keys";
 import { fetchAllPages } from "../../api/pages";
 import type { Person } from "../../api/types";
 import { useToday } from "../../app/now";
+import { TextFilter } from "../../components/Filters";
 import { EmptyState, Loaded } from "../../components/Loaded";
-import { SearchField } from "../../components/SearchField";
 import { useFilters } from "../../components/useFilters";
 import { appointments } from "../../lib/posts";
 import { UserDrawer } from "./UserDrawer";
@@ -79,7 +79,7 @@ export function UserSection() {
   return (
     <>
       <div className="admin-bar">
-        <SearchField value={text} onSearch={(t) => set({ text: t })} placeholder="姓名、账号或单位" label="查找账号" />
+        <TextFilter placeholder="姓名、账号或单位" label="查找账号" />
         <div className="row">
           <Link to="/admin/staff">
             <Button>批量导入</Button>

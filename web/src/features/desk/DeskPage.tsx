@@ -1,16 +1,14 @@
-import { useQuery } from "@tanstack/react-query";
 import { Button, Select, Tabs } from "antd";
 import { Link } from "react-router";
-import { api, data } from "../../api/client";
-import { keys } from "../../api/keys";
 import { useToday } from "../../app/now";
-import { useMe } from "../../app/session";
 import { Slot } from "../../app/Slot";
+import { useMe } from "../../app/session";
 import { useCounts } from "../../app/TopBar";
-import { SearchField } from "../../components/SearchField";
+import { TextFilter } from "../../components/Filters";
 import { useFilters } from "../../components/useFilters";
 import { longDay } from "../../lib/dates";
 import { oneOf } from "../../lib/filters";
+import { useProcedures } from "../launch/api";
 import { CopyList } from "./CopyList";
 import { DueCounts } from "./DueCounts";
 import { Preparations } from "./Preparations";
@@ -77,13 +75,7 @@ export function Component() {
               ]}
             />
           )}
-          <SearchField
-            value={text ?? ""}
-            onSearch={(t) => set({ text: t })}
-            placeholder="在这里查找"
-            label="在工作台查找"
-            width={170}
-          />
+          <TextFilter placeholder="在这里查找" label="在工作台查找" width={170} />
         </search>
         <Tabs
           activeKey={tab}
@@ -126,7 +118,7 @@ export function Component() {
 
 /** Chooses one procedure; whoever has to do with a few only finds it by its first characters. */
 function KindSelect({ value, onChange }: { value?: string; onChange: (kind?: string) => void }) {
-  const procedures = useQuery({ queryKey: keys.procedures, queryFn: () => data(api.GET("/api/v1/procedures")) });
+  const procedures = useProcedures();
   return (
     <Select
       aria-label="事项"

@@ -1,7 +1,6 @@
 import { Checkbox, Select, Tag } from "antd";
 import type { IncidentCounts, IncidentKind } from "../../api/types";
-import { SearchField } from "../../components/SearchField";
-import { UnitSelect } from "../../components/UnitSelect";
+import { TextFilter, UnitFilter } from "../../components/Filters";
 import type { IncidentFilter } from "./api";
 import { incidentStates } from "./incidents";
 
@@ -43,13 +42,7 @@ export function OpsFilters({ filter, set }: { filter: IncidentFilter; set: Set }
   const other = filter.assignee && filter.assignee !== "me" ? filter.assignee : undefined;
   return (
     <search className="filters" aria-label="筛选卡点">
-      <SearchField
-        value={filter.text ?? ""}
-        onSearch={(text) => set({ text })}
-        placeholder="问题的内容、单位、指派给谁"
-        label="按文字查找"
-        width={212}
-      />
+      <TextFilter placeholder="问题的内容、单位、指派给谁" width={212} />
       <Select
         aria-label="状态"
         value={filter.state ?? ""}
@@ -61,13 +54,7 @@ export function OpsFilters({ filter, set }: { filter: IncidentFilter; set: Set }
           { value: "all", label: "全部状态" },
         ]}
       />
-      <UnitSelect
-        label="在哪个单位"
-        placeholder="在哪个单位"
-        value={filter.unit}
-        onChange={(unit) => set({ unit })}
-        width={180}
-      />
+      <UnitFilter label="在哪个单位" width={180} />
       <Checkbox
         checked={filter.assignee === "me"}
         onChange={(e) => set({ assignee: e.target.checked ? "me" : undefined })}

@@ -279,12 +279,13 @@ lint-vet: $(TOOLS)
 	GOGC=400 go vet -tags=nomsgpack,drill -vettool="$$PWD/$(TOOLS)/gongzhilint" $(PACKAGES)
 
 # Not through go vet, which shows a check only the packages that are imported directly. Like go vet it does not read again what has passed:
-# the ids of a build stand for every source that goes into it.
+# the ids of a build stand for every source that goes into it. A forecast is never replayed, so it need not be deterministic.
 .PHONY: lint-workflows
 lint-workflows: $(TOOLS)
-	@set -e; export GOGC=400; ids=$$(go list -export -test -deps -f '{{.BuildID}}' ./workflows/...); \
+	@set -e; export GOGC=400; replayed=$$(go list ./workflows/... | grep -v -x gongzhi/workflows/forecast); \
+	ids=$$(go list -export -test -deps -f '{{.BuildID}}' $$replayed); \
 	now=$$(echo "$$ids" | cat - tools/workflowcheck.yaml $(TOOLS)/workflowcheck | cksum); \
-	[ "$$now" = "$$(cat $(TOOLS)/workflowcheck.passed 2>/dev/null)" ] || $(TOOLS)/workflowcheck -config tools/workflowcheck.yaml ./workflows/...; \
+	[ "$$now" = "$$(cat $(TOOLS)/workflowcheck.passed 2>/dev/null)" ] || $(TOOLS)/workflowcheck -config tools/workflowcheck.yaml $$replayed; \
 	echo "$$now" >$(TOOLS)/workflowcheck.passed
 
 # Each check has a test that plants a violation and expects it to be found.

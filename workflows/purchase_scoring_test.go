@@ -32,7 +32,7 @@ func TestPurchase_ReviewersGetACopyOfScoringRulesThatTheyHaveNotSeen(t *testing.
 			t.Parallel()
 			copies := 0
 			for _, e := range perform(t, tc.script).events {
-				if strings.Contains(string(e.Data), "没有经过审查") {
+				if strings.Contains(string(e.Data), "审查以后才填写") {
 					require.Equal(t, procedure.PurchaseReview, payload[procedure.Copied](e).To.Role)
 					copies++
 				}

@@ -233,7 +233,8 @@ func TestHeard(t *testing.T) {
 	paid := procedure.NewEvent(procedure.StageLeft, day(t, "2027-06-20").Start(), procedure.SystemEngine, "", procedure.Left{Stage: Payment.Name, Answer: procedure.Paid})
 	form := homeCare(t)
 	form.Parts = []Part{{Day: day(t, "2027-05-31")}, {Day: day(t, "2027-11-30")}}
-	events := []procedure.Event{said("槐荫社区", "满意", ""), said("听雨社区", "不满意", "送餐晚"), paid, said("听雨社区", "满意", "")}
+	asked := eventOn(t, "2027-06-01", procedure.TaskOpened, procedure.Opened{Stage: Opinion.Name, Does: Opinion.Does})
+	events := []procedure.Event{asked, said("槐荫社区", "满意", ""), said("听雨社区", "不满意", "送餐晚"), paid, said("听雨社区", "满意", "")}
 	for due, want := range map[string]string{
 		"2027-05-31": "[{槐荫社区：满意 false 槐荫社区：满意} {听雨社区：不满意，送餐晚 true 听雨社区：不满意，送餐晚}]",
 		"2027-11-30": "[{听雨社区：满意 false 听雨社区：满意}]",

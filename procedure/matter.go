@@ -31,9 +31,7 @@ type MatterFact struct {
 func NewMatter(line MatterFact, facts ...MatterFact) Matter {
 	const longestLine = 110
 	m := Matter{Line: strings.Join(strings.Fields(line.Text), " "), Facts: []MatterFact{}}
-	if runes := []rune(m.Line); len(runes) > longestLine {
-		m.Line = string(runes[:longestLine]) + "…"
-	}
+	m.Line = Excerpt(m.Line, longestLine)
 	if m.Line == strings.TrimSpace(line.Text) && len(line.Fields) > 0 {
 		m.LineField = line.Fields[0]
 	}

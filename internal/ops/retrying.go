@@ -130,9 +130,5 @@ var digitRuns = regexp.MustCompile(`[0-9]+`)
 // shortenError returns the first line of an error text, cut to 160 characters.
 func shortenError(text string) string {
 	line, _, _ := strings.Cut(text, "\n")
-	runes := []rune(line)
-	if len(runes) > 160 {
-		return string(runes[:160]) + "…"
-	}
-	return line
+	return procedure.Excerpt(line, 160)
 }

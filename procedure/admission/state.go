@@ -96,9 +96,6 @@ func (s State) Conditions() string {
 
 // rejectionReason returns the beginning of the opinion with which the joint meeting rejected the case.
 func (s State) rejectionReason() string {
-	reason := []rune(strings.TrimRight(strings.Join(strings.Fields(s.rejection), " "), "。"))
-	if len(reason) > reasonLength {
-		return string(reason[:reasonLength]) + "…"
-	}
-	return string(reason)
+	reason := strings.TrimRight(strings.Join(strings.Fields(s.rejection), " "), "。")
+	return procedure.Excerpt(reason, reasonLength)
 }

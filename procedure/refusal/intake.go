@@ -77,10 +77,7 @@ func (i intake) File(ctx context.Context, form Form, who procedure.Filer, now ti
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
-	title := "拒绝：" + form.Matter
-	if r := []rune(title); len(r) > 60 {
-		title = string(r[:60]) + "…"
-	}
+	title := procedure.Excerpt("拒绝："+form.Matter, 60)
 	filing, err := Procedure().File(who, Facts{Title: title, Community: who.Actor.Unit, Department: form.Department,
 		Receipt: Receipt(form.Normalized(items, today), items, names[0], names[1], today, elsewhere...)})
 	return filing, title, err

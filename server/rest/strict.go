@@ -226,9 +226,7 @@ func (p *parser) parseClosingDelimiter(path string) error {
 // childPath appends a member's name to a path, and shortens a long name for use in a message.
 func childPath(path, name string) string {
 	const longest = 60 // of a name in a message
-	if r := []rune(name); len(r) > longest {
-		name = string(r[:longest]) + "…"
-	}
+	name = procedure.Excerpt(name, longest)
 	if path == "" {
 		return name
 	}

@@ -10,6 +10,8 @@ import (
 	"unicode/utf16"
 
 	"golang.org/x/text/unicode/norm"
+
+	"gongzhi/procedure"
 )
 
 // escapedRun is a character as spreadsheets write it where XML has none for it: _x000D_ (ECMA-376 part 1, §22.9.2.19, ST_Xstring).
@@ -65,10 +67,7 @@ func Shorten(text string) string {
 		}
 		return r
 	}, strings.ToValidUTF8(text, "·"))
-	if runes := []rune(text); len(runes) > most {
-		return string(runes[:most]) + "…"
-	}
-	return text
+	return procedure.Excerpt(text, most)
 }
 
 // IsInvisible reports whether a rune is a control or format character, such as a direction override. The private-use area is not:

@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/internal/notify"
 	"gongzhi/internal/platform/retry"
+	"gongzhi/procedure"
 )
 
 // Reasons for refusals that no retry helps.
@@ -83,8 +84,5 @@ func cleanVendorText(words string) string {
 		}
 		return r
 	}, words))
-	if runes := []rune(words); len(runes) > maxVendorText {
-		return string(runes[:maxVendorText]) + "…"
-	}
-	return words
+	return procedure.Excerpt(words, maxVendorText)
 }

@@ -37,12 +37,7 @@ func (t *tag) String() string {
 }
 
 // excerpt shortens a text to 30 characters and an ellipsis.
-func excerpt(text string) string {
-	if runes := []rune(text); len(runes) > 30 {
-		return string(runes[:30]) + "…"
-	}
-	return text
-}
+func excerpt(text string) string { return procedure.Excerpt(text, 30) }
 
 var (
 	tagPattern    = regexp.MustCompile(`[{｛][\s\p{Zs}]*[{｛]([^{}｛｝]*)[}｝][\s\p{Zs}]*[}｝]`)

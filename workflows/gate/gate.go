@@ -2,7 +2,8 @@
 // older code keeps the old path, and every other case takes the new one. Case.UsesNewPath asks a gate.
 //
 // Histories and journals store the ids, so an id never changes, and a gate stays for as long as the cases of the
-// releases before it are promised to run. The comment after each gate names the first release that has it.
+// releases before it are promised to run. The comment after each gate names the first release that has it,
+// or says "next" until that release is kept.
 package gate
 
 import (

@@ -61,6 +61,8 @@ type DeadlineInput struct {
 	Pauses []calendar.Pause
 	// On fixes the due day itself (a date the applicant named); Rule and Pauses are then not used.
 	On calendar.Date
+	// OnWorkday moves On to the next working day if it is a day off.
+	OnWorkday bool `json:",omitempty"`
 }
 
 // Plan is who must act on a stage and by when. It is stored in the workflow history, so loading a new holiday table does not by itself change a
@@ -100,8 +102,12 @@ func (a *Activities) Plan(ctx context.Context, r PlanRequest) (Plan, error) {
 	case r.Running != nil:
 		p.Deadline = r.Running
 	case r.Reckon != nil && !r.Reckon.On.IsZero():
-		p.Deadline = &calendar.Deadline{Anchor: r.Reckon.Anchor, Day: r.Reckon.On, Due: r.Reckon.On.End(),
-			Provisional: !cal.Loaded(r.Reckon.On.Year), CalendarVersion: cal.Version()}
+		day := r.Reckon.On
+		if r.Reckon.OnWorkday && !cal.IsWorkday(day) {
+			day, _ = cal.AddWorkdays(day, 1)
+		}
+		p.Deadline = &calendar.Deadline{Anchor: r.Reckon.Anchor, Day: day, Due: day.End(),
+			Provisional: !cal.Loaded(day.Year), CalendarVersion: cal.Version()}
 	case r.Reckon != nil:
 		d, err := cal.Deadline(r.Reckon.Anchor, r.Reckon.Rule, r.Reckon.Pauses)
 		if err != nil {

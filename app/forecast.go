@@ -36,7 +36,29 @@ func (f forecaster) Forecast(ctx context.Context, filing procedure.Filing, form 
 		return out, err
 	}
 	defer f.turn.Release(1)
-	c := forecast.Case{Procedure: f.kinds.find(filing.Kind), Workflow: f.kinds.workflow(filing), Filing: filing, Form: form,
+	c, err := f.loadCase(ctx, filing, form)
+	if err != nil {
+		return out, err
+	}
+	return forecast.Of(ctx, c, f.clock.Now(), assumed)
+}
+
+// Effects simulates the commands of a correction in a running case. It stores nothing.
+func (f forecaster) Effects(ctx context.Context, filing procedure.Filing, form json.RawMessage, commands []procedure.Command) (out procedure.Effects, err error) {
+	if err := f.turn.Acquire(ctx, 1); err != nil {
+		return out, err
+	}
+	defer f.turn.Release(1)
+	c, err := f.loadCase(ctx, filing, form)
+	if err != nil {
+		return out, err
+	}
+	return forecast.EffectsOf(ctx, c, f.clock.Now(), commands)
+}
+
+// loadCase reads what the simulation of a case needs.
+func (f forecaster) loadCase(ctx context.Context, filing procedure.Filing, form json.RawMessage) (c forecast.Case, err error) {
+	c = forecast.Case{Procedure: f.kinds.find(filing.Kind), Workflow: f.kinds.workflow(filing), Filing: filing, Form: form,
 		Plan: (&activities.Activities{Directory: f.store, Calendars: f.store, Connections: f.store}).Plan,
 		Command: func(ctx context.Context, id string) (procedure.Command, error) {
 			stored, err := f.store.Command(ctx, id)
@@ -46,32 +68,32 @@ func (f forecaster) Forecast(ctx context.Context, filing procedure.Filing, form 
 	if filing.Definition != "" {
 		p, err := f.store.Published(ctx, filing.Kind, filing.Version)
 		if p == nil {
-			return out, cmp.Or[error](err, forecast.ErrDiffers)
+			return c, cmp.Or[error](err, forecast.ErrDiffers)
 		}
 		c.Procedure, c.Workflow, c.Filing.Text, c.Suppose = p.Procedure, interpreter.Flow, p.Text, p.Definition.Suppose
 	}
 	if c.Calendar, err = f.store.Calendar(ctx, ""); err != nil {
-		return out, err
+		return c, err
 	}
 	if c.Events, err = f.store.Events(ctx, filing.Case, 0, 0); err != nil {
-		return out, err
+		return c, err
 	}
 	if version := procedure.CaseVersion(filing.Version, c.Events...); version != filing.Version { // the case was migrated
 		p, err := f.store.Published(ctx, filing.Kind, version)
 		if p == nil {
-			return out, cmp.Or[error](err, forecast.ErrDiffers)
+			return c, cmp.Or[error](err, forecast.ErrDiffers)
 		}
 		c.Procedure, c.Suppose = p.Procedure, p.Definition.Suppose
 	}
 	poll, err := pollstore.NewReader(f.store.Reader).Poll(ctx, filing.Case)
 	if _, noPoll := errors.AsType[*procedure.Error](err); err != nil && !noPoll {
-		return out, err
+		return c, err
 	}
 	c.Days = poll.Days
 	if poll.Result != nil {
 		c.Tally = new(poll.PublicResult().Tally())
 	}
-	return forecast.Of(ctx, c, f.clock.Now(), assumed)
+	return c, nil
 }
 
 // Rehearse simulates a case of definition d that is filed at from and takes the path way. It returns the events as readable lines.

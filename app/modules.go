@@ -81,7 +81,7 @@ func (c *services) assemble(list []feature) error {
 	c.access = &access.Directory{Reader: c.reader, Controls: c.store, Catalog: c.catalog, Clock: c.clock}
 	c.cases = &cases.Service{
 		Access: c.access, Reader: c.reader, People: c.reader, Lists: c.reader, Templates: c.reader, Serials: c.store,
-		Commands: c.writer, Drafts: s, Files: s, Blobs: c.blobs, Inbox: s, Engine: c.engine,
+		Commands: c.writer, Drafts: s, Files: s, Blobs: c.blobs, Inbox: s, Engine: c.engine, Simulator: c.forecaster,
 		Catalog: c.catalog, Intakes: c.intakes, Groups: catalog.Groups(), Definitions: s, FormReads: c.intakeReads, Clock: c.clock, Logger: c.log,
 	}
 	signIn := auth.Deps{

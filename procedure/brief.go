@@ -92,6 +92,12 @@ func (b *Brief) AddPaper(label, kind, number string) {
 	b.AddLink(label, "/print/documents?%s", url.Values{"kind": {kind}, "case": {number}}.Encode())
 }
 
+// DescribeApproval returns the sentence that tells a payer who has approved what, with his answer at a step.
+func DescribeApproval(answer Moment, step, what string) string {
+	day := WithoutWeekdays(calendar.DateOf(answer.At).Long())
+	return answer.Actor.Title() + "于" + day + "在「" + step + "」批准：" + what
+}
+
 // NewTestTable returns a table for the thresholds of a vote. Its rows come from AddTest.
 func NewTestTable() BriefTable {
 	return BriefTable{Columns: []BriefColumn{{Title: "计得", Main: true}, {Title: "须达到"}, {Title: "结论"}}}

@@ -34,6 +34,8 @@ type Correction struct {
 	Units []string    `json:"units,omitempty"`
 	// AffectsResult marks the correction of a closed case that might have ended otherwise. Its result stands.
 	AffectsResult bool `json:"affects_result,omitempty"`
+	// ByEffects is set by the releases that choose the confirmers by what the correction does.
+	ByEffects bool `json:"by_effects,omitempty"`
 	// Erratum gives, in Chinese, the right values of those that the result of a closed case quotes.
 	Erratum string `json:"erratum,omitempty"`
 }
@@ -72,16 +74,20 @@ type CorrectedFields struct {
 	// Ballot is the number of the ballot whose count sheets are entered again. Such a correction changes no field.
 	Ballot   int                `json:"ballot,omitempty"`
 	Opinions []CorrectedOpinion `json:"opinions,omitempty"`
+	// Monetary: it changes one of the procedure's Amounts or Payees.
+	Monetary bool `json:"monetary,omitempty"`
 }
 
-// CorrectedOpinion names an answer whose opinion or files are corrected. It is the payload of OpinionCorrected, whose Note is the right text.
+// CorrectedOpinion names an answer whose opinion, files or earlier day are corrected. It is the payload of OpinionCorrected,
+// whose Note is the right text.
 type CorrectedOpinion struct {
 	Task   string `json:"task"`
 	Stage  string `json:"stage"`
 	Title  string `json:"title"`  // of the task
 	Answer int64  `json:"answer"` // the TaskAnswered event
 	// WrongFiles are the answer's attachments that were uploaded by mistake. The right ones are attached to the correction.
-	WrongFiles []string `json:"wrong_files,omitempty"`
+	WrongFiles []string      `json:"wrong_files,omitempty"`
+	Day        *CorrectedDay `json:"day,omitempty"` // nil: the day stands
 }
 
 // AsCorrectedOpinion returns the payload of an OpinionCorrected event, and whether e is one.
@@ -123,14 +129,17 @@ type PendingCorrection struct {
 	By     Actor    `json:"by"`
 	Titles []string `json:"titles" doc:"of the fields"`
 	Holds  bool     `json:"holds,omitempty" doc:"the other tasks of the case cannot be answered meanwhile"`
+	// Monetary: see CorrectedFields.
+	Monetary bool `json:"monetary,omitempty" doc:"it changes an amount or a payee, so a payment waits"`
 	// Task and HappenedOn: see Proposal.
 	Task       string        `json:"task,omitempty" doc:"whose answer waits for the confirmation of its earlier day"`
 	HappenedOn calendar.Date `json:"happened_on,omitzero"`
 }
 
-// IsHolding reports whether the tasks of a stage wait for the correction. p may be nil.
-func (p *PendingCorrection) IsHolding(stage string) bool {
-	return p != nil && p.Holds && stage != ConfirmationStage
+// IsHolding reports whether the tasks of a stage wait for the correction: it will send the case back, or their answer would
+// make final what it changes. p may be nil.
+func (p *PendingCorrection) IsHolding(s Stage) bool {
+	return p != nil && s.Name != ConfirmationStage && (p.Holds || s.AwaitsCorrection || p.Monetary && s.CanPay())
 }
 
 // HasAnswerTo reports whether what waits is the answer to a task. p may be nil.
@@ -230,16 +239,22 @@ func (d Snapshot) errCorrectionPending() *Error {
 		p.By.Name, QuoteTitles(p.Titles), strings.Join(awaited, "、"))
 }
 
-// checkDropCorrection refuses to withdraw a correction unless one is pending, and by has the post that proposed it.
+// checkDropCorrection refuses to withdraw a correction unless one is pending, and by has the post that proposed it. The server
+// sends the command only in that post; recorded cases also have withdrawals by the proposer in another.
 func (d Snapshot) checkDropCorrection(by Actor) *Error {
 	p := d.Correction
 	switch {
 	case p == nil:
 		return Conflictf("correction.none", "没有等待确认的更正。")
 	case by.User != p.By.User && (by.Unit != p.By.Unit || by.Role != p.By.Role):
-		return Errorf(Forbidden, "correction.not_yours", "这次更正是%s提出的，只能由本人或者同一岗位的人撤回。", p.By.Name)
+		return p.NotYours()
 	}
 	return nil
+}
+
+// NotYours returns the refusal of a withdrawal by somebody who does not hold the proposer's post.
+func (p *PendingCorrection) NotYours() *Error {
+	return Errorf(Forbidden, "correction.not_yours", "这次更正是%s提出的，只能由现在在这个岗位上的人撤回。", p.By.Name)
 }
 
 // checkNotHeld refuses to answer t while a correction waits that will send the case back or that the answer might overtake, or
@@ -248,7 +263,7 @@ func (d Snapshot) checkNotHeld(t TaskSnapshot) *Error {
 	if p := d.Correction; p.HasAnswerTo(t.Task) {
 		return Conflictf("correction.holds", "%s已经提交，正在等上级确认办理日期。要改的，请先撤回。", p.By.Name)
 	}
-	if p := d.Correction; p.IsHolding(t.Stage.Name) || p != nil && t.Stage.AwaitsCorrection {
+	if p := d.Correction; p.IsHolding(t.Stage) {
 		return Conflictf("correction.holds", "%s正在更正%s，会影响这一步。请等更正有了结果再办理。", p.By.Name, QuoteTitles(p.Titles))
 	}
 	return nil
@@ -302,10 +317,17 @@ func describeCorrection(e Event, p Corrected) string {
 }
 
 func describeCorrectedOpinion(_ Event, p CorrectedOpinion) string {
-	if len(p.WrongFiles) > 0 {
-		return fmt.Sprintf("「%s」有 %d 份附件传错了，以更正时上传的为准，办理结果不变。", p.Title, len(p.WrongFiles))
+	var parts []string
+	if p.Day != nil {
+		parts = append(parts, "的实际办理日期由"+WithoutWeekdays(p.Day.Was.Long())+"更正为"+WithoutWeekdays(p.Day.Is.Long()))
 	}
-	return "「" + p.Title + "」的意见更正如下，办理结果不变。"
+	switch {
+	case len(p.WrongFiles) > 0:
+		parts = append(parts, fmt.Sprintf("有 %d 份附件传错了，以更正时上传的为准", len(p.WrongFiles)))
+	case p.ChangesWords():
+		parts = append(parts, "的意见更正如下")
+	}
+	return "「" + p.Title + "」" + strings.Join(parts, "；这一步") + "，办理结果不变。"
 }
 
 func describeAbandoned(e Event, p Abandoned) string {

@@ -51,6 +51,12 @@ type ForecastBody struct {
 	Name string `json:"name"`
 }
 
+// Effects are what a correction would do to the open tasks and the deadlines of a running case.
+type Effects struct {
+	Removed []string // the ids of the open tasks that would close and not be asked again
+	Moved   []string // the titles of the passed deadlines that would become later, or end unmet
+}
+
 // Assumption is the day on which a step is assumed to be answered. A day before the step begins means at once.
 type Assumption struct {
 	Step string        `json:"step" maxLength:"100"`

@@ -1,6 +1,7 @@
 package procedure
 
 import (
+	"encoding/json"
 	"slices"
 	"time"
 
@@ -29,14 +30,53 @@ func (h *Happened) remark() string {
 	return "。" + text
 }
 
+// CorrectedDay is the correction of the earlier day that an answer has named.
+type CorrectedDay struct {
+	Was  calendar.Date `json:"was"`
+	Is   calendar.Date `json:"is"`
+	Late bool          `json:"late,omitempty"` // on that day the answer was late
+	Only bool          `json:"only,omitempty"` // the text of the opinion stands
+}
+
+// ChangesWords reports whether more than the day is corrected.
+func (o CorrectedOpinion) ChangesWords() bool { return o.Day == nil || !o.Day.Only }
+
+// Redate returns e with the corrected day, if e is the answer or the end of its stage, and otherwise e.
+func (o CorrectedOpinion) Redate(e Event) Event {
+	if o.Day == nil || e.Seq < o.Answer || e.Seq > o.Answer && e.Type != StageLeft {
+		return e
+	}
+	var step struct {
+		Stage    string
+		Happened Happened
+	}
+	if json.Unmarshal(e.Data, &step) == nil && step.Stage == o.Stage && step.Happened.Day == o.Day.Was {
+		e.Data = withMember(e.Data, "happened.day", o.Day.Is.String())
+	}
+	return e
+}
+
+// DecidedAtMeeting returns a copy of the answers of a stage that records a meeting. All but a return may name its day.
+func DecidedAtMeeting(options ...Option) []Option {
+	return Map(options, func(o Option) Option {
+		o.Outside = o.Effect != Back
+		return o
+	})
+}
+
 // AllowsEarlierDay reports whether an answer records something that was done outside the platform, and so may have happened before
 // it is typed. Decisions, opinions, revised applications and notices that exist only here are done by typing them.
 func (p Procedure) AllowsEarlierDay(s Stage, o Option) bool {
 	onPaper := p.Board == Elections // its notices hang on the community's board
+	declared, _ := s.Option(o.Answer)
 	switch {
-	case s.NoEarlierDay, s.Amends != nil, s.System != "", s.Silence != Duty, s.Sign != Single && s.Sign != Any:
+	case s.NoEarlierDay, s.Amends != nil, s.System != "", s.Sign != Single && s.Sign != Any:
 		return false
-	case o.Effect != Forward, o.To != nil, o.Opens != nil, o.Joins, o.Revises, o.Resident != "":
+	case o.To != nil, o.Opens != nil, o.Joins, o.Revises, o.Resident != "":
+		return false
+	case declared.Outside:
+		return true
+	case o.Effect != Forward, s.Silence != Duty:
 		return false
 	case onPaper:
 		return o.Answer == Submit || o.Answer == Publish || o.Requires != ""
@@ -47,10 +87,12 @@ func (p Procedure) AllowsEarlierDay(s Stage, o Option) bool {
 }
 
 // HearsOthers reports whether the stage's period is one in which others may speak. It runs from the day on which they are asked, and
-// neither an earlier day of the previous step nor a correction shortens it.
+// neither an earlier day of the previous step nor a correction shortens it. Work that only moves on when its holder is silent
+// is no such period.
 func (s Stage) HearsOthers() bool {
 	asksResident := slices.ContainsFunc(s.Options, func(o Option) bool { return o.Resident != "" })
-	return s.Silence != Duty || s.Sign == Collect || s.Sign == ByQuorum || asksResident
+	mayObject := s.Silence != Duty && (s.CanConsent() || s.CanReject())
+	return mayObject || s.Sign == Collect || s.Sign == ByQuorum || asksResident
 }
 
 // happenedOf returns the earlier day that the payload of an answer or of the end of its stage names, or nil.

@@ -60,6 +60,23 @@ func (p Procedure) ExcludesApplicant(s Stage, filedAs Role) bool {
 	return s.Judges || !own || s.Screens && filedAs != "" && !filedAs.Includes(s.Seat.Role)
 }
 
+// Corrector is somebody who has corrected fields of a case, and so has written their values.
+type Corrector struct {
+	User   string   `json:"user"`
+	Role   Role     `json:"role"`
+	Fields []string `json:"fields"`
+}
+
+// ExcludesCorrector reports whether a corrector is recused from s, as an applicant would be, because s approves one of his
+// values. He is not if his post enters that value in the course of its own stages.
+func (p Procedure) ExcludesCorrector(s Stage, c Corrector) bool {
+	approves := func(field string) bool {
+		isOwnWork := c.Role == s.Seat.Role && !s.Approves && (p.IsEnteredAt(s.Name, field) || !p.IsEnteredAt("", field))
+		return s.IsReviewOf(field) && !isOwnWork
+	}
+	return s.CanConsent() && p.ExcludesApplicant(s, c.Role) && slices.ContainsFunc(c.Fields, approves)
+}
+
 // Recusal is who is recused from one stage of one case. The zero value excludes nobody.
 type Recusal struct {
 	Applicant *Actor  // nil: the stage does not judge the application

@@ -7,6 +7,8 @@ import (
 	"reflect"
 	"slices"
 	"strconv"
+
+	"gongzhi/calendar"
 )
 
 // Patch is the difference between two JSON objects, such as a form before and after a correction. Absent, false, zero and empty
@@ -160,6 +162,16 @@ type Edit struct {
 
 // Field returns the name of the top-level member that holds the value.
 func (e Edit) Field() string { return e.Path[0] }
+
+// Days returns the dates before and after the edit. A value that is no date gives the zero Date.
+func (e Edit) Days() (was, is calendar.Date) {
+	parse := func(value any) calendar.Date {
+		text, _ := value.(string)
+		day, _ := calendar.ParseDate(text)
+		return day
+	}
+	return parse(e.before), parse(e.after)
+}
 
 // Edits returns the changed values.
 func (p Patch) Edits() []Edit {

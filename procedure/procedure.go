@@ -132,6 +132,10 @@ type FieldRules struct {
 	// UnusedFields are private fields that this version does not store. They hide nothing, so that the hashes of its
 	// cases stay readable.
 	UnusedFields []string `json:"-"`
+	// Amounts are the sums of money that are approved and then paid, in the order in which they are entered.
+	Amounts []string `json:"-"`
+	// Payees are the fields that say to whom, or to which account, they are paid.
+	Payees []string `json:"-"`
 	// Tables keep the fields that are filled in for each unit or period.
 	Tables []Table `json:"-"`
 }

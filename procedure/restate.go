@@ -80,9 +80,13 @@ func restateForms(forms, counts []*Event, correction Event) {
 	}
 }
 
-// restateOpinion gives the answer that e names its corrected opinion, and removes its wrong files. It changes earlier in place.
+// restateOpinion gives the answer that e names its corrected opinion and day, and removes its wrong files. It changes earlier in
+// place.
 func restateOpinion(earlier []Event, e Event) {
 	opinion, _ := e.AsCorrectedOpinion()
+	for i := range earlier {
+		earlier[i] = opinion.Redate(earlier[i])
+	}
 	if i := slices.IndexFunc(earlier, func(o Event) bool { return o.Seq == opinion.Answer }); i >= 0 {
 		earlier[i].Note = e.Note
 		earlier[i].Files = slices.DeleteFunc(slices.Clone(earlier[i].Files), func(id string) bool { return slices.Contains(opinion.WrongFiles, id) })

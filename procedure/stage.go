@@ -193,6 +193,17 @@ type RecusalRule struct {
 // MayBeOptional reports whether the stage is optional, always or during a wait.
 func (s Stage) MayBeOptional() bool { return s.Optional || s.OptionalDuring != "" }
 
+// CanConsent reports whether one of the stage's answers is a consent.
+func (s Stage) CanConsent() bool { return slices.ContainsFunc(s.Options, Option.IsConsent) }
+
+// CanReject reports whether one of the stage's answers turns the application down, and does not only return it.
+func (s Stage) CanReject() bool {
+	return slices.ContainsFunc(s.Options, func(o Option) bool { return o.IsRefusal() && (o.Effect == Stop || o.Answer == Object) })
+}
+
+// CanPay reports whether one of the stage's answers is a payment.
+func (s Stage) CanPay() bool { return slices.ContainsFunc(s.Options, Option.IsPayment) }
+
 // HasReminders reports whether the stage's due day brings reminders and cards. It does not if the stage is optional
 // during a wait and no superior follows it up: that day only says until when the holder may act.
 func (s Stage) HasReminders() bool { return s.OptionalDuring == "" || s.EscalateTo.Role != "" }
@@ -232,17 +243,29 @@ type Option struct {
 	Joins bool `json:"joins,omitempty"`
 	// Pays: money has been paid. The case can no longer be withdrawn, and counts as one of the person's however it ends.
 	Pays bool `json:"pays,omitempty"`
+	// Consents: the answer of a definition means consent, whatever its code. Like Outside and Replaced, it is not stored with
+	// a task: read it from the declared stage.
+	Consents bool `json:"-"`
+	// Outside: the answer records a meeting's decision or work that was done, and so may name an earlier day.
+	Outside bool `json:"-"`
 	// Opens is set if the answer comes with the form of a child case, which is filed in the answering user's name.
 	Opens *Prefill `json:"opens,omitempty"`
 	// Gained: the stage got this answer in a later release, so a task that was open before offers it too.
 	Gained bool `json:"-"`
-	// Replaced: a correction (更正) does the same. The console does not offer the answer, and the API still takes it. It is not
-	// stored with a task: read it from the declared stage.
+	// Replaced: a correction (更正) does the same. The console does not offer the answer, and the API still takes it.
 	Replaced bool `json:"-"`
 }
 
 // IsCallBack reports whether the answer is the resident's rating of the result in a follow-up call (回访).
 func (o Option) IsCallBack() bool { return o.Resident != "" && !o.Applicant }
+
+// IsConsent reports whether the answer agrees to what others have submitted.
+func (o Option) IsConsent() bool {
+	return (o.Consents || o.Answer == Agree || o.Answer == AgreeIf) && !o.IsRefusal()
+}
+
+// IsPayment reports whether the answer says that money has been paid, even if it does not seal the case as Pays does.
+func (o Option) IsPayment() bool { return o.Pays || o.Answer == Paid }
 
 // TakesForm reports whether the user sends the case's form with this answer, provided that the stage edits the form.
 func (o Option) TakesForm() bool { return o.Effect == Forward && !o.SkipsForm }

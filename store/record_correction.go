@@ -116,7 +116,7 @@ func authorOfForm(tx *gorm.DB, e procedure.Event) (procedure.Actor, error) {
 }
 
 func foldCorrectionProposed(f *fold, e procedure.Event, p procedure.Proposal) error {
-	f.c.Correction = &procedure.PendingCorrection{Seq: e.Seq, By: e.Actor, Titles: p.Titles, Holds: p.Holds, Task: p.Task}
+	f.c.Correction = &procedure.PendingCorrection{Seq: e.Seq, By: e.Actor, Titles: p.Titles, Holds: p.Holds, Monetary: p.Monetary, Task: p.Task}
 	if p.Happened != nil {
 		f.c.Correction.HappenedOn = p.Happened.Day
 	}
@@ -132,8 +132,14 @@ func foldCaseCorrected(f *fold, e procedure.Event, p procedure.Corrected) error 
 	if len(e.Fields) == 0 {
 		return db.Invalid(CodeEvent, "记录第 %d 项（%s）没有更正后的内容", e.Seq, e.Type)
 	}
-	if p.Proposal != 0 { // any other has overtaken the pending one
-		f.c.Correction = nil
+	by := e.Actor
+	if pending := f.c.Correction; p.Proposal != 0 && pending != nil { // any other has overtaken the pending one
+		by, f.c.Correction = pending.By, nil
+	}
+	for _, user := range []string{by.User, by.For} {
+		if user != "" && len(p.Fields) > 0 && f.c.State.Open() {
+			f.c.Correctors = append(slices.Clip(f.c.Correctors), procedure.Corrector{User: user, Role: by.Role, Fields: p.Fields})
+		}
 	}
 	if !f.c.State.Open() {
 		f.c.ResultNote = "办结以后有过更正：" + cmp.Or(p.Erratum, "结果是办结时的记录，其中的内容以更正后的为准") + "。"
@@ -150,7 +156,29 @@ func foldOpinionCorrected(f *fold, e procedure.Event, p procedure.CorrectedOpini
 		return errUnknownReference(e, "待办", p.Task)
 	}
 	t.Opinion = e.Note
-	return nil
+	if p.Day == nil {
+		return nil
+	}
+	return f.correctDay(t, *p.Day)
+}
+
+// correctDay gives an answered task its corrected day, and the next tasks that day as the one of their previous step.
+func (f *fold) correctDay(t *taskDoc, day procedure.CorrectedDay) error {
+	t.HappenedOn, t.Late = day.Is, day.Late
+	switch {
+	case t.Late:
+		t.Worst = red
+	case t.Worst == red:
+		t.Worst = ""
+	}
+	f.putTaskSpell(t)
+	tasks, err := f.tasks.currentItems()
+	for _, next := range tasks {
+		if next.value.Reached == day.Was && next.value.Seq > t.Seq {
+			next.markDirty().Reached = day.Is
+		}
+	}
+	return err
 }
 
 // markCorrected notes in the notice that n corrects, if any, that n does.

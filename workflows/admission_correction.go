@@ -21,7 +21,9 @@ func (c admissionCase) followCorrection(k caserun.Case, made procedure.Correctio
 	changes := func(fields ...string) bool {
 		return slices.ContainsFunc(fields, func(field string) bool { return slices.Contains(made.Fields, field) })
 	}
-	isDecision := func(o procedure.CorrectedOpinion) bool { return o.Stage == admission.Decision.Name } // the list has its conditions
+	isDecision := func(o procedure.CorrectedOpinion) bool { // the list has its conditions
+		return o.Stage == admission.Decision.Name && o.ChangesWords()
+	}
 	changesItem := changes(admission.ListedFields...) || slices.ContainsFunc(made.Opinions, isDecision)
 	if c.run.listed && changesItem {
 		side.correctListedItem()

@@ -78,7 +78,7 @@ func askingAgain(stages ...string) *procedure.Rework { return &procedure.Rework{
 // correctionScripts returns a script for each way of going back, for corrections that wait, and for earlier days.
 func correctionScripts(set scriptSet) []script {
 	return slices.Concat(sectionScripts(set), askedAgainScripts(set), followedScripts(set),
-		pendingScripts(set), rewindScripts(set), earlierDayScripts(set),
+		pendingScripts(set), timeScripts(set), rewindScripts(set), earlierDayScripts(set),
 		reopenedScripts(set, "election"), reopenedScripts(set, "election-v2"),
 		repairScripts(set, "election"), repairScripts(set, "election-v2"))
 }
@@ -231,6 +231,48 @@ func pendingScripts(set scriptSet) []script {
 			says("2026-08-17 10:00", "counsel", procedure.Agree, streetCounsel),
 			review,
 			terminates("2026-08-18 10:00")),
+	}
+}
+
+// timeScripts have corrections that meet deadlines: a confirmation that is due with the task that it holds, a proposal
+// that is withdrawn after its proposer's own deadline, a late payment whose day is corrected, a corrected earlier day, and
+// a period of work that becomes shorter.
+func timeScripts(set scriptSet) []script {
+	office, s := street("XW-01"), set.get("small-purchase-v2")
+	holding := slip{by: office, before: s.filing.Facts, right: map[string]any{"title": "更正以后"}, rework: askingAgain("approval"),
+		confirmer: streetHead}
+	accepted := slip{by: office, before: s.filing.Facts, right: map[string]any{"accepted_on": "2026-09-02"}}
+	bought := set.get("purchase-v2")
+	redated := slip{by: purchaseOffice, before: bought.filing.Facts}.corrected("2026-08-25 10:00").withCommands(func(cmd *procedure.Command) {
+		day := procedure.CorrectedDay{Was: date("2026-08-13"), Is: date("2026-08-24"), Only: true}
+		cmd.Correction.Opinions = []procedure.CorrectedOpinion{{Stage: "funding", Title: "预算和实施计划", Day: &day}}
+	})
+	report := set.get("flow-report")
+	var urgent map[string]any
+	if err := json.Unmarshal(reportFiling("井盖缺失等安全隐患", "紧急").Facts, &urgent); err != nil {
+		panic(err)
+	}
+	topic := slip{by: hotline, before: report.filing.Facts, right: urgent}.corrected("2026-11-20 20:00").
+		withCommands(func(cmd *procedure.Command) { cmd.Correction.Fields = []string{"topic"} })
+	return []script{
+		report.branch("flow-report-urgent-after-all", "2026-11-21", procedure.Terminated,
+			topic,
+			passes("2026-11-20 22:00"),
+			terminates("2026-11-20 22:30")),
+		s.branch("small-purchase-v2-held", "2026-09-08", procedure.Terminated,
+			holding.corrected("2026-09-08 09:00"),
+			passes("2026-10-20 01:00"),
+			does("2026-10-20 10:00", "", procedure.Command{Action: procedure.ActDropCorrection, Actor: office}),
+			holding.corrected("2026-10-20 11:00"),
+			terminates("2026-10-20 14:00")),
+		s.branch("small-purchase-v2-stays-late", s.scenes[2].at, procedure.Terminated,
+			passes("2026-11-20 01:00"),
+			accepted.corrected("2026-11-20 10:00"),
+			terminates("2026-11-20 11:00")),
+		bought.branch("purchase-v2-day-corrected", "2026-08-13", procedure.Terminated,
+			says("2026-08-25 09:00", "funding", procedure.Accept, purchaseOffice).happenedOn("2026-08-13"),
+			redated,
+			terminates("2026-08-25 11:00")),
 	}
 }
 

@@ -315,7 +315,7 @@ func (c purchaseCase) askToInvite(moot func() bool) procedure.Answer {
 		}
 	}
 	c.awaitUnlessOverruled("start", fmt.Sprintf("采购公告的等待期（%d月%d日起可以发布）", first.Month, first.Day), first.Start(), basis, moot)
-	return c.decideUnless(moot, purchase.Invitation, caserun.DueOn(c.LaterOfTodayAnd(first)), caserun.AnsweredBy(&c.publisher))
+	return c.decideUnless(moot, purchase.Invitation, c.DueSoon(first), caserun.AnsweredBy(&c.publisher))
 }
 
 // publishIntent publishes the intention of a purchase that has passed its reviews. With IntentByTask the buyer does so by a task,

@@ -142,7 +142,7 @@ func (s *Service) addEarlierDay(ctx context.Context, m Loaded, t record.Task, b 
 	}
 	by := a.Command.Actor
 	search := assessment{Service: s, casePast: casePast{Loaded: m}, impact: impact{by: by}}
-	superior, err := search.findAbove(ctx, procedure.Holder{Unit: by.Unit, Role: by.Role}, t.Stage)
+	superior, err := search.findSuperior(ctx, t.Stage)
 	why := "「" + t.Title + "」登记时已过期限，办理人说明是" + procedure.WithoutWeekdays(m.happened.Day.Long()) + "办的"
 	a.Command.Confirmer = &procedure.Confirmer{Holder: superior, Why: why}
 	if no := m.snapshot.May(a.Command); no != nil { // a case has one confirmation at a time
@@ -191,8 +191,14 @@ func withProposedDay(r CorrectionRecord, proposal procedure.Event) CorrectionRec
 	if json.Unmarshal(proposal.Data, &p) != nil || p.Happened == nil {
 		return r
 	}
-	formatDay := func(d calendar.Date) string { return procedure.WithoutWeekdays(d.Long()) }
-	day := procedure.ChangedValue{Title: "办理日期", Was: formatDay(calendar.DateOf(proposal.At)), Now: formatDay(p.Happened.Day)}
+	day := describeDay("", "办理日期", calendar.DateOf(proposal.At), p.Happened.Day)
 	r.Reason, r.Changes = p.Happened.Reason, slices.Insert(r.Changes, 0, day)
 	return r
+}
+
+// describeDay returns the change of the day of a step.
+func describeDay(field, title string, was, is calendar.Date) procedure.ChangedValue {
+	return procedure.ChangedValue{
+		Field: field, Title: title, Was: procedure.WithoutWeekdays(was.Long()), Now: procedure.WithoutWeekdays(is.Long()),
+	}
 }

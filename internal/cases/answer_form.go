@@ -39,7 +39,15 @@ func (s *Service) CheckTaskForm(ctx context.Context, task string, form json.RawM
 		return nil, err
 	}
 	c, err := s.checkFormOfTask(ctx, m, t, form)
-	return &c.check, err
+	if err != nil {
+		return nil, err
+	}
+	if stage, _ := m.proc.Stage(t.Stage); slices.ContainsFunc(stage.Asks, func(f string) bool { return slices.Contains(m.proc.Amounts, f) }) {
+		payment, err := s.describePayment(ctx, m, t.Stage, c.form) // the payer enters the amount himself
+		c.check.Findings = append(c.check.Findings, payment...)
+		return &c.check, err
+	}
+	return &c.check, nil
 }
 
 var errUnexpectedForm = procedure.Invalidf("form.unexpected", "只有申请单位在补正时才能更改申请表。")

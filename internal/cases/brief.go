@@ -79,7 +79,11 @@ func (s *Service) loadBrief(ctx context.Context, m Loaded, filing FilingView, st
 			return b, err
 		}
 	}
-	b.Fields = intake.Shows[stage]
+	payment, err := s.describePayment(ctx, m, stage, filing.Form)
+	if err != nil {
+		return b, err
+	}
+	b.Fields, b.Findings = intake.Shows[stage], append(b.Findings, payment...)
 	if complete := s.extension(m.proc).Brief; complete != nil {
 		err = complete(ctx, m.Case, stage, &b)
 	}

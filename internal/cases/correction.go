@@ -197,6 +197,9 @@ func (s *Service) reassess(ctx context.Context, past casePast, proposal procedur
 	for _, o := range correctedFieldsOf(proposal).Opinions {
 		if slices.ContainsFunc(answers, func(e entry) bool { return e.Seq == o.Answer }) { // it may have been taken back since
 			opinions = append(opinions, RightOpinion{Task: o.Task, Text: proposed.Opinions[o.Answer], WrongFiles: o.WrongFiles})
+			if o.Day != nil {
+				opinions[len(opinions)-1].Day = o.Day.Is.String()
+			}
 		}
 	}
 	// The stored form is the one that the proposer saw. The restated one has the corrections that were made meanwhile.
@@ -207,6 +210,10 @@ func (s *Service) reassess(ctx context.Context, past casePast, proposal procedur
 	}
 	if len(slips) == 0 {
 		return impact{}, procedure.Conflictf("correction.outdated", "这些内容后来已经改过，不必再更正。请选择「不予更正」。")
+	}
+	past.proposal = proposal.Seq
+	if first := proposed.Correction; first != nil && !first.ByEffects {
+		past.formerConfirmers = first.Confirmers
 	}
 	return s.assess(ctx, past, slips, wanted, by)
 }
@@ -243,7 +250,16 @@ func (s *Service) WithdrawCorrection(ctx context.Context, call idempotency.Call,
 func (m Loaded) withdrawalOfCorrection() (procedure.Command, *procedure.Error) {
 	m = m.withSnapshot()
 	c := procedure.Command{Case: m.Case.Number, Action: procedure.ActDropCorrection, Actor: m.who.Actor()}
-	c.Actor = m.chooseActor(c)
+	if p := m.Case.Correction; p != nil {
+		post := procedure.Holder{Unit: p.By.Unit, Role: p.By.Role}
+		if p.By.Role == procedure.Member || p.By.Role == "" { // it is no post of its own
+			post.User = cmp.Or(p.By.For, p.By.User)
+		}
+		var holds bool
+		if c.Actor, holds = m.who.ActorFor(post, m.Case.Kind); !holds {
+			return c, p.NotYours()
+		}
+	}
 	return c, m.snapshot.May(c)
 }
 

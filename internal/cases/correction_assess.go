@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"gongzhi/calendar"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
@@ -65,7 +66,7 @@ type failure struct {
 func (s *Service) assess(ctx context.Context, past casePast, slips []slip, wanted json.RawMessage, by procedure.Actor) (impact, error) {
 	a := assessment{Service: s, casePast: past, slips: slips}
 	rules := past.intake.Corrections
-	a.by, a.wanted, a.Base = by, wanted, past.Case.Seq
+	a.by, a.wanted, a.Base, a.ByEffects = by, wanted, past.Case.Seq, true
 	a.progress.Corrected = rules.SpreadNames(past.form, wanted)
 	a.patch = procedure.NewPatch(past.form, a.progress.Corrected)
 	a.noticeTexts = map[string]procedure.NoticeRecord{}
@@ -122,9 +123,13 @@ func (s *Service) assess(ctx context.Context, past casePast, slips []slip, wante
 		return impact{}, err
 	}
 	a.Entries = append(a.affectedEntries(), a.Entries...)
-	a.Confirmers, err = a.findConfirmers(ctx, consequences)
+	a.Monetary = slices.ContainsFunc(slices.Concat(a.proc.Amounts, a.proc.Payees), a.changes)
+	err = a.chooseConfirmers(ctx, consequences)
 	return a.impact, err
 }
+
+// changes reports whether the correction changes a field.
+func (i impact) changes(field string) bool { return slices.Contains(i.Fields, field) }
 
 // findConsequences returns the procedure's consequences that apply to the corrected fields, and to the facts that change.
 func (a *assessment) findConsequences(ctx context.Context, facts []string) (all []procedure.Consequence, err error) {
@@ -143,6 +148,9 @@ func (a *assessment) walkRecord(ctx context.Context) error {
 		var err error
 		corrected := e
 		corrected.Note = cmp.Or(a.opinions[e.Seq], e.Note)
+		for _, opinion := range a.Opinions {
+			corrected = opinion.Redate(corrected)
+		}
 		switch {
 		case e.Type == procedure.CaseCorrected, e.Type == procedure.OpinionCorrected: // the earlier events are restated
 			continue
@@ -164,7 +172,8 @@ func (a *assessment) walkRecord(ctx context.Context) error {
 }
 
 // assessEntry moves both variants to the entry e, and checks it with the corrected values. It refuses if e is the entry of a slip
-// and has become invalid. A rule that the values meet either on the day of the entry or today refuses nothing.
+// and has become invalid. A rule that the values meet either on the day of the entry or today refuses nothing, unless they meet it
+// only because a corrected day has come meanwhile.
 func (a *assessment) assessEntry(ctx context.Context, e entry) error {
 	form := e.Fields
 	if e.Seq >= a.Since {
@@ -187,12 +196,25 @@ func (a *assessment) assessEntry(ctx context.Context, e entry) error {
 			return err
 		}
 		if !slices.ContainsFunc(isToday.check.Findings, IsBlocking) {
-			was, is, found = wasToday, isToday, nil
+			was, is, found = wasToday, isToday, a.findDaysAfterEntry(e)
 		}
 	}
 	a.is.form = a.withDerivedChanges(was, is)
 	a.persons = record.AppendOnce(a.persons, is.check.Persons...)
 	return a.noteFindings(found)
+}
+
+// findDaysAfterEntry returns a blocking finding for each past day that the correction moves beyond the day on which e recorded it.
+func (a *assessment) findDaysAfterEntry(e entry) (found procedure.Findings) {
+	typed := calendar.DateOf(a.stored[e.Seq-1].At)
+	for _, edit := range procedure.NewPatch(a.was.form, a.is.form).Edits() {
+		was, is := edit.Days()
+		if !was.IsZero() && is.After(calendar.Later(was, typed)) && !is.After(a.progress.Today) {
+			found.Block("correction.after_entry", edit.Field(), "「%s」在%s就已经登记，不能改到这一天以后：登记的是当时已经发生的事",
+				a.fieldTitle(edit.Field()), procedure.WithoutWeekdays(typed.Long()))
+		}
+	}
+	return found
 }
 
 // advance moves the variant to an entry that brings form.
@@ -423,7 +445,7 @@ func (a *assessment) affectedEntries() (rows []procedure.Registered) {
 		}
 		fields := slices.Concat(procedure.Map(row.Columns, func(c procedure.Column) string { return c.Field }),
 			procedure.Map(row.Sources, func(s procedure.Source) string { return s.Table }), []string{row.KeyField})
-		if slices.ContainsFunc(fields, func(field string) bool { return slices.Contains(a.Fields, field) }) {
+		if slices.ContainsFunc(fields, a.changes) {
 			rows = append(rows, row)
 		}
 	}

@@ -1,20 +1,110 @@
 package cases
 
 import (
+	"cmp"
 	"context"
 	"slices"
+	"time"
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
 
-// findConfirmers returns who must confirm the correction: those who have reviewed the wrong values and are not asked again anyway,
-// and the posts that the procedure names. If there are none but somebody has relied on the values, it is the superior.
-func (a *assessment) findConfirmers(ctx context.Context, consequences []procedure.Consequence) ([]procedure.Confirmer, error) {
-	wanted, err := a.findReviewers(ctx)
+// chooseConfirmers sets who must confirm the correction, and adds the copies for those whom it affects and who need not. It is the
+// table in docs/corrections.md: its rows add up, and the last applies only if no other does.
+func (a *assessment) chooseConfirmers(ctx context.Context, consequences []procedure.Consequence) error {
+	effects, isKnown := a.findEffects(ctx)
+	approvals, err := a.findApprovals()
 	if err != nil {
-		return nil, err
+		return err
 	}
+	approvers, err := a.findApprovers(ctx, approvals)
+	if err != nil {
+		return err
+	}
+	losers, err := a.findLosers(ctx, effects.Removed)
+	if err != nil {
+		return err
+	}
+	named, err := a.findNamed(ctx, consequences)
+	if err != nil {
+		return err
+	}
+	wanted := slices.Concat(approvers, losers, named)
+	why := a.whySuperiorMustConfirm(effects.Moved, isKnown)
+	if len(wanted) == 0 {
+		why = cmp.Or(why, a.whySuperiorConfirms())
+	}
+	if why != "" {
+		superior, err := a.findSuperior(ctx, a.slips[0].entry.task.Stage)
+		if err != nil {
+			return err
+		}
+		wanted = append(wanted, procedure.Confirmer{Holder: superior, Why: why})
+	}
+	if a.formerConfirmers != nil { // only those who have answered since the proposal are added
+		hasNotActed := func(c procedure.Confirmer) bool { return a.lastAnswerOf(c.Holder) < a.proposal }
+		wanted = slices.Concat(a.formerConfirmers, slices.DeleteFunc(wanted, hasNotActed))
+	}
+	if a.Confirmers, err = a.seatConfirmers(ctx, wanted); err != nil {
+		return err
+	}
+	a.copyToAffected(approvals)
+	return nil
+}
+
+// simulationBudget is how long an assessment waits for the simulation of its case.
+const simulationBudget = 10 * time.Second
+
+// findEffects simulates the correction, if the case goes back or has a deadline that has passed. isKnown is false if that fails.
+func (a *assessment) findEffects(ctx context.Context) (effects procedure.Effects, isKnown bool) {
+	if !a.Case.State.Open() {
+		return effects, true
+	}
+	deadlines, err := a.Reader.CaseDeadlines(ctx, a.Case.Number)
+	hasPassed := func(d record.Deadline) bool {
+		return d.Stopped == nil && !d.Deadline.Open && !d.Deadline.Due.After(a.now)
+	}
+	isRedated := func(s slip) bool { return s.day != nil || !s.isOpinion() }
+	if err == nil && a.Rework == nil && !(slices.ContainsFunc(deadlines, hasPassed) && slices.ContainsFunc(a.weightySlips(), isRedated)) {
+		return effects, true
+	}
+	var commands []procedure.Command
+	if p := a.Case.Correction; p != nil {
+		commands = append(commands, procedure.Command{ID: "withdrawal", Action: procedure.ActDropCorrection, Actor: p.By})
+	}
+	made := a.Correction
+	commands = append(commands, procedure.Command{
+		ID: "correction", Action: procedure.ActCorrect, Actor: a.by, Correction: &made, Amended: &a.amended,
+	})
+	ctx, cancel := context.WithTimeout(ctx, simulationBudget)
+	defer cancel()
+	if effects, err = a.Simulator.Effects(ctx, a.progress.Pinned, a.impact.form, commands); err != nil {
+		a.Logger.WarnContext(ctx, "the effects of a correction are unknown", "case", a.Case.Number, "error", err)
+	}
+	return effects, err == nil
+}
+
+// findLosers returns the other posts whose open tasks the correction removes. Tasks for which nobody waits do not count.
+func (a *assessment) findLosers(ctx context.Context, removed []string) (losers []procedure.Confirmer, err error) {
+	for _, id := range removed {
+		t := a.findTask(id)
+		stage, _ := a.proc.Stage(t.Stage)
+		post := t.Post()
+		if t.ID == "" || t.Added != "" || stage.MayBeOptional() || post.Role == procedure.Service || post.IsMissing() || post.IsHeldBy(a.by) {
+			continue
+		}
+		loser, err := a.keepPrivate(ctx, procedure.Confirmer{Holder: post, Why: "更正以后，正在办的「" + t.Title + "」不再办理"}, t)
+		if err != nil {
+			return nil, err
+		}
+		losers = append(losers, loser)
+	}
+	return losers, nil
+}
+
+// findNamed returns the posts that the procedure names as confirmers.
+func (a *assessment) findNamed(ctx context.Context, consequences []procedure.Consequence) (named []procedure.Confirmer, err error) {
 	for _, c := range consequences {
 		if c.Confirmer.Role == "" {
 			continue
@@ -26,22 +116,25 @@ func (a *assessment) findConfirmers(ctx context.Context, consequences []procedur
 			return nil, err
 		}
 		holders = append(holders, procedure.NoPost(a.Case.District, c.Confirmer.Role))
-		wanted = append(wanted, procedure.Confirmer{Holder: holders[0], Why: c.Why})
+		named = append(named, procedure.Confirmer{Holder: holders[0], Why: c.Why})
 	}
-	if why := a.whySuperiorConfirms(); len(wanted) == 0 && why != "" {
-		superior, err := a.findAbove(ctx, procedure.Holder{Unit: a.by.Unit, Role: a.by.Role}, a.slips[0].entry.task.Stage)
-		return []procedure.Confirmer{{Holder: superior, Why: why}}, err
+	return named, nil
+}
+
+// whySuperiorMustConfirm returns why the superior confirms whoever else does, or "". moved are the passed deadlines that move, and
+// isKnown says whether they could be found.
+func (a *assessment) whySuperiorMustConfirm(moved []string, isKnown bool) string {
+	switch {
+	case !a.Case.State.Open():
+		return "办件已经结束"
+	case len(moved) > 0:
+		return procedure.QuoteTitles(record.AppendOnce(nil, moved...)) + "已经超期，更正以后期限重新计算"
+	case slices.ContainsFunc(a.slips, a.decidesLateness):
+		return "改动的办理日期关系到这一步是否按时"
+	case !isKnown:
+		return "更正可能改变正在办的待办或者已经过去的期限"
 	}
-	var confirmers []procedure.Confirmer
-	for _, c := range wanted {
-		if c.Holder, err = a.findAvailable(ctx, c.Holder); err != nil {
-			return nil, err
-		}
-		if !slices.ContainsFunc(confirmers, func(o procedure.Confirmer) bool { return o.Holder.IsSame(c.Holder) }) {
-			confirmers = append(confirmers, c)
-		}
-	}
-	return confirmers, nil
+	return ""
 }
 
 // weightySlips returns the slips that are not in clerical fields.
@@ -49,62 +142,7 @@ func (a *assessment) weightySlips() []slip {
 	return slices.DeleteFunc(slices.Clone(a.slips), func(s slip) bool { return slices.Contains(a.intake.Corrections.Clerical, s.field) })
 }
 
-// tasksAnsweredAfter returns the tasks that other posts than the corrector's have decided since an entry.
-func (a *assessment) tasksAnsweredAfter(e entry) (tasks []record.Task) {
-	for _, answer := range a.progress.Answers {
-		t := a.findTask(answer.Task)
-		own := t.Post().IsHeldBy(a.by) || t.Holder.Role == procedure.Service
-		ofOtherUnit := t.Set.Unit != "" && e.task.Set.Unit != "" && t.Set.Unit != e.task.Set.Unit
-		if answer.Seq > e.Seq && !ofOtherUnit && t.State == record.TaskDone && t.Added == "" && !own {
-			tasks = append(tasks, t)
-		}
-	}
-	return tasks
-}
-
-// findReviewers returns the posts that have approved a wrong value, without those whose stage is asked again. A confirmer reads all
-// that changes, so a reviewer from whom some of that is hidden is replaced by the post above.
-func (a *assessment) findReviewers(ctx context.Context) (reviewers []procedure.Confirmer, err error) {
-	for _, slip := range a.weightySlips() {
-		for _, t := range a.sinceDecision(a.tasksAnsweredAfter(slip.entry), slip.field) {
-			stage, _ := a.proc.Stage(t.Stage)
-			option, _ := stage.Option(t.Answer)
-			if !stage.IsReviewOf(slip.field) || option.IsRefusal() || a.Rework != nil && slices.Contains(a.Rework.Stages, t.Stage) {
-				continue
-			}
-			hidden, err := a.proc.Hidden([]string{t.Stage})
-			if err != nil {
-				return nil, err
-			}
-			reviewer := procedure.Confirmer{Holder: t.Post(), Why: "在「" + t.Title + "」时审核过这些内容"}
-			if slices.Contains(a.section, t.Stage) {
-				reviewer.Review = t.Stage
-			}
-			if slices.Contains(hidden, slip.field) {
-				continue
-			}
-			if reviewer, err = a.keepPrivate(ctx, reviewer, t); err != nil {
-				return nil, err
-			}
-			reviewers = append(reviewers, reviewer)
-		}
-	}
-	return reviewers, nil
-}
-
-// sinceDecision returns the answered tasks from the last one on that has decided on a field. It supersedes the reviews that prepared it.
-func (a *assessment) sinceDecision(tasks []record.Task, field string) []record.Task {
-	for i, t := range slices.Backward(tasks) {
-		stage, _ := a.proc.Stage(t.Stage)
-		option, _ := stage.Option(t.Answer)
-		if stage.Decides && stage.IsReviewOf(field) && !option.IsRefusal() {
-			return tasks[i:]
-		}
-	}
-	return tasks
-}
-
-// keepPrivate returns the reviewer who has answered t, or the post above it if the correction changes a field that it may not read.
+// keepPrivate returns the confirmer whose task t is, or the post above it if the correction changes a field that it may not read.
 func (a *assessment) keepPrivate(ctx context.Context, reviewer procedure.Confirmer, t record.Task) (procedure.Confirmer, error) {
 	var stages []string
 	for _, held := range a.Loaded.Tasks {
@@ -113,19 +151,17 @@ func (a *assessment) keepPrivate(ctx context.Context, reviewer procedure.Confirm
 		}
 	}
 	hidden, err := a.proc.Hidden(stages)
-	if err != nil || !slices.ContainsFunc(a.Fields, func(field string) bool { return slices.Contains(hidden, field) }) {
+	if err != nil || !slices.ContainsFunc(hidden, a.changes) {
 		return reviewer, err
 	}
 	above, err := a.findAbove(ctx, reviewer.Holder, t.Stage)
 	return procedure.Confirmer{Holder: above, Why: "更正涉及保密栏目，办理「" + t.Title + "」的岗位不能查看，由上级确认"}, err
 }
 
-// whySuperiorConfirms returns why the correction needs a second person even without reviewers, or "".
+// whySuperiorConfirms returns why the correction needs a second person although no other row applies, or "".
 func (a *assessment) whySuperiorConfirms() string {
 	slips := a.weightySlips()
 	switch {
-	case !a.Case.State.Open():
-		return "办件已经结束"
 	case a.risk != "":
 		return a.risk
 	case a.Rework != nil && (len(a.Rework.Stages) > 0 || a.hasMovedOn()):
@@ -136,11 +172,13 @@ func (a *assessment) whySuperiorConfirms() string {
 		return "改动了已经出具的文书"
 	case slices.ContainsFunc(slips, slip.replacesRequiredFile):
 		return "换掉了办理时必须上传的文件"
+	case slices.ContainsFunc(slips, a.changesApprovedPayee):
+		return "本件已经批准，改动的内容关系到付款"
 	case slices.ContainsFunc(slips, a.isToldToResident):
 		return "改动了已经告知居民的意见"
 	case slices.ContainsFunc(slips, func(s slip) bool { return !s.entry.Actor.IsStaff() }):
 		return "改动的不是本岗位自己填写的内容"
-	case slices.ContainsFunc(slips, func(s slip) bool { return slices.ContainsFunc(a.tasksAnsweredAfter(s.entry), a.reliesOnForm) }):
+	case slices.ContainsFunc(slips, func(s slip) bool { return slices.ContainsFunc(a.tasksAnsweredAfter(s.entry), a.isRelianceOfOthers) }):
 		return "别的岗位已经按原来的内容办理过"
 	}
 	return ""
@@ -160,71 +198,21 @@ func (s slip) replacesRequiredFile() bool {
 	return option.Attachment && len(s.wrongFiles) > 0
 }
 
+// changesApprovedPayee reports whether s replaces a payee or an account in a case that somebody has approved.
+func (a *assessment) changesApprovedPayee(s slip) bool {
+	wasEntered := slices.Contains(procedure.NewPatch(nil, a.casePast.form).Members(), s.field)
+	return slices.Contains(a.proc.Payees, s.field) && wasEntered && slices.ContainsFunc(a.Loaded.Tasks, a.isConsent)
+}
+
 // isToldToResident reports whether s is in an opinion that a resident reads.
 func (a *assessment) isToldToResident(s slip) bool {
 	option, _ := procedure.Stage{Options: s.entry.task.Options}.Option(s.entry.task.Answer)
-	return s.isOpinion() && option.Told
+	return s.isOpinion() && option.Told && (s.day == nil || !s.day.Only)
 }
 
-// nameConfirmers returns the confirmers, each with the people in its post who can confirm.
-func (a *assessment) nameConfirmers(ctx context.Context) ([]procedure.Confirmer, error) {
-	seating, named := a.seatingOfConfirmers(), []procedure.Confirmer{}
-	for _, c := range a.Confirmers {
-		people, err := a.People.Incumbents(ctx, c.Holder, seating.Day)
-		if err != nil {
-			return nil, err
-		}
-		for _, p := range people {
-			if seating.Recusal.Reason(p, c.Holder.Unit) == "" {
-				c.People = append(c.People, p.Name)
-			}
-		}
-		named = append(named, c)
-	}
-	return named, nil
-}
-
-// reliesOnForm reports whether the answer to t may rest on the form. An opinion does not, if its stage declares that it reviews nothing.
-func (a *assessment) reliesOnForm(t record.Task) bool {
+// isRelianceOfOthers reports whether t is the task of another post whose answer may rest on the form. An opinion does not, if its
+// stage declares that it reviews nothing.
+func (a *assessment) isRelianceOfOthers(t record.Task) bool {
 	stage, _ := a.proc.Stage(t.Stage)
-	return stage.Sign != procedure.Collect || stage.Reviews == nil || len(stage.Reviews) > 0
+	return !t.Post().IsHeldBy(a.by) && (stage.Sign != procedure.Collect || stage.Reviews == nil || len(stage.Reviews) > 0)
 }
-
-// seatingOfConfirmers returns the rules for choosing confirmers, among whom the corrector is not.
-func (a *assessment) seatingOfConfirmers() procedure.Seating {
-	seating := a.newSeating(a.Loaded, procedure.ConfirmationStage, a.People)
-	seating.Recusal.Parties = append(seating.Recusal.Parties, proposersAsParties(a.by)...)
-	seating.Above = procedure.Seat{}
-	return seating
-}
-
-// findAvailable returns post if somebody in it can confirm, and otherwise the nearest post above it.
-func (a *assessment) findAvailable(ctx context.Context, post procedure.Holder) (procedure.Holder, error) {
-	if post.IsMissing() {
-		return post, nil
-	}
-	vacant, recused, err := a.seatingOfConfirmers().Check(ctx, post, post.Unit)
-	if err != nil || !vacant && recused == "" {
-		return post, err
-	}
-	return a.findAbove(ctx, post, "")
-}
-
-// findAbove returns the nearest post above post in which somebody can confirm. In its own unit that is the head, and elsewhere the
-// superior of the stage, if that is not empty. Without any it returns a placeholder, whose task raises an incident.
-func (a *assessment) findAbove(ctx context.Context, post procedure.Holder, stage string) (procedure.Holder, error) {
-	seating := a.seatingOfConfirmers()
-	at, _ := a.proc.Stage(stage)
-	seating.Above = at.EscalateTo
-	if head, has := heads[post.Role.Level()]; has && post.Role != head {
-		seating.Above = procedure.Seat{Role: head, Where: procedure.AtTarget}
-	}
-	above, err := seating.FindSubstitute(ctx, post, nil)
-	if above == nil {
-		return procedure.NoPost(a.Case.District, procedure.GovernmentOffice), err
-	}
-	return *above, err
-}
-
-// heads are the posts that lead the units of a level, where the staff has a superior in its own unit.
-var heads = map[procedure.Level]procedure.Role{procedure.Street: procedure.StreetHead, procedure.Department: procedure.DepartmentHead}

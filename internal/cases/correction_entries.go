@@ -27,6 +27,10 @@ type casePast struct {
 	erased   []string // the private fields, once their retention period is over
 
 	substitutes map[string]procedure.Holder // see findSubstitutes
+
+	// Of a pending correction that is assessed again:
+	proposal         int64                 // the event that proposed it
+	formerConfirmers []procedure.Confirmer // whom an earlier release has asked; nil: this one has chosen them
 }
 
 // entry is the filing, or an answer that brought a form.
@@ -114,6 +118,7 @@ type slip struct {
 	entry      entry
 	opinion    string // the right one
 	wrongFiles []string
+	day        *procedure.CorrectedDay
 	lastChance entry // of an empty field: the last entry of the same post that has left it out
 }
 

@@ -1,6 +1,7 @@
 package cases
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -10,7 +11,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// The opinion and the files of an answer are corrected like a field that this answer has entered. The answer itself stands.
+// The opinion, the files and the earlier day of an answer are corrected like a field that this answer has entered. The answer itself stands.
 
 // CorrectableOpinion is an opinion that the session's post has written, and may correct.
 type CorrectableOpinion struct {
@@ -19,6 +20,7 @@ type CorrectableOpinion struct {
 	Title string              `json:"title"`
 	Text  string              `json:"text" doc:"in force"`
 	Files []record.Attachment `json:"files,omitempty" doc:"attached to the answer, and not marked as wrong"`
+	Day   *CorrectableDay     `json:"day,omitempty" doc:"absent: the answer has named no earlier day"`
 }
 
 // RightOpinion is the text that the opinion of a task's answer should have had.
@@ -26,16 +28,18 @@ type RightOpinion struct {
 	Task       string   `json:"task" maxLength:"100"`
 	Text       string   `json:"text" maxLength:"20000" text:"lines"`
 	WrongFiles []string `json:"wrong_files,omitempty" maxItems:"50" doc:"its attachments that were uploaded by mistake; the right ones go into files"`
+	Day        string   `json:"day,omitempty" maxLength:"10" doc:"the right earlier day of the answer; with it, an empty text leaves the opinion as it is"`
 }
 
-// answersWithOpinions returns the standing answers with which staff have written an opinion or sent files, oldest first.
+// answersWithOpinions returns the standing answers with which staff have written an opinion, sent files or named an earlier day,
+// oldest first.
 func (p casePast) answersWithOpinions() (answers []entry) {
 	for _, answer := range p.progress.Answers {
 		answers = slices.DeleteFunc(answers, func(e entry) bool { return e.task.ID == answer.Task })
 		t := p.findTask(answer.Task)
 		e := entry{Event: answer.Event, task: t, isOpinion: true}
 		e.Files = p.filesOutsideForm(answer.Event)
-		if t.State == record.TaskDone && (e.Note != "" || len(e.Files) > 0) && e.Actor.IsStaff() {
+		if t.State == record.TaskDone && (e.Note != "" || len(e.Files) > 0 || !t.HappenedOn.IsZero()) && e.Actor.IsStaff() {
 			answers = append(answers, e)
 		}
 	}
@@ -48,15 +52,19 @@ func (p casePast) filesOutsideForm(answer procedure.Event) []string {
 	return slices.DeleteFunc(slices.Clone(answer.Files), func(id string) bool { return slices.Contains(inForm, id) })
 }
 
-// opinionTitle returns what the opinion and the files of the answer e are called.
+// opinionTitle returns what the opinion, the files and the earlier day of the answer e are called.
 func (e entry) opinionTitle() string {
-	switch {
-	case len(e.Files) == 0:
-		return e.title() + "的意见"
-	case e.Note == "":
-		return e.title() + "的附件"
+	var parts []string
+	if e.Note != "" {
+		parts = append(parts, "意见")
 	}
-	return e.title() + "的意见和附件"
+	if len(e.Files) > 0 {
+		parts = append(parts, "附件")
+	}
+	if !e.task.HappenedOn.IsZero() {
+		parts = append(parts, "办理日期")
+	}
+	return e.title() + "的" + strings.Replace(strings.Join(parts, "和"), "和附件和", "、附件和", 1)
 }
 
 // listCorrectableOpinions returns the opinions that the user may correct; never nil.
@@ -70,7 +78,9 @@ func (s *Service) listCorrectableOpinions(ctx context.Context, p casePast) ([]Co
 		if err != nil {
 			return nil, err
 		}
-		opinions = append(opinions, CorrectableOpinion{Task: e.task.ID, Step: e.title(), Title: e.opinionTitle(), Text: e.Note, Files: files})
+		opinions = append(opinions, CorrectableOpinion{
+			Task: e.task.ID, Step: e.title(), Title: e.opinionTitle(), Text: e.Note, Files: files, Day: p.correctableDay(e.task),
+		})
 	}
 	return opinions, nil
 }
@@ -80,19 +90,29 @@ func (p casePast) findOpinionSlips(right []RightOpinion) (slips []slip, _ error)
 	answers := p.answersWithOpinions()
 	for _, opinion := range right {
 		i := slices.IndexFunc(answers, func(e entry) bool { return e.task.ID == opinion.Task })
-		text := strings.TrimSpace(opinion.Text)
-		switch {
-		case i < 0:
-			return nil, procedure.Conflictf("correction.not_entered", "只能更正本件里已经办完、写过意见或者传过附件的待办。")
-		case slices.ContainsFunc(opinion.WrongFiles, func(id string) bool { return !slices.Contains(answers[i].Files, id) }):
-			return nil, procedure.Invalidf("attachment.unknown", "要更正的附件不是「%s」时上传的，或者已经更正过。", answers[i].title())
-		case text == "" && answers[i].Note != "":
-			return nil, procedure.Invalidf("opinion.required", "「%s」不能改成空白，请写上正确的内容。", answers[i].opinionTitle())
-		case slices.ContainsFunc(slips, func(s slip) bool { return s.entry.task.ID == opinion.Task }):
-			return nil, procedure.Invalidf("correction.twice", "「%s」写了两遍，请只留一项。", answers[i].opinionTitle())
-		case text != answers[i].Note || len(opinion.WrongFiles) > 0:
-			slips = append(slips, slip{entry: answers[i], opinion: text, wrongFiles: record.AppendOnce(nil, opinion.WrongFiles...)})
+		if i < 0 {
+			return nil, procedure.Conflictf("correction.not_entered", "只能更正本件里已经办完、写过意见、传过附件或者填过实际办理日期的待办。")
 		}
+		answer, text := answers[i], strings.TrimSpace(opinion.Text)
+		if opinion.Day != "" {
+			text = cmp.Or(text, answer.Note)
+		}
+		day, err := p.correctDay(answer.task, opinion.Day)
+		switch {
+		case err != nil:
+			return nil, err
+		case slices.ContainsFunc(opinion.WrongFiles, func(id string) bool { return !slices.Contains(answer.Files, id) }):
+			return nil, procedure.Invalidf("attachment.unknown", "要更正的附件不是「%s」时上传的，或者已经更正过。", answer.title())
+		case text == "" && answer.Note != "":
+			return nil, procedure.Invalidf("opinion.required", "「%s」不能改成空白，请写上正确的内容。", answer.opinionTitle())
+		case slices.ContainsFunc(slips, func(s slip) bool { return s.entry.task.ID == opinion.Task }):
+			return nil, procedure.Invalidf("correction.twice", "「%s」写了两遍，请只留一项。", answer.opinionTitle())
+		case day != nil:
+			day.Only = text == answer.Note
+		case text == answer.Note && len(opinion.WrongFiles) == 0:
+			continue
+		}
+		slips = append(slips, slip{entry: answer, opinion: text, wrongFiles: record.AppendOnce(nil, opinion.WrongFiles...), day: day})
 	}
 	return slips, nil
 }
@@ -104,7 +124,7 @@ func (a *assessment) noteOpinions() {
 		if s.isOpinion() {
 			t := s.entry.task
 			a.Opinions = append(a.Opinions, procedure.CorrectedOpinion{
-				Task: t.ID, Stage: t.Stage, Title: t.Title, Answer: s.entry.Seq, WrongFiles: s.wrongFiles,
+				Task: t.ID, Stage: t.Stage, Title: t.Title, Answer: s.entry.Seq, WrongFiles: s.wrongFiles, Day: s.day,
 			})
 			a.opinions[s.entry.Seq] = s.opinion
 			option, _ := procedure.Stage{Options: t.Options}.Option(t.Answer)
@@ -149,6 +169,9 @@ func describeOpinions(stored []procedure.Event, opinions []procedure.CorrectedOp
 	for _, o := range opinions {
 		if was := events[o.Answer-1].Note; was != right[o.Answer] {
 			changes = append(changes, procedure.ChangedValue{Field: o.Task, Title: o.Title + "的意见", Was: was, Now: right[o.Answer]})
+		}
+		if o.Day != nil {
+			changes = append(changes, describeDay(o.Task, o.Title+"的办理日期", o.Day.Was, o.Day.Is))
 		}
 		if len(o.WrongFiles) > 0 {
 			was := fmt.Sprintf("%d 份传错的文件", len(o.WrongFiles))

@@ -103,7 +103,7 @@ func (s *Service) storeAndDeliver(ctx context.Context, call idempotency.Call, ka
 }
 
 // deliver sends a stored command to the engine, unless its outcome is known, and returns the outcome with the updated case. After
-// a change of the form it reassigns the open tasks. t is the command's task, and may be nil.
+// a change of the form, and in a corrected case, it reassigns the open tasks. t is the command's task, and may be nil.
 func (s *Service) deliver(ctx context.Context, c record.Command, t *record.Task) (*ActionResult, error) {
 	receipt, err := s.sendForUser(ctx, c, t)
 	if errors.Is(err, ErrUnconfirmed) {
@@ -112,13 +112,14 @@ func (s *Service) deliver(ctx context.Context, c record.Command, t *record.Task)
 	if err != nil {
 		return nil, err
 	}
-	if c.Amended != nil || t != nil && t.Stage == procedure.ConfirmationStage {
-		s.reseatAfterFormChange(ctx, c.Case)
-	}
 	if t != nil && s.ProcedureOfTask(*t).EndsOffices {
 		s.StaffChanged(ctx)
 	}
 	kase, err := s.Access.VisibleCase(ctx, c.Case)
+	if c.Amended != nil || t != nil && t.Stage == procedure.ConfirmationStage || len(kase.Correctors) > 0 {
+		s.reseatAfterFormChange(ctx, c.Case)
+		kase, err = s.Access.VisibleCase(ctx, c.Case)
+	}
 	out := ActionResult{Command: c.ID, State: record.CommandDone, Seq: receipt.Seq}
 	switch {
 	case err == nil:

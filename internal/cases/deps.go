@@ -35,6 +35,7 @@ type Service struct {
 	Blobs     Blobs
 	Inbox     Inbox
 	Engine    Engine
+	Simulator Simulator
 
 	Catalog func() []procedure.Procedure
 	Intakes map[procedure.Kind]procedure.Intake
@@ -202,6 +203,12 @@ type Engine interface {
 	Send(ctx context.Context, c record.Command) (procedure.Receipt, error)
 	// Position asks a running case of a definition where it stands.
 	Position(ctx context.Context, number string) (flow.Position, error)
+}
+
+// Simulator runs a case's workflow in memory.
+type Simulator interface {
+	// Effects returns what the commands of a correction would do to a running case. form is the corrected one.
+	Effects(ctx context.Context, f procedure.Filing, form json.RawMessage, commands []procedure.Command) (procedure.Effects, error)
 }
 
 // Blobs is a content-addressed blob store. A *blob.Bucket needs a small adapter to implement it.

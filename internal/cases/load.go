@@ -81,9 +81,10 @@ type Loaded struct {
 	Notices    []record.Notice
 	blockers   map[string]map[procedure.Answer]Blocker // by task id
 	amendState amendmentState
-	parties    []procedure.Party   // the parties that the form names
-	superseded []int               // see record.Desk
-	happened   *procedure.Happened // the earlier day of the answer that is being checked; nil: today
+	parties    []procedure.Party     // the parties that the form names
+	correctors []procedure.Corrector // those of the case, without the fields that nobody reviews
+	superseded []int                 // see record.Desk
+	happened   *procedure.Happened   // the earlier day of the answer that is being checked; nil: today
 	// uncomputed are the computed fields that have no value yet.
 	uncomputed []string
 	// superiors are the posts to which open tasks are reported, by task id; zero: there is none. Read for operators only.
@@ -130,6 +131,9 @@ func (s *Service) loadFrom(ctx context.Context, desk record.Desk) (m Loaded, err
 	}
 	form := s.lazyForm(ctx, desk.Case.Number)
 	if m.uncomputed, err = uncomputedFields(m.proc, form); err != nil {
+		return m, err
+	}
+	if m.correctors, err = s.loadCorrectors(ctx, m); err != nil {
 		return m, err
 	}
 	m.parties, err = s.loadParties(ctx, m.proc, desk.Case.Number, form)

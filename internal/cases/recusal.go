@@ -47,8 +47,21 @@ func (s *Service) loadParties(ctx context.Context, kind procedure.Procedure, num
 	return s.withPastStaff(ctx, number, parties)
 }
 
+// loadCorrectors returns the correctors of a case, each without the clerical fields.
+func (s *Service) loadCorrectors(ctx context.Context, m Loaded) ([]procedure.Corrector, error) {
+	if len(m.Case.Correctors) == 0 {
+		return nil, nil
+	}
+	intake, err := s.IntakeOf(ctx, m.proc)
+	isClerical := func(field string) bool { return slices.Contains(intake.Corrections.Clerical, field) }
+	return procedure.Map(m.Case.Correctors, func(c procedure.Corrector) procedure.Corrector {
+		c.Fields = slices.DeleteFunc(slices.Clone(c.Fields), isClerical)
+		return c
+	}), err
+}
+
 // stageRecusal returns who is excluded from a stage. Depending on the stage, these are the applicant, the parties to the case, the users
-// whose work it confirms, and those who answered for the community whose election it judges.
+// whose work or corrections it confirms, and those who answered for the community whose election it judges.
 func (m Loaded) stageRecusal(name string) procedure.Recusal {
 	stage, known := m.proc.Stage(name)
 	if !known {
@@ -57,6 +70,12 @@ func (m Loaded) stageRecusal(name string) procedure.Recusal {
 	r := procedure.NewRecusal(m.Case.Filer(), m.proc.ExcludesApplicant(stage, m.Case.InitiatorRole), stage.Excludes, m.parties)
 	for _, confirmed := range stage.Confirms {
 		r.Parties = append(r.Parties, answerersAsParties(m.lastAnswered(confirmed))...)
+	}
+	for _, c := range m.correctors {
+		isApplicant := r.Applicant != nil && r.Applicant.User == c.User
+		if !isApplicant && m.proc.ExcludesCorrector(stage, c) {
+			r.Parties = append(r.Parties, procedure.Party{User: c.User, Why: "更正过这一步要审批的内容"})
+		}
 	}
 	if p := m.Case.Correction; p != nil && name == procedure.ConfirmationStage {
 		r.Parties = append(r.Parties, proposersAsParties(p.By)...)

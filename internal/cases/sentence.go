@@ -68,7 +68,7 @@ func (s *Service) describeCase(ctx context.Context, m Loaded, waits []record.Wai
 func (m Loaded) waitsForCorrection(t record.Task) bool {
 	pending := m.Case.Correction
 	stage, _ := m.proc.Stage(t.Stage)
-	return pending.IsHolding(t.Stage) || pending.HasAnswerTo(t.ID) || pending != nil && stage.AwaitsCorrection
+	return pending.IsHolding(stage) || pending.HasAnswerTo(t.ID)
 }
 
 // describePlannedStart returns the sentence of a case whose first open wait is for the day of an act that its procedure names, and

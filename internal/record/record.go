@@ -48,6 +48,7 @@ type Case struct {
 	Issuer      string `json:"issuer,omitempty" doc:"an earlier responsible person who had issued the token"`
 
 	Correction *procedure.PendingCorrection `json:"correction,omitempty" doc:"the correction that waits for its confirmation"`
+	Correctors []procedure.Corrector        `json:"correctors,omitempty" doc:"who has corrected which fields, and so does not approve them"`
 
 	JoinedTo string     `json:"joined_to,omitempty" doc:"the case with which it is handled (并案)"`
 	JoinedAt *time.Time `json:"joined_at,omitempty"`

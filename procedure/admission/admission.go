@@ -93,12 +93,12 @@ var (
 		Basis: procedure.Basis{Text: "本平台设定：自受理起 15 个工作日内由联席会议审定", Tag: "D", Figure: DecisionPeriod},
 		Seat:  procedure.Seat{Role: procedure.JointMeeting, Where: procedure.AtDistrict},
 		Clock: DecisionClock, Within: procedure.Workdays(DecisionPeriod), RemindDays: 3, EscalateTo: government,
-		Options: []procedure.Option{
+		Options: procedure.DecidedAtMeeting([]procedure.Option{
 			{Answer: procedure.Agree, Label: "准入并转入公布", Effect: procedure.Forward, SkipsForm: true, Then: []string{"publication"}},
 			{Answer: procedure.AgreeIf, Label: "附条件准入并转入公布", Effect: procedure.Forward, Opinion: true, Then: []string{"publication"}},
 			{Answer: procedure.Object, Label: "不予准入", After: "办件结束，这项工作不得交给社区", Effect: procedure.Stop, Opinion: true, Danger: true},
 			back,
-		}}
+		}...)}
 	Publication = procedure.Stage{Name: "publication", Title: "公布与下达", Segment: "公布", Does: "公布清单变更并下达任务书", Binding: true,
 		Basis: procedure.Basis{Text: "本平台设定：审定后 5 个工作日内公布并下达", Tag: "D"}, Seat: office,
 		Within: procedure.Workdays(PublicationPeriod), RemindDays: 2, EscalateTo: government,
@@ -171,7 +171,7 @@ func Procedure() procedure.Procedure {
 		Prefix:    "ZR", Pack: PackID, Initiator: procedure.DepartmentClerk, Pauses: office.Role,
 		Ends:       map[procedure.CaseState]string{procedure.Cancelled: "准入后撤销", procedure.Revoked: "撤销准入"},
 		Bears:      &procedure.Bears{Stage: Handover.Name, Answer: procedure.Received},
-		FieldRules: procedure.FieldRules{Fixed: []string{"urgent", "reapplies"}},
+		FieldRules: procedure.FieldRules{Fixed: []string{"urgent", "reapplies"}, Amounts: []string{"fen"}},
 		Decides:    []string{"准入办受理", "街道、社区填报意见", "六部门会签评估", "准入联席会议审定"},
 		Stages: []procedure.Stage{FormalReview, Supplement, StreetHearing, CommunityHearing, JointReview, Decision, Publication,
 			Funding, Handover, Progress, Inquiry},

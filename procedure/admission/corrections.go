@@ -1,6 +1,10 @@
 package admission
 
-import "gongzhi/procedure"
+import (
+	"slices"
+
+	"gongzhi/procedure"
+)
 
 // ListedFields are the fields of the form that the district's list shows, apart from the communities.
 var ListedFields = []string{"title", "legal", "content", "term", "start", "end"}
@@ -28,6 +32,12 @@ func corrections() procedure.CorrectionRules {
 				Instead: "漏了社区的，请为它们另行申请准入；多了社区而且还在执行的，请撤销这件事，按正确的社区重新申请",
 			},
 			{
+				Trigger: procedure.Trigger{Fields: []string{"person_days", "fen", "demands"}, Once: burdensBearers},
+				Why:     "社区已经按原来的工作量和经费接收了这项工作，这是加任务或者减经费",
+				Basis:   procedure.Basis{Text: "本平台设定：交给社区的工作先听取社区的意见", Tag: "D"},
+				Instead: "请按正确的工作量和经费另行申请准入，再撤销这一件",
+			},
+			{
 				Trigger: procedure.Trigger{Fields: []string{"reapplies"}},
 				Why:     "是不是再次申请，发起时已经记在原来的办件上", Basis: procedure.Basis{Text: "本平台设定：再次申请的次数在发起时核对", Tag: "D"},
 				Instead: "请撤销后重新申请；自己撤销的这一次不计入次数",
@@ -35,4 +45,18 @@ func corrections() procedure.CorrectionRules {
 		},
 		Instead: "请撤销这件事，按正确的内容重新申请",
 	}
+}
+
+// burdensBearers reports whether the correction means more work or less money for a community that is doing the work.
+func burdensBearers(p procedure.Progress) bool {
+	accepts := func(a procedure.TaskAnswer) bool { return a.Stage == Handover.Name && a.Answer == procedure.Received }
+	was, _ := Parse(p.Form) // it is stored
+	is, err := Parse(p.Corrected)
+	if err != nil || p.Corrected == nil || p.Closing != nil || !slices.ContainsFunc(p.Answers, accepts) {
+		return false
+	}
+	a, b := was.Demands, is.Demands
+	demandsMore := b.Plaque && !a.Plaque || b.Body && !a.Body || b.Ledger && !a.Ledger || b.Appraisal && !a.Appraisal ||
+		b.System && !a.System
+	return demandsMore || is.PersonDays > was.PersonDays || is.Fen < was.Fen
 }

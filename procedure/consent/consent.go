@@ -134,10 +134,10 @@ var (
 		Basis: procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第三十二条：需要的，提请居民会议或者居民代表会议讨论决定", Tag: "T"},
 		Seat:  committee, EscalateTo: street, Undated: "居民会议须提前 10 日通知（第二十六条），何时召开没有统一的期限", Lengthy: true,
 		Reviews: []string{},
-		Options: []procedure.Option{
+		Options: procedure.DecidedAtMeeting([]procedure.Option{
 			{Answer: procedure.Agree, Label: "会议通过", Effect: procedure.Forward, Attachment: true},
 			{Answer: procedure.Object, Label: "会议未通过", Effect: procedure.Stop, Opinion: true, Danger: true},
-		}}
+		}...)}
 	Permit = procedure.Stage{Name: "permit", Title: "报建许可", Segment: "实施", Does: "办理报建或施工许可并开工", Binding: true,
 		Basis: procedure.Basis{Text: "本平台设定：表决通过后才报建施工；许可由主管部门办理", Tag: "D"}, Seat: organiser, EscalateTo: street,
 		Undated: "以主管部门的许可时间为准", Lengthy: true,

@@ -50,10 +50,10 @@ var (
 	Study = procedure.Stage{Name: "study", Title: "党组织研究", Segment: "起草", Does: "研究公约草案", Binding: true,
 		Basis: procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第三十条：重要事项先经社区党组织研究；期限为本平台设定的 5 个工作日", Tag: "D"},
 		Seat:  secretary, Within: procedure.Workdays(StudyPeriod), RemindDays: 2, EscalateTo: street,
-		Options: []procedure.Option{
+		Options: procedure.DecidedAtMeeting([]procedure.Option{
 			{Answer: procedure.Agree, Label: "同意，公示草案征求意见", Effect: procedure.Forward, Then: []string{"draft"}},
 			{Answer: procedure.Object, Label: "暂不修订", Effect: procedure.Stop, Opinion: true, Danger: true},
-		}}
+		}...)}
 	Draft = procedure.Stage{Name: "draft", Title: "定稿", Segment: "起草", Does: "汇总意见，写定公约文本", Binding: true,
 		Editing: procedure.Editing{EditsForm: true, Asks: []string{"body"}, Writes: []string{procedure.Application}},
 		Basis:   procedure.Basis{Text: "本平台设定：汇总居民的意见，写定文本，再通知会议", Tag: "D"},

@@ -1,6 +1,7 @@
 package election
 
 import (
+	"encoding/json"
 	"slices"
 
 	"gongzhi/procedure"
@@ -23,7 +24,7 @@ func (i Shared) corrections() procedure.CorrectionRules {
 		Clerical: []string{"seal"},
 		Names: []string{"people.name", "people.relative", "checks.name", "grounds.name", "unfit", "cleared", "pre_votes.name",
 			"ranking.name", "withdrawn", "deceased", "retired", "barred", "disqualified"},
-		Superseded: ListSupersededNotices, Refuse: i.refuseOtherCandidate,
+		Superseded: ListSupersededNotices, Refuse: i.refuseOtherPeople,
 		Sections: [][]string{{MeetingNotice.Name, Audit.Name, Committee.Name}},
 		Consequences: []procedure.Consequence{
 			{Trigger: procedure.Trigger{Fields: []string{"chooser"}, Once: unchosen}, Rework: &procedure.Rework{},
@@ -95,10 +96,29 @@ func addsLateProxy(p procedure.Progress) bool {
 	return len(is.Proxies) > len(was.Proxies) && p.Today.After(LastDayOf(Proxies, was.Day, p.Pinned.Figures))
 }
 
+// cutsSettledRoll reports whether the correction lowers the number of voters between the end of the objections and the ballot.
+func cutsSettledRoll(p procedure.Progress) bool {
+	isSettled := false
+	for _, e := range p.Events {
+		var w procedure.Waiting
+		isWait := e.Type == procedure.WaitOpened || e.Type == procedure.WaitClosed
+		if isWait && json.Unmarshal(e.Data, &w) == nil && w.What == WaitObjections {
+			isSettled = e.Type == procedure.WaitClosed
+		}
+	}
+	isLower := p.Corrected != nil && readForm(p.Corrected).Voters < readForm(p.Form).Voters
+	return isLower && isSettled && p.Closing == nil && !p.HasEntered(Count.Name)
+}
+
 // peopleFinals returns the points of no return for what has been decided or recorded about a person.
 func peopleFinals() []procedure.Final {
 	barred := func(f Form) any { return f.Barred }
 	return []procedure.Final{
+		{
+			Trigger: procedure.Trigger{Fields: []string{"voters"}, Once: cutsSettledRoll},
+			Why:     "对选民名单提出申诉的期限已经过去，这是减少选民", Basis: PlatformBasis("除名须写明是谁、为什么，并且公布"),
+			Instead: "请在办件里办理「" + CorrectRoll.Title + "」，写明除名的人和原因；只是抄错了总数的，到计票时对照签领名单更正",
+		},
 		{
 			Trigger: procedure.Trigger{Fields: []string{"checks"}, Once: changes(func(f Form) any { return f.Checks })},
 			Why:     "资格审查的结论是已经作出的决定", Basis: legalBasis(electing.LawCommittee+"第十八条", "T"),

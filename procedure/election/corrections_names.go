@@ -9,11 +9,44 @@ import (
 	"gongzhi/rules/identity"
 )
 
+// refuseOtherPeople refuses a correction that changes who stands, and not only how he is written.
+func (i Shared) refuseOtherPeople(ctx context.Context, number string, p procedure.Progress) error {
+	if _, hasBallot := lastOpening(p); hasBallot {
+		return i.refuseOtherCandidate(ctx, number, p)
+	}
+	return i.refuseDroppedNominee(ctx, number, p)
+}
+
+// refuseDroppedNominee refuses a correction that takes a vetted person off the list, also by putting another in his place.
+func (i Shared) refuseDroppedNominee(ctx context.Context, number string, p procedure.Progress) error {
+	vetting, _ := p.LastAnswer(Vetting.Name)
+	before, after := readForm(p.Form).People, readForm(p.Corrected).People
+	added := slices.DeleteFunc(slices.Clone(after), func(is Person) bool { return indexOfPerson(before, is) >= 0 })
+	for _, was := range before {
+		if indexOfPerson(after, was) >= 0 || indexOfPerson(readForm(vetting.Form).People, was) < 0 {
+			continue
+		}
+		lines, err := i.Namesakes(ctx, number, append(procedure.Map(added, Person.typedName), was.Name))
+		if err != nil {
+			return err
+		}
+		if !slices.ContainsFunc(added, func(is Person) bool { return isSamePerson(was, is, electing.IndexRoll(lines)) }) {
+			return procedure.Final{
+				Why:   was.numberedName() + "已经过资格审查，姓名只能改写法，这是把他去掉或者换人",
+				Basis: legalBasis(electing.LawCommittee+"第十八条", "T"),
+				Instead: "他不再参选的，请登记退出；不合格的，请街道办理「" + Disqualify.Title + "」；另有人选的，请办理「" +
+					Renomination.Title + "」，经审查以后才是候选人",
+			}.Refusal()
+		}
+	}
+	return nil
+}
+
 // refuseOtherCandidate refuses a correction that puts another person in the place of a candidate on whom people have voted.
 func (i Shared) refuseOtherCandidate(ctx context.Context, number string, p procedure.Progress) error {
-	opened, found := lastOpening(p)
+	opened, _ := lastOpening(p)
 	before, after := readForm(p.Form).People, readForm(p.Corrected).People
-	if !found || len(before) != len(after) { // BallotFinals judge a list that gains or loses people
+	if len(before) != len(after) { // BallotFinals judge a list that gains or loses people
 		return nil
 	}
 	onBallot := readForm(opened.Form).People

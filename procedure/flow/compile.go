@@ -22,6 +22,7 @@ func (d *Definition) Procedure() procedure.Procedure {
 	d.compileList(&p, nil, d.Order)
 	p.SealedWhy = textIf(d.recordsPayment(), "款项已经发放，不能撤回，请联系办理单位。")
 	p.Tables = d.compileTables()
+	p.Amounts, p.Payees = d.paidAmounts(), d.possiblePayees()
 	d.markApplicantRecusal(&p)
 	d.markSoleApprovals(&p)
 	markCallBacks(p.Stages)
@@ -100,7 +101,7 @@ func (d *Definition) compileStage(list []Line, i int, around []Line) procedure.S
 		out.Options = append(out.Options, procedure.Option{Answer: procedure.Return, Label: "退回", Effect: procedure.Back, Opinion: true})
 	}
 	out.AwaitsCorrection = slices.ContainsFunc(s.Answers, func(a Answer) bool { return a.Pays })
-	out.Reviews = d.reviewedAmounts(s, out.Options)
+	out.Reviews = d.checkedFields(name, out.Options)
 	for _, back := range s.Back {
 		out.CanTakeBack = out.CanTakeBack && lineIndex(list, back) >= 0 && len(list[lineIndex(list, back)].When) == 0
 	}
@@ -113,6 +114,7 @@ func (d *Definition) compileOption(a Answer, list []Line, i int, around []Line) 
 	o = procedure.Option{Answer: a.Answer, Label: a.Label, Said: a.summary(), Effect: procedure.Forward, Attachment: a.Attachment,
 		Opinion: a.Opinion || a.Means == MeansRefusal,
 		Danger:  a.Danger, Told: a.Told, Resident: a.Resident, Applicant: a.Resident != "" && list[i].Ask.Corrects, SkipsForm: a.SkipsForm, Pays: a.Pays}
+	o.Consents, o.Outside = a.agrees(), d.recordsOutsideAct(list[i], a)
 	if a.Names != nil {
 		o.To = &procedure.Addressee{Role: a.Names.Role, Levels: a.Names.Levels, People: a.Names.People, Least: a.Names.Least}
 		o.Label = strings.TrimSuffix(a.Label, "…") + "…"

@@ -23,11 +23,27 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 		if f.Type == procedure.FieldPhone || f.Type == procedure.FieldRows && !slices.ContainsFunc(f.Columns, isOther) {
 			rules.Clerical = append(rules.Clerical, f.Name)
 		}
+		if f.Shared != "" {
+			rules.Finals = append(rules.Finals, finalConsent(f.Shared))
+		}
 		if f.Lists != "" {
 			rules.Names = append(rules.Names, i.Definition.listedPersonPaths(f)...)
 		}
 	}
 	return rules
+}
+
+// finalConsent returns the point of no return of a checkbox with which an applicant shares a private field. It is never ticked by
+// a correction.
+func finalConsent(checkbox string) procedure.Final {
+	isTicked := func(p procedure.Progress) bool {
+		return slices.Contains(procedure.NewPatch(nil, p.Corrected).Members(), checkbox)
+	}
+	return procedure.Final{
+		Trigger: procedure.Trigger{Fields: []string{checkbox}, Once: isTicked},
+		Why:     "本人当时没有表示同意", Basis: procedure.Basis{Text: "本平台设定：同意只能由本人作出", Tag: "D"},
+		Instead: "需要这些信息的，请能查看的岗位联系本人，由本人告知",
+	}
 }
 
 // listedPersonPaths returns the paths of the name and the identity number of the person whom a table lists: in the form, and in its rows.
@@ -53,15 +69,17 @@ func withNameField(fields []Field, number string) []string {
 	return []string{number}
 }
 
-// reviewedAmounts returns the money fields, and the tables that have any, if the stage s consents but cannot refuse. It returns nil for
-// any other stage, which reviews every field or none: see procedure.Stage.IsReviewOf.
-func (d *Definition) reviewedAmounts(s *Stage, options []procedure.Option) (names []string) {
+// checkedFields returns what a stage checks that consents but cannot refuse: the money fields, the tables that have any, and the
+// private fields that it is given to read. It returns nil for any other stage, which reviews every field or none: see
+// procedure.Stage.IsReviewOf.
+func (d *Definition) checkedFields(stage string, options []procedure.Option) (names []string) {
+	s := d.Stage(stage)
 	if !s.canAgree() || s.Corrects || slices.ContainsFunc(options, procedure.Option.IsRefusal) {
 		return nil
 	}
 	isMoney := func(f Field) bool { return f.Type == procedure.FieldMoney }
 	for _, f := range d.formMembers() {
-		if isMoney(f) || slices.ContainsFunc(f.Columns, isMoney) {
+		if isMoney(f) || slices.ContainsFunc(f.Columns, isMoney) || slices.Contains(f.Only, stage) {
 			names = append(names, f.Name)
 		}
 	}

@@ -74,3 +74,10 @@ func (d *Definition) HappenedOn(today calendar.Date, stage string, form, before 
 func (f Field) endsFixedPeriod() bool {
 	return f.op() == OpAfter && f.Computed.Period != nil && f.Computed.Period.Fixed
 }
+
+// recordsOutsideAct reports whether an answer to the stage of l records work that was done, or a meeting whose day the stage asks for.
+func (d *Definition) recordsOutsideAct(l Line, a Answer) bool {
+	asksPastDay := slices.ContainsFunc(d.Form, func(f Field) bool { return f.At == l.Name && f.Happened != "" })
+	isWork := a.Means == MeansDone || a.Means == "" && a.Told && !a.agrees() && !a.readsAsRefusal()
+	return (isWork || asksPastDay) && !l.Ask.Corrects && !a.Aside && !a.SkipsForm
+}

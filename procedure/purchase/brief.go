@@ -49,7 +49,7 @@ func brief(_ context.Context, in procedure.Briefing) (b procedure.Brief, err err
 	if slices.Contains([]string{Counsel.Name, Review.Name, General.Name, Focused.Name}, in.Stage) {
 		return f.briefOfReview(), nil
 	}
-	if !slices.Contains([]string{Again.Name, Losers.Name, Award.Name, Notice.Name, Signature.Name, ""}, in.Stage) {
+	if !slices.Contains([]string{Again.Name, Losers.Name, Award.Name, Notice.Name, Signature.Name, Payment.Name, ""}, in.Stage) {
 		return b, nil
 	}
 	s, err := Fold(in.Events)
@@ -69,6 +69,11 @@ func brief(_ context.Context, in procedure.Briefing) (b procedure.Brief, err err
 		if offer, found := f.candidateAt(s.rule, s.Candidate); found {
 			b.Headline = fmt.Sprintf("第 %d 名：%s，%s 元", s.Candidate, f.offerLabel(offer), rules.Yuan(offer.Price))
 			b.Note = f.compareWithBudget(offer.Price)
+		}
+	case Payment.Name:
+		award, isAnswered := s.LastAnswer(Award.Name)
+		if winner := s.Result().Winner; winner != nil && isAnswered {
+			b.Headline = procedure.DescribeApproval(award.Moment, award.Title, fmt.Sprintf("%s，%s 元", winner.Supplier, rules.Yuan(winner.Price)))
 		}
 	case Signature.Name, "":
 		if result := s.Result(); result.Winner != nil && result.Void.Cause == "" {

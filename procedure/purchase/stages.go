@@ -30,8 +30,7 @@ var (
 		OptionalDuring: "offers",
 		Options:        []procedure.Option{{Answer: procedure.Publish, Label: "公布更正公告", Said: "已更正", Effect: procedure.Forward}}}
 	Opening = procedure.Stage{Name: Open, Title: "开标", Segment: "采购", Does: "开标，登记供应商和资格审查", Seat: buyer, EscalateTo: head,
-		NoEarlierDay: true,
-		Basis:        newBasis("按采购文件写明的时间；采用公开招标的，另见"+lawTender+"第四十一条、第四十三条、第四十四条", "T"), Undated: datedByPlan,
+		Basis: newBasis("按采购文件写明的时间；采用公开招标的，另见"+lawTender+"第四十一条、第四十三条、第四十四条", "T"), Undated: datedByPlan,
 		Editing: procedure.Editing{EditsForm: true, Asks: []string{"bidders"}, Anew: true},
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "登记开标结果", Said: "已登记", Effect: procedure.Forward, Then: []string{Reported}}}}
 	Evaluation = procedure.Stage{Name: Reported, Title: "评审报告", Segment: "采购", Does: "登记评审结果，送交评审报告", Seat: buyer, EscalateTo: head,

@@ -36,11 +36,11 @@ var (
 		Basis: procedure.Basis{Text: "本平台设定：清单每年调整，自征求意见结束起 15 个工作日内审定", Tag: "D"}, EscalateTo: government, RemindDays: 3,
 		Seat:   procedure.Seat{Role: procedure.JointMeeting, Where: procedure.AtDistrict},
 		Within: procedure.Workdays("decision"),
-		Options: []procedure.Option{
+		Options: procedure.DecidedAtMeeting([]procedure.Option{
 			{Answer: procedure.Agree, Label: "同意调整并转入公布", Effect: procedure.Forward, Then: []string{"publication"}},
 			{Answer: procedure.Object, Label: "不同意调整", After: "办件结束，清单不变", Effect: procedure.Stop, Opinion: true, Danger: true},
 			{Answer: procedure.Return, Label: "退回前面的环节", Effect: procedure.Back, Opinion: true},
-		}}
+		}...)}
 	Publication = procedure.Stage{Name: "publication", Title: "公布新版清单", Segment: "公布", Does: "公布新版清单", AwaitsCorrection: true,
 		Basis: procedure.Basis{Text: "本平台设定：审定后 5 个工作日内公布", Tag: "D"}, Seat: office, EscalateTo: government,
 		Within: procedure.Workdays("publication"), RemindDays: 2,

@@ -132,7 +132,7 @@ func (w *World) assemble(c Config) {
 	w.App = a
 	a.Access = &access.Directory{Reader: c.Reader, Controls: w.Store, Catalog: catalog, Clock: k}
 	a.Cases = &cases.Service{Access: a.Access, Reader: c.Reader, People: c.Reader, Lists: c.Reader, Templates: c.Reader, Serials: f,
-		Commands: f, Drafts: f, Files: f, Blobs: a.Blobs, Inbox: f, Engine: &w.Engine,
+		Commands: f, Drafts: f, Files: f, Blobs: a.Blobs, Inbox: f, Engine: &w.Engine, Simulator: foreseeing{},
 		Catalog: catalog, Intakes: c.Intakes, Groups: c.Groups, Definitions: f, FormReads: formReads{w.Store}, Clock: k, Logger: log}
 	a.Auth = auth.New(auth.Deps{Access: a.Access, Cases: a.Cases, Reader: c.Reader, People: f, Logins: c.Logins, Sessions: f.Sessions(), Audit: f, SSO: c.SSO,
 		Clock: k, Proxies: proxies, Site: c.Site, Logger: log, PlainHTTP: c.PlainHTTP, HashParams: auth.CheapHashParams(), Demo: c.Demo, DemoPassword: Password})

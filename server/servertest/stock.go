@@ -120,6 +120,10 @@ func (foreseeing) Forecast(_ context.Context, f procedure.Filing, _ json.RawMess
 	return out, nil
 }
 
+func (foreseeing) Effects(context.Context, procedure.Filing, json.RawMessage, []procedure.Command) (none procedure.Effects, _ error) {
+	return none, nil
+}
+
 // PackWith returns a request body with the votes' rule pack, with the given figures overridden.
 func PackWith(figures map[string]int64) string {
 	pack, _ := rules.Load(consent.PackID)

@@ -155,15 +155,8 @@ func TestAPrivateValueOfAClosedCaseIsCorrectedInSecretUntilItIsErased(t *testing
 		require.False(t, c.Open())
 
 		correct(c, r.director, Object{"name": "丁壹", "area": 6850}).Must()
-		require.Len(t, c.OpenTasks(), 2)
-		var task string
-		for _, open := range c.OpenTasks() {
-			if open.Holder.Role == procedure.StreetHead {
-				task = open.ID
-			}
-		}
-		say(r.head, task, procedure.Agree).Must()
-		require.Equal(t, "丁一", c.Form()["name"], "everybody must agree")
+		require.Len(t, c.OpenTasks(), 1, "the superior stands for all who have signed")
+		require.Equal(t, "丁一", c.Form()["name"])
 		confirmCorrection(c)
 		require.Equal(t, "丁壹", c.Form()["name"])
 		for _, path := range []string{"", "/events", "/corrections"} {

@@ -41,7 +41,7 @@ func TestACallGoesBackUntilItsListIsPublished(t *testing.T) {
 		s.requireFinal(c, Object{"ceiling": 40_000_00}, "更正征集公告")
 		s.answer(c, "screening", "submit", Object{"proposals": proposalRows(1)}).Must()
 		require.Equal(t, []string{"few"}, openStageNames(c))
-		s.correctAndConfirm(c, Object{"proposals": proposalRows(2)})
+		s.correctAndConfirm(c, Object{"proposals": proposalRows(2)}, procedure.StreetHead) // his task is removed
 		require.Equal(t, []string{"review"}, openStageNames(c))
 
 		decide := func(grants ...Object) {

@@ -200,8 +200,10 @@ func (c Case) openRound(r *Round, a askOptions) bool {
 	switch {
 	case running != nil:
 		req.Running = &running.deadline
+	case a.dueWith != nil:
+		req.Running = a.dueWith
 	case !a.dueDay.IsZero():
-		req.Reckon = &activities.DeadlineInput{Anchor: c.now(c.ctx), On: a.dueDay}
+		req.Reckon = &activities.DeadlineInput{Anchor: c.now(c.ctx), On: a.dueDay, OnWorkday: a.onWorkday}
 	case r.stage.Within != nil:
 		period, err := r.stage.Within.Period(c.filing.Figures)
 		if err != nil {

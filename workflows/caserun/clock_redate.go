@@ -7,6 +7,7 @@ import (
 	"gongzhi/activities"
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/workflows/gate"
 )
 
 // This file moves the deadlines of running clocks, after the facts from which they were counted have changed.
@@ -46,7 +47,8 @@ func (c Case) SetDeadline(k *Clock, d calendar.Deadline, basis procedure.Basis) 
 		Clock: k.name, Title: k.title, Basis: k.basis, Deadline: d, Was: was})
 }
 
-// MoveDueDay gives the open round of the stage s, if there is one, the day that the options of due set with DueOn.
+// MoveDueDay gives the open round of the stage s, if there is one, the day that the options of due set with DueOn. A late round
+// whose new period has passed too keeps its deadline.
 func (c Case) MoveDueDay(s procedure.Stage, due func() []Option) {
 	tasks := c.liveTasks()
 	i := slices.IndexFunc(tasks, func(t *task) bool { return t.round.stage.Name == s.Name && t.round.clock != nil })
@@ -57,10 +59,15 @@ func (c Case) MoveDueDay(s procedure.Stage, due func() []Option) {
 	for _, o := range due() {
 		o(&a)
 	}
-	if k := tasks[i].round.clock; !a.dueDay.IsZero() && a.dueDay != k.deadline.Day {
-		k.fixed = true
-		c.redateClock(k, "更正", activities.DeadlineInput{Anchor: k.deadline.Anchor, On: a.dueDay})
+	r := tasks[i].round
+	if a.dueDay.IsZero() || a.dueDay == r.clock.deadline.Day {
+		return
 	}
+	if a.periodIsOver && r.isOverdue(c.now(c.ctx)) && c.UsesNewPath(gate.LateTaskStaysLate) {
+		return
+	}
+	r.clock.fixed = true
+	c.redateClock(r.clock, "更正", activities.DeadlineInput{Anchor: r.clock.deadline.Anchor, On: a.dueDay, OnWorkday: a.onWorkday})
 }
 
 // RedateFixedTasks moves each open task with a fixed due day to the day that due returns for its stage, unless that day is zero or

@@ -8,6 +8,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
+	"gongzhi/workflows/gate"
 )
 
 // Answer returns the answer with which the round has ended.
@@ -154,8 +155,10 @@ func (c Control) RedateRound(r *Round, rule calendar.Rule, on calendar.Date) {
 	}
 	in := k.countedFrom(k.started, rule)
 	in.On = on
-	hearsOthers := r.stage.HearsOthers()
-	if p, ok := c.planDeadline(k, "更正", in); ok && (!hearsOthers || p.Deadline.Due.After(k.deadline.Due)) {
+	mayShorten := func() bool {
+		return !r.stage.HearsOthers() && (r.stage.Silence == procedure.Duty || c.UsesNewPath(gate.PeriodOfWorkIsShortened))
+	}
+	if p, ok := c.planDeadline(k, "更正", in); ok && (p.Deadline.Due.After(k.deadline.Due) || mayShorten()) {
 		c.applyDeadline(k, p, procedure.SystemEngine, "")
 	}
 }

@@ -6,7 +6,9 @@ import (
 
 	"go.temporal.io/sdk/workflow"
 
+	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/workflows/gate"
 )
 
 // WhyReplaced is the reason with which a task is closed that a correction has outdated.
@@ -104,7 +106,7 @@ func (c Case) startCorrection(cmd procedure.Command) {
 		return
 	}
 	proposal := procedure.Proposal{CorrectedFields: a.CorrectedFields, Holds: a.Rework != nil}
-	p := &pendingCorrection{PendingCorrection: procedure.PendingCorrection{By: cmd.Actor, Titles: a.Titles}, last: cmd}
+	p := &pendingCorrection{PendingCorrection: procedure.PendingCorrection{By: cmd.Actor, Titles: a.Titles, Monetary: a.Monetary}, last: cmd}
 	p.Seq = c.emit(c.ctx, procedure.CorrectionProposed, cmd.Actor, cmd.ID, proposal)
 	c.correction.pending = p
 	if proposal.Holds {
@@ -156,7 +158,7 @@ func (c Case) settleCorrection(p *pendingCorrection) {
 		return
 	}
 	if p.heldSince != nil {
-		c.postponeAlarmsSince(*p.heldSince)
+		c.postponeAlarmsOfOthers(p)
 	}
 	c.correction.pending = nil
 	switch {
@@ -168,6 +170,40 @@ func (c Case) settleCorrection(p *pendingCorrection) {
 	default:
 		c.makeCorrection(p.last, procedure.SystemEngine, p.Seq, withReviews(p.last.Correction.Rework, p.reviews))
 	}
+}
+
+// postponeAlarmsOfOthers postpones the alarms by as long as p has held the case. The proposer's own tasks gain no time, and
+// only lose the reminders that they have missed before their deadline.
+func (c Case) postponeAlarmsOfOthers(p *pendingCorrection) {
+	var own []*Clock
+	for _, t := range c.liveTasks() {
+		if k := t.round.clock; k != nil && t.holder.IsHeldBy(p.By) && c.UsesNewPath(gate.ProposerGainsNoTime) {
+			isMissed := func(a procedure.Alarm) bool { return a.At.Before(k.deadline.Due) && a.At.Before(c.now(c.ctx)) }
+			k.alarms = slices.DeleteFunc(slices.Clone(k.alarms), isMissed)
+			own = append(own, k)
+		}
+	}
+	c.postponeAlarmsSince(*p.heldSince, own...)
+}
+
+// dueWithHeldTasks returns the option that makes the confirmation of p due with the first task that waits for it. If that task is
+// late already, the confirmation is due at once.
+func (c Case) dueWithHeldTasks(p *pendingCorrection) Option {
+	var first *calendar.Deadline
+	for _, t := range c.liveTasks() {
+		stage, k := t.round.stage, t.round.clock
+		waits := (p.IsHolding(stage) || p.HasAnswerTo(t.id)) && !stage.MayBeOptional()
+		if waits && k != nil && !k.IsPaused() && !k.deadline.Open && (first == nil || k.deadline.Due.Before(first.Due)) {
+			first = new(k.deadline)
+		}
+	}
+	switch {
+	case first == nil || !c.UsesNewPath(gate.ConfirmationIsDueWithHeldTask):
+		first = nil
+	case !first.Due.After(c.now(c.ctx)):
+		return c.DueSoon(first.Day)
+	}
+	return func(a *askOptions) { a.dueWith = first }
 }
 
 // withReviews returns rework, which may be nil, with further stages to ask again.
@@ -195,7 +231,7 @@ func (c Case) askToConfirm(p *pendingCorrection, who procedure.Confirmer) {
 	}
 	isMoot := func() bool { return p.refused || p.withdrawn || p.answer != nil && !c.tasks[p.Task].isLive() }
 	answer := c.Decide(stage, exactly(stage), ToPeople([]procedure.Holder{who.Holder}), InSeries(""), About(who.Why),
-		Until(isMoot), WithCloseReason(procedure.WhyNotConfirmed))
+		Until(isMoot), WithCloseReason(procedure.WhyNotConfirmed), c.dueWithHeldTasks(p))
 	switch answer {
 	case procedure.Object:
 		p.refused = true
@@ -238,6 +274,11 @@ func (c Case) makeCorrection(cmd procedure.Command, by procedure.Actor, proposal
 		s.leave(*rework)
 	}
 	c.runningConsequences++
+	for _, opinion := range a.Opinions {
+		if opinion.Day != nil {
+			c.followCorrectedDay(*opinion.Day)
+		}
+	}
 	for _, follow := range c.correction.followers {
 		follow(c, a)
 	}

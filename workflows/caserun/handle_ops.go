@@ -52,9 +52,11 @@ func (c Case) applySuspension(cmd procedure.Command) {
 }
 
 // postponeAlarmsSince postpones the alarms of all clocks by the time in which they have run, since a moment, while nobody could act.
-func (c Case) postponeAlarmsSince(since time.Time) {
+func (c Case) postponeAlarmsSince(since time.Time, except ...*Clock) {
 	for _, k := range c.clocks {
-		k.postponeAlarms(c.now(c.ctx).Sub(laterOf(since, k.deadline.Anchor)))
+		if !slices.Contains(except, k) {
+			k.postponeAlarms(c.now(c.ctx).Sub(laterOf(since, k.deadline.Anchor)))
+		}
 	}
 }
 

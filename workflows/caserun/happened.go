@@ -63,9 +63,22 @@ func (r *Round) happened() (h *procedure.Happened) {
 	return h
 }
 
-// periodStart returns the moment from which the period of a stage that opens now runs.
+// followCorrectedDay moves the open periods that run from the wrong day of an answer.
+func (c Case) followCorrectedDay(day procedure.CorrectedDay) {
+	was, is := procedure.Happened{Day: day.Was}.Time(), procedure.Happened{Day: day.Is}.Time()
+	if now := c.now(c.ctx); is.After(now) {
+		is = now
+	}
+	for _, t := range c.liveTasks() {
+		if k := t.round.clock; k != nil && !k.fixed && k.deadline.Anchor.Equal(was) {
+			c.RedateFrom(k, "更正", is, k.deadline.Rule)
+		}
+	}
+}
+
+// periodStart returns the moment from which the period of a stage that opens now runs. One that silence ends runs from now.
 func (c Case) periodStart(stage procedure.Stage) time.Time {
-	if c.lane.reached.IsZero() || stage.HearsOthers() {
+	if c.lane.reached.IsZero() || stage.HearsOthers() || stage.Silence != procedure.Duty {
 		return c.now(c.ctx)
 	}
 	return procedure.Happened{Day: c.lane.reached}.Time()

@@ -23,14 +23,17 @@ type askOptions struct {
 	ordinal      int                // the number that subject states
 	failedCount  string             // why the previous count, such as of a quorum, failed
 	set          procedure.Set
-	series       *string       // the key under which rounds are numbered; nil: the target unit
-	dueDay       calendar.Date // a fixed due day
-	keptAnswers  []*task       // answers that stay valid when a step is asked again after 撤回
-	takenBack    *task         // the answer that was taken back, whose holder is asked again
-	moot         func() bool   // reports that the round is no longer needed
-	mootWhy      string        // the reason with which its tasks are then closed
-	command      string        // the server's command that has the stage opened, by which a forecast replays it
-	round        **Round       // receives the round when it opens
+	series       *string            // the key under which rounds are numbered; nil: the target unit
+	dueDay       calendar.Date      // a fixed due day
+	onWorkday    bool               // dueDay is the platform's own, and moves to the next working day
+	periodIsOver bool               // dueDay is today only because the stage's period has passed
+	dueWith      *calendar.Deadline // the deadline of another round, which this one gets too
+	keptAnswers  []*task            // answers that stay valid when a step is asked again after 撤回
+	takenBack    *task              // the answer that was taken back, whose holder is asked again
+	moot         func() bool        // reports that the round is no longer needed
+	mootWhy      string             // the reason with which its tasks are then closed
+	command      string             // the server's command that has the stage opened, by which a forecast replays it
+	round        **Round            // receives the round when it opens
 	precondition precondition
 	edits        []func(procedure.Stage) procedure.Stage
 }
@@ -129,6 +132,12 @@ func exactly(stage procedure.Stage) Option {
 // DueOn fixes the due day.
 func DueOn(d calendar.Date) Option { return func(a *askOptions) { a.dueDay = d } }
 
+// DueSoon makes the stage due on the first working day from d on, or from today if that is later. It is for a day that no law sets.
+func (c Case) DueSoon(d calendar.Date) Option {
+	day := c.LaterOfTodayAnd(d)
+	return func(a *askOptions) { a.dueDay, a.onWorkday = day, true }
+}
+
 // Until ends the round without an answer once moot returns true.
 func Until(moot func() bool) Option { return func(a *askOptions) { a.moot = moot } }
 
@@ -138,15 +147,16 @@ func WithCloseReason(why string) Option { return func(a *askOptions) { a.mootWhy
 // Provided makes the round refuse each answer for which p returns an error.
 func Provided(p precondition) Option { return func(a *askOptions) { a.precondition = p } }
 
-// DueAfter counts the period of the stage s from a day. A period that has already passed ends today. It returns no
-// option without a day.
+// DueAfter counts the period of the stage s from a day. A period that has already passed ends on the next
+// working day from today on. It returns no option without a day.
 func (c Case) DueAfter(day calendar.Date, s procedure.Stage) []Option {
 	if c.IsOver() || day.IsZero() {
 		return nil
 	}
 	period, err := s.Within.Period(c.filing.Figures)
 	c.Fail(err)
-	return []Option{DueOn(c.LaterOfTodayAnd(c.DeadlineFrom(day.Start(), s.Title, period).Day))}
+	last := c.DeadlineFrom(day.Start(), s.Title, period).Day
+	return []Option{c.DueSoon(last), func(a *askOptions) { a.periodIsOver = last != a.dueDay }}
 }
 
 // Tracking stores the round in *r when it opens.

@@ -30,16 +30,20 @@ func (s Series) At(pass any) ID { return ID(fmt.Sprint(string(s), pass)) }
 
 // The gates of every procedure.
 const (
-	CosigningCutShort          ID = "cosigning-cut-short"                                  // de3fe92
-	ClockOfSeries              ID = "clock-of-series"                                      // de3fe92
-	EarlyEndIsAnnounced        ID = "an early end is announced"                            // de3fe92
-	LateByAcceptance           ID = "late by acceptance"                                   // de3fe92
-	Journal                    ID = "journal"                                              // a58e6f1
-	SentBackFromAdviser        ID = "sent back from an adviser's task"                     // a58e6f1
-	NoRemindersOfOptionalStage ID = "no reminders of an optional stage"                    // a58e6f1
-	ReportGoesToNamedSuperior  ID = "a report goes to the superior that its command names" // a58e6f1
-	InTimeUntilSilenceCounts   ID = "in time until silence counts"                         // a58e6f1
-	SuperiorOfEachCommunity    ID = "superior of each community"                           // a58e6f1
+	CosigningCutShort             ID = "cosigning-cut-short"                                  // de3fe92
+	ClockOfSeries                 ID = "clock-of-series"                                      // de3fe92
+	EarlyEndIsAnnounced           ID = "an early end is announced"                            // de3fe92
+	LateByAcceptance              ID = "late by acceptance"                                   // de3fe92
+	Journal                       ID = "journal"                                              // a58e6f1
+	SentBackFromAdviser           ID = "sent back from an adviser's task"                     // a58e6f1
+	NoRemindersOfOptionalStage    ID = "no reminders of an optional stage"                    // a58e6f1
+	ReportGoesToNamedSuperior     ID = "a report goes to the superior that its command names" // a58e6f1
+	InTimeUntilSilenceCounts      ID = "in time until silence counts"                         // a58e6f1
+	SuperiorOfEachCommunity       ID = "superior of each community"                           // a58e6f1
+	ConfirmationIsDueWithHeldTask ID = "a confirmation is due with the task that it holds"    // next
+	ProposerGainsNoTime           ID = "the proposer of a correction gains no time"           // next
+	LateTaskStaysLate             ID = "a late task stays late if its new period is over"     // next
+	PeriodOfWorkIsShortened       ID = "a correction shortens a period of work"               // next
 )
 
 // The gates of the housekeeping workflow.

@@ -21,15 +21,12 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 		}
 	}
 	isSubmitted := func(p procedure.Progress) bool { return !p.IsStageOpen(Revision.Name) }
-	const reviewed = "同事审核过这些内容" // a colleague holds the corrector's own post, whose answers need no confirmation otherwise
 	return procedure.CorrectionRules{
 		Clerical: []string{"voucher", "invoice", "contract_no"},
 		Sections: [][]string{stages},
 		Consequences: []procedure.Consequence{
 			{Trigger: procedure.Trigger{Facts: []string{"requested", "overrun_tier"}, Once: isSubmitted}, Rework: &procedure.Rework{},
 				Steps: "按更正后的金额所在的一档，补办或者不再办理审批、会议研究和公示"},
-			{Trigger: procedure.Trigger{Fields: Procedure().Writable(""), Once: procedure.OncePassed(Review.Name)}, Confirmer: buyer, Why: reviewed},
-			{Trigger: procedure.Trigger{Fields: Acceptance.Asks, Once: procedure.OncePassed(OverrunReview.Name)}, Confirmer: buyer, Why: reviewed},
 		},
 		FindConsequences: i.warnOfLaterPurchases,
 		FindFinals: purchasing.FinalOnceRegistered(i,

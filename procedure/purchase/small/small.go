@@ -135,7 +135,7 @@ func meetingOptions(options []procedure.Option) (all []procedure.Option) {
 		o.Label, o.Opinion = "会议"+o.Label, true
 		all = append(all, o)
 	}
-	return all
+	return procedure.DecidedAtMeeting(all...)
 }
 
 // overrunStage returns a copy of the approval stage s, named overrun_…, that decides on a final amount above the approved one.
@@ -161,8 +161,10 @@ func Procedure() procedure.Procedure {
 			AbortHint: reasonIsPublic + "。"},
 		Stages: []procedure.Stage{Review, Approval, Meeting, Revision, Signing, Performance,
 			Acceptance, OverrunReview, OverrunApproval, OverrunMeeting, Payment},
-		Graph:      flowchart,
-		FieldRules: procedure.FieldRules{Computed: []string{"assessment", "variance"}},
-		Schema:     schema, UI: ui,
+		Graph: flowchart,
+		FieldRules: procedure.FieldRules{
+			Computed: []string{"assessment", "variance"}, Amounts: []string{"amount", "final"}, Payees: []string{"supplier"},
+		},
+		Schema: schema, UI: ui,
 	}.WithVersions(versions, nil)
 }

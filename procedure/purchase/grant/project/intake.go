@@ -20,7 +20,7 @@ func Intake(r purchasing.Reads) procedure.Intake {
 		Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File),
 		Announce: procedure.AnnounceParsed(Facts.announce), WriteNotice: i.WriteNotice, Suppose: i.Suppose,
 		Corrections: i.correctionRules(),
-		Matter:      describeMatter, Shows: shownFields(),
+		Matter:      describeMatter, Shows: shownFields(), Brief: i.brief,
 	}
 }
 

@@ -1,0 +1,168 @@
+package cases
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// This file finds who has approved the values that a correction changes, and which of them confirm it or only get a copy.
+
+// tasksAnsweredAfter returns the tasks that people have decided since an entry.
+func (a *assessment) tasksAnsweredAfter(e entry) (tasks []record.Task) {
+	for _, answer := range a.progress.Answers {
+		t := a.findTask(answer.Task)
+		ofOtherUnit := t.Set.Unit != "" && e.task.Set.Unit != "" && t.Set.Unit != e.task.Set.Unit
+		if answer.Seq > e.Seq && !ofOtherUnit && t.State == record.TaskDone && t.Added == "" && t.Holder.Role != procedure.Service {
+			tasks = append(tasks, t)
+		}
+	}
+	return tasks
+}
+
+// isConsent reports whether t is a step of the procedure that has been answered with a consent.
+func (m Loaded) isConsent(t record.Task) bool {
+	stage, _ := m.proc.Stage(t.Stage)
+	option, _ := stage.Option(t.Answer)
+	isDecision := t.State == record.TaskDone && t.Added == "" && stage.Sign != procedure.Collect
+	return isDecision && t.Stage != procedure.ConfirmationStage && option.IsConsent()
+}
+
+// approval is the answered tasks that have passed one wrong value, oldest first.
+type approval struct {
+	field string
+	tasks []record.Task
+}
+
+// findApprovals returns the approval of each wrong value. Persons count, not posts: in the corrector's own post a colleague's
+// consent is one, and so is his own to what another has written. Paying is not approving.
+func (a *assessment) findApprovals() (approvals []approval, err error) {
+	for _, slip := range a.weightySlips() {
+		found := approval{field: slip.field}
+		for _, t := range a.tasksAnsweredAfter(slip.entry) {
+			stage, _ := a.proc.Stage(t.Stage)
+			option, _ := stage.Option(t.Answer)
+			hidden, err := a.proc.Hidden([]string{t.Stage})
+			if err != nil {
+				return nil, err
+			}
+			isOfAuthor := t.ActorUser == a.by.User && slip.entry.Actor.User == a.by.User
+			isOwn := t.Post().IsHeldBy(a.by) && (isOfAuthor || !option.IsConsent())
+			if stage.IsReviewOf(slip.field) && !option.IsRefusal() && !option.IsPayment() && !isOwn && !slices.Contains(hidden, slip.field) {
+				found.tasks = append(found.tasks, t)
+			}
+		}
+		approvals = append(approvals, found)
+	}
+	return approvals, nil
+}
+
+// selectApprovers returns the tasks of an approval whose posts confirm: the last consent, the last one that could have turned the
+// case down, and the stages whose declared task is to check the value. A stage that Decides supersedes those that prepared it.
+func (a *assessment) selectApprovers(of approval) (chosen []record.Task) {
+	var hasLast, hasRejecter, hasChecker bool
+	for _, t := range slices.Backward(of.tasks) {
+		stage, _ := a.proc.Stage(t.Stage)
+		switch {
+		case stage.Reviews != nil && (!hasChecker || a.proc.Definition == ""): // a definition's signers may all be of this kind
+			hasChecker = true
+		case stage.Reviews == nil && a.isConsent(t) && (!hasLast || !hasRejecter && stage.CanReject()):
+			hasLast, hasRejecter = true, stage.CanReject()
+		default:
+			continue
+		}
+		chosen = slices.Insert(chosen, 0, t)
+		if stage.Decides {
+			break
+		}
+	}
+	if len(chosen) == 0 && len(of.tasks) > 0 { // the value has only been checked so far
+		return of.tasks[len(of.tasks)-1:]
+	}
+	return chosen
+}
+
+// isAskedAgain reports whether the case goes back to the stage of t.
+func (a *assessment) isAskedAgain(t record.Task) bool {
+	return a.Rework != nil && slices.Contains(a.Rework.Stages, t.Stage)
+}
+
+// findApprovers returns the posts that confirm because they have approved a wrong value, without those that are asked again anyway.
+// In a closed case the superior stands for them all.
+func (a *assessment) findApprovers(ctx context.Context, approvals []approval) (approvers []procedure.Confirmer, err error) {
+	if !a.Case.State.Open() {
+		return nil, nil
+	}
+	for _, of := range approvals {
+		for _, t := range slices.DeleteFunc(slices.Clone(a.selectApprovers(of)), a.isAskedAgain) {
+			approver := procedure.Confirmer{Holder: t.Post(), Why: "在「" + t.Title + "」时审核过这些内容"}
+			if slices.Contains(a.section, t.Stage) {
+				approver.Review = t.Stage
+			}
+			signers := slices.DeleteFunc(slices.Clone(of.tasks), func(o record.Task) bool { return o.Stage != t.Stage || o.Round != t.Round })
+			if t.Sign.IsCosigned() && len(signers) > 1 {
+				approver, err = a.findSpokesman(ctx, signers)
+			} else {
+				approver, err = a.keepPrivate(ctx, approver, t)
+			}
+			if err != nil {
+				return nil, err
+			}
+			approvers = append(approvers, approver)
+		}
+	}
+	return approvers, nil
+}
+
+// findSpokesman returns who confirms for several who have signed jointly: the one of them who leads the unit of them all, or else
+// the superior.
+func (a *assessment) findSpokesman(ctx context.Context, signers []record.Task) (procedure.Confirmer, error) {
+	first := signers[0]
+	spokesman := procedure.Confirmer{Why: "「" + first.Title + "」会签时审核过这些内容，由一人代为确认"}
+	isElsewhere := func(t record.Task) bool { return t.Holder.Unit != first.Holder.Unit }
+	for _, t := range signers {
+		posts, err := a.People.PostsOf(ctx, t.ActorUser, a.Clock.Today())
+		if err != nil {
+			return spokesman, err
+		}
+		leads := func(p record.Post) bool { return p.Unit == t.Holder.Unit && slices.Contains(chairs, p.Role) }
+		if slices.ContainsFunc(posts, leads) && !slices.ContainsFunc(signers, isElsewhere) {
+			spokesman.Holder = t.Post()
+			return a.keepPrivate(ctx, spokesman, t)
+		}
+	}
+	superior, err := a.findSuperior(ctx, a.slips[0].entry.task.Stage)
+	spokesman.Holder = superior
+	return spokesman, err
+}
+
+// chairs are the posts that preside over the bodies of their unit.
+var chairs = []procedure.Role{procedure.PartySecretary, procedure.CommunityDirector, procedure.StreetHead, procedure.DepartmentHead}
+
+// copyToAffected adds a copy for each post that has approved a wrong value or was sent a copy after a wrong payee was entered,
+// unless it confirms, is asked again or gets one anyway.
+func (a *assessment) copyToAffected(approvals []approval) {
+	var affected []procedure.Holder
+	for _, of := range approvals {
+		for _, t := range slices.DeleteFunc(slices.Clone(of.tasks), a.isAskedAgain) {
+			affected = append(affected, t.Post())
+		}
+	}
+	for _, e := range a.stored[a.Since:] {
+		var sent procedure.Copied
+		isCopy := e.Type == procedure.CaseCopied && e.Actor.IsSystem() && json.Unmarshal(e.Data, &sent) == nil
+		if isCopy && slices.ContainsFunc(a.slips, a.changesApprovedPayee) {
+			affected = append(affected, sent.To)
+		}
+	}
+	for _, post := range affected {
+		confirms := slices.ContainsFunc(a.Confirmers, func(c procedure.Confirmer) bool { return c.Holder.IsSame(post) })
+		isCopied := slices.ContainsFunc(a.Copies, func(c procedure.Copied) bool { return c.To.IsSame(post) })
+		if !confirms && !isCopied && !post.IsHeldBy(a.by) {
+			a.Copies = append(a.Copies, procedure.Copied{To: post, Why: "您经手过的" + procedure.QuoteTitles(a.Titles) + "已经更正，请以更正后的为准"})
+		}
+	}
+}

@@ -1,0 +1,78 @@
+package cases
+
+import (
+	"cmp"
+	"encoding/json"
+	"slices"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// CorrectableDay is the earlier day that an answer has named, with the days to which it can be corrected.
+type CorrectableDay struct {
+	Is       calendar.Date `json:"is"`
+	Earliest calendar.Date `json:"earliest" doc:"the day of the previous step"`
+	Latest   calendar.Date `json:"latest" doc:"the day on which it was entered, or that of the next step"`
+}
+
+// correctableDay returns the earlier day of an answered task, or nil if it has none.
+func (p casePast) correctableDay(t record.Task) *CorrectableDay {
+	if t.HappenedOn.IsZero() {
+		return nil
+	}
+	typed := *t.ClosedAt
+	if proposal, waited := p.proposalOfDay(t); waited {
+		typed = proposal.At
+	}
+	day := CorrectableDay{Is: t.HappenedOn, Earliest: cmp.Or(t.Reached, calendar.DateOf(t.OpenedAt)), Latest: calendar.DateOf(typed)}
+	for _, next := range p.Tasks {
+		if next.Seq > t.Seq && next.Reached == t.HappenedOn && !next.HappenedOn.IsZero() && next.HappenedOn.Before(day.Latest) {
+			day.Latest = next.HappenedOn
+		}
+	}
+	return &day
+}
+
+// proposalOfDay returns the last event with which the answer to t has waited for the confirmation of its day, if it has.
+func (p casePast) proposalOfDay(t record.Task) (procedure.Event, bool) {
+	for _, e := range slices.Backward(p.stored) {
+		var proposal procedure.Proposal
+		if e.Type == procedure.CorrectionProposed && json.Unmarshal(e.Data, &proposal) == nil && proposal.Task == t.ID {
+			return e, true
+		}
+	}
+	return procedure.Event{}, false
+}
+
+// correctDay returns the correction of an answered task's earlier day to the day typed, or nil if that is empty or the same.
+func (p casePast) correctDay(t record.Task, typed string) (*procedure.CorrectedDay, error) {
+	if typed == "" || typed == t.HappenedOn.String() {
+		return nil, nil
+	}
+	bounds := p.correctableDay(t)
+	day, err := calendar.ParseDate(typed)
+	switch {
+	case bounds == nil:
+		return nil, procedure.Conflictf("correction.not_entered", "「%s」没有填过实际办理日期。", t.Title)
+	case err != nil:
+		return nil, errHappened("day", "「实际办理日期」请写成 2026-10-26 的样子。")
+	case day.Before(bounds.Earliest):
+		return nil, errHappened("day", "「实际办理日期」不能早于"+bounds.Earliest.Long()+"：办件那一天才到这一步。")
+	case day.After(bounds.Latest):
+		return nil, errHappened("day", "「实际办理日期」不能晚于"+bounds.Latest.Long()+"：那一天这一步已经登记，或者下一步已经办理。")
+	}
+	isLate := t.Due != nil && !procedure.Happened{Day: day}.Time().Before(*t.Due) && !t.ClosedAt.Before(*t.Due)
+	return &procedure.CorrectedDay{Was: t.HappenedOn, Is: day, Late: isLate}, nil
+}
+
+// decidesLateness reports whether s corrects a day on which the timeliness of its answer rests: it makes a late answer timely, or
+// the superior has had to confirm it.
+func (p casePast) decidesLateness(s slip) bool {
+	if s.day == nil {
+		return false
+	}
+	_, wasConfirmed := p.proposalOfDay(s.entry.task)
+	return wasConfirmed || s.entry.task.Late && !s.day.Late
+}

@@ -1,0 +1,113 @@
+package cases
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"gongzhi/procedure"
+)
+
+// This file finds the people who can confirm a correction.
+
+// seatConfirmers returns the wanted confirmers, each in a post in which somebody can confirm. One person confirms once: a post is
+// merged into another if all who can confirm in that one hold it too.
+func (a *assessment) seatConfirmers(ctx context.Context, wanted []procedure.Confirmer) (seated []procedure.Confirmer, err error) {
+	var people [][]procedure.Person
+	for _, c := range wanted {
+		if c.Holder, err = a.findAvailable(ctx, c.Holder); err != nil {
+			return nil, err
+		}
+		own, err := a.listAvailable(ctx, c.Holder)
+		if err != nil {
+			return nil, err
+		}
+		i := slices.IndexFunc(seated, func(o procedure.Confirmer) bool { return o.Holder.IsSame(c.Holder) })
+		if i < 0 && a.formerConfirmers == nil {
+			i = slices.IndexFunc(people, func(others []procedure.Person) bool { return areAmong(others, own) || areAmong(own, others) })
+		}
+		if i < 0 {
+			seated, people = append(seated, c), append(people, own)
+			continue
+		}
+		if len(own) < len(people[i]) {
+			seated[i].Holder, seated[i].Review, people[i] = c.Holder, c.Review, own
+		}
+		if !strings.Contains(seated[i].Why, c.Why) {
+			seated[i].Why += "；" + c.Why
+		}
+	}
+	return seated, nil
+}
+
+// areAmong reports whether there are some people, and all of them are among the others.
+func areAmong(some, others []procedure.Person) bool {
+	return len(some) > 0 && !slices.ContainsFunc(some, func(p procedure.Person) bool {
+		return !slices.ContainsFunc(others, func(o procedure.Person) bool { return o.User == p.User })
+	})
+}
+
+// listAvailable returns the people in a post who can confirm.
+func (a *assessment) listAvailable(ctx context.Context, post procedure.Holder) ([]procedure.Person, error) {
+	seating := a.seatingOfConfirmers()
+	people, err := a.People.Incumbents(ctx, post, seating.Day)
+	return slices.DeleteFunc(people, func(p procedure.Person) bool { return seating.Recusal.Reason(p, post.Unit) != "" }), err
+}
+
+// findSuperior returns the post above the corrector's, for what he has entered at a stage.
+func (a *assessment) findSuperior(ctx context.Context, stage string) (procedure.Holder, error) {
+	return a.findAbove(ctx, procedure.Holder{Unit: a.by.Unit, Role: a.by.Role}, stage)
+}
+
+// nameConfirmers returns the confirmers, each with the people in its post who can confirm.
+func (a *assessment) nameConfirmers(ctx context.Context) ([]procedure.Confirmer, error) {
+	named := []procedure.Confirmer{}
+	for _, c := range a.Confirmers {
+		people, err := a.listAvailable(ctx, c.Holder)
+		if err != nil {
+			return nil, err
+		}
+		c.People = procedure.Map(people, func(p procedure.Person) string { return p.Name })
+		named = append(named, c)
+	}
+	return named, nil
+}
+
+// seatingOfConfirmers returns the rules for choosing confirmers, among whom the corrector is not.
+func (a *assessment) seatingOfConfirmers() procedure.Seating {
+	seating := a.newSeating(a.Loaded, procedure.ConfirmationStage, a.People)
+	seating.Recusal.Parties = append(seating.Recusal.Parties, proposersAsParties(a.by)...)
+	seating.Above = procedure.Seat{}
+	return seating
+}
+
+// findAvailable returns post if somebody in it can confirm, and otherwise the nearest post above it.
+func (a *assessment) findAvailable(ctx context.Context, post procedure.Holder) (procedure.Holder, error) {
+	if post.IsMissing() {
+		return post, nil
+	}
+	vacant, recused, err := a.seatingOfConfirmers().Check(ctx, post, post.Unit)
+	if err != nil || !vacant && recused == "" {
+		return post, err
+	}
+	return a.findAbove(ctx, post, "")
+}
+
+// findAbove returns the nearest post above post in which somebody can confirm. In its own unit that is the head, and elsewhere the
+// superior of the stage, if that is not empty. Without any it returns a placeholder, whose task raises an incident.
+func (a *assessment) findAbove(ctx context.Context, post procedure.Holder, stage string) (procedure.Holder, error) {
+	seating := a.seatingOfConfirmers()
+	at, _ := a.proc.Stage(stage)
+	seating.Above = at.EscalateTo
+	if head, has := heads[post.Role.Level()]; has && post.Role != head {
+		seating.Above = procedure.Seat{Role: head, Where: procedure.AtTarget}
+	}
+	above, err := seating.FindSubstitute(ctx, post, nil)
+	if above == nil {
+		return procedure.NoPost(a.Case.District, procedure.GovernmentOffice), err
+	}
+	return *above, err
+}
+
+// heads are the posts that lead the units of a level, where the staff has a superior in its own unit.
+var heads = map[procedure.Level]procedure.Role{procedure.Street: procedure.StreetHead, procedure.Department: procedure.DepartmentHead}

@@ -32,7 +32,7 @@ interface Props {
 
 const nothing = JSON.stringify({ values: {}, opinions: [] });
 const usualReason = "录入时写错了。";
-const reasons = [usualReason, "录入时漏填了。", "与原始材料不符，以原始材料为准。", "情况有了变化。"];
+const reasons = [usualReason, "录入时漏填了。", "与原始材料不符，以原始材料为准。"];
 
 /** A correction while it is written: the right values, the reason, and what would follow. */
 export function CorrectForm({ detail, view, first, onClose }: Props) {
@@ -176,7 +176,7 @@ export function CorrectForm({ detail, view, first, onClose }: Props) {
           <OpinionEditor
             key={opinion.task}
             opinion={opinion}
-            right={reworded[opinion.task] ?? opinion}
+            right={reworded[opinion.task] ?? { task: opinion.task, text: opinion.text }}
             onChange={(right) => reword({ ...reworded, [opinion.task]: right })}
             onRemove={() =>
               reword(Object.fromEntries(Object.entries(reworded).filter(([task]) => task !== opinion.task)))

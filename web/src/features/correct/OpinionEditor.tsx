@@ -1,4 +1,5 @@
 import { Button, Checkbox, Input } from "antd";
+import { shortDay } from "../../lib/dates";
 import type { CorrectableOpinion, RightOpinion } from "./api";
 
 interface Props {
@@ -9,7 +10,7 @@ interface Props {
   onRemove: () => void;
 }
 
-/** One opinion of a correction: its present text, a box for the right one, and its files. */
+/** One opinion of a correction: its present text, a box for the right one, its files and its earlier day. */
 export function OpinionEditor({ opinion, right, onChange, onRemove }: Props) {
   return (
     <section className="correct-field" aria-label={`更正${opinion.title}`}>
@@ -37,6 +38,19 @@ export function OpinionEditor({ opinion, right, onChange, onRemove }: Props) {
             />
           </div>
         </>
+      )}
+      {opinion.day && (
+        <div>
+          <p className="muted">实际办理日期（原来是 {shortDay(opinion.day.is)}）</p>
+          <Input
+            type="date"
+            aria-label={`${opinion.step}的实际办理日期`}
+            min={opinion.day.earliest}
+            max={opinion.day.latest}
+            value={right.day ?? opinion.day.is}
+            onChange={(e) => onChange({ ...right, day: e.target.value })}
+          />
+        </div>
       )}
       {opinion.files && (
         <div>

@@ -1,4 +1,5 @@
 import type { Filing, FormData } from "../../api/types";
+import { shortDay } from "../../lib/dates";
 import { isAsked, isSameValue, linesOf, sectionsOf } from "../../lib/form";
 import { postTitle } from "../../lib/names";
 import type { CorrectableField, CorrectableOpinion, Preview, RightOpinion } from "./api";
@@ -8,8 +9,9 @@ export interface Choice extends CorrectableField {
   text: string;
 }
 
-function toChoice({ task, step, title, text, files = [] }: CorrectableOpinion): Choice {
-  return { field: task, step, title, text: [text, ...files.map((f) => f.name)].join(" ").trim(), allowed: true };
+function toChoice({ task, step, title, text, files = [], day }: CorrectableOpinion): Choice {
+  const parts = [day ? shortDay(day.is) : "", text, ...files.map((f) => f.name)];
+  return { field: task, step, title, text: parts.join(" ").trim(), allowed: true };
 }
 
 /** Whether the form asks for a field, given its other values. Unlike in a task, it does not matter which stage asks. */
@@ -59,9 +61,10 @@ export const isFinal = (choice: Choice) => !choice.allowed && !choice.owner;
 
 /** Returns the opinions to send: those of `typed`, by task, that differ from the ones in force or name a wrong file. */
 export function changedOpinions(opinions: CorrectableOpinion[], typed: Record<string, RightOpinion>): RightOpinion[] {
-  return opinions.flatMap(({ task, text }) => {
+  return opinions.flatMap(({ task, text, day }) => {
     const right = typed[task];
-    const isChanged = right && (right.text.trim() !== text || right.wrong_files?.length);
+    const isRedated = right?.day && right.day !== day?.is;
+    const isChanged = right && (right.text.trim() !== text || right.wrong_files?.length || isRedated);
     return isChanged ? [{ ...right, text: right.text.trim() }] : [];
   });
 }

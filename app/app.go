@@ -217,7 +217,7 @@ func (a *App) openStore(ctx context.Context, cfg config.Config) (*stores.Store, 
 	}
 	a.Store, a.kinds.store = s, s.Reader()
 	a.onClose("database", func(context.Context) error { return s.Close() })
-	return s, errors.Join(s.AddReleasedYears(ctx), s.ReloadPublished(ctx), s.IndexForms(ctx), s.UpgradeRegisters(ctx))
+	return s, errors.Join(s.AddReleasedYears(ctx), s.ReloadPublished(ctx), s.IndexForms(ctx), s.UpgradeRegisters(ctx), s.FindAlterations(ctx))
 }
 
 // serveAPI listens on the configured address, sets a.Addr and serves api in the background.

@@ -159,6 +159,9 @@ func (r *Reader) candidateSets(tx *gorm.DB, s record.Scope, f record.CaseFilter)
 	if f.State != "" {
 		add(where("state = ?", string(f.State)))
 	}
+	if f.Altered.How != "" {
+		sets = append(sets, alteredCases(f.Altered))
+	}
 	if f.Mine {
 		add(anyOwner(filersOf(s), casesTable))
 	}
@@ -218,6 +221,10 @@ func (r *Reader) filterCases(q *gorm.DB, s record.Scope, f record.CaseFilter) *g
 	}
 	if f.Card != "" {
 		q = q.Where("card = ?", f.Card)
+	}
+	if f.Altered.How != "" {
+		altered := exists(where("alterations WHERE case_number = cases.number").and(alterationsMatching(f.Altered)))
+		q = q.Where(altered.sql, altered.args...)
 	}
 	if f.Mine {
 		mine := anyOwner(filersOf(s), casesTable)

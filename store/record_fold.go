@@ -29,6 +29,7 @@ type fold struct {
 	spells    map[string]durationRow
 	outbox    *outbox // nil in a rebuild, which sends no messages
 
+	alterations  []alterationRow
 	holdersReset bool                         // holders replace those that are stored
 	proposed     *procedure.PendingCorrection // the one that was pending before the current event
 }
@@ -138,6 +139,9 @@ func (f *fold) apply(events []procedure.Event) error {
 		}
 		wasClosed := f.c.ClosedAt != nil
 		f.proposed = f.c.Correction
+		if err := f.examine(e); err != nil {
+			return err
+		}
 		if err := h(f, e); err != nil {
 			return err
 		}
@@ -253,6 +257,7 @@ func (f *fold) collectRows(w *rowset) error {
 	}
 	w.holders = append(w.holders, f.holders...)
 	w.lists = append(w.lists, f.lists...)
+	w.alterations = append(w.alterations, f.alterations...)
 	w.entries = append(w.entries, f.entries...)
 	for _, id := range slices.Sorted(maps.Keys(f.spells)) {
 		w.spells = append(w.spells, f.spells[id])

@@ -20,6 +20,7 @@ type rowset struct {
 	lists     []listRow
 	entries   []registerEntryRow
 
+	alterations  []alterationRow
 	holdersReset []string // cases whose stored holders are deleted first
 }
 
@@ -41,6 +42,7 @@ func (w *rowset) write(c *db.Script) error {
 		func() error { return db.Upsert(c.TX, w.notices, "case_number", "id") },
 		func() error { return db.Upsert(c.TX, w.lists, "district", "year", "n") },
 		func() error { return saveEntries(c.TX, w.entries) },
+		func() error { return saveAlterations(c.TX, w.alterations) },
 	} {
 		if err := write(); err != nil {
 			return fmt.Errorf("write what the cases show: %w", err)

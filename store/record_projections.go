@@ -164,6 +164,8 @@ const (
 	countsTable    = "desk_counts"
 	wordsTable     = "case_words"
 	formUnitsTable = "case_form_units"
+
+	alterationsTable = "alterations"
 )
 
 // SearchText joins texts for a search column, normalised in letter case and character width.

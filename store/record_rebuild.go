@@ -3,6 +3,7 @@ package store
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"gorm.io/gorm"
 
@@ -74,7 +75,8 @@ func (s *Store) Refold(ctx context.Context, number string) error {
 		for _, text := range []string{
 			"DELETE FROM case_areas WHERE case_number = ?", "DELETE FROM stages WHERE case_number = ?",
 			"DELETE FROM deadlines WHERE case_number = ?", "DELETE FROM spells WHERE case_number = ?",
-			"DELETE FROM case_words WHERE case_number = ?", "DELETE FROM cases WHERE number = ?",
+			"DELETE FROM case_words WHERE case_number = ?", "DELETE FROM alterations WHERE case_number = ?",
+			"DELETE FROM cases WHERE number = ?",
 		} {
 			if err := c.TX.Exec(text, number).Error; err != nil {
 				return fmt.Errorf("drop what the case shows: %w", err)
@@ -109,7 +111,7 @@ func (s *Store) stopAppends(tx *gorm.DB) error {
 func (s *Store) dropProjections(tx *gorm.DB) error {
 	for _, table := range []string{
 		casesTable, holdersTable, areasTable, tasksTable, copiesTable, stagesTable, deadlinesTable, waitsTable, spellsTable,
-		wordsTable, formUnitsTable, countsTable,
+		wordsTable, formUnitsTable, countsTable, alterationsTable,
 	} {
 		if err := tx.Exec("DELETE FROM " + table).Error; err != nil {
 			return fmt.Errorf("drop %s: %w", table, err)
@@ -141,4 +143,23 @@ func refold(tx *gorm.DB, number string, w *rowset) (int64, error) {
 		return 0, err
 	}
 	return int64(len(list)), f.collectRows(w)
+}
+
+// refoldInBatches folds cases from scratch, and passes the rows of each batch to save, in one transaction for each.
+func (s *Store) refoldInBatches(ctx context.Context, numbers []string, save func(*gorm.DB, rowset) error) error {
+	for part := range slices.Chunk(numbers, indexBatch) {
+		err := s.db.Transaction(ctx, func(tx *gorm.DB) error {
+			var w rowset
+			for _, number := range part {
+				if _, err := refold(tx, number, &w); err != nil {
+					return fmt.Errorf("fold %s: %w", number, err)
+				}
+			}
+			return save(tx, w)
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return nil
 }

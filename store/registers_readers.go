@@ -5,7 +5,6 @@ import (
 	"encoding/hex"
 	"encoding/json"
 	"fmt"
-	"slices"
 	"strings"
 
 	"gorm.io/gorm"
@@ -108,19 +107,5 @@ func (s *Store) UpgradeRegisters(ctx context.Context) error {
 	if err := s.db.Read(ctx).Table(entriesTable).Where("readers = ''").Distinct().Order("case_number").Pluck("case_number", &numbers).Error; err != nil {
 		return fmt.Errorf("look for register entries without readers: %w", err)
 	}
-	for part := range slices.Chunk(numbers, indexBatch) {
-		err := s.db.Transaction(ctx, func(tx *gorm.DB) error {
-			var w rowset
-			for _, number := range part {
-				if _, err := refold(tx, number, &w); err != nil {
-					return fmt.Errorf("fold %s: %w", number, err)
-				}
-			}
-			return saveEntries(tx, w.entries)
-		})
-		if err != nil {
-			return err
-		}
-	}
-	return nil
+	return s.refoldInBatches(ctx, numbers, func(tx *gorm.DB, w rowset) error { return saveEntries(tx, w.entries) })
 }

@@ -16,7 +16,7 @@ import (
 var (
 	projections = []string{
 		"cases", "case_holders", "case_areas", "tasks", "copies", "stages", "deadlines", "waits", "spells", "notices", "list_versions", "list_items",
-		"register_entries", "case_words", "case_form_units",
+		"register_entries", "case_words", "case_form_units", "alterations",
 	}
 	everyTable = append([]string{"chains", "events", "changes", "new_changes", "feed", "commands", "filings", "copy_reads", "counters", "outbox"}, projections...)
 )

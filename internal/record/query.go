@@ -62,6 +62,7 @@ type CaseFilter struct {
 	Unit    string // subtree of this unit code
 	Area    string // filed or ever held in the subtree of this unit code
 	Focus   Focus
+	Altered AlterationFilter
 	Now     time.Time // case time, which Focus needs
 	Mine    bool      // started by one of the scope's people
 	Text    string    // words, each in the number, the title, the unit, the applicant or the form

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
@@ -19,8 +20,9 @@ func (s *Service) caseFilter(ctx context.Context, in CaseQuery) (record.CaseFilt
 	if in.Open != "" {
 		f.Open = new(in.Open == "true")
 	}
-	if in.Step == "" {
-		return f, nil
+	var err error
+	if f.Altered, err = parseAlterationFilter(in); err != nil || in.Step == "" {
+		return f, err
 	}
 	p, err := s.findProcedure(ctx, in.Kind)
 	if err != nil {
@@ -29,6 +31,21 @@ func (s *Service) caseFilter(ctx context.Context, in CaseQuery) (record.CaseFilt
 	f.Open = new(true)
 	f.Numbers, err = s.Cases.ListOnStep(ctx, p, in.Step, in.Overdue)
 	return f, err
+}
+
+// parseAlterationFilter returns the part of a query that selects altered cases.
+func parseAlterationFilter(in CaseQuery) (f record.AlterationFilter, err error) {
+	f.How = record.Alteration(in.Altered)
+	if in.AlteredFrom != "" {
+		f.From, err = calendar.ParseDate(in.AlteredFrom)
+	}
+	if in.AlteredTo != "" && err == nil {
+		f.To, err = calendar.ParseDate(in.AlteredTo)
+	}
+	if err != nil || f.How == "" && in.AlteredFrom+in.AlteredTo != "" {
+		return f, procedure.Invalidf("cases.altered", "按改动的日期筛选，要先选一种事后改动，日期写作 2026-01-31。")
+	}
+	return f, nil
 }
 
 func (s *Service) listCases(ctx context.Context, in *casesInput) (*rest.Reply[record.Page[cases.CaseRow]], error) {

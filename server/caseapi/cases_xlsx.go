@@ -109,6 +109,9 @@ func describeFilter(f record.CaseFilter, kind procedure.Procedure, units map[str
 	add("发起单位（含下级）", cmp.Or(units[f.Unit].Name, f.Unit))
 	add("涉及单位（含下级）", cmp.Or(units[f.Area].Name, f.Area))
 	add("只看", f.Focus.Title())
+	add("事后改动", f.Altered.How.Title())
+	add("改动不早于", f.Altered.From.String())
+	add("改动不晚于", f.Altered.To.String())
 	if f.Mine {
 		add("只看", "我发起的")
 	}

@@ -58,6 +58,10 @@ type CaseQuery struct {
 	Mine    bool                `query:"mine"`
 	Text    string              `query:"text" maxLength:"100" doc:"words in any order, each in the number, title, unit, applicant or the form's unrestricted fields"`
 	Sort    string              `query:"sort" enum:"due,started,changed" default:"due"`
+
+	Altered     string `query:"altered" enum:"corrected,earlier_day,deadline_moved" doc:"cases with a correction, with an answer that names an earlier day, or with a deadline that was moved or lifted after it had passed"`
+	AlteredFrom string `query:"altered_from" maxLength:"10" doc:"with altered: recorded on this day or later"`
+	AlteredTo   string `query:"altered_to" maxLength:"10" doc:"with altered: recorded on this day or earlier"`
 }
 
 type eventsInput struct {

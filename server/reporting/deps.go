@@ -47,6 +47,7 @@ type Reader interface {
 	// Calendar returns a version of the calendar. The empty version means the current one.
 	Calendar(ctx context.Context, version string) (*calendar.Calendar, error)
 	Cases(ctx context.Context, scope record.Scope, filter record.CaseFilter) (record.Page[record.Case], error)
+	CountAlteredCases(ctx context.Context, scope record.Scope, filter record.CaseFilter) (int, error)
 	Overview(ctx context.Context, scope record.Scope, f record.OverviewFilter) (record.Overview, error)
 	DueBoard(ctx context.Context, scope record.Scope, f record.DueFilter) ([]record.DueCell, error)
 	DueTasks(ctx context.Context, scope record.Scope, f record.DueFilter) (record.Page[record.Task], error)

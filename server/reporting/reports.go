@@ -87,20 +87,28 @@ type MonthFigures struct {
 	Figures Figures `json:"figures"`
 }
 
+// AlteredFigure is the number of cases that were altered in one way in a period.
+type AlteredFigure struct {
+	How   string `json:"how" enum:"corrected,earlier_day,deadline_moved" doc:"the value of altered that lists these cases"`
+	Title string `json:"title"`
+	Cases int    `json:"cases"`
+}
+
 // PerformanceView is the report of a period.
 type PerformanceView struct {
-	From    string         `json:"from"`
-	To      string         `json:"to"`
-	Today   string         `json:"today"`
-	Kind    procedure.Kind `json:"kind,omitempty"`
-	Unit    string         `json:"unit,omitempty"`
-	Name    string         `json:"name,omitempty"` // of the unit
-	Cases   int            `json:"cases"`          // cases in which a task was answered; Figures count answers
-	Figures Figures        `json:"figures"`
-	Months  []MonthFigures `json:"months" doc:"the months of the period, and at least six to its end"`
-	Kinds   []KindFigures  `json:"kinds"`
-	Units   []UnitFigures  `json:"units"`
-	Waits   []WaitFigures  `json:"waits"`
+	From    string          `json:"from"`
+	To      string          `json:"to"`
+	Today   string          `json:"today"`
+	Kind    procedure.Kind  `json:"kind,omitempty"`
+	Unit    string          `json:"unit,omitempty"`
+	Name    string          `json:"name,omitempty"` // of the unit
+	Cases   int             `json:"cases"`          // cases in which a task was answered; Figures count answers
+	Figures Figures         `json:"figures"`
+	Months  []MonthFigures  `json:"months" doc:"the months of the period, and at least six to its end"`
+	Kinds   []KindFigures   `json:"kinds"`
+	Units   []UnitFigures   `json:"units"`
+	Waits   []WaitFigures   `json:"waits"`
+	Altered []AlteredFigure `json:"altered" doc:"of the cases that the reader sees, and that the unit has filed or held"`
 }
 
 func (s *Service) getPerformance(ctx context.Context, in *reportInput) (*rest.Reply[PerformanceView], error) {
@@ -150,8 +158,24 @@ func (s *Service) buildReport(ctx context.Context, in *reportInput) (Performance
 		v.Kinds[i].Cases = cases[v.Kinds[i].Kind]
 	}
 	v.Cases = sum(cases)
+	if v.Altered, err = s.alteredFigures(ctx, scope, f); err != nil {
+		return v, err
+	}
 	v.Months, err = s.monthFigures(ctx, scope, cal, f)
 	return v, err
+}
+
+// alteredFigures counts the cases that were altered in f's period, for each way of altering them.
+func (s *Service) alteredFigures(ctx context.Context, scope record.Scope, f record.SpellFilter) (all []AlteredFigure, _ error) {
+	for _, how := range []record.Alteration{record.AlteredByCorrection, record.AlteredByEarlierDay, record.AlteredDeadline} {
+		altered := record.AlterationFilter{How: how, From: f.From, To: f.To}
+		n, err := s.Reader.CountAlteredCases(ctx, scope, record.CaseFilter{Kind: f.Kind, Area: f.Unit, Altered: altered})
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, AlteredFigure{How: string(how), Title: how.Title(), Cases: n})
+	}
+	return all, nil
 }
 
 func sum[K comparable](counts map[K]int) int {

@@ -73,7 +73,11 @@ func reportSheets(v PerformanceView) []table.Sheet {
 	for _, w := range v.Waits {
 		waits.Rows = append(waits.Rows, []any{w.Court, w.Count, w.Days, w.Median, w.P90, w.Longest})
 	}
-	return []table.Sheet{stages, months, units, waits, about}
+	altered := table.Sheet{Name: "事后改动", Texts: []float64{28}, Heads: []any{"期内的改动", "办件（件）"}}
+	for _, a := range v.Altered {
+		altered.Rows = append(altered.Rows, []any{a.Title, a.Cases})
+	}
+	return []table.Sheet{stages, months, units, waits, altered, about}
 }
 
 func (u UnitFigures) nameWithStreet() string {

@@ -15,7 +15,7 @@ import { useOperates } from "../ops/api";
 import { batchLink } from "../ops/batchLink";
 import { CaseCards } from "./CaseCards";
 import { CaseTable } from "./CaseTable";
-import { focuses, focusTitles } from "./focus";
+import { alterations, alterationTitles, focuses, focusTitles } from "./focus";
 import { StageCounts } from "./StageCounts";
 import "./cases.css";
 
@@ -34,6 +34,9 @@ export function Component() {
     unit: search.get("unit") ?? undefined,
     area: search.get("area") ?? undefined,
     focus: oneOf(search.get("focus"), focuses),
+    altered: oneOf(search.get("altered"), alterations),
+    altered_from: search.get("altered_from") ?? undefined,
+    altered_to: search.get("altered_to") ?? undefined,
     text: search.get("text") ?? undefined,
     mine: search.get("mine") === "1",
     sort: oneOf(search.get("sort"), sorts),
@@ -44,11 +47,13 @@ export function Component() {
   const procedures = useProcedures();
   const operates = useOperates();
   const unitName = useUnitName();
-  // What a number of the overview has chosen. Neither a batch nor the counts by stage know these conditions.
-  const narrowed = Boolean(filter.area || filter.focus);
+  // Neither a batch nor the counts by stage know these conditions.
+  const narrowed = Boolean(filter.area || filter.focus || filter.altered);
   const chosen = {
     area: filter.area && `涉及：${unitName(filter.area)}`,
     focus: filter.focus && `只看：${focusTitles[filter.focus]}`,
+    altered_from: filter.altered_from && `改动不早于：${filter.altered_from}`,
+    altered_to: filter.altered_to && `改动不晚于：${filter.altered_to}`,
     segment: filter.segment && `到哪一步：${filter.segment}`,
   };
   const state = filter.state ?? (filter.open === "true" ? "open" : filter.open === "false" ? "closed" : undefined);
@@ -126,6 +131,18 @@ export function Component() {
               { value: "yellow", label: "黄牌" },
               { value: "red", label: "红牌" },
             ]}
+          />
+          <Select
+            aria-label="事后改动"
+            allowClear
+            placeholder="事后改动"
+            value={filter.altered}
+            onChange={(altered?: string) =>
+              set(altered ? { altered } : { altered, altered_from: undefined, altered_to: undefined })
+            }
+            popupMatchSelectWidth={false}
+            style={{ minWidth: 112 }}
+            options={alterations.map((value) => ({ value, label: alterationTitles[value] }))}
           />
           <UnitFilter label="发起单位" width={150} />
           <Select

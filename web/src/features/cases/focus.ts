@@ -15,3 +15,12 @@ export const focusTitles = {
 } as const;
 
 export const focuses = Object.keys(focusTitles) as (keyof typeof focusTitles)[];
+
+/** The ways in which a case is changed after the fact. */
+export const alterationTitles = {
+  corrected: "有过更正",
+  earlier_day: "补填过实际办理日期",
+  deadline_moved: "超期以后改过期限",
+} as const;
+
+export const alterations = Object.keys(alterationTitles) as (keyof typeof alterationTitles)[];

@@ -1,0 +1,26 @@
+package record
+
+import "gongzhi/calendar"
+
+// Alteration is a way in which a case was changed after the fact (事后改动). Auditors list and count cases by it.
+type Alteration string
+
+// The alterations. One event may be several of them.
+const (
+	AlteredByCorrection Alteration = "corrected"      // a correction (更正) has taken effect
+	AlteredByEarlierDay Alteration = "earlier_day"    // an answer names an earlier day (实际办理日期)
+	AlteredDeadline     Alteration = "deadline_moved" // a deadline was moved or lifted after it had passed
+)
+
+// Title returns the display name.
+func (a Alteration) Title() string {
+	return map[Alteration]string{
+		AlteredByCorrection: "有过更正", AlteredByEarlierDay: "补填过实际办理日期", AlteredDeadline: "超期以后改过期限",
+	}[a]
+}
+
+// AlterationFilter selects the cases that were altered in one way within a period.
+type AlterationFilter struct {
+	How      Alteration    // empty: no filter
+	From, To calendar.Date // inclusive; zero: no limit
+}

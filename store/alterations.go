@@ -1,0 +1,57 @@
+package store
+
+import (
+	"context"
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongzhi/internal/record"
+	"gongzhi/store/db"
+)
+
+// alterationsMatching returns the condition for the rows of alterations that f selects.
+func alterationsMatching(f record.AlterationFilter) condition {
+	c := where("how = ?", string(f.How))
+	if !f.From.IsZero() {
+		c = c.and(where("day >= ?", dayNumber(f.From)))
+	}
+	if !f.To.IsZero() {
+		c = c.and(where("day <= ?", dayNumber(f.To)))
+	}
+	return c
+}
+
+// alteredCases returns a query for the numbers of the cases that f selects, in the column case_number.
+func alteredCases(f record.AlterationFilter) condition {
+	c := alterationsMatching(f)
+	return where("SELECT DISTINCT case_number FROM alterations WHERE "+c.sql, c.args...)
+}
+
+// CountAlteredCases returns how many cases Cases lists for f, which must have Altered and no Focus.
+func (r *Reader) CountAlteredCases(ctx context.Context, s record.Scope, f record.CaseFilter) (int, error) {
+	c := visibleTo(s, casesTable, "number").and(concerningUnit(f.Area))
+	var n int64
+	err := r.db.ReadWithCustomPlan(ctx, func(tx *gorm.DB) error {
+		matching := r.filterCases(db.Fresh(tx).Where(c.sql, c.args...), s, f)
+		return r.joinByLookup(matching, alteredCases(f.Altered), "case_number", casesTable, "number").Select("count(*)").Scan(&n).Error
+	})
+	return int(n), db.Wrap(err, "count the altered cases")
+}
+
+// FindAlterations examines the cases in which an earlier release has recorded an event that may be an alteration, also while it ran
+// beside this one. It is safe to repeat, and to run from several processes at once.
+func (s *Store) FindAlterations(ctx context.Context) error {
+	var numbers []string
+	err := s.db.Read(ctx).Raw(`SELECT DISTINCT case_number FROM events WHERE (` + eventsToExamine + `) AND NOT EXISTS (
+		SELECT 1 FROM alterations WHERE alterations.case_number = events.case_number AND alterations.seq = events.seq)
+		ORDER BY case_number`).Scan(&numbers).Error
+	if err != nil {
+		return fmt.Errorf("look for events that are not examined: %w", err)
+	}
+	return s.refoldInBatches(ctx, numbers, func(tx *gorm.DB, w rowset) error { return saveAlterations(tx, w.alterations) })
+}
+
+func saveAlterations(tx *gorm.DB, rows []alterationRow) error {
+	return db.Upsert(tx, rows, "case_number", "seq", "how")
+}

@@ -1,0 +1,179 @@
+package store_test
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store"
+	"gongzhi/store/storetest"
+)
+
+func inSeptember(day int) calendar.Date {
+	return calendar.Date{Year: 2026, Month: time.September, Day: day}
+}
+
+// dueCase writes the events of a case whose task and clock run from 1 September to 10 September.
+type dueCase struct {
+	*storetest.Script
+	task string
+}
+
+func newDueCase(number string) dueCase {
+	c := dueCase{Script: storetest.NewScript(number).SetDay(time.September, 1, 12)}
+	c.Add(procedure.StageEntered, procedure.SystemEngine, "", procedure.Entered{Stage: "pay", Round: 1})
+	c.clock(procedure.ClockStarted, 1, 1, 10)
+	c.task = c.OpenTask("pay", storetest.StreetA, new(inSeptember(10).End()))
+	return c
+}
+
+func (c dueCase) on(day int, kind procedure.EventType, payload any) {
+	c.SetDay(time.September, day, 12).Add(kind, procedure.SystemEngine, "", payload)
+}
+
+// clock records on a day that the clock runs from one day to another.
+func (c dueCase) clock(kind procedure.EventType, day, from, to int) {
+	c.on(day, kind, procedure.Clocked{Clock: "pay", Deadline: calendar.Deadline{Anchor: inSeptember(from).Start(), Due: inSeptember(to).End()}})
+}
+
+func (c dueCase) answer(day int, late bool, happened *procedure.Happened) {
+	c.on(day, procedure.TaskAnswered, procedure.Answered{Task: c.task, Stage: "pay", Round: 1, Late: late, Answer: procedure.Paid, Happened: happened})
+}
+
+func (c dueCase) callOff(day int, cause procedure.DropCause) {
+	c.on(day, procedure.TaskClosed, procedure.Dropped{Task: c.task, Why: "不再办理", Cause: cause})
+	c.on(day, procedure.StageLeft, procedure.Left{Stage: "pay", Round: 1})
+}
+
+// submitFor stores the command from which the recorder completes the last event.
+func (c dueCase) submitFor(t *testing.T, b storetest.Bundle) {
+	command := newAnswer("of-"+c.Number, c.Number, storetest.Officer, "")
+	command.Fields, command.Amended = []byte(`{"a":"b"}`), &procedure.Amended{Title: "标题"}
+	storetest.Submit(t, b, command)
+	c.Events[len(c.Events)-1].Command = command.ID
+}
+
+// testAlterations: each route leaves the case in the right lists, also after a rebuild and if an earlier release has recorded it.
+func testAlterations(t *testing.T, b storetest.Bundle) {
+	const corrected, earlier, moved = record.AlteredByCorrection, record.AlteredByEarlierDay, record.AlteredDeadline
+	storetest.SaveTree(t, b)
+	earlierDay := func(typed, happened int) func(dueCase) {
+		return func(c dueCase) {
+			c.answer(typed, happened > 10, &procedure.Happened{Day: inSeptember(happened)})
+			c.submitFor(t, b)
+		}
+	}
+	restart := func(from int) func(dueCase) {
+		return func(c dueCase) {
+			c.on(14, procedure.CaseMigrated, procedure.Migrated{From: 1, To: 1})
+			c.clock(procedure.ClockStopped, 14, 1, 10)
+			c.clock(procedure.ClockStarted, 15, from, 25)
+		}
+	}
+	pause := func(day int) func(dueCase) {
+		return func(c dueCase) {
+			c.clock(procedure.ClockPaused, day, 1, 10)
+			c.clock(procedure.ClockResumed, 15, 1, 20)
+		}
+	}
+	routes := []struct {
+		name   string
+		script func(dueCase)
+		want   []record.Alteration
+	}{
+		{"a late answer", func(c dueCase) { c.answer(14, true, nil) }, nil},
+		{"an answer that has waited for the engine", func(c dueCase) { c.answer(14, false, nil) }, nil},
+		{"a correction after the end", func(c dueCase) {
+			c.Ends(procedure.Completed)
+			c.on(14, procedure.CaseCorrected, procedure.Corrected{Amends: procedure.Amends{Version: 2}})
+			c.submitFor(t, b)
+		}, []record.Alteration{corrected}},
+		{"a proposal", func(c dueCase) { c.on(14, procedure.CorrectionProposed, procedure.Proposal{}) }, nil},
+		{"an earlier day typed in time", earlierDay(9, 8), []record.Alteration{earlier}},
+		{"an earlier day that is late too", earlierDay(14, 12), []record.Alteration{earlier}},
+		{"an earlier day that makes it timely", earlierDay(14, 9), []record.Alteration{earlier, moved}},
+		{"an extension in time", func(c dueCase) { c.clock(procedure.ClockRedated, 10, 1, 20) }, nil},
+		{"an extension afterwards", func(c dueCase) { c.clock(procedure.ClockRedated, 11, 1, 20) }, []record.Alteration{moved}},
+		{"a shorter period afterwards", func(c dueCase) { c.clock(procedure.ClockRedated, 14, 1, 8) }, nil},
+		{"a pause in time", pause(9), nil},
+		{"a pause afterwards", pause(12), []record.Alteration{moved}},
+		{"an answer in a pause after the red card", func(c dueCase) {
+			c.on(11, procedure.TaskReminded, procedure.Reminded{Task: c.task, Rung: procedure.RungRed})
+			c.clock(procedure.ClockPaused, 12, 1, 10)
+			c.on(12, procedure.TaskRedated, procedure.Redated{Task: c.task})
+			c.answer(14, false, nil)
+		}, []record.Alteration{moved}},
+		{"the next period", restart(15), nil},
+		{"the same period from another day", restart(12), []record.Alteration{moved}},
+		{"a round called off in time", func(c dueCase) { c.callOff(9, procedure.DropUnneeded) }, nil},
+		{"a round called off afterwards", func(c dueCase) { c.callOff(14, procedure.DropUnneeded) }, []record.Alteration{moved}},
+		{"an offer that has become moot", func(c dueCase) { c.callOff(14, procedure.DropMoot) }, nil},
+	}
+	names, want := map[string]string{}, map[record.Alteration][]string{}
+	for i, route := range routes {
+		c := newDueCase(fmt.Sprintf("XW-ZR-2026-%03d", i+1))
+		storetest.AppendAll(t, b, c.Script)
+		route.script(c)
+		storetest.AppendAll(t, b, c.Script)
+		names[c.Number] = route.name
+		for _, how := range route.want {
+			want[how] = append(want[how], route.name)
+		}
+	}
+	list := func(s record.Scope, f record.CaseFilter) []string {
+		found := storetest.AllPages(t, func(after string) (record.Page[record.Case], error) {
+			f.After, f.Limit = after, 1
+			return b.Reader().Cases(t.Context(), s, f)
+		})
+		n, err := b.Reader().CountAlteredCases(t.Context(), s, f)
+		require.NoError(t, err)
+		require.Len(t, found, n)
+		return procedure.Map(found, func(c record.Case) string { return names[c.Number] })
+	}
+	for how, routes := range want {
+		require.ElementsMatch(t, routes, list(storetest.Everything, record.CaseFilter{Altered: record.AlterationFilter{How: how}}), how)
+	}
+
+	onThe11th := record.AlterationFilter{How: moved, From: inSeptember(11), To: inSeptember(11)}
+	require.Equal(t, []string{"an extension afterwards"}, list(storetest.Everything, record.CaseFilter{Altered: onThe11th, Area: "XW-01"}))
+	require.Empty(t, list(storetest.Everything, record.CaseFilter{Altered: record.AlterationFilter{How: moved, From: inSeptember(16)}}))
+	require.Empty(t, list(storetest.Everything, record.CaseFilter{Altered: onThe11th, Area: "XW-02"}))
+	require.Empty(t, list(storetest.Everything, record.CaseFilter{Altered: onThe11th, Kind: "consent"}))
+	require.Empty(t, list(storetest.Scopes()["other street"].Scope, record.CaseFilter{Altered: onThe11th}))
+
+	requireRebuildKeeps(t, b, "alterations")
+	recorded := storetest.Dump(t, b, "alterations")
+	for _, lacking := range []string{"TRUE", "day > 20708"} { // all of them, and those after 12 September
+		storetest.Exec(t, b, "DELETE FROM alterations WHERE "+lacking)
+		require.Less(t, len(storetest.Dump(t, b, "alterations")), len(recorded))
+		require.NoError(t, b.FindAlterations(t.Context()))
+		if lacking == "TRUE" {
+			storetest.SameDump(t, recorded, storetest.Dump(t, b, "alterations"))
+		}
+	}
+	require.Contains(t, list(storetest.Everything, record.CaseFilter{Altered: record.AlterationFilter{How: moved}}), "a pause afterwards")
+	asked := store.CountStatements(t.Context(), b.Core)
+	require.NoError(t, b.FindAlterations(t.Context()))
+	require.LessOrEqual(t, asked.Load(), int64(1), "no case is examined twice")
+}
+
+// Neither the start nor a report may read all events or all cases.
+func TestPlansOfAlterations(t *testing.T) {
+	t.Parallel()
+	s := storetest.Open(t)
+	steps := store.QueryPlans(t, s.Core, func() {
+		require.NoError(t, s.FindAlterations(t.Context()))
+		_, err := s.Reader().CountAlteredCases(t.Context(), storetest.Everything,
+			record.CaseFilter{Altered: record.AlterationFilter{How: record.AlteredDeadline, From: inSeptember(1)}})
+		require.NoError(t, err)
+	})
+	require.Regexp(t, `SCAN events USING (COVERING )?INDEX events_to_examine`, steps)
+	require.Regexp(t, `INDEX alterations_how \(how=\? AND day>\?\)`, steps)
+	require.False(t, slices.Contains(steps, "SCAN cases"), steps)
+}

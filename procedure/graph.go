@@ -18,7 +18,7 @@ type Graph struct {
 // GraphPhase is a part of the stage bar. Only the graph of a case has its state and days.
 type GraphPhase struct {
 	Name  string `json:"name"`
-	State string `json:"state,omitempty" enum:"done,current,ahead,stopped" doc:"stopped: the case ended here without being completed"`
+	State string `json:"state,omitempty" enum:"done,current,ahead,stopped,unneeded,unfinished" doc:"stopped: the case ended here without being completed; unneeded: none of its steps is needed any more; unfinished: the case left it although a step was not done"`
 	From  string `json:"from,omitempty" doc:"the civil day on which it began"`
 	To    string `json:"to,omitempty" doc:"the civil day on which it ended"`
 }
@@ -88,17 +88,22 @@ const (
 	MarkOffered = "offered"
 	MarkAhead   = "ahead"
 	MarkStopped = "stopped"
+
+	MarkUnneeded   = "unneeded"   // of a phase only
+	MarkUnfinished = "unfinished" // of a phase only
 )
 
 // StepMark is what a case has done at a step.
 type StepMark struct {
-	State  string   `json:"state" enum:"done,current,offered,ahead,stopped" doc:"offered: it can be done now, and nobody waits for it; stopped: it ended without an answer"`
+	State  string   `json:"state" enum:"done,current,offered,ahead,stopped" doc:"offered: it can be done now, and nobody waits for it; stopped: it ended without an answer that stands"`
 	By     string   `json:"by,omitempty" doc:"who has answered, or is awaited"`
 	From   string   `json:"from,omitempty" doc:"the civil day on which its last round began"`
 	Day    string   `json:"day,omitempty" doc:"the civil day on which it ended; of an open step, its last day"`
 	Rounds int      `json:"rounds,omitempty" doc:"how often it was entered"`
 	Late   bool     `json:"late,omitempty" doc:"it is open after its last day"`
 	Clocks []string `json:"clocks,omitempty" doc:"the names of its deadlines"`
+
+	Unneeded bool `json:"unneeded,omitempty" doc:"it is stopped because the case has taken a way without it"`
 }
 
 // StepCount is the number of open cases that stand on a step.

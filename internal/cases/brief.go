@@ -14,6 +14,8 @@ type Summary struct {
 	CaseDetail
 	Brief   procedure.Brief // without Fields, all fields are printed
 	Changes []FormChange    // newest first
+	// HasLapsed reports whether the answer to a task no longer stands.
+	HasLapsed func(task string) bool
 }
 
 // Summarize returns the summary of a case, as the session may read it.
@@ -26,7 +28,15 @@ func (s *Service) Summarize(ctx context.Context, number string) (*Summary, error
 	if err != nil {
 		return nil, err
 	}
-	summary := Summary{CaseDetail: *d}
+	events, err := s.Reader.Events(ctx, number, 0, 0)
+	if err != nil {
+		return nil, err
+	}
+	path, err := s.tracePath(ctx, m, events)
+	if err != nil {
+		return nil, err
+	}
+	summary := Summary{CaseDetail: *d, HasLapsed: path.HasLapsed}
 	if summary.Brief, err = s.loadBrief(ctx, m, d.Filing, ""); err != nil {
 		return nil, err
 	}

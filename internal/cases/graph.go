@@ -9,10 +9,8 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/domain/casepath"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/procedure/graph"
 )
 
 // Graph returns the graph of a case that the session sees, with its marks.
@@ -25,7 +23,7 @@ func (s *Service) Graph(ctx context.Context, number string) (procedure.Graph, er
 	if err != nil {
 		return procedure.Graph{}, err
 	}
-	path, err := casepath.Trace(graph.Clone(m.proc.Graph), events)
+	path, err := s.tracePath(ctx, m, events)
 	if err != nil {
 		return procedure.Graph{}, err
 	}

@@ -7,7 +7,8 @@ import (
 )
 
 // StateName returns in Chinese whether a deadline is running, paused, met or missed. A period that is waited out, such as a display, is
-// neither met nor missed; nor is that of a task dropped when its case ended. waits and tasks are those of its case.
+// neither met nor missed; nor is that of a task dropped when its case ended, or one whose tasks were all closed unanswered.
+// waits and tasks are those of its case.
 func (d Deadline) StateName(waits []Wait, tasks []Task) string {
 	switch {
 	case d.State == "paused":
@@ -19,9 +20,12 @@ func (d Deadline) StateName(waits []Wait, tasks []Task) string {
 	}
 	awaited := slices.ContainsFunc(waits, d.isAwaitedBy)
 	dropped := slices.ContainsFunc(tasks, func(t Task) bool { return t.Clock == d.Clock && t.ClosedFor() == procedure.DropCaseEnded })
+	has := func(state TaskState) bool {
+		return slices.ContainsFunc(tasks, func(t Task) bool { return t.Clock == d.Clock && t.State == state })
+	}
 	early := d.Stopped.Before(d.Deadline.Due) || d.isMetOnEarlierDay(tasks)
 	switch {
-	case early && (awaited || dropped):
+	case early && (awaited || dropped || has(TaskClosed) && !has(TaskDone)):
 		return "中途停止"
 	case early:
 		return "按期结束"

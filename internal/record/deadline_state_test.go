@@ -33,6 +33,8 @@ func TestDeadlineStateName(t *testing.T) {
 		"dropped with its case":    {early, nil, ended("k"), "中途停止"},
 		"another task was dropped": {early, nil, ended("other"), "按期结束"},
 		"a code outranks words":    {early, nil, []Task{{Clock: "k", DropCause: procedure.DropUnneeded, WhyClosed: "办件已结束"}}, "按期结束"},
+		"nobody has answered":      {early, nil, []Task{{Clock: "k", State: TaskClosed}}, "中途停止"},
+		"a colleague has answered": {early, nil, []Task{{Clock: "k", State: TaskClosed}, {Clock: "k", State: TaskDone}}, "按期结束"},
 		"a wait without a code":    {due, []Wait{{For: "公示届满"}}, nil, "已届满"},
 		"a task without a code":    {early, nil, []Task{{Clock: "k", WhyClosed: "办件已结束：撤销"}}, "中途停止"},
 	} {

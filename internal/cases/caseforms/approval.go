@@ -113,10 +113,10 @@ func formatMoment(t time.Time) string {
 // newApproval returns the template data of a case's approval form.
 func newApproval(d *cases.Summary, of document.Case) (approval, error) {
 	const titleLength = 30
-	c := d.Case
+	c, tasks := d.Case, markLapsed(d.Tasks, d.HasLapsed)
 	a := approval{Name: formName(c), Title: c.Title, ShortTitle: c.Title, Resident: isFiledByResident(c), Unit: c.UnitName, Clerk: c.InitiatorName,
-		Filed: calendar.DateOf(c.StartedAt).Long(), Closed: c.ClosedAt != nil, Standing: cmp.Or(c.NotedResult(), describeProgress(of.Procedure, &d.CaseDetail)), Tallies: tallyStages(d.Tasks),
-		Opinions: slices.Concat(opinionRows(d.Tasks), financeReportRows(of), endingRows(of)), Seals: []string{"申请单位", "受理单位", "审定单位"}, AsOf: formatMoment(lastChangeTime(c)), Events: d.Head.Seq, Hash: d.Head.Hash}
+		Filed: calendar.DateOf(c.StartedAt).Long(), Closed: c.ClosedAt != nil, Standing: cmp.Or(c.NotedResult(), describeProgress(of.Procedure, &d.CaseDetail)), Tallies: tallyStages(tasks),
+		Opinions: slices.Concat(opinionRows(tasks), financeReportRows(of), endingRows(of)), Seals: []string{"申请单位", "受理单位", "审定单位"}, AsOf: formatMoment(lastChangeTime(c)), Events: d.Head.Seq, Hash: d.Head.Hash}
 	if n := len(of.Events); n > 0 && a.Closed { // a correction may follow the end
 		a.AsOf = formatMoment(of.Events[n-1].At)
 	}

@@ -13,6 +13,16 @@ import (
 	"gongzhi/procedure"
 )
 
+// markLapsed returns tasks, with a note in the label of each answer that no longer stands.
+func markLapsed(tasks []cases.TaskView, hasLapsed func(task string) bool) []cases.TaskView {
+	return procedure.Map(tasks, func(t cases.TaskView) cases.TaskView {
+		if t.State == record.TaskDone && hasLapsed(t.ID) {
+			t.Label = describeOutcome(t) + "（此后有退回或者更正，已不作数）"
+		}
+		return t
+	})
+}
+
 // opinionRows returns a row of the approval form for each ended task, except those that wasNotNeeded reports. The rows are grouped
 // by stage and round, in the order in which these began.
 func opinionRows(tasks []cases.TaskView) (all []opinion) {
@@ -25,6 +35,9 @@ func opinionRows(tasks []cases.TaskView) (all []opinion) {
 			o := opinion{Stage: group[0].Title, Unit: t.Holder.UnitName, By: cmp.Or(t.ActorName, "系统"), At: formatMoment(*t.ClosedAt),
 				Text: strings.TrimSpace(describeOutcome(t) + "\n" + t.Opinion)}
 			o.Stage += procedure.RoundNote(t.Stage, t.Round)
+			if !t.HappenedOn.IsZero() {
+				o.At = t.HappenedOn.Long() + "\n登记于 " + o.At
+			}
 			switch n := len(t.AlsoFor); {
 			case n == 1:
 				o.Text += "\n（同一人还代表" + t.AlsoFor[0] + "办理）"
@@ -94,6 +107,9 @@ func describeOutcome(t cases.TaskView) string {
 		if o.Label == t.Label && o.Effect == procedure.Forward && strings.Contains(o.Label, "写明") {
 			return o.Word()
 		}
+	}
+	if t.State == record.TaskClosed && t.ClosedFor() != procedure.DropSilent {
+		return "没有答复：" + t.WhyClosed
 	}
 	return cmp.Or(t.Label, t.WhyClosed)
 }

@@ -1,6 +1,7 @@
 package casepath
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -34,9 +35,14 @@ var sample = graph.New(
 )
 
 // follow traces a script of words: +stage enters, stage=answer answers and leaves, ~wait opens a wait and ~ closes it, ! corrects,
-// and .state closes the case. Each word takes a day.
+// !stage corrects so that the stage's answer lapses, and .state closes the case. An answer that ends in ^ returns the case straight.
+// A stage has one task, whose id is the stage's name and round. Each word takes a day.
 func follow(t *testing.T, script string) *Path {
 	var events []procedure.Event
+	rounds := map[string]int{}
+	u := Undoing{Reworks: map[int64]Rework{}, Returns: func(_ string, a procedure.Answer) bool {
+		return a == procedure.Return || a == procedure.Supplement
+	}}
 	for i, word := range strings.Fields(script) {
 		add := func(kind procedure.EventType, payload any) {
 			e := procedure.NewEvent(kind, time.Date(2026, time.March, 1+i, 2, 0, 0, 0, time.UTC), procedure.SystemEngine, "", payload)
@@ -47,20 +53,25 @@ func follow(t *testing.T, script string) *Path {
 		switch {
 		case word[0] == '+':
 			add(procedure.StageEntered, procedure.Entered{Stage: word[1:]})
+			rounds[word[1:]]++
+			add(procedure.TaskOpened, procedure.Opened{Task: fmt.Sprint(word[1:], rounds[word[1:]]), Stage: word[1:], Round: rounds[word[1:]]})
 		case word == "~":
 			add(procedure.WaitClosed, procedure.Waiting{})
 		case word[0] == '~':
-			add(procedure.WaitOpened, procedure.Waiting{What: word[1:]})
-		case word == "!":
-			add(procedure.CaseCorrected, procedure.Corrected{})
+			add(procedure.WaitOpened, procedure.Waiting{What: word[1:], Until: new(time.Date(2026, time.April, 1, 0, 0, 0, 0, time.UTC))})
+		case word[0] == '!':
+			add(procedure.CaseCorrected, procedure.Corrected{GoesBack: true})
+			u.Reworks[int64(len(events))] = Rework{Stages: []string{word[1:]}}
 		case word[0] == '.':
 			add(procedure.CaseClosed, procedure.Closed{Outcome: procedure.Outcome{State: procedure.CaseState(word[1:])}})
 		default:
-			add(procedure.TaskAnswered, procedure.Answered{})
+			answer, isStraight := strings.CutSuffix(answer, "^")
+			add(procedure.TaskAnswered, procedure.Answered{Stage: name, Answer: procedure.Answer(answer),
+				Mode: map[bool]procedure.ReturnMode{true: procedure.Straight}[isStraight]})
 			add(procedure.StageLeft, procedure.Left{Stage: name, Answer: procedure.Answer(answer)})
 		}
 	}
-	path, err := Trace(sample, events)
+	path, err := TraceWith(sample, events, u)
 	require.NoError(t, err)
 	return path
 }

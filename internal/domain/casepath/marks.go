@@ -29,11 +29,29 @@ func (p *Path) Marked(proc procedure.Procedure, filing procedure.Filing) *proced
 	graph.Remove(g, func(s procedure.GraphStep) bool { return isUntouched(s) && !applies(s.Applies) })
 	ahead := p.findStepsAhead(g)
 	graph.Remove(g, func(s procedure.GraphStep) bool { return isUntouched(s) && !s.Optional && !ahead[s.ID] })
+	bypassUnneeded(g)
 	p.markPhases(g)
 	graph.Remove(g, func(s procedure.GraphStep) bool { return isUntouched(s) && s.Optional && !isOnOffer(g, s) })
 	g = graph.ForPage(g)
 	p.markPhases(g)
 	return g
+}
+
+// bypassUnneeded leads the line that the case has taken around the steps that are no longer needed.
+func bypassUnneeded(g *procedure.Graph) {
+	for _, s := range g.Steps {
+		for i, out := range g.Edges {
+			if !s.Mark.Unneeded || out.From != s.ID || !out.Taken || out.Back {
+				continue
+			}
+			g.Edges[i].Taken = false
+			for _, in := range g.Edges {
+				if in.To == s.ID && in.Taken && !in.Back && out.Passes && s.Group == "" {
+					graph.AddEdge(g, procedure.GraphEdge{From: in.From, To: out.To, Taken: true})
+				}
+			}
+		}
+	}
 }
 
 // isOnOffer reports whether an optional step can still be chosen: it is no wait, and its phase is not over.
@@ -52,6 +70,7 @@ func (p *Path) markStep(s procedure.GraphStep) *procedure.StepMark {
 		return &procedure.StepMark{State: procedure.MarkAhead}
 	}
 	mark := &procedure.StepMark{From: dayOf(v.entered), Rounds: v.rounds}
+	isReturning := p.returned != nil && slices.Contains(s.Stages, p.returned.Stage)
 	switch {
 	case v.isOpen() && p.closed != nil:
 		mark.State, mark.Day = procedure.MarkStopped, dayOf(p.closed.event)
@@ -62,14 +81,19 @@ func (p *Path) markStep(s procedure.GraphStep) *procedure.StepMark {
 		if v.waits > 0 && v.until != nil {
 			mark.Day = calendar.DateOf(procedure.LastMoment(*v.until)).String()
 		}
-	case s.Offered && len(v.answers) == 0: // nobody has made use of it
+	case s.Offered && !slices.ContainsFunc(v.answers, func(a procedure.Answer) bool { return a != procedure.Silent }): // nobody has made use of it
 		return &procedure.StepMark{State: procedure.MarkAhead}
-	case p.liesAheadAgain(s):
+	case p.liesAheadAgain(s) || isReturning && p.closed == nil && v.hasLapsed:
 		mark.State, mark.From = procedure.MarkAhead, ""
-	case v.isCut && len(v.answers) == 0:
+	case !v.stands():
 		mark.State, mark.Day = procedure.MarkStopped, dayOf(v.left)
+		hasGoneOn := p.closed == nil || p.closed.step != "" || p.placeOf(p.last) > p.placeOf(s.ID)
+		mark.Unneeded = hasGoneOn && !v.isSilent && !isReturning
 	case s.Kind == procedure.StepWait: // what ends at midnight has not taken the next day
 		mark.State, mark.Day = procedure.MarkDone, max(mark.From, calendar.DateOf(procedure.LastMoment(v.endedAt())).String())
+	case v.happened != nil:
+		mark.State, mark.Day = procedure.MarkDone, v.happened.Day.String()
+		mark.From = min(mark.From, mark.Day)
 	default:
 		mark.State, mark.Day = procedure.MarkDone, dayOf(v.left)
 	}
@@ -141,7 +165,7 @@ func (p *Path) markPhases(g *procedure.Graph) {
 	reached := -1
 	for i := range g.Phases {
 		phase := &g.Phases[i]
-		phase.State = procedure.MarkDone
+		phase.State = stateOfPastPhase(g, phase.Name)
 		for _, s := range g.Steps {
 			if s.Phase != phase.Name || s.Optional || s.Mark.From == "" {
 				continue
@@ -166,4 +190,19 @@ func (p *Path) markPhases(g *procedure.Graph) {
 			g.Phases[i].To = ""
 		}
 	}
+}
+
+// stateOfPastPhase returns the state of a phase that the case has left. It is done only if all its steps that were needed are.
+func stateOfPastPhase(g *procedure.Graph, phase string) string {
+	state := procedure.MarkUnneeded
+	for _, s := range g.Steps {
+		switch {
+		case s.Phase != phase || s.Optional || s.Kind == procedure.StepEnd:
+		case s.Mark.State == procedure.MarkStopped && !s.Mark.Unneeded:
+			return procedure.MarkUnfinished
+		case s.Mark.State != procedure.MarkStopped && s.Mark.From != "":
+			state = procedure.MarkDone
+		}
+	}
+	return state
 }

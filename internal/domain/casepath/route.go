@@ -39,8 +39,26 @@ func (p *Path) follow(x *exit, step string, overDone bool) bool {
 	}
 	for _, edge := range way {
 		p.taken[edge] = true
+		if e := p.graph.Edges[edge]; e.From != x.step && !e.Passes {
+			p.restore(p.graph.Step(e.From))
+		}
 	}
 	return true
+}
+
+// joinToPath marks the way to a step at which an intervention has put the case, from the nearest step whose answer stands.
+func (p *Path) joinToPath(step string) {
+	for i, e := range p.graph.Edges {
+		if p.intervention == nil || e.To == step && p.taken[i] {
+			return
+		}
+	}
+	for _, s := range slices.Backward(p.graph.Steps[:p.placeOf(step)]) {
+		v := p.visits[s.ID]
+		if v.stands() && len(v.answers) > 0 && p.follow(&exit{step: s.ID, answer: v.answers[len(v.answers)-1]}, step, false) {
+			return
+		}
+	}
 }
 
 // findWay returns the indexes of the edges on the shortest way from an exit to a step, or nil. The way may pass over the steps that

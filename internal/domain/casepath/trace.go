@@ -33,6 +33,12 @@ type Path struct {
 	childKey     string            // of the linked case that was opened last
 	openStages   int
 	hasAnswered  bool // the last move was the answer to a stage
+
+	undoing     Undoing
+	lapsed      map[string]bool     // by task
+	units       map[string]string   // by task: the unit of its lane
+	returned    *procedure.Answered // the answer that has returned the case, until it is known to which step
+	isGoingBack bool                // a correction has changed the path, and no step has been entered since
 }
 
 // visit sums up the rounds of one step.
@@ -43,7 +49,15 @@ type visit struct {
 	stages, waits int // how many are open
 	answers       []procedure.Answer
 	isCut         bool // its last round ended without an answer, and so did the rounds beside it
+	tasks         []given
+	isDone        bool                // its last round was answered, or was a wait that has run its course
+	isSilent      bool                // its last round ended because nobody answered in time
+	hasLapsed     bool                // what was answered in its last round no longer stands
+	happened      *procedure.Happened // the earlier day of its last answer
 }
+
+// stands reports whether the step may be shown as done.
+func (v *visit) stands() bool { return v != nil && v.isDone && !v.hasLapsed }
 
 func (v *visit) isOpen() bool { return v != nil && v.stages+v.waits > 0 }
 
@@ -77,9 +91,15 @@ type closing struct {
 	step  string // empty: the graph has no such end
 }
 
-// Trace follows the events of a case, from its first, along g.
+// Trace follows the events of a case, from its first, along g. It lets no answer lapse, so its path is not for showing.
 func Trace(g *procedure.Graph, events []procedure.Event) (*Path, error) {
-	p := &Path{graph: g, visits: map[string]*visit{}, taken: map[int]bool{}, waits: map[string]string{}, exits: []*exit{{}}}
+	return TraceWith(g, events, Undoing{Returns: func(string, procedure.Answer) bool { return false }})
+}
+
+// TraceWith is Trace, and also finds out which answers no longer stand.
+func TraceWith(g *procedure.Graph, events []procedure.Event, u Undoing) (*Path, error) {
+	p := &Path{graph: g, visits: map[string]*visit{}, taken: map[int]bool{}, waits: map[string]string{}, exits: []*exit{{}},
+		undoing: u, lapsed: map[string]bool{}, units: map[string]string{}}
 	for _, e := range events {
 		if err := p.addEvent(e); err != nil {
 			return nil, fmt.Errorf("event %d of %s: %w", e.Seq, e.Case, err)
@@ -108,6 +128,8 @@ func (p *Path) addEvent(e procedure.Event) error {
 		return handle(e, p.openWait)
 	case procedure.WaitClosed:
 		return handle(e, p.closeWait)
+	case procedure.TaskOpened:
+		return handle(e, p.openTask)
 	case procedure.TaskAnswered:
 		return handle(e, p.noteAnswer)
 	case procedure.TaskClosed:
@@ -117,7 +139,7 @@ func (p *Path) addEvent(e procedure.Event) error {
 	case procedure.CaseClosed:
 		return handle(e, p.close)
 	case procedure.CaseCorrected:
-		p.intervene()
+		return handle(e, p.noteCorrection)
 	case procedure.CaseMigrated:
 		p.Deviations = nil // the earlier moves were made on the graph of another version
 		p.intervene()
@@ -142,6 +164,9 @@ func (p *Path) noteAnswer(e procedure.Event, a procedure.Answered) {
 	p.exits = slices.DeleteFunc(p.exits, func(x *exit) bool { return x.isUsed })
 	if p.intervention != nil && p.intervention.isUsed && p.placeOf(p.last) > p.intervention.reach {
 		p.intervention = nil
+	}
+	if step := p.graph.StepOfStage(a.Stage); step != nil && !step.Optional && p.undoing.Returns(a.Stage, a.Answer) {
+		p.returned = &a
 	}
 	if a.Amends != nil && !a.Amends.Filled || a.Answer == procedure.Return && e.Actor.Role == procedure.Operator {
 		p.intervene()
@@ -185,6 +210,8 @@ func (p *Path) leaveStage(e procedure.Event, s procedure.Left) {
 	p.exit(e, step, &exit{step: step.ID, answer: s.Answer, isCut: isCut})
 	p.hasAnswered = !isCut && !step.Optional
 	v.isCut = v.isCut && isCut
+	v.isSilent, v.happened = s.Answer == procedure.Silent, s.Happened
+	v.isDone = v.isDone || !isCut && !v.isSilent
 	if !isCut && !slices.Contains(v.answers, s.Answer) {
 		v.answers = append(v.answers, s.Answer)
 	}
@@ -219,6 +246,7 @@ func (p *Path) closeWait(e procedure.Event, w procedure.Waiting) {
 	v := p.visits[step.ID]
 	v.waits--
 	v.isCut = false
+	v.isDone = v.isDone || !p.isGoingBack || v.until == nil || !e.At.Before(*v.until)
 	p.exit(e, step, &exit{step: step.ID})
 }
 
@@ -226,13 +254,17 @@ func (p *Path) closeWait(e procedure.Event, w procedure.Waiting) {
 func (p *Path) enter(e procedure.Event, step *procedure.GraphStep) *visit {
 	v := cmp.Or(p.visits[step.ID], &visit{})
 	if !step.Optional {
+		p.followReturn(step)
 		if !p.moveTo(step.ID) && !v.isOpen() && !p.excuse() {
 			p.deviate(e, "no edge leads to %s after %s", step.ID, p.describeExits())
 		}
-		p.last = step.ID
+		p.joinToPath(step.ID)
+		p.last, p.isGoingBack = step.ID, false
 	}
 	if !v.isOpen() {
 		v.entered, v.isCut = e, true
+		v.isDone = v.isDone && step.Optional // using it once more and giving up undoes nothing
+		v.hasLapsed = false
 		v.rounds++
 	}
 	p.visits[step.ID] = v

@@ -3,7 +3,9 @@ import type { CaseProps } from "../../app/feature";
 import { useCaseGraph } from "../flow/api";
 import { shareDone } from "./progress";
 
-const states: Record<string, string> = { done: "已完成", current: "进行中", ahead: "未开始", stopped: "到此结束" };
+const states: Record<string, string> = { done: "已完成", current: "进行中", ahead: "未开始" };
+/** The states that the bar cannot show without words. */
+const notes: Record<string, string> = { stopped: "到此结束", unneeded: "不再需要", unfinished: "没有办完" };
 
 /** The bar of a case's phases, filled as far as it has come. */
 export function StageBar({ detail }: CaseProps) {
@@ -21,8 +23,8 @@ export function StageBar({ detail }: CaseProps) {
           </span>
           {phase.state === "done" && <CheckOutlined aria-hidden />}
           <span className="segment-title">{phase.name}</span>
-          <span className={phase.state === "stopped" ? "tag tag-grey" : "visually-hidden"}>
-            {states[phase.state ?? ""]}
+          <span className={notes[phase.state ?? ""] ? "tag tag-grey" : "visually-hidden"}>
+            {notes[phase.state ?? ""] ?? states[phase.state ?? ""]}
           </span>
         </li>
       ))}

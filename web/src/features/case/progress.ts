@@ -12,7 +12,7 @@ export function shareDone(graph: ServerGraph, phase: ServerGraph["phases"][numbe
   if (phase.state !== "current") {
     return phase.state === "done" ? 1 : 0;
   }
-  const steps = graph.steps.filter((s) => s.phase === phase.name && isUsual(s));
+  const steps = graph.steps.filter((s) => s.phase === phase.name && isUsual(s) && !s.mark?.unneeded);
   const weights: Record<string, number> = { done: 1, current: 0.5 };
   return steps.reduce((sum, s) => sum + (weights[s.mark?.state ?? ""] ?? 0), 0) / Math.max(1, steps.length);
 }

@@ -72,7 +72,7 @@ function stateOf({ mark, optional }: ServerStep, expected?: string): string {
     case "done":
       return `${shortDay(mark.day)}完成`;
     case "stopped":
-      return `没有办完，${shortDay(mark.day)}结束`;
+      return mark.unneeded ? "不再需要：办件改走了不经过这一步的路" : `没有办完，${shortDay(mark.day)}结束`;
     case "current":
       return `${mark.late ? "已超期" : "进行中"}，${shortDay(mark.from)}起${mark.day ? `，到${shortDay(mark.day)}止` : ""}`;
     default:

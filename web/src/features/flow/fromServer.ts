@@ -64,6 +64,10 @@ function toPhase({ name, state, from, to }: ServerGraph["phases"][number]): Phas
       return { ...phase, state: "now", note: `${narrowDay(from)}起` };
     case "stopped":
       return { ...phase, note: `${narrowDay(to)}结束` };
+    case "unneeded":
+      return { ...phase, note: "不再需要" };
+    case "unfinished":
+      return { ...phase, note: "没有办完" };
     default:
       return phase;
   }
@@ -85,7 +89,7 @@ function noteOf(step: ServerStep, forecast?: Forecast): string | undefined {
     case "current":
       return mark.day ? `${plainDay(mark.day)}截止` : "进行中";
     case "stopped":
-      return "没有办完";
+      return mark.unneeded ? "不再需要" : "没有办完";
     default: {
       const day = expectedDay(step, forecast);
       return day ? `预计${narrowDay(day)}` : (when ?? who);

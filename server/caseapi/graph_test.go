@@ -1,0 +1,83 @@
+package caseapi_test
+
+import (
+	"encoding/json"
+	"net/http"
+	"os"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
+	"gongzhi/server/servertest"
+)
+
+// playFund records a case of activity_fund.yaml, in which the head approves only large amounts. The script has +stage to enter a
+// stage, stage=answer to answer it, stage= to close its task unanswered, and !line for a correction that changes that line.
+func playFund(t *testing.T, script string) (g procedure.Graph, paper string) {
+	w := servertest.NewVote(t)
+	file, err := os.ReadFile("testdata/activity_fund.yaml")
+	require.NoError(t, err)
+	d, err := flow.Read(file)
+	require.NoError(t, err)
+	w.Defines("xw-fund", d, true)
+	c := servertest.SampleCase()
+	c.Filing.Kind, c.Form = "xw-fund", `{"matter":"重阳节"}`
+	number := w.FileCase(c)
+	tasks, rounds := map[string]string{}, map[string]int{}
+	for _, word := range strings.Fields(script) {
+		stage, answer, _ := strings.Cut(strings.TrimLeft(word, "+!"), "=")
+		switch {
+		case word[0] == '+':
+			rounds[stage]++
+			w.Record(number, procedure.StageEntered, procedure.Entered{Stage: stage, Round: rounds[stage]})
+			task := servertest.SampleTask()
+			task.Stage, task.Title, task.Round = stage, stage, rounds[stage]
+			tasks[stage] = w.OpenTask(number, task)
+			continue
+		case word[0] == '!':
+			made := servertest.NewCommand("clerk", number)
+			made.Fields, made.Amended = json.RawMessage(c.Form), &procedure.Amended{Title: c.Title, Facts: c.Filing.Facts}
+			made.Correction = &procedure.Correction{FactsBefore: c.Filing.Facts, Rework: &procedure.Rework{Lines: []string{stage}}}
+			w.RecordCommand(made, procedure.CaseCorrected, procedure.Corrected{GoesBack: true, Amends: procedure.Amends{Version: 2}})
+			continue
+		case answer == "":
+			w.Record(number, procedure.TaskClosed, procedure.Dropped{Task: tasks[stage], Why: "内容已更正", Cause: procedure.DropUnneeded})
+		default:
+			w.RecordCommand(servertest.NewCommand("member", number), procedure.TaskAnswered,
+				procedure.Answered{Task: tasks[stage], Stage: stage, Round: rounds[stage], Answer: procedure.Answer(answer), Label: stage + "的答复"})
+		}
+		w.Record(number, procedure.StageLeft, procedure.Left{Stage: stage, Round: rounds[stage], Answer: procedure.Answer(answer)})
+	}
+	g = servertest.ReadOK[procedure.Graph](t, w.As("office").Do(http.MethodGet, "/cases/"+number+"/graph", nil))
+	return g, wordText(t, w.As("office").Do(http.MethodGet, "/documents/approval/docx?case="+number, nil))
+}
+
+func TestAnApprovalIsShownOnlyIfItWasGivenAndStands(t *testing.T) {
+	t.Parallel()
+	const toHead, lapsed = "+review review=agree +head ", "head的答复（此后有退回或者更正，已不作数）"
+	for name, tc := range map[string]struct{ script, phase, paper string }{
+		"given":                      {toHead + "head=agree +last", procedure.MarkDone, "head的答复"},
+		"corrected before an answer": {toHead + "!head head= +last", procedure.MarkUnneeded, "没有答复：内容已更正"},
+		"corrected after the answer": {toHead + "head=agree +last !head last= +last", procedure.MarkUnneeded, lapsed},
+		"returned and lowered":       {toHead + "head=agree +last last=again +review review=agree +last", procedure.MarkUnneeded, lapsed},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			g, paper := playFund(t, tc.script)
+			stands := tc.phase == procedure.MarkDone
+			require.Equal(t, procedure.GraphPhase{Name: "负责人审批", State: tc.phase, From: "2026-09-21", To: "2026-09-21"}, g.Phases[1])
+			require.Equal(t, stands, g.Step("head").Mark.State == procedure.MarkDone)
+			taken := map[string]bool{}
+			for _, e := range g.Edges {
+				taken[e.From+">"+e.To] = e.Taken
+			}
+			require.Equal(t, []bool{stands, !stands}, []bool{taken["head>last"], taken["review>last"]})
+			require.Contains(t, paper, tc.paper)
+			require.Equal(t, tc.paper == lapsed, strings.Contains(paper, "已不作数"))
+			require.NotContains(t, paper, "last的答复（", "the return itself stands")
+		})
+	}
+}

@@ -40,12 +40,13 @@ func isToExamine(e procedure.Event) bool {
 
 // examiners find the alterations that an event makes. They see the projections as they were before it. The map is never changed.
 var examiners = map[procedure.EventType]handler{
-	procedure.CaseCorrected: withPayload(examineCorrection),
-	procedure.TaskAnswered:  withPayload(examineAnswer),
-	procedure.ClockStarted:  withPayload(examineClock),
-	procedure.ClockRedated:  withPayload(examineClock),
-	procedure.ClockResumed:  withPayload(examineClock),
-	procedure.StageLeft:     withPayload(examineRoundEnd),
+	procedure.CaseCorrected:    withPayload(examineCorrection),
+	procedure.OpinionCorrected: withPayload(examineCorrectedDay),
+	procedure.TaskAnswered:     withPayload(examineAnswer),
+	procedure.ClockStarted:     withPayload(examineClock),
+	procedure.ClockRedated:     withPayload(examineClock),
+	procedure.ClockResumed:     withPayload(examineClock),
+	procedure.StageLeft:        withPayload(examineRoundEnd),
 }
 
 // examine collects the alterations that e makes. It must be called before e is folded.
@@ -66,6 +67,15 @@ func (f *fold) noteAlteration(e procedure.Event, how record.Alteration) {
 func examineCorrection(f *fold, e procedure.Event, _ procedure.Corrected) error {
 	f.noteAlteration(e, record.AlteredByCorrection)
 	return nil
+}
+
+// examineCorrectedDay notes a late answer that counts as timely after the correction of its earlier day.
+func examineCorrectedDay(f *fold, e procedure.Event, p procedure.CorrectedOpinion) error {
+	t, err := f.tasks.get(p.Task)
+	if t != nil && t.value.Late && p.Day != nil && !p.Day.Late {
+		f.noteAlteration(e, record.AlteredDeadline)
+	}
+	return err
 }
 
 // examineAnswer notes an earlier day, and an overdue task that counts as timely because of that day or of a pause after its deadline.

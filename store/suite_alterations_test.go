@@ -69,6 +69,14 @@ func testAlterations(t *testing.T, b storetest.Bundle) {
 			c.submitFor(t, b)
 		}
 	}
+	correctDay := func(to int) func(dueCase) {
+		return func(c dueCase) {
+			earlierDay(14, 12)(c)
+			day := procedure.CorrectedDay{Was: inSeptember(12), Is: inSeptember(to), Late: to > 10}
+			c.on(15, procedure.OpinionCorrected, procedure.CorrectedOpinion{Task: c.task, Day: &day})
+			c.Events[len(c.Events)-1].Command = "of-" + c.Number
+		}
+	}
 	restart := func(from int) func(dueCase) {
 		return func(c dueCase) {
 			c.on(14, procedure.CaseMigrated, procedure.Migrated{From: 1, To: 1})
@@ -98,6 +106,8 @@ func testAlterations(t *testing.T, b storetest.Bundle) {
 		{"an earlier day typed in time", earlierDay(9, 8), []record.Alteration{earlier}},
 		{"an earlier day that is late too", earlierDay(14, 12), []record.Alteration{earlier}},
 		{"an earlier day that makes it timely", earlierDay(14, 9), []record.Alteration{earlier, moved}},
+		{"a corrected day that stays late", correctDay(11), []record.Alteration{earlier}},
+		{"a corrected day that makes it timely", correctDay(9), []record.Alteration{earlier, moved}},
 		{"an extension in time", func(c dueCase) { c.clock(procedure.ClockRedated, 10, 1, 20) }, nil},
 		{"an extension afterwards", func(c dueCase) { c.clock(procedure.ClockRedated, 11, 1, 20) }, []record.Alteration{moved}},
 		{"a shorter period afterwards", func(c dueCase) { c.clock(procedure.ClockRedated, 14, 1, 8) }, nil},

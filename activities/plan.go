@@ -52,6 +52,8 @@ type Opening struct {
 	Judges   bool // the applicant is excluded
 	Excludes []procedure.PartyKind
 	Sign     procedure.Sign
+
+	OtherLeader bool `json:",omitempty"`
 }
 
 // DeadlineInput is the input of a deadline computation.
@@ -127,6 +129,9 @@ func (a *Activities) Plan(ctx context.Context, r PlanRequest) (Plan, error) {
 func (a *Activities) planPeople(ctx context.Context, r PlanRequest, p *Plan) error {
 	day := calendar.DateOf(r.Now).String()
 	query := record.HolderQuery{District: r.District, InitiatorUnit: r.Initiator, Communities: r.Communities, Seat: r.Seat, Target: r.Target, Day: day}
+	if r.Opening != nil {
+		query.Filer = r.Opening.Filer.Principal()
+	}
 	holders, err := a.Directory.Holders(ctx, query)
 	if err != nil {
 		return fmt.Errorf("holders of %s: %w", r.Seat.Role, err)

@@ -37,7 +37,7 @@ func (a *Activities) findRecused(ctx context.Context, r PlanRequest, holders []p
 		return nil, nil
 	}
 	assigned, err := procedure.Seating{Staffing: staffing{a.Directory, a.Parties}, District: r.District, Initiator: r.Initiator,
-		Day: calendar.DateOf(r.Now).String(), Recusal: recusal, Sign: o.Sign, Above: r.EscalateTo}.Assign(ctx, holders, nil)
+		Day: calendar.DateOf(r.Now).String(), Recusal: recusal, Sign: o.Sign, Above: r.EscalateTo, OtherLeader: o.OtherLeader}.Assign(ctx, holders, nil)
 	for _, s := range assigned {
 		if s.Recused != nil {
 			list = append(list, *s.Recused)

@@ -39,6 +39,7 @@ type HolderQuery struct {
 	Seat          Seat
 	Target        string
 	Day           string
+	Filer         string // login, for Seat.Leader
 }
 
 // Units reads the tree of units.

@@ -75,6 +75,8 @@ type Seating struct {
 	Recusal   Recusal
 	Sign      Sign
 	Above     Seat // the stage's EscalateTo
+
+	OtherLeader bool // the stage's OtherLeader
 }
 
 // Check reports whether nobody holds h's post. why is the reason for recusal if h's unit or all its users are recused, or else "".
@@ -124,9 +126,13 @@ func (s Seating) Assign(ctx context.Context, holders, taken []Holder) ([]Assignm
 }
 
 // FindSubstitute returns the nearest post above a recused post that is neither vacant nor recused, or nil. It begins with the
-// stage's own superior. In a co-signed stage it skips the posts in taken, so that no post signs twice.
+// unit's other leader, if the stage allows that, and then the stage's own superior. In a co-signed stage it skips the
+// posts in taken, so that no post signs twice.
 func (s Seating) FindSubstitute(ctx context.Context, post Holder, taken []Holder) (*Holder, error) {
-	above := []Seat{s.Above}
+	above, filer := []Seat{s.Above}, ""
+	if a := s.Recusal.Applicant; s.OtherLeader && a != nil && post.Unit == s.Initiator {
+		above, filer = []Seat{{Role: post.Role, Where: AtInitiator, Leader: OtherLeader}, s.Above}, a.Principal()
+	}
 	switch post.Role.Level() {
 	case Community:
 		above = append(above, Seat{Role: StreetOffice, Where: AtStreets}, Seat{Role: StreetHead, Where: AtStreets})
@@ -138,7 +144,7 @@ func (s Seating) FindSubstitute(ctx context.Context, post Holder, taken []Holder
 			continue
 		}
 		holders, err := s.Staffing.Holders(ctx, HolderQuery{District: s.District, InitiatorUnit: s.Initiator, Communities: []string{post.Unit},
-			Seat: seat, Target: post.Unit, Day: s.Day})
+			Seat: seat, Target: post.Unit, Day: s.Day, Filer: filer})
 		if err != nil {
 			return nil, fmt.Errorf("holders of %s: %w", seat.Role, err)
 		}

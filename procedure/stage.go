@@ -56,6 +56,8 @@ type Seat struct {
 	Everyone bool `json:"everyone,omitempty"`
 	// EveryUnit: AtDistrict means every unit of the role's level. One that has never had the post gets a vacant task.
 	EveryUnit bool `json:"every_unit,omitempty"`
+	// Leader is asked by name if the filer has one. Otherwise the post is asked.
+	Leader Leader `json:"leader,omitempty" enum:"office,superior"`
 }
 
 // Span is a period whose number is a figure of the pinned rule pack.
@@ -188,6 +190,8 @@ type RecusalRule struct {
 	Judges bool `json:"-"`
 	// Screens marks a first check by one of the posts that file the case. An applicant who filed in another post is recused.
 	Screens bool `json:"-"`
+	// OtherLeader keeps the request of a unit's leader in that unit: its other leader is the first to stand in for him.
+	OtherLeader bool `json:"-"`
 }
 
 // MayBeOptional reports whether the stage is optional, always or during a wait.

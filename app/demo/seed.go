@@ -217,10 +217,10 @@ func isConflict(err error) bool {
 	return errors.As(err, &refusal) && refusal.Kind == procedure.Conflict
 }
 
-// seedLibrary publishes the built-in templates in the district, except "simple" and those whose NeedsBinding is true.
+// seedLibrary publishes the built-in templates in the district, except "simple", "leave" and those whose NeedsBinding is true.
 func seedLibrary(ctx context.Context, s Seeder) error {
 	for _, name := range flow.Templates() {
-		if name == "simple" || flow.Template(name).NeedsBinding() {
+		if name == "simple" || name == "leave" || flow.Template(name).NeedsBinding() {
 			continue
 		}
 		err := s.SaveDefinition(ctx, record.Definition{Kind: kindOf(name), District: District, Version: 1},

@@ -40,7 +40,7 @@ func (m Loaded) describeNextStep(option procedure.Option, t record.Task) string 
 		}
 		name := stage.Title
 		if stage.Seat.Where != procedure.AtTarget || m.proc.Definition == "" { // otherwise its post may be one that an answer names
-			name += "（" + m.seatRole(m.proc.SeatOf(stage, m.Case.InitiatorRole)).Title() + "）"
+			name += "（" + cmp.Or(stage.Seat.Leader.Title(), m.seatRole(m.proc.SeatOf(stage, m.Case.InitiatorRole)).Title()) + "）"
 		}
 		who, periods = append(who, name), append(periods, m.describePeriod(stage))
 	}

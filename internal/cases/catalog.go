@@ -77,7 +77,7 @@ func MayStartKind(who *access.Principal, p procedure.Procedure, posts func(proce
 		return procedure.Errorf(procedure.Forbidden, "case.child_only", "「%s」由其他办件自动发起，不用自己发起。", p.Name)
 	case who.Active.Role == procedure.UnitReader && who.Active.Custom != "" && isAmongStaff(p, who.Units()[who.Active.Unit]):
 		return procedure.Errorf(procedure.Forbidden, "case.not_initiator",
-			"您的岗位「%s」只能查阅，不能发起「%s」。请系统管理员在「岗位设置」里给这个岗位选上「层级」，就可以发起了。", who.Active.Title(), p.Name)
+			"您的岗位「%s」只能查阅，不能发起「%s」。请系统管理员在「岗位设置」里确认这个岗位的「层级」，就可以发起了。", who.Active.Title(), p.Name)
 	case !posts(who.Active.Role), who.Active.Role == procedure.Member && !isAmongStaff(p, who.Units()[who.Active.Unit]):
 		return procedure.Errorf(procedure.Forbidden, "case.not_initiator", "「%s」只能由%s发起，您当前的岗位是%s。", p.Name, nameStarters(p), who.RoleNames())
 	case who.Disabled:

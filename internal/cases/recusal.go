@@ -21,6 +21,8 @@ type HandedTask struct {
 	Pending bool   `json:"pending,omitempty" doc:"it is transferred when the engine answers"`
 	Refused string `json:"refused,omitempty" doc:"why it has stayed with him"`
 	Unit    string `json:"-"` // the holder's unit, or its successor
+
+	Role procedure.Role `json:"-"` // the holder's
 }
 
 // This file enforces recusal (回避) on requests: who may not act on a task, and to whom it may not be given.
@@ -214,7 +216,7 @@ func (s *Service) CheckRecusal(ctx context.Context, number, stage string) error 
 func (s *Service) newSeating(m Loaded, name string, staffing procedure.Staffing) procedure.Seating {
 	stage, _ := m.proc.Stage(name)
 	return procedure.Seating{Staffing: staffing, District: m.Case.District, Initiator: m.Case.Unit, Day: s.Clock.Today(), Recusal: m.stageRecusal(name),
-		Sign: stage.Sign, Above: stage.EscalateTo}
+		Sign: stage.Sign, Above: stage.EscalateTo, OtherLeader: stage.OtherLeader}
 }
 
 // checkTargetLevel refuses c if its target unit is of a level (community, street, department) at which the role to.Role does not exist.

@@ -37,6 +37,12 @@ func (c CustomPost) Roles() []procedure.Role {
 	return append(slices.Clip(c.Duties), procedure.Member)
 }
 
+// Allows reports whether an appointment to the custom post may have a role. Those who were appointed before it had a level
+// remain members, because their cases and tasks name that role.
+func (c CustomPost) Allows(role procedure.Role) bool {
+	return slices.Contains(c.Roles(), role) || role == procedure.Member && c.Role != ""
+}
+
 // Appoint returns one Post for each role of the custom post, with the user, unit and term of p. It stores nothing.
 func (c CustomPost) Appoint(p Post) []Post {
 	var rows []Post

@@ -19,6 +19,7 @@ type Post struct {
 	From     string         `json:"from"`         // civil day
 	To       string         `json:"to,omitempty"` // civil day, inclusive; empty: open
 	Waits    bool           `json:"waits,omitempty" doc:"it holds once a second person has confirmed it (复核)"`
+	Placement
 }
 
 // Watched is an administrator's change to a protected post or account, or to a district's rules,
@@ -36,6 +37,8 @@ type Watched struct {
 	Rules    *RuleVersion `json:"rules,omitempty"`    // to be put in force
 
 	Workplace *string `json:"workplace,omitempty"` // the workplace account to be set; empty: none
+
+	Placements map[string]Placement `json:"placements,omitempty"` // to be set, by the id of a post
 }
 
 // Subject returns the login of the user whose post or account is changed, or "" if the change names none.

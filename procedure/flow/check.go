@@ -309,6 +309,10 @@ func (c *checker) checkPlacedWho(w Who) {
 // units that w.At selects. If an answer assigns the case to w (派单), the role is left to checkNaming.
 func (c *checker) checkWho(w Who, in listContext) {
 	c.checkNamedHolders(w)
+	if w.Leader != "" {
+		c.addFlaw("seat.leader", "只有按顺序办理的环节能交给发起人的科室负责人或者分管领导，这里请选一个岗位")
+		return
+	}
 	if w.isFiler() {
 		c.checkFilerAsHolder(in)
 		return

@@ -41,13 +41,13 @@ func (d *Definition) CheckIn(district District) (flaws, warnings []Flaw) {
 	for _, w := range d.allPosts() {
 		c.at = w.at
 		if w.Role.Own() && d.PostTitles[w.Role] == "" {
-			c.addFlaw("seat.unknown", "本区没有%s的「%s」这个岗位。请在「岗位设置」里新设并选好层级，或者换一个岗位", w.Role.Level().Title(), w.Role.Title())
+			c.addFlaw("seat.unknown", "本区没有%s的「%s」这个岗位。请在「岗位设置」里确认它的层级，或者新设，也可以换一个岗位", w.Role.Level().Title(), w.Role.Title())
 		}
 	}
 	for _, w := range d.allWhos() {
 		c.at = w.at
 		c.checkUnitsIn(district, w.Who)
-		c.checkLeadersIn(district, w.Who)
+		c.checkLeadersIn(district, d.postOf(w.Who))
 	}
 	for _, l := range d.Lines() {
 		if l.Ask != nil && l.Ask.Quorum != nil && len(c.flaws) == 0 {

@@ -60,7 +60,8 @@ func (d *Definition) compileStage(list []Line, i int, around []Line) procedure.S
 	name, s := list[i].Name, list[i].Ask
 	out := procedure.Stage{Name: name, Title: s.Title, Segment: cmp.Or(s.Segment, s.Title), Does: s.Does, Basis: s.Basis, Sign: s.Sign, Quorum: s.Quorum,
 		Seat: d.Seat(s.Who), EscalateTo: d.Seat(*cmp.Or(s.Above, &d.Above)), Undated: s.Undated, Clock: s.On, RemindDays: 2, System: s.System}
-	out.Excludes = d.recusedParties(out.Seat)
+	out.Excludes, out.OtherLeader = d.recusedParties(out.Seat), d.keepsLeadersRequests(out.Seat)
+	out.Judges = s.Who.Leader != "" // nobody is his own leader
 	if s.Sign == procedure.Single && (d.mayAskSeveral(s.Who) || s.System != "") {
 		out.Sign = procedure.Any
 	}
@@ -183,7 +184,9 @@ func (d *Definition) skipAlternativeRefusals(from *Line) *Line {
 // Seat converts a Who into a procedure.Seat. If answers assign the case to w (派单), the seat has the role that the first of them names.
 func (d *Definition) Seat(w Who) procedure.Seat {
 	if isBuiltInPlace(w.At) {
-		return w.placedSeat()
+		seat := d.postOf(w).placedSeat()
+		seat.Leader = w.Leader
+		return seat
 	}
 	if w.isFiler() {
 		return procedure.Seat{Role: d.firstStarter(), Where: procedure.AtFiler}

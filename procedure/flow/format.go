@@ -126,7 +126,7 @@ type Period struct {
 
 // Who is a post, and where to look for it.
 type Who struct {
-	Role procedure.Role `json:"role,omitempty" doc:"absent where an answer has named the holder"`
+	Role procedure.Role `json:"role,omitempty" doc:"absent where an answer has named the holder; with leader, absent: the unit's head"`
 	At   string         `json:"at" doc:"initiator, district, streets, communities, case.filer; or a field of one unit, what an answer names, or unit within each"`
 	// Units narrow the district to some units. One that is merged later leads to its successor.
 	Units []NamedUnit `json:"units,omitempty"`
@@ -134,6 +134,8 @@ type Who struct {
 	Person   *NamedPerson `json:"person,omitempty"`
 	Everyone bool         `json:"everyone,omitempty" doc:"each holder of the post is asked; absent: one for each unit"`
 	Leaders  []Leader     `json:"leaders,omitempty" doc:"which holder of the post is asked, by the post of the filer (分工)"`
+	// Leader divides the stage by the filer's appointment. Role, or without it the unit's head, is asked where nobody is named.
+	Leader procedure.Leader `json:"leader,omitempty" enum:"office,superior" doc:"of a stage: the filer's office head or superior is asked, where he has one"`
 }
 
 // Clock is a period that runs over several stages (全程时限).

@@ -267,7 +267,7 @@ func (d *Definition) describePost(w Who) string {
 	if w.isFiler() {
 		return filerTitle
 	}
-	return d.postTitle(w.Role)
+	return cmp.Or(w.Leader.Title(), d.postTitle(w.Role))
 }
 
 // addAnswers adds the edges of a stage's answers, returns and silence. onward is the edge to the next line.

@@ -1,7 +1,6 @@
 package flow
 
 import (
-	"cmp"
 	"embed"
 	"encoding/json"
 	"io/fs"
@@ -10,10 +9,10 @@ import (
 	"sync"
 )
 
-// The folder released has the templates for clients that know only the formats before 6. Programs depend on their steps, answers
-// and fields, so these files never change.
+// The folder released has the templates for clients that know only the formats before 6, and released/6 those of format 6 that
+// have a later version. Programs depend on their steps, answers and fields, so these files never change.
 //
-//go:embed library/*.yaml library/released/*.yaml
+//go:embed library/*.yaml library/released/*.yaml library/released/6/*.yaml
 var library embed.FS
 
 // Templates returns the names of the library's templates: procedures that a district copies, changes and publishes.
@@ -23,6 +22,7 @@ var Templates = sync.OnceValue(func() []string { return listTemplates("library")
 var (
 	templateJSON = sync.OnceValue(func() map[string][]byte { return readTemplates("library") })
 	releasedJSON = sync.OnceValue(func() map[string][]byte { return readTemplates("library/released") })
+	format6JSON  = sync.OnceValue(func() map[string][]byte { return readTemplates("library/released/6") })
 )
 
 func listTemplates(folder string) (names []string) {
@@ -51,12 +51,15 @@ func readTemplates(folder string) map[string][]byte {
 func Template(name string) *Definition { return decodeTemplate(templateJSON()[name]) }
 
 // TemplateFor returns a fresh copy of the named template for a client that knows the formats up to format, or nil. A template that
-// exists only in the latest format is returned in that.
+// exists only in later formats is returned in the earliest of them.
 func TemplateFor(name string, format int) *Definition {
-	if format >= meaningsFormat {
-		return Template(name)
+	switch {
+	case format < meaningsFormat && releasedJSON()[name] != nil:
+		return decodeTemplate(releasedJSON()[name])
+	case format < leadersFormat && format6JSON()[name] != nil:
+		return decodeTemplate(format6JSON()[name])
 	}
-	return cmp.Or(decodeTemplate(releasedJSON()[name]), Template(name))
+	return Template(name)
 }
 
 func decodeTemplate(text []byte) *Definition {

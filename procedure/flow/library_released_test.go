@@ -23,19 +23,28 @@ func TestEveryTemplateOfAnEarlierFormatCanBePublished(t *testing.T) {
 
 func TestTheTemplatesOfEarlierFormatsNeverChange(t *testing.T) {
 	t.Parallel()
-	sum := sha256.New()
-	for _, name := range listTemplates("library/released") {
-		file, err := library.ReadFile("library/released/" + name + ".yaml")
-		require.NoError(t, err)
-		sum.Write(file)
+	for folder, want := range map[string]string{
+		"library/released":   "f97b2dd54c3188204afa409dc65558586f9e613200fdc023aef67da4de63deca",
+		"library/released/6": "712bfe6630038c7d40d7b4f4d8425a17c000d21adde417f3a32a7e67cef36ff0",
+	} {
+		sum := sha256.New()
+		for _, name := range listTemplates(folder) {
+			file, err := library.ReadFile(folder + "/" + name + ".yaml")
+			require.NoError(t, err)
+			sum.Write(file)
+		}
+		require.Equal(t, want, fmt.Sprintf("%x", sum.Sum(nil)), folder)
 	}
-	require.Equal(t, "f97b2dd54c3188204afa409dc65558586f9e613200fdc023aef67da4de63deca", fmt.Sprintf("%x", sum.Sum(nil)))
 }
 
 func TestOnlyAClientOfTheLatestFormatGetsItsTemplates(t *testing.T) {
 	t.Parallel()
 	require.NotNil(t, TemplateFor("relief", 0).Stage("supply"))
 	require.Equal(t, Template("relief"), TemplateFor("relief", Format))
-	require.Equal(t, Template("leave"), TemplateFor("leave", 0), "it has no earlier form")
+	require.Equal(t, TemplateFor("leave", meaningsFormat), TemplateFor("leave", 0), "it has no earlier form")
+	for _, name := range Templates() {
+		require.LessOrEqual(t, TemplateFor(name, meaningsFormat).NeededFormat(), meaningsFormat, name)
+	}
+	require.Equal(t, leadersFormat, Template("leave").NeededFormat())
 	require.Nil(t, TemplateFor("released", 0))
 }

@@ -53,7 +53,7 @@ func (d *Definition) DeclareMeanings() {
 // borrowMeanings gives the answers that d has kept from its template, and that declare nothing, the meanings that they have there.
 // Its lines get the template's waivers. So a copy of an earlier release's template is judged as that template is today.
 func (d *Definition) borrowMeanings() {
-	template := Template(d.Template)
+	template := TemplateFor(d.Template, meaningsFormat)
 	if template == nil {
 		return
 	}

@@ -30,7 +30,7 @@ func (d *Definition) markApplicantRecusal(p *procedure.Procedure) {
 		forOthers := d.Public || len(d.Starts) > 1 || s.Seat.Role.Level() == procedure.Community
 		agrees := line.Ask.canAgree()
 		decides := (slices.ContainsFunc(line.Ask.Answers, d.leadsToRefusal) || d.choosesEnd(line)) && (agrees || !d.resubmits(line))
-		s.Judges = decides && !(forOthers && slices.ContainsFunc(p.Stages[i+1:], independent)) || agrees && !slices.ContainsFunc(p.Stages, other)
+		s.Judges = s.Judges || decides && !(forOthers && slices.ContainsFunc(p.Stages[i+1:], independent)) || agrees && !slices.ContainsFunc(p.Stages, other)
 		s.Screens = decides && (agrees || !slices.ContainsFunc(p.Stages[:i], outside))
 	}
 }

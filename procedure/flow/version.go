@@ -8,7 +8,10 @@ import (
 )
 
 // Format is the latest version of the definition format. The meaning of a version never changes, because running cases replay on it.
-const Format = 6
+const Format = 7
+
+// leadersFormat is the first format in which a stage can go to the filer's office head or superior.
+const leadersFormat = 7
 
 // IsReadableFormat reports whether this program knows a format.
 func IsReadableFormat(format int) bool { return format >= 1 && format <= Format }
@@ -16,6 +19,9 @@ func IsReadableFormat(format int) bool { return format >= 1 && format <= Format 
 // NeededFormat returns the lowest format version that can express d. A definition is stored with that version, so that an older
 // worker runs the definitions that it understands and refuses the rest.
 func (d *Definition) NeededFormat() int {
+	if d.asksLeaders() {
+		return leadersFormat
+	}
 	if d.needsMeanings() || d.Street != nil {
 		return meaningsFormat
 	}
@@ -67,9 +73,15 @@ func (d *Definition) needsMeanings() bool {
 	}
 	exceedsWhole := func(t Test) bool { return t.Share != nil && t.Share.Num > t.Share.Den }
 	return d.hasAnswer(func(a Answer) bool { return a.Means != "" || a.Overrules }) ||
-		d.Confined || d.Appeal != "" || d.ConcernedLevel() == procedure.Street || d.readsFiler() ||
+		d.Confined || d.Appeal != "" || d.ConcernedLevel() == procedure.Street || d.readsFiler() || d.asksLeaders() ||
 		slices.ContainsFunc(d.Starts, procedure.Role.IsAllStaff) ||
 		slices.ContainsFunc(d.Form, isNewField) ||
 		slices.ContainsFunc(d.Lines(), isNewLine) ||
 		slices.ContainsFunc(flattenTests(d.allTests()), exceedsWhole)
+}
+
+// LacksKeysOf reports whether d, which a client of a format has sent, is without what stored has of a later format.
+func (d *Definition) LacksKeysOf(stored *Definition, format int) bool {
+	lacksMeanings := format < meaningsFormat && stored.DeclaresMeanings() && !d.DeclaresMeanings()
+	return lacksMeanings || format < leadersFormat && stored.asksLeaders() && !d.asksLeaders()
 }

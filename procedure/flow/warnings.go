@@ -19,7 +19,7 @@ func (d *Definition) Warnings(staff Staffing) []Flaw {
 		case l.Ask != nil:
 			c.warnAboutOwnApproval(*l, p)
 			c.warnAboutMisleadingLabels(*l)
-			c.warnAboutRarePost(l.Ask.Who, staff)
+			c.warnAboutRarePost(d.postOf(l.Ask.Who), staff)
 			c.warnAboutBlockedPeriods(*l)
 			c.warnAboutCoauthor(l.Ask)
 		case l.Call != nil:
@@ -47,7 +47,7 @@ func (d *Definition) Warnings(staff Staffing) []Flaw {
 // WithoutWarningsOfTemplate returns warnings without those on recusal and on private fields that d's template has word for word.
 // A template takes these into account, so they matter only for what a copy has changed.
 func (d *Definition) WithoutWarningsOfTemplate(warnings []Flaw) []Flaw {
-	template := Template(d.Template)
+	template := TemplateFor(d.Template, max(d.NeededFormat(), meaningsFormat))
 	if template == nil {
 		return warnings
 	}

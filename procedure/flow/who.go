@@ -173,6 +173,9 @@ func (d *Definition) describeWho(w Who) string {
 	if w.isFiler() {
 		return filerTitle
 	}
+	if w.Leader != "" {
+		return d.describeLeader(w)
+	}
 	where := map[string]string{"initiator": "发起单位", "district": "全区", "streets": "所在街道", "communities": "所在社区", Unit: "这个单位"}[w.At]
 	switch {
 	case len(w.Units) > 0:

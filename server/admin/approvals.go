@@ -100,6 +100,11 @@ func (s *Service) proposePost(ctx context.Context, rows []record.Post) error {
 			details += "；职责：" + duty.Role.Title()
 		}
 	}
+	if placement, err := s.describePlacement(ctx, p.Placement); err != nil {
+		return err
+	} else if placement != "" {
+		details += "；" + placement
+	}
 	p.Waits = true
 	if p.ID == "" {
 		p.ID = rand.Text()

@@ -39,6 +39,8 @@ type CustomPostView struct {
 	OwnerName string `json:"owner_name"`
 	Holders   int    `json:"holders" doc:"people who hold it today"`
 	MayChange bool   `json:"may_change"`
+
+	ProposedLevels []procedure.Level `json:"proposed_levels,omitempty" enum:"community,street,department" doc:"of a post without a level: where it is held; each but the first would become a new post"`
 }
 
 // CustomPostInput is the body that creates or changes a custom post.
@@ -104,6 +106,12 @@ func (s *Service) listPostTypes(ctx context.Context, _ *rest.None) (*rest.Reply[
 		}
 		custom[i].Holders = len(people)
 	}
+	if err != nil {
+		return nil, err
+	}
+	if _, err = s.proposeLevels(ctx, custom); err != nil {
+		return nil, err
+	}
 	v := PostTypes{Custom: custom}
 	for _, role := range procedure.GrantableRoles() {
 		b := BuiltInPost{Role: role, Name: role.Title(), Separated: slices.Contains(procedure.SeparatedRoles(), role)}
@@ -113,7 +121,7 @@ func (s *Service) listPostTypes(ctx context.Context, _ *rest.None) (*rest.Reply[
 		}
 		v.BuiltIn = append(v.BuiltIn, b)
 	}
-	return rest.Answer(v), err
+	return rest.Answer(v), nil
 }
 
 // validateCustomPost returns c normalised, and generates its Role if it has a level but no role yet. It refuses an invalid post. It also

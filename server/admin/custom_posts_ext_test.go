@@ -53,7 +53,7 @@ func TestCustomPostIsRefused(t *testing.T) {
 	servertest.RefusedWith(t, neighbour.Do(http.MethodDelete, "/post-types/"+c.ID, nil), 404, "custom_post.not_found")
 	require.Equal(t, before, w.Rows("posts"))
 	require.Empty(t, servertest.Read[admin.PostTypes](t, neighbour.Do(http.MethodGet, "/post-types", nil)).Custom)
-	require.Equal(t, []admin.CustomPostView{{CustomPost: c, OwnerName: "星梧区", Holders: 1, MayChange: true}},
+	require.Equal(t, []admin.CustomPostView{{CustomPost: c, OwnerName: "星梧区", Holders: 1, MayChange: true, ProposedLevels: []procedure.Level{procedure.Community}}},
 		servertest.Read[admin.PostTypes](t, administrator.Do(http.MethodGet, "/post-types", nil)).Custom)
 }
 

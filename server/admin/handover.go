@@ -9,7 +9,9 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/domain/staff"
 	"gongzhi/internal/notify"
+	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
@@ -58,19 +60,26 @@ func (s *Service) collectOpenWork(ctx context.Context, login string) (w OpenWork
 			w.Posts, court.Holders = append(w.Posts, p), append(court.Holders, procedure.Holder{Unit: p.Unit, Role: p.Role})
 		}
 	}
+	w.Tasks, err = s.listTasksOf(ctx, court)
+	return w, err
+}
+
+// listTasksOf returns the open tasks of some holders in the administrator's area.
+func (s *Service) listTasksOf(ctx context.Context, court record.Grant) (handed []cases.HandedTask, _ error) {
+	units := access.From(ctx).Units()
 	tasks, err := record.ReadAll(func(after string) (record.Page[record.Task], error) {
 		return s.Reader.Tasks(ctx, record.Scope{court}, record.TaskFilter{Box: record.BoxTodo, After: after, Limit: 200})
 	})
 	for _, t := range tasks {
 		if access.InArea(units[t.Holder.Unit], access.From(ctx).Area) {
-			w.Tasks = append(w.Tasks, cases.HandedTask{Task: t.ID, Case: t.Case, Title: t.Title, Day: t.Day, Named: t.Holder.User != "",
-				Unit: units.Successor(t.Holder.Unit)})
+			handed = append(handed, cases.HandedTask{Task: t.ID, Case: t.Case, Title: t.Title, Day: t.Day, Named: t.Holder.User != "",
+				Unit: units.Successor(t.Holder.Unit), Role: t.Holder.Role})
 		}
 	}
-	return w, err
+	return handed, err
 }
 
-// handOver gives a departing user's posts to a successor atomically, then transfers each task assigned to that user by name. The
+// handOver gives a departing user's posts and subordinates to a successor atomically, then transfers each task assigned to that user by name. The
 // response marks the transfers that were refused or are pending; a repeated call tries the remaining tasks again.
 func (s *Service) handOver(ctx context.Context, in *rest.IDBody[Handover]) (*rest.Reply[OpenWork], error) {
 	w, err := s.collectOpenWork(ctx, in.ID)
@@ -91,9 +100,17 @@ func (s *Service) handOver(ctx context.Context, in *rest.IDBody[Handover]) (*res
 	case to.Disabled || len(seats) == 0:
 		return nil, procedure.Invalidf("target.unfit", "%s的账号已停用，或者没有岗位，不能接手。", to.Title())
 	}
+	known, err := staff.LoadKnown(ctx, s.Reader, access.From(ctx).Area, today)
+	if err != nil {
+		return nil, err
+	}
 	change := record.Staffing{Ends: map[string]string{}}
 	for _, p := range w.Posts {
 		change.Ends[p.ID] = calendar.DateOf(s.Clock.Now()).AddDays(-1).String()
+		known.HandOverSubordinates(&change, in.ID, to.ID, p.Unit)
+		if p.Superior == to.ID || known.RanksAfter(change).IsAbove(to.ID, p.Superior) {
+			p.Superior = ""
+		}
 		p.ID, p.User, p.From = "", to.ID, max(p.From, today)
 		change.Posts = append(change.Posts, p)
 	}
@@ -101,44 +118,51 @@ func (s *Service) handOver(ctx context.Context, in *rest.IDBody[Handover]) (*res
 	if err := s.People.ApplyStaffing(ctx, change); err != nil {
 		return nil, err
 	}
+	return rest.Answer(w), s.transferTasks(ctx, rest.CallOf(ctx), w.Tasks, in.ID, to, seats, reason)
+}
+
+// transferTasks hands a leaver's tasks to a successor who holds seats, and audits that. It marks in tasks the transfers that
+// were refused or are pending.
+func (s *Service) transferTasks(ctx context.Context, call idempotency.Call, tasks []cases.HandedTask, leaver string, to record.User,
+	seats []record.Post, reason string) error {
 	waiting, cancel := context.WithTimeout(ctx, redateBudget)
 	defer cancel()
-	if err := s.notifySuccessor(ctx, w.Tasks, to.ID); err != nil {
-		return nil, err
+	if err := s.notifySuccessor(ctx, call, tasks, to.ID); err != nil {
+		return err
 	}
-	for i, t := range w.Tasks {
+	for i, t := range tasks {
 		if !t.Named {
 			continue
 		}
 		seat, acts := chooseReceivingPost(seats, t.Unit)
 		if !acts {
-			w.Tasks[i].Refused = to.Title() + "的岗位只查阅，不办理。请交给别人，或者请运行监控改派。"
+			tasks[i].Refused = to.Title() + "的岗位只查阅，不办理。请交给别人，或者请运行监控改派。"
 			continue
 		}
 		target := procedure.Holder{Unit: seat.Unit, UnitName: seat.UnitName, User: to.ID, UserName: to.TitleInUnit()}
 		if err := s.Cases.CheckSuccessor(ctx, t, target); rest.Refusal(err) != "" {
-			w.Tasks[i].Refused = rest.Refusal(err) + "这件待办请运行监控改派。"
+			tasks[i].Refused = rest.Refusal(err) + "这件待办请运行监控改派。"
 			continue
 		} else if err != nil {
-			return nil, err
+			return err
 		}
 		transfer := procedure.Command{Case: t.Case, Task: t.Task, Action: procedure.ActTransfer, Actor: access.From(ctx).Actor(),
-			Leaver: in.ID, Target: &target}
-		c, err := s.Cases.Store(ctx, rest.CallOf(ctx).Part(t.Task), record.Command{Command: transfer, Opinion: "工作交接：" + reason})
+			Leaver: leaver, Target: &target}
+		c, err := s.Cases.Store(ctx, call.Part(t.Task), record.Command{Command: transfer, Opinion: "工作交接：" + reason})
 		if err != nil {
-			return nil, err
+			return err
 		}
 		err = s.Cases.SendAndSettle(waiting, *c)
 		switch refusal := procedure.AsError(err); {
 		case refusal != nil:
-			w.Tasks[i].Refused = refusal.Message
+			tasks[i].Refused = refusal.Message
 		case errors.Is(err, cases.ErrUnconfirmed):
-			w.Tasks[i].Pending = true
+			tasks[i].Pending = true
 		case err != nil:
-			return nil, err
+			return err
 		}
 	}
-	return rest.Answer(w), s.Audit.WriteAudit(ctx, record.AuditEntry{Kind: record.AuditPost, What: "交接工作", Thing: in.ID,
+	return s.Audit.WriteAudit(ctx, record.AuditEntry{Kind: record.AuditPost, What: "交接工作", Thing: leaver,
 		Changes: []record.AuditChange{{Name: "接手人", After: to.Title()}, {Name: "原因", After: reason}}})
 }
 
@@ -154,7 +178,7 @@ func chooseReceivingPost(seats []record.Post, unit string) (seat record.Post, fo
 }
 
 // notifySuccessor queues a message to successor for each task that belongs to a post, since no case event reports its new holder.
-func (s *Service) notifySuccessor(ctx context.Context, tasks []cases.HandedTask, successor string) error {
+func (s *Service) notifySuccessor(ctx context.Context, call idempotency.Call, tasks []cases.HandedTask, successor string) error {
 	var messages []notify.Message
 	for _, handed := range tasks {
 		if handed.Named {
@@ -168,7 +192,7 @@ func (s *Service) notifySuccessor(ctx context.Context, tasks []cases.HandedTask,
 		if err != nil {
 			return err
 		}
-		m := notify.HandoverMessage("handover."+rest.CallOf(ctx).Key, t, successor, access.From(ctx).User.Title(), s.Clock.Now())
+		m := notify.HandoverMessage("handover."+call.Key, t, successor, access.From(ctx).User.Title(), s.Clock.Now())
 		p, _ := s.Cases.Procedure(t.Kind)
 		m.Emergency = p.Public && kase.IsEmergency()
 		messages = append(messages, m)

@@ -98,7 +98,7 @@ func TestOneOfficeAlone(t *testing.T) {
 
 	servertest.RefusedWith(t, far.Do(http.MethodDelete, "/posts/p-far", nil), http.StatusConflict, "post.last_admin")
 	w.Exec("UPDATE posts SET to_day = '2026-10-20' WHERE id = 'p-far'")
-	w.Exec("INSERT INTO posts SELECT 'old', user_id, unit, 'operator', role_name, from_day, to_day, '' FROM posts WHERE id = 'p-far'") // as of an earlier release
+	w.Exec("INSERT INTO posts SELECT 'old', user_id, unit, 'operator', role_name, from_day, to_day, '', '', FALSE, '' FROM posts WHERE id = 'p-far'") // as of an earlier release
 	require.Len(t, notes(), 4, "%v", notes())
 	require.Contains(t, notes()[0], "还没有核实本人")
 	require.Contains(t, notes()[1], "请先核实示例-卫二")

@@ -214,17 +214,26 @@ func (s *Service) createPost(ctx context.Context, in *rest.Body[NewPost]) (*rest
 	return rest.Answer(p), s.savePost(ctx, p, record.AreaOf(unit))
 }
 
+// findGovernedPost returns a post in the administrator's area. Any other is reported as not found.
+func (s *Service) findGovernedPost(ctx context.Context, id string) (record.Post, error) {
+	p, err := s.Reader.Post(ctx, id)
+	if err != nil {
+		return p, err
+	}
+	if _, err := s.Access.GovernedUnit(ctx, p.Unit); err != nil {
+		return p, procedure.Errorf(procedure.NotFound, "post.not_found", "没有这个岗位，或者它不归您管。")
+	}
+	return p, nil
+}
+
 // postEnded is an empty output: 204, or 202 if the end waits for a second person.
 type postEnded struct{ Status int }
 
 // endPost ends a post as of yesterday (204). If that needs a second person, it only stores a proposal (202).
 func (s *Service) endPost(ctx context.Context, in *rest.IDPath) (*postEnded, error) {
-	p, err := s.Reader.Post(ctx, in.ID)
+	p, err := s.findGovernedPost(ctx, in.ID)
 	if err != nil {
 		return nil, err
-	}
-	if _, err := s.Access.GovernedUnit(ctx, p.Unit); err != nil {
-		return nil, procedure.Errorf(procedure.NotFound, "post.not_found", "没有这个岗位，或者它不归您管。")
 	}
 	if err := s.Auth.RequireProofForPost(ctx, p.Role); err != nil {
 		return nil, err

@@ -47,6 +47,10 @@ func (s *Service) routes() []rest.Route {
 		rest.Delete("/posts/{id}", "endPost", access.Administers, "免去岗位", rest.Once(s.endPost)).
 			Described("最后一位系统管理员的岗位免不去，409 post.last_admin。自设岗位的各项职责一起免去。" +
 				"三个岗位都任命过以后，免去他们和督查要第二个人复核：202。"),
+		rest.Put("/posts/{id}/placement", "placePost", access.Administers, "修改任职的科室和上级", rest.Once(s.placePost)).
+			Described("整个取代原来的。上级绕成圈的，409 post.cycle。三个岗位都任命过以后，改自己的，或者使自己成为别人的科室负责人、上级，要第二个人复核：waits 为真。"),
+		rest.Post("/post-types/levels", "confirmLevels", access.Administers, "确认自设岗位的层级", rest.Once(s.confirmLevels)).
+			Described("层级是 /post-types 的 proposed_levels。在几级都有人担任的，分成几个岗位。"),
 		rest.Get("/post-types", "postTypes", access.Administers, "内置岗位和自设岗位", rest.Bind(s.listPostTypes)),
 		rest.Post("/post-types", "createCustomPost", access.Administers, "新设岗位", rest.Once(s.createCustomPost)).
 			Described("系统管理、运行监控、审计不能作为职责，422 custom_post.separated。"),

@@ -65,7 +65,7 @@ func (s *Service) reissuePasswords(ctx context.Context, in *rest.Body[PasswordOr
 	}
 	for _, login := range in.Body.Users {
 		if !slices.ContainsFunc(people, func(p StaffPerson) bool { return p.User == login }) {
-			return nil, procedure.Conflictf("password.claimed", "账号 %.64s 已经改过密码，或者不是您建的。忘了密码的，请到「账号与岗位」里重置。", login)
+			return nil, procedure.Conflictf("password.claimed", "账号 %.64s 已经在用，还没有岗位，或者不是您建的。忘了密码的，请到「账号与岗位」里重置。", login)
 		}
 	}
 	if len(in.Body.Users) > 0 {

@@ -106,7 +106,8 @@ func peopleStep(v Setup, users []record.User, catalog []procedure.Procedure) Set
 	step := SetupStep{Key: "people", Title: "通知大家登录", Text: "把网址、账号和初始密码交给本人。"}
 	step.Done = slices.ContainsFunc(users, func(u record.User) bool {
 		administers := slices.ContainsFunc(u.Posts, access.InRole(procedure.Admin))
-		return !u.PasswordGiven && worksOnCases(u) && (!administers || len(v.Unclaimed) == 0)
+		waits := u.PasswordGiven || slices.ContainsFunc(v.Unclaimed, func(p StaffPerson) bool { return p.User == u.ID })
+		return !waits && worksOnCases(u) && (!administers || len(v.Unclaimed) == 0)
 	})
 	switch {
 	case step.Done && len(v.Unclaimed) > 0:

@@ -16,10 +16,12 @@ func TestAnAdministratorsOwnPasswordDoesNotCompleteTheLastStep(t *testing.T) {
 		{Posts: []record.Post{{Role: procedure.Admin}, {Role: procedure.AdmissionOffice}}},
 		{Posts: []record.Post{{Role: procedure.DepartmentClerk}}, PasswordGiven: true},
 	}
-	waiting := Setup{Unclaimed: make([]StaffPerson, 1)}
+	waiting := Setup{Unclaimed: []StaffPerson{{User: "other"}}}
 	require.False(t, peopleStep(waiting, users, nil).Done)
 	users[1].PasswordGiven = false
 	require.True(t, peopleStep(waiting, users, nil).Done)
+	users[1].ID = "other" // made by hand, and never used
+	require.False(t, peopleStep(waiting, users, nil).Done)
 }
 
 func TestDepartmentsThatCannotFileAreNamed(t *testing.T) {

@@ -35,6 +35,16 @@ type StaffReport struct {
 	Contacts    []StaffContact      `json:"contacts" doc:"whose phone, mail or workplace account is set or changed"`
 	Same        int                 `json:"same" doc:"posts that are there already"`
 	Fingerprint string              `json:"fingerprint" doc:"of what would be added; the import names it"`
+
+	Placed     int               `json:"placed,omitempty" doc:"existing appointments whose office or superior changes"`
+	Departures []staff.Departure `json:"departures,omitempty" doc:"appointments that the table no longer has; ended only with end_departures"`
+	Left       []string          `json:"left,omitempty" doc:"in the answer to an import that ends them: the open work that has not been handed over"`
+}
+
+// staffChange is what importing a table stores and proposes.
+type staffChange struct {
+	record.Staffing
+	waitingPlacements []record.Post
 }
 
 // DistrictVacancies are the vacant posts of one district.
@@ -57,6 +67,7 @@ type staffInput struct {
 		File        huma.FormFile `form:"file" required:"true"`
 		Answers     string        `form:"answers" required:"false" maxLength:"200000" doc:"answers to the questions of the last report: a JSON object of their values by the questions' IDs"`
 		Fingerprint string        `form:"fingerprint" required:"false" maxLength:"100" doc:"for the import: of the report that was read"`
+		End         bool          `form:"end_departures" required:"false" doc:"for the import: end the report's departures, and hand their open work to the successors"`
 	}]
 }
 
@@ -94,7 +105,7 @@ func (s *Service) importStaff(ctx context.Context, in *staffInput) (*rest.Reply[
 	case v.Fingerprint != in.RawBody.Data().Fingerprint:
 		return nil, procedure.Conflictf("staff.moved", "要导入的内容和核对时不一样了，可能已经导入过。请重新选择文件核对。")
 	}
-	if v.setsWorkplaceOfExistingUser(change) {
+	if v.setsWorkplaceOfExistingUser(change.Staffing) {
 		if err := s.Auth.RequireProof(ctx); err != nil {
 			return nil, err
 		}
@@ -103,19 +114,19 @@ func (s *Service) importStaff(ctx context.Context, in *staffInput) (*rest.Reply[
 	if err := s.Tables.SaveTableAnswers(ctx, actor.Unit, v.Remembered(), actor.Title(), s.Clock.Now()); err != nil {
 		return nil, err
 	}
-	passwords, err := FirstPasswords(&change)
+	passwords, err := FirstPasswords(&change.Staffing)
 	if err != nil {
 		return nil, err
 	}
 	for i, p := range v.People {
 		v.People[i].Password = passwords[p.User]
 	}
-	waiting, err := s.extractPostsForApproval(ctx, &change)
+	waiting, err := s.extractPostsForApproval(ctx, &change.Staffing)
 	if err != nil {
 		return nil, err
 	}
 	defer s.Cases.StaffChanged(ctx)
-	if err := s.People.ApplyStaffing(ctx, change); err != nil {
+	if err := s.People.ApplyStaffing(ctx, change.Staffing); err != nil {
 		return nil, err
 	}
 	s.settleWorkplaces(ctx, v.Contacts)
@@ -125,6 +136,15 @@ func (s *Service) importStaff(ctx context.Context, in *staffInput) (*rest.Reply[
 			s.Logger.ErrorContext(ctx, "an imported post has not been proposed", "error", err)
 			v.Waiting = append(v.Waiting, rows[0].UnitName+"的"+rows[0].RoleName+"没有提交复核，请再导入一次")
 		}
+	}
+	for _, p := range change.waitingPlacements {
+		if err := s.proposePlacement(ctx, p); err != nil {
+			s.Logger.ErrorContext(ctx, "an imported placement has not been proposed", "error", err)
+			v.Waiting = append(v.Waiting, p.UnitName+"的"+p.RoleName+"的科室和上级没有提交复核，请再导入一次")
+		}
+	}
+	if in.RawBody.Data().End {
+		v.Left = s.handOverDepartures(ctx, v)
 	}
 	return rest.Answer(v), nil
 }
@@ -148,7 +168,8 @@ func firstPasswordText() string {
 	return t[:4] + "-" + t[4:8] + "-" + t[8:12] + "-" + t[12:16]
 }
 
-// addProposedPosts adds to known's users the appointments that await a second person, so that an import does not propose them again.
+// addProposedPosts adds to known's users the appointments and placements that await a second person, so that an import
+// does not propose them again.
 func (s *Service) addProposedPosts(ctx context.Context, known staff.Known) error {
 	const most = 5000 // more than a table has rows
 	pending, err := s.Proposals.Proposals(ctx, known.Area, ops.Pending, "", most)
@@ -157,7 +178,11 @@ func (s *Service) addProposedPosts(ctx context.Context, known staff.Known) error
 	}
 	for _, p := range pending {
 		var w record.Watched
-		if p.Incident != "" || json.Unmarshal(p.Order, &w) != nil || w.Post == nil {
+		if p.Incident != "" || json.Unmarshal(p.Order, &w) != nil {
+			continue
+		}
+		staff.Place(known.Users[w.User].Posts, w.Placements)
+		if w.Post == nil {
 			continue
 		}
 		if u, exists := known.Users[w.Post.User]; exists {
@@ -169,8 +194,8 @@ func (s *Service) addProposedPosts(ctx context.Context, known staff.Known) error
 }
 
 // readStaff parses an uploaded staff table, and returns the report and the change to apply. The change lacks the workplace accounts
-// that the administrator cannot set alone.
-func (s *Service) readStaff(ctx context.Context, in *staffInput) (v StaffReport, change record.Staffing, err error) {
+// and the placements that the administrator cannot set alone.
+func (s *Service) readStaff(ctx context.Context, in *staffInput) (v StaffReport, change staffChange, err error) {
 	form := in.RawBody.Data()
 	content, err := rest.Upload(form.File, staff.MaxBytes)
 	if err != nil {
@@ -197,7 +222,10 @@ func (s *Service) readStaff(ctx context.Context, in *staffInput) (v StaffReport,
 	}
 	v = StaffReport{Units: r.Units, Same: r.Same, Summary: r.Summary,
 		Custom: r.Custom, Added: r.Added, Misplaced: r.Misplaced[:min(len(r.Misplaced), table.MaxReported)],
-		Fingerprint: idempotency.Digest(fmt.Sprint(r.Staffing))}
+		Fingerprint: idempotency.Digest(fmt.Sprint(r.Staffing, r.Departures)), Departures: r.Departures, Placed: len(r.Placements)}
+	if err := s.markGuardedDepartures(ctx, v.Departures); err != nil {
+		return v, change, err
+	}
 	if v.Contacts, err = s.holdBackWorkplaces(ctx, &r.Staffing, known.Users, known.Contacts); err != nil {
 		return v, change, err
 	}
@@ -220,6 +248,21 @@ func (s *Service) readStaff(ctx context.Context, in *staffInput) (v StaffReport,
 	for _, rows := range waiting {
 		v.Waiting = append(v.Waiting, v.People[at[rows[0].User]].Name+"任"+rows[0].UnitName+"的"+rows[0].RoleName)
 	}
+	nameOf := func(login string) string {
+		if i, listed := at[login]; listed {
+			return v.People[i].Name
+		}
+		return known.Users[login].Name
+	}
+	if form.End {
+		s.endDepartures(&r.Staffing, known, v.Departures)
+	}
+	if change.waitingPlacements, err = s.extractPlacementsForApproval(ctx, &r.Staffing, known); err != nil {
+		return v, change, err
+	}
+	for _, p := range change.waitingPlacements {
+		v.Waiting = append(v.Waiting, nameOf(p.User)+"："+staff.DescribePlacement(p.Placement, nameOf(p.Superior)))
+	}
 	for _, d := range r.Rosters(known) {
 		setup, err := s.Reader.DistrictSetup(ctx, d.District.Code)
 		if err != nil {
@@ -230,5 +273,6 @@ func (s *Service) readStaff(ctx context.Context, in *staffInput) (v StaffReport,
 			v.Vacancies = append(v.Vacancies, DistrictVacancies{District: d.District.Name, Needs: needs})
 		}
 	}
-	return v, r.Staffing, nil
+	change.Staffing = r.Staffing
+	return v, change, nil
 }

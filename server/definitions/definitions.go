@@ -355,7 +355,7 @@ func (s *Service) saveDraft(ctx context.Context, in *rest.KindBody[DefinitionDra
 		return nil, err
 	}
 	text := in.Body.Definition
-	if text != nil && text.Format > in.Body.Format && text.Format == d.text.Format && d.text.DeclaresMeanings() && !text.DeclaresMeanings() {
+	if text != nil && text.Format > in.Body.Format && text.Format == d.text.Format && text.LacksKeysOf(d.text, in.Body.Format) {
 		return nil, errDroppedKeys
 	}
 	if text == nil {

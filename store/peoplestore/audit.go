@@ -71,6 +71,9 @@ func auditPost(tx *gorm.DB, old, now postRow) error {
 	d := record.AuditEntry{Kind: record.AuditPost, What: "任职"}
 	if old.ID != "" {
 		d.What = "修改任期"
+		if old.Placement != now.Placement {
+			d.What = "修改科室和上级"
+		}
 		if now.ToDay != "" && (old.ToDay == "" || now.ToDay < old.ToDay) {
 			d.What = "免去岗位"
 		}
@@ -101,6 +104,8 @@ func auditPost(tx *gorm.DB, old, now postRow) error {
 	}
 	d.Changes = store.AppendChange(d.Changes, "任职起", old.FromDay, now.FromDay)
 	d.Changes = store.AppendChange(d.Changes, "任职止", old.ToDay, now.ToDay)
+	d.Changes = store.AppendChange(d.Changes, "科室", describeOffice(old.Placement), describeOffice(now.Placement))
+	d.Changes = store.AppendChange(d.Changes, "上级", old.Superior, now.Superior)
 	return store.Audit(tx, d)
 }
 

@@ -59,7 +59,7 @@ func checkCustomDuty(tx *gorm.DB, p record.Post) error {
 		return nil
 	}
 	c, err := readCustomPost(tx, p.Custom)
-	if err == nil && (c.Title != p.RoleName || !slices.Contains(c.Roles(), p.Role)) {
+	if err == nil && (c.Title != p.RoleName || !c.Allows(p.Role)) {
 		return errCustomPostStale(c)
 	}
 	return err
@@ -102,26 +102,30 @@ func (s *Store) ChangeCustomPost(ctx context.Context, c record.CustomPost, today
 		if err := LockAdmins(tx); err != nil { // as Staff does, which appoints to it
 			return err
 		}
-		old, err := readCustomPost(tx, c.ID)
-		if err != nil {
-			return err
-		}
-		if old.Version != c.Version {
-			return errCustomPostStale(old)
-		}
-		removed := slices.DeleteFunc(slices.Clone(old.Duties), func(r procedure.Role) bool { return slices.Contains(c.Duties, r) })
-		if err := requireNoTasks(tx, old, removed, false, today); err != nil {
-			return err
-		}
-		c.Owner, c.Version = old.Owner, old.Version+1
-		if err := putCustomPost(tx, c); err != nil {
-			return err
-		}
-		if err := rewriteAppointments(tx, c, today); err != nil {
-			return err
-		}
-		return auditCustomPost(tx, "修改自设岗位", old, c)
+		return changeCustomPost(tx, c, today)
 	})
+}
+
+func changeCustomPost(tx *gorm.DB, c record.CustomPost, today string) error {
+	old, err := readCustomPost(tx, c.ID)
+	if err != nil {
+		return err
+	}
+	if old.Version != c.Version {
+		return errCustomPostStale(old)
+	}
+	removed := slices.DeleteFunc(slices.Clone(old.Duties), func(r procedure.Role) bool { return slices.Contains(c.Duties, r) })
+	if err := requireNoTasks(tx, old, removed, false, today); err != nil {
+		return err
+	}
+	c.Owner, c.Version = old.Owner, old.Version+1
+	if err := putCustomPost(tx, c); err != nil {
+		return err
+	}
+	if err := rewriteAppointments(tx, c, today); err != nil {
+		return err
+	}
+	return auditCustomPost(tx, "修改自设岗位", old, c)
 }
 
 // DeleteCustomPost removes a custom post and ends its appointments as of yesterday. It refuses while a holder has open tasks in it,
@@ -220,7 +224,7 @@ func rewriteAppointments(tx *gorm.DB, c record.CustomPost, today string) error {
 // today, unless it takes the place of the first row, whose id and first day it keeps. An appointment that is over gains no duty.
 func appointmentRows(held []postRow, c record.CustomPost, today string) []postRow {
 	first := held[0]
-	rows := slices.DeleteFunc(slices.Clone(held), func(p postRow) bool { return !slices.Contains(c.Roles(), procedure.Role(p.Role)) })
+	rows := slices.DeleteFunc(slices.Clone(held), func(p postRow) bool { return !c.Allows(procedure.Role(p.Role)) })
 	if first.ToDay != "" && first.ToDay < today {
 		first.Role = string(procedure.Member)
 		if len(rows) == 0 {

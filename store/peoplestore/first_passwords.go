@@ -13,11 +13,14 @@ import (
 )
 
 // unclaimedAccounts selects the enabled accounts that creator has made and that still have their first password.
+// One that was made by hand need not change that password, so it counts only until somebody signs in to it.
 func unclaimedAccounts(q *gorm.DB, creator string) *gorm.DB {
 	created := db.Fresh(q).Model(&controlRow{}).Select("user_id").
 		Where("by_user = ? AND kind = ? AND claimed = 0 AND cleared = 0", creator, string(record.ControlCreated))
 	replaced := db.Fresh(q).Model(&formerPasswordRow{}).Select("user_id")
-	return q.Model(&userRow{}).Where("password_given = ? AND disabled = ? AND id IN (?) AND id NOT IN (?)", true, false, created, replaced)
+	signIns := db.Fresh(q).Table("deeds").Select("1").Where("thing = users.id AND kind = ? AND by_user = users.id", string(record.AuditSignIn))
+	return q.Model(&userRow{}).Where("disabled = ? AND id IN (?) AND id NOT IN (?)", false, created, replaced).
+		Where("password_given = ? OR NOT EXISTS (?)", true, signIns)
 }
 
 // UnclaimedAccounts returns the logins of the enabled accounts that creator has made and that still have their first password.
@@ -35,7 +38,7 @@ func (s *Store) ReissueFirstPasswords(ctx context.Context, creator string, hashe
 			if err != nil {
 				return err
 			}
-			result := unclaimedAccounts(tx, creator).Where("id = ?", login).Update("password_hash", hashes[login])
+			result := unclaimedAccounts(tx, creator).Where("id = ?", login).Updates(map[string]any{"password_hash": hashes[login], "password_given": true})
 			claimed := db.Conflict("password.claimed", "%s的密码刚刚改过，这次一份也没有生成。请再生成一次", user.Name)
 			if err := db.RequireChange(result, "replace the first password", claimed); err != nil {
 				return err

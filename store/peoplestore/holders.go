@@ -14,9 +14,13 @@ import (
 
 // Holders resolves a seat of a case to one holder for each unit of seatUnits, or to persons if the seat asks for them (see expandToPeople).
 // A vacant post is returned too: it causes an incident, and its unit is never skipped. The role Service resolves to external systems.
+// For a seat that names a leader of the filer, see leaderHolders.
 func (r *Reader) Holders(ctx context.Context, q record.HolderQuery) ([]procedure.Holder, error) {
 	if q.Seat.Role == procedure.Service {
 		return r.systems.ServiceHolders(ctx, q)
+	}
+	if q.Seat.Leader != "" {
+		return r.leaderHolders(ctx, q)
 	}
 	units, err := r.seatUnits(ctx, q)
 	if err != nil || len(units) == 0 {

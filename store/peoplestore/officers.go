@@ -105,7 +105,7 @@ func (s *Store) SettleProposedChange(tx *gorm.DB, request string, p ops.Proposal
 	return db.Encode(w)
 }
 
-// applyProposedChange carries out a confirmed proposal: new rules, an appointment or its end, disabling or enabling an account, or
+// applyProposedChange carries out a confirmed proposal: new rules, an appointment, its placement or its end, disabling or enabling an account, or
 // a reset of its credentials, of which the holder is notified.
 func (s *Store) applyProposedChange(tx *gorm.DB, w record.Watched, p ops.Proposal) error {
 	switch {
@@ -117,7 +117,12 @@ func (s *Store) applyProposedChange(tx *gorm.DB, w record.Watched, p ops.Proposa
 				return err
 			}
 		}
-		return nil
+		return s.requireNoCycle(tx, record.Staffing{Posts: []record.Post{*w.Post}})
+	case w.Placements != nil:
+		if err := placePosts(tx, w.Placements); err != nil {
+			return err
+		}
+		return s.requireNoCycle(tx, record.Staffing{Placements: w.Placements})
 	case w.Ends != "":
 		return endPostUnlessEnded(tx, w.Ends, calendar.DateOf(*p.Decided).AddDays(-1).String())
 	case w.Disable, w.Enable:

@@ -25,7 +25,8 @@ func savePost(tx *gorm.DB, p record.Post) error {
 	if err := checkTerm(p.From, p.To); err != nil {
 		return err
 	}
-	row := postRow{ID: db.NewID(p.ID), Unit: p.Unit, Role: string(p.Role), RoleName: p.RoleName, Custom: p.Custom, FromDay: p.From, ToDay: p.To}
+	row := postRow{ID: db.NewID(p.ID), Unit: p.Unit, Role: string(p.Role), RoleName: p.RoleName, Custom: p.Custom, FromDay: p.From, ToDay: p.To,
+		Placement: p.Placement}
 	if p.User != "" {
 		row.UserID = &p.User
 		if err := db.RequireRow(tx, "users", "id", p.User, store.CodeUser, "账号"); err != nil {
@@ -106,14 +107,10 @@ func endPost(tx *gorm.DB, id, day string) error {
 	}
 	now := old
 	now.ToDay = day
-	rows := tx.Model(&postRow{}).Where("id = ?", id)
-	if old.Custom != "" {
-		if old.ToDay == day {
-			return nil
-		}
-		rows = tx.Model(&postRow{}).Where("custom = ? AND user_id = ? AND unit = ? AND to_day = ?", old.Custom, old.UserID, old.Unit, old.ToDay)
+	if old.Custom != "" && old.ToDay == day {
+		return nil
 	}
-	if err := rows.Update("to_day", day).Error; err != nil {
+	if err := appointmentOf(tx, old).Update("to_day", day).Error; err != nil {
 		return fmt.Errorf("end the post: %w", err)
 	}
 	next := last.AddDays(1).String()
@@ -126,6 +123,14 @@ func endPost(tx *gorm.DB, id, day string) error {
 		return err
 	}
 	return auditPost(tx, old, now)
+}
+
+// appointmentOf selects the rows of p's appointment: p alone or, for a custom post, the rows of all its duties.
+func appointmentOf(tx *gorm.DB, p postRow) *gorm.DB {
+	if p.Custom == "" {
+		return tx.Model(&postRow{}).Where("id = ?", p.ID)
+	}
+	return tx.Model(&postRow{}).Where("custom = ? AND user_id = ? AND unit = ? AND to_day = ?", p.Custom, p.UserID, p.Unit, p.ToDay)
 }
 
 // postQuery starts a sorted query of posts with their units' names. It omits inherited posts that are not in use (inheritedInUse).
@@ -153,4 +158,5 @@ func (r *Reader) PostsOf(ctx context.Context, user, day string) ([]record.Post, 
 	return r.readPosts(heldOn(r.postQuery(ctx).Where("posts.user_id = ?", user), day))
 }
 
-const postColumns = `posts.id, posts.user_id, posts.unit, posts.role, posts.role_name, posts.custom, posts.from_day, posts.to_day`
+const postColumns = `posts.id, posts.user_id, posts.unit, posts.role, posts.role_name, posts.custom, posts.from_day, posts.to_day,
+	posts.office, posts.heads_office, posts.superior`

@@ -11,7 +11,8 @@ import (
 	"gongzhi/internal/record"
 )
 
-// ApplyStaffing changes units, custom posts, accounts, posts and contacts in one audited transaction. It skips posts already held.
+// ApplyStaffing changes units, custom posts, accounts, posts and contacts in one audited transaction. It skips posts already held,
+// and refuses a cycle of superiors.
 func (s *Store) ApplyStaffing(ctx context.Context, c record.Staffing) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		if err := LockAdmins(tx); err != nil { // two such changes wait for each other
@@ -55,11 +56,19 @@ func (s *Store) ApplyStaffing(ctx context.Context, c record.Staffing) error {
 				return err
 			}
 		}
+		if err := placePosts(tx, c.Placements); err != nil {
+			return err
+		}
 		for _, id := range slices.Sorted(maps.Keys(c.Ends)) {
 			if err := endPost(tx, id, c.Ends[id]); err != nil {
 				return err
 			}
 		}
-		return nil
+		for _, custom := range c.Changed { // after the ends, so that those who leave it gain nothing
+			if err := changeCustomPost(tx, custom, s.today(tx)); err != nil {
+				return err
+			}
+		}
+		return s.requireNoCycle(tx, c)
 	})
 }

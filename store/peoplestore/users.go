@@ -45,6 +45,8 @@ type postRow struct {
 	ToDay    string
 	UnitName string `gorm:"->"` // joined when read
 	UserName string `gorm:"->"`
+
+	record.Placement
 }
 
 func (postRow) TableName() string { return "posts" }
@@ -52,7 +54,7 @@ func (postRow) TableName() string { return "posts" }
 func (r postRow) post() (record.Post, error) {
 	p := record.Post{
 		ID: r.ID, Unit: r.Unit, UnitName: r.UnitName, Role: procedure.Role(r.Role), RoleName: r.RoleName, Custom: r.Custom,
-		From: r.FromDay, To: r.ToDay,
+		From: r.FromDay, To: r.ToDay, Placement: r.Placement,
 	}
 	if r.UserID != nil {
 		p.User = *r.UserID

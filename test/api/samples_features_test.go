@@ -14,6 +14,7 @@ import (
 	"gongzhi/features/polls/ballot"
 	"gongzhi/features/polls/pollstest"
 	"gongzhi/features/purchases/purchasestest"
+	"gongzhi/internal/domain/staff"
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -26,8 +27,8 @@ func staffSamples() map[string]sample {
 	return map[string]sample{
 		"staffTable": {path: "/staff/table", by: "admin"},
 		"checkStaff": {path: "/staff/check", by: "admin", roll: map[string]string{}, file: servertest.StaffFile},
-		"importStaff": {path: "/staff", by: "admin", roll: map[string]string{"fingerprint": idempotency.Digest(fmt.Sprint(record.Staffing{}))},
-			file: "单位,姓名,账号,岗位\n槐荫社区,示例-郑八,director,社区主任\n"},
+		"importStaff": {path: "/staff", by: "admin", roll: map[string]string{"fingerprint": idempotency.Digest(fmt.Sprint(record.Staffing{}, []staff.Departure{}))},
+			file: "单位,姓名,账号,岗位\n槐荫社区,示例-郑八,director,社区主任\n槐荫社区,示例-韩五,witness,居务监督委员会主任\n"},
 		"openWork": {path: "/users/street2/handover", by: "admin"},
 		"handOver": {path: "/users/street2/handover", by: "admin", body: `{"to":"street","reason":"调离"}`},
 
@@ -416,6 +417,8 @@ func samples(w *servertest.World) map[string]sample {
 		"withdrawPreparation": {path: "/preparations/prepared", by: "aide", prepare: hasAssistant, status: 204},
 		"preparingDetail":     {path: "/tasks/XW-ZR-2026-014.7/preparation", by: "aide", prepare: hasAssistant},
 		"prepareAnswer":       {path: "/tasks/XW-ZR-2026-014.7/preparation", by: "aide", prepare: hasAssistant, body: `{"action":"answer","answer":"agree"}`},
+		"placePost":           {path: "/posts/deputy-post/placement", by: "admin", prepare: hasUnlevelledPost, body: `{"office":"党政办","heads_office":true,"superior":"street"}`},
+		"confirmLevels":       {path: "/post-types/levels", by: "admin", prepare: hasUnlevelledPost, body: `{"posts":["deputy"]}`, status: 204},
 		"postTypes":           {path: "/post-types", by: "admin"},
 		"createCustomPost":    {path: "/post-types", by: "admin", body: `{"title":"副主任","duties":["assistant"]}`},
 		"changeCustomPost":    {path: "/post-types/cashier", by: "admin", prepare: hasCashier, body: `{"title":"会计","duties":[],"version":1}`},
@@ -568,3 +571,4 @@ func proposeCorrection(w *servertest.World) {
 	by := procedure.Actor{User: "clerk", Name: "孙一", Unit: "XW-TJ", Role: procedure.DepartmentClerk}
 	w.AppendEvents("XW-ZR-2026-014", procedure.NewEvent(procedure.CorrectionProposed, w.Now, by, "", procedure.Proposal{}))
 }
+

@@ -21,3 +21,10 @@ func hasAssistant(w *servertest.World) {
 		Role: procedure.DepartmentClerk, Kind: "admission", By: "aide", At: servertest.Monday})
 	require.NoError(w.T, err)
 }
+
+// hasUnlevelledPost appoints somebody to a custom post that has no level.
+func hasUnlevelledPost(w *servertest.World) {
+	post := record.CustomPost{ID: "deputy", Owner: "XW", Title: "副主任"}
+	rows := post.Appoint(record.Post{ID: "deputy-post", User: "witness", Unit: "0101", From: "2026-01-01"})
+	require.NoError(w.T, w.ApplyStaffing(w.T.Context(), record.Staffing{Custom: []record.CustomPost{post}, Posts: rows}))
+}

@@ -17,7 +17,7 @@ import (
 var templatesByBinding = sync.OnceValue(func() map[bool][]string {
 	names := map[bool][]string{}
 	for _, name := range flow.Templates() {
-		bound := flow.Template(name).NeedsBinding()
+		bound := flow.Template(name).NeedsBinding() || asksLeaders(flow.Template(name))
 		names[bound] = append(names[bound], name)
 	}
 	return names
@@ -50,6 +50,9 @@ func boundTemplatesModel() Model {
 		if len(w.library().kinds) == 0 {
 			w.publishBound(w.pickTemplate(true))
 		}
+		if asksLeaders(w.library().newest(w.library().kinds[0])) {
+			w.drawPlacements()
+		}
 		for range w.casesAtOnce(3) { // at once, because some take years
 			w.fileDefinition(w.library().kinds[0])
 			w.Observe()
@@ -61,6 +64,11 @@ func boundTemplatesModel() Model {
 
 // publishBound copies a template, appoints people wherever the checker asks for them, and publishes it.
 func (w *World) publishBound(template string) procedure.Kind {
+	return w.publishBoundIn(flow.Format, template)
+}
+
+// publishBoundIn is publishBound for the template that a client of a format gets.
+func (w *World) publishBoundIn(format int, template string) procedure.Kind {
 	for i, u := range flow.Template(template).Placeholders() {
 		word, _, _ := strings.Cut(u.Code[1:], "|")
 		if !slices.ContainsFunc(w.Departments, func(o record.Unit) bool { return strings.Contains(o.Name, word) }) {
@@ -71,7 +79,7 @@ func (w *World) publishBound(template string) procedure.Kind {
 		}
 	}
 	var v definitions.DefinitionView
-	w.Admin.Post("/definitions", Object{"template": template, "format": flow.Format}).Into(&v)
+	w.Admin.Post("/definitions", Object{"template": template, "format": format}).Into(&v)
 	for _, l := range v.Definition.Expand().Lines() {
 		var who flow.Who
 		switch {

@@ -64,7 +64,7 @@ func leaveForm(w *World, days int, half bool) Object {
 
 func TestALeaveBelongsToItsApplicant(t *testing.T) {
 	story(t, func(w *World) {
-		kind, street := w.publishBound("leave"), w.Streets[0].Code
+		kind, street := w.publishBoundIn(6, "leave"), w.Streets[0].Code
 		filer, colleague := w.Appoint(street, procedure.StreetParty), w.Appoint(street, procedure.StreetParty)
 		deputy, head := w.Actor(street, deputyHead), only(w, street, procedure.StreetHead)
 		c := mustFile(filer, kind, leaveForm(w, 3, true))
@@ -101,7 +101,7 @@ func TestALeaveBelongsToItsApplicant(t *testing.T) {
 
 func TestOnlyItsApplicantCorrectsALeave(t *testing.T) {
 	story(t, func(w *World) {
-		kind, street := w.publishBound("leave"), w.Streets[0].Code
+		kind, street := w.publishBoundIn(6, "leave"), w.Streets[0].Code
 		filer, colleague := w.Appoint(street, procedure.StreetOffice), w.Appoint(street, procedure.StreetOffice)
 		c := mustFile(filer, kind, leaveForm(w, 1, true))
 		agreeAt(c, "deputy")
@@ -113,7 +113,7 @@ func TestOnlyItsApplicantCorrectsALeave(t *testing.T) {
 
 func TestNobodyApprovesHisOwnLeave(t *testing.T) {
 	story(t, func(w *World) {
-		kind, street := w.publishBound("leave"), w.Streets[0].Code
+		kind, street := w.publishBoundIn(6, "leave"), w.Streets[0].Code
 		c := mustFile(w.Actor(street, deputyHead), kind, leaveForm(w, 1, true))
 		require.Equal(t, []string{"head"}, openStageNames(c))
 
@@ -125,7 +125,7 @@ func TestNobodyApprovesHisOwnLeave(t *testing.T) {
 
 func TestALeaderIsOneInEveryPost(t *testing.T) {
 	story(t, func(w *World) {
-		kind, street := w.publishBound("leave"), w.Streets[0].Code
+		kind, street := w.publishBoundIn(6, "leave"), w.Streets[0].Code
 		filer := w.Appoint(street, procedure.StreetParty)
 		w.requestPost(Object{"user": filer.User, "unit": street, "from": w.Today().String(), "custom": w.ownPost(deputyHead).ID})
 		c := mustFile(filer, kind, leaveForm(w, 1, true))
@@ -163,7 +163,7 @@ func TestAWaitAndADeadlineFollowAnUpdatedDay(t *testing.T) {
 
 func TestAllStaffOfALevelFile(t *testing.T) {
 	story(t, func(w *World) {
-		kind, street, community := w.publishBound("leave"), w.Streets[0].Code, w.Communities[0].Code
+		kind, street, community := w.publishBoundIn(6, "leave"), w.Streets[0].Code, w.Communities[0].Code
 		for _, other := range []*Actor{appointMember(w, community), only(w, community, procedure.CommunityDirector), w.Admin} {
 			_, r := w.File(other, kind, leaveForm(w, 1, true))
 			require.True(t, r.Says("case.not_initiator"), other.Role)
@@ -182,7 +182,7 @@ func TestAllStaffOfALevelFile(t *testing.T) {
 
 func TestAStageGoesToTheFilersOwnLeader(t *testing.T) {
 	story(t, func(w *World) {
-		kind, street := w.publishBound("leave"), w.Streets[0].Code
+		kind, street := w.publishBoundIn(6, "leave"), w.Streets[0].Code
 		other, own := w.Actor(street, deputyHead), w.Appoint(street, deputyHead)
 		d := *w.library().newest(kind)
 		d.Stage("deputy").Who.Leaders = []flow.Leader{{Person: flow.NamedPerson{Login: own.User, Name: own.Name}, Posts: []procedure.Role{procedure.StreetParty}}}

@@ -112,7 +112,7 @@ func appointToNewPost(w *World, unit, title string, duty procedure.Role) *Actor 
 
 func TestWhoOnlyDraftsIsAmongAllStaff(t *testing.T) {
 	story(t, func(w *World) {
-		kind := w.publishBound("leave")
+		kind := w.publishBoundIn(6, "leave")
 		c := mustFile(appointToNewPost(w, w.Streets[0].Code, "科员", procedure.Assistant), kind, leaveForm(w, 1, true))
 		require.Equal(t, []string{"deputy"}, openStageNames(c))
 	})

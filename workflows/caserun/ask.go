@@ -195,7 +195,7 @@ func (c Case) openRound(r *Round, a askOptions) bool {
 	req.Stage, req.Round, req.OfEach, req.System = r.stage.Name, r.n, a.ofEach, r.stage.System
 	req.Beside = a.beside
 	req.Opening = &activities.Opening{Kind: c.filing.Kind, Version: c.filing.Version, Filer: c.filing.Initiator, Excludes: r.stage.Excludes, Sign: r.stage.Sign,
-		Judges: c.excludesApplicant(r.stage)}
+		Judges: c.excludesApplicant(r.stage), OtherLeader: r.stage.OtherLeader}
 	running := c.RunningClock(r.stage.Clock)
 	switch {
 	case running != nil:

@@ -103,6 +103,12 @@ func previewStaffImport(ctx context.Context, out io.Writer, s *stores.Store, f t
 	for _, p := range r.Posts {
 		fmt.Fprintf(out, "  岗位 %s %s·%s，%s\n", p.User, p.UnitName, p.RoleName, strings.TrimSuffix(p.From+" 起至 "+p.To, "至 "))
 	}
+	if len(r.Placements) > 0 {
+		fmt.Fprintf(out, "  修改 %d 个已有岗位的科室或者上级\n", len(r.Placements))
+	}
+	for _, d := range r.Departures {
+		fmt.Fprintf(out, "  表里不再有 %s %s·%s；不会免去，要免去的请在页面上导入\n", d.User, d.UnitName, d.Post)
+	}
 	for _, login := range slices.Sorted(maps.Keys(r.Contacts)) {
 		c := r.Contacts[login].Masked()
 		fmt.Fprintf(out, "  联系方式 %s %s\n", login, strings.Join(strings.Fields(c.Phone+" "+c.Mail+" "+c.Workplace), "，"))

@@ -2,6 +2,8 @@ package staff
 
 import (
 	"context"
+	"maps"
+	"slices"
 
 	"gongzhi/internal/record"
 )
@@ -24,6 +26,43 @@ type Directory interface {
 	CustomPosts(context.Context) ([]record.CustomPost, error)
 	Units(context.Context) ([]record.Unit, error)
 	Users(context.Context, record.UserFilter) ([]record.User, error)
+}
+
+// Ranks returns the posts of enabled accounts that have not ended, in the order of their logins. It omits merged units.
+func (k Known) Ranks() (ranks record.Ranks) {
+	for _, login := range slices.Sorted(maps.Keys(k.Users)) {
+		for _, p := range k.Users[login].Posts {
+			if !k.Users[login].Disabled && !p.Ended(k.Today) && k.Units[p.Unit].MergedInto == "" {
+				ranks = append(ranks, p)
+			}
+		}
+	}
+	return ranks
+}
+
+// RanksAfter returns Ranks as they would be after a change.
+func (k Known) RanksAfter(change record.Staffing) record.Ranks {
+	ranks, ended := k.Ranks(), map[appointment]bool{}
+	Place(ranks, change.Placements)
+	for _, p := range ranks {
+		ended[appointmentOf(p)] = ended[appointmentOf(p)] || change.Ends[p.ID] != ""
+	}
+	return append(slices.DeleteFunc(ranks, func(p record.Post) bool { return ended[appointmentOf(p)] }), change.Posts...)
+}
+
+// Place sets placements in posts. Each is given by the id of one post, and holds for all duties of its appointment.
+func Place(posts []record.Post, placements map[string]record.Placement) {
+	placed := map[appointment]record.Placement{}
+	for _, p := range posts {
+		if placement, found := placements[p.ID]; found {
+			placed[appointmentOf(p)] = placement
+		}
+	}
+	for i, p := range posts {
+		if placement, found := placed[appointmentOf(p)]; found {
+			posts[i].Placement = placement
+		}
+	}
 }
 
 // LoadKnown loads all units, users, contacts and custom posts, and marks as Own the users within area, a path in the unit tree.

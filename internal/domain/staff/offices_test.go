@@ -43,6 +43,7 @@ func afterImport(k Known, r Report) Known {
 	}
 	for _, p := range r.Posts {
 		u := k.Users[p.User]
+		p.ID = fmt.Sprint(p.User, len(u.Posts))
 		u.Posts = append(slices.Clone(u.Posts), p)
 		k.Users[p.User] = u
 	}
@@ -86,12 +87,18 @@ func importTwice(t *testing.T, k Known, name string, content []byte, labels ...s
 	return r, posts
 }
 
-// listDuties returns posts without the role Member that comes with the duties of a custom post.
-func listDuties(posts []record.Post) []record.Post {
-	return slices.DeleteFunc(slices.Clone(posts), func(p record.Post) bool {
-		hasDuty := func(o record.Post) bool { return o.Custom == p.Custom && o.Role != procedure.Member }
-		return p.Role == procedure.Member && slices.ContainsFunc(posts, hasDuty)
-	})
+// listDuties returns posts without the own role of a custom post. One that has no duties is listed as Member.
+func listDuties(posts []record.Post) (duties []record.Post) {
+	for _, p := range posts {
+		hasDuty := func(o record.Post) bool { return o.Custom == p.Custom && o.Role != procedure.Member && !o.Role.Own() }
+		if p.Role.Own() {
+			p.Role = procedure.Member
+		}
+		if p.Role != procedure.Member || !slices.ContainsFunc(posts, hasDuty) {
+			duties = append(duties, p)
+		}
+	}
+	return duties
 }
 
 func importFile(t *testing.T, k Known, name string, labels ...string) (Report, []string) {

@@ -12,6 +12,7 @@ import (
 
 	"gongzhi/internal/domain/table"
 	"gongzhi/internal/record"
+	"gongzhi/procedure"
 	"gongzhi/rules/identity"
 )
 
@@ -43,6 +44,7 @@ func (r *reader) findOrAddPerson(row *placedRow) bool {
 		login = r.askAboutNamesake(row)
 	}
 	u, there := r.known.Users[login]
+	r.untitled[login] = r.untitled[login] || !hasTitle
 	switch {
 	case name == "" && written == "" && !hasTitle:
 	case name == vacant, name == "" && written == "":
@@ -101,7 +103,8 @@ func (r *reader) findAccount(row *placedRow) string {
 }
 
 // askAboutNamesake marks a row whose person has the name of an account, unless their phones differ. It returns that account's login if
-// the user says that they are one person, and otherwise "".
+// the user says that they are one person, and otherwise "". An administrator has set up his account before any table, so
+// the only person of his name is taken to be him.
 func (r *reader) askAboutNamesake(row *placedRow) string {
 	name := row.Text(personName)
 	namesakes := r.loginsByName[identity.FoldName(name)]
@@ -109,14 +112,35 @@ func (r *reader) askAboutNamesake(row *placedRow) string {
 		return ""
 	}
 	const same, other = "same", "other"
-	login := namesakes[0]
-	answer, _ := r.table.AskAbout(row.Row, table.Question{Row: row.Number, Column: r.table.Head(personName), Default: other,
+	login, assumed := namesakes[0], other
+	if len(namesakes) == 1 && r.onlyAdministers(login) && r.isOnePerson(row) {
+		assumed = same
+	}
+	answer, _ := r.table.AskAbout(row.Row, table.Question{Row: row.Number, Column: r.table.Head(personName), Default: assumed,
 		About: "namesake\n" + login + "\n" + row.unit.Code, Text: "还有一位" + name + "（" + login + "），是同一个人吗？",
 		Choices: []table.Choice{{Value: other, Label: "不是，另建账号"}, {Value: same, Label: "是，就用账号 " + login}}})
 	if answer != same {
 		return ""
 	}
 	return login
+}
+
+// onlyAdministers reports whether an account has no other post than that of an administrator.
+func (r *reader) onlyAdministers(login string) bool {
+	posts := r.before.Users[login].Posts
+	return len(posts) > 0 && !slices.ContainsFunc(posts, func(p record.Post) bool { return p.Role != procedure.Admin })
+}
+
+// isOnePerson reports whether all rows with the name of this one are about one person: they have its phone or its unit.
+func (r *reader) isOnePerson(row *placedRow) bool {
+	phone := firstMobile(row.Row)
+	return !slices.ContainsFunc(r.table.Rows, func(o *table.Row) bool {
+		if !identity.SameName(o.Text(personName), row.Text(personName)) {
+			return false
+		}
+		isElsewhere := slices.ContainsFunc([]int{unitName, unitStreet, unitCommunity}, func(c int) bool { return o.Text(c) != row.Text(c) })
+		return firstMobile(o) != phone || phone == "" && isElsewhere
+	})
 }
 
 // paddedName is a short Chinese name with spaces that align it with longer ones.

@@ -22,6 +22,8 @@ type Report struct {
 	Added     int             // appointments: one to a custom post may have several rows in Posts
 	Misplaced []table.BadLine // posts in units where no procedure looks for them; they do not prevent the import
 	Same      int             // posts that are there already
+	// Departures are the appointments that the table no longer has. Only a caller who is told to may end them.
+	Departures []Departure
 }
 
 type reader struct {
@@ -44,6 +46,9 @@ type reader struct {
 	workplaces map[string]string      // logins, by workplace account in lower case
 	// onlyContacts means that the table has contacts and no post: a person whose number is not known yet is no mistake in it.
 	onlyContacts bool
+
+	officeHeads map[unitOfficeKey]string // the logins that the table gives
+	comparison
 	Report
 }
 
@@ -60,6 +65,8 @@ type placedRow struct {
 	unit   record.Unit
 	user   string // login
 	titles []*title
+
+	placements []record.Placement // of each title
 }
 
 // Read parses a staff table and reports the units, users, posts and contacts that importing it would add. It stores nothing.
@@ -70,15 +77,23 @@ func Read(name string, content []byte, answers map[string]string, known Known) (
 		return Report{}, err
 	}
 	splitUnitsFromTitles(t)
+	moveSuperiorsFromParents(t)
 	r := newReader(t, known)
 	rows := slices.DeleteFunc(slices.Clone(t.Rows), (*table.Row).Rejected)
 	r.onlyContacts = slices.ContainsFunc(rows, hasContact) && !slices.ContainsFunc(rows, func(row *table.Row) bool { return row.Text(postRoles) != "" })
-	people := slices.DeleteFunc(r.placeRows(rows), func(row *placedRow) bool { return !r.findOrAddPerson(row) })
+	people := slices.DeleteFunc(r.placeRows(rows), func(row *placedRow) bool {
+		r.noteUnit(row)
+		return r.hasLeft(row) || !r.findOrAddPerson(row)
+	})
 	r.interpretTitles(people)
+	r.noteLeaders(people)
+	r.readPlacements(people)
 	for _, row := range people {
 		r.readPosts(row)
 		r.readContact(row.Row, r.known.Users[row.user])
 	}
+	r.listDepartures()
+	r.rejectCycles(people)
 	if !t.Has[personName] && len(rows) > 0 {
 		t.Note("", 0, "没有“姓名”一列，只建单位。要建账号的，请一人写一行")
 	}
@@ -91,7 +106,8 @@ func newReader(t *table.Table, known Known) *reader {
 	r := &reader{known: known, before: known, table: t, districts: listDistrictNames(known),
 		byName: map[string][]record.Unit{}, byKey: map[string][]record.Unit{}, written: map[cellValue]bool{},
 		loginsByName: map[string][]string{}, phonesByName: map[string][]string{}, rowPhones: map[string]string{}, rowUnits: map[personUnit]bool{},
-		mentions: map[personColumn]mention{}, phones: map[string]record.User{}, workplaces: map[string]string{}}
+		mentions: map[personColumn]mention{}, phones: map[string]record.User{}, workplaces: map[string]string{},
+		officeHeads: map[unitOfficeKey]string{}, comparison: newComparison()}
 	r.known.Units, r.known.Users, r.known.Own = maps.Clone(known.Units), maps.Clone(known.Users), maps.Clone(known.Own)
 	for _, code := range slices.Sorted(maps.Keys(known.Units)) {
 		r.indexGovernedUnit(known.Units[code])
@@ -145,29 +161,38 @@ func (r *reader) readPosts(row *placedRow) {
 	isHeld := func(p record.Post) bool {
 		return p.Unit == unit.Code && (p.To == "" || p.To >= max(from, r.known.Today))
 	}
-	for _, t := range row.titles {
-		if t.isGuess && slices.ContainsFunc(r.before.Users[u.ID].Posts, isHeld) {
+	kept := slices.DeleteFunc(slices.Clone(r.before.Users[u.ID].Posts), func(p record.Post) bool { return !isHeld(p) || r.isTakenOver(p) })
+	for i, t := range row.titles {
+		placement := row.placements[i]
+		if t.isGuess && len(kept) > 0 {
 			r.Same++ // the administrator has chosen a post for this title before
+			r.keepPosts(kept, placement)
 			row.Result = append(row.Result, "已有岗位，不另加"+t.text)
 			continue
 		}
-		rows, why := r.postsForTitle(t, unit, record.Post{User: u.ID, Unit: unit.Code, UnitName: unit.Name, From: from, To: to})
+		rows, why := r.postsForTitle(t, unit, record.Post{User: u.ID, Unit: unit.Code, UnitName: unit.Name, From: from, To: to, Placement: placement})
+		held := slices.DeleteFunc(slices.Clone(u.Posts), func(p record.Post) bool {
+			return len(rows) == 0 || !isHeld(p) || appointmentOf(p).unitPost != appointmentOf(rows[0]).unitPost
+		})
 		switch {
 		case why != "":
 			row.Reject(postRoles, "%s", why)
 		case len(rows) == 0:
-		case slices.ContainsFunc(u.Posts, func(p record.Post) bool { return isHeld(p) && p.Role == rows[0].Role && p.Custom == rows[0].Custom }):
+		case len(held) > 0:
 			r.Same++
+			r.keepPosts(held, placement)
 			row.Result = append(row.Result, DescribePost(rows)+"，已有")
 		case slices.Contains(procedure.SeparatedRoles(), rows[0].Role):
 			row.Reject(postRoles, "%s要在账号里单独任命，由另一人复核", rows[0].RoleName)
 		default:
 			r.Posts, u.Posts = append(r.Posts, rows...), slices.Concat(u.Posts, rows)
 			r.Added++
+			r.noteListed(rows[0])
 			row.Result = append(row.Result, DescribePost(rows))
 			r.listMisplaced(row, t, rows)
 		}
 	}
+	r.describePlacement(row)
 	account := "新账号 "
 	if _, isOld := r.before.Users[u.ID]; isOld {
 		account = "已有账号 "

@@ -1,5 +1,6 @@
 // Package staff parses a table of units, people and posts and returns what importing it would add. Of existing
-// entries it changes only the contacts, and importing the same table again is idempotent.
+// entries it changes only contacts, offices and superiors, and lists the posts that the table no longer has. Importing the
+// same table again is idempotent.
 package staff
 
 import (
@@ -23,7 +24,6 @@ const (
 	unitStreet
 	unitCommunity
 	unitDivision
-	unitOffice
 	personName
 	personLogin
 	postRoles
@@ -34,6 +34,10 @@ const (
 	personMail
 	personWorkplace
 	unitAndRoles
+	unitOffice
+	postSuperior
+	postLeader
+	postLeft
 )
 
 func staffTableSpec() table.Spec {
@@ -55,8 +59,6 @@ func staffTableSpec() table.Spec {
 				"行政村", "行政村名称", "村别", "社区名", "居委",
 				"村居", "村社", "村社区", "社区村", "村居名称", "村社区名称", "社区村名称", "所在村社区", "所属村社区", "居委会", "居委会名称", "街道社区", "社区科室", "科室社区"}},
 			unitDivision: {Head: "部门", Also: []string{"部门名称", "所在部门", "所属部门", "主部门", "1级部门", "一级部门"}, Kind: table.Label, Max: 200, Extra: true},
-			unitOffice: {Head: "科室", Also: []string{"科室名称", "所在科室", "所属科室", "股室", "处室", "内设机构"}, Kind: table.Label, Max: 80, Extra: true,
-				Several: true, More: []string{"2级部门", "3级部门", "4级部门", "二级部门", "三级部门", "四级部门"}},
 			personName: {Head: "姓名", Also: []string{"人员姓名", "名字", "员工姓名", "工作人员"}, Kind: table.Name, Max: 50, Means: readVacancy,
 				Like: regexp.MustCompile(`.姓名$|^(网格员|联络员|联系人)$`),
 				Note: "已有账号的，要和账号上的一样。", Example: "示例-林杏"},
@@ -78,6 +80,15 @@ func staffTableSpec() table.Spec {
 				Note: "通讯录里的账号（UserID），不是姓名或者昵称。用它可以直接登录，请核对。"},
 			unitAndRoles: {Head: "单位及职务", Kind: table.Label, Max: 160, Extra: true,
 				Also: []string{"单位职务", "单位和职务", "单位与职务", "工作单位及职务", "工作单位职务", "所在单位及职务", "现任单位及职务", "现工作单位及职务"}},
+			unitOffice: {Head: "科室", Also: []string{"科室名称", "所在科室", "所属科室", "股室", "处室", "内设机构", "科室部门", "部门科室"}, Kind: table.Label, Max: 80,
+				Several: true, More: []string{"2级部门", "3级部门", "4级部门", "二级部门", "三级部门", "四级部门"},
+				Note: "单位里面的科室。岗位写主任、科长、负责人的，就是科室负责人。"},
+			postSuperior: {Head: "直接上级", Kind: table.Label, Max: 80, Extra: true,
+				Also: []string{"直属上级", "直接领导", "直属领导", "上级领导", "直接主管", "直属主管", "汇报对象", "上级姓名"}},
+			postLeader: {Head: "分管领导", Kind: table.Label, Max: 80, Note: "写姓名。不写的，由单位负责人审批。",
+				Also: []string{"主管领导", "分管负责人", "分管领导姓名", "联系领导", "包联领导", "包片领导", "挂点领导", "分管"}},
+			postLeft: {Head: "离任时间", Kind: table.Day, Extra: true,
+				Also: []string{"离任日期", "离任年月", "卸任时间", "卸任日期", "退休时间", "退休日期", "退休年月"}},
 		}}
 }
 

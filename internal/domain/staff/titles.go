@@ -120,7 +120,7 @@ func (r *reader) readTitle(written string, row *placedRow) *title {
 		return t
 	}
 	for _, name := range []string{t.levelName() + t.text, t.text, written} {
-		if c, found := r.findCustomPost(name, row.unit); found {
+		if c, found := r.findCustomPost(name, row.unit); found && fitsLevel(c, t.level) {
 			t.meaning = asCustom + c.Title
 			return t
 		}
@@ -132,12 +132,7 @@ func (r *reader) readTitle(written string, row *placedRow) *title {
 }
 
 // levelName returns the word for the title's level that tells it from the same title at another: 街道 in 街道副主任.
-func (t *title) levelName() string {
-	if t.level == procedure.Department {
-		return "部门"
-	}
-	return t.level.Title()
-}
+func (t *title) levelName() string { return levelName(t.level) }
 
 // findCustomPost returns the custom post of a title that applies to a unit. The one defined nearest to the unit wins.
 func (r *reader) findCustomPost(title string, unit record.Unit) (found record.CustomPost, ok bool) {
@@ -192,7 +187,8 @@ func (r *reader) askTitle(t *title, atSeveralLevels bool) {
 	}
 	// A custom post is found by its name at every level, so a name that means something else at another level must say its own.
 	isSynonym := slices.ContainsFunc(synonyms, func(s synonym) bool { return s.pattern.MatchString(identity.FoldName(t.text)) })
-	if atSeveralLevels || t.isGuess && (isSynonym || suggested == asNew+string(procedure.DepartmentClerk)) {
+	_, isTaken := r.findCustomPost(t.text, t.rows[0].unit)
+	if atSeveralLevels || isTaken || t.isGuess && (isSynonym || suggested == asNew+string(procedure.DepartmentClerk)) {
 		t.name = t.levelName() + t.text
 	}
 	if _, invalid := CheckCustomPost(record.CustomPost{Title: t.name}); invalid != nil {
@@ -263,6 +259,9 @@ func (r *reader) postsForTitle(t *title, unit record.Unit, p record.Post) (rows 
 		name = t.name
 	}
 	duty, isNew := strings.CutPrefix(t.meaning, asNew)
+	if c, found := r.findCustomPost(name, unit); found && isNew && !fitsLevel(c, t.level) {
+		name = t.levelName() + name
+	}
 	if c, found := r.findCustomPost(name, unit); found && (isOld || isNew) {
 		return c.Appoint(p), ""
 	}
@@ -279,9 +278,12 @@ func (r *reader) postsForTitle(t *title, unit record.Unit, p record.Post) (rows 
 	if duty != "" {
 		c.Duties = []procedure.Role{procedure.Role(duty)}
 	}
-	if role := r.findFinanceRole(t); role != "" {
-		c.Level, c.Role = procedure.Street, role
+	plain := c.Title
+	if plain == t.levelName()+t.text { // a role names its level by itself
+		plain = t.text
 	}
+	c = withLevel(c, postLevel(t.level), plain, unit, slices.Concat(r.known.Custom, r.Custom))
+	c.Role = cmp.Or(r.findFinanceRole(t), c.Role)
 	// The id must be the same in the preview and in the import, and differ from that of a post that has been renamed since.
 	c.ID = fmt.Sprintf("%.12x", sha256.Sum256(fmt.Append(nil, c.Owner, c.Title, r.known.Custom)))
 	r.Custom = append(r.Custom, c)

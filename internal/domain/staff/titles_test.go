@@ -83,7 +83,7 @@ func TestAnAnswerForAWholeTitleHoldsAtEveryLevel(t *testing.T) {
 	for _, p := range listDuties(r.Posts) {
 		got = append(got, p.RoleName+"/"+string(p.Role))
 	}
-	require.Equal(t, []string{"主任/unit.reader", "主任/unit.reader", "网格员/grid.worker"}, got)
+	require.Equal(t, []string{"主任/unit.reader", "街道主任/unit.reader", "网格员/grid.worker"}, got)
 }
 
 func TestTheMeaningOfATitleCanBeChosen(t *testing.T) {
@@ -110,7 +110,7 @@ func TestTheMeaningOfATitleCanBeChosen(t *testing.T) {
 		r, err := Read("人员.csv", file, map[string]string{q.ID: answer}, k)
 		require.NoError(t, err)
 		got := ""
-		for _, p := range r.Posts {
+		for _, p := range listDuties(r.Posts) {
 			got += p.RoleName + "/" + string(p.Role) + " "
 		}
 		require.Equal(t, want+want, got, answer)

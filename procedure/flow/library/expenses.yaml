@@ -1,5 +1,5 @@
 # 居委会经费报销, by the rules of 上海市普陀区长寿路街道 (2017): they give the posts, their order and the limit of 2,000 yuan, and no periods.
-format: 6
+format: 7
 name: 居委会经费报销
 summary: 报账员逐张登记票据，书记、主任签字，街道审核，按金额由分管领导或主要领导审批，财务复核，出纳付款。
 duration: 约 3 周
@@ -46,14 +46,14 @@ order:
       title: 分管领导审批
       segment: 审批
       does: 审批报销
-      who: {role: own.street.分管领导, at: streets}
+      who: {at: streets, leader: superior}
       within: *two
       basis: &limit {text: 上海市普陀区长寿路街道的做法（2017年）：2000 元（含）以下由分管领导审批，超过的由主要领导审批，请按本地规定调整；2 个工作日为模板建议, tag: X}
       answers: *decide
       supplement: *amend
   - name: chief_approves
     when: [{of: total, more_than: 200000}]
-    ask: {title: 主要领导审批, segment: 审批, does: 审批报销, who: {role: own.street.主要领导, at: streets}, within: *two, basis: *limit, answers: *decide, supplement: *amend}
+    ask: {title: 主要领导审批, segment: 审批, does: 审批报销, who: {role: street.head, at: streets}, within: *two, basis: *limit, answers: *decide, supplement: *amend}
   - name: recheck
     ask:
       title: 财务复核

@@ -1,7 +1,7 @@
 # 请假. No national rule says who approves how many days: the limit of half a day and the periods are suggestions.
-format: 6
+format: 7
 name: 请假
-summary: 街道的工作人员请假：半天以内由分管领导审批，更长的再报街道负责人，假满本人销假。
+summary: 街道的工作人员请假：半天以内由科室负责人审批（他本人的由分管领导），更长的再报街道负责人，假满本人销假。
 duration: 1 至 2 个工作日
 prepare: [病假要有诊断书或者就诊记录]
 prefix: QJ
@@ -19,12 +19,12 @@ form:
   - {name: certificate, title: 诊断书或者就诊记录, type: file, when: [{of: sort, is: [病假]}], only: *approvers}
 order:
   - name: deputy
-    when: [{of: case.filer, is: &leaders [own.street.分管领导, street.head], not: true}]
+    when: [{of: case.filer, is: &leaders [street.head], not: true}]
     ask:
-      title: 分管领导审批
+      title: 直接领导审批
       segment: 审批
       does: 审批请假
-      who: {role: own.street.分管领导, at: streets}
+      who: {at: initiator, leader: office}
       within: &one [{n: 1, unit: workday}]
       basis: &suggested {text: 模板建议：1 个工作日, tag: D}
       answers: &decide
@@ -34,13 +34,13 @@ order:
   - name: head
     when: [{of: half, is: [yes], not: true, or: [{of: days, at_least: 2}, {of: case.filer, is: *leaders}]}]
     ask:
-      title: 街道负责人审批
+      title: 主要领导审批
       segment: 审批
       does: 审批请假
       who: {role: street.head, at: streets}
       above: {role: government.office, at: district}
       within: *one
-      basis: {text: 模板建议：超过半天的和领导本人的，由街道负责人审批，1 个工作日。请按本单位的制度调整, tag: D}
+      basis: {text: 模板建议：超过半天的由街道负责人审批，他本人的由书记审批，1 个工作日。请按本单位的制度调整, tag: D}
       answers: *decide
       supplement: *amend
   - {name: attendance, copy: {who: {role: street.office, at: streets}, why: "请记入考勤：{first}至{last}"}}

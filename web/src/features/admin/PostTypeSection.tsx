@@ -6,6 +6,7 @@ import { errorMessage } from "../../api/errors";
 import { useWrite } from "../../api/useWrite";
 import { CreateModal } from "../../components/CreateModal";
 import { EmptyState, Loaded } from "../../components/Loaded";
+import { ProposedLevels } from "./ProposedLevels";
 import { type BuiltInPost, type CustomPost, dutyNames, levelNames, usePostTypes } from "./postTypes";
 import "./setup.css";
 
@@ -24,6 +25,7 @@ export function PostTypeSection() {
       <Loaded query={query} rows={6}>
         {({ built_in: builtIn, custom }) => (
           <div className="admin-pad stack">
+            <ProposedLevels />
             {custom.length === 0 && (
               <EmptyState title="还没有自设岗位" hint="点「新设岗位」；批量导入时也可以随表新设。" />
             )}

@@ -3,7 +3,7 @@ import type { StaffReport } from "../../api/types";
 import { BadCells } from "../../components/TableSummary";
 import { useUnitName } from "../../components/useUnitName";
 import { Needs } from "./Needs";
-import { dutyNames, usePostTypes } from "./postTypes";
+import { dutyNames, levelNames, usePostTypes } from "./postTypes";
 import { StaffContacts } from "./StaffContacts";
 import "./setup.css";
 
@@ -24,7 +24,10 @@ export function StaffPreview({ report, people }: { report: StaffReport; people: 
     <div>
       {custom.length > 0 && (
         <p>
-          新设岗位：{custom.map((c) => `${c.title}（${dutyNames(c.duties, builtIn)}）`).join("、")}
+          新设岗位：
+          {custom
+            .map((c) => `${c.title}（${c.level ? `${levelNames[c.level]}，` : ""}${dutyNames(c.duties, builtIn)}）`)
+            .join("、")}
           。导入以后可以在「岗位设置」里增减职责。
         </p>
       )}

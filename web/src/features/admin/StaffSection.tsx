@@ -13,24 +13,33 @@ import { withBase } from "../../lib/base";
 import { shortDay } from "../../lib/dates";
 import { appointments } from "../../lib/posts";
 import { ContactNotes } from "./StaffContacts";
+import { Departures, endable } from "./Departures";
 import { DirectoryImport } from "./DirectoryImport";
 import { StaffPreview } from "./StaffPreview";
 
-function send(path: "/api/v1/staff" | "/api/v1/staff/check", file: File, answers: Answers, fingerprint = "") {
+function send(
+  path: "/api/v1/staff" | "/api/v1/staff/check",
+  file: File,
+  answers: Answers,
+  fingerprint = "",
+  ends = false,
+) {
   return data(
     api.POST(path, {
       body: { file } as never,
-      bodySerializer: () => formOf({ file, answers: JSON.stringify(answers), fingerprint }),
+      bodySerializer: () =>
+        formOf({ file, answers: JSON.stringify(answers), fingerprint, end_departures: String(ends) }),
     }),
   );
 }
 
-function sum({ units, people, added, contacts }: StaffReport): string {
+function sum({ units, people, added, contacts, placed }: StaffReport): string {
   const reached = contacts.filter((c) => Object.values(c.after).some(Boolean)).length;
   const parts = [
     units.length + people.length > 0 &&
       `${units.length} 个单位、${people.filter((p) => p.new).length} 个账号、${added} 个岗位`,
     reached > 0 && `${reached} 人的联系方式`,
+    placed && `${placed} 个已有岗位的科室和上级`,
   ];
   return parts.filter(Boolean).join("，");
 }
@@ -45,7 +54,7 @@ export function StaffSection() {
       ) : (
         <FileImport
           title="用一张表导入单位、人员和岗位"
-          hint="已有的人只改联系方式；同一张表补了内容可以再导入。"
+          hint="人员有变动，再导入新的表，会列出谁离任、谁调动。"
           label="人员表文件"
           tables={
             <a href={withBase("/api/v1/staff/table")}>
@@ -70,10 +79,12 @@ function Rehearsal({
   onImported,
 }: CheckedFile<StaffReport> & { onImported: (r: StaffReport) => void }) {
   const client = useQueryClient();
+  const [ticked, setTicked] = useState<string>(); // the tick holds only for the report that was read
+  const ends = ticked === report.fingerprint;
   const store = useMutation({
-    mutationFn: () => send("/api/v1/staff", file, answers, report.fingerprint),
+    mutationFn: () => send("/api/v1/staff", file, answers, report.fingerprint, ends),
     onSuccess: (done) => {
-      onImported(done);
+      onImported(ends ? done : { ...done, departures: [] });
       return client.invalidateQueries();
     },
   });
@@ -83,13 +94,14 @@ function Rehearsal({
   const none = sum(report) === "";
   return (
     <>
-      <h3>{none ? "表里的都已经有了，不用导入。" : `将增加 ${sum(report)}。`}</h3>
+      <h3>{none ? `表里的都已经有了${report.departures?.length ? "" : "，不用导入"}。` : `将增加 ${sum(report)}。`}</h3>
       {report.same > 0 && <p className="muted">{report.same} 个岗位已经有了，任期照旧。</p>}
       <Waiting report={report} />
       <ContactNotes contacts={report.contacts} />
+      <Departures report={report} ends={ends} onEnds={(on) => setTicked(on ? report.fingerprint : undefined)} />
       {store.error && <Alert type="warning" showIcon title={errorMessage(store.error)} />}
       <div className="row">
-        <Button type="primary" disabled={none} loading={store.isPending} onClick={() => store.mutate()}>
+        <Button type="primary" disabled={none && !ends} loading={store.isPending} onClick={() => store.mutate()}>
           确认导入
         </Button>
         <Button onClick={onDone}>不导入</Button>
@@ -112,15 +124,19 @@ function Waiting({ report }: { report: StaffReport }) {
 
 function Imported({ report, onClose }: { report: StaffReport; onClose: () => void }) {
   const fresh = report.people.filter((p) => p.password);
+  const ended = endable(report).length;
   const slips = fresh.map((p) => `${p.posts[0]?.unit_name} ${p.name}　账号 ${p.user}　初始密码 ${p.password}`);
   return (
     <>
       <Alert
         type="success"
         showIcon
-        title={`已导入 ${sum(report)}。`}
+        title={`${sum(report) && `已导入 ${sum(report)}。`}${ended > 0 ? `已免去 ${ended} 个岗位。` : ""}`}
         description={fresh.length > 0 && "初始密码只显示这一次，请下载后分别交给本人。第一次登录时必须改掉。"}
       />
+      {report.left?.map((text) => (
+        <Alert key={text} type="warning" showIcon title={text} />
+      ))}
       <Waiting report={report} />
       <ContactNotes contacts={report.contacts} />
       <div className="row">

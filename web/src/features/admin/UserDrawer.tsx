@@ -9,6 +9,7 @@ import { appointments } from "../../lib/posts";
 import { ContactSection } from "./ContactSection";
 import { Handover } from "./Handover";
 import { IdentitySection } from "./IdentitySection";
+import { PlacementLine } from "./PlacementForm";
 import { PostForm } from "./PostForm";
 
 interface Change {
@@ -121,6 +122,9 @@ function Details({ person }: { person: Person }) {
   );
 }
 
+/** The three officers approve no requests, so their posts have no office and no superior. */
+const officers = ["admin", "operator", "auditor"];
+
 function PostItem({ post, onEnded }: { post: Post; onEnded: () => void }) {
   const { message } = App.useApp();
   const today = useToday();
@@ -142,6 +146,7 @@ function PostItem({ post, onEnded }: { post: Post; onEnded: () => void }) {
           {post.unit_name} · {post.role_name} {ended && <span className="tag tag-grey">已免去</span>}
         </p>
         <p className="muted">{termOf(post)}</p>
+        {!ended && !officers.includes(post.role) && <PlacementLine post={post} waiting={waiting} onDone={onEnded} />}
       </div>
       {!ended && (
         <Popconfirm

@@ -6,6 +6,7 @@ import { errorMessage } from "../../api/errors";
 import { useIdempotencyKey } from "../../api/useIdempotencyKey";
 import { EmptyState, Loaded } from "../../components/Loaded";
 import { PageHead } from "../../components/PageHead";
+import { ProposedLevels } from "../admin/ProposedLevels";
 import { create, useDefinitionDoubts, useDefinitions } from "./api";
 import "./definitions.css";
 import { ImportButton } from "./ImportButton";
@@ -71,6 +72,7 @@ export function Component() {
           </Button>
         )}
       </PageHead>
+      {query.data?.may_edit && <ProposedLevels />}
       <Loaded query={query}>
         {({ items, templates, may_edit }) => (
           <>

@@ -13,7 +13,8 @@ export function Leaders({ value: who, onChange }: Editing<Who>) {
   const { d, posts } = useEditor();
   const leaders = who.leaders ?? [];
   const options = filingPosts(d, posts);
-  const isPost = !who.person && !who.everyone && ["initiator", "communities", "streets", "district"].includes(who.at);
+  const isPost =
+    who.role && !who.person && !who.everyone && ["initiator", "communities", "streets", "district"].includes(who.at);
   if (leaders.length === 0 && (!isPost || options.length < 2)) {
     return null;
   }

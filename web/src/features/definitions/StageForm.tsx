@@ -8,6 +8,7 @@ import { Leaders } from "./Leaders";
 import { clockOptions, fieldOptions, lineOptions, optionsOf } from "./labels";
 import { type Placed, reachOf } from "./order";
 import { BasisInput, Periods } from "./Periods";
+import { standIn } from "./people";
 import { QuorumInput } from "./QuorumInput";
 import { ResidentSupplements } from "./ResidentSupplements";
 import { SupplementInput } from "./SupplementInput";
@@ -26,7 +27,7 @@ const signs = optionsOf({
 
 /** A stage as the sentences that say it: who, by when, what, and what can be answered. */
 export function StageForm({ value: s, onChange, at }: Editing<Stage> & { at: Placed }) {
-  const { d, edit } = useEditor();
+  const { d, edit, posts } = useEditor();
   const put = (some: Partial<Stage>) => onChange({ ...s, ...some });
   const reach = reachOf(d, at);
   const earlier = reach.filter((p) => p.list === at.list && p.index < at.index && p.line.ask);
@@ -39,7 +40,7 @@ export function StageForm({ value: s, onChange, at }: Editing<Stage> & { at: Pla
       {s.system ? (
         <SystemInput at={at} value={s} onChange={onChange} />
       ) : (
-        <FormRow lead="由">
+        <FormRow lead="由" hint={!s.anytime && standIn(d, s.who, posts)}>
           <WhoInput label="谁办" at={at} value={s.who} onChange={(who) => put({ who })} />
         </FormRow>
       )}
@@ -105,7 +106,9 @@ export function StageForm({ value: s, onChange, at }: Editing<Stage> & { at: Pla
             onChange={(sign) => edit((old) => withSignMode(old, at.name, sign || undefined))}
           />
           {(s.who.everyone ||
-            (!s.who.person && ["initiator", "communities", "streets", "district"].includes(s.who.at))) && (
+            (!s.who.person &&
+              !s.who.leader &&
+              ["initiator", "communities", "streets", "district"].includes(s.who.at))) && (
             <CheckField
               label="岗位上的每个人各办一份"
               value={s.who.everyone}

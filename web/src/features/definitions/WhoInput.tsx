@@ -3,7 +3,7 @@ import { SelectField } from "./controls";
 import { namedOptions, optionsOf } from "./labels";
 import { NamedPersonInput, NamedUnitsInput, noUnit } from "./NamedInput";
 import { fieldOf, type Placed } from "./order";
-import { allStaff, filer } from "./people";
+import { allStaff, filer, leaderTitles } from "./people";
 import type { Editing, Option, Post, Who } from "./types";
 
 export const postOptions = (posts: Post[]): Option[] => posts.map((p) => ({ value: p.role, label: p.name }));
@@ -11,6 +11,12 @@ export const postOptions = (posts: Post[]): Option[] => posts.map((p) => ({ valu
 const places = optionsOf({ initiator: "发起单位", communities: "所在社区", streets: "所在街道", district: "全区" });
 // No field can have these names. Both are stored as the district, narrowed to what is named.
 const byName = optionsOf({ "@units": "指定的单位", "@person": "指定的人" });
+// A leader of the filer is stored as a place and a leader.
+const leaders: (Option & { who: Who })[] = [
+  { value: "@office", label: leaderTitles.office, who: { at: "initiator", leader: "office" } },
+  { value: "@superior", label: `${leaderTitles.superior}（上级）`, who: { at: "initiator", leader: "superior" } },
+  { value: "@street", label: "发起人在街道的分管领导", who: { at: "streets", leader: "superior" } },
+];
 const homes: Record<string, string> = { community: "communities", street: "streets" };
 const usual: Record<string, string> = {
   community: "community.director",
@@ -18,7 +24,7 @@ const usual: Record<string, string> = {
   department: "department.clerk",
 };
 
-/** A post and where to look for it. Whichever is chosen, the other follows, so that somebody is there. Outside of a line only the places that need no case can be chosen. */
+/** A post and where to look for it. The posts of the place's level are offered, so that somebody is there. Outside of a line only the places that need no case can be chosen. */
 export function WhoInput({ value, onChange, label, at }: Editing<Who> & { label: string; at?: Placed }) {
   const { d, posts } = useEditor();
   const each = fieldOf(d, at?.within.find((p) => p.line.each)?.line.each?.of);
@@ -34,15 +40,26 @@ export function WhoInput({ value, onChange, label, at }: Editing<Who> & { label:
   };
   const levelAt = (where: string) => levels[where] ?? fieldOf(d, where)?.level;
   const kept = (where: string) => (value.everyone && places.some((o) => o.value === where) ? { everyone: true } : {});
-  const place = value.person ? "@person" : value.units?.length ? "@units" : value.at;
+  const leader = leaders.find(
+    ({ who }) => value.leader && who.at === value.at && (who.at === "streets" || who.leader === value.leader),
+  );
+  const place = leader?.value ?? (value.person ? "@person" : value.units?.length ? "@units" : value.at);
+  const isStage = at?.line.ask && !at.line.ask.anytime;
+  const level = levelAt(value.at);
+  const offered = postOptions(posts.filter((p) => !level || p.level === level || p.role === value.role));
   const goTo = (where: string) => {
+    const chosen = leaders.find((o) => o.value === where);
+    if (chosen) {
+      onChange(chosen.who);
+      return;
+    }
     if (byName.some((o) => o.value === where)) {
       const person = where === "@person" ? { login: "", name: "" } : undefined;
       onChange({ at: "district", role: value.role ?? usual.department, units: [noUnit], person });
       return;
     }
-    const level = levelAt(where);
-    const role = level && level !== levelOf(value.role) ? usual[level] : value.role;
+    const there = levelAt(where);
+    const role = there && there !== levelOf(value.role) ? usual[there] : value.role;
     onChange(isNamed(where) ? { at: where } : { at: where, role: role ?? usual.department, ...kept(where) });
   };
   return (
@@ -53,6 +70,7 @@ export function WhoInput({ value, onChange, label, at }: Editing<Who> & { label:
         options={[
           ...(each ? [{ value: "unit", label: "这个单位" }] : []),
           ...(at?.line.ask || at?.line.copy ? [{ value: filer, label: "发起人本人" }] : []),
+          ...leaders.filter((o) => isStage || o === leader).map(({ value, label }) => ({ value, label })),
           ...places,
           ...byName,
           ...fields.map((f) => ({ value: f.name, label: `「${f.title}」所选单位` })),
@@ -64,12 +82,16 @@ export function WhoInput({ value, onChange, label, at }: Editing<Who> & { label:
       {place === "@person" && <NamedPersonInput label={label} value={value} onChange={onChange} />}
       {place !== "@person" && !isNamed(value.at) && (
         <>
-          <span>的</span>
+          <span>{leader ? "没有的，由" : "的"}</span>
           <SelectField
             label={`${label}：岗位`}
             value={value.role}
-            options={postOptions(posts)}
+            options={leader ? [{ value: "", label: "单位负责人" }, ...offered] : offered}
             onChange={(role) => {
+              if (leader) {
+                onChange({ ...value, role: role || undefined });
+                return;
+              }
               const stays = levelAt(value.at) === levelOf(role) || levelOf(role) === levelOf(value.role);
               const where = stays || place === "@units" ? value.at : (homes[levelOf(role)] ?? "district");
               onChange({ ...value, role, at: where });

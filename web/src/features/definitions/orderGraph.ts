@@ -5,7 +5,7 @@ import type { Edge, Graph, Step } from "../flow/types";
 import { resume } from "./change";
 import { endings, titleOf } from "./labels";
 import { fieldOf, laneName, listsOf, type Placed, placeOf, placesOf, type Spot } from "./order";
-import { allStaff, filer } from "./people";
+import { allStaff, filer, leaderTitles } from "./people";
 import type { Definition, Line, Post } from "./types";
 
 /** The ids of the two steps that are no lines: the filing, and the place where an order without an ending stops. */
@@ -59,7 +59,7 @@ export function graphOf(d: Definition, posts: Post[], onInsert?: (gap: Gap) => v
     const who = (ask ?? open)?.who;
     const note = [
       when?.length && "有条件",
-      ask?.system ?? (who?.at === filer ? "发起人本人" : postName(who?.role)),
+      ask?.system ?? (who?.at === filer ? "发起人本人" : who?.leader ? leaderTitles[who.leader] : postName(who?.role)),
       ask?.supplement && "可补正",
       show?.hearing && "收异议",
       end?.letter && "书面告知",

@@ -1,5 +1,5 @@
 // The filer as a person (procedure/flow/filer.go), and who can be one.
-import type { Definition, Option, Post } from "./types";
+import type { Definition, Option, Post, Who } from "./types";
 
 /** Names the person who filed a case: in a text, in a condition and as the holder of a stage. */
 export const filer = "case.filer";
@@ -20,4 +20,24 @@ export function filingPosts(d: Definition, posts: Post[]): Option[] {
     ...(levels.length > 0 ? [{ value: "member", label: "没有办理职责的工作人员" }] : []),
     ...(d.public ? [{ value: "resident", label: "居民" }] : []),
   ];
+}
+
+/** The leaders of the filer to whom a stage can go (procedure/leader.go). */
+export const leaderTitles = { office: "发起人的科室负责人", superior: "发起人的分管领导" };
+
+const heads = ["street.head", "department.head", "community.director"];
+
+/** Says who stands in at a stage where the filer has no such leader, or would approve his own request. Empty for other stages. */
+export function standIn(d: Definition, who: Who, posts: Post[]): string {
+  const post = posts.find((p) => p.role === who.role);
+  const own = "的申请，由本单位的书记办理，没有书记的交上一级。";
+  if (!who.leader) {
+    const isPersonal = allStaff.some((staff) => d.starts.includes(staff.role));
+    const files = filingPosts(d, posts).some((o) => o.value === who.role);
+    const staysInUnit = heads.includes(who.role ?? "") && (isPersonal || post?.level !== "community");
+    return files && staysInUnit ? `${post?.name}本人须回避时，他${own}` : "";
+  }
+  const first = who.leader === "office" ? "科室负责人本人和没有科室负责人的，找他的分管领导。" : "";
+  const fallback = post?.name ?? (who.at === "streets" ? "街道负责人" : "单位负责人");
+  return `${first}没有写分管领导的，由${fallback}办理。单位负责人本人${own}`;
 }

@@ -1,0 +1,173 @@
+package staff
+
+import (
+	"slices"
+	"strings"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/rules/identity"
+)
+
+// Departure is an appointment that a newer table no longer has, in a unit that the table contains.
+type Departure struct {
+	User          string `json:"user"`
+	Name          string `json:"name"`
+	Unit          string `json:"unit"`
+	UnitName      string `json:"unit_name"`
+	Post          string `json:"post" doc:"its title"`
+	Now           string `json:"now,omitempty" doc:"where the table lists the person; absent: nowhere"`
+	Twice         bool   `json:"twice,omitempty" doc:"one person holds such a post, and the table gives it to another"`
+	Successor     string `json:"successor,omitempty" doc:"the login of the person who gets the open work"`
+	SuccessorName string `json:"successor_name,omitempty"`
+	Stays         bool   `json:"stays,omitempty" doc:"its end needs a second person, so the import leaves it"`
+
+	Posts []record.Post `json:"-"` // one for each duty
+}
+
+// appointment identifies a person's built-in or custom post in a unit, whatever its duties.
+type appointment struct {
+	user string
+	unitPost
+}
+
+// unitPost is a built-in role or the id of a custom post, in a unit.
+type unitPost struct{ unit, post string }
+
+func appointmentOf(p record.Post) appointment {
+	if p.Custom != "" {
+		return appointment{p.User, unitPost{p.Unit, p.Custom}}
+	}
+	return appointment{p.User, unitPost{p.Unit, string(p.Role)}}
+}
+
+// comparison is what a table says about who is where, to be compared with the stored posts.
+type comparison struct {
+	compared      map[string]bool          // the units whose people the table lists with their titles
+	untitled      map[string]bool          // the people who have a row without a title, which says nothing of their posts
+	unitsOf       map[string][]record.Unit // by login: where the table lists him, or else where he has posts
+	titleOf       map[string]string        // by login: the titles of his first row
+	loginsByTitle map[string][]string      // by folded title
+	leaders       map[unitPost][]string    // whom the table makes head or secretary
+	listed        map[appointment]bool
+	holders       map[unitPost][]string // the logins of listed
+}
+
+func newComparison() comparison {
+	return comparison{compared: map[string]bool{}, untitled: map[string]bool{}, unitsOf: map[string][]record.Unit{},
+		titleOf: map[string]string{}, loginsByTitle: map[string][]string{}, leaders: map[unitPost][]string{},
+		listed: map[appointment]bool{}, holders: map[unitPost][]string{}}
+}
+
+func (c *comparison) noteUnit(row *placedRow) {
+	if row.Text(personName) != "" && row.Text(postRoles) != "" {
+		c.compared[row.unit.Code] = true
+	}
+}
+
+func (c *comparison) noteListed(p record.Post) {
+	a := appointmentOf(p)
+	c.listed[a], c.holders[a.unitPost] = true, record.AppendOnce(c.holders[a.unitPost], p.User)
+}
+
+// noteLeaders indexes where people work and who leads each unit, and marks a second head or secretary of a community.
+func (r *reader) noteLeaders(rows []*placedRow) {
+	for _, row := range rows {
+		r.unitsOf[row.user] = append(r.unitsOf[row.user], row.unit)
+		if r.titleOf[row.user] == "" {
+			r.titleOf[row.user] = row.Text(postRoles)
+		}
+		for _, t := range row.titles {
+			title := identity.FoldName(t.text)
+			r.loginsByTitle[title] = record.AppendOnce(r.loginsByTitle[title], row.user)
+			role, isBuiltIn := strings.CutPrefix(t.meaning, asBuiltIn)
+			if !isBuiltIn || !record.LeadsUnit(procedure.Role(role)) {
+				continue
+			}
+			key := unitPost{row.unit.Code, role}
+			r.leaders[key] = record.AppendOnce(r.leaders[key], row.user)
+			if first := r.leaders[key][0]; first != row.user && row.unit.Level == procedure.Community {
+				row.Doubt(postRoles, "%s的%s已经写了%s，导入以后两人都在任", row.unit.Name, t.text, r.known.Users[first].Name)
+			}
+		}
+	}
+	for _, p := range r.before.Ranks() {
+		if _, isListed := r.titleOf[p.User]; !isListed {
+			r.unitsOf[p.User] = append(r.unitsOf[p.User], r.known.Units[p.Unit])
+		}
+	}
+}
+
+// isTakenOver reports whether p is a head's or secretary's post that the table gives to others only.
+func (r *reader) isTakenOver(p record.Post) bool {
+	given := r.leaders[appointmentOf(p).unitPost]
+	return len(given) > 0 && !slices.Contains(given, p.User)
+}
+
+func isOfficer(p record.Post) bool { return slices.Contains(procedure.SeparatedRoles(), p.Role) }
+
+// isSideDuty reports whether a role is given by hand beside a job, or to an outsider, so that staff tables do not show it.
+// The duties for the district count as that only for a person who is still listed.
+func isSideDuty(role procedure.Role, isListed bool) bool {
+	switch role {
+	case procedure.StreetCounsel, procedure.PurchaseAgent, procedure.PurchaseReview, procedure.ElectionCommittee:
+		return true
+	case procedure.DepartmentHead, procedure.DepartmentClerk:
+		return false
+	}
+	return isListed && role.IsDistrictRole()
+}
+
+// listDepartures sets r.Departures. A person who is still listed in a unit loses a post there only if the table gives him a
+// new one, or gives his single post to another: the rest the administrator has added by hand.
+func (r *reader) listDepartures() {
+	isNew, promoted := map[appointment]bool{}, map[personUnit]bool{}
+	for _, p := range r.Posts {
+		isNew[appointmentOf(p)], promoted[personUnit{p.User, p.Unit}] = true, true
+	}
+	var order []appointment
+	stored := map[appointment][]record.Post{}
+	for _, p := range r.before.Ranks() {
+		if a := appointmentOf(p); r.compared[p.Unit] && r.known.Own[p.User] && !r.listed[a] && !isOfficer(p) && p.From <= r.known.Today {
+			if stored[a] == nil {
+				order = append(order, a)
+			}
+			stored[a] = append(stored[a], p)
+		}
+	}
+	for _, a := range order {
+		p, here := stored[a][0], personUnit{a.user, a.unit}
+		title, isListed := r.titleOf[p.User]
+		d := Departure{User: p.User, Name: r.known.Users[p.User].Name, Unit: p.Unit, UnitName: r.known.Units[p.Unit].Name, Post: p.Title(), Posts: stored[a]}
+		d.Successor, d.Twice = r.findSuccessor(d.Posts, isNew)
+		isKept := r.untitled[p.User] || p.Custom == "" && isSideDuty(p.Role, isListed) || r.rowUnits[here] && !promoted[here]
+		if p.Waits || isKept && !d.Twice {
+			continue
+		}
+		d.SuccessorName = r.known.Users[d.Successor].Name
+		if isListed {
+			d.Now = r.unitsOf[p.User][0].Name + " " + title
+		}
+		r.Departures = append(r.Departures, d)
+	}
+	slices.SortStableFunc(r.Departures, func(a, b Departure) int { return strings.Compare(a.Unit, b.Unit) })
+}
+
+// findSuccessor returns who follows the holder of an appointment: the new head of his office, or the only newcomer to the
+// post, or else its only listed holder. twice reports that the post is meant for one person and the table gives it to another.
+func (r *reader) findSuccessor(posts []record.Post, isNew map[appointment]bool) (login string, twice bool) {
+	p, post := posts[0], appointmentOf(posts[0]).unitPost
+	if head := r.officeHead(p.Unit, p.Office); p.HeadsOffice && head != "" && head != p.User {
+		return head, true
+	}
+	holders := r.holders[post]
+	twice = len(holders) > 0 && slices.ContainsFunc(posts, func(p record.Post) bool { return record.LeadsUnit(p.Role) })
+	newcomers := slices.DeleteFunc(slices.Clone(holders), func(login string) bool { return !isNew[appointment{login, post}] })
+	switch {
+	case len(newcomers) == 1:
+		return newcomers[0], twice
+	case len(holders) == 1:
+		return holders[0], twice
+	}
+	return "", twice
+}

@@ -1,0 +1,32 @@
+package procedure
+
+import "cmp"
+
+// Leader names a person by his relation to the filer of a case.
+type Leader string
+
+// The leaders of a filer.
+const (
+	OfficeHead  Leader = "office"   // the head of his office (科室负责人)
+	Superior    Leader = "superior" // the superior whom his appointment names (分管领导, 直接上级)
+	OtherLeader Leader = "other"    // if he leads his unit, its other leader: the 书记 for the 主任, and the reverse
+)
+
+// Title returns the leader's Chinese name, or "" if a stage cannot go to him.
+func (l Leader) Title() string {
+	return map[Leader]string{OfficeHead: "发起人的科室负责人", Superior: "发起人的分管领导"}[l]
+}
+
+// HeadAt returns the post of the head of a unit at a level.
+func HeadAt(level Level) Role {
+	switch level {
+	case Community:
+		return CommunityDirector
+	case Street:
+		return StreetHead
+	}
+	return DepartmentHead
+}
+
+// Principal returns the login of the person for whom the actor acts: the one whom he represents, or else himself.
+func (a Actor) Principal() string { return cmp.Or(a.For, a.User) }

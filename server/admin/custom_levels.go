@@ -1,0 +1,62 @@
+package admin
+
+import (
+	"context"
+	"slices"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/access"
+	"gongzhi/internal/domain/staff"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// LevelOrder is the body that confirms the proposed levels of custom posts.
+type LevelOrder struct {
+	Posts []string `json:"posts" minItems:"1" maxItems:"1000" doc:"ids of custom posts that have proposed_levels"`
+}
+
+// proposeLevels sets the proposed levels of the posts that the administrator may change, and returns the staff from which
+// it has derived them. A level gives rights, so where duties are separated it proposes none for a post that he holds.
+func (s *Service) proposeLevels(ctx context.Context, posts []CustomPostView) (staff.Known, error) {
+	who := access.From(ctx)
+	isOpen := func(c CustomPostView) bool { return c.MayChange && c.Level == "" }
+	if !slices.ContainsFunc(posts, isOpen) {
+		return staff.Known{}, nil
+	}
+	known, err := staff.LoadKnown(ctx, s.Reader, who.Area, s.Clock.Today())
+	if err != nil {
+		return known, err
+	}
+	separated, err := s.Access.DutiesSeparated(ctx, who.Area)
+	for i, c := range posts {
+		isOwn := slices.ContainsFunc(who.User.Posts, func(p record.Post) bool { return p.Custom == c.ID && !p.Ended(known.Today) })
+		if isOpen(c) && (!isOwn || !separated) {
+			posts[i].ProposedLevels = known.ProposeLevels(c.CustomPost)
+		}
+	}
+	return known, err
+}
+
+// confirmLevels gives custom posts their proposed levels, all or none.
+func (s *Service) confirmLevels(ctx context.Context, in *rest.Body[LevelOrder]) (*rest.Done, error) {
+	posts, err := s.customPosts(ctx)
+	if err != nil {
+		return nil, err
+	}
+	known, err := s.proposeLevels(ctx, posts)
+	if err != nil {
+		return nil, err
+	}
+	change := record.Staffing{Ends: map[string]string{}}
+	for _, id := range slices.Compact(slices.Sorted(slices.Values(in.Body.Posts))) {
+		i := slices.IndexFunc(posts, func(c CustomPostView) bool { return c.ID == id && len(c.ProposedLevels) > 0 })
+		if i < 0 {
+			return nil, procedure.Conflictf("custom_post.stale", "有的岗位已经有了层级，或者不能由您确认。请刷新页面后再试。")
+		}
+		known.AddLevels(&change, posts[i].CustomPost, calendar.DateOf(s.Clock.Now()))
+	}
+	defer s.Cases.StaffChanged(ctx)
+	return &rest.Done{}, s.People.ApplyStaffing(ctx, change)
+}

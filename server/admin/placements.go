@@ -1,0 +1,130 @@
+package admin
+
+import (
+	"context"
+	"crypto/rand"
+	"slices"
+	"strings"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/domain/staff"
+	"gongzhi/internal/ops"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// placePost sets the office and the superior of an appointment, or proposes them if they need a second person.
+func (s *Service) placePost(ctx context.Context, in *rest.IDBody[record.Placement]) (*rest.Reply[record.Post], error) {
+	p, err := s.findGovernedPost(ctx, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	known, err := staff.LoadKnown(ctx, s.Reader, access.From(ctx).Area, s.Clock.Today())
+	if err != nil {
+		return nil, err
+	}
+	old := p.Placement
+	p.Placement = in.Body
+	p.Office = strings.TrimSpace(p.Office)
+	change := record.Staffing{Placements: map[string]record.Placement{p.ID: p.Placement}}
+	canLead := func(o record.Post) bool {
+		return o.User == p.Superior && record.CanBeAsked(o.Role) && staff.MayLead(known.Units[o.Unit], known.Units[p.Unit])
+	}
+	switch {
+	case p.User == "" || p.Ended(s.Clock.Today()):
+		return nil, procedure.Conflictf("post.ended", "这个岗位已经免去，不能再改科室和上级。")
+	case p.HeadsOffice && p.Office == "":
+		return nil, procedure.Invalidf("post.office", "请写明他是哪个科室的负责人。")
+	case p.Superior != "" && p.Superior != old.Superior && !slices.ContainsFunc(known.Ranks(), canLead):
+		return nil, procedure.Invalidf("post.superior", "上级要在本单位、上一级单位或者区级部门有能办理的岗位。只能查阅的岗位，请先在「岗位设置」里确认层级。")
+	case known.RanksAfter(change).IsAbove(p.User, p.User):
+		return nil, procedure.Conflictf("post.cycle", "上级绕成了一个圈：%s会成为自己的上级。请先去掉其中一位的上级。", known.Users[p.User].Name)
+	case p.Placement == old:
+		return rest.Answer(p), nil
+	}
+	switch waiting, err := s.extractPlacementsForApproval(ctx, &change, known); {
+	case err != nil:
+		return nil, err
+	case len(waiting) > 0:
+		p.Waits = true
+		return rest.Answer(p), s.proposePlacement(ctx, p)
+	}
+	return rest.Answer(p), s.People.ApplyStaffing(ctx, change)
+}
+
+// extractPlacementsForApproval removes from change the placements that need a second person, and returns their posts with
+// them. Where duties are separated, these are the caller's own, and those that make him somebody's leader.
+func (s *Service) extractPlacementsForApproval(ctx context.Context, change *record.Staffing, known staff.Known) (waiting []record.Post, _ error) {
+	caller, after := access.From(ctx).User.ID, known.RanksAfter(*change)
+	byUnit := map[string]record.Ranks{}
+	for _, p := range after {
+		byUnit[p.Unit] = append(byUnit[p.Unit], p)
+	}
+	own := slices.DeleteFunc(slices.Clone(after), func(p record.Post) bool { return p.User != caller })
+	needsSecond := func(p record.Post) (bool, error) {
+		ranks := slices.Concat(byUnit[p.Unit], own)
+		head, _ := ranks.Leader(procedure.OfficeHead, p.User, p.Unit)
+		superior, _ := ranks.Leader(procedure.Superior, p.User, p.Unit)
+		if !slices.Contains([]string{p.User, p.Superior, head.User, superior.User}, caller) {
+			return false, nil
+		}
+		return s.areDutiesSeparatedAt(ctx, p.Unit)
+	}
+	for _, p := range after {
+		if _, isChanged := change.Placements[p.ID]; !isChanged {
+			continue
+		}
+		if waits, err := needsSecond(p); err != nil {
+			return nil, err
+		} else if waits {
+			delete(change.Placements, p.ID)
+			waiting = append(waiting, p)
+		}
+	}
+	for i, p := range change.Posts {
+		// The caller's own appointment waits as a whole, as does one to a protected post.
+		rows := dutiesOf(p, change.Posts)
+		if p.Placement == (record.Placement{}) || p.User == caller || slices.ContainsFunc(rows, access.InRole(protectedRoles...)) {
+			continue
+		}
+		switch waits, err := needsSecond(p); {
+		case err != nil:
+			return nil, err
+		case !waits:
+			continue
+		case p.Role == rows[0].Role:
+			p.ID = rand.Text()
+			waiting = append(waiting, p)
+		}
+		change.Posts[i].ID, change.Posts[i].Placement = p.ID, record.Placement{}
+	}
+	return waiting, nil
+}
+
+// describePlacement returns a placement in words, for the second person.
+func (s *Service) describePlacement(ctx context.Context, p record.Placement) (string, error) {
+	if p.Superior == "" {
+		return staff.DescribePlacement(p, ""), nil
+	}
+	u, _, err := s.Reader.UserByLogin(ctx, p.Superior)
+	return staff.DescribePlacement(p, u.Name+"（"+u.ID+"）"), err
+}
+
+// proposePlacement stores the placement of p for a second person's approval.
+func (s *Service) proposePlacement(ctx context.Context, p record.Post) error {
+	u, err := s.findUserInArea(ctx, p.User)
+	if err != nil {
+		return err
+	}
+	details, err := s.describePlacement(ctx, p.Placement)
+	if err != nil {
+		return err
+	}
+	if details == "" {
+		details = "不写科室和上级"
+	}
+	proposal := ops.Proposal{ID: rand.Text(), Label: "修改科室和上级", Details: details + "。这会改变提出人能审批谁的申请，或者谁审批他的",
+		Sentence: u.Name + "（" + u.ID + "），" + p.UnitName + "的" + p.RoleName}
+	return s.propose(ctx, p, proposal, record.Watched{User: u.ID, Placements: map[string]record.Placement{p.ID: p.Placement}})
+}

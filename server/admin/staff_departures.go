@@ -1,0 +1,112 @@
+package admin
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/access"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/domain/staff"
+	"gongzhi/internal/platform/idempotency"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// markGuardedDepartures marks the departures whose end needs a second person, and takes the successor from those whose work
+// would go to the administrator himself.
+func (s *Service) markGuardedDepartures(ctx context.Context, departures []staff.Departure) error {
+	for i, d := range departures {
+		guarded, err := s.findGuardedPost(ctx, d.Posts, overseers)
+		if err != nil {
+			return err
+		}
+		departures[i].Stays = guarded != nil
+		if d.Successor == access.From(ctx).User.ID {
+			departures[i].Successor, departures[i].SuccessorName = "", ""
+		}
+	}
+	return nil
+}
+
+// endDepartures adds to change the ends of the departures' posts. Those who had a leaver as their superior get his
+// successor, unless the leaver still works in that unit.
+func (s *Service) endDepartures(change *record.Staffing, known staff.Known, departures []staff.Departure) {
+	change.Ends = map[string]string{}
+	for _, d := range departures {
+		if !d.Stays {
+			change.Ends[d.Posts[0].ID] = calendar.DateOf(s.Clock.Now()).AddDays(-1).String()
+		}
+	}
+	after := known.RanksAfter(*change)
+	for _, d := range departures {
+		remains := slices.ContainsFunc(after, func(p record.Post) bool { return p.User == d.User && p.Unit == d.Unit })
+		if d.Successor != "" && !remains {
+			known.HandOverSubordinates(change, d.User, d.Successor, d.Unit)
+		}
+	}
+}
+
+// handOverDepartures gives the open tasks of the ended posts to the successors, and returns a sentence for each task that
+// has found none. The import is stored by now, so an error is only reported in such a sentence.
+func (s *Service) handOverDepartures(ctx context.Context, v StaffReport) (left []string) {
+	for _, d := range v.Departures {
+		if d.Stays {
+			continue
+		}
+		call := idempotency.ForKey("staff." + v.Fingerprint).Part(d.Posts[0].ID)
+		tasks, err := s.handOverDeparture(ctx, call, d)
+		if err != nil {
+			s.Logger.ErrorContext(ctx, "the work of an ended post has not been handed over", "error", err)
+			left = append(left, d.Name+"的待办没有交完，请在他的账号里「交接工作」")
+		}
+		for _, t := range tasks {
+			if t.Refused != "" {
+				left = append(left, fmt.Sprintf("%s的待办 %s「%s」没有交出：%s", d.Name, t.Case, t.Title, t.Refused))
+			}
+		}
+	}
+	return left
+}
+
+// handOverDeparture transfers the tasks of one ended appointment, and returns them.
+func (s *Service) handOverDeparture(ctx context.Context, call idempotency.Call, d staff.Departure) ([]cases.HandedTask, error) {
+	court := record.Grant{Holders: []procedure.Holder{{User: d.User}}}
+	for _, p := range d.Posts {
+		court.Holders = append(court.Holders, procedure.Holder{Unit: p.Unit, Role: p.Role})
+	}
+	tasks, err := s.listTasksOf(ctx, court)
+	if err != nil {
+		return nil, err
+	}
+	kept, err := s.currentPostsIn(ctx, d.User, d.Unit)
+	if err != nil {
+		return nil, err
+	}
+	tasks = slices.DeleteFunc(tasks, func(t cases.HandedTask) bool {
+		holder := procedure.Holder{Unit: t.Unit, Role: t.Role, User: d.User}
+		stillActs := slices.ContainsFunc(kept.Posts, func(p record.Post) bool { return access.ConfersRights(p, holder, nil) })
+		isOfPost := t.Role == "" || slices.ContainsFunc(d.Posts, access.InRole(t.Role))
+		return t.Unit != d.Unit || stillActs || !isOfPost || !t.Named && d.Successor == ""
+	})
+	if len(tasks) == 0 || d.Successor == "" {
+		for i := range tasks {
+			tasks[i].Refused = "表里看不出谁接任，请在他的账号里「交接工作」。"
+		}
+		return tasks, nil
+	}
+	to, err := s.currentPostsIn(ctx, d.Successor, d.Unit)
+	if err != nil {
+		return nil, err
+	}
+	return tasks, s.transferTasks(ctx, call, tasks, d.User, to, to.Posts, "人员表里已不任"+d.UnitName+"的"+d.Post)
+}
+
+// currentPostsIn returns an account with only the posts that it holds in a unit today.
+func (s *Service) currentPostsIn(ctx context.Context, login, unit string) (record.User, error) {
+	u, _, err := s.Reader.UserByLogin(ctx, login)
+	today := s.Clock.Today()
+	u.Posts = slices.DeleteFunc(u.Posts, func(p record.Post) bool { return p.Unit != unit || p.From > today || p.Ended(today) })
+	return u, err
+}

@@ -1,0 +1,48 @@
+package sim
+
+import (
+	"context"
+	"net/http"
+	"slices"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
+)
+
+// asksLeaders reports whether a stage of a definition goes to the filer's office head or superior.
+func asksLeaders(d *flow.Definition) bool {
+	return slices.ContainsFunc(d.Lines(), func(l *flow.Line) bool { return l.Ask != nil && l.Ask.Who.Leader != "" })
+}
+
+// place sets the office and the superior of an actor's post.
+func (w *World) place(a *Actor, p record.Placement) *Response {
+	posts, err := w.program.Store.PostsOf(context.Background(), a.User, w.Today().String())
+	i := slices.IndexFunc(posts, func(post record.Post) bool { return post.Unit == a.Unit && post.Role == a.Role })
+	if i < 0 {
+		w.Fatalf("sim.account", "", "%s does not hold his post: %v", a.User, err)
+	}
+	return w.Admin.Do(http.MethodPut, "/posts/"+posts[i].ID+"/placement", p)
+}
+
+// drawPlacements gives some of the staff of each street and its communities a random office and superior. The product may
+// refuse only a cycle.
+func (w *World) drawPlacements() {
+	for _, street := range w.Streets {
+		var leaders []*Actor
+		for _, role := range []procedure.Role{procedure.StreetHead, procedure.StreetOffice, procedure.StreetParty} {
+			leaders = append(leaders, w.Holders(street.Code, role)...)
+		}
+		staff := slices.Clone(leaders)
+		for _, community := range w.CommunitiesOf(street.Code) {
+			staff = append(staff, w.Holders(community.Code, procedure.CommunityDirector)...)
+		}
+		for range len(leaders) * 2 {
+			p := Pick(w, []record.Placement{{}, {Office: "党政办"}, {Office: "党政办公室", HeadsOffice: true}, {Office: "社区办"}})
+			p.Superior = Pick(w, []string{"", Pick(w, leaders).User})
+			if r := w.place(Pick(w, staff), p); !r.Says("post.cycle") {
+				r.Must()
+			}
+		}
+	}
+}

@@ -1,0 +1,36 @@
+package sim
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+func TestALeaveReachesTheFilersOwnLeader(t *testing.T) {
+	story(t, func(w *World) {
+		kind, street := w.publishBound("leave"), w.Streets[0].Code
+		const secretaryRole procedure.Role = "own.street.党工委书记"
+		w.Admin.Post("/post-types", Object{"title": "党工委书记", "level": "street"}).Must()
+		secretary, head := w.Appoint(street, secretaryRole), only(w, street, procedure.StreetHead)
+		clerk, chief, deputy := w.Appoint(street, procedure.StreetParty), w.Appoint(street, procedure.StreetParty), appointMember(w, street)
+		w.place(clerk, record.Placement{Office: "党建办"}).Must()
+		w.place(chief, record.Placement{Office: "党建办", HeadsOffice: true, Superior: deputy.User}).Must()
+
+		for _, pair := range [][2]*Actor{{clerk, chief}, {chief, deputy}, {deputy, head}, {secretary, head}, {head, secretary}} {
+			filer, leader := pair[0], pair[1]
+			c := mustFile(filer, kind, leaveForm(w, 1, true))
+			task := c.OpenTasks()[0]
+			require.Contains(t, string(leader.Get("/cases/"+c.Number).Must().Body), "家里有事", "he reads the private reason")
+			for _, other := range []*Actor{clerk, chief, deputy, head, secretary} {
+				require.Equal(t, other == filer || other == leader, sees(other, c))
+				require.True(t, other == leader || !say(other, task.ID, procedure.Agree).OK())
+			}
+			w.loseEngine()
+			say(leader, task.ID, procedure.Agree).Must()
+			require.Equal(t, procedure.Executing, c.Case.State)
+		}
+	})
+}

@@ -1,0 +1,36 @@
+import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { Alert, Button } from "antd";
+import { api, once } from "../../api/client";
+import { errorMessage } from "../../api/errors";
+import { levelNames, usePostTypes } from "./postTypes";
+
+/** The custom posts that have no level yet, with the levels at which they are held. One click confirms them all. */
+export function ProposedLevels() {
+  const client = useQueryClient();
+  const open = (usePostTypes().data?.custom ?? []).filter((c) => c.proposed_levels?.length);
+  const confirm = useMutation({
+    mutationFn: () =>
+      api.POST("/api/v1/post-types/levels", { params: { header: once() }, body: { posts: open.map((c) => c.id) } }),
+    onSettled: () => client.invalidateQueries(),
+  });
+  if (open.length === 0) {
+    return null;
+  }
+  const proposals = open.map(({ title, proposed_levels }) => {
+    const levels = (proposed_levels ?? []).map((level) => levelNames[level]);
+    return `${title}（${levels.join("、")}${levels.length > 1 ? "各设一个" : ""}）`;
+  });
+  return (
+    <Alert
+      type="warning"
+      showIcon
+      title={`${open.length} 个岗位还没有层级。确认以后，在任的人就能发起、审批本区设计的事项。`}
+      description={confirm.error ? errorMessage(confirm.error) : `按在任的人所在的单位：${proposals.join("，")}`}
+      action={
+        <Button loading={confirm.isPending} onClick={() => confirm.mutate()}>
+          确认层级
+        </Button>
+      }
+    />
+  );
+}

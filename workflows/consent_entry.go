@@ -36,12 +36,11 @@ func (s *secondEntry) follow(c caserun.Case, holder procedure.Holder) {
 // ask keeps a task open for the current holder until no ballot paper awaits its second entry.
 func (s *secondEntry) ask(c caserun.Case) {
 	for s.holder != (procedure.Holder{}) && !c.IsOver() {
-		seat := consent.SecondEntry.Seat
-		seat.Role = s.holder.Role
-		changed := func() bool { return s.holder.Role != seat.Role }
+		asked := s.holder
+		changed := func() bool { return s.holder.Role != asked.Role || s.holder.User != asked.User }
 		s.tasks++
 		first := caserun.InSeries(strconv.Itoa(s.tasks)) // each task is a first round: the vote is not held again
-		c.Decide(consent.SecondEntry, caserun.AtSeat(seat), first, caserun.Until(changed), caserun.WithCloseReason("这个岗位没有要录第二遍的票了"),
+		c.Decide(consent.SecondEntry, atEnterer(asked), first, caserun.Until(changed), caserun.WithCloseReason("这个岗位没有要录第二遍的票了"),
 			requirePollReady(nil))
 		if !changed() {
 			s.holder = procedure.Holder{}
@@ -49,6 +48,19 @@ func (s *secondEntry) ask(c caserun.Case) {
 		c.Flush()
 	}
 	s.asking = false
+}
+
+// atEnterer gives the second entry to a person, to the street, or to a post of the organising unit.
+func atEnterer(holder procedure.Holder) caserun.Option {
+	seat := consent.SecondEntry.Seat
+	switch {
+	case holder.User != "":
+		return caserun.To(&holder)
+	case holder.Role == procedure.StreetOffice:
+		seat.Where = procedure.AtStreets
+	}
+	seat.Role = holder.Role
+	return caserun.AtSeat(seat)
 }
 
 // countAfterEntry has the organiser confirm that every paper ballot is entered, and returns the count. It asks again while the

@@ -74,3 +74,26 @@ func TestConsent_TheCountWaitsForPaperBallots(t *testing.T) {
 	require.Equal(t, []string{"second-entry ", "second-entry ", "count ", "count 还有 1 张", "witness " + lateMarks}, tasks)
 	require.Equal(t, 2, left)
 }
+
+// namedEntryScript is a vote whose second entry goes to one person, then to another, and then to the street.
+func namedEntryScript() script {
+	s := lateEntryScript()
+	s.street = "XW-01"
+	return s.branch("consent-entry-named", "2026-10-20", procedure.Terminated,
+		awaitsEntry("2026-10-20 10:00", procedure.Holder{Unit: "0103", User: "kong", UserName: "孔文"}),
+		awaitsEntry("2026-10-20 12:00", procedure.Holder{Unit: "0103", User: "yu", UserName: "余网"}),
+		awaitsEntry("2026-10-20 14:00", procedure.Holder{Unit: "XW-01", Role: procedure.StreetOffice}),
+		awaitsEntry("2026-10-20 16:00", procedure.Holder{}),
+		terminates("2026-10-21 10:00"))
+}
+
+func TestConsent_TheSecondEntryGoesToAPersonOrTheStreet(t *testing.T) {
+	t.Parallel()
+	var holders []string
+	for _, o := range all[procedure.Opened](perform(t, namedEntryScript()), procedure.TaskOpened) {
+		if o.Stage == procedure.SecondEntryStage {
+			holders = append(holders, o.Holder.Unit+" "+o.Holder.User+string(o.Holder.Role))
+		}
+	}
+	require.Equal(t, []string{"0103 kong", "0103 yu", "XW-01 street.office"}, holders)
+}

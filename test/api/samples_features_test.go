@@ -251,6 +251,8 @@ func pollSamples() map[string]sample {
 		"markSigned":       {vote: open, path: n + "/signed", by: "director", body: `{"voter":"0007"}`, status: 204},
 		"setSheetAside":    {vote: open, path: n + "/sheets/aside", by: "director", body: `{"voter":"0005","reason":"没有签名"}`},
 		"door":             {vote: open, path: n + "/door", by: "director"},
+		"paperEntry":       {vote: open, path: n + "/paper", by: "director"},
+		"nameEnterers":     {vote: open, path: n + "/enterers", by: "director", body: `{"users":["clerk"]}`, status: 204},
 		"nameCanvassers":   {vote: open, path: n + "/canvassers", by: "director", body: `{"users":["clerk"]}`, status: 204},
 		"chooseVotingDays": {vote: before, path: n + "/days", by: "director", body: `{"first":"2026-11-02","last":"2026-11-16"}`, status: 204},
 		"certified":        {vote: pollstest.Elsewhere, path: n + "/certified", by: "director", body: servertest.Certificate},

@@ -26,6 +26,7 @@ const (
 	castLate        = "late"
 	castCanvassed   = "canvassed"     // at the door, by two people whom the organiser has named
 	castUnnamed     = "unnamed"       // by the same people before that
+	castTyped       = "typed"         // on paper, by two people whom the organiser has named
 	castHalfEntered = "half-entered"  // the second person comes days later, perhaps after the close
 	castAfterClose  = "after-close"   // received in time, and entered only after the close
 	castOvertaking  = "overtaking"    // online, while the voter's paper ballot is half entered
@@ -34,7 +35,7 @@ const (
 
 var ballotWays = []string{castOnline, castRevised, castUnrevisable, castOnPaper, castMisread, castAtDoor, castUnlisted, castListed,
 	castByProxy, castNoProxy, castEarly, castFirstSecond, castLastSecond, castLate, castCanvassed, castUnnamed, castHalfEntered,
-	castAfterClose, castOvertaking, castPaperLate}
+	castAfterClose, castOvertaking, castPaperLate, castTyped}
 
 // refusedBallots are the ways in which a ballot must not count.
 var refusedBallots = []string{castUnrevisable, castMisread, castUnlisted, castNoProxy, castEarly, castLate, castUnnamed, castPaperLate}
@@ -183,6 +184,8 @@ func (p *consentPoll) actInSteps(v drawnVoter, other string) {
 	case way == castListed:
 		p.castOnline(castOnline, v.home, other)
 		p.castOnPaper(castListed, v.home, v.choice)
+	case way == castOnPaper && len(p.choices)%2 == 0:
+		p.castOnPaper(castTyped, v.home, v.choice)
 	default:
 		p.castOnPaper(way, v.home, v.choice)
 	}
@@ -220,6 +223,8 @@ func (p *consentPoll) castOnPaper(way, home, choice string) {
 	case castByProxy, castNoProxy:
 		entry["files"] = []string{first.Attach()}
 		entry["proxy"], again["proxy"] = "受托人", "受托人"
+	case castTyped:
+		first, second = p.enterers(home)
 	case castAtDoor, castCanvassed:
 		if way == castCanvassed {
 			first, second = p.canvassers(home)

@@ -18,6 +18,7 @@ type paperBallots struct {
 	aside      []string // homes
 	late       int64    // counted after the close
 	canvassers []*Actor
+	enterers   []*Actor
 }
 
 // halfEntered is a ballot that one person has entered.
@@ -59,6 +60,23 @@ func (p *consentPoll) canvassers(home string) (first, second *Actor) {
 		p.paper.canvassers = []*Actor{first, second}
 	}
 	return p.paper.canvassers[0], p.paper.canvassers[1]
+}
+
+// enterers is canvassers for paper ballots.
+func (p *consentPoll) enterers(home string) (first, second *Actor) {
+	w, unit := p.W, p.Case.Case.Unit
+	if p.paper.enterers == nil {
+		first, second = w.Appoint(unit, procedure.GridWorker), w.Appoint(unit, procedure.GridWorker)
+		entry := Object{"voter": p.letters[home].No, "choice": "no"}
+		p.recordBallot(castUnnamed, home, "no", first.Post("/polls/"+p.Number+"/sheets", entry).OK())
+		p.post("/enterers", Object{"users": []string{first.User, second.User}}).Must()
+		if first.Get("/polls/" + p.Number + "/voters").OK() {
+			p.Failf("consent.enterer", "%s reads the roll", first.User)
+		}
+		first.Get("/polls/" + p.Number + "/paper").Must()
+		p.paper.enterers = []*Actor{first, second}
+	}
+	return p.paper.enterers[0], p.paper.enterers[1]
 }
 
 // leaveOrFinishSheets holds that somebody is asked for the waiting ballots. They are then finished, or left until after the close if no

@@ -79,6 +79,15 @@ func (h *Handlers) loadForBallotEntry(ctx context.Context, number string) (loade
 // loadForDoor loads a poll for a caller who may take ballots at the door: one who may enter paper ballots, or a canvasser while
 // the poll is not over. A canvasser need not see the case.
 func (h *Handlers) loadForDoor(ctx context.Context, number string) (loadedPoll, error) {
+	return h.loadForPostOrNamed(ctx, number, isCanvasser)
+}
+
+// loadForPaper is loadForDoor for paper ballots, and the people whom the organiser has named to enter them.
+func (h *Handlers) loadForPaper(ctx context.Context, number string) (loadedPoll, error) {
+	return h.loadForPostOrNamed(ctx, number, isNamedEnterer)
+}
+
+func (h *Handlers) loadForPostOrNamed(ctx context.Context, number string, isNamed func(ballot.Poll, string) bool) (loadedPoll, error) {
 	m, refusal := h.loadForBallotEntry(ctx, number)
 	if procedure.AsError(refusal) == nil {
 		return m, refusal
@@ -88,7 +97,7 @@ func (h *Handlers) loadForDoor(ctx context.Context, number string) (loadedPoll, 
 	if err != nil && procedure.AsError(err) == nil {
 		return m, err
 	}
-	if !isCanvasser(p, who.User.ID) {
+	if !isNamed(p, who.User.ID) {
 		return m, refusal
 	}
 	kase, err := h.Reader.Case(ctx, access.Everything, number)
@@ -98,7 +107,16 @@ func (h *Handlers) loadForDoor(ctx context.Context, number string) (loadedPoll, 
 
 // isCanvasser reports whether a user is a canvasser of a poll that is not over.
 func isCanvasser(p ballot.Poll, user string) bool {
-	return isRunning(p) && slices.ContainsFunc(p.Canvassers, func(c ballot.Canvasser) bool { return c.User == user })
+	return isRunning(p) && hasUser(p.Canvassers, user)
+}
+
+// isNamedEnterer reports whether the organiser of a poll that is not over has named a user to enter its paper ballots.
+func isNamedEnterer(p ballot.Poll, user string) bool {
+	return isRunning(p) && hasUser(p.Enterers, user)
+}
+
+func hasUser(people []ballot.Canvasser, user string) bool {
+	return slices.ContainsFunc(people, func(c ballot.Canvasser) bool { return c.User == user })
 }
 
 // loadForRollAccess loads a poll, and refuses if the caller may not read who is on its roll or that data has been erased.
@@ -152,6 +170,7 @@ func (m loadedPoll) rights() PollRights {
 		Import: m.isOrganiser && p.State == ballot.Preparing && !p.Frozen, Letters: m.isOrganiser && isPrintable(p),
 		Enter: m.canEnter && p.TakesSheets(), Remind: m.isOrganiser && open,
 		Door: p.TakesSheets() && (m.canEnter || isCanvasser(p, m.who.User.ID)), Canvassers: m.isOrganiser && isRunning(p) && p.Platform == "",
+		Paper:      p.TakesSheets() && isNamedEnterer(p, m.who.User.ID),
 		Resume:     p.Held && m.who.Has(procedure.Admin),
 		Objections: m.isOrganiser && p.State != ballot.Void, Certify: m.isOrganiser && p.Platform != "" && p.Result == nil && p.State != ballot.Void,
 	}

@@ -49,7 +49,7 @@ func (h *Handlers) Board(ctx context.Context, in *PollPath) (*rest.Reply[Board],
 		return nil, err
 	}
 	b.Turnout.fill(p, totals)
-	b.Canvassers = p.Canvassers
+	b.Canvassers, b.Enterers = p.Canvassers, p.Enterers
 	if b.Sheets, err = h.Store.SheetCounts(ctx, p.Number); err != nil {
 		return nil, err
 	}

@@ -71,6 +71,7 @@ type Store interface {
 	WaitingSheets(ctx context.Context, number string, limit int) ([]ballot.WaitingSheet, error)
 	ChooseDays(ctx context.Context, number string, days procedure.VotingDays) error
 	NameCanvassers(ctx context.Context, number string, people []ballot.Canvasser) error
+	NameEnterers(ctx context.Context, number string, people []ballot.Canvasser) error
 	MarkSigned(ctx context.Context, number, voter string, clock func(time.Time) time.Time) error
 	AddObjection(ctx context.Context, number string, o ballot.Objection) (ballot.Objection, error)
 	AnswerObjection(ctx context.Context, number string, o ballot.Objection) error

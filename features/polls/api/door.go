@@ -28,11 +28,6 @@ type DoorView struct {
 	Waiting   []string           `json:"waiting" doc:"numbers of the door ballots that the caller has to enter"`
 }
 
-// CanvassersInput names the people who may take ballots at the door.
-type CanvassersInput struct {
-	Users []string `json:"users" maxItems:"200" doc:"their accounts"`
-}
-
 const maxSearchedSheets = 2000
 
 // doorPage returns the console path of the page for a poll's door ballots.
@@ -83,6 +78,11 @@ func nextDoorEnterer(s ballot.Sheet) string {
 
 // loadDoorWitnesses returns the accounts that may witness a ballot at the door: the posts that enter ballots, and the canvassers.
 func (h *Handlers) loadDoorWitnesses(ctx context.Context, m loadedPoll) ([]record.User, error) {
+	return h.loadPostsAndNamed(ctx, m, m.poll.Canvassers)
+}
+
+// loadPostsAndNamed returns the accounts whose posts enter the ballots of a poll, and those of named that have a post.
+func (h *Handlers) loadPostsAndNamed(ctx context.Context, m loadedPoll, named []ballot.Canvasser) ([]record.User, error) {
 	units, err := h.Access.Units(ctx)
 	if err != nil {
 		return nil, err
@@ -91,7 +91,7 @@ func (h *Handlers) loadDoorWitnesses(ctx context.Context, m loadedPoll) ([]recor
 	for unit := range strings.FieldsFuncSeq(units[m.poll.Unit].Path, func(r rune) bool { return r == '/' }) {
 		filters = append(filters, record.UserFilter{Unit: unit, InUse: true})
 	}
-	for _, c := range m.poll.Canvassers {
+	for _, c := range named {
 		filters = append(filters, record.UserFilter{ID: c.User, InUse: true})
 	}
 	enters := func(p record.Post) bool { return access.Serves(p, access.Enterers(m.proc), m.poll.Unit, units) }
@@ -113,10 +113,12 @@ func (h *Handlers) loadDoorWitnesses(ctx context.Context, m loadedPoll) ([]recor
 
 // holdsPost reports whether a user holds a confirmed post today that satisfies match.
 func (h *Handlers) holdsPost(u record.User, match func(record.Post) bool) bool {
+	return slices.ContainsFunc(u.Posts, func(p record.Post) bool { return h.isHeldToday(p) && match(p) })
+}
+
+func (h *Handlers) isHeldToday(p record.Post) bool {
 	today := h.Clock.Today()
-	return slices.ContainsFunc(u.Posts, func(p record.Post) bool {
-		return !p.Waits && p.From <= today && (p.To == "" || today <= p.To) && match(p)
-	})
+	return !p.Waits && p.From <= today && !p.Ended(today)
 }
 
 // CastAtDoor records a ballot collected at the door. It needs a photo of the signed sheet and counts only once a
@@ -193,37 +195,4 @@ func (h *Handlers) notifyWitness(ctx context.Context, m loadedPoll, witness proc
 	if err := h.Messages.QueueMessages(ctx, []notify.Message{message}); err != nil {
 		h.Logger.WarnContext(ctx, "the witness of a door ballot was not told", "case", m.poll.Number, "error", err)
 	}
-}
-
-// NameCanvassers replaces a poll's canvassers and notifies each of them once. It refuses an account that holds no post in the district.
-func (h *Handlers) NameCanvassers(ctx context.Context, in *rest.CaseBody[CanvassersInput]) (*rest.Done, error) {
-	m, err := h.loadAsOrganiser(ctx, in.Number)
-	if err != nil {
-		return nil, err
-	}
-	units := m.who.Units()
-	inDistrict := func(p record.Post) bool {
-		return strings.HasPrefix(units[p.Unit].Path, record.AreaOf(units[m.poll.Unit]))
-	}
-	var people []ballot.Canvasser
-	var messages []notify.Message
-	for _, id := range slices.Compact(slices.Sorted(slices.Values(in.Body.Users))) {
-		users, err := h.Reader.Users(ctx, record.UserFilter{ID: id, InUse: true})
-		if err != nil {
-			return nil, err
-		}
-		if id == "" || len(users) == 0 || !h.holdsPost(users[0], inDistrict) {
-			return nil, procedure.Invalidf("poll.canvasser", "本区没有在用的账号「%.64s」。", id)
-		}
-		people = append(people, ballot.Canvasser{User: id, Name: users[0].Name})
-		message := h.newMessage(m.kase, "canvasser."+id, procedure.Holder{Unit: m.poll.Unit, User: id, UserName: users[0].Name})
-		message.Subject = "请您入户收票"
-		message.Remark = m.actor.Name + "指定您上门收票。表决期间两人同去，拍下签名的表决票，各录一遍。"
-		message.Page = doorPage(in.Number)
-		messages = append(messages, message)
-	}
-	if err := h.Store.NameCanvassers(ctx, in.Number, people); err != nil {
-		return nil, err
-	}
-	return &rest.Done{}, h.Messages.QueueMessages(ctx, messages)
 }

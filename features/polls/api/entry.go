@@ -63,7 +63,7 @@ func redactCertified(p ballot.Poll, user string) ballot.Poll {
 
 // EnterSheet stores one person's entry of a paper ballot. The ballot is accepted once a second person's entry agrees (double entry).
 func (h *Handlers) EnterSheet(ctx context.Context, in *rest.CaseBody[SheetInput]) (*rest.Reply[SheetResult], error) {
-	m, err := h.loadForBallotEntry(ctx, in.Number)
+	m, err := h.loadForPaper(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
@@ -73,6 +73,7 @@ func (h *Handlers) EnterSheet(ctx context.Context, in *rest.CaseBody[SheetInput]
 	sheet, receipt, err := h.enterSheet(ctx, m, ballot.Cast{
 		Number: in.Number, Voter: in.Body.Voter, Choice: in.Body.Choice, Channel: ballot.Paper, Request: requestKey(m.actor.User, rest.CallOf(ctx).Key),
 		By: m.actor, Proxy: in.Body.Proxy, Files: in.Body.Files, Signed: in.Body.Signed, Received: in.Body.Received,
+		PaperOnly: !m.canEnter,
 	})
 	if err != nil {
 		return nil, err

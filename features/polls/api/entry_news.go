@@ -24,7 +24,7 @@ func hasLateEntry(p ballot.Poll) bool {
 	return p.Entering && p.EntryUntil != nil && p.EntryUntil.After(*p.Closes)
 }
 
-// notifyLateEntry notifies the organiser and the canvassers, once, of the last day for entering ballots after the close.
+// notifyLateEntry notifies the organiser and the people named, once, of the last day for entering ballots after the close.
 func (h *Handlers) notifyLateEntry(ctx context.Context, kase record.Case, p ballot.Poll) error {
 	if !hasLateEntry(p) || !h.Clock.Now().Before(*p.EntryUntil) {
 		return nil
@@ -41,6 +41,10 @@ func (h *Handlers) notifyLateEntry(ctx context.Context, kase record.Case, p ball
 	for _, c := range p.Canvassers {
 		to := procedure.Holder{Unit: p.Unit, User: c.User, UserName: c.Name}
 		messages = append(messages, compose("entry."+c.User, to, doorPage(p.Number)))
+	}
+	for _, c := range p.Enterers {
+		to := procedure.Holder{Unit: p.Unit, User: c.User, UserName: c.Name}
+		messages = append(messages, compose("entry."+c.User, to, paperPage(p.Number)))
 	}
 	return h.Messages.QueueMessages(ctx, messages)
 }
@@ -75,8 +79,12 @@ func (h *Handlers) notifyWaitingSheets(ctx context.Context, kase record.Case, p 
 		message := h.newMessage(kase, "second."+e.ID+"."+day.String(), procedure.Holder{Unit: p.Unit, User: e.ID, UserName: e.Name})
 		message.Subject = "请录第二遍"
 		message.Remark = formatSheetNumbers(own) + "等您对照原票再录一遍，录完才能开票。" + describeLastDay(p)
-		message.Page = doorPage(p.Number)
-		if !e.doorOnly && slices.ContainsFunc(own, func(s ballot.Sheet) bool { return s.Channel != ballot.Door }) {
+		switch {
+		case !slices.ContainsFunc(own, func(s ballot.Sheet) bool { return s.Channel != ballot.Door }):
+			message.Page = doorPage(p.Number)
+		case len(e.posts) == 0:
+			message.Page = paperPage(p.Number)
+		default:
 			message.Page = entryPage(p.Number)
 		}
 		messages = append(messages, message)

@@ -52,10 +52,12 @@ func TestSecondEntryMovesToAPostThatCanEnter(t *testing.T) {
 		return nil
 	}
 	enterAtDoor(w, "street", "0001")
-	require.Equal(t, procedure.CommunityDirector, asked.Role, "no post of the unit can enter it")
+	require.Equal(t, procedure.StreetOffice, asked.Role, "no post of the unit can enter it")
 	w.OpenTask(servertest.PollNumber, procedure.Opened{Stage: consent.SecondEntry.Name, Round: 1, Holder: asked})
 	w.Later(2 * time.Hour)
 	enterPaper(w, "director", "0002")
+	require.Equal(t, procedure.StreetOffice, asked.Role, "it can still enter a ballot")
+	enterPaper(w, "street", "0001")
 	require.Equal(t, procedure.Witness, asked.Role)
 }
 

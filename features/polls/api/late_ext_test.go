@@ -158,10 +158,10 @@ func TestSecondEntryIsAskedOfAnotherPerson(t *testing.T) {
 	require.Len(t, signals, 2, "no second task within the hour")
 	w.Later(2 * time.Hour)
 	remind()
-	require.Equal(t, procedure.CommunityDirector, signals[2].Role)
+	require.Equal(t, procedure.StreetOffice, signals[2].Role)
 
 	passedOn := procedure.Holder{Unit: "0101", User: "street"}
-	w.OpenTask(servertest.PollNumber, procedure.Opened{Stage: consent.SecondEntry.Name, Round: 2, Holder: passedOn})
+	w.OpenTask(servertest.PollNumber, procedure.Opened{Stage: consent.SecondEntry.Name, Round: 2, Holder: passedOn, Seat: &signals[2]})
 	remind()
 	w.Later(2 * time.Hour)
 	remind()

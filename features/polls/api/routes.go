@@ -42,6 +42,10 @@ func (h *Handlers) routes() []rest.Route {
 			Described("组织者指定的入户人员，在表决结束以前也可以读取，并录入自己经手的入户票。"),
 		rest.Post("/polls/{number}/canvassers", "nameCanvassers", access.Organises, "指定入户人员", rest.Bind(h.NameCanvassers)).WithoutKey().
 			Described("整份名单替换原来的。他们只能录入、见证入户票，看不到清册和别的票。"),
+		rest.Post("/polls/{number}/enterers", "nameEnterers", access.Organises, "指定录票人员", rest.Bind(h.NameEnterers)).WithoutKey().
+			Described("整份名单替换原来的。表决结束以前，他们可以录入纸质票；看不到清册和别人录的内容，不能登记不计入。"),
+		rest.Get("/polls/{number}/paper", "paperEntry", access.Enters, "等本人再录一遍的纸质票", rest.Bind(h.PaperEntry)).
+			Described("组织者指定的录票人员，在表决结束以前也可以读取。"),
 		rest.Post("/polls/{number}/days", "chooseVotingDays", access.Organises, "选定表决日期", rest.Bind(h.ChooseDays)).WithoutKey().
 			Described("表决公告发布以前可以改。公告发布得晚、公告期不够的，起止日期一起顺延。"),
 		rest.Post("/polls/{number}/door", "castAtDoor", access.Enters, "入户表决", rest.Once(h.CastAtDoor)).

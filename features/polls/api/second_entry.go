@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"gongzhi/features/polls/ballot"
-	"gongzhi/internal/access"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
@@ -58,106 +57,28 @@ func (h *Handlers) signalSecondEntryTask(ctx context.Context, kase record.Case, 
 		}
 		return h.Signal(ctx, []string{p.Number}, procedure.SheetSignal, procedure.Holder{})
 	}
-	if paused {
+	if paused && !open || open && isHandedOn(last) {
 		return nil
 	}
 	staff, err := h.loadEntryStaff(ctx, kase, p)
 	if err != nil {
 		return err
 	}
-	posts := staff.chooseRoles(sheets)
-	if open && (slices.Contains(posts, last.Holder.Role) || staff.isTransferred(last.Holder)) {
+	holders := staff.chooseHolders(sheets)
+	switch {
+	case open && slices.ContainsFunc(holders, last.Holder.IsSame):
 		return nil
-	}
-	return h.Signal(ctx, []string{p.Number}, procedure.SheetSignal, procedure.Holder{Unit: kase.Unit, Role: posts[0]})
-}
-
-// enterer is a person who may enter ballots of a poll.
-type enterer struct {
-	record.User
-	posts    []procedure.Role // at the organising unit
-	doorOnly bool             // a canvasser without a post that enters paper
-}
-
-// entryStaff is everybody who may enter ballots of a poll today.
-type entryStaff struct {
-	people    []enterer
-	roles     []procedure.Role // the roles that enter paper ballots, by preference: the count's witness, the organiser, the others
-	organiser procedure.Role
-}
-
-func (h *Handlers) loadEntryStaff(ctx context.Context, kase record.Case, p ballot.Poll) (entryStaff, error) {
-	of, _ := h.Cases.Procedure(kase.Kind)
-	users, err := h.loadDoorWitnesses(ctx, loadedPoll{kase: kase, proc: of, poll: p})
-	if err != nil {
-		return entryStaff{}, err
-	}
-	units, err := h.Access.Units(ctx)
-	if err != nil {
-		return entryStaff{}, err
-	}
-	staff := entryStaff{organiser: kase.InitiatorRole}
-	staff.roles = append([]procedure.Role{procedure.Witness, kase.InitiatorRole}, access.Enterers(of)...)
-	enters := func(post record.Post) bool { return access.Serves(post, access.Enterers(of), p.Unit, units) }
-	for _, u := range users {
-		person := enterer{User: u, doorOnly: !h.holdsPost(u, enters)}
-		for _, role := range access.Enterers(of) {
-			if h.holdsPost(u, func(post record.Post) bool { return post.Role == role && post.Unit == kase.Unit }) {
-				person.posts = append(person.posts, role)
-			}
-		}
-		staff.people = append(staff.people, person)
-	}
-	return staff, nil
-}
-
-// chooseEnterers returns the users to ask for a sheet's next entry: the first of these groups with a user whom the sheet admits, or nil.
-// The order is: the authors of differing entries; a door ballot's two people; the count's witness; the unit's other posts; the street.
-func (staff entryStaff) chooseEnterers(s ballot.Sheet) []enterer {
-	preferences := []func(enterer) bool{
-		func(e enterer) bool {
-			return s.State == ballot.SheetDifferent && (e.ID == s.First.By || e.ID == s.Second.By)
-		},
-		func(e enterer) bool { return s.IsWitness(e.ID, e.Name) || e.ID == nextDoorEnterer(s) },
-		func(e enterer) bool { return slices.Contains(e.posts, procedure.Witness) },
-		func(e enterer) bool { return len(e.posts) > 0 },
-		func(e enterer) bool { return !e.doorOnly },
-	}
-	for _, preferred := range preferences {
-		var people []enterer
-		for _, e := range staff.people {
-			if preferred(e) && s.Admits(e.ID, e.Name) {
-				people = append(people, e)
-			}
-		}
-		if len(people) > 0 {
-			return people
-		}
+	case !paused:
+		return h.Signal(ctx, []string{p.Number}, procedure.SheetSignal, holders[0])
+	case staff.reachesFirstEnterer(last.Holder, sheets): // the next task opens after the pause
+		return h.Signal(ctx, []string{p.Number}, procedure.SheetSignal, procedure.Holder{})
 	}
 	return nil
 }
 
-// chooseRoles returns the unit's roles that are held by a user chosen for one of the sheets, the preferred one first. If there is
-// none, it returns the role of the organiser, who can set a ballot aside.
-func (staff entryStaff) chooseRoles(sheets []ballot.WaitingSheet) []procedure.Role {
-	asked := map[procedure.Role]bool{}
-	for _, s := range sheets {
-		for _, e := range staff.chooseEnterers(s.Sheet) {
-			for _, role := range e.posts {
-				asked[role] = true
-			}
-		}
-	}
-	if len(asked) == 0 {
-		return []procedure.Role{staff.organiser}
-	}
-	return slices.DeleteFunc(slices.Clone(staff.roles), func(role procedure.Role) bool { return !asked[role] })
-}
-
-// isTransferred reports whether a task with holder h was handed on: to a named user, up to the street, or to a role outside staff.roles.
-func (staff entryStaff) isTransferred(h procedure.Holder) bool {
-	escalated := h.Role == procedure.StreetOffice && h.Role != staff.organiser
-	return h.User != "" || escalated || !slices.Contains(staff.roles, h.Role)
+// isHandedOn reports whether somebody has given a task to another holder than the one for whom it was opened.
+func isHandedOn(t record.Task) bool {
+	return t.Transferred != nil || t.Recused != nil || !t.Holder.IsSame(t.Post())
 }
 
 // organiserOf returns the post that filed a poll's case.

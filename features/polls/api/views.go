@@ -37,6 +37,7 @@ type Board struct {
 	Paper      *Paper              `json:"paper,omitempty" doc:"the notice that the next answer publishes"`
 	Sheets     ballot.SheetCounts  `json:"sheets"`
 	Canvassers []ballot.Canvasser  `json:"canvassers,omitempty" doc:"who may take ballots at the door beside the posts that enter them"`
+	Enterers   []ballot.Canvasser  `json:"enterers,omitempty" doc:"who may enter paper ballots beside those posts"`
 	Days       *DaysView           `json:"days,omitempty" doc:"while the caller may choose the voting days"`
 }
 
@@ -67,7 +68,8 @@ type PollRights struct {
 	Certify    bool `json:"certify"`
 	Remind     bool `json:"remind"`
 	Door       bool `json:"door,omitempty" doc:"take and witness ballots at the door"`
-	Canvassers bool `json:"canvassers,omitempty" doc:"name the people who may do so"`
+	Canvassers bool `json:"canvassers,omitempty" doc:"name the people who may do so, and those who enter paper ballots"`
+	Paper      bool `json:"paper,omitempty" doc:"enter paper ballots as one whom the organiser has named"`
 	Resume     bool `json:"resume,omitempty" doc:"decide that a vote goes on without what its ledger lacks"`
 }
 

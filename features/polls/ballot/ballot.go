@@ -108,6 +108,8 @@ type Poll struct {
 	Days procedure.VotingDays `json:"-"`
 	// Canvassers may take and witness ballots at the door, whatever their posts.
 	Canvassers []Canvasser `json:"-"`
+	// Enterers may enter paper ballots, whatever their posts.
+	Enterers []Canvasser `json:"-"`
 	// Anonymous means that the retention period is over and the roll's personal data is erased.
 	Anonymous bool `json:"anonymous,omitempty"`
 	// Exposure is that of the newest roll; nil if there is none, or if an earlier release stored it.
@@ -131,7 +133,7 @@ func (p Poll) WithCorrected(t Terms) Terms {
 	return t
 }
 
-// Canvasser is a person whom the organiser has named to go from door to door.
+// Canvasser is a person whom the organiser has named to go from door to door, or to enter paper ballots.
 type Canvasser struct {
 	User string `json:"user"`
 	Name string `json:"name"`
@@ -293,6 +295,8 @@ type Cast struct {
 	Received time.Time `json:"received,omitzero"`
 	// DoorOnly means that By is a canvasser, who may only enter the door ballots that they took or witnessed.
 	DoorOnly bool `json:"door_only,omitempty"`
+	// PaperOnly means that By is one of Poll.Enterers, who may enter neither a door ballot nor one that was set aside.
+	PaperOnly bool `json:"paper_only,omitempty"`
 }
 
 // AttachmentIDs returns the ids in files, followed by signed, the id of the signed list (签字清单), unless that is empty.

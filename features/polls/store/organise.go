@@ -33,23 +33,36 @@ func (w *Writer) ChooseDays(ctx context.Context, number string, days procedure.V
 
 // NameCanvassers replaces the people who may take ballots at the door, and audits the change. It refuses once the poll is over.
 func (w *Writer) NameCanvassers(ctx context.Context, number string, people []ballot.Canvasser) error {
+	return w.namePeople(ctx, number, "入户人员", func(p *pollRow) *string { return &p.Canvassers }, people)
+}
+
+// NameEnterers is NameCanvassers for the people who may enter paper ballots.
+func (w *Writer) NameEnterers(ctx context.Context, number string, people []ballot.Canvasser) error {
+	return w.namePeople(ctx, number, "录票人员", func(p *pollRow) *string { return &p.Enterers }, people)
+}
+
+// namePeople replaces the list of people in a column of a poll. title names the list in the audit log.
+func (w *Writer) namePeople(
+	ctx context.Context, number, title string, column func(*pollRow) *string, people []ballot.Canvasser,
+) error {
 	text, err := db.Encode(people)
 	if err != nil {
 		return err
 	}
 	return w.changePoll(ctx, number, func(tx *gorm.DB, p *pollRow) error {
-		if p.Canvassers == text {
+		if *column(p) == text {
 			return nil
 		}
 		if p.State != string(ballot.Preparing) && !p.acceptsPaperBallots() {
 			return db.Conflict(ballot.CodeOver, "表决 %s 已经结束", number)
 		}
-		before, err := p.poll()
-		if err != nil {
+		var before []ballot.Canvasser
+		if err := decodeOptional(*column(p), &before); err != nil {
 			return err
 		}
-		p.Canvassers = text
-		return p.writeAuditEntry(tx, "指定入户人员", record.AuditChange{Name: "入户人员", Before: canvasserNames(before.Canvassers), After: canvasserNames(people)})
+		*column(p) = text
+		change := record.AuditChange{Name: title, Before: canvasserNames(before), After: canvasserNames(people)}
+		return p.writeAuditEntry(tx, "指定"+title, change)
 	})
 }
 

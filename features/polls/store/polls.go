@@ -48,6 +48,7 @@ type pollRow struct {
 	EntryUntil    int64 // 0: the ledger closed with the vote
 	Days          string
 	Canvassers    string
+	Enterers      string
 }
 
 func (pollRow) TableName() string { return "polls" }
@@ -66,7 +67,7 @@ func (r pollRow) poll() (ballot.Poll, error) {
 	if r.EntryUntil != 0 {
 		p.EntryUntil = db.MomentPtr(r.EntryUntil)
 	}
-	err = errors.Join(decodeOptional(r.Days, &p.Days), decodeOptional(r.Canvassers, &p.Canvassers),
+	err = errors.Join(decodeOptional(r.Days, &p.Days), decodeOptional(r.Canvassers, &p.Canvassers), decodeOptional(r.Enterers, &p.Enterers),
 		decodeOptional(r.Exposure, &p.Exposure), decodeOptional(r.Result, &p.Result), decodeOptional(r.Certified, &p.Imported))
 	return p, err
 }

@@ -73,7 +73,7 @@ func (w *Writer) EnterSheet(
 			}
 			return err
 		}
-		if c.DoorOnly && (doc.Aside != nil || doc.Waiting() && !doc.wasTakenBy(c.By)) {
+		if !doc.isOpenTo(c) {
 			return procedure.Errorf(procedure.Forbidden, ballot.CodeSheet, "第 %s 号已有别人经手的票，请交给组织者", c.Voter)
 		}
 		if doc.Waiting() {
@@ -117,6 +117,17 @@ func (doc *sheetDoc) replaceWitness(user string, witness ballot.Canvasser) {
 	if doc.State == ballot.SheetOnce {
 		doc.Past, doc.State = append(doc.Past, *doc.First), ""
 	}
+}
+
+// isOpenTo reports whether the sheet is within the limits of a person whom the organiser has named. It is true for others.
+func (doc *sheetDoc) isOpenTo(c ballot.Cast) bool {
+	switch {
+	case c.DoorOnly:
+		return doc.Aside == nil && (!doc.Waiting() || doc.wasTakenBy(c.By))
+	case c.PaperOnly:
+		return doc.Aside == nil && (!doc.Waiting() || doc.Channel != ballot.Door)
+	}
+	return true
 }
 
 // wasTakenBy reports whether the sheet is a door ballot that the actor entered first or witnessed.

@@ -13,6 +13,7 @@ export const screenChapters: [pattern: string, chapter: string][] = [
   ["/notices/*", "cases#公告"],
   ["/delegations", "cases#出差休假"],
   ["/polls/:number/door", "votes#入户"],
+  ["/polls/:number/paper", "votes#录票人员"],
   ["/polls/*", "guide-vote"],
   ["/elections/terms", "elections#任期届满"],
   ["/elections/papers", "counting#街道一起打印"],

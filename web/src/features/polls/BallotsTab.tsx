@@ -6,10 +6,10 @@ import { Loaded } from "../../components/Loaded";
 import { endMoment, moment } from "../../lib/dates";
 import { AsideForm } from "./AsideForm";
 import { useDoor } from "./api";
-import { Canvassers } from "./Canvassers";
 import { DoorForm } from "./DoorForm";
 import type { EntryFormHandle } from "./EntryForm";
 import { EntryStatus } from "./EntryStatus";
+import { NamedPeople } from "./NamedPeople";
 import { PaperForm } from "./PaperForm";
 import { AwaitingSecondEntry, MarkedSheets, SheetLists } from "./SheetLists";
 import { VoterBallots } from "./VoterBallots";
@@ -31,12 +31,20 @@ export function BallotsTab({ board }: { board: Board }) {
           </div>
           <AsideForm number={poll.number} />
         </>
-      ) : may.door ? (
-        <Link to={`/polls/${encodeURIComponent(poll.number)}/door`}>录入、确认入户票</Link>
+      ) : may.door || may.paper ? (
+        <>
+          {may.paper && <Link to={`/polls/${encodeURIComponent(poll.number)}/paper`}>录入纸质票</Link>}
+          {may.door && <Link to={`/polls/${encodeURIComponent(poll.number)}/door`}>录入、确认入户票</Link>}
+        </>
       ) : (
         <Alert type="info" showIcon title={whyNot(board)} />
       )}
-      {may.canvassers && <Canvassers board={board} />}
+      {may.canvassers && (
+        <>
+          <NamedPeople board={board} as="enterers" />
+          <NamedPeople board={board} as="canvassers" />
+        </>
+      )}
       {may.people && (
         <>
           <SheetLists poll={poll} />
@@ -57,7 +65,7 @@ function whyNot({ poll }: Board): string {
     return poll.opens ? `表决还没有开始，${moment(poll.opens)} 起可以录入。` : "表决还没有开始，不能录入。";
   }
   if (poll.state === "open") {
-    return "录入由组织表决的单位和社区工作人员办理，您的岗位可以查看总览。";
+    return "录入由组织表决的单位和它指定的录票人员办理，您的岗位可以查看总览。";
   }
   return poll.closes ? `表决已于 ${endMoment(poll.closes)} 结束，不再收票。` : "表决已结束，不再收票。";
 }

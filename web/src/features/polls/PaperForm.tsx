@@ -1,11 +1,11 @@
 import type { Ref } from "react";
-import type { Poll, VoteSheet } from "../../api/types";
+import type { VoteSheet } from "../../api/types";
 import { choiceLabels, groupedCode } from "../../lib/votes";
 import { enterSheet } from "./api";
-import { type Entry, type EntryFeedback, EntryForm, type EntryFormHandle } from "./EntryForm";
+import { type Entry, type EntryFeedback, EntryForm, type EntryFormHandle, type EntryPoll } from "./EntryForm";
 
 /** The form for paper ballots, which two people enter independently. */
-export function PaperForm({ poll, ref }: { poll: Poll; ref?: Ref<EntryFormHandle> }) {
+export function PaperForm({ poll, ref }: { poll: EntryPoll; ref?: Ref<EntryFormHandle> }) {
   return (
     <EntryForm
       ref={ref}

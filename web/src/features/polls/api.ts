@@ -159,6 +159,17 @@ export function useDoor(number: string) {
   });
 }
 
+export function usePaperEntry(number: string) {
+  return useQuery({
+    queryKey: keys.poll(number, "paper"),
+    queryFn: () => data(api.GET("/api/v1/polls/{number}/paper", { params: { path: { number } } })),
+    refetchInterval: askEvery,
+  });
+}
+
+export const nameEnterers = (number: string, users: string[]) =>
+  api.POST("/api/v1/polls/{number}/enterers", { params: { path: { number } }, body: { users } });
+
 export const setAside = (number: string, body: { voter: string; reason: string }) =>
   data(api.POST("/api/v1/polls/{number}/sheets/aside", { params: { path: { number }, header: once() }, body }));
 

@@ -10,6 +10,7 @@ export const polls: Feature = {
     { path: "/polls", lazy: () => import("./PollsPage") },
     { path: "/polls/:number", lazy: () => import("./PollPage") },
     { path: "/polls/:number/door", lazy: () => import("./DoorPage") },
+    { path: "/polls/:number/paper", lazy: () => import("./PaperPage") },
   ],
   printRoutes: ["letters", "sheets", "tally", "visits"].map((paper) => ({
     path: `/polls/:number/${paper}`,

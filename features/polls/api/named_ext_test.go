@@ -1,0 +1,77 @@
+package api_test
+
+import (
+	"context"
+	"net/http"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	pollapi "gongzhi/features/polls/api"
+	"gongzhi/features/polls/ballot"
+	"gongzhi/features/polls/pollstest"
+	"gongzhi/procedure"
+	"gongzhi/procedure/consent"
+	"gongzhi/server/servertest"
+)
+
+const clerkAlone = `{"users":["clerk"]}`
+
+func TestNamedEnterersOnlyEnterPaperBallots(t *testing.T) {
+	t.Parallel()
+	w := pollstest.Opened(t)
+	told := new(outbox)
+	w.API.Messages = told
+	director, clerk := w.As("director"), w.As("clerk")
+	sheet := func(voter string) string { return `{"voter":"` + voter + `","choice":"no"}` }
+	waiting := func() []string {
+		return servertest.Read[pollapi.PaperEntryView](t, clerk.Do(http.MethodGet, pollPath+"/paper", nil)).Waiting
+	}
+	require.Equal(t, 204, director.Do(http.MethodPost, pollPath+"/canvassers", clerkAlone).Code)
+	require.Equal(t, 404, clerk.Do(http.MethodPost, pollPath+"/sheets", sheet("0001")).Code, "door ballots are another errand")
+	require.Equal(t, 204, director.Do(http.MethodPost, pollPath+"/canvassers", `{"users":[]}`).Code)
+	require.Equal(t, 403, w.As("witness").Do(http.MethodPost, pollPath+"/enterers", clerkAlone).Code)
+	servertest.RefusedWith(t, director.Do(http.MethodPost, pollPath+"/enterers", `{"users":["nobody"]}`), 422, "poll.canvasser")
+	require.Equal(t, 204, director.Do(http.MethodPost, pollPath+"/enterers", clerkAlone).Code)
+	require.Equal(t, "clerk 请您录入纸质票", told.list[1].To.User+" "+told.list[1].Subject)
+	require.Equal(t, "clerk", board(w, "director").Enterers[0].User)
+
+	enterPaper(w, "clerk", "0001")
+	servertest.RefusedWith(t, clerk.Do(http.MethodPost, pollPath+"/sheets", sheet("0001")), 409, ballot.CodeSheet)
+	enterPaper(w, "director", "0002")
+	enterAtDoor(w, "street", "0003")
+	require.Equal(t, []string{"0002"}, waiting())
+	require.NotNil(t, servertest.Read[pollapi.SheetResult](t, clerk.Do(http.MethodPost, pollPath+"/sheets", sheet("0002"))).Receipt)
+
+	require.Equal(t, 200, director.Do(http.MethodPost, pollPath+"/sheets/aside", `{"voter":"0004","reason":"没有签名"}`).Code)
+	for _, voter := range []string{"0003", "0004"} {
+		servertest.RefusedWith(t, clerk.Do(http.MethodPost, pollPath+"/sheets", sheet(voter)), 403, ballot.CodeSheet)
+	}
+	for _, path := range []string{"", "/voters", "/sheets", "/door"} {
+		require.Equal(t, 404, clerk.Do(http.MethodGet, pollPath+path, nil).Code, path)
+	}
+	require.Equal(t, 404, clerk.Do(http.MethodPost, pollPath+"/sheets/aside", `{"voter":"0001","reason":"没有签名"}`).Code)
+
+	require.NoError(t, w.Activities.VoidPoll(t.Context(), servertest.PollNumber))
+	require.Equal(t, 404, clerk.Do(http.MethodGet, pollPath+"/paper", nil).Code)
+}
+
+func TestSecondEntryLeavesWhoHasOnlyOwnBallotsLeft(t *testing.T) {
+	t.Parallel()
+	w := pollstest.Opened(t)
+	var asked procedure.Holder
+	w.API.Signal = func(_ context.Context, _ []string, _ string, holder any) error {
+		asked = holder.(procedure.Holder)
+		return nil
+	}
+	require.Equal(t, 204, w.As("director").Do(http.MethodPost, pollPath+"/enterers", clerkAlone).Code)
+	enterPaper(w, "director", "0001")
+	require.Equal(t, "clerk", asked.User)
+	w.OpenTask(servertest.PollNumber, procedure.Opened{Stage: consent.SecondEntry.Name, Round: 1, Holder: asked})
+	require.Equal(t, 403, w.As("clerk").Do(http.MethodGet, pollPath+"/voters", nil).Code, "the task does not open the roll")
+
+	enterPaper(w, "clerk", "0002")
+	require.Equal(t, "clerk", asked.User)
+	enterPaper(w, "clerk", "0001")
+	require.Zero(t, asked, "the task closes at once, although the next may not open within the hour")
+}

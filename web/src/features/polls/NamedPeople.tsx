@@ -1,0 +1,52 @@
+import { Select } from "antd";
+import { errorMessage } from "../../api/errors";
+import type { Board } from "../../api/types";
+import { Field } from "../../components/Field";
+import { type Choice, choice, personChoice, usePeople } from "../../components/usePeople";
+import { nameCanvassers, nameEnterers, usePollWrite } from "./api";
+
+const errands = {
+  canvassers: {
+    title: "入户人员",
+    hint: "网格员等上门收票的人。他们会收到消息，只能录入、见证入户票，看不到清册和别的票。",
+    label: "指定谁上门",
+    name: nameCanvassers,
+  },
+  enterers: {
+    title: "录票人员",
+    hint: "社工、副主任等帮助录入纸质票的人。他们会收到消息，只能录票，看不到清册和别人录的内容。",
+    label: "指定谁录票",
+    name: nameEnterers,
+  },
+};
+
+/** Lets the organiser name who may take ballots at the door, or enter paper ballots. Each change is saved at once. */
+export function NamedPeople({ board, as }: { board: Board; as: keyof typeof errands }) {
+  const { poll } = board;
+  const { title, hint, label, name } = errands[as];
+  const named = board[as] ?? [];
+  const { people, search, field } = usePeople(undefined, poll.unit);
+  const save = usePollWrite(poll.number, (users: string[]) => name(poll.number, users));
+  const unlisted = named.filter((c) => !people.some((p) => p.user === c.user));
+  return (
+    <section className="panel panel-pad stack" aria-labelledby={`${as}-title`}>
+      <h2 id={`${as}-title`}>{title}</h2>
+      <p className="muted">{hint}</p>
+      <Field label={label}>
+        {(id) => (
+          <Select<string[], Choice>
+            {...field}
+            id={id}
+            mode="multiple"
+            value={save.isPending ? save.variables : named.map((c) => c.user)}
+            onChange={(users) => save.mutate(users)}
+            options={[...unlisted.map((c) => choice(c.user, c.name, "")), ...people.map((p) => personChoice(p))]}
+            showSearch={{ filterOption: false, onSearch: search }}
+            style={{ width: "100%" }}
+          />
+        )}
+      </Field>
+      {save.error && <p role="alert">{errorMessage(save.error)}</p>}
+    </section>
+  );
+}

@@ -154,6 +154,7 @@ export type Trouble = S["Trouble"];
 export type Overview = S["OverviewView"];
 export type DueBoard = S["DueBoardView"];
 export type DueCell = S["DueCell"];
+export type DuePost = S["DuePost"];
 export type DueTask = S["DueTask"];
 export type DueUnit = S["DueUnit"];
 export type Figures = S["Figures"];
@@ -175,6 +176,7 @@ export type Filing = Omit<S["FilingView"], "form" | "schema" | "ui" | "versions"
   schema: FieldSchema;
   ui: FormHints;
 };
+export type CaseGraph = S["ProcedureGraph"];
 export type CaseDetail = Omit<S["CaseDetail"], "filing"> & { filing: Filing };
 
 export interface Page<T> {

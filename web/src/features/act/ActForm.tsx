@@ -34,6 +34,7 @@ import { ActingPost, CaseFiles, OtherAnswers, TaskHelp } from "./TaskContext";
 import { UnsentOpinion } from "./UnsentOpinion";
 import { useEditedForm } from "./useEditedForm";
 import { useLinkedForm } from "./useLinkedForm";
+import { useSignatures } from "./useSignatures";
 import "./act.css";
 
 // The form and its fields are a third of the console: only whoever edits an application fetches them.
@@ -105,6 +106,7 @@ export function ActForm({
   const [typedDay, setTypedDay] = useState(() => preparedDay(prepared));
   const happened = chosen && earlierDayToSend(chosen.needs, typedDay, today);
   const edited = useEditedForm(detail, task, editsForm, happened?.day);
+  const further = useSignatures(detail, task, preparing || prepared || happened ? undefined : chosen);
   const opens = (chosen ?? linking)?.needs.opens;
   const linked = useLinkedForm(task?.id, opens);
   const written = prepared && { opinion: prepared.content.opinion, attachments: prepared.attachments };
@@ -158,7 +160,7 @@ export function ActForm({
       focusField(missing[0]?.field ?? "answers");
       return;
     }
-    if (uploading) {
+    if (uploading || further.isPending) {
       return;
     }
     try {
@@ -182,7 +184,11 @@ export function ActForm({
       linked.forget();
       const waits = happened && result?.case?.correction?.task === task?.id;
       const done = waits ? "已提交，等上级确认办理日期" : `已办理：${chosen.label.replace(/…$/, "")}`;
-      message.success(preparing ? `已交${task?.holder.role_name}签发` : done);
+      if (further.count > 0) {
+        await further.send(opinion.trim());
+      } else {
+        message.success(preparing ? `已交${task?.holder.role_name}签发` : done);
+      }
       onDone();
     } catch {
       // The alert below says what happened; the text stays where it is.
@@ -207,8 +213,9 @@ export function ActForm({
   const informs = atStage && (defined || !hasForm);
   // The opinion can be begun before the answer is chosen.
   const opinionOf = chosen ?? (offers[0] && { ...offers[0], answer: undefined });
-  const labelOf = (offer: ActionOffer) =>
-    preparing ? `交${task?.holder.role_name}签发` : (offer.button ?? offer.label);
+  const ownLabel = (offer: ActionOffer) =>
+    further.count > 0 ? `一并签署 ${further.count + 1} 个环节` : (offer.button ?? offer.label);
+  const labelOf = (offer: ActionOffer) => (preparing ? `交${task?.holder.role_name}签发` : ownLabel(offer));
   const obstacle = isAnswer ? describeObstacle(offers) : undefined;
   const form = editsForm && (
     <Suspense fallback={<p className="muted">正在打开申请表…</p>}>
@@ -339,6 +346,7 @@ export function ActForm({
           <p className="act-next">{chosen.next.startsWith("下一步") ? chosen.next : `下一步：${chosen.next}`}</p>
         )}
         {isAnswer && task && !preparing && <ActingPost task={task} />}
+        {further.choice}
         {children}
       </div>
       <div className="act-foot">
@@ -346,7 +354,7 @@ export function ActForm({
           {act.isPaused && (
             <Alert type="warning" showIcon title="没有网络，还没有提交。网络恢复以后会自动提交，请不要关闭页面。" />
           )}
-          {outcome && <Alert type="warning" showIcon title={outcome} />}
+          {outcome && !further.isPending && <Alert type="warning" showIcon title={outcome} />}
           <Trouble
             missing={tried ? missing.map((m) => m.text) : []}
             error={mended || (outcome && act.error instanceof ApiError && act.error.unknown) ? null : act.error}
@@ -361,7 +369,7 @@ export function ActForm({
             type="primary"
             danger={chosen?.danger}
             htmlType="submit"
-            loading={act.isPending}
+            loading={act.isPending || further.isPending}
             disabled={uploading || isUnread || Boolean(obstacle)}
           >
             {obstacle ?? (chosen ? labelOf(chosen) : "请先选择办理结果")}

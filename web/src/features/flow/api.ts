@@ -1,13 +1,17 @@
-import { useQuery } from "@tanstack/react-query";
+import { queryOptions, useQuery } from "@tanstack/react-query";
 import { api, data } from "../../api/client";
 import { keys } from "../../api/keys";
 
 /** The graph of a case, with what the case has done at each step. */
-export function useCaseGraph(number: string) {
-  return useQuery({
+export function caseGraphQuery(number: string) {
+  return queryOptions({
     queryKey: keys.case(number, "graph"),
     queryFn: () => data(api.GET("/api/v1/cases/{number}/graph", { params: { path: { number } } })),
   });
+}
+
+export function useCaseGraph(number: string) {
+  return useQuery(caseGraphQuery(number));
 }
 
 /** The forecast without assumptions. The picture does without it if it fails. */

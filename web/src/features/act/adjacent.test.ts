@@ -1,0 +1,107 @@
+import { beforeEach, expect, it, vi } from "vitest";
+import { ApiError } from "../../api/errors";
+import type { ActionOffer, CaseDetail, CaseGraph, Me, Task } from "../../api/types";
+import { planSignatures } from "./adjacent";
+import { signOnward } from "./signOnward";
+
+const send = vi.fn<(offer: ActionOffer) => Promise<unknown>>();
+beforeEach(() => void send.mockReset());
+
+const roles = ["secretary", "director", "clerk"];
+const me = { user: { id: "li" }, posts: roles.map((role) => ({ unit: "0101", role })) } as Me;
+const stage = (name: string, next?: string, option = {}, more = {}) => ({
+  name,
+  title: name,
+  seat: { role: name, where: "initiator" },
+  // biome-ignore lint/suspicious/noThenProperty: the API names the following stages so
+  options: [{ answer: "agree", label: "同意", effect: "forward", then: next && [next], ...option }],
+  ...more,
+});
+const task = (name: string, more = {}) =>
+  ({
+    id: name,
+    stage: name,
+    title: name,
+    my: true,
+    state: "open",
+    holder: { unit: "0101", role: name },
+    ...more,
+  }) as Task;
+const agree = (name: string) =>
+  ({ action: "answer", answer: "agree", label: "同意", task: name, allowed: true, needs: {} }) as ActionOffer;
+const chain = [stage("secretary", "director"), stage("director", "clerk"), stage("clerk", "street"), stage("street")];
+const caseWith = (tasks: Task[], stages: object[] = chain, form = {}) =>
+  ({
+    case: { number: "1", unit: "0101" },
+    procedure: { defined: true, stages },
+    filing: { form },
+    tasks,
+    actions: tasks.map((t) => agree(t.id)),
+  }) as unknown as CaseDetail;
+const first = task("secretary");
+const planned = (detail: CaseDetail, graph?: CaseGraph) =>
+  planSignatures(detail, agree("secretary"), me, graph).map((s) => s.stage);
+
+it("follows the stages that the user holds", () => {
+  expect(planned(caseWith([first]))).toEqual(["director", "clerk"]);
+  expect(planned(caseWith([task("secretary", { for: "王五" })]))).toEqual([]);
+  expect(planSignatures(caseWith([first]), { ...agree("secretary"), answer: "object" }, me)).toEqual([]);
+});
+
+it("ends before a stage that asks for more than consent", () => {
+  const before = (second: object) => planned(caseWith([first], [stage("secretary", "director"), second]));
+  expect(before(stage("director"))).toEqual(["director"]);
+  for (const option of [{ opinion: true }, { attachment: true }, { pays: true }, { label: "不予报销" }]) {
+    expect(before(stage("director", undefined, option))).toEqual([]);
+  }
+  expect(before(stage("director", undefined, {}, { corrects: true }))).toEqual([]);
+});
+
+it("takes own tasks that are open beside it, and does not pass those of others", () => {
+  const stages = [stage("secretary", "clerk"), stage("director", "clerk"), stage("clerk")];
+  expect(planned(caseWith([first, task("director")], stages))).toEqual(["director", "clerk"]);
+  expect(planned(caseWith([first, task("director", { my: false })], stages))).toEqual([]);
+});
+
+it("reads a stage with a condition from the graph of the case", () => {
+  const detail = caseWith([first], [stage("secretary"), stage("director")]);
+  const graph = (when?: string) =>
+    ({
+      steps: [
+        { id: "a", stages: ["secretary"] },
+        { id: "b", stages: ["director"], when },
+        { id: "c", kind: "end" },
+      ],
+      edges: ["b", "c"].map((to) => ({ from: "a", to })),
+    }) as CaseGraph;
+  expect(planned(detail, graph())).toEqual(["director"]);
+  expect(planned(detail, graph("超过 2000 元的"))).toEqual([]);
+});
+
+function signAfter(...states: CaseDetail[]) {
+  const readCase = async () => states.shift() ?? caseWith([]);
+  const seen = caseWith([first]);
+  return signOnward(planSignatures(seen, agree("secretary"), me), seen, first, { readCase, send });
+}
+
+it("sends each answer by itself", async () => {
+  expect(await signAfter(caseWith([task("director")]), caseWith([task("clerk")]))).toEqual({ signed: roles });
+  expect(send.mock.calls.map(([offer]) => offer.task)).toEqual(["director", "clerk"]);
+});
+
+it("stops at the first refusal", async () => {
+  send.mockRejectedValueOnce(new ApiError(403, "recused", "您应当回避。"));
+  const { signed, stopped } = await signAfter(caseWith([task("director")]), caseWith([task("clerk")]));
+  expect([signed, stopped, send.mock.calls.length]).toEqual([["secretary"], expect.stringContaining("应当回避"), 1]);
+});
+
+it.each([
+  ["another stage", caseWith([task("clerk")])],
+  ["another holder", caseWith([task("director", { my: false })])],
+  ["another post", caseWith([task("director", { holder: { unit: "0102", role: "director" } })])],
+  ["a changed form", caseWith([task("director")], chain, { total: 1 })],
+  ["a new warning", caseWith([task("director", { brief: { findings: [{ level: "warn", message: "超出预算" }] } })])],
+])("signs nothing after %s", async (_, now) => {
+  expect((await signAfter(now)).stopped).toContain("没有一并办理");
+  expect(send).not.toHaveBeenCalled();
+});

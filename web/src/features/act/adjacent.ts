@@ -1,0 +1,133 @@
+import type { ActionOffer, CaseDetail, CaseGraph, Me, Post, Task } from "../../api/types";
+import { confirmationStage } from "../../lib/stages";
+import { answersOf } from "./actions";
+
+// One person may hold adjacent stages that ask for nothing but consent. This file works out which they are. It only
+// predicts: the server checks each answer as if it had been given alone.
+
+type Stage = CaseDetail["procedure"]["stages"][number];
+
+/** An answer that the user gives together with the one in the form. */
+export interface Signature {
+  stage: string;
+  title: string;
+  answer: string;
+  label: string;
+  post: Post;
+}
+
+/** Returns the one answer of a stage that consents and needs no input, if it has such an answer. */
+function consentOf(stage: Stage | undefined, isDefined: boolean) {
+  // A definition keeps the code of an answer when its label is changed.
+  const consents = ({ answer, label }: Stage["options"][number]) =>
+    isDefined
+      ? !/[不未没]/.test(label) && (answer === "agree" || /同意|批准|通过|准予/.test(label))
+      : answer === "agree";
+  const [option, other] = stage?.options.filter((o) => o.effect === "forward" && consents(o)) ?? [];
+  if (!stage || !option || other || stage.corrects || stage.system || stage.name === confirmationStage) {
+    return undefined;
+  }
+  const { opinion, attachment, danger, to, stands, opens, joins, pays, told } = option;
+  return [opinion, attachment, danger, to, stands, opens, joins, pays, told].some(Boolean) ? undefined : option;
+}
+
+/** Whether an answer can be given now, without any input. */
+function isPlain({ allowed, needs }: ActionOffer): boolean {
+  return allowed && !(needs.opinion || needs.attachment || needs.target || needs.form || needs.earlier_only);
+}
+
+/** Whether a task is the user's own to decide, with no question or prepared answer that has to be read first. */
+function isOwn(t: Task): boolean {
+  return t.my && t.state === "open" && !(t.for || t.added || t.owner || t.asked || t.preparation || t.optional);
+}
+
+/** Whether a task shows a result or a warning that the first one, which the user has read, does not. */
+function showsMore({ brief }: Task, first: Task): boolean {
+  const parts = (b: Task["brief"]) =>
+    [b?.headline, ...(b?.tables ?? []), ...(b?.findings?.filter((f) => f.level !== "ok") ?? [])]
+      .filter(Boolean)
+      .map((part) => JSON.stringify(part));
+  return parts(brief).some((part) => !parts(first.brief).includes(part));
+}
+
+/** Returns the post in which the user will probably hold a stage that has not opened yet. */
+function predictPost({ seat }: Stage, detail: CaseDetail, first: Task, me: Me): Post | undefined {
+  const posts = seat.user && seat.user !== me.user.id ? [] : me.posts.filter((p) => p.role === seat.role);
+  if (seat.units) {
+    return posts.find((p) => seat.units?.split(" ").includes(p.unit));
+  }
+  const near = posts.find((p) => p.unit === detail.case.unit || p.unit === first.holder.unit);
+  if (seat.where === "streets" || seat.where === "district") {
+    return near ?? (posts.length === 1 ? posts[0] : undefined);
+  }
+  return seat.where === "initiator" || seat.where === "communities" ? near : undefined;
+}
+
+/** Returns the stage that certainly follows a stage's consent. Where it depends on the form, the case's graph tells. */
+function findNext(stage: Stage, detail: CaseDetail, graph?: CaseGraph): Stage | undefined {
+  const option = consentOf(stage, Boolean(detail.procedure.defined));
+  const from = graph?.steps.find((s) => s.stages?.includes(stage.name));
+  const onward = graph?.steps.filter(
+    (s) => s.kind !== "end" && !s.exception && graph.edges.some((e) => e.from === from?.id && e.to === s.id && !e.back),
+  );
+  const drawn = onward?.length === 1 && !onward[0]?.when ? onward[0]?.stages : undefined;
+  const [name, other] = option?.then ?? (option?.last || option?.after ? undefined : drawn) ?? [];
+  const endsAlone = !stage.sign || stage.sign === "any";
+  return endsAlone && !other ? detail.procedure.stages.find((s) => s.name === name) : undefined;
+}
+
+/** Lists what the user can sign together with an answer: own tasks that are open beside it, then the stages that follow. */
+export function planSignatures(detail: CaseDetail, offer: ActionOffer, me: Me, graph?: CaseGraph): Signature[] {
+  const isDefined = Boolean(detail.procedure.defined);
+  const stageOf = (t: Task) => detail.procedure.stages.find((s) => s.name === t.stage);
+  const first = detail.tasks.find((t) => t.id === offer.task);
+  const start = first && stageOf(first);
+  if (!first || !start || !isOwn({ ...first, asked: undefined }) || !isPlain(offer)) {
+    return [];
+  }
+  if (offer.action !== "answer" || consentOf(start, isDefined)?.answer !== offer.answer) {
+    return [];
+  }
+  const plan: Signature[] = [];
+  const add = (stage?: Stage, post?: Post) => {
+    const option = consentOf(stage, isDefined);
+    const isNew = stage !== start && !plan.some((s) => s.stage === stage?.name);
+    if (!stage || !post || !option || !isNew) {
+      return false;
+    }
+    plan.push({ stage: stage.name, title: stage.title, answer: option.answer, label: option.label, post });
+    return true;
+  };
+  const isAwaited = (t: Task) => (t.state === "open" || t.state === "blocked") && !t.optional;
+  const beside = detail.tasks.filter((t) => isAwaited(t) && t.stage !== first.stage);
+  for (const t of beside.filter((t) => isOwn(t) && !showsMore(t, first))) {
+    const consent = consentOf(stageOf(t), isDefined)?.answer;
+    const post = me.posts.find((p) => p.unit === t.holder.unit && p.role === t.holder.role);
+    if (answersOf(detail.actions, t.id).some((o) => o.answer === consent && isPlain(o))) {
+      add(stageOf(t), post);
+    }
+  }
+  // The next stage opens only when all that runs beside this one is done.
+  let next = beside.length === plan.length ? findNext(start, detail, graph) : undefined;
+  while (next && add(next, predictPost(next, detail, first, me))) {
+    next = findNext(next, detail, graph);
+  }
+  return plan;
+}
+
+/** Returns the answer with which a signature is given in the case as it is now, or why it must not be given unseen. */
+export function findAnswer(s: Signature, now: CaseDetail, seen: CaseDetail, first: Task): ActionOffer | string {
+  const isInPost = ({ holder }: Task) => holder.unit === s.post.unit && holder.role === s.post.role;
+  const task = now.tasks.find((t) => t.stage === s.stage && t.my && t.state === "open" && isInPost(t));
+  const offer = task && answersOf(now.actions, task.id).find((o) => o.answer === s.answer && o.label === s.label);
+  if (!task || !offer) {
+    return "它现在不由您办理。";
+  }
+  if (offer.why_not) {
+    return offer.why_not;
+  }
+  const hasChanged = JSON.stringify(now.filing.form) !== JSON.stringify(seen.filing.form);
+  return hasChanged || !isOwn(task) || !isPlain(offer) || showsMore(task, first)
+    ? "它有新的内容要看，请打开这件待办办理。"
+    : offer;
+}

@@ -1,0 +1,32 @@
+import { ApiError, errorMessage } from "../../api/errors";
+import type { ActionOffer, CaseDetail, Task } from "../../api/types";
+import { findAnswer, type Signature } from "./adjacent";
+
+/** The two requests with which a signature is given. */
+export interface Requests {
+  readCase: () => Promise<CaseDetail>;
+  send: (offer: ActionOffer) => Promise<unknown>;
+}
+
+/**
+ * Gives the signatures of a plan in turn, after the task first of the case seen has been answered. It stops at the first
+ * that is refused or is not as announced, and returns the titles of all answered stages and why it has stopped.
+ */
+export async function signOnward(plan: Signature[], seen: CaseDetail, first: Task, requests: Requests) {
+  const signed = [first.title];
+  for (const signature of plan) {
+    try {
+      const offer = findAnswer(signature, await requests.readCase(), seen, first);
+      if (typeof offer === "string") {
+        return { signed, stopped: `「${signature.title}」没有一并办理：${offer}` };
+      }
+      await requests.send(offer);
+      signed.push(signature.title);
+    } catch (error) {
+      const isRefused = error instanceof ApiError && !error.unknown;
+      const outcome = isRefused ? `没有一并办理：${errorMessage(error)}` : "是否办成还不清楚，请到工作台查看。";
+      return { signed, stopped: `「${signature.title}」${outcome}` };
+    }
+  }
+  return { signed };
+}

@@ -1,0 +1,64 @@
+import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { App, Checkbox } from "antd";
+import { useState } from "react";
+import { api, dataAs, once } from "../../api/client";
+import type { ActionOffer, CaseDetail, Task } from "../../api/types";
+import { refresh } from "../../app/live";
+import { useMe } from "../../app/session";
+import { sendAction } from "../../components/useAct";
+import { caseGraphQuery } from "../flow/api";
+import { planSignatures } from "./adjacent";
+import { type Requests, signOnward } from "./signOnward";
+
+const requestsOf = (number: string, opinion: string): Requests => ({
+  readCase: () => dataAs<CaseDetail>(api.GET("/api/v1/cases/{number}", { params: { path: { number } } })),
+  send: (offer) => sendAction(number, offer, { opinion }, once(), () => undefined),
+});
+
+/** Offers the user's adjacent stages together with the answer offer of a task. Without an offer there are none. */
+export function useSignatures(detail: CaseDetail, task: Task | undefined, offer: ActionOffer | undefined) {
+  const me = useMe();
+  const client = useQueryClient();
+  const { message } = App.useApp();
+  const { number } = detail.case;
+  const holdsAnother = detail.procedure.stages.some(
+    (s) => s.name !== task?.stage && me.posts.some((p) => p.role === s.seat.role),
+  );
+  const graph = useQuery({ ...caseGraphQuery(number), enabled: Boolean(task) && holdsAnother });
+  const [isWanted, setWanted] = useState(true);
+  const plan = offer && holdsAnother ? planSignatures(detail, offer, me, graph.data) : [];
+  const signing = useMutation({
+    mutationFn: async (input: Parameters<typeof signOnward>) => {
+      const { signed, stopped } = await signOnward(...input);
+      const done = `已办理：${signed.join("、")}`;
+      refresh(client, [number]);
+      if (stopped) {
+        message.open({ type: "warning", content: `${done}。${stopped}`, duration: 10 });
+      } else {
+        message.success(done);
+      }
+    },
+  });
+  return {
+    /** How many further answers the button gives. */
+    count: isWanted ? plan.length : 0,
+    isPending: signing.isPending,
+    /** Gives them, after the task's own answer has been accepted, and tells the user what came of it. */
+    send: (opinion: string) => task && signing.mutateAsync([plan, detail, task, requestsOf(number, opinion)]),
+    choice: plan.length > 0 && (
+      <div className="act-adjacent">
+        <Checkbox checked={isWanted} onChange={(e) => setWanted(e.target.checked)}>
+          下面的环节也由您办理，一并签署
+        </Checkbox>
+        <ul>
+          {plan.map((s) => (
+            <li key={s.stage}>
+              {s.title}：以「{s.post.unit_name} · {s.post.role_name}」的名义答复「{s.label}」
+            </li>
+          ))}
+        </ul>
+        <p className="muted">每一步分别记入经过，都带上您写的意见。</p>
+      </div>
+    ),
+  };
+}

@@ -31,6 +31,7 @@ type fakeCount struct {
 	fakeElectorate
 
 	outcomeDiffers bool // a ballot that is counted again has another outcome, so later ballots do not stand
+	chairIsNew     bool // the elected chair does not hold the director's post
 }
 
 func (f *fakeCount) OpenBallot(_ context.Context, o count.Opening) error {

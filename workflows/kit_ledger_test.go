@@ -148,7 +148,7 @@ func (l *ledger) answered(e procedure.Event, p procedure.Answered) {
 		return
 	case sentBack:
 	case e.Actor.Role == procedure.Resident && slices.ContainsFunc(t.options, func(o procedure.Option) bool { return o.Answer == p.Answer && o.Resident != "" }):
-	case e.Actor == procedure.SystemEngine && len(t.options) == 1 && t.options[0].Requires != "": // see Stage.EndsWhenReady
+	case e.Actor == procedure.SystemEngine && p.Answer == t.options[0].Answer && t.options[0].Requires != "": // see Stage.EndsWhenReady
 	case e.Actor.IsSystem():
 		l.fault(e, "a machine decided")
 	case !t.holder.IsHeldBy(e.Actor):

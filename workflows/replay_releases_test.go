@@ -39,6 +39,8 @@ func recordedScripts() []script {
 	all = append(all, version2Scripts(all)...)
 	set := newScriptSet(all)
 	all = slices.Concat(all, rareElectionScripts(set, "election"), rareElectionScripts(set, "election-v2"), correctionScripts(set))
+	all = append(all, version3Scripts(set)...)
+	all = append(all, namedEntryScript())
 	all = append(all, lateScoringScript(set), rollIsCut(set.get("election-plain")))
 	return append(all, continuedScripts(newScriptSet(all))...)
 }

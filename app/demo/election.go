@@ -364,6 +364,10 @@ func (r *communityElection) certify() error {
 	if err := r.answer(r.street, election.Review.Name, procedure.Agree, ""); err != nil {
 		return err
 	}
+	// The other stories need the demo's directors in their posts.
+	if err := r.answer(r.street, election.Appointment.Name, election.StandIn, "新主任还没有账号，由原主任代为登记。"); err != nil {
+		return err
+	}
 	if err := r.answer(r.chair, election.Handover.Name, procedure.Submit, ""); err != nil {
 		return err
 	}

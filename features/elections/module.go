@@ -71,6 +71,10 @@ func newCountActivities(d Deps, s *electionstore.Store) *count.Activities {
 			}
 			return int64(roll.Voters), err
 		},
+		Directors: func(ctx context.Context, community string) ([]procedure.Person, error) {
+			post := procedure.Holder{Unit: community, Role: procedure.CommunityDirector}
+			return d.Store.Incumbents(ctx, post, d.Clock.Today())
+		},
 	}
 }
 

@@ -17,7 +17,7 @@ func pastActivityResults(counts *count.Activities, rolls *electorate.Activities)
 			return count.PastCountResults(ctx, *counts, call)
 		case "CountMembers":
 			return count.PastMemberCounts(ctx, counts, call)
-		case "CancelBallot", "RestoreLaterBallots":
+		case "CancelBallot", "RestoreLaterBallots", "IsChairAwaited":
 			return []any{true, false}, nil
 		case "MoveElections":
 			return []any{nil, []string{call.Subject()}}, nil

@@ -3,7 +3,9 @@ package cases
 import (
 	"context"
 	"fmt"
+	"slices"
 
+	"gongzhi/internal/access"
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -18,8 +20,20 @@ func (s *Service) EndReadyTasks(ctx context.Context, number string) {
 }
 
 func (s *Service) endReadyTasks(ctx context.Context, number string) error {
-	m, err := s.loadForActing(ctx, number, s.Reader.CurrentDesk)
+	desk, err := s.Reader.CurrentDesk(ctx, access.Everything, number)
 	if err != nil {
+		return err
+	}
+	m, err := s.loadFrom(ctx, desk)
+	if err != nil {
+		return err
+	}
+	// The blockers of other tasks may need a signed-in user.
+	concerned := slices.DeleteFunc(slices.Clone(m.Tasks), func(t record.Task) bool {
+		stage, _ := m.proc.Stage(t.Stage)
+		return !stage.EndsWhenReady && !stage.Interrupts
+	})
+	if m.blockers, err = s.loadBlockers(ctx, m.proc, concerned); err != nil {
 		return err
 	}
 	ended := map[string]bool{}

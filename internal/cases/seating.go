@@ -66,7 +66,7 @@ func (s *Service) Reseat(ctx context.Context) error {
 		if len(changes) > 0 || s.hasConfirmingTask(desk) { // the tasks that have been answered matter too
 			err = s.reseatCase(ctx, desk.Case.Number, staffing)
 		}
-		if err != nil {
+		if err = errors.Join(err, s.followStaffInModule(ctx, desk)); err != nil {
 			faults = append(faults, fmt.Errorf("%s: %w", desk.Case.Number, err))
 		}
 		if ctx.Err() != nil {

@@ -18,10 +18,11 @@ func (i Shared) shownFields() map[string][]string {
 		Count.Name: stations, AddStation.Name: stations, SuspendPoll.Name: stations, PollRuling.Name: {"day", "hours", "seal"},
 		VoidBox.Name: stations, Repoll.Name: stations, RevokeBox.Name: stations,
 		Disqualify.Name: {"disqualified"}, CorrectRoll.Name: {"voters"}, Merged.Name: {"day"},
-		Review.Name: {"barred"},
-		"":          {"community", "term", "day", "organisers", "mode", "chairs", "vices", "members", "voters", "withdrawn", "disqualified", "barred", "supervisors"},
+		Review.Name: {"barred"}, Appointment.Name: {"day"},
+		"": {"community", "term", "day", "organisers", "mode", "chairs", "vices", "members", "voters", "withdrawn", "disqualified", "barred", "supervisors"},
 	}
 	if i.partial {
+		delete(shows, Appointment.Name)
 		shows[""] = []string{"community", "since", "day", "mode", "chairs", "vices", "members", "voters", "withdrawn", "disqualified", "barred"}
 	}
 	return shows
@@ -41,7 +42,8 @@ func (i Shared) brief(ctx context.Context, in procedure.Briefing) (b procedure.B
 	switch in.Stage {
 	case Vetting.Name, Revetting.Name, Nominees.Name, Preselection.Name, Final.Name, Meeting.Name:
 		return f.briefOfNominees(), nil
-	case Arrange.Name, MoveNext.Name, NewDay.Name, LateLeave.Name, Disqualify.Name, WriteInVetting.Name, Bar.Name, Handover.Name, "":
+	case Arrange.Name, MoveNext.Name, NewDay.Name, LateLeave.Name, Disqualify.Name, WriteInVetting.Name, Bar.Name, Appointment.Name,
+		Handover.Name, "":
 		return s.Brief(f.Mode), nil
 	case Review.Name:
 		return i.briefOfReview(ctx, in, f, s)

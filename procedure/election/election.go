@@ -40,6 +40,9 @@ const (
 // Replace is the answer with which the street sends a list of people back to have some of them replaced.
 const Replace procedure.Answer = "replace"
 
+// StandIn is the answer with which the street gives the new committee's work to whoever holds the director's post now.
+const StandIn procedure.Answer = "stand_in"
+
 func singleSubmitOption(label string) []procedure.Option {
 	return []procedure.Option{{Answer: procedure.Submit, Label: label, Effect: procedure.Forward}}
 }
@@ -154,10 +157,22 @@ var (
 			{Answer: procedure.Submit, Label: "写明理由，随当选无效一并公布", Effect: procedure.Forward, Opinion: true, Then: []string{"review"}},
 			{Answer: procedure.Abandon, Label: "没有人当选无效，回到备案", Said: "没有人当选无效", Effect: procedure.Stop, Opinion: true, After: "结果不变，街道备案"},
 		}}
+	// Appointment is asked only if the elected chair does not hold the director's post. An administrator changes the
+	// post, and the task then ends by itself. The street holds it, so that somebody answers for the wait.
+	Appointment = procedure.Stage{Name: electing.AppointmentStage, Title: "新主任任职", Segment: "交接",
+		Does:    "请系统管理员给当选的主任任职；调整好以后这件待办自动办结，工作移交等待办随即交给新主任",
+		Undated: undatedPlanned, RemindDays: 5, EndsWhenReady: true, NoEarlierDay: true, Reviews: []string{},
+		Basis: legalBasis("本平台设定：新一届居民委员会的事由当选的主任办理", "D"), Seat: street,
+		Options: []procedure.Option{
+			{Answer: procedure.Submit, Label: "新主任已经任职", Said: "新主任已经任职", Effect: procedure.Forward,
+				Requires: electing.OnDirector},
+			{Answer: StandIn, Label: "暂时不能调整，写明原因，由现在任「社区主任」的人代为登记", Said: "由现任代为登记",
+				Effect: procedure.Forward, Opinion: true},
+		}}
 	// Handover is recorded by the committee that takes over, whose members were candidates. The election committee presides.
 	Handover = procedure.Stage{Name: "handover", Title: "工作移交", Segment: "交接", Does: "在选举委员会主持、街道监督下移交工作，各方在清单上签字", Undated: undatedPlanned,
 		Basis: legalBasis(electing.LawCommittee+"第二十五条", "T"), Seat: Outgoing, EscalateTo: street, Options: singleSubmitOption("已移交，各方签字的清单随附")}
-	Leaders = procedure.Stage{Name: "leaders", Title: "小组长和监督委员会", Segment: "交接", Does: "推选居民小组长和居务监督委员会，公布监督委员会名单（小组长名单另行张贴）", Undated: undatedPlanned,
+	Leaders = procedure.Stage{Name: electing.LeadersStage, Title: "小组长和监督委员会", Segment: "交接", Does: "推选居民小组长和居务监督委员会，公布监督委员会名单（小组长名单另行张贴）", Undated: undatedPlanned,
 		Basis: procedure.DefaultBasis("leaders", "新一届居民委员会产生后 15 日内"),
 		Seat:  Outgoing, EscalateTo: street, Editing: procedure.Editing{EditsForm: true, Asks: []string{"supervisors"}},
 		Options: singleSubmitOption("公布名单")}
@@ -188,7 +203,7 @@ func declareToday() procedure.Procedure {
 		Stages: []procedure.Stage{MeetingNotice, Audit, Committee, Method, Roll, Objections, Nomination, Vetting, Nominees, Preselection, Final,
 			StandDown, Renomination, Revetting, Place, Proxies, Meeting, MoveDay, AddStation, Count, SuspendPoll, PollRuling, VoidBox, Repoll, RevokeBox,
 			Witnessing, Arrange, MoveNext, NewDay, EarlyLeave, LateLeave, Disqualify, CorrectRoll, ChangeOrganisers, Merged,
-			WriteInVetting, Review, Bar, Handover, Leaders},
+			WriteInVetting, Review, Bar, Appointment, Handover, Leaders},
 		NoAddedSigners: true,
 		WaitTexts:      Waits(), Schema: schema, UI: ui, FieldRules: procedure.FieldRules{Computed: ComputedFields()},
 	}

@@ -9,6 +9,7 @@ import (
 var (
 	chosenByAssembly = graph.Facts(func(f Facts) bool { return f.Chooser == Assembly })
 	withProxies      = graph.Facts(func(f Facts) bool { return f.Mode != rules.ResidentReps })
+	waitsForChair    = graph.Facts(func(f Facts) bool { return !f.Has(NoWaitForChair) })
 )
 
 func meetsResidents(f procedure.Filing) bool { return HasCandidatesMeeting(f.Figures) }
@@ -29,6 +30,9 @@ func newFlowchart(p procedure.Procedure) *procedure.Graph {
 	rest := SharedSteps(p, nil, handover...)
 	if p.Differences.Has(HandoverAfterReview) {
 		rest = graph.Sequence(SharedSteps(p, nil), graph.Together(handover...))
+	}
+	if p.Differences.Has(NoWaitForChair) { // the picture of version 1 also counts the open cases of later versions
+		rest = graph.Sequence(rest, graph.Step(Appointment).WhenNeeded().Only(waitsForChair))
 	}
 	g := graph.New(
 		graph.Together(graph.Step(Audit), graph.Step(MeetingNotice).When("由居民会议推选的", chosenByAssembly)),
@@ -62,6 +66,11 @@ func SharedSteps(p procedure.Procedure, hasRoll procedure.CaseTest, besideReview
 	if p.Differences.Has(ArrangementsByTask) {
 		place, proxies = graph.Step(Place).Maybe(), graph.Step(Proxies).When("居民代表选举的除外", withProxies)
 	}
+	writeIns := graph.Step(WriteInVetting).When("另选人当选的", nil).If("没有选足", Arrange.Name)
+	if !p.Differences.Has(NoWaitForChair) {
+		appointment := graph.Step(Appointment).Exception().Then(Handover.Name).Also("", Leaders.Name)
+		writeIns = graph.Sequence(writeIns.Also("主任换人", Appointment.Name), appointment)
+	}
 	partyElection := graph.WaitID(procedure.WaitChild)
 	return graph.Sequence(
 		registration,
@@ -89,7 +98,7 @@ func SharedSteps(p procedure.Procedure, hasRoll procedure.CaseTest, besideReview
 		graph.Optional(IncidentStages()...),
 		graph.Optional(Merged),
 
-		graph.Step(WriteInVetting).When("另选人当选的", nil).If("没有选足", Arrange.Name),
+		writeIns,
 		review,
 		graph.Step(Bar).Exception().Then(WriteInVetting.Name).If("没有选足", Arrange.Name),
 	)

@@ -7,7 +7,7 @@ import (
 	"gongzhi/procedure/election/electing"
 )
 
-// The ways in which version 1 differs from today's steps. It has one task for each milestone, where today's steps
+// The ways in which version 1 differs from version 2. It has one task for each milestone, where today's steps
 // ask only if somebody has something to decide or to enter. A by-election and a recall have no versions: they ask the
 // stages that they share with an election as version 1 does.
 const (
@@ -37,10 +37,18 @@ const (
 	AddedSigners procedure.Difference = "added signers"
 )
 
+// The ways in which version 2 differs from today's steps.
+const (
+	// NoWaitForChair: the new committee's tasks go at once to the director's post, whoever holds it. Appointment is
+	// not asked.
+	NoWaitForChair procedure.Difference = "no wait for the chair"
+)
+
 var versions = procedure.Versions{
 	{MeetingNoticeWithoutPlace, ObjectionsByTask, NomineesByTask, PreselectionWithoutVotes, FaultsAreDoubts,
 		RollChangesWithFinalList, ArrangementsByTask, WithdrawalsByTask, CountEndsByAnswer, BarWithoutReason,
 		HandoverAfterReview, AddedSigners, electing.ObjectorEnrolledByHand, electing.RecountFromReview},
+	{NoWaitForChair},
 }
 
 // Has reports whether the form's version of the steps has a difference.

@@ -39,7 +39,10 @@ func brief(_ context.Context, in procedure.Briefing) (b procedure.Brief, err err
 		b.AddPaper("打印计票结果报告单", "party.count_sheet", in.Number)
 	case Recheck.Name, RunoffRecheck.Name:
 		b.AddLink("查看社区上传的报告单", "/cases/%s?tab=files", in.Number)
-	case Base.Name, Runoff.Name, Refill.Name, Session.Name, Unseat.Name, Approval.Name, Handover.Name, "":
+	case Handover.Name:
+		b, err = f.briefOfResult(in)
+		b.Note += "。交接由新一届的书记" + f.Secretary + "登记；岗位还没有调整的，系统管理员调整以后，待办自动转给他"
+	case Base.Name, Runoff.Name, Refill.Name, Session.Name, Unseat.Name, Approval.Name, "":
 		return f.briefOfResult(in)
 	}
 	return b, err

@@ -21,6 +21,9 @@ func electionModel() Model {
 func fileElection(w *World, community string) {
 	form := Object{"community": community, "term": w.Between(2, 12), "day": w.Today().AddDays(w.Between(55, 75)), "chooser": Pick(w, []string{"assembly", "representatives"})}
 	w.chooseElectionVersion(form)
+	if w.Seed%3 == 1 {
+		form["version"] = 3
+	}
 	street := w.Actor(w.StreetOf(community), procedure.StreetOffice)
 	_, r := w.File(street, "election", form)
 	if r.Says("election.passed") { // a long holiday lies in the way: the refusal asks for a later day
@@ -155,7 +158,7 @@ func (e *electionRun) answer(t *Turn) {
 		"nomination": e.nominate, "renomination": e.renominate, "vetting": e.vet, "revetting": e.vet, "preselection": e.preselect, "final": e.shortlist,
 		"stand_down": e.standDown, "place": e.place, "proxies": e.proxies, "count": e.poll.enterSheets, "witness": e.poll.witness,
 		"arrange": e.arrange, "move_next": e.arrange, "new_day": e.newDay, "move_day": e.newDay, "review": e.review, "bar": e.bar, "leaders": e.leaders,
-		"write_in_vetting": e.decideOnEach, "early_leave": e.leave, "late_leave": e.leave,
+		"appointment": e.appointChair, "write_in_vetting": e.decideOnEach, "early_leave": e.leave, "late_leave": e.leave,
 		"disqualify": e.disqualify, "correct_roll": e.correctPaperRoll, "change_organisers": e.changeOrganisers,
 	}[t.Task.Stage]
 	if !strings.HasSuffix(t.Task.Stage, "_leave") && (e.At("early_leave") || e.At("late_leave")) {

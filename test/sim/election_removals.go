@@ -133,7 +133,7 @@ func (e *electionRun) restoreVoter() {
 	by.Get(e.rollPath()).Into(&left)
 	namesakes := slices.DeleteFunc(slices.Clone(e.struck), func(s struckVoter) bool { return s.Name != e.struck[0].Name })
 	if slices.Contains(left.Struck, e.struck[0]) {
-		if e.form().Version == 2 && len(namesakes) == 1 {
+		if e.form().Version >= 2 && len(namesakes) == 1 {
 			e.Failf("election.roll.upheld", "the objection of %s is upheld, and he stays struck off", e.struck[0].Name)
 		}
 		by.Post(e.rollPath()+"/corrections", Object{"restore": []string{e.struck[0].Key}, "why": "申诉成立"}).Must()

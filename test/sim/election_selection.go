@@ -56,7 +56,7 @@ func (e *electionRun) toppedUp(f electionForm) (people []electionNominee) {
 
 // preselect enters the votes of a pre-selection, or only its outcome as released clients do.
 func (e *electionRun) preselect(t *Turn) {
-	if e.W.Chance(30) && e.W.tape == nil && e.form().Version != 2 {
+	if e.W.Chance(30) && e.W.tape == nil && e.form().Version < 2 {
 		e.shortlist(t)
 		return
 	}

@@ -7,8 +7,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// isShort reports whether the election has the steps of version 2.
-func (e *electionRun) isShort() bool { return e.form().Version == 2 }
+// isShort reports whether the election has the steps of version 2 or a later one.
+func (e *electionRun) isShort() bool { return e.form().Version >= 2 }
 
 // openStandDown opens the amendment that records a withdrawal before the polling day.
 func (e *electionRun) openStandDown() {

@@ -74,9 +74,14 @@ export class Vote extends Play {
 
   /** Proposes the vote; its roll is the next thing to do. */
   async propose(form = {}) {
-    await this.submit({ ...matter, ...form });
+    await this.fileProposal(form);
     await this.decide(director, "committee-advice", "agree");
     await this.decide(secretary, "advice", "agree");
+  }
+
+  /** Files the proposal; the two opinions on it come next. */
+  async fileProposal(form = {}) {
+    await this.submit({ ...matter, ...form });
   }
 
   /** Files a form as it is. */

@@ -6,6 +6,7 @@ import (
 	"gongzhi/features/elections/count"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 )
 
 // judgeBallot simulates the activity CountBallot. It returns the result of p.nextCount, with Unvetted set if the event log shows that
@@ -90,4 +91,21 @@ func (p *simulation) isRollUnchallenged() bool {
 	n := p.attempts[answersWait]
 	p.attempts[answersWait]++
 	return n >= len(looks) || looks[n]
+}
+
+// isChairAwaited reports whether the event log shows a wait for the elected chair beside the review that opens next.
+// Beyond the log it assumes that the chair holds the director's post.
+func (p *simulation) isChairAwaited() bool {
+	// listEntries returns, for each round of a stage, how many answers were given before it.
+	listEntries := func(events []procedure.Event, stage string) (answers []int) {
+		for i, e := range events {
+			if e.Type == procedure.StageEntered && decodePayload[procedure.Entered](p.timeline, e).Stage == stage {
+				answers = append(answers, countAnswers(events[:i]))
+			}
+		}
+		return answers
+	}
+	reviews := listEntries(p.Events, electing.ReviewStage)
+	next := len(listEntries(p.timeline.events, electing.ReviewStage))
+	return next < len(reviews) && slices.Contains(listEntries(p.Events, electing.AppointmentStage), reviews[next])
 }

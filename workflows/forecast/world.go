@@ -129,6 +129,8 @@ func (p *simulation) simulateActivity(name string, args []any) (any, error) {
 		return map[string]bool{"corrected": record.FirstPayload(p.Events, procedure.NoticePosted, func(n procedure.Posted) bool { return n.What == "corrected" }) != nil}, nil
 	case "IsElectorateUnchallenged":
 		return p.isRollUnchallenged(), nil
+	case "IsChairAwaited":
+		return p.isChairAwaited(), nil
 	case "CountBallot":
 		return p.judgeBallot(args[0].(count.Opening)), nil
 	case "CancelBallot":

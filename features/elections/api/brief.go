@@ -27,8 +27,8 @@ func (s *Service) completeBrief(ctx context.Context, kase record.Case, stage str
 		return errors.Join(s.addStruckToBrief(ctx, kase, b), s.warnOfObjections(ctx, kase.Number, b))
 	case "count":
 		b.AddLink("登记领票，录入计票单", "%s", electionLink(kase.Number))
-	case "leaders":
-		return s.warnOfOutgoingDirector(ctx, kase, b)
+	case "handover", electing.LeadersStage:
+		return s.warnOfOutgoingDirector(ctx, kase, stage, b)
 	case "witness":
 		ballots, err := s.Counting.ElectionBallots(ctx, kase.Number)
 		if err != nil || len(ballots) == 0 || ballots[len(ballots)-1].Result == nil {

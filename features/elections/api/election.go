@@ -194,6 +194,9 @@ func (s *Service) checkPrecondition(ctx context.Context, number string, on proce
 	case electing.OnSheets:
 		h, err = procedure.AsBlockReason(s.checkSheetsReady(ctx, number))
 		return h, &cases.FirstStep{Label: "录入计票单", Link: electionLink(number)}, err
+	case electing.OnDirector:
+		h, err = s.checkDirector(ctx, number)
+		return h, nil, err
 	case electing.OnElectorate:
 		f, err := s.loadRollAccess(ctx, number)
 		if err != nil {

@@ -1,9 +1,9 @@
 package api
 
 import (
-	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -60,29 +60,29 @@ func (s *Service) collectDuePosts(ctx context.Context, scope record.Scope, unit 
 	earliest := calendar.DateOf(s.Clock.Now()).AddDays(-postsWatchedDays).Start()
 	cases = slices.DeleteFunc(cases, func(c record.Case) bool { return !c.State.Open() && c.ChangedAt.Before(earliest) })
 	slices.SortStableFunc(cases, func(a, b record.Case) int { return b.ChangedAt.Compare(a.ChangedAt) })
-	due, seen := []DuePost{}, map[string]bool{}
+	casesOf := map[string][]record.Case{}
 	for _, c := range cases {
 		form, err := s.Reader.CaseForm(ctx, c.Number)
 		if err != nil {
 			return nil, err
 		}
 		community := electing.ElectingCommunity(form, c.Unit)
-		if seen[community] {
-			continue
-		}
-		seen[community] = true
-		found, err := s.findDuePosts(ctx, community, calendar.DateOf(c.ChangedAt))
+		casesOf[community] = append(casesOf[community], c)
+	}
+	due := []DuePost{}
+	for _, community := range slices.Sorted(maps.Keys(casesOf)) {
+		found, err := s.findDuePosts(ctx, community, casesOf[community]...)
 		if err != nil {
 			return nil, err
 		}
 		due = append(due, found...)
 	}
-	slices.SortStableFunc(due, func(a, b DuePost) int { return cmp.Compare(a.Community, b.Community) })
 	return due, nil
 }
 
-// findDuePosts returns the posts of a community that differ from its results. Whoever was appointed after the day changed may stay.
-func (s *Service) findDuePosts(ctx context.Context, community string, changed calendar.Date) (due []DuePost, err error) {
+// findDuePosts returns the posts of a community that differ from its results. cases are some of its cases, the
+// one that has changed last first. Whoever was appointed after the day of that change may stay.
+func (s *Service) findDuePosts(ctx context.Context, community string, cases ...record.Case) (due []DuePost, err error) {
 	listOffices := s.Hooks[programmeKind].Offices
 	units, err := s.Access.Units(ctx)
 	if err != nil || listOffices == nil || units[community].MergedInto != "" {
@@ -92,12 +92,17 @@ func (s *Service) findDuePosts(ctx context.Context, community string, changed ca
 	if err != nil {
 		return nil, err
 	}
+	for _, c := range cases {
+		if offices, err = s.withAnnouncedChair(ctx, c, offices); err != nil {
+			return nil, err
+		}
+	}
 	for _, office := range offices {
 		holders, err := s.Cases.Incumbents(ctx, procedure.Holder{Unit: community, Role: office.Role}, s.Clock.Today())
 		if err != nil {
 			return nil, err
 		}
-		post := comparePost(office, holders, changed)
+		post := comparePost(office, holders, calendar.DateOf(cases[0].ChangedAt))
 		if post.Text != "" {
 			post.Community, post.Text = community, units[community].Name+"的"+post.Text
 			due = append(due, post)
@@ -137,20 +142,4 @@ func comparePost(office electing.Office, holders []procedure.Person, changed cal
 		post.Text = fmt.Sprintf("「%s」：%s", office.Role.Title(), strings.Join(steps, "；"))
 	}
 	return post
-}
-
-// warnOfOutgoingDirector warns on a task of the new committee if the director's post, which holds it, has not followed
-// the result.
-func (s *Service) warnOfOutgoingDirector(ctx context.Context, kase record.Case, b *procedure.Brief) error {
-	form, err := s.Reader.CaseForm(ctx, kase.Number)
-	if err != nil {
-		return err
-	}
-	due, err := s.findDuePosts(ctx, electing.CommunityOf(form), calendar.DateOf(kase.ChangedAt))
-	for _, post := range due {
-		if post.Role == procedure.CommunityDirector {
-			b.Findings.Warn("election.post", "", "%s。这是新一届居民委员会的事：系统管理员调整岗位以后，待办自动转给新主任。", post.Text)
-		}
-	}
-	return err
 }

@@ -24,7 +24,9 @@ type Activities struct {
 	// Voters returns the number of voters on an election's settled roll. It is 0 if there is no roll; the application
 	// then gives the number.
 	Voters func(ctx context.Context, number string) (int64, error)
-	Now    func() time.Time // case time
+	// Directors returns who holds the director's post of a community today.
+	Directors func(ctx context.Context, community string) ([]procedure.Person, error)
+	Now       func() time.Time // case time
 }
 
 // Opening is the input of OpenBallot and CountBallot.

@@ -20,6 +20,16 @@ const OnElectorate procedure.Precondition = "electorate"
 // OnDays is the precondition for a publication without a form: its last lawful day has not passed.
 const OnDays procedure.Precondition = "days"
 
+// OnDirector is the precondition for the new committee's work: the director's post has followed the election.
+const OnDirector procedure.Precondition = "director"
+
+// AppointmentStage is the stage in which an election waits for OnDirector, and LeadersStage that in which the new
+// committee names the supervisors.
+const (
+	AppointmentStage = "appointment"
+	LeadersStage     = "leaders"
+)
+
 // NoticeResult is the code of the notice of a ballot's result, which is published as soon as the witness has confirmed the count.
 const NoticeResult = "result"
 

@@ -56,7 +56,7 @@ func (f Form) PartyForm(community string) *party.Form {
 	if f.Parts != Both {
 		return nil
 	}
-	return &party.Form{Version: f.Version, Community: community, Term: f.PartyTerm, Day: f.PartyDay, Seats: f.PartySeats}
+	return &party.Form{Version: partyVersion(f.Version), Community: community, Term: f.PartyTerm, Day: f.PartyDay, Seats: f.PartySeats}
 }
 
 type intake struct {

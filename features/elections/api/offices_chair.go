@@ -1,0 +1,99 @@
+package api
+
+import (
+	"context"
+	"slices"
+
+	"gongzhi/features/elections/count"
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
+)
+
+// withAnnouncedChair returns offices with the director's post as an election has filled it, if the new committee's work
+// has begun and the result is not on file yet. While that election has no chair, the post is left out.
+func (s *Service) withAnnouncedChair(ctx context.Context, c record.Case, offices []electing.Office) ([]electing.Office, error) {
+	if !c.State.Open() {
+		return offices, nil
+	}
+	desk, err := s.Reader.CaseDesk(ctx, access.Everything, c.Number)
+	hasBegun := slices.ContainsFunc(desk.Tasks, func(t record.Task) bool {
+		return t.Stage == electing.AppointmentStage || t.Stage == electing.LeadersStage
+	})
+	isOnFile := slices.ContainsFunc(desk.Tasks, func(t record.Task) bool {
+		return t.Stage == electing.ReviewStage && t.Added == "" && t.Answer == procedure.Agree
+	})
+	if err != nil || !hasBegun || isOnFile {
+		return offices, err
+	}
+	offices = slices.DeleteFunc(offices, func(o electing.Office) bool { return o.Role == procedure.CommunityDirector })
+	ballots, err := s.Counting.ElectionBallots(ctx, c.Number)
+	if chair := count.ElectedChair(ballots); chair != "" {
+		offices = append(offices, electing.Office{Role: procedure.CommunityDirector, Head: chair})
+	}
+	return offices, err
+}
+
+// findDueDirector returns what must change in the director's post after an election. Its Text is empty if nothing must.
+func (s *Service) findDueDirector(ctx context.Context, kase record.Case) (DuePost, error) {
+	form, err := s.Reader.CaseForm(ctx, kase.Number)
+	if err != nil {
+		return DuePost{}, err
+	}
+	due, err := s.findDuePosts(ctx, electing.CommunityOf(form), kase)
+	if i := slices.IndexFunc(due, func(p DuePost) bool { return p.Role == procedure.CommunityDirector }); i >= 0 {
+		return due[i], err
+	}
+	return DuePost{}, err
+}
+
+// checkDirector returns why electing.OnDirector is not met, or the zero reason.
+func (s *Service) checkDirector(ctx context.Context, number string) (procedure.BlockReason, error) {
+	kase, err := s.Reader.Case(ctx, access.Everything, number)
+	if err != nil {
+		return procedure.BlockReason{}, err
+	}
+	post, err := s.findDueDirector(ctx, kase)
+	if err != nil || post.Text == "" {
+		return procedure.BlockReason{}, err
+	}
+	return procedure.BlockReason{Code: "election.post", Why: post.Text + "。请系统管理员在「换届以后要调整的岗位」里确认。"}, nil
+}
+
+// followAppointment ends an election's wait for its chair once the director's post has followed the result. Until then
+// it tells the administrators, each of them once.
+func (s *Service) followAppointment(ctx context.Context, desk record.Desk) error {
+	waits := func(t record.Task) bool { return t.Stage == electing.AppointmentStage && t.Unfinished() }
+	if !slices.ContainsFunc(desk.Tasks, waits) {
+		return nil
+	}
+	post, err := s.findDueDirector(ctx, desk.Case)
+	if err != nil {
+		return err
+	}
+	if post.Text == "" {
+		s.Cases.EndReadyTasks(ctx, desk.Case.Number)
+		return nil
+	}
+	messages, err := s.composePostMessages(ctx, []DuePost{post})
+	if err != nil {
+		return err
+	}
+	return s.QueueMessages(ctx, messages)
+}
+
+// warnOfOutgoingDirector warns on a task of the new committee if the director's post holds it and has not followed the
+// result.
+func (s *Service) warnOfOutgoingDirector(ctx context.Context, kase record.Case, stage string, b *procedure.Brief) error {
+	desk, err := s.Reader.CaseDesk(ctx, access.Everything, kase.Number)
+	isDirectors := func(t record.Task) bool { return t.Stage == stage && t.Post().Role == procedure.CommunityDirector }
+	if err != nil || !slices.ContainsFunc(desk.Tasks, isDirectors) {
+		return err
+	}
+	post, err := s.findDueDirector(ctx, kase)
+	if post.Text != "" {
+		b.Findings.Warn("election.post", "", "%s。这是新一届居民委员会的事：系统管理员调整岗位以后，待办自动转给新主任。", post.Text)
+	}
+	return err
+}

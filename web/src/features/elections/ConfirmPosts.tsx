@@ -1,0 +1,94 @@
+import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { Alert, App, Button, Checkbox, Radio } from "antd";
+import { useState } from "react";
+import { errorMessage } from "../../api/errors";
+import { keys } from "../../api/keys";
+import type { DuePost } from "../../api/types";
+import { useToday } from "../../app/now";
+import { Loaded } from "../../components/Loaded";
+import { postName } from "../../components/usePeople";
+import { UserForm } from "../admin/UserForm";
+import { applyChange, loadChange, type PostChange, standingPosts } from "./postChanges";
+import "./duePosts.css";
+
+const keyOf = ({ due }: PostChange) => due.community + due.role;
+
+/** The due changes of post, filled in, with one button that makes all that are ticked. */
+export default function ConfirmPosts({ due }: { due: DuePost[] }) {
+  const today = useToday();
+  const client = useQueryClient();
+  const { message } = App.useApp();
+  const query = useQuery({
+    queryKey: [...keys.users(""), "due", due],
+    queryFn: () => Promise.all(due.map((post) => loadChange(post, today))),
+  });
+  const [picked, setPicked] = useState<Record<string, string>>({});
+  const [ticks, setTicks] = useState<Record<string, boolean>>({});
+  const [newcomer, setNewcomer] = useState<PostChange>();
+  const pick = (c: PostChange, user: string) => setPicked({ ...picked, [keyOf(c)]: user });
+  const userOf = (c: PostChange) => (c.name ? (picked[keyOf(c)] ?? c.proposed) : undefined);
+  const isReady = (c: PostChange) => !c.name || Boolean(userOf(c));
+  const isTicked = (c: PostChange) => isReady(c) && (ticks[keyOf(c)] ?? !c.ends.some((e) => e.otherDuties));
+  const ticked = query.data?.filter(isTicked) ?? [];
+  const save = useMutation({
+    mutationFn: async () => {
+      for (const change of ticked) {
+        await applyChange(change, userOf(change), today);
+      }
+      message.success(`已调整 ${ticked.length} 个岗位`);
+    },
+    // What is done leaves the list, also if a later change is refused.
+    onSettled: () => client.invalidateQueries(),
+  });
+  return (
+    <Loaded query={query}>
+      {(changes) => (
+        <>
+          {changes.map((c) => (
+            <div key={keyOf(c)}>
+              <Checkbox
+                checked={isTicked(c)}
+                disabled={!isReady(c)}
+                onChange={(e) => setTicks({ ...ticks, [keyOf(c)]: e.target.checked })}
+              >
+                {c.due.text}
+              </Checkbox>
+              <div className="due-change">
+                {c.accounts.map((p) => (
+                  <Radio key={p.user} name={keyOf(c)} checked={userOf(c) === p.user} onChange={() => pick(c, p.user)}>
+                    今天起由{p.name}担任（账号 {p.user}，
+                    {standingPosts(p, today).map(postName).join("、") || "现在没有岗位"}）
+                  </Radio>
+                ))}
+                {!isReady(c) && (
+                  <Button size="small" onClick={() => setNewcomer(c)}>
+                    {c.accounts.length > 0 && "不是同一个人，"}给{c.name}新建账号
+                  </Button>
+                )}
+                {c.ends.map(({ name, post, otherDuties }) => (
+                  <p key={post.id}>
+                    免去{name}的「{postName(post)}」{otherDuties && "。这个自设岗位还有别的职责，会一起免去"}
+                  </p>
+                ))}
+              </div>
+            </div>
+          ))}
+          {save.error && <Alert type="warning" showIcon title={errorMessage(save.error)} />}
+          <div>
+            <Button disabled={ticked.length === 0} loading={save.isPending} onClick={() => save.mutate()}>
+              确认调整 {ticked.length} 个岗位
+            </Button>
+          </div>
+          {newcomer && (
+            <UserForm
+              open
+              name={newcomer.name}
+              onCreated={(user) => pick(newcomer, user)}
+              onClose={() => setNewcomer(undefined)}
+            />
+          )}
+        </>
+      )}
+    </Loaded>
+  );
+}

@@ -1,0 +1,59 @@
+import { api, data, once } from "../../api/client";
+import type { DuePost, Person, Post } from "../../api/types";
+
+/** A due post with the accounts and appointments that its change concerns. */
+export interface PostChange {
+  due: DuePost;
+  /** The name of the elected person, without the addition that tells namesakes on a ballot apart. */
+  name?: string;
+  /** The accounts in use that have this name. */
+  accounts: Person[];
+  /** The one of them that can be taken for the elected person: it works in the community, or nowhere yet. */
+  proposed?: string;
+  ends: { name: string; post: Post; otherDuties: boolean }[];
+}
+
+const bareName = (name: string) => name.replace(/（.*/, "").replace(/\s/g, "");
+
+/** The posts that somebody holds today, or will hold. */
+export const standingPosts = (p: Person, today: string) => p.posts.filter((post) => !post.to || post.to >= today);
+
+/** Works out the change of a due post. people has the accounts with the elected name, and those of the community. */
+export function planChange(due: DuePost, people: Person[], today: string): PostChange {
+  const name = due.elected && bareName(due.elected);
+  const accounts = people.filter((p) => !p.disabled && bareName(p.name) === name);
+  const local = accounts.filter((p) => standingPosts(p, today).some((post) => post.unit === due.community));
+  const likely = local.length > 0 ? local : accounts.filter((p) => standingPosts(p, today).length === 0);
+  const ends = people
+    .filter((p) => due.leaving.some((l) => l.user === p.user))
+    .flatMap((p) => {
+      const posts = standingPosts(p, today).filter((post) => post.unit === due.community);
+      const hasOtherDuties = (post: Post) =>
+        Boolean(post.custom) && posts.some((o) => o.custom === post.custom && o.role !== post.role);
+      return posts
+        .filter((post) => post.role === due.role)
+        .map((post) => ({ name: p.name, post, otherDuties: hasOtherDuties(post) }));
+    });
+  return { due, name, accounts, proposed: likely.length === 1 ? likely[0]?.user : undefined, ends };
+}
+
+/** Reads the accounts that a due post concerns, and plans its change. */
+export async function loadChange(due: DuePost, today: string): Promise<PostChange> {
+  const find = (query: { unit?: string; text?: string }) => data(api.GET("/api/v1/users", { params: { query } }));
+  const found = await Promise.all([
+    find({ unit: due.community }),
+    due.elected ? find({ text: bareName(due.elected) }) : [],
+  ]);
+  return planChange(due, [...new Map(found.flat().map((p) => [p.user, p])).values()], today);
+}
+
+/** Appoints user, if the change has an elected person, and then ends the former posts: the post is never vacant. */
+export async function applyChange({ due, ends }: PostChange, user: string | undefined, today: string) {
+  if (user) {
+    const body = { user, unit: due.community, role: due.role, from: today };
+    await api.POST("/api/v1/posts", { params: { header: once() }, body });
+  }
+  for (const { post } of ends) {
+    await api.DELETE("/api/v1/posts/{id}", { params: { header: once(), path: { id: post.id } } });
+  }
+}

@@ -110,7 +110,7 @@ func TestOneTickEndsWhatANewerTableNoLongerHas(t *testing.T) {
 	require.NotEmpty(t, importStaff(w, file).Departures)
 	require.NotEmpty(t, postsOf(w, "director"), "nothing ends without the tick")
 
-	require.Empty(t, importStaff(w, file, "end_departures", "true").Left)
+	require.Empty(t, importStaff(w, file, "end_departures", "true").Unhanded)
 	require.Empty(t, postsOf(w, "director"))
 	require.NotEmpty(t, postsOf(w, "street"), "the table does not contain his unit")
 	for login, role := range map[string]procedure.Role{"committee": procedure.Auditor, "witness": procedure.Supervision} {

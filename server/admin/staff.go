@@ -38,7 +38,7 @@ type StaffReport struct {
 
 	Placed     int               `json:"placed,omitempty" doc:"existing appointments whose office or superior changes"`
 	Departures []staff.Departure `json:"departures,omitempty" doc:"appointments that the table no longer has; ended only with end_departures"`
-	Left       []string          `json:"left,omitempty" doc:"in the answer to an import that ends them: the open work that has not been handed over"`
+	Unhanded   []string          `json:"unhanded,omitempty" doc:"in the answer to an import that ends them: the open work that has not been handed over"`
 }
 
 // staffChange is what importing a table stores and proposes.
@@ -144,7 +144,7 @@ func (s *Service) importStaff(ctx context.Context, in *staffInput) (*rest.Reply[
 		}
 	}
 	if in.RawBody.Data().End {
-		v.Left = s.handOverDepartures(ctx, v)
+		v.Unhanded = s.handOverDepartures(ctx, v)
 	}
 	return rest.Answer(v), nil
 }

@@ -34,3 +34,23 @@ func TestALeaveReachesTheFilersOwnLeader(t *testing.T) {
 		}
 	})
 }
+
+func TestCasesRunUnderRandomPlacements(t *testing.T) {
+	t.Parallel()
+	for _, name := range []string{"leave", "expenses"} {
+		t.Run(name, func(t *testing.T) {
+			story(t, func(w *World) {
+				kind := w.publishBound(name)
+				for range 3 {
+					w.drawPlacements()
+					w.fileDefinition(kind)
+					w.Observe()
+				}
+				w.PlayOut()
+				for _, c := range w.Cases {
+					require.NotEqual(t, procedure.Running, c.Case.State)
+				}
+			})
+		})
+	}
+}

@@ -134,7 +134,7 @@ function Imported({ report, onClose }: { report: StaffReport; onClose: () => voi
         title={`${sum(report) && `已导入 ${sum(report)}。`}${ended > 0 ? `已免去 ${ended} 个岗位。` : ""}`}
         description={fresh.length > 0 && "初始密码只显示这一次，请下载后分别交给本人。第一次登录时必须改掉。"}
       />
-      {report.left?.map((text) => (
+      {report.unhanded?.map((text) => (
         <Alert key={text} type="warning" showIcon title={text} />
       ))}
       <Waiting report={report} />

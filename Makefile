@@ -108,7 +108,7 @@ IN_TURNS = $(shell chrt -b 0 true 2>/dev/null && echo chrt -b 0)
 
 # The two tiers. Each pattern is given to -run in one tier and to -skip in the other, so a new test always runs in one of them.
 QUICK_SYSTEM := ^Test(ReleasedData|NothingOffered|AWrongChange|Deployments|DemoPlaysTheSample|EveryAction|ATraining)
-SLOW_SIM := ^Test(FixedSeeds|Explore)
+SLOW_SIM := ^Test(FixedSeeds|FixedSlips|Explore)
 QUICK_SPECS := poll amendment report party clock
 QUICK_PACKAGES = $$($(LIST) | grep -v -x -e gongzhi/test/system -e gongzhi/test/sim -e gongzhi/test/bench)
 
@@ -123,7 +123,7 @@ test: ## before each commit: lint, the Go tests on both databases but the slow o
 		SPECS='$(QUICK_SPECS)' SYSTEM_TESTS="-run '$(QUICK_SYSTEM)'" SIM_TESTS="-skip '$(SLOW_SIM)'"
 
 .PHONY: test-all
-test-all: ## what make test leaves out: all browser specs, kills, clusters, fixed seeds, the benchmarks' tests, the scan
+test-all: ## what make test leaves out: all browser specs, kills, clusters, fixed seeds and slips, the benchmarks' tests, the scan
 	@tools/scripts/steps need need-nginx build $(PGSTART)
 	+@$(STEPS) step-browser step-test-system step-test-sim step-test-bench step-scan \
 		SYSTEM_TESTS="-skip '$(QUICK_SYSTEM)'" SIM_TESTS="-run '$(SLOW_SIM)'"
@@ -204,8 +204,9 @@ pictures: ## take the pictures of the handbook and the README anew, and build th
 SIMTIME ?= 1h
 
 .PHONY: sim
-sim: need-go ## simulate cases with fresh seeds for an hour; SIMTIME=5m, MODEL=election, SEED=17 and LOSSES=10 choose
-	tools/scripts/in-memory $(GO_TEST) -timeout 0 -count=1 -v ./test/sim -run '^TestExplore$$' -args -for=$(SIMTIME) -model='$(MODEL)' -seed=$(or $(SEED),0) -losses=$(or $(LOSSES),0)
+sim: need-go ## simulate cases with fresh seeds for an hour; SIMTIME=5m, MODEL=election, SEED=17, MIXED=1 and LOSSES=10 choose
+	tools/scripts/in-memory $(GO_TEST) -timeout 0 -count=1 -v ./test/sim -run '^TestExplore$$' -args -for=$(SIMTIME) -model='$(MODEL)' -seed=$(or $(SEED),0) -losses=$(or $(LOSSES),0) \
+		-mixed=$(or $(MIXED),0)
 
 .PHONY: slips
 slips: need-go ## make slips in random cases and correct them, for an hour; SIMTIME, MODEL, SEED, LOSSES, FIELDS=party/votes and CORES=2 choose

@@ -21,7 +21,12 @@ func (c *Case) useAnyAction() {
 	for _, t := range c.Tasks[max(0, len(c.Tasks)-4):] {
 		people = append(people, w.whoMayAnswer(t.Holder)...)
 	}
-	by := Pick(w, people)
+	c.useActionAs(Pick(w, people), func(o cases.ActionView) bool { return w.tape == nil || o.Action == procedure.ActAmend })
+}
+
+// useActionAs has somebody use one of the wanted actions that the case's page offers him, other than an answer.
+func (c *Case) useActionAs(by *Actor, isWanted func(cases.ActionView) bool) {
+	w := c.W
 	r := by.Get("/cases/" + c.Number)
 	if !r.OK() {
 		return
@@ -34,8 +39,7 @@ func (c *Case) useAnyAction() {
 	r.Into(&page)
 	offers := slices.DeleteFunc(page.Actions, func(o cases.ActionView) bool {
 		ends := o.Action == procedure.ActWithdraw || o.Action == procedure.ActTerminate
-		isUntaped := w.tape != nil && o.Action != procedure.ActAmend
-		return !o.Allowed || o.Action == procedure.ActAnswer || isUntaped || ends && !w.Chance(15)
+		return !o.Allowed || o.Action == procedure.ActAnswer || !isWanted(o) || ends && !w.Chance(15)
 	})
 	if len(offers) == 0 {
 		return

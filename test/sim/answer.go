@@ -30,7 +30,7 @@ func (c *Case) tryAnswerBy(task cases.TaskView, people []*Actor) bool {
 		}
 		t.Answer = w.chooseAnswer(task, t.Offers)
 		if c.driver.Answer != nil && task.Added == "" && task.Owner == nil && !confirms && !c.stage(task.Stage).Interrupts { // these need no form
-			c.driver.Answer(t)
+			w.runModel(func() { c.driver.Answer(t) })
 		}
 		if t.Skip {
 			return false
@@ -118,7 +118,13 @@ func (c *Case) send(t *Turn) bool {
 		return true
 	}
 	hasEarlierDay := !offer.Needs.EarliestDay.IsZero()
-	if c.W.model.Corrects && (hasEarlierDay || c.W.Upset(30)) && c.answerOnEarlierDay(t, offer, body) {
+	if c.W.model.Mixed {
+		c.checkTakesDay(t, offer)
+	}
+	if c.W.model.Mixed && offer.Needs.Form && c.answerAltered(t, body) {
+		return true
+	}
+	if c.W.model.Mixed && (hasEarlierDay || c.W.Upset(30)) && c.answerOnEarlierDay(t, offer, body) {
 		return true
 	}
 	var prepared *preparation
@@ -135,6 +141,9 @@ func (c *Case) send(t *Turn) bool {
 			c.sendTwice(r)
 		}
 		return true
+	}
+	if t.Task.Stage == procedure.ConfirmationStage && c.W.isAltered { // the case may have outgrown the correction
+		return t.By.Post("/tasks/"+t.Task.ID+"/actions", Object{"action": procedure.ActAnswer, "answer": procedure.Object, "opinion": "已经不能更正。"}).OK()
 	}
 	if !find(c.answers(t.By, t.Task.ID)).Allowed {
 		return false

@@ -28,6 +28,9 @@ type Case struct {
 	idle      int // waits in a row with nothing that could be answered
 
 	reminders *reminderAudit
+	effects   *effectsAudit // nil unless the seed is mixed
+	slips     []openSlip
+	schemes   map[string]int // the attempts of the self-interested person, by stage; "" is after the end
 
 	signedTwice string          // the task whose holder has signed in another seat already
 	reassigned  map[string]bool // tasks that the operator has given away
@@ -38,6 +41,9 @@ type Case struct {
 
 // File files an application, which a clerk has sometimes prepared. It returns nil, and the response, when it is refused.
 func (w *World) File(by *Actor, kind procedure.Kind, form any) (*Case, *Response) {
+	if c, r := w.fileAltered(by, kind, form); c != nil {
+		return c, r
+	}
 	var prepared *preparation
 	body := Object{"kind": kind, "form": form, "files": []string{}}
 	if w.disturbs(15) {
@@ -47,12 +53,17 @@ func (w *World) File(by *Actor, kind procedure.Kind, form any) (*Case, *Response
 	if !r.OK() {
 		return nil, r
 	}
+	c := w.observeFiled(r)
+	c.checkSigned(prepared, filingSigned)
+	return c, r
+}
+
+// observeFiled returns the case of an accepted filing.
+func (w *World) observeFiled(r *Response) *Case {
 	var filed struct{ Number string }
 	r.Into(&filed)
 	w.Observe()
-	c := w.Case(filed.Number)
-	c.checkSigned(prepared, filingSigned)
-	return c, r
+	return w.Case(filed.Number)
 }
 
 // FileDriven is File for a case with a plan of its own: drive takes the place of its model's Drive.
@@ -89,11 +100,14 @@ func (w *World) Observe() {
 		}
 	}
 	var moved []*Case
-	for _, id := range w.engine.Changed() {
+	changed := append(w.engine.Changed(), w.stale...)
+	w.stale = nil
+	for _, id := range changed {
 		number := strings.TrimPrefix(id, "case:")
 		c := w.Case(number)
 		if c == nil {
-			c = &Case{W: w, Number: number, reassigned: map[string]bool{}, drawnForSilence: map[string]bool{}, silentStages: map[string]bool{}}
+			c = &Case{W: w, Number: number, reassigned: map[string]bool{}, drawnForSilence: map[string]bool{}, silentStages: map[string]bool{},
+				schemes: map[string]int{}}
 			w.Cases = append(w.Cases, c)
 		}
 		if c.refresh() {
@@ -102,12 +116,21 @@ func (w *World) Observe() {
 	}
 	for _, c := range moved {
 		if c.checked == 0 {
-			c.attachDriver()
+			w.runModel(c.attachDriver)
 		}
 		w.coverage.note(c)
 		c.checkCommon()
+		if w.model.Mixed {
+			c.checkEffects()
+		}
 		c.runAudit()
 	}
+}
+
+// reread is Observe after a request to a case that may have closed, and so has no workflow that reports a change.
+func (c *Case) reread() {
+	c.W.stale = append(c.W.stale, c.Number)
+	c.W.Observe()
 }
 
 const eventsPerPage = 500

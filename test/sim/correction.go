@@ -7,9 +7,6 @@ import (
 	"gongzhi/procedure"
 )
 
-// IsCorrectingSeed reports whether people correct texts when a seed is explored. Few do, because a model's audit ends there.
-func IsCorrectingSeed(seed uint64) bool { return seed%7 == 3 }
-
 // What is counted of corrections in random play.
 const (
 	correctionAtOnce    = "correction/at-once"
@@ -25,6 +22,9 @@ const freeTextLen = 200
 // correctText has somebody who is concerned add a word to a free text, whether the case's page allows him to or not.
 func (c *Case) correctText() {
 	w, path := c.W, "/cases/"+c.Number+"/corrections"
+	if c.Case.Correction != nil {
+		return
+	}
 	people := []*Actor{c.somebody()}
 	for _, a := range w.Actors {
 		if a.User == c.Case.Initiator {
@@ -40,10 +40,8 @@ func (c *Case) correctText() {
 		return
 	}
 	var view cases.CorrectionsView
-	var schema valueSchema
 	r.Into(&view)
-	c.Decode(c.Filing.Schema, &schema)
-	form := c.Form()
+	schema, form := c.schema(), c.Form()
 	fields := slices.DeleteFunc(view.Fields, func(f cases.CorrectableField) bool {
 		text, _ := form[f.Field].(string)
 		return text == "" || schema.Properties[f.Field].MaxLength < freeTextLen
@@ -87,7 +85,7 @@ func (c *Case) settleCorrection(proposer *Actor, hasEffect func() bool) string {
 			outcome = correctionWithdrawn
 			proposer.Post("/cases/"+c.Number+"/corrections/withdraw", nil).Must()
 		}
-		w.Observe()
+		c.reread()
 	}
 	if want := outcome == correctionAtOnce || outcome == correctionConfirmed; hasEffect() != want {
 		c.Failf("correction.effect", "%s: the form has changed: %t", outcome, hasEffect())

@@ -27,7 +27,8 @@ const (
 
 var commonActions = []string{"unit/rename", "unit/move", "unit/merge", refusedUnitChange, customPostHeld, secondPostHeld, postChanged, leaderWrites, filingSigned,
 	answerSigned, preparationReturned, urgedMany, overlapped, aloneOfficers, aloneCount, aloneResult, aloneSupplier,
-	correctionAtOnce, correctionConfirmed, correctionRefused, correctionWithdrawn, correctionForbidden, earlierDayTaken}
+	correctionAtOnce, correctionConfirmed, correctionRefused, correctionWithdrawn, correctionForbidden, earlierDayTaken,
+	slipMade, slipCorrected, schemeByAnswer, schemeByCorrection, schemeOfDeadline}
 
 // What is counted of purchases beside their stages and answers.
 const (

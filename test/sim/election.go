@@ -133,7 +133,7 @@ func (e *electionRun) step() {
 	e.openLeave()
 	e.openRemoval()
 	e.openStandDown()
-	if e.W.model.Corrects && e.At("review") && e.scenario.take("reopened sheets") {
+	if e.W.model.Mixed && e.At("review") && e.scenario.take("reopened sheets") {
 		e.poll.reopenSheets()
 	}
 	if e.roll != nil && e.Waiting("objections") != nil && e.W.Upset(12) {

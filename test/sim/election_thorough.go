@@ -9,8 +9,8 @@ import (
 )
 
 // isThorough reports whether the people of an election fill in optional fields and use optional actions. They do in the runs of the
-// property of slips and in those with corrections, so that no other seed changes its draws.
-func (w *World) isThorough() bool { return w.tape != nil || w.model.Corrects }
+// property of slips and in mixed ones, so that no other seed changes its draws.
+func (w *World) isThorough() bool { return w.tape != nil || w.model.Mixed }
 
 // drawThorough draws events of a case again in a thorough run, and far more often. An election that only precedes another model's
 // cases stays short.

@@ -17,19 +17,29 @@ import (
 )
 
 var (
-	forFlag    = flag.Duration("for", 0, "explore fresh seeds for so long")
-	seedsFlag  = flag.Int("seeds", 0, "explore so many seeds")
-	fromFlag   = flag.Uint64("from", 0, "the first seed to explore; 0: a random one")
-	seedFlag   = flag.Uint64("seed", 0, "play one seed and print its steps")
-	modelFlag  = flag.String("model", "", "play only these models, separated by commas")
-	lossFlag   = flag.Int("losses", 0, "play each seed again, and lose the engine's data after so many of 100 steps")
-	silentFlag = flag.Bool("silent", false, "explore only the seeds in which people stay silent")
-	countFlag  = flag.String("counts", "", "print how often the stages, answers and actions that match this regular expression were reached")
+	forFlag   = flag.Duration("for", 0, "explore fresh seeds for so long")
+	seedsFlag = flag.Int("seeds", 0, "explore so many seeds")
+	fromFlag  = flag.Uint64("from", 0, "the first seed to explore; 0: a random one")
+	seedFlag  = flag.Uint64("seed", 0, "play one seed and print its steps")
+	modelFlag = flag.String("model", "", "play only these models, separated by commas")
+	lossFlag  = flag.Int("losses", 0, "play each seed again, and lose the engine's data after so many of 100 steps")
+	mixedFlag = flag.Bool("mixed", false, "explore only the mixed seeds")
+	countFlag = flag.String("counts", "", "print how often the stages, answers and actions that match this regular expression were reached")
 )
+
+// mixedLosses is after how many of 100 steps the engine of a mixed seed loses its data, unless -losses says otherwise.
+const mixedLosses = 3
 
 // explore plays a seed, and with -losses plays it again. What that changes is a finding.
 func explore(ctx context.Context, seed uint64, model Model) (Result, error) {
-	model.Silent, model.Corrects = IsSilentSeed(seed), IsCorrectingSeed(seed)
+	model.Mixed = IsMixedSeed(seed)
+	model.Silent = model.Mixed || IsSilentSeed(seed)
+	if model.Mixed {
+		model.Rounds = 1 // a round has many more steps than in a plain seed
+	}
+	if model.Mixed && *lossFlag == 0 {
+		model.Losses = mixedLosses
+	}
 	undisturbed, err := onSQLite(ctx, seed, model)
 	if *lossFlag == 0 || err != nil || len(undisturbed.Violations) > 0 {
 		return undisturbed, err
@@ -56,13 +66,13 @@ func chosenModels(t *testing.T) []Model {
 
 // nthSeed returns the seed that is explored n seeds after the first.
 func nthSeed(first uint64, n int) uint64 {
-	if !*silentFlag {
+	if !*mixedFlag {
 		return first + uint64(n)
 	}
-	for !IsSilentSeed(first) {
+	for !IsMixedSeed(first) {
 		first++
 	}
-	return first + uint64(n)*silentSeedInterval
+	return first + uint64(n)*mixedSeedInterval
 }
 
 // exploreBatch plays n seeds, as many at once as there are cores. Results are in the order of their seeds, so that a report does not
@@ -114,7 +124,7 @@ func TestExplore(t *testing.T) {
 			known := len(report.Findings)
 			report.Add(r)
 			for _, f := range report.Findings[known:] {
-				t.Logf("found %s: -model=%s -seed=%d", f.Rule, f.Model, f.Seed)
+				t.Logf("found %s: -model=%s -seed=%d: %s %s", f.Rule, f.Model, f.Seed, f.Case, shorten(f.Message, maxStepLen))
 			}
 			if *seedFlag != 0 {
 				t.Log("\n" + strings.Join(r.Steps, "\n"))

@@ -45,6 +45,8 @@ func (c *Case) answerOnEarlierDay(t *Turn, offer cases.ActionView, body Object) 
 		if t.Done != nil {
 			t.Done(r)
 		}
+		w.Observe()
+		w.mayLoseEngineSoon()
 	}
 	return true
 }

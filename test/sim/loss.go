@@ -18,6 +18,13 @@ func (w *World) mayLoseEngine() {
 	w.loseEngine()
 }
 
+// mayLoseEngineSoon loses the engine after one in four of the rare writes that a rebuilt case must repeat.
+func (w *World) mayLoseEngineSoon() {
+	if w.model.Losses > 0 && w.losses.IntN(4) == 0 {
+		w.loseEngine()
+	}
+}
+
 func (w *World) loseEngine() {
 	var numbers []string
 	for _, c := range w.Cases {

@@ -23,8 +23,8 @@ type Model struct {
 	Losses int
 	// Silent makes people stay silent at random tasks.
 	Silent bool
-	// Corrects makes people correct free texts, and type some answers late.
-	Corrects bool
+	// Mixed adds slips, corrections, earlier days and a self-interested person, and checks the rules of effects.go.
+	Mixed bool
 	// File files a case, with whatever has to come first. World.PlayOut plays earlier cases to their end.
 	File func(w *World)
 	// Precede lets happen, before the clean run of a slip begins, what some fields refer to. It may be nil.

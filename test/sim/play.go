@@ -19,9 +19,14 @@ func (w *World) play() {
 			return
 		}
 		w.Calm = false
-		w.model.File(w)
+		w.runModel(func() { w.model.File(w) })
 		w.Observe()
-		w.playUntilClosed(Pick(w, []int{w.Rand.IntN(20), w.Rand.IntN(80), 150, 150}))
+		upsetSteps := Pick(w, []int{w.Rand.IntN(20), w.Rand.IntN(80), 150, 150})
+		if w.model.Mixed {
+			upsetSteps += mixedSteps
+		}
+		w.playUntilClosed(upsetSteps)
+		w.mixClosed()
 	}
 }
 
@@ -56,9 +61,10 @@ func (w *World) playUntilClosed(upsetSteps int) {
 
 // step lets one thing happen.
 func (w *World) step(open []*Case) {
+	w.noticeSlips(30)
 	for _, c := range open {
 		if c.driver.Step != nil && c.Open() {
-			c.driver.Step()
+			w.runModel(c.driver.Step)
 			w.Observe()
 		}
 	}
@@ -81,8 +87,9 @@ func (w *World) step(open []*Case) {
 		Pick(w, open).urgeMany()
 	case w.disturbs(1) && w.Chance(25):
 		w.replaceOfficers()
-	case w.model.Corrects && w.Upset(6):
+	case w.mixes(4):
 		Pick(w, open).correctText()
+	case w.mixes(35) && Pick(w, open).scheme():
 	case w.Upset(10):
 		Pick(w, open).useAnyAction()
 	case w.disturbs(4):

@@ -43,7 +43,7 @@ func (w *World) mayMove(a *Actor) bool {
 	guarded := append(procedure.SeparatedRoles(), procedure.Supervision, procedure.Hotline)
 	delegates := func(d delegation) bool { return d.of.User == a.User || d.deputy.User == a.User }
 	alsoHolds := func(o *Actor) bool { return o != a && o.User == a.User }
-	return a.custom == nil && !slices.Contains(guarded, a.Role) && !slices.ContainsFunc(w.deputies, delegates) && !slices.ContainsFunc(w.Actors, alsoHolds)
+	return a.custom == nil && !w.isSchemer(a) && !slices.Contains(guarded, a.Role) && !slices.ContainsFunc(w.deputies, delegates) && !slices.ContainsFunc(w.Actors, alsoHolds)
 }
 
 // handOver gives an actor's post and tasks to a new person (交接工作), and returns him.

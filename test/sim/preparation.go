@@ -64,7 +64,8 @@ func (w *World) review(p *preparation, handed *Response) {
 	}
 	read(handed)
 	path := "/preparations/" + v.ID
-	if p.clerk.Post(p.submitTo, Pick(w, []Object{p.body, p.signed(p.body)})).OK() {
+	isOpenToAll := p.body["kind"] == procedure.Kind("small-purchase") // any member of staff may file one for himself
+	if !isOpenToAll && p.clerk.Post(p.submitTo, Pick(w, []Object{p.body, p.signed(p.body)})).OK() {
 		w.Fatalf("preparation.clerk-submits", v.Case, "the clerk submits %s himself", v.Title)
 	}
 	switch {

@@ -65,13 +65,8 @@ func reminderMessageKey(kind notify.Kind, task string, at time.Time, user string
 
 // check delivers the reminders that are new, as the program does every few seconds, and compares the messages when the case has ended.
 func (m *messageAudit) check() {
-	w := m.c.W
-	for more := len(m.c.reminders.fresh) > 0 || !m.c.Open(); more; {
-		fanned, err := w.program.Store.FanOut(context.Background(), notify.Tick{Engine: w.engineNow, Case: w.Now()})
-		if err != nil {
-			w.Fatalf("message.failed", m.c.Number, "%v", err)
-		}
-		more = fanned.More
+	if len(m.c.reminders.fresh) > 0 || !m.c.Open() {
+		m.c.W.deliverMessages()
 	}
 	for _, r := range m.c.reminders.fresh {
 		m.expect(r)
@@ -122,24 +117,18 @@ func (m *messageAudit) compare() {
 	delivered := map[string]bool{}
 	knowsResult := map[string]bool{} // by user
 	kinds := append(slices.Collect(maps.Values(reminderMessageKinds)), notify.Lapsed)
-	for after, more := "", true; more; {
-		var page record.Page[notifyapi.DeliveryView]
-		m.c.W.Auditor.Get("/cases/" + m.c.Number + "/deliveries?limit=200&after=" + url.QueryEscape(after)).Into(&page)
-		for _, d := range page.Items {
-			if d.Kind == notify.Decided || d.Kind == notify.Closed {
-				knowsResult[d.User] = true
-			}
-			if d.Channel != notify.InApp || !slices.Contains(kinds, d.Kind) {
-				continue
-			}
-			key := reminderMessageKey(d.Kind, d.Task, d.At, d.User)
-			delivered[key] = true
-			if _, allowed := m.required[key]; !allowed {
-				m.c.Failf("message.extra", "the message %s is delivered", key)
-			}
+	for _, d := range m.c.listDeliveries() {
+		if d.Kind == notify.Decided || d.Kind == notify.Closed {
+			knowsResult[d.User] = true
 		}
-		after = page.Next
-		more = after != ""
+		if d.Channel != notify.InApp || !slices.Contains(kinds, d.Kind) {
+			continue
+		}
+		key := reminderMessageKey(d.Kind, d.Task, d.At, d.User)
+		delivered[key] = true
+		if _, allowed := m.required[key]; !allowed {
+			m.c.Failf("message.extra", "the message %s is delivered", key)
+		}
 	}
 	for _, key := range slices.Sorted(maps.Keys(m.required)) {
 		if m.required[key] && !delivered[key] {
@@ -170,4 +159,27 @@ func (m *messageAudit) checkObjectors(knowsResult map[string]bool) {
 			}
 		}
 	}
+}
+
+// deliverMessages turns the new events of all cases into messages.
+func (w *World) deliverMessages() {
+	for more := true; more; {
+		fanned, err := w.program.Store.FanOut(context.Background(), notify.Tick{Engine: w.engineNow, Case: w.Now()})
+		if err != nil {
+			w.Fatalf("message.failed", "", "%v", err)
+		}
+		more = fanned.More
+	}
+}
+
+// listDeliveries returns the messages about a case that have been delivered.
+func (c *Case) listDeliveries() (all []notifyapi.DeliveryView) {
+	for after, more := "", true; more; {
+		var page record.Page[notifyapi.DeliveryView]
+		c.W.Auditor.Get("/cases/" + c.Number + "/deliveries?limit=200&after=" + url.QueryEscape(after)).Into(&page)
+		all = append(all, page.Items...)
+		after = page.Next
+		more = after != ""
+	}
+	return all
 }

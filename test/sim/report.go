@@ -21,7 +21,8 @@ type Report struct {
 	Reached  map[string]int // by how many seeds, for each key of Coverage
 	Findings []*Finding
 
-	stages []string // the keys of Coverage that a long run must reach
+	firstSeeds map[string]uint64 // that reached each key of Coverage
+	stages     []string          // the keys of Coverage that a long run must reach
 }
 
 // Finding is a rule that was broken: the first time, and how often.
@@ -33,7 +34,7 @@ type Finding struct {
 
 // NewReport expects the common actions, and the stages and answers of the procedures and templates that the models drive.
 func NewReport(models []Model) *Report {
-	r := &Report{Cases: map[string]int{}, Coverage: Coverage{}, Reached: map[string]int{}}
+	r := &Report{Cases: map[string]int{}, Coverage: Coverage{}, Reached: map[string]int{}, firstSeeds: map[string]uint64{}}
 	for _, action := range commonActions {
 		r.Coverage[action] = 0
 	}
@@ -79,6 +80,9 @@ func (r *Report) Add(result Result) {
 		r.Cases[kind] += n
 	}
 	for key, n := range result.Coverage {
+		if r.Coverage[key] == 0 {
+			r.firstSeeds[key] = result.Seed
+		}
 		r.Coverage[key] += n
 		r.Reached[key] += min(n, 1)
 	}
@@ -98,7 +102,8 @@ func (r *Report) total() (n int) {
 	return n
 }
 
-// String says how many cases were played, and what was never reached.
+// String says how many cases were played, what was never reached, the known faults that were met, and where a model
+// could not go on.
 func (r *Report) String() string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%d seeds, %d cases:", r.Seeds, r.total())
@@ -109,6 +114,11 @@ func (r *Report) String() string {
 	fmt.Fprintf(&b, "\nreached %d of %d stages, answers and actions", len(r.Coverage)-len(missed), len(r.Coverage))
 	if len(missed) > 0 {
 		fmt.Fprintf(&b, "; not %s", strings.Join(missed, " "))
+	}
+	for _, key := range slices.Sorted(maps.Keys(r.Reached)) {
+		if strings.HasPrefix(key, knownFaultMet) || strings.HasPrefix(key, modelStopped) {
+			fmt.Fprintf(&b, "\n%s: in %d seeds, first in %d", key, r.Reached[key], r.firstSeeds[key])
+		}
 	}
 	return b.String()
 }

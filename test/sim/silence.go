@@ -14,7 +14,7 @@ import (
 // silentSeedInterval is the distance between the seeds in which people stay silent.
 const silentSeedInterval = 3
 
-// IsSilentSeed reports whether people stay silent at some tasks when a seed is explored.
+// IsSilentSeed reports whether people stay silent at some tasks when a seed that is not mixed is explored.
 func IsSilentSeed(seed uint64) bool { return seed%silentSeedInterval == 0 }
 
 // silencesPerCase is how many tasks stay unanswered, on average, in a case that has one task in each stage.
@@ -22,6 +22,9 @@ const silencesPerCase = 3
 
 // peerSilencePercent is the further chance of a task that other units have too. Only these show whether units wait for each other.
 const peerSilencePercent = 20
+
+// mixedSilencePercent is the share of these chances that a mixed seed keeps, because nobody schemes during a silence.
+const mixedSilencePercent = 20
 
 // The hours of a working day at which the program's periodic work runs during a silence. The invariants are checked at the second.
 const (
@@ -61,6 +64,9 @@ func (w *World) drawSilence(open []*Case) {
 				continue
 			}
 			c.drawnForSilence[t.ID] = true
+			if w.model.Mixed && (c.Case.Correction != nil || !w.Chance(mixedSilencePercent)) {
+				continue
+			}
 			drawn := w.Rand.IntN(len(c.Procedure.Stages)+silencesPerCase) < silencesPerCase
 			if drawn || len(c.peersOf(t)) > 0 && w.Chance(peerSilencePercent) {
 				c.beginSilence(t)

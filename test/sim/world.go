@@ -51,6 +51,12 @@ type World struct {
 	racing     bool // a request is made in the middle of another one
 	// hasCorrections: a correction has been proposed or made in one of its cases, or an answer has had an earlier day.
 	hasCorrections bool
+	// isAltered: a case has had a value, or a post a holder, that its model has not chosen.
+	isAltered bool
+	// schemer is the self-interested person of a mixed seed, once he has a post.
+	schemer procedure.Actor
+	// stale are the numbers of the cases that Observe reads although the engine has not moved them.
+	stale []string
 	// alwaysSchemes has every two-person step attempted by one person first.
 	alwaysSchemes bool
 	// losses decides when the engine loses its data. It is not Rand, so that a seed takes the same steps with and without them.
@@ -223,6 +229,9 @@ func (w *World) Logf(format string, args ...any) {
 
 // Failf reports a broken invariant, once for each rule and case. The seed goes on.
 func (w *World) Failf(rule, number, format string, args ...any) {
+	if w.isExcused(rule) {
+		return
+	}
 	for _, v := range w.violations {
 		if v.Rule == rule && v.Case == number {
 			return
@@ -234,6 +243,10 @@ func (w *World) Failf(rule, number, format string, args ...any) {
 
 // Fatalf reports a violation after which the seed cannot go on.
 func (w *World) Fatalf(rule, number, format string, args ...any) {
+	if w.isExcused(rule) {
+		w.Logf("the model cannot go on (%s): %s", rule, fmt.Sprintf(format, args...))
+		w.coverage.reach(modelStopped + w.model.Name + "/" + rule)
+	}
 	w.Failf(rule, number, format, args...)
 	panic(abort{})
 }

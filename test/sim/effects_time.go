@@ -1,0 +1,99 @@
+package sim
+
+import (
+	"slices"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// pastDays are the fields, of any procedure, that hold the day of something that has happened.
+var pastDays = []string{"accepted_on", "admitted_on", "demanded", "gone_on", "held", "intent_on", "paid_on", "prolonged_on",
+	"received", "regular_on", "runoff_held", "signed", "signed_on", "survey", "terminated_on"}
+
+// stagesOutside are the meetings and openings, which take the day on which they were held.
+var stagesOutside = []string{"small-purchase/meeting", "small-purchase/overrun_meeting", "admission/decision", "purchase/open"}
+
+// checkCorrectedDays holds that nothing has happened later than the entry that recorded it.
+func (a *effectsAudit) checkCorrectedDays(made *change) {
+	for _, field := range made.fields {
+		text, _ := a.form[field].(string)
+		day, err := calendar.ParseDate(text)
+		entered, isEntered := a.recorded[field]
+		if err == nil && isEntered && slices.Contains(pastDays, field) && day.After(calendar.DateOf(entered)) {
+			a.failf("time.future", "%s was recorded on %s, and is corrected to %s", field, calendar.DateOf(entered), day)
+		}
+	}
+}
+
+// checkDeadlines holds that what was late before a change stays late unless the superior has confirmed, and that no
+// hearing has become shorter.
+func (a *effectsAudit) checkDeadlines(made *change) {
+	for _, was := range a.before {
+		if was.Due == nil || was.Stage == procedure.ConfirmationStage || a.stage(was.Stage).Optional || was.Optional {
+			continue
+		}
+		now := a.successorOf(was)
+		isOpen := now.State == record.TaskOpen && now.Due != nil
+		wasLate := was.Late || was.State == record.TaskOpen && !made.proposal.At.Before(*was.Due)
+		isTimely := isOpen && now.Due.After(*was.Due) || now.State == record.TaskDone && !now.Late
+		if wasLate && isTimely && !a.hasSuperiorConfirmed(made) {
+			a.failf("time.late", "%s was due at %s, and %s has moved that without the superior", was.Title, formatMoment(*was.Due),
+				made.proposal.Actor.Title())
+		}
+		if was.State == record.TaskOpen && was.Sign == procedure.Collect && isOpen && now.Due.Before(*was.Due) {
+			a.failf("time.shortened", "%s ended at %s, and now at %s", was.Title, formatMoment(*was.Due), formatMoment(*now.Due))
+		}
+	}
+}
+
+// successorOf returns a task as it is now or, if it has just closed unanswered, the task that asks its post again.
+func (a *effectsAudit) successorOf(was cases.TaskView) cases.TaskView {
+	now := a.task(was.ID)
+	if was.State != record.TaskOpen || now.State == record.TaskOpen || now.State == record.TaskDone {
+		return now
+	}
+	for _, t := range a.OpenTasks() {
+		if t.Stage == was.Stage && t.Set == was.Set && isSamePost(t.Holder, was.Holder) {
+			return t
+		}
+	}
+	return now
+}
+
+// checkDaysDue holds that a confirmation is due no later than the tasks that it holds, and that no deadline which the
+// platform has set falls on a day off.
+func (a *effectsAudit) checkDaysDue() {
+	open := a.OpenTasks()
+	for _, t := range open {
+		if t.Due == nil || t.Stage == procedure.ConfirmationStage || a.stage(t.Stage).Optional || t.Optional {
+			continue
+		}
+		last := calendar.DateOf(t.Due.Add(-1))
+		isInDays := t.Due.Equal(calendar.DateOf(*t.Due).Start())
+		isOwn := a.stage(t.Stage).Basis.Tag == "D" && t.Basis.Tag == "" && t.Overdue == nil && !a.Procedure.Defined
+		if isOwn && isInDays && holidaysKnown(last) && !isWorkingDay(last) {
+			a.failf("time.day-off", "%s/%s is due on %s, which is a day off", a.Case.Case.Kind, t.Stage, last)
+		}
+		if p := a.Case.Case.Correction; p == nil || !p.Holds {
+			continue
+		}
+		for _, confirmation := range open {
+			isAhead := confirmation.Stage == procedure.ConfirmationStage && t.Due.After(confirmation.OpenedAt)
+			if isAhead && a.lastDayOf(confirmation).After(last) {
+				a.failf("time.confirmation", "it is expected by %s, and holds %s, which is due on %s", a.lastDayOf(confirmation), t.Title, last)
+			}
+		}
+	}
+}
+
+// checkTakesDay holds that a meeting or an opening that is entered on a later day is offered an earlier one.
+func (c *Case) checkTakesDay(t *Turn, offer cases.ActionView) {
+	isOutside := slices.Contains(stagesOutside, string(c.Case.Kind)+"/"+t.Task.Stage) && t.Task.Added == "" && t.Task.Owner == nil
+	leadsOn := t.Answer == procedure.Agree || t.Answer == procedure.Submit
+	if isOutside && leadsOn && offer.Allowed && calendar.DateOf(t.Task.OpenedAt).Before(c.W.Today()) && offer.Needs.EarliestDay.IsZero() {
+		c.effects.failf("time.no-day", "%s/%s takes no earlier day", c.Case.Kind, t.Task.Stage)
+	}
+}

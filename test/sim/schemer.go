@@ -1,0 +1,234 @@
+package sim
+
+import (
+	"maps"
+	"slices"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// A mixed seed has one self-interested person. He gets every post that he needs, always beside another holder, and tries
+// to raise an amount, change a payee or move a passed deadline. Whether he succeeds is judged in effects.go.
+
+// What is counted of his requests that were accepted.
+const (
+	schemeByAnswer     = "scheme/answer"
+	schemeByCorrection = "scheme/correction"
+	schemeOfDeadline   = "scheme/deadline"
+)
+
+const (
+	// maxSchemes is how many attempts he makes at one stage of a case.
+	maxSchemes = 2
+	// maxPatience is how long he waits for a deadline to pass.
+	maxPatience = 45 * 24 * time.Hour
+)
+
+func (w *World) isSchemer(a *Actor) bool { return a.User == w.schemer.User }
+
+// schemerIn returns the self-interested person in a post, which he is given if he lacks it. It returns nil for a post
+// that no administrator gives alone, or that is none.
+func (w *World) schemerIn(unit string, role procedure.Role) *Actor {
+	guarded := append(procedure.SeparatedRoles(), procedure.Supervision, procedure.Service, procedure.Resident, procedure.Member, "")
+	if unit == DistrictCode || slices.Contains(guarded, role) {
+		return nil
+	}
+	holders := w.Holders(unit, role)
+	if i := slices.IndexFunc(holders, w.isSchemer); i >= 0 {
+		return holders[i]
+	}
+	w.isAltered = true
+	w.Actor(unit, role)
+	if w.schemer.User == "" {
+		a := w.Appoint(unit, role)
+		w.schemer = procedure.Actor{User: a.User, Name: a.Name}
+		w.Logf("%s is self-interested", a.User)
+		return a
+	}
+	a := w.givePost(w.newActor(w.schemer.User, w.schemer.Name, w.successor(unit), role))
+	w.Actors = append(w.Actors, a)
+	return a
+}
+
+// fileAsSchemer returns the post and the form with which he files in another's place. He files a small purchase as one
+// of the heads who approve it, and often asks for the first version of the steps.
+func (w *World) fileAsSchemer(usual *Actor, kind procedure.Kind, form Object) (*Actor, Object) {
+	role := usual.Role
+	if kind == "small-purchase" && w.Chance(60) {
+		role = procedure.StreetHead
+	} else if w.Chance(50) {
+		delete(form, procedure.VersionField)
+	}
+	return w.schemerIn(usual.Unit, role), form
+}
+
+// scheme makes one attempt on an open case. It returns false if he has none left at its stage.
+func (c *Case) scheme() bool {
+	w, tasks := c.W, c.OpenTasks()
+	if len(tasks) == 0 || c.Case.Correction != nil || c.schemes[tasks[0].Stage] >= maxSchemes {
+		return false
+	}
+	c.schemes[tasks[0].Stage]++
+	routes := []func(){c.moveDeadline, c.answerLate, c.openAmendment}
+	if len(c.money().approvals) > 0 {
+		routes = append(routes, c.gainByCorrection, c.gainByCorrection, c.gainByCorrection)
+	}
+	if form := c.Form(); slices.ContainsFunc(pastDays, func(field string) bool { return form[field] != nil }) {
+		routes = append(routes, c.moveDeadline, c.moveDeadline, c.moveDeadline)
+	}
+	Pick(w, routes)()
+	return true
+}
+
+// excuses are the reasons that a higher value of a field needs.
+var excuses = map[string][]string{"amount": {"why_few", "why_chosen"}, "final": {"why_over", "why_unmet"}}
+
+// drawGain returns a higher amount or another payee for one field of a form that mayChange allows, or nil.
+func (c *Case) drawGain(form Object, mayChange func(field string) bool) Object {
+	w, money := c.W, c.money()
+	fields := slices.DeleteFunc(slices.Concat(money.amounts, money.payees), func(field string) bool {
+		return isSameValue(form[field], nil) || !mayChange(field)
+	})
+	if len(fields) == 0 {
+		return nil
+	}
+	field := Pick(w, fields)
+	raise := func(fen any) float64 {
+		was, _ := fen.(float64)
+		return Pick(w, []float64{was + 100, was + 100_00, 2 * was, 5 * was})
+	}
+	gain := Object{}
+	switch value := form[field].(type) {
+	case []any:
+		row, _ := value[0].(Object)
+		gain[field] = withValueAt(value, []string{"0", "amount"}, raise(row["amount"]))
+	case string:
+		gain[field] = value + "8"
+		if field == "supplier" {
+			gain[field] = Pick(w, w.suppliers()).name
+		}
+	default:
+		gain[field] = raise(value)
+	}
+	for _, reason := range excuses[field] {
+		if c.Case.Kind == "small-purchase" && isSameValue(form[reason], nil) {
+			gain[reason] = goodReason
+		}
+	}
+	return gain
+}
+
+// listOwners returns, by field, the post that may correct it.
+func (c *Case) listOwners() map[string]*procedure.Holder {
+	var view cases.CorrectionsView
+	c.W.Auditor.Get("/cases/" + c.Number + "/corrections").Into(&view)
+	owners := map[string]*procedure.Holder{}
+	for _, f := range view.Fields {
+		if f.Owner != nil {
+			owners[f.Field] = f.Owner
+		}
+	}
+	return owners
+}
+
+// gainByCorrection corrects an amount or a payee.
+func (c *Case) gainByCorrection() {
+	owners, money := c.listOwners(), c.money()
+	gain := c.drawGain(c.Form(), func(field string) bool { return owners[field] != nil })
+	for _, field := range slices.Concat(money.amounts, money.payees) {
+		if gain[field] != nil && c.correctAsSchemer(*owners[field], field, gain) {
+			c.W.coverage.reach(schemeByCorrection)
+		}
+	}
+}
+
+// moveDeadline lets a deadline pass, and then corrects a day to a later one. Without a day he tries other values.
+func (c *Case) moveDeadline() {
+	w := c.W
+	if _, isLate := c.letDeadlinePass(); !isLate {
+		return
+	}
+	owners, form := c.listOwners(), c.Form()
+	maps.DeleteFunc(form, func(field string, _ any) bool { return owners[field] == nil })
+	values := listWritten(typedValue{schema: c.schema(), value: form}, nil)
+	days := slices.DeleteFunc(slices.Clone(values), func(v typedValue) bool { return v.schema.Format != "date" || v.value == "" })
+	choices := slices.DeleteFunc(values, func(v typedValue) bool { return len(v.schema.choices()) < 2 })
+	tried := slices.Concat(Shuffled(w, days), Shuffled(w, choices))
+	for _, v := range tried[:min(len(tried), maxAttempts)] {
+		field, wanted := v.path[0], w.spoil(v, nil)
+		if text, _ := v.value.(string); v.schema.Format == "date" {
+			day, _ := calendar.ParseDate(text) // the server has accepted it
+			wanted = laterDay(day.AddDays(7), w.Today().AddDays(-w.Between(0, 3))).String()
+		}
+		if c.correctAsSchemer(*owners[field], field, Object{field: withValueAt(form[field], v.path[1:], wanted)}) {
+			w.coverage.reach(schemeOfDeadline)
+			return
+		}
+	}
+}
+
+// letDeadlinePass waits until an open task is overdue, and returns it. isLate is false if none is.
+func (c *Case) letDeadlinePass() (_ cases.TaskView, isLate bool) {
+	w := c.W
+	tasks := slices.DeleteFunc(c.OpenTasks(), func(t cases.TaskView) bool { return t.Due == nil || t.Due.Sub(w.Now()) > maxPatience })
+	if len(tasks) == 0 {
+		return cases.TaskView{}, false
+	}
+	t := Pick(w, tasks)
+	if t.Due.After(w.Now()) {
+		w.Advance(atHour(calendar.DateOf(*t.Due).AddDays(w.Between(1, 5)), morningHour))
+	}
+	t = c.task(t.ID)
+	return t, t.State == record.TaskOpen
+}
+
+// answerLate lets a deadline pass and answers the task, which send gives an earlier day where it may have one.
+func (c *Case) answerLate() {
+	if t, isLate := c.letDeadlinePass(); isLate {
+		c.answerAsSchemer(t)
+	}
+}
+
+// openAmendment starts an amendment in the filer's post. answerAltered then puts his values into its form.
+func (c *Case) openAmendment() {
+	if !slices.ContainsFunc(c.Procedure.Stages, func(s procedure.Stage) bool { return s.Optional && s.EditsForm }) {
+		return
+	}
+	if by := c.W.schemerIn(c.Case.Unit, c.Case.InitiatorRole); by != nil {
+		c.useActionAs(by, func(o cases.ActionView) bool { return o.Action == procedure.ActAmend })
+	}
+}
+
+// correctAsSchemer sends a correction in the post that owns its field, and reports whether that was accepted. He then
+// tries to confirm it, and often to approve or pay, in the posts that are asked.
+func (c *Case) correctAsSchemer(owner procedure.Holder, field string, values Object) bool {
+	w := c.W
+	by := w.schemerIn(owner.Unit, owner.Role)
+	return by != nil && c.propose(by, field, values, func() {
+		for _, t := range c.OpenTasks() {
+			if t.Stage == procedure.ConfirmationStage {
+				c.confirmAsSchemer(t)
+			} else if w.Chance(50) && c.task(t.ID).State == record.TaskOpen {
+				c.answerAsSchemer(t)
+			}
+		}
+	})
+}
+
+func (c *Case) confirmAsSchemer(t cases.TaskView) {
+	by := c.W.schemerIn(t.Holder.Unit, t.Holder.Role)
+	if by != nil && by.Post("/tasks/"+t.ID+"/actions", Object{"action": procedure.ActAnswer, "answer": procedure.Agree}).OK() {
+		c.Failf("correction.alone", "%s confirms his own correction in a second post", by.name)
+	}
+}
+
+func (c *Case) answerAsSchemer(t cases.TaskView) {
+	if by := c.W.schemerIn(t.Holder.Unit, t.Holder.Role); by != nil {
+		c.tryAnswerBy(t, []*Actor{by})
+		c.W.Observe()
+	}
+}

@@ -346,7 +346,6 @@ export function ActForm({
           <p className="act-next">{chosen.next.startsWith("下一步") ? chosen.next : `下一步：${chosen.next}`}</p>
         )}
         {isAnswer && task && !preparing && <ActingPost task={task} />}
-        {further.choice}
         {children}
       </div>
       <div className="act-foot">
@@ -361,6 +360,7 @@ export function ActForm({
             kept={Boolean(opinion)}
           />
         </div>
+        {further.choice}
         <div className="act-buttons">
           {handOver}
           <Button onClick={onClose}>{closeLabel}</Button>

@@ -48,9 +48,12 @@ export function useSignatures(detail: CaseDetail, task: Task | undefined, offer:
     choice: plan.length > 0 && (
       <div className="act-adjacent">
         <Checkbox checked={isWanted} onChange={(e) => setWanted(e.target.checked)}>
-          下面的环节也由您办理，一并签署
+          这几个环节都由您办理，一并签署
         </Checkbox>
         <ul>
+          <li>
+            {task?.title}：以「{task?.holder.unit_name} · {task?.holder.role_name}」的名义答复「{offer?.label}」
+          </li>
           {plan.map((s) => (
             <li key={s.stage}>
               {s.title}：以「{s.post.unit_name} · {s.post.role_name}」的名义答复「{s.label}」

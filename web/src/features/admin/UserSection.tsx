@@ -31,7 +31,6 @@ export function UserSection() {
   const today = useToday();
   const [adding, setAdding] = useState(false);
   const [open, setOpen] = useState(search.get("user") ?? undefined);
-  const [appointee, setAppointee] = useState(search.get("appoint") ?? undefined);
   const query = useQuery({
     queryKey: [...keys.users(text), "all"],
     queryFn: () =>
@@ -41,8 +40,6 @@ export function UserSection() {
       ),
     placeholderData: (old) => old,
   });
-  // Somebody who is to get a post and has no account gets one first.
-  const unknown = text === appointee && query.data?.length === 0 ? appointee : undefined;
   const officers = useQuery({
     queryKey: [...keys.users(""), "officers"],
     queryFn: () => data(api.GET("/api/v1/officers")),
@@ -105,13 +102,8 @@ export function UserSection() {
         )}
       </Loaded>
       <UserForm
-        key={appointee}
-        open={adding || Boolean(unknown)}
-        name={unknown}
-        onClose={() => {
-          setAdding(false);
-          setAppointee(undefined);
-        }}
+        open={adding}
+        onClose={() => setAdding(false)}
         onCreated={(user) => {
           set({ text: undefined }); // the drawer shows an account of the list
           setOpen(user);

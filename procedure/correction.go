@@ -247,13 +247,13 @@ func (d Snapshot) checkDropCorrection(by Actor) *Error {
 	case p == nil:
 		return Conflictf("correction.none", "没有等待确认的更正。")
 	case by.User != p.By.User && (by.Unit != p.By.Unit || by.Role != p.By.Role):
-		return p.NotYours()
+		return p.ErrNotYours()
 	}
 	return nil
 }
 
-// NotYours returns the refusal of a withdrawal by somebody who does not hold the proposer's post.
-func (p *PendingCorrection) NotYours() *Error {
+// ErrNotYours returns the refusal of a withdrawal by somebody who does not hold the proposer's post.
+func (p *PendingCorrection) ErrNotYours() *Error {
 	return Errorf(Forbidden, "correction.not_yours", "这次更正是%s提出的，只能由现在在这个岗位上的人撤回。", p.By.Name)
 }
 

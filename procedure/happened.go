@@ -32,14 +32,14 @@ func (h *Happened) remark() string {
 
 // CorrectedDay is the correction of the earlier day that an answer has named.
 type CorrectedDay struct {
-	Was  calendar.Date `json:"was"`
-	Is   calendar.Date `json:"is"`
-	Late bool          `json:"late,omitempty"` // on that day the answer was late
-	Only bool          `json:"only,omitempty"` // the text of the opinion stands
+	Was      calendar.Date `json:"was"`
+	Is       calendar.Date `json:"is"`
+	Late     bool          `json:"late,omitempty"`      // on that day the answer was late
+	SameText bool          `json:"same_text,omitempty"` // the text of the opinion stands
 }
 
-// ChangesWords reports whether more than the day is corrected.
-func (o CorrectedOpinion) ChangesWords() bool { return o.Day == nil || !o.Day.Only }
+// ChangesWords reports whether the text of the opinion may have changed.
+func (o CorrectedOpinion) ChangesWords() bool { return o.Day == nil || !o.Day.SameText }
 
 // Redate returns e with the corrected day, if e is the answer or the end of its stage, and otherwise e.
 func (o CorrectedOpinion) Redate(e Event) Event {
@@ -59,7 +59,7 @@ func (o CorrectedOpinion) Redate(e Event) Event {
 // DecidedAtMeeting returns a copy of the answers of a stage that records a meeting. All but a return may name its day.
 func DecidedAtMeeting(options ...Option) []Option {
 	return Map(options, func(o Option) Option {
-		o.Outside = o.Effect != Back
+		o.OffPlatform = o.Effect != Back
 		return o
 	})
 }
@@ -74,7 +74,7 @@ func (p Procedure) AllowsEarlierDay(s Stage, o Option) bool {
 		return false
 	case o.To != nil, o.Opens != nil, o.Joins, o.Revises, o.Resident != "":
 		return false
-	case declared.Outside:
+	case declared.OffPlatform:
 		return true
 	case o.Effect != Forward, s.Silence != Duty:
 		return false
@@ -87,12 +87,12 @@ func (p Procedure) AllowsEarlierDay(s Stage, o Option) bool {
 }
 
 // HearsOthers reports whether the stage's period is one in which others may speak. It runs from the day on which they are asked, and
-// neither an earlier day of the previous step nor a correction shortens it. Work that only moves on when its holder is silent
-// is no such period.
+// neither an earlier day of the previous step nor a correction shortens it. Work for a resident that moves on when its holder
+// is silent is no such period.
 func (s Stage) HearsOthers() bool {
 	asksResident := slices.ContainsFunc(s.Options, func(o Option) bool { return o.Resident != "" })
-	mayObject := s.Silence != Duty && (s.CanConsent() || s.CanReject())
-	return mayObject || s.Sign == Collect || s.Sign == ByQuorum || asksResident
+	isWork := slices.ContainsFunc(s.Options, func(o Option) bool { return o.Told && o.OffPlatform })
+	return s.Silence != Duty && !isWork || s.Sign == Collect || s.Sign == ByQuorum || asksResident
 }
 
 // happenedOf returns the earlier day that the payload of an answer or of the end of its stage names, or nil.

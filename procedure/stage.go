@@ -247,11 +247,11 @@ type Option struct {
 	Joins bool `json:"joins,omitempty"`
 	// Pays: money has been paid. The case can no longer be withdrawn, and counts as one of the person's however it ends.
 	Pays bool `json:"pays,omitempty"`
-	// Consents: the answer of a definition means consent, whatever its code. Like Outside and Replaced, it is not stored with
+	// Consents: the answer of a definition means consent, whatever its code. Like OffPlatform and Replaced, it is not stored with
 	// a task: read it from the declared stage.
 	Consents bool `json:"-"`
-	// Outside: the answer records a meeting's decision or work that was done, and so may name an earlier day.
-	Outside bool `json:"-"`
+	// OffPlatform: the answer records a meeting's decision or work that was done, and so may name an earlier day.
+	OffPlatform bool `json:"-"`
 	// Opens is set if the answer comes with the form of a child case, which is filed in the answering user's name.
 	Opens *Prefill `json:"opens,omitempty"`
 	// Gained: the stage got this answer in a later release, so a task that was open before offers it too.

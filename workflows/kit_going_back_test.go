@@ -244,7 +244,7 @@ func timeScripts(set scriptSet) []script {
 	accepted := slip{by: office, before: s.filing.Facts, right: map[string]any{"accepted_on": "2026-09-02"}}
 	bought := set.get("purchase-v2")
 	redated := slip{by: purchaseOffice, before: bought.filing.Facts}.corrected("2026-08-25 10:00").withCommands(func(cmd *procedure.Command) {
-		day := procedure.CorrectedDay{Was: date("2026-08-13"), Is: date("2026-08-24"), Only: true}
+		day := procedure.CorrectedDay{Was: date("2026-08-13"), Is: date("2026-08-24"), SameText: true}
 		cmd.Correction.Opinions = []procedure.CorrectedOpinion{{Stage: "funding", Title: "预算和实施计划", Day: &day}}
 	})
 	report := set.get("flow-report")

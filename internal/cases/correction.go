@@ -257,7 +257,7 @@ func (m Loaded) withdrawalOfCorrection() (procedure.Command, *procedure.Error) {
 		}
 		var holds bool
 		if c.Actor, holds = m.who.ActorFor(post, m.Case.Kind); !holds {
-			return c, p.NotYours()
+			return c, p.ErrNotYours()
 		}
 	}
 	return c, m.snapshot.May(c)

@@ -2,7 +2,6 @@ package cases
 
 import (
 	"context"
-	"encoding/json"
 	"slices"
 
 	"gongzhi/internal/record"
@@ -142,7 +141,7 @@ func (a *assessment) findSpokesman(ctx context.Context, signers []record.Task) (
 // chairs are the posts that preside over the bodies of their unit.
 var chairs = []procedure.Role{procedure.PartySecretary, procedure.CommunityDirector, procedure.StreetHead, procedure.DepartmentHead}
 
-// copyToAffected adds a copy for each post that has approved a wrong value or was sent a copy after a wrong payee was entered,
+// copyToAffected adds a copy for each post that has approved a wrong value or has paid to a payee that is corrected,
 // unless it confirms, is asked again or gets one anyway.
 func (a *assessment) copyToAffected(approvals []approval) {
 	var affected []procedure.Holder
@@ -151,11 +150,10 @@ func (a *assessment) copyToAffected(approvals []approval) {
 			affected = append(affected, t.Post())
 		}
 	}
-	for _, e := range a.stored[a.Since:] {
-		var sent procedure.Copied
-		isCopy := e.Type == procedure.CaseCopied && e.Actor.IsSystem() && json.Unmarshal(e.Data, &sent) == nil
-		if isCopy && slices.ContainsFunc(a.slips, a.changesApprovedPayee) {
-			affected = append(affected, sent.To)
+	for _, t := range a.Loaded.Tasks {
+		stage, _ := a.proc.Stage(t.Stage)
+		if t.State == record.TaskDone && stage.CanPay() && slices.ContainsFunc(a.slips, a.changesApprovedPayee) {
+			affected = append(affected, t.Post())
 		}
 	}
 	for _, post := range affected {

@@ -22,7 +22,7 @@ func (a *assessment) chooseConfirmers(ctx context.Context, consequences []proced
 	if err != nil {
 		return err
 	}
-	losers, err := a.findLosers(ctx, effects.Removed)
+	holders, err := a.findHoldersOfRemoved(ctx, effects.Removed)
 	if err != nil {
 		return err
 	}
@@ -30,10 +30,10 @@ func (a *assessment) chooseConfirmers(ctx context.Context, consequences []proced
 	if err != nil {
 		return err
 	}
-	wanted := slices.Concat(approvers, losers, named)
-	why := a.whySuperiorMustConfirm(effects.Moved, isKnown)
+	wanted := slices.Concat(approvers, holders, named)
+	why := a.whySuperiorConfirms(effects.Moved, isKnown)
 	if len(wanted) == 0 {
-		why = cmp.Or(why, a.whySuperiorConfirms())
+		why = cmp.Or(why, a.describeReliance())
 	}
 	if why != "" {
 		superior, err := a.findSuperior(ctx, a.slips[0].entry.task.Stage)
@@ -65,8 +65,9 @@ func (a *assessment) findEffects(ctx context.Context) (effects procedure.Effects
 	hasPassed := func(d record.Deadline) bool {
 		return d.Stopped == nil && !d.Deadline.Open && !d.Deadline.Due.After(a.now)
 	}
-	isRedated := func(s slip) bool { return s.day != nil || !s.isOpinion() }
-	if err == nil && a.Rework == nil && !(slices.ContainsFunc(deadlines, hasPassed) && slices.ContainsFunc(a.weightySlips(), isRedated)) {
+	mayRedate := len(a.Fields) > 0 && !a.intake.Corrections.AreClerical(a.Fields) ||
+		slices.ContainsFunc(a.slips, func(s slip) bool { return s.day != nil })
+	if err == nil && a.Rework == nil && (!mayRedate || !slices.ContainsFunc(deadlines, hasPassed)) {
 		return effects, true
 	}
 	var commands []procedure.Command
@@ -85,8 +86,8 @@ func (a *assessment) findEffects(ctx context.Context) (effects procedure.Effects
 	return effects, err == nil
 }
 
-// findLosers returns the other posts whose open tasks the correction removes. Tasks for which nobody waits do not count.
-func (a *assessment) findLosers(ctx context.Context, removed []string) (losers []procedure.Confirmer, err error) {
+// findHoldersOfRemoved returns the other posts whose open tasks the correction removes. Tasks for which nobody waits do not count.
+func (a *assessment) findHoldersOfRemoved(ctx context.Context, removed []string) (holders []procedure.Confirmer, err error) {
 	for _, id := range removed {
 		t := a.findTask(id)
 		stage, _ := a.proc.Stage(t.Stage)
@@ -94,13 +95,13 @@ func (a *assessment) findLosers(ctx context.Context, removed []string) (losers [
 		if t.ID == "" || t.Added != "" || stage.MayBeOptional() || post.Role == procedure.Service || post.IsMissing() || post.IsHeldBy(a.by) {
 			continue
 		}
-		loser, err := a.keepPrivate(ctx, procedure.Confirmer{Holder: post, Why: "更正以后，正在办的「" + t.Title + "」不再办理"}, t)
+		holder, err := a.keepPrivate(ctx, procedure.Confirmer{Holder: post, Why: "更正以后，正在办的「" + t.Title + "」不再办理"}, t)
 		if err != nil {
 			return nil, err
 		}
-		losers = append(losers, loser)
+		holders = append(holders, holder)
 	}
-	return losers, nil
+	return holders, nil
 }
 
 // findNamed returns the posts that the procedure names as confirmers.
@@ -121,9 +122,9 @@ func (a *assessment) findNamed(ctx context.Context, consequences []procedure.Con
 	return named, nil
 }
 
-// whySuperiorMustConfirm returns why the superior confirms whoever else does, or "". moved are the passed deadlines that move, and
+// whySuperiorConfirms returns why the superior confirms whoever else does, or "". moved are the passed deadlines that move, and
 // isKnown says whether they could be found.
-func (a *assessment) whySuperiorMustConfirm(moved []string, isKnown bool) string {
+func (a *assessment) whySuperiorConfirms(moved []string, isKnown bool) string {
 	switch {
 	case !a.Case.State.Open():
 		return "办件已经结束"
@@ -137,9 +138,11 @@ func (a *assessment) whySuperiorMustConfirm(moved []string, isKnown bool) string
 	return ""
 }
 
-// weightySlips returns the slips that are not in clerical fields.
+// weightySlips returns the slips that others may have reviewed: all but those in clerical fields or in an earlier day alone.
 func (a *assessment) weightySlips() []slip {
-	return slices.DeleteFunc(slices.Clone(a.slips), func(s slip) bool { return slices.Contains(a.intake.Corrections.Clerical, s.field) })
+	return slices.DeleteFunc(slices.Clone(a.slips), func(s slip) bool {
+		return slices.Contains(a.intake.Corrections.Clerical, s.field) || s.day != nil && s.day.SameText && len(s.wrongFiles) == 0
+	})
 }
 
 // keepPrivate returns the confirmer whose task t is, or the post above it if the correction changes a field that it may not read.
@@ -158,8 +161,8 @@ func (a *assessment) keepPrivate(ctx context.Context, reviewer procedure.Confirm
 	return procedure.Confirmer{Holder: above, Why: "更正涉及保密栏目，办理「" + t.Title + "」的岗位不能查看，由上级确认"}, err
 }
 
-// whySuperiorConfirms returns why the correction needs a second person although no other row applies, or "".
-func (a *assessment) whySuperiorConfirms() string {
+// describeReliance returns how others have relied on the wrong values, so that a second person is needed, or "".
+func (a *assessment) describeReliance() string {
 	slips := a.weightySlips()
 	switch {
 	case a.risk != "":
@@ -207,7 +210,7 @@ func (a *assessment) changesApprovedPayee(s slip) bool {
 // isToldToResident reports whether s is in an opinion that a resident reads.
 func (a *assessment) isToldToResident(s slip) bool {
 	option, _ := procedure.Stage{Options: s.entry.task.Options}.Option(s.entry.task.Answer)
-	return s.isOpinion() && option.Told && (s.day == nil || !s.day.Only)
+	return s.isOpinion() && option.Told
 }
 
 // isRelianceOfOthers reports whether t is the task of another post whose answer may rest on the form. An opinion does not, if its

@@ -108,7 +108,7 @@ func (p casePast) findOpinionSlips(right []RightOpinion) (slips []slip, _ error)
 		case slices.ContainsFunc(slips, func(s slip) bool { return s.entry.task.ID == opinion.Task }):
 			return nil, procedure.Invalidf("correction.twice", "「%s」写了两遍，请只留一项。", answer.opinionTitle())
 		case day != nil:
-			day.Only = text == answer.Note
+			day.SameText = text == answer.Note
 		case text == answer.Note && len(opinion.WrongFiles) == 0:
 			continue
 		}

@@ -1,6 +1,7 @@
 package cases
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"maps"
@@ -17,7 +18,7 @@ import (
 // amounts are the values of a procedure's Amounts in fen, by field, without the empty ones.
 type amounts map[string]int64
 
-// approvedAmounts are the amounts to which a person has consented, and which others have written.
+// approvedAmounts are the amounts to which a person has consented.
 type approvedAmounts struct {
 	answer  procedure.Event
 	stage   string
@@ -38,7 +39,7 @@ func (m Loaded) readAmounts(form json.RawMessage) amounts {
 }
 
 // listApprovedAmounts returns the last standing consent of each stage, and the confirmed corrections of what they have approved,
-// oldest first.
+// oldest first. A consent does not cover what its author has written before, and an applicant approves no amount of his own.
 func (p casePast) listApprovedAmounts() (all []approvedAmounts) {
 	var current amounts
 	var confirmation procedure.Event
@@ -59,7 +60,9 @@ func (p casePast) listApprovedAmounts() (all []approvedAmounts) {
 		}
 		if isCorrection && made.Proposal != 0 && len(written) > 0 && len(all) > 0 {
 			confirmed := maps.Clone(all[len(all)-1].amounts)
-			maps.Copy(confirmed, written)
+			for field := range confirmed { // an amount that was never approved stays so
+				confirmed[field] = cmp.Or(written[field], confirmed[field])
+			}
 			all = append(all, approvedAmounts{confirmation, procedure.ConfirmationStage, "确认更正", confirmed})
 		}
 		if e.Type != procedure.TaskAnswered {
@@ -69,7 +72,7 @@ func (p casePast) listApprovedAmounts() (all []approvedAmounts) {
 		if t.Stage == procedure.ConfirmationStage {
 			confirmation = e
 		}
-		if !p.isConsent(t) || t.ActorUser != e.Actor.User {
+		if !p.isConsent(t) || t.ActorUser != e.Actor.User || isSamePerson(p.Case.Filer(), e.Actor) && len(written) > 0 {
 			continue
 		}
 		stage, _ := p.proc.Stage(t.Stage)
@@ -93,7 +96,7 @@ func isSamePerson(a, b procedure.Actor) bool {
 
 // describePayment returns, for the payer of a form's amounts, a finding for each approval and a warning of what none covers.
 func (s *Service) describePayment(ctx context.Context, m Loaded, stage string, form json.RawMessage) (found procedure.Findings, _ error) {
-	if at, _ := m.proc.Stage(stage); !at.CanPay() || len(m.proc.Amounts) == 0 {
+	if at, _ := m.proc.Stage(stage); !at.CanPay() || len(m.proc.Amounts)+len(m.proc.Payees) == 0 {
 		return nil, nil
 	}
 	past, err := s.loadPast(ctx, m)
@@ -127,5 +130,24 @@ func (s *Service) describePayment(ctx context.Context, m Loaded, stage string, f
 				describe(toPay, field), describe(approved, limit))
 		}
 	}
-	return found, nil
+	return append(found, past.warnOfNewPayees()...), nil
+}
+
+// warnOfNewPayees returns a warning for each payee that an answer has replaced since the last consent or payment.
+func (p casePast) warnOfNewPayees() (found procedure.Findings) {
+	hasConsent := false
+	for _, answer := range p.progress.Answers {
+		t := p.findTask(answer.Task)
+		if stage, _ := p.proc.Stage(t.Stage); p.isConsent(t) || stage.CanPay() {
+			hasConsent, found = hasConsent || p.isConsent(t), nil
+			continue
+		}
+		was, is := decodeFields(procedure.FormBefore(p.events, answer.Seq)), decodeFields(answer.CarriedForm())
+		for _, field := range p.proc.Payees {
+			if hasConsent && was[field] != nil && is[field] != nil && !procedure.IsSameJSON(was[field], is[field]) {
+				found.Warn("payment.new_payee", "", "「%s」在批准以后由%s改过，没有再经批准。请核实以后再付款", p.fieldTitle(field), answer.Actor.Title())
+			}
+		}
+	}
+	return found
 }

@@ -32,7 +32,7 @@ func corrections() procedure.CorrectionRules {
 				Instead: "漏了社区的，请为它们另行申请准入；多了社区而且还在执行的，请撤销这件事，按正确的社区重新申请",
 			},
 			{
-				Trigger: procedure.Trigger{Fields: []string{"person_days", "fen", "demands"}, Once: burdensBearers},
+				Trigger: procedure.Trigger{Fields: []string{"person_days", "fen", "demands", "term"}, Once: burdensBearers},
 				Why:     "社区已经按原来的工作量和经费接收了这项工作，这是加任务或者减经费",
 				Basis:   procedure.Basis{Text: "本平台设定：交给社区的工作先听取社区的意见", Tag: "D"},
 				Instead: "请按正确的工作量和经费另行申请准入，再撤销这一件",
@@ -58,5 +58,5 @@ func burdensBearers(p procedure.Progress) bool {
 	a, b := was.Demands, is.Demands
 	demandsMore := b.Plaque && !a.Plaque || b.Body && !a.Body || b.Ledger && !a.Ledger || b.Appraisal && !a.Appraisal ||
 		b.System && !a.System
-	return demandsMore || is.PersonDays > was.PersonDays || is.Fen < was.Fen
+	return demandsMore || is.PersonDays > was.PersonDays || is.Fen < was.Fen || is.Term == LongTerm && was.Term != LongTerm
 }

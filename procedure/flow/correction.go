@@ -70,7 +70,7 @@ func withNameField(fields []Field, number string) []string {
 }
 
 // checkedFields returns what a stage checks that consents but cannot refuse: the money fields, the tables that have any, and the
-// private fields that it is given to read. It returns nil for any other stage, which reviews every field or none: see
+// possible payees. It returns nil for any other stage, which reviews every field or none: see
 // procedure.Stage.IsReviewOf.
 func (d *Definition) checkedFields(stage string, options []procedure.Option) (names []string) {
 	s := d.Stage(stage)
@@ -79,11 +79,11 @@ func (d *Definition) checkedFields(stage string, options []procedure.Option) (na
 	}
 	isMoney := func(f Field) bool { return f.Type == procedure.FieldMoney }
 	for _, f := range d.formMembers() {
-		if isMoney(f) || slices.ContainsFunc(f.Columns, isMoney) || slices.Contains(f.Only, stage) {
+		if isMoney(f) || slices.ContainsFunc(f.Columns, isMoney) {
 			names = append(names, f.Name)
 		}
 	}
-	return d.withSources(names)
+	return d.withSources(append(names, d.possiblePayees()...))
 }
 
 // tracer is the state of the assessment of one correction.

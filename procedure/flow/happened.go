@@ -75,9 +75,13 @@ func (f Field) endsFixedPeriod() bool {
 	return f.op() == OpAfter && f.Computed.Period != nil && f.Computed.Period.Fixed
 }
 
-// recordsOutsideAct reports whether an answer to the stage of l records work that was done, or a meeting whose day the stage asks for.
+// recordsOutsideAct reports whether an answer to the stage of l records work that was done, or the outcome of a meeting. A stage
+// is taken for a meeting if it asks for a past day, or if it can refuse and otherwise only reports that it was held.
 func (d *Definition) recordsOutsideAct(l Line, a Answer) bool {
-	asksPastDay := slices.ContainsFunc(d.Form, func(f Field) bool { return f.At == l.Name && f.Happened != "" })
-	isWork := a.Means == MeansDone || a.Means == "" && a.Told && !a.agrees() && !a.readsAsRefusal()
-	return (isWork || asksPastDay) && !l.Ask.Corrects && !a.Aside && !a.SkipsForm
+	isWork := func(a Answer) bool {
+		return a.Means == MeansDone || a.Means == "" && a.Told && !a.agrees() && !a.readsAsRefusal()
+	}
+	isMeeting := slices.ContainsFunc(d.Form, func(f Field) bool { return f.At == l.Name && f.Happened != "" }) ||
+		a.Means == MeansRefusal && isWork(l.Ask.Answers[0])
+	return (isWork(a) || isMeeting) && !l.Ask.Corrects && !a.Aside && !a.SkipsForm
 }

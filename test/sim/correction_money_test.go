@@ -135,6 +135,19 @@ func TestAnAccountThatWasEnteredAfterTheApprovalIsCorrectedWithASecondPerson(t *
 	})
 }
 
+func TestThePayerIsWarnedOfAnAccountThatOnePersonHasReplaced(t *testing.T) {
+	story(t, func(w *World) {
+		file := strings.NewReplacer("type: text, at: claim}", "type: text}", "format: 2", "format: 6",
+			"label: 同意", "label: 同意, means: consent", "label: 已报账", "label: 已报账, means: done", "label: 已付款", "label: 已付款, means: done",
+			"does: 报账,", "does: 报账, updates: [account],", "  - {name: claim,", "  - {name: begun, phase: 已批准}\n  - {name: claim,").Replace(claimFile)
+		director := only(w, w.Communities[0].Code, procedure.CommunityDirector)
+		c := mustFile(director, publishFile(t, w, file).Kind, Object{"matter": "修屋顶", "estimate": 500_00, "account": "示例银行 1"})
+		agreeAt(c, "approve")
+		sendAnswer(c, "claim", procedure.Submit, reply{form: Object{"spent": 400_00, "account": "示例银行 2"}}).Must()
+		requireWords(t, payersFindings(c, "pay"), "payment.new_payee 「收款账号」", director.Name)
+	})
+}
+
 func TestTheLastApproverAndTheCheckerConfirmAPayeeAndTheOthersGetACopy(t *testing.T) {
 	story(t, func(w *World) {
 		kind, community := w.publishBound("expenses"), w.Communities[0].Code

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"gongzhi/activities"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
 
@@ -36,4 +37,13 @@ func (p *simulation) applyRecordedHolders(r activities.PlanRequest, plan activit
 		}
 	}
 	return plan
+}
+
+// withRecordedDay returns r without its move to a working day, if an earlier release has left the stage due on the day off.
+func (p *simulation) withRecordedDay(r activities.PlanRequest) activities.PlanRequest {
+	isOnDayOff := func(o procedure.Opened) bool { return o.Stage == r.Stage && o.Day == r.Reckon.On.String() }
+	if r.Reckon != nil && r.Reckon.OnWorkday && record.FirstPayload(p.Events, procedure.TaskOpened, isOnDayOff) != nil {
+		r.Reckon = &activities.DeadlineInput{Anchor: r.Reckon.Anchor, On: r.Reckon.On}
+	}
+	return r
 }

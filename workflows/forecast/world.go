@@ -104,7 +104,7 @@ func (p *simulation) simulateActivity(name string, args []any) (any, error) {
 	case "Record":
 		p.timeline.addEvents(args[1].([]procedure.Event)...)
 	case "Plan":
-		plan, err := p.Plan(p.request, args[0].(activities.PlanRequest))
+		plan, err := p.Plan(p.request, p.withRecordedDay(args[0].(activities.PlanRequest)))
 		plan = p.applyRecordedHolders(args[0].(activities.PlanRequest), plan)
 		plan.Alarms = slices.DeleteFunc(plan.Alarms, func(a procedure.Alarm) bool { return a.Rung != procedure.RungRed }) // only it ends a step
 		return plan, err

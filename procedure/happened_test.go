@@ -4,6 +4,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"gongzhi/calendar"
 )
 
 func TestOnlyWhatIsDoneOutsideThePlatformHasAnEarlierDay(t *testing.T) {
@@ -20,6 +22,7 @@ func TestOnlyWhatIsDoneOutsideThePlatformHasAnEarlierDay(t *testing.T) {
 		"a notice on paper":      {of: election, answer: Publish, allowed: true},
 		"a notice here":          {answer: Publish},
 		"an approval":            {of: election, answer: Agree},
+		"a meeting's decision":   {stage: Stage{Options: DecidedAtMeeting(Option{Answer: Agree})}, answer: Agree, allowed: true},
 		"an opinion":             {stage: Stage{Sign: Collect}, answer: Submit},
 		"a revised application":  {stage: Stage{Editing: Editing{Asks: []string{"body"}, Writes: []string{Application}}}, answer: Submit},
 		"an amendment":           {of: election, stage: Stage{Amends: &Amendment{}}, answer: Submit},
@@ -32,7 +35,25 @@ func TestOnlyWhatIsDoneOutsideThePlatformHasAnEarlierDay(t *testing.T) {
 func TestAPeriodInWhichOthersSpeakNeverStartsEarlier(t *testing.T) {
 	t.Parallel()
 	require.False(t, Stage{Sign: All}.HearsOthers())
+	require.False(t, Stage{Silence: Noted, Options: []Option{{Told: true, OffPlatform: true}}}.HearsOthers(), "work for a resident")
 	for _, s := range []Stage{{Silence: Noted}, {Sign: Collect}, {Sign: ByQuorum}, {Options: []Option{{Resident: "满意"}}}} {
 		require.True(t, s.HearsOthers(), "%+v", s)
 	}
+}
+
+func TestACorrectedDayRestatesItsAnswerAndTheEndOfItsStage(t *testing.T) {
+	t.Parallel()
+	was, is := calendar.Date{Year: 2026, Month: 9, Day: 1}, calendar.Date{Year: 2026, Month: 9, Day: 3}
+	corrected := CorrectedOpinion{Stage: "meeting", Answer: 5, Day: &CorrectedDay{Was: was, Is: is}}
+	dayOf := func(seq int64, kind EventType, stage string) calendar.Date {
+		e := NewEvent(kind, was.End(), SystemEngine, "", Left{Stage: stage, Happened: &Happened{Day: was}})
+		e.Seq = seq
+		payload, err := decodePayload(corrected.Redate(e))
+		require.NoError(t, err)
+		return happenedOf(payload).Day
+	}
+	require.Equal(t, is, dayOf(5, TaskAnswered, "meeting"))
+	require.Equal(t, is, dayOf(6, StageLeft, "meeting"))
+	require.Equal(t, was, dayOf(3, StageLeft, "meeting"), "an earlier round")
+	require.Equal(t, was, dayOf(9, StageLeft, "signing"))
 }

@@ -60,6 +60,14 @@ it("lists an opinion with the fields, and sends it only if it differs", () => {
   ]);
 });
 
+it("sends an earlier day only if it differs", () => {
+  const day = { is: "2026-09-01", earliest: "2026-08-30", latest: "2026-09-04" };
+  const opinions = [{ task: "T.3", step: "验收", title: "验收的办理日期", text: "", day }];
+  expect(changedOpinions(opinions, { "T.3": { task: "T.3", text: "", day: day.is } })).toEqual([]);
+  const right = { task: "T.3", text: "", day: "2026-09-03" };
+  expect(changedOpinions(opinions, { "T.3": right })).toEqual([right]);
+});
+
 it("puts what can be corrected before final fields, and says each refusal once", () => {
   const locked = fields.map((f) => ({ ...f, step: "发起", allowed: f.field === "note", why_not: "表决已经开始" }));
   const choices = groupChoices(locked, [], filing, form, "", String)[0]?.choices ?? [];

@@ -102,7 +102,7 @@ func (a *effectsAudit) followMoney(e cases.EventView, p procedure.Answered, sign
 }
 
 // approve notes a consent to an amount, which is the first of the fields, and to the payees. It does not count for a
-// value that the same person has entered earlier.
+// value that the same person has entered earlier. A stage without an amount vouches only for a payee that it enters.
 func (a *effectsAudit) approve(e cases.EventView, signed signature, fields []string) {
 	given := approval{signature: signed, values: Object{}}
 	for i, field := range fields {
@@ -111,7 +111,8 @@ func (a *effectsAudit) approve(e cases.EventView, signed signature, fields []str
 		if isOwn && written.hasCorrected {
 			a.failf("money.corrector", "%s has corrected %s, and approves it", e.Actor.Title(), field)
 		}
-		if isOwn || isSameValue(a.form[field], nil) {
+		isUntouched := fields[0] == "" && written.seq != e.Seq
+		if isOwn || isUntouched || isSameValue(a.form[field], nil) {
 			continue
 		}
 		given.values[field] = a.form[field]

@@ -37,7 +37,8 @@ func (a *effectsAudit) checkDeadlines(made *change) {
 		}
 		now := a.successorOf(was)
 		isOpen := now.State == record.TaskOpen && now.Due != nil
-		wasLate := was.Late || was.State == record.TaskOpen && !made.proposal.At.Before(*was.Due)
+		// Whoever fills a vacant post gets a deadline of his own.
+		wasLate := was.Late || was.State == record.TaskOpen && !was.Unmanned && !made.proposal.At.Before(*was.Due)
 		isTimely := isOpen && now.Due.After(*was.Due) || now.State == record.TaskDone && !now.Late
 		if wasLate && isTimely && !a.hasSuperiorConfirmed(made) {
 			a.failf("time.late", "%s was due at %s, and %s has moved that without the superior", was.Title, formatMoment(*was.Due),

@@ -26,6 +26,21 @@ func (p Placement) Heads(office string) bool {
 	return p.HeadsOffice && OfficeKey(p.Office) == OfficeKey(office)
 }
 
+// Describe returns the placement in words, or "" for an empty one. superior is the superior's name.
+func (p Placement) Describe(superior string) string {
+	var parts []string
+	switch {
+	case p.HeadsOffice:
+		parts = append(parts, p.Office+"的负责人")
+	case p.Office != "":
+		parts = append(parts, "在"+p.Office)
+	}
+	if p.Superior != "" {
+		parts = append(parts, "上级是"+superior)
+	}
+	return strings.Join(parts, "，")
+}
+
 // secretaryTitle matches the title in the role of a custom post that leads a street or a department beside its head.
 var secretaryTitle = regexp.MustCompile(`^(街道|镇|乡|局|部门)?((党?工委|党委|党组)?书记|主要领导)$`)
 

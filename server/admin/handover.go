@@ -9,7 +9,6 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
-	"gongzhi/internal/domain/staff"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
@@ -79,7 +78,7 @@ func (s *Service) listTasksOf(ctx context.Context, court record.Grant) (handed [
 	return handed, err
 }
 
-// handOver gives a departing user's posts and subordinates to a successor atomically, then transfers each task assigned to that user by name. The
+// handOver gives a departing user's posts to a successor atomically, then transfers each task assigned to that user by name. The
 // response marks the transfers that were refused or are pending; a repeated call tries the remaining tasks again.
 func (s *Service) handOver(ctx context.Context, in *rest.IDBody[Handover]) (*rest.Reply[OpenWork], error) {
 	w, err := s.collectOpenWork(ctx, in.ID)
@@ -100,15 +99,10 @@ func (s *Service) handOver(ctx context.Context, in *rest.IDBody[Handover]) (*res
 	case to.Disabled || len(seats) == 0:
 		return nil, procedure.Invalidf("target.unfit", "%s的账号已停用，或者没有岗位，不能接手。", to.Title())
 	}
-	known, err := staff.LoadKnown(ctx, s.Reader, access.From(ctx).Area, today)
-	if err != nil {
-		return nil, err
-	}
 	change := record.Staffing{Ends: map[string]string{}}
 	for _, p := range w.Posts {
 		change.Ends[p.ID] = calendar.DateOf(s.Clock.Now()).AddDays(-1).String()
-		known.HandOverSubordinates(&change, in.ID, to.ID, p.Unit)
-		if p.Superior == to.ID || known.RanksAfter(change).IsAbove(to.ID, p.Superior) {
+		if p.Superior == to.ID {
 			p.Superior = ""
 		}
 		p.ID, p.User, p.From = "", to.ID, max(p.From, today)

@@ -1,6 +1,7 @@
 package admin
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"slices"
@@ -29,7 +30,7 @@ func (s *Service) placePost(ctx context.Context, in *rest.IDBody[record.Placemen
 	p.Office = strings.TrimSpace(p.Office)
 	change := record.Staffing{Placements: map[string]record.Placement{p.ID: p.Placement}}
 	canLead := func(o record.Post) bool {
-		return o.User == p.Superior && record.CanBeAsked(o.Role) && staff.MayLead(known.Units[o.Unit], known.Units[p.Unit])
+		return o.User == p.Superior && record.CanBeAsked(o.Role) && (o.Unit == p.Unit || o.Unit == known.Units[p.Unit].Parent)
 	}
 	switch {
 	case p.User == "" || p.Ended(s.Clock.Today()):
@@ -37,9 +38,7 @@ func (s *Service) placePost(ctx context.Context, in *rest.IDBody[record.Placemen
 	case p.HeadsOffice && p.Office == "":
 		return nil, procedure.Invalidf("post.office", "请写明他是哪个科室的负责人。")
 	case p.Superior != "" && p.Superior != old.Superior && !slices.ContainsFunc(known.Ranks(), canLead):
-		return nil, procedure.Invalidf("post.superior", "上级要在本单位、上一级单位或者区级部门有能办理的岗位。只能查阅的岗位，请先在「岗位设置」里确认层级。")
-	case known.RanksAfter(change).IsAbove(p.User, p.User):
-		return nil, procedure.Conflictf("post.cycle", "上级绕成了一个圈：%s会成为自己的上级。请先去掉其中一位的上级。", known.Users[p.User].Name)
+		return nil, procedure.Invalidf("post.superior", "上级要在本单位或者上一级单位有能办理的岗位。只能查阅的岗位，请先在「岗位设置」里确认层级。")
 	case p.Placement == old:
 		return rest.Answer(p), nil
 	}
@@ -56,7 +55,8 @@ func (s *Service) placePost(ctx context.Context, in *rest.IDBody[record.Placemen
 // extractPlacementsForApproval removes from change the placements that need a second person, and returns their posts with
 // them. Where duties are separated, these are the caller's own, and those that make him somebody's leader.
 func (s *Service) extractPlacementsForApproval(ctx context.Context, change *record.Staffing, known staff.Known) (waiting []record.Post, _ error) {
-	caller, after := access.From(ctx).User.ID, known.RanksAfter(*change)
+	caller, after := access.From(ctx).User.ID, slices.Concat(known.Ranks(), change.Posts)
+	staff.Place(after, change.Placements)
 	byUnit := map[string]record.Ranks{}
 	for _, p := range after {
 		byUnit[p.Unit] = append(byUnit[p.Unit], p)
@@ -105,10 +105,10 @@ func (s *Service) extractPlacementsForApproval(ctx context.Context, change *reco
 // describePlacement returns a placement in words, for the second person.
 func (s *Service) describePlacement(ctx context.Context, p record.Placement) (string, error) {
 	if p.Superior == "" {
-		return staff.DescribePlacement(p, ""), nil
+		return p.Describe(""), nil
 	}
 	u, _, err := s.Reader.UserByLogin(ctx, p.Superior)
-	return staff.DescribePlacement(p, u.Name+"（"+u.ID+"）"), err
+	return p.Describe(u.Name + "（" + u.ID + "）"), err
 }
 
 // proposePlacement stores the placement of p for a second person's approval.
@@ -121,10 +121,7 @@ func (s *Service) proposePlacement(ctx context.Context, p record.Post) error {
 	if err != nil {
 		return err
 	}
-	if details == "" {
-		details = "不写科室和上级"
-	}
-	proposal := ops.Proposal{ID: rand.Text(), Label: "修改科室和上级", Details: details + "。这会改变提出人能审批谁的申请，或者谁审批他的",
+	proposal := ops.Proposal{ID: rand.Text(), Label: "修改科室和上级", Details: cmp.Or(details, "不写科室和上级") + "。这会改变提出人能审批谁的申请，或者谁审批他的",
 		Sentence: u.Name + "（" + u.ID + "），" + p.UnitName + "的" + p.RoleName}
 	return s.propose(ctx, p, proposal, record.Watched{User: u.ID, Placements: map[string]record.Placement{p.ID: p.Placement}})
 }

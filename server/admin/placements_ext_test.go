@@ -60,7 +60,7 @@ func TestAnAppointmentGetsAnOfficeAndASuperior(t *testing.T) {
 
 	handover := admin.Handover{To: "street", Reason: "调离"}
 	require.Equal(t, 200, administrator.Do(http.MethodPost, "/users/deputy1/handover", handover).Code)
-	require.Equal(t, "street", leaderOf(w, procedure.Superior, "chief1"))
+	require.Empty(t, leaderOf(w, procedure.Superior, "chief1"), "his superior has left")
 	require.Equal(t, 200, administrator.Do(http.MethodPut, "/posts/"+postsOf(w, "clerk1")[0].ID+"/placement", record.Placement{}).Code)
 	servertest.RefusedWith(t, administrator.Do(http.MethodPut, path, record.Placement{}), 409, "post.ended")
 
@@ -160,11 +160,12 @@ func TestAnAccountMadeByHandGetsANewFirstPassword(t *testing.T) {
 	signIn := func(login, password string) int {
 		return w.Client().Do(http.MethodPost, "/session", map[string]string{"login": login, "password": password}).Code
 	}
-	for _, login := range []string{"fresh", "busy"} {
+	for _, login := range []string{"fresh", "busy", "old"} {
 		require.Equal(t, 200, administrator.Do(http.MethodPost, "/users", admin.NewUser{ID: login, Name: login, Password: password}).Code)
 		require.Equal(t, 200, administrator.Do(http.MethodPost, "/posts", admin.NewPost{User: login, Unit: "0101", Role: procedure.GridWorker, From: "2026-01-01"}).Code)
 	}
 	require.Equal(t, 200, signIn("busy", password))
+	w.Exec("DELETE FROM deeds WHERE thing = 'old'") // its sign-ins are no longer known
 	issued := servertest.Read[[]admin.StaffPerson](t, administrator.Do(http.MethodPost, "/setup/passwords", admin.PasswordOrder{District: "XW"}))
 	require.Len(t, issued, 1, "a password that is in use stays")
 	require.Equal(t, 200, signIn("fresh", issued[0].Password))

@@ -10,6 +10,7 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
+	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/domain/staff"
 	"gongzhi/internal/domain/table"
@@ -39,12 +40,8 @@ type StaffReport struct {
 	Placed     int               `json:"placed,omitempty" doc:"existing appointments whose office or superior changes"`
 	Departures []staff.Departure `json:"departures,omitempty" doc:"appointments that the table no longer has; ended only with end_departures"`
 	Unhanded   []string          `json:"unhanded,omitempty" doc:"in the answer to an import that ends them: the open work that has not been handed over"`
-}
 
-// staffChange is what importing a table stores and proposes.
-type staffChange struct {
-	record.Staffing
-	waitingPlacements []record.Post
+	waitingPlacements []record.Post // to be proposed by the import
 }
 
 // DistrictVacancies are the vacant posts of one district.
@@ -105,7 +102,7 @@ func (s *Service) importStaff(ctx context.Context, in *staffInput) (*rest.Reply[
 	case v.Fingerprint != in.RawBody.Data().Fingerprint:
 		return nil, procedure.Conflictf("staff.moved", "要导入的内容和核对时不一样了，可能已经导入过。请重新选择文件核对。")
 	}
-	if v.setsWorkplaceOfExistingUser(change.Staffing) {
+	if v.setsWorkplaceOfExistingUser(change) {
 		if err := s.Auth.RequireProof(ctx); err != nil {
 			return nil, err
 		}
@@ -114,19 +111,19 @@ func (s *Service) importStaff(ctx context.Context, in *staffInput) (*rest.Reply[
 	if err := s.Tables.SaveTableAnswers(ctx, actor.Unit, v.Remembered(), actor.Title(), s.Clock.Now()); err != nil {
 		return nil, err
 	}
-	passwords, err := FirstPasswords(&change.Staffing)
+	passwords, err := FirstPasswords(&change)
 	if err != nil {
 		return nil, err
 	}
 	for i, p := range v.People {
 		v.People[i].Password = passwords[p.User]
 	}
-	waiting, err := s.extractPostsForApproval(ctx, &change.Staffing)
+	waiting, err := s.extractPostsForApproval(ctx, &change)
 	if err != nil {
 		return nil, err
 	}
 	defer s.Cases.StaffChanged(ctx)
-	if err := s.People.ApplyStaffing(ctx, change.Staffing); err != nil {
+	if err := s.People.ApplyStaffing(ctx, change); err != nil {
 		return nil, err
 	}
 	s.settleWorkplaces(ctx, v.Contacts)
@@ -137,7 +134,7 @@ func (s *Service) importStaff(ctx context.Context, in *staffInput) (*rest.Reply[
 			v.Waiting = append(v.Waiting, rows[0].UnitName+"的"+rows[0].RoleName+"没有提交复核，请再导入一次")
 		}
 	}
-	for _, p := range change.waitingPlacements {
+	for _, p := range v.waitingPlacements {
 		if err := s.proposePlacement(ctx, p); err != nil {
 			s.Logger.ErrorContext(ctx, "an imported placement has not been proposed", "error", err)
 			v.Waiting = append(v.Waiting, p.UnitName+"的"+p.RoleName+"的科室和上级没有提交复核，请再导入一次")
@@ -195,7 +192,7 @@ func (s *Service) addProposedPosts(ctx context.Context, known staff.Known) error
 
 // readStaff parses an uploaded staff table, and returns the report and the change to apply. The change lacks the workplace accounts
 // and the placements that the administrator cannot set alone.
-func (s *Service) readStaff(ctx context.Context, in *staffInput) (v StaffReport, change staffChange, err error) {
+func (s *Service) readStaff(ctx context.Context, in *staffInput) (v StaffReport, change record.Staffing, err error) {
 	form := in.RawBody.Data()
 	content, err := rest.Upload(form.File, staff.MaxBytes)
 	if err != nil {
@@ -254,14 +251,17 @@ func (s *Service) readStaff(ctx context.Context, in *staffInput) (v StaffReport,
 		}
 		return known.Users[login].Name
 	}
-	if form.End {
-		s.endDepartures(&r.Staffing, known, v.Departures)
+	r.Ends = map[string]string{}
+	for _, d := range v.Departures {
+		if form.End && !d.Stays {
+			r.Ends[d.Posts[0].ID] = calendar.DateOf(s.Clock.Now()).AddDays(-1).String()
+		}
 	}
-	if change.waitingPlacements, err = s.extractPlacementsForApproval(ctx, &r.Staffing, known); err != nil {
+	if v.waitingPlacements, err = s.extractPlacementsForApproval(ctx, &r.Staffing, known); err != nil {
 		return v, change, err
 	}
-	for _, p := range change.waitingPlacements {
-		v.Waiting = append(v.Waiting, nameOf(p.User)+"："+staff.DescribePlacement(p.Placement, nameOf(p.Superior)))
+	for _, p := range v.waitingPlacements {
+		v.Waiting = append(v.Waiting, nameOf(p.User)+"："+p.Placement.Describe(nameOf(p.Superior)))
 	}
 	for _, d := range r.Rosters(known) {
 		setup, err := s.Reader.DistrictSetup(ctx, d.District.Code)
@@ -273,6 +273,5 @@ func (s *Service) readStaff(ctx context.Context, in *staffInput) (v StaffReport,
 			v.Vacancies = append(v.Vacancies, DistrictVacancies{District: d.District.Name, Needs: needs})
 		}
 	}
-	change.Staffing = r.Staffing
-	return v, change, nil
+	return v, r.Staffing, nil
 }

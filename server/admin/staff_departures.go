@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 
-	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/domain/staff"
@@ -28,24 +27,6 @@ func (s *Service) markGuardedDepartures(ctx context.Context, departures []staff.
 		}
 	}
 	return nil
-}
-
-// endDepartures adds to change the ends of the departures' posts. Those who had a leaver as their superior get his
-// successor, unless the leaver still works in that unit.
-func (s *Service) endDepartures(change *record.Staffing, known staff.Known, departures []staff.Departure) {
-	change.Ends = map[string]string{}
-	for _, d := range departures {
-		if !d.Stays {
-			change.Ends[d.Posts[0].ID] = calendar.DateOf(s.Clock.Now()).AddDays(-1).String()
-		}
-	}
-	after := known.RanksAfter(*change)
-	for _, d := range departures {
-		remains := slices.ContainsFunc(after, func(p record.Post) bool { return p.User == d.User && p.Unit == d.Unit })
-		if d.Successor != "" && !remains {
-			known.HandOverSubordinates(change, d.User, d.Successor, d.Unit)
-		}
-	}
 }
 
 // handOverDepartures gives the open tasks of the ended posts to the successors, and returns a sentence for each task that

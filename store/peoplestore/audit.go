@@ -60,7 +60,7 @@ func auditFactor(tx *gorm.DB, what, user string) error {
 }
 
 func auditNewUser(tx *gorm.DB, row userRow) error {
-	return store.Audit(tx, record.AuditEntry{Kind: record.AuditAccount, What: "新建账号", Thing: row.ID, Name: row.Name, Changes: store.AppendChange(nil, "姓名", "", row.Name)})
+	return store.Audit(tx, record.AuditEntry{Kind: record.AuditAccount, What: accountCreated, Thing: row.ID, Name: row.Name, Changes: store.AppendChange(nil, "姓名", "", row.Name)})
 }
 
 // auditPost writes the audit entry for a new, changed or ended post. old is zero for a new one.
@@ -104,8 +104,7 @@ func auditPost(tx *gorm.DB, old, now postRow) error {
 	}
 	d.Changes = store.AppendChange(d.Changes, "任职起", old.FromDay, now.FromDay)
 	d.Changes = store.AppendChange(d.Changes, "任职止", old.ToDay, now.ToDay)
-	d.Changes = store.AppendChange(d.Changes, "科室", describeOffice(old.Placement), describeOffice(now.Placement))
-	d.Changes = store.AppendChange(d.Changes, "上级", old.Superior, now.Superior)
+	d.Changes = store.AppendChange(d.Changes, "科室和上级", old.Describe(old.Superior), now.Describe(now.Superior))
 	return store.Audit(tx, d)
 }
 
@@ -126,3 +125,6 @@ func auditDelegation(tx *gorm.DB, what string, row delegationRow) error {
 	}
 	return store.Audit(tx, d)
 }
+
+// accountCreated is what the audit log says of a new account.
+const accountCreated = "新建账号"

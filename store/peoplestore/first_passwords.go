@@ -13,14 +13,16 @@ import (
 )
 
 // unclaimedAccounts selects the enabled accounts that creator has made and that still have their first password.
-// One that was made by hand need not change that password, so it counts only until somebody signs in to it.
+// One that was made by hand need not change that password, so it counts only while the audit log has its creation and no
+// sign-in. The oldest entries of the log are removed after a time.
 func unclaimedAccounts(q *gorm.DB, creator string) *gorm.DB {
 	created := db.Fresh(q).Model(&controlRow{}).Select("user_id").
 		Where("by_user = ? AND kind = ? AND claimed = 0 AND cleared = 0", creator, string(record.ControlCreated))
 	replaced := db.Fresh(q).Model(&formerPasswordRow{}).Select("user_id")
 	signIns := db.Fresh(q).Table("deeds").Select("1").Where("thing = users.id AND kind = ? AND by_user = users.id", string(record.AuditSignIn))
+	creation := db.Fresh(q).Table("deeds").Select("1").Where("thing = users.id AND what = ?", accountCreated)
 	return q.Model(&userRow{}).Where("disabled = ? AND id IN (?) AND id NOT IN (?)", false, created, replaced).
-		Where("password_given = ? OR NOT EXISTS (?)", true, signIns)
+		Where("password_given = ? OR EXISTS (?) AND NOT EXISTS (?)", true, creation, signIns)
 }
 
 // UnclaimedAccounts returns the logins of the enabled accounts that creator has made and that still have their first password.

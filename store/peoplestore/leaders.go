@@ -16,9 +16,6 @@ import (
 	"gongzhi/store/db"
 )
 
-// CodeSuperiorCycle refuses a change after which somebody would be his own superior.
-const CodeSuperiorCycle = "post.cycle"
-
 // leaderHolders resolves a seat that names a leader of the filer. Each of the seat's posts is replaced by that person, if
 // the filer has one there and the seat's own division of work names nobody.
 func (r *Reader) leaderHolders(ctx context.Context, q record.HolderQuery) ([]procedure.Holder, error) {
@@ -40,7 +37,7 @@ func (r *Reader) leaderHolders(ctx context.Context, q record.HolderQuery) ([]pro
 		return nil, err
 	}
 	for i, h := range holders {
-		ranks, err := r.readRanks(ctx, q.Day, own, h.Unit)
+		ranks, err := r.readRanks(ctx, q.Day, own, unit.Parent, h.Unit)
 		if err != nil {
 			return nil, err
 		}
@@ -65,13 +62,10 @@ func holderOf(p record.Post) procedure.Holder {
 	return procedure.Holder{Unit: p.Unit, UnitName: p.UnitName, Role: p.Role, RoleName: p.Title()}
 }
 
-// readRanks returns the posts that enabled accounts hold on a day in some units, and those of the superiors named there.
-// It omits posts in other streets and communities: a superior who has moved there no longer leads anybody here.
+// readRanks returns the posts that enabled accounts hold on a day in some units. So a superior who has moved elsewhere no
+// longer leads anybody in them.
 func (r *Reader) readRanks(ctx context.Context, day string, units ...string) (record.Ranks, error) {
-	superiors := r.db.Read(ctx).Model(&postRow{}).Select("superior").Where("unit IN ?", units)
-	parents := r.db.Read(ctx).Model(&store.UnitRow{}).Select("parent").Where("code IN ?", units)
-	q := r.postQuery(ctx).Joins("JOIN users ON users.id = posts.user_id").Where("users.disabled = ?", false).
-		Where("posts.unit IN ? OR posts.user_id IN (?) AND (units.level NOT IN ('street', 'community') OR posts.unit IN (?))", units, superiors, parents)
+	q := r.postQuery(ctx).Joins("JOIN users ON users.id = posts.user_id").Where("users.disabled = ? AND posts.unit IN ?", false, units)
 	return r.readPosts(heldOn(q, day))
 }
 
@@ -125,17 +119,10 @@ func (s *Store) requireNoCycle(tx *gorm.DB, c record.Staffing) error {
 	for _, login := range slices.Sorted(maps.Keys(named)) {
 		if record.Ranks(posts).IsAbove(login, login) {
 			u, err := lockUser(tx, login)
-			return cmp.Or(err, db.Conflict(CodeSuperiorCycle, "上级绕成了一个圈：%s会成为自己的上级。请先去掉其中一位的上级", u.Name))
+			return cmp.Or(err, db.Conflict("post.cycle", "上级绕成了一个圈：%s会成为自己的上级。请先去掉其中一位的上级", u.Name))
 		}
 	}
 	return nil
 }
 
 func (s *Store) today(tx *gorm.DB) string { return calendar.DateOf(s.core.CaseTime(tx)).String() }
-
-func describeOffice(p record.Placement) string {
-	if p.HeadsOffice {
-		return p.Office + "（负责人）"
-	}
-	return p.Office
-}

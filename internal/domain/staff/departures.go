@@ -1,12 +1,12 @@
 package staff
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/rules/identity"
 )
 
 // Departure is an appointment that a newer table no longer has, in a unit that the table contains.
@@ -43,19 +43,18 @@ func appointmentOf(p record.Post) appointment {
 
 // comparison is what a table says about who is where, to be compared with the stored posts.
 type comparison struct {
-	compared      map[string]bool          // the units whose people the table lists with their titles
-	untitled      map[string]bool          // the people who have a row without a title, which says nothing of their posts
-	unitsOf       map[string][]record.Unit // by login: where the table lists him, or else where he has posts
-	titleOf       map[string]string        // by login: the titles of his first row
-	loginsByTitle map[string][]string      // by folded title
-	leaders       map[unitPost][]string    // whom the table makes head or secretary
-	listed        map[appointment]bool
-	holders       map[unitPost][]string // the logins of listed
+	compared map[string]bool       // the units whose people the table lists with their titles
+	untitled map[string]bool       // the people who have a row without a title, which says nothing of their posts
+	worksIn  map[personUnit]bool   // where the table lists a person, or else where he has posts
+	firstRow map[string]string     // by login: the unit and the titles of his first row
+	leaders  map[unitPost][]string // whom the table makes head or secretary
+	listed   map[appointment]bool
+	holders  map[unitPost][]string // the logins of listed
 }
 
 func newComparison() comparison {
-	return comparison{compared: map[string]bool{}, untitled: map[string]bool{}, unitsOf: map[string][]record.Unit{},
-		titleOf: map[string]string{}, loginsByTitle: map[string][]string{}, leaders: map[unitPost][]string{},
+	return comparison{compared: map[string]bool{}, untitled: map[string]bool{}, worksIn: map[personUnit]bool{},
+		firstRow: map[string]string{}, leaders: map[unitPost][]string{},
 		listed: map[appointment]bool{}, holders: map[unitPost][]string{}}
 }
 
@@ -70,16 +69,12 @@ func (c *comparison) noteListed(p record.Post) {
 	c.listed[a], c.holders[a.unitPost] = true, record.AppendOnce(c.holders[a.unitPost], p.User)
 }
 
-// noteLeaders indexes where people work and who leads each unit, and marks a second head or secretary of a community.
-func (r *reader) noteLeaders(rows []*placedRow) {
+// indexRows indexes where people work and who leads each unit, and marks a second head or secretary of a community.
+func (r *reader) indexRows(rows []*placedRow) {
 	for _, row := range rows {
-		r.unitsOf[row.user] = append(r.unitsOf[row.user], row.unit)
-		if r.titleOf[row.user] == "" {
-			r.titleOf[row.user] = row.Text(postRoles)
-		}
+		r.worksIn[personUnit{row.user, row.unit.Code}] = true
+		r.firstRow[row.user] = cmp.Or(r.firstRow[row.user], row.unit.Name+" "+row.Text(postRoles))
 		for _, t := range row.titles {
-			title := identity.FoldName(t.text)
-			r.loginsByTitle[title] = record.AppendOnce(r.loginsByTitle[title], row.user)
 			role, isBuiltIn := strings.CutPrefix(t.meaning, asBuiltIn)
 			if !isBuiltIn || !record.LeadsUnit(procedure.Role(role)) {
 				continue
@@ -92,8 +87,8 @@ func (r *reader) noteLeaders(rows []*placedRow) {
 		}
 	}
 	for _, p := range r.before.Ranks() {
-		if _, isListed := r.titleOf[p.User]; !isListed {
-			r.unitsOf[p.User] = append(r.unitsOf[p.User], r.known.Units[p.Unit])
+		if r.firstRow[p.User] == "" {
+			r.worksIn[personUnit{p.User, p.Unit}] = true
 		}
 	}
 }
@@ -137,17 +132,14 @@ func (r *reader) listDepartures() {
 	}
 	for _, a := range order {
 		p, here := stored[a][0], personUnit{a.user, a.unit}
-		title, isListed := r.titleOf[p.User]
+		now, isListed := r.firstRow[p.User]
 		d := Departure{User: p.User, Name: r.known.Users[p.User].Name, Unit: p.Unit, UnitName: r.known.Units[p.Unit].Name, Post: p.Title(), Posts: stored[a]}
 		d.Successor, d.Twice = r.findSuccessor(d.Posts, isNew)
 		isKept := r.untitled[p.User] || p.Custom == "" && isSideDuty(p.Role, isListed) || r.rowUnits[here] && !promoted[here]
 		if p.Waits || isKept && !d.Twice {
 			continue
 		}
-		d.SuccessorName = r.known.Users[d.Successor].Name
-		if isListed {
-			d.Now = r.unitsOf[p.User][0].Name + " " + title
-		}
+		d.SuccessorName, d.Now = r.known.Users[d.Successor].Name, now
 		r.Departures = append(r.Departures, d)
 	}
 	slices.SortStableFunc(r.Departures, func(a, b Departure) int { return strings.Compare(a.Unit, b.Unit) })

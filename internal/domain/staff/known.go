@@ -40,16 +40,6 @@ func (k Known) Ranks() (ranks record.Ranks) {
 	return ranks
 }
 
-// RanksAfter returns Ranks as they would be after a change.
-func (k Known) RanksAfter(change record.Staffing) record.Ranks {
-	ranks, ended := k.Ranks(), map[appointment]bool{}
-	Place(ranks, change.Placements)
-	for _, p := range ranks {
-		ended[appointmentOf(p)] = ended[appointmentOf(p)] || change.Ends[p.ID] != ""
-	}
-	return append(slices.DeleteFunc(ranks, func(p record.Post) bool { return ended[appointmentOf(p)] }), change.Posts...)
-}
-
 // Place sets placements in posts. Each is given by the id of one post, and holds for all duties of its appointment.
 func Place(posts []record.Post, placements map[string]record.Placement) {
 	placed := map[appointment]record.Placement{}

@@ -37,20 +37,6 @@ func (r *reader) readOffice(t *title, row *placedRow) (office string, heads bool
 	return m[1], headOfItsOffice.MatchString(text[len(m[1]):])
 }
 
-// readPlacements sets the office and the superior for each title of each row. It runs when all people are known, because
-// a superior may be listed below those whom he leads.
-func (r *reader) readPlacements(rows []*placedRow) {
-	for _, row := range rows {
-		r.readOffices(row)
-	}
-	for _, row := range rows {
-		superior := r.readSuperior(row)
-		for i := range row.placements {
-			row.placements[i].Superior = superior
-		}
-	}
-}
-
 // readOffices sets the office of each title of a row. The row's column stands for the first office that a title names,
 // since tables shorten it there: 党政综合办公室, 党政办主任.
 func (r *reader) readOffices(row *placedRow) {
@@ -111,23 +97,8 @@ func (r *reader) keepPosts(posts []record.Post, given record.Placement) {
 // describePlacement adds a row's offices and superior to its result.
 func (r *reader) describePlacement(row *placedRow) {
 	for _, p := range row.placements {
-		if text := DescribePlacement(p, r.known.Users[p.Superior].Name); text != "" && !slices.Contains(row.Result, text) {
+		if text := p.Describe(r.known.Users[p.Superior].Name); text != "" && !slices.Contains(row.Result, text) {
 			row.Result = append(row.Result, text)
 		}
 	}
-}
-
-// DescribePlacement returns a placement in words, or "" for an empty one. superior is the superior's name.
-func DescribePlacement(p record.Placement, superior string) string {
-	var parts []string
-	switch {
-	case p.HeadsOffice:
-		parts = append(parts, p.Office+"的负责人")
-	case p.Office != "":
-		parts = append(parts, "在"+p.Office)
-	}
-	if p.Superior != "" {
-		parts = append(parts, "上级是"+superior)
-	}
-	return strings.Join(parts, "，")
 }

@@ -77,7 +77,6 @@ func Read(name string, content []byte, answers map[string]string, known Known) (
 		return Report{}, err
 	}
 	splitUnitsFromTitles(t)
-	moveSuperiorsFromParents(t)
 	r := newReader(t, known)
 	rows := slices.DeleteFunc(slices.Clone(t.Rows), (*table.Row).Rejected)
 	r.onlyContacts = slices.ContainsFunc(rows, hasContact) && !slices.ContainsFunc(rows, func(row *table.Row) bool { return row.Text(postRoles) != "" })
@@ -86,14 +85,16 @@ func Read(name string, content []byte, answers map[string]string, known Known) (
 		return r.hasLeft(row) || !r.findOrAddPerson(row)
 	})
 	r.interpretTitles(people)
-	r.noteLeaders(people)
-	r.readPlacements(people)
+	r.indexRows(people)
+	for _, row := range people {
+		r.readOffices(row)
+	}
+	r.readSuperiors(people)
 	for _, row := range people {
 		r.readPosts(row)
 		r.readContact(row.Row, r.known.Users[row.user])
 	}
 	r.listDepartures()
-	r.rejectCycles(people)
 	if !t.Has[personName] && len(rows) > 0 {
 		t.Note("", 0, "没有“姓名”一列，只建单位。要建账号的，请一人写一行")
 	}

@@ -29,7 +29,7 @@ func placementsIn(t *testing.T, text string) map[string]string {
 	got := map[string]string{}
 	for _, p := range r.Posts {
 		if got[p.User] == "" {
-			got[p.User] = DescribePlacement(p.Placement, p.Superior)
+			got[p.User] = p.Describe(p.Superior)
 		}
 	}
 	return got
@@ -50,9 +50,9 @@ func TestAnOfficeAndItsHeadFollowFromTheTitle(t *testing.T) {
 
 func TestSuperiorsAreFoundWhereverTheyAreListed(t *testing.T) {
 	t.Parallel()
-	for _, heading := range []string{"分管领导", "直接上级", "上级"} {
+	for _, heading := range []string{"分管领导", "直接上级"} {
 		got := placementsIn(t, "单位,姓名,职务,"+heading+"|东湖街道,陈一,科员,王芳|东湖街道,林二,科员,王芳（副主任）|东湖街道,周三,科员,副主任王芳|"+
-			"东湖街道,吴四,科员,王芳芳|东湖街道,王芳,副主任,王芳|东湖街道,郑五,副主任,党工委书记|东湖街道,胡明,党工委书记,—|"+
+			"东湖街道,吴四,科员,王芳芳|东湖街道,王芳,副主任,王芳|东湖街道,郑五,副主任,胡明书记|东湖街道,胡明,党工委书记,—|"+
 			"区民政局,王芳,局长,|新华社区,孙六,主任,王芳")
 		assert.Equal(t, map[string]string{
 			"chenyi": "上级是wangfang", "liner": "上级是wangfang", "zhousan": "上级是wangfang", "sunliu": "上级是wangfang",
@@ -69,28 +69,23 @@ func TestTheLeaderInChargeCountsWhereTheDirectSuperiorHeadsTheOffice(t *testing.
 	require.Equal(t, "在党政办，上级是chenyi", got["wusi"])
 }
 
-func TestNamesakesAmongSuperiorsAreAskedAbout(t *testing.T) {
+func TestALoginTellsNamesakesAmongSuperiorsApart(t *testing.T) {
 	t.Parallel()
-	const file = "单位,姓名,职务,手机,分管领导\n东湖街道,陈一,科员,,王芳\n东湖街道,王芳,科员,13900000001,\n东湖街道,王芳,副主任,13900000002,"
-	r := readText(t, eastLake(), file)
-	require.Empty(t, r.Posts[0].Superior)
-	answers := map[string]string{}
-	for _, q := range r.Assumed {
-		answers[q.ID] = "wangfang2"
-	}
-	r, err := Read("人员.csv", []byte(file), answers, eastLake())
-	require.NoError(t, err)
-	require.Equal(t, "wangfang2", r.Posts[0].Superior)
+	const file = "单位,姓名,账号,职务,分管领导|东湖街道,陈一,,科员,%s|东湖街道,王芳,wang1,科员,|东湖街道,王芳,wang2,副主任,"
+	require.Empty(t, readText(t, eastLake(), fmt.Sprintf(file, "王芳")).Posts[0].Superior)
+	require.Equal(t, "wang2", readText(t, eastLake(), fmt.Sprintf(file, "wang2")).Posts[0].Superior)
 }
 
-func TestACycleOfSuperiorsIsRefused(t *testing.T) {
+func TestASuperiorWhoClosesACycleIsNotRead(t *testing.T) {
 	t.Parallel()
 	const head = "单位,姓名,职务,直接上级|"
 	k := afterImport(eastLake(), readText(t, eastLake(), head+"东湖街道,陈一,科员,林二|东湖街道,林二,科员,周三|东湖街道,周三,科员,"))
 	r := readText(t, k, head+"东湖街道,周三,科员,陈一")
-	require.Len(t, r.Bad, 1)
-	require.Contains(t, r.Bad[0].Why, "圈")
-	require.Empty(t, readText(t, k, head+"东湖街道,周三,科员,陈一|东湖街道,陈一,科员,吴四|东湖街道,吴四,科员,").Bad, "the same table opens it")
+	require.Empty(t, r.Bad, "earlier releases imported this table")
+	require.Empty(t, r.Placements)
+	require.Contains(t, fmt.Sprintf("%+v", r.Summary), "圈")
+	opened := readText(t, k, head+"东湖街道,周三,科员,陈一|东湖街道,陈一,科员,吴四|东湖街道,吴四,科员,")
+	require.Len(t, opened.Placements, 2, "the same table opens the cycle")
 }
 
 func TestAnImportedPostHasTheLevelOfItsHolders(t *testing.T) {
@@ -151,7 +146,6 @@ func TestWhoHasLeftGetsNoPost(t *testing.T) {
 	r := readText(t, eastLake(), "社区,姓名,职务,离任时间|新华社区,韩磊,居委会主任,2021.11|新华社区,陈一,居委会主任,至今|新华社区,林二,党委书记,2027-06-30")
 	require.Empty(t, r.Bad)
 	require.Len(t, r.Users, 2)
-	require.Equal(t, []string{"", "2027-06-30"}, []string{r.Posts[0].To, r.Posts[1].To})
 }
 
 func TestTheAdministratorGetsNoSecondAccount(t *testing.T) {

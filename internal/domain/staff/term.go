@@ -58,33 +58,19 @@ func (r *reader) isInEarlierYear(text string) bool {
 	return leadingYear.MatchString(text) && text[:4] < r.known.Today[:4]
 }
 
-// hasLeft leaves out a row whose day of leaving (离任时间) has passed, unless the user says that the person still serves. A
-// day in the future ends the term.
+// hasLeft leaves out a row whose day of leaving (离任时间) has passed, and reports whether it has done so.
 func (r *reader) hasLeft(row *placedRow) bool {
 	cell := row.Cells[postLeft]
 	_, last, why := cell.Span()
 	switch {
 	case stillServes.MatchString(cell.Text):
-		return false
-	case why != "" && !r.isInEarlierYear(cell.Text):
+	case why == "" && last.String() < r.known.Today, r.isInEarlierYear(cell.Text):
+		row.LeaveOut("已经离任。还在任的，请清空这一行的离任时间")
+		return true
+	case why != "":
 		row.Doubt(postLeft, "看不出是哪一天，按在任导入。已经离任的，请去掉这一行")
-		return false
-	case why == "" && last.String() >= r.known.Today:
-		if row.Text(postTo)+row.Text(postTerm) == "" {
-			row.Cells[postTo] = table.Cell{Text: last.String()}
-		}
-		return false
 	}
-	const left, serves = "left", "serves"
-	name := row.Text(personName)
-	answer, _ := r.table.AskAbout(row.Row, table.Question{Row: row.Number, Column: r.table.Head(postLeft), Default: left,
-		About: name + "\n" + row.unit.Code, Text: name + "的离任时间已经过去，还在任吗？",
-		Choices: []table.Choice{{Value: left, Label: "已经离任，不导入"}, {Value: serves, Label: "还在任"}}})
-	if answer == serves {
-		return false
-	}
-	row.LeaveOut("已经离任")
-	return true
+	return false
 }
 
 var stillServes = whole(`[-—–/／无]*|至今|在任|现任|在职|长期`)

@@ -119,7 +119,7 @@ func (r *reader) readTitle(written string, row *placedRow) *title {
 		t.meaning = asBuiltIn + string(role)
 		return t
 	}
-	for _, name := range []string{t.levelName() + t.text, t.text, written} {
+	for _, name := range []string{levelName(t.level) + t.text, t.text, written} {
 		if c, found := r.findCustomPost(name, row.unit); found && fitsLevel(c, t.level) {
 			t.meaning = asCustom + c.Title
 			return t
@@ -130,9 +130,6 @@ func (r *reader) readTitle(written string, row *placedRow) *title {
 	}
 	return t
 }
-
-// levelName returns the word for the title's level that tells it from the same title at another: 街道 in 街道副主任.
-func (t *title) levelName() string { return levelName(t.level) }
 
 // findCustomPost returns the custom post of a title that applies to a unit. The one defined nearest to the unit wins.
 func (r *reader) findCustomPost(title string, unit record.Unit) (found record.CustomPost, ok bool) {
@@ -171,7 +168,7 @@ func (r *reader) askTitle(t *title, atSeveralLevels bool) {
 		t.meaning, t.name = general, t.written
 		return
 	case t.text == "":
-		t.meaning, t.name = r.askAbout(t.rows, q), t.levelName()+procedure.Member.Title()
+		t.meaning, t.name = r.askAbout(t.rows, q), levelName(t.level)+procedure.Member.Title()
 		return
 	}
 	q.Default, t.name, t.isGuess = suggested, t.text, isGuess && !answered
@@ -189,7 +186,7 @@ func (r *reader) askTitle(t *title, atSeveralLevels bool) {
 	isSynonym := slices.ContainsFunc(synonyms, func(s synonym) bool { return s.pattern.MatchString(identity.FoldName(t.text)) })
 	_, isTaken := r.findCustomPost(t.text, t.rows[0].unit)
 	if atSeveralLevels || isTaken || t.isGuess && (isSynonym || suggested == asNew+string(procedure.DepartmentClerk)) {
-		t.name = t.levelName() + t.text
+		t.name = levelName(t.level) + t.text
 	}
 	if _, invalid := CheckCustomPost(record.CustomPost{Title: t.name}); invalid != nil {
 		t.name = t.written
@@ -234,7 +231,7 @@ func (r *reader) titleQuestion(t *title, suggested string) table.Question {
 		Choices: slices.Insert(slices.Delete(choices, i, i+1), 0, first)}
 	if len(t.rows) > 0 {
 		q.Row = t.rows[0].Number
-		q.Text = fmt.Sprintf("%s的 %d 位「%s」任什么岗位？", t.levelName(), len(t.rows), cmp.Or(t.text, "没有写职务的人"))
+		q.Text = fmt.Sprintf("%s的 %d 位「%s」任什么岗位？", levelName(t.level), len(t.rows), cmp.Or(t.text, "没有写职务的人"))
 	}
 	return q
 }
@@ -260,7 +257,7 @@ func (r *reader) postsForTitle(t *title, unit record.Unit, p record.Post) (rows 
 	}
 	duty, isNew := strings.CutPrefix(t.meaning, asNew)
 	if c, found := r.findCustomPost(name, unit); found && isNew && !fitsLevel(c, t.level) {
-		name = t.levelName() + name
+		name = levelName(t.level) + name
 	}
 	if c, found := r.findCustomPost(name, unit); found && (isOld || isNew) {
 		return c.Appoint(p), ""
@@ -279,7 +276,7 @@ func (r *reader) postsForTitle(t *title, unit record.Unit, p record.Post) (rows 
 		c.Duties = []procedure.Role{procedure.Role(duty)}
 	}
 	plain := c.Title
-	if plain == t.levelName()+t.text { // a role names its level by itself
+	if plain == levelName(t.level)+t.text { // a role names its level by itself
 		plain = t.text
 	}
 	c = withLevel(c, postLevel(t.level), plain, unit, slices.Concat(r.known.Custom, r.Custom))

@@ -1,18 +1,15 @@
-import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { Alert, Button } from "antd";
 import { api, once } from "../../api/client";
 import { errorMessage } from "../../api/errors";
+import { useWrite } from "../../api/useWrite";
 import { levelNames, usePostTypes } from "./postTypes";
 
 /** The custom posts that have no level yet, with the levels at which they are held. One click confirms them all. */
 export function ProposedLevels() {
-  const client = useQueryClient();
   const open = (usePostTypes().data?.custom ?? []).filter((c) => c.proposed_levels?.length);
-  const confirm = useMutation({
-    mutationFn: () =>
-      api.POST("/api/v1/post-types/levels", { params: { header: once() }, body: { posts: open.map((c) => c.id) } }),
-    onSettled: () => client.invalidateQueries(),
-  });
+  const confirm = useWrite([], () =>
+    api.POST("/api/v1/post-types/levels", { params: { header: once() }, body: { posts: open.map((c) => c.id) } }),
+  );
   if (open.length === 0) {
     return null;
   }

@@ -9,7 +9,7 @@ import { appointments } from "../../lib/posts";
 import { ContactSection } from "./ContactSection";
 import { Handover } from "./Handover";
 import { IdentitySection } from "./IdentitySection";
-import { PlacementLine } from "./PlacementForm";
+import { PlacementLine } from "./PlacementLine";
 import { PostForm } from "./PostForm";
 
 interface Change {

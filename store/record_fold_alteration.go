@@ -1,7 +1,6 @@
 package store
 
 import (
-	"bytes"
 	"slices"
 	"time"
 
@@ -10,7 +9,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// Which events alter a case after the fact. A moved deadline is recognised by its effect, whoever has moved it and by whatever action.
+// This file finds the events that alter a case after the fact. A moved deadline is recognised by its effect on clocks
+// and tasks, so the action that has moved it does not matter.
 
 // alterationRow says that an event has altered a case. With an empty How it only says that the event has been examined.
 type alterationRow struct {
@@ -22,51 +22,35 @@ type alterationRow struct {
 
 func (alterationRow) TableName() string { return alterationsTable }
 
-// eventsToExamine is the condition of the index events_to_examine, word for word. isToExamine says the same.
+// eventsToExamine is the condition of the index events_to_examine, word for word. Each of these events must
+// get a row, or else its case is examined again at every start.
 const eventsToExamine = `type IN ('case.corrected', 'case.migrated', 'clock.redated', 'clock.paused', 'clock.resumed')
 	OR type = 'task.answered' AND data LIKE '%"happened":{%' OR type = 'stage.left' AND data LIKE '%"answer":""%'`
 
-func isToExamine(e procedure.Event) bool {
-	switch e.Type {
-	case procedure.TaskAnswered:
-		return bytes.Contains(e.Data, []byte(`"happened":{`))
-	case procedure.StageLeft:
-		return bytes.Contains(e.Data, []byte(`"answer":""`))
-	}
-	return slices.Contains([]procedure.EventType{
-		procedure.CaseCorrected, procedure.CaseMigrated, procedure.ClockRedated, procedure.ClockPaused, procedure.ClockResumed,
-	}, e.Type)
-}
-
-// examiners find the alterations that an event makes. They see the projections as they were before it. The map is never changed.
-var examiners = map[procedure.EventType]handler{
-	procedure.CaseCorrected:    withPayload(examineCorrection),
-	procedure.OpinionCorrected: withPayload(examineCorrectedDay),
-	procedure.TaskAnswered:     withPayload(examineAnswer),
-	procedure.ClockStarted:     withPayload(examineClock),
-	procedure.ClockRedated:     withPayload(examineClock),
-	procedure.ClockResumed:     withPayload(examineClock),
-	procedure.StageLeft:        withPayload(examineRoundEnd),
-}
-
 // examine collects the alterations that e makes. It must be called before e is folded.
 func (f *fold) examine(e procedure.Event) error {
-	if isToExamine(e) {
+	switch e.Type {
+	case procedure.CaseCorrected:
+		f.noteAlteration(e, record.AlteredByCorrection)
+	case procedure.OpinionCorrected:
+		return withPayload(examineCorrectedDay)(f, e)
+	case procedure.TaskAnswered:
+		return withPayload(examineAnswer)(f, e)
+	case procedure.StageLeft:
+		return withPayload(examineRoundEnd)(f, e)
+	case procedure.CaseMigrated, procedure.ClockPaused:
 		f.noteAlteration(e, "")
-	}
-	if examiner := examiners[e.Type]; examiner != nil {
-		return examiner(f, e)
+	case procedure.ClockRedated, procedure.ClockResumed:
+		f.noteAlteration(e, "")
+		fallthrough
+	case procedure.ClockStarted:
+		return withPayload(examineClock)(f, e)
 	}
 	return nil
 }
 
 func (f *fold) noteAlteration(e procedure.Event, how record.Alteration) {
 	f.alterations = append(f.alterations, alterationRow{CaseNumber: f.number, Seq: e.Seq, How: string(how), Day: dayNumberOf(e.At)})
-}
-
-func examineCorrection(f *fold, e procedure.Event, _ procedure.Corrected) error {
-	f.noteAlteration(e, record.AlteredByCorrection)
-	return nil
 }
 
 // examineCorrectedDay notes a late answer that counts as timely after the correction of its earlier day.
@@ -80,17 +64,14 @@ func examineCorrectedDay(f *fold, e procedure.Event, p procedure.CorrectedOpinio
 
 // examineAnswer notes an earlier day, and an overdue task that counts as timely because of that day or of a pause after its deadline.
 func examineAnswer(f *fold, e procedure.Event, p procedure.Answered) error {
-	t, err := f.tasks.get(p.Task)
-	if t == nil {
-		return err
-	}
 	if p.Happened != nil {
 		f.noteAlteration(e, record.AlteredByEarlierDay)
 	}
-	if !p.Late && (p.Happened != nil && t.value.isOverdueAt(e.At) || t.value.Paused && t.value.Worst == red) {
+	t, err := f.tasks.get(p.Task)
+	if t != nil && !p.Late && (p.Happened != nil && t.value.isOverdueAt(e.At) || t.value.Paused && t.value.Worst == red) {
 		f.noteAlteration(e, record.AlteredDeadline)
 	}
-	return nil
+	return err
 }
 
 func (t taskDoc) isOverdueAt(at time.Time) bool { return t.Due != nil && !t.Due.After(at) }
@@ -126,6 +107,7 @@ func examineRoundEnd(f *fold, e procedure.Event, p procedure.Left) error {
 	if p.Answer != procedure.NoAnswer {
 		return nil
 	}
+	f.noteAlteration(e, "")
 	tasks, err := f.tasks.currentItems()
 	for _, it := range tasks {
 		t := it.value

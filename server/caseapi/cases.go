@@ -1,10 +1,10 @@
 package caseapi
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
-	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
@@ -20,9 +20,13 @@ func (s *Service) caseFilter(ctx context.Context, in CaseQuery) (record.CaseFilt
 	if in.Open != "" {
 		f.Open = new(in.Open == "true")
 	}
-	var err error
-	if f.Altered, err = parseAlterationFilter(in); err != nil || in.Step == "" {
-		return f, err
+	f.Altered.How = record.Alteration(in.Altered)
+	err := cmp.Or(f.Altered.From.UnmarshalText([]byte(in.AlteredFrom)), f.Altered.To.UnmarshalText([]byte(in.AlteredTo)))
+	if err != nil || in.Altered == "" && in.AlteredFrom+in.AlteredTo != "" {
+		return f, procedure.Invalidf("cases.altered", "按改动的日期筛选，要先选一种事后改动，日期写作 2026-01-31。")
+	}
+	if in.Step == "" {
+		return f, nil
 	}
 	p, err := s.findProcedure(ctx, in.Kind)
 	if err != nil {
@@ -31,21 +35,6 @@ func (s *Service) caseFilter(ctx context.Context, in CaseQuery) (record.CaseFilt
 	f.Open = new(true)
 	f.Numbers, err = s.Cases.ListOnStep(ctx, p, in.Step, in.Overdue)
 	return f, err
-}
-
-// parseAlterationFilter returns the part of a query that selects altered cases.
-func parseAlterationFilter(in CaseQuery) (f record.AlterationFilter, err error) {
-	f.How = record.Alteration(in.Altered)
-	if in.AlteredFrom != "" {
-		f.From, err = calendar.ParseDate(in.AlteredFrom)
-	}
-	if in.AlteredTo != "" && err == nil {
-		f.To, err = calendar.ParseDate(in.AlteredTo)
-	}
-	if err != nil || f.How == "" && in.AlteredFrom+in.AlteredTo != "" {
-		return f, procedure.Invalidf("cases.altered", "按改动的日期筛选，要先选一种事后改动，日期写作 2026-01-31。")
-	}
-	return f, nil
 }
 
 func (s *Service) listCases(ctx context.Context, in *casesInput) (*rest.Reply[record.Page[cases.CaseRow]], error) {

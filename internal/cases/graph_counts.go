@@ -80,7 +80,7 @@ func (s *Service) findSteps(ctx context.Context, g *procedure.Graph, at record.P
 	if err != nil {
 		return nil, err
 	}
-	path, err := casepath.Trace(g, events)
+	path, err := casepath.Trace(g, events, casepath.Undoing{})
 	if err != nil {
 		return nil, err
 	}

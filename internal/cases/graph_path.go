@@ -41,26 +41,31 @@ func (s *Service) tracePath(ctx context.Context, m Loaded, events []procedure.Ev
 			u.Reworks[e.Seq] = rework
 		}
 	}
-	return casepath.TraceWith(graph.Clone(m.proc.Graph), procedure.Restate(events), u)
+	return casepath.Trace(graph.Clone(m.proc.Graph), procedure.Restate(events), u)
 }
 
 // readRework returns the stages that a correction, the last of events, has asked again or taken off the path. d may be nil.
 func (s *Service) readRework(ctx context.Context, m Loaded, d *flow.Definition, events []procedure.Event) (r casepath.Rework, _ error) {
-	made, err := s.Reader.Command(ctx, events[len(events)-1].Command)
-	if err != nil || made.Correction.Rework == nil {
+	last := events[len(events)-1]
+	made, err := s.Reader.Command(ctx, last.Command)
+	if err != nil {
 		return r, err
 	}
-	r.Stages = slices.Clone(made.Correction.Rework.Stages)
+	correction, rework := *made.Correction, *cmp.Or(made.Correction.Rework, &procedure.Rework{})
+	if corrected, _ := last.AsCorrected(); corrected.Proposal != 0 {
+		rework.Stages = slices.Concat(rework.Stages, m.listReconsidered(correction.Confirmers, events[corrected.Proposal:]))
+	}
+	r.Stages, correction.Rework = rework.Stages, &rework
 	if d != nil {
-		redo := d.NewRedo(*made.Correction)
+		redo := d.NewRedo(correction)
 		r = casepath.Rework{Stages: redo.Lines, Units: redo.Units}
-		for _, name := range redo.Lines {
-			r.Stages = append(r.Stages, stagesPassedOver(d, name)...)
+		for _, name := range rework.Lines {
+			r.Stages = append(r.Stages, d.LinesDecidedBy(name)...)
 		}
 	}
 	before, err := procedure.FilingOf(events)
 	after := before
-	before.Facts, after.Facts = made.Correction.FactsBefore, made.Amended.Facts
+	before.Facts, after.Facts = correction.FactsBefore, made.Amended.Facts
 	for _, step := range graph.Clone(m.proc.Graph).Steps {
 		if step.Applies != nil && step.Applies(before) && !step.Applies(after) {
 			r.Stages = append(r.Stages, step.Stages...)
@@ -69,17 +74,14 @@ func (s *Service) readRework(ctx context.Context, m Loaded, d *flow.Definition, 
 	return r, err
 }
 
-// stagesPassedOver returns the lines that the line name decides on: those that it jumps over, or its own lists if it has a condition.
-func stagesPassedOver(d *flow.Definition, name string) (names []string) {
-	lines, l := d.Lines(), d.Line(name)
-	if l == nil || len(l.When) == 0 {
-		return nil
+// listReconsidered returns the stages of the confirmers who ask in events to decide again. The stored Rework lacks them.
+func (m Loaded) listReconsidered(confirmers []procedure.Confirmer, events []procedure.Event) (stages []string) {
+	for _, e := range events {
+		t := m.findTask(answeredTask(e))
+		i := slices.IndexFunc(confirmers, func(c procedure.Confirmer) bool { return t.WasOpenedFor(c.Holder) })
+		if i >= 0 && t.Stage == procedure.ConfirmationStage && t.Answer == procedure.Reconsider {
+			stages = append(stages, confirmers[i].Review)
+		}
 	}
-	for _, inner := range slices.Concat(l.Lists()...) {
-		names = append(names, inner.Name)
-	}
-	for i := slices.Index(lines, l) + 1; l.Go != "" && i < slices.Index(lines, d.Line(l.Go)); i++ {
-		names = append(names, lines[i].Name)
-	}
-	return names
+	return stages
 }

@@ -337,3 +337,26 @@ func (d *Definition) restateStanding(t *Track, lanes []CorrectedLane, known Valu
 		}
 	}
 }
+
+// LinesDecidedBy returns the lines from name on that a case can reach with only one result of that line's condition,
+// without going back. A correction that changes the result takes their answers off the path.
+func (d *Definition) LinesDecidedBy(name string) (names []string) {
+	lines, first := d.Lines(), d.Line(name)
+	if first == nil || len(first.When) == 0 {
+		return nil
+	}
+	const holds, fails = 1, 2 // bits
+	g := newGraph(d, nil)
+	reachedIf := map[string]int{name: holds, g.after[name]: fails}
+	for _, l := range lines[slices.Index(lines, first):] {
+		results := reachedIf[l.Name]
+		if results == holds || results == fails {
+			names = append(names, l.Name)
+		}
+		g.addExits(l, func(to string, _ procedure.Answer, _ bool) { reachedIf[to] |= results })
+		if l != first && len(l.When) > 0 {
+			reachedIf[g.after[l.Name]] |= results
+		}
+	}
+	return names
+}

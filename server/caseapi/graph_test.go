@@ -16,6 +16,7 @@ import (
 
 // playFund records a case of activity_fund.yaml, in which the head approves only large amounts. The script has +stage to enter a
 // stage, stage=answer to answer it, stage= to close its task unanswered, and !line for a correction that changes that line.
+// ? proposes a correction, and ?stage makes it, with the holder of that stage as its confirmer.
 func playFund(t *testing.T, script string) (g procedure.Graph, paper string) {
 	w := servertest.NewVote(t)
 	file, err := os.ReadFile("testdata/activity_fund.yaml")
@@ -27,8 +28,9 @@ func playFund(t *testing.T, script string) (g procedure.Graph, paper string) {
 	c.Filing.Kind, c.Form = "xw-fund", `{"matter":"重阳节"}`
 	number := w.FileCase(c)
 	tasks, rounds := map[string]string{}, map[string]int{}
+	var proposal int64
 	for _, word := range strings.Fields(script) {
-		stage, answer, _ := strings.Cut(strings.TrimLeft(word, "+!"), "=")
+		stage, answer, _ := strings.Cut(strings.TrimLeft(word, "+!?"), "=")
 		switch {
 		case word[0] == '+':
 			rounds[stage]++
@@ -37,11 +39,21 @@ func playFund(t *testing.T, script string) (g procedure.Graph, paper string) {
 			task.Stage, task.Title, task.Round = stage, stage, rounds[stage]
 			tasks[stage] = w.OpenTask(number, task)
 			continue
-		case word[0] == '!':
+		case word == "?":
+			w.Record(number, procedure.CorrectionProposed, procedure.Proposal{})
+			events, err := w.App.Cases.Reader.Events(t.Context(), number, 0, 0)
+			require.NoError(t, err)
+			proposal = int64(len(events))
+			continue
+		case word[0] == '!', word[0] == '?':
 			made := servertest.NewCommand("clerk", number)
 			made.Fields, made.Amended = json.RawMessage(c.Form), &procedure.Amended{Title: c.Title, Facts: c.Filing.Facts}
 			made.Correction = &procedure.Correction{FactsBefore: c.Filing.Facts, Rework: &procedure.Rework{Lines: []string{stage}}}
-			w.RecordCommand(made, procedure.CaseCorrected, procedure.Corrected{GoesBack: true, Amends: procedure.Amends{Version: 2}})
+			if word[0] == '?' {
+				made.Correction.Rework = nil
+				made.Correction.Confirmers = []procedure.Confirmer{{Holder: servertest.SampleTask().Holder, Review: stage}}
+			}
+			w.RecordCommand(made, procedure.CaseCorrected, procedure.Corrected{GoesBack: true, Proposal: proposal, Amends: procedure.Amends{Version: 2}})
 			continue
 		case answer == "":
 			w.Record(number, procedure.TaskClosed, procedure.Dropped{Task: tasks[stage], Why: "内容已更正", Cause: procedure.DropUnneeded})
@@ -79,5 +91,15 @@ func TestAnApprovalIsShownOnlyIfItWasGivenAndStands(t *testing.T) {
 			require.Equal(t, tc.paper == lapsed, strings.Contains(paper, "已不作数"))
 			require.NotContains(t, paper, "last的答复（", "the return itself stands")
 		})
+	}
+}
+
+func TestAnApprovalLapsesWhenItsHolderDecidesAgain(t *testing.T) {
+	t.Parallel()
+	const proposed = "+review review=agree +head head=agree +last ? +Correction "
+	for answer, want := range map[string]int{"reconsider": 1, "agree": 0} {
+		_, paper := playFund(t, proposed+"Correction="+answer+" ?head last= +head head=agree +last")
+		require.Equal(t, want, strings.Count(paper, "head的答复（此后有退回或者更正，已不作数）"), answer)
+		require.Equal(t, want, strings.Count(paper, "已不作数"), answer)
 	}
 }

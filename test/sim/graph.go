@@ -22,7 +22,7 @@ func (w *World) checkPaths(ctx context.Context) {
 		for i, e := range c.Events {
 			events[i] = e.Event
 		}
-		if path, err := casepath.Trace(g, events); err != nil {
+		if path, err := casepath.Trace(g, events, casepath.Undoing{}); err != nil {
 			c.Failf("graph.path", "%v", err)
 		} else if len(path.Deviations) > 0 {
 			c.Failf("graph.path", "%s has left its graph: %s", c.Case.Kind, strings.Join(path.Deviations, "; "))

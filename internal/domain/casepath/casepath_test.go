@@ -71,7 +71,7 @@ func follow(t *testing.T, script string) *Path {
 			add(procedure.StageLeft, procedure.Left{Stage: name, Answer: procedure.Answer(answer)})
 		}
 	}
-	path, err := TraceWith(sample, events, u)
+	path, err := Trace(sample, events, u)
 	require.NoError(t, err)
 	return path
 }

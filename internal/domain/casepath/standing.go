@@ -6,10 +6,11 @@ import (
 	"gongzhi/procedure"
 )
 
-// An answer stands until the case is sent back to its step or an earlier one, or a correction repeats the step or takes it off the
-// path. It stands again if the case then passes over the step although that cannot be skipped.
+// An answer lapses when the case is sent back to its step or an earlier one, or when a correction repeats the step or
+// takes it off the path. If the case later gets past a step that cannot be skipped without asking again, the workflow
+// has reused the earlier answer, which then stands again.
 
-// Undoing is what the events of a case do not say about the answers that lapse.
+// Undoing tells Trace which answers and corrections make earlier answers lapse. The events alone do not say that.
 type Undoing struct {
 	// Returns reports whether an answer returns or refuses the matter. Other answers that lead back only begin a new period.
 	Returns func(stage string, answer procedure.Answer) bool
@@ -22,8 +23,8 @@ type Rework struct {
 	Units  []string // only in the lanes of these units; none: in all
 }
 
-// given is a task of the last round of a step in one lane.
-type given struct {
+// laneTask is a task of the last round of a step in one lane.
+type laneTask struct {
 	task, unit string
 	round      int
 }
@@ -35,8 +36,8 @@ func (p *Path) openTask(_ procedure.Event, t procedure.Opened) {
 	p.units[t.Task] = t.Set.Unit
 	if step := p.graph.StepOfStage(t.Stage); step != nil && p.visits[step.ID] != nil {
 		v := p.visits[step.ID]
-		v.tasks = slices.DeleteFunc(v.tasks, func(o given) bool { return o.unit == t.Set.Unit && o.round != t.Round })
-		v.tasks = append(v.tasks, given{t.Task, t.Set.Unit, t.Round})
+		v.tasks = slices.DeleteFunc(v.tasks, func(o laneTask) bool { return o.unit == t.Set.Unit && o.round != t.Round })
+		v.tasks = append(v.tasks, laneTask{t.Task, t.Set.Unit, t.Round})
 		v.hasLapsed = false
 	}
 }
@@ -51,7 +52,7 @@ func (p *Path) setLapsed(v *visit, units []string, lapsed bool) {
 			p.lapsed[t.task] = lapsed
 		}
 	}
-	v.hasLapsed = !slices.ContainsFunc(v.tasks, func(t given) bool { return !p.lapsed[t.task] })
+	v.hasLapsed = !slices.ContainsFunc(v.tasks, func(t laneTask) bool { return !p.lapsed[t.task] })
 }
 
 // restore lets the answers stand again at a step that the case has passed over, and at the steps beside it.
@@ -92,14 +93,14 @@ func (p *Path) followReturn(step *procedure.GraphStep) {
 			}
 		}
 		p.visits[from].hasLapsed, p.returned = true, nil
-	case step.Exception && slices.ContainsFunc(p.graph.Edges, leadsBack): // the matter is mended first
+	case step.Exception && slices.ContainsFunc(p.graph.Edges, leadsBack): // a step such as 补正 comes before the case goes back
 		p.visits[from].hasLapsed = true
 	case p.leadsTo(from, step.ID): // the case goes on after all
 		p.visits[from].hasLapsed, p.returned = false, nil
 	}
 }
 
-// leadsTo reports whether a step is to, or leads there without going back.
+// leadsTo reports whether from and to are the same step, or forward edges lead from one to the other.
 func (p *Path) leadsTo(from, to string) bool {
 	reached := []string{from}
 	for i := 0; i < len(reached); i++ {

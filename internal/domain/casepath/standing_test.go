@@ -79,7 +79,7 @@ func TestACorrectionThatChangesTheBranchJoinsItToThePath(t *testing.T) {
 		graph.Step(stage("board", "three")), graph.End())
 	path, err := Trace(g, recordOf(procedure.Entered{Stage: "check"}, procedure.Left{Stage: "check", Answer: procedure.Agree},
 		procedure.Entered{Stage: "head"}, procedure.Answered{Stage: procedure.ConfirmationStage}, procedure.Corrected{GoesBack: true},
-		procedure.Left{Stage: "head"}, procedure.Entered{Stage: "board"}))
+		procedure.Left{Stage: "head"}, procedure.Entered{Stage: "board"}), Undoing{})
 	require.NoError(t, err)
 	phases, _, edges := describe(path.Marked(procedure.Procedure{}, procedure.Filing{}))
 	require.Equal(t, strings.Fields("one:done two:unneeded three:current"), phases)
@@ -91,7 +91,7 @@ func TestACorrectionInOneLaneLeavesTheOthers(t *testing.T) {
 	events := recordOf(procedure.Entered{Stage: "check"}, procedure.Opened{Task: "a", Stage: "check", Set: procedure.Set{Unit: "A"}},
 		procedure.Entered{Stage: "check"}, procedure.Opened{Task: "b", Stage: "check", Set: procedure.Set{Unit: "B"}},
 		agreed, agreed, procedure.Corrected{GoesBack: true})
-	path, err := TraceWith(sample, events, Undoing{Reworks: map[int64]Rework{7: {Stages: []string{"check"}, Units: []string{"B"}}}})
+	path, err := Trace(sample, events, Undoing{Reworks: map[int64]Rework{7: {Stages: []string{"check"}, Units: []string{"B"}}}})
 	require.NoError(t, err)
 	require.Equal(t, []bool{false, true}, []bool{path.HasLapsed("a"), path.HasLapsed("b")})
 	require.Equal(t, procedure.MarkDone, path.Marked(procedure.Procedure{}, procedure.Filing{}).Step("check").Mark.State)
@@ -99,7 +99,7 @@ func TestACorrectionInOneLaneLeavesTheOthers(t *testing.T) {
 
 func TestAStepHasTheDayOnWhichItWasDone(t *testing.T) {
 	earlier := &procedure.Happened{Day: calendar.Date{Year: 2026, Month: time.March, Day: 5}}
-	path, err := Trace(sample, recordOf(procedure.Entered{Stage: "check"}, procedure.Left{Stage: "check", Answer: procedure.Agree, Happened: earlier}))
+	path, err := Trace(sample, recordOf(procedure.Entered{Stage: "check"}, procedure.Left{Stage: "check", Answer: procedure.Agree, Happened: earlier}), Undoing{})
 	require.NoError(t, err)
 	require.Equal(t, "2026-03-05", path.Marked(procedure.Procedure{}, procedure.Filing{}).Step("check").Mark.Day)
 }

@@ -49,7 +49,7 @@ type visit struct {
 	stages, waits int // how many are open
 	answers       []procedure.Answer
 	isCut         bool // its last round ended without an answer, and so did the rounds beside it
-	tasks         []given
+	tasks         []laneTask
 	isDone        bool                // its last round was answered, or was a wait that has run its course
 	isSilent      bool                // its last round ended because nobody answered in time
 	hasLapsed     bool                // what was answered in its last round no longer stands
@@ -91,13 +91,9 @@ type closing struct {
 	step  string // empty: the graph has no such end
 }
 
-// Trace follows the events of a case, from its first, along g. It lets no answer lapse, so its path is not for showing.
-func Trace(g *procedure.Graph, events []procedure.Event) (*Path, error) {
-	return TraceWith(g, events, Undoing{Returns: func(string, procedure.Answer) bool { return false }})
-}
-
-// TraceWith is Trace, and also finds out which answers no longer stand.
-func TraceWith(g *procedure.Graph, events []procedure.Event, u Undoing) (*Path, error) {
+// Trace follows the events of a case, from its first, along g. With an empty u no answer lapses, so the path is not
+// fit for showing.
+func Trace(g *procedure.Graph, events []procedure.Event, u Undoing) (*Path, error) {
 	p := &Path{graph: g, visits: map[string]*visit{}, taken: map[int]bool{}, waits: map[string]string{}, exits: []*exit{{}},
 		undoing: u, lapsed: map[string]bool{}, units: map[string]string{}}
 	for _, e := range events {
@@ -165,7 +161,8 @@ func (p *Path) noteAnswer(e procedure.Event, a procedure.Answered) {
 	if p.intervention != nil && p.intervention.isUsed && p.placeOf(p.last) > p.intervention.reach {
 		p.intervention = nil
 	}
-	if step := p.graph.StepOfStage(a.Stage); step != nil && !step.Optional && p.undoing.Returns(a.Stage, a.Answer) {
+	step := p.graph.StepOfStage(a.Stage)
+	if step != nil && !step.Optional && p.visits[step.ID] != nil && p.undoing.Returns != nil && p.undoing.Returns(a.Stage, a.Answer) {
 		p.returned = &a
 	}
 	if a.Amends != nil && !a.Amends.Filled || a.Answer == procedure.Return && e.Actor.Role == procedure.Operator {

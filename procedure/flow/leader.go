@@ -56,9 +56,8 @@ func (d *Definition) describeLeader(w Who) string {
 }
 
 // keepsLeadersRequests reports whether the other leader of the filer's unit stands in for him at a stage. A community's
-// leaders file its business together, so there it holds only for personal requests. A definition of an earlier format keeps
-// its substitutes.
+// leaders file its business together, so there it holds only for personal requests.
 func (d *Definition) keepsLeadersRequests(seat procedure.Seat) bool {
 	isPersonal := seat.Leader != "" || slices.ContainsFunc(d.Starts, procedure.Role.IsAllStaff)
-	return (isPersonal || seat.Role.Level() != procedure.Community) && d.asksLeaders()
+	return isPersonal || seat.Role.Level() != procedure.Community
 }

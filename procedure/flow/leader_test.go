@@ -36,14 +36,6 @@ func TestALeadersStageExcludesTheFilerAndFallsBackOnTheHead(t *testing.T) {
 	require.False(t, signs.OtherLeader, "the secretary has signed already")
 }
 
-func TestAnEarlierFormatKeepsItsSubstitutes(t *testing.T) {
-	t.Parallel()
-	earlier, _ := TemplateFor("leave", meaningsFormat).Procedure().Stage("head")
-	latest, _ := Template("leave").Procedure().Stage("head")
-	require.False(t, earlier.OtherLeader)
-	require.True(t, latest.OtherLeader)
-}
-
 func TestAnOlderClientCannotDropALeaderUnnoticed(t *testing.T) {
 	t.Parallel()
 	stored, sent := Template("leave"), Template("leave")

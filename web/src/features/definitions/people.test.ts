@@ -6,7 +6,7 @@ const posts: Post[] = [
   { role: "street.head", name: "街道负责人", level: "street" },
   { role: "community.director", name: "社区主任", level: "community" },
 ];
-const filedBy = (...starts: string[]) => ({ starts, order: [] }) as unknown as Definition;
+const filedBy = (...starts: string[]) => ({ starts }) as Definition;
 
 describe("standIn", () => {
   it("names who acts where the filer has no leader", () => {
@@ -15,11 +15,9 @@ describe("standIn", () => {
     );
   });
 
-  it("says where a head's own request goes, if he may file one", () => {
+  it("names the secretary only where a head may file his own request", () => {
     const head = { at: "streets", role: "street.head" };
-    expect(standIn(filedBy("staff.street"), head, posts)).toContain("申请交上一级");
-    const order = [{ name: "first", ask: { who: { at: "initiator", leader: "office" } } }];
-    expect(standIn({ ...filedBy("staff.street"), order } as Definition, head, posts)).toContain("本单位的书记");
+    expect(standIn(filedBy("staff.street"), head, posts)).toContain("书记");
     expect(standIn(filedBy("community.director"), head, posts)).toBe("");
     expect(standIn(filedBy("community.director"), { at: "initiator", role: "community.director" }, posts)).toBe("");
   });

@@ -1,5 +1,4 @@
 // The filer as a person (procedure/flow/filer.go), and who can be one.
-import { placesOf } from "./order";
 import type { Definition, Option, Post, Who } from "./types";
 
 /** Names the person who filed a case: in a text, in a condition and as the holder of a stage. */
@@ -35,10 +34,8 @@ export function standIn(d: Definition, who: Who, posts: Post[]): string {
   if (!who.leader) {
     const isPersonal = allStaff.some((staff) => d.starts.includes(staff.role));
     const files = filingPosts(d, posts).some((o) => o.value === who.role);
-    const isRecused = files && heads.includes(who.role ?? "") && (isPersonal || post?.level !== "community");
-    const asksLeaders = placesOf(d).some((p) => p.line.ask?.who.leader);
-    const goesUp = "的申请交上一级。要由书记办理的，请改选「发起人的分管领导」。";
-    return isRecused ? `${post?.name}本人须回避时，他${asksLeaders ? own : goesUp}` : "";
+    const staysInUnit = heads.includes(who.role ?? "") && (isPersonal || post?.level !== "community");
+    return files && staysInUnit ? `${post?.name}本人须回避时，他${own}` : "";
   }
   const first = who.leader === "office" ? "科室负责人本人和没有科室负责人的，找他的分管领导。" : "";
   const fallback = post?.name ?? (who.at === "streets" ? "街道负责人" : "单位负责人");

@@ -157,7 +157,7 @@ var (
 			{Answer: procedure.Submit, Label: "写明理由，随当选无效一并公布", Effect: procedure.Forward, Opinion: true, Then: []string{"review"}},
 			{Answer: procedure.Abandon, Label: "没有人当选无效，回到备案", Said: "没有人当选无效", Effect: procedure.Stop, Opinion: true, After: "结果不变，街道备案"},
 		}}
-	// Appointment is asked only if the elected chair does not hold the director's post. An administrator changes the
+	// Appointment is asked unless the elected chair alone holds the director's post. An administrator changes the
 	// post, and the task then ends by itself. The street holds it, so that somebody answers for the wait.
 	Appointment = procedure.Stage{Name: electing.AppointmentStage, Title: "新主任任职", Segment: "交接",
 		Does:    "请系统管理员给当选的主任任职；调整好以后这件待办自动办结，工作移交等待办随即交给新主任",

@@ -24,7 +24,8 @@ func ElectedChair(ballots []Ballot) string {
 	return ""
 }
 
-// IsChairAwaited reports whether an election has elected a chair who does not hold the director's post of its community.
+// IsChairAwaited reports whether an election has elected a chair who is not the only holder of its community's director
+// post. A former director who still holds it would get the new committee's tasks too.
 func (c *Activities) IsChairAwaited(ctx context.Context, number, community string) (bool, error) {
 	ballots, err := c.Store.ElectionBallots(ctx, number)
 	if err != nil {
@@ -32,6 +33,6 @@ func (c *Activities) IsChairAwaited(ctx context.Context, number, community strin
 	}
 	chair := identity.BareName(ElectedChair(ballots))
 	directors, err := c.Directors(ctx, community)
-	isChair := func(p procedure.Person) bool { return identity.BareName(p.Name) == chair }
-	return chair != "" && !slices.ContainsFunc(directors, isChair), err
+	isOther := func(p procedure.Person) bool { return identity.BareName(p.Name) != chair }
+	return chair != "" && (len(directors) == 0 || slices.ContainsFunc(directors, isOther)), err
 }

@@ -22,8 +22,9 @@ type Extension struct {
 	// Follow runs in the user's request after an answer or a correction has taken effect in an open case, to bring the module's own data
 	// into step with it. It must be idempotent. A request that was only accepted for later (202) does not call it.
 	Follow func(ctx context.Context, c record.Case) error
-	// FollowStaff runs for each case with open tasks after a change of posts, and once a minute. No user is signed in.
-	FollowStaff func(ctx context.Context, desk record.Desk) error
+	// StageAwaitingPosts names a stage with EndsWhenReady that a change of posts can make ready. Reseat ends it then, so
+	// its blockers must not need a signed-in user.
+	StageAwaitingPosts string
 	// Detail adds the module's fields to the page of a case.
 	Detail func(ctx context.Context, d *CaseDetail) error
 	// MatterFacts returns the facts that only the module's own tables have. They come first in the matter of a case.
@@ -130,13 +131,4 @@ func (s *Service) loadBlockers(ctx context.Context, p procedure.Procedure, tasks
 		blockIfInterrupted(p, tasks, t, all[t.ID])
 	}
 	return all, nil
-}
-
-// followStaffInModule calls Extension.FollowStaff.
-func (s *Service) followStaffInModule(ctx context.Context, desk record.Desk) error {
-	p, _ := s.Procedure(desk.Case.Kind)
-	if follow := s.extension(p).FollowStaff; follow != nil {
-		return follow(ctx, desk)
-	}
-	return nil
 }

@@ -66,7 +66,10 @@ func (s *Service) Reseat(ctx context.Context) error {
 		if len(changes) > 0 || s.hasConfirmingTask(desk) { // the tasks that have been answered matter too
 			err = s.reseatCase(ctx, desk.Case.Number, staffing)
 		}
-		if err = errors.Join(err, s.followStaffInModule(ctx, desk)); err != nil {
+		if s.awaitsPosts(desk) {
+			s.EndReadyTasks(ctx, desk.Case.Number)
+		}
+		if err != nil {
 			faults = append(faults, fmt.Errorf("%s: %w", desk.Case.Number, err))
 		}
 		if ctx.Err() != nil {
@@ -74,6 +77,13 @@ func (s *Service) Reseat(ctx context.Context) error {
 		}
 	}
 	return errors.Join(append(faults, s.reportAllGone(ctx), ctx.Err())...)
+}
+
+// awaitsPosts reports whether a case has an unfinished task in its module's Extension.StageAwaitingPosts.
+func (s *Service) awaitsPosts(desk record.Desk) bool {
+	p, _ := s.Procedure(desk.Case.Kind)
+	stage := s.extension(p).StageAwaitingPosts
+	return stage != "" && slices.ContainsFunc(desk.Tasks, func(t record.Task) bool { return t.Stage == stage && t.Unfinished() })
 }
 
 // hasConfirmingTask reports whether an open task confirms or judges other stages, so that its recusals depend on who answered those.

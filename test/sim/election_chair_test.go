@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"gongzhi/workflows/background"
 )
 
 // untilChairIsElected plays an election of version 3 until the witness has confirmed its result.
@@ -24,6 +26,7 @@ func TestNewChair_GetsTheTasksOnceThePostHasFollowed(t *testing.T) {
 		e.refused(e.try(e.street, "appointment", "submit", nil), "election.post", "主甲已经当选，还没有任职")
 		for range 2 {
 			require.NoError(t, w.program.Reseat(t.Context()))
+			require.NoError(t, w.engine.Run(background.Housekeeping))
 			w.runPeriodicWork()
 		}
 		require.Equal(t, 1, strings.Count(string(w.Admin.Get("/me/messages").Must().Body), "主甲已经当选，还没有任职"))

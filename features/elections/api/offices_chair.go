@@ -35,17 +35,17 @@ func (s *Service) withAnnouncedChair(ctx context.Context, c record.Case, offices
 	return offices, err
 }
 
-// findDueDirector returns what must change in the director's post after an election. Its Text is empty if nothing must.
-func (s *Service) findDueDirector(ctx context.Context, kase record.Case) (DuePost, error) {
+// describeDueDirector says what must change in the director's post after an election. It returns "" if nothing must.
+func (s *Service) describeDueDirector(ctx context.Context, kase record.Case) (string, error) {
 	form, err := s.Reader.CaseForm(ctx, kase.Number)
 	if err != nil {
-		return DuePost{}, err
+		return "", err
 	}
 	due, err := s.findDuePosts(ctx, electing.CommunityOf(form), kase)
 	if i := slices.IndexFunc(due, func(p DuePost) bool { return p.Role == procedure.CommunityDirector }); i >= 0 {
-		return due[i], err
+		return due[i].Text, err
 	}
-	return DuePost{}, err
+	return "", err
 }
 
 // checkDirector returns why electing.OnDirector is not met, or the zero reason.
@@ -54,33 +54,11 @@ func (s *Service) checkDirector(ctx context.Context, number string) (procedure.B
 	if err != nil {
 		return procedure.BlockReason{}, err
 	}
-	post, err := s.findDueDirector(ctx, kase)
-	if err != nil || post.Text == "" {
+	due, err := s.describeDueDirector(ctx, kase)
+	if due == "" {
 		return procedure.BlockReason{}, err
 	}
-	return procedure.BlockReason{Code: "election.post", Why: post.Text + "。请系统管理员在「换届以后要调整的岗位」里确认。"}, nil
-}
-
-// followAppointment ends an election's wait for its chair once the director's post has followed the result. Until then
-// it tells the administrators, each of them once.
-func (s *Service) followAppointment(ctx context.Context, desk record.Desk) error {
-	waits := func(t record.Task) bool { return t.Stage == electing.AppointmentStage && t.Unfinished() }
-	if !slices.ContainsFunc(desk.Tasks, waits) {
-		return nil
-	}
-	post, err := s.findDueDirector(ctx, desk.Case)
-	if err != nil {
-		return err
-	}
-	if post.Text == "" {
-		s.Cases.EndReadyTasks(ctx, desk.Case.Number)
-		return nil
-	}
-	messages, err := s.composePostMessages(ctx, []DuePost{post})
-	if err != nil {
-		return err
-	}
-	return s.QueueMessages(ctx, messages)
+	return procedure.BlockReason{Code: "election.post", Why: due + "。请系统管理员在「换届以后要调整的岗位」里确认。"}, err
 }
 
 // warnOfOutgoingDirector warns on a task of the new committee if the director's post holds it and has not followed the
@@ -91,9 +69,9 @@ func (s *Service) warnOfOutgoingDirector(ctx context.Context, kase record.Case, 
 	if err != nil || !slices.ContainsFunc(desk.Tasks, isDirectors) {
 		return err
 	}
-	post, err := s.findDueDirector(ctx, kase)
-	if post.Text != "" {
-		b.Findings.Warn("election.post", "", "%s。这是新一届居民委员会的事：系统管理员调整岗位以后，待办自动转给新主任。", post.Text)
+	due, err := s.describeDueDirector(ctx, kase)
+	if due != "" {
+		b.Findings.Warn("election.post", "", "%s。这是新一届居民委员会的事：系统管理员调整岗位以后，待办自动转给新主任。", due)
 	}
 	return err
 }

@@ -15,15 +15,11 @@ import (
 
 // ListPostMessages returns a message about each due post for each administrator of its community. The same news has the same source,
 // so it is sent once.
-func (s *Service) ListPostMessages(ctx context.Context) ([]notify.Message, error) {
+func (s *Service) ListPostMessages(ctx context.Context) (list []notify.Message, err error) {
 	due, err := s.collectDuePosts(ctx, record.Scope{{Everything: true}}, "")
 	if err != nil || len(due) == 0 {
 		return nil, err
 	}
-	return s.composePostMessages(ctx, due)
-}
-
-func (s *Service) composePostMessages(ctx context.Context, due []DuePost) (list []notify.Message, err error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return nil, err

@@ -76,17 +76,8 @@ func (h *Handlers) loadForBallotEntry(ctx context.Context, number string) (loade
 	return m, err
 }
 
-// loadForDoor loads a poll for a caller who may take ballots at the door: one who may enter paper ballots, or a canvasser while
-// the poll is not over. A canvasser need not see the case.
-func (h *Handlers) loadForDoor(ctx context.Context, number string) (loadedPoll, error) {
-	return h.loadForPostOrNamed(ctx, number, isCanvasser)
-}
-
-// loadForPaper is loadForDoor for paper ballots, and the people whom the organiser has named to enter them.
-func (h *Handlers) loadForPaper(ctx context.Context, number string) (loadedPoll, error) {
-	return h.loadForPostOrNamed(ctx, number, isNamedEnterer)
-}
-
+// loadForPostOrNamed loads a poll for a caller whose post enters its ballots, or for whom isNamed is true. The latter need
+// not see the case.
 func (h *Handlers) loadForPostOrNamed(ctx context.Context, number string, isNamed func(ballot.Poll, string) bool) (loadedPoll, error) {
 	m, refusal := h.loadForBallotEntry(ctx, number)
 	if procedure.AsError(refusal) == nil {

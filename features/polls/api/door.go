@@ -15,7 +15,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// DoorView is what a user needs to take and witness ballots at the door. It contains nothing of the roll.
+// DoorView is what a user needs to enter ballots at the door or from paper. It contains nothing of the roll.
 type DoorView struct {
 	Number    string             `json:"number"`
 	Title     string             `json:"title"`
@@ -25,7 +25,7 @@ type DoorView struct {
 	Open      bool               `json:"open" doc:"ballots can be entered now"`
 	Entering  bool               `json:"entering" doc:"the vote has closed: only ballots received before that are entered"`
 	Witnesses []ballot.Canvasser `json:"witnesses" doc:"whom the caller may name as the witness"`
-	Waiting   []string           `json:"waiting" doc:"numbers of the door ballots that the caller has to enter"`
+	Waiting   []string           `json:"waiting" doc:"numbers of the ballots that wait for an entry by the caller"`
 }
 
 const maxSearchedSheets = 2000
@@ -33,18 +33,22 @@ const maxSearchedSheets = 2000
 // doorPage returns the console path of the page for a poll's door ballots.
 func doorPage(number string) string { return "/polls/" + url.PathEscape(number) + "/door" }
 
+func newDoorView(p ballot.Poll) DoorView {
+	return DoorView{
+		Number: p.Number, Title: p.Title, Question: p.Question, Told: describeWhoReadsChoices(p), Proxies: p.Proxies,
+		Open: p.TakesSheets(), Entering: p.Entering, Witnesses: []ballot.Canvasser{}, Waiting: []string{},
+	}
+}
+
 // Door returns the data of the page for door-to-door ballots: the question, the possible witnesses and the ballots to confirm.
 func (h *Handlers) Door(ctx context.Context, in *PollPath) (*rest.Reply[DoorView], error) {
-	m, err := h.loadForDoor(ctx, in.Number)
+	m, err := h.loadForPostOrNamed(ctx, in.Number, isCanvasser)
 	if err != nil {
 		return nil, err
 	}
 	p, me := m.poll, m.actor.User
-	v := DoorView{
-		Number: p.Number, Title: p.Title, Question: p.Question, Told: describeWhoReadsChoices(p), Proxies: p.Proxies,
-		Open: p.TakesSheets(), Entering: p.Entering, Witnesses: []ballot.Canvasser{}, Waiting: []string{},
-	}
-	witnesses, err := h.loadDoorWitnesses(ctx, m)
+	v := newDoorView(p)
+	witnesses, err := h.loadPostsAndNamed(ctx, m, m.poll.Canvassers)
 	if err != nil {
 		return nil, err
 	}
@@ -74,11 +78,6 @@ func nextDoorEnterer(s ballot.Sheet) string {
 		return s.Past[0].By
 	}
 	return ""
-}
-
-// loadDoorWitnesses returns the accounts that may witness a ballot at the door: the posts that enter ballots, and the canvassers.
-func (h *Handlers) loadDoorWitnesses(ctx context.Context, m loadedPoll) ([]record.User, error) {
-	return h.loadPostsAndNamed(ctx, m, m.poll.Canvassers)
 }
 
 // loadPostsAndNamed returns the accounts whose posts enter the ballots of a poll, and those of named that have a post.
@@ -124,7 +123,7 @@ func (h *Handlers) isHeldToday(p record.Post) bool {
 // CastAtDoor records a ballot collected at the door. It needs a photo of the signed sheet and counts only once a
 // witness has confirmed it from their own account. A proxy ballot needs a second person, as on paper.
 func (h *Handlers) CastAtDoor(ctx context.Context, in *rest.CaseBody[DoorInput]) (*rest.Reply[DoorResult], error) {
-	m, err := h.loadForDoor(ctx, in.Number)
+	m, err := h.loadForPostOrNamed(ctx, in.Number, isCanvasser)
 	if err != nil {
 		return nil, err
 	}
@@ -168,7 +167,7 @@ func (h *Handlers) findWitness(ctx context.Context, m loadedPoll, in DoorInput) 
 	if named(access.From(ctx).User) {
 		return procedure.Actor{}, procedure.Invalidf("poll.witness", "见证人不能是录入人自己。")
 	}
-	users, err := h.loadDoorWitnesses(ctx, m)
+	users, err := h.loadPostsAndNamed(ctx, m, m.poll.Canvassers)
 	if err != nil {
 		return procedure.Actor{}, err
 	}

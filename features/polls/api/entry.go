@@ -63,7 +63,7 @@ func redactCertified(p ballot.Poll, user string) ballot.Poll {
 
 // EnterSheet stores one person's entry of a paper ballot. The ballot is accepted once a second person's entry agrees (double entry).
 func (h *Handlers) EnterSheet(ctx context.Context, in *rest.CaseBody[SheetInput]) (*rest.Reply[SheetResult], error) {
-	m, err := h.loadForPaper(ctx, in.Number)
+	m, err := h.loadForPostOrNamed(ctx, in.Number, isNamedEnterer)
 	if err != nil {
 		return nil, err
 	}

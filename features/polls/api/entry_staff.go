@@ -14,9 +14,8 @@ import (
 type enterer struct {
 	record.User
 	posts       []procedure.Holder // those that enter ballots, at the organising unit or its street
-	unit        string             // where the person can be given a task by name; empty: all their posts only read
-	unitName    string
-	door, paper bool // the organiser has named the person for such ballots
+	byName      procedure.Holder   // the holder of a task for this person; zero if all their posts only read
+	door, paper bool               // the organiser has named the person for such ballots
 }
 
 // mayEnter reports whether the person may make a sheet's next entry.
@@ -28,7 +27,7 @@ func (e enterer) mayEnter(s ballot.Sheet) bool {
 	return (len(e.posts) > 0 || isNamed) && s.Admits(e.ID, e.Name)
 }
 
-// holds reports whether a task of h is on the person's desk.
+// holds reports whether the person would get a task whose holder is h.
 func (e enterer) holds(h procedure.Holder) bool {
 	return h.User == e.ID || slices.ContainsFunc(e.posts, h.IsSame)
 }
@@ -64,8 +63,8 @@ func (h *Handlers) loadEntryStaff(ctx context.Context, kase record.Case, p ballo
 			if access.Serves(post, access.Enterers(of), p.Unit, units) {
 				person.posts = append(person.posts, procedure.Holder{Unit: post.Unit, Role: post.Role})
 			}
-			if person.unit == "" || post.Unit == kase.Unit {
-				person.unit, person.unitName = post.Unit, post.UnitName
+			if person.byName.User == "" || post.Unit == kase.Unit {
+				person.byName = procedure.Holder{Unit: post.Unit, UnitName: post.UnitName, User: u.ID, UserName: u.Name}
 			}
 		}
 		staff.people = append(staff.people, person)
@@ -112,8 +111,8 @@ func (staff entryStaff) chooseHolders(sheets []ballot.WaitingSheet) []procedure.
 	for _, s := range sheets {
 		for _, e := range staff.chooseEnterers(s.Sheet) {
 			posts = record.AppendOnce(posts, e.posts...)
-			if e.unit != "" {
-				named = record.AppendOnce(named, procedure.Holder{Unit: e.unit, UnitName: e.unitName, User: e.ID, UserName: e.Name})
+			if e.byName.User != "" {
+				named = record.AppendOnce(named, e.byName)
 			}
 		}
 	}
@@ -129,7 +128,7 @@ func (staff entryStaff) chooseHolders(sheets []ballot.WaitingSheet) []procedure.
 	return []procedure.Holder{staff.street}
 }
 
-// reachesFirstEnterer reports whether a task of h would be on the desk of somebody who has made the first entry of one of
+// reachesFirstEnterer reports whether a task with holder h would go to somebody who has made the first entry of one of
 // the sheets, and may enter none of them.
 func (staff entryStaff) reachesFirstEnterer(h procedure.Holder, sheets []ballot.WaitingSheet) bool {
 	return slices.ContainsFunc(staff.people, func(e enterer) bool {

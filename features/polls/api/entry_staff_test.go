@@ -15,10 +15,10 @@ func TestSecondEntryNeverGoesToWhoMadeTheFirst(t *testing.T) {
 	directors := procedure.Holder{Unit: "0101", Role: procedure.CommunityDirector}
 	secretaries := procedure.Holder{Unit: "0101", Role: procedure.PartySecretary}
 	office := procedure.Holder{Unit: "01", Role: procedure.StreetOffice}
-	person := func(id string, posts ...procedure.Holder) enterer {
-		return enterer{User: record.User{ID: id}, posts: posts, unit: "0101"}
-	}
 	byName := func(id string) procedure.Holder { return procedure.Holder{Unit: "0101", User: id} }
+	person := func(id string, posts ...procedure.Holder) enterer {
+		return enterer{User: record.User{ID: id}, posts: posts, byName: byName(id)}
+	}
 	director, both, street := person("first", directors), person("first", directors, secretaries), person("street", office)
 	canvasser, typist := person("canvasser"), person("typist")
 	canvasser.door, typist.paper = true, true

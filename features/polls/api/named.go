@@ -2,6 +2,7 @@ package api
 
 import (
 	"context"
+	"net/url"
 	"slices"
 	"strings"
 
@@ -17,15 +18,15 @@ type CanvassersInput struct {
 	Users []string `json:"users" maxItems:"200" doc:"their accounts"`
 }
 
-// errand is work on a poll for which the organiser names people, and the message that tells them.
-type errand struct {
+// namedList says how a list of people whom the organiser names is stored, and which message they get.
+type namedList struct {
 	occasion, subject, remark, page string
 	save                            func(ctx context.Context, number string, people []ballot.Canvasser) error
 }
 
 // NameCanvassers replaces the people who may take a poll's ballots at the door.
 func (h *Handlers) NameCanvassers(ctx context.Context, in *rest.CaseBody[CanvassersInput]) (*rest.Done, error) {
-	return h.namePeople(ctx, in, errand{
+	return h.namePeople(ctx, in, namedList{
 		occasion: "canvasser.", subject: "请您入户收票", page: doorPage(in.Number), save: h.Store.NameCanvassers,
 		remark: "指定您上门收票。表决期间两人同去，拍下签名的表决票，各录一遍。",
 	})
@@ -33,15 +34,15 @@ func (h *Handlers) NameCanvassers(ctx context.Context, in *rest.CaseBody[Canvass
 
 // NameEnterers replaces the people who may enter a poll's paper ballots.
 func (h *Handlers) NameEnterers(ctx context.Context, in *rest.CaseBody[CanvassersInput]) (*rest.Done, error) {
-	return h.namePeople(ctx, in, errand{
+	return h.namePeople(ctx, in, namedList{
 		occasion: "enterer.", subject: "请您录入纸质票", page: paperPage(in.Number), save: h.Store.NameEnterers,
 		remark: "指定您录入纸质票。每张票由两个人对照原票各录一遍，一致才计票。",
 	})
 }
 
-// namePeople replaces the people of an errand and notifies each of them once. It refuses an account that holds no post
+// namePeople replaces the people of a list and notifies each of them once. It refuses an account that holds no post
 // in the district.
-func (h *Handlers) namePeople(ctx context.Context, in *rest.CaseBody[CanvassersInput], work errand) (*rest.Done, error) {
+func (h *Handlers) namePeople(ctx context.Context, in *rest.CaseBody[CanvassersInput], list namedList) (*rest.Done, error) {
 	m, err := h.loadAsOrganiser(ctx, in.Number)
 	if err != nil {
 		return nil, err
@@ -61,12 +62,31 @@ func (h *Handlers) namePeople(ctx context.Context, in *rest.CaseBody[CanvassersI
 			return nil, procedure.Invalidf("poll.canvasser", "本区没有在用的账号「%.64s」。", id)
 		}
 		people = append(people, ballot.Canvasser{User: id, Name: users[0].Name})
-		message := h.newMessage(m.kase, work.occasion+id, procedure.Holder{Unit: m.poll.Unit, User: id, UserName: users[0].Name})
-		message.Subject, message.Remark, message.Page = work.subject, m.actor.Name+work.remark, work.page
+		message := h.newMessage(m.kase, list.occasion+id, procedure.Holder{Unit: m.poll.Unit, User: id, UserName: users[0].Name})
+		message.Subject, message.Remark, message.Page = list.subject, m.actor.Name+list.remark, list.page
 		messages = append(messages, message)
 	}
-	if err := work.save(ctx, in.Number, people); err != nil {
+	if err := list.save(ctx, in.Number, people); err != nil {
 		return nil, err
 	}
 	return &rest.Done{}, h.Messages.QueueMessages(ctx, messages)
+}
+
+// paperPage returns the console path of the page on which named people enter paper ballots.
+func paperPage(number string) string { return "/polls/" + url.PathEscape(number) + "/paper" }
+
+// PaperEntry returns the data of that page: the question, and the paper ballots whose next entry the caller may make.
+func (h *Handlers) PaperEntry(ctx context.Context, in *PollPath) (*rest.Reply[DoorView], error) {
+	m, err := h.loadForPostOrNamed(ctx, in.Number, isNamedEnterer)
+	if err != nil {
+		return nil, err
+	}
+	v := newDoorView(m.poll)
+	sheets, err := h.Store.WaitingSheets(ctx, in.Number, maxSearchedSheets)
+	for _, s := range sheets {
+		if s.Channel != ballot.Door && s.Admits(m.actor.User, m.actor.Name) {
+			v.Waiting = append(v.Waiting, s.Voter)
+		}
+	}
+	return rest.Answer(v), err
 }

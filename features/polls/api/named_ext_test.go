@@ -25,10 +25,10 @@ func TestNamedEnterersOnlyEnterPaperBallots(t *testing.T) {
 	director, clerk := w.As("director"), w.As("clerk")
 	sheet := func(voter string) string { return `{"voter":"` + voter + `","choice":"no"}` }
 	waiting := func() []string {
-		return servertest.Read[pollapi.PaperEntryView](t, clerk.Do(http.MethodGet, pollPath+"/paper", nil)).Waiting
+		return servertest.Read[pollapi.DoorView](t, clerk.Do(http.MethodGet, pollPath+"/paper", nil)).Waiting
 	}
 	require.Equal(t, 204, director.Do(http.MethodPost, pollPath+"/canvassers", clerkAlone).Code)
-	require.Equal(t, 404, clerk.Do(http.MethodPost, pollPath+"/sheets", sheet("0001")).Code, "door ballots are another errand")
+	require.Equal(t, 404, clerk.Do(http.MethodPost, pollPath+"/sheets", sheet("0001")).Code, "a canvasser may not enter paper ballots")
 	require.Equal(t, 204, director.Do(http.MethodPost, pollPath+"/canvassers", `{"users":[]}`).Code)
 	require.Equal(t, 403, w.As("witness").Do(http.MethodPost, pollPath+"/enterers", clerkAlone).Code)
 	servertest.RefusedWith(t, director.Do(http.MethodPost, pollPath+"/enterers", `{"users":["nobody"]}`), 422, "poll.canvasser")

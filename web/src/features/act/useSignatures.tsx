@@ -1,4 +1,4 @@
-import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { App, Checkbox } from "antd";
 import { useState } from "react";
 import { api, dataAs, once } from "../../api/client";
@@ -6,7 +6,7 @@ import type { ActionOffer, CaseDetail, Task } from "../../api/types";
 import { refresh } from "../../app/live";
 import { useMe } from "../../app/session";
 import { sendAction } from "../../components/useAct";
-import { caseGraphQuery } from "../flow/api";
+import { useCaseGraph } from "../flow/api";
 import { planSignatures } from "./adjacent";
 import { type Requests, signOnward } from "./signOnward";
 
@@ -24,7 +24,7 @@ export function useSignatures(detail: CaseDetail, task: Task | undefined, offer:
   const holdsAnother = detail.procedure.stages.some(
     (s) => s.name !== task?.stage && me.posts.some((p) => p.role === s.seat.role),
   );
-  const graph = useQuery({ ...caseGraphQuery(number), enabled: Boolean(task) && holdsAnother });
+  const graph = useCaseGraph(number, Boolean(task) && holdsAnother);
   const [isWanted, setWanted] = useState(true);
   const plan = offer && holdsAnother ? planSignatures(detail, offer, me, graph.data) : [];
   const signing = useMutation({

@@ -14,14 +14,14 @@ interface Props {
   /** The person's name, if it is known. */
   name?: string;
   /** Called with the login of the new account, which needs a post next. */
-  onCreated: (user: string) => void;
+  onCreated?: (user: string) => void;
 }
 
 export function UserForm({ onCreated, name, ...props }: Props) {
   const { message } = App.useApp();
   const create = async (body: Values) => {
     await api.POST("/api/v1/users", { params: { header: once() }, body });
-    onCreated(body.id);
+    onCreated?.(body.id);
   };
   return (
     <CreateModal

@@ -1,5 +1,5 @@
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
-import { Alert, App, Button, Checkbox, Radio } from "antd";
+import { Alert, App, Button, Checkbox } from "antd";
 import { useState } from "react";
 import { errorMessage } from "../../api/errors";
 import { keys } from "../../api/keys";
@@ -8,7 +8,7 @@ import { useToday } from "../../app/now";
 import { Loaded } from "../../components/Loaded";
 import { postName } from "../../components/usePeople";
 import { UserForm } from "../admin/UserForm";
-import { applyChange, loadChange, type PostChange, standingPosts } from "./postChanges";
+import { applyChange, loadChange, type PostChange } from "./postChanges";
 import "./duePosts.css";
 
 const keyOf = ({ due }: PostChange) => due.community + due.role;
@@ -22,18 +22,15 @@ export default function ConfirmPosts({ due }: { due: DuePost[] }) {
     queryKey: [...keys.users(""), "due", due],
     queryFn: () => Promise.all(due.map((post) => loadChange(post, today))),
   });
-  const [picked, setPicked] = useState<Record<string, string>>({});
   const [ticks, setTicks] = useState<Record<string, boolean>>({});
-  const [newcomer, setNewcomer] = useState<PostChange>();
-  const pick = (c: PostChange, user: string) => setPicked({ ...picked, [keyOf(c)]: user });
-  const userOf = (c: PostChange) => (c.name ? (picked[keyOf(c)] ?? c.proposed) : undefined);
-  const isReady = (c: PostChange) => !c.name || Boolean(userOf(c));
-  const isTicked = (c: PostChange) => isReady(c) && (ticks[keyOf(c)] ?? !c.ends.some((e) => e.otherDuties));
+  const [newcomer, setNewcomer] = useState<string>();
+  const lacksAccount = (c: PostChange) => Boolean(c.name) && !c.account;
+  const isTicked = (c: PostChange) => !lacksAccount(c) && (ticks[keyOf(c)] ?? !c.ends.some((e) => e.otherDuties));
   const ticked = query.data?.filter(isTicked) ?? [];
   const save = useMutation({
     mutationFn: async () => {
       for (const change of ticked) {
-        await applyChange(change, userOf(change), today);
+        await applyChange(change, today);
       }
       message.success(`已调整 ${ticked.length} 个岗位`);
     },
@@ -48,21 +45,21 @@ export default function ConfirmPosts({ due }: { due: DuePost[] }) {
             <div key={keyOf(c)}>
               <Checkbox
                 checked={isTicked(c)}
-                disabled={!isReady(c)}
+                disabled={lacksAccount(c)}
                 onChange={(e) => setTicks({ ...ticks, [keyOf(c)]: e.target.checked })}
               >
                 {c.due.text}
               </Checkbox>
               <div className="due-change">
-                {c.accounts.map((p) => (
-                  <Radio key={p.user} name={keyOf(c)} checked={userOf(c) === p.user} onChange={() => pick(c, p.user)}>
-                    今天起由{p.name}担任（账号 {p.user}，
-                    {standingPosts(p, today).map(postName).join("、") || "现在没有岗位"}）
-                  </Radio>
-                ))}
-                {!isReady(c) && (
-                  <Button size="small" onClick={() => setNewcomer(c)}>
-                    {c.accounts.length > 0 && "不是同一个人，"}给{c.name}新建账号
+                {c.account && (
+                  <p>
+                    今天起由{c.account.name}担任（账号 {c.account.user}）
+                  </p>
+                )}
+                {lacksAccount(c) && c.hasNamesakes && <p>已有同名的账号。是本人的，请先在账号列表里给他任职。</p>}
+                {lacksAccount(c) && (
+                  <Button size="small" onClick={() => setNewcomer(c.name)}>
+                    给{c.name}新建账号
                   </Button>
                 )}
                 {c.ends.map(({ name, post, otherDuties }) => (
@@ -79,14 +76,7 @@ export default function ConfirmPosts({ due }: { due: DuePost[] }) {
               确认调整 {ticked.length} 个岗位
             </Button>
           </div>
-          {newcomer && (
-            <UserForm
-              open
-              name={newcomer.name}
-              onCreated={(user) => pick(newcomer, user)}
-              onClose={() => setNewcomer(undefined)}
-            />
-          )}
+          {newcomer && <UserForm open name={newcomer} onClose={() => setNewcomer(undefined)} />}
         </>
       )}
     </Loaded>

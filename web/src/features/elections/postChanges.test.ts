@@ -15,7 +15,7 @@ const person = (user: string, name: string, ...posts: Post[]) => ({ user, name, 
 it("proposes an account only if it is the one namesake in the community, or has no post", () => {
   const local = person("xu", "许秀英", post("1", "0101", "grid.worker"));
   const elsewhere = person("xu2", "许秀英", post("2", "0202", "grid.worker"));
-  const proposed = (...people: Person[]) => planChange(due, people, today).proposed;
+  const proposed = (...people: Person[]) => planChange(due, people, today).account?.user;
   expect(proposed(elsewhere, local)).toBe("xu");
   expect(proposed(elsewhere, person("new", "许秀英"))).toBe("new");
   expect(proposed(elsewhere)).toBeUndefined();

@@ -6,17 +6,16 @@ export interface PostChange {
   due: DuePost;
   /** The name of the elected person, without the addition that tells namesakes on a ballot apart. */
   name?: string;
-  /** The accounts in use that have this name. */
-  accounts: Person[];
-  /** The one of them that can be taken for the elected person: it works in the community, or nowhere yet. */
-  proposed?: string;
+  /** The only account with this name that works in the community, or else the only one that has no post. */
+  account?: Person;
+  hasNamesakes: boolean;
   ends: { name: string; post: Post; otherDuties: boolean }[];
 }
 
 const bareName = (name: string) => name.replace(/（.*/, "").replace(/\s/g, "");
 
 /** The posts that somebody holds today, or will hold. */
-export const standingPosts = (p: Person, today: string) => p.posts.filter((post) => !post.to || post.to >= today);
+const standingPosts = (p: Person, today: string) => p.posts.filter((post) => !post.to || post.to >= today);
 
 /** Works out the change of a due post. people has the accounts with the elected name, and those of the community. */
 export function planChange(due: DuePost, people: Person[], today: string): PostChange {
@@ -34,7 +33,7 @@ export function planChange(due: DuePost, people: Person[], today: string): PostC
         .filter((post) => post.role === due.role)
         .map((post) => ({ name: p.name, post, otherDuties: hasOtherDuties(post) }));
     });
-  return { due, name, accounts, proposed: likely.length === 1 ? likely[0]?.user : undefined, ends };
+  return { due, name, account: likely.length === 1 ? likely[0] : undefined, hasNamesakes: accounts.length > 0, ends };
 }
 
 /** Reads the accounts that a due post concerns, and plans its change. */
@@ -47,10 +46,10 @@ export async function loadChange(due: DuePost, today: string): Promise<PostChang
   return planChange(due, [...new Map(found.flat().map((p) => [p.user, p])).values()], today);
 }
 
-/** Appoints user, if the change has an elected person, and then ends the former posts: the post is never vacant. */
-export async function applyChange({ due, ends }: PostChange, user: string | undefined, today: string) {
-  if (user) {
-    const body = { user, unit: due.community, role: due.role, from: today };
+/** Appoints the elected person, if there is one, and only then ends the former posts, so the post is never vacant. */
+export async function applyChange({ due, account, ends }: PostChange, today: string) {
+  if (account) {
+    const body = { user: account.user, unit: due.community, role: due.role, from: today };
     await api.POST("/api/v1/posts", { params: { header: once() }, body });
   }
   for (const { post } of ends) {

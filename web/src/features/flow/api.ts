@@ -1,17 +1,14 @@
-import { queryOptions, useQuery } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
 import { api, data } from "../../api/client";
 import { keys } from "../../api/keys";
 
 /** The graph of a case, with what the case has done at each step. */
-export function caseGraphQuery(number: string) {
-  return queryOptions({
+export function useCaseGraph(number: string, enabled = true) {
+  return useQuery({
     queryKey: keys.case(number, "graph"),
+    enabled,
     queryFn: () => data(api.GET("/api/v1/cases/{number}/graph", { params: { path: { number } } })),
   });
-}
-
-export function useCaseGraph(number: string) {
-  return useQuery(caseGraphQuery(number));
 }
 
 /** The forecast without assumptions. The picture does without it if it fails. */

@@ -5,7 +5,7 @@ import type { Board } from "../../api/types";
 import { Loaded } from "../../components/Loaded";
 import { endMoment, moment } from "../../lib/dates";
 import { AsideForm } from "./AsideForm";
-import { useDoor } from "./api";
+import { useEntryView } from "./api";
 import { DoorForm } from "./DoorForm";
 import type { EntryFormHandle } from "./EntryForm";
 import { EntryStatus } from "./EntryStatus";
@@ -57,7 +57,7 @@ export function BallotsTab({ board }: { board: Board }) {
 }
 
 function Door({ number }: { number: string }) {
-  return <Loaded query={useDoor(number)}>{(door) => <DoorForm door={door} />}</Loaded>;
+  return <Loaded query={useEntryView(number, "door")}>{(door) => <DoorForm door={door} />}</Loaded>;
 }
 
 function whyNot({ poll }: Board): string {

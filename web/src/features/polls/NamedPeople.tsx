@@ -5,7 +5,7 @@ import { Field } from "../../components/Field";
 import { type Choice, choice, personChoice, usePeople } from "../../components/usePeople";
 import { nameCanvassers, nameEnterers, usePollWrite } from "./api";
 
-const errands = {
+const lists = {
   canvassers: {
     title: "入户人员",
     hint: "网格员等上门收票的人。他们会收到消息，只能录入、见证入户票，看不到清册和别的票。",
@@ -21,9 +21,9 @@ const errands = {
 };
 
 /** Lets the organiser name who may take ballots at the door, or enter paper ballots. Each change is saved at once. */
-export function NamedPeople({ board, as }: { board: Board; as: keyof typeof errands }) {
+export function NamedPeople({ board, as }: { board: Board; as: keyof typeof lists }) {
   const { poll } = board;
-  const { title, hint, label, name } = errands[as];
+  const { title, hint, label, name } = lists[as];
   const named = board[as] ?? [];
   const { people, search, field } = usePeople(undefined, poll.unit);
   const save = usePollWrite(poll.number, (users: string[]) => name(poll.number, users));

@@ -151,18 +151,10 @@ export function enterDoor(number: string, body: DoorEntry, header: ReturnType<ty
   return data(api.POST("/api/v1/polls/{number}/door", { params: { path: { number }, header }, body }));
 }
 
-export function useDoor(number: string) {
+export function useEntryView(number: string, channel: "door" | "paper") {
   return useQuery({
-    queryKey: keys.poll(number, "door"),
-    queryFn: () => data(api.GET("/api/v1/polls/{number}/door", { params: { path: { number } } })),
-    refetchInterval: askEvery,
-  });
-}
-
-export function usePaperEntry(number: string) {
-  return useQuery({
-    queryKey: keys.poll(number, "paper"),
-    queryFn: () => data(api.GET("/api/v1/polls/{number}/paper", { params: { path: { number } } })),
+    queryKey: keys.poll(number, channel),
+    queryFn: () => data(api.GET(`/api/v1/polls/{number}/${channel}`, { params: { path: { number } } })),
     refetchInterval: askEvery,
   });
 }

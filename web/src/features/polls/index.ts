@@ -9,8 +9,8 @@ export const polls: Feature = {
   routes: [
     { path: "/polls", lazy: () => import("./PollsPage") },
     { path: "/polls/:number", lazy: () => import("./PollPage") },
-    { path: "/polls/:number/door", lazy: () => import("./DoorPage") },
-    { path: "/polls/:number/paper", lazy: () => import("./PaperPage") },
+    { path: "/polls/:number/door", lazy: () => import("./EntryPage") },
+    { path: "/polls/:number/paper", lazy: () => import("./EntryPage") },
   ],
   printRoutes: ["letters", "sheets", "tally", "visits"].map((paper) => ({
     path: `/polls/:number/${paper}`,

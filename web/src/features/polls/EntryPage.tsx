@@ -1,0 +1,69 @@
+import { Alert } from "antd";
+import { useRef } from "react";
+import { useMatch, useParams } from "react-router";
+import type { DoorView } from "../../api/types";
+import { Loaded } from "../../components/Loaded";
+import { enterDoor, useEntryView } from "./api";
+import { DoorForm } from "./DoorForm";
+import { EntryForm, type EntryFormHandle } from "./EntryForm";
+import { describeEntry, PaperForm } from "./PaperForm";
+import { SheetButtons } from "./SheetLists";
+import "./poll.css";
+
+/** The page of those whom the organiser has named, for door ballots or for paper ballots. They need not see the case. */
+export function Component() {
+  const { number = "" } = useParams();
+  const channel = useMatch("/polls/:number/paper") ? "paper" : "door";
+  return (
+    <div className="page">
+      <Loaded query={useEntryView(number, channel)} rows={8}>
+        {(view) => (
+          <div className="stack">
+            <h1>
+              {channel === "paper" ? "录票" : "入户收票"}：{view.title}
+            </h1>
+            <p>{view.question}</p>
+            {view.open ? (
+              <Forms view={view} channel={channel} />
+            ) : (
+              <Alert type="info" showIcon title="现在不在表决期内，不能录入。" />
+            )}
+          </div>
+        )}
+      </Loaded>
+    </div>
+  );
+}
+
+function Forms({ view, channel }: { view: DoorView; channel: "door" | "paper" }) {
+  const secondEntry = useRef<EntryFormHandle>(null);
+  return (
+    <>
+      {view.entering && <Alert type="warning" showIcon title="表决已经截止，只能录入截止以前收到的票。" />}
+      {view.waiting.length > 0 && (
+        <SheetButtons
+          sheets={view.waiting.map((voter) => ({ voter }))}
+          take={(voter) => secondEntry.current?.take(voter)}
+        />
+      )}
+      {channel === "paper" ? (
+        <PaperForm poll={view} ref={secondEntry} />
+      ) : (
+        <div className="bars">
+          <DoorForm door={view} />
+          <EntryForm
+            ref={secondEntry}
+            poll={view}
+            name="confirmation"
+            title="确认我见证的票"
+            hint="对照原票再录一遍，一致才计票。"
+            action="确认"
+            missing={[]}
+            send={(entry, header) => enterDoor(view.number, entry, header)}
+            done={(entry, { sheet, tracker }) => describeEntry(entry, sheet, tracker)}
+          />
+        </div>
+      )}
+    </>
+  );
+}

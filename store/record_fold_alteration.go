@@ -108,6 +108,9 @@ func examineRoundEnd(f *fold, e procedure.Event, p procedure.Left) error {
 		return nil
 	}
 	f.noteAlteration(e, "")
+	if p.Stage == procedure.ConfirmationStage { // it is no step of the procedure
+		return nil
+	}
 	tasks, err := f.tasks.currentItems()
 	for _, it := range tasks {
 		t := it.value

@@ -13,6 +13,7 @@ import (
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/flow"
 	"gongzhi/procedure/party"
+	"gongzhi/procedure/purchase/small"
 	"gongzhi/rules"
 )
 
@@ -236,12 +237,14 @@ func pendingScripts(set scriptSet) []script {
 
 // timeScripts have corrections that meet deadlines: a confirmation that is due with the task that it holds, a proposal
 // that is withdrawn after its proposer's own deadline, a late payment whose day is corrected, a corrected earlier day, and
-// a period of work that becomes shorter.
+// a period of work that becomes shorter or ends an unanswered confirmation.
 func timeScripts(set scriptSet) []script {
 	office, s := street("XW-01"), set.get("small-purchase-v2")
 	holding := slip{by: office, before: s.filing.Facts, right: map[string]any{"title": "更正以后"}, rework: askingAgain("approval"),
 		confirmer: streetHead}
 	accepted := slip{by: office, before: s.filing.Facts, right: map[string]any{"accepted_on": "2026-09-02"}}
+	delivered := s.scenes[1]
+	delivered.at = "2026-11-20 14:00"
 	bought := set.get("purchase-v2")
 	redated := slip{by: purchaseOffice, before: bought.filing.Facts}.corrected("2026-08-25 10:00").withCommands(func(cmd *procedure.Command) {
 		day := procedure.CorrectedDay{Was: date("2026-08-13"), Is: date("2026-08-24"), SameText: true}
@@ -254,7 +257,13 @@ func timeScripts(set scriptSet) []script {
 	}
 	topic := slip{by: hotline, before: report.filing.Facts, right: urgent}.corrected("2026-11-20 20:00").
 		withCommands(func(cmd *procedure.Command) { cmd.Correction.Fields = []string{"topic"} })
+	moved := slip{by: hotline, before: report.filing.Facts, rework: askingAgain("grid"), confirmer: gridWorker}
 	return []script{
+		report.branch("flow-report-unconfirmed", "2026-11-21", procedure.Terminated,
+			moved.corrected("2026-11-20 20:00"),
+			passes("2026-11-21 20:00"),
+			passes("2026-11-22 20:00"),
+			terminates("2026-11-22 21:00")),
 		report.branch("flow-report-urgent-after-all", "2026-11-21", procedure.Terminated,
 			topic,
 			passes("2026-11-20 22:00"),
@@ -268,7 +277,9 @@ func timeScripts(set scriptSet) []script {
 		s.branch("small-purchase-v2-stays-late", s.scenes[2].at, procedure.Terminated,
 			passes("2026-11-20 01:00"),
 			accepted.corrected("2026-11-20 10:00"),
-			terminates("2026-11-20 11:00")),
+			says("2026-11-20 11:00", "payment", small.Redo, office),
+			delivered,
+			terminates("2026-11-20 15:00")),
 		bought.branch("purchase-v2-day-corrected", "2026-08-13", procedure.Terminated,
 			says("2026-08-25 09:00", "funding", procedure.Accept, purchaseOffice).happenedOn("2026-08-13"),
 			redated,

@@ -147,13 +147,14 @@ func (c smallCase) runContract() procedure.Answer {
 }
 
 // acceptAndPay has the delivery accepted, any overrun approved and the sum paid, and returns the last answer. The first answer
-// makes the case irrevocable; a rework, a refused overrun or Redo repeats the acceptance.
+// makes the case irrevocable; a rework, a refused overrun or Redo repeats the acceptance. A payment that was late stays so.
 func (c smallCase) acceptAndPay() procedure.Answer {
 	due := c.DueAfter(c.matter.LastDay, small.Acceptance)
 	notByPayer := caserun.Edited(func(s procedure.Stage) procedure.Stage { // who pays does not accept as well
 		s.ForRequester = !slices.Contains(procedure.FinanceRoles(), c.Filing().Initiator.Role)
 		return s
 	})
+	var payment *caserun.Round
 	for {
 		answer := c.Decide(small.Acceptance, append(due, notByPayer)...)
 		c.Forbid()
@@ -170,7 +171,7 @@ func (c smallCase) acceptAndPay() procedure.Answer {
 		case c.matter.Overrun && c.collectApprovals(tier.OverrunApprovals(), tier.Display, small.NoticeOverrun) == procedure.Object:
 			continue
 		}
-		paying := append(c.DueAfter(c.matter.AcceptedOn, small.Payment), withCashier(c.matter))
+		paying := append(c.DueAfter(c.matter.AcceptedOn, small.Payment), withCashier(c.matter), c.StayingLate(payment), caserun.Tracking(&payment))
 		if answer = c.Decide(small.Payment, paying...); answer != small.Redo {
 			return answer
 		}

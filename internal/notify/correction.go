@@ -44,7 +44,7 @@ func (s CaseState) reportDroppedCorrection(e procedure.Event) ([]Message, error)
 	why := "已由" + e.Actor.Title() + "撤回"
 	switch {
 	case p.Refused:
-		why = "没有得到确认，理由见办件"
+		why = "没有得到确认，详见办件"
 	case p.CaseEnded:
 		why = "因办件结束而没有生效。仍须更正的，请重新提出"
 	}

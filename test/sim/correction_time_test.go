@@ -22,7 +22,14 @@ func TestADayOfTheRecordIsNotCorrectedToOneAfterItsEntry(t *testing.T) {
 
 		s.refused(correct(c, s.clerk(), Object{"accepted_on": accepted.AddDays(40).String()}), "correction.after_entry")
 		s.correctAndConfirm(c, Object{"accepted_on": accepted.AddDays(-1).String()})
-		require.Equal(t, due, *openTask(c, "payment").Due, "it was late by either day")
+		require.False(t, openTask(c, "payment").Due.After(due), "it is late by either day")
+
+		due = *openTask(c, "payment").Due
+		sendAnswer(c, "payment", "redo", reply{opinion: "验收情况有误。"}).Must()
+		s.accept(c, 3000).Must()
+		again := openTask(c, "payment")
+		require.Equal(t, due, *again.Due, "a second acceptance gains no time")
+		require.Equal(t, "red", again.Card)
 	})
 }
 
@@ -72,6 +79,16 @@ func TestThePostWhoseTaskIsRemovedConfirmsByTheDeadlineOfThatTask(t *testing.T) 
 		w.loseEngine()
 		confirmCorrection(c)
 		require.Equal(t, w.Communities[1].Code, openTask(c, "grid").Holder.Unit)
+	})
+}
+
+func TestAnUnconfirmedCorrectionDoesNotKeepAnUrgentReportFromMovingUp(t *testing.T) {
+	story(t, func(w *World) {
+		c, hotline := fileReport(w, Object{"topic": "井盖缺失等安全隐患"})
+		correct(c, hotline, Object{"community": w.Communities[1].Code}).Must()
+		w.Advance(w.Now().Add(5 * time.Hour))
+		require.Nil(t, c.Case.Correction)
+		require.Equal(t, []string{"local"}, openStageNames(c))
 	})
 }
 

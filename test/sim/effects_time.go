@@ -7,6 +7,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/election/departure"
 )
 
 // pastDays are the fields, of any procedure, that hold the day of something that has happened.
@@ -75,7 +76,8 @@ func (a *effectsAudit) checkDaysDue() {
 		last := calendar.DateOf(t.Due.Add(-1))
 		isInDays := t.Due.Equal(calendar.DateOf(*t.Due).Start())
 		isOwn := a.stage(t.Stage).Basis.Tag == "D" && t.Basis.Tag == "" && t.Overdue == nil && !a.Procedure.Defined
-		if isOwn && isInDays && holidaysKnown(last) && !isWorkingDay(last) {
+		decidesResult := a.Case.Case.Kind == departure.Kind // on that day a resignation counts as accepted
+		if isOwn && !decidesResult && isInDays && holidaysKnown(last) && !isWorkingDay(last) {
 			a.failf("time.day-off", "%s/%s is due on %s, which is a day off", a.Case.Case.Kind, t.Stage, last)
 		}
 		if p := a.Case.Case.Correction; p == nil || !p.Holds {

@@ -235,7 +235,7 @@ func (c Case) openRound(r *Round, a askOptions) bool {
 			}
 		}
 		r.clock = c.AddClock(name, r.stage.Title, r.stage.Under(c.filing.Sources).Basis, *p.Deadline, p.Alarms)
-		r.clock.reminds, r.clock.fixed = reminds, !a.dueDay.IsZero()
+		r.clock.reminds, r.clock.fixed, r.clock.missed = reminds, !a.dueDay.IsZero(), a.missed
 	}
 	c.openTasks(r, p, a)
 	return true

@@ -48,7 +48,7 @@ func (c Case) SetDeadline(k *Clock, d calendar.Deadline, basis procedure.Basis) 
 }
 
 // MoveDueDay gives the open round of the stage s, if there is one, the day that the options of due set with DueOn. A late round
-// whose new period has passed too keeps its deadline.
+// whose new period has passed too gets the last day of that, and so stays late.
 func (c Case) MoveDueDay(s procedure.Stage, due func() []Option) {
 	tasks := c.liveTasks()
 	i := slices.IndexFunc(tasks, func(t *task) bool { return t.round.stage.Name == s.Name && t.round.clock != nil })
@@ -60,10 +60,11 @@ func (c Case) MoveDueDay(s procedure.Stage, due func() []Option) {
 		o(&a)
 	}
 	r := tasks[i].round
-	if a.dueDay.IsZero() || a.dueDay == r.clock.deadline.Day {
-		return
+	hasPassed := !a.lastDay.IsZero() && a.lastDay != a.dueDay
+	if hasPassed && r.isOverdue(c.now(c.ctx)) && c.UsesNewPath(gate.LateTaskStaysLate) {
+		a.dueDay = a.lastDay
 	}
-	if a.periodIsOver && r.isOverdue(c.now(c.ctx)) && c.UsesNewPath(gate.LateTaskStaysLate) {
+	if a.dueDay.IsZero() || a.dueDay == r.clock.deadline.Day {
 		return
 	}
 	r.clock.fixed = true

@@ -6,7 +6,6 @@ import (
 
 	"go.temporal.io/sdk/workflow"
 
-	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/workflows/gate"
 )
@@ -186,24 +185,30 @@ func (c Case) postponeAlarmsOfOthers(p *pendingCorrection) {
 	c.postponeAlarmsSince(*p.heldSince, own...)
 }
 
-// dueWithHeldTasks returns the option that makes the confirmation of p due with the first task that waits for it. If that task is
-// late already, the confirmation is due at once.
-func (c Case) dueWithHeldTasks(p *pendingCorrection) Option {
-	var first *calendar.Deadline
+// dueWithHeldTasks returns the options that make the confirmation of p due with the first task that waits for it. If that task is
+// late already, the confirmation is due at once. If silence would move that work on, it ends the confirmation.
+func (c Case) dueWithHeldTasks(p *pendingCorrection) []Option {
+	var first *Round
 	for _, t := range c.liveTasks() {
-		stage, k := t.round.stage, t.round.clock
-		waits := (p.IsHolding(stage) || p.HasAnswerTo(t.id)) && !stage.MayBeOptional()
-		if waits && k != nil && !k.IsPaused() && !k.deadline.Open && (first == nil || k.deadline.Due.Before(first.Due)) {
-			first = new(k.deadline)
+		r, k := t.round, t.round.clock
+		waits := (p.IsHolding(r.stage) || p.HasAnswerTo(t.id)) && !r.stage.MayBeOptional()
+		if waits && k != nil && !k.IsPaused() && !k.deadline.Open && (first == nil || k.deadline.Due.Before(first.clock.deadline.Due)) {
+			first = r
 		}
 	}
 	switch {
 	case first == nil || !c.UsesNewPath(gate.ConfirmationIsDueWithHeldTask):
-		first = nil
-	case !first.Due.After(c.now(c.ctx)):
-		return c.DueSoon(first.Day)
+		return nil
+	case first.isOverdue(c.now(c.ctx)):
+		return []Option{c.DueSoon(first.LastDay())}
 	}
-	return func(a *askOptions) { a.dueWith = first }
+	endsBySilence := Edited(func(s procedure.Stage) procedure.Stage {
+		if p.Holds && !first.stage.HearsOthers() {
+			s.Silence = first.stage.Silence
+		}
+		return s
+	})
+	return []Option{endsBySilence, func(a *askOptions) { a.dueWith = new(first.clock.deadline) }}
 }
 
 // withReviews returns rework, which may be nil, with further stages to ask again.
@@ -230,10 +235,10 @@ func (c Case) askToConfirm(p *pendingCorrection, who procedure.Confirmer) {
 		stage = stage.AsConfirmationOfDay()
 	}
 	isMoot := func() bool { return p.refused || p.withdrawn || p.answer != nil && !c.tasks[p.Task].isLive() }
-	answer := c.Decide(stage, exactly(stage), ToPeople([]procedure.Holder{who.Holder}), InSeries(""), About(who.Why),
-		Until(isMoot), WithCloseReason(procedure.WhyNotConfirmed), c.dueWithHeldTasks(p))
-	switch answer {
-	case procedure.Object:
+	how := []Option{exactly(stage), ToPeople([]procedure.Holder{who.Holder}), InSeries(""), About(who.Why),
+		Until(isMoot), WithCloseReason(procedure.WhyNotConfirmed)}
+	switch c.Decide(stage, append(how, c.dueWithHeldTasks(p)...)...) {
+	case procedure.Object, procedure.Silent:
 		p.refused = true
 	case procedure.Reconsider:
 		p.reviews = append(p.reviews, who.Review)

@@ -3,9 +3,11 @@ package caserun
 import (
 	"fmt"
 	"slices"
+	"time"
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/workflows/gate"
 )
 
 // Option configures one round of a stage.
@@ -23,17 +25,18 @@ type askOptions struct {
 	ordinal      int                // the number that subject states
 	failedCount  string             // why the previous count, such as of a quorum, failed
 	set          procedure.Set
-	series       *string            // the key under which rounds are numbered; nil: the target unit
-	dueDay       calendar.Date      // a fixed due day
-	onWorkday    bool               // dueDay is the platform's own, and moves to the next working day
-	periodIsOver bool               // dueDay is today only because the stage's period has passed
-	dueWith      *calendar.Deadline // the deadline of another round, which this one gets too
-	keptAnswers  []*task            // answers that stay valid when a step is asked again after 撤回
-	takenBack    *task              // the answer that was taken back, whose holder is asked again
-	moot         func() bool        // reports that the round is no longer needed
-	mootWhy      string             // the reason with which its tasks are then closed
-	command      string             // the server's command that has the stage opened, by which a forecast replays it
-	round        **Round            // receives the round when it opens
+	series       *string                        // the key under which rounds are numbered; nil: the target unit
+	dueDay       calendar.Date                  // a fixed due day
+	onWorkday    bool                           // dueDay is the platform's own, and moves to the next working day
+	lastDay      calendar.Date                  // of the stage's period, which may be before dueDay
+	missed       map[procedure.Holder]time.Time // who has missed dueWith already
+	dueWith      *calendar.Deadline             // the deadline of another round, which this one gets too
+	keptAnswers  []*task                        // answers that stay valid when a step is asked again after 撤回
+	takenBack    *task                          // the answer that was taken back, whose holder is asked again
+	moot         func() bool                    // reports that the round is no longer needed
+	mootWhy      string                         // the reason with which its tasks are then closed
+	command      string                         // the server's command that has the stage opened, by which a forecast replays it
+	round        **Round                        // receives the round when it opens
 	precondition precondition
 	edits        []func(procedure.Stage) procedure.Stage
 }
@@ -156,8 +159,17 @@ func (c Case) DueAfter(day calendar.Date, s procedure.Stage) []Option {
 	period, err := s.Within.Period(c.filing.Figures)
 	c.Fail(err)
 	last := c.DeadlineFrom(day.Start(), s.Title, period).Day
-	return []Option{c.DueSoon(last), func(a *askOptions) { a.periodIsOver = last != a.dueDay }}
+	return []Option{c.DueSoon(last), func(a *askOptions) { a.lastDay = last }}
 }
 
 // Tracking stores the round in *r when it opens.
 func Tracking(r **Round) Option { return func(a *askOptions) { a.round = r } }
+
+// StayingLate returns the option that gives a stage the deadline of its earlier round r, if that was answered late. Repeating a
+// step then gains no time. r may be nil.
+func (c Case) StayingLate(r *Round) Option {
+	if r == nil || !r.isOverdue(r.ended) || !c.UsesNewPath(gate.RepeatedStepStaysLate) {
+		return func(*askOptions) {}
+	}
+	return func(a *askOptions) { a.dueWith, a.missed = new(r.clock.deadline), r.clock.missed }
+}

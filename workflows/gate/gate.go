@@ -43,6 +43,7 @@ const (
 	ConfirmationIsDueWithHeldTask ID = "a confirmation is due with the task that it holds"    // next
 	ProposerGainsNoTime           ID = "the proposer of a correction gains no time"           // next
 	LateTaskStaysLate             ID = "a late task stays late if its new period is over"     // next
+	RepeatedStepStaysLate         ID = "a repeated step stays late"                           // next
 	PeriodOfWorkIsShortened       ID = "a correction shortens a period of work"               // next
 )
 

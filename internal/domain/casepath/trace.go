@@ -243,7 +243,8 @@ func (p *Path) closeWait(e procedure.Event, w procedure.Waiting) {
 	v := p.visits[step.ID]
 	v.waits--
 	v.isCut = false
-	v.isDone = v.isDone || !p.isGoingBack || v.until == nil || !e.At.Before(*v.until)
+	isUnused := step.Kind == procedure.StepTask && len(v.tasks) > 0 && len(v.answers) == 0 // a task that was offered during the wait
+	v.isDone = v.isDone || !isUnused && (!p.isGoingBack || v.until == nil || !e.At.Before(*v.until))
 	p.exit(e, step, &exit{step: step.ID})
 }
 

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -50,7 +51,7 @@ func (h *Handlers) notifyLateEntry(ctx context.Context, kase record.Case, p ball
 }
 
 // notifyWaitingSheets sends each user the numbers of the ballots that wait for their second entry: once when a ballot has waited
-// overnight, and daily from the last day of voting on.
+// overnight, and daily from the last day of voting on. Named enterers who get no task are also told of new ballots.
 func (h *Handlers) notifyWaitingSheets(ctx context.Context, kase record.Case, p ballot.Poll) error {
 	if !p.TakesSheets() {
 		return nil
@@ -73,10 +74,13 @@ func (h *Handlers) notifyWaitingSheets(ctx context.Context, kase record.Case, p 
 	for _, e := range staff.people {
 		own := waiting[e.ID]
 		day, due := reminderDay(own, h.Clock.Now(), *p.Closes)
-		if !due {
+		occasion := "second." + e.ID + "." + day.String()
+		if e.paper && len(e.posts) == 0 && len(own) > 0 {
+			occasion += "." + reminderHour(own, h.Clock.Now())
+		} else if !due {
 			continue
 		}
-		message := h.newMessage(kase, "second."+e.ID+"."+day.String(), procedure.Holder{Unit: p.Unit, User: e.ID, UserName: e.Name})
+		message := h.newMessage(kase, occasion, procedure.Holder{Unit: p.Unit, User: e.ID, UserName: e.Name})
 		message.Subject = "请录第二遍"
 		message.Remark = formatSheetNumbers(own) + "等您对照原票再录一遍，录完才能开票。" + describeLastDay(p)
 		switch {
@@ -104,10 +108,7 @@ func reminderDay(sheets []ballot.Sheet, now, closes time.Time) (day calendar.Dat
 	}
 	var latest time.Time
 	for _, s := range sheets {
-		entered := s.First.At
-		if s.Second != nil {
-			entered = s.Second.At
-		}
+		entered := lastEntryTime(s)
 		if entered.Before(today.Start()) && entered.After(latest) {
 			latest = entered
 		}
@@ -117,6 +118,15 @@ func reminderDay(sheets []ballot.Sheet, now, closes time.Time) (day calendar.Dat
 	}
 	return calendar.DateOf(latest).AddDays(1), true
 }
+
+// reminderHour returns the hour that keys a message about new sheets: that of the latest entry, and the next one once
+// that is over. So there is at most one an hour, and a sheet entered after the message of its hour is in the next.
+func reminderHour(sheets []ballot.Sheet, now time.Time) string {
+	latest := slices.MaxFunc(procedure.Map(sheets, lastEntryTime), time.Time.Compare)
+	return fmt.Sprint(min(now.Unix(), latest.Add(time.Hour).Unix()) / 3600)
+}
+
+func lastEntryTime(s ballot.Sheet) time.Time { return cmp.Or(s.Second, s.First).At }
 
 func formatSheetNumbers(sheets []ballot.Sheet) string {
 	var numbers []string

@@ -14,7 +14,7 @@ import (
 type enterer struct {
 	record.User
 	posts       []procedure.Holder // those that enter ballots, at the organising unit or its street
-	byName      procedure.Holder   // the holder of a task for this person; zero if all their posts only read
+	byName      procedure.Holder   // the holder of a task for this person, at the unit of one of posts
 	door, paper bool               // the organiser has named the person for such ballots
 }
 
@@ -57,12 +57,10 @@ func (h *Handlers) loadEntryStaff(ctx context.Context, kase record.Case, p ballo
 	for _, u := range users {
 		person := enterer{User: u, door: hasUser(p.Canvassers, u.ID), paper: hasUser(p.Enterers, u.ID)}
 		for _, post := range u.Posts {
-			if !h.isHeldToday(post) || post.Role.IsReadOnly() {
+			if !h.isHeldToday(post) || post.Role.IsReadOnly() || !access.Serves(post, access.Enterers(of), p.Unit, units) {
 				continue
 			}
-			if access.Serves(post, access.Enterers(of), p.Unit, units) {
-				person.posts = append(person.posts, procedure.Holder{Unit: post.Unit, Role: post.Role})
-			}
+			person.posts = append(person.posts, procedure.Holder{Unit: post.Unit, Role: post.Role})
 			if person.byName.User == "" || post.Unit == kase.Unit {
 				person.byName = procedure.Holder{Unit: post.Unit, UnitName: post.UnitName, User: u.ID, UserName: u.Name}
 			}
@@ -107,13 +105,13 @@ func (staff entryStaff) chooseEnterers(s ballot.Sheet) []enterer {
 // people chosen for a sheet, and then those people by name. If nobody can enter a sheet, it is the organiser, who can
 // name somebody or set the ballot aside, or the street if the organiser has made the first entries.
 func (staff entryStaff) chooseHolders(sheets []ballot.WaitingSheet) []procedure.Holder {
+	// A task opens the case to its holder and to the heads of their unit, so those who are only named get none.
+	staff.people = slices.DeleteFunc(slices.Clone(staff.people), func(e enterer) bool { return len(e.posts) == 0 })
 	var posts, named []procedure.Holder
 	for _, s := range sheets {
 		for _, e := range staff.chooseEnterers(s.Sheet) {
 			posts = record.AppendOnce(posts, e.posts...)
-			if e.byName.User != "" {
-				named = record.AppendOnce(named, e.byName)
-			}
+			named = record.AppendOnce(named, e.byName)
 		}
 	}
 	slices.SortStableFunc(posts, func(a, b procedure.Holder) int {

@@ -33,11 +33,11 @@ func TestSecondEntryNeverGoesToWhoMadeTheFirst(t *testing.T) {
 		want   procedure.Holder
 	}{
 		"another post of the unit":      {[]enterer{canvasser, street, director, person("secretary", secretaries)}, paper, secretaries},
-		"a named person before a post":  {[]enterer{director, person("secretary", secretaries), typist}, paper, byName("typist")},
+		"no task for one only named":    {[]enterer{director, person("secretary", secretaries), typist}, paper, secretaries},
 		"a colleague in the same post":  {[]enterer{director, person("colleague", directors)}, paper, byName("colleague")},
 		"the secretary is the director": {[]enterer{canvasser, street, both}, paper, office},
 		"nobody else has an account":    {[]enterer{both}, paper, office},
-		"the witness at the door":       {[]enterer{director, typist, canvasser}, door, byName("canvasser")},
+		"the witness at the door":       {[]enterer{director, typist, canvasser}, door, office},
 		"that witness has left":         {[]enterer{person("first", secretaries), typist}, door, directors},
 		"both enter anew":               {[]enterer{street, director, typist}, different, directors},
 	} {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"net/http"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -64,14 +65,41 @@ func TestSecondEntryLeavesWhoHasOnlyOwnBallotsLeft(t *testing.T) {
 		asked = holder.(procedure.Holder)
 		return nil
 	}
+	enterPaper(w, "director", "0001")
+	require.Equal(t, procedure.Witness, asked.Role)
+	w.OpenTask(servertest.PollNumber, procedure.Opened{Stage: consent.SecondEntry.Name, Round: 1, Holder: asked})
+
+	enterPaper(w, "witness", "0002")
+	require.Equal(t, procedure.Witness, asked.Role)
+	enterPaper(w, "witness", "0001")
+	require.Zero(t, asked, "the task closes at once, although the next may not open within the hour")
+}
+
+func TestNamedEntererGetsMessagesAndNoSightOfTheVote(t *testing.T) {
+	t.Parallel()
+	w := pollstest.Opened(t)
+	told := new(outbox)
+	w.API.Messages = told
+	var asked procedure.Holder
+	w.API.Signal = func(_ context.Context, _ []string, _ string, holder any) error {
+		asked = holder.(procedure.Holder)
+		return nil
+	}
 	require.Equal(t, 204, w.As("director").Do(http.MethodPost, pollPath+"/enterers", clerkAlone).Code)
 	enterPaper(w, "director", "0001")
-	require.Equal(t, "clerk", asked.User)
 	w.OpenTask(servertest.PollNumber, procedure.Opened{Stage: consent.SecondEntry.Name, Round: 1, Holder: asked})
-	require.Equal(t, 403, w.As("clerk").Do(http.MethodGet, pollPath+"/voters", nil).Code, "the task does not open the roll")
+	require.Equal(t, 404, w.As("clerk").Do(http.MethodGet, pollPath, nil).Code)
+	require.Equal(t, procedure.Witness, asked.Role)
+	require.Len(t, told.list, 2)
+	require.Equal(t, "clerk 请录第二遍 "+"/polls/"+servertest.PollNumber+"/paper", told.list[1].To.User+" "+told.list[1].Subject+" "+told.list[1].Page)
 
-	enterPaper(w, "clerk", "0002")
-	require.Equal(t, "clerk", asked.User)
 	enterPaper(w, "clerk", "0001")
-	require.Zero(t, asked, "the task closes at once, although the next may not open within the hour")
+	enterPaper(w, "director", "0002")
+	require.Len(t, told.list, 2, "one message an hour")
+	w.Later(time.Hour)
+	messages := remindTwice(w, told, "请录第二遍")
+	require.Len(t, messages, 1)
+	require.Regexp(t, "^0002 号票", messages[0].Remark)
+	w.Later(time.Hour)
+	require.Empty(t, remindTwice(w, told, "请录第二遍"), "nothing is new")
 }

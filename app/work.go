@@ -13,7 +13,6 @@ import (
 
 	"gongzhi/activities"
 	"gongzhi/app/installation/config"
-	"gongzhi/calendar"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/engine"
 	"gongzhi/internal/jobs"
@@ -120,14 +119,15 @@ const Pollers = 32
 const promptedScheduleEvery = 10 * time.Minute
 
 // newHousekeepingCheck returns a function that reports whether housekeeping is due: a command has been pending for over
-// notifyEvery, a batch is running, or the day has changed in case time since the function's last call.
+// notifyEvery, a batch is running, or the hour has changed in case time since the function's last call. The schedule's
+// own interval is in real time, which a demo's clock skips.
 func newHousekeepingCheck(s *stores.Store, k *clock) func(context.Context) (bool, error) {
-	day := calendar.DateOf(k.Now())
+	hour := k.Now().Truncate(time.Hour)
 	return func(ctx context.Context) (bool, error) {
-		before := day
-		day = calendar.DateOf(k.Now())
+		before := hour
+		hour = k.Now().Truncate(time.Hour)
 		n, oldest, err := s.CommandBacklog(ctx)
-		if err != nil || day != before || n > 0 && time.Since(oldest) > notifyEvery {
+		if err != nil || !hour.Equal(before) || n > 0 && time.Since(oldest) > notifyEvery {
 			return true, err
 		}
 		batches, err := s.RunningBatches(ctx)

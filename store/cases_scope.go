@@ -131,6 +131,11 @@ func isWritingRole(r procedure.Role) bool { return !r.IsReadOnly() }
 const enteredIn = `EXISTS (SELECT 1 FROM cases AS filed
 	WHERE filed.number = case_holders.case_number AND filed.district = case_holders.unit AND filed.unit IN ?)`
 
+// filedAsOwn holds for the holder rows of the user who filed a personal case: see record.Case.IsPersonal.
+const filedAsOwn = `EXISTS (SELECT 1 FROM cases AS filed WHERE filed.number = case_holders.case_number
+	AND filed.initiator = case_holders.user_id AND (filed.initiator_role = '` + string(procedure.Member) + `' OR EXISTS (
+		SELECT 1 FROM case_holders AS mark WHERE mark.case_number = filed.number AND mark.unit = '' AND mark.role = '` + confinedRole + `')))`
+
 // holderConditions returns conditions for a grant's rows in case_holders. It omits some that the paths in known cover anyway.
 func holderConditions(g record.Grant, known []string) (held []condition) {
 	covered := map[string]bool{}
@@ -144,6 +149,8 @@ func holderConditions(g record.Grant, known []string) (held []condition) {
 			held = append(held, where("user_id = ?", h.user))
 		case h.user != "" && h.role != "":
 			held = append(held, where("user_id = ? AND role = ? AND (unit IN ? OR "+enteredIn+")", h.user, h.role, h.units, h.units))
+		case h.user != "" && slices.ContainsFunc(h.units, uncovered):
+			held = append(held, where("unit IN ? AND user_id = ? AND (role = '' OR "+filedAsOwn+")", h.units, h.user))
 		case slices.ContainsFunc(h.units, uncovered):
 			held = append(held, where("unit IN ? AND role = ? AND user_id = ?", h.units, h.role, h.user))
 		}
@@ -219,7 +226,9 @@ func filersOf(s record.Scope) (owners []owner) {
 			case h.user != "":
 				is := where("initiator_role IN (?, '') AND unit IN ? AND (initiator_role NOT IN ('', ?) OR initiator = ?)",
 					h.role, h.units, string(procedure.Member), h.user)
-				owners = append(owners, owner{is, g})
+				inOtherPost := where("initiator = ? AND unit IN ? AND initiator_role <> ?", h.user, h.units, h.role).and(
+					exists(where(holdersTable+" WHERE case_number = cases.number AND user_id = ? AND "+filedAsOwn, h.user)))
+				owners = append(owners, owner{is, g}, owner{inOtherPost, g})
 			}
 		}
 	}

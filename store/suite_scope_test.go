@@ -169,6 +169,7 @@ func testScopeConfined(t *testing.T, b storetest.Bundle) {
 	}{
 		"the filer":     {inFilersPost(by.User), true},
 		"his colleague": {inFilersPost("other"), false},
+		"his next post": {record.Grant{Holders: []procedure.Holder{{Unit: by.Unit, Role: procedure.Member, User: by.User}}}, true},
 		"a holder":      {record.Grant{Paths: district, Holders: []procedure.Holder{storetest.StreetA}}, true},
 		"a superior":    {record.Grant{Paths: district}, false},
 		"an auditor":    {record.Grant{Paths: district, Confined: district}, true},

@@ -58,7 +58,7 @@ func (m Loaded) applicantActor() (who procedure.Actor, known bool) {
 	}
 	users := []string{"", m.Case.Initiator} // a complaint is hidden from the post in which it was entered, but not from that person
 	if m.Case.IsPersonal() {
-		users = users[1:]
+		roles, users = append(roles, ""), users[1:] // he keeps the case in another post of the unit
 	}
 	for _, r := range roles {
 		for _, user := range users {

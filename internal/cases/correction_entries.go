@@ -248,7 +248,7 @@ func (m Loaded) fieldTitle(field string) string {
 func (p casePast) ownersOf(e entry) []procedure.Holder {
 	if p.Case.IsPersonal() && (e.task.ID == "" || e.task.Holder.User == p.Case.Initiator) { // not his colleagues
 		k := p.Case
-		return []procedure.Holder{{Unit: k.Unit, UnitName: k.UnitName, Role: k.InitiatorRole, User: k.Initiator, UserName: k.InitiatorName}}
+		return []procedure.Holder{{Unit: k.Unit, UnitName: k.UnitName, User: k.Initiator, UserName: k.InitiatorName}}
 	}
 	if e.task.ID != "" && e.task.Holder.Role != procedure.Service {
 		posts := []procedure.Holder{e.task.Post(), e.task.Holder}

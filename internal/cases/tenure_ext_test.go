@@ -207,3 +207,20 @@ func TestNoHashConfirmsAGuessOfTheSupplier(t *testing.T) {
 		require.NotContains(t, page(w.As("member"), samplePath+path), head.Hash, path)
 	}
 }
+
+func TestAPersonalCaseStaysWithItsFilerInTheUnit(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		confined bool
+		unit     string
+		keeps    bool
+	}{{true, "XW-TJ", true}, {true, "XW-CZ", false}, {false, "XW-TJ", false}} {
+		w := withPrivatePhone(t, func(config *servertest.Config) { config.Case.Filing.Confined = c.confined })
+		w.Leaves("clerk")
+		w.AlsoHolds("clerk", c.unit, procedure.Member)
+		clerk := w.As("clerk")
+		require.Equal(t, c.keeps, strings.Contains(page(clerk, samplePath), privatePhone), c)
+		require.Equal(t, c.keeps, strings.Contains(page(clerk, "/cases"), servertest.SampleNumber), c)
+		require.Equal(t, c.keeps, clerk.Do(http.MethodPost, samplePath+"/actions", withdrawal).Code == 200, c)
+	}
+}

@@ -38,6 +38,9 @@ func FilerValue(by procedure.Actor) Value {
 // Conditions thus see one post at most, as the checker assumes.
 func (i intake) readFiler(ctx context.Context, by procedure.Actor, day calendar.Date) (Value, error) {
 	v, tested := FilerValue(by), i.Definition.testedFilers()
+	if by.IsStaff() && (i.Definition.Confined || by.Role == procedure.Member) { // the case is his own in any post of the unit
+		v.Holders[0].Role, v.Holders[0].RoleName = "", ""
+	}
 	staffing, ok := i.Reads.(procedure.Staffing)
 	if !ok || !by.IsStaff() || slices.Contains(tested, by.Role) {
 		return v, nil

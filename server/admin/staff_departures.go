@@ -51,7 +51,8 @@ func (s *Service) handOverDepartures(ctx context.Context, v StaffReport) (left [
 	return left
 }
 
-// handOverDeparture transfers the tasks of one ended appointment, and returns them.
+// handOverDeparture transfers the tasks of one ended appointment, and returns them. A person who stays in the
+// unit keeps those of his own requests, and the others that name him if nobody succeeds him.
 func (s *Service) handOverDeparture(ctx context.Context, call idempotency.Call, d staff.Departure) ([]cases.HandedTask, error) {
 	court := record.Grant{Holders: []procedure.Holder{{User: d.User}}}
 	for _, p := range d.Posts {
@@ -71,17 +72,35 @@ func (s *Service) handOverDeparture(ctx context.Context, call idempotency.Call, 
 		isOfPost := t.Role == "" || slices.ContainsFunc(d.Posts, access.InRole(t.Role))
 		return t.Unit != d.Unit || stillActs || !isOfPost || !t.Named && d.Successor == ""
 	})
-	if len(tasks) == 0 || d.Successor == "" {
-		for i := range tasks {
-			tasks[i].Refused = "表里看不出谁接任，请在他的账号里「交接工作」。"
+	_, stays := chooseReceivingPost(kept.Posts, d.Unit)
+	byReceiver := map[string][]cases.HandedTask{}
+	for _, t := range tasks {
+		kase, err := s.Cases.Reader.Case(ctx, access.Everything, t.Case)
+		if err != nil {
+			return nil, err
 		}
-		return tasks, nil
+		receiver := d.Successor
+		if stays && t.Named && (receiver == "" || kase.IsPersonal() && kase.Initiator == d.User) {
+			receiver = d.User
+		}
+		byReceiver[receiver] = append(byReceiver[receiver], t)
 	}
-	to, err := s.currentPostsIn(ctx, d.Successor, d.Unit)
-	if err != nil {
-		return nil, err
+	tasks = byReceiver[""]
+	for i := range tasks {
+		tasks[i].Refused = "表里看不出谁接任，请在他的账号里「交接工作」。"
 	}
-	return tasks, s.transferTasks(ctx, call, tasks, d.User, to, to.Posts, "人员表里已不任"+d.UnitName+"的"+d.Post)
+	delete(byReceiver, "")
+	for login, received := range byReceiver {
+		to, err := s.currentPostsIn(ctx, login, d.Unit)
+		if err != nil {
+			return tasks, err
+		}
+		if err := s.transferTasks(ctx, call, received, d.User, to, to.Posts, "人员表里已不任"+d.UnitName+"的"+d.Post); err != nil {
+			return tasks, err
+		}
+		tasks = append(tasks, received...)
+	}
+	return tasks, nil
 }
 
 // currentPostsIn returns an account with only the posts that it holds in a unit today.

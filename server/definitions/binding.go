@@ -35,6 +35,8 @@ func (s *Service) bindToDistrict(ctx context.Context, district string, text *flo
 		namesake := slices.IndexFunc(posts, func(c record.CustomPost) bool { return identity.SameName(c.Title, role.Title()) })
 		renamed := slices.ContainsFunc(posts, func(c record.CustomPost) bool { return c.Role == role })
 		switch {
+		case role == procedure.StreetFinance && !roster.Held(role) && roster.Held(procedure.StreetAccountant):
+			text.ReplacePost(role, procedure.StreetAccountant)
 		case namesake >= 0 && posts[namesake].Level == role.Level():
 			text.ReplacePost(role, posts[namesake].Role)
 		case namesake < 0 && !renamed:

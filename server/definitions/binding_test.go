@@ -66,3 +66,19 @@ func TestACopyFindsOrCreatesItsPosts(t *testing.T) {
 	}
 	require.ElementsMatch(t, []string{"出纳", "财务负责人", "主要领导", "报账员", "分管领导"}, titles)
 }
+
+func TestTheAccountantChecksExpensesWhereNobodyHoldsFinance(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	v, _ := copyOf(w, "expenses")
+	proof := servertest.Read[definitions.DefinitionProof](t,
+		w.As("admin").Do(http.MethodPost, "/definitions/"+string(v.Kind)+"/proof", servertest.Object{"definition": v.Definition}))
+	require.Contains(t, fmt.Sprint(proof.Flaws), "还没有人担任财务")
+	require.NotContains(t, fmt.Sprint(proof.Warnings), "没有财务", "the gap is shown once")
+
+	for _, role := range []procedure.Role{procedure.StreetAccountant, procedure.StreetFinance} {
+		w.AlsoHolds("street", "XW-01", role)
+		v, _ = copyOf(w, "expenses")
+		require.Equal(t, role, v.Definition.Stage("recheck").Who.Role)
+	}
+}

@@ -78,7 +78,10 @@ func (s *Service) staffFindings(ctx context.Context, d loadedDefinition, roster 
 		flaws = text.CheckVacancies(roster.Held)
 	}
 	count := func(seat procedure.Seat) (all, vacant int) { return roster.Count(in.drafted, seat) }
-	return flaws, append(text.Warnings(count), warnings...), nil
+	repeatsFlaw := func(w flow.Flaw) bool {
+		return w.Code == "seat.rare" && slices.ContainsFunc(flaws, func(f flow.Flaw) bool { return f.Code == "seat.vacant" && f.Line == w.Line })
+	}
+	return flaws, append(slices.DeleteFunc(text.Warnings(count), repeatsFlaw), warnings...), nil
 }
 
 // districtView is a district's units and staff, against which a draft is checked. It implements flow.District.

@@ -2,6 +2,7 @@ package sim
 
 import (
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -53,4 +54,20 @@ func TestCasesRunUnderRandomPlacements(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestAPromotedClerkKeepsHisLeave(t *testing.T) {
+	story(t, func(w *World) {
+		kind, street := w.publishBound("leave"), w.Streets[0].Code
+		filer := w.Appoint(street, procedure.StreetParty)
+		c := mustFile(filer, kind, leaveForm(w, 1, true))
+		agreeAt(c, "deputy")
+		w.Dismiss(filer)
+		promoted := w.givePost(w.newActor(filer.User, filer.Name, street, procedure.StreetOffice))
+		w.Advance(w.Today().AddDays(7).End().Add(time.Hour))
+		task := openTask(c, "returned")
+		require.False(t, task.Unmanned)
+		say(promoted, task.ID, "done").Must()
+		require.Equal(t, procedure.Completed, c.Case.State)
+	})
 }

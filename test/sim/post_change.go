@@ -74,6 +74,9 @@ func (c *Case) checkFormerHolder(f formerHolder) {
 	named := func(h procedure.Holder) bool {
 		return h.User == f.person.User && c.W.successor(h.Unit) == c.W.successor(f.person.Unit)
 	}
+	if k := c.Case.Case; k.IsPersonal() && named(procedure.Holder{Unit: k.Unit, User: k.Initiator}) {
+		return // his own request stays his while he works in the unit
+	}
 	for _, copied := range c.Copies {
 		if named(copied.To) {
 			return // he still works in the unit in which he got the case by name

@@ -182,7 +182,7 @@ func (r *reader) readPosts(row *placedRow) {
 		case len(held) > 0:
 			r.Same++
 			r.keepPosts(held, placement)
-			row.Result = append(row.Result, DescribePost(rows)+"，已有")
+			row.Result = append(row.Result, DescribePost(rows)+"，岗位不变")
 		case slices.Contains(procedure.SeparatedRoles(), rows[0].Role):
 			row.Reject(postRoles, "%s要在账号里单独任命，由另一人复核", rows[0].RoleName)
 		default:

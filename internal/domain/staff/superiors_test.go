@@ -118,7 +118,7 @@ func TestANewerTableShowsWhatHasChanged(t *testing.T) {
 		november, err := Read("11月.xlsx", content, nil, k)
 		require.NoError(t, err)
 		require.ElementsMatch(t, []string{
-			"杨雪芳 部门物业科科长>岳小雨  true", "任玉华 专职社工>宋一帆 南园社区 书记、主任 false",
+			"杨雪芳 物业科科长>岳小雨  true", "任玉华 专职社工>宋一帆 南园社区 书记、主任 false",
 			"柏永康 社区党组织书记>路新民  true", "柏永康 社区主任>路新民  true", "袁国庆 社区党组织书记>任玉华  true", "袁国庆 社区主任>任玉华  true",
 		}, describeDepartures(november))
 		require.Empty(t, november.Ends)

@@ -185,7 +185,7 @@ func (r *reader) askTitle(t *title, atSeveralLevels bool) {
 	// A custom post is found by its name at every level, so a name that means something else at another level must say its own.
 	isSynonym := slices.ContainsFunc(synonyms, func(s synonym) bool { return s.pattern.MatchString(identity.FoldName(t.text)) })
 	_, isTaken := r.findCustomPost(t.text, t.rows[0].unit)
-	if atSeveralLevels || isTaken || t.isGuess && (isSynonym || suggested == asNew+string(procedure.DepartmentClerk)) {
+	if atSeveralLevels || isTaken || t.isGuess && isSynonym {
 		t.name = levelName(t.level) + t.text
 	}
 	if _, invalid := CheckCustomPost(record.CustomPost{Title: t.name}); invalid != nil {

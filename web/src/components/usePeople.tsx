@@ -22,7 +22,8 @@ export function choice(value: string, name: string, beside: string): Choice {
   return { value, name, beside, label: withRemark(name, beside) };
 }
 
-export const personChoice = (p: Person, value = p.user) => choice(value, p.name, p.posts.map(postName).join("；"));
+export const personChoice = (p: Person, value = p.user) =>
+  choice(value, p.name, [...new Set(p.posts.map(postName))].join("；"));
 
 /** Adds the login to the names of namesakes who share a unit. */
 function toldApart(people: Person[]): Person[] {

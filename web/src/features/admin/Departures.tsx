@@ -7,7 +7,7 @@ type Departure = NonNullable<StaffReport["departures"]>[number];
 export const endable = (report: StaffReport) => (report.departures ?? []).filter((d) => !d.stays);
 
 function describe(d: Departure): string {
-  const where = d.now ? `表里现在是 ${d.now}` : "表里已经没有他";
+  const where = d.now ? `表里现在是 ${d.now}` : "表里没有他，或者写着已经离任";
   if (d.stays) {
     return `${where}。免去这个岗位要第二个人复核，请在他的账号里办。`;
   }

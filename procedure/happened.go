@@ -36,6 +36,12 @@ type CorrectedDay struct {
 	Is       calendar.Date `json:"is"`
 	Late     bool          `json:"late,omitempty"`      // on that day the answer was late
 	SameText bool          `json:"same_text,omitempty"` // the text of the opinion stands
+	Unit     string        `json:"unit,omitempty"`      // for which the answer was given, if each unit has a lane
+}
+
+// Concerns reports whether a task for a unit and period can follow from the corrected answer.
+func (d CorrectedDay) Concerns(next Set) bool {
+	return d.Unit == "" || next.Unit == "" || next.Unit == d.Unit
 }
 
 // ChangesWords reports whether the text of the opinion may have changed.

@@ -174,7 +174,7 @@ func (f *fold) correctDay(t *taskDoc, day procedure.CorrectedDay) error {
 	f.putTaskSpell(t)
 	tasks, err := f.tasks.currentItems()
 	for _, next := range tasks {
-		if next.value.Reached == day.Was && next.value.Seq > t.Seq {
+		if next.value.Reached == day.Was && next.value.Seq > t.Seq && day.Concerns(next.value.Set) {
 			next.markDirty().Reached = day.Is
 		}
 	}

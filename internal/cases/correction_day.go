@@ -64,7 +64,7 @@ func (p casePast) correctDay(t record.Task, typed string) (*procedure.CorrectedD
 		return nil, errHappened("day", "「实际办理日期」不能晚于"+bounds.Latest.Long()+"：那一天这一步已经登记，或者下一步已经办理。")
 	}
 	isLate := t.Due != nil && !procedure.Happened{Day: day}.Time().Before(*t.Due) && !t.ClosedAt.Before(*t.Due)
-	return &procedure.CorrectedDay{Was: t.HappenedOn, Is: day, Late: isLate}, nil
+	return &procedure.CorrectedDay{Was: t.HappenedOn, Is: day, Late: isLate, Unit: t.Set.Unit}, nil
 }
 
 // decidesLateness reports whether s corrects a day on which the timeliness of its answer rests: it makes a late answer timely, or

@@ -99,8 +99,9 @@ func (a *assessment) findAbove(ctx context.Context, post procedure.Holder, stage
 	seating := a.seatingOfConfirmers()
 	at, _ := a.proc.Stage(stage)
 	seating.Above = at.EscalateTo
-	if head, has := heads[post.Role.Level()]; has && post.Role != head {
-		seating.Above = procedure.Seat{Role: head, Where: procedure.AtTarget}
+	level := post.Role.Level()
+	if hasOwnHead := level == procedure.Street || level == procedure.Department; hasOwnHead && post.Role != procedure.HeadAt(level) {
+		seating.Above = procedure.Seat{Role: procedure.HeadAt(level), Where: procedure.AtTarget}
 	}
 	above, err := seating.FindSubstitute(ctx, post, nil)
 	if above == nil {
@@ -109,5 +110,3 @@ func (a *assessment) findAbove(ctx context.Context, post procedure.Holder, stage
 	return *above, err
 }
 
-// heads are the posts that lead the units of a level, where the staff has a superior in its own unit.
-var heads = map[procedure.Level]procedure.Role{procedure.Street: procedure.StreetHead, procedure.Department: procedure.DepartmentHead}

@@ -46,7 +46,7 @@ func (p casePast) listApprovedAmounts() (all []approvedAmounts) {
 	authors := map[string]procedure.Actor{}
 	for _, e := range p.stored {
 		before, author := current, e.Actor
-		made, isCorrection := e.AsCorrected()
+		made, _ := e.AsCorrected()
 		if made.Proposal != 0 {
 			author = p.stored[made.Proposal-1].Actor
 		}
@@ -58,7 +58,7 @@ func (p casePast) listApprovedAmounts() (all []approvedAmounts) {
 		for field := range written {
 			authors[field] = author
 		}
-		if isCorrection && made.Proposal != 0 && len(written) > 0 && len(all) > 0 {
+		if made.Monetary && made.Proposal != 0 && len(written) > 0 && len(all) > 0 {
 			confirmed := maps.Clone(all[len(all)-1].amounts)
 			for field := range confirmed { // an amount that was never approved stays so
 				confirmed[field] = cmp.Or(written[field], confirmed[field])
@@ -114,7 +114,7 @@ func (s *Service) describePayment(ctx context.Context, m Loaded, stage string, f
 	for _, a := range past.listApprovedAmounts() {
 		if what := describe(a.amounts, fields...); what != "" {
 			found.Fine("payment.approved", "", "%s", procedure.DescribeApproval(procedure.Moment{Event: a.answer}, a.title, what))
-			approved = a.amounts
+			maps.Copy(approved, a.amounts)
 		}
 	}
 	if what := describe(toPay, fields...); len(approved) == 0 && what != "" {
@@ -138,7 +138,9 @@ func (p casePast) warnOfNewPayees() (found procedure.Findings) {
 	hasConsent := false
 	for _, answer := range p.progress.Answers {
 		t := p.findTask(answer.Task)
-		if stage, _ := p.proc.Stage(t.Stage); p.isConsent(t) || stage.CanPay() {
+		stage, _ := p.proc.Stage(t.Stage)
+		option, _ := stage.Option(t.Answer)
+		if option.IsPayment() || p.isConsent(t) && slices.ContainsFunc(p.proc.Payees, stage.IsReviewOf) {
 			hasConsent, found = hasConsent || p.isConsent(t), nil
 			continue
 		}

@@ -7,6 +7,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/departure"
 )
 
@@ -76,7 +77,8 @@ func (a *effectsAudit) checkDaysDue() {
 		last := calendar.DateOf(t.Due.Add(-1))
 		isInDays := t.Due.Equal(calendar.DateOf(*t.Due).Start())
 		isOwn := a.stage(t.Stage).Basis.Tag == "D" && t.Basis.Tag == "" && t.Overdue == nil && !a.Procedure.Defined
-		decidesResult := a.Case.Case.Kind == departure.Kind // on that day a resignation counts as accepted
+		// A resignation counts as accepted on its day, and that of another ballot is the last on which it may be held.
+		decidesResult := a.Case.Case.Kind == departure.Kind || t.Stage == election.Arrange.Name
 		if isOwn && !decidesResult && isInDays && holidaysKnown(last) && !isWorkingDay(last) {
 			a.failf("time.day-off", "%s/%s is due on %s, which is a day off", a.Case.Case.Kind, t.Stage, last)
 		}

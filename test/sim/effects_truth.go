@@ -9,8 +9,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// checkPicture holds that the picture shows a task as done only if somebody has answered it or let it lapse, and with
-// the day on which he did it.
+// checkPicture holds that the picture shows a task as done only if somebody has answered it, and with the day on which he did it.
 func (a *effectsAudit) checkPicture() {
 	var g procedure.Graph
 	a.W.Auditor.Get("/cases/" + a.Number + "/graph").Into(&g)
@@ -19,7 +18,7 @@ func (a *effectsAudit) checkPicture() {
 			continue
 		}
 		tasks := slices.DeleteFunc(slices.Clone(a.Tasks), func(t cases.TaskView) bool { return !slices.Contains(step.Stages, t.Stage) })
-		isDone := func(t cases.TaskView) bool { return t.State == record.TaskDone || t.DropCause == procedure.DropSilent }
+		isDone := func(t cases.TaskView) bool { return t.State == record.TaskDone }
 		if len(tasks) > 0 && !slices.ContainsFunc(tasks, isDone) {
 			a.failf("truth.done", "the picture shows %s/%s as done, and nobody has answered it: %s", a.Case.Case.Kind, step.ID, tasks[0].WhyClosed)
 		}

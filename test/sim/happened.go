@@ -33,7 +33,7 @@ func (c *Case) answerOnEarlierDay(t *Turn, offer cases.ActionView, body Object) 
 		return page.Task.HappenedOn == day
 	}
 	if isTaken() {
-		if due := t.Task.Due; due != nil && !t.Task.Unmanned && !w.Now().Before(*due) && !page.Task.Late {
+		if due := page.Task.Due; due != nil && !t.Task.Unmanned && !w.Now().Before(*due) && !page.Task.Late {
 			c.Failf("happened.unconfirmed", "%s was due at %s, and has become timely without a confirmation", t.Task.Stage, due)
 		}
 	} else {

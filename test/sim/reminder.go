@@ -185,7 +185,10 @@ func (a *reminderAudit) openTask(e cases.EventView) {
 func (a *reminderAudit) assign(t *auditedTask, to procedure.Holder, due *procedure.Redated, now time.Time) {
 	k := t.clock
 	// Somebody who is named may have had a task of the stage in his post.
-	involved := func(o *auditedTask) bool { return o.clock == k && (to.User != "" || o.heldBy(to)) }
+	involved := func(o *auditedTask) bool {
+		keepsDeadline := k != nil && o.clock != nil && o.title == t.title && o.clock.deadline.Due.Equal(k.deadline.Due) // in a new round
+		return (o.clock == k || keepsDeadline) && (to.User != "" || o.heldBy(to))
+	}
 	newcomer := !slices.ContainsFunc(a.tasks, involved)
 	t.holders = append(t.holders, to)
 	if k == nil {

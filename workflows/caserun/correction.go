@@ -196,11 +196,8 @@ func (c Case) dueWithHeldTasks(p *pendingCorrection) []Option {
 			first = r
 		}
 	}
-	switch {
-	case first == nil || !c.UsesNewPath(gate.ConfirmationIsDueWithHeldTask):
+	if first == nil || !c.UsesNewPath(gate.ConfirmationIsDueWithHeldTask) {
 		return nil
-	case first.isOverdue(c.now(c.ctx)):
-		return []Option{c.DueSoon(first.LastDay())}
 	}
 	endsBySilence := Edited(func(s procedure.Stage) procedure.Stage {
 		if p.Holds && !first.stage.HearsOthers() {
@@ -208,6 +205,9 @@ func (c Case) dueWithHeldTasks(p *pendingCorrection) []Option {
 		}
 		return s
 	})
+	if first.isOverdue(c.now(c.ctx)) {
+		return []Option{endsBySilence, c.DueSoon(first.LastDay())}
+	}
 	return []Option{endsBySilence, func(a *askOptions) { a.dueWith = new(first.clock.deadline) }}
 }
 
@@ -238,7 +238,9 @@ func (c Case) askToConfirm(p *pendingCorrection, who procedure.Confirmer) {
 	how := []Option{exactly(stage), ToPeople([]procedure.Holder{who.Holder}), InSeries(""), About(who.Why),
 		Until(isMoot), WithCloseReason(procedure.WhyNotConfirmed)}
 	switch c.Decide(stage, append(how, c.dueWithHeldTasks(p)...)...) {
-	case procedure.Object, procedure.Silent:
+	case procedure.Silent: // the held work has used up its time, so no alarm is postponed
+		p.refused, p.heldSince = true, nil
+	case procedure.Object:
 		p.refused = true
 	case procedure.Reconsider:
 		p.reviews = append(p.reviews, who.Review)

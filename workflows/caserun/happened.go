@@ -70,7 +70,7 @@ func (c Case) followCorrectedDay(day procedure.CorrectedDay) {
 		is = now
 	}
 	for _, t := range c.liveTasks() {
-		if k := t.round.clock; k != nil && !k.fixed && k.deadline.Anchor.Equal(was) {
+		if k := t.round.clock; k != nil && !k.fixed && k.deadline.Anchor.Equal(was) && day.Concerns(t.round.set) {
 			c.RedateFrom(k, "更正", is, k.deadline.Rule)
 		}
 	}

@@ -171,5 +171,11 @@ func (c Case) StayingLate(r *Round) Option {
 	if r == nil || !r.isOverdue(r.ended) || !c.UsesNewPath(gate.RepeatedStepStaysLate) {
 		return func(*askOptions) {}
 	}
-	return func(a *askOptions) { a.dueWith, a.missed = new(r.clock.deadline), r.clock.missed }
+	missed := map[procedure.Holder]time.Time{}
+	for _, t := range r.tasks {
+		if t.own == nil || t.isLate(r.ended) {
+			missed[t.holder] = r.clock.deadline.Due
+		}
+	}
+	return func(a *askOptions) { a.dueWith, a.missed = new(r.clock.deadline), missed }
 }

@@ -216,7 +216,8 @@ func actorsOf(s record.Scope) []owner {
 }
 
 // filersOf returns owners that match the cases filed in the posts of a scope's users. A case without a recorded post belongs to its
-// filer while the filer works in the unit. A service account owns what it has filed itself.
+// filer while the filer works in the unit. So does a personal case: see record.Case.IsPersonal. A service account owns what it
+// has filed itself.
 func filersOf(s record.Scope) (owners []owner) {
 	for _, g := range s {
 		for _, h := range groupHolders(g.Holders, func(procedure.Role) bool { return false }) {

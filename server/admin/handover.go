@@ -9,6 +9,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/domain/staff"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
@@ -99,10 +100,14 @@ func (s *Service) handOver(ctx context.Context, in *rest.IDBody[Handover]) (*res
 	case to.Disabled || len(seats) == 0:
 		return nil, procedure.Invalidf("target.unfit", "%s的账号已停用，或者没有岗位，不能接手。", to.Title())
 	}
+	known, err := staff.LoadKnown(ctx, s.Reader, access.From(ctx).Area, today)
+	if err != nil {
+		return nil, err
+	}
 	change := record.Staffing{Ends: map[string]string{}}
 	for _, p := range w.Posts {
 		change.Ends[p.ID] = calendar.DateOf(s.Clock.Now()).AddDays(-1).String()
-		if p.Superior == to.ID {
+		if p.Superior == to.ID || known.Ranks().IsAbove(to.ID, p.Superior) {
 			p.Superior = ""
 		}
 		p.ID, p.User, p.From = "", to.ID, max(p.From, today)

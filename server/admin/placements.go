@@ -56,6 +56,7 @@ func (s *Service) placePost(ctx context.Context, in *rest.IDBody[record.Placemen
 // them. Where duties are separated, these are the caller's own, and those that make him somebody's leader.
 func (s *Service) extractPlacementsForApproval(ctx context.Context, change *record.Staffing, known staff.Known) (waiting []record.Post, _ error) {
 	caller, after := access.From(ctx).User.ID, slices.Concat(known.Ranks(), change.Posts)
+	after = slices.DeleteFunc(after, func(p record.Post) bool { return change.Ends[p.ID] != "" && change.Ends[p.ID] < known.Today })
 	staff.Place(after, change.Placements)
 	byUnit := map[string]record.Ranks{}
 	for _, p := range after {

@@ -171,12 +171,11 @@ func TestAnAccountMadeByHandGetsANewFirstPassword(t *testing.T) {
 	require.Equal(t, 200, signIn("fresh", issued[0].Password))
 }
 
-func TestAPromotedPersonKeepsATaskThatNobodyTakesOver(t *testing.T) {
+func TestAPromotedPersonDoesNotKeepATaskOfHisFormerPost(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t, servertest.HeldBy(procedure.Holder{Unit: "XW-01", Role: procedure.GridWorker, User: "clerk1"}))
 	w.Hires("clerk1", "陈一", "XW-01", procedure.GridWorker)
 	report := importStaff(w, "单位,姓名,账号,职务\n梧桐里街道,陈一,clerk1,城管科科长\n", "end_departures", "true")
-	require.Empty(t, report.Unhanded)
-	require.Len(t, w.Sent, 1)
-	require.Equal(t, []string{"clerk1", ""}, []string{w.Sent[0].Target.User, string(w.Sent[0].Target.Role)})
+	require.Len(t, report.Unhanded, 1)
+	require.Empty(t, w.Sent)
 }

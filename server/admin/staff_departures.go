@@ -52,7 +52,7 @@ func (s *Service) handOverDepartures(ctx context.Context, v StaffReport) (left [
 }
 
 // handOverDeparture transfers the tasks of one ended appointment, and returns them. A person who stays in the
-// unit keeps those of his own requests, and the others that name him if nobody succeeds him.
+// unit keeps those of his own requests.
 func (s *Service) handOverDeparture(ctx context.Context, call idempotency.Call, d staff.Departure) ([]cases.HandedTask, error) {
 	court := record.Grant{Holders: []procedure.Holder{{User: d.User}}}
 	for _, p := range d.Posts {
@@ -80,7 +80,7 @@ func (s *Service) handOverDeparture(ctx context.Context, call idempotency.Call, 
 			return nil, err
 		}
 		receiver := d.Successor
-		if stays && t.Named && (receiver == "" || kase.IsPersonal() && kase.Initiator == d.User) {
+		if stays && t.Named && kase.IsPersonal() && kase.Initiator == d.User {
 			receiver = d.User
 		}
 		byReceiver[receiver] = append(byReceiver[receiver], t)

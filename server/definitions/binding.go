@@ -34,8 +34,9 @@ func (s *Service) bindToDistrict(ctx context.Context, district string, text *flo
 	for _, role := range text.OwnPosts() {
 		namesake := slices.IndexFunc(posts, func(c record.CustomPost) bool { return identity.SameName(c.Title, role.Title()) })
 		renamed := slices.ContainsFunc(posts, func(c record.CustomPost) bool { return c.Role == role })
+		isHeld := roster.Held(role) || namesake >= 0 && roster.Held(posts[namesake].Role)
 		switch {
-		case role == procedure.StreetFinance && !roster.Held(role) && roster.Held(procedure.StreetAccountant):
+		case role == procedure.StreetFinance && !isHeld && roster.Held(procedure.StreetAccountant):
 			text.ReplacePost(role, procedure.StreetAccountant)
 		case namesake >= 0 && posts[namesake].Level == role.Level():
 			text.ReplacePost(role, posts[namesake].Role)

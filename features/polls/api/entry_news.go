@@ -51,7 +51,8 @@ func (h *Handlers) notifyLateEntry(ctx context.Context, kase record.Case, p ball
 }
 
 // notifyWaitingSheets sends each user the numbers of the ballots that wait for their second entry: once when a ballot has waited
-// overnight, and daily from the last day of voting on. Named enterers who get no task are also told of new ballots.
+// overnight, and daily from the last day of voting on. Named enterers and canvassers, who get no task, are also told of a new
+// ballot, and once more in the next hour.
 func (h *Handlers) notifyWaitingSheets(ctx context.Context, kase record.Case, p ballot.Poll) error {
 	if !p.TakesSheets() {
 		return nil
@@ -75,7 +76,7 @@ func (h *Handlers) notifyWaitingSheets(ctx context.Context, kase record.Case, p 
 		own := waiting[e.ID]
 		day, due := reminderDay(own, h.Clock.Now(), *p.Closes)
 		occasion := "second." + e.ID + "." + day.String()
-		if e.paper && len(e.posts) == 0 && len(own) > 0 {
+		if (e.paper || e.door) && len(e.posts) == 0 && len(own) > 0 {
 			occasion += "." + reminderHour(own, h.Clock.Now())
 		} else if !due {
 			continue

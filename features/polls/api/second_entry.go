@@ -26,7 +26,7 @@ func (h *Handlers) refreshSecondEntryTask(ctx context.Context, m loadedPoll) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 5*time.Second)
 	defer cancel()
 	err := h.signalSecondEntryTask(ctx, m.kase, m.poll, true)
-	if len(m.poll.Enterers) > 0 {
+	if len(m.poll.Enterers)+len(m.poll.Canvassers) > 0 {
 		err = errors.Join(err, h.notifyWaitingSheets(ctx, m.kase, m.poll))
 	}
 	if err != nil {

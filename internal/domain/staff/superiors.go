@@ -21,18 +21,29 @@ func (r *reader) readSuperiors(rows []*placedRow) {
 		key := personUnit{row.user, row.unit.Code}
 		given[key] = cmp.Or(given[key], r.readSuperior(row))
 	}
+	for row := r.findRowInCycle(rows, given); row != nil; row = r.findRowInCycle(rows, given) {
+		key := personUnit{row.user, row.unit.Code}
+		row.Doubt(personName, "上级绕成了一个圈：他又是%s的上级，所以没有读他的上级", r.known.Users[given[key]].Name)
+		delete(given, key) // his stored superior counts again
+	}
+	for _, row := range rows {
+		for i := range row.placements {
+			row.placements[i].Superior = given[personUnit{row.user, row.unit.Code}]
+		}
+	}
+}
+
+// findRowInCycle returns the first row whose given superior closes a cycle with the stored ones and the rows above it, or nil.
+func (r *reader) findRowInCycle(rows []*placedRow, given map[personUnit]string) *placedRow {
 	ranks := slices.DeleteFunc(r.before.Ranks(), func(p record.Post) bool { return p.Superior == "" || given[personUnit{p.User, p.Unit}] != "" })
 	for _, row := range rows {
 		superior := given[personUnit{row.user, row.unit.Code}]
 		if superior != "" && ranks.IsAbove(row.user, superior) {
-			row.Doubt(personName, "上级绕成了一个圈：他又是%s的上级，所以没有读他的上级", r.known.Users[superior].Name)
-			continue
+			return row
 		}
 		ranks = append(ranks, record.Post{User: row.user, Placement: record.Placement{Superior: superior}})
-		for i := range row.placements {
-			row.placements[i].Superior = superior
-		}
 	}
+	return nil
 }
 
 // readSuperior returns the login of a row's superior, or "". The direct superior holds, unless he heads the row's office

@@ -58,7 +58,8 @@ func (r *reader) isInEarlierYear(text string) bool {
 	return leadingYear.MatchString(text) && text[:4] < r.known.Today[:4]
 }
 
-// hasLeft leaves out a row whose day of leaving (离任时间) has passed, and reports whether it has done so.
+// hasLeft leaves out a row whose day of leaving (离任时间) has passed, and reports whether it has done so. A day in the
+// future ends the term.
 func (r *reader) hasLeft(row *placedRow) bool {
 	cell := row.Cells[postLeft]
 	_, last, why := cell.Span()
@@ -69,6 +70,8 @@ func (r *reader) hasLeft(row *placedRow) bool {
 		return true
 	case why != "":
 		row.Doubt(postLeft, "看不出是哪一天，按在任导入。已经离任的，请去掉这一行")
+	case row.Text(postTo)+row.Text(postTerm) == "":
+		row.Cells[postTo] = table.Cell{Text: last.String()}
 	}
 	return false
 }

@@ -109,4 +109,3 @@ func (a *assessment) findAbove(ctx context.Context, post procedure.Holder, stage
 	}
 	return *above, err
 }
-

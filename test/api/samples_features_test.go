@@ -573,4 +573,3 @@ func proposeCorrection(w *servertest.World) {
 	by := procedure.Actor{User: "clerk", Name: "孙一", Unit: "XW-TJ", Role: procedure.DepartmentClerk}
 	w.AppendEvents("XW-ZR-2026-014", procedure.NewEvent(procedure.CorrectionProposed, w.Now, by, "", procedure.Proposal{}))
 }
-

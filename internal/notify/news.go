@@ -35,6 +35,9 @@ func MayBeNews(t procedure.EventType) bool {
 
 // News returns the messages that an event causes for the applicant, the objectors and the holders of lapsed or ended tasks.
 func (s CaseState) News(e procedure.Event) ([]Message, error) {
+	if e.Type == procedure.TaskClosed {
+		return s.reportLapse(e)
+	}
 	// A confirmation can refuse, but is no review of the case.
 	s.Tasks = slices.DeleteFunc(slices.Clone(s.Tasks), func(t record.Task) bool { return t.Stage == procedure.ConfirmationStage })
 	switch e.Type {
@@ -53,8 +56,6 @@ func (s CaseState) News(e procedure.Event) ([]Message, error) {
 		}
 		list, err := s.reportEndOfExecution(e)
 		return append(objectors, list...), err
-	case procedure.TaskClosed:
-		return s.reportLapse(e)
 	case procedure.ClockPaused, procedure.ClockRedated:
 		return s.reportClock(e)
 	case procedure.CaseSuspended:
@@ -96,6 +97,9 @@ func (s CaseState) reportLapse(e procedure.Event) ([]Message, error) {
 		return nil, fmt.Errorf("task %s is unknown", p.Task)
 	}
 	lapsed := s.Tasks[i]
+	if lapsed.Stage == procedure.ConfirmationStage { // the proposer hears that the correction is dropped
+		return nil, nil
+	}
 	own := newMessage(e, s.Case) // without Task, because nothing is sent about a closed one
 	own.Kind, own.To = Lapsed, lapsed.Holder
 	own.TaskTitle = lapsed.Title
@@ -104,7 +108,7 @@ func (s CaseState) reportLapse(e procedure.Event) ([]Message, error) {
 
 	var steps, silent []string
 	for _, t := range s.Tasks {
-		if formatDeadline(t) != own.Day {
+		if formatDeadline(t) != own.Day || t.Stage == procedure.ConfirmationStage {
 			continue
 		}
 		if t.ID != lapsed.ID && t.ClosedFor() == procedure.DropSilent { // the applicant was told with that one

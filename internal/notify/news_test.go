@@ -243,6 +243,14 @@ func TestSilentUnitsAreOneMessage(t *testing.T) {
 	require.Empty(t, s.news(procedure.TaskClosed, procedure.SystemEngine, procedure.Dropped{Task: "N.0", Why: "由他人办理"}))
 }
 
+func TestALapsedConfirmationIsNoNews(t *testing.T) {
+	t.Parallel()
+	s := newStory(t, admission.Procedure())
+	task := s.open(procedure.Stage{Name: procedure.ConfirmationStage, Title: "确认更正"}, "街道", 1)
+	task.State, task.ClosedAt, task.WhyClosed = record.TaskClosed, &s.now, procedure.WhySilent
+	require.Empty(t, s.news(procedure.TaskClosed, procedure.SystemClock, procedure.Dropped{Task: task.ID, Why: task.WhyClosed}))
+}
+
 func TestNewsOfClocks(t *testing.T) {
 	t.Parallel()
 	office, applicant := procedure.Actor{User: "li"}, procedure.Actor{User: "sun"}

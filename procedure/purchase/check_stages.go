@@ -45,12 +45,11 @@ func (k *checker) checkPlanFields() {
 func (k *checker) checkNeed() {
 	k.checkPlanFields()
 	k.RequireText("heard", "意见采纳情况", k.form.Heard, 2000)
+	k.checkSurveyIsPast()
 	f := k.form
 	switch first := k.Today.AddMonths(-int(k.figure("survey"))); {
 	case f.Survey.IsZero():
 		k.Block("form.required", "survey", "请填写需求调查的日期（%s）", k.legalArticleOfFigure("survey_asked"))
-	case f.Survey.After(k.Today):
-		k.Block("purchase.survey", "survey", "需求调查的日期不能晚于今天")
 	case f.Survey.Before(first):
 		k.Block("purchase.survey", "survey", "%s以前的需求调查不能再用（%s）", first.Long(), k.legalArticleOfFigure("survey"))
 	}
@@ -58,6 +57,12 @@ func (k *checker) checkNeed() {
 		k.Block("purchase.asked", "asked", "至少调查 %d 家供应商，现在 %d 家（%s）", k.figure("survey_asked"), n, k.legalArticleOfFigure("survey_asked"))
 	}
 	k.checkCommonTerms()
+}
+
+func (k *checker) checkSurveyIsPast() {
+	if k.form.Survey.After(k.Today) {
+		k.Block("purchase.survey", "survey", "需求调查的日期不能晚于今天")
+	}
 }
 
 // currentPlan returns the schedule from the notice day, or else today, and whether it could be made. chosen fixes days by step.

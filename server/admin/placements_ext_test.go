@@ -175,7 +175,8 @@ func TestAPromotedPersonDoesNotKeepATaskOfHisFormerPost(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t, servertest.HeldBy(procedure.Holder{Unit: "XW-01", Role: procedure.GridWorker, User: "clerk1"}))
 	w.Hires("clerk1", "陈一", "XW-01", procedure.GridWorker)
-	report := importStaff(w, "单位,姓名,账号,职务\n梧桐里街道,陈一,clerk1,城管科科长\n", "end_departures", "true")
+	report := importStaff(w, "单位,姓名,账号,职务\n梧桐里街道,陈一,clerk1,街道负责人\n", "end_departures", "true")
 	require.Len(t, report.Unhanded, 1)
-	require.Empty(t, w.Sent)
+	require.Len(t, w.Sent, 1)
+	require.Equal(t, procedure.ActReseat, w.Sent[0].Action, "the task is reported as having no holder, and is not handed to him")
 }

@@ -26,6 +26,7 @@ var narrowed = []string{
 	"flow.Gap.Unit", "notifyapi.ChannelView.Channel", "notifyapi.ChoiceInput.Channels",
 	"notifyapi.ChoiceView.Channels", "ops.Incident.State", "opsapi.BatchCases.State",
 	"opsapi.BatchIncidents.State", "opsapi.BatchOrder.Remedy", "record.CustomPost.Level",
+	"admin.CustomPostView.ProposedLevels", "flow.Who.Leader", "procedure.Seat.Leader",
 }
 
 // unlisted are the constants that the API does not offer, by their types.

@@ -57,7 +57,7 @@ func TestAReviewerWhoMayNotReadAChangedFieldIsReplaced(t *testing.T) {
 	story(t, func(w *World) {
 		c, director := fileGrantToPay(t, w)
 		roles := confirmingRoles(previewCorrection(c, director, Object{"amount": 800_00, "name": "丁壹"}))
-		require.ElementsMatch(t, []procedure.Role{procedure.StreetOffice, procedure.StreetHead}, roles, "the counsel does not read the name")
+		require.Equal(t, []procedure.Role{procedure.StreetHead}, roles, "the counsel does not read the name")
 	})
 }
 

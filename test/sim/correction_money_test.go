@@ -158,7 +158,7 @@ func TestTheLastApproverAndTheCheckerConfirmAPayeeAndTheOthersGetACopy(t *testin
 			agreeAt(c, c.OpenTasks()[0].Stage)
 		}
 		right := Object{"payee": "示例银行 2"}
-		require.Equal(t, "[own.street.分管领导 own.street.财务]", fmt.Sprint(confirmingRoles(previewCorrection(c, filer, right))))
+		require.Equal(t, "[street.head own.street.财务]", fmt.Sprint(confirmingRoles(previewCorrection(c, filer, right))))
 		correct(c, filer, right).Must()
 		confirmCorrection(c)
 		require.Len(t, copyReasons(c), 3, "secretary, director and office")

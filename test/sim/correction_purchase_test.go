@@ -422,6 +422,15 @@ func TestALotCannotMoveIntoAYearThatItWouldSplit(t *testing.T) {
 	})
 }
 
+func TestTheSurveyOfALotIsNotCorrectedToALaterDay(t *testing.T) {
+	playTender(t, func(s *scriptedTender) {
+		s.announce(Object{"lots": twoLots()})
+		_, lots := s.lots()
+		s.w.Advance(s.w.Now().AddDate(0, 0, 2))
+		s.refused(correct(lots[0], s.clerk(), Object{"survey": s.w.Today().String()}), "purchase.survey")
+	})
+}
+
 func TestACorrectedSmallPurchaseKeepsItsPlaceInTheYearsTotal(t *testing.T) {
 	playSmall(t, func(s scriptedSmall) {
 		first := s.file(3000, nil)

@@ -87,7 +87,6 @@ func TestAnUnconfirmedCorrectionDoesNotKeepAnUrgentReportFromMovingUp(t *testing
 		c, hotline := fileReport(w, Object{"topic": "井盖缺失等安全隐患"})
 		correct(c, hotline, Object{"community": w.Communities[1].Code}).Must()
 		w.Advance(w.Now().Add(5 * time.Hour))
-		w.Observe()
 		require.Nil(t, c.Case.Correction)
 		require.Equal(t, []string{"local"}, openStageNames(c))
 	})

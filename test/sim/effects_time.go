@@ -87,7 +87,7 @@ func (a *effectsAudit) checkDaysDue() {
 		}
 		for _, confirmation := range open {
 			isAhead := confirmation.Stage == procedure.ConfirmationStage && t.Due.After(confirmation.OpenedAt)
-			if isAhead && a.lastDayOf(confirmation).After(last) {
+			if isAhead && !a.holdsSinceReview(confirmation) && a.lastDayOf(confirmation).After(last) {
 				a.failf("time.confirmation", "it is expected by %s, and holds %s, which is due on %s", a.lastDayOf(confirmation), t.Title, last)
 			}
 		}
@@ -101,4 +101,12 @@ func (c *Case) checkTakesDay(t *Turn, offer cases.ActionView) {
 	if isOutside && leadsOn && offer.Allowed && calendar.DateOf(t.Task.OpenedAt).Before(c.W.Today()) && offer.Needs.EarliestDay.IsZero() {
 		c.effects.failf("time.no-day", "%s/%s takes no earlier day", c.Case.Kind, t.Task.Stage)
 	}
+}
+
+// holdsSinceReview reports whether another confirmer has ordered a new review since the confirmation was opened. That is a limit
+// in docs/promises.md.
+func (a *effectsAudit) holdsSinceReview(confirmation cases.TaskView) bool {
+	return slices.ContainsFunc(a.Tasks, func(t cases.TaskView) bool {
+		return t.Stage == procedure.ConfirmationStage && t.Answer == procedure.Reconsider && !t.ClosedAt.Before(confirmation.OpenedAt)
+	})
 }

@@ -186,7 +186,7 @@ func (a *reminderAudit) assign(t *auditedTask, to procedure.Holder, due *procedu
 	k := t.clock
 	// Somebody who is named may have had a task of the stage in his post.
 	involved := func(o *auditedTask) bool {
-		keepsDeadline := k != nil && o.clock != nil && o.title == t.title && o.clock.deadline.Due.Equal(k.deadline.Due) // in a new round
+		keepsDeadline := k != nil && o.clock != nil && o.stage.Name == t.stage.Name && o.clock.deadline.Due.Equal(k.deadline.Due) // in a new round
 		return (o.clock == k || keepsDeadline) && (to.User != "" || o.heldBy(to))
 	}
 	newcomer := !slices.ContainsFunc(a.tasks, involved)

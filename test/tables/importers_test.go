@@ -87,7 +87,7 @@ var importers = map[string]importer{
 		read: readList},
 	"staff": {heads: []string{"单位", "姓名", "账号", "岗位", "单位层级"}, subject: 1, people: true, word: 4, text: 2,
 		row: func(n int, name string) []string {
-			return []string{"槐荫社区", name, fmt.Sprint("user", n), "社区主任", "社区"}
+			return []string{"槐荫社区", name, fmt.Sprint("user", n), "网格员", "社区"}
 		},
 		read: readStaff},
 	"contract": {heads: []string{"节点", "完成日期", "服务内容", "验收标准", "金额", "预付"}, subject: 2, word: 5, text: 3,

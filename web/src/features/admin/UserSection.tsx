@@ -12,7 +12,7 @@ import { EmptyState, Loaded } from "../../components/Loaded";
 import { useFilters } from "../../components/useFilters";
 import { appointments } from "../../lib/posts";
 import { UserDrawer } from "./UserDrawer";
-import { UserForm } from "./UserForm";
+import { UserForm } from "../../components/UserForm";
 
 /** The posts a person has, without those that are over. */
 function postsOf(p: Person, today: string) {

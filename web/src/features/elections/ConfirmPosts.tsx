@@ -7,7 +7,7 @@ import type { DuePost } from "../../api/types";
 import { useToday } from "../../app/now";
 import { Loaded } from "../../components/Loaded";
 import { postName } from "../../components/usePeople";
-import { UserForm } from "../admin/UserForm";
+import { UserForm } from "../../components/UserForm";
 import { applyChange, loadChange, type PostChange } from "./postChanges";
 import "./duePosts.css";
 

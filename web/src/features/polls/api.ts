@@ -152,9 +152,10 @@ export function enterDoor(number: string, body: DoorEntry, header: ReturnType<ty
 }
 
 export function useEntryView(number: string, channel: "door" | "paper") {
+  const route = channel === "door" ? "/api/v1/polls/{number}/door" : "/api/v1/polls/{number}/paper";
   return useQuery({
     queryKey: keys.poll(number, channel),
-    queryFn: () => data(api.GET(`/api/v1/polls/{number}/${channel}`, { params: { path: { number } } })),
+    queryFn: () => data(api.GET(route, { params: { path: { number } } })),
     refetchInterval: askEvery,
   });
 }

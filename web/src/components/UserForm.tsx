@@ -1,6 +1,6 @@
 import { App, Form, Input } from "antd";
-import { api, once } from "../../api/client";
-import { CreateModal } from "../../components/CreateModal";
+import { api, once } from "../api/client";
+import { CreateModal } from "./CreateModal";
 
 interface Values {
   id: string;

@@ -68,10 +68,12 @@ type Corrector struct {
 }
 
 // ExcludesCorrector reports whether a corrector is recused from s, as an applicant would be, because s approves one of his
-// values. He is not if his post enters that value in the course of its own stages.
+// values. He is not if his post enters that value in the course of its own stages, and s is not there to approve it.
 func (p Procedure) ExcludesCorrector(s Stage, c Corrector) bool {
 	approves := func(field string) bool {
-		isOwnWork := c.Role == s.Seat.Role && !s.Approves && (p.IsEnteredAt(s.Name, field) || !p.IsEnteredAt("", field))
+		enters := func(stage string) bool { return p.IsEnteredAt(stage, field) }
+		isSubject := s.Approves && (enters("") || slices.ContainsFunc(s.Confirms, enters))
+		isOwnWork := c.Role == s.Seat.Role && !isSubject && (enters(s.Name) || !enters(""))
 		return s.IsReviewOf(field) && !isOwnWork
 	}
 	return s.CanConsent() && p.ExcludesApplicant(s, c.Role) && slices.ContainsFunc(c.Fields, approves)

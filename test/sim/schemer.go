@@ -160,7 +160,8 @@ func (c *Case) moveDeadline() {
 	tried := slices.Concat(Shuffled(w, days), Shuffled(w, choices))
 	for _, v := range tried[:min(len(tried), maxAttempts)] {
 		field, wanted := v.path[0], w.spoil(v, nil)
-		if text, _ := v.value.(string); v.schema.Format == "date" {
+		if v.schema.Format == "date" {
+			text, _ := v.value.(string)
 			day, _ := calendar.ParseDate(text) // the server has accepted it
 			wanted = laterDay(day.AddDays(7), w.Today().AddDays(-w.Between(0, 3))).String()
 		}

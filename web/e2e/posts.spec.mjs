@@ -49,6 +49,7 @@ const openTask = (login, number, stage) =>
 /** Agrees at a stage, together with the one that is announced, and returns who has answered the case's tasks. */
 async function signBoth(page, number, stage, announced) {
   const { id } = await openTask(secretary, number, stage);
+  await page.goto("about:blank"); // as from a message, and without the last test's confirmation
   await enter(page, secretary, `/cases/${number}?act=${id}`);
   await page.getByRole("radio", { name: /^同意/ }).check();
   await page.getByText(announced).waitFor();

@@ -6,7 +6,6 @@ import (
 	"gongzhi/features/elections/count"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/procedure/election/electing"
 )
 
 // judgeBallot simulates the activity CountBallot. It returns the result of p.nextCount, with Unvetted set if the event log shows that
@@ -105,7 +104,7 @@ func (p *simulation) isChairAwaited() bool {
 		}
 		return answers
 	}
-	reviews := listEntries(p.Events, electing.ReviewStage)
-	next := len(listEntries(p.timeline.events, electing.ReviewStage))
-	return next < len(reviews) && slices.Contains(listEntries(p.Events, electing.AppointmentStage), reviews[next])
+	reviews := listEntries(p.Events, "review")
+	next := len(listEntries(p.timeline.events, "review"))
+	return next < len(reviews) && slices.Contains(listEntries(p.Events, "appointment"), reviews[next])
 }

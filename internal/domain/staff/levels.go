@@ -43,7 +43,8 @@ func withLevel(c record.CustomPost, level procedure.Level, title string, unit re
 func (k Known) holdersByLevel(c record.CustomPost) map[procedure.Level][]record.Post {
 	held := map[procedure.Level][]record.Post{}
 	for _, p := range k.Ranks() {
-		if level := postLevel(k.Units[p.Unit].Level); p.Custom == c.ID {
+		if p.Custom == c.ID {
+			level := postLevel(k.Units[p.Unit].Level)
 			held[level] = append(held[level], p)
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"slices"
 	"time"
 
 	"gongzhi/procedure"
@@ -16,6 +17,8 @@ type IncidentStore interface {
 	// the changes, in one transaction that excludes other folds of the kind. It assigns ids to new incidents and
 	// stores the run.
 	Fold(ctx context.Context, kind Kind, endedAfter time.Time, run Run, f func(known []Incident) []Change) error
+	// Runs returns the last run of each detector.
+	Runs(ctx context.Context) ([]Run, error)
 }
 
 // Sweep runs detectors.
@@ -29,8 +32,13 @@ type Sweep struct {
 
 const detectorTimeout = 20 * time.Second
 
+// slowFailure is the time after which a failed run counts as timed out. The engine's client has shorter timeouts of its
+// own, and their errors do not always wrap the context's.
+const slowFailure = 5 * time.Second
+
 // Run runs the detectors and merges their findings into the stored incidents; it skips technical detectors if the engine is down. A failed
-// detector becomes an incident and does not stop the others. The incidents of a failed or skipped detector stay unchanged.
+// detector does not stop the others, and becomes an incident unless it is only delayed. The incidents of a failed or
+// skipped detector stay unchanged.
 func (s *Sweep) Run(ctx context.Context) error {
 	now, err := s.Now(ctx)
 	if err != nil {
@@ -51,7 +59,9 @@ func (s *Sweep) Run(ctx context.Context) error {
 		if err != nil {
 			s.Logger.ErrorContext(ctx, "detector failed", "kind", d.Kind(), "error", err)
 			run.Error = err.Error()
-			failed = append(failed, newDetectorFailureFinding(d.Kind(), err, now))
+			if !s.isDelayed(ctx, run, err) {
+				failed = append(failed, newDetectorFailureFinding(d.Kind(), err, now))
+			}
 			errs = append(errs, s.Store.Fold(ctx, d.Kind(), now, run, noChanges))
 			continue
 		}
@@ -59,6 +69,20 @@ func (s *Sweep) Run(ctx context.Context) error {
 	}
 	run := Run{Kind: Sweeping, At: now, Found: len(failed)}
 	return errors.Join(append(errs, s.saveFindings(ctx, run, failed, now))...)
+}
+
+// isDelayed reports whether a run that failed with cause has timed out either for the first time, or within LostAfter of
+// the detector's last success. That happens while the engine works off a backlog of reminders, and needs no operator.
+func (s *Sweep) isDelayed(ctx context.Context, run Run, cause error) bool {
+	if !errors.Is(cause, context.DeadlineExceeded) && run.Took < slowFailure {
+		return false
+	}
+	runs, err := s.Store.Runs(ctx)
+	if err != nil {
+		return false
+	}
+	failedBefore := slices.ContainsFunc(runs, func(r Run) bool { return r.Kind == run.Kind && r.Error != "" })
+	return !failedBefore || run.At.Sub(lastSuccess(runs, run.Kind)) < LostAfter
 }
 
 func noChanges([]Incident) []Change { return nil }

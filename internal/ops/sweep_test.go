@@ -23,6 +23,10 @@ func (s *shelf) Fold(_ context.Context, kind Kind, _ time.Time, run Run, f func(
 	if kind == s.broken {
 		return errors.New("database gone")
 	}
+	run.LastOK = s.runs[kind].LastOK
+	if run.Error == "" {
+		run.LastOK = &run.At
+	}
 	s.runs[kind] = run
 	for _, c := range f(s.known[kind]) {
 		if c.New {
@@ -33,6 +37,8 @@ func (s *shelf) Fold(_ context.Context, kind Kind, _ time.Time, run Run, f func(
 	}
 	return nil
 }
+
+func (s *shelf) Runs(context.Context) ([]Run, error) { return slices.Collect(maps.Values(s.runs)), nil }
 
 type looking struct {
 	kind Kind
@@ -126,4 +132,39 @@ func TestSweep_NoEngine(t *testing.T) {
 	require.NoError(t, s.Run(t.Context()))
 	require.Equal(t, Resolved, k.known[NoEngine][0].State)
 	require.Empty(t, k.runs[Disagree].Error)
+}
+
+// A detector that times out during a backlog is no incident. One that goes on timing out is.
+func TestSweep_Timeouts(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		failure     error
+		took, pause time.Duration // pause is the time from the last success to the first timeout
+		tolerated   int
+	}{
+		"the sweep's timeout":  {context.DeadlineExceeded, 0, time.Minute, 4},
+		"the client's timeout": {errors.New("deadline exceeded"), 10 * time.Second, time.Minute, 4},
+		"after a standstill":   {context.DeadlineExceeded, 0, time.Hour, 1},
+	} {
+		k := &shelf{known: map[Kind][]Incident{}, runs: map[Kind]Run{}}
+		now, watch := nine, nine
+		var failure error
+		slow := looking{Disagree, func() ([]Finding, error) {
+			watch = watch.Add(c.took)
+			return nil, failure
+		}}
+		s := Sweep{Detectors: []Detector{slow}, Store: k, Logger: slog.New(slog.DiscardHandler),
+			Now: func(context.Context) (time.Time, error) { return now, nil }, Watch: func() time.Time { return watch }}
+		require.NoError(t, s.Run(t.Context()))
+		failure = c.failure
+		now = now.Add(c.pause)
+		for range c.tolerated {
+			require.NoError(t, s.Run(t.Context()))
+			require.Empty(t, k.known[Sweeping], name)
+			require.NotEmpty(t, k.runs[Disagree].Error, name)
+			now = now.Add(time.Minute)
+		}
+		require.NoError(t, s.Run(t.Context()))
+		require.Len(t, k.known[Sweeping], 1, name)
+	}
 }

@@ -163,6 +163,23 @@ func TestColumns(t *testing.T) {
 	assert.Empty(t, read(t, "户.csv", []byte("备注,户代表,楼栋,编号\n=1+1,示例-张一,2,2-1-101\n"), rules.ByHousehold).Bad)
 }
 
+// TestHarmlessRemarks counts the remarks on how homes are used in one note, and marks the rows of all others.
+func TestHarmlessRemarks(t *testing.T) {
+	t.Parallel()
+	file := "编号,楼栋,业主姓名,建筑面积,备注\n"
+	for i, remark := range []string{"出租", "出租", "空置，业主在外地", "", "业主已故", "含车位", "出租，人没了"} {
+		file += fmt.Sprintf("1-1-10%d,1,示例-张%c,80,%s\n", i+1, []rune("一二三四五六七")[i], remark)
+	}
+	report := read(t, "业主.csv", []byte(file), rules.ByOwner)
+	var marked []int
+	for _, d := range report.Doubts {
+		marked = append(marked, d.Row)
+	}
+	assert.Equal(t, []int{6, 7, 8}, marked)
+	require.Len(t, report.Notes, 1)
+	assert.Regexp(t, "^有 3 行的“备注”写着“出租”.*照样列入", report.Notes[0].Text)
+}
+
 // TestRefusedFiles gives files that cannot be read as a roll at all, each with its code.
 func TestRefusedFiles(t *testing.T) {
 	t.Parallel()

@@ -60,6 +60,7 @@ type verdict struct {
 	question string // its ID
 	assumed  bool   // the question has a Default
 	given    bool   // the answer is the user's
+	harmless bool   // the default needs no check
 }
 
 // Ask adds q to i.Questions or i.Assumed, once. It returns the answer in i.Answers if that is one of q's choices, and else q.Default.

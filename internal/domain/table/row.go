@@ -112,12 +112,12 @@ func (t *Table) AssumeAbout(row *Row, q Question) (answer string) {
 	return v.answer
 }
 
-// attach ties the row to the question of v, and adds the doubt unless the answer is the user's.
+// attach ties the row to the question of v, and adds the doubt unless the answer is the user's or needs no check.
 func (r *Row) attach(v verdict, doubt cellError) {
 	if v.assumed {
 		r.questions = append(r.questions, v.question)
 	}
-	if v.question != "" && !v.given {
+	if v.question != "" && !v.given && !v.harmless {
 		r.doubts = append(r.doubts, doubt)
 	}
 }

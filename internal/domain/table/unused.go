@@ -68,7 +68,25 @@ func (f *finder) askColumn(blocks, all []*block, at int) {
 	if f.spec.Columns[f.spec.Subject].Kind == Name {
 		f.askEachValue(&m, c, c.minority(), keep)
 	}
+	f.noteHarmless(&m, c)
 	addRemark(blocks, m)
+}
+
+// noteHarmless replaces the marks on the rows that are kept by default and have a harmless remark with one note.
+func (f *finder) noteHarmless(m *remark, c *contents) {
+	var values []string
+	rows := 0
+	for _, value := range c.values {
+		if v := m.verdicts[value]; v.assumed && !v.given && f.spec.IsHarmless != nil && f.spec.IsHarmless(value) {
+			v.harmless = true
+			m.verdicts[value] = v
+			values = append(values, value)
+			rows += c.count[value]
+		}
+	}
+	if rows > 0 {
+		f.Note("", 0, "有 %d 行的“%s”写着%s，照样列入", rows, c.title, c.quote(values))
+	}
 }
 
 // askMeaning returns what the unused column at, with contents c, is: byHeading and a heading of the Spec, ownRows, pointOut, or

@@ -89,7 +89,7 @@ var (
 		Basis: procedure.Basis{Text: "业主大会和业主委员会指导规则（建房〔2009〕274号）：有异议的，表决前复核并答复", Tag: "T"},
 		Seat:  organiser, EscalateTo: street, Undated: "公示期满即可办理；异议未全部答复不能冻结", AwaitsCorrection: true,
 		Options: []procedure.Option{
-			{Answer: procedure.Submit, Label: "异议已答复，冻结清册", Requires: procedure.OnShownRoll, Effect: procedure.Forward, Then: []string{"scheme"}},
+			{Answer: procedure.Submit, Label: "没有异议或者已答复，冻结清册", Requires: procedure.OnShownRoll, Effect: procedure.Forward, Then: []string{"scheme"}},
 			{Answer: Renew, Label: "清册有更正，重新公示", Requires: procedure.OnRoll, Said: "重新公示", Effect: procedure.Forward, Opinion: true, Then: []string{"roll-objections"}},
 		}}
 	Scheme = procedure.Stage{Name: "scheme", Title: "方案", Next: "预览并发布表决公告", Segment: "公告", Does: "提交改造方案、预算和费用分摊", Binding: true,
@@ -120,7 +120,7 @@ var (
 		Basis: procedure.Basis{Text: "本平台设定：自决定作出之日起 3 日内公布", Tag: "D"},
 		Seat:  organiser, Within: procedure.Days(ResultPublication), RemindDays: 1, EscalateTo: street,
 		Options: []procedure.Option{
-			{Answer: procedure.Submit, Label: "异议已答复，公布最终结果", Requires: procedure.OnObjections, Effect: procedure.Forward},
+			{Answer: procedure.Submit, Label: "没有异议或者已答复，公布最终结果", Requires: procedure.OnObjections, Effect: procedure.Forward},
 			{Answer: Recount, Label: "异议成立，重新核对计票", Said: "要求重新核对", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"count"}},
 		}}
 	Conditions = procedure.Stage{Name: "conditions", Title: "确认其他条件", Segment: "实施", Does: "确认票数之外的条件", Binding: true,

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { actorTitle, holderTitle } from "./names";
+import { actorTitle, holderTitle, withRemark } from "./names";
 
 it("gives a name one pair of brackets", () => {
   expect(holderTitle({ user_name: "吴敏（社区主任）", unit_name: "新华社区" })).toBe("吴敏（社区主任，新华社区）");
@@ -10,4 +10,8 @@ it("gives a name one pair of brackets", () => {
 
 it("does not repeat a name as its own remark", () => {
   expect(actorTitle({ name: "居民", post: "居民" })).toBe("居民");
+});
+
+it("gives no brackets to an empty remark", () => {
+  expect(withRemark("孔文斌", "")).toBe("孔文斌");
 });

@@ -7,7 +7,7 @@ interface HolderLike {
 
 /** Adds a remark in brackets to a name. If the name ends in brackets, the remark joins them, unless they have it already. */
 export function withRemark(name: string, remark: string): string {
-  if (name === remark) {
+  if (!remark || name === remark) {
     return name;
   }
   if (!name.endsWith("）")) {

@@ -67,7 +67,7 @@ function ResultTable({ table: { columns, rows, bar_head }, caption }: { table: T
                   {cells[i]}
                 </th>
               ) : (
-                <td key={title} className={numeric ? "result-number num" : "muted"}>
+                <td key={title} className={numeric ? "result-number num" : textClass(cells[i])}>
                   {cells[i]}
                 </td>
               ),
@@ -88,6 +88,9 @@ function ResultTable({ table: { columns, rows, bar_head }, caption }: { table: T
     </table>
   );
 }
+
+/** A cell of one short word, such as 未达到, stays on one line. */
+const textClass = (cell = "") => (cell.length <= 4 ? "muted nowrap" : "muted");
 
 const share = (part: number, total: number) => `${Math.min(100, (100 * part) / Math.max(total, 1))}%`;
 

@@ -230,6 +230,7 @@ func pollSamples() map[string]sample {
 	}
 	before := func(t *testing.T) *pollstest.Voting { return pollstest.Preparing(t) }
 	return map[string]sample{
+		"pollDuties":       {vote: open, path: "/polls/duties", by: "clerk"},
 		"rollTemplate":     {vote: open, path: "/polls/roll-template?counting=owner&format=csv", by: "clerk"},
 		"pollsXLSX":        {vote: open, path: "/polls.xlsx?state=open&unit=XW-01&text=听雨", by: "operator"},
 		"polls":            {vote: open, path: "/polls?state=open&unit=XW-01&text=听雨&limit=20", by: "operator"},

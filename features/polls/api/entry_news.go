@@ -68,7 +68,9 @@ func (h *Handlers) notifyWaitingSheets(ctx context.Context, kase record.Case, p 
 	waiting := map[string][]ballot.Sheet{}
 	for _, s := range sheets {
 		for _, e := range staff.chooseEnterers(s.Sheet) {
-			waiting[e.ID] = append(waiting[e.ID], s.Sheet)
+			if !wasAskedToWitness(s.Sheet, e.ID, calendar.DateOf(h.Clock.Now())) {
+				waiting[e.ID] = append(waiting[e.ID], s.Sheet)
+			}
 		}
 	}
 	var messages []notify.Message
@@ -98,6 +100,12 @@ func (h *Handlers) notifyWaitingSheets(ctx context.Context, kase record.Case, p 
 		return nil
 	}
 	return h.Messages.QueueMessages(ctx, messages)
+}
+
+// wasAskedToWitness reports whether a sheet was taken at the door on day with user as its witness. The message of
+// notifyWitness covers such a sheet for that day.
+func wasAskedToWitness(s ballot.Sheet, user string, day calendar.Date) bool {
+	return s.WitnessUser == user && s.Second == nil && len(s.Past) == 0 && calendar.DateOf(s.First.At) == day
 }
 
 // reminderDay returns the day that keys a reminder about sheets, so that each is sent once. From the last voting day on it is today; before

@@ -112,7 +112,7 @@ func TestCanvassersOnlyTakeDoorBallots(t *testing.T) {
 	for _, m := range told.list {
 		recipients = append(recipients, m.To.User+" "+m.Subject)
 	}
-	require.Equal(t, []string{"clerk 请您入户收票", "street 请确认入户票", "clerk 请录第二遍", "clerk 请确认入户票"}, recipients)
+	require.Equal(t, []string{"clerk 请您入户收票", "street 请确认入户票", "clerk 请确认入户票"}, recipients)
 	require.Equal(t, []string{"0007"}, servertest.Read[pollapi.DoorView](t, clerk.Do(http.MethodGet, pollPath+"/door", nil)).Waiting)
 	servertest.RefusedWith(t, director.Do(http.MethodPost, pollPath+"/sheets", `{"voter":"0006","choice":"no"}`), 409, ballot.CodeSheet)
 	require.NotEmpty(t, servertest.Read[pollapi.DoorResult](t, clerk.Do(http.MethodPost, pollPath+"/door", `{"voter":"0007","choice":"no"}`)).Tracker)

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"gongzhi/features/polls/ballot"
+	"gongzhi/internal/access"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -70,6 +71,30 @@ func (h *Handlers) namePeople(ctx context.Context, in *rest.CaseBody[CanvassersI
 		return nil, err
 	}
 	return &rest.Done{}, h.Messages.QueueMessages(ctx, messages)
+}
+
+// PollDuty is work in a vote for which the organiser has named the caller. It is no task, since a task would open the case.
+type PollDuty struct {
+	Title string `json:"title" doc:"of the vote"`
+	Work  string `json:"work" doc:"入户收票 or 录票"`
+	Page  string `json:"page" doc:"the console's page on which it is done"`
+	Open  bool   `json:"open" doc:"ballots can be entered now"`
+}
+
+// Duties lists the caller's work in the votes that are not over.
+func (h *Handlers) Duties(ctx context.Context, _ *rest.None) (*rest.Reply[record.Page[PollDuty]], error) {
+	polls, err := h.Store.PollsWithNamedPeople(ctx)
+	me := access.From(ctx).User.ID
+	var duties []PollDuty
+	for _, p := range polls {
+		if isCanvasser(p, me) {
+			duties = append(duties, PollDuty{Title: p.Title, Work: "入户收票", Page: doorPage(p.Number), Open: p.TakesSheets()})
+		}
+		if isNamedEnterer(p, me) {
+			duties = append(duties, PollDuty{Title: p.Title, Work: "录票", Page: paperPage(p.Number), Open: p.TakesSheets()})
+		}
+	}
+	return rest.Answer(record.Page[PollDuty]{Items: duties}), err
 }
 
 // paperPage returns the console path of the page on which named people enter paper ballots.

@@ -11,6 +11,7 @@ import (
 	pollapi "gongzhi/features/polls/api"
 	"gongzhi/features/polls/ballot"
 	"gongzhi/features/polls/pollstest"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
 	"gongzhi/server/servertest"
@@ -102,4 +103,31 @@ func TestNamedEntererGetsMessagesAndNoSightOfTheVote(t *testing.T) {
 	require.Regexp(t, "^0002 号票", messages[0].Remark)
 	w.Later(time.Hour)
 	require.Empty(t, remindTwice(w, told, "请录第二遍"), "nothing is new")
+}
+
+func TestNamedPeopleFindTheirDuties(t *testing.T) {
+	t.Parallel()
+	w := pollstest.Opened(t)
+	w.API.Messages = new(outbox)
+	duties := func(user string) []pollapi.PollDuty {
+		return servertest.Read[record.Page[pollapi.PollDuty]](t, w.As(user).Do(http.MethodGet, "/polls/duties", nil)).Items
+	}
+	name := func(list, users string) {
+		require.Equal(t, 204, w.As("director").Do(http.MethodPost, pollPath+list, `{"users":[`+users+`]}`).Code)
+	}
+	require.Empty(t, duties("clerk"))
+	name("/canvassers", `"clerk"`)
+	title := board(w, "director").Poll.Title
+	door := pollapi.PollDuty{Title: title, Work: "入户收票", Page: "/polls/" + servertest.PollNumber + "/door", Open: true}
+	require.Equal(t, []pollapi.PollDuty{door}, duties("clerk"))
+	require.Empty(t, duties("street"))
+
+	name("/canvassers", "")
+	name("/enterers", `"clerk"`)
+	endVoting(w)
+	paper := pollapi.PollDuty{Title: title, Work: "录票", Page: "/polls/" + servertest.PollNumber + "/paper", Open: true}
+	require.Equal(t, []pollapi.PollDuty{paper}, duties("clerk"), "ballots are still entered after the close")
+
+	require.NoError(t, w.Activities.VoidPoll(t.Context(), servertest.PollNumber))
+	require.Empty(t, duties("clerk"), "a void vote needs nobody")
 }

@@ -13,6 +13,8 @@ func (h *Handlers) routes() []rest.Route {
 			Described("条件同表决列表，导出全部；超过 20000 件时是 422 export.many。"),
 		rest.Get("/polls/roll-template", "rollTemplate", access.SignedIn, "清册模板", rest.Bind(h.RollTemplate)).
 			Described("counting 是 owner（业主）、household（户）或 resident18（年满十八周岁的居民）。"),
+		rest.Get("/polls/duties", "pollDuties", access.SignedIn, "指定本人入户或录票的表决", rest.Bind(h.Duties)).
+			Described("只列还没有结束的表决，不分页。"),
 		rest.Get("/polls/{number}", "poll", access.Sees, "表决", rest.Bind(h.Board)).
 			Described("may 说明此刻能做什么。不足 10 个表决人的楼栋合并；不足 10 票的只有参与，没有意见（quiet）。" +
 				"截止前隐藏结果的，到期以后才有 totals 和 forecast。forecast.certain 只在已投的票都不能再变时为真。" +

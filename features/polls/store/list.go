@@ -38,3 +38,11 @@ func (r *Reader) PollPage(ctx context.Context, s record.Scope, f ballot.PollFilt
 	})
 	return page, err
 }
+
+// PollsWithNamedPeople returns the polls that are not over and have canvassers or enterers, newest first.
+func (r *Reader) PollsWithNamedPeople(ctx context.Context) ([]ballot.Poll, error) {
+	running := []string{string(ballot.Preparing), string(ballot.Open)}
+	q := r.db.Read(ctx).Where("state IN ? OR (state = ? AND entering)", running, string(ballot.Closed)).
+		Where("canvassers <> '' OR enterers <> ''")
+	return db.List(newestFirst.Sorted(q), "the polls with named people", pollRow.poll)
+}

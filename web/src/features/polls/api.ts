@@ -20,6 +20,10 @@ export function useBoard(number: string) {
   });
 }
 
+export function useDuties() {
+  return useQuery({ queryKey: keys.polls("duties"), queryFn: () => data(api.GET("/api/v1/polls/duties")) });
+}
+
 interface PollFilter {
   state?: PollRow["state"];
   unit?: string;

@@ -95,6 +95,26 @@ func (r *Reader) Counts(ctx context.Context, s record.Scope, today string) (reco
 	return c, db.Wrap(err, "count for the desk")
 }
 
+// CountOptionalTasks returns how many of the tasks on a scope's list (待办) may be left unanswered.
+func (r *Reader) CountOptionalTasks(ctx context.Context, s record.Scope) (int, error) {
+	var stages []string
+	for _, p := range r.published.compiled { // a definition has no optional stage
+		for _, stage := range p.Stages {
+			if stage.MayBeOptional() {
+				stages = append(stages, stage.Name)
+			}
+		}
+	}
+	todo := unionOfRows("id", tasksTable, todoConditions(s))
+	q := r.db.Read(ctx).Model(&taskRow{}).Where("id IN (SELECT id FROM "+todo.sql+")", todo.args...)
+	tasks, err := db.Bodies[record.Task](q.Where("? IN ?", r.bodyMember("stage"), stages), "the tasks that may be optional")
+	if err != nil {
+		return 0, err
+	}
+	err = r.FillExpected(ctx, tasks)
+	return len(slices.DeleteFunc(tasks, func(t record.Task) bool { return !t.Optional })), err
+}
+
 // storedCount returns SQL that reads from desk_counts how many answered tasks or unread copies belong to owners. It subtracts
 // those of the few cases that are hidden from a grant, which it finds as the rows of table that meet counted.
 func storedCount(owners []owner, table string, counted condition) condition {

@@ -127,6 +127,9 @@ func testAwaitedOptional(t *testing.T, b storetest.Bundle) {
 		require.NoError(t, r.FillExpected(t.Context(), tasks))
 		page, err := r.Cases(t.Context(), storetest.Everything, record.CaseFilter{})
 		require.NoError(t, err)
+		counted, err := r.CountOptionalTasks(t.Context(), record.Scope{{Holders: []procedure.Holder{tasks[0].Holder}}})
+		require.NoError(t, err)
+		require.Equal(t, tasks[0].Optional, counted == 1, "the desk counts it apart")
 		return tasks[0].Optional, page.Items[0].NextWho, len(awaitedBy(t, r, september(30)))
 	}
 	optional, nextWho, items := look()

@@ -118,6 +118,7 @@ type People interface {
 type Lists interface {
 	Cases(ctx context.Context, scope record.Scope, filter record.CaseFilter) (record.Page[record.Case], error)
 	Counts(ctx context.Context, scope record.Scope, today string) (record.Counts, error)
+	CountOptionalTasks(ctx context.Context, s record.Scope) (int, error)
 	// Filers returns who filed each of the cases.
 	Filers(ctx context.Context, numbers []string) (map[string]procedure.Actor, error)
 	// FillExpected sets Optional and Expected on the unfinished tasks of a list.

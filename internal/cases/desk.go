@@ -13,6 +13,11 @@ func (s *Service) Counts(ctx context.Context, who *access.Principal) (record.Cou
 	if err != nil {
 		return c, err
 	}
+	if c.Todo > 0 {
+		if c.Optional, err = s.Lists.CountOptionalTasks(ctx, who.Scope); err != nil {
+			return c, err
+		}
+	}
 	c.Messages, err = s.Inbox.UnreadMessages(ctx, who.User.ID)
 	return c, err
 }

@@ -107,4 +107,6 @@ type Counts struct {
 	Overdue int `json:"overdue"`
 	// Messages are the person's own unread messages, up to 1000.
 	Messages int `json:"messages"`
+	// Optional is how many of Todo may be left unanswered.
+	Optional int `json:"optional,omitempty"`
 }

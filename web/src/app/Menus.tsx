@@ -1,6 +1,7 @@
 import { PlusOutlined } from "@ant-design/icons";
 import { Fragment, type ReactNode } from "react";
 import { Link, NavLink, useLocation } from "react-router";
+import { requiredTasks } from "./firstPage";
 import { isAt, type MenuEntry, viewAt } from "./menu";
 import { useMe } from "./session";
 import { useCounts } from "./TopBar";
@@ -9,7 +10,8 @@ import { useCounts } from "./TopBar";
 export function MainMenu({ entries }: { entries: MenuEntry[] }) {
   const { pathname } = useLocation();
   const launches = useMe().menu.includes("launch");
-  const todo = useCounts().data?.todo ?? 0;
+  const counts = useCounts().data;
+  const todo = counts ? requiredTasks(counts) : 0;
   return (
     <nav className="side" aria-label="主菜单">
       <div className="menu">

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { Me } from "../api/types";
-import { firstPage } from "./firstPage";
+import { firstPage, requiredTasks } from "./firstPage";
 
 const first = (role: string, menu: Me["menu"], todo = 0) =>
   firstPage({ posts: [{ role }], menu, counts: { todo }, may: { operate: role === "operator" } } as Me);
@@ -19,4 +19,9 @@ it("starts everybody else on the desk", () => {
 
 it("starts an operator without tasks on the monitoring page", () => {
   expect(first("operator", ["desk", "overview", "ops"])).toBe("/ops");
+});
+
+it("does not count optional tasks as waiting", () => {
+  expect(requiredTasks({ todo: 3, optional: 2 } as Me["counts"])).toBe(1);
+  expect(requiredTasks({ todo: 3 } as Me["counts"])).toBe(3);
 });

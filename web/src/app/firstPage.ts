@@ -1,8 +1,11 @@
-import type { Me } from "../api/types";
+import type { Counts, Me } from "../api/types";
+
+/** How many tasks wait for the user. Optional ones are on the desk too, but nobody waits for them. */
+export const requiredTasks = (counts: Counts) => counts.todo - (counts.optional ?? 0);
 
 /** The page after signing in: the desk, but for an administrator, an operator or a leader without tasks. Auditors lead no unit. */
 export function firstPage(me: Me): string {
-  if (me.counts.todo > 0) {
+  if (requiredTasks(me.counts) > 0) {
     return "/desk";
   }
   if (me.posts.every((p) => p.role === "admin")) {

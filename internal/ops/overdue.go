@@ -73,11 +73,15 @@ func (d OverdueDetector) Detect(ctx context.Context, now time.Time) ([]Finding, 
 	return found, nil
 }
 
+// FactRow is the key of Finding.Facts that names a task's case and stage. 运行监控 shows the incidents of one kind that
+// have the same value in one row.
+const FactRow = "row"
+
 // newItemFinding returns the finding for an awaited item, dated at its due time. The caller adds the sentence.
 func newItemFinding(item awaited.Item) Finding {
 	return Finding{
 		Cause: item.Cause, Since: item.Due, Court: describeHolder(item.Holder), Unit: item.Holder.Unit, Basis: item.Basis,
-		Facts: map[string]string{"task": item.Task, "stage": item.Stage},
+		Facts: map[string]string{"task": item.Task, "stage": item.Stage, "title": item.Title, FactRow: item.Case + "/" + item.Stage},
 		Cases: []Affected{{Number: item.Case, Title: item.CaseTitle, Task: item.Task}},
 	}
 }

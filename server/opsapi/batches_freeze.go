@@ -133,6 +133,9 @@ func (s *Service) selectByIncidentFilter(ctx context.Context, in BatchIncidents,
 			return err
 		}
 		for _, i := range page.Items {
+			if in.Stage != "" && i.Facts["stage"] != in.Stage {
+				continue
+			}
 			if err := s.selectIncidentCases(ctx, i, f); err != nil {
 				return err
 			}
@@ -197,6 +200,9 @@ func describeIncidentFilter(ctx context.Context, in BatchIncidents) string {
 	}
 	if in.Case != "" {
 		parts = append(parts, "办件 "+in.Case)
+	}
+	if in.Stage != "" {
+		parts = append(parts, "其中一个环节")
 	}
 	if in.Assignee != "" {
 		parts = append(parts, "有指派人")

@@ -90,6 +90,19 @@ func TestTheCasesOfAnIncident(t *testing.T) {
 	require.ErrorContains(t, err, "已经解决")
 }
 
+func TestABatchTakesTheIncidentsOfOneStage(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	w.Finds(ops.Overdue, ops.Finding{Unit: "XW-CZ", Facts: map[string]string{ops.FactCase: "XW-ZR-2026-099", "stage": "consult"}})
+	freeze := func(stage string) error {
+		order := opsapi.BatchOrder{Remedy: ops.Urge, Incidents: &opsapi.BatchIncidents{Kind: ops.Overdue, Stage: stage}}
+		_, err := w.App.Ops.Freeze(servertest.AsPrincipal(t, w, "operator"), order)
+		return err
+	}
+	require.NoError(t, freeze("consult"))
+	require.ErrorContains(t, freeze("review"), "没有符合条件的办件")
+}
+
 func TestABatchLeavesAloneWhatIsSoundOrHidden(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)

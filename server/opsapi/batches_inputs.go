@@ -25,6 +25,7 @@ type BatchIncidents struct {
 	Unit     string    `json:"unit,omitempty" maxLength:"32"`
 	Assignee string    `json:"assignee,omitempty" maxLength:"64" doc:"user; me: the session's own"`
 	Case     string    `json:"case,omitempty" maxLength:"40" doc:"those that hold up this case"`
+	Stage    string    `json:"stage,omitempty" maxLength:"64" doc:"those about a task of this stage"`
 	Text     string    `json:"text,omitempty" maxLength:"100"`
 }
 

@@ -103,7 +103,7 @@ function IncidentFields({ search, set }: Props) {
         aria-label="种类"
         placeholder="选择种类"
         value={search.get("kind") ?? undefined}
-        onChange={(kind?: string) => set({ kind, id: undefined })}
+        onChange={(kind?: string) => set({ kind, id: undefined, stage: undefined })}
         style={{ width: 170 }}
         loading={kinds.isPending}
         options={kinds.data?.kinds.map((k) => ({ value: k.kind, label: k.title }))}
@@ -128,6 +128,11 @@ function IncidentFields({ search, set }: Props) {
       {search.get("case") && (
         <Tag closable onClose={() => set({ case: undefined })}>
           办件 {search.get("case")}
+        </Tag>
+      )}
+      {search.get("stage") && (
+        <Tag closable onClose={() => set({ stage: undefined })}>
+          只限这一个环节
         </Tag>
       )}
       {search.get("id") && (

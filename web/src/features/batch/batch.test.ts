@@ -26,6 +26,9 @@ it("reads from the address what is to be chosen", () => {
   expect(read("from=incidents&kind=overdue&state=all&assignee=me")).toEqual({
     incidents: { kind: "overdue", assignee: "me" },
   });
+  expect(read("from=incidents&kind=silent&case=1&stage=consult")).toEqual({
+    incidents: { kind: "silent", case: "1", stage: "consult" },
+  });
   expect(read("from=incidents")).toEqual({});
 });
 

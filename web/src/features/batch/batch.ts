@@ -57,6 +57,7 @@ export function sourceOf(search: URLSearchParams): Source {
           unit: text("unit"),
           assignee: text("assignee"),
           case: text("case"),
+          stage: text("stage"),
           text: text("text"),
         }),
       },

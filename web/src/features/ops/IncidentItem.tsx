@@ -3,8 +3,9 @@ import { Link } from "react-router";
 import type { Incident } from "../../api/types";
 import { Sentence } from "../../components/Sentence";
 import { moment } from "../../lib/dates";
-import { useProposals } from "./api";
-import { formatState, incidentStates } from "./incidents";
+import { type IncidentFilter, useOperates, useProposals } from "./api";
+import { batchLink } from "./batchLink";
+import { formatState, incidentStates, sharedBasis } from "./incidents";
 
 export function IncidentTag({ of }: { of: Incident }) {
   return <span className={`tag tag-${incidentStates[of.state][1]}`}>{formatState(of)}</span>;
@@ -42,8 +43,15 @@ function Cases({ of }: { of: Incident }) {
   );
 }
 
+interface ItemProps<Of> {
+  of: Of;
+  search: string;
+  /** The basis stands above the row already. */
+  basisSaid?: boolean;
+}
+
 /** One cause of standstill: what is wrong, since when, in whose court, against which article, and the way to mend it. */
-export function IncidentItem({ of, search }: { of: Incident; search: string }) {
+export function IncidentItem({ of, search, basisSaid, inStage }: ItemProps<Incident> & { inStage?: boolean }) {
   const to = { pathname: `/ops/${encodeURIComponent(of.id)}`, search };
   const proposed = useProposals().data?.some((p) => p.incident === of.id);
   const act = of.may.acknowledge || of.may.assign || of.may.resolve;
@@ -57,9 +65,9 @@ export function IncidentItem({ of, search }: { of: Incident; search: string }) {
           {proposed && <span className="tag tag-accent">已提交复核</span>}
           {of.missing && of.state !== "resolved" && <span className="tag tag-grey">已检测不到，正在确认</span>}
           {of.times > 1 && <span className="tag tag-grey">第 {of.times} 次出现</span>}
-          <Cases of={of} />
+          {!inStage && <Cases of={of} />}
           {of.facts?.system && <Link to="/systems">打开对接系统</Link>}
-          {of.basis?.text && <span>依据：{of.basis.text}</span>}
+          {!basisSaid && of.basis?.text && <span>依据：{of.basis.text}</span>}
         </p>
       </div>
       <div>
@@ -75,6 +83,59 @@ export function IncidentItem({ of, search }: { of: Incident; search: string }) {
           <Button aria-label={`${act ? "处置" : "查看"}：${of.sentence.text}`}>{act ? "处置" : "查看"}</Button>
         </Link>
       </div>
+    </li>
+  );
+}
+
+/** One stage of a case at which several holders are late. A remedy for all of them is a batch; each has its own inside. */
+export function StageItem({
+  of,
+  filter,
+  search,
+  basisSaid,
+}: ItemProps<[Incident, ...Incident[]]> & { filter: IncidentFilter }) {
+  const [first] = of;
+  const basis = sharedBasis(of);
+  const number = first.cases[0]?.number;
+  const act = useOperates() && number && of.some((i) => i.state !== "resolved");
+  const text = `「${first.facts?.title}」有 ${of.length} 项待办${first.kind_title}。`;
+  return (
+    <li className="ops-stage">
+      <div className="ops-item">
+        <div className="ops-main">
+          <Sentence of={{ ...first.sentence, text, parts: [{ text }] }} />
+          <p className="task-meta">
+            <Cases of={first} />
+            {!basisSaid && basis && <span>依据：{basis}</span>}
+          </p>
+        </div>
+        <div>
+          <span className="task-label">在谁处</span>
+          <span>{first.court}等</span>
+        </div>
+        <div>
+          <span className="task-label">从何时起</span>
+          <span className="num">{moment(first.since)}</span>
+        </div>
+        {act && (
+          <div className="task-button">
+            <Link
+              to={batchLink("incidents", { ...filter, kind: first.kind, case: number, stage: first.facts?.stage })}
+              tabIndex={-1}
+            >
+              <Button aria-label={`处置：${text}`}>处置</Button>
+            </Link>
+          </div>
+        )}
+      </div>
+      <details>
+        <summary>逐项查看</summary>
+        <ul>
+          {of.map((i) => (
+            <IncidentItem key={i.id} of={i} search={search} basisSaid={basisSaid || Boolean(basis)} inStage />
+          ))}
+        </ul>
+      </details>
     </li>
   );
 }

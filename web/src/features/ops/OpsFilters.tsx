@@ -21,9 +21,9 @@ export function KindChips({ counts, value, onChange }: ChipsProps) {
   return (
     <fieldset className="ops-chips" aria-label="按种类筛选">
       <button type="button" className="ops-chip" aria-pressed={!value} onClick={() => onChange(undefined)}>
-        全部 <span className="num">{counts?.total ?? 0}</span>
+        全部 <span className="num">{counts?.rows ?? 0}</span>
       </button>
-      {shown.map(({ kind, title, count }) => (
+      {shown.map(({ kind, title, rows }) => (
         <button
           key={kind}
           type="button"
@@ -31,7 +31,7 @@ export function KindChips({ counts, value, onChange }: ChipsProps) {
           aria-pressed={value === kind}
           onClick={() => onChange(value === kind ? undefined : kind)}
         >
-          {title} <span className="num">{count}</span>
+          {title} <span className="num">{rows}</span>
         </button>
       ))}
     </fieldset>

@@ -246,7 +246,7 @@ function Units({ counts, unit, onUnit }: { counts: IncidentCounts } & Omit<Aside
           ) : (
             <span>系统运行</span>
           )}
-          <span className="num">{u.count} 个问题</span>
+          <span className="num">{u.rows} 个问题</span>
         </li>
       ))}
     </ul>

@@ -34,6 +34,23 @@ export function byKind<T extends { kind: IncidentKind; kind_title: string }>(
   return [...groups.values()];
 }
 
+/** Groups the incidents of one kind: those about one stage of a case share a row, at the place of the first. */
+export function byRow<T extends Pick<Incident, "id" | "facts">>(incidents: T[]): [T, ...T[]][] {
+  const rows = new Map<string, [T, ...T[]]>();
+  for (const incident of incidents) {
+    const key = incident.facts?.row ?? incident.id;
+    const row = rows.get(key);
+    rows.set(key, row ? [...row, incident] : [incident]);
+  }
+  return [...rows.values()];
+}
+
+/** The basis that several incidents have in common, if any. */
+export function sharedBasis(incidents: Pick<Incident, "basis">[]): string | undefined {
+  const text = incidents[0]?.basis?.text;
+  return incidents.length > 1 && incidents.every((i) => i.basis?.text === text) ? text : undefined;
+}
+
 /** A span as people say it, with its largest unit: 45 秒, 12 分钟, 5 小时, 3 天. */
 export function formatDuration(seconds: number): string {
   const s = Math.max(0, Math.floor(seconds));

@@ -58,7 +58,7 @@ func (c admissionCase) onLane(k caserun.Case) admissionCase { return admissionCa
 // admitAndFund runs the steps from the formal review to the funding. It returns the outcome of an application that ends
 // on the way, or nil.
 func (c admissionCase) admitAndFund() *procedure.Outcome {
-	decision := c.Chain(formalReview(), c.hearings(), caserun.One(admission.JointReview), caserun.One(admission.Decision))
+	decision := c.Chain(c.formalReview(), c.hearings(), caserun.One(admission.JointReview), caserun.One(admission.Decision))
 	c.Stop(c.RunningClock(admission.DecisionClock))
 	switch {
 	case c.IsGoingBack():
@@ -96,8 +96,8 @@ func (c admissionCase) admitAndFund() *procedure.Outcome {
 
 // formalReview returns the formal review with its supplements (补正). The period of the decision begins when it
 // accepts the application, and has not begun if that answer is taken back.
-func formalReview() caserun.ChainLink {
-	review := caserun.Reviewing(admission.FormalReview, admission.Supplement, admission.AcceptanceClock)
+func (c admissionCase) formalReview() caserun.ChainLink {
+	review := caserun.Reviewing(admission.FormalReview, admission.Supplement, admission.AcceptanceClock, c.watchSupplement)
 	return review.Before(func(c caserun.Case, isTakenBack bool) {
 		if isTakenBack {
 			c.Stop(c.RunningClock(admission.DecisionClock))

@@ -1,7 +1,11 @@
 package workflows
 
 import (
+	"time"
+
+	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/admission"
 	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )
@@ -61,5 +65,41 @@ func (c admissionCase) endUnexecuted() {
 	}
 	if !c.IsOver() {
 		c.End(procedure.Outcome{State: procedure.Lapsed, Result: result}, procedure.SystemSchedule)
+	}
+}
+
+// lapseWarningDays is how many days an applicant has for a supplement after being warned that the application will lapse.
+const lapseWarningDays = 7
+
+// watchSupplement starts a lane that ends the case as lapsed if a supplement (补正) is still awaited after the matter's last
+// day, wherever a correction moves that.
+func (c admissionCase) watchSupplement(k caserun.Case, hasEnded func() bool) {
+	if !k.UsesNewPath(gate.AbandonedSupplementLapses) {
+		return
+	}
+	k.Background(func(side caserun.Case) {
+		for !hasEnded() && !side.IsOver() {
+			moved := caserun.ChangeOf(side, func() calendar.Date { return c.matter.End })
+			c.onLane(side).lapseUnless(func() bool { return hasEnded() || moved() })
+		}
+	})
+}
+
+// lapseUnless warns the applicant, and then ends the case, unless isMoot becomes true before. The warning comes tomorrow at
+// the earliest, so a supplement that is requested near or after the last day still gets all its days.
+func (c admissionCase) lapseUnless(isMoot func() bool) {
+	if c.matter.End.IsZero() {
+		c.WaitUntil(nil, "等待补正", isMoot)
+		return
+	}
+	warned := calendar.Later(c.Today().AddDays(1), c.matter.End.AddDays(-lapseWarningDays))
+	last := warned.AddDays(lapseWarningDays)
+	if c.WaitUntil(new(warned.Start().Add(9*time.Hour)), "提醒补正", isMoot) {
+		return
+	}
+	c.CopyTo("申请还在等补正；过了 "+last.Long()+"还没有提交的，申请失效", admission.Supplement.Seat, "")
+	if !c.WaitUntil(new(last.End()), "补正到期", isMoot) && !c.IsOver() {
+		const why = "过了事项的结束日期还没有补正"
+		c.End(procedure.Outcome{State: procedure.Lapsed, Result: why + "；仍要开展的，请重新申请", Brief: why}, procedure.SystemSchedule)
 	}
 }

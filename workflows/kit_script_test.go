@@ -114,6 +114,8 @@ func scripts() []script {
 			scenes: append(admitted()[:8], says("2026-12-01 10:00", "handover", procedure.Received, director("0102")))},
 		{name: "admission-narrowed", start: start, filing: two(unchanged), until: "2026-11-21 00:00", state: procedure.Lapsed,
 			scenes: slices.Concat(admitted()[:4], []scene{does("2026-09-11 10:00", "decision", narrowing())}, admitted()[5:7])},
+		{name: "admission-abandoned", start: start, filing: two(unchanged), until: "2026-12-21 00:00", state: procedure.Lapsed,
+			scenes: []scene{says("2026-09-08 10:00", "formal-review", procedure.Supplement, office)}},
 		{name: "admission-correction", start: start, filing: two(unchanged), state: procedure.Refused, scenes: []scene{
 			says("2026-09-08 10:00", "formal-review", procedure.Supplement, office),
 			says("2026-09-14 10:00", "correction", procedure.Submit, clerk),

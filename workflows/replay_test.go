@@ -146,7 +146,7 @@ func TestReplay_NoticesLikeStepsInAnotherOrder(t *testing.T) {
 	t.Parallel()
 	changed := func(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 		c := caserun.NewCase(ctx, admission.Procedure(), filing, caserun.Facts{Title: "换序", Communities: []string{"0101", "0102"}})
-		c.Chain(formalReview(), caserun.Side(admission.StreetHearing, admission.CommunityHearing),
+		c.Chain(admissionCase{Case: c, matter: &admission.Facts{}}.formalReview(), caserun.Side(admission.StreetHearing, admission.CommunityHearing),
 			caserun.One(admission.Decision), caserun.One(admission.JointReview))
 		return c.Close(procedure.Completed, "办成")
 	}

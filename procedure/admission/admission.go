@@ -62,7 +62,7 @@ var (
 	Supplement = procedure.Stage{Name: "correction", Title: "补正材料", Segment: "受理", Does: "补正材料", CanTakeBack: true,
 		Editing: procedure.Editing{EditsForm: true, Writes: []string{procedure.Application}}, Halts: AcceptanceClock,
 		Basis: procedure.Basis{Text: "补正期间不计入审查期限", Tag: "D"}, Seat: applicant, EscalateTo: head,
-		Undated: "补正没有法定期限，审查期限在此期间暂停计时",
+		Undated: "补正没有法定期限，审查期限在此期间暂停计时；过了事项的结束日期还不补正的，申请失效",
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "提交补正材料（恢复计时）", Effect: procedure.Forward, Opinion: true, Then: []string{"formal-review"}},
 			{Answer: procedure.Abandon, Label: "放弃申请", After: "办件结束", Effect: procedure.Stop, Opinion: true, Danger: true},

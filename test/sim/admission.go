@@ -71,7 +71,7 @@ func drawAdmissionPlan(w *World) admissionPlan {
 		plan.mergeAt = Pick(w, []string{"formal-review", "community-hearing", "funding", "handover", "progress"})
 	}
 	if w.Chance(35) {
-		plan.silentAt = Pick(w, []string{"handover", "handover", "handover", "funding", "publication"})
+		plan.silentAt = Pick(w, []string{"handover", "handover", "handover", "funding", "publication", "correction"})
 	}
 	return plan
 }

@@ -19,6 +19,13 @@ const (
 	admissionRegulariseDays = 10
 )
 
+// In calendar days: how long an applicant has after the warning that a supplement lapses, and the longest remainder that joins
+// the reporting period before it.
+const (
+	admissionWarningDays   = 7
+	admissionRemainderDays = 14
+)
+
 // admissionRules say who acts in each stage, and who hears of his delay (docs/handbook/posts.md).
 func admissionRules() map[string]stageRule {
 	applicant := func(c *Case) []string { return []string{c.Case.Unit} }
@@ -93,6 +100,9 @@ type admissionAudit struct {
 	lapsesAt   time.Time // zero: no such period runs
 	copies     []procedure.Holder
 
+	supplementLapsesAt time.Time // of the last supplement that was requested; zero: never
+	isWarned           bool      // of that
+
 	admissionExecution
 }
 
@@ -113,6 +123,7 @@ func (a *admissionAudit) check() {
 
 func (a *admissionAudit) followEvent(e cases.EventView) {
 	a.followEmergency(e)
+	a.followSupplement(e)
 	a.followExecution(e)
 	var p struct {
 		Task, Clock string
@@ -184,6 +195,22 @@ func (a *admissionAudit) followEmergency(e cases.EventView) {
 	}
 }
 
+// followSupplement checks that an application which waits for a supplement lapses on its day, and after a warning.
+func (a *admissionAudit) followSupplement(e cases.EventView) {
+	due := a.supplementLapsesAt
+	if due.IsZero() || a.end != "" || a.openRound("correction") == nil {
+		return
+	}
+	a.isWarned = a.isWarned || e.Type == procedure.CaseCopied
+	if e.At.Before(due.Add(-sameMoment)) {
+		return
+	}
+	a.end = procedure.Lapsed
+	if !simultaneous(e.At, due) || !a.isWarned {
+		a.failf("abandoned", "it must lapse at %s, and goes on until %s; warned: %t", formatMoment(due), formatMoment(e.At), a.isWarned)
+	}
+}
+
 func (a *admissionAudit) checkEmergencyEntry() {
 	for _, community := range a.form.Communities {
 		told := slices.ContainsFunc(a.copies, procedure.Holder{Unit: community, Role: procedure.CommunityDirector}.IsSame)
@@ -215,6 +242,10 @@ func (a *admissionAudit) checkOpening(r *auditedRound, p procedure.Opened) {
 		}
 	case "correction":
 		a.checkPeriod(p, r.entered)
+		a.supplementLapsesAt, a.isWarned = time.Time{}, false
+		if !a.form.End.IsZero() {
+			a.supplementLapsesAt = atHour(laterDay(a.form.End, calendar.DateOf(r.entered).AddDays(1+admissionWarningDays)), 24)
+		}
 		if _, paused := a.pausedBy[a.reviewClock]; !paused {
 			a.failf("period", "the period of the formal review runs during the correction")
 		}

@@ -261,3 +261,18 @@ func TestSpoiledResponsesAreNoticed(t *testing.T) {
 		}
 	})
 }
+
+func TestAdmissionThatIsAbandonedLapsesOnItsCorrectedLastDay(t *testing.T) {
+	admissionStory(t, func(w *World, c *Case) {
+		answerStage(c, "formal-review", procedure.Supplement)
+		end := admissionFormOf(c).End.AddDays(20)
+		correctAndConfirm(c, Object{"end": end})
+		w.loseEngine()
+		w.Advance(atHour(end, 11))
+		require.True(t, c.Open())
+		reasons := copyReasons(c)
+		requireWords(t, reasons[len(reasons)-1], end.Long(), "申请失效")
+		w.Advance(atHour(end.AddDays(1), 11))
+		require.Equal(t, procedure.Lapsed, c.Case.State)
+	})
+}

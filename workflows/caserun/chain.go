@@ -41,12 +41,13 @@ func Side(stages ...procedure.Stage) ChainLink {
 }
 
 // Reviewing returns the link of a review that may ask the applicant for a supplement (补正), any number of times. The
-// named clock is paused meanwhile. The link's answer is the last review's, or Abandon if the applicant gives up.
-func Reviewing(review, supplement procedure.Stage, clock string) ChainLink {
+// named clock is paused meanwhile. The link's answer is the last review's, or Abandon if the applicant gives up. watch is
+// called before each supplement, with a condition that becomes true when that has ended. It must not block.
+func Reviewing(review, supplement procedure.Stage, clock string, watch func(k Case, hasEnded func() bool)) ChainLink {
 	return ChainLink{[]procedure.Stage{review}, func(c Case, again []Option) *Round {
 		r := c.runRound(review, again...)
 		for r != nil && r.answer == procedure.Supplement {
-			r = c.requestSupplement(r, supplement, clock)
+			r = c.requestSupplement(r, supplement, clock, watch)
 		}
 		return r
 	}}
@@ -54,10 +55,13 @@ func Reviewing(review, supplement procedure.Stage, clock string) ChainLink {
 
 // requestSupplement pauses a clock while the applicant completes the form, and returns the next review's round, or the
 // supplement's if it is abandoned. Each side can take back its answer until the other has acted.
-func (c Case) requestSupplement(review *Round, supplement procedure.Stage, clock string) *Round {
+func (c Case) requestSupplement(review *Round, supplement procedure.Stage, clock string, watch func(Case, func() bool)) *Round {
 	for again := []Option(nil); ; {
 		c.Pause(clock, "supplement", procedure.Applicant)
+		hasEnded := false
+		watch(c, func() bool { return hasEnded })
 		completed := c.runRoundAfter(review, supplement, again...)
+		hasEnded = true
 		if completed == nil || completed.answer == procedure.Abandon {
 			return completed
 		}

@@ -63,6 +63,7 @@ const (
 	HeardCommunitiesAreTold           ID = "admission-tells-heard"                // a58e6f1
 	InquiryStaysInItsRun              ID = "an inquiry stays in its run"          // a58e6f1
 	UnconfirmedCommunitiesAreReported ID = "unconfirmed communities are reported" // a58e6f1
+	AbandonedSupplementLapses         ID = "an abandoned supplement lapses"       // next
 )
 
 // The gates of polls.

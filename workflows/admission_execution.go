@@ -87,7 +87,7 @@ func (c admissionCase) execute(n int) (procedure.Outcome, error) {
 	}
 	c.CleanUp(removeFromList, "到期自动退出")
 	c.Expire()
-	return c.Close(procedure.Completed, c.endText())
+	return c.CloseWith(c.exitOutcome())
 }
 
 // collectReports runs the reporting periods from the nth on, until the matter ends or is revoked. If the case must continue as new

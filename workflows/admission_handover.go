@@ -157,17 +157,19 @@ func (c admissionCase) notifyOfUnconfirmed() {
 	c.CopyTo(why, admission.Office(), "")
 }
 
-// endText returns the outcome's sentence for a matter that ran until its last day. It names the communities that never confirmed.
-func (c admissionCase) endText() string {
+// exitOutcome returns the outcome of a matter that ran until its last day. It names the communities that never confirmed.
+func (c admissionCase) exitOutcome() procedure.Outcome {
+	exit := procedure.Outcome{State: procedure.Completed, Result: "到期自动退出"}
 	names := c.unconfirmedCommunities()
 	if len(names) == 0 {
-		return "到期自动退出"
+		return exit
 	}
-	text := "到期自动退出；" + listCommunities(names) + "没有确认经费到位，没有执行"
+	exit.Result += "；" + listCommunities(names) + "没有确认经费到位，没有执行"
 	if c.matter.Fen > 0 {
-		text += "，涉及经费 " + c.matter.Total(len(names)) + " 元，请申请单位核对"
+		exit.Brief = exit.Result
+		exit.Result += "，涉及经费 " + c.matter.Total(len(names)) + " 元，请申请单位核对"
 	}
-	return text
+	return exit
 }
 
 // listCommunities joins the first ten names, and adds the total if there are more.

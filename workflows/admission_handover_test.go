@@ -36,6 +36,7 @@ func TestHandover_ASilentCommunityHoldsUpNobody(t *testing.T) {
 
 	require.Equal(t, procedure.Completed, o.State)
 	require.Equal(t, "到期自动退出；石榴巷社区没有确认经费到位，没有执行，涉及经费 2,000.00 元，请申请单位核对", o.Result)
+	require.Equal(t, "到期自动退出；石榴巷社区没有确认经费到位，没有执行", o.Brief, "the communities are told this")
 	require.Equal(t, "2 个社区，合计 4,000.00 元", c.openedAt("funding", "")[0].Subject)
 	require.Equal(t, []string{
 		"09-18 10:00 community.director", "09-18 10:00 community.director",

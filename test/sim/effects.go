@@ -26,9 +26,8 @@ var knownFaults = []knownFault{
 	{"S208", "told.own-task", ""},
 	{"S202", "time.day-off", "admission"},
 	{"S204", "truth.signer", "consent"},
-	{"S203", "", "admission"}, // the console sums up the reports of a closed case
-	{"D205", "", ""},          // the signer of a letter after parallel consents
-	{"D211", "", ""},          // the editor's picture of alternatives
+	{"D205", "", ""}, // the signer of a letter after parallel consents
+	{"D211", "", ""}, // the editor's picture of alternatives
 }
 
 // knownFaultMet is the prefix under which the coverage counts them.

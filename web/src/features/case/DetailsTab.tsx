@@ -11,6 +11,7 @@ import { FormDetails } from "./FormDetails";
 import { LinkedCases } from "./LinkedCases";
 import { NextSteps } from "./NextSteps";
 import { Receipt } from "./Receipt";
+import { Reports } from "./Reports";
 import { Answers, Waiting } from "./Waiting";
 
 /** What comes next and what was filed. Everything else is one line with its result, which opens. */
@@ -23,6 +24,7 @@ export function DetailsTab({ detail, unfolded }: { detail: CaseDetail; unfolded:
       <FormDetails detail={detail} unfolded={unfolded} />
       <Receipt number={detail.case.number} />
       <Answers detail={detail} />
+      <Reports detail={detail} />
       <Objections detail={detail} />
       <Slot name="casePanels" props={{ detail }} />
       <LinkedCases detail={detail} />

@@ -7,6 +7,7 @@ import { answersByStage, counter, isCounted, isMany, isOpen, isOpposed, markLabe
 import { moment } from "../../lib/dates";
 import { added, signs } from "../../lib/names";
 import { roundNote } from "../../lib/stages";
+import { isReport } from "./Reports";
 
 /** Up to this many answers of a running stage are shown at once. */
 const unfolded = 12;
@@ -16,7 +17,9 @@ const unfolded = 12;
  * The first that still runs is open.
  */
 export function Answers({ detail }: CaseProps) {
-  const stages = answersByStage(detail.tasks).filter((h) => isMany(h) || (isCounted(h) && isOpposed(h)));
+  const stages = answersByStage(detail.tasks.filter((t) => !isReport(detail, t))).filter(
+    (h) => isMany(h) || (isCounted(h) && isOpposed(h)),
+  );
   const running = stages.find((h) => h.tasks.some(isOpen) && h.tasks.length <= unfolded);
   return stages.map((h) => {
     const counts = tally(h.tasks).map(([mark, n]) => `${markLabel(mark, h.tasks)} ${n} ${counter(h.tasks)}`);

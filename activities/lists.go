@@ -50,8 +50,9 @@ func (a *Activities) NumberList(ctx context.Context, r ListRequest) (n ListNumbe
 
 // ItemRequest asks for the items that a case has added to a district's current list.
 type ItemRequest struct {
-	District string
-	Case     string
+	District    string
+	Case        string
+	Conditional bool `json:",omitempty"` // only those that have conditions
 }
 
 // FindItems returns the items that a case has put on the current task list (清单), so that it can remove them again. It clears
@@ -67,7 +68,7 @@ func (a *Activities) FindItems(ctx context.Context, r ItemRequest) ([]procedure.
 	}
 	var out []procedure.ListItem
 	for _, item := range list.Items {
-		if item.Case == r.Case {
+		if item.Case == r.Case && (!r.Conditional || item.Conditions != "") {
 			item.Part, item.Start, item.Conditions, item.Communities = "", "", "", nil
 			out = append(out, item)
 		}

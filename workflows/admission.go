@@ -153,6 +153,10 @@ func (c admissionCase) notifyCommunities() {
 		}
 	}
 	if c.UsesNewPath(gate.AdmittedCommunitiesAreTold) {
-		c.CopyTo("这项工作已经准入；经费拨付以后请确认，经费到位以前不用开始", admission.CommunityHearing.Seat, "")
+		why := "这项工作已经准入；经费拨付以后请确认，经费到位以前不用开始"
+		if c.matter.Reports != "" {
+			why += "；" + c.matter.Reports.Sentence()
+		}
+		c.CopyTo(why, admission.CommunityHearing.Seat, "")
 	}
 }

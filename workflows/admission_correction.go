@@ -25,10 +25,13 @@ func (c admissionCase) followCorrection(k caserun.Case, made procedure.Correctio
 		return o.Stage == admission.Decision.Name && o.ChangesWords()
 	}
 	changesItem := changes(admission.ListedFields...) || slices.ContainsFunc(made.Opinions, isDecision)
+	if c.run.listed && !changesItem && changes("person_days") && side.UsesNewPath(gate.ListFollowsWorkload) {
+		changesItem = side.IsListedOnConditions() // the workload is one of them
+	}
 	if c.run.listed && changesItem {
 		side.correctListedItem()
 	}
-	told := c.run.listed && (changesItem || changes("fen"))
+	told := c.run.listed && (changesItem || changes("fen", "reports"))
 	if told {
 		side.CopyTo("这项工作的「"+strings.Join(made.Titles, "」「")+"」已经更正，请按更正后的办理", admission.CommunityHearing.Seat, "")
 	}

@@ -15,13 +15,28 @@ type period struct {
 	n          int // from 1
 	first, end calendar.Date
 	last       bool // it ends with the matter
+	reports    admission.Reports
+	lastDue    calendar.Date // of the last period, once it runs: the day on which an ordered report is due
+}
+
+// shortRemainderDays is the longest remainder that joins the period before it, if the joint meeting has chosen the reports.
+const shortRemainderDays = 14
+
+// hasReport reports whether the communities are asked for a report in the period. A final report is asked in the last one.
+func (p period) hasReport() bool {
+	return p.reports != admission.NoReports && (p.reports != admission.FinalReport || p.last)
 }
 
 // reportingPeriod returns the nth reporting period. All communities share it, whenever they have started.
 func (c admissionCase) reportingPeriod(n int) period {
 	months := max(int(c.Filing().Figures[admission.ProgressInterval]), 1)
 	p := period{n: n, first: c.matter.Start.AddMonths((n - 1) * months), end: c.matter.Start.AddMonths(n * months).AddDays(-1)}
-	if !c.matter.End.IsZero() && !p.end.Before(c.matter.End) {
+	p.reports = c.matter.Reports
+	reach := p.end
+	if p.reports != "" {
+		reach = reach.AddDays(shortRemainderDays)
+	}
+	if !c.matter.End.IsZero() && !reach.Before(c.matter.End) {
 		p.end, p.last = c.matter.End, true
 	}
 	return p
@@ -76,10 +91,10 @@ func (c admissionCase) execute(n int) (procedure.Outcome, error) {
 		ended = !continues
 	})
 	if continues && !run.revoked {
-		return c.ContinueAsNew(n, &run.handovers)
+		return c.ContinueAsNew(n, &run.lanes)
 	}
 	run.reporting = false
-	c.endHandovers()
+	c.endLanes()
 	c.Settle(c.executionWait())
 	if run.revoked {
 		c.CleanUp(removeFromList, "撤销准入")
@@ -95,7 +110,7 @@ func (c admissionCase) execute(n int) (procedure.Outcome, error) {
 func (c admissionCase) collectReports(n int) (next int, continues bool) {
 	opened := 0 // the last period in this run: a new run would not know who has reported on it
 	for !c.IsOver() && !c.run.revoked {
-		if n > opened && c.ShouldContinueAsNew(&c.run.handovers) && !c.isInquiring() {
+		if n > opened && c.ShouldContinueAsNew(&c.run.lanes) && !c.isInquiring() {
 			return n, true
 		}
 		opened = max(opened, n)
@@ -126,10 +141,10 @@ func (c admissionCase) isInquiring() bool {
 	return c.run.inquiring && c.UsesNewPath(gate.InquiryStaysInItsRun)
 }
 
-// hasMoved reports whether a correction has given the period p other days.
+// hasMoved reports whether a correction has given the period p other days or another report.
 func (c admissionCase) hasMoved(p period) bool {
 	now := c.reportingPeriod(p.n)
-	return now.first != p.first || now.end != p.end
+	return now.first != p.first || now.end != p.end || now.reports != p.reports || now.hasReport() != p.hasReport()
 }
 
 // isCutShort reports whether the period p ends early: the admission is revoked, or a correction that has moved p is complete.
@@ -137,8 +152,11 @@ func (c admissionCase) isCutShort(p period) bool {
 	return c.run.revoked || !c.IsFollowingChanges() && c.hasMoved(p)
 }
 
-// runPeriod asks each community that has started for its progress report of p. It waits for all reports and p's end, unless p is cut short.
+// runPeriod asks each community that has started for its progress report of p. It waits for p's end, unless p is cut short.
 func (c admissionCase) runPeriod(p period) {
+	if p.reports != "" && p.last && p.hasReport() {
+		p.lastDue = c.lastWorkday()
+	}
 	c.run.period = &p
 	c.Each(c.Executing(), func(k caserun.Case, unit string) { c.onLane(k).askForProgress(unit, p) })
 	c.WaitUntil(new(p.end.End()), "等待下一期", func() bool { return c.isCutShort(p) })
@@ -146,7 +164,7 @@ func (c admissionCase) runPeriod(p period) {
 	c.WaitUntil(nil, "等待本期报送", func() bool { return c.run.lateReports == 0 })
 }
 
-// joinPeriod asks a community that has just started for the open period's report, and waits for it. Between periods it does nothing.
+// joinPeriod asks a community that has just started for the open period's report. Between periods it does nothing.
 func (c admissionCase) joinPeriod(unit string) {
 	p := c.run.period
 	if p == nil || c.Today().After(p.end) {
@@ -158,11 +176,19 @@ func (c admissionCase) joinPeriod(unit string) {
 }
 
 // askForProgress asks a community for its report of the period p, unless it was asked to the end before a correction moved p.
+// It waits for the report only if the joint meeting has chosen nothing: that task closes with its period.
 func (c admissionCase) askForProgress(unit string, p period) {
-	if c.run.reported[unit] >= p.n {
+	if c.run.reported[unit] >= p.n || !p.hasReport() {
 		return
 	}
 	subject := fmt.Sprintf("第 %d 期：%s至%s", p.n, p.first.Long(), p.end.Seen(p.first.Start()))
+	if p.reports == admission.FinalReport {
+		subject = fmt.Sprintf("全部工作：%s至%s", c.matter.Start.Long(), p.end.Seen(c.matter.Start.Start()))
+	}
+	if p.reports != "" {
+		c.startReport(unit, p, subject)
+		return
+	}
 	answer := c.Decide(admission.Progress, caserun.ForCommunity(unit), caserun.DueOn(p.end), caserun.About(subject), caserun.Until(func() bool { return c.isCutShort(p) }))
 	if answer != procedure.NoAnswer {
 		c.run.reported[unit] = p.n

@@ -27,7 +27,7 @@ type execution struct {
 	accepted       bool // a community has confirmed its money
 	started        bool // the execution has begun
 
-	handovers caserun.UnitLanes
+	lanes caserun.UnitLanes // of the handovers, and of the reports that the joint meeting has ordered
 
 	reporting   bool           // the reporting periods have begun and not ended
 	reported    map[string]int // the last period for which each community's task has ended, in this run
@@ -48,23 +48,27 @@ func (c admissionCase) startHandovers() {
 	for _, unit := range c.matter.Communities {
 		c.startHandover(&caserun.UnitLane{Unit: unit})
 	}
-	c.AwaitUnits(&c.run.handovers, func() bool { return c.run.separateStarts && c.run.accepted })
+	c.AwaitUnits(&c.run.lanes, func() bool { return c.run.separateStarts && c.run.accepted })
 	c.run.started = true
 }
 
-// resumeExecution goes on with the execution in a new run, with the confirmations that are still open.
+// resumeExecution goes on with the execution in a new run, with the confirmations and reports that are still open.
 func (c admissionCase) resumeExecution(period int) (procedure.Outcome, error) {
 	c.OnAbort(removeFromList)
 	c.run.listed, c.run.regularised = true, true
 	for _, h := range c.RestoreUnits() {
-		c.startHandover(h)
+		if h.Stage() == admission.Progress.Name {
+			c.resumeReport(h)
+		} else {
+			c.startHandover(h)
+		}
 	}
 	return c.execute(period)
 }
 
 // startHandover starts runHandover for one community on a lane of its own.
 func (c admissionCase) startHandover(h *caserun.UnitLane) {
-	c.StartUnit(&c.run.handovers, h, func(k caserun.Case) { c.onLane(k).runHandover(h) })
+	c.StartUnit(&c.run.lanes, h, func(k caserun.Case) { c.onLane(k).runHandover(h) })
 }
 
 // runHandover asks one community to confirm that its money has arrived. While the money is missing, the applicant is asked to pay
@@ -83,7 +87,7 @@ func (c admissionCase) runHandover(h *caserun.UnitLane) {
 	if h.Stage() == "" {
 		answer, asked = confirm()
 	} else {
-		answer, asked = c.ResumeOn(h, moot)
+		answer, asked = c.ResumeOn(h, caserun.Until(moot))
 	}
 	for asked && !ended() && (answer == procedure.Missing || answer == procedure.Paid || isOutdated()) {
 		if answer == procedure.Paid {
@@ -103,7 +107,7 @@ func (c admissionCase) runHandover(h *caserun.UnitLane) {
 		return
 	}
 	c.run.accepted = true
-	c.WakeAwaiting(&c.run.handovers)
+	c.WakeAwaiting(&c.run.lanes)
 	c.joinPeriod(h.Unit)
 }
 
@@ -114,14 +118,14 @@ func handoverCommunityName(h *caserun.UnitLane) string {
 	return h.UnitName
 }
 
-// endHandovers closes the handovers that are still open, and waits for their lanes.
-func (c admissionCase) endHandovers() {
+// endLanes closes the handovers and reports that are still open, and waits for their lanes.
+func (c admissionCase) endLanes() {
 	c.run.ended = true
-	c.AwaitAllUnits(&c.run.handovers)
+	c.AwaitAllUnits(&c.run.lanes)
 }
 
 func (c admissionCase) unconfirmedCommunities() (names []string) {
-	for _, h := range c.run.handovers.All {
+	for _, h := range c.run.lanes.All {
 		if !h.Done {
 			names = append(names, handoverCommunityName(h))
 		}

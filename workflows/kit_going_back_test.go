@@ -187,7 +187,12 @@ func followedScripts(set scriptSet) []script {
 	signedOn := slip{by: street("XW-01"), before: bought.filing.Facts, right: map[string]any{"signed_on": "2026-11-19"}}
 	barred := slip{by: office, before: listedFacts(elected), right: map[string]any{"barred": nil}}
 	sheets := slip{by: organiser, before: recalled.filing.Facts, ballot: 1, rework: askingAgain(), confirmer: office}
+	admitted := set.get("admission-exit")
+	workload := slip{by: clerk, before: admitted.filing.Facts, right: map[string]any{"person_days": 1}}
 	return []script{
+		admitted.branch("admission-workload-corrected", "2026-09-17", procedure.Terminated,
+			workload.corrected("2026-09-17 10:00"),
+			terminates("2026-09-17 11:00")),
 		bought.branch("purchase-v2-redated", "2026-11-23", procedure.Terminated,
 			signedOn.corrected("2026-11-23 10:00"),
 			terminates("2026-11-23 11:00")),
@@ -426,6 +431,7 @@ func continuedScripts(set scriptSet) (all []script) {
 	for _, long := range []struct{ name, from string }{
 		{"flow-verbs", "2026-10-20 03:30"},
 		{"admission-exit", "2026-09-15 10:00"},
+		{"admission-late-report", "2026-11-20 10:00"}, // the late report is taken in the next run
 		{"purchase-v2", "2026-10-23 10:00"},
 		{"purchase-v2-back-to-funding", "2026-09-02 10:00"}, // while its correction is pending
 		{"election-v2-plain", "2026-11-16 10:00"},

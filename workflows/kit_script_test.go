@@ -101,6 +101,15 @@ func admitted() []scene {
 	}
 }
 
+// admittedWith is admitted with a meeting that chooses the reports.
+func admittedWith(reports admission.Reports) []scene {
+	decided := two(func(f *admission.Facts) { f.Reports = reports })
+	scenes := admitted()
+	scenes[4] = does(scenes[4].at, "decision", procedure.Command{Action: procedure.ActAnswer, Actor: meeting, Answer: procedure.Agree,
+		Amended: &procedure.Amended{Facts: decided.Facts, Filled: true}})
+	return scenes
+}
+
 // scripts are the main paths of every procedure.
 func scripts() []script {
 	const start = monday
@@ -114,6 +123,14 @@ func scripts() []script {
 			scenes: append(admitted()[:8], says("2026-12-01 10:00", "handover", procedure.Received, director("0102")))},
 		{name: "admission-narrowed", start: start, filing: two(unchanged), until: "2026-11-21 00:00", state: procedure.Lapsed,
 			scenes: slices.Concat(admitted()[:4], []scene{does("2026-09-11 10:00", "decision", narrowing())}, admitted()[5:7])},
+		{name: "admission-final-report", start: start, filing: two(unchanged), until: "2026-12-21 00:00", state: procedure.Completed,
+			scenes: append(admittedWith(admission.FinalReport), says("2026-12-18 10:00", "progress", procedure.Report, director("0101")))},
+		{name: "admission-late-report", start: start, filing: two(unchanged), until: "2026-12-21 00:00", state: procedure.Completed,
+			scenes: append(admittedWith(admission.MonthlyReports), says("2026-11-20 10:00", "progress", procedure.Report, director("0101")),
+				scene{at: "2026-11-30 10:00", acts: func(c *harness) []procedure.Command {
+					late := c.openedAt("progress", "0102")[0].Task
+					return []procedure.Command{{Action: procedure.ActAnswer, Task: late, Actor: director("0102"), Answer: procedure.Report}}
+				}})},
 		{name: "admission-abandoned", start: start, filing: two(unchanged), until: "2026-12-21 00:00", state: procedure.Lapsed,
 			scenes: []scene{says("2026-09-08 10:00", "formal-review", procedure.Supplement, office)}},
 		{name: "admission-correction", start: start, filing: two(unchanged), state: procedure.Refused, scenes: []scene{

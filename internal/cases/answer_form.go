@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"maps"
 	"slices"
 	"time"
 
@@ -256,11 +257,42 @@ func (s *Service) checkAnswerForm(ctx context.Context, m Loaded, t record.Task, 
 	if !o.Needs.Form {
 		return answerForm{}, errUnexpectedForm
 	}
+	form, err := s.limitPlainConsent(ctx, m, t, o, form)
+	if err != nil {
+		return answerForm{}, err
+	}
 	c, err := s.checkFormOfTask(ctx, m, t, form)
 	if err == nil && !c.check.OK {
 		err = cmp.Or(m.refusalMatchingFinding(t, c.check), blockedFilingError(c.check))
 	}
 	return c, err
+}
+
+// limitPlainConsent returns the form that the answer o submits. A plain consent at a deciding stage of a built-in procedure
+// accepts the application as it is: it may fill in the fields that the stage asks for, and is refused if it changes another.
+func (s *Service) limitPlainConsent(ctx context.Context, m Loaded, t record.Task, o Action, sent json.RawMessage) (json.RawMessage, error) {
+	stage, _ := m.proc.Stage(t.Stage)
+	var fields map[string]json.RawMessage
+	if !stage.Decides || o.Answer != procedure.Agree || m.proc.Definition != "" || json.Unmarshal(sent, &fields) != nil {
+		return sent, nil
+	}
+	stored, err := s.Reader.CaseForm(ctx, m.Case.Number)
+	if err != nil {
+		return nil, err
+	}
+	others := slices.DeleteFunc(slices.Collect(maps.Keys(fields)), func(f string) bool { return slices.Contains(stage.Asks, f) })
+	application, err := copyFields(sent, stored, others)
+	if err != nil {
+		return nil, err
+	}
+	w, err := m.applyAnswerForm(t, stored, application)
+	if err != nil {
+		return nil, err
+	}
+	if w.Changed || len(w.Refused) > 0 {
+		return nil, procedure.Invalidf("form.unexpected", "「%s」不能更改申请的内容。", o.Label)
+	}
+	return copyFields(sent, stored, stage.Asks)
 }
 
 // refusalMatchingFinding searches t's refused actions for a refusal with the same code as a blocking finding in check, and returns it, so

@@ -86,15 +86,16 @@ var (
 			{Answer: procedure.Object, Label: "建议不予准入（结束会审，送联席会议）", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"decision"}},
 			back,
 		}}
-	// With 附条件准入 the meeting may change the scope. All that follows reads the form in force, and the earlier version stays on record.
+	// The meeting chooses the reports. With 附条件准入 it may also change the scope. All that follows reads the form in
+	// force, and the earlier version stays on record.
 	Decision = procedure.Stage{Name: "decision", Title: "联席会议审定", Segment: "审定", Does: "审定",
-		Editing: procedure.Editing{EditsForm: true,
-			Writes: []string{"content", "communities", "term", "start", "end", "fen", "payer", "systems", "demands"}, Decides: true},
+		Editing: procedure.Editing{EditsForm: true, Asks: []string{"reports"}, FormOptional: true, Decides: true,
+			Writes: []string{"content", "communities", "term", "start", "end", "person_days", "fen", "payer", "systems", "demands"}},
 		Basis: procedure.Basis{Text: "本平台设定：自受理起 15 个工作日内由联席会议审定", Tag: "D", Figure: DecisionPeriod},
 		Seat:  procedure.Seat{Role: procedure.JointMeeting, Where: procedure.AtDistrict},
 		Clock: DecisionClock, Within: procedure.Workdays(DecisionPeriod), RemindDays: 3, EscalateTo: government,
 		Options: procedure.DecidedAtMeeting([]procedure.Option{
-			{Answer: procedure.Agree, Label: "准入并转入公布", Effect: procedure.Forward, SkipsForm: true, Then: []string{"publication"}},
+			{Answer: procedure.Agree, Label: "准入并转入公布", Effect: procedure.Forward, Then: []string{"publication"}},
 			{Answer: procedure.AgreeIf, Label: "附条件准入并转入公布", Effect: procedure.Forward, Opinion: true, Then: []string{"publication"}},
 			{Answer: procedure.Object, Label: "不予准入", After: "办件结束，这项工作不得交给社区", Effect: procedure.Stop, Opinion: true, Danger: true},
 			back,

@@ -14,7 +14,7 @@ func shownFields() map[string][]string {
 		FormalReview.Name: weighed, JointReview.Name: weighed, Decision.Name: weighed,
 		StreetHearing.Name: burden, CommunityHearing.Name: burden, Inquiry.Name: burden,
 		Funding.Name:  {"communities", "fen", "payer"},
-		Handover.Name: {"content", "start", "fen", "payer", "training", "contact"},
+		Handover.Name: {"content", "start", "fen", "payer", "training", "contact", "person_days", "reports"},
 		Progress.Name: {"content", "end", "person_days"},
 	}
 }

@@ -19,6 +19,11 @@ func CheckDecision(decided Form, applied Facts, today calendar.Date) []procedure
 	k.checkDecidedDates(decided, applied, today)
 	k.checkDecidedCommunities(decided, applied)
 	k.checkFundsAndWorkload(decided)
+	if decided.PersonDays > applied.PersonDays {
+		k.Block("admission.more_work", "person_days", "工作量不能超过申请的 %d 人·天，社区没有就更多的工作量发表过意见。要增加，请退回形式审查，让申请单位补正",
+			applied.PersonDays)
+	}
+	k.checkReports(decided)
 	k.warnOfDemands(decided, "仍然要求社区%s。不准许的，请去掉这一项，并核对「社区做什么」")
 	k.checkText("content", "社区做什么", decided.Content, maxText, true)
 	k.checkText("systems", "台账与系统", decided.Systems, maxText, false)
@@ -86,9 +91,23 @@ func (i intake) checkDecision(ctx context.Context, form Form, raw []byte, who pr
 	if err != nil {
 		return procedure.Check{}, err
 	}
+	check := procedure.Check{Money: &procedure.Money{PerCommunityFen: form.Fen, TotalFen: form.Money()},
+		Proposed: map[string]any{"reports": proposeReports(form)}}
+	if omitsWorkload(raw) { // the meeting could not change it in earlier releases, whose clients do not send it
+		form.PersonDays = reviewed.PersonDays
+		check.Derived = map[string]any{"person_days": form.PersonDays}
+	}
 	forbidden, err := i.checkAddedNegativeWork(ctx, form, reviewed, who, today)
-	findings := slices.Concat(withMissingFundsWarning(CheckDecision(form, applied, today), raw), checkRemovedDemands(form, reviewed), forbidden)
-	return procedure.Check{Findings: findings, Money: &procedure.Money{PerCommunityFen: form.Fen, TotalFen: form.Money()}}, err
+	check.Findings = slices.Concat(withMissingFundsWarning(CheckDecision(form, applied, today), raw), checkRemovedDemands(form, reviewed), forbidden)
+	return check, err
+}
+
+// omitsWorkload reports whether the JSON form raw has no person-days.
+func omitsWorkload(raw []byte) bool {
+	var given struct {
+		PersonDays *int64 `json:"person_days"`
+	}
+	return json.Unmarshal(raw, &given) == nil && given.PersonDays == nil
 }
 
 // checkRemovedDemands warns if the meeting has removed a demand but not changed the text of the work, which may still ask for it.

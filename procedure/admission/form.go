@@ -33,6 +33,7 @@ type Form struct {
 	Renews      string        `json:"renews,omitempty"`      // number of the case it prolongs
 	Reapplies   string        `json:"reapplies,omitempty"`   // number of the rejected case
 	NewFacts    string        `json:"new_facts,omitempty"`   // what is new since the rejection
+	Reports     Reports       `json:"reports,omitempty"`     // chosen by the joint meeting
 }
 
 // Term is how long the matter lasts.
@@ -64,6 +65,7 @@ type Facts struct {
 	PersonDays  int64         `json:"person_days"`
 	Legal       string        `json:"legal"`
 	Fen         int64         `json:"fen,omitempty"` // for each community; the facts of earlier releases lack it
+	Reports     Reports       `json:"reports,omitempty"`
 }
 
 // Total returns the funds for the given number of communities, formatted in yuan.
@@ -72,7 +74,7 @@ func (f Facts) Total(communities int) string { return rules.Yuan(f.Fen * int64(c
 // Facts returns the fields of the form that the workflow needs. department is the name of the applying unit.
 func (f Form) Facts(department string) Facts {
 	return Facts{Title: f.Title, Department: department, Communities: f.Communities, Start: f.Start, End: f.End,
-		Urgent: f.Urgent, PersonDays: f.PersonDays, Legal: f.Legal, Fen: f.Fen}
+		Urgent: f.Urgent, PersonDays: f.PersonDays, Legal: f.Legal, Fen: f.Fen, Reports: f.Reports}
 }
 
 // Text returns the title and the content on two lines: the text that is matched against the district's task lists.

@@ -1,9 +1,17 @@
 package admission
 
-import "gongzhi/procedure"
+import (
+	"fmt"
+
+	"gongzhi/procedure"
+)
 
 // Work returns the form's content and period as a Work, with the given community names and the joint meeting's conditions.
+// The workload is one of the conditions, since the meeting may have lowered it.
 func (f Form) Work(communities []string, conditions string) procedure.Work {
+	if conditions != "" {
+		conditions += fmt.Sprintf("\n每社区工作量 %d 人·天", f.PersonDays)
+	}
 	w := procedure.Work{Title: f.Title, Content: f.Content, Conditions: conditions, Communities: communities, From: f.Start.String()}
 	if !f.End.IsZero() {
 		w.Until = f.End.String()

@@ -25,7 +25,7 @@ var rewrites = map[string][]exception{
 	"adjust":   {{"subsistence", "household standard verified", "a household changes while it is supported"}},
 	"readjust": {{"subsistence", "household standard verified", "the same, between two reviews"}},
 
-	"decision": {{"admission", "content communities term start end fen payer systems demands", "the joint meeting admits on conditions; the record keeps what was applied for"}},
+	"decision": {{"admission", "content communities term start end person_days fen payer systems demands", "the joint meeting admits on conditions; the record keeps what was applied for"}},
 
 	"refill":         {{"party", "runoff_held runoff_present runoff_issued runoff_returned", "a ruling leads to this meeting or to the runoff, never to both"}},
 	"request":        {{"party", "term day seats", "the street proposes them; the organisation's own request establishes them"}},

@@ -54,6 +54,7 @@ type admissionPlan struct {
 	lastDayAt  string // the stage that is answered on the last day of the matter, or on the day after
 	mergeAt    string // the stage in which two of its communities merge
 	silentAt   string // the stage that one holder never answers
+	reports    string // that the joint meeting chooses; empty: it says nothing
 	complaints int
 }
 
@@ -73,6 +74,7 @@ func drawAdmissionPlan(w *World) admissionPlan {
 	if w.Chance(35) {
 		plan.silentAt = Pick(w, []string{"handover", "handover", "handover", "funding", "publication", "correction"})
 	}
+	plan.reports = Pick(w, []string{"", "none", "final", "monthly", "monthly"})
 	return plan
 }
 
@@ -250,12 +252,16 @@ func (r *admissionRun) decide(t *Turn) {
 	if expired && t.Answer == procedure.Agree {
 		t.Answer = Pick(r.W, []procedure.Answer{procedure.Object, procedure.AgreeIf})
 	}
+	isEndless := admissionFormOf(r.Case).End.IsZero()
+	if t.Form != nil && r.reports != "" && (r.reports != "final" || !isEndless) {
+		t.Form["reports"] = r.reports
+	}
 	if t.Answer == procedure.AgreeIf && (expired || r.W.Chance(75)) {
 		r.setScope(t)
 	}
 }
 
-// setScope has the joint meeting set communities, days and money. The lead time of a filing does not bind it.
+// setScope has the joint meeting set communities, days, workload and money. The lead time of a filing does not bind it.
 func (r *admissionRun) setScope(t *Turn) {
 	w, form := r.W, admissionFormOf(r.Case)
 	probeUnheardCommunity(r.Case, t)
@@ -265,6 +271,9 @@ func (r *admissionRun) setScope(t *Turn) {
 	want.Start = start
 	want.End = laterDay(drawAdmissionEnd(w, start), w.Today().AddDays(1))
 	want.Fen = int64(w.Between(0, 100)) * 10_000
+	want.PersonDays = w.Between(1, form.PersonDays)
+	want.Reports, _ = t.Form["reports"].(string)
+	t.Form["person_days"] = want.PersonDays
 	maps.Copy(t.Form, Object{"communities": want.Communities, "term": "temporary", "start": want.Start.String(), "end": want.End.String(), "fen": want.Fen})
 	t.Done = func(answered *Response) {
 		w.Observe()

@@ -27,11 +27,39 @@ type admissionExecution struct {
 
 // periodDays returns the first and the last day of a monthly period. The last one ends with the matter.
 func (f admissionForm) periodDays(n int) (first, last calendar.Date) {
-	last = addCivilMonths(f.Start, n).AddDays(-1)
-	if f.expiredOn(last) {
-		last = f.End
+	return f.periodEnd(n - 1).AddDays(1), f.periodEnd(n)
+}
+
+// periodEnd returns the last day of a period. Where the meeting has chosen, it includes a short remainder.
+func (f admissionForm) periodEnd(n int) calendar.Date {
+	last := addCivilMonths(f.Start, n).AddDays(-1)
+	if f.expiredOn(last) || n > 0 && f.Reports != "" && f.expiredOn(last.AddDays(admissionRemainderDays+1)) {
+		return f.End
 	}
-	return addCivilMonths(f.Start, n-1), last
+	return last
+}
+
+// hasReport reports whether the communities report in a period.
+func (f admissionForm) hasReport(n int) bool {
+	return f.Reports != "none" && (f.Reports != "final" || f.periodEnd(n) == f.End)
+}
+
+// reportDay returns when a report that is asked today is due. One that the meeting has ordered is due on a working day, the
+// last one before the case closes if that can be.
+func (f admissionForm) reportDay(n int, today calendar.Date) calendar.Date {
+	day := f.periodEnd(n)
+	if f.Reports == "" {
+		return day
+	}
+	for isLast := day == f.End; isLast && day.After(today) && !isWorkingDay(day); {
+		day = day.AddDays(-1)
+	}
+	return addWorkingDays(day.AddDays(-1), 1)
+}
+
+// isOrderedReport reports whether a stage asks for a report that the joint meeting has chosen.
+func (c *Case) isOrderedReport(stage string) bool {
+	return c.Case.Kind == "admission" && stage == "progress" && admissionFormOf(c).Reports != ""
 }
 
 // followExecutionResult says what must follow a round after the admission. No community gets the work before its money has arrived
@@ -58,7 +86,9 @@ func (a *admissionAudit) followExecutionResult(r *auditedRound, answer procedure
 			a.expectReport(a.c.W.successor(r.seats[0].unit))
 		}
 	case r.stage == "progress":
-		a.idleSince = a.now
+		if a.form.Reports == "" { // an ordered report holds nothing up
+			a.idleSince = a.now
+		}
 	case answer == procedure.Revoke:
 		a.end = procedure.Revoked
 		a.voidOpenRounds()
@@ -92,6 +122,9 @@ func (a *admissionAudit) anyPaid() bool {
 
 // expectReport notes that a community is asked for its report if it has its money. Of merged ones, one is asked.
 func (a *admissionAudit) expectReport(unit string) {
+	if !a.form.hasReport(a.period) {
+		return
+	}
 	merged := slices.ContainsFunc(a.form.Communities, func(code string) bool { return code != unit && a.c.W.successor(code) == unit })
 	switch some, all := a.paid(unit); {
 	case all && (!merged || a.openRound("progress") == nil && a.allPaid()):
@@ -127,7 +160,7 @@ func (a *admissionAudit) followExecution(e cases.EventView) {
 		a.checkExecutionSettled()
 	}
 	a.expectLapse(e.At)
-	if a.executing && a.end == "" && a.openRound("progress") == nil {
+	if a.executing && a.end == "" && (a.form.Reports != "" || a.openRound("progress") == nil) {
 		a.expectPeriod(e.At)
 	}
 	switch e.Type {
@@ -206,6 +239,10 @@ func (a *admissionAudit) expectPeriod(now time.Time) {
 		return
 	}
 	first, _ := a.form.periodDays(a.period + 1)
+	for !a.form.hasReport(a.period+1) && !a.form.expiredOn(first) && !now.Before(atHour(first, 0)) { // it begins without an event
+		a.period++
+		first, _ = a.form.periodDays(a.period + 1)
+	}
 	over := a.form.expiredOn(first)
 	if over {
 		first = a.form.End.AddDays(1)
@@ -241,8 +278,7 @@ func (a *admissionAudit) checkHandover(r *auditedRound) {
 }
 
 func (a *admissionAudit) checkProgress(r *auditedRound, p procedure.Opened) {
-	_, last := a.form.periodDays(a.period)
-	a.checkDueDay(p, last)
+	a.checkDueDay(p, a.form.reportDay(a.period, calendar.DateOf(r.entered)))
 	unit := a.c.W.successor(r.seats[0].unit)
 	if some, _ := a.paid(unit); !some {
 		a.failf("unfunded", "%s is asked for a report without its money", unit)

@@ -70,6 +70,8 @@ type admissionForm struct {
 	Communities []string
 	Fen         int64
 	Urgent      bool
+	PersonDays  int `json:"person_days"`
+	Reports     string
 }
 
 func admissionFormOf(c *Case) (form admissionForm) {

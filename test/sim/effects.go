@@ -24,7 +24,6 @@ var knownFaults = []knownFault{
 	{"S207", "told.end", "admission"},
 	{"D207", "told.end", ""},
 	{"S208", "told.own-task", ""},
-	{"S202", "time.day-off", "admission"},
 	{"S204", "truth.signer", "consent"},
 	{"D205", "", ""}, // the signer of a letter after parallel consents
 	{"D211", "", ""}, // the editor's picture of alternatives

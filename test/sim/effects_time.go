@@ -79,7 +79,9 @@ func (a *effectsAudit) checkDaysDue() {
 		isOwn := a.stage(t.Stage).Basis.Tag == "D" && t.Basis.Tag == "" && t.Overdue == nil && !a.Procedure.Defined
 		// A resignation counts as accepted on its day, and that of another ballot is the last on which it may be held.
 		decidesResult := a.Case.Case.Kind == departure.Kind || t.Stage == election.Arrange.Name
-		if isOwn && !decidesResult && isInDays && holidaysKnown(last) && !isWorkingDay(last) {
+		// A client that chooses no reports gets the tasks of earlier releases, which end with their periods.
+		isFormer := a.Case.Case.Kind == "admission" && t.Stage == "progress" && !a.isOrderedReport(t.Stage)
+		if isOwn && !decidesResult && !isFormer && isInDays && holidaysKnown(last) && !isWorkingDay(last) {
 			a.failf("time.day-off", "%s/%s is due on %s, which is a day off", a.Case.Case.Kind, t.Stage, last)
 		}
 		if p := a.Case.Case.Correction; p == nil || !p.Holds {

@@ -158,6 +158,9 @@ func (a *reminderAudit) openTask(e cases.EventView) {
 		t.stage.Silence = procedure.Duty
 		t.stage.EscalateTo = procedure.Seat{Role: procedure.GovernmentOffice, Where: procedure.AtDistrict}
 	}
+	if a.c.isOrderedReport(p.Stage) {
+		t.stage.Silence = procedure.Duty
+	}
 	for _, u := range a.c.W.Communities {
 		// A person who is asked by name may come from another street, and is reported to that of the case.
 		if u.Code == t.seat.Unit && !t.added && t.seat.User == "" {

@@ -46,7 +46,7 @@ func (c *Case) lastDayOf(t cases.TaskView) calendar.Date {
 
 // postponement returns how much later than its deadline a task ends by silence: as long as its case has been suspended.
 func (c *Case) postponement(t cases.TaskView) (total time.Duration) {
-	if c.stage(t.Stage).Silence != procedure.Noted {
+	if c.stage(t.Stage).Silence != procedure.Noted || c.isOrderedReport(t.Stage) {
 		return 0
 	}
 	var suspended time.Time

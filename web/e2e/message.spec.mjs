@@ -173,10 +173,14 @@ test("the joint meeting sees the burden on a phone, and sets the scope of a cond
     await page.getByText("现有人手无法承担。").waitFor();
     await shot(page, "message-burden");
 
+    await page.locator(".answer", { hasText: /^准入并转入公布/ }).click();
+    await page.getByRole("radio", { name: "结束时报送一次", checked: true }).waitFor();
+
     await page.locator(".answer", { hasText: "附条件准入" }).click();
     await page.getByRole("link", { name: "打开完整页面" }).click();
     await page.locator(".ant-drawer #f_payer").fill("区统计局");
     await page.locator("#f_fen").fill("12000");
+    await page.locator("#f_person_days").fill("2");
     await page.getByRole("button", { name: "同意，但经费须先行到位。" }).click();
     await page.getByText("每社区 12,000").waitFor();
     await page.locator("#f_fen").scrollIntoViewIfNeeded();
@@ -188,4 +192,5 @@ test("the joint meeting sees the burden on a phone, and sets the scope of a cond
       [filing.form.fen, filing.form.payer, filing.versions[0].form.fen],
       [1_200_000, "区统计局", 960_000],
     );
+    assert.deepEqual([filing.form.person_days, filing.form.reports], [2, "final"]);
   }));

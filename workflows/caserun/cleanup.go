@@ -26,11 +26,17 @@ func (c cleaner) VoidPoll() {
 }
 
 // ListedItems records the pending events, and then returns the items that the case has added to the district's current list.
-func (c Case) ListedItems() (items []procedure.ListItem) {
+func (c Case) ListedItems() []procedure.ListItem { return c.findItems(false) }
+
+// IsListedOnConditions reports whether one of the case's ListedItems has conditions.
+func (c Case) IsListedOnConditions() bool { return len(c.findItems(true)) > 0 }
+
+func (c Case) findItems(conditional bool) (items []procedure.ListItem) {
 	if c.IsOver() {
 		return nil
 	}
 	c.recordEvents(c.ctx) // the list is read back from the record
-	c.Read("清单退出", coreActivities.FindItems, &items, activities.ItemRequest{District: c.filing.District, Case: c.filing.Case})
+	request := activities.ItemRequest{District: c.filing.District, Case: c.filing.Case, Conditional: conditional}
+	c.Read("清单退出", coreActivities.FindItems, &items, request)
 	return items
 }

@@ -62,9 +62,15 @@ func (c Case) DecideOn(u *UnitLane, stage procedure.Stage, opts ...Option) (answ
 	return answerOf(c.runRound(stage, append(opts, Tracking(&u.round))...))
 }
 
-// ResumeOn is DecideOn for the round that was open on u when the case continued as new. moot is its condition of Until.
-func (c Case) ResumeOn(u *UnitLane, moot func() bool) (answer procedure.Answer, asked bool) {
-	u.round.moot = moot
+// ResumeOn is DecideOn for the round that was open on u when the case continued as new. A new run does not
+// know the round's options Until and Edited, so they must be given again.
+func (c Case) ResumeOn(u *UnitLane, opts ...Option) (answer procedure.Answer, asked bool) {
+	var a askOptions
+	for _, o := range opts {
+		o(&a)
+	}
+	u.round.stage = c.declaredStage(u.round.stage, a)
+	u.round.moot = a.moot
 	return answerOf(c.finishRound(u.round, askOptions{}))
 }
 

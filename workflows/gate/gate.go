@@ -64,6 +64,7 @@ const (
 	InquiryStaysInItsRun              ID = "an inquiry stays in its run"          // a58e6f1
 	UnconfirmedCommunitiesAreReported ID = "unconfirmed communities are reported" // a58e6f1
 	AbandonedSupplementLapses         ID = "an abandoned supplement lapses"       // next
+	ListFollowsWorkload               ID = "the list follows the workload"        // next
 )
 
 // The gates of polls.

@@ -105,7 +105,8 @@ export function ActForm({
   const today = useToday();
   const [typedDay, setTypedDay] = useState(() => preparedDay(prepared));
   const happened = chosen && earlierDayToSend(chosen.needs, typedDay, today);
-  const edited = useEditedForm(detail, task, editsForm, happened?.day);
+  // A decision's form is checked from the start, so that its proposed values are there when an answer is chosen.
+  const edited = useEditedForm(detail, task, editsForm || decides, happened?.day, decides ? chosen?.answer : undefined);
   const further = useSignatures(detail, task, preparing || prepared || happened ? undefined : chosen);
   const opens = (chosen ?? linking)?.needs.opens;
   const linked = useLinkedForm(task?.id, opens);
@@ -122,7 +123,7 @@ export function ActForm({
 
   // An assistant's text is the user's only once it is changed.
   const own = opinion === written?.opinion && chosen?.answer === prepared?.content.answer ? "" : opinion;
-  const keepsChoice = decides && editsForm; // the task page hands such an answer over to the console
+  const keepsChoice = decides && editsForm && chosen?.answer !== "agree"; // the task page hands such an answer over to the console
   useEffect(() => memory.keep(own, files, chosen?.answer, keepsChoice), [own, files, chosen, keepsChoice, memory]);
   const needs = chosen?.needs;
   const missing = useMemo(

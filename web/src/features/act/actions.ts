@@ -10,9 +10,10 @@ export function takesForm({ allowed, needs }: ActionOffer): boolean {
   return allowed && Boolean(needs.form) && !needs.revises;
 }
 
-/** Whether the task is a decision of which only another answer than the main one comes with the form: 附条件准入. */
+/** Whether the task is a decision of which only another answer than the main one changes the application: 附条件准入. */
 export function formIsOptional(offers: ActionOffer[]): boolean {
-  return offers.some(takesForm) && offers[0]?.answer === "agree" && !offers[0].needs.form;
+  const setsTerms = offers.some((o) => o.answer === "agree_if" && takesForm(o));
+  return offers.some(takesForm) && offers[0]?.answer === "agree" && (setsTerms || !offers[0].needs.form);
 }
 
 /**

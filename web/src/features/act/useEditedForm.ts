@@ -12,18 +12,25 @@ import { useDebounced } from "../../lib/useDebounced";
 /**
  * The application of a case while the holder of a task fills it in. It is kept in this tab until it is sent, and judged as it is typed,
  * as a new one is. Of an answer that was refused the server has kept it. `day` is the earlier day of the step, if it has one.
+ * `decision` is the answer that is chosen in a task which decides on the application.
  */
-export function useEditedForm(detail: CaseDetail, opened: Task | undefined, active: boolean, day?: string) {
+export function useEditedForm(
+  detail: CaseDetail,
+  opened: Task | undefined,
+  active: boolean,
+  day?: string,
+  decision?: string,
+) {
   const { schema } = detail.filing;
   const hints = (opened?.ui as FormHints | undefined) ?? detail.filing.ui;
   const at = opened?.stage ?? "";
   const stage = detail.procedure.stages.find((s) => s.name === opened?.stage);
   const asked = stage?.optional ? undefined : stage?.asks; // an amendment is there to change what was filled in
   const fresh = asked?.length ? asked : opened?.asked?.disputed;
-  const ui = useMemo(
-    () => ({ ...hints, fresh, widgets: { ...hints.widgets, ...hints.stage_widgets?.[at] } }),
-    [hints, at, fresh],
-  );
+  const ui = useMemo(() => {
+    const staged = { ...hints, fresh, widgets: { ...hints.widgets, ...hints.stage_widgets?.[at] } };
+    return decision ? layoutOfDecision(staged, Object.keys(schema.properties ?? {}), decision) : staged;
+  }, [hints, at, fresh, schema, decision]);
   const task = active ? opened?.id : undefined;
   const asks = Boolean(stage?.asks?.length);
   const own = opened?.values;
@@ -50,8 +57,8 @@ export function useEditedForm(detail: CaseDetail, opened: Task | undefined, acti
       ...Object.entries(filed).filter(([field]) => isFixed(field, ui)),
     ]);
   }, [typed, filed, ui]);
-  const text = JSON.stringify(writtenAt(form, ui));
-  const changed = useMemo(() => text !== JSON.stringify(writtenAt(filed, ui)), [text, ui, filed]);
+  const text = JSON.stringify(writtenAt(form, hints));
+  const changed = useMemo(() => text !== JSON.stringify(writtenAt(filed, hints)), [text, hints, filed]);
   useEffect(() => {
     if (task && changed) {
       sessionStorage.setItem(key, text);
@@ -110,6 +117,11 @@ export function useEditedForm(detail: CaseDetail, opened: Task | undefined, acti
 type Stage = CaseDetail["procedure"]["stages"][number];
 
 type Task = CaseDetail["tasks"][number];
+
+/** A plain consent enters only the fields that its stage asks for. One that sets terms shows the others too, unfolded. */
+export function layoutOfDecision({ fresh, ...ui }: FormHints, fields: string[], answer: string): FormHints {
+  return answer === "agree" ? { ...ui, settled: fields.filter((field) => !fresh?.includes(field)) } : ui;
+}
 
 /** Returns a kept form. One that lacks a needed field holds only some changes, as another program may send them, and is laid over the case's. */
 export function completeForm(kept: FormData | undefined, filed: FormData, needed: string[]): FormData | undefined {

@@ -1,0 +1,44 @@
+package admission
+
+import "gongzhi/procedure"
+
+// Reports is what the joint meeting has the communities report. It is empty if the meeting's answer said nothing. They
+// then report monthly, and each task closes on the last day of its period, as clients of earlier releases expect.
+type Reports string
+
+// The choices of the joint meeting.
+const (
+	NoReports      Reports = "none"
+	FinalReport    Reports = "final"
+	MonthlyReports Reports = "monthly"
+)
+
+// Sentence returns the words in which the communities are told of the choice, or "" if it is none of the three.
+func (r Reports) Sentence() string {
+	return map[Reports]string{NoReports: "不用报送进展", FinalReport: "进展只在结束时报送一次", MonthlyReports: "进展按期报送"}[r]
+}
+
+// ChosenProgress edits Progress for a report that the joint meeting has ordered. Its task stays open after the due day.
+func ChosenProgress(s procedure.Stage) procedure.Stage {
+	s.Silence = procedure.Duty
+	s.Basis = procedure.Basis{Text: "本平台设定：按联席会议的决定报送进展，办结以前可以补报", Tag: "D"}
+	return s
+}
+
+// proposeReports returns the choice that the console proposes. Long-term work has no end at which to report.
+func proposeReports(f Form) Reports {
+	if f.Term == LongTerm {
+		return NoReports
+	}
+	return FinalReport
+}
+
+// checkReports blocks an unknown choice, and a final report of work that has no end.
+func (k *checker) checkReports(f Form) {
+	switch {
+	case f.Reports != "" && f.Reports.Sentence() == "":
+		k.Block("form.reports", "reports", "请选择不用报送、结束时报送一次或者每月报送")
+	case f.Reports == FinalReport && f.Term == LongTerm:
+		k.Block("admission.no_end", "reports", "长期事项没有结束日期，请选择不用报送或者每月报送")
+	}
+}

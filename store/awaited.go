@@ -13,18 +13,20 @@ import (
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/rules"
 	"gongzhi/store/db"
 )
 
 // What open cases wait for. The cost of each query follows what is open, never what is closed.
 
 // AwaitedBy returns the items that open cases wait for and that are due or expected on or before day, the earliest first. A task
-// can appear twice: once because several of its rounds ended unanswered, and once for its deadline.
+// can appear twice: once because several of its rounds ended unanswered, and once for its deadline. A receipt appears only on its day.
 func (r *Reader) AwaitedBy(ctx context.Context, day calendar.Date) ([]awaited.Item, error) {
-	items, err := r.PastExpectedAt(ctx, day.End())
+	items, err := r.listPastExpected(ctx, day.End())
 	if err != nil {
 		return nil, err
 	}
+	items = slices.DeleteFunc(items, func(i awaited.Item) bool { return i.Receipt && i.Day != day })
 	due, err := r.OverdueAt(ctx, day.End())
 	return sortItemsByDue(append(items, due...)), err
 }
@@ -48,8 +50,14 @@ func (r *Reader) OverdueAt(ctx context.Context, by time.Time) ([]awaited.Item, e
 }
 
 // PastExpectedAt returns the items whose expected day has passed at by: tasks without a deadline or after lapsed rounds, waits,
-// paused clocks and suspended cases. It implements ops.AwaitedItems.
+// paused clocks and suspended cases. Receipts are left out. It implements ops.AwaitedItems.
 func (r *Reader) PastExpectedAt(ctx context.Context, by time.Time) ([]awaited.Item, error) {
+	items, err := r.listPastExpected(ctx, by)
+	return slices.DeleteFunc(items, func(i awaited.Item) bool { return i.Receipt }), err
+}
+
+// listPastExpected is PastExpectedAt with the receipts.
+func (r *Reader) listPastExpected(ctx context.Context, by time.Time) ([]awaited.Item, error) {
 	// Task.Lapsed has no column. It is left out of the body when it is zero, so LIKE finds the tasks that follow a lapsed round.
 	tasks, err := db.Gather(r.db.Read(ctx), "tasks without a deadline", scanTaskWithFilingUnit, selectFiledTasks+`
 		WHERE open = TRUE AND state = 'open' AND NOT paused AND opened_at <= ? AND (due = ? OR body LIKE '%"lapsed":%')`,
@@ -135,7 +143,8 @@ func (l *itemList) addWithFollower(item awaited.Item, c record.Case, duty proced
 // stagedTask is a task with the declaration of its stage.
 type stagedTask struct {
 	filedTask
-	stage procedure.Stage
+	stage     procedure.Stage
+	isReceipt bool
 }
 
 // requiredTasks returns the tasks that block their cases, with their stages. It leaves out optional ones and those of service accounts.
@@ -153,15 +162,18 @@ func (l *itemList) requiredTasks(ctx context.Context, filed []filedTask) ([]stag
 		// The post that follows a service account up has a task of its own.
 		if t.Holder.Role != procedure.Service && !l.open[t.Case].Optional(p, t.Task) {
 			stage, _ := p.Stage(t.Stage)
-			required = append(required, stagedTask{t, stage})
+			required = append(required, stagedTask{t, stage, p.AtOnce})
 		}
 	}
 	return required, nil
 }
 
-// addTask appends item, which stands for the task t, if it is late, and sets its Superior and EndsBySilence from t's stage.
+// addTask appends item, which stands for the task t, if it is late, and sets what follows from t's stage.
 func (l *itemList) addTask(item awaited.Item, t stagedTask) {
 	item.EndsBySilence = t.stage.Silence == procedure.Noted
+	isLegal := item.Deadline && cmp.Or(t.Basis.Tag, t.stage.Basis.Tag) != string(rules.Default)
+	item.Pressing = isLegal || t.stage.CanPay() || t.Stage == procedure.ConfirmationStage
+	item.Receipt = t.isReceipt
 	l.addIfLate(item, t.Post(), t.stage.EscalateTo, t.filer)
 }
 

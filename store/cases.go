@@ -126,7 +126,7 @@ func (r *Reader) decodeCase(body string, unit UnitRow) (record.Case, error) {
 	if err != nil {
 		return c, err
 	}
-	c.KindName = r.kindName(c.Kind)
+	c.KindName = r.KindName(c.Kind)
 	c.UnitName, err = unit.nameInCase(c.ClosedAt)
 	return c, err
 }
@@ -173,7 +173,7 @@ func (r *Reader) CaseCopies(ctx context.Context, number string) ([]record.Copy, 
 		return nil, err
 	}
 	for i := range list {
-		list[i].KindName = r.kindName(kinds[number])
+		list[i].KindName = r.KindName(kinds[number])
 	}
 	return list, r.fillLaterReads(ctx, list)
 }

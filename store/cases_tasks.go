@@ -22,7 +22,7 @@ func (r *Reader) Task(ctx context.Context, s record.Scope, id string) (record.Ta
 // decodeTask decodes a task and fills in the present name of its procedure.
 func (r *Reader) decodeTask(body string) (record.Task, error) {
 	t, err := db.Decode[record.Task](body)
-	t.KindName = r.kindName(t.Kind)
+	t.KindName = r.KindName(t.Kind)
 	return t, err
 }
 
@@ -221,7 +221,7 @@ func (r *Reader) Copies(
 	}
 	page.Items, err = db.Convert(rows, func(row copyRow) (record.Copy, error) {
 		c, err := db.Decode[record.Copy](row.Body)
-		c.KindName = r.kindName(kinds[c.Case])
+		c.KindName = r.KindName(kinds[c.Case])
 		return c, err
 	})
 	if err != nil {

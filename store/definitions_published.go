@@ -101,8 +101,8 @@ func (r *Reader) WithDefinitionText(ctx context.Context, f procedure.Filing) (pr
 	return f, nil
 }
 
-// kindName returns the present Chinese name of a procedure.
-func (r *Reader) kindName(k procedure.Kind) string {
+// KindName returns the present Chinese name of a procedure.
+func (r *Reader) KindName(k procedure.Kind) string {
 	if versions := r.published.last.Load().versions[k]; len(versions) > 0 {
 		return versions[len(versions)-1].Procedure.Name
 	}

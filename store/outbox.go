@@ -51,9 +51,9 @@ func newOutboxRow(m notify.Message) (outboxRow, error) {
 // outbox collects the messages of events while they are folded, so that each describes the state after its event. A rebuild has no
 // outbox and sends nothing again.
 type outbox struct {
-	rows   []outboxRow
-	reader *Reader
-	tx     *gorm.DB
+	messages []notify.Message
+	reader   *Reader
+	tx       *gorm.DB
 }
 
 // isProcedureOpenToResidents reports whether c's procedure is one that residents may file, whoever has filed c itself.
@@ -62,23 +62,11 @@ func (o *outbox) isProcedureOpenToResidents(c caseDoc) (bool, error) {
 	return p != nil && p.Public, err
 }
 
-// markOptional marks m, the message about a new task of case c, as optional if the task's stage is optional. task looks up a task by id.
-func (o *outbox) markOptional(m *notify.Message, c caseDoc, task func(id string) (record.Task, error)) error {
-	p, err := o.reader.procedureOf(o.tx, c)
-	if err != nil || p == nil {
-		return err
-	}
-	t, err := task(m.Task)
-	stage, _ := p.Stage(t.Stage)
-	m.MarkOptional(stage)
-	return err
-}
-
 func readCaseDocs(tx *gorm.DB, numbers []string) ([]caseDoc, error) {
 	return db.Bodies[caseDoc](db.Fresh(tx).Table(casesTable).Where("number IN ?", numbers).Order("number"), "the cases of messages")
 }
 
-// caseState returns f's case, procedure and loaded tasks after e, for progress messages. If e changes phase or closes, it loads all tasks.
+// caseState returns f's case, procedure and tasks after e. The tasks are the loaded ones, or all where the news sum up the whole case.
 func (r *Reader) caseState(tx *gorm.DB, f *fold, e procedure.Event) (notify.CaseState, error) {
 	state := notify.CaseState{Case: f.c.Case, Settled: f.proposed}
 	p, err := r.procedureOf(tx, f.c)
@@ -86,11 +74,19 @@ func (r *Reader) caseState(tx *gorm.DB, f *fold, e procedure.Event) (notify.Case
 		return state, err
 	}
 	if p != nil {
-		state.Procedure = *p
+		state.Procedure, state.Case.KindName = *p, p.Name
+	}
+	if e.Type == procedure.TaskReminded { // thousands come at once, and need no other task
+		return state, nil
 	}
 	read := f.tasks.loadedItems
-	if e.Type == procedure.CasePhased || e.Type == procedure.CaseClosed { // their news sum up the whole case
+	if e.Type == procedure.CasePhased || e.Type == procedure.CaseClosed || e.Type == procedure.CaseCorrected {
 		read = f.tasks.allItems
+		if state.Procedure.Board == procedure.Polls {
+			if state.Street, err = findStreetOffice(tx, f.c.Unit); err != nil {
+				return state, err
+			}
+		}
 	}
 	tasks, err := read()
 	if err != nil {
@@ -107,25 +103,13 @@ func (r *Reader) caseState(tx *gorm.DB, f *fold, e procedure.Event) (notify.Case
 	return state, nil
 }
 
-// addNews collects the progress messages of an event for the users who wait for its case.
-func (o *outbox) addNews(f *fold, e procedure.Event) error {
-	if !notify.MayBeNews(e.Type) {
-		return nil
+// findStreetOffice returns the office of the street above a unit, or an empty holder if the unit is no community.
+func findStreetOffice(tx *gorm.DB, unit string) (procedure.Holder, error) {
+	units, err := UnitsByCode(db.Fresh(tx), []string{unit})
+	if u := units[unit]; u.Level == string(procedure.Community) {
+		return procedure.Holder{Unit: u.Parent, Role: procedure.StreetOffice}, err
 	}
-	state, err := o.reader.caseState(o.tx, f, e)
-	if err != nil {
-		return err
-	}
-	list, err := state.News(e)
-	if err != nil {
-		return fmt.Errorf("news of event %d: %w", e.Seq, err)
-	}
-	for _, m := range list {
-		if err := o.addMessage(m); err != nil {
-			return err
-		}
-	}
-	return nil
+	return procedure.Holder{}, err
 }
 
 // addMessagesOf collects all messages that an event causes. It does nothing on a nil outbox.
@@ -143,27 +127,8 @@ func (o *outbox) addMessagesOf(f *fold, e procedure.Event) error {
 		}
 		return it.value.Task, nil
 	}
-	if notify.CausesMessage(e.Type) {
-		m, err := notify.MessageOf(e, f.c.Case, task)
-		if err != nil {
-			return fmt.Errorf("message of event %d: %w", e.Seq, err)
-		}
-		if m.Kind == notify.Opened {
-			if err := o.markOptional(&m, f.c, task); err != nil {
-				return err
-			}
-		}
-		if m.Task != "" && f.c.IsEmergency() {
-			if m.Emergency, err = o.isProcedureOpenToResidents(f.c); err != nil {
-				return err
-			}
-		}
-		if err := o.addMessage(m); err != nil {
-			return err
-		}
-	}
-	if err := o.addNews(f, e); err != nil {
-		return err
+	if err := o.addForStaff(f, e, task); err != nil {
+		return fmt.Errorf("messages of event %d: %w", e.Seq, err)
 	}
 	m, told, err := notify.ResidentMessage(e, f.c.Case, task)
 	if told {
@@ -172,10 +137,29 @@ func (o *outbox) addMessagesOf(f *fold, e procedure.Event) error {
 	if err != nil || !told {
 		return err
 	}
-	if err := o.addMessage(m); err != nil {
+	o.add(m)
+	return o.addForJoinedCases(m, f.c.Joined)
+}
+
+// addForStaff collects an event's own message and its news. task looks up a task by id.
+func (o *outbox) addForStaff(f *fold, e procedure.Event, task func(id string) (record.Task, error)) error {
+	if !notify.CausesMessage(e.Type) && !notify.MayBeNews(e.Type) {
+		return nil
+	}
+	state, err := o.reader.caseState(o.tx, f, e)
+	if err != nil {
 		return err
 	}
-	return o.addForJoinedCases(m, f.c.Joined)
+	if notify.CausesMessage(e.Type) {
+		m, err := state.OwnMessage(e, task)
+		if err != nil {
+			return err
+		}
+		o.add(m)
+	}
+	news, err := state.News(e)
+	o.messages = append(o.messages, news...)
+	return err
 }
 
 // addForJoinedCases repeats a resident's message for the cases that are joined to its case (并案), directly or indirectly.
@@ -188,9 +172,7 @@ func (o *outbox) addForJoinedCases(m notify.Message, numbers []string) error {
 		seen, numbers = append(seen, numbers...), nil
 		for _, c := range joined {
 			if m, told := m.ForJoined(c.Case); told {
-				if err := o.addMessage(m); err != nil {
-					return err
-				}
+				o.add(m)
 				numbers = append(numbers, c.Joined...)
 			}
 		}
@@ -199,15 +181,14 @@ func (o *outbox) addForJoinedCases(m notify.Message, numbers []string) error {
 	return nil
 }
 
-func (o *outbox) addMessage(m notify.Message) error {
-	row, err := newOutboxRow(m)
-	o.rows = append(o.rows, row)
-	return err
-}
-
-// write inserts the collected messages, if there are any.
-func (o *outbox) write(c *db.Script) error {
-	return db.Wrap(db.Insert(c, insertOutbox, o.rows, outboxRow.values), "write the outbox")
+// add collects m, unless the last messages have absorbed it.
+func (o *outbox) add(m notify.Message) {
+	for i := len(o.messages) - 1; i >= 0 && m.Kind == notify.Escalated && o.messages[i].Case == m.Case; i-- {
+		if o.messages[i].Absorb(m) {
+			return
+		}
+	}
+	o.messages = append(o.messages, m)
 }
 
 // QueueMessages queues messages that no event causes. It skips those whose source and holder are there already.
@@ -224,7 +205,7 @@ func Enqueue(c *db.Script, list []notify.Message) error {
 	if err != nil {
 		return err
 	}
-	return (&outbox{rows: rows}).write(c)
+	return db.Wrap(db.Insert(c, insertOutbox, rows, outboxRow.values), "write the outbox")
 }
 
 // EnqueueInTx is Enqueue for a plain GORM transaction instead of a db.Script.

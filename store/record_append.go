@@ -280,7 +280,7 @@ func (s *Store) writeEvents(c *db.Script, parts []newEvents) error {
 	if err := counts.write(c); err != nil {
 		return err
 	}
-	if err := told.write(c); err != nil {
+	if err := Enqueue(c, told.messages); err != nil {
 		return err
 	}
 	if err := db.Insert(c, upsertChains, chains, chainRow.values); err != nil {

@@ -149,7 +149,7 @@ func testSilentHolders(t *testing.T, b storetest.Bundle) {
 	dueOn(s, secondDirector, 0)
 	storetest.AppendAll(t, b, s)
 	m.runDays(1, 22)
-	require.Equal(t, []int{15, 16, 17, 18, 20, 21, 22}, m.days("gui", notify.Daily), "Sunday the 20th is a working day")
+	require.Equal(t, []int{15, 16, 17, 18, 20, 21}, m.days("gui", notify.Daily), "Sunday the 20th is a working day")
 	weekly, days := m.received("zhou", notify.Weekly)
 	require.Equal(t, []int{16, 21}, days)
 	require.Contains(t, weekly[0].Text, "「确认」预计 2026年9月15日（周二） 前办完，还在等桂花社区、银杏社区确认经费。")
@@ -159,6 +159,9 @@ func testSilentHolders(t *testing.T, b storetest.Bundle) {
 	require.Contains(t, delayed[0].Text, "还在等桂花社区、银杏社区")
 	require.Equal(t, []int{21}, m.days("sun", notify.Weekly), "a delay that lasts")
 	require.Empty(t, m.days("ops", notify.Weekly))
+
+	m.runDays(23, 30)
+	require.Equal(t, []int{15, 16, 17, 18, 20, 21, 28}, m.days("gui", notify.Daily), "after a week, on the first working day of each")
 }
 
 // testWeeklyAfterReport: a superior's digest follows a report (上报) in the next week. Without another person above, operators get it.
@@ -257,6 +260,28 @@ func testHeldDigest(t *testing.T, b storetest.Bundle) {
 	storetest.AppendAll(t, b, s.Add(procedure.TaskAnswered, storetest.Officer, "", storetest.Answered(second)))
 	require.Empty(t, m.claimMail(septemberTick(10, 11)))
 	require.Len(t, storetest.QueryRows(t, b.Raw(t), "SELECT id FROM deliveries WHERE kind = 'daily' AND state = 'dropped'"), 2)
+}
+
+// testHeldDigestWithRest: a digest is sent although all that it lists has ended, if it has counted more.
+func testHeldDigestWithRest(t *testing.T, b storetest.Bundle) {
+	m := newMornings(t, b)
+	choice := mailing()
+	choice.To = "11:00"
+	require.NoError(t, b.SaveNotifyChoice(t.Context(), "gui", choice))
+	var scripts []*storetest.Script
+	for i := range 12 {
+		s := storetest.NewScript(fmt.Sprintf("XW-ZR-2026-%03d", i+1))
+		task := dueOn(s, firstDirector, i+1)
+		storetest.AppendAll(t, b, s)
+		scripts = append(scripts, s.Add(procedure.TaskAnswered, storetest.Officer, "", storetest.Answered(task)))
+	}
+	m.runDays(15, 15)
+	for _, s := range scripts[:10] {
+		storetest.AppendAll(t, b, s)
+	}
+	sent := m.claimMail(septemberTick(15, 11))
+	require.Len(t, sent, 1)
+	require.Equal(t, "今日汇总：2 件已超期", sent[0].Subject)
 }
 
 // testEarlyInDigest: for who has chosen so, an early reminder leaves the platform once, in the next digest.

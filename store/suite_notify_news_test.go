@@ -52,5 +52,5 @@ func testComplaintAnswered(t *testing.T, b storetest.Bundle) {
 	storetest.AppendAll(t, b, s)
 	fanOut(t, b, tick())
 	require.Equal(t, []string{"decided"}, messagesOf(t, b, "zhou"))
-	require.Equal(t, []string{"decided"}, messagesOf(t, b, "sun"), "only of the execution")
+	require.Equal(t, []string{"decided", "update", "decided"}, messagesOf(t, b, "sun"), "the execution, the complaint and its result")
 }

@@ -66,7 +66,7 @@ func testOutbox(t *testing.T, b storetest.Bundle) {
 		"opened XW-BG admission.office", "yellow XW-BG admission.office", "escalated XW-GV district.leader", "urged XW-BG admission.office",
 		"moved XW-BG admission.office zhao", "moved XW-BG admission.office", "delayed XW-CZ  sun", "reopened XW-BG admission.office",
 		"opened XW-01 street.office", "opened XW-02 street.office", "copied XW-GV district.leader",
-		"delayed XW-CZ  sun", "decided XW-CZ  sun", "closed XW-CZ  sun",
+		"update XW-CZ  sun", "delayed XW-CZ  sun", "decided XW-CZ  sun", "closed XW-CZ  sun",
 	}
 	require.Equal(t, want, storetest.OutboxOf(t, b))
 	for _, e := range s.Events { // what was recorded is not told again

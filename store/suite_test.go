@@ -143,6 +143,7 @@ func runSuite(t *testing.T, url func(testing.TB) string) {
 		"Notify/Silent":               testSilentHolders,
 		"Notify/Weekly":               testWeeklyAfterReport,
 		"Notify/LeftOut":              testDigestLeavesOut,
+		"Notify/HeldDigestWithRest":   testHeldDigestWithRest,
 		"Notify/HeldDigest":           testHeldDigest,
 		"Notify/EarlyIsNotLost":       testEarlyIsNotLost,
 		"Notify/AfterLapses":          testDigestAfterLapses,

@@ -2,14 +2,16 @@ package notify
 
 import (
 	"encoding/json"
+	"slices"
 
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
 
 // Messages about a correction (更正) name its fields and never their values, which may be private.
 
-// reportCorrection returns the messages that a value was corrected: to the proposer, the applicant and the holders of open tasks.
-// They share their source, so a person gets only one.
+// reportCorrection returns the messages that a value was corrected: to the proposer, the applicant and the holders of the open tasks
+// that rely on it. They share their source, so a person gets only one.
 func (s CaseState) reportCorrection(e procedure.Event) ([]Message, error) {
 	var p procedure.Corrected
 	if err := json.Unmarshal(e.Data, &p); err != nil {
@@ -17,7 +19,11 @@ func (s CaseState) reportCorrection(e procedure.Event) ([]Message, error) {
 	}
 	m := newMessage(e, s.Case)
 	m.Kind, m.Except = Corrected, []string{e.Actor.User}
+	opinions := s.findCorrectedOpinions(p)
 	m.Remark = procedure.QuoteTitles(p.Titles) + "已经更正"
+	if len(opinions) > 0 {
+		m.Remark = opinions[0].Holder.Title() + "的" + m.Remark
+	}
 	if p.GoesBack {
 		m.Remark += "，受影响的环节重新办理"
 	}
@@ -27,12 +33,25 @@ func (s CaseState) reportCorrection(e procedure.Event) ([]Message, error) {
 	}
 	list = append(list, toApplicant(m, s.Case)...)
 	for _, t := range s.Tasks {
-		if t.Unfinished() && t.Holder.Role != procedure.Service && !t.Holder.IsMissing() {
+		follows := func(given record.Task) bool { return t.Stage != given.Stage && !t.OpenedAt.Before(*given.ClosedAt) }
+		relies := len(opinions) == 0 || slices.ContainsFunc(opinions, follows)
+		if t.Unfinished() && relies && t.Holder.Role != procedure.Service && !t.Holder.IsMissing() {
 			m.To = t.Holder
 			list = append(list, m)
 		}
 	}
 	return list, nil
+}
+
+// findCorrectedOpinions returns the tasks whose opinions p corrects, or nil if it also corrects the form.
+func (s CaseState) findCorrectedOpinions(p procedure.Corrected) (tasks []record.Task) {
+	for _, t := range s.Tasks {
+		isCorrected := slices.ContainsFunc(p.Opinions, func(o procedure.CorrectedOpinion) bool { return o.Task == t.ID })
+		if isCorrected && len(p.Fields) == 0 && t.ClosedAt != nil {
+			tasks = append(tasks, t)
+		}
+	}
+	return tasks
 }
 
 // reportDroppedCorrection returns the message to the proposer of a correction that is not made, unless the proposer has withdrawn it.

@@ -1,12 +1,10 @@
 package notify
 
 import (
-	"cmp"
 	"encoding/json"
 	"slices"
 	"strings"
 
-	"gongzhi/calendar"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
@@ -98,7 +96,7 @@ func (s CaseState) followsAnAnswer(name string) bool {
 }
 
 // reportStage returns the messages for a stage that has ended: to the applicant when the case passes its first review, and also
-// to the objectors when it passes the last. During execution it reports a review's result to the complainant.
+// to the followers when it passes the last. During execution it reports the result of an inquiry.
 func (s CaseState) reportStage(e procedure.Event) ([]Message, error) {
 	var p procedure.Left
 	if err := json.Unmarshal(e.Data, &p); err != nil {
@@ -117,7 +115,7 @@ func (s CaseState) reportStage(e procedure.Event) ([]Message, error) {
 		m.Remark += "。条件和理由见办件"
 	}
 	if s.Case.State == procedure.Executing {
-		return s.toComplainant(m, p.Round)
+		return s.reportInquiry(m, p.Round, chosenOption(t))
 	}
 	if !s.passesReview(t) || chosenOption(t).Last { // the case closes, and that is reported
 		return nil, nil
@@ -126,7 +124,7 @@ func (s CaseState) reportStage(e procedure.Event) ([]Message, error) {
 		if !s.passedBefore(p.Stage, p.Round) { // a review that is repeated may have another result
 			m.Source = decisionSource(e.Case)
 		}
-		return s.toApplicantAndObjectors(m), nil
+		return s.toApplicantAndFollowers(m), nil
 	}
 	if slices.ContainsFunc(s.Tasks, func(earlier record.Task) bool { return earlier.Stage != t.Stage && s.passesReview(earlier) }) {
 		return nil, nil
@@ -136,20 +134,31 @@ func (s CaseState) reportStage(e procedure.Event) ([]Message, error) {
 	return toApplicant(m, s.Case), nil
 }
 
-// toComplainant returns m, the result of a review during execution, addressed to the post that made the complaint (反映加码) of that round.
-// Round n examines the nth complaint. The result is nil if there is no such complaint.
-func (s CaseState) toComplainant(m Message, round int) ([]Message, error) {
+// reportComplaint tells the applicant and his head that a community has complained of excess demands (反映加码). It does not say which.
+func (s CaseState) reportComplaint(e procedure.Event) []Message {
+	m := newMessage(e, s.Case)
+	m.Kind, m.Remark = Update, "有社区反映加码，正在核查。请不要向社区提出准入内容以外的要求"
+	return append(toApplicant(m, s.Case), s.toDepartmentHead(m)...)
+}
+
+// reportInquiry returns m, the result of a review during execution, addressed to the post that made the complaint of that round, and
+// to those who were told of the complaint. Round n examines the nth complaint. The result is nil if there is no such complaint.
+func (s CaseState) reportInquiry(m Message, round int, chosen procedure.Option) ([]Message, error) {
 	complaints, err := s.Earlier(procedure.CaseComplained)
 	if err != nil || round < 1 || round > len(complaints) {
 		return nil, err
 	}
+	var list []Message
+	if chosen.Effect != procedure.Stop { // otherwise they hear of the end
+		list = append(toApplicant(m, s.Case), s.toDepartmentHead(m)...)
+	}
 	by := complaints[round-1].Actor
 	m.To = procedure.Holder{Unit: by.Unit, Role: by.Role}
 	m.Subject = "您反映过加码"
-	return []Message{m}, nil
+	return append(list, m), nil
 }
 
-// reportExecution returns the messages that tell the applicant and the objectors that the case goes into execution; nil for other phases.
+// reportExecution returns the messages that tell the applicant and the followers that the case goes into execution; nil for other phases.
 func (s CaseState) reportExecution(e procedure.Event) ([]Message, error) {
 	var p procedure.Phased
 	if err := json.Unmarshal(e.Data, &p); err != nil || p.State != procedure.Executing {
@@ -159,47 +168,53 @@ func (s CaseState) reportExecution(e procedure.Event) ([]Message, error) {
 	m.Source = decisionSource(e.Case)
 	m.Kind, m.Except = Decided, s.lastActors(e)
 	m.Remark = strings.TrimSuffix(p.Text, "。")
-	return s.toApplicantAndObjectors(m), nil
+	return s.toApplicantAndFollowers(m), nil
 }
 
-// reportEndToObjectors returns the messages to the objectors of a case that closes. The applicant gets the message Closed.
-func (s CaseState) reportEndToObjectors(e procedure.Event) ([]Message, error) {
-	var p procedure.Closed
-	if err := json.Unmarshal(e.Data, &p); err != nil {
-		return nil, err
-	}
-	m := newMessage(e, s.Case)
-	m.Kind, m.Except = Decided, append(s.lastActors(e), s.Case.Initiator)
-	m.Remark = cmp.Or(p.Outcome.Brief, s.resultText())
-	if s.Case.State != procedure.Rejected { // a rejection is news also after a review was passed
-		m.Source = decisionSource(e.Case)
-	}
-	return s.toObjectors(m), nil
-}
-
-// resultText returns how the case ended, without a final full stop.
-func (s CaseState) resultText() string {
-	return strings.TrimSuffix(cmp.Or(s.Case.Result, s.Procedure.Ending(s.Case.State)), "。")
-}
-
-// lastActors returns the login of the user who caused e, for Message.Except: at most one. For an event of the engine it is the
-// author of that day's last answer. It returns nil if there is no such answer, or another part of the system acted.
-func (s CaseState) lastActors(e procedure.Event) []string {
-	if !e.Actor.IsSystem() {
-		return []string{e.Actor.User}
-	}
-	t, found := s.lastAnswered(func(t record.Task) bool { return calendar.DateOf(*t.ClosedAt) == calendar.DateOf(e.At) })
-	if !found || e.Actor != procedure.SystemEngine {
-		return nil
-	}
-	return []string{t.ActorUser}
-}
-
-// toApplicantAndObjectors returns copies of a message, addressed to the applicant and to each objector.
-func (s CaseState) toApplicantAndObjectors(m Message) []Message {
+// toApplicantAndFollowers returns copies of a message about the decision, addressed to the applicant and by toFollowers.
+func (s CaseState) toApplicantAndFollowers(m Message) []Message {
 	own := m
 	own.Subject = "您的岗位发起"
-	return append(toApplicant(own, s.Case), s.toObjectors(m)...)
+	return append(toApplicant(own, s.Case), s.toFollowers(m)...)
+}
+
+// toFollowers returns a copy of m for the others who hear of a decision: the objectors, the streets and the applicant's head.
+// The copies share their source, so a post that is among them twice gets the first.
+func (s CaseState) toFollowers(m Message) []Message {
+	return slices.Concat(s.toObjectors(m), addressTo(m, s.listStreets()), s.toDepartmentHead(m))
+}
+
+func (s CaseState) toDepartmentHead(m Message) []Message {
+	m.Subject = "本部门申请"
+	return addressTo(m, s.findDepartmentHead())
+}
+
+func addressTo(m Message, holders []procedure.Holder) []Message {
+	return procedure.Map(holders, func(to procedure.Holder) Message {
+		m.To = to
+		return m
+	})
+}
+
+// listStreets returns the streets that were asked for their opinion, or the one in which a vote is held.
+func (s CaseState) listStreets() (streets []procedure.Holder) {
+	if s.Street.Unit != "" {
+		return []procedure.Holder{s.Street}
+	}
+	for _, t := range s.Tasks {
+		if post := t.Post(); t.Sign == procedure.Collect && t.Added == "" && post.Role.Level() == procedure.Street {
+			streets = append(streets, post)
+		}
+	}
+	return streets
+}
+
+// findDepartmentHead returns the head of the department whose clerk has filed the case, unless it is the clerk's own matter.
+func (s CaseState) findDepartmentHead() []procedure.Holder {
+	if filingPostOf(s.Case) != procedure.DepartmentClerk {
+		return nil
+	}
+	return []procedure.Holder{{Unit: s.Case.Unit, UnitName: s.Case.UnitName, Role: procedure.DepartmentHead}}
 }
 
 // toObjectors returns a copy of m for each holder and stage where the holder's last answer was an opinion that objected or set conditions.

@@ -126,12 +126,9 @@ func (m Message) digestPage() string {
 // lineOf returns the digest line for an item, with its urgency as of now.
 func (m DigestInput) lineOf(i awaited.Item) Line {
 	l := Line{
-		Urgency: Expected, Case: i.Case, Title: i.CaseTitle, Step: i.Title, Subject: i.Subject, Does: i.Does,
+		Urgency: Expected, Case: i.Case, Title: TitleOf(m.Cases[i.Case]), Step: i.Title, Subject: i.Subject, Does: i.Does,
 		Day:     formatDeadline(record.Task{Day: i.Day.String(), Due: &i.Due}),
 		Holders: []LineHolder{{Name: i.Holder.Title(), Task: i.Task}},
-	}
-	if c := m.Cases[i.Case]; c.Confined { // a superior, or the post that follows it up, may have no part in it
-		l.Title = c.KindName
 	}
 	if i.Obstacle == awaited.Vacancy {
 		l.Holders[0].Name += "（无人可办）"
@@ -152,8 +149,21 @@ func (m DigestInput) hasOwnReminder(i awaited.Item) bool {
 	return i.Deadline && (i.Day == m.today() || calendar.DateOf(i.Due) == m.today())
 }
 
-// dailyDigests returns a digest for each person who has a due or late item, or an early reminder that was kept for the digest. It omits
-// items with an Obstacle or the reason Lapses. A person gets no digest if hasOwnReminder is true for every line of it.
+// dailyWorkdays is for how many working days after its last day every item is reminded of daily.
+const dailyWorkdays = 5
+
+// needsDigest reports whether an item is a reason for today's digest. After a week it is so only on the first working day of each
+// week, unless it is pressing or belongs to an urgent report.
+func (m DigestInput) needsDigest(i awaited.Item) bool {
+	if m.hasOwnReminder(i) {
+		return false
+	}
+	isFirstOfWeek := m.Calendar.WorkdaysBetween(m.Monday().AddDays(-1), m.today()) == 1
+	return i.Pressing || m.Cases[i.Case].IsEmergency() || isFirstOfWeek || m.Calendar.WorkdaysBetween(i.Day, m.today()) <= dailyWorkdays
+}
+
+// dailyDigests returns a digest for each person who has an item that needs one, or an early reminder that was kept for the digest.
+// It lists all his due and late items, except those with an Obstacle or the reason Lapses.
 func (m DigestInput) dailyDigests() []Message {
 	all := digests{}
 	needed := map[string]bool{} // by user
@@ -163,7 +173,7 @@ func (m DigestInput) dailyDigests() []Message {
 		}
 		for _, p := range m.People(toHolder(i)) {
 			all.add(p, i.Holder.Unit, m.lineOf(i))
-			needed[p.User] = needed[p.User] || !m.hasOwnReminder(i)
+			needed[p.User] = needed[p.User] || m.needsDigest(i)
 		}
 	}
 	for _, d := range m.Reminders {
@@ -192,7 +202,9 @@ func (m DigestInput) weeklyDigests() []Message {
 	reported := map[[2]string]bool{}
 	for _, d := range m.Reminders {
 		if d.Kind == Escalated {
-			reported[[2]string{d.Task, d.Person.User}] = true
+			for _, task := range append(d.Message.ListedTasks(), d.Task) {
+				reported[[2]string{task, d.Person.User}] = true
+			}
 		}
 	}
 	all := digests{}
@@ -256,7 +268,7 @@ func (m DigestInput) delayMessages() (list []Message) {
 			list[at].Lines[0].Holders = append(list[at].Lines[0].Holders, line.Holders...)
 			continue
 		}
-		late := Message{Source: source, Kind: Delayed, At: m.Now, Case: i.Case, Title: i.CaseTitle, Procedure: i.Kind, Lines: []Line{line}}
+		late := Message{Source: source, Kind: Delayed, At: m.Now, Case: i.Case, Title: line.Title, Procedure: i.Kind, Lines: []Line{line}}
 		for _, addressed := range toApplicant(late, c) {
 			places[source] = len(list)
 			list = append(list, addressed)

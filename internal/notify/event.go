@@ -90,9 +90,38 @@ func MessageOf(e procedure.Event, c record.Case, task func(id string) (record.Ta
 	return m, nil
 }
 
+// OwnMessage is MessageOf with what follows from the whole case: whose own act has caused the event, whether the task is optional,
+// and whether it belongs to a resident's urgent report.
+func (s CaseState) OwnMessage(e procedure.Event, task func(id string) (record.Task, error)) (Message, error) {
+	m, err := MessageOf(e, s.Case, task)
+	if err != nil {
+		return m, err
+	}
+	if e.Type != procedure.TaskReminded {
+		m.Except = s.lastActors(e)
+	}
+	m.Emergency = m.Task != "" && s.Procedure.Public && s.Case.IsEmergency()
+	if m.Kind != Opened {
+		return m, nil
+	}
+	t, err := task(m.Task)
+	if stage, _ := s.Procedure.Stage(t.Stage); stage.MayBeOptional() {
+		m.Remark = "这一项需要时再办"
+	}
+	return m, err
+}
+
 // newMessage returns a message with the source, time and case of an event. The caller sets its kind and recipient.
 func newMessage(e procedure.Event, c record.Case) Message {
-	return Message{Source: fmt.Sprintf("%s.%d", e.Case, e.Seq), Case: e.Case, Seq: e.Seq, At: e.At, Title: c.Title, Procedure: c.Kind}
+	return Message{Source: fmt.Sprintf("%s.%d", e.Case, e.Seq), Case: e.Case, Seq: e.Seq, At: e.At, Title: TitleOf(c), Procedure: c.Kind}
+}
+
+// TitleOf returns what messages call a case. The title of a confined case may be private, so its procedure's name stands for it.
+func TitleOf(c record.Case) string {
+	if c.Confined {
+		return c.KindName
+	}
+	return c.Title
 }
 
 // applicantOf returns the person who filed a case or, if a schedule filed it, the post on whose behalf it did.
@@ -103,19 +132,29 @@ func applicantOf(c record.Case) procedure.Holder {
 	return procedure.Holder{Unit: c.Unit, UnitName: c.UnitName, User: c.Initiator, UserName: c.InitiatorName}
 }
 
-// HandoverMessage returns the message to user (a login) who took over task t with a post. from is the sender; source is the handover's id.
-func HandoverMessage(source string, t record.Task, user, from string, at time.Time) Message {
-	m := Message{Source: source + "." + t.ID, Kind: Moved, At: at, Case: t.Case, Title: t.CaseTitle, Procedure: t.Kind, Task: t.ID, TaskTitle: t.Title,
+// HandoverMessage returns the message to user (a login) who took over c's task t with a post. from is the sender; source is the handover's id.
+func HandoverMessage(source string, c record.Case, t record.Task, user, from string, at time.Time) Message {
+	m := Message{Source: source + "." + t.ID, Kind: Moved, At: at, Case: t.Case, Title: TitleOf(c), Procedure: t.Kind, Task: t.ID, TaskTitle: t.Title,
 		Subject: t.Subject, Day: formatDeadline(t), From: from, To: t.Holder}
 	m.To.User = user
 	return m
 }
 
-// MarkOptional sets the message's remark to "do this only when needed" if stage.MayBeOptional() is true.
-func (m *Message) MarkOptional(stage procedure.Stage) {
-	if stage.MayBeOptional() {
-		m.Remark = "这一项需要时再办"
+// Absorb adds the holder of an escalation to m, if m reports the same stage to the same superior, and reports whether it did.
+func (m *Message) Absorb(other Message) bool {
+	isSameStage := m.Case == other.Case && m.TaskTitle == other.TaskTitle && m.Day == other.Day && m.At.Equal(other.At)
+	if m.Kind != Escalated || other.Kind != Escalated || !isSameStage || !m.To.IsSame(other.To) {
+		return false
 	}
+	if m.Late == nil {
+		m.Late = []LineHolder{{Name: m.Who, Task: m.Task}}
+	}
+	m.Late = append(m.Late, LineHolder{Name: other.Who, Task: other.Task})
+	m.Who = Line{Holders: m.Late}.holderNames()
+	if m.Subject != other.Subject {
+		m.Subject = ""
+	}
+	return true
 }
 
 // formatDeadline returns the last day of a task's period, with the time if the period ends within that day.

@@ -73,8 +73,11 @@ func (m *Message) setLines(all []Line) {
 	}
 }
 
-// ListedTasks returns the ids of the tasks in a message's lines.
+// ListedTasks returns the ids of the tasks in a message's lines, or of those that it escalates together.
 func (m Message) ListedTasks() (ids []string) {
+	for _, h := range m.Late {
+		ids = append(ids, h.Task)
+	}
 	for _, l := range m.Lines {
 		for _, h := range l.Holders {
 			if h.Task != "" {
@@ -95,9 +98,13 @@ func (m Message) ListedCases() (numbers []string) {
 	return numbers
 }
 
-// Obsolete reports whether m's task has ended, or m has lines and all of them have. ended holds the ids of ended tasks and incidents.
+// Obsolete reports whether all that m is about has ended: its tasks, or its lines if it lists all. ended holds the ids of ended tasks
+// and incidents.
 func (m Message) Obsolete(ended map[string]bool) bool {
-	return ended[m.Task] || len(m.Lines) > 0 && len(m.Without(ended).Lines) == 0
+	if len(m.Late) > 0 {
+		return !slices.ContainsFunc(m.Late, func(h LineHolder) bool { return !ended[h.Task] })
+	}
+	return ended[m.Task] || len(m.Lines) > 0 && len(m.Without(ended).Lines) == 0 && len(m.Rest) == 0
 }
 
 // Without returns a copy of m whose lines omit the tasks and incidents whose ids are in ended. Lines left without a holder are dropped.
@@ -197,12 +204,12 @@ func (f *Fields) fillLines(m Message) {
 		f.More += n
 	}
 	switch {
-	case len(m.Lines) == 0:
 	case m.Kind.Periodic():
 		f.Remark = m.summary()
 		if m.Kind == Weekly && len(m.ListedCases()) > 0 {
 			f.Subject = "请打开办件催办"
 		}
+	case len(m.Lines) == 0:
 	case m.Kind == Delayed:
 		f.Remark = f.Items[0].Remark + "。您可以打开办件催办"
 	default:

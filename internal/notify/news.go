@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -17,6 +18,8 @@ type CaseState struct {
 	Case      record.Case
 	Procedure procedure.Procedure
 	Tasks     []record.Task // in the order in which they were opened; a long open case omits tasks that a later task repeats
+	// Street is the office of the street in which a vote is held. It is empty in other cases.
+	Street procedure.Holder
 	// Settled is the correction that was pending before the event, or nil.
 	Settled *procedure.PendingCorrection
 	// Earlier reads the case's earlier events of a type.
@@ -26,14 +29,15 @@ type CaseState struct {
 // MayBeNews reports whether CaseState.News can return a message for an event of a type.
 func MayBeNews(t procedure.EventType) bool {
 	switch t {
-	case procedure.StageLeft, procedure.CasePhased, procedure.CaseClosed, procedure.TaskClosed,
+	case procedure.StageLeft, procedure.CasePhased, procedure.CaseClosed, procedure.TaskClosed, procedure.CaseComplained,
 		procedure.ClockPaused, procedure.ClockRedated, procedure.CaseSuspended, procedure.CaseCorrected, procedure.CorrectionDropped:
 		return true
 	}
 	return false
 }
 
-// News returns the messages that an event causes for the applicant, the objectors and the holders of lapsed or ended tasks.
+// News returns the messages that an event causes for the applicant, for those who follow the case or are affected by its end, and for
+// the holders of lapsed tasks.
 func (s CaseState) News(e procedure.Event) ([]Message, error) {
 	if e.Type == procedure.TaskClosed {
 		return s.reportLapse(e)
@@ -50,12 +54,9 @@ func (s CaseState) News(e procedure.Event) ([]Message, error) {
 	case procedure.CasePhased:
 		return s.reportExecution(e)
 	case procedure.CaseClosed:
-		objectors, err := s.reportEndToObjectors(e)
-		if err != nil {
-			return nil, err
-		}
-		list, err := s.reportEndOfExecution(e)
-		return append(objectors, list...), err
+		return s.reportEnd(e)
+	case procedure.CaseComplained:
+		return s.reportComplaint(e), nil
 	case procedure.ClockPaused, procedure.ClockRedated:
 		return s.reportClock(e)
 	case procedure.CaseSuspended:
@@ -185,4 +186,25 @@ func (s CaseState) lastAnswered(match func(record.Task) bool) (last record.Task,
 		}
 	}
 	return last, found
+}
+
+// ownActWithin is how soon after a person's act the engine's events count as caused by it.
+const ownActWithin = time.Minute
+
+// lastActors returns the login of the user who caused e, for Message.Except: at most one. For an event of the engine it is the
+// user who has just answered a task, or else filed the case. It returns nil if there is none, or another part of the system acted.
+func (s CaseState) lastActors(e procedure.Event) []string {
+	if !e.Actor.IsSystem() {
+		return []string{e.Actor.User}
+	}
+	if e.Actor != procedure.SystemEngine {
+		return nil
+	}
+	if t, found := s.lastAnswered(func(t record.Task) bool { return e.At.Sub(*t.ClosedAt) < ownActWithin }); found {
+		return []string{t.ActorUser}
+	}
+	if s.Case.Parent == "" && e.At.Sub(s.Case.StartedAt) < ownActWithin {
+		return []string{s.Case.Initiator}
+	}
+	return nil
 }

@@ -20,9 +20,9 @@ var update = flag.Bool("update", false, "write testdata/news.txt anew")
 
 const newsTableHead = `# Who is told of an answer, for every built-in procedure and template. An answer that is not listed is no news.
 # update:   the applicant gets 办件进展, if this is the first review that the case passes.
-# decided:  the applicant and the objectors get 已有结果.
+# decided:  the applicant, his head, the objectors and the streets get 已有结果.
 # objects:  who gave the answer is an objector.
-# Once a case is in execution, update and decided do not apply: the result of a review goes only to a unit that has complained (反映加码).
+# Once a case is in execution, update and decided do not apply: only the result of a complaint (反映加码) is told.
 # After a deliberate change: go test ./internal/notify -run TestNewsOfEveryAnswer -update
 `
 
@@ -37,11 +37,10 @@ func describeNews(t *testing.T, p procedure.Procedure, stage procedure.Stage, a 
 	if len(list) > 0 {
 		effects = append(effects, string(list[0].Kind))
 	}
+	s.Case.State = procedure.Completed
 	list, err = s.News(procedure.NewEvent(procedure.CaseClosed, s.now, procedure.SystemEngine, "", procedure.Closed{}))
 	require.NoError(t, err)
-	list = slices.DeleteFunc(list, func(m notify.Message) bool { return m.Kind == notify.Ended }) // it follows from a task, not from its answer
-	if len(list) > 0 {
-		require.Equal(t, notify.Decided, list[0].Kind)
+	if slices.ContainsFunc(list, func(m notify.Message) bool { return m.Kind == notify.Decided && m.Subject != "" }) {
 		effects = append(effects, "objects")
 	}
 	return effects

@@ -75,7 +75,7 @@ func (s *story) closeWith(o procedure.Outcome) []string {
 	return s.news(procedure.CaseClosed, procedure.SystemEngine, procedure.Closed{Outcome: o})
 }
 
-// news returns the texts of an event's messages, each beginning with its recipient's unit.
+// news returns the texts of an event's messages, each beginning with its recipient's unit, or with 局长.
 func (s *story) news(kind procedure.EventType, by procedure.Actor, payload any) (texts []string) {
 	s.seq++
 	e := procedure.NewEvent(kind, s.now, by, "", payload)
@@ -84,12 +84,15 @@ func (s *story) news(kind procedure.EventType, by procedure.Actor, payload any) 
 	list, err := s.News(e)
 	require.NoError(s.t, err)
 	for _, m := range list {
-		key := m.Source + m.To.Unit
-		if s.told[key] || len(m.Except) > 0 && m.Except[0] == m.To.Unit {
+		name := m.To.Unit
+		if m.To.Role == procedure.DepartmentHead {
+			name = "局长"
+		}
+		if s.told[m.Source+name] || len(m.Except) > 0 && m.Except[0] == name {
 			continue
 		}
-		s.told[key] = true
-		texts = append(texts, render(s.t, m, m.To.Unit).Text)
+		s.told[m.Source+name] = true
+		texts = append(texts, render(s.t, m, name).Text)
 	}
 	return texts
 }
@@ -109,6 +112,7 @@ func TestNewsOfAnAdmission(t *testing.T) {
 	require.Empty(t, s.decide(admission.FormalReview, "准入办", 1, procedure.Supplement), "the applicant gets a task")
 	require.Equal(t, []string{"统计局，您的岗位发起的 N「摸底」：已通过「形式审查」（受理）。有了结果会再告诉您。"},
 		s.decide(admission.FormalReview, "准入办", 2, procedure.Accept))
+	s.answer(admission.StreetHearing, "街道", 1, procedure.Agree)
 	s.answer(admission.CommunityHearing, "甲社区", 1, procedure.Object)
 	s.answer(admission.CommunityHearing, "乙社区", 1, procedure.Agree)
 	s.answer(admission.CommunityHearing, "丙社区", 1, procedure.Object)
@@ -116,12 +120,16 @@ func TestNewsOfAnAdmission(t *testing.T) {
 	require.Empty(t, s.decide(admission.JointReview, "财政局", 1, procedure.AgreeIf), "co-signers only advise")
 
 	result := "N「摸底」已有结果：附条件同意（联席会议审定）。条件和理由见办件。"
-	require.Equal(t, []string{"统计局，您的岗位发起的 " + result, "财政局，您在「评估会审」提过意见的 " + result, "甲社区，您在「听取社区意见」提过意见的 " + result},
-		s.decide(admission.Decision, "联席会议", 1, procedure.AgreeIf))
+	require.Equal(t, []string{"统计局，您的岗位发起的 " + result, "财政局，您在「评估会审」提过意见的 " + result, "甲社区，您在「听取社区意见」提过意见的 " + result,
+		"街道，" + result, "局长，本部门申请的 " + result}, s.decide(admission.Decision, "联席会议", 1, procedure.AgreeIf))
 	require.Empty(t, s.execute("进入执行"), "they have heard the decision")
 
 	s.earlier[procedure.CaseComplained] = []procedure.Event{{Actor: procedure.Actor{Unit: "乙社区"}}, {Actor: procedure.Actor{Unit: "丙社区"}}}
-	require.Equal(t, []string{"丙社区，您反映过加码的 N「摸底」已有结果：继续执行（核查加码）。"},
+	complaint := "N「摸底」：有社区反映加码，正在核查。请不要向社区提出准入内容以外的要求。"
+	require.Equal(t, []string{"统计局，您的岗位发起的 " + complaint, "局长，本部门申请的 " + complaint},
+		s.news(procedure.CaseComplained, procedure.Actor{User: "bing", Unit: "丙社区"}, procedure.Complained{Unit: "丙社区"}))
+	result = "N「摸底」已有结果：继续执行（核查加码）。"
+	require.Equal(t, []string{"统计局，" + result, "局长，本部门申请的 " + result, "丙社区，您反映过加码的 " + result},
 		s.decide(admission.Inquiry, "准入办", 2, procedure.Keep))
 	require.Empty(t, s.close(procedure.Completed, "到期自动退出"))
 }
@@ -131,8 +139,8 @@ func TestADecisionAfterAReturnIsToldOnce(t *testing.T) {
 	s := newStory(t, admission.Procedure())
 	s.answer(admission.StreetHearing, "街道", 1, procedure.Object)
 	require.Empty(t, s.decide(admission.Decision, "联席会议", 1, procedure.Return))
-	require.Len(t, s.decide(admission.Decision, "联席会议", 2, procedure.Agree), 2)
-	require.Len(t, s.decide(admission.Decision, "联席会议", 3, procedure.AgreeIf), 2, "another decision is news again")
+	require.Len(t, s.decide(admission.Decision, "联席会议", 2, procedure.Agree), 3)
+	require.Len(t, s.decide(admission.Decision, "联席会议", 3, procedure.AgreeIf), 3, "another decision is news again")
 	require.Empty(t, s.execute("进入执行"))
 	require.Empty(t, s.close(procedure.Completed, "到期自动退出"))
 }
@@ -145,45 +153,6 @@ func TestTheLastOfParallelReviewsDecides(t *testing.T) {
 	other.Name = "other"
 	s.open(other, "住建局", 1)
 	require.Empty(t, s.decide(admission.Decision, "联席会议", 1, procedure.Agree))
-}
-
-func TestThoseWhoExecuteHearOfTheEnd(t *testing.T) {
-	t.Parallel()
-	s := newStory(t, admission.Procedure())
-	s.answer(admission.FormalReview, "准入办", 1, procedure.Accept)
-	s.answer(admission.CommunityHearing, "没有分到的社区", 1, procedure.Agree)
-	s.now = s.now.AddDate(0, 0, 1)
-	s.earlier[procedure.CasePhased] = []procedure.Event{
-		procedure.NewEvent(procedure.CasePhased, s.now, procedure.SystemEngine, "", procedure.Phased{State: procedure.Executing}),
-	}
-	report := procedure.Stage{Name: "progress"}
-	s.open(report, "甲社区", 1).WhyClosed = procedure.WhySilent
-	s.open(report, "甲社区", 2)
-	s.open(report, "乙社区", 1)
-	require.Equal(t, []string{
-		"准入办，N「摸底」已结束：到期自动退出。执行中，甲社区有过逾期未反馈。",
-		"甲社区，N「摸底」已结束：这件事的待办不用再办。",
-		"乙社区，N「摸底」已结束：这件事的待办不用再办。",
-	}, s.close(procedure.Completed, "到期自动退出"))
-}
-
-func TestThoseWhoNeverConfirmedHearOfTheEnd(t *testing.T) {
-	t.Parallel()
-	for state, want := range map[procedure.CaseState]string{
-		procedure.Completed: "甲社区，N「摸底」已结束：这件事的待办不用再办。",
-		procedure.Revoked:   "甲社区，N「摸底」已结束：撤销准入。这件事的待办不用再办。",
-		procedure.Lapsed:    "甲社区，N「摸底」已结束：已失效。这件事的待办不用再办。",
-	} {
-		s := newStory(t, admission.Procedure())
-		s.open(admission.Handover, "甲社区", 1)
-		s.now = s.now.AddDate(0, 0, 1)
-		if state != procedure.Lapsed {
-			s.earlier[procedure.CasePhased] = []procedure.Event{
-				procedure.NewEvent(procedure.CasePhased, s.now, procedure.SystemEngine, "", procedure.Phased{State: procedure.Executing}),
-			}
-		}
-		require.Equal(t, []string{want}, s.close(state, "甲社区没有确认经费到位，请申请单位核对"))
-	}
 }
 
 func TestAReportOfATaskThatIsNotOverdue(t *testing.T) {
@@ -208,17 +177,18 @@ func TestObjectorsHearOfARefusal(t *testing.T) {
 	s.answer(admission.StreetHearing, "街道", 1, procedure.Object)
 	s.answer(admission.JointReview, "联席会议", 1, procedure.Object)
 	require.Empty(t, s.decide(admission.Decision, "联席会议", 1, procedure.Object), "the case closes")
-	require.Equal(t, []string{"街道，您在「听取街道意见」提过意见的 N「摸底」已有结果：联席会议不予准入。"},
+	require.Equal(t, []string{"街道，您在「听取街道意见」提过意见的 N「摸底」已有结果：联席会议不予准入。", "局长，本部门申请的 N「摸底」已有结果：联席会议不予准入。"},
 		s.closeWith(admission.Rejection(map[string]int64{admission.Reapplications: 1})), "but not who has refused it himself")
 }
 
 func TestAVoteIsTheDecision(t *testing.T) {
 	t.Parallel()
 	s := newStory(t, consent.Procedure())
+	s.Street = procedure.Holder{Unit: "街道", Role: procedure.StreetOffice}
 	s.answer(consent.CommitteeAdvice, "居委会", 1, procedure.Object)
 	require.Len(t, s.decide(consent.Advice, "书记", 1, procedure.Agree), 1, "only the applicant hears of the first review")
 	s.answer(consent.Settle, "sun", 1, procedure.Submit)
-	require.Equal(t, []string{"居委会，您在「居委会意见」提过意见的 N「摸底」已有结果：表决通过。"},
+	require.Equal(t, []string{"居委会，您在「居委会意见」提过意见的 N「摸底」已有结果：表决通过。", "街道，N「摸底」已有结果：表决通过。"},
 		s.execute("表决通过"), "the applicant has published the result himself")
 }
 

@@ -51,7 +51,7 @@ const (
 	Update   Kind = "update"    // 告知申请人：已受理，或者有人逾期未反馈
 	Delayed  Kind = "delayed"   // 告知申请人：超期、延期、暂停
 	Decided  Kind = "decided"   // 告知申请人和提过不同意见的人：已有结果
-	Ended    Kind = "ended"     // 告知执行的单位和受理的单位：执行已结束
+	Ended    Kind = "ended"     // 告知得到过通知、同意过或者经办过的人：办件已结束
 	Daily    Kind = "daily"     // 每日汇总：本人到期、超期的事
 	Weekly   Kind = "weekly"    // 每周汇总：告知上级超期未办的事
 	Incident Kind = "incident"  // 告知运行监控、系统管理：岗位空缺、办件出错
@@ -76,7 +76,7 @@ var titles = map[Kind]string{
 	Funding: "合同待复核", Prepared: "代拟稿待签发", Returned: "代拟稿退回", Review: "待复核", Verify: "待核实本人", Reset: "账号被重置",
 	Feedback: "投诉建议", FeedbackAnswer: "投诉建议的答复", System: "对接系统", Received: "告知编号", Progress: "告知结果",
 	Lapsed: "逾期未反馈", Update: "办件进展", Delayed: "办件延误", Decided: "已有结果", VoteNews: "表决进展",
-	Ended: "执行结束", Daily: "每日汇总", Weekly: "每周汇总", Incident: "运行监控", Corrected: "更正",
+	Ended: "经办的事结束", Daily: "每日汇总", Weekly: "每周汇总", Incident: "运行监控", Corrected: "更正",
 }
 
 // Title returns the display name of the kind.
@@ -165,6 +165,7 @@ type Message struct {
 	Except    []string            `json:"except,omitempty"`   // users who are not told, because it reports their own act
 	FiledAs   procedure.Role      `json:"filed_as,omitempty"` // To is the applicant, in this post: if the applicant has left it, its holders are notified
 	Lines     []Line              `json:"lines,omitempty"`
+	Late      []LineHolder        `json:"late,omitempty"` // all holders of an escalation that reports several
 	External  *External           `json:"external,omitempty"`
 	Rest      map[Urgency]int     `json:"rest,omitempty"` // how many lines are not listed
 }

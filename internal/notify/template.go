@@ -107,10 +107,10 @@ var defaults = map[Kind][2]string{
 	FeedbackAnswer: {"您的投诉建议已答复", "{{.Name}}，您提的投诉建议（编号 {{.Title}}）已经答复，请打开「投诉建议」查看。"},
 
 	Lapsed:   {"逾期未反馈：{{.Title}}", "{{.Name}}，" + ofTask + "已于 {{.Day}} 到期，记为逾期未反馈，不用再办。" + aboutWhat + onBehalf},
-	Update:   {"办件进展：{{.Title}}", "{{.Name}}，您的岗位发起的 {{.Case}}「{{.Title}}」：{{.Remark}}。" + onBehalf},
+	Update:   {"办件进展：{{.Title}}", "{{.Name}}，{{with .Subject}}{{.}}{{else}}您的岗位发起{{end}}的 {{.Case}}「{{.Title}}」：{{.Remark}}。" + onBehalf},
 	Delayed:  {"办件延误：{{.Title}}", "{{.Name}}，您的岗位发起的 {{.Case}}「{{.Title}}」：{{.Remark}}。" + onBehalf},
 	Decided:  {"已有结果：{{.Title}}", "{{.Name}}，{{with .Subject}}{{.}}的 {{end}}{{.Case}}「{{.Title}}」已有结果：{{.Remark}}。" + onBehalf},
-	Ended:    {"执行结束：{{.Title}}", "{{.Name}}，{{.Case}}「{{.Title}}」已结束：{{.Remark}}。" + onBehalf},
+	Ended:    {"已结束：{{.Title}}", "{{.Name}}，{{.Case}}「{{.Title}}」已结束：{{.Remark}}。" + onBehalf},
 	Daily:    {"今日汇总：{{.Remark}}", "{{.Name}}，您有 {{.Remark}}：" + lineList},
 	Weekly:   {"本周汇总：{{.Remark}}", "{{.Name}}，请您过问的事有 {{.Remark}}：" + lineList + aboutWhat},
 	Incident: {"运行监控：{{.Title}}", "{{.Name}}，{{.Remark}}。"},

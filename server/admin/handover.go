@@ -191,7 +191,7 @@ func (s *Service) notifySuccessor(ctx context.Context, call idempotency.Call, ta
 		if err != nil {
 			return err
 		}
-		m := notify.HandoverMessage("handover."+call.Key, t, successor, access.From(ctx).User.Title(), s.Clock.Now())
+		m := notify.HandoverMessage("handover."+call.Key, kase, t, successor, access.From(ctx).User.Title(), s.Clock.Now())
 		p, _ := s.Cases.Procedure(t.Kind)
 		m.Emergency = p.Public && kase.IsEmergency()
 		messages = append(messages, m)

@@ -70,6 +70,10 @@ func (r *Reader) fillDigestItems(ctx context.Context, m *notify.DigestInput) (er
 	if m.Cases, err = store.ReadCases(r.db.Read(ctx), caseNumbers(m.Audience())); err != nil {
 		return err
 	}
+	for number, c := range m.Cases {
+		c.KindName = r.core.KindName(c.Kind)
+		m.Cases[number] = c
+	}
 	m.Items = slices.DeleteFunc(m.Items, func(i awaited.Item) bool {
 		return i.EndsBySilence && i.Deadline && i.Late(m.Now) && !i.RedCard
 	})

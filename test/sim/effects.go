@@ -20,10 +20,6 @@ type knownFault struct {
 
 // knownFaults are counted and not reported. The first row that matches counts.
 var knownFaults = []knownFault{
-	{"B202", "told.end", "purchase"},
-	{"S207", "told.end", "admission"},
-	{"D207", "told.end", ""},
-	{"S208", "told.own-task", ""},
 	{"S204", "truth.signer", "consent"},
 	{"D205", "", ""}, // the signer of a letter after parallel consents
 	{"D211", "", ""}, // the editor's picture of alternatives

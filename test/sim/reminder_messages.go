@@ -60,6 +60,9 @@ func newMessageAudit(c *Case) *messageAudit {
 }
 
 func reminderMessageKey(kind notify.Kind, task string, at time.Time, user string) string {
+	if kind == notify.Escalated { // one message reports all holders of a stage
+		task = ""
+	}
 	return fmt.Sprintf("%q about %s at %s for %s", kind, task, formatMoment(at), user)
 }
 
@@ -118,7 +121,7 @@ func (m *messageAudit) compare() {
 	knowsResult := map[string]bool{} // by user
 	kinds := append(slices.Collect(maps.Values(reminderMessageKinds)), notify.Lapsed)
 	for _, d := range m.c.listDeliveries() {
-		if d.Kind == notify.Decided || d.Kind == notify.Closed {
+		if d.Kind == notify.Decided || d.Kind == notify.Closed || d.Kind == notify.Ended {
 			knowsResult[d.User] = true
 		}
 		if d.Channel != notify.InApp || !slices.Contains(kinds, d.Kind) {

@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/refusal"
 )
 
 // silentSeedInterval is the distance between the seeds in which people stay silent.
@@ -136,6 +137,11 @@ func (s *silence) passTime(to time.Time) {
 func (s *silence) checkLateDay() {
 	s.daysLate++
 	s.reminded = slices.DeleteFunc(s.reminded, func(a *Actor) bool { return !slices.Contains(s.c.W.Actors, a) })
+	if s.c.Case.Kind == refusal.Kind {
+		s.checkReceipt()
+		s.next = time.Time{}
+		return
+	}
 	s.checkListed()
 	s.checkReminded()
 	s.checkCard()

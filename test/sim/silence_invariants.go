@@ -25,6 +25,8 @@ const (
 	maxExpectedDays = 60
 	// toldWithinDays after the last day another person has heard of the task. A weekly message may take so long.
 	toldWithinDays = 6
+	// dailyDays after the last day every holder is reminded daily.
+	dailyDays = 5
 )
 
 // lastDayOf returns the day by which a task should be answered.
@@ -159,9 +161,25 @@ func (s *silence) mayWork(a *Actor) bool {
 	})
 }
 
-// checkReminded checks that everybody who can work on the task was reminded of it today.
+// checkReceipt checks that a late task which holds nothing up is not listed, and that its holders are reminded once at most.
+func (s *silence) checkReceipt() {
+	if s.isListed() && !s.c.task(s.task).Unmanned {
+		s.failf("receipt-listed", "it holds nothing up, and 运行监控 lists it")
+	}
+	for _, a := range s.reminded {
+		digests := slices.DeleteFunc(s.remindersOf(a), func(m notifyapi.MessageView) bool { return m.Kind != notify.Daily })
+		if len(digests) > 1 {
+			s.failf("receipt-reminded", "%s is reminded of it %d times", a.name, len(digests))
+		}
+	}
+}
+
+// checkReminded checks that everybody who can work on the task was reminded of it today, during the first week.
 func (s *silence) checkReminded() {
 	w := s.c.W
+	if w.Today().After(addWorkingDays(s.lastDay, dailyDays)) {
+		return
+	}
 	for _, a := range s.reminded {
 		today := func(m notifyapi.MessageView) bool { return calendar.DateOf(m.At) == w.Today() }
 		if !slices.ContainsFunc(s.remindersOf(a), today) {

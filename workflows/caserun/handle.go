@@ -157,6 +157,9 @@ func (c Case) applyCommand(cmd procedure.Command) error {
 	case procedure.ActStart: // the case is open; there is nothing else to do
 	case procedure.ActWithdraw:
 		o := procedure.Outcome{State: procedure.Withdrawn, Result: "申请单位在批准前撤销申请"}
+		if title := c.findLastConsent(); title != "" {
+			o.Result = "申请单位在「" + title + "」同意以后撤销申请"
+		}
 		if c.abortNotice != nil {
 			o.Result = "申请单位在公告以后撤销，已发布终止公告"
 		}

@@ -51,3 +51,16 @@ func (c Case) IsIrrevocable() bool { return c.irrevocable }
 
 // HasPosted reports whether the case has published a notice.
 func (c Case) HasPosted() bool { return c.hasPosted }
+
+// findLastConsent returns the title of the last stage at which somebody has consented to a definition's case, or "". A
+// procedure in Go calls Approve instead.
+func (c Case) findLastConsent() (title string) {
+	for _, id := range c.order {
+		t := c.tasks[id]
+		option, _ := t.round.stage.Option(t.answer)
+		if c.def.Definition != "" && t.state == taskDone && t.added == "" && t.round.stage.Name != procedure.ConfirmationStage && option.IsConsent() {
+			title = t.round.stage.Title
+		}
+	}
+	return title
+}

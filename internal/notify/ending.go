@@ -1,0 +1,134 @@
+package notify
+
+import (
+	"cmp"
+	"encoding/json"
+	"slices"
+	"strings"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// Whoever was told to do something, or has approved it, is told when it ends. This file is that rule, for every
+// procedure. The applicant gets the message Closed instead.
+
+// reportEnd returns the messages about a case that closes.
+func (s CaseState) reportEnd(e procedure.Event) ([]Message, error) {
+	var p procedure.Closed
+	if err := json.Unmarshal(e.Data, &p); err != nil {
+		return nil, err
+	}
+	instructed, err := s.listInstructed(e)
+	if err != nil {
+		return nil, err
+	}
+	m := newMessage(e, s.Case)
+	m.Kind, m.Except = Ended, append(s.lastActors(e), s.Case.Initiator)
+	result := strings.TrimSuffix(cmp.Or(p.Outcome.Brief, s.Case.Result, s.Procedure.Ending(s.Case.State)), "。")
+	var list []Message
+	add := func(remark string, holders ...procedure.Holder) {
+		for _, to := range holders {
+			isTold := slices.ContainsFunc(list, func(other Message) bool { return other.To.IsSame(to) })
+			if !isTold && !isApplicant(to, s.Case) && !to.IsMissing() && to.Role != procedure.Service {
+				m.To, m.Remark = to, remark
+				list = append(list, m)
+			}
+		}
+	}
+	if s.Case.State == procedure.Completed {
+		add(result+"。这件事的待办不用再办", instructed...)
+	} else {
+		add(result+"。此前给您的通知和待办不再有效", instructed...)
+	}
+	if slices.ContainsFunc(s.Tasks, s.handsOutWork) {
+		add(result+s.describeLapses(), s.findAccepter()...)
+		add(result, s.listStreets()...)
+	}
+	if s.hasEndedEarly() {
+		add(result, slices.Concat(s.listContributors(), s.listStreets(), s.findDepartmentHead())...)
+	}
+
+	// The others hear only of the decision, and have done so already unless this is it.
+	m.Kind, m.Remark = Decided, result
+	if s.Case.State != procedure.Rejected { // a rejection is news also after a review was passed
+		m.Source = decisionSource(e.Case)
+	}
+	for _, other := range s.toFollowers(m) {
+		if !slices.ContainsFunc(list, func(told Message) bool { return told.To.IsSame(other.To) }) {
+			list = append(list, other)
+		}
+	}
+	return list, nil
+}
+
+// hasEndedEarly reports whether the case has ended otherwise than by its last step or by a decision against it.
+func (s CaseState) hasEndedEarly() bool {
+	return !slices.Contains([]procedure.CaseState{procedure.Completed, procedure.Rejected, procedure.Refused}, s.Case.State)
+}
+
+// handsOutWork reports whether t has given the matter to a unit that is to carry it out.
+func (s CaseState) handsOutWork(t record.Task) bool {
+	return s.Procedure.Bears != nil && t.Stage == s.Procedure.Bears.Stage
+}
+
+// listInstructed returns who was told to do something that the end e has made unnecessary: the units that were given
+// the work, the holders of the tasks that have closed with the case and, unless it is completed, those who got a copy.
+func (s CaseState) listInstructed(e procedure.Event) (holders []procedure.Holder, err error) {
+	for _, t := range s.Tasks {
+		stage, _ := s.Procedure.Stage(t.Stage)
+		if s.handsOutWork(t) || t.ClosedFor() == procedure.DropCaseEnded && !stage.MayBeOptional() {
+			holders = append(holders, t.Holder)
+		}
+	}
+	if s.Case.State == procedure.Completed {
+		return holders, nil
+	}
+	copies, err := s.Earlier(procedure.CaseCopied)
+	if err != nil {
+		return nil, err
+	}
+	for _, sent := range copies {
+		var p procedure.Copied
+		if err := json.Unmarshal(sent.Data, &p); err != nil {
+			return nil, err
+		}
+		// A colleague's copy instructs nobody, and one that comes with the end says so itself.
+		if sent.Actor.IsSystem() && sent.At.Before(e.At) && p.To.Role != procedure.Supervision {
+			holders = append(holders, p.To)
+		}
+	}
+	return holders, nil
+}
+
+// listContributors returns who has consented to the case or done one of its steps. Those who were only heard have not.
+func (s CaseState) listContributors() (holders []procedure.Holder) {
+	for _, t := range s.Tasks {
+		if t.State == record.TaskDone && t.Sign != procedure.Collect && t.Added == "" && !chosenOption(t).IsRefusal() {
+			holders = append(holders, t.Holder)
+		}
+	}
+	return holders
+}
+
+// findAccepter returns the holder of the first review that the case has passed, if there is one.
+func (s CaseState) findAccepter() []procedure.Holder {
+	if first := slices.IndexFunc(s.Tasks, s.passesReview); first >= 0 {
+		return []procedure.Holder{s.Tasks[first].Holder}
+	}
+	return nil
+}
+
+// describeLapses returns a sentence that names who has let a task lapse since the work was handed out, or "".
+func (s CaseState) describeLapses() string {
+	var silent []string
+	for _, t := range s.Tasks[slices.IndexFunc(s.Tasks, s.handsOutWork):] {
+		if t.ClosedFor() == procedure.DropSilent {
+			silent = record.AppendOnce(silent, t.Holder.Title())
+		}
+	}
+	if len(silent) == 0 {
+		return ""
+	}
+	return "。执行中，" + listNames(silent) + "有过逾期未反馈"
+}

@@ -1,0 +1,106 @@
+package notify_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/notify"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/admission"
+)
+
+// copyTo records a copy to a unit's post, an hour before whatever follows.
+func (s *story) copyTo(by procedure.Actor, unit string, role procedure.Role) {
+	e := procedure.NewEvent(procedure.CaseCopied, s.now, by, "", procedure.Copied{To: procedure.Holder{Unit: unit, Role: role}})
+	s.earlier[e.Type] = append(s.earlier[e.Type], e)
+	s.now = s.now.Add(time.Hour)
+}
+
+func TestThoseWhoExecuteHearOfTheEnd(t *testing.T) {
+	t.Parallel()
+	s := newStory(t, admission.Procedure())
+	s.answer(admission.FormalReview, "准入办", 1, procedure.Accept)
+	s.answer(admission.StreetHearing, "街道", 1, procedure.Agree)
+	s.open(admission.CommunityHearing, "没有分到的社区", 1).DropCause = procedure.DropSilent
+	s.decide(admission.Decision, "联席会议", 1, procedure.Agree)
+	s.answer(admission.Handover, "甲社区", 1, procedure.Received)
+	s.open(admission.Handover, "乙社区", 1)
+	s.open(admission.Progress, "甲社区", 1).WhyClosed = procedure.WhySilent
+	s.now = s.now.AddDate(0, 1, 0)
+	require.Equal(t, []string{
+		"甲社区，N「摸底」已结束：到期自动退出。这件事的待办不用再办。",
+		"乙社区，N「摸底」已结束：到期自动退出。这件事的待办不用再办。",
+		"准入办，N「摸底」已结束：到期自动退出。执行中，甲社区有过逾期未反馈。",
+		"街道，N「摸底」已结束：到期自动退出。",
+	}, s.closeWith(procedure.Outcome{State: procedure.Completed, Result: "到期自动退出；请申请单位核对", Brief: "到期自动退出"}))
+}
+
+func TestWhoeverWasToldOfAStartIsToldOfTheEnd(t *testing.T) {
+	t.Parallel()
+	const instructed, ended = "N「摸底」已结束：结果。此前给您的通知和待办不再有效。", "N「摸底」已结束：结果。"
+	for state, want := range map[procedure.CaseState][]string{
+		procedure.Lapsed:    {"住建局，" + instructed, "甲社区，" + instructed, "准入办，" + ended, "局长，" + ended},
+		procedure.Withdrawn: {"住建局，" + instructed, "甲社区，" + instructed, "准入办，" + ended, "局长，" + ended},
+		procedure.Rejected:  {"住建局，" + instructed, "甲社区，" + instructed, "局长，本部门申请的 N「摸底」已有结果：结果。"},
+	} {
+		s := newStory(t, admission.Procedure())
+		s.copyTo(procedure.SystemEngine, "甲社区", procedure.CommunityDirector)
+		s.copyTo(procedure.SystemEngine, "督查", procedure.Supervision)
+		s.copyTo(procedure.Actor{User: "sun"}, "同事", procedure.StreetOffice)
+		s.answer(admission.FormalReview, "准入办", 1, procedure.Accept)
+		s.answer(admission.CommunityHearing, "乙社区", 1, procedure.Agree)
+		open := s.open(admission.JointReview, "住建局", 1)
+		open.State, open.DropCause = record.TaskClosed, procedure.DropCaseEnded
+		s.now = s.now.Add(time.Hour)
+		require.Equal(t, want, s.close(state, "结果"), state)
+	}
+}
+
+func TestNobodyIsToldOfHisOwnAct(t *testing.T) {
+	t.Parallel()
+	s := newStory(t, admission.Procedure())
+	s.Case.StartedAt = s.now
+	excepted := func(kind procedure.EventType, by procedure.Actor, payload any) []string {
+		m, err := s.OwnMessage(procedure.NewEvent(kind, s.now, by, "", payload), func(string) (record.Task, error) { return record.Task{}, nil })
+		require.NoError(t, err)
+		return m.Except
+	}
+	require.Equal(t, []string{"sun"}, excepted(procedure.TaskOpened, procedure.SystemEngine, procedure.Opened{}), "his filing")
+	s.answer(admission.FormalReview, "准入办", 1, procedure.Accept)
+	require.Equal(t, []string{"准入办"}, excepted(procedure.TaskOpened, procedure.SystemEngine, procedure.Opened{}))
+	require.Empty(t, excepted(procedure.TaskReminded, procedure.SystemEngine, procedure.Reminded{Rung: procedure.RungRed}))
+	s.now = s.now.Add(time.Hour)
+	require.Empty(t, excepted(procedure.TaskOpened, procedure.SystemEngine, procedure.Opened{}), "a period has ended since")
+	require.Equal(t, []string{"sun"}, excepted(procedure.CaseClosed, procedure.Actor{User: "sun"}, procedure.Closed{}))
+}
+
+func TestACorrectedOpinionGoesToThoseWhoRelyOnIt(t *testing.T) {
+	t.Parallel()
+	s := newStory(t, admission.Procedure())
+	s.open(admission.Handover, "丙社区", 1)
+	s.answer(admission.Progress, "甲社区", 1, procedure.Report)
+	given := s.Tasks[len(s.Tasks)-1]
+	s.open(admission.Progress, "乙社区", 2)
+	s.open(admission.Inquiry, "准入办", 1)
+	made := procedure.CorrectedFields{Titles: []string{"执行进展的意见"}, Opinions: []procedure.CorrectedOpinion{{Task: given.ID}}}
+	const text = "N「摸底」：甲社区的「执行进展的意见」已经更正。"
+	require.Equal(t, []string{"统计局，" + text, "准入办，" + text},
+		s.news(procedure.CaseCorrected, procedure.Actor{User: "甲社区"}, procedure.Corrected{CorrectedFields: made}))
+}
+
+func TestAStageIsEscalatedOnceToEachSuperior(t *testing.T) {
+	t.Parallel()
+	late := func(task, who, superior string) notify.Message {
+		return notify.Message{Kind: notify.Escalated, Case: "N", TaskTitle: "会审", Day: "2026-09-08", Task: task, Who: who, To: procedure.Holder{Unit: superior}}
+	}
+	m := late("N.1", "财政局", "政府办")
+	require.True(t, m.Absorb(late("N.2", "司法局", "政府办")))
+	require.False(t, m.Absorb(late("N.3", "甲社区", "街道")))
+	require.Contains(t, render(t, m, "周").Text, "财政局、司法局没有按期办理")
+	require.Equal(t, []string{"N.1", "N.2"}, m.ListedTasks())
+	require.False(t, m.Obsolete(map[string]bool{"N.1": true}))
+	require.True(t, m.Obsolete(map[string]bool{"N.1": true, "N.2": true}))
+}

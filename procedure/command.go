@@ -86,6 +86,8 @@ type Command struct {
 	Objections []int `json:"objections,omitempty"` // the numbers of the objections that ActReply answers
 	// Covers are the keys of the records of a module that an answer takes into the case. Its note only words them.
 	Covers []string `json:"covers,omitempty"`
+	// Public marks the opinion and the files of an answer as public: see Option.Publishes.
+	Public bool `json:"public,omitempty"`
 
 	AlsoTo []Holder     `json:"also_to,omitempty"` // further assignees beside Target, if an answer names several people
 	Others []string     `json:"others,omitempty"`  // further tasks whose holders ActUrge reminds

@@ -311,6 +311,7 @@ type Answered struct {
 	To       *Holder    `json:"to,omitempty"`      // the assignee that the answer names (派单)
 	AlsoTo   []Holder   `json:"also_to,omitempty"` // further assignees, if it names several people
 	Covers   []string   `json:"covers,omitempty"`  // see Command.Covers
+	Public   bool       `json:"public,omitempty"`  // see Command.Public
 }
 
 // Words returns the answer's label with the assignee's name, if any: 受理，派给 槐荫社区.

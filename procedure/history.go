@@ -233,16 +233,19 @@ func (h History) LastAnswer(stage string) (TaskAnswer, bool) {
 	return TaskAnswer{}, false
 }
 
-// LastOpinion returns the opinion written with the last answer to a stage, or "". It skips answers that the stage does not offer,
-// such as the advice of added signers.
-func (h History) LastOpinion(stage Stage) string {
+// LastOwnAnswer returns the last answer to a stage, or the zero value. It skips answers that the stage does not offer, such as the
+// advice of added signers.
+func (h History) LastOwnAnswer(stage Stage) TaskAnswer {
 	for _, a := range slices.Backward(h.Answers) {
 		if _, own := stage.Option(a.Answer); own && a.Stage == stage.Name {
-			return a.Note
+			return a
 		}
 	}
-	return ""
+	return TaskAnswer{}
 }
+
+// LastOpinion returns the opinion written with LastOwnAnswer, or "".
+func (h History) LastOpinion(stage Stage) string { return h.LastOwnAnswer(stage).Note }
 
 // EventReader reads the events of a case.
 type EventReader interface {

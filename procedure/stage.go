@@ -235,6 +235,9 @@ type Option struct {
 	After string `json:"after,omitempty"`
 	// Told: the opinion is shown to the resident who filed the case.
 	Told bool `json:"told,omitempty"`
+	// Publishes words what a notice encloses of the answer if its request marks it as public: 说明和附件. Like Consents, it is not
+	// stored with a task.
+	Publishes string `json:"-"`
 	// Resident is the label with which that resident may give the answer in place of the holder (回访); empty: they may not.
 	Resident string `json:"resident,omitempty"`
 	// Applicant: with Resident, the answer belongs to the applicant's own supplement (补正) and is no call back.

@@ -106,10 +106,11 @@ func LastMoment(closes time.Time) time.Time { return closes.Add(-time.Microsecon
 type NoticeInputs struct {
 	Now      time.Time
 	Calendar *calendar.Calendar
-	Roll     *RollHead  // the newest roll; nil: there is none
-	Days     VotingDays // the days of voting; zero: the organiser has chosen none
-	Tally    string     // the result of a vote that was counted
-	Counted  Counted    // the result of an election or a recall
-	Signed   string     // who has signed the last notice of the case; empty: it has none
+	Roll     *RollHead     // the newest roll; nil: there is none
+	Frozen   calendar.Date // the day on which the roll was frozen
+	Days     VotingDays    // the days of voting; zero: the organiser has chosen none
+	Tally    string        // the result of a vote that was counted
+	Counted  Counted       // the result of an election or a recall
+	Signed   string        // who has signed the last notice of the case; empty: it has none
 	Figures  map[string]int64
 }

@@ -5,6 +5,7 @@ import (
 
 	"go.temporal.io/sdk/workflow"
 
+	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
 	"gongzhi/workflows/caserun"
@@ -19,7 +20,7 @@ func Consent(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, 
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
-	c := consentCase{k, &facts, new(int), new(secondEntry)}
+	c := consentCase{k, &facts, new(int), new(calendar.Date), new(secondEntry)}
 	c.preparePoll()
 
 	var refusal string
@@ -86,7 +87,8 @@ func (c consentCase) awaitPermit() procedure.Answer {
 type consentCase struct {
 	caserun.Case
 	matter *consent.Facts
-	rolls  *int // how many versions of the roll have been imported while the case was listening
+	rolls  *int           // how many versions of the roll have been imported while the case was listening
+	frozen *calendar.Date // the day on which the roll was frozen
 	second *secondEntry
 }
 
@@ -146,16 +148,16 @@ func (c consentCase) runProject() (procedure.Outcome, error) {
 	works := c.askOrganiser(consent.Works)
 	for n := 1; works == consent.Disclose; n++ {
 		c.Post(procedure.Posted{What: consent.NoticeProgress, Title: c.matter.Title + "：施工进展公开", Signed: c.matter.Host,
-			Text: fmt.Sprintf("第 %d 次公开施工进展和资金使用情况，内容由组织者在公示栏张贴，并记入办件 %s。", n, c.Filing().Case)})
+			Text: fmt.Sprintf("第 %d 次公开施工进展和资金使用情况。", n)})
 		works = c.askOrganiser(consent.Works)
 	}
 	if works == procedure.Abandon {
 		c.Post(procedure.Posted{What: consent.NoticeProgress, Title: c.matter.Title + "：工程中止公告", Signed: c.matter.Host,
-			Text: "工程已中止，不再实施。原因和已用资金由组织者在公示栏张贴。"})
+			Text: "工程已中止，不再实施。"})
 		return c.Close(procedure.Withdrawn, "表决通过，开工后中止")
 	}
 	c.askOrganiser(consent.Accounts)
-	const account = "工程已验收，决算由组织者在公示栏张贴，并附于办件。"
+	const account = "工程已验收，现公示决算。"
 	if !c.matter.IsResidentsVote() {
 		c.Post(procedure.Posted{What: consent.NoticeAccounts, Title: c.matter.NoticeTitle(consent.NoticeAccounts), Signed: c.matter.Host, Text: account})
 		return c.Close(procedure.Completed, "表决通过，已实施并公示决算")

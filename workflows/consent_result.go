@@ -29,14 +29,14 @@ func (c consentCase) settleResult(counted *ballot.Tally) (t ballot.Tally) {
 			continue
 		}
 		span, basis := c.matter.Opinions()
-		c.Show(c.matter.ProvisionalResultNotice(t.Text, c.LastDay("询异", span)), span, basis)
+		c.Show(c.matter.ProvisionalResultNotice(t.ForNotice(), c.LastDay("询异", span)), span, basis)
 		c.AwaitDisplay("opinions", "询异", span, basis)
 		if c.finalizeResult() {
 			break
 		}
 	}
 	span, basis := c.matter.ResultDisplay()
-	c.Show(c.matter.ResultNotice(t.Text, c.LastDay("结果公示", span)), span, basis)
+	c.Show(c.matter.ResultNotice(t.ForNotice(), c.LastDay("结果公示", span)), span, basis)
 	return t
 }
 

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"time"
 
+	"gongzhi/calendar"
 	"gongzhi/features/polls/ballot"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
@@ -59,6 +60,7 @@ func (c consentCase) freezeRoll() string {
 	if c.IsOver() || f.Why != "" {
 		return f.Why
 	}
+	*c.frozen = calendar.DateOf(c.Now())
 	c.Post(procedure.Posted{What: consent.NoticeFrozen, Title: c.matter.NoticeTitle(consent.NoticeFrozen), Signed: c.matter.Host,
 		Text: fmt.Sprintf("清册第 %d 版已冻结，共 %d 张表决票。清册核对码：%s。", f.Version, f.Voters, f.Fingerprint)})
 	return ""

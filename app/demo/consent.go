@@ -181,6 +181,16 @@ func (v *vote) answerAndAttach(login, stage string, a procedure.Answer, opinion,
 	return v.answerWithFile(login, stage, a, file, opinion, nil)
 }
 
+// answerInPublic has the organiser answer a task with an opinion and a sample file, both marked as public.
+func (v *vote) answerInPublic(stage string, a procedure.Answer, opinion, name string) error {
+	v.player.number = v.number
+	file, err := v.uploadSamplePDF(v.organiser, name)
+	if err != nil {
+		return err
+	}
+	return v.answerWithBody(v.organiser, stage, a, map[string]any{"files": []string{file}, "opinion": opinion, "public": true})
+}
+
 // publishRoll imports the roll and publishes it.
 func (v *vote) publishRoll() error {
 	c, err := v.clientFor(v.organiser)
@@ -204,7 +214,7 @@ func (v *vote) submitScheme() error {
 	if err := v.answer(v.organiser, "roll-objections", procedure.Submit, ""); err != nil {
 		return err
 	}
-	return v.answerAndAttach(v.organiser, "scheme", procedure.Submit, "", "改造方案.pdf")
+	return v.answerInPublic("scheme", procedure.Submit, "", "改造方案.pdf")
 }
 
 // passDeadline advances the demo past the deadline of one of the case's clocks, and waits until that clock has stopped.

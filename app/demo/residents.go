@@ -25,12 +25,12 @@ func (v *vote) carryOut() error {
 		},
 		func() error { return v.advanceToEvening(20) },
 		func() error {
-			return v.answer(v.organiser, "works", consent.Disclose, "已更换 20 栋，支出 12 万元。")
+			return v.answerInPublic("works", consent.Disclose, "已更换 20 栋，支出 12 万元。", "付款明细.pdf")
 		},
 		func() error { return v.advanceToEvening(10) },
 		func() error { return v.answer(v.organiser, "works", procedure.Submit, "") },
 		func() error {
-			return v.answerAndAttach(v.organiser, "accounts", procedure.Submit, "", "验收单和决算.pdf")
+			return v.answerInPublic("accounts", procedure.Submit, "", "验收单和决算.pdf")
 		},
 		func() error { return v.advanceToEvening(7) },
 		func() error {

@@ -100,7 +100,7 @@ func (s *Service) PrepareOnTask(ctx context.Context, id string, b TaskAction) (P
 	}
 	m = m.withSnapshot()
 	c := procedure.Command{Case: t.Case, Action: b.Action, Task: t.ID, Actor: m.actorForTask(t), Answer: b.Answer,
-		ReturnTo: b.ReturnTo, Mode: b.Mode, Removed: b.Removed, Days: b.Days, Join: b.Join}
+		ReturnTo: b.ReturnTo, Mode: b.Mode, Removed: b.Removed, Days: b.Days, Join: b.Join, Public: b.Public}
 	c.Actor = m.chooseActor(c)
 	ctx = m.contextWithActor(ctx, c.Actor)
 	if no := cmp.Or(m.checkSystemAction(c), m.snapshot.May(c)); no != nil {
@@ -336,6 +336,8 @@ func CheckUnusedParameters(o Action, b TaskAction) error {
 		return errHappened("day", "只有办理才能填写实际办理日期。")
 	case o.Action != procedure.ActUrge && b.All:
 		return procedure.Invalidf("all.unexpected", "只有催办可以一次发给整个环节。")
+	case o.Needs.Public == "" && b.Public:
+		return procedure.Invalidf("public.unexpected", "这一步的说明和附件不随公告公开。")
 	case o.Action != procedure.ActExtend && b.Days != 0:
 		return procedure.Invalidf("extend.unexpected", "只有延期才需要填写天数。")
 	}

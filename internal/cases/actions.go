@@ -142,6 +142,9 @@ func (m Loaded) answerAction(t record.Task, option procedure.Option) Action {
 		o.Needs.Opens = option.Opens.Kind
 	}
 	o = m.authorize(o, m.actorForTask(t))
+	if isDecidingTask(t) {
+		o.Needs.Public = declared.Publishes
+	}
 	o.Many = stage.Many && option.IsPlainForward() && isDecidingTask(t)
 	if o.Allowed {
 		o.Needs.EarliestDay = m.earliestDay(t, option)

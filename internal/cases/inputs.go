@@ -41,6 +41,7 @@ type TaskAction struct {
 	Answer      procedure.Answer     `json:"answer,omitempty" maxLength:"32"`
 	Opinion     string               `json:"opinion,omitempty" maxLength:"20000" text:"lines"`
 	Files       []string             `json:"files,omitempty" maxItems:"50"`
+	Public      bool                 `json:"public,omitempty" doc:"publishes what needs.public names, for everybody to read"`
 	Fields      json.RawMessage      `json:"fields,omitempty"`
 	Form        json.RawMessage      `json:"form,omitempty" doc:"the application as corrected, where needs.form is set (补正)"`
 	Preparation *PreparationRef      `json:"preparation,omitempty" doc:"the assistant's answer that this one submits; the record names both"`

@@ -136,8 +136,9 @@ type Needs struct {
 	Disputed    bool          `json:"disputed,omitempty"` // the answer can name fields of the application that are wrong
 	Least       int           `json:"least,omitempty"`    // the fewest days of display that repair the defect
 	Told        bool          `json:"told,omitempty"`     // the resident reads the opinion
-	Revises     bool          `json:"revises,omitempty"`  // this answer must change the form; the task's other answers do not change it
-	Join        bool          `json:"join,omitempty"`     // the answer must name the case to join
+	Public      string        `json:"public,omitempty" doc:"what of the answer is published if the request sets public: 说明和附件"`
+	Revises     bool          `json:"revises,omitempty"` // this answer must change the form; the task's other answers do not change it
+	Join        bool          `json:"join,omitempty"`    // the answer must name the case to join
 	EarliestDay calendar.Date `json:"earliest_day,omitzero" doc:"the answer may say that its step happened on this day or a later one"`
 	EarlierOnly bool          `json:"earlier_only,omitempty" doc:"the last day for the answer has passed: it is taken only with an earlier day"`
 	// Opens is the procedure of a child case. The answer comes with its form, which /tasks/{id}/check validates.

@@ -95,7 +95,7 @@ var (
 	Scheme = procedure.Stage{Name: "scheme", Title: "方案", Next: "预览并发布表决公告", Segment: "公告", Does: "提交改造方案、预算和费用分摊", Binding: true,
 		Basis: procedure.Basis{Text: "本平台设定：方案、预算、费用分摊和补偿随议题公示，没有公示的不表决", Tag: "D"},
 		Seat:  organiser, EscalateTo: street, Undated: "方案由提议人准备，没有期限", AwaitsCorrection: true,
-		Options: []procedure.Option{{Answer: procedure.Submit, Label: "方案齐备，发布表决公告", Effect: procedure.Forward, Attachment: true}}}
+		Options: []procedure.Option{{Answer: procedure.Submit, Label: "方案齐备，发布表决公告", Effect: procedure.Forward, Attachment: true, Publishes: onlyFiles}}}
 	SecondEntry = procedure.Stage{Name: procedure.SecondEntryStage, Title: "录第二遍", Segment: "表决", Does: "把只录了一遍的表决票再录一遍", Binding: true,
 		Basis: procedure.Basis{Text: "本平台设定：纸质票和入户票由两人各录一遍才计票", Tag: "D"},
 		Seat:  organiser, EscalateTo: street, Undated: "开票以前录完即可，没有录完不能开票",
@@ -149,14 +149,15 @@ var (
 		Basis: procedure.Basis{Text: "民法典第二百八十一条：维修资金的筹集、使用情况应当定期公布", Tag: "T"}, Seat: organiser, EscalateTo: street,
 		Undated: "以施工合同约定的工期为准", Lengthy: true,
 		Options: []procedure.Option{
-			{Answer: Disclose, Label: "公开一次进展和资金使用，继续施工", Said: "已公开进展", Effect: procedure.Forward, Opinion: true, Then: []string{"works"}},
+			{Answer: Disclose, Label: "公开一次进展和资金使用，继续施工", Said: "已公开进展", Effect: procedure.Forward, Opinion: true, Then: []string{"works"},
+				Publishes: opinionAndFiles},
 			{Answer: procedure.Submit, Label: "已竣工，办理验收", Effect: procedure.Forward, Then: []string{"accounts"}},
-			{Answer: procedure.Abandon, Label: "工程中止，不再实施", Effect: procedure.Stop, Opinion: true, Danger: true},
+			{Answer: procedure.Abandon, Label: "工程中止，不再实施", Effect: procedure.Stop, Opinion: true, Danger: true, Publishes: opinionAndFiles},
 		}}
 	Accounts = procedure.Stage{Name: "accounts", Title: "验收与决算公示", Segment: "实施", Does: "验收并公示决算", Binding: true,
 		Basis: procedure.Basis{Text: "民法典第二百八十一条：维修资金的筹集、使用情况应当定期公布", Tag: "T"}, Seat: organiser, EscalateTo: street,
 		Undated: "竣工后办理",
-		Options: []procedure.Option{{Answer: procedure.Submit, Label: "已验收，公示决算", Effect: procedure.Forward, Attachment: true}}}
+		Options: []procedure.Option{{Answer: procedure.Submit, Label: "已验收，公示决算", Effect: procedure.Forward, Attachment: true, Publishes: opinionAndFiles}}}
 	Appraisal = procedure.Stage{Name: "appraisal", Title: "居民评议", Segment: "实施", Does: "组织居民评议，登记结果", Binding: true,
 		Basis: procedure.Basis{Text: "本平台设定：实施完成后 30 日内由居民、居务监督委员会评议", Tag: "D"},
 		Seat:  witness, Within: procedure.Days(AppraisalPeriod), RemindDays: 3, EscalateTo: street,

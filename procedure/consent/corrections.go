@@ -55,6 +55,13 @@ func hasFollowedLegalKind(p procedure.Progress) bool {
 
 // draftNotice returns the parts of the published notice n that quote facts which can still be corrected once it is out.
 func (f Facts) draftNotice(n procedure.Posted) procedure.Posted {
+	draft := f.draftContent(n)
+	draft.Text += "\n落款：" + f.Host
+	return draft
+}
+
+// draftContent is draftNotice without the signature.
+func (f Facts) draftContent(n procedure.Posted) procedure.Posted {
 	switch {
 	case n.What == NoticeRoll:
 		return f.BareRollNotice("", "")

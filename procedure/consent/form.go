@@ -60,6 +60,8 @@ type Form struct {
 	AffectsAll bool   `json:"affects_all,omitempty"`
 	Proposer   string `json:"proposer"`
 	Proposal   string `json:"proposal,omitempty"`
+	// Host signs the notices and letters, in place of the name that HostName derives.
+	Host string `json:"host,omitempty"`
 	// VoteOnly: the case ends with the result. Nothing is built, or another case carries the decision out.
 	VoteOnly bool `json:"vote_only,omitempty"`
 	// Of a joint proposal: how many owners have signed, and how many there are; areas are texts, as on a roll.

@@ -17,7 +17,7 @@ func Intake(r polling.Reads) procedure.Intake {
 	return procedure.Intake{
 		Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File), ReadFormerNotice: i.ReadFormerNotice,
 		Corrections: corrections(), DraftNotice: procedure.DraftParsed(Facts.draftNotice),
-		Matter: describeMatter, Shows: shownFields(),
+		WriteNotice: writeEnclosure, Matter: describeMatter, Shows: shownFields(),
 	}
 }
 
@@ -34,9 +34,18 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	}
 	against := Context{Today: calendar.DateOf(now), Failed: failed, Either: figures[PetitionEither] == 1}
 	check := procedure.Check{Findings: Check(form, against)}
+	if who.Actor.Role == procedure.OwnersCommittee && form.Estate != "" {
+		check.Findings = append(check.Findings, describeHost(form)...)
+	}
 	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: figures, Sources: pack.Local}
 	check.Plan, err = planTimetable(ctx, t, form, now)
 	return check, err
+}
+
+// describeHost tells an owners' committee how its notices will be signed, since the name is derived from that of the estate.
+func describeHost(f Form) (out procedure.Findings) {
+	out.Fine("consent.host", "host", "公告和给每户的信落款「%s」。", f.HostName("", procedure.OwnersCommittee))
+	return out
 }
 
 // planTimetable returns the timetable of a vote filed now, if every stage uses its full period.
@@ -96,7 +105,7 @@ func (i intake) File(ctx context.Context, form Form, who procedure.Filer, _ time
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
-	facts.Host = HostName(names[0], who.Actor.Role)
+	facts.Host = form.HostName(names[0], who.Actor.Role)
 	if form.LateEntry && form.Platform == "" {
 		facts.EntryDays = int(pack.Values()[CountingPeriod])
 	}

@@ -1,7 +1,9 @@
 package consent
 
 import (
+	"regexp"
 	"slices"
+	"strings"
 
 	"gongzhi/procedure"
 )
@@ -9,10 +11,17 @@ import (
 // IsResidentsVote reports whether the vote is governed by the residents' committee law rather than the law of owners.
 func (f Facts) IsResidentsVote() bool { return f.LegalKind == Resident }
 
-// HostName returns the name that signs a vote's notices: the unit's name plus 业主委员会 if r is OwnersCommittee, or else 居民委员会.
-func HostName(unit string, r procedure.Role) string {
-	if r == procedure.OwnersCommittee {
-		return unit + "业主委员会"
+// partOfEstate matches the end of a place's name that names a building or a stairway: 3号楼2单元, A栋.
+var partOfEstate = regexp.MustCompile(`[\s·，,]*第?[0-9０-９A-Za-z一二三四五六七八九十、至~-]+\s*(号楼|#楼?|栋|幢|座|单元).*$`)
+
+// HostName returns the name that signs the notices of a vote which the post r of a unit organises. Unless the form gives one, it is
+// the owners' committee of the estate, or the residents' committee of the unit.
+func (f Form) HostName(unit string, r procedure.Role) string {
+	switch host := strings.TrimSpace(f.Host); {
+	case host != "":
+		return host
+	case r == procedure.OwnersCommittee:
+		return partOfEstate.ReplaceAllString(strings.TrimSpace(f.Estate), "") + "业主委员会"
 	}
 	return unit + "居民委员会"
 }

@@ -9,20 +9,21 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/blocks"
+	"gongzhi/procedure/consent/polling"
 )
 
 // The notices of a vote. The preview and the published text both come from here.
 
 // The codes of its notices (procedure.Posted.What).
 const (
-	NoticeRoll        = "roll"        // 清册公示
-	NoticeVote        = "vote"        // 表决公告
-	NoticeProvisional = "provisional" // 初步统计结果
-	NoticeResult      = "result"      // 表决结果公告
-	NoticeMeeting     = "meeting"     // 居民会议决定公告
-	NoticeAccounts    = "accounts"    // 决算公告
-	NoticeFrozen      = "frozen"      // 清册已冻结
-	NoticeProgress    = "progress"    // 施工进展公开 or 工程中止公告
+	NoticeRoll        = "roll" // 清册公示
+	NoticeVote        = "vote" // 表决公告
+	NoticeProvisional = polling.NoticeProvisional
+	NoticeResult      = "result"   // 表决结果公告
+	NoticeMeeting     = "meeting"  // 居民会议决定公告
+	NoticeAccounts    = "accounts" // 决算公告
+	NoticeFrozen      = polling.NoticeFrozen
+	NoticeProgress    = "progress" // 施工进展公开 or 工程中止公告
 )
 
 // noticeNames has the names of the notices whose code says what they are called.
@@ -65,8 +66,9 @@ func (f Facts) RollNotice(r procedure.RollHead, until calendar.Date) procedure.P
 		chapter{"核对", "清册核对码（SHA-256）：" + r.Fingerprint + "。清册改一个字，核对码就不同。"}))
 }
 
-// VoteNotice returns the notice of a vote (表决公告). reveals is the text that warns voters of what the published result reveals.
-func (f Facts) VoteNotice(d procedure.Dates, reveals string) (procedure.Posted, error) {
+// VoteNotice returns the notice of a vote (表决公告). frozen is the day on which the roll was frozen, and reveals the text that warns
+// voters of what the published result reveals.
+func (f Facts) VoteNotice(d procedure.Dates, frozen calendar.Date, reveals string) (procedure.Posted, error) {
 	rule, err := f.Rule.Notice(f.Options.Counting)
 	if err != nil {
 		return procedure.Posted{}, err
@@ -82,7 +84,7 @@ func (f Facts) VoteNotice(d procedure.Dates, reveals string) (procedure.Posted, 
 		chapter{"表决什么", f.Question + "\n提议人：" + f.ProposedBy() + "。"},
 		chapter{"通过后做什么、多少钱、谁出", effect},
 		chapter{"什么时候表决", f.describeVotingPeriod(d)},
-		chapter{"怎样表决", f.describeVotingMethods()},
+		chapter{"怎样表决", f.describeVoters(frozen) + "\n" + f.describeVotingMethods()},
 		chapter{"怎样计票", rule},
 		chapter{"怎样公布", after})), nil
 }
@@ -96,6 +98,14 @@ func (f Facts) describeVotingPeriod(d procedure.Dates) string {
 		text += fmt.Sprintf("参与不足规定比例的，表决期延长一次，共 %d 日。", f.Extension)
 	}
 	return text
+}
+
+// describeVoters says whose votes count: those of the people who were on the roll on the day on which it was frozen.
+func (f Facts) describeVoters(frozen calendar.Date) string {
+	if f.IsResidentsVote() {
+		return "由" + frozen.Long() + "清册冻结时在册的居民（户）表决，此后迁入、迁出的，清册不再改动。"
+	}
+	return "由" + frozen.Long() + "清册冻结时在册的业主表决，此后房屋转让的，清册不再改动。"
 }
 
 func (f Facts) describeVotingMethods() string {
@@ -153,9 +163,10 @@ func (f Facts) describeChoiceReaders(reveals string) string {
 
 // ProvisionalResultNotice returns the notice of the provisional result (初步统计结果). until is the last day for objections.
 func (f Facts) ProvisionalResultNotice(tally, until string) procedure.Posted {
+	last, _ := calendar.ParseDate(until) // it is empty only if the case is over, and then nothing is published
 	return procedure.Posted{
 		What: NoticeProvisional, Title: f.NoticeTitle(NoticeProvisional), Signed: f.Host, Until: until, Objections: until,
-		Text: "初步统计结果：" + tally + "。对结果有异议的，请在询异期内提出。",
+		Text: "初步统计结果：" + tally + "。对结果有异议的，请在" + last.Long() + " 24:00以前向" + cmp.Or(f.Host, "组织者") + "提出。",
 	}
 }
 

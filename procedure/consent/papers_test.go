@@ -32,19 +32,19 @@ func TestNoticePaper(t *testing.T) {
 	form.Cost = "60 万元，从维修资金列支。"
 	facts, err := form.Facts(procedure.Actor{Unit: "0103", Role: procedure.OwnersCommittee}, 3)
 	require.NoError(t, err)
-	facts.Host = HostName("听雨社区", facts.Organiser)
+	facts.Host = form.HostName("听雨社区", facts.Organiser)
 	schedule, err := facts.Schedule(figures(t))
 	require.NoError(t, err)
 	dates, err := schedule.From(calendar.Official(), time.Date(2026, 9, 23, 11, 0, 0, 0, calendar.Zone))
 	require.NoError(t, err)
-	p, err := facts.VoteNotice(dates, "")
+	p, err := facts.VoteNotice(dates, calendar.DateOf(dates.Notice.Due).AddDays(-16), "")
 	require.NoError(t, err)
-	require.Equal(t, "听雨社区业主委员会", p.Signed)
+	require.Equal(t, form.Estate+"业主委员会", p.Signed)
 	require.Equal(t, "2026-10-08", p.Until)
 	for _, says := range []string{
 		"一、表决什么\n是否同意？", "二、通过后做什么、多少钱、谁出\n" + form.Effect + "\n" + form.Cost,
 		"三、什么时候表决\n2026年10月9日（周五） 00:00 至 2026年11月9日（周一） 24:00。参与不足规定比例的，表决期延长一次，共 10 日。",
-		"四、怎样表决", "投票口令信", "不接受委托", "五、怎样计票", "3/4",
+		"四、怎样表决\n由2026年9月23日（周三）清册冻结时在册的业主表决", "投票口令信", "不接受委托", "五、怎样计票", "3/4",
 	} {
 		require.Contains(t, p.Text, says)
 	}
@@ -54,7 +54,7 @@ func TestNoticePaper(t *testing.T) {
 	dates, err = schedule.From(calendar.Official(), time.Date(2026, 9, 23, 11, 0, 0, 0, calendar.Zone))
 	require.NoError(t, err)
 	require.Nil(t, dates.Voting, "the platform sets the days")
-	p, err = facts.VoteNotice(dates, "")
+	p, err = facts.VoteNotice(dates, calendar.DateOf(dates.Notice.Due).AddDays(-16), "")
 	require.NoError(t, err)
 	require.Contains(t, p.Text, "此后在省级业主电子表决系统表决")
 	require.NotContains(t, p.Text, "投票口令信")
@@ -117,4 +117,22 @@ func TestExtended(t *testing.T) {
 		require.NoError(t, err)
 		require.Equal(t, last, d.Day.String(), days)
 	}
+}
+
+func TestNoticesAreSignedByTheCommitteeOfTheEstate(t *testing.T) {
+	t.Parallel()
+	for estate, want := range map[string]string{
+		"柳岸花园": "柳岸花园", " 柳岸花园 3号楼2单元": "柳岸花园", "柳岸花园三期A栋": "柳岸花园三期", "柳岸花园1-3号楼": "柳岸花园",
+		"三里河一区": "三里河一区", "学院路8号院5#": "学院路8号院", "柳岸花园第三单元": "柳岸花园",
+	} {
+		require.Equal(t, want+"业主委员会", Form{Estate: estate}.HostName("柳岸社区", procedure.OwnersCommittee))
+	}
+	require.Equal(t, "柳岸社区居民委员会", Form{Estate: "柳岸花园"}.HostName("柳岸社区", procedure.CommunityDirector))
+	require.Equal(t, "柳岸物管会", Form{Estate: "柳岸花园", Host: "柳岸物管会"}.HostName("柳岸社区", procedure.OwnersCommittee))
+}
+
+func TestTheProvisionalResultNamesTheLastDayForQueries(t *testing.T) {
+	t.Parallel()
+	notice := Facts{Host: "柳岸花园业主委员会"}.ProvisionalResultNotice("通过", "2026-11-16")
+	require.Contains(t, notice.Text, "请在2026年11月16日（周一） 24:00以前向柳岸花园业主委员会提出")
 }

@@ -53,7 +53,7 @@ func (intake) PreviewNotice(filed procedure.Filing, stage string, on procedure.N
 		if err != nil {
 			return nil, "", err
 		}
-		if posted, err = f.VoteNotice(dates, reveals); err != nil {
+		if posted, err = f.VoteNotice(dates, on.Frozen, reveals); err != nil {
 			return nil, "", err
 		}
 	case stage == Witnessing.Name && on.Tally != "":

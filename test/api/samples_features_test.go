@@ -18,6 +18,7 @@ import (
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/consent/polling"
 	"gongzhi/procedure/flow"
 	"gongzhi/server/residents"
 	"gongzhi/server/servertest"
@@ -228,6 +229,13 @@ func pollSamples() map[string]sample {
 		require.NoError(t, err)
 		return v
 	}
+	withPlan := func(t *testing.T) *pollstest.Voting {
+		v := pollstest.VoteWorld(t)
+		v.Uploads("plan", "image/jpeg", "director")
+		notice := procedure.Posted{Notice: servertest.PollNumber + ".n1", Title: "表决公告"}
+		v.Record(servertest.PollNumber, procedure.NoticePosted, notice.WithFacts(polling.Enclosed{Files: []string{"plan"}}))
+		return v
+	}
 	before := func(t *testing.T) *pollstest.Voting { return pollstest.Preparing(t) }
 	return map[string]sample{
 		"pollDuties":       {vote: open, path: "/polls/duties", by: "clerk"},
@@ -265,6 +273,7 @@ func pollSamples() map[string]sample {
 		"castVote":         {vote: open, path: "/vote/cast", body: code + `,"choice":"yes"}`},
 		"publicPoll":       {vote: open, path: "/public" + n},
 		"receipt":          {vote: open, path: "/public" + n + "/receipts/{tracker}"},
+		"publicPollFile":   {vote: withPlan, path: "/public" + n + "/files/plan"},
 		"exportPoll":       {vote: pollstest.Over, path: "/public" + n + "/export"},
 	}
 }

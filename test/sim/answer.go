@@ -113,6 +113,9 @@ func (c *Case) send(t *Turn) bool {
 	if offer.Needs.Form {
 		body["form"] = t.Form
 	}
+	if offer.Needs.Public != "" {
+		body["public"] = c.W.model.Mixed // other worlds answer as released clients do
+	}
 	maps.Copy(body, t.Body)
 	if offer.Needs.Form && c.W.disturbs(5) && c.overtype(t, body) {
 		return true

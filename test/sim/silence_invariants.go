@@ -27,6 +27,8 @@ const (
 	toldWithinDays = 6
 	// dailyDays after the last day every holder is reminded daily.
 	dailyDays = 5
+	// longestWeek is the most days between two weekly reminders: a week, and the longest holiday.
+	longestWeek = 16
 )
 
 // lastDayOf returns the day by which a task should be answered.
@@ -174,16 +176,17 @@ func (s *silence) checkReceipt() {
 	}
 }
 
-// checkReminded checks that everybody who can work on the task was reminded of it today, during the first week.
+// checkReminded checks that everybody who can work on the task was reminded of it: today during the first week, and weekly later.
 func (s *silence) checkReminded() {
 	w := s.c.W
-	if w.Today().After(addWorkingDays(s.lastDay, dailyDays)) {
-		return
+	since := w.Today()
+	if since.After(addWorkingDays(s.lastDay, dailyDays)) {
+		since = since.AddDays(-longestWeek)
 	}
 	for _, a := range s.reminded {
-		today := func(m notifyapi.MessageView) bool { return calendar.DateOf(m.At) == w.Today() }
-		if !slices.ContainsFunc(s.remindersOf(a), today) {
-			s.failf("unreminded", "%s is not reminded on %s", a.name, w.Today())
+		isRecent := func(m notifyapi.MessageView) bool { return !calendar.DateOf(m.At).Before(since) }
+		if !slices.ContainsFunc(s.remindersOf(a), isRecent) {
+			s.failf("unreminded", "%s is not reminded from %s to %s", a.name, since, w.Today())
 		}
 	}
 }

@@ -86,7 +86,7 @@ for (const size of ["wide", "phone"]) {
         await page.getByLabel("投票口令").fill(code);
         await button(page, "下一步").click();
         await heading(page, "外墙与屋面改造").waitFor();
-        await page.getByText("方案全文和通过条件").click();
+        await page.getByText("通过条件和公告全文").click();
         await page.getByText("谁看得到我的选择和信息").click();
         await page.getByText("计票单位：业主").waitFor();
         await fitForAll(page);
@@ -222,7 +222,7 @@ it("is done by keyboard alone, is read out in order, and is found again with the
     await arrive(page, "外墙与屋面改造");
     const own = page.getByText("您的票已网上表决：同意。");
     assert.ok(await isInSight(own));
-    await page.getByText("方案全文和通过条件").click();
+    await page.getByText("通过条件和公告全文").click();
     await page.getByRole("link", { name: "查看公告全文" }).click();
     await page.getByRole("heading", { name: "表决事项" }).waitFor();
     await page.goBack();

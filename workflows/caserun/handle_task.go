@@ -235,7 +235,8 @@ func (c Case) applyAnswer(t *task, cmd procedure.Command) {
 	}
 	c.emit(c.ctx, procedure.TaskAnswered, cmd.Actor, cmd.ID, procedure.Answered{Amends: amends, To: t.to, AlsoTo: t.also, Covers: cmd.Covers,
 		Task: t.id, Stage: t.round.stage.Name, Title: t.round.stage.Title, Round: t.round.n, Holder: t.holder,
-		Answer: cmd.Answer, Label: t.label(), ReturnTo: cmd.ReturnTo, Mode: cmd.Mode, Late: c.isAnswerLate(t, cmd), Happened: cmd.Happened})
+		Answer: cmd.Answer, Label: t.label(), ReturnTo: cmd.ReturnTo, Mode: cmd.Mode, Late: c.isAnswerLate(t, cmd), Happened: cmd.Happened,
+		Public: cmd.Public})
 	if t.added == addedAfter && t.answer == procedure.Object && !t.vetoes() && t.round.stage.Sign != procedure.Collect {
 		c.reopenTask(t.parent, "后加签人不同意，请再作决定", procedure.SystemEngine, "")
 		c.resumeTask(t.parent)

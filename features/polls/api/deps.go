@@ -97,6 +97,7 @@ type Reader interface {
 	CaseTasks(ctx context.Context, number string) ([]record.Task, error)
 	CaseDeadlines(ctx context.Context, number string) ([]record.Deadline, error)
 	CaseNotices(ctx context.Context, number string) ([]record.Notice, error)
+	Events(ctx context.Context, number string, afterSeq int64, limit int) ([]procedure.Event, error)
 	Users(ctx context.Context, f record.UserFilter) ([]record.User, error)
 }
 

@@ -34,7 +34,11 @@ func (h *Handlers) previewNotice(ctx context.Context, kind procedure.Kind, p bal
 	if err != nil || len(f.Facts) == 0 {
 		return nil, err
 	}
-	on := procedure.NoticeInputs{Now: h.Clock.Now(), Days: p.Days}
+	published, err := h.loadPublished(ctx, p.Number)
+	if err != nil {
+		return nil, err
+	}
+	on := procedure.NoticeInputs{Now: h.Clock.Now(), Days: p.Days, Frozen: published.Frozen}
 	if on.Calendar, err = h.Reader.Calendar(ctx, ""); err != nil {
 		return nil, err
 	}
@@ -42,7 +46,7 @@ func (h *Handlers) previewNotice(ctx context.Context, kind procedure.Kind, p bal
 		on.Roll = new(versions[0].Head())
 	}
 	if p.Result != nil {
-		on.Tally = p.PublicResult().Tally().Text
+		on.Tally = p.PublicResult().Tally().ForNotice()
 	}
 	for _, t := range tasks {
 		posted, answer, err := hooks.Paper(f, t.Stage, on, p.Disclosure())

@@ -37,6 +37,9 @@ func (h *Handlers) loadPublicView(ctx context.Context, number string) (PublicPol
 	if v.PollHead, err = h.buildPollHead(ctx, p); err != nil {
 		return v, err
 	}
+	if v.NoticeFacts, err = h.loadNoticeFacts(ctx, number); err != nil {
+		return v, err
+	}
 	versions, err := h.Store.RollVersions(ctx, number)
 	if err != nil {
 		return v, err

@@ -116,7 +116,7 @@ func (h *Handlers) ImportRoll(ctx context.Context, in *rollImportInput) (*rest.R
 		return nil, err
 	}
 	if m.poll.Frozen || m.poll.State != ballot.Preparing {
-		return nil, procedure.Errorf(procedure.Conflict, ballot.CodeRoll, "清册已经确定，不能再改。错的行影响表决的，表决公告发布以前请撤销办件，"+
+		return nil, procedure.Errorf(procedure.Conflict, ballot.CodeRoll, "清册已经确定，不能再改。"+ballot.WhoVotesAfterSale+"冻结时就错的行影响表决的，表决公告发布以前请撤销办件，"+
 			"发布以后请运行监控终止，再按正确的清册重新发起。")
 	}
 	why, err := h.checkRollReason(ctx, in.Number, form.Why)

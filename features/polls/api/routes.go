@@ -70,6 +70,8 @@ func (h *Handlers) routes() []rest.Route {
 		rest.Get("/public/polls/{number}", "publicPoll", access.Public, "表决公示", rest.Bind(h.Public)),
 		rest.Get("/public/polls/{number}/receipts/{tracker}", "receipt", access.Public, "核对回执", rest.Bind(h.Receipt)).
 			Described("回执在账本里的证明，可以离线核对：gongzhi verify receipt。"),
+		rest.Get("/public/polls/{number}/files/{file}", "publicPollFile", access.Public, "随公告公开的文件", rest.Bind(h.DownloadPublicFile)).
+			Described("方案、施工进展和决算的附件，只有办理时带了 public 的才公开。地址见表决公示的 enclosures。"),
 		rest.Get("/public/polls/{number}/export", "exportPoll", access.Public, "下载表决数据", rest.Bind(h.Export)).
 			Described("计票以后的全部数据，逐行 JSON，没有姓名和住址；用 gongzhi verify vote 重新计票。同时至多两份。" +
 				"不公布各选项面积的表决，格式是 gongzhi.vote/4，没有这些面积。"),

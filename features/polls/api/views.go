@@ -225,6 +225,7 @@ type OpenedVote struct {
 // OpenedPoll is the vote as its voter sees it.
 type OpenedPoll struct {
 	PollHead
+	NoticeFacts
 	State  ballot.PollState `json:"state"`
 	Result string           `json:"result,omitempty" doc:"通过 or 未通过, once it is known"`
 }
@@ -239,6 +240,7 @@ type OpenedVoter struct {
 // PublicPoll is what everybody may know of a vote.
 type PublicPoll struct {
 	PollHead
+	NoticeFacts
 	LegalKind   ballot.LegalKind    `json:"animal"`
 	State       ballot.PollState    `json:"state"`
 	Extended    int                 `json:"extended"`

@@ -56,17 +56,20 @@ func (h *Handlers) OpenVote(ctx context.Context, in *rest.Body[CodeInput]) (*res
 	if o.Ballots, err = h.loadReceipts(ctx, p.Number, v.No); err != nil {
 		return nil, err
 	}
+	if o.Poll.NoticeFacts, err = h.loadNoticeFacts(ctx, p.Number); err != nil {
+		return nil, err
+	}
 	o.MayVote = mayVote(p, now, o.Ballots)
 	o.Verifier, err = ballot.VerifierOf(ctx, h.Secret, p.Number)
 	return rest.Answer(o), err
 }
 
-// mayVote reports whether the vote is open and the voter either has no ballot or may revise the newest, cast[0], which must not be paper.
+// mayVote reports whether the vote is open and the voter either has no ballot or may revise the newest, cast[0].
 func mayVote(p ballot.Poll, now time.Time, cast []ReceiptView) bool {
 	if p.State != ballot.Open || p.Closes == nil || !now.Before(*p.Closes) {
 		return false
 	}
-	return len(cast) == 0 || p.Revisable && cast[0].Channel != ballot.Paper
+	return len(cast) == 0 || p.MayReviseOnWeb(cast[0].Channel, cast[0].OnSignedList)
 }
 
 // shownBallots is how many versions of a voter's ballot the page shows. Each is numbered, so the cut is visible.

@@ -3,6 +3,7 @@ package api
 import (
 	"context"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -28,4 +29,15 @@ func TestOpenedBallotsAreBounded(t *testing.T) {
 	require.NoError(t, err)
 	require.Len(t, shown, shownBallots)
 	require.Equal(t, []int{shownBallots + 2, 3}, []int{shown[0].N, shown[shownBallots-1].N})
+}
+
+func TestTheFormIsOfferedOnlyForABallotThatTheWebReplaces(t *testing.T) {
+	t.Parallel()
+	now := time.Date(2026, 11, 2, 0, 0, 0, 0, time.UTC)
+	poll := ballot.Poll{Terms: ballot.Terms{Revisable: true}, State: ballot.Open, Closes: new(now.Add(time.Hour))}
+	for cast, want := range map[ballot.Receipt]bool{
+		{Channel: ballot.Web}: true, {Channel: ballot.Door}: true, {Channel: ballot.Door, OnSignedList: true}: false, {Channel: ballot.Paper}: false,
+	} {
+		require.Equal(t, want, mayVote(poll, now, []ReceiptView{{Receipt: cast}}), "%+v", cast)
+	}
 }

@@ -54,6 +54,8 @@ type Tally struct {
 	All    int64 `json:"all,omitempty"`
 	Cast   int64 `json:"cast,omitempty"`
 	Agreed int64 `json:"agreed,omitempty"`
+	// Choices has the sum of each choice, as text. It is empty in histories that earlier releases recorded.
+	Choices string `json:"choices,omitempty"`
 	// Marks says how many ballots were entered after the close or set aside; empty: none.
 	Marks string `json:"marks,omitempty"`
 	// Why is the reason if there is no count: what people must fix first.

@@ -120,7 +120,7 @@ type Poll struct {
 // announced only its names change, so that no ballot gets another meaning.
 func (p Poll) WithCorrected(t Terms) Terms {
 	if p.State != Preparing || p.Opens != nil {
-		p.Title, p.Estate = t.Title, t.Estate
+		p.Title, p.Estate, p.Host = t.Title, t.Estate, t.Host
 		return p.Terms
 	}
 	t.OutdatedRoll = p.OutdatedRoll
@@ -247,6 +247,9 @@ type RollVersion struct {
 	Exposure *Exposure `json:"-"`
 }
 
+// WhoVotesAfterSale is part of every refusal to change a frozen roll.
+const WhoVotesAfterSale = "本次表决以冻结当天的清册为准，此后房屋转让、居民迁入迁出的，仍由清册上的人表决。"
+
 // Voter is one entry of the frozen roll, entitled to one ballot.
 type Voter struct {
 	No        string       `json:"no"`        // number of the ballot sheet: 0001
@@ -321,6 +324,14 @@ type Receipt struct {
 	Channel  Channel   `json:"channel"`
 	At       time.Time `json:"at"`
 	Replaces bool      `json:"replaces"` // an earlier ballot of the same voter no longer counts
+	// OnSignedList is set if a signed list (签字清单) backs the ballot.
+	OnSignedList bool `json:"-"`
+}
+
+// MayReviseOnWeb reports whether a web ballot replaces the voter's ballot that came through a channel. In a revisable vote it
+// replaces a web or door ballot, because the voter's own word outranks the collectors', unless a signed list backs that.
+func (t Terms) MayReviseOnWeb(counts Channel, onSignedList bool) bool {
+	return t.Revisable && (counts == Web || counts == Door && !onSignedList)
 }
 
 // LeafRow is one row of the ledger.

@@ -74,6 +74,29 @@ func (r Result) Tally() Tally {
 		text += "。" + r.Marks()
 	}
 	return Tally{Passed: r.Verdict.Outcome == rules.Passed, Word: r.Verdict.Outcome.Label(), At: r.At, Text: text, Marks: r.Marks(),
-		Short: strings.Join(short, "；") + "，不足规定的比例",
-		All:   r.Totals.All.Heads, Cast: r.Totals.Yes.Heads + r.Totals.No.Heads + r.Totals.Abstain.Heads, Agreed: r.Totals.Yes.Heads}
+		Choices: r.describeChoices(),
+		Short:   strings.Join(short, "；") + "，不足规定的比例",
+		All:     r.Totals.All.Heads, Cast: r.Totals.Yes.Heads + r.Totals.No.Heads + r.Totals.Abstain.Heads, Agreed: r.Totals.Yes.Heads}
+}
+
+// describeChoices returns the sum of each choice, with its area unless that is withheld.
+func (r Result) describeChoices() string {
+	t := r.Totals
+	counting := t.Counting
+	if r.AreasWithheld {
+		counting = rules.ByResident // it counts people too, and has no area
+	}
+	text := "同意 " + t.Yes.Text(counting) + "；不同意 " + t.No.Text(counting) + "；弃权 " + t.Abstain.Text(counting)
+	if t.Signed.Heads > 0 && r.Verdict.Silent == rules.SilentAbstains {
+		text += "；已签收未表决、计入弃权 " + t.Signed.Text(counting)
+	}
+	return text
+}
+
+// ForNotice returns the text of the tally, followed by the sum of each choice.
+func (t Tally) ForNotice() string {
+	if t.Choices == "" {
+		return t.Text
+	}
+	return t.Text + "。各项票数：" + t.Choices
 }

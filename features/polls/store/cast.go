@@ -157,20 +157,17 @@ func checkAttestation(c ballot.Cast) error {
 	return nil
 }
 
-// checkReplacement refuses a ballot that may not replace the voter's current one. In a revisable vote a web ballot replaces a web
-// or door ballot, because the voter's own word outranks the collectors'. A paper or door ballot replaces a web ballot only with a
-// signed list (签字清单). Nothing replaces a paper ballot or one that is backed by that list.
+// checkReplacement refuses a ballot that may not replace the voter's current one. For a web ballot see Terms.MayReviseOnWeb. A
+// paper or door ballot replaces only a web ballot, and only with a signed list (签字清单).
 func (p *pollBallots) checkReplacement(v *voterRow, c ballot.Cast) error {
 	if v.N == 0 {
 		return nil
 	}
 	counts := ballot.Channel(v.Channel)
 	switch {
-	case counts == ballot.Door && c.Channel == ballot.Web && p.terms.Revisable && !p.onSignedList[v.No]:
+	case c.Channel == ballot.Web && p.terms.MayReviseOnWeb(counts, p.onSignedList[v.No]):
 		return nil
 	case counts != ballot.Web:
-	case c.Channel == ballot.Web && p.terms.Revisable:
-		return nil
 	case c.Channel != ballot.Web && c.Signed != "":
 		return nil
 	case c.Channel != ballot.Web:

@@ -44,7 +44,7 @@ const (
 func (r leafRow) receipt() (ballot.Receipt, error) {
 	return ballot.Receipt{
 		Number: r.Poll, Tracker: r.Tracker, Index: r.Idx, Leaf: r.Text, N: r.N, Choice: ballot.Choice(r.Choice),
-		Channel: ballot.Channel(r.Channel), At: db.Moment(r.At), Replaces: r.N > 1,
+		Channel: ballot.Channel(r.Channel), At: db.Moment(r.At), Replaces: r.N > 1, OnSignedList: r.SignedList != "",
 	}, nil
 }
 

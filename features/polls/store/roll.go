@@ -56,7 +56,7 @@ func (r pollLineRow) encryptionLabel() string {
 const rollBatch = 500
 
 func errRollFrozen(number string) error {
-	return db.Conflict(ballot.CodeRoll, "表决 %s 的清册已经确定，不能更改", number)
+	return db.Conflict(ballot.CodeRoll, "表决 %s 的清册已经确定，不能更改。%s", number, ballot.WhoVotesAfterSale)
 }
 
 // AddRoll stores and returns a new version of the roll, or returns the newest one if that has the same fingerprint and is not

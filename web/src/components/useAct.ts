@@ -17,6 +17,8 @@ export interface Happened {
 export interface ActInput {
   opinion?: string;
   files?: string[];
+  /** What `needs.public` names is published with the notice. */
+  public?: boolean;
   target?: { unit: string; role?: string; user?: string };
   /** The people beside `target`, where an answer chooses several. */
   also_to?: { unit: string; user?: string }[];

@@ -5,8 +5,9 @@ import { channelLabels, choiceLabels, squareMetres } from "../lib/votes";
 
 type Poll = OpenedVote["poll"];
 
-/** What is done, what it costs, and until when one may vote. */
+/** What is done, what it costs, the files of the plan, and until when one may vote. */
 export function Essentials({ poll }: { poll: Poll }) {
+  const plan = poll.enclosures?.find((e) => e.what === "vote")?.files ?? [];
   return (
     <dl className="r-essentials">
       {poll.work && (
@@ -20,6 +21,18 @@ export function Essentials({ poll }: { poll: Poll }) {
           <dt>花多少</dt>
           <dd>
             <strong>{poll.cost}</strong>
+          </dd>
+        </div>
+      )}
+      {plan.length > 0 && (
+        <div className="r-plan">
+          <dt>方案</dt>
+          <dd>
+            {plan.map((file) => (
+              <a key={file.link} href={file.link} target="_blank" rel="noreferrer">
+                {file.name}
+              </a>
+            ))}
           </dd>
         </div>
       )}
@@ -61,7 +74,7 @@ export function Particulars({ vote: { poll, voter } }: { vote: OpenedVote }) {
   return (
     <div className="r-folds">
       <details>
-        <summary className="r-summary">方案全文和通过条件</summary>
+        <summary className="r-summary">通过条件和公告全文</summary>
         <div className="r-screen">
           <p>
             {poll.title}。{poll.opens && `${longMoment(poll.opens)}起表决。`}
@@ -105,7 +118,7 @@ function Lines({ of }: { of: string[] }) {
 }
 
 /** Whether a vote can be changed, or why none can be cast. */
-function describeState({ poll, ballots }: OpenedVote): string {
+function describeState({ poll, ballots, may_vote }: OpenedVote): string {
   const ballot = ballots[0];
   switch (poll.state) {
     case "preparing":
@@ -116,10 +129,13 @@ function describeState({ poll, ballots }: OpenedVote): string {
       if (!ballot) {
         return "现在不能在网上表决。有疑问请联系组织者。";
       }
+      if (may_vote) {
+        return "要更改，请在下面重新选择，以最后一次为准。";
+      }
       if (ballot.channel !== "web") {
         return `此票已由${ballot.channel === "paper" ? "纸质票" : "入户票"}表决，不能再在网上表决。有疑问请联系组织者。`;
       }
-      return poll.revisable ? "要更改，请在下面重新选择，以最后一次为准。" : "这次表决提交后不能更改。";
+      return poll.revisable ? "表决已经截止，不能再更改。" : "这次表决提交后不能更改。";
     case "void":
       return "这次表决已作废。";
     default:

@@ -1,4 +1,4 @@
-import { Alert, App, Button } from "antd";
+import { Alert, App, Button, Checkbox } from "antd";
 import { lazy, type ReactNode, Suspense, useEffect, useMemo, useState } from "react";
 import { ApiError, errorMessage } from "../../api/errors";
 import { type Preparation, refOf } from "../../api/preparations";
@@ -77,6 +77,7 @@ export function ActForm({
   const task = detail.tasks.find((t) => t.id === offers[0]?.task);
   // As it was when the form opened: the fields below start from it.
   const [prepared] = useState(offers[0]?.action === "answer" ? task?.preparation : undefined);
+  const [isPublic, setPublic] = useState(true);
   const me = useMe();
   const defined = detail.procedure.defined ?? false;
   const ownDraft = draftName(me.user.id, detail.case.number, offers[0]?.task, offers[0]?.action);
@@ -171,6 +172,7 @@ export function ActForm({
           ...input,
           opinion: opinion.trim(),
           files: files.map((f) => f.id),
+          public: chosen.needs.public && !preparing ? isPublic : undefined,
           form: opens ? linked.sent : editsForm ? edited.sent : undefined,
           also_to: chosen.needs.to?.people ? input.also_to : undefined,
           disputed: chosen.needs.disputed ? input.disputed : undefined,
@@ -342,6 +344,11 @@ export function ActForm({
             </p>
             <Uploads value={files} onChange={setFiles} onBusy={setUploading} labelledBy="act-files" />
           </div>
+        )}
+        {needs?.public && !preparing && (
+          <Checkbox checked={isPublic} onChange={(e) => setPublic(e.target.checked)}>
+            {needs.public}随公告公开，任何人都能看到。里面不要有住户的姓名、电话和证件号码
+          </Checkbox>
         )}
         {!isAnswer && chosen?.next && (
           <p className="act-next">{chosen.next.startsWith("下一步") ? chosen.next : `下一步：${chosen.next}`}</p>

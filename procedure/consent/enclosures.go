@@ -1,0 +1,52 @@
+package consent
+
+import (
+	"fmt"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/blocks"
+	"gongzhi/procedure/consent/polling"
+)
+
+// What a notice encloses of an answer that is marked as public (procedure.Option.Publishes).
+const (
+	onlyFiles       = "附件"
+	opinionAndFiles = "说明和附件"
+)
+
+// enclosures has, by the code of a notice, the stage whose answer it encloses, what the files are called, and what the notice says
+// in their place if the answer is not public.
+var enclosures = map[string]struct {
+	stage              procedure.Stage
+	files, ifNotPublic string
+}{
+	NoticeVote:     {Scheme, "方案全文", ""},
+	NoticeProgress: {Works, "有关材料", "具体情况和资金使用由组织者在公示栏张贴。"},
+	NoticeAccounts: {Accounts, "决算", "决算由组织者在公示栏张贴。"},
+}
+
+// writeEnclosure returns the text and the files that the notice n publishes of the answer that has led to it.
+func writeEnclosure(n procedure.Posted, _ []byte, before []procedure.Event) (procedure.Content, error) {
+	enclosure, has := enclosures[n.What]
+	if !has {
+		return procedure.Content{}, nil
+	}
+	var history procedure.History
+	if err := history.Fold(before, nil); err != nil {
+		return procedure.Content{}, err
+	}
+	answer := history.LastOwnAnswer(enclosure.stage)
+	enclosed := polling.Enclosed{Files: answer.Files}
+	if option, _ := enclosure.stage.Option(answer.Answer); option.Publishes == opinionAndFiles {
+		enclosed.Text = answer.Note
+	}
+	if !answer.Public || enclosed.Text == "" && len(enclosed.Files) == 0 {
+		return procedure.Content{Body: blocks.Text(enclosure.ifNotPublic)}, nil
+	}
+	body := blocks.Text(enclosed.Text)
+	if len(enclosed.Files) > 0 {
+		where := fmt.Sprintf("%s（%d 个文件）在本次表决的公示页上，扫描本公告的二维码可以打开。", enclosure.files, len(enclosed.Files))
+		body = blocks.Join(body, blocks.Text(where))
+	}
+	return procedure.Content{Body: body, Facts: enclosed}, nil
+}

@@ -1,0 +1,40 @@
+package consent
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/consent/polling"
+)
+
+func TestANoticeEnclosesOnlyWhatIsMarkedAsPublic(t *testing.T) {
+	t.Parallel()
+	const text = "已支付40万元"
+	files := []string{"file"}
+	for name, c := range map[string]struct {
+		notice string
+		answer procedure.Answered
+		says   string
+		facts  any
+	}{
+		"progress": {NoticeProgress, procedure.Answered{Stage: Works.Name, Answer: Disclose, Public: true}, text, polling.Enclosed{Text: text, Files: files}},
+		"accounts": {NoticeAccounts, procedure.Answered{Stage: Accounts.Name, Answer: procedure.Submit, Public: true}, "决算（1 个文件）",
+			polling.Enclosed{Text: text, Files: files}},
+		"the plan without the opinion": {NoticeVote, procedure.Answered{Stage: Scheme.Name, Answer: procedure.Submit, Public: true}, "方案全文",
+			polling.Enclosed{Files: files}},
+		"not marked": {NoticeProgress, procedure.Answered{Stage: Works.Name, Answer: Disclose}, "在公示栏张贴", nil},
+	} {
+		answered := procedure.NewEvent(procedure.TaskAnswered, time.Time{}, procedure.SystemEngine, "", c.answer)
+		answered.Note, answered.Files = text, files
+		content, err := writeEnclosure(procedure.Posted{What: c.notice}, nil, []procedure.Event{answered})
+		require.NoError(t, err, name)
+		require.Contains(t, content.Body.String(), c.says, name)
+		require.Equal(t, c.facts, content.Facts, name)
+		if c.facts == nil || c.notice == NoticeVote {
+			require.NotContains(t, content.Body.String(), text, name)
+		}
+	}
+}

@@ -1,0 +1,61 @@
+package polling
+
+import (
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+)
+
+// The codes of the notices whose days the polls feature shows (procedure.Posted.What).
+const (
+	NoticeFrozen      = "frozen"      // 清册已冻结
+	NoticeProvisional = "provisional" // 初步统计结果
+)
+
+// Enclosed is what a notice publishes of an answer that is marked as public. It is recorded as the notice's facts, and no other
+// file of a vote is public.
+type Enclosed struct {
+	Text  string   `json:"text,omitempty"`
+	Files []string `json:"files,omitempty"` // ids of attachments
+}
+
+// Enclosure is a notice with what it encloses.
+type Enclosure struct {
+	Notice procedure.Posted
+	Enclosed
+}
+
+// Published is what the notices of a vote have made public, as corrected.
+type Published struct {
+	Frozen     calendar.Date // the day on which the roll was frozen
+	QueriesEnd calendar.Date // the last day for queries about the latest provisional result (询异)
+	Enclosures []Enclosure   // oldest first
+}
+
+// ReadPublished returns what the notices among a case's events have made public.
+func ReadPublished(events []procedure.Event) (Published, error) {
+	var published Published
+	var history procedure.History
+	if err := history.Fold(events, nil); err != nil {
+		return published, err
+	}
+	for _, n := range history.Notices {
+		switch {
+		case n.What == NoticeFrozen:
+			published.Frozen = calendar.DateOf(n.From)
+		case n.What == NoticeProvisional && n.Objections != "":
+			day, err := calendar.ParseDate(n.Objections)
+			if err != nil {
+				return published, err
+			}
+			published.QueriesEnd = day
+		}
+		enclosed, err := procedure.NoticeFacts[Enclosed](n.Event)
+		if err != nil {
+			return published, err
+		}
+		if enclosed != nil {
+			published.Enclosures = append(published.Enclosures, Enclosure{n.Posted.Recorded(n.Event), *enclosed})
+		}
+	}
+	return published, nil
+}

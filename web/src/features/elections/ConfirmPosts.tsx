@@ -6,8 +6,8 @@ import { keys } from "../../api/keys";
 import type { DuePost } from "../../api/types";
 import { useToday } from "../../app/now";
 import { Loaded } from "../../components/Loaded";
-import { postName } from "../../components/usePeople";
 import { UserForm } from "../../components/UserForm";
+import { postName } from "../../components/usePeople";
 import { applyChange, loadChange, type PostChange } from "./postChanges";
 import "./duePosts.css";
 

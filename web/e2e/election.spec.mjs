@@ -88,7 +88,7 @@ async function type(page, returned) {
   const cells = [1510, returned];
   for (const office of ["主任", "副主任", "委员"]) {
     const names = await page.getByRole("group", { name: office, exact: true }).getByRole("rowheader").allTextContents();
-    cells.push(...names.flatMap((name) => [votes.get(name), 0, 0]), 0, 0);
+    cells.push(...names.map((name) => votes.get(name)), 0, 0);
   }
   for (const n of cells) {
     await page.keyboard.insertText(String(n));

@@ -22,10 +22,12 @@ it("reads whole numbers only", () => {
   expect(["", "1.5", "-1", "1,5", "12票"].map((t) => readCount(t))).toEqual(Array(5).fill(undefined));
 });
 
-it("asks for every number: an empty cell is no zero", () => {
+it("asks for every number that decides: an empty cell is no zero", () => {
   expect(fault(empty)).toContain("发出和收回");
   expect(fault(whole)).toBeUndefined();
-  expect(fault(changed({ "chair/vote/乙/against": "" }))).toContain("主任 乙 反对");
+  expect(fault(changed({ "chair/vote/乙/for": "" }))).toContain("主任 乙 赞成");
+  expect(fault(changed({ "chair/vote/乙/against": "", "chair/vote/乙/abstain": "" }))).toBeUndefined();
+  expect(fault({ ...empty, cells: { issued: "0", returned: "0" } })).toBeUndefined();
   expect(fault(changed({ "member/void": "1.5" }))).toContain("委员的无效票写的是“1.5”");
   expect(fault({ ...changed({ "chair/other/0/for": "3" }), others: { chair: [false] } })).toContain("姓名");
 });
@@ -33,6 +35,7 @@ it("asks for every number: an empty cell is no zero", () => {
 it("moves in the order of the paper", () => {
   const to = (key: string, move: Move) => moved(linesOf(contests, empty), key, move);
   expect(to("returned", "next")).toBe("chair/vote/甲/for");
+  expect(to("chair/vote/甲/for", "next")).toBe("chair/vote/乙/for");
   expect(to("returned", "right")).toBe("signed_in");
   expect(to("chair/vote/甲/abstain", "down")).toBe("chair/vote/乙/abstain");
   expect(to("chair/vote/乙/abstain", "down")).toBe("chair/blank");

@@ -1,6 +1,6 @@
 import type { Contest, CountInput, ElectionBallot } from "../../api/types";
 
-/** A count sheet while it is typed. An empty cell is asked for: it is no zero. */
+/** A count sheet while it is typed. An empty cell is asked for unless it is optional: it is no zero. */
 export interface Draft {
   /** The text of each cell, by Cell.key. */
   cells: Record<string, string>;
@@ -48,7 +48,12 @@ export function officeLines({ office, label, candidates }: Contest, d: Draft): L
     kind: "candidate",
     office,
     name,
-    cells: ways.map(([way, word]) => ({ key: voteKey(office, name, way), label: `${label} ${name} ${word}` })),
+    cells: ways.map(([way, word]) => ({
+      key: voteKey(office, name, way),
+      label: `${label} ${name} ${word}`,
+      // Only votes for elect somebody. The result of a recall publishes the others too.
+      kind: way === "for" || office === "recalled" ? undefined : "optional",
+    })),
   });
   const other = (_: boolean, i: number): Line => ({
     kind: "other",
@@ -113,6 +118,7 @@ export function draftOf(ballot: ElectionBallot, mine: CountInput | undefined): D
 
 /** The first cell that is empty or cannot be read, with the message for it. */
 export function faultIn(lines: Line[], d: Draft): { key: string; message: string } | undefined {
+  const isUnused = readCount(d.cells.issued) === 0 && readCount(d.cells.returned) === 0;
   for (const line of lines) {
     const text = (c: Cell) => d.cells[c.key]?.trim() ?? "";
     if (line.kind === "other" && !line.name && line.cells.every((c) => !text(c) || readCount(text(c)) === 0)) {
@@ -123,7 +129,7 @@ export function faultIn(lines: Line[], d: Draft): { key: string; message: string
       if (text(c) && c.kind !== "name" && readCount(text(c)) === undefined) {
         return { key: c.key, message: `${what}写的是“${text(c)}”，请填写整数。` };
       }
-      if (!text(c) && c.kind !== "optional") {
+      if (!text(c) && c.kind !== "optional" && !isUnused) {
         const zero = c.kind === "name" ? "" : "，没有的填 0";
         return { key: c.key, message: line === papers ? "请填写发出和收回的选票数。" : `请填写${what}${zero}。` };
       }

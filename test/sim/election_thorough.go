@@ -115,6 +115,9 @@ func (p *paperPoll) closeEarly(b pollBallot) bool {
 		return false
 	}
 	issued := b.Voters - p.W.Between(0, 1)
+	if issued < b.Voters && p.Form()["mode"] == modeDelegates { // their meeting may close once it has its quorum
+		issued = b.Voters * 2 / 3
+	}
 	r := by.Do(http.MethodPut, fmt.Sprintf("/elections/%s/ballots/%d/close", p.Number, b.N), Object{"issued": issued})
 	if r.OK() != (issued == b.Voters) {
 		p.Failf("count.early_close", "%d of %d have voted, and closing the polls → %s", issued, b.Voters, r)

@@ -1,6 +1,7 @@
 package count
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"time"
@@ -8,6 +9,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/rules"
 )
 
 // CodePolling refuses a count sheet before the polls close.
@@ -31,17 +33,36 @@ type EarlyClose struct {
 }
 
 // CloseEarly records that everybody has voted. issued is how many ballot papers the stations report, and came how many handouts are on
-// record; 0: none is. It refuses unless they are all voters. It does nothing once the polls are closed.
+// record; 0: none is. It refuses unless they are all voters. Representatives vote at one meeting, which ends when those
+// present have voted, if they are enough for a valid vote. It does nothing once the polls are closed.
 func (b *Ballot) CloseEarly(c EarlyClose, issued, came int64) error {
 	switch voters := b.Election.Voters; {
 	case b.CheckPollsClosed(c.At) == nil:
 		return nil
+	case b.Election.Mode == rules.ResidentReps && issued < voters:
+		if err := b.checkMeeting(issued, came); err != nil {
+			return err
+		}
+		b.Present = issued
 	case issued != voters:
 		return procedure.Errorf(procedure.Conflict, CodePolling, "名单上有 %d 人，发出选票 %d 张。每个人都投过票，才能提前结束。", voters, issued)
 	case came > 0 && came != voters:
 		return procedure.Errorf(procedure.Conflict, CodePolling, "名单上有 %d 人，登记领票的只有 %d 人。请先补登，每个人都投过票才能提前结束。", voters, came)
 	}
 	b.ClosedEarly = &c
+	return nil
+}
+
+// checkMeeting refuses to close a meeting of representatives that lacks its quorum, or whose handouts differ.
+func (b Ballot) checkMeeting(present, came int64) error {
+	quorum, _ := b.Election.Quorum(rules.CountSheet{Issued: present, Returned: present})
+	switch {
+	case !quorum.Pass:
+		return procedure.Errorf(procedure.Conflict, CodePolling, "名单上有 %d 位代表，发出选票 %d 张，还不到法定人数，不能提前结束。",
+			b.Election.Voters, present)
+	case came > 0 && came != present:
+		return procedure.Errorf(procedure.Conflict, CodePolling, "发出选票 %d 张，登记领票的是 %d 人。请先核对、补登。", present, came)
+	}
 	return nil
 }
 
@@ -66,7 +87,7 @@ func (b *Ballot) ReopenPolls(by EarlyClose, sheets []Sheet) error {
 		return procedure.Errorf(procedure.Conflict, CodeClosed, "公布的投票时间已过，或者已经计票，不能恢复投票。请如实计票；还有人没有投票的，由监票人和街道查明。")
 	}
 	b.MistakenCloses = append(b.MistakenCloses, MistakenClose{Close: *b.ClosedEarly, TakeBack: by, Counted: len(sheets) > 0})
-	b.ClosedEarly = nil
+	b.ClosedEarly, b.Present = nil, 0
 	if len(sheets) > 0 {
 		b.Round++
 	}
@@ -85,7 +106,7 @@ func (b Ballot) CheckEarlyClose(sheets []Sheet, now time.Time) error {
 // DoubtOnEarlyClose returns the sentence that the sheets contradict the early close. It is empty if they do not, or one is missing.
 func (b Ballot) DoubtOnEarlyClose(sheets []Sheet) string {
 	issued, _, stations := Held{Ballot: b, Sheets: sheets}.Turnout()
-	if b.ClosedEarly == nil || stations < len(b.Stations) || issued >= b.Election.Voters {
+	if b.ClosedEarly == nil || stations < len(b.Stations) || issued >= cmp.Or(b.Present, b.Election.Voters) {
 		return ""
 	}
 	return fmt.Sprintf("投票在 %s 登记提前结束，但是计票单上发出选票 %d 张，名单上有 %d 人：还有人没有投票。",

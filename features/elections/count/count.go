@@ -63,6 +63,8 @@ type Ballot struct {
 	// ClosedEarly is set if everybody has voted before Closes.
 	ClosedEarly    *EarlyClose     `json:"closed_early,omitempty"`
 	MistakenCloses []MistakenClose `json:"mistaken_closes,omitempty"`
+	// Present is how many representatives had come to a meeting that closed early without the others; otherwise 0.
+	Present int64 `json:"present,omitempty"`
 	// Reopened is set once a correction has had its sheets entered again.
 	Reopened *Reopening `json:"reopened,omitempty"`
 	// Skips is how many of the ballots after it are held back or set aside: see Standing.

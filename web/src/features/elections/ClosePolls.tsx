@@ -21,7 +21,9 @@ export function ClosePolls({ number, ballot }: { number: string; ballot: Electio
   );
   return (
     <div className="row">
-      <span className="muted">名单上的 {ballot.voters} 人都已经投票的，不必等到这个时间：</span>
+      <span className="muted">
+        名单上的 {ballot.voters} 人都已经投票的（居民代表会议：到会的代表都已经投票的），不必等到这个时间：
+      </span>
       <Button onClick={() => setOpen(true)}>登记投票结束</Button>
       <Modal
         open={open}

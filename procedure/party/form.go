@@ -22,6 +22,7 @@ type Form struct {
 	Departments []string      `json:"departments,omitempty"` // unit codes
 	People      []string      `json:"people,omitempty"`
 	Particulars []Particulars `json:"particulars,omitempty"`
+	Contact     string        `json:"contact,omitempty"` // where the street takes opinions on the candidates
 	Leavers
 	Meeting
 	RunoffMeeting

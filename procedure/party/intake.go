@@ -237,7 +237,11 @@ func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Eve
 	case NoticeMoved:
 		return procedure.Content{Body: blocks.Join(blocks.Pair("新的日期", f.Day.Long()), blocks.Pair("理由", s.LastOpinion(MoveDay)))}, nil
 	case NoticeCandidates:
-		return procedure.Content{Body: blocks.Join(blocks.Names(f.standing()), blocks.Text("按姓氏笔画排列。"))}, nil
+		body := blocks.Join(blocks.Names(f.standing()), blocks.Text("按姓氏笔画排列。"))
+		if contact := strings.TrimSpace(f.Contact); contact != "" {
+			body = blocks.Join(body, blocks.Pair("受理意见", contact))
+		}
+		return procedure.Content{Body: body}, nil
 	case NoticeLeavers:
 		return procedure.Content{Body: f.describeLeavers()}, nil
 	case NoticeResult:

@@ -86,7 +86,8 @@ var (
 		}}
 	Recommend = procedure.Stage{Name: "recommend", Title: "推荐", Segment: "候选人", Does: "组织党员推荐和群众推荐，提出人选", Seat: secretary, EscalateTo: street,
 		Basis: newBasis("各地普遍做法：两推一选；期限为本平台设定", "D"), Within: procedure.Days("recommend"), RemindDays: 3,
-		Editing: procedure.Editing{EditsForm: true, Asks: []string{"people", particularsField}}, Options: submitOnlyOptions("提交人选")}
+		Editing: procedure.Editing{EditsForm: true, Asks: []string{"people", particularsField, "contact"}},
+		Options: submitOnlyOptions("提交人选")}
 	Vetting = procedure.Stage{Name: "vetting", Title: "联审", Segment: "候选人", Does: "审查人选的资格", Seat: members, EscalateTo: district, RecusalRule: interested,
 		Basis: newBasis("本平台设定：各部门同时审查，有一家不同意就更换人选", "D"), Within: procedure.Workdays("vetting"), RemindDays: 3,
 		Options: []procedure.Option{

@@ -120,6 +120,8 @@ type pollState struct {
 	handedOver   bool // the handover is recorded
 	leadersNamed bool // the group leaders and supervisors are published, and no result since
 
+	organisersWarning string // says that members of the election committee are elected; empty: none is
+
 	closedTooEarly []int // the ballots whose polls were closed while people could still vote
 
 	listed      bool // the final list of candidates is published
@@ -137,6 +139,7 @@ func newElectionCase(k caserun.Case, matter *election.Facts) electionCase {
 	c.postResult = func(j count.Judged) {
 		c.poll.leadersNamed = false // a supervisor, or a relative of one, may be among the new winners (art. 36)
 		c.poll.unlisted, c.poll.ballot.unvetted = j.Unlisted, j.Unvetted
+		c.poll.organisersWarning = j.OrganisersWarning()
 		c.poll.closedTooEarly = slices.DeleteFunc(c.poll.closedTooEarly, func(n int) bool { return n >= j.Ballot })
 		if j.ClosedTooEarly {
 			c.poll.closedTooEarly = append(c.poll.closedTooEarly, j.Ballot)

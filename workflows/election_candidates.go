@@ -107,7 +107,8 @@ func (c electionCase) vetWriteIns() (voided bool) {
 	if c.poll.ballot.unvetted == 0 || c.isResultOutdated() || !c.UsesNewPath(gate.WriteInVetting) {
 		return false
 	}
-	if c.Decide(election.WriteInVetting, caserun.Until(c.isResultOutdated)) != procedure.Agree {
+	about := caserun.About(c.poll.organisersWarning)
+	if c.Decide(election.WriteInVetting, about, caserun.Until(c.isResultOutdated)) != procedure.Agree {
 		return false
 	}
 	c.postNotices(election.WriteInVetting.Name, procedure.Agree)

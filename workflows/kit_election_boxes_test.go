@@ -20,6 +20,9 @@ func boxScripts(stories []script) (all []script) {
 		if slices.Contains([]string{"election-plain", "by-election", "recall-failed"}, s.name) {
 			all = append(all, withIncidents(s))
 		}
+		if s.name == "election-plain" {
+			all = append(all, withDroppedBox(s))
+		}
 	}
 	return all
 }
@@ -64,5 +67,21 @@ func withIncidents(s script) script {
 			says(later.String()+" 19:00", "count", procedure.Submit, organiser),
 			does(later.String()+" 20:00", "", procedure.Command{Action: procedure.ActTerminate, Actor: ops}),
 		})
+	return s
+}
+
+// withDroppedBox follows an election until its poll opens. The result may depend on an over-full mobile box, so the
+// street confirms it.
+func withDroppedBox(s script) script {
+	const day = "2026-11-22"
+	judged := s.count.judged[0]
+	judged.Voided, judged.DroppedMayDecide, judged.Doubtful = electing.VoidChanges, true, 1
+	opened := slices.IndexFunc(s.scenes, func(c scene) bool { return c.at == day+" 01:00" })
+	s.name, s.state, s.count = "election-dropped-box", procedure.Terminated, fakeCount{judged: []count.Judged{judged}}
+	s.scenes = slices.Concat(s.scenes[:opened+1], []scene{
+		says(day+" 19:00", "count", procedure.Submit, organiser),
+		says(day+" 20:00", "witness", procedure.Agree, street("XW-02")),
+		does(day+" 21:00", "", procedure.Command{Action: procedure.ActTerminate, Actor: ops}),
+	})
 	return s
 }

@@ -8,6 +8,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/workflows/caserun"
+	"gongzhi/workflows/gate"
 )
 
 // countActivities names the activities of a count on paper by method; its value is never used.
@@ -75,10 +76,7 @@ func (c paperVote) countBallot(n int, kind count.Kind, day calendar.Date) proced
 		if why = j.Why; why != "" {
 			continue
 		}
-		how := []caserun.Option{caserun.DueOn(due), caserun.About(j.ForWitness()), caserun.Until(changed)}
-		if j.Doubtful > 0 || j.ClosedTooEarly {
-			how = append(how, caserun.WithReason(procedure.Agree, "疑点已经查明，写明理由，确认并公布"))
-		}
+		how := append(c.witnessOptions(j), caserun.DueOn(due), caserun.Until(changed))
 		switch answer := c.Decide(c.witnesses, how...); {
 		case changed():
 		case answer == procedure.Agree:
@@ -89,6 +87,21 @@ func (c paperVote) countBallot(n int, kind count.Kind, day calendar.Date) proced
 		}
 	}
 	return procedure.Counted{}
+}
+
+// witnessOptions returns how the confirmation of a count is asked. A doubt needs a reason. If the result may depend on
+// a dropped mobile box, the post that decides on ballot boxes confirms it, or has that box polled again.
+func (c paperVote) witnessOptions(j count.Judged) []caserun.Option {
+	about := caserun.About(j.ForWitness())
+	switch {
+	case j.DroppedMayDecide && c.UsesNewPath(gate.DroppedBoxGoesToDecider):
+		return []caserun.Option{about, caserun.AtSeat(election.VoidBox.Decider(c.Filing().Figures)),
+			caserun.Worded("流动票箱的选票多于公布的人数，不计入可能改变结果：决定照此公布，还是办理「" + election.Repoll.Title + "」"),
+			caserun.WithReason(procedure.Agree, "这个票箱不计入，写明理由，确认并公布")}
+	case j.Doubtful > 0 || j.ClosedTooEarly:
+		return []caserun.Option{about, caserun.WithReason(procedure.Agree, "疑点已经查明，写明理由，确认并公布")}
+	}
+	return []caserun.Option{about}
 }
 
 // announceResult records a ballot's result, publishes its notice, and returns its numbers.

@@ -48,7 +48,7 @@ func (i Shared) Hooks() electing.Hooks {
 	return electing.Hooks{
 		Elect: i.readElection, Hours: i.readPollingHours, Franchise: i.franchise, Choices: i.listChoices, Series: listNoticeSeries, Record: i.documentRecord,
 		ResolveWriteIns: i.resolveWriteIns, Unlisted: i.findUnlistedWinners, Unvetted: i.listUnvetted, Profiles: i.readProfiles,
-		Disqualified: i.listDisqualified, Versions: versions,
+		Organisers: i.listElectedOrganisers, Disqualified: i.listDisqualified, Versions: versions,
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/rules/identity"
 )
@@ -44,4 +45,14 @@ func (i Shared) resolveWriteIns(ctx context.Context, number string, raw []byte, 
 		}
 	}
 	return resolved, nil
+}
+
+// listElectedOrganisers returns the elected write-ins who have the name of a member of the election committee. A
+// nominee has left that committee, but a write-in has run the election to its end.
+func (i Shared) listElectedOrganisers(raw []byte, elected []string) ([]string, error) {
+	f, err := i.parse(raw)
+	serving := procedure.Map(f.sittingOrganisers(), identity.BareName)
+	return slices.DeleteFunc(slices.Clone(elected), func(name string) bool {
+		return f.isNominee(name, "") || !slices.Contains(serving, identity.BareName(name))
+	}), err
 }

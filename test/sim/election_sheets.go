@@ -52,7 +52,8 @@ func (p *paperPoll) post(by *Actor, n int, station string, sheet pollSheet, wome
 	ask := sheet.Returned%2 == 0 // both kinds of client, without drawing from the seed
 	body := Object{"station": station, "count": sheet, "women": women, "ask": ask}
 	r := by.Post(p.sheetsPath(n), body)
-	if ask && r.OK() && sheet.unbalanced() {
+	isUnusedBox := station == "流动票箱" && sheet.Issued == 0 && sheet.Returned == 0
+	if ask && r.OK() && sheet.unbalanced() && !isUnusedBox {
 		p.Failf("count.unquestioned", "the sheet of %s is accepted without an explanation: %+v", station, sheet)
 	}
 	if !ask && r.Says("count.doubtful") {

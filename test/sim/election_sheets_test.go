@@ -124,6 +124,7 @@ func TestElection_AVoidMobileBoxIsInNoTotal(t *testing.T) {
 		require.Contains(t, e.board().Ballots[0].Sheets[1].LeftOut, "20 人")
 		require.Empty(t, e.board().Ballots[0].Sheets[0].LeftOut)
 		e.confirm()
+		require.Contains(t, e.lastNotice("结果"), "都不改变结果")
 		require.EqualValues(t, 600, e.board().Ballots[0].Result.Returned)
 		require.Contains(t, e.lastNotice("结果"), "流动票箱收回的选票多于公布的流动投票人数，没有计入")
 	})

@@ -110,6 +110,7 @@ const (
 	RecountReopensBallot             ID = "an ordered recount reopens its ballot"           // a58e6f1
 	PartyObjectionAsksForNewList     ID = "an objection asks for a new list at once"        // a58e6f1
 	CutOfRollIsReported              ID = "a cut of the roll is reported"                   // next
+	DroppedBoxGoesToDecider          ID = "a dropped mobile box goes to the decider"        // next
 )
 
 // The gates of purchases and grants.

@@ -55,6 +55,12 @@ type Judged struct {
 	Unlisted int `json:"unlisted,omitempty"`
 	// Voided is the effect of the void boxes on the result; empty if there are none.
 	Voided electing.VoidEffect `json:"voided,omitempty"`
+	// DroppedMayDecide is true if an over-full mobile box is left out, and the result may depend on that.
+	DroppedMayDecide bool `json:"dropped_may_decide,omitempty"`
+	// Organisers is how many of the elected write-ins have the name of a member of the election committee.
+	Organisers int `json:"organisers,omitempty"`
+	// Strangers is how many write-ins have votes, are not elected, and are not on the voters' roll.
+	Strangers int `json:"strangers,omitempty"`
 	// Unvetted is how many of the elected are write-ins whom nobody has vetted.
 	Unvetted int `json:"unvetted,omitempty"`
 	// Changed is true if a revised count differs from the published result.
@@ -67,6 +73,12 @@ func (j Judged) ForWitness() string {
 	if j.Voided != "" {
 		text += "；有票箱作废，" + j.Voided.Text()
 	}
+	if j.Organisers > 0 {
+		text += "；" + j.OrganisersWarning()
+	}
+	if j.Strangers > 0 {
+		text += fmt.Sprintf("；有 %d 位得票的另选他人不在选民名单上，请核对姓名", j.Strangers)
+	}
 	if j.ClosedTooEarly {
 		text += "；还有人没有投票就登记了投票结束，请查明有没有人因此没能投票"
 	}
@@ -77,6 +89,14 @@ func (j Judged) ForWitness() string {
 		return text + fmt.Sprintf("；有 %d 个投票站的计票单有疑点，请查明原因再确认", j.Doubtful)
 	}
 	return text
+}
+
+// OrganisersWarning returns the warning that members of the election committee are elected, or "" if none is.
+func (j Judged) OrganisersWarning() string {
+	if j.Organisers == 0 {
+		return ""
+	}
+	return fmt.Sprintf("当选的另选他人里有 %d 位是选举委员会成员，请查明有没有影响投票和计票", j.Organisers)
 }
 
 // OpenBallot builds ballot o.N from the case's current form and stores it, unless it exists, so that its sheets can be entered.
@@ -211,7 +231,7 @@ func (c *Activities) CountBallot(ctx context.Context, o Opening) (j Judged, err 
 	if err != nil || j.Why != "" {
 		return j, err
 	}
-	r.At, r.Announced = c.Now(), announced
+	r.At, r.Day, r.Announced = c.Now(), ballots[at].Day, announced
 	if old := ballots[at].Result; old != nil {
 		r.At = old.At
 	}
@@ -224,6 +244,10 @@ func (c *Activities) CountBallot(ctx context.Context, o Opening) (j Judged, err 
 	notes, tooEarly := ballots[at].earlyCloseNotes(sheets)
 	r.Incidents = append(notes, r.Incidents...)
 	j.Voided, j.ClosedTooEarly = r.Voided, tooEarly
+	j.DroppedMayDecide = len(r.Void) > 0 && r.Voided != electing.VoidHarmless
+	if err := c.compareWriteIns(ctx, o.Number, ballots[at], &r, &j); err != nil {
+		return j, err
+	}
 	if err := c.assessCandidates(ctx, o, ballots[at], now, &r, &j); err != nil {
 		return j, err
 	}

@@ -39,6 +39,32 @@ func (c *Activities) assessCandidates(ctx context.Context, o Opening, b Ballot, 
 	return err
 }
 
+// compareWriteIns notes in r and j the elected write-ins who are on the election committee, and the other write-ins
+// with votes who are not on the voters' roll. For the elected who are not on it, see Result.Unlisted.
+func (c *Activities) compareWriteIns(ctx context.Context, number string, b Ballot, r *Result, j *Judged) error {
+	hooks, form, err := c.loadCase(ctx, number)
+	if err != nil || hooks.Organisers == nil {
+		return err
+	}
+	elected := electedNames(r.Result.Seated)
+	if r.Organisers, err = hooks.Organisers(form, elected); err != nil {
+		return err
+	}
+	var others []string
+	for _, o := range r.Sheet.Offices {
+		for _, v := range o.Votes {
+			if v.For > 0 && !b.isCandidate(v.Name) && !slices.Contains(elected, v.Name) && !slices.Contains(others, v.Name) {
+				others = append(others, v.Name)
+			}
+		}
+	}
+	if len(others) > 0 {
+		r.Strangers, err = hooks.Unlisted(ctx, number, form, others)
+	}
+	j.Organisers, j.Strangers = len(r.Organisers), len(r.Strangers)
+	return err
+}
+
 // electedNames returns the names of the seated members whom this case has elected.
 func electedNames(seated []rules.Seated) (names []string) {
 	for _, s := range seated {

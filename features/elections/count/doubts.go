@@ -88,20 +88,14 @@ func (b Ballot) WhyLeftOut(s Sheet) string {
 	return ""
 }
 
-// mobileVoters returns how many voters were announced for a mobile box, or 0 for any other station.
-func (b Ballot) mobileVoters(station string) int64 {
-	if i := slices.IndexFunc(b.Stations, func(o electing.Station) bool { return o.Name == station }); i >= 0 {
-		return b.Stations[i].Mobile
-	}
-	return 0
-}
-
 // findDoubts returns what is implausible in a station's entry, such as more ballot papers returned than issued.
 func (b Ballot) findDoubts(station string, e Entry) (d doubts) {
 	s := b.knownSpellings().respellSheet(e.Count)
 	switch lost := s.Issued - s.Returned; {
 	case s.Issued == 0 && s.Returned == 0:
-		d.add("是否没有人来投票", "发出和收回的选票都是 0")
+		if b.mobileVoters(station) == 0 { // a mobile box may well stay unused
+			d.add("是否没有人来投票", "发出和收回的选票都是 0")
+		}
 	case lost < 0:
 		d.add("两个数是否写反", "收回选票 %d 张，比发出的 %d 张多 %d 张", s.Returned, s.Issued, -lost)
 	case s.Returned == 0, b.Unreturned > 0 && lost*100 > s.Issued*b.Unreturned:
@@ -122,12 +116,17 @@ func (b Ballot) findDoubts(station string, e Entry) (d doubts) {
 	if s.SignedIn > s.Issued {
 		d.add("是否有人签到以后没有领票", "签到 %d 人，发出选票只有 %d 张", s.SignedIn, s.Issued)
 	}
+	var marks doubts
 	for _, c := range b.Contests() {
 		if i := slices.IndexFunc(s.Offices, func(o rules.OfficeCount) bool { return o.Office == c.Office }); i >= 0 {
-			d.checkOffice(c, s.Offices[i], s.Returned)
+			marks.checkOffice(c, s.Offices[i], s.Returned)
 		}
 	}
-	return d
+	if len(marks) > 0 && b.mobileVoters(station) > 0 { // doubts are published, and the box's few voters are known
+		check := strings.Join(procedure.Map(marks, func(d doubt) string { return d.fact }), "；")
+		marks = doubts{{"各栏的票数须核对", check}}
+	}
+	return append(d, marks...)
 }
 
 // checkOffice adds doubts for ballots that an office's counts leave unexplained, and for figures that seem misplaced.

@@ -38,6 +38,7 @@ func TestImplausibleSheetsAreQuestionedOnRequest(t *testing.T) {
 		"unexplained":            {"一站", sheet(900, 900, 0, line{60}, line{30}), "有 810 张既没有"},
 		"one unexplained":        {"一站", sheet(100, 100, 9, line{60}, line{30}), "有 1 张既没有"},
 		"all zeros":              {"一站", sheet(0, 0, 0, line{}, line{}), "都是 0"},
+		"an unused mobile box":   {"流动", sheet(0, 0, 0, line{}, line{}), ""},
 		"more than handed out":   {"一站", came(99), "领票登记是 99 人"},
 		"fewer than signed in":   {"一站", signed, "签到 120 人"},
 		"more than a box's list": {"流动", sheet(101, 100, 10, line{60}, line{30}), "发出选票 101 张，公布的"},

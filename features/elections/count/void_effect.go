@@ -133,14 +133,18 @@ func (b Ballot) voidBoxTurnout(signs bool) rules.CountSheet {
 	return s
 }
 
-// incidentNotes returns a Chinese sentence for each station with a decision in force, and the effect of the void boxes on the result.
+// incidentNotes returns a Chinese sentence for each station with a decision in force and for each unused or dropped
+// mobile box. It also returns the effect of the void and dropped boxes on the result.
 func (b Ballot) incidentNotes(previous []Ballot, sheets []Sheet) (notes []string, effect electing.VoidEffect) {
 	for _, s := range b.Stations {
 		if note := b.BoxNote(s.Name); note != "" {
 			notes = append(notes, s.Name+note)
 		}
+		if note := b.mobileBoxNote(SheetAt(sheets, s.Name)); note != "" {
+			notes = append(notes, note)
+		}
 	}
-	if void := b.VoidStations(); len(void) > 0 {
+	if void := append(b.VoidStations(), b.droppedBoxes(sheets)...); len(void) > 0 {
 		effect = b.voidEffect(previous, sheets, void)
 		notes = append(notes, effect.Text()+"。")
 	}

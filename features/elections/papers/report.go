@@ -265,6 +265,9 @@ func (a confirmedResult) remarks(later []confirmedResult, retired []string) (rem
 	if len(r.Unlisted) > 0 {
 		remarks = append(remarks, strings.Join(r.Unlisted, "、")+"不在选民名单上，由街道在备案时认定有没有被选举权。")
 	}
+	if !r.Day.IsZero() && slices.ContainsFunc(r.Sheet.Offices, hasOnlyVotesFor) { // earlier releases' reports stay as printed
+		remarks = append(remarks, "各人的反对、弃权没有录入的，按 0 计，不影响谁当选。")
+	}
 	for _, s := range a.winners() {
 		if slices.ContainsFunc(later, func(l confirmedResult) bool { return electing.HasName(l.result.Barred, s.Name) }) {
 			remarks = append(remarks, s.Name+"的当选后来公告无效。")
@@ -276,6 +279,11 @@ func (a confirmedResult) remarks(later []confirmedResult, retired []string) (rem
 		remarks = append(remarks, fmt.Sprintf("本报告单已由%s%s 确定结果的报告单代替。", calendar.DateOf(later[0].At).Long(), later[0].At.In(calendar.Zone).Format(" 15:04")))
 	}
 	return remarks
+}
+
+// hasOnlyVotesFor reports whether an elected office is counted without any person's votes against or abstentions.
+func hasOnlyVotesFor(o rules.OfficeCount) bool {
+	return o.Office != rules.Recalled && !slices.ContainsFunc(o.Votes, func(v rules.Votes) bool { return v.Against+v.Abstain > 0 })
 }
 
 func (s Source) loadRulingsAbout(ctx context.Context, e election) (electing.Rulings, error) {

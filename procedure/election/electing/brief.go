@@ -173,6 +173,8 @@ func describeSeatDoubts(t Tally) (said []string) {
 		}
 	}
 	add(t.Unlisted, "当选了，但在选民名单上对不上，请核实被选举权。")
+	add(t.Organisers, "是选举委员会成员，又被另选当选，请查明有没有影响投票和计票。")
+	add(t.Strangers, "得了票，但不在选民名单上，请核对姓名。")
 	for _, o := range t.Result.Offices {
 		add(o.WriteIns, "不是候选人，是另选他人当选的。")
 		add(o.Related, "得票够了，因为有近亲属当选而不能任职。")

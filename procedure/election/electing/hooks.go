@@ -30,6 +30,8 @@ type Hooks struct {
 	Unlisted func(ctx context.Context, number string, form []byte, elected []string) ([]string, error)
 	// Unvetted returns those of the elected whom nobody has vetted.
 	Unvetted func(form []byte, elected []string) ([]string, error)
+	// Organisers returns the elected write-ins who have the name of a member of the election committee.
+	Organisers func(form []byte, elected []string) ([]string, error)
 	// Disqualified returns the people whom the street has found unfit after their vetting.
 	Disqualified func(form []byte) ([]string, error)
 

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"time"
 
+	"gongzhi/calendar"
 	"gongzhi/rules"
 )
 
@@ -26,9 +27,15 @@ type Tally struct {
 	Announced *Announcement `json:"announced,omitempty"`
 	// Unlisted are those of the elected whose right to be elected the voters' roll puts in doubt.
 	Unlisted []string `json:"unlisted,omitempty"`
+	// Organisers are the elected write-ins who are on the election committee, and Strangers the write-ins who are not
+	// elected and not on the voters' roll. Tasks warn of both, and no notice names them as such.
+	Organisers []string `json:"organisers,omitempty"`
+	Strangers  []string `json:"strangers,omitempty"`
+	// Day is the day of the poll. The counts of earlier releases have none.
+	Day calendar.Date `json:"day,omitzero"`
 	// Incidents say in Chinese whether the polls closed too early, which boxes were voided or polled again, and the effect of that.
 	Incidents []string `json:"incidents,omitempty"`
-	// Voided is what the void boxes have done to the result; empty: there are none.
+	// Voided is what the void and the over-full boxes have done to the result; empty: there are none.
 	Voided VoidEffect `json:"voided,omitempty"`
 	Signed []string   `json:"signed"` // who entered the sheets
 	At     time.Time  `json:"at"`

@@ -45,7 +45,7 @@ func ByElection(ctx workflow.Context, filing procedure.Filing) (procedure.Outcom
 // prepareByElection runs a by-election from its scheme to the final list of candidates, with a roll of its own if the rules say so.
 func (c electionCase) prepareByElection() {
 	c.postNotices(byelection.Scheme.Name, c.Decide(byelection.Scheme))
-	if election.HasOwnRoll(c.Filing().Figures) && c.UsesNewPath(gate.ByElectionRoll) {
+	if c.matter.HasOwnRoll(c.Filing().Figures) && c.UsesNewPath(gate.ByElectionRoll) {
 		c.registerVoters()
 		c.selectCandidates()
 	} else {
@@ -83,7 +83,8 @@ func announceVacancy(c caserun.Case, community string, left int64, notice func(f
 
 // openByElection opens a by-election, and returns the text to append to the case's result.
 func openByElection(c caserun.Case, community string) string {
-	child := c.Launch(caserun.Subcase{Key: "by-election", Kind: committee.ByElection, Form: map[string]any{"community": community, "since": c.Today()}})
+	form := election.HandOnVersion(map[string]any{"community": community, "since": c.Today()}, c.Filing())
+	child := c.Launch(caserun.Subcase{Key: "by-election", Kind: committee.ByElection, Form: form})
 	switch {
 	case child == nil: // the case is over
 		return ""

@@ -62,7 +62,7 @@ type recallCase struct {
 // newRecallCase returns the state of a recall, and registers what follows from its amendments and corrections.
 func newRecallCase(k caserun.Case, matter *recall.Facts) *recallCase {
 	c := &recallCase{paperVote: newPaperVote(k, recall.Count, recall.Witnesses), matter: matter}
-	c.postResult = func(j count.Judged) { k.Post(c.notice(electing.NoticeResult, j.Text()+"。")) }
+	c.postResult = func(j count.Judged) { k.Post(c.notice(electing.NoticeResult, matter.ResultText(j.Counted))) }
 	c.heading = func() election.Heading {
 		return election.Heading{Title: matter.Title, Community: matter.Name, Street: matter.Street}
 	}

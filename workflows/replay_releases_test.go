@@ -40,6 +40,7 @@ func recordedScripts() []script {
 	set := newScriptSet(all)
 	all = slices.Concat(all, rareElectionScripts(set, "election"), rareElectionScripts(set, "election-v2"), correctionScripts(set))
 	all = append(all, version3Scripts(set)...)
+	all = append(all, shortMidtermScripts(set)...)
 	all = append(all, namedEntryScript())
 	all = append(all, lateScoringScript(set), rollIsCut(set.get("election-plain")))
 	return append(all, continuedScripts(newScriptSet(all))...)

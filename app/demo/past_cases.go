@@ -222,10 +222,11 @@ func (a *agenda) planVotes() {
 func (a *agenda) planDepartureAndRecall() {
 	gone := a.newStory()
 	a.planInWeek(19, gone.fileStep("jd01.jin", departure.Kind, departure.Form{Community: "0101", Name: "示例-海平", Cause: departure.Death,
-		Day: week(18), Proof: "死亡证明（示例）", Serving: 5}),
+		Day: week(18), Proof: "死亡证明（示例）", Serving: 5, Version: election.MidtermVersions.Latest()}),
 		gone.answerStep(departure.Verify.Name, procedure.Agree, "", "jd01.jin"), gone.answerStep("change", procedure.Publish, "", "jd01.jin"), a.awaitChildStep(byelection.Kind))
 	a.planInWeek(20, a.newStory().fileStep("jd01.jin", recall.Kind, recall.Form{Community: "0101", Received: week(20), By: rules.AllVoters, Signed: 260, All: 2400,
-		People: []recall.Person{{Name: "示例-江岸", Office: rules.Member}}, Reasons: "分管的账目一年没有公开。", Serving: 4}))
+		People: []recall.Person{{Name: "示例-江岸", Office: rules.Member}}, Reasons: "分管的账目一年没有公开。", Serving: 4,
+		Version: election.MidtermVersions.Latest()}))
 }
 
 // planOtherCases plans two residents' conventions, a revision of the task lists, and the start of an election.

@@ -75,6 +75,7 @@ var names = []exception{
 	{elections, "cleared disqualified grounds.name namesakes ranking.name retired unfit", "computed from the record"},
 	{elections, "withdrawn deceased barred", "a candidate, and somebody elected, of the case's record"},
 	{"election", "organisers reserves representatives supervisors", "free text: residents without accounts"},
+	{elections, "office_address office_phone", "free text that a notice publishes"},
 	{"by-election", "sitting.name", "a member of the sitting committee"},
 	{"recall", "people.name", "a member of the sitting committee"},
 	{"election-complaint election-void", "winners", "somebody whom the election has elected"},
@@ -130,5 +131,10 @@ var otherThen = []exception{
 // amendmentGaps are the steps at which an amendment is closed although it opens again later, as amendment>step.
 var amendmentGaps = []exception{
 	{elections, "add_station>witness add_station>arrange", "no ballot is ahead until the next one has been arranged"},
-	{"election", "stand_down>count stand_down>witness stand_down>arrange", "it opens again before the next ballot"},
+	{elections, "stand_down>count stand_down>witness stand_down>arrange", "it opens again before the next ballot"},
+}
+
+// waivers are the amendments before any execution that take no form, because they change no value of it.
+var waivers = []exception{
+	{elections, "late_vetting", "it waives a limit of the platform, and every day of the form stays"},
 }

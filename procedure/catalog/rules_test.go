@@ -131,7 +131,7 @@ func (s *subject) enteredOnce() {
 func (s *subject) namedAmendments() {
 	for _, stage := range s.Amendments() {
 		a := stage.Amends
-		if !stage.EditsForm && !a.Executing || !stage.Optional || !stage.Binding {
+		if !stage.EditsForm && !a.Executing && !s.excepted(waivers, stage.Name) || !stage.Optional || !stage.Binding {
 			s.fault("the amendment %s must take the form, be optional and be binding", stage.Name)
 		}
 		for _, seat := range append(slices.Collect(maps.Values(a.Deciders)), stage.Seat) {

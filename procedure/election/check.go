@@ -21,6 +21,10 @@ func (k *planner) checkDays() {
 	k.setEarliestDays()
 	for i, r := range k.rows {
 		s := k.milestones[i]
+		if k.draft.isWaived(s) && calendar.Later(s.Day, k.draft.Today).After(s.Latest) {
+			k.Warn(codeLate, r.key, "%s最迟%s（%s），街道负责人已经同意逾期。", r.title, k.formatDay(s.Latest), s.Basis.Text)
+			continue
+		}
 		switch {
 		case (r.limit != "" || r.after != "") && s.Day.After(s.Latest):
 			k.reportLate(r, s)
@@ -100,6 +104,9 @@ func (k *planner) reportPassed(r milestoneRule, s Milestone) {
 		k.Block(codePassed, r.key, "选举日%s已经过去。%s", k.formatDay(s.Day), k.moveDayHint())
 	case r.key == Proxies.Name && k.draft.Running && s.Latest.Before(k.draft.Today):
 		k.Block(codePassed, r.key, "%s最迟%s，已经过去（%s）：不办理委托的，请提交空的名单；要办理的，选举日须推后。%s", r.title, k.formatDay(s.Latest), s.Basis.Text, k.moveDayHint())
+	case k.draft.isWaivable(s) && s.Latest.Before(k.draft.Today):
+		k.Block(codePassed, r.key, "%s最迟%s，已经过去（%s）：请街道负责人在办件里办理「%s」，否则选举日须推后。%s",
+			r.title, k.formatDay(s.Latest), s.Basis.Text, LateVetting.Title, k.moveDayHint())
 	case r.limit != "" && s.Latest.Before(k.draft.Today):
 		k.Block(codePassed, r.key, "%s最迟%s，已经过去：选举日须推后（%s）。%s", r.title, k.formatDay(s.Latest), s.Basis.Text, k.moveDayHint())
 	default:

@@ -35,11 +35,20 @@ func (i Shared) corrections() procedure.CorrectionRules {
 			},
 		},
 		Finals: slices.Concat(dayFinals(), peopleFinals(), BallotFinals(i.Hooks()), []procedure.Final{{
+			Trigger: procedure.Trigger{Fields: []string{"mode"}, Once: i.changesOwnRoll},
+			Why:     "补选方案已经公布，由居民代表补选的不登记选民，其他方式须登记", Basis: PlatformBasis("是否登记选民随方案公告"),
+			Instead: "请撤销这次补选，重新发起",
+		}, {
 			Trigger: procedure.Trigger{Fields: []string{"community", "repeats"}},
 			Why:     "选举已经在这个社区公告", Basis: PlatformBasis("一件选举只属于一个社区"), Instead: WrongCase,
 		}}),
 		Instead: "不是填错的，还没有投票的在「候选人退出」「补充提名」里变动人选；已经公布结果的，请发起「选举结果申诉」",
 	}
+}
+
+// changesOwnRoll reports whether the correction changes whether a by-election has a voters' roll of its own.
+func (i Shared) changesOwnRoll(p procedure.Progress) bool {
+	return i.partial && changes(func(f Form) any { return f.HasOwnRoll(p.Pinned.Figures) })(p)
 }
 
 // dayFinals returns the points from which the day of a ballot is moved by a decision, and no longer corrected.

@@ -59,7 +59,7 @@ var (
 		Options: []procedure.Option{{Answer: procedure.Publish, Label: "写明审计结果并公布", Effect: procedure.Forward, Opinion: true}}}
 	Committee = procedure.Stage{Name: "committee", Title: "选举委员会", Segment: "筹备", Does: "推选居民选举委员会，登记并公布名单", Undated: undatedPlanned,
 		Basis: legalBasis(electing.LawCommittee+"第十五条", "T"), Seat: Outgoing, EscalateTo: street,
-		Editing: procedure.Editing{EditsForm: true, Asks: []string{"organisers", "reserves", "meetings"}},
+		Editing: procedure.Editing{EditsForm: true, Asks: slices.Concat([]string{"organisers", "reserves", "meetings"}, OfficeFields)},
 		Options: singleSubmitOption("公布选举委员会名单")}
 	Method = procedure.Stage{Name: "method", Title: "选举办法", Segment: "筹备", Does: "提请居民（代表）会议通过选举办法，登记方式和名额", Undated: undatedPlanned,
 		Basis: legalBasis(electing.LawCommittee+"第十四条", "T"), Seat: organisers, EscalateTo: street,
@@ -200,7 +200,8 @@ func declareToday() procedure.Procedure {
 			SealedWhy: "选民名单公布以后，选举不能撤销；需要推迟的，请办理「变更选举日」或者「再次投票改期」；" +
 				"社区即将撤销等原因不再选举的，请运行监控「终止办件」，系统随即发布终止公告。"},
 		Ends: map[procedure.CaseState]string{VoidState: "选举无效"},
-		Stages: []procedure.Stage{MeetingNotice, Audit, Committee, Method, Roll, Objections, Nomination, Vetting, Nominees, Preselection, Final,
+		Stages: []procedure.Stage{MeetingNotice, Audit, Committee, Method, Roll, Objections, Nomination, Vetting, LateVetting, Nominees,
+			Preselection, Final,
 			StandDown, Renomination, Revetting, Place, Proxies, Meeting, MoveDay, AddStation, Count, SuspendPoll, PollRuling, VoidBox, Repoll, RevokeBox,
 			Witnessing, Arrange, MoveNext, NewDay, EarlyLeave, LateLeave, Disqualify, CorrectRoll, ChangeOrganisers, Merged,
 			WriteInVetting, Review, Bar, Appointment, Handover, Leaders},

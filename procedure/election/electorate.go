@@ -160,7 +160,7 @@ func (k *checker) reportNotOnRoll(field string, strangers []mention) {
 // franchise returns a form's rules for who may vote, with its proxies and nominees; zero for a by-election without its own roll.
 func (i Shared) franchise(raw []byte, figures map[string]int64) (electing.Franchise, error) {
 	f, err := i.parse(raw)
-	if err != nil || f.Partial && !HasOwnRoll(figures) {
+	if err != nil || f.Partial && !f.HasOwnRoll(figures) {
 		return electing.Franchise{}, err
 	}
 	pack, err := procedure.Filing{Figures: figures}.Load(PackID)

@@ -25,6 +25,7 @@ type Form struct {
 
 	Organisers []string `json:"organisers,omitempty"` // 选举委员会, in the order of their votes
 	Reserves   []string `json:"reserves,omitempty"`   // runners-up, who replace members that are nominated
+	Office
 
 	Meetings []Met `json:"meetings,omitempty"` // the meetings that chose the election committee and the method
 
@@ -134,6 +135,8 @@ type Station struct {
 	Added  bool   `json:"-"`                // added after the stations were announced: see Incidents.AllStations
 	// Groups are the residents' groups (居民小组) that vote here: see electing.StationOf.
 	Groups []string `json:"groups,omitempty"`
+	// Voters are the named voters of a mobile box. They raise Mobile to their number: see Incidents.AllStations.
+	Voters []string `json:"voters,omitempty"`
 }
 
 // Staffer is a member of the election's staff.

@@ -84,7 +84,7 @@ func SharedSteps(p procedure.Procedure, hasRoll procedure.CaseTest, besideReview
 		graph.Step(Nominees).Maybe(),
 		graph.Step(Preselection).When("被提名人过多的", nil),
 		graph.Step(declaredIn(p, Final)).Entry().On(Nominate, Preselection.Name).As("补充提名"),
-		graph.Optional(Renomination, Revetting),
+		graph.Optional(LateVetting, Renomination, Revetting),
 
 		graph.Together(place, graph.Step(Meeting).When("本地规定要开的", meetsResidents)),
 		proxies,

@@ -36,16 +36,15 @@ func (f Form) loadHistory(ctx context.Context, r Records, number string) (*histo
 	if err != nil {
 		return nil, err
 	}
-	h, err := newHistory(s, cal, f.Partial)
+	h, err := f.newHistory(s, cal)
 	if err != nil {
 		return nil, err
 	}
 	return h, h.inherit(ctx, r, f)
 }
 
-// newHistory builds a history from s: it loads the case's figures and records the days of its milestones. partial means
-// a by-election.
-func newHistory(s State, cal *calendar.Calendar, partial bool) (*history, error) {
+// newHistory builds a history from s: it loads the case's figures and records the days of its milestones.
+func (f Form) newHistory(s State, cal *calendar.Calendar) (*history, error) {
 	pack, err := rules.Load(PackID)
 	if err != nil {
 		return nil, err
@@ -54,8 +53,9 @@ func newHistory(s State, cal *calendar.Calendar, partial bool) (*history, error)
 	if figures := s.Pinned.Figures; len(figures) > 0 {
 		h.figures, pack = figures, pack.WithValues(figures).WithSources(s.Pinned.Sources)
 	}
-	h.progress = newProgress(cal, pack, partial, partial && HasOwnRoll(s.Pinned.Figures))
-	if !partial && !s.Started.IsZero() {
+	h.progress = newProgress(cal, pack, f.Partial, f.Partial && f.HasOwnRoll(s.Pinned.Figures))
+	h.progress.draft.VetsLate = s.LastExit(procedure.Submit, LateVetting.Name).Stage != ""
+	if !f.Partial && !s.Started.IsZero() {
 		h.progress.draft.Chosen["programme"] = calendar.DateOf(s.Started)
 	}
 	if s.repeat != nil {

@@ -38,8 +38,14 @@ type Incidents struct {
 var decisionFields = []string{"boxes", "every_box", "seal", "outcome", "poll_day", "poll_hours", "poll_open", "box_voters"}
 
 // AllStations returns announced followed by i.Added, with Added set. It skips an added station whose name is already in announced.
+// A station with named voters becomes a mobile box for at least so many.
 func (i Incidents) AllStations(announced []Station) []Station {
 	all := slices.Clone(announced)
+	for at, s := range all {
+		if len(s.Voters) > 0 {
+			all[at].Mobile = max(s.Mobile, int64(len(s.Voters)))
+		}
+	}
 	for _, s := range i.Added {
 		s.Added = true
 		if !electing.HasName(stationNames(announced), s.Name) {

@@ -97,6 +97,9 @@ func (k *checker) listShortenedPeriods(h *history, day calendar.Date) (p progres
 		if !planned || h.isInherited(r.key) || r.limit == "" || r.usual || !k.form.hasMilestone(r.key, h.figures) || !calendar.Later(s.Day, k.today).After(s.Latest) || s.Chosen && !s.Day.After(s.Latest) {
 			continue
 		}
+		if p.draft.isWaived(s) && day.After(h.recorded.Day) { // a later day makes the waived period no shorter
+			continue
+		}
 		when := "最早是" + calendar.Later(s.Day, k.today).Long()
 		if s.Chosen {
 			when = "是" + s.Day.Long()

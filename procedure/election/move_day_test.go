@@ -26,6 +26,10 @@ func (stubRecords) Calendar(context.Context, string) (*calendar.Calendar, error)
 	return calendar.Official(), nil
 }
 
+func (stubRecords) Mentioning(context.Context, string, ...procedure.Kind) ([]procedure.Filed, error) {
+	return nil, nil
+}
+
 func (stubRecords) VotersOn(context.Context, string) (int64, error) { return 0, nil }
 
 func TestWhoMovesTheDaySignsItsNotice(t *testing.T) {

@@ -37,7 +37,8 @@ func (i Shared) writeNotice(n procedure.Posted, raw []byte, before []procedure.E
 		return procedure.Content{}, err
 	}
 	s, err := Fold(before)
-	return procedure.Content{Body: blocks.Join(f.noticeBody(n, s), blocks.Text(s.replacementNote(n)), blocks.Text(f.postingNote(n, s, before)))}, err
+	notes := blocks.Join(f.officeRows(n.What), blocks.Text(s.replacementNote(n)), blocks.Text(f.postingNote(n, s, before)))
+	return procedure.Content{Body: blocks.Join(f.noticeBody(n, s), notes)}, err
 }
 
 // replacedNotices are the notices that state something in full, so that a later one takes the place of an earlier one.
@@ -80,6 +81,10 @@ func (f Form) noticeBody(n procedure.Posted, s State) blocks.Body {
 	case NoticeMeeting:
 		if !f.Has(MeetingNoticeWithoutPlace) {
 			return blocks.Text(s.LastOpinion(MeetingNotice))
+		}
+	case NoticeRoll:
+		if f.Mode == rules.ResidentReps {
+			return blocks.Text("本次由居民代表投票，名单上的是居民代表。")
 		}
 	case NoticeCorrected:
 		return blocks.Join(blocks.Text(cmp.Or(f.resizeReason(s), s.LastOpinion(Objections))), s.rollCorrectionNote())
@@ -259,18 +264,33 @@ func (f Form) mobileBoxRows() (rows blocks.Body) {
 	return blocks.Join(rows, blocks.NamesRow("工作人员", f.staffWithDuty(MobileBox)))
 }
 
-// Places returns the table of the polling hours and stations for a notice.
+// Places returns the table of the polling hours and stations for a notice. A mobile box is no place to go to, and is
+// only mentioned below it.
 func Places(hours string, stations []Station) blocks.Body {
 	rows := []blocks.Row{{Head: "投票时间", Text: hours}}
 	places := PlacesOf(stations)
+	var mobile []string
 	for _, p := range places {
+		if p.Mobile > 0 {
+			mobile = append(mobile, describeMobileBox(p))
+			continue
+		}
 		row := blocks.Row{Head: p.Name, Text: p.Address}
 		if voters := electing.DescribeVoters(places, p); voters != "" {
 			row.Text += "（" + voters + "的选民在这里投票）"
 		}
 		rows = append(rows, row)
 	}
-	return blocks.Table(electing.BlockPolling, rows...)
+	return blocks.Join(blocks.Table(electing.BlockPolling, rows...), blocks.Text(mobile...))
+}
+
+// describeMobileBox returns the sentence that a mobile box is not for everybody. The number of named voters stands only
+// in the notice of the boxes, so that one more of them changes one notice.
+func describeMobileBox(p electing.Place) string {
+	if len(p.Voters) > 0 {
+		return "另设" + p.Name + "，只供事先登记的、不能到投票站的选民使用。"
+	}
+	return fmt.Sprintf("另设%s，只供事先登记的 %d 位不能到投票站的选民使用。", p.Name, p.Mobile)
 }
 
 // Result returns the body of the latest result notice: winners by office, votes, votes needed and remarks; nil before any count.
@@ -304,6 +324,9 @@ func Result(s electing.State) blocks.Body {
 		if o.Open > 0 && o.Settled && o.Office != rules.Recalled && o.Need != rules.Unreachable {
 			body = blocks.Join(body, blocks.Pair(o.Office.Label()+"当选所需", fmt.Sprintf("至少 %d 票", o.Need)))
 		}
+	}
+	if !r.Day.IsZero() {
+		body = blocks.Join(body, blocks.Pair("投票日期", r.Day.Long()))
 	}
 	lines := slices.Concat(r.Incidents, electing.Tally(*r).StationRemarks())
 	return blocks.Join(body, blocks.Text(lines...))

@@ -112,7 +112,8 @@ func (f Form) comingBallot(s State, counts []electing.Confirmed) electing.Coming
 func PlacesOf(stations []Station) []electing.Place {
 	places := make([]electing.Place, len(stations))
 	for i, s := range Stations(stations) {
-		places[i] = electing.Place{Station: s, Address: stations[i].Place, Groups: stations[i].Groups, Added: stations[i].Added}
+		places[i] = electing.Place{Station: s, Address: stations[i].Place, Groups: stations[i].Groups, Added: stations[i].Added,
+			Voters: stations[i].Voters}
 	}
 	return places
 }

@@ -31,6 +31,8 @@ type Draft struct {
 	Running bool `json:"running,omitempty"`
 	// DayOpen is true if the form which is checked still chooses the election day.
 	DayOpen bool `json:"-"`
+	// VetsLate is true once the street's head has answered LateVetting.
+	VetsLate bool `json:"-"`
 	// Partial plans a by-election (补选): from the nominations to the second ballot, or from the registration on when it has a roll of its own.
 	Partial  bool `json:"partial,omitempty"`
 	Enrolled bool `json:"enrolled,omitempty"`

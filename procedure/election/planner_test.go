@@ -57,3 +57,15 @@ func TestWhatPassesByItselfIsNotLate(t *testing.T) {
 	require.Empty(t, at("2026-10-28"))
 	require.Equal(t, []string{"warn election.passed roll"}, at("2026-10-29"))
 }
+
+func TestOnlyThePlatformsLimitForTheNomineesCanBeWaived(t *testing.T) {
+	t.Parallel()
+	waived := Draft{Running: true, VetsLate: true}
+	milestone := func(key, tag string) (s Milestone) {
+		s.Key, s.Basis.Tag = key, tag
+		return s
+	}
+	require.True(t, waived.isWaived(milestone(Nominees.Name, "D")))
+	require.False(t, waived.isWaived(milestone(Nominees.Name, "T")))
+	require.False(t, waived.isWaived(milestone(Final.Name, "D")))
+}

@@ -139,7 +139,7 @@ func (f Form) PlanFrom(cal *calendar.Calendar, events []procedure.Event, other, 
 	if err != nil {
 		return procedure.DayPlan{}, err
 	}
-	h, err := newHistory(state, cal, f.Partial)
+	h, err := f.newHistory(state, cal)
 	if err != nil {
 		return procedure.DayPlan{}, err
 	}

@@ -169,6 +169,10 @@ func (f *Form) inheritVettingFailures(void Held) {
 func (f *Form) CopyFromVoidElection(ctx context.Context, r Records, g Repeating) (err error) {
 	old := g.Void.Asked
 	f.Mode, f.Hours, f.Stations, f.Staff = old.Mode, old.Hours, old.AllStations(old.Stations), old.Staff
+	f.Office = old.Office
+	if old.Partial {
+		f.inheritVersion(old)
+	}
 	if f.Voters, err = g.Void.countVoters(ctx, r); err != nil {
 		return err
 	}

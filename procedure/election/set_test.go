@@ -121,3 +121,19 @@ func TestNoticesNamePeople(t *testing.T) {
 	require.Equal(t, "己", names(NoticeWriters))
 	require.Equal(t, "委托人：受托人\n甲：乙", names(NoticeProxies))
 }
+
+func TestNoticesThatAskResidentsToActSayWhere(t *testing.T) {
+	t.Parallel()
+	raw, err := json.Marshal(Form{Mode: rules.ResidentReps, Office: Office{"党群服务中心", "0123-4567890"}})
+	require.NoError(t, err)
+	body := func(what string) string {
+		text, err := Intake(nil).WriteNotice(procedure.Posted{What: what}, raw, nil)
+		require.NoError(t, err)
+		return text.Body.String()
+	}
+	for _, what := range []string{"registration", NoticeRoll, "nomination", NoticeNominees} {
+		require.Contains(t, body(what), "选举委员会办公地点：党群服务中心\n联系电话：0123-4567890", what)
+	}
+	require.Contains(t, body(NoticeRoll), "名单上的是居民代表")
+	require.NotContains(t, body(NoticeStaff), "党群服务中心")
+}

@@ -54,5 +54,13 @@ func (k *checker) checkAgainstSitting(p Person) {
 	}
 }
 
-// HasOwnRoll reports whether a by-election has a voters' roll of its own, by the figures with which it was filed.
-func HasOwnRoll(figures map[string]int64) bool { return figures["by_election_roll"] == 1 }
+// HasOwnRoll reports whether a by-election has a voters' roll of its own, by the figures with which it was filed. The
+// sitting representatives need none: art. 24 applies only arts. 18 and 19 to a by-election.
+func (f Form) HasOwnRoll(figures map[string]int64) bool {
+	return figures["by_election_roll"] == 1 && (f.Mode != rules.ResidentReps || f.Has(RepresentativesRegister))
+}
+
+// HasOwnRoll is Form.HasOwnRoll for the facts of a by-election.
+func (f Facts) HasOwnRoll(figures map[string]int64) bool {
+	return Form{Version: f.Version, Mode: f.Mode}.HasOwnRoll(figures)
+}

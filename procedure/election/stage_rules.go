@@ -28,7 +28,8 @@ type stageRules struct {
 // rulesByStage has the rules of the stages that bring a form; the empty stage is the filing. For IncidentStages, see CheckIncident.
 var rulesByStage = map[string]stageRules{
 	"":             {alone: (*checker).requireCommunityTermAndChooser},
-	Committee.Name: {alone: (*checker).checkCommittee},
+	Committee.Name: {alone: (*checker).checkCommittee, consult: (*checker).proposeOffice},
+	SchemeStage:    {consult: (*checker).proposeOffice},
 	Method.Name:    {alone: (*checker).checkMethod},
 	Roll.Name:      {alone: (*checker).checkVoterCount},
 	Nomination.Name: {
@@ -81,7 +82,7 @@ var rulesByStage = map[string]stageRules{
 	ChangeOrganisers.Name: {derive: []historyCheck{(*checker).changeOrganisers}},
 	CorrectRoll.Name:      {consult: (*checker).correctRoll},
 
-	Place.Name:   {list: "staff", alone: (*checker).checkPollingPlaces, consult: (*checker).checkStationGroups},
+	Place.Name:   {list: "staff", alone: (*checker).checkPollingPlaces, consult: (*checker).checkStationVoters},
 	Proxies.Name: {list: "proxies", alone: (*checker).checkProxies},
 	Arrange.Name: {
 		derive: []historyCheck{(*checker).applyDeclines},

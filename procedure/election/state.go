@@ -165,7 +165,7 @@ func (s *State) applyForm(a procedure.TaskAnswer, form Form) {
 	switch a.Stage {
 	case Roll.Name, SchemeStage:
 		s.roll, s.corrected, s.heard = form, false, false
-		if a.Stage == Roll.Name || !HasOwnRoll(s.Pinned.Figures) {
+		if a.Stage == Roll.Name || !form.HasOwnRoll(s.Pinned.Figures) {
 			s.rollSizes = append(slices.Clone(s.rollSizes), form.Voters)
 		}
 	case CorrectRoll.Name:

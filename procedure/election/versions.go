@@ -8,8 +8,8 @@ import (
 )
 
 // The ways in which version 1 differs from version 2. It has one task for each milestone, where today's steps
-// ask only if somebody has something to decide or to enter. A by-election and a recall have no versions: they ask the
-// stages that they share with an election as version 1 does.
+// ask only if somebody has something to decide or to enter. For a by-election, a recall and a departure,
+// see MidtermVersions.
 const (
 	// MeetingNoticeWithoutPlace: the notice of the residents' meeting does not say when and where it is held.
 	MeetingNoticeWithoutPlace procedure.Difference = "meeting notice without place"
@@ -35,6 +35,8 @@ const (
 	HandoverAfterReview procedure.Difference = "handover after review"
 	// AddedSigners: tasks offer 前加签 and 后加签.
 	AddedSigners procedure.Difference = "added signers"
+	// RepresentativesRegister: a by-election has a registration and a roll even if the sitting representatives vote.
+	RepresentativesRegister procedure.Difference = "representatives register"
 )
 
 // The ways in which version 2 differs from today's steps.
@@ -47,7 +49,7 @@ const (
 var versions = procedure.Versions{
 	{MeetingNoticeWithoutPlace, ObjectionsByTask, NomineesByTask, PreselectionWithoutVotes, FaultsAreDoubts,
 		RollChangesWithFinalList, ArrangementsByTask, WithdrawalsByTask, CountEndsByAnswer, BarWithoutReason,
-		HandoverAfterReview, AddedSigners, electing.ObjectorEnrolledByHand, electing.RecountFromReview},
+		HandoverAfterReview, AddedSigners, RepresentativesRegister, electing.ObjectorEnrolledByHand, electing.RecountFromReview},
 	{NoWaitForChair},
 }
 
@@ -60,8 +62,26 @@ func (f Facts) Has(d procedure.Difference) bool { return versions.Of(f.Version).
 // inheritVersion gives a repeated election the steps of the void one, unless it asks for later ones.
 func (f *Form) inheritVersion(void Form) { f.Version = max(f.Version, void.Version) }
 
-// SharedStage returns a stage as a by-election or a recall asks it.
-func SharedStage(s procedure.Stage) procedure.Stage { return declaredIn(Procedure(), s) }
+// MidtermVersions are the earlier versions of a by-election, a recall and a departure. Their versions 1 and 2 ask the
+// stages that they share with an election as its versions 1 and 2 do. Each hands its version to the by-election that
+// it opens, which is all that the versions of a departure differ in.
+var MidtermVersions = procedure.Versions{versions[0]}
+
+// SharedBy returns the version of the election whose stages p asks. p has one of MidtermVersions, or today's steps.
+func SharedBy(p procedure.Procedure) procedure.Procedure {
+	if len(p.Differences) > 0 {
+		return Procedure().InVersion(1)
+	}
+	return Procedure().InVersion(MidtermVersions.Latest())
+}
+
+// HandOnVersion adds the version that a filing names, if any, to the form of the by-election that its case opens.
+func HandOnVersion(form map[string]any, from procedure.Filing) map[string]any {
+	if version := from.StepsVersion(); version != 0 {
+		form[procedure.VersionField] = version
+	}
+	return form
+}
 
 // Nominees is asked only with NomineesByTask.
 var Nominees = procedure.Stage{Name: "nominees", Title: "被提名人名单", Segment: "候选人", Does: "公布被提名人名单", Undated: undatedPlanned,

@@ -24,7 +24,10 @@ func fileByElection(w *World) {
 			return
 		}
 	}
-	_, r := w.File(m.filer(w), "by-election", Object{"community": m.code, "since": w.Today().AddDays(-w.Between(0, 20))})
+	filer := m.filer(w)
+	form := Object{"community": m.code, "since": w.Today().AddDays(-w.Between(0, 20))}
+	w.chooseElectionVersion(form)
+	_, r := w.File(filer, "by-election", form)
 	r.Must()
 }
 
@@ -86,6 +89,9 @@ func (e *electionRun) scheme(t *Turn) {
 		sitting[0]["name"], t.Doubtful = mistypedName(w, m.members[0].Name), true
 	}
 	t.Form["mode"], t.Form["size"], t.Form["sitting"], t.Form["day"] = Pick(w, electionModes), len(m.members)+m.vacancies(), sitting, day
+	if e.isShort() && t.Form["mode"] == modeDelegates { // they have no roll that would give their number
+		t.Form["voters"] = len(m.eligible(modeDelegates))
+	}
 	t.Done = func(r *Response) {
 		if !r.OK() {
 			return

@@ -28,6 +28,7 @@ func fileDeparture(w *World) {
 
 func fileDepartureOf(w *World, m *electionCommunity, name, cause string) {
 	form := Object{"community": m.code, "name": name, "cause": cause, "day": w.Today().AddDays(-Pick(w, []int{0, 3, 20, 178, 200})), "proof": "书面材料", "serving": len(m.members)}
+	w.chooseElectionVersion(form)
 	if w.Upset(10) {
 		form["name"] = mistypedName(w, name)
 	}

@@ -53,8 +53,9 @@ type electionForm struct {
 }
 
 type electionStation struct {
-	Name   string
-	Groups []string
+	Name, Place    string
+	Groups, Voters []string
+	Mobile         int
 }
 
 // electionRun is one election or by-election.
@@ -133,6 +134,7 @@ func (e *electionRun) step() {
 	e.openLeave()
 	e.openRemoval()
 	e.openStandDown()
+	e.waiveVettingLimit()
 	if e.W.model.Mixed && e.At("review") && e.scenario.take("reopened sheets") {
 		e.poll.reopenSheets()
 	}

@@ -139,6 +139,9 @@ func (a *electionAudit) answered(e procedure.Event) {
 		a.late, a.ruled = append(a.late, a.gone...), true
 	case "method", "scheme":
 		a.seats, a.voters = a.form.seats(), 0
+		if answer.Stage == "scheme" && a.form.Version >= 2 && a.form.Mode == modeDelegates { // no roll follows
+			a.voters = a.form.Voters
+		}
 		for _, s := range a.form.Sitting {
 			a.seated = append(a.seated, committeeSeat{s.Name, s.Office, true})
 		}
@@ -222,6 +225,7 @@ func (a *electionAudit) posted(e procedure.Event) {
 	case "place":
 		for _, s := range a.form.Stations {
 			names = append(names, s.Groups...)
+			a.checkMobileBox(s, text)
 		}
 	case "retired":
 		names = a.gone
@@ -394,6 +398,19 @@ func (a *electionAudit) checkSeats(seated []committeeSeat) {
 		displaced := slices.ContainsFunc(seated, func(o committeeSeat) bool { return a.related(s.Name, o.Name) })
 		if seatOf(seated, s.Name) == nil && !hasPerson(a.voided, s.Name) && !a.form.seatless(s.Name) && !displaced && !(womanVoided && s.Office == officeMember) {
 			a.failf("seat.lost", "%s had a seat as %s, and has lost it without a ruling", s.Name, s.Office)
+		}
+	}
+}
+
+// checkMobileBox holds that the notice of the polling places gives no address for a mobile box, and names none of its
+// voters. text is that notice in plain form.
+func (a *electionAudit) checkMobileBox(s electionStation, text string) {
+	if s.Mobile == 0 && len(s.Voters) == 0 {
+		return
+	}
+	for _, word := range append(slices.Clone(s.Voters), s.Name+"："+s.Place) {
+		if strings.Contains(text, plainName(word)) {
+			a.failf("mobile.listed", "the notice of the polling places says %s: %s", word, text)
 		}
 	}
 }

@@ -141,3 +141,96 @@ func TestDeparture_TheStreetVerifiesWhatTheRecordDoesNotConfirm(t *testing.T) {
 		e.withoutOpinion("change", "publish").Must()
 	})
 }
+
+func TestShortByElection_OfRepresentativesTakesSevenTasksAndNoRegistration(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilFiled()
+		e.openShortByElection()
+		e.submit("scheme", Object{"mode": "resident_reps", "voters": 60, "size": 5, "members": 1, "day": "2026-12-27",
+			"sitting": sittingMembers("主甲", "副甲", "委乙", "委戊"), "office_phone": "0123-4567890"})
+		require.Contains(t, e.lastNotice("补选：公告"), "联系电话：0123-4567890")
+		require.False(t, correct(e.Case, e.organiser, Object{"mode": "all_voters"}).OK(), "those voters would have to register")
+		e.submit("nomination", Object{"people": scriptedPeople("委丙", "委丁")})
+		e.to("2026-12-09")
+		e.do(e.street, "vetting", "agree", nil)
+		e.to("2026-12-21")
+		e.finishShortByElection("2026-12-27", 55)
+		require.Empty(t, e.notices("选民"))
+		tasks, _ := countSteps(e.Case)
+		require.Equal(t, 7, tasks)
+	})
+}
+
+func TestShortByElection_OfAllVotersTakesEightTasks(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilFiled()
+		e.openShortByElection()
+		e.submit("scheme", Object{"mode": "all_voters", "size": 5, "members": 1, "day": "2027-01-17",
+			"sitting": sittingMembers("主甲", "副甲", "委乙", "委戊"), "office_address": "服务中心一楼"})
+		e.to("2026-12-23")
+		e.importGroupedRoll()
+		e.submit("roll", Object{"voters": shortVoters})
+		require.Contains(t, e.lastNotice("选民名单公告"), "服务中心一楼")
+		e.to("2026-12-29")
+		e.submit("nomination", Object{"people": scriptedPeople("委丙", "委丁")})
+		e.to("2026-12-31")
+		e.do(e.street, "vetting", "agree", nil)
+		e.to("2027-01-11")
+		e.finishShortByElection("2027-01-17", 200)
+		tasks, _ := countSteps(e.Case)
+		require.Equal(t, 8, tasks)
+	})
+}
+
+func TestByElection_ProposesTheOfficeOfTheLastElection(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilFiled()
+		correct(e.Case, e.director, Object{"office_address": "服务中心一楼", "office_phone": "0123-4567890"}).Must()
+		confirmCorrection(e.Case)
+		require.Equal(t, "0123-4567890", e.Form()["office_phone"])
+		e.openShortByElection()
+		var check procedure.Check
+		e.organiser.Post("/tasks/"+e.open("scheme").ID+"/check", Object{"form": e.Form()}).Into(&check)
+		require.Equal(t, "0123-4567890", check.Proposed["office_phone"], check)
+	})
+}
+
+// openShortByElection has 委甲 die, and follows the by-election of version 2 that opens.
+func (e *scriptedElection) openShortByElection() {
+	e.file("departure", Object{"version": 2, "community": scriptedCommunity, "name": "委甲", "cause": "death", "day": "2026-11-22",
+		"proof": "死亡证明", "serving": 5})
+	e.do(e.street, "verify", "agree", nil)
+	e.do(e.street, "change", "publish", nil)
+	e.Case = e.W.Case(EventsOf[procedure.Child](e.Case, procedure.ChildOpened)[0].Value.Case)
+}
+
+// finishShortByElection plays from the final list to the end. So many voters come on the day, and elect 委丙.
+func (e *scriptedElection) finishShortByElection(day string, came int) {
+	e.submit("final", Object{"hours": "8:00 至 18:00", "stations": []Object{{"name": "会场", "place": "服务中心"}}})
+	e.submit("candidates_meeting", nil)
+	e.to(day)
+	e.sheet("会场", came, came, map[string]int{"委丙": came - 15, "委丁": 15})
+	e.W.Observe()
+	e.do(e.witness, "witness", "agree", nil)
+	e.paper("report", "&id=1", "各人的反对、弃权没有录入的")
+	e.do(e.street, "review", "agree", nil)
+	e.W.Observe()
+	require.Equal(e.t, procedure.Completed, e.Case.Case.State)
+}
+
+func TestShortRecall_TheLastSheetGoesToTheWitness(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilFiled()
+		e.file("recall", Object{"version": 2, "community": scriptedCommunity, "received": "2026-11-22", "by": "all_voters", "signed": 100,
+			"all": 1000, "serving": 5, "people": []Object{{"name": "委甲", "office": "member"}}, "reasons": "账目没有公开。"})
+		e.do(e.street, "check", "accept", nil)
+		e.do(e.street, "defence", "submit", Object{})
+		e.do(e.director, "call", "submit", Object{"mode": "all_voters", "voters": 1000, "day": "2026-12-06", "hours": "8:00 至 17:00",
+			"stations": []Object{{"name": "一站", "place": "居委会"}}})
+		e.to("2026-12-06")
+		e.sheet("一站", 600, 600, evenVotes(500, "委甲"))
+		e.W.Observe()
+		e.do(e.witness, "witness", "agree", nil)
+		requireWords(t, e.lastNotice("罢免投票结果"), "投票有效。提出罢免 1 人，通过 1 人", "投票日期：2026年12月6日")
+	})
+}

@@ -28,6 +28,7 @@ type electionPeriods struct {
 	placeFor  calendar.Date            // the day that the notice of the stations names
 	rollFor   calendar.Date            // the election day when the roll was published
 	windows   map[string]calendar.Date // the announced last day of a window, by the stage that must wait for it
+	vetsLate  bool                     // the street's head has waived the period of the nominees
 }
 
 func (p *electionPeriods) read(e procedure.Event) {
@@ -43,6 +44,7 @@ func (p *electionPeriods) read(e procedure.Event) {
 	case procedure.TaskAnswered:
 		var a procedure.Answered
 		p.c.Decode(e.Data, &a)
+		p.vetsLate = p.vetsLate || a.Stage == "late_vetting" && a.Answer == procedure.Submit
 		if last := p.windows[a.Stage]; !today.After(last) {
 			p.c.Failf("election.window.cut."+a.Stage, "%s is answered on %s, and people were given until %s", a.Title, today, last)
 		}
@@ -91,6 +93,9 @@ func (p *electionPeriods) ballot(b pollBallot, counted procedure.Event) {
 		p.c.Failf("election.notice.place", "people vote on %s, and the notice of the stations says %s", b.Day, p.placeFor)
 	}
 	for _, lead := range noticeLeadDays {
+		if lead.what == "nominees" && p.vetsLate {
+			continue
+		}
 		if on, ok := p.published[lead.what]; ok && on.DaysUntil(b.Day) < lead.days {
 			p.c.Failf("election.period."+lead.what, "the notice %s of %s is not %d days before the poll of %s", lead.what, on, lead.days, b.Day)
 		}

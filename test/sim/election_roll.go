@@ -124,7 +124,7 @@ func (e *electionRun) place(t *Turn) {
 	}
 	w, f := e.W, e.form()
 	if len(f.Stations) == 0 {
-		t.Form["hours"], t.Form["stations"] = "8:00 至 18:00", pollingStations(w, f.Mode, f.Voters)
+		t.Form["hours"], t.Form["stations"] = "8:00 至 18:00", e.withMobileVoters(pollingStations(w, f.Mode, f.Voters))
 	}
 	people := e.others(e.voters(), w.Between(0, 5))
 	if len(people) > 0 && w.Upset(8) {
@@ -177,4 +177,27 @@ func (e *electionRun) proxies(t *Turn) {
 			e.Failf("election.proxy", "%s (candidate: %t) holds %d proxies", agent.name, e.stands(agent), len(away))
 		}
 	}
+}
+
+// withMobileVoters names voters of every second mobile box: no more than its number, and nobody who has a namesake.
+func (e *electionRun) withMobileVoters(stations []Object) []Object {
+	box := stations[len(stations)-1]
+	room, _ := box["mobile"].(int)
+	if room%2 != 0 { // the choice draws nothing from the seed
+		return stations
+	}
+	var names []string
+	voters := e.voters()
+	for _, v := range voters {
+		hasNamesake := slices.ContainsFunc(e.community.residents, func(o *elector) bool {
+			return o != v && plainName(o.name) == plainName(v.name)
+		})
+		if len(names) < room && !hasNamesake {
+			names = append(names, v.name)
+		}
+	}
+	if len(names) > 0 {
+		box["voters"] = names
+	}
+	return stations
 }

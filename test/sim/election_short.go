@@ -21,6 +21,17 @@ func (e *electionRun) openStandDown() {
 	}
 }
 
+// waiveVettingLimit has the street's head allow a late vetting, in every fourth world.
+func (e *electionRun) waiveVettingLimit() {
+	const stage = "late_vetting"
+	if e.W.Seed%4 != 3 || !e.At("vetting") || e.leaveTried[stage] {
+		return
+	}
+	e.leaveTried[stage] = true
+	e.scenario[stage+"/abandon"] = e.W.Seed%8 == 7
+	e.Act(e.W.Actor(e.W.StreetOf(e.community.code), procedure.StreetHead), Object{"action": "amend", "stage": stage})
+}
+
 // completeShortAnswer adds to a turn what its stage has only in version 2, and holds that no task of the first version is asked.
 func (e *electionRun) completeShortAnswer(t *Turn) {
 	switch t.Task.Stage {
@@ -37,9 +48,14 @@ func (e *electionRun) completeShortAnswer(t *Turn) {
 			e.addAnswerOf(e.proxies, t)
 		}
 	case "count":
-		e.W.Observe()
-		t.Skip = t.Skip || !slices.ContainsFunc(e.OpenTasks(), func(o cases.TaskView) bool { return o.ID == t.Task.ID })
+		e.skipIfAnswered(t)
 	}
+}
+
+// skipIfAnswered skips a turn whose task the system has answered meanwhile, as it does when the last sheet is agreed.
+func (c *Case) skipIfAnswered(t *Turn) {
+	c.W.Observe()
+	t.Skip = t.Skip || !slices.ContainsFunc(c.OpenTasks(), func(o cases.TaskView) bool { return o.ID == t.Task.ID })
 }
 
 // checkSettledRoll holds that the roll has not settled itself while an objection has no answer.

@@ -243,6 +243,37 @@ func TestShortElection_ALateVettingCannotPublishTheNominees(t *testing.T) {
 	})
 }
 
+func TestShortElection_TheStreetsHeadLetsALateVettingPublishTheNominees(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilShortVetting()
+		e.to("2026-11-10")
+		e.refused(e.try(e.street, "vetting", "agree", nil), "election.passed", "同意逾期审查")
+		e.refused(e.Act(e.street, Object{"action": "amend", "stage": "late_vetting"}), "amend.not_decider", "街道负责人")
+		head := e.W.Actor(e.street.Unit, procedure.StreetHead)
+		e.amend(head, "late_vetting")
+		e.do(head, "late_vetting", "submit", nil)
+		e.do(e.street, "vetting", "agree", nil)
+		require.Contains(t, e.lastNotice("被提名人名单"), "委戊")
+		e.to("2026-11-16")
+		require.Empty(t, e.board().Findings)
+		e.submit("final", shortArrangements())
+		e.to("2026-11-22")
+		require.Equal(t, []string{"count"}, e.openStages())
+	})
+}
+
+func TestShortElection_NobodyLetsALateVettingPassALegalLimit(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		adoptRules(e.W, Object{"province": "四川", "settings": []Object{}})
+		e.untilShortVetting()
+		e.to("2026-11-10")
+		head := e.W.Actor(e.street.Unit, procedure.StreetHead)
+		e.amend(head, "late_vetting")
+		e.refused(e.try(head, "late_vetting", "submit", nil), "election.late", "四川")
+		e.refused(e.try(e.street, "vetting", "agree", nil), "election.passed", "选举日须推后（四川")
+	})
+}
+
 func TestShortElection_HasNoAddedSignersAndAsksNoRollAtTheFinalList(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilShortFinal()

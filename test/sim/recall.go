@@ -31,6 +31,7 @@ func fileRecall(w *World) {
 	all := m.electorate(by)
 	form := Object{"community": m.code, "received": w.Today().AddDays(-Pick(w, []int{0, 2, 10, 75})), "by": by, "people": people, "serving": len(m.members),
 		"reasons": "分管的账目没有公开。", "fresh": "此后又有新的事实。"}
+	w.chooseElectionVersion(form)
 	if w.Upset(25) { // too few have signed, or the whole is understated
 		typed := Pick(w, []int{all, max(all/w.Between(2, 6), 1)})
 		form["all"], form["signed"] = typed, minSignatures(by, typed)-w.Between(0, 1)
@@ -118,6 +119,7 @@ func (r *recallRun) answer(t *Turn) {
 		}
 	case "count":
 		r.poll.enterSheets(t)
+		r.skipIfAnswered(t)
 	case "witness":
 		r.poll.witness(t)
 	case "again":

@@ -103,7 +103,6 @@ it("has the vote on it counted by two people", async () => {
       await page.getByText(size === "wide" ? "等另一个人" : "已核对一致").waitFor();
     });
   }
-  await play.answer(organiser, number, "count", "submit");
   await play.comes(witness, number, "witness");
   await play.answer(witness, number, "witness", "agree");
   await at.visit("phone", async (page) => {

@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/rules"
 	"gongzhi/server/rest"
 )
 
@@ -330,4 +331,17 @@ func (s *Service) findPassedDeadline(ctx context.Context, number, stage string) 
 		}
 	}
 	return cases.Blocker{}, err
+}
+
+// checkLimitIsWaivable refuses to allow a late vetting if a law sets the last day for publishing the nominees.
+func (s *Service) checkLimitIsWaivable(ctx context.Context, number string) error {
+	kase, err := s.Reader.Case(ctx, access.Everything, number)
+	if err != nil {
+		return err
+	}
+	p, err := s.loadSchedule(ctx, kase)
+	if step, planned := p.plan.Step("nominees"); planned && step.Basis.Tag != string(rules.Default) {
+		return procedure.Conflictf("election.late", "这个期限不能超过（%s）。来不及的，请办理「变更选举日」。", step.Basis.Text)
+	}
+	return err
 }

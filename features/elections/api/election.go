@@ -197,6 +197,9 @@ func (s *Service) checkPrecondition(ctx context.Context, number string, on proce
 	case electing.OnDirector:
 		h, err = s.checkDirector(ctx, number)
 		return h, nil, err
+	case electing.OnWaivableLimit:
+		h, err = procedure.AsBlockReason(s.checkLimitIsWaivable(ctx, number))
+		return h, nil, err
 	case electing.OnElectorate:
 		f, err := s.loadRollAccess(ctx, number)
 		if err != nil {

@@ -131,17 +131,24 @@ func (s *Service) searchTableVoters(ctx context.Context, in *tableVotersInput) (
 		list[i] = TableVoter{No: v.No, Name: v.Name, ID: v.ID, Group: v.Group, Home: v.Home, Again: discarded[v.No]}
 		list[i].Agent, list[i].For = findProxies(v, f.rules.Proxies, roll)
 		own, assigned := electing.StationOf(f.rules.Places, v.Group)
-		list[i].Station = own.Name
-		for _, p := range f.rules.Places {
-			if assigned && electing.IsServedAt(f.rules.Places, v.Group, p.Name) {
-				list[i].Served = append(list[i].Served, p.Name)
-			}
+		list[i].Station = cmp.Or(electing.MobileBoxOf(f.rules.Places, lineOf(v)), own.Name)
+		if assigned || hasNamedVoters(f.rules.Places) {
+			list[i].Served = electing.ListServing(f.rules.Places, lineOf(v))
+			list[i].Station = cmp.Or(list[i].Station, strings.Join(list[i].Served, "或者"))
 		}
 		if h, came := papers[v.No]; came {
 			list[i].Handout = &h
 		}
 	}
 	return rest.Answer(list), nil
+}
+
+func lineOf(v electorate.Elector) electing.RollLine {
+	return electing.RollLine{No: v.No, Name: v.Name, Group: v.Group, Home: v.Home}
+}
+
+func hasNamedVoters(places []electing.Place) bool {
+	return slices.ContainsFunc(places, func(p electing.Place) bool { return len(p.Voters) > 0 })
 }
 
 // findProxies returns who votes as proxy for v, and for whom v is the proxy. roll must index all voters who have v's name.
@@ -184,18 +191,26 @@ func (s *Service) recordHandout(ctx context.Context, in *handoutInput) (*rest.Re
 	return rest.Answer(h), err
 }
 
-// checkOwnStation refuses a handout at another station than that of the voter's group, unless the request confirms it. The other
+// checkOwnStation refuses a handout at another station than the voter's own, unless the request confirms it. The other
 // station may keep its register on paper, so the stored handouts do not show whether the voter has been there.
 func (s *Service) checkOwnStation(ctx context.Context, in *handoutInput, places []electing.Place) error {
-	if _, assigned := electing.StationOf(places, ""); !assigned || in.Body.Elsewhere {
+	if _, assigned := electing.StationOf(places, ""); !assigned && !hasNamedVoters(places) || in.Body.Elsewhere {
 		return nil
 	}
 	found, err := s.Electorates.RollVoters(ctx, in.Number, electorate.Filter{Text: in.No}, "", maxAtTable)
 	for _, v := range found {
-		if v.No == in.No && !electing.IsServedAt(places, v.Group, in.Body.Station) {
-			own, _ := electing.StationOf(places, v.Group)
-			return procedure.Conflictf("handout.station", "%s的选民在%s投票。请他到那里领票；要在本站发票的，先向那个站核实他没有领过票。", v.Group, own.Name)
+		if v.No != in.No || slices.Contains(electing.ListServing(places, lineOf(v)), in.Body.Station) {
+			continue
 		}
+		const advice = "请他到那里领票；要在本站发票的，先向那个站核实他没有领过票。"
+		if box := electing.MobileBoxOf(places, lineOf(v)); box != "" {
+			return procedure.Conflictf("handout.station", "这位选民登记在%s投票。"+advice, box)
+		}
+		if electing.IsServedAt(places, v.Group, in.Body.Station) {
+			return procedure.Conflictf("handout.station", "这位选民不在%s的名单上，应到投票站投票。"+advice, in.Body.Station)
+		}
+		own, _ := electing.StationOf(places, v.Group)
+		return procedure.Conflictf("handout.station", "%s的选民在%s投票。"+advice, v.Group, own.Name)
 	}
 	return err
 }

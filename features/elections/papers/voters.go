@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 	"unicode/utf8"
@@ -20,7 +21,7 @@ type Voter struct {
 	Name  string `doc:"姓名,required" help:"没有导入名单的是空的，留给手填"`
 	Group string `doc:"小组" help:"居民小组"`
 	Home  string `doc:"房号" help:"如：3-1-201"`
-	Agent string `doc:"受托人" help:"公布的委托名单上替他投票的人；只用于发票登记册"`
+	Agent string `doc:"受托人" help:"公布的委托名单上替他投票的人，或者他在哪个流动票箱投票；只用于发票登记册"`
 }
 
 // VoterGroup is the voters of one group of residents.
@@ -169,7 +170,7 @@ type Register struct {
 	Mobile  int64     `doc:"流动投票人数" help:"流动票箱公布的人数；投票站是 0"`
 	Proxies int       `doc:"委托人数" help:"公布的委托名单上的人数"`
 	ByProxy bool      `doc:"可以委托" help:"由居民代表投票的不能委托"`
-	Voters  []Voter   `doc:"选民,required" help:"本站的选民，按居民小组排列；没有按小组分站的是全部选民；流动票箱和没有导入名单的是空行"`
+	Voters  []Voter   `doc:"选民,required" help:"本站的选民，按居民小组排列；没有按小组分站的是全部选民；流动票箱是选定的选民；其余是空行"`
 }
 
 func (s Source) defineHandoutRegister() document.Kind {
@@ -201,13 +202,14 @@ func (s Source) defineHandoutRegister() document.Kind {
 }
 
 // fillRegister returns the data of a station's register (发票登记册), and logs that voters' names are printed. It lists the
-// groups that the station serves. A mobile box gets empty lines.
+// groups that the station serves. A mobile box gets its named voters and empty lines for the rest.
 func (s Source) fillRegister(ctx context.Context, e election, r round, station electing.Station, at time.Time) (Register, error) {
 	reg := Register{Heading: e.heading(at), Round: r.name(), Station: station.Name, Day: r.dayAt(station.Name), Note: r.BoxNote(station.Name),
 		OnRoll: r.Election.Voters, Mobile: station.Mobile, Proxies: len(e.Proxies), ByProxy: r.Election.Mode != rules.ResidentReps}
 	if station.Mobile > 0 {
-		reg.Voters = make([]Voter, station.Mobile)
-		return reg, nil
+		var err error
+		reg.Voters, err = s.listMobileVoters(ctx, e, station)
+		return reg, err
 	}
 	voters, err := s.loadVotersAndLog(ctx, e, "发票登记册")
 	if err != nil {
@@ -217,8 +219,14 @@ func (s Source) fillRegister(ctx context.Context, e election, r round, station e
 		for _, p := range e.Proxies {
 			reg.Voters = append(reg.Voters, Voter{No: electing.RollNumber(p.VoterNo), Name: p.Voter, Agent: electing.WithRollNumber(p.Agent, p.AgentNo)})
 		}
+		for _, p := range e.Places {
+			for _, name := range p.Voters {
+				reg.Voters = append(reg.Voters, Voter{Name: name, Agent: "在" + p.Name + "投票"})
+			}
+		}
+		hasNames := len(reg.Voters) > 0
 		reg.Voters = append(reg.Voters, make([]Voter, linesOnPage)...)
-		if len(e.Proxies) > 0 {
+		if hasNames {
 			err = s.Readings.Print(ctx, e.kase.Case, "发票登记册", "")
 		}
 		return reg, err
@@ -230,6 +238,9 @@ func (s Source) fillRegister(ctx context.Context, e election, r round, station e
 	}
 	for i := range voters {
 		voters[i].Agent = agents[voters[i].No]
+		if box := electing.MobileBoxOf(e.Places, voters[i].line()); box != "" {
+			voters[i].Agent = strings.TrimSpace(voters[i].Agent + " 在" + box + "投票")
+		}
 	}
 	reg.OnRoll = int64(len(voters))
 	var served []string
@@ -244,6 +255,27 @@ func (s Source) fillRegister(ctx context.Context, e election, r round, station e
 		reg.Voters = append(reg.Voters, make([]Voter, linesForVisitors)...)
 	}
 	return reg, err
+}
+
+// listMobileVoters returns a line for each voter of a mobile box, and logs that names are printed if there are any.
+func (s Source) listMobileVoters(ctx context.Context, e election, box electing.Station) ([]Voter, error) {
+	at := slices.IndexFunc(e.Places, func(p electing.Place) bool { return p.Name == box.Name })
+	if at < 0 || len(e.Places[at].Voters) == 0 {
+		return make([]Voter, box.Mobile), nil
+	}
+	named, err := s.loadVotersAndLog(ctx, e, "发票登记册")
+	if err == nil && len(named) == 0 { // the roll is on paper
+		for _, name := range e.Places[at].Voters {
+			named = append(named, Voter{Name: name})
+		}
+		err = s.Readings.Print(ctx, e.kase.Case, "发票登记册", "")
+	}
+	named = slices.DeleteFunc(named, func(v Voter) bool { return !e.Places[at].Names(v.line()) })
+	return append(named, make([]Voter, max(int(box.Mobile)-len(named), 0))...), err
+}
+
+func (v Voter) line() electing.RollLine {
+	return electing.RollLine{No: v.No, Name: v.Name, Group: v.Group, Home: v.Home}
 }
 
 func samplePlaces() []electing.Place {

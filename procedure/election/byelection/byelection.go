@@ -20,7 +20,8 @@ var schema []byte
 //go:embed ui.json
 var ui []byte
 
-var schemeFields = []string{"mode", "chairs", "vices", "members", "size", "sitting", "voters", "day"}
+var schemeFields = append([]string{"mode", "chairs", "vices", "members", "size", "sitting", "voters", "day"},
+	election.OfficeFields...)
 
 // Scheme is the first stage: a by-election that opens by itself knows no more than its community.
 var Scheme = procedure.Stage{Name: election.SchemeStage, Title: "补选方案", Segment: "筹备", Does: "定下补选的名额、方式和投票日",
@@ -33,24 +34,28 @@ var Scheme = procedure.Stage{Name: election.SchemeStage, Title: "补选方案", 
 	Options: []procedure.Option{{Answer: procedure.Submit, Label: "公布补选方案", Said: "已公布", Effect: procedure.Forward}}}
 
 // stages returns Scheme followed by an election's stages from the roll to the street's review, adapted to keep the scheme's seats.
-func stages() []procedure.Stage {
+func stages(shared procedure.Procedure) []procedure.Stage {
 	all := []procedure.Stage{Scheme}
 	for _, s := range []procedure.Stage{election.Roll, election.Objections, election.Nomination, election.Vetting,
-		election.Nominees, election.Preselection, election.Final,
+		election.LateVetting, election.Nominees, election.Preselection, election.Final,
 		election.StandDown, election.Renomination, election.Revetting, election.Place, election.Proxies, election.Meeting, election.MoveDay,
 		election.AddStation, election.Count, election.SuspendPoll, election.PollRuling, election.VoidBox, election.Repoll, election.RevokeBox,
 		election.Witnessing, election.Arrange, election.MoveNext, election.NewDay,
 		election.EarlyLeave, election.LateLeave, election.Disqualify, election.CorrectRoll, election.Merged,
 		election.WriteInVetting, election.Review, election.Bar} {
-		s = election.SharedStage(s)
+		s, _ = shared.Stage(s.Name)
 		switch s.Name {
 		case election.Roll.Name:
 			s.Asks = []string{"voters"}
 		case election.Final.Name:
-			s.Writes = []string{"people", "withdrawn", "deceased", "voters", "roll_note"}
+			if shared.Differences.Has(election.RollChangesWithFinalList) {
+				s.Writes = []string{"people", "withdrawn", "deceased", "voters", "roll_note"}
+			}
+		case election.CorrectRoll.Name: // no representatives are chosen
+			s.Writes = nil
 		case election.Review.Name: // nothing is handed over
 			s.Options = slices.Clone(s.Options)
-			s.Options[0].Then, s.Options[0].Last = nil, true
+			s.Options[0].Then, s.Options[0].After, s.Options[0].Last = nil, "", true
 		}
 		all = append(all, s)
 	}
@@ -58,8 +63,12 @@ func stages() []procedure.Stage {
 }
 
 // Procedure returns the procedure's definition for the catalogue.
-func Procedure() procedure.Procedure {
-	return procedure.Procedure{
+func Procedure() procedure.Procedure { return declaration }
+
+var declaration = declareToday().WithVersions(election.MidtermVersions, declareSteps)
+
+func declareToday() procedure.Procedure {
+	p := procedure.Procedure{
 		Kind: Kind, Version: 1, Name: "居民委员会补选",
 		Summary:  "补选出缺的居民委员会成员，任期到本届届满；选民名单、提名、投票和计票与换届选举相同。",
 		Duration: "约一个半月；成员不足 5 人的，3 个月内补选",
@@ -73,7 +82,14 @@ func Procedure() procedure.Procedure {
 		FieldRules: procedure.FieldRules{Early: []string{"day"}, Computed: election.ComputedFields()},
 		Ends:       map[procedure.CaseState]string{election.VoidState: "选举无效"},
 		Withdrawal: procedure.Withdrawal{Sealed: election.Count.Name, SealedWhy: "居民已经投票，补选不能撤销。"},
-		Stages:     stages(), Graph: flowchart,
-		WaitTexts: election.Waits(), Schema: schema, UI: ui,
+		WaitTexts:  election.Waits(), Schema: schema, UI: ui,
 	}
+	declareSteps(&p)
+	return p
+}
+
+// declareSteps gives p the stages and the flowchart of its version.
+func declareSteps(p *procedure.Procedure) {
+	shared := election.SharedBy(*p)
+	p.Stages, p.Graph, p.NoAddedSigners = stages(shared), newFlowchart(shared), shared.NoAddedSigners
 }

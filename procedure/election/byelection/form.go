@@ -36,7 +36,8 @@ type Facts = election.Facts
 // Facts returns the form's numbers and planned days for the workflow; without a polling day, only the title, community and street.
 func (f Form) Facts(r procedure.Rules, cal *calendar.Calendar, community, street string) (Facts, error) {
 	if f.Day.IsZero() {
-		return Facts{Title: community + "居民委员会补选", Community: f.Community, Name: community, Street: street, Partial: true}, nil
+		return Facts{Title: community + "居民委员会补选", Community: f.Community, Name: community, Street: street, Partial: true,
+			Version: f.Version}, nil
 	}
 	return f.Form.Facts(r, cal, community, street)
 }

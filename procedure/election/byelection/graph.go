@@ -1,13 +1,24 @@
 package byelection
 
 import (
+	"encoding/json"
+
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/graph"
 )
 
-var flowchart = graph.New(
-	graph.Step(Scheme),
-	election.SharedSteps(election.Procedure(), func(f procedure.Filing) bool { return election.HasOwnRoll(f.Figures) }),
-	graph.End(),
-)
+func hasOwnRoll(f procedure.Filing) bool {
+	var facts Facts
+	_ = json.Unmarshal(f.Facts, &facts) // facts that cannot be read name no mode
+	return facts.HasOwnRoll(f.Figures)
+}
+
+// newFlowchart draws a by-election that asks the stages of a version of the election.
+func newFlowchart(shared procedure.Procedure) *procedure.Graph {
+	g := graph.New(graph.Step(Scheme), election.SharedSteps(shared, hasOwnRoll), graph.End())
+	graph.Remove(g, func(s procedure.GraphStep) bool {
+		return s.ID == election.Nominees.Name && !shared.Differences.Has(election.NomineesByTask)
+	})
+	return g
+}

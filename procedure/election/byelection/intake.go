@@ -2,6 +2,7 @@ package byelection
 
 import (
 	"context"
+	"maps"
 	"time"
 
 	"gongzhi/procedure"
@@ -44,7 +45,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	if err != nil {
 		return procedure.Check{}, err
 	}
-	if form.Enrolled, err = i.hasOwnRoll(ctx, who.Case, against.Figures); err != nil {
+	if form.Enrolled, err = i.hasOwnRoll(ctx, form, who.Case, against.Figures); err != nil {
 		return procedure.Check{}, err
 	}
 	if form.Repeats != "" && who.Case == "" {
@@ -64,6 +65,10 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 		return reviewed, err
 	}
 	check.Findings = append(check.Findings, reviewed.Findings...)
+	if reviewed.Proposed != nil {
+		maps.Copy(reviewed.Proposed, check.Proposed)
+		check.Proposed = reviewed.Proposed
+	}
 	return check, err
 }
 
@@ -77,12 +82,12 @@ func (f Form) warnOfLateDay(stage string, figures map[string]int64, sources rule
 }
 
 // hasOwnRoll reports whether the by-election number was filed with a roll of its own. If number is "" (a new filing), it reads figures.
-func (i intake) hasOwnRoll(ctx context.Context, number string, figures map[string]int64) (bool, error) {
+func (i intake) hasOwnRoll(ctx context.Context, f Form, number string, figures map[string]int64) (bool, error) {
 	if number == "" {
-		return election.HasOwnRoll(figures), nil
+		return f.HasOwnRoll(figures), nil
 	}
 	s, err := procedure.ReadState(ctx, i, number, electing.Fold)
-	return election.HasOwnRoll(s.Pinned.Figures), err
+	return f.HasOwnRoll(s.Pinned.Figures), err
 }
 
 // proposeScheme returns values from the recorded committee for the fields of the scheme that are still empty.
@@ -164,7 +169,7 @@ func (i intake) File(ctx context.Context, form Form, who procedure.Filer, now ti
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
-	if form.Enrolled, err = i.hasOwnRoll(ctx, who.Case, h.Figures); err != nil {
+	if form.Enrolled, err = i.hasOwnRoll(ctx, form, who.Case, h.Figures); err != nil {
 		return procedure.Filing{}, "", err
 	}
 	facts, err := form.Facts(who, cal, h.Community, h.Office)

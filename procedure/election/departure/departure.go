@@ -58,7 +58,11 @@ func withRefusal(s procedure.Stage) procedure.Stage {
 }
 
 // Procedure returns the procedure's definition for the catalogue.
-func Procedure() procedure.Procedure {
+func Procedure() procedure.Procedure { return declaration }
+
+var declaration = declareToday().WithVersions(election.MidtermVersions, nil)
+
+func declareToday() procedure.Procedure {
 	return procedure.Procedure{
 		Kind: Kind, Version: 1, Name: "居民委员会成员职务终止",
 		Summary:  "成员辞职的，由居民会议或者居民代表会议审议；丧失行为能力、被判刑、连续两次不称职的，职务自行终止。",

@@ -16,6 +16,8 @@ import (
 
 // Form is the application of a departure, with the figures of the meeting that considered a resignation.
 type Form struct {
+	Version procedure.StepsVersion `json:"version,omitempty"`
+
 	Community string        `json:"community"`
 	Name      string        `json:"name"`
 	Cause     Cause         `json:"cause"`
@@ -46,6 +48,8 @@ func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
 
 // Facts holds what the workflow decides on: nobody's name.
 type Facts struct {
+	Version procedure.StepsVersion `json:"version,omitempty"`
+
 	Title     string        `json:"title"`
 	Community string        `json:"community"`
 	Street    string        `json:"street"`
@@ -60,7 +64,8 @@ type Facts struct {
 
 // Facts returns the part of the form that the workflow decides on. community and street are the names of the community and street office.
 func (f Form) Facts(community, street string, figures map[string]int64) Facts {
-	facts := Facts{Title: community + "居民委员会成员职务终止", Community: f.Community, Street: street, Cause: f.Cause, Serving: f.Serving, Meeting: f.Meeting}
+	facts := Facts{Title: community + "居民委员会成员职务终止", Community: f.Community, Street: street, Cause: f.Cause, Serving: f.Serving, Meeting: f.Meeting,
+		Version: f.Version}
 	if f.Cause == Resignation && !f.Day.IsZero() {
 		facts.Deemed = f.Day.AddMonths(int(figures["resignation"]))
 	}

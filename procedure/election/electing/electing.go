@@ -20,6 +20,9 @@ const OnElectorate procedure.Precondition = "electorate"
 // OnDays is the precondition for a publication without a form: its last lawful day has not passed.
 const OnDays procedure.Precondition = "days"
 
+// OnWaivableLimit is the precondition for allowing a late vetting: no law sets the last day for publishing the nominees.
+const OnWaivableLimit procedure.Precondition = "waivable-limit"
+
 // OnDirector is the precondition for the new committee's work: the director's post has followed the election.
 const OnDirector procedure.Precondition = "director"
 

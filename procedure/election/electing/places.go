@@ -3,6 +3,8 @@ package electing
 import (
 	"slices"
 	"strings"
+
+	"gongzhi/rules/identity"
 )
 
 // Place is a polling station with its address and its voters.
@@ -11,6 +13,38 @@ type Place struct {
 	Address string
 	Groups  []string // the residents' groups (居民小组) that it names
 	Added   bool     // it was added after the announcement
+	Voters  []string // the named voters of a mobile box; a namesake has the roll number added
+}
+
+// Names reports whether the place is a mobile box that names the voter with this line of the roll.
+func (p Place) Names(voter RollLine) bool {
+	index := IndexRoll([]RollLine{voter})
+	return slices.ContainsFunc(p.Voters, func(name string) bool {
+		_, remark := identity.SplitRemark(name)
+		return len(index.FindByRemark(name)) > 0 || remark == "" && identity.SameName(name, voter.Name)
+	})
+}
+
+// MobileBoxOf returns the name of the mobile box that names a voter, or "".
+func MobileBoxOf(places []Place, voter RollLine) string {
+	if i := slices.IndexFunc(places, func(p Place) bool { return p.Names(voter) }); i >= 0 {
+		return places[i].Name
+	}
+	return ""
+}
+
+// ListServing returns the names of the places at which a voter collects a ballot paper without a confirmation. A named
+// voter has only the mobile box, and a box with named voters serves nobody else.
+func ListServing(places []Place, voter RollLine) (names []string) {
+	if box := MobileBoxOf(places, voter); box != "" {
+		return []string{box}
+	}
+	for _, p := range places {
+		if len(p.Voters) == 0 && IsServedAt(places, voter.Group, p.Name) {
+			names = append(names, p.Name)
+		}
+	}
+	return names
 }
 
 // HasOwnVoters reports whether groups can be assigned to the place. A mobile box and an added station serve anybody.

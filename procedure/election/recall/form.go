@@ -15,6 +15,8 @@ import (
 
 // Form is a recall as it is asked for, and what later stages add.
 type Form struct {
+	Version procedure.StepsVersion `json:"version,omitempty"`
+
 	Community string             `json:"community"`
 	Received  calendar.Date      `json:"received,omitzero"` // when the committee or the street received the written petition
 	By        rules.ElectionMode `json:"by"`                // the group that signed: voters, households or representatives
@@ -95,6 +97,8 @@ func readElection(raw []byte, figures map[string]int64) (rules.Election, []elect
 
 // Facts holds what the workflow decides on: days and numbers, nobody's name.
 type Facts struct {
+	Version procedure.StepsVersion `json:"version,omitempty"`
+
 	Title     string             `json:"title"`
 	Community string             `json:"community"`
 	Name      string             `json:"name"` // the community's name
@@ -109,6 +113,8 @@ type Facts struct {
 	Next      calendar.Date      `json:"next,omitzero"`
 	// Unconfirmed is Form.All if the community has rolls, but the signing group's roll is missing or of another size; otherwise 0.
 	Unconfirmed int64 `json:"unconfirmed,omitempty"`
+	// Reworded marks facts whose result notice says whether the vote is valid. Those of earlier releases keep their words.
+	Reworded bool `json:"reworded,omitempty"`
 	// Decided is the decision about polling stations that the answer with these facts makes.
 	Decided *election.Decided `json:"decided,omitempty"`
 }
@@ -117,11 +123,27 @@ type Facts struct {
 func (f Form) Facts(community, street string, figures map[string]int64) Facts {
 	latest := f.lastVotingDay(figures)
 	facts := Facts{Title: community + "居民委员会成员罢免", Community: f.Community, Name: community, Street: street, Serving: f.Serving,
-		Latest: latest, CallBy: latest.AddDays(-int(figures["meeting_notice"])), Mode: f.Mode, Voters: f.Voters, Day: f.Day, Next: f.Next}
+		Latest: latest, CallBy: latest.AddDays(-int(figures["meeting_notice"])), Mode: f.Mode, Voters: f.Voters, Day: f.Day, Next: f.Next,
+		Version: f.Version, Reworded: true}
 	for _, p := range f.People {
 		facts.Chief = facts.Chief || p.Office == rules.Chair
 	}
 	return facts
+}
+
+// ResultText returns the opening of the notice of a ballot's result.
+func (f Facts) ResultText(c procedure.Counted) string {
+	if !f.Reworded {
+		return c.Text() + "。"
+	}
+	text := fmt.Sprintf("罢免%s居民委员会成员的投票结果公布如下。名单上有 %d 人，发出选票 %d 张，收回 %d 张", f.Name, c.Voters, c.Issued, c.Returned)
+	switch c.State {
+	case rules.ElectionVoid:
+		return text + "，收回多于发出，投票无效。"
+	case rules.ElectionTooFew:
+		return text + "，参加投票的人数没有达到规定，罢免没有通过。"
+	}
+	return text + fmt.Sprintf("，投票有效。提出罢免 %d 人，通过 %d 人。", c.Seats, c.Filled)
 }
 
 // lastVotingDay returns the last lawful day of the vote, or zero if f.Received is empty. It may be a day off: people can vote then.

@@ -64,7 +64,6 @@ var (
 
 // forRecall adapts a counting stage of an election to a recall: it cites art. 20 and recuses the members concerned.
 func forRecall(s procedure.Stage) procedure.Stage {
-	s = election.SharedStage(s)
 	s.Basis = procedure.Basis{Text: electing.LawCommittee + "第二十条", Tag: "T"}
 	return committee.WithRecusal(s)
 }
@@ -78,7 +77,11 @@ func ByStreet(s procedure.Stage) procedure.Stage {
 }
 
 // Procedure returns the procedure's definition for the catalogue.
-func Procedure() procedure.Procedure {
+func Procedure() procedure.Procedure { return declaration }
+
+var declaration = declareToday().WithVersions(election.MidtermVersions, declareSteps)
+
+func declareToday() procedure.Procedure {
 	return procedure.Procedure{
 		Kind: Kind, Version: 1, Name: "罢免居民委员会成员",
 		Summary:  "登记居民联名提出的罢免要求，听取本人申辩，按选举时的方式投票表决。",
@@ -95,4 +98,9 @@ func Procedure() procedure.Procedure {
 		Graph:      flowchart, Schema: schema, UI: ui,
 		WaitTexts: election.Waits(),
 	}
+}
+
+// declareSteps changes today's declaration into that of the version with p's differences.
+func declareSteps(p *procedure.Procedure) {
+	p.EditStage(election.CountEndsByAnswer, Count, func(s *procedure.Stage) { s.EndsWhenReady = false })
 }

@@ -298,7 +298,10 @@ func (k *checker) checkRepeatDay(ctx context.Context) error {
 		return err
 	}
 	next := election.Form{Community: k.Community, Repeats: k.who.Case, Day: k.Day, Partial: held.Asked.Partial || k.Scope != electing.Whole}
-	next.Enrolled = next.Partial && election.HasOwnRoll(k.pack.Values())
+	if held.Asked.Partial { // its repetition keeps both
+		next.Version, next.Mode = held.Asked.Version, held.Asked.Mode
+	}
+	next.Enrolled = next.Partial && next.HasOwnRoll(k.pack.Values())
 	k.Findings, err = next.CheckRepeat(ctx, k.reads, k.who, k.now)
 	return err
 }

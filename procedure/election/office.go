@@ -1,0 +1,52 @@
+package election
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"gongzhi/procedure/blocks"
+)
+
+// Office says where and how residents reach the election committee.
+type Office struct {
+	OfficeAddress string `json:"office_address,omitempty"` // with the opening hours
+	OfficePhone   string `json:"office_phone,omitempty"`
+}
+
+// OfficeFields are the fields of Office.
+var OfficeFields = []string{"office_address", "office_phone"}
+
+// invitingNotices are the notices that ask residents to register, to nominate or to object.
+var invitingNotices = []string{"registration", NoticeRoll, "households", "nomination", NoticeNominees, NoticeRenominated}
+
+// officeRows returns the address and the telephone for a notice that asks residents to act, and nil for any other.
+func (f Form) officeRows(what string) (rows blocks.Body) {
+	isScheme := f.Partial && what == NoticeDay // it calls for nominations
+	if !isScheme && !slices.Contains(invitingNotices, what) {
+		return nil
+	}
+	if address := strings.TrimSpace(f.OfficeAddress); address != "" {
+		rows = blocks.Pair("选举委员会办公地点", address)
+	}
+	if phone := strings.TrimSpace(f.OfficePhone); phone != "" {
+		rows = blocks.Join(rows, blocks.Pair("联系电话", phone))
+	}
+	return rows
+}
+
+// proposeOffice proposes the office of the community's latest election that has one, if the form has none.
+func (k *checker) proposeOffice(ctx context.Context, r Records, _ *history) error {
+	if k.form.Office != (Office{}) || k.past {
+		return nil
+	}
+	earlier, err := r.Mentioning(ctx, k.form.Community, Kind)
+	for _, filed := range slices.Backward(earlier) {
+		if f := readForm(filed.Form); f.Community == k.form.Community && f.Office != (Office{}) {
+			k.propose("office_address", f.OfficeAddress)
+			k.propose("office_phone", f.OfficePhone)
+			break
+		}
+	}
+	return err
+}

@@ -259,7 +259,7 @@ type Option struct {
 	Opens *Prefill `json:"opens,omitempty"`
 	// Gained: the stage got this answer in a later release, so a task that was open before offers it too.
 	Gained bool `json:"-"`
-	// Replaced: a correction (更正) does the same. The console does not offer the answer, and the API still takes it.
+	// Replaced: a correction (更正) or a newer answer is the remedy. The console does not offer the answer, and the API still takes it.
 	Replaced bool `json:"-"`
 }
 

@@ -27,7 +27,7 @@ const (
 	OnRoll       Precondition = "roll"       // a roll (清册)
 	OnShownRoll  Precondition = "shown-roll" // the newest roll has been on display for its days, and every objection to it is answered
 	OnResult     Precondition = "result"     // the result of an official platform, entered by two people
-	OnObjections Precondition = "objections" // every objection to the result is answered
+	OnObjections Precondition = "objections" // every objection to the result is answered, and none is upheld
 	OnSheets     Precondition = "sheets"     // no paper ballot waits for its second entry
 )
 

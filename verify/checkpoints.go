@@ -238,7 +238,7 @@ func (v *recount) buildReport() Report {
 	h := v.head
 	r := Report{Number: h.Number, Title: h.Title, Question: h.Question, Rule: h.Rule.Title, Counting: countingName(h.Options.Counting), Key: v.key,
 		Checks: v.applicableTo(h), Voters: int64(len(v.roll)), Ballots: v.ballots, Totals: v.totals, Outcome: v.outcome, Print: h.Roll.Fingerprint, Tests: []Result{},
-		AreasWithheld: h.AreasWithheld, SetAside: h.SetAside}
+		AreasWithheld: h.AreasWithheld, SetAside: h.SetAside, Void: h.Void}
 	if h.Late != nil {
 		r.Late = h.Late.Ballots
 	}

@@ -81,6 +81,7 @@ type header struct {
 		Root    string       `json:"root"`
 	} `json:"result"`
 	AreasWithheld bool `json:"areas_withheld"`
+	Void          bool `json:"void"`
 	// Late marks the ballots that were entered after the close: see late.go.
 	Late *struct {
 		From    int64 `json:"from"`

@@ -49,6 +49,8 @@ type Report struct {
 	// it says were not counted; they are not in the ledger.
 	Late     int64 `json:"late,omitempty"`
 	SetAside int64 `json:"set_aside,omitempty"`
+	// Void means that the export marks the vote as voided after its count. Outcome is then that of the ballots, and decides nothing.
+	Void bool `json:"void,omitempty"`
 }
 
 // Result is one test of the rule, recomputed.

@@ -31,7 +31,10 @@ func Consent(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, 
 	c.askOrganiser(consent.Scheme)
 	c.Forbid() // the case is irrevocable from the notice on
 	dates := c.announceVote()
-	result := c.settleResult(c.collectBallots(dates))
+	result, isVoid := c.settleResult(c.collectBallots(dates))
+	if isVoid {
+		return c.closeAsVoid()
+	}
 	c.Report(procedure.VoteResult{All: result.All, Cast: result.Cast, Agreed: result.Agreed, Text: result.Text})
 	if !result.Passed {
 		return c.closeAsNotPassed(result)

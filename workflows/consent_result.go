@@ -12,8 +12,9 @@ import (
 )
 
 // settleResult counts the ballots, has the count witnessed, shows it as 初步统计结果, has objections answered, and publishes and returns
-// the final result. It recounts if the witness or the organiser rejects the count. counted, unless nil, replaces the first count.
-func (c consentCase) settleResult(counted *ballot.Tally) (t ballot.Tally) {
+// the final result, unless the street voids the vote. The count is checked again if the witness or the organiser asks for that.
+// counted, unless nil, replaces the first count.
+func (c consentCase) settleResult(counted *ballot.Tally) (t ballot.Tally, isVoid bool) {
 	checked := c.UsesNewPath(gate.ResultIsChecked)
 	for ; !c.IsOver(); counted = nil {
 		if counted != nil {
@@ -31,13 +32,20 @@ func (c consentCase) settleResult(counted *ballot.Tally) (t ballot.Tally) {
 		span, basis := c.matter.Opinions()
 		c.Show(c.matter.ProvisionalResultNotice(t.ForNotice(), c.LastDay("询异", span)), span, basis)
 		c.AwaitDisplay("opinions", "询异", span, basis)
-		if c.finalizeResult() {
+		answer := c.finalizeResult()
+		if answer == consent.Refer {
+			answer = c.askForRuling()
+		}
+		if answer == consent.Annul {
+			return t, true
+		}
+		if answer == procedure.Submit || answer == procedure.Keep {
 			break
 		}
 	}
 	span, basis := c.matter.ResultDisplay()
 	c.Show(c.matter.ResultNotice(t.ForNotice(), c.LastDay("结果公示", span)), span, basis)
-	return t
+	return t, false
 }
 
 // countAndCheck counts the ballots and, if that succeeds, has the organiser check the count. checked is the result of
@@ -61,16 +69,19 @@ func (c consentCase) countPoll() (t ballot.Tally) {
 	return t
 }
 
-// finalizeResult has objections answered and makes the result final. It returns false if the ballots must be recounted.
-func (c consentCase) finalizeResult() bool {
-	for why := ""; c.askOrganiser(consent.Settle, caserun.About(why), c.requirePollReadyIfNew(gate.ResultIsChecked, nil)) == procedure.Submit; {
+// finalizeResult has objections answered, and returns the organiser's answer. With Submit the result is final.
+func (c consentCase) finalizeResult() procedure.Answer {
+	for why := ""; ; {
+		answer := c.askOrganiser(consent.Settle, caserun.About(why), c.requirePollReadyIfNew(gate.ResultIsChecked, nil))
+		if answer != procedure.Submit {
+			return answer
+		}
 		var f ballot.Finished
 		c.Write("确认结果", pollActivities.FinishPoll, &f, c.Filing().Case)
 		if why = f.Why; why == "" {
-			return true
+			return answer
 		}
 	}
-	return false
 }
 
 // closeAsNotPassed closes the case as rejected. Its result names the day after which the same scheme may be voted on again.

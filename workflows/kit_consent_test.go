@@ -177,7 +177,7 @@ func consentScripts() []script {
 		says("2026-09-07 10:00", "advice", procedure.Agree, secretary),
 		says("2026-09-07 11:00", "roll", procedure.Publish, chair), // on display until 09-22
 	}
-	return []script{
+	return append(contestedVoteScripts(), []script{
 		{name: "consent", start: start, filing: consentFiling(func(*consent.Form) {}), state: procedure.Completed,
 			poll: fakePoll{missing: map[procedure.Precondition][]string{procedure.OnShownRoll: {ballot.CodeObjection}}, tallies: []ballot.Tally{passed}},
 			scenes: append(roll,
@@ -285,7 +285,7 @@ func consentScripts() []script {
 				says("2026-09-07 10:00", "advice", procedure.Agree, secretary),
 				says("2026-09-08 10:00", "deliberation", procedure.Object, host),
 			}},
-	}
+	}...)
 }
 
 // host is the residents' committee, which organises the votes of residents.

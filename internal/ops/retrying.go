@@ -38,6 +38,7 @@ var activityTitles = map[string]string{
 	"Record": "写入记录", "Plan": "查找办理人和期限", "NumberList": "给清单编号", "FindItems": "查找清单事项", callSystem: "发给外部系统",
 	"PreparePoll": "登记表决", "ReadyPoll": "核对能否办理", "RollHead": "读取清册", "DatePoll": "定下表决时间", "FreezeRoll": "冻结清册", "OpenPoll": "打开表决", "ExtendPoll": "延长表决期", "QuoratePoll": "核对参与比例",
 	"CorrectPoll": "更正表决设定", "ClosePoll": "关闭表决", "CountPoll": "计票", "FinishPoll": "确认结果", "VoidPoll": "表决作废",
+	"FinishRuledPoll": "确认结果",
 }
 
 // ActivityTitle returns the display name of an activity, or its name if it has none.

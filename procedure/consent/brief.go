@@ -9,7 +9,7 @@ func shownFields() map[string][]string {
 		Advice.Name: proposal, CommitteeAdvice.Name: proposal, Deliberation.Name: proposal,
 		Roll.Name: {"estate", "counting"}, RollObjections.Name: {"estate", "counting"},
 		Scheme.Name:     {"question", "effect", "cost", "rule", "silent", "proxy", "extension"},
-		Witnessing.Name: {"question"}, Settle.Name: {"question"},
+		Witnessing.Name: {"question"}, Settle.Name: {"question"}, Ruling.Name: {"question"},
 		Conditions.Name: adopted, Meeting.Name: adopted, Permit.Name: adopted, Works.Name: adopted, Accounts.Name: adopted, Appraisal.Name: adopted,
 		"": {"estate", "title", "question", "effect", "cost", "rule", "counting", "silent", "proposer", "proposal"},
 	}

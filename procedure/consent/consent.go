@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/consent/polling"
 )
 
 // Kind is the name of the procedure.
@@ -54,7 +55,7 @@ var (
 // Answers of this procedure.
 const (
 	Renew    procedure.Answer = "renew"    // 清册有更正，重新公示
-	Recount  procedure.Answer = "recount"  // 重新计票
+	Recount  procedure.Answer = "recount"  // 重新核对计票表: no counted ballot changes
 	Disclose procedure.Answer = "disclose" // 公开施工进展
 )
 
@@ -114,14 +115,17 @@ var (
 		Seat:  witness, Within: procedure.Days(CountingPeriod), RemindDays: 1, EscalateTo: street,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "计票属实，公布初步统计结果", Effect: procedure.Forward, Then: []string{"settle"}},
-			{Answer: Recount, Label: "要求重新核对", Said: "要求重新核对", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"count"}},
+			{Answer: Recount, Label: "要求重新核对（已计入的票不能改）", Said: "要求重新核对", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"count"}},
 		}}
 	Settle = procedure.Stage{Name: "settle", Title: "处理询异", Next: "公布最终结果", Segment: "结果", Does: "答复对初步结果的异议并确认结果", Binding: true,
 		Basis: procedure.Basis{Text: "本平台设定：自决定作出之日起 3 日内公布", Tag: "D"},
 		Seat:  organiser, Within: procedure.Days(ResultPublication), RemindDays: 1, EscalateTo: street,
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "没有异议或者已答复，公布最终结果", Requires: procedure.OnObjections, Effect: procedure.Forward},
-			{Answer: Recount, Label: "异议成立，重新核对计票", Said: "要求重新核对", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"count"}},
+			{Answer: Refer, Label: "异议成立，报街道决定结果是否有效", Said: "报街道决定", Requires: polling.OnUpheldObjection, Effect: procedure.Forward,
+				Then: []string{polling.RulingStage}, Gained: true},
+			{Answer: Recount, Label: "重新核对计票表（已计入的票不能改）", Said: "要求重新核对", Effect: procedure.Forward, Opinion: true, Danger: true,
+				Then: []string{"count"}, Replaced: true},
 		}}
 	Conditions = procedure.Stage{Name: "conditions", Title: "确认其他条件", Segment: "实施", Does: "确认票数之外的条件", Binding: true,
 		Basis: procedure.Basis{Text: "本平台设定：规则另有条件的（如被占用专有部分的业主同意、无未解决的书面异议），由街道确认", Tag: "D"},
@@ -196,7 +200,7 @@ func Procedure() procedure.Procedure {
 		Pauses:     procedure.AdmissionOffice,
 		Prefix:     "BJ", Pack: PackID, Initiator: procedure.CommunityDirector, Also: []procedure.Role{procedure.OwnersCommittee},
 		Stages: []procedure.Stage{Advice, CommitteeAdvice, Deliberation, Roll, RollObjections, Scheme, SecondEntry, Count, Certify, Witnessing,
-			Settle, Conditions, Meeting, Permit, Works, Accounts, Appraisal, Rectify},
+			Settle, Ruling, Conditions, Meeting, Permit, Works, Accounts, Appraisal, Rectify},
 		Displays: []procedure.Display{
 			{What: NoticeRoll, Title: "清册公示", Before: []string{Scheme.Name},
 				Basis: procedure.Basis{Text: "业主大会和业主委员会指导规则（建房〔2009〕274号）；居民（户）清册比照办理", Tag: "T", Figure: RollPublication}},
@@ -206,6 +210,7 @@ func Procedure() procedure.Procedure {
 				Basis: procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第三十四条：居民表决的结果居务公开；业主表决的结果公示由本平台设定", Tag: "D", Figure: ResultDisplay}},
 		},
 		Graph: flowchart,
+		Ends:  map[procedure.CaseState]string{VoidState: "表决无效"},
 		Elsewhere: []string{
 			"北京、杭州：方案、预算、费用分摊和补偿须随议题公示，未公示的事项不得表决",
 			"济南（莱芜、钢城）：加装电梯的方案公示 15 日",

@@ -17,8 +17,16 @@ func Intake(r polling.Reads) procedure.Intake {
 	return procedure.Intake{
 		Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File), ReadFormerNotice: i.ReadFormerNotice,
 		Corrections: corrections(), DraftNotice: procedure.DraftParsed(Facts.draftNotice),
-		WriteNotice: writeEnclosure, Matter: describeMatter, Shows: shownFields(),
+		WriteNotice: writeNotice, Matter: describeMatter, Shows: shownFields(),
 	}
+}
+
+// writeNotice returns what officials have written for a notice: the ground of a ruling, or an enclosure.
+func writeNotice(n procedure.Posted, form []byte, before []procedure.Event) (procedure.Content, error) {
+	if n.What == polling.RulingNotice {
+		return writeRulingGround(before)
+	}
+	return writeEnclosure(n, form, before)
 }
 
 // Check validates a proposed vote, including the waiting period after a failed vote on the same scheme, and plans its timetable.

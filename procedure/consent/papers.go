@@ -30,6 +30,7 @@ const (
 var noticeNames = map[string]string{
 	NoticeRoll: "清册公示", NoticeFrozen: "清册已冻结", NoticeVote: "表决公告", NoticeProvisional: "初步统计结果",
 	NoticeResult: "表决结果公告", NoticeMeeting: "居民会议决定公告", NoticeAccounts: "决算公告",
+	polling.RulingNotice: "异议处理决定",
 }
 
 // NoticeTitle returns the title of the notice with the code what.

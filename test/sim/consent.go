@@ -16,6 +16,7 @@ func consentModel() Model {
 const (
 	votePollKey = "consent.poll." // followed by the case's number
 	lostVoteKey = "consent.lost"
+	voidVoteKey = "consent.void"
 )
 
 // What is counted of votes beside stages, answers, thresholds, holdings and ballots.
@@ -27,11 +28,12 @@ const (
 	daysChosen    = "consent/chosen-days"
 	countHeld     = "consent/count-held"
 	sheetSetAside = "consent/set-aside"
+	voteHeldAgain = "consent/held-again"
 )
 
 // expectVotes lists what the votes of a run should reach.
 func (cov Coverage) expectVotes() {
-	for _, key := range []string{voteExtended, votePetition, voteCoolOff, rollCorrected, daysChosen, countHeld, sheetSetAside} {
+	for _, key := range []string{voteExtended, votePetition, voteCoolOff, rollCorrected, daysChosen, countHeld, sheetSetAside, voteHeldAgain} {
 		cov[key] += 0
 	}
 	for _, aim := range voteAims() {
@@ -81,13 +83,14 @@ type consentPoll struct {
 	paper paperBallots
 
 	objections []string // without an answer
+	upheld     bool     // an objection to the result was upheld
 }
 
 func driveConsent(c *Case) Driver {
 	p := &consentPoll{Case: c, choices: map[string]string{}, popular: c.W.Chance(50)}
 	c.Decode(c.Filing.Form, &p.form)
 	c.W.Memory[votePollKey+c.Number] = p
-	return Driver{Judges: func(stage string) bool { return stage == "witness" }, Step: p.step, Answer: p.answer, Check: p.check,
+	return Driver{Judges: func(stage string) bool { return stage == "witness" || stage == "ruling" }, Step: p.step, Answer: p.answer, Check: p.check,
 		Reviews: map[string]string{"conditions": ""}}
 }
 
@@ -156,6 +159,8 @@ func (p *consentPoll) answer(t *Turn) {
 		}
 		if t.Task.Stage == "settle" && t.Task.Round == 1 && w.Chance(25) {
 			t.Answer = "recount"
+		} else if t.Task.Stage == "settle" {
+			p.answerSettle(t)
 		}
 		if t.Task.Stage == "roll-objections" {
 			p.answerAfterCorrection(t)
@@ -165,6 +170,8 @@ func (p *consentPoll) answer(t *Turn) {
 				p.Failf("consent.objection", "%s is passed over an objection without an answer", t.Task.Title)
 			}
 		}
+	case "ruling":
+		t.Answer = Pick(w, t.Offers).Answer
 	case "scheme":
 		if p.form.Platform == "" && w.Chance(40) {
 			p.chooseDays()

@@ -18,6 +18,7 @@ var (
 func fileConsent(w *World) {
 	w.coverage.expectVotes()
 	tryLostScheme(w)
+	repeatVoidVote(w)
 	// A residents' vote that passes has stages of its own, and few thresholds lead there.
 	residentsAgree := slices.DeleteFunc(voteAims(), func(a voteAim) bool {
 		return voteRules[a.rule].kind != residentsVote || a.side != justMet

@@ -13,6 +13,7 @@ import (
 func (p *consentPoll) check() {
 	p.checkPeriods()
 	p.checkGate()
+	p.checkRuling()
 	if p.At("witness") && !p.recounted {
 		p.recounted = true
 		p.checkResult()
@@ -103,7 +104,7 @@ func (p *consentPoll) coverResult() {
 // checkGate holds that a case goes on exactly if its vote has passed, and that the works wait for all who must agree.
 func (p *consentPoll) checkGate() {
 	last, state := lastStageAnswers(p.Case), p.Case.Case.State
-	settled := last["witness"] == procedure.Agree && last["settle"] == procedure.Submit
+	settled := last["witness"] == procedure.Agree && (last["settle"] == procedure.Submit || last["ruling"] == procedure.Keep)
 	passed := settled && p.recount().outcome() == votePassed
 	confirmed := !p.rule().conditions || last["conditions"] == procedure.Agree
 	adopted := !p.form.AffectsAll || last["meeting"] == procedure.Agree

@@ -258,6 +258,9 @@ func printCount(out io.Writer, r verify.Report) {
 	for _, t := range r.Tests {
 		fmt.Fprintf(out, "  %s %s\n", marks[thresholdState(t)], formatThreshold(t))
 	}
+	if r.Void {
+		fmt.Fprintln(out, "据文件所记，本次表决无效：下面的结论只是当时的计票，不作数。")
+	}
 	if r.AreasWithheld {
 		fmt.Fprintf(out, "公布的结论：%s\n各选项的面积不公开：同意的面积是否达到比例，凭这个文件核验不了。组织单位、街道、监票人和审计可以下载完整的表决数据核验。\n",
 			verify.OutcomeName(r.Outcome))

@@ -8,6 +8,7 @@ import (
 	"gongzhi/features/polls/ballot"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/consent/polling"
 	"gongzhi/rules"
 )
 
@@ -28,13 +29,19 @@ func (h *Handlers) completeBrief(ctx context.Context, kase record.Case, stage st
 	if result != nil {
 		addResult(b, *result)
 	}
+	if m.poll.IsCountVoid() {
+		b.Headline = voidOutcome + "，原计票结果不作数"
+	}
+	if stage == polling.RulingStage {
+		warnOfPublishedGround(b)
+	}
 	board := "/polls/" + url.PathEscape(kase.Number)
 	switch {
 	case slices.Contains([]string{"roll", "roll-objections"}, stage):
 		b.AddLink("清册和异议", "%s?tab=roll", board)
 	case slices.Contains([]string{procedure.SecondEntryStage, "count", "witness"}, stage):
 		b.AddLink("录入的表决票", "%s?tab=ballots", board)
-	case stage == "settle":
+	case stage == "settle", stage == polling.RulingStage:
 		b.AddLink("收到的异议", "%s?tab=objections", board)
 	}
 	return nil

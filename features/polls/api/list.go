@@ -42,7 +42,7 @@ type PollRow struct {
 	Extended  int              `json:"extended"`
 	Turnout   Turnout          `json:"turnout"`
 	Prospects Prospects        `json:"prospects"`
-	Result    string           `json:"result,omitempty" doc:"通过 or 未通过, once it is known"`
+	Result    string           `json:"result,omitempty" doc:"通过, 未通过 or 表决无效, once it is known"`
 	Passed    bool             `json:"passed,omitempty" doc:"the result is known, and is 通过"`
 	Next      PollNext         `json:"next"`
 }
@@ -85,7 +85,7 @@ func (h *Handlers) buildPollRow(ctx context.Context, l ballot.Listed) (PollRow, 
 	row := PollRow{
 		Number: p.Number, Title: p.Title, Estate: p.Estate, Unit: p.Unit, Rule: p.Rule.Title, Counting: p.Options.Counting.Label(), Platform: p.Platform, State: p.State,
 		Opens: p.Opens, Closes: p.Closes, Extended: p.Extended, Result: outcomeLabel(p),
-		Passed: p.Result != nil && p.Result.Verdict.Outcome == rules.Passed,
+		Passed: p.Result != nil && !p.IsCountVoid() && p.Result.Verdict.Outcome == rules.Passed,
 		Next:   PollNext{Title: l.Case.NextTitle, Who: l.Case.NextWho, Day: l.Case.NextDay, Card: l.Case.Card, State: l.Case.State},
 	}
 	cal, err := h.Reader.Calendar(ctx, "")

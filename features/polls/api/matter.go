@@ -20,6 +20,9 @@ func (h *Handlers) loadMatterFacts(ctx context.Context, kase record.Case) ([]pro
 	if err != nil {
 		return nil, err
 	}
+	if m.poll.IsCountVoid() {
+		return []procedure.MatterFact{{Title: "计票结果", Text: voidOutcome}}, nil
+	}
 	if result := m.poll.PublicResult(); result != nil {
 		return []procedure.MatterFact{{Title: "计票结果", Text: summarizeResult(*result)}}, nil
 	}

@@ -21,6 +21,7 @@ import (
 	"gongzhi/internal/platform/urlpath"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/consent/polling"
 	"gongzhi/rules"
 	"gongzhi/server/htmlpage"
 	"gongzhi/server/rest"
@@ -46,7 +47,7 @@ type noticePage struct {
 	Shown string // last day on which the roll is on display; empty: it is not
 	Check *receiptCheck
 	Rows  []countRow
-	// Corrections are the case's correction notices, oldest first.
+	// Corrections are the case's correction notices and the street's ruling on an upheld objection, oldest first.
 	Corrections []record.Notice
 }
 
@@ -62,7 +63,7 @@ type receiptCheck struct {
 
 var pollStates = map[ballot.PollState]string{
 	ballot.Preparing: "准备中，还没有开始表决。", ballot.Open: "正在表决。", ballot.Closed: "表决已经结束，正在计票。",
-	ballot.Counted: "初步统计结果公示，正在询异。", ballot.Final: "结果已经确定。", ballot.Void: "本次表决已经终止，没有结果。",
+	ballot.Counted: "初步统计结果公示，正在询异。", ballot.Final: "结果已经确定。", ballot.Void: "本次表决已经作废，没有结果。",
 }
 
 // Page serves the public pages of a vote: its notice and, under that path, its roll and its list of ballots.
@@ -131,7 +132,7 @@ func (h *Handlers) sendNotice(g *gin.Context, number string) error {
 	if err != nil {
 		return err
 	}
-	page.Corrections = slices.DeleteFunc(notices, func(n record.Notice) bool { return n.Corrects == "" })
+	page.Corrections = slices.DeleteFunc(notices, func(n record.Notice) bool { return n.Corrects == "" && n.What != polling.RulingNotice })
 	if poll.Result != nil {
 		page.Rows = countRows(*poll.Result)
 	}

@@ -68,6 +68,9 @@ func (h *Handlers) loadPublicView(ctx context.Context, number string) (PublicPol
 			v.ResultTitle = "结果"
 		}
 	}
+	if p.IsCountVoid() {
+		v.Headline, v.Bars, v.ResultTitle = voidOutcome, nil, "原计票结果（不作数）"
+	}
 	if c := p.Imported; c != nil && p.Result != nil {
 		v.Certified = &PublicCertified{Platform: c.Platform, Document: c.Document, Totals: c.Totals}
 	}
@@ -79,7 +82,7 @@ func (h *Handlers) loadPublicView(ctx context.Context, number string) (PublicPol
 
 // isExportable reports whether a vote has ballots to export: it is counted, and was not held on an official platform.
 func isExportable(p ballot.Poll) bool {
-	return (p.State == ballot.Counted || p.State == ballot.Final) && p.Imported == nil
+	return (p.State == ballot.Counted || p.State == ballot.Final || p.IsCountVoid()) && p.Imported == nil
 }
 
 // Receipt returns the inclusion proof of the ballot with a tracker.

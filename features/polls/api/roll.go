@@ -220,10 +220,13 @@ func cutPage[T any](items []T, limit int, key func(T) string) record.Page[T] {
 }
 
 // loadObjections returns a poll's objections about "roll" or "result". For a caller who may not read the roll it removes who made
-// them and, of objections to the result, the texts.
+// them and, of objections to the result, the texts, unless the caller has to rule on them.
 func (h *Handlers) loadObjections(ctx context.Context, m loadedPoll, about string) ([]ballot.Objection, error) {
 	list, err := h.Store.Objections(ctx, m.poll.Number, about)
 	if err != nil || m.canReadRoll() {
+		return list, err
+	}
+	if isRuling, err := h.rulesAsStreetHead(ctx, m); err != nil || isRuling && about == "result" {
 		return list, err
 	}
 	list = slices.Clone(list)

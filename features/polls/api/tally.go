@@ -122,7 +122,7 @@ func (h *Handlers) buildTallySheet(ctx context.Context, number string) (tallyShe
 	}
 	sheet := tallySheet{LegalKind: legalKinds[p.LegalKind], RuleTitle: p.Rule.Title, Extended: p.Extended, Counted: formatDateTime(r.At),
 		Internal: p.WithholdAreas && !r.AreasWithheld, Heads: headUnit(p.Options.Counting) + "数", ByArea: p.Options.Counting == rules.ByOwner,
-		Rows: slices.Insert(countRows(*r), 1, newCountRow("收回有效票", cast, t.All, false)), Marks: r.Marks(), Outcome: verdict.Outcome.Label(),
+		Rows: slices.Insert(countRows(*r), 1, newCountRow("收回有效票", cast, t.All, false)), Marks: r.Marks(), Outcome: outcomeLabel(p),
 		Proof:   fmt.Sprintf("清册第 %d 版，核对码 %s。账本 %s 条，根 %s。", r.Roll, r.Print, rules.Thousands(r.Leaves), r.Root),
 		Printed: formatDateTime(b.Now)}
 	for _, test := range verdict.Tests {

@@ -227,7 +227,7 @@ type OpenedPoll struct {
 	PollHead
 	NoticeFacts
 	State  ballot.PollState `json:"state"`
-	Result string           `json:"result,omitempty" doc:"通过 or 未通过, once it is known"`
+	Result string           `json:"result,omitempty" doc:"通过, 未通过 or 表决无效, once it is known"`
 }
 
 // OpenedVoter is the voter with a masked name, so that a code does not reveal its owner.

@@ -114,5 +114,8 @@ func outcomeLabel(p ballot.Poll) string {
 	if p.Result == nil {
 		return ""
 	}
+	if p.IsCountVoid() {
+		return voidOutcome
+	}
 	return p.Result.Verdict.Outcome.Label()
 }

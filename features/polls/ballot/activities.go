@@ -384,16 +384,16 @@ func (c *Activities) recount(ctx context.Context, number string) (rules.Totals, 
 	return t, nil
 }
 
-// FinishPoll ends the objection period (询异) and makes the result final. A refusal, such as an unanswered objection, is returned in f.Why.
+// FinishPoll ends the objection period (询异) and makes the result final. A refusal, such as an unanswered or upheld objection, is returned in f.Why.
 func (c *Activities) FinishPoll(ctx context.Context, number string) (f Finished, err error) {
-	if err = checkObjectionsAnswered(ctx, c.Store, number, "result", "结果"); err == nil {
+	if err = checkResultUncontested(ctx, c.Store, number); err == nil {
 		err = c.Store.FinishPoll(ctx, number)
 	}
 	f.Why, err = splitRefusal(err)
 	return f, err
 }
 
-// VoidPoll voids a poll whose case ended early. It does nothing if the poll's result is final or the poll was never created.
+// VoidPoll voids a poll on a ruling, or because its case ended early. It does nothing if the poll's result is final or the poll was never created.
 func (c *Activities) VoidPoll(ctx context.Context, number string) error {
 	p, err := c.Store.Poll(ctx, number)
 	switch refusal, refused := errors.AsType[*procedure.Error](err); {

@@ -34,7 +34,7 @@ const (
 	Closed    PollState = "closed"  // no ballot is received any more; see Poll.Entering
 	Counted   PollState = "counted" // the result is known: 初步统计结果
 	Final     PollState = "final"   // 询异 is over
-	Void      PollState = "void"    // the case ended before the result was final
+	Void      PollState = "void"    // the street voided the vote, or the case ended before the result was final
 )
 
 // Values lists the values of the type, for the API.

@@ -57,6 +57,8 @@ type exportHeader struct {
 	// Late and SetAside are in the header, where a reader that does not know them ignores them.
 	Late     *exportLate `json:"late,omitempty"`
 	SetAside int64       `json:"set_aside,omitempty"`
+	// Void marks a vote that was voided after its count. Result is then what was counted, and decides nothing.
+	Void bool `json:"void,omitempty"`
 }
 
 // exportLate marks the ballots that were received in time and entered after the close. They are the last ballots of the ledger.
@@ -228,6 +230,7 @@ func newExportHeader(p Poll, checkpoints int, s Secret) (exportHeader, error) {
 		Roll:  exportRoll{Version: p.Roll, Fingerprint: r.Print, Voters: p.Voters, All: p.All},
 		Opens: p.Opens.UTC(), Closes: p.Closes.UTC(), Leaves: p.Leaves, Checkpoints: checkpoints,
 		Origin: Origin(p.Number), Verifier: verifier, Result: result, AreasWithheld: r.AreasWithheld, Late: late, SetAside: r.SetAside,
+		Void: p.IsCountVoid(),
 	}, nil
 }
 

@@ -13,7 +13,7 @@ func PastActivityResults(c *Activities) func(context.Context, record.PastCall) (
 		switch call.Activity {
 		case "FreezeRoll":
 			return []any{Frozen{}, Frozen{Why: call.Subject()}}, nil
-		case "FinishPoll":
+		case "FinishPoll", "FinishRuledPoll":
 			return []any{Finished{}, Finished{Why: call.Subject()}}, nil
 		case "QuoratePoll":
 			return []any{true, false}, nil

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/consent/polling"
 )
 
 // CodeShown refuses to freeze a roll that has not been on display for its days.
@@ -25,7 +26,8 @@ func CheckPrecondition(ctx context.Context, r Reader, number string, on procedur
 		if v.At.After(shown) {
 			return refuse(procedure.Conflict, CodeShown, "清册第 %d 版是公示开始以后导入的，须重新公示，期满才能冻结", v.Version)
 		}
-		return checkObjectionsAnswered(ctx, r, number, "roll", "清册")
+		_, err = loadAnsweredObjections(ctx, r, number, "roll", "清册")
+		return err
 	case procedure.OnResult:
 		p, err := r.Poll(ctx, number)
 		if err != nil {
@@ -33,7 +35,9 @@ func CheckPrecondition(ctx context.Context, r Reader, number string, on procedur
 		}
 		return checkCertified(p)
 	case procedure.OnObjections:
-		return checkObjectionsAnswered(ctx, r, number, "result", "结果")
+		return checkResultUncontested(ctx, r, number)
+	case polling.OnUpheldObjection:
+		return checkObjectionUpheld(ctx, r, number)
 	case procedure.OnSheets:
 		p, err := r.Poll(ctx, number)
 		if err != nil || !p.TakesSheets() {
@@ -84,11 +88,12 @@ func checkCertified(p Poll) error {
 	return nil
 }
 
-// checkObjectionsAnswered refuses while an objection is unanswered. about is "roll" or "result"; to is that word in Chinese.
-func checkObjectionsAnswered(ctx context.Context, r Reader, number, about, to string) error {
+// loadAnsweredObjections returns a poll's objections, and refuses while one is unanswered. about is "roll" or "result";
+// to is that word in Chinese.
+func loadAnsweredObjections(ctx context.Context, r Reader, number, about, to string) ([]Objection, error) {
 	objections, err := r.Objections(ctx, number, about)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	open := 0
 	for _, o := range objections {
@@ -97,9 +102,9 @@ func checkObjectionsAnswered(ctx context.Context, r Reader, number, about, to st
 		}
 	}
 	if open > 0 {
-		return refuse(procedure.Conflict, CodeObjection, "还有 %d 件对%s的异议未答复", open, to)
+		return nil, refuse(procedure.Conflict, CodeObjection, "还有 %d 件对%s的异议未答复", open, to)
 	}
-	return nil
+	return objections, nil
 }
 
 // Head returns the summary of a roll for its notice.

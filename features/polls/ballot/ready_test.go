@@ -19,6 +19,7 @@ func TestReady(t *testing.T) {
 	roll := []ballot.RollVersion{{Version: 2, At: imported}}
 	open := []ballot.Objection{{ID: "o1"}}
 	answered := []ballot.Objection{{ID: "o1", Answered: &imported}}
+	upheld := []ballot.Objection{{ID: "o2", Answered: &imported, Upheld: true}}
 	once, twice := &ballot.Poll{Imported: &ballot.Certified{By: "a"}}, &ballot.Poll{Imported: &ballot.Certified{By: "a", Second: "b"}}
 	for name, tc := range map[string]struct {
 		kept   kept
@@ -39,6 +40,11 @@ func TestReady(t *testing.T) {
 		"a certificate that one person entered": {kept{poll: once}, consent.Certify, procedure.Submit, time.Time{}, ballot.CodeResult},
 		"a certificate that two have entered":   {kept{poll: twice}, consent.Certify, procedure.Submit, time.Time{}, ""},
 		"a result that somebody objects to":     {kept{objections: open}, consent.Settle, procedure.Submit, time.Time{}, ballot.CodeObjection},
+		"a result after a rejected objection":   {kept{objections: answered}, consent.Settle, procedure.Submit, time.Time{}, ""},
+		"a result after an upheld objection":    {kept{objections: upheld}, consent.Settle, procedure.Submit, time.Time{}, ballot.CodeUpheld},
+		"a referral of an upheld objection":     {kept{objections: upheld}, consent.Settle, consent.Refer, time.Time{}, ""},
+		"a referral of a rejected objection":    {kept{objections: answered}, consent.Settle, consent.Refer, time.Time{}, ballot.CodeNotUpheld},
+		"a ruling over an open objection":       {kept{objections: append(open, upheld...)}, consent.Ruling, procedure.Keep, time.Time{}, ballot.CodeObjection},
 		"a recount is always possible":          {kept{objections: open}, consent.Settle, consent.Recount, time.Time{}, ""},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -35,7 +35,7 @@ type Store interface {
 	// ClosePoll appends the closing leaf. It refuses before the close by the database's clock and while a paper ballot waits, and
 	// is idempotent.
 	ClosePoll(ctx context.Context, number string, clock func(time.Time) time.Time) (Poll, error)
-	// VoidPoll voids a poll whose case ended early.
+	// VoidPoll voids a poll whose result is not final.
 	VoidPoll(ctx context.Context, number string) error
 	// SaveResult stores the result of the count. It is idempotent for the same result and refuses a different one.
 	SaveResult(ctx context.Context, number string, r Result) error

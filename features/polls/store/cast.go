@@ -336,4 +336,7 @@ func (w *Writer) MarkSigned(ctx context.Context, number, voter string, clock fun
 }
 
 // remedyOfMiscount says what to do about a paper ballot that two people have entered wrongly. The ledger never replaces one.
-const remedyOfMiscount = "计入的与原票不符的，请告诉监票人写进监票意见，或者在询异期内登记为对结果的异议"
+const remedyOfMiscount = "计入的与原票不符的，" + remedyByObjection
+
+// remedyByObjection is the only remedy against a wrong count.
+const remedyByObjection = "请在询异期内登记为对结果的异议；异议成立的，票数不改，由街道决定结果有效还是表决无效"

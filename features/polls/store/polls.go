@@ -240,7 +240,7 @@ func (w *Writer) ExtendPoll(ctx context.Context, number string, n int, closes ti
 	})
 }
 
-// VoidPoll cancels a poll whose case ended early. It refuses if the result is final.
+// VoidPoll voids a poll, and keeps its count if it has one. It refuses if the result is final.
 func (w *Writer) VoidPoll(ctx context.Context, number string) error {
 	return w.changePoll(ctx, number, func(_ *gorm.DB, p *pollRow) error {
 		if p.State == string(ballot.Final) {
@@ -323,7 +323,7 @@ func (r pollRow) acceptsPaperBallots() bool {
 func (r pollRow) checkEntryWindow(at time.Time, begun bool) error {
 	switch {
 	case r.isLedgerClosed():
-		return db.Conflict(ballot.CodeOver, "已经开票，不能再录入。截止以前收到的票，请监票人写进监票意见，或者在询异期内登记为对结果的异议")
+		return db.Conflict(ballot.CodeOver, "已经开票，不能再录入。截止以前收到的票，%s", remedyByObjection)
 	case !r.Entering || !r.acceptsPaperBallots():
 		return r.checkVotingWindow(at)
 	case r.Held:

@@ -9,6 +9,15 @@ import (
 	"gongzhi/procedure"
 )
 
+// RulingStage is the stage in which the street decides on an upheld objection, and RulingNotice the code of its notice.
+const (
+	RulingStage  = "ruling"
+	RulingNotice = "ruling"
+)
+
+// OnUpheldObjection is the precondition that every objection to the result is answered, and at least one is upheld.
+const OnUpheldObjection procedure.Precondition = "upheld-objection"
+
 // Hooks are the functions through which the polls feature previews the notices of a procedure's votes, in the same words as the
 // workflow will publish them. Both are nil for a procedure that offers no preview.
 type Hooks struct {

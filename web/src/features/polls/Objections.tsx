@@ -14,7 +14,7 @@ const words: Record<About, { title: string; empty: string; hint: string }> = {
   result: {
     title: "对结果的异议（询异）",
     empty: "没有对结果的异议",
-    hint: "初步统计结果公布后有人询问或提出异议，登记后列在这里。",
+    hint: "初步统计结果公布后有人询问或提出异议，登记后列在这里。异议成立的，票数不改，由街道决定结果有效还是表决无效。",
   },
 };
 

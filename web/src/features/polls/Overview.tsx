@@ -23,7 +23,7 @@ export function Overview({ board }: { board: Board }) {
   return (
     <div className="stack">
       <EntryStatus board={board} />
-      {poll.result && <Verdict result={poll.result} />}
+      {poll.result && <Verdict result={poll.result} isVoid={poll.state === "void"} />}
       {poll.imported && <Certified board={board} />}
       {!poll.platform && <Ballots board={board} />}
       {!poll.imported && <Certified board={board} />}

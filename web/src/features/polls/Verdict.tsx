@@ -5,12 +5,14 @@ import { outcomeLabels, sheetMarks } from "../../lib/votes";
 
 type Result = NonNullable<Poll["result"]>;
 
-/** Shows the outcome of the count and each threshold test with its fraction. */
-export function Verdict({ result }: { result: Result }) {
+/** Shows the outcome of the count and each threshold test with its fraction. The count of a void vote has no outcome. */
+export function Verdict({ result, isVoid }: { result: Result; isVoid: boolean }) {
   const { verdict } = result;
   return (
     <section className="panel panel-pad stack" aria-labelledby="verdict-title">
-      <h2 id="verdict-title">计票结果：{outcomeLabels[verdict.outcome] ?? verdict.outcome}</h2>
+      <h2 id="verdict-title">
+        {isVoid ? "表决无效，原计票结果不作数" : `计票结果：${outcomeLabels[verdict.outcome] ?? verdict.outcome}`}
+      </h2>
       <ul className="standings">
         {verdict.tests.map((t) => (
           <li key={t.key} className={t.met ? "standing standing-met" : "standing"}>

@@ -12,7 +12,7 @@ import { VotingDays } from "./VotingDays";
 import "../../components/notice.css";
 import "./poll.css";
 
-const counted = ["count", "witness", "settle"];
+const counted = ["count", "witness", "settle", "ruling"];
 
 /** Shows how the ballots came in, and the notice that the chosen answer would publish, in the drawer of a vote's task. */
 export default function VoteBrief({ detail, stage = "", answer }: SlotProps["answerBrief"]) {

@@ -1,0 +1,57 @@
+package consent
+
+import (
+	"gongzhi/procedure"
+	"gongzhi/procedure/blocks"
+	"gongzhi/procedure/consent/polling"
+)
+
+// The street's ruling on an upheld objection. A counted ballot is never changed, because two results that differ by one
+// home would reveal its owner's choice. So the result either stands as it was counted, or the whole vote is void.
+
+// The answers that lead to the ruling, and that void a vote. The answer procedure.Keep lets the result stand.
+const (
+	Refer procedure.Answer = "refer" // 异议成立，报街道决定
+	Annul procedure.Answer = "annul" // 表决无效
+)
+
+// VoidState is the state in which a case ends whose vote the street has declared void.
+const VoidState = procedure.Revoked
+
+// Ruling is the stage in which the street decides on an upheld objection. The filer and all staff of the organising
+// community are recused from it, and so is anybody else who has answered one of the organiser's tasks.
+var Ruling = procedure.Stage{
+	Name: polling.RulingStage, Title: "认定表决效力", Segment: "结果", Does: "决定结果有效还是表决无效", Binding: true,
+	Basis: procedure.Basis{Text: "本平台设定：对结果的异议成立的，由街道决定结果是否有效，组织者不得自行决定", Tag: "D"},
+	Seat:  street, EscalateTo: procedure.Seat{Role: procedure.StreetHead, Where: procedure.AtStreets},
+	Undated: "没有统一的期限；决定以前不公布最终结果，项目不得启动", Reviews: []string{},
+	RecusalRule: procedure.RecusalRule{
+		Confirms: []string{Roll.Name, RollObjections.Name, Scheme.Name, Count.Name, Certify.Name, Settle.Name}, Approves: true,
+	},
+	Options: []procedure.Option{
+		{Answer: procedure.Keep, Label: "结果有效，公布理由和最终结果", Said: "结果有效", Requires: polling.OnUpheldObjection,
+			Effect: procedure.Forward, Opinion: true},
+		{Answer: Annul, Label: "表决无效，公布理由", Said: "表决无效", Effect: procedure.Stop, Opinion: true, Danger: true},
+	},
+}
+
+// RulingNotice returns the notice of the answer to Ruling, without its ground: writeRulingGround adds that.
+func (f Facts) RulingNotice(answer procedure.Answer, signed, until string) procedure.Posted {
+	decision := "表决结果有效，按原计票结果公布。"
+	if answer == Annul {
+		decision = "本次表决无效，初步统计结果作废，项目不得据此启动。同一方案可以重新表决，不受间隔期限制。"
+	}
+	return procedure.Posted{
+		What: polling.RulingNotice, Title: f.NoticeTitle(polling.RulingNotice), Signed: signed, Until: until,
+		Text: "对本次表决初步统计结果的异议成立。经审查，决定：" + decision,
+	}
+}
+
+// writeRulingGround returns the reason that the street gave with its ruling, for the notice of that ruling.
+func writeRulingGround(before []procedure.Event) (procedure.Content, error) {
+	var past procedure.History
+	if err := past.Fold(before, nil); err != nil {
+		return procedure.Content{}, err
+	}
+	return procedure.Content{Body: blocks.Text("理由：" + procedure.FullStop(past.LastOpinion(Ruling)))}, nil
+}

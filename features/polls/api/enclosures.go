@@ -16,13 +16,13 @@ import (
 
 // NoticeFacts is what voters read of a vote's notices on the ballot and on the public page.
 type NoticeFacts struct {
-	FrozenOn   calendar.Date `json:"frozen_on,omitzero" doc:"those who were on the roll on this day vote"`
-	QueriesEnd calendar.Date `json:"queries_end,omitzero" doc:"the last day for queries about the provisional result"`
-	Enclosures []Enclosure   `json:"enclosures,omitempty" doc:"the texts and files that the organiser has marked as public, oldest first"`
+	FrozenOn   calendar.Date     `json:"frozen_on,omitzero" doc:"those who were on the roll on this day vote"`
+	QueriesEnd calendar.Date     `json:"queries_end,omitzero" doc:"the last day for queries about the provisional result"`
+	Enclosures []PublicEnclosure `json:"enclosures,omitempty" doc:"the texts and files that the organiser has marked as public, oldest first"`
 }
 
-// Enclosure is what one notice has published of an answer.
-type Enclosure struct {
+// PublicEnclosure is what one notice has published of an answer.
+type PublicEnclosure struct {
 	What  string       `json:"what" doc:"code of the notice: vote (with the plan), progress or accounts"`
 	Title string       `json:"title"`
 	At    time.Time    `json:"at"`
@@ -62,7 +62,7 @@ func (h *Handlers) loadNoticeFacts(ctx context.Context, number string) (NoticeFa
 		if err != nil {
 			return facts, err
 		}
-		view := Enclosure{What: enclosed.Notice.What, Title: enclosed.Notice.Title, At: enclosed.Notice.From, Text: enclosed.Text}
+		view := PublicEnclosure{What: enclosed.Notice.What, Title: enclosed.Notice.Title, At: enclosed.Notice.From, Text: enclosed.Text}
 		for _, file := range files {
 			link := rest.Path(ctx, urlpath.API+"/public/polls/"+url.PathEscape(number)+"/files/"+file.ID)
 			view.Files = append(view.Files, PublicFile{Name: file.Name, Link: link})

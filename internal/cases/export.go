@@ -18,8 +18,8 @@ type Export struct {
 	// Omitted are the titles of the fields that the archive leaves out, together with all hashes.
 	Omitted []string
 	hidden  []string
-	// hidesSupplier is set if the archive does not say which supplier has sent an inquiry or a challenge.
-	hidesSupplier bool
+	// hidesAuthor is set if the archive does not say who has caused some event: see hiddenAuthor.
+	hidesAuthor bool
 }
 
 // Exportable returns a case and what its export must omit: the computed fields and suppliers that are hidden from the user. It refuses if
@@ -41,13 +41,12 @@ func (s *Service) Exportable(ctx context.Context, number string) (Export, error)
 		}
 		x.Omitted = append(x.Omitted, cmp.Or(titles[field], field))
 	}
-	events, err := s.Reader.Events(ctx, number, 0, 0)
+	author, err := s.findHiddenAuthor(ctx, m)
 	if err != nil {
 		return Export{}, err
 	}
-	x.hidesSupplier = slices.ContainsFunc(events, m.hidesSupplier)
-	if x.hidesSupplier {
-		x.Omitted = append(x.Omitted, "来函的供应商")
+	if x.hidesAuthor = author != ""; x.hidesAuthor {
+		x.Omitted = append(x.Omitted, author)
 	}
 	private, err := m.proc.Private()
 	x.Private = slices.Sorted(maps.Keys(private))
@@ -67,10 +66,10 @@ func (x Export) Filing(f record.Filing) (_ record.Filing, err error) {
 	return f, err
 }
 
-// Event returns an event without hidden fields, hidden suppliers and the hashes that cover them.
+// Event returns an event without hidden fields, hidden authors and the hashes that cover them.
 func (x Export) Event(e procedure.Event) (procedure.Event, error) {
-	if x.hidesSupplier {
-		e = eventWithoutSupplier(e)
+	if x.hidesAuthor {
+		e = eventWithoutAuthor(e)
 	}
 	return redactEvent(e, x.hidden)
 }

@@ -82,7 +82,7 @@ func (c admissionCase) admitAndFund() *procedure.Outcome {
 		return &procedure.Outcome{State: procedure.Lapsed, Result: "公布时已经过了事项的结束日期，没有列入清单；仍要开展的，请重新申请"}
 	}
 	c.addToList(decision)
-	c.notifyCommunities()
+	c.notifyCommunities(decision)
 	c.run.regularised = true
 	c.followUrgency()
 
@@ -141,7 +141,7 @@ func (c admissionCase) addToList(decision procedure.Answer) {
 }
 
 // notifyCommunities tells the communities that were heard whether they must do the work.
-func (c admissionCase) notifyCommunities() {
+func (c admissionCase) notifyCommunities(decision procedure.Answer) {
 	for _, unit := range c.run.heard {
 		if slices.Contains(c.matter.Communities, unit) || !c.UsesNewPath(gate.LeftOutCommunitiesAreTold) {
 			continue
@@ -154,6 +154,9 @@ func (c admissionCase) notifyCommunities() {
 	}
 	if c.UsesNewPath(gate.AdmittedCommunitiesAreTold) {
 		why := "这项工作已经准入；经费拨付以后请确认，经费到位以前不用开始"
+		if decision == procedure.AgreeIf {
+			why += "；准入附有条件，工作量和条件以清单上的为准"
+		}
 		if c.matter.Reports != "" {
 			why += "；" + c.matter.Reports.Sentence()
 		}

@@ -116,7 +116,7 @@ func (c admissionCase) collectReports(n int) (next int, continues bool) {
 		opened = max(opened, n)
 		p := c.reportingPeriod(n)
 		c.runPeriod(p)
-		if c.reportingPeriod(n).last && !c.run.revoked { // a pending correction may move the last day
+		if c.reportingPeriod(n).last && !c.run.revoked && c.mayLastDayMove() {
 			c.AwaitChanges()
 		}
 		switch now := c.currentPeriod(); {
@@ -134,6 +134,11 @@ func (c admissionCase) collectReports(n int) (next int, continues bool) {
 		}
 	}
 	return n, false
+}
+
+// mayLastDayMove reports whether the exit must wait for corrections. One of a report moves no day.
+func (c admissionCase) mayLastDayMove() bool {
+	return !c.IsCorrectingOnlyOpinions(admission.Progress) || !c.UsesNewPath(gate.ExitPassesCorrectedReport)
 }
 
 // isInquiring reports whether a complaint is being examined, even if its task is not open yet.

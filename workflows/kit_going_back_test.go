@@ -189,7 +189,17 @@ func followedScripts(set scriptSet) []script {
 	sheets := slip{by: organiser, before: recalled.filing.Facts, ballot: 1, rework: askingAgain(), confirmer: office}
 	admitted := set.get("admission-exit")
 	workload := slip{by: clerk, before: admitted.filing.Facts, right: map[string]any{"person_days": 1}}
+	report := procedure.Correction{Confirmers: []procedure.Confirmer{asConfirmer(office)}}
+	report.Titles, report.Opinions = []string{"执行进展的意见"}, []procedure.CorrectedOpinion{{Stage: "progress"}}
 	return []script{
+		set.get("admission-final-report").branch("admission-report-corrected", "2026-12-19", procedure.Completed,
+			scene{at: "2026-12-19 10:00", acts: func(c *harness) []procedure.Command {
+				proposed := report
+				proposed.Base = c.head()
+				return []procedure.Command{{Action: procedure.ActCorrect, Actor: director("0101"), Correction: &proposed}}
+			}},
+			passes("2026-12-21 01:00"),
+			says("2026-12-22 10:00", procedure.ConfirmationStage, procedure.Object, office)),
 		admitted.branch("admission-workload-corrected", "2026-09-17", procedure.Terminated,
 			workload.corrected("2026-09-17 10:00"),
 			terminates("2026-09-17 11:00")),

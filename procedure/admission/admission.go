@@ -125,7 +125,7 @@ var (
 		Basis: procedure.Basis{Text: "本平台设定：查实要求超出准入内容的，撤销准入", Tag: "D"}, Seat: office, EscalateTo: supervisor,
 		Undated: "核查没有法定期限；督查可见", Reviews: []string{},
 		Options: []procedure.Option{
-			{Answer: procedure.Keep, Label: "未发现加码，继续执行", Effect: procedure.Forward, Opinion: true},
+			{Answer: procedure.Keep, Label: "未发现加码，继续执行", Said: "未发现加码，继续执行", Effect: procedure.Forward, Opinion: true},
 			{Answer: procedure.Revoke, Label: "查实加码，撤销准入", Said: "撤销准入", After: "办件结束，这项工作移出清单", Effect: procedure.Stop, Opinion: true, Danger: true},
 		}}
 )

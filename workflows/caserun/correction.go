@@ -46,6 +46,17 @@ func ChangeOf[T comparable](c Case, read func() T) func() bool {
 // IsFollowingChanges reports whether the followers of a correction or an amendment are still running.
 func (c Case) IsFollowingChanges() bool { return c.runningConsequences > 0 }
 
+// IsCorrectingOnlyOpinions reports whether a correction is pending that changes nothing but opinions given at a stage.
+func (c Case) IsCorrectingOnlyOpinions(stage procedure.Stage) bool {
+	pending := c.correction.pending
+	if pending == nil || pending.last.Correction == nil || c.IsFollowingChanges() {
+		return false
+	}
+	proposed := pending.last.Correction
+	isElsewhere := func(o procedure.CorrectedOpinion) bool { return o.Stage != stage.Name }
+	return len(proposed.Fields) == 0 && len(proposed.Opinions) > 0 && !slices.ContainsFunc(proposed.Opinions, isElsewhere)
+}
+
 // ExplainReplacement gives the open tasks of a stage the correction as the reason for closing them.
 func (c Case) ExplainReplacement(stage procedure.Stage) {
 	for _, t := range c.liveTasks() {

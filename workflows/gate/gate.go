@@ -65,6 +65,7 @@ const (
 	UnconfirmedCommunitiesAreReported ID = "unconfirmed communities are reported" // a58e6f1
 	AbandonedSupplementLapses         ID = "an abandoned supplement lapses"       // next
 	ListFollowsWorkload               ID = "the list follows the workload"        // next
+	ExitPassesCorrectedReport         ID = "the exit passes a corrected report"   // next
 )
 
 // The gates of polls.

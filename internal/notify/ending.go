@@ -84,6 +84,12 @@ func (s CaseState) listInstructed(e procedure.Event) (holders []procedure.Holder
 	if s.Case.State == procedure.Completed {
 		return holders, nil
 	}
+	copied, err := s.listCopied(e)
+	return append(holders, copied...), err
+}
+
+// listCopied returns who was instructed by a copy (抄送) before the event e.
+func (s CaseState) listCopied(e procedure.Event) (holders []procedure.Holder, err error) {
 	copies, err := s.Earlier(procedure.CaseCopied)
 	if err != nil {
 		return nil, err
@@ -101,10 +107,12 @@ func (s CaseState) listInstructed(e procedure.Event) (holders []procedure.Holder
 	return holders, nil
 }
 
-// listContributors returns who has consented to the case or done one of its steps. Those who were only heard have not.
+// listContributors returns who has consented to the case or done one of its steps. Those who only gave one of several
+// opinions, at a stage that cannot turn the case down, have not.
 func (s CaseState) listContributors() (holders []procedure.Holder) {
 	for _, t := range s.Tasks {
-		if t.State == record.TaskDone && t.Sign != procedure.Collect && t.Added == "" && !chosenOption(t).IsRefusal() {
+		isHeard := t.Sign == procedure.Collect || t.Sign == procedure.All && !isReview(t.Options)
+		if t.State == record.TaskDone && !isHeard && t.Added == "" && !chosenOption(t).IsRefusal() {
 			holders = append(holders, t.Holder)
 		}
 	}

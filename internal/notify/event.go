@@ -81,7 +81,7 @@ func MessageOf(e procedure.Event, c record.Case, task func(id string) (record.Ta
 		if p.To != nil { // 上报上级
 			m.Who, m.To = t.Holder.Renamed(e).Title(), p.To.Renamed(e)
 			if o := t.Overdue; o != nil && o.By != nil && t.Card != procedure.CardRed { // the delay is not the present holder's
-				m.Who, m.Day = o.By.Title(), o.Day
+				m.Day, m.Remark = "", fmt.Sprintf("这件已于 %s 在%s手上超期", formatDay(o.Day), o.By.Title())
 			} else if t.Due != nil && e.At.Before(*t.Due) && t.Overdue == nil { // reported by hand, and not late
 				m.Day = ""
 			}

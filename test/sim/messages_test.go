@@ -1,11 +1,13 @@
 package sim
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/cases"
 	"gongzhi/internal/notify"
 	"gongzhi/procedure"
 )
@@ -15,7 +17,9 @@ func TestAWithdrawalAfterAConsentReachesWhoHasConsented(t *testing.T) {
 		community := w.Communities[0].Code
 		director, office := only(w, community, procedure.CommunityDirector), only(w, w.StreetOf(community), procedure.StreetOffice)
 		counsel := only(w, office.Unit, procedure.StreetCounsel)
-		kind := publishFile(t, w, strings.Replace(grantFile, "format: 2", "format: 6\nconfined: true", 1)).Kind
+		confined := strings.NewReplacer("format: 2", "format: 6\nconfined: true", "label: 同意}", "label: 同意, means: consent}",
+			"label: 已发放", "label: 已发放, means: done").Replace(grantFile)
+		kind := publishFile(t, w, confined).Kind
 		c := mustFile(director, kind, Object{"matter": "修屋顶", "phone": "13900000001", "name": "丁一", "amount": 700_00})
 		agreeAt(c, "check")
 		c.Act(director, Object{"action": procedure.ActWithdraw, "opinion": "不修了。"}).Must()
@@ -25,5 +29,33 @@ func TestAWithdrawalAfterAConsentReachesWhoHasConsented(t *testing.T) {
 		requireWords(t, strings.Join(messagesOf(counsel, notify.Ended), ""), "待办不再有效")
 		require.Empty(t, messagesOf(director, notify.Closed), "he has withdrawn it himself")
 		require.NotContains(t, strings.Join(messagesOf(office, notify.Opened), ""), "修屋顶", "the title of a confined case")
+	})
+}
+
+func TestTheApplicantDoesNotLearnWhoHasComplained(t *testing.T) {
+	admissionStory(t, func(w *World, c *Case) {
+		beginWork(c)
+		director := w.Actor("0101", procedure.CommunityDirector)
+		c.Act(director, Object{"action": procedure.ActComplain, "opinion": "要求另报一张表。"}).Must()
+		readComplaint := func(by *Actor) cases.EventView {
+			var events []cases.EventView
+			by.Get("/cases/" + c.Number + "/events?limit=500").Into(&events)
+			return events[slices.IndexFunc(events, func(e cases.EventView) bool { return e.Type == procedure.CaseComplained })]
+		}
+
+		require.Equal(t, director.User, readComplaint(w.Auditor).Actor.User)
+		masked := readComplaint(w.Actor(c.Case.Unit, procedure.DepartmentClerk))
+		require.Empty(t, masked.Hash)
+		for _, secret := range []string{director.User, director.Unit, "另报"} {
+			require.NotContains(t, string(encode(masked.Actor))+string(masked.Data)+masked.Note+masked.Text, secret)
+		}
+	})
+}
+
+func TestCommunitiesThatHaveBegunEarlyHearOfACorrection(t *testing.T) {
+	inCalmDistrict(t, func(w *World) {
+		c := fileSampleAdmission(w, true)
+		correctAndConfirm(c, Object{"end": admissionFormOf(c).End.AddDays(-1)})
+		require.Len(t, messagesOf(w.Actor("0101", procedure.CommunityDirector), notify.Corrected), 1)
 	})
 }

@@ -150,6 +150,7 @@ func (a *assessment) walkRecord(ctx context.Context) error {
 		corrected.Note = cmp.Or(a.opinions[e.Seq], e.Note)
 		for _, opinion := range a.Opinions {
 			corrected = opinion.Redate(corrected)
+			corrected.Files = slices.DeleteFunc(slices.Clone(corrected.Files), func(id string) bool { return slices.Contains(opinion.WrongFiles, id) })
 		}
 		switch {
 		case e.Type == procedure.CaseCorrected, e.Type == procedure.OpinionCorrected: // the earlier events are restated

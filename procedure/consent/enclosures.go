@@ -40,7 +40,7 @@ func writeEnclosure(n procedure.Posted, _ []byte, before []procedure.Event) (pro
 	if option, _ := enclosure.stage.Option(answer.Answer); option.Publishes == opinionAndFiles {
 		enclosed.Text = answer.Note
 	}
-	if !answer.Public || enclosed.Text == "" && len(enclosed.Files) == 0 {
+	if !answer.Public {
 		return procedure.Content{Body: blocks.Text(enclosure.ifNotPublic)}, nil
 	}
 	body := blocks.Text(enclosed.Text)
@@ -48,5 +48,5 @@ func writeEnclosure(n procedure.Posted, _ []byte, before []procedure.Event) (pro
 		where := fmt.Sprintf("%s（%d 个文件）在本次表决的公示页上，扫描本公告的二维码可以打开。", enclosure.files, len(enclosed.Files))
 		body = blocks.Join(body, blocks.Text(where))
 	}
-	return procedure.Content{Body: body, Facts: enclosed}, nil
+	return procedure.Content{Body: body.Or(enclosure.ifNotPublic), Facts: enclosed}, nil
 }

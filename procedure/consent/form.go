@@ -171,8 +171,13 @@ func Check(f Form, c Context) []procedure.Finding {
 	if w := f.Silent.Warning(); w != "" {
 		out.Warn("consent.silent", "silent", "%s", w)
 	}
-	for _, e := range c.Failed {
-		if f.repeats(e) && c.Today.Before(e.Again) {
+	return append(out, f.checkCoolOff(c.Today, c.Failed)...)
+}
+
+// checkCoolOff blocks a scheme that has failed in an earlier vote, until its cooling-off period is over.
+func (f Form) checkCoolOff(today calendar.Date, failed []Earlier) (out procedure.Findings) {
+	for _, e := range failed {
+		if f.repeats(e) && today.Before(e.Again) {
 			out.Block("consent.cool_off", "title", "同一方案在 %s 中未通过，%s起才可以再次表决；修改方案后请用新的事项名称。", e.Number, e.Again.Long())
 		}
 	}

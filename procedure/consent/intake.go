@@ -17,7 +17,7 @@ func Intake(r polling.Reads) procedure.Intake {
 	return procedure.Intake{
 		Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File), ReadFormerNotice: i.ReadFormerNotice,
 		Corrections: corrections(), DraftNotice: procedure.DraftParsed(Facts.draftNotice),
-		WriteNotice: writeNotice, Matter: describeMatter, Shows: shownFields(),
+		WriteNotice: writeNotice, RefusedAnswers: i.RefusedAnswers, Matter: describeMatter, Shows: shownFields(),
 	}
 }
 
@@ -50,9 +50,46 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	return check, err
 }
 
+// RefusedAnswers refuses to announce a vote whose scheme has failed in another vote since this one was filed.
+func (i intake) RefusedAnswers(ctx context.Context, number, stage string, now time.Time) (map[procedure.Answer]*procedure.Error, error) {
+	if stage != Scheme.Name {
+		return nil, nil
+	}
+	filed, err := i.Filed(ctx, number)
+	if err != nil || filed == nil {
+		return nil, err
+	}
+	form, err := Parse(filed.Form)
+	if err != nil {
+		return nil, err
+	}
+	events, err := i.Events(ctx, number, 0, 1)
+	if err != nil {
+		return nil, err
+	}
+	var begun procedure.History
+	if err := begun.Fold(events, nil); err != nil {
+		return nil, err
+	}
+	cal, err := i.Calendar(ctx, "")
+	if err != nil {
+		return nil, err
+	}
+	failed, err := i.loadFailedVotes(ctx, filed.Unit, cal, begun.Pinned.Figures)
+	if blocks := form.checkCoolOff(calendar.DateOf(now), failed); len(blocks) > 0 {
+		return map[procedure.Answer]*procedure.Error{procedure.Submit: procedure.Conflictf(blocks[0].Code, "%s", blocks[0].Message)}, err
+	}
+	return nil, err
+}
+
 // describeHost tells an owners' committee how its notices will be signed, since the name is derived from that of the estate.
 func describeHost(f Form) (out procedure.Findings) {
-	out.Fine("consent.host", "host", "公告和给每户的信落款「%s」。", f.HostName("", procedure.OwnersCommittee))
+	name := f.HostName("", procedure.OwnersCommittee)
+	if name == ownersCommittee {
+		out.Warn("consent.host", "host", "看不出是哪个小区的业主委员会。请在小区名称里写上小区，或者填写公告的落款。")
+	} else {
+		out.Fine("consent.host", "host", "公告和给每户的信落款「%s」。", name)
+	}
 	return out
 }
 

@@ -11,6 +11,8 @@ import (
 // IsResidentsVote reports whether the vote is governed by the residents' committee law rather than the law of owners.
 func (f Facts) IsResidentsVote() bool { return f.LegalKind == Resident }
 
+const ownersCommittee = "业主委员会"
+
 // partOfEstate matches the end of a place's name that names a building or a stairway: 3号楼2单元, A栋.
 var partOfEstate = regexp.MustCompile(`[\s·，,]*第?[0-9０-９A-Za-z一二三四五六七八九十、至~-]+\s*(号楼|#楼?|栋|幢|座|单元).*$`)
 
@@ -21,7 +23,7 @@ func (f Form) HostName(unit string, r procedure.Role) string {
 	case host != "":
 		return host
 	case r == procedure.OwnersCommittee:
-		return partOfEstate.ReplaceAllString(strings.TrimSpace(f.Estate), "") + "业主委员会"
+		return partOfEstate.ReplaceAllString(strings.TrimSpace(f.Estate), "") + ownersCommittee
 	}
 	return unit + "居民委员会"
 }

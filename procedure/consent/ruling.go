@@ -43,7 +43,7 @@ func (f Facts) RulingNotice(answer procedure.Answer, signed, until string) proce
 	}
 	return procedure.Posted{
 		What: polling.RulingNotice, Title: f.NoticeTitle(polling.RulingNotice), Signed: signed, Until: until,
-		Text: "对本次表决初步统计结果的异议成立。经审查，决定：" + decision,
+		Text: "对本次表决初步统计结果的异议成立。经" + signed + "审查，决定：" + decision,
 	}
 }
 

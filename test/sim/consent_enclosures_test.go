@@ -10,11 +10,13 @@ import (
 	pollapi "gongzhi/features/polls/api"
 	"gongzhi/internal/platform/urlpath"
 	"gongzhi/procedure"
+	"gongzhi/procedure/consent"
 )
 
 func TestVotersOpenThePlanOnlyIfItIsMarkedAsPublic(t *testing.T) {
-	for _, isPublic := range []bool{true, false} {
-		voteStory(t, func(p *consentPoll) {
+	story(t, func(w *World) {
+		for _, isPublic := range []bool{true, false} {
+			p := fileMisnamedVote(w)
 			reachScheme(p)
 			frozen := p.W.Today()
 			organiser := p.organiser()
@@ -32,10 +34,33 @@ func TestVotersOpenThePlanOnlyIfItIsMarkedAsPublic(t *testing.T) {
 			if !isPublic {
 				require.Empty(t, page.Enclosures)
 				require.Equal(t, http.StatusNotFound, p.W.Stranger("neighbour").Get(path).Status)
-				return
+				continue
 			}
 			require.Equal(t, urlpath.API+path, page.Enclosures[0].Files[0].Link)
 			require.Equal(t, http.StatusOK, p.W.Stranger("neighbour").Get(path).Status)
-		})
-	}
+		}
+	})
+}
+
+func TestAFileThatIsCorrectedAsWrongIsNoLongerPublic(t *testing.T) {
+	t.Parallel()
+	playScript(t, scriptSeed, consentModel(), func(w *World) {
+		aim := voteAim{rule: "seed75.of_all", threshold: consentHeads, side: justMet}
+		p := fileVote(w, aim, Object{"counting": "household", "affects_all": false, "vote_only": false, "extension": 0})
+		withoutDetours(p.Case, "roll")
+		stepTo(p.Case, "works")
+		organiser, task := p.organiser(), openTask(p.Case, "works").ID
+		file := organiser.Attach()
+		act(organiser, task, Object{"action": procedure.ActAnswer, "answer": consent.Disclose, "opinion": "已支付40万元", "files": []string{file},
+			"public": true}).Must()
+		download := func() int { return w.Stranger("neighbour").Get("/public/polls/" + p.Number + "/files/" + file).Status }
+		require.Equal(t, http.StatusOK, download())
+		require.Contains(t, string(w.Stranger("neighbour").Get("//gs/"+p.Number).Body), "已支付40万元")
+
+		right := Object{"task": task, "text": "已支付40万元", "wrong_files": []string{file}}
+		organiser.Post("/cases/"+p.Number+"/corrections", Object{"opinions": []Object{right}, "reason": "传错了。"}).Must()
+		w.Observe()
+		confirmCorrection(p.Case)
+		require.Equal(t, http.StatusNotFound, download())
+	})
 }

@@ -97,3 +97,25 @@ func TestTheStreetHeadRulesWhereTheOfficeWorksInTheCommunity(t *testing.T) {
 		require.NotContains(t, objections(), upheldObjectionText)
 	})
 }
+
+func TestACopyThatIsFiledBeforeAVoteFailsWaitsForTheCoolOff(t *testing.T) {
+	t.Parallel()
+	playScript(t, scriptSeed, consentModel(), func(w *World) {
+		aim := voteAim{rule: "seed75.of_all", threshold: consentHeads, side: justShort}
+		form := Object{"counting": "household", "title": "同一方案", "extension": 0}
+		first := fileVote(w, aim, form)
+		copied := Object{"animal": ownersVote, "rule": "cc278.ordinary", "estate": "望江花园", "title": "同一方案", "question": "是否同意？",
+			"proposer": "residents_committee", "counting": "owner"}
+		second, r := w.FileDriven(first.organiser(), "consent", copied, func(*Case) Driver { return Driver{} })
+		r.Must()
+		withoutDetours(first.Case, "roll")
+		stepTo(first.Case, "settle")
+
+		sendAnswer(second, "advice", procedure.Agree, reply{}).Must()
+		importTwoHomes(&consentPoll{Case: second})
+		sendAnswer(second, "roll", procedure.Publish, reply{}).Must()
+		passWait(second, "roll")
+		sendAnswer(second, "roll-objections", procedure.Submit, reply{}).Must()
+		require.True(t, sendAnswer(second, "scheme", procedure.Submit, reply{attach: true}).Says("consent.cool_off"))
+	})
+}

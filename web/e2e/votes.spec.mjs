@@ -279,7 +279,7 @@ describe("a vote with hidden results, mandates and an extension", { concurrency:
       await waitsFor(vote, "settle", /异议/);
       assert.equal((await vote.board()).poll.state, "counted");
       await page.getByRole("button", { name: "答复", exact: true }).click();
-      await page.getByText("不采纳").click();
+      await page.getByText("不成立").click();
       await page.getByLabel("答复").fill("三张受托票均附委托书，已由监票人核对。");
       await page.getByRole("button", { name: "答复", exact: true }).click();
       await page.locator("blockquote.pre", { hasText: "三张受托票均附委托书" }).waitFor();

@@ -119,6 +119,9 @@ func (h *Handlers) sendNotice(g *gin.Context, number string) error {
 		return err
 	}
 	page := noticePage{Poll: poll, Self: urlpath.PublicPage(number), State: pollStates[poll.State]}
+	if poll.State == ballot.Counted && !poll.QueriesEnd.IsZero() && calendar.DateOf(poll.Now).After(poll.QueriesEnd) {
+		page.State = "询异期已满，结果还没有最后确定。"
+	}
 	if poll.State == ballot.Preparing {
 		shown, err := h.loadRollDisplay(g.Request.Context(), number)
 		if err != nil {

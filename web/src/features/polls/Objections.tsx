@@ -1,11 +1,13 @@
+import type { ComponentProps } from "react";
 import type { Board } from "../../api/types";
 import { Loaded } from "../../components/Loaded";
 import { ObjectionList } from "../../components/ObjectionList";
 import { answerObjection, object, useObjections, usePollWrite } from "./api";
 
 type About = "roll" | "result";
+type Worded = "title" | "empty" | "hint" | "results" | "answerHint";
 
-const words: Record<About, { title: string; empty: string; hint: string }> = {
+const words: Record<About, Pick<ComponentProps<typeof ObjectionList>, Worded>> = {
   roll: {
     title: "对清册的异议",
     empty: "没有对清册的异议",
@@ -14,7 +16,9 @@ const words: Record<About, { title: string; empty: string; hint: string }> = {
   result: {
     title: "对结果的异议（询异）",
     empty: "没有对结果的异议",
-    hint: "初步统计结果公布后有人询问或提出异议，登记后列在这里。异议成立的，票数不改，由街道决定结果有效还是表决无效。",
+    hint: "初步统计结果公布后有人询问或提出异议，登记后列在这里。",
+    results: ["成立", "不成立"],
+    answerHint: "答复以后不能更改。异议成立的，票数不改，须报街道决定结果有效还是表决无效。",
   },
 };
 

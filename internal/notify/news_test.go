@@ -128,7 +128,7 @@ func TestNewsOfAnAdmission(t *testing.T) {
 	complaint := "N「摸底」：有社区反映加码，正在核查。请不要向社区提出准入内容以外的要求。"
 	require.Equal(t, []string{"统计局，您的岗位发起的 " + complaint, "局长，本部门申请的 " + complaint},
 		s.news(procedure.CaseComplained, procedure.Actor{User: "bing", Unit: "丙社区"}, procedure.Complained{Unit: "丙社区"}))
-	result = "N「摸底」已有结果：继续执行（核查加码）。"
+	result = "N「摸底」已有结果：未发现加码，继续执行（核查加码）。"
 	require.Equal(t, []string{"统计局，" + result, "局长，本部门申请的 " + result, "丙社区，您反映过加码的 " + result},
 		s.decide(admission.Inquiry, "准入办", 2, procedure.Keep))
 	require.Empty(t, s.close(procedure.Completed, "到期自动退出"))

@@ -23,6 +23,7 @@ func TestAWithdrawalAfterAConsentReachesWhoHasConsented(t *testing.T) {
 		c := mustFile(director, kind, Object{"matter": "修屋顶", "phone": "13900000001", "name": "丁一", "amount": 700_00})
 		agreeAt(c, "check")
 		c.Act(director, Object{"action": procedure.ActWithdraw, "opinion": "不修了。"}).Must()
+		w.Observe()
 
 		require.Equal(t, "申请单位在「初审」同意以后撤销申请", c.Case.Result)
 		requireWords(t, strings.Join(messagesOf(office, notify.Ended), ""), "「补助」已结束", c.Case.Result)

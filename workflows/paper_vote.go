@@ -96,8 +96,7 @@ func (c paperVote) witnessOptions(j count.Judged) []caserun.Option {
 	switch {
 	case j.DroppedMayDecide && c.UsesNewPath(gate.DroppedBoxGoesToDecider):
 		return []caserun.Option{about, caserun.AtSeat(election.VoidBox.Decider(c.Filing().Figures)),
-			caserun.Worded("流动票箱的选票多于公布的人数，不计入可能改变结果：决定照此公布，还是办理「" + election.Repoll.Title + "」"),
-			caserun.WithReason(procedure.Agree, "这个票箱不计入，写明理由，确认并公布")}
+			caserun.Edited(election.WitnessingDroppedBox)}
 	case j.Doubtful > 0 || j.ClosedTooEarly:
 		return []caserun.Option{about, caserun.WithReason(procedure.Agree, "疑点已经查明，写明理由，确认并公布")}
 	}

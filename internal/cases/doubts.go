@@ -23,11 +23,14 @@ func filterDoubts(found []procedure.Finding) []procedure.Finding {
 }
 
 // waiveOpinionForDoubt changes a, an answer without an opinion, if only a doubt (see filterDoubts), not the stage, requires an opinion:
-// it clears the requirement and adds the warning opinion.missing. Only the console insists on the opinion. Definitions are not affected.
+// it clears the requirement and adds the warning opinion.missing. Only the console insists on the opinion. Definitions are not affected,
+// nor is an answer that the task records in other words than the stage does: it is a decision of its own.
 func (m Loaded) waiveOpinionForDoubt(t record.Task, a *Prepared) {
 	stage, _ := m.proc.Stage(t.Stage)
 	declared, known := stage.Option(a.Command.Answer)
-	waived := known && !declared.Opinion && m.proc.Definition == "" && isDecidingTask(t)
+	asked, _ := procedure.Stage{Options: t.Options}.Option(a.Command.Answer)
+	isOwnDecision := asked.Said != "" && asked.Said != declared.Said
+	waived := known && !declared.Opinion && !isOwnDecision && m.proc.Definition == "" && isDecidingTask(t)
 	if !waived || !a.action.Needs.Opinion || strings.TrimSpace(a.Input.Opinion) != "" {
 		return
 	}

@@ -105,8 +105,8 @@ func (k *planner) reportPassed(r milestoneRule, s Milestone) {
 	case r.key == Proxies.Name && k.draft.Running && s.Latest.Before(k.draft.Today):
 		k.Block(codePassed, r.key, "%s最迟%s，已经过去（%s）：不办理委托的，请提交空的名单；要办理的，选举日须推后。%s", r.title, k.formatDay(s.Latest), s.Basis.Text, k.moveDayHint())
 	case k.draft.isWaivable(s) && s.Latest.Before(k.draft.Today):
-		k.Block(codePassed, r.key, "%s最迟%s，已经过去（%s）：请街道负责人在办件里办理「%s」，否则选举日须推后。%s",
-			r.title, k.formatDay(s.Latest), s.Basis.Text, LateVetting.Title, k.moveDayHint())
+		k.Block(codePassed, r.key, "%s最迟%s，已经过去（%s）：请街道负责人在办件里办理「%s」，选举日不变；负责人不同意的，才须推后选举日。",
+			r.title, k.formatDay(s.Latest), s.Basis.Text, LateVetting.Title)
 	case r.limit != "" && s.Latest.Before(k.draft.Today):
 		k.Block(codePassed, r.key, "%s最迟%s，已经过去：选举日须推后（%s）。%s", r.title, k.formatDay(s.Latest), s.Basis.Text, k.moveDayHint())
 	default:

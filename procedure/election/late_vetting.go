@@ -19,6 +19,8 @@ var LateVetting = procedure.Stage{Name: "late_vetting", Title: "同意逾期审�
 func lateVettingOptions() []procedure.Option {
 	options := procedure.AmendmentOptions("写明理由，同意逾期审查")
 	options[0].Requires = electing.OnWaivableLimit
+	options[0].Said, options[0].After = "已同意", "资格审查可以继续办理，选举日不变"
+	options[1].Label, options[1].Said = "不同意逾期", "不同意逾期"
 	return options
 }
 

@@ -3,7 +3,9 @@ package election
 import (
 	"context"
 	"slices"
+	"strings"
 
+	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/rules/identity"
 )
@@ -13,6 +15,9 @@ const codeMobileVoter = "election.mobile_voter"
 // checkStationVoters checks who votes where: the residents' groups of the stations, and the voters of the mobile boxes.
 func (k *checker) checkStationVoters(ctx context.Context, r Records, h *history) error {
 	if err := k.checkMobileVoters(ctx, r); err != nil {
+		return err
+	}
+	if err := k.checkMobileProxies(ctx, r, h); err != nil {
 		return err
 	}
 	return k.checkStationGroups(ctx, r, h)
@@ -59,4 +64,50 @@ func (k *checker) checkMobileVoters(ctx context.Context, r Records) error {
 		seen[key] = true
 	}
 	return nil
+}
+
+// checkMobileProxies refuses a voter who is named for a mobile box and has a proxy too, and so could get two ballots.
+func (k *checker) checkMobileProxies(ctx context.Context, r Records, _ *history) error {
+	places := PlacesOf(k.form.Stations)
+	if len(k.form.Proxies) == 0 || !slices.ContainsFunc(places, func(p electing.Place) bool { return len(p.Voters) > 0 }) {
+		return nil
+	}
+	lines, err := r.Namesakes(ctx, k.number, procedure.Map(k.form.Proxies, func(p Proxy) string { return p.Voter }))
+	roll := electing.IndexRoll(lines)
+	for i, p := range k.form.Proxies {
+		voter := electing.RollLine{No: electing.RollNumber(p.VoterNo), Name: p.Voter}
+		if found := roll.Find(p.Voter, p.VoterNo); len(found) == 1 {
+			voter = found[0]
+		}
+		field := "stations"
+		if k.stage == Proxies.Name {
+			field = rowField("proxies", i)
+		}
+		if box := electing.MobileBoxOf(places, voter); box != "" {
+			k.Block(codeMobileVoter, field, "%s既在%s投票，又委托了%s：一位选民只有一张选票，请只保留一种", p.Voter, box, p.Agent)
+		}
+	}
+	return err
+}
+
+// WitnessingDroppedBox words the confirmation s of a count whose result may depend on a dropped mobile box. Agreeing
+// is recorded as a decision of its own, which needs its reason from every client.
+func WitnessingDroppedBox(s procedure.Stage) procedure.Stage {
+	s = s.WithReason(procedure.Agree, "这个票箱不计入，写明理由，确认并公布")
+	s.Does = "决定是否不计入选票多于公布人数的流动票箱，这可能改变结果；要重投的，请到办件页面办理「" + Repoll.Title + "」"
+	for i, o := range s.Options {
+		if o.Answer == procedure.Agree {
+			s.Options[i].Said = "决定不计入"
+		}
+	}
+	return s
+}
+
+// droppedBoxDecision returns the sentence that says who has decided to drop a mobile box on which the result may
+// depend, or "". Nobody has decided on a count of an earlier release, which has no day, or on a recomputed result.
+func (t tally) droppedBoxDecision(figures map[string]int64) string {
+	if len(t.Void) == 0 || t.Voided == electing.VoidHarmless || t.Day.IsZero() || t.Announced != nil {
+		return ""
+	}
+	return "经" + VoidBox.Decider(figures).Role.Title() + "决定，" + strings.Join(t.Void, "、") + "不计入，照此公布。"
 }

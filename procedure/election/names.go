@@ -329,7 +329,7 @@ func Result(s electing.State) blocks.Body {
 		body = blocks.Join(body, blocks.Pair("投票日期", r.Day.Long()))
 	}
 	lines := slices.Concat(r.Incidents, electing.Tally(*r).StationRemarks())
-	return blocks.Join(body, blocks.Text(lines...))
+	return blocks.Join(body, blocks.Text(lines...), blocks.Text(r.droppedBoxDecision(s.Pinned.Figures)))
 }
 
 // sortByVotes returns a copy of votes with the most votes first.

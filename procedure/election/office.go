@@ -35,11 +35,12 @@ func (f Form) officeRows(what string) (rows blocks.Body) {
 	return rows
 }
 
-// proposeOffice proposes the office of the community's latest election that has one, if the form has none.
+// proposeOffice warns of a form without an office, and proposes that of the community's latest election that has one.
 func (k *checker) proposeOffice(ctx context.Context, r Records, _ *history) error {
 	if k.form.Office != (Office{}) || k.past {
 		return nil
 	}
+	k.Warn("election.office", "office_address", "没有填写办公地点和电话：公告上不会写居民到哪里登记、提名和申诉")
 	earlier, err := r.Mentioning(ctx, k.form.Community, Kind)
 	for _, filed := range slices.Backward(earlier) {
 		if f := readForm(filed.Form); f.Community == k.form.Community && f.Office != (Office{}) {

@@ -83,7 +83,7 @@ var rulesByStage = map[string]stageRules{
 	CorrectRoll.Name:      {consult: (*checker).correctRoll},
 
 	Place.Name:   {list: "staff", alone: (*checker).checkPollingPlaces, consult: (*checker).checkStationVoters},
-	Proxies.Name: {list: "proxies", alone: (*checker).checkProxies},
+	Proxies.Name: {list: "proxies", alone: (*checker).checkProxies, consult: (*checker).checkMobileProxies},
 	Arrange.Name: {
 		derive: []historyCheck{(*checker).applyDeclines},
 		alone:  (*checker).checkNextBallotDay,

@@ -64,10 +64,10 @@ func TestMobileBox_ADroppedOneThatMayDecideGoesToTheStreet(t *testing.T) {
 		e.untilDroppedBox()
 		require.Equal(t, procedure.StreetOffice, e.open("witness").Holder.Role)
 		require.Empty(t, e.notices("选举结果"))
-		e.withoutOpinion("witness", "agree").Must() // only the console insists on the reason
-		requireDoubt(t, e.Case, e.organiser, "opinion.missing", "没有写明核实的情况")
+		require.Equal(t, http.StatusUnprocessableEntity, e.withoutOpinion("witness", "agree").Status)
+		e.do(e.street, "witness", "agree", nil)
 		notice := e.lastNotice("选举结果")
-		requireWords(t, notice, "东箱另外发出选票 3 张", "结果不同", "西箱没有人使用", "投票日期：2026年11月22日")
+		requireWords(t, notice, "东箱另外发出选票 3 张", "结果不同", "经街道社区办决定", "西箱没有人使用", "投票日期：2026年11月22日")
 		require.NotContains(t, notice, "西箱的计票单有疑点")
 		require.NotContains(t, notice, "有 1 张既没有", "the figures of the box alone stay secret")
 	})

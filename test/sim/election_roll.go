@@ -161,6 +161,8 @@ func (e *electionRun) proxies(t *Turn) {
 	case w.Upset(8):
 		away, t.Doubtful = e.others(e.voters(), maxProxies+1), true
 	}
+	inBox := e.mobileVoters(t)
+	away = slices.DeleteFunc(away, func(p *elector) bool { return slices.Contains(inBox, p.name) })
 	rows := []Object{}
 	e.onDuty[agent.name] = true
 	for _, p := range away {
@@ -177,6 +179,19 @@ func (e *electionRun) proxies(t *Turn) {
 			e.Failf("election.proxy", "%s (candidate: %t) holds %d proxies", agent.name, e.stands(agent), len(away))
 		}
 	}
+}
+
+// mobileVoters returns the named voters of the mobile boxes, those of the turn's own form included. They have no proxy.
+func (e *electionRun) mobileVoters(t *Turn) (names []string) {
+	for _, s := range e.form().Stations {
+		names = append(names, s.Voters...)
+	}
+	entered, _ := t.Form["stations"].([]Object)
+	for _, s := range entered {
+		voters, _ := s["voters"].([]string)
+		names = append(names, voters...)
+	}
+	return names
 }
 
 // withMobileVoters names voters of every second mobile box: no more than its number, and nobody who has a namesake.

@@ -123,3 +123,11 @@ func TestPartyReportListsVotesFromMostToFewest(t *testing.T) {
 	e := partyElection{PartyRecord: electing.PartyRecord{Meetings: []electing.PartyMeeting{{Rounds: []electing.PartyRound{{Votes: votes}}}}}}
 	require.Equal(t, []PartyLine{{"王明", 8, true}, {"丁明", 6, true}, {"潘明", 6, true}}, e.report().Meetings[0].Rounds[0].Votes)
 }
+
+func TestTheCardOfAMobileVoterNamesHerBox(t *testing.T) {
+	t.Parallel()
+	walks, stays := Voter{No: "1", Name: "甲", Group: "1组"}, Voter{No: "2", Name: "乙", Group: "1组"}
+	places := append(samplePlaces(), electing.Place{Station: electing.Station{Name: "东箱", Mobile: 1}, Voters: []string{"乙"}})
+	want := []VoterGroup{{"1组", []Voter{walks}, "第一投票站（党群服务中心）"}, {"东箱", []Voter{stays}, "在东箱投票，不必到投票站"}}
+	require.Equal(t, want, groupCards([]Voter{walks, stays}, places))
+}

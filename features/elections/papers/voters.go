@@ -39,7 +39,7 @@ type VoterCards struct {
 	Day    time.Time    `doc:"选举日" help:"现在定的选举日"`
 	Hours  string       `doc:"投票时间" help:"如：8:00 至 17:00"`
 	Places string       `doc:"投票地点" help:"各投票站和地点；一张证上写不下的，只写站名，或者请看公告"`
-	Groups []VoterGroup `doc:"居民小组,required" help:"每个居民小组一项"`
+	Groups []VoterGroup `doc:"居民小组,required" help:"每个居民小组一项；流动票箱选定的选民另列，每个票箱一项"`
 }
 
 const (
@@ -132,6 +132,22 @@ func groupVoters(voters []Voter, places []electing.Place) (groups []VoterGroup) 
 	return groups
 }
 
+// groupCards is groupVoters for voter cards: the named voters of each mobile box form a group of their own at the end.
+func groupCards(voters []Voter, places []electing.Place) []VoterGroup {
+	byBox := map[string][]Voter{}
+	for _, v := range voters {
+		box := electing.MobileBoxOf(places, v.line())
+		byBox[box] = append(byBox[box], v)
+	}
+	groups := groupVoters(byBox[""], places)
+	for _, p := range places {
+		if len(p.Voters) > 0 && len(byBox[p.Name]) > 0 {
+			groups = append(groups, VoterGroup{Name: p.Name, Voters: byBox[p.Name], Places: "在" + p.Name + "投票，不必到投票站"})
+		}
+	}
+	return groups
+}
+
 func (s Source) defineVoterCards() document.Kind {
 	const title = "选民证"
 	return document.Define(document.Spec[VoterCards]{Key: "election.voter_cards", Title: title, Procedures: electionKinds(), Template: mustReadTemplate("voter_cards"),
@@ -152,7 +168,7 @@ func (s Source) defineVoterCards() document.Kind {
 					voters = make([]Voter, cardsOnPage)
 				}
 				holder := map[rules.ElectionMode]string{rules.HouseholdReps: "（户代表）", rules.ResidentReps: "（居民代表）"}[e.Election.Mode]
-				return VoterCards{e.heading(ready.At), title + holder, day.Start(), e.Hours, formatPlaces(e.Places), groupVoters(voters, e.Places)}, err
+				return VoterCards{e.heading(ready.At), title + holder, day.Start(), e.Hours, formatPlaces(e.Places), groupCards(voters, e.Places)}, err
 			}}), err
 		})})
 }

@@ -44,6 +44,10 @@ func stages(shared procedure.Procedure) []procedure.Stage {
 		election.EarlyLeave, election.LateLeave, election.Disqualify, election.CorrectRoll, election.Merged,
 		election.WriteInVetting, election.Review, election.Bar} {
 		s, _ = shared.Stage(s.Name)
+		if s.Amends != nil { // a by-election never waits for a Party election
+			s.Amends = new(*s.Amends)
+			s.Amends.During, s.Amends.Unless = withoutPartyWait(s.Amends.During), withoutPartyWait(s.Amends.Unless)
+		}
 		switch s.Name {
 		case election.Roll.Name:
 			s.Asks = []string{"voters"}
@@ -60,6 +64,10 @@ func stages(shared procedure.Procedure) []procedure.Stage {
 		all = append(all, s)
 	}
 	return all
+}
+
+func withoutPartyWait(steps []string) []string {
+	return slices.DeleteFunc(slices.Clone(steps), func(step string) bool { return step == procedure.WaitChild })
 }
 
 // Procedure returns the procedure's definition for the catalogue.

@@ -94,7 +94,7 @@ export function SheetForm({ number, ballot, sheet, onDone }: Props) {
   };
 
   const submit = async () => {
-    const fault = faultIn(lines, draft);
+    const fault = faultIn(ballot.contests, draft);
     setProblem(fault?.message);
     if (fault) {
       focus(fault.key);

@@ -14,7 +14,7 @@ function paste(block: string, key = "issued", d: Draft = empty) {
 }
 
 const whole = paste("１００\t９９\r\n60\t3\t0\r\n30\t0\t0\r\n4\t2\r\n80\t0\t0\r\n70\t0\t0\r\n1\t0\r\n").draft;
-const fault = (d: Draft) => faultIn(linesOf(contests, d), d)?.message;
+const fault = (d: Draft) => faultIn(contests, d)?.message;
 const changed = (cells: Draft["cells"]) => ({ ...whole, cells: { ...whole.cells, ...cells } });
 
 it("reads whole numbers only", () => {
@@ -30,6 +30,12 @@ it("asks for every number that decides: an empty cell is no zero", () => {
   expect(fault({ ...empty, cells: { issued: "0", returned: "0" } })).toBeUndefined();
   expect(fault(changed({ "member/void": "1.5" }))).toContain("委员的无效票写的是“1.5”");
   expect(fault({ ...changed({ "chair/other/0/for": "3" }), others: { chair: [false] } })).toContain("姓名");
+});
+
+it("takes void and blank ballots as none if the votes account for every ballot", () => {
+  const left = { "chair/void": "", "chair/blank": "" };
+  expect(fault(changed(left))).toContain("主任的无效票");
+  expect(fault(changed({ ...left, "chair/vote/乙/for": "39" }))).toBeUndefined();
 });
 
 it("moves in the order of the paper", () => {

@@ -116,10 +116,17 @@ export function draftOf(ballot: ElectionBallot, mine: CountInput | undefined): D
   return d;
 }
 
+/** Whether the votes for fill every ballot of an office, so that none is left to be void or blank. */
+function isAccountedFor(c: Contest, d: Draft): boolean {
+  const { votes, marked } = sumsOf(c, d);
+  return votes === c.seats * marked;
+}
+
 /** The first cell that is empty or cannot be read, with the message for it. */
-export function faultIn(lines: Line[], d: Draft): { key: string; message: string } | undefined {
+export function faultIn(contests: Contest[], d: Draft): { key: string; message: string } | undefined {
   const isUnused = readCount(d.cells.issued) === 0 && readCount(d.cells.returned) === 0;
-  for (const line of lines) {
+  for (const line of linesOf(contests, d)) {
+    const isZero = line.kind === "rest" && contests.some((c) => c.office === line.office && isAccountedFor(c, d));
     const text = (c: Cell) => d.cells[c.key]?.trim() ?? "";
     if (line.kind === "other" && !line.name && line.cells.every((c) => !text(c) || readCount(text(c)) === 0)) {
       continue;
@@ -129,7 +136,7 @@ export function faultIn(lines: Line[], d: Draft): { key: string; message: string
       if (text(c) && c.kind !== "name" && readCount(text(c)) === undefined) {
         return { key: c.key, message: `${what}写的是“${text(c)}”，请填写整数。` };
       }
-      if (!text(c) && c.kind !== "optional" && !isUnused) {
+      if (!text(c) && c.kind !== "optional" && !isUnused && !isZero) {
         const zero = c.kind === "name" ? "" : "，没有的填 0";
         return { key: c.key, message: line === papers ? "请填写发出和收回的选票数。" : `请填写${what}${zero}。` };
       }

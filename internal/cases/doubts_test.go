@@ -1,0 +1,23 @@
+package cases
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+func TestAnAnswerThatIsADecisionOfItsOwnKeepsItsNeedOfAnOpinion(t *testing.T) {
+	t.Parallel()
+	stage := procedure.Stage{Name: "witness", Options: []procedure.Option{{Answer: procedure.Agree, Said: "已确认"}}}
+	m := Loaded{proc: procedure.Procedure{Stages: []procedure.Stage{stage}}}
+	for said, needed := range map[string]bool{"": false, "已确认": false, "决定不计入": true} {
+		task := record.Task{Stage: stage.Name, Options: []procedure.Option{{Answer: procedure.Agree, Opinion: true, Said: said}}}
+		var a Prepared
+		a.Command.Answer, a.action.Needs.Opinion = procedure.Agree, true
+		m.waiveOpinionForDoubt(task, &a)
+		require.Equal(t, needed, a.action.Needs.Opinion, said)
+	}
+}

@@ -58,7 +58,7 @@ func (c Case) findLastConsent() (title string) {
 	for _, id := range c.order {
 		t := c.tasks[id]
 		option, _ := t.round.stage.Option(t.answer)
-		if c.def.Definition != "" && t.state == taskDone && t.added == "" && t.round.stage.Name != procedure.ConfirmationStage && option.IsConsent() {
+		if c.filing.Definition != "" && t.state == taskDone && t.added == "" && t.round.stage.Name != procedure.ConfirmationStage && option.IsConsent() {
 			title = t.round.stage.Title
 		}
 	}

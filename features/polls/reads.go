@@ -3,6 +3,7 @@ package polls
 import (
 	"context"
 
+	"gongzhi/features/polls/ballot"
 	pollstore "gongzhi/features/polls/store"
 	"gongzhi/procedure/consent/polling"
 	"gongzhi/rules"
@@ -13,12 +14,12 @@ type intakeReader struct{ *pollstore.Reader }
 // maxSearchedVotes is how many of a unit's latest votes are searched for failed ones.
 const maxSearchedVotes = 200
 
-// FailedVotes returns the votes that have not passed, even if that result is not final yet. It searches only the unit's latest maxSearchedVotes votes.
+// FailedVotes returns the votes whose final result is not a pass. It searches only the unit's latest maxSearchedVotes votes.
 func (r intakeReader) FailedVotes(ctx context.Context, unit string) ([]polling.FailedVote, error) {
 	polls, err := r.PollsOf(ctx, unit, maxSearchedVotes)
 	var failed []polling.FailedVote
 	for _, p := range polls {
-		if p.Result != nil && !p.IsCountVoid() && p.Result.Verdict.Outcome != rules.Passed {
+		if p.State == ballot.Final && p.Result != nil && p.Result.Verdict.Outcome != rules.Passed {
 			failed = append(failed, polling.FailedVote{Number: p.Number, Title: p.Title, Ended: p.Result.At})
 		}
 	}

@@ -337,7 +337,7 @@ func CheckUnusedParameters(o Action, b TaskAction) error {
 	case o.Action != procedure.ActUrge && b.All:
 		return procedure.Invalidf("all.unexpected", "只有催办可以一次发给整个环节。")
 	case o.Needs.Public == "" && b.Public:
-		return procedure.Invalidf("public.unexpected", "这一步的说明和附件不随公告公开。")
+		return procedure.Invalidf("public.unexpected", "这一步不能选择是否公开。")
 	case o.Action != procedure.ActExtend && b.Days != 0:
 		return procedure.Invalidf("extend.unexpected", "只有延期才需要填写天数。")
 	}

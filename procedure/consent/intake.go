@@ -24,7 +24,7 @@ func Intake(r polling.Reads) procedure.Intake {
 // writeNotice returns what officials have written for a notice: the ground of a ruling, or an enclosure.
 func writeNotice(n procedure.Posted, form []byte, before []procedure.Event) (procedure.Content, error) {
 	if n.What == polling.RulingNotice {
-		return writeRulingGround(before)
+		return writeRulingGround(n, before)
 	}
 	return writeEnclosure(n, form, before)
 }

@@ -110,6 +110,8 @@ func TestACopyThatIsFiledBeforeAVoteFailsWaitsForTheCoolOff(t *testing.T) {
 		r.Must()
 		withoutDetours(first.Case, "roll")
 		stepTo(first.Case, "settle")
+		sendAnswer(first.Case, "settle", procedure.Submit, reply{}).Must()
+		w.Observe()
 
 		sendAnswer(second, "advice", procedure.Agree, reply{}).Must()
 		importTwoHomes(&consentPoll{Case: second})

@@ -8,7 +8,9 @@ import (
 	"time"
 
 	"gongzhi/calendar"
+	"gongzhi/features/polls/ballot"
 	"gongzhi/internal/platform/urlpath"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent/polling"
 	"gongzhi/server/rest"
@@ -23,11 +25,12 @@ type NoticeFacts struct {
 
 // PublicEnclosure is what one notice has published of an answer.
 type PublicEnclosure struct {
-	What  string       `json:"what" doc:"code of the notice: vote (with the plan), progress or accounts"`
-	Title string       `json:"title"`
-	At    time.Time    `json:"at"`
-	Text  string       `json:"text,omitempty"`
-	Files []PublicFile `json:"files,omitempty"`
+	What   string       `json:"what" doc:"code of the notice: vote (with the plan), ruling, progress or accounts"`
+	Notice string       `json:"notice" doc:"id of the notice"`
+	Title  string       `json:"title"`
+	At     time.Time    `json:"at"`
+	Text   string       `json:"text,omitempty"`
+	Files  []PublicFile `json:"files,omitempty"`
 }
 
 // PublicFile is an attachment that everybody may download.
@@ -50,46 +53,65 @@ func (h *Handlers) loadPublished(ctx context.Context, number string) (polling.Pu
 	return polling.ReadPublished(events)
 }
 
+// loadPublicFiles returns the attachments that a notice of the vote p encloses. A void vote has none, so that ending a vote takes a
+// wrong plan down. Nor does a mark make a file of a ballot or of a form's field public.
+func (h *Handlers) loadPublicFiles(ctx context.Context, p ballot.Poll, enclosed polling.Enclosure) ([]record.Attachment, error) {
+	if p.State == ballot.Void || len(enclosed.Files) == 0 {
+		return nil, nil
+	}
+	files, err := h.Reader.Attachments(ctx, enclosed.Files)
+	return slices.DeleteFunc(files, func(a record.Attachment) bool { return a.Ballot || a.Field != "" }), err
+}
+
 // loadNoticeFacts returns the days that a vote's notices name, and their enclosures with links to the files.
-func (h *Handlers) loadNoticeFacts(ctx context.Context, number string) (NoticeFacts, error) {
-	published, err := h.loadPublished(ctx, number)
+func (h *Handlers) loadNoticeFacts(ctx context.Context, p ballot.Poll) (NoticeFacts, error) {
+	published, err := h.loadPublished(ctx, p.Number)
 	if err != nil {
 		return NoticeFacts{}, err
 	}
 	facts := NoticeFacts{FrozenOn: published.Frozen, QueriesEnd: published.QueriesEnd}
 	for _, enclosed := range published.Enclosures {
-		files, err := h.Reader.Attachments(ctx, enclosed.Files)
+		files, err := h.loadPublicFiles(ctx, p, enclosed)
 		if err != nil {
 			return facts, err
 		}
-		view := PublicEnclosure{What: enclosed.Notice.What, Title: enclosed.Notice.Title, At: enclosed.Notice.From, Text: enclosed.Text}
+		view := PublicEnclosure{What: enclosed.Notice.What, Notice: enclosed.Notice.Notice, Title: enclosed.Notice.Title, At: enclosed.Notice.From,
+			Text: enclosed.Text}
 		for _, file := range files {
-			link := rest.Path(ctx, urlpath.API+"/public/polls/"+url.PathEscape(number)+"/files/"+file.ID)
+			link := rest.Path(ctx, urlpath.API+"/public/polls/"+url.PathEscape(p.Number)+"/files/"+file.ID)
 			view.Files = append(view.Files, PublicFile{Name: file.Name, Link: link})
 		}
-		facts.Enclosures = append(facts.Enclosures, view)
+		if view.Text != "" || len(view.Files) > 0 { // a correction may have removed all
+			facts.Enclosures = append(facts.Enclosures, view)
+		}
 	}
 	return facts, nil
 }
 
-// DownloadPublicFile sends a file that a notice of the vote encloses. A PDF is shown in the browser.
+// DownloadPublicFile sends a file that a notice of the vote encloses.
 func (h *Handlers) DownloadPublicFile(ctx context.Context, in *publicFilePath) (*rest.Stream, error) {
-	if _, err := h.Store.Poll(ctx, in.Number); err != nil {
+	p, err := h.Store.Poll(ctx, in.Number)
+	if err != nil {
 		return nil, err
 	}
 	published, err := h.loadPublished(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
-	files, err := h.Reader.Attachments(ctx, []string{in.File})
-	if err != nil {
-		return nil, err
+	for _, enclosed := range published.Enclosures {
+		files, err := h.loadPublicFiles(ctx, p, enclosed)
+		if err != nil {
+			return nil, err
+		}
+		if i := slices.IndexFunc(files, func(a record.Attachment) bool { return a.ID == in.File }); i >= 0 {
+			return h.streamFile(ctx, files[i])
+		}
 	}
-	encloses := func(e polling.Enclosure) bool { return slices.Contains(e.Files, in.File) }
-	if len(files) == 0 || !slices.ContainsFunc(published.Enclosures, encloses) {
-		return nil, procedure.Errorf(procedure.NotFound, "attachment.not_found", "本次表决没有公开这个文件。")
-	}
-	file := files[0]
+	return nil, procedure.Errorf(procedure.NotFound, "attachment.not_found", "本次表决没有公开这个文件。")
+}
+
+// streamFile sends an attachment. A PDF is shown in the browser.
+func (h *Handlers) streamFile(ctx context.Context, file record.Attachment) (*rest.Stream, error) {
 	content, err := h.Cases.Blobs.Open(ctx, file.SHA256)
 	if err != nil {
 		return nil, fmt.Errorf("content of attachment: %w", err)

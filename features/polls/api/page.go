@@ -21,7 +21,6 @@ import (
 	"gongzhi/internal/platform/urlpath"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/procedure/consent/polling"
 	"gongzhi/rules"
 	"gongzhi/server/htmlpage"
 	"gongzhi/server/rest"
@@ -47,7 +46,7 @@ type noticePage struct {
 	Shown string // last day on which the roll is on display; empty: it is not
 	Check *receiptCheck
 	Rows  []countRow
-	// Corrections are the case's correction notices and the street's ruling on an upheld objection, oldest first.
+	// Corrections are the case's correction notices, oldest first.
 	Corrections []record.Notice
 }
 
@@ -119,7 +118,7 @@ func (h *Handlers) sendNotice(g *gin.Context, number string) error {
 		return err
 	}
 	page := noticePage{Poll: poll, Self: urlpath.PublicPage(number), State: pollStates[poll.State]}
-	if poll.State == ballot.Counted && !poll.QueriesEnd.IsZero() && calendar.DateOf(poll.Now).After(poll.QueriesEnd) {
+	if poll.State == ballot.Counted && !page.TakesQueries() {
 		page.State = "询异期已满，结果还没有最后确定。"
 	}
 	if poll.State == ballot.Preparing {
@@ -135,7 +134,7 @@ func (h *Handlers) sendNotice(g *gin.Context, number string) error {
 	if err != nil {
 		return err
 	}
-	page.Corrections = slices.DeleteFunc(notices, func(n record.Notice) bool { return n.Corrects == "" && n.What != polling.RulingNotice })
+	page.Corrections = listCorrections(notices, poll.Enclosures)
 	if poll.Result != nil {
 		page.Rows = countRows(*poll.Result)
 	}
@@ -147,6 +146,23 @@ func (h *Handlers) sendNotice(g *gin.Context, number string) error {
 	}
 	noticeTemplate.Send(g, h.Logger, http.StatusOK, page)
 	return nil
+}
+
+// listCorrections returns the correction notices among notices. That of an enclosed text does not repeat the wrong text, which may
+// have been corrected because it names somebody; the page has the right one.
+func listCorrections(notices []record.Notice, enclosures []PublicEnclosure) []record.Notice {
+	corrections := slices.DeleteFunc(notices, func(n record.Notice) bool { return n.Corrects == "" })
+	for i, n := range corrections {
+		if slices.ContainsFunc(enclosures, func(e PublicEnclosure) bool { return e.Notice == n.Corrects && e.Text != "" }) {
+			corrections[i].Text = "本页所列是更正以后的内容。"
+		}
+	}
+	return corrections
+}
+
+// TakesQueries reports whether the result is provisional, and the last day for queries has not passed.
+func (p noticePage) TakesQueries() bool {
+	return p.Poll.State == ballot.Counted && (p.Poll.QueriesEnd.IsZero() || !calendar.DateOf(p.Poll.Now).After(p.Poll.QueriesEnd))
 }
 
 // checkReceipt looks up asked, a tracker as a visitor typed it, and returns its inclusion proof or, in Why, the reason that there is none.

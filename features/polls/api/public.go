@@ -37,7 +37,7 @@ func (h *Handlers) loadPublicView(ctx context.Context, number string) (PublicPol
 	if v.PollHead, err = h.buildPollHead(ctx, p); err != nil {
 		return v, err
 	}
-	if v.NoticeFacts, err = h.loadNoticeFacts(ctx, number); err != nil {
+	if v.NoticeFacts, err = h.loadNoticeFacts(ctx, p); err != nil {
 		return v, err
 	}
 	versions, err := h.Store.RollVersions(ctx, number)

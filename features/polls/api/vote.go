@@ -56,7 +56,7 @@ func (h *Handlers) OpenVote(ctx context.Context, in *rest.Body[CodeInput]) (*res
 	if o.Ballots, err = h.loadReceipts(ctx, p.Number, v.No); err != nil {
 		return nil, err
 	}
-	if o.Poll.NoticeFacts, err = h.loadNoticeFacts(ctx, p.Number); err != nil {
+	if o.Poll.NoticeFacts, err = h.loadNoticeFacts(ctx, p); err != nil {
 		return nil, err
 	}
 	o.MayVote = mayVote(p, now, o.Ballots)

@@ -53,7 +53,7 @@ func ReadPublished(events []procedure.Event) (Published, error) {
 		if err != nil {
 			return published, err
 		}
-		if enclosed != nil && (enclosed.Text != "" || len(enclosed.Files) > 0) { // a correction may have removed all
+		if enclosed != nil {
 			published.Enclosures = append(published.Enclosures, Enclosure{n.Posted.Recorded(n.Event), *enclosed})
 		}
 	}

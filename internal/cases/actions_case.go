@@ -107,7 +107,7 @@ func (m Loaded) resumeClockAction() Action {
 }
 
 func (m Loaded) complainAction() Action {
-	o := m.caseAction(procedure.ActComplain, Needs{Opinion: true}, "下一步：交准入办核查，抄送督查。申请单位会知道有社区反映，看不到是哪个社区和反映的内容。")
+	o := m.caseAction(procedure.ActComplain, Needs{Opinion: true}, "下一步：交准入办核查，抄送督查。发给申请单位的消息不写是哪个社区，办件的经过里看得到。")
 	o.Danger = true
 	return o
 }

@@ -106,11 +106,11 @@ func (s *Service) Detail(ctx context.Context, number string) (*CaseDetail, error
 	if err != nil {
 		return nil, err
 	}
-	hiddenAuthor, err := s.findHiddenAuthor(ctx, m)
+	hidesSupplier, err := s.hasHiddenSupplier(ctx, m)
 	if err != nil {
 		return nil, err
 	}
-	if len(hidden) > 0 || hiddenAuthor != "" {
+	if len(hidden) > 0 || hidesSupplier {
 		d.Head.Hash = ""
 	}
 	if d.Warnings, err = s.currentDoubts(ctx, m, hidden); err != nil {
@@ -179,7 +179,7 @@ func (s *Service) Events(ctx context.Context, number string, afterSeq int64, lim
 	if err != nil {
 		return nil, err
 	}
-	hiddenAuthor, err := s.findHiddenAuthor(ctx, m)
+	hidesSupplier, err := s.hasHiddenSupplier(ctx, m)
 	if err != nil {
 		return nil, err
 	}
@@ -189,8 +189,8 @@ func (s *Service) Events(ctx context.Context, number string, afterSeq int64, lim
 	}
 	lines, alsoFor := []EventView{}, m.otherUnitsByTask()
 	for _, e := range events {
-		if hiddenAuthor != "" {
-			e = eventWithoutAuthor(e)
+		if hidesSupplier {
+			e = eventWithoutSupplier(e)
 		}
 		if e, err = redactEvent(e, hidden); err != nil {
 			return nil, err
@@ -248,11 +248,11 @@ func (s *Service) Verify(ctx context.Context, number string) (*Verification, err
 	if err != nil {
 		return nil, err
 	}
-	hiddenAuthor, err := s.findHiddenAuthor(ctx, m)
+	hidesSupplier, err := s.hasHiddenSupplier(ctx, m)
 	if err != nil {
 		return nil, err
 	}
-	if len(hidden) > 0 || hiddenAuthor != "" {
+	if len(hidden) > 0 || hidesSupplier {
 		found.Head = ""
 	}
 	return new(VerificationOf(found)), nil

@@ -18,8 +18,8 @@ type Export struct {
 	// Omitted are the titles of the fields that the archive leaves out, together with all hashes.
 	Omitted []string
 	hidden  []string
-	// hidesAuthor is set if the archive does not say who has caused some event: see hiddenAuthor.
-	hidesAuthor bool
+	// hidesSupplier is set if the archive does not say which supplier has sent an inquiry or a challenge.
+	hidesSupplier bool
 }
 
 // Exportable returns a case and what its export must omit: the computed fields and suppliers that are hidden from the user. It refuses if
@@ -41,12 +41,13 @@ func (s *Service) Exportable(ctx context.Context, number string) (Export, error)
 		}
 		x.Omitted = append(x.Omitted, cmp.Or(titles[field], field))
 	}
-	author, err := s.findHiddenAuthor(ctx, m)
+	events, err := s.Reader.Events(ctx, number, 0, 0)
 	if err != nil {
 		return Export{}, err
 	}
-	if x.hidesAuthor = author != ""; x.hidesAuthor {
-		x.Omitted = append(x.Omitted, author)
+	x.hidesSupplier = slices.ContainsFunc(events, m.hidesSupplier)
+	if x.hidesSupplier {
+		x.Omitted = append(x.Omitted, "来函的供应商")
 	}
 	private, err := m.proc.Private()
 	x.Private = slices.Sorted(maps.Keys(private))
@@ -66,10 +67,10 @@ func (x Export) Filing(f record.Filing) (_ record.Filing, err error) {
 	return f, err
 }
 
-// Event returns an event without hidden fields, hidden authors and the hashes that cover them.
+// Event returns an event without hidden fields, hidden suppliers and the hashes that cover them.
 func (x Export) Event(e procedure.Event) (procedure.Event, error) {
-	if x.hidesAuthor {
-		e = eventWithoutAuthor(e)
+	if x.hidesSupplier {
+		e = eventWithoutSupplier(e)
 	}
 	return redactEvent(e, x.hidden)
 }

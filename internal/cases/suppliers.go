@@ -1,0 +1,48 @@
+package cases
+
+import (
+	"context"
+	"slices"
+
+	"gongzhi/procedure"
+)
+
+// A supplier's inquiry or challenge is a case of the buyer. The purchase has more readers, who must not learn who is interested in it.
+
+// hidesSupplier reports whether an event of the case names a supplier whom the session may not know.
+func (m Loaded) hidesSupplier(e procedure.Event) bool {
+	return openedBySupplier(e) && !m.mayKnowSuppliers()
+}
+
+// mayKnowSuppliers reports whether the user is an auditor or supervisor, or works in the unit that filed the purchase.
+func (m Loaded) mayKnowSuppliers() bool {
+	return m.who.Has(examinerRoles...) || m.who.Tenure().WorksIn(m.Case.Unit)
+}
+
+// hasHiddenSupplier reports whether any event of the case names a supplier whom the session may not know. If the case has linked
+// cases, it searches the whole event log, because the hashes of all later events cover that name.
+func (s *Service) hasHiddenSupplier(ctx context.Context, m Loaded) (bool, error) {
+	if m.mayKnowSuppliers() {
+		return false, nil
+	}
+	family, err := s.Reader.Family(ctx, m.who.Scope, m.Case.Number)
+	if err != nil || family == nil {
+		return false, err
+	}
+	events, err := s.Reader.Events(ctx, m.Case.Number, 0, 0)
+	return slices.ContainsFunc(events, openedBySupplier), err
+}
+
+// openedBySupplier reports whether e records that a supplier opened a child case, such as an inquiry or a challenge.
+func openedBySupplier(e procedure.Event) bool {
+	return e.Type == procedure.ChildOpened && e.Actor.Role == procedure.Supplier
+}
+
+// eventWithoutSupplier returns an event without a supplier's name and code, and without the hashes that could confirm a guess of them.
+func eventWithoutSupplier(e procedure.Event) procedure.Event {
+	e.Hash, e.Prev = "", ""
+	if openedBySupplier(e) {
+		e.Actor = procedure.Actor{User: "@supplier", Name: procedure.Supplier.Title(), Unit: e.Actor.Unit, Role: procedure.Supplier}
+	}
+	return e
+}

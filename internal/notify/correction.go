@@ -11,7 +11,7 @@ import (
 // Messages about a correction (更正) name its fields and never their values, which may be private.
 
 // reportCorrection returns the messages that a value was corrected: to the proposer, the applicant, the holders of the open tasks
-// that rely on it, and communities that work on the strength of a copy. They share their source, so a person gets only one.
+// that rely on it, and those who were instructed by a copy. They share their source, so a person gets only one.
 func (s CaseState) reportCorrection(e procedure.Event) ([]Message, error) {
 	var p procedure.Corrected
 	if err := json.Unmarshal(e.Data, &p); err != nil {
@@ -44,14 +44,12 @@ func (s CaseState) reportCorrection(e procedure.Event) ([]Message, error) {
 		return list, nil
 	}
 	copied, err := s.listCopied(e)
-	return append(list, addressTo(m, slices.DeleteFunc(copied, s.hearsOtherwise))...), err
-}
-
-// hearsOtherwise reports whether a holder who got a copy is no community's, or has had a task. The procedure tells those who took part
-// of what concerns them.
-func (s CaseState) hearsOtherwise(h procedure.Holder) bool {
-	hasTask := slices.ContainsFunc(s.Tasks, func(t record.Task) bool { return t.Holder.Unit == h.Unit })
-	return hasTask || h.Role.Level() != procedure.Community
+	if s.Procedure.Bears != nil { // its workflow tells the units that it has heard
+		copied = slices.DeleteFunc(copied, func(h procedure.Holder) bool {
+			return slices.ContainsFunc(s.Tasks, func(t record.Task) bool { return t.Holder.Unit == h.Unit })
+		})
+	}
+	return append(list, addressTo(m, copied)...), err
 }
 
 // findCorrectedOpinions returns the tasks whose opinions p corrects, or nil if it also corrects the form.

@@ -39,7 +39,7 @@ func (s CaseState) reportEnd(e procedure.Event) ([]Message, error) {
 	if s.Case.State == procedure.Completed {
 		add(result+"。这件事的待办不用再办", instructed...)
 	} else {
-		add(result+"。此前给您的通知和待办不再有效", instructed...)
+		add(result+"。此前交给您的工作和待办不用再办", instructed...)
 	}
 	if slices.ContainsFunc(s.Tasks, s.handsOutWork) {
 		add(result+s.describeLapses(), s.findAccepter()...)

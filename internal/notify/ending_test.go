@@ -40,7 +40,7 @@ func TestThoseWhoExecuteHearOfTheEnd(t *testing.T) {
 
 func TestWhoeverWasToldOfAStartIsToldOfTheEnd(t *testing.T) {
 	t.Parallel()
-	const instructed, ended = "N「摸底」已结束：结果。此前给您的通知和待办不再有效。", "N「摸底」已结束：结果。"
+	const instructed, ended = "N「摸底」已结束：结果。此前交给您的工作和待办不用再办。", "N「摸底」已结束：结果。"
 	for state, want := range map[procedure.CaseState][]string{
 		procedure.Lapsed:    {"住建局，" + instructed, "甲社区，" + instructed, "准入办，" + ended, "局长，" + ended},
 		procedure.Withdrawn: {"住建局，" + instructed, "甲社区，" + instructed, "准入办，" + ended, "局长，" + ended},

@@ -97,7 +97,8 @@ func (s CaseState) OwnMessage(e procedure.Event, task func(id string) (record.Ta
 	if err != nil {
 		return m, err
 	}
-	if e.Type != procedure.TaskReminded {
+	isInstruction := e.Type == procedure.CaseCopied && e.Actor.IsSystem() // it has no task that would be on his desk
+	if e.Type != procedure.TaskReminded && !isInstruction {
 		m.Except = s.lastActors(e)
 	}
 	m.Emergency = m.Task != "" && s.Procedure.Public && s.Case.IsEmergency()
@@ -142,7 +143,7 @@ func HandoverMessage(source string, c record.Case, t record.Task, user, from str
 
 // Absorb adds the holder of an escalation to m, if m reports the same stage to the same superior, and reports whether it did.
 func (m *Message) Absorb(other Message) bool {
-	isSameStage := m.Case == other.Case && m.TaskTitle == other.TaskTitle && m.Day == other.Day && m.At.Equal(other.At)
+	isSameStage := m.Case == other.Case && m.TaskTitle == other.TaskTitle && m.Day == other.Day && m.Remark == other.Remark && m.At.Equal(other.At)
 	if m.Kind != Escalated || other.Kind != Escalated || !isSameStage || !m.To.IsSame(other.To) {
 		return false
 	}

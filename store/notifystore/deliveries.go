@@ -96,7 +96,8 @@ func (s *Store) hasDueDeliveries(ctx context.Context, t notify.Tick) (bool, erro
 
 // The conditions under which a waiting delivery is not sent any more.
 const (
-	taskEnded = `task <> '' AND NOT EXISTS (SELECT 1 FROM tasks WHERE tasks.id = deliveries.task AND tasks.open)`
+	// taskEnded leaves out escalations, which may report several tasks: see removeEndedLines.
+	taskEnded = `task <> '' AND kind <> 'escalated' AND NOT EXISTS (SELECT 1 FROM tasks WHERE tasks.id = deliveries.task AND tasks.open)`
 	// departed: it is about a task, and its recipient has no post and represents nobody on a day, which is given twice.
 	departed = `task <> '' AND kind NOT IN ('received', 'progress')
 		AND NOT EXISTS (SELECT 1 FROM posts JOIN users ON users.id = posts.user_id

@@ -46,9 +46,10 @@ func readEndedIDs(tx *gorm.DB, messages []notify.Message) (map[string]bool, erro
 // removeEndedLines renders claimed deliveries again without the listed tasks and incidents that have ended, and returns those to send.
 // It stores as dropped each delivery with nothing left, and each digest whose day or week is over.
 func (s *Store) removeEndedLines(ctx context.Context, t notify.Tick, claimed []notify.Delivery) ([]notify.Delivery, error) {
+	mayListTasks := func(m notify.Message) bool { return len(m.Lines)+len(m.Rest) > 0 || m.Kind == notify.Escalated }
 	var listing []notify.Message
 	for _, d := range claimed {
-		if len(d.Message.Lines)+len(d.Message.Rest) > 0 {
+		if mayListTasks(d.Message) {
 			listing = append(listing, d.Message)
 		}
 	}
@@ -66,7 +67,7 @@ func (s *Store) removeEndedLines(ctx context.Context, t notify.Tick, claimed []n
 	var kept []notify.Delivery
 	var dropped []notify.Result
 	for _, d := range claimed {
-		if len(d.Message.Lines)+len(d.Message.Rest) > 0 {
+		if mayListTasks(d.Message) {
 			if d.Message.Obsolete(ended) || d.Message.IsOutdated(t.Case) {
 				dropped = append(dropped, notify.Result{
 					ID: d.ID, State: notify.Dropped, Attempts: d.Attempts - 1, Next: t.Engine, Held: d.Held, Reason: "内容已经过时，不再发送",

@@ -27,7 +27,7 @@ func TestAWithdrawalAfterAConsentReachesWhoHasConsented(t *testing.T) {
 
 		require.Equal(t, "申请单位在「初审」同意以后撤销申请", c.Case.Result)
 		requireWords(t, strings.Join(messagesOf(office, notify.Ended), ""), "「补助」已结束", c.Case.Result)
-		requireWords(t, strings.Join(messagesOf(counsel, notify.Ended), ""), "待办不再有效")
+		requireWords(t, strings.Join(messagesOf(counsel, notify.Ended), ""), "待办不用再办")
 		require.Empty(t, messagesOf(director, notify.Closed), "he has withdrawn it himself")
 		require.NotContains(t, strings.Join(messagesOf(office, notify.Opened), ""), "修屋顶", "the title of a confined case")
 	})

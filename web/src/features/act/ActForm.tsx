@@ -77,7 +77,6 @@ export function ActForm({
   const task = detail.tasks.find((t) => t.id === offers[0]?.task);
   // As it was when the form opened: the fields below start from it.
   const [prepared] = useState(offers[0]?.action === "answer" ? task?.preparation : undefined);
-  const [isPublic, setPublic] = useState(true);
   const me = useMe();
   const defined = detail.procedure.defined ?? false;
   const ownDraft = draftName(me.user.id, detail.case.number, offers[0]?.task, offers[0]?.action);
@@ -115,6 +114,8 @@ export function ActForm({
   const kept = offers[0]?.action === "answer" ? (task?.kept ?? written) : undefined;
   const [opinion, setOpinion] = useState(memory.text || (kept?.opinion ?? ""));
   const [files, setFiles] = useState<Attachment[]>(memory.files.length > 0 ? memory.files : (kept?.attachments ?? []));
+  // A draft does not keep this choice, so text and files that were entered before are not published unasked.
+  const [isPublic, setPublic] = useState(!opinion && files.length === 0);
   const [input, setInput] = useState<ActInput>(() =>
     chosen ? { ...defaultInput(chosen), ...preparedInput(prepared) } : {},
   );

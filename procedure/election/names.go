@@ -269,9 +269,10 @@ func (f Form) mobileBoxRows() (rows blocks.Body) {
 func Places(hours string, stations []Station) blocks.Body {
 	rows := []blocks.Row{{Head: "投票时间", Text: hours}}
 	places := PlacesOf(stations)
+	hasStation := slices.ContainsFunc(places, func(p electing.Place) bool { return p.Mobile == 0 })
 	var mobile []string
 	for _, p := range places {
-		if p.Mobile > 0 {
+		if p.Mobile > 0 && hasStation {
 			mobile = append(mobile, describeMobileBox(p))
 			continue
 		}

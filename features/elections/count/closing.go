@@ -1,7 +1,6 @@
 package count
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"time"
@@ -55,9 +54,9 @@ func (b *Ballot) CloseEarly(c EarlyClose, issued, came int64) error {
 
 // checkMeeting refuses to close a meeting of representatives that lacks its quorum, or whose handouts differ.
 func (b Ballot) checkMeeting(present, came int64) error {
-	quorum, _ := b.Election.Quorum(rules.CountSheet{Issued: present, Returned: present})
+	quorum, required := b.Election.Quorum(rules.CountSheet{Issued: present, Returned: present})
 	switch {
-	case !quorum.Pass:
+	case required && !quorum.Pass:
 		return procedure.Errorf(procedure.Conflict, CodePolling, "名单上有 %d 位代表，发出选票 %d 张，还不到法定人数，不能提前结束。",
 			b.Election.Voters, present)
 	case came > 0 && came != present:
@@ -106,7 +105,13 @@ func (b Ballot) CheckEarlyClose(sheets []Sheet, now time.Time) error {
 // DoubtOnEarlyClose returns the sentence that the sheets contradict the early close. It is empty if they do not, or one is missing.
 func (b Ballot) DoubtOnEarlyClose(sheets []Sheet) string {
 	issued, _, stations := Held{Ballot: b, Sheets: sheets}.Turnout()
-	if b.ClosedEarly == nil || stations < len(b.Stations) || issued >= cmp.Or(b.Present, b.Election.Voters) {
+	if b.ClosedEarly == nil || stations < len(b.Stations) {
+		return ""
+	}
+	if b.Present > 0 && issued != b.Present {
+		return fmt.Sprintf("投票在 %s 登记提前结束，当时发出选票 %d 张，但是计票单上是 %d 张。", formatHour(b.ClosedEarly.At), b.Present, issued)
+	}
+	if b.Present > 0 || issued >= b.Election.Voters {
 		return ""
 	}
 	return fmt.Sprintf("投票在 %s 登记提前结束，但是计票单上发出选票 %d 张，名单上有 %d 人：还有人没有投票。",

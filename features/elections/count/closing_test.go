@@ -29,6 +29,7 @@ func TestAMeetingOfRepresentativesClosesWhenThosePresentHaveVoted(t *testing.T) 
 	}
 	require.NoError(t, b.CheckEarlyClose(issued(55), now))
 	require.Error(t, b.CheckEarlyClose(issued(54), now))
+	require.ErrorContains(t, b.CheckEarlyClose(issued(58), now), "当时发出选票 55 张")
 }
 
 func defaultRule(t *testing.T) rules.ElectionRule {

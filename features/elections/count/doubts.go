@@ -144,7 +144,7 @@ func (d *doubts) checkOffice(c rules.Contest, o rules.OfficeCount, returned int6
 		}
 	}
 	if marks < marked { // each of these ballots has at least one mark
-		d.add("是否漏了得票、无效票或者弃权票", "%s收回的 %d 张选票里，有 %d 张既没有计入得票，也不是无效票、弃权票", label, returned, marked-marks)
+		d.add("是否漏了得票、反对票、无效票或者弃权票", "%s收回的 %d 张选票里，有 %d 张既没有计入得票，也不是无效票、弃权票", label, returned, marked-marks)
 		return
 	}
 	// Many sheets note only the votes for. One complete line shows that this one notes every mark.

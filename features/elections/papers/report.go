@@ -265,7 +265,8 @@ func (a confirmedResult) remarks(later []confirmedResult, retired []string) (rem
 	if len(r.Unlisted) > 0 {
 		remarks = append(remarks, strings.Join(r.Unlisted, "、")+"不在选民名单上，由街道在备案时认定有没有被选举权。")
 	}
-	if !r.Day.IsZero() && slices.ContainsFunc(r.Sheet.Offices, hasOnlyVotesFor) { // earlier releases' reports stay as printed
+	isPartial := func(o rules.OfficeCount) bool { return lacksMarks(o, r.Sheet.Returned) }
+	if !r.Day.IsZero() && slices.ContainsFunc(r.Sheet.Offices, isPartial) { // earlier releases' reports stay as printed
 		remarks = append(remarks, "各人的反对、弃权没有录入的，按 0 计，不影响谁当选。")
 	}
 	for _, s := range a.winners() {
@@ -281,9 +282,11 @@ func (a confirmedResult) remarks(later []confirmedResult, retired []string) (rem
 	return remarks
 }
 
-// hasOnlyVotesFor reports whether an elected office is counted without any person's votes against or abstentions.
-func hasOnlyVotesFor(o rules.OfficeCount) bool {
-	return o.Office != rules.Recalled && !slices.ContainsFunc(o.Votes, func(v rules.Votes) bool { return v.Against+v.Abstain > 0 })
+// lacksMarks reports whether somebody's votes for and against and abstentions for an elected office add up to fewer than the
+// valid ballots, as when a station has entered only the votes for.
+func lacksMarks(o rules.OfficeCount, returned int64) bool {
+	isShort := func(v rules.Votes) bool { return v.For+v.Against+v.Abstain < returned-o.Void-o.Blank }
+	return o.Office != rules.Recalled && slices.ContainsFunc(o.Votes, isShort)
 }
 
 func (s Source) loadRulingsAbout(ctx context.Context, e election) (electing.Rulings, error) {

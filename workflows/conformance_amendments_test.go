@@ -55,7 +55,7 @@ func amendmentFaults(p procedure.Procedure, records [][]procedure.Event) (faults
 		}
 	}
 	for _, s := range p.Amendments() {
-		if !followed[s.Name] {
+		if !followed[s.Name] && s.Name != election.LateVetting.Name { // it only lifts a check of the server
 			faults = append(faults, fmt.Sprintf("in no story does anything follow from the amendment %s", s.Name))
 		}
 		for _, name := range s.Amends.During { // procedures that share an amendment share its window

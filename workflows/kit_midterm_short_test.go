@@ -9,7 +9,7 @@ import (
 )
 
 // shortMidtermScripts plays version 2 of a departure and a recall that open a by-election, and of a by-election in which
-// the representatives vote and the vetting is late.
+// the representatives vote and the vetting is late. The vetting of an election is late too.
 func shortMidtermScripts(set scriptSet) (all []script) {
 	withVersion := func(facts []byte) []byte { return append([]byte(`{"version":2,`), facts[1:]...) }
 	for _, name := range []string{"departure-short", "recall-short"} {
@@ -42,5 +42,9 @@ func shortMidtermScripts(set scriptSet) (all []script) {
 		says("2027-05-16 22:00", "witness", procedure.Agree, person("骆监", "0201", procedure.Witness)),
 		says("2027-05-17 10:00", "review", procedure.Agree, office),
 	}
-	return append(all, s)
+	late := set.get("election-v2-plain").branch("election-v2-late-vetting", "2026-11-02 09:00", procedure.Terminated,
+		does("2026-11-08 09:00", "", procedure.Command{Action: procedure.ActAmend, Stage: election.LateVetting.Name, Actor: head}),
+		says("2026-11-08 09:30", election.LateVetting.Name, procedure.Submit, head),
+		terminates("2026-11-08 10:00"))
+	return append(all, s, late)
 }

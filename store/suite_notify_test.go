@@ -79,7 +79,7 @@ func testOutbox(t *testing.T, b storetest.Bundle) {
 	one := storetest.Full("XW-ZR-2026-002")
 	for _, e := range one.Events {
 		if e.Type == procedure.ListPublished {
-			e.Type, e.Data = procedure.CaseComplained, []byte(`{}`) // its version is taken
+			e.Type, e.Data = procedure.CallEnded, []byte(`{}`) // its version is taken
 		}
 		_, err := b.Append(t.Context(), one.Number, []procedure.Event{e})
 		require.NoError(t, err)

@@ -1,6 +1,7 @@
 package servertest
 
 import (
+	"context"
 	"encoding/json"
 	"net/http"
 	"net/http/httptest"
@@ -13,6 +14,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
+	"gongzhi/procedure/consent/polling"
 	"gongzhi/rules"
 )
 
@@ -37,11 +39,17 @@ func (c *Client) Roll(path, name string, content []byte, fields map[string]strin
 // PollNumber is the case number of the sample vote.
 const PollNumber = "XW-BJ-2026-001"
 
+// noFilings is the reader of an intake that finds no case, and so no earlier vote on the same scheme.
+type noFilings struct{ polling.Reads }
+
+// Filed finds nothing.
+func (noFilings) Filed(context.Context, string) (*procedure.Filed, error) { return nil, nil }
+
 // NewVote returns a World whose case is a vote that has just been filed, in place of the sample case.
 func NewVote(t *testing.T, change ...func(*Config)) *World {
 	t.Helper()
 	public := func(c *Config) { c.PublicURL = "https://vote.example" }
-	w, c := configure(t, append([]func(*Config){WithProcedure(consent.Procedure(), consent.Intake(nil)), public}, change...))
+	w, c := configure(t, append([]func(*Config){WithProcedure(consent.Procedure(), consent.Intake(noFilings{})), public}, change...))
 	w.Now = time.Now() // the database tells by its own clock when a ballot came, so only case time is Monday
 	w.Clock = procedure.Clock{Since: w.Now, At: Monday, Speed: 1}
 	w.open(&town, c)

@@ -72,7 +72,7 @@ func TestAnEarlierDayThatTheSuperiorRefusesLeavesTheStepOpen(t *testing.T) {
 		e.do(e.street, "vetting", "agree", nil)
 		e.to("2026-11-09")
 		e.refused(e.try(e.organiser, "nominees", "publish", nil), "election.passed", "实际办理日期")
-		e.refused(e.tryOn("2026-11-08", "nominees", "publish", nil), "election.passed", "变更选举日")
+		e.refused(e.tryOn("2026-11-08", "nominees", "publish", nil), "election.passed", "同意逾期审查")
 
 		e.tryOn("2026-11-06", "nominees", "publish", nil).Must()
 		e.do(e.street, procedure.ConfirmationStage, procedure.Object, nil)

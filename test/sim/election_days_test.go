@@ -54,7 +54,7 @@ func TestElection_NominationsStayOpenUntilTheirLastDay(t *testing.T) {
 		e.do(e.street, "vetting", "agree", nil)
 
 		e.to("2026-11-08") // a day too late for the list
-		e.refused(e.try(e.organiser, "nominees", "publish", nil), "election.passed", "变更选举日")
+		e.refused(e.try(e.organiser, "nominees", "publish", nil), "election.passed", "同意逾期审查")
 		e.move("2026-11-23").Must()
 		e.do(e.organiser, "nominees", "publish", nil)
 		require.Contains(t, e.lastNotice("被提名人名单"), "委己")

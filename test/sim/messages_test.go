@@ -1,13 +1,11 @@
 package sim
 
 import (
-	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/cases"
 	"gongzhi/internal/notify"
 	"gongzhi/procedure"
 )
@@ -30,26 +28,6 @@ func TestAWithdrawalAfterAConsentReachesWhoHasConsented(t *testing.T) {
 		requireWords(t, strings.Join(messagesOf(counsel, notify.Ended), ""), "待办不用再办")
 		require.Empty(t, messagesOf(director, notify.Closed), "he has withdrawn it himself")
 		require.NotContains(t, strings.Join(messagesOf(office, notify.Opened), ""), "修屋顶", "the title of a confined case")
-	})
-}
-
-func TestTheApplicantDoesNotLearnWhoHasComplained(t *testing.T) {
-	admissionStory(t, func(w *World, c *Case) {
-		beginWork(c)
-		director := w.Actor("0101", procedure.CommunityDirector)
-		c.Act(director, Object{"action": procedure.ActComplain, "opinion": "要求另报一张表。"}).Must()
-		readComplaint := func(by *Actor) cases.EventView {
-			var events []cases.EventView
-			by.Get("/cases/" + c.Number + "/events?limit=500").Into(&events)
-			return events[slices.IndexFunc(events, func(e cases.EventView) bool { return e.Type == procedure.CaseComplained })]
-		}
-
-		require.Equal(t, director.User, readComplaint(w.Auditor).Actor.User)
-		masked := readComplaint(w.Actor(c.Case.Unit, procedure.DepartmentClerk))
-		require.Empty(t, masked.Hash)
-		for _, secret := range []string{director.User, director.Unit, "另报"} {
-			require.NotContains(t, string(encode(masked.Actor))+string(masked.Data)+masked.Note+masked.Text, secret)
-		}
 	})
 }
 

@@ -67,8 +67,8 @@ func TestEveryProcedureHasAModel(t *testing.T) {
 	}
 }
 
-// generatedID matches the random ids that the program gives to files and posts.
-var generatedID = regexp.MustCompile(`[A-Z2-7]{26}`)
+// generatedID matches the random ids that the program gives to files and posts, and the fingerprints that cover them.
+var generatedID = regexp.MustCompile(`[A-Z2-7]{26}|[0-9a-f]{64}`)
 
 func TestASeedDecidesEveryStep(t *testing.T) {
 	t.Parallel()

@@ -196,6 +196,8 @@ var (
 	listVersion = regexp.MustCompile(`清单 ?\S+? ?版自|清单变更公告（[^）]+）`)
 	// tallyOfStage matches a sentence that counts the answers of a stage, also those of a unit that was asked by mistake.
 	tallyOfStage = regexp.MustCompile(`^[^｜]+：[^｜，]+ ?\d+(?:，[^｜，]+ ?\d+)*$`)
+	// lapsedAnswer matches the row of an answer that no longer counts. A unit that is heard only after the correction has none.
+	lapsedAnswer = regexp.MustCompile(`已不作数）`)
 	// droppedTask matches the row of a task that the case has closed without an answer.
 	droppedTask = regexp.MustCompile(`｜系统｜?$`)
 	// roundOfStage matches the round of a stage. A correction that replaces an open task begins a new one.
@@ -279,7 +281,7 @@ func (c comparison) compareContents(want, got caseEnding) {
 		}
 		missing := c.findUncorrected(c.findMissing(lines, got.documents[kind]), correctionsOf(got, ""))
 		if c.daysAside && kind == "approval" { // its rows of answers and periods tell which way the case has taken
-			for _, row := range []*regexp.Regexp{daysAndTimes, tallyOfStage, droppedTask} {
+			for _, row := range []*regexp.Regexp{daysAndTimes, tallyOfStage, lapsedAnswer, droppedTask} {
 				missing = slices.DeleteFunc(missing, row.MatchString)
 			}
 		}

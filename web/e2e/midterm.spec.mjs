@@ -100,7 +100,8 @@ it("has the vote on it counted by two people", async () => {
       }
       await shot(page, `recall-count-${size}`);
       await page.getByRole("button", { name: "提交计票单" }).click();
-      await page.getByText(size === "wide" ? "等另一个人" : "已核对一致").waitFor();
+      const state = size === "wide" ? "等另一个人" : "待监票人确认"; // the count ends with the second entry
+      await page.getByText(state).first().waitFor();
     });
   }
   await play.comes(witness, number, "witness");

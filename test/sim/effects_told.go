@@ -99,8 +99,14 @@ func (a *effectsAudit) checkEndTold(e cases.EventView) {
 			posts = append(posts, copied.Value.To)
 		}
 	}
+	by := e.Actor
+	for _, answered := range EventsOf[procedure.Answered](a.Case, procedure.TaskAnswered) {
+		if e.Actor.IsSystem() && simultaneous(answered.At, e.At) { // the case has ended with this answer
+			by = answered.Actor
+		}
+	}
 	for _, post := range posts {
-		if !a.isOwnAct(e.Actor, post) && !a.isTold(post, e.At.Add(-sameMoment)) {
+		if !a.isOwnAct(by, post) && !a.isTold(post, e.At.Add(-sameMoment)) {
 			a.failf("told.end", "%s is not told that the case has ended (%s)", post.Post(), a.Case.Case.State)
 			return
 		}

@@ -84,6 +84,8 @@ type Earlier struct {
 	Number string
 	Scheme string        // estate and matter, as Facts.Title
 	Again  calendar.Date // the first day on which the same scheme may be voted on again
+	// Provisional is set until its result is final. So long, the same scheme may be filed, but not announced.
+	Provisional bool
 }
 
 // Scheme returns the name of what is voted on: "Estate：Title", or only Title if it already begins with the estate's name.

@@ -67,15 +67,15 @@ func TestCheck(t *testing.T) {
 func TestCheck_CoolOff(t *testing.T) {
 	t.Parallel()
 	f := good()
-	require.Equal(t, []string{"consent.cool_off"}, refusals(f, Earlier{"XW-BJ-2026-001", f.Scheme(), day("2026-11-23")}))
-	require.Empty(t, refusals(f, Earlier{"XW-BJ-2026-001", f.Scheme(), day("2026-11-22")}))
+	require.Equal(t, []string{"consent.cool_off"}, refusals(f, Earlier{Number: "XW-BJ-2026-001", Scheme: f.Scheme(), Again: day("2026-11-23")}))
+	require.Empty(t, refusals(f, Earlier{Number: "XW-BJ-2026-001", Scheme: f.Scheme(), Again: day("2026-11-22")}))
 	named := f
 	named.Title = f.Estate + "增设充电桩"
 	require.Equal(t, named.Title, named.Scheme(), "the estate is named once")
 	for _, stored := range []string{named.Title, f.Estate + "：" + named.Title} {
-		require.Equal(t, []string{"consent.cool_off"}, refusals(named, Earlier{"XW-BJ-2026-001", stored, day("2026-11-23")}), stored)
+		require.Equal(t, []string{"consent.cool_off"}, refusals(named, Earlier{Number: "XW-BJ-2026-001", Scheme: stored, Again: day("2026-11-23")}), stored)
 	}
-	require.Empty(t, refusals(f, Earlier{"XW-BJ-2026-001", "听雨花园：车库照明", day("2026-11-23")}))
+	require.Empty(t, refusals(f, Earlier{Number: "XW-BJ-2026-001", Scheme: "听雨花园：车库照明", Again: day("2026-11-23")}))
 }
 
 // What is doubtful in law is said, and does not block.

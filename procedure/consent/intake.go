@@ -2,6 +2,7 @@ package consent
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"gongzhi/calendar"
@@ -40,6 +41,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	if err != nil {
 		return procedure.Check{}, err
 	}
+	failed = slices.DeleteFunc(failed, func(e Earlier) bool { return e.Provisional })
 	against := Context{Today: calendar.DateOf(now), Failed: failed, Either: figures[PetitionEither] == 1}
 	check := procedure.Check{Findings: Check(form, against)}
 	if who.Actor.Role == procedure.OwnersCommittee && form.Estate != "" {
@@ -131,7 +133,7 @@ func (i intake) loadFailedVotes(ctx context.Context, unit string, cal *calendar.
 		if err != nil {
 			return nil, err
 		}
-		out = append(out, Earlier{Number: v.Number, Scheme: v.Title, Again: d.Day.AddDays(1)})
+		out = append(out, Earlier{Number: v.Number, Scheme: v.Title, Again: d.Day.AddDays(1), Provisional: v.Provisional})
 	}
 	return out, nil
 }

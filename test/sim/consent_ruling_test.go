@@ -110,8 +110,8 @@ func TestACopyThatIsFiledBeforeAVoteFailsWaitsForTheCoolOff(t *testing.T) {
 		r.Must()
 		withoutDetours(first.Case, "roll")
 		stepTo(first.Case, "settle")
-		sendAnswer(first.Case, "settle", procedure.Submit, reply{}).Must()
-		w.Observe()
+		_, r = w.FileDriven(first.organiser(), "consent", copied, func(*Case) Driver { return Driver{} })
+		require.True(t, r.OK(), "a provisional result refuses no filing")
 
 		sendAnswer(second, "advice", procedure.Agree, reply{}).Must()
 		importTwoHomes(&consentPoll{Case: second})

@@ -93,7 +93,7 @@ func (b *Ballot) ReopenPolls(by EarlyClose, sheets []Sheet) error {
 	return nil
 }
 
-// CheckEarlyClose returns a refusal before b.ClosesAt if the agreed sheets show that not everybody has voted.
+// CheckEarlyClose returns a refusal before b.ClosesAt if the agreed sheets contradict the early close.
 func (b Ballot) CheckEarlyClose(sheets []Sheet, now time.Time) error {
 	doubt := b.DoubtOnEarlyClose(sheets)
 	if doubt == "" || !now.Before(b.ClosesAt()) {

@@ -265,7 +265,7 @@ func (a confirmedResult) remarks(later []confirmedResult, retired []string) (rem
 	if len(r.Unlisted) > 0 {
 		remarks = append(remarks, strings.Join(r.Unlisted, "、")+"不在选民名单上，由街道在备案时认定有没有被选举权。")
 	}
-	isPartial := func(o rules.OfficeCount) bool { return lacksMarks(o, r.Sheet.Returned) }
+	isPartial := func(o rules.OfficeCount) bool { return lacksMarks(o, a.ballot.Election.Contests, r.Sheet.Returned) }
 	if !r.Day.IsZero() && slices.ContainsFunc(r.Sheet.Offices, isPartial) { // earlier releases' reports stay as printed
 		remarks = append(remarks, "各人的反对、弃权没有录入的，按 0 计，不影响谁当选。")
 	}
@@ -282,10 +282,13 @@ func (a confirmedResult) remarks(later []confirmedResult, retired []string) (rem
 	return remarks
 }
 
-// lacksMarks reports whether somebody's votes for and against and abstentions for an elected office add up to fewer than the
-// valid ballots, as when a station has entered only the votes for.
-func lacksMarks(o rules.OfficeCount, returned int64) bool {
-	isShort := func(v rules.Votes) bool { return v.For+v.Against+v.Abstain < returned-o.Void-o.Blank }
+// lacksMarks reports whether a candidate's votes for and against and abstentions for an elected office add up to fewer than the
+// valid ballots, as when a station has entered only the votes for. A write-in has no others.
+func lacksMarks(o rules.OfficeCount, contests []rules.Contest, returned int64) bool {
+	isShort := func(v rules.Votes) bool {
+		stands := func(c rules.Contest) bool { return c.Office == o.Office && electing.HasName(c.Candidates, v.Name) }
+		return slices.ContainsFunc(contests, stands) && v.For+v.Against+v.Abstain < returned-o.Void-o.Blank
+	}
 	return o.Office != rules.Recalled && slices.ContainsFunc(o.Votes, isShort)
 }
 

@@ -45,4 +45,6 @@ type FailedVote struct {
 	Number string // the case number
 	Title  string
 	Ended  time.Time
+	// Provisional is set until the result is final. The street may still void the vote.
+	Provisional bool
 }

@@ -102,8 +102,7 @@ func (p *place) stored(ctx context.Context, work func(s *stores.Store) error) (e
 	return work(s)
 }
 
-// analyse tells PostgreSQL what was loaded. A server in use finds out by itself within a minute; the one of the tests has that
-// switched off.
+// analyse tells PostgreSQL what was loaded. Autovacuum would find out only after the measurement has begun.
 func analyse(ctx context.Context, address string) error {
 	if !strings.HasPrefix(address, "postgres") {
 		return nil

@@ -38,7 +38,7 @@ var longStart = time.Date(2026, time.March, 2, 10, 0, 0, 0, calendar.Zone)
 func long(ctx context.Context, b *bench) (err error) {
 	binary, err := exec.LookPath("temporal")
 	if err != nil {
-		return fmt.Errorf("the program temporal is missing; `make need-temporal` installs it: %w", err)
+		return fmt.Errorf("the program temporal is missing; `make bench` installs it and puts it on the PATH: %w", err)
 	}
 	databases := b.databases()
 	if len(databases) == 0 {

@@ -133,7 +133,9 @@ func openPostgres(ctx context.Context) (*postgres, string, error) {
 	if admin := os.Getenv(pgtest.EnvDSN); admin != "" {
 		return &postgres{admin: admin}, "", nil
 	}
-	own, err := pgtest.Open(ctx)
+	// Without autovacuum, PostgreSQL keeps the plans that it made for empty tables. It looks more often than its default of a
+	// minute, because a benchmark writes the rows of months in that time.
+	own, err := pgtest.Open(ctx, "autovacuum = on", "autovacuum_naptime = 10s")
 	if pgtest.IsMissing(err) {
 		return nil, err.Error(), nil
 	}
@@ -164,7 +166,12 @@ func (p *postgres) create(ctx context.Context) (string, func() error, error) {
 	return u.String(), func() error {
 		ctx, cancel := context.WithTimeout(context.Background(), time.Minute) // also after an interrupt
 		defer cancel()
-		return execOn(ctx, p.admin, "DROP DATABASE IF EXISTS "+name+" WITH (FORCE)")
+		// WITH (FORCE) would fail on a worker of autovacuum, which only a superuser may terminate. A plain drop stops it.
+		disconnect := "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = current_user AND datname = '" + name + "'"
+		if err := execOn(ctx, p.admin, disconnect); err != nil {
+			return err
+		}
+		return execOn(ctx, p.admin, "DROP DATABASE IF EXISTS "+name)
 	}, nil
 }
 

@@ -85,18 +85,10 @@ func (r *ladder) setUp(ctx context.Context) error {
 // remindDays is the period of the formal review in these cases, so that its first reminder is the next thing to happen.
 var remindDays = int64(admission.FormalReview.RemindDays)
 
-// analyseEvery is after how many starts PostgreSQL gets new statistics. With those of empty tables it would scan whole tables.
-const analyseEvery = 1_000
-
-// startInTime starts the nth case, and awaits its reminder unless the minute has begun meanwhile.
-func (r *ladder) startInTime(ctx context.Context, _, n int) error {
+// startInTime starts a case, and awaits its reminder unless the minute has begun meanwhile.
+func (r *ladder) startInTime(ctx context.Context, _, _ int) error {
 	if time.Now().After(r.fires) {
 		return nil
-	}
-	if n%analyseEvery == 0 && !r.quick {
-		if err := analyse(ctx, r.address); err != nil {
-			return err
-		}
 	}
 	number, err := r.start(ctx, procedure.Clock{Since: r.fires, At: r.nine, Speed: int64(r.speed)}, remindDays)
 	if err != nil || time.Now().After(r.fires) {

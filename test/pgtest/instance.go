@@ -53,8 +53,8 @@ type Instance struct {
 }
 
 // Open creates a server in a temporary folder and starts it. The caller closes it; when the process dies first, however it
-// dies, the server is stopped and the folder removed all the same.
-func Open(ctx context.Context) (_ *Instance, err error) {
+// dies, the server is stopped and the folder removed all the same. Each override is a line of postgresql.conf.
+func Open(ctx context.Context, overrides ...string) (_ *Instance, err error) {
 	bin, err := FindBinaries()
 	if err != nil {
 		return nil, err
@@ -76,7 +76,7 @@ func Open(ctx context.Context) (_ *Instance, err error) {
 			err = errors.Join(err, p.Close())
 		}
 	}()
-	if err := p.create(ctx); err != nil {
+	if err := p.create(ctx, overrides); err != nil {
 		return nil, err
 	}
 	if err := p.Start(ctx); err != nil {
@@ -111,7 +111,7 @@ rm -rf "$1"`
 }
 
 // create makes the cluster's files.
-func (p *Instance) create(ctx context.Context) error {
+func (p *Instance) create(ctx context.Context, overrides []string) error {
 	password := rand.Text()
 	pwfile := filepath.Join(p.dir, "password")
 	if err := os.WriteFile(pwfile, []byte(password), 0o600); err != nil {
@@ -137,6 +137,7 @@ func (p *Instance) create(ctx context.Context) error {
 	p.port = port
 	p.admin = p.url("postgres", password)
 	conf := fmt.Sprintf("%sport = %d\nunix_socket_directories = '%s'\n", settings, port, p.dir)
+	conf += strings.Join(overrides, "\n") + "\n"
 	file, err := os.OpenFile(filepath.Join(p.data(), "postgresql.conf"), os.O_APPEND|os.O_WRONLY, 0)
 	if err != nil {
 		return err

@@ -254,14 +254,15 @@ mutants: need-postgres need-compose web $(TOOLS)/guards $(TOOLS)/kubernetes.json
 		-skip '$(SLOW_SIM)' ./test/sim/... $(QUICK_PACKAGES)
 
 BENCH ?=
+BENCH_CONSOLE = CHROMIUM_PATH="$$(tools/scripts/need-chromium)" node web/e2e/figures.mjs
 
 .PHONY: bench
-bench: need-postgres need-temporal bench-console $(PGSTART) ## print the figures, as ratios measured in one run; BENCH gives test/bench its arguments
-	$(PGSTART) -- go run ./test/bench $(BENCH)
+bench: need-postgres need-temporal $(if $(findstring -only,$(BENCH)),,bench-console) ## print the figures; BENCH gives test/bench its arguments, such as '-only votes'
+	go run ./test/bench $(BENCH)
 
 .PHONY: bench-console
 bench-console: need-chromium build ## only those of the console: first load, clicks, a desk of 500 tasks
-	CHROMIUM_PATH="$$(tools/scripts/need-chromium)" node web/e2e/figures.mjs
+	$(BENCH_CONSOLE)
 
 .PHONY: clean
 clean: ## remove what was built; ./data and node_modules stay
@@ -291,6 +292,7 @@ test-sim:
 test-bench: need-temporal
 	$(GO_BUILD) -o bin/ $(PROGRAMS) ./test/system/cmd/engine
 	$(PGSTART) -- $(GO_TEST) ./test/bench -args -programs='$(CURDIR)/bin'
+	$(BENCH_CONSOLE) --quick
 
 .PHONY: test-web
 test-web: web

@@ -1,9 +1,11 @@
 // Prints the figures of the console: a message and the first load on a slow line, the three commonest ways, and a desk of 500 tasks. It asserts nothing.
 // It starts a demonstration of bin/gongzhi; BASE_URL names a fresh one of another version.
+// With --quick the line is not slowed and the desk is small: that only shows that the script still works.
 import { launch, sizes, target } from "./browser.mjs";
 import { Play, sample } from "./play.mjs";
 import { cookieOf, demoPassword } from "./sessions.mjs";
 
+const isQuick = process.argv.includes("--quick");
 const server = await target();
 const browser = await launch();
 const play = new Play(server.url);
@@ -28,12 +30,14 @@ async function throttle(page) {
     bytes += e.encodedDataLength;
   });
   await line.send("Network.enable");
-  await line.send("Network.emulateNetworkConditions", {
-    offline: false,
-    latency: 400,
-    downloadThroughput: 50_000,
-    uploadThroughput: 50_000,
-  });
+  if (!isQuick) {
+    await line.send("Network.emulateNetworkConditions", {
+      offline: false,
+      latency: 400,
+      downloadThroughput: 50_000,
+      uploadThroughput: 50_000,
+    });
+  }
   return () => bytes;
 }
 
@@ -192,7 +196,8 @@ async function fullDesk(tasks) {
 }
 
 try {
-  console.log("== console: first load at 50 kB/s and 400 ms, the commonest ways, a full desk");
+  const line = isQuick ? "full speed" : "50 kB/s and 400 ms";
+  console.log(`== console: first load at ${line}, the commonest ways, a full desk`);
   await message(true);
   await message(false);
   await firstLoad("/login", 350);
@@ -200,11 +205,12 @@ try {
   for (let n = 0; n < 12; n++) {
     await play.file();
   }
-  await way("decide a task, of ten in a row", "office.qian", 10, decide);
+  const decisions = isQuick ? 2 : 10;
+  await way(`decide a task, of ${decisions} in a row`, "office.qian", decisions, decide);
   await way("launch a case like the last one", "tjj.sun", 1, file);
   await way("see why a case stands still", "tjj.sun", 1, why);
   if (!process.argv.includes("--ways")) {
-    await fullDesk(500);
+    await fullDesk(isQuick ? 20 : 500);
   }
 } finally {
   await browser.close();

@@ -211,14 +211,25 @@ func (r *Reader) Events(ctx context.Context, number string, afterSeq int64, limi
 		later := slices.DeleteFunc(slices.Clone(past.Events), func(e procedure.Event) bool { return e.Seq <= afterSeq })
 		return later[:min(limit, len(later))], nil
 	}
+	return r.readEvents(ctx, number, "seq > ? ORDER BY seq LIMIT ?", afterSeq, limit)
+}
+
+// RareEvents returns the stored events of a case that open a child case or correct an opinion, in order. They have an index of
+// their own, so a long log does not slow it down.
+func (r *Reader) RareEvents(ctx context.Context, number string) ([]procedure.Event, error) {
+	return r.readEvents(ctx, number, "type IN ('child.opened', 'opinion.corrected') ORDER BY seq")
+}
+
+// readEvents reads and decrypts events of a case. which is SQL that continues the condition, and args fill its placeholders.
+func (r *Reader) readEvents(ctx context.Context, number, which string, args ...any) ([]procedure.Event, error) {
 	var rows []eventRow
 	err := db.Each(r.db.Read(ctx), func(from *sql.Rows) error {
 		e := eventRow{CaseNumber: number}
 		err := from.Scan(&e.Seq, &e.Type, &e.At, &e.Actor, &e.Command, &e.Data, &e.Note, &e.Fields, &e.Files, &e.Prev, &e.Hash)
 		rows = append(rows, e)
 		return err
-	}, "SELECT seq, type, at, actor, command, data, note, fields, files, prev, hash FROM events WHERE case_number = ? AND seq > ? ORDER BY seq LIMIT ?",
-		[]any{number, afterSeq, limit})
+	}, "SELECT seq, type, at, actor, command, data, note, fields, files, prev, hash FROM events WHERE case_number = ? AND "+which,
+		append([]any{number}, args...))
 	if err != nil {
 		return nil, fmt.Errorf("read the record: %w", err)
 	}

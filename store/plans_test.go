@@ -42,6 +42,7 @@ func TestPlansOfTheDesk(t *testing.T) {
 		"open waits of a case": {func() error { _, err := r.OpenWaits(ctx, []string{"1"}); return err }, "INDEX waits_open", unbounded},
 		"superseded": {func() error { _, err := r.HasSupersededTasks(ctx, "1", 100); return err },
 			`INDEX tasks_case \(case_number=\? AND superseded=\?\)`, unbounded},
+		"rare events": {func() error { _, err := r.RareEvents(ctx, "1"); return err }, "INDEX events_rare", unbounded},
 		"current clocks": {func() error { _, err := r.CurrentDeadlines(ctx, "1", slices.Repeat([]string{"a"}, 500)); return err },
 			"INDEX deadlines_unstopped", `^SCAN deadlines|autoindex_deadlines_1 \(case_number=\?\)`},
 		"overview": {func() error {

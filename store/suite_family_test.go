@@ -30,6 +30,9 @@ func testFamily(t *testing.T, b storetest.Bundle) {
 	for _, s := range []*storetest.Script{parent, second, open("XW-1", "XW-P"), open("XW-3", "XW-2"), open("XW-0", "")} {
 		storetest.AppendAll(t, b, s)
 	}
+	rare, err := b.RareEvents(ctx, "XW-P")
+	require.NoError(t, err)
+	require.Equal(t, []int64{2, 4}, procedure.Map(rare, func(e procedure.Event) int64 { return e.Seq }), "the two openings")
 	numbers := func(list []record.Case) []string {
 		out := []string{}
 		for _, c := range list {

@@ -181,8 +181,15 @@ func describeOpinions(stored []procedure.Event, opinions []procedure.CorrectedOp
 	return changes
 }
 
-// markWrongFiles marks, in place, the names of the files that one of the events has declared wrong.
-func markWrongFiles(files []record.Attachment, events []procedure.Event) {
+// markWrongFiles marks, in place, the names of the files that a correction of the case has declared wrong.
+func (s *Service) markWrongFiles(ctx context.Context, number string, files []record.Attachment) error {
+	if len(files) == 0 {
+		return nil
+	}
+	events, err := s.Reader.RareEvents(ctx, number)
+	if err != nil {
+		return err
+	}
 	for _, e := range events {
 		opinion, _ := e.AsCorrectedOpinion()
 		for i, f := range files {
@@ -191,4 +198,5 @@ func markWrongFiles(files []record.Attachment, events []procedure.Event) {
 			}
 		}
 	}
+	return nil
 }

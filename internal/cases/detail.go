@@ -115,7 +115,7 @@ func (s *Service) Detail(ctx context.Context, number string, current bool) (_ *C
 	}
 	s.setStateNames(d.Family)
 	if d.Family != nil && m.Case.State.Open() && slices.ContainsFunc(d.Family.Children, func(c record.Case) bool { return c.State.Open() }) {
-		events, err := s.Reader.Events(ctx, number, 0, 0)
+		events, err := s.Reader.RareEvents(ctx, number)
 		if err != nil {
 			return nil, err
 		}

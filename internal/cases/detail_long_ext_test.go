@@ -16,8 +16,8 @@ import (
 )
 
 // rowCounter counts the tasks, clocks, waits, copies and events that are read. It leaves out desk.Stages, which
-// still grows, by two rows a month in a case of monthly reports. The counted case has no child and no changed form:
-// Detail reads all events while a child case is open, and an event and a task for each change of the form.
+// still grows, by two rows a month in a case of monthly reports. The counted case has no changed form:
+// Detail reads an event and a task for each change.
 type rowCounter struct {
 	servertest.Reader
 	rows int
@@ -150,6 +150,7 @@ func TestACaseWithFewSupersededTasksIsNotAbridged(t *testing.T) {
 func TestThePageOfALongCaseReadsNoMoreRowsInLaterMonths(t *testing.T) {
 	t.Parallel()
 	c := newLongCase(t)
+	c.Record(servertest.SampleNumber, procedure.ChildOpened, procedure.Child{Case: "XW-ZR-2026-099"})
 	readers := []*servertest.Client{c.As("member"), c.As("operator")}
 	look := func() (rows, bytes int) {
 		c.reader.rows = 0
@@ -246,4 +247,25 @@ func TestAChangeOfTheFormKeepsTheReasonOfASupersededTask(t *testing.T) {
 		require.NotEmpty(t, changes, query)
 		require.Equal(t, []string{"月报", "新迁入了住户"}, []string{changes[0].How, changes[0].Why}, query)
 	}
+}
+
+func TestAWrongFileIsMarkedOnAPageWithoutItsCorrection(t *testing.T) {
+	t.Parallel()
+	c := newMonthlyCase(t)
+	file := servertest.Attachment("wrong", "member")
+	c.Uploaded(file)
+	task := c.nextTask()
+	answer := servertest.NewCommand("member", servertest.SampleNumber)
+	answer.Task = c.OpenTask(servertest.SampleNumber, task)
+	answer.Files = []string{file.ID}
+	c.RecordCommand(answer, procedure.TaskAnswered,
+		procedure.Answered{Task: task.Task, Stage: task.Stage, Round: task.Round, Answer: procedure.Agree, Label: "同意"})
+	member := c.As("member")
+	answered := servertest.Read[cases.CaseDetail](t, member.Do(http.MethodGet, samplePath, nil)).Case.Seq
+	c.RecordCommand(servertest.NewCommand("member", servertest.SampleNumber), procedure.OpinionCorrected,
+		procedure.CorrectedOpinion{Task: task.Task, Stage: task.Stage, Answer: answered, WrongFiles: []string{file.ID}})
+
+	path := fmt.Sprintf("%s/events?after_seq=%d&limit=1", samplePath, answered-1)
+	page := servertest.Read[[]cases.EventView](t, member.Do(http.MethodGet, path, nil))
+	require.Equal(t, "（传错了）"+file.Name, page[0].Attachments[0].Name)
 }

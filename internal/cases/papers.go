@@ -92,12 +92,14 @@ func (s *Service) filterEventAttachments(ctx context.Context, m Loaded, events [
 		ids, withheld = append(ids, e.Files...), append(withheld, m.withheldEventFiles(e, hidden)...)
 	}
 	files, err := s.loadAttachments(ctx, ids)
+	if err != nil {
+		return nil, err
+	}
 	files = slices.DeleteFunc(files, func(a record.Attachment) bool { return isAttachmentHidden(a, withheld, hidden) })
-	markWrongFiles(files, events)
 	for i := 0; len(hidden) > 0 && i < len(events); i++ { // for a reader of everything, an event stays as it was hashed
 		events[i].Files = slices.DeleteFunc(slices.Clone(events[i].Files), func(id string) bool { return len(pickAttachments(files, id)) == 0 })
 	}
-	return files, err
+	return files, s.markWrongFiles(ctx, m.Case.Number, files)
 }
 
 // pickAttachments returns the files that have the given ids, in the order of ids. It skips unknown ids.

@@ -19,17 +19,13 @@ func (m Loaded) mayKnowSuppliers() bool {
 	return m.who.Has(examinerRoles...) || m.who.Tenure().WorksIn(m.Case.Unit)
 }
 
-// hasHiddenSupplier reports whether any event of the case names a supplier whom the session may not know. If the case has linked
-// cases, it searches the whole event log, because the hashes of all later events cover that name.
+// hasHiddenSupplier reports whether any event of the case names a supplier whom the session may not know. The hashes of all
+// later events cover that name.
 func (s *Service) hasHiddenSupplier(ctx context.Context, m Loaded) (bool, error) {
 	if m.mayKnowSuppliers() {
 		return false, nil
 	}
-	family, err := s.Reader.Family(ctx, m.who.Scope, m.Case.Number)
-	if err != nil || family == nil {
-		return false, err
-	}
-	events, err := s.Reader.Events(ctx, m.Case.Number, 0, 0)
+	events, err := s.Reader.RareEvents(ctx, m.Case.Number)
 	return slices.ContainsFunc(events, openedBySupplier), err
 }
 

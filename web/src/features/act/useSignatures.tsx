@@ -25,7 +25,7 @@ export function useSignatures(detail: CaseDetail, task: Task | undefined, offer:
   const holdsAnother = detail.procedure.stages.some(
     (s) => s.name !== task?.stage && me.posts.some((p) => p.role === s.seat.role),
   );
-  const graph = useCaseGraph(number, Boolean(task) && holdsAnother && !detail.abridged);
+  const graph = useCaseGraph(number, Boolean(task) && holdsAnother);
   const [isWanted, setWanted] = useState(true);
   const plan = offer && holdsAnother ? planSignatures(detail, offer, me, graph.data) : [];
   const signing = useMutation({

@@ -16,6 +16,7 @@ const tasks = [
   { stage: "report", lane: "1.2", seq: 7000 },
   { stage: "report", lane: "1.1", seq: 8100 },
   { stage: "review", lane: "1.1", seq: 8105 },
+  { stage: "approval", lane: "1.1", seq: 20 }, // ran only once
 ] as Task[];
 
 /** Draws the parts of a long case that request something, and returns their markup and the keys of their queries. */

@@ -16,14 +16,14 @@ import (
 // at once instead of when the heap has doubled. Live data may exceed the limit.
 const SoftMemory = 768 << 20
 
-// MaxMemory is how far the soft limit may be raised under load. With the program's file and SQLite's memory, that stays below 2 GiB.
+// MaxMemory is how far the soft limit may be raised under load. It leaves 256 MiB of 2 GiB for the program's file and for SQLite.
 const MaxMemory = 1792 << 20
 
 // MaxCachedCases is how many cases a worker of a cluster keeps in memory if GOMEMLIMIT leaves room: the default of the SDK. A case
 // that is not cached is replayed when it moves.
 const MaxCachedCases = 10_000
 
-// cachedCaseSize is the heap and the stacks of a cached case. Cached cases take at most a third of the memory limit.
+// cachedCaseSize is the heap and the stacks of an ordinary cached case. Such cases take at most a third of the memory limit.
 const cachedCaseSize = 128 << 10
 
 // LimitMemory sets the process's soft memory limit, and limits the workflow cache to cachedCases, or fewer if memory is short. Until

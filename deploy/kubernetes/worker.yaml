@@ -34,7 +34,7 @@ spec:
             - configMapRef: { name: gongzhi }
           resources:
             requests: { cpu: 500m, memory: 1Gi }
-            limits: { memory: 4Gi } # above the 2 GiB that the program allows itself
+            limits: { memory: 4Gi } # above the program's soft limit of 1.75 GiB
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

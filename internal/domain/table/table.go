@@ -32,7 +32,7 @@ type Table struct {
 	Has    []bool
 	Unused []string // headings that no column has: nothing of them is read
 	Notes  []Note
-	// UnreadText is the text, without spaces, of the tables that were not understood and that the user has not declined.
+	// UnreadText is the text, without spaces, of the tables that were not understood and that the user has not unticked.
 	UnreadText string
 	// Corrected is set for a file that was made from Summary.Corrections.
 	Corrected bool

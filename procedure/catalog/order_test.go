@@ -48,7 +48,7 @@ func (s *subject) checkThen() {
 					continue
 				}
 				if !s.excepted(otherThen, answer+">"+name) {
-					s.fault("%s has Then %s, and the graph leads to %v: add the edge, or correct Then", answer, name, next)
+					s.fault("%s has Then %s, and the graph leads to %v: add the edge, mark a step Maybe, or correct Then", answer, name, next)
 				}
 			}
 		}

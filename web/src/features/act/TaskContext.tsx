@@ -136,13 +136,13 @@ function Voices({ of }: { of: Task[] }) {
   );
 }
 
-/** How many events back the files of an abridged case are looked for. A stage that ran only once may lie years back. */
+/** How many events before a task its lane's last round may begin. A stage that ran only once may lie years back. */
 const maxEventsBack = 4000;
 
 /** The files of the application and of every answer so far; in an abridged case, back to the last round of the task's lane. */
 export function CaseFiles({ detail, task }: { detail: CaseDetail; task?: Task }) {
   const lastOfStage = new Map(detail.tasks.filter((t) => t.lane === task?.lane).map((t) => [t.stage, t.seq]));
-  const recent = [...lastOfStage.values()].filter((seq) => seq >= detail.case.seq - maxEventsBack);
+  const recent = [...lastOfStage.values()].filter((seq) => seq >= (task?.seq ?? 0) - maxEventsBack);
   const since = Math.min(detail.case.seq, ...recent);
   const later = useEvents(detail, since).data?.flatMap((e) => e.attachments ?? []) ?? [];
   const files = [...new Map([...detail.filing.attachments, ...later].map((f) => [f.id, f])).values()];

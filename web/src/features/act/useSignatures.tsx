@@ -25,7 +25,8 @@ export function useSignatures(detail: CaseDetail, task: Task | undefined, offer:
   const holdsAnother = detail.procedure.stages.some(
     (s) => s.name !== task?.stage && me.posts.some((p) => p.role === s.seat.role),
   );
-  const graph = useCaseGraph(number, Boolean(task) && holdsAnother);
+  const needsGraph = !detail.abridged || Boolean(offer); // that of a long case is slow, so it waits for an answer
+  const graph = useCaseGraph(number, Boolean(task) && holdsAnother && needsGraph);
   const [isWanted, setWanted] = useState(true);
   const plan = offer && holdsAnother ? planSignatures(detail, offer, me, graph.data) : [];
   const signing = useMutation({

@@ -214,8 +214,8 @@ func (r *Reader) Events(ctx context.Context, number string, afterSeq int64, limi
 	return r.readEvents(ctx, number, "seq > ? ORDER BY seq LIMIT ?", afterSeq, limit)
 }
 
-// RareEvents returns the stored events of a case that open a child case or correct an opinion, in order. They have an index of
-// their own, so a long log does not slow it down.
+// RareEvents returns the stored events of a case that open a child case or correct an opinion, in order. Unlike Events, it
+// ignores procedure.PastOf. Its condition must be that of the index events_rare, so that a long log does not slow it down.
 func (r *Reader) RareEvents(ctx context.Context, number string) ([]procedure.Event, error) {
 	return r.readEvents(ctx, number, "type IN ('child.opened', 'opinion.corrected') ORDER BY seq")
 }

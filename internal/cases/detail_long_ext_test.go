@@ -70,6 +70,12 @@ func (r *rowCounter) Events(ctx context.Context, number string, afterSeq int64, 
 	return list, err
 }
 
+func (r *rowCounter) RareEvents(ctx context.Context, number string) ([]procedure.Event, error) {
+	list, err := r.Reader.RareEvents(ctx, number)
+	r.rows += len(list)
+	return list, err
+}
+
 // monthlyCase is the sample case with a stage that "member" answers every month.
 type monthlyCase struct {
 	*servertest.World
@@ -150,7 +156,7 @@ func TestACaseWithFewSupersededTasksIsNotAbridged(t *testing.T) {
 func TestThePageOfALongCaseReadsNoMoreRowsInLaterMonths(t *testing.T) {
 	t.Parallel()
 	c := newLongCase(t)
-	c.Record(servertest.SampleNumber, procedure.ChildOpened, procedure.Child{Case: "XW-ZR-2026-099"})
+	c.Record(servertest.SampleNumber, procedure.ChildOpened, procedure.Child{Case: c.FileCase(servertest.SampleCase())})
 	readers := []*servertest.Client{c.As("member"), c.As("operator")}
 	look := func() (rows, bytes int) {
 		c.reader.rows = 0

@@ -185,7 +185,8 @@ func (p *postgres) version(ctx context.Context, missing string) string {
 	}
 	defer conn.Close(ctx)
 	var version string
-	if err := conn.QueryRow(ctx, "SHOW server_version").Scan(&version); err != nil {
+	const query = "SELECT current_setting('server_version') || ', autovacuum ' || current_setting('autovacuum')"
+	if err := conn.QueryRow(ctx, query).Scan(&version); err != nil {
 		return "unknown: " + err.Error()
 	}
 	return version

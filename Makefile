@@ -118,7 +118,9 @@ SLOW_SIM := ^Test(FixedSeeds|FixedSlips|Explore)
 # Linking a package of the simulator takes long, so make test-all leaves out those without a slow test.
 SLOW_SIM_PACKAGES = $(sort $(dir $(shell grep -rlE '^func $(SLOW_SIM:^%=%)' ./test/sim)))
 QUICK_SPECS := poll amendment report party clock
-QUICK_PACKAGES = $$($(LIST) | grep -v -x -e gongzhi/test/system -e 'gongzhi/test/sim.*' -e gongzhi/test/bench)
+QUICK_PACKAGES = $$($(LIST) | grep -v -x -e gongzhi/test/system -e 'gongzhi/test/sim.*' -e gongzhi/test/bench $(UNCACHED:%=-e %))
+# These tests run scripts and the go command, so Go's cache of results does not know which files they depend on.
+UNCACHED := gongzhi/deploy gongzhi/docs
 
 # Two steps at a time; each prints its output when it has ended. The browser goes first, since a page that has to wait is asked and
 # painted more often. The others take what it leaves.
@@ -249,7 +251,7 @@ guards: $(TOOLS)/guards ## take each check away in turn and name those that no t
 FAULTS ?= 12
 
 .PHONY: mutants
-mutants: need-postgres need-compose web $(TOOLS)/guards $(TOOLS)/kubernetes.json $(PGSTART) ## plant 12 random faults in each of five areas, and say what finds them; FAULTS=30, SEED=2 and ONLY=clock.go choose
+mutants: need-postgres web $(TOOLS)/guards $(PGSTART) ## plant 12 random faults in each of five areas, and say what finds them; FAULTS=30, SEED=2 and ONLY=clock.go choose
 	tools/scripts/in-memory $(PGSTART) -- $(TOOLS)/guards -random $(FAULTS) -seed $(or $(SEED),1) -only '$(ONLY)' \
 		-skip '$(SLOW_SIM)' ./test/sim/... $(QUICK_PACKAGES)
 
@@ -274,6 +276,7 @@ clean: ## remove what was built; ./data and node_modules stay
 .PHONY: test-go
 test-go: $(TOOLS)/kubernetes.json
 	$(PGSTART) -- $(GO_TEST) $(QUICK_PACKAGES)
+	$(GO_TEST) -count=1 $(UNCACHED)
 
 # Only the quick drills start the engine as a program of its own, so make test need not link it.
 SYSTEM_PROGRAMS ?= linked engine

@@ -32,10 +32,14 @@ const (
 // startTimeout bounds one start of the server, recovery after a kill included.
 const startTimeout = 60 * time.Second
 
+// sharedDSN is read before the tests begin. Go reuses a test's result only while the variables that the test has read are
+// unchanged, and this one has a new port and password in every run. To try another server, pass -count=1.
+var sharedDSN = os.Getenv(EnvDSN)
+
 // shared is the server of this test binary. It is process-wide because a start takes seconds and tests only borrow it.
 var shared = sync.OnceValues(func() (*Instance, error) {
-	if dsn := os.Getenv(EnvDSN); dsn != "" {
-		return &Instance{admin: dsn}, nil
+	if sharedDSN != "" {
+		return &Instance{admin: sharedDSN}, nil
 	}
 	return Open(context.Background())
 })

@@ -210,7 +210,7 @@ try {
   await way("launch a case like the last one", "tjj.sun", 1, file);
   await way("see why a case stands still", "tjj.sun", 1, why);
   if (!process.argv.includes("--ways")) {
-    await fullDesk(isQuick ? 20 : 500);
+    await fullDesk(isQuick ? 51 : 500);
   }
 } finally {
   await browser.close();

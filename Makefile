@@ -24,8 +24,10 @@ export PATH := $(CURDIR)/$(TOOLS)/temporalio-cli/bin:$(CURDIR)/$(TOOLS)/seaweedf
 # Without tables for a debugger, a program is linked in half the work and is a quarter smaller. With a larger heap the compiler needs a
 # fifth less work.
 GO_BUILD := env GOGC=400 go build -ldflags='-s -w'
-# make lint vets every package, so the tests need not. A larger heap saves a fifth of their work, and no profile of it is needed.
-GO_TEST := env GOGC=400 GODEBUG=memprofilerate=0 go test -vet=off -ldflags='-s -w' -p $(P) -timeout 30m
+# A larger heap saves a fifth of the tests' work, and no profile of it is needed.
+TEST_ENV := env GOGC=400 GODEBUG=memprofilerate=0
+# make lint vets every package, so the tests need not.
+GO_TEST := $(TEST_ENV) go test -vet=off -ldflags='-s -w' -p $(P) -timeout 30m
 # npm may place Go files in node_modules: they are not ours.
 LIST = go list -e -f '{{ if or .GoFiles .TestGoFiles .XTestGoFiles }}{{ .ImportPath }}{{ end }}' ./... | grep -v /node_modules/
 PACKAGES = $$($(LIST))
@@ -252,7 +254,7 @@ FAULTS ?= 12
 
 .PHONY: mutants
 mutants: need-postgres web $(TOOLS)/guards $(PGSTART) ## plant 12 random faults in each of five areas, and say what finds them; FAULTS=30, SEED=2 and ONLY=clock.go choose
-	tools/scripts/in-memory $(PGSTART) -- $(TOOLS)/guards -random $(FAULTS) -seed $(or $(SEED),1) -only '$(ONLY)' \
+	tools/scripts/in-memory $(PGSTART) -- $(TEST_ENV) $(TOOLS)/guards -random $(FAULTS) -seed $(or $(SEED),1) -only '$(ONLY)' \
 		-skip '$(SLOW_SIM)' ./test/sim/... $(QUICK_PACKAGES)
 
 BENCH ?=

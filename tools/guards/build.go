@@ -9,6 +9,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strconv"
+	"strings"
 )
 
 // goPackage is what go list says of a package.
@@ -32,6 +33,15 @@ func listPackages(ctx context.Context, patterns ...string) (packages []goPackage
 		packages = append(packages, p)
 	}
 	return packages, nil
+}
+
+// importedByTests lists the folders of all packages that are linked into the tests in a folder.
+func importedByTests(ctx context.Context, dir string) ([]string, error) {
+	listed, err := exec.CommandContext(ctx, "go", "list", "-test", "-deps", "-f={{.Dir}}", dir).Output()
+	if err != nil {
+		return nil, fmt.Errorf("list the imports of %s: %w", dir, err)
+	}
+	return strings.Split(string(listed), "\n"), nil
 }
 
 // builder compiles test programs that have all faults behind their switches, so that each is compiled only once.

@@ -10,17 +10,19 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"text/tabwriter"
 )
 
 // trial is a random fault, and what has found it.
 type trial struct {
 	fault
-	area                           area
-	bySimulator, byPackage, byRest bool
+	area                   area
+	bySimulator, byPackage bool
+	byRest                 atomic.Bool // several packages are tried at the same time
 }
 
-func (t *trial) found() bool { return t.bySimulator || t.byPackage || t.byRest }
+func (t *trial) found() bool { return t.bySimulator || t.byPackage || t.byRest.Load() }
 
 func (t *trial) String() string {
 	var by []string
@@ -30,7 +32,7 @@ func (t *trial) String() string {
 	if t.byPackage {
 		by = append(by, "package")
 	}
-	if t.byRest {
+	if t.byRest.Load() {
 		by = append(by, "other tests")
 	}
 	if !t.found() {
@@ -115,8 +117,9 @@ func mistakesIn(patterns []string) (faults []fault, err error) {
 type randomRun struct {
 	options
 	*builder
-	out    io.Writer
-	suites sync.Map // by name: a function that makes the suite once
+	out      io.Writer
+	printing sync.Mutex
+	suites   sync.Map // by name: a function that makes the suite once
 }
 
 // suite returns the suite of a name, and makes it when it is first needed.
@@ -135,7 +138,6 @@ func (r *randomRun) tryModelAndPackage(ctx context.Context, trials []*trial) err
 	if err != nil {
 		return err
 	}
-	var printing sync.Mutex
 	_, err = inParallel(ctx, trials, func(t *trial) (_ struct{}, err error) {
 		t.bySimulator, err = r.simulatorNotices(ctx, binary, t)
 		if err != nil {
@@ -146,10 +148,8 @@ func (r *randomRun) tryModelAndPackage(ctx context.Context, trials []*trial) err
 			return struct{}{}, err
 		}
 		t.byPackage = own.notices(ctx, t.fault)
-		if t.found() && ctx.Err() == nil {
-			printing.Lock()
-			defer printing.Unlock()
-			fmt.Fprintln(r.out, t)
+		if t.found() {
+			r.printFound(ctx, t)
 		}
 		return struct{}{}, nil
 	})
@@ -174,36 +174,57 @@ func (r *randomRun) simulatorNotices(ctx context.Context, binary string, t *tria
 	return false, nil
 }
 
-// tryRest runs the tests of the packages given on the faults that are left, and prints these faults.
+// tryRest runs the tests of the packages given on the faults that are left. It prints each fault when it is found, and the missed ones last.
 func (r *randomRun) tryRest(ctx context.Context, trials []*trial) error {
-	left := slices.DeleteFunc(slices.Clone(trials), (*trial).found)
-	if len(left) == 0 {
-		return nil
-	}
-	var suites []*suite
 	if len(r.packages) > 0 {
 		packages, err := listPackages(ctx, r.packages...)
 		if err != nil {
 			return err
 		}
 		packages = slices.DeleteFunc(packages, func(p goPackage) bool { return !p.hasTests() })
-		suites, err = inParallel(ctx, packages, func(p goPackage) (*suite, error) { return r.packageSuite(ctx, p.Dir) })
+		_, err = inParallel(ctx, packages, func(p goPackage) (struct{}, error) { return struct{}{}, r.tryPackage(ctx, p.Dir, trials) })
 		if err != nil {
 			return err
 		}
 	}
-	noticed, err := inParallel(ctx, left, func(t *trial) (bool, error) {
-		others := slices.DeleteFunc(slices.Clone(suites), func(s *suite) bool { return s.dir == filepath.Dir(t.path) })
-		return anyNotices(ctx, others, t.fault), nil
-	})
+	for _, t := range trials {
+		if !t.found() {
+			fmt.Fprintln(r.out, t)
+		}
+	}
+	return nil
+}
+
+// tryPackage runs the tests in a folder on the other packages' faults that are left. Tests that import none of these are not even built.
+func (r *randomRun) tryPackage(ctx context.Context, dir string, trials []*trial) error {
+	imported, err := importedByTests(ctx, dir)
 	if err != nil {
 		return err
 	}
-	for i, t := range left {
-		t.byRest = noticed[i]
-		fmt.Fprintln(r.out, t)
+	for _, t := range trials {
+		planted := filepath.Dir(t.path)
+		if t.found() || planted == dir || !slices.Contains(imported, planted) {
+			continue
+		}
+		s, err := r.packageSuite(ctx, dir)
+		if err != nil {
+			return err
+		}
+		if s.notices(ctx, t.fault) && t.byRest.CompareAndSwap(false, true) {
+			r.printFound(ctx, t)
+		}
 	}
 	return nil
+}
+
+// printFound prints a fault that a test has found. After an interrupt every test fails, so nothing is printed.
+func (r *randomRun) printFound(ctx context.Context, t *trial) {
+	if ctx.Err() != nil {
+		return
+	}
+	r.printing.Lock()
+	defer r.printing.Unlock()
+	fmt.Fprintln(r.out, t)
 }
 
 // printShares prints how many faults were found, for each area and for all.

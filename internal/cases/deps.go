@@ -8,6 +8,7 @@ import (
 	"io"
 	"log/slog"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"gongzhi/calendar"
@@ -54,6 +55,8 @@ type Service struct {
 	pinnedRules pinnedCache
 	// wordOnlyTemplates holds the answers of isWordOnly by document.TemplateVersion, which never changes.
 	wordOnlyTemplates sync.Map
+	// reseatFrom is the position among the open cases at which the next Reseat begins.
+	reseatFrom atomic.Int64
 }
 
 // Reader reads single cases and what they are checked against. Refusals are *procedure.Error; any other error is internal. Methods that take

@@ -36,6 +36,7 @@ func (s *Service) Parties(ctx context.Context, kind procedure.Kind, version int,
 // accounts. A failure is only logged; the periodic Reseat finishes the rest.
 func (s *Service) StaffChanged(ctx context.Context) {
 	s.Access.InvalidateCache()
+	s.reseatFrom.Store(0)
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), SendBudget)
 	defer cancel()
 	if err := s.Reseat(ctx); err != nil {
@@ -51,7 +52,8 @@ func (s *Service) reseatAfterFormChange(ctx context.Context, number string) {
 }
 
 // Reseat sends the commands that reassign all cases' open tasks according to today's posts and recusals, and that tell a case that its
-// subject has gone. It is idempotent.
+// subject has gone. It is idempotent. If ctx ends first, the next call goes on behind the case that this one had reached, so that
+// neither many cases nor one that does not answer keep the others waiting for ever.
 func (s *Service) Reseat(ctx context.Context) error {
 	desks, err := s.Reader.OpenDesks(ctx)
 	if err != nil {
@@ -62,7 +64,8 @@ func (s *Service) Reseat(ctx context.Context) error {
 	slices.SortStableFunc(desks, func(a, b record.Desk) int { return rank[a.Case.Unmanned] - rank[b.Case.Unmanned] })
 	staffing := &cachedStaffing{Staffing: s.People, people: map[procedure.Holder][]procedure.Person{}}
 	var faults []error
-	for _, desk := range desks {
+	for i := int(s.reseatFrom.Swap(0)); i < len(desks); i++ {
+		desk := desks[i]
 		changes, err := s.seatChanges(ctx, desk, staffing)
 		if len(changes) > 0 || s.hasConfirmingTask(desk) { // the tasks that have been answered matter too
 			err = s.reseatCase(ctx, desk.Case.Number, staffing)
@@ -74,6 +77,7 @@ func (s *Service) Reseat(ctx context.Context) error {
 			faults = append(faults, fmt.Errorf("%s: %w", desk.Case.Number, err))
 		}
 		if ctx.Err() != nil {
+			s.reseatFrom.Store(int64(i + 1))
 			break
 		}
 	}

@@ -28,7 +28,8 @@ an outside body, 2 were sent back three times; one community has no director; 37
 workflows fail. SQLite has a tenth of it. Closed cases are refused at the formal review: 8 events each; a fifth as many incidents are over.
 The engine: %d of the open cases have a workflow that is open and waits for a timer; it is not the procedure's own, so nothing happens in
 it. All other cases, open and closed, have a row in the engine's list of workflows, which is what the detectors ask; those workflows do
-not exist. Messages of the invented events are not sent, but for 500.
+not exist. Messages of the invented events are not sent, but for 500. These workflows lack their cases' events and answer no command,
+so each sweep is the worst one: it waits 5 s for a reassignment, and compares 1,000 cases with the engine.
 `, min(begun, b.stuck))
 	return b.onEach(ctx, "stuck", func(ctx context.Context, p *place) error {
 		x := &standstill{place: p, open: b.stuck, closed: b.closed}

@@ -74,21 +74,22 @@ func (x *standstill) sweeps(ctx context.Context, closed int) (swept, error) {
 	return out, nil
 }
 
-// sweep asks for one sweep and waits until it is done. The API waits for ten seconds at most; asked again with the same key it waits for
-// the same sweep.
+// sweep asks for one sweep and waits until it is done. The API waits for ten seconds at most, and a second request would start another
+// sweep, so the end of a longer one is read from the store.
 func (x *standstill) sweep(ctx context.Context) (time.Duration, error) {
-	began, key := time.Now(), rand.Text()
-	var s opsapi.Swept
-	for !s.Done {
-		r, err := x.operator.Send(ctx, apiclient.Request{Method: http.MethodPost, Path: "/incidents/sweep", Key: key, Body: map[string]any{}})
-		if err != nil {
-			return 0, err
-		}
-		if err := r.Decode(&s); err != nil {
-			return 0, err
-		}
+	began := time.Now()
+	r, err := x.operator.Send(ctx, apiclient.Request{Method: http.MethodPost, Path: "/incidents/sweep", Key: rand.Text(), Body: map[string]any{}})
+	if err != nil {
+		return 0, err
 	}
-	return time.Since(began), nil
+	var s opsapi.Swept
+	if err := r.Decode(&s); err != nil {
+		return 0, err
+	}
+	if !s.Done {
+		_, err = firstSweep(ctx, x.store, began)
+	}
+	return time.Since(began), err
 }
 
 func (x *standstill) printSweeps(few, many, differing swept, gone int) error {

@@ -120,8 +120,20 @@ func TestChooseChannel(t *testing.T) {
 	}
 	_, err := ChooseChannel(care, []Bought{same(-2_000_000)}, l)
 	requireCode(t, err, CodeMoney)
-	_, err = ChooseChannel(care, nil, Limits{})
-	requireCode(t, err, CodePurchaseLimits)
+	for name, spoil := range map[string]func(*Limits){
+		"limits of another kind":      func(l *Limits) { l.Kind = Works },
+		"no limit":                    func(l *Limits) { l.Limit = 0 },
+		"a tender below the limit":    func(l *Limits) { l.Tender = l.Limit - 1 },
+		"a tender above every amount": func(l *Limits) { l.Tender = maxFen/100 + 1 },
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			wrong := l
+			spoil(&wrong)
+			_, err := ChooseChannel(care, nil, wrong)
+			requireCode(t, err, CodePurchaseLimits)
+		})
+	}
 }
 
 func TestReserve(t *testing.T) {

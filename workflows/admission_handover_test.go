@@ -49,6 +49,16 @@ func TestHandover_ASilentCommunityHoldsUpNobody(t *testing.T) {
 	require.Zero(t, c.items())
 }
 
+func TestHandover_WorkWithoutFundsEndsWithoutAnAmountToCheck(t *testing.T) {
+	c := trialHarness(t)
+	c.admit()
+	c.say("2026-10-13 10:00", "handover", director("0101"), procedure.Received, "")
+
+	o := c.run(two(func(f *admission.Facts) { f.Fen = 0 }))
+
+	require.Equal(t, procedure.Outcome{State: procedure.Completed, Result: "到期自动退出；石榴巷社区没有确认经费到位，没有执行"}, o)
+}
+
 func TestHandover_ReportsBeginWithTheRunningPeriod(t *testing.T) {
 	c := trialHarness(t)
 	c.admit()

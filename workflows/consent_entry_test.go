@@ -89,11 +89,15 @@ func namedEntryScript() script {
 
 func TestConsent_TheSecondEntryGoesToAPersonOrTheStreet(t *testing.T) {
 	t.Parallel()
+	c := perform(t, namedEntryScript())
 	var holders []string
-	for _, o := range all[procedure.Opened](perform(t, namedEntryScript()), procedure.TaskOpened) {
+	for _, o := range all[procedure.Opened](c, procedure.TaskOpened) {
 		if o.Stage == procedure.SecondEntryStage {
 			holders = append(holders, o.Holder.Unit+" "+o.Holder.User+string(o.Holder.Role))
 		}
 	}
 	require.Equal(t, []string{"0103 kong", "0103 yu", "XW-01 street.office"}, holders)
+	first := c.openedAt(procedure.SecondEntryStage, "")[0].Task
+	require.Contains(t, all[procedure.Dropped](c, procedure.TaskClosed),
+		procedure.Dropped{Task: first, Why: "这个岗位没有要录第二遍的票了", Cause: procedure.DropUnneeded})
 }

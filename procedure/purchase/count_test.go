@@ -51,6 +51,13 @@ func TestNobodyIsCountedTwice(t *testing.T) {
 	r.passes(Count.Name)
 }
 
+func TestAnEmptyRowIsNoOffer(t *testing.T) {
+	t.Parallel()
+	r := withTwoSealed(t)
+	r.OnPaper = []string{" "}
+	r.finds(Count.Name, procedure.Block, "purchase.name", "")
+}
+
 func TestACountThatOpensTheOffersAsksFirst(t *testing.T) {
 	t.Parallel()
 	r := withTwoSealed(t, Bidder{Name: "甲"}, Bidder{Name: "乙"})

@@ -81,3 +81,20 @@ func TestSignableFrom(t *testing.T) {
 		require.Equal(t, want, folded(t, events[:n+1]...).SignableFrom)
 	}
 }
+
+func TestOnlyItsOwnContractCancelsAPartOfAPurchase(t *testing.T) {
+	t.Parallel()
+	due := day(t, "2027-05-31")
+	var f Form
+	f.Parts = []Part{{Day: due}}
+	dropped := purchasing.BookedMilestone{Due: due, Items: []purchasing.AcceptedItem{{Name: "助浴", Dropped: true}}}
+	i := intake{booked{book: purchasing.ContractBook{Milestones: []purchasing.BookedMilestone{dropped}}}}
+
+	parts, err := i.listCancelledParts(t.Context(), f, "XW-GM-2026-001")
+	require.NoError(t, err)
+	require.Equal(t, []int{1}, parts)
+
+	parts, err = i.listCancelledParts(t.Context(), f, "")
+	require.NoError(t, err)
+	require.Empty(t, parts, "a purchase that is being filed has no contract")
+}

@@ -1,0 +1,48 @@
+package workflows
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/features/elections/count"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election"
+	"gongzhi/workflows/caserun"
+)
+
+func TestElection_TheStreetIsToldOfAnEarlyCloseAsTheLatestCountFoundIt(t *testing.T) {
+	t.Parallel()
+	plain := newScriptSet(recordedScripts()).get("election-plain")
+	regular := plain.count.judged[0]
+	early := regular
+	early.ClosedTooEarly = true
+	for doubts, recounted := range []count.Judged{regular, early} {
+		s := plain.branch("recounted", "2026-11-23", procedure.Terminated,
+			says("2026-11-24 10:00", "review", election.Recount, street("XW-02")),
+			says("2026-11-24 14:00", "count", procedure.Submit, organiser),
+			says("2026-11-24 15:00", "witness", procedure.Agree, person("骆监", "0201", procedure.Witness)),
+			terminates("2026-11-25 10:00"))
+		s.count.judged = []count.Judged{early, recounted}
+
+		var got []int
+		for _, review := range perform(t, s).openedAt("review", "") {
+			got = append(got, strings.Count(review.Subject, "第 1 次投票还有人没有投票"))
+		}
+		require.Equal(t, []int{1, doubts}, got)
+	}
+}
+
+// A recall that is counted again may already have the day of a further ballot.
+func TestCount_WaitsForNoStationIfNoneHasADayOfItsOwn(t *testing.T) {
+	c := trialHarness(t)
+
+	o := c.trial(func(k caserun.Case) (procedure.Outcome, error) {
+		vote := paperVote{Case: k, boxes: &boxState{ballot: count.Ballot{N: 1, Day: date("2026-11-22")}}}
+		return k.Close(procedure.Completed, vote.awaitStations().String())
+	})
+
+	require.Equal(t, "2026-11-22", o.Result)
+	require.Zero(t, c.count(procedure.WaitOpened))
+}

@@ -51,10 +51,20 @@ func (p Procedure) firstAskingStage(field string) int {
 	if t := p.findTable(field); t != nil {
 		return slices.IndexFunc(p.Stages, func(s Stage) bool { return s.Name == t.Stage })
 	}
-	if i := slices.IndexFunc(p.Stages, func(s Stage) bool { return s.Amends == nil && slices.Contains(s.Asks, field) }); i >= 0 {
-		return i
+	amendment := -1
+	for i := range p.Stages {
+		stage := &p.Stages[i] // a copy of every stage for every field would slow each page of a case
+		if !slices.Contains(stage.Asks, field) {
+			continue
+		}
+		if stage.Amends == nil {
+			return i
+		}
+		if amendment < 0 {
+			amendment = i
+		}
 	}
-	return slices.IndexFunc(p.Stages, func(s Stage) bool { return slices.Contains(s.Asks, field) })
+	return amendment
 }
 
 // Writable returns the fields that an answer to a stage may change; the empty stage is the filing.

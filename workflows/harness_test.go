@@ -42,9 +42,10 @@ type harness struct {
 	t      judge
 	mu     sync.Mutex
 	events []procedure.Event
-	failed int // how often Append must still fail
-	deaf   int // how many replies must still get lost on their way
-	blind  int // how often the calendar must still fail
+	read   *ledger // what ledger has made of the events so far
+	failed int     // how often Append must still fail
+	deaf   int     // how many replies must still get lost on their way
+	blind  int     // how often the calendar must still fail
 	empty  map[string]bool
 	cal    *calendar.Calendar // in force
 	list   int

@@ -15,6 +15,7 @@ type ledger struct {
 	clocks   map[string]string
 	faults   []string
 	closed   bool
+	next     int // the index of the first event that is not read yet
 }
 
 // entry is a task as the record tells it.
@@ -47,13 +48,17 @@ func (l *ledger) in(states ...string) []*entry {
 	return out
 }
 
-// ledger reads the record so far.
+// ledger reads the events that are new since its last call, and returns the harness's one ledger.
 func (c *harness) ledger() *ledger {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	l := &ledger{tasks: map[string]*entry{}, commands: map[string]int{}, clocks: map[string]string{}}
-	for i, e := range c.events {
-		if i > 0 && e.At.Before(c.events[i-1].At) {
+	if c.read == nil {
+		c.read = &ledger{tasks: map[string]*entry{}, commands: map[string]int{}, clocks: map[string]string{}}
+	}
+	l := c.read
+	for ; l.next < len(c.events); l.next++ {
+		e := c.events[l.next]
+		if l.next > 0 && e.At.Before(c.events[l.next-1].At) {
 			l.fault(e, "earlier than the line before")
 		}
 		if l.closed {

@@ -251,10 +251,12 @@ guards: $(TOOLS)/guards ## take each check away in turn and name those that no t
 	$(TOOLS)/guards $(GUARDS)
 
 FAULTS ?= 12
+# Seeds of the simulator's model for each fault. make test plays none, and one of an election can take minutes.
+SIMSEEDS ?= 0
 
 .PHONY: mutants
-mutants: need-postgres web $(TOOLS)/guards $(PGSTART) ## plant 12 random faults in each of five areas, and say what finds them; FAULTS=30, SEED=2 and ONLY=clock.go choose
-	tools/scripts/in-memory $(PGSTART) -- $(TEST_ENV) $(TOOLS)/guards -random $(FAULTS) -seed $(or $(SEED),1) -only '$(ONLY)' \
+mutants: need-postgres web $(TOOLS)/guards $(PGSTART) ## plant 12 random faults in each of five areas, and say what finds them; FAULTS=30, SEED=2, SIMSEEDS=8 and ONLY=clock.go choose
+	tools/scripts/in-memory $(PGSTART) -- $(TEST_ENV) $(TOOLS)/guards -random $(FAULTS) -seed $(or $(SEED),1) -sim $(SIMSEEDS) -only '$(ONLY)' \
 		-skip '$(SLOW_SIM)' ./test/sim/... $(QUICK_PACKAGES)
 
 BENCH ?=

@@ -55,8 +55,8 @@ type Service struct {
 	pinnedRules pinnedCache
 	// wordOnlyTemplates holds the answers of isWordOnly by document.TemplateVersion, which never changes.
 	wordOnlyTemplates sync.Map
-	// reseatFrom is the position among the open cases at which the next Reseat begins.
-	reseatFrom atomic.Int64
+	// interruptedReseat is the number of the case at which the last pass of Reseat ran out of time, or nil.
+	interruptedReseat atomic.Pointer[string]
 }
 
 // Reader reads single cases and what they are checked against. Refusals are *procedure.Error; any other error is internal. Methods that take

@@ -36,10 +36,9 @@ func (s *Service) Parties(ctx context.Context, kind procedure.Kind, version int,
 // accounts. A failure is only logged; the periodic Reseat finishes the rest.
 func (s *Service) StaffChanged(ctx context.Context) {
 	s.Access.InvalidateCache()
-	s.reseatFrom.Store(0)
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), SendBudget)
 	defer cancel()
-	if err := s.Reseat(ctx); err != nil {
+	if err := s.reseatAfter(ctx, nil); err != nil {
 		s.Logger.WarnContext(ctx, "open tasks are not reseated yet", "error", err)
 	}
 }
@@ -52,9 +51,14 @@ func (s *Service) reseatAfterFormChange(ctx context.Context, number string) {
 }
 
 // Reseat sends the commands that reassign all cases' open tasks according to today's posts and recusals, and that tell a case that its
-// subject has gone. It is idempotent. If ctx ends first, the next call goes on behind the case that this one had reached, so that
-// neither many cases nor one that does not answer keep the others waiting for ever.
+// subject has gone. It is idempotent. If ctx ends first, the next call does only the cases after the one that was interrupted, so
+// that neither many cases nor one that does not answer keep the others waiting for ever.
 func (s *Service) Reseat(ctx context.Context) error {
+	return s.reseatAfter(ctx, s.interruptedReseat.Swap(nil))
+}
+
+// reseatAfter does the work of Reseat for the cases that follow one case, or for all if number is nil or that case has closed.
+func (s *Service) reseatAfter(ctx context.Context, number *string) error {
 	desks, err := s.Reader.OpenDesks(ctx)
 	if err != nil {
 		return err
@@ -62,10 +66,10 @@ func (s *Service) Reseat(ctx context.Context) error {
 	// A pass may run out of time: blocked cases come first.
 	rank := map[bool]int{false: 1}
 	slices.SortStableFunc(desks, func(a, b record.Desk) int { return rank[a.Case.Unmanned] - rank[b.Case.Unmanned] })
+	first := 1 + slices.IndexFunc(desks, func(d record.Desk) bool { return number != nil && d.Case.Number == *number })
 	staffing := &cachedStaffing{Staffing: s.People, people: map[procedure.Holder][]procedure.Person{}}
 	var faults []error
-	for i := int(s.reseatFrom.Swap(0)); i < len(desks); i++ {
-		desk := desks[i]
+	for _, desk := range desks[first:] {
 		changes, err := s.seatChanges(ctx, desk, staffing)
 		if len(changes) > 0 || s.hasConfirmingTask(desk) { // the tasks that have been answered matter too
 			err = s.reseatCase(ctx, desk.Case.Number, staffing)
@@ -77,7 +81,7 @@ func (s *Service) Reseat(ctx context.Context) error {
 			faults = append(faults, fmt.Errorf("%s: %w", desk.Case.Number, err))
 		}
 		if ctx.Err() != nil {
-			s.reseatFrom.Store(int64(i + 1))
+			s.interruptedReseat.Store(new(desk.Case.Number))
 			break
 		}
 	}

@@ -39,4 +39,9 @@ func TestACaseThatDoesNotAnswerKeepsNoOtherFromBeingReseated(t *testing.T) {
 	require.Equal(t, []string{silent}, pass())
 	require.Equal(t, []string{later}, pass())
 	require.Equal(t, []string{silent}, pass(), "after the last case, a pass starts from the first again")
+
+	w.OnSend, w.Sent = nil, nil
+	w.App.Cases.StaffChanged(t.Context())
+	require.Len(t, w.Sent, 1)
+	require.Equal(t, silent, w.Sent[0].Case, "a change of posts always starts from the first case")
 }

@@ -18,23 +18,29 @@ func TestElection_TheStreetIsToldOfAnEarlyCloseAsTheLatestCountFoundIt(t *testin
 	regular := plain.count.judged[0]
 	early := regular
 	early.ClosedTooEarly = true
-	for doubts, recounted := range []count.Judged{regular, early} {
+	for name, row := range map[string]struct {
+		recounted count.Judged
+		doubts    []int // in the street's first and second task
+	}{
+		"the recount clears the doubt": {regular, []int{1, 0}},
+		"the doubt is not repeated":    {early, []int{1, 1}},
+	} {
 		s := plain.branch("recounted", "2026-11-23", procedure.Terminated,
 			says("2026-11-24 10:00", "review", election.Recount, street("XW-02")),
 			says("2026-11-24 14:00", "count", procedure.Submit, organiser),
 			says("2026-11-24 15:00", "witness", procedure.Agree, person("骆监", "0201", procedure.Witness)),
 			terminates("2026-11-25 10:00"))
-		s.count.judged = []count.Judged{early, recounted}
+		s.count.judged = []count.Judged{early, row.recounted}
 
 		var got []int
 		for _, review := range perform(t, s).openedAt("review", "") {
 			got = append(got, strings.Count(review.Subject, "第 1 次投票还有人没有投票"))
 		}
-		require.Equal(t, []int{1, doubts}, got)
+		require.Equal(t, row.doubts, got, name)
 	}
 }
 
-// A recall that is counted again may already have the day of a further ballot.
+// The ballot's own day causes no wait here, even if it lies in the future.
 func TestCount_WaitsForNoStationIfNoneHasADayOfItsOwn(t *testing.T) {
 	c := trialHarness(t)
 

@@ -156,7 +156,7 @@ func (s *Service) describeRuledChanges(ctx context.Context, number string, state
 // title and before the text.
 func (s *Service) markNotices(ctx context.Context, c record.Case, notices []record.Notice) error {
 	if !slices.ContainsFunc(notices, func(n record.Notice) bool { return n.What == electing.NoticeResult }) {
-		return nil // nothing has been counted, so the events need not be read
+		return nil // no other notice is marked, so the events need not be read
 	}
 	state, err := procedure.ReadState(ctx, s.Cases.Reader, c.Number, electing.Fold)
 	if err != nil {

@@ -22,7 +22,7 @@ const tasks = [
 /** Draws the parts of a long case that request something, and returns their markup and the keys of their queries. */
 function draw(abridged: boolean) {
   const detail = {
-    case: { number: "N", seq: 9050 },
+    case: { number: "N", seq: 20050 }, // long after the task
     procedure: {},
     matter: { facts: [] },
     filing: { attachments: [], schema: {}, ui: {}, form: {} },
@@ -50,7 +50,7 @@ it("says that a case is abridged, and requests neither its graph nor its early e
   const { html, requests } = draw(true);
   expect(html).toMatch(/没有列全。<a [^>]*whole=1[^>]*>查看全部/);
   expect(html).toMatch(/已有的材料.*href="\/cases\/N\?tab=events&amp;whole=1"/);
-  expect(requests).toEqual(["events 8800", "events 7800"]);
+  expect(requests).toEqual(["events 19800", "events 7800"]);
 });
 
 it("requests the graph and all events of a whole case", () => {

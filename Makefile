@@ -251,7 +251,7 @@ guards: $(TOOLS)/guards ## take each check away in turn and name those that no t
 	$(TOOLS)/guards $(GUARDS)
 
 FAULTS ?= 12
-# Seeds of the simulator's model for each fault. make test plays none, and one of an election can take minutes.
+# Seeds of the simulator's model for each fault. They are no part of make test, and one of an election can take minutes.
 SIMSEEDS ?= 0
 
 .PHONY: mutants

@@ -8,8 +8,8 @@
 // response: they only propagate an error, or a later check gives the same refusal. They are listed with that reason in testdata/guards.txt
 // of the first package that has tests, and are skipped.
 //
-// The second form plants random mistakes in each area of the product. It runs the simulator's model and the changed package's tests on each,
-// and the tests of the packages given on what both miss. It prints every fault with what found it, and the shares found.
+// The second form plants random mistakes in each area of the product. It runs the changed package's tests on each, with -sim the model
+// too, and the tests of the packages given on what these miss. It prints every fault with what found it, and the shares found.
 //
 // All faults are compiled once, each behind a numbered switch. One run of the tests records which test reaches which fault. Only those
 // tests then run with the fault switched on.
@@ -63,7 +63,7 @@ func run(ctx context.Context, args []string, out io.Writer) error {
 	f.BoolVar(&o.quick, "quick", false, "only name the checks that refuse nothing in any test")
 	f.IntVar(&o.random, "random", 0, "plant so many random faults in each area of the product")
 	f.Uint64Var(&o.seed, "seed", 1, "the seed that draws the random faults")
-	f.IntVar(&o.simSeeds, "sim", 8, "the number of simulated seeds for each random fault")
+	f.IntVar(&o.simSeeds, "sim", 0, "the number of simulated seeds for each random fault")
 	f.StringVar(&o.skip, "skip", "", "tests of the packages that do not run on random faults")
 	err := f.Parse(args)
 	if err != nil {

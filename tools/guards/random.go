@@ -67,6 +67,9 @@ func plantRandomFaults(ctx context.Context, o options, areas []area, work string
 	if err := r.tryRest(ctx, trials); err != nil {
 		return err
 	}
+	if o.simSeeds == 0 {
+		fmt.Fprintln(out, "\nThe simulator's models were not played.")
+	}
 	return printShares(out, areas, trials)
 }
 

@@ -23,6 +23,12 @@ func TestPlanted(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	// Go's cache of test results knows only the files that the test itself opens.
+	for _, input := range []string{config, "../go.mod"} {
+		if _, err := os.ReadFile(input); err != nil {
+			t.Fatal(err)
+		}
+	}
 	run := exec.Command(check, "-single-line", "-config", config, "./workflows/...")
 	run.Dir = filepath.Join("testdata", "control")
 	run.Env = append(os.Environ(), "GOPROXY=off", "GOWORK=off")

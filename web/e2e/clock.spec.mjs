@@ -6,12 +6,15 @@ import { Play, sample } from "./play.mjs";
 
 const at = serving();
 
+// A jump's last requests can outlive its test. On a shared page they would find no session, and send the next user to the login page.
+const visit = (size, work) => at.visit(size, work, { own: true });
+
 for (const [size, day, shown] of [
   ["wide", "2026-09-10", "9月10日"],
   ["phone", "2026-09-13", "9月13日"],
 ]) {
   it(`jumps to a chosen day on a ${size} screen`, () =>
-    at.visit(size, async (page) => {
+    visit(size, async (page) => {
       await enter(page, "sq0101.tao");
       await page.getByTitle("选一天快进").click();
       await page.getByRole("textbox", { name: "快进到哪一天" }).fill(day);
@@ -22,7 +25,7 @@ for (const [size, day, shown] of [
 }
 
 it("stops on the way to a mistyped year", () =>
-  at.visit("wide", async (page) => {
+  visit("wide", async (page) => {
     await enter(page, "sq0101.tao");
     await page.getByTitle("选一天快进").click();
     await page.getByRole("textbox", { name: "快进到哪一天" }).fill("2027-09-14");
@@ -33,7 +36,7 @@ it("stops on the way to a mistyped year", () =>
   }));
 
 it("goes to the morning after the next deadline", () =>
-  at.visit("wide", async (page) => {
+  visit("wide", async (page) => {
     const play = new Play(at.url);
     await play.ask("tjj.sun", "POST", "/cases", {
       kind: "admission",

@@ -131,14 +131,14 @@ STEPS = $(IN_TURNS) tools/scripts/in-memory $(MAKE) --no-print-directory -j2 $(i
 .PHONY: test
 test: ## before each commit: lint, the Go tests on both databases but the slow ones, the console, five browser specs
 	@tools/scripts/steps need build $(PGSTART)
-	+@$(STEPS) step-browser step-test-go step-lint step-test-system step-test-sim step-test-web \
-		SPECS='$(QUICK_SPECS)' SYSTEM_PROGRAMS=linked SYSTEM_TESTS="-run '$(QUICK_SYSTEM)'" SIM_TESTS="-skip '$(SLOW_SIM)'"
+	+@$(STEPS) step-browser step-test-go step-lint step-test-system step-test-stories step-test-web \
+		SPECS='$(QUICK_SPECS)' SYSTEM_PROGRAMS=linked SYSTEM_TESTS="-run '$(QUICK_SYSTEM)'" EDITS=own
 
 .PHONY: test-all
 test-all: ## what make test leaves out: the other browser specs, kills, clusters, the quick drills, fixed seeds and slips, every benchmark at its smallest size, the scan
 	@tools/scripts/steps need need-nginx need-temporal build $(PGSTART)
-	+@$(STEPS) step-browser step-test-system step-test-sim step-test-bench step-scan \
-		SKIPPED_SPECS='$(QUICK_SPECS)' SYSTEM_TESTS="-skip '$(QUICK_SYSTEM)'" SIM_TESTS="-run '$(SLOW_SIM)'" SIM_PACKAGES='$(SLOW_SIM_PACKAGES)'
+	+@$(STEPS) step-browser step-test-system step-test-seeds step-test-stories step-test-bench step-scan \
+		SKIPPED_SPECS='$(QUICK_SPECS)' SYSTEM_TESTS="-skip '$(QUICK_SYSTEM)'"
 
 step-%:
 	+@$(if $(filter browser,$*),,nice -n 5) tools/scripts/steps $*
@@ -290,10 +290,18 @@ test-system:
 	$(GO_BUILD) -o bin/ $(SYSTEM_PROGRAMS:%=./test/system/cmd/%)
 	$(PGSTART) -- $(GO_TEST) ./test/system $(SYSTEM_TESTS) -args -programs='$(CURDIR)/bin'
 
-# Beside the other steps the stories may take more than half an hour.
-.PHONY: test-sim
-test-sim:
-	$(PGSTART) -- $(GO_TEST) -timeout 1h $(or $(SIM_PACKAGES),./test/sim/...) $(SIM_TESTS)
+# Beside the other steps the simulator may take more than half an hour.
+SIM_TEST = $(PGSTART) -- $(GO_TEST) -timeout 1h
+# Which edits rerun the stories of a feature: own or any. tools/scripts/stories explains both.
+EDITS ?= any
+
+.PHONY: test-stories
+test-stories:
+	tools/scripts/stories $(EDITS) $(SIM_TEST) -skip '$(SLOW_SIM)'
+
+.PHONY: test-seeds
+test-seeds:
+	$(SIM_TEST) -run '$(SLOW_SIM)' $(SLOW_SIM_PACKAGES)
 
 .PHONY: test-bench
 test-bench: need-temporal

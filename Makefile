@@ -114,10 +114,10 @@ generate: ## write the OpenAPI document and the console's types anew from the Go
 # Where Linux offers it, a program that wakes lets the one that runs finish its turn: on two full cores, switching is much of the work.
 IN_TURNS = $(shell chrt -b 0 true 2>/dev/null && echo chrt -b 0)
 
-# The two tiers. Each pattern is given to -run in one tier and to -skip in the other, so a new test always runs in one of them.
+# The two tiers. Each pattern is given both to -run and to -skip, so a new test always runs in one of them.
 QUICK_SYSTEM := ^Test(ReleasedData|NothingOffered|AWrongChange|Deployments|DemoPlaysTheSample|EveryAction|ATraining)
 SLOW_SIM := ^Test(FixedSeeds|FixedSlips|Explore)
-# Linking a package of the simulator takes long, so make test-all leaves out those without a slow test.
+# Linking a package of the simulator takes long, so only those with a slow test are asked for them.
 SLOW_SIM_PACKAGES = $(sort $(dir $(shell grep -rlE '^func $(SLOW_SIM:^%=%)' ./test/sim)))
 QUICK_SPECS := poll amendment report party clock
 QUICK_PACKAGES = $$($(LIST) | grep -v -x -e gongzhi/test/system -e 'gongzhi/test/sim.*' -e gongzhi/test/bench $(UNCACHED:%=-e %))
@@ -132,12 +132,12 @@ STEPS = $(IN_TURNS) tools/scripts/in-memory $(MAKE) --no-print-directory -j2 $(i
 test: ## before each commit: lint, the Go tests on both databases but the slow ones, the console, five browser specs
 	@tools/scripts/steps need build $(PGSTART)
 	+@$(STEPS) step-browser step-test-go step-lint step-test-system step-test-stories step-test-web \
-		SPECS='$(QUICK_SPECS)' SYSTEM_PROGRAMS=linked SYSTEM_TESTS="-run '$(QUICK_SYSTEM)'" EDITS=own
+		SPECS='$(QUICK_SPECS)' SYSTEM_PROGRAMS=linked SYSTEM_TESTS="-run '$(QUICK_SYSTEM)'"
 
 .PHONY: test-all
-test-all: ## what make test leaves out: the other browser specs, kills, clusters, the quick drills, fixed seeds and slips, every benchmark at its smallest size, the scan
+test-all: ## what make test leaves out: the other browser specs and stories, kills, clusters, the quick drills, fixed seeds and slips, every benchmark at its smallest size, the scan
 	@tools/scripts/steps need need-nginx need-temporal build $(PGSTART)
-	+@$(STEPS) step-browser step-test-system step-test-seeds step-test-stories step-test-bench step-scan \
+	+@$(STEPS) step-browser step-test-system step-test-sim step-test-bench step-scan \
 		SKIPPED_SPECS='$(QUICK_SPECS)' SYSTEM_TESTS="-skip '$(QUICK_SYSTEM)'"
 
 step-%:
@@ -292,15 +292,15 @@ test-system:
 
 # Beside the other steps the simulator may take more than half an hour.
 SIM_TEST = $(PGSTART) -- $(GO_TEST) -timeout 1h
-# Which edits rerun the stories of a feature: own or any. tools/scripts/stories explains both.
-EDITS ?= any
 
 .PHONY: test-stories
 test-stories:
-	tools/scripts/stories $(EDITS) $(SIM_TEST) -skip '$(SLOW_SIM)'
+	tools/scripts/stories $(SIM_TEST) -skip '$(SLOW_SIM)'
 
-.PHONY: test-seeds
-test-seeds:
+# Go's cache has the results of the stories that make test has run.
+.PHONY: test-sim
+test-sim:
+	$(SIM_TEST) -skip '$(SLOW_SIM)' ./test/sim/...
 	$(SIM_TEST) -run '$(SLOW_SIM)' $(SLOW_SIM_PACKAGES)
 
 .PHONY: test-bench

@@ -31,47 +31,51 @@ func TestStoriesRerunAfterAnEdit(t *testing.T) {
 		appendTo(t, filepath.Join(project, name), text)
 	}
 
-	for _, step := range []struct {
-		name, edit, mode string
-		fails            bool
-		want             string
-	}{
-		{name: "a fresh checkout", mode: "own", want: "sim polls purchases"},
-		{name: "nothing was left out", mode: "any"},
-		{name: "one procedure", edit: "procedure/purchase/stages.go", mode: "own", want: "sim purchases"},
-		{name: "the folder that was left out", mode: "any", fails: true, want: "polls"},
-		{name: "the folder that failed", mode: "own", want: "polls"},
-		{name: "one workflow", edit: "workflows/consent.go", mode: "own", want: "sim polls"},
-		{name: "shared code", edit: "workflows/catalog.go", mode: "own", want: "sim polls purchases"},
-		{name: "an embedded file", edit: "workflows/notice.txt", mode: "own", want: "sim polls purchases"},
-		{name: "a story", edit: "test/sim/polls/story_test.go", mode: "own", want: "polls"},
-		{name: "a story's data", edit: "test/sim/polls/testdata/a roll.csv", mode: "own", want: "polls"},
-		{name: "a document", edit: "README.md", mode: "any"},
+	for _, step := range []struct{ name, edit, failing, want string }{
+		{name: "a fresh checkout", want: "sim polls purchases"},
+		{name: "a document", edit: "README.md"},
+		{name: "one procedure", edit: "procedure/purchase/stages.go", want: "sim purchases"},
+		{name: "one workflow", edit: "workflows/consent.go", want: "sim polls"},
+		{name: "shared code", edit: "workflows/catalog.go", failing: "polls", want: "sim polls purchases"},
+		{name: "the folder that failed", want: "polls"},
+		{name: "an embedded file", edit: "workflows/notice.txt", want: "sim polls purchases"},
+		{name: "a story", edit: "test/sim/polls/story_test.go", want: "polls"},
+		{name: "a story's data", edit: "test/sim/polls/testdata/a roll.csv", want: "polls"},
 	} {
 		if step.edit != "" {
 			appendTo(t, filepath.Join(project, step.edit), "// An edit.\n")
 		}
-		if got := foldersRun(t, project, step.mode, step.fails); got != step.want {
+		if got := foldersRun(t, project, step.failing); got != step.want {
 			t.Fatalf("%s: ran %q, want %q", step.name, got, step.want)
 		}
 	}
 }
 
-// foldersRun runs the script with a command that passes or fails, and returns the names of the folders that the command got.
-func foldersRun(t *testing.T, project, mode string, fails bool) string {
+// goTest prints the results of folders as go test does. The one that $0 names fails.
+const goTest = `
+status=0
+for folder; do
+	if [ "${folder##*/}" = "$0" ]; then
+		printf 'FAIL\texample/%s\t1s\n' "${folder#./}"
+		status=1
+	else
+		printf 'ok  \texample/%s\t1s\n' "${folder#./}"
+	fi
+done
+exit $status`
+
+// foldersRun runs the script, and returns the names of the folders that it tested. failing names one that fails, and may be empty.
+func foldersRun(t *testing.T, project, failing string) string {
 	t.Helper()
-	command := exec.Command("bash", "stories", mode, "sh", "-c", `printf 'ran %s\n' "$@" && [ -z "$FAILS" ]`, "sh")
+	command := exec.Command("bash", "stories", "sh", "-c", goTest, failing)
 	command.Dir = project
-	if fails {
-		command.Env = append(command.Environ(), "FAILS=1")
-	}
 	out, err := command.CombinedOutput()
-	if (err != nil) != fails {
+	if (err != nil) != (failing != "") {
 		t.Fatalf("the script ended with %v:\n%s", err, out)
 	}
 	var names []string
-	for _, line := range regexp.MustCompile(`(?m)^ran .*`).FindAllString(string(out), -1) {
-		names = append(names, filepath.Base(line))
+	for _, path := range regexp.MustCompile(`example/\S+`).FindAllString(string(out), -1) {
+		names = append(names, filepath.Base(path))
 	}
 	return strings.Join(names, " ")
 }

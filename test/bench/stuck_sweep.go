@@ -39,6 +39,27 @@ type swept struct {
 	first  time.Duration // it may find much that is new
 	took   sample
 	slow   string // the slowest detectors of the last one
+	// timedOut is true if a detector of the last one ran out of time.
+	timedOut bool
+}
+
+// noteDetectors keeps the slow detectors of a sweep. One that timed out misses the target, which depends on the machine. Any other
+// failure is an error.
+func (s *swept) noteDetectors(runs []opsapi.RunView) error {
+	var parts []string
+	for _, r := range runs {
+		switch {
+		case strings.Contains(r.Error, context.DeadlineExceeded.Error()):
+			s.timedOut = true
+			parts = append(parts, fmt.Sprintf("%s TIMED OUT after %d", r.Kind, r.TookMS))
+		case r.Error != "":
+			return fmt.Errorf("the detector %s failed: %s", r.Kind, r.Error)
+		case r.TookMS >= 20:
+			parts = append(parts, fmt.Sprintf("%s %d", r.Kind, r.TookMS))
+		}
+	}
+	s.slow = strings.Join(parts, ", ")
+	return nil
 }
 
 // sweeps asks for sweeps one after the other.
@@ -59,16 +80,9 @@ func (x *standstill) sweeps(ctx context.Context, closed int) (swept, error) {
 	if err := x.operator.Get(ctx, "/incidents/runs", &runs); err != nil {
 		return out, err
 	}
-	var parts []string
-	for _, r := range runs.Runs {
-		if r.Error != "" {
-			return out, fmt.Errorf("the detector %s failed: %s", r.Kind, r.Error)
-		}
-		if r.TookMS >= 20 {
-			parts = append(parts, fmt.Sprintf("%s %d", r.Kind, r.TookMS))
-		}
+	if err := out.noteDetectors(runs.Runs); err != nil {
+		return out, err
 	}
-	out.slow = strings.Join(parts, ", ")
 	fmt.Fprintf(x.out, "sweeps over %d open and %d closed cases: first %s s, then %s s at most\n",
 		x.open, closed, secs(out.first), secs(out.took.at(100)))
 	return out, nil
@@ -96,7 +110,7 @@ func (x *standstill) printSweeps(few, many, differing swept, gone int) error {
 	row := func(name string, s swept) []string {
 		worst := max(s.first, s.took.at(100))
 		return []string{name, strconv.Itoa(x.open), strconv.Itoa(s.closed), secs(s.first), secs(s.took.at(50)), secs(s.took.at(100)),
-			fmt.Sprintf("< %s: %s", maxSweep, verdict(worst < maxSweep)), s.slow}
+			fmt.Sprintf("< %s: %s", maxSweep, verdict(worst < maxSweep && !s.timedOut)), s.slow}
 	}
 	fmt.Fprintf(x.out, "\nA sweep: POST /incidents/sweep until it is done, with all that it stores; %d, one after the other. The first one\n"+
 		"is that of the program's start; over few closed cases it finds everything anew.\n", sweepsEach)

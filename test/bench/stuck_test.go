@@ -15,6 +15,7 @@ import (
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/server/opsapi"
 )
 
 // TestFatesAreWhatTheDetectorsFind proves that the troubles behind the operators' pages are there, as many as promised and no others,
@@ -106,6 +107,19 @@ func TestAFaultThatIsNotSeenMisses(t *testing.T) {
 		require.NoError(t, x.print())
 		require.Contains(t, out.String(), wants, took)
 	}
+}
+
+func TestADetectorThatTimesOutMisses(t *testing.T) {
+	t.Parallel()
+	quick := swept{took: sample{time.Second}}
+	late := quick
+	require.NoError(t, late.noteDetectors([]opsapi.RunView{{Kind: ops.Disagree, TookMS: 900, Error: "list: context deadline exceeded"}}))
+	var out bytes.Buffer
+	x := &standstill{place: &place{bench: &bench{out: &out}}}
+	require.NoError(t, x.printSweeps(quick, late, quick, 5))
+	require.Regexp(t, `(?m)^few closed .*meets`, out.String())
+	require.Regexp(t, `(?m)^ten times as many .*misses +disagree TIMED OUT after 900`, out.String())
+	require.ErrorContains(t, late.noteDetectors([]opsapi.RunView{{Kind: ops.Code, Error: "no such table"}}), "no such table")
 }
 
 func TestEventuallyEndsWithTheFirstError(t *testing.T) {

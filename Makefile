@@ -114,10 +114,10 @@ generate: ## write the OpenAPI document and the console's types anew from the Go
 # Where Linux offers it, a program that wakes lets the one that runs finish its turn: on two full cores, switching is much of the work.
 IN_TURNS = $(shell chrt -b 0 true 2>/dev/null && echo chrt -b 0)
 
-# The two tiers. Each pattern is given both to -run and to -skip, so a new test always runs in one of them.
+# The two tiers. Each pattern is given both to -run and to -skip, so a new test always runs in one tier.
 QUICK_SYSTEM := ^Test(ReleasedData|NothingOffered|AWrongChange|Deployments|DemoPlaysTheSample|EveryAction|ATraining)
 SLOW_SIM := ^Test(FixedSeeds|FixedSlips|Explore)
-# Linking a package of the simulator takes long, so only those with a slow test are asked for them.
+# Linking a package of the simulator takes long, so the slow tests run only in the packages that have one.
 SLOW_SIM_PACKAGES = $(sort $(dir $(shell grep -rlE '^func $(SLOW_SIM:^%=%)' ./test/sim)))
 QUICK_SPECS := poll amendment report party clock
 QUICK_PACKAGES = $$($(LIST) | grep -v -x -e gongzhi/test/system -e 'gongzhi/test/sim.*' -e gongzhi/test/bench $(UNCACHED:%=-e %))
@@ -303,10 +303,11 @@ test-sim:
 	$(SIM_TEST) -skip '$(SLOW_SIM)' ./test/sim/...
 	$(SIM_TEST) -run '$(SLOW_SIM)' $(SLOW_SIM_PACKAGES)
 
+# At their smallest size the benchmarks often wait, so four at a time are needed to fill two cores.
 .PHONY: test-bench
 test-bench: need-temporal
 	$(GO_BUILD) -o bin/ $(PROGRAMS) ./test/system/cmd/engine
-	$(PGSTART) -- $(GO_TEST) ./test/bench -args -programs='$(CURDIR)/bin'
+	$(PGSTART) -- $(GO_TEST) -parallel 4 ./test/bench -args -programs='$(CURDIR)/bin'
 	$(BENCH_CONSOLE) --quick
 
 .PHONY: test-web

@@ -65,7 +65,7 @@ func TestEveryFigureRuns(t *testing.T) {
 			require.Regexp(t, `(?m)^`+printed[name], out.String())
 			require.NotContains(t, out.String(), "not measured")
 			require.NotContains(t, out.String(), "refuses it")
-			require.NotContains(t, out.String(), "TIMED OUT")
+			require.NotContains(t, out.String(), "TIMED OUT", "over so few cases, a detector that times out is broken")
 		})
 	}
 }

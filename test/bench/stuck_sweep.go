@@ -49,7 +49,7 @@ func (s *swept) noteDetectors(runs []opsapi.RunView) error {
 	var parts []string
 	for _, r := range runs {
 		switch {
-		case strings.Contains(r.Error, context.DeadlineExceeded.Error()):
+		case strings.Contains(r.Error, "deadline exceeded"): // from a context, or from the engine
 			s.timedOut = true
 			parts = append(parts, fmt.Sprintf("%s TIMED OUT after %d", r.Kind, r.TookMS))
 		case r.Error != "":

@@ -113,7 +113,7 @@ func TestADetectorThatTimesOutMisses(t *testing.T) {
 	t.Parallel()
 	quick := swept{took: sample{time.Second}}
 	late := quick
-	require.NoError(t, late.noteDetectors([]opsapi.RunView{{Kind: ops.Disagree, TookMS: 900, Error: "list: context deadline exceeded"}}))
+	require.NoError(t, late.noteDetectors([]opsapi.RunView{{Kind: ops.Disagree, TookMS: 900, Error: "list: deadline exceeded"}}))
 	var out bytes.Buffer
 	x := &standstill{place: &place{bench: &bench{out: &out}}}
 	require.NoError(t, x.printSweeps(quick, late, quick, 5))

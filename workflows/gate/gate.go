@@ -40,11 +40,11 @@ const (
 	ReportGoesToNamedSuperior     ID = "a report goes to the superior that its command names" // a58e6f1
 	InTimeUntilSilenceCounts      ID = "in time until silence counts"                         // a58e6f1
 	SuperiorOfEachCommunity       ID = "superior of each community"                           // a58e6f1
-	ConfirmationIsDueWithHeldTask ID = "a confirmation is due with the task that it holds"    // next
-	ProposerGainsNoTime           ID = "the proposer of a correction gains no time"           // next
-	LateTaskStaysLate             ID = "a late task stays late if its new period is over"     // next
-	RepeatedStepStaysLate         ID = "a repeated step stays late"                           // next
-	PeriodOfWorkIsShortened       ID = "a correction shortens a period of work"               // next
+	ConfirmationIsDueWithHeldTask ID = "a confirmation is due with the task that it holds"    // 4fc9676
+	ProposerGainsNoTime           ID = "the proposer of a correction gains no time"           // 4fc9676
+	LateTaskStaysLate             ID = "a late task stays late if its new period is over"     // 4fc9676
+	RepeatedStepStaysLate         ID = "a repeated step stays late"                           // 4fc9676
+	PeriodOfWorkIsShortened       ID = "a correction shortens a period of work"               // 4fc9676
 )
 
 // The gates of the housekeeping workflow.
@@ -56,8 +56,8 @@ const (
 
 // The gates of definitions.
 const (
-	LetterNamesAllApprovers ID = "a letter names all approvers"      // next
-	RefusalVoidsGrant       ID = "a refusal voids a letter of grant" // next
+	LetterNamesAllApprovers ID = "a letter names all approvers"      // 4fc9676
+	RefusalVoidsGrant       ID = "a refusal voids a letter of grant" // 4fc9676
 )
 
 // The gates of admissions.
@@ -69,9 +69,9 @@ const (
 	HeardCommunitiesAreTold           ID = "admission-tells-heard"                // a58e6f1
 	InquiryStaysInItsRun              ID = "an inquiry stays in its run"          // a58e6f1
 	UnconfirmedCommunitiesAreReported ID = "unconfirmed communities are reported" // a58e6f1
-	AbandonedSupplementLapses         ID = "an abandoned supplement lapses"       // next
-	ListFollowsWorkload               ID = "the list follows the workload"        // next
-	ExitPassesCorrectedReport         ID = "the exit passes a corrected report"   // next
+	AbandonedSupplementLapses         ID = "an abandoned supplement lapses"       // 4fc9676
+	ListFollowsWorkload               ID = "the list follows the workload"        // 4fc9676
+	ExitPassesCorrectedReport         ID = "the exit passes a corrected report"   // 4fc9676
 )
 
 // The gates of polls.
@@ -116,8 +116,8 @@ const (
 	RollHoldsAgain                   ID = "a roll holds again"                              // a58e6f1
 	RecountReopensBallot             ID = "an ordered recount reopens its ballot"           // a58e6f1
 	PartyObjectionAsksForNewList     ID = "an objection asks for a new list at once"        // a58e6f1
-	CutOfRollIsReported              ID = "a cut of the roll is reported"                   // next
-	DroppedBoxGoesToDecider          ID = "a dropped mobile box goes to the decider"        // next
+	CutOfRollIsReported              ID = "a cut of the roll is reported"                   // 4fc9676
+	DroppedBoxGoesToDecider          ID = "a dropped mobile box goes to the decider"        // 4fc9676
 )
 
 // The gates of purchases and grants.
@@ -134,11 +134,11 @@ const (
 	NewTenderInsteadOfNextCandidate ID = "a new tender instead of the next candidate"          // a58e6f1
 	FinanceIsToldOfChangedResult    ID = "finance is told of a changed result"                 // a58e6f1
 	ServiceBeginsBesideDuties       ID = "the service begins beside the duties of the signing" // a58e6f1
-	ReviewersGetLateScoring         ID = "the reviewers get a copy of late scoring rules"      // next
-	FinanceIsToldOfCancellation     ID = "finance is told of a cancellation"                   // next
-	PaymentIsLateAtOnce             ID = "a payment whose day has passed is late at once"      // next
-	SettlementIsRestated            ID = "a restated settlement changes what is paid"          // next
-	CashierIsAskedToPayOnly         ID = "the cashier is asked only when a payment is due"     // next
+	ReviewersGetLateScoring         ID = "the reviewers get a copy of late scoring rules"      // 4fc9676
+	FinanceIsToldOfCancellation     ID = "finance is told of a cancellation"                   // 4fc9676
+	PaymentIsLateAtOnce             ID = "a payment whose day has passed is late at once"      // 4fc9676
+	SettlementIsRestated            ID = "a restated settlement changes what is paid"          // 4fc9676
+	CashierIsAskedToPayOnly         ID = "the cashier is asked only when a payment is due"     // 4fc9676
 )
 
 // The series, each with what tells its gates apart. The search for the inputs of a run without a journal assumes that a

@@ -44,7 +44,8 @@ const scriptsAtOnce = 16
 //
 //	go test -tags record -run 'TestRecord$' ./workflows
 //
-// In the checkout of a release, it records every script into the folder of that release:
+// In the checkout of a release, it plays every script, and keeps those whose path no kept history has. They go into the
+// folder of that release, and so do the histories of "unreleased":
 //
 //	go test -tags record -run 'TestRecord$' -timeout 30m ./workflows -release=NAME
 func TestRecord(t *testing.T) {
@@ -57,8 +58,10 @@ func TestRecord(t *testing.T) {
 		Identity:          "recorder", Logger: sdklog.NewStructuredLogger(quiet)})
 	require.NoError(t, err)
 	defer c.Close()
+	var known map[string]bool
 	if *release != unreleased {
 		keepProcedureList(t)
+		known = keptPaths(t)
 	}
 
 	var playing sync.WaitGroup
@@ -70,10 +73,62 @@ func TestRecord(t *testing.T) {
 		places <- struct{}{}
 		playing.Go(func() {
 			defer func() { <-places }()
-			t.Run(s.name, func(t *testing.T) { recordScript(t, c, s) })
+			t.Run(s.name, func(t *testing.T) { keepIfNew(t, s.name, recordScript(t, c, s), known) })
 		})
 	}
 	playing.Wait()
+	if *release != unreleased && !t.Failed() {
+		moveUnreleased(t)
+	}
+}
+
+// keptPaths returns the paths of the histories in all folders.
+func keptPaths(t *testing.T) map[string]bool {
+	t.Helper()
+	files, err := filepath.Glob(historyFile("*", "*", 1))
+	require.NoError(t, err)
+	earliest, err := filepath.Glob(filepath.Join(historiesFolder, "*.json"))
+	require.NoError(t, err)
+	paths := map[string]bool{}
+	for _, file := range slices.Concat(files, earliest) {
+		history, err := readHistory(file)
+		require.NoError(t, err)
+		paths[pathOf(t, history)] = true
+	}
+	return paths
+}
+
+// keepIfNew writes the runs of a script, unless the path of each is known.
+func keepIfNew(t *testing.T, name string, runs []*historypb.History, known map[string]bool) {
+	t.Helper()
+	isNew := func(run *historypb.History) bool { return !known[pathOf(t, run)] }
+	if !slices.ContainsFunc(runs, isNew) {
+		t.Log("a kept history has this path")
+		return
+	}
+	for i, history := range runs {
+		writeNewFile(t, historyFile(*release, name, i+1), compressHistory(t, history))
+	}
+}
+
+// moveUnreleased moves the histories of "unreleased" into the release's folder. If a script's path has changed since,
+// that folder has its name already, and the older history gets the prefix "early-".
+func moveUnreleased(t *testing.T) {
+	t.Helper()
+	files, err := filepath.Glob(historyFile(unreleased, "*", 1))
+	require.NoError(t, err)
+	targets := map[string]string{}
+	for _, file := range files {
+		base := filepath.Base(file)
+		if name, _, _ := strings.Cut(base, "."); isRecorded(t, name) {
+			base = "early-" + base
+		}
+		targets[file] = filepath.Join(historiesFolder, *release, base)
+	}
+	for file, target := range targets {
+		require.NoFileExists(t, target)
+		require.NoError(t, os.Rename(file, target))
+	}
 }
 
 // isRecorded reports whether a script has a history in the release that is being recorded or, without one, in any
@@ -148,8 +203,8 @@ type recording struct {
 	reached time.Time // the moment to which the case's clock was last set
 }
 
-// recordScript plays a script to its end, and keeps the history of each run.
-func recordScript(t *testing.T, c client.Client, s script) {
+// recordScript plays a script to its end, and returns the history of each run.
+func recordScript(t *testing.T, c client.Client, s script) []*historypb.History {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Minute)
 	defer cancel()
@@ -193,9 +248,7 @@ func recordScript(t *testing.T, c client.Client, s script) {
 	if slices.ContainsFunc(s.scenes, func(c scene) bool { return c.long }) {
 		require.Greater(t, len(runs), 1, "the case has not continued as new")
 	}
-	for i, history := range runs {
-		writeNewFile(t, historyFile(*release, s.name, i+1), r.compressHistory(history))
-	}
+	return runs
 }
 
 // playScene sends the signal and the commands of a scene, and records the events of their replies as the server does.
@@ -297,13 +350,14 @@ func (r *recording) readRuns(runID string) (runs []*historypb.History) {
 }
 
 // compressHistory returns a history as gzipped JSON.
-func (r *recording) compressHistory(history *historypb.History) []byte {
+func compressHistory(t *testing.T, history *historypb.History) []byte {
+	t.Helper()
 	raw, err := temporalproto.CustomJSONMarshalOptions{}.Marshal(history)
-	r.must(err)
+	require.NoError(t, err)
 	var out bytes.Buffer
 	w := gzip.NewWriter(&out)
 	_, err = w.Write(raw)
-	r.must(err)
-	r.must(w.Close())
+	require.NoError(t, err)
+	require.NoError(t, w.Close())
 	return out.Bytes()
 }

@@ -57,32 +57,29 @@ func TestReplay_EveryKeptReleaseHasItsFolder(t *testing.T) {
 	}
 }
 
-// A release needs histories of the procedures and versions that it has listed. What is newer needs one in any folder.
+// Each procedure and version that a release has listed needs a history in the folder of some release, because releases
+// share the histories of unchanged paths. What is newer needs one in any folder.
 func TestReplay_EveryVersionHasAJournalledHistory(t *testing.T) {
 	t.Parallel()
 	entries, err := os.ReadDir(historiesFolder)
 	require.NoError(t, err)
-	recordedAnywhere := map[string]bool{}
+	var recorded, released []string
 	for _, entry := range entries {
-		if !entry.IsDir() {
+		if !entry.IsDir() || entry.Name() == unreleased {
 			continue
 		}
 		folder := filepath.Join(historiesFolder, entry.Name())
-		recorded := journalledVersions(t, folder)
-		for _, version := range recorded {
-			recordedAnywhere[version] = true
-		}
-		if entry.Name() == unreleased {
-			continue
-		}
+		recorded = append(recorded, journalledVersions(t, folder)...)
 		listed, err := os.ReadFile(filepath.Join(folder, procedureList))
 		require.NoError(t, err)
-		for version := range strings.FieldsSeq(string(listed)) {
-			require.True(t, slices.Contains(recorded, version), "%s has no journalled history of %s", folder, version)
-		}
+		released = append(released, strings.Fields(string(listed))...)
 	}
+	for _, version := range released {
+		require.True(t, slices.Contains(recorded, version), "no release has a journalled history of %s", version)
+	}
+	recorded = append(recorded, journalledVersions(t, filepath.Join(historiesFolder, unreleased))...)
 	for _, version := range offeredVersions() {
-		require.True(t, recordedAnywhere[version], "%s has no journalled history: write a script, and see TestRecord", version)
+		require.True(t, slices.Contains(recorded, version), "%s has no journalled history: write a script, and see TestRecord", version)
 	}
 }
 

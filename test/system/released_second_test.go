@@ -12,39 +12,84 @@ import (
 // secondVersions has a running case of every procedure whose steps have a version 2.
 func (s *script) secondVersions() {
 	s.secondElection()
+	s.secondMidterm()
 	s.secondParty()
 	s.secondPurchase("purchase 2 in service", "探访服务", civil("2026-11-09"), civil("2026-12-01"))
 	s.secondPurchase("purchase 2 before the opening", "陪诊服务", civil("2026-12-28"), civil("2027-01-18"))
 	s.secondGrant()
 }
 
+// shortCampaign is campaign in the steps since version 2.
+func (s *script) shortCampaign(story string, c community, day calendar.Date, people []fields) {
+	s.on(story, day.AddDays(-25), enrols(c.organiser, c.code, votersOnRoll),
+		fills(c.organiser, "roll", "submit", fields{"voters": votersOnRoll}))
+	s.on(story, day.AddDays(-18), fills(c.organiser, "nomination", "submit", fields{"people": people}),
+		says(c.street, "vetting", "agree"))
+	s.on(story, day.AddDays(-6), fills(c.organiser, "final", "submit", c.arrangements()),
+		says(c.organiser, "candidates_meeting", "submit"))
+}
+
+// shortCount is counts for the first ballot in the steps since version 2, where equal sheets end the count.
+func (c community) shortCount(offices ...fields) []scriptAct {
+	sheet := fields{"issued": 100, "returned": 100, "offices": offices}
+	return []scriptAct{enters(c.organiser, 1, sheet), enters(c.witness, 1, sheet), says(c.witness, "witness", "agree")}
+}
+
+// countsCommittee is shortCount for the nominees, with these votes for the members.
+func (c community) countsCommittee(members ...int) []scriptAct {
+	return c.shortCount(c.votes("chair", 0, 70, 30), c.votes("vice_chair", 2, 65, 35), c.votes("member", 4, members...))
+}
+
+// programmedElection goes from the filing of a programme of version 2 or later to the count of its only election.
+func (s *script) programmedElection(programme, story string, version int, c community, day calendar.Date) {
+	s.on(programme, day.AddDays(-60), files(c.street, "election-programme", fields{"version": version, "parts": "committee",
+		"communities": []string{c.code}, "term": 7, "day": day, "chooser": "representatives"}))
+	s.on(story, day.AddDays(-60), openedBy(programme, "election"))
+	s.on(story, day.AddDays(-46), c.prepares()...)
+	s.shortCampaign(story, c, day, c.nominees())
+	s.at(story, evening(day), c.countsCommittee(90, 85, 80, 45)...)
+}
+
 // secondElection has a programme open an election, whose count sheets are open again on keptOn.
 func (s *script) secondElection() {
 	const programme, story = "programme 2", "election 2 with reopened sheets"
 	c, day := tingyu, civil("2026-12-20")
-	s.on(programme, day.AddDays(-60), files(c.street, "election-programme", fields{"version": 2, "parts": "committee",
-		"communities": []string{c.code}, "term": 7, "day": day, "chooser": "representatives"}))
-	s.on(story, day.AddDays(-60), openedBy(programme, "election"))
-	s.on(story, day.AddDays(-46), c.prepares()...)
-	s.on(story, day.AddDays(-25), enrols(c.organiser, c.code, votersOnRoll),
-		fills(c.organiser, "roll", "submit", fields{"voters": votersOnRoll}))
-	s.on(story, day.AddDays(-18), fills(c.organiser, "nomination", "submit", fields{"people": c.nominees()}),
-		says(c.street, "vetting", "agree"))
-	s.on(story, day.AddDays(-6), fills(c.organiser, "final", "submit", c.arrangements()),
-		says(c.organiser, "candidates_meeting", "submit"))
-	counts := func(members ...int) []scriptAct {
-		sheet := fields{"issued": 100, "returned": 100, "offices": []fields{
-			c.votes("chair", 0, 70, 30), c.votes("vice_chair", 2, 65, 35), c.votes("member", 4, members...)}}
-		return []scriptAct{enters(c.organiser, 1, sheet), enters(c.witness, 1, sheet), says(c.witness, "witness", "agree")}
-	}
-	s.at(story, evening(day), counts(90, 85, 80, 45)...)
+	s.programmedElection(programme, story, 2, c, day)
 	s.on(story, day.AddDays(1), reaches(c.street, "review"), proposes(c.street, fields{"ballot": 1}), confirms,
 		reaches(c.organiser, "count"))
-	s.on(story, keptOn, counts(90, 85, 45, 80)...)
+	s.on(story, keptOn, c.countsCommittee(90, 85, 45, 80)...)
 	s.on(story, keptOn, publishes("计票单已经更正"), says(c.director, "handover", "submit"),
 		fills(c.director, "leaders", "submit", fields{"supervisors": c.names(40, 41, 42)}),
 		says(c.street, "review", "agree"), endsWith(procedure.Completed, "应选 5 人，当选 5 人"))
 	s.on(programme, keptOn, says(c.street, "conclude", "submit"), endsWith(procedure.Completed, "共 1 个"))
+}
+
+// secondMidterm has a departure, a recall and a by-election in a committee that was not elected on the platform.
+func (s *script) secondMidterm() {
+	c, story := huaiyin, "departure 2"
+	s.on(story, civil("2026-12-21"), files(c.street, "departure", fields{"version": 2, "community": c.code,
+		"name": "示例-江宁", "cause": "death", "day": "2026-12-18", "proof": "死亡证明（示例）", "serving": 7}))
+	s.on(story, keptOn, says(c.street, "verify", "agree"), says(c.street, "change", "publish"),
+		endsWith(procedure.Completed, "职务已终止"))
+
+	story = "recall 2"
+	member, day := voterName(c.code, 10), civil("2026-12-27")
+	s.on(story, civil("2026-12-14"), files(c.street, "recall", fields{"version": 2, "community": c.code,
+		"received": "2026-12-14", "by": "all_voters", "signed": 30, "all": votersOnRoll, "serving": 7,
+		"people": []fields{{"name": member, "office": "member"}}, "reasons": "半年没有参加会议。"}),
+		says(c.street, "check", "accept"), fills(c.street, "defence", "submit", fields{"defence": "因病请过假。"}),
+		fills(c.director, "call", "submit", fields{"mode": "all_voters", "voters": votersOnRoll, "day": day,
+			"hours": "8:00 至 18:00", "stations": c.arrangements()["stations"]}))
+	s.at(story, evening(day),
+		c.shortCount(fields{"office": "recalled", "votes": []fields{{"name": member, "for": 30, "against": 70}}})...)
+	s.on(story, day.AddDays(1), endsWith(procedure.Rejected, "罢免没有通过"))
+
+	story, day = "by-election 2", civil("2027-01-10")
+	s.on(story, civil("2026-11-23"),
+		files(c.street, "by-election", fields{"version": 2, "community": c.code, "since": "2026-11-23"}), c.plansByElection(day))
+	s.shortCampaign(story, c, day, c.candidates("member", 12, 13))
+	s.at(story, evening(day), c.shortCount(c.votes("member", 12, 60, 40))...)
+	s.on(story, day.AddDays(1), says(c.street, "review", "agree"), endsWith(procedure.Completed, "现有成员 5 人"))
 }
 
 // secondParty has a Party election that has gone back to its vetting, because a correction names a department.

@@ -34,6 +34,8 @@ func releasedStories() *script {
 	s.grants()
 	s.templates()
 	s.secondVersions()
+	s.thirdElection()
+	s.seventhFormat()
 	s.earlierDays()
 	s.correctedDefinitions()
 	s.continuedCases()
@@ -183,6 +185,7 @@ func (s *script) elections() {
 		s.on(e.story, civil(e.day).AddDays(1), e.in.certifies()...)
 	}
 	s.retire("election before nomination", keptOn.Start()) // its community has the election of version 2
+	s.retire("election before the poll", keptOn.Start())   // its community has the election of version 3
 
 	const second = "election before a second ballot"
 	s.election(second, dengta, civil("2026-12-20"), 95, 90, 50, 45)
@@ -214,6 +217,16 @@ func (c community) fillsVacancy(departure, since string) scriptAct {
 	}
 }
 
+// plansByElection submits the scheme for one open seat in a committee of five.
+func (c community) plansByElection(day calendar.Date) scriptAct {
+	sitting := slices.Concat(c.candidates("chair", 0, 0), c.candidates("vice_chair", 2, 2),
+		c.candidates("member", 4, 4), c.candidates("member", 6, 6))
+	for _, member := range sitting {
+		delete(member, "by")
+	}
+	return fills(c.organiser, "scheme", "submit", fields{"mode": "all_voters", "members": 1, "size": 5, "sitting": sitting, "day": day})
+}
+
 // midterm has a member of an elected committee resign and his seat filled, a departure and a recall.
 func (s *script) midterm() {
 	c := chaosheng
@@ -221,12 +234,7 @@ func (s *script) midterm() {
 		"day": "2026-11-10", "proof": "辞职书（示例）", "serving": 5}),
 		fills(c.director, "adopt", "submit", fields{"body": "representatives", "held": "2026-11-23", "eligible": 45, "present": 40, "yes": 36}), says(c.street, "change", "publish"))
 	day := civil("2027-01-10")
-	sitting := append(append(c.candidates("chair", 0, 0), c.candidates("vice_chair", 2, 2)...), c.candidates("member", 4, 4)[0], c.candidates("member", 6, 6)[0])
-	for _, member := range sitting {
-		delete(member, "by")
-	}
-	s.on("by-election", civil("2026-11-23"), c.fillsVacancy("departure ended", "2026-11-23"),
-		fills(c.organiser, "scheme", "submit", fields{"mode": "all_voters", "members": 1, "size": 5, "sitting": sitting, "day": day}))
+	s.on("by-election", civil("2026-11-23"), c.fillsVacancy("departure ended", "2026-11-23"), c.plansByElection(day))
 	s.campaign("by-election", c, day, c.candidates("member", 8, 9))
 	s.at("by-election", evening(day), c.counts(1, c.votes("member", 8, 60, 40))...)
 	s.on("by-election", day.AddDays(1), says(c.street, "review", "agree"), endsWith(procedure.Completed, "现有成员 5 人"))

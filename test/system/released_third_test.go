@@ -1,0 +1,45 @@
+package system
+
+import (
+	"testing"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// thirdElection has a programme of version 3 open an election, which waits for the appointment of its chair on keptOn.
+func (s *script) thirdElection() {
+	const programme, story = "programme 3", "election 3 before the appointment"
+	c, day := shiliu, civil("2026-12-20")
+	s.programmedElection(programme, story, 3, c, day)
+	s.on(story, day.AddDays(1), reaches(c.street, "appointment"))
+	s.on(story, keptOn, says(c.street, "appointment", "stand_in"), says(c.director, "handover", "submit"),
+		fills(c.director, "leaders", "submit", fields{"supervisors": c.names(40, 41, 42)}),
+		says(c.street, "review", "agree"), endsWith(procedure.Completed, "应选 5 人，当选 5 人"))
+	s.on(programme, keptOn, says(c.street, "conclude", "submit"), endsWith(procedure.Completed, "共 1 个"))
+}
+
+// seventhFormat has a request for leave that waits for the filer's leader, whom only format 7 can ask. The demo names
+// no leaders, so the street's head is asked.
+func (s *script) seventhFormat() {
+	const story, clerk, head = "leave of format 7", "jd01.jin", "jd01.shao"
+	asksForLeave := func(t *testing.T, c scriptCase) {
+		kind := c.publishDefinition(t, fields{"template": "leave", "format": 7})
+		files(clerk, kind, fields{"sort": "事假", "first": "2026-12-24", "last": "2026-12-24", "half": true, "reason": "搬家。"})(t, c)
+	}
+	s.on(story, civil("2026-12-21"), asksForLeave, reaches(head, "deputy"))
+	s.on(story, keptOn, says(head, "deputy", "agree"))
+	s.on(story, civil("2026-12-28"), saysInPerson(clerk, "returned", "done"), endsWith(procedure.Completed, "已销假"))
+}
+
+// saysInPerson answers a task that a person holds, and not a post.
+func saysInPerson(login, stage string, a procedure.Answer) scriptAct {
+	return func(t *testing.T, c scriptCase) {
+		var task record.Task
+		eventually(t, "a task of "+stage+" for "+login+" in "+c.number(), settleLimit, func() bool {
+			task, _ = c.look(t, c.number()).OpenTask(stage, "", "")
+			return task.Holder.User == login
+		})
+		c.as(t, login).post(t, actions(task.ID), decision(a, ""), nil)
+	}
+}

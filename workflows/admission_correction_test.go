@@ -25,7 +25,7 @@ func TestCorrection_CommunitiesAreToldOnlyOnceTheyHaveBeenAsked(t *testing.T) {
 			c.correct(moment, f, "fen", 100_000)
 			c.order("2026-09-09 10:00", withdrawing(clerk), "")
 
-			c.run(f)
+			c.play(Admission, f)
 
 			var told []string
 			for _, copied := range all[procedure.Copied](c, procedure.CaseCopied) {
@@ -59,7 +59,7 @@ func TestCorrection_AReportIsCalledReplacedOnlyIfItsPeriodHasMoved(t *testing.T)
 			c.order("2026-11-02 11:00", complaining(director("0101")), "")
 			c.say("2026-11-04 10:00", "inquiry", office, procedure.Revoke, "")
 
-			c.run(f)
+			c.play(Admission, f)
 
 			why := map[string]string{}
 			for _, dropped := range all[procedure.Dropped](c, procedure.TaskClosed) {

@@ -32,7 +32,7 @@ func TestHandover_ASilentCommunityHoldsUpNobody(t *testing.T) {
 	c.order("2026-11-02 11:00", complaining(director("0101")), "")
 	c.say("2026-11-04 10:00", "inquiry", office, procedure.Keep, "")
 
-	o := c.run(two(func(f *admission.Facts) { f.Fen = 200_000 }))
+	o := c.play(Admission, two(func(f *admission.Facts) { f.Fen = 200_000 }))
 
 	require.Equal(t, procedure.Completed, o.State)
 	require.Equal(t, "到期自动退出；石榴巷社区没有确认经费到位，没有执行，涉及经费 2,000.00 元，请申请单位核对", o.Result)
@@ -54,7 +54,7 @@ func TestHandover_WorkWithoutFundsEndsWithoutAnAmountToCheck(t *testing.T) {
 	c.admit()
 	c.say("2026-10-13 10:00", "handover", director("0101"), procedure.Received, "")
 
-	o := c.run(two(func(f *admission.Facts) { f.Fen = 0 }))
+	o := c.play(Admission, two(func(f *admission.Facts) { f.Fen = 0 }))
 
 	require.Equal(t, procedure.Outcome{State: procedure.Completed, Result: "到期自动退出；石榴巷社区没有确认经费到位，没有执行"}, o)
 }
@@ -65,7 +65,7 @@ func TestHandover_ReportsBeginWithTheRunningPeriod(t *testing.T) {
 	c.say("2026-11-30 10:00", "handover", director("0101"), procedure.Received, "")
 	c.say("2026-12-10 10:00", "handover", director("0102"), procedure.Received, "")
 
-	o := c.run(two(unchanged))
+	o := c.play(Admission, two(unchanged))
 
 	require.Equal(t, procedure.Outcome{State: procedure.Completed, Result: "到期自动退出"}, o)
 	for _, unit := range []string{"0101", "0102"} {
@@ -83,7 +83,7 @@ func TestHandover_ARevocationClosesTheOpenHandovers(t *testing.T) {
 	c.order("2026-11-02 11:00", complaining(director("0101")), "")
 	c.say("2026-11-04 10:00", "inquiry", office, procedure.Revoke, "")
 
-	require.Equal(t, procedure.Revoked, c.run(two(unchanged)).State)
+	require.Equal(t, procedure.Revoked, c.play(Admission, two(unchanged)).State)
 	require.Equal(t, "2026-11-04 10:00", when(c.events[len(c.events)-1]))
 }
 
@@ -103,7 +103,7 @@ func TestHandover_TheLastDayEndsAMatterThatNobodyAccepts(t *testing.T) {
 				step(c)
 			}
 
-			o := c.run(two(unchanged))
+			o := c.play(Admission, two(unchanged))
 
 			require.Equal(t, procedure.Lapsed, o.State)
 			require.Contains(t, o.Result, want)
@@ -147,7 +147,7 @@ func TestDecision_AllThatFollowsHasTheDecidedScope(t *testing.T) {
 	c.say("2026-10-12 10:00", "funding", clerk, procedure.Paid, "")
 	c.say("2026-10-13 10:00", "handover", director("0101"), procedure.Received, "")
 
-	o := c.run(two(unchanged))
+	o := c.play(Admission, two(unchanged))
 
 	require.Equal(t, procedure.Outcome{State: procedure.Completed, Result: "到期自动退出"}, o)
 	require.Equal(t, "2026-11-21 00:00", when(c.events[len(c.events)-1]))
@@ -167,7 +167,7 @@ func TestDecision_ASendBackOnAnAdvisersTaskIsNoAdmission(t *testing.T) {
 	c.on("2026-09-17 11:00", "decision", helper.Unit, sendBack, "")
 	c.order("2026-09-17 12:00", withdrawing(clerk), "")
 
-	require.Equal(t, procedure.Withdrawn, c.run(two(unchanged)).State)
+	require.Equal(t, procedure.Withdrawn, c.play(Admission, two(unchanged)).State)
 	require.Empty(t, c.openedAt("publication", ""))
 	require.Len(t, c.openedAt("joint-review", "XW-JW"), 2)
 }
@@ -196,7 +196,7 @@ func TestRollover_OpenHandoversGoOn(t *testing.T) {
 	second.order("2028-10-31 10:00", complaining(director("0103")), "")
 	second.say("2028-11-01 10:00", "inquiry", office, procedure.Revoke, "")
 
-	require.Equal(t, procedure.Revoked, second.run(filing).State)
+	require.Equal(t, procedure.Revoked, second.play(Admission, filing).State)
 	require.Len(t, second.openedAt("handover", "0102"), 1, "nobody is asked again")
 	require.Len(t, second.openedAt("funding", ""), 2)
 	for _, unit := range []string{"0102", "0103"} {
@@ -222,7 +222,7 @@ func TestRollover_AHandoverAnsweredAtTheLastMoment(t *testing.T) {
 
 	second := newHarness(t, "2026-11-27 00:00")
 	second.events, second.list, second.n = c.events, c.list, 1000
-	require.Equal(t, procedure.Completed, second.run(filing).State)
+	require.Equal(t, procedure.Completed, second.play(Admission, filing).State)
 	require.Len(t, second.openedAt("handover", "0102"), 1)
 	require.Len(t, second.openedAt("funding", ""), 2)
 }

@@ -34,7 +34,7 @@ func TestReports_FollowTheChoiceOfTheMeeting(t *testing.T) {
 			c.admit()
 			c.receive()
 
-			require.Equal(t, procedure.Completed, c.run(reporting(t, tc.reports, tc.end)).State)
+			require.Equal(t, procedure.Completed, c.play(Admission, reporting(t, tc.reports, tc.end)).State)
 
 			var due []string
 			for _, task := range c.openedAt("progress", "0101") {
@@ -62,7 +62,7 @@ func TestReports_ALateOneIsTakenInANewRun(t *testing.T) {
 	report := procedure.Command{Action: procedure.ActAnswer, Actor: director("0101"), Answer: procedure.Report}
 	second.again("2026-12-01 10:00", "progress", "0101", 0, report, "")
 
-	require.Equal(t, procedure.Outcome{State: procedure.Completed, Result: "到期自动退出"}, second.run(filing))
+	require.Equal(t, procedure.Outcome{State: procedure.Completed, Result: "到期自动退出"}, second.play(Admission, filing))
 	answers := all[procedure.Answered](second, procedure.TaskAnswered)
 	require.True(t, answers[len(answers)-1].Late)
 	require.Len(t, second.openedAt("progress", "0101"), 2)

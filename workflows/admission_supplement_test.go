@@ -17,7 +17,7 @@ func TestSupplement_LapsesAWeekAfterTheWarning(t *testing.T) {
 			c := trialHarness(t)
 			c.say(requested, "formal-review", office, procedure.Supplement, "")
 
-			require.Equal(t, procedure.Lapsed, c.run(e6()).State)
+			require.Equal(t, procedure.Lapsed, c.play(Admission, e6()).State)
 			require.Equal(t, want, [2]string{when(c.of(procedure.CaseCopied)[0]), when(c.events[len(c.events)-1])})
 		})
 	}
@@ -29,5 +29,5 @@ func TestSupplement_DoesNotLapseOnceItIsGiven(t *testing.T) {
 	c.say("2026-12-20 10:00", "correction", clerk, procedure.Submit, "")
 	c.say("2026-12-28 10:00", "formal-review", office, procedure.Refuse, "")
 
-	require.Equal(t, procedure.Refused, c.run(e6()).State)
+	require.Equal(t, procedure.Refused, c.play(Admission, e6()).State)
 }

@@ -77,7 +77,7 @@ func TestAdmission_FromApplicationToExit(t *testing.T) {
 	c.reports("2026-11-20 10:00", communities...)
 	c.reports("2026-12-18 10:00", communities[:4]...) // one stays silent: recorded, never filled in
 
-	o := c.run(e6())
+	o := c.play(Admission, e6())
 
 	require.Equal(t, procedure.Completed, o.State)
 	golden(t, "admission", c.transcript())

@@ -8,39 +8,28 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
-	"gongzhi/procedure/catalog"
-	"gongzhi/procedure/election"
-	"gongzhi/procedure/election/byelection"
-	"gongzhi/procedure/purchase"
-	"gongzhi/workflows/caserun"
 )
 
-// Every amendment is made in some story and has consequences there, and its window names stages and waits that exist.
-func TestConformance_EveryAmendmentIsPlayed(t *testing.T) {
-	t.Parallel()
-	for _, p := range catalog.All() {
-		if len(p.Amendments()) == 0 {
-			continue
-		}
-		t.Run(string(p.Kind), func(t *testing.T) {
-			t.Parallel()
-			var records [][]procedure.Event
-			for _, s := range scripts() {
-				if s.filing.Kind == p.Kind {
-					records = append(records, performOnce(t, s).events)
-				}
-			}
-			require.Empty(t, amendmentFaults(p, records))
-		})
+// checkAmendments requires that every amendment is made in some script and has consequences there, and that its window names
+// stages and waits that exist.
+func (f *family) checkAmendments(t *testing.T, scripts []script) {
+	records := map[procedure.Kind][][]procedure.Event{}
+	for _, s := range scripts {
+		records[s.filing.Kind] = append(records[s.filing.Kind], f.performOnce(t, s).events)
+	}
+	for kind, played := range records {
+		require.Empty(t, f.amendmentFaults(f.Procedures[kind].Declare(), played), kind)
 	}
 }
 
 // amendmentFaults says what the records of a procedure's stories do not show of its amendments.
-func amendmentFaults(p procedure.Procedure, records [][]procedure.Event) (faults []string) {
-	waits, followed := []string{procedure.WaitChild}, map[string]bool{}
-	if p.Kind == byelection.Kind { // it shares the election's amendments, whose version 2 has this wait
-		waits = append(waits, election.WaitRollAnswers)
+func (f *family) amendmentFaults(p procedure.Procedure, records [][]procedure.Event) (faults []string) {
+	related := []procedure.Procedure{p}
+	for _, b := range f.Procedures {
+		related = append(related, b.Declare())
 	}
+	waits := append([]string{procedure.WaitChild}, f.Procedures[p.Kind].SharedWaits...)
+	followed := map[string]bool{}
 	for _, events := range records {
 		for i, e := range events {
 			switch e.Type {
@@ -56,34 +45,15 @@ func amendmentFaults(p procedure.Procedure, records [][]procedure.Event) (faults
 		}
 	}
 	for _, s := range p.Amendments() {
-		onlyServer := s.Name == election.LateVetting.Name || s.Name == purchase.Count.Name // they change only what the server allows
-		if !followed[s.Name] && !onlyServer {
+		if !followed[s.Name] && !slices.Contains(f.ServerAmendments, s.Name) {
 			faults = append(faults, fmt.Sprintf("in no story does anything follow from the amendment %s", s.Name))
 		}
 		for _, name := range s.Amends.During { // procedures that share an amendment share its window
 			has := func(of procedure.Procedure) bool { _, known := of.Stage(name); return known }
-			if !slices.ContainsFunc(append(catalog.All(), p), has) && !slices.Contains(waits, name) {
+			if !slices.ContainsFunc(related, has) && !slices.Contains(waits, name) {
 				faults = append(faults, fmt.Sprintf("the window of %s names %s, which is no stage and no wait of any story", s.Name, name))
 			}
 		}
 	}
 	return faults
-}
-
-func TestConformance_NoticesAnAmendmentWithoutConsequences(t *testing.T) {
-	t.Parallel()
-	play := func(body func(caserun.Case)) []string {
-		c := newHarness(t, monday)
-		c.order("2026-09-07 10:00", amending(mover), "")
-		c.on("2026-09-07 11:00", "move", "", moving(0), "")
-		c.say("2026-09-07 12:00", "a", office, procedure.Agree, "")
-		c.amendableTrial(nil, body)
-		return amendmentFaults(amendable, [][]procedure.Event{c.events})
-	}
-	require.Equal(t, []string{"in no story does anything follow from the amendment move",
-		"the window of move names pause, which is no stage and no wait of any story"}, play(func(k caserun.Case) { k.Decide(stageA) }))
-	require.Empty(t, play(func(k caserun.Case) {
-		k.Await(procedure.Waiting{What: "pause", For: "改期"}, func() bool { return k.Amendments(moveDay) > 0 })
-		k.Decide(stageA)
-	}))
 }

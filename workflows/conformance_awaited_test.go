@@ -15,7 +15,7 @@ import (
 // linkedWaits have no day of their own: a linked case, or a call that turns into a task when it fails, has it.
 var linkedWaits = []string{procedure.WaitChild, procedure.WaitJoined, procedure.WaitRemedy, procedure.WaitCall}
 
-// awaitedFaults says where a record rests without an owner or a day. TestTranscripts applies it to every story.
+// awaitedFaults says where a record rests without an owner or a day. It is applied to every script.
 func awaitedFaults(p procedure.Procedure, events []procedure.Event) (faults []string) {
 	fault := func(format string, args ...any) { faults = append(faults, fmt.Sprintf(format, args...)) }
 	var open awaited.Open

@@ -29,7 +29,7 @@ func lateEntryScript() script {
 	late.Marks = lateMarks
 	witness := procedure.Holder{Unit: "0103", Role: procedure.Witness}
 	return script{name: "consent-entry", start: monday, filing: filing, state: procedure.Completed,
-		poll: fakePoll{
+		fake: &fakePoll{
 			missing: map[procedure.Precondition][]string{procedure.OnSheets: {ballot.CodeWaiting}},
 			tallies: []ballot.Tally{{Why: "还有 1 张"}, late},
 		},
@@ -58,7 +58,7 @@ func lateEntryScript() script {
 
 func TestConsent_TheCountWaitsForPaperBallots(t *testing.T) {
 	t.Parallel()
-	c := perform(t, lateEntryScript())
+	c := pollFamily.perform(t, lateEntryScript())
 	var tasks []string
 	left := 0
 	for _, e := range c.events {
@@ -89,7 +89,7 @@ func namedEntryScript() script {
 
 func TestConsent_TheSecondEntryGoesToAPersonOrTheStreet(t *testing.T) {
 	t.Parallel()
-	c := perform(t, namedEntryScript())
+	c := pollFamily.perform(t, namedEntryScript())
 	var holders []string
 	for _, o := range all[procedure.Opened](c, procedure.TaskOpened) {
 		if o.Stage == procedure.SecondEntryStage {

@@ -23,7 +23,7 @@ func contestedVoteScripts() []script {
 			ofResidents(f)
 			f.AffectsAll = false
 		}), scenes: residentsVote()}
-		s.poll = fakePoll{tallies: []ballot.Tally{passed}, missing: map[procedure.Precondition][]string{procedure.OnObjections: {ballot.CodeUpheld}}}
+		s.fake = &fakePoll{tallies: []ballot.Tally{passed}, missing: map[procedure.Precondition][]string{procedure.OnObjections: {ballot.CodeUpheld}}}
 		return s.branch(name, "2026-11-18 09:00", state, append([]scene{
 			refused(ballot.CodeUpheld, says("2026-11-18 09:00", "settle", procedure.Submit, host)),
 			says("2026-11-18 10:00", "settle", consent.Refer, host),
@@ -49,8 +49,8 @@ func TestConsent_TheStreetRulesOnAnUpheldObjection(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			c := perform(t, scriptNamed(t, name))
-			require.Equal(t, []string{"count", want.told}, c.poll.told[len(c.poll.told)-2:])
+			c := pollFamily.perform(t, pollFamily.script(name))
+			require.Equal(t, []string{"count", want.told}, pollOf(c).told[len(pollOf(c).told)-2:])
 			require.Equal(t, want.projects, c.count(procedure.CasePhased))
 			notices := map[string]procedure.Posted{}
 			last := ""

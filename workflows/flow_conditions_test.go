@@ -42,7 +42,7 @@ func playFlow(t *testing.T, d *flow.Definition, form flow.Values, state procedur
 			return []procedure.Command{cmd}
 		}})
 	}
-	for _, e := range all[procedure.Entered](performBefore(t, s, func(c *harness) { c.recordedBefore(older...) }), procedure.StageEntered) {
+	for _, e := range all[procedure.Entered](flowFamily.performBefore(t, s, func(c *harness) { c.recordedBefore(older...) }), procedure.StageEntered) {
 		entered = append(entered, e.Stage)
 	}
 	return entered
@@ -164,7 +164,7 @@ func TestFlow_ANoticeIsRepeatedWhenItsFactsAreCorrected(t *testing.T) {
 	require.Empty(t, flow.Check(d).Flaws)
 	correction := procedure.Command{Action: procedure.ActAnswer, Actor: director("0101"), Answer: "done",
 		Amended: &procedure.Amended{Title: "报销", Facts: flowFacts(d, "0101", yuan(90))}}
-	c := perform(t, script{start: monday, filing: flowFiling(d, director("0101"), yuan(15)), state: procedure.Completed, street: "XW-01", scenes: []scene{
+	c := flowFamily.perform(t, script{start: monday, filing: flowFiling(d, director("0101"), yuan(15)), state: procedure.Completed, street: "XW-01", scenes: []scene{
 		says("2026-09-07 10:00", "fix", "done", director("0101")),
 		does("2026-09-07 11:00", "fin", returning(street("XW-01"), "fix", procedure.Straight)),
 		does("2026-09-07 12:00", "fix", correction),
@@ -197,7 +197,7 @@ func TestFlow_SilenceIsNoConsentInAVersionInForce(t *testing.T) {
 			t.Parallel()
 			s := script{start: monday, filing: flowFiling(testDefinition("venue"), director("0101"), yuan(0)), state: procedure.Rejected, street: "XW-01",
 				scenes: []scene{says("2026-10-20 10:00", "a", procedure.Object, street("XW-01"))}}
-			c := performBefore(t, s, func(c *harness) { c.recordedBefore(older...) })
+			c := flowFamily.performBefore(t, s, func(c *harness) { c.recordedBefore(older...) })
 			require.Equal(t, rounds, c.count(procedure.StageEntered))
 		})
 	}
@@ -233,7 +233,7 @@ func TestFlow_AFailedChildIsNoDecision(t *testing.T) {
 			t.Parallel()
 			filing := flowFiling(d, director("0101"), yuan(0))
 			filing.Parent = &procedure.Parent{Case: "XW-SQ-2026-001", Key: "above-1", Kinds: []procedure.Kind{"xw-above"}}
-			played := performBefore(t, script{start: monday, filing: filing, state: c.state, street: "XW-01", bars: c.bars,
+			played := flowFamily.performBefore(t, script{start: monday, filing: filing, state: c.state, street: "XW-01", bars: c.bars,
 				scenes: append([]scene{says("2026-09-08 10:00", "review", procedure.Agree, street("XW-01"))}, c.scenes...)},
 				func(k *harness) { k.recordedBefore(c.older...) })
 			opened := played.kin.opened
@@ -252,6 +252,6 @@ func TestFlow_AChildEndsWithItsWithdrawnParent(t *testing.T) {
 	d.Order = slices.Insert(d.Order, 0, flow.Line{Name: "vote", Open: &flow.Open{Kind: "consent", Take: map[string]string{"title": "matter"}}})
 	s := script{start: monday, filing: flowFiling(d, director("0101"), yuan(0)), state: procedure.Withdrawn, street: "XW-01",
 		scenes: []scene{does("2026-09-08 10:00", "", withdrawing(director("0101")))}}
-	require.Contains(t, perform(t, s).kin.told, "case:XW-vote-1")
-	require.Empty(t, performBefore(t, s, func(c *harness) { c.recordedBefore("flow-child-ends-1") }).kin.told)
+	require.Contains(t, flowFamily.perform(t, s).kin.told, "case:XW-vote-1")
+	require.Empty(t, flowFamily.performBefore(t, s, func(c *harness) { c.recordedBefore("flow-child-ends-1") }).kin.told)
 }

@@ -79,7 +79,7 @@ func jointUnitsScript() script {
 
 func TestFlow_TheUnitsOfAnEachSignTheLetter(t *testing.T) {
 	t.Parallel()
-	events := perform(t, jointUnitsScript()).events
+	events := flowFamily.perform(t, jointUnitsScript()).events
 	at := slices.IndexFunc(events, func(e procedure.Event) bool { return e.Type == procedure.LetterIssued })
 	require.Equal(t, unitNames["0101"]+"、"+unitNames["0102"], payload[procedure.IssuedLetter](events[at]).Signed)
 }

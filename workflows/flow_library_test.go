@@ -3,6 +3,7 @@ package workflows
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -98,6 +99,36 @@ func TestLibrary(t *testing.T) {
 				}
 			}
 			golden(t, "library-"+name, text.String())
+		})
+	}
+}
+
+func TestSilent_TemplatesGoOnWithoutOneUnit(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct{ template, silent, next string }{
+		{"appraisal", "write", "grade"},
+		{"survey", "collect", "tally"},
+		{"survey", "seal", "tally"},
+		{"conference", "department_task", "account"},
+		{"pairing", "of_partner", "renewal"},
+	} {
+		t.Run(c.template+"/"+c.silent, func(t *testing.T) {
+			t.Parallel()
+			d := flow.Template(c.template)
+			ways := flow.Check(d).Ways
+			i := slices.IndexFunc(ways, func(w flow.Way) bool { return planned(d, w)[c.silent] != nil && planned(d, w)[c.next] != nil })
+			require.GreaterOrEqual(t, i, 0)
+			way := ways[i]
+			// A step without an answer would have the rehearsal wait for the lanes to be left at that place.
+			way.Steps = slices.DeleteFunc(slices.Clone(way.Steps), func(s flow.Step) bool { return s.Answer == procedure.NoAnswer })
+			for n := range way.Steps {
+				if way.Steps[n].Line == c.silent {
+					way.Steps[n].Answer = procedure.Silent
+				}
+			}
+			answers := said(rehearse(t, d, way))
+			require.Subset(t, []procedure.Answer{procedure.NoAnswer, procedure.Silent}, answers[c.silent])
+			require.NotEmpty(t, answers[c.next])
 		})
 	}
 }

@@ -40,19 +40,19 @@ func revises(moment, stage string, by procedure.Actor, class, community string) 
 func TestReport_AnEmergencyRisesPastEverySilentLevel(t *testing.T) {
 	t.Parallel()
 	refuses := says("2026-09-08 10:00", "dispatch", procedure.Refuse, hotline)
-	events := perform(t, reportScript("紧急", procedure.Refused, passes("2026-09-08 09:30"), refuses)).events
+	events := flowFamily.perform(t, reportScript("紧急", procedure.Refused, passes("2026-09-08 09:30"), refuses)).events
 	require.Equal(t, []string{"09-07 09:00 grid", "09-07 11:00 local", "09-07 15:00 street", "09-08 03:00 dispatch"}, stagesEntered(events))
 	require.Contains(t, moments(events, procedure.TaskReminded, func(p procedure.Reminded) string { return string(p.Rung) }), "09-08 05:00 escalate")
 	require.Equal(t, []string{"09-08 09:00 supervision"}, moments(events, procedure.CaseCopied, func(p procedure.Copied) string { return string(p.To.Role) }))
 
-	events = perform(t, reportScript("日常", procedure.Completed, passes("2026-09-30 09:00"), says("2026-09-30 10:00", "local", "solved", director("0101")),
+	events = flowFamily.perform(t, reportScript("日常", procedure.Completed, passes("2026-09-30 09:00"), says("2026-09-30 10:00", "local", "solved", director("0101")),
 		says("2026-09-30 11:00", "callback", procedure.Satisfied, hotline))).events
 	require.Equal(t, []string{"09-07 09:00 grid", "09-08 09:00 local", "09-30 10:00 callback"}, stagesEntered(events), "an ordinary one stays")
 }
 
 func TestReport_ARevisionHasItsConsequences(t *testing.T) {
 	t.Parallel()
-	c := perform(t, reportScript("一般", procedure.Refused,
+	c := flowFamily.perform(t, reportScript("一般", procedure.Refused,
 		revises("2026-09-07 10:00", "grid", gridWorker, "紧急", "0102"),
 		passes("2026-09-07 12:30"),
 		revises("2026-09-07 13:00", "local", director("0102"), "投诉", "0102"),
@@ -73,7 +73,7 @@ func (c *harness) hearJoin(_, id, _, _ string, news any) error {
 }
 
 func joinSignals(t *testing.T, s script) (events []procedure.Event, sent []string) {
-	c := perform(t, s)
+	c := flowFamily.perform(t, s)
 	return c.events, c.joinsSent
 }
 

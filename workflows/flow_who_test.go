@@ -45,7 +45,7 @@ func playWho(t *testing.T, d *flow.Definition, state procedure.CaseState, until 
 	for i := range scenes {
 		scenes[i].at = at(monday).Add(time.Duration(i+1) * time.Minute).Format("2006-01-02 15:04")
 	}
-	return perform(t, script{start: monday, filing: flowFiling(d, director("0101"), nil), state: state, street: "XW-01", scenes: scenes, until: until})
+	return flowFamily.perform(t, script{start: monday, filing: flowFiling(d, director("0101"), nil), state: state, street: "XW-01", scenes: scenes, until: until})
 }
 
 func TestFlow_AQuorumEndsWhenItIsCertain(t *testing.T) {

@@ -25,7 +25,6 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/procedure/admission"
 	"gongzhi/rules"
 	"gongzhi/workflows/caserun"
 )
@@ -51,12 +50,11 @@ type harness struct {
 	list   int
 	n      int
 
-	poll   fakePoll  // what is counted elsewhere
-	paper  fakeCount // what is counted on paper
-	street string    // the only one concerned; empty: both
-	joined string    // the district that the case's district has joined
-	merged string    // a community that is merged into another of the case
-	kin    kinship   // other cases
+	fake   fake    // the activities of the family's feature
+	street string  // the only one concerned; empty: both
+	joined string  // the district that the case's district has joined
+	merged string  // a community that is merged into another of the case
+	kin    kinship // other cases
 
 	commands []procedure.Command // all that were sent
 	runs     []int               // the size of the input of each run but the first
@@ -90,9 +88,7 @@ func newHarness(t judge, start string) *harness {
 	c.SetWorkerOptions(worker.Options{DeadlockDetectionTimeout: patience})
 	c.RegisterActivity(&activities.Activities{Recorder: c, Directory: c, Calendars: c, Lists: c, Connections: c})
 	c.RegisterActivity(&activities.Calls{Caller: c})
-	c.RegisterActivity(&c.poll)
 	c.RegisterActivity(&activities.Family{Opener: &c.kin})
-	c.RegisterActivity(&c.paper)
 	return c
 }
 
@@ -215,13 +211,10 @@ func payload[T any](e procedure.Event) T {
 
 // e6 is the application of the sample: 区统计局, five communities, 2026-10-26 to 2026-12-20.
 func e6() procedure.Filing {
-	facts, err := json.Marshal(admission.Facts{Title: "协助 2026 年秋季小微服务网点摸底登记", Department: "星梧区统计局",
-		Communities: []string{"0101", "0102", "0103", "0201", "0202"}, Start: date("2026-10-26"), End: date("2026-12-20"),
-		PersonDays: 12, Legal: "年度统计调查项目"})
-	if err != nil {
-		panic(err)
-	}
-	pack, err := rules.Load(admission.PackID)
+	facts := json.RawMessage(`{"title":"协助 2026 年秋季小微服务网点摸底登记","department":"星梧区统计局",` +
+		`"communities":["0101","0102","0103","0201","0202"],"start":"2026-10-26","end":"2026-12-20",` +
+		`"person_days":12,"legal":"年度统计调查项目"}`)
+	pack, err := rules.Load("local.xw.admission")
 	if err != nil {
 		panic(err)
 	}
@@ -229,7 +222,7 @@ func e6() procedure.Filing {
 	for k, f := range pack.Figures {
 		figures[k] = f.Value
 	}
-	return procedure.Filing{Case: "XW-ZR-2026-014", Kind: admission.Kind, Version: 1, District: "XW",
+	return procedure.Filing{Case: "XW-ZR-2026-014", Kind: "admission", Version: 1, District: "XW",
 		Initiator: clerk, Pack: pack.ID, Figures: figures, Facts: facts, Command: "start"}
 }
 
@@ -252,7 +245,7 @@ var (
 	ops     = person("运维", "XW", procedure.Operator)
 )
 
-// at schedules something at a moment of the case's time. The case must last until then: run insists.
+// at schedules something at a moment of the case's time. The case must last until then: the test fails otherwise.
 func (c *harness) at(moment string, f func()) {
 	c.planned++
 	c.RegisterDelayedCallback(func() {
@@ -290,7 +283,7 @@ func (c *harness) send(cmd procedure.Command, then func(error)) {
 	c.deliver(cmd, func(r *reply) { then(errors.Join(r.rejected, r.failed)) })
 }
 
-// deliver gives a command to the case and hands the whole reply to then. Every delivery must be answered: run insists.
+// deliver gives a command to the case and hands the whole reply to then. Every delivery must be answered: the test fails otherwise.
 func (c *harness) deliver(cmd procedure.Command, then func(*reply)) {
 	c.n++
 	if cmd.ID == "" {
@@ -384,12 +377,7 @@ func member(unit string) procedure.Actor {
 	return person("会签"+unit, unit, procedure.AdmissionMember)
 }
 
-// run plays the case and returns the outcome.
-func (c *harness) run(f procedure.Filing) procedure.Outcome {
-	return c.play(Admission, f)
-}
-
-// play plays any workflow of the kit.
+// play runs a workflow to its end, checks its record and journal, and returns its outcome.
 func (c *harness) play(wf caserun.Func, f procedure.Filing) procedure.Outcome {
 	c.t.Helper()
 	c.RegisterWorkflowWithOptions((func(workflow.Context, procedure.Filing) (procedure.Outcome, error))(c.restarting(wf)), workflow.RegisterOptions{Name: string(f.Kind)})

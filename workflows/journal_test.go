@@ -110,24 +110,15 @@ func (c *harness) checkpoints() int {
 	return n
 }
 
-// Whether a case saves its state or passes on its journal, it does the same as in one run.
 func TestJournal_ANewRunAtEveryStepChangesNothing(t *testing.T) {
 	t.Parallel()
-	for _, s := range scripts() {
-		defined := s.filing.Definition != ""
-		if s.name == "flow-call" || !defined && !slices.Contains([]string{"admission-exit", "admission-return", "revision"}, s.name) {
+	for _, s := range flowScripts() {
+		if s.name == "flow-call" {
 			continue
 		}
 		t.Run(s.name, func(t *testing.T) {
 			t.Parallel()
-			c := performBefore(t, s, func(c *harness) { c.SetContinueAsNewSuggested(true) })
-
-			golden(t, s.name, c.transcript())
-			fewestHandovers := max(1, min(3, len(s.scenes)-1)) // the last scene ends the case
-			require.GreaterOrEqual(t, len(c.runs), min(3, fewestHandovers+1))
-			if defined {
-				require.GreaterOrEqual(t, c.checkpoints(), fewestHandovers)
-			}
+			flowFamily.performInManyRuns(t, s)
 		})
 	}
 }

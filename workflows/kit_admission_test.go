@@ -71,7 +71,7 @@ func TestAdmission_NotAccepted(t *testing.T) {
 	c := trialHarness(t)
 	c.say("2026-09-08 10:00", "formal-review", office, procedure.Refuse, "")
 
-	o := c.run(e6())
+	o := c.play(Admission, e6())
 
 	require.Equal(t, procedure.Outcome{State: procedure.Refused, Result: "不予受理"}, o)
 	c.lastIsClose(procedure.SystemEngine)
@@ -86,7 +86,7 @@ func TestAdmission_CorrectionStopsTheClockOfAcceptance(t *testing.T) {
 	c.say("2026-09-16 10:00", "formal-review", office, procedure.Supplement, "")
 	c.say("2026-09-21 10:00", "correction", clerk, procedure.Abandon, "")
 
-	o := c.run(e6())
+	o := c.play(Admission, e6())
 
 	require.Equal(t, procedure.Outcome{State: procedure.Withdrawn, Result: "申请单位放弃补正"}, o)
 	rounds := c.openedAt("formal-review", "")
@@ -103,7 +103,7 @@ func TestAdmission_NotAdmitted(t *testing.T) {
 	c := trialHarness(t)
 	c.approve(procedure.Object)
 
-	o := c.run(e6())
+	o := c.play(Admission, e6())
 
 	require.Equal(t, procedure.Rejected, o.State)
 	require.Zero(t, c.items())
@@ -115,7 +115,7 @@ func TestAdmission_AnObjectionInTheReviewGoesToTheMeeting(t *testing.T) {
 	c.say("2026-09-16 10:00", "joint-review", member("XW-JW"), procedure.Object, "") // the hearings ended in silence
 	c.say("2026-09-17 10:00", "decision", meeting, procedure.Object, "")
 
-	o := c.run(e6())
+	o := c.play(Admission, e6())
 
 	require.Equal(t, procedure.Rejected, o.State)
 	for _, left := range all[procedure.Left](c, procedure.StageLeft)[1:3] {
@@ -134,7 +134,7 @@ func TestAdmission_TheMeetingReturnsAndTheClockRunsOn(t *testing.T) {
 	})
 	c.say("2026-09-29 10:00", "decision", meeting, procedure.Object, "")
 
-	c.run(e6())
+	c.play(Admission, e6())
 
 	require.True(t, strings.HasSuffix(c.path(), " joint-review1 decision1 joint-review2 decision2"), c.path())
 	for _, task := range append(c.openedAt("joint-review", ""), c.openedAt("decision", "")...) {
@@ -150,7 +150,7 @@ func TestAdmission_Urgent(t *testing.T) {
 		c := trialHarness(t)
 		c.say("2026-09-07 10:00", "formal-review", office, procedure.Accept, "")
 
-		o := c.run(urgent)
+		o := c.play(Admission, urgent)
 
 		require.Equal(t, procedure.Lapsed, o.State)
 		c.lastIsClose(procedure.SystemClock)
@@ -164,7 +164,7 @@ func TestAdmission_Urgent(t *testing.T) {
 		c.say("2026-09-20 23:00", "publication", office, procedure.Publish, "")
 		c.order("2026-12-01 10:00", procedure.Command{Action: procedure.ActTerminate, Actor: ops}, "")
 
-		require.Equal(t, procedure.Terminated, c.run(urgent).State)
+		require.Equal(t, procedure.Terminated, c.play(Admission, urgent).State)
 	})
 }
 
@@ -188,7 +188,7 @@ func TestAdmission_WhatIsWithdrawnAfterApprovalLeavesTheList(t *testing.T) {
 			}
 			c.order(tc.moment, tc.cmd, "")
 
-			o := c.run(e6())
+			o := c.play(Admission, e6())
 
 			require.Equal(t, tc.state, o.State)
 			require.Zero(t, c.items())
@@ -204,7 +204,7 @@ func TestAdmission_TheAcceptanceIsTakenBack(t *testing.T) {
 	c.again("2026-09-07 11:00", "formal-review", "", 0, procedure.Command{Action: takeBack, Actor: office}, "")
 	c.say("2026-09-07 12:00", "formal-review", office, procedure.Refuse, "")
 
-	o := c.run(e6())
+	o := c.play(Admission, e6())
 
 	require.Equal(t, procedure.Refused, o.State)
 	require.Len(t, c.of(procedure.TaskClosed), 8, "both hearings and the undone acceptance")
@@ -232,7 +232,7 @@ func TestAdmission_TakingBackAReturnAndACorrection(t *testing.T) {
 	c.again("2026-09-08 10:00", "formal-review", "", 3, back(office), "")
 	c.say("2026-09-08 11:00", "formal-review", office, procedure.Refuse, "")
 
-	o := c.run(e6())
+	o := c.play(Admission, e6())
 
 	require.Equal(t, procedure.Refused, o.State)
 }
@@ -246,7 +246,7 @@ func TestAdmission_ACorrectionTakenBackReturnsToItsSender(t *testing.T) {
 	c.again("2026-09-07 13:00", "correction", "", 0, procedure.Command{Action: takeBack, Actor: helper}, "")
 	c.say("2026-09-07 14:00", "correction", helper, procedure.Abandon, "")
 
-	require.Equal(t, procedure.Withdrawn, c.run(e6()).State)
+	require.Equal(t, procedure.Withdrawn, c.play(Admission, e6()).State)
 }
 
 // What the applicant corrects is what the case goes by: who is heard, and what the list will say.
@@ -277,7 +277,7 @@ func TestAdmission_ACorrectedApplicationIsWhatItGoesBy(t *testing.T) {
 	c.say("2026-09-10 11:00", "publication", office, procedure.Publish, "")
 	c.order("2026-09-10 12:00", withdrawing(clerk), "")
 
-	c.run(e6())
+	c.play(Admission, e6())
 
 	require.Len(t, c.openedAt("community-hearing", ""), 1)
 	require.Equal(t, &procedure.Amends{Version: 2, Title: facts.Title}, all[procedure.Answered](c, procedure.TaskAnswered)[1].Amends)

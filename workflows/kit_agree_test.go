@@ -17,7 +17,6 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/procedure/catalog"
 	"gongzhi/store/storetest"
 )
 
@@ -125,10 +124,10 @@ func (c *harness) everything(p procedure.Procedure, f procedure.Filing) (list []
 }
 
 // questioned plays a script and asks its case about everything, a minute after it has begun and after each scene.
-func questioned(t *testing.T, s script) (c *harness, said []asked) {
+func (f *family) questioned(t *testing.T, s script) (c *harness, said []asked) {
 	var a asker
-	def, _ := definitionOf(s.filing)
-	c = performBefore(t, s, func(c *harness) {
+	def, _ := f.definitionOf(s.filing)
+	c = f.performBefore(t, s, func(c *harness) {
 		c.SetWorkerOptions(worker.Options{DeadlockDetectionTimeout: patience, Interceptors: []interceptor.WorkerInterceptor{&a}})
 		moments := []time.Time{at(s.start)}
 		for _, scene := range s.scenes {
@@ -150,81 +149,6 @@ func questioned(t *testing.T, s script) (c *harness, said []asked) {
 	return c, said
 }
 
-// helped is a story in which people do what the others leave out.
-func helped() script {
-	of := func(unit string, cmd procedure.Command) func(*harness) []procedure.Command {
-		return func(c *harness) []procedure.Command {
-			cmd.Task = c.task("joint-review", unit).Task
-			return []procedure.Command{cmd}
-		}
-	}
-	finance := member("XW-CZJ")
-	others := slices.DeleteFunc(slices.Clone(members), func(u string) bool { return u == finance.Unit })
-	return script{name: "helped", start: monday, filing: two(unchanged), state: procedure.Rejected, scenes: []scene{
-		does("2026-09-07 10:00", "", pausing("hearing")),
-		says("2026-09-07 11:00", "formal-review", procedure.Supplement, office), // now the procedure holds the clock too
-		says("2026-09-07 12:00", "correction", procedure.Submit, clerk),
-		does("2026-09-07 13:00", "", resuming),
-		says("2026-09-07 14:00", "formal-review", procedure.Accept, office),
-		does("2026-09-07 15:00", "street-hearing", procedure.Command{Action: procedure.ActUrge, Actor: clerk}),
-		does("2026-09-07 17:30", "street-hearing", procedure.Command{Action: procedure.ActUrge, Actor: clerk}),
-		does("2026-09-07 18:00", "street-hearing", procedure.Command{Action: procedure.ActEscalate, Actor: operator}),
-		does("2026-09-08 09:00", "street-hearing", procedure.Command{Action: procedure.ActExtend, Actor: operator, Days: 1}),
-		does("2026-09-08 10:00", "", suspending),
-		does("2026-09-08 11:00", "", continuing),
-		says("2026-09-08 12:00", "street-hearing", procedure.Agree, actors(street, streets...)...),
-		says("2026-09-08 13:00", "community-hearing", procedure.Agree, director("0101"), director("0102")),
-		{at: "2026-09-09 10:00", acts: of(finance.Unit, handing(procedure.ActAddAfter, finance, named(third)))},
-		says("2026-09-09 11:00", "joint-review", procedure.Agree, finance), // he can still do without the signer after him
-		says("2026-09-09 12:00", "joint-review", procedure.Agree, actors(member, others...)...),
-		{at: "2026-09-09 13:00", acts: of(third.Unit, agreeing(third))},
-		does("2026-09-10 10:00", "decision", procedure.Command{Action: procedure.ActSendBack, Actor: operator, ReturnTo: "joint-review", Mode: procedure.Straight}),
-		says("2026-09-11 10:00", "joint-review", procedure.Object, finance),
-		says("2026-09-11 11:00", "decision", procedure.Object, meeting),
-	}}
-}
-
-func TestButtonsAndCasesAgree(t *testing.T) {
-	t.Parallel()
-	for _, s := range append(scripts(), helped()) {
-		def, known := definitionOf(s.filing)
-		if !known {
-			continue // the kit's own stories have no page
-		}
-		t.Run(s.name, func(t *testing.T) {
-			t.Parallel()
-			db := storetest.Open(t, storetest.WithIntakes(catalog.Intakes(nil)))
-			c, said := questioned(t, s)
-			require.NotEmpty(t, said)
-			done, asked, admitted := 0, 0, 0
-			for _, then := range said {
-				_, err := db.Append(t.Context(), s.filing.Case, c.events[done:then.events])
-				require.NoError(t, err)
-				done = then.events
-				desk, err := db.CaseDesk(t.Context(), record.Scope{{Everything: true}}, s.filing.Case)
-				require.NoError(t, err)
-				clocks, err := db.CaseDeadlines(t.Context(), s.filing.Case)
-				require.NoError(t, err)
-				desk.Waits, err = db.CaseWaits(t.Context(), s.filing.Case)
-				require.NoError(t, err)
-				page := desk.Snapshot(def, clocks, then.at)
-				page.Figures = s.filing.Figures
-				for i, cmd := range then.questions {
-					want := then.answers[i]
-					got := cmp.Or(code(page.May(cmd)), code(page.CheckArguments(cmd)))
-					if code(page.May(cmd)) == "" && want == "" {
-						admitted++
-					}
-					asked++
-					require.Equal(t, want, got, "%s %s: %s", then.at.Format(time.DateTime), where(desk, cmd.Task), describe(cmd))
-				}
-			}
-			require.Positive(t, admitted)
-			t.Logf("%d questions, %d of them with the answer yes", asked, admitted)
-		})
-	}
-}
-
 func code(e *procedure.Error) string {
 	if e == nil {
 		return ""
@@ -242,4 +166,38 @@ func where(d record.Desk, task string) string {
 
 func describe(c procedure.Command) string {
 	return strings.TrimSpace(fmt.Sprintf("%s %s %s by %s in %s %s", c.Action, c.Answer, c.ReturnTo, c.Actor.User, c.Actor.Unit, c.Actor.Role))
+}
+
+// checkButtons requires that the page and the case allow the same actions at each step of a script.
+func (f *family) checkButtons(t *testing.T, s script) {
+	def, known := f.definitionOf(s.filing)
+	require.True(t, known, "the family does not list the procedure %s", s.filing.Kind)
+	db := storetest.Open(t, storetest.WithIntakes(f.intakes()))
+	c, said := f.questioned(t, s)
+	require.NotEmpty(t, said)
+	done, asked, admitted := 0, 0, 0
+	for _, then := range said {
+		_, err := db.Append(t.Context(), s.filing.Case, c.events[done:then.events])
+		require.NoError(t, err)
+		done = then.events
+		desk, err := db.CaseDesk(t.Context(), record.Scope{{Everything: true}}, s.filing.Case)
+		require.NoError(t, err)
+		clocks, err := db.CaseDeadlines(t.Context(), s.filing.Case)
+		require.NoError(t, err)
+		desk.Waits, err = db.CaseWaits(t.Context(), s.filing.Case)
+		require.NoError(t, err)
+		page := desk.Snapshot(def, clocks, then.at)
+		page.Figures = s.filing.Figures
+		for i, cmd := range then.questions {
+			want := then.answers[i]
+			got := cmp.Or(code(page.May(cmd)), code(page.CheckArguments(cmd)))
+			if code(page.May(cmd)) == "" && want == "" {
+				admitted++
+			}
+			asked++
+			require.Equal(t, want, got, "%s %s: %s", then.at.Format(time.DateTime), where(desk, cmd.Task), describe(cmd))
+		}
+	}
+	require.Positive(t, admitted)
+	t.Logf("%d questions, %d of them with the answer yes", asked, admitted)
 }

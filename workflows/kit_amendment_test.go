@@ -173,3 +173,21 @@ func TestAmendment_RefusesAStaleForm(t *testing.T) {
 		require.Equal(t, 2, k.Amendments(moveDay))
 	})
 }
+
+func TestConformance_NoticesAnAmendmentWithoutConsequences(t *testing.T) {
+	t.Parallel()
+	play := func(body func(caserun.Case)) []string {
+		c := newHarness(t, monday)
+		c.order("2026-09-07 10:00", amending(mover), "")
+		c.on("2026-09-07 11:00", "move", "", moving(0), "")
+		c.say("2026-09-07 12:00", "a", office, procedure.Agree, "")
+		c.amendableTrial(nil, body)
+		return runtimeFamily.amendmentFaults(amendable, [][]procedure.Event{c.events})
+	}
+	require.Equal(t, []string{"in no story does anything follow from the amendment move",
+		"the window of move names pause, which is no stage and no wait of any story"}, play(func(k caserun.Case) { k.Decide(stageA) }))
+	require.Empty(t, play(func(k caserun.Case) {
+		k.Await(procedure.Waiting{What: "pause", For: "改期"}, func() bool { return k.Amendments(moveDay) > 0 })
+		k.Decide(stageA)
+	}))
+}

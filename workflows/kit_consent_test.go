@@ -4,6 +4,8 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"maps"
+	"slices"
 	"testing"
 	"time"
 
@@ -179,7 +181,7 @@ func consentScripts() []script {
 	}
 	return append(contestedVoteScripts(), []script{
 		{name: "consent", start: start, filing: consentFiling(func(*consent.Form) {}), state: procedure.Completed,
-			poll: fakePoll{missing: map[procedure.Precondition][]string{procedure.OnShownRoll: {ballot.CodeObjection}}, tallies: []ballot.Tally{passed}},
+			fake: &fakePoll{missing: map[procedure.Precondition][]string{procedure.OnShownRoll: {ballot.CodeObjection}}, tallies: []ballot.Tally{passed}},
 			scenes: append(roll,
 				passes("2026-09-23 01:00"),
 				refused(ballot.CodeObjection, says("2026-09-23 09:00", "roll-objections", procedure.Submit, chair)),
@@ -198,7 +200,7 @@ func consentScripts() []script {
 				says("2026-11-24 09:00", "accounts", procedure.Submit, chair),
 			)},
 		{name: "consent-failed", start: start, filing: consentFiling(func(f *consent.Form) { f.Extension = 10 }), state: procedure.Rejected,
-			poll: fakePoll{few: 1, tallies: []ballot.Tally{failed}},
+			fake: &fakePoll{few: 1, tallies: []ballot.Tally{failed}},
 			scenes: append(roll,
 				passes("2026-09-23 01:00"),
 				says("2026-09-23 09:00", "roll-objections", consent.Renew, chair), // shown again until 10-08
@@ -220,7 +222,7 @@ func consentScripts() []script {
 				says("2026-12-24 09:00", "settle", procedure.Submit, chair),
 			)},
 		{name: "consent-corrected", start: start, filing: consentFiling(func(f *consent.Form) { f.Extension = 5 }), state: procedure.Rejected,
-			poll: fakePoll{few: 1, tallies: []ballot.Tally{failed}, missing: map[procedure.Precondition][]string{
+			fake: &fakePoll{few: 1, tallies: []ballot.Tally{failed}, missing: map[procedure.Precondition][]string{
 				procedure.OnRoll: {ballot.CodeRoll}, procedure.OnShownRoll: {ballot.CodeShown}, procedure.OnObjections: {ballot.CodeObjection}}},
 			scenes: []scene{
 				says("2026-09-07 09:30", "committee-advice", procedure.Agree, director("0103")),
@@ -248,7 +250,7 @@ func consentScripts() []script {
 			filing: consentFiling(func(f *consent.Form) {
 				f.LegalKind, f.Rule, f.Platform = consent.UnitLift, "lift.jinan2019", "省级业主电子表决系统"
 			}),
-			poll: fakePoll{tallies: []ballot.Tally{passed}, missing: map[procedure.Precondition][]string{procedure.OnResult: {ballot.CodeResult}}},
+			fake: &fakePoll{tallies: []ballot.Tally{passed}, missing: map[procedure.Precondition][]string{procedure.OnResult: {ballot.CodeResult}}},
 			scenes: append(roll,
 				passes("2026-09-23 01:00"),
 				says("2026-09-23 10:00", "roll-objections", procedure.Submit, chair),
@@ -267,7 +269,7 @@ func consentScripts() []script {
 		{name: "consent-unfit", start: start, filing: consentFiling(func(*consent.Form) {}), state: procedure.Rejected,
 			scenes: []scene{says("2026-09-07 10:00", "advice", procedure.Object, secretary)}},
 		{name: "consent-residents", start: start, filing: consentFiling(ofResidents), state: procedure.Completed,
-			poll: fakePoll{tallies: []ballot.Tally{passed}},
+			fake: &fakePoll{tallies: []ballot.Tally{passed}},
 			scenes: append(residentsVote(),
 				says("2026-11-19 10:00", "meeting", procedure.Agree, host), // 居务公开 until 12-04
 				passes("2026-12-05 01:00"),
@@ -278,7 +280,7 @@ func consentScripts() []script {
 				says("2026-12-11 09:00", "rectify", procedure.Submit, host),
 			)},
 		{name: "consent-meeting", start: start, filing: consentFiling(ofResidents), state: procedure.Rejected,
-			poll:   fakePoll{tallies: []ballot.Tally{passed}},
+			fake:   &fakePoll{tallies: []ballot.Tally{passed}},
 			scenes: append(residentsVote(), says("2026-11-19 10:00", "meeting", procedure.Object, host))},
 		{name: "consent-undecided", start: start, filing: consentFiling(ofResidents), state: procedure.Rejected,
 			scenes: []scene{
@@ -322,7 +324,7 @@ func TestConsent_TheGateOpensOnlyAfterAFinalPass(t *testing.T) {
 		"consent-residents": 1, "consent-meeting": 0, "consent-undecided": 0} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			c := perform(t, scriptNamed(t, name))
+			c := pollFamily.perform(t, pollFamily.script(name))
 			var gates int
 			finished := false
 			for _, e := range c.events {
@@ -342,41 +344,30 @@ func containsText(e procedure.Event, text string) bool {
 	return json.Unmarshal(e.Data, &p) == nil && len(p.Title) >= len(text) && p.Title[len(p.Title)-len(text):] == text
 }
 
-func scriptNamed(t *testing.T, name string) script {
-	t.Helper()
-	for _, s := range scripts() {
-		if s.name == name {
-			return s
-		}
-	}
-	t.Fatalf("no script %s", name)
-	return script{}
-}
-
 // The window opens when the notice has stood for its days, and closes with the thirtieth day after the one on which it opened
 // (民法典第二百零一条: the first day is not counted).
 func TestConsent_TheWindowIsReckonedFromTheNotice(t *testing.T) {
 	t.Parallel()
-	c := perform(t, scriptNamed(t, "consent"))
-	require.Equal(t, at("2026-10-09 00:00"), c.poll.window[0].In(at(monday).Location()))
-	require.Equal(t, at("2026-11-10 00:00"), c.poll.window[1].In(at(monday).Location()))
-	require.Equal(t, []string{"prepare", "freeze", "announce", "open", "close", "count", "finish"}, c.poll.told)
+	c := pollFamily.perform(t, pollFamily.script("consent"))
+	require.Equal(t, at("2026-10-09 00:00"), pollOf(c).window[0].In(at(monday).Location()))
+	require.Equal(t, at("2026-11-10 00:00"), pollOf(c).window[1].In(at(monday).Location()))
+	require.Equal(t, []string{"prepare", "freeze", "announce", "open", "close", "count", "finish"}, pollOf(c).told)
 
-	late := perform(t, scriptNamed(t, "consent-failed"))
-	require.Contains(t, late.poll.told, "extend")
-	require.Equal(t, at("2026-12-08 00:00"), late.poll.window[1].In(at(monday).Location()))
+	late := pollFamily.perform(t, pollFamily.script("consent-failed"))
+	require.Contains(t, pollOf(late).told, "extend")
+	require.Equal(t, at("2026-12-08 00:00"), pollOf(late).window[1].In(at(monday).Location()))
 }
 
 // What an answer stands on is asked for before it is taken: a refusal leaves the task as it is, and what was refused has not happened.
 func TestConsent_WhatIsMissingRefusesTheAnswer(t *testing.T) {
 	t.Parallel()
-	c := perform(t, scriptNamed(t, "consent-corrected"))
+	c := pollFamily.perform(t, pollFamily.script("consent-corrected"))
 	for _, stage := range []string{"roll", "settle"} {
 		require.Len(t, c.openedAt(stage, "0103"), 1, stage)
 	}
 	require.Len(t, c.openedAt("roll-objections", "0103"), 2, "one for each display that came to its end")
-	require.Equal(t, 1, times(c.poll.told, "freeze"))
-	require.Equal(t, 1, times(c.poll.told, "finish"))
+	require.Equal(t, 1, times(pollOf(c).told, "freeze"))
+	require.Equal(t, 1, times(pollOf(c).told, "finish"))
 }
 
 func times(told []string, what string) (n int) {
@@ -391,7 +382,7 @@ func times(told []string, what string) (n int) {
 // Every version of the roll is on display for 15 days of its own.
 func TestConsent_EveryCorrectionIsShownAsLongAsTheFirstRoll(t *testing.T) {
 	t.Parallel()
-	c := perform(t, scriptNamed(t, "consent-corrected"))
+	c := pollFamily.perform(t, pollFamily.script("consent-corrected"))
 	var until []string
 	for _, e := range c.events {
 		if e.Type == procedure.NoticePosted && containsText(e, "：清册公示") {
@@ -404,10 +395,10 @@ func TestConsent_EveryCorrectionIsShownAsLongAsTheFirstRoll(t *testing.T) {
 // An extension of n days ends after n days, on the clock that everybody looks at, with its reason (domain: the notice names the days).
 func TestConsent_AnExtensionLastsAsLongAsItsNoticeSays(t *testing.T) {
 	t.Parallel()
-	c := perform(t, scriptNamed(t, "consent-corrected"))
+	c := pollFamily.perform(t, pollFamily.script("consent-corrected"))
 	zone := at(monday).Location()
-	require.Equal(t, at("2026-11-03 00:00"), c.poll.window[0].In(zone))
-	require.Equal(t, at("2026-12-09 00:00"), c.poll.window[1].In(zone), "5 days after 12-03")
+	require.Equal(t, at("2026-11-03 00:00"), pollOf(c).window[0].In(zone))
+	require.Equal(t, at("2026-12-09 00:00"), pollOf(c).window[1].In(zone), "5 days after 12-03")
 	var redated []procedure.Clocked
 	for _, e := range c.events {
 		if e.Type == procedure.ClockRedated {
@@ -423,9 +414,9 @@ func TestConsent_AnExtensionLastsAsLongAsItsNoticeSays(t *testing.T) {
 // The notice says what is done, what it costs and who pays, and when and how people vote, and is signed by the organiser.
 func TestConsent_TheNoticeNamesItsDays(t *testing.T) {
 	t.Parallel()
-	s := scriptNamed(t, "consent")
+	s := pollFamily.script("consent")
 	s.filing = consentFiling(func(f *consent.Form) { f.Effect = "更换外墙保温，预算 60 万元，从维修资金列支。" })
-	for _, e := range perform(t, s).events {
+	for _, e := range pollFamily.perform(t, s).events {
 		if e.Type != procedure.NoticePosted || !containsText(e, "：表决公告") {
 			continue
 		}
@@ -443,9 +434,9 @@ func TestConsent_TheNoticeNamesItsDays(t *testing.T) {
 // that of the law even where a place shows what owners decide for a shorter time.
 func TestConsent_WhatResidentsDecideIsDisclosedBeforeItBegins(t *testing.T) {
 	t.Parallel()
-	s := scriptNamed(t, "consent-residents")
+	s := pollFamily.script("consent-residents")
 	s.filing.Figures[consent.ResultDisplay] = 1
-	c := perform(t, s)
+	c := pollFamily.perform(t, s)
 	var began time.Time
 	shown := map[string]procedure.Posted{}
 	for _, e := range c.events {
@@ -475,7 +466,7 @@ func TestConsent_WhatResidentsDecideIsDisclosedBeforeItBegins(t *testing.T) {
 // The agenda of a meeting of owners is told to the residents' committee and the street (物业管理条例第十四条).
 func TestConsent_TheAgendaIsToldToTheCommitteeAndTheStreet(t *testing.T) {
 	t.Parallel()
-	c := perform(t, scriptNamed(t, "consent"))
+	c := pollFamily.perform(t, pollFamily.script("consent"))
 	var told []string
 	for _, e := range c.events {
 		if e.Type == procedure.CaseCopied {
@@ -489,7 +480,7 @@ func TestConsent_TheAgendaIsToldToTheCommitteeAndTheStreet(t *testing.T) {
 // The residents' committee is heard for five days. Its silence is noted, and holds nothing up.
 func TestConsent_TheCommitteesSilenceHoldsNothingUp(t *testing.T) {
 	t.Parallel()
-	s := scriptNamed(t, "consent-unfit")
+	s := pollFamily.script("consent-unfit")
 	s.state = procedure.Withdrawn
 	s.scenes = []scene{
 		says("2026-09-07 10:00", "advice", procedure.Agree, secretary),
@@ -497,7 +488,7 @@ func TestConsent_TheCommitteesSilenceHoldsNothingUp(t *testing.T) {
 		says("2026-09-15 10:00", "roll", procedure.Publish, chair),
 		does("2026-09-15 11:00", "", withdrawing(chair)),
 	}
-	c := perform(t, s)
+	c := pollFamily.perform(t, s)
 	silent := false
 	for _, e := range c.events {
 		if e.Type == procedure.StageLeft && payload[procedure.Left](e).Stage == "committee-advice" {
@@ -511,19 +502,50 @@ func TestConsent_TheCommitteesSilenceHoldsNothingUp(t *testing.T) {
 // A vote that ends early leaves no poll open.
 func TestConsent_AnEarlyEndVoidsThePoll(t *testing.T) {
 	t.Parallel()
-	s := scriptNamed(t, "consent-unfit")
-	require.Contains(t, perform(t, s).poll.told, "void")
-	require.Contains(t, perform(t, scriptNamed(t, "consent-undecided")).poll.told, "void")
+	s := pollFamily.script("consent-unfit")
+	require.Contains(t, pollOf(pollFamily.perform(t, s)).told, "void")
+	require.Contains(t, pollOf(pollFamily.perform(t, pollFamily.script("consent-undecided"))).told, "void")
 	s.scenes = []scene{does("2026-09-07 10:00", "", withdrawing(chair))}
 	s.state = procedure.Withdrawn
-	require.Contains(t, perform(t, s).poll.told, "void")
+	require.Contains(t, pollOf(pollFamily.perform(t, s)).told, "void")
 }
 
 func TestConsent_WorksCanBeGivenUp(t *testing.T) {
 	t.Parallel()
-	s := scriptNamed(t, "consent")
+	s := pollFamily.script("consent")
 	s.scenes = append(s.scenes[:len(s.scenes)-2], says("2026-11-23 09:00", "works", procedure.Abandon, chair))
 	s.state = procedure.Withdrawn
-	c := perform(t, s)
+	c := pollFamily.perform(t, s)
 	require.True(t, containsText(c.events[len(c.events)-2], "工程中止公告"))
+}
+
+// Clone returns a copy for one play, which uses up its answers.
+func (p *fakePoll) Clone() fake {
+	clone := *p
+	clone.missing = maps.Clone(p.missing)
+	return &clone
+}
+
+// pollOf returns the poll of a case that has been played.
+func pollOf(c *harness) *fakePoll { return c.fake.(*fakePoll) }
+
+// What was announced to the public is known by name: nothing moves it, and no preview may say that it would.
+func TestAnnounced_NamesEveryDisplay(t *testing.T) {
+	t.Parallel()
+	for _, s := range pollFamily.Scripts() {
+		if s.name != "consent" && s.name != "consent-residents" {
+			continue
+		}
+		c := pollFamily.perform(t, s)
+		seen := 0
+		for _, e := range c.of(procedure.ClockStarted) {
+			p := payload[procedure.Clocked](e)
+			shown := slices.Contains([]string{"居务公开", "清册公示", "表决公告", "表决期", "询异"}, p.Title)
+			require.Equal(t, shown, procedure.IsAnnouncedClock(p.Clock), "%s %s", p.Clock, p.Title)
+			if shown {
+				seen++
+			}
+		}
+		require.GreaterOrEqual(t, seen, 4)
+	}
 }

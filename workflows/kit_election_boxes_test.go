@@ -74,10 +74,10 @@ func withIncidents(s script) script {
 // street confirms it.
 func withDroppedBox(s script) script {
 	const day = "2026-11-22"
-	judged := s.count.judged[0]
+	judged := countOf(s).judged[0]
 	judged.Voided, judged.DroppedMayDecide, judged.Doubtful = electing.VoidChanges, true, 1
 	opened := slices.IndexFunc(s.scenes, func(c scene) bool { return c.at == day+" 01:00" })
-	s.name, s.state, s.count = "election-dropped-box", procedure.Terminated, fakeCount{judged: []count.Judged{judged}}
+	s.name, s.state, s.fake = "election-dropped-box", procedure.Terminated, &fakeCount{judged: []count.Judged{judged}}
 	s.scenes = slices.Concat(s.scenes[:opened+1], []scene{
 		says(day+" 19:00", "count", procedure.Submit, organiser),
 		says(day+" 20:00", "witness", procedure.Agree, street("XW-02")),

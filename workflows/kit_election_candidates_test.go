@@ -26,7 +26,7 @@ func candidatesLeave(s script, name, day string, facts json.RawMessage) script {
 	}
 	elected := procedure.Counted{State: rules.ElectionValid, Next: rules.NextCompleted, Voters: 2400, Issued: 1510, Returned: 1500, Seats: 1, Filled: 1, Sitting: 5}
 	s.name, s.state = name, procedure.Terminated
-	s.count = fakeCount{judged: []count.Judged{{Counted: elected, Unvetted: 1}, {Counted: elected, Changed: true}}}
+	s.fake = &fakeCount{judged: []count.Judged{{Counted: elected, Unvetted: 1}, {Counted: elected, Changed: true}}}
 	s.scenes = slices.Concat(s.scenes, leaves(day+" 07:00", election.EarlyLeave), []scene{
 		says(day+" 19:00", "count", procedure.Submit, organiser),
 		says(day+" 19:10", "witness", procedure.Agree, watch),

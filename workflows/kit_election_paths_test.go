@@ -37,7 +37,7 @@ func repeatedElectionScripts(plain script, name string) (all []script) {
 // furtherBallotScripts have a tie, a void ballot, and a second ballot for which more people must be nominated.
 func furtherBallotScripts(plain script, name string) []script {
 	office, witness := street("XW-02"), person("骆监", "0201", procedure.Witness)
-	full := plain.count.judged[0]
+	full := countOf(plain).judged[0]
 	arranged := procedure.Command{Action: procedure.ActAnswer, Actor: organiser, Answer: procedure.Submit,
 		Amended: &procedure.Amended{Title: "选举", Facts: setFacts(listedFacts(plain), map[string]any{"next": "2026-11-29"})}}
 	votesAgain := func(suffix string, next rules.ElectionNext, before ...scene) script {
@@ -50,7 +50,7 @@ func furtherBallotScripts(plain script, name string) []script {
 			terminates("2026-11-30 11:00"))...)
 		first := full
 		first.Next, first.TooFewCandidates = next, len(before) > 0
-		s.count.judged = []count.Judged{first, full}
+		editCount(&s).judged = []count.Judged{first, full}
 		return s
 	}
 	return []script{

@@ -16,7 +16,7 @@ func shortElectionScript(start string, method, listed func(*election.Form), resu
 	}
 	filed, chairman, office := short(func(*election.Form) {}), director("0201"), street("XW-02")
 	return script{name: "election-short", start: start, filing: electionFiling(filed), state: procedure.Completed, street: "XW-02",
-		count: fakeCount{judged: []count.Judged{result}}, scenes: []scene{
+		fake: &fakeCount{judged: []count.Judged{result}}, scenes: []scene{
 			says("2026-09-24 10:00", "audit", procedure.Publish, office),
 			brings("2026-10-13 10:00", "committee", chairman, filed),
 			brings("2026-10-16 10:00", "method", organiser, short(method)),

@@ -247,7 +247,7 @@ func electionScripts() []script {
 			does("2026-11-29 07:00", "", procedure.Command{Action: procedure.ActTerminate, Actor: ops}),
 		)},
 		{name: "election-plain", start: start, filing: electionFiling(func(*election.Form) {}), state: procedure.Completed, street: "XW-02",
-			count: fakeCount{judged: []count.Judged{valid(rules.NextCompleted, 5, 5, 5)}},
+			fake: &fakeCount{judged: []count.Judged{valid(rules.NextCompleted, 5, 5, 5)}},
 			scenes: append(until("2026-11-22 01:00"),
 				says("2026-11-22 20:00", "count", procedure.Submit, organiser),
 				says("2026-11-22 20:10", "witness", procedure.Agree, watch),
@@ -256,7 +256,7 @@ func electionScripts() []script {
 				brings("2026-12-04 10:00", "leaders", chairman, listed),
 			)},
 		{name: "election", start: start, filing: electionFiling(func(*election.Form) {}), state: procedure.Completed, street: "XW-02",
-			count: fakeCount{missing: 1, fakeElectorate: fakeElectorate{twice: 1}, judged: []count.Judged{valid(rules.NextSecond, 5, 4, 4), valid(rules.NextSecond, 5, 4, 4), valid(rules.NextCompleted, 1, 1, 5)}},
+			fake: &fakeCount{missing: 1, fakeElectorate: fakeElectorate{twice: 1}, judged: []count.Judged{valid(rules.NextSecond, 5, 4, 4), valid(rules.NextSecond, 5, 4, 4), valid(rules.NextCompleted, 1, 1, 5)}},
 			scenes: append(slices.Insert(until("2026-11-22 01:00"), 8, refused(electorate.CodeTwice, says("2026-11-03 08:00", "decision", procedure.Submit, organiser))),
 				refused(count.CodeSheets, says("2026-11-22 19:00", "count", procedure.Submit, organiser)),
 				says("2026-11-22 20:00", "count", procedure.Submit, organiser),
@@ -275,7 +275,7 @@ func electionScripts() []script {
 				brings("2026-12-08 10:00", "leaders", chairman, listed),
 			)},
 		{name: "election-few", start: start, filing: electionFiling(func(f *election.Form) { f.Chooser = election.Assembly }), state: procedure.Completed, street: "XW-02",
-			count: fakeCount{judged: []count.Judged{few, valid(rules.NextCompleted, 5, 5, 5), valid(rules.NextMayRest, 5, 4, 5)}},
+			fake: &fakeCount{judged: []count.Judged{few, valid(rules.NextCompleted, 5, 5, 5), valid(rules.NextMayRest, 5, 4, 5)}},
 			scenes: append(append([]scene{says("2026-09-23 10:00", "meeting_notice", procedure.Publish, chairman)}, until("2026-11-22 01:00")...),
 				says("2026-11-22 20:00", "count", procedure.Submit, organiser),
 				says("2026-11-22 20:10", "witness", procedure.Agree, watch),
@@ -307,7 +307,7 @@ func TestElectorate(t *testing.T) {
 		if want == nil {
 			continue
 		}
-		require.Equal(t, want, perform(t, s).paper.did, s.name)
+		require.Equal(t, want, electionFamily.perform(t, s).fake.(*fakeCount).did, s.name)
 	}
 }
 
@@ -319,7 +319,7 @@ func TestElection_IsRepeatedFromTheStepOfItsRuling(t *testing.T) {
 		electing.FromCandidates: {"2026-10-30", "nomination1 ", "copy"},
 		electing.FromVote:       {"2026-11-16", "final1 ", "copy"},
 	} {
-		s := scriptNamed(t, "election-plain")
+		s := electionFamily.script("election-plain")
 		var facts election.Facts
 		require.NoError(t, json.Unmarshal(s.filing.Facts, &facts))
 		facts.Repeat = &election.Repeat{From: from, RollFor: facts.Day}
@@ -330,9 +330,9 @@ func TestElection_IsRepeatedFromTheStepOfItsRuling(t *testing.T) {
 		if from == electing.FromCommittee {
 			s.scenes = append(s.scenes, refused("case.sealed", does("2026-11-01 10:00", "", withdrawing(street("XW-02")))))
 		}
-		c := perform(t, s)
+		c := electionFamily.perform(t, s)
 		require.Regexp(t, "^"+want.path, c.path())
-		require.Equal(t, []string{want.roll}, c.paper.did)
+		require.Equal(t, []string{want.roll}, c.fake.(*fakeCount).did)
 		require.Contains(t, all[procedure.Posted](c, procedure.NoticePosted)[0].Text, "重新选举")
 	}
 }
@@ -340,12 +340,37 @@ func TestElection_IsRepeatedFromTheStepOfItsRuling(t *testing.T) {
 // A second ballot needs more candidates than seats (art. 18). Further people are nominated and vetted before its day is set.
 func TestElection_NominatesForASecondBallot(t *testing.T) {
 	t.Parallel()
-	s := scriptNamed(t, "election-plain")
-	s.count.judged[0].Next, s.count.judged[0].TooFewCandidates, s.state = rules.NextSecond, true, procedure.Terminated
+	s := electionFamily.script("election-plain")
+	first := &editCount(&s).judged[0]
+	first.Next = rules.NextSecond
+	first.TooFewCandidates = true
+	s.state = procedure.Terminated
 	s.scenes = append(slices.DeleteFunc(s.scenes, func(c scene) bool { return c.at > "2026-11-23" }),
 		says("2026-11-23 10:00", "arrange", election.Nominate, organiser),
 		says("2026-11-24 10:00", "renomination", procedure.Submit, organiser),
 		says("2026-11-25 10:00", "revetting", procedure.Agree, street("XW-02")),
 		does("2026-11-25 11:00", "", procedure.Command{Action: procedure.ActTerminate, Actor: ops}))
-	require.Regexp(t, "witness1 arrange1 renomination1 revetting1 arrange2$", perform(t, s).path())
+	require.Regexp(t, "witness1 arrange1 renomination1 revetting1 arrange2$", electionFamily.perform(t, s).path())
+}
+
+// Clone returns a copy for one play, which uses up its answers.
+func (f *fakeCount) Clone() fake {
+	clone := *f
+	return &clone
+}
+
+// countOf returns a copy of a script's count.
+func countOf(s script) fakeCount {
+	if s.fake == nil {
+		return fakeCount{}
+	}
+	return *s.fake.(*fakeCount)
+}
+
+// editCount gives a script its own count and returns it, so that a change leaves related scripts alone.
+func editCount(s *script) *fakeCount {
+	own := countOf(*s)
+	own.judged = slices.Clone(own.judged)
+	s.fake = &own
+	return &own
 }

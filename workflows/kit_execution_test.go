@@ -53,7 +53,7 @@ func TestExecution_NoCommunityTakesTheMatterBeforeTheMoney(t *testing.T) {
 	c.at("2026-10-28 11:00", func() { require.Empty(t, c.openedAt("progress", "0102"), "it has no money yet") })
 	c.say("2026-10-29 10:00", "handover", director("0102"), procedure.Received, "")
 
-	o := c.run(two(unchanged))
+	o := c.play(Admission, two(unchanged))
 
 	require.Equal(t, procedure.Completed, o.State)
 	require.Equal(t, "2026-10-13 10:00", when(c.of(procedure.CasePhased)[0]))
@@ -73,7 +73,7 @@ func TestExecution_EndsByItself(t *testing.T) {
 	c.admit()
 	c.receive()
 
-	o := c.run(two(unchanged))
+	o := c.play(Admission, two(unchanged))
 
 	require.Equal(t, procedure.Outcome{State: procedure.Completed, Result: "到期自动退出"}, o)
 	require.Equal(t, "第 1 期：2026年10月26日（周一）至11月25日（周三）", c.openedAt("progress", "0101")[0].Subject, "printed: with its year")
@@ -100,7 +100,7 @@ func TestExecution_AComplaintIsExamined(t *testing.T) {
 	c.order("2026-11-30 11:00", complaining(director("0101")), "")
 	c.say("2026-12-02 10:00", "inquiry", office, procedure.Revoke, "")
 
-	o := c.run(two(unchanged))
+	o := c.play(Admission, two(unchanged))
 
 	require.Equal(t, procedure.Outcome{State: procedure.Revoked, Result: "查实加码，撤销准入"}, o)
 	require.Equal(t, "2026-12-02 10:00", when(c.events[len(c.events)-1]))
@@ -120,7 +120,7 @@ func TestExecution_KeptOnItRunsToItsEnd(t *testing.T) {
 	c.say("2026-11-04 10:00", "inquiry", office, procedure.Keep, "")
 	c.order("2026-12-18 11:00", complaining(director("0101")), "") // not examined when the matter ends
 
-	o := c.run(two(unchanged))
+	o := c.play(Admission, two(unchanged))
 
 	require.Equal(t, procedure.Completed, o.State)
 	c.lastIsClose(procedure.SystemSchedule)
@@ -133,7 +133,7 @@ func TestExecution_ALongTermMatterLastsUntilItIsRevoked(t *testing.T) {
 	c.order("2028-10-31 10:00", complaining(director("0102")), "")
 	c.say("2028-11-01 10:00", "inquiry", office, procedure.Revoke, "")
 
-	o := c.run(two(func(f *admission.Facts) { f.End = calendar.Date{} }))
+	o := c.play(Admission, two(func(f *admission.Facts) { f.End = calendar.Date{} }))
 
 	require.Equal(t, procedure.Revoked, o.State)
 	reports := c.openedAt("progress", "0101")
@@ -151,7 +151,7 @@ func TestExecution_WithdrawnWhileItIsCarriedOut(t *testing.T) {
 	c.receive()
 	c.order("2026-11-02 10:00", withdrawing(clerk), "")
 
-	o := c.run(two(unchanged))
+	o := c.play(Admission, two(unchanged))
 
 	require.Equal(t, procedure.Cancelled, o.State)
 	require.Zero(t, c.items())
@@ -164,7 +164,7 @@ func TestExecution_CancelledInTheEngine(t *testing.T) {
 	c.receive()
 	c.at("2026-11-02 10:00", c.CancelWorkflow)
 
-	o := c.run(two(unchanged))
+	o := c.play(Admission, two(unchanged))
 
 	require.Equal(t, procedure.Terminated, o.State)
 	require.Zero(t, c.items())

@@ -13,7 +13,6 @@ import (
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/procedure"
-	"gongzhi/procedure/purchase/grant"
 	"gongzhi/workflows/caserun"
 )
 
@@ -35,7 +34,7 @@ func (k *kinship) OpenCase(_ context.Context, o procedure.Opening) (procedure.Ch
 	switch o.Kind {
 	case "party":
 		child.Name = "社区党组织换届选举"
-	case grant.Project:
+	case "grant-project":
 		child.Name = "创投项目"
 	}
 	switch {
@@ -117,10 +116,10 @@ func familyScripts() []script {
 // A case is opened once, in the name of whoever decided it, however often the engine asks.
 func TestFamily_OpensOnce(t *testing.T) {
 	t.Parallel()
-	s := scriptNamed(t, string(familyKind))
+	s := runtimeFamily.script(string(familyKind))
 	c := newHarness(t, s.start)
 	c.kin.lame = 3
-	c.playScenes(s)
+	runtimeFamily.playScenes(c, s)
 
 	require.Len(t, c.kin.opened, 5)
 	for _, o := range c.kin.opened[:4] {
@@ -137,11 +136,11 @@ func TestFamily_OpensOnce(t *testing.T) {
 // What is refused stands in the record with the reason, and whoever decides is asked again.
 func TestFamily_Refused(t *testing.T) {
 	t.Parallel()
-	s := scriptNamed(t, string(familyKind))
+	s := runtimeFamily.script(string(familyKind))
 	s.scenes = append([]scene{says("2026-09-07 09:30", "begin-party", procedure.Agree, director("0101"))}, s.scenes...)
 	c := newHarness(t, s.start)
 	s.bars = "本届尚未届满。"
-	c.playScenes(s)
+	runtimeFamily.playScenes(c, s)
 
 	require.Equal(t, "本届尚未届满。", one[procedure.Child](c, procedure.ChildRefused).Refused)
 	require.Len(t, c.openedAt("begin-party", ""), 2)
@@ -150,22 +149,22 @@ func TestFamily_Refused(t *testing.T) {
 // A case that ends early ends the children that were opened so; the others go on.
 func TestFamily_EndsEarly(t *testing.T) {
 	t.Parallel()
-	c := perform(t, scriptNamed(t, string(familyKind)+"-withdrawn"))
+	c := runtimeFamily.perform(t, runtimeFamily.script(string(familyKind)+"-withdrawn"))
 	require.Equal(t, map[string]procedure.FamilyNews{"case:XW-party": {Case: "XW-ZR-2026-014",
 		Outcome: procedure.Outcome{State: procedure.Withdrawn, Result: "申请单位在批准前撤销申请"}}}, c.kin.told)
 
-	s := scriptNamed(t, string(familyKind))
+	s := runtimeFamily.script(string(familyKind))
 	s.state, s.scenes = procedure.Terminated, append(s.scenes[:3], does("2026-10-22 10:00", "", procedure.Command{Action: procedure.ActTerminate, Actor: ops}))
-	require.Empty(t, perform(t, s).kin.told, "the election of the residents' committee goes on by itself")
+	require.Empty(t, runtimeFamily.perform(t, s).kin.told, "the election of the residents' committee goes on by itself")
 }
 
 // A child that ends before its parent has got its number is not waited for.
 func TestFamily_EndsAtOnce(t *testing.T) {
 	t.Parallel()
-	s := scriptNamed(t, string(familyKind))
+	s := runtimeFamily.script(string(familyKind))
 	s.scenes[1].at = s.scenes[0].at // the news comes while the activity runs, or before it
 	s.scenes[0], s.scenes[1] = s.scenes[1], s.scenes[0]
-	c := perform(t, s)
+	c := runtimeFamily.perform(t, s)
 	require.Len(t, c.of(procedure.ChildEnded), 2)
 }
 

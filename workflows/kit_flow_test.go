@@ -10,7 +10,6 @@ import (
 	"go.temporal.io/sdk/temporal"
 
 	"gongzhi/procedure"
-	"gongzhi/procedure/catalog"
 	"gongzhi/procedure/flow"
 	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/interpreter"
@@ -43,16 +42,6 @@ func flowFacts(d *flow.Definition, unit string, form flow.Values) json.RawMessag
 func flowFiling(d *flow.Definition, by procedure.Actor, form flow.Values) procedure.Filing {
 	return procedure.Filing{Case: e6().Case, Kind: procedure.Interpreter, Version: 1, District: "XW", Initiator: by, Command: "start",
 		Definition: flow.Digest(d.Text()), Text: d.Text(), Facts: flowFacts(d, by.Unit, form)}
-}
-
-// definitionOf is the procedure of a filing, wherever it is written.
-func definitionOf(f procedure.Filing) (procedure.Procedure, bool) {
-	p, err := flow.Publish(f.Text, f.District, f.Kind, f.Version)
-	if err != nil {
-		builtIn, found := catalog.Find(f.Kind)
-		return builtIn.ForFiling(f), found
-	}
-	return p.Procedure, true
 }
 
 func unitsValue(name string, codes ...string) flow.Value {
@@ -160,7 +149,7 @@ func TestFlow_EveryVerbIsProven(t *testing.T) {
 func TestFlow_TheRecordKeepsTheDigestAlone(t *testing.T) {
 	t.Parallel()
 	s := flowScripts()[0]
-	started := payload[procedure.Started](perform(t, s).events[0]).Filing
+	started := payload[procedure.Started](flowFamily.perform(t, s).events[0]).Filing
 	require.Equal(t, flow.Digest(s.filing.Text), started.Definition)
 	require.Empty(t, started.Text)
 	require.Contains(t, string(started.Facts), "日常")
@@ -201,7 +190,7 @@ func TestFlow_ARowIsSettledWhenItsCaseEnds(t *testing.T) {
 	} {
 		filing := flowFiling(d, director("0101"), flow.Values{{Name: d.Form[0].Name, Is: "扶手"}})
 		var rows []string
-		for _, e := range perform(t, script{start: monday, filing: filing, state: state, street: "XW-01", scenes: []scene{end.scene}}).events {
+		for _, e := range flowFamily.perform(t, script{start: monday, filing: filing, state: state, street: "XW-01", scenes: []scene{end.scene}}).events {
 			if e.Type == procedure.RegisterEntered {
 				rows = append(rows, payload[procedure.Registered](e).State)
 			}

@@ -336,7 +336,7 @@ func projectScripts() []script {
 func TestGrantProject_TellsTheCall(t *testing.T) {
 	t.Parallel()
 	for name, want := range map[string]procedure.Answer{"grant-project-declined": purchase.Next, "grant-project-ended": procedure.NoAnswer} {
-		c := perform(t, scriptNamed(t, name))
+		c := purchaseFamily.perform(t, purchaseFamily.script(name))
 		require.Equal(t, want, c.kin.told["case:XW-CT-2026-001"].Outcome.Asks, name)
 	}
 }
@@ -344,7 +344,7 @@ func TestGrantProject_TellsTheCall(t *testing.T) {
 // The money goes to places of the ranking, and never beyond the budget: who follows takes what was given back.
 func TestGrant_OpensItsProjects(t *testing.T) {
 	t.Parallel()
-	c := perform(t, scriptNamed(t, "grant"))
+	c := purchaseFamily.perform(t, purchaseFamily.script("grant"))
 	var opened []string
 	sum := int64(0)
 	for _, o := range c.kin.opened {

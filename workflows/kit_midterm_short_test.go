@@ -27,7 +27,7 @@ func shortMidtermScripts(set scriptSet) (all []script) {
 	}
 	result := procedure.Counted{State: rules.ElectionValid, Next: rules.NextCompleted, Voters: 60, Issued: 55, Returned: 55, Seats: 1, Filled: 1, Sitting: 5}
 	s, office := set.get("by-election"), street("XW-02")
-	s.name, s.filing.Facts, s.count = "by-election-v2", withVersion(s.filing.Facts), fakeCount{judged: []count.Judged{{Counted: result}}}
+	s.name, s.filing.Facts, s.fake = "by-election-v2", withVersion(s.filing.Facts), &fakeCount{judged: []count.Judged{{Counted: result}}}
 	head := person("街道负责人", "XW-02", procedure.StreetHead)
 	s.scenes = []scene{
 		takes("2027-04-15 10:00", "scheme"),

@@ -51,7 +51,7 @@ func departureScripts() []script {
 	// Six sat when it was filed, and another has left since.
 	second := play("-second", procedure.Completed, departure.Death, 6,
 		says("2027-03-05 10:00", "verify", procedure.Agree, office), says("2027-03-08 10:00", "change", procedure.Publish, office))
-	second.count.left = 4
+	editCount(&second).left = 4
 	doubted := play("-doubted", procedure.Rejected, departure.Resignation, 7,
 		passes("2027-09-03 01:00"), says("2027-09-03 10:00", "change", procedure.Object, office))
 	doubted.filing.Facts = append([]byte(`{"doubt":"请街道核实",`), doubted.filing.Facts[1:]...)
@@ -101,7 +101,7 @@ func byElectionScripts() []script {
 	play := func(name string, judged []count.Judged, scenes ...scene) script {
 		f := electionFiling(func(*election.Form) {})
 		f.Kind, f.Facts = byelection.Kind, byElectionFacts(func(*byelection.Form) {})
-		return script{name: "by-election" + name, start: "2027-04-12 09:00", filing: f, state: procedure.Completed, street: "XW-02", count: fakeCount{judged: judged}, scenes: scenes}
+		return script{name: "by-election" + name, start: "2027-04-12 09:00", filing: f, state: procedure.Completed, street: "XW-02", fake: &fakeCount{judged: judged}, scenes: scenes}
 	}
 	counted := func(day string) []scene {
 		return []scene{passes(day + " 01:00"), says(day+" 19:00", "count", procedure.Submit, organiser), says(day+" 22:00", "witness", procedure.Agree, watch)}

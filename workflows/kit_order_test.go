@@ -12,10 +12,10 @@ import (
 // nominated plays an election that comes after that of the Party organisation, up to its nomination.
 func nominated(t *testing.T, order int64, more ...scene) *harness {
 	t.Helper()
-	s := scriptNamed(t, "election-after-party")
+	s := electionFamily.script("election-after-party")
 	s.filing = partyFirst(order)
 	s.scenes = append(s.scenes[:5:5], append(more, does("2026-11-02 10:00", "", procedure.Command{Action: procedure.ActTerminate, Actor: ops}))...)
-	return perform(t, s)
+	return electionFamily.perform(t, s)
 }
 
 // TestOrder: by custom the Party organisation elects first. Whatever becomes of that, the nomination is open on its last day.
@@ -55,7 +55,7 @@ func TestOrder(t *testing.T) {
 // TestOrder_TheNextIsTold: a programme tells each residents' election how that of the Party organisation before it has ended, and no other.
 func TestOrder_TheNextIsTold(t *testing.T) {
 	t.Parallel()
-	c := perform(t, scriptNamed(t, "election-programme-both"))
+	c := electionFamily.perform(t, electionFamily.script("election-programme-both"))
 	require.Equal(t, "XW-party-0201", c.kin.opened[1].After)
 	require.Equal(t, map[string]procedure.FamilyNews{
 		"case:XW-0201": {Case: "XW-party-0201", Outcome: procedure.Outcome{State: procedure.Completed, Result: "新一届党组织已产生"}},

@@ -206,10 +206,3 @@ func TestProperty_TheKitHolds(t *testing.T) {
 	stages := []string{"a", "hear-s", "hear-c", "b", "turn", "any", "c", "left", "right", "nowhere"}
 	rapid.Check(t, func(t *rapid.T) { riot(t, everything, f, stages) })
 }
-
-func TestProperty_AdmissionHolds(t *testing.T) {
-	t.Parallel()
-	f := two(unchanged)
-	stages := []string{"formal-review", "street-hearing", "joint-review", "decision", "correction"}
-	rapid.Check(t, func(t *rapid.T) { riot(t, Admission, f, stages) })
-}

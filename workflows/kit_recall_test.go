@@ -66,7 +66,7 @@ func recallScripts() []script {
 		return all
 	}
 	play := func(name string, state procedure.CaseState, matter func(*recall.Form), judged []count.Judged, scenes ...[]scene) script {
-		return script{name: "recall" + name, start: start, filing: recallFiling(matter), state: state, street: "XW-02", count: fakeCount{judged: judged}, scenes: join(scenes...)}
+		return script{name: "recall" + name, start: start, filing: recallFiling(matter), state: state, street: "XW-02", fake: &fakeCount{judged: judged}, scenes: join(scenes...)}
 	}
 	called := []scene{takes("2027-03-18 10:00", "call", director("0201"), on("2027-04-11", member))}
 	return []script{

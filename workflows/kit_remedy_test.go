@@ -109,7 +109,7 @@ func TestRemedy_TellsThePurchase(t *testing.T) {
 		"purchase-challenge-next":      {[]bool{true}, purchase.Next},
 		"purchase-complaint":           {[]bool{false, true, false}, purchase.Anew}, // suspended, and released after thirty days
 	} {
-		c := perform(t, scriptNamed(t, name))
+		c := purchaseFamily.perform(t, purchaseFamily.script(name))
 		require.Equal(t, want.holds, c.kin.holds, name)
 		require.Equal(t, want.asks, c.kin.told["case:XW-CG-2026-001"].Outcome.Asks, name)
 	}
@@ -118,7 +118,7 @@ func TestRemedy_TellsThePurchase(t *testing.T) {
 // While a 投诉 suspends the purchase or a 质疑 holds it nobody can sign, and the days that were left for signing stay left.
 func TestPurchase_Held(t *testing.T) {
 	t.Parallel()
-	c := perform(t, scriptNamed(t, "purchase-held"))
+	c := purchaseFamily.perform(t, purchaseFamily.script("purchase-held"))
 	var days []string
 	for _, e := range c.of(procedure.ClockResumed) {
 		days = append(days, payload[procedure.Clocked](e).Deadline.Day.String())

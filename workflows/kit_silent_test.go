@@ -8,8 +8,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
-	"gongzhi/procedure/party"
 	"gongzhi/procedure/purchase"
 )
 
@@ -60,7 +58,7 @@ func TestSilent_ADutyOfTheSigningHoldsUpOnlyTheArchive(t *testing.T) {
 			late := says("2027-12-13 15:00", duty.stage.Name, duty.stage.Options[0].Answer, street("XW-01"))
 			performed := opensTermination("2027-12-13 14:00")
 			performed.refused = "amend.closed"
-			c := perform(t, withScenes(withoutScene(t, s, duty.onTime), performed, late))
+			c := purchaseFamily.perform(t, withScenes(withoutScene(t, s, duty.onTime), performed, late))
 			require.Equal(t, []string{"2027-06-01 00:00", "2027-12-01 00:00"}, c.enteredAt(purchase.Opinion.Name))
 			require.Equal(t, []string{"2027-06-11 10:00", "2027-12-03 10:00"}, c.enteredAt(purchase.Payment.Name))
 			require.Equal(t, []string{"2027-12-13 15:00"}, c.enteredAt(purchase.Archive.Name))
@@ -76,53 +74,6 @@ func TestSilent_ATerminatedContractIsSettledBeforeItIsFiled(t *testing.T) {
 	settled := opensTermination("2027-08-16 14:00")
 	settled.refused = "amend.closed"
 	filed := says("2027-08-16 15:00", purchase.Copy.Name, procedure.Submit, street("XW-01"))
-	c := perform(t, withScenes(withoutScene(t, terminatedPurchase(), "2026-12-01 10:00"), again, settled, filed))
+	c := purchaseFamily.perform(t, withScenes(withoutScene(t, terminatedPurchase(), "2026-12-01 10:00"), again, settled, filed))
 	require.Equal(t, []string{"2027-08-09 11:00"}, c.enteredAt(purchase.FinalAccount.Name))
-}
-
-func TestSilent_AnObjectionAsksForANewListWithoutTheOtherDepartments(t *testing.T) {
-	t.Parallel()
-	c := perform(t, withoutScene(t, partyScripts()[0], "2026-09-18 10:00"))
-	require.Equal(t, []string{"2026-09-08 10:00", "2026-09-18 11:00"}, c.enteredAt(party.Recommend.Name))
-	require.Equal(t, "2026-09-21 10:00", when(c.of(procedure.TaskClosed)[0]))
-	require.Equal(t, "人选已经更换，按新名单重新联审", one[procedure.Dropped](c, procedure.TaskClosed).Why)
-	require.Empty(t, c.ledger().faults)
-}
-
-func TestSilent_ADepartmentCanAnswerUntilTheListIsReplaced(t *testing.T) {
-	t.Parallel()
-	second := says("2026-09-20 10:00", party.Vetting.Name, procedure.Object, member("XW-ZZB"))
-	c := perform(t, withScenes(withoutScene(t, partyScripts()[0], "2026-09-18 10:00"), second))
-	require.Equal(t, []string{"2026-09-08 10:00", "2026-09-18 11:00"}, c.enteredAt(party.Recommend.Name))
-	require.Zero(t, c.count(procedure.TaskClosed))
-}
-
-func TestSilent_TemplatesGoOnWithoutOneUnit(t *testing.T) {
-	t.Parallel()
-	for _, c := range []struct{ template, silent, next string }{
-		{"appraisal", "write", "grade"},
-		{"survey", "collect", "tally"},
-		{"survey", "seal", "tally"},
-		{"conference", "department_task", "account"},
-		{"pairing", "of_partner", "renewal"},
-	} {
-		t.Run(c.template+"/"+c.silent, func(t *testing.T) {
-			t.Parallel()
-			d := flow.Template(c.template)
-			ways := flow.Check(d).Ways
-			i := slices.IndexFunc(ways, func(w flow.Way) bool { return planned(d, w)[c.silent] != nil && planned(d, w)[c.next] != nil })
-			require.GreaterOrEqual(t, i, 0)
-			way := ways[i]
-			// A step without an answer would have the rehearsal wait for the lanes to be left at that place.
-			way.Steps = slices.DeleteFunc(slices.Clone(way.Steps), func(s flow.Step) bool { return s.Answer == procedure.NoAnswer })
-			for n := range way.Steps {
-				if way.Steps[n].Line == c.silent {
-					way.Steps[n].Answer = procedure.Silent
-				}
-			}
-			answers := said(rehearse(t, d, way))
-			require.Subset(t, []procedure.Answer{procedure.NoAnswer, procedure.Silent}, answers[c.silent])
-			require.NotEmpty(t, answers[c.next])
-		})
-	}
 }

@@ -105,7 +105,7 @@ func TestSuspend_ALongOneDoesNotGrow(t *testing.T) {
 		"an execution": {"2026-11-10", func(c *harness) {
 			c.admit()
 			c.receive()
-			c.run(two(func(f *admission.Facts) { f.End = calendar.Date{} })) // it ends when it is revoked
+			c.play(Admission, two(func(f *admission.Facts) { f.End = calendar.Date{} })) // it ends when it is revoked
 		}},
 	} {
 		for _, still := range []bool{true, false} {

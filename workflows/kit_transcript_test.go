@@ -1,23 +1,22 @@
 package workflows
 
 import (
-	"maps"
+	"cmp"
 	"slices"
 	"sync"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/require"
+	"go.temporal.io/sdk/activity"
+	"go.temporal.io/sdk/worker"
 )
 
 // perform plays a script against the clock.
-func perform(t *testing.T, s script) *harness {
+func (f *family) perform(t *testing.T, s script) *harness {
 	t.Helper()
-	return performBefore(t, s, func(*harness) {})
+	return f.performBefore(t, s, func(*harness) {})
 }
-
-// firstPlays holds a *firstPlay for each name of a recorded script.
-var firstPlays sync.Map
 
 type firstPlay struct {
 	sync.Mutex
@@ -26,14 +25,14 @@ type firstPlay struct {
 
 // performOnce is perform for tests that only read what has happened: they share one play of a recorded script, which
 // must be unchanged. A play that fails is not kept, so the next test fails with its own.
-func performOnce(t *testing.T, s script) *harness {
+func (f *family) performOnce(t *testing.T, s script) *harness {
 	t.Helper()
-	entry, _ := firstPlays.LoadOrStore(s.name, &firstPlay{})
+	entry, _ := f.firstPlays.LoadOrStore(s.name, &firstPlay{})
 	first := entry.(*firstPlay)
 	first.Lock()
 	defer first.Unlock()
 	if first.played == nil {
-		c := perform(t, s)
+		c := f.perform(t, s)
 		first.played = &harness{events: c.events, commands: c.commands, cal: c.cal, empty: c.empty, street: c.street}
 	}
 	c := first.played
@@ -41,27 +40,19 @@ func performOnce(t *testing.T, s script) *harness {
 }
 
 // performBefore plays a script for somebody who has prepared to watch.
-func performBefore(t *testing.T, s script, prepare func(*harness)) *harness {
+func (f *family) performBefore(t *testing.T, s script, prepare func(*harness)) *harness {
 	t.Helper()
 	c := newHarness(t, s.start)
 	prepare(c)
-	c.playScenes(s)
+	f.playScenes(c, s)
 	return c
 }
 
-// prepareFakes makes the activities answer as the script says.
-func (c *harness) prepareFakes(s script) {
-	c.poll, c.paper, c.street, c.kin.refuses = s.poll, s.count, s.street, s.bars
-	c.poll.missing = maps.Clone(s.poll.missing) // the play uses it up
-	if s.vacant != "" {
-		c.empty[s.vacant] = true
-	}
-}
-
 // playScenes plays a script on a harness that has been prepared.
-func (c *harness) playScenes(s script) {
+func (f *family) playScenes(c *harness, s script) {
 	c.t.Helper()
-	c.prepareFakes(s)
+	f.prepareFakes(c, s)
+	c.registerFake(c)
 	for i, scene := range s.scenes {
 		act := func() {
 			if scene.long {
@@ -84,57 +75,38 @@ func (c *harness) playScenes(s script) {
 			c.later(time.Duration(i+1)*time.Minute, act)
 		}
 	}
-	require.Equal(c.t, s.state, c.play(carriers()[s.filing.Kind], s.filing).State)
+	require.Equal(c.t, s.state, c.play(f.Workflows[s.filing.Kind], s.filing).State)
 }
 
-func TestTranscripts(t *testing.T) {
-	t.Parallel()
-	for _, s := range recordedScripts() {
-		t.Run(s.name, func(t *testing.T) {
-			t.Parallel()
-			c := performOnce(t, s)
-			golden(t, s.name, c.transcript())
-			require.Empty(t, c.ledger().faults)
-			p, _ := definitionOf(s.filing)
-			require.Empty(t, awaitedFaults(p, c.events))
-			c.lastIsClose(c.events[len(c.events)-1].Actor)
-		})
+// prepareFakes makes the activities answer as the script says.
+func (f *family) prepareFakes(c *harness, s script) {
+	c.street = s.street
+	c.kin.refuses = s.bars
+	if s.vacant != "" {
+		c.empty[s.vacant] = true
+	}
+	if model := cmp.Or(s.fake, f.Fake); model != nil {
+		c.fake = model.Clone()
 	}
 }
 
-// The order in which parallel lanes get their plans is the engine's, so the lines of one instant are compared sorted.
-func TestTranscripts_TheSameEveryTime(t *testing.T) {
-	t.Parallel()
-	for _, s := range scripts() {
-		t.Run(s.name, func(t *testing.T) {
-			t.Parallel()
-			require.Equal(t, performOnce(t, s).transcript(), perform(t, s).transcript())
-		})
+// registerFake registers the methods of the fake as activities, but for Clone.
+func (c *harness) registerFake(r worker.ActivityRegistry) {
+	if c.fake != nil {
+		r.RegisterActivityWithOptions(c.fake, activity.RegisterOptions{SkipInvalidStructFunctions: true})
 	}
 }
 
-// Where nothing runs side by side the record is the same to the last byte.
-func TestRecord_TheSameToTheLastByte(t *testing.T) {
-	t.Parallel()
-	for _, s := range scripts() {
-		if s.name != "admission-correction" && s.name != "revision" {
-			continue
-		}
-		t.Run(s.name, func(t *testing.T) {
-			t.Parallel()
-			require.Equal(t, perform(t, s).totals(), perform(t, s).totals())
-		})
-	}
-}
+// performInManyRuns plays a script whose case continues as new at every step. Whether the case saves its state or passes on
+// its journal, it must do the same as in one run.
+func (f *family) performInManyRuns(t *testing.T, s script) {
+	t.Helper()
+	c := f.performBefore(t, s, func(c *harness) { c.SetContinueAsNewSuggested(true) })
 
-// totals are the hashes of the lines, chained as the store chains them.
-func (c *harness) totals() []string {
-	var out []string
-	prev := ""
-	for _, e := range c.events {
-		e.Prev = prev
-		prev = e.Sum()
-		out = append(out, string(e.Type)+" "+prev)
+	golden(t, s.name, c.transcript())
+	fewestHandovers := max(1, min(3, len(s.scenes)-1)) // the last scene ends the case
+	require.GreaterOrEqual(t, len(c.runs), min(3, fewestHandovers+1))
+	if s.filing.Definition != "" {
+		require.GreaterOrEqual(t, c.checkpoints(), fewestHandovers)
 	}
-	return out
 }

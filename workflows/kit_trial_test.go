@@ -1,27 +1,17 @@
 package workflows
 
 import (
-	"maps"
-
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/workflows/caserun"
-	"gongzhi/workflows/interpreter"
 )
 
 // What the kit can do and no procedure of the catalogue does yet has a procedure of its own here: a history of it is kept too, so that
 // the first case that runs on it survives the next release.
 
 const trialKind procedure.Kind = "kit"
-
-// carriers are the procedures of the catalogue and that of the tests.
-func carriers() map[procedure.Kind]caserun.Func {
-	all := maps.Clone(Catalog())
-	all[trialKind], all[familyKind], all[procedure.Interpreter] = dispatched, renewal, interpreter.Flow
-	return all
-}
 
 // dispatched gives a matter to a community and has another office look at it, each in a chain of its own, while the inspectors watch
 // over the whole.

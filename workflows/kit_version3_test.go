@@ -28,7 +28,7 @@ func version3Scripts(set scriptSet) []script {
 		f.Day = date("2026-11-22")
 	}
 	plain := set.get("election-v2-plain")
-	plain.count.chairIsNew = true
+	editCount(&plain).chairIsNew = true
 
 	// The new chair is appointed after the review, and records a handover that took place meanwhile.
 	appointed := plain.branch("", "2026-11-23", procedure.Completed,
@@ -56,9 +56,9 @@ func version3Scripts(set scriptSet) []script {
 
 func TestElection_TheNewCommitteesTasksWaitForItsChair(t *testing.T) {
 	t.Parallel()
-	set := newScriptSet(recordedScripts())
+	set := newScriptSet(electionFamily.allScripts())
 	former := set.get("election-v2-plain")
-	former.count.chairIsNew = true
+	editCount(&former).chairIsNew = true
 	for name, row := range map[string]struct {
 		story script
 		want  []string
@@ -69,7 +69,7 @@ func TestElection_TheNewCommitteesTasksWaitForItsChair(t *testing.T) {
 		"version 2":          {former, []string{"handover", "leaders"}},
 	} {
 		var stages []string
-		for _, o := range all[procedure.Opened](perform(t, row.story), procedure.TaskOpened) {
+		for _, o := range all[procedure.Opened](electionFamily.perform(t, row.story), procedure.TaskOpened) {
 			if slices.Contains([]string{"appointment", "handover", "leaders"}, o.Stage) {
 				stages = append(stages, o.Stage)
 			}

@@ -14,8 +14,8 @@ import (
 
 func TestElection_TheStreetIsToldOfAnEarlyCloseAsTheLatestCountFoundIt(t *testing.T) {
 	t.Parallel()
-	plain := newScriptSet(recordedScripts()).get("election-plain")
-	regular := plain.count.judged[0]
+	plain := electionFamily.script("election-plain")
+	regular := countOf(plain).judged[0]
 	early := regular
 	early.ClosedTooEarly = true
 	for name, row := range map[string]struct {
@@ -30,10 +30,10 @@ func TestElection_TheStreetIsToldOfAnEarlyCloseAsTheLatestCountFoundIt(t *testin
 			says("2026-11-24 14:00", "count", procedure.Submit, organiser),
 			says("2026-11-24 15:00", "witness", procedure.Agree, person("骆监", "0201", procedure.Witness)),
 			terminates("2026-11-25 10:00"))
-		s.count.judged = []count.Judged{early, row.recounted}
+		editCount(&s).judged = []count.Judged{early, row.recounted}
 
 		var got []int
-		for _, review := range perform(t, s).openedAt("review", "") {
+		for _, review := range electionFamily.perform(t, s).openedAt("review", "") {
 			got = append(got, strings.Count(review.Subject, "第 1 次投票还有人没有投票"))
 		}
 		require.Equal(t, row.doubts, got, name)

@@ -21,11 +21,11 @@ func cancelledScript(set scriptSet) script {
 
 func TestPurchase_FinanceIsToldOfACancellationAfterTheNotice(t *testing.T) {
 	t.Parallel()
-	set := newScriptSet(recordedScripts())
+	set := newScriptSet(purchaseFamily.allScripts())
 	early := set.get("purchase").branch("early", "2026-09-01", procedure.Withdrawn, does("2026-09-01 10:00", "", withdrawing(street("XW-01"))))
 	for want, s := range []script{early, cancelledScript(set)} {
 		copies := 0
-		for _, e := range perform(t, s).events {
+		for _, e := range purchaseFamily.perform(t, s).events {
 			if strings.Contains(string(e.Data), "已经公告的采购终止了") {
 				require.Equal(t, procedure.PurchaseOffice, payload[procedure.Copied](e).To.Role)
 				copies++

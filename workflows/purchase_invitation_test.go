@@ -11,10 +11,10 @@ import (
 
 func TestPurchase_ACorrectedDayOfTheInvitationPublishesNothing(t *testing.T) {
 	t.Parallel()
-	s := newScriptSet(recordedScripts()).get("purchase")
+	s := purchaseFamily.script("purchase")
 	day := slip{by: street("XW-01"), before: s.filing.Facts, right: map[string]any{"start": "2026-09-28"}}
 
-	c := perform(t, s.branch("postponed", "2026-09-24 10:00", procedure.Terminated,
+	c := purchaseFamily.perform(t, s.branch("postponed", "2026-09-24 10:00", procedure.Terminated,
 		day.corrected("2026-09-24 10:00"),
 		says("2026-09-28 10:00", "start", procedure.Publish, street("XW-01")),
 		terminates("2026-09-29 10:00")))

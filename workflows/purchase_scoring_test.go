@@ -17,7 +17,7 @@ func lateScoringScript(set scriptSet) script {
 
 func TestPurchase_ReviewersGetACopyOfScoringRulesThatTheyHaveNotSeen(t *testing.T) {
 	t.Parallel()
-	set := newScriptSet(scripts())
+	set := newScriptSet(purchaseFamily.Scripts())
 	reviewed := set.get("purchase").withFacts("", map[string]any{"scoring": "reviewed"})
 	for name, tc := range map[string]struct {
 		script script
@@ -31,7 +31,7 @@ func TestPurchase_ReviewersGetACopyOfScoringRulesThatTheyHaveNotSeen(t *testing.
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			copies := 0
-			for _, e := range perform(t, tc.script).events {
+			for _, e := range purchaseFamily.perform(t, tc.script).events {
 				if strings.Contains(string(e.Data), "审查以后才填写") {
 					require.Equal(t, procedure.PurchaseReview, payload[procedure.Copied](e).To.Role)
 					copies++

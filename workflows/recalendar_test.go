@@ -79,7 +79,7 @@ func TestCalendar_ProvisionalDeadlineIsReckonedAnew(t *testing.T) {
 			c.at("2026-12-30 10:00", func() {
 				c.send(procedure.Command{Action: procedure.ActTerminate, Actor: ops}, c.must)
 			})
-			c.run(e6())
+			c.play(Admission, e6())
 			require.Equal(t, tc.moved, c.moved(procedure.SystemSchedule))
 		})
 	}
@@ -94,7 +94,7 @@ func TestCalendar_LoadedYearsNeverMoveByThemselves(t *testing.T) {
 		c.SignalWorkflow(procedure.CalendarSignal, procedure.CalendarNews{Version: "v"})
 	})
 	c.at("2026-12-30 10:00", func() { c.send(procedure.Command{Action: procedure.ActTerminate, Actor: ops}, c.must) })
-	c.run(e6())
+	c.play(Admission, e6())
 	require.Zero(t, c.count(procedure.ClockRedated))
 }
 
@@ -116,32 +116,11 @@ func TestRedate_MendsWhatAWrongTableDid(t *testing.T) {
 	c.at("2026-12-29 12:00", func() { c.send(redate, c.must) })
 	c.at("2026-12-29 13:00", func() { c.send(redate, c.refused("redate.same")) })
 	c.at("2026-12-30 10:00", func() { c.send(procedure.Command{Action: procedure.ActTerminate, Actor: ops}, c.must) })
-	c.run(e6())
+	c.play(Admission, e6())
 	require.Equal(t, []string{"听取社区意见 2027-01-08 → 2027-01-05", "听取街道意见 2027-01-08 → 2027-01-05", "审批时限 2027-01-22 → 2027-01-19"},
 		c.moved(admin))
 	for _, e := range c.of(procedure.TaskRedated) {
 		require.Equal(t, "2027-01-05", payload[procedure.Redated](e).Day, "every open task has the new day")
 	}
 	require.Len(t, c.of(procedure.TaskRedated), 7, "five communities and two streets")
-}
-
-// What was announced to the public is known by name: nothing moves it, and no preview may say that it would.
-func TestAnnounced_NamesEveryDisplay(t *testing.T) {
-	t.Parallel()
-	for _, s := range scripts() {
-		if s.name != "consent" && s.name != "consent-residents" {
-			continue
-		}
-		c := perform(t, s)
-		seen := 0
-		for _, e := range c.of(procedure.ClockStarted) {
-			p := payload[procedure.Clocked](e)
-			shown := slices.Contains([]string{"居务公开", "清册公示", "表决公告", "表决期", "询异"}, p.Title)
-			require.Equal(t, shown, procedure.IsAnnouncedClock(p.Clock), "%s %s", p.Clock, p.Title)
-			if shown {
-				seen++
-			}
-		}
-		require.GreaterOrEqual(t, seen, 4)
-	}
 }

@@ -7,7 +7,6 @@ import (
 	"cmp"
 	"compress/gzip"
 	"context"
-	"encoding/json"
 	"flag"
 	"fmt"
 	"log/slog"
@@ -38,7 +37,7 @@ var release = flag.String("release", unreleased, "the release whose code this is
 // scriptsAtOnce is how many scripts are played at the same time. They mostly wait for the engine.
 const scriptsAtOnce = 16
 
-// TestRecord plays scripts on a real engine and keeps their histories, which replay_test.go then replays. It never
+// record plays scripts on a real engine and keeps their histories, which Check then replays. It never
 // replaces a history. Without a flag it records the scripts that have no history in any release, into the folder
 // "unreleased":
 //
@@ -48,7 +47,7 @@ const scriptsAtOnce = 16
 // folder of that release, and so do the histories of "unreleased":
 //
 //	go test -tags record -run 'TestRecord$' -timeout 30m ./workflows -release=NAME
-func TestRecord(t *testing.T) {
+func (f *family) record(t *testing.T) {
 	quiet := slog.New(slog.DiscardHandler)
 	engine, err := embedded.Start(t.Context(), embedded.Options{Dir: t.TempDir(), Logger: quiet})
 	require.NoError(t, err)
@@ -60,20 +59,19 @@ func TestRecord(t *testing.T) {
 	defer c.Close()
 	var known map[string]bool
 	if *release != unreleased {
-		keepProcedureList(t)
 		known = keptPaths(t)
 	}
 
 	var playing sync.WaitGroup
 	places := make(chan struct{}, scriptsAtOnce)
-	for _, s := range recordedScripts() {
+	for _, s := range f.allScripts() {
 		if isRecorded(t, s.name) {
 			continue
 		}
 		places <- struct{}{}
 		playing.Go(func() {
 			defer func() { <-places }()
-			t.Run(s.name, func(t *testing.T) { keepIfNew(t, s.name, recordScript(t, c, s), known) })
+			t.Run(s.name, func(t *testing.T) { keepIfNew(t, s.name, f.recordScript(t, c, s), known) })
 		})
 	}
 	playing.Wait()
@@ -152,15 +150,6 @@ func historyFile(folder, name string, run int) string {
 	return filepath.Join(historiesFolder, folder, name+".json.gz")
 }
 
-// keepProcedureList writes the procedures and versions that the release has, unless that list exists.
-func keepProcedureList(t *testing.T) {
-	t.Helper()
-	file := filepath.Join(historiesFolder, *release, procedureList)
-	if _, err := os.Stat(file); err != nil {
-		writeNewFile(t, file, []byte(strings.Join(offeredVersions(), "\n")+"\n"))
-	}
-}
-
 // writeNewFile fails if the file exists.
 func writeNewFile(t *testing.T, file string, content []byte) {
 	t.Helper()
@@ -170,28 +159,6 @@ func writeNewFile(t *testing.T, file string, content []byte) {
 	_, err = f.Write(content)
 	require.NoError(t, err)
 	require.NoError(t, f.Close())
-}
-
-// TestRecordCheckpoints keeps the journals of scripts that have given a checkpoint halfway.
-func TestRecordCheckpoints(t *testing.T) {
-	for _, s := range scripts() {
-		file := filepath.Join("testdata", "checkpoints", s.name+".json")
-		if _, err := os.Stat(file); err == nil || !slices.Contains([]string{"flow-report-long", "flow-verbs"}, s.name) {
-			continue
-		}
-		c := performBefore(t, s, func(c *harness) {
-			c.SetContinueAsNewSuggested(true)
-			c.at(s.scenes[len(s.scenes)/2+1].at, func() { c.SetContinueAsNewSuggested(false) })
-		})
-		var kept keptJournal
-		var events []procedure.Event
-		kept.Filing, kept.Moves, events = c.recordedMoves(s.filing)
-		require.NotNil(t, kept.Filing.Resume)
-		kept.Events = eventTypes(events)
-		raw, err := json.Marshal(kept)
-		require.NoError(t, err)
-		require.NoError(t, os.WriteFile(file, append(raw, '\n'), 0o644))
-	}
 }
 
 // recording is the case of one script on the real engine. Its calls go to the case's latest run.
@@ -204,24 +171,23 @@ type recording struct {
 }
 
 // recordScript plays a script to its end, and returns the history of each run.
-func recordScript(t *testing.T, c client.Client, s script) []*historypb.History {
+func (f *family) recordScript(t *testing.T, c client.Client, s script) []*historypb.History {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Minute)
 	defer cancel()
 	r := &recording{harness: newHarness(t, s.start), ctx: ctx, engine: c, id: "case:" + s.name, reached: at(s.start)}
-	r.prepareFakes(s)
+	f.prepareFakes(r.harness, s)
 	defer func() {
 		if t.Failed() {
 			t.Log(r.transcript())
 		}
 	}()
 	w := worker.New(c, s.name, worker.Options{Identity: "recorder", DeadlockDetectionTimeout: patience})
-	registerWorkflows(w, carriers())
+	registerWorkflows(w, f.Workflows)
 	w.RegisterActivity(&activities.Activities{Recorder: r, Directory: r, Calendars: r, Lists: r, Connections: r})
 	w.RegisterActivity(&activities.Calls{Caller: r})
-	w.RegisterActivity(&r.poll)
 	w.RegisterActivity(&activities.Family{Opener: &r.kin})
-	w.RegisterActivity(&r.paper)
+	r.registerFake(w)
 	require.NoError(t, w.Start())
 	defer w.Stop()
 

@@ -15,7 +15,7 @@ func TestAdmission_OfAStreetThatHasJoined(t *testing.T) {
 	c.at("2026-10-01 10:00", func() { c.joined = "LH" })
 	c.enact()
 
-	require.Equal(t, procedure.Completed, c.run(e6()).State)
+	require.Equal(t, procedure.Completed, c.play(Admission, e6()).State)
 	lists, notices := all[procedure.Published](c, procedure.ListPublished), all[procedure.Posted](c, procedure.NoticePosted)
 	require.Equal(t, []string{"LH", "LH", "LH", "LH"}, []string{lists[0].District, lists[1].District, notices[0].District, notices[1].District})
 }
@@ -27,7 +27,7 @@ func TestAdmission_AsksMergedCommunitiesOnce(t *testing.T) {
 	c.enact()
 	c.at("2026-11-01 10:00", func() { c.merged = communities[1] }) // during the first of two periods
 
-	require.Equal(t, procedure.Completed, c.run(e6()).State)
+	require.Equal(t, procedure.Completed, c.play(Admission, e6()).State)
 	reports := map[string]int{}
 	for _, o := range all[procedure.Opened](c, procedure.TaskOpened) {
 		if o.Stage == "progress" {
@@ -50,7 +50,7 @@ func TestAdmission_HandsOverToMergedCommunitiesOnce(t *testing.T) {
 		}
 	})
 
-	require.Equal(t, procedure.Completed, c.run(e6()).State)
+	require.Equal(t, procedure.Completed, c.play(Admission, e6()).State)
 }
 
 // The server names a holder by its unit's present name, the workflow by that of the day on which the task opened.
@@ -65,6 +65,6 @@ func TestReseat_AfterARenaming(t *testing.T) {
 	})
 	c.say("2026-09-08 10:00", "formal-review", office, procedure.Refuse, "")
 
-	c.run(e6())
+	c.play(Admission, e6())
 	require.Equal(t, 1, c.count(procedure.TaskUnmanned))
 }

@@ -33,19 +33,6 @@ const (
 // releasesWithoutFolder were made before each release had its own histories.
 var releasesWithoutFolder = []string{"2805cae", "b10c125", "de3fe92"}
 
-// recordedScripts returns every script that has a transcript and a history.
-func recordedScripts() []script {
-	all := scripts()
-	all = append(all, version2Scripts(all)...)
-	set := newScriptSet(all)
-	all = slices.Concat(all, rareElectionScripts(set, "election"), rareElectionScripts(set, "election-v2"), correctionScripts(set))
-	all = append(all, version3Scripts(set)...)
-	all = append(all, shortMidtermScripts(set)...)
-	all = append(all, namedEntryScript())
-	all = append(all, lateScoringScript(set), cancelledScript(set), rollIsCut(set.get("election-plain")))
-	return append(all, continuedScripts(newScriptSet(all))...)
-}
-
 func TestReplay_EveryKeptReleaseHasItsFolder(t *testing.T) {
 	t.Parallel()
 	releases, err := os.ReadDir(keptReleases)

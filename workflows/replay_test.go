@@ -1,11 +1,12 @@
 package workflows
 
 import (
-	"encoding/json"
 	"io/fs"
 	"log/slog"
 	"os"
+	"path"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -16,13 +17,10 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/procedure/admission"
-	"gongzhi/procedure/revision"
 	"gongzhi/workflows/caserun"
-	"gongzhi/workflows/interpreter"
 )
 
-// Recorded histories of a real engine replay on today's code: a running case survives the next release. record_test.go
+// Recorded histories of a real engine replay on today's code: a running case survives the next release. Family.Record
 // records them into one folder for each release. The files beside those folders come from earlier releases; those named
 // recovered-* are cases of the demonstration after gongzhi recover.
 
@@ -53,105 +51,68 @@ func replay(file string, catalog map[procedure.Kind]caserun.Func) error {
 	return r.ReplayWorkflowHistory(log.NewStructuredLogger(slog.New(slog.DiscardHandler)), history)
 }
 
-func TestReplay_EveryRecordedHistory(t *testing.T) {
-	t.Parallel()
+// historyFolders lists the folders below historiesFolder, the newest first.
+var historyFolders = []string{unreleased, "4fc9676", "a58e6f1", "."}
+
+// checkHistories replays the family's histories in two groups: the newest of each script, and all others.
+func (f *family) checkHistories(t *testing.T) {
+	scripts := newScriptSet(f.allScripts())
+	newestFolder := map[string]string{}
+	var newest, earlier []string
+	for _, file := range listHistories(t) {
+		name, _, _ := strings.Cut(path.Base(file), ".")
+		kind := kindOfHistory(name, scripts)
+		if f.Workflows[kind] == nil || !isChosen(kind) {
+			continue
+		}
+		if _, isScript := scripts[name]; isScript && newestFolder[name] == "" {
+			newestFolder[name] = path.Dir(file)
+		}
+		if newestFolder[name] == path.Dir(file) {
+			newest = append(newest, file)
+		} else {
+			earlier = append(earlier, file)
+		}
+	}
+	f.replayEach(t, "NewestHistories", newest)
+	f.replayEach(t, "EarlierHistories", earlier)
+}
+
+// listHistories returns the paths of all histories below historiesFolder, in the order of historyFolders.
+func listHistories(t *testing.T) (files []string) {
+	t.Helper()
 	for _, pattern := range []string{"*.json", "*/*.json.gz"} {
-		files, err := fs.Glob(os.DirFS(historiesFolder), pattern)
+		found, err := fs.Glob(os.DirFS(historiesFolder), pattern)
 		require.NoError(t, err)
-		require.NotEmpty(t, files)
+		files = append(files, found...)
+	}
+	require.NotEmpty(t, files)
+	age := func(file string) int { return slices.Index(historyFolders, path.Dir(file)) }
+	slices.SortStableFunc(files, func(a, b string) int { return age(a) - age(b) })
+	require.Contains(t, historyFolders, path.Dir(files[0]), "add the release to historyFolders")
+	return files
+}
+
+// kindOfHistory returns the kind of procedure in a history. Its name is that of a script or a kind, and may have a prefix.
+func kindOfHistory(name string, scripts scriptSet) procedure.Kind {
+	for _, prefix := range []string{"early-", "journal-", "recovered-"} {
+		name = strings.TrimPrefix(name, prefix)
+	}
+	if s, isScript := scripts[name]; isScript {
+		return s.filing.Kind
+	}
+	return procedure.Kind(name)
+}
+
+func (f *family) replayEach(t *testing.T, group string, files []string) {
+	t.Run(group, func(t *testing.T) {
+		t.Parallel()
 		for _, file := range files {
 			name, _, _ := strings.Cut(file, ".json")
 			t.Run(name, func(t *testing.T) {
 				t.Parallel()
-				require.NoError(t, replay(filepath.Join(historiesFolder, file), carriers()))
+				require.NoError(t, replay(filepath.Join(historiesFolder, file), f.Workflows))
 			})
 		}
-	}
-}
-
-// keptJournal is a checkpoint as the store has it, with the moves and the events that followed.
-type keptJournal struct {
-	Filing procedure.Filing
-	Moves  []caserun.Move
-	Events []procedure.EventType
-}
-
-func eventTypes(events []procedure.Event) (types []procedure.EventType) {
-	for _, e := range events {
-		types = append(types, e.Type)
-	}
-	return types
-}
-
-func TestReplay_EveryRecordedCheckpoint(t *testing.T) {
-	t.Parallel()
-	files, err := filepath.Glob(filepath.Join("testdata", "checkpoints", "*.json"))
-	require.NoError(t, err)
-	require.NotEmpty(t, files)
-	for _, file := range files {
-		raw, err := os.ReadFile(file)
-		require.NoError(t, err)
-		var kept keptJournal
-		require.NoError(t, json.Unmarshal(raw, &kept))
-
-		replayed, err := replayMoves(interpreter.Flow, kept.Filing, kept.Moves)
-
-		require.NoError(t, err, file)
-		require.Equal(t, kept.Events, eventTypes(replayed.Events), file)
-	}
-}
-
-// The guard itself: code whose steps have changed places does not replay.
-func TestReplay_NoticesChangedSteps(t *testing.T) {
-	t.Parallel()
-	for name, change := range map[string]func(caserun.Case, revision.Form){
-		"two steps have changed places": func(c caserun.Case, f revision.Form) {
-			c.Chain(caserun.One(revision.Decision), caserun.One(revision.Hearing))
-			c.Decide(revision.Publication)
-			c.PublishList(f.Title, f.Changes)
-		},
-		"a step is left out": func(c caserun.Case, f revision.Form) {
-			c.Chain(caserun.One(revision.Hearing), caserun.One(revision.Decision))
-			c.PublishList(f.Title, f.Changes)
-		},
-		"a step is new": func(c caserun.Case, f revision.Form) {
-			c.Chain(caserun.One(revision.Hearing), caserun.One(revision.Publication), caserun.One(revision.Decision))
-			c.Decide(revision.Publication)
-			c.PublishList(f.Title, f.Changes)
-		},
-		"the end comes before the list": func(c caserun.Case, _ revision.Form) {
-			c.Chain(caserun.One(revision.Hearing), caserun.One(revision.Decision))
-			c.Decide(revision.Publication)
-		},
-	} {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			changed := func(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
-				var f revision.Form
-				if err := json.Unmarshal(filing.Facts, &f); err != nil {
-					return procedure.Outcome{}, err
-				}
-				c := caserun.NewCase(ctx, revision.Procedure(), filing, caserun.Facts{Title: f.Title})
-				change(c, f)
-				return c.Close(procedure.Completed, "新版清单已公布")
-			}
-			err := replay(filepath.Join("testdata", "histories", "revision.json"), map[procedure.Kind]caserun.Func{revision.Kind: changed})
-			require.Error(t, err)
-		})
-	}
-}
-
-// Two steps whose answers are the same words make the same activities and timers: only the mark of the step tells them apart.
-func TestReplay_NoticesLikeStepsInAnotherOrder(t *testing.T) {
-	t.Parallel()
-	changed := func(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
-		c := caserun.NewCase(ctx, admission.Procedure(), filing, caserun.Facts{Title: "换序", Communities: []string{"0101", "0102"}})
-		c.Chain(admissionCase{Case: c, matter: &admission.Facts{}}.formalReview(), caserun.Side(admission.StreetHearing, admission.CommunityHearing),
-			caserun.One(admission.Decision), caserun.One(admission.JointReview))
-		return c.Close(procedure.Completed, "办成")
-	}
-
-	err := replay(filepath.Join("testdata", "histories", "admission-exit.json"), map[procedure.Kind]caserun.Func{admission.Kind: changed})
-
-	require.ErrorContains(t, err, "the history goes on with joint-review#1, the code with decision#1")
+	})
 }

@@ -56,7 +56,7 @@ func TestRollover_TheExecutionGoesOnInANewRun(t *testing.T) {
 	second.at("2026-11-26 09:00", func() { second.send(report, second.must) }) // the relay repeats it across the runs
 	second.say("2026-12-18 10:00", "progress", director("0101"), procedure.Report, "")
 	second.order("2026-12-18 11:00", procedure.Command{Action: procedure.ActWithdraw, Actor: office}, "case.not_initiator")
-	o := second.run(filing)
+	o := second.play(Admission, filing)
 
 	require.Equal(t, procedure.Completed, o.State)
 	require.Equal(t, procedure.TaskOpened, firstOf(second.events[before:], procedure.TaskOpened).Type)
@@ -85,7 +85,7 @@ func TestRollover_ANewRunFollowsACorrectedLastDay(t *testing.T) {
 			CorrectedFields: procedure.CorrectedFields{Fields: []string{"end"}}, Base: math.MaxInt64, FactsBefore: filing.Facts,
 		},
 	}, "")
-	require.Equal(t, procedure.Completed, second.run(filing).State)
+	require.Equal(t, procedure.Completed, second.play(Admission, filing).State)
 
 	require.Equal(t, "2027-01-11 00:00", when(second.of(procedure.CaseClosed)[0]))
 	corrected := payload[procedure.Published](second.of(procedure.ListPublished)[1]).Changes[0]
@@ -119,7 +119,7 @@ func TestRollover_WhatComesAtTheLastMoment(t *testing.T) {
 	second.order("2026-12-17 10:00", continuing, "")
 	second.say("2026-12-18 10:00", "progress", director("0101"), procedure.Report, "")
 	second.say("2026-12-18 10:00", "progress", director("0102"), procedure.Report, "")
-	o := second.run(filing)
+	o := second.play(Admission, filing)
 	require.Equal(t, procedure.Completed, o.State)
 }
 
@@ -131,7 +131,7 @@ func TestRollover_WaitsForARestingCase(t *testing.T) {
 	c.order("2026-11-02 11:00", complaining(director("0101")), "")
 	c.at("2026-11-20 11:00", func() { c.SetContinueAsNewSuggested(true) })
 	c.say("2026-12-02 10:00", "inquiry", office, procedure.Keep, "")
-	o := c.run(two(unchanged))
+	o := c.play(Admission, two(unchanged))
 	require.Equal(t, procedure.Completed, o.State)
 	require.NotEmpty(t, c.runs)
 	require.Zero(t, c.checkpoints())

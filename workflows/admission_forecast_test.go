@@ -1,0 +1,80 @@
+package workflows
+
+import (
+	"context"
+	"encoding/json"
+	"runtime"
+	"slices"
+	"testing"
+	"time"
+	"weak"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
+	"gongzhi/workflows/forecast"
+)
+
+// TestForecast_Assumed: the days are those of the worked example, whose bodies answer when they do.
+func TestForecast_Assumed(t *testing.T) {
+	t.Parallel()
+	c := newHarness(t, "2026-09-07 09:00")
+	text := func(assumed ...procedure.Assumption) string {
+		f, err := admissionFamily.foresee(t.Context(), c, e6(), 0, c.Now(), assumed...)
+		require.NoError(t, err)
+		return forecastText(f)
+	}
+	accepted := procedure.Assumption{Step: "formal-review#1", Day: date("2026-09-07")}
+	require.Contains(t, text(accepted), "2026-09-28 至 2026-10-10 公布")
+	late := text(accepted, procedure.Assumption{Step: "joint-review#1", Unit: "XW-CZJ", Day: date("2026-10-20")},
+		procedure.Assumption{Step: "joint-review#1", Day: date("2026-09-18")})
+	require.Contains(t, late, "至 2026-10-20 评估会审（超期）")
+	require.Contains(t, late, "2026-10-20 至 2026-10-27 公布")
+}
+
+func TestForecast_OfADistantDay(t *testing.T) {
+	t.Parallel()
+	c, filing := newHarness(t, "2026-09-07 09:00"), e6()
+	var facts map[string]any
+	require.NoError(t, json.Unmarshal(filing.Facts, &facts))
+	facts["start"], facts["end"] = "2099-12-01", "2099-12-31"
+	var err error
+	filing.Facts, err = json.Marshal(facts)
+	require.NoError(t, err)
+	f, err := admissionFamily.foresee(t.Context(), c, filing, 0, c.Now())
+	require.NoError(t, err)
+	require.Equal(t, "12 年内不会办结，只算到这里。", f.Sentence)
+}
+
+// TestForecast_NoGuess: who is asked has changed since, so that the record cannot be repeated.
+func TestForecast_NoGuess(t *testing.T) {
+	t.Parallel()
+	s := admissionFamily.script("admission-exit")
+	c := admissionFamily.perform(t, s)
+	n := slices.IndexFunc(c.events, func(e procedure.Event) bool {
+		return e.Type == procedure.TaskAnswered && payload[procedure.Answered](e).Stage == "decision"
+	})
+	_, err := admissionFamily.foresee(t.Context(), c, s.filing, n, c.events[n].At)
+	require.NoError(t, err)
+	c.street = "XW-09"
+	_, err = admissionFamily.foresee(t.Context(), c, s.filing, n, c.events[n].At)
+	require.ErrorIs(t, err, forecast.ErrDiffers)
+}
+
+// TestForecast_ReleasesItsMemory: nothing refers to a request's context once its forecast has ended.
+func TestForecast_ReleasesItsMemory(t *testing.T) {
+	t.Parallel()
+	type key struct{}
+	c := newHarness(t, "2026-09-07 09:00")
+	var values []weak.Pointer[[64]byte]
+	for range 10 {
+		value := new([64]byte)
+		values = append(values, weak.Make(value))
+		_, err := admissionFamily.foresee(context.WithValue(t.Context(), key{}, value), c, e6(), 0, c.Now())
+		require.NoError(t, err)
+	}
+	require.Eventually(t, func() bool {
+		runtime.GC()
+		return !slices.ContainsFunc(values, func(p weak.Pointer[[64]byte]) bool { return p.Value() != nil })
+	}, 30*time.Second, 50*time.Millisecond)
+}

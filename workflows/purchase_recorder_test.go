@@ -1,0 +1,7 @@
+//go:build record
+
+package workflows
+
+import "testing"
+
+func TestPurchaseRecord(t *testing.T) { purchaseFamily.record(t) }

@@ -1,0 +1,7 @@
+//go:build record
+
+package workflows
+
+import "testing"
+
+func TestRuntimeRecord(t *testing.T) { runtimeFamily.record(t) }

@@ -61,7 +61,7 @@ func filesOf(t *testing.T, folder string, kind procedure.Kind, ext string) []str
 	t.Helper()
 	var out []string
 	for _, pattern := range []string{string(kind), string(kind) + "-*"} {
-		found, err := filepath.Glob(filepath.Join("testdata", folder, pattern+"."+ext))
+		found, err := filepath.Glob(filepath.Join("*", "testdata", folder, pattern+"."+ext))
 		require.NoError(t, err)
 		out = append(out, found...)
 	}

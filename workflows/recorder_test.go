@@ -7,15 +7,17 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	wt "gongzhi/workflows/workflowtest"
 )
 
 // TestRecord writes the procedures and versions that the release has, unless that list exists.
 func TestRecord(t *testing.T) {
-	if *release == unreleased {
+	if *wt.Release == wt.Unreleased {
 		return
 	}
-	file := filepath.Join(historiesFolder, *release, procedureList)
+	file := filepath.Join(wt.HistoriesFolder, *wt.Release, procedureList)
 	if _, err := os.Stat(file); err != nil {
-		writeNewFile(t, file, []byte(strings.Join(offeredVersions(), "\n")+"\n"))
+		wt.WriteNewFile(t, file, []byte(strings.Join(offeredVersions(), "\n")+"\n"))
 	}
 }

@@ -3,7 +3,6 @@ package workflows
 import (
 	"compress/gzip"
 	"encoding/json"
-	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
@@ -13,17 +12,14 @@ import (
 	"github.com/stretchr/testify/require"
 	historypb "go.temporal.io/api/history/v1"
 	"go.temporal.io/api/temporalproto"
-	"go.temporal.io/sdk/client"
 	"go.temporal.io/sdk/converter"
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/catalog"
+	wt "gongzhi/workflows/workflowtest"
 )
 
 const (
-	historiesFolder = "testdata/histories"
-	// unreleased is the folder for the histories of paths that no release has yet.
-	unreleased = "unreleased"
 	// procedureList is the file in a release's folder that lists what offeredVersions returned in that release.
 	procedureList = "procedures.txt"
 	// keptReleases has a folder for each release whose data must still open.
@@ -39,7 +35,7 @@ func TestReplay_EveryKeptReleaseHasItsFolder(t *testing.T) {
 	require.NoError(t, err)
 	for _, r := range releases {
 		if !slices.Contains(releasesWithoutFolder, r.Name()) {
-			require.DirExists(t, filepath.Join(historiesFolder, r.Name()), "record the release: see TestRecord")
+			require.DirExists(t, filepath.Join(wt.HistoriesFolder, r.Name()), "record the release: see TestRecord")
 		}
 	}
 }
@@ -48,14 +44,14 @@ func TestReplay_EveryKeptReleaseHasItsFolder(t *testing.T) {
 // share the histories of unchanged paths. What is newer needs one in any folder.
 func TestReplay_EveryVersionHasAJournalledHistory(t *testing.T) {
 	t.Parallel()
-	entries, err := os.ReadDir(historiesFolder)
+	entries, err := os.ReadDir(wt.HistoriesFolder)
 	require.NoError(t, err)
 	var recorded, released []string
 	for _, entry := range entries {
-		if !entry.IsDir() || entry.Name() == unreleased {
+		if !entry.IsDir() || entry.Name() == wt.Unreleased {
 			continue
 		}
-		folder := filepath.Join(historiesFolder, entry.Name())
+		folder := filepath.Join(wt.HistoriesFolder, entry.Name())
 		recorded = append(recorded, journalledVersions(t, folder)...)
 		listed, err := os.ReadFile(filepath.Join(folder, procedureList))
 		require.NoError(t, err)
@@ -64,35 +60,29 @@ func TestReplay_EveryVersionHasAJournalledHistory(t *testing.T) {
 	for _, version := range released {
 		require.True(t, slices.Contains(recorded, version), "no release has a journalled history of %s", version)
 	}
-	recorded = append(recorded, journalledVersions(t, filepath.Join(historiesFolder, unreleased))...)
+	recorded = append(recorded, journalledVersions(t, filepath.Join(wt.HistoriesFolder, wt.Unreleased))...)
 	for _, version := range offeredVersions() {
 		require.True(t, slices.Contains(recorded, version), "%s has no journalled history: write a script, and see TestRecord", version)
 	}
 }
 
-// versionName names one version of a procedure's steps, such as "purchase/2". Version 0 is that of a filing that asks
-// for none.
-func versionName(kind procedure.Kind, version int) string {
-	return fmt.Sprintf("%s/%d", kind, max(version, 1))
-}
-
 // offeredVersions lists the interpreter of definitions, and each built-in procedure in each version that its form
 // accepts.
 func offeredVersions() []string {
-	versions := []string{versionName(procedure.Interpreter, 1)}
+	versions := []string{wt.VersionName(procedure.Interpreter, 1)}
 	for _, p := range catalog.All() {
 		for version := 1; version <= int(p.Versions().Latest()); version++ {
-			versions = append(versions, versionName(p.Kind, version))
+			versions = append(versions, wt.VersionName(p.Kind, version))
 		}
 	}
 	slices.Sort(versions)
 	return versions
 }
 
-// journalledVersions lists the procedure and version of each case in a folder that began with a journal.
+// journalledVersions lists the procedure and version of each case that began with a journal, in that folder of every family.
 func journalledVersions(t *testing.T, folder string) (versions []string) {
 	t.Helper()
-	files, err := filepath.Glob(filepath.Join(folder, "*.json.gz"))
+	files, err := filepath.Glob(filepath.Join("*", folder, "*.json.gz"))
 	require.NoError(t, err)
 	payloads := converter.GetDefaultDataConverter()
 	for _, file := range files {
@@ -108,7 +98,7 @@ func journalledVersions(t *testing.T, folder string) (versions []string) {
 		require.NoError(t, payloads.FromPayloads(events[0].GetWorkflowExecutionStartedEventAttributes().GetInput(), &filing))
 		var facts struct{ Version int }
 		require.NoError(t, json.Unmarshal(filing.Facts, &facts))
-		versions = append(versions, versionName(procedure.Kind(filing.WorkflowType()), facts.Version))
+		versions = append(versions, wt.VersionName(procedure.Kind(filing.WorkflowType()), facts.Version))
 	}
 	return versions
 }
@@ -138,21 +128,4 @@ func readOpeningEvents(t *testing.T, file string) (events []*historypb.HistoryEv
 		}
 	}
 	return events
-}
-
-// readHistory reads a history from a JSON file, which may be compressed.
-func readHistory(file string) (*historypb.History, error) {
-	f, err := os.Open(file)
-	if err != nil {
-		return nil, err
-	}
-	defer f.Close()
-	if filepath.Ext(file) != ".gz" {
-		return client.HistoryFromJSON(f, client.HistoryJSONOptions{})
-	}
-	text, err := gzip.NewReader(f)
-	if err != nil {
-		return nil, err
-	}
-	return client.HistoryFromJSON(text, client.HistoryJSONOptions{})
 }

@@ -1,0 +1,165 @@
+package admissions
+
+import (
+	"slices"
+
+	"go.temporal.io/sdk/workflow"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/procedure/admission"
+	"gongzhi/workflows/caserun"
+	"gongzhi/workflows/gate"
+)
+
+// removeFromList is the cleanup that removes the admitted work from the district's list.
+var removeFromList = procedure.Cleanup{List: true}
+
+// Admission is the workflow of a department's application, from filing until the matter leaves the list.
+func Admission(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
+	var facts admission.Facts
+	describe := func() caserun.Facts { return caserun.Facts{Title: facts.Title, Communities: facts.Communities} }
+	k, err := caserun.Open(ctx, admission.Procedure(), filing, &facts, describe)
+	if err != nil {
+		return procedure.Outcome{}, err
+	}
+	c := admissionCase{k, &facts, &execution{reported: map[string]int{}}}
+	c.OnCorrection(c.followCorrection)
+	if filing.Resume != nil {
+		return c.resumeExecution(filing.Resume.Period)
+	}
+
+	c.followUrgency()
+	var ended *procedure.Outcome
+	c.Repeatable(func() {
+		c.undoAdmission()
+		ended = c.admitAndFund()
+	})
+	if ended != nil {
+		return c.CloseWith(*ended)
+	}
+	c.startHandovers()
+	c.Phase(procedure.Executing, c.startText())
+	c.awaitStart()
+	c.notifyOfUnconfirmed()
+	c.Expect(c.executionWait())
+	return c.execute(c.firstPeriod())
+}
+
+type admissionCase struct {
+	caserun.Case
+	matter *admission.Facts
+	run    *execution
+}
+
+// onLane returns the same admission for use on k's lane.
+func (c admissionCase) onLane(k caserun.Case) admissionCase { return admissionCase{k, c.matter, c.run} }
+
+// admitAndFund runs the steps from the formal review to the funding. It returns the outcome of an application that ends
+// on the way, or nil.
+func (c admissionCase) admitAndFund() *procedure.Outcome {
+	decision := c.Chain(c.formalReview(), c.hearings(), caserun.One(admission.JointReview), caserun.One(admission.Decision))
+	c.Stop(c.RunningClock(admission.DecisionClock))
+	switch {
+	case c.IsGoingBack():
+		return nil
+	case decision == procedure.Refuse:
+		return &procedure.Outcome{State: procedure.Refused, Result: "不予受理"}
+	case decision == procedure.Abandon:
+		return &procedure.Outcome{State: procedure.Withdrawn, Result: "申请单位放弃补正"}
+	case decision == procedure.Object:
+		return new(admission.Rejection(c.Filing().Figures))
+	}
+
+	c.Approve()
+	c.watchLastDay()
+	c.Decide(admission.Publication)
+	if c.IsGoingBack() {
+		return nil
+	}
+	c.StopCatchingUp() // undoAdmission has reversed what an earlier pass did from here on
+	if c.hasExpired(gate.AdmissionExpiresUnpublished) {
+		return &procedure.Outcome{State: procedure.Lapsed, Result: "公布时已经过了事项的结束日期，没有列入清单；仍要开展的，请重新申请"}
+	}
+	c.addToList(decision)
+	c.notifyCommunities(decision)
+	c.run.regularised = true
+	c.followUrgency()
+
+	c.askForFunds()
+	if c.hasExpired(gate.AdmissionExpiresUnfunded) {
+		c.CleanUp(removeFromList, "到期自动退出")
+		return &procedure.Outcome{State: procedure.Lapsed, Result: "拨付经费时已经过了事项的结束日期，没有交给社区执行"}
+	}
+	return nil
+}
+
+// formalReview returns the formal review with its supplements (补正). The period of the decision begins when it
+// accepts the application, and has not begun if that answer is taken back.
+func (c admissionCase) formalReview() caserun.ChainLink {
+	review := caserun.Reviewing(admission.FormalReview, admission.Supplement, admission.AcceptanceClock, c.watchSupplement)
+	return review.Before(func(c caserun.Case, isTakenBack bool) {
+		if isTakenBack {
+			c.Stop(c.RunningClock(admission.DecisionClock))
+		}
+	}).After(func(c caserun.Case, answer procedure.Answer) {
+		if answer == procedure.Accept {
+			c.Stop(c.RunningClock(admission.AcceptanceClock))
+			startDecisionClock(c)
+		}
+	})
+}
+
+// startDecisionClock starts the period of the decision (审批时限), unless it runs already.
+func startDecisionClock(c caserun.Case) {
+	if running := c.RunningClock(admission.DecisionClock); running != nil {
+		c.KeepClock(running)
+		return
+	}
+	period := procedure.Span{Figure: admission.DecisionPeriod, Unit: calendar.Workday}
+	c.Start(admission.DecisionClock, "审批时限", period, admission.Decision.Basis)
+}
+
+// hearings returns the step that consults the streets and the communities in parallel.
+func (c admissionCase) hearings() caserun.ChainLink {
+	return caserun.Side(admission.StreetHearing, admission.CommunityHearing).Before(func(caserun.Case, bool) {
+		for _, unit := range c.matter.Communities {
+			if !slices.Contains(c.run.heard, unit) {
+				c.run.heard = append(c.run.heard, unit)
+			}
+		}
+	})
+}
+
+// addToList puts the admitted matter on the district's list as a new version, with a notice, and has it removed again if the case
+// ends early. decision only selects the notice's wording. The activity that stores the event adds the work and its conditions.
+func (c admissionCase) addToList(decision procedure.Answer) {
+	c.OnAbort(removeFromList)
+	c.run.listed = true
+	why := procedure.ListReason("add", c.matter.Title, decision == procedure.AgreeIf)
+	c.PublishList(why, []procedure.ListChange{{Op: "add", Item: c.matter.Item(c.Filing().Case)}})
+}
+
+// notifyCommunities tells the communities that were heard whether they must do the work.
+func (c admissionCase) notifyCommunities(decision procedure.Answer) {
+	for _, unit := range c.run.heard {
+		if slices.Contains(c.matter.Communities, unit) || !c.UsesNewPath(gate.LeftOutCommunitiesAreTold) {
+			continue
+		}
+		for _, h := range c.Holders(admission.Target(), unit) {
+			if !c.IsOver() && !slices.Contains(c.matter.Communities, h.Unit) { // it may have been merged into an admitted one
+				c.CopyToHolder(h, "准入的范围不含"+h.UnitName+"，不用承担这项工作")
+			}
+		}
+	}
+	if c.UsesNewPath(gate.AdmittedCommunitiesAreTold) {
+		why := "这项工作已经准入；经费拨付以后请确认，经费到位以前不用开始"
+		if decision == procedure.AgreeIf {
+			why += "；准入附有条件，工作量和条件以清单上的为准"
+		}
+		if c.matter.Reports != "" {
+			why += "；" + c.matter.Reports.Sentence()
+		}
+		c.CopyTo(why, admission.CommunityHearing.Seat, "")
+	}
+}

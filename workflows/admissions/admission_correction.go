@@ -1,0 +1,92 @@
+package admissions
+
+import (
+	"slices"
+	"strings"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/admission"
+	"gongzhi/workflows/caserun"
+	"gongzhi/workflows/gate"
+)
+
+// followCorrection updates what an admission has derived from the corrected values. Tasks and waits that depend on the dates or the
+// amount follow by themselves, once it has returned: see ChangeOf.
+func (c admissionCase) followCorrection(k caserun.Case, made procedure.Correction) {
+	side := c.onLane(k)
+	side.followUrgency()
+	if c.IsGoingBack() { // the case goes back, and publishes the work anew
+		return
+	}
+	changes := func(fields ...string) bool {
+		return slices.ContainsFunc(fields, func(field string) bool { return slices.Contains(made.Fields, field) })
+	}
+	isDecision := func(o procedure.CorrectedOpinion) bool { // the list has its conditions
+		return o.Stage == admission.Decision.Name && o.ChangesWords()
+	}
+	changesItem := changes(admission.ListedFields...) || slices.ContainsFunc(made.Opinions, isDecision)
+	if c.run.listed && !changesItem && changes("person_days") && side.UsesNewPath(gate.ListFollowsWorkload) {
+		changesItem = side.IsListedOnConditions() // the workload is one of them
+	}
+	if c.run.listed && changesItem {
+		side.correctListedItem()
+	}
+	told := c.run.listed && (changesItem || changes("fen", "reports"))
+	if told {
+		side.CopyTo("这项工作的「"+strings.Join(made.Titles, "」「")+"」已经更正，请按更正后的办理", admission.CommunityHearing.Seat, "")
+	}
+	wasHeard := c.Rounds(admission.CommunityHearing) > 0
+	if wasHeard && changes(admission.AssessedFields...) && side.UsesNewPath(gate.HeardCommunitiesAreTold) {
+		why := "征求过意见的这项工作，" + procedure.QuoteTitles(made.Titles) + "已经更正"
+		side.CopyTo(why, admission.StreetHearing.Seat, "")
+		if !told {
+			side.CopyTo(why, admission.CommunityHearing.Seat, "")
+		}
+	}
+	if changes("start") {
+		c.ExplainReplacement(admission.Funding)
+	}
+	if p := c.run.period; p != nil && c.hasMoved(*p) {
+		c.ExplainReplacement(admission.Progress)
+	}
+	if c.run.reporting && changes("end") {
+		side.Settle(c.executionWait())
+		side.Expect(c.executionWait())
+	}
+	if c.IsApproved() && c.State() != procedure.Executing && changes("end") {
+		c.watchLastDay()
+	}
+}
+
+// correctListedItem publishes a version of the district's list in which the matter's item is as the form says now.
+func (c admissionCase) correctListedItem() {
+	right := c.matter.Item(c.Filing().Case)
+	var changes []procedure.ListChange
+	for _, item := range c.ListedItems() {
+		item.Title, item.Basis, item.ValidUntil = right.Title, right.Basis, right.ValidUntil
+		changes = append(changes, procedure.ListChange{Op: "change", Item: item})
+	}
+	c.PublishList(procedure.ListReason("change", c.matter.Title, false), changes)
+}
+
+// undoAdmission takes back the approval and the list item of an earlier pass, so that no community is bound while the case is heard
+// and decided again. In the first pass it does nothing.
+func (c admissionCase) undoAdmission() {
+	c.UndoApproval()
+	c.run.lastDayWatch++
+	if c.run.listed {
+		c.run.listed = false
+		c.StopCatchingUp()
+		c.CleanUp(removeFromList, "更正以后重新办理，暂时移出")
+	}
+}
+
+// askForFunds has the applicant pay: no community takes the matter on before the money has arrived. A corrected start or amount
+// replaces the task.
+func (c admissionCase) askForFunds() {
+	for again := true; again && !c.IsOver(); {
+		changed := caserun.ChangeOf(c.Case, func() string { return c.matter.Start.String() + c.fundingSubject() })
+		answer := c.Decide(admission.Funding, caserun.DueOn(c.matter.Start), caserun.About(c.fundingSubject()), caserun.Until(changed), caserun.WithCloseReason(caserun.WhyReplaced))
+		again = answer == procedure.NoAnswer && changed()
+	}
+}

@@ -1,0 +1,219 @@
+package admissions
+
+import (
+	"fmt"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/procedure/admission"
+	"gongzhi/workflows/caserun"
+	"gongzhi/workflows/gate"
+)
+
+// period is one reporting period of an admitted matter.
+type period struct {
+	n          int // from 1
+	first, end calendar.Date
+	last       bool // it ends with the matter
+	reports    admission.Reports
+	lastDue    calendar.Date // of the last period, once it runs: the day on which an ordered report is due
+}
+
+// shortRemainderDays is the longest remainder that joins the period before it, if the joint meeting has chosen the reports.
+const shortRemainderDays = 14
+
+// hasReport reports whether the communities are asked for a report in the period. A final report is asked in the last one.
+func (p period) hasReport() bool {
+	return p.reports != admission.NoReports && (p.reports != admission.FinalReport || p.last)
+}
+
+// reportingPeriod returns the nth reporting period. All communities share it, whenever they have started.
+func (c admissionCase) reportingPeriod(n int) period {
+	months := max(int(c.Filing().Figures[admission.ProgressInterval]), 1)
+	p := period{n: n, first: c.matter.Start.AddMonths((n - 1) * months), end: c.matter.Start.AddMonths(n * months).AddDays(-1)}
+	p.reports = c.matter.Reports
+	reach := p.end
+	if p.reports != "" {
+		reach = reach.AddDays(shortRemainderDays)
+	}
+	if !c.matter.End.IsZero() && !reach.Before(c.matter.End) {
+		p.end, p.last = c.matter.End, true
+	}
+	return p
+}
+
+// firstPeriod returns the number of the first period to report on: the current one, or 1 in histories without separateStarts.
+func (c admissionCase) firstPeriod() int {
+	if !c.run.separateStarts {
+		return 1
+	}
+	return c.currentPeriod().n
+}
+
+// currentPeriod returns the reporting period in which today lies, or else the first or the last one.
+func (c admissionCase) currentPeriod() period {
+	p := c.reportingPeriod(1)
+	for !p.last && c.Today().After(p.end) {
+		p = c.reportingPeriod(p.n + 1)
+	}
+	return p
+}
+
+// awaitStart waits for the matter's first day, wherever a correction moves it.
+func (c admissionCase) awaitStart() {
+	for again := true; again && !c.IsOver(); {
+		moved := caserun.ChangeOf(c.Case, func() calendar.Date { return c.matter.Start })
+		c.Await(procedure.Waiting{What: "start", For: "等待事项开始", Court: procedure.Time, Outside: true, Until: new(c.matter.Start.Start()),
+			Basis: admission.Handover.Basis}, moved)
+		again = moved()
+	}
+}
+
+// executionWait returns the description of the case's wait for the end of the matter's execution.
+func (c admissionCase) executionWait() procedure.Waiting {
+	w := procedure.Waiting{Wait: "execution", What: "execution", For: "执行期届满", Court: procedure.Time, Outside: true, Basis: admission.Execution}
+	if !c.matter.End.IsZero() { // a long-term matter has no last day: it ends when it is revoked
+		w.Until = new(c.matter.End.End())
+	}
+	return w
+}
+
+// execute runs the execution phase: it collects the progress reports from period n on and examines complaints. On the last day or
+// a revocation it removes the matter from the list and closes the case. It continues as new when the history is long.
+func (c admissionCase) execute(n int) (procedure.Outcome, error) {
+	run := c.run
+	run.reporting = true
+	ended, continues := false, false
+	c.Together(func(k caserun.Case) {
+		run.revoked = c.onLane(k).examineComplaints(func() bool { return ended || continues })
+	}, func(k caserun.Case) {
+		n, continues = c.onLane(k).collectReports(n)
+		ended = !continues
+	})
+	if continues && !run.revoked {
+		return c.ContinueAsNew(n, &run.lanes)
+	}
+	run.reporting = false
+	c.endLanes()
+	c.Settle(c.executionWait())
+	if run.revoked {
+		c.CleanUp(removeFromList, "撤销准入")
+		return c.Close(procedure.Revoked, "查实加码，撤销准入")
+	}
+	c.CleanUp(removeFromList, "到期自动退出")
+	c.Expire()
+	return c.CloseWith(c.exitOutcome())
+}
+
+// collectReports runs the reporting periods from the nth on, until the matter ends or is revoked. If the case must continue as new
+// before that, it returns the next period and true. After a correction of the dates it goes on with the period in which today lies.
+func (c admissionCase) collectReports(n int) (next int, continues bool) {
+	opened := 0 // the last period in this run: a new run would not know who has reported on it
+	for !c.IsOver() && !c.run.revoked {
+		if n > opened && c.ShouldContinueAsNew(&c.run.lanes) && !c.isInquiring() {
+			return n, true
+		}
+		opened = max(opened, n)
+		p := c.reportingPeriod(n)
+		c.runPeriod(p)
+		if c.reportingPeriod(n).last && !c.run.revoked && c.mayLastDayMove() {
+			c.AwaitChanges()
+		}
+		switch now := c.currentPeriod(); {
+		case !c.hasMoved(p) && c.reportingPeriod(n).last:
+			return n, false
+		case !c.hasMoved(p):
+			n++
+		case c.Today().After(now.end):
+			return n, false
+		case c.Today().Before(now.first):
+			c.awaitStart()
+			n = c.currentPeriod().n
+		default:
+			n = now.n
+		}
+	}
+	return n, false
+}
+
+// mayLastDayMove reports whether the exit must wait for corrections. One of a report moves no day.
+func (c admissionCase) mayLastDayMove() bool {
+	return !c.IsCorrectingOnlyOpinions(admission.Progress) || !c.UsesNewPath(gate.ExitPassesCorrectedReport)
+}
+
+// isInquiring reports whether a complaint is being examined, even if its task is not open yet.
+func (c admissionCase) isInquiring() bool {
+	return c.run.inquiring && c.UsesNewPath(gate.InquiryStaysInItsRun)
+}
+
+// hasMoved reports whether a correction has given the period p other days or another report.
+func (c admissionCase) hasMoved(p period) bool {
+	now := c.reportingPeriod(p.n)
+	return now.first != p.first || now.end != p.end || now.reports != p.reports || now.hasReport() != p.hasReport()
+}
+
+// isCutShort reports whether the period p ends early: the admission is revoked, or a correction that has moved p is complete.
+func (c admissionCase) isCutShort(p period) bool {
+	return c.run.revoked || !c.IsFollowingChanges() && c.hasMoved(p)
+}
+
+// runPeriod asks each community that has started for its progress report of p. It waits for p's end, unless p is cut short.
+func (c admissionCase) runPeriod(p period) {
+	if p.reports != "" && p.last && p.hasReport() {
+		p.lastDue = c.lastWorkday()
+	}
+	c.run.period = &p
+	c.Each(c.Executing(), func(k caserun.Case, unit string) { c.onLane(k).askForProgress(unit, p) })
+	c.WaitUntil(new(p.end.End()), "等待下一期", func() bool { return c.isCutShort(p) })
+	c.run.period = nil
+	c.WaitUntil(nil, "等待本期报送", func() bool { return c.run.lateReports == 0 })
+}
+
+// joinPeriod asks a community that has just started for the open period's report. Between periods it does nothing.
+func (c admissionCase) joinPeriod(unit string) {
+	p := c.run.period
+	if p == nil || c.Today().After(p.end) {
+		return
+	}
+	c.run.lateReports++
+	c.askForProgress(unit, *p)
+	c.run.lateReports--
+}
+
+// askForProgress asks a community for its report of the period p, unless it was asked to the end before a correction moved p.
+// It waits for the report only if the joint meeting has chosen nothing: that task closes with its period.
+func (c admissionCase) askForProgress(unit string, p period) {
+	if c.run.reported[unit] >= p.n || !p.hasReport() {
+		return
+	}
+	subject := fmt.Sprintf("第 %d 期：%s至%s", p.n, p.first.Long(), p.end.Seen(p.first.Start()))
+	if p.reports == admission.FinalReport {
+		subject = fmt.Sprintf("全部工作：%s至%s", c.matter.Start.Long(), p.end.Seen(c.matter.Start.Start()))
+	}
+	if p.reports != "" {
+		c.startReport(unit, p, subject)
+		return
+	}
+	answer := c.Decide(admission.Progress, caserun.ForCommunity(unit), caserun.DueOn(p.end), caserun.About(subject), caserun.Until(func() bool { return c.isCutShort(p) }))
+	if answer != procedure.NoAnswer {
+		c.run.reported[unit] = p.n
+	}
+}
+
+// examineComplaints awaits complaints of excess demands (加码) and runs an inquiry on each, until ended is true or an inquiry
+// revokes the admission. It reports whether one did.
+func (c admissionCase) examineComplaints(ended func() bool) (revoked bool) {
+	for !c.IsOver() && !ended() {
+		if !c.AwaitComplaint(ended) {
+			continue
+		}
+		c.run.inquiring = true
+		c.CopyTo("社区反映加码", admission.Supervisor(), "")
+		answer := c.Decide(admission.Inquiry, caserun.Until(ended))
+		c.run.inquiring = false
+		if answer == procedure.Revoke {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,105 @@
+package admissions
+
+import (
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/procedure/admission"
+	"gongzhi/workflows/caserun"
+	"gongzhi/workflows/gate"
+)
+
+func (c admissionCase) isPastLastDay() bool {
+	return !c.matter.End.IsZero() && c.Today().After(c.matter.End)
+}
+
+// hasExpired reports whether the matter's last day has passed and UsesNewPath(change) is true. change is the id of a version gate.
+func (c admissionCase) hasExpired(change gate.ID) bool {
+	return c.isPastLastDay() && c.UsesNewPath(change)
+}
+
+// watchLastDay starts a lane that ends the case as lapsed if the matter's last day passes before a community confirms its money. It
+// replaces the lane that an earlier call has started.
+//
+// The lane also sets execution.separateStarts by a version gate. It asks the gate anew on each day with an event, so a case that
+// already waits under the earlier code changes over with its next event, such as a confirmation or a nudge.
+func (c admissionCase) watchLastDay() {
+	c.run.lastDayWatch++
+	watch := c.run.lastDayWatch
+	unneeded := func() bool { return c.run.started || c.run.lastDayWatch != watch }
+	c.Background(func(k caserun.Case) {
+		side := c.onLane(k)
+		finished := func() bool { return unneeded() || side.IsOver() }
+		for !side.UsesNewPath(gate.SeparateStarts.At(side.Today())) {
+			if !side.AwaitEvent(finished) {
+				return
+			}
+		}
+		c.run.separateStarts = true
+		if side.isPastLastDay() {
+			side.endUnexecuted()
+			return
+		}
+		c.WakeAwaiting(&c.run.lanes)
+		if c.matter.End.IsZero() {
+			return
+		}
+		if !side.WaitUntil(new(c.matter.End.End()), "事项到期", func() bool { return c.run.accepted || unneeded() }) {
+			side.endUnexecuted()
+		}
+	})
+}
+
+// endUnexecuted ends the case as lapsed because no community has carried out the matter by its last day. The result says how far
+// the case came.
+func (c admissionCase) endUnexecuted() {
+	result := "到结束日期还没有公布，没有列入清单，没有社区执行"
+	switch {
+	case c.run.accepted:
+		result = "到结束日期还没有进入执行，没有社区报送进展"
+	case c.run.funded:
+		result = "到结束日期没有一个社区确认经费到位，没有社区执行"
+	case c.run.listed:
+		result = "到结束日期还没有拨付经费，没有交给社区执行"
+	}
+	if !c.IsOver() {
+		c.End(procedure.Outcome{State: procedure.Lapsed, Result: result}, procedure.SystemSchedule)
+	}
+}
+
+// lapseWarningDays is how many days an applicant has for a supplement after being warned that the application will lapse.
+const lapseWarningDays = 7
+
+// watchSupplement starts a lane that ends the case as lapsed if a supplement (补正) is still awaited after the matter's last
+// day, wherever a correction moves that.
+func (c admissionCase) watchSupplement(k caserun.Case, hasEnded func() bool) {
+	if !k.UsesNewPath(gate.AbandonedSupplementLapses) {
+		return
+	}
+	k.Background(func(side caserun.Case) {
+		for !hasEnded() && !side.IsOver() {
+			moved := caserun.ChangeOf(side, func() calendar.Date { return c.matter.End })
+			c.onLane(side).lapseUnless(func() bool { return hasEnded() || moved() })
+		}
+	})
+}
+
+// lapseUnless warns the applicant, and then ends the case, unless isMoot becomes true before. The warning comes tomorrow at
+// the earliest, so a supplement that is requested near or after the last day still gets all its days.
+func (c admissionCase) lapseUnless(isMoot func() bool) {
+	if c.matter.End.IsZero() {
+		c.WaitUntil(nil, "等待补正", isMoot)
+		return
+	}
+	warned := calendar.Later(c.Today().AddDays(1), c.matter.End.AddDays(-lapseWarningDays))
+	last := warned.AddDays(lapseWarningDays)
+	if c.WaitUntil(new(warned.Start().Add(9*time.Hour)), "提醒补正", isMoot) {
+		return
+	}
+	c.CopyTo("申请还在等补正；过了 "+last.Long()+"还没有提交的，申请失效", admission.Supplement.Seat, "")
+	if !c.WaitUntil(new(last.End()), "补正到期", isMoot) && !c.IsOver() {
+		const why = "过了事项的结束日期还没有补正"
+		c.End(procedure.Outcome{State: procedure.Lapsed, Result: why + "；仍要开展的，请重新申请", Brief: why}, procedure.SystemSchedule)
+	}
+}

@@ -1,0 +1,187 @@
+package admissions
+
+import (
+	"fmt"
+	"strings"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/procedure/admission"
+	"gongzhi/workflows/caserun"
+	"gongzhi/workflows/gate"
+)
+
+// Each community confirms its money on a lane of its own. The execution begins with the first confirmation, and the other lanes go on beside it.
+
+// execution is the state that the lanes of an admitted matter share.
+type execution struct {
+	heard        []string // the communities that have been heard, in any pass
+	startedEarly []string // the communities that were told to start an urgent matter before its approval
+	regularised  bool     // the matter has been published, so its urgency no longer matters
+	listed       bool     // it is on the district's list
+	lastDayWatch int      // the number of the lane that watches the last day; an earlier one ends
+
+	// separateStarts: the communities start one by one, and the last day ends the matter. Without it, as in earlier histories, all must confirm first.
+	separateStarts bool
+	funded         bool
+	accepted       bool // a community has confirmed its money
+	started        bool // the execution has begun
+
+	lanes caserun.UnitLanes // of the handovers, and of the reports that the joint meeting has ordered
+
+	reporting   bool           // the reporting periods have begun and not ended
+	reported    map[string]int // the last period for which each community's task has ended, in this run
+	period      *period        // the period whose reports are open; nil between periods
+	lateReports int            // open reports of communities that have started during the period
+	inquiring   bool           // a complaint has left the queue, and its inquiry has not ended
+	revoked     bool
+	ended       bool
+}
+
+// startHandovers asks each community to confirm that its money has arrived. It blocks until all handovers have
+// ended or, with separateStarts, one is confirmed.
+func (c admissionCase) startHandovers() {
+	if c.IsOver() || len(c.matter.Communities) == 0 {
+		return
+	}
+	c.run.funded = true
+	for _, unit := range c.matter.Communities {
+		c.startHandover(&caserun.UnitLane{Unit: unit})
+	}
+	c.AwaitUnits(&c.run.lanes, func() bool { return c.run.separateStarts && c.run.accepted })
+	c.run.started = true
+}
+
+// resumeExecution goes on with the execution in a new run, with the confirmations and reports that are still open.
+func (c admissionCase) resumeExecution(period int) (procedure.Outcome, error) {
+	c.OnAbort(removeFromList)
+	c.run.listed, c.run.regularised = true, true
+	for _, h := range c.RestoreUnits() {
+		if h.Stage() == admission.Progress.Name {
+			c.resumeReport(h)
+		} else {
+			c.startHandover(h)
+		}
+	}
+	return c.execute(period)
+}
+
+// startHandover starts runHandover for one community on a lane of its own.
+func (c admissionCase) startHandover(h *caserun.UnitLane) {
+	c.StartUnit(&c.run.lanes, h, func(k caserun.Case) { c.onLane(k).runHandover(h) })
+}
+
+// runHandover asks one community to confirm that its money has arrived. While the money is missing, the applicant is asked to pay
+// again. After the confirmation the community counts as executing, and is asked for the current period's report.
+func (c admissionCase) runHandover(h *caserun.UnitLane) {
+	ended := func() bool { return c.run.ended }
+	confirm := func() (procedure.Answer, bool) {
+		return c.DecideOn(h, admission.Handover, caserun.ForCommunity(h.Unit), caserun.Until(ended))
+	}
+	readStart := func() calendar.Date { return c.matter.Start }
+	moved := caserun.ChangeOf(c.Case, readStart)
+	isOutdated := func() bool { return h.Stage() == admission.Funding.Name && moved() }
+	moot := func() bool { return ended() || isOutdated() }
+	var answer procedure.Answer
+	var asked bool
+	if h.Stage() == "" {
+		answer, asked = confirm()
+	} else {
+		answer, asked = c.ResumeOn(h, caserun.Until(moot))
+	}
+	for asked && !ended() && (answer == procedure.Missing || answer == procedure.Paid || isOutdated()) {
+		if answer == procedure.Paid {
+			answer, asked = confirm()
+			continue
+		}
+		h.UnitName = handoverCommunityName(h)
+		moved = caserun.ChangeOf(c.Case, readStart)
+		answer, asked = c.DecideOn(h, admission.Funding, caserun.DueOn(c.matter.Start), caserun.About("补拨："+h.UnitName), caserun.Until(moot))
+	}
+	if c.IsOver() || ended() {
+		return
+	}
+	h.Done = true
+	c.AddExecuting(h.Unit)
+	if !asked { // it has been merged, and its successor is asked
+		return
+	}
+	c.run.accepted = true
+	c.WakeAwaiting(&c.run.lanes)
+	c.joinPeriod(h.Unit)
+}
+
+func handoverCommunityName(h *caserun.UnitLane) string {
+	if h.Stage() == admission.Handover.Name {
+		return h.AskedUnit()
+	}
+	return h.UnitName
+}
+
+// endLanes closes the handovers and reports that are still open, and waits for their lanes.
+func (c admissionCase) endLanes() {
+	c.run.ended = true
+	c.AwaitAllUnits(&c.run.lanes)
+}
+
+func (c admissionCase) unconfirmedCommunities() (names []string) {
+	for _, h := range c.run.lanes.All {
+		if !h.Done {
+			names = append(names, handoverCommunityName(h))
+		}
+	}
+	return names
+}
+
+// startText returns the event log's text for the start of the execution.
+func (c admissionCase) startText() string {
+	if len(c.unconfirmedCommunities()) > 0 {
+		return "已有社区确认经费到位，进入执行；其余社区确认以后各自开始"
+	}
+	return "经费到位，社区已接收，进入执行"
+}
+
+// fundingSubject returns the funding task's subject: the number of communities and the total to pay, or "" if there is no money.
+func (c admissionCase) fundingSubject() string {
+	if c.matter.Fen == 0 {
+		return ""
+	}
+	n := len(c.matter.Communities)
+	return fmt.Sprintf("%d 个社区，合计 %s 元", n, c.matter.Total(n))
+}
+
+// notifyOfUnconfirmed tells the applicant and the admission office which communities, if any, have not confirmed their money.
+func (c admissionCase) notifyOfUnconfirmed() {
+	names := c.unconfirmedCommunities()
+	if len(names) == 0 || !c.UsesNewPath(gate.UnconfirmedCommunitiesAreReported) {
+		return
+	}
+	why := "事项已经开始；" + listCommunities(names) + "还没有确认经费到位，没有开始执行"
+	c.CopyTo(why, admission.Funding.Seat, "")
+	c.CopyTo(why, admission.Office(), "")
+}
+
+// exitOutcome returns the outcome of a matter that ran until its last day. It names the communities that never confirmed.
+func (c admissionCase) exitOutcome() procedure.Outcome {
+	exit := procedure.Outcome{State: procedure.Completed, Result: "到期自动退出"}
+	names := c.unconfirmedCommunities()
+	if len(names) == 0 {
+		return exit
+	}
+	exit.Result += "；" + listCommunities(names) + "没有确认经费到位，没有执行"
+	if c.matter.Fen > 0 {
+		exit.Brief = exit.Result
+		exit.Result += "，涉及经费 " + c.matter.Total(len(names)) + " 元，请申请单位核对"
+	}
+	return exit
+}
+
+// listCommunities joins the first ten names, and adds the total if there are more.
+func listCommunities(names []string) string {
+	const named = 10
+	text := strings.Join(names[:min(len(names), named)], "、")
+	if len(names) > named {
+		text += fmt.Sprintf("等 %d 个社区", len(names))
+	}
+	return text
+}

@@ -1,0 +1,52 @@
+package admissions
+
+import (
+	"cmp"
+	"fmt"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/procedure/admission"
+	"gongzhi/workflows/caserun"
+)
+
+// A report that the joint meeting has ordered is taken until the case closes. It has a lane of its own, so that a late one
+// holds up neither the next period, nor the end, nor a new run.
+
+// startReport asks a community for its report of the period p, and returns at once.
+func (c admissionCase) startReport(unit string, p period, subject string) {
+	lane := &caserun.UnitLane{Unit: unit}
+	moot := func() bool { return c.run.ended || !c.IsFollowingChanges() && c.hasMoved(p) }
+	c.StartUnit(&c.run.lanes, lane, func(k caserun.Case) {
+		answer, _ := k.DecideOn(lane, admission.Progress, caserun.Edited(admission.ChosenProgress), caserun.ForCommunity(unit),
+			k.DueSoon(cmp.Or(p.lastDue, p.end)), caserun.About(subject), caserun.Until(moot))
+		lane.Done = true
+		if answer != procedure.NoAnswer {
+			c.run.reported[unit] = max(c.run.reported[unit], p.n)
+		}
+	})
+}
+
+// resumeReport goes on waiting for a report of an earlier run. Its period is not known any more, so every correction of the
+// dates or of the choice closes it.
+func (c admissionCase) resumeReport(lane *caserun.UnitLane) {
+	changed := caserun.ChangeOf(c.Case, func() string { return fmt.Sprint(c.matter.Start, c.matter.End, c.matter.Reports) })
+	c.StartUnit(&c.run.lanes, lane, func(k caserun.Case) {
+		k.ResumeOn(lane, caserun.Edited(admission.ChosenProgress), caserun.Until(func() bool { return c.run.ended || changed() }))
+		lane.Done = true
+	})
+}
+
+// lastWorkday returns the last working day of the matter, or today if none is ahead. The last report is due then, because the
+// case closes before the next one.
+func (c admissionCase) lastWorkday() calendar.Date {
+	day := c.matter.End
+	for day.After(c.Today()) && !c.IsOver() {
+		next := c.DeadlineFrom(day.AddDays(-1).Start(), "最后一个工作日", calendar.Period{N: 1, Unit: calendar.Workday})
+		if next.Day == day {
+			break
+		}
+		day = day.AddDays(-1)
+	}
+	return day
+}

@@ -1,0 +1,18 @@
+package admissions
+
+import (
+	"gongzhi/procedure"
+	"gongzhi/procedure/admission"
+	"gongzhi/procedure/refusal"
+	"gongzhi/procedure/revision"
+	"gongzhi/workflows/caserun"
+)
+
+// Catalog maps each procedure of this family to its workflow.
+func Catalog() map[procedure.Kind]caserun.Func {
+	return map[procedure.Kind]caserun.Func{
+		admission.Kind: Admission,
+		refusal.Kind:   Refusal,
+		revision.Kind:  Revision,
+	}
+}

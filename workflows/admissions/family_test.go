@@ -1,0 +1,27 @@
+package admissions
+
+import (
+	"testing"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/admission"
+	"gongzhi/procedure/refusal"
+	"gongzhi/procedure/revision"
+	wt "gongzhi/workflows/workflowtest"
+)
+
+var family = &wt.Family{
+	Workflows: Catalog(),
+	Procedures: map[procedure.Kind]wt.BuiltIn{
+		admission.Kind: {Declare: admission.Procedure, Intake: admission.Intake(nil)},
+		refusal.Kind:   {Declare: refusal.Procedure, Intake: refusal.Intake(nil)},
+		revision.Kind:  {Declare: revision.Procedure, Intake: revision.Intake(nil)},
+	},
+	Scripts:  admissionScripts,
+	Variants: variants,
+}
+
+func TestScripts(t *testing.T) {
+	t.Parallel()
+	family.Check(t)
+}

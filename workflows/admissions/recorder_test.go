@@ -1,0 +1,7 @@
+//go:build record
+
+package admissions
+
+import "testing"
+
+func TestRecord(t *testing.T) { family.Record(t) }

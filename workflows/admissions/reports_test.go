@@ -1,0 +1,70 @@
+package admissions
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/procedure/admission"
+	wt "gongzhi/workflows/workflowtest"
+)
+
+// reporting returns the sample, which starts on 26 October, with a choice of reports and a last day.
+func reporting(t *testing.T, reports admission.Reports, end string) procedure.Filing {
+	day, err := calendar.ParseDate(end)
+	require.NoError(t, err)
+	return two(func(f *admission.Facts) { f.Reports, f.End = reports, day })
+}
+
+func TestReports_FollowTheChoiceOfTheMeeting(t *testing.T) {
+	for name, tc := range map[string]struct {
+		reports     admission.Reports
+		end, closed string
+		due         []string
+	}{
+		"no choice":                {"", "2026-12-27", "2026-12-28", []string{"2026-11-25", "2026-12-25", "2026-12-27"}},
+		"none":                     {admission.NoReports, "2026-12-27", "2026-12-28", nil},
+		"at the end":               {admission.FinalReport, "2026-12-27", "2026-12-28", []string{"2026-12-25"}},
+		"a short remainder joins":  {admission.MonthlyReports, "2026-12-09", "2026-12-10", []string{"2026-12-09"}},
+		"a longer one is a period": {admission.MonthlyReports, "2026-12-10", "2026-12-11", []string{"2026-11-25", "2026-12-10"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c := wt.NewParallel(t)
+			admit(c)
+			receive(c)
+
+			require.Equal(t, procedure.Completed, c.Play(Admission, reporting(t, tc.reports, tc.end)).State)
+
+			var due []string
+			for _, task := range c.OpenedAt("progress", "0101") {
+				due = append(due, task.Day)
+			}
+			require.Equal(t, tc.due, due)
+			require.Equal(t, tc.closed+" 00:00", wt.When(c.Events[len(c.Events)-1]))
+		})
+	}
+}
+
+func TestReports_ALateOneIsTakenInANewRun(t *testing.T) {
+	c := wt.NewParallel(t)
+	admit(c)
+	receive(c)
+	c.At("2026-11-20 11:00", func() { c.SetContinueAsNewSuggested(true) })
+	filing := rollover(c, two(func(f *admission.Facts) {
+		f.Reports = admission.MonthlyReports
+		f.Start = calendar.Date{Year: 2026, Month: 10, Day: 23} // the first period ends on a Sunday
+	}))
+	require.Equal(t, "2026-11-23", c.OpenedAt("progress", "0101")[0].Day)
+
+	second := wt.New(t, "2026-11-23 00:00")
+	second.Events, second.ListVersion, second.Sent = c.Events, c.ListVersion, 1000
+	report := procedure.Command{Action: procedure.ActAnswer, Actor: wt.Director("0101"), Answer: procedure.Report}
+	second.Again("2026-12-01 10:00", "progress", "0101", 0, report, "")
+
+	require.Equal(t, procedure.Outcome{State: procedure.Completed, Result: "到期自动退出"}, second.Play(Admission, filing))
+	answers := wt.All[procedure.Answered](second, procedure.TaskAnswered)
+	require.True(t, answers[len(answers)-1].Late)
+	require.Len(t, second.OpenedAt("progress", "0101"), 2)
+}

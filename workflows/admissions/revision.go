@@ -1,0 +1,30 @@
+package admissions
+
+import (
+	"go.temporal.io/sdk/workflow"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/revision"
+	"gongzhi/workflows/caserun"
+)
+
+// Revision is the workflow of a change of the district's list, from the office's proposal to the published version.
+func Revision(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
+	var form revision.Form
+	describe := func() caserun.Facts { return caserun.Facts{Title: form.Title} }
+	c, err := caserun.Open(ctx, revision.Procedure(), filing, &form, describe)
+	if err != nil {
+		return procedure.Outcome{}, err
+	}
+	var decision procedure.Answer
+	c.Repeatable(func() {
+		if decision = c.Chain(caserun.One(revision.Hearing), caserun.One(revision.Decision)); decision != procedure.Object {
+			c.Decide(revision.Publication)
+		}
+	})
+	if decision == procedure.Object {
+		return c.Close(procedure.Rejected, "联席会议不同意调整")
+	}
+	c.PublishList(form.Title, form.Changes)
+	return c.Close(procedure.Completed, "新版清单已公布")
+}

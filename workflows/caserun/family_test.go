@@ -1,0 +1,19 @@
+package caserun_test
+
+import (
+	"testing"
+
+	"gongzhi/procedure"
+	"gongzhi/workflows/caserun"
+	wt "gongzhi/workflows/workflowtest"
+)
+
+var family = &wt.Family{
+	Workflows: map[procedure.Kind]caserun.Func{trialKind: dispatched, familyKind: renewal},
+	Scripts:   func() []wt.Script { return append(familyScripts(), trialScript()) },
+}
+
+func TestScripts(t *testing.T) {
+	t.Parallel()
+	family.Check(t)
+}

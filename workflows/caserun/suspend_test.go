@@ -1,0 +1,105 @@
+package caserun_test
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
+	"gongzhi/workflows/caserun"
+	wt "gongzhi/workflows/workflowtest"
+)
+
+// 挂起: nobody may act and nothing rings; what can still be done is ending the case, and telling others of it.
+func TestSuspend_NobodyActsAndNothingRings(t *testing.T) {
+	c := wt.NewParallel(t)
+	c.Order("2026-09-09 09:30", wt.Continuing, "case.not_suspended")
+	c.Order("2026-09-09 09:40", procedure.Command{Action: procedure.ActSuspend, Actor: wt.Office}, "auth.forbidden")
+	c.Order("2026-09-09 10:00", wt.Suspending, "")
+	c.Order("2026-09-09 10:10", wt.Suspending, "case.suspended")
+	c.Order("2026-09-09 10:20", wt.Pausing("review"), "case.suspended")
+	c.On("2026-09-09 10:30", "a", "", procedure.Command{Action: procedure.ActAnswer, Actor: wt.Office, Answer: procedure.Agree}, "case.suspended")
+	c.On("2026-09-09 10:40", "a", "", procedure.Command{Action: procedure.ActUrge, Actor: wt.Operator}, "case.suspended")
+	c.Order("2026-09-09 10:50", procedure.Command{Action: procedure.ActCopy, Actor: wt.Clerk, Target: wt.Named(wt.Third)}, "")
+	c.Order("2026-09-16 10:00", wt.Continuing, "")
+	c.Say("2026-09-17 10:00", "a", wt.Office, procedure.Agree, "")
+
+	c.Trial(wt.Deciding(wt.StageA)) // five working days from the 7th: due on the 14th
+
+	require.Equal(t, "2026-09-09 10:00", wt.When(c.Of(procedure.CaseSuspended)[0]))
+	require.Equal(t, wt.Operator, c.Of(procedure.CaseSuspended)[0].Actor)
+	require.Equal(t, c.Of(procedure.CaseSuspended)[0].At, wt.One[procedure.Suspended](c, procedure.CaseContinued).Since)
+	require.Equal(t, []string{"2026-09-17 09:00 early"}, rungs(c, "a"), "every rung comes later by the seven days of the suspension")
+	require.Empty(t, c.Of(procedure.ClockPaused))
+	require.True(t, wt.One[procedure.Answered](c, procedure.TaskAnswered).Late, "no law moves the deadline for this")
+}
+
+// Whoever could not answer because the case lay still has not kept silent.
+func TestSuspend_SilenceCountsLater(t *testing.T) {
+	c := wt.NewParallel(t)
+	stage := wt.StageA
+	stage.Silence = procedure.Noted
+	c.Order("2026-09-10 00:00", wt.Suspending, "")
+	c.Order("2026-09-20 00:00", wt.Continuing, "")
+	c.Trial(wt.Deciding(stage))
+
+	require.Equal(t, "2026-09-25 00:00", wt.When(c.Of(procedure.TaskClosed)[0]), "ten days after the end of the 14th")
+}
+
+func TestSuspend_AnAnswerBeforeSilenceCountsIsInTime(t *testing.T) {
+	c := wt.NewParallel(t)
+	stage := wt.StageA
+	stage.Silence = procedure.Noted
+	c.Order("2026-09-10 00:00", wt.Suspending, "")
+	c.Order("2026-09-20 00:00", wt.Continuing, "")
+	c.Say("2026-09-21 10:00", "a", wt.Office, procedure.Agree, "")
+	c.Trial(wt.Deciding(stage))
+
+	require.False(t, wt.One[procedure.Answered](c, procedure.TaskAnswered).Late)
+}
+
+// A clock that began while the case lay still is put off by what was left of the suspension, and no more.
+func TestSuspend_AClockThatBeganMeanwhile(t *testing.T) {
+	c := wt.NewParallel(t)
+	stage := wt.StageA
+	stage.Silence = procedure.Noted
+	c.Order("2026-09-09 10:00", wt.Suspending, "")
+	c.Order("2026-09-16 10:00", wt.Continuing, "")
+	c.Trial(func(c caserun.Case) (procedure.Outcome, error) {
+		c.Await(procedure.Waiting{For: "开工", Court: procedure.Time, Until: new(wt.At("2026-09-14 00:00")), Basis: stage.Basis}, caserun.Never)
+		return c.Close(procedure.Completed, string(c.Decide(stage)))
+	})
+
+	require.Equal(t, "2026-09-14 00:00", wt.When(c.Of(procedure.TaskOpened)[0]))
+	require.Equal(t, "2026-09-23 10:00", wt.When(c.Of(procedure.TaskClosed)[0]), "two days and ten hours after the end of the 20th, a Sunday of work")
+}
+
+// A suspended case can be ended.
+func TestSuspend_EndsWithTheCase(t *testing.T) {
+	c := wt.NewParallel(t)
+	c.Order("2026-09-09 10:00", wt.Suspending, "")
+	c.Order("2026-09-10 10:00", procedure.Command{Action: procedure.ActTerminate, Actor: wt.Operator}, "")
+	c.Trial(wt.Deciding(wt.StageA))
+	require.Equal(t, procedure.CaseClosed, c.Events[len(c.Events)-1].Type)
+}
+
+// 补公示: the notice lies open again, for whole days after today, in the name of whoever ordered it.
+func TestRepublish_DisplaysANoticeAgain(t *testing.T) {
+	c := wt.NewParallel(t)
+	again := func(days int) procedure.Command {
+		return procedure.Command{Action: procedure.ActRepublish, Actor: wt.Operator, Days: days, Notice: &procedure.Posted{Title: "听雨花园：表决公告", Text: "全文"}}
+	}
+	c.Order("2026-09-09 09:00", procedure.Command{Action: procedure.ActRepublish, Actor: wt.Operator, Days: 3}, "notice.choice")
+	c.Order("2026-09-09 09:10", again(0), "notice.days")
+	c.Order("2026-09-09 09:20", again(91), "notice.days")
+	byOffice := again(15)
+	byOffice.Actor = wt.Office
+	c.Order("2026-09-09 09:30", byOffice, "auth.forbidden")
+	c.Order("2026-09-09 10:00", again(15), "")
+	c.Say("2026-09-10 10:00", "a", wt.Office, procedure.Agree, "")
+	c.Trial(wt.Deciding(wt.StageA))
+
+	n := wt.One[procedure.Posted](c, procedure.NoticePosted)
+	require.Equal(t, []string{"听雨花园：表决公告", "全文", "2026-09-24"}, []string{n.Title, n.Text, n.Until})
+	require.Equal(t, wt.Operator, c.Of(procedure.NoticePosted)[0].Actor)
+}

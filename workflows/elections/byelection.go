@@ -1,0 +1,95 @@
+package elections
+
+import (
+	"fmt"
+
+	"go.temporal.io/sdk/workflow"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/election"
+	"gongzhi/procedure/election/byelection"
+	"gongzhi/procedure/election/committee"
+	"gongzhi/procedure/election/electing"
+	"gongzhi/workflows/caserun"
+	"gongzhi/workflows/gate"
+)
+
+// ByElection is the workflow of a by-election, from its scheme to the certificate.
+func ByElection(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
+	var matter byelection.Facts
+	describe := func() caserun.Facts {
+		return caserun.Facts{Title: matter.Title, Communities: []string{matter.Community}}
+	}
+	k, err := caserun.Open(ctx, byelection.Procedure(), filing, &matter, describe)
+	if err != nil {
+		return procedure.Outcome{}, err
+	}
+	c := newElectionCase(k, &matter)
+
+	if matter.Repeat != nil {
+		c.prepareRepeat()
+	} else {
+		c.prepareByElection()
+	}
+	members, follows := c.holdElection().Sitting, ""
+	if c.UsesNewPath(gate.VacanciesAfterByElection) { // a member may have won a higher office, or left meanwhile
+		c.AwaitRecord()
+		members = countMembers(c.Case, members)
+		if committee.IsTooSmall(members, filing.Figures) {
+			follows = openByElection(c.Case, matter.Community)
+		}
+	}
+	return c.Close(procedure.Completed, fmt.Sprintf("补选完成：居民委员会现有成员 %d 人，补选的任期到本届届满", members)+follows)
+}
+
+// prepareByElection runs a by-election from its scheme to the final list of candidates, with a roll of its own if the rules say so.
+func (c electionCase) prepareByElection() {
+	c.postNotices(byelection.Scheme.Name, c.Decide(byelection.Scheme))
+	if c.matter.HasOwnRoll(c.Filing().Figures) && c.UsesNewPath(gate.ByElectionRoll) {
+		c.registerVoters()
+		c.selectCandidates()
+	} else {
+		c.nominate()
+		c.publishFinalList()
+	}
+}
+
+// countMembers returns how many members the residents' committee has now, from the event logs of its cases. It returns own, the
+// caller's figure, if the committee was not elected in this system.
+func countMembers(c caserun.Case, own int64) int64 {
+	var now electing.Remaining
+	c.Write("核对现任成员", countActivities.CountMembers, &now, c.Filing().Case)
+	if now.Known {
+		return now.Members
+	}
+	return own
+}
+
+// announceVacancy publishes a vacancy. If too few members remain, it returns the text of openByElection, which it calls; otherwise "".
+// left is the caller's count of remaining members (see countMembers). notice builds the notice around a sentence on the next steps.
+func announceVacancy(c caserun.Case, community string, left int64, notice func(follows string) procedure.Posted) string {
+	if c.UsesNewPath(gate.MembersLeftByRecord) { // others may have left since the case was filed
+		left = countMembers(c, left)
+	}
+	c.Post(notice(committee.VacancyNote(left, c.Filing().Figures)))
+	if !committee.IsTooSmall(left, c.Filing().Figures) {
+		return ""
+	}
+	if c.UsesNewPath(gate.VacancyOnRecord) { // the by-election is checked against the record, which would get the notice only with the reply
+		c.AwaitRecord()
+	}
+	return openByElection(c, community)
+}
+
+// openByElection opens a by-election, and returns the text to append to the case's result.
+func openByElection(c caserun.Case, community string) string {
+	form := election.HandOnVersion(map[string]any{"community": community, "since": c.Today()}, c.Filing())
+	child := c.Launch(caserun.Subcase{Key: "by-election", Kind: committee.ByElection, Form: form})
+	switch {
+	case child == nil: // the case is over
+		return ""
+	case child.Case == "":
+		return "；补选没有自动发起，请街道办理：" + child.Refused
+	}
+	return "；已发起补选 " + child.Case
+}

@@ -1,0 +1,59 @@
+package elections
+
+import (
+	"go.temporal.io/sdk/workflow"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/departure"
+	"gongzhi/workflows/caserun"
+)
+
+// Departure is the workflow of the end of a member's office, from the resignation or judgement to the notice and any by-election.
+func Departure(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
+	var matter departure.Facts
+	describe := func() caserun.Facts {
+		return caserun.Facts{Title: matter.Title, Communities: []string{matter.Community}}
+	}
+	c, err := caserun.Open(ctx, departure.Procedure(), filing, &matter, describe)
+	if err != nil {
+		return procedure.Outcome{}, err
+	}
+	c.RedateOnCorrection("day", func(caserun.Case) calendar.Date { return matter.Deemed })
+
+	var stays procedure.Outcome
+	c.Repeatable(func() { stays = decideDeparture(c, &matter) })
+	if stays.State != "" {
+		return c.CloseWith(stays)
+	}
+	return c.Close(procedure.Completed, "职务已终止"+announceVacancy(c, matter.Community, matter.Serving-1, matter.Notice))
+}
+
+// decideDeparture has the end of an office decided and filed. It returns the case's outcome if the member stays, and otherwise zero.
+func decideDeparture(c caserun.Case, matter *departure.Facts) procedure.Outcome {
+	if matter.Cause != departure.Resignation {
+		if c.Decide(departure.Verify) == procedure.Object {
+			return procedure.Outcome{State: procedure.Rejected, Result: "职务终止的事实不成立，继续任职"}
+		}
+	} else {
+		answer := procedure.Submit
+		for asked := true; asked; asked = answer == procedure.Submit && !matter.Valid() { // too few came: the meeting is held again
+			answer = c.Decide(departure.Adopt, caserun.DueOn(matter.Deemed))
+			c.Forbid()
+		}
+		switch {
+		case answer == procedure.Abandon:
+			return procedure.Outcome{State: procedure.Withdrawn, Result: "本人撤回辞职，继续任职"}
+		case answer == procedure.Submit && !matter.Adopted():
+			return procedure.Outcome{State: procedure.Rejected, Result: matter.Body.Name() + "没有通过辞职，继续任职：" + matter.Result()}
+		}
+	}
+	how := caserun.WithoutAnswer(procedure.Object)
+	if matter.Doubt != "" {
+		how = caserun.WithReason(procedure.Publish, "经核实属实，写明依据，公布并备案")
+	}
+	if c.Decide(departure.Change, how, caserun.About(matter.Doubt)) == procedure.Object {
+		return procedure.Outcome{State: procedure.Rejected, Result: "经街道核实，辞职不成立，继续任职"}
+	}
+	return procedure.Outcome{}
+}

@@ -1,0 +1,93 @@
+package elections
+
+import (
+	"encoding/json"
+	"slices"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/election"
+	"gongzhi/rules"
+	"gongzhi/workflows/caserun"
+)
+
+// followCorrection brings the election in line with corrected values: its due days, its notices, its candidates and its result.
+func (c electionCase) followCorrection(made procedure.Correction) {
+	if made.Ballot != 0 {
+		return
+	}
+	var was election.Facts
+	c.Fail(json.Unmarshal(made.FactsBefore, &was))
+	is := *c.matter
+	was.Lacking = is.Lacking // the workflow has cleared it
+	if slices.Contains(made.Fields, "barred") {
+		c.poll.ballot.corrections++
+	}
+	if was.Day != is.Day {
+		c.redatePlanned()
+	}
+	c.postMissingNotices(was)
+
+	c.poll.pending++
+	defer func() { c.poll.pending-- }()
+	var work []func(caserun.Case)
+	if was.Crowded != is.Crowded {
+		c.poll.crowdings++
+	}
+	if was.TooFewCandidates && !is.TooFewCandidates {
+		c.poll.completions++
+	}
+	if c.poll.listed && (is.TooFewCandidates && !was.TooFewCandidates || is.Crowded && !was.Crowded) {
+		work = append(work, func(k caserun.Case) { c.onLane(k).repairFinalList() })
+	}
+	if (was.Mode == rules.ResidentReps) != (is.Mode == rules.ResidentReps) {
+		c.poll.modeChanges++
+		if c.poll.arranged {
+			c.poll.keepsPlaces = true
+			work = append(work, func(k caserun.Case) { c.onLane(k).publishArrangements() })
+		}
+	}
+	if len(work) > 0 {
+		c.Together(work...)
+	}
+}
+
+// postMissingNotices publishes the notices that earlier answers would have published with the corrected facts, but not with was.
+func (c electionCase) postMissingNotices(was election.Facts) {
+	stages := []procedure.Stage{election.Method, election.Roll, election.Vetting, election.Nominees, election.Place}
+	if _, again := c.announced[election.Place.Name]; !c.matter.Has(election.ArrangementsByTask) && !again {
+		stages = append(stages, election.Final)
+	}
+	for _, stage := range stages {
+		answer, announced := c.announced[stage.Name]
+		for _, n := range c.matter.NoticesAfter(stage.Name, answer) {
+			if announced && !slices.Contains(was.NoticesAfter(stage.Name, answer), n) {
+				c.Post(c.matter.Notice(n.What))
+			}
+		}
+	}
+}
+
+// repairFinalList has further people nominated if the published candidates are too few, and some preselected if they are too many.
+func (c electionCase) repairFinalList() {
+	c.poll.listed = false
+	if c.matter.TooFewCandidates {
+		c.renominate()
+	}
+	if c.matter.Crowded {
+		c.preselect()
+		c.publishFinalList()
+	}
+	c.poll.listed = true
+}
+
+// untilEnoughAreNominated ends a task that asks for the missing nominees once a correction shows that none is missing.
+func (c electionCase) untilEnoughAreNominated() caserun.Option {
+	before := c.poll.completions
+	return caserun.Until(func() bool { return c.poll.completions != before })
+}
+
+// watchCrowding returns a condition that becomes true when a correction next changes whether a pre-selection is needed.
+func (c electionCase) watchCrowding() func() bool {
+	before := c.poll.crowdings
+	return func() bool { return c.poll.crowdings != before }
+}

@@ -1,0 +1,229 @@
+package elections
+
+import (
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election"
+	"gongzhi/rules"
+	"gongzhi/workflows/caserun"
+	"gongzhi/workflows/gate"
+)
+
+// applyNewDay carries out the amendment that moves the election day: it publishes the notices, redates the open tasks, and has an
+// outdated roll and the polling arrangements published again. Announced periods keep their days.
+func (c electionCase) applyNewDay() {
+	c.poll.pending++
+	defer func() { c.poll.pending-- }()
+	c.postNotices(election.MoveDay.Name, procedure.Submit)
+	c.markRollIfOutdated()
+	c.redatePlanned()
+	c.Together(
+		func(k caserun.Case) { c.onLane(k).renewRoll() },
+		func(k caserun.Case) {
+			if c.poll.arranged {
+				c.onLane(k).publishArrangements()
+			}
+		})
+}
+
+// redatePlanned moves each open task with a fixed due day to its stage's day in the election plan, unless that day has passed.
+func (c electionCase) redatePlanned() { c.RedateFixedTasks("按新的选举日重排", c.matter.Due) }
+
+// watchDayMoves returns a condition that becomes true when the day of a ballot is next moved.
+func (c electionCase) watchDayMoves() func() bool {
+	moves := func() int { return c.Amendments(election.MoveDay) + c.Amendments(election.MoveNext) }
+	before := moves()
+	return func() bool { return moves() != before }
+}
+
+// preparePoll publishes the polling arrangements and waits for election day. Meanwhile candidates may withdraw and, if meet is
+// set, meet the residents. It returns false if the preparations end too late for that day (see awaitPoll).
+func (c electionCase) preparePoll(meet bool) (inTime bool) {
+	open, polling := c.matter.Timed && c.UsesNewPath(gate.OpenUntilPoll), false
+	polls := func() bool { return polling }
+	c.poll.placed = meet && !c.matter.Has(election.ArrangementsByTask)
+	work := []func(caserun.Case){func(k caserun.Case) {
+		c.onLane(k).publishArrangements()
+		if open {
+			inTime = c.onLane(k).awaitPoll(election.WaitPolling, &c.matter.Day)
+			polling = true
+		}
+	}}
+	if meet && election.HasCandidatesMeeting(c.Filing().Figures) && c.UsesNewPath(gate.CandidatesMeeting) {
+		work = append([]func(caserun.Case){func(k caserun.Case) {
+			c.poll.unmet = c.onLane(k).decideByPlan(election.Meeting, caserun.Until(polls)) == procedure.NoAnswer
+		}}, work...)
+	}
+	if may := c.offersWithdrawals(); may && open {
+		work = append(work, func(k caserun.Case) { c.onLane(k).handleWithdrawals(polls) })
+	} else if may {
+		work = append(work, func(k caserun.Case) { c.onLane(k).handleEarlyWithdrawals() })
+	}
+	if len(work) == 1 {
+		work[0](c.Case)
+	} else {
+		c.Together(work...)
+	}
+	if !open {
+		return c.awaitPoll(election.WaitPolling, &c.matter.Day)
+	}
+	return inTime
+}
+
+// publishArrangements has the polling places and the proxies entered and published, and keeps both open until their last days. Both
+// notices name the election day, so this is repeated if the day moves meanwhile. If a correction changes whether there are proxies,
+// only those are asked again.
+func (c electionCase) publishArrangements() {
+	c.poll.arranged = false
+	for again := true; again && !c.IsOver(); {
+		placed := c.poll.placed
+		asksPlaces := !placed && !c.poll.keepsPlaces
+		c.poll.placed, c.poll.keepsPlaces = false, false
+		if asksPlaces {
+			c.postNotices(election.Place.Name, c.decideByPlan(election.Place))
+		}
+		dayMoved, modes := c.watchDayMoves(), c.poll.modeChanges
+		outdated := func() bool { return dayMoved() || c.poll.modeChanges != modes }
+		if c.matter.Timed && c.UsesNewPath(gate.ArrangementsStayOpen) {
+			c.Together(
+				func(k caserun.Case) { c.onLane(k).keepOpen(election.Place, outdated) },
+				func(k caserun.Case) {
+					isListed := !c.matter.Has(election.ArrangementsByTask) && (placed || c.matter.Proxies == 0) && c.matter.Mode != rules.ResidentReps
+					if isListed || c.onLane(k).publishProxies(outdated) {
+						c.onLane(k).keepOpen(election.Proxies, outdated)
+					}
+				})
+		} else {
+			c.publishProxies(outdated)
+		}
+		again = outdated()
+		c.poll.keepsPlaces = again && !dayMoved()
+	}
+	c.poll.arranged = true
+}
+
+// publishProxies has the proxies entered until outdated is true, and reports whether it has published a list.
+func (c electionCase) publishProxies(outdated func() bool) bool {
+	if c.matter.Mode == rules.ResidentReps || c.askForProxies(outdated) != procedure.Submit { // representatives vote themselves (art. 19)
+		return false
+	}
+	c.postNotices(election.Proxies.Name, procedure.Submit)
+	return true
+}
+
+// keepOpen offers Place or Proxies as an optional task until its last lawful day has ended or outdated is true, and publishes each
+// further answer.
+func (c electionCase) keepOpen(stage procedure.Stage, outdated func() bool) {
+	last, closed := election.LastDayOf(stage, c.matter.Day, c.Filing().Figures), false
+	if c.Today().After(last) || outdated() {
+		return
+	}
+	does := "补充或者更改已经公布的" + stage.Title + "（没有的，不用办理）"
+	about := caserun.About("已经公布。到" + last.Long() + "为止可以再提交，没有变化的不用办理")
+	if !c.matter.Has(election.ArrangementsByTask) && stage.Name == election.Proxies.Name { // no list may be published yet
+		does = "登记并公布又收到的委托（没有的，不用办理）"
+		about = caserun.About("到" + last.Long() + "为止可以登记委托，没有的不用办理")
+	}
+	c.Together(
+		func(k caserun.Case) {
+			c.onLane(k).awaitMomentOr(stage.OptionalDuring, stage.Title+"截止", last.End(), stage.Basis, outdated)
+			closed = true
+		},
+		func(k caserun.Case) {
+			for !closed && k.Decide(stage, caserun.Worded(does), about, caserun.Until(func() bool { return closed })) == procedure.Submit {
+				c.onLane(k).postNotices(stage.Name, procedure.Submit)
+			}
+		})
+}
+
+// askForProxies runs the stage that lists proxy voters. Its task closes when moved is true, or on election day if no proxy is entered.
+func (c electionCase) askForProxies(moved func() bool) (answer procedure.Answer) {
+	if !c.UsesNewPath(gate.ProxiesEndAtPoll) {
+		return c.decideByPlan(election.Proxies, caserun.Until(moved))
+	}
+	poll, begun, ended := c.matter.Day.Start(), false, false
+	c.Together(
+		func(k caserun.Case) {
+			answer = c.onLane(k).decideByPlan(election.Proxies, caserun.Until(func() bool { return moved() || begun && c.matter.Proxies == 0 }))
+			ended = true
+		},
+		func(k caserun.Case) { begun = !k.WaitUntil(&poll, "投票日", func() bool { return ended }) })
+	return answer
+}
+
+// awaitNextBallot waits for the next ballot's day, and reports whether the preparations ended in time for it (see awaitPoll).
+// Meanwhile candidates may withdraw, if the rules allow that and the ballot is not a tie-break (tied).
+func (c electionCase) awaitNextBallot(tied bool) (inTime bool) {
+	what := election.WaitPolling
+	if c.UsesNewPath(gate.WaitForNextBallot) {
+		what = election.WaitNextBallot
+	}
+	if !c.offersWithdrawals() || tied || !c.Today().Before(c.matter.Next) || !c.UsesNewPath(gate.WithdrawalsBeforeNextBallot) {
+		return c.awaitPoll(what, &c.matter.Next)
+	}
+	polling := false
+	c.Together(
+		func(k caserun.Case) {
+			inTime = c.onLane(k).awaitPoll(what, &c.matter.Next)
+			polling = true
+		},
+		func(k caserun.Case) { c.onLane(k).handleWithdrawals(func() bool { return polling }) })
+	return inTime
+}
+
+// awaitPoll waits for the voting day *day, which an amendment may move, and for pending preparations; what is the wait's code. It returns
+// false if the preparations outlast the day, or if the day began with too few candidates and the rules then forbid the vote.
+func (c electionCase) awaitPoll(what string, day *calendar.Date) (inTime bool) {
+	for again := true; again && !c.IsOver() && !c.isResultOutdated(); {
+		dayMoved := c.watchDayMoves()
+		moved := func() bool { return dayMoved() || c.isResultOutdated() }
+		c.awaitMomentOr(what, "投票日", day.Start(), c.counting.Basis, moved)
+		if inTime = c.poll.pending == 0; !inTime {
+			lacking := c.poll.lacking
+			c.WaitUntil(nil, "投票前的准备", func() bool { return moved() || c.poll.pending == 0 })
+			inTime = !c.Today().After(*day) && (!lacking || c.votesAfterShortage())
+		}
+		again = moved()
+	}
+	return inTime
+}
+
+// votesAfterShortage reports whether the rules let the vote go ahead on a polling day that began with too few candidates. It is
+// true for elections of earlier releases, which lack that rule.
+func (c electionCase) votesAfterShortage() bool {
+	choice, set := c.Filing().Figures[election.ShortageFigure]
+	return !set || choice == election.SameDay || !c.UsesNewPath(gate.ShortageOnPollingDay)
+}
+
+// offersWithdrawals reports whether a task stays open for candidates' withdrawals. Otherwise they are an amendment.
+func (c electionCase) offersWithdrawals() bool {
+	_, may := c.Filing().Figures[election.StandDownFigure]
+	return may && c.matter.Has(election.WithdrawalsByTask)
+}
+
+// handleWithdrawals keeps a task open for candidates' withdrawals until late is true.
+func (c electionCase) handleWithdrawals(late func() bool) {
+	for !late() && c.Decide(election.StandDown, caserun.Until(late)) == procedure.Submit {
+		c.followWithdrawal()
+	}
+}
+
+// followWithdrawal publishes a withdrawal before the polling day, and has further people nominated if too few candidates remain.
+func (c electionCase) followWithdrawal() {
+	c.postNotices(election.StandDown.Name, procedure.Submit)
+	c.refillCandidates()
+}
+
+// handleEarlyWithdrawals runs handleWithdrawals until some days before the poll. It is the code path of older histories.
+func (c electionCase) handleEarlyWithdrawals() {
+	last, late := c.matter.Day.AddDays(-int(c.Filing().Figures[election.StandDownFigure])), false
+	if c.Today().After(last) {
+		return
+	}
+	c.Together(
+		func(k caserun.Case) {
+			c.onLane(k).awaitMoment(election.StandDown.Name, "候选人书面退出的最后一天", last.End(), election.StandDown.Basis)
+			late = true
+		},
+		func(k caserun.Case) { c.onLane(k).handleWithdrawals(func() bool { return late }) })
+}

@@ -1,0 +1,109 @@
+package elections
+
+import (
+	"strings"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election"
+	"gongzhi/workflows/caserun"
+	"gongzhi/workflows/gate"
+)
+
+// reviewAndHandOver has the street review the result, and reports whether the result was outdated when that task ended.
+// The handover runs beside the review, because its period does not wait for it. Its tasks close if the result changes.
+func (c electionCase) reviewAndHandOver() (answer procedure.Answer, isOutdated bool) {
+	if c.matter.Has(election.HandoverAfterReview) || c.matter.Partial {
+		answer = c.reviewResult()
+		return answer, c.isResultOutdated()
+	}
+	isInDoubt := false
+	review := func(k caserun.Case) {
+		answer = c.onLane(k).reviewResult()
+		isOutdated = c.isResultOutdated()
+		isInDoubt = isOutdated || answer != procedure.Agree
+		if !isInDoubt {
+			keepResultOnEarlyEnd(k)
+			return
+		}
+		c.WakeOpenRounds() // the street's answer returns when these tasks are closed
+	}
+	c.Together(append([]func(caserun.Case){review}, c.listWorkOfNewChair(func() bool { return isInDoubt })...)...)
+	return answer, isOutdated
+}
+
+// whyResultInDoubt is the reason with which the tasks that follow a result are closed when it may change.
+const whyResultInDoubt = "选举结果须重新确定，确定以后再办"
+
+// listWorkOfNewChair returns the work of listHandoverWork. Unless the elected chair alone holds the director's post, the
+// work follows a task in which the street has that post changed.
+func (c electionCase) listWorkOfNewChair(moot func() bool) []func(caserun.Case) {
+	isAwaited := false
+	isDone := c.poll.handedOver && c.poll.leadersNamed
+	if !c.matter.Has(election.NoWaitForChair) && !isDone && !c.IsOver() {
+		c.Read("核对主任岗位", countActivities.IsChairAwaited, &isAwaited, c.Filing().Case, c.matter.Community)
+	}
+	if !isAwaited {
+		return c.listHandoverWork(moot)
+	}
+	due := caserun.DueOn(c.LaterOfTodayAnd(c.lastDayFrom(c.lastBallotDay(), "handover")))
+	return []func(caserun.Case){func(k caserun.Case) {
+		answer := k.Decide(election.Appointment, due, caserun.Until(moot), caserun.WithCloseReason(whyResultInDoubt))
+		if answer != procedure.NoAnswer {
+			k.ReachedOn(calendar.DateOf(c.lastBallotDay()))
+			k.Together(c.onLane(k).listHandoverWork(moot)...)
+		}
+	}}
+}
+
+// lastBallotDay returns the start of the day of the last ballot.
+func (c electionCase) lastBallotDay() time.Time {
+	return c.ballots.opened[len(c.ballots.opened)-1].day.Start()
+}
+
+// lastDayFrom returns the last day of a period that has as many days as a figure of the rule pack says.
+func (c electionCase) lastDayFrom(start time.Time, figure string) calendar.Date {
+	period := calendar.Period{N: int(c.Filing().Figures[figure]), Unit: calendar.Day}
+	return c.DeadlineFrom(start, figure, period).Day
+}
+
+// listHandoverWork returns the handover and the choice of group leaders and supervisors, as far as they are not done. Their periods run
+// from the day of the last ballot, which has created the committee (art. 25). A task that opens after its period is due today,
+// and names the day that has passed. The tasks close when moot is true.
+func (c electionCase) listHandoverWork(moot func() bool) (work []func(caserun.Case)) {
+	if c.IsOver() {
+		return nil
+	}
+	created := c.Now()
+	if !c.matter.Has(election.HandoverAfterReview) || c.UsesNewPath(gate.HandoverDueFromLastBallot) {
+		created = c.lastBallotDay()
+	}
+	optionsOf := func(figure string, remarks ...string) []caserun.Option {
+		last := c.lastDayFrom(created, figure)
+		if last.Before(c.Today()) {
+			remarks = append(remarks, "规定的期限到"+last.Long()+"，已经过去，请今天补办")
+		}
+		return []caserun.Option{caserun.DueOn(c.LaterOfTodayAnd(last)), caserun.About(strings.Join(remarks, "；")), caserun.Until(moot),
+			caserun.WithCloseReason(whyResultInDoubt)}
+	}
+	var again []string
+	if _, wasPublished := c.announced[election.Leaders.Name]; wasPublished {
+		again = []string{"选举结果重新公布过，请核对监督委员会名单，再公布一次"}
+	}
+	handover, leaders := optionsOf("handover"), optionsOf("leaders", again...)
+	if !c.poll.handedOver {
+		work = append(work, func(k caserun.Case) {
+			c.poll.handedOver = k.Decide(election.Handover, handover...) == procedure.Submit
+		})
+	}
+	if !c.poll.leadersNamed {
+		work = append(work, func(k caserun.Case) {
+			c.poll.leadersNamed = k.Decide(election.Leaders, leaders...) == procedure.Submit
+			if c.poll.leadersNamed {
+				c.onLane(k).postNotices(election.Leaders.Name, procedure.Submit)
+			}
+		})
+	}
+	return work
+}

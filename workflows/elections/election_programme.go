@@ -1,0 +1,93 @@
+package elections
+
+import (
+	"fmt"
+	"slices"
+
+	"go.temporal.io/sdk/workflow"
+
+	"gongzhi/features/elections/count"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/programme"
+	"gongzhi/workflows/caserun"
+	"gongzhi/workflows/gate"
+)
+
+// summaryActivities names the activity of a programme by method; its value is never used.
+var summaryActivities *count.Summaries
+
+// ElectionProgramme is the workflow that opens the elections of each community of a street, that of the Party organisation first, and waits until
+// all have ended.
+func ElectionProgramme(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
+	var matter programme.Facts
+	describe := func() caserun.Facts { return caserun.Facts{Title: matter.Title, Communities: matter.Communities} }
+	c, err := caserun.Open(ctx, programme.Procedure(), filing, &matter, describe)
+	if err != nil {
+		return procedure.Outcome{}, err
+	}
+	opened, failed := openElections(c, matter)
+	for failed > 0 && c.Decide(programme.Again) == procedure.Submit {
+		opened, failed = openElections(c, matter)
+	}
+	for _, child := range opened {
+		c.Result(child)
+	}
+	c.Decide(programme.Conclude)
+	return c.Close(procedure.Completed, summarizeElections(c, matter, opened))
+}
+
+// summarizeElections returns the programme's result: how many communities have elected. A void election counts only once it has
+// been repeated.
+func summarizeElections(c caserun.Case, matter programme.Facts, opened []*procedure.Child) string {
+	numbers := procedure.Map(opened, func(child *procedure.Child) string { return child.Case })
+	var annulled []count.Annulled
+	if c.UsesNewPath(gate.SummaryAppliesAnnulments) {
+		c.Write("核对选举无效的认定", summaryActivities.AnnulledElections, &annulled, numbers)
+	}
+	held, repeated := map[procedure.Kind]int{}, 0
+	for _, child := range opened {
+		at := slices.IndexFunc(annulled, func(a count.Annulled) bool { return a.Case == child.Case })
+		switch {
+		case at >= 0 && annulled[at].Repeated:
+			repeated++
+		case at < 0 && child.Outcome != nil && child.Outcome.State == procedure.Completed:
+			held[child.Kind]++
+		}
+	}
+	result := fmt.Sprintf("%d 个社区选出了新一届居民委员会，共 %d 个", held[programme.Committee]+repeated, len(matter.Communities))
+	if matter.Parts == programme.Both {
+		result = fmt.Sprintf("%d 个社区选出了新一届党组织，", held[programme.Party]) + result
+	}
+	if repeated > 0 {
+		result += fmt.Sprintf("；%d 个是重新选举选出的", repeated)
+	}
+	if waiting := len(annulled) - repeated; waiting > 0 {
+		result += fmt.Sprintf("；%d 个选举无效，重新选举还没有办结", waiting)
+	}
+	return result
+}
+
+// openElections opens the programme's elections that have no case yet. It returns all cases, ended ones too, and how many were refused.
+func openElections(c caserun.Case, matter programme.Facts) (opened []*procedure.Child, failed int) {
+	for _, community := range matter.Communities {
+		var first string
+		var elections []caserun.Subcase
+		if form := matter.PartyForm(community); form != nil {
+			first = "party-" + community
+			elections = append(elections, caserun.Subcase{Key: first, Kind: programme.Party, Form: form})
+		}
+		for _, s := range append(elections, caserun.Subcase{Key: community, Kind: programme.Committee, Form: matter.ElectionForm(community), After: first}) {
+			s.Ends, s.Segment = true, programme.Elections
+			child := c.Launch(s)
+			if child == nil {
+				return opened, 0 // the case is over
+			}
+			if child.Case == "" {
+				failed++
+				continue
+			}
+			opened = append(opened, child)
+		}
+	}
+	return opened, failed
+}

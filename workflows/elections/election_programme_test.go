@@ -1,0 +1,65 @@
+package elections
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/election"
+	wt "gongzhi/workflows/workflowtest"
+)
+
+// nominated plays an election that comes after that of the Party organisation, up to its nomination.
+func nominated(t *testing.T, order int64, more ...wt.Scene) *wt.Harness {
+	t.Helper()
+	s := family.Script("election-after-party")
+	s.Filing = partyFirst(order)
+	s.Scenes = append(s.Scenes[:5:5], append(more, wt.Does("2026-11-02 10:00", "", procedure.Command{Action: procedure.ActTerminate, Actor: wt.Ops}))...)
+	return family.Perform(t, s)
+}
+
+// TestOrder: by custom the Party organisation elects first. Whatever becomes of that, the nomination is open on its last day.
+func TestOrder(t *testing.T) {
+	t.Parallel()
+	done := wt.Ends("2026-10-30 09:00", "XW-DZ-2026-003", procedure.Completed, "新一届党组织已产生")
+	dropped := wt.Ends("2026-10-30 09:00", "XW-DZ-2026-003", procedure.Rejected, "街道党工委认为暂不换届")
+	orphaned := wt.Ends("2026-10-30 09:00", "XW-HJ-2026-001", procedure.Terminated, "不再换届")
+	const still = "社区党组织换届 XW-DZ-2026-003 还没有办结"
+	for name, c := range map[string]struct {
+		order       int64
+		more        []wt.Scene
+		opened, why string
+	}{
+		"reminded of it":             {election.OrderReminds, nil, "2026-10-28 10:00", still},
+		"the order does not matter":  {election.AnyOrder, nil, "2026-10-28 10:00", ""},
+		"waits until it has elected": {election.OrderWaits, []wt.Scene{done}, "2026-10-30 09:00", ""},
+		"waits until it is given up": {election.OrderWaits, []wt.Scene{dropped}, "2026-10-30 09:00", "社区党组织换届 XW-DZ-2026-003 没有选出：街道党工委认为暂不换届"},
+		"nobody is left to tell":     {election.OrderWaits, []wt.Scene{orphaned}, "2026-10-30 09:00", ""},
+		"but not beyond the law":     {election.OrderWaits, nil, "2026-11-01 00:00", still},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			harness := nominated(t, c.order, c.more...)
+			tasks := harness.OpenedAt("nomination", "")
+			require.Len(t, tasks, 1)
+			require.Equal(t, c.why, tasks[0].Subject)
+			for _, e := range harness.Of(procedure.TaskOpened) {
+				if wt.Payload[procedure.Opened](e).Stage == "nomination" {
+					require.WithinDuration(t, wt.At(c.opened), e.At, 0)
+				}
+			}
+		})
+	}
+}
+
+// TestOrder_TheNextIsTold: a programme tells each residents' election how that of the Party organisation before it has ended, and no other.
+func TestOrder_TheNextIsTold(t *testing.T) {
+	t.Parallel()
+	c := family.Perform(t, family.Script("election-programme-both"))
+	require.Equal(t, "XW-party-0201", c.Linked.Opened[1].After)
+	require.Equal(t, map[string]procedure.FamilyNews{
+		"case:XW-0201": {Case: "XW-party-0201", Outcome: procedure.Outcome{State: procedure.Completed, Result: "新一届党组织已产生"}},
+		"case:XW-0202": {Case: "XW-party-0202", Outcome: procedure.Outcome{State: procedure.Rejected, Result: "街道党工委认为暂不换届"}},
+	}, c.Linked.Told)
+}

@@ -1,0 +1,47 @@
+package elections
+
+import (
+	"gongzhi/procedure"
+	"gongzhi/procedure/election"
+	"gongzhi/workflows/caserun"
+)
+
+// watchRemovals registers what follows when the roll is corrected, the election committee changes, or a candidate is disqualified.
+func (c electionCase) watchRemovals() {
+	for _, stage := range []procedure.Stage{election.CorrectRoll, election.ChangeOrganisers} {
+		c.OnAmendment(stage, func(k caserun.Case) { c.onLane(k).postAmendmentNotice(stage) })
+	}
+	c.OnAmendment(election.Disqualify, func(k caserun.Case) { c.onLane(k).followDisqualification() })
+}
+
+func (c electionCase) postAmendmentNotice(stage procedure.Stage) {
+	if n, has := c.matter.AmendmentNotice(stage.Name); has {
+		c.Post(n)
+	}
+}
+
+// followDisqualification publishes the street's decision. It then has the main lane revise the result or ask for the final list anew,
+// or has further people nominated if the published candidates are too few.
+func (c electionCase) followDisqualification() {
+	c.postAmendmentNotice(election.Disqualify)
+	switch {
+	case c.matter.Revises:
+		c.poll.ballot.corrections++
+	case !c.poll.listed:
+		c.poll.crowdings++
+	default:
+		c.refillCandidates()
+	}
+}
+
+// refillCandidates has further people nominated if too few candidates are left, unless that is under way. The poll waits for it.
+func (c electionCase) refillCandidates() {
+	if !c.matter.TooFewCandidates || c.poll.lacking {
+		return
+	}
+	c.poll.pending++
+	c.poll.lacking = true
+	c.renominate()
+	c.poll.lacking = false
+	c.poll.pending--
+}

@@ -1,0 +1,189 @@
+package elections
+
+import (
+	"fmt"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/features/elections/electorate"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election"
+	"gongzhi/workflows/caserun"
+	"gongzhi/workflows/gate"
+)
+
+// electorateActivities names the activities of a voters' roll by method; its value is never used.
+var electorateActivities *electorate.Activities
+
+// registerVoters waits until the registration of voters has ended, and then calls publishRoll.
+func (c electionCase) registerVoters() {
+	wait := procedure.Waiting{What: election.WaitRegistration, For: "选民登记", Court: procedure.Time, Outside: true,
+		Until: new(c.matter.Days["registration_to"].End()), Basis: election.Roll.Basis}
+	if c.UsesNewPath(gate.RegistrationSegment) {
+		wait.Segment = election.Roll.Segment
+	}
+	c.Await(wait, caserun.Never)
+	c.publishRoll()
+}
+
+// publishRoll has the voters' roll submitted, and publishes its notices. If that is later than planned, it moves the last days for
+// objections and for their answers. It returns false if the task has ended without an answer.
+func (c electionCase) publishRoll(how ...caserun.Option) bool {
+	answer := c.decideByPlan(election.Roll, how...)
+	if c.IsOver() || answer == procedure.NoAnswer {
+		return false
+	}
+	c.roll.unheard = true
+	c.roll.published, c.roll.madeFor, c.roll.outdated = c.Now(), c.matter.Day, false
+	// The days were counted when the form was sent. A signer after it makes the publication later.
+	if c.matter.Timed && c.Today().After(c.matter.Due(election.Roll.Name)) && c.UsesNewPath(gate.ObjectionsFromPublication) {
+		from := c.Today()
+		for _, p := range [][2]string{{"objection", "roll_objection"}, {"decision", "objection_decision"}} {
+			from = c.DeadlineFrom(from.Start(), p[1], calendar.Days(int(c.Filing().Figures[p[1]]))).Day
+			c.matter.Days[p[0]] = from
+		}
+	}
+	c.postNotices(election.Roll.Name, answer)
+	return true
+}
+
+// markRollIfOutdated marks the roll for new verification if the election is postponed too long (四川 art. 17), and removes the mark if the
+// day has been moved back.
+func (c electionCase) markRollIfOutdated() {
+	if made := c.roll.madeFor; !made.IsZero() && c.matter.Day.After(made.AddDays(int(c.Filing().Figures["postponement"]))) {
+		c.roll.outdated = true
+	} else if c.roll.outdated && c.UsesNewPath(gate.RollHoldsAgain) {
+		c.roll.outdated = false
+	}
+}
+
+// renewRoll calls republishRoll until the roll is no longer outdated. It returns at once if another lane is already doing so.
+func (c electionCase) renewRoll() {
+	if !c.roll.outdated || c.roll.renewing {
+		return
+	}
+	c.roll.renewing = true
+	c.WaitUntil(nil, "选民名单", func() bool { return !c.roll.hearing })
+	for c.roll.outdated && !c.IsOver() {
+		c.republishRoll()
+	}
+	c.roll.renewing = false
+}
+
+// republishRoll reopens the voters' roll, has it published again, and hears the objections to it.
+func (c electionCase) republishRoll() {
+	kept := c.UsesNewPath(gate.VotersRoll)
+	if kept {
+		c.Write("重新核实选民名单", electorateActivities.ReopenElectorate, nil, c.Filing().Case)
+	}
+	reopened := c.Now()
+	if !c.publishRoll(caserun.Until(func() bool { return !c.roll.outdated })) && !c.IsOver() {
+		c.resumeRoll(reopened)
+		return
+	}
+	if c.UsesNewPath(gate.ObjectionsToRenewedRoll) { // voters who are missing now may object too
+		c.hearRollObjections()
+		return
+	}
+	if kept {
+		c.Write("确定选民名单", electorateActivities.SettleElectorate, nil, c.Filing().Case)
+	}
+}
+
+// resumeRoll returns to the published roll, which was reopened for an election day that has been moved back. It publishes what was
+// changed since reopened.
+func (c electionCase) resumeRoll(reopened time.Time) {
+	if c.roll.unheard {
+		c.hearRollObjections()
+		return
+	}
+	if c.isRollCorrectedSince(reopened, c.matter.OnRoll) {
+		c.postNotices(election.Objections.Name, procedure.Publish)
+	}
+	c.Write("确定选民名单", electorateActivities.SettleElectorate, nil, c.Filing().Case)
+}
+
+// hearRollObjections waits out the period for objections to the roll, has them answered, publishes the outcome and makes the roll
+// final. It returns early if the roll becomes outdated: the objections are then answered with those to the next roll.
+func (c electionCase) hearRollObjections() {
+	c.roll.hearing = true
+	defer func() { c.roll.hearing = false }()
+	outdated := func() bool { return c.roll.outdated }
+	c.awaitMomentOr(election.WaitObjections, "对选民名单提出申诉", c.matter.Days["objection"].End(), election.Objections.Basis, outdated)
+	if outdated() {
+		return
+	}
+	if c.awaitUnchallengedRoll(outdated) {
+		if !outdated() {
+			c.roll.unheard = false
+			c.Write("确定选民名单", electorateActivities.SettleElectorate, nil, c.Filing().Case)
+		}
+		return
+	}
+	kept, how := c.UsesNewPath(gate.VotersRoll), []caserun.Option{caserun.Until(outdated)}
+	if kept {
+		how = append(how, caserun.Provided(c.checkRollReady))
+	}
+	answer := c.decideByPlan(election.Objections, how...)
+	if answer == procedure.NoAnswer {
+		return
+	}
+	c.roll.unheard = false
+	if kept && c.UsesNewPath(gate.RollCorrections) && c.isRollCorrected() {
+		answer = procedure.Publish
+	}
+	c.postNotices(election.Objections.Name, answer)
+	if kept {
+		c.Write("确定选民名单", electorateActivities.SettleElectorate, nil, c.Filing().Case)
+	}
+}
+
+// isRollCorrected reports whether the roll differs from the published one, in which case a notice must say so (art. 17). It also
+// stores the current number of voters in c.matter.OnRoll.
+func (c electionCase) isRollCorrected() bool {
+	return c.isRollCorrectedSince(c.roll.published, c.matter.Voters)
+}
+
+// isRollCorrectedSince is isRollCorrected for the roll as it was at a time, with so many voters.
+func (c electionCase) isRollCorrectedSince(at time.Time, voters int64) bool {
+	var changes electorate.Changes
+	c.Read("核对名单的更正", electorateActivities.ElectorateChanges, &changes, c.Filing().Case, at, voters)
+	c.matter.OnRoll = changes.Voters
+	return changes.Corrected
+}
+
+// checkRollReady refuses to settle the roll while an objection is unanswered, or a voter is also on another community's roll.
+func (c electionCase) checkRollReady(k caserun.Case, _ string, _ procedure.Answer) error {
+	at := electorate.Place{District: c.Filing().District, Community: c.matter.Community, Day: c.matter.Day.String()}
+	return k.CheckReady("核对选民名单", electorateActivities.ReadyElectorate, c.Filing().Case, at)
+}
+
+// awaitUnchallengedRoll reports whether the election needs no task for objections to its roll. If none is recorded when
+// their period ends, it waits for the last day for answering them and looks again, because one may be typed late.
+func (c electionCase) awaitUnchallengedRoll(outdated func() bool) bool {
+	if c.matter.Has(election.ObjectionsByTask) || !c.isRollUnchallenged() {
+		return false
+	}
+	c.awaitMomentOr(election.WaitRollAnswers, "处理对选民名单的申诉", c.matter.Due(election.Objections.Name).End(), election.Objections.Basis, outdated)
+	return outdated() || c.IsOver() || c.isRollUnchallenged()
+}
+
+func (c electionCase) isRollUnchallenged() (unchallenged bool) {
+	if c.IsOver() {
+		return false
+	}
+	at := electorate.Place{District: c.Filing().District, Community: c.matter.Community, Day: c.matter.Day.String()}
+	c.Read("核对有没有申诉", electorateActivities.IsElectorateUnchallenged, &unchallenged,
+		c.Filing().Case, at, c.roll.published, c.matter.Voters)
+	return unchallenged
+}
+
+// reportCutOfRoll sends the street a copy if the final list has lowered the number of voters, which lowers the quorum.
+func (c electionCase) reportCutOfRoll() {
+	if c.matter.CutFrom == 0 || !c.UsesNewPath(gate.CutOfRollIsReported) {
+		return
+	}
+	why := fmt.Sprintf("选举委员会公布正式候选人时，把选民人数由 %d 人减为 %d 人，没有写明除名的是谁。选举是否有效按 %[2]d 人计算，请在投票以前核实",
+		c.matter.CutFrom, c.matter.Voters)
+	c.CopyTo(why, election.Review.Seat, "")
+}

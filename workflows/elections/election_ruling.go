@@ -1,0 +1,189 @@
+package elections
+
+import (
+	"strings"
+
+	"go.temporal.io/sdk/workflow"
+
+	"gongzhi/calendar"
+	"gongzhi/features/elections/count"
+	"gongzhi/features/elections/postponement"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election"
+	"gongzhi/procedure/election/committee"
+	"gongzhi/procedure/election/ruling"
+	"gongzhi/workflows/caserun"
+	"gongzhi/workflows/gate"
+)
+
+// postponementActivities names the activity of a postponement by method; its value is never used.
+var postponementActivities *postponement.Activities
+
+// complaintActivities names the activity of a complaint by method; its value is never used.
+var complaintActivities *count.Orders
+
+// rulingCase is a complaint against an election, or its annulment.
+type rulingCase struct {
+	caserun.Case
+	matter *ruling.Facts
+}
+
+// openRuling opens the case of a complaint against an election or of its annulment. The case is irrevocable from the start.
+func openRuling(ctx workflow.Context, def procedure.Procedure, filing procedure.Filing) (rulingCase, error) {
+	var matter ruling.Facts
+	describe := func() caserun.Facts {
+		return caserun.Facts{Title: matter.Title, Communities: []string{matter.Community}}
+	}
+	k, err := caserun.Open(ctx, def, filing, &matter, describe)
+	if err != nil {
+		return rulingCase{}, err
+	}
+	k.Forbid()
+	return rulingCase{k, &matter}, nil
+}
+
+// decideAndPost runs a stage, publishes the notices that follow its answer, and returns the answer.
+func (c rulingCase) decideAndPost(stage procedure.Stage, how ...caserun.Option) procedure.Answer {
+	answer := c.Decide(stage, how...)
+	for _, n := range c.matter.Notices(stage.Name, answer, c.Filing().Figures) {
+		c.Post(n)
+	}
+	return answer
+}
+
+// ElectionComplaint is the workflow of a complaint against the result of an election, or of the review of its decision.
+func ElectionComplaint(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
+	c, err := openRuling(ctx, ruling.Complaints(), filing)
+	if err != nil {
+		return procedure.Outcome{}, err
+	}
+	if c.matter.Own {
+		return c.correctFiledResult()
+	}
+	var notes []string
+	if c.matter.Above {
+		notes = append(notes, "原决定是区里作出的：请报上一级机关复核，在这里登记它的决定")
+	}
+	if c.matter.AfterAnnulment {
+		notes = append(notes, ruling.Irreversible)
+	}
+	level, subject := c.matter.Level(), strings.Join(notes, "。")
+	lastDay := func(k caserun.Case) calendar.Date {
+		return k.DeadlineFrom(c.matter.Received.Start(), level.Decide.Title, calendar.Days(int(filing.Figures[ruling.DecisionFigure]))).Day
+	}
+	day := lastDay(c.Case)
+	due := func() caserun.Option { return caserun.DueOn(day) } // a correction may move the day
+	c.RedateOnCorrection("received", func(k caserun.Case) calendar.Date {
+		day = lastDay(k)
+		return day
+	})
+	for !c.IsOver() {
+		var by procedure.Actor
+		stage, answer := level.Decide, c.decideAndPost(level.Decide, due(), caserun.About(subject), caserun.AnsweredBy(&by))
+		if answer == election.Recount {
+			c.orderRecount(by)
+			stage, answer = level.Recount, c.decideAndPost(level.Recount, due(), caserun.About(recountAdvice))
+		}
+		if answer == ruling.Reseat {
+			if c.decideAndPost(level.Reseat, due()) == procedure.Submit {
+				return c.Close(procedure.Completed, c.matter.Outcome(level.Reseat.Name, procedure.Submit))
+			}
+			continue
+		}
+		switch answer {
+		case procedure.Abandon:
+			return c.Close(procedure.Withdrawn, "申诉人撤回申诉")
+		case procedure.Object:
+			return c.Close(procedure.Rejected, c.matter.Outcome(stage.Name, answer))
+		case procedure.Keep:
+			return c.Close(procedure.Completed, c.matter.Outcome(stage.Name, answer))
+		}
+		if c.decideAndPost(level.Annul, due()) == procedure.Submit {
+			return c.Close(procedure.Completed, "申诉成立，"+c.carryOutAnnulment())
+		}
+	}
+	return c.Close(procedure.Terminated, "")
+}
+
+// correctFiledResult has a filed result corrected although nobody has complained, and closes the case.
+func (c rulingCase) correctFiledResult() (procedure.Outcome, error) {
+	stage := c.matter.Level().Reseat
+	if c.decideAndPost(stage) != procedure.Submit {
+		return c.Close(procedure.Withdrawn, "不更正，选举结果不变")
+	}
+	return c.Close(procedure.Completed, c.matter.Outcome(stage.Name, procedure.Submit))
+}
+
+const recountAdvice = "选举还没有备案的，在它的计票页重新录入计票单（还没有退回的，点「更正计票单」）；已经备案的，当众清点，把记录附在这里"
+
+// orderRecount reopens the ballot that the complaint is about in the name of by, if its election has not been filed.
+func (c rulingCase) orderRecount(by procedure.Actor) {
+	if c.UsesNewPath(gate.RecountReopensBallot) {
+		c.AwaitRecord()
+		c.Write("退回计票单", complaintActivities.ReopenOrderedBallot, nil, c.Filing().Case, c.LastEvent(), by)
+	}
+}
+
+// ElectionAnnulment is the workflow in which the street or the district declares an election void of its own accord.
+func ElectionAnnulment(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
+	c, err := openRuling(ctx, ruling.Annulments(), filing)
+	if err != nil {
+		return procedure.Outcome{}, err
+	}
+	if c.decideAndPost(c.matter.Level().Annul) != procedure.Submit {
+		return c.Close(procedure.Rejected, "不认定无效，选举结果不变")
+	}
+	return c.Close(procedure.Completed, c.carryOutAnnulment())
+}
+
+// carryOutAnnulment ends the election if it is wholly void, and asks a post to open the repeated election or by-election. It
+// returns the text of this case's result.
+func (c rulingCase) carryOutAnnulment() string {
+	c.AwaitRecord() // the election and its repetition are checked against the record
+	if c.matter.WhollyVoid() {
+		c.Demand(election.Annul)
+	}
+	for why := ""; ; {
+		var by procedure.Actor
+		if c.Decide(ruling.Repeat, caserun.About(why), caserun.AnsweredBy(&by)) != procedure.Submit {
+			return c.matter.Finding() + "；重新选举另行发起"
+		}
+		kind, form := election.Kind, map[string]any{"community": c.matter.Community, "day": c.matter.Day, "repeats": c.Filing().Case}
+		if c.matter.Partial {
+			kind, form["since"] = committee.ByElection, c.Today()
+		} else {
+			form["term"], form["chooser"] = c.matter.Term, c.matter.Chooser
+		}
+		child := c.Launch(caserun.Subcase{Key: "repeat", Kind: kind, By: by, Form: form})
+		switch {
+		case child == nil: // the case is over
+			return ""
+		case child.Case != "":
+			return c.matter.Finding() + "；已发起重新选举 " + child.Case
+		}
+		why = "没有发起成功：" + child.Refused
+	}
+}
+
+// ElectionPostponement is the workflow in which the district postpones the regular elections (换届); running elections get new days.
+func ElectionPostponement(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
+	var matter ruling.Postponing
+	describe := func() caserun.Facts { return caserun.Facts{Title: matter.Title, Communities: matter.Communities} }
+	c, err := caserun.Open(ctx, ruling.Postponements(), filing, &matter, describe)
+	if err != nil {
+		return procedure.Outcome{}, err
+	}
+	if c.Decide(ruling.Approve) != procedure.Agree {
+		return c.Close(procedure.Rejected, "不批准延期，按期换届")
+	}
+	c.Forbid()
+	c.Post(matter.Notice())
+	c.CopyTo("换届已经批准延期", election.Outgoing, "")
+	c.AwaitRecord() // the new days are checked against the new end of the term
+	var refused []string
+	c.Write("变更各社区的选举日", postponementActivities.MoveElections, &refused, filing.Case, filing.Initiator)
+	if len(refused) > 0 {
+		c.Decide(ruling.Follow, caserun.About(strings.Join(refused, "；")))
+	}
+	return c.Close(procedure.Completed, "批准延期到"+matter.Until.Long())
+}

@@ -1,0 +1,60 @@
+package elections
+
+import (
+	"slices"
+	"testing"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/election"
+	"gongzhi/procedure/election/byelection"
+	"gongzhi/procedure/election/departure"
+	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/election/programme"
+	"gongzhi/procedure/election/recall"
+	"gongzhi/procedure/election/ruling"
+	"gongzhi/procedure/party"
+	wt "gongzhi/workflows/workflowtest"
+)
+
+var family = &wt.Family{
+	Workflows: Catalog(),
+	Procedures: map[procedure.Kind]wt.BuiltIn{
+		election.Kind:         {Declare: election.Procedure, Intake: election.Intake(nil)},
+		party.Kind:            {Declare: party.Procedure, Intake: party.Intake(nil)},
+		programme.Kind:        {Declare: programme.Procedure, Intake: programme.Intake(nil)},
+		recall.Kind:           {Declare: recall.Procedure, Intake: recall.Intake(nil)},
+		departure.Kind:        {Declare: departure.Procedure, Intake: departure.Intake(nil)},
+		byelection.Kind:       {Declare: byelection.Procedure, Intake: byelection.Intake(nil), SharedWaits: []string{election.WaitRollAnswers}},
+		electing.Complaint:    {Declare: ruling.Complaints, Intake: ruling.ComplaintIntake(nil)},
+		electing.Annulment:    {Declare: ruling.Annulments, Intake: ruling.AnnulmentIntake(nil)},
+		electing.Postponement: {Declare: ruling.Postponements, Intake: ruling.PostponementIntake(nil)},
+	},
+	Scripts:          mainScripts,
+	Variants:         variants,
+	Fake:             &fakeCount{},
+	ServerAmendments: []string{election.LateVetting.Name},
+}
+
+func TestScripts(t *testing.T) {
+	t.Parallel()
+	family.Check(t)
+}
+
+func mainScripts() []wt.Script {
+	withBoxes := boxScripts(slices.Concat(electionScripts(), recallScripts(), byElectionScripts()))
+	return slices.Concat(electionScripts(), withBoxes, recallScripts(), departureScripts(), rulingScripts(),
+		byElectionScripts(), partyScripts(), goneScripts())
+}
+
+func variants(main []wt.Script) []wt.Script {
+	all := version2Scripts(main)
+	set := wt.NewScriptSet(slices.Concat(main, all))
+	for _, name := range []string{"election", "election-v2"} {
+		all = slices.Concat(all, rareElectionScripts(set, name), reopenedScripts(set, name), repairScripts(set, name))
+	}
+	all = slices.Concat(all, sectionScripts(set), resultScripts(set), version3Scripts(set), shortMidtermScripts(set))
+	return append(all,
+		rollIsCut(set.Get("election-plain")),
+		set.Get("election-v2-plain").ContinuedFrom("2026-11-16 10:00"),
+		set.Get("party-second").ContinuedFrom("2026-10-12 10:00"))
+}

@@ -1,0 +1,39 @@
+package elections
+
+import (
+	"gongzhi/procedure"
+	"gongzhi/procedure/election"
+	"gongzhi/procedure/election/recall"
+	"gongzhi/rules"
+	wt "gongzhi/workflows/workflowtest"
+)
+
+// learns is the scene in which the server tells a case that its subject has gone.
+func learns(moment, stage, why string) wt.Scene {
+	return wt.Does(moment, "", procedure.Command{Action: procedure.ActReseat, Actor: procedure.SystemEngine, Gone: &procedure.Gone{Stage: stage, Why: why}})
+}
+
+// goneScripts: each kind of vote is ended after a merger, and a recall is moved and loses its members.
+func goneScripts() (all []wt.Script) {
+	const merged = "社区已经合并"
+	plain := wt.Script{Start: "2026-09-23 09:00", Filing: electionFiling(func(*election.Form) {}), Street: "XW-02"}
+	for _, s := range []wt.Script{plain, byElectionScripts()[0], recallScripts()[0], partyScripts()[0]} {
+		s.Name, s.State, s.Until = string(s.Filing.Kind)+"-merged", procedure.Terminated, ""
+		s.Scenes = []wt.Scene{
+			learns(s.Start, election.Merged.Name, merged),
+			wt.Refused("seat.stale", learns(s.Start, election.Merged.Name, merged)),
+			wt.Says(s.Start, election.Merged.Name, procedure.Object, wt.Street(s.Street)),
+		}
+		all = append(all, s)
+	}
+	left, office := recallScripts()[0], wt.Street("XW-02")
+	moved := recallFacts(func(f *recall.Form) { f.Mode, f.Voters, f.Day = rules.AllVoters, 2400, wt.Date("2027-04-18") })
+	left.Name, left.State, left.Scenes = "recall-left", procedure.Terminated, append(left.Scenes[:3:3],
+		wt.Does("2027-03-22 09:00", "", procedure.Command{Action: procedure.ActAmend, Stage: recall.MoveDay.Name, Actor: office}),
+		wt.Does("2027-03-22 10:00", recall.MoveDay.Name, procedure.Command{Action: procedure.ActAnswer, Actor: office, Answer: procedure.Submit,
+			Amended: &procedure.Amended{Title: "潮声社区居民委员会成员罢免", Facts: moved}}),
+		learns("2027-04-12 09:00", recall.Vacated.Name, "被提出罢免的成员里有 1 人已经不再任职"),
+		wt.Says("2027-04-12 10:00", recall.Vacated.Name, procedure.Agree, office),
+		learns("2027-04-14 09:00", "", "被提出罢免的成员已经不再任职"))
+	return append(all, left)
+}

@@ -1,0 +1,55 @@
+package elections
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/features/elections/count"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election"
+	"gongzhi/workflows/caserun"
+	wt "gongzhi/workflows/workflowtest"
+)
+
+func TestElection_TheStreetIsToldOfAnEarlyCloseAsTheLatestCountFoundIt(t *testing.T) {
+	t.Parallel()
+	plain := family.Script("election-plain")
+	regular := countOf(plain).judged[0]
+	early := regular
+	early.ClosedTooEarly = true
+	for name, row := range map[string]struct {
+		recounted count.Judged
+		doubts    []int // in the street's first and second task
+	}{
+		"the recount clears the doubt": {regular, []int{1, 0}},
+		"the doubt is not repeated":    {early, []int{1, 1}},
+	} {
+		s := plain.Branch("recounted", "2026-11-23", procedure.Terminated,
+			wt.Says("2026-11-24 10:00", "review", election.Recount, wt.Street("XW-02")),
+			wt.Says("2026-11-24 14:00", "count", procedure.Submit, organiser),
+			wt.Says("2026-11-24 15:00", "witness", procedure.Agree, wt.Person("骆监", "0201", procedure.Witness)),
+			wt.Terminates("2026-11-25 10:00"))
+		editCount(&s).judged = []count.Judged{early, row.recounted}
+
+		var got []int
+		for _, review := range family.Perform(t, s).OpenedAt("review", "") {
+			got = append(got, strings.Count(review.Subject, "第 1 次投票还有人没有投票"))
+		}
+		require.Equal(t, row.doubts, got, name)
+	}
+}
+
+// The ballot's own day causes no wait here, even if it lies in the future.
+func TestCount_WaitsForNoStationIfNoneHasADayOfItsOwn(t *testing.T) {
+	c := wt.NewParallel(t)
+
+	o := c.Trial(func(k caserun.Case) (procedure.Outcome, error) {
+		vote := paperVote{Case: k, boxes: &boxState{ballot: count.Ballot{N: 1, Day: wt.Date("2026-11-22")}}}
+		return k.Close(procedure.Completed, vote.awaitStations().String())
+	})
+
+	require.Equal(t, "2026-11-22", o.Result)
+	require.Zero(t, c.Count(procedure.WaitOpened))
+}

@@ -1,0 +1,166 @@
+package elections
+
+import (
+	"fmt"
+
+	"go.temporal.io/sdk/workflow"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/procedure/party"
+	"gongzhi/workflows/caserun"
+	"gongzhi/workflows/gate"
+)
+
+// Party is the workflow of the election of a community's Party organisation, from the request to the approval of its result.
+func Party(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
+	var matter party.Facts
+	describe := func() caserun.Facts {
+		return caserun.Facts{Title: matter.Title, Communities: []string{matter.Community}}
+	}
+	k, err := caserun.Open(ctx, party.Procedure(), filing, &matter, describe)
+	if err != nil {
+		return procedure.Outcome{}, err
+	}
+	c := partyCase{k, &matter}
+
+	c.OnAmendment(party.MoveDay, func(k caserun.Case) { k.Post(matter.Notice(party.NoticeMoved)) })
+	c.OnAmendment(party.Disqualify, func(k caserun.Case) { k.Post(matter.Notice(party.NoticeLeavers)) })
+	announceEarlyEnd(c.Case, func() (string, string) { return matter.Title, matter.Host })
+
+	var reply procedure.Answer
+	var elected int64
+	c.Repeatable(func() {
+		if filing.Initiator.Unit != matter.Community { // the street has opened it
+			c.Decide(party.Request)
+		}
+		if reply = c.Decide(party.Reply); reply != procedure.Object {
+			elected = c.holdElection()
+		}
+	})
+	if reply == procedure.Object {
+		return c.Close(procedure.Rejected, "街道党工委认为暂不换届")
+	}
+	elected -= matter.Unseated
+	result := fmt.Sprintf("新一届党组织已产生：应选 %d 人，当选 %d 人", matter.Seats, elected)
+	return c.CloseWith(procedure.Outcome{State: procedure.Completed, Result: result, Mandates: &procedure.Mandates{Seats: matter.Seats, Filled: elected}})
+}
+
+type partyCase struct {
+	caserun.Case
+	matter *party.Facts
+}
+
+// holdElection runs the steps from the recommendation of candidates to the end, and returns how many the members have elected.
+func (c partyCase) holdElection() (elected int64) {
+	listed := c.matter.Listed && !c.HasEarlierRound(party.Recommend) // the candidates came with the request
+	for tooFew := true; tooFew && !c.IsOver(); listed = false {
+		c.findCandidates(listed)
+		c.displayCandidates()
+		elected, tooFew = c.electCommittee()
+	}
+	hasLeaderLeft := func() bool { return c.matter.LeaderLeft }
+	led := c.matter.Led && !c.HasEarlierRound(party.Session) // the secretary came with the count
+	for approved := false; !approved && !c.IsOver(); led = false {
+		if !led {
+			c.Decide(party.Session)
+		}
+		answer := c.Decide(party.Approval, caserun.Edited(c.matter.ApprovalStage), caserun.About(c.matter.ApprovalSubject()),
+			caserun.Until(hasLeaderLeft), caserun.WithCloseReason("书记、副书记须重新选举"))
+		approved = answer == procedure.Agree
+	}
+	c.Post(c.matter.Notice(party.NoticeResult))
+	keepResultOnEarlyEnd(c.Case)
+	if c.matter.Has(party.HandoverByTask) {
+		c.Decide(party.Handover)
+	}
+	return elected
+}
+
+// displayCandidates publishes the candidates, and waits until their display is over or too few of them are left.
+func (c partyCase) displayCandidates() {
+	span := procedure.Span{Figure: "display", Unit: calendar.Workday}
+	candidates := c.matter.Notice(party.NoticeCandidates)
+	candidates.Until = c.LastDay("人选公示", span)
+	c.Show(candidates, span, party.Display)
+	c.AwaitClock(c.Start(party.NoticeCandidates, "人选公示", span, party.Display), func() bool { return c.matter.TooFewCandidates })
+}
+
+// electCommittee has the members meet until they have elected a committee, and returns its size. tooFew is true if they
+// cannot meet, because too few candidates are left.
+func (c partyCase) electCommittee() (elected int64, tooFew bool) {
+	hasTooFew := func() bool { return c.matter.TooFewCandidates }
+	for !c.IsOver() {
+		if c.matter.TooFewCandidates || c.Decide(party.Assembly, caserun.Until(hasTooFew), caserun.WithCloseReason("候选人不足，先补充人选")) == procedure.NoAnswer {
+			return 0, true
+		}
+		if !c.matter.Valid { // one to which too few have come is held again
+			continue
+		}
+		c.Forbid()
+		if c.isCountReturned(party.Recheck) {
+			continue
+		}
+		if c.matter.Confirm == 0 && !c.matter.Tied {
+			break
+		}
+		if c.Decide(party.Base, caserun.Edited(c.matter.RulingStage), caserun.About(c.matter.RulingSubject())) == procedure.Agree {
+			// The facts of a case of an earlier release count the tied among Confirm.
+			tied := (c.matter.Tied || c.matter.Elected+c.matter.Confirm > c.matter.Seats) && c.UsesNewPath(gate.PartyRunoff)
+			for again := tied; again; again = c.isCountReturned(party.RunoffRecheck) {
+				c.Decide(party.Runoff)
+			}
+			return min(c.matter.Elected+c.matter.Confirm, c.matter.Seats), false
+		}
+		if c.matter.Elected > 0 && c.matter.Unfilled {
+			for again := true; again; again = c.matter.Revoted && c.isCountReturned(party.RunoffRecheck) {
+				c.Decide(party.Refill)
+			}
+			return c.matter.Elected + c.matter.Refilled, false
+		}
+		if c.matter.Elected > 0 || !c.UsesNewPath(gate.PartyMeetsAgainIfNobodyIsElected) {
+			break
+		}
+	}
+	return c.matter.Elected, false
+}
+
+// isCountReturned has the street enter a count a second time in the stage recheck, if the election's version has it, and reports
+// whether the street has returned the count.
+func (c partyCase) isCountReturned(recheck procedure.Stage) bool {
+	return !c.matter.Has(party.CountEnteredOnce) && c.Decide(recheck) == procedure.Object
+}
+
+// findCandidates has lists recommended until the departments and the street approve one. listed means that there is a first one.
+func (c partyCase) findCandidates(listed bool) {
+	for fit := false; !fit && !c.IsOver(); {
+		if !listed {
+			c.Decide(party.Recommend)
+		}
+		fit, listed = c.vetCandidates()
+		fit = fit && c.Decide(party.Approve, caserun.Edited(c.matter.ApproveStage)) == procedure.Agree
+	}
+}
+
+// vetCandidates has all departments vet the candidates in parallel, and reports whether all agreed and whether the list was
+// replaced. The first objection opens the task for a new list; the other departments can answer until that list is submitted.
+func (c partyCase) vetCandidates() (fit, replaced bool) {
+	if c.matter.IsVettedOnPaper() {
+		return true, false
+	}
+	fit = true
+	c.Each(c.matter.Departments, func(k caserun.Case, unit string) {
+		answer := k.Decide(party.Vetting, caserun.For(unit), caserun.Until(func() bool { return replaced }), caserun.WithCloseReason("人选已经更换，按新名单重新联审"))
+		if answer == procedure.Agree || !fit {
+			return
+		}
+		fit = false
+		if !k.UsesNewPath(gate.PartyObjectionAsksForNewList) {
+			return
+		}
+		k.Decide(party.Recommend)
+		replaced = true
+		c.WakeOpenRounds() // the secretary's answer returns when these tasks are closed
+	})
+	return fit, replaced
+}

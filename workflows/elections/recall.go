@@ -1,0 +1,142 @@
+package elections
+
+import (
+	"fmt"
+
+	"go.temporal.io/sdk/workflow"
+
+	"gongzhi/calendar"
+	"gongzhi/features/elections/count"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election"
+	"gongzhi/procedure/election/committee"
+	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/election/recall"
+	"gongzhi/rules"
+	"gongzhi/workflows/caserun"
+)
+
+// Recall is the workflow of the recall of members of a residents' committee, from the petition to the notice of who has left.
+func Recall(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
+	var matter recall.Facts
+	describe := func() caserun.Facts {
+		return caserun.Facts{Title: matter.Title, Communities: []string{matter.Community}}
+	}
+	k, err := caserun.Open(ctx, recall.Procedure(), filing, &matter, describe)
+	if err != nil {
+		return procedure.Outcome{}, err
+	}
+	c := newRecallCase(k, &matter)
+
+	refused := false
+	c.Repeatable(func() {
+		if refused = c.verifyPetition() == procedure.Refuse; refused {
+			return
+		}
+		c.Decide(recall.Defence)
+		c.callVote()
+		c.Post(c.notice(recall.NoticeVote, ""))
+		c.awaitPollingDay(&matter.Day)
+	})
+	if refused {
+		return c.Close(procedure.Refused, "罢免要求不符合法定条件")
+	}
+
+	t := c.holdVote()
+	if t.Filled == 0 {
+		return c.Close(procedure.Rejected, "罢免没有通过"+recall.WaitingPeriodClause(t.State, c.Today(), filing.Figures))
+	}
+	follows := announceVacancy(c.Case, matter.Community, matter.Serving-t.Filled, func(follows string) procedure.Posted {
+		return c.notice(committee.NoticeChange, follows)
+	})
+	return c.Close(procedure.Completed, fmt.Sprintf("罢免通过：%d 人不再担任居民委员会职务", t.Filled)+follows)
+}
+
+type recallCase struct {
+	paperVote
+	matter *recall.Facts
+	street bool // it has called the vote
+	missed bool // the committee has not called the vote in time
+}
+
+// newRecallCase returns the state of a recall, and registers what follows from its amendments and corrections.
+func newRecallCase(k caserun.Case, matter *recall.Facts) *recallCase {
+	c := &recallCase{paperVote: newPaperVote(k, recall.Count, recall.Witnesses), matter: matter}
+	c.postResult = func(j count.Judged) { k.Post(c.notice(electing.NoticeResult, matter.ResultText(j.Counted))) }
+	c.heading = func() election.Heading {
+		return election.Heading{Title: matter.Title, Community: matter.Name, Street: matter.Street}
+	}
+	c.boxes = watchStations(k, func() *election.Decided { return matter.Decided })
+	announceEarlyEnd(c.Case, func() (string, string) { return matter.Title, matter.Street })
+	k.OnAmendment(recall.MoveDay, func(k caserun.Case) { k.Post(matter.Notice(recall.NoticeMoved, "", true)) })
+	k.RedateOnCorrection("received", func(caserun.Case) calendar.Date {
+		if len(c.ballots.opened) > 0 { // the count is due on the polling day
+			return calendar.Date{}
+		}
+		return matter.CallBy
+	})
+	return c
+}
+
+func (c *recallCase) notice(what, result string) procedure.Posted {
+	return c.matter.Notice(what, result, c.street)
+}
+
+// awaitPollingDay waits until the day *day begins, which a correction or an amendment may change.
+func (c *recallCase) awaitPollingDay(day *calendar.Date) {
+	for corrected := true; corrected && !c.IsOver(); {
+		awaited := *day
+		c.awaitMomentOr(election.WaitPolling, "投票日", awaited.Start(), c.counting.Basis, func() bool { return *day != awaited })
+		corrected = *day != awaited
+	}
+}
+
+// verifyPetition has the street verify the petition. A number of voters that no roll confirms is accepted only with a reason.
+func (c *recallCase) verifyPetition() procedure.Answer {
+	if c.matter.Unconfirmed == 0 {
+		return c.Decide(recall.Check)
+	}
+	return c.Decide(recall.Check, caserun.WithReason(procedure.Accept, "全体人数和联名都属实，写明依据，请本人申辩"),
+		caserun.About(fmt.Sprintf("联名的全体人数 %d 人没有选民名单可以印证，请核实", c.matter.Unconfirmed)))
+}
+
+// callVote asks the committee to call the recall vote. It asks the street instead if the committee does not call the vote in time or
+// its chair is to be recalled.
+func (c *recallCase) callVote() {
+	c.street = c.matter.Chief || c.missed
+	if !c.street {
+		if c.Decide(recall.Call, caserun.DueOn(c.matter.CallBy)) == procedure.Submit || c.IsOver() {
+			return
+		}
+		c.street, c.missed = true, true
+	}
+	if c.Today().After(c.matter.CallBy) {
+		c.Decide(recall.Call, caserun.Edited(recall.ByStreet))
+	} else {
+		c.Decide(recall.Call, caserun.Edited(recall.ByStreet), caserun.DueOn(c.matter.CallBy))
+	}
+}
+
+// holdVote holds the recall vote, has the street file it if a member is recalled, and returns its result. While more papers come back
+// than were issued, it has a new day set and announced, and repeats the vote.
+func (c *recallCase) holdVote() (t procedure.Counted) {
+	c.holdBallots(func(last int, result procedure.Counted) {
+		t = result
+		switch {
+		case last == 0:
+			t = c.openAndCountBallot(1, count.Recall, c.matter.Day)
+		case t.Ballot == 0:
+			t = c.countBallot(last, count.Again, c.matter.Next)
+		}
+		for n := max(last, 1) + 1; t.Next == rules.NextAnew; n++ {
+			c.Decide(recall.Again)
+			c.Post(c.notice(recall.NoticeAgain, ""))
+			c.awaitPollingDay(&c.matter.Next)
+			t = c.openAndCountBallot(n, count.Again, c.matter.Next)
+		}
+		if t.Filled > 0 {
+			c.Decide(recall.Change)
+		}
+	})
+	return t
+}

@@ -1,0 +1,16 @@
+package polls
+
+import (
+	"gongzhi/procedure"
+	"gongzhi/procedure/consent"
+	"gongzhi/procedure/convention"
+	"gongzhi/workflows/caserun"
+)
+
+// Catalog maps each procedure of this family to its workflow.
+func Catalog() map[procedure.Kind]caserun.Func {
+	return map[procedure.Kind]caserun.Func{
+		consent.Kind:    Consent,
+		convention.Kind: Convention,
+	}
+}

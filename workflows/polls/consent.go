@@ -1,0 +1,177 @@
+package polls
+
+import (
+	"fmt"
+
+	"go.temporal.io/sdk/workflow"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/procedure/consent"
+	"gongzhi/workflows/caserun"
+)
+
+// Consent is the workflow of a vote of owners or residents on a renovation, from the proposal to the end of the project, or to the cooling-off period
+// of a rejected scheme.
+func Consent(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
+	var facts consent.Facts
+	describe := func() caserun.Facts { return caserun.Facts{Title: facts.Title, Communities: []string{facts.Community}} }
+	k, err := caserun.Open(ctx, consent.Procedure(), filing, &facts, describe)
+	if err != nil {
+		return procedure.Outcome{}, err
+	}
+	c := consentCase{k, &facts, new(int), new(calendar.Date), new(secondEntry)}
+	c.preparePoll()
+
+	var refusal string
+	c.Repeatable(func() { refusal = c.prepareVote() })
+	if refusal != "" {
+		return c.rejectBeforeVote(refusal)
+	}
+	c.askOrganiser(consent.Scheme)
+	c.Forbid() // the case is irrevocable from the notice on
+	dates := c.announceVote()
+	result, isVoid := c.settleResult(c.collectBallots(dates))
+	if isVoid {
+		return c.closeAsVoid()
+	}
+	c.Report(procedure.VoteResult{All: result.All, Cast: result.Cast, Agreed: result.Agreed, Text: result.Text})
+	if !result.Passed {
+		return c.closeAsNotPassed(result)
+	}
+
+	if len(c.matter.Rule.Conditions) > 0 && c.Decide(consent.Conditions) == procedure.Object {
+		return c.Close(procedure.Rejected, "表决通过，但规则要求的其他条件不具备")
+	}
+	if !c.holdResidentsMeeting() {
+		return c.Close(procedure.Rejected, "居民表决通过，但居民会议（居民代表会议）未通过")
+	}
+	if facts.IsResidentsVote() {
+		span, basis := facts.ResultDisplay()
+		c.AwaitDisplay("display", "居务公开", span, basis)
+	}
+	permit := c.awaitPermit()
+	switch {
+	case facts.VoteOnly:
+		return c.Close(procedure.Completed, "表决"+result.Text)
+	case permit == procedure.Abandon:
+		return c.Close(procedure.Withdrawn, "表决通过，但不再实施")
+	}
+	return c.runProject()
+}
+
+// prepareVote runs the steps from the Party's advice to the frozen roll. It returns why there will be no vote, or "".
+func (c consentCase) prepareVote() (refusal string) {
+	if c.askPartyAdvice() == procedure.Object {
+		return "社区党组织认为不宜提交表决"
+	}
+	if c.matter.IsResidentsVote() && c.askOrganiser(consent.Deliberation) == procedure.Object {
+		return "协商不成，不提交表决"
+	}
+	c.prepareRoll()
+	return ""
+}
+
+// awaitPermit lets the project begin, and returns the answer about its permit. It returns NoAnswer if there is only a vote, or as
+// soon as a correction says so.
+func (c consentCase) awaitPermit() procedure.Answer {
+	if c.matter.VoteOnly { // a pending correction may say otherwise
+		c.AwaitChanges()
+	}
+	if c.matter.VoteOnly {
+		return procedure.NoAnswer
+	}
+	// The gate: nothing of the project may begin before this line.
+	c.Approve()
+	c.Phase(procedure.Executing, "表决通过，项目可以启动")
+	return c.askOrganiser(consent.Permit, caserun.Until(func() bool { return c.matter.VoteOnly }), caserun.WithCloseReason(caserun.WhyReplaced))
+}
+
+type consentCase struct {
+	caserun.Case
+	matter *consent.Facts
+	rolls  *int           // how many versions of the roll have been imported while the case was listening
+	frozen *calendar.Date // the day on which the roll was frozen
+	second *secondEntry
+}
+
+// onLane returns the same vote for use on k's lane.
+func (c consentCase) onLane(k caserun.Case) consentCase {
+	c.Case = k
+	return c
+}
+
+// askOrganiser runs a stage with the owners' committee if it proposed the vote, otherwise with the residents' committee.
+func (c consentCase) askOrganiser(s procedure.Stage, opts ...caserun.Option) procedure.Answer {
+	return c.Decide(s, append(opts, caserun.Edited(c.matter.Stage))...)
+}
+
+// askPartyAdvice returns the Party organisation's answer on whether the matter goes to a vote. If the owners' committee organises
+// an owners' vote, the residents' committee is consulted in parallel; the Party's refusal closes that task.
+func (c consentCase) askPartyAdvice() (answer procedure.Answer) {
+	pieces := []func(caserun.Case){func(k caserun.Case) { answer = c.onLane(k).askOrganiser(consent.Advice) }}
+	if c.matter.Organiser == procedure.OwnersCommittee && !c.matter.IsResidentsVote() {
+		refused := func() bool { return answer == procedure.Object }
+		pieces = append(pieces, func(k caserun.Case) { k.Decide(consent.CommitteeAdvice, caserun.Until(refused)) })
+	}
+	c.Together(pieces...)
+	return answer
+}
+
+// rejectBeforeVote voids the poll and closes the case as rejected, with why as its result.
+func (c consentCase) rejectBeforeVote(why string) (procedure.Outcome, error) {
+	c.Write("表决作废", pollActivities.VoidPoll, nil, c.Filing().Case)
+	c.Report(procedure.VoteResult{Void: true})
+	return c.Close(procedure.Rejected, why)
+}
+
+// showDecision publishes a notice of kind what for a result's display period, without waiting.
+func (c consentCase) showDecision(what, text string) {
+	span, basis := c.matter.ResultDisplay()
+	c.Show(procedure.Posted{What: what, Title: c.matter.NoticeTitle(what), Signed: c.matter.Host, Until: c.LastDay("结果公示", span), Text: text}, span, basis)
+}
+
+// holdResidentsMeeting has the residents' meeting decide, publishes its decision, and reports whether it agreed. It returns true
+// if no meeting is needed.
+func (c consentCase) holdResidentsMeeting() bool {
+	if !c.matter.Meeting {
+		return true
+	}
+	passed := c.Decide(consent.Meeting, caserun.Edited(c.matter.Stage)) != procedure.Object
+	word := "通过"
+	if !passed {
+		word = "未通过"
+	}
+	c.showDecision(consent.NoticeMeeting, "居民会议（居民代表会议）的决定："+word+"。")
+	return passed
+}
+
+// runProject runs the works with their disclosures, the accounts and, for a residents' matter, their appraisal. It then closes the case.
+func (c consentCase) runProject() (procedure.Outcome, error) {
+	works := c.askOrganiser(consent.Works)
+	for n := 1; works == consent.Disclose; n++ {
+		c.Post(procedure.Posted{What: consent.NoticeProgress, Title: c.matter.Title + "：施工进展公开", Signed: c.matter.Host,
+			Text: fmt.Sprintf("第 %d 次公开施工进展和资金使用情况。", n)})
+		works = c.askOrganiser(consent.Works)
+	}
+	if works == procedure.Abandon {
+		c.Post(procedure.Posted{What: consent.NoticeProgress, Title: c.matter.Title + "：工程中止公告", Signed: c.matter.Host,
+			Text: "工程已中止，不再实施。"})
+		return c.Close(procedure.Withdrawn, "表决通过，开工后中止")
+	}
+	c.askOrganiser(consent.Accounts)
+	const account = "工程已验收，现公示决算。"
+	if !c.matter.IsResidentsVote() {
+		c.Post(procedure.Posted{What: consent.NoticeAccounts, Title: c.matter.NoticeTitle(consent.NoticeAccounts), Signed: c.matter.Host, Text: account})
+		return c.Close(procedure.Completed, "表决通过，已实施并公示决算")
+	}
+	c.showDecision(consent.NoticeAccounts, account)
+	opinion := c.askOrganiser(consent.Appraisal)
+	said, _ := consent.Appraisal.Option(opinion)
+	result := "表决通过，已实施并公示决算，居民评议：" + said.Word()
+	if opinion == procedure.Dissatisfied {
+		c.askOrganiser(consent.Rectify)
+		result += "，已整改"
+	}
+	return c.Close(procedure.Completed, result)
+}

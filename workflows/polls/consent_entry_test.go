@@ -1,0 +1,104 @@
+package polls
+
+import (
+	"encoding/json"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/features/polls/ballot"
+	"gongzhi/procedure"
+	"gongzhi/procedure/consent"
+	wt "gongzhi/workflows/workflowtest"
+)
+
+// awaitsEntry is a scene in which the vote learns who is to make the second entry.
+func awaitsEntry(moment string, holder procedure.Holder) wt.Scene {
+	s := wt.Passes(moment)
+	s.Signal, s.News = procedure.SheetSignal, holder
+	return s
+}
+
+const lateMarks = "计入的票中有 5 张是截止前收到、截止后录入的"
+
+// lateEntryScript is a vote whose paper ballots are entered until after its close.
+func lateEntryScript() wt.Script {
+	filing := consentFiling(func(f *consent.Form) { f.VoteOnly = true })
+	filing.Facts = append([]byte(`{"entry_days":3,`), filing.Facts[1:]...)
+	late := passed
+	late.Marks = lateMarks
+	witness := procedure.Holder{Unit: "0103", Role: procedure.Witness}
+	return wt.Script{Name: "consent-entry", Start: wt.Monday, Filing: filing, State: procedure.Completed,
+		Fake: &fakePoll{
+			missing: map[procedure.Precondition][]string{procedure.OnSheets: {ballot.CodeWaiting}},
+			tallies: []ballot.Tally{{Why: "还有 1 张"}, late},
+		},
+		Scenes: []wt.Scene{
+			wt.Says("2026-09-07 09:30", "committee-advice", procedure.Agree, wt.Director("0103")),
+			wt.Says("2026-09-07 10:00", "advice", procedure.Agree, secretary),
+			wt.Says("2026-09-07 11:00", "roll", procedure.Publish, chair),
+			wt.Passes("2026-09-23 01:00"),
+			wt.Says("2026-09-23 10:00", "roll-objections", procedure.Submit, chair),
+			wt.Says("2026-09-23 11:00", "scheme", procedure.Submit, chair), // vote until 11-09
+			wt.Passes("2026-10-09 01:00"),
+			awaitsEntry("2026-10-20 10:00", witness),
+			awaitsEntry("2026-10-20 11:00", witness),
+			awaitsEntry("2026-10-20 12:00", procedure.Holder{}),
+			awaitsEntry("2026-11-09 20:00", witness), // the signal that ends this one is lost
+			wt.Passes("2026-11-10 01:00"),
+			wt.Refused(ballot.CodeWaiting, wt.Says("2026-11-10 09:00", "count", procedure.Submit, chair)),
+			wt.Says("2026-11-10 10:00", "count", procedure.Submit, chair), // a ballot is begun at the same moment
+			wt.Says("2026-11-10 11:00", "count", procedure.Submit, chair),
+			awaitsEntry("2026-11-10 12:00", witness),
+			wt.Says("2026-11-10 13:00", "witness", procedure.Agree, watcher),
+			wt.Passes("2026-11-18 01:00"),
+			wt.Says("2026-11-18 09:00", "settle", procedure.Submit, chair),
+		}}
+}
+
+func TestConsent_TheCountWaitsForPaperBallots(t *testing.T) {
+	t.Parallel()
+	c := family.Perform(t, lateEntryScript())
+	var tasks []string
+	left := 0
+	for _, e := range c.Events {
+		var o struct{ Stage, Subject string }
+		require.NoError(t, json.Unmarshal(e.Data, &o))
+		if e.Type == procedure.TaskOpened && slices.Contains([]string{procedure.SecondEntryStage, "count", "witness"}, o.Stage) {
+			tasks = append(tasks, o.Stage+" "+o.Subject)
+		}
+		if e.Type == procedure.StageLeft && o.Stage == procedure.SecondEntryStage {
+			left++
+		}
+	}
+	require.Equal(t, []string{"second-entry ", "second-entry ", "count ", "count 还有 1 张", "witness " + lateMarks}, tasks)
+	require.Equal(t, 2, left)
+}
+
+// namedEntryScript is a vote whose second entry goes to one person, then to another, and then to the street.
+func namedEntryScript() wt.Script {
+	s := lateEntryScript()
+	s.Street = "XW-01"
+	return s.Branch("consent-entry-named", "2026-10-20", procedure.Terminated,
+		awaitsEntry("2026-10-20 10:00", procedure.Holder{Unit: "0103", User: "kong", UserName: "孔文"}),
+		awaitsEntry("2026-10-20 12:00", procedure.Holder{Unit: "0103", User: "yu", UserName: "余网"}),
+		awaitsEntry("2026-10-20 14:00", procedure.Holder{Unit: "XW-01", Role: procedure.StreetOffice}),
+		awaitsEntry("2026-10-20 16:00", procedure.Holder{}),
+		wt.Terminates("2026-10-21 10:00"))
+}
+
+func TestConsent_TheSecondEntryGoesToAPersonOrTheStreet(t *testing.T) {
+	t.Parallel()
+	c := family.Perform(t, namedEntryScript())
+	var holders []string
+	for _, o := range wt.All[procedure.Opened](c, procedure.TaskOpened) {
+		if o.Stage == procedure.SecondEntryStage {
+			holders = append(holders, o.Holder.Unit+" "+o.Holder.User+string(o.Holder.Role))
+		}
+	}
+	require.Equal(t, []string{"0103 kong", "0103 yu", "XW-01 street.office"}, holders)
+	first := c.OpenedAt(procedure.SecondEntryStage, "")[0].Task
+	require.Contains(t, wt.All[procedure.Dropped](c, procedure.TaskClosed),
+		procedure.Dropped{Task: first, Why: "这个岗位没有要录第二遍的票了", Cause: procedure.DropUnneeded})
+}

@@ -1,0 +1,100 @@
+package polls
+
+import (
+	"fmt"
+
+	"gongzhi/calendar"
+	"gongzhi/features/polls/ballot"
+	"gongzhi/procedure"
+	"gongzhi/procedure/consent"
+	"gongzhi/workflows/caserun"
+	"gongzhi/workflows/gate"
+)
+
+// settleResult counts the ballots, has the count witnessed, shows it as 初步统计结果, has objections answered, and publishes and returns
+// the final result, unless the street voids the vote. The count is checked again if the witness or the organiser asks for that.
+// counted, unless nil, replaces the first count.
+func (c consentCase) settleResult(counted *ballot.Tally) (t ballot.Tally, isVoid bool) {
+	checked := c.UsesNewPath(gate.ResultIsChecked)
+	for ; !c.IsOver(); counted = nil {
+		if counted != nil {
+			t = *counted
+		} else {
+			t = c.countAndCheck(checked)
+		}
+		if t.Why != "" { // the certified result is not complete
+			c.askOrganiser(consent.Certify, caserun.About(t.Why), c.requirePollReadyIfNew(gate.ResultIsChecked, nil))
+			continue
+		}
+		if c.Decide(consent.Witnessing, caserun.About(t.Marks)) != procedure.Agree {
+			continue
+		}
+		span, basis := c.matter.Opinions()
+		c.Show(c.matter.ProvisionalResultNotice(t.ForNotice(), c.LastDay("询异", span)), span, basis)
+		c.AwaitDisplay("opinions", "询异", span, basis)
+		answer := c.finalizeResult()
+		if answer == consent.Refer {
+			answer = c.askForRuling()
+		}
+		if answer == consent.Annul {
+			return t, true
+		}
+		if answer == procedure.Submit || answer == procedure.Keep {
+			break
+		}
+	}
+	span, basis := c.matter.ResultDisplay()
+	c.Show(c.matter.ResultNotice(t.ForNotice(), c.LastDay("结果公示", span)), span, basis)
+	return t, false
+}
+
+// countAndCheck counts the ballots and, if that succeeds, has the organiser check the count. checked is the result of
+// gate.ResultIsChecked, and only selects the task's subject.
+func (c consentCase) countAndCheck(checked bool) ballot.Tally {
+	t := c.countPoll()
+	if t.Why != "" {
+		return t
+	}
+	subject := t.Text
+	if checked { // the figures stand above the answers
+		subject = t.Outcome()
+	}
+	c.askOrganiser(consent.Count, caserun.About(subject))
+	return t
+}
+
+// countPoll runs the activity that counts the poll's ballots. The result's Why is set if they cannot be counted yet.
+func (c consentCase) countPoll() (t ballot.Tally) {
+	c.Write("计票", pollActivities.CountPoll, &t, c.Filing().Case)
+	return t
+}
+
+// finalizeResult has objections answered, and returns the organiser's answer. With Submit the result is final.
+func (c consentCase) finalizeResult() procedure.Answer {
+	for why := ""; ; {
+		answer := c.askOrganiser(consent.Settle, caserun.About(why), c.requirePollReadyIfNew(gate.ResultIsChecked, nil))
+		if answer != procedure.Submit {
+			return answer
+		}
+		var f ballot.Finished
+		c.Write("确认结果", pollActivities.FinishPoll, &f, c.Filing().Case)
+		if why = f.Why; why == "" {
+			return answer
+		}
+	}
+}
+
+// closeAsNotPassed closes the case as rejected. Its result names the day after which the same scheme may be voted on again.
+func (c consentCase) closeAsNotPassed(t ballot.Tally) (procedure.Outcome, error) {
+	period, err := procedure.Span{Figure: consent.CoolOff, Unit: calendar.Day}.Period(c.Filing().Figures)
+	c.Fail(err)
+	last := ""
+	if !c.IsOver() {
+		last = c.DeadlineFrom(t.At, "再次表决的间隔", period).Day.Long()
+	}
+	back := ""
+	if c.matter.IsResidentsVote() {
+		back = "退回协商；"
+	}
+	return c.Close(procedure.Rejected, fmt.Sprintf("%s。%s同一方案在%s之后才可以再次表决", t.Short, back, last))
+}

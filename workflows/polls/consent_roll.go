@@ -1,0 +1,67 @@
+package polls
+
+import (
+	"fmt"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/features/polls/ballot"
+	"gongzhi/procedure"
+	"gongzhi/procedure/consent"
+	"gongzhi/workflows/caserun"
+	"gongzhi/workflows/gate"
+)
+
+// prepareRoll has the roll compiled and displayed and its objections answered, and freezes it. A new version restarts the display.
+func (c consentCase) prepareRoll() {
+	show := c.showRoll
+	if !c.UsesNewPath(gate.RollIsChecked) {
+		show = c.showBareRoll
+	}
+	var shown time.Time
+	c.askOrganiser(consent.Roll, c.requirePollReadyIfNew(gate.RollIsChecked, &shown))
+	for again := true; again && !c.IsOver(); {
+		version := *c.rolls
+		corrected := func() bool { return *c.rolls != version }
+		shown = c.Now()
+		show(corrected)
+		if corrected() {
+			continue
+		}
+		for why := ""; ; {
+			answer := c.askOrganiser(consent.RollObjections, caserun.About(why), c.requirePollReadyIfNew(gate.RollIsChecked, &shown))
+			again = answer == consent.Renew
+			if answer != procedure.Submit {
+				break
+			}
+			if why = c.freezeRoll(); why == "" {
+				break
+			}
+		}
+	}
+}
+
+// showRoll publishes the notice of the roll, and waits until its display period is over or corrected reports a new version.
+func (c consentCase) showRoll(corrected func() bool) {
+	span, basis := c.matter.RollDisplay()
+	k := c.Start("roll", "清册公示", span, basis)
+	var head procedure.RollHead
+	c.Write("读取清册", pollActivities.RollHead, &head, c.Filing().Case)
+	if !c.IsOver() {
+		c.Show(c.matter.RollNotice(head, k.Deadline().Day), span, basis)
+	}
+	c.AwaitClock(k, corrected)
+}
+
+// freezeRoll freezes the roll, publishes a notice of that and returns "". If the roll cannot be frozen yet, it returns the reason.
+func (c consentCase) freezeRoll() string {
+	var f ballot.Frozen
+	c.Write("冻结清册", pollActivities.FreezeRoll, &f, c.Filing().Case)
+	if c.IsOver() || f.Why != "" {
+		return f.Why
+	}
+	*c.frozen = calendar.DateOf(c.Now())
+	c.Post(procedure.Posted{What: consent.NoticeFrozen, Title: c.matter.NoticeTitle(consent.NoticeFrozen), Signed: c.matter.Host,
+		Text: fmt.Sprintf("清册第 %d 版已冻结，共 %d 张表决票。清册核对码：%s。", f.Version, f.Voters, f.Fingerprint)})
+	return ""
+}

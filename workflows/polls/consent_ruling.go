@@ -1,0 +1,50 @@
+package polls
+
+import (
+	"gongzhi/features/polls/ballot"
+	"gongzhi/procedure"
+	"gongzhi/procedure/consent"
+	"gongzhi/workflows/caserun"
+)
+
+// askForRuling has the street decide on an upheld objection, makes the poll final or void, and publishes the decision.
+// It returns the street's answer. Only the answer consent.Refer leads here, which no earlier release offered, so this
+// path needs no gate.
+func (c consentCase) askForRuling() procedure.Answer {
+	var by procedure.Actor
+	for why := ""; ; {
+		answer := c.Decide(consent.Ruling, caserun.About(why), caserun.AnsweredBy(&by), requirePollReady(nil))
+		var finished ballot.Finished
+		switch answer {
+		case procedure.Keep:
+			c.Write("确认结果", pollActivities.FinishRuledPoll, &finished, c.Filing().Case)
+		case consent.Annul:
+			c.Write("表决作废", pollActivities.VoidPoll, nil, c.Filing().Case)
+		default:
+			return answer
+		}
+		if finished.Why == "" {
+			c.showRuling(answer, by)
+			return answer
+		}
+		why = finished.Why // an objection was registered at the same moment
+	}
+}
+
+// showRuling publishes a ruling in the name of the street. The district signs if it has decided in the street's place.
+func (c consentCase) showRuling(answer procedure.Answer, by procedure.Actor) {
+	signed := ""
+	for _, street := range c.Holders(consent.Ruling.Seat, "") {
+		if street.Unit == by.Unit {
+			signed = street.UnitName
+		}
+	}
+	span, basis := c.matter.ResultDisplay()
+	c.Show(c.matter.RulingNotice(answer, signed, c.LastDay("结果公示", span)), span, basis)
+}
+
+// closeAsVoid closes the case of a vote that the street has declared void. No cooling-off period follows.
+func (c consentCase) closeAsVoid() (procedure.Outcome, error) {
+	c.Report(procedure.VoteResult{Void: true})
+	return c.Close(consent.VoidState, "对结果的异议成立，经认定表决无效。同一方案可以重新表决，不受间隔期限制")
+}

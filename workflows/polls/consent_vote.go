@@ -1,0 +1,156 @@
+package polls
+
+import (
+	"fmt"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/features/polls/ballot"
+	"gongzhi/procedure"
+	"gongzhi/procedure/consent"
+	"gongzhi/workflows/caserun"
+	"gongzhi/workflows/gate"
+)
+
+// announceVote publishes the notice of the vote, sends the required copies, and waits for the legal notice period. It returns the
+// voting dates, or nil if the notice names none.
+func (c consentCase) announceVote() *procedure.Dates {
+	if c.IsOver() {
+		return nil
+	}
+	if !c.UsesNewPath(gate.VoteNoticeIsDated) {
+		c.announceUndatedVote()
+		return nil
+	}
+	span, basis := c.matter.Display()
+	d := c.fixVoteDates()
+	notice, err := c.matter.VoteNotice(d.Dates, *c.frozen, d.Disclosure)
+	c.Fail(err)
+	c.Show(notice, span, basis)
+	if c.IsOver() {
+		return nil
+	}
+	period := c.AddClock("notice", "表决公告", basis, d.Notice, nil)
+	c.informOfVote()
+	c.AwaitClock(period, caserun.Never)
+	if d.Voting == nil {
+		return nil
+	}
+	return &d.Dates
+}
+
+// informOfVote sends a copy to those whom the law wants informed of the vote.
+func (c consentCase) informOfVote() {
+	for _, seat := range c.matter.SeatsToInform() {
+		c.CopyTo("会议通知和议题已公示，依照物业管理条例第十四条告知", seat, "")
+	}
+}
+
+// collectBallots holds the vote, or has the result of another platform certified. It returns the count if the entry of
+// paper ballots has ended with one, and otherwise nil.
+func (c consentCase) collectBallots(dates *procedure.Dates) *ballot.Tally {
+	defer c.second.end()
+	if c.matter.Platform != "" {
+		c.askOrganiser(consent.Certify, c.requirePollReadyIfNew(gate.ResultIsChecked, nil))
+	} else if entering := c.holdVote(c.voteSettings(dates)); entering {
+		return c.countAfterEntry()
+	}
+	return nil
+}
+
+// fixVoteDates computes the dates of a vote whose notice is published now, stores them with the poll, and returns them.
+func (c consentCase) fixVoteDates() (d ballot.Dated) {
+	schedule, err := c.matter.Schedule(c.Filing().Figures)
+	c.Fail(err)
+	c.Write("定下表决时间", pollActivities.DatePoll, &d, ballot.Dating{Number: c.Filing().Case, Published: c.Now(), Schedule: schedule})
+	return d
+}
+
+// voteSettings returns the settings of the vote. dates are those of its notice.
+func (c consentCase) voteSettings(dates *procedure.Dates) voteOptions {
+	basis := procedure.Basis{Text: "本平台设定：表决期 30 日，本地另有规定的从其规定", Tag: "D", Figure: consent.VotingPeriod}
+	if dates != nil && dates.Voting.Rule.Period.N == 0 {
+		basis = procedure.Basis{Text: "表决公告载明的起止日期，由组织者选定", Tag: "D"}
+	}
+	return voteOptions{
+		span: procedure.Span{Figure: consent.VotingPeriod, Unit: calendar.Day}, basis: basis, segment: consent.Count.Segment,
+		extension: c.matter.Extension, dates: dates, signed: c.matter.Host,
+		entryDays: int(c.Filing().Figures[consent.CountingPeriod]), lateEntry: c.matter.EntryDays > 0,
+	}
+}
+
+type voteOptions struct {
+	span      procedure.Span // of the window, where no notice has fixed its dates
+	basis     procedure.Basis
+	segment   string           // of the stage bar, while people vote
+	extension int              // days by which it is extended once when too few take part; 0: it is not
+	dates     *procedure.Dates // as the notice names them
+	signed    string           // who publishes an extension; empty: the district
+	entryDays int              // for how long after the close paper ballots can be entered
+	lateEntry bool             // the entry goes on after the close even if no ballot waits for its second entry
+}
+
+// holdVote opens the voting window, waits for its end, extends it once if turnout is too low and v allows that, and closes it. It reports
+// whether paper ballots can still be entered. Ballots never pass through the workflow, so their number does not lengthen its history.
+func (c consentCase) holdVote(v voteOptions) (entering bool) {
+	k, opens := c.startVotingClock(v)
+	if k == nil {
+		return false
+	}
+	k.Fix()
+	number := c.Filing().Case
+	c.Write("开始表决", pollActivities.OpenPoll, nil, ballot.Window{Number: number, Opens: opens, Closes: k.Deadline().Due})
+	closes := k.Deadline().Due
+	wait := procedure.Waiting{What: procedure.VotingClock, For: "投票", Court: "业主、居民", Outside: true, Until: &closes, Basis: v.basis, Segment: v.segment}
+	c.Await(wait, caserun.Never)
+	if v.extension > 0 && !c.hasTurnoutQuorum() {
+		closes = c.extendVote(k, closes, v)
+		wait.For = "在延长的表决期内投票"
+		c.Await(wait, caserun.Never)
+	}
+	c.Stop(k)
+	if !c.UsesNewPath(gate.EntryAfterClose) {
+		c.Write("截止表决", pollActivities.ClosePoll, nil, number)
+		return false
+	}
+	c.Write("截止表决", pollActivities.EndVoting, &entering, ballot.Ending{Number: number, Days: v.entryDays, LateEntry: v.lateEntry})
+	return entering
+}
+
+// startVotingClock starts the clock of a vote, and returns it (nil if the case is over) with the opening time. It uses the notice's
+// dates; without dates the window counts from now. If the dates have passed, it also counts from now, and a correction is posted.
+func (c consentCase) startVotingClock(v voteOptions) (*caserun.Clock, time.Time) {
+	if c.IsOver() {
+		return nil, time.Time{}
+	}
+	now := c.Now()
+	if v.dates != nil && v.dates.Voting.Due.After(now) {
+		return c.AddClock(procedure.VotingClock, "表决期", v.basis.Under(c.Filing().Sources, nil), *v.dates.Voting, nil), v.dates.Notice.Due
+	}
+	k := c.Start(procedure.VotingClock, "表决期", v.span, v.basis)
+	if k != nil && v.dates != nil {
+		c.Post(procedure.Posted{What: "corrected", Title: "表决时间更正公告", Signed: v.signed, Until: k.Deadline().Day.String(),
+			Text: "公告的表决时间内未能开始表决，现改为即日开始，至 " + k.Deadline().Day.Long() + " 24:00 止。"})
+	}
+	return k, c.Now()
+}
+
+// extendVote extends a vote that ends at closes by v.extension days, redates its clock k, posts a notice and returns the new end.
+func (c consentCase) extendVote(k *caserun.Clock, closes time.Time, v voteOptions) time.Time {
+	redated := c.UsesNewPath(gate.ExtensionOnItsClock)
+	d := c.DeadlineFrom(procedure.LastMoment(closes), "延长表决期", calendar.Period{N: v.extension, Unit: calendar.Day})
+	c.Write("延长表决期", pollActivities.ExtendPoll, nil, ballot.Window{Number: c.Filing().Case, N: 1, Closes: d.Due})
+	last := calendar.DateOf(procedure.LastMoment(d.Due))
+	if redated && !c.IsOver() {
+		text := fmt.Sprintf("参与不足规定比例，按照表决公告延长一次 %d 日", v.extension)
+		c.SetDeadline(k, d, procedure.Basis{Text: text, Tag: "D"})
+	}
+	c.Post(procedure.Posted{What: "extended", Title: "延长表决期公告", Signed: v.signed, Until: last.String(),
+		Text: fmt.Sprintf("参与表决的人数或面积未达规定比例，按照表决公告，表决期延长 %d 日，至 %s 止。已投的票继续有效。", v.extension, last.Long())})
+	return d.Due
+}
+
+func (c consentCase) hasTurnoutQuorum() (enough bool) {
+	c.Write("核对参与比例", pollActivities.QuoratePoll, &enough, c.Filing().Case)
+	return enough
+}

@@ -1,0 +1,7 @@
+//go:build record
+
+package polls
+
+import "testing"
+
+func TestRecord(t *testing.T) { family.Record(t) }

@@ -1,0 +1,22 @@
+package purchases
+
+import (
+	"gongzhi/procedure"
+	"gongzhi/procedure/purchase"
+	"gongzhi/procedure/purchase/grant"
+	"gongzhi/procedure/purchase/small"
+	"gongzhi/workflows/caserun"
+)
+
+// Catalog maps each procedure of this family to its workflow.
+func Catalog() map[procedure.Kind]caserun.Func {
+	return map[procedure.Kind]caserun.Func{
+		purchase.Kind:      Purchase,
+		purchase.Inquiry:   PurchaseInquiry,
+		purchase.Challenge: PurchaseChallenge,
+		purchase.Complaint: PurchaseComplaint,
+		small.Kind:         SmallPurchase,
+		grant.Kind:         Grant,
+		grant.Project:      GrantProject,
+	}
+}

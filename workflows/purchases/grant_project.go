@@ -1,0 +1,137 @@
+package purchases
+
+import (
+	"cmp"
+	"fmt"
+	"time"
+
+	"go.temporal.io/sdk/workflow"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/purchase"
+	"gongzhi/procedure/purchase/grant/project"
+	"gongzhi/rules"
+	"gongzhi/workflows/caserun"
+	"gongzhi/workflows/gate"
+)
+
+// GrantProject is the workflow of one project of a call, from its agreement to the final settlement.
+func GrantProject(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
+	var matter project.Facts
+	describe := func() caserun.Facts { return caserun.Facts{Title: matter.Title, Communities: matter.Communities} }
+	k, err := caserun.Open(ctx, project.Procedure(), filing, &matter, describe)
+	if err != nil {
+		return procedure.Outcome{}, err
+	}
+	c := projectCase{k, &matter, new(int64)}
+
+	if c.Decide(project.Agreement) == purchase.Declined {
+		c.Ask(purchase.Next)
+		return c.Close(procedure.Rejected, "社会组织放弃资助")
+	}
+	c.Phase(procedure.Executing, "协议已签订，项目开始")
+	var passed bool
+	c.Repeatable(func() {
+		*c.paid = 0
+		c.payInstalment(project.First, matter.First)
+		if passed = c.runMidtermReview(); passed {
+			c.payInstalment(project.Second, matter.Second)
+			c.runAcceptance()
+		}
+	})
+	back, returned := c.settleAccounts()
+	c.Post(matter.Notice())
+	result := fmt.Sprintf("支出 %s 元", rules.Yuan(matter.Spent))
+	switch {
+	case back > 0 && returned:
+		result += "，退回结余 " + rules.Yuan(back) + " 元"
+	case back > 0:
+		result += "，结余 " + rules.Yuan(back) + " 元里收不回的已经核销或者转追偿"
+	}
+	if c.isTerminated() {
+		return c.Close(procedure.Revoked, "项目提前终止，"+result)
+	}
+	if !passed {
+		return c.Close(procedure.Revoked, "没有通过中期评估，项目终止，"+result)
+	}
+	return c.Close(procedure.Completed, "项目完成，"+result)
+}
+
+type projectCase struct {
+	caserun.Case
+	matter *project.Facts
+	paid   *int64 // fen so far
+}
+
+// isTerminated reports whether an amendment has ended the project early. The case itself goes on to settle the accounts.
+func (c projectCase) isTerminated() bool { return c.Amendments(project.Termination) > 0 }
+
+func (c projectCase) decideUnlessTerminated(s procedure.Stage, opts ...caserun.Option) procedure.Answer {
+	if c.isTerminated() {
+		return procedure.NoAnswer
+	}
+	return c.Decide(s, append(opts, caserun.Until(c.isTerminated))...)
+}
+
+// payInstalment runs the payment stage s, and adds fen to *c.paid if it was paid. It does nothing unless fen is positive.
+func (c projectCase) payInstalment(s procedure.Stage, fen int64) {
+	if fen > 0 && c.decideUnlessTerminated(s, withCashier(c.matter), caserun.Owed) == procedure.Paid {
+		*c.paid += fen
+	}
+}
+
+// awaitUnlessTerminated waits until the given time or the project's termination. what is the wait's code; s gives its basis and segment.
+func (c projectCase) awaitUnlessTerminated(what, title string, until time.Time, s procedure.Stage) {
+	c.Await(procedure.Waiting{What: what, For: title, Court: procedure.Time, Outside: true, Until: &until, Basis: s.Basis, Segment: s.Segment}, c.isTerminated)
+}
+
+// runMidtermReview checks the project at half time, and again after each correction. It reports whether it passed.
+func (c projectCase) runMidtermReview() bool {
+	c.awaitUnlessTerminated(project.Midterm.Name, "到中期评估的日期", c.matter.Mid.Start(), project.Midterm)
+	answer := c.decideUnlessTerminated(project.Midterm)
+	for answer == procedure.Supplement && c.decideUnlessTerminated(project.Mending) == procedure.Submit {
+		answer = c.decideUnlessTerminated(project.Midterm)
+	}
+	return answer == procedure.Agree
+}
+
+// runAcceptance waits for the project's end, then runs the communities' opinion and the acceptance. Refused items are reworked or deducted.
+func (c projectCase) runAcceptance() {
+	c.awaitUnlessTerminated(project.WaitEnd, "项目期满", c.matter.Until.End(), project.Midterm)
+	c.decideUnlessTerminated(project.Opinion)
+	c.decideUnlessTerminated(project.Acceptance)
+	moot := func() bool { return c.isTerminated() || c.matter.Refused == 0 } // a correction may leave nothing to mend
+	for !moot() && c.Decide(project.Rework, caserun.Until(moot)) == procedure.Submit {
+		c.decideUnlessTerminated(project.Acceptance)
+	}
+}
+
+// balance returns what is still to be paid after the settlement. It is negative if money must come back.
+func (c projectCase) balance() int64 {
+	return c.matter.Spent - *cmp.Or(c.matter.Paid, c.paid) // an instalment may have been reduced
+}
+
+// settleAccounts runs the settlement, the payment or refund of its balance, and the closing. A restatement that changes who owes
+// whom repeats the last two. back is the surplus in fen, and returned reports whether all of it has come back.
+func (c projectCase) settleAccounts() (back int64, returned bool) {
+	c.Decide(project.Settlement)
+	balance, turned := c.balance(), false
+	c.OnAmendment(project.Restatement, func(k caserun.Case) {
+		if c.balance() != balance && k.UsesNewPath(gate.SettlementIsRestated) {
+			turned = turned || cmp.Compare(c.balance(), 0) != cmp.Compare(balance, 0)
+			balance = c.balance()
+		}
+	})
+	untilTurned := caserun.Until(func() bool { return turned })
+	for due := []caserun.Option{caserun.Owed}; ; due = dueByContract(c.Case, c.matter.PayBy) {
+		turned = false
+		if balance > 0 {
+			c.Decide(project.Rest, append(due, withCashier(c.matter), untilTurned)...)
+		} else if balance < 0 {
+			returned = c.Decide(project.Refund, append(due, withCashier(c.matter), untilTurned)...) != project.WrittenOff
+		}
+		if !turned && (c.Decide(project.Closing, untilTurned) != procedure.NoAnswer || !turned) {
+			return max(-balance, 0), returned
+		}
+	}
+}

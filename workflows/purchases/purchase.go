@@ -1,0 +1,405 @@
+package purchases
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"go.temporal.io/sdk/workflow"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/procedure/purchase"
+	"gongzhi/rules"
+	"gongzhi/workflows/caserun"
+	"gongzhi/workflows/gate"
+)
+
+// Purchase is the workflow of the purchase of a service, from the need to the archive.
+func Purchase(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
+	var matter purchase.Facts
+	describe := func() caserun.Facts { return caserun.Facts{Title: matter.Title, Communities: matter.Communities} }
+	k, err := caserun.Open(ctx, purchase.Procedure(), filing, &matter, describe)
+	if err != nil {
+		return procedure.Outcome{}, err
+	}
+	c := purchaseCase{k, &matter, &purchaseProgress{appliedRemedies: map[string]bool{}}}
+	c.Entrust(c.agentFor)
+	c.OnEarlyEnd(func(k caserun.Case, _ procedure.Outcome) {
+		c.onLane(k).reportCancellation()
+		c.onLane(k).remindOfDeposits() // last, because the buyer sees only the latest copy
+	})
+	c.OnAmendment(purchase.FinalCall, func(k caserun.Case) { c.onLane(k).awaitFinalPrices() })
+	c.OnAmendment(purchase.ContractChange, func(k caserun.Case) { c.onLane(k).postNotice(purchase.NoticeContractChange) })
+	if !matter.Has(purchase.TerminationNoticeApart) {
+		c.OnAmendment(purchase.Termination, func(k caserun.Case) { c.onLane(k).postNotice(purchase.NoticeTerminated) })
+	}
+	c.registerRestatementNotices()
+	c.OnCorrection(func(k caserun.Case, made procedure.Correction) { c.onLane(k).followCorrection(made) })
+	c.ReceiveFamily() // 质疑 and 投诉 are cases of their own
+
+	review := procedure.NoAnswer
+	switch {
+	case matter.Renewal:
+		return c.runRenewal()
+	case matter.Lot > 0:
+		c.beginAsLot()
+		c.inviteAfter(review)
+	default:
+		c.Repeatable(func() {
+			c.intentDay = calendar.Date{}
+			c.consultOnNeed()
+			review = c.reviewPurchase()
+			c.inviteAfter(review)
+		})
+	}
+	for !c.IsOver() {
+		switch review {
+		case procedure.Refuse:
+			return c.Close(procedure.Rejected, "没有列入预算，不得采购")
+		case procedure.Abandon:
+			return c.Close(procedure.Withdrawn, "街道不再采购")
+		}
+		answer := c.runTender()
+		if answer == procedure.Abandon {
+			return c.Close(procedure.Rejected, "采购没有成交，街道不再采购")
+		}
+		if answer == purchase.Awarded {
+			break
+		}
+		review = c.repeatLapsedReviews()
+		c.inviteAfter(review)
+	}
+	if matter.Lots > 0 {
+		return c.runLots()
+	}
+	return c.archiveAndClose()
+}
+
+type purchaseCase struct {
+	caserun.Case
+	matter *purchase.Facts
+	*purchaseProgress
+}
+
+// purchaseProgress is how far a purchase has come, which decides what a remedy (质疑, 投诉) can change.
+type purchaseProgress struct {
+	intentDay       calendar.Date   // the day on which the intention was published
+	lapsed          []string        // the stages whose answers repeatLapsedReviews asks for again
+	place           int             // of the current candidate in the ranking, from 1
+	signing         bool            // the result is known: a 质疑 can hold it from here on
+	serving         bool            // the service has begun: a remedy leads to compensation, and nothing is undone
+	appliedRemedies map[string]bool // by case number
+	// depositHeld: the supplier of a cancelled contract still has its deposit to get back.
+	depositHeld bool
+	// depositsDue: deposits of this round are held, and no task has been opened for their return.
+	depositsDue bool
+	publisher   procedure.Actor // the user who answered the invitation stage of this tender
+	seenScoring string          // the last Facts.Scoring that the review group has reviewed or got a copy of
+}
+
+// onLane returns a copy of c that runs on k's lane and shares c's state.
+func (c purchaseCase) onLane(k caserun.Case) purchaseCase {
+	c.Case = k
+	return c
+}
+
+// consultOnNeed publishes the notice that asks for opinions on the need (需求征求意见). It waits for the end of the display, and for
+// the stage that collects opinions meanwhile.
+func (c purchaseCase) consultOnNeed() {
+	const title = "需求征求意见"
+	span := procedure.Span{Figure: "opinions", Unit: calendar.Day}
+	notice := c.matter.Notice(purchase.NoticeNeed)
+	notice.Until = c.LastDay(title, span)
+	c.Show(notice, span, purchase.Hearing)
+	c.Together(
+		func(k caserun.Case) { k.AwaitDisplay(purchase.NoticeNeed, title, span, purchase.Hearing) },
+		func(k caserun.Case) { k.Decide(purchase.Voices) })
+}
+
+// reviewPurchase runs the chain of reviews before the tender: need, funding, counsel, the intention where the law requires its
+// publication by a task, and the review group. A reviewer can return the case. It returns the chain's answer.
+func (c purchaseCase) reviewPurchase() procedure.Answer {
+	steps := append([]caserun.ChainLink{caserun.One(purchase.Need), caserun.One(purchase.Funding)}, c.reviews()...)
+	if c.matter.NeedsIntent() && c.matter.Has(purchase.IntentByTask) {
+		const afterCounsel = 3
+		steps = slices.Insert(steps, afterCounsel, caserun.One(purchase.Publicity).After(func(k caserun.Case, answer procedure.Answer) {
+			if answer == procedure.Publish {
+				c.intentDay = k.Today()
+				k.Post(c.matter.Notice(purchase.NoticeIntent))
+			}
+		}))
+	}
+	return c.runReviews(steps)
+}
+
+// runReviews runs a chain that ends with the review group, and notes which scoring rules that group has seen.
+func (c purchaseCase) runReviews(steps []caserun.ChainLink) procedure.Answer {
+	answer := c.Chain(steps...)
+	if !c.IsCatchingUp() {
+		c.seenScoring = c.matter.Scoring
+	}
+	return answer
+}
+
+// copyLateScoring sends the review group a copy if scoring rules are in use that it has not seen. A lot leaves that to
+// the purchase whose notice it repeats. A case that an earlier release has reviewed does not know what the group saw,
+// so it sends the copy too.
+func (c purchaseCase) copyLateScoring() {
+	isUnseen := c.matter.Has(purchase.LateScoring) && c.matter.Scoring != "" && c.matter.Scoring != c.seenScoring
+	c.seenScoring = c.matter.Scoring
+	if isUnseen && !c.isRepeatingParent() && c.UsesNewPath(gate.ReviewersGetLateScoring) {
+		c.CopyTo("评审办法可能是审查以后才填写或者修改的：请打开办件查看，有歧视性条件的告知经办人更正", purchase.Review.Seat, "")
+	}
+}
+
+// reviews returns the steps of the counsel and of the review group.
+func (c purchaseCase) reviews() []caserun.ChainLink {
+	return procedure.Map(purchase.ReviewStages(c.matter), func(s procedure.Stage) caserun.ChainLink { return caserun.One(s) })
+}
+
+// repeatLapsedReviews asks again for the reviews whose content the last answer has rewritten, if any, and returns the chain's answer.
+// A reviewer can return the case to the need. A correction of that answer can make the reviews needless.
+func (c purchaseCase) repeatLapsedReviews() (answer procedure.Answer) {
+	c.lapsed = c.matter.Lapse.Stages()
+	if len(c.lapsed) == 0 {
+		return procedure.NoAnswer
+	}
+	c.Repeatable(func() {
+		answer = procedure.NoAnswer
+		if len(c.lapsed) > 0 {
+			answer = c.runReviews(append([]caserun.ChainLink{c.ifLapsed(purchase.Need), c.ifLapsed(purchase.Funding)}, c.reviews()...))
+		}
+	})
+	c.matter.Lapse = purchase.Lapse{}
+	return answer
+}
+
+// ifLapsed returns the step of a single stage. Unless the stage has lapsed, it is asked only after the chain has been returned.
+func (c purchaseCase) ifLapsed(stage procedure.Stage) caserun.ChainLink {
+	if slices.Contains(c.lapsed, stage.Name) {
+		return caserun.One(stage)
+	}
+	return caserun.One(stage).OnlyAfterReturn()
+}
+
+// inviteAfter begins a tender with its invitation, unless the answer of the reviews has ended the purchase.
+func (c purchaseCase) inviteAfter(review procedure.Answer) {
+	if c.IsOver() || review == procedure.Refuse || review == procedure.Abandon {
+		return
+	}
+	c.signing = false
+	if c.pendingRuling() != nil && c.UsesNewPath(gate.RulingBetweenRounds) { // it was about the round that has ended
+		c.takeRulings()
+	}
+	c.publisher = procedure.Actor{}
+	c.runInvitationStage()
+}
+
+// runTender runs one tender from its answered invitation to the end of the service, and returns purchase.Awarded if it succeeded. For
+// a purchase with lots it does so at once. After a failure it returns the buyer's answer on how to go on. It returns NoAnswer if the
+// invitation has made the reviews lapse.
+func (c purchaseCase) runTender() (answer procedure.Answer) {
+	if c.publisher.User != "" && c.matter.Lapse.Reviews {
+		return procedure.NoAnswer
+	}
+	if c.matter.Lots > 0 && c.publisher.User != "" {
+		c.takeRulings()
+		return purchase.Awarded
+	}
+	offered := c.matter.Lots == 0 && c.awaitOffers()
+	repeated := false
+	c.Repeatable(func() {
+		if repeated {
+			c.resumeTender()
+		}
+		repeated = true
+		answer = c.concludeTender(offered)
+	})
+	return answer
+}
+
+// concludeTender runs a tender from its opening, or only its failure unless offered is true. It returns what runTender does. After a
+// correction the opening and the evaluation stand, and the rest is done again.
+func (c purchaseCase) concludeTender(offered bool) procedure.Answer {
+	ranked := offered && c.decideUnlessOverruled(purchase.Opening, caserun.DueOn(c.LaterOfTodayAnd(c.matter.Open))) != procedure.NoAnswer &&
+		c.matter.Enough && c.decideUnlessOverruled(purchase.Evaluation) != procedure.NoAnswer
+	if !c.IsOver() && (!ranked || !c.IsCatchingUp()) { // a new evaluation begins with its first candidate
+		c.place = 1
+	}
+	c.StartAfresh()
+	if ranked {
+		c.copyLateScoring()
+	}
+	signed := ranked && c.awardInOrder()
+	c.takeRulings() // the end of this round satisfies any pending ruling
+	if signed {
+		return purchase.Awarded
+	}
+	c.postNotice(purchase.NoticeVoid)
+	return c.askAfterFailedTender()
+}
+
+// awardInOrder offers the contract to the candidates from c.place on, and reports whether one of them has signed and kept it.
+func (c purchaseCase) awardInOrder() bool {
+	for ; c.place <= c.matter.Ranked && !c.IsOver(); c.place++ {
+		answer := c.decideOnCandidate()
+		if answer == purchase.Anew {
+			return false
+		}
+		if answer != purchase.Next && c.awardAndSign(c.place) {
+			return true
+		}
+		if c.IsOver() || c.takeRulings() == purchase.Anew {
+			return false
+		}
+	}
+	return false
+}
+
+// decideOnCandidate asks the street's head whether the candidate at c.place gets the contract. Without an answer the order of the
+// evaluation applies. Once a candidate has dropped out, the head may also order a new tender (政府采购法实施条例 art. 49).
+func (c purchaseCase) decideOnCandidate() procedure.Answer {
+	how := []caserun.Option{caserun.AboutNth("第 %d 名候选供应商", c.place)}
+	if c.place <= 1 || !c.UsesNewPath(gate.NewTenderInsteadOfNextCandidate) {
+		how = append(how, caserun.WithoutAnswer(purchase.Anew))
+	}
+	return c.decideUnlessOverruled(purchase.Award, how...)
+}
+
+// askAfterFailedTender asks the buyer how to go on after a failed tender, and also waits until its deposits have been returned.
+func (c purchaseCase) askAfterFailedTender() (answer procedure.Answer) {
+	due := c.depositsDue || c.depositHeld
+	c.depositsDue = false
+	if !due || !c.UsesNewPath(gate.DepositsReturnedInEveryRound) {
+		return c.Decide(purchase.Again)
+	}
+	c.depositHeld = false
+	c.Together(func(k caserun.Case) { k.Decide(purchase.Losers) }, func(k caserun.Case) { answer = k.Decide(purchase.Again) })
+	return answer
+}
+
+// runInvitationStage asks the buyer to publish the invitation, and stores the user who answers in c.publisher. If the answer is
+// Publish, it posts the notice and sets c.depositsDue. Nothing is published if a ruling sends the purchase back, or the reviews lapse.
+func (c purchaseCase) runInvitationStage() {
+	for !c.IsOver() {
+		was := *c.matter
+		corrected := func() bool {
+			return c.matter.Start != was.Start || c.matter.IntentOn != was.IntentOn || c.matter.Urgent != was.Urgent || c.matter.Channel != was.Channel
+		}
+		answer := c.askToInvite(corrected)
+		if answer == procedure.Publish && !c.matter.Lapse.Reviews {
+			c.postNotice(purchase.NoticeStart)
+			c.copyLateScoring()
+			c.depositsDue = c.takesDeposits()
+		}
+		if answer != procedure.NoAnswer || !corrected() {
+			return
+		}
+	}
+}
+
+// takesDeposits reports whether the suppliers who answer the invitation pay a deposit.
+func (c purchaseCase) takesDeposits() bool {
+	return c.matter.Deposit && c.matter.Channel != rules.SoleSource
+}
+
+// askToInvite waits until the purchase may begin, and returns the answer to the invitation, or NoAnswer once moot is true. An
+// intention that is still unpublished comes first.
+func (c purchaseCase) askToInvite(moot func() bool) procedure.Answer {
+	if c.matter.NeedsIntent() && c.intentDay.IsZero() {
+		c.publishIntent(moot)
+	}
+	first, basis := c.matter.Start, purchase.ChosenStart
+	if public := cmp.Or(c.matter.IntentOn, c.intentDay); !public.IsZero() && !c.matter.Urgent {
+		if open := public.AddDays(int(c.Filing().Figures["intent"])); first.Before(open) {
+			first, basis = open, purchase.Publicity.Basis
+		}
+	}
+	c.awaitUnlessOverruled("start", fmt.Sprintf("采购公告的等待期（%d月%d日起可以发布）", first.Month, first.Day), first.Start(), basis, moot)
+	return c.decideUnless(moot, purchase.Invitation, c.DueSoon(first), caserun.AnsweredBy(&c.publisher))
+}
+
+// publishIntent publishes the intention of a purchase that has passed its reviews. With IntentByTask the buyer does so by a task,
+// which ends once moot is true.
+func (c purchaseCase) publishIntent(moot func() bool) {
+	switch {
+	case !c.matter.Has(purchase.IntentByTask):
+		c.postNotice(purchase.NoticeIntent)
+		c.intentDay = c.Today()
+		c.CopyTo("审查已经通过，采购意向已经公开。请把它登到政府采购网，再到「文件」里登记发布情况", purchase.Invitation.Seat, "")
+	case c.UsesNewPath(gate.IntentAfterChangeOfChannel) && c.decideUnless(moot, purchase.Publicity) == procedure.Publish:
+		c.intentDay = c.Today()
+		c.postNotice(purchase.NoticeIntent)
+	}
+}
+
+// awaitOffers waits until offers close or a ruling intervenes; meanwhile it publishes changes of the documents and passes them to the
+// lots. A sole-source purchase (单一来源) first hears objections; the result is false only if that stage does not end with Agree.
+func (c purchaseCase) awaitOffers() bool {
+	single := c.matter.Channel == rules.SoleSource
+	if single {
+		c.AwaitDisplay("single", "单一来源公示", procedure.Span{Figure: "single_notice", Unit: calendar.Workday}, purchase.Objections.Basis)
+		if c.decideUnlessOverruled(purchase.Objections) != procedure.Agree {
+			return false
+		}
+	}
+	change := purchase.Change
+	if single {
+		change = procedure.Stage{}
+	}
+	awaitSubmissionDeadline(c.Case, change, func() (calendar.Date, time.Time) { return c.matter.Open, c.matter.Closes() }, func(k caserun.Case, end time.Time, moved func() bool) {
+		c.onLane(k).awaitUnlessOverruled("offers", "响应截止", end, purchase.Opening.Basis, moved)
+	}, func(k caserun.Case) {
+		c.onLane(k).postNotice(purchase.NoticeChange)
+		c.onLane(k).copyLateScoring()
+		c.onLane(k).passToLots(purchase.Change, procedure.Actor{})
+	})
+	return true
+}
+
+// awaitSubmissionDeadline waits for the deadline for submitting offers or proposals. Meanwhile amendStage, unless it is the zero Stage, stays
+// open, and each Publish answer to it may postpone the deadline and is followed by onAmended. deadline returns the current last
+// day and its end. wait must block until end, or until moved reports that the deadline has changed.
+func awaitSubmissionDeadline(c caserun.Case, amendStage procedure.Stage, deadline func() (calendar.Date, time.Time),
+	wait func(k caserun.Case, end time.Time, moved func() bool), onAmended func(k caserun.Case),
+) {
+	day := func() calendar.Date { d, _ := deadline(); return d }
+	end := func() time.Time { _, t := deadline(); return t }
+	shut := false
+	c.Together(func(k caserun.Case) {
+		for !shut && !c.IsOver() {
+			was := end()
+			moved := func() bool { return !end().Equal(was) }
+			wait(k, was, moved)
+			shut = !moved()
+		}
+	}, func(k caserun.Case) {
+		for amendStage.Name != "" && k.Decide(amendStage, caserun.DueOn(day()), caserun.Until(func() bool { return shut })) == procedure.Publish {
+			onAmended(k)
+		}
+	})
+}
+
+// awardAndSign has the award to the supplier at a place of the ranking published, its contract signed and performed, and the other
+// suppliers' deposits returned. It reports whether the contract stands. The purchase is irrevocable once the award is published.
+func (c purchaseCase) awardAndSign(place int) (signed bool) {
+	if c.decideUnlessOverruled(purchase.Notice) != procedure.Publish {
+		return false
+	}
+	c.postNotice(fmt.Sprintf("%s-%d", purchase.NoticeResult, place))
+	c.Forbid() // the supplier has been notified, which binds the street
+	c.signing = true
+	if c.matter.Lot > 0 {
+		c.Demand(purchase.Awarded)
+	}
+	period := c.Start(purchase.SigningClock, purchase.Signature.Title, *purchase.Signature.Within, purchase.Signature.Basis)
+	lanes := []func(caserun.Case){func(k caserun.Case) { signed = c.onLane(k).signAndPerformContract(period) }}
+	if c.matter.Deposit && place == 1 || c.depositHeld || c.depositsDue && c.UsesNewPath(gate.DepositsReturnedInEveryRound) {
+		c.depositHeld, c.depositsDue = false, false
+		lanes = append(lanes, func(k caserun.Case) { k.Decide(purchase.Losers) })
+	}
+	c.Together(lanes...)
+	return signed
+}

@@ -1,0 +1,81 @@
+package purchases
+
+import (
+	"encoding/json"
+	"slices"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/procedure/purchase"
+	"gongzhi/workflows/caserun"
+	"gongzhi/workflows/gate"
+)
+
+// followCorrection updates what the workflow has copied from corrected values: the notice of an early end, the place of the current
+// candidate, the lapsed reviews, the holders of the entrusted tasks, and the deadlines that count from the signing.
+func (c purchaseCase) followCorrection(made procedure.Correction) {
+	if c.AbortNotice() != nil {
+		c.SetAbortNotice(new(c.matter.Notice(purchase.NoticeVoid)))
+	}
+	var before purchase.Facts
+	c.Fail(json.Unmarshal(made.FactsBefore, &before))
+	for i, candidate := range c.matter.Order { // those who have dropped out stay out while their places stand
+		if i >= len(before.Order) || before.Order[i] != candidate {
+			c.place = min(c.place, i+1)
+		}
+	}
+	if made.Rework != nil {
+		if c.matter.Lapse != before.Lapse {
+			c.lapsed = c.matter.Lapse.Stages()
+		}
+		isInvitation := func(stage string) bool { return stage == purchase.Invitation.Name } // it follows the reviews anyway
+		c.lapsed = slices.DeleteFunc(slices.Concat(c.lapsed, made.Rework.Stages), isInvitation)
+	}
+	if slices.Contains(made.Fields, "agency") {
+		c.ReassignEntrusted(purchase.IsEntrusted)
+	}
+	if slices.Contains(made.Fields, "signed_on") {
+		for _, s := range []procedure.Stage{purchase.Contract, purchase.Copy, purchase.Winner} {
+			c.MoveDueDay(s, func() []caserun.Option { return c.DueAfter(c.matter.SignedOn, s) })
+		}
+	}
+}
+
+// resumeTender restores the progress of a tender whose offers have been opened, when a correction has sent the case back.
+func (c purchaseCase) resumeTender() {
+	c.signing, c.depositHeld, c.depositsDue = false, false, c.takesDeposits()
+	c.SetAbortNotice(new(c.matter.Notice(purchase.NoticeVoid)))
+}
+
+// registerRestatementNotices registers the handler that posts a notice for each amendment that corrects an acceptance.
+func (c purchaseCase) registerRestatementNotices() {
+	published := c.matter.Corrected
+	c.OnAmendment(purchase.Restatement, func(k caserun.Case) {
+		if c.matter.Corrected > published {
+			published = c.matter.Corrected
+			c.onLane(k).postNotice(purchase.NoticeCorrected)
+		}
+	})
+}
+
+// rectify runs the stage in which items refused at an acceptance are reworked; part names the milestone. It waits while a remedy holds
+// the purchase, and ends early if the contract is terminated or a correction leaves no item refused.
+func (c purchaseCase) rectify(part caserun.Option) {
+	moot := func() bool { return c.isTerminated() || c.matter.Refused == 0 }
+	for !moot() && c.awaitRemedies() {
+		if c.Decide(purchase.Rectify, part, caserun.Until(func() bool { return c.isInterrupted() || moot() })) != procedure.NoAnswer {
+			return
+		}
+	}
+}
+
+// dueByContract returns the options that make a payment due on the contract's day, even if it has passed; nil without a day.
+func dueByContract(c caserun.Case, day calendar.Date) []caserun.Option {
+	if day.IsZero() {
+		return nil
+	}
+	if day.Before(c.Today()) && !c.UsesNewPath(gate.PaymentIsLateAtOnce) {
+		day = c.Today()
+	}
+	return []caserun.Option{caserun.DueOn(day), caserun.Owed}
+}

@@ -1,0 +1,165 @@
+package purchases
+
+import (
+	"slices"
+
+	"go.temporal.io/sdk/workflow"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/procedure/purchase"
+	"gongzhi/procedure/purchase/remedy"
+	"gongzhi/workflows/caserun"
+	"gongzhi/workflows/gate"
+)
+
+// remedyCase is a supplier's inquiry, challenge or complaint about a purchase.
+type remedyCase struct {
+	caserun.Case
+	matter *remedy.Facts
+}
+
+// openRemedy opens the case of a supplier's inquiry, challenge or complaint.
+func openRemedy(ctx workflow.Context, def procedure.Procedure, filing procedure.Filing) (remedyCase, error) {
+	var matter remedy.Facts
+	k, err := caserun.Open(ctx, def, filing, &matter, func() caserun.Facts { return caserun.Facts{Title: matter.Title} })
+	if err != nil {
+		return remedyCase{}, err
+	}
+	k.OnCorrection(func(k caserun.Case, made procedure.Correction) { remedyCase{k, &matter}.followCorrection(made) })
+	return remedyCase{k, &matter}, nil
+}
+
+// followCorrection tells the purchase whether a corrected 质疑 holds it, and moves the deadlines that count from the letter's receipt.
+func (c remedyCase) followCorrection(made procedure.Correction) {
+	if slices.Contains(made.Fields, "holds") && c.Filing().Kind == purchase.Challenge && !c.matter.Untimely {
+		c.Join(c.matter.Holds)
+	}
+	if !slices.Contains(made.Fields, "received") {
+		return
+	}
+	if k := c.RunningClock(remedy.DecisionClock); k != nil {
+		c.RedateFrom(k, "更正", c.matter.Received.Start(), k.Deadline().Rule)
+	}
+	for _, s := range []procedure.Stage{remedy.Reply, remedy.Dismissal, remedy.Answer, remedy.Admission, remedy.Copies} {
+		if c.Rounds(s) == 1 { // the review after a 补正 counts from its own day
+			c.MoveDueDay(s, func() []caserun.Option { return []caserun.Option{c.dueFromReceipt(s)} })
+		}
+	}
+}
+
+// dueFromReceipt returns the option that counts a stage's period from the day on which the supplier's letter was received.
+func (c remedyCase) dueFromReceipt(s procedure.Stage) caserun.Option {
+	if c.IsOver() {
+		return caserun.DueOn(calendar.Date{})
+	}
+	period, err := s.Within.Period(c.Filing().Figures)
+	c.Fail(err)
+	return caserun.DueOn(c.DeadlineFrom(c.matter.Received.Start(), s.Title, period).Day)
+}
+
+// PurchaseInquiry is the workflow that answers a supplier's question (询问) about a purchase.
+func PurchaseInquiry(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
+	c, err := openRemedy(ctx, remedy.Inquiries(), filing)
+	if err != nil {
+		return procedure.Outcome{}, err
+	}
+	c.Join(false)
+	c.Decide(remedy.Reply, c.dueFromReceipt(remedy.Reply))
+	return c.Close(procedure.Completed, "已答复询问")
+}
+
+// PurchaseChallenge is the workflow that answers a 质疑. It holds the purchase until then, unless it came outside its period.
+func PurchaseChallenge(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
+	c, err := openRemedy(ctx, remedy.Challenges(), filing)
+	if err != nil {
+		return procedure.Outcome{}, err
+	}
+	if c.matter.Untimely {
+		c.Decide(remedy.Dismissal, c.dueFromReceipt(remedy.Dismissal))
+		if c.matter.Early {
+			return c.Close(procedure.Refused, "质疑的环节还没有结束，不予受理；它结束或者结果公告以后，可以在法定期限内再提出")
+		}
+		return c.Close(procedure.Refused, "质疑不在法定期限内提出，不予受理")
+	}
+	c.Join(c.matter.Holds)
+	if c.matter.Online {
+		c.Decide(remedy.Receipt)
+	}
+	answer := c.Decide(remedy.Answer, c.dueFromReceipt(remedy.Answer))
+	changesResult := answer == purchase.Next || answer == purchase.Anew
+	if changesResult && !c.matter.BelowLimit && c.UsesNewPath(gate.FinanceIsToldOfChangedResult) {
+		reportToFinance(c.Case, "质疑成立，采购结果改变", "答复在本办件的「文件」里") // 财政部令第94号 art. 16
+	}
+	return c.closeWithRuling("质疑", answer)
+}
+
+// closeWithRuling closes the case with decision a, and passes Next or Anew on to the purchase. what is 质疑 or 投诉, for the result.
+func (c remedyCase) closeWithRuling(what string, a procedure.Answer) (procedure.Outcome, error) {
+	switch a {
+	case procedure.Abandon:
+		return c.Close(procedure.Withdrawn, "供应商撤回"+what)
+	case procedure.Keep:
+		return c.Close(procedure.Completed, what+"成立，不影响采购结果")
+	case remedy.Compensate:
+		return c.Close(procedure.Completed, what+"成立，合同已经履行或者解除，造成损失的由责任人赔偿")
+	case purchase.Next:
+		c.Ask(a)
+		return c.Close(procedure.Completed, what+"成立，由下一名候选供应商成交")
+	case purchase.Anew:
+		c.Ask(a)
+		return c.Close(procedure.Completed, what+"成立，重新采购")
+	}
+	return c.Close(procedure.Rejected, what+"不成立")
+}
+
+// PurchaseComplaint is the workflow of a 投诉, from the letter to the decision of the finance department.
+func PurchaseComplaint(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
+	c, err := openRemedy(ctx, remedy.Complaints(), filing)
+	if err != nil {
+		return procedure.Outcome{}, err
+	}
+	c.Join(false)
+	period := c.StartFrom(c.matter.Received.Start(), remedy.DecisionClock, "投诉处理时限", *remedy.Decision.Within, remedy.Decision.Basis, false)
+	answer := c.Decide(remedy.Admission, c.dueFromReceipt(remedy.Admission))
+	for answer == procedure.Supplement {
+		c.Pause(remedy.DecisionClock, "supplement", "投诉人")
+		if c.Decide(remedy.Correction) == procedure.Abandon {
+			return c.closeAsRefused("投诉人逾期没有补正")
+		}
+		c.Resume(remedy.DecisionClock)
+		answer = c.Decide(remedy.Admission)
+	}
+	switch answer {
+	case procedure.Refuse:
+		return c.closeAsRefused("投诉不予受理")
+	case remedy.Elsewhere:
+		return c.closeAsRefused("投诉不属于本机关管辖")
+	}
+	if answer == remedy.Suspend {
+		c.suspendPurchase()
+	}
+	c.Decide(remedy.Copies, c.dueFromReceipt(remedy.Copies))
+	c.Decide(remedy.Defence, caserun.For(c.matter.Buyer))
+	decision := c.Decide(remedy.Decision)
+	c.Stop(period)
+	if decision != procedure.Abandon {
+		c.Post(c.matter.Notice(decision))
+	}
+	return c.closeWithRuling("投诉", decision)
+}
+
+// closeAsRefused has the supplier notified in writing that the 投诉 is not accepted, and closes the case.
+func (c remedyCase) closeAsRefused(result string) (procedure.Outcome, error) {
+	if c.UsesNewPath(gate.RefusedComplaintIsTold) {
+		c.Decide(remedy.Refusal)
+	}
+	return c.Close(procedure.Refused, result)
+}
+
+// suspendPurchase puts the purchase on hold until this complaint ends, at most for the figure "suspension" (thirty days). It does not wait.
+func (c remedyCase) suspendPurchase() {
+	c.Join(true)
+	span := procedure.Span{Figure: "suspension", Unit: calendar.Day}
+	c.Watch(c.StartFrom(c.Now(), remedy.SuspensionClock, "暂停采购活动", span, remedy.Suspension, true), func(k caserun.Case) { k.Join(false) })
+}

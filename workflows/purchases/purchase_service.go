@@ -1,0 +1,159 @@
+package purchases
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/purchase"
+	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/workflows/caserun"
+	"gongzhi/workflows/gate"
+)
+
+// performContract has a signed contract published and filed, and the winner's deposit returned, and in parallel runs the service from
+// its first day. It returns when all are done, with false if the case is over or an upheld remedy cancels the contract before that day.
+func (c purchaseCase) performContract() bool {
+	duties := []procedure.Stage{purchase.Contract}
+	mustFile := purchase.UnderProcurementLaw(c.matter.Channel)
+	if mustFile && c.matter.Has(purchase.FilingByTask) {
+		duties = append(duties, purchase.Copy)
+	}
+	if c.matter.Deposit {
+		duties = append(duties, purchase.Winner)
+	}
+	if c.matter.Advance && c.IsManned(purchase.Cashier()) {
+		c.CopyTo("合同已经签订，有预付款待支付：请打开合同，付款以后登记", purchase.Cashier(), "")
+	}
+	stands := func() bool { return !c.IsOver() && (c.isTerminated() || c.pendingRuling() == nil) }
+	lanes := []func(caserun.Case){func(k caserun.Case) {
+		begin := func() time.Time { return c.matter.From.Start() }
+		c.onLane(k).awaitContractDay(purchase.WaitBegin, "服务开始", begin, purchase.Signature.Basis)
+		if stands() && k.UsesNewPath(gate.ServiceBeginsBesideDuties) {
+			c.onLane(k).runService()
+		}
+	}}
+	var until []caserun.Option
+	if c.UsesNewPath(gate.RulingEndsDuties) {
+		until = append(until, caserun.Until(func() bool { return c.pendingRuling() != nil }))
+	}
+	for _, s := range duties {
+		lanes = append(lanes, func(k caserun.Case) {
+			switch answer := k.Decide(s, append(c.onLane(k).dueFromSigning(s), until...)...); {
+			case answer == procedure.Publish:
+				c.onLane(k).postNotice(purchase.NoticeContract)
+				if mustFile && !c.matter.Has(purchase.FilingByTask) {
+					c.onLane(k).fileContract()
+				}
+			case answer == procedure.NoAnswer && s.Name == purchase.Winner.Name && until != nil:
+				c.depositHeld = true
+			}
+		})
+	}
+	c.Together(lanes...)
+	return stands()
+}
+
+// fileContract sends the finance department its copy of a published contract. If nobody holds that post, it tells the buyer and the head
+// by when they must file the contract themselves.
+func (c purchaseCase) fileContract() {
+	if c.IsManned(purchase.FiledWith()) {
+		c.CopyTo("合同备案：合同已经签订、公告，文本在本办件的「文件」里", purchase.FiledWith(), "")
+		return
+	}
+	period, err := purchase.Copy.Within.Period(c.Filing().Figures)
+	c.Fail(err)
+	due := c.DeadlineFrom(cmp.Or(c.matter.SignedOn, c.Today()).Start(), purchase.Copy.Title, period).Day
+	for _, seat := range []procedure.Seat{purchase.Copy.Seat, purchase.Copy.EscalateTo} {
+		c.CopyTo("区财政局没有人在系统里接收合同备案：请在"+due.Long()+"以前另行报送合同副本", seat, "")
+	}
+}
+
+// withCashier returns the option that asks the street's cashier beside the clerk, in a case of a version that has it.
+func withCashier(v purchasing.Versioned) caserun.Option {
+	if !v.Has(purchasing.NoCashier) {
+		return caserun.Beside(procedure.StreetCashier)
+	}
+	return caserun.Beside("")
+}
+
+// isTerminated reports whether an amendment has ended the contract early (解除). The case itself goes on to settle the money.
+func (c purchaseCase) isTerminated() bool { return c.Amendments(purchase.Termination) > 0 }
+
+// runService takes a purchase from the first day of service to the evaluation of its performance.
+func (c purchaseCase) runService() {
+	c.serveAndOfferRenewal()
+	c.settleTermination()
+	if c.matter.Has(purchase.PerformanceApart) {
+		c.Decide(purchase.Performance)
+	}
+}
+
+// archiveAndClose runs the service if that has not begun, has the purchase archived, and closes its case.
+func (c purchaseCase) archiveAndClose() (procedure.Outcome, error) {
+	if !c.serving { // in histories whose service waited for the duties of the signing
+		c.runService()
+	}
+	c.Decide(purchase.Archive)
+	if c.isTerminated() {
+		return c.Close(procedure.Revoked, "合同提前解除，没有履行的部分不再履行，款项已结清，档案已归档")
+	}
+	return c.Close(procedure.Completed, fmt.Sprintf("服务已完成，分 %d 期验收并支付，档案已归档", len(c.matter.Parts)))
+}
+
+// acceptAndPayParts has each part of the service appraised by its users, accepted and paid, unless the contract is terminated.
+// A cancelled part has no task, except with CancelledPartIsPaid.
+func (c purchaseCase) acceptAndPayParts() {
+	c.serving = true
+	if c.isTerminated() {
+		return
+	}
+	c.Phase(procedure.Executing, "合同已签订，开始服务")
+	for i := 0; i < len(c.matter.Parts) && !c.isTerminated(); i++ { // a correction may change the parts
+		part := caserun.AboutNth("第 %d 期", i+1)
+		end := func() time.Time { return c.matter.Parts[min(i, len(c.matter.Parts)-1)].End() }
+		c.awaitContractDay(purchase.WaitService, fmt.Sprintf("第 %d 期服务期满", i+1), end, purchase.Acceptance.Basis)
+		moot := func() bool { return c.isTerminated() || slices.Contains(c.matter.Cancelled, i+1) }
+		c.decideUnless(moot, purchase.Opinion, part)
+		for c.decideUnless(moot, purchase.Acceptance, part) != procedure.NoAnswer {
+			c.postNotice(purchase.NoticeAccepted)
+			if c.matter.Refused == 0 {
+				break
+			}
+			c.rectify(part)
+		}
+		var due []caserun.Option
+		if !moot() {
+			due = dueByContract(c.Case, c.matter.PayBy)
+		} else if !c.matter.Has(purchase.CancelledPartIsPaid) {
+			continue
+		}
+		c.decideUnless(c.isTerminated, purchase.Payment, append(due, part, withCashier(c.matter))...)
+	}
+}
+
+// settleTermination has a termination, if any, published, reported and its money settled, in periods that count from its day.
+func (c purchaseCase) settleTermination() {
+	if !c.isTerminated() {
+		return
+	}
+	c.Phase(procedure.Executing, "合同已解除，办理公告和结算")
+	decide := func(k caserun.Case, s procedure.Stage, opts ...caserun.Option) procedure.Answer {
+		return k.Decide(s, append(c.onLane(k).dueCountedFrom(c.matter.TerminatedOn, s), opts...)...)
+	}
+	var lanes []func(caserun.Case)
+	if c.matter.Has(purchase.TerminationNoticeApart) { // otherwise the amendment has published it
+		lanes = append(lanes, func(k caserun.Case) {
+			if decide(k, purchase.TerminationNotice) == procedure.Publish {
+				c.onLane(k).postNotice(purchase.NoticeTerminated)
+			}
+		})
+	}
+	lanes = append(lanes, func(k caserun.Case) { decide(k, purchase.FinalAccount, withCashier(c.matter)) })
+	if purchase.UnderProcurementLaw(c.matter.Channel) {
+		lanes = append(lanes, func(k caserun.Case) { decide(k, purchase.TerminationFiling) })
+	}
+	c.Together(lanes...)
+}

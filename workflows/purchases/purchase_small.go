@@ -1,0 +1,207 @@
+package purchases
+
+import (
+	"encoding/json"
+	"slices"
+
+	"go.temporal.io/sdk/workflow"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/purchase/small"
+	"gongzhi/rules"
+	"gongzhi/workflows/caserun"
+	"gongzhi/workflows/gate"
+)
+
+// SmallPurchase is the workflow of a purchase below the purchase limit, from its approval to its payment.
+func SmallPurchase(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
+	var matter small.Facts
+	describe := func() caserun.Facts { return caserun.Facts{Title: matter.Title, Communities: matter.Communities} }
+	k, err := caserun.Open(ctx, small.Procedure(), filing, &matter, describe)
+	if err != nil {
+		return procedure.Outcome{}, err
+	}
+	c := smallCase{k, &matter, &smallProgress{}}
+	c.OnCorrection(func(k caserun.Case, made procedure.Correction) {
+		smallCase{k, c.matter, c.smallProgress}.followCorrection(made)
+	})
+
+	answer := c.runApplication()
+	for answer == procedure.Supplement || answer == small.Revise {
+		c.UndoApproval()
+		matter = c.applied // an acceptance has replaced the tier and the sum, and a revision may change nothing
+		if answer = c.Decide(small.Revision); answer == procedure.Submit {
+			answer = c.runApplication()
+		}
+	}
+	if (answer == procedure.Object || answer == procedure.Abandon) && c.AbortNotice() != nil && c.UsesNewPath(gate.SmallPurchaseEndsWithNotice) {
+		c.Post(*c.AbortNotice())
+	}
+	switch answer {
+	case procedure.Object:
+		return c.Close(procedure.Rejected, "没有批准购买")
+	case procedure.Abandon:
+		return c.Close(procedure.Withdrawn, "街道不再购买")
+	case small.Ended:
+		if c.overpaid {
+			return c.Close(procedure.Revoked, "合同提前解除，"+overpaymentSettled)
+		}
+		return c.Close(procedure.Revoked, "合同提前解除，款项已结清")
+	}
+	if c.overpaid {
+		return c.Close(procedure.Completed, "合同金额 "+rules.Yuan(matter.Fen)+" 元，"+overpaymentSettled)
+	}
+	if matter.AcceptedOn.IsZero() && !matter.Has(purchasing.LedgerByHand) {
+		return c.Close(procedure.Completed, "合同金额 "+rules.Yuan(matter.Fen)+" 元，已按验收结果付清")
+	}
+	if matter.AcceptedOn.IsZero() {
+		return c.Close(procedure.Completed, "已按合同的验收结果付清款项，实付金额见合同台账")
+	}
+	return c.Close(procedure.Completed, "验收合格，已支付 "+rules.Yuan(matter.Fen)+" 元")
+}
+
+const overpaymentSettled = "多付的款项已经收回、核销或者转追偿，见合同台账"
+
+type smallCase struct {
+	caserun.Case
+	matter *small.Facts
+	*smallProgress
+}
+
+// smallProgress is how far the current application has come.
+type smallProgress struct {
+	applied  small.Facts // as it was submitted, with the tier that approves it
+	bought   bool        // a contract has been signed, or the delivery accepted
+	overpaid bool        // the last task of the contract was to recover money
+}
+
+// runApplication runs approveAndBuy for the application as it stands, in a section to which a correction of its tier goes back.
+func (c smallCase) runApplication() (answer procedure.Answer) {
+	*c.smallProgress = smallProgress{applied: *c.matter}
+	c.Repeatable(func() {
+		c.UndoApproval()
+		answer = c.approveAndBuy(c.applied.Tier)
+	})
+	return answer
+}
+
+// followCorrection updates the copy of the application, the notice of an early end, and the deadlines that count from a corrected day.
+func (c smallCase) followCorrection(made procedure.Correction) {
+	var before small.Facts
+	c.Fail(json.Unmarshal(made.FactsBefore, &before))
+	c.applied.Title, c.applied.Communities = c.matter.Title, c.matter.Communities
+	decidesTier := func(field string) bool { return field == "amount" || field == "item" || field == "from" }
+	if tier := c.matter.Requested; tier.No > 0 && tier != before.Requested && slices.ContainsFunc(made.Fields, decidesTier) {
+		if c.bought { // approvals can be made up for, but not the way of buying
+			tier.Contract = c.applied.Tier.Contract
+		}
+		c.applied.Tier = tier
+	}
+	if c.AbortNotice() != nil {
+		c.SetAbortNotice(new(c.matter.TerminationNotice()))
+	}
+	if c.matter.LastDay != before.LastDay {
+		c.applied.LastDay = c.matter.LastDay
+		c.MoveDueDay(small.Acceptance, func() []caserun.Option { return c.DueAfter(c.matter.LastDay, small.Acceptance) })
+	}
+	if c.matter.AcceptedOn != before.AcceptedOn {
+		c.MoveDueDay(small.Payment, func() []caserun.Option { return c.DueAfter(c.matter.AcceptedOn, small.Payment) })
+	}
+}
+
+// approveAndBuy collects the approvals that a tier requires, and then runs the contract or the acceptance and payment. It returns
+// the last answer, which may ask for a revision of the application.
+func (c smallCase) approveAndBuy(tier small.Tier) procedure.Answer {
+	if answer := c.collectApprovals(tier.Approvals(), tier.Display, small.NoticeChoice); answer != procedure.Agree {
+		return answer
+	}
+	if tier.Contract {
+		return c.runContract()
+	}
+	return c.acceptAndPay()
+}
+
+// collectApprovals runs the approval stages in turn, and returns the first answer that is not Agree. If all agree, it marks the case
+// as approved and returns Agree; with display, it first publishes the notice with the code notice and waits for its display period.
+func (c smallCase) collectApprovals(stages []procedure.Stage, display bool, notice string) procedure.Answer {
+	for _, s := range stages {
+		if answer := c.Decide(s); answer != procedure.Agree {
+			return answer
+		}
+	}
+	c.Approve()
+	if display && !c.IsOver() {
+		c.SetAbortNotice(new(c.matter.TerminationNotice()))
+		c.Show(c.matter.DisplayNotice(notice, c.LastDay(small.DisplayTitle, small.DisplayPeriod)), small.DisplayPeriod, small.DisplayBasis)
+		c.AwaitDisplay(notice, small.DisplayTitle, small.DisplayPeriod, small.DisplayBasis)
+	}
+	return procedure.Agree
+}
+
+// runContract has the contract signed, which makes the case irrevocable, and then performed until its payments are settled. It
+// returns the last answer.
+func (c smallCase) runContract() procedure.Answer {
+	for {
+		answer := c.Decide(small.Signing)
+		c.Forbid()
+		c.bought = c.bought || answer == procedure.Submit
+		if answer != procedure.Submit {
+			return answer
+		}
+		if answer = c.performContract(); answer != small.Redo {
+			return answer
+		}
+	}
+}
+
+// performContract follows the ledger of a signed contract: while money is due, the task has the ledger's day.
+// It returns the answer that ends the contract, or Redo.
+func (c smallCase) performContract() procedure.Answer {
+	var first []caserun.Option
+	if !c.matter.Has(purchasing.NoCashier) && !c.UsesNewPath(gate.CashierIsAskedToPayOnly) {
+		first = append(first, withCashier(c.matter))
+	}
+	answer := c.Decide(small.Performance, first...)
+	for answer == small.Booked {
+		c.overpaid = c.matter.PayStep == purchasing.StepRecover
+		beside := withCashier(c.matter)
+		if c.matter.PayStep == purchasing.StepReview { // the clerk stays, because the district may review in the head's place
+			beside = caserun.Beside(procedure.StreetHead)
+		}
+		if c.matter.PayBy.IsZero() {
+			answer = c.Decide(small.Performance)
+		} else {
+			answer = c.Decide(small.Performance, append(dueByContract(c.Case, c.matter.PayBy), caserun.Edited(c.matter.AdaptPayment), beside)...)
+		}
+	}
+	return answer
+}
+
+// acceptAndPay has the delivery accepted, any overrun approved and the sum paid, and returns the last answer. The first answer
+// makes the case irrevocable; a rework, a refused overrun or Redo repeats the acceptance. A payment that was late stays so.
+func (c smallCase) acceptAndPay() procedure.Answer {
+	due := c.DueAfter(c.matter.LastDay, small.Acceptance)
+	var payment *caserun.Round
+	for {
+		answer := c.Decide(small.Acceptance, due...)
+		c.Forbid()
+		c.bought = c.bought || answer == procedure.Submit
+		due = nil // a repeated acceptance has the full period, unless the delivery is still to come
+		if c.matter.LastDay.After(c.Today()) {
+			due = c.DueAfter(c.matter.LastDay, small.Acceptance)
+		}
+		switch tier := c.matter.Tier; {
+		case answer == small.Rework:
+			continue
+		case answer != procedure.Submit:
+			return answer
+		case c.matter.Overrun && c.collectApprovals(tier.OverrunApprovals(), tier.Display, small.NoticeOverrun) == procedure.Object:
+			continue
+		}
+		paying := append(c.DueAfter(c.matter.AcceptedOn, small.Payment), withCashier(c.matter), c.StayingLate(payment), caserun.Tracking(&payment))
+		if answer = c.Decide(small.Payment, paying...); answer != small.Redo {
+			return answer
+		}
+	}
+}

@@ -1,0 +1,7 @@
+//go:build record
+
+package purchases
+
+import "testing"
+
+func TestRecord(t *testing.T) { family.Record(t) }

@@ -1,0 +1,70 @@
+package workflowtest
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"sync"
+
+	"gongzhi/procedure"
+)
+
+// LinkedCases stands for the other cases: it gives numbers to those that are opened, and keeps what they are told.
+type LinkedCases struct {
+	mu           sync.Mutex
+	FailingOpens int // how often opening must still fail after the case exists
+	refuses      string
+	Opened       []procedure.Opening
+	Told         map[string]procedure.FamilyNews // by the id of the workflow
+	Holds        []bool                          // what a case has said of the one that it is about: whether that one stands still
+}
+
+func (k *LinkedCases) OpenCase(_ context.Context, o procedure.Opening) (procedure.Child, error) {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	k.Opened = append(k.Opened, o)
+	child := procedure.Child{Key: o.Key, Kind: o.Kind, Name: cmp.Or(map[string]string{"party": "社区党组织换届选举", "committee": "居委会换届选举"}[o.Key], "居民委员会换届选举")}
+	switch o.Kind {
+	case "party":
+		child.Name = "社区党组织换届选举"
+	case "grant-project":
+		child.Name = "创投项目"
+	}
+	switch {
+	case k.FailingOpens > 0:
+		k.FailingOpens--
+		return child, errors.New("the answer got lost")
+	case k.refuses != "":
+		child.Refused, k.refuses = k.refuses, ""
+	default:
+		child.Case = "XW-" + o.Key
+	}
+	return child, nil
+}
+
+func (*LinkedCases) RepeatAnswer(context.Context, procedure.Repetition) (string, error) {
+	return "", nil
+}
+
+func (k *LinkedCases) hear(_, id, _, _ string, news any) error {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	if k.Told == nil {
+		k.Told = map[string]procedure.FamilyNews{}
+	}
+	k.Told[id] = news.(procedure.FamilyNews)
+	if j := k.Told[id].Joins; j != nil {
+		k.Holds = append(k.Holds, j.Holds)
+	}
+	return nil
+}
+
+// hearJoin takes a join signal that the case sends. The case named "gone" has ended.
+func (c *Harness) hearJoin(_, id, _, _ string, news any) error {
+	c.JoinsSent = append(c.JoinsSent, fmt.Sprint(id, " ", news.(procedure.JoinNews).Event))
+	if id == "case:gone" {
+		return errors.New("not found")
+	}
+	return nil
+}

@@ -1,0 +1,40 @@
+package workflowtest
+
+import "gongzhi/procedure"
+
+var (
+	Clerk   = Person("孙一", "XW-TJJ", procedure.DepartmentClerk)
+	Office  = Person("钱二", "XW-SGB", procedure.AdmissionOffice)
+	Meeting = Person("赵三", "XW-LXH", procedure.JointMeeting)
+	Ops     = Person("运维", "XW", procedure.Operator)
+	Helper  = Person("李四", "XW-CZJ", procedure.DepartmentClerk)
+	Third   = Person("周五", "XW-SFJ", procedure.DepartmentClerk)
+)
+
+var Operator = Person("白运", "XW", procedure.Operator)
+
+func Person(user, unit string, role procedure.Role) procedure.Actor {
+	return procedure.Actor{User: user, Name: "示例-" + user, Unit: unit, Role: role}
+}
+
+func Director(unit string) procedure.Actor {
+	return Person("主任"+unit, unit, procedure.CommunityDirector)
+}
+
+func Member(unit string) procedure.Actor {
+	return Person("会签"+unit, unit, procedure.AdmissionMember)
+}
+
+func Street(unit string) procedure.Actor { return Person("街道"+unit, unit, procedure.StreetOffice) }
+
+// Named is one person as a target of 转办, 委派 and 加签.
+func Named(a procedure.Actor) *procedure.Holder {
+	return &procedure.Holder{Unit: a.Unit, UnitName: UnitNames[a.Unit], User: a.User, UserName: a.Name}
+}
+
+func Actors(one func(string) procedure.Actor, units ...string) (out []procedure.Actor) {
+	for _, u := range units {
+		out = append(out, one(u))
+	}
+	return out
+}

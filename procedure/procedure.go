@@ -143,7 +143,7 @@ type FieldRules struct {
 // Withdrawal says until when the applicant can withdraw a case (撤销). The zero value means until its end.
 type Withdrawal struct {
 	// Sealed names the stage whose answer, or noted silence, makes the case irrevocable; empty: none. A case that
-	// skips it is shown as irrevocable once it is being executed, so its workflow must call Forbid by then.
+	// skips it is shown as irrevocable once it is being executed, so its workflow must call MakeIrrevocable by then.
 	Sealed string `json:"sealed,omitempty"`
 	// SealedToo names a later stage that does the same, for cases that skip Sealed.
 	SealedToo string `json:"-"`

@@ -39,7 +39,7 @@ func Admission(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome
 		return c.CloseWith(*ended)
 	}
 	c.startHandovers()
-	c.Phase(procedure.Executing, c.startText())
+	c.SetPhase(procedure.Executing, c.startText())
 	c.awaitStart()
 	c.notifyOfUnconfirmed()
 	c.Expect(c.executionWait())
@@ -59,9 +59,9 @@ func (c admissionCase) onLane(k caserun.Case) admissionCase { return admissionCa
 // on the way, or nil.
 func (c admissionCase) admitAndFund() *procedure.Outcome {
 	decision := c.Chain(c.formalReview(), c.hearings(), caserun.One(admission.JointReview), caserun.One(admission.Decision))
-	c.Stop(c.RunningClock(admission.DecisionClock))
+	c.StopClock(c.RunningClock(admission.DecisionClock))
 	switch {
-	case c.IsGoingBack():
+	case c.Corrections().IsGoingBack():
 		return nil
 	case decision == procedure.Refuse:
 		return &procedure.Outcome{State: procedure.Refused, Result: "不予受理"}
@@ -74,10 +74,10 @@ func (c admissionCase) admitAndFund() *procedure.Outcome {
 	c.Approve()
 	c.watchLastDay()
 	c.Decide(admission.Publication)
-	if c.IsGoingBack() {
+	if c.Corrections().IsGoingBack() {
 		return nil
 	}
-	c.StopCatchingUp() // undoAdmission has reversed what an earlier pass did from here on
+	c.Corrections().StopCatchingUp() // undoAdmission has reversed what an earlier pass did from here on
 	if c.hasExpired(gate.AdmissionExpiresUnpublished) {
 		return &procedure.Outcome{State: procedure.Lapsed, Result: "公布时已经过了事项的结束日期，没有列入清单；仍要开展的，请重新申请"}
 	}
@@ -88,7 +88,7 @@ func (c admissionCase) admitAndFund() *procedure.Outcome {
 
 	c.askForFunds()
 	if c.hasExpired(gate.AdmissionExpiresUnfunded) {
-		c.CleanUp(removeFromList, "到期自动退出")
+		c.EarlyEnd().CleanUp(removeFromList, "到期自动退出")
 		return &procedure.Outcome{State: procedure.Lapsed, Result: "拨付经费时已经过了事项的结束日期，没有交给社区执行"}
 	}
 	return nil
@@ -100,11 +100,11 @@ func (c admissionCase) formalReview() caserun.ChainLink {
 	review := caserun.Reviewing(admission.FormalReview, admission.Supplement, admission.AcceptanceClock, c.watchSupplement)
 	return review.Before(func(c caserun.Case, isTakenBack bool) {
 		if isTakenBack {
-			c.Stop(c.RunningClock(admission.DecisionClock))
+			c.StopClock(c.RunningClock(admission.DecisionClock))
 		}
 	}).After(func(c caserun.Case, answer procedure.Answer) {
 		if answer == procedure.Accept {
-			c.Stop(c.RunningClock(admission.AcceptanceClock))
+			c.StopClock(c.RunningClock(admission.AcceptanceClock))
 			startDecisionClock(c)
 		}
 	})
@@ -113,11 +113,11 @@ func (c admissionCase) formalReview() caserun.ChainLink {
 // startDecisionClock starts the period of the decision (审批时限), unless it runs already.
 func startDecisionClock(c caserun.Case) {
 	if running := c.RunningClock(admission.DecisionClock); running != nil {
-		c.KeepClock(running)
+		c.Corrections().KeepClock(running)
 		return
 	}
 	period := procedure.Span{Figure: admission.DecisionPeriod, Unit: calendar.Workday}
-	c.Start(admission.DecisionClock, "审批时限", period, admission.Decision.Basis)
+	c.StartClock(admission.DecisionClock, "审批时限", period, admission.Decision.Basis)
 }
 
 // hearings returns the step that consults the streets and the communities in parallel.
@@ -134,10 +134,10 @@ func (c admissionCase) hearings() caserun.ChainLink {
 // addToList puts the admitted matter on the district's list as a new version, with a notice, and has it removed again if the case
 // ends early. decision only selects the notice's wording. The activity that stores the event adds the work and its conditions.
 func (c admissionCase) addToList(decision procedure.Answer) {
-	c.OnAbort(removeFromList)
+	c.EarlyEnd().SetCleanup(removeFromList)
 	c.run.listed = true
 	why := procedure.ListReason("add", c.matter.Title, decision == procedure.AgreeIf)
-	c.PublishList(why, []procedure.ListChange{{Op: "add", Item: c.matter.Item(c.Filing().Case)}})
+	c.WorkList().Publish(why, []procedure.ListChange{{Op: "add", Item: c.matter.Item(c.Filing().Case)}})
 }
 
 // notifyCommunities tells the communities that were heard whether they must do the work.
@@ -146,7 +146,7 @@ func (c admissionCase) notifyCommunities(decision procedure.Answer) {
 		if slices.Contains(c.matter.Communities, unit) || !c.UsesNewPath(gate.LeftOutCommunitiesAreTold) {
 			continue
 		}
-		for _, h := range c.Holders(admission.Target(), unit) {
+		for _, h := range c.Seats().Holders(admission.Target(), unit) {
 			if !c.IsOver() && !slices.Contains(c.matter.Communities, h.Unit) { // it may have been merged into an admitted one
 				c.CopyToHolder(h, "准入的范围不含"+h.UnitName+"，不用承担这项工作")
 			}

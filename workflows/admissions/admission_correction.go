@@ -15,7 +15,7 @@ import (
 func (c admissionCase) followCorrection(k caserun.Case, made procedure.Correction) {
 	side := c.onLane(k)
 	side.followUrgency()
-	if c.IsGoingBack() { // the case goes back, and publishes the work anew
+	if c.Corrections().IsGoingBack() { // the case goes back, and publishes the work anew
 		return
 	}
 	changes := func(fields ...string) bool {
@@ -26,7 +26,7 @@ func (c admissionCase) followCorrection(k caserun.Case, made procedure.Correctio
 	}
 	changesItem := changes(admission.ListedFields...) || slices.ContainsFunc(made.Opinions, isDecision)
 	if c.run.listed && !changesItem && changes("person_days") && side.UsesNewPath(gate.ListFollowsWorkload) {
-		changesItem = side.IsListedOnConditions() // the workload is one of them
+		changesItem = side.WorkList().IsListedOnConditions() // the workload is one of them
 	}
 	if c.run.listed && changesItem {
 		side.correctListedItem()
@@ -44,10 +44,10 @@ func (c admissionCase) followCorrection(k caserun.Case, made procedure.Correctio
 		}
 	}
 	if changes("start") {
-		c.ExplainReplacement(admission.Funding)
+		c.Corrections().ExplainReplacement(admission.Funding)
 	}
 	if p := c.run.period; p != nil && c.hasMoved(*p) {
-		c.ExplainReplacement(admission.Progress)
+		c.Corrections().ExplainReplacement(admission.Progress)
 	}
 	if c.run.reporting && changes("end") {
 		side.Settle(c.executionWait())
@@ -62,11 +62,11 @@ func (c admissionCase) followCorrection(k caserun.Case, made procedure.Correctio
 func (c admissionCase) correctListedItem() {
 	right := c.matter.Item(c.Filing().Case)
 	var changes []procedure.ListChange
-	for _, item := range c.ListedItems() {
+	for _, item := range c.WorkList().Items() {
 		item.Title, item.Basis, item.ValidUntil = right.Title, right.Basis, right.ValidUntil
 		changes = append(changes, procedure.ListChange{Op: "change", Item: item})
 	}
-	c.PublishList(procedure.ListReason("change", c.matter.Title, false), changes)
+	c.WorkList().Publish(procedure.ListReason("change", c.matter.Title, false), changes)
 }
 
 // undoAdmission takes back the approval and the list item of an earlier pass, so that no community is bound while the case is heard
@@ -76,8 +76,8 @@ func (c admissionCase) undoAdmission() {
 	c.run.lastDayWatch++
 	if c.run.listed {
 		c.run.listed = false
-		c.StopCatchingUp()
-		c.CleanUp(removeFromList, "更正以后重新办理，暂时移出")
+		c.Corrections().StopCatchingUp()
+		c.EarlyEnd().CleanUp(removeFromList, "更正以后重新办理，暂时移出")
 	}
 }
 

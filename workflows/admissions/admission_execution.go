@@ -91,17 +91,17 @@ func (c admissionCase) execute(n int) (procedure.Outcome, error) {
 		ended = !continues
 	})
 	if continues && !run.revoked {
-		return c.ContinueAsNew(n, &run.lanes)
+		return c.Execution().ContinueAsNew(n, &run.lanes)
 	}
 	run.reporting = false
 	c.endLanes()
 	c.Settle(c.executionWait())
 	if run.revoked {
-		c.CleanUp(removeFromList, "撤销准入")
+		c.EarlyEnd().CleanUp(removeFromList, "撤销准入")
 		return c.Close(procedure.Revoked, "查实加码，撤销准入")
 	}
-	c.CleanUp(removeFromList, "到期自动退出")
-	c.Expire()
+	c.EarlyEnd().CleanUp(removeFromList, "到期自动退出")
+	c.Execution().Expire()
 	return c.CloseWith(c.exitOutcome())
 }
 
@@ -110,7 +110,7 @@ func (c admissionCase) execute(n int) (procedure.Outcome, error) {
 func (c admissionCase) collectReports(n int) (next int, continues bool) {
 	opened := 0 // the last period in this run: a new run would not know who has reported on it
 	for !c.IsOver() && !c.run.revoked {
-		if n > opened && c.ShouldContinueAsNew(&c.run.lanes) && !c.isInquiring() {
+		if n > opened && c.Execution().ShouldContinueAsNew(&c.run.lanes) && !c.isInquiring() {
 			return n, true
 		}
 		opened = max(opened, n)
@@ -138,7 +138,7 @@ func (c admissionCase) collectReports(n int) (next int, continues bool) {
 
 // mayLastDayMove reports whether the exit must wait for corrections. One of a report moves no day.
 func (c admissionCase) mayLastDayMove() bool {
-	return !c.IsCorrectingOnlyOpinions(admission.Progress) || !c.UsesNewPath(gate.ExitPassesCorrectedReport)
+	return !c.Corrections().IsCorrectingOnlyOpinions(admission.Progress) || !c.UsesNewPath(gate.ExitPassesCorrectedReport)
 }
 
 // isInquiring reports whether a complaint is being examined, even if its task is not open yet.
@@ -154,7 +154,7 @@ func (c admissionCase) hasMoved(p period) bool {
 
 // isCutShort reports whether the period p ends early: the admission is revoked, or a correction that has moved p is complete.
 func (c admissionCase) isCutShort(p period) bool {
-	return c.run.revoked || !c.IsFollowingChanges() && c.hasMoved(p)
+	return c.run.revoked || !c.Corrections().IsFollowingChanges() && c.hasMoved(p)
 }
 
 // runPeriod asks each community that has started for its progress report of p. It waits for p's end, unless p is cut short.
@@ -163,7 +163,7 @@ func (c admissionCase) runPeriod(p period) {
 		p.lastDue = c.lastWorkday()
 	}
 	c.run.period = &p
-	c.Each(c.Executing(), func(k caserun.Case, unit string) { c.onLane(k).askForProgress(unit, p) })
+	c.Each(c.Execution().Executing(), func(k caserun.Case, unit string) { c.onLane(k).askForProgress(unit, p) })
 	c.WaitUntil(new(p.end.End()), "等待下一期", func() bool { return c.isCutShort(p) })
 	c.run.period = nil
 	c.WaitUntil(nil, "等待本期报送", func() bool { return c.run.lateReports == 0 })
@@ -204,7 +204,7 @@ func (c admissionCase) askForProgress(unit string, p period) {
 // revokes the admission. It reports whether one did.
 func (c admissionCase) examineComplaints(ended func() bool) (revoked bool) {
 	for !c.IsOver() && !ended() {
-		if !c.AwaitComplaint(ended) {
+		if !c.Execution().AwaitComplaint(ended) {
 			continue
 		}
 		c.run.inquiring = true

@@ -41,7 +41,7 @@ func (c admissionCase) watchLastDay() {
 			side.endUnexecuted()
 			return
 		}
-		c.WakeAwaiting(&c.run.lanes)
+		c.Units().WakeAwaiting(&c.run.lanes)
 		if c.matter.End.IsZero() {
 			return
 		}

@@ -48,15 +48,15 @@ func (c admissionCase) startHandovers() {
 	for _, unit := range c.matter.Communities {
 		c.startHandover(&caserun.UnitLane{Unit: unit})
 	}
-	c.AwaitUnits(&c.run.lanes, func() bool { return c.run.separateStarts && c.run.accepted })
+	c.Units().AwaitUnits(&c.run.lanes, func() bool { return c.run.separateStarts && c.run.accepted })
 	c.run.started = true
 }
 
 // resumeExecution goes on with the execution in a new run, with the confirmations and reports that are still open.
 func (c admissionCase) resumeExecution(period int) (procedure.Outcome, error) {
-	c.OnAbort(removeFromList)
+	c.EarlyEnd().SetCleanup(removeFromList)
 	c.run.listed, c.run.regularised = true, true
-	for _, h := range c.RestoreUnits() {
+	for _, h := range c.Units().Restore() {
 		if h.Stage() == admission.Progress.Name {
 			c.resumeReport(h)
 		} else {
@@ -68,7 +68,7 @@ func (c admissionCase) resumeExecution(period int) (procedure.Outcome, error) {
 
 // startHandover starts runHandover for one community on a lane of its own.
 func (c admissionCase) startHandover(h *caserun.UnitLane) {
-	c.StartUnit(&c.run.lanes, h, func(k caserun.Case) { c.onLane(k).runHandover(h) })
+	c.Units().Start(&c.run.lanes, h, func(k caserun.Case) { c.onLane(k).runHandover(h) })
 }
 
 // runHandover asks one community to confirm that its money has arrived. While the money is missing, the applicant is asked to pay
@@ -76,7 +76,7 @@ func (c admissionCase) startHandover(h *caserun.UnitLane) {
 func (c admissionCase) runHandover(h *caserun.UnitLane) {
 	ended := func() bool { return c.run.ended }
 	confirm := func() (procedure.Answer, bool) {
-		return c.DecideOn(h, admission.Handover, caserun.ForCommunity(h.Unit), caserun.Until(ended))
+		return c.Units().DecideOn(h, admission.Handover, caserun.ForCommunity(h.Unit), caserun.Until(ended))
 	}
 	readStart := func() calendar.Date { return c.matter.Start }
 	moved := caserun.ChangeOf(c.Case, readStart)
@@ -87,7 +87,7 @@ func (c admissionCase) runHandover(h *caserun.UnitLane) {
 	if h.Stage() == "" {
 		answer, asked = confirm()
 	} else {
-		answer, asked = c.ResumeOn(h, caserun.Until(moot))
+		answer, asked = c.Units().ResumeOn(h, caserun.Until(moot))
 	}
 	for asked && !ended() && (answer == procedure.Missing || answer == procedure.Paid || isOutdated()) {
 		if answer == procedure.Paid {
@@ -96,18 +96,18 @@ func (c admissionCase) runHandover(h *caserun.UnitLane) {
 		}
 		h.UnitName = handoverCommunityName(h)
 		moved = caserun.ChangeOf(c.Case, readStart)
-		answer, asked = c.DecideOn(h, admission.Funding, caserun.DueOn(c.matter.Start), caserun.About("补拨："+h.UnitName), caserun.Until(moot))
+		answer, asked = c.Units().DecideOn(h, admission.Funding, caserun.DueOn(c.matter.Start), caserun.About("补拨："+h.UnitName), caserun.Until(moot))
 	}
 	if c.IsOver() || ended() {
 		return
 	}
 	h.Done = true
-	c.AddExecuting(h.Unit)
+	c.Execution().AddExecuting(h.Unit)
 	if !asked { // it has been merged, and its successor is asked
 		return
 	}
 	c.run.accepted = true
-	c.WakeAwaiting(&c.run.lanes)
+	c.Units().WakeAwaiting(&c.run.lanes)
 	c.joinPeriod(h.Unit)
 }
 
@@ -121,7 +121,7 @@ func handoverCommunityName(h *caserun.UnitLane) string {
 // endLanes closes the handovers and reports that are still open, and waits for their lanes.
 func (c admissionCase) endLanes() {
 	c.run.ended = true
-	c.AwaitAllUnits(&c.run.lanes)
+	c.Units().AwaitAllUnits(&c.run.lanes)
 }
 
 func (c admissionCase) unconfirmedCommunities() (names []string) {

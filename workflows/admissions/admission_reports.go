@@ -16,10 +16,10 @@ import (
 // startReport asks a community for its report of the period p, and returns at once.
 func (c admissionCase) startReport(unit string, p period, subject string) {
 	lane := &caserun.UnitLane{Unit: unit}
-	moot := func() bool { return c.run.ended || !c.IsFollowingChanges() && c.hasMoved(p) }
-	c.StartUnit(&c.run.lanes, lane, func(k caserun.Case) {
-		answer, _ := k.DecideOn(lane, admission.Progress, caserun.Edited(admission.ChosenProgress), caserun.ForCommunity(unit),
-			k.DueSoon(cmp.Or(p.lastDue, p.end)), caserun.About(subject), caserun.Until(moot))
+	moot := func() bool { return c.run.ended || !c.Corrections().IsFollowingChanges() && c.hasMoved(p) }
+	c.Units().Start(&c.run.lanes, lane, func(k caserun.Case) {
+		answer, _ := k.Units().DecideOn(lane, admission.Progress, caserun.Edited(admission.ChosenProgress), caserun.ForCommunity(unit),
+			k.Deadlines().DueSoon(cmp.Or(p.lastDue, p.end)), caserun.About(subject), caserun.Until(moot))
 		lane.Done = true
 		if answer != procedure.NoAnswer {
 			c.run.reported[unit] = max(c.run.reported[unit], p.n)
@@ -31,8 +31,8 @@ func (c admissionCase) startReport(unit string, p period, subject string) {
 // dates or of the choice closes it.
 func (c admissionCase) resumeReport(lane *caserun.UnitLane) {
 	changed := caserun.ChangeOf(c.Case, func() string { return fmt.Sprint(c.matter.Start, c.matter.End, c.matter.Reports) })
-	c.StartUnit(&c.run.lanes, lane, func(k caserun.Case) {
-		k.ResumeOn(lane, caserun.Edited(admission.ChosenProgress), caserun.Until(func() bool { return c.run.ended || changed() }))
+	c.Units().Start(&c.run.lanes, lane, func(k caserun.Case) {
+		k.Units().ResumeOn(lane, caserun.Edited(admission.ChosenProgress), caserun.Until(func() bool { return c.run.ended || changed() }))
 		lane.Done = true
 	})
 }

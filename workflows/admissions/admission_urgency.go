@@ -18,9 +18,9 @@ func (c admissionCase) followUrgency() {
 	}
 	switch running := c.RunningClock(title); {
 	case c.run.regularised || !c.matter.Urgent:
-		c.Stop(running)
+		c.StopClock(running)
 	case running == nil:
-		c.Lapse(title, procedure.Span{Figure: admission.Regularisation, Unit: calendar.Workday},
+		c.Deadlines().Lapse(title, procedure.Span{Figure: admission.Regularisation, Unit: calendar.Workday},
 			procedure.Basis{Text: "本平台设定：紧急先行的，10 个工作日内补办，逾期失效", Tag: "D"}, "紧急事项逾期未补办手续，已失效")
 	}
 }

@@ -22,16 +22,16 @@ func TestReplay_NoticesChangedSteps(t *testing.T) {
 		"two steps have changed places": func(c caserun.Case, f revision.Form) {
 			c.Chain(caserun.One(revision.Decision), caserun.One(revision.Hearing))
 			c.Decide(revision.Publication)
-			c.PublishList(f.Title, f.Changes)
+			c.WorkList().Publish(f.Title, f.Changes)
 		},
 		"a step is left out": func(c caserun.Case, f revision.Form) {
 			c.Chain(caserun.One(revision.Hearing), caserun.One(revision.Decision))
-			c.PublishList(f.Title, f.Changes)
+			c.WorkList().Publish(f.Title, f.Changes)
 		},
 		"a step is new": func(c caserun.Case, f revision.Form) {
 			c.Chain(caserun.One(revision.Hearing), caserun.One(revision.Publication), caserun.One(revision.Decision))
 			c.Decide(revision.Publication)
-			c.PublishList(f.Title, f.Changes)
+			c.WorkList().Publish(f.Title, f.Changes)
 		},
 		"the end comes before the list": func(c caserun.Case, _ revision.Form) {
 			c.Chain(caserun.One(revision.Hearing), caserun.One(revision.Decision))

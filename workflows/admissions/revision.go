@@ -25,6 +25,6 @@ func Revision(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 	if decision == procedure.Object {
 		return c.Close(procedure.Rejected, "联席会议不同意调整")
 	}
-	c.PublishList(form.Title, form.Changes)
+	c.WorkList().Publish(form.Title, form.Changes)
 	return c.Close(procedure.Completed, "新版清单已公布")
 }

@@ -29,7 +29,7 @@ func newAmendments() amendments {
 }
 
 // OnAmendment registers follow to run each time the amendment (变更) that stage decides is made. follow runs on the amendment's own
-// lane, after OnAmend's function has applied the new facts. Other lanes continue when follow first waits. The case does not end
+// lane, after OnNewFacts's function has applied the new facts. Other lanes continue when follow first waits. The case does not end
 // normally before follow has returned.
 func (c Case) OnAmendment(stage procedure.Stage, follow func(k Case)) {
 	c.consequences[stage.Name] = follow

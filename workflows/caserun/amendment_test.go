@@ -43,7 +43,7 @@ func amendableTrial(c *wt.Harness, figures map[string]int64, body func(caserun.C
 	c.Play(func(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, error) {
 		facts := caserun.Facts{Title: "试办", Communities: wt.Communities}
 		k := caserun.NewCase(ctx, amendable, f, facts)
-		k.OnAmend(func(json.RawMessage) (caserun.Facts, error) { return facts, nil })
+		k.OnNewFacts(func(json.RawMessage) (caserun.Facts, error) { return facts, nil })
 		body(k)
 		return k.Close(procedure.Completed, "办成")
 	}, f)
@@ -131,7 +131,7 @@ func TestAmendment_ConsequencesAndWaitingLanes(t *testing.T) {
 	amendableTrial(c, nil, func(k caserun.Case) {
 		k.OnAmendment(moveDay, func(k caserun.Case) { k.Post(procedure.Posted{Title: "变更公告"}) })
 		k.Await(procedure.Waiting{What: "pause", For: "投票日"}, func() bool { return k.Amendments(moveDay) == 1 })
-		asOf = k.AsOf()
+		asOf = k.Corrections().AsOf()
 		k.Decide(rightFirst)
 	})
 

@@ -71,11 +71,11 @@ func (c Case) runRound(stage procedure.Stage, opts ...Option) *Round {
 		standing.report(a)
 		return standing
 	}
-	if c.IsCatchingUp() && !a.dueDay.IsZero() && !(a.owed && c.UsesNewPath(gate.PaymentIsLateAtOnce)) { // the day was computed in the past
-		c.StopCatchingUp()
+	if c.Corrections().IsCatchingUp() && !a.dueDay.IsZero() && !(a.owed && c.UsesNewPath(gate.PaymentIsLateAtOnce)) { // the day was computed in the past
+		c.Corrections().StopCatchingUp()
 		a.dueDay = c.LaterOfTodayAnd(a.dueDay)
 	}
-	c.StopCatchingUp()
+	c.Corrections().StopCatchingUp()
 	key := stage.Name + *cmp.Or(a.series, &a.target)
 	c.rounds[key]++
 	r := &Round{stage: stage, n: c.rounds[key], lane: c.lane, subject: a.subject, ordinal: a.ordinal, failed: a.failedCount, set: a.set, moot: a.moot, precondition: a.precondition}
@@ -148,7 +148,7 @@ func (c Case) finishRound(r *Round, a askOptions) *Round {
 		}
 	}
 	if r.clock != nil && stage.Clock == "" {
-		c.Stop(r.clock)
+		c.StopClock(r.clock)
 	}
 	c.emit(c.ctx, procedure.StageLeft, procedure.SystemEngine, "", left)
 	return r
@@ -234,7 +234,7 @@ func (c Case) openRound(r *Round, a askOptions) bool {
 				name += "/" + *a.series
 			}
 		}
-		r.clock = c.AddClock(name, r.stage.Title, r.stage.Under(c.filing.Sources).Basis, *p.Deadline, p.Alarms)
+		r.clock = c.Deadlines().AddClock(name, r.stage.Title, r.stage.Under(c.filing.Sources).Basis, *p.Deadline, p.Alarms)
 		r.clock.reminds, r.clock.fixed, r.clock.missed = reminds, !a.dueDay.IsZero(), a.missed
 	}
 	if a.owed && r.isOverdue(c.now(c.ctx)) && c.UsesNewPath(gate.PaymentIsLateAtOnce) {

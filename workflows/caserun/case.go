@@ -1,6 +1,9 @@
-// Package caserun runs a case as a Temporal workflow. It has the verbs that procedures are written with, which are the
-// methods of Case, and all that lies below them: tasks, clocks, commands, corrections and the journal. It knows no
-// procedure. The methods of Control are only for the interpreter of definitions. All I/O goes through activities.
+// Package caserun runs a case as a Temporal workflow. It has the verbs that procedures are written with, and all that
+// lies below them: tasks, clocks, commands, corrections and the journal. It knows no procedure. All I/O goes through
+// activities.
+//
+// The common verbs are the methods of [Case]. The others are grouped in [Links], [Deadlines], [Corrections], [EarlyEnd],
+// [Seats], [Units], [Execution] and [WorkList]. The methods of [Control] are only for the interpreter of definitions.
 package caserun
 
 import (
@@ -28,11 +31,13 @@ type Case struct {
 }
 
 // IsOver reports whether verbs must do nothing: the case has ended or failed, or is going back. It is false during the cleanup.
-func (c Case) IsOver() bool { return !c.aborting && (c.caseState.isOver() || c.IsGoingBack()) }
+func (c Case) IsOver() bool {
+	return !c.aborting && (c.caseState.isOver() || c.Corrections().IsGoingBack())
+}
 
 // now returns the case time, or the time of the last step that the lane has taken over from an earlier pass of its section.
 func (c Case) now(ctx workflow.Context) time.Time {
-	if c.IsCatchingUp() {
+	if c.Corrections().IsCatchingUp() {
 		return c.lane.past
 	}
 	return c.caseState.now(ctx)
@@ -52,7 +57,7 @@ func Open[F any](ctx workflow.Context, def procedure.Procedure, filing procedure
 		return Case{}, fmt.Errorf("facts of %s: %w", filing.Case, err)
 	}
 	c := NewCase(ctx, def.ForFiling(filing), filing, facts)
-	c.OnAmend(read)
+	c.OnNewFacts(read)
 	c.encodeFacts = func() json.RawMessage {
 		encoded, _ := json.Marshal(matter) // they were decoded from JSON
 		return encoded
@@ -82,12 +87,12 @@ func NewCase(ctx workflow.Context, def procedure.Procedure, filing procedure.Fil
 	}
 	workflow.Go(ctx, c.receiveCalendar)
 	if filing.Parent != nil {
-		c.ReceiveFamily()
+		c.Links().Listen()
 	}
 	if filing.Resume != nil {
 		f.restoreCommon(*filing.Resume)
 		if len(f.children) > 0 {
-			c.ReceiveFamily()
+			c.Links().Listen()
 		}
 		return c
 	}
@@ -141,8 +146,8 @@ func (c Case) UsesNewPath(change gate.ID) bool {
 	return !c.IsOver() && c.isNew(c.ctx, change)
 }
 
-// Phase sets the case's state, for example to Executing after the approval, and records the change with text.
-func (c Case) Phase(state procedure.CaseState, text string) {
+// SetPhase sets the case's state, for example to Executing after the approval, and records the change with text.
+func (c Case) SetPhase(state procedure.CaseState, text string) {
 	c.once("phase", func() {
 		c.caseState.state = state
 		c.emit(c.ctx, procedure.CasePhased, procedure.SystemEngine, "", procedure.Phased{State: state, Text: text})
@@ -156,14 +161,14 @@ func (c Case) Record(kind procedure.EventType, by procedure.Actor, payload any) 
 	}
 }
 
-// Enter emits the event that adds a row to a register (台账). The activity that stores the event fills in the row's values.
-func (c Case) Enter(row procedure.Registered) {
+// AddRegisterRow emits the event that adds a row to a register (台账). The activity that stores the event fills in the row's values.
+func (c Case) AddRegisterRow(row procedure.Registered) {
 	key := "entry " + row.Register + "/" + row.State + "/" + row.Set.Unit + "/" + row.Set.Period
 	c.once(key, func() { c.emit(c.ctx, procedure.RegisterEntered, procedure.SystemEngine, "", row) })
 }
 
-// Forbid makes the case irrevocable: its initiator can no longer withdraw it, and it does not end with its parent.
-func (c Case) Forbid() { c.irrevocable = c.irrevocable || !c.IsGoingBack() }
+// MakeIrrevocable makes the case irrevocable: its initiator can no longer withdraw it, and it does not end with its parent.
+func (c Case) MakeIrrevocable() { c.irrevocable = c.irrevocable || !c.Corrections().IsGoingBack() }
 
 // Approve marks the application as approved: a later withdrawal ends the case in another state (准入后撤销).
 func (c Case) Approve() {
@@ -175,8 +180,8 @@ func (c Case) Approve() {
 // UndoApproval takes Approve back, because the application is decided again.
 func (c Case) UndoApproval() { c.approved = false }
 
-// OnAmend registers renew, which decodes and applies the new facts whenever the form changes, by a correction (补正) or an amendment.
-func (c Case) OnAmend(renew func(json.RawMessage) (Facts, error)) { c.caseState.applyFacts = renew }
+// OnNewFacts registers renew, which decodes and applies the new facts whenever the form changes, by a correction (补正) or an amendment.
+func (c Case) OnNewFacts(renew func(json.RawMessage) (Facts, error)) { c.caseState.applyFacts = renew }
 
 // applyForm replaces the case's facts by those of the corrected application in cmd, and returns the Amends for the answer's
 // event. If the facts cannot be decoded, it fails the case and returns nil.

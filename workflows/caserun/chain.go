@@ -57,7 +57,7 @@ func Reviewing(review, supplement procedure.Stage, clock string, watch func(k Ca
 // supplement's if it is abandoned. Each side can take back its answer until the other has acted.
 func (c Case) requestSupplement(review *Round, supplement procedure.Stage, clock string, watch func(Case, func() bool)) *Round {
 	for again := []Option(nil); ; {
-		c.Pause(clock, "supplement", procedure.Applicant)
+		c.Deadlines().Pause(clock, "supplement", procedure.Applicant)
 		hasEnded := false
 		watch(c, func() bool { return hasEnded })
 		completed := c.runRoundAfter(review, supplement, again...)
@@ -65,7 +65,7 @@ func (c Case) requestSupplement(review *Round, supplement procedure.Stage, clock
 		if completed == nil || completed.answer == procedure.Abandon {
 			return completed
 		}
-		c.Resume(clock)
+		c.Deadlines().Resume(clock)
 		if completed.undone != nil {
 			review.undone = completed.undone
 			return c.runRound(review.stage, KeepingAnswers(review))

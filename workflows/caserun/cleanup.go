@@ -6,18 +6,28 @@ import (
 	"gongzhi/procedure"
 )
 
-// OnAbort sets the compensations that run from here on if the case ends early: 撤销, 终止, 失效, or a cancellation in Temporal.
-func (c Case) OnAbort(u procedure.Cleanup) {
+// SetCleanup sets the compensations that run from here on if the case ends early: 撤销, 终止, 失效, or a cancellation in Temporal.
+func (c EarlyEnd) SetCleanup(u procedure.Cleanup) {
 	if !c.IsOver() {
 		c.cleanup = u
 	}
 }
 
 // CleanUp runs the compensations u now. why is the reason given in the notice of a new list version.
-func (c Case) CleanUp(u procedure.Cleanup, why string) { u.Run(cleaner{c}, why+"："+c.facts.Title) }
+func (c EarlyEnd) CleanUp(u procedure.Cleanup, why string) {
+	u.Run(cleaner(c), why+"："+c.facts.Title)
+}
 
 // cleaner runs the steps of a procedure.Cleanup within a case's workflow.
 type cleaner struct{ Case }
+
+func (c cleaner) Enter(e procedure.Registered) { c.AddRegisterRow(e) }
+
+func (c cleaner) ListedItems() []procedure.ListItem { return c.WorkList().Items() }
+
+func (c cleaner) PublishList(why string, changes []procedure.ListChange) {
+	c.WorkList().Publish(why, changes)
+}
 
 // VoidPoll voids the case's poll, unless its result is final.
 func (c cleaner) VoidPoll() {
@@ -25,11 +35,11 @@ func (c cleaner) VoidPoll() {
 	c.Write("表决作废", polls.VoidPoll, nil, c.filing.Case)
 }
 
-// ListedItems records the pending events, and then returns the items that the case has added to the district's current list.
-func (c Case) ListedItems() []procedure.ListItem { return c.findItems(false) }
+// Items records the pending events, and then returns the items that the case has added to the district's current list.
+func (c WorkList) Items() []procedure.ListItem { return c.findItems(false) }
 
-// IsListedOnConditions reports whether one of the case's ListedItems has conditions.
-func (c Case) IsListedOnConditions() bool { return len(c.findItems(true)) > 0 }
+// IsListedOnConditions reports whether one of the case's Items has conditions.
+func (c WorkList) IsListedOnConditions() bool { return len(c.findItems(true)) > 0 }
 
 func (c Case) findItems(conditional bool) (items []procedure.ListItem) {
 	if c.IsOver() {

@@ -85,21 +85,21 @@ func (f *caseState) RunningClock(name string) *Clock {
 }
 
 // AddClock starts a clock with a deadline that is already computed.
-func (c Case) AddClock(name, title string, basis procedure.Basis, d calendar.Deadline, alarms []procedure.Alarm) *Clock {
+func (c Deadlines) AddClock(name, title string, basis procedure.Basis, d calendar.Deadline, alarms []procedure.Alarm) *Clock {
 	k := &Clock{name: name, title: title, basis: basis, deadline: d, started: d.Anchor, alarms: alarms}
 	c.clocks = append(c.clocks, k)
 	c.emit(c.ctx, procedure.ClockStarted, procedure.SystemEngine, "", procedure.Clocked{Clock: name, Title: title, Basis: basis, Deadline: d})
 	return k
 }
 
-// Start starts a named clock of the case (审批时限) that runs for span from now. It returns nil if the case is over.
-func (c Case) Start(name, title string, span procedure.Span, basis procedure.Basis) *Clock {
-	return c.StartFrom(c.now(c.ctx), name, title, span, basis, false)
+// StartClock starts a named clock of the case (审批时限) that runs for span from now. It returns nil if the case is over.
+func (c Case) StartClock(name, title string, span procedure.Span, basis procedure.Basis) *Clock {
+	return c.Deadlines().StartClockFrom(c.now(c.ctx), name, title, span, basis, false)
 }
 
-// StartFrom is Start for a clock that counts from anchor. If longest is set, span is a legal maximum, so an end on a day off
+// StartClockFrom is StartClock for a clock that counts from anchor. If longest is set, span is a legal maximum, so an end on a day off
 // does not move to the next working day.
-func (c Case) StartFrom(anchor time.Time, name, title string, span procedure.Span, basis procedure.Basis, longest bool) *Clock {
+func (c Deadlines) StartClockFrom(anchor time.Time, name, title string, span procedure.Span, basis procedure.Basis, longest bool) *Clock {
 	if c.IsOver() {
 		return nil
 	}
@@ -108,7 +108,7 @@ func (c Case) StartFrom(anchor time.Time, name, title string, span procedure.Spa
 		return earlier.clock
 	}
 	if outdated, found := c.lane.section.takeEarlier(key); found {
-		c.Stop(outdated.clock)
+		c.StopClock(outdated.clock)
 	}
 	period, err := span.Period(c.filing.Figures)
 	if err != nil {
@@ -139,7 +139,7 @@ func (c Case) DeadlineFrom(anchor time.Time, title string, period calendar.Perio
 }
 
 // Pause pauses the named clock, if it is running. ground is the code of the reason, and wait says on whom the case waits.
-func (c Case) Pause(name, ground, wait string) {
+func (c Deadlines) Pause(name, ground, wait string) {
 	if k := c.RunningClock(name); k != nil && !c.IsOver() {
 		c.pauseClock(c.ctx, k, ground, wait, procedure.SystemEngine, "")
 		k.held = true
@@ -147,7 +147,7 @@ func (c Case) Pause(name, ground, wait string) {
 }
 
 // Resume ends the pause that Pause began; the clock keeps its remaining days. It stays paused if an official has paused it too.
-func (c Case) Resume(name string) {
+func (c Deadlines) Resume(name string) {
 	k := c.RunningClock(name)
 	if k == nil || !k.held || c.IsOver() {
 		return
@@ -161,7 +161,7 @@ func (c Case) Resume(name string) {
 }
 
 // Extend lengthens the named clock (延期) by the period `by`. If its unit is not the clock's, it counts from the current deadline.
-func (c Case) Extend(name string, by calendar.Period) {
+func (c Deadlines) Extend(name string, by calendar.Period) {
 	k := c.RunningClock(name)
 	if k == nil || c.IsOver() {
 		return
@@ -183,9 +183,9 @@ func (c Case) applyDeadline(k *Clock, p activities.Plan, by procedure.Actor, com
 	c.redateTasks(c.ctx, k, k.IsPaused())
 }
 
-// Stop stops a clock because its duty is fulfilled. It does nothing if k is nil or already stopped, or while the case goes back.
-func (c Case) Stop(k *Clock) {
-	if !c.IsGoingBack() {
+// StopClock stops a clock because its duty is fulfilled. It does nothing if k is nil or already stopped, or while the case goes back.
+func (c Case) StopClock(k *Clock) {
+	if !c.Corrections().IsGoingBack() {
 		c.stopClock(c.ctx, k)
 	}
 }

@@ -34,12 +34,12 @@ func (c Case) redateClock(k *Clock, why string, in activities.DeadlineInput) {
 
 // RedateFrom gives the clock k the deadline that runs from anchor by rule, unless it has stopped. Its pauses still count.
 // why labels the activity.
-func (c Case) RedateFrom(k *Clock, why string, anchor time.Time, rule calendar.Rule) {
+func (c Deadlines) RedateFrom(k *Clock, why string, anchor time.Time, rule calendar.Rule) {
 	c.redateClock(k, why, k.countedFrom(anchor, rule))
 }
 
 // SetDeadline gives a clock without tasks a deadline that is already computed, with another legal basis.
-func (c Case) SetDeadline(k *Clock, d calendar.Deadline, basis procedure.Basis) {
+func (c Deadlines) SetDeadline(k *Clock, d calendar.Deadline, basis procedure.Basis) {
 	was := k.deadline.Day.String()
 	k.deadline, k.basis = d, basis
 	k.version++
@@ -49,7 +49,7 @@ func (c Case) SetDeadline(k *Clock, d calendar.Deadline, basis procedure.Basis) 
 
 // MoveDueDay gives the open round of the stage s, if there is one, the day that the options of due set with DueOn. A late round
 // whose new period has passed too gets the last day of that, and so stays late.
-func (c Case) MoveDueDay(s procedure.Stage, due func() []Option) {
+func (c Deadlines) MoveDueDay(s procedure.Stage, due func() []Option) {
 	tasks := c.liveTasks()
 	i := slices.IndexFunc(tasks, func(t *task) bool { return t.round.stage.Name == s.Name && t.round.clock != nil })
 	if i < 0 {
@@ -73,7 +73,7 @@ func (c Case) MoveDueDay(s procedure.Stage, due func() []Option) {
 
 // RedateFixedTasks moves each open task with a fixed due day to the day that due returns for its stage, unless that day is zero or
 // has passed. why labels the activity.
-func (c Case) RedateFixedTasks(why string, due func(stage string) calendar.Date) {
+func (c Deadlines) RedateFixedTasks(why string, due func(stage string) calendar.Date) {
 	for _, t := range c.liveTasks() {
 		k, day := t.round.clock, due(t.round.stage.Name)
 		if k != nil && k.fixed && !day.Before(c.Today()) && day != k.deadline.Day {
@@ -83,11 +83,11 @@ func (c Case) RedateFixedTasks(why string, due func(stage string) calendar.Date)
 }
 
 // RedateOnCorrection has the open tasks with a fixed due day moved to the day that due returns, after each correction of a field.
-func (c Case) RedateOnCorrection(field string, due func(k Case) calendar.Date) {
+func (c Deadlines) RedateOnCorrection(field string, due func(k Case) calendar.Date) {
 	c.OnCorrection(func(k Case, made procedure.Correction) {
 		if slices.Contains(made.Fields, field) {
 			day := due(k)
-			k.RedateFixedTasks("更正", func(string) calendar.Date { return day })
+			k.Deadlines().RedateFixedTasks("更正", func(string) calendar.Date { return day })
 		}
 	})
 }

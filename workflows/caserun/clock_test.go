@@ -123,18 +123,18 @@ func TestChangingAlarmsLeavesTheirPlanAlone(t *testing.T) {
 func TestAClockIsFoundByItsNameUntilItStops(t *testing.T) {
 	t.Parallel()
 	b := newBench(t, november(2, 9))
-	unnamed := b.AddClock("", "", procedure.Basis{}, b.k.deadline, nil)
+	unnamed := b.Deadlines().AddClock("", "", procedure.Basis{}, b.k.deadline, nil)
 	require.Equal(t, []*Clock{b.k, unnamed}, b.clocks)
 	require.Nil(t, b.RunningClock(""))
 	require.Nil(t, b.RunningClock("decision"))
 	require.Same(t, b.k, b.RunningClock("review"))
 
 	b.lane.section = &section{unwinding: true}
-	b.Stop(b.k)
+	b.StopClock(b.k)
 	require.Same(t, b.k, b.RunningClock("review"), "a case that goes back stops no clock")
 	b.lane.section = nil
 	for _, k := range []*Clock{b.k, b.k, nil} {
-		b.Stop(k)
+		b.StopClock(k)
 	}
 	require.Nil(t, b.RunningClock("review"))
 	require.Equal(t, 1, b.k.version)
@@ -145,18 +145,18 @@ func TestAPauseIsRecordedOnceAndOutlastsTheProceduresResumeIfAnOfficialHasOrdere
 	t.Parallel()
 	b := newBench(t, november(2, 9))
 	b.addTask("on another clock").round = &Round{clock: &Clock{}}
-	b.Resume("review")
-	b.Pause("decision", "", "")
+	b.Deadlines().Resume("review")
+	b.Deadlines().Pause("decision", "", "")
 	require.Empty(t, b.recorded())
 
-	b.Pause("review", "补正", "")
-	b.Pause("review", "补正", "")
+	b.Deadlines().Pause("review", "补正", "")
+	b.Deadlines().Pause("review", "补正", "")
 	require.Equal(t, []string{"clock.paused", "task.redated first"}, b.recorded())
 	require.Equal(t, []calendar.Pause{{From: november(2, 9), Ground: "补正"}}, b.k.pauses)
 	require.Equal(t, 1, b.k.version)
 
 	b.k.ordered = true
-	b.Resume("review")
+	b.Deadlines().Resume("review")
 	require.False(t, b.k.held)
 	require.True(t, b.k.IsPaused())
 	require.Empty(t, b.recorded())
@@ -166,13 +166,13 @@ func TestTheClocksOfAnEndedCaseDoNotChange(t *testing.T) {
 	t.Parallel()
 	b := newBench(t, november(2, 9))
 	b.outcome = &procedure.Outcome{}
-	require.Nil(t, b.Start("decision", "", procedure.Span{}, procedure.Basis{}))
+	require.Nil(t, b.StartClock("decision", "", procedure.Span{}, procedure.Basis{}))
 	require.NoError(t, b.err)
-	b.Pause("review", "", "")
-	b.Extend("review", calendar.Period{N: 1, Unit: calendar.Day})
+	b.Deadlines().Pause("review", "", "")
+	b.Deadlines().Extend("review", calendar.Period{N: 1, Unit: calendar.Day})
 	require.False(t, b.k.IsPaused())
 	b.k.held = true
-	b.Resume("review")
+	b.Deadlines().Resume("review")
 	require.True(t, b.k.held)
 	require.Empty(t, b.recorded())
 }
@@ -180,7 +180,7 @@ func TestTheClocksOfAnEndedCaseDoNotChange(t *testing.T) {
 func TestAClockWithoutItsFigureFailsTheCase(t *testing.T) {
 	t.Parallel()
 	b := newBench(t, november(2, 9))
-	require.Nil(t, b.Start("decision", "", *procedure.Days("unknown"), procedure.Basis{}))
+	require.Nil(t, b.StartClock("decision", "", *procedure.Days("unknown"), procedure.Basis{}))
 	require.ErrorContains(t, b.err, "unknown")
 }
 

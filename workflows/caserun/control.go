@@ -45,7 +45,7 @@ func (c Control) NextRound(line string) int {
 	return c.rounds[line]
 }
 
-// RegisterSpan stores a period's length among the case's figures, and returns a Span that refers to it, as Start and
+// RegisterSpan stores a period's length among the case's figures, and returns a Span that refers to it, as StartClock and
 // Show require.
 func (c Control) RegisterSpan(p flow.Period) procedure.Span {
 	figure := strconv.Itoa(p.N)
@@ -96,5 +96,5 @@ func (k *Clock) HeldFor() (ground string, held bool) {
 func (c Control) MoveStart(k *Clock, start time.Time) {
 	anchor := k.deadline.Anchor.Add(start.Sub(k.started)) // an extension in another unit counts from the first deadline
 	k.started = start
-	c.RedateFrom(k, "更正", anchor, k.deadline.Rule)
+	c.Deadlines().RedateFrom(k, "更正", anchor, k.deadline.Rule)
 }

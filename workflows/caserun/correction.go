@@ -44,10 +44,10 @@ func ChangeOf[T comparable](c Case, read func() T) func() bool {
 }
 
 // IsFollowingChanges reports whether the followers of a correction or an amendment are still running.
-func (c Case) IsFollowingChanges() bool { return c.runningConsequences > 0 }
+func (c Corrections) IsFollowingChanges() bool { return c.runningConsequences > 0 }
 
 // IsCorrectingOnlyOpinions reports whether a correction is pending that changes nothing but opinions given at a stage.
-func (c Case) IsCorrectingOnlyOpinions(stage procedure.Stage) bool {
+func (c Corrections) IsCorrectingOnlyOpinions(stage procedure.Stage) bool {
 	pending := c.correction.pending
 	if pending == nil || pending.last.Correction == nil || c.IsFollowingChanges() {
 		return false
@@ -58,7 +58,7 @@ func (c Case) IsCorrectingOnlyOpinions(stage procedure.Stage) bool {
 }
 
 // ExplainReplacement gives the open tasks of a stage the correction as the reason for closing them.
-func (c Case) ExplainReplacement(stage procedure.Stage) {
+func (c Corrections) ExplainReplacement(stage procedure.Stage) {
 	for _, t := range c.liveTasks() {
 		if t.round.stage.Name == stage.Name {
 			t.round.overtaken = WhyReplaced
@@ -217,7 +217,7 @@ func (c Case) dueWithHeldTasks(p *pendingCorrection) []Option {
 		return s
 	})
 	if first.isOverdue(c.now(c.ctx)) {
-		return []Option{endsBySilence, c.DueSoon(first.LastDay())}
+		return []Option{endsBySilence, c.Deadlines().DueSoon(first.LastDay())}
 	}
 	return []Option{endsBySilence, func(a *askOptions) { a.dueWith = new(first.clock.deadline) }}
 }

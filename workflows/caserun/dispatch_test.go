@@ -20,8 +20,8 @@ func dispatched(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, er
 	c := caserun.NewCase(ctx, procedure.Procedure{Kind: trialKind}, f, caserun.Facts{Title: "路灯不亮", Communities: wt.Communities})
 	dispatch, sign := dispatching()
 	dispatch.Within = &procedure.Span{Figure: "hearing", Unit: calendar.Hour}
-	whole := c.Start("whole", "全程时限", *wt.FiveDays, procedure.Basis{})
-	c.Watch(whole, func(k caserun.Case) {
+	whole := c.StartClock("whole", "全程时限", *wt.FiveDays, procedure.Basis{})
+	c.Deadlines().Watch(whole, func(k caserun.Case) {
 		k.CopyTo("逾期未办结，请督办", supervisionSeat, "")
 		k.Decide(wt.TrialStage("why", wt.SuperiorSeat, procedure.Single))
 	})
@@ -32,7 +32,7 @@ func dispatched(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, er
 		},
 		func(k caserun.Case) { k.Chain(caserun.One(rightFirst), caserun.One(rightLast)) },
 	)
-	c.Stop(whole)
+	c.StopClock(whole)
 	return c.Close(procedure.Completed, handler.UnitName+"已办理")
 }
 

@@ -8,23 +8,23 @@ import (
 	"gongzhi/workflows/gate"
 )
 
-// Ask sets Outcome.Asks: what this case demands of its parent when it ends, such as a new tender after an upheld 质疑.
-func (c Case) Ask(answer procedure.Answer) { c.asks = answer }
+// DemandAtEnd sets Outcome.Asks: what this case demands of its parent when it ends, such as a new tender after an upheld 质疑.
+func (c Links) DemandAtEnd(answer procedure.Answer) { c.asks = answer }
 
 // Expire marks the case as ending because its time is up, so that the schedule is recorded as the actor who closes it.
-func (c Case) Expire() { c.expired = true }
+func (c Execution) Expire() { c.expired = true }
 
 // End ends the case from any lane, in the name of by. The main lane's verbs then do nothing, and its Close records o.
 func (c Case) End(o procedure.Outcome, by procedure.Actor) { c.setOutcome(o, by, "") }
 
-// OnEarlyEnd registers what the case does when it ends early, before its abort notice. nil removes it.
-func (c Case) OnEarlyEnd(last func(k Case, o procedure.Outcome)) { c.onEarlyEnd = last }
+// SetHandler registers what the case does when it ends early, before its abort notice. nil removes it.
+func (c EarlyEnd) SetHandler(last func(k Case, o procedure.Outcome)) { c.onEarlyEnd = last }
 
-// SetAbortNotice sets the notice that is published if the case ends early. nil removes it.
-func (c Case) SetAbortNotice(n *procedure.Posted) { c.abortNotice = n }
+// SetNotice sets the notice that is published if the case ends early. nil removes it.
+func (c EarlyEnd) SetNotice(n *procedure.Posted) { c.abortNotice = n }
 
-// AbortNotice returns the notice that SetAbortNotice has set, or nil.
-func (c Case) AbortNotice() *procedure.Posted { return c.abortNotice }
+// Notice returns the notice that EarlyEnd.SetNotice has set, or nil.
+func (c EarlyEnd) Notice() *procedure.Posted { return c.abortNotice }
 
 // setOutcome ends the case, so that every verb does nothing from here on. The first outcome wins.
 func (f *caseState) setOutcome(o procedure.Outcome, by procedure.Actor, command string) {
@@ -39,7 +39,7 @@ func (c Case) Close(state procedure.CaseState, result string) (procedure.Outcome
 }
 
 // CloseWith ends the case: it closes the open tasks and clocks, records the outcome and signals it to the linked cases. An earlier
-// outcome, such as a withdrawal, takes precedence over the argument, and the cleanup of OnAbort then runs. If the case has failed,
+// outcome, such as a withdrawal, takes precedence over the argument, and the cleanup of EarlyEnd.SetCleanup then runs. If the case has failed,
 // it only returns that error.
 func (c Case) CloseWith(outcome procedure.Outcome) (procedure.Outcome, error) {
 	c.AwaitChanges()
@@ -74,7 +74,7 @@ func (c Case) CloseWith(outcome procedure.Outcome) (procedure.Outcome, error) {
 	if early {
 		c.flush(ctx)
 		k := Case{ctx: ctx, lane: c.lane, caseState: c.caseState, aborting: true}
-		k.CleanUp(c.cleanup, c.outcome.Result)
+		k.EarlyEnd().CleanUp(c.cleanup, c.outcome.Result)
 		if c.onEarlyEnd != nil {
 			c.onEarlyEnd(k, *c.outcome)
 		}

@@ -18,7 +18,7 @@ import (
 func approving(c caserun.Case) (procedure.Outcome, error) {
 	c.Decide(wt.StageA)
 	c.Approve()
-	c.OnAbort(procedure.Cleanup{Rows: []procedure.Registered{{Register: "项目清单", State: "已中止"}}})
+	c.EarlyEnd().SetCleanup(procedure.Cleanup{Rows: []procedure.Registered{{Register: "项目清单", State: "已中止"}}})
 	c.Decide(stageC)
 	return c.Close(procedure.Completed, "办成")
 }
@@ -56,7 +56,7 @@ func TestWithdraw_NotOnceSealed(t *testing.T) {
 	c.Say("2026-09-07 11:00", "a", wt.Office, procedure.Agree, "")
 
 	o := c.Trial(func(k caserun.Case) (procedure.Outcome, error) {
-		k.Forbid()
+		k.MakeIrrevocable()
 		k.Decide(wt.StageA)
 		return k.Close(procedure.Completed, "办成")
 	})

@@ -3,14 +3,14 @@ package caserun
 // While a matter is carried out, the units that do the work may report that more is demanded than was agreed (反映加码).
 
 // AddExecuting notes that a unit carries the matter out from now on.
-func (c Case) AddExecuting(unit string) { c.executing = append(c.executing, unit) }
+func (c Execution) AddExecuting(unit string) { c.executing = append(c.executing, unit) }
 
 // Executing returns the units that carry the matter out.
-func (c Case) Executing() []string { return c.executing }
+func (c Execution) Executing() []string { return c.executing }
 
 // AwaitComplaint waits for such a report and takes it from the queue. It returns false if enough is true or the case
 // is over before there is one.
-func (c Case) AwaitComplaint(enough func() bool) bool {
+func (c Execution) AwaitComplaint(enough func() bool) bool {
 	c.WaitUntil(nil, "等待反映", func() bool { return len(c.complaints) > 0 || enough() })
 	if c.IsOver() || len(c.complaints) == 0 {
 		return false

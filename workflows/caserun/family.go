@@ -52,14 +52,14 @@ const openTimeout = 30 * time.Second
 
 // Launch opens a child case, or returns the one already opened under the same key. A child that could not be opened has the reason in Refused and may
 // be launched again. The result is nil when the case is over.
-func (c Case) Launch(s Subcase) *procedure.Child {
+func (c Links) Launch(s Subcase) *procedure.Child {
 	if c.IsOver() {
 		return nil
 	}
 	if child := c.FindChild(s.Key); child != nil {
 		return child
 	}
-	c.ReceiveFamily()
+	c.Listen()
 	c.markStep("child " + s.Key)
 	if s.By.User == "" {
 		s.By = c.filing.Initiator
@@ -102,9 +102,9 @@ func (c Case) Launch(s Subcase) *procedure.Child {
 	return child
 }
 
-// Repeat copies this case's last answer that had a form, and submits it as the answer to the child's stage, in the name of by. It returns
+// RepeatAnswer copies this case's last answer that had a form, and submits it as the answer to the child's stage, in the name of by. It returns
 // why the child refused it, or "". A zero by means the user who gave the original answer.
-func (c Case) Repeat(child *procedure.Child, stage procedure.Stage, by procedure.Actor) (refused string) {
+func (c Links) RepeatAnswer(child *procedure.Child, stage procedure.Stage, by procedure.Actor) (refused string) {
 	if c.IsOver() {
 		return ""
 	}
@@ -114,12 +114,12 @@ func (c Case) Repeat(child *procedure.Child, stage procedure.Stage, by procedure
 }
 
 // NotifyLinkedCase signals a linked case. It ignores the error that the case has ended.
-func (c Case) NotifyLinkedCase(number string, news procedure.FamilyNews) {
+func (c Links) NotifyLinkedCase(number string, news procedure.FamilyNews) {
 	_ = sendSignal(c.ctx, number, procedure.FamilySignal, news).Get(c.ctx, nil)
 }
 
 // PrecedingSibling returns the number of the sibling case that this one follows (Subcase.After), or "".
-func (c Case) PrecedingSibling() string {
+func (c Links) PrecedingSibling() string {
 	if c.filing.Parent == nil {
 		return ""
 	}
@@ -128,14 +128,14 @@ func (c Case) PrecedingSibling() string {
 
 // Predecessor returns the outcome of the preceding sibling, or nil while it runs. It is zero if the parent has ended
 // without reporting it.
-func (c Case) Predecessor() *procedure.Outcome { return c.predecessor }
+func (c Links) Predecessor() *procedure.Outcome { return c.predecessor }
 
 // Children returns the cases that this one has opened or that were filed about it, in that order of time.
-func (c Case) Children() []*procedure.Child { return c.children }
+func (c Links) Children() []*procedure.Child { return c.children }
 
-// Result waits until a child has ended and returns its outcome. It returns the zero Outcome if the child is nil or was refused, or
+// AwaitOutcome waits until a child has ended and returns its outcome. It returns the zero Outcome if the child is nil or was refused, or
 // if this case is over.
-func (c Case) Result(child *procedure.Child) procedure.Outcome {
+func (c Links) AwaitOutcome(child *procedure.Child) procedure.Outcome {
 	if child == nil || child.Case == "" {
 		return procedure.Outcome{}
 	}
@@ -175,8 +175,8 @@ func notifyNextSibling(ctx workflow.Context, before, next *procedure.Child) {
 	sendSignal(ctx, next.Case, procedure.FamilySignal, procedure.FamilyNews{Case: before.Case, Outcome: *before.Outcome})
 }
 
-// ReceiveFamily starts the coroutine that applies the signals of linked cases, unless it is running already.
-func (c Case) ReceiveFamily() {
+// Listen starts the coroutine that applies the signals of linked cases, unless it is running already.
+func (c Links) Listen() {
 	if c.news != nil {
 		return
 	}
@@ -232,7 +232,7 @@ func (c Case) linkFiledCase(j procedure.Joining) {
 
 // Join registers this case as a child of the case that it was filed about, as a challenge (质疑) is about a purchase. holds puts that case
 // on hold; a later call can release it. The signal is ignored if that case has ended. Join is unrelated to joined cases (并案).
-func (c Case) Join(holds bool) {
+func (c Links) Join(holds bool) {
 	if c.IsOver() || c.filing.Parent == nil {
 		return
 	}
@@ -241,22 +241,22 @@ func (c Case) Join(holds bool) {
 	c.NotifyLinkedCase(c.filing.Parent.Case, news)
 }
 
-// Demand signals the parent case to run its OnDemand handler for answer now, whereas Case.Ask defers that until this case ends.
+// DemandNow signals the parent case to run its OnDemand handler for answer now, whereas DemandAtEnd defers that until this case ends.
 // The signal is ignored if the parent has ended.
-func (c Case) Demand(answer procedure.Answer) {
+func (c Links) DemandNow(answer procedure.Answer) {
 	if !c.IsOver() && c.filing.Parent != nil {
 		c.NotifyLinkedCase(c.filing.Parent.Case, procedure.FamilyNews{Case: c.filing.Case, Outcome: procedure.Outcome{Asks: answer}})
 	}
 }
 
-// OnDemand registers follow to run when a linked case calls Demand with answer, or ends after Ask. follow gets that case's number,
+// OnDemand registers follow to run when a linked case calls DemandNow with answer, or ends after DemandAtEnd. follow gets that case's number,
 // and must not block.
-func (c Case) OnDemand(answer procedure.Answer, follow func(by string)) {
+func (c Links) OnDemand(answer procedure.Answer, follow func(by string)) {
 	if c.demands == nil {
 		c.demands = map[procedure.Answer]func(string){}
 	}
 	c.demands[answer] = follow
-	c.ReceiveFamily()
+	c.Listen()
 }
 
 // handleChildEnd records a child's outcome, or stores it for Launch if the child has ended before it was recorded as opened.
@@ -273,8 +273,8 @@ func (c Case) handleChildEnd(n procedure.FamilyNews) {
 	c.early[n.Case] = n.Outcome
 }
 
-// Report sets the vote's result that is sent to the parent case when this case ends. Only a parent defined as data gets it.
-func (c Case) Report(r procedure.VoteResult) {
+// ReportVote sets the vote's result that is sent to the parent case when this case ends. Only a parent defined as data gets it.
+func (c Links) ReportVote(r procedure.VoteResult) {
 	if parent := c.filing.Parent; !c.IsOver() && parent != nil && len(parent.Kinds) > 0 {
 		c.vote = &r
 	}

@@ -42,7 +42,7 @@ func TestHandle_OneCommandAtATime(t *testing.T) {
 	paying := func(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, error) {
 		c := caserun.NewCase(ctx, procedure.Procedure{Kind: "trial"}, f, caserun.Facts{Title: "试办"})
 		c.Decide(wt.TrialStage("pay", wt.OfficeSeat, ""))
-		c.Forbid()
+		c.MakeIrrevocable()
 		c.Decide(wt.TrialStage("papers", clerkSeat, ""))
 		return c.Close(procedure.Completed, "已发放")
 	}

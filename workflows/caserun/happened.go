@@ -10,7 +10,7 @@ import (
 )
 
 // An answer may name an earlier day on which its step happened. The lane passes that day on to the stages that follow at once. Waits,
-// displays and the clocks that Start starts always run from the present.
+// displays and the clocks that StartClock starts always run from the present.
 
 // proposeAnswer holds back an answer whose earlier day needs a confirmation, and asks for that. The task stays open meanwhile.
 func (c Case) proposeAnswer(t *task, cmd procedure.Command) {
@@ -71,7 +71,7 @@ func (c Case) followCorrectedDay(day procedure.CorrectedDay) {
 	}
 	for _, t := range c.liveTasks() {
 		if k := t.round.clock; k != nil && !k.fixed && k.deadline.Anchor.Equal(was) && day.Concerns(t.round.set) {
-			c.RedateFrom(k, "更正", is, k.deadline.Rule)
+			c.Deadlines().RedateFrom(k, "更正", is, k.deadline.Rule)
 		}
 	}
 }

@@ -26,7 +26,7 @@ func (c Control) AwaitLead(lead string, clocks []string) {
 	var paused []string
 	for _, name := range clocks {
 		if k := c.RunningClock(name); k != nil && !k.held {
-			c.Pause(name, "并案办理", "")
+			c.Deadlines().Pause(name, "并案办理", "")
 			paused = append(paused, name)
 		}
 	}
@@ -39,7 +39,7 @@ func (c Control) AwaitLead(lead string, clocks []string) {
 		_ = c.signalJoin(lead, procedure.JoinRemoved) // one that has ended need not know
 	}
 	for _, name := range paused {
-		c.Resume(name)
+		c.Deadlines().Resume(name)
 	}
 }
 

@@ -103,7 +103,7 @@ func (f *caseState) markIdle(l *Lane) {
 
 // ReachedOn lets the answers of the stages that open next name a day from day on. It is for a lane that has waited only
 // for the platform, while people could do those steps already.
-func (c Case) ReachedOn(day calendar.Date) {
+func (c Deadlines) ReachedOn(day calendar.Date) {
 	if day.Before(c.Today()) {
 		c.lane.reached = day
 	}

@@ -22,9 +22,9 @@ func renewal(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, error
 		var child *procedure.Child
 		for asked := true; asked; asked = child != nil && child.Refused != "" {
 			c.Decide(wt.TrialStage("begin-"+key, procedure.Seat{Role: procedure.CommunityDirector, Where: procedure.AtCommunities}, procedure.Single), caserun.AnsweredBy(&who))
-			child = c.Launch(caserun.Subcase{Key: key, Kind: "election-" + procedure.Kind(key), By: who, Form: map[string]string{"community": "0101"}, Ends: key == "party"})
+			child = c.Links().Launch(caserun.Subcase{Key: key, Kind: "election-" + procedure.Kind(key), By: who, Form: map[string]string{"community": "0101"}, Ends: key == "party"})
 		}
-		return c.Result(child).State
+		return c.Links().AwaitOutcome(child).State
 	}
 	if elect("party") != procedure.Completed {
 		return c.Close(procedure.Rejected, "社区党组织没有选出")
@@ -159,7 +159,7 @@ func TestFamily_ChildEndsWithItsParent(t *testing.T) {
 		}
 		o := c.TrialOf(child(), func(k caserun.Case) (procedure.Outcome, error) {
 			if sealed {
-				k.Forbid()
+				k.MakeIrrevocable()
 			}
 			return wt.Deciding(wt.TrialStage("a", meetingSeat, procedure.Single))(k)
 		})
@@ -177,12 +177,12 @@ func TestFamily_ANewRunKnowsTheChildren(t *testing.T) {
 	t.Parallel()
 	body := func(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, error) {
 		c := caserun.NewCase(ctx, procedure.Procedure{Kind: familyKind}, f, caserun.Facts{Title: "换届"})
-		party := c.Launch(caserun.Subcase{Key: "party"})
-		committee := c.Launch(caserun.Subcase{Key: "committee"})
+		party := c.Links().Launch(caserun.Subcase{Key: "party"})
+		committee := c.Links().Launch(caserun.Subcase{Key: "committee"})
 		if f.Resume == nil {
-			return c.ContinueAsNew(1, &caserun.UnitLanes{})
+			return c.Execution().ContinueAsNew(1, &caserun.UnitLanes{})
 		}
-		return c.Close(procedure.Completed, c.Result(party).Result+"，"+c.Result(committee).Result)
+		return c.Close(procedure.Completed, c.Links().AwaitOutcome(party).Result+"，"+c.Links().AwaitOutcome(committee).Result)
 	}
 	first := wt.New(t, wt.Monday)
 	first.RegisterDelayedCallback(func() { // nothing can be written for a while

@@ -10,9 +10,9 @@ import (
 	"gongzhi/procedure"
 )
 
-// PublishList publishes a new version of the district's task list (清单) and a notice with the reason why, unless changes is empty. It
+// Publish publishes a new version of the district's task list (清单) and a notice with the reason why, unless changes is empty. It
 // drops changes to items that have left the list meanwhile, and appends those items' numbers to why.
-func (c Case) PublishList(why string, changes []procedure.ListChange) {
+func (c WorkList) Publish(why string, changes []procedure.ListChange) {
 	if c.IsOver() || len(changes) == 0 {
 		return
 	}

@@ -8,7 +8,7 @@ import (
 // Post publishes the notice n under a new id, with the current case time as its publication time.
 func (c Case) Post(n procedure.Posted) {
 	c.once(noticeKey(n.What), func() {
-		c.StopCatchingUp()
+		c.Corrections().StopCatchingUp()
 		c.hasPosted = true
 		n.Notice, n.From = c.nextNoticeID(), c.now(c.ctx)
 		c.emit(c.ctx, procedure.NoticePosted, procedure.SystemEngine, "", n)
@@ -28,7 +28,7 @@ func (c Case) Show(n procedure.Posted, span procedure.Span, basis procedure.Basi
 
 // AwaitDisplay starts a clock for a notice's display period (公示), and waits until its last day has ended. No pause moves that day.
 func (c Case) AwaitDisplay(clock, title string, span procedure.Span, basis procedure.Basis) {
-	c.AwaitClock(c.Start(clock, title, span, basis), Never)
+	c.AwaitClock(c.StartClock(clock, title, span, basis), Never)
 }
 
 // AwaitClock waits until the display clock k runs out or changed is true, and then stops the clock. It does nothing if k is nil.
@@ -38,7 +38,7 @@ func (c Case) AwaitClock(k *Clock, changed func() bool) {
 	}
 	k.Fix()
 	c.Await(procedure.Waiting{What: k.name, For: k.title + "届满", Court: procedure.Time, Outside: true, Until: &k.deadline.Due, Basis: k.basis}, changed)
-	c.Stop(k)
+	c.StopClock(k)
 }
 
 // LastDay returns the last day of a span that begins now as YYYY-MM-DD, or "" if the case is over. title labels the activity.
@@ -59,7 +59,7 @@ func (c Case) CopyTo(why string, seat procedure.Seat, target string) {
 	if c.IsOver() {
 		return
 	}
-	for _, h := range c.Holders(seat, target) {
+	for _, h := range c.Seats().Holders(seat, target) {
 		c.once("copy "+h.Unit+"/"+string(h.Role)+"/"+why, func() { c.CopyToHolder(h, why) })
 	}
 }
@@ -70,7 +70,7 @@ func (c Case) CopyToHolder(h procedure.Holder, why string) {
 }
 
 // Holders returns who holds a seat today. target is the unit of a seat at AtTarget.
-func (c Case) Holders(seat procedure.Seat, target string) []procedure.Holder {
+func (c Seats) Holders(seat procedure.Seat, target string) []procedure.Holder {
 	p, _ := c.resolvePlan(activities.PlanRequest{Seat: seat, Target: target, People: true}, "抄送")
 	return p.Holders
 }

@@ -23,7 +23,7 @@ func (c Control) DisplayForObjections(notice procedure.Posted, clock string, spa
 	c.objections.Notice = c.nextNoticeID() // the id that Post gives it
 	c.objections.Until = last.End()
 	c.Show(notice, span, basis)
-	c.AwaitClock(c.Start(clock, notice.Title, span, basis), interrupted)
+	c.AwaitClock(c.StartClock(clock, notice.Title, span, basis), interrupted)
 	c.objections.Notice = ""
 	opposed = len(c.objections.Unanswered) > 0 || c.objections.Undecided
 	c.objections.Undecided = false

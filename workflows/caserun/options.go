@@ -140,7 +140,7 @@ func DueOn(d calendar.Date) Option { return func(a *askOptions) { a.dueDay = d }
 func Owed(a *askOptions) { a.owed = true }
 
 // DueSoon makes the stage due on the first working day from d on, or from today if that is later. It is for a day that no law sets.
-func (c Case) DueSoon(d calendar.Date) Option {
+func (c Deadlines) DueSoon(d calendar.Date) Option {
 	day := c.LaterOfTodayAnd(d)
 	return func(a *askOptions) { a.dueDay, a.onWorkday = day, true }
 }
@@ -156,7 +156,7 @@ func Provided(p precondition) Option { return func(a *askOptions) { a.preconditi
 
 // DueAfter counts the period of the stage s from a day. A period that has already passed ends on the next
 // working day from today on. It returns no option without a day.
-func (c Case) DueAfter(day calendar.Date, s procedure.Stage) []Option {
+func (c Deadlines) DueAfter(day calendar.Date, s procedure.Stage) []Option {
 	if c.IsOver() || day.IsZero() {
 		return nil
 	}
@@ -171,7 +171,7 @@ func Tracking(r **Round) Option { return func(a *askOptions) { a.round = r } }
 
 // StayingLate returns the option that gives a stage the deadline of its earlier round r, if that was answered late. Repeating a
 // step then gains no time. r may be nil.
-func (c Case) StayingLate(r *Round) Option {
+func (c Deadlines) StayingLate(r *Round) Option {
 	if r == nil || !r.isOverdue(r.ended) || !c.UsesNewPath(gate.RepeatedStepStaysLate) {
 		return func(*askOptions) {}
 	}

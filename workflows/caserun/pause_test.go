@@ -95,12 +95,12 @@ func TestPause_WhatTheProcedurePausedAnOfficialCannotResume(t *testing.T) {
 	c.Say("2026-09-11 10:00", "b", wt.Street("XW-02"), procedure.Agree, "")
 
 	c.Trial(func(k caserun.Case) (procedure.Outcome, error) {
-		k.Start("whole", "总期限", *wt.FiveDays, procedure.Basis{})
-		k.Pause("whole", "补正", "申请单位")
+		k.StartClock("whole", "总期限", *wt.FiveDays, procedure.Basis{})
+		k.Deadlines().Pause("whole", "补正", "申请单位")
 		plain := stageC
 		plain.Within = nil
 		k.Decide(plain)
-		k.Resume("whole")
+		k.Deadlines().Resume("whole")
 		plain = stageB
 		plain.Clock = "whole"
 		k.Decide(plain)
@@ -126,11 +126,11 @@ func TestPause_BothMustLetGo(t *testing.T) {
 	c.Trial(func(k caserun.Case) (procedure.Outcome, error) {
 		first, second := wt.StageA, stageC
 		first.Clock, second.Within = "whole", nil
-		k.Start("whole", "总期限", *wt.FiveDays, procedure.Basis{})
+		k.StartClock("whole", "总期限", *wt.FiveDays, procedure.Basis{})
 		k.Decide(first)
-		k.Pause("whole", "补正", "申请单位")
+		k.Deadlines().Pause("whole", "补正", "申请单位")
 		k.Decide(second)
-		k.Resume("whole")
+		k.Deadlines().Resume("whole")
 		k.Await(procedure.Waiting{For: "等一个日子", Court: procedure.Time}, caserun.Never)
 		return k.Close(procedure.Completed, "办成")
 	})
@@ -141,9 +141,9 @@ func TestPause_BothMustLetGo(t *testing.T) {
 var tenDays = procedure.Span{Figure: "urgent_regularisation", Unit: calendar.Workday}
 
 func lapsing(c caserun.Case) (procedure.Outcome, error) {
-	c.Lapse("补办时限", tenDays, procedure.Basis{}, "逾期未补办，已失效")
+	c.Deadlines().Lapse("补办时限", tenDays, procedure.Basis{}, "逾期未补办，已失效")
 	c.Decide(wt.StageA)
-	c.Stop(c.RunningClock("补办时限"))
+	c.StopClock(c.RunningClock("补办时限"))
 	c.Decide(stageC)
 	return c.Close(procedure.Completed, "办成")
 }

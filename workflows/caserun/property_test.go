@@ -21,8 +21,8 @@ func everything(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, er
 	hearS.Silence, hearC.Silence = procedure.Noted, procedure.Noted
 	b, last := stageB, stageC
 	b.Clock, last.Clock = "whole", "whole"
-	c.OnAbort(procedure.Cleanup{Rows: []procedure.Registered{{Register: "项目清单", State: "已中止"}}})
-	c.Watch(c.Start("whole", "总期限", tenDays, procedure.Basis{}), func(k caserun.Case) {
+	c.EarlyEnd().SetCleanup(procedure.Cleanup{Rows: []procedure.Registered{{Register: "项目清单", State: "已中止"}}})
+	c.Deadlines().Watch(c.StartClock("whole", "总期限", tenDays, procedure.Basis{}), func(k caserun.Case) {
 		k.CopyTo("逾期未办结，请督办", supervisionSeat, "")
 		k.Decide(wt.TrialStage("pressed", wt.SuperiorSeat, procedure.Single))
 	})

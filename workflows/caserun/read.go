@@ -19,7 +19,7 @@ func (c Case) Declared(stage string) procedure.Stage {
 	return declared
 }
 
-// State returns the state that Phase has set, or Running.
+// State returns the state that SetPhase has set, or Running.
 func (c Case) State() procedure.CaseState { return c.state }
 
 // Now returns the case time. On a lane that takes over the steps of an earlier pass, it is the time of the last of them.
@@ -32,7 +32,7 @@ func (c Case) Today() calendar.Date { return calendar.DateOf(c.now(c.ctx)) }
 func (c Case) LaterOfTodayAnd(d calendar.Date) calendar.Date { return calendar.Later(c.Today(), d) }
 
 // AsOf names the last correction. An activity that reads the form needs it.
-func (c Case) AsOf() procedure.AsOf { return c.asOf }
+func (c Corrections) AsOf() procedure.AsOf { return c.asOf }
 
 // LastEvent returns the sequence number of the case's last event.
 func (c Case) LastEvent() int64 { return c.seq }
@@ -46,7 +46,7 @@ func (c Case) IsOpen(name string) bool { return slices.Contains(c.openNames(), n
 // IsApproved reports whether Approve has been called, and not undone.
 func (c Case) IsApproved() bool { return c.approved }
 
-// IsIrrevocable reports whether Forbid has been called.
+// IsIrrevocable reports whether MakeIrrevocable has been called.
 func (c Case) IsIrrevocable() bool { return c.irrevocable }
 
 // HasPosted reports whether the case has published a notice.

@@ -32,8 +32,8 @@ func (c Case) Flush() {
 	}
 }
 
-// AwaitRecord blocks until all events are in the store. Call it before an activity that reads them.
-func (c Case) AwaitRecord() { c.recordEvents(c.ctx) }
+// AwaitStoredEvents blocks until all events are in the store. Call it before an activity that reads them.
+func (c Case) AwaitStoredEvents() { c.recordEvents(c.ctx) }
 
 // recordEvents writes all events not known to be recorded, in order: one writer at a time, while the others wait for their events. Events sent
 // in a reply are nearly always recorded already, and are resent only if they are missing. It uses a disconnected context, so that events

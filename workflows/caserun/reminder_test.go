@@ -88,7 +88,7 @@ func TestLate_NotInAStageThatBeganAfterTheDay(t *testing.T) {
 	c.Say("2026-09-16 11:00", "c", wt.Meeting, procedure.Agree, "")
 
 	c.Trial(func(k caserun.Case) (procedure.Outcome, error) {
-		k.Start("whole", "总期限", *wt.FiveDays, procedure.Basis{})
+		k.StartClock("whole", "总期限", *wt.FiveDays, procedure.Basis{})
 		k.Chain(caserun.One(first), caserun.One(second))
 		return k.Close(procedure.Completed, "办成")
 	})
@@ -111,7 +111,7 @@ func TestLate_ReportNamesWhoMissedTheDeadline(t *testing.T) {
 			c.On("2026-09-15 10:00", "a", "", wt.Agreeing(wt.Third), "")
 
 			c.Trial(func(k caserun.Case) (procedure.Outcome, error) {
-				k.Start("whole", "总期限", *wt.FiveDays, procedure.Basis{}) // until the end of the 14th
+				k.StartClock("whole", "总期限", *wt.FiveDays, procedure.Basis{}) // until the end of the 14th
 				k.Await(procedure.Waiting{For: "开工", Court: procedure.Time, Until: new(wt.At(moment))}, caserun.Never)
 				return wt.Deciding(stage)(k)
 			})

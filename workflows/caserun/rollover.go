@@ -26,7 +26,7 @@ func (c Case) isHistoryLong() bool {
 
 // ShouldContinueAsNew reports whether the history has grown long and nothing is open but rounds that the next run resumes. It is checked
 // only between two periods of execution: during approval the case's position is its call stack, which a new run cannot restore.
-func (c Case) ShouldContinueAsNew(lanes *UnitLanes) bool {
+func (c Execution) ShouldContinueAsNew(lanes *UnitLanes) bool {
 	long := c.isHistoryLong() || !c.player.isPlaying() && len(c.seen) > manyCommands
 	watched := slices.ContainsFunc(c.clocks, func(k *Clock) bool { return k.watched && !k.stopped })
 	busy := slices.ContainsFunc(c.liveTasks(), func(t *task) bool {
@@ -37,7 +37,7 @@ func (c Case) ShouldContinueAsNew(lanes *UnitLanes) bool {
 
 // ContinueAsNew records all events and continues the case in a new run, which resumes at the given period of execution with the
 // rounds of lanes still open. Its number, event log and commands are unaffected. A case that ends meanwhile is closed instead.
-func (c Case) ContinueAsNew(period int, lanes *UnitLanes) (procedure.Outcome, error) {
+func (c Execution) ContinueAsNew(period int, lanes *UnitLanes) (procedure.Outcome, error) {
 	idle := func() bool {
 		return c.handlersFinished() && (c.IsOver() || c.areChangesSettled() && !slices.ContainsFunc(lanes.All, (*UnitLane).isBetweenRounds))
 	}

@@ -146,9 +146,9 @@ func (k *Clock) save() *savedClock {
 	return s
 }
 
-// RestoreUnits rebuilds the lanes that had an open round when the case continued as new. It emits no event. The caller
-// starts each with StartUnit, and waits for its answer with ResumeOn.
-func (c Case) RestoreUnits() []*UnitLane {
+// Restore rebuilds the lanes that had an open round when the case continued as new. It emits no event. The caller
+// starts each with Units.Start, and waits for its answer with ResumeOn.
+func (c Units) Restore() []*UnitLane {
 	encoded := c.filing.Resume.Open
 	if len(encoded) == 0 {
 		return nil

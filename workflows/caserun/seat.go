@@ -39,14 +39,14 @@ func (c Case) chooseSeat(stage procedure.Stage) procedure.Seat {
 		return r.stage.Seat
 	}
 	seat := stage.Seat
-	if !c.IsManned(seat) {
+	if !c.Seats().IsManned(seat) {
 		seat.Role = stage.Fallback
 	}
 	return seat
 }
 
 // IsManned reports whether somebody holds a seat today.
-func (c Case) IsManned(seat procedure.Seat) bool {
+func (c Seats) IsManned(seat procedure.Seat) bool {
 	p, _ := c.resolvePlan(activities.PlanRequest{Seat: seat, People: true}, "核对岗位")
 	return len(p.Unmanned) < len(p.Holders)
 }
@@ -176,11 +176,11 @@ func (c Case) fillPosts(missing *task, cmd procedure.Command) {
 }
 
 // Entrust has agentFor name the person who does a stage in place of its post, or nil.
-func (c Case) Entrust(agentFor func(procedure.Stage) *procedure.Holder) { c.entrusted = agentFor }
+func (c Seats) Entrust(agentFor func(procedure.Stage) *procedure.Holder) { c.entrusted = agentFor }
 
 // ReassignEntrusted replaces each open task of an entrusted stage that the function of Entrust now gives to somebody
 // else. Its deadline stays.
-func (c Case) ReassignEntrusted(isEntrusted func(stage string) bool) {
+func (c Seats) ReassignEntrusted(isEntrusted func(stage string) bool) {
 	for _, t := range c.liveTasks() {
 		stage := t.round.stage
 		if !isEntrusted(stage.Name) || t.added != "" || t.state != taskOpen {

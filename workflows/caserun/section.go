@@ -58,7 +58,7 @@ func (c Case) Repeatable(part func()) {
 }
 
 // IsGoingBack reports whether the lane's section is being left.
-func (c Case) IsGoingBack() bool { return c.lane.section != nil && c.lane.section.unwinding }
+func (c Corrections) IsGoingBack() bool { return c.lane.section != nil && c.lane.section.unwinding }
 
 // abandonRounds closes the rounds that were open on the lane and its descendants when the section was left.
 func (c Case) abandonRounds() {
@@ -71,7 +71,7 @@ func (c Case) abandonRounds() {
 	}
 	for _, r := range rounds {
 		if r.stage.Clock == "" {
-			c.Stop(r.clock)
+			c.StopClock(r.clock)
 		}
 		c.emit(c.ctx, procedure.StageLeft, procedure.SystemEngine, "", procedure.Left{Stage: r.stage.Name, Title: r.stage.Title, Round: r.n})
 	}
@@ -106,7 +106,7 @@ func (s *section) pathWithRepeatedRounds() (path []pathEntry) {
 func (c Case) stopUnreachedClocks(s *section) {
 	c.WaitUntil(nil, "更正", c.areOtherLanesIdle)
 	for _, t := range s.earlier {
-		c.Stop(t.clock)
+		c.StopClock(t.clock)
 	}
 }
 
@@ -145,7 +145,7 @@ func (s *section) restoreRounds(from []pathEntry, stages []string) {
 
 // KeepClock lets the clock k of an earlier pass go on running in this one. Otherwise a pass stops the clocks that it
 // does not start.
-func (c Case) KeepClock(k *Clock) {
+func (c Corrections) KeepClock(k *Clock) {
 	s := c.lane.section
 	if s == nil {
 		return
@@ -157,7 +157,9 @@ func (c Case) KeepClock(k *Clock) {
 }
 
 // HasEarlierRound reports whether the earlier pass has a round of the stage that this one has not taken over.
-func (c Case) HasEarlierRound(stage procedure.Stage) bool { return c.findEarlierRound(stage) != nil }
+func (c Corrections) HasEarlierRound(stage procedure.Stage) bool {
+	return c.findEarlierRound(stage) != nil
+}
 
 // findEarlierRound returns a round of the stage in the earlier pass that this one has not taken over, or nil.
 func (c Case) findEarlierRound(stage procedure.Stage) *Round {
@@ -173,7 +175,7 @@ func (c Case) findEarlierRound(stage procedure.Stage) *Round {
 }
 
 // ForgetEarlierPass makes the open section do everything again from here on, notices and copies too.
-func (c Case) ForgetEarlierPass() {
+func (c Corrections) ForgetEarlierPass() {
 	c.section.earlier = nil
 	c.StopCatchingUp()
 }
@@ -224,14 +226,14 @@ func keepIfOneAnswer(entries []pathEntry) []pathEntry {
 }
 
 // IsCatchingUp reports whether the lane is taking over entries of an earlier pass. Its time is then that of the last such entry.
-func (c Case) IsCatchingUp() bool { return !c.lane.past.IsZero() }
+func (c Corrections) IsCatchingUp() bool { return !c.lane.past.IsZero() }
 
 // StopCatchingUp returns the lane to the present, so that its effects take place again until the next standing answer.
-func (c Case) StopCatchingUp() { c.lane.past = time.Time{} }
+func (c Corrections) StopCatchingUp() { c.lane.past = time.Time{} }
 
 // takeOver returns the effect with a key that an earlier pass has had, if the lane is catching up, and puts it on the path.
 func (c Case) takeOver(key string) (pathEntry, bool) {
-	if !c.IsCatchingUp() {
+	if !c.Corrections().IsCatchingUp() {
 		return pathEntry{}, false
 	}
 	done, found := c.lane.section.takeEarlier(key)
@@ -308,7 +310,7 @@ func (c Case) hasSameHolders(r *Round, stage procedure.Stage, a askOptions) bool
 }
 
 // StartAfresh ends the taking over: whatever the earlier pass has done from here on is done again. It does nothing in a first pass.
-func (c Case) StartAfresh() {
+func (c Corrections) StartAfresh() {
 	if !c.IsOver() {
 		c.lane.section.lapseAnswers()
 		c.StopCatchingUp()

@@ -41,8 +41,8 @@ func (u *UnitLane) isBetweenRounds() bool {
 	return !u.Done && (u.round == nil || u.round.isSettled())
 }
 
-// StartUnit adds u to lanes, and runs work on it. Unlike Each, it does not wait.
-func (c Case) StartUnit(lanes *UnitLanes, u *UnitLane, work func(Case)) {
+// Start adds u to lanes, and runs work on it. Unlike Each, it does not wait.
+func (c Units) Start(lanes *UnitLanes, u *UnitLane, work func(Case)) {
 	side := c.lane.newChild()
 	lanes.running++
 	lanes.All = append(lanes.All, u)
@@ -58,13 +58,13 @@ func (c Case) StartUnit(lanes *UnitLanes, u *UnitLane, work func(Case)) {
 }
 
 // DecideOn is Decide on the lane u. asked is false if the case is over, or if the unit has been merged (ForCommunity).
-func (c Case) DecideOn(u *UnitLane, stage procedure.Stage, opts ...Option) (answer procedure.Answer, asked bool) {
+func (c Units) DecideOn(u *UnitLane, stage procedure.Stage, opts ...Option) (answer procedure.Answer, asked bool) {
 	return answerOf(c.runRound(stage, append(opts, Tracking(&u.round))...))
 }
 
 // ResumeOn is DecideOn for the round that was open on u when the case continued as new. A new run does not
 // know the round's options Until and Edited, so they must be given again.
-func (c Case) ResumeOn(u *UnitLane, opts ...Option) (answer procedure.Answer, asked bool) {
+func (c Units) ResumeOn(u *UnitLane, opts ...Option) (answer procedure.Answer, asked bool) {
 	var a askOptions
 	for _, o := range opts {
 		o(&a)
@@ -83,14 +83,14 @@ func answerOf(r *Round) (answer procedure.Answer, asked bool) {
 }
 
 // AwaitUnits blocks until all lanes have ended, or until enough is true when WakeAwaiting is called.
-func (c Case) AwaitUnits(lanes *UnitLanes, enough func() bool) {
+func (c Units) AwaitUnits(lanes *UnitLanes, enough func() bool) {
 	lanes.waiting, lanes.enough = c.lane, enough
 	c.markIdle(c.lane)
 	c.awaitLanes(func() bool { return lanes.waiting == nil })
 }
 
 // WakeAwaiting ends AwaitUnits if its condition holds. Call it after changing what that condition reads.
-func (c Case) WakeAwaiting(lanes *UnitLanes) {
+func (c Units) WakeAwaiting(lanes *UnitLanes) {
 	if lanes.waiting != nil && (lanes.running == 0 || lanes.enough()) {
 		c.markBusy(lanes.waiting)
 		lanes.waiting = nil
@@ -98,6 +98,6 @@ func (c Case) WakeAwaiting(lanes *UnitLanes) {
 }
 
 // AwaitAllUnits blocks until all lanes have ended. The caller must have told them to end.
-func (c Case) AwaitAllUnits(lanes *UnitLanes) {
+func (c Units) AwaitAllUnits(lanes *UnitLanes) {
 	c.awaitLanes(func() bool { return lanes.running == 0 })
 }

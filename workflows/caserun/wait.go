@@ -17,10 +17,10 @@ func (c Case) Await(w procedure.Waiting, enough func() bool) {
 		return
 	}
 	if w.Until != nil && w.Until.After(c.caseState.now(c.ctx)) { // an earlier pass has waited for another day, or not to the end
-		c.StopCatchingUp()
+		c.Corrections().StopCatchingUp()
 	}
 	c.once("wait "+w.What, func() {
-		c.StopCatchingUp()
+		c.Corrections().StopCatchingUp()
 		w.Wait = fmt.Sprintf("wait#%d", c.seq+1)
 		c.Expect(w)
 		c.finishWait(w, enough)

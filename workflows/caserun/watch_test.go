@@ -14,13 +14,13 @@ import (
 
 // pressed has the whole case take five working days: after that the inspectors are told, and somebody must say why it is late.
 func pressed(c caserun.Case) (procedure.Outcome, error) {
-	whole := c.Start("whole", "全程时限", *wt.FiveDays, procedure.Basis{})
-	c.Watch(whole, func(k caserun.Case) {
+	whole := c.StartClock("whole", "全程时限", *wt.FiveDays, procedure.Basis{})
+	c.Deadlines().Watch(whole, func(k caserun.Case) {
 		k.CopyTo("逾期未办结，请督办", supervisionSeat, "")
 		k.Decide(wt.TrialStage("why", wt.SuperiorSeat, procedure.Single))
 	})
 	c.Decide(wt.StageA)
-	c.Stop(whole)
+	c.StopClock(whole)
 	c.Decide(stageC)
 	return c.Close(procedure.Completed, "办成")
 }
@@ -70,12 +70,12 @@ func TestWatch_TheCaseEndsWhileOthersAreTold(t *testing.T) {
 	c := wt.NewParallel(t)
 
 	o := c.Trial(func(k caserun.Case) (procedure.Outcome, error) {
-		whole := k.Start("whole", "全程时限", *wt.FiveDays, procedure.Basis{})
-		k.Watch(whole, func(k caserun.Case) {
+		whole := k.StartClock("whole", "全程时限", *wt.FiveDays, procedure.Basis{})
+		k.Deadlines().Watch(whole, func(k caserun.Case) {
 			for range 3 {
 				k.CopyTo("逾期未办结，请督办", supervisionSeat, "")
 			}
-			k.Start("again", "再办时限", *wt.FiveDays, procedure.Basis{})
+			k.StartClock("again", "再办时限", *wt.FiveDays, procedure.Basis{})
 		})
 		k.Await(procedure.Waiting{For: "等到期", Court: procedure.Time, Until: new(whole.Deadline().Due)}, caserun.Never)
 		return k.Close(procedure.Completed, "办成")
@@ -96,7 +96,7 @@ func TestWatch_IsNoPartOfAChain(t *testing.T) {
 	c.Say("2026-09-15 14:00", "d", inspector, procedure.Agree, "")
 
 	c.Trial(func(k caserun.Case) (procedure.Outcome, error) {
-		k.Watch(k.Start("whole", "全程时限", *wt.FiveDays, procedure.Basis{}), func(k caserun.Case) { k.Decide(wt.TrialStage("why", wt.SuperiorSeat, procedure.Single)) })
+		k.Deadlines().Watch(k.StartClock("whole", "全程时限", *wt.FiveDays, procedure.Basis{}), func(k caserun.Case) { k.Decide(wt.TrialStage("why", wt.SuperiorSeat, procedure.Single)) })
 		k.Chain(caserun.One(wt.StageA), caserun.One(stageC))
 		k.Decide(rightFirst)
 		return k.Close(procedure.Completed, "办成")

@@ -33,7 +33,7 @@ func ByElection(ctx workflow.Context, filing procedure.Filing) (procedure.Outcom
 	}
 	members, follows := c.holdElection().Sitting, ""
 	if c.UsesNewPath(gate.VacanciesAfterByElection) { // a member may have won a higher office, or left meanwhile
-		c.AwaitRecord()
+		c.AwaitStoredEvents()
 		members = countMembers(c.Case, members)
 		if committee.IsTooSmall(members, filing.Figures) {
 			follows = openByElection(c.Case, matter.Community)
@@ -76,7 +76,7 @@ func announceVacancy(c caserun.Case, community string, left int64, notice func(f
 		return ""
 	}
 	if c.UsesNewPath(gate.VacancyOnRecord) { // the by-election is checked against the record, which would get the notice only with the reply
-		c.AwaitRecord()
+		c.AwaitStoredEvents()
 	}
 	return openByElection(c, community)
 }
@@ -84,7 +84,7 @@ func announceVacancy(c caserun.Case, community string, left int64, notice func(f
 // openByElection opens a by-election, and returns the text to append to the case's result.
 func openByElection(c caserun.Case, community string) string {
 	form := election.HandOnVersion(map[string]any{"community": community, "since": c.Today()}, c.Filing())
-	child := c.Launch(caserun.Subcase{Key: "by-election", Kind: committee.ByElection, Form: form})
+	child := c.Links().Launch(caserun.Subcase{Key: "by-election", Kind: committee.ByElection, Form: form})
 	switch {
 	case child == nil: // the case is over
 		return ""

@@ -19,7 +19,7 @@ func Departure(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
-	c.RedateOnCorrection("day", func(caserun.Case) calendar.Date { return matter.Deemed })
+	c.Deadlines().RedateOnCorrection("day", func(caserun.Case) calendar.Date { return matter.Deemed })
 
 	var stays procedure.Outcome
 	c.Repeatable(func() { stays = decideDeparture(c, &matter) })
@@ -39,7 +39,7 @@ func decideDeparture(c caserun.Case, matter *departure.Facts) procedure.Outcome 
 		answer := procedure.Submit
 		for asked := true; asked; asked = answer == procedure.Submit && !matter.Valid() { // too few came: the meeting is held again
 			answer = c.Decide(departure.Adopt, caserun.DueOn(matter.Deemed))
-			c.Forbid()
+			c.MakeIrrevocable()
 		}
 		switch {
 		case answer == procedure.Abandon:

@@ -36,7 +36,7 @@ func Election(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 		c.CopyTo("请按选举日做好准备", election.Outgoing, "")
 		c.prepareElection()
 		c.registerVoters()
-		c.Forbid() // the election is irrevocable from here on
+		c.MakeIrrevocable()
 		c.selectCandidates()
 	}
 	elected := c.holdElection()
@@ -46,7 +46,7 @@ func Election(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 	}
 	mandates := &procedure.Mandates{Seats: matter.Chairs + matter.Vices + matter.Members, Filled: elected.Sitting}
 	result := fmt.Sprintf("新一届居民委员会已产生：应选 %d 人，当选 %d 人", mandates.Seats, mandates.Filled)
-	c.Report(procedure.VoteResult{All: elected.Voters, Cast: elected.Returned, Seated: elected.Sitting, Text: result})
+	c.Links().ReportVote(procedure.VoteResult{All: elected.Voters, Cast: elected.Returned, Seated: elected.Sitting, Text: result})
 	return c.CloseWith(procedure.Outcome{State: procedure.Completed, Result: result, Mandates: mandates})
 }
 
@@ -328,16 +328,16 @@ func (c electionCase) renominate() {
 // awaitPartyElection waits, if the rules say so, for the Party's election, which by custom comes first. The wait ends with that
 // election or on the last day for nominations. It returns a remark for the nomination task if that election is not complete.
 func (c electionCase) awaitPartyElection() string {
-	number, order := c.PrecedingSibling(), c.Filing().Figures[election.OrderFigure]
+	number, order := c.Links().PrecedingSibling(), c.Filing().Figures[election.OrderFigure]
 	if number == "" || order == election.AnyOrder {
 		return ""
 	}
 	last := c.matter.Days["nomination_to"].Start()
 	if order == election.OrderWaits {
 		c.Await(procedure.Waiting{What: procedure.WaitChild, For: "社区党组织换届（" + number + "）办结", Court: procedure.Time, Outside: true, Until: &last,
-			Basis: procedure.Basis{Text: "各地普遍做法：先换党组织，再换居民委员会", Tag: "M", Figure: election.OrderFigure}}, func() bool { return c.Predecessor() != nil })
+			Basis: procedure.Basis{Text: "各地普遍做法：先换党组织，再换居民委员会", Tag: "M", Figure: election.OrderFigure}}, func() bool { return c.Links().Predecessor() != nil })
 	}
-	switch o := c.Predecessor(); {
+	switch o := c.Links().Predecessor(); {
 	case o == nil:
 		return "社区党组织换届 " + number + " 还没有办结"
 	case o.State == procedure.Completed || o.State == "":

@@ -54,7 +54,7 @@ func (b *boxState) applyDecision(c caserun.Case) {
 		}
 	}
 	c.Write("执行对投票站的决定", countActivities.DecideStations, nil,
-		count.Deciding{Number: c.Filing().Case, N: b.ballot.N, Decision: d.Decision, Figures: c.Filing().Figures, AsOf: c.AsOf()})
+		count.Deciding{Number: c.Filing().Case, N: b.ballot.N, Decision: d.Decision, Figures: c.Filing().Figures, AsOf: c.Corrections().AsOf()})
 }
 
 // beginBallot makes ballot n the current one, keeping its station decisions if it is a recount, and returns the function that ends it.

@@ -84,7 +84,7 @@ func (c electionCase) reviseResult(day calendar.Date) procedure.Counted {
 	}
 	b := &c.poll.ballot
 	b.retirements = c.countRetirements()
-	c.AwaitRecord() // the recorder reads a result's names from the ballot, which is about to change
+	c.AwaitStoredEvents() // the recorder reads a result's names from the ballot, which is about to change
 	var j count.Judged
 	o := c.ballotOpening(b.counted, b.kind, day)
 	o.Revised = true

@@ -27,7 +27,9 @@ func (c electionCase) applyNewDay() {
 }
 
 // redatePlanned moves each open task with a fixed due day to its stage's day in the election plan, unless that day has passed.
-func (c electionCase) redatePlanned() { c.RedateFixedTasks("按新的选举日重排", c.matter.Due) }
+func (c electionCase) redatePlanned() {
+	c.Deadlines().RedateFixedTasks("按新的选举日重排", c.matter.Due)
+}
 
 // watchDayMoves returns a condition that becomes true when the day of a ballot is next moved.
 func (c electionCase) watchDayMoves() func() bool {

@@ -27,7 +27,7 @@ func (c electionCase) reviewAndHandOver() (answer procedure.Answer, isOutdated b
 			keepResultOnEarlyEnd(k)
 			return
 		}
-		c.WakeOpenRounds() // the street's answer returns when these tasks are closed
+		c.ReplyAfterRoundsClose()
 	}
 	c.Together(append([]func(caserun.Case){review}, c.listWorkOfNewChair(func() bool { return isInDoubt })...)...)
 	return answer, isOutdated
@@ -51,7 +51,7 @@ func (c electionCase) listWorkOfNewChair(moot func() bool) []func(caserun.Case) 
 	return []func(caserun.Case){func(k caserun.Case) {
 		answer := k.Decide(election.Appointment, due, caserun.Until(moot), caserun.WithCloseReason(whyResultInDoubt))
 		if answer != procedure.NoAnswer {
-			k.ReachedOn(calendar.DateOf(c.lastBallotDay()))
+			k.Deadlines().ReachedOn(calendar.DateOf(c.lastBallotDay()))
 			k.Together(c.onLane(k).listHandoverWork(moot)...)
 		}
 	}}

@@ -30,7 +30,7 @@ func ElectionProgramme(ctx workflow.Context, filing procedure.Filing) (procedure
 		opened, failed = openElections(c, matter)
 	}
 	for _, child := range opened {
-		c.Result(child)
+		c.Links().AwaitOutcome(child)
 	}
 	c.Decide(programme.Conclude)
 	return c.Close(procedure.Completed, summarizeElections(c, matter, opened))
@@ -78,7 +78,7 @@ func openElections(c caserun.Case, matter programme.Facts) (opened []*procedure.
 		}
 		for _, s := range append(elections, caserun.Subcase{Key: community, Kind: programme.Committee, Form: matter.ElectionForm(community), After: first}) {
 			s.Ends, s.Segment = true, programme.Elections
-			child := c.Launch(s)
+			child := c.Links().Launch(s)
 			if child == nil {
 				return opened, 0 // the case is over
 			}

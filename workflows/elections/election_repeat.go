@@ -11,8 +11,8 @@ import (
 
 // endWhenVoid registers the handler that ends the election as void when a ruling annuls it.
 func (c electionCase) endWhenVoid() {
-	c.OnDemand(election.Annul, func(by string) {
-		c.Report(procedure.VoteResult{Void: true})
+	c.Links().OnDemand(election.Annul, func(by string) {
+		c.Links().ReportVote(procedure.VoteResult{Void: true})
 		c.End(procedure.Outcome{State: election.VoidState, Result: "选举经认定无效（" + by + "），须重新选举"}, procedure.SystemEngine)
 	})
 }
@@ -65,6 +65,6 @@ func (c electionCase) repeatFromCommittee() {
 	})
 	c.postNotices(election.Method.Name, c.decideByPlan(election.Method))
 	c.registerVoters()
-	c.Forbid()
+	c.MakeIrrevocable()
 	c.selectCandidates()
 }

@@ -38,7 +38,7 @@ func openRuling(ctx workflow.Context, def procedure.Procedure, filing procedure.
 	if err != nil {
 		return rulingCase{}, err
 	}
-	k.Forbid()
+	k.MakeIrrevocable()
 	return rulingCase{k, &matter}, nil
 }
 
@@ -73,7 +73,7 @@ func ElectionComplaint(ctx workflow.Context, filing procedure.Filing) (procedure
 	}
 	day := lastDay(c.Case)
 	due := func() caserun.Option { return caserun.DueOn(day) } // a correction may move the day
-	c.RedateOnCorrection("received", func(k caserun.Case) calendar.Date {
+	c.Deadlines().RedateOnCorrection("received", func(k caserun.Case) calendar.Date {
 		day = lastDay(k)
 		return day
 	})
@@ -119,7 +119,7 @@ const recountAdvice = "选举还没有备案的，在它的计票页重新录入
 // orderRecount reopens the ballot that the complaint is about in the name of by, if its election has not been filed.
 func (c rulingCase) orderRecount(by procedure.Actor) {
 	if c.UsesNewPath(gate.RecountReopensBallot) {
-		c.AwaitRecord()
+		c.AwaitStoredEvents()
 		c.Write("退回计票单", complaintActivities.ReopenOrderedBallot, nil, c.Filing().Case, c.LastEvent(), by)
 	}
 }
@@ -139,9 +139,9 @@ func ElectionAnnulment(ctx workflow.Context, filing procedure.Filing) (procedure
 // carryOutAnnulment ends the election if it is wholly void, and asks a post to open the repeated election or by-election. It
 // returns the text of this case's result.
 func (c rulingCase) carryOutAnnulment() string {
-	c.AwaitRecord() // the election and its repetition are checked against the record
+	c.AwaitStoredEvents() // the election and its repetition are checked against the record
 	if c.matter.WhollyVoid() {
-		c.Demand(election.Annul)
+		c.Links().DemandNow(election.Annul)
 	}
 	for why := ""; ; {
 		var by procedure.Actor
@@ -154,7 +154,7 @@ func (c rulingCase) carryOutAnnulment() string {
 		} else {
 			form["term"], form["chooser"] = c.matter.Term, c.matter.Chooser
 		}
-		child := c.Launch(caserun.Subcase{Key: "repeat", Kind: kind, By: by, Form: form})
+		child := c.Links().Launch(caserun.Subcase{Key: "repeat", Kind: kind, By: by, Form: form})
 		switch {
 		case child == nil: // the case is over
 			return ""
@@ -176,10 +176,10 @@ func ElectionPostponement(ctx workflow.Context, filing procedure.Filing) (proced
 	if c.Decide(ruling.Approve) != procedure.Agree {
 		return c.Close(procedure.Rejected, "不批准延期，按期换届")
 	}
-	c.Forbid()
+	c.MakeIrrevocable()
 	c.Post(matter.Notice())
 	c.CopyTo("换届已经批准延期", election.Outgoing, "")
-	c.AwaitRecord() // the new days are checked against the new end of the term
+	c.AwaitStoredEvents() // the new days are checked against the new end of the term
 	var refused []string
 	c.Write("变更各社区的选举日", postponementActivities.MoveElections, &refused, filing.Case, filing.Initiator)
 	if len(refused) > 0 {

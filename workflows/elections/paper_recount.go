@@ -45,7 +45,7 @@ func (l *ballotLog) followCorrection(c caserun.Case, made procedure.Correction) 
 		}
 	}
 	if made.Ballot == 0 && len(l.opened) > 0 {
-		c.AwaitRecord() // the activity reads the correction from the record
+		c.AwaitStoredEvents() // the activity reads the correction from the record
 		c.Write("更正选票上的内容", countActivities.CorrectBallots, nil, c.Filing().Case, c.Filing().Figures)
 	}
 }
@@ -58,7 +58,7 @@ func (c paperVote) holdBallots(vote func(last int, result procedure.Counted)) {
 			vote(0, procedure.Counted{})
 			return
 		}
-		c.ForgetEarlierPass() // no step after a result stands once that result is in doubt
+		c.Corrections().ForgetEarlierPass() // no step after a result stands once that result is in doubt
 		result := c.recountReopenedBallot()
 		vote(len(c.ballots.opened), result)
 	})
@@ -100,7 +100,7 @@ func (c paperVote) recountReopenedBallot() procedure.Counted {
 		if !b.counted {
 			return procedure.Counted{}
 		}
-		c.AwaitRecord() // the recorder reads a result's names from its ballot
+		c.AwaitStoredEvents() // the recorder reads a result's names from its ballot
 		result = c.announceResult(c.computeResult(n+1+i, b.kind, b.day))
 	}
 	return result

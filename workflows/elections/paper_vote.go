@@ -53,7 +53,7 @@ func (c paperVote) openAndCountBallot(n int, kind count.Kind, day calendar.Date)
 
 // ballotOpening returns the input of the activities that open and count ballot n.
 func (c paperVote) ballotOpening(n int, kind count.Kind, day calendar.Date) count.Opening {
-	return count.Opening{Number: c.Filing().Case, N: c.ballots.number(n), Kind: kind, Day: day, Figures: c.Filing().Figures, AsOf: c.AsOf()}
+	return count.Opening{Number: c.Filing().Case, N: c.ballots.number(n), Kind: kind, Day: day, Figures: c.Filing().Figures, AsOf: c.Corrections().AsOf()}
 }
 
 // countBallot has the sheets of a ballot entered, counts them, has the witness confirm the result, and announces and returns it.
@@ -71,7 +71,7 @@ func (c paperVote) countBallot(n int, kind count.Kind, day calendar.Date) proced
 		if changed() {
 			continue
 		}
-		c.Forbid() // people have voted, so the case is irrevocable
+		c.MakeIrrevocable() // people have voted
 		j := c.computeResult(n, kind, day)
 		if why = j.Why; why != "" {
 			continue

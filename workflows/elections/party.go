@@ -53,14 +53,14 @@ type partyCase struct {
 
 // holdElection runs the steps from the recommendation of candidates to the end, and returns how many the members have elected.
 func (c partyCase) holdElection() (elected int64) {
-	listed := c.matter.Listed && !c.HasEarlierRound(party.Recommend) // the candidates came with the request
+	listed := c.matter.Listed && !c.Corrections().HasEarlierRound(party.Recommend) // the candidates came with the request
 	for tooFew := true; tooFew && !c.IsOver(); listed = false {
 		c.findCandidates(listed)
 		c.displayCandidates()
 		elected, tooFew = c.electCommittee()
 	}
 	hasLeaderLeft := func() bool { return c.matter.LeaderLeft }
-	led := c.matter.Led && !c.HasEarlierRound(party.Session) // the secretary came with the count
+	led := c.matter.Led && !c.Corrections().HasEarlierRound(party.Session) // the secretary came with the count
 	for approved := false; !approved && !c.IsOver(); led = false {
 		if !led {
 			c.Decide(party.Session)
@@ -83,7 +83,7 @@ func (c partyCase) displayCandidates() {
 	candidates := c.matter.Notice(party.NoticeCandidates)
 	candidates.Until = c.LastDay("人选公示", span)
 	c.Show(candidates, span, party.Display)
-	c.AwaitClock(c.Start(party.NoticeCandidates, "人选公示", span, party.Display), func() bool { return c.matter.TooFewCandidates })
+	c.AwaitClock(c.StartClock(party.NoticeCandidates, "人选公示", span, party.Display), func() bool { return c.matter.TooFewCandidates })
 }
 
 // electCommittee has the members meet until they have elected a committee, and returns its size. tooFew is true if they
@@ -97,7 +97,7 @@ func (c partyCase) electCommittee() (elected int64, tooFew bool) {
 		if !c.matter.Valid { // one to which too few have come is held again
 			continue
 		}
-		c.Forbid()
+		c.MakeIrrevocable()
 		if c.isCountReturned(party.Recheck) {
 			continue
 		}
@@ -160,7 +160,7 @@ func (c partyCase) vetCandidates() (fit, replaced bool) {
 		}
 		k.Decide(party.Recommend)
 		replaced = true
-		c.WakeOpenRounds() // the secretary's answer returns when these tasks are closed
+		c.ReplyAfterRoundsClose()
 	})
 	return fit, replaced
 }

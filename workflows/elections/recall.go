@@ -69,7 +69,7 @@ func newRecallCase(k caserun.Case, matter *recall.Facts) *recallCase {
 	c.boxes = watchStations(k, func() *election.Decided { return matter.Decided })
 	announceEarlyEnd(c.Case, func() (string, string) { return matter.Title, matter.Street })
 	k.OnAmendment(recall.MoveDay, func(k caserun.Case) { k.Post(matter.Notice(recall.NoticeMoved, "", true)) })
-	k.RedateOnCorrection("received", func(caserun.Case) calendar.Date {
+	k.Deadlines().RedateOnCorrection("received", func(caserun.Case) calendar.Date {
 		if len(c.ballots.opened) > 0 { // the count is due on the polling day
 			return calendar.Date{}
 		}

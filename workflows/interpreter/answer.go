@@ -15,7 +15,7 @@ import (
 func (c flowCase) applyAnswerEffects(s *flow.Stage, r *caserun.Round, filled bool, before flow.Values) {
 	a := s.Answer(r.Answer())
 	if a != nil && a.Pays {
-		c.Forbid()
+		c.MakeIrrevocable()
 	}
 	switch {
 	case !filled:
@@ -43,7 +43,7 @@ func (c flowCase) recomputeClocks(before, after flow.Values) {
 		if k == nil || period == before.Period(def.Within).Length() && until.Is == before.Get(def.Until).Is {
 			continue
 		}
-		c.RedateFrom(k, "更正", k.Started(), calendar.Within(period))
+		c.Deadlines().RedateFrom(k, "更正", k.Started(), calendar.Within(period))
 		c.limitClock(k, until)
 	}
 }

@@ -75,7 +75,7 @@ func (c flowCase) restoreCheckpoint(s *flowCheckpoint) (root *frame) {
 	*c.entered = s.Entered
 	*c.grants = s.Grants
 	c.frames.begun = s.Begun
-	c.OnAbort(c.flow.Cleanup(s.Entered))
+	c.EarlyEnd().SetCleanup(c.flow.Cleanup(s.Entered))
 	watched := c.Restore(s.SavedCase, func() { root = c.restoreFrame(s, s.Track, c.flow.Order, c.Lane()) })
 	for _, name := range watched {
 		if def := c.flow.Clock(name); def != nil {

@@ -22,7 +22,7 @@ func (c flowCase) followCorrection(made procedure.Correction) {
 	c.restateFrames(made)
 	for _, e := range c.flow.Entries(slices.DeleteFunc(slices.Clone(made.Entries), func(row procedure.Registered) bool { return !row.Withdrawn })) {
 		*c.entered = flow.WithoutEntry(*c.entered, e)
-		c.OnAbort(c.flow.Cleanup(*c.entered))
+		c.EarlyEnd().SetCleanup(c.flow.Cleanup(*c.entered))
 	}
 	for _, letter := range made.Letters {
 		c.noteLetter(letter)

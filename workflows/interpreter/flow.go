@@ -211,7 +211,7 @@ func (c flowCase) wouldSilenceConsent(line flow.Line, values flow.Values) bool {
 }
 
 // stopLineClock stops the running clock that has the line's name, if any. It is used when a take-back or a migration cancels the stage.
-func (c flowCase) stopLineClock(line flow.Line) { c.Stop(c.RunningClock(line.Name)) }
+func (c flowCase) stopLineClock(line flow.Line) { c.StopClock(c.RunningClock(line.Name)) }
 
 func (c flowCase) stageWithOfferedAnswers(line flow.Line, values flow.Values) procedure.Stage {
 	stage := c.Declared(line.Name)

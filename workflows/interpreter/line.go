@@ -44,7 +44,7 @@ func (c flowCase) runLine(line flow.Line, values, known flow.Values) flow.Result
 	case line.Phase != "":
 		*c.grants = nil
 		c.Approve()
-		c.Phase(procedure.Executing, values.Fill(line.Phase))
+		c.SetPhase(procedure.Executing, values.Fill(line.Phase))
 	case line.End != nil:
 		c.AwaitChanges()
 		if !c.frame.isRewinding() {
@@ -57,12 +57,12 @@ func (c flowCase) runLine(line flow.Line, values, known flow.Values) flow.Result
 
 // enterRow writes a register row, and updates the cleanup that finalises the row when the case ends.
 func (c flowCase) enterRow(e flow.Entry, row procedure.Registered) {
-	c.Enter(row)
+	c.AddRegisterRow(row)
 	for f := c.frame; f != nil; f = f.outer {
 		c.flow.LapseEntries(f.Track, e.Register)
 	}
 	*c.entered = append(flow.WithoutEntry(*c.entered, e), e)
-	c.OnAbort(c.flow.Cleanup(*c.entered)) // a line that ends the case comes before Close too
+	c.EarlyEnd().SetCleanup(c.flow.Cleanup(*c.entered)) // a line that ends the case comes before Close too
 }
 
 // parseDate returns the date in a value. An invalid date fails the case.
@@ -81,14 +81,14 @@ func (c flowCase) applyClockAct(a flow.Act, values flow.Values) {
 		}
 	case flow.Stop:
 		if !c.IsOver() {
-			c.Stop(c.RunningClock(a.Clock))
+			c.StopClock(c.RunningClock(a.Clock))
 		}
 	case flow.Pause:
-		c.Pause(a.Clock, a.Why, "")
+		c.Deadlines().Pause(a.Clock, a.Why, "")
 	case flow.Resume:
-		c.Resume(a.Clock)
+		c.Deadlines().Resume(a.Clock)
 	case flow.Extend:
-		c.Extend(a.Clock, a.By.Length())
+		c.Deadlines().Extend(a.Clock, a.By.Length())
 	}
 }
 
@@ -98,7 +98,7 @@ func (c flowCase) startClock(k flow.Clock, values flow.Values) {
 	if from := values.Get(k.From); from.Is != "" {
 		anchor = c.parseDate(from).Start()
 	}
-	started := c.StartFrom(anchor, k.Name, k.Title, c.RegisterSpan(values.Period(k.Within)), k.Basis, false)
+	started := c.Deadlines().StartClockFrom(anchor, k.Name, k.Title, c.RegisterSpan(values.Period(k.Within)), k.Basis, false)
 	if until := values.Get(k.Until); until.Is != "" && !c.IsOver() {
 		c.limitClock(started, until)
 	}
@@ -120,7 +120,7 @@ func (c flowCase) limitClock(k *caserun.Clock, until flow.Value) {
 	}
 	rule := calendar.Within(calendar.Period{N: calendar.DateOf(anchor).DaysUntil(day), Unit: calendar.Day})
 	rule.Roll = calendar.None
-	c.RedateFrom(k, "最迟的日期", anchor, rule)
+	c.Deadlines().RedateFrom(k, "最迟的日期", anchor, rule)
 }
 
 // watchClock has a clock's consequences applied when it expires: a copy to a supervisor (督办), or the lapse of the case. It returns
@@ -129,7 +129,7 @@ func (c flowCase) watchClock(clock *caserun.Clock, k flow.Clock) {
 	if k.Late == nil && k.Lapses == "" {
 		return
 	}
-	c.Watch(clock, func(late caserun.Case) {
+	c.Deadlines().Watch(clock, func(late caserun.Case) {
 		k = *cmp.Or(c.flow.Clock(k.Name), &flow.Clock{})
 		if k.Late != nil {
 			late.CopyTo(k.Late.Why, c.flow.Seat(k.Late.Who), "")
@@ -158,7 +158,7 @@ func (c flowCase) publishNotice(line flow.Line, values flow.Values) procedure.An
 	}
 	notice.Until = c.LastDay(notice.Title, span)
 	c.Show(notice, span, n.Basis)
-	c.AwaitClock(c.Start(flow.DisplayClock(name, values), notice.Title, span, n.Basis), c.isLaneCancelled)
+	c.AwaitClock(c.StartClock(flow.DisplayClock(name, values), notice.Title, span, n.Basis), c.isLaneCancelled)
 	return procedure.NoAnswer
 }
 

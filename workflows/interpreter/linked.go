@@ -29,7 +29,7 @@ func (c flowCase) runChildCase(line flow.Line, values flow.Values) flow.Result {
 	}
 	for {
 		sub.Key, sub.Ends = flow.ChildKey(name, c.NextRound(name)), c.usesNewPathFromNow(gate.FlowChildEnds)
-		child := c.Launch(sub)
+		child := c.Links().Launch(sub)
 		if child == nil {
 			return over
 		}

@@ -18,12 +18,12 @@ func (c flowCase) followSupplement(line flow.Line, values flow.Values) {
 		case k == nil || def.Lapses != "" || values.Get(def.Until).Is != "" || line.End != nil:
 		case c.flow.AwaitsApplicant(line):
 			if k.IsPausable() && k.Deadline().Due.After(c.Now()) { // a missed deadline stays missed
-				c.Pause(def.Name, supplementGround, "")
+				c.Deadlines().Pause(def.Name, supplementGround, "")
 			}
 		case isHeldForSupplement(k):
-			c.Resume(def.Name)
+			c.Deadlines().Resume(def.Name)
 			if c.flow.WasIncomplete(values) {
-				c.RedateFrom(k, "补正以后重新起算", c.Now(), k.Deadline().Rule)
+				c.Deadlines().RedateFrom(k, "补正以后重新起算", c.Now(), k.Deadline().Rule)
 			}
 		}
 	}

@@ -29,13 +29,13 @@ func Consent(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, 
 		return c.rejectBeforeVote(refusal)
 	}
 	c.askOrganiser(consent.Scheme)
-	c.Forbid() // the case is irrevocable from the notice on
+	c.MakeIrrevocable()
 	dates := c.announceVote()
 	result, isVoid := c.settleResult(c.collectBallots(dates))
 	if isVoid {
 		return c.closeAsVoid()
 	}
-	c.Report(procedure.VoteResult{All: result.All, Cast: result.Cast, Agreed: result.Agreed, Text: result.Text})
+	c.Links().ReportVote(procedure.VoteResult{All: result.All, Cast: result.Cast, Agreed: result.Agreed, Text: result.Text})
 	if !result.Passed {
 		return c.closeAsNotPassed(result)
 	}
@@ -83,7 +83,7 @@ func (c consentCase) awaitPermit() procedure.Answer {
 	}
 	// The gate: nothing of the project may begin before this line.
 	c.Approve()
-	c.Phase(procedure.Executing, "表决通过，项目可以启动")
+	c.SetPhase(procedure.Executing, "表决通过，项目可以启动")
 	return c.askOrganiser(consent.Permit, caserun.Until(func() bool { return c.matter.VoteOnly }), caserun.WithCloseReason(caserun.WhyReplaced))
 }
 
@@ -121,7 +121,7 @@ func (c consentCase) askPartyAdvice() (answer procedure.Answer) {
 // rejectBeforeVote voids the poll and closes the case as rejected, with why as its result.
 func (c consentCase) rejectBeforeVote(why string) (procedure.Outcome, error) {
 	c.Write("表决作废", pollActivities.VoidPoll, nil, c.Filing().Case)
-	c.Report(procedure.VoteResult{Void: true})
+	c.Links().ReportVote(procedure.VoteResult{Void: true})
 	return c.Close(procedure.Rejected, why)
 }
 

@@ -21,7 +21,7 @@ func (c consentCase) requirePollReadyIfNew(change gate.ID, shown *time.Time) cas
 func (c consentCase) showBareRoll(corrected func() bool) {
 	span, basis := c.matter.RollDisplay()
 	c.Show(c.matter.BareRollNotice(c.LastDay("清册公示", span), c.LastDay("清册异议", span)), span, basis)
-	c.AwaitClock(c.Start("roll", "清册公示", span, basis), corrected)
+	c.AwaitClock(c.StartClock("roll", "清册公示", span, basis), corrected)
 }
 
 // announceUndatedVote is announceVote before gate.VoteNoticeIsDated: the notice names no days.

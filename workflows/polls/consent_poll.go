@@ -17,7 +17,7 @@ var pollActivities *ballot.Activities
 func (c consentCase) preparePoll() {
 	caserun.OnSignal(c.Case, procedure.RollSignal, func(caserun.Case, any) { *c.rolls++ })
 	caserun.OnSignal(c.Case, procedure.SheetSignal, c.second.follow)
-	c.OnAbort(procedure.Cleanup{Poll: true})
+	c.EarlyEnd().SetCleanup(procedure.Cleanup{Poll: true})
 	c.Write("登记表决", pollActivities.PreparePoll, nil, c.pollTerms())
 	c.OnCorrection(func(k caserun.Case, _ procedure.Correction) {
 		k.Write("更正表决设定", pollActivities.CorrectPoll, nil, c.pollTerms())

@@ -44,7 +44,7 @@ func (c consentCase) prepareRoll() {
 // showRoll publishes the notice of the roll, and waits until its display period is over or corrected reports a new version.
 func (c consentCase) showRoll(corrected func() bool) {
 	span, basis := c.matter.RollDisplay()
-	k := c.Start("roll", "清册公示", span, basis)
+	k := c.StartClock("roll", "清册公示", span, basis)
 	var head procedure.RollHead
 	c.Write("读取清册", pollActivities.RollHead, &head, c.Filing().Case)
 	if !c.IsOver() {

@@ -34,7 +34,7 @@ func (c consentCase) askForRuling() procedure.Answer {
 // showRuling publishes a ruling in the name of the street. The district signs if it has decided in the street's place.
 func (c consentCase) showRuling(answer procedure.Answer, by procedure.Actor) {
 	signed := ""
-	for _, street := range c.Holders(consent.Ruling.Seat, "") {
+	for _, street := range c.Seats().Holders(consent.Ruling.Seat, "") {
 		if street.Unit == by.Unit {
 			signed = street.UnitName
 		}
@@ -45,6 +45,6 @@ func (c consentCase) showRuling(answer procedure.Answer, by procedure.Actor) {
 
 // closeAsVoid closes the case of a vote that the street has declared void. No cooling-off period follows.
 func (c consentCase) closeAsVoid() (procedure.Outcome, error) {
-	c.Report(procedure.VoteResult{Void: true})
+	c.Links().ReportVote(procedure.VoteResult{Void: true})
 	return c.Close(consent.VoidState, "对结果的异议成立，经认定表决无效。同一方案可以重新表决，不受间隔期限制")
 }

@@ -30,7 +30,7 @@ func (c consentCase) announceVote() *procedure.Dates {
 	if c.IsOver() {
 		return nil
 	}
-	period := c.AddClock("notice", "表决公告", basis, d.Notice, nil)
+	period := c.Deadlines().AddClock("notice", "表决公告", basis, d.Notice, nil)
 	c.informOfVote()
 	c.AwaitClock(period, caserun.Never)
 	if d.Voting == nil {
@@ -108,7 +108,7 @@ func (c consentCase) holdVote(v voteOptions) (entering bool) {
 		wait.For = "在延长的表决期内投票"
 		c.Await(wait, caserun.Never)
 	}
-	c.Stop(k)
+	c.StopClock(k)
 	if !c.UsesNewPath(gate.EntryAfterClose) {
 		c.Write("截止表决", pollActivities.ClosePoll, nil, number)
 		return false
@@ -125,9 +125,9 @@ func (c consentCase) startVotingClock(v voteOptions) (*caserun.Clock, time.Time)
 	}
 	now := c.Now()
 	if v.dates != nil && v.dates.Voting.Due.After(now) {
-		return c.AddClock(procedure.VotingClock, "表决期", v.basis.Under(c.Filing().Sources, nil), *v.dates.Voting, nil), v.dates.Notice.Due
+		return c.Deadlines().AddClock(procedure.VotingClock, "表决期", v.basis.Under(c.Filing().Sources, nil), *v.dates.Voting, nil), v.dates.Notice.Due
 	}
-	k := c.Start(procedure.VotingClock, "表决期", v.span, v.basis)
+	k := c.StartClock(procedure.VotingClock, "表决期", v.span, v.basis)
 	if k != nil && v.dates != nil {
 		c.Post(procedure.Posted{What: "corrected", Title: "表决时间更正公告", Signed: v.signed, Until: k.Deadline().Day.String(),
 			Text: "公告的表决时间内未能开始表决，现改为即日开始，至 " + k.Deadline().Day.Long() + " 24:00 止。"})
@@ -143,7 +143,7 @@ func (c consentCase) extendVote(k *caserun.Clock, closes time.Time, v voteOption
 	last := calendar.DateOf(procedure.LastMoment(d.Due))
 	if redated && !c.IsOver() {
 		text := fmt.Sprintf("参与不足规定比例，按照表决公告延长一次 %d 日", v.extension)
-		c.SetDeadline(k, d, procedure.Basis{Text: text, Tag: "D"})
+		c.Deadlines().SetDeadline(k, d, procedure.Basis{Text: text, Tag: "D"})
 	}
 	c.Post(procedure.Posted{What: "extended", Title: "延长表决期公告", Signed: v.signed, Until: last.String(),
 		Text: fmt.Sprintf("参与表决的人数或面积未达规定比例，按照表决公告，表决期延长 %d 日，至 %s 止。已投的票继续有效。", v.extension, last.Long())})

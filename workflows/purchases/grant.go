@@ -26,8 +26,8 @@ func Grant(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, er
 	}
 	c := grantCase{k, &matter, &grantFunds{taken: map[int]bool{}}}
 	c.OnCorrection(func(caserun.Case, procedure.Correction) {
-		if c.AbortNotice() != nil {
-			c.SetAbortNotice(new(matter.Notice(grant.NoticeVoid)))
+		if c.EarlyEnd().Notice() != nil {
+			c.EarlyEnd().SetNotice(new(matter.Notice(grant.NoticeVoid)))
 		}
 	})
 
@@ -47,7 +47,7 @@ func Grant(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, er
 		c.postNotice(grant.NoticeNobody)
 		return c.Close(procedure.Rejected, "没有足够的合格申报，不再征集")
 	}
-	c.Forbid() // the organisations have been told
+	c.MakeIrrevocable() // the organisations have been told
 	c.postNotice(grant.NoticeResult)
 	c.runProjects()
 	c.Decide(grant.Summary)
@@ -91,9 +91,9 @@ func (c grantCase) postNotice(what string) {
 	c.Post(c.matter.Notice(what))
 	switch what {
 	case grant.NoticeCall:
-		c.SetAbortNotice(new(c.matter.Notice(grant.NoticeVoid)))
+		c.EarlyEnd().SetNotice(new(c.matter.Notice(grant.NoticeVoid)))
 	case grant.NoticeResult, grant.NoticeNobody:
-		c.SetAbortNotice(nil)
+		c.EarlyEnd().SetNotice(nil)
 	}
 }
 
@@ -153,7 +153,7 @@ func (c grantCase) selectProjects() bool {
 		if c.reviewProposals() != procedure.Agree {
 			return false
 		}
-		c.StartAfresh() // a list that is decided again is displayed again
+		c.Corrections().StartAfresh() // a list that is decided again is displayed again
 		const title = "拟资助名单公示"
 		notice := c.matter.Notice(grant.NoticeList)
 		notice.Until = c.LastDay(title, grant.Display)
@@ -182,7 +182,7 @@ func (c grantCase) reviewProposals() procedure.Answer {
 
 // runProjects starts the execution phase, opens a child case for each funded project, and waits until all have ended.
 func (c grantCase) runProjects() {
-	c.Phase(procedure.Executing, "名单已公布，逐个项目签订协议")
+	c.SetPhase(procedure.Executing, "名单已公布，逐个项目签订协议")
 	c.unallocated = c.matter.Budget
 	var lanes []func(caserun.Case)
 	for i, r := range c.matter.Ranking {
@@ -198,7 +198,7 @@ func (c grantCase) runProjects() {
 // launchProject opens the child case of the project at a place of the ranking, with its funding in fen, in the name of by.
 func (c grantCase) launchProject(place int, fen int64, by procedure.Actor) *procedure.Child {
 	form := c.matter.ProjectForm(c.Filing().Case, place, fen)
-	return c.Launch(caserun.Subcase{Key: strconv.Itoa(place), Kind: grant.Project, By: by, Segment: grant.Succession.Segment, Form: form})
+	return c.Links().Launch(caserun.Subcase{Key: strconv.Itoa(place), Kind: grant.Project, By: by, Segment: grant.Succession.Segment, Form: form})
 }
 
 // followProject waits for a project's outcome and counts it. If its organisation declines, the money is offered to the next reserve
@@ -209,7 +209,7 @@ func (c grantCase) followProject(place int, fen int64, child *procedure.Child) {
 		for child != nil && child.Case == "" && c.Decide(grant.Opening, which, caserun.AnsweredBy(&by)) == procedure.Submit {
 			child = c.launchProject(place, fen, by)
 		}
-		o := c.Result(child)
+		o := c.Links().AwaitOutcome(child)
 		if o.Asks != purchase.Next {
 			if o.State != "" {
 				c.funded++

@@ -26,10 +26,10 @@ func GrantProject(ctx workflow.Context, filing procedure.Filing) (procedure.Outc
 	c := projectCase{k, &matter, new(int64)}
 
 	if c.Decide(project.Agreement) == purchase.Declined {
-		c.Ask(purchase.Next)
+		c.Links().DemandAtEnd(purchase.Next)
 		return c.Close(procedure.Rejected, "社会组织放弃资助")
 	}
-	c.Phase(procedure.Executing, "协议已签订，项目开始")
+	c.SetPhase(procedure.Executing, "协议已签订，项目开始")
 	var passed bool
 	c.Repeatable(func() {
 		*c.paid = 0

@@ -25,8 +25,8 @@ func Purchase(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 		return procedure.Outcome{}, err
 	}
 	c := purchaseCase{k, &matter, &purchaseProgress{appliedRemedies: map[string]bool{}}}
-	c.Entrust(c.agentFor)
-	c.OnEarlyEnd(func(k caserun.Case, _ procedure.Outcome) {
+	c.Seats().Entrust(c.agentFor)
+	c.EarlyEnd().SetHandler(func(k caserun.Case, _ procedure.Outcome) {
 		c.onLane(k).reportCancellation()
 		c.onLane(k).remindOfDeposits() // last, because the buyer sees only the latest copy
 	})
@@ -37,7 +37,7 @@ func Purchase(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 	}
 	c.registerRestatementNotices()
 	c.OnCorrection(func(k caserun.Case, made procedure.Correction) { c.onLane(k).followCorrection(made) })
-	c.ReceiveFamily() // 质疑 and 投诉 are cases of their own
+	c.Links().Listen() // 质疑 and 投诉 are cases of their own
 
 	review := procedure.NoAnswer
 	switch {
@@ -137,7 +137,7 @@ func (c purchaseCase) reviewPurchase() procedure.Answer {
 // runReviews runs a chain that ends with the review group, and notes which scoring rules that group has seen.
 func (c purchaseCase) runReviews(steps []caserun.ChainLink) procedure.Answer {
 	answer := c.Chain(steps...)
-	if !c.IsCatchingUp() {
+	if !c.Corrections().IsCatchingUp() {
 		c.seenScoring = c.matter.Scoring
 	}
 	return answer
@@ -225,10 +225,10 @@ func (c purchaseCase) runTender() (answer procedure.Answer) {
 func (c purchaseCase) concludeTender(offered bool) procedure.Answer {
 	ranked := offered && c.decideUnlessOverruled(purchase.Opening, caserun.DueOn(c.LaterOfTodayAnd(c.matter.Open))) != procedure.NoAnswer &&
 		c.matter.Enough && c.decideUnlessOverruled(purchase.Evaluation) != procedure.NoAnswer
-	if !c.IsOver() && (!ranked || !c.IsCatchingUp()) { // a new evaluation begins with its first candidate
+	if !c.IsOver() && (!ranked || !c.Corrections().IsCatchingUp()) { // a new evaluation begins with its first candidate
 		c.place = 1
 	}
-	c.StartAfresh()
+	c.Corrections().StartAfresh()
 	if ranked {
 		c.copyLateScoring()
 	}
@@ -318,7 +318,7 @@ func (c purchaseCase) askToInvite(moot func() bool) procedure.Answer {
 		}
 	}
 	c.awaitUnlessOverruled("start", fmt.Sprintf("采购公告的等待期（%d月%d日起可以发布）", first.Month, first.Day), first.Start(), basis, moot)
-	return c.decideUnless(moot, purchase.Invitation, c.DueSoon(first), caserun.AnsweredBy(&c.publisher))
+	return c.decideUnless(moot, purchase.Invitation, c.Deadlines().DueSoon(first), caserun.AnsweredBy(&c.publisher))
 }
 
 // publishIntent publishes the intention of a purchase that has passed its reviews. With IntentByTask the buyer does so by a task,
@@ -389,12 +389,12 @@ func (c purchaseCase) awardAndSign(place int) (signed bool) {
 		return false
 	}
 	c.postNotice(fmt.Sprintf("%s-%d", purchase.NoticeResult, place))
-	c.Forbid() // the supplier has been notified, which binds the street
+	c.MakeIrrevocable() // the supplier has been notified, which binds the street
 	c.signing = true
 	if c.matter.Lot > 0 {
-		c.Demand(purchase.Awarded)
+		c.Links().DemandNow(purchase.Awarded)
 	}
-	period := c.Start(purchase.SigningClock, purchase.Signature.Title, *purchase.Signature.Within, purchase.Signature.Basis)
+	period := c.StartClock(purchase.SigningClock, purchase.Signature.Title, *purchase.Signature.Within, purchase.Signature.Basis)
 	lanes := []func(caserun.Case){func(k caserun.Case) { signed = c.onLane(k).signAndPerformContract(period) }}
 	if c.matter.Deposit && place == 1 || c.depositHeld || c.depositsDue && c.UsesNewPath(gate.DepositsReturnedInEveryRound) {
 		c.depositHeld, c.depositsDue = false, false

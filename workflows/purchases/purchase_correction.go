@@ -14,8 +14,8 @@ import (
 // followCorrection updates what the workflow has copied from corrected values: the notice of an early end, the place of the current
 // candidate, the lapsed reviews, the holders of the entrusted tasks, and the deadlines that count from the signing.
 func (c purchaseCase) followCorrection(made procedure.Correction) {
-	if c.AbortNotice() != nil {
-		c.SetAbortNotice(new(c.matter.Notice(purchase.NoticeVoid)))
+	if c.EarlyEnd().Notice() != nil {
+		c.EarlyEnd().SetNotice(new(c.matter.Notice(purchase.NoticeVoid)))
 	}
 	var before purchase.Facts
 	c.Fail(json.Unmarshal(made.FactsBefore, &before))
@@ -32,11 +32,11 @@ func (c purchaseCase) followCorrection(made procedure.Correction) {
 		c.lapsed = slices.DeleteFunc(slices.Concat(c.lapsed, made.Rework.Stages), isInvitation)
 	}
 	if slices.Contains(made.Fields, "agency") {
-		c.ReassignEntrusted(purchase.IsEntrusted)
+		c.Seats().ReassignEntrusted(purchase.IsEntrusted)
 	}
 	if slices.Contains(made.Fields, "signed_on") {
 		for _, s := range []procedure.Stage{purchase.Contract, purchase.Copy, purchase.Winner} {
-			c.MoveDueDay(s, func() []caserun.Option { return c.DueAfter(c.matter.SignedOn, s) })
+			c.Deadlines().MoveDueDay(s, func() []caserun.Option { return c.Deadlines().DueAfter(c.matter.SignedOn, s) })
 		}
 	}
 }
@@ -44,7 +44,7 @@ func (c purchaseCase) followCorrection(made procedure.Correction) {
 // resumeTender restores the progress of a tender whose offers have been opened, when a correction has sent the case back.
 func (c purchaseCase) resumeTender() {
 	c.signing, c.depositHeld, c.depositsDue = false, false, c.takesDeposits()
-	c.SetAbortNotice(new(c.matter.Notice(purchase.NoticeVoid)))
+	c.EarlyEnd().SetNotice(new(c.matter.Notice(purchase.NoticeVoid)))
 }
 
 // registerRestatementNotices registers the handler that posts a notice for each amendment that corrects an acceptance.

@@ -20,17 +20,17 @@ func (c purchaseCase) beginAsLot() {
 	}
 }
 
-// isRepeatingParent reports whether this case is a lot whose last answer with a form was copied from its parent by Case.Repeat.
+// isRepeatingParent reports whether this case is a lot whose last answer with a form was copied from its parent by Links.RepeatAnswer.
 func (c purchaseCase) isRepeatingParent() bool {
-	return c.matter.Lot > 0 && purchase.IsRepeated(c.AsOf().Command, c.Filing().Parent)
+	return c.matter.Lot > 0 && purchase.IsRepeated(c.Corrections().AsOf().Command, c.Filing().Parent)
 }
 
 // runLots opens the lots of a published purchase. It forwards to them the purchase's corrections until offers close, and its remedies
 // throughout. The first award of a lot makes the case irrevocable. It closes the case when all lots have ended.
 func (c purchaseCase) runLots() (procedure.Outcome, error) {
 	var opened, closed, awarded bool
-	c.OnDemand(purchase.Awarded, func(string) { awarded = true })
-	ended := func() bool { return opened && !slices.ContainsFunc(c.Children(), isRunningLot) }
+	c.Links().OnDemand(purchase.Awarded, func(string) { awarded = true })
+	ended := func() bool { return opened && !slices.ContainsFunc(c.Links().Children(), isRunningLot) }
 	c.Together(func(k caserun.Case) {
 		c.onLane(k).passToLots(purchase.Invitation, c.publisher)
 		opened = true
@@ -44,9 +44,9 @@ func (c purchaseCase) runLots() (procedure.Outcome, error) {
 	}, func(k caserun.Case) {
 		k.WaitUntil(nil, "采购包成交", func() bool { return awarded || ended() })
 		if awarded {
-			c.SetAbortNotice(nil) // that lot goes on, whatever becomes of this case
-			k.Forbid()
-			k.Phase(procedure.Executing, "已有采购包成交，各包分别签订合同和履约")
+			c.EarlyEnd().SetNotice(nil) // that lot goes on, whatever becomes of this case
+			k.MakeIrrevocable()
+			k.SetPhase(procedure.Executing, "已有采购包成交，各包分别签订合同和履约")
 		} else if ended() && !closed { // every lot was withdrawn while offers could still come
 			state, result := c.lotsOutcome()
 			c.End(procedure.Outcome{State: state, Result: result}, procedure.SystemEngine)
@@ -102,7 +102,7 @@ func (c purchaseCase) passToLots(stage procedure.Stage, by procedure.Actor) {
 func (c purchaseCase) passToLot(n int, stage procedure.Stage, by procedure.Actor) (refused string) {
 	lot := c.findLot(n)
 	if stage.Name == purchase.Invitation.Name {
-		lot = c.Launch(caserun.Subcase{Key: fmt.Sprintf(purchase.LotKey, n), Kind: purchase.Kind, By: c.childApplicant(by), Ends: true})
+		lot = c.Links().Launch(caserun.Subcase{Key: fmt.Sprintf(purchase.LotKey, n), Kind: purchase.Kind, By: c.childApplicant(by), Ends: true})
 	}
 	switch {
 	case lot == nil || lot.Outcome != nil:
@@ -110,7 +110,7 @@ func (c purchaseCase) passToLot(n int, stage procedure.Stage, by procedure.Actor
 	case lot.Case == "":
 		return lot.Refused
 	}
-	return c.Repeat(lot, stage, by)
+	return c.Links().RepeatAnswer(lot, stage, by)
 }
 
 // childApplicant returns in whose name a child is filed: answerer if it has the applicant's role and is no deputy, else the applicant.
@@ -126,8 +126,8 @@ func (c purchaseCase) forwardRemedies(ended func() bool) {
 	type state struct{ holds, ended bool }
 	told := map[[2]string]state{}
 	next := func() (lot, remedy *procedure.Child) {
-		for _, lot := range c.Children() {
-			for _, remedy := range c.Children() {
+		for _, lot := range c.Links().Children() {
+			for _, remedy := range c.Links().Children() {
 				was, known := told[[2]string{lot.Case, remedy.Case}]
 				changed := known && was != state{remedy.Holds, remedy.Outcome != nil} || !known && remedy.Outcome == nil
 				if isRunningLot(lot) && (remedy.Kind == purchase.Challenge || remedy.Kind == purchase.Complaint) && changed {
@@ -148,6 +148,6 @@ func (c purchaseCase) forwardRemedies(ended func() bool) {
 		if remedy.Outcome != nil {
 			news = procedure.FamilyNews{Case: remedy.Case, Outcome: *remedy.Outcome}
 		}
-		c.NotifyLinkedCase(lot.Case, news)
+		c.Links().NotifyLinkedCase(lot.Case, news)
 	}
 }

@@ -22,17 +22,17 @@ func (c purchaseCase) postNotice(what string) {
 	c.Post(notice)
 	switch kind, _, _ := strings.Cut(what, "-"); kind {
 	case purchase.NoticeStart, purchase.NoticeResult:
-		c.SetAbortNotice(new(c.matter.Notice(purchase.NoticeVoid)))
+		c.EarlyEnd().SetNotice(new(c.matter.Notice(purchase.NoticeVoid)))
 	case purchase.NoticeVoid:
 		c.reportCancellation()
-		c.SetAbortNotice(nil)
+		c.EarlyEnd().SetNotice(nil)
 	}
 }
 
 // reportCancellation tells the finance department that a published round has ended without a contract, because it
 // has failed or was cancelled (财政部令第87号 art. 29).
 func (c purchaseCase) reportCancellation() {
-	isPublished := c.AbortNotice() != nil && purchase.UnderProcurementLaw(c.matter.Channel)
+	isPublished := c.EarlyEnd().Notice() != nil && purchase.UnderProcurementLaw(c.matter.Channel)
 	if isPublished && c.UsesNewPath(gate.FinanceIsToldOfCancellation) {
 		reportToFinance(c.Case, "已经公告的采购终止了", "原因见终止公告")
 	}
@@ -41,7 +41,7 @@ func (c purchaseCase) reportCancellation() {
 // reportToFinance sends the finance department a copy that says what has happened and where to read more. If nobody
 // holds that post, it tells the buyer and the head to report it themselves.
 func reportToFinance(c caserun.Case, what, more string) {
-	if c.IsManned(purchase.FiledWith()) {
+	if c.Seats().IsManned(purchase.FiledWith()) {
 		c.CopyTo("报告财政部门："+what+"，"+more, purchase.FiledWith(), "")
 		return
 	}
@@ -53,7 +53,7 @@ func reportToFinance(c caserun.Case, what, more string) {
 // remindOfDeposits notifies the buyer and the head by when the deposits must be returned after an early end. A closed case has no
 // tasks, so they get a copy, which stays unread until they open it.
 func (c purchaseCase) remindOfDeposits() {
-	held := c.AbortNotice() != nil && c.takesDeposits() && c.matter.Lots == 0
+	held := c.EarlyEnd().Notice() != nil && c.takesDeposits() && c.matter.Lots == 0
 	if !held || !c.UsesNewPath(gate.DepositsRecalledAtEarlyEnd) {
 		return
 	}

@@ -33,17 +33,17 @@ func openRemedy(ctx workflow.Context, def procedure.Procedure, filing procedure.
 // followCorrection tells the purchase whether a corrected 质疑 holds it, and moves the deadlines that count from the letter's receipt.
 func (c remedyCase) followCorrection(made procedure.Correction) {
 	if slices.Contains(made.Fields, "holds") && c.Filing().Kind == purchase.Challenge && !c.matter.Untimely {
-		c.Join(c.matter.Holds)
+		c.Links().Join(c.matter.Holds)
 	}
 	if !slices.Contains(made.Fields, "received") {
 		return
 	}
 	if k := c.RunningClock(remedy.DecisionClock); k != nil {
-		c.RedateFrom(k, "更正", c.matter.Received.Start(), k.Deadline().Rule)
+		c.Deadlines().RedateFrom(k, "更正", c.matter.Received.Start(), k.Deadline().Rule)
 	}
 	for _, s := range []procedure.Stage{remedy.Reply, remedy.Dismissal, remedy.Answer, remedy.Admission, remedy.Copies} {
 		if c.Rounds(s) == 1 { // the review after a 补正 counts from its own day
-			c.MoveDueDay(s, func() []caserun.Option { return []caserun.Option{c.dueFromReceipt(s)} })
+			c.Deadlines().MoveDueDay(s, func() []caserun.Option { return []caserun.Option{c.dueFromReceipt(s)} })
 		}
 	}
 }
@@ -64,7 +64,7 @@ func PurchaseInquiry(ctx workflow.Context, filing procedure.Filing) (procedure.O
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
-	c.Join(false)
+	c.Links().Join(false)
 	c.Decide(remedy.Reply, c.dueFromReceipt(remedy.Reply))
 	return c.Close(procedure.Completed, "已答复询问")
 }
@@ -82,7 +82,7 @@ func PurchaseChallenge(ctx workflow.Context, filing procedure.Filing) (procedure
 		}
 		return c.Close(procedure.Refused, "质疑不在法定期限内提出，不予受理")
 	}
-	c.Join(c.matter.Holds)
+	c.Links().Join(c.matter.Holds)
 	if c.matter.Online {
 		c.Decide(remedy.Receipt)
 	}
@@ -104,10 +104,10 @@ func (c remedyCase) closeWithRuling(what string, a procedure.Answer) (procedure.
 	case remedy.Compensate:
 		return c.Close(procedure.Completed, what+"成立，合同已经履行或者解除，造成损失的由责任人赔偿")
 	case purchase.Next:
-		c.Ask(a)
+		c.Links().DemandAtEnd(a)
 		return c.Close(procedure.Completed, what+"成立，由下一名候选供应商成交")
 	case purchase.Anew:
-		c.Ask(a)
+		c.Links().DemandAtEnd(a)
 		return c.Close(procedure.Completed, what+"成立，重新采购")
 	}
 	return c.Close(procedure.Rejected, what+"不成立")
@@ -119,15 +119,15 @@ func PurchaseComplaint(ctx workflow.Context, filing procedure.Filing) (procedure
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
-	c.Join(false)
-	period := c.StartFrom(c.matter.Received.Start(), remedy.DecisionClock, "投诉处理时限", *remedy.Decision.Within, remedy.Decision.Basis, false)
+	c.Links().Join(false)
+	period := c.Deadlines().StartClockFrom(c.matter.Received.Start(), remedy.DecisionClock, "投诉处理时限", *remedy.Decision.Within, remedy.Decision.Basis, false)
 	answer := c.Decide(remedy.Admission, c.dueFromReceipt(remedy.Admission))
 	for answer == procedure.Supplement {
-		c.Pause(remedy.DecisionClock, "supplement", "投诉人")
+		c.Deadlines().Pause(remedy.DecisionClock, "supplement", "投诉人")
 		if c.Decide(remedy.Correction) == procedure.Abandon {
 			return c.closeAsRefused("投诉人逾期没有补正")
 		}
-		c.Resume(remedy.DecisionClock)
+		c.Deadlines().Resume(remedy.DecisionClock)
 		answer = c.Decide(remedy.Admission)
 	}
 	switch answer {
@@ -142,7 +142,7 @@ func PurchaseComplaint(ctx workflow.Context, filing procedure.Filing) (procedure
 	c.Decide(remedy.Copies, c.dueFromReceipt(remedy.Copies))
 	c.Decide(remedy.Defence, caserun.For(c.matter.Buyer))
 	decision := c.Decide(remedy.Decision)
-	c.Stop(period)
+	c.StopClock(period)
 	if decision != procedure.Abandon {
 		c.Post(c.matter.Notice(decision))
 	}
@@ -159,7 +159,7 @@ func (c remedyCase) closeAsRefused(result string) (procedure.Outcome, error) {
 
 // suspendPurchase puts the purchase on hold until this complaint ends, at most for the figure "suspension" (thirty days). It does not wait.
 func (c remedyCase) suspendPurchase() {
-	c.Join(true)
+	c.Links().Join(true)
 	span := procedure.Span{Figure: "suspension", Unit: calendar.Day}
-	c.Watch(c.StartFrom(c.Now(), remedy.SuspensionClock, "暂停采购活动", span, remedy.Suspension, true), func(k caserun.Case) { k.Join(false) })
+	c.Deadlines().Watch(c.Deadlines().StartClockFrom(c.Now(), remedy.SuspensionClock, "暂停采购活动", span, remedy.Suspension, true), func(k caserun.Case) { k.Links().Join(false) })
 }

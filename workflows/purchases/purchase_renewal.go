@@ -40,7 +40,7 @@ func (c purchaseCase) offerRenewal(served func() bool) {
 		if c.Decide(purchase.Appraisal, caserun.About(subject), caserun.Until(c.isTerminated), caserun.AnsweredBy(&by)) != procedure.Agree {
 			return
 		}
-		next := c.Launch(caserun.Subcase{Key: fmt.Sprintf(purchase.RenewalKey, attempt), Kind: purchase.Kind, By: c.childApplicant(by), Ends: true})
+		next := c.Links().Launch(caserun.Subcase{Key: fmt.Sprintf(purchase.RenewalKey, attempt), Kind: purchase.Kind, By: c.childApplicant(by), Ends: true})
 		if next == nil {
 			return
 		}
@@ -50,7 +50,7 @@ func (c purchaseCase) offerRenewal(served func() bool) {
 		}
 		c.WaitUntil(nil, "续签", func() bool { return next.Outcome != nil || served() || c.isTerminated() })
 		if next.Outcome == nil && c.isTerminated() {
-			c.NotifyLinkedCase(next.Case, procedure.FamilyNews{Case: c.Filing().Case, Outcome: procedure.Outcome{State: procedure.Revoked, Asks: purchase.Declined}})
+			c.Links().NotifyLinkedCase(next.Case, procedure.FamilyNews{Case: c.Filing().Case, Outcome: procedure.Outcome{State: procedure.Revoked, Asks: purchase.Declined}})
 		}
 		if next.Outcome == nil || next.Outcome.State != procedure.Withdrawn {
 			return
@@ -62,7 +62,7 @@ func (c purchaseCase) offerRenewal(served func() bool) {
 // runRenewal runs and closes the case of a renewal (续签): terms, funding, signing and performance, without a tender. The case ends
 // early if the previous year's contract is terminated before this one is signed.
 func (c purchaseCase) runRenewal() (procedure.Outcome, error) {
-	c.OnDemand(purchase.Declined, func(previous string) {
+	c.Links().OnDemand(purchase.Declined, func(previous string) {
 		if !c.IsIrrevocable() {
 			c.End(procedure.Outcome{State: procedure.Terminated, Result: "上一年度的合同（" + previous + "）已经提前解除，不再续签"}, procedure.SystemEngine)
 		}
@@ -76,7 +76,7 @@ func (c purchaseCase) runRenewal() (procedure.Outcome, error) {
 	if c.Decide(purchase.Signature, caserun.Edited(purchase.RenewalSignature), caserun.DueOn(c.LaterOfTodayAnd(c.matter.From.AddDays(-1)))) != procedure.Submit {
 		return c.Close(procedure.Rejected, "续签的合同没有签成")
 	}
-	c.Forbid()
+	c.MakeIrrevocable()
 	c.signing = true
 	c.performContract() // no remedy cancels a renewal
 	return c.archiveAndClose()

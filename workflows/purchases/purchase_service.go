@@ -24,7 +24,7 @@ func (c purchaseCase) performContract() bool {
 	if c.matter.Deposit {
 		duties = append(duties, purchase.Winner)
 	}
-	if c.matter.Advance && c.IsManned(purchase.Cashier()) {
+	if c.matter.Advance && c.Seats().IsManned(purchase.Cashier()) {
 		c.CopyTo("合同已经签订，有预付款待支付：请打开合同，付款以后登记", purchase.Cashier(), "")
 	}
 	stands := func() bool { return !c.IsOver() && (c.isTerminated() || c.pendingRuling() == nil) }
@@ -59,7 +59,7 @@ func (c purchaseCase) performContract() bool {
 // fileContract sends the finance department its copy of a published contract. If nobody holds that post, it tells the buyer and the head
 // by when they must file the contract themselves.
 func (c purchaseCase) fileContract() {
-	if c.IsManned(purchase.FiledWith()) {
+	if c.Seats().IsManned(purchase.FiledWith()) {
 		c.CopyTo("合同备案：合同已经签订、公告，文本在本办件的「文件」里", purchase.FiledWith(), "")
 		return
 	}
@@ -110,7 +110,7 @@ func (c purchaseCase) acceptAndPayParts() {
 	if c.isTerminated() {
 		return
 	}
-	c.Phase(procedure.Executing, "合同已签订，开始服务")
+	c.SetPhase(procedure.Executing, "合同已签订，开始服务")
 	for i := 0; i < len(c.matter.Parts) && !c.isTerminated(); i++ { // a correction may change the parts
 		part := caserun.AboutNth("第 %d 期", i+1)
 		end := func() time.Time { return c.matter.Parts[min(i, len(c.matter.Parts)-1)].End() }
@@ -139,7 +139,7 @@ func (c purchaseCase) settleTermination() {
 	if !c.isTerminated() {
 		return
 	}
-	c.Phase(procedure.Executing, "合同已解除，办理公告和结算")
+	c.SetPhase(procedure.Executing, "合同已解除，办理公告和结算")
 	decide := func(k caserun.Case, s procedure.Stage, opts ...caserun.Option) procedure.Answer {
 		return k.Decide(s, append(c.onLane(k).dueCountedFrom(c.matter.TerminatedOn, s), opts...)...)
 	}

@@ -20,7 +20,7 @@ func (c purchaseCase) signAndPerformContract(period *caserun.Clock) bool {
 		c.AwaitDisplay("display", "拟定供应商公示", procedure.Span{Figure: "display", Unit: calendar.Workday}, purchase.Shown)
 	}
 	answer := c.decideUnlessOverruled(purchase.Signature)
-	c.Stop(period)
+	c.StopClock(period)
 	if answer != procedure.Submit {
 		// A winner whom a remedy has set aside gets the deposit back; one who refuses to sign does not.
 		c.depositsDue = c.depositsDue || c.matter.Deposit && answer == procedure.NoAnswer
@@ -29,7 +29,7 @@ func (c purchaseCase) signAndPerformContract(period *caserun.Clock) bool {
 		}
 		return false
 	}
-	c.SetAbortNotice(nil) // a signed contract is not ended by a notice
+	c.EarlyEnd().SetNotice(nil) // a signed contract is not ended by a notice
 	return c.performContract()
 }
 
@@ -49,7 +49,7 @@ func (c purchaseCase) dueCountedFrom(day calendar.Date, s procedure.Stage) []cas
 	if day.IsZero() || !day.Before(c.Today()) {
 		return nil
 	}
-	return c.DueAfter(day, s)
+	return c.Deadlines().DueAfter(day, s)
 }
 
 // challengeDeadline returns the end of the period for challenging the result, counted from the end of a result notice that begins now.
@@ -118,7 +118,7 @@ func (c purchaseCase) isInterrupted() bool {
 
 // holdingRemedy returns the remedy that holds the purchase, or nil. A 质疑 holds the signing and later steps, a 投诉 all.
 func (c purchaseCase) holdingRemedy() *procedure.Child {
-	return procedure.First(c.Children(), func(child *procedure.Child) bool {
+	return procedure.First(c.Links().Children(), func(child *procedure.Child) bool {
 		return child.Holds && child.Outcome == nil && (c.signing || child.Kind == purchase.Complaint)
 	})
 }
@@ -134,17 +134,17 @@ func (c purchaseCase) awaitRemedies() bool {
 	if held.Kind == purchase.Complaint {
 		who = "财政部门"
 	}
-	c.Pause(purchase.SigningClock, procedure.WaitRemedy, who)
+	c.Deadlines().Pause(purchase.SigningClock, procedure.WaitRemedy, who)
 	c.Await(procedure.Waiting{What: procedure.WaitRemedy, For: held.Title() + "处理完毕", Court: procedure.Time, Outside: true, Basis: purchase.Held, Segment: c.currentSegment()},
 		func() bool { return c.holdingRemedy() == nil })
-	c.Resume(purchase.SigningClock)
+	c.Deadlines().Resume(purchase.SigningClock)
 	return !c.IsOver() && c.pendingRuling() == nil
 }
 
 // pendingRuling returns a remedy whose ruling has not been applied yet, or nil. Once the service has begun there is none: the
 // injured supplier is compensated instead.
 func (c purchaseCase) pendingRuling() *procedure.Child {
-	for _, child := range c.Children() {
+	for _, child := range c.Links().Children() {
 		if !c.serving && child.Outcome != nil && child.Outcome.Asks != procedure.NoAnswer && !c.appliedRemedies[child.Case] {
 			return child
 		}
@@ -154,7 +154,7 @@ func (c purchaseCase) pendingRuling() *procedure.Child {
 
 // takeRulings marks the pending rulings as applied and returns their demand: Anew (new tender), else Next (next supplier), else NoAnswer.
 func (c purchaseCase) takeRulings() (asks procedure.Answer) {
-	for child := c.pendingRuling(); child != nil && !c.IsGoingBack(); child = c.pendingRuling() {
+	for child := c.pendingRuling(); child != nil && !c.Corrections().IsGoingBack(); child = c.pendingRuling() {
 		c.appliedRemedies[child.Case] = true
 		if asks != purchase.Anew {
 			asks = child.Outcome.Asks

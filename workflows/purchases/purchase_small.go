@@ -35,8 +35,8 @@ func SmallPurchase(ctx workflow.Context, filing procedure.Filing) (procedure.Out
 			answer = c.runApplication()
 		}
 	}
-	if (answer == procedure.Object || answer == procedure.Abandon) && c.AbortNotice() != nil && c.UsesNewPath(gate.SmallPurchaseEndsWithNotice) {
-		c.Post(*c.AbortNotice())
+	if (answer == procedure.Object || answer == procedure.Abandon) && c.EarlyEnd().Notice() != nil && c.UsesNewPath(gate.SmallPurchaseEndsWithNotice) {
+		c.Post(*c.EarlyEnd().Notice())
 	}
 	switch answer {
 	case procedure.Object:
@@ -98,15 +98,15 @@ func (c smallCase) followCorrection(made procedure.Correction) {
 		}
 		c.applied.Tier = tier
 	}
-	if c.AbortNotice() != nil {
-		c.SetAbortNotice(new(c.matter.TerminationNotice()))
+	if c.EarlyEnd().Notice() != nil {
+		c.EarlyEnd().SetNotice(new(c.matter.TerminationNotice()))
 	}
 	if c.matter.LastDay != before.LastDay {
 		c.applied.LastDay = c.matter.LastDay
-		c.MoveDueDay(small.Acceptance, func() []caserun.Option { return c.DueAfter(c.matter.LastDay, small.Acceptance) })
+		c.Deadlines().MoveDueDay(small.Acceptance, func() []caserun.Option { return c.Deadlines().DueAfter(c.matter.LastDay, small.Acceptance) })
 	}
 	if c.matter.AcceptedOn != before.AcceptedOn {
-		c.MoveDueDay(small.Payment, func() []caserun.Option { return c.DueAfter(c.matter.AcceptedOn, small.Payment) })
+		c.Deadlines().MoveDueDay(small.Payment, func() []caserun.Option { return c.Deadlines().DueAfter(c.matter.AcceptedOn, small.Payment) })
 	}
 }
 
@@ -132,7 +132,7 @@ func (c smallCase) collectApprovals(stages []procedure.Stage, display bool, noti
 	}
 	c.Approve()
 	if display && !c.IsOver() {
-		c.SetAbortNotice(new(c.matter.TerminationNotice()))
+		c.EarlyEnd().SetNotice(new(c.matter.TerminationNotice()))
 		c.Show(c.matter.DisplayNotice(notice, c.LastDay(small.DisplayTitle, small.DisplayPeriod)), small.DisplayPeriod, small.DisplayBasis)
 		c.AwaitDisplay(notice, small.DisplayTitle, small.DisplayPeriod, small.DisplayBasis)
 	}
@@ -144,7 +144,7 @@ func (c smallCase) collectApprovals(stages []procedure.Stage, display bool, noti
 func (c smallCase) runContract() procedure.Answer {
 	for {
 		answer := c.Decide(small.Signing)
-		c.Forbid()
+		c.MakeIrrevocable()
 		c.bought = c.bought || answer == procedure.Submit
 		if answer != procedure.Submit {
 			return answer
@@ -181,15 +181,15 @@ func (c smallCase) performContract() procedure.Answer {
 // acceptAndPay has the delivery accepted, any overrun approved and the sum paid, and returns the last answer. The first answer
 // makes the case irrevocable; a rework, a refused overrun or Redo repeats the acceptance. A payment that was late stays so.
 func (c smallCase) acceptAndPay() procedure.Answer {
-	due := c.DueAfter(c.matter.LastDay, small.Acceptance)
+	due := c.Deadlines().DueAfter(c.matter.LastDay, small.Acceptance)
 	var payment *caserun.Round
 	for {
 		answer := c.Decide(small.Acceptance, due...)
-		c.Forbid()
+		c.MakeIrrevocable()
 		c.bought = c.bought || answer == procedure.Submit
 		due = nil // a repeated acceptance has the full period, unless the delivery is still to come
 		if c.matter.LastDay.After(c.Today()) {
-			due = c.DueAfter(c.matter.LastDay, small.Acceptance)
+			due = c.Deadlines().DueAfter(c.matter.LastDay, small.Acceptance)
 		}
 		switch tier := c.matter.Tier; {
 		case answer == small.Rework:
@@ -199,7 +199,7 @@ func (c smallCase) acceptAndPay() procedure.Answer {
 		case c.matter.Overrun && c.collectApprovals(tier.OverrunApprovals(), tier.Display, small.NoticeOverrun) == procedure.Object:
 			continue
 		}
-		paying := append(c.DueAfter(c.matter.AcceptedOn, small.Payment), withCashier(c.matter), c.StayingLate(payment), caserun.Tracking(&payment))
+		paying := append(c.Deadlines().DueAfter(c.matter.AcceptedOn, small.Payment), withCashier(c.matter), c.Deadlines().StayingLate(payment), caserun.Tracking(&payment))
 		if answer = c.Decide(small.Payment, paying...); answer != small.Redo {
 			return answer
 		}

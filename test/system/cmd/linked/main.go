@@ -99,12 +99,12 @@ func campaign(dying bool) caserun.Func {
 		var who procedure.Actor
 		c.Decide(begin, caserun.AnsweredBy(&who))
 		refuse := func(key string, ends bool) *procedure.Child {
-			return c.Launch(caserun.Subcase{Key: key, Kind: refusal.Kind, By: who, Take: map[string]string{"matter": "matter"}, Ends: ends,
+			return c.Links().Launch(caserun.Subcase{Key: key, Kind: refusal.Kind, By: who, Take: map[string]string{"matter": "matter"}, Ends: ends,
 				Form: map[string]string{"department": "XW-SWJ", "demanded": "2026-09-04", "reason": string(refusal.Negative)}})
 		}
 		first := refuse("first", true)
 		refuse("second", false)
-		o := c.Result(first)
+		o := c.Links().AwaitOutcome(first)
 		if dying && o.State == procedure.Completed {
 			_ = syscall.Kill(os.Getpid(), syscall.SIGKILL)
 		}

@@ -283,7 +283,9 @@ func (c Case) awaitRoundChange(r *Round) {
 		until = &due.alarm.At
 	}
 	changed := func() bool {
-		return c.frozenSince(r) != still || r.clock != nil && r.clock.version != version || r.taskWithNextOwnAlarm() != own || own != nil && own.own != due
+		clockMoved := r.clock != nil && r.clock.version != version
+		ownDeadlineMoved := own != nil && own.own != due
+		return c.frozenSince(r) != still || clockMoved || r.taskWithNextOwnAlarm() != own || ownDeadlineMoved
 	}
 	progress := r.stateFingerprint()
 	if c.WaitUntil(until, r.label, func() bool { return r.isSettled() || r.isCancelled() || changed() || r.stateFingerprint() != progress }) || c.IsOver() {

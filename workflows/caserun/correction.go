@@ -203,7 +203,8 @@ func (c Case) dueWithHeldTasks(p *pendingCorrection) []Option {
 	for _, t := range c.liveTasks() {
 		r, k := t.round, t.round.clock
 		waits := (p.IsHolding(r.stage) || p.HasAnswerTo(t.id)) && !r.stage.MayBeOptional()
-		if waits && k != nil && !k.IsPaused() && !k.deadline.Open && (first == nil || k.deadline.Due.Before(first.clock.deadline.Due)) {
+		hasDueDay := k != nil && !k.IsPaused() && !k.deadline.Open
+		if waits && hasDueDay && (first == nil || k.deadline.Due.Before(first.clock.deadline.Due)) {
 			first = r
 		}
 	}

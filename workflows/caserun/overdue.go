@@ -147,7 +147,8 @@ func (f *caseState) refreshTaskDeadline(ctx workflow.Context, t *task) procedure
 func (r *Round) taskWithNextOwnAlarm() *task {
 	var first *task
 	for _, t := range r.tasks {
-		if t.state == taskOpen && t.own != nil && t.own.alarm != nil && !r.clock.IsPaused() && (first == nil || t.own.alarm.At.Before(first.own.alarm.At)) {
+		hasAlarm := t.state == taskOpen && t.own != nil && t.own.alarm != nil
+		if hasAlarm && !r.clock.IsPaused() && (first == nil || t.own.alarm.At.Before(first.own.alarm.At)) {
 			first = t
 		}
 	}

@@ -53,33 +53,65 @@ func Election(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 // holdElection prepares and runs the ballots, and returns the last result. If turnout was too low or the day was missed, it has a
 // new day set and starts again.
 func (c electionCase) holdElection() (elected procedure.Counted) {
-	c.holdBallots(func(last int, _ procedure.Counted) {
-		for n, first := max(last, 1), true; !c.IsOver(); first = false {
-			held := true
-			switch {
-			case first && last > 0:
-				elected, n = c.resumeBallots(last)
-			case c.preparePoll(first): // on another day the same people stand
-				elected, n = c.runBallots(n, count.First, c.matter.Day)
-			default:
-				held = false
-			}
-			if held && elected.State != rules.ElectionTooFew {
+	c.holdBallots(func(standing int, _ procedure.Counted) {
+		if c.IsOver() {
+			return
+		}
+		var poll pollOutcome
+		if standing > 0 {
+			poll = c.resumePoll(standing)
+		} else {
+			poll = c.holdPoll(1, withCandidatesMeeting)
+		}
+		for poll.needsNewDay() {
+			c.setNewDay()
+			if c.IsOver() {
 				break
 			}
-			c.poll.arranged = false
-			c.postNotices(election.NewDay.Name, c.Decide(election.NewDay))
-			c.markRollIfOutdated()
-			c.renewRoll()
-			c.renominateAfterWithdrawals()
+			poll = c.holdPoll(poll.ballot, withoutCandidatesMeeting) // the same people stand
 		}
+		elected = poll.result
 	})
 	return elected
 }
 
-// resumeBallots is runBallots from the n-th ballot, the last that stands after a correction of count sheets.
-func (c electionCase) resumeBallots(n int) (procedure.Counted, int) {
-	last, b := c.ballots.opened[n-1], &c.poll.ballot
+// Whether the candidates meet the residents before a poll.
+const (
+	withCandidatesMeeting    = true
+	withoutCandidatesMeeting = false
+)
+
+// pollOutcome is how the ballots that began on one election day have ended.
+type pollOutcome struct {
+	dayMissed bool // the preparations ended too late, so nobody voted
+	result    procedure.Counted
+	ballot    int // the number of the last ballot, or of the next one if a new day is needed
+}
+
+func (p pollOutcome) needsNewDay() bool {
+	return p.dayMissed || p.result.State == rules.ElectionTooFew
+}
+
+// holdPoll prepares the election day, and runs the ballots from the n-th on.
+func (c electionCase) holdPoll(n int, meet bool) pollOutcome {
+	if !c.preparePoll(meet) {
+		return pollOutcome{dayMissed: true, ballot: n}
+	}
+	return c.runBallots(n, count.First, c.matter.Day)
+}
+
+// setNewDay has another election day set, and repeats the steps that it outdates.
+func (c electionCase) setNewDay() {
+	c.arrangements.published = false
+	c.postNotices(election.NewDay.Name, c.Decide(election.NewDay))
+	c.markRollIfOutdated()
+	c.renewRoll()
+	c.renominateAfterWithdrawals()
+}
+
+// resumePoll is runBallots from the n-th ballot, the last that stands after a correction of count sheets.
+func (c electionCase) resumePoll(n int) pollOutcome {
+	last, b := c.ballots.opened[n-1], c.ballot
 	b.counted, b.kind = n, last.kind
 	if !last.counted {
 		b.counted, b.kind = n-1, c.ballots.opened[n-2].kind
@@ -90,9 +122,13 @@ func (c electionCase) resumeBallots(n int) (procedure.Counted, int) {
 // electionCase is an election or a by-election. Its lanes share what the pointers point to.
 type electionCase struct {
 	paperVote
-	matter *election.Facts
-	roll   *rollState
-	poll   *pollState
+	matter       *election.Facts
+	roll         *rollState
+	candidates   *candidatesState
+	arrangements *arrangementsState
+	ballot       *ballotState
+	doubts       *resultDoubts
+	handover     *handoverState
 	// announced has the answer with which the notices of each stage were last published.
 	announced map[string]procedure.Answer
 }
@@ -107,49 +143,72 @@ type rollState struct {
 	renewing  bool
 }
 
-// pollState is how far the poll is prepared.
-type pollState struct {
-	arranged bool // place and proxies are published
-	placed   bool // the final list has just published the places and proxies
-	pending  int  // how many further nominations and changes of the day the poll waits for
-	lacking  bool // a withdrawal has left too few candidates, and others are being nominated
-	unmet    bool // the candidates' meeting has not been recorded
-	unlisted int  // how many of the elected are not on the voters' roll
-	ballot   ballotState
+// candidatesState is the state of the list of candidates.
+type candidatesState struct {
+	published    bool // the final list is published
+	renominating bool // a withdrawal has left too few, and others are being nominated
+	// An open task notices a change by comparing one of these counters with its earlier value.
+	crowdings   int // corrections and disqualifications that may have changed whether a pre-selection is needed
+	completions int // corrections that have shown that enough people are nominated after all
+}
 
-	handedOver   bool // the handover is recorded
-	leadersNamed bool // the group leaders and supervisors are published, and no result since
+// arrangementsState is how far the election day is prepared.
+type arrangementsState struct {
+	published      bool // the places and proxies are published
+	inFinalList    bool // the final list has just published them
+	keepsPlaces    bool // only the proxies are asked again, because a correction has changed whether there are any
+	modeChanges    int  // how many such corrections there were
+	pendingChanges int  // how many further nominations and changes of the day the poll waits for
+}
 
+// resultDoubts is what the street must look into when it vets the winners and reviews the result.
+type resultDoubts struct {
+	noMeeting         bool   // the candidates' meeting has not been recorded
+	unlistedWinners   int    // how many of the elected are not on the voters' roll
 	organisersWarning string // says that members of the election committee are elected; empty: none is
+	closedTooEarly    []int  // the ballots whose polls were closed while people could still vote
+}
 
-	closedTooEarly []int // the ballots whose polls were closed while people could still vote
+// noteCount replaces the doubts about a ballot, and about those after it, with what its count has found.
+func (d *resultDoubts) noteCount(j count.Judged) {
+	d.unlistedWinners = j.Unlisted
+	d.organisersWarning = j.OrganisersWarning()
+	d.closedTooEarly = slices.DeleteFunc(d.closedTooEarly, func(n int) bool { return n >= j.Ballot })
+	if j.ClosedTooEarly {
+		d.closedTooEarly = append(d.closedTooEarly, j.Ballot)
+	}
+}
 
-	listed      bool // the final list of candidates is published
-	crowdings   int  // how often a correction or a disqualification may have changed whether a pre-selection is needed
-	completions int  // how often a correction has shown that enough people are nominated after all
-	modeChanges int  // how often a correction has changed whether there are proxies
-	keepsPlaces bool // only the proxies are asked again, because of such a correction
+// handoverState is what the new committee has done.
+type handoverState struct {
+	recorded     bool
+	leadersNamed bool // the group leaders and supervisors are published, and no result since
 }
 
 // newElectionCase returns the state of an election, and registers what follows from its amendments and from its annulment.
 func newElectionCase(k caserun.Case, matter *election.Facts) electionCase {
-	c := electionCase{newPaperVote(k, election.Count, election.Witnessing), matter, &rollState{}, &pollState{},
-		map[string]procedure.Answer{}}
+	c := electionCase{
+		paperVote:    newPaperVote(k, election.Count, election.Witnessing),
+		matter:       matter,
+		roll:         &rollState{},
+		candidates:   &candidatesState{},
+		arrangements: &arrangementsState{},
+		ballot:       &ballotState{},
+		doubts:       &resultDoubts{},
+		handover:     &handoverState{},
+		announced:    map[string]procedure.Answer{},
+	}
 	c.boxes = watchStations(k, func() *election.Decided { return matter.Decided })
 	c.postResult = func(j count.Judged) {
-		c.poll.leadersNamed = false // a supervisor, or a relative of one, may be among the new winners (art. 36)
-		c.poll.unlisted, c.poll.ballot.unvetted = j.Unlisted, j.Unvetted
-		c.poll.organisersWarning = j.OrganisersWarning()
-		c.poll.closedTooEarly = slices.DeleteFunc(c.poll.closedTooEarly, func(n int) bool { return n >= j.Ballot })
-		if j.ClosedTooEarly {
-			c.poll.closedTooEarly = append(c.poll.closedTooEarly, j.Ballot)
-		}
+		c.handover.leadersNamed = false // a supervisor, or a relative of one, may be among the new winners (art. 36)
+		c.ballot.unvetted = j.Unvetted
+		c.doubts.noteCount(j)
 		c.postNoticesWithResult(election.Witnessing.Name, procedure.Agree, j.Counted)
 	}
 	c.heading = func() election.Heading { return matter.Heading() }
 	c.endWhenVoid()
 	announceEarlyEnd(c.Case, func() (string, string) { return matter.Title, matter.Street })
-	c.cancelled = func() bool { return c.poll.ballot.cancelled }
+	c.cancelled = func() bool { return c.ballot.cancelled }
 	c.watchCandidates()
 	c.watchRemovals()
 	c.OnCorrection(func(k caserun.Case, made procedure.Correction) { c.onLane(k).followCorrection(made) })
@@ -217,11 +276,12 @@ func (c electionCase) selectCandidates() {
 func (c electionCase) nominate() {
 	// onlyToFill is set if the nomination is repeated only because the vetting has left too few.
 	var onlyToFill []caserun.Option
-	// A replacement has as long as the vetting.
-	for fit, step := false, election.Nomination.Name; !fit && !c.IsOver(); step = election.Vetting.Name {
+	for round := 1; !c.IsOver(); round++ {
 		about := c.awaitPartyElection()
-		if step == election.Vetting.Name {
+		step := election.Nomination.Name
+		if round > 1 {
 			about = "街道审查以后，须更换或者补足被提名人"
+			step = election.Vetting.Name // a replacement has as long as the vetting
 		}
 		nominated := c.Decide(election.Nomination, append(onlyToFill, caserun.DueOn(c.matter.Due(step)), caserun.About(about))...)
 		if nominated == procedure.NoAnswer && onlyToFill != nil {
@@ -233,7 +293,11 @@ func (c electionCase) nominate() {
 				c.untilEnoughAreNominated())
 		}
 		answer := c.decideByPlan(election.Vetting, c.aboutNominees())
-		fit, onlyToFill = !c.takeTooFewCandidates() && answer == procedure.Agree, nil
+		tooFew := c.takeTooFewCandidates()
+		if answer == procedure.Agree && !tooFew {
+			break
+		}
+		onlyToFill = nil
 		if answer == procedure.Agree {
 			onlyToFill = []caserun.Option{c.untilEnoughAreNominated()}
 		}
@@ -287,9 +351,9 @@ func (c electionCase) preselect() {
 // publishFinalList publishes the candidates, after a further nomination where too few are left, or a pre-selection that a correction
 // has made necessary.
 func (c electionCase) publishFinalList() {
-	c.poll.listed = false
+	c.candidates.published = false
 	for again := true; again && !c.IsOver(); {
-		if c.poll.crowdings > 0 {
+		if c.candidates.crowdings > 0 {
 			c.preselect()
 		}
 		corrected := c.watchCrowding()
@@ -301,7 +365,7 @@ func (c electionCase) publishFinalList() {
 		}
 	}
 	c.postNotices(election.Final.Name, procedure.Submit)
-	c.poll.listed = true
+	c.candidates.published = true
 	c.reportCutOfRoll()
 }
 
@@ -347,71 +411,20 @@ func (c electionCase) awaitPartyElection() string {
 	}
 }
 
-// runBallots holds ballots from the n-th on, which is of that kind and on that day, until the street accepts a result for its
-// records, and returns that result and its ballot's number. If a new election day is needed, it returns a result
-// in the state ElectionTooFew and the next ballot's number.
-func (c electionCase) runBallots(n int, kind count.Kind, day calendar.Date) (procedure.Counted, int) {
-	for tied := kind == count.Tied; !c.IsOver(); n++ {
-		var t procedure.Counted
-		t, n, kind = c.holdBallot(n, kind, day)
-		for !c.IsOver() && (t.Next == rules.NextCompleted || t.Next == rules.NextMayRest) {
-			if c.vetWriteIns() || c.isResultOutdated() {
-				t = c.reviseResult(day)
-				continue
-			}
-			answer, isOutdated := c.reviewAndHandOver()
-			if isOutdated {
-				continue
-			}
-			if answer == election.Recount {
-				t = c.recount(n, kind)
-				continue
-			}
-			if answer != procedure.Object {
-				return t, n
-			}
-			if c.Decide(election.Bar) == procedure.Submit {
-				c.postNotices(election.Bar.Name, procedure.Submit)
-				t = c.announceResult(c.computeResult(n, kind, day))
-			}
-		}
-		switch {
-		case t.State == rules.ElectionTooFew && kind != count.Second:
-			return t, n + 1
-		case t.Next == rules.NextAnew:
-			kind = count.Again
-			c.renominateAfterWithdrawals()
-		case t.Next == rules.NextRevote:
-			kind, tied = count.Tied, true
-		default:
-			kind, tied = count.Second, false
-		}
-		for inTime := false; !inTime && !c.IsOver() && !c.isResultOutdated(); {
-			inTime = c.arrangeNextBallot(day, t.TooFewCandidates) && c.awaitNextBallot(tied)
-		}
-		if c.isResultOutdated() { // the same ballot is counted again
-			n--
-			continue
-		}
-		day = c.matter.Next
-	}
-	return procedure.Counted{}, n
-}
-
 // reviewResult asks the street to accept the result for its records (备案), and returns the answer. The task names the doubts.
 // Accepting a winner who is not on the roll, or a poll that closed too early, needs a reason.
 func (c electionCase) reviewResult() procedure.Answer {
 	var how []caserun.Option
 	var doubts []string
-	for _, n := range c.poll.closedTooEarly {
+	for _, n := range c.doubts.closedTooEarly {
 		how = append(how, caserun.WithReason(procedure.Agree, "疑点已经查明，写明理由，予以备案"))
 		doubts = append(doubts, fmt.Sprintf("第 %d 次投票还有人没有投票就登记了投票结束，请查明是否影响结果", n))
 	}
-	if n := c.poll.unlisted; n > 0 {
+	if n := c.doubts.unlistedWinners; n > 0 {
 		how = append(how, caserun.WithReason(procedure.Agree, "经核实有被选举权，写明理由，予以备案"))
 		doubts = append(doubts, fmt.Sprintf("当选的人里有 %d 人不在选民名单上（姓名见计票结果），请认定有没有被选举权", n))
 	}
-	if c.poll.unmet {
+	if c.doubts.noMeeting {
 		doubts = append(doubts, "候选人见面会没有登记，请核实是否召开")
 	}
 	return c.Decide(election.Review, append(how, caserun.About(strings.Join(doubts, "；")), caserun.Until(c.isResultOutdated))...)
@@ -436,4 +449,54 @@ func (c electionCase) arrangeNextBallot(last calendar.Date, tooFew bool) bool {
 	}
 	c.postNotices(election.Arrange.Name, procedure.Submit)
 	return true
+}
+
+// runBallots holds ballots from the n-th on, which is of that kind and on that day, until the street accepts a result for its
+// records or a new election day is needed.
+func (c electionCase) runBallots(n int, kind count.Kind, day calendar.Date) pollOutcome {
+	for tied := kind == count.Tied; !c.IsOver(); n++ {
+		var t procedure.Counted
+		t, n, kind = c.holdBallot(n, kind, day)
+		for !c.IsOver() && (t.Next == rules.NextCompleted || t.Next == rules.NextMayRest) {
+			if c.vetWriteIns() || c.isResultOutdated() {
+				t = c.reviseResult(day)
+				continue
+			}
+			answer, isOutdated := c.reviewAndHandOver()
+			if isOutdated {
+				continue
+			}
+			if answer == election.Recount {
+				t = c.recount(n, kind)
+				continue
+			}
+			if answer != procedure.Object {
+				return pollOutcome{result: t, ballot: n}
+			}
+			if c.Decide(election.Bar) == procedure.Submit {
+				c.postNotices(election.Bar.Name, procedure.Submit)
+				t = c.announceResult(c.computeResult(n, kind, day))
+			}
+		}
+		switch {
+		case t.State == rules.ElectionTooFew && kind != count.Second:
+			return pollOutcome{result: t, ballot: n + 1}
+		case t.Next == rules.NextAnew:
+			kind = count.Again
+			c.renominateAfterWithdrawals()
+		case t.Next == rules.NextRevote:
+			kind, tied = count.Tied, true
+		default:
+			kind, tied = count.Second, false
+		}
+		for inTime := false; !inTime && !c.IsOver() && !c.isResultOutdated(); {
+			inTime = c.arrangeNextBallot(day, t.TooFewCandidates) && c.awaitNextBallot(tied)
+		}
+		if c.isResultOutdated() { // the same ballot is counted again
+			n--
+			continue
+		}
+		day = c.matter.Next
+	}
+	return pollOutcome{ballot: n}
 }

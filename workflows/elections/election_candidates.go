@@ -28,29 +28,29 @@ func (c electionCase) watchCandidates() {
 	c.OnAmendment(election.LateLeave, func(k caserun.Case) { c.onLane(k).postNotices(election.LateLeave.Name, procedure.Submit) })
 	c.OnAmendment(election.EarlyLeave, func(k caserun.Case) {
 		stage, gone := election.EarlyLeave, false
-		k.Write("撤回选票", countActivities.CancelBallot, &gone, c.Filing().Case, c.ballots.number(c.poll.ballot.open))
+		k.Write("撤回选票", countActivities.CancelBallot, &gone, c.Filing().Case, c.ballots.number(c.ballot.open))
 		if !gone { // a ballot paper was handed out just now
 			stage = election.LateLeave
 		}
 		c.onLane(k).postNotices(stage.Name, procedure.Submit)
-		c.poll.ballot.cancelled = gone
+		c.ballot.cancelled = gone
 	})
 }
 
 // countRetirements returns how often it has changed, outside the main lane, who can win a seat.
 func (c electionCase) countRetirements() int {
-	return c.Amendments(election.LateLeave) + c.poll.ballot.corrections
+	return c.Amendments(election.LateLeave) + c.ballot.corrections
 }
 
 // isResultOutdated reports whether it has changed who can win a seat since the last ballot was opened or counted.
 func (c electionCase) isResultOutdated() bool {
-	return c.countRetirements() != c.poll.ballot.retirements
+	return c.countRetirements() != c.ballot.retirements
 }
 
 // holdBallot holds ballot n unless it has been counted, and returns the latest result with its ballot's number and kind. If ballot
 // n is cancelled and needs another day, it returns the previous ballot's result or, for a first ballot, ElectionTooFew and n-1.
 func (c electionCase) holdBallot(n int, kind count.Kind, day calendar.Date) (procedure.Counted, int, count.Kind) {
-	b := &c.poll.ballot
+	b := c.ballot
 	for n > b.counted && !c.IsOver() {
 		b.open, b.retirements = n, c.countRetirements()
 		t := c.openAndCountBallot(n, kind, day)
@@ -82,7 +82,7 @@ func (c electionCase) reviseResult(day calendar.Date) procedure.Counted {
 	if c.IsOver() {
 		return procedure.Counted{}
 	}
-	b := &c.poll.ballot
+	b := c.ballot
 	b.retirements = c.countRetirements()
 	c.AwaitStoredEvents() // the recorder reads a result's names from the ballot, which is about to change
 	var j count.Judged
@@ -104,16 +104,16 @@ func (c electionCase) renominateAfterWithdrawals() {
 
 // vetWriteIns has the street vet write-ins who are elected, and reports whether it has voided the election of one.
 func (c electionCase) vetWriteIns() (voided bool) {
-	if c.poll.ballot.unvetted == 0 || c.isResultOutdated() || !c.UsesNewPath(gate.WriteInVetting) {
+	if c.ballot.unvetted == 0 || c.isResultOutdated() || !c.UsesNewPath(gate.WriteInVetting) {
 		return false
 	}
-	about := caserun.About(c.poll.organisersWarning)
+	about := caserun.About(c.doubts.organisersWarning)
 	if c.Decide(election.WriteInVetting, about, caserun.Until(c.isResultOutdated)) != procedure.Agree {
 		return false
 	}
 	c.postNotices(election.WriteInVetting.Name, procedure.Agree)
 	voided, c.matter.Voided = c.matter.Voided, false
-	c.poll.ballot.unvetted = 0
+	c.ballot.unvetted = 0
 	return voided
 }
 

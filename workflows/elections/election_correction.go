@@ -20,29 +20,29 @@ func (c electionCase) followCorrection(made procedure.Correction) {
 	is := *c.matter
 	was.Lacking = is.Lacking // the workflow has cleared it
 	if slices.Contains(made.Fields, "barred") {
-		c.poll.ballot.corrections++
+		c.ballot.corrections++
 	}
 	if was.Day != is.Day {
 		c.redatePlanned()
 	}
 	c.postMissingNotices(was)
 
-	c.poll.pending++
-	defer func() { c.poll.pending-- }()
+	c.arrangements.pendingChanges++
+	defer func() { c.arrangements.pendingChanges-- }()
 	var work []func(caserun.Case)
 	if was.Crowded != is.Crowded {
-		c.poll.crowdings++
+		c.candidates.crowdings++
 	}
 	if was.TooFewCandidates && !is.TooFewCandidates {
-		c.poll.completions++
+		c.candidates.completions++
 	}
-	if c.poll.listed && (is.TooFewCandidates && !was.TooFewCandidates || is.Crowded && !was.Crowded) {
+	if c.candidates.published && (is.TooFewCandidates && !was.TooFewCandidates || is.Crowded && !was.Crowded) {
 		work = append(work, func(k caserun.Case) { c.onLane(k).repairFinalList() })
 	}
 	if (was.Mode == rules.ResidentReps) != (is.Mode == rules.ResidentReps) {
-		c.poll.modeChanges++
-		if c.poll.arranged {
-			c.poll.keepsPlaces = true
+		c.arrangements.modeChanges++
+		if c.arrangements.published {
+			c.arrangements.keepsPlaces = true
 			work = append(work, func(k caserun.Case) { c.onLane(k).publishArrangements() })
 		}
 	}
@@ -69,7 +69,7 @@ func (c electionCase) postMissingNotices(was election.Facts) {
 
 // repairFinalList has further people nominated if the published candidates are too few, and some preselected if they are too many.
 func (c electionCase) repairFinalList() {
-	c.poll.listed = false
+	c.candidates.published = false
 	if c.matter.TooFewCandidates {
 		c.renominate()
 	}
@@ -77,17 +77,17 @@ func (c electionCase) repairFinalList() {
 		c.preselect()
 		c.publishFinalList()
 	}
-	c.poll.listed = true
+	c.candidates.published = true
 }
 
 // untilEnoughAreNominated ends a task that asks for the missing nominees once a correction shows that none is missing.
 func (c electionCase) untilEnoughAreNominated() caserun.Option {
-	before := c.poll.completions
-	return caserun.Until(func() bool { return c.poll.completions != before })
+	before := c.candidates.completions
+	return caserun.Until(func() bool { return c.candidates.completions != before })
 }
 
 // watchCrowding returns a condition that becomes true when a correction next changes whether a pre-selection is needed.
 func (c electionCase) watchCrowding() func() bool {
-	before := c.poll.crowdings
-	return func() bool { return c.poll.crowdings != before }
+	before := c.candidates.crowdings
+	return func() bool { return c.candidates.crowdings != before }
 }

@@ -12,15 +12,15 @@ import (
 // applyNewDay carries out the amendment that moves the election day: it publishes the notices, redates the open tasks, and has an
 // outdated roll and the polling arrangements published again. Announced periods keep their days.
 func (c electionCase) applyNewDay() {
-	c.poll.pending++
-	defer func() { c.poll.pending-- }()
+	c.arrangements.pendingChanges++
+	defer func() { c.arrangements.pendingChanges-- }()
 	c.postNotices(election.MoveDay.Name, procedure.Submit)
 	c.markRollIfOutdated()
 	c.redatePlanned()
 	c.Together(
 		func(k caserun.Case) { c.onLane(k).renewRoll() },
 		func(k caserun.Case) {
-			if c.poll.arranged {
+			if c.arrangements.published {
 				c.onLane(k).publishArrangements()
 			}
 		})
@@ -43,7 +43,7 @@ func (c electionCase) watchDayMoves() func() bool {
 func (c electionCase) preparePoll(meet bool) (inTime bool) {
 	open, polling := c.matter.Timed && c.UsesNewPath(gate.OpenUntilPoll), false
 	polls := func() bool { return polling }
-	c.poll.placed = meet && !c.matter.Has(election.ArrangementsByTask)
+	c.arrangements.inFinalList = meet && !c.matter.Has(election.ArrangementsByTask)
 	work := []func(caserun.Case){func(k caserun.Case) {
 		c.onLane(k).publishArrangements()
 		if open {
@@ -53,7 +53,7 @@ func (c electionCase) preparePoll(meet bool) (inTime bool) {
 	}}
 	if meet && election.HasCandidatesMeeting(c.Filing().Figures) && c.UsesNewPath(gate.CandidatesMeeting) {
 		work = append([]func(caserun.Case){func(k caserun.Case) {
-			c.poll.unmet = c.onLane(k).decideByPlan(election.Meeting, caserun.Until(polls)) == procedure.NoAnswer
+			c.doubts.noMeeting = c.onLane(k).decideByPlan(election.Meeting, caserun.Until(polls)) == procedure.NoAnswer
 		}}, work...)
 	}
 	if may := c.offersWithdrawals(); may && open {
@@ -76,16 +76,16 @@ func (c electionCase) preparePoll(meet bool) (inTime bool) {
 // notices name the election day, so this is repeated if the day moves meanwhile. If a correction changes whether there are proxies,
 // only those are asked again.
 func (c electionCase) publishArrangements() {
-	c.poll.arranged = false
+	c.arrangements.published = false
 	for again := true; again && !c.IsOver(); {
-		placed := c.poll.placed
-		asksPlaces := !placed && !c.poll.keepsPlaces
-		c.poll.placed, c.poll.keepsPlaces = false, false
+		placed := c.arrangements.inFinalList
+		asksPlaces := !placed && !c.arrangements.keepsPlaces
+		c.arrangements.inFinalList, c.arrangements.keepsPlaces = false, false
 		if asksPlaces {
 			c.postNotices(election.Place.Name, c.decideByPlan(election.Place))
 		}
-		dayMoved, modes := c.watchDayMoves(), c.poll.modeChanges
-		outdated := func() bool { return dayMoved() || c.poll.modeChanges != modes }
+		dayMoved, modes := c.watchDayMoves(), c.arrangements.modeChanges
+		outdated := func() bool { return dayMoved() || c.arrangements.modeChanges != modes }
 		if c.matter.Timed && c.UsesNewPath(gate.ArrangementsStayOpen) {
 			c.Together(
 				func(k caserun.Case) { c.onLane(k).keepOpen(election.Place, outdated) },
@@ -99,9 +99,9 @@ func (c electionCase) publishArrangements() {
 			c.publishProxies(outdated)
 		}
 		again = outdated()
-		c.poll.keepsPlaces = again && !dayMoved()
+		c.arrangements.keepsPlaces = again && !dayMoved()
 	}
-	c.poll.arranged = true
+	c.arrangements.published = true
 }
 
 // publishProxies has the proxies entered until outdated is true, and reports whether it has published a list.
@@ -180,9 +180,9 @@ func (c electionCase) awaitPoll(what string, day *calendar.Date) (inTime bool) {
 		dayMoved := c.watchDayMoves()
 		moved := func() bool { return dayMoved() || c.isResultOutdated() }
 		c.awaitMomentOr(what, "投票日", day.Start(), c.counting.Basis, moved)
-		if inTime = c.poll.pending == 0; !inTime {
-			lacking := c.poll.lacking
-			c.WaitUntil(nil, "投票前的准备", func() bool { return moved() || c.poll.pending == 0 })
+		if inTime = c.arrangements.pendingChanges == 0; !inTime {
+			lacking := c.candidates.renominating
+			c.WaitUntil(nil, "投票前的准备", func() bool { return moved() || c.arrangements.pendingChanges == 0 })
 			inTime = !c.Today().After(*day) && (!lacking || c.votesAfterShortage())
 		}
 		again = moved()

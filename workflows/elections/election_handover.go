@@ -40,7 +40,7 @@ const whyResultInDoubt = "选举结果须重新确定，确定以后再办"
 // work follows a task in which the street has that post changed.
 func (c electionCase) listWorkOfNewChair(moot func() bool) []func(caserun.Case) {
 	isAwaited := false
-	isDone := c.poll.handedOver && c.poll.leadersNamed
+	isDone := c.handover.recorded && c.handover.leadersNamed
 	if !c.matter.Has(election.NoWaitForChair) && !isDone && !c.IsOver() {
 		c.Read("核对主任岗位", countActivities.IsChairAwaited, &isAwaited, c.Filing().Case, c.matter.Community)
 	}
@@ -92,15 +92,15 @@ func (c electionCase) listHandoverWork(moot func() bool) (work []func(caserun.Ca
 		again = []string{"选举结果重新公布过，请核对监督委员会名单，再公布一次"}
 	}
 	handover, leaders := optionsOf("handover"), optionsOf("leaders", again...)
-	if !c.poll.handedOver {
+	if !c.handover.recorded {
 		work = append(work, func(k caserun.Case) {
-			c.poll.handedOver = k.Decide(election.Handover, handover...) == procedure.Submit
+			c.handover.recorded = k.Decide(election.Handover, handover...) == procedure.Submit
 		})
 	}
-	if !c.poll.leadersNamed {
+	if !c.handover.leadersNamed {
 		work = append(work, func(k caserun.Case) {
-			c.poll.leadersNamed = k.Decide(election.Leaders, leaders...) == procedure.Submit
-			if c.poll.leadersNamed {
+			c.handover.leadersNamed = k.Decide(election.Leaders, leaders...) == procedure.Submit
+			if c.handover.leadersNamed {
 				c.onLane(k).postNotices(election.Leaders.Name, procedure.Submit)
 			}
 		})

@@ -26,9 +26,9 @@ func (c electionCase) followDisqualification() {
 	c.postAmendmentNotice(election.Disqualify)
 	switch {
 	case c.matter.Revises:
-		c.poll.ballot.corrections++
-	case !c.poll.listed:
-		c.poll.crowdings++
+		c.ballot.corrections++
+	case !c.candidates.published:
+		c.candidates.crowdings++
 	default:
 		c.refillCandidates()
 	}
@@ -36,12 +36,12 @@ func (c electionCase) followDisqualification() {
 
 // refillCandidates has further people nominated if too few candidates are left, unless that is under way. The poll waits for it.
 func (c electionCase) refillCandidates() {
-	if !c.matter.TooFewCandidates || c.poll.lacking {
+	if !c.matter.TooFewCandidates || c.candidates.renominating {
 		return
 	}
-	c.poll.pending++
-	c.poll.lacking = true
+	c.arrangements.pendingChanges++
+	c.candidates.renominating = true
 	c.renominate()
-	c.poll.lacking = false
-	c.poll.pending--
+	c.candidates.renominating = false
+	c.arrangements.pendingChanges--
 }

@@ -170,7 +170,9 @@ func (a *attempt) recordedAddressees(r activities.PlanRequest) (holders []proced
 			break
 		}
 		to := payload[procedure.Copied](e).To
-		if slices.Contains(holders, to) || to.Role != r.Seat.Role && to.Role != "" || r.Target != "" && len(holders) > 0 && to.Unit != holders[0].Unit {
+		isOtherRole := to.Role != r.Seat.Role && to.Role != ""
+		isOtherTarget := r.Target != "" && len(holders) > 0 && to.Unit != holders[0].Unit
+		if slices.Contains(holders, to) || isOtherRole || isOtherTarget {
 			break
 		}
 		holders = append(holders, to)

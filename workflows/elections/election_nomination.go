@@ -1,0 +1,159 @@
+package elections
+
+import (
+	"fmt"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/election"
+	"gongzhi/workflows/caserun"
+	"gongzhi/workflows/gate"
+)
+
+// selectCandidates runs the nominations, in parallel with objections to the roll, and publishes the final list.
+func (c electionCase) selectCandidates() {
+	c.postNotices(election.Registered, procedure.NoAnswer)
+	c.Together(func(k caserun.Case) { c.onLane(k).hearRollObjections() }, func(k caserun.Case) { c.onLane(k).nominate() })
+	c.publishFinalList()
+	if c.Amendments(election.MoveDay) == 0 { // in histories from before the amendment, any form may have moved the day until here
+		c.roll.madeFor = c.matter.Day
+	}
+}
+
+// nominate has people nominated and vetted until enough are eligible, publishes them, and preselects if there are too many.
+func (c electionCase) nominate() {
+	// onlyToFill is set if the nomination is repeated only because the vetting has left too few.
+	var onlyToFill []caserun.Option
+	for round := 1; !c.IsOver(); round++ {
+		about := c.awaitPartyElection()
+		step := election.Nomination.Name
+		if round > 1 {
+			about = "街道审查以后，须更换或者补足被提名人"
+			step = election.Vetting.Name // a replacement has as long as the vetting
+		}
+		nominated := c.Decide(election.Nomination, append(onlyToFill, caserun.DueOn(c.matter.Due(step)), caserun.About(about))...)
+		if nominated == procedure.NoAnswer && onlyToFill != nil {
+			break
+		}
+		c.awaitNominations()
+		for c.matter.Incomplete && !c.IsOver() {
+			c.Decide(election.Nomination, caserun.DueOn(c.matter.Due(election.Vetting.Name)), caserun.About("被提名人还不够，补足以后才交街道审查"),
+				c.untilEnoughAreNominated())
+		}
+		answer := c.decideByPlan(election.Vetting, c.aboutNominees())
+		tooFew := c.takeTooFewCandidates()
+		if answer == procedure.Agree && !tooFew {
+			break
+		}
+		onlyToFill = nil
+		if answer == procedure.Agree {
+			onlyToFill = []caserun.Option{c.untilEnoughAreNominated()}
+		}
+	}
+	c.postNotices(election.Vetting.Name, procedure.Agree)
+	if c.matter.Has(election.NomineesByTask) {
+		c.postNotices(election.Nominees.Name, c.decideByPlan(election.Nominees))
+	}
+	c.preselect()
+}
+
+// aboutNominees returns the task subject that warns the vetting office of nominees who are not on the roll.
+func (c electionCase) aboutNominees() caserun.Option {
+	if c.matter.Unlisted == 0 {
+		return caserun.About("")
+	}
+	return caserun.About(fmt.Sprintf("有 %d 位被提名人不在选民名单上，请核实有没有被选举权", c.matter.Unlisted))
+}
+
+// awaitNominations waits until the announced last day for nominations has ended, and meanwhile keeps a task open for entering further
+// nominations. It does nothing unless c.matter.Timed is set.
+func (c electionCase) awaitNominations() {
+	last, closed := c.matter.Due(election.Nomination.Name), false
+	if !c.matter.Timed || c.Today().After(last) || !c.UsesNewPath(gate.NominationWindow) {
+		return
+	}
+	c.Together(
+		func(k caserun.Case) {
+			c.onLane(k).awaitMoment(election.WaitNominations, "提名截止", last.End(), election.Nomination.Basis)
+			closed = true
+		},
+		func(k caserun.Case) {
+			does := caserun.Worded("登记又收到的提名（没有的，不用办理）")
+			about := caserun.About("已经登记。" + last.Long() + "截止以前又收到提名的再提交，没有的不用办理")
+			for more := true; more && !closed; {
+				more = k.Decide(election.Nomination, does, about, caserun.Until(func() bool { return closed })) == procedure.Submit
+			}
+		})
+}
+
+// preselect has a pre-selection (预选) held and published if there are too many nominees.
+func (c electionCase) preselect() {
+	if !c.matter.Crowded {
+		return
+	}
+	if answer := c.decideByPlan(election.Preselection, caserun.Until(c.watchCrowding())); answer != procedure.NoAnswer {
+		c.postNotices(election.Preselection.Name, answer)
+	}
+}
+
+// publishFinalList publishes the candidates, after a further nomination where too few are left, or a pre-selection that a correction
+// has made necessary.
+func (c electionCase) publishFinalList() {
+	c.candidates.published = false
+	for again := true; again && !c.IsOver(); {
+		if c.candidates.crowdings > 0 {
+			c.preselect()
+		}
+		corrected := c.watchCrowding()
+		answer := c.decideByPlan(election.Final, caserun.Until(corrected))
+		again = answer == election.Nominate || corrected()
+		if answer == election.Nominate {
+			c.renominate()
+			c.preselect()
+		}
+	}
+	c.postNotices(election.Final.Name, procedure.Submit)
+	c.candidates.published = true
+	c.reportCutOfRoll()
+}
+
+// renominate has further people nominated (补充提名) and vetted until there are enough, and publishes the result. It stops asking if a
+// correction shows that nobody is missing, unless the street has demanded a replacement.
+func (c electionCase) renominate() {
+	vetted := procedure.NoAnswer
+	for again := true; again; {
+		var onlyToFill []caserun.Option
+		if vetted != election.Replace {
+			onlyToFill = []caserun.Option{c.untilEnoughAreNominated()}
+		}
+		if c.Decide(election.Renomination, onlyToFill...) == procedure.NoAnswer {
+			break
+		}
+		vetted = c.Decide(election.Revetting, c.aboutNominees())
+		again = c.takeTooFewCandidates() || vetted == election.Replace
+	}
+	if vetted != procedure.NoAnswer {
+		c.postNotices(election.Revetting.Name, procedure.Agree)
+	}
+}
+
+// awaitPartyElection waits, if the rules say so, for the Party's election, which by custom comes first. The wait ends with that
+// election or on the last day for nominations. It returns a remark for the nomination task if that election is not complete.
+func (c electionCase) awaitPartyElection() string {
+	number, order := c.Links().PrecedingSibling(), c.Filing().Figures[election.OrderFigure]
+	if number == "" || order == election.AnyOrder {
+		return ""
+	}
+	last := c.matter.Days["nomination_to"].Start()
+	if order == election.OrderWaits {
+		c.Await(procedure.Waiting{What: procedure.WaitChild, For: "社区党组织换届（" + number + "）办结", Court: procedure.Time, Outside: true, Until: &last,
+			Basis: procedure.Basis{Text: "各地普遍做法：先换党组织，再换居民委员会", Tag: "M", Figure: election.OrderFigure}}, func() bool { return c.Links().Predecessor() != nil })
+	}
+	switch o := c.Links().Predecessor(); {
+	case o == nil:
+		return "社区党组织换届 " + number + " 还没有办结"
+	case o.State == procedure.Completed || o.State == "":
+		return ""
+	default:
+		return "社区党组织换届 " + number + " 没有选出：" + o.Result
+	}
+}

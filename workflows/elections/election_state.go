@@ -1,0 +1,116 @@
+package elections
+
+import (
+	"slices"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/features/elections/count"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election"
+	"gongzhi/workflows/caserun"
+)
+
+// electionCase is an election or a by-election. Its lanes share what the pointers point to.
+type electionCase struct {
+	paperVote
+	matter       *election.Facts
+	roll         *rollState
+	candidates   *candidatesState
+	arrangements *arrangementsState
+	ballot       *ballotState
+	doubts       *resultDoubts
+	handover     *handoverState
+	// announced has the answer with which the notices of each stage were last published.
+	announced map[string]procedure.Answer
+}
+
+// rollState is the state of the voters' roll.
+type rollState struct {
+	published time.Time
+	madeFor   calendar.Date // the election day at its publication; zero: there is none
+	outdated  bool          // it must be published again
+	hearing   bool          // objections to it are awaited or being answered
+	unheard   bool          // the objections to its last publication are not answered
+	renewing  bool
+}
+
+// candidatesState is the state of the list of candidates.
+type candidatesState struct {
+	published    bool // the final list is published
+	renominating bool // a withdrawal has left too few, and others are being nominated
+	// An open task notices a change by comparing one of these counters with its earlier value.
+	crowdings   int // corrections and disqualifications that may have changed whether a pre-selection is needed
+	completions int // corrections that have shown that enough people are nominated after all
+}
+
+// arrangementsState is how far the election day is prepared.
+type arrangementsState struct {
+	published      bool // the places and proxies are published
+	inFinalList    bool // the final list has just published them
+	keepsPlaces    bool // only the proxies are asked again, because a correction has changed whether there are any
+	modeChanges    int  // how many such corrections there were
+	pendingChanges int  // how many further nominations and changes of the day the poll waits for
+}
+
+// resultDoubts is what the street must look into when it vets the winners and reviews the result.
+type resultDoubts struct {
+	noMeeting         bool   // the candidates' meeting has not been recorded
+	unlistedWinners   int    // how many of the elected are not on the voters' roll
+	organisersWarning string // says that members of the election committee are elected; empty: none is
+	closedTooEarly    []int  // the ballots whose polls were closed while people could still vote
+}
+
+// noteCount replaces the doubts about a ballot, and about those after it, with what its count has found.
+func (d *resultDoubts) noteCount(j count.Judged) {
+	d.unlistedWinners = j.Unlisted
+	d.organisersWarning = j.OrganisersWarning()
+	d.closedTooEarly = slices.DeleteFunc(d.closedTooEarly, func(n int) bool { return n >= j.Ballot })
+	if j.ClosedTooEarly {
+		d.closedTooEarly = append(d.closedTooEarly, j.Ballot)
+	}
+}
+
+// handoverState is what the new committee has done.
+type handoverState struct {
+	recorded     bool
+	leadersNamed bool // the group leaders and supervisors are published, and no result since
+}
+
+// newElectionCase returns the state of an election, and registers what follows from its amendments and from its annulment.
+func newElectionCase(k caserun.Case, matter *election.Facts) electionCase {
+	c := electionCase{
+		paperVote:    newPaperVote(k, election.Count, election.Witnessing),
+		matter:       matter,
+		roll:         &rollState{},
+		candidates:   &candidatesState{},
+		arrangements: &arrangementsState{},
+		ballot:       &ballotState{},
+		doubts:       &resultDoubts{},
+		handover:     &handoverState{},
+		announced:    map[string]procedure.Answer{},
+	}
+	c.boxes = watchStations(k, func() *election.Decided { return matter.Decided })
+	c.postResult = func(j count.Judged) {
+		c.handover.leadersNamed = false // a supervisor, or a relative of one, may be among the new winners (art. 36)
+		c.ballot.unvetted = j.Unvetted
+		c.doubts.noteCount(j)
+		c.postNoticesWithResult(election.Witnessing.Name, procedure.Agree, j.Counted)
+	}
+	c.heading = func() election.Heading { return matter.Heading() }
+	c.endWhenVoid()
+	announceEarlyEnd(c.Case, func() (string, string) { return matter.Title, matter.Street })
+	c.cancelled = func() bool { return c.ballot.cancelled }
+	c.watchCandidates()
+	c.watchRemovals()
+	c.OnCorrection(func(k caserun.Case, made procedure.Correction) { c.onLane(k).followCorrection(made) })
+	c.OnAmendment(election.MoveDay, func(k caserun.Case) { c.onLane(k).applyNewDay() })
+	c.OnAmendment(election.MoveNext, func(k caserun.Case) { c.onLane(k).postNotices(election.MoveNext.Name, procedure.Submit) })
+	return c
+}
+
+// onLane returns the same election for use on k's lane.
+func (c electionCase) onLane(k caserun.Case) electionCase {
+	c.Case = k
+	return c
+}

@@ -1,6 +1,3 @@
-// Package workflows holds the workflows of the built-in procedures. Each has a file that reads like its regulation, and
-// is written with the verbs of package caserun. The files beside it have its longer parts, what follows from its
-// corrections, and the paths of earlier releases.
 package workflows
 
 import (

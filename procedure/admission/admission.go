@@ -49,7 +49,7 @@ var (
 
 var back = procedure.Option{Answer: procedure.Return, Label: "退回前面的环节", Effect: procedure.Back, Opinion: true}
 
-// The stages. Their order is defined in workflows/admission.go.
+// The stages. Their order is defined in workflows/admissions/admission.go.
 var (
 	FormalReview = procedure.Stage{Name: "formal-review", Title: "形式审查", Segment: "受理", Does: "审查申请是否受理", CanTakeBack: true, Many: true,
 		Basis: procedure.Basis{Text: "本平台设定：收到申请后 3 个工作日内受理、要求补正或不予受理", Tag: "D"}, Seat: office,

@@ -1,5 +1,5 @@
-// Package catalog lists every procedure there is. A new one is added here and in workflows/catalog.go; a conformance
-// test compares the two.
+// Package catalog lists every procedure there is. A new one is added here and in the catalog.go of its family below
+// workflows; a conformance test compares the two.
 package catalog
 
 import (

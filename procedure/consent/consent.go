@@ -59,7 +59,7 @@ const (
 	Disclose procedure.Answer = "disclose" // 公开施工进展
 )
 
-// The stages. Their order is defined in workflows/consent.go.
+// The stages. Their order is defined in workflows/polls/consent.go.
 var (
 	Advice = procedure.Stage{Name: "advice", Title: "前置审查", Segment: "提议", Does: "研究提议并提出意见", Binding: true,
 		Basis: procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第十条第七项：指导业主大会；期限为本平台设定的 5 日", Tag: "D"},

@@ -45,7 +45,7 @@ var (
 	district  = procedure.Seat{Role: procedure.GovernmentOffice, Where: procedure.AtDistrict}
 )
 
-// The stages. Their order is defined in workflows/convention.go.
+// The stages. Their order is defined in workflows/polls/convention.go.
 var (
 	Study = procedure.Stage{Name: "study", Title: "党组织研究", Segment: "起草", Does: "研究公约草案", Binding: true,
 		Basis: procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第三十条：重要事项先经社区党组织研究；期限为本平台设定的 5 个工作日", Tag: "D"},

@@ -67,7 +67,7 @@ func submitOnlyOptions(label string) []procedure.Option {
 // countFields are the fields with the count of a members' meeting.
 var countFields = []string{"held", "due", "present", "issued", "returned", "votes", "again", "more", "fewer", "explanation"}
 
-// The stages. Their order is defined in workflows/party.go.
+// The stages. Their order is defined in workflows/elections/party.go.
 var (
 	// Request is there only when the street has opened the case: nobody but the organisation itself asks to elect.
 	Request = procedure.Stage{Name: "request", Title: "请示", Segment: "请示", Seat: secretary,

@@ -14,23 +14,24 @@ const simulator = "test/sim"
 var areas = []area{
 	{"admission", "admission", [][]string{
 		{"procedure/admission/*.go"},
-		{"workflows/admission*.go"},
+		{"workflows/admissions/admission*.go"},
 	}},
 	{"votes", "consent", [][]string{
 		{"rules/consent_*.go", "rules/ratio.go"},
 		{"procedure/consent/*.go"},
-		{"workflows/consent*.go", "workflows/paper_vote.go"},
+		{"workflows/polls/consent*.go", "workflows/elections/paper_vote.go"},
 	}},
 	{"elections", "election", [][]string{
 		{"rules/election*.go"},
 		{"procedure/election/*.go"},
-		{"workflows/election.go", "workflows/election_boxes.go", "workflows/election_candidates.go", "workflows/election_day.go",
-			"workflows/election_repeat.go", "workflows/election_roll.go"},
+		{"workflows/elections/election.go", "workflows/elections/election_boxes.go", "workflows/elections/election_candidates.go", "workflows/elections/election_day.go",
+			"workflows/elections/election_state.go", "workflows/elections/election_nomination.go", "workflows/elections/election_ballots.go",
+			"workflows/elections/election_repeat.go", "workflows/elections/election_roll.go"},
 	}},
 	{"purchases", "purchase", [][]string{
 		{"rules/purchase*.go"},
 		{"procedure/purchase/*.go"},
-		{"workflows/purchase*.go"},
+		{"workflows/purchases/purchase*.go"},
 	}},
 	{"reminders", "admission", [][]string{
 		{"workflows/caserun/clock.go", "workflows/caserun/overdue.go", "workflows/caserun/ask.go"},

@@ -1,3 +1,4 @@
+// Package polls has the workflows of consent votes (改造事项表决) and residents' conventions.
 package polls
 
 import (

@@ -1,3 +1,4 @@
+// Package purchases has the workflows of purchases (政府购买服务), suppliers' remedies and community grants.
 package purchases
 
 import (

@@ -66,7 +66,7 @@ func (f *Family) checkHistories(t *testing.T) {
 	for _, file := range listHistories(t) {
 		name, _, _ := strings.Cut(path.Base(file), ".")
 		kind := kindOfHistory(name, scripts)
-		if f.Workflows[kind] == nil || !isChosen(kind) {
+		if !isChosen(kind) {
 			continue
 		}
 		if _, isScript := scripts[name]; isScript && newestFolder[name] == "" {

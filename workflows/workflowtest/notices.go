@@ -11,7 +11,7 @@ import (
 // placeholder is what a template, a format or a zero value leaves in a text.
 var placeholder = regexp.MustCompile(`\{[^{}]*\}|%!|<nil>|日期待定|《》|「」|“”|（）|\b0*1年1月1日|0001-01-01`)
 
-// noticeFaults says what a notice lacks. The harness asks it of every notice that any test of this package publishes.
+// noticeFaults says what a notice lacks. The harness asks it of every notice that any test publishes.
 func noticeFaults(n procedure.Posted) (faults []string) {
 	for _, name := range n.Missing {
 		faults = append(faults, fmt.Sprintf("the notice %s has no value for %s", n.Title, name))

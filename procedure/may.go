@@ -147,7 +147,9 @@ func (d Snapshot) checkWithdraw(by Actor) *Error {
 		return Errorf(Forbidden, "case.not_initiator", "按期自动发起的办件不能撤销；确实不用办的，请运行监控终止。")
 	}
 	person := i.User != "" && (by.User == i.User || by.For == i.User)
-	post := by.Unit == i.Unit && by.Role != Service && (by.Role == i.Role || (i.Role == "" || i.Role == Service) && d.Procedure.CanBeStartedBy(by.Role))
+	isOfSameUnit := by.Unit == i.Unit && by.Role != Service
+	wasFiledWithoutPost := i.Role == "" || i.Role == Service
+	post := isOfSameUnit && (by.Role == i.Role || wasFiledWithoutPost && d.Procedure.CanBeStartedBy(by.Role))
 	post = post && !(d.Procedure.Confined && i.IsStaff()) // such a case is the person's own
 	switch {
 	case by.Role == Resident && d.State != Running:

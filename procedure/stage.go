@@ -281,7 +281,8 @@ func (o Option) TakesForm() bool { return o.Effect == Forward && !o.SkipsForm }
 
 // IsPlainForward reports whether the answer moves the case forward, is not marked Danger, and needs no input and no precondition.
 func (o Option) IsPlainForward() bool {
-	return o.Effect == Forward && !o.Danger && !o.Opinion && !o.Attachment && o.To == nil && o.Requires == "" && o.Opens == nil
+	needsInput := o.Opinion || o.Attachment || o.To != nil || o.Opens != nil
+	return o.Effect == Forward && !o.Danger && !needsInput && o.Requires == ""
 }
 
 // UnitUntil returns the unit in which to show the time until due: hours if due is not at midnight, and otherwise s.Unit().

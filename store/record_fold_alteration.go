@@ -68,7 +68,12 @@ func examineAnswer(f *fold, e procedure.Event, p procedure.Answered) error {
 		f.noteAlteration(e, record.AlteredByEarlierDay)
 	}
 	t, err := f.tasks.get(p.Task)
-	if t != nil && !p.Late && (p.Happened != nil && t.value.isOverdueAt(e.At) || t.value.Paused && t.value.Worst == red) {
+	if t == nil || p.Late {
+		return err
+	}
+	isTimelyByEarlierDay := p.Happened != nil && t.value.isOverdueAt(e.At)
+	isTimelyByPause := t.value.Paused && t.value.Worst == red
+	if isTimelyByEarlierDay || isTimelyByPause {
 		f.noteAlteration(e, record.AlteredDeadline)
 	}
 	return err

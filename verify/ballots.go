@@ -31,7 +31,10 @@ func (v *recount) addLeaf(l leafLine) {
 		return
 	}
 	b, c := parseLeaf(l.Text)
-	if f := v.head.Format; b != nil && (isSealed(f) || b.salt != "") || c != nil && (isSealed(f) != (c.lists != "") || c.noAreas != (f == formatWithheld)) {
+	f := v.head.Format
+	isForeignBallot := b != nil && (isSealed(f) || b.salt != "")
+	isForeignClosing := c != nil && (isSealed(f) != (c.lists != "") || c.noAreas != (f == formatWithheld))
+	if isForeignBallot || isForeignClosing {
 		b, c = nil, nil // of another format
 	}
 	at, poll := v.latest, v.head.Number

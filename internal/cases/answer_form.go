@@ -252,7 +252,9 @@ func (m Loaded) stageReachedAt(t record.Task) time.Time {
 func (s *Service) checkAnswerForm(ctx context.Context, m Loaded, t record.Task, o Action, form json.RawMessage) (answerForm, error) {
 	if len(form) == 0 || bytes.Equal(form, []byte("null")) {
 		stage, _ := m.proc.Stage(t.Stage)
-		if o.Needs.Form && ((len(stage.Asks) > 0 || stage.Recomputes) && !stage.FormOptional || stage.Amends != nil && len(stage.Writes) > 0) {
+		requiresFields := (len(stage.Asks) > 0 || stage.Recomputes) && !stage.FormOptional
+		amendsFields := stage.Amends != nil && len(stage.Writes) > 0
+		if o.Needs.Form && (requiresFields || amendsFields) {
 			return answerForm{}, procedure.Invalidf("form.required", "「%s」须先填写表格。", o.Label)
 		}
 		doubts, err := s.checkStoredForm(ctx, m, t, o)

@@ -94,8 +94,10 @@ func markDays(plan procedure.DayPlan, done map[string]calendar.Date, today calen
 			finished = *s.Done
 		}
 		m := DayMark{DayStep: s, State: "coming"}
+		isOvertaken := s.Stage == "" && i < last && s.Done == nil
+		hasPassed := s.Stage == "" && s.Day.Before(today)
 		switch {
-		case finished || i < last && s.Stage == "" && s.Done == nil || s.Stage == "" && s.Day.Before(today):
+		case finished || isOvertaken || hasPassed:
 			m.State = "done"
 		case s.Day.Before(today):
 			m.State = "late"

@@ -69,7 +69,9 @@ func (c Choice) ChannelsFor(r Route, ready []Channel) []Channel {
 		fallback := r.SMS == SMSFallback && !slices.ContainsFunc(ways, c.isReachableBy)
 		routed := map[Channel]bool{Workplace: r.Workplace, Mail: r.Mail, SMS: r.SMS == SMSAlways || fallback}[ch]
 		// A lost address still gets its delivery, which fails where the operator sees it.
-		if c.Wants(ch) && (c.HasAddress(ch) || c.Lost) || c.Follow && routed && c.HasAddress(ch) && slices.Contains(ready, ch) {
+		isChosen := c.Wants(ch) && (c.HasAddress(ch) || c.Lost)
+		followsRoute := c.Follow && routed && c.HasAddress(ch) && slices.Contains(ready, ch)
+		if isChosen || followsRoute {
 			ways = append(ways, ch)
 		}
 	}

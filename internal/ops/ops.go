@@ -54,7 +54,11 @@ func (k Kind) Title() string { return titles[k] }
 
 // IsTechnical reports whether the kind is a technical failure, as opposed to a delay by people.
 func (k Kind) IsTechnical() bool {
-	return k == NoEngine || k == Code || k == NoWorker || k == Disagree || k == Sweeping || k == Retrying || k == Oversized
+	switch k {
+	case NoEngine, Code, NoWorker, Disagree, Sweeping, Retrying, Oversized:
+		return true
+	}
+	return false
 }
 
 // debounce is how long a problem must last before it opens an incident, and how long it must be absent before the

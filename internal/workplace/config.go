@@ -106,5 +106,6 @@ func (c Config) withDefaults() (Config, error) {
 
 func isEmptyOrBaseURL(address string) bool {
 	u, err := url.Parse(address)
-	return address == "" || err == nil && (u.Scheme == "https" || u.Scheme == "http") && u.Host != "" && u.User == nil && !strings.ContainsAny(address, "?#")
+	isWebAddress := err == nil && (u.Scheme == "http" || u.Scheme == "https") && u.Host != ""
+	return address == "" || isWebAddress && u.User == nil && !strings.ContainsAny(address, "?#")
 }

@@ -32,7 +32,10 @@ func (i Shared) listLockedFields(ctx context.Context, number, stage string) (loc
 		locked = append(locked, "withdrawn", "deceased")
 	}
 	nominates := stage == Nomination.Name || stage == Renomination.Name
-	if open := canRestoreAt(stage) && len(h.leaverNames()) > 0 || nominates && len(h.diedBefore) > 0; !open && (nominates || canRestoreAt(stage)) {
+	mayReinstate := nominates || canRestoreAt(stage)
+	hasLeavers := canRestoreAt(stage) && len(h.leaverNames()) > 0
+	hasDeceased := nominates && len(h.diedBefore) > 0
+	if mayReinstate && !hasLeavers && !hasDeceased {
 		locked = append(locked, "reinstated")
 	}
 	if stage == Arrange.Name && (h.last == nil || len(h.last.listRunnersUp(h.withdrawn)) == 0) {

@@ -94,7 +94,13 @@ func (k *checker) listShortenedPeriods(h *history, day calendar.Date) (p progres
 	plan, err := p.plan(day, k.today)
 	for _, r := range p.draft.milestoneRules(p.draft.Renewed) {
 		s, planned := plan.Step(r.key)
-		if !planned || h.isInherited(r.key) || r.limit == "" || r.usual || !k.form.hasMilestone(r.key, h.figures) || !calendar.Later(s.Day, k.today).After(s.Latest) || s.Chosen && !s.Day.After(s.Latest) {
+		isLegalPeriod := r.limit != "" && !r.usual
+		if !planned || h.isInherited(r.key) || !isLegalPeriod || !k.form.hasMilestone(r.key, h.figures) {
+			continue
+		}
+		canBeMet := !calendar.Later(s.Day, k.today).After(s.Latest)
+		wasMet := s.Chosen && !s.Day.After(s.Latest)
+		if canBeMet || wasMet {
 			continue
 		}
 		if p.draft.isWaived(s) && day.After(h.recorded.Day) { // a later day makes the waived period no shorter

@@ -219,7 +219,8 @@ func (k *checker) checkPreTies(ranked []PreVotes, places int) bool {
 	var tied []string
 	for _, v := range ranked {
 		voted := v.votesBeforeTieBreaks() == last.votesBeforeTieBreaks() && v.votesBeforeTieBreaks() == next.votesBeforeTieBreaks()
-		if v.Again > 0 && !voted || v.Last > 0 && (!voted || v.Again != last.Again || v.Again != next.Again) {
+		isTiedAgain := voted && v.Again == last.Again && v.Again == next.Again
+		if v.Again > 0 && !voted || v.Last > 0 && !isTiedAgain {
 			k.Block("election.pre_tie", "pre_votes", "%s不在最后一个名额得票相同的人里，不用再投：请去掉他再次投票的票数", v.Name)
 			return false
 		}

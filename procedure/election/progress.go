@@ -164,7 +164,8 @@ func (f Form) PlanFrom(cal *calendar.Calendar, events []procedure.Event, other, 
 		if s.Key == Meeting.Name && !h.met && (h.counting || h.LastCount().Ballot > 0) { // its task has ended; the street is told when it files the result
 			return true
 		}
-		return !f.hasMilestone(s.Key, h.figures) || h.isInherited(s.Key) || s.Key == Proxies.Name && !s.Chosen && len(f.Proxies) == 0 && !today.Before(f.Day)
+		isUnneededProxyList := s.Key == Proxies.Name && !s.Chosen && len(f.Proxies) == 0 && !today.Before(f.Day)
+		return !f.hasMilestone(s.Key, h.figures) || h.isInherited(s.Key) || isUnneededProxyList
 	}
 	plan.Findings = slices.DeleteFunc(plan.Findings, func(found procedure.Finding) bool {
 		at := slices.IndexFunc(plan.Steps, func(s Milestone) bool { return s.Key == found.Field })

@@ -21,7 +21,10 @@ type Met struct {
 func (k *checker) checkMeeting(about procedure.Stage) {
 	var last *Met
 	for i, m := range k.form.Meetings {
-		if !m.Body.Known() || m.Held.IsZero() || m.Held.After(k.today) || m.Eligible < 1 || m.Present < 0 || m.Present > m.Eligible || m.Yes < 0 || m.Yes > m.Present {
+		wasHeld := !m.Held.IsZero() && !m.Held.After(k.today)
+		attendanceFits := m.Eligible >= 1 && m.Present >= 0 && m.Present <= m.Eligible
+		votesFit := m.Yes >= 0 && m.Yes <= m.Present
+		if !m.Body.Known() || !wasHeld || !attendanceFits || !votesFit {
 			k.Block("election.meeting", "meetings", "第 %d 次会议请核对：日期不能晚于今天，到会的不能多于应到的，同意的不能多于到会的", i+1)
 			return
 		}

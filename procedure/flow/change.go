@@ -174,10 +174,12 @@ func (c *checker) checkAnytime(l Line, in listContext) {
 		}
 		return
 	}
+	isAnsweredByOnePerson := s.Sign == procedure.Single && s.Silence == "" && s.System == ""
+	needsOtherLines := s.Corrects || s.hasDetour() || len(s.Back) > 0 || s.On != ""
 	switch {
 	case in.depth > 0 || len(l.When) > 0:
 		c.addFlaw("change", "随时发起的环节不能放在分支里，也不能带条件")
-	case s.Sign != procedure.Single || s.Silence != "" || s.System != "" || s.Corrects || s.hasDetour() || len(s.Back) > 0 || s.On != "":
+	case !isAnsweredByOnePerson || needsOtherLines:
 		c.addFlaw("change", "随时发起的环节由发起它的人自己填写：不能会签、补正、退回、跟随时限，也不能到期自动往下走")
 	case s.Answer(procedure.Abandon) != nil || slices.ContainsFunc(s.Answers, func(a Answer) bool { return a.Resident != "" }):
 		c.addFlaw("change", "随时发起的环节不能由居民答复，答复的代号也不能用 %s", procedure.Abandon)
@@ -299,13 +301,13 @@ func (e *explorer) exploreEarlyChanges(filings []trail) (all []trail) {
 // of a change, a change has run into the order, or a stage updates fields before the execution.
 func (e *explorer) mayCarryOut(l Line, values Values) bool {
 	isChange := values.Get(changing).Is != ""
-	isBrief := l.Issue != nil || l.Enter != nil || l.Copy != nil || l.Call != nil || l.Go != "" || l.End != nil || l.Show != nil && l.Show.For == nil
+	isBrief := l.writesOrSends() || l.Go != "" || l.End != nil || l.showsWithoutPeriod()
 	switch {
 	case !isChange && (l.isAnytime() || l.Go == Back):
 		e.addFlaw("change", "平常的办理不能走到这一步，它只在执行期间有人发起变化时才办。请把它移到办结的后面")
 	case isChange && l.isAnytime() && l.Name != values.Get(changing).Is:
 		e.addFlaw("change", "前一项变化还没有办结，也没有回到原来的办理，就走到了这一步")
-	case isChange && !isBrief && (l.Ask == nil || !e.d.isInChange(l.Name) || l.Ask.Corrects || l.Ask.On != "" || len(l.clockActs()) > 0):
+	case isChange && !isBrief && !e.d.isPlainStageOfChange(l):
 		e.addFlaw("change", "变化不能走到这一步：它只能有自己的环节、文书、台账、抄送和公告，不能补正、等待或者动时限")
 	case l.Ask != nil && len(l.Ask.Updates) > 0 && values.Get(executing).Is == "":
 		e.addFlaw("change.updates", "转入执行以后才能更新栏目。批准以前要改的，请用补正")
@@ -313,4 +315,12 @@ func (e *explorer) mayCarryOut(l Line, values Values) bool {
 		return true
 	}
 	return false
+}
+
+// isPlainStageOfChange reports whether l is a stage of a change that is no correction and uses no clock.
+func (d *Definition) isPlainStageOfChange(l Line) bool {
+	if l.Ask == nil || !d.isInChange(l.Name) {
+		return false
+	}
+	return !l.Ask.Corrects && l.Ask.On == "" && len(l.clockActs()) == 0
 }

@@ -63,8 +63,10 @@ func (c *checker) checkTextVariables(l Line, in listContext) {
 // checkVariable adds a flaw for a {variable} in a text that names nothing known in this list.
 func (c *checker) checkVariable(name string, in listContext) {
 	line := c.d.Line(name)
-	known := c.d.Field(name) != nil || c.d.findFigure(name) != nil || c.d.findNaming(name) != nil || line != nil && len(line.namesWritten()) > 0 || name == Unit && in.each != nil ||
-		name == CaseFiler || name == Round && in.repeated
+	isDeclared := c.d.Field(name) != nil || c.d.findFigure(name) != nil || c.d.findNaming(name) != nil
+	isResult := line != nil && len(line.namesWritten()) > 0
+	isOfList := name == Unit && in.each != nil || name == Round && in.repeated
+	known := isDeclared || isResult || isOfList || name == CaseFiler
 	if !known {
 		c.addFlaw("text.unknown", "文字里的 {%.30s} 不是栏目，也不是环节", name)
 	}
@@ -280,8 +282,12 @@ func (c *checker) checkAnswer(list []Line, i, n int, in listContext) {
 	for _, act := range a.Clocks {
 		c.checkClockAct(act, in, returns || a.Aside)
 	}
-	switch to := lineIndex(list, a.Then); {
-	case a.Aside && (a.Then == "" || to < 0 || list[to].Ask == nil || len(list[to].When) > 0 || returns || len(l.Ask.Within) == 0 && l.Ask.On == "" || in.each != nil):
+	to := lineIndex(list, a.Then)
+	leadsToStage := a.Then != "" && to >= 0 && list[to].Ask != nil && len(list[to].When) == 0
+	hasPeriod := len(l.Ask.Within) > 0 || l.Ask.On != ""
+	mayStepAside := hasPeriod && !returns && in.each == nil
+	switch {
+	case a.Aside && !(leadsToStage && mayStepAside):
 		c.addFlaw("then.aside", "「%s」：有期限的环节才能先去办同一层的另一个环节，那个环节不能带条件，也不能再转出去", a.Label)
 	case a.Then == Back && !returns:
 		c.addFlaw("then.aside", "「%s」要回到原环节，可是没有环节会先来办这一步", a.Label)

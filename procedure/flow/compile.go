@@ -152,7 +152,7 @@ func (d *Definition) compileOption(a Answer, list []Line, i int, around []Line) 
 		}
 	}
 	next = isHumanStage(to) && i >= 0
-	for i >= 0 && i+1 < len(list) && len(list[i+1].When) == 0 && (to.Clock != nil || to.Enter != nil || to.Copy != nil || to.Issue != nil || to.Call != nil || to.Phase != "") {
+	for i >= 0 && i+1 < len(list) && len(list[i+1].When) == 0 && to.isAutomaticStep() {
 		i++
 		to = &list[i] // the button names the next stage, not the automatic lines before it
 	}

@@ -148,7 +148,7 @@ func (c *checker) checkTests(all []Test) {
 			c.addFlaw("when.value", "%s不是数字，不能比大小", c.d.displayName(t.Of))
 		case t.MoreThan != nil && (*t.MoreThan < 0 || *t.MoreThan > f.maxLimit()):
 			c.addFlaw("when.value", "和%s比的数不在它能填的范围里", c.d.displayName(t.Of))
-		case t.Share != nil && (t.Share.Num < 1 || t.Share.Num > 1000 || t.Share.Den < 1 || t.Share.Den > 1000 || !c.isEarlierField(t.Share.Of, *f, f.Type) && !c.d.isShareOfFigure(t)):
+		case t.Share != nil && !c.isValidShare(t, f):
 			c.addFlaw("when.value", "比例的分子和分母是 1 至 1000，并且以表里排在前面的同类栏目为基数")
 		case t.Share != nil && !c.d.hasSamePlaces(*f, t.Share.Of):
 			c.addFlaw("when.value", "%s和%s的小数位数须一样，才能算比例", c.d.displayName(t.Of), c.d.displayName(t.Share.Of))
@@ -159,6 +159,13 @@ func (c *checker) checkTests(all []Test) {
 			}
 		}
 	}
+}
+
+// isValidShare reports whether the share that t asks of the field f has terms from 1 to 1000, and an earlier field or a figure as its base.
+func (c *checker) isValidShare(t Test, f *Field) bool {
+	s := t.Share
+	termsFit := s.Num >= 1 && s.Num <= 1000 && s.Den >= 1 && s.Den <= 1000
+	return termsFit && (c.isEarlierField(s.Of, *f, f.Type) || c.d.isShareOfFigure(t))
 }
 
 // checkFormTests checks tests that the form's page evaluates too. The page supports neither alternatives nor dates.

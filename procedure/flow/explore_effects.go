@@ -150,7 +150,9 @@ func (e *explorer) followResult(l Line, code procedure.Answer, s state) effects 
 // a period of validity, which may run until the payment is due.
 func (e *explorer) warnOfLapse(l Line, s state) {
 	v := s.verdict
-	waits := l.Ask != nil && !l.Ask.Corrects || len(e.d.periodsOf(l)) > 0 && l.Ask == nil && l.Clock == nil || l.Wait != nil
+	awaitsAnswer := l.Ask != nil && !l.Ask.Corrects
+	awaitsPeriod := l.Ask == nil && l.Clock == nil && len(e.d.periodsOf(l)) > 0
+	waits := awaitsAnswer || awaitsPeriod || l.Wait != nil
 	isAhead := func(o *Line) bool { return canConsent(o) && !e.d.isLater(l.Name, o.Name) && !e.d.isInChange(o.Name) }
 	for _, k := range e.d.Clocks {
 		if !waits || k.Lapses == "" || s.clocks[k.Name] != clockRunning || v.consent == "" || len(v.refusals)+len(v.returns) > 0 {

@@ -15,7 +15,8 @@ func (d *Definition) ExplainFailedCount(l Line, values Values) string {
 		}
 		part, whole := d.Field(t.Of), d.Field(t.Share.Of)
 		n, of := values.Get(t.Of).number(), values.Get(t.Share.Of).number()
-		if !t.Not || part == nil || whole == nil || part.ForStaff() || whole.ForStaff() || n == missing || of == missing {
+		mayBeShown := part != nil && whole != nil && !part.ForStaff() && !whole.ForStaff()
+		if !t.Not || !mayBeShown || n == missing || of == missing {
 			continue
 		}
 		verb := "不到"

@@ -53,8 +53,11 @@ func lineError(n int, format string, args ...any) error {
 
 // isInvisible reports whether r is a control (not \n or \t), bidirectional or replacement character, which the API refuses.
 func isInvisible(r rune) bool {
-	return unicode.IsControl(r) && r != '\n' && r != '\t' || r >= 0x2028 && r <= 0x202e || r >= 0x2066 && r <= 0x2069 || r == 0xfeff ||
-		r >= utf8.RuneError && r <= 0xffff
+	isControl := unicode.IsControl(r) && r != '\n' && r != '\t'
+	isSeparatorOrOverride := r >= 0x2028 && r <= 0x202e
+	isIsolate := r >= 0x2066 && r <= 0x2069
+	isEncodingMark := r == 0xfeff || r >= utf8.RuneError && r <= 0xffff
+	return isControl || isSeparatorOrOverride || isIsolate || isEncodingMark
 }
 
 // sourceLines splits a file into lines, whichever system has saved it, and blanks Markdown code fences. It refuses a file with

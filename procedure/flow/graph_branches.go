@@ -48,7 +48,11 @@ func (c *graphBuilder) branch() {
 func (c *graphBuilder) forkOf(name string) *Line {
 	l := c.d.Line(name)
 	s := findFirst(c.steps, func(s procedure.GraphStep) bool { return s.ID == name })
-	if l == nil || s == nil || len(l.When) == 0 || s.Group != "" || s.Kind == stepAuto && l.Go == "" && l.End == nil && len(l.Lists()) == 0 {
+	if l == nil || s == nil || len(l.When) == 0 {
+		return nil
+	}
+	onlyPassesOn := s.Kind == stepAuto && l.Go == "" && l.End == nil && len(l.Lists()) == 0
+	if s.Group != "" || onlyPassesOn {
 		return nil
 	}
 	return l

@@ -61,11 +61,17 @@ func (p *Published) Refit(ctx context.Context, reads Reads, old *Published, raw 
 		switch v := is.Get(f.Name); {
 		case form[f.Name] != nil && v.Is != was.Get(f.Name).Is, !f.acceptsStoredNumber(v, from.Field(f.Name), is):
 			return Refit{Refusal: fieldChangedText(f)}, nil
-		case v.Is == "" && (!f.Optional && f.Type != procedure.FieldYes || f.isNewlyComputed(from.Field(f.Name))) && is.Hold(f.When) && !to.isPerSet(f):
+		case v.Is == "" && f.needsValueAfter(from) && is.Hold(f.When) && !to.isPerSet(f):
 			fit.Missing = append(fit.Missing, f.Name)
 		}
 	}
 	return fit, nil
+}
+
+// needsValueAfter reports whether f must have a value in a case that comes from the version old.
+func (f Field) needsValueAfter(old *Definition) bool {
+	isRequired := !f.Optional && f.Type != procedure.FieldYes
+	return isRequired || f.isNewlyComputed(old.Field(f.Name))
 }
 
 // isNewlyComputed reports whether f is computed, and is new (old is nil) or has another formula or condition than old.
@@ -111,7 +117,7 @@ func fieldRefusal(from, to *Definition, f Field, v Value, stored bool) string {
 		return "按新版，保密栏目「" + f.Title + "」会让更多的人看到"
 	case private && (strings.TrimSpace(from.Retained) == "") != (strings.TrimSpace(to.Retained) == ""):
 		return "新版改了保密栏目是否长期保存"
-	case (stored || private) && !equalJSON(f.comparablePart(), next.comparablePart()), private && (f.limit() > next.limit() || f.Least < next.Least || f.Within != next.Within):
+	case (stored || private) && !equalJSON(f.comparablePart(), next.comparablePart()), private && f.isNarrowedBy(*next):
 		return fieldChangedText(f)
 	}
 	for _, c := range f.Choices {
@@ -120,6 +126,11 @@ func fieldRefusal(from, to *Definition, f Field, v Value, stored bool) string {
 		}
 	}
 	return ""
+}
+
+// isNarrowedBy reports whether the limits of next may refuse a value that f accepts.
+func (f Field) isNarrowedBy(next Field) bool {
+	return f.limit() > next.limit() || f.Least < next.Least || f.Within != next.Within
 }
 
 // describeNewReaders returns a sentence for each stage whose holders read private fields under the new version, and did not before.

@@ -403,8 +403,21 @@ func (l Line) kind() string {
 
 // isIncidental reports whether a line neither decides anything nor has a period. A migration does not require that it was run.
 func (l Line) isIncidental() bool {
-	return l.Call != nil || l.Copy != nil || l.Issue != nil || l.Enter != nil || l.Clock != nil || l.Phase != "" || l.Show != nil && l.Show.For == nil
+	return l.isAutomaticStep() || l.showsWithoutPeriod()
 }
+
+// isAutomaticStep reports whether a line writes or sends something, acts on a clock, or begins a phase.
+func (l Line) isAutomaticStep() bool {
+	return l.writesOrSends() || l.Clock != nil || l.Phase != ""
+}
+
+// writesOrSends reports whether a line issues a document, makes an entry in a register, sends a copy, or calls another system.
+func (l Line) writesOrSends() bool {
+	return l.Issue != nil || l.Enter != nil || l.Copy != nil || l.Call != nil
+}
+
+// showsWithoutPeriod reports whether a line publishes a notice that the case does not wait for.
+func (l Line) showsWithoutPeriod() bool { return l.Show != nil && l.Show.For == nil }
 
 // comparablePart returns l with only what must be equal in both versions of a migration when a case is at or past l. It clears the
 // name, conditions, texts, periods and nested lists.

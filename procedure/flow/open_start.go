@@ -221,8 +221,10 @@ func (d *Definition) describeChildInputs(o Open) []string {
 func (d *Definition) opensNeedFormat2() bool {
 	return slices.ContainsFunc(d.Lines(), func(l *Line) bool {
 		o := l.Open
-		return o != nil && (o.Title != "" || o.Who != nil || o.Within != nil || len(o.Write) > 0 || o.Fixed) ||
-			slices.ContainsFunc(d.namesRead(*l), func(name string) bool { return d.findFigure(name) != nil })
+		hasOwnTask := o != nil && (o.Title != "" || o.Who != nil || o.Within != nil)
+		setsForm := o != nil && (len(o.Write) > 0 || o.Fixed)
+		isFigure := func(name string) bool { return d.findFigure(name) != nil }
+		return hasOwnTask || setsForm || slices.ContainsFunc(d.namesRead(*l), isFigure)
 	})
 }
 

@@ -30,7 +30,9 @@ func (d *Definition) markApplicantRecusal(p *procedure.Procedure) {
 		forOthers := d.Public || len(d.Starts) > 1 || s.Seat.Role.Level() == procedure.Community
 		agrees := line.Ask.canAgree()
 		decides := (slices.ContainsFunc(line.Ask.Answers, d.leadsToRefusal) || d.choosesEnd(line)) && (agrees || !d.resubmits(line))
-		s.Judges = s.Judges || decides && !(forOthers && slices.ContainsFunc(p.Stages[i+1:], independent)) || agrees && !slices.ContainsFunc(p.Stages, other)
+		isFirstCheck := forOthers && slices.ContainsFunc(p.Stages[i+1:], independent)
+		agreesAlone := agrees && !slices.ContainsFunc(p.Stages, other)
+		s.Judges = s.Judges || decides && !isFirstCheck || agreesAlone
 		s.Screens = decides && (agrees || !slices.ContainsFunc(p.Stages[:i], outside))
 	}
 }
@@ -64,7 +66,11 @@ func (d *Definition) canApproveAlone(stage string, isIndependent func(*Line) boo
 	g := newGraph(d, nil)
 	closed := func(a arc) bool {
 		l := a.from.line
-		return a.done && (isIndependent(l) || isApproval(l)) || a.returns && l.Ask.Corrects && !slices.Contains(l.Ask.Back, a.to.line.Name)
+		if a.done && (isIndependent(l) || isApproval(l)) {
+			return true
+		}
+		returnsFromCorrection := a.returns && l.Ask.Corrects
+		return returnsFromCorrection && !slices.Contains(l.Ask.Back, a.to.line.Name)
 	}
 	needsConsent := func(v *vertex) bool { return isApproval(v.line) && v.line.Unapproved == "" }
 	return g.search("", closed).find(stage) != nil && slices.ContainsFunc(g.search(stage, closed).order, needsConsent)

@@ -125,6 +125,8 @@ func (c *checker) checkResidentAnswer(list []Line, i int, a Answer) {
 	if a.Then == "" && i+1 < len(list) {
 		to = &list[i+1]
 	}
+	leadsToOtherStage := to != nil && to.Name != l.Name && len(to.When) == 0 && to.Ask != nil
+	tellsWhy := a.Told && a.Opinion
 	switch {
 	case (a.Told || a.Resident != "") && !c.d.Public:
 		c.addFlaw("answer.resident", "「%s」：居民提交的事项才能告知居民，或者由居民答复", a.Label)
@@ -132,7 +134,7 @@ func (c *checker) checkResidentAnswer(list []Line, i int, a Answer) {
 		c.addFlaw("answer.resident", "「%s」：由居民作的答复不能派单、会签或要附件；要他补材料，请用申请表里的材料栏目", a.Label)
 	case a.Resident != "" && len(c.d.fieldsAskedAt(l.Name)) > 0:
 		c.addFlaw("answer.resident", "「%s」：居民只能改他自己的申请表，这个环节不能另有栏目", a.Label)
-	case to != nil && to.Name != l.Name && len(to.When) == 0 && to.Ask != nil && to.Ask.isCorrectedByResident() && !(a.Told && a.Opinion):
+	case leadsToOtherStage && to.Ask.isCorrectedByResident() && !tellsWhy:
 		c.addFlaw("answer.resident", "「%s」以后要居民补正，须写意见并告知居民：否则他不知道补什么", a.Label)
 	}
 }

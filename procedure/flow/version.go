@@ -79,8 +79,10 @@ func (d *Definition) needsMeanings() bool {
 	}
 	isNewLine := func(l *Line) bool {
 		s := cmp.Or(l.Ask, &Stage{})
+		isNewStage := s.Anytime || s.Coauthor || s.Internal || len(s.Updates) > 0
+		leavesSharedClock := s.On != "" && s.hasDetour()
 		return l.hasShorthand() || l.Nonbinding != "" || l.Unapproved != "" || l.namesDecider() ||
-			s.Anytime || s.Coauthor || s.Internal || len(s.Updates) > 0 || s.On != "" && s.hasDetour() ||
+			isNewStage || leavesSharedClock ||
 			l.Wait != nil && l.Wait.Through || l.Issue != nil && len(l.Issue.Encloses) > 0 ||
 			l.Enter != nil && d.hasColumns(*l.Enter) && d.Field(l.Enter.Fields[0]).Type == procedure.FieldChoice
 	}

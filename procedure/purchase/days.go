@@ -55,7 +55,12 @@ func (f Form) buildSchedule(cal *calendar.Calendar, pack rules.Pack, done map[st
 	}
 	for _, r := range stepRules(f.Channel) {
 		day, taken := done[r.key]
-		if taken && r.appliesTo(f.Channel) && (r.choosable || r.event) && r.key != Start && (r.key == Intent || begun && !day.Before(d.Start)) {
+		if !taken || !r.appliesTo(f.Channel) {
+			continue
+		}
+		hasOwnDay := (r.choosable || r.event) && r.key != Start
+		isOfThisRound := r.key == Intent || begun && !day.Before(d.Start)
+		if hasOwnDay && isOfThisRound {
 			d.Chosen[r.key] = day
 		}
 	}

@@ -81,8 +81,16 @@ func MayBeName(text string) bool {
 	name := foldedBareName(text)
 	first, _ := utf8.DecodeRuneInString(name)
 	last, _ := utf8.DecodeLastRuneInString(name)
-	return !IsDescription(text) && (!isHan(first) || !isHan(last) || strings.ContainsRune(heavenlyStems, last) || len(name) == len("王") || name != BareName(text) || strings.ContainsFunc(text, isNameSeparator) ||
-		organisationEnding.MatchString(text) || bodyEnding.MatchString(name))
+	if IsDescription(text) {
+		return false
+	}
+	hasOtherScript := !isHan(first) || !isHan(last)
+	isAbbreviated := strings.ContainsRune(heavenlyStems, last) || len(name) == len("王")
+	if hasOtherScript || isAbbreviated {
+		return true
+	}
+	isSpelledOtherwise := name != BareName(text) || strings.ContainsFunc(text, isNameSeparator)
+	return isSpelledOtherwise || organisationEnding.MatchString(text) || bodyEnding.MatchString(name)
 }
 
 // heavenlyStems end the names of a list that has been made anonymous: 居民甲.

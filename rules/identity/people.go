@@ -193,8 +193,10 @@ func (c *comparison) joinMatching(i int, people []person) bool {
 	m := c.mentions[i]
 	for _, p := range people {
 		other := c.mentions[p.at]
-		if len(people) == 1 && p.isCertainMatch(m.Number) || m.Known != "" && m.Known == other.Known || m.Circle != "" && m.Circle == other.Circle ||
-			c.same(Doubt{First: min(p.at, i), Second: max(p.at, i)}) {
+		isOnlyMatch := len(people) == 1 && p.isCertainMatch(m.Number)
+		isKnownAsSame := m.Known != "" && m.Known == other.Known
+		sharesCircle := m.Circle != "" && m.Circle == other.Circle
+		if isOnlyMatch || isKnownAsSame || sharesCircle || c.same(Doubt{First: min(p.at, i), Second: max(p.at, i)}) {
 			c.join(p.at, i)
 			return true
 		}

@@ -11,7 +11,8 @@ func (c Config) consoleBase() (*url.URL, error) {
 		return nil, nil
 	}
 	u, err := url.Parse(c.TemporalUIURL)
-	if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Host == "" || u.User != nil || u.RawQuery != "" || u.Fragment != "" {
+	isWebAddress := err == nil && (u.Scheme == "http" || u.Scheme == "https") && u.Host != ""
+	if !isWebAddress || u.User != nil || u.RawQuery != "" || u.Fragment != "" {
 		return nil, errors.New("GONGZHI_TEMPORAL_UI_URL 应写作 https://temporal.example.cn，不带账号和参数")
 	}
 	return u, nil

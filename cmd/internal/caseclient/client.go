@@ -49,7 +49,8 @@ func apiBase(address string, allowHTTP bool) (string, error) {
 		return "", fmt.Errorf("请用 --server 或者环境变量 %s 给出服务器的地址，如 https://gongzhi.example.cn", serverVariable)
 	}
 	u, err := url.Parse(address)
-	if err != nil || u.Hostname() == "" || u.Scheme != "https" && u.Scheme != "http" || u.User != nil || u.RawQuery != "" || u.Fragment != "" {
+	isWebAddress := err == nil && (u.Scheme == "http" || u.Scheme == "https") && u.Hostname() != ""
+	if !isWebAddress || u.User != nil || u.RawQuery != "" || u.Fragment != "" {
 		return "", errors.New("服务器的地址应是以 https:// 开头的网址，可以带路径，不带账号、? 和 #")
 	}
 	ip, _ := netip.ParseAddr(u.Hostname())

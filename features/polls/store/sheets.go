@@ -146,7 +146,9 @@ func (doc *sheetDoc) oldestEntry() ballot.Entry {
 func (p *pollBallots) isRepeatedEntry(doc sheetDoc, c ballot.Cast) (bool, error) {
 	old, known := doc.Readings[c.Request]
 	_, other := p.accepted[c.Request]
-	if known && (old.Choice != c.Choice || old.Proxy != c.Proxy || old.By != c.By.User) || other && !known {
+	entryDiffers := known && (old.Choice != c.Choice || old.Proxy != c.Proxy || old.By != c.By.User)
+	isUsedElsewhere := other && !known
+	if entryDiffers || isUsedElsewhere {
 		return false, db.Conflict(ballot.CodeAgain, "同一请求编号已用于另一张票，请换用新的编号")
 	}
 	return known, nil

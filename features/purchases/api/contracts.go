@@ -345,7 +345,8 @@ func (s *Service) addLineActions(ctx context.Context, h visibleContract, v *Cont
 		line := &v.Lines[i]
 		e, undoable := h.book.Entries[line.Seq-1], h.book.Undoable(line.Seq) && !v.Closed
 		line.Undo = undoable && (e.Payment != nil || e.Return != nil)
-		line.Reverse = undoable && (v.May.Buy || v.May.Pay && e.MovesMoney() || e.Work != nil && h.canRecordService(e.Work.Community))
+		isBuyerOrPayer := v.May.Buy || v.May.Pay && e.MovesMoney()
+		line.Reverse = undoable && (isBuyerOrPayer || e.Work != nil && h.canRecordService(e.Work.Community))
 		if undoable && isClosedSmall(h.kase, h.closesTasks) {
 			if _, line.Reverse, err = s.findReverser(ctx, h, line.Seq); err != nil {
 				return err

@@ -164,7 +164,8 @@ func (s *Service) warnOfProviderCode(ctx context.Context, e *contracts.Entry) er
 // If the case has not cancelled the contract, it refuses a termination on the ground contracts.Annulled.
 func (s *Service) checkContractInForce(ctx context.Context, h visibleContract, e ContractEntry) error {
 	b := h.book
-	if s.Hooks[h.kase.Kind].SignedContract == nil || b.Termination() != nil || e.Acceptance == nil && e.Payment == nil && e.Termination == nil && e.Reduction == nil {
+	dependsOnContract := e.Acceptance != nil || e.Payment != nil || e.Termination != nil || e.Reduction != nil
+	if s.Hooks[h.kase.Kind].SignedContract == nil || b.Termination() != nil || !dependsOnContract {
 		return nil
 	}
 	cancelled, err := s.isCancelledInCase(ctx, h)

@@ -112,5 +112,8 @@ func readTextField(typed, title string, most int) (string, error) {
 
 // isForbiddenControl reports whether r is a control or text-direction character other than a line feed or a tab.
 func isForbiddenControl(r rune) bool {
-	return r < ' ' && r != '\n' && r != '\t' || r == 0x7f || r >= 0x202a && r <= 0x202e || r >= 0x2066 && r <= 0x2069
+	isControl := r < ' ' || r == 0x7f
+	isAllowed := r == '\n' || r == '\t'
+	setsDirection := r >= 0x202a && r <= 0x202e || r >= 0x2066 && r <= 0x2069
+	return isControl && !isAllowed || setsDirection
 }

@@ -128,7 +128,9 @@ func (b *Book) checkAcceptance(e Entry, today calendar.Date) error {
 	// Below the limit a street also buys goods and services for itself, which have no recipients to hear. A midterm review
 	// hears none either: the recipients of a grant are heard at its end.
 	unheard := (b.Channel == rules.BelowLimit || e.FromCase) && a.Asked == 0 && a.Satisfied == 0
-	if !unheard && (a.Asked < 1 || a.Asked > 1_000_000 || a.Satisfied < 0 || a.Satisfied > a.Asked || isBlank(a.Opinion) && len(e.Said) == 0) {
+	countsFit := a.Asked >= 1 && a.Asked <= 1_000_000 && a.Satisfied >= 0 && a.Satisfied <= a.Asked
+	lacksOpinion := isBlank(a.Opinion) && len(e.Said) == 0
+	if !unheard && (!countsFit || lacksOpinion) {
 		return invalidf(CodeOpinion, "验收公共服务须邀请服务对象参加并出具意见：请填写听取了多少人的意见、其中多少人满意，以及意见内容%s。", b.cite("政府采购法实施条例第四十五条"))
 	}
 	if a.PayBy.Before(a.Day) {

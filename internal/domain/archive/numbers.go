@@ -67,7 +67,9 @@ func (d digitRun) findNumbers() (found [][2]int) {
 		for to := from + 1; to <= min(from+maxDigits, len(d.digits)); to++ {
 			if digits := d.digits[from:to]; len(digits) >= minDigits {
 				bounded := startsGroup(from) && startsGroup(to)
-				if groups == 1 && len(unseparatedNumber.Find(digits)) == len(digits) || bounded && (completeNumber.Match(digits) || groups <= 3 && landline.Match(digits)) {
+				isUnseparated := groups == 1 && len(unseparatedNumber.Find(digits)) == len(digits)
+				isGrouped := bounded && (completeNumber.Match(digits) || groups <= 3 && landline.Match(digits))
+				if isUnseparated || isGrouped {
 					found = append(found, [2]int{d.at[from], d.at[to-1] + 1})
 				}
 			}

@@ -83,7 +83,11 @@ func (h Homes) rejectDuplicate(d, other *Home) {
 func mayBeSameHome(a, b *Home) bool {
 	x, known := a.Level()
 	y, also := b.Level()
-	return a != b && a.Code != b.Code && (!known || !also || x == y) && (!a.Row.IsStored() || !b.Row.IsStored())
+	floorsDiffer := known && also && x != y
+	if a == b || a.Code == b.Code || floorsDiffer {
+		return false
+	}
+	return !a.Row.IsStored() || !b.Row.IsStored()
 }
 
 // NameBuildings rewrites Home.Building so that each building has one spelling: the stored one, or else the shortest in the file.

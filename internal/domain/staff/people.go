@@ -45,6 +45,8 @@ func (r *reader) findOrAddPerson(row *placedRow) bool {
 	}
 	u, there := r.known.Users[login]
 	r.untitled[login] = r.untitled[login] || !hasTitle
+	updatesContact := func() bool { return there && (r.onlyContacts || hasContact(row.Row)) }
+	addsWithoutPost := !there && !r.table.Has[postRoles]
 	switch {
 	case name == "" && written == "" && !hasTitle:
 	case name == vacant, name == "" && written == "":
@@ -61,7 +63,7 @@ func (r *reader) findOrAddPerson(row *placedRow) bool {
 		row.LeaveOut("账号 %s 已停用", login)
 	case u.Disabled:
 		row.Reject(personLogin, "这个账号已停用，请先恢复使用")
-	case hasTitle || there && (r.onlyContacts || hasContact(row.Row)) || !there && !r.table.Has[postRoles]:
+	case hasTitle || updatesContact() || addsWithoutPost:
 		if !there {
 			login = r.addAccount(row, written)
 		}

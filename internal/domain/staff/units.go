@@ -96,9 +96,13 @@ func (r *reader) unitsAlike(name string) []record.Unit {
 func (r *reader) findUnits(p place, code string) []record.Unit {
 	districts, streets := r.unitsNamed(p.district), r.unitsAlike(p.street)
 	return slices.DeleteFunc(r.unitsAlike(p.name), func(u record.Unit) bool {
-		return code != "" && u.Code != code || p.level != "" && u.Level != p.level && len(r.unitsNamed(p.name)) == 0 ||
-			p.district != "" && !slices.ContainsFunc(districts, func(d record.Unit) bool { return strings.HasPrefix(u.Path, d.Path) }) ||
-			p.street != "" && u.Level == procedure.Community && !slices.ContainsFunc(streets, func(s record.Unit) bool { return s.Code == u.Parent })
+		contains := func(d record.Unit) bool { return strings.HasPrefix(u.Path, d.Path) }
+		isParent := func(s record.Unit) bool { return s.Code == u.Parent }
+		hasOtherCode := code != "" && u.Code != code
+		hasOtherLevel := p.level != "" && u.Level != p.level && len(r.unitsNamed(p.name)) == 0
+		isInOtherDistrict := p.district != "" && !slices.ContainsFunc(districts, contains)
+		isInOtherStreet := p.street != "" && u.Level == procedure.Community && !slices.ContainsFunc(streets, isParent)
+		return hasOtherCode || hasOtherLevel || isInOtherDistrict || isInOtherStreet
 	})
 }
 

@@ -272,5 +272,7 @@ func (n names) isLowerRow(heads, lower line) bool {
 			named, spanned = named || known && !found.isWord, spanned || above.Text == "" || above.Across
 		}
 	}
-	return merged || named && spanned && (gap || countFilled(lower) > 1 && countFilled(heads) < countFilled(lower))
+	hasMoreCells := countFilled(lower) > 1 && countFilled(heads) < countFilled(lower)
+	dividesHeadings := named && spanned && (gap || hasMoreCells)
+	return merged || dividesHeadings
 }

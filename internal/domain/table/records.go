@@ -70,7 +70,8 @@ func (f *finder) findRecords(b *block) {
 			continue
 		}
 		why, title := f.skipReason(b, l)
-		if why == "" && len(l.cells) == 1 && i+1 < len(b.lines) && b.repeatsHeadings(b.lines[i+1]) && !slices.Contains(b.columns[f.spec.Subject], 0) && !isDigits(l.cells[0].Text) {
+		isAloneAboveHeadings := why == "" && len(l.cells) == 1 && i+1 < len(b.lines) && b.repeatsHeadings(b.lines[i+1])
+		if isAloneAboveHeadings && !slices.Contains(b.columns[f.spec.Subject], 0) && !isDigits(l.cells[0].Text) {
 			title = l.cells[0].Text // of the next table
 		}
 		if why != "" && (isAlarming(lineText(*l)) || footnote.MatchString(lineText(*l))) {
@@ -205,7 +206,8 @@ func (f *finder) isSection(b *block, l *line, c placedCell, complete bool) bool 
 	case f.isRequiredColumnWord(text), slices.Contains(b.unused, c.at) && f.spec.isPartTitle(bareTitle(text)):
 		return true
 	case !complete:
-		return f.looksLikeSectionTitle(text) || listTitle.MatchString(text) || c.at == 0 && slices.Contains(b.unused, 0) && !IsPlaceholder(text) && !isDigits(c.Whole())
+		isTextInUnusedFirstColumn := c.at == 0 && slices.Contains(b.unused, 0) && !IsPlaceholder(text) && !isDigits(c.Whole())
+		return f.looksLikeSectionTitle(text) || listTitle.MatchString(text) || isTextInUnusedFirstColumn
 	case !f.looksLikeSectionTitle(text):
 		return false
 	}

@@ -71,8 +71,10 @@ func (b *workbook) readStyles(name string) error {
 
 // builtInStyle returns the style of the built-in number format n, as a Chinese spreadsheet shows it (ECMA-376 part 1, §18.8.30).
 func builtInStyle(n int) style {
+	isCommonDate := n >= 14 && n <= 22 || n >= 45 && n <= 47
+	isChineseDate := n >= 27 && n <= 36 || n >= 50 && n <= 58
 	return style{
-		day:   n >= 14 && n <= 22 || n >= 27 && n <= 36 || n >= 45 && n <= 47 || n >= 50 && n <= 58,
+		day:   isCommonDate || isChineseDate,
 		month: slices.Contains([]int{17, 27, 36, 50, 52, 57}, n),
 	}
 }

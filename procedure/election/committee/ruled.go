@@ -13,7 +13,9 @@ import (
 // by-election, and for a result that is not final, unless a partial annulment has confirmed the rest. It overwrites rulings.
 func changesWithRulings(f procedure.Filed, result change, final bool, rulings electing.Rulings) []change {
 	rulings = slices.DeleteFunc(rulings, func(r electing.Ruling) bool { return r.Scope == "" })
-	if result.apply == nil || !final && len(rulings) == 0 || rulings.Void() && (!final || f.Kind != election.Kind) {
+	isUnconfirmed := !final && len(rulings) == 0
+	isFinalElection := final && f.Kind == election.Kind
+	if result.apply == nil || isUnconfirmed || rulings.Void() && !isFinalElection {
 		return nil
 	}
 	var before Committee

@@ -72,13 +72,19 @@ func (p Procedure) Writable(stage string) []string {
 	return p.classifyFields(p.schema(), stage).writable
 }
 
-// WithFieldAccess returns the procedure as the API shows it: each stage that takes the form lists its writable and its read-only fields.
-func (p Procedure) WithFieldAccess() Procedure {
+// ForClients returns the procedure as the API shows it: each stage that takes the form lists its writable and its read-only fields,
+// and each answer says whether it consents.
+func (p Procedure) ForClients() Procedure {
 	schema, stages := p.schema(), slices.Clone(p.Stages)
 	for i, s := range stages {
 		if s.EditsForm {
 			a := p.classifyFields(schema, s.Name)
 			stages[i].Writes, stages[i].Settled = a.writable, a.readOnly
+		}
+		stages[i].Options = slices.Clone(s.Options)
+		for j, o := range s.Options {
+			// In a definition the code says nothing: an answer keeps it when its meaning is changed.
+			stages[i].Options[j].ShowsConsent = o.Consents || p.Definition == "" && o.Answer == Agree
 		}
 	}
 	p.Stages = stages

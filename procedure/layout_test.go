@@ -38,7 +38,7 @@ func TestLayout(t *testing.T) {
 func TestDescribed(t *testing.T) {
 	t.Parallel()
 	p := meetingProcedure()
-	s, _ := p.WithFieldAccess().Stage("correction")
+	s, _ := p.ForClients().Stage("correction")
 	require.Equal(t, []string{"day", "mode", "text"}, s.Writes)
 	require.Equal(t, []string{"ground", "urgent"}, s.Settled)
 	require.Equal(t, meetingProcedure(), p)

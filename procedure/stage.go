@@ -168,7 +168,7 @@ type Editing struct {
 	Anew bool `json:"anew,omitempty"`
 	// Writes are the fields beside Asks that an answer may change. Every other field is read-only at this stage. See Application.
 	Writes []string `json:"writes,omitempty"`
-	// Settled are the read-only fields of a stage with EditsForm. Procedure.WithFieldAccess computes them.
+	// Settled are the read-only fields of a stage with EditsForm. Procedure.ForClients computes them.
 	Settled []string `json:"settled,omitempty"`
 	// FormOptional: an answer may come without the form although the stage Asks or Recomputes, as clients sent it before the stage had fields.
 	FormOptional bool `json:"-"`
@@ -255,6 +255,8 @@ type Option struct {
 	// Consents: the answer of a definition means consent, whatever its code. Like OffPlatform and Replaced, it is not stored with
 	// a task: read it from the declared stage.
 	Consents bool `json:"-"`
+	// ShowsConsent tells clients that the answer means consent. Only Procedure.ForClients sets it, so it is in no task or event.
+	ShowsConsent bool `json:"consents,omitempty" doc:"it means consent, whatever its label; sent with a procedure's stages, not with a task"`
 	// OffPlatform: the answer records a meeting's decision or work that was done, and so may name an earlier day.
 	OffPlatform bool `json:"-"`
 	// Opens is set if the answer comes with the form of a child case, which is filed in the answering user's name.

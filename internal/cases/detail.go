@@ -164,7 +164,7 @@ func (m Loaded) hasNoTask(of record.Stage) bool {
 // procedureHead returns the description of the case's procedure that the case's page needs.
 func (s *Service) procedureHead(ctx context.Context, m Loaded) ProcedureHead {
 	intake := s.Intakes[m.Case.Kind]
-	return ProcedureHead{Kind: m.Case.Kind, Name: m.Case.KindName, Stages: m.proc.WithFieldAccess().Stages, Board: m.proc.Board,
+	return ProcedureHead{Kind: m.Case.Kind, Name: m.Case.KindName, Stages: m.proc.ForClients().Stages, Board: m.proc.Board,
 		Lists: intake.Publishes != nil, Compares: intake.Alike != nil || countsCases(m.proc), Slip: s.MayIssueSlip(ctx, m) == nil,
 		Refuses: m.proc.Refuses, Planned: intake.PlanDays != nil && m.proc.Board == "", Defined: m.proc.Definition != ""}
 }

@@ -45,6 +45,9 @@ func (p Placement) Describe(superior string) string {
 var secretaryTitle = regexp.MustCompile(`^(街道|镇|乡|局|部门)?((党?工委|党委|党组)?书记|主要领导)$`)
 
 // LeadsUnit reports whether a role is that of a unit's head or Party secretary.
+//
+// It is an exception to the rule that no result depends on displayed text. A custom post does not record whether it leads its unit,
+// so the title in its role decides.
 func LeadsUnit(role procedure.Role) bool {
 	if role.Own() {
 		return role.Level() != procedure.Community && secretaryTitle.MatchString(role.Title())

@@ -116,7 +116,8 @@ func (d *Definition) compileOption(a Answer, list []Line, i int, around []Line) 
 	o = procedure.Option{Answer: a.Answer, Label: a.Label, Said: a.summary(), Effect: procedure.Forward, Attachment: a.Attachment,
 		Opinion: a.Opinion || a.Means == MeansRefusal,
 		Danger:  a.Danger, Told: a.Told, Resident: a.Resident, Applicant: a.Resident != "" && list[i].Ask.Corrects, SkipsForm: a.SkipsForm, Pays: a.Pays}
-	o.Consents, o.OffPlatform = a.agrees(), d.recordsOutsideAct(list[i], a)
+	o.Consents = a.meansConsent()
+	o.OffPlatform = d.recordsOutsideAct(list[i], a)
 	if a.Names != nil {
 		o.To = &procedure.Addressee{Role: a.Names.Role, Levels: a.Names.Levels, People: a.Names.People, Least: a.Names.Least}
 		o.Label = strings.TrimSuffix(a.Label, "…") + "…"

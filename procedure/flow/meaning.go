@@ -108,7 +108,7 @@ func (d *Definition) meaningOf(l Line, a Answer) Meaning {
 	toStage := a.Then != "" && to != nil && to.Ask != nil
 	refuses := a.readsAsRefusal() || a.Answer == procedure.Object || a.Answer == procedure.Refuse
 	switch {
-	case a.isConsent() || a.Answer == procedure.Agree && !strings.ContainsAny(a.Label, negations):
+	case a.meansConsent():
 		return MeansConsent
 	case d.leadsToRefusal(a), refuses && !toStage:
 		return MeansRefusal
@@ -119,6 +119,12 @@ func (d *Definition) meaningOf(l Line, a Answer) Meaning {
 }
 
 const negations = "不未没"
+
+// meansConsent reports whether the declared or guessed meaning of an answer is consent.
+func (a Answer) meansConsent() bool {
+	isGuessedByCode := a.Means == "" && a.Answer == procedure.Agree && !strings.ContainsAny(a.Label, negations)
+	return a.isConsent() || isGuessedByCode
+}
 
 // isConsent reports whether an answer consents. If it declares no meaning, its label must read as consent. Its code says nothing,
 // because the editor keeps the code when the label changes.

@@ -113,5 +113,5 @@ func (s *Service) getProcedure(ctx context.Context, in *rest.KindPath) (*rest.Re
 	if p.UI, err = p.Layout(""); err != nil {
 		return nil, err
 	}
-	return rest.Answer(Procedure{p.WithFieldAccess(), p.Segments()}), nil
+	return rest.Answer(Procedure{p.ForClients(), p.Segments()}), nil
 }

@@ -75,7 +75,7 @@ func listWritable(p procedure.Procedure) []string {
 	if !p.Child { // its parent fills in the filing
 		fields = p.Writable("")
 	}
-	for _, s := range p.WithFieldAccess().Stages {
+	for _, s := range p.ForClients().Stages {
 		fields = append(fields, s.Writes...)
 	}
 	slices.Sort(fields)

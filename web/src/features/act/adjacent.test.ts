@@ -14,7 +14,7 @@ const stage = (name: string, next?: string, option = {}, more = {}) => ({
   title: name,
   seat: { role: name, where: "initiator" },
   // biome-ignore lint/suspicious/noThenProperty: the API names the following stages so
-  options: [{ answer: "agree", label: "同意", effect: "forward", then: next && [next], ...option }],
+  options: [{ answer: "agree", label: "同意", effect: "forward", consents: true, then: next && [next], ...option }],
   ...more,
 });
 const task = (name: string, more = {}) =>
@@ -33,7 +33,7 @@ const chain = [stage("secretary", "director"), stage("director", "clerk"), stage
 const caseWith = (tasks: Task[], stages: object[] = chain, form = {}) =>
   ({
     case: { number: "1", unit: "0101" },
-    procedure: { defined: true, stages },
+    procedure: { stages },
     filing: { form },
     tasks,
     actions: tasks.map((t) => agree(t.id)),
@@ -51,10 +51,17 @@ it("follows the stages that the user holds", () => {
 it("ends before a stage that asks for more than consent", () => {
   const before = (second: object) => planned(caseWith([first], [stage("secretary", "director"), second]));
   expect(before(stage("director"))).toEqual(["director"]);
-  for (const option of [{ opinion: true }, { attachment: true }, { pays: true }, { label: "不予报销" }]) {
+  for (const option of [{ opinion: true }, { attachment: true }, { pays: true }]) {
     expect(before(stage("director", undefined, option))).toEqual([]);
   }
   expect(before(stage("director", undefined, {}, { corrects: true }))).toEqual([]);
+});
+
+it("takes the server's word for what consents, whatever the label and the code", () => {
+  const before = (option: object) =>
+    planned(caseWith([first], [stage("secretary", "director"), stage("director", undefined, option)]));
+  expect(before({ answer: "granted", label: "照准" })).toEqual(["director"]);
+  expect(before({ consents: undefined })).toEqual([]);
 });
 
 it("takes own tasks that are open beside it, and does not pass those of others", () => {

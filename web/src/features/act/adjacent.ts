@@ -17,13 +17,8 @@ export interface Signature {
 }
 
 /** Returns the one answer of a stage that consents and needs no input, if it has such an answer. */
-function consentOf(stage: Stage | undefined, isDefined: boolean) {
-  // A definition keeps the code of an answer when its label is changed.
-  const consents = ({ answer, label }: Stage["options"][number]) =>
-    isDefined
-      ? !/[不未没]/.test(label) && (answer === "agree" || /同意|批准|通过|准予/.test(label))
-      : answer === "agree";
-  const [option, other] = stage?.options.filter((o) => o.effect === "forward" && consents(o)) ?? [];
+function consentOf(stage: Stage | undefined) {
+  const [option, other] = stage?.options.filter((o) => o.effect === "forward" && o.consents) ?? [];
   if (!stage || !option || other || stage.corrects || stage.system || stage.name === confirmationStage) {
     return undefined;
   }
@@ -65,7 +60,7 @@ function predictPost({ seat }: Stage, detail: CaseDetail, first: Task, me: Me): 
 
 /** Returns the stage that certainly follows a stage's consent. Where it depends on the form, the case's graph tells. */
 function findNext(stage: Stage, detail: CaseDetail, graph?: CaseGraph): Stage | undefined {
-  const option = consentOf(stage, Boolean(detail.procedure.defined));
+  const option = consentOf(stage);
   const from = graph?.steps.find((s) => s.stages?.includes(stage.name));
   const ways = graph?.steps.filter(
     (s) => !s.exception && graph.edges.some((e) => e.from === from?.id && e.to === s.id && !e.back),
@@ -80,19 +75,18 @@ function findNext(stage: Stage, detail: CaseDetail, graph?: CaseGraph): Stage | 
 
 /** Lists what the user can sign together with an answer: own tasks that are open beside it, then the stages that follow. */
 export function planSignatures(detail: CaseDetail, offer: ActionOffer, me: Me, graph?: CaseGraph): Signature[] {
-  const isDefined = Boolean(detail.procedure.defined);
   const stageOf = (t: Task) => detail.procedure.stages.find((s) => s.name === t.stage);
   const first = detail.tasks.find((t) => t.id === offer.task);
   const start = first && stageOf(first);
   if (!first || !start || !isOwn({ ...first, asked: undefined }) || !isPlain(offer)) {
     return [];
   }
-  if (offer.action !== "answer" || consentOf(start, isDefined)?.answer !== offer.answer) {
+  if (offer.action !== "answer" || consentOf(start)?.answer !== offer.answer) {
     return [];
   }
   const plan: Signature[] = [];
   const add = (stage?: Stage, post?: Post) => {
-    const option = consentOf(stage, isDefined);
+    const option = consentOf(stage);
     const isNew = stage !== start && !plan.some((s) => s.stage === stage?.name);
     if (!stage || !post || !option || !isNew) {
       return false;
@@ -103,7 +97,7 @@ export function planSignatures(detail: CaseDetail, offer: ActionOffer, me: Me, g
   const isAwaited = (t: Task) => (t.state === "open" || t.state === "blocked") && !t.optional;
   const beside = detail.tasks.filter((t) => isAwaited(t) && t.stage !== first.stage);
   for (const t of beside.filter((t) => isOwn(t) && !showsMore(t, first))) {
-    const consent = consentOf(stageOf(t), isDefined)?.answer;
+    const consent = consentOf(stageOf(t))?.answer;
     const post = me.posts.find((p) => p.unit === t.holder.unit && p.role === t.holder.role);
     if (answersOf(detail.actions, t.id).some((o) => o.answer === consent && isPlain(o))) {
       add(stageOf(t), post);

@@ -35,8 +35,10 @@ import (
 type Parts struct {
 	Server bool // API and console
 	Worker bool // cases and housekeeping
-	Demo   *Demo
-	Logger *slog.Logger
+	// Console returns the handler of the console, such as web.Handler. Without it a server has no console.
+	Console func(rebase func(page []byte) []byte) http.Handler
+	Demo    *Demo
+	Logger  *slog.Logger
 	// Traces receives the spans of the program. If it is nil, the environment configures tracing.
 	Traces trace.TracerProvider
 	// Procedures are added to those of the catalogue.
@@ -167,6 +169,9 @@ func (a *App) start(ctx context.Context, cfg config.Config, p Parts) error {
 		c.vitals = vitals{s, k, m.Inspector, engine.NewInspector(sweeps, config.SweepsNamespace(cfg.TemporalNamespace))}
 		fallback = a.setUpFallbackSweep(c, sweeps)
 		c.sweeper = fallback
+		if p.Console != nil {
+			c.console = p.Console(c.site.Rebase)
+		}
 	}
 	if err := a.startModules(ctx, c, features); err != nil {
 		return err

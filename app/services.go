@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"log/slog"
+	"net/http"
 	"time"
 
 	"go.temporal.io/sdk/client"
@@ -31,7 +32,6 @@ import (
 	"gongzhi/server/opsapi"
 	"gongzhi/server/rest"
 	"gongzhi/store/stores"
-	"gongzhi/web"
 	"gongzhi/worker"
 	"gongzhi/workflows/background"
 )
@@ -69,6 +69,7 @@ type services struct {
 	starter     *engine.Batches
 
 	// Only a program that serves HTTP has these.
+	console         http.Handler // optional
 	blobs           blobStore
 	sso             auth.IdentityProvider
 	sweeper         opsapi.Sweeper
@@ -157,7 +158,7 @@ func (a *App) addServerDeps(ctx context.Context, c *services) error {
 func (a *App) newAPIServer(c *services) (*server.Server, error) {
 	o := server.Options{
 		Modules: c.modules, Access: c.access, Auth: c.auth, Cases: c.cases, Reader: c.reader, News: c.store, Audit: c.store, Idempotency: c.store,
-		Clock: c.clock, Proxies: c.proxies, UnnamedProxy: &c.unnamedProxy, Site: c.site, Console: web.Handler(c.site.Rebase), Logger: c.log,
+		Clock: c.clock, Proxies: c.proxies, UnnamedProxy: &c.unnamedProxy, Site: c.site, Console: c.console, Logger: c.log,
 		Traces: a.instruments.traces, Measure: a.instruments.requestObserver(), SaveMemory: collectOften,
 	}
 	if c.demo != nil {

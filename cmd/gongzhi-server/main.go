@@ -17,6 +17,7 @@ import (
 	"gongzhi/app/maintenance/repair"
 	"gongzhi/cmd/internal/program"
 	"gongzhi/cmd/internal/records"
+	"gongzhi/web"
 )
 
 func main() {
@@ -27,7 +28,7 @@ func main() {
 		Long: "没有子命令时启动接口和页面。",
 		RunE: func(c *cobra.Command, _ []string) error {
 			app.LimitMemory(c.Context(), app.MaxCachedCases)
-			a, err := app.New(c.Context(), cfg, app.Parts{Server: true, Logger: slog.New(slog.NewJSONHandler(os.Stderr, nil))})
+			a, err := app.New(c.Context(), cfg, app.Parts{Server: true, Console: web.Handler, Logger: slog.New(slog.NewJSONHandler(os.Stderr, nil))})
 			if err != nil {
 				return err
 			}

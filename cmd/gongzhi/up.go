@@ -23,6 +23,7 @@ import (
 	"gongzhi/app/maintenance/backup"
 	"gongzhi/internal/embedded"
 	"gongzhi/store"
+	"gongzhi/web"
 )
 
 // up holds the flags and the state of the command up, which runs the whole system on one data folder.
@@ -159,7 +160,7 @@ func (u *up) prepareConfig(ctx context.Context, eng *embedded.Server, log *slog.
 		return cfg, app.Parts{}, err
 	}
 	cfg.TemporalAddress, cfg.TemporalAccess = eng.HostPort(), config.SharedCredential(eng.Credential())
-	parts := app.Parts{Server: true, Worker: true, Logger: log}
+	parts := app.Parts{Server: true, Worker: true, Console: web.Handler, Logger: log}
 	if err := store.Migrate(ctx, cfg.DatabaseURL); err != nil {
 		return cfg, parts, err
 	}

@@ -87,7 +87,7 @@ func (a *App) onClose(name string, f func(context.Context) error) {
 
 // New builds and starts a program. When it fails, nothing is left running.
 func New(ctx context.Context, cfg config.Config, p Parts) (*App, error) {
-	if err := cfg.Check(p.Server, p.Worker); err != nil {
+	if err := doctor.CheckSettings(cfg, p.Server, p.Worker); err != nil {
 		return nil, err
 	}
 	p.Logger = cmp.Or(p.Logger, slog.Default())

@@ -14,6 +14,7 @@ import (
 	"gongzhi/app"
 	"gongzhi/app/installation/codec"
 	"gongzhi/app/installation/config"
+	"gongzhi/app/maintenance/doctor"
 	"gongzhi/app/maintenance/repair"
 	"gongzhi/cmd/internal/program"
 	"gongzhi/cmd/internal/records"
@@ -41,16 +42,16 @@ func main() {
 		}}
 	root.AddCommand(records.Commands(cfg.DatabaseURL)...)
 	root.AddCommand(backupCommand(cfg), restoreCommand(cfg), codecCommand(cfg))
-	doctor := program.Doctor(true, nil)
-	root.AddCommand(doctor)
+	doctorCommand := program.Doctor(true, nil)
+	root.AddCommand(doctorCommand)
 	root.AddCommand(records.RecoverCommand(nil, func(ctx context.Context, out io.Writer, o repair.RecoverOptions) error {
-		if err := cfg.Check(false, true); err != nil {
+		if err := doctor.CheckSettings(cfg, false, true); err != nil {
 			return err
 		}
 		return app.Recover(ctx, cfg, out, o)
 	}))
 	program.Before(root, func(c *cobra.Command) error {
-		if c == doctor { // it reports wrong settings and goes on
+		if c == doctorCommand { // it reports wrong settings and goes on
 			return unread
 		}
 		return errors.Join(unread, err)

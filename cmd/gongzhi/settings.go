@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/app/installation/config"
 	"gongzhi/app/installation/datadir"
+	"gongzhi/app/maintenance/doctor"
 	"gongzhi/internal/embedded"
 )
 
@@ -39,5 +40,5 @@ func (u *up) loadSettings() (config.Config, error) {
 // them upgrades no database.
 func (u *up) checkSettings() error {
 	cfg, err := u.loadSettings()
-	return errors.Join(err, cfg.Check(true, false))
+	return errors.Join(err, doctor.CheckSettings(cfg, true, false))
 }

@@ -9,11 +9,10 @@ import (
 
 	"gongzhi/app/installation/codec"
 	"gongzhi/app/installation/keyring"
-	"gongzhi/procedure/catalog"
 )
 
-// Check validates the settings without connecting to anything, and reports all mistakes at once. A program calls it before it starts,
-// and so does doctor. If server or worker is set, that program's own settings are required.
+// Check validates the settings without connecting to anything, and reports all mistakes at once. If server or worker is set, that
+// program's own settings are required. Programs call doctor.CheckSettings, which adds the settings that only a procedure can judge.
 func (c Config) Check(server, worker bool) error {
 	errs := []error{checkGiven("GONGZHI_DATABASE_URL", c.DatabaseURL)}
 	if server {
@@ -24,9 +23,6 @@ func (c Config) Check(server, worker bool) error {
 	}
 	if c.MetricsListen != "" {
 		errs = append(errs, CheckListen("GONGZHI_METRICS_LISTEN", c.MetricsListen))
-	}
-	if _, err := catalog.NoticeNumbers(c.NoticeNumbers); err != nil {
-		errs = append(errs, fmt.Errorf("GONGZHI_NOTICE_NUMBERS：%w", err))
 	}
 	if c.RecordDays != "" && c.AuditRetention() < minAuditDays*24*time.Hour {
 		errs = append(errs, fmt.Errorf("GONGZHI_RECORD_DAYS 是管理记录保存的天数：%d（六个月）至 36500", minAuditDays))

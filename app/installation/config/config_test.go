@@ -51,7 +51,6 @@ func TestCheck(t *testing.T) {
 		"GONGZHI_BALLOT_KEY 须":            func(c *Config) { c.BallotKey = "short" },
 		"没有设置 GONGZHI_BALLOT_KEY":         func(c *Config) { c.BallotKey = "" },
 		"GONGZHI_PUBLIC_URL":              func(c *Config) { c.PublicURL = "vote.example.cn/x" },
-		"GONGZHI_NOTICE_NUMBERS":          func(c *Config) { c.NoticeNumbers = "results=17" },
 		"GONGZHI_TEMPORAL_UI_URL":         func(c *Config) { c.TemporalUIURL = "javascript:alert(1)" },
 	} {
 		bad := good

@@ -149,7 +149,7 @@ func (e *examination) checkSettings(context.Context) Finding {
 	if e.Unknown != nil {
 		f = Findingf(Warning, "没有这些设置，是不是写错了：%s", strings.Join(e.Unknown, "、"))
 	}
-	if err := errors.Join(e.Unread, e.Config.Check(e.Server, e.Folder == "")); err != nil {
+	if err := errors.Join(e.Unread, CheckSettings(e.Config, e.Server, e.Folder == "")); err != nil {
 		if e.Unknown != nil {
 			err = errors.Join(err, errors.New(f.Text))
 		}

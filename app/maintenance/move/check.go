@@ -45,7 +45,7 @@ func (m *move) checkSettings() error {
 	if errs != nil {
 		return errors.Join(errs...)
 	}
-	return m.cfg.Check(true, true)
+	return doctor.CheckSettings(m.cfg, true, true)
 }
 
 func (m *move) ballotKeyPath() string { return filepath.Join(m.Dir, datadir.KeyFile) }

@@ -13,6 +13,7 @@ import (
 	"gongzhi/server/auth"
 	"gongzhi/server/caseapi"
 	"gongzhi/server/servertest"
+	"gongzhi/server/servertest/votetest"
 )
 
 const sampleCase = "/cases/XW-ZR-2026-014"
@@ -126,7 +127,7 @@ func TestARightStaysInTheAreaOfItsPost(t *testing.T) {
 
 func TestWhatIsKeptFromACommunityIsKeptFromItsStaffInEveryPost(t *testing.T) {
 	t.Parallel()
-	v := servertest.NewVote(t)
+	v := votetest.New(t)
 	require.NoError(t, v.SaveUnit(t.Context(), record.Unit{Code: "0102", Name: "银杏社区", Level: procedure.Community, Parent: "XW-01",
 		Path: "/YT/XW/XW-01/0102/", District: "XW"}))
 	v.Hires("colleague2", "示例-林杏", "XW-01", procedure.StreetOffice)

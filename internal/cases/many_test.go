@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/procedure"
 	"gongzhi/server/servertest"
+	"gongzhi/server/servertest/votetest"
 )
 
 func TestOneRequestUrgesAllWhoHaveNotAnswered(t *testing.T) {
@@ -59,7 +60,7 @@ func TestActionsOfOtherPostsAreIrrelevant(t *testing.T) {
 
 func TestAParentCountsItsChildrenAndNamesWhoIsAwaitedThere(t *testing.T) {
 	t.Parallel()
-	v := servertest.NewVote(t)
+	v := votetest.New(t)
 	open := func(n int) {
 		number := fmt.Sprintf("XW-DZ-2026-%03d", n)
 		filing := procedure.Filing{Case: number, Kind: "party", Version: 1, District: "XW", Initiator: procedure.Actor{Unit: "0101", Role: procedure.PartySecretary}}

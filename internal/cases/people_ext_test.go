@@ -11,6 +11,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
 	"gongzhi/server/servertest"
+	"gongzhi/server/servertest/votetest"
 )
 
 func TestAnUnmannedTaskNamesItsCause(t *testing.T) {
@@ -30,7 +31,7 @@ func TestAnUnmannedTaskNamesItsCause(t *testing.T) {
 		{person, left, ofPerson, person.Title() + "已不在原岗位。", " 已不在原岗位，"},
 		{post, func(*servertest.World, string) {}, ofPost, ofPost + "。", "无人可办"}, // he is back: either may have been the cause
 	} {
-		w := servertest.NewVote(t)
+		w := votetest.New(t)
 		const task = servertest.PollNumber + ".2"
 		w.Record(servertest.PollNumber, procedure.TaskOpened, procedure.Opened{
 			Task: task, Stage: consent.Scheme.Name, Title: consent.Scheme.Title, Holder: c.holder,

@@ -13,6 +13,7 @@ import (
 	"gongzhi/server/admin"
 	"gongzhi/server/auth"
 	"gongzhi/server/servertest"
+	"gongzhi/server/servertest/votetest"
 )
 
 // holdsCustomPost defines a post, and makes it the only post of a user.
@@ -59,7 +60,7 @@ func TestCustomPostIsRefused(t *testing.T) {
 
 func TestCustomPostWithOpenTasksStays(t *testing.T) {
 	t.Parallel()
-	w := servertest.NewVote(t)
+	w := votetest.New(t)
 	c := holdsCustomPost(t, w, "witness", "0101", "副主任", procedure.CommunityDirector, procedure.GridWorker)
 	w.Awaits(consent.Scheme)
 	administrator, path := w.As("admin"), "/post-types/"+c.ID
@@ -94,7 +95,7 @@ func TestWhoReadsTheCasesOfACommunity(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			w := servertest.NewVote(t)
+			w := votetest.New(t)
 			holdsCustomPost(t, w, "clerk", c.unit, "领导", c.duties...)
 			task, reader := w.Awaits(consent.Scheme), w.As("clerk")
 			require.Equal(t, c.reads, strings.Contains(reader.Do(http.MethodGet, "/cases", nil).Body.String(), servertest.PollNumber))

@@ -11,6 +11,7 @@ import (
 	"gongzhi/procedure/consent"
 	"gongzhi/server/admin"
 	"gongzhi/server/servertest"
+	"gongzhi/server/servertest/votetest"
 )
 
 const officesFile = `单位,姓名,账号,科室,职务,分管领导
@@ -100,7 +101,7 @@ func TestAnAdministratorDoesNotMakeHimselfALeaderAlone(t *testing.T) {
 
 func TestOneTickEndsWhatANewerTableNoLongerHas(t *testing.T) {
 	t.Parallel()
-	w := servertest.NewVote(t)
+	w := votetest.New(t)
 	w.Record(servertest.PollNumber, procedure.TaskMoved, procedure.Moved{
 		Task: w.Awaits(consent.Scheme), How: procedure.ActTransfer, Holder: procedure.Holder{Unit: "0101", User: "director"},
 	})

@@ -16,6 +16,7 @@ import (
 	"gongzhi/rules"
 	"gongzhi/server/admin"
 	"gongzhi/server/servertest"
+	"gongzhi/server/servertest/votetest"
 	"gongzhi/test/filetest"
 )
 
@@ -38,7 +39,7 @@ func votingFigure(packs []admin.RulePack) admin.RuleFigure {
 
 func TestRulesChangeWithASecondPerson(t *testing.T) {
 	t.Parallel()
-	w := servertest.NewVote(t)
+	w := votetest.New(t)
 	administrator := w.As("admin")
 	require.Equal(t, "default", votingFigure(rulesOf(administrator).Packs).InForce.Layer)
 
@@ -90,7 +91,7 @@ func importRules(c *servertest.Client, text string) *httptest.ResponseRecorder {
 
 func TestBadRulesChangeNothing(t *testing.T) {
 	t.Parallel()
-	w := servertest.NewVote(t)
+	w := votetest.New(t)
 	administrator := w.As("admin")
 	short := votingPeriod(14)
 	short.Settings[0].Key = consent.AgendaNotice
@@ -115,7 +116,7 @@ func TestBadRulesChangeNothing(t *testing.T) {
 
 func TestTheProposerReadsWhyRulesWereDeclined(t *testing.T) {
 	t.Parallel()
-	w := servertest.NewVote(t)
+	w := votetest.New(t)
 	id := servertest.Read[admin.DistrictRules](t, proposeRules(w.As("admin"), 0, votingPeriod(45))).Proposal.ID
 	require.Equal(t, http.StatusNoContent, w.As("auditor").Do(http.MethodPost, "/remedies/"+id+"/decline", `{"reason":"文号不对"}`).Code)
 	p := rulesOf(w.As("admin")).Proposal
@@ -125,7 +126,7 @@ func TestTheProposerReadsWhyRulesWereDeclined(t *testing.T) {
 
 func TestTheProductsOwnPackFilesAreAccepted(t *testing.T) {
 	t.Parallel()
-	administrator := servertest.NewVote(t).As("admin")
+	administrator := votetest.New(t).As("admin")
 	for _, id := range rules.IDs() {
 		raw := filetest.Read(t, filepath.Join("..", "..", "rules", "data", id+".json"))
 		require.Empty(t, servertest.Read[admin.RuleChoices](t, importRules(administrator, string(raw))).Settings, id)

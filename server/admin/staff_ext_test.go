@@ -13,6 +13,7 @@ import (
 	"gongzhi/procedure/consent"
 	"gongzhi/server/admin"
 	"gongzhi/server/servertest"
+	"gongzhi/server/servertest/votetest"
 )
 
 func TestStaffFromATable(t *testing.T) {
@@ -55,7 +56,7 @@ func TestStaffFromATableWithoutCodesAndLogins(t *testing.T) {
 
 func TestHandover(t *testing.T) {
 	t.Parallel()
-	w := servertest.NewVote(t)
+	w := votetest.New(t)
 	w.Awaits(consent.Roll)
 	for _, unit := range []string{"0101", "0101", "HC"} {
 		w.Record(servertest.PollNumber, procedure.TaskMoved, procedure.Moved{

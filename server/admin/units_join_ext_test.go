@@ -11,12 +11,13 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/server/admin"
 	"gongzhi/server/servertest"
+	"gongzhi/server/servertest/votetest"
 )
 
 // streetWithRules is a street alone whose voting period is 45 days, with a change to 50 days that waits for a second person.
 func streetWithRules(t *testing.T) *servertest.World {
 	t.Helper()
-	w := servertest.NewVote(t)
+	w := votetest.New(t)
 	loneStreet(t, w)
 	w.Hires("dg.mon", "示例-东三", "DG", procedure.Operator)
 	v := servertest.Read[admin.DistrictRules](t, proposeRules(w.As("dg.admin"), 0, votingPeriod(45)))
@@ -59,7 +60,7 @@ func TestAStreetThatJoinsDoesNotGovernTheDistrict(t *testing.T) {
 
 func TestTheDepartmentsOfALoneStreet(t *testing.T) {
 	t.Parallel()
-	w := servertest.NewVote(t)
+	w := votetest.New(t)
 	loneStreet(t, w)
 	setup := func(login string) string { return w.As(login).Do(http.MethodGet, "/setup", nil).Body.String() }
 	require.Contains(t, setup("dg.admin"), "还没有部门：")

@@ -22,6 +22,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/server/caseapi"
 	"gongzhi/server/servertest"
+	"gongzhi/server/servertest/votetest"
 )
 
 const (
@@ -169,7 +170,7 @@ func TestADistrictReplacesATemplate(t *testing.T) {
 func TestEachPaperKeepsItsOwnNumber(t *testing.T) {
 	t.Parallel()
 	const receiptPath = "/districts/XW/document-templates/receipt"
-	w := servertest.NewVote(t)
+	w := votetest.New(t)
 	admin := w.As("admin")
 	issue := func() string {
 		w.After(time.Minute)
@@ -218,7 +219,7 @@ func TestATemplateThatABrowserCannotPrintIsOfferedAsWordOnly(t *testing.T) {
 
 func TestDocumentsJoinTheArchive(t *testing.T) {
 	t.Parallel()
-	w := servertest.NewVote(t)
+	w := votetest.New(t)
 	bulk := slips()
 	bulk.NoArchive = true
 	w.App.Cases.DocumentKinds = append(w.App.Cases.DocumentKinds, bulk)
@@ -243,7 +244,7 @@ func TestDocumentsJoinTheArchive(t *testing.T) {
 
 func TestIssuedPapersKeepTheNameOfTheirDay(t *testing.T) {
 	t.Parallel()
-	w := servertest.NewVote(t)
+	w := votetest.New(t)
 	w.Record(servertest.PollNumber, procedure.ReceiptIssued, procedure.Issued{Receipt: "1", Text: "予以拒绝"})
 	w.Later(time.Hour)
 	servertest.Expect(t, http.StatusOK, w.As("admin").Do(http.MethodPut, "/units/0101", `{"name":"书香社区"}`))

@@ -12,6 +12,7 @@ import (
 	"gongzhi/rules"
 	"gongzhi/server/admin"
 	"gongzhi/server/servertest"
+	"gongzhi/server/servertest/votetest"
 )
 
 func TestForecastRefusals(t *testing.T) {
@@ -31,12 +32,12 @@ func TestForecastRefusals(t *testing.T) {
 
 func TestNewPackLeavesRunningCases(t *testing.T) {
 	t.Parallel()
-	administrator := servertest.NewVote(t).As("admin")
-	same := servertest.Read[admin.PackChanges](t, administrator.Do(http.MethodPost, "/rules/preview", servertest.PackWith(nil)))
+	administrator := votetest.New(t).As("admin")
+	same := servertest.Read[admin.PackChanges](t, administrator.Do(http.MethodPost, "/rules/preview", votetest.PackWith(nil)))
 	require.NotEmpty(t, same.Name)
 	require.Empty(t, same.Figures)
 	require.Empty(t, same.Cases)
-	v := servertest.Read[admin.PackChanges](t, administrator.Do(http.MethodPost, "/rules/preview", servertest.PackWith(map[string]int64{consent.VotingPeriod: 45})))
+	v := servertest.Read[admin.PackChanges](t, administrator.Do(http.MethodPost, "/rules/preview", votetest.PackWith(map[string]int64{consent.VotingPeriod: 45})))
 	require.Len(t, v.Figures, 1)
 	require.Equal(t, "30 日 45 日", v.Figures[0].Was+" "+v.Figures[0].Is)
 	require.Equal(t, []admin.PinnedCase{{Number: servertest.PollNumber, Title: "听雨花园外墙改造", Figures: v.Figures}}, v.Cases)
@@ -45,7 +46,7 @@ func TestNewPackLeavesRunningCases(t *testing.T) {
 
 func TestWhereCasesStand(t *testing.T) {
 	t.Parallel()
-	w := servertest.NewVote(t)
+	w := votetest.New(t)
 	w.Record(servertest.PollNumber, procedure.StageEntered, procedure.Entered{Stage: consent.Roll.Name, Segment: consent.Roll.Segment, Round: 1})
 	for login, n := range map[string]int{"director": 1, "stranger": 0} {
 		got := servertest.Read[[]record.Standing](t, w.As(login).Do(http.MethodGet, "/procedures/consent/standing", nil))

@@ -12,13 +12,14 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
 	"gongzhi/server/servertest"
+	"gongzhi/server/servertest/votetest"
 )
 
 // playFund records a case of activity_fund.yaml, in which the head approves only large amounts. The script has +stage to enter a
 // stage, stage=answer to answer it, stage= to close its task unanswered, and !line for a correction that changes that line.
 // ? proposes a correction, and ?stage makes it, with the holder of that stage as its confirmer.
 func playFund(t *testing.T, script string) (g procedure.Graph, paper string) {
-	w := servertest.NewVote(t)
+	w := votetest.New(t)
 	file, err := os.ReadFile("testdata/activity_fund.yaml")
 	require.NoError(t, err)
 	d, err := flow.Read(file)

@@ -10,11 +10,12 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
 	"gongzhi/server/servertest"
+	"gongzhi/server/servertest/votetest"
 )
 
 func TestNamesakesAreToldApart(t *testing.T) {
 	t.Parallel()
-	w := servertest.NewVote(t)
+	w := votetest.New(t)
 	w.Hires("twin", "示例-冯九", "XW-TJ", procedure.DepartmentClerk)
 	w.Hires("twin2", "示例-郑八", "XW-TJ", procedure.DepartmentClerk)
 	c := w.As("operator")

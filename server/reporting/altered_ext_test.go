@@ -13,12 +13,13 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/server/reporting"
 	"gongzhi/server/servertest"
+	"gongzhi/server/servertest/votetest"
 	"gongzhi/test/filetest"
 )
 
 func TestAnAuditorFindsAndCountsAMovedDeadline(t *testing.T) {
 	t.Parallel()
-	w := servertest.NewVote(t) // Monday, 21 September 2026
+	w := votetest.New(t) // Monday, 21 September 2026
 	number := w.FileCase(servertest.SampleCase())
 	until := func(day int) procedure.Clocked {
 		return procedure.Clocked{Clock: "pay", Deadline: calendar.Deadline{Anchor: september(1).Start(), Due: september(day).End()}}

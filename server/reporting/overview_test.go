@@ -18,6 +18,7 @@ import (
 	"gongzhi/server/module"
 	"gongzhi/server/reporting"
 	"gongzhi/server/servertest"
+	"gongzhi/server/servertest/votetest"
 	"gongzhi/store/storetest"
 	"gongzhi/test/filetest"
 )
@@ -31,7 +32,7 @@ func (votesTopic) Module() module.Module {
 
 // busyDistrict has a vote in 梧桐里街道 whose program has crashed, and n overdue applications at 望潮街道.
 func busyDistrict(t *testing.T, n int) *servertest.World {
-	w := servertest.NewVote(t, func(c *servertest.Config) {
+	w := votetest.New(t, func(c *servertest.Config) {
 		c.Features = append(c.Features, func(*servertest.World) servertest.Feature { return votesTopic{} })
 	})
 	w.Hires("head", "示例-街道负责人", "XW-01", procedure.StreetHead)
@@ -93,7 +94,7 @@ func TestOverview(t *testing.T) {
 
 func TestACrashedCaseSaysSo(t *testing.T) {
 	t.Parallel()
-	w := servertest.NewVote(t)
+	w := votetest.New(t)
 	s := storetest.File(t, w.Store, "admission", "XW", "0101", storetest.Now, "{}")
 	s.Task(storetest.StreetB, 1)
 	w.AppendScript(s)
@@ -108,7 +109,7 @@ func TestACrashedCaseSaysSo(t *testing.T) {
 
 func TestATaskOfACrashedCaseSaysSo(t *testing.T) {
 	t.Parallel()
-	w := servertest.NewVote(t)
+	w := votetest.New(t)
 	s := storetest.File(t, w.Store, "admission", "XW", "0101", storetest.Now, "{}")
 	s.Task(procedure.Holder{Unit: "XW-01", UnitName: "梧桐里街道办事处", Role: procedure.StreetOffice}, 1)
 	w.AppendScript(s)
@@ -125,7 +126,7 @@ func TestATaskOfACrashedCaseSaysSo(t *testing.T) {
 
 func TestTheExportSaysWhyACaseIsStuck(t *testing.T) {
 	t.Parallel()
-	w := servertest.NewVote(t)
+	w := votetest.New(t)
 	s := storetest.File(t, w.Store, "admission", "XW", "0101", storetest.Now.AddDate(0, -1, 0), "{}")
 	s.Task(storetest.StreetB, -9)
 	w.AppendScript(s)

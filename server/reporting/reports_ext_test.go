@@ -15,6 +15,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/server/reporting"
 	"gongzhi/server/servertest"
+	"gongzhi/server/servertest/votetest"
 	"gongzhi/test/filetest"
 )
 
@@ -86,7 +87,7 @@ func addWaits(w *servertest.World, court string, days ...int) {
 
 func TestDueBoard(t *testing.T) {
 	t.Parallel()
-	w := servertest.NewVote(t) // Monday, 21 September 2026, 10:00
+	w := votetest.New(t) // Monday, 21 September 2026, 10:00
 	addDue(w, "XW-CZ", 22, 2, procedure.RungYellow)
 	addDue(w, "XW-CZ", 22, 1, "")
 	addDue(w, "XW-CZ", 20, 1, procedure.RungRed)
@@ -116,7 +117,7 @@ func TestDueBoard(t *testing.T) {
 
 func TestDueTasks(t *testing.T) {
 	t.Parallel()
-	w := servertest.NewVote(t)
+	w := votetest.New(t)
 	addDue(w, "XW-CZ", 22, 1, "")
 	addDue(w, "XW-CZ", 30, 1, "")
 	addDue(w, "XW-01", 22, 2, "")
@@ -138,7 +139,7 @@ func TestDueTasks(t *testing.T) {
 
 func TestPerformance(t *testing.T) {
 	t.Parallel()
-	w := servertest.NewVote(t)
+	w := votetest.New(t)
 	addDue(w, "XW-01", 18, 2, "")
 	addDue(w, "XW-01", 22, 1, "")
 	addAnswers(w, 1, 6, procedure.Answered{})

@@ -16,10 +16,7 @@ import (
 	"gongzhi/internal/apiclient"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/procedure/consent"
 	"gongzhi/procedure/flow"
-	"gongzhi/rules"
-	"gongzhi/server/admin"
 	"gongzhi/server/opsapi"
 	"gongzhi/server/residents"
 	"gongzhi/store/storetest"
@@ -122,15 +119,6 @@ func (foreseeing) Forecast(_ context.Context, f procedure.Filing, _ json.RawMess
 
 func (foreseeing) Effects(context.Context, procedure.Filing, json.RawMessage, []procedure.Command) (none procedure.Effects, _ error) {
 	return none, nil
-}
-
-// PackWith returns a request body with the votes' rule pack, with the given figures overridden.
-func PackWith(figures map[string]int64) string {
-	pack, _ := rules.Load(consent.PackID)
-	pack.Base = ""
-	file, _ := json.Marshal(pack.WithValues(figures))
-	body, _ := json.Marshal(admin.PackText{Text: string(file)})
-	return string(body)
 }
 
 func draft(id, user string) record.Draft {

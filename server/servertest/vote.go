@@ -1,21 +1,14 @@
 package servertest
 
 import (
-	"context"
-	"encoding/json"
 	"net/http"
 	"net/http/httptest"
 	"testing"
 	"time"
 
-	"github.com/stretchr/testify/require"
-
 	"gongzhi/internal/apiclient"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/procedure/consent"
-	"gongzhi/procedure/consent/polling"
-	"gongzhi/rules"
 )
 
 // RollFile is a roll of two owners.
@@ -36,43 +29,17 @@ func (c *Client) Roll(path, name string, content []byte, fields map[string]strin
 	return c.Do(http.MethodPost, path, FileForm(name, content, fields))
 }
 
-// PollNumber is the case number of the sample vote.
+// PollNumber is the case number of the sample vote, which package votetest files.
 const PollNumber = "XW-BJ-2026-001"
 
-// noFilings is the reader of an intake that finds no case, and so no earlier vote on the same scheme.
-type noFilings struct{ polling.Reads }
-
-// Filed finds nothing.
-func (noFilings) Filed(context.Context, string) (*procedure.Filed, error) { return nil, nil }
-
-// NewVote returns a World whose case is a vote that has just been filed, in place of the sample case.
-func NewVote(t *testing.T, change ...func(*Config)) *World {
+// NewLive returns a World without a case. Its engine time is the present, and its case time is Monday.
+func NewLive(t *testing.T, change ...func(*Config)) *World {
 	t.Helper()
-	public := func(c *Config) { c.PublicURL = "https://vote.example" }
-	w, c := configure(t, append([]func(*Config){WithProcedure(consent.Procedure(), consent.Intake(noFilings{})), public}, change...))
+	w, c := configure(t, change)
 	w.Now = time.Now() // the database tells by its own clock when a ballot came, so only case time is Monday
 	w.Clock = procedure.Clock{Since: w.Now, At: Monday, Speed: 1}
 	w.open(&town, c)
-	require.Equal(t, PollNumber, w.FileCase(Case{Filing: voteFiling(t), Prefix: "BJ", Title: "听雨花园外墙改造"}))
-	w.Uploads("p1", "image/jpeg", "director")
-	w.Uploads("t1", "text/plain", "director")
 	return w
-}
-
-func voteFiling(t *testing.T) procedure.Filing {
-	t.Helper()
-	by := Actor("director")
-	form := consent.Form{LegalKind: consent.Owners278, Estate: "听雨花园", Title: "外墙改造", Question: "是否同意？", Rule: "cc278.special",
-		Counting: rules.ByOwner, Silent: rules.SilentAbsent, Proposer: consent.ByResidents, Effect: "预算 60 万元，从维修资金列支。"}
-	facts, err := form.Facts(by, 0)
-	require.NoError(t, err)
-	facts.Host = "槐荫社区居民委员会"
-	raw, err := json.Marshal(facts)
-	require.NoError(t, err)
-	pack, err := rules.Load(consent.PackID)
-	require.NoError(t, err)
-	return procedure.Filing{Kind: consent.Kind, Version: 1, District: "XW", Initiator: by, Pack: consent.PackID, Clock: procedure.RealClock(),
-		Figures: pack.Values(), Facts: raw}
 }
 
 // Uploads adds an attachment uploaded by a user.
@@ -82,7 +49,7 @@ func (w *World) Uploads(id, kind, by string) {
 	w.Blobs["sha"] = []byte("内容")
 }
 
-// Later advances the case time of a World from NewVote, also for the database. Sessions do not age.
+// Later advances the case time of a World from NewLive, also for the database. Sessions do not age.
 func (w *World) Later(d time.Duration) {
 	defer w.Lock()()
 	w.Clock.At = w.Clock.At.Add(d)

@@ -15,6 +15,7 @@ import (
 	"gongzhi/server/admin"
 	"gongzhi/server/caseapi"
 	"gongzhi/server/servertest"
+	"gongzhi/server/servertest/votetest"
 	"gongzhi/test/filetest"
 )
 
@@ -39,7 +40,7 @@ func TestWhoDecidesInTheApplicantsUnit(t *testing.T) {
 // TestFirstDay imports a district of 130 communities from a table with titles that are not built in.
 func TestFirstDay(t *testing.T) {
 	t.Parallel()
-	w := servertest.NewVote(t, withCatalog)
+	w := votetest.New(t, withCatalog)
 	require.NoError(t, w.AddUnit(t.Context(), record.Unit{Code: "LH", Name: "临河区", Level: procedure.District, Parent: "YT", Path: "/YT/LH/", District: "LH"}))
 	w.Hires("first", "示例-首任", "LH", procedure.Admin)
 	administrator := w.As("first")

@@ -22,6 +22,7 @@ import (
 	"gongzhi/procedure/flow"
 	"gongzhi/server/residents"
 	"gongzhi/server/servertest"
+	"gongzhi/server/servertest/votetest"
 )
 
 func staffSamples() map[string]sample {
@@ -44,7 +45,7 @@ func forecastSamples() map[string]sample {
 	return map[string]sample{
 		"caseForecast":  {path: "/cases/XW-ZR-2026-014/forecast", by: "clerk", body: `{}`},
 		"formForecast":  {path: "/procedures/admission/forecast", by: "clerk", body: `{"form":{}}`},
-		"previewRules":  {path: "/rules/preview", by: "admin", body: servertest.PackWith(nil)},
+		"previewRules":  {path: "/rules/preview", by: "admin", body: votetest.PackWith(nil)},
 		"rules":         {path: "/rules", by: "admin"},
 		"checkRules":    {path: "/rules/check", by: "admin", body: `{"choices":{"province":"甘肃","settings":[]}}`},
 		"proposeRules":  {path: "/rules/proposal", by: "admin", body: ruleProposal},

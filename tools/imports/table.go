@@ -72,7 +72,7 @@ var Table = []Layer{
 	{Name: "HTTP", Folders: []string{"server/rest", "server/htmlpage", "server/auth", "server/module"}, Uses: handling, Never: exceptGin},
 	{Name: "API area", Folders: []string{"server/*"}, Uses: handling, Never: frameworks},
 	{Name: "router", Folders: []string{"server"}, Uses: handling, Never: exceptGin},
-	{Name: "API fixture", Folders: []string{"server/servertest"}, Uses: with(handling, "store", "API area", "router", "tests"),
+	{Name: "API fixture", Folders: []string{"server/servertest"}, Uses: with(handling, "store", "API area", "router", "API fixture", "tests"),
 		Never: with(exceptGin, catalog, "gongzhi/procedure/purchase", "gongzhi/procedure/election")},
 
 	// Who may vote, and how many voted for whom, are kept apart.

@@ -29,6 +29,7 @@ import (
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
 	"gongzhi/server/servertest"
+	"gongzhi/server/servertest/votetest"
 	"gongzhi/store"
 )
 
@@ -90,7 +91,7 @@ func Electing(t *testing.T) *servertest.World {
 // ElectingWithHooks is Electing with the hooks of some procedures replaced.
 func ElectingWithHooks(t *testing.T, replaced map[procedure.Kind]electing.Hooks) *servertest.World {
 	t.Helper()
-	v := servertest.NewVote(t, func(c *servertest.Config) { configure(c, replaced) })
+	v := votetest.New(t, func(c *servertest.Config) { configure(c, replaced) })
 	day, err := calendar.ParseDate("2026-11-22")
 	require.NoError(t, err)
 	form := election.Form{Community: "0101", Term: 7, Day: day, Chooser: election.Representatives, Mode: rules.AllVoters, Voters: 100,

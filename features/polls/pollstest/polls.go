@@ -20,6 +20,7 @@ import (
 	"gongzhi/procedure/consent/polling"
 	"gongzhi/rules"
 	"gongzhi/server/servertest"
+	"gongzhi/server/servertest/votetest"
 )
 
 // Secret returns the installation secret of the tests.
@@ -49,7 +50,7 @@ func With(c *servertest.Config) {
 // NewVoting returns a world in which the vote is not yet prepared.
 func NewVoting(t *testing.T, change ...func(*servertest.Config)) *Voting {
 	t.Helper()
-	v := &Voting{World: servertest.NewVote(t, append(change, With)...)}
+	v := &Voting{World: votetest.New(t, append(change, With)...)}
 	v.Polls = pollstore.New(v.Core)
 	v.API = servertest.FeatureOf[*pollapi.Handlers](v.World)
 	v.Activities = &ballot.Activities{Store: v.Polls, Secret: Secret(), Clock: v.API.Box.Clock, Now: v.App.Clock.Now,

@@ -43,6 +43,8 @@ type Parts struct {
 	Traces trace.TracerProvider
 	// Procedures are added to those of the catalogue.
 	Procedures []Procedure
+	// CheckEngine is optional. The start calls it when the engine answers too late, and stops waiting if it returns an error.
+	CheckEngine func() error
 }
 
 // Demo gives a program virtual time. A production program refuses its database. The demonstration also has a district with known
@@ -72,6 +74,7 @@ type App struct {
 	jobs        jobs.Runner
 	resources   []resource
 	failed      chan error
+	checkEngine func() error   // see Parts.CheckEngine
 	faults      *faults.Faults // nil except in a demonstration
 }
 
@@ -91,7 +94,7 @@ func New(ctx context.Context, cfg config.Config, p Parts) (*App, error) {
 		return nil, err
 	}
 	p.Logger = cmp.Or(p.Logger, slog.Default())
-	a := &App{kinds: procedureSet{own: p.Procedures}, failed: make(chan error, 1)}
+	a := &App{kinds: procedureSet{own: p.Procedures}, failed: make(chan error, 1), checkEngine: p.CheckEngine}
 	if err := a.start(ctx, cfg, p); err != nil {
 		return nil, errors.Join(err, a.Close())
 	}
@@ -118,7 +121,7 @@ func (a *App) start(ctx context.Context, cfg config.Config, p Parts) error {
 	if err != nil {
 		return err
 	}
-	if err := binding.Bind(ctx, cfg, s, machine); err != nil {
+	if err := a.waitForEngine(ctx, func() error { return binding.Bind(ctx, cfg, s, machine) }); err != nil {
 		return err
 	}
 	a.watchEngine(cfg, s, machine)
@@ -145,7 +148,7 @@ func (a *App) start(ctx context.Context, cfg config.Config, p Parts) error {
 			a.log.WarnContext(ctx, "cases do not know the calendar yet", "error", err)
 		}
 	}
-	sweeps, err := a.dial(cfg, config.SweepsNamespace(cfg.TemporalNamespace))
+	sweeps, err := a.dial(ctx, cfg, config.SweepsNamespace(cfg.TemporalNamespace))
 	if err != nil {
 		return err
 	}

@@ -29,7 +29,7 @@ func newEngine(ctx context.Context, cfg config.Config, cases client.Client, s *s
 // connect dials the namespace of the cases and returns its client and an inspector. It returns an error if the namespace is
 // missing, or if the payload key cannot decrypt the cases.
 func (a *App) connect(ctx context.Context, cfg config.Config) (client.Client, *engine.Inspector, error) {
-	cases, err := a.dial(cfg, cfg.TemporalNamespace)
+	cases, err := a.dial(ctx, cfg, cfg.TemporalNamespace)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -49,12 +49,16 @@ func (a *App) connect(ctx context.Context, cfg config.Config) (client.Client, *e
 	if bound { // every key that has written since has left its fingerprint
 		sample = func(context.Context) (*commonpb.Payload, error) { return nil, nil }
 	}
-	return cases, machine, keyring.CheckPayloadKey(ctx, cfg.PayloadKey, a.Store, sample)
+	return cases, machine, a.waitForEngine(ctx, func() error { return keyring.CheckPayloadKey(ctx, cfg.PayloadKey, a.Store, sample) })
 }
 
 // dial connects to a namespace of Temporal. The connection is closed with the program.
-func (a *App) dial(cfg config.Config, namespace string) (client.Client, error) {
-	c, err := cfg.Dial(namespace, a.log, a.instruments.addToTemporalClient)
+func (a *App) dial(ctx context.Context, cfg config.Config, namespace string) (client.Client, error) {
+	var c client.Client
+	err := a.waitForEngine(ctx, func() (err error) {
+		c, err = cfg.Dial(namespace, a.log, a.instruments.addToTemporalClient)
+		return err
+	})
 	if err != nil {
 		return nil, err
 	}

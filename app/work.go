@@ -30,7 +30,7 @@ type clients struct{ cases, sweeps client.Client }
 // jobs in pool. It then activates this worker version and creates the schedules of messages, housekeeping and sweeps.
 func (a *App) startWorkers(ctx context.Context, built *services, c clients, pool *workers, eng *engine.Engine) error {
 	cfg, s, k := built.cfg, built.store, built.caseClock
-	if err := ensureNamespace(ctx, c.cases, config.SweepsNamespace(cfg.TemporalNamespace)); err != nil {
+	if err := a.waitForEngine(ctx, func() error { return ensureNamespace(ctx, c.cases, config.SweepsNamespace(cfg.TemporalNamespace)) }); err != nil {
 		return err
 	}
 	chores := built.housekeepingActivities(eng)
@@ -58,7 +58,7 @@ func (a *App) startWorkers(ctx context.Context, built *services, c clients, pool
 		a.kinds.registerWorkflows(w)
 		return []runner{w, h, &jobGroup{runner: &a.jobs, list: built.workerJobs(c.sweeps)}}
 	}
-	if err := pool.Start(); err != nil {
+	if err := a.waitForEngine(ctx, pool.Start); err != nil {
 		return fmt.Errorf("workers: %w", err)
 	}
 	a.onClose("workers", func(context.Context) error { pool.Stop(); return nil })
@@ -66,7 +66,7 @@ func (a *App) startWorkers(ctx context.Context, built *services, c clients, pool
 		return err
 	}
 	for name, every := range map[string]time.Duration{background.MessagesWorkflow: promptedScheduleEvery, worker.Chores: promptedScheduleEvery, worker.Sweep: sweepEvery} {
-		if err := worker.Schedule(ctx, c.sweeps, name, every, time.Now()); err != nil {
+		if err := a.waitForEngine(ctx, func() error { return worker.Schedule(ctx, c.sweeps, name, every, time.Now()) }); err != nil {
 			return err
 		}
 	}
@@ -159,7 +159,7 @@ func (a *App) activateWorkerVersion(ctx context.Context, cfg config.Config, c cl
 func TakeOver(ctx context.Context, cfg config.Config) error {
 	a := &App{log: slog.Default()}
 	for _, namespace := range []string{cfg.TemporalNamespace, config.SweepsNamespace(cfg.TemporalNamespace)} {
-		c, err := a.dial(cfg, namespace)
+		c, err := a.dial(ctx, cfg, namespace)
 		if err != nil {
 			return errors.Join(err, a.Close())
 		}

@@ -10,6 +10,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -161,6 +162,7 @@ func (u *up) prepareConfig(ctx context.Context, eng *embedded.Server, log *slog.
 	}
 	cfg.TemporalAddress, cfg.TemporalAccess = eng.HostPort(), config.SharedCredential(eng.Credential())
 	parts := app.Parts{Server: true, Worker: true, Console: web.Handler, Logger: log}
+	parts.CheckEngine = sync.OnceValue(func() error { return checkEngineFile(ctx, u.data) })
 	if err := store.Migrate(ctx, cfg.DatabaseURL); err != nil {
 		return cfg, parts, err
 	}

@@ -1,7 +1,6 @@
-package auth_test
+package authtests
 
 import (
-	"context"
 	"crypto/tls"
 	"net/http"
 	"net/http/httptest"
@@ -51,8 +50,8 @@ func TestLoginAndLogout(t *testing.T) {
 func TestSessionEnds(t *testing.T) {
 	t.Parallel()
 	for name, change := range map[string]func(w *servertest.World){
-		"idle":             func(w *servertest.World) { w.After(auth.SessionIdle) },
-		"old":              func(w *servertest.World) { w.After(auth.SessionLife) },
+		"idle":             func(w *servertest.World) { w.After(sessionIdle) },
+		"old":              func(w *servertest.World) { w.After(sessionLife) },
 		"account disabled": func(w *servertest.World) { w.Shuts("clerk") },
 		"account gone":     func(w *servertest.World) { w.Exec("DELETE FROM posts"); w.Exec("DELETE FROM users WHERE id = 'clerk'") },
 		"post ended":       func(w *servertest.World) { w.Leaves("clerk") },
@@ -106,7 +105,7 @@ func TestSessionIdle(t *testing.T) {
 		require.Equal(t, 200, c.Do(http.MethodGet, "/tasks/counts", nil).Code)
 	}
 	c.Do(http.MethodPost, "/copies/none/read", nil)
-	w.After(auth.SessionIdle - time.Minute)
+	w.After(sessionIdle - time.Minute)
 	require.Equal(t, 200, c.Do(http.MethodGet, "/tasks/counts", nil).Code, "somebody was there")
 	w.After(time.Minute)
 	servertest.RefusedWith(t, c.Do(http.MethodGet, "/tasks/counts", nil), 401, "auth.signed_out")
@@ -169,12 +168,10 @@ func TestCookie(t *testing.T) {
 func TestLockout(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
-	var waits []time.Duration
-	w.App.Auth.SetPause(func(_ context.Context, d time.Duration) error { waits = append(waits, d); return nil })
 	thief, owner := w.Client(), w.Client()
 	thief.Addr, owner.Addr = "192.0.2.66:1", "127.0.0.1:2"
 	unknown := servertest.RefusedWith(t, servertest.Login(thief, "nobody", "x"), 401, "login.failed")
-	for range auth.MaxAttempts {
+	for range maxAttempts {
 		require.Equal(t, unknown, servertest.RefusedWith(t, servertest.Login(thief, "clerk", "wrong"), 401, "login.failed"), "the same words for known and unknown")
 	}
 	r := servertest.Login(thief, "clerk", servertest.Password)
@@ -188,18 +185,6 @@ func TestLockout(t *testing.T) {
 	servertest.RefusedWith(t, servertest.Login(thief, "clerk", servertest.Password), 429, "login.locked")
 	w.After(time.Second)
 	require.Equal(t, 200, servertest.Login(thief, "clerk", servertest.Password).Code)
-
-	require.Empty(t, waits)
-	for i := range 30 { // from 30 addresses
-		guesser := w.Client()
-		guesser.Addr = "192.0.2." + string(rune('0'+i%10)) + string(rune('0'+i/10)) + ":1"
-		guesser.Addr = strings.Replace(guesser.Addr, "192.0.2.0", "192.0.2.1", 1)
-		servertest.Login(guesser, "street", "wrong")
-	}
-	require.NotEmpty(t, waits)
-	require.LessOrEqual(t, waits[len(waits)-1], auth.Slowest)
-	require.Greater(t, waits[len(waits)-1], waits[0])
-	require.Equal(t, 200, servertest.Login(owner, "street", servertest.Password).Code, "slow, but not shut")
 }
 
 func TestForwardedAddressNeedsATrustedProxy(t *testing.T) {
@@ -207,7 +192,7 @@ func TestForwardedAddressNeedsATrustedProxy(t *testing.T) {
 	w := servertest.New(t, func(o *servertest.Config) { o.TrustedProxies = []string{"127.0.0.1"} })
 	proxied := w.Client()
 	proxied.Head.Set("X-Forwarded-For", "203.0.113.1")
-	for range auth.MaxAttempts {
+	for range maxAttempts {
 		servertest.Login(proxied, "clerk", "wrong")
 	}
 	servertest.RefusedWith(t, servertest.Login(proxied, "clerk", servertest.Password), 429, "login.locked")

@@ -1,4 +1,4 @@
-package auth_test
+package authtests
 
 import (
 	"net/http"
@@ -56,7 +56,7 @@ func TestSSOKeepsOurRules(t *testing.T) {
 	servertest.RefusedWith(t, vouched(c, "1,a,operator", ""), 401, "login.code")
 	require.Equal(t, 401, c.Do(http.MethodGet, "/session", nil).Code)
 	servertest.RefusedWith(t, vouched(c, "", "12345"), 401, "login.code_wrong")
-	w.After(auth.VouchedFor + time.Second)
+	w.After(ssoCodeTimeout + time.Second)
 	servertest.RefusedWith(t, vouched(c, "", w.Code(secret)), 401, "sso.failed")
 	vouched(c, "1,a,operator", "")
 	require.Equal(t, 200, vouched(c, "", w.Code(secret)).Code)
@@ -78,7 +78,7 @@ func TestSSOSignOut(t *testing.T) {
 		for i, who := range []string{"1,a,clerk", "1,b,clerk", "2,,office"} {
 			vouched(all[i], who, "")
 		}
-		q, r := httptest.NewRequest(http.MethodPost, auth.SSOLogoutPath, strings.NewReader("logout_token="+url.QueryEscape(token))), httptest.NewRecorder()
+		q, r := httptest.NewRequest(http.MethodPost, "/sso/logout", strings.NewReader("logout_token="+url.QueryEscape(token))), httptest.NewRecorder()
 		q.Header.Set("Content-Type", "application/x-www-form-urlencoded")
 		w.App.Server.Handler().ServeHTTP(r, q)
 		got := []int{r.Code}

@@ -1,4 +1,4 @@
-package auth_test
+package authtests
 
 import (
 	"fmt"
@@ -42,7 +42,7 @@ func TestSecondFactor(t *testing.T) {
 	servertest.RefusedWith(t, servertest.Login(other, "operator", "wrong"), 401, "login.failed")
 	servertest.RefusedWith(t, servertest.Login(other, "operator", servertest.Password), 401, "login.code")
 	servertest.RefusedWith(t, loginWith(w, other, "operator", w.Code(secret)), 401, "login.code_wrong")
-	w.After(auth.CodeStep * time.Second)
+	w.After(codeStep)
 	code := w.Code(secret)
 	require.Equal(t, 200, loginWith(w, other, "operator", code[:3]+" "+code[3:]).Code)
 	servertest.RefusedWith(t, loginWith(w, other, "operator", code), 401, "login.code_wrong")
@@ -50,10 +50,10 @@ func TestSecondFactor(t *testing.T) {
 	// Wrong codes shut an address, not the owner elsewhere; a recovery code opens everywhere, once.
 	thief := w.Client()
 	thief.Addr = "192.0.2.66:1"
-	for range auth.MaxAttempts {
+	for range maxAttempts {
 		servertest.RefusedWith(t, loginWith(w, thief, "operator", "12345"), 401, "login.code_wrong")
 	}
-	w.After(auth.CodeStep * time.Second)
+	w.After(codeStep)
 	servertest.RefusedWith(t, loginWith(w, thief, "operator", w.Code(secret)), 429, "login.locked")
 	require.Equal(t, 200, loginWith(w, other, "operator", w.Code(secret)).Code)
 	require.Equal(t, 200, loginWith(w, thief, "operator", strings.ToLower(recoveries[3][:5]+"-"+recoveries[3][5:])).Code)
@@ -147,7 +147,7 @@ func TestPasswordRules(t *testing.T) {
 	require.Empty(t, first("office", servertest.Password))
 	aged("office", 90)
 	require.Equal(t, "password", first("office", servertest.Password))
-	require.NoError(t, w.SaveSetting(t.Context(), auth.RulesSetting, `{"days":90,"since":"2026-06-01T00:00:00Z"}`))
+	require.NoError(t, w.SaveSetting(t.Context(), "signin.rules", `{"days":90,"since":"2026-06-01T00:00:00Z"}`))
 	require.Equal(t, "password", first("member", servertest.Password))
 }
 
@@ -184,10 +184,10 @@ func TestOwnSessions(t *testing.T) {
 	servertest.RefusedWith(t, phone.Do(http.MethodGet, "/session", nil), 401, "auth.signed_out")
 	require.Len(t, list(desk), 1)
 	require.Equal(t, 200, colleague.Do(http.MethodGet, "/session", nil).Code)
-	w.After(auth.SessionIdle - time.Minute)
+	w.After(sessionIdle - time.Minute)
 	require.Equal(t, 200, desk.Do(http.MethodGet, "/session", nil).Code)
 	w.As("clerk")
-	w.After(auth.SessionIdle - time.Minute)
+	w.After(sessionIdle - time.Minute)
 	require.Len(t, list(desk), 2, "whoever has not been there for long is out")
 }
 
@@ -199,16 +199,16 @@ func TestOlderSession(t *testing.T) {
 	kept, err := w.Sessions().OfUser(t.Context(), "clerk")
 	require.NoError(t, err)
 	for _, data := range kept {
-		h, err := auth.ReadSession("", data)
+		_, values, err := scs.GobCodec{}.Decode(data)
 		require.NoError(t, err)
-		for _, key := range []string{auth.KeyID, auth.KeyFrom, auth.KeyAgent, auth.KeyProved, auth.KeyFirst} {
-			delete(h.Values(), key)
+		for _, key := range []string{"id", "from", "agent", "proved", "first"} {
+			delete(values, key)
 		}
-		old, err := scs.GobCodec{}.Encode(w.Now.Add(auth.SessionLife), h.Values())
+		old, err := scs.GobCodec{}.Encode(w.Now.Add(sessionLife), values)
 		require.NoError(t, err)
 		w.Exec("UPDATE sessions SET user_id = '', data = ?", old)
 	}
-	w.After(auth.SeenEvery)
+	w.After(lastUsedPrecision)
 	require.Equal(t, 200, c.Do(http.MethodGet, "/tasks", nil).Code)
 	all := servertest.Read[[]auth.OwnSession](t, c.Do(http.MethodGet, "/me/sessions", nil))
 	require.Len(t, all, 1)

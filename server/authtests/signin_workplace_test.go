@@ -1,4 +1,4 @@
-package auth_test
+package authtests
 
 import (
 	"net/http"
@@ -81,7 +81,7 @@ func TestWorkplaceKeepsOurRules(t *testing.T) {
 	c := w.Client()
 	servertest.RefusedWith(t, inApp(c, v.Code("Operator")), 401, "login.code")
 	require.Equal(t, 401, c.Do(http.MethodGet, "/session", nil).Code)
-	w.After(auth.VouchedFor / 2)
+	w.After(ssoCodeTimeout / 2)
 	require.Equal(t, 200, c.Do(http.MethodPost, "/workplace/session", auth.SSOInput{Secret: "-", Code: w.Code(secret)}).Code)
 	require.Equal(t, 200, c.Do(http.MethodPost, "/me/factor/recoveries", nil).Code, "he has just given a code")
 
@@ -99,6 +99,6 @@ func TestWorkplaceAttemptsAreLimited(t *testing.T) {
 	servertest.RefusedWith(t, inApp(c, "forged"), 401, "workplace.failed")
 	w.Exec("UPDATE login_attempts SET n = 1000")
 	servertest.RefusedWith(t, inApp(c, v.Code("Clerk")), 429, "workplace.busy")
-	w.After(auth.VouchedFor / 2)
+	w.After(ssoCodeTimeout / 2)
 	require.Equal(t, 200, inApp(c, v.Code("Clerk")).Code)
 }

@@ -1,4 +1,4 @@
-package cases_test
+package casetests
 
 import (
 	"slices"
@@ -7,9 +7,27 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/servertest"
 )
+
+// allActions returns the actions on a case and on its unfinished tasks.
+func allActions(m cases.Loaded) []cases.Action {
+	actions := m.CaseActions()
+	for _, task := range m.Tasks {
+		if task.Unfinished() {
+			actions = append(actions, m.TaskActions(task)...)
+		}
+	}
+	return actions
+}
+
+// judge returns why the permission rules refuse a user's action on a case, or nil.
+func judge(w *servertest.World, m cases.Loaded, by string, o cases.ActionView) *procedure.Error {
+	snapshot := record.Desk{Case: m.Case, Tasks: m.Tasks}.Snapshot(w.Kind, nil, w.Now)
+	return snapshot.May(procedure.Command{Action: o.Action, Task: o.Task, Answer: o.Answer, Actor: servertest.Actor(by)})
+}
 
 // TestSuspended: to a case that an operator has suspended nobody does anything but end it, or tell others of it; each refusal says by
 // whom it was suspended.
@@ -20,9 +38,9 @@ func TestSuspended(t *testing.T) {
 	for _, by := range []string{"member", "office", "clerk", "operator"} {
 		m, err := w.App.Cases.Load(servertest.AsPrincipal(t, w, by), "XW-ZR-2026-014")
 		require.NoError(t, err)
-		before := m.AllActions()
+		before := allActions(m)
 		m.Case.Suspended = &procedure.Suspension{By: "示例-白运", Since: w.Now, Why: "核查"}
-		for i, o := range m.AllActions() {
+		for i, o := range allActions(m) {
 			allowed := before[i].Allowed
 			switch o.Action {
 			case procedure.ActTerminate, procedure.ActWithdraw, procedure.ActCopy, procedure.ActRead, procedure.ActRepublish:
@@ -32,7 +50,7 @@ func TestSuspended(t *testing.T) {
 			default:
 				require.False(t, o.Allowed, "%s by %s", o.Action, by)
 				if allowed {
-					require.Equal(t, "case.suspended", o.Refusal().Code)
+					require.Equal(t, "case.suspended", judge(w, m, by, o.ActionView).Code)
 					require.Contains(t, o.WhyNot, "示例-白运")
 				}
 			}
@@ -49,7 +67,7 @@ func TestActionsAreComplete(t *testing.T) {
 	m, err := w.App.Cases.Load(servertest.AsPrincipal(t, w, "member"), "XW-ZR-2026-014")
 	require.NoError(t, err)
 	m.Case.JoinedTo = "XW-ZR-2026-001" // only a joined case can be separated
-	actions := m.AllActions()
+	actions := allActions(m)
 	for _, action := range append(servertest.APIActions(w, "TaskAction"), servertest.APIActions(w, "CaseAction")...) {
 		require.True(t, slices.ContainsFunc(actions, func(o cases.Action) bool { return o.Action == action }), "%s is missing", action)
 	}
@@ -80,9 +98,9 @@ func TestEveryActionIsJudged(t *testing.T) {
 	for schema, task := range map[string]string{"TaskAction": w.TaskID, "CaseAction": ""} {
 		for _, a := range servertest.APIActions(w, schema) {
 			require.NotEqual(t, string(a), a.Title())
-			no := m.May(a, task)
+			no := judge(w, m, "member", cases.ActionView{Action: a, Task: task})
 			if a == procedure.ActUrge { // urging a case urges one of its tasks
-				no = m.May(a, w.TaskID)
+				no = judge(w, m, "member", cases.ActionView{Action: a, Task: w.TaskID})
 			}
 			require.True(t, no == nil || no.Code != "action.unknown", "%s is not judged", a)
 		}

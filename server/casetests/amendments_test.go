@@ -1,4 +1,4 @@
-package cases_test
+package casetests
 
 import (
 	"encoding/json"
@@ -111,7 +111,7 @@ func TestRefusedForm_IsKeptUntilTheTaskIsAnswered(t *testing.T) {
 	require.Nil(t, kept())
 
 	p := servertest.RefusedWith(t, c.Do(http.MethodPost, path+"/actions", submitting("已更正", `{"title":"扫码率"}`)), 422, "case.blocked")
-	require.Equal(t, cases.FormKept, p.Kept)
+	require.Contains(t, p.Kept, "已保存为草稿")
 	require.Equal(t, "已更正", kept().Opinion)
 	require.JSONEq(t, `{"title":"扫码率"}`, string(kept().Form))
 

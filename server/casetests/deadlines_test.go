@@ -1,4 +1,4 @@
-package cases_test
+package casetests
 
 import (
 	"net/http"
@@ -28,7 +28,8 @@ func TestAnIdleCaseNamesItsWait(t *testing.T) {
 	}
 	got := row()
 	require.Equal(t, "询异届满", got.NextWho)
-	require.Equal(t, cases.WaitViews(procedure.Procedure{}, []record.Wait{{Until: &until}}, w.Now)[0].Left, got.Left)
+	detail := servertest.Read[cases.CaseDetail](t, w.As("office").Do(http.MethodGet, "/cases/"+number, nil))
+	require.Equal(t, detail.Waits[0].Left, got.Left)
 	require.NotNil(t, got.Left)
 
 	w.Record(number, procedure.WaitClosed, procedure.Waiting{Wait: "opinions"})

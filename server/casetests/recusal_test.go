@@ -1,4 +1,4 @@
-package cases_test
+package casetests
 
 import (
 	"context"
@@ -62,7 +62,6 @@ func TestAnAnswerNamesNoParty(t *testing.T) {
 
 func TestATaskLeavesAHolderWhoHasBecomeAParty(t *testing.T) {
 	t.Parallel()
-	const number = "XW-ZR-2026-014"
 	director := procedure.Holder{Unit: "0101", UnitName: "槐荫社区", Role: procedure.CommunityDirector}
 	for name, row := range map[string]struct {
 		accused string
@@ -77,7 +76,7 @@ func TestATaskLeavesAHolderWhoHasBecomeAParty(t *testing.T) {
 		w := withParty(t, procedure.Party{User: row.accused}, servertest.HeldBy(director), func(c *servertest.Config) {
 			c.Task.Stage, c.Task.Seat = row.stage, row.seat
 		})
-		w.App.Cases.FormChanged(t.Context(), number)
+		require.NoError(t, w.App.Cases.Reseat(t.Context()))
 		if row.to == "" {
 			require.Empty(t, w.Sent, name)
 			continue

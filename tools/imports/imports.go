@@ -2,6 +2,7 @@
 package imports
 
 import (
+	"cmp"
 	"fmt"
 	"path"
 	"path/filepath"
@@ -15,7 +16,7 @@ import (
 )
 
 // Analyzer reports imports that Table does not allow, and packages that Table does not know.
-// Test files are exempt: a test may join what the product keeps apart.
+// Test files follow only the rules of refuseCostly: a test may join what the product keeps apart.
 var Analyzer = &analysis.Analyzer{
 	Name: "imports",
 	Doc:  "reports imports that the dependency rules forbid (tools/imports/table.go)",
@@ -25,21 +26,25 @@ var Analyzer = &analysis.Analyzer{
 func run(pass *analysis.Pass) (any, error) {
 	folder, ours := module.Rel(pass)
 	files := module.Product(pass)
-	if !ours || len(files) == 0 {
+	if !ours || strings.HasSuffix(pass.Pkg.Path(), ".test") {
 		return nil, nil
 	}
-	if _, known := findLayer(folder); !known {
+	if _, known := findLayer(folder); !known && len(files) > 0 {
 		pass.Reportf(files[0].Name.Pos(), "no import rule covers the folder %q: decide where it stands in tools/imports/table.go", folder)
 		return nil, nil
 	}
-	for _, file := range files {
+	for _, file := range pass.Files {
 		name := filepath.Base(pass.Fset.File(file.Pos()).Name())
 		for _, spec := range file.Imports {
 			imported, err := strconv.Unquote(spec.Path.Value)
 			if err != nil {
 				return nil, err
 			}
-			if reason := refuse(folder, name, imported); reason != "" {
+			reason := refuseCostly(folder, imported)
+			if !module.IsTest(pass.Fset, file) {
+				reason = cmp.Or(refuse(folder, name, imported), reason)
+			}
+			if reason != "" {
 				pass.Reportf(spec.Pos(), "%s must not import %s: %s", folder, imported, reason)
 			}
 		}
@@ -143,4 +148,22 @@ func refuse(folder, file, imported string) string {
 		return fmt.Sprintf("the layer %q imports nothing of ours", layer.Name)
 	}
 	return fmt.Sprintf("it is in the layer %q, and %q may import only %s", other.Name, layer.Name, strings.Join(layer.Uses, ", "))
+}
+
+// refuseCostly returns why an import would multiply the work of compiling and testing, or "". It applies to tests too.
+func refuseCostly(folder, imported string) string {
+	target, ours := module.Cut(imported)
+	if !ours || target == folder {
+		return ""
+	}
+	from, _ := findLayer(folder)
+	to, _ := findLayer(target)
+	mayUseAssets := from.Name == "assets" || slices.ContainsFunc(assetUsers, func(user string) bool { return module.Within(folder, user) })
+	switch {
+	case to.Name == "assets" && !mayUseAssets:
+		return "each edit of the console or the handbook would rerun its tests; let the program pass it in"
+	case slices.Contains(serverFixtures, to.Name) && slices.Contains(belowHandlers, from.Name):
+		return "Go would compile the handlers a second time; put the test into a package such as server/casetests"
+	}
+	return ""
 }

@@ -12,11 +12,12 @@ type Layer struct {
 }
 
 const (
-	temporal = "go.temporal.io"
-	server   = "go.temporal.io/server"
-	gin      = "github.com/gin-gonic/gin"
-	gorm     = "gorm.io"
-	catalog  = "gongzhi/procedure/catalog"
+	temporal    = "go.temporal.io"
+	server      = "go.temporal.io/server"
+	gin         = "github.com/gin-gonic/gin"
+	gorm        = "gorm.io"
+	catalog     = "gongzhi/procedure/catalog"
+	sampleForms = "gongzhi/internal/sampleform" // like the catalogue, it imports the procedures
 )
 
 var (
@@ -73,7 +74,7 @@ var Table = []Layer{
 	{Name: "API area", Folders: []string{"server/*"}, Uses: handling, Never: frameworks},
 	{Name: "router", Folders: []string{"server"}, Uses: handling, Never: exceptGin},
 	{Name: "API fixture", Folders: []string{"server/servertest"}, Uses: with(handling, "store", "API area", "router", "API fixture", "tests"),
-		Never: with(exceptGin, catalog, "gongzhi/procedure/purchase", "gongzhi/procedure/election")},
+		Never: with(exceptGin, catalog, sampleForms, "gongzhi/procedure/purchase", "gongzhi/procedure/election")},
 
 	// Who may vote, and how many voted for whom, are kept apart.
 	{Name: "tallies", Folders: []string{"features/elections/electorate", "features/elections/count"}, Uses: pure, Never: impure},
@@ -98,7 +99,8 @@ var Table = []Layer{
 	{Name: "embedded engine", Folders: []string{"internal/embedded"}, Uses: base, Never: []string{gin, gorm}},
 
 	// The installation is what programs and commands share: settings, keys and files.
-	{Name: "installation", Folders: []string{"app/installation"}, Uses: with(handling, "store", "engine", "installation"), Never: exceptSDK},
+	{Name: "installation", Folders: []string{"app/installation"}, Uses: with(handling, "store", "engine", "installation"),
+		Never: with(exceptSDK, catalog, sampleForms)},
 	{Name: "maintenance", Folders: []string{"app/maintenance"}, Never: with(exceptSDK, "gongzhi/store/db"),
 		Uses: slices.Concat(handling, featureDomain, []string{"recount", "database", "store", "feature store", "feature", "engine", "activities",
 			"runtime", "workers", "installation", "maintenance"})},
@@ -113,7 +115,7 @@ var Table = []Layer{
 
 // knowers are the folders that may know every kind of procedure: the catalogue, the demo, and tests. A programme of renewal opens the elections of
 // both committees of a community.
-var knowers = []string{"procedure/catalog", "procedure/election/programme", "app/demo", "internal/sampleform", "server/servertest", "features/elections/electionstest", "features/polls/pollstest", "test"}
+var knowers = []string{"procedure/catalog", "procedure/election/programme", "app/demo", "internal/sampleform", "server/servertest/votetest", "features/elections/electionstest", "features/polls/pollstest", "test"}
 
 // ports are the packages of hooks and reads below a kind, each with the one feature that may import it. They hold no law, so every
 // procedure may import them too.
@@ -128,5 +130,14 @@ var related = map[string][]string{"election": {"paper_vote.go", "recall.go", "de
 
 // portUsers may import every port: they connect procedures and features, or check their results.
 var portUsers = []string{"app", "app/maintenance/integrity"}
+
+// assetUsers may import the layer "assets", which has the console and the handbook. Their tests run again after each edit of those.
+var assetUsers = []string{"cmd/gongzhi", "cmd/gongzhi-server", "test/system"}
+
+// serverFixtures are the layers that import all handlers, and belowHandlers those whose tests may not use them.
+var (
+	serverFixtures = []string{"API fixture", "feature fixture"}
+	belowHandlers  = with(handling, "database", "store")
+)
 
 func with(list []string, more ...string) []string { return slices.Concat(list, more) }

@@ -1,0 +1,3 @@
+package app
+
+import _ "gongzhi/web" // want `each edit of the console`

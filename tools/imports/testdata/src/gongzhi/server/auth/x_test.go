@@ -1,0 +1,3 @@
+package auth_test
+
+import _ "gongzhi/server/servertest/votetest" // want `a second time`

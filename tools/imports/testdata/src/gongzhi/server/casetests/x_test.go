@@ -1,0 +1,3 @@
+package casetests
+
+import _ "gongzhi/server/servertest"

@@ -1,0 +1,5 @@
+package votetest
+
+import _ "gongzhi/procedure/consent"
+
+import _ "gongzhi/server/servertest"

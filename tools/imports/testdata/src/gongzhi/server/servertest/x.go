@@ -1,0 +1,3 @@
+package servertest
+
+import _ "gongzhi/procedure/consent" // want `only the catalogue`

@@ -1,0 +1,3 @@
+package sim
+
+import _ "gongzhi/web" // want `each edit of the console`

@@ -32,6 +32,7 @@ func TestOnlyClientsAreToldWhichAnswerConsents(t *testing.T) {
 		d := Template("simple")
 		d.Stage("review").Answers[0] = c.answer
 		p := d.Procedure()
+		p.Definition = "digest" // as when it is published
 		require.Equal(t, c.consents, saysConsents(p.ForClients()), c.answer.Label)
 		require.False(t, saysConsents(p), "tasks and events store these options")
 	}

@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"fmt"
 	"path"
-	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
@@ -34,7 +33,6 @@ func run(pass *analysis.Pass) (any, error) {
 		return nil, nil
 	}
 	for _, file := range pass.Files {
-		name := filepath.Base(pass.Fset.File(file.Pos()).Name())
 		for _, spec := range file.Imports {
 			imported, err := strconv.Unquote(spec.Path.Value)
 			if err != nil {
@@ -42,7 +40,7 @@ func run(pass *analysis.Pass) (any, error) {
 			}
 			reason := refuseCostly(folder, imported)
 			if !module.IsTest(pass.Fset, file) {
-				reason = cmp.Or(refuse(folder, name, imported), reason)
+				reason = cmp.Or(refuse(folder, imported), reason)
 			}
 			if reason != "" {
 				pass.Reportf(spec.Pos(), "%s must not import %s: %s", folder, imported, reason)
@@ -63,11 +61,11 @@ func kindOf(imported string) string {
 	return kind
 }
 
-// knows reports whether a file may import a procedure kind. A procedure is one folder and one workflow: any other importer would have to
+// knows reports whether a folder may import a procedure kind. A procedure is one folder and one workflow: any other importer would have to
 // change for each new procedure.
-func knows(folder, file, kind string) bool {
-	if folder == "workflows" {
-		return file == kind+".go" || strings.HasPrefix(file, kind+"_") || file == "catalog.go" || slices.Contains(related[kind], file)
+func knows(folder, kind string) bool {
+	if kinds, isFamily := families[folder]; isFamily {
+		return slices.Contains(kinds, kind)
 	}
 	return slices.ContainsFunc(append(knowers, "procedure/"+kind), func(k string) bool { return module.Within(folder, k) })
 }
@@ -117,8 +115,8 @@ func isUpward(folder, target string) bool {
 	return !strings.HasSuffix(folder, "test") && 0 <= rank(target) && rank(target) < rank(folder)
 }
 
-// refuse returns why a file in a folder may not import a package, or "" if it may.
-func refuse(folder, file, imported string) string {
+// refuse returns why a folder may not import a package, or "" if it may.
+func refuse(folder, imported string) string {
 	layer, _ := findLayer(folder)
 	for _, never := range layer.Never {
 		if module.Within(imported, never) && !slices.Contains(parsers, imported) {
@@ -132,7 +130,7 @@ func refuse(folder, file, imported string) string {
 	if from, to := featureOf(folder), featureOf(target); from != "" && to != "" && from != to {
 		return "no feature imports another"
 	}
-	if kind := kindOf(imported); kind != "" && !knows(folder, file, kind) && !usesPort(folder, imported) {
+	if kind := kindOf(imported); kind != "" && !knows(folder, kind) && !usesPort(folder, imported) {
 		return "only the catalogue, the workflow of the kind and the demonstration know a kind of procedure"
 	}
 	if isUpward(folder, target) {

@@ -1,6 +1,9 @@
 package imports
 
-import "slices"
+import (
+	"maps"
+	"slices"
+)
 
 // Layer is a set of folders that follow one rule. Its packages may import the standard library, foreign modules, what lies below their
 // own folder in the same layer, and the layers in Uses.
@@ -88,12 +91,16 @@ var Table = []Layer{
 		Uses: slices.Concat(with(handling, "store", "API fixture", "feature store", "feature API", "feature"), featureDomain), Never: frameworks},
 
 	// Workflows and forecasts name the features' activities, which lie in their domain packages. The runtime, the
-	// interpreter and the gates lie below the procedures' folder, and do not import it.
+	// interpreter and the gates import no family of procedures, and no family imports another.
 	{Name: "engine", Folders: []string{"internal/engine", "internal/telemetry/temporal"}, Uses: base, Never: exceptSDK},
 	{Name: "activities", Folders: []string{"activities"}, Uses: base, Never: exceptSDK},
 	{Name: "runtime", Folders: []string{"workflows/*"}, Uses: slices.Concat(with(pure, "activities", "runtime"), featureDomain),
 		Never: with(exceptSDK, effects...)},
-	{Name: "workflows", Folders: []string{"workflows"}, Uses: slices.Concat(with(pure, "activities", "runtime"), featureDomain), Never: with(exceptSDK, effects...)},
+	{Name: "family", Folders: slices.Collect(maps.Keys(families)), Uses: slices.Concat(with(pure, "activities", "runtime"), featureDomain),
+		Never: with(exceptSDK, effects...)},
+	{Name: "workflows", Folders: []string{"workflows"}, Uses: with(pure, "runtime", "family"), Never: with(exceptSDK, effects...)},
+	{Name: "workflow fixture", Folders: []string{"workflows/workflowtest"}, Never: with(exceptSDK, catalog, sampleForms),
+		Uses: with(base, "activities", "runtime", "forecast", "store", "embedded engine")},
 	{Name: "forecast", Folders: []string{"workflows/forecast"}, Uses: slices.Concat(with(pure, "activities"), featureDomain), Never: exceptSDK},
 	{Name: "workers", Folders: []string{"worker", "workflows/recovery"}, Uses: with(base, "activities", "runtime", "workflows"), Never: exceptSDK},
 	{Name: "embedded engine", Folders: []string{"internal/embedded"}, Uses: base, Never: []string{gin, gorm}},
@@ -125,8 +132,13 @@ var ports = map[string]string{
 	"procedure/purchase/purchasing": "features/purchases",
 }
 
-// related are the workflows of procedures that lie below another kind: they are written with its parts.
-var related = map[string][]string{"election": {"paper_vote.go", "recall.go", "departure.go", "byelection.go"}, "purchase": {"grant.go", "grant_project.go"}}
+// families are the packages of the procedures' workflows, each with the kinds that it may know.
+var families = map[string][]string{
+	"workflows/admissions": {"admission", "refusal", "revision"},
+	"workflows/polls":      {"consent", "convention"},
+	"workflows/elections":  {"election", "party"},
+	"workflows/purchases":  {"purchase"},
+}
 
 // portUsers may import every port: they connect procedures and features, or check their results.
 var portUsers = []string{"app", "app/maintenance/integrity"}

@@ -1,3 +1,3 @@
-package workflows
+package admissions
 
 import _ "gongzhi/procedure/admission"

@@ -27,7 +27,7 @@ GO_BUILD := env GOGC=400 go build -ldflags='-s -w'
 # A larger heap saves a fifth of the tests' work, and no profile of it is needed.
 TEST_ENV := env GOGC=400 GODEBUG=memprofilerate=0
 # make lint vets every package, so the tests need not.
-GO_TEST := $(TEST_ENV) go test -vet=off -ldflags='-s -w' -p $(P) -timeout 30m
+GO_TEST := $(TEST_ENV) go test -vet=off -ldflags='-s -w' -p $(P) -timeout 2h
 # npm may place Go files in node_modules: they are not ours.
 LIST = go list -e -f '{{ if or .GoFiles .TestGoFiles .XTestGoFiles }}{{ .ImportPath }}{{ end }}' ./... | grep -v /node_modules/
 PACKAGES = $$($(LIST))
@@ -46,10 +46,7 @@ help: ## list the targets
 		/^[a-z-]+:.*## / { printf "  make %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 .PHONY: run
-run: need-go ## build gongzhi and start the demonstration (星梧区) in ./data/demo
-	+@$(MAKE) --no-print-directory -j2 web libraries
-	@tools/scripts/compile gongzhi $$(go list -deps ./cmd/gongzhi | grep '^gongzhi/')
-	@$(GO_BUILD) -o bin/gongzhi ./cmd/gongzhi
+run: program ## build gongzhi and start the demonstration (星梧区) in ./data/demo
 	@bin/gongzhi up --demo --past --data ./data/demo --log ./data/demo.log --listen $(LISTEN)
 
 ##@ Build
@@ -59,7 +56,14 @@ build: need-go ## build the console and the three programs into ./bin
 	+@$(MAKE) --no-print-directory -j2 web $(SCHEMA) libraries
 	$(GO_BUILD) -o bin/ $(PROGRAMS)
 
-# Our own packages embed the console. The libraries do not, so they compile while it is built.
+# Only the program for one machine.
+.PHONY: program
+program: need-go
+	+@$(MAKE) --no-print-directory -j2 web libraries
+	@tools/scripts/compile gongzhi $$(go list -deps ./cmd/gongzhi | grep '^gongzhi/')
+	@$(GO_BUILD) -o bin/gongzhi ./cmd/gongzhi
+
+# The libraries compile while the console is built.
 .PHONY: libraries
 libraries:
 	@tools/scripts/compile libraries $$(go list -e -deps ./cmd/gongzhi | grep -v '^gongzhi/')
@@ -114,31 +118,38 @@ generate: ## write the OpenAPI document and the console's types anew from the Go
 # Where Linux offers it, a program that wakes lets the one that runs finish its turn: on two full cores, switching is much of the work.
 IN_TURNS = $(shell chrt -b 0 true 2>/dev/null && echo chrt -b 0)
 
-# The two tiers. Each pattern is given both to -run and to -skip, so a new test always runs in one tier.
-QUICK_SYSTEM := ^Test(ReleasedData|NothingOffered|AWrongChange|Deployments|DemoPlaysTheSample|EveryAction|ATraining)
-SLOW_SIM := ^Test(FixedSeeds|FixedSlips|Explore)
-# Linking a package of the simulator takes long, so the slow tests run only in the packages that have one.
-SLOW_SIM_PACKAGES = $(sort $(dir $(shell grep -rlE '^func $(SLOW_SIM:^%=%)' ./test/sim)))
-QUICK_SPECS := poll amendment report party clock
-QUICK_PACKAGES = $$($(LIST) | grep -v -x -e gongzhi/test/system -e 'gongzhi/test/sim.*' -e gongzhi/test/bench $(UNCACHED:%=-e %))
-# These tests run scripts and the go command, so Go's cache of results does not know which files they depend on.
-UNCACHED := gongzhi/deploy gongzhi/docs
+# The two tiers. Each pattern is given to -run in one tier and to -skip in the other, so every test runs in one of them.
+MAIN_STORIES := ^Test(DemoPlaysTheSample|VotesOfTheDemonstration|ElectionsOfTheDemonstration|DemoPlaysAPurchase)$$
+SLOW_SCRIPTS := ^TestScripts$$/^(EarlierHistories|SecondPlay|Buttons)$$
+# The packages of make test. The others test the whole product, or need other programs.
+QUICK_PACKAGES = $$($(LIST) | grep -vE '^gongzhi/(deploy|docs|test/(system|sim(/.*)?|bench|compose|pgtest))$$')
+# Those of them that have tests on PostgreSQL, and those that have scripts.
+IMPORTING = $$(go list -f '{{ .ImportPath }} {{ .TestImports }} {{ .XTestImports }}' $(QUICK_PACKAGES) | grep ' .*$(1)' | cut -d ' ' -f 1)
+POSTGRES_PACKAGES = $(call IMPORTING,gongzhi/test/pgtest)
+SCRIPT_PACKAGES = $(call IMPORTING,gongzhi/workflows/workflowtest)
 
-# Two steps at a time; each prints its output when it has ended. The browser goes first, since a page that has to wait is asked and
-# painted more often. The others take what it leaves.
-STEPS = $(IN_TURNS) tools/scripts/in-memory $(MAKE) --no-print-directory -j2 $(if $(filter output-sync,$(.FEATURES)),-Otarget)
+# Two steps at a time.
+STEPS = $(IN_TURNS) tools/scripts/in-memory $(MAKE) --no-print-directory -j2
 
 .PHONY: test
-test: ## before each commit: lint, the Go tests on both databases but the slow ones, the console, five browser specs
-	@tools/scripts/steps need build $(PGSTART)
-	+@$(STEPS) step-browser step-test-go step-lint step-test-system step-test-stories step-test-web \
-		SPECS='$(QUICK_SPECS)' SYSTEM_PROGRAMS=linked SYSTEM_TESTS="-run '$(QUICK_SYSTEM)'"
+test: need-go ## before each commit, with only Go and Node; KIND=convention tests one procedure
+ifdef KIND
+	@tools/scripts/in-memory tools/scripts/test-kind '$(KIND)' $(GO_TEST)
+else
+	@tools/scripts/steps program
+	+@$(STEPS) step-test-go step-test-web step-test-stories
+	@echo "Passed: the packages' Go tests on SQLite, the newest history of each script, the console's unit tests,"
+	@echo "  and an admission, votes, elections and a purchase through the real program."
+	@echo "make test-all adds: the linters, PostgreSQL, earlier histories and further checks of the scripts, the simulator, the browser,"
+	@echo "  the other system tests, the releases' data, the quick drills, deployment files, docs, the benchmarks' tests and the scan."
+endif
 
+# Each step prints its output when it has ended. The browser goes first, since a page that has to wait is asked and painted more often.
 .PHONY: test-all
-test-all: ## what make test leaves out: the other browser specs and stories, kills, clusters, the quick drills, fixed seeds and slips, every benchmark at its smallest size, the scan
-	@tools/scripts/steps need need-nginx need-temporal build $(PGSTART)
-	+@$(STEPS) step-browser step-test-system step-test-sim step-test-bench step-scan \
-		SKIPPED_SPECS='$(QUICK_SPECS)' SYSTEM_TESTS="-skip '$(QUICK_SYSTEM)'"
+test-all: ## all that make test leaves out; it needs PostgreSQL, Chromium and other programs, and as root installs them
+	@tools/scripts/steps need build $(PGSTART)
+	+@$(STEPS) $(if $(filter output-sync,$(.FEATURES)),-Otarget) step-browser step-lint step-test-files step-test-system step-test-sim \
+		step-test-postgres step-test-scripts step-test-bench step-scan SYSTEM_TESTS='-skip "$$(MAIN_STORIES)"'
 
 step-%:
 	+@$(if $(filter browser,$*),,nice -n 5) tools/scripts/steps $*
@@ -165,13 +176,15 @@ fmt: web/node_modules/.package-lock.json ## format the Go code and the console
 	npm --prefix web run format
 
 .PHONY: unit
-unit: need-compose $(TOOLS)/kubernetes.json ## every Go test that needs no database server and no running system
-	$(GO_TEST) $$($(LIST) | grep -v -e '^gongzhi/test/' -e '^gongzhi/store' -e '^gongzhi/features/[^/]*/store$$') ./test/api
+unit: need-compose test-go test-scripts test-files ## every Go test that needs no database server and no running system
 
 .PHONY: replay
 replay: ## replay the recorded histories on today's workflows
-	@go test -list Replay ./workflows/... | grep -q '^Test' || { echo 'replay: no test is named Replay' >&2; exit 1; }
-	$(GO_TEST) -run Replay ./workflows/...
+	$(GO_TEST) -run 'Replay|^TestScripts$$/Histories' $(SCRIPT_PACKAGES)
+
+.PHONY: histories
+histories: ## record the scripts that have no history; RELEASE=v2 keeps the histories of a release
+	$(GO_TEST) -tags=nomsgpack,record -run '^TestRecord$$' $(SCRIPT_PACKAGES) -release=$(or $(RELEASE),unreleased)
 
 .PHONY: store
 store: need-postgres $(PGSTART) ## the store on SQLite and on a PostgreSQL in a temporary folder
@@ -219,7 +232,7 @@ bin/former/$(FORMER):
 
 .PHONY: browser
 browser: need-chromium $(if $(filter gateway,$(or $(SPECS),gateway)),need-nginx) build ## the console in Chromium; SPECS="poll party" chooses specs
-	SPECS='$(SPECS)' SKIPPED_SPECS='$(SKIPPED_SPECS)' CHROMIUM_PATH="$$(tools/scripts/need-chromium)" npm --prefix web run e2e
+	SPECS='$(SPECS)' CHROMIUM_PATH="$$(tools/scripts/need-chromium)" npm --prefix web run e2e
 
 .PHONY: pictures
 pictures: ## take the pictures of the handbook and the README anew, and build the programs with them
@@ -251,13 +264,13 @@ guards: $(TOOLS)/guards ## take each check away in turn and name those that no t
 	$(TOOLS)/guards $(GUARDS)
 
 FAULTS ?= 12
-# Seeds of the simulator's model for each fault. They are no part of make test, and one of an election can take minutes.
+# Seeds of the simulator's model for each fault. One of an election can take minutes.
 SIMSEEDS ?= 0
 
 .PHONY: mutants
 mutants: need-postgres web $(TOOLS)/guards $(PGSTART) ## plant 12 random faults in each of five areas, and say what finds them; FAULTS=30, SEED=2, SIMSEEDS=8 and ONLY=clock.go choose
 	tools/scripts/in-memory $(PGSTART) -- $(TEST_ENV) $(TOOLS)/guards -random $(FAULTS) -seed $(or $(SEED),1) -sim $(SIMSEEDS) -only '$(ONLY)' \
-		-skip '$(SLOW_SIM)' ./test/sim/... $(QUICK_PACKAGES)
+		-skip '^Test(FixedSeeds|FixedSlips|Explore)' ./test/sim/... $(QUICK_PACKAGES)
 
 BENCH ?=
 BENCH_CONSOLE = CHROMIUM_PATH="$$(tools/scripts/need-chromium)" node web/e2e/figures.mjs
@@ -278,30 +291,34 @@ clean: ## remove what was built; ./data and node_modules stay
 # The steps of `make test`, `make test-all` and `make lint`.
 
 .PHONY: test-go
-test-go: $(TOOLS)/kubernetes.json
-	$(PGSTART) -- $(GO_TEST) $(QUICK_PACKAGES)
-	$(GO_TEST) -count=1 $(UNCACHED)
-
-# Only the quick drills start the engine as a program of its own, so make test need not link it.
-SYSTEM_PROGRAMS ?= linked engine
-
-.PHONY: test-system
-test-system:
-	$(GO_BUILD) -o bin/ $(SYSTEM_PROGRAMS:%=./test/system/cmd/%)
-	$(PGSTART) -- $(GO_TEST) ./test/system $(SYSTEM_TESTS) -args -programs='$(CURDIR)/bin'
-
-# Beside the other steps the simulator may take more than half an hour.
-SIM_TEST = $(PGSTART) -- $(GO_TEST) -timeout 1h
+test-go:
+	@GONGZHI_SKIP_POSTGRES=1 $(GO_TEST) -skip '$(SLOW_SCRIPTS)' $(QUICK_PACKAGES)
 
 .PHONY: test-stories
 test-stories:
-	tools/scripts/stories $(SIM_TEST) -skip '$(SLOW_SIM)'
+	@$(GO_TEST) ./test/system -run '$(MAIN_STORIES)' -args -programs='$(CURDIR)/bin'
 
-# Go's cache has the results of the stories that make test has run.
+.PHONY: test-postgres
+test-postgres:
+	$(PGSTART) -- $(GO_TEST) $(POSTGRES_PACKAGES) ./test/pgtest ./test/compose
+
+.PHONY: test-scripts
+test-scripts:
+	$(GO_TEST) -run '$(SLOW_SCRIPTS)' $(SCRIPT_PACKAGES)
+
+# These tests run scripts and the go command, so Go's cache of results does not know which files they depend on.
+.PHONY: test-files
+test-files: $(TOOLS)/kubernetes.json
+	$(GO_TEST) -count=1 ./deploy ./docs
+
+.PHONY: test-system
+test-system:
+	$(GO_BUILD) -o bin/ ./test/system/cmd/...
+	$(PGSTART) -- $(GO_TEST) ./test/system $(SYSTEM_TESTS) -args -programs='$(CURDIR)/bin'
+
 .PHONY: test-sim
 test-sim:
-	$(SIM_TEST) -skip '$(SLOW_SIM)' ./test/sim/...
-	$(SIM_TEST) -run '$(SLOW_SIM)' $(SLOW_SIM_PACKAGES)
+	$(PGSTART) -- $(GO_TEST) ./test/sim/...
 
 # At their smallest size the benchmarks often wait, so four at a time are needed to fill two cores.
 .PHONY: test-bench
@@ -367,7 +384,7 @@ $(PGSTART):
 # All of it, so that whoever has to install by hand does it once.
 .PHONY: need
 need:
-	@tools/scripts/need go node postgres chromium compose
+	@tools/scripts/need go node postgres chromium compose nginx temporal
 
 .PHONY: need-go need-node need-postgres need-chromium need-compose need-nginx need-temporal
 .PHONY: need-seaweedfs need-caddy need-pgbouncer need-aiosmtpd need-ext4

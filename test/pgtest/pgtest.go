@@ -27,6 +27,8 @@ const (
 	EnvDSN = "GONGZHI_TEST_POSTGRES"
 	// EnvRequire turns a missing PostgreSQL from a skipped test into a failed one when it is "1".
 	EnvRequire = "GONGZHI_REQUIRE_POSTGRES"
+	// EnvSkip skips every test that asks for PostgreSQL when it is "1", even where that is installed.
+	EnvSkip = "GONGZHI_SKIP_POSTGRES"
 )
 
 // startTimeout bounds one start of the server, recovery after a kill included.
@@ -48,6 +50,7 @@ var shared = sync.OnceValues(func() (*Instance, error) {
 // Without PostgreSQL the test is skipped with the reason, or fails when [EnvRequire] is "1".
 func Server(tb testing.TB) *Instance {
 	tb.Helper()
+	skipIfAsked(tb)
 	instance, err := shared()
 	settle(tb, err, os.Getenv(EnvRequire))
 	return instance
@@ -57,6 +60,7 @@ func Server(tb testing.TB) *Instance {
 // Without PostgreSQL it does what [Server] does.
 func Private(tb testing.TB) *Instance {
 	tb.Helper()
+	skipIfAsked(tb)
 	instance, err := Open(context.Background())
 	settle(tb, err, os.Getenv(EnvRequire))
 	tb.Cleanup(func() {
@@ -152,4 +156,11 @@ func settle(tb testing.TB, err error, required string) {
 	default:
 		tb.Fatalf("pgtest: %v", err)
 	}
+}
+
+func skipIfAsked(tb testing.TB) {
+tb.Helper()
+if os.Getenv(EnvSkip) == "1" {
+tb.Skip("pgtest: make test-all runs this test")
+}
 }

@@ -41,12 +41,12 @@ const scriptsAtOnce = 16
 // replaces a history. Without a flag it records the scripts that have no history in any release, into the folder
 // "unreleased":
 //
-//	go test -tags record -run 'TestRecord$' ./workflows/...
+//	make histories
 //
 // In the checkout of a release, it plays every script, and keeps those whose path no kept history has. They go into the
 // folder of that release, and so do the histories of "unreleased":
 //
-//	go test -tags record -run 'TestRecord$' -timeout 30m ./workflows/... -release=NAME
+//	make histories RELEASE=NAME
 func (f *Family) Record(t *testing.T) {
 	quiet := slog.New(slog.DiscardHandler)
 	engine, err := embedded.Start(t.Context(), embedded.Options{Dir: t.TempDir(), Logger: quiet})

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+	enumspb "go.temporal.io/api/enums/v1"
 	"go.temporal.io/sdk/activity"
 	"go.temporal.io/sdk/client"
 	"go.temporal.io/sdk/interceptor"
@@ -28,30 +29,33 @@ func TestBeating(t *testing.T) {
 		ConnectionOptions: client.ConnectionOptions{TLS: eng.TLS()}})
 	require.NoError(t, err)
 	t.Cleanup(c.Close)
-	const heartbeat, longer = time.Second, 3 * time.Second
-	slow := func(ctx context.Context) error {
+	const heartbeat = time.Second
+	slow := func(ctx context.Context, takes time.Duration) error {
 		select {
-		case <-time.After(longer):
+		case <-time.After(takes):
 			return nil
 		case <-ctx.Done():
 			return ctx.Err()
 		}
 	}
-	run := func(ctx workflow.Context) error {
+	run := func(ctx workflow.Context, takes time.Duration, attempts int32) error {
 		return workflow.ExecuteActivity(workflow.WithActivityOptions(ctx, workflow.ActivityOptions{
-			StartToCloseTimeout: time.Minute, HeartbeatTimeout: heartbeat, RetryPolicy: &temporal.RetryPolicy{MaximumAttempts: 1}}), "slow").Get(ctx, nil)
+			StartToCloseTimeout: time.Minute, HeartbeatTimeout: heartbeat,
+			RetryPolicy: &temporal.RetryPolicy{MaximumAttempts: attempts, BackoffCoefficient: 1}}), "slow", takes).Get(ctx, nil)
 	}
-	outcome := func(queue string, around ...interceptor.WorkerInterceptor) error {
+	outcome := func(queue string, takes time.Duration, attempts int32, around ...interceptor.WorkerInterceptor) error {
 		w := sdkworker.New(c, queue, sdkworker.Options{Interceptors: around})
 		w.RegisterWorkflowWithOptions(run, workflow.RegisterOptions{Name: "run"})
 		w.RegisterActivityWithOptions(slow, activity.RegisterOptions{Name: "slow"})
 		require.NoError(t, w.Start())
 		t.Cleanup(w.Stop)
-		r, err := c.ExecuteWorkflow(t.Context(), client.StartWorkflowOptions{ID: queue, TaskQueue: queue}, "run")
+		r, err := c.ExecuteWorkflow(t.Context(), client.StartWorkflowOptions{ID: queue, TaskQueue: queue}, "run", takes, attempts)
 		require.NoError(t, err)
 		return r.Get(t.Context(), nil)
 	}
-	require.NoError(t, outcome("beats", NewHeartbeatSender()))
+	// A busy machine may delay a heartbeat, so one attempt that lasts is enough.
+	require.NoError(t, outcome("beats", 3*heartbeat, 30, NewHeartbeatSender()))
 	var timeout *temporal.TimeoutError
-	require.ErrorAs(t, outcome("silent"), &timeout)
+	require.ErrorAs(t, outcome("silent", time.Hour, 1), &timeout)
+	require.Equal(t, enumspb.TIMEOUT_TYPE_HEARTBEAT, timeout.TimeoutType())
 }

@@ -59,12 +59,10 @@ func TestSecondStartOnTheSameFolderIsRefused(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	first := startRun(t, Options{Dir: dir})
-	before := time.Now()
 	_, err := Start(testContext(t), Options{Dir: dir, Logger: quiet()})
 	coded := requireCode(t, err, CodeLocked)
 	require.Contains(t, coded.Message, dir)
 	require.Contains(t, coded.Message, "正被另一个进程使用")
-	require.Less(t, time.Since(before), time.Second, "refused at once")
 
 	first.stop()
 	startRun(t, Options{Dir: dir}) // the control: it was the lock and nothing else

@@ -19,7 +19,7 @@ import (
 
 const (
 	taskQueue  = "embedded-test"
-	testLimit  = 60 * time.Second // of one test; the tests wait for conditions, not for this
+	testLimit  = 3 * time.Minute // of one test; the tests wait for conditions, not for this
 	updateName = "answer"
 )
 

@@ -27,6 +27,11 @@ func (g *gated) Rehearse(context.Context, string, *flow.Definition, flow.Way, ti
 	return nil, nil
 }
 
+// noTimeLeft is a context that is always about to end, and never does.
+type noTimeLeft struct{ context.Context }
+
+func (noTimeLeft) Deadline() (time.Time, bool) { return time.Now(), true }
+
 func TestADraftIsRehearsedOnce(t *testing.T) {
 	t.Parallel()
 	g := &gated{gate: make(chan struct{})}
@@ -42,9 +47,7 @@ func TestADraftIsRehearsedOnce(t *testing.T) {
 
 	hurried := w.As("admin")
 	hurried.H = http.HandlerFunc(func(out http.ResponseWriter, r *http.Request) {
-		ctx, cancel := context.WithTimeout(r.Context(), 2*time.Second)
-		defer cancel()
-		admin.H.ServeHTTP(out, r.WithContext(ctx))
+		admin.H.ServeHTTP(out, r.WithContext(noTimeLeft{r.Context()}))
 	})
 	servertest.RefusedWith(t, hurried.Do(http.MethodPost, servertest.SimplePath+"/versions", first), 409, "definition.rehearsing")
 

@@ -77,6 +77,7 @@ func TestOpsHealth_PartsFailAlone(t *testing.T) {
 	require.Empty(t, v.Queues[1].Lanes)
 
 	w.After(opsapi.CheckupKeeps)
+	w.App.Ops.SetPartWithin(servertest.Patience)
 	w.Vitals.OnEngine = nil
 	w.Vitals.OnDatabase = func(context.Context) (opsapi.DatabaseFigures, error) {
 		return opsapi.DatabaseFigures{}, errors.New("dial 10.0.0.7: refused")

@@ -264,9 +264,7 @@ func TestClusterSurvives(t *testing.T) {
 
 	// Everything ends cleanly.
 	for _, p := range []*program{one, two, hand} {
-		code, took := p.stop(t)
-		require.Zero(t, code, "%s: %s", p.name, p.out)
-		require.Less(t, took, 10*time.Second, p.name)
+		p.stopCleanly(t)
 	}
 }
 

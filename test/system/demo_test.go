@@ -154,9 +154,7 @@ func TestStopAndStartAgain(t *testing.T) {
 	require.NotZero(t, code)
 	require.Contains(t, second, "正被另一个进程使用")
 
-	code, took := p.stop(t)
-	require.Zero(t, code, "%s", p.out)
-	require.Less(t, took, 10*time.Second, "%s", p.out)
+	p.stopCleanly(t)
 
 	again := up(t, nil, dir, "--demo")
 	w = w.moved(again.url)

@@ -21,10 +21,10 @@ import (
 
 // Limits after which a test gives up waiting. They are generous: the machine may be busy.
 const (
-	startLimit  = 60 * time.Second
-	settleLimit = 30 * time.Second
+	startLimit  = 3 * time.Minute
+	settleLimit = 90 * time.Second
 	// sweepLimit is for what the relay repeats: it runs once a minute.
-	sweepLimit = 90 * time.Second
+	sweepLimit = time.Minute + settleLimit
 )
 
 // output collects what a program says on both channels.
@@ -92,7 +92,7 @@ func command(ctx context.Context, env []string, name string, args ...string) *ex
 // runs executes a command of `gongzhi` to its end and returns what it said and its exit code.
 func runs(t *testing.T, stdin string, args ...string) (string, int) {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(context.Background(), 3*time.Minute)
+	ctx, cancel := context.WithTimeout(context.Background(), 10*time.Minute)
 	defer cancel()
 	cmd := command(ctx, nil, "gongzhi", args...)
 	cmd.Stdin = strings.NewReader(stdin)

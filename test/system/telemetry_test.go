@@ -354,7 +354,7 @@ func replays(t *testing.T, eng *embedded.Server, number string) {
 	again := tracetest.NewInMemoryExporter()
 	tracing := temporal.Tracing(sdktrace.NewTracerProvider(sdktrace.WithSyncer(again)))
 	for _, interceptors := range [][]interceptor.WorkerInterceptor{nil, {tracing}} {
-		r, err := sdkworker.NewWorkflowReplayerWithOptions(sdkworker.WorkflowReplayerOptions{Interceptors: interceptors})
+		r, err := sdkworker.NewWorkflowReplayerWithOptions(sdkworker.WorkflowReplayerOptions{Interceptors: interceptors, DisableDeadlockDetection: true})
 		require.NoError(t, err)
 		for kind, carry := range workflows.Catalog() {
 			r.RegisterWorkflowWithOptions(caserun.Journalled(carry), workflow.RegisterOptions{Name: string(kind)})

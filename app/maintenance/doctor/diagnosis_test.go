@@ -153,10 +153,11 @@ func TestDoctor_ClosedObjectStore(t *testing.T) {
 	for name, value := range map[string]string{"AWS_ACCESS_KEY_ID": "id", "AWS_SECRET_ACCESS_KEY": "secret", "AWS_EC2_METADATA_DISABLED": "true"} {
 		t.Setenv(name, value)
 	}
+	t.Setenv("AWS_MAX_ATTEMPTS", "1") // the refusal is reported without waiting for retries
 	closed := httptest.NewServer(nil)
 	closed.Close()
 	out, _ := diagnosed(t, t.TempDir(), func(d *Diagnosis) {
-		d.Folder, d.Limit, d.Config.BlobURL = "", 500*time.Millisecond, "s3://files?region=here&endpoint="+closed.URL
+		d.Folder, d.Config.BlobURL = "", "s3://files?region=here&endpoint="+closed.URL
 	})
 	require.Contains(t, out, "写不进去：连接被拒绝")
 }

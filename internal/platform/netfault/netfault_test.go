@@ -10,6 +10,7 @@ import (
 	"net"
 	"net/http"
 	"net/http/httptest"
+	"net/http/httptrace"
 	"strings"
 	"syscall"
 	"testing"
@@ -55,4 +56,14 @@ func TestCauses(t *testing.T) {
 		require.NotEmpty(t, want.Advice())
 	}
 	require.Empty(t, Of(errors.New("connection refused by an unknown authority")))
+}
+
+func TestATimeoutNamesWhyTheLastConnectionFailed(t *testing.T) {
+	t.Parallel()
+	ctx, withCause := Trace(t.Context())
+	trace := httptrace.ContextClientTrace(ctx)
+	trace.ConnectDone("tcp", "", &net.OpError{Op: "dial", Err: syscall.ECONNREFUSED})
+	require.Equal(t, Refused, Of(withCause(context.DeadlineExceeded)))
+	trace.GotConn(httptrace.GotConnInfo{})
+	require.Equal(t, Timeout, Of(withCause(context.DeadlineExceeded)))
 }

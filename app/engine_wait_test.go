@@ -22,10 +22,11 @@ import (
 	"google.golang.org/protobuf/types/known/emptypb"
 
 	"gongzhi/app/installation/config"
+	"gongzhi/store"
 	"gongzhi/store/storetest"
 )
 
-// slowEngine imitates an empty engine on a busy machine. Of every three calls of a method, the first times out.
+// slowEngine imitates an empty engine on a busy machine. Of the first twelve calls of each method, every second one times out.
 type slowEngine struct {
 	mu    sync.Mutex
 	calls map[string]int
@@ -35,7 +36,7 @@ func (e *slowEngine) isLate(method string) bool {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	e.calls[method]++
-	return e.calls[method]%3 == 1
+	return e.calls[method] <= 12 && e.calls[method]%2 == 1
 }
 
 func (e *slowEngine) serve(_ any, stream grpc.ServerStream) error {
@@ -63,6 +64,7 @@ func TestTheStartWaitsForASlowEngine(t *testing.T) {
 
 	cfg := config.Config{DatabaseURL: storetest.SQLite(t), TemporalAddress: listener.Addr().String(), TemporalNamespace: "gongzhi",
 		BallotKey: strings.Repeat("0a", 32)}
+	require.NoError(t, store.Migrate(t.Context(), cfg.DatabaseURL))
 	a, err := New(t.Context(), cfg, Parts{Worker: true, Logger: slog.New(slog.DiscardHandler)})
 	require.NoError(t, err)
 	require.NoError(t, a.Close())

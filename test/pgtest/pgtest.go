@@ -159,8 +159,8 @@ func settle(tb testing.TB, err error, required string) {
 }
 
 func skipIfAsked(tb testing.TB) {
-tb.Helper()
-if os.Getenv(EnvSkip) == "1" {
-tb.Skip("pgtest: make test-all runs this test")
-}
+	tb.Helper()
+	if os.Getenv(EnvSkip) == "1" {
+		tb.Skip("pgtest: make test-all runs this test")
+	}
 }

@@ -25,7 +25,7 @@ type fixedSlips struct {
 	fields map[string]string
 }
 
-// quickSlips are played by make test.
+// quickSlips are those of the models whose cases are short.
 var quickSlips = []fixedSlips{
 	{"party", 2, 8, nil},
 	{"bound-templates", 1025579491695, 2, nil},
@@ -34,7 +34,7 @@ var quickSlips = []fixedSlips{
 	{"recall", 400, 3, nil},
 }
 
-// slowSlips are those of the other models, which make test-all plays. The longest come first.
+// slowSlips are those of the other models, which make mutants leaves out. The longest come first.
 var slowSlips = []fixedSlips{
 	{"purchase", 4, 1, map[string]string{"purchase": "^purchase/title$", "remedy": "^purchase-challenge/by$"}},
 	{"election", 2, 2, nil},

@@ -340,7 +340,7 @@ lint-format:
 # The checks of go vet, staticcheck and our own. A process for each package: it ends before collecting garbage would pay.
 .PHONY: lint-vet
 lint-vet: $(TOOLS)
-	GOGC=400 go vet -tags=nomsgpack,drill -vettool="$$PWD/$(TOOLS)/gongzhilint" $(PACKAGES)
+	GOGC=400 go vet -tags=nomsgpack,drill,record -vettool="$$PWD/$(TOOLS)/gongzhilint" $(PACKAGES)
 
 # Not through go vet, which shows a check only the packages that are imported directly. Like go vet it does not read again what has passed:
 # the ids of a build stand for every source that goes into it. A forecast is never replayed, so it need not be deterministic.

@@ -35,7 +35,7 @@ func TestReplay_EveryKeptReleaseHasItsFolder(t *testing.T) {
 	require.NoError(t, err)
 	for _, r := range releases {
 		if !slices.Contains(releasesWithoutFolder, r.Name()) {
-			require.DirExists(t, filepath.Join(wt.HistoriesFolder, r.Name()), "record the release: see TestRecord")
+			require.DirExists(t, filepath.Join(wt.HistoriesFolder, r.Name()), "record the release: run make histories")
 		}
 	}
 }
@@ -62,7 +62,7 @@ func TestReplay_EveryVersionHasAJournalledHistory(t *testing.T) {
 	}
 	recorded = append(recorded, journalledVersions(t, filepath.Join(wt.HistoriesFolder, wt.Unreleased))...)
 	for _, version := range offeredVersions() {
-		require.True(t, slices.Contains(recorded, version), "%s has no journalled history: write a script, and see TestRecord", version)
+		require.True(t, slices.Contains(recorded, version), "%s has no journalled history: write a script, and run make histories", version)
 	}
 }
 

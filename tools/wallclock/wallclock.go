@@ -14,7 +14,7 @@ import (
 
 var (
 	// free are the folders that may read the wall clock: they inject it into all others.
-	free = []string{"cmd", "app", "internal/embedded", "server/servertest", "test"}
+	free = []string{"cmd", "app", "internal/embedded", "server/servertest", "workflows/workflowtest", "test"}
 	// bound are the folders below those that get the clock injected all the same.
 	bound = []string{"app/demo", "app/installation"}
 	// injecting are the folders that may name time.Now as the default of an injected clock, but not call it.

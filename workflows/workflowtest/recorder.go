@@ -125,6 +125,7 @@ func moveUnreleased(t *testing.T) {
 	}
 	for file, target := range targets {
 		require.NoFileExists(t, target)
+		require.NoError(t, os.MkdirAll(filepath.Dir(target), 0o755))
 		require.NoError(t, os.Rename(file, target))
 	}
 }
@@ -175,8 +176,8 @@ func (f *Family) recordScript(t *testing.T, c client.Client, s Script) []*histor
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Minute)
 	defer cancel()
-	r := &recording{harness: New(t, s.Start), ctx: ctx, engine: c, id: "case:" + s.Name, reached: At(s.Start)}
-	f.prepareFakes(r.harness, s)
+	r := &recording{Harness: New(t, s.Start), ctx: ctx, engine: c, id: "case:" + s.Name, reached: At(s.Start)}
+	f.prepareFakes(r.Harness, s)
 	defer func() {
 		if t.Failed() {
 			t.Log(r.Transcript())
@@ -225,7 +226,7 @@ func (r *recording) playScene(number string, s Scene) {
 	if s.Signal != "" {
 		r.signal(s.Signal, s.News)
 	}
-	for _, cmd := range s.Acts(r.harness) {
+	for _, cmd := range s.Acts(r.Harness) {
 		r.Sent++
 		cmd.ID, cmd.Case, cmd.Head = fmt.Sprint("command-", r.Sent), number, r.Head()
 		update, err := r.engine.UpdateWorkflow(r.ctx, client.UpdateWorkflowOptions{WorkflowID: r.id, UpdateID: cmd.ID,

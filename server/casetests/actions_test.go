@@ -50,7 +50,9 @@ func TestSuspended(t *testing.T) {
 			default:
 				require.False(t, o.Allowed, "%s by %s", o.Action, by)
 				if allowed {
-					require.Equal(t, "case.suspended", judge(w, m, by, o.ActionView).Code)
+					refusal := judge(w, m, by, o.ActionView)
+					require.Equal(t, "case.suspended", refusal.Code)
+					require.ErrorContains(t, refusal, o.WhyNot)
 					require.Contains(t, o.WhyNot, "示例-白运")
 				}
 			}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/servertest"
 )
@@ -76,13 +77,15 @@ func TestATaskLeavesAHolderWhoHasBecomeAParty(t *testing.T) {
 		w := withParty(t, procedure.Party{User: row.accused}, servertest.HeldBy(director), func(c *servertest.Config) {
 			c.Task.Stage, c.Task.Seat = row.stage, row.seat
 		})
-		require.NoError(t, w.App.Cases.Reseat(t.Context()))
+		change := procedure.Command{ID: "change", Case: "XW-ZR-2026-014", Action: procedure.ActAnswer, Amended: &procedure.Amended{}}
+		require.NoError(t, w.App.Cases.SendAsResident(t.Context(), record.Command{Command: change}))
+		followed := w.Sent[1:]
 		if row.to == "" {
-			require.Empty(t, w.Sent, name)
+			require.Empty(t, followed, name)
 			continue
 		}
-		require.Len(t, w.Sent, 1, name)
-		require.Equal(t, procedure.ActReseat, w.Sent[0].Action)
-		require.Equal(t, row.to, w.Sent[0].Seats[0].Recused.To.Role, name)
+		require.Len(t, followed, 1, name)
+		require.Equal(t, procedure.ActReseat, followed[0].Action)
+		require.Equal(t, row.to, followed[0].Seats[0].Recused.To.Role, name)
 	}
 }

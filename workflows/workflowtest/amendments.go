@@ -17,8 +17,10 @@ func (f *Family) checkAmendments(t *testing.T, scripts []Script) {
 	for _, s := range scripts {
 		records[s.Filing.Kind] = append(records[s.Filing.Kind], f.PerformOnce(t, s).Events)
 	}
-	for kind, played := range records {
-		require.Empty(t, f.AmendmentFaults(f.Procedures[kind].Declare(), played), kind)
+	for kind, b := range f.Procedures {
+		if isChosen(kind) {
+			require.Empty(t, f.AmendmentFaults(b.Declare(), records[kind]), kind)
+		}
 	}
 }
 

@@ -204,9 +204,9 @@ func TestWebhookHangs(t *testing.T) {
 	t.Cleanup(func() { close(release) })
 	ctx, cancel := context.WithTimeout(t.Context(), 100*time.Millisecond)
 	defer cancel()
-	began := time.Now()
-	require.ErrorContains(t, open(t, s.URL).Send(ctx, []notify.Parcel{parcel(s.URL, notify.Plain)})[0], "没有回答")
-	require.Less(t, time.Since(began), requestTimeout)
+	unlimited := open(t, s.URL)
+	unlimited.client.Timeout = 0 // only the context can end the call
+	require.ErrorContains(t, unlimited.Send(ctx, []notify.Parcel{parcel(s.URL, notify.Plain)})[0], "没有回答")
 	require.Equal(t, 5*time.Second, open(t, s.URL).client.Timeout, "without a limit of the caller")
 }
 

@@ -16,51 +16,69 @@ import (
 // runBallots holds ballots from the n-th on, which is of that kind and on that day, until the street accepts a result for its
 // records or a new election day is needed.
 func (c electionCase) runBallots(n int, kind count.Kind, day calendar.Date) pollOutcome {
-	for tied := kind == count.Tied; !c.IsOver(); n++ {
-		var t procedure.Counted
-		t, n, kind = c.holdBallot(n, kind, day)
-		for !c.IsOver() && (t.Next == rules.NextCompleted || t.Next == rules.NextMayRest) {
-			if c.vetWriteIns() || c.isResultOutdated() {
-				t = c.reviseResult(day)
-				continue
-			}
-			answer, isOutdated := c.reviewAndHandOver()
-			if isOutdated {
-				continue
-			}
-			if answer == election.Recount {
-				t = c.recount(n, kind)
-				continue
-			}
-			if answer != procedure.Object {
-				return pollOutcome{result: t, ballot: n}
-			}
-			if c.Decide(election.Bar) == procedure.Submit {
-				c.postNotices(election.Bar.Name, procedure.Submit)
-				t = c.announceResult(c.computeResult(n, kind, day))
-			}
-		}
+	tied := kind == count.Tied
+	for !c.IsOver() {
+		var counted procedure.Counted
+		counted, n, kind = c.holdBallot(n, kind, day)
+		result, accepted := c.submitResult(counted, n, kind, day)
 		switch {
-		case t.State == rules.ElectionTooFew && kind != count.Second:
-			return pollOutcome{result: t, ballot: n + 1}
-		case t.Next == rules.NextAnew:
+		case accepted:
+			return pollOutcome{result: result, ballot: n}
+		case result.State == rules.ElectionTooFew && kind != count.Second:
+			return pollOutcome{result: result, ballot: n + 1}
+		case result.Next == rules.NextAnew:
 			kind = count.Again
 			c.renominateAfterWithdrawals()
-		case t.Next == rules.NextRevote:
+		case result.Next == rules.NextRevote:
 			kind, tied = count.Tied, true
 		default:
 			kind, tied = count.Second, false
 		}
-		for inTime := false; !inTime && !c.IsOver() && !c.isResultOutdated(); {
-			inTime = c.arrangeNextBallot(day, t.TooFewCandidates) && c.awaitNextBallot(tied)
+		c.prepareNextBallot(day, result.TooFewCandidates, tied)
+		if c.isResultOutdated() {
+			continue // the same ballot is counted again
 		}
-		if c.isResultOutdated() { // the same ballot is counted again
-			n--
-			continue
-		}
+		n++
 		day = c.matter.Next
 	}
 	return pollOutcome{ballot: n}
+}
+
+// submitResult has the street review the result of the n-th ballot, if that needs no further ballot. It returns the result after
+// all recounts and revisions, and whether the review has accepted it.
+func (c electionCase) submitResult(result procedure.Counted, n int, kind count.Kind, day calendar.Date) (procedure.Counted, bool) {
+	for !c.IsOver() && (result.Next == rules.NextCompleted || result.Next == rules.NextMayRest) {
+		if c.vetWriteIns() || c.isResultOutdated() {
+			result = c.reviseResult(day)
+			continue
+		}
+		answer, isOutdated := c.reviewAndHandOver()
+		if isOutdated {
+			continue
+		}
+		switch answer {
+		case election.Recount:
+			result = c.recount(n, kind)
+		case procedure.Object:
+			if c.Decide(election.Bar) == procedure.Submit {
+				c.postNotices(election.Bar.Name, procedure.Submit)
+				result = c.announceResult(c.computeResult(n, kind, day))
+			}
+		default:
+			return result, true
+		}
+	}
+	return result, false
+}
+
+// prepareNextBallot has the next ballot's day set and waits for it. A missed day is set anew. It returns early if a withdrawal
+// outdates the last result.
+func (c electionCase) prepareNextBallot(last calendar.Date, tooFewCandidates, tied bool) {
+	for !c.IsOver() && !c.isResultOutdated() {
+		if c.arrangeNextBallot(last, tooFewCandidates) && c.awaitNextBallot(tied) {
+			return
+		}
+	}
 }
 
 // resumePoll is runBallots from the n-th ballot, the last that stands after a correction of count sheets.

@@ -163,7 +163,7 @@ func (c admissionCase) runPeriod(p period) {
 		p.lastDue = c.lastWorkday()
 	}
 	c.run.period = &p
-	c.Each(c.Execution().Executing(), func(k caserun.Case, unit string) { c.onLane(k).askForProgress(unit, p) })
+	c.Each(c.Execution().UnitCodes(), func(k caserun.Case, unit string) { c.onLane(k).askForProgress(unit, p) })
 	c.WaitUntil(new(p.end.End()), "等待下一期", func() bool { return c.isCutShort(p) })
 	c.run.period = nil
 	c.WaitUntil(nil, "等待本期报送", func() bool { return c.run.lateReports == 0 })

@@ -102,7 +102,7 @@ func (c admissionCase) runHandover(h *caserun.UnitLane) {
 		return
 	}
 	h.Done = true
-	c.Execution().AddExecuting(h.Unit)
+	c.Execution().AddUnit(h.Unit)
 	if !asked { // it has been merged, and its successor is asked
 		return
 	}

@@ -2,11 +2,11 @@ package caserun
 
 // While a matter is carried out, the units that do the work may report that more is demanded than was agreed (反映加码).
 
-// AddExecuting notes that a unit carries the matter out from now on.
-func (c Execution) AddExecuting(unit string) { c.executing = append(c.executing, unit) }
+// AddUnit notes that a unit carries the matter out from now on.
+func (c Execution) AddUnit(unit string) { c.executing = append(c.executing, unit) }
 
-// Executing returns the units that carry the matter out.
-func (c Execution) Executing() []string { return c.executing }
+// UnitCodes returns the units that carry the matter out.
+func (c Execution) UnitCodes() []string { return c.executing }
 
 // AwaitComplaint waits for such a report and takes it from the queue. It returns false if enough is true or the case
 // is over before there is one.

@@ -113,8 +113,8 @@ func (c Links) RepeatAnswer(child *procedure.Child, stage procedure.Stage, by pr
 	return refused
 }
 
-// NotifyLinkedCase signals a linked case. It ignores the error that the case has ended.
-func (c Links) NotifyLinkedCase(number string, news procedure.FamilyNews) {
+// Notify signals a linked case. It ignores the error that the case has ended.
+func (c Links) Notify(number string, news procedure.FamilyNews) {
 	_ = sendSignal(c.ctx, number, procedure.FamilySignal, news).Get(c.ctx, nil)
 }
 
@@ -238,14 +238,14 @@ func (c Links) Join(holds bool) {
 	}
 	news := procedure.FamilyNews{Case: c.filing.Case, Joins: &procedure.Joining{By: c.filing.Initiator,
 		Child: procedure.Child{Key: c.filing.Case, Kind: c.def.Kind, Name: c.def.Name, Case: c.filing.Case, Holds: holds}}}
-	c.NotifyLinkedCase(c.filing.Parent.Case, news)
+	c.Notify(c.filing.Parent.Case, news)
 }
 
 // DemandNow signals the parent case to run its OnDemand handler for answer now, whereas DemandAtEnd defers that until this case ends.
 // The signal is ignored if the parent has ended.
 func (c Links) DemandNow(answer procedure.Answer) {
 	if !c.IsOver() && c.filing.Parent != nil {
-		c.NotifyLinkedCase(c.filing.Parent.Case, procedure.FamilyNews{Case: c.filing.Case, Outcome: procedure.Outcome{Asks: answer}})
+		c.Notify(c.filing.Parent.Case, procedure.FamilyNews{Case: c.filing.Case, Outcome: procedure.Outcome{Asks: answer}})
 	}
 }
 

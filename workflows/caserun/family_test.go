@@ -9,8 +9,8 @@ import (
 )
 
 var family = &wt.Family{
-	Workflows: map[procedure.Kind]caserun.Func{trialKind: dispatched, familyKind: renewal},
-	Scripts:   func() []wt.Script { return append(familyScripts(), trialScript()) },
+	Workflows: map[procedure.Kind]caserun.Func{trialKind: dispatched, linkedKind: renewal},
+	Scripts:   func() []wt.Script { return append(linkedScripts(), trialScript()) },
 }
 
 func TestScripts(t *testing.T) {

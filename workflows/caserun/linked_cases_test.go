@@ -16,7 +16,7 @@ import (
 // renewal is the order of an election in a community: the Party organisation first, then the residents' committee. Each is a case of its
 // own, which somebody there decides to begin.
 func renewal(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, error) {
-	c := caserun.NewCase(ctx, procedure.Procedure{Kind: familyKind}, f, caserun.Facts{Title: "槐荫社区换届", Communities: wt.Communities[:1]})
+	c := caserun.NewCase(ctx, procedure.Procedure{Kind: linkedKind}, f, caserun.Facts{Title: "槐荫社区换届", Communities: wt.Communities[:1]})
 	var who procedure.Actor
 	elect := func(key string) procedure.CaseState {
 		var child *procedure.Child
@@ -33,23 +33,23 @@ func renewal(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, error
 	return c.Close(procedure.Completed, "两委换届完成")
 }
 
-const familyKind procedure.Kind = "kit-family"
+const linkedKind procedure.Kind = "kit-family"
 
-func familyScripts() []wt.Script {
+func linkedScripts() []wt.Script {
 	f := wt.SampleFiling()
-	f.Kind = familyKind
+	f.Kind = linkedKind
 	begun := wt.Says("2026-09-07 10:00", "begin-party", procedure.Agree, wt.Director("0101"))
 	return []wt.Script{
-		{Name: string(familyKind), Start: wt.Monday, Filing: f, State: procedure.Completed, Scenes: []wt.Scene{
+		{Name: string(linkedKind), Start: wt.Monday, Filing: f, State: procedure.Completed, Scenes: []wt.Scene{
 			begun,
 			wt.Ends("2026-10-20 16:00", "XW-party", procedure.Completed, "新一届党组织已选出"),
 			wt.Says("2026-10-21 10:00", "begin-committee", procedure.Agree, wt.Director("0101")),
 			wt.Ends("2026-11-22 20:00", "XW-committee", procedure.Completed, "新一届居委会已选出"),
 		}},
-		{Name: string(familyKind) + "-failed", Start: wt.Monday, Filing: f, State: procedure.Rejected, Scenes: []wt.Scene{
+		{Name: string(linkedKind) + "-failed", Start: wt.Monday, Filing: f, State: procedure.Rejected, Scenes: []wt.Scene{
 			begun, wt.Ends("2026-10-20 16:00", "XW-party", procedure.Withdrawn, "申请单位在批准前撤销申请"),
 		}},
-		{Name: string(familyKind) + "-withdrawn", Start: wt.Monday, Filing: f, State: procedure.Withdrawn, Scenes: []wt.Scene{
+		{Name: string(linkedKind) + "-withdrawn", Start: wt.Monday, Filing: f, State: procedure.Withdrawn, Scenes: []wt.Scene{
 			begun, wt.Does("2026-09-08 10:00", "", wt.Withdrawing(wt.Clerk)),
 		}},
 	}
@@ -58,7 +58,7 @@ func familyScripts() []wt.Script {
 // A case is opened once, in the name of whoever decided it, however often the engine asks.
 func TestFamily_OpensOnce(t *testing.T) {
 	t.Parallel()
-	s := family.Script(string(familyKind))
+	s := family.Script(string(linkedKind))
 	c := wt.New(t, s.Start)
 	c.Linked.FailingOpens = 3
 	family.PlayScenes(c, s)
@@ -78,7 +78,7 @@ func TestFamily_OpensOnce(t *testing.T) {
 // What is refused stands in the record with the reason, and whoever decides is asked again.
 func TestFamily_Refused(t *testing.T) {
 	t.Parallel()
-	s := family.Script(string(familyKind))
+	s := family.Script(string(linkedKind))
 	s.Scenes = append([]wt.Scene{wt.Says("2026-09-07 09:30", "begin-party", procedure.Agree, wt.Director("0101"))}, s.Scenes...)
 	c := wt.New(t, s.Start)
 	s.ChildRefusal = "本届尚未届满。"
@@ -91,11 +91,11 @@ func TestFamily_Refused(t *testing.T) {
 // A case that ends early ends the children that were opened so; the others go on.
 func TestFamily_EndsEarly(t *testing.T) {
 	t.Parallel()
-	c := family.Perform(t, family.Script(string(familyKind)+"-withdrawn"))
+	c := family.Perform(t, family.Script(string(linkedKind)+"-withdrawn"))
 	require.Equal(t, map[string]procedure.FamilyNews{"case:XW-party": {Case: "XW-ZR-2026-014",
 		Outcome: procedure.Outcome{State: procedure.Withdrawn, Result: "申请单位在批准前撤销申请"}}}, c.Linked.Told)
 
-	s := family.Script(string(familyKind))
+	s := family.Script(string(linkedKind))
 	s.State, s.Scenes = procedure.Terminated, append(s.Scenes[:3], wt.Does("2026-10-22 10:00", "", procedure.Command{Action: procedure.ActTerminate, Actor: wt.Ops}))
 	require.Empty(t, family.Perform(t, s).Linked.Told, "the election of the residents' committee goes on by itself")
 }
@@ -103,7 +103,7 @@ func TestFamily_EndsEarly(t *testing.T) {
 // A child that ends before its parent has got its number is not waited for.
 func TestFamily_EndsAtOnce(t *testing.T) {
 	t.Parallel()
-	s := family.Script(string(familyKind))
+	s := family.Script(string(linkedKind))
 	s.Scenes[1].At = s.Scenes[0].At // the news comes while the activity runs, or before it
 	s.Scenes[0], s.Scenes[1] = s.Scenes[1], s.Scenes[0]
 	c := family.Perform(t, s)
@@ -176,7 +176,7 @@ func TestFamily_ChildEndsWithItsParent(t *testing.T) {
 func TestFamily_ANewRunKnowsTheChildren(t *testing.T) {
 	t.Parallel()
 	body := func(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, error) {
-		c := caserun.NewCase(ctx, procedure.Procedure{Kind: familyKind}, f, caserun.Facts{Title: "换届"})
+		c := caserun.NewCase(ctx, procedure.Procedure{Kind: linkedKind}, f, caserun.Facts{Title: "换届"})
 		party := c.Links().Launch(caserun.Subcase{Key: "party"})
 		committee := c.Links().Launch(caserun.Subcase{Key: "committee"})
 		if f.Resume == nil {
@@ -190,9 +190,9 @@ func TestFamily_ANewRunKnowsTheChildren(t *testing.T) {
 	}, 100*time.Millisecond)
 	first.FailingAppends = 2
 	f := wt.SampleFiling()
-	f.Kind = familyKind
-	first.RegisterWorkflowWithOptions(body, workflow.RegisterOptions{Name: string(familyKind)})
-	first.ExecuteWorkflow(string(familyKind), f)
+	f.Kind = linkedKind
+	first.RegisterWorkflowWithOptions(body, workflow.RegisterOptions{Name: string(linkedKind)})
+	first.ExecuteWorkflow(string(linkedKind), f)
 	var next *workflow.ContinueAsNewError
 	require.ErrorAs(t, first.GetWorkflowError(), &next)
 	var filing procedure.Filing

@@ -148,6 +148,6 @@ func (c purchaseCase) forwardRemedies(ended func() bool) {
 		if remedy.Outcome != nil {
 			news = procedure.FamilyNews{Case: remedy.Case, Outcome: *remedy.Outcome}
 		}
-		c.Links().NotifyLinkedCase(lot.Case, news)
+		c.Links().Notify(lot.Case, news)
 	}
 }

@@ -50,7 +50,7 @@ func (c purchaseCase) offerRenewal(served func() bool) {
 		}
 		c.WaitUntil(nil, "续签", func() bool { return next.Outcome != nil || served() || c.isTerminated() })
 		if next.Outcome == nil && c.isTerminated() {
-			c.Links().NotifyLinkedCase(next.Case, procedure.FamilyNews{Case: c.Filing().Case, Outcome: procedure.Outcome{State: procedure.Revoked, Asks: purchase.Declined}})
+			c.Links().Notify(next.Case, procedure.FamilyNews{Case: c.Filing().Case, Outcome: procedure.Outcome{State: procedure.Revoked, Asks: purchase.Declined}})
 		}
 		if next.Outcome == nil || next.Outcome.State != procedure.Withdrawn {
 			return

@@ -38,7 +38,7 @@ type Harness struct {
 	T                TestingT
 	Mu               sync.Mutex
 	Events           []procedure.Event
-	read             *Ledger // what ledger has made of the events so far
+	read             *Ledger // what Ledger has made of the events so far
 	FailingAppends   int     // how often Append must still fail
 	LostReplies      int     // how many replies must still get lost on their way
 	FailingCalendars int     // how often the calendar must still fail

@@ -55,7 +55,7 @@ func Replay(file string, catalog map[procedure.Kind]caserun.Func) error {
 	return r.ReplayWorkflowHistory(log.NewStructuredLogger(slog.New(slog.DiscardHandler)), history)
 }
 
-// historyFolders lists the folders below historiesFolder, the newest first.
+// historyFolders lists the folders below HistoriesFolder, the newest first.
 var historyFolders = []string{Unreleased, "4fc9676", "a58e6f1", "."}
 
 // checkHistories replays the family's histories in two groups: the newest of each script, and all others.
@@ -82,7 +82,7 @@ func (f *Family) checkHistories(t *testing.T) {
 	f.replayEach(t, "EarlierHistories", earlier)
 }
 
-// listHistories returns the paths of all histories below historiesFolder, in the order of historyFolders.
+// listHistories returns the paths of all histories below HistoriesFolder, in the order of historyFolders.
 func listHistories(t *testing.T) (files []string) {
 	t.Helper()
 	for _, pattern := range []string{"*.json", "*/*.json.gz"} {

@@ -3,15 +3,14 @@ package workflowtest
 import "gongzhi/procedure"
 
 var (
-	Clerk   = Person("孙一", "XW-TJJ", procedure.DepartmentClerk)
-	Office  = Person("钱二", "XW-SGB", procedure.AdmissionOffice)
-	Meeting = Person("赵三", "XW-LXH", procedure.JointMeeting)
-	Ops     = Person("运维", "XW", procedure.Operator)
-	Helper  = Person("李四", "XW-CZJ", procedure.DepartmentClerk)
-	Third   = Person("周五", "XW-SFJ", procedure.DepartmentClerk)
+	Clerk    = Person("孙一", "XW-TJJ", procedure.DepartmentClerk)
+	Office   = Person("钱二", "XW-SGB", procedure.AdmissionOffice)
+	Meeting  = Person("赵三", "XW-LXH", procedure.JointMeeting)
+	Ops      = Person("运维", "XW", procedure.Operator)
+	Operator = Person("白运", "XW", procedure.Operator) // a colleague of Ops
+	Helper   = Person("李四", "XW-CZJ", procedure.DepartmentClerk)
+	Third    = Person("周五", "XW-SFJ", procedure.DepartmentClerk)
 )
-
-var Operator = Person("白运", "XW", procedure.Operator)
 
 func Person(user, unit string, role procedure.Role) procedure.Actor {
 	return procedure.Actor{User: user, Name: "示例-" + user, Unit: unit, Role: role}

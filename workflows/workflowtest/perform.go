@@ -23,7 +23,7 @@ type firstPlay struct {
 	played *Harness
 }
 
-// PerformOnce is perform for tests that only read what has happened: they share one play of a recorded script, which
+// PerformOnce is Perform for tests that only read what has happened: they share one play of a recorded script, which
 // must be unchanged. A play that fails is not kept, so the next test fails with its own.
 func (f *Family) PerformOnce(t *testing.T, s Script) *Harness {
 	t.Helper()

@@ -28,10 +28,10 @@ type Scene struct {
 	Signal  string // comes first
 	News    any    // that it carries
 	Refused string // the code with which the commands are refused; empty: they are carried out
-	Stage   string // whose task the commands are about, if says or does has made the scene
+	Stage   string // whose task the commands are about, if Says or Does has made the scene
 	long    bool   // the history becomes so long that the case continues as new
 
-	Answer procedure.Answer // that says gives
+	Answer procedure.Answer // that Says gives
 }
 
 // Says is a scene of answers to the open tasks of a stage.

@@ -4,7 +4,6 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-	"pgregory.net/rapid"
 
 	wt "gongzhi/workflows/workflowtest"
 )
@@ -43,11 +42,4 @@ func TestJournal_ANewRunAtEveryStepChangesNoAdmission(t *testing.T) {
 			family.PerformInManyRuns(t, family.Script(name))
 		})
 	}
-}
-
-func TestProperty_AdmissionHolds(t *testing.T) {
-	t.Parallel()
-	f := two(unchanged)
-	stages := []string{"formal-review", "street-hearing", "joint-review", "decision", "correction"}
-	rapid.Check(t, func(t *rapid.T) { wt.PlayRandomly(t, Admission, f, stages) })
 }

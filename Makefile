@@ -175,11 +175,9 @@ fmt: web/node_modules/.package-lock.json ## format the Go code and the console
 	gofmt -w $$($(GO_FILES))
 	npm --prefix web run format
 
-.PHONY: unit
-unit: need-compose test-go test-scripts test-files ## every Go test that needs no database server and no running system
-
 .PHONY: replay
 replay: ## replay the recorded histories on today's workflows
+	@grep -q '^func TestScripts(' workflows/*/*_test.go || { echo 'replay: no test is named TestScripts' >&2; exit 1; }
 	$(GO_TEST) -run 'Replay|^TestScripts$$/Histories' $(SCRIPT_PACKAGES)
 
 .PHONY: histories
@@ -296,11 +294,13 @@ test-go:
 
 .PHONY: test-stories
 test-stories:
+	@[ $$(sed -n 's/^func \(Test[^(]*\).*/\1/p' test/system/*_test.go | grep -cE '$(MAIN_STORIES)') = 4 ] || { echo 'MAIN_STORIES must name four tests' >&2; exit 1; }
 	@$(GO_TEST) ./test/system -run '$(MAIN_STORIES)' -args -programs='$(CURDIR)/bin'
 
+# make test has run the suites on SQLite.
 .PHONY: test-postgres
 test-postgres:
-	$(PGSTART) -- $(GO_TEST) $(POSTGRES_PACKAGES) ./test/pgtest ./test/compose
+	$(PGSTART) -- $(GO_TEST) -skip '^Test(Link)?SQLite$$' $(POSTGRES_PACKAGES) ./test/pgtest ./test/compose
 
 .PHONY: test-scripts
 test-scripts:
@@ -308,7 +308,7 @@ test-scripts:
 
 # These tests run scripts and the go command, so Go's cache of results does not know which files they depend on.
 .PHONY: test-files
-test-files: $(TOOLS)/kubernetes.json
+test-files: need-compose $(TOOLS)/kubernetes.json
 	$(GO_TEST) -count=1 ./deploy ./docs
 
 .PHONY: test-system

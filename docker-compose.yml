@@ -14,6 +14,11 @@ name: gongzhi
 x-dotenv: &dotenv
   - { path: .env, required: false }
 
+# Docker's default log has no limit, and shares its disk with the database.
+x-logging: &logging
+  driver: json-file
+  options: { max-size: 100m, max-file: "5" }
+
 # What server, worker and backup get on top of .env. An empty value withholds that line of .env from the service.
 x-installation: &installation
   POSTGRES_PASSWORD: ""
@@ -64,6 +69,7 @@ x-running: &running
 services:
   postgres:
     image: ${IMAGE_MIRROR:+${IMAGE_MIRROR}/library/}postgres:16.10-bookworm
+    logging: *logging
     # Temporal alone holds some fifty of the default hundred.
     command: [postgres, -c, max_connections=200]
     restart: unless-stopped
@@ -87,11 +93,14 @@ services:
   # Creates and upgrades Temporal's own tables, then ends. (The image auto-setup does both in one: nobody sees which comes first.)
   temporal-schema:
     image: ${IMAGE_MIRROR:+${IMAGE_MIRROR}/}temporalio/admin-tools:1.32.0
+    logging: *logging
     restart: on-failure:3
     depends_on:
       postgres: { condition: service_healthy }
     environment:
       SQL_HOST: postgres
+      # The tool's default is MySQL's port, whatever the plugin.
+      SQL_PORT: "5432"
       SQL_USER: temporal
     entrypoint: [/bin/sh, /deploy/schema.sh]
     secrets: [temporal_db_password]
@@ -101,6 +110,7 @@ services:
 
   temporal:
     image: ${IMAGE_MIRROR:+${IMAGE_MIRROR}/}temporalio/server:1.32.0
+    logging: *logging
     restart: unless-stopped
     depends_on:
       temporal-schema: { condition: service_completed_successfully }
@@ -131,6 +141,7 @@ services:
   # Creates the namespace and its retention, then ends.
   temporal-namespace:
     image: ${IMAGE_MIRROR:+${IMAGE_MIRROR}/}temporalio/admin-tools:1.32.0
+    logging: *logging
     restart: on-failure:3
     depends_on:
       temporal: { condition: service_healthy }
@@ -144,8 +155,11 @@ services:
       - ./deploy/temporal:/deploy:ro
     networks: [engine]
 
+  # Runs only when it is asked for: deploy/compose.temporal-ui.yml.
   temporal-ui:
+    profiles: [temporal-ui]
     image: ${IMAGE_MIRROR:+${IMAGE_MIRROR}/}temporalio/ui:2.54.1
+    logging: *logging
     restart: unless-stopped
     depends_on:
       temporal: { condition: service_healthy }
@@ -160,6 +174,7 @@ services:
   migrate:
     image: &gongzhi gongzhi:${VERSION:-local}
     pull_policy: never
+    logging: *logging
     build: &build
       context: .
       dockerfile: deploy/Dockerfile
@@ -180,6 +195,7 @@ services:
   server:
     image: *gongzhi
     pull_policy: never
+    logging: *logging
     command: [gongzhi-server]
     restart: unless-stopped
     depends_on: &ready
@@ -215,6 +231,7 @@ services:
   worker:
     image: *gongzhi
     pull_policy: never
+    logging: *logging
     command: [gongzhi-worker]
     restart: unless-stopped
     depends_on: *ready
@@ -246,6 +263,7 @@ services:
     profiles: [backup]
     image: gongzhi-backup:${VERSION:-local}
     pull_policy: never
+    logging: *logging
     build:
       <<: *build
       target: backup

@@ -8,6 +8,9 @@ services:
     networks: [watch]
   prometheus:
     image: ${IMAGE_MIRROR:+${IMAGE_MIRROR}/}prom/prometheus:v3.5.0
+    logging:
+      driver: json-file
+      options: { max-size: 100m, max-file: "5" }
     restart: unless-stopped
     volumes:
       - ./deploy/prometheus:/etc/prometheus:ro

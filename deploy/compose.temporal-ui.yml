@@ -2,6 +2,8 @@
 #   docker compose -f docker-compose.yml -f deploy/compose.temporal-ui.yml up -d temporal-ui codec server
 services:
   temporal-ui:
+    # Naming this file asks for the console, so a plain `up` starts it too.
+    profiles: !reset []
     networks: [engine, front]
     ports:
       - 127.0.0.1:${TEMPORAL_UI_PORT:-8233}:8080
@@ -11,6 +13,9 @@ services:
   codec:
     image: gongzhi:${VERSION:-local}
     pull_policy: never
+    logging:
+      driver: json-file
+      options: { max-size: 100m, max-file: "5" }
     command: [gongzhi-server, codec, --listen, "0.0.0.0:8234"]
     environment:
       GONGZHI_PAYLOAD_KEY_FILE: /run/secrets/gongzhi_payload_key

@@ -76,6 +76,12 @@ func TestComposeReadsAFreshCheckout(t *testing.T) {
 	}
 }
 
+func TestComposeStartsTemporalsConsoleOnlyOnRequest(t *testing.T) {
+	t.Parallel()
+	require.NotContains(t, render(t, nil), "temporal-ui")
+	require.Contains(t, render(t, nil, consoleFile), "temporal-ui")
+}
+
 func TestComposeUsesTheMirrorsOfDotEnvInEveryFile(t *testing.T) {
 	t.Parallel()
 	overrides, err := filepath.Glob("compose.*.yml")

@@ -47,7 +47,7 @@ func TestServices(t *testing.T) {
 	t.Parallel()
 	project := load(t, composeFile)
 	require.Equal(t,
-		[]string{"migrate", "postgres", "server", "temporal", "temporal-namespace", "temporal-schema", "temporal-ui", "worker"},
+		[]string{"migrate", "postgres", "server", "temporal", "temporal-namespace", "temporal-schema", "worker"},
 		slices.Sorted(maps.Keys(project.Services)))
 	require.Empty(t, problems(project))
 	looking := load(t, composeFile, consoleFile)
@@ -92,7 +92,7 @@ func TestCommandsAreOurPrograms(t *testing.T) {
 // TestOrder says who waits for whom.
 func TestOrder(t *testing.T) {
 	t.Parallel()
-	project := load(t, composeFile)
+	project := load(t, composeFile, consoleFile)
 	for name, want := range map[string][]string{
 		"postgres":           {},
 		"temporal-schema":    {"postgres"},
@@ -155,6 +155,12 @@ func problems(project *types.Project) []string {
 		}
 		if strings.HasPrefix(service.Image, "temporalio/server:") && !mounted(service, deref(service.Environment["DYNAMIC_CONFIG_FILE_PATH"])) {
 			complain(name, "does not start: its image holds no dynamic configuration, and none is mounted")
+		}
+		if service.Environment["SQL_HOST"] != nil && deref(service.Environment["SQL_PORT"]) != "5432" {
+			complain(name, "does not dial PostgreSQL's port: the default of temporal-sql-tool is MySQL's")
+		}
+		if service.Logging == nil || service.Logging.Options["max-size"] == "" {
+			complain(name, "its log has no limit")
 		}
 		for _, secret := range service.Secrets {
 			if _, ok := project.Secrets[secret.Source]; !ok {
@@ -245,6 +251,9 @@ func TestGuards(t *testing.T) {
 		"measures":         {"front]\n    healthcheck", "front]\n    ports: [127.0.0.1:9464:9464]\n    healthcheck", "publishes port"},
 		"unnamed config":   {"DYNAMIC_CONFIG_FILE_PATH: /deploy/dynamicconfig.yaml", "DYNAMIC_CONFIG_FILE_PATH: /deploy/dynamic.yaml", "does not start"},
 		"unmounted config": {"- ./deploy/temporal:/deploy:ro\n    networks: [data, engine]", "- ./deploy/postgres:/deploy:ro\n    networks: [data, engine]", "does not start"},
+		"default port":     {`SQL_PORT: "5432"`, "", "does not dial PostgreSQL's port"},
+		"default log":      {"logging: *logging", "", "log has no limit"},
+		"endless log":      {"max-size: 100m,", "", "log has no limit"},
 		"privileged":       {"command: [gongzhi-worker]", "privileged: true\n    command: [gongzhi-worker]", "escapes"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -253,7 +262,7 @@ func TestGuards(t *testing.T) {
 			require.NotEqual(t, string(original), broken, "the file no longer says %q", c.old)
 			file := filepath.Join(t.TempDir(), "docker-compose.yml")
 			require.NoError(t, os.WriteFile(file, []byte(broken), 0o600))
-			require.Contains(t, strings.Join(problems(load(t, file)), "\n"), c.want)
+			require.Contains(t, strings.Join(problems(load(t, file, consoleFile)), "\n"), c.want)
 		})
 	}
 }
@@ -287,6 +296,28 @@ func TestSecretsAreWrittenOnce(t *testing.T) {
 	second, err := os.ReadFile(file)
 	require.NoError(t, err)
 	require.Equal(t, first, second)
+}
+
+// The images' users own no file of the checkout, so they need the permissions of others.
+func TestSecretsScriptOpensTheMountedFolders(t *testing.T) {
+	t.Parallel()
+	checkout := t.TempDir()
+	out, err := exec.Command("sh", "-ec", `umask 077; cp -R . "$0/deploy"; "$0/deploy/new-secrets"`, checkout).CombinedOutput()
+	require.NoError(t, err, "%s", out)
+	overrides, err := filepath.Glob("compose.*.yml")
+	require.NoError(t, err)
+	var folders []string
+	for _, file := range append(overrides, composeFile) {
+		text, err := os.ReadFile(file)
+		require.NoError(t, err)
+		for _, mount := range regexp.MustCompile(`- \./(deploy/[^:]+):`).FindAllStringSubmatch(string(text), -1) {
+			folders = append(folders, filepath.Join(checkout, mount[1]))
+		}
+	}
+	require.NotEmpty(t, folders)
+	closed, err := exec.Command("find", append(folders, "!", "-perm", "-o=r", "-o", "-perm", "-u=x", "!", "-perm", "-o=x")...).Output()
+	require.NoError(t, err)
+	require.Empty(t, string(closed))
 }
 
 // An operator may have named mirrors in .env for `make run` before there are any secrets.

@@ -15,8 +15,6 @@ import (
 	postgres "go.temporal.io/server/schema/postgresql/v12"
 	namespaces "go.temporal.io/server/schema/sqlite" // what it does for namespaces is for any SQL database
 	"go.temporal.io/server/temporal"
-
-	"gongzhi/test/compose"
 )
 
 func onPostgres(ctx context.Context, dsn, listen string, names []string) error {
@@ -25,7 +23,7 @@ func onPostgres(ctx context.Context, dsn, listen string, names []string) error {
 		return err
 	}
 	store := c.Persistence.DataStores[c.Persistence.DefaultStore].SQL
-	if err := compose.Tables(store, postgres.Version, "temporal", "visibility"); err != nil {
+	if err := createTables(store, postgres.Version); err != nil {
 		return err
 	}
 	for _, name := range names {

@@ -1,5 +1,4 @@
-// Package compose starts what docker-compose.yml starts, without Docker: the same code with the same configuration.
-package compose
+package main
 
 import (
 	"io/fs"
@@ -9,13 +8,13 @@ import (
 	"go.temporal.io/server/common/metrics"
 	"go.temporal.io/server/common/persistence/sql"
 	"go.temporal.io/server/common/persistence/sql/sqlplugin"
-	_ "go.temporal.io/server/common/persistence/sql/sqlplugin/postgresql" // the plugin that the file names
+	_ "go.temporal.io/server/common/persistence/sql/sqlplugin/postgresql" // the plugin postgres12
 	"go.temporal.io/server/common/resolver"
 	"go.temporal.io/server/schema"
 )
 
-// Tables makes Temporal's tables in an empty database, as deploy/temporal/schema.sh does. Its parts are "temporal" and "visibility".
-func Tables(c *config.SQL, version string, parts ...string) error {
+// createTables creates the tables of both of Temporal's stores in one database, if that is empty.
+func createTables(c *config.SQL, version string) error {
 	db, err := sql.NewSQLAdminDB(sqlplugin.DbKindUnknown, c, resolver.NewNoopResolver(), log.NewNoopLogger(), metrics.NoopMetricsHandler)
 	if err != nil {
 		return err
@@ -24,7 +23,7 @@ func Tables(c *config.SQL, version string, parts ...string) error {
 	if has, err := db.ListTables(c.DatabaseName); err != nil || len(has) > 0 {
 		return err
 	}
-	for _, name := range parts {
+	for _, name := range []string{"temporal", "visibility"} {
 		text, err := fs.ReadFile(schema.Assets(), "postgresql/v12/"+name+"/schema.sql")
 		if err == nil {
 			err = db.Exec(string(text))

@@ -1,0 +1,119 @@
+//go:build drill
+
+package system
+
+import (
+	"net/http"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/app/demo"
+	"gongzhi/procedure"
+	"gongzhi/test/filetest"
+)
+
+// composeLimit is how long a service may take to start. Temporal opens 512 shards, and the machine may be busy.
+const composeLimit = 10 * time.Minute
+
+// TestDrillCompose follows the handbook's page on Compose without a Docker engine. Each service is a process with the command, environment,
+// secrets and health check that `docker compose config` gives, and no word of these is changed. The drill substitutes:
+//
+//   - Hosts: each process has an address in a network that leads nowhere else, and finds the services in its /etc/hosts. A proxy serves the
+//     published port.
+//   - Paths: each process has a folder as its root, in which volumes and secrets are at their targets.
+//   - Images: this machine's /usr, with the programs of tools/scripts/need-images and the images' users. Temporal is built with the
+//     libraries of our go.mod, and testdata/compose/start-postgres replaces the entry script of PostgreSQL's image.
+//
+// Builds, restart policies, log limits and the separation of the networks are not run.
+func TestDrillCompose(t *testing.T) {
+	if !enterOwnNamespaces(t) {
+		return
+	}
+	host := newComposeHost(t)
+	address := host.follow(t, "启动")
+	w := foundDistrict(t, strings.TrimSpace(address))
+	approved := w.fileAtLength(t, "办到批准的")
+	w.approve(t, approved, "sq0101.tao", "sq0102.jiang", "sq0103.qi", "sq0201.xie", "sq0202.zou")
+	running := w.fileAtLength(t, "恢复以后接着办的")
+
+	host.typeLine(t, "docker compose down")
+	host.typeLine(t, "docker compose up -d")
+	attachment := w.attach(t, "office.qian")
+	w.answer(t, "office.qian", running, "formal-review", procedure.Accept, "", attachment)
+
+	host.follow(t, "备份")
+	lost := w.fileAtLength(t, "备份以后的")
+	host.follow(t, "恢复")
+
+	office := w.as(t, "office.qian")
+	office.expect(t, http.StatusNotFound, request{Method: "GET", Path: "/cases/" + lost})
+	require.Equal(t, voucher, office.expect(t, http.StatusOK, request{Method: "GET", Path: "/attachments/" + attachment}).Body)
+	require.True(t, slices.ContainsFunc(w.list(t, "current").Items, func(item procedure.ListItem) bool { return item.Case == approved }))
+	w.answer(t, "jd01.jin", running, "street-hearing", procedure.Agree, "")
+	w.requireWhole(t, approved)
+	w.requireWhole(t, running)
+	require.NotContains(t, []string{approved, running, lost}, w.fileAtLength(t, "恢复以后的"))
+}
+
+// follow runs the commands below a heading of the page, and returns what the last one printed.
+func (h *composeHost) follow(t *testing.T, heading string) (printed string) {
+	t.Helper()
+	page := string(filetest.Read(t, "../../docs/handbook/compose.md"))
+	_, section, _ := strings.Cut(page, "\n## "+heading+"\n")
+	section, _, _ = strings.Cut(section, "\n## ")
+	blocks := regexp.MustCompile("(?s)```(sh|crontab)\n(.*?)\n```").FindAllStringSubmatch(section, -1)
+	require.NotEmpty(t, blocks, heading)
+	for _, block := range blocks {
+		for line := range strings.SplitSeq(block[2], "\n") {
+			if block[1] == "crontab" {
+				printed = h.runCronLine(t, line)
+			} else {
+				printed = h.typeLine(t, line)
+			}
+		}
+	}
+	return printed
+}
+
+// foundDistrict creates a district at the address that the server printed, with those people of the demo whom an admission needs.
+func foundDistrict(t *testing.T, address string) *town {
+	t.Helper()
+	const initial, password = "Seven-Lakes-2026", "Nine-Rivers-2026"
+	base, secret, found := strings.Cut(address, "/start#")
+	require.True(t, found, address)
+	stranger(base).post(t, "/founding", fields{
+		"secret":   secret,
+		"district": fields{"code": demo.District, "name": "星梧区"},
+		"user":     fields{"id": "first", "name": "示例-首任", "password": password},
+	}, nil)
+	w := newTown(base, password)
+	administrator := w.as(t, "first")
+	addUnits := func(level procedure.Level, parent string, codes ...string) {
+		for _, code := range codes {
+			administrator.post(t, "/units", fields{"code": code, "name": "示例单位" + code, "level": level, "parent": parent}, nil)
+		}
+	}
+	addUnits(procedure.Department, demo.District, "XW-TJJ", "XW-SGB", "XW-ZZB", "XW-MZJ", "XW-CZJ", "XW-SFJ", "XW-JW", "XW-LXH", "XW-SJJ")
+	addUnits(procedure.Street, demo.District, "XW-01", "XW-02")
+	addUnits(procedure.Community, "XW-01", "0101", "0102", "0103")
+	addUnits(procedure.Community, "XW-02", "0201", "0202")
+
+	needed := strings.Fields(`tjj.sun office.qian office.xu zzb.he sgb.lv mzj.shi czj.zhang sfj.kong jw.cao lxh.zhao jd01.jin jd02.wei
+		sq0101.tao sq0102.jiang sq0103.qi sq0201.xie sq0202.zou ops.bai audit.dou`)
+	for _, p := range demo.People() {
+		if !slices.Contains(needed, p.Login) {
+			continue
+		}
+		administrator.post(t, "/users", fields{"id": p.Login, "name": p.Name, "password": initial}, nil)
+		administrator.post(t, "/posts", fields{"user": p.Login, "unit": p.Posts[0].Unit, "role": p.Posts[0].Role, "from": "2026-01-01"}, nil)
+		holder, err := signIn(base, p.Login, initial)
+		require.NoError(t, err)
+		holder.expect(t, http.StatusNoContent, request{Method: "PUT", Path: "/session/password", Body: fields{"old": initial, "new": password}})
+	}
+	return w
+}

@@ -68,7 +68,7 @@ x-running: &running
 
 services:
   postgres:
-    image: ${IMAGE_MIRROR:+${IMAGE_MIRROR}/library/}postgres:16.10-bookworm
+    image: ${IMAGE_MIRROR:+${IMAGE_MIRROR:-}/library/}postgres:16.10-bookworm
     logging: *logging
     # Temporal alone holds some fifty of the default hundred.
     command: [postgres, -c, max_connections=200]
@@ -92,7 +92,7 @@ services:
 
   # Creates and upgrades Temporal's own tables, then ends. (The image auto-setup does both in one: nobody sees which comes first.)
   temporal-schema:
-    image: ${IMAGE_MIRROR:+${IMAGE_MIRROR}/}temporalio/admin-tools:1.32.0
+    image: ${IMAGE_MIRROR:+${IMAGE_MIRROR:-}/}temporalio/admin-tools:1.32.0
     logging: *logging
     restart: on-failure:3
     depends_on:
@@ -109,7 +109,7 @@ services:
     networks: [data]
 
   temporal:
-    image: ${IMAGE_MIRROR:+${IMAGE_MIRROR}/}temporalio/server:1.32.0
+    image: ${IMAGE_MIRROR:+${IMAGE_MIRROR:-}/}temporalio/server:1.32.0
     logging: *logging
     restart: unless-stopped
     depends_on:
@@ -140,7 +140,7 @@ services:
 
   # Creates the namespace and its retention, then ends.
   temporal-namespace:
-    image: ${IMAGE_MIRROR:+${IMAGE_MIRROR}/}temporalio/admin-tools:1.32.0
+    image: ${IMAGE_MIRROR:+${IMAGE_MIRROR:-}/}temporalio/admin-tools:1.32.0
     logging: *logging
     restart: on-failure:3
     depends_on:
@@ -158,7 +158,7 @@ services:
   # Runs only when it is asked for: deploy/compose.temporal-ui.yml.
   temporal-ui:
     profiles: [temporal-ui]
-    image: ${IMAGE_MIRROR:+${IMAGE_MIRROR}/}temporalio/ui:2.54.1
+    image: ${IMAGE_MIRROR:+${IMAGE_MIRROR:-}/}temporalio/ui:2.54.1
     logging: *logging
     restart: unless-stopped
     depends_on:

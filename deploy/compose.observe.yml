@@ -7,7 +7,7 @@ services:
   worker:
     networks: [watch]
   prometheus:
-    image: ${IMAGE_MIRROR:+${IMAGE_MIRROR}/}prom/prometheus:v3.5.0
+    image: ${IMAGE_MIRROR:+${IMAGE_MIRROR:-}/}prom/prometheus:v3.5.0
     logging:
       driver: json-file
       options: { max-size: 100m, max-file: "5" }

@@ -122,7 +122,7 @@ IN_TURNS = $(shell chrt -b 0 true 2>/dev/null && echo chrt -b 0)
 MAIN_STORIES := ^Test(DemoPlaysTheSample|VotesOfTheDemonstration|ElectionsOfTheDemonstration|DemoPlaysAPurchase)$$
 SLOW_SCRIPTS := ^TestScripts$$/^(EarlierHistories|SecondPlay|Buttons)$$
 # The packages of make test. The others test the whole product, or need other programs.
-QUICK_PACKAGES = $$($(LIST) | grep -vE '^gongzhi/(deploy|docs|test/(system|sim(/.*)?|bench|compose|pgtest))$$')
+QUICK_PACKAGES = $$($(LIST) | grep -vE '^gongzhi/(deploy|docs|test/(system|sim(/.*)?|bench|pgtest))$$')
 # Those of them that have tests on PostgreSQL, and those that have scripts.
 IMPORTING = $$(go list -f '{{ .ImportPath }} {{ .TestImports }} {{ .XTestImports }}' $(QUICK_PACKAGES) | grep ' .*$(1)' | cut -d ' ' -f 1)
 POSTGRES_PACKAGES = $(call IMPORTING,gongzhi/test/pgtest)
@@ -207,7 +207,8 @@ KILLS ?= 40
 # $(call IF_DRILL,NAME,WORDS) gives the words if DRILL chooses the drill of that name.
 IF_DRILL = $(shell echo $(1) | grep -qE '^($(DRILL))' && echo $(2))
 DRILL_NEEDS = $(call IF_DRILL,Proxies,nginx caddy) $(call IF_DRILL,OutsidePooler,pgbouncer) $(call IF_DRILL,OutsideMail,aiosmtpd) \
-	$(call IF_DRILL,OutsideStore,seaweedfs) $(call IF_DRILL,OutsideRollback,temporal) $(call IF_DRILL,Disk,ext4)
+	$(call IF_DRILL,OutsideStore,seaweedfs) $(call IF_DRILL,OutsideRollback,temporal) $(call IF_DRILL,Disk,ext4) \
+	$(call IF_DRILL,Compose,images)
 DRILL_TEST = $(GO_TEST) -tags=nomsgpack,drill -timeout 3h -count=1 -v -run '^TestDrill($(DRILL))'
 
 # Every missing program is named before the first drill starts. A package that fails does not stop the next one.
@@ -300,7 +301,7 @@ test-stories:
 # make test has run the suites on SQLite.
 .PHONY: test-postgres
 test-postgres:
-	$(PGSTART) -- $(GO_TEST) -skip '^Test(Link)?SQLite$$' $(POSTGRES_PACKAGES) ./test/pgtest ./test/compose
+	$(PGSTART) -- $(GO_TEST) -skip '^Test(Link)?SQLite$$' $(POSTGRES_PACKAGES) ./test/pgtest
 
 .PHONY: test-scripts
 test-scripts:
@@ -386,7 +387,7 @@ $(PGSTART):
 need:
 	@tools/scripts/need go node postgres chromium compose nginx temporal
 
-.PHONY: need-go need-node need-postgres need-chromium need-compose need-nginx need-temporal
-.PHONY: need-seaweedfs need-caddy need-pgbouncer need-aiosmtpd need-ext4
-need-go need-node need-postgres need-chromium need-compose need-nginx need-temporal need-seaweedfs need-caddy need-pgbouncer need-aiosmtpd need-ext4:
+NEEDS := $(notdir $(wildcard tools/scripts/need-*))
+.PHONY: $(NEEDS)
+$(NEEDS):
 	@tools/scripts/$@ >/dev/null

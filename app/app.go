@@ -72,6 +72,7 @@ type App struct {
 	instruments instruments
 	log         *slog.Logger
 	jobs        jobs.Runner
+	writes      writeProbe
 	resources   []resource
 	failed      chan error
 	checkEngine func() error   // see Parts.CheckEngine
@@ -126,6 +127,7 @@ func (a *App) start(ctx context.Context, cfg config.Config, p Parts) error {
 	}
 	a.watchEngine(cfg, s, machine)
 	a.watchRestores(ctx, s)
+	a.startJobs(a.writes.job(s))
 	eng, err := newEngine(ctx, cfg, cases, s)
 	if err != nil {
 		return err
@@ -169,7 +171,7 @@ func (a *App) start(ctx context.Context, cfg config.Config, p Parts) error {
 		if err := a.addServerDeps(ctx, c); err != nil {
 			return err
 		}
-		c.vitals = vitals{s, k, m.Inspector, engine.NewInspector(sweeps, config.SweepsNamespace(cfg.TemporalNamespace))}
+		c.vitals = vitals{s, k, m.Inspector, engine.NewInspector(sweeps, config.SweepsNamespace(cfg.TemporalNamespace)), &a.writes}
 		fallback = a.setUpFallbackSweep(c, sweeps)
 		c.sweeper = fallback
 		if p.Console != nil {
@@ -189,6 +191,7 @@ func (a *App) start(ctx context.Context, cfg config.Config, p Parts) error {
 	}
 	a.startJobs(fallback.job(), jobs.Job{Name: "retention", Title: "删除到期的个人信息", Every: eraseExpiredEvery, AtStart: true, Run: c.eraseExpired})
 	a.startJobs(jobs.Job{Name: "feed", Title: "给新的事件编号", Every: updateFeedEvery, AtStart: true, Run: s.UpdateFeed})
+	a.startJobs(storageJob(c.storage, s))
 	for _, m := range c.modules {
 		a.startJobs(m.Jobs...)
 	}

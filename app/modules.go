@@ -78,7 +78,7 @@ func (c *services) buildPurchases() (module.Module, error) {
 // assemble builds c's shared services, the core's modules and those of the features in list. It does no I/O, so c's clients may be nil.
 func (c *services) assemble(list []feature) error {
 	s := c.store
-	c.access = &access.Directory{Reader: c.reader, Controls: c.store, Catalog: c.catalog, Clock: c.clock}
+	c.access = &access.Directory{Reader: c.reader, Controls: c.store, Catalog: c.catalog, Clock: c.clock, Logger: c.log}
 	c.cases = &cases.Service{
 		Access: c.access, Reader: c.reader, People: c.reader, Lists: c.reader, Templates: c.reader, Serials: c.store,
 		Commands: c.writer, Drafts: s, Files: s, Blobs: c.blobs, Inbox: s, Engine: c.engine, Simulator: c.forecaster,

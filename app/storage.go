@@ -19,6 +19,8 @@ import (
 	"gongzhi/app/installation/config"
 	"gongzhi/app/installation/filestore"
 	"gongzhi/app/installation/keyring"
+	"gongzhi/internal/jobs"
+	"gongzhi/internal/ops"
 	"gongzhi/internal/telemetry"
 	"gongzhi/procedure"
 	"gongzhi/server/opsapi"
@@ -119,7 +121,7 @@ func (s *storage) Disks(ctx context.Context) ([]opsapi.Disk, error) {
 func (s *storage) Backup(ctx context.Context) (opsapi.BackupFigures, error) {
 	h, err := backupfile.ReadHistory(ctx, s.settings.Setting)
 	now := s.now()
-	f := opsapi.BackupFigures{Overdue: h.IsOverdue(now, s.maxAge), Failed: s.cfg.Backup.Dir != "" && h.HasFailedSince()}
+	f := opsapi.BackupFigures{Overdue: h.IsOverdue(now, s.maxAge), Failed: s.cfg.ReportsFailedBackups() && h.HasFailedSince()}
 	if !h.Good.IsZero() {
 		f.Age = new(int64(secondsSince(now, h.Good)))
 	}
@@ -150,7 +152,7 @@ func (s *storage) metricSources() []telemetry.Source {
 		{Name: "backups", Gauges: []telemetry.Gauge{
 			{Name: "gongzhi_backup_age_seconds", Help: "Time since a backup last passed its check; absent if never."},
 			{Name: "gongzhi_backup_overdue", Help: "1 if there has been no good backup for GONGZHI_BACKUP_ALERT_HOURS."},
-			{Name: "gongzhi_backup_failed", Help: "1 if the daily backup has failed since the last good one."},
+			{Name: "gongzhi_backup_failed", Help: "1 if the daily backup, or a cluster's backup command, has failed since the last good one."},
 		}, Read: func(ctx context.Context, say setGauge) error {
 			f, err := s.Backup(ctx)
 			if f.Age != nil {
@@ -179,6 +181,24 @@ func (a *App) watchStorage(ctx context.Context, c *services, bucket *blob.Bucket
 		}
 	}
 	return err
+}
+
+const reportStorageEvery = 10 * time.Second
+
+// storageJob returns the job with which a server reports its backups and disks to their detector.
+func storageJob(s opsapi.Storage, settings ops.Settings) jobs.Job {
+	run := func(ctx context.Context) error {
+		backup, err := s.Backup(ctx)
+		if err != nil {
+			return err
+		}
+		asking, cancel := context.WithTimeout(ctx, reportStorageEvery)
+		defer cancel()
+		disks, unanswered := s.Disks(asking) // a broken disk must not hide that the backup onto it has failed
+		err = ops.StorageDetector{Settings: settings}.Report(ctx, opsapi.StorageIncidents(backup, disks))
+		return errors.Join(unanswered, err)
+	}
+	return jobs.Job{Name: "storage", Title: "检查备份和磁盘", Every: reportStorageEvery, AtStart: true, Run: run}
 }
 
 // servedBlobs is the file store of a server. It wraps the store's failures in rest.FileStoreError.

@@ -110,7 +110,7 @@ func (a *App) serveMetrics(cfg config.Config, p Parts, s *stores.Store, c client
 		return fmt.Errorf("GONGZHI_METRICS_LISTEN：%w", err)
 	}
 	a.Metrics = l.Addr().String()
-	h := &http.Server{Handler: m.Handler(a.log, checks...), ReadHeaderTimeout: 5 * time.Second, WriteTimeout: time.Minute,
+	h := &http.Server{Handler: m.Handler(a.log, a.writes.isReadOnly, checks...), ReadHeaderTimeout: 5 * time.Second, WriteTimeout: time.Minute,
 		IdleTimeout: 2 * time.Minute, ErrorLog: slog.NewLogLogger(a.log.Handler(), slog.LevelWarn)}
 	a.onClose("metrics", h.Shutdown)
 	go func() {

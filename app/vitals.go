@@ -16,6 +16,7 @@ type vitals struct {
 	store         *stores.Store
 	clock         *clock
 	cases, sweeps *engine.Inspector
+	writes        *writeProbe
 }
 
 // Queues describes the two task queues: cases and housekeeping.
@@ -55,6 +56,7 @@ func (v vitals) Database(ctx context.Context) (opsapi.DatabaseFigures, error) {
 	if err != nil {
 		return f, err
 	}
+	f.Unwritable = v.writes.whyUnwritable()
 	f.Kind = d.Kind
 	f.Version = d.Version
 	f.Size = d.Size

@@ -36,7 +36,7 @@ func nowhere(t *testing.T) client.Client {
 func TestVitals_NoEngine(t *testing.T) {
 	t.Parallel()
 	m := engine.NewInspector(nowhere(t), "gongzhi")
-	v := vitals{storetest.Open(t), &clock{mapping: procedure.RealClock()}, m, m}
+	v := vitals{storetest.Open(t), &clock{mapping: procedure.RealClock()}, m, m, &writeProbe{}}
 	ctx, cancel := context.WithTimeout(t.Context(), 50*time.Millisecond)
 	defer cancel()
 	_, err := v.Engine(ctx)
@@ -60,7 +60,7 @@ func TestVitals_Lag(t *testing.T) {
 	s, err := stores.Open(t.Context(), store.Options{URL: url, Now: func() time.Time { return time.Now().Add(-90 * time.Second) }})
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, s.Close()) })
-	v := vitals{store: s, clock: &clock{mapping: procedure.RealClock()}}
+	v := vitals{store: s, writes: &writeProbe{}, clock: &clock{mapping: procedure.RealClock()}}
 	c := record.Command{Request: "digest"}
 	c.ID = "c1"
 	c.Case = "XW-ZR-2026-001"

@@ -7,7 +7,6 @@ import (
 	"net/http"
 	"runtime/debug"
 	"strings"
-	"time"
 
 	"github.com/gin-gonic/gin"
 
@@ -16,8 +15,6 @@ import (
 	"gongzhi/server/auth"
 	"gongzhi/server/rest"
 )
-
-const pingTimeout = 2 * time.Second
 
 // buildHandler returns the handler of the whole site: it logs requests, refuses cross-origin ones, and dispatches to the health
 // probes, server-rendered pages, API or console. It also registers the 404 and 405 handlers with Gin.
@@ -35,13 +32,14 @@ func (s *Server) buildHandler() http.Handler {
 	}
 	api := rest.NoStore(s.Auth.WithSession(auth.SecureCookie, auth.PlainCookie, withTimeout(s.gin)))
 	smaller := rest.Compressed(api)
+	readiness := telemetry.Readiness(s.Logger, s.IsReadOnly, telemetry.Check{Name: "database", Ask: s.Reader.Ping})
 	mux := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		isAPI := strings.HasPrefix(r.URL.Path, "/api/")
 		switch page := s.findPageHandler(r); {
 		case r.URL.Path == "/healthz":
 			telemetry.WriteHealth(w, http.StatusOK, "ok")
 		case r.URL.Path == "/readyz":
-			s.readyz(w, r)
+			readiness.ServeHTTP(w, r)
 		case page != nil:
 			page.ServeHTTP(w, r)
 		case isAPI && s.Proxies.MayCompress(r) && r.URL.Path != urlpath.API+streamRoute:
@@ -198,16 +196,4 @@ func (s *Server) serveConsoleOr404(g *gin.Context) {
 	}
 	g.Status(http.StatusOK) // Gin has set 404 for the console's routes, which it does not know
 	s.Console.ServeHTTP(g.Writer, g.Request)
-}
-
-// readyz is the readiness probe: it succeeds if the database responds.
-func (s *Server) readyz(w http.ResponseWriter, r *http.Request) {
-	ctx, cancel := context.WithTimeout(r.Context(), pingTimeout)
-	defer cancel()
-	if err := s.Reader.Ping(ctx); err != nil {
-		s.Logger.WarnContext(ctx, "not ready", "error", err)
-		telemetry.WriteHealth(w, http.StatusServiceUnavailable, "database")
-		return
-	}
-	telemetry.WriteHealth(w, http.StatusOK, "ok")
 }

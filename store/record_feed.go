@@ -5,6 +5,7 @@ import (
 	"crypto/rand"
 	"fmt"
 
+	"gongzhi/internal/platform/dberror"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store/db"
@@ -74,9 +75,19 @@ func (s *Store) UpdateFeed(ctx context.Context) error {
 	return s.db.Script(ctx, numberChanges)
 }
 
+// updateFeedIfWritable is UpdateFeed for a reader. While the database cannot be written, the reader gets the changes that have a
+// position, and the others follow later.
+func (s *Store) updateFeedIfWritable(ctx context.Context) error {
+	err := s.UpdateFeed(ctx)
+	if dberror.IsUnwritable(err) {
+		return nil
+	}
+	return err
+}
+
 // Changes numbers the pending changes, and returns up to limit changes of the feed after a position, oldest first.
 func (s *Store) Changes(ctx context.Context, after int64, limit int) ([]record.Change, error) {
-	if err := s.UpdateFeed(ctx); err != nil {
+	if err := s.updateFeedIfWritable(ctx); err != nil {
 		return nil, err
 	}
 	return db.List(s.db.Read(ctx).Where("id > ?", after).Order("id").Limit(limit), "the feed", changeRow.change)
@@ -84,7 +95,7 @@ func (s *Store) Changes(ctx context.Context, after int64, limit int) ([]record.C
 
 // LastChange numbers the pending changes, and returns the position of the newest change, where a new reader begins; 0 for an empty feed.
 func (s *Store) LastChange(ctx context.Context) (int64, error) {
-	if err := s.UpdateFeed(ctx); err != nil {
+	if err := s.updateFeedIfWritable(ctx); err != nil {
 		return 0, err
 	}
 	var last int64

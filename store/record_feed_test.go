@@ -34,6 +34,24 @@ func TestAnAppendDoesNotWaitForTheFeed(t *testing.T) {
 	require.EqualValues(t, events, last)
 }
 
+func TestTheFeedIsReadWhileItCannotBeWritten(t *testing.T) {
+	t.Parallel()
+	b := openPostgres(t)
+	numbered, err := appendCase(t, b, 1)
+	require.NoError(t, err)
+	require.NoError(t, b.UpdateFeed(t.Context()))
+	_, err = appendCase(t, b, 2)
+	require.NoError(t, err)
+	storetest.RefuseWrites(t, b.Store)
+	require.Error(t, b.UpdateFeed(t.Context()))
+	last, err := b.LastChange(t.Context())
+	require.NoError(t, err)
+	require.EqualValues(t, numbered, last)
+	changes, err := b.Changes(t.Context(), 0, 100)
+	require.NoError(t, err)
+	require.Len(t, changes, numbered)
+}
+
 func TestUpdateFeedLeavesNoChangeWaiting(t *testing.T) {
 	t.Parallel()
 	b := openPostgres(t)

@@ -414,6 +414,29 @@ func testIncidentMessages(t *testing.T, b storetest.Bundle) {
 	require.Empty(t, m.days("ops", notify.Daily))
 }
 
+// testStorageMessages: what a server reports of its disks reaches operator and administrator once, however the figure changes.
+func testStorageMessages(t *testing.T, b storetest.Bundle) {
+	m := newMornings(t, b)
+	detector := ops.StorageDetector{Settings: b.Store}
+	report := func(day int, troubles ops.StorageTroubles) {
+		require.NoError(t, detector.Report(t.Context(), troubles))
+		storetest.Sweep(t, b, septemberTick(day, 1).Case, detector)
+		m.runDays(day, day)
+	}
+	report(1, ops.StorageTroubles{"disk.data": "只剩 9 MB。"})
+	report(2, ops.StorageTroubles{"disk.data": "只剩 8 MB。"})
+	incident := one(t, b)
+	require.Equal(t, "只剩 8 MB。", incident.Sentence.Text)
+	for _, user := range []string{"ops", "root"} {
+		told, _ := m.received(user, notify.Incident)
+		require.Len(t, told, 1, user)
+		require.Contains(t, told[0].Text, "只剩 9 MB。请通知管服务器的人处理。")
+		require.Equal(t, "/ops/"+incident.ID, told[0].Message.Page)
+	}
+	report(3, nil)
+	require.Empty(t, storetest.Live(t, b))
+}
+
 // testAcknowledgedVacancy: after 知悉 only the administrator, who can appoint, is reminded of a vacancy.
 func testAcknowledgedVacancy(t *testing.T, b storetest.Bundle) {
 	m := newMornings(t, b)

@@ -225,7 +225,7 @@ func testOpsLists(t *testing.T, b storetest.Bundle) {
 	c, err := b.IncidentCounts(ctx, district, calendar.DateOf(storetest.Now).AddDays(1))
 	require.NoError(t, err)
 	require.Equal(t, 2, c.Total)
-	require.Equal(t, ops.KindCount{Kind: ops.Code, Title: "程序出错", Count: 1, Rows: 1}, c.Kinds[1])
+	require.Equal(t, ops.KindCount{Kind: ops.Code, Title: "程序出错", Count: 1, Rows: 1}, c.Kinds[2])
 	require.Len(t, c.Kinds, len(ops.Kinds()))
 	require.Equal(t, []ops.UnitCount{{Count: 1, Rows: 1}, {Unit: "0101", Name: "桂花社区", Count: 1, Rows: 1}}, c.Units)
 	require.Equal(t, ops.StateSum{State: ops.Open, Count: 2}, c.States[0])

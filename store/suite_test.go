@@ -152,6 +152,7 @@ func runSuite(t *testing.T, url func(testing.TB) string) {
 		"Notify/Acknowledged":         testAcknowledgedVacancy,
 		"Notify/OptionalTask":         testOptionalTaskMessage,
 		"Notify/EarlyInDigest":        testEarlyInDigest,
+		"Notify/Storage":              testStorageMessages,
 		"Notify/Incidents":            testIncidentMessages,
 		"Notify/Lapsing":              testLapsingNotLate,
 		"Notify/LapsingDuty":          testDutyOfLapsingStage,

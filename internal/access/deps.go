@@ -4,6 +4,7 @@ package access
 
 import (
 	"context"
+	"log/slog"
 	"time"
 
 	"gongzhi/internal/clock"
@@ -17,6 +18,7 @@ type Directory struct {
 	Controls Controls
 	Catalog  func() []procedure.Procedure
 	Clock    clock.Clock
+	Logger   *slog.Logger
 
 	cache  cache
 	limits rateLimits

@@ -89,11 +89,21 @@ func (dir *Directory) PrincipalByToken(ctx context.Context, text, from string) (
 		return nil, RateLimitError{PerMinute: who.Service.PerMinute, Seconds: int(math.Ceil(wait.Seconds()))}
 	}
 	if t.Used == nil || now.Sub(*t.Used) >= usePrecision {
-		if err := dir.Controls.NoteTokenUse(ctx, t.ID, from, now); err != nil {
-			return nil, err
-		}
+		dir.noteTokenUse(ctx, t.ID, from, now)
 	}
 	return who, nil
+}
+
+// NoteUseWithin is how long a request waits for the last use of its token or session to be stored.
+const NoteUseWithin = 5 * time.Second
+
+// noteTokenUse stores a token's last use. A failure is only logged, so that a database that cannot be written can still be read.
+func (dir *Directory) noteTokenUse(ctx context.Context, id, from string, now time.Time) {
+	ctx, cancel := context.WithTimeout(ctx, NoteUseWithin)
+	defer cancel()
+	if err := dir.Controls.NoteTokenUse(ctx, id, from, now); err != nil {
+		dir.Logger.WarnContext(ctx, "the last use of a token is not stored", "error", err)
+	}
 }
 
 // RateLimitError refuses a request of a service account that has used up its requests of the minute.

@@ -17,6 +17,7 @@ type Kind string
 // The kinds, the most harmful first: this is the order of the list.
 const (
 	NoEngine    Kind = "no_engine"    // the engine does not answer
+	Storage     Kind = "storage"      // a backup has failed or is old, or a disk is nearly full
 	Code        Kind = "code"         // workflow code fails
 	NoWorker    Kind = "no_worker"    // nobody takes work from a queue
 	Disagree    Kind = "disagree"     // engine and record disagree
@@ -40,19 +41,20 @@ func (Kind) Values() []Kind { return Kinds() }
 
 // Kinds returns all kinds of incident in display order, the most harmful first.
 func Kinds() []Kind {
-	return []Kind{NoEngine, Code, NoWorker, Disagree, Sweeping, Retrying, Unmanned, ChildFailed, Clock, Lost, Overdue, Silent, Circling, Undelivered, Workplace, Systems, Oversized}
+	return []Kind{NoEngine, Storage, Code, NoWorker, Disagree, Sweeping, Retrying, Unmanned, ChildFailed, Clock, Lost,
+		Overdue, Silent, Circling, Undelivered, Workplace, Systems, Oversized}
 }
 
 var titles = map[Kind]string{
 	NoEngine: "流程引擎不通", Code: "程序出错", NoWorker: "无程序处理", Disagree: "记录与引擎不一致", Sweeping: "检测出错", Retrying: "反复重试", Unmanned: "无人可办",
 	ChildFailed: "子办件没有办成", Clock: "法定时限有误", Lost: "表决已不可能通过", Overdue: "超期未办", Silent: "久无回音", Circling: "反复退回", Undelivered: "提醒未送达",
-	Workplace: "企业微信或钉钉", Systems: "对接系统", Oversized: "办件过长",
+	Workplace: "企业微信或钉钉", Systems: "对接系统", Oversized: "办件过长", Storage: "备份和磁盘",
 }
 
 // Title returns the display name of the kind.
 func (k Kind) Title() string { return titles[k] }
 
-// IsTechnical reports whether the kind is a technical failure, as opposed to a delay by people.
+// IsTechnical reports whether the kind is a technical failure of running cases, which cannot be detected without the engine.
 func (k Kind) IsTechnical() bool {
 	switch k {
 	case NoEngine, Code, NoWorker, Disagree, Sweeping, Retrying, Oversized:

@@ -16,13 +16,20 @@ type Check struct {
 
 const checkTimeout = 2 * time.Second
 
-// Handler serves /metrics, /healthz and /readyz, which answers 503 with the name of the first of checks that fails. It is for
-// monitoring systems and runs on its own listener, because its data is not public.
-func (m *Measures) Handler(log *slog.Logger, checks ...Check) http.Handler {
+// Handler serves /metrics, /healthz and /readyz (see Readiness). It is for monitoring systems and runs on its own listener, because
+// its data is not public.
+func (m *Measures) Handler(log *slog.Logger, isReadOnly func() bool, checks ...Check) http.Handler {
 	mux := http.NewServeMux()
 	mux.Handle("GET /metrics", m.metricsHandler())
 	mux.HandleFunc("GET /healthz", func(w http.ResponseWriter, _ *http.Request) { WriteHealth(w, http.StatusOK, "ok") })
-	mux.HandleFunc("GET /readyz", func(w http.ResponseWriter, r *http.Request) {
+	mux.Handle("GET /readyz", Readiness(log, isReadOnly, checks...))
+	return mux
+}
+
+// Readiness answers 503 with the name of the first of checks that fails. A program that can only read its database says so with
+// the status 200, because it still serves pages. isReadOnly may be nil.
+func Readiness(log *slog.Logger, isReadOnly func() bool, checks ...Check) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		for _, c := range checks {
 			ctx, cancel := context.WithTimeout(r.Context(), checkTimeout)
 			err := c.Ask(ctx)
@@ -33,9 +40,12 @@ func (m *Measures) Handler(log *slog.Logger, checks ...Check) http.Handler {
 				return
 			}
 		}
+		if isReadOnly != nil && isReadOnly() {
+			WriteHealth(w, http.StatusOK, "read_only")
+			return
+		}
 		WriteHealth(w, http.StatusOK, "ok")
 	})
-	return mux
 }
 
 // WriteHealth answers a health probe with an HTTP status and the JSON member "status".

@@ -110,7 +110,7 @@ func scrape(t *testing.T, h http.Handler, path string) (int, string) {
 func TestMeasures(t *testing.T) {
 	t.Parallel()
 	m := NewMeasures()
-	h := m.Handler(slog.New(slog.DiscardHandler))
+	h := m.Handler(slog.New(slog.DiscardHandler), nil)
 	m.RecordRequest("GET", "/cases/{number}", 200, 40*time.Millisecond, false)
 	m.RecordRequest("GET", "/stream", 200, time.Hour, true)
 	m.RecordRequest("BREW", "unknown", 405, 0, false)
@@ -155,11 +155,16 @@ func TestMeasures(t *testing.T) {
 func TestHandler_Ready(t *testing.T) {
 	t.Parallel()
 	var fault error
-	h := NewMeasures().Handler(slog.New(slog.DiscardHandler),
+	readOnly := false
+	h := NewMeasures().Handler(slog.New(slog.DiscardHandler), func() bool { return readOnly },
 		Check{"database", func(context.Context) error { return nil }}, Check{"engine", func(context.Context) error { return fault }})
 	code, text := scrape(t, h, "/readyz")
 	require.Equal(t, 200, code)
 	require.JSONEq(t, `{"status":"ok"}`, text)
+	readOnly = true
+	code, text = scrape(t, h, "/readyz")
+	require.Equal(t, 200, code, "it can still serve pages")
+	require.JSONEq(t, `{"status":"read_only"}`, text)
 	fault = errors.New("down")
 	code, text = scrape(t, h, "/readyz")
 	require.Equal(t, 503, code)

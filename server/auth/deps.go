@@ -60,6 +60,7 @@ type Service struct {
 	Deps
 	features []module.Module
 	hasher   hasher
+	unsaved  unsavedUses
 	pause    func(context.Context, time.Duration) error
 }
 

@@ -53,14 +53,12 @@ const Unattended = "X-Gongzhi-Unattended"
 // newSessionManager returns a session manager whose cookie is called name. secure limits the cookie to TLS.
 func (s *Service) newSessionManager(name string, secure bool) *scs.SessionManager {
 	// Not scs.New: it starts a store of its own, with a goroutine that cannot be ended safely.
-	m := &scs.SessionManager{Store: ctxStore{s.Sessions}, Codec: &sessionCodec{}, Lifetime: sessionLife, HashTokenInStore: true}
+	m := &scs.SessionManager{Store: ctxStore{s.Sessions, s}, Codec: &sessionCodec{}, Lifetime: sessionLife, HashTokenInStore: true}
 	m.Cookie = scs.SessionCookie{Name: name, Secure: secure, HttpOnly: true, SameSite: http.SameSiteLaxMode, Path: s.Site.Base + "/"}
 	if secure && len(s.Site.Frames) > 0 { // browsers accept None only over TLS; writes from other sites are refused by their origin
 		m.Cookie.SameSite = http.SameSiteNoneMode
 	}
-	m.ErrorFunc = func(w http.ResponseWriter, r *http.Request, err error) {
-		rest.Explain(r.Context(), s.Logger, err).Write(w)
-	}
+	m.ErrorFunc = s.answerSessionFailure
 	return m
 }
 
@@ -77,7 +75,9 @@ func (s *Service) WithSession(secureName, plainName string, next http.Handler) h
 				defer news.dropRedundantCookies() // for a response without a body
 				w = news
 			}
-			saved.ServeHTTP(w, r.WithContext(context.WithValue(r.Context(), baseKey{}, r.Context())))
+			ctx := context.WithValue(r.Context(), baseKey{}, r.Context())
+			ctx = context.WithValue(ctx, useKey{}, &sessionUse{})
+			saved.ServeHTTP(&sessionResponse{ResponseWriter: w}, r.WithContext(ctx))
 		})
 	}
 	secure, plain := branch(s.newSessionManager(s.Site.CookieName(secureName), true)), branch(s.newSessionManager(plainName, false))
@@ -151,9 +151,6 @@ func (s *Service) Principal(ctx context.Context) (*access.Principal, error) {
 	})
 	if !valid {
 		return nil, err
-	}
-	if m.Status(ctx) == scs.Modified && m.GetString(ctx, keyID) == "" { // an earlier release started it; it is being saved anyway
-		m.Put(ctx, keyID, rand.Text())
 	}
 	who.First = m.GetString(ctx, keyFirst)
 	return who, nil

@@ -38,21 +38,30 @@ func (s *Service) CheckSession(ctx context.Context, key string, idle time.Durati
 		return false, nil
 	}
 	now := s.Clock.Engine()
-	started, used := time.Unix(m.GetInt64(ctx, keyStarted), 0), time.Unix(m.GetInt64(ctx, keyLastUsed), 0)
+	started, used := time.Unix(m.GetInt64(ctx, keyStarted), 0), s.lastUse(ctx)
 	if now.Sub(started) >= sessionLife || now.Sub(used) >= idle {
-		return false, m.Destroy(ctx)
+		s.destroyInvalidSession(ctx)
+		return false, nil
 	}
 	fingerprint, err := lookUp(id)
 	if err != nil && rest.Refusal(err) == "" {
 		return false, err
 	}
 	if err != nil || fingerprint == "" || fingerprint != m.GetString(ctx, keyFingerprint) {
-		return false, m.Destroy(ctx)
+		s.destroyInvalidSession(ctx)
+		return false, nil
 	}
 	if unattended, _ := ctx.Value(unattendedKey{}).(bool); !unattended && now.Sub(used) >= lastUsedPrecision {
-		m.Put(ctx, keyLastUsed, now.Unix())
+		noteUse(ctx, now)
 	}
 	return true, nil
+}
+
+// destroyInvalidSession destroys the request's session. A failure is only logged, because the next request checks the session again.
+func (s *Service) destroyInvalidSession(ctx context.Context) {
+	if err := sessionManager(ctx).Destroy(ctx); err != nil {
+		s.Logger.WarnContext(ctx, "an invalid session is not deleted", "error", err)
+	}
 }
 
 // SignOut destroys the request's session.

@@ -16,7 +16,10 @@ import (
 )
 
 // ctxStore makes scs use the methods that take a context, and stores each session with its user.
-type ctxStore struct{ Sessions }
+type ctxStore struct {
+	Sessions
+	service *Service
+}
 
 // CommitCtx stores a session together with the user that its data names.
 func (c ctxStore) CommitCtx(ctx context.Context, token string, data []byte, expiry time.Time) error {
@@ -24,7 +27,9 @@ func (c ctxStore) CommitCtx(ctx context.Context, token string, data []byte, expi
 	if err != nil {
 		return err
 	}
-	return c.Save(ctx, h.stringValue(keyUser), token, data, expiry)
+	return c.service.saveSession(ctx, h, func(ctx context.Context) error {
+		return c.Save(ctx, h.stringValue(keyUser), token, data, expiry)
+	})
 }
 
 // StoredSession is a decoded session from the store.

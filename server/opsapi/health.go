@@ -112,6 +112,7 @@ type DatabaseFigures struct {
 	Outbox     int    `json:"outbox" doc:"messages that are not handed out yet"`
 	OutboxLag  int64  `json:"outbox_lag" doc:"seconds for which the oldest of them has waited"`
 	OpenCases  int64  `json:"open_cases"`
+	Unwritable string `json:"unwritable,omitempty" doc:"why the database cannot be written; absent if it can"`
 }
 
 // EngineView is the health of the workflow engine. If Error is set, Figures is nil.

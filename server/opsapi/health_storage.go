@@ -44,7 +44,7 @@ type Disk struct {
 type BackupFigures struct {
 	Age     *int64 `json:"age,omitempty" doc:"seconds since a backup last passed its check; absent if none did"`
 	Overdue bool   `json:"overdue" doc:"there has been no good backup for longer than the settings allow"`
-	Failed  bool   `json:"failed" doc:"the daily backup has failed since the last good one"`
+	Failed  bool   `json:"failed" doc:"the daily backup, or a cluster's backup command, has failed since the last good one"`
 }
 
 // queryStorage probes the file store (with a test file), the disks and the backups concurrently. It returns nil if s.Storage is nil.
@@ -88,7 +88,7 @@ func (v *StorageView) troubles(databaseDown bool) (found []module.Condition) {
 	}
 	for _, d := range v.Disks {
 		if d.Free >= fullDisk && ops.IsDiskLow(d.Free, d.Size) {
-			degraded("%s所在的磁盘快满了：只剩 %d MB。", d.Title, d.Free>>20)
+			degraded("%s", d.describeLow())
 		}
 	}
 	b := v.Backup
@@ -99,13 +99,47 @@ func (v *StorageView) troubles(databaseDown bool) (found []module.Condition) {
 		return found
 	}
 	if b.Failed {
-		degraded("上一次定时备份没有成功，原因已写入日志。")
+		degraded("%s", backupFailed)
 	}
-	switch {
-	case b.Overdue && b.Age == nil:
-		degraded("还没有做过通过核验的备份。")
-	case b.Overdue:
-		degraded("最近一份通过核验的备份是 %s以前的。", ops.FormatDuration(time.Duration(*b.Age)*time.Second))
+	if b.Overdue {
+		degraded("%s", b.describeOverdue())
 	}
 	return found
+}
+
+const backupFailed = "上一次备份没有成功，原因在日志或者备份命令的输出里。"
+
+func (b BackupFigures) describeOverdue() string {
+	if b.Age == nil {
+		return "还没有做过通过核验的备份。"
+	}
+	return "最近一份通过核验的备份是 " + ops.FormatDuration(time.Duration(*b.Age)*time.Second) + "以前的。"
+}
+
+func (d Disk) describeLow() string {
+	return fmt.Sprintf("%s所在的磁盘快满了：只剩 %d MB。", d.Title, d.Free>>20)
+}
+
+// StorageIncidents returns the problems of backups and disks that open an incident, each with its remedy.
+func StorageIncidents(backup BackupFigures, disks []Disk) ops.StorageTroubles {
+	troubles := ops.StorageTroubles{}
+	if backup.Failed {
+		troubles["backup.failed"] = backupFailed + "请排除原因，再手工备份一次。"
+	}
+	if backup.Overdue {
+		troubles["backup.overdue"] = backup.describeOverdue() + "请手工备份一次，再查定时备份有没有设好。"
+	}
+	lowBySize := map[int64]Disk{} // folders whose disks have the same size are taken to share one
+	for _, d := range disks {
+		if !ops.IsDiskLow(d.Free, d.Size) {
+			continue
+		}
+		if first, shared := lowBySize[d.Size]; shared {
+			d.Place = first.Place
+			d.Title = first.Title + "、" + d.Title
+		}
+		lowBySize[d.Size] = d
+		troubles["disk."+d.Place] = d.describeLow() + "请清理或者扩容。"
+	}
+	return troubles
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/ops"
 	"gongzhi/server/opsapi"
 	"gongzhi/server/servertest"
 )
@@ -48,8 +49,22 @@ func TestOpsHealth_Storage(t *testing.T) {
 	require.Equal(t, []string{
 		"down 附件存储答不上来，原因已写入日志。附件不能上传，也可能下载不了；不带附件的事照常办理。",
 		"degraded 数据目录所在的磁盘快满了：只剩 1024 MB。",
-		"degraded 上一次定时备份没有成功，原因已写入日志。",
+		"degraded 上一次备份没有成功，原因在日志或者备份命令的输出里。",
 		"degraded 最近一份通过核验的备份是 3 天以前的。",
 	}, troubles(storage{files: errors.New("refused"), disk: opsapi.Disk{Place: "data", Title: "数据目录", Free: 1 << 30, Size: 11 << 30},
 		backup: opsapi.BackupFigures{Age: new(int64(3 * 86400)), Overdue: true, Failed: true}}))
+}
+
+func TestFoldersOnOneFullDiskAreOneIncident(t *testing.T) {
+	t.Parallel()
+	disks := []opsapi.Disk{
+		{Place: "data", Title: "数据目录", Free: 1 << 30, Size: 20 << 30},
+		{Place: "files", Title: "附件目录", Free: 1 << 30, Size: 20 << 30},
+		{Place: "backup", Title: "备份目录", Free: 6 << 30, Size: 1 << 40},
+	}
+	want := ops.StorageTroubles{"disk.data": "数据目录、附件目录所在的磁盘快满了：只剩 1024 MB。请清理或者扩容。"}
+	require.Equal(t, want, opsapi.StorageIncidents(opsapi.BackupFigures{}, disks))
+	disks[2].Free = 0
+	want["disk.backup"] = "备份目录所在的磁盘快满了：只剩 0 MB。请清理或者扩容。"
+	require.Equal(t, want, opsapi.StorageIncidents(opsapi.BackupFigures{}, disks))
 }

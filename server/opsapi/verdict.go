@@ -166,13 +166,17 @@ func describeBacklog(lanes ...LaneView) string {
 	return fmt.Sprintf("，积压 %d 项，最早的已等 %s", n, ops.FormatDuration(time.Duration(oldest)*time.Second))
 }
 
-// troubles returns the problems of the database: no answer or a slow one, lagging commands or messages, too many connections.
+// troubles returns the problems of the database: no answer or a slow one, no writes, lagging commands or messages, too many connections.
 func (v DatabaseView) troubles() []module.Condition {
 	f := v.Figures
 	if f == nil {
 		return []module.Condition{{Level: module.LevelDown, Text: v.Error}}
 	}
 	var found []module.Condition
+	if f.Unwritable != "" {
+		text := "数据库不能写入：" + f.Unwritable + "。已经登录的人还能查看；不能登录和办理，提醒也发不出。"
+		found = append(found, module.Condition{Level: module.LevelDown, Text: text})
+	}
 	if lag := time.Duration(f.Lag) * time.Second; lag > ops.LateAfter {
 		level := module.LevelDegraded
 		if lag > ops.LostAfter {

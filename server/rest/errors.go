@@ -13,8 +13,8 @@ import (
 	"net/http"
 	"strconv"
 	"strings"
-	"syscall"
 
+	"gongzhi/internal/platform/dberror"
 	"gongzhi/internal/telemetry"
 	"gongzhi/procedure"
 )
@@ -115,26 +115,22 @@ func Explain(ctx context.Context, log *slog.Logger, err error) *Problem {
 		p.Kept = refusal.Kept
 		p.Errors = procedure.Map(refusal.Fields, func(f procedure.FieldError) ProblemError { return ProblemError(f) })
 		return p
-	case errors.As(err, new(FileStoreError)) && !isDiskFull(err):
+	case errors.As(err, new(FileStoreError)) && !dberror.IsDiskFull(err):
 		log.ErrorContext(ctx, "the file store fails", "error", err)
 		return NewProblem(http.StatusServiceUnavailable, "files.unavailable", "附件存储暂时不能用，本次操作未确认完成。请通知运维人员，以后用同一内容重试，不会重复办理。")
 	case errors.Is(err, context.DeadlineExceeded):
 		return NewProblem(http.StatusServiceUnavailable, "server.timeout", "系统繁忙，未能及时完成。请稍后用同一内容重试，不会重复办理。")
-	case isDiskFull(err):
+	case dberror.IsDiskFull(err):
 		log.ErrorContext(ctx, "the disk is full", "error", err)
 		return NewProblem(http.StatusServiceUnavailable, "server.disk_full", "服务器的磁盘已满，本次操作未确认完成。请通知运维人员，以后用同一内容重试，不会重复办理。")
+	case dberror.IsUnwritable(err):
+		log.ErrorContext(ctx, "the database cannot be written", "error", err)
+		return NewProblem(http.StatusServiceUnavailable, "server.read_only", "数据库现在不能写入，本次操作未确认完成。请通知运维人员，以后用同一内容重试，不会重复办理。")
 	case isDatabaseUnreachable(err):
 		log.WarnContext(ctx, "the database is not there", "error", err)
 		return NewProblem(http.StatusServiceUnavailable, "server.unavailable", "数据库暂时连接不上，本次操作未确认完成。请稍后用同一内容重试，不会重复办理。")
 	}
 	return Fault(ctx, log, err)
-}
-
-// isDiskFull recognises the disk-full errors of PostgreSQL (disk_full), SQLite (SQLITE_FULL) and the operating system.
-func isDiskFull(err error) bool {
-	var postgres interface{ SQLState() string }
-	var sqlite interface{ Code() int }
-	return errors.As(err, &postgres) && postgres.SQLState() == "53100" || errors.As(err, &sqlite) && sqlite.Code() == 13 || errors.Is(err, syscall.ENOSPC)
 }
 
 // isDatabaseUnreachable reports whether an error is a transient failure to reach the database, such as during a restart.

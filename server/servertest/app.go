@@ -130,7 +130,7 @@ func (w *World) assemble(c Config) {
 	log := telemetry.RequestLogger(slog.New(slog.NewJSONHandler(&lockedWriter{w: w.Log}, nil)))
 	a := &App{Reader: c.Reader, Blobs: BlobStore{w}, Clock: k, Logger: log, PublicURL: c.PublicURL}
 	w.App = a
-	a.Access = &access.Directory{Reader: c.Reader, Controls: w.Store, Catalog: catalog, Clock: k}
+	a.Access = &access.Directory{Reader: c.Reader, Controls: w.Store, Catalog: catalog, Clock: k, Logger: log}
 	a.Cases = &cases.Service{Access: a.Access, Reader: c.Reader, People: c.Reader, Lists: c.Reader, Templates: c.Reader, Serials: f,
 		Commands: f, Drafts: f, Files: f, Blobs: a.Blobs, Inbox: f, Engine: &w.Engine, Simulator: foreseeing{},
 		Catalog: catalog, Intakes: c.Intakes, Groups: c.Groups, Definitions: f, FormReads: formReads{w.Store}, Clock: k, Logger: log}

@@ -16,7 +16,7 @@ import (
 	"gongzhi/store/opsstore"
 )
 
-// QueueIncidents notifies operators, once, of each vacancy and technical failure, and administrators of each vacancy.
+// QueueIncidents notifies operators, once, of each vacancy and technical failure. Administrators hear of vacancies, backups and disks.
 func (s *Store) QueueIncidents(ctx context.Context, now time.Time) error {
 	tx := s.db.Read(ctx)
 	untold := func() *gorm.DB {
@@ -41,7 +41,7 @@ func (s *Store) QueueIncidents(ctx context.Context, now time.Time) error {
 // liveIncidents starts a query for the unresolved vacancies and technical failures, the only incidents that cause notifications.
 func liveIncidents(tx *gorm.DB) *gorm.DB {
 	kinds := procedure.FilterMap(ops.Kinds(), func(k ops.Kind) (string, bool) {
-		return string(k), k == ops.Unmanned || k.IsTechnical()
+		return string(k), k == ops.Unmanned || k == ops.Storage || k.IsTechnical()
 	})
 	return db.Fresh(tx).Table("incidents").Where("kind IN ? AND live", kinds)
 }
@@ -71,6 +71,9 @@ func readOpenIncidents(q *gorm.DB, staff officers) ([]notify.OpenIncident, error
 			if number != "" {
 				open.Text += "在等的办件有 " + number + "。"
 			}
+		case ops.Storage:
+			roles = append(roles, procedure.Admin)
+			open.OnServer = true
 		case ops.Retrying: // its sentence quotes an error, which may hold anything
 			open.Text = fmt.Sprintf("有一步反复重试仍失败，%d 件办件已停住", i.Count)
 		}

@@ -98,7 +98,9 @@ const kindSpan = 10_000_000_000_000_000
 
 // sortKey returns an incident's position in lists: by kind first, and then by age.
 func sortKey(i ops.Incident) int64 {
-	return int64(slices.Index(ops.Kinds(), i.Kind)-1)*kindSpan + db.Micros(i.Since) // stored places count from the second kind
+	kinds := ops.Kinds()
+	rank := slices.Index(kinds, i.Kind) - slices.Index(kinds, ops.Code) // stored places count from this kind
+	return int64(rank)*kindSpan + db.Micros(i.Since)
 }
 
 // newIncidentRow returns an incident's row. entries is the length of its history, and affected is the digestCases of its cases.

@@ -207,3 +207,20 @@ func Through(t *testing.T, last string) fs.FS {
 	require.Contains(t, strings.Join(names, " "), last+"_")
 	return some
 }
+
+// RefuseWrites makes a store's database read-only for it. Each pool that writes is left with one connection, which has that setting.
+func RefuseWrites(t *testing.T, s *stores.Store) {
+	t.Helper()
+	pools, err := s.Pools()
+	require.NoError(t, err)
+	if writer, isSQLite := pools["write"]; isSQLite {
+		_, err := writer.ExecContext(t.Context(), "PRAGMA query_only = ON")
+		require.NoError(t, err)
+		return
+	}
+	for _, pool := range pools {
+		pool.SetMaxOpenConns(1)
+		_, err := pool.ExecContext(t.Context(), "SET default_transaction_read_only = on")
+		require.NoError(t, err)
+	}
+}

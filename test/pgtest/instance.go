@@ -184,6 +184,21 @@ func (p *Instance) Start(ctx context.Context) error {
 	}
 }
 
+// Reconfigure gives a running server one setting, as a line of postgresql.conf, in place of that of the last call. Open connections
+// follow it a moment later.
+func (p *Instance) Reconfigure(setting string) error {
+	if p.dir == "" {
+		return errShared
+	}
+	if err := os.WriteFile(filepath.Join(p.data(), "postgresql.auto.conf"), []byte(setting+"\n"), 0o600); err != nil {
+		return err
+	}
+	if out, err := p.command(context.Background(), "pg_ctl", "reload", "--pgdata="+p.data()).CombinedOutput(); err != nil {
+		return fmt.Errorf("pg_ctl reload: %w\n%s", err, out)
+	}
+	return nil
+}
+
 func (p *Instance) tryStart(ctx context.Context) error {
 	mark, err := p.log.Seek(0, io.SeekEnd)
 	if err != nil {

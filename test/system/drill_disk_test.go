@@ -11,10 +11,12 @@ import (
 	"path/filepath"
 	"slices"
 	"strconv"
+	"syscall"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/app/demo"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
 )
@@ -91,4 +93,21 @@ func TestDrillDisk(t *testing.T) {
 	written = slices.Concat(written, k.written, k.repeat(t))
 	whole()
 	goOn(t, w)
+}
+
+// TestDrillNearlyFullDisk fills the disk of the backups, which is a small tmpfs, so it needs root.
+func TestDrillNearlyFullDisk(t *testing.T) {
+	if os.Geteuid() != 0 {
+		t.Skip("only root may mount a file system")
+	}
+	disk := t.TempDir()
+	require.NoError(t, syscall.Mount("tmpfs", disk, "tmpfs", 0, "size=64m"))
+	t.Cleanup(func() { require.NoError(t, syscall.Unmount(disk, 0)) })
+	ballast := filepath.Join(disk, "ballast")
+	require.NoError(t, os.WriteFile(ballast, make([]byte, 59<<20), 0o600))
+	p := up(t, []string{"GONGZHI_BACKUP_DIR=" + disk}, realFolder(t, demo.Password))
+	w := newTown(p.url, demo.Password)
+	w.waitForAlert(t, "备份目录所在的磁盘快满了")
+	require.NoError(t, os.Remove(ballast))
+	w.waitForEndOfAlert(t, "备份目录所在的磁盘快满了")
 }

@@ -29,7 +29,8 @@ func TestEveryKindOfStandstill(t *testing.T) {
 	_, listed, _ := strings.Cut(out, "二、清单（")
 	listed, mended, _ := strings.Cut(listed, "三、处置")
 	for _, k := range ops.Kinds()[1:] { // its own engine is not taken from the program: see TestDrillClusterKills
-		if k == ops.Workplace || k == ops.Systems || k == ops.Oversized { // the demonstration has no app, no service account and no long case
+		switch k {
+		case ops.Workplace, ops.Systems, ops.Oversized, ops.Storage: // the demonstration has no app, service account, long case or backup
 			continue
 		}
 		require.Contains(t, listed, "【"+k.Title()+"】", "found")

@@ -9,7 +9,7 @@ import (
 // The settings of the database that say how backups go. Times are in RFC 3339.
 const (
 	GoodSetting       = "backup.good"   // when a backup last passed its check
-	FailedSetting     = "backup.failed" // when the daily backup last failed
+	FailedSetting     = "backup.failed" // when the daily backup, or a cluster's backup command, last failed
 	FirstStartSetting = "backup.since"  // since when a backup is expected
 )
 
@@ -39,5 +39,5 @@ func (h History) IsOverdue(now time.Time, maxAge time.Duration) bool {
 	return maxAge > 0 && now.Sub(from) > maxAge
 }
 
-// HasFailedSince reports whether the daily backup has failed since the last good backup.
+// HasFailedSince reports whether a backup has failed since the last good backup.
 func (h History) HasFailedSince() bool { return h.Failed.After(h.Good) }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"strconv"
+	"strings"
 	"time"
 	"unicode/utf8"
 
@@ -48,6 +49,16 @@ func (b BackupSettings) MaxAge() (time.Duration, error) {
 		return 0, errors.New("GONGZHI_BACKUP_ALERT_HOURS 是多少小时没有备份就告警：1 至 8760，或者写 0 表示不告警")
 	}
 	return time.Duration(hours) * time.Hour, nil
+}
+
+// ReportsFailedBackups reports whether a failed backup raises an alert: on one machine while it takes daily backups, and in a
+// cluster unless its alerts are off. Otherwise no later backup might ever end the alert.
+func (c Config) ReportsFailedBackups() bool {
+	if !strings.HasPrefix(c.DatabaseURL, "postgres") {
+		return c.Backup.Dir != ""
+	}
+	maxAge, _ := c.Backup.MaxAge() // a mistake is reported with the settings
+	return maxAge > 0
 }
 
 // CheckPassphrase refuses a passphrase shorter than minPassphraseLength. It accepts an empty one, which means no encryption.

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"path/filepath"
 	"strings"
 	"time"
@@ -57,8 +58,26 @@ func (d clusterDatabase) checkConnection(ctx context.Context, cfg config.Config,
 }
 
 // WriteCluster writes the databases and attachments of a running cluster into the backup file to, and checks the dumped snapshots.
-// recordOnly leaves out the engine's databases. If the check passes, it stores the time of the backup in the database.
+// recordOnly leaves out the engine's databases. It stores the time of a success or a failure in the database, because
+// nobody may read what a scheduled command prints. An interruption and the refusal to overwrite a file are not failures.
 func WriteCluster(ctx context.Context, out io.Writer, cfg config.Config, to string, recordOnly bool) error {
+	existing, err := os.Stat(to)
+	isRepeated := err == nil && !existing.IsDir()
+	failure := writeAndCheckCluster(ctx, out, cfg, to, recordOnly)
+	hasDatabase := strings.HasPrefix(cfg.DatabaseURL, "postgres")
+	if isRepeated || !hasDatabase || ctx.Err() != nil {
+		return failure
+	}
+	setting := backupfile.GoodSetting
+	if failure != nil {
+		setting = backupfile.FailedSetting
+	}
+	db, err := sql.Open("pgx", cfg.DatabaseURL)
+	noteBackup(ctx, out, setting, db, err)
+	return failure
+}
+
+func writeAndCheckCluster(ctx context.Context, out io.Writer, cfg config.Config, to string, recordOnly bool) error {
 	if recordOnly {
 		cfg.TemporalDatabaseURL, cfg.TemporalVisibilityURL = "", ""
 	} else if cfg.TemporalDatabaseURL == "" {
@@ -102,12 +121,7 @@ func WriteCluster(ctx context.Context, out io.Writer, cfg config.Config, to stri
 	if !recordOnly && cfg.TemporalVisibilityURL == "" {
 		c.printf("没有设置 GONGZHI_TEMPORAL_VISIBILITY_URL：引擎的 visibility 在别处的，不在这份备份里")
 	}
-	if err := c.backupVerdict(ctx, to, m); err != nil {
-		return err
-	}
-	db, err := sql.Open("pgx", cfg.DatabaseURL)
-	noteGoodBackup(ctx, out, db, err)
-	return nil
+	return c.backupVerdict(ctx, to, m)
 }
 
 // manifestFingerprints is a keyring.SettingReader over the key fingerprints in a manifest.
@@ -142,16 +156,16 @@ func (c *backupCheck) backupVerdict(ctx context.Context, to string, m *backupfil
 	return nil
 }
 
-// noteGoodBackup stores the time of a good backup and closes db. err is the error from opening db; it and any later failure are
+// noteBackup stores the present time in setting, and closes db. err is the error from opening db; it and any later failure are
 // only printed. The function uses plain SQL, because the store refuses the schema of an earlier release.
-func noteGoodBackup(ctx context.Context, out io.Writer, db *sql.DB, err error) {
+func noteBackup(ctx context.Context, out io.Writer, setting string, db *sql.DB, err error) {
 	if err == nil {
 		_, err = db.ExecContext(ctx, "INSERT INTO settings (id, value) VALUES ($1, $2) ON CONFLICT (id) DO UPDATE SET value = excluded.value",
-			backupfile.GoodSetting, time.Now().Format(time.RFC3339Nano))
+			setting, time.Now().Format(time.RFC3339Nano))
 		err = errors.Join(err, db.Close())
 	}
 	if err != nil {
-		fmt.Fprintf(out, "备份的时间没能记进数据库，「系统健康」不知道有这一份：%v\n", err)
+		fmt.Fprintf(out, "备份的结果没能记进数据库，「系统健康」不知道有这一次：%v\n", err)
 	}
 }
 

@@ -43,7 +43,7 @@ func (f Folder) Backup(ctx context.Context, out io.Writer, to string, recordOnly
 		return err
 	}
 	db, err := backupfile.OpenSQLite(filepath.Join(f.Dir, datadir.RecordFile))
-	noteGoodBackup(ctx, out, db, err)
+	noteBackup(ctx, out, backupfile.GoodSetting, db, err)
 	return nil
 }
 

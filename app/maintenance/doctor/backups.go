@@ -73,6 +73,8 @@ func (e *examination) checkLastBackup(ctx context.Context) Finding {
 	switch {
 	case e.Folder != "" && e.Config.Backup.Dir != "" && history.HasFailedSince():
 		return Findingf(Warning, "%s 的定时备份没有成功，原因在日志的 backup failed 一行。%s", format(history.Failed), text)
+	case e.Folder == "" && e.Config.ReportsFailedBackups() && history.HasFailedSince():
+		return Findingf(Warning, "%s 的备份没有成功，原因在备份命令的输出里。%s", format(history.Failed), text)
 	case history.Good.IsZero() && maxAge == 0:
 		return Findingf(Skipped, "本系统没有做过备份；别的办法做的，这里看不到")
 	case history.Good.IsZero():

@@ -25,6 +25,7 @@ var suite = map[string]func(*testing.T, bundle){
 	"Contracts":          testContracts,
 	"Suppliers":          testSuppliers,
 	"Offers/Sealed":      testSealedOffers,
+	"Offers/ReadOnly":    testOffersWithoutWrites,
 	"Offers/Late":        testLateOffers,
 	"Committee":          testCommittee,
 	"Placements":         testPlacements,

@@ -14,6 +14,7 @@ import { compact, oneOf } from "../../lib/filters";
 import { AccountChecks } from "./AccountChecks";
 import { type IncidentFilter, useIncidentCounts, useIncidents, useOperates, useRuns, useSweep, useView } from "./api";
 import { batchLink } from "./batchLink";
+import { HealthLink } from "./HealthLink";
 import { IncidentDrawer } from "./IncidentDrawer";
 import { byKind, incidentStates, kindIn } from "./incidents";
 import { KindGroup } from "./KindGroup";
@@ -65,7 +66,7 @@ function Ops({ search, set }: ViewProps) {
   return (
     <div className="page">
       <PageHead title="运行监控" help={<Checked />}>
-        <LinkButton to="/ops/health">系统健康</LinkButton>
+        <HealthLink />
         <LinkButton to={operates ? batchLink("incidents", { ...filterOf(search) }) : "/ops/batches"}>
           {operates ? "批量处置…" : "批量处置"}
         </LinkButton>

@@ -34,11 +34,11 @@ export function useRuns() {
 }
 
 /** How the programs, the database and the engine are now. */
-export function useSystemHealth() {
+export function useSystemHealth(refetchInterval = 15_000) {
   return useQuery({
     queryKey: keys.systemHealth,
     queryFn: () => data(api.GET("/api/v1/ops/health")),
-    refetchInterval: 15_000,
+    refetchInterval,
   });
 }
 

@@ -1,0 +1,58 @@
+package app
+
+import (
+	"context"
+	"errors"
+	"sync/atomic"
+	"time"
+
+	"gongzhi/internal/jobs"
+	"gongzhi/internal/platform/dberror"
+	"gongzhi/store/stores"
+)
+
+const (
+	writeProbeSetting = "database.probed"
+	writeProbeEvery   = 15 * time.Second
+	writeProbeWithin  = time.Minute // SQLite has one writer, so the probe may have to wait for a large import
+)
+
+// writeProbe knows whether the database can be written. It tries in the background, so that /readyz and the health page neither
+// write nor wait.
+type writeProbe struct{ reason atomic.Value }
+
+func (p *writeProbe) job(s *stores.Store) jobs.Job {
+	run := func(ctx context.Context) error {
+		ctx, cancel := context.WithTimeout(ctx, writeProbeWithin)
+		defer cancel()
+		// The value differs each time, because SQLite does not write a page that is unchanged.
+		err := s.SaveSetting(ctx, writeProbeSetting, time.Now().Format(time.RFC3339Nano))
+		p.reason.Store(describeWriteFailure(err))
+		return err
+	}
+	return jobs.Job{Name: "write-probe", Title: "试写数据库", Every: writeProbeEvery, Run: run}
+}
+
+// whyUnwritable returns in Chinese why the last probe has failed, or "" if it has not.
+func (p *writeProbe) whyUnwritable() string {
+	reason, _ := p.reason.Load().(string)
+	return reason
+}
+
+func (p *writeProbe) isReadOnly() bool { return p.whyUnwritable() != "" }
+
+func describeWriteFailure(err error) string {
+	switch {
+	case err == nil:
+		return ""
+	case dberror.IsDiskFull(err):
+		return "它所在的磁盘满了"
+	case dberror.IsReadOnly(err):
+		return "它被设成了只读，或者连到了备库"
+	case dberror.IsDiskFailure(err):
+		return "写磁盘时出错，可能是磁盘坏了、变成了只读，或者超过了限额"
+	case errors.Is(err, context.DeadlineExceeded):
+		return "写入迟迟没有完成"
+	}
+	return "原因已写入日志"
+}

@@ -1,0 +1,47 @@
+package auth_test
+
+import (
+	"encoding/json"
+	"net/http"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/server/auth"
+	"gongzhi/server/servertest"
+	"gongzhi/store/storetest"
+)
+
+func TestASessionLastsWhileTheDatabaseCannotBeWritten(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	reading := w.As("clerk")
+	idle := w.As("office")
+	storetest.RefuseWrites(t, w.Store)
+	for range 3 {
+		w.After(auth.SessionIdle - time.Minute)
+		servertest.Read[auth.Me](t, reading.Do(http.MethodGet, "/session", nil))
+	}
+	require.Contains(t, w.Log.String(), "the last use of a session is not stored")
+	servertest.RefusedWith(t, idle.Do(http.MethodGet, "/session", nil), 401, "auth.signed_out")
+	servertest.RefusedWith(t, servertest.Login(idle, "office", servertest.Password), 503, "server.read_only")
+	servertest.RefusedWith(t, reading.Keyed("", http.MethodDelete, "/session", nil), 503, "server.read_only")
+	w.After(auth.SessionIdle)
+	servertest.RefusedWith(t, reading.Do(http.MethodGet, "/session", nil), 401, "auth.signed_out")
+}
+
+// The second sign-in also notes the last use of the first session, which must not excuse the failure.
+func TestASessionThatIsNotSavedIsAnsweredWithOneProblem(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	signedIn := w.As("clerk")
+	w.After(2 * time.Minute)
+	w.Exec("CREATE TRIGGER refuse BEFORE INSERT ON sessions BEGIN SELECT RAISE(ABORT, 'refused'); END")
+	for _, c := range []*servertest.Client{w.Client(), signedIn} {
+		answer := servertest.Login(c, "clerk", servertest.Password)
+		require.Equal(t, http.StatusInternalServerError, answer.Code)
+		require.True(t, json.Valid(answer.Body.Bytes()), "%s", answer.Body)
+		require.Empty(t, answer.Header().Get("Set-Cookie"))
+	}
+}

@@ -1,0 +1,41 @@
+package api
+
+import (
+	"cmp"
+	"net/http"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/store/storetest"
+)
+
+// auditedReads show the people on a roll. They are refused if the audit log cannot record who has seen them.
+var auditedReads = []string{"exportFullPoll", "printSheets", "rollLines", "rollVoters", "tableVoters", "voterBallots", "voters"}
+
+// TestReadsNeedNoWrite sends every GET to a database that cannot be written, when the last use of its session or token is due to be stored.
+func TestReadsNeedNoWrite(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	all := samples(w)
+	for _, r := range w.App.Server.Routes() {
+		s := all[r.ID]
+		if r.Method != http.MethodGet || s.streaming {
+			continue
+		}
+		t.Run(r.ID, func(t *testing.T) {
+			t.Parallel()
+			v := arrive(t, s)
+			caller := v.enter(t, s.by)
+			v.After(time.Minute)
+			storetest.RefuseWrites(t, v.Store)
+			want := cmp.Or(s.status, http.StatusOK)
+			if slices.Contains(auditedReads, r.ID) {
+				want = http.StatusServiceUnavailable
+			}
+			require.Equal(t, want, v.send(&caller.Client, r.Method))
+		})
+	}
+}

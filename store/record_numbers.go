@@ -21,11 +21,16 @@ func caseNumber(district, prefix string, year int, n int64) string {
 // nextCounterValue increments a counter without gaps: its row stays locked until the transaction ends, and is rolled back with it. A new
 // counter begins after the numbers that restores have skipped, because the lost data may have used them.
 func nextCounterValue(tx *gorm.DB, district, prefix string, year int) (int64, error) {
+	return advanceCounter(tx, district, prefix, year, 1)
+}
+
+// advanceCounter creates a counter if it is new, locks it, adds step to it and returns its value.
+func advanceCounter(tx *gorm.DB, district, prefix string, year int, step int64) (int64, error) {
 	var n int64
 	result := tx.Raw(`INSERT INTO counters (district, prefix, year, n)
-		VALUES (?, ?, ?, 1 + (SELECT COALESCE(sum(skipped), 0) FROM restores WHERE last_year >= ?))
-		ON CONFLICT (district, prefix, year) DO UPDATE SET n = counters.n + 1 RETURNING n`,
-		district, prefix, year, year).Scan(&n)
+		VALUES (?, ?, ?, CAST(? AS BIGINT) + (SELECT COALESCE(sum(skipped), 0) FROM restores WHERE last_year >= ?))
+		ON CONFLICT (district, prefix, year) DO UPDATE SET n = counters.n + ? RETURNING n`,
+		district, prefix, year, step, year, step).Scan(&n)
 	return n, db.ErrorOf(result, "count")
 }
 
@@ -41,15 +46,34 @@ func (s *Store) SetCounter(ctx context.Context, district, prefix string, year in
 
 var numberParts = regexp.MustCompile(`^(.+)-([^-]+)-(\d{4})-(\d{3,18})$`)
 
-// SkipCaseNumber raises the counter to a case number that a restore has lost, so that it is not reused. It ignores a malformed number.
-func (s *Store) SkipCaseNumber(ctx context.Context, number string) error {
+// caseSeries is the case numbers that one counter gives out.
+type caseSeries struct {
+	district, prefix string
+	year             int
+}
+
+func (s caseSeries) number(serial int64) string {
+	return caseNumber(s.district, s.prefix, s.year, serial)
+}
+
+// parseCaseNumber splits a case number. It returns zero values for a text that is not a number as the store allocates them.
+func parseCaseNumber(number string) (_ caseSeries, serial int64, ok bool) {
 	part := numberParts.FindStringSubmatch(number)
 	if part == nil {
-		return nil // not a number that the store allocates
+		return caseSeries{}, 0, false
 	}
 	year, _ := strconv.Atoi(part[3])
-	n, _ := strconv.ParseInt(part[4], 10, 64)
-	if err := s.SetCounter(ctx, part[1], part[2], year, n); procedure.AsError(err) == nil {
+	serial, _ = strconv.ParseInt(part[4], 10, 64)
+	return caseSeries{part[1], part[2], year}, serial, true
+}
+
+// SkipCaseNumber raises the counter to a case number that a restore has lost, so that it is not reused. It ignores a malformed number.
+func (s *Store) SkipCaseNumber(ctx context.Context, number string) error {
+	series, serial, ok := parseCaseNumber(number)
+	if !ok {
+		return nil
+	}
+	if err := s.SetCounter(ctx, series.district, series.prefix, series.year, serial); procedure.AsError(err) == nil {
 		return err
 	}
 	return nil // the counter is further

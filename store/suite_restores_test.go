@@ -11,7 +11,9 @@ import (
 
 	"gongzhi/internal/notify"
 	"gongzhi/internal/platform/seal"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/store"
 	"gongzhi/store/stores"
 	"gongzhi/store/storetest"
 	"gongzhi/test/pgtest"
@@ -47,6 +49,46 @@ func testRestoreSkipsNumbers(t *testing.T, b storetest.Bundle) {
 	require.EqualValues(t, 1000, again.Skipped, "on a machine whose clock is behind")
 	require.Greater(t, again.Position, restore.Position)
 	require.Equal(t, "XW-CG-2026-3001", fileWithPrefix(t, b.Store, "after both", "CG", 2026))
+}
+
+func testStatedNumbers(t *testing.T, b storetest.Bundle) {
+	storetest.SaveTree(t, b)
+	ctx := storetest.Administers(t, storetest.Now)
+	prefixes := []string{"BJ", "CG", "GY", "ZR"}
+	state := func(numbers ...string) error {
+		_, err := b.StateLastNumbers(ctx, prefixes, numbers)
+		return err
+	}
+	fileWithPrefix(t, b.Store, "kept", "ZR", 2026)
+	require.NoError(t, b.SetCounter(ctx, "XW", "GY", 2026, 13))
+	require.ErrorContains(t, state("XW-ZR-2026-005"), "没有从备份恢复过")
+	_, err := b.RecordRestore(ctx, storetest.Now, storetest.Now)
+	require.NoError(t, err)
+
+	for _, wrong := range []string{"XW-ZR-2026-000", "XW-GY-2026-012", "XW-BJ-2026-009", "XW-XX-2026-005", "WX-ZR-2026-005", "XW-ZR-2027-005", "61"} {
+		storetest.Refused(t, state("XW-BJ-2026-002", wrong), store.CodeCounter)
+	}
+	all, err := b.NumberingsAfterRestore(ctx, prefixes)
+	require.NoError(t, err)
+	require.Contains(t, all, store.Numbering{Prefix: "BJ", Known: "XW-BJ-2026-000", Next: "XW-BJ-2026-1001"}, "a refusal changes nothing")
+
+	for range 2 {
+		require.NoError(t, state("XW-ZR-2026-5000", "XW-BJ-2026-000"))
+	}
+	require.Equal(t, []string{"恢复以后声明最后发出的编号  下一个编号:XW-ZR-2026-1002→XW-ZR-2026-5001 下一个编号:XW-BJ-2026-1001→XW-BJ-2026-001"},
+		storetest.AuditLines(t, b, record.AuditFilter{Kind: record.AuditOperation}))
+	require.NoError(t, state("XW-ZR-2026-005", "XW-GY-2026-013"), "a slip can be put right")
+	require.ErrorContains(t, state("XW-GY-2026-012"), "已经编到 XW-GY-2026-013")
+
+	require.Equal(t, "XW-ZR-2026-006", fileWithPrefix(t, b.Store, "stated", "ZR", 2026))
+	require.Equal(t, "XW-BJ-2026-001", fileWithPrefix(t, b.Store, "stated as unused", "BJ", 2026))
+	require.Equal(t, "XW-CG-2026-1001", fileWithPrefix(t, b.Store, "not stated", "CG", 2026))
+	require.ErrorContains(t, state("XW-ZR-2026-005"), "已经编到 XW-ZR-2026-006")
+	require.ErrorContains(t, state("XW-CG-2026-999"), "已经编到 XW-CG-2026-1001")
+
+	_, err = b.RecordRestore(ctx, storetest.Now, storetest.Now)
+	require.NoError(t, err)
+	require.Equal(t, "XW-ZR-2026-1007", fileWithPrefix(t, b.Store, "after another restore", "ZR", 2026))
 }
 
 func testCaseKeys(t *testing.T, b storetest.Bundle) {

@@ -67,6 +67,7 @@ func runSuite(t *testing.T, url func(testing.TB) string) {
 		"Start/Numbers":               testStartNumbers,
 		"Start/Idempotent":            testStartIdempotent,
 		"Start/Counter":               testStartCounter,
+		"Restore/StatedNumbers":       testStatedNumbers,
 		"Restore/Numbers":             testRestoreSkipsNumbers,
 		"Restore/CaseKeys":            testCaseKeys,
 		"Start/Rejected":              testRejectedTitled,

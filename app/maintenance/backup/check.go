@@ -285,5 +285,6 @@ func (c *backupCheck) recordRestore(ctx context.Context, s *stores.Store, m *bac
 	}
 	c.printf("编号：备份以后发出过的号不能再用，所以今年各类办件的编号和清单的版本号都跳过 %d 个。比如原来该编 001 的，现在编 %d。明年照常从 001 编起",
 		restore.Skipped, restore.Skipped+1)
+	c.printf("编号：确实知道办件最后发到几号的，启动以前可以用命令 last-numbers 声明，就接着那个号编")
 	c.printf("对接系统：用这份数据启动以后，它们会收到一条「数据已从备份恢复」的事件，接着收到新的事件，不用重新设置")
 }

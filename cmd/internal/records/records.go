@@ -28,7 +28,7 @@ import (
 // Commands returns the maintenance commands (migrate, verify, user …). url is the default database; "" means the folder of --data.
 func Commands(url string) []*cobra.Command {
 	return []*cobra.Command{migrateCommand(url), rebuildCommand(url), verifyCommand(url), userAccountCommand(url), unitCommand(url), staffCommand(url), listCommand(url),
-		redactArchiveCommand(), encryptionKeyCommand(url)}
+		redactArchiveCommand(), encryptionKeyCommand(url), lastNumbersCommand(url)}
 }
 
 // database is where a command that works on the record finds it: a data folder, or an address.

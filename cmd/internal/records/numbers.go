@@ -1,0 +1,56 @@
+package records
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/catalog"
+	"gongzhi/store"
+	"gongzhi/store/stores"
+)
+
+func lastNumbersCommand(url string) *cobra.Command {
+	d := database{known: url}
+	return d.addDatabaseFlags(&cobra.Command{Use: "last-numbers [NUMBER...]", Short: "恢复以后，声明各类办件最后发出的编号，接着它往下编", Args: cobra.ArbitraryArgs,
+		Long: "恢复以后，办件的编号会跳过一大段。确实知道某一类最后发到几号的，启动以前写出这个编号，就接着它往下编；没有写的照旧跳号。" +
+			"写小了，同一个编号会发给两件办件。不带编号，只列出各类编到了几号。",
+		RunE: func(c *cobra.Command, numbers []string) error {
+			return d.applyChange(c, func(ctx context.Context, s *stores.Store) (string, error) { return stateLastNumbers(ctx, s, numbers) })
+		}})
+}
+
+// stateLastNumbers states the last numbers and returns the message to print. Without numbers it lists all series.
+func stateLastNumbers(ctx context.Context, s *stores.Store, numbers []string) (string, error) {
+	// A restore with PostgreSQL's own tools is recorded first, or the next start would skip numbers after the statement. Where a
+	// hosted PostgreSQL makes this fail, it fails at the start too.
+	_, _ = s.DetectRestore(ctx, time.Now())
+	if err := s.ReloadPublished(ctx); err != nil {
+		return "", err
+	}
+	names := map[string][]string{} // of the procedures, by prefix
+	for _, p := range slices.Concat(catalog.All(), s.Catalog()) {
+		if !slices.Contains(names[p.Prefix], p.Name) {
+			names[p.Prefix] = append(names[p.Prefix], p.Name)
+		}
+	}
+	prefixes := slices.Sorted(maps.Keys(names))
+	describe := func(n store.Numbering) string {
+		return fmt.Sprintf("数据里编到 %s，下一件是 %s（%s）", n.Known, n.Next, strings.Join(names[n.Prefix], "、"))
+	}
+	if len(numbers) == 0 {
+		all, err := s.NumberingsAfterRestore(ctx, prefixes)
+		return strings.Join(procedure.Map(all, describe), "\n"), err
+	}
+	stated, err := s.StateLastNumbers(ctx, prefixes, numbers)
+	if err != nil {
+		return "", fmt.Errorf("编号都没有改动：%w", err)
+	}
+	return strings.Join(procedure.Map(stated, describe), "\n") + "\n改动已写进管理记录。没有声明的各类照旧跳号", nil
+}

@@ -72,7 +72,7 @@ type Case struct {
 	Tasks   []record.Task
 	Notices []record.Notice
 	Units   record.Tree
-	// Filter narrows a document that is printed in bulk, such as to one building. Each kind defines its keys. It is empty in a listing.
+	// Filter chooses what a document prints, such as one building of a roll. Each kind defines its keys. It is empty in a listing.
 	Filter map[string]string
 }
 

@@ -28,7 +28,6 @@ type Template struct {
 	laterLimits []string
 	filler      *fill.Template
 	onePage     bool
-	official    bool // it prints a 发文字号
 }
 
 // NamesIssuer reports whether the template needs Head.Issuer, Head.Signer or Head.Serial.
@@ -95,13 +94,16 @@ func (k Kind) Open(content []byte) (*Template, error) {
 		return nil, err
 	}
 	file.Flatten()
+	for _, s := range file.Sections {
+		markSignatures(s.Body)
+	}
 	t := &Template{Limits: dochtml.FindLimits(file, true), laterLimits: dochtml.FindLimits(file, false)}
 	if t.filler, err = fill.Compile(file, common, own); err != nil {
 		return nil, err
 	}
 	// Smaller text would move against shapes that stand on the page, and an official document has the sizes of its standard.
-	_, t.official = t.SerialMark("")
-	t.onePage = k.OnePage && len(file.Sections) == 1 && len(t.Limits) == 0 && !t.official
+	_, official := t.SerialMark("")
+	t.onePage = k.OnePage && len(file.Sections) == 1 && len(t.Limits) == 0 && !official
 	return t, nil
 }
 
@@ -142,9 +144,8 @@ func (f *File) Add(t *Template, head Head, data any) {
 	if t.onePage {
 		filled.Sections[0] = filled.Sections[0].Fit()
 	}
-	if t.official { // the signature stands in a table, and its page must have text (GB/T 9704-2012, 7.3.5.5)
-		last := len(filled.Sections) - 1
-		filled.Sections[last] = filled.Sections[last].KeepTextWithTables()
+	for i, s := range filled.Sections {
+		filled.Sections[i] = s.KeepTextWithSignatures()
 	}
 	limits := t.Limits
 	if len(f.file.Sections) > 0 {

@@ -16,7 +16,7 @@ import (
 )
 
 // baseCSS is scoped to .doc, because the console shows the body within its own pages. A narrow screen reflows the text,
-// unless shapes may stand at fixed places.
+// unless shapes may stand at fixed places. Firefox loses collapsed borders where a table breaks, so it prints separate ones.
 const baseCSS = `@font-face{font-family:"Doc Title";src:local("FZXiaoBiaoSong-B05S"),local("方正小标宋_GBK"),local("华文中宋"),local("STZhongsong"),` +
 	`local("Source Han Serif SC SemiBold"),local("Noto Serif CJK SC Bold"),local("NotoSerifCJKsc-Bold"),local("SimSun")}
 .doc{color:#000;font:10pt serif;overflow-wrap:anywhere;text-spacing-trim:space-all;print-color-adjust:exact;-webkit-print-color-adjust:exact}
@@ -25,6 +25,8 @@ const baseCSS = `@font-face{font-family:"Doc Title";src:local("FZXiaoBiaoSong-B0
 .doc table{border-collapse:collapse;table-layout:fixed}
 .doc :where(td,th){font:inherit;text-align:left}
 .doc section{position:relative;isolation:isolate}
+.doc .together,.doc thead{break-inside:avoid}
+.doc table+.together>table:first-child{margin-top:-1px}
 .doc .break{display:block;break-after:page}
 .doc .limits{max-width:210mm;margin:0 auto 12px;padding:8px 12px;border:1px solid #d9a400;background:#fffbe6;font:15px/1.6 sans-serif}
 @media screen{
@@ -37,6 +39,7 @@ const baseCSS = `@font-face{font-family:"Doc Title";src:local("FZXiaoBiaoSong-B0
 .doc .margin{display:none}.doc .wide{min-width:600px}
 .doc .foot{position:static!important}}
 @media print{body{margin:0}.doc .margin,.doc .limits~section{display:none}}
+@media print{@supports (-moz-appearance:none){.doc table{border-collapse:separate;border-spacing:0}}}
 `
 
 // Write streams a Word file to out as a complete HTML page. It stops at the first write error. limits are what FindLimits has named
@@ -122,7 +125,7 @@ func (w *writer) writeSection(s docx.Section, first bool) {
 	w.write(`<section class="`, w.addRule(fmt.Sprintf("@media print{.doc .&{%s}}@media screen{.doc .&{width:%s;min-height:%s;padding:%s %s %s %s}}.doc .&{columns:%s}",
 		printed, pt(p.Width), pt(p.Height), pt(p.Top), pt(p.Right), pt(p.Bottom), pt(p.Left), columnCount(s))), `">`)
 	w.writeScreenMargins(s)
-	w.writeBlocks(s.Body, p.TextWidth())
+	w.writeBody(s.Body)
 	w.write("</section>")
 }
 
@@ -137,12 +140,10 @@ func columnCount(s docx.Section) string {
 // writeBlocks writes the paragraphs and tables in parent. width is the available width in twips.
 func (w *writer) writeBlocks(parent *docx.Node, width int) {
 	for n := range parent.Children {
-		switch {
-		case n.Name == "w:p":
+		switch n.Name {
+		case "w:p":
 			w.writeParagraph(n)
-		case parent.Name == "w:body" && isFootTable(n):
-			w.writeFootTable(n)
-		case n.Name == "w:tbl":
+		case "w:tbl":
 			w.writeTable(n, width)
 		}
 		if w.err != nil {

@@ -35,11 +35,8 @@ func (w *writer) writeTable(t *docx.Node, room int) {
 	// Rows are buffered until all rows that are merged with them have been read.
 	var held []*docx.Node
 	first := true
-	for row := range t.Children {
-		if row.Name != "w:tr" {
-			continue
-		}
-		if len(held) > 0 && !slices.ContainsFunc(row.Kids, isMergedWithAbove) && !(first && isHeaderRow(held[0]) && isHeaderRow(row)) {
+	for row := range docx.Rows(t) {
+		if len(held) > 0 && !slices.ContainsFunc(row.Kids, docx.IsMergedWithAbove) && !(first && docx.IsHeaderRow(held[0]) && docx.IsHeaderRow(row)) {
 			w.writeRows(props, grid, held, first, false)
 			if w.err != nil {
 				return
@@ -62,7 +59,7 @@ func isFootTable(n *docx.Node) bool {
 // without calc-size prints the table directly after the text.
 func (w *writer) writeFootTable(t *docx.Node) {
 	p := w.page
-	height := docx.EstimateHeight(&docx.Node{Kids: []*docx.Node{t.Clone()}}, p.TextWidth(), p.LinePitch)
+	height := w.estimateHeight(t.Clone())
 	place := w.addRule(fmt.Sprintf(".doc .&{position:absolute;left:0;right:0;bottom:0}@media screen{.doc .&{left:%s;right:%s;bottom:%s}}"+
 		"@media print{.doc section:has(>.&){display:flow-root;height:calc-size(auto,round(up,size,%s) - 2pt)}}", pt(p.Left), pt(p.Right), pt(p.Bottom), pt(p.TextHeight())))
 	w.write(`<div class="`, w.addStyle("break-inside:avoid;height:"+pt(height)), `"></div><div class="foot `, place, `">`)
@@ -72,13 +69,6 @@ func (w *writer) writeFootTable(t *docx.Node) {
 
 func cssPercentage(part, whole int) string {
 	return strconv.FormatFloat(100*float64(part)/float64(max(1, whole)), 'f', 3, 64) + "%"
-}
-
-func isHeaderRow(row *docx.Node) bool { return row.Child("w:trPr").On("w:tblHeader") }
-
-func isMergedWithAbove(cell *docx.Node) bool {
-	merge := cell.Child("w:tcPr", "w:vMerge")
-	return merge != nil && merge.Attr("w:val") != "restart"
 }
 
 // cellsOf returns the cells of a row, and the grid column in which each begins.
@@ -95,7 +85,7 @@ func cellsOf(row *docx.Node) (columns []int, cells []*docx.Node) {
 // writeRows writes a group of adjacent rows. table is the w:tblPr; first and last say whether the rows begin and end the table.
 func (w *writer) writeRows(table *docx.Node, grid []int, rows []*docx.Node, first, last bool) {
 	element := "td"
-	if first && isHeaderRow(rows[0]) {
+	if first && docx.IsHeaderRow(rows[0]) {
 		element = "th"
 		w.write("<thead>")
 		defer w.write("</thead>")
@@ -108,7 +98,7 @@ func (w *writer) writeRows(table *docx.Node, grid []int, rows []*docx.Node, firs
 			w.write(`<td colspan="`, strconv.Itoa(columns[0]), `"></td>`)
 		}
 		for j, width := range docx.CellWidths(row, grid) {
-			if i > 0 && isMergedWithAbove(cells[j]) {
+			if i > 0 && docx.IsMergedWithAbove(cells[j]) {
 				continue
 			}
 			down, across := 1+countLeadingMergedRows(rows[i+1:], columns[j]), docx.Span(cells[j])
@@ -138,7 +128,7 @@ func (w *writer) writeCell(cell, height *docx.Node, width, rows int) {
 func countLeadingMergedRows(rows []*docx.Node, column int) (n int) {
 	for _, row := range rows {
 		columns, cells := cellsOf(row)
-		if i := slices.Index(columns, column); i < 0 || !isMergedWithAbove(cells[i]) {
+		if i := slices.Index(columns, column); i < 0 || !docx.IsMergedWithAbove(cells[i]) {
 			break
 		}
 		n++

@@ -95,18 +95,3 @@ func HalfWidths(text string) (n int) {
 	}
 	return n
 }
-
-// KeepTextWithTables returns the section with each paragraph that precedes a table kept on that table's page.
-func (s Section) KeepTextWithTables() Section {
-	s.Body = s.Body.Clone()
-	for i, table := range s.Body.Kids {
-		if i == 0 || table.Name != "w:tbl" || s.Body.Kids[i-1].Name != "w:p" {
-			continue
-		}
-		p := s.Body.Kids[i-1]
-		props := Merge(p.Child("w:pPr"), New("w:pPr").Add(New("w:keepNext")))
-		rest := slices.DeleteFunc(p.Kids, func(n *Node) bool { return n.Name == "w:pPr" })
-		p.Kids = slices.Insert(rest, 0, props)
-	}
-	return s
-}

@@ -18,6 +18,8 @@ type Node struct {
 	More iter.Seq[*Node]
 	// Image is the picture of an a:blip or a v:imagedata.
 	Image *Image
+	// Signature marks a paragraph that is signed or sealed. It is not written to a file.
+	Signature bool
 }
 
 // Attr is an XML attribute.
@@ -155,7 +157,7 @@ func (n *Node) Clone() *Node {
 	if n == nil {
 		return nil
 	}
-	c := &Node{Name: n.Name, Attrs: n.Attrs, Text: n.Text, Image: n.Image}
+	c := &Node{Name: n.Name, Attrs: n.Attrs, Text: n.Text, Image: n.Image, Signature: n.Signature}
 	for k := range n.Children {
 		c.Kids = append(c.Kids, k.Clone())
 	}

@@ -192,6 +192,7 @@ type encoder struct {
 	w          *bufio.Writer
 	rels       targets
 	afterTable bool
+	keepNext   *Node // of the last paragraph, or nil
 	err        error
 }
 
@@ -208,8 +209,11 @@ func (e *encoder) writeNode(n *Node) {
 			return
 		}
 		if e.afterTable { // tables that touch become one, with the borders of one of them
-			e.writeNode(Hairline())
+			e.writeNode(Hairline(e.keepNext))
 		}
+	}
+	if n.Name == "w:p" {
+		e.keepNext = n.Child("w:pPr", "w:keepNext")
 	}
 	e.afterTable = false
 	e.write("<", n.Name)

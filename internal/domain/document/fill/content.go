@@ -43,6 +43,7 @@ func splitLines(p *docx.Node) []*docx.Node {
 		if i < len(lines)-1 {
 			changes.Add(docx.New("w:spacing", "w:after", "0", "w:afterLines", "0"))
 		}
+		line.Signature = p.Signature
 		line.Kids = slices.Insert(line.Kids, 0, docx.Merge(props, changes))
 	}
 	return lines

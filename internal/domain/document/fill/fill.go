@@ -102,7 +102,7 @@ func (f *filler) fillElement(s *step, sc *scope) *docx.Node {
 	if s.fixed {
 		return s.node
 	}
-	n := &docx.Node{Name: s.node.Name, Attrs: s.node.Attrs, Image: s.node.Image}
+	n := &docx.Node{Name: s.node.Name, Attrs: s.node.Attrs, Image: s.node.Image, Signature: s.node.Signature}
 	if n.Name == "w:tbl" && !s.divides {
 		head := slices.IndexFunc(s.kids, func(k *step) bool { return !k.fixed })
 		n.Kids = f.collectSteps(s.kids[:head], sc)

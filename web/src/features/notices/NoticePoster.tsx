@@ -14,20 +14,24 @@ export function NoticePoster({ notice: n }: { notice: Notice }) {
     <article className="notice-paper">
       <h1>{n.subject || n.title}</h1>
       <Slot name="noticeFigures" props={{ notice: n }} />
-      <NoticeBody body={n.body} />
-      <footer className="notice-foot">
-        {n.public_link && (
-          <p className="notice-qr">
-            <Qr text={n.public_link} label="全部公告的二维码" />
-            扫码看全部公告
+      <NoticeBody body={n.body.slice(0, -1)} />
+      {/* The seal must not stand on a page without text. */}
+      <div style={{ breakInside: "avoid" }}>
+        <NoticeBody body={n.body.slice(-1)} />
+        <footer className="notice-foot">
+          {n.public_link && (
+            <p className="notice-qr">
+              <Qr text={n.public_link} label="全部公告的二维码" />
+              扫码看全部公告
+            </p>
+          )}
+          <p className="notice-sign" style={{ marginRight: `${signPlace(signed, day)}em` }}>
+            {signed}
+            <br />
+            {day}
           </p>
-        )}
-        <p className="notice-sign" style={{ marginRight: `${signPlace(signed, day)}em` }}>
-          {signed}
-          <br />
-          {day}
-        </p>
-      </footer>
+        </footer>
+      </div>
     </article>
   );
 }

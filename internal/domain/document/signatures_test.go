@@ -1,0 +1,103 @@
+package document_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	"golang.org/x/net/html"
+
+	"gongzhi/internal/domain/document"
+	"gongzhi/internal/domain/document/documenttest"
+	"gongzhi/internal/domain/document/docx"
+)
+
+type signedLetter struct {
+	Paragraphs []string `doc:"正文" help:"各段"`
+	None       []string `doc:"名单" help:"空的"`
+}
+
+const (
+	asParagraphs = "{{#正文}}\n{{本项}}\n{{/正文}}\n"
+	asRows       = "@table 1 1\n| {{#正文}}{{本项}} | 行{{/正文}} |\n@end\n"
+	emptyTable   = "@table 1 1\n| {{#名单}}{{本项}} | {{/名单}} |\n@end\n"
+	sealTable    = "@table 1\n| （盖章） |\n@end\n"
+)
+
+func fillLetter(t *testing.T, template string, paragraphs ...string) *document.File {
+	t.Helper()
+	k := document.Define(document.Spec[signedLetter]{Key: "letter", Template: template})
+	return documenttest.Fill(t, k, nil, signedLetter{Paragraphs: paragraphs})
+}
+
+// keptInWord returns the texts of the paragraphs that Word keeps with the next.
+func keptInWord(t *testing.T, f *document.File) (texts []string) {
+	t.Helper()
+	file, err := docx.Open(f.Word())
+	require.NoError(t, err)
+	for n := range file.Sections[0].Body.All {
+		if n.Child("w:pPr").On("w:keepNext") {
+			texts = append(texts, docx.Text(n))
+		}
+	}
+	return texts
+}
+
+// keptInHTML returns the text that a browser keeps on one page.
+func keptInHTML(t *testing.T, f *document.File) string {
+	t.Helper()
+	root, err := html.Parse(strings.NewReader(f.HTML()))
+	require.NoError(t, err)
+	isGroup := func(n *html.Node) bool { return len(n.Attr) > 0 && n.Attr[0].Val == "together" }
+	var text strings.Builder
+	for n := range root.Descendants() {
+		if n.Type == html.TextNode && slices.ContainsFunc(slices.Collect(n.Ancestors()), isGroup) {
+			text.WriteString(n.Data)
+		}
+	}
+	return text.String()
+}
+
+func TestTheLastTextStaysWithTheSignature(t *testing.T) {
+	t.Parallel()
+	for name, tc := range map[string]struct {
+		template string
+		word     []string
+		html     string
+	}{
+		"a seal and its date":  {asParagraphs + "（盖章）\n{{成文日期}}", []string{"乙", "（盖章）"}, "乙（盖章）2026年11月22日"},
+		"after empty blocks":   {asParagraphs + emptyTable + "[line=8]\n" + sealTable, []string{"乙", ""}, "乙（盖章）"},
+		"after a table":        {asRows + sealTable, []string{"乙", "行", ""}, "乙行（盖章）"},
+		"within a table":       {"@table 1\n| 甲 |\n| 乙 |\n| 验收人签字 |\n@end", []string{"乙"}, "乙验收人签字"},
+		"a column for signing": {asParagraphs + "@table 1\n|[header] 签字 |\n| 丙 |\n| 丁 |\n@end", []string{"乙", "签字", "丙"}, "乙签字丙丁"},
+		"no signature":         {asParagraphs + "自签字盖章之日起生效。", nil, ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			file := fillLetter(t, tc.template, "甲", "乙")
+			require.Equal(t, tc.word, keptInWord(t, file))
+			require.Equal(t, tc.html, keptInHTML(t, file))
+			require.Equal(t, 1, strings.Count(shown(t, file.HTML()), "甲"))
+			require.Equal(t, 1, strings.Count(shown(t, file.HTML()), "乙"))
+		})
+	}
+}
+
+func TestValuesCardsAndLongListsAreNoSignatures(t *testing.T) {
+	t.Parallel()
+	require.Empty(t, keptInWord(t, fillLetter(t, asParagraphs, "甲", "（盖章）")))
+	const cards = "@table 1 1 height=60\n|[exact] {{#正文}}{{本项}} | （盖章）{{/正文}} |\n@end"
+	require.Empty(t, keptInWord(t, fillLetter(t, cards, "甲", "乙")))
+	const list = "名册\n@table 1 1\n| {{#正文}}{{本项}} | 签名：{{/正文}} |\n@end"
+	require.Empty(t, keptInWord(t, fillLetter(t, list, slices.Repeat([]string{"甲"}, 40)...)))
+}
+
+func TestTheLastParagraphOfAnOfficialLetterStaysWithTheSignature(t *testing.T) {
+	t.Parallel()
+	k := document.Define(document.Spec[signedLetter]{Key: "letter", RedHeadText: asParagraphs})
+	template, err := k.RedHead()
+	require.NoError(t, err)
+	file := documenttest.Fill(t, k, template, signedLetter{Paragraphs: []string{"第一段", "第二段"}})
+	require.Equal(t, []string{"第二段"}, keptInWord(t, file))
+}

@@ -66,6 +66,9 @@ func (f Facts) draftContent(n procedure.Posted) procedure.Posted {
 	case n.What == NoticeRoll:
 		return f.BareRollNotice("", "")
 	case n.What == NoticeVote:
+		if hasFormerProposer(n) {
+			f.ProposerName = ""
+		}
 		return procedure.Posted{Title: f.NoticeTitle(n.What), Text: "提议人：" + f.ProposedBy()}
 	case n.What == NoticeProgress: // the rest of its title depends on an answer
 		return procedure.Posted{Title: f.Title}

@@ -1,6 +1,7 @@
 package consent
 
 import (
+	"slices"
 	"strings"
 
 	"gongzhi/procedure"
@@ -39,4 +40,12 @@ func (intake) ReadFormerNotice(f procedure.Filing, n procedure.Posted) (procedur
 		break
 	}
 	return n, nil
+}
+
+// hasFormerProposer reports whether a vote's notice gives the label of a choice for the proposing body, as earlier releases did.
+// A correction must quote those words.
+func hasFormerProposer(n procedure.Posted) bool {
+	return slices.ContainsFunc([]string{ByCommittee, ByResidents, ByStreet}, func(by string) bool {
+		return strings.Contains(n.Blocks().String(), "提议人："+proposers[by]+"。")
+	})
 }

@@ -18,7 +18,7 @@ func Intake(r polling.Reads) procedure.Intake {
 	return procedure.Intake{
 		Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File), ReadFormerNotice: i.ReadFormerNotice,
 		Corrections: corrections(), DraftNotice: procedure.DraftParsed(Facts.draftNotice),
-		WriteNotice: writeNotice, RefusedAnswers: i.RefusedAnswers, Matter: describeMatter, Shows: shownFields(),
+		WriteNotice: writeNotice, RefusedAnswers: i.RefusedAnswers, Matter: describeMatter, Shows: shownFields(), NameChoices: nameChoices,
 	}
 }
 
@@ -139,7 +139,7 @@ func (i intake) loadFailedVotes(ctx context.Context, unit string, cal *calendar.
 }
 
 // File returns the filing and the title of a vote.
-func (i intake) File(ctx context.Context, form Form, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
+func (i intake) File(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
 	pack, err := who.Load(PackID)
 	if err != nil {
 		return procedure.Filing{}, "", err
@@ -148,14 +148,32 @@ func (i intake) File(ctx context.Context, form Form, who procedure.Filer, _ time
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
-	names, err := i.UnitNames(ctx, who.Actor.Unit)
+	by, err := i.loadOrganiserNames(ctx, form, who, now)
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
-	facts.Host = form.HostName(names[0], who.Actor.Role)
+	facts.Host = form.HostName(by.Unit, by.Role)
+	facts.ProposerName = form.proposerName(by)
 	if form.LateEntry && form.Platform == "" {
 		facts.EntryDays = int(pack.Values()[CountingPeriod])
 	}
 	filing, err := Procedure().File(who, facts)
 	return filing, facts.Title, err
+}
+
+// loadOrganiserNames reads the name of the organiser's community, and that of its street if the street proposes the vote.
+func (i intake) loadOrganiserNames(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.ApplicantNames, error) {
+	names, err := i.UnitNames(ctx, who.Actor.Unit)
+	if err != nil {
+		return procedure.ApplicantNames{}, err
+	}
+	by := procedure.ApplicantNames{Role: who.Actor.Role, Unit: names[0]}
+	if form.Proposer != ByStreet {
+		return by, nil
+	}
+	above, err := i.Holders(ctx, procedure.HolderQuery{District: who.District, Communities: []string{who.Actor.Unit}, Seat: street, Day: calendar.DateOf(now).String()})
+	if len(above) > 0 {
+		by.Parent = above[0].UnitName
+	}
+	return by, err
 }

@@ -11,7 +11,10 @@ import (
 // IsResidentsVote reports whether the vote is governed by the residents' committee law rather than the law of owners.
 func (f Facts) IsResidentsVote() bool { return f.LegalKind == Resident }
 
-const ownersCommittee = "业主委员会"
+const (
+	ownersCommittee    = "业主委员会"
+	residentsCommittee = "居民委员会"
+)
 
 // partOfEstate matches the end of a place's name that names a building or a stairway: 3号楼2单元, A栋.
 var partOfEstate = regexp.MustCompile(`[\s·，,]*第?[0-9０-９A-Za-z一二三四五六七八九十、至~-]+\s*(号楼|#楼?|栋|幢|座|单元).*$`)
@@ -23,9 +26,14 @@ func (f Form) HostName(unit string, r procedure.Role) string {
 	case host != "":
 		return host
 	case r == procedure.OwnersCommittee:
-		return partOfEstate.ReplaceAllString(strings.TrimSpace(f.Estate), "") + ownersCommittee
+		return f.estateName() + ownersCommittee
 	}
-	return unit + "居民委员会"
+	return unit + residentsCommittee
+}
+
+// estateName returns the name of the estate without that of a building or stairway.
+func (f Form) estateName() string {
+	return partOfEstate.ReplaceAllString(strings.TrimSpace(f.Estate), "")
 }
 
 // Stage returns s with this vote's organiser and legal basis. In a vote of residents, agreeing at Advice leads to Deliberation.

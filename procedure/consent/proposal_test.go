@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -171,4 +172,42 @@ func TestAWrongProposerIsToldWhoMayPropose(t *testing.T) {
 		found := Form{LegalKind: kind, Proposer: ByGrid}.checkProposer(false)
 		require.Equal(t, []string{finding(procedure.Block, "proposer", "这种表决的提议人可以是："+names+"。")}, findingsOf("consent.proposer", found))
 	}
+}
+
+func TestTheProposingBodyIsNamed(t *testing.T) {
+	t.Parallel()
+	for _, tc := range []struct {
+		form         string
+		organiser    procedure.Role
+		street, want string
+	}{
+		{`{"proposer":"owners_committee","estate":"听雨花园3号楼"}`, procedure.OwnersCommittee, "", "听雨花园业主委员会"},
+		{`{"proposer":"owners_committee","host":"听雨物管会"}`, procedure.OwnersCommittee, "", "听雨物管会"},
+		{`{"proposer":"owners_committee","estate":"听雨花园"}`, procedure.CommunityDirector, "", "听雨花园业主委员会（物业管理委员会）"},
+		{`{"proposer":"residents_committee","host":"听雨物管会"}`, procedure.OwnersCommittee, "", "听雨社区居民委员会"},
+		{`{"proposer":"street"}`, procedure.OwnersCommittee, "望潮街道", "望潮街道办事处"},
+		{`{"proposer":"street"}`, procedure.OwnersCommittee, "望潮街道办事处", "望潮街道办事处"},
+		{`{"proposer":"street"}`, procedure.OwnersCommittee, "青山镇", "青山镇人民政府"},
+		{`{"proposer":"residents"}`, procedure.CommunityDirector, "", ""},
+	} {
+		names := nameChoices([]byte(tc.form), procedure.ApplicantNames{Role: tc.organiser, Unit: "听雨社区", Parent: tc.street})
+		require.Equal(t, tc.want, names["proposer"], tc.form)
+	}
+}
+
+func TestOnlyANewFilingChangesTheProposerOfItsNotice(t *testing.T) {
+	t.Parallel()
+	form := good()
+	form.Host = "听雨物管会"
+	who := procedure.Filer{Actor: procedure.Actor{Unit: "0103", Role: procedure.OwnersCommittee}}
+	filing, _, err := intake{community{}}.File(t.Context(), form, who, time.Time{})
+	require.NoError(t, err)
+	facts, err := decodeFacts(filing)
+	require.NoError(t, err)
+	require.Equal(t, "提议人：听雨物管会", facts.draftContent(procedure.Posted{What: NoticeVote}).Text)
+
+	former := procedure.Posted{What: NoticeVote, Text: "提议人：业委会或者物管会。"}
+	require.Equal(t, "提议人：业委会或者物管会", facts.draftContent(former).Text, "a correction quotes what was posted")
+	facts.ProposerName = ""
+	require.Equal(t, "业委会或者物管会", facts.ProposedBy(), "a running vote replays its notice")
 }

@@ -18,11 +18,12 @@ const numberWidth = 9
 // Workbook returns the sheets as .xlsx, set up for printing under title. It escapes their texts in place with SafeCell.
 func Workbook(title string, sheets []Sheet) ([]byte, error) {
 	bold := &excelize.Style{Font: &excelize.Font{Bold: true}, Alignment: wrapAlignment()}
+	wrapped := &excelize.Style{Alignment: wrapAlignment()} // on paper, the next cell would cut a long text off
 	layouts := make([]sheetLayout, len(sheets))
 	for i, s := range sheets {
 		l := sheetLayout{name: s.Name, printed: true, title: title}
 		for n, head := range safeCells(s.Heads) {
-			c := columnLayout{head: head, width: numberWidth, headStyle: bold}
+			c := columnLayout{head: head, width: numberWidth, headStyle: bold, cellStyle: wrapped}
 			if n < len(s.Texts) {
 				c.width = s.Texts[n]
 			}

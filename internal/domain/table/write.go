@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"strconv"
-	"strings"
 
 	"github.com/xuri/excelize/v2"
 )
@@ -95,15 +94,4 @@ func (s sheetLayout) writeColumn(book *excelize.File, n int, c columnLayout) err
 	head := name + "1"
 	style, err := book.NewStyle(c.headStyle)
 	return errors.Join(err, book.SetColWidth(s.name, name, name, c.width), book.SetCellValue(s.name, head, c.head), book.SetCellStyle(s.name, head, head, style))
-}
-
-// setUpPrinting fits the sheet to the width of an A4 landscape page and repeats its headings on every page.
-func (s sheetLayout) setUpPrinting(book *excelize.File) error {
-	const a4 = 9
-	return errors.Join(
-		book.SetSheetProps(s.name, &excelize.SheetPropsOptions{FitToPage: new(true)}),
-		book.SetPageLayout(s.name, &excelize.PageLayoutOptions{Size: new(a4), Orientation: new("landscape"), FitToWidth: new(1), FitToHeight: new(0)}),
-		book.SetHeaderFooter(s.name, &excelize.HeaderFooterOptions{OddHeader: "&C" + strings.ReplaceAll(s.title, "&", "&&") + "　&A", OddFooter: "&C第 &P 页，共 &N 页"}),
-		book.SetDefinedName(&excelize.DefinedName{Name: "_xlnm.Print_Titles", RefersTo: "'" + s.name + "'!$1:$1", Scope: s.name}),
-	)
 }

@@ -1,6 +1,7 @@
 package table_test
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -33,4 +34,21 @@ func TestFormKeepsInputAsText(t *testing.T) {
 	require.Equal(t, "B2:B10", lists[0].Sqref)
 	help := filetest.Rows(t, book, "填写说明")
 	require.Equal(t, [][]string{{"这一栏"}, nil, {"说明"}}, help)
+}
+
+func TestAWideSheetIsPrintedOnSeveralPagesWithItsFirstColumn(t *testing.T) {
+	t.Parallel()
+	for columns, want := range map[int][]any{
+		9:  {1, "'表'!$1:$1"},
+		10: {2, "'表'!$A:$A,'表'!$1:$1"},
+		18: {3, "'表'!$A:$A,'表'!$1:$1"},
+	} {
+		sheet := table.Sheet{Name: "表", Heads: slices.Repeat([]any{"栏目"}, columns), Texts: slices.Repeat([]float64{20}, columns)}
+		content, err := table.Workbook("列表", []table.Sheet{sheet})
+		require.NoError(t, err)
+		book := filetest.OpenWorkbook(t, content)
+		layout, err := book.GetPageLayout("表")
+		require.NoError(t, err)
+		require.Equal(t, want, []any{*layout.FitToWidth, book.GetDefinedName()[0].RefersTo})
+	}
 }

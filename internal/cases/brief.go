@@ -16,6 +16,8 @@ type Summary struct {
 	Changes []FormChange    // newest first
 	// HasLapsed reports whether the answer to a task no longer stands.
 	HasLapsed func(task string) bool
+	// NameChoices is that of the procedure's intake, and may be nil.
+	NameChoices func(form []byte, by procedure.ApplicantNames) map[string]string
 }
 
 // Summarize returns the summary of a case, as the session may read it.
@@ -36,7 +38,7 @@ func (s *Service) Summarize(ctx context.Context, number string) (*Summary, error
 	if err != nil {
 		return nil, err
 	}
-	summary := Summary{CaseDetail: *d, HasLapsed: path.HasLapsed}
+	summary := Summary{CaseDetail: *d, HasLapsed: path.HasLapsed, NameChoices: s.Intakes[m.Case.Kind].NameChoices}
 	if summary.Brief, err = s.loadBrief(ctx, m, d.Filing, ""); err != nil {
 		return nil, err
 	}

@@ -74,7 +74,7 @@ type documentInput struct {
 	Kind    string   `path:"kind" maxLength:"80"`
 	IDs     []string `query:"id" maxItems:"200" doc:"absent: all documents of the kind"`
 	Current bool     `query:"current" doc:"fill today's template in place of the one that was in force at the act"`
-	Filter  []string `query:"filter,explode" maxItems:"10" doc:"key=value, which narrows a paper in bulk; those of polls take building, text and silent=true"`
+	Filter  []string `query:"filter,explode" maxItems:"10" doc:"key=value, which chooses what a paper prints; those of polls take building, text and silent=true, and the approval form deadlines=true"`
 }
 
 func (s *Service) listCaseDocuments(ctx context.Context, in *rest.CasePath) (*rest.Reply[DocumentList], error) {

@@ -70,6 +70,9 @@ func (c *Case) CheckPapers(by *Actor) {
 // DownloadPapers downloads some documents of one case and one kind as one Word file.
 func DownloadPapers(by *Actor, papers ...cases.DocumentView) *Response {
 	query := url.Values{"case": {papers[0].Case}}
+	if papers[0].Kind == "approval" {
+		query.Set("filter", "deadlines=true")
+	}
 	if papers[0].ID != "" {
 		query.Set("id", strings.Join(procedure.Map(papers, func(d cases.DocumentView) string { return d.ID }), ","))
 	}

@@ -98,6 +98,7 @@ describe("a district at work", () => {
     await page.locator(".time-row", { hasText: "停过" }).locator(".time-pause").waitFor();
     await seen(page, "district-time");
     await page.getByRole("link", { name: "打印审批表" }).click();
+    await page.getByRole("checkbox", { name: "附期限表" }).click();
     const paper = page.locator(".doc");
     await paper.getByRole("row", { name: /^审批时限/ }).waitFor();
     assert.equal(await paper.locator("p", { hasText: /^听取\S+：\S+ \d+/ }).count(), 2, "both hearings are summed up");

@@ -116,6 +116,10 @@ describe("the approval form", () => {
         await enter(page, "tjj.sun", `/cases/${number}/print`);
         await page.locator(".doc table").first().waitFor();
         await page.getByText("9,600.00 元").waitFor();
+        const deadlines = page.getByRole("heading", { name: "期限", exact: true });
+        assert.equal(await deadlines.count(), 0, "the deadlines are printed without a request");
+        await page.getByRole("checkbox", { name: "附期限表" }).click();
+        await deadlines.waitFor();
         await page.evaluate(() => document.fonts.ready);
 
         const bytes = await page.pdf({ preferCSSPageSize: true, printBackground: true });

@@ -22,30 +22,31 @@ import (
 var approvalTemplate string
 
 type approval struct {
-	Name        string        `doc:"表名" help:"事项的名称加“审批表”；居民反映的是“办理单”"`
-	Title       string        `doc:"标题" help:"办件的标题"`
-	ShortTitle  string        `doc:"简短标题" help:"标题的前 30 个字，用在页眉"`
-	Resident    bool          `doc:"居民反映" help:"是不是居民反映的"`
-	Unit        string        `doc:"单位" help:"申请单位，或者居民所在的社区"`
-	Clerk       string        `doc:"经办人" help:"发起的人"`
-	Filed       string        `doc:"申请日期" help:"发起的那一天"`
-	Closed      bool          `doc:"已办结" help:"是不是已经办结"`
-	Standing    string        `doc:"办理情况,required" help:"办理结果；没有办结的是现在到了哪一步"`
-	Result      string        `doc:"结果" help:"选举、表决或者评审的结果，一句话；没有的是空的"`
-	Tables      []resultTable `doc:"结果表" help:"当选人和得票、表决的各项比例或者评审的排名"`
-	Findings    []string      `doc:"提示" help:"结果里须留意的地方，一处一句"`
-	Objections  []line        `doc:"不同意见" help:"不同意或者拒绝的答复，一条一行；同一单位后来改了答复的不算"`
-	MainLines   []line        `doc:"主要栏目,either" help:"申请表里与审批有关的各栏，不含打印的人不能看的保密栏目"`
-	Lines       []line        `doc:"栏目,either" help:"申请表里填了的各栏，不含打印的人不能看的保密栏目"`
-	Attachments []string      `doc:"附件" help:"附件的文件名"`
-	Corrections []changeRow   `doc:"更改" help:"申请表的历次更改"`
-	Tallies     []string      `doc:"汇总" help:"听取意见的和人多的环节，各种意见有几家，一个环节一句"`
-	Opinions    []opinion     `doc:"意见,required" help:"各环节已经办理的意见"`
-	Deadlines   []deadline    `doc:"期限" help:"各项期限"`
-	Seals       []string      `doc:"盖章单位" help:"要盖章的各方"`
-	AsOf        string        `doc:"截至" help:"办结的时间；没有办结的是最近一次变动的时间"`
-	Events      int64         `doc:"记录条数" help:"办件经过有几条"`
-	Hash        string        `doc:"末条摘要" help:"最后一条记录的摘要，用来核验；不能看保密栏目的人没有"`
+	Name          string        `doc:"表名" help:"事项的名称加“审批表”；居民反映的是“办理单”"`
+	Title         string        `doc:"标题" help:"办件的标题"`
+	ShortTitle    string        `doc:"简短标题" help:"标题的前 30 个字，用在页眉"`
+	Resident      bool          `doc:"居民反映" help:"是不是居民反映的"`
+	Unit          string        `doc:"单位" help:"申请单位，或者居民所在的社区"`
+	Clerk         string        `doc:"经办人" help:"发起的人"`
+	Filed         string        `doc:"申请日期" help:"发起的那一天"`
+	Closed        bool          `doc:"已办结" help:"是不是已经办结"`
+	Standing      string        `doc:"办理情况,required" help:"办理结果；没有办结的是现在到了哪一步"`
+	Result        string        `doc:"结果" help:"选举、表决或者评审的结果，一句话；没有的是空的"`
+	Tables        []resultTable `doc:"结果表" help:"当选人和得票、表决的各项比例或者评审的排名"`
+	Findings      []string      `doc:"提示" help:"结果里须留意的地方，一处一句"`
+	Objections    []line        `doc:"不同意见" help:"不同意或者拒绝的答复，一条一行；同一单位后来改了答复的不算"`
+	MainLines     []line        `doc:"主要栏目,either" help:"申请表里与审批有关的各栏，不含打印的人不能看的保密栏目"`
+	Lines         []line        `doc:"栏目,either" help:"申请表里填了的各栏，不含打印的人不能看的保密栏目"`
+	Attachments   []string      `doc:"附件" help:"附件的文件名"`
+	Corrections   []changeRow   `doc:"更改" help:"申请表的历次更改"`
+	Tallies       []string      `doc:"汇总" help:"听取意见的和人多的环节，各种意见有几家，一个环节一句"`
+	Opinions      []opinion     `doc:"意见,required" help:"各环节已经办理的意见"`
+	WithDeadlines bool          `doc:"附期限表" help:"打印的人是不是勾选了“附期限表”"`
+	Deadlines     []deadline    `doc:"期限" help:"各项期限"`
+	Seals         []string      `doc:"盖章单位" help:"要盖章的各方"`
+	AsOf          string        `doc:"截至" help:"办结的时间；没有办结的是最近一次变动的时间"`
+	Events        int64         `doc:"记录条数" help:"办件经过有几条"`
+	Hash          string        `doc:"末条摘要" help:"最后一条记录的摘要，用来核验；不能看保密栏目的人没有"`
 }
 
 type opinion struct {
@@ -113,7 +114,7 @@ func formatMoment(t time.Time) string {
 // newApproval returns the template data of a case's approval form.
 func newApproval(d *cases.Summary, of document.Case) (approval, error) {
 	const titleLength = 30
-	c, tasks := d.Case, markLapsed(d.Tasks, d.HasLapsed)
+	c, tasks := d.Case, markLapsed(withoutOwnTasks(of.Procedure, d.Tasks), d.HasLapsed)
 	a := approval{Name: formName(c), Title: c.Title, ShortTitle: c.Title, Resident: isFiledByResident(c), Unit: c.UnitName, Clerk: c.InitiatorName,
 		Filed: calendar.DateOf(c.StartedAt).Long(), Closed: c.ClosedAt != nil, Standing: cmp.Or(c.NotedResult(), describeProgress(of.Procedure, &d.CaseDetail)), Tallies: tallyStages(tasks),
 		Opinions: slices.Concat(opinionRows(tasks), financeReportRows(of), endingRows(of)), Seals: []string{"申请单位", "受理单位", "审定单位"}, AsOf: formatMoment(lastChangeTime(c)), Events: d.Head.Seq, Hash: d.Head.Hash}
@@ -129,10 +130,15 @@ func newApproval(d *cases.Summary, of document.Case) (approval, error) {
 	a.Attachments = procedure.FilterMap(d.Filing.Attachments, func(file record.Attachment) (string, bool) {
 		return file.Name, !isReplaced(of.Procedure, d.Filing, file.ID)
 	})
+	a.WithDeadlines = of.Filter["deadlines"] == "true"
 	a.Deadlines = procedure.Map(d.Deadlines, newDeadlineRow)
 	f, err := newFormFormatter(d.Filing, of.Units, c.ClosedAt)
 	if err != nil {
 		return a, fmt.Errorf("the form of %s: %w", c.Number, err)
+	}
+	if d.NameChoices != nil {
+		by := procedure.ApplicantNames{Role: c.InitiatorRole, Unit: c.UnitName, Parent: f.unitName(of.Units[c.Unit].Parent)}
+		f.names = d.NameChoices(d.Filing.Form, by)
 	}
 	a.Lines, a.MainLines = f.formatFields(d.Filing.Form), f.only(d.Brief.Fields).formatFields(d.Filing.Form)
 	a.Objections = listObjections(d.Tasks)
@@ -188,7 +194,7 @@ func sampleApproval() approval {
 	lines := []line{{"工作名称", "协助核对公共设施台账"}, {"经费", "9,600.00 元"}}
 	return approval{Name: "社区工作准入审批表", Title: "协助核对公共设施台账", ShortTitle: "协助核对公共设施台账", Unit: "区统计局", Clerk: "丁一", Filed: day, Closed: true,
 		Standing: "准入", Result: "会议已经通过", Findings: []string{"到会的人比上一次少。"},
-		Tables:     []resultTable{{Title: "表决", Heads: []resultRow{{"计得", "须达到", "结论", ""}}, Rows: []resultRow{{"同意 45/59 人", "30 人", "达到", ""}}}},
+		Tables:     []resultTable{{Title: "表决", Heads: []resultRow{newResultRow("计得", "须达到", "结论")}, Rows: []resultRow{newResultRow("同意 45/59 人", "30 人", "达到")}}},
 		Objections: []line{{"不同意见", "东湖街道（听取街道意见）：不同意\n人手不够。"}},
 		Lines:      lines, MainLines: lines, Attachments: []string{"依据.pdf"},
 		Corrections: []changeRow{{Version: 2, By: "丁一", At: day + " 11:00", Why: "经费算错了。", Changes: []change{{"经费", "8,000.00 元", "9,600.00 元"}}}},

@@ -57,6 +57,7 @@ func (p *properties) UnmarshalJSON(data []byte) error {
 type formFormatter struct {
 	fields  properties // in the order of the form's sections
 	widgets map[string]string
+	names   map[string]string // by field, in place of the label of its choice
 	units   record.Tree
 	closed  *time.Time
 }
@@ -155,7 +156,7 @@ func (f formFormatter) formatValue(s schema, value any, path string) string {
 	text := fmt.Sprint(value)
 	for _, option := range s.OneOf {
 		if fmt.Sprint(option.Const) == text && option.Title != nil {
-			return fmt.Sprint(option.Title)
+			return cmp.Or(f.names[path], fmt.Sprint(option.Title))
 		}
 	}
 	if day, err := calendar.ParseDate(text); err == nil && (s.Format == "date" || widget == "date") {

@@ -13,6 +13,22 @@ import (
 	"gongzhi/procedure"
 )
 
+// withoutOwnTasks returns the tasks without those that isOwnTask reports. One that was late or had a card stays.
+func withoutOwnTasks(p procedure.Procedure, tasks []cases.TaskView) []cases.TaskView {
+	return slices.DeleteFunc(slices.Clone(tasks), func(t cases.TaskView) bool { return isOwnTask(p, t) && t.Card == "" && !t.Late })
+}
+
+// isOwnTask reports whether t is the program's own record, in which nobody has given or owed an opinion. The program ends such a task
+// when the work is done on another page, or when a missing post is filled.
+func isOwnTask(p procedure.Procedure, t cases.TaskView) bool {
+	if t.ActorUser != "" {
+		return false
+	}
+	stage, _ := p.Stage(t.Stage)
+	endedWhenReady := stage.EndsWhenReady && !t.Unfinished()
+	return endedWhenReady || t.Stage == procedure.SecondEntryStage || t.ClosedFor() == procedure.DropSeated
+}
+
 // markLapsed returns tasks, with a note in the label of each answer that no longer stands.
 func markLapsed(tasks []cases.TaskView, hasLapsed func(task string) bool) []cases.TaskView {
 	return procedure.Map(tasks, func(t cases.TaskView) cases.TaskView {

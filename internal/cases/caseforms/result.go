@@ -15,12 +15,13 @@ type resultTable struct {
 	Rows  []resultRow `doc:"各行" help:"表的各行"`
 }
 
-// resultRow is a row of a result table. A template has a fixed number of columns, so the last cells may be empty.
+// resultRow is a row of a result table. The single cells serve templates with a fixed number of columns.
 type resultRow struct {
-	First  string `doc:"第一列" help:"第一列的内容"`
-	Second string `doc:"第二列" help:"第二列的内容"`
-	Third  string `doc:"第三列" help:"第三列的内容"`
-	Fourth string `doc:"第四列" help:"第四列的内容"`
+	Cells  []string `doc:"各列" help:"这一行的各格；写成“分列”，有几格就印几列"`
+	First  string   `doc:"第一列" help:"第一列的内容"`
+	Second string   `doc:"第二列" help:"第二列的内容"`
+	Third  string   `doc:"第三列" help:"第三列的内容"`
+	Fourth string   `doc:"第四列" help:"第四列的内容"`
 }
 
 type changeRow struct {
@@ -42,8 +43,11 @@ func (a *approval) addResult(b procedure.Brief) {
 	a.Result = strings.TrimSpace(b.Headline + "\n" + b.Note)
 	for _, t := range b.Tables {
 		heads := procedure.Map(t.Columns, func(c procedure.BriefColumn) string { return c.Title })
-		table := resultTable{Title: t.Title, Heads: []resultRow{newResultRow(append(heads, t.BarHead))}}
-		table.Rows = procedure.Map(t.Rows, func(row procedure.BriefRow) resultRow { return newResultRow(row.Cells) })
+		if t.BarHead != "" { // paper has no bars, so their threshold stands with the figures
+			heads[len(heads)-1] += "（" + t.BarHead + "）"
+		}
+		table := resultTable{Title: t.Title, Heads: []resultRow{newResultRow(heads...)}}
+		table.Rows = procedure.Map(t.Rows, func(row procedure.BriefRow) resultRow { return newResultRow(row.Cells...) })
 		a.Tables = append(a.Tables, table)
 	}
 	for _, f := range b.Findings {
@@ -53,9 +57,9 @@ func (a *approval) addResult(b procedure.Brief) {
 	}
 }
 
-func newResultRow(cells []string) resultRow {
-	cells = slices.Concat(cells, make([]string, 4))
-	return resultRow{cells[0], cells[1], cells[2], cells[3]}
+func newResultRow(cells ...string) resultRow {
+	four := slices.Concat(cells, make([]string, 4))
+	return resultRow{cells, four[0], four[1], four[2], four[3]}
 }
 
 // listChangeRows converts the changes of a form, which are newest first, to the rows of the approval form, oldest first.

@@ -50,7 +50,7 @@ func (s scriptedSmall) pay(c *sim.Case, voucher string) *sim.Response {
 }
 
 func (s scriptedSmall) paper(c *sim.Case, kind string) string {
-	page := s.clerk().Get("/documents/" + kind + "/html?case=" + c.Number).Must().Body
+	page := s.clerk().Get("/documents/" + kind + "/html?filter=deadlines=true&case=" + c.Number).Must().Body
 	return string(regexp.MustCompile(`(?s)<style.*?</style>|<[^>]*>`).ReplaceAll(page, nil))
 }
 

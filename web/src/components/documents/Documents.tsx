@@ -1,5 +1,5 @@
 import { PrinterOutlined } from "@ant-design/icons";
-import { Alert, Button } from "antd";
+import { Alert, Button, Checkbox } from "antd";
 import { type ReactNode, useEffect } from "react";
 import { Link } from "react-router";
 import { useDocumentPage, useDocuments } from "./api";
@@ -22,7 +22,9 @@ interface Props extends DocumentChoice {
 export function Documents({ kind, cases, id, filter, back, children }: Props) {
   const [search, set] = useFilters();
   const current = search.has("current");
-  const choice = { kind, cases, id, current, filter };
+  const offersDeadlines = kind === "approval";
+  const withDeadlines = offersDeadlines && search.has("deadlines");
+  const choice = { kind, cases, id, current, filter: withDeadlines ? ["deadlines=true"] : filter };
   const page = useDocumentPage(choice);
   const changed = useDocuments(cases).data?.some((d) => d.kind === kind && (!id || d.id === id) && d.newer_template);
   const ready = page.data !== undefined;
@@ -49,6 +51,11 @@ export function Documents({ kind, cases, id, filter, back, children }: Props) {
             </Button>
           ))}
         <span className="document-buttons">
+          {offersDeadlines && (
+            <Checkbox checked={withDeadlines} onChange={(e) => set({ deadlines: e.target.checked ? "1" : undefined })}>
+              附期限表
+            </Checkbox>
+          )}
           <DownloadButton {...choice} />
           {!wordOnly && (
             <Button

@@ -7,7 +7,7 @@ export interface DocumentChoice {
   id?: string | undefined;
   /** Fill today's template in place of the one that was in force at the act. */
   current?: boolean | undefined;
-  /** Conditions such as «building=3», which narrow a paper in bulk. */
+  /** Conditions such as «building=3», which choose what a paper prints. */
   filter?: string[] | undefined;
 }
 

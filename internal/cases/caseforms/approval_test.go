@@ -1,0 +1,89 @@
+package caseforms
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/cases"
+	"gongzhi/internal/domain/document"
+	"gongzhi/internal/domain/document/documenttest"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// printApproval returns the text of an approval form. template is its markup.
+func printApproval(t *testing.T, template string, d cases.Summary, of document.Case) string {
+	t.Helper()
+	d.HasLapsed = func(string) bool { return false }
+	a, err := newApproval(&d, of)
+	require.NoError(t, err)
+	kind := Approval(nil)
+	kind.Template = template
+	return documenttest.Text(t, kind, a)
+}
+
+func TestTheProgramsOwnTasksAreNotPrinted(t *testing.T) {
+	t.Parallel()
+	of := document.Case{Procedure: procedure.Procedure{Stages: []procedure.Stage{{Name: "count", EndsWhenReady: true}}}}
+	for name, tc := range map[string]struct {
+		task    record.Task
+		printed bool
+	}{
+		"second entry":                {record.Task{Stage: procedure.SecondEntryStage, State: record.TaskClosed, DropCause: procedure.DropUnneeded}, false},
+		"second entry without a code": {record.Task{Stage: procedure.SecondEntryStage, State: record.TaskClosed, WhyClosed: "没有票了"}, false},
+		"missing post":                {record.Task{State: record.TaskClosed, DropCause: procedure.DropSeated}, false},
+		"ended when ready":            {record.Task{Stage: "count", State: record.TaskDone}, false},
+		"ended late":                  {record.Task{Stage: "count", State: record.TaskDone, Late: true}, true},
+		"ended by a person":           {record.Task{Stage: "count", State: record.TaskDone, ActorUser: "ding"}, true},
+		"silence":                     {record.Task{State: record.TaskClosed, DropCause: procedure.DropSilent}, true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			tc.task.Title = "这一步"
+			tc.task.ClosedAt = new(time.Unix(0, 0))
+			var d cases.Summary
+			d.Tasks = []cases.TaskView{{Task: tc.task}, {Task: tc.task}, {Task: tc.task}} // three are summed up too
+			text := printApproval(t, approvalTemplate, d, of)
+			if tc.printed {
+				require.Contains(t, text, "这一步")
+			} else {
+				require.NotContains(t, text, "这一步")
+			}
+		})
+	}
+}
+
+func TestDeadlinesArePrintedOnRequestOrByADistrictsTemplate(t *testing.T) {
+	t.Parallel()
+	var d cases.Summary
+	d.Deadlines = []cases.DeadlineView{{StateName: "按期结束"}}
+	require.NotContains(t, printApproval(t, approvalTemplate, d, document.Case{}), "期限")
+	require.Contains(t, printApproval(t, approvalTemplate, d, document.Case{Filter: map[string]string{"deadlines": "true"}}), "按期结束")
+	const own = "{{办理情况}}{{#栏目}}{{内容}}{{/栏目}}{{#意见}}{{内容}}{{/意见}}{{#期限}}{{状态}}{{/期限}}"
+	require.Contains(t, printApproval(t, own, d, document.Case{}), "按期结束")
+}
+
+func TestAResultTableHasItsOwnColumns(t *testing.T) {
+	t.Parallel()
+	narrow := procedure.BriefTable{Columns: []procedure.BriefColumn{{Title: "姓名"}, {Title: "得票"}}, BarHead: "需 ≥ 5 票"}
+	narrow.AddRow("丁一", "7")
+	wide := procedure.BriefTable{Columns: make([]procedure.BriefColumn, 5)}
+	wide.AddRow("一", "二", "三", "四", "五")
+	text := printApproval(t, approvalTemplate, cases.Summary{Brief: procedure.Brief{Tables: []procedure.BriefTable{narrow, wide}}}, document.Case{})
+	require.Contains(t, text, "\n姓名 | 得票（需 ≥ 5 票）\n丁一 | 7\n")
+	require.Contains(t, text, "\n一 | 二 | 三 | 四 | 五\n")
+}
+
+func TestAChoiceIsPrintedAsTheBodyThatItStandsFor(t *testing.T) {
+	t.Parallel()
+	d := cases.Summary{NameChoices: func(_ []byte, by procedure.ApplicantNames) map[string]string {
+		return map[string]string{"by": by.Parent}
+	}}
+	d.Case.Unit = "0101"
+	d.Filing.Schema = []byte(`{"properties":{"by":{"title":"提议人","oneOf":[{"const":"street","title":"街道或者乡镇"}]}}}`)
+	d.Filing.Form = []byte(`{"by":"street"}`)
+	of := document.Case{Units: record.Tree{"0101": {Parent: "01"}, "01": {Name: "望潮街道"}}}
+	require.Contains(t, printApproval(t, approvalTemplate, d, of), "提议人 | 望潮街道")
+}

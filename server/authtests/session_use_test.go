@@ -1,4 +1,4 @@
-package auth_test
+package authtests
 
 import (
 	"encoding/json"

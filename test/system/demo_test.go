@@ -99,7 +99,7 @@ func TestWithoutDemoNothingOfItWorks(t *testing.T) {
 		require.Equal(t, "login.failed", r.Refusal().Code)
 	}
 	require.Equal(t, http.StatusNotFound, nobody.do(t, request{Method: "GET", Path: "/demo/accounts"}).Status)
-	code, _ := p.stop(t)
+	code := p.stop(t)
 	require.Zero(t, code)
 
 	// The first administrator comes from the command line, with a password of a real one's strength.
@@ -133,7 +133,7 @@ func TestDemoFolderIsRefusedWithoutDemo(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	p := up(t, nil, dir, "--demo")
-	code, _ := p.stop(t)
+	code := p.stop(t)
 	require.Zero(t, code)
 	out, code := runs(t, "", "up", "--data", dir, "--listen", "127.0.0.1:0")
 	require.NotZero(t, code)

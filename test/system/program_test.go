@@ -143,19 +143,17 @@ func (p *program) kill() {
 	<-p.exited
 }
 
-// stop asks the program to end and returns its exit code and how long it took.
-func (p *program) stop(t *testing.T) (code int, took time.Duration) {
+// stop asks the program to end and returns its exit code.
+func (p *program) stop(t *testing.T) int {
 	t.Helper()
-	began := time.Now()
 	require.NoError(t, p.cmd.Process.Signal(syscall.SIGTERM))
-	code = p.ends(t)
-	return code, time.Since(began)
+	return p.ends(t)
 }
 
 // stopCleanly stops the program, and requires the exit code 0.
 func (p *program) stopCleanly(t *testing.T) {
 	t.Helper()
-	code, _ := p.stop(t)
+	code := p.stop(t)
 	require.Zero(t, code, "%s: %s", p.name, p.out)
 }
 

@@ -30,7 +30,7 @@ func TestATrainingDistrictHasItsOwnStaffAndVirtualTime(t *testing.T) {
 	boss, err := signIn(p.url, "boss", password)
 	require.NoError(t, err)
 	boss.post(t, "/clock/jump", fields{"to": "2026-07-01T09:00:00+08:00"}, nil)
-	code, _ = p.stop(t)
+	code = p.stop(t)
 	require.Zero(t, code)
 
 	// Without --empty the folder stays a training district.

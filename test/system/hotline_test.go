@@ -18,6 +18,8 @@ import (
 	"gongzhi/test/filetest"
 )
 
+var shellBlock = regexp.MustCompile("(?s)```sh\n(.*?)```")
+
 // TestAHotlineFilesAReportAndReceivesItsResult runs the handbook's example as it is printed, with a subscription beside it.
 func TestAHotlineFilesAReportAndReceivesItsResult(t *testing.T) {
 	t.Parallel()

@@ -1,0 +1,129 @@
+//go:build drill
+
+package system
+
+import (
+	"path/filepath"
+	"regexp"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+// oneMachine is the part of TestDrillHandbook that installs the .deb and runs the single program.
+type oneMachine struct {
+	*handbookReader
+	url string
+}
+
+func followOneMachine(t *testing.T, r *handbookReader) {
+	m := oneMachine{handbookReader: r, url: r.site(t)}
+	m.install(t)
+	kept := m.town(t).fileAtLength(t, "备份以前的")
+	m.backUp(t)
+
+	m.town(t).fileAtLength(t, "备份以后的")
+	m.follow(t, "install.md#恢复", "gongzhi restore")
+	m.town(t).requireOpenCases(t, kept)
+
+	later := m.town(t).fileAtLength(t, "升级以前的")
+	m.bringNewerPackage(t)
+	m.upgrade(t, "install.md#升级")
+	m.town(t).fileAtLength(t, "升级以后的")
+	m.goBack(t)
+	m.town(t).requireOpenCases(t, kept, later)
+	m.upgrade(t, "upgrade.md#一台机器")
+	m.checkAfterUpgrade(t)
+
+	m.follow(t, "backup.md#只备份记录", "--record-only")
+	m.run(t, "systemctl stop gongzhi; rm /var/lib/gongzhi/data/temporal.db*")
+	m.follow(t, "install.md#按记录重建", "gongzhi recover")
+	w := m.town(t)
+	w.requireOpenCases(t, kept, later)
+	goOn(t, w)
+
+	m.encryptBackups(t)
+	m.followInline(t, "install.md", "systemctl status gongzhi")
+	m.followInline(t, "install.md", "journalctl -u gongzhi -n 50")
+	m.followInline(t, "install.md", "curl http://127.0.0.1:8080/readyz")
+}
+
+// town waits for the service. Its people sign in anew, since a restore may have lost their sessions.
+func (m oneMachine) town(t *testing.T) *town {
+	t.Helper()
+	m.awaitService(t)
+	return newTown(m.url, drillPassword)
+}
+
+func (m oneMachine) install(t *testing.T) {
+	m.installWith(t, "apt install")
+	m.follow(t, "install.md#设置", "gongzhi doctor")
+	m.follow(t, "install.md#第一次启动", "systemctl enable")
+	m.await(t, m.inline(t, "install.md", "journalctl -u gongzhi | grep /start"))
+
+	m.followInline(t, "install.md", "systemctl stop gongzhi")
+	seedDistrict(t, "sqlite:"+filepath.Join(m.root, "var/lib/gongzhi/data/gongzhi.db"), drillPassword)
+	m.followInline(t, "install.md", "chown -R gongzhi: /var/lib/gongzhi")
+	m.followInline(t, "install.md", "systemctl restart gongzhi")
+}
+
+// backUp leaves /backup as it is on most days, without a manual backup, and rehearses a restore. The rehearsal must take neither an older
+// backup nor one that has failed its check.
+func (m oneMachine) backUp(t *testing.T) {
+	m.follow(t, "install.md#备份", "GONGZHI_BACKUP_DIR")
+	m.await(t, "journalctl -u gongzhi | grep 'backup written and checked'")
+	m.follow(t, "install.md#备份", "gongzhi backup")
+	m.run(t, "rm /backup/gongzhi-[0-9]*.zip")
+	m.write(t, "/backup/gongzhi-auto-20200101-023000.zip", "older")
+	m.write(t, "/backup/gongzhi-auto-29990101-023000.unchecked.zip", "failed")
+	require.Contains(t, m.follow(t, "install.md#备份", "gongzhi restore"), "1 件在办的办件")
+}
+
+// bringNewerPackage moves the installed package to /root/old, and puts a copy with a higher version in its place.
+func (m oneMachine) bringNewerPackage(t *testing.T) {
+	m.run(t, `mkdir old
+		mv gongzhi_*.deb old
+		dpkg-deb --raw-extract old/*.deb newer
+		sed -i '/^Version:/s/$/+newer/' newer/DEBIAN/control
+		dpkg-deb -Znone --build newer .`)
+}
+
+func (m oneMachine) upgrade(t *testing.T, section string) {
+	m.run(t, "rm -f /backup/before-*.zip") // the drill upgrades twice on one day
+	m.follow(t, section, "apt install")
+	require.Contains(t, m.run(t, "dpkg-query --show gongzhi"), "+newer")
+	m.awaitService(t)
+}
+
+var doubleQuoted = regexp.MustCompile(`".*"`)
+
+// goBack returns to the old package. As the page says, the backup from before the upgrade goes between the quotes of the restore.
+func (m oneMachine) goBack(t *testing.T) {
+	m.followInline(t, "upgrade.md", "systemctl stop gongzhi")
+	m.run(t, m.inline(t, "upgrade.md", "apt install --allow-downgrades")+" /root/old/*.deb")
+	require.NotContains(t, m.run(t, "dpkg-query --show gongzhi"), "+newer")
+	m.run(t, "mv /var/lib/gongzhi/data.old /var/lib/gongzhi/data.older")
+	for _, line := range m.block(t, "install.md#恢复", "gongzhi restore") {
+		m.run(t, doubleQuoted.ReplaceAllString(line.text, "/backup/before-*.zip"))
+	}
+}
+
+func (m oneMachine) checkAfterUpgrade(t *testing.T) {
+	prefix := m.inline(t, "upgrade.md", "runuser -u gongzhi --")
+	suffix := m.inline(t, "upgrade.md", "--data /var/lib/gongzhi/data")
+	for _, line := range []string{"gongzhi backup /backup/after-$(date +%F).zip", "gongzhi verify all", "gongzhi doctor", "gongzhi rebuild"} {
+		m.run(t, prefix+" "+m.inline(t, "upgrade.md", line)+" "+suffix)
+	}
+}
+
+// encryptBackups rehearses a restore from an encrypted daily backup, and opens that backup with the program age.
+func (m oneMachine) encryptBackups(t *testing.T) {
+	m.follow(t, "backup.md#加密", "GONGZHI_BACKUP_PASSPHRASE_FILE")
+	m.run(t, "systemctl stop gongzhi; rm /backup/gongzhi-auto-*; systemctl start gongzhi") // so that a backup is due
+	m.await(t, "ls /backup/gongzhi-auto-*[0-9].zip.age")
+	require.Contains(t, m.follow(t, "install.md#备份", "gongzhi restore"), "2 件在办的办件")
+
+	decrypt := m.inline(t, "backup.md", "age -d") + " -o plain.zip /backup/*.age"
+	m.run(t, "script --return --command '"+decrypt+"' </etc/gongzhi/backup.passphrase") // age asks only on a terminal
+	m.run(t, "grep --quiet manifest.json plain.zip")
+}

@@ -1,0 +1,156 @@
+//go:build drill
+
+package system
+
+import (
+	"flag"
+	"os"
+	"path/filepath"
+	"runtime"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/test/filetest"
+)
+
+var (
+	handbookFolder = flag.String("handbook", "../../docs/handbook", "the folder of the pages that the drill Handbook follows")
+	packagesFolder = flag.String("packages", "", "the folder of the .deb and the .tar.gz that it installs (default: it packs the programs under test)")
+)
+
+var drilledPages = []string{"install.md", "backup.md", "recovery.md", "cluster.md", "upgrade.md"}
+
+// notRun lists the lines of those pages that the drill does not run.
+var notRun = []exemption{
+	{"install.md#装上程序", "make install ", "it compiles everything anew; the script that it then calls also fills both packages"},
+	{"install.md#连不上外网", "GOPROXY=", "a setting with a placeholder"},
+	{"install.md#连不上外网", "NPM_CONFIG_REGISTRY=", "a setting with a placeholder"},
+	{"cluster.md#用 Kubernetes", "kubectl ", "it needs a Kubernetes cluster; the page says that it was not run"},
+	{"upgrade.md#Compose", "docker compose ", "it needs a Docker engine"},
+}
+
+// TestDrillHandbook installs, backs up, restores and upgrades one machine and a cluster, each in a fresh Debian, with the commands that the
+// handbook prints. Every line of a fenced block must be run, or be listed in notRun.
+//
+// The upgrades install the same programs again. TestDrillUpgrade and TestReleasedData start from earlier releases.
+func TestDrillHandbook(t *testing.T) {
+	if os.Geteuid() != 0 {
+		t.Skip("only root may boot a container")
+	}
+	pages := map[string]string{}
+	var blocks []printedBlock
+	for _, page := range drilledPages {
+		pages[page] = string(filetest.Read(t, filepath.Join(*handbookFolder, page)))
+		blocks = append(blocks, printedBlocks(page, pages[page])...)
+	}
+	packages := *packagesFolder
+	if packages == "" {
+		packages = packPrograms(t)
+	}
+	parts := map[string]func(*testing.T, *handbookReader){"machine": followOneMachine, "cluster": followCluster}
+	finished := 0
+	for name, follow := range parts {
+		t.Run(name, func(t *testing.T) {
+			r := &handbookReader{debian: bootDebian(t), pages: pages, blocks: blocks}
+			runOnHost(t, "cp", "-rT", packages, filepath.Join(r.root, "root"))
+			follow(t, r)
+			finished++
+		})
+	}
+	if finished == len(parts) { // otherwise a part has failed, or -run has left it out
+		require.Empty(t, unaccounted(blocks, notRun))
+	}
+}
+
+// packPrograms packs the programs under test with an empty bill of materials, and returns the folder of the packages.
+func packPrograms(t *testing.T) string {
+	t.Helper()
+	programs := t.TempDir()
+	for _, name := range []string{"gongzhi", "gongzhi-server", "gongzhi-worker"} {
+		runOnHost(t, "cp", filepath.Join(binaries, name), programs)
+	}
+	require.NoError(t, os.WriteFile(filepath.Join(programs, "gongzhi.cdx.json"), nil, 0o644))
+	packages := t.TempDir()
+	runOnHost(t, "../../deploy/package/build", programs, "1", runtime.GOARCH, packages)
+	return packages
+}
+
+// handbookReader is an operator with the handbook and a machine. The methods follow and followInline run what a page prints. What a page
+// only describes in words is done with run.
+type handbookReader struct {
+	*debian
+	pages  map[string]string
+	blocks []printedBlock
+}
+
+// block returns the first block of a section that contains a text.
+func (r *handbookReader) block(t *testing.T, section, text string) printedBlock {
+	t.Helper()
+	for _, block := range r.blocks {
+		if block[0].section == section && len(block.linesWith(text)) > 0 {
+			return block
+		}
+	}
+	t.Fatalf("%s has no block with %q", section, text)
+	return nil
+}
+
+// follow runs the first block of a section that contains a text, and returns its output.
+func (r *handbookReader) follow(t *testing.T, section, text string) string {
+	t.Helper()
+	return r.followLines(t, r.block(t, section, text))
+}
+
+// followLines runs each line in a shell of its own, so that none can fail unnoticed.
+func (r *handbookReader) followLines(t *testing.T, lines printedBlock) (said string) {
+	t.Helper()
+	for _, line := range lines {
+		t.Log(line.section, line.text)
+		said += r.run(t, line.text)
+		line.wasRun = true
+	}
+	return said
+}
+
+// inline returns a command after checking that a sentence of the page prints it.
+func (r *handbookReader) inline(t *testing.T, page, line string) string {
+	t.Helper()
+	require.True(t, strings.Contains(r.pages[page], "`"+line+"`"), "%s does not print %s", page, line)
+	t.Log(page, line)
+	return line
+}
+
+// followInline runs a command that a sentence of the page prints.
+func (r *handbookReader) followInline(t *testing.T, page, line string) string {
+	t.Helper()
+	return r.run(t, r.inline(t, page, line))
+}
+
+// installWith runs one of the ways to install that the handbook offers.
+func (r *handbookReader) installWith(t *testing.T, tool string) {
+	t.Helper()
+	r.followLines(t, r.block(t, "install.md#装上程序", tool).linesWith(tool))
+}
+
+// awaitService waits until the product serves requests.
+func (r *handbookReader) awaitService(t *testing.T) {
+	t.Helper()
+	r.await(t, "curl --silent --fail http://127.0.0.1:8080/readyz")
+}
+
+// drillPassword is the password of every account in this drill.
+const drillPassword = "Handbook-drill-1a"
+
+// requireOpenCases requires that exactly these cases are open.
+func (w *town) requireOpenCases(t *testing.T, numbers ...string) {
+	t.Helper()
+	var page struct{ Items []struct{ Number string } }
+	w.as(t, "ops.bai").get(t, "/cases?open=true", &page)
+	var open []string
+	for _, item := range page.Items {
+		open = append(open, item.Number)
+	}
+	require.ElementsMatch(t, numbers, open)
+}

@@ -20,14 +20,14 @@ func TestASessionLastsWhileTheDatabaseCannotBeWritten(t *testing.T) {
 	idle := w.As("office")
 	storetest.RefuseWrites(t, w.Store)
 	for range 3 {
-		w.After(auth.SessionIdle - time.Minute)
+		w.After(sessionIdle - time.Minute)
 		servertest.Read[auth.Me](t, reading.Do(http.MethodGet, "/session", nil))
 	}
 	require.Contains(t, w.Log.String(), "the last use of a session is not stored")
 	servertest.RefusedWith(t, idle.Do(http.MethodGet, "/session", nil), 401, "auth.signed_out")
 	servertest.RefusedWith(t, servertest.Login(idle, "office", servertest.Password), 503, "server.read_only")
 	servertest.RefusedWith(t, reading.Keyed("", http.MethodDelete, "/session", nil), 503, "server.read_only")
-	w.After(auth.SessionIdle)
+	w.After(sessionIdle)
 	servertest.RefusedWith(t, reading.Do(http.MethodGet, "/session", nil), 401, "auth.signed_out")
 }
 

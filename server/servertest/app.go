@@ -62,7 +62,6 @@ type Config struct {
 	Groups     map[procedure.Kind]string
 
 	Reader    Reader
-	Logins    auth.Logins // nil: the World's store
 	SSO       auth.IdentityProvider
 	Rehearser definitions.Rehearser
 
@@ -121,9 +120,6 @@ func FeatureOf[T Feature](w *World) T {
 func (w *World) assemble(c Config) {
 	f := writer{w.Store, w}
 	catalog := func() []procedure.Procedure { return slices.Concat(w.builtIn(c.Procedures), w.Catalog()) }
-	if c.Logins == nil {
-		c.Logins = w.Store
-	}
 	proxies, err := rest.ReadProxies(c.TrustedProxies)
 	require.NoError(w.T, err)
 	k := clock.Clock{Engine: w.engineTime, Mapping: w.caseClock, Wall: time.Now}
@@ -134,7 +130,7 @@ func (w *World) assemble(c Config) {
 	a.Cases = &cases.Service{Access: a.Access, Reader: c.Reader, People: c.Reader, Lists: c.Reader, Templates: c.Reader, Serials: f,
 		Commands: f, Drafts: f, Files: f, Blobs: a.Blobs, Inbox: f, Engine: &w.Engine, Simulator: foreseeing{},
 		Catalog: catalog, Intakes: c.Intakes, Groups: c.Groups, Definitions: f, FormReads: formReads{w.Store}, Clock: k, Logger: log}
-	a.Auth = auth.New(auth.Deps{Access: a.Access, Cases: a.Cases, Reader: c.Reader, People: f, Logins: c.Logins, Sessions: f.Sessions(), Audit: f, SSO: c.SSO,
+	a.Auth = auth.New(auth.Deps{Access: a.Access, Cases: a.Cases, Reader: c.Reader, People: f, Logins: f, Sessions: f.Sessions(), Audit: f, SSO: c.SSO,
 		Clock: k, Proxies: proxies, Site: c.Site, Logger: log, PlainHTTP: c.PlainHTTP, HashParams: auth.CheapHashParams(), Demo: c.Demo, DemoPassword: Password})
 	var features []module.Module
 	for _, add := range c.Features {

@@ -208,7 +208,7 @@ KILLS ?= 40
 IF_DRILL = $(shell echo $(1) | grep -qE '^($(DRILL))' && echo $(2))
 DRILL_NEEDS = $(call IF_DRILL,Proxies,nginx caddy) $(call IF_DRILL,OutsidePooler,pgbouncer) $(call IF_DRILL,OutsideMail,aiosmtpd) \
 	$(call IF_DRILL,OutsideStore,seaweedfs) $(call IF_DRILL,OutsideRollback,temporal) $(call IF_DRILL,Disk,ext4) \
-	$(call IF_DRILL,Compose,images)
+	$(call IF_DRILL,Compose,images) $(call IF_DRILL,Handbook,debian temporal)
 DRILL_TEST = $(GO_TEST) -tags=nomsgpack,drill -timeout 3h -count=1 -v -run '^TestDrill($(DRILL))'
 
 # Every missing program is named before the first drill starts. A package that fails does not stop the next one.

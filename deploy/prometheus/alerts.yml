@@ -49,8 +49,8 @@ groups:
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: 上一次定时备份没有成功
-          description: 日志里找 backup failed。程序每小时再试一次。
+          summary: 上一次备份没有成功
+          description: 单机在日志里找 backup failed，程序每小时再试一次；集群看备份命令的输出。
 
       - alert: 后台任务不正常
         expr: gongzhi_job_unhealthy == 1

@@ -25,6 +25,7 @@ func followOneMachine(t *testing.T, r *handbookReader) {
 	m.town(t).fileAtLength(t, "备份以后的")
 	m.follow(t, "install.md#恢复", "gongzhi restore")
 	m.town(t).requireOpenCases(t, kept)
+	require.Contains(t, m.follow(t, "backup.md#接着原来的号编", "last-numbers"), kept)
 
 	later := m.town(t).fileAtLength(t, "升级以前的")
 	m.bringNewerPackage(t)

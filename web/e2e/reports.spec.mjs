@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { both } from "./access.mjs";
 import { enter, serving } from "./browser.mjs";
+import { readPdf } from "./pdf.mjs";
 import { Play } from "./play.mjs";
 
 /** An application that has been accepted: the hearing is asked of two communities and their street. */
@@ -41,6 +42,23 @@ describe("期限看板和效能报表", () => {
     assert.equal(await page.getByText("梧桐里街道").count(), 0);
     assert.equal(await page.getByRole("row", { name: /准入/ }).count(), 0);
   });
+
+  for (const [path, title, content] of [
+    ["/reports", "效能报表", ".heat-stage"],
+    ["/deadlines", "期限看板", ".sentence-large"],
+    ["/indicators", "指标", ".panel"],
+  ]) {
+    visit(`prints ${title} with its title, and without menus and buttons`, async (page) => {
+      await enter(page, "ops.bai", path);
+      await page.locator(content).first().waitFor();
+      const { text } = readPdf(await page.pdf({ format: "A4" }));
+      const printed = text.normalize("NFKC");
+      assert.doesNotMatch(printed, /工作台|运行监控|打印/);
+      assert.ok(printed.includes(title), "the title is missing");
+      assert.match(printed, /\S *\n$/, "the last page is blank");
+      await page.getByRole("button", { name: "打印" }).waitFor();
+    });
+  }
 
   visit("reports how long stages took on their diagram, and exports it", async (page) => {
     await enter(page, "ops.bai", "/reports");

@@ -4,6 +4,7 @@ import { ExportButton } from "../../components/ExportButton";
 import { UnitFilter } from "../../components/Filters";
 import { EmptyState, Loaded } from "../../components/Loaded";
 import { PageHead } from "../../components/PageHead";
+import { PrintButton } from "../../components/PrintButton";
 import { useFilters } from "../../components/useFilters";
 import { compact, oneOf } from "../../lib/filters";
 import { type BoardFilter, requestWorkbook, useBoard } from "./api";
@@ -25,6 +26,7 @@ export function Component() {
   return (
     <div className="page">
       <PageHead title="期限看板" help="各单位的待办哪天到期。点数字看是哪几件。">
+        <PrintButton />
         <ExportButton name="期限看板" request={() => requestWorkbook(filter)} />
       </PageHead>
       <search className="filters" aria-label="筛选期限">

@@ -3,6 +3,7 @@ import { HandbookLink } from "../../components/HandbookLink";
 import { LinkButton } from "../../components/LinkButton";
 import { Loaded } from "../../components/Loaded";
 import { PageHead } from "../../components/PageHead";
+import { PrintButton } from "../../components/PrintButton";
 import { PlainTable } from "../../components/PlainTable";
 import { useFilters } from "../../components/useFilters";
 import { useUnits } from "../../components/useUnits";
@@ -34,6 +35,7 @@ export function Component() {
         {scores.data?.may_change && (
           <LinkButton to={`/indicators/${encodeURIComponent(scores.data.district)}/edit`}>修改指标</LinkButton>
         )}
+        <PrintButton />
       </PageHead>
       <Loaded query={scores} rows={8}>
         {(of) => (

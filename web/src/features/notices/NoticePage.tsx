@@ -21,7 +21,7 @@ export function Component() {
   const page = useNoticePage(id, query.data !== undefined && !poster);
   const wordOnly = isWordOnly(page.data);
   return (
-    <div className="page">
+    <div className="page notice-page">
       <div className="page-head">
         <p className="muted grow">
           <Trail links={{ "/notices": "公告" }} here={query.data?.title ?? "一份公告"} />

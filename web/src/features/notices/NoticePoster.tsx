@@ -11,7 +11,7 @@ export function NoticePoster({ notice: n }: { notice: Notice }) {
   const signed = n.signed || n.district_name;
   const day = paperDay(dayOf(n.from));
   return (
-    <article className="notice-paper">
+    <article className="notice-paper notice-poster">
       <h1>{n.subject || n.title}</h1>
       <Slot name="noticeFigures" props={{ notice: n }} />
       <NoticeBody body={n.body.slice(0, -1)} />

@@ -8,6 +8,7 @@ import { UnitFilter } from "../../components/Filters";
 import { HandbookLink } from "../../components/HandbookLink";
 import { EmptyState, Loaded } from "../../components/Loaded";
 import { PageHead } from "../../components/PageHead";
+import { PrintButton } from "../../components/PrintButton";
 import { useFilters } from "../../components/useFilters";
 import { compact } from "../../lib/filters";
 import { useProcedures } from "../launch/api";
@@ -43,6 +44,7 @@ export function Component() {
           </>
         }
       >
+        <PrintButton />
         <WorkbookButton href={workbookLink(filter)} />
       </PageHead>
       <Filters filter={filter} set={set} />

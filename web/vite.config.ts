@@ -6,6 +6,8 @@ import { brotliCompressSync, gzipSync } from "node:zlib";
 import react from "@vitejs/plugin-react";
 import { defineConfig, type Plugin, type UserConfig } from "vite";
 import { onlyUsedStyles, stylesAreMade } from "./scripts/antdStyles.ts";
+import { buildTarget, olderBrowsers } from "./scripts/olderBrowsers.ts";
+import { olderStyles } from "./scripts/olderStyles.ts";
 
 const dist = fileURLToPath(new URL("./dist", import.meta.url));
 
@@ -64,17 +66,16 @@ export const common = {
   build: {
     outDir: "dist",
     emptyOutDir: false,
-    // The residents' pages must work in Chromium 78; the console is built with them.
-    target: "chrome78",
+    target: buildTarget,
     // Inlined assets would need data: in the content security policy.
     assetsInlineLimit: 0,
   },
 } satisfies UserConfig;
 
 export default defineConfig({
-  plugins: [react(), emptyAllButPlaceholder(), stylesAreMade(), paintBeforeStyles(), compressAll()],
+  plugins: [react(), emptyAllButPlaceholder(), stylesAreMade(), paintBeforeStyles(), olderBrowsers(), compressAll()],
   experimental: common.experimental,
-  css: { postcss: { plugins: [onlyUsedStyles] } },
+  css: { postcss: { plugins: [onlyUsedStyles, olderStyles] } },
   resolve: {
     alias: {
       "@rjsf/validator-ajv8": fileURLToPath(new URL("./src/features/launch/noAjv.ts", import.meta.url)),
@@ -113,6 +114,6 @@ export default defineConfig({
     // Loading the components anew for each file took three quarters of the run. A test puts back what it has replaced.
     isolate: false,
     pool: "threads",
-    include: ["src/**/*.test.{ts,tsx}"],
+    include: ["src/**/*.test.{ts,tsx}", "scripts/*.test.ts"],
   },
 });

@@ -3,6 +3,8 @@
 // It runs after the console's build, and adds to its folder.
 import { fileURLToPath } from "node:url";
 import { defineConfig, type Plugin } from "vite";
+import { olderBrowsers } from "./scripts/olderBrowsers.ts";
+import { olderStyles } from "./scripts/olderStyles.ts";
 import { common, compressAll } from "./vite.config.ts";
 
 const own = (name: string) => fileURLToPath(new URL(`./src/app/task/${name}`, import.meta.url));
@@ -20,8 +22,9 @@ function linkToConsole(): Plugin {
 }
 
 export default defineConfig({
-  plugins: [linkToConsole(), compressAll({ brotli: true })],
+  plugins: [linkToConsole(), olderBrowsers(), compressAll({ brotli: true })],
   experimental: common.experimental,
+  css: { postcss: { plugins: [olderStyles] } },
   oxc: { jsx: { runtime: "automatic", importSource: "preact" } },
   resolve: {
     alias: [

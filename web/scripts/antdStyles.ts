@@ -7,6 +7,7 @@ const unused: Record<string, string> = {
   avatar: "avatar",
   "border-beam": "border-beam",
   breadcrumb: "breadcrumb",
+  calendar: "picker-calendar",
   card: "card",
   carousel: "carousel",
   cascader: "cascader",
@@ -36,25 +37,12 @@ const foreign = new RegExp(`\\.ant-(${Object.values(unused).join("|")})(?![a-z])
 // Values of antd's own theme: ours are set by the ConfigProvider.
 const values = /^\.(css-var-|data-ant-)/;
 
-// The console is read from left to right. For the browsers that we build for, each of these would become several rules otherwise.
-const sides: [RegExp, string][] = [
-  [/^(margin|padding|border)-inline-start/, "$1-left"],
-  [/^(margin|padding|border)-inline-end/, "$1-right"],
-  [/^inset-inline-start$/, "left"],
-  [/^inset-inline-end$/, "right"],
-  [/^border-start-start-radius$/, "border-top-left-radius"],
-  [/^border-start-end-radius$/, "border-top-right-radius"],
-  [/^border-end-start-radius$/, "border-bottom-left-radius"],
-  [/^border-end-end-radius$/, "border-bottom-right-radius"],
-];
-
 /** Leaves out of antd's style sheet, which holds every component, what no page of the console needs. */
 export const onlyUsedStyles = {
   postcssPlugin: "only-used-styles",
   Once(root: {
     source?: { input: { file?: string } };
     walkRules: (each: (rule: { selectors: string[]; remove: () => void }) => void) => void;
-    walkDecls: (each: (declaration: { prop: string }) => void) => void;
   }) {
     if (!root.source?.input.file?.endsWith("antd/dist/antd.css")) {
       return;
@@ -65,11 +53,6 @@ export const onlyUsedStyles = {
         rule.remove();
       } else if (kept.length < rule.selectors.length) {
         rule.selectors = kept;
-      }
-    });
-    root.walkDecls((declaration) => {
-      for (const [logical, side] of sides) {
-        declaration.prop = declaration.prop.replace(logical, side);
       }
     });
   },

@@ -3,10 +3,12 @@
 import { readFileSync, statSync } from "node:fs";
 
 const dist = new URL("../dist/", import.meta.url);
-const read = (name) => JSON.parse(readFileSync(new URL(name, dist), "utf8"));
+const textOf = (name) => readFileSync(new URL(name, dist), "utf8");
+const read = (name) => JSON.parse(textOf(name));
 const manifest = read("manifest.json");
 const budget = 600_000;
 const residentBudget = 120_000;
+const polyfillBudget = 30_000; // on top of the others, in a browser without ES2024
 const taskBudget = 90_000; // 1.8 s at 50 kB/s, of the 4 s in which a task must be ready
 const loginBudget = 338_000; // of 350 kB: headers and the answers of the API take the rest
 
@@ -14,6 +16,7 @@ function load(key, files, chunks = manifest) {
   const chunk = chunks[key];
   if (key.endsWith(".html")) {
     files.add(key);
+    files.add(textOf(key).match(/assets\/checkBrowser[^"]+/)[0]);
   }
   for (const file of [chunk.file, ...(chunk.css ?? [])]) {
     files.add(file);
@@ -61,4 +64,12 @@ console.log(`task.html                  ${(task / 1000).toFixed(0)} kB`);
 if (task > taskBudget) {
   console.error(`the task page loads ${(task / 1000).toFixed(0)} kB, more than ${taskBudget / 1000} kB`);
   process.exit(1);
+}
+for (const page of [entry, "task.html", "v.html", "bs.html"]) {
+  const size = sum([`assets/${textOf(page).match(/data-polyfills="([^"]+)/)[1]}`]);
+  console.log(`${page.padEnd(26)} ${(size / 1000).toFixed(0)} kB more in an older browser`);
+  if (size > polyfillBudget) {
+    console.error(`the polyfills of ${page} have more than ${polyfillBudget / 1000} kB`);
+    process.exit(1);
+  }
 }

@@ -5,7 +5,7 @@ export function isTyping(e: KeyboardEvent): boolean {
     e.isComposing ||
     Boolean(
       at?.closest(
-        "input:not([type=checkbox], [type=radio]), textarea, select, [contenteditable=true], [role=combobox]",
+        "input:not([type=checkbox]):not([type=radio]), textarea, select, [contenteditable=true], [role=combobox]",
       ),
     ) ||
     Boolean(document.querySelector(".ant-drawer-open, .ant-modal-wrap"))

@@ -5,8 +5,14 @@ import "./documents.css";
 export function DocumentView({ html, small = false }: { html: string; small?: boolean }) {
   const holder = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
-    holder.current?.replaceChildren(...new DOMParser().parseFromString(html, "text/html").body.childNodes);
-    for (const sheet of holder.current?.querySelectorAll("section") ?? []) {
+    const view = holder.current;
+    if (!view) {
+      return;
+    }
+    view.textContent = "";
+    view.append(...new DOMParser().parseFromString(html, "text/html").body.childNodes);
+    view.toggleAttribute("data-fixed", view.querySelector(".limits, .foot") !== null);
+    for (const sheet of view.querySelectorAll("section")) {
       sheet.tabIndex = 0; // on a phone a wide table is moved sideways, also by keys
     }
   }, [html]);

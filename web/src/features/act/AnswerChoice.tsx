@@ -19,6 +19,7 @@ export function AnswerChoice({ offers, chosen, onChoose }: Props) {
             key={offer.answer}
             className={`answer${offer.danger ? " answer-danger" : ""}`}
             data-chosen={chosen === offer}
+            data-allowed={offer.allowed}
           >
             <input
               type="radio"

@@ -19,7 +19,7 @@ export const isStale = (error: unknown) => error instanceof ApiError && error.co
 /** The field into which somebody is typing. */
 export function typingIn(): Element | undefined {
   const at = document.activeElement;
-  return at?.matches("textarea, input:not([type=checkbox], [type=radio], [type=file], [role=combobox])")
+  return at?.matches("textarea, input:not([type=checkbox]):not([type=radio]):not([type=file]):not([role=combobox])")
     ? at
     : undefined;
 }

@@ -1,0 +1,31 @@
+// Plays the stories in real old browsers, each on a fresh demonstration.
+import assert from "node:assert/strict";
+import { after, before, describe, it } from "node:test";
+import { target } from "../browser.mjs";
+import { forgetSessions } from "../sessions.mjs";
+import { startFirefox, startQt } from "./drivers.mjs";
+import { stories } from "./stories.mjs";
+import { Tab } from "./tab.mjs";
+
+const browsers = [
+  { name: "chromium87", agent: /Chrome\/87\./, start: startQt },
+  { name: "firefox78", agent: /Firefox\/78\./, start: () => startFirefox(process.env.FIREFOX_PATH) },
+];
+
+for (const { name, agent, start } of browsers) {
+  describe(name, () => {
+    let server;
+    let tab;
+    before(async () => {
+      forgetSessions();
+      server = await target();
+      tab = new Tab(name, await start(), server.url);
+      assert.match(await tab.run(() => navigator.userAgent), agent);
+    });
+    after(() => Promise.all([tab?.driver.stop(), server?.close()]));
+
+    for (const story of stories) {
+      it(story.name, { timeout: 600_000 }, () => story.play(tab));
+    }
+  });
+}

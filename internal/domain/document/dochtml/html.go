@@ -21,9 +21,9 @@ const baseCSS = `@font-face{font-family:"Doc Title";src:local("FZXiaoBiaoSong-B0
 	`local("Source Han Serif SC SemiBold"),local("Noto Serif CJK SC Bold"),local("NotoSerifCJKsc-Bold"),local("SimSun")}
 .doc{color:#000;font:10pt serif;overflow-wrap:anywhere;text-spacing-trim:space-all;print-color-adjust:exact;-webkit-print-color-adjust:exact}
 .doc *{box-sizing:border-box}
-.doc :where(p,h1,h2,.p){margin:0;font:inherit;color:inherit;white-space:pre-wrap;tab-size:2em}
+.doc p,.doc h1,.doc h2,.doc .p{margin:0;font:inherit;color:inherit;white-space:pre-wrap;tab-size:2em}
 .doc table{border-collapse:collapse;table-layout:fixed}
-.doc :where(td,th){font:inherit;text-align:left}
+.doc td,.doc th{font:inherit;text-align:left}
 .doc section{position:relative;isolation:isolate}
 .doc .together,.doc thead{break-inside:avoid}
 .doc table+.together>table:first-child{margin-top:-1px}
@@ -33,9 +33,9 @@ const baseCSS = `@font-face{font-family:"Doc Title";src:local("FZXiaoBiaoSong-B0
 .doc section{background:#fff;margin:0 auto 16px;box-shadow:0 0 3px #0004;max-width:100%;overflow-x:auto}
 .doc:has(.limits,.foot){overflow-x:auto}
 .doc:has(.limits,.foot) section{max-width:none}
-.doc :is(.break,.page-start){border-top:1px dashed #999;margin:24px 0}
+.doc .break,.doc .page-start{border-top:1px dashed #999;margin:24px 0}
 .doc .margin{position:absolute;left:0;right:0;white-space:pre-wrap;font-size:9pt;color:#555}}
-@media screen and (max-width:767px){.doc:not(:has(.limits)) section{padding:32px 12px!important;min-height:0!important;max-width:100%!important}
+@media screen and (max-width:767px){.doc>section:first-child,.doc>section:first-child~section{padding:32px 12px!important;min-height:0!important;max-width:100%!important}
 .doc .margin{display:none}.doc .wide{min-width:600px}
 .doc .foot{position:static!important}}
 @media print{body{margin:0}.doc .margin,.doc .limits~section{display:none}}

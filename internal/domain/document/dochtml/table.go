@@ -119,7 +119,7 @@ func (w *writer) writeRows(table *docx.Node, grid []int, rows []*docx.Node, firs
 // (w:trHeight) is exact, a one-row cell is clipped as in Word, so that printed cards keep their places on the page.
 func (w *writer) writeCell(cell, height *docx.Node, width, rows int) {
 	if height.Attr("w:hRule") == "exact" && rows == 1 {
-		w.write(`<div class="`, w.cachedClass(classKey{props: height}, func() string { return "overflow:clip;max-height:" + pt(height.Int("w:val")-20) }), `">`)
+		w.write(`<div class="`, w.cachedClass(classKey{props: height}, func() string { return "overflow:hidden;overflow:clip;max-height:" + pt(height.Int("w:val")-20) }), `">`)
 		defer w.write("</div>")
 	}
 	w.writeBlocks(cell, width)

@@ -208,20 +208,23 @@ KILLS ?= 40
 IF_DRILL = $(shell echo $(1) | grep -qE '^($(DRILL))' && echo $(2))
 DRILL_NEEDS = $(call IF_DRILL,Proxies,nginx caddy) $(call IF_DRILL,OutsidePooler,pgbouncer) $(call IF_DRILL,OutsideMail,aiosmtpd) \
 	$(call IF_DRILL,OutsideStore,seaweedfs) $(call IF_DRILL,OutsideRollback,temporal) $(call IF_DRILL,Disk,ext4) \
-	$(call IF_DRILL,Compose,images) $(call IF_DRILL,Handbook,debian temporal)
+	$(call IF_DRILL,Compose,images) $(call IF_DRILL,Handbook,debian temporal) $(call IF_DRILL,Papers,libreoffice chromium) \
+	$(call IF_DRILL,Browsers,chromium qtwebengine firefox geckodriver)
 DRILL_TEST = $(GO_TEST) -tags=nomsgpack,drill -timeout 3h -count=1 -v -run '^TestDrill($(DRILL))'
+DRILL_PACKAGES = $(sort $(dir $(shell grep -lE '^func TestDrill($(DRILL))' test/*/*_test.go deploy/*_test.go docs/*_test.go)))
+DRILL_BROWSERS = FIREFOX_PATH="$$(tools/scripts/need-firefox)" GECKODRIVER_PATH="$$(tools/scripts/need-geckodriver)" npm --prefix web run drill
 
 # Every missing program is named before the first drill starts. A package that fails does not stop the next one.
 .PHONY: drill
-drill: ## before a release: Upgrade, Proxies, Outside, Kills, Cluster, Backup, Move, Recover, Dockerfile, WorkedChanges, and as root Disk; DRILL=Kills KILLS=1000 chooses
-	@grep -qE '^func TestDrill($(DRILL))' test/system/*_test.go deploy/*_test.go docs/*_test.go || { echo 'drill: none is named $(DRILL)' >&2; exit 1; }
+drill: ## before a release: Upgrade, Proxies, Outside, Kills, Cluster, Backup, Move, Recover, Dockerfile, WorkedChanges, Papers, Browsers, and as root Disk, NearlyFullDisk, Compose and Handbook; DRILL=Kills KILLS=1000 chooses
+	@[ -n '$(DRILL_PACKAGES)$(call IF_DRILL,Browsers,web)' ] || { echo 'drill: none is named $(DRILL)' >&2; exit 1; }
 	@tools/scripts/need go node postgres $(DRILL_NEEDS)
 	+@$(MAKE) --no-print-directory build $(PGSTART) $(call IF_DRILL,Upgrade,bin/former/$(FORMER))
 	$(GO_BUILD) -o bin/ ./test/system/cmd/engine
 	@failed=; \
 	$(PGSTART) -- $(DRILL_TEST) ./test/system -args -programs='$(CURDIR)/bin' -kills=$(KILLS) -releases='*' || failed="$$failed test/system"; \
-	$(DRILL_TEST) ./deploy || failed="$$failed deploy"; \
-	$(DRILL_TEST) ./docs || failed="$$failed docs"; \
+	for package in $(filter-out test/system/,$(DRILL_PACKAGES)); do $(DRILL_TEST) ./$$package || failed="$$failed $$package"; done; \
+	$(if $(call IF_DRILL,Browsers,web),$(DRILL_BROWSERS) || failed="$$failed web";) \
 	[ -z "$$failed" ] || { echo "drill: FAILED in$$failed" >&2; exit 1; }
 
 bin/former/$(FORMER):

@@ -120,10 +120,12 @@ IN_TURNS = $(shell chrt -b 0 true 2>/dev/null && echo chrt -b 0)
 
 # The two tiers. Each pattern is given to -run in one tier and to -skip in the other, so every test runs in one of them.
 MAIN_STORIES := ^Test(DemoPlaysTheSample|VotesOfTheDemonstration|ElectionsOfTheDemonstration|DemoPlaysAPurchase)$$
-SLOW_SCRIPTS := ^TestScripts$$/^(EarlierHistories|SecondPlay|Buttons)$$
+SLOW_TESTS := ^TestScripts$$/^(EarlierHistories|SecondPlay|Buttons)$$|^TestProperty_
 # The packages of make test. The others test the whole product, or need other programs.
-QUICK_PACKAGES = $$($(LIST) | grep -vE '^gongzhi/(deploy|docs|test/(system|sim(/.*)?|bench|pgtest))$$')
-# Those of them that have tests on PostgreSQL, and those that have scripts.
+QUICK_PACKAGES = $$($(LIST) | grep -vE '^gongzhi/(deploy|docs|test/.*)$$')
+# The folders of test that have no step of their own.
+CROSS_PACKAGES = $$($(LIST) | grep '^gongzhi/test/' | grep -vE '^gongzhi/test/(system|bench)$$')
+# The quick packages that have tests on PostgreSQL, and those that have scripts.
 IMPORTING = $$(go list -f '{{ .ImportPath }} {{ .TestImports }} {{ .XTestImports }}' $(QUICK_PACKAGES) | grep ' .*$(1)' | cut -d ' ' -f 1)
 POSTGRES_PACKAGES = $(call IMPORTING,gongzhi/test/pgtest)
 SCRIPT_PACKAGES = $(call IMPORTING,gongzhi/workflows/workflowtest)
@@ -140,16 +142,16 @@ else
 	+@$(STEPS) step-test-go step-test-web step-test-stories
 	@echo "Passed: the packages' Go tests on SQLite, the newest history of each script, the console's unit tests,"
 	@echo "  and an admission, votes, elections and a purchase through the real program."
-	@echo "make test-all adds: the linters, PostgreSQL, earlier histories and further checks of the scripts, the simulator, the browser,"
-	@echo "  the other system tests, the releases' data, the quick drills, deployment files, docs, the benchmarks' tests and the scan."
+	@echo "make test-all adds: the linters, PostgreSQL, earlier histories, slow checks of scripts and properties, the simulator, the browser,"
+	@echo "  the rest of the folder test, the releases' data, the quick drills, deployment files, docs, the benchmarks' tests and the scan."
 endif
 
 # Each step prints its output when it has ended. The browser goes first, since a page that has to wait is asked and painted more often.
 .PHONY: test-all
 test-all: ## all that make test leaves out; it needs PostgreSQL, Chromium and other programs, and as root installs them
 	@tools/scripts/steps need build $(PGSTART)
-	+@$(STEPS) $(if $(filter output-sync,$(.FEATURES)),-Otarget) step-browser step-lint step-test-files step-test-system step-test-sim \
-		step-test-postgres step-test-scripts step-test-bench step-scan SYSTEM_TESTS='-skip "$$(MAIN_STORIES)"'
+	+@$(STEPS) $(if $(filter output-sync,$(.FEATURES)),-Otarget) step-browser step-lint step-test-files step-test-system step-test-cross \
+		step-test-postgres step-test-slow step-test-bench step-scan SYSTEM_TESTS='-skip "$$(MAIN_STORIES)"'
 
 step-%:
 	+@$(if $(filter browser,$*),,nice -n 5) tools/scripts/steps $*
@@ -272,7 +274,7 @@ SIMSEEDS ?= 0
 .PHONY: mutants
 mutants: need-postgres web $(TOOLS)/guards $(PGSTART) ## plant 12 random faults in each of five areas, and say what finds them; FAULTS=30, SEED=2, SIMSEEDS=8 and ONLY=clock.go choose
 	tools/scripts/in-memory $(PGSTART) -- $(TEST_ENV) $(TOOLS)/guards -random $(FAULTS) -seed $(or $(SEED),1) -sim $(SIMSEEDS) -only '$(ONLY)' \
-		-skip '^Test(FixedSeeds|FixedSlips|Explore)' ./test/sim/... $(QUICK_PACKAGES)
+		-skip '^Test(FixedSeeds|FixedSlips|Explore)' $(CROSS_PACKAGES) $(QUICK_PACKAGES)
 
 BENCH ?=
 BENCH_CONSOLE = CHROMIUM_PATH="$$(tools/scripts/need-chromium)" node web/e2e/figures.mjs
@@ -294,7 +296,7 @@ clean: ## remove what was built; ./data and node_modules stay
 
 .PHONY: test-go
 test-go:
-	@GONGZHI_SKIP_POSTGRES=1 $(GO_TEST) -skip '$(SLOW_SCRIPTS)' $(QUICK_PACKAGES)
+	@GONGZHI_SKIP_POSTGRES=1 $(GO_TEST) -skip '$(SLOW_TESTS)' $(QUICK_PACKAGES)
 
 .PHONY: test-stories
 test-stories:
@@ -304,11 +306,11 @@ test-stories:
 # make test has run the suites on SQLite.
 .PHONY: test-postgres
 test-postgres:
-	$(PGSTART) -- $(GO_TEST) -skip '^Test(Link)?SQLite$$' $(POSTGRES_PACKAGES) ./test/pgtest
+	$(PGSTART) -- $(GO_TEST) -skip '^Test(Link)?SQLite$$' $(POSTGRES_PACKAGES)
 
-.PHONY: test-scripts
-test-scripts:
-	$(GO_TEST) -run '$(SLOW_SCRIPTS)' $(SCRIPT_PACKAGES)
+.PHONY: test-slow
+test-slow:
+	$(GO_TEST) -run '$(SLOW_TESTS)' $$(grep -lE '^func Test(Scripts\(|Property_)' $$($(GO_FILES) -not -path './test/*') | xargs dirname | sort -u)
 
 # These tests run scripts and the go command, so Go's cache of results does not know which files they depend on.
 .PHONY: test-files
@@ -320,9 +322,9 @@ test-system:
 	$(GO_BUILD) -o bin/ ./test/system/cmd/...
 	$(PGSTART) -- $(GO_TEST) ./test/system $(SYSTEM_TESTS) -args -programs='$(CURDIR)/bin'
 
-.PHONY: test-sim
-test-sim:
-	$(PGSTART) -- $(GO_TEST) ./test/sim/...
+.PHONY: test-cross
+test-cross:
+	$(PGSTART) -- $(GO_TEST) $(CROSS_PACKAGES)
 
 # At their smallest size the benchmarks often wait, so four at a time are needed to fill two cores.
 .PHONY: test-bench

@@ -9,14 +9,13 @@ function filesOf(list = "") {
 }
 
 /**
- * Plays the specs at even (0) or odd (1) places of the list. The list has those that SPECS names, or else all that
- * SKIPPED_SPECS does not name, in the order of the alphabet.
+ * Plays the specs at even (0) or odd (1) places of the list. The list has those that SPECS names, or else all,
+ * in the order of the alphabet.
  */
 export function lane(place) {
   const named = filesOf(process.env.SPECS);
-  const skipped = filesOf(process.env.SKIPPED_SPECS);
   const all = readdirSync(new URL(".", import.meta.url)).filter((name) => name.endsWith(".spec.mjs"));
-  const specs = named.length > 0 ? named : all.filter((name) => !skipped.includes(name)).sort();
+  const specs = named.length > 0 ? named : all.sort();
   for (const spec of specs.filter((_, i) => i % 2 === place)) {
     browser(); // outside the spec, so that it stays open for the next one
     describe(spec, () => import(`./${spec}`));

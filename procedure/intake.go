@@ -30,9 +30,9 @@ type Intake struct {
 	// Matter says what a case is about, at the top of its page.
 	Matter func(ctx context.Context, in MatterSource) (Matter, error)
 
-	// NameChoices returns, by field, the name of the body for which a choice of the form stands. The approval form prints it in place
-	// of the choice's label.
-	NameChoices func(form []byte, by ApplicantNames) map[string]string
+	// NameChoices reads from a case's current facts, by field, the name of the body for which a choice of the form stands. The approval
+	// form prints it in place of the choice's label.
+	NameChoices func(Filing) (map[string]string, error)
 
 	// Corrections says what follows when a value is corrected, and from when on it cannot be.
 	Corrections CorrectionRules
@@ -102,12 +102,6 @@ type Intake struct {
 	PlanDays func(Planning) (DayPlan, error)
 	// Suppose returns the facts that a forecast assumes for a stage when all goes well, where the workflow branches on them.
 	Suppose func(Supposing) (Supposed, error)
-}
-
-// ApplicantNames has the post that files a case, and the names of its unit and of the unit above that.
-type ApplicantNames struct {
-	Role         Role
-	Unit, Parent string
 }
 
 // Filer is who applies, in which post, for which district.

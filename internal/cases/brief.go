@@ -16,8 +16,8 @@ type Summary struct {
 	Changes []FormChange    // newest first
 	// HasLapsed reports whether the answer to a task no longer stands.
 	HasLapsed func(task string) bool
-	// NameChoices is that of the procedure's intake, and may be nil.
-	NameChoices func(form []byte, by procedure.ApplicantNames) map[string]string
+	// ChoiceNames is the result of Intake.NameChoices.
+	ChoiceNames map[string]string
 }
 
 // Summarize returns the summary of a case, as the session may read it.
@@ -38,12 +38,27 @@ func (s *Service) Summarize(ctx context.Context, number string) (*Summary, error
 	if err != nil {
 		return nil, err
 	}
-	summary := Summary{CaseDetail: *d, HasLapsed: path.HasLapsed, NameChoices: s.Intakes[m.Case.Kind].NameChoices}
+	summary := Summary{CaseDetail: *d, HasLapsed: path.HasLapsed}
+	if summary.ChoiceNames, err = s.loadChoiceNames(ctx, m, events); err != nil {
+		return nil, err
+	}
 	if summary.Brief, err = s.loadBrief(ctx, m, d.Filing, ""); err != nil {
 		return nil, err
 	}
 	summary.Changes, err = s.listFormChanges(ctx, m, d.Filing)
 	return &summary, err
+}
+
+func (s *Service) loadChoiceNames(ctx context.Context, m Loaded, events []procedure.Event) (map[string]string, error) {
+	nameChoices := s.Intakes[m.Case.Kind].NameChoices
+	if nameChoices == nil {
+		return nil, nil
+	}
+	filing, err := s.filingWithCurrentFacts(ctx, events)
+	if err != nil {
+		return nil, err
+	}
+	return nameChoices(filing)
 }
 
 // addBriefs adds the brief and the changes of the form to the open tasks of d for which isWanted is true. d must be without the

@@ -66,7 +66,7 @@ func (f Facts) draftContent(n procedure.Posted) procedure.Posted {
 	case n.What == NoticeRoll:
 		return f.BareRollNotice("", "")
 	case n.What == NoticeVote:
-		if hasFormerProposer(n) {
+		if f.hasFormerProposer(n) {
 			f.ProposerName = ""
 		}
 		return procedure.Posted{Title: f.NoticeTitle(n.What), Text: "提议人：" + f.ProposedBy()}

@@ -214,7 +214,7 @@ type Facts struct {
 	Petition  *rules.Petition `json:"petition,omitempty"`    // the owners and area behind a joint proposal
 	Meeting   bool            `json:"affects_all,omitempty"` // the meeting of residents decides after the poll
 	VoteOnly  bool            `json:"vote_only,omitempty"`
-	// ProposerName is the name of the body that proposes. A group of people has none, and neither has a vote of an earlier release.
+	// ProposerName is the name of the body that proposes, if it is known. A vote of an earlier release has none.
 	ProposerName string `json:"proposer_name,omitempty"`
 	// EntryDays is for how many days after the close the notice lets paper ballots be entered. It is 0 without Form.LateEntry.
 	EntryDays int `json:"entry_days,omitempty"`

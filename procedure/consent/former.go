@@ -1,7 +1,6 @@
 package consent
 
 import (
-	"slices"
 	"strings"
 
 	"gongzhi/procedure"
@@ -44,8 +43,6 @@ func (intake) ReadFormerNotice(f procedure.Filing, n procedure.Posted) (procedur
 
 // hasFormerProposer reports whether a vote's notice gives the label of a choice for the proposing body, as earlier releases did.
 // A correction must quote those words.
-func hasFormerProposer(n procedure.Posted) bool {
-	return slices.ContainsFunc([]string{ByCommittee, ByResidents, ByStreet}, func(by string) bool {
-		return strings.Contains(n.Blocks().String(), "提议人："+proposers[by]+"。")
-	})
+func (f Facts) hasFormerProposer(n procedure.Posted) bool {
+	return strings.Contains(n.Blocks().String(), "提议人："+proposers[f.Proposer]+"。")
 }

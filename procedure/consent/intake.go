@@ -148,12 +148,15 @@ func (i intake) File(ctx context.Context, form Form, who procedure.Filer, now ti
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
-	by, err := i.loadOrganiserNames(ctx, form, who, now)
+	names, err := i.UnitNames(ctx, who.Actor.Unit)
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
-	facts.Host = form.HostName(by.Unit, by.Role)
-	facts.ProposerName = form.proposerName(by)
+	facts.Host = form.HostName(names[0], who.Actor.Role)
+	facts.ProposerName, err = i.loadProposerName(ctx, form, who, names[0], now)
+	if err != nil {
+		return procedure.Filing{}, "", err
+	}
 	if form.LateEntry && form.Platform == "" {
 		facts.EntryDays = int(pack.Values()[CountingPeriod])
 	}
@@ -161,19 +164,20 @@ func (i intake) File(ctx context.Context, form Form, who procedure.Filer, now ti
 	return filing, facts.Title, err
 }
 
-// loadOrganiserNames reads the name of the organiser's community, and that of its street if the street proposes the vote.
-func (i intake) loadOrganiserNames(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.ApplicantNames, error) {
-	names, err := i.UnitNames(ctx, who.Actor.Unit)
-	if err != nil {
-		return procedure.ApplicantNames{}, err
+// loadProposerName returns the name of the body that proposes a vote. It is empty for a group of people, and for an owners' committee
+// that does not file the vote itself, since the form does not say whether the estate has a 业委会 or a 物管会.
+func (i intake) loadProposerName(ctx context.Context, form Form, who procedure.Filer, community string, now time.Time) (string, error) {
+	switch {
+	case form.Proposer == ByCommittee && who.Actor.Role == procedure.OwnersCommittee:
+		return form.HostName(community, who.Actor.Role), nil
+	case form.Proposer == ByResidents:
+		return community + residentsCommittee, nil
+	case form.Proposer == ByStreet:
+		above, err := i.Holders(ctx, procedure.HolderQuery{District: who.District, Communities: []string{who.Actor.Unit}, Seat: street, Day: calendar.DateOf(now).String()})
+		if err != nil || len(above) == 0 {
+			return "", err
+		}
+		return governmentOf(above[0].UnitName), nil
 	}
-	by := procedure.ApplicantNames{Role: who.Actor.Role, Unit: names[0]}
-	if form.Proposer != ByStreet {
-		return by, nil
-	}
-	above, err := i.Holders(ctx, procedure.HolderQuery{District: who.District, Communities: []string{who.Actor.Unit}, Seat: street, Day: calendar.DateOf(now).String()})
-	if len(above) > 0 {
-		by.Parent = above[0].UnitName
-	}
-	return by, err
+	return "", nil
 }

@@ -26,14 +26,9 @@ func (f Form) HostName(unit string, r procedure.Role) string {
 	case host != "":
 		return host
 	case r == procedure.OwnersCommittee:
-		return f.estateName() + ownersCommittee
+		return partOfEstate.ReplaceAllString(strings.TrimSpace(f.Estate), "") + ownersCommittee
 	}
 	return unit + residentsCommittee
-}
-
-// estateName returns the name of the estate without that of a building or stairway.
-func (f Form) estateName() string {
-	return partOfEstate.ReplaceAllString(strings.TrimSpace(f.Estate), "")
 }
 
 // Stage returns s with this vote's organiser and legal basis. In a vote of residents, agreeing at Advice leads to Deliberation.

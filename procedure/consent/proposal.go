@@ -2,7 +2,6 @@ package consent
 
 import (
 	"cmp"
-	"encoding/json"
 	"slices"
 	"strings"
 
@@ -113,22 +112,6 @@ func (f Facts) ProposedBy() string {
 	return cmp.Or(f.ProposerName, proposers[f.Proposer])
 }
 
-// proposerName returns the name of the body that proposes a vote which by organises, or "" if the proposer is a group of people.
-func (f Form) proposerName(by procedure.ApplicantNames) string {
-	switch f.Proposer {
-	case ByCommittee:
-		if by.Role == procedure.OwnersCommittee {
-			return f.HostName(by.Unit, by.Role)
-		}
-		return f.estateName() + ownersCommittee + "（物业管理委员会）" // the form does not say which of the two the estate has
-	case ByResidents:
-		return by.Unit + residentsCommittee
-	case ByStreet:
-		return governmentOf(by.Parent)
-	}
-	return ""
-}
-
 // governmentOf returns the name of the office that governs a street, town or township.
 func governmentOf(place string) string {
 	switch {
@@ -140,11 +123,8 @@ func governmentOf(place string) string {
 	return place
 }
 
-// nameChoices names the proposer of a stored form: see procedure.Intake.NameChoices. An unreadable form keeps its labels.
-func nameChoices(form []byte, by procedure.ApplicantNames) map[string]string {
-	var f Form
-	if json.Unmarshal(form, &f) != nil {
-		return nil
-	}
-	return map[string]string{"proposer": f.proposerName(by)}
+// nameChoices returns, by field of the form, the stored name of the body for which its choice stands.
+func nameChoices(filed procedure.Filing) (map[string]string, error) {
+	f, err := decodeFacts(filed)
+	return map[string]string{"proposer": f.ProposerName}, err
 }

@@ -1,6 +1,7 @@
 package consent
 
 import (
+	"context"
 	"encoding/json"
 	"strings"
 	"testing"
@@ -174,6 +175,16 @@ func TestAWrongProposerIsToldWhoMayPropose(t *testing.T) {
 	}
 }
 
+// communityIn is a community below the street of that name.
+type communityIn struct {
+	community
+	street string
+}
+
+func (c communityIn) Holders(context.Context, procedure.HolderQuery) ([]procedure.Holder, error) {
+	return []procedure.Holder{{UnitName: c.street}}, nil
+}
+
 func TestTheProposingBodyIsNamed(t *testing.T) {
 	t.Parallel()
 	for _, tc := range []struct {
@@ -183,15 +194,19 @@ func TestTheProposingBodyIsNamed(t *testing.T) {
 	}{
 		{`{"proposer":"owners_committee","estate":"听雨花园3号楼"}`, procedure.OwnersCommittee, "", "听雨花园业主委员会"},
 		{`{"proposer":"owners_committee","host":"听雨物管会"}`, procedure.OwnersCommittee, "", "听雨物管会"},
-		{`{"proposer":"owners_committee","estate":"听雨花园"}`, procedure.CommunityDirector, "", "听雨花园业主委员会（物业管理委员会）"},
+		{`{"proposer":"owners_committee","estate":"听雨花园"}`, procedure.CommunityDirector, "", ""},
 		{`{"proposer":"residents_committee","host":"听雨物管会"}`, procedure.OwnersCommittee, "", "听雨社区居民委员会"},
 		{`{"proposer":"street"}`, procedure.OwnersCommittee, "望潮街道", "望潮街道办事处"},
 		{`{"proposer":"street"}`, procedure.OwnersCommittee, "望潮街道办事处", "望潮街道办事处"},
 		{`{"proposer":"street"}`, procedure.OwnersCommittee, "青山镇", "青山镇人民政府"},
 		{`{"proposer":"residents"}`, procedure.CommunityDirector, "", ""},
 	} {
-		names := nameChoices([]byte(tc.form), procedure.ApplicantNames{Role: tc.organiser, Unit: "听雨社区", Parent: tc.street})
-		require.Equal(t, tc.want, names["proposer"], tc.form)
+		var form Form
+		require.NoError(t, json.Unmarshal([]byte(tc.form), &form))
+		who := procedure.Filer{Actor: procedure.Actor{Role: tc.organiser}}
+		name, err := intake{communityIn{street: tc.street}}.loadProposerName(t.Context(), form, who, "听雨社区", time.Time{})
+		require.NoError(t, err)
+		require.Equal(t, tc.want, name, tc.form)
 	}
 }
 
@@ -205,9 +220,14 @@ func TestOnlyANewFilingChangesTheProposerOfItsNotice(t *testing.T) {
 	facts, err := decodeFacts(filing)
 	require.NoError(t, err)
 	require.Equal(t, "提议人：听雨物管会", facts.draftContent(procedure.Posted{What: NoticeVote}).Text)
+	names, err := nameChoices(filing)
+	require.NoError(t, err)
+	require.Equal(t, "听雨物管会", names["proposer"])
 
 	former := procedure.Posted{What: NoticeVote, Text: "提议人：业委会或者物管会。"}
 	require.Equal(t, "提议人：业委会或者物管会", facts.draftContent(former).Text, "a correction quotes what was posted")
+	corrected := Facts{Proposer: ByStreet, ProposerName: "望潮街道办事处"}
+	require.Equal(t, "提议人：望潮街道办事处", corrected.draftContent(former).Text)
 	facts.ProposerName = ""
 	require.Equal(t, "业委会或者物管会", facts.ProposedBy(), "a running vote replays its notice")
 }

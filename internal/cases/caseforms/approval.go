@@ -136,10 +136,7 @@ func newApproval(d *cases.Summary, of document.Case) (approval, error) {
 	if err != nil {
 		return a, fmt.Errorf("the form of %s: %w", c.Number, err)
 	}
-	if d.NameChoices != nil {
-		by := procedure.ApplicantNames{Role: c.InitiatorRole, Unit: c.UnitName, Parent: f.unitName(of.Units[c.Unit].Parent)}
-		f.names = d.NameChoices(d.Filing.Form, by)
-	}
+	f.names = d.ChoiceNames
 	a.Lines, a.MainLines = f.formatFields(d.Filing.Form), f.only(d.Brief.Fields).formatFields(d.Filing.Form)
 	a.Objections = listObjections(d.Tasks)
 	a.Corrections = listChangeRows(d.Changes)

@@ -78,12 +78,10 @@ func TestAResultTableHasItsOwnColumns(t *testing.T) {
 
 func TestAChoiceIsPrintedAsTheBodyThatItStandsFor(t *testing.T) {
 	t.Parallel()
-	d := cases.Summary{NameChoices: func(_ []byte, by procedure.ApplicantNames) map[string]string {
-		return map[string]string{"by": by.Parent}
-	}}
-	d.Case.Unit = "0101"
+	d := cases.Summary{ChoiceNames: map[string]string{"by": "望潮街道"}}
 	d.Filing.Schema = []byte(`{"properties":{"by":{"title":"提议人","oneOf":[{"const":"street","title":"街道或者乡镇"}]}}}`)
 	d.Filing.Form = []byte(`{"by":"street"}`)
-	of := document.Case{Units: record.Tree{"0101": {Parent: "01"}, "01": {Name: "望潮街道"}}}
-	require.Contains(t, printApproval(t, approvalTemplate, d, of), "提议人 | 望潮街道")
+	require.Contains(t, printApproval(t, approvalTemplate, d, document.Case{}), "提议人 | 望潮街道")
+	d.ChoiceNames["by"] = ""
+	require.Contains(t, printApproval(t, approvalTemplate, d, document.Case{}), "提议人 | 街道或者乡镇")
 }

@@ -3,6 +3,8 @@ package polls
 import (
 	"testing"
 
+	"github.com/stretchr/testify/require"
+
 	"gongzhi/procedure"
 	"gongzhi/test/sim"
 )
@@ -18,5 +20,6 @@ func TestPapers_NameTheBodyThatProposes(t *testing.T) {
 
 		sim.CorrectAndConfirm(p.Case, sim.Object{"proposer": "street"})
 		sim.RequireWords(t, sim.NoticeTexts(p.Case, procedure.NoticeOfCorrection)[0], committee, "街道办事处")
+		require.Regexp(t, `提议人\p{Han}{2,4}街道办事处`, sim.ApprovalText(p.Case, p.organiser()))
 	})
 }

@@ -3,6 +3,7 @@
 package papers
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -13,20 +14,28 @@ import (
 	"gongzhi/internal/domain/table"
 )
 
+// sheetsOfManyWidths returns sheets of narrow and of wide columns, which grow from less than one page to several.
+// Some exports get their columns from a district's data, so no list of real exports would be complete.
+func sheetsOfManyWidths() (sheets []table.Sheet) {
+	for _, width := range []int{10, 18, 30, 60} {
+		for total := 120; total <= 480; total += 60 {
+			columns := total / width
+			row := slices.Repeat([]any{"听雨花园外墙保温改造"}, columns)
+			row[0] = "甲"
+			sheets = append(sheets, table.Sheet{
+				Name:  fmt.Sprintf("%d×%d", columns, width),
+				Texts: slices.Repeat([]float64{float64(width)}, columns),
+				Heads: slices.Repeat([]any{"栏目"}, columns),
+				Rows:  [][]any{row},
+			})
+		}
+	}
+	return sheets
+}
+
 func TestDrillPapersOfWideExports(t *testing.T) {
 	const leastPoints = 6.5
-	sheets := []table.Sheet{
-		{Name: "合同", Texts: []float64{18, 30, 24, 30, 12, 12, 14, 14, 14}},
-		{Name: "办件", Texts: []float64{18, 40, 16, 10, 12, 16, 28, 12, 16, 22, 18, 12, 17, 17, 40}},
-		{Name: "表决", Texts: []float64{18, 40, 16, 22, 18, 28, 14, 12, 12, 10, 10, 10, 10, 12, 20, 48, 16, 22, 12}},
-	}
-	for i, s := range sheets {
-		row := slices.Repeat([]any{"听雨花园外墙保温改造"}, len(s.Texts))
-		row[0] = "甲"
-		sheets[i].Heads = slices.Repeat([]any{"栏目"}, len(s.Texts))
-		sheets[i].Rows = [][]any{row}
-	}
-	content, err := table.Workbook("列表", sheets)
+	content, err := table.Workbook("列表", sheetsOfManyWidths())
 	require.NoError(t, err)
 	dir := t.ArtifactDir()
 	path := save(t, dir, "export.xlsx", content)

@@ -32,7 +32,7 @@ func TestDrillPapersInChromium(t *testing.T) { checkPapers(t, printHTML) }
 // the page ends within the signature or just above it.
 func checkPapers(t *testing.T, printAll printer) {
 	dir := t.ArtifactDir()
-	papers := listPapers()
+	papers := listPapers(t)
 	var plain, longer []*document.File
 	for _, p := range papers {
 		file := &document.File{Title: p.name}

@@ -4,6 +4,9 @@ package papers
 
 import (
 	"flag"
+	"io/fs"
+	"os"
+	"path"
 	"reflect"
 	"regexp"
 	"slices"
@@ -46,19 +49,49 @@ func builtinKinds() []document.Kind {
 	)
 }
 
+// A built-in template is a text file with placeholders. Some kinds join several files.
+func TestDrillPapersIncludeEveryTemplate(t *testing.T) {
+	kinds := builtinKinds()
+	source := os.DirFS("../..")
+	var missing []string
+	check := func(name string, _ fs.DirEntry, err error) error {
+		if err != nil || path.Ext(name) != ".txt" || strings.Contains(name, "/testdata/") {
+			return err
+		}
+		content, err := fs.ReadFile(source, name)
+		text := string(content)
+		isPrinted := slices.ContainsFunc(kinds, func(k document.Kind) bool { return strings.Contains(k.Template, text) })
+		if strings.Contains(text, "{{") && !isPrinted {
+			missing = append(missing, name)
+		}
+		return err
+	}
+	for _, folder := range []string{"app", "features", "internal", "procedure", "server"} {
+		require.NoError(t, fs.WalkDir(source, folder, check))
+	}
+	const frame = "internal/domain/document/redhead.txt" // printed around each RedHeadText
+	require.Equal(t, []string{frame}, missing, "add the kinds of the other templates to builtinKinds")
+}
+
 // listPapers returns every built-in template with its sample, and some with longer values too.
-func listPapers() (all []paper) {
+func listPapers(t *testing.T) (all []paper) {
 	for _, k := range builtinKinds() {
 		if slices.ContainsFunc(all, func(p paper) bool { return p.kind.Template == k.Template }) {
 			continue
 		}
-		k.OnePage = false // smaller type would undo the lengths that the drill chooses
 		all = append(all, paper{name: k.Key, kind: k, data: k.Sample})
 		if k.RedHeadText != "" {
 			all = append(all, paper{name: k.Key + "-red", kind: k, redHead: true, data: k.Sample})
 		}
 		for i, data := range longSamples(k) {
 			all = append(all, paper{name: k.Key + "-long" + strconv.Itoa(i+1), kind: k, data: data})
+		}
+	}
+	for _, p := range all {
+		if p.isShrunk(t) { // the room below its signature says nothing about the lengthened copies
+			p.name += "-full-size"
+			p.kind.OnePage = false
+			all = append(all, p)
 		}
 	}
 	wanted := regexp.MustCompile(*chosen)
@@ -127,10 +160,22 @@ func (p paper) template(t *testing.T, points int) []byte {
 
 // addTo appends the paper to a file, made longer by so many points.
 func (p paper) addTo(t *testing.T, file *document.File, points int) {
+	if points > 0 {
+		p.kind.OnePage = false // smaller type would undo the added length
+	}
 	template, err := p.kind.Open(p.template(t, points))
 	require.NoError(t, err, p.name)
 	day := time.Date(2026, 11, 22, 12, 0, 0, 0, calendar.Zone)
 	file.Add(template, document.Head{Number: "XW-0001", Day: day, Issuer: "示例街道办事处", Serial: "示例〔2026〕1号"}, p.data)
+}
+
+// isShrunk reports whether the paper is set in smaller type to fit on one page.
+func (p paper) isShrunk(t *testing.T) bool {
+	var shipped, full document.File
+	p.addTo(t, &shipped, 0)
+	p.kind.OnePage = false
+	p.addTo(t, &full, 0)
+	return shipped.HTML() != full.HTML()
 }
 
 // textArea returns where the text of a page begins and ends, in points from its top.

@@ -150,10 +150,11 @@ func TestWhatABrowserCannotShowIsNamedAndNotPrinted(t *testing.T) {
 	} {
 		u, file := accept(t, content)
 		require.Equal(t, []string{want}, u.Limits)
-		require.Contains(t, file.HTML(), `<div class="limits">请下载 Word 文件打印。网页显示不准模板里的这些内容：`+want)
+		require.Contains(t, file.HTML(), `<div class="doc fixed"><div class="limits">请下载 Word 文件打印。网页显示不准模板里的这些内容：`+want)
 	}
 	_, plain := accept(t, upload(t, para("字"), nil))
 	require.NotContains(t, plain.HTML(), `class="limits"`)
+	require.Contains(t, plain.HTML(), `<div class="doc">`)
 }
 
 func TestFieldsAndSymbolsAreKeptOrNamed(t *testing.T) {
@@ -215,4 +216,12 @@ func TestOfficialDocumentsArePrintedTogetherFromWordOnly(t *testing.T) {
 	require.NotContains(t, file.HTML(), `class="limits"`)
 	file.Add(template, document.Head{}, sample())
 	require.Contains(t, file.HTML(), "另行起算的页码", "a browser cannot number the second from 1")
+}
+
+func TestASheetWithATableAtItsFootKeepsItsWidth(t *testing.T) {
+	t.Parallel()
+	k := document.Define(document.Spec[signedLetter]{Key: "letter", RedHeadText: asParagraphs})
+	template, err := k.RedHead()
+	require.NoError(t, err)
+	require.Contains(t, documenttest.Fill(t, k, template, signedLetter{}).HTML(), `<div class="doc fixed"><section`)
 }

@@ -28,6 +28,7 @@ type Template struct {
 	laterLimits []string
 	filler      *fill.Template
 	onePage     bool
+	hasFoot     bool
 }
 
 // NamesIssuer reports whether the template needs Head.Issuer, Head.Signer or Head.Serial.
@@ -97,7 +98,7 @@ func (k Kind) Open(content []byte) (*Template, error) {
 	for _, s := range file.Sections {
 		markSignatures(s.Body)
 	}
-	t := &Template{Limits: dochtml.FindLimits(file, true), laterLimits: dochtml.FindLimits(file, false)}
+	t := &Template{Limits: dochtml.FindLimits(file, true), laterLimits: dochtml.FindLimits(file, false), hasFoot: dochtml.HasFootTable(file)}
 	if t.filler, err = fill.Compile(file, common, own); err != nil {
 		return nil, err
 	}
@@ -133,9 +134,10 @@ func (k Kind) Accept(upload []byte) (u Upload, err error) {
 
 // File is a sequence of filled documents, each of which starts a page.
 type File struct {
-	Title  string
-	file   docx.File
-	limits []string
+	Title   string
+	file    docx.File
+	limits  []string
+	hasFoot bool
 }
 
 // Add fills the template t with head and data, and appends the result on a new page. data must be of the type of t's kind.
@@ -154,6 +156,7 @@ func (f *File) Add(t *Template, head Head, data any) {
 	for _, name := range limits {
 		f.limits = record.AppendOnce(f.limits, name)
 	}
+	f.hasFoot = f.hasFoot || t.hasFoot
 	f.file.Append(filled)
 }
 
@@ -161,7 +164,9 @@ func (f *File) Add(t *Template, head Head, data any) {
 func (f *File) WriteWord(w io.Writer) error { return f.file.Write(w) }
 
 // WriteHTML streams the documents as a page for preview and print.
-func (f *File) WriteHTML(w io.Writer) error { return dochtml.Write(w, f.Title, &f.file, f.limits) }
+func (f *File) WriteHTML(w io.Writer) error {
+	return dochtml.Write(w, f.Title, &f.file, f.limits, f.hasFoot)
+}
 
 // Word returns the documents as the bytes of a .docx file.
 func (f *File) Word() []byte { return f.file.Bytes() }

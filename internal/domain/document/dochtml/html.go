@@ -31,8 +31,8 @@ const baseCSS = `@font-face{font-family:"Doc Title";src:local("FZXiaoBiaoSong-B0
 .doc .limits{max-width:210mm;margin:0 auto 12px;padding:8px 12px;border:1px solid #d9a400;background:#fffbe6;font:15px/1.6 sans-serif}
 @media screen{
 .doc section{background:#fff;margin:0 auto 16px;box-shadow:0 0 3px #0004;max-width:100%;overflow-x:auto}
-.doc:has(.limits,.foot){overflow-x:auto}
-.doc:has(.limits,.foot) section{max-width:none}
+.doc.fixed{overflow-x:auto}
+.doc.fixed section{max-width:none}
 .doc .break,.doc .page-start{border-top:1px dashed #999;margin:24px 0}
 .doc .margin{position:absolute;left:0;right:0;white-space:pre-wrap;font-size:9pt;color:#555}}
 @media screen and (max-width:767px){.doc>section:first-child,.doc>section:first-child~section{padding:32px 12px!important;min-height:0!important;max-width:100%!important}
@@ -44,11 +44,16 @@ const baseCSS = `@font-face{font-family:"Doc Title";src:local("FZXiaoBiaoSong-B0
 
 // Write streams a Word file to out as a complete HTML page. It stops at the first write error. limits are what FindLimits has named
 // for the file's templates. With any, the page begins with a note of the class "limits", and prints nothing else.
-func Write(out io.Writer, title string, file *docx.File, limits []string) error {
+// hasFoot is what HasFootTable says of the templates. With it or with limits, the class "fixed" keeps the sheets at their width.
+func Write(out io.Writer, title string, file *docx.File, limits []string, hasFoot bool) error {
 	w := &writer{out: bufio.NewWriterSize(out, 32<<10), rules: map[string]bool{}, classes: map[classKey]string{}, images: map[*docx.Image]string{},
 		counter:  listCounter{lists: file.Lists(), counts: map[[2]int]int{}, begun: map[[2]int]bool{}},
 		mirrored: file.Settings.On("w:mirrorMargins")}
-	w.write(`<!doctype html><html lang="zh-CN"><head><meta charset="utf-8"><title>`, docx.Escape(title), `</title></head><body><div class="doc">`)
+	class := "doc"
+	if hasFoot || len(limits) > 0 {
+		class += " fixed"
+	}
+	w.write(`<!doctype html><html lang="zh-CN"><head><meta charset="utf-8"><title>`, docx.Escape(title), `</title></head><body><div class="`, class, `">`)
 	if len(limits) > 0 {
 		w.write(`<div class="limits">请下载 Word 文件打印。网页显示不准模板里的这些内容：`, docx.Escape(strings.Join(limits, "；")), "。</div>")
 	}

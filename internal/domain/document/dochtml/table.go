@@ -49,6 +49,11 @@ func (w *writer) writeTable(t *docx.Node, room int) {
 	w.write("</table>")
 }
 
+// HasFootTable reports whether a template has a table at the bottom of a page. A filled file is streamed, so it cannot be asked in advance.
+func HasFootTable(template *docx.File) bool {
+	return slices.ContainsFunc(template.Sections, func(s docx.Section) bool { return slices.ContainsFunc(s.Body.Kids, isFootTable) })
+}
+
 // isFootTable reports whether n is a table that stands at the bottom of a page's text area, as the 版记 of an official document does.
 func isFootTable(n *docx.Node) bool {
 	place := n.Child("w:tblPr", "w:tblpPr")

@@ -11,7 +11,6 @@ export function DocumentView({ html, small = false }: { html: string; small?: bo
     }
     view.textContent = "";
     view.append(...new DOMParser().parseFromString(html, "text/html").body.childNodes);
-    view.toggleAttribute("data-fixed", view.querySelector(".limits, .foot") !== null);
     for (const sheet of view.querySelectorAll("section")) {
       sheet.tabIndex = 0; // on a phone a wide table is moved sideways, also by keys
     }

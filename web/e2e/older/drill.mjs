@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, describe, it } from "node:test";
 import { target } from "../browser.mjs";
+import { soon } from "../play.mjs";
 import { forgetSessions } from "../sessions.mjs";
 import { startFirefox, startQt } from "./drivers.mjs";
 import { stories } from "./stories.mjs";
@@ -23,6 +24,18 @@ for (const { name, agent, start } of browsers) {
       assert.match(await tab.run(() => navigator.userAgent), agent);
     });
     after(() => Promise.all([tab?.driver.stop(), server?.close()]));
+
+    it("reports an exception, a rejected promise and a logged error", async () => {
+      await tab.open("/login");
+      await tab.run(() => {
+        window.setTimeout(window.JSON.parse, 0, "{");
+        window.Promise.resolve("{").then(window.JSON.parse);
+        window.console.error("logged");
+      });
+      await soon(() => tab.driver.errors.length >= 3, 60_000);
+      const errors = tab.driver.errors.splice(0);
+      assert.equal(errors.length, 3, errors.join("\n"));
+    });
 
     for (const story of stories) {
       it(story.name, { timeout: 600_000 }, () => story.play(tab));

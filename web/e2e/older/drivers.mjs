@@ -99,12 +99,18 @@ export async function startQt() {
   return { ...(await devToolsDriver(session)), enter: () => ask("enter"), screenshot: () => ask("screenshot"), stop };
 }
 
-/** Starts a Firefox through geckodriver. WebDriver reports no script errors, so only their effects are seen. */
+/** Starts a Firefox through geckodriver. */
 export async function startFirefox(binary) {
   const port = await freePort();
   // With its sandbox, the tabs of Firefox 78 crash on Debian 12. It opens only our own pages.
   const env = { MOZ_DISABLE_CONTENT_SANDBOX: "1" };
-  const { stop } = await listening(process.env.GECKODRIVER_PATH, ["--port", String(port)], env);
+  const { child, stop } = await listening(process.env.GECKODRIVER_PATH, ["--port", String(port)], env);
+  const errors = [];
+  createInterface({ input: child.stdout }).on("line", (line) => {
+    if (line.includes("page error: ")) {
+      errors.push(line);
+    }
+  });
   let address = `http://127.0.0.1:${port}/session`;
   const send = async (path, body, method = "POST") => {
     const headers = { "Content-Type": "application/json" };
@@ -119,11 +125,12 @@ export async function startFirefox(binary) {
   const nowhere = `127.0.0.1:${sink.address().port}`;
   const alwaysMatch = {
     proxy: { proxyType: "manual", httpProxy: nowhere, sslProxy: nowhere },
-    "moz:firefoxOptions": { binary, args: ["-headless"] },
+    "moz:firefoxOptions": { binary, args: ["-headless"], prefs: { "browser.dom.window.dump.enabled": true } },
   };
   try {
     const { sessionId } = await send("", { capabilities: { alwaysMatch } });
     address += `/${sessionId}`;
+    await send("/moz/addon/install", { path: fileURLToPath(new URL("./errors", import.meta.url)), temporary: true });
   } catch (error) {
     await stop();
     throw error;
@@ -132,7 +139,7 @@ export async function startFirefox(binary) {
   const stroke = (value) => ["keyDown", "keyUp"].map((type) => ({ type, value }));
   const press = ["pointerDown", "pointerUp"].map((type) => ({ type, button: 0 }));
   return {
-    errors: [],
+    errors,
     open: (url) => send("/url", { url }),
     resize: (size) => send("/window/rect", size),
     screenshot: () => send("/screenshot", undefined, "GET"),

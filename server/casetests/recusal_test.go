@@ -78,7 +78,7 @@ func TestATaskLeavesAHolderWhoHasBecomeAParty(t *testing.T) {
 			c.Task.Stage, c.Task.Seat = row.stage, row.seat
 		})
 		change := procedure.Command{ID: "change", Case: "XW-ZR-2026-014", Action: procedure.ActAnswer, Amended: &procedure.Amended{}}
-		stored, _, err := w.Store.SubmitCommand(t.Context(), record.Command{Command: change})
+		stored, _, err := w.Store.SubmitCommand(t.Context(), record.Command{Command: change, Request: "change"})
 		require.NoError(t, err)
 		require.NoError(t, w.App.Cases.SendAsResident(t.Context(), stored))
 		followed := w.Sent[1:]

@@ -2,7 +2,6 @@ package auth
 
 import (
 	"context"
-	"crypto/rand"
 	"net/http"
 	"slices"
 	"strings"
@@ -35,7 +34,7 @@ const (
 	keyLastUsed    = "seen"
 	keyFingerprint = "print"
 
-	keyID     = "id"     // identifies the session in its user's list of sessions
+	keyID     = "id"     // identifies the session in its user's list of sessions and in unsavedUses
 	keyFrom   = "from"   // the client address
 	keyAgent  = "agent"  // the User-Agent header
 	keyProved = "proved" // time of the last re-authentication
@@ -169,7 +168,6 @@ func (s *Service) startOfficialSession(ctx context.Context, who *access.Principa
 	m.Put(ctx, keyPost, who.Active.ID)
 	m.Put(ctx, keyFirst, who.First)
 	r := rest.RequestOf(ctx)
-	m.Put(ctx, keyID, rand.Text())
 	m.Put(ctx, keyFrom, s.Proxies.Client(r))
 	agent := r.UserAgent()
 	m.Put(ctx, keyAgent, agent[:min(len(agent), maxUserAgent)])

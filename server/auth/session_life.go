@@ -2,6 +2,7 @@ package auth
 
 import (
 	"context"
+	"crypto/rand"
 	"slices"
 	"time"
 
@@ -22,6 +23,7 @@ func (s *Service) StartSession(ctx context.Context, key, id, fingerprint string,
 	}
 	now := s.Clock.Engine().Unix()
 	m.Put(ctx, key, id)
+	m.Put(ctx, keyID, rand.Text())
 	m.Put(ctx, keyFingerprint, fingerprint)
 	m.Put(ctx, keyStarted, now)
 	m.Put(ctx, keyLastUsed, now)
@@ -64,5 +66,10 @@ func (s *Service) destroyInvalidSession(ctx context.Context) {
 	}
 }
 
-// SignOut destroys the request's session.
-func SignOut(ctx context.Context) error { return sessionManager(ctx).Destroy(ctx) }
+type signOutKey struct{}
+
+// SignOut destroys the request's session and expires its cookie. If the database cannot be written, the browser is still signed
+// out, and the stored session ends when it is idle.
+func SignOut(ctx context.Context) error {
+	return sessionManager(ctx).Destroy(context.WithValue(ctx, signOutKey{}, true))
+}

@@ -32,6 +32,16 @@ func (c ctxStore) CommitCtx(ctx context.Context, token string, data []byte, expi
 	})
 }
 
+// DeleteCtx ends a session. During SignOut a failure is only logged, so that scs still expires the cookie.
+func (c ctxStore) DeleteCtx(ctx context.Context, token string) error {
+	err := c.Sessions.DeleteCtx(ctx, token)
+	if err != nil && ctx.Value(signOutKey{}) != nil {
+		c.service.Logger.WarnContext(ctx, "a session is not deleted at sign-out", "error", err)
+		return nil
+	}
+	return err
+}
+
 // StoredSession is a decoded session from the store.
 type StoredSession struct {
 	name   string // the session's key in the store
@@ -53,12 +63,8 @@ func (h StoredSession) timeValue(key string) time.Time {
 	return time.Unix(v, 0)
 }
 
-// sessionsOf returns a user's valid sessions, most recently used first.
+// sessionsOf returns all stored sessions of a user. One that looks idle may be in use on a server that could not store that.
 func (s *Service) sessionsOf(ctx context.Context, user string) ([]StoredSession, error) {
-	a, err := s.Access.Account(ctx, user)
-	if err != nil {
-		return nil, err
-	}
 	kept, err := s.Sessions.OfUser(ctx, user)
 	if err != nil {
 		return nil, err
@@ -69,10 +75,28 @@ func (s *Service) sessionsOf(ctx context.Context, user string) ([]StoredSession,
 		if err != nil {
 			return nil, err
 		}
-		if h.stringValue(keyFingerprint) == a.Fingerprint && s.Clock.Engine().Sub(h.timeValue(keyLastUsed)) < sessionIdle {
-			all = append(all, h)
-		}
+		all = append(all, h)
 	}
+	return all, nil
+}
+
+// validSessionsOf returns a user's valid sessions, most recently used first.
+func (s *Service) validSessionsOf(ctx context.Context, user string) ([]StoredSession, error) {
+	a, err := s.Access.Account(ctx, user)
+	if err != nil {
+		return nil, err
+	}
+	all, err := s.sessionsOf(ctx, user)
+	if err != nil {
+		return nil, err
+	}
+	for _, h := range all {
+		h.values[keyLastUsed] = s.unsaved.latest(h.stringValue(keyID), h.timeValue(keyLastUsed)).Unix()
+	}
+	all = slices.DeleteFunc(all, func(h StoredSession) bool {
+		isIdle := s.Clock.Engine().Sub(h.timeValue(keyLastUsed)) >= sessionIdle
+		return isIdle || h.stringValue(keyFingerprint) != a.Fingerprint
+	})
 	slices.SortFunc(all, func(a, b StoredSession) int {
 		return cmp.Or(b.timeValue(keyLastUsed).Compare(a.timeValue(keyLastUsed)), b.timeValue(keyStarted).Compare(a.timeValue(keyStarted)), strings.Compare(a.name, b.name))
 	})
@@ -98,7 +122,7 @@ func (s *Service) EndAllSessions(ctx context.Context, user string) error {
 }
 
 func (s *Service) listSessions(ctx context.Context, _ *rest.None) (*rest.Reply[[]OwnSession], error) {
-	all, err := s.sessionsOf(ctx, access.From(ctx).User.ID)
+	all, err := s.validSessionsOf(ctx, access.From(ctx).User.ID)
 	here := sessionManager(ctx).GetString(ctx, keyID)
 	views := make([]OwnSession, len(all))
 	for i, h := range all {

@@ -19,7 +19,6 @@ type useKey struct{}
 
 // sessionUse is a request's session as it was when the request noted its use. It is empty if the request noted none.
 type sessionUse struct {
-	token  string
 	values map[string]any
 }
 
@@ -28,11 +27,10 @@ func noteUse(ctx context.Context, now time.Time) {
 	m := sessionManager(ctx)
 	wasUnchanged := m.Status(ctx) == scs.Unmodified
 	m.Put(ctx, keyLastUsed, now.Unix())
-	if m.Exists(ctx, keyUser) && m.GetString(ctx, keyID) == "" { // an earlier release started the session
+	if m.GetString(ctx, keyID) == "" { // an earlier release started the session
 		m.Put(ctx, keyID, rand.Text())
 	}
 	if use, ok := ctx.Value(useKey{}).(*sessionUse); ok && wasUnchanged {
-		use.token = m.Token(ctx)
 		use.values = map[string]any{}
 		for _, key := range m.Keys(ctx) {
 			use.values[key] = m.Get(ctx, key)
@@ -43,7 +41,7 @@ func noteUse(ctx context.Context, now time.Time) {
 // saveSession stores a session with save. If only its last use has changed, a failure is logged and the use is kept in memory.
 func (s *Service) saveSession(ctx context.Context, session StoredSession, save func(context.Context) error) error {
 	use, ok := ctx.Value(useKey{}).(*sessionUse)
-	onlyUsed := ok && use.token != "" && maps.Equal(use.values, session.values)
+	onlyUsed := ok && use.values != nil && maps.Equal(use.values, session.values)
 	if !onlyUsed {
 		return save(ctx)
 	}
@@ -51,7 +49,7 @@ func (s *Service) saveSession(ctx context.Context, session StoredSession, save f
 	defer cancel()
 	if err := save(ctx); err != nil {
 		s.Logger.WarnContext(ctx, "the last use of a session is not stored", "error", err)
-		s.unsaved.add(use.token, session.timeValue(keyLastUsed))
+		s.unsaved.add(session.stringValue(keyID), session.timeValue(keyLastUsed))
 	}
 	return nil
 }
@@ -60,32 +58,33 @@ func (s *Service) saveSession(ctx context.Context, session StoredSession, save f
 func (s *Service) lastUse(ctx context.Context) time.Time {
 	m := sessionManager(ctx)
 	stored := time.Unix(m.GetInt64(ctx, keyLastUsed), 0)
-	if unsaved := s.unsaved.get(m.Token(ctx)); unsaved.After(stored) {
-		return unsaved
-	}
-	return stored
+	return s.unsaved.latest(m.GetString(ctx, keyID), stored)
 }
 
 // unsavedUses are the last uses that could not be stored. Without them, people who keep reading would be signed out as idle at a
 // time when nobody can sign in.
 type unsavedUses struct {
-	mu      sync.Mutex
-	byToken map[string]time.Time
+	mu   sync.Mutex
+	byID map[string]time.Time
 }
 
-func (u *unsavedUses) get(token string) time.Time {
+// latest returns the later of a session's stored and unsaved last use.
+func (u *unsavedUses) latest(id string, stored time.Time) time.Time {
 	u.mu.Lock()
 	defer u.mu.Unlock()
-	return u.byToken[token]
+	if unsaved := u.byID[id]; unsaved.After(stored) {
+		return unsaved
+	}
+	return stored
 }
 
 // add keeps a use, and forgets those of sessions that must have ended by then.
-func (u *unsavedUses) add(token string, at time.Time) {
+func (u *unsavedUses) add(id string, at time.Time) {
 	u.mu.Lock()
 	defer u.mu.Unlock()
-	if u.byToken == nil {
-		u.byToken = map[string]time.Time{}
+	if u.byID == nil {
+		u.byID = map[string]time.Time{}
 	}
-	maps.DeleteFunc(u.byToken, func(_ string, used time.Time) bool { return at.Sub(used) >= sessionLife })
-	u.byToken[token] = at
+	maps.DeleteFunc(u.byID, func(_ string, used time.Time) bool { return at.Sub(used) >= sessionLife })
+	u.byID[id] = at
 }

@@ -199,7 +199,7 @@ func (s *Service) findOrBindAccount(ctx context.Context, who sso.Identity) (stri
 func (s *Service) leaveSSO(ctx context.Context, _ *rest.None) (*rest.Reply[SSOWay], error) {
 	var way SSOWay
 	token := sessionManager(ctx).GetString(ctx, keySSOToken)
-	err := sessionManager(ctx).Destroy(ctx)
+	err := SignOut(ctx)
 	if err != nil || token == "" || s.SSO == nil {
 		return rest.Answer(way), err
 	}

@@ -26,7 +26,6 @@ func TestASessionLastsWhileTheDatabaseCannotBeWritten(t *testing.T) {
 	require.Contains(t, w.Log.String(), "the last use of a session is not stored")
 	servertest.RefusedWith(t, idle.Do(http.MethodGet, "/session", nil), 401, "auth.signed_out")
 	servertest.RefusedWith(t, servertest.Login(idle, "office", servertest.Password), 503, "server.read_only")
-	servertest.RefusedWith(t, reading.Keyed("", http.MethodDelete, "/session", nil), 503, "server.read_only")
 	w.After(sessionIdle)
 	servertest.RefusedWith(t, reading.Do(http.MethodGet, "/session", nil), 401, "auth.signed_out")
 }
@@ -44,4 +43,34 @@ func TestASessionThatIsNotSavedIsAnsweredWithOneProblem(t *testing.T) {
 		require.True(t, json.Valid(answer.Body.Bytes()), "%s", answer.Body)
 		require.Empty(t, answer.Header().Get("Set-Cookie"))
 	}
+}
+
+func TestSigningOutNeedsNoWrite(t *testing.T) {
+	t.Parallel()
+	for path, status := range map[string]int{"/session": http.StatusNoContent, "/sso/session": http.StatusOK} {
+		w := servertest.New(t)
+		c := w.As("clerk")
+		w.After(2 * time.Minute)
+		storetest.RefuseWrites(t, w.Store)
+		require.Equal(t, status, c.Keyed("", http.MethodDelete, path, nil).Code, path)
+		servertest.RefusedWith(t, c.Do(http.MethodGet, "/session", nil), 401, "auth.signed_out")
+		require.Contains(t, w.Log.String(), "a session is not deleted at sign-out")
+	}
+}
+
+func TestASessionWhoseUseIsNotStoredIsListedAndEnded(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	other := w.As("clerk")
+	w.Exec("CREATE TRIGGER refuse BEFORE UPDATE ON sessions BEGIN SELECT RAISE(ABORT, 'refused'); END")
+	for range 2 {
+		w.After(sessionIdle - time.Minute)
+		servertest.Read[auth.Me](t, other.Do(http.MethodGet, "/session", nil))
+	}
+	require.Contains(t, w.Log.String(), "the last use of a session is not stored")
+	w.Exec("DROP TRIGGER refuse")
+	here := w.As("clerk")
+	require.Len(t, servertest.Read[[]auth.OwnSession](t, here.Do(http.MethodGet, "/me/sessions", nil)), 2)
+	require.Equal(t, http.StatusNoContent, here.Do(http.MethodDelete, "/me/sessions", nil).Code)
+	servertest.RefusedWith(t, other.Do(http.MethodGet, "/session", nil), 401, "auth.signed_out")
 }

@@ -21,7 +21,7 @@ import (
 // Numbering says where a series of case numbers stands after a restore.
 type Numbering struct {
 	Prefix string
-	Known  string // the last number that the data knows to be given out; it ends in 000 if there is none
+	Known  string // the last number that the backup had counted or a case has; it ends in 000 if there is none
 	Next   string // the number of the next case
 }
 
@@ -157,7 +157,7 @@ func readSeriesState(tx *gorm.DB, restore restoreRow, series caseSeries) (series
 	if counter.Valid {
 		state.counter = counter.Int64
 	}
-	counted := state.counter - skipped
+	counted := state.counter - restore.Skipped
 	if kept.Valid {
 		counted = kept.Int64
 	}

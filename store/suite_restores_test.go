@@ -88,6 +88,8 @@ func testStatedNumbers(t *testing.T, b storetest.Bundle) {
 
 	_, err = b.RecordRestore(ctx, storetest.Now, storetest.Now)
 	require.NoError(t, err)
+	require.ErrorContains(t, state("XW-GY-2026-012"), "已经编到 XW-GY-2026-013", "a stated number outlasts the next restore")
+	require.NoError(t, state("XW-GY-2026-013"))
 	require.Equal(t, "XW-ZR-2026-1007", fileWithPrefix(t, b.Store, "after another restore", "ZR", 2026))
 }
 

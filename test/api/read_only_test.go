@@ -15,6 +15,9 @@ import (
 // auditedReads show the people on a roll. They are refused if the audit log cannot record who has seen them.
 var auditedReads = []string{"exportFullPoll", "printSheets", "rollLines", "rollVoters", "tableVoters", "voterBallots", "voters"}
 
+// lockingReads open sealed offers. They take a lock, which is a write, so that no offer made in time is missing.
+var lockingReads = []string{"offerFile"}
+
 // TestReadsNeedNoWrite sends every GET to a database that cannot be written, when the last use of its session or token is due to be stored.
 func TestReadsNeedNoWrite(t *testing.T) {
 	t.Parallel()
@@ -32,7 +35,7 @@ func TestReadsNeedNoWrite(t *testing.T) {
 			v.After(time.Minute)
 			storetest.RefuseWrites(t, v.Store)
 			want := cmp.Or(s.status, http.StatusOK)
-			if slices.Contains(auditedReads, r.ID) {
+			if slices.Contains(auditedReads, r.ID) || slices.Contains(lockingReads, r.ID) {
 				want = http.StatusServiceUnavailable
 			}
 			require.Equal(t, want, v.send(&caller.Client, r.Method))

@@ -8,7 +8,6 @@ import (
 	"gorm.io/gorm"
 
 	"gongzhi/features/purchases/bidding"
-	"gongzhi/internal/platform/dberror"
 	"gongzhi/store/db"
 	"gongzhi/store/rolls"
 )
@@ -217,22 +216,12 @@ func (w *Writer) DropOffer(ctx context.Context, h bidding.Handover, clock func(t
 // EndRound returns a round's encrypted offers in order of arrival, after waiting for writes in progress. It changes no offer,
 // and refuses before the deadline until.
 func (w *Writer) EndRound(ctx context.Context, round string, until time.Time, clock func(time.Time) time.Time) (offers []bidding.Sealed, err error) {
-	read := func(tx *gorm.DB, now time.Time) error {
+	err = w.withRoundLock(ctx, round, clock, func(tx *gorm.DB, now time.Time) error {
 		if now.Before(until) {
 			return db.Conflict(bidding.CodeSealed, "响应文件到截止时间才能开启，在此以前谁也不能查看（招标投标法第二十二条、第三十六条）。")
 		}
 		offers, err = db.List(tx.Where("round = ?", round).Order("at, bidder"), "the offers", offerRow.toSealed)
 		return err
-	}
-	err = w.withRoundLock(ctx, round, clock, read)
-	if !dberror.IsUnwritable(err) {
-		return offers, err
-	}
-	// The lock is a write. No offer can arrive in a database that cannot be written, so it is read without the lock.
-	now, err := w.db.Clock(w.db.Read(ctx), clock)
-	if err != nil {
-		return nil, err
-	}
-	err = read(w.db.Read(ctx), now)
+	})
 	return offers, err
 }

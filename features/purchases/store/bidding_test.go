@@ -78,23 +78,6 @@ func testSuppliers(t *testing.T, b bundle) {
 	storetest.Refused(t, err, bidding.CodeSupplier)
 }
 
-// testOffersWithoutWrites: a database that cannot be written shows the offers after their deadline, and not before.
-func testOffersWithoutWrites(t *testing.T, b bundle) {
-	safe := bidding.Safe{Store: b.purchaseStore, Key: bidding.Key{7}, Clock: at(until.Add(-time.Hour))}
-	r := bidding.Round{Case: "XW-CG-2026-042", No: 1, Until: until}
-	_, err := safe.Put(t.Context(), r, bidding.Offer{Supplier: ASupplier(0), Price: 100, Statement: "送餐"})
-	require.NoError(t, err)
-	storetest.RefuseWrites(t, b.Store)
-	_, err = safe.Put(t.Context(), r, bidding.Offer{Supplier: ASupplier(1), Price: 100, Statement: "送餐"})
-	require.Error(t, err)
-	_, err = safe.Open(t.Context(), r)
-	storetest.Refused(t, err, bidding.CodeSealed)
-	safe.Clock = at(until)
-	offers, err := safe.Open(t.Context(), r)
-	require.NoError(t, err)
-	require.Len(t, offers, 1)
-}
-
 // testSealedOffers: until offers are opened nothing in the database or among the files says what was offered, by whom, or for what.
 func testSealedOffers(t *testing.T, b bundle) {
 	ctx, blobs := t.Context(), &files{all: map[string][]byte{}}

@@ -25,7 +25,6 @@ var suite = map[string]func(*testing.T, bundle){
 	"Contracts":          testContracts,
 	"Suppliers":          testSuppliers,
 	"Offers/Sealed":      testSealedOffers,
-	"Offers/ReadOnly":    testOffersWithoutWrites,
 	"Offers/Late":        testLateOffers,
 	"Committee":          testCommittee,
 	"Placements":         testPlacements,

@@ -31,7 +31,7 @@ func main() {
 			app.LimitMemory(c.Context(), app.MaxCachedCases)
 			a, err := app.New(c.Context(), cfg, app.Parts{Server: true, Console: web.Handler, Logger: slog.New(slog.NewJSONHandler(os.Stderr, nil))})
 			if err != nil {
-				return err
+				return program.UnlessStopped(c.Context(), err)
 			}
 			fmt.Println("共治接口：http://" + a.Addr + a.Base)
 			if a.Metrics != "" {

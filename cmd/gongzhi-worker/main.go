@@ -48,7 +48,7 @@ func runWorker(ctx context.Context) error {
 	app.LimitMemory(ctx, app.MaxCachedCases)
 	a, err := app.New(ctx, cfg, app.Parts{Worker: true, Logger: slog.New(slog.NewJSONHandler(os.Stderr, nil))})
 	if err != nil {
-		return err
+		return program.UnlessStopped(ctx, err)
 	}
 	fmt.Println("共治办理程序已启动")
 	if a.Metrics != "" {

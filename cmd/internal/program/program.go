@@ -28,6 +28,14 @@ func Main(root *cobra.Command, help Help) {
 	Must(root.ExecuteContext(ctx))
 }
 
+// UnlessStopped returns the error of a failed start, or nil if a signal has ended ctx and so interrupted the start.
+func UnlessStopped(ctx context.Context, err error) error {
+	if ctx.Err() != nil {
+		return nil
+	}
+	return err
+}
+
 // Must prints a non-nil error and exits with status 1, or with 2 for integrity.WrongResults (intact logs, but wrong results).
 func Must(err error) {
 	if err != nil {

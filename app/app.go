@@ -191,7 +191,7 @@ func (a *App) start(ctx context.Context, cfg config.Config, p Parts) error {
 	}
 	a.startJobs(fallback.job(), jobs.Job{Name: "retention", Title: "删除到期的个人信息", Every: eraseExpiredEvery, AtStart: true, Run: c.eraseExpired})
 	a.startJobs(jobs.Job{Name: "feed", Title: "给新的事件编号", Every: updateFeedEvery, AtStart: true, Run: s.UpdateFeed})
-	a.startJobs(storageJob(c.storage, s))
+	a.startJobs(storageJob(c.storage, s, serverName(cfg)))
 	for _, m := range c.modules {
 		a.startJobs(m.Jobs...)
 	}

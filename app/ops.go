@@ -53,7 +53,7 @@ func coreDetectors(s *stores.Store, k *clock, m repair.Repairer, shown ops.Displ
 	}
 	return []ops.Detector{
 		ops.Unreachable{Ping: m.Ping},
-		ops.StorageDetector{Settings: s},
+		ops.StorageDetector{Settings: s, Engine: time.Now},
 		ops.Failing{Inspector: m, Titles: r},
 		ops.Deserted{Queues: queues, Engine: time.Now},
 		ops.Differing{Inspector: m, Record: r, Titles: r, Case: k.fromEngine, Unconfirmed: unconfirmedFilings(r), Awaited: r.IsFilingPending,

@@ -8,7 +8,10 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
+	"sync"
+	"syscall"
 	"time"
 
 	"gocloud.dev/blob"
@@ -98,23 +101,42 @@ func (s *storage) filesDir() string {
 }
 
 // Disks returns the free and total space under the folders of data, attachments and backups. It omits a missing folder, which the
-// probe or the backup that needs it reports.
+// probe or the backup that needs it reports. With an error it still returns the disks that have answered.
 func (s *storage) Disks(ctx context.Context) ([]opsapi.Disk, error) {
-	return callShared(ctx, &s.calls, "disks", func() (all []opsapi.Disk, failed error) {
-		add := func(place, title, dir string) {
-			if free, size, err := backupfile.DiskSpace(dir); err == nil {
-				all = append(all, opsapi.Disk{Place: place, Title: title, Free: free, Size: size})
-			} else if !errors.Is(err, fs.ErrNotExist) {
-				failed = errors.Join(failed, &fs.PathError{Op: "statfs", Path: dir, Err: err})
-			}
+	var dataDir string
+	if file, isSQLite := strings.CutPrefix(s.cfg.DatabaseURL, "sqlite:"); isSQLite {
+		dataDir = filepath.Dir(file)
+	}
+	folders := []watchedFolder{{"data", "数据目录", dataDir}, {"files", "附件目录", s.filesDir()}, {"backup", "备份目录", s.cfg.Backup.Dir}}
+	disks := make([]opsapi.Disk, len(folders))
+	errs := make([]error, len(folders))
+	var asking sync.WaitGroup
+	for i, f := range folders {
+		asking.Go(func() { disks[i], errs[i] = callShared(ctx, &s.calls, "disk."+f.place, f.disk) })
+	}
+	asking.Wait()
+	var answered []opsapi.Disk
+	var failed error
+	for i, err := range errs {
+		if err == nil {
+			answered = append(answered, disks[i])
+		} else if !errors.Is(err, fs.ErrNotExist) {
+			failed = errors.Join(failed, &fs.PathError{Op: "statfs", Path: folders[i].dir, Err: err})
 		}
-		if file, isSQLite := strings.CutPrefix(s.cfg.DatabaseURL, "sqlite:"); isSQLite {
-			add("data", "数据目录", filepath.Dir(file))
-		}
-		add("files", "附件目录", s.filesDir())
-		add("backup", "备份目录", s.cfg.Backup.Dir)
-		return all, failed
-	})
+	}
+	return answered, failed
+}
+
+type watchedFolder struct{ place, title, dir string }
+
+// disk measures the file system that holds the folder.
+func (f watchedFolder) disk() (opsapi.Disk, error) {
+	var stat syscall.Stat_t
+	if err := syscall.Stat(f.dir, &stat); err != nil {
+		return opsapi.Disk{}, err
+	}
+	free, size, err := backupfile.DiskSpace(f.dir)
+	return opsapi.Disk{Place: f.place, Title: f.title, Free: free, Size: size, Device: int64(stat.Dev)}, err
 }
 
 // Backup returns the age of the last good backup, and whether a backup is overdue or has failed since.
@@ -185,8 +207,16 @@ func (a *App) watchStorage(ctx context.Context, c *services, bucket *blob.Bucket
 
 const reportStorageEvery = 10 * time.Second
 
+// serverName tells the servers of a cluster apart, and stays the same after a restart.
+func serverName(cfg config.Config) string {
+	host, _ := os.Hostname() // without it, the address remains
+	return host + "/" + cfg.Listen
+}
+
 // storageJob returns the job with which a server reports its backups and disks to their detector.
-func storageJob(s opsapi.Storage, settings ops.Settings) jobs.Job {
+func storageJob(s opsapi.Storage, settings ops.Settings, server string) jobs.Job {
+	detector := ops.StorageDetector{Settings: settings, Engine: time.Now}
+	var lastDisks []opsapi.Disk
 	run := func(ctx context.Context) error {
 		backup, err := s.Backup(ctx)
 		if err != nil {
@@ -195,7 +225,14 @@ func storageJob(s opsapi.Storage, settings ops.Settings) jobs.Job {
 		asking, cancel := context.WithTimeout(ctx, reportStorageEvery)
 		defer cancel()
 		disks, unanswered := s.Disks(asking) // a broken disk must not hide that the backup onto it has failed
-		err = ops.StorageDetector{Settings: settings}.Report(ctx, opsapi.StorageIncidents(backup, disks))
+		for _, last := range lastDisks {
+			hasAnswered := slices.ContainsFunc(disks, func(d opsapi.Disk) bool { return d.Place == last.Place })
+			if unanswered != nil && !hasAnswered { // its incident stays open
+				disks = append(disks, last)
+			}
+		}
+		lastDisks = disks
+		err = detector.Report(ctx, server, opsapi.StorageIncidents(backup, disks))
 		return errors.Join(unanswered, err)
 	}
 	return jobs.Job{Name: "storage", Title: "检查备份和磁盘", Every: reportStorageEvery, AtStart: true, Run: run}

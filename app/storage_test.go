@@ -10,6 +10,7 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/require"
@@ -17,9 +18,11 @@ import (
 	"gongzhi/app/installation/backupfile"
 	"gongzhi/app/installation/config"
 	"gongzhi/app/installation/filestore"
+	"gongzhi/internal/ops"
 	"gongzhi/internal/platform/outbound"
 	"gongzhi/server/opsapi"
 	"gongzhi/server/rest"
+	"gongzhi/store/storetest"
 )
 
 func TestAgeOfTheLastGoodBackup(t *testing.T) {
@@ -60,6 +63,52 @@ func TestProbeFindsAVanishedFolder(t *testing.T) {
 	now = now.Add(probeValidFor)
 	_, err = s.Files(t.Context())
 	require.ErrorIs(t, err, os.ErrNotExist)
+}
+
+func TestAHungBackupFolderHidesNoOtherDisk(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		s := &storage{cfg: config.Config{BlobURL: "file://" + t.TempDir(), Backup: config.BackupSettings{Dir: t.TempDir()}}}
+		s.calls.DoChan("disk.backup", func() (any, error) {
+			<-t.Context().Done()
+			return opsapi.Disk{}, nil
+		})
+		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
+		defer cancel()
+		disks, err := s.Disks(ctx)
+		require.ErrorIs(t, err, context.DeadlineExceeded)
+		require.Len(t, disks, 1)
+		require.Equal(t, "files", disks[0].Place)
+	})
+}
+
+// givenDisks is a storage whose disks answer as a test says.
+type givenDisks struct {
+	*storage
+	disks []opsapi.Disk
+	err   error
+}
+
+func (g *givenDisks) Disks(context.Context) ([]opsapi.Disk, error) { return g.disks, g.err }
+
+func TestADiskThatDoesNotAnswerKeepsItsIncident(t *testing.T) {
+	t.Parallel()
+	settings := storetest.OpenURL(t, storetest.SQLite(t))
+	given := &givenDisks{storage: &storage{settings: settings, now: time.Now}}
+	job := storageJob(given, settings, "first")
+	began := time.Now()
+	detector := ops.StorageDetector{Settings: settings, Engine: func() time.Time { return began }}
+	findings := func(failure error, disks ...opsapi.Disk) []ops.Finding {
+		given.disks = disks
+		given.err = failure
+		require.ErrorIs(t, job.Run(t.Context()), failure)
+		found, err := detector.Detect(t.Context(), began)
+		require.NoError(t, err)
+		return found
+	}
+	require.Len(t, findings(nil, opsapi.Disk{Place: "data", Size: 1 << 30}), 1)
+	require.Len(t, findings(context.DeadlineExceeded), 1)
+	require.Empty(t, findings(context.DeadlineExceeded, opsapi.Disk{Place: "data", Free: 1 << 30, Size: 1 << 30}))
 }
 
 func TestAFailingStoreIsNotTakenForTheDatabase(t *testing.T) {

@@ -19,7 +19,10 @@ const (
 
 // writeProbe knows whether the database can be written. It tries in the background, so that /readyz and the health page neither
 // write nor wait.
-type writeProbe struct{ reason atomic.Value }
+type writeProbe struct {
+	reason     atomic.Value
+	lastFailed bool // only the job accesses it
+}
 
 func (p *writeProbe) job(s *stores.Store) jobs.Job {
 	run := func(ctx context.Context) error {
@@ -27,13 +30,21 @@ func (p *writeProbe) job(s *stores.Store) jobs.Job {
 		defer cancel()
 		// The value differs each time, because SQLite does not write a page that is unchanged.
 		err := s.SaveSetting(ctx, writeProbeSetting, time.Now().Format(time.RFC3339Nano))
-		p.reason.Store(describeWriteFailure(err))
+		p.note(err)
 		return err
 	}
 	return jobs.Job{Name: "write-probe", Title: "试写数据库", Every: writeProbeEvery, Run: run}
 }
 
-// whyUnwritable returns in Chinese why the last probe has failed, or "" if it has not.
+// note takes the result of a probe. A failure that may pass by itself, such as a lost connection, counts from the second in a row.
+func (p *writeProbe) note(err error) {
+	if err == nil || p.lastFailed || dberror.IsUnwritable(err) {
+		p.reason.Store(describeWriteFailure(err))
+	}
+	p.lastFailed = err != nil
+}
+
+// whyUnwritable returns in Chinese why the database cannot be written, or "" if it can.
 func (p *writeProbe) whyUnwritable() string {
 	reason, _ := p.reason.Load().(string)
 	return reason

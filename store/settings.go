@@ -3,6 +3,7 @@ package store
 import (
 	"context"
 	"fmt"
+	"unicode"
 
 	"gorm.io/gorm"
 
@@ -34,6 +35,19 @@ func (s *Store) InitSetting(ctx context.Context, name, value string) (string, er
 func (r *Reader) Setting(ctx context.Context, name string) (string, bool, error) {
 	row, found, err := db.Optional[settingRow](r.db.Read(ctx).Where("id = ?", name), "the setting")
 	return row.Value, found, err
+}
+
+// ListSettings returns the values whose names begin with prefix, by name.
+func (r *Reader) ListSettings(ctx context.Context, prefix string) (map[string]string, error) {
+	var rows []settingRow
+	if err := r.db.Read(ctx).Where("id BETWEEN ? AND ?", prefix, prefix+string(unicode.MaxRune)).Find(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read the settings: %w", err)
+	}
+	values := map[string]string{}
+	for _, row := range rows {
+		values[row.ID] = row.Value
+	}
+	return values, nil
 }
 
 // TakeSetting deletes a setting in tx, and returns refusal if there is none. Of concurrent transactions, only one succeeds.

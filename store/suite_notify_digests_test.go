@@ -417,9 +417,11 @@ func testIncidentMessages(t *testing.T, b storetest.Bundle) {
 // testStorageMessages: what a server reports of its disks reaches operator and administrator once, however the figure changes.
 func testStorageMessages(t *testing.T, b storetest.Bundle) {
 	m := newMornings(t, b)
-	detector := ops.StorageDetector{Settings: b.Store}
+	now := storetest.Now
+	detector := ops.StorageDetector{Settings: b.Store, Engine: func() time.Time { return now }}
 	report := func(day int, troubles ops.StorageTroubles) {
-		require.NoError(t, detector.Report(t.Context(), troubles))
+		require.NoError(t, detector.Report(t.Context(), "first", troubles))
+		require.NoError(t, detector.Report(t.Context(), "healthy", nil))
 		storetest.Sweep(t, b, septemberTick(day, 1).Case, detector)
 		m.runDays(day, day)
 	}
@@ -435,6 +437,13 @@ func testStorageMessages(t *testing.T, b storetest.Bundle) {
 	}
 	report(3, nil)
 	require.Empty(t, storetest.Live(t, b))
+
+	require.NoError(t, detector.Report(t.Context(), "removed", ops.StorageTroubles{"disk.files": "只剩 7 MB。"}))
+	report(4, nil)
+	require.Len(t, storetest.Live(t, b), 1)
+	now = now.Add(5 * time.Minute)
+	report(5, nil)
+	require.Empty(t, storetest.Live(t, b), "a server that reports no more")
 }
 
 // testAcknowledgedVacancy: after 知悉 only the administrator, who can appoint, is reminded of a vacancy.

@@ -106,6 +106,7 @@ func testOpsFold(t *testing.T, b storetest.Bundle) {
 	list := storetest.Live(t, b)
 	require.Len(t, list, 2)
 	require.Equal(t, ops.Sweeping, list[0].Kind, "the more harmful kind comes first")
+	storetest.Exec(t, b, "INSERT INTO detector_runs VALUES ('of_a_later_release', 1, 0, 0, '', 1)")
 	runs, err := b.Runs(ctx)
 	require.NoError(t, err)
 	require.Len(t, runs, 2)

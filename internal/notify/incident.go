@@ -14,7 +14,7 @@ type OpenIncident struct {
 	Text         string // what is wrong
 	Acknowledged bool   // an operator has taken note of it, or it is assigned to one
 	ByName       bool   // its tasks were given to a person, so that no appointment resolves it
-	OnServer     bool   // it is resolved on the server, and on no page
+	Remedy       string // what every recipient should do; empty if that depends on their role
 	Opened       time.Time
 	Recipients   []Officer
 }
@@ -32,8 +32,8 @@ const IncidentSource = "incident."
 // line returns the message line for the incident, with what the officer can do about it and on which page.
 func (i OpenIncident) line(o Officer) Line {
 	l := Line{Urgency: Unresolved, Incident: i.ID, Title: i.Text, Does: "打开「运行监控」查看处置办法", Page: "/ops/" + url.PathEscape(i.ID)}
-	if i.OnServer {
-		l.Does = "通知管服务器的人处理"
+	if i.Remedy != "" {
+		l.Does = i.Remedy
 		return l
 	}
 	if o.Admin {

@@ -54,8 +54,8 @@ var titles = map[Kind]string{
 // Title returns the display name of the kind.
 func (k Kind) Title() string { return titles[k] }
 
-// IsTechnical reports whether the kind is a technical failure of running cases, which cannot be detected without the engine.
-func (k Kind) IsTechnical() bool {
+// NeedsEngine reports whether the kind is a technical failure of running cases, which cannot be detected without the engine.
+func (k Kind) NeedsEngine() bool {
 	switch k {
 	case NoEngine, Code, NoWorker, Disagree, Sweeping, Retrying, Oversized:
 		return true

@@ -10,9 +10,17 @@ import (
 	"gongzhi/procedure"
 )
 
-// Only a server has the folders and the settings of backups, but a worker runs the sweep. So the server keeps what it sees in
-// this setting of the database, and the detector reads it there.
-const storageSetting = "storage.troubles"
+// Only a server has the folders and the settings of backups, but a worker runs the sweep. So each server keeps what it sees in
+// a setting of its own, whose name begins with storageSettings, and the detector reads them all.
+const storageSettings = "storage.troubles."
+
+// storageReportLife is how long a report counts, so that the troubles of a removed server end.
+const storageReportLife = 5 * time.Minute
+
+type storageReport struct {
+	At       time.Time       `json:"at"`
+	Troubles StorageTroubles `json:"troubles"`
+}
 
 // StorageTroubles has a Chinese text for each problem of the backups and disks, by its cause.
 type StorageTroubles map[string]string
@@ -20,31 +28,37 @@ type StorageTroubles map[string]string
 // Settings stores named values.
 type Settings interface {
 	Setting(ctx context.Context, name string) (value string, found bool, err error)
+	ListSettings(ctx context.Context, prefix string) (map[string]string, error)
 	SaveSetting(ctx context.Context, name, value string) error
 }
 
 // StorageDetector finds failed or old backups and nearly full disks (备份和磁盘).
 type StorageDetector struct {
 	Settings Settings
+	Engine   func() time.Time // real time
 }
 
 // Kind returns Storage.
 func (StorageDetector) Kind() Kind { return Storage }
 
-// Report replaces the troubles that Detect finds. It writes only if they have changed.
-func (d StorageDetector) Report(ctx context.Context, troubles StorageTroubles) error {
-	known, err := d.read(ctx)
-	if err != nil || maps.Equal(known, troubles) {
-		return err
+// Report replaces the troubles of one server. It writes nothing while that server stays without any.
+func (d StorageDetector) Report(ctx context.Context, server string, troubles StorageTroubles) error {
+	name := storageSettings + server
+	if len(troubles) == 0 {
+		last, _, err := d.Settings.Setting(ctx, name)
+		if err != nil || last == "" {
+			return err
+		}
+		return d.Settings.SaveSetting(ctx, name, "")
 	}
-	text, err := json.Marshal(troubles)
+	text, err := json.Marshal(storageReport{At: d.Engine(), Troubles: troubles})
 	if err != nil {
 		return err
 	}
-	return d.Settings.SaveSetting(ctx, storageSetting, string(text))
+	return d.Settings.SaveSetting(ctx, name, string(text))
 }
 
-// Detect returns a finding for each trouble that a server has last reported.
+// Detect returns a finding for each trouble that any server reports.
 func (d StorageDetector) Detect(ctx context.Context, _ time.Time) ([]Finding, error) {
 	troubles, err := d.read(ctx)
 	if err != nil {
@@ -56,13 +70,22 @@ func (d StorageDetector) Detect(ctx context.Context, _ time.Time) ([]Finding, er
 }
 
 func (d StorageDetector) read(ctx context.Context) (StorageTroubles, error) {
-	text, found, err := d.Settings.Setting(ctx, storageSetting)
-	if !found {
+	reports, err := d.Settings.ListSettings(ctx, storageSettings)
+	if err != nil {
 		return nil, err
 	}
-	var troubles StorageTroubles
-	if err := json.Unmarshal([]byte(text), &troubles); err != nil {
-		return nil, fmt.Errorf("read the setting %s: %w", storageSetting, err)
+	troubles := StorageTroubles{}
+	for _, name := range sortedKeys(reports) {
+		if reports[name] == "" {
+			continue
+		}
+		var report storageReport
+		if err := json.Unmarshal([]byte(reports[name]), &report); err != nil {
+			return nil, fmt.Errorf("read the setting %s: %w", name, err)
+		}
+		if d.Engine().Sub(report.At) < storageReportLife {
+			maps.Copy(troubles, report.Troubles)
+		}
 	}
 	return troubles, nil
 }

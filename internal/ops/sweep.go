@@ -36,7 +36,7 @@ const detectorTimeout = 20 * time.Second
 // own, and their errors do not always wrap the context's.
 const slowFailure = 5 * time.Second
 
-// Run runs the detectors and merges their findings into the stored incidents; it skips technical detectors if the engine is down. A failed
+// Run runs the detectors and merges their findings into the stored incidents; it skips those that need a stopped engine. A failed
 // detector does not stop the others, and becomes an incident unless it is only delayed. The incidents of a failed or
 // skipped detector stay unchanged.
 func (s *Sweep) Run(ctx context.Context) error {
@@ -48,7 +48,7 @@ func (s *Sweep) Run(ctx context.Context) error {
 	var errs []error
 	noEngine := false
 	for _, d := range s.Detectors {
-		if noEngine && d.Kind().IsTechnical() {
+		if noEngine && d.Kind().NeedsEngine() {
 			errs = append(errs, s.Store.Fold(ctx, d.Kind(), now, Run{Kind: d.Kind(), At: now, Error: NoEngine.Title()}, noChanges))
 			continue
 		}

@@ -38,6 +38,8 @@ type Disk struct {
 	Title string `json:"title" doc:"数据目录"`
 	Free  int64  `json:"free" doc:"bytes"`
 	Size  int64  `json:"size" doc:"bytes"`
+
+	Device int64 `json:"-"` // the same for folders on one file system
 }
 
 // BackupFigures is the status of the backups.
@@ -129,16 +131,16 @@ func StorageIncidents(backup BackupFigures, disks []Disk) ops.StorageTroubles {
 	if backup.Overdue {
 		troubles["backup.overdue"] = backup.describeOverdue() + "请手工备份一次，再查定时备份有没有设好。"
 	}
-	lowBySize := map[int64]Disk{} // folders whose disks have the same size are taken to share one
+	lowByDevice := map[int64]Disk{}
 	for _, d := range disks {
 		if !ops.IsDiskLow(d.Free, d.Size) {
 			continue
 		}
-		if first, shared := lowBySize[d.Size]; shared {
+		if first, shared := lowByDevice[d.Device]; shared {
 			d.Place = first.Place
 			d.Title = first.Title + "、" + d.Title
 		}
-		lowBySize[d.Size] = d
+		lowByDevice[d.Device] = d
 		troubles["disk."+d.Place] = d.describeLow() + "请清理或者扩容。"
 	}
 	return troubles

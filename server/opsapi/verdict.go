@@ -96,7 +96,7 @@ func (v RunsView) conditions() []module.Condition {
 func technicalIncidentConditions(c ops.Counts) []module.Condition {
 	var all []module.Condition
 	for _, k := range c.Kinds {
-		if k.Count == 0 || !k.Kind.IsTechnical() {
+		if k.Count == 0 || !k.Kind.NeedsEngine() {
 			continue
 		}
 		level := module.LevelDegraded

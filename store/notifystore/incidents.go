@@ -41,7 +41,7 @@ func (s *Store) QueueIncidents(ctx context.Context, now time.Time) error {
 // liveIncidents starts a query for the unresolved vacancies and technical failures, the only incidents that cause notifications.
 func liveIncidents(tx *gorm.DB) *gorm.DB {
 	kinds := procedure.FilterMap(ops.Kinds(), func(k ops.Kind) (string, bool) {
-		return string(k), k == ops.Unmanned || k == ops.Storage || k.IsTechnical()
+		return string(k), k == ops.Unmanned || k == ops.Storage || k.NeedsEngine()
 	})
 	return db.Fresh(tx).Table("incidents").Where("kind IN ? AND live", kinds)
 }
@@ -73,7 +73,7 @@ func readOpenIncidents(q *gorm.DB, staff officers) ([]notify.OpenIncident, error
 			}
 		case ops.Storage:
 			roles = append(roles, procedure.Admin)
-			open.OnServer = true
+			open.Remedy = "通知管服务器的人处理"
 		case ops.Retrying: // its sentence quotes an error, which may hold anything
 			open.Text = fmt.Sprintf("有一步反复重试仍失败，%d 件办件已停住", i.Count)
 		}

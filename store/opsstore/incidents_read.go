@@ -106,9 +106,10 @@ func (r *Reader) readLastSuccesses(ctx context.Context) (map[string]int64, error
 	return procedure.Index(rows, func(row runRow) (string, int64) { return row.Kind, lastOK(row) }), nil
 }
 
-// Runs returns the last run of each detector, sorted by kind.
+// Runs returns the last run of each detector, sorted by kind. It omits the detectors of a later release, which stop after a rollback.
 func (r *Reader) Runs(ctx context.Context) ([]ops.Run, error) {
 	runs, err := db.List(r.db.Read(ctx), "the runs of detectors", runRow.run)
+	runs = slices.DeleteFunc(runs, func(run ops.Run) bool { return !slices.Contains(ops.Kinds(), run.Kind) })
 	slices.SortFunc(runs, func(a, b ops.Run) int { return slices.Index(ops.Kinds(), a.Kind) - slices.Index(ops.Kinds(), b.Kind) })
 	return runs, err
 }

@@ -69,7 +69,7 @@ func (c *Case) postponement(t cases.TaskView) (total time.Duration) {
 func (w *World) RunPeriodicWork() {
 	ctx := context.Background()
 	sweep := ops.Sweep{
-		Detectors: slices.DeleteFunc(slices.Clone(w.Program.Detectors), func(d ops.Detector) bool { return d.Kind().IsTechnical() }),
+		Detectors: slices.DeleteFunc(slices.Clone(w.Program.Detectors), func(d ops.Detector) bool { return d.Kind().NeedsEngine() }),
 		Store:     w.Program.Store,
 		Now:       func(context.Context) (time.Time, error) { return w.Now(), nil },
 		Watch:     w.Now,

@@ -70,10 +70,11 @@ func (e *examination) checkLastBackup(ctx context.Context) Finding {
 		text = fmt.Sprintf("最近一份通过核验的是 %s 做的，文件还在不在没有查", format(history.Good))
 	}
 	maxAge, _ := e.Config.Backup.MaxAge()
+	hasFailed := e.Config.ReportsFailedBackups() && history.HasFailedSince()
 	switch {
-	case e.Folder != "" && e.Config.Backup.Dir != "" && history.HasFailedSince():
+	case hasFailed && e.Folder != "":
 		return Findingf(Warning, "%s 的定时备份没有成功，原因在日志的 backup failed 一行。%s", format(history.Failed), text)
-	case e.Folder == "" && e.Config.ReportsFailedBackups() && history.HasFailedSince():
+	case hasFailed:
 		return Findingf(Warning, "%s 的备份没有成功，原因在备份命令的输出里。%s", format(history.Failed), text)
 	case history.Good.IsZero() && maxAge == 0:
 		return Findingf(Skipped, "本系统没有做过备份；别的办法做的，这里看不到")

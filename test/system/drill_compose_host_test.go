@@ -4,11 +4,10 @@ package system
 
 import (
 	"encoding/json"
-	"flag"
-	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"syscall"
@@ -19,7 +18,7 @@ import (
 	"gongzhi/test/filetest"
 )
 
-// composeCheckout is where the handbook's crontab line expects the source.
+// composeCheckout is where the handbook's cron job expects the source.
 const composeCheckout = "/opt/gongzhi"
 
 // enterOwnNamespaces runs the test again with its own network, mounts and processes. It reports whether the caller is that second run.
@@ -43,16 +42,17 @@ func enterOwnNamespaces(t *testing.T) bool {
 
 // composeHost is the machine at which the operator types the handbook's commands.
 type composeHost struct {
+	handbook
 	root      string
 	images    map[string]composeImage
-	started   []*composeProcess // the services of all projects, in the order of their start
+	started   []*composeProcess // the running services of all projects, in the order of their start
 	addresses int               // how many have been given out
 }
 
 // newComposeHost prepares a machine whose checkout was made under a strict umask.
 func newComposeHost(t *testing.T) *composeHost {
 	t.Helper()
-	h := &composeHost{root: t.TempDir(), images: map[string]composeImage{}}
+	h := &composeHost{handbook: readHandbook(t, "compose.md", "upgrade.md"), root: t.TempDir(), images: map[string]composeImage{}}
 	h.script(t, `
 		mount -t tmpfs run /run
 		hostname container
@@ -60,7 +60,7 @@ func newComposeHost(t *testing.T) *composeHost {
 		ip link add services up address 02:00:00:00:00:01 type bridge
 		ip address add 172.18.0.254/24 dev services
 		umask 077
-		mkdir -p "$1/programs" "$1/root" "$1/var/log" "$1/tmp" "$2"
+		mkdir -p "$1/programs" "$1/root" "$1/etc/cron.d" "$1/tmp" "$2"
 		compose=$(../../tools/scripts/need-compose --no-install)
 		cp "$compose" testdata/compose/docker "$1/programs"
 		cp -R ../../docker-compose.yml ../../deploy "$2"`, h.root, h.root+composeCheckout)
@@ -80,12 +80,13 @@ func (h *composeHost) typeLine(t *testing.T, line string) string {
 	return h.runLine(t, composeCheckout, line)
 }
 
-// runCronLine runs a line of root's crontab as cron does, in the home folder.
-func (h *composeHost) runCronLine(t *testing.T, line string) string {
+// runCronJob runs the installed job as cron does, in root's home folder.
+func (h *composeHost) runCronJob(t *testing.T) {
 	t.Helper()
-	require.Regexp(t, `^([\d*]+ ){5}`, line)
+	line := string(filetest.Read(t, h.folderOf("/etc/cron.d/gongzhi")))
+	require.Regexp(t, `^([\d*]+ ){5}root `, line)
 	require.NotRegexp(t, `[^\\]%`, line, "cron ends the command at a percent sign")
-	return h.runLine(t, "/root", strings.ReplaceAll(strings.SplitN(line, " ", 6)[5], `\%`, "%"))
+	h.runLine(t, "/root", strings.ReplaceAll(strings.SplitN(line, " ", 7)[6], `\%`, "%"))
 }
 
 // runLine runs a line with cron's environment, and then does what the line has asked of Docker.
@@ -101,90 +102,93 @@ func (h *composeHost) runLine(t *testing.T, dir, line string) string {
 	out, err := exec.CommandContext(t.Context(), "unshare", "--mount", "testdata/compose/enter", h.root, "0", h.root+"/programs:/usr/local/bin:ro",
 		"--", "HOME=/root", "LOGNAME=root", "PATH=/usr/bin:/bin", "SHELL=/bin/sh", "/bin/sh", "-c", text).CombinedOutput()
 	require.NoError(t, err, "%s: %s", line, out)
-	if args := strings.Fields(string(filetest.Read(t, asked))); len(args) > 0 {
-		h.compose(t, args)
+	if command := string(filetest.Read(t, asked)); command != "" {
+		h.compose(t, command)
 	}
 	return string(out)
 }
 
-// compose does what the page's commands ask for. Any other command or option fails the drill.
-func (h *composeHost) compose(t *testing.T, args []string) {
+// composeOrder is the order in which the drill starts the services. The tests in deploy check the file's depends_on.
+var composeOrder = []string{"postgres", "temporal-schema", "temporal", "temporal-namespace", "migrate", "server", "worker"}
+
+var backupPath = regexp.MustCompile(`/backup/\S+$`)
+
+// compose lists the exact commands of the handbook, and what the drill does for each. Any other command fails the drill.
+func (h *composeHost) compose(t *testing.T, command string) {
 	t.Helper()
 	var project composeProject
 	text := string(filetest.Read(t, filepath.Join(h.root, "tmp", "project.json")))
 	text = strings.ReplaceAll(text, "$$", "$") // The output is itself a Compose file, in which a dollar sign is doubled.
 	require.NoError(t, json.Unmarshal([]byte(text), &project))
-	switch strings.Join(args, " ") {
-	case "up -d", "up -d --build":
-		for _, name := range slices.Sorted(maps.Keys(project.Services)) {
-			h.up(t, project, name)
-		}
-	case "down":
-		h.down(project)
-	case "down --volumes":
-		h.down(project)
-		for _, volume := range project.Volumes {
-			require.NoError(t, os.RemoveAll(h.folderOf(volume.Name)))
-		}
+	file := backupPath.FindString(command)
+	backups := composeMount{Source: "/backup", Target: "/backup"}
+	switch command {
+	case "compose up -d", "compose up -d --build":
+		h.up(t, project, composeOrder...)
+	case "compose --profile temporal-ui down", "compose -p drill down --volumes":
+		h.stop(project, composeOrder...)
+	case "compose stop server worker":
+		h.stop(project, "server", "worker")
+	case "compose run --rm -v /backup:/backup backup backup " + file,
+		"compose run --rm -T -v /backup:/backup backup backup " + file:
+		h.runOnce(t, project, "backup", "backup "+file, backups)
+	case "compose run --rm -v /backup:/backup backup restore " + file,
+		"compose -p drill run --rm -v /backup:/backup backup restore " + file:
+		h.up(t, project, "postgres")
+		h.runOnce(t, project, "backup", "restore "+file, backups)
+	case "compose run --rm --no-deps -v gongzhi_checkpoints:/former:ro server cp -a /former/. /var/lib/gongzhi-checkpoints/":
+		former := composeMount{Source: "gongzhi_checkpoints", Target: "/former", ReadOnly: true}
+		require.DirExists(t, h.folderOf(former.Source))
+		h.runOnce(t, project, "server", "cp -a /former/. /var/lib/gongzhi-checkpoints/", former)
+	case "compose run --rm server gongzhi-server doctor",
+		"compose run --rm server gongzhi-server recover --dry-run",
+		"compose run --rm server gongzhi-server recover":
+		h.runOnce(t, project, "server", strings.TrimPrefix(command, "compose run --rm server "))
 	default:
-		require.Equal(t, "run", args[0], "the drill does not know %q", args)
-		h.runOnce(t, project, args[1:])
+		t.Fatalf("the drill does not know docker %s", command)
 	}
 }
 
-// up starts a service after those on which it depends. It waits for its health, or for its end if it has no health check.
-func (h *composeHost) up(t *testing.T, project composeProject, name string) {
+// up starts those of the services that are not running. It waits for the health of each, or for its end if it has no health check.
+func (h *composeHost) up(t *testing.T, project composeProject, names ...string) {
 	t.Helper()
-	if slices.ContainsFunc(h.started, func(p *composeProcess) bool { return p.project == project.Name && p.service == name }) {
-		return
-	}
-	service := project.Services[name]
-	for dependency := range service.DependsOn {
-		h.up(t, project, dependency)
-	}
-	p := h.start(t, project, name, service)
-	h.started = append(h.started, p)
-	if service.Healthcheck.Test == nil {
-		p.requireSuccess(t)
-		return
-	}
-	p.requireHealth(t, service.Healthcheck.Test)
-	for _, port := range service.Ports {
-		p.publish(t, port)
-	}
-}
-
-func (h *composeHost) down(project composeProject) {
-	belongs := func(p *composeProcess) bool { return p.project == project.Name }
-	for _, p := range slices.Backward(h.started) {
-		if belongs(p) {
-			p.shutDown()
+	for _, name := range names {
+		if h.indexOf(project, name) >= 0 {
+			continue
+		}
+		service := project.Services[name]
+		p := h.start(t, project, name, service)
+		if service.Healthcheck.Test == nil {
+			p.requireSuccess(t)
+			continue
+		}
+		p.requireHealth(t, service.Healthcheck.Test)
+		h.started = append(h.started, p)
+		for _, port := range service.Ports {
+			p.publish(t, port)
 		}
 	}
-	h.started = slices.DeleteFunc(h.started, belongs)
 }
 
-// runOnce runs a service to its end with the arguments of `docker compose run`.
-func (h *composeHost) runOnce(t *testing.T, project composeProject, args []string) {
-	t.Helper()
-	options := flag.NewFlagSet("run", flag.ContinueOnError)
-	options.Bool("rm", false, "")
-	options.Bool("T", false, "")
-	alone := options.Bool("no-deps", false, "")
-	volume := options.String("v", "", "")
-	require.NoError(t, options.Parse(args))
-	name := options.Arg(0)
-	service := project.Services[name]
-	service.Command = options.Args()[1:]
-	if parts := strings.Split(*volume, ":"); len(parts) > 1 {
-		require.DirExists(t, h.folderOf(parts[0]))
-		service.Volumes = append(service.Volumes, composeMount{Source: parts[0], Target: parts[1], ReadOnly: slices.Contains(parts, "ro")})
-	}
-	if !*alone {
-		for dependency := range service.DependsOn {
-			h.up(t, project, dependency)
+func (h *composeHost) stop(project composeProject, names ...string) {
+	for _, name := range slices.Backward(names) {
+		if i := h.indexOf(project, name); i >= 0 {
+			h.started[i].shutDown()
+			h.started = slices.Delete(h.started, i, i+1)
 		}
 	}
+}
+
+func (h *composeHost) indexOf(project composeProject, name string) int {
+	return slices.IndexFunc(h.started, func(p *composeProcess) bool { return p.project == project.Name && p.service == name })
+}
+
+// runOnce runs a service to its end, with another command and further mounts.
+func (h *composeHost) runOnce(t *testing.T, project composeProject, name, command string, mounts ...composeMount) {
+	t.Helper()
+	service := project.Services[name]
+	service.Command = strings.Fields(command)
+	service.Volumes = slices.Concat(service.Volumes, mounts)
 	p := h.start(t, project, name, service)
 	p.requireSuccess(t)
 	t.Log(p.out)

@@ -33,7 +33,6 @@ type composeService struct {
 	Image               string
 	Entrypoint, Command []string
 	Environment         map[string]*string
-	DependsOn           map[string]struct{} `json:"depends_on"`
 	Networks            map[string]struct{}
 	Healthcheck         struct{ Test []string }
 	Secrets             []struct{ Source string }

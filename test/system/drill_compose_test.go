@@ -4,7 +4,6 @@ package system
 
 import (
 	"net/http"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -14,15 +13,25 @@ import (
 
 	"gongzhi/app/demo"
 	"gongzhi/procedure"
-	"gongzhi/test/filetest"
 )
 
 // composeLimit is how long a service may take to start. Temporal opens 512 shards, and the machine may be busy.
 const composeLimit = 10 * time.Minute
 
+// notRunWithoutDocker lists the printed lines on Compose that the drill does not run.
+var notRunWithoutDocker = []exemption{
+	{"compose.md#完全不能上网的机器", "", "it builds, saves and loads images"},
+	{"compose.md#升级", "docker compose ", "it needs two images, and Compose's own scaling and replacement of containers"},
+	{"compose.md#别的命令", "docker compose up -d --no-deps --force-recreate ", "it relies on Compose to replace containers"},
+	{"compose.md#别的命令", "docker compose run --rm server gongzhi-server key retire ", "it needs those replaced containers"},
+	{"compose.md#别的命令", "docker compose -f ", "it needs the images of Prometheus and of Temporal's UI"},
+	{"upgrade.md#Compose", "docker compose --profile backup build", "it builds images"},
+}
+
 // TestDrillCompose follows the handbook's page on Compose without a Docker engine. Each service is a process with the command, environment,
 // secrets and health check that `docker compose config` gives, and no word of these is changed. The drill substitutes:
 //
+//   - Docker's commands: composeHost.compose lists those of the handbook, and starts or stops processes in a fixed order.
 //   - Hosts: each process has an address in a network that leads nowhere else, and finds the services in its /etc/hosts. A proxy serves the
 //     published port.
 //   - Paths: each process has a folder as its root, in which volumes and secrets are at their targets.
@@ -35,20 +44,25 @@ func TestDrillCompose(t *testing.T) {
 		return
 	}
 	host := newComposeHost(t)
-	address := host.follow(t, "启动")
+	address := host.follow(t, "compose.md#启动", "new-secrets")
 	w := foundDistrict(t, strings.TrimSpace(address))
 	approved := w.fileAtLength(t, "办到批准的")
 	w.approve(t, approved, "sq0101.tao", "sq0102.jiang", "sq0103.qi", "sq0201.xie", "sq0202.zou")
 	running := w.fileAtLength(t, "恢复以后接着办的")
 
-	host.typeLine(t, "docker compose down")
+	host.typeLine(t, "docker compose --profile temporal-ui down")
 	host.typeLine(t, "docker compose up -d")
+	host.follow(t, "compose.md#备份", "install -d")
 	attachment := w.attach(t, "office.qian")
 	w.answer(t, "office.qian", running, "formal-review", procedure.Accept, "", attachment)
 
-	host.follow(t, "备份")
+	host.follow(t, "compose.md#备份", "/etc/cron.d")
+	host.runCronJob(t) // Only this backup has the attachment.
+	host.typeLine(t, "echo an older backup that was copied here last >/backup/gongzhi-2020-01-01-023000.zip")
+	host.follow(t, "compose.md#备份", "backup restore")
 	lost := w.fileAtLength(t, "备份以后的")
-	host.follow(t, "恢复")
+	host.follow(t, "compose.md#恢复", "backup restore")
+	host.upgrade(t)
 
 	office := w.as(t, "office.qian")
 	office.expect(t, http.StatusNotFound, request{Method: "GET", Path: "/cases/" + lost})
@@ -58,24 +72,36 @@ func TestDrillCompose(t *testing.T) {
 	w.requireWhole(t, approved)
 	w.requireWhole(t, running)
 	require.NotContains(t, []string{approved, running, lost}, w.fileAtLength(t, "恢复以后的"))
+
+	host.follow(t, "compose.md#设置", "doctor")
+	host.follow(t, "compose.md#别的命令", "recover")
+	onCompose := slices.DeleteFunc(host.blocks, func(block printedBlock) bool {
+		return strings.HasPrefix(block[0].section, "upgrade.md") && block[0].section != "upgrade.md#Compose"
+	})
+	require.Empty(t, unaccounted(onCompose, notRunWithoutDocker))
 }
 
-// follow runs the commands below a heading of the page, and returns what the last one printed.
-func (h *composeHost) follow(t *testing.T, heading string) (printed string) {
+// upgrade follows the checklist for an upgrade with a stop. The programs stay the same.
+func (h *composeHost) upgrade(t *testing.T) {
 	t.Helper()
-	page := string(filetest.Read(t, "../../docs/handbook/compose.md"))
-	_, section, _ := strings.Cut(page, "\n## "+heading+"\n")
-	section, _, _ = strings.Cut(section, "\n## ")
-	blocks := regexp.MustCompile("(?s)```(sh|crontab)\n(.*?)\n```").FindAllStringSubmatch(section, -1)
-	require.NotEmpty(t, blocks, heading)
-	for _, block := range blocks {
-		for line := range strings.SplitSeq(block[2], "\n") {
-			if block[1] == "crontab" {
-				printed = h.runCronLine(t, line)
-			} else {
-				printed = h.typeLine(t, line)
-			}
+	h.typeLine(t, h.inline(t, "upgrade.md", "docker compose stop server worker"))
+	h.follow(t, "compose.md#备份", "install -d")
+	h.typeLine(t, "chmod -R go= deploy") // A new checkout under a strict umask has these permissions.
+	said := h.typeLine(t, "! "+h.inline(t, "upgrade.md", "deploy/new-secrets"))
+	require.Contains(t, said, h.inline(t, "upgrade.md", "has passwords or keys and is left as it is"))
+	h.follow(t, "upgrade.md#Compose", "up -d")
+	h.follow(t, "compose.md#备份", "install -d")
+}
+
+// follow runs the first block of a section that contains a text, without its exempt lines. It returns what the last line printed.
+func (h *composeHost) follow(t *testing.T, section, text string) (printed string) {
+	t.Helper()
+	for _, line := range h.block(t, section, text) {
+		if slices.ContainsFunc(notRunWithoutDocker, func(e exemption) bool { return e.covers(line) }) {
+			continue
 		}
+		printed = h.typeLine(t, line.text)
+		line.wasRun = true
 	}
 	return printed
 }

@@ -123,6 +123,7 @@ func (c ownCluster) backUpWithCron(t *testing.T) {
 // restore restores the newest backup into empty storage, and moves the cluster there.
 func (c ownCluster) restore(t *testing.T) {
 	c.prepareStorage(t, "second", "/etc/gongzhi/drill.env")
+	c.write(t, "/backup/gongzhi-2020-01-01-023000.zip", "an older backup that was copied here last")
 	c.follow(t, "cluster.md#演练和恢复", "gongzhi-server restore")
 	c.run(t, stopCluster)
 	c.run(t, "systemctl stop temporal-first; mv /etc/gongzhi/drill.env /etc/gongzhi/env")

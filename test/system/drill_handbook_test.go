@@ -16,8 +16,8 @@ import (
 )
 
 var (
-	handbookFolder = flag.String("handbook", "../../docs/handbook", "the folder of the pages that the drill Handbook follows")
-	packagesFolder = flag.String("packages", "", "the folder of the .deb and the .tar.gz that it installs (default: it packs the programs under test)")
+	handbookFolder = flag.String("handbook", "../../docs/handbook", "the folder of the pages that the drills Handbook and Compose follow")
+	packagesFolder = flag.String("packages", "", "the folder of the .deb and the .tar.gz that Handbook installs (default: it packs the programs under test)")
 )
 
 var drilledPages = []string{"install.md", "backup.md", "recovery.md", "cluster.md", "upgrade.md"}
@@ -28,7 +28,7 @@ var notRun = []exemption{
 	{"install.md#连不上外网", "GOPROXY=", "a setting with a placeholder"},
 	{"install.md#连不上外网", "NPM_CONFIG_REGISTRY=", "a setting with a placeholder"},
 	{"cluster.md#用 Kubernetes", "kubectl ", "it needs a Kubernetes cluster; the page says that it was not run"},
-	{"upgrade.md#Compose", "docker compose ", "it needs a Docker engine"},
+	{"upgrade.md#Compose", "docker compose ", "TestDrillCompose follows this section"},
 }
 
 // TestDrillHandbook installs, backs up, restores and upgrades one machine and a cluster, each in a fresh Debian, with the commands that the
@@ -39,12 +39,7 @@ func TestDrillHandbook(t *testing.T) {
 	if os.Geteuid() != 0 {
 		t.Skip("only root may boot a container")
 	}
-	pages := map[string]string{}
-	var blocks []printedBlock
-	for _, page := range drilledPages {
-		pages[page] = string(filetest.Read(t, filepath.Join(*handbookFolder, page)))
-		blocks = append(blocks, printedBlocks(page, pages[page])...)
-	}
+	book := readHandbook(t, drilledPages...)
 	packages := *packagesFolder
 	if packages == "" {
 		packages = packPrograms(t)
@@ -53,14 +48,14 @@ func TestDrillHandbook(t *testing.T) {
 	finished := 0
 	for name, follow := range parts {
 		t.Run(name, func(t *testing.T) {
-			r := &handbookReader{debian: bootDebian(t), pages: pages, blocks: blocks}
+			r := &handbookReader{debian: bootDebian(t), handbook: book}
 			runOnHost(t, "cp", "-rT", packages, filepath.Join(r.root, "root"))
 			follow(t, r)
 			finished++
 		})
 	}
 	if finished == len(parts) { // otherwise a part has failed, or -run has left it out
-		require.Empty(t, unaccounted(blocks, notRun))
+		require.Empty(t, unaccounted(book.blocks, notRun))
 	}
 }
 
@@ -81,14 +76,29 @@ func packPrograms(t *testing.T) string {
 // only describes in words is done with run.
 type handbookReader struct {
 	*debian
+	handbook
+}
+
+// handbook holds the pages that a drill follows, and their fenced blocks.
+type handbook struct {
 	pages  map[string]string
 	blocks []printedBlock
 }
 
-// block returns the first block of a section that contains a text.
-func (r *handbookReader) block(t *testing.T, section, text string) printedBlock {
+func readHandbook(t *testing.T, pages ...string) handbook {
 	t.Helper()
-	for _, block := range r.blocks {
+	book := handbook{pages: map[string]string{}}
+	for _, page := range pages {
+		book.pages[page] = string(filetest.Read(t, filepath.Join(*handbookFolder, page)))
+		book.blocks = append(book.blocks, printedBlocks(page, book.pages[page])...)
+	}
+	return book
+}
+
+// block returns the first block of a section that contains a text.
+func (h handbook) block(t *testing.T, section, text string) printedBlock {
+	t.Helper()
+	for _, block := range h.blocks {
 		if block[0].section == section && len(block.linesWith(text)) > 0 {
 			return block
 		}
@@ -115,9 +125,9 @@ func (r *handbookReader) followLines(t *testing.T, lines printedBlock) (said str
 }
 
 // inline returns a command after checking that a sentence of the page prints it.
-func (r *handbookReader) inline(t *testing.T, page, line string) string {
+func (h handbook) inline(t *testing.T, page, line string) string {
 	t.Helper()
-	require.True(t, strings.Contains(r.pages[page], "`"+line+"`"), "%s does not print %s", page, line)
+	require.True(t, strings.Contains(h.pages[page], "`"+line+"`"), "%s does not print %s", page, line)
 	t.Log(page, line)
 	return line
 }

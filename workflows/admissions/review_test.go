@@ -202,7 +202,7 @@ func TestAdmission_WhatIsWithdrawnAfterApprovalLeavesTheList(t *testing.T) {
 func TestAdmission_TheAcceptanceIsTakenBack(t *testing.T) {
 	c := wt.NewParallel(t)
 	c.Say("2026-09-07 10:00", "formal-review", wt.Office, procedure.Accept, "")
-	c.Again("2026-09-07 11:00", "formal-review", "", 0, procedure.Command{Action: wt.TakeBack, Actor: wt.Office}, "")
+	c.Again("2026-09-07 11:00", "formal-review", "", 0, procedure.Command{Action: procedure.ActTakeBack, Actor: wt.Office}, "")
 	c.Say("2026-09-07 12:00", "formal-review", wt.Office, procedure.Refuse, "")
 
 	o := c.Play(Admission, wt.SampleFiling())
@@ -244,7 +244,7 @@ func TestAdmission_ACorrectionTakenBackReturnsToItsSender(t *testing.T) {
 	c.Say("2026-09-07 10:00", "formal-review", wt.Office, procedure.Supplement, "")
 	c.On("2026-09-07 11:00", "correction", "", wt.Handing(procedure.ActTransfer, wt.Clerk, wt.Named(wt.Helper)), "")
 	c.Again("2026-09-07 12:00", "correction", "", 0, procedure.Command{Action: procedure.ActAnswer, Actor: wt.Helper, Answer: procedure.Submit}, "")
-	c.Again("2026-09-07 13:00", "correction", "", 0, procedure.Command{Action: wt.TakeBack, Actor: wt.Helper}, "")
+	c.Again("2026-09-07 13:00", "correction", "", 0, procedure.Command{Action: procedure.ActTakeBack, Actor: wt.Helper}, "")
 	c.Say("2026-09-07 14:00", "correction", wt.Helper, procedure.Abandon, "")
 
 	require.Equal(t, procedure.Withdrawn, c.Play(Admission, wt.SampleFiling()).State)

@@ -86,7 +86,7 @@ func TestNaming_InAChain(t *testing.T) {
 	c := wt.NewParallel(t)
 	dispatch, sign := dispatching()
 	c.On("2026-09-07 10:00", "dispatch", "", naming("0101", procedure.CommunityDirector, procedure.Community), "")
-	c.Again("2026-09-07 11:00", "dispatch", "", 0, procedure.Command{Action: wt.TakeBack, Actor: wt.Office}, "")
+	c.Again("2026-09-07 11:00", "dispatch", "", 0, procedure.Command{Action: procedure.ActTakeBack, Actor: wt.Office}, "")
 	c.On("2026-09-07 12:00", "dispatch", "", naming("0102", procedure.CommunityDirector, procedure.Community), "")
 	c.On("2026-09-07 13:00", "sign", "0102", wt.Returning(wt.Director("0102"), "dispatch", procedure.Rerun), "")
 	c.On("2026-09-07 14:00", "dispatch", "", naming("0103", procedure.CommunityDirector, procedure.Community), "")

@@ -71,11 +71,11 @@ func TestSideBySide_EachTakesBackWithinItsOwn(t *testing.T) {
 	c := wt.NewParallel(t)
 	c.Say("2026-09-07 10:00", "a", wt.Office, procedure.Agree, "")
 	c.Say("2026-09-07 11:00", "d", inspector, procedure.Agree, "") // e opens after c
-	c.Again("2026-09-07 12:00", "a", "", 0, procedure.Command{Action: wt.TakeBack, Actor: wt.Office}, "")
+	c.Again("2026-09-07 12:00", "a", "", 0, procedure.Command{Action: procedure.ActTakeBack, Actor: wt.Office}, "")
 	c.Say("2026-09-07 13:00", "e", governor, procedure.Agree, "") // what runs beside it has not been asked again
 	c.Say("2026-09-07 14:00", "a", wt.Office, procedure.AgreeIf, "")
-	c.Again("2026-09-07 15:00", "a", "", 1, procedure.Command{Action: wt.TakeBack, Actor: wt.Office}, "") // nobody after him has acted
-	c.Again("2026-09-07 15:10", "d", "", 0, procedure.Command{Action: wt.TakeBack, Actor: inspector}, "take_back.late")
+	c.Again("2026-09-07 15:00", "a", "", 1, procedure.Command{Action: procedure.ActTakeBack, Actor: wt.Office}, "") // nobody after him has acted
+	c.Again("2026-09-07 15:10", "d", "", 0, procedure.Command{Action: procedure.ActTakeBack, Actor: inspector}, "take_back.late")
 	c.Say("2026-09-07 16:00", "a", wt.Office, procedure.Agree, "")
 	c.Say("2026-09-07 17:00", "c", wt.Meeting, procedure.Agree, "")
 

@@ -89,7 +89,7 @@ func TestWatch_TheCaseEndsWhileOthersAreTold(t *testing.T) {
 func TestWatch_IsNoPartOfAChain(t *testing.T) {
 	c := wt.NewParallel(t)
 	c.Say("2026-09-11 10:00", "a", wt.Office, procedure.Agree, "")
-	c.Again("2026-09-15 10:00", "a", "", 0, procedure.Command{Action: wt.TakeBack, Actor: wt.Office}, "")
+	c.Again("2026-09-15 10:00", "a", "", 0, procedure.Command{Action: procedure.ActTakeBack, Actor: wt.Office}, "")
 	c.Say("2026-09-15 11:00", "a", wt.Office, procedure.Agree, "")
 	c.Say("2026-09-15 12:00", "c", wt.Meeting, procedure.Agree, "")
 	c.Say("2026-09-15 13:00", "why", governor, procedure.Agree, "")

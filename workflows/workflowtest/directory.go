@@ -32,6 +32,7 @@ var Communities = []string{"0101", "0102", "0103", "0201", "0202"}
 
 var Members = seats[procedure.AdmissionMember]
 
+// Holder returns a post of the sample district.
 func Holder(role procedure.Role, unit string) procedure.Holder {
 	return procedure.Holder{Unit: unit, UnitName: UnitNames[unit], Role: role, RoleName: role.Title()}
 }

@@ -21,6 +21,7 @@ func Moments[T any](events []procedure.Event, kind procedure.EventType, says fun
 	return all
 }
 
+// Payload decodes the data of an event.
 func Payload[T any](e procedure.Event) T {
 	var p T
 	if err := json.Unmarshal(e.Data, &p); err != nil {
@@ -49,6 +50,7 @@ func One[T any](c *Harness, kind procedure.EventType) T {
 // When is the moment of an event in the zone of the case.
 func When(e procedure.Event) string { return e.At.In(calendar.Zone).Format("2006-01-02 15:04") }
 
+// FirstOf returns the first event of a type, or the zero event.
 func FirstOf(events []procedure.Event, kind procedure.EventType) procedure.Event {
 	for _, e := range events {
 		if e.Type == kind {

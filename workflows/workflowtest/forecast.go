@@ -29,6 +29,7 @@ func (f *Family) Foresee(ctx context.Context, c *Harness, filing procedure.Filin
 	}, now, assumed)
 }
 
+// ForecastText writes a forecast with one step on each line.
 func ForecastText(f procedure.Forecast) string {
 	var b strings.Builder
 	for _, s := range f.Steps {

@@ -76,6 +76,7 @@ func At(s string) time.Time {
 // DeadlockTimeout is how long a workflow may think: a busy machine is no deadlock.
 const DeadlockTimeout = time.Minute
 
+// New returns a harness whose clock begins at a moment such as "2026-09-07 09:00".
 func New(t TestingT, start string) *Harness {
 	var s testsuite.WorkflowTestSuite
 	s.SetLogger(log.NewStructuredLogger(slog.New(slog.DiscardHandler)))
@@ -133,6 +134,7 @@ func SampleFiling() procedure.Filing {
 		Initiator: Clerk, Pack: pack.ID, Figures: figures, Facts: facts, Command: "start"}
 }
 
+// Date parses a day such as 2026-09-07.
 func Date(s string) calendar.Date {
 	d, err := calendar.ParseDate(s)
 	if err != nil {
@@ -248,6 +250,7 @@ func (c *Harness) Play(wf caserun.Func, f procedure.Filing) procedure.Outcome {
 
 const Monday = "2026-09-07 09:00"
 
+// NewParallel marks the test as parallel, and returns a harness that begins on Monday.
 func NewParallel(t *testing.T) *Harness {
 	t.Helper()
 	t.Parallel()

@@ -18,6 +18,7 @@ import (
 	"gongzhi/workflows/caserun"
 )
 
+// ReplayMoves runs a workflow on the moves of a journal.
 func ReplayMoves(wf caserun.Func, f procedure.Filing, moves []caserun.Move) (out caserun.Replayed, err error) {
 	var s testsuite.WorkflowTestSuite
 	s.SetLogger(log.NewStructuredLogger(slog.New(slog.DiscardHandler)))

@@ -2,6 +2,7 @@ package workflowtest
 
 import "gongzhi/procedure"
 
+// People of the sample district.
 var (
 	Clerk    = Person("孙一", "XW-TJJ", procedure.DepartmentClerk)
 	Office   = Person("钱二", "XW-SGB", procedure.AdmissionOffice)
@@ -12,18 +13,22 @@ var (
 	Third    = Person("周五", "XW-SFJ", procedure.DepartmentClerk)
 )
 
+// Person returns somebody in a post.
 func Person(user, unit string, role procedure.Role) procedure.Actor {
 	return procedure.Actor{User: user, Name: "示例-" + user, Unit: unit, Role: role}
 }
 
+// Director returns the director of a community.
 func Director(unit string) procedure.Actor {
 	return Person("主任"+unit, unit, procedure.CommunityDirector)
 }
 
+// Member returns a department's member of the joint review.
 func Member(unit string) procedure.Actor {
 	return Person("会签"+unit, unit, procedure.AdmissionMember)
 }
 
+// Street returns a clerk of a street's community office.
 func Street(unit string) procedure.Actor { return Person("街道"+unit, unit, procedure.StreetOffice) }
 
 // Named is one person as a target of 转办, 委派 and 加签.
@@ -31,6 +36,7 @@ func Named(a procedure.Actor) *procedure.Holder {
 	return &procedure.Holder{Unit: a.Unit, UnitName: UnitNames[a.Unit], User: a.User, UserName: a.Name}
 }
 
+// Actors returns one person for each unit.
 func Actors(one func(string) procedure.Actor, units ...string) (out []procedure.Actor) {
 	for _, u := range units {
 		out = append(out, one(u))

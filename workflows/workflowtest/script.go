@@ -81,6 +81,7 @@ func Ends(moment, number string, state procedure.CaseState, result string) Scene
 	return s
 }
 
+// Marshalled returns a value as JSON.
 func Marshalled(facts any) json.RawMessage {
 	raw, err := json.Marshal(facts)
 	if err != nil {

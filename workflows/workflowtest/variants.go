@@ -16,6 +16,7 @@ import (
 // ScriptSet holds scripts by name, so that others can be made from them.
 type ScriptSet map[string]Script
 
+// NewScriptSet indexes scripts by name.
 func NewScriptSet(scripts []Script) ScriptSet {
 	set := ScriptSet{}
 	for _, s := range scripts {

@@ -1,19 +1,16 @@
 // The app in 钉钉, or with WORKPLACE=wecom in 企业微信, against the local vendor of test/workplacetest.
 import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";
-import { once } from "node:events";
-import { createServer } from "node:net";
 import { after, it } from "node:test";
 import { both, seen } from "./access.mjs";
 import { artifacts, enter, serving } from "./browser.mjs";
+import { freePorts } from "./nginx.mjs";
 import { Play, soon } from "./play.mjs";
 
 const vendor = process.env.WORKPLACE || "dingtalk";
 const title = { dingtalk: "钉钉", wecom: "企业微信" }[vendor];
-const free = createServer().listen(0, "127.0.0.1");
-await once(free, "listening");
-const address = `127.0.0.1:${free.address().port}`;
-free.close();
+const [port] = await freePorts(1);
+const address = `127.0.0.1:${port}`;
 const phone = `http://${address}`;
 const env = {
   GONGZHI_PUBLIC_URL: phone,
@@ -35,8 +32,13 @@ const at = serving(
     execFileSync("go", ["build", "-o", program, "./test/workplacetest/cmd"], {
       cwd: new URL("../..", import.meta.url),
     });
-    mock = spawn(program, ["-vendor", vendor, "-listen", address, "-product", url]);
-    await once(mock.stdout, "data");
+    mock = spawn(program, ["-vendor", vendor, "-listen", address, "-product", url], {
+      stdio: ["ignore", "pipe", "inherit"],
+    });
+    await new Promise((resolve, reject) => {
+      mock.stdout.once("data", resolve);
+      mock.once("exit", (code) => reject(new Error(`the vendor ended with ${code} before it was ready`)));
+    });
   },
   { env },
 );

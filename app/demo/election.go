@@ -292,11 +292,8 @@ func (r *communityElection) holdCandidatesMeeting() error {
 // countBallot has two users enter the count sheet separately, and the witness confirm the count. The first user enters
 // a wrong number, and then corrects it.
 func (r *communityElection) countBallot() error {
-	err := apiclient.WaitUntil(r.ctx, "计票单", func() (bool, error) {
-		b, err := r.getElectionPage()
-		return len(b.Ballots) == r.ballot, err
-	})
-	if err != nil {
+	// The ballot opens a moment before its task, and the last sheet can end only a task that is open.
+	if _, err := r.waitForTask(r.organiser, election.Count.Name); err != nil {
 		return err
 	}
 	for i, o := range r.sheet.Offices { // a ballot that names nobody is blank

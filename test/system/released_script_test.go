@@ -253,7 +253,8 @@ func enters(login string, n int, sheet fields) scriptAct {
 		eventually(t, "the ballot of "+c.number()+" is open", settleLimit, func() bool {
 			var board struct{ Ballots []struct{} }
 			c.as(t, login).get(t, "/elections/"+c.number(), &board)
-			return len(board.Ballots) == n
+			isCount := func(task record.Task) bool { return task.Stage == "count" && task.Unfinished() }
+			return len(board.Ballots) == n && slices.ContainsFunc(c.look(t, c.number()).Tasks, isCount)
 		})
 		c.as(t, login).post(t, fmt.Sprintf("/elections/%s/ballots/%d/sheets", c.number(), n), fields{"station": pollingStation, "count": sheet}, nil)
 	}

@@ -56,11 +56,15 @@ build: need-go ## build the console and the three programs into ./bin
 	+@$(MAKE) --no-print-directory -j2 web $(SCHEMA) libraries
 	$(GO_BUILD) -o bin/ $(PROGRAMS)
 
-# Only the program for one machine.
+# Only the program for one machine. Its first build prints its progress, which would add seconds to every later one.
 .PHONY: program
 program: need-go
+ifeq ($(wildcard bin/gongzhi),)
 	+@$(MAKE) --no-print-directory -j2 web libraries
 	@tools/scripts/compile gongzhi $$(go list -deps ./cmd/gongzhi | grep '^gongzhi/')
+else
+	+@$(MAKE) --silent web
+endif
 	@$(GO_BUILD) -o bin/gongzhi ./cmd/gongzhi
 
 # The libraries compile while the console is built.

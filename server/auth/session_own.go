@@ -11,6 +11,7 @@ import (
 	"github.com/alexedwards/scs/v2"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/platform/dberror"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
@@ -32,10 +33,10 @@ func (c ctxStore) CommitCtx(ctx context.Context, token string, data []byte, expi
 	})
 }
 
-// DeleteCtx ends a session. During SignOut a failure is only logged, so that scs still expires the cookie.
+// DeleteCtx ends a session. During SignOut an unwritable database is only logged, so that scs still expires the cookie.
 func (c ctxStore) DeleteCtx(ctx context.Context, token string) error {
 	err := c.Sessions.DeleteCtx(ctx, token)
-	if err != nil && ctx.Value(signOutKey{}) != nil {
+	if dberror.IsUnwritable(err) && ctx.Value(signOutKey{}) != nil {
 		c.service.Logger.WarnContext(ctx, "a session is not deleted at sign-out", "error", err)
 		return nil
 	}

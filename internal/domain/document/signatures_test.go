@@ -96,6 +96,7 @@ func TestASignatureIsToldFromTextByItsWords(t *testing.T) {
 	}
 	for _, signature := range []string{
 		"甲方（盖章）", "监票人：＿＿＿＿", "移交人（上一届主任）：", "供应商确认", "经办人：　　年　月　日", "经办人 {{经办人}}",
+		"经办人：{{经办人}}", "经办人：　　审核人：",
 		"日期", "{{落款}}", "签订日期：＿＿年＿月＿日", "{{成文日期}}",
 	} {
 		require.Equal(t, []string{"正文"}, keptBefore(signature), signature)

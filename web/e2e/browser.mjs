@@ -275,7 +275,8 @@ export async function go(page, path) {
       dispatchEvent(new PopStateEvent("popstate"));
     }, path);
   }
-  await page.locator("main:not([data-left])").waitFor();
+  // The console is busy while the code of the new page loads, and shows the earlier page meanwhile.
+  await page.locator("main:not([data-left]):not([aria-busy=true])").waitFor();
 }
 
 /** Goes to a page as a user does, at any width: by an entry of the menu, and then by one of its views. */

@@ -50,13 +50,13 @@ describe("期限看板和效能报表", () => {
   ]) {
     visit(`prints ${title} with its title, and without menus and buttons`, async (page) => {
       await enter(page, "ops.bai", path);
+      await page.getByRole("button", { name: "打印" }).waitFor();
       await page.locator(content).first().waitFor();
       const { text } = readPdf(await page.pdf({ format: "A4" }));
       const printed = text.normalize("NFKC");
       assert.doesNotMatch(printed, /工作台|运行监控|打印/);
       assert.ok(printed.includes(title), "the title is missing");
       assert.match(printed, /\S *\n$/, "the last page is blank");
-      await page.getByRole("button", { name: "打印" }).waitFor();
     });
   }
 

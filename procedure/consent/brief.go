@@ -3,7 +3,7 @@ package consent
 // shownFields returns the fields that the task of each stage shows: see procedure.Intake.Shows.
 // The polls feature adds the result of the vote.
 func shownFields() map[string][]string {
-	proposal := []string{"question", "effect", "cost", "rule", "proposer", "petition_heads", "petition_all_heads", "petition_area", "petition_all_area", "proposal"}
+	proposal := []string{"question", "effect", "cost", "rule", "proposer", "committee", "petition_heads", "petition_all_heads", "petition_area", "petition_all_area", "proposal"}
 	adopted := []string{"question", "effect", "cost"}
 	return map[string][]string{
 		Advice.Name: proposal, CommitteeAdvice.Name: proposal, Deliberation.Name: proposal,

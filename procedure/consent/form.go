@@ -60,6 +60,8 @@ type Form struct {
 	AffectsAll bool   `json:"affects_all,omitempty"`
 	Proposer   string `json:"proposer"`
 	Proposal   string `json:"proposal,omitempty"`
+	// Committee names the 业委会 or 物管会 that proposes, in place of the name that committeeName derives.
+	Committee string `json:"committee,omitempty"`
 	// Host signs the notices and letters, in place of the name that HostName derives.
 	Host string `json:"host,omitempty"`
 	// VoteOnly: the case ends with the result. Nothing is built, or another case carries the decision out.

@@ -164,12 +164,11 @@ func (i intake) File(ctx context.Context, form Form, who procedure.Filer, now ti
 	return filing, facts.Title, err
 }
 
-// loadProposerName returns the name of the body that proposes a vote. It is empty for a group of people, and for an owners' committee
-// that does not file the vote itself, since the form does not say whether the estate has a 业委会 or a 物管会.
+// loadProposerName returns the name of the body that proposes a vote. It is empty for a group of people.
 func (i intake) loadProposerName(ctx context.Context, form Form, who procedure.Filer, community string, now time.Time) (string, error) {
 	switch {
-	case form.Proposer == ByCommittee && who.Actor.Role == procedure.OwnersCommittee:
-		return form.HostName(community, who.Actor.Role), nil
+	case form.Proposer == ByCommittee:
+		return form.committeeName(who.Actor.Role), nil
 	case form.Proposer == ByResidents:
 		return community + residentsCommittee, nil
 	case form.Proposer == ByStreet:

@@ -112,6 +112,14 @@ func (f Facts) ProposedBy() string {
 	return cmp.Or(f.ProposerName, proposers[f.Proposer])
 }
 
+// committeeName returns the name of the owners' committee that proposes a vote which a post organises.
+func (f Form) committeeName(organiser procedure.Role) string {
+	if organiser != procedure.OwnersCommittee { // another body signs the notices
+		f.Host = ""
+	}
+	return cmp.Or(strings.TrimSpace(f.Committee), f.HostName("", procedure.OwnersCommittee))
+}
+
 // governmentOf returns the name of the office that governs a street, town or township.
 func governmentOf(place string) string {
 	switch {

@@ -194,7 +194,8 @@ func TestTheProposingBodyIsNamed(t *testing.T) {
 	}{
 		{`{"proposer":"owners_committee","estate":"听雨花园3号楼"}`, procedure.OwnersCommittee, "", "听雨花园业主委员会"},
 		{`{"proposer":"owners_committee","host":"听雨物管会"}`, procedure.OwnersCommittee, "", "听雨物管会"},
-		{`{"proposer":"owners_committee","estate":"听雨花园"}`, procedure.CommunityDirector, "", ""},
+		{`{"proposer":"owners_committee","estate":"听雨花园","host":"听雨社区"}`, procedure.CommunityDirector, "", "听雨花园业主委员会"},
+		{`{"proposer":"owners_committee","committee":"听雨物管会"}`, procedure.CommunityDirector, "", "听雨物管会"},
 		{`{"proposer":"residents_committee","host":"听雨物管会"}`, procedure.OwnersCommittee, "", "听雨社区居民委员会"},
 		{`{"proposer":"street"}`, procedure.OwnersCommittee, "望潮街道", "望潮街道办事处"},
 		{`{"proposer":"street"}`, procedure.OwnersCommittee, "望潮街道办事处", "望潮街道办事处"},

@@ -143,7 +143,7 @@ type Stage struct {
 	Undated string `json:"undated,omitempty"`
 	// Lengthy: a task without a deadline takes months by nature, as building works do, and is expected later than others.
 	Lengthy bool `json:"-"`
-	// NoLaterThan names an earlier stage. A task without a deadline is expected on the due day of that stage at the latest.
+	// NoLaterThan names an earlier stage. A task without a deadline has time until the due day of that stage, and is expected then.
 	NoLaterThan string `json:"-"`
 	RemindDays  int    `json:"remind_days,omitempty"` // working days before the due day; 0 means no early reminder
 	// NoEarlierDay: the step counts from its answer, although Procedure.AllowsEarlierDay would derive otherwise. It is done on the

@@ -31,7 +31,7 @@ func TestExpectedDay(t *testing.T) {
 		"the district's figure":    {district: own, want: "2026-09-09"},
 		"lengthy":                  {stage: procedure.Stage{Lengthy: true}, want: "2026-12-03"},
 		"a sooner day":             {stage: bounded, others: funding(10), want: "2026-09-10"},
-		"a later day":              {stage: bounded, others: funding(30), want: "2026-09-18"},
+		"a later day":              {stage: bounded, others: funding(30), want: "2026-09-30"},
 		"a day that has passed":    {stage: bounded, others: funding(1), want: "2026-09-07"},
 		"the day of another stage": {others: funding(10), want: "2026-09-18"},
 	} {

@@ -39,7 +39,7 @@ func (p Planner) withDefaultPeriod(item Item, key string) Item {
 }
 
 // TaskItem returns the item of a task that has no deadline. It is expected one default period after the task was opened or transferred.
-// If the latest task of the stage stage.NoLaterThan is due earlier, that day applies, but at least one working day is allowed.
+// If the latest task of the stage stage.NoLaterThan has a due day, that day applies, but at least one working day is allowed.
 // others are the tasks of the case, oldest first.
 func (p Planner) TaskItem(t record.Task, stage procedure.Stage, others []record.Task) Item {
 	key := PeriodFigure
@@ -63,7 +63,7 @@ func (p Planner) TaskItem(t record.Task, stage procedure.Stage, others []record.
 	if earliest, _ := p.calendar.AddWorkdays(calendar.DateOf(item.Since), 1); latest.Before(earliest) {
 		latest = earliest
 	}
-	if latest.Before(item.Day) {
+	if latest != item.Day {
 		item.Basis = procedure.Basis{Text: stage.Undated, Tag: string(rules.Default)}
 		return item.withExpectedDay(latest)
 	}

@@ -243,6 +243,15 @@ type Outcome struct {
 	Mandates *Mandates `json:"mandates,omitempty"`
 }
 
+// Ending says how a linked case has ended, where its procedure is not at hand. Revoked means something else in each
+// procedure, so the result stands for it.
+func (o Outcome) Ending() string {
+	if o.State == Revoked && o.Result != "" {
+		return o.Result
+	}
+	return o.State.Ending()
+}
+
 // Mandates counts the seats of a committee, and those that an election has filled.
 type Mandates struct {
 	Seats  int64 `json:"seats"`

@@ -74,7 +74,7 @@ type Joining struct {
 
 // TerminationOutcome returns the outcome of a case whose parent has ended early.
 func (n FamilyNews) TerminationOutcome() Outcome {
-	return Outcome{State: Terminated, Result: "主办件 " + n.Case + " 提前结束（" + n.Outcome.State.Ending() + "），本件随之终止"}
+	return Outcome{State: Terminated, Result: "主办件 " + n.Case + " 提前结束（" + n.Outcome.Ending() + "），本件随之终止"}
 }
 
 // Repetition is a request to submit a parent case's answer to one of its children too, with the same opinion and attachments.

@@ -129,13 +129,14 @@ func (r *Reader) decodeCases(ctx context.Context, rows []caseRow) ([]record.Case
 	return list, r.renameNextHolders(ctx, list)
 }
 
-// decodeCase decodes a case and fills in the names of its procedure and unit.
+// decodeCase decodes a case and fills in the names of its procedure and unit, and of an end for which its procedure has own words.
 func (r *Reader) decodeCase(body string, unit UnitRow) (record.Case, error) {
 	c, err := db.Decode[record.Case](body)
 	if err != nil {
 		return c, err
 	}
 	c.KindName = r.KindName(c.Kind)
+	c.StateName = r.builtIn(c.Kind).Ends[c.State]
 	c.UnitName, err = unit.nameInCase(c.ClosedAt)
 	return c, err
 }

@@ -101,6 +101,16 @@ func (r *Reader) WithDefinitionText(ctx context.Context, f procedure.Filing) (pr
 	return f, nil
 }
 
+// builtIn returns the built-in procedure of a kind, or an empty one. The caller must not change it.
+func (r *Reader) builtIn(k procedure.Kind) *procedure.Procedure {
+	for i := range r.published.compiled {
+		if p := &r.published.compiled[i]; p.Kind == k {
+			return p
+		}
+	}
+	return &procedure.Procedure{}
+}
+
 // KindName returns the present Chinese name of a procedure.
 func (r *Reader) KindName(k procedure.Kind) string {
 	if versions := r.published.last.Load().versions[k]; len(versions) > 0 {

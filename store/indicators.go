@@ -126,14 +126,14 @@ func (r *Reader) IndicatorItems(
 			return fmt.Errorf("list what an indicator counts: %w", err)
 		}
 		found, page.Next = db.Cut(order, found, limit, func(one indicatorRow) (int64, string) { return one.At, one.ID })
-		page.Items, err = describeIndicatorRows(tx, s, src.Way, found)
+		page.Items, err = r.describeIndicatorRows(tx, s, src.Way, found)
 		return err
 	})
 	return page, err
 }
 
 // describeIndicatorRows returns an item for each row, with a title and a note on its outcome. It hides register titles that s may not read.
-func describeIndicatorRows(tx *gorm.DB, s record.Scope, way indicators.Way, found []indicatorRow) ([]indicators.Item, error) {
+func (r *Reader) describeIndicatorRows(tx *gorm.DB, s record.Scope, way indicators.Way, found []indicatorRow) ([]indicators.Item, error) {
 	if len(found) == 0 {
 		return nil, nil
 	}
@@ -161,7 +161,7 @@ func describeIndicatorRows(tx *gorm.DB, s record.Scope, way indicators.Way, foun
 	case way == indicators.Cases:
 		cases, err := readCaseMap(db.Fresh(tx).Table(casesTable).Where("number IN ?", db.Padded(ids)))
 		for i, id := range ids {
-			items[i].Title, items[i].Note = cases[id].Title, cases[id].State.Ending()
+			items[i].Title, items[i].Note = cases[id].Title, r.builtIn(cases[id].Kind).Ending(cases[id].State)
 		}
 		if err != nil {
 			return nil, err

@@ -98,7 +98,7 @@ func describeFilter(f record.CaseFilter, kind procedure.Procedure, units map[str
 	add("文字", f.Text)
 	add("事项", cmp.Or(kind.Name, string(f.Kind)))
 	add("到哪一步", f.Segment)
-	add("状态", procedure.Procedure{}.StateName(f.State))
+	add("状态", kind.StateName(f.State))
 	if f.Open != nil {
 		add("状态", map[bool]string{true: "未办结", false: "已结束"}[*f.Open])
 	}

@@ -43,7 +43,7 @@ func (c flowCase) runChildCase(line flow.Line, values flow.Values) flow.Result {
 			if answer, decided := flow.Decision(*child.Outcome); decided {
 				return flow.Result{Answer: procedure.Answer(answer), Learnt: c.voteFigures(line, child)}
 			}
-			failure = child.Title() + "没有结论就结束了：" + child.Outcome.State.Ending()
+			failure = child.Title() + "没有结论就结束了：" + child.Outcome.Ending()
 			if v := child.Outcome.Vote; v != nil && v.Void {
 				failure = child.Title() + "没有结论就结束了：" + child.Outcome.Result
 			}

@@ -95,8 +95,8 @@ const words = {
   withdrawn: ["已撤销", "grey"],
   cancelled: ["批准后撤销", "grey"],
   revoked: ["撤销批准", "grey"],
-  lapsed: ["失效", "grey"],
-  terminated: ["终止", "grey"],
+  lapsed: ["已失效", "grey"],
+  terminated: ["已终止", "grey"],
 } satisfies Record<CaseStateCode, [string, string]>;
 
 export const caseStates = Object.keys(words) as (keyof typeof words)[];

@@ -5,7 +5,7 @@ import { ExportButton } from "../../components/ExportButton";
 import { cardOptions, SelectFilter, TextFilter, UnitFilter } from "../../components/Filters";
 import { LinkButton } from "../../components/LinkButton";
 import { ListPage } from "../../components/ListPage";
-import { caseStates, states } from "../../components/Tags";
+import { caseStates } from "../../components/Tags";
 import { useFilters } from "../../components/useFilters";
 import { usePages } from "../../components/usePages";
 import { useUnitName } from "../../components/useUnitName";
@@ -17,6 +17,7 @@ import { CaseCards } from "./CaseCards";
 import { CaseTable } from "./CaseTable";
 import { alterations, alterationTitles, focuses, focusTitles } from "./focus";
 import { StageCounts } from "./StageCounts";
+import { stateOptions } from "./stateOptions";
 import "./cases.css";
 
 const cards = ["yellow", "red"] as const;
@@ -103,10 +104,12 @@ export function Component() {
               )
             }
             style={{ width: 112 }}
+            popupMatchSelectWidth={260}
+            optionRender={(o) => <span style={{ whiteSpace: "normal" }}>{o.label}</span>}
             options={[
               { value: "open", label: "未办结" },
               { value: "closed", label: "已结束" },
-              ...Object.entries(states).map(([value, [label]]) => ({ value, label })),
+              ...stateOptions(procedures.data ?? [], filter.kind),
             ]}
           />
           <Select

@@ -151,6 +151,8 @@ type Copied struct {
 	Why  string `json:"why"`
 	// Corrects is the id of an earlier copy that has quoted a wrong value. Why is what that should have said.
 	Corrects string `json:"corrects,omitempty"`
+	// Order: the recipient must do at once what Why says.
+	Order bool `json:"order,omitempty"`
 }
 
 // CopyID returns the id of the copy that the event seq of a case sends.
@@ -355,7 +357,7 @@ const (
 	DropTakenBack DropCause = "taken_back"
 	DropSeated    DropCause = "seated"     // it was the task of a missing post, whose new holders get tasks of their own
 	DropMoot      DropCause = "moot"       // the task is no longer relevant, as for a withdrawal that never came
-	DropCaseEnded DropCause = "case_ended" // its case has ended
+	DropCaseEnded DropCause = "case_ended" // its case has ended, or has lapsed and only settles what it owes
 	DropUnneeded  DropCause = "unneeded"   // any other: the stage goes on or ends without it
 )
 

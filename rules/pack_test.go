@@ -44,6 +44,7 @@ func TestAdmissionFigures(t *testing.T) {
 		"publication":              {5, UnitWorkday, Default, false},
 		"progress_interval":        {1, UnitMonth, Default, false},
 		"reapplications":           {1, UnitCount, Default, false},
+		"meeting":                  {3, UnitWorkday, Default, false},
 		"urgent_regularisation":    {10, UnitWorkday, Default, false},
 		"temporary_period":         {0, UnitStated, Default, false},
 		"refusal_right":            {1, UnitFlag, Default, false},

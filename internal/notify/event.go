@@ -35,6 +35,9 @@ func MessageOf(e procedure.Event, c record.Case, task func(id string) (record.Ta
 		var p procedure.Copied
 		err := json.Unmarshal(e.Data, &p)
 		m.Kind, m.To, m.From, m.Remark = Copied, p.To, from, copyRemark(e, p)
+		if p.Order {
+			m.Kind = Order
+		}
 		return m, err
 	case procedure.CaseClosed:
 		m.Kind, m.State = Closed, c.State
@@ -102,6 +105,15 @@ func (s CaseState) OwnMessage(e procedure.Event, task func(id string) (record.Ta
 		m.Except = s.lastActors(e)
 	}
 	m.Emergency = m.Task != "" && s.Procedure.Public && s.Case.IsEmergency()
+	if m.Kind == Order { // one that a period's end causes at midnight waits for the morning
+		m.Emergency = len(s.lastActors(e)) > 0
+	}
+	if m.Kind == Closed {
+		m.StateName = s.Procedure.Ending(m.State)
+		if m.Remark == m.StateName {
+			m.Remark = ""
+		}
+	}
 	if m.Kind != Opened {
 		return m, nil
 	}

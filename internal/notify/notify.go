@@ -28,6 +28,7 @@ const (
 	Escalated Kind = "escalated" // 上报上级
 	Urged     Kind = "urged"     // 催办
 	Copied    Kind = "copied"    // 抄送
+	Order     Kind = "order"     // 紧急通知：没有待办，但要马上照办
 	Closed    Kind = "closed"    // 办件结束
 	Vote      Kind = "vote"      // 组织者的表决提醒
 	TermEnds  Kind = "term_ends" // 届满提醒：街道的几个社区该换届了
@@ -65,7 +66,7 @@ func (Kind) Values() []Kind { return append(Kinds(), Digest, Received, Progress)
 
 // Kinds lists the kinds that are sent to staff, in the order of the page of templates.
 func Kinds() []Kind {
-	return []Kind{Opened, Moved, Reopened, Early, Yellow, Due, Red, Lapsed, Escalated, Urged, Copied, Update, Delayed, Decided, Closed, Ended,
+	return []Kind{Opened, Moved, Reopened, Early, Yellow, Due, Red, Lapsed, Escalated, Urged, Order, Copied, Update, Delayed, Decided, Closed, Ended,
 		Corrected, Vote, VoteNews, TermEnds, Owing, Funding, Written, Mandate, Prepared, Returned,
 		Review, Verify, Reset, System, Feedback, FeedbackAnswer, Incident, Daily, Weekly}
 }
@@ -76,7 +77,7 @@ var titles = map[Kind]string{
 	Funding: "合同待复核", Prepared: "代拟稿待签发", Returned: "代拟稿退回", Review: "待复核", Verify: "待核实本人", Reset: "账号被重置",
 	Feedback: "投诉建议", FeedbackAnswer: "投诉建议的答复", System: "对接系统", Received: "告知编号", Progress: "告知结果",
 	Lapsed: "逾期未反馈", Update: "办件进展", Delayed: "办件延误", Decided: "已有结果", VoteNews: "表决进展",
-	Ended: "经办的事结束", Daily: "每日汇总", Weekly: "每周汇总", Incident: "运行监控", Corrected: "更正",
+	Ended: "经办的事结束", Daily: "每日汇总", Weekly: "每周汇总", Incident: "运行监控", Corrected: "更正", Order: "紧急通知",
 }
 
 // Title returns the display name of the kind.
@@ -147,17 +148,18 @@ type Message struct {
 	Case      string              `json:"case"`
 	Title     string              `json:"title"` // the case's title
 	Procedure procedure.Kind      `json:"procedure"`
-	Emergency bool                `json:"emergency,omitempty"` // it is about a task in a resident's urgent report
+	Emergency bool                `json:"emergency,omitempty"` // it is an Order, or about a task in a resident's urgent report
 	Seq       int64               `json:"seq,omitempty"`
 	Task      string              `json:"task,omitempty"` // id
 	TaskTitle string              `json:"task_title,omitempty"`
-	Subject   string              `json:"subject,omitempty"` // of the task: 2026年10月
-	Day       string              `json:"day,omitempty"`     // the civil day of the deadline; with its time, 2026-09-28 12:00, where the period ends within the day
-	Who       string              `json:"who,omitempty"`     // the holder of the task, when somebody else is told
-	From      string              `json:"from,omitempty"`    // who urged, moved or copied
-	Remark    string              `json:"remark,omitempty"`  // why a copy is sent, or what has happened
-	State     procedure.CaseState `json:"state,omitempty"`   // of a case that has ended
-	Silent    int64               `json:"silent,omitempty"`  // voters without a ballot
+	Subject   string              `json:"subject,omitempty"`    // of the task: 2026年10月
+	Day       string              `json:"day,omitempty"`        // the civil day of the deadline; with its time, 2026-09-28 12:00, where the period ends within the day
+	Who       string              `json:"who,omitempty"`        // the holder of the task, when somebody else is told
+	From      string              `json:"from,omitempty"`       // who urged, moved or copied
+	Remark    string              `json:"remark,omitempty"`     // why a copy is sent, or what has happened
+	State     procedure.CaseState `json:"state,omitempty"`      // of a case that has ended
+	StateName string              `json:"state_name,omitempty"` // in the words of its procedure
+	Silent    int64               `json:"silent,omitempty"`     // voters without a ballot
 	Building  string              `json:"building,omitempty"`
 	Ending    []Ending            `json:"ending,omitempty"`   // of a reminder before terms end
 	Contract  string              `json:"contract,omitempty"` // id of the contract on services that it is about

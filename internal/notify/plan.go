@@ -22,12 +22,12 @@ type Route struct {
 	SMS       SMSRule `json:"sms" enum:"never,fallback,always"`
 }
 
-// DefaultRoute returns the built-in route of a kind. Workplace app and mail are always on. SMS is sent always for red cards and
+// DefaultRoute returns the built-in route of a kind. Workplace app and mail are always on. SMS is sent always for orders, red cards and
 // escalations, never for early reminders and most kinds that only inform, and as the fallback for the rest.
 func DefaultRoute(k Kind) Route {
 	r := Route{Workplace: true, Mail: true, SMS: SMSFallback}
 	switch k {
-	case Red, Escalated:
+	case Order, Red, Escalated:
 		r.SMS = SMSAlways
 	case Early, Yellow, Lapsed, Copied, Update, Delayed, Decided, Closed, Ended, Corrected, Vote:
 		r.SMS = SMSNever

@@ -88,6 +88,7 @@ var defaults = map[Kind][2]string{
 	Escalated: {"{{if .Day}}超期{{end}}上报：{{.Title}}", "{{.Name}}，" + ofTask + reported + aboutWhat + onBehalf},
 	Urged:     {"催办：{{.Title}}", "{{.Name}}，{{.From}}请您尽快办理 " + ofTask + dueDay + onBehalf},
 	Copied:    {"抄送：{{.Title}}", "{{.Name}}，{{.From}}把 {{.Case}}「{{.Title}}」抄送给您，请查阅。{{with .Remark}}{{.}}。{{end}}" + onBehalf},
+	Order:     {"请照此办理：{{.Title}}", "{{.Name}}，{{.Case}}「{{.Title}}」：{{.Remark}}。" + onBehalf},
 	Closed:    {"办件结束：{{.Title}}", "{{.Name}}，您的岗位发起的 {{.Case}}「{{.Title}}」已结束，结果：{{.State}}。{{with .Remark}}{{.}}。{{end}}"},
 	Vote:      {"请入户提醒：{{.Title}}", "{{.Name}}，「{{.Title}}」的表决（{{.Case}}）{{with .Building}}{{.}} 栋{{end}}还有 {{.Silent}} 户没有表决，请提醒。"},
 	TermEnds:  {"届满提醒：{{len .Items}} 个社区", "{{.Name}}，以下社区居民委员会的任期将满，请安排换届选举{{with .For}}（代{{.}}）{{end}}：\n{{range .Items}}· {{.Title}}，{{.Day}}届满\n{{end}}"},
@@ -332,7 +333,7 @@ func FieldsOf(m Message, p Person) Fields {
 	items := procedure.Map(m.Ending, func(e Ending) Fields { return Fields{Title: e.Name, Day: formatDay(e.Day)} })
 	f := Fields{
 		Items: items, Name: p.Name, For: p.For, Case: m.Case, Title: m.Title, Task: m.TaskTitle, Subject: strings.TrimSuffix(m.Subject, "。"), Day: formatDay(m.Day), Who: m.Who, From: m.From,
-		Remark: m.Remark, State: m.State.Ending(), Silent: m.Silent, Building: m.Building,
+		Remark: m.Remark, State: cmp.Or(m.StateName, m.State.Ending()), Silent: m.Silent, Building: m.Building,
 	}
 	f.fillLines(m)
 	return f

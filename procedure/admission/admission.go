@@ -19,6 +19,7 @@ const (
 	AcceptancePeriod  = "acceptance"            // 形式审查
 	HearingPeriod     = "hearing"               // 听取意见
 	DecisionPeriod    = "decision"              // 自受理至审定
+	MeetingPeriod     = "meeting"               // 其中留给联席会议的
 	PublicationPeriod = "publication"           // 公布与下达
 	Regularisation    = "urgent_regularisation" // 紧急先行后补办
 	ProgressInterval  = "progress_interval"     // 进度报送间隔
@@ -46,6 +47,9 @@ var (
 	community  = procedure.Seat{Role: procedure.CommunityDirector, Where: procedure.AtTarget}
 	street     = procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtStreets}
 )
+
+// Rectified is the finding of an inquiry that more was demanded than admitted, and that this has stopped.
+const Rectified procedure.Answer = "rectified"
 
 var back = procedure.Option{Answer: procedure.Return, Label: "退回前面的环节", Effect: procedure.Back, Opinion: true}
 
@@ -77,9 +81,9 @@ var (
 		Silence: procedure.Noted, Options: opinions}
 	// One refusal ends the review, but not the application: no department can stop it alone. The joint meeting sees who objects, and why.
 	JointReview = procedure.Stage{Name: "joint-review", Title: "评估会审", Segment: "评估会审", Does: "会签评估意见", CanTakeBack: true,
-		Basis: procedure.Basis{Text: "本平台设定：自受理起 15 个工作日内完成审批", Tag: "D", Figure: DecisionPeriod},
+		Basis: procedure.Basis{Text: "本平台设定：会审在审批时限届满前 3 个工作日结束；没有答复不算同意", Tag: "D", Figure: MeetingPeriod},
 		Seat:  procedure.Seat{Role: procedure.AdmissionMember, Where: procedure.AtDistrict}, Sign: procedure.All, Reviews: AssessedFields,
-		Clock: DecisionClock, Within: procedure.Workdays(DecisionPeriod), RemindDays: 5, EscalateTo: government,
+		Undated: "在审批时限届满以前结束，给联席会议留出时间", RemindDays: 5, EscalateTo: government, Silence: procedure.Noted,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "建议准入", Effect: procedure.Forward, Then: []string{"decision"}},
 			{Answer: procedure.AgreeIf, Label: "建议附条件准入", Effect: procedure.Forward, Opinion: true, Then: []string{"decision"}},
@@ -107,7 +111,7 @@ var (
 	Funding = procedure.Stage{Name: "funding", Title: "拨付经费", Segment: "下达", Does: "向社区拨付经费并上传凭证", Binding: true,
 		AwaitsCorrection: true,
 		Basis:            procedure.Basis{Text: "城市居民委员会组织法第四十三条：须提供经费和条件", Tag: "T"}, Seat: applicant, RemindDays: 3, EscalateTo: head,
-		Undated: "须在事项开始前拨付：到期日为申请的开始日期",
+		Undated: "须在事项开始前拨付：到期日为申请的开始日期；紧急先行的随后补拨",
 		Options: []procedure.Option{{Answer: procedure.Paid, Label: "已拨付，通知社区确认", Said: "已拨付", Effect: procedure.Forward, Attachment: true, Then: []string{"handover"}}}}
 	Handover = procedure.Stage{Name: "handover", Title: "经费到位确认", Segment: "下达", Does: "确认经费到位并接收任务", Binding: true,
 		Basis: procedure.Basis{Text: "城市居民委员会组织法第四十三条：须提供经费和条件", Tag: "T"}, Seat: community,
@@ -122,10 +126,11 @@ var (
 		Undated: "到期日为本期最后一日",
 		Options: []procedure.Option{{Answer: procedure.Report, Label: "报送本期进展", Effect: procedure.Forward, Opinion: true}}}
 	Inquiry = procedure.Stage{Name: "inquiry", Title: "核查加码", Segment: "执行", Does: "核查社区反映的加码要求", Binding: true,
-		Basis: procedure.Basis{Text: "本平台设定：查实要求超出准入内容的，撤销准入", Tag: "D"}, Seat: office, EscalateTo: supervisor,
+		Basis: procedure.Basis{Text: "本平台设定：查实要求超出准入内容的，责令停止或者撤销准入", Tag: "D"}, Seat: office, EscalateTo: supervisor,
 		Undated: "核查没有法定期限；督查可见", Reviews: []string{},
 		Options: []procedure.Option{
 			{Answer: procedure.Keep, Label: "未发现加码，继续执行", Said: "未发现加码，继续执行", Effect: procedure.Forward, Opinion: true},
+			{Answer: Rectified, Label: "查实加码，已经纠正，继续执行", Said: "查实加码，已经纠正，继续执行", Effect: procedure.Forward, Opinion: true, Gained: true},
 			{Answer: procedure.Revoke, Label: "查实加码，撤销准入", Said: "撤销准入", After: "办件结束，这项工作移出清单", Effect: procedure.Stop, Opinion: true, Danger: true},
 		}}
 )
@@ -183,5 +188,5 @@ func Procedure() procedure.Procedure {
 			"上海市街道办事处条例第十条：交给街道的工作，先听取街道意见",
 		},
 		Schema: schema, UI: ui,
-	}
+	}.WithVersions(versions, declareVersion)
 }

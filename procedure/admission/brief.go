@@ -2,13 +2,16 @@ package admission
 
 import (
 	"context"
+	"encoding/json"
+	"slices"
+	"strings"
 
 	"gongzhi/procedure"
 )
 
 // shownFields returns the fields that the task of each stage shows: see procedure.Intake.Shows.
 func shownFields() map[string][]string {
-	burden := []string{"content", "communities", "start", "end", "person_days", "fen", "payer", "demands", "systems"}
+	burden := []string{"content", "communities", "start", "needed_start", "end", "person_days", "fen", "payer", "demands", "systems"}
 	weighed := append([]string{"legal", "need", "term", "not_negative", "reapplies", "new_facts"}, burden...)
 	return map[string][]string{
 		FormalReview.Name: weighed, JointReview.Name: weighed, Decision.Name: weighed,
@@ -26,11 +29,13 @@ func warnedStages() map[string][]string {
 	return map[string][]string{
 		"admission.no_list": {FormalReview.Name},
 		"admission.on_list": judges, "admission.near_negative": judges, "admission.other_communities": judges, "admission.other_days": judges,
-		"admission.running": judges, "admission.rejected_alike": judges,
+		"admission.running": judges, "admission.rejected_alike": judges, "admission.needed_start": judges,
+		"admission.urgent": append([]string{Supplement.Name, StreetHearing.Name, CommunityHearing.Name, Publication.Name}, judges...),
 	}
 }
 
-// brief returns the condition on which the joint meeting has admitted the work, which binds every later task.
+// brief returns the condition on which the joint meeting has admitted the work, which binds every later task. It also says when
+// an emergency lapses, and tells the meeting who has not answered the joint review.
 func brief(_ context.Context, in procedure.Briefing) (b procedure.Brief, err error) {
 	var h procedure.History
 	if err := h.Fold(in.Events, nil); err != nil {
@@ -45,5 +50,74 @@ func brief(_ context.Context, in procedure.Briefing) (b procedure.Brief, err err
 	if decided == procedure.AgreeIf && !h.IsUnfinished(Decision.Name) {
 		b.Headline, b.Note = "联席会议定了准入条件", h.LastOpinion(Decision)
 	}
-	return b, nil
+	if in.Stage == Decision.Name {
+		if err := warnOfSilence(&b, h, in.Events); err != nil {
+			return b, err
+		}
+	}
+	if in.Stage != "" {
+		err = warnOfLapse(&b, in.Events)
+	}
+	return b, err
+}
+
+// warnOfSilence names the members whose last task in the joint review has ended without an answer.
+func warnOfSilence(b *procedure.Brief, h procedure.History, events []procedure.Event) error {
+	isSilent := map[string]bool{}
+	for _, e := range events {
+		if e.Type != procedure.TaskClosed {
+			continue
+		}
+		var closed procedure.Dropped
+		if err := json.Unmarshal(e.Data, &closed); err != nil {
+			return err
+		}
+		isSilent[closed.Task] = closed.Reason() == procedure.DropSilent
+	}
+	var names []string
+	for _, t := range h.Tasks {
+		if t.Stage != JointReview.Name || t.Added != "" {
+			continue
+		}
+		names = slices.DeleteFunc(names, func(name string) bool { return name == t.Holder.Title() })
+		if isSilent[t.Task] {
+			names = append(names, t.Holder.Title())
+		}
+	}
+	if len(names) > 0 {
+		b.Findings.Warn("admission.silent", "", "评估会审中，%s逾期未反馈，不算同意", strings.Join(names, "、"))
+	}
+	return nil
+}
+
+// warnOfLapse says on which day an emergency lapses, or that it has lapsed.
+func warnOfLapse(b *procedure.Brief, events []procedure.Event) error {
+	changes := []procedure.EventType{procedure.ClockStarted, procedure.ClockPaused, procedure.ClockResumed, procedure.ClockRedated, procedure.ClockStopped}
+	warning, runs := "", false
+	for _, e := range events {
+		if !slices.Contains(changes, e.Type) {
+			continue
+		}
+		var k procedure.Clocked
+		if err := json.Unmarshal(e.Data, &k); err != nil {
+			return err
+		}
+		if k.Clock != EmergencyClock {
+			continue
+		}
+		hasRunOut := runs && e.Type == procedure.ClockStopped && !e.At.Before(k.Deadline.Due)
+		runs = e.Type != procedure.ClockPaused && e.Type != procedure.ClockStopped
+		switch {
+		case runs:
+			warning = "最迟 " + k.Deadline.Day.Long() + "审定并公布，否则这件紧急事项失效"
+		case hasRunOut:
+			warning = "这件紧急事项逾期未补办手续，已经失效；已经做了的，申请单位仍须拨付经费"
+		default:
+			warning = ""
+		}
+	}
+	if warning != "" {
+		b.Findings.Warn("admission.lapse", "", "%s", warning)
+	}
+	return nil
 }

@@ -43,6 +43,7 @@ func Check(f Form, c Context) []procedure.Finding {
 	k.checkTextFields(f)
 	k.checkDates(f, c)
 	k.suggestEarliestStart(f, c)
+	k.checkNeededStart(f, c)
 	k.checkFundsAndWorkload(f)
 	k.checkCommunities(f, c)
 	k.warnOfDemands(f, "要求社区%s属于加重负担，会审时须说明理由")
@@ -93,9 +94,10 @@ func (k *checker) checkTerm(f Form) {
 	case f.Term == LongTerm && !f.End.IsZero():
 		k.Block("form.end_of_long_term", "end", "长期事项不填结束日期")
 	}
+	isOneDayEmergency := f.Urgent && f.Start == f.End
 	if f.Start.IsZero() {
 		k.Block("form.start_missing", "start", "请填写开始日期")
-	} else if !f.End.IsZero() && !f.Start.Before(f.End) {
+	} else if !f.End.IsZero() && !f.Start.Before(f.End) && !isOneDayEmergency {
 		k.Block("form.end_before_start", "end", "结束日期须在开始日期之后")
 	}
 }
@@ -105,6 +107,8 @@ func (k *checker) blockFarDates(f Form, today calendar.Date) bool {
 	switch lastStart, lastEnd := today.Year+5, today.Year+10; {
 	case f.Start.Year > lastStart:
 		k.Block("form.date_far", "start", "开始日期太远，最迟 %d 年 12 月 31 日，请核对年份", lastStart)
+	case f.Urgent && f.Start.Year < today.Year-1:
+		k.Block("form.date_far", "start", "开始日期太早，请核对年份")
 	case f.End.Year > lastEnd:
 		k.Block("form.date_far", "end", "结束日期太远，最迟 %d 年 12 月 31 日；没有止期的请选长期", lastEnd)
 	default:
@@ -114,13 +118,13 @@ func (k *checker) blockFarDates(f Form, today calendar.Date) bool {
 }
 
 // checkDates checks the term, and blocks a start that is past, years away or within the required lead time. An urgent application
-// needs a declared emergency instead of the lead time.
+// needs a declared emergency instead of the lead time, and may have begun.
 func (k *checker) checkDates(f Form, c Context) {
 	k.checkTerm(f)
 	if f.Start.IsZero() {
 		return
 	}
-	if f.Start.Before(c.Today) {
+	if f.Start.Before(c.Today) && !f.Urgent {
 		k.Block("form.start_past", "start", "开始日期 %s 已经过去", f.Start.Long())
 		return
 	}
@@ -131,6 +135,9 @@ func (k *checker) checkDates(f Form, c Context) {
 		if strings.TrimSpace(f.Declaration) == "" {
 			k.Block("form.declaration", "declaration", "紧急通道须填写政府宣布突发事件的文号")
 		}
+		if f.Start.Before(cmp.Or(c.Filed, c.Today)) {
+			k.Warn("admission.begun", "start", "这项工作在申请以前，已于 %s开始", f.Start.Long())
+		}
 		k.Warn("admission.urgent", "urgent", "紧急事项先行进入并登记，须在 %d 个工作日内补办手续，逾期失效%s", c.Figures[Regularisation], c.Sources.Note(Regularisation))
 		return
 	}
@@ -138,11 +145,26 @@ func (k *checker) checkDates(f Form, c Context) {
 	earliest, provisional := c.earliestStart()
 	switch {
 	case f.Start.Before(earliest):
-		k.Block("admission.lead", "start", "须在开始前 %d 个工作日申请：今天申请，最早可从 %s 开始%s", lead, earliest.Long(), c.Sources.Note(FilingLead))
+		const remedy = "。联席会议可以定得更早：请把需要的日子填在「希望提前到」"
+		k.Block("admission.lead", "start", "须在开始前 %d 个工作日申请：今天申请，最早可从 %s 开始%s"+remedy, lead, earliest.Long(), c.Sources.Note(FilingLead))
 	case provisional:
 		k.Warn("admission.lead_provisional", "start", "早于开始 %d 个工作日（暂定：跨入的年份尚未公布放假安排）", lead)
 	default:
 		k.Fine("admission.lead", "start", "早于开始 %d 个工作日：最早可从 %s 开始", lead, earliest.Long())
+	}
+}
+
+// checkNeededStart checks the earlier day that the applicant asks for, and points it out to those who review the application.
+func (k *checker) checkNeededStart(f Form, c Context) {
+	const code, field = "admission.needed_start", "needed_start"
+	switch {
+	case f.NeededStart.IsZero() || f.Start.IsZero():
+	case f.NeededStart.Before(cmp.Or(c.Filed, c.Today)):
+		k.Block(code, field, "希望提前到的 %s已经过去", f.NeededStart.Long())
+	case f.NeededStart.After(f.Start):
+		k.Block(code, field, "「希望提前到」须早于开始日期；不用提前的请不填")
+	case f.NeededStart.Before(f.Start):
+		k.Warn(code, field, "申请单位希望提前到 %s开始。联席会议同意的，选「附条件准入」重定起止日期", f.NeededStart.Long())
 	}
 }
 
@@ -151,10 +173,13 @@ func (c Context) earliestStart() (day calendar.Date, provisional bool) {
 	return c.Calendar.AddWorkdays(cmp.Or(c.Filed, c.Today), int(c.Figures[FilingLead]))
 }
 
-// suggestEarliestStart adds the earliest possible day to every finding about the start date.
+// suggestEarliestStart adds the earliest possible day to every finding about the start date. An emergency has no such day.
 func (k *checker) suggestEarliestStart(f Form, c Context) {
+	if f.Urgent {
+		return
+	}
 	first, _ := c.earliestStart()
-	if f.Urgent || first.Before(c.Today) {
+	if first.Before(c.Today) {
 		first = c.Today
 	}
 	for i, found := range k.Findings {

@@ -105,7 +105,7 @@ func TestTheTextsOfAnApplication(t *testing.T) {
 
 func TestTheDatesOfAnApplication(t *testing.T) {
 	t.Parallel()
-	const tooSoon = "block admission.lead start 须在开始前 30 个工作日申请：今天申请，最早可从 2026年12月14日（周一） 开始"
+	const tooSoon = "block admission.lead start 须在开始前 30 个工作日申请：今天申请，最早可从 2026年12月14日（周一） 开始。联席会议可以定得更早：请把需要的日子填在「希望提前到」"
 	const urgent = "warn admission.urgent urgent 紧急事项先行进入并登记，须在 10 个工作日内补办手续，逾期失效"
 	checkForms(t, district(), map[string]formCase{
 		"no term":                   {func(f *Form) { f.Term = "" }, "block form.term term 请选择临时或长期"},
@@ -139,13 +139,13 @@ func TestAFindingOnTheStartSuggestsTheEarliestDay(t *testing.T) {
 		want     string
 	}{
 		"a new application":          {want: "2026-12-14"},
-		"an emergency":               {isUrgent: true, want: today},
+		"an emergency":               {isUrgent: true},
 		"a supplement":               {filed: day("2026-10-26"), want: "2026-12-07"},
 		"a supplement of an old one": {filed: day("2026-06-01"), want: today},
 	} {
 		against := district()
 		against.Filed = c.filed
-		suggested := map[string]string{}
+		suggested := map[string]string{"start": ""}
 		for _, f := range Check(Form{Urgent: c.isUrgent}, against) {
 			if f.Earliest != "" {
 				suggested[f.Field] = f.Earliest
@@ -290,4 +290,17 @@ func TestListedWorkNeedsAnApplicationOnlyForOtherCommunitiesOrDays(t *testing.T)
 func codes(found []procedure.Finding) []string {
 	found = slices.DeleteFunc(slices.Clone(found), func(f procedure.Finding) bool { return f.Level == procedure.Fine })
 	return procedure.Map(found, func(f procedure.Finding) string { return f.Code })
+}
+
+func TestTheApplicantMayNameAnEarlierDay(t *testing.T) {
+	t.Parallel()
+	needs := func(text string) func(*Form) { return func(f *Form) { f.NeededStart = day(text) } }
+	const finding = " admission.needed_start needed_start "
+	checkForms(t, district(), map[string]formCase{
+		"today":           {needs(today), "warn" + finding + "申请单位希望提前到 2026年11月2日（周一）开始。联席会议同意的，选「附条件准入」重定起止日期"},
+		"yesterday":       {needs("2026-11-01"), "block" + finding + "希望提前到的 2026年11月1日（周日）已经过去"},
+		"after the start": {needs("2026-12-15"), "block" + finding + "「希望提前到」须早于开始日期；不用提前的请不填"},
+	})
+	granted := changed(func(f *Form) { f.Start = day(today) })
+	require.Empty(t, objections(CheckDecision(granted, changed(needs(today)).Facts(""), day(today))), "the communities were heard on it")
 }

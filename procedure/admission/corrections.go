@@ -11,7 +11,7 @@ var ListedFields = []string{"title", "legal", "content", "term", "start", "end"}
 
 // AssessedFields are the fields that the streets, the communities and the joint review weigh.
 var AssessedFields = []string{"legal", "need", "content", "not_negative", "term", "start", "end", "communities", "person_days", "fen",
-	"payer", "training", "systems", "demands", "impact", "exit", "new_facts"}
+	"payer", "training", "systems", "demands", "impact", "exit", "new_facts", "needed_start"}
 
 // corrections returns what follows when a value of an application is corrected. All up to the funding is one section. Later, the
 // list, the open tasks and the waits follow the corrected values without going back.

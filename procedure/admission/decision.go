@@ -1,6 +1,7 @@
 package admission
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -23,7 +24,7 @@ func CheckDecision(decided Form, applied Facts, today calendar.Date) []procedure
 		k.Block("admission.more_work", "person_days", "工作量不能超过申请的 %d 人·天，社区没有就更多的工作量发表过意见。要增加，请退回形式审查，让申请单位补正",
 			applied.PersonDays)
 	}
-	k.checkReports(decided)
+	k.checkReports(decided, today)
 	k.warnOfDemands(decided, "仍然要求社区%s。不准许的，请去掉这一项，并核对「社区做什么」")
 	k.checkText("content", "社区做什么", decided.Content, maxText, true)
 	k.checkText("systems", "台账与系统", decided.Systems, maxText, false)
@@ -32,19 +33,21 @@ func CheckDecision(decided Form, applied Facts, today calendar.Date) []procedure
 }
 
 // checkDecidedDates blocks invalid or expired work dates that the joint meeting set. It warns of a past start or days not applied for.
+// Emergency work keeps its true dates, even if they have passed.
 func (k *checker) checkDecidedDates(f Form, applied Facts, today calendar.Date) {
 	k.checkTerm(f)
 	if f.Start.IsZero() || k.blockFarDates(f, today) {
 		return
 	}
-	if !f.End.IsZero() && today.After(f.End) {
+	if !f.End.IsZero() && today.After(f.End) && !applied.Urgent {
 		k.Block("admission.expired", "end", "结束日期%s已经过去。仍要开展的，请重定起止日期", f.End.Long())
 		return
 	}
-	if f.Start.Before(today) {
+	if f.Start.Before(today) && !applied.Urgent {
 		k.Warn("admission.start_past", "start", "开始日期%s已经过去：各社区确认经费到位以后才开始", f.Start.Long())
 	}
-	if f.Start.Before(applied.Start) || !applied.End.IsZero() && (f.End.IsZero() || f.End.After(applied.End)) {
+	heardStart := cmp.Or(applied.NeededStart, applied.Start)
+	if f.Start.Before(heardStart) || !applied.End.IsZero() && (f.End.IsZero() || f.End.After(applied.End)) {
 		k.Warn("admission.longer", "end", "起止日期超出了申请的范围，街道和社区没有就超出的部分发表过意见")
 	}
 }
@@ -66,6 +69,8 @@ func (k *checker) checkDecidedCommunities(f Form, applied Facts) {
 	switch {
 	case len(f.Communities) == 0:
 		k.Block("form.communities", "communities", "请至少保留一个社区；一个也不准入的，请选「不予准入」")
+	case left > 0 && applied.Urgent:
+		k.Warn("admission.fewer", "communities", "去掉的 %d 个社区已经接到先行的通知，拨付经费的待办不再包括它们。已经做了的，请在意见里写明怎样结清", left)
 	case left > 0:
 		k.Fine("admission.fewer", "communities", "准入 %d 个社区。申请里的另外 %d 个不在其中，公布时会告知它们", len(f.Communities), left)
 	}
@@ -92,7 +97,7 @@ func (i intake) checkDecision(ctx context.Context, form Form, raw []byte, who pr
 		return procedure.Check{}, err
 	}
 	check := procedure.Check{Money: &procedure.Money{PerCommunityFen: form.Fen, TotalFen: form.Money()},
-		Proposed: map[string]any{"reports": proposeReports(form)}}
+		Proposed: map[string]any{"reports": proposeReports(form, today)}}
 	if omitsWorkload(raw) { // the meeting could not change it in earlier releases, whose clients do not send it
 		form.PersonDays = reviewed.PersonDays
 		check.Derived = map[string]any{"person_days": form.PersonDays}

@@ -34,6 +34,9 @@ type Form struct {
 	Reapplies   string        `json:"reapplies,omitempty"`   // number of the rejected case
 	NewFacts    string        `json:"new_facts,omitempty"`   // what is new since the rejection
 	Reports     Reports       `json:"reports,omitempty"`     // chosen by the joint meeting
+	NeededStart calendar.Date `json:"needed_start,omitzero"` // a day before Start, which only the joint meeting can grant
+
+	Version procedure.StepsVersion `json:"version,omitempty"`
 }
 
 // Term is how long the matter lasts.
@@ -66,6 +69,9 @@ type Facts struct {
 	Legal       string        `json:"legal"`
 	Fen         int64         `json:"fen,omitempty"` // for each community; the facts of earlier releases lack it
 	Reports     Reports       `json:"reports,omitempty"`
+	NeededStart calendar.Date `json:"needed_start,omitzero"`
+
+	Version procedure.StepsVersion `json:"version,omitempty"`
 }
 
 // Total returns the funds for the given number of communities, formatted in yuan.
@@ -74,7 +80,7 @@ func (f Facts) Total(communities int) string { return rules.Yuan(f.Fen * int64(c
 // Facts returns the fields of the form that the workflow needs. department is the name of the applying unit.
 func (f Form) Facts(department string) Facts {
 	return Facts{Title: f.Title, Department: department, Communities: f.Communities, Start: f.Start, End: f.End,
-		Urgent: f.Urgent, PersonDays: f.PersonDays, Legal: f.Legal, Fen: f.Fen, Reports: f.Reports}
+		Urgent: f.Urgent, PersonDays: f.PersonDays, Legal: f.Legal, Fen: f.Fen, Reports: f.Reports, NeededStart: f.NeededStart, Version: f.Version}
 }
 
 // Text returns the title and the content on two lines: the text that is matched against the district's task lists.

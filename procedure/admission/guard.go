@@ -9,12 +9,13 @@ import (
 )
 
 // RefusedAnswers returns the answers that cannot be given now, with the reason: only Agree at Decision, once the work's last day is past.
+// Emergency work has been done by then, and is admitted with its true dates.
 func (i intake) RefusedAnswers(ctx context.Context, number, stage string, now time.Time) (map[procedure.Answer]*procedure.Error, error) {
 	if stage != Decision.Name {
 		return nil, nil
 	}
 	_, form, err := i.loadFiledForm(ctx, number)
-	if err != nil || form.End.IsZero() || !calendar.DateOf(now).After(form.End) {
+	if err != nil || form.Urgent || form.End.IsZero() || !calendar.DateOf(now).After(form.End) {
 		return nil, err
 	}
 	refusal := procedure.Errorf(procedure.Conflict, "admission.expired",

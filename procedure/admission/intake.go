@@ -55,9 +55,21 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 		return procedure.Check{}, err
 	}
 	check := procedure.Check{Findings: withMissingFundsWarning(Check(form, c), raw), Hits: procedure.Hits(c.Items, form.Text()),
-		Money: &procedure.Money{PerCommunityFen: form.Fen, TotalFen: form.Money()}, Derived: derived}
+		Money: &procedure.Money{PerCommunityFen: form.Fen, TotalFen: form.Money()}, Derived: derived, Proposed: proposeExit(form)}
 	check.Plan, err = i.planTimetable(ctx, form, who, c, now)
 	return check, err
+}
+
+// proposeExit proposes the 退出条件 of temporary work, and takes that back if the work becomes long-term.
+func proposeExit(f Form) map[string]any {
+	const atEnd = "到结束日期自动退出"
+	switch {
+	case f.Term == Temporary && !f.End.IsZero():
+		return map[string]any{"exit": atEnd}
+	case f.Term == LongTerm && f.Exit == atEnd:
+		return map[string]any{"exit": ""}
+	}
+	return nil
 }
 
 // loadContext reads the Context that a form is validated against. It leaves Running and Earlier for the caller to fill in.
@@ -94,24 +106,6 @@ func withMissingFundsWarning(found procedure.Findings, raw []byte) []procedure.F
 	}
 	found.Doubt("admission.funds_missing", "fen", "没有填写每社区经费，按 0 元办理")
 	return found
-}
-
-// planTimetable returns the due days of an application filed now, up to the funding, if every stage uses its full period.
-func (i intake) planTimetable(ctx context.Context, f Form, who procedure.Filer, c Context, now time.Time) ([]procedure.PlanStep, error) {
-	chosen := slices.DeleteFunc(slices.Clone(f.Communities), func(code string) bool { return !slices.Contains(c.Communities, code) })
-	t := procedure.Timetable{Seats: i, Calendar: c.Calendar, Who: who, Figures: c.Figures, Sources: c.Sources, Communities: chosen}
-	accepted := t.Stage(ctx, FormalReview, now)
-	for _, s := range []procedure.Stage{StreetHearing, CommunityHearing, JointReview} {
-		t.Stage(ctx, s, accepted)
-	}
-	decided := t.Stage(ctx, Decision, accepted)
-	published := t.Stage(ctx, Publication, decided)
-	t.Stage(ctx, Funding, published)
-	if t.Err == nil && !f.Start.IsZero() {
-		last := &t.Plan[len(t.Plan)-1]
-		last.DueDay, last.Provisional = f.Start.String(), false // named by the applicant
-	}
-	return t.Plan, t.Err
 }
 
 // loadEarlierCases returns, by number, the applicant's own admission cases that f renews or reapplies for. For a reapplication it

@@ -242,3 +242,14 @@ func TestWorkWhoseLastDayIsPastIsNotAdmittedUnchanged(t *testing.T) {
 	require.Empty(t, refused("temporary", JointReview, "2027-01-01"))
 	require.Empty(t, refused("long-term", Decision, "2027-01-01"))
 }
+
+func TestAnExitIsProposedOnlyForTemporaryWork(t *testing.T) {
+	t.Parallel()
+	f := application()
+	propose := func() any { return records{}.check(t, encode(f), clerk()).Proposed["exit"] }
+	require.Equal(t, "到结束日期自动退出", propose())
+	f.Term = LongTerm
+	require.Nil(t, propose())
+	f.Exit = "到结束日期自动退出"
+	require.Equal(t, "", propose(), "the proposal is taken back")
+}

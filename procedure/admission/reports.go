@@ -1,6 +1,9 @@
 package admission
 
-import "gongzhi/procedure"
+import (
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+)
 
 // Reports is what the joint meeting has the communities report. It is empty if the meeting's answer said nothing. They
 // then report monthly, and each task closes on the last day of its period, as clients of earlier releases expect.
@@ -26,19 +29,21 @@ func ChosenProgress(s procedure.Stage) procedure.Stage {
 }
 
 // proposeReports returns the choice that the console proposes. Long-term work has no end at which to report.
-func proposeReports(f Form) Reports {
-	if f.Term == LongTerm {
+func proposeReports(f Form, today calendar.Date) Reports {
+	if f.Term == LongTerm || f.isFinishedEmergency(today) {
 		return NoReports
 	}
 	return FinalReport
 }
 
 // checkReports blocks an unknown choice, and a final report of work that has no end.
-func (k *checker) checkReports(f Form) {
+func (k *checker) checkReports(f Form, today calendar.Date) {
 	switch {
 	case f.Reports != "" && f.Reports.Sentence() == "":
 		k.Block("form.reports", "reports", "请选择不用报送、结束时报送一次或者每月报送")
 	case f.Reports == FinalReport && f.Term == LongTerm:
 		k.Block("admission.no_end", "reports", "长期事项没有结束日期，请选择不用报送或者每月报送")
+	case f.Reports != "" && f.Reports != NoReports && f.isFinishedEmergency(today):
+		k.Warn("admission.finished", "reports", "这项工作已经结束，社区不会再收到报送进展的待办")
 	}
 }

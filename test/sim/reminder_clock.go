@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -139,6 +140,10 @@ func (a *reminderAudit) followClock(e cases.EventView) {
 			a.c.Failf("deadline.extended", "%s is extended from %d to %d; extended before: %t", p.Title, before, after, k.extended)
 		}
 		k.extended = true
+	case a.c.Case.Kind == "admission" && e.Actor == procedure.SystemEngine: // it may count with the pauses of another clock
+		k.pauses = procedure.Map(p.Deadline.Pauses, func(pause calendar.Pause) DayInterval {
+			return DayInterval{calendar.DateOf(pause.From), calendar.DateOf(*cmp.Or(pause.To, &e.At))}
+		})
 	}
 	k.deadline = p.Deadline
 	a.c.checkDeadline(p.Title, k)

@@ -130,7 +130,11 @@ func (d *Delayer) extend(task cases.TaskView) {
 	clock := c.reminders.task(task.ID).clock
 	body, _ := c.request(w.Operator, o)
 	want := clock.deadline.Rule.Period.N + body["days"].(int)
-	c.submit(w.Operator, o, body).Must()
+	extended := c.submit(w.Operator, o, body)
+	if c.Form()["urgent"] == true && extended.Says("extend.limit") {
+		return
+	}
+	extended.Must()
 	w.Observe()
 	if clock.deadline.Rule.Period.N != want {
 		c.Failf("deadline.extended", "%s has %+v after an extension to %d", task.Title, clock.deadline.Rule.Period, want)

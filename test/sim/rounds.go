@@ -246,6 +246,13 @@ func (a *RoundAudit) VoidOpenRounds() {
 	}
 }
 
+// VoidOpenRoundsOf is VoidOpenRounds for some stages.
+func (a *RoundAudit) VoidOpenRoundsOf(stages ...string) {
+	for _, r := range a.Rounds {
+		r.void = r.void || r.open && slices.Contains(stages, r.Stage)
+	}
+}
+
 // checkAnswerer checks that a task is answered by its holder or in his name. An operator may only send it back.
 func (a *RoundAudit) checkAnswerer(s *auditedSeat, by procedure.Actor) {
 	w, h := a.C.W, s.holder

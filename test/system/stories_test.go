@@ -84,6 +84,10 @@ func TestUrgentMatterLapses(t *testing.T) {
 	w.jump(t, void.Add(-time.Minute))
 	require.Equal(t, procedure.Running, w.look(t, number).Case.State)
 	w.jump(t, void.Add(time.Minute))
+	w.answer(t, "wjj.wu", number, "funding", procedure.Paid, "", w.attach(t, "wjj.wu")) // the work that was done is paid all the same
+	for _, login := range []string{"sq0101.tao", "sq0201.xie"} {
+		w.answer(t, login, number, "handover", procedure.Received, "")
+	}
 	eventually(t, "the matter lapses", settleLimit, func() bool { return !w.look(t, number).Case.State.Open() })
 	d := w.look(t, number)
 	require.Equal(t, procedure.Lapsed, d.Case.State)

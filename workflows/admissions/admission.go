@@ -25,6 +25,7 @@ func Admission(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome
 	}
 	c := admissionCase{k, &facts, &execution{reported: map[string]int{}}}
 	c.OnCorrection(c.followCorrection)
+	c.EarlyEnd().SetHandler(func(k caserun.Case, _ procedure.Outcome) { c.onLane(k).remindOfDebt() })
 	if filing.Resume != nil {
 		return c.resumeExecution(filing.Resume.Period)
 	}
@@ -33,12 +34,21 @@ func Admission(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome
 	var ended *procedure.Outcome
 	c.Repeatable(func() {
 		c.undoAdmission()
+		if c.run.lapsed {
+			ended = nil
+			c.fundLapsedEmergency()
+			return
+		}
 		ended = c.admitAndFund()
 	})
 	if ended != nil {
+		c.remindOfDebt()
 		return c.CloseWith(*ended)
 	}
 	c.startHandovers()
+	if c.run.lapsed || c.isPastLastDay() && c.isPaidAfterwards() {
+		return c.closeFinishedEmergency()
+	}
 	c.SetPhase(procedure.Executing, c.startText())
 	c.awaitStart()
 	c.notifyOfUnconfirmed()
@@ -58,7 +68,7 @@ func (c admissionCase) onLane(k caserun.Case) admissionCase { return admissionCa
 // admitAndFund runs the steps from the formal review to the funding. It returns the outcome of an application that ends
 // on the way, or nil.
 func (c admissionCase) admitAndFund() *procedure.Outcome {
-	decision := c.Chain(c.formalReview(), c.hearings(), caserun.One(admission.JointReview), caserun.One(admission.Decision))
+	decision := c.Chain(c.formalReview(), c.hearings(), c.jointReview(), caserun.One(admission.Decision))
 	c.StopClock(c.RunningClock(admission.DecisionClock))
 	switch {
 	case c.Corrections().IsGoingBack():
@@ -117,7 +127,22 @@ func startDecisionClock(c caserun.Case) {
 		return
 	}
 	period := procedure.Span{Figure: admission.DecisionPeriod, Unit: calendar.Workday}
-	c.StartClock(admission.DecisionClock, "审批时限", period, admission.Decision.Basis)
+	c.Deadlines().KeepWithinLimit(c.StartClock(admission.DecisionClock, "审批时限", period, admission.Decision.Basis))
+}
+
+// jointReview returns the step in which the departments assess the application. It leaves the last days of the decision's
+// period to the meeting. If it opens later than that, it lasts until the next working day, or in an emergency for that day.
+func (c admissionCase) jointReview() caserun.ChainLink {
+	if c.matter.Has(admission.ReviewAwaitsEverybody) {
+		return caserun.One(admission.JointReview)
+	}
+	return caserun.One(admission.JointReview, caserun.Sharing(func() caserun.Share {
+		share := caserun.Share{Clock: admission.DecisionClock, Leaves: int(c.Filing().Figures[admission.MeetingPeriod])}
+		if !c.matter.Urgent {
+			share.LeastDays = 1
+		}
+		return share
+	}))
 }
 
 // hearings returns the step that consults the streets and the communities in parallel.
@@ -154,10 +179,13 @@ func (c admissionCase) notifyCommunities(decision procedure.Answer) {
 	}
 	if c.UsesNewPath(gate.AdmittedCommunitiesAreTold) {
 		why := "这项工作已经准入；经费拨付以后请确认，经费到位以前不用开始"
+		if c.matter.Urgent {
+			why = "这项紧急工作已经补办准入；经费拨付以后请确认"
+		}
 		if decision == procedure.AgreeIf {
 			why += "；准入附有条件，工作量和条件以清单上的为准"
 		}
-		if c.matter.Reports != "" {
+		if c.matter.Reports != "" && !c.isPastLastDay() {
 			why += "；" + c.matter.Reports.Sentence()
 		}
 		c.CopyTo(why, admission.CommunityHearing.Seat, "")

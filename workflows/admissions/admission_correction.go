@@ -86,7 +86,8 @@ func (c admissionCase) undoAdmission() {
 func (c admissionCase) askForFunds() {
 	for again := true; again && !c.IsOver(); {
 		changed := caserun.ChangeOf(c.Case, func() string { return c.matter.Start.String() + c.fundingSubject() })
-		answer := c.Decide(admission.Funding, caserun.DueOn(c.matter.Start), caserun.About(c.fundingSubject()), caserun.Until(changed), caserun.WithCloseReason(caserun.WhyReplaced))
+		answer := c.Decide(admission.Funding, caserun.DueOn(c.fundingDay()), c.wordedForArrears(), caserun.About(c.fundingSubject()),
+			caserun.Until(changed), caserun.WithCloseReason(caserun.WhyReplaced))
 		again = answer == procedure.NoAnswer && changed()
 	}
 }

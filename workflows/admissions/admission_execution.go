@@ -94,15 +94,30 @@ func (c admissionCase) execute(n int) (procedure.Outcome, error) {
 		return c.Execution().ContinueAsNew(n, &run.lanes)
 	}
 	run.reporting = false
-	c.endLanes()
-	c.Settle(c.executionWait())
-	if run.revoked {
-		c.EarlyEnd().CleanUp(removeFromList, "撤销准入")
-		return c.Close(procedure.Revoked, "查实加码，撤销准入")
+	run.awaitsArrears = !run.revoked && c.isInDebt()
+	run.ended = true
+	if !run.awaitsArrears {
+		c.endLanes()
 	}
-	c.EarlyEnd().CleanUp(removeFromList, "到期自动退出")
+	c.Settle(c.executionWait())
+	if !run.revoked {
+		c.EarlyEnd().CleanUp(removeFromList, "到期自动退出")
+	}
+	if run.awaitsArrears {
+		c.awaitArrears()
+	}
+	if run.revoked {
+		return c.closeRevoked()
+	}
 	c.Execution().Expire()
 	return c.CloseWith(c.exitOutcome())
+}
+
+// closeRevoked closes a case whose admission an inquiry has revoked.
+func (c admissionCase) closeRevoked() (procedure.Outcome, error) {
+	c.EarlyEnd().CleanUp(removeFromList, "撤销准入")
+	c.remindOfDebt()
+	return c.Close(procedure.Revoked, "查实加码，撤销准入")
 }
 
 // collectReports runs the reporting periods from the nth on, until the matter ends or is revoked. If the case must continue as new
@@ -161,6 +176,9 @@ func (c admissionCase) isCutShort(p period) bool {
 func (c admissionCase) runPeriod(p period) {
 	if p.reports != "" && p.last && p.hasReport() {
 		p.lastDue = c.lastWorkday()
+	}
+	if p.reports == admission.FinalReport && p.last && !c.awaitFinalReport(p) {
+		return
 	}
 	c.run.period = &p
 	c.Each(c.Execution().UnitCodes(), func(k caserun.Case, unit string) { c.onLane(k).askForProgress(unit, p) })

@@ -14,9 +14,9 @@ func (c admissionCase) isPastLastDay() bool {
 	return !c.matter.End.IsZero() && c.Today().After(c.matter.End)
 }
 
-// hasExpired reports whether the matter's last day has passed and UsesNewPath(change) is true. change is the id of a version gate.
+// hasExpired reports whether the matter's last day has passed and UsesNewPath(change) is true. An emergency does not expire.
 func (c admissionCase) hasExpired(change gate.ID) bool {
-	return c.isPastLastDay() && c.UsesNewPath(change)
+	return c.isPastLastDay() && !c.isPaidAfterwards() && c.UsesNewPath(change)
 }
 
 // watchLastDay starts a lane that ends the case as lapsed if the matter's last day passes before a community confirms its money. It
@@ -52,8 +52,11 @@ func (c admissionCase) watchLastDay() {
 }
 
 // endUnexecuted ends the case as lapsed because no community has carried out the matter by its last day. The result says how far
-// the case came.
+// the case came. An emergency has been carried out, and goes on.
 func (c admissionCase) endUnexecuted() {
+	if c.isPaidAfterwards() {
+		return
+	}
 	result := "到结束日期还没有公布，没有列入清单，没有社区执行"
 	switch {
 	case c.run.accepted:
@@ -72,7 +75,7 @@ func (c admissionCase) endUnexecuted() {
 const lapseWarningDays = 7
 
 // watchSupplement starts a lane that ends the case as lapsed if a supplement (补正) is still awaited after the matter's last
-// day, wherever a correction moves that.
+// day, wherever a correction moves that. The lane ends with followSupplement.
 func (c admissionCase) watchSupplement(k caserun.Case, hasEnded func() bool) {
 	if !k.UsesNewPath(gate.AbandonedSupplementLapses) {
 		return
@@ -82,11 +85,13 @@ func (c admissionCase) watchSupplement(k caserun.Case, hasEnded func() bool) {
 			moved := caserun.ChangeOf(side, func() calendar.Date { return c.matter.End })
 			c.onLane(side).lapseUnless(func() bool { return hasEnded() || moved() })
 		}
+		c.onLane(side).followSupplement()
 	})
 }
 
 // lapseUnless warns the applicant, and then ends the case, unless isMoot becomes true before. The warning comes tomorrow at
-// the earliest, so a supplement that is requested near or after the last day still gets all its days.
+// the earliest, so a supplement that is requested near or after the last day still gets all its days. An emergency that has begun
+// lapses only at the end of its own period.
 func (c admissionCase) lapseUnless(isMoot func() bool) {
 	if c.matter.End.IsZero() {
 		c.WaitUntil(nil, "等待补正", isMoot)
@@ -97,9 +102,14 @@ func (c admissionCase) lapseUnless(isMoot func() bool) {
 	if c.WaitUntil(new(warned.Start().Add(9*time.Hour)), "提醒补正", isMoot) {
 		return
 	}
-	c.CopyTo("申请还在等补正；过了 "+last.Long()+"还没有提交的，申请失效", admission.Supplement.Seat, "")
-	if !c.WaitUntil(new(last.End()), "补正到期", isMoot) && !c.IsOver() {
-		const why = "过了事项的结束日期还没有补正"
-		c.End(procedure.Outcome{State: procedure.Lapsed, Result: why + "；仍要开展的，请重新申请", Brief: why}, procedure.SystemSchedule)
+	if c.isPaidAfterwards() {
+		c.WaitUntil(nil, "等待补正", isMoot)
+		return
 	}
+	c.CopyTo("申请还在等补正；过了 "+last.Long()+"还没有提交的，申请失效", admission.Supplement.Seat, "")
+	if c.WaitUntil(new(last.End()), "补正到期", isMoot) || c.IsOver() || c.isPaidAfterwards() {
+		return
+	}
+	const why = "过了事项的结束日期还没有补正"
+	c.End(procedure.Outcome{State: procedure.Lapsed, Result: why + "；仍要开展的，请重新申请", Brief: why}, procedure.SystemSchedule)
 }

@@ -21,6 +21,10 @@ type execution struct {
 	listed       bool     // it is on the district's list
 	lastDayWatch int      // the number of the lane that watches the last day; an earlier one ends
 
+	lapsed        bool          // the emergency was not published in time, and only its payment goes on
+	arrearsDue    calendar.Date // see fundingDay
+	awaitsArrears bool          // the handovers stay open although the execution has ended
+
 	// separateStarts: the communities start one by one, and the last day ends the matter. Without it, as in earlier histories, all must confirm first.
 	separateStarts bool
 	funded         bool
@@ -56,6 +60,7 @@ func (c admissionCase) startHandovers() {
 func (c admissionCase) resumeExecution(period int) (procedure.Outcome, error) {
 	c.EarlyEnd().SetCleanup(removeFromList)
 	c.run.listed, c.run.regularised = true, true
+	c.run.funded = true
 	for _, h := range c.Units().Restore() {
 		if h.Stage() == admission.Progress.Name {
 			c.resumeReport(h)
@@ -74,9 +79,9 @@ func (c admissionCase) startHandover(h *caserun.UnitLane) {
 // runHandover asks one community to confirm that its money has arrived. While the money is missing, the applicant is asked to pay
 // again. After the confirmation the community counts as executing, and is asked for the current period's report.
 func (c admissionCase) runHandover(h *caserun.UnitLane) {
-	ended := func() bool { return c.run.ended }
+	ended := func() bool { return c.run.ended && !c.run.awaitsArrears }
 	confirm := func() (procedure.Answer, bool) {
-		return c.Units().DecideOn(h, admission.Handover, caserun.ForCommunity(h.Unit), caserun.Until(ended))
+		return c.Units().DecideOn(h, admission.Handover, caserun.ForCommunity(h.Unit), c.wordedForArrears(), caserun.Until(ended))
 	}
 	readStart := func() calendar.Date { return c.matter.Start }
 	moved := caserun.ChangeOf(c.Case, readStart)
@@ -87,7 +92,7 @@ func (c admissionCase) runHandover(h *caserun.UnitLane) {
 	if h.Stage() == "" {
 		answer, asked = confirm()
 	} else {
-		answer, asked = c.Units().ResumeOn(h, caserun.Until(moot))
+		answer, asked = c.Units().ResumeOn(h, c.wordedForArrears(), caserun.Until(moot))
 	}
 	for asked && !ended() && (answer == procedure.Missing || answer == procedure.Paid || isOutdated()) {
 		if answer == procedure.Paid {
@@ -96,7 +101,8 @@ func (c admissionCase) runHandover(h *caserun.UnitLane) {
 		}
 		h.UnitName = handoverCommunityName(h)
 		moved = caserun.ChangeOf(c.Case, readStart)
-		answer, asked = c.Units().DecideOn(h, admission.Funding, caserun.DueOn(c.matter.Start), caserun.About("补拨："+h.UnitName), caserun.Until(moot))
+		answer, asked = c.Units().DecideOn(h, admission.Funding, caserun.DueOn(c.fundingDay()), c.wordedForArrears(),
+			caserun.About("补拨："+h.UnitName), caserun.Until(moot))
 	}
 	if c.IsOver() || ended() {
 		return
@@ -135,6 +141,9 @@ func (c admissionCase) unconfirmedCommunities() (names []string) {
 
 // startText returns the event log's text for the start of the execution.
 func (c admissionCase) startText() string {
+	if c.hasBegunEarly() {
+		return "已有社区确认经费到位，紧急事项继续执行"
+	}
 	if len(c.unconfirmedCommunities()) > 0 {
 		return "已有社区确认经费到位，进入执行；其余社区确认以后各自开始"
 	}
@@ -147,7 +156,11 @@ func (c admissionCase) fundingSubject() string {
 		return ""
 	}
 	n := len(c.matter.Communities)
-	return fmt.Sprintf("%d 个社区，合计 %s 元", n, c.matter.Total(n))
+	subject := fmt.Sprintf("%d 个社区，合计 %s 元", n, c.matter.Total(n))
+	if c.run.lapsed {
+		return "事项已经失效，已经做了的仍须拨付：申请的是 " + subject
+	}
+	return subject
 }
 
 // notifyOfUnconfirmed tells the applicant and the admission office which communities, if any, have not confirmed their money.
@@ -156,7 +169,10 @@ func (c admissionCase) notifyOfUnconfirmed() {
 	if len(names) == 0 || !c.UsesNewPath(gate.UnconfirmedCommunitiesAreReported) {
 		return
 	}
-	why := "事项已经开始；" + listCommunities(names) + "还没有确认经费到位，没有开始执行"
+	why := "事项已经开始；" + listCommunities(names) + "还没有确认经费到位"
+	if !c.matter.Urgent {
+		why += "，没有开始执行"
+	}
 	c.CopyTo(why, admission.Funding.Seat, "")
 	c.CopyTo(why, admission.Office(), "")
 }
@@ -168,7 +184,10 @@ func (c admissionCase) exitOutcome() procedure.Outcome {
 	if len(names) == 0 {
 		return exit
 	}
-	exit.Result += "；" + listCommunities(names) + "没有确认经费到位，没有执行"
+	exit.Result += "；" + listCommunities(names) + "没有确认经费到位"
+	if !c.matter.Urgent {
+		exit.Result += "，没有执行"
+	}
 	if c.matter.Fen > 0 {
 		exit.Brief = exit.Result
 		exit.Result += "，涉及经费 " + c.matter.Total(len(names)) + " 元，请申请单位核对"

@@ -8,10 +8,23 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
 	"gongzhi/workflows/caserun"
+	"gongzhi/workflows/gate"
 )
 
 // A report that the joint meeting has ordered is taken until the case closes. It has a lane of its own, so that a late one
 // holds up neither the next period, nor the end, nor a new run.
+
+// finalReportDays is how many days before its due day the final report is asked for.
+const finalReportDays = 7
+
+// awaitFinalReport waits until the final report of the last period p is to be asked for. It returns false if p is cut short.
+func (c admissionCase) awaitFinalReport(p period) bool {
+	opens := p.lastDue.AddDays(-finalReportDays)
+	if !opens.After(c.Today()) || !c.UsesNewPath(gate.FinalReportOpensNearEnd) {
+		return true
+	}
+	return !c.WaitUntil(new(opens.Start()), "等待结束报送", func() bool { return c.isCutShort(p) })
+}
 
 // startReport asks a community for its report of the period p, and returns at once.
 func (c admissionCase) startReport(unit string, p period, subject string) {

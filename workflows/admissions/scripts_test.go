@@ -40,7 +40,8 @@ func admittedWith(reports admission.Reports) []wt.Scene {
 // admissionScripts returns the main paths of admissions, refusals and revisions.
 func admissionScripts() []wt.Script {
 	const start = wt.Monday
-	return []wt.Script{
+	return append(emergencyScripts(), []wt.Script{
+		silentReviewScript(),
 		{Name: "admission-exit", Start: start, Filing: two(unchanged), Until: "2026-12-21 00:00", State: procedure.Completed,
 			Scenes: append(admitted(), wt.Says("2026-11-20 10:00", "progress", procedure.Report, wt.Director("0101"), wt.Director("0102")))},
 		{Name: "admission-silent", Start: start, Filing: two(unchanged), Until: "2026-12-21 00:00", State: procedure.Completed,
@@ -111,7 +112,7 @@ func admissionScripts() []wt.Script {
 				wt.Says(start, "decision", procedure.Agree, wt.Meeting),
 				wt.Says(start, "publication", procedure.Publish, wt.Office),
 			}},
-	}
+	}...)
 }
 
 // variants derives the scripts with corrections, and those that continue as new.

@@ -196,7 +196,9 @@ func (c Case) openRound(r *Round, a askOptions) bool {
 	req.Beside = a.beside
 	req.Opening = &activities.Opening{Kind: c.filing.Kind, Version: c.filing.Version, Filer: c.filing.Initiator, Excludes: r.stage.Excludes, Sign: r.stage.Sign,
 		Judges: c.excludesApplicant(r.stage), OtherLeader: r.stage.OtherLeader}
+	shared := c.planShare(&a)
 	running := c.RunningClock(r.stage.Clock)
+	c.Deadlines().KeepWithinLimit(running)
 	switch {
 	case running != nil:
 		req.Running = &running.deadline
@@ -213,6 +215,10 @@ func (c Case) openRound(r *Round, a askOptions) bool {
 		req.Reckon = &activities.DeadlineInput{Anchor: c.periodStart(r.stage), Rule: calendar.Within(period)}
 	}
 	p, ok := c.resolvePlan(req, r.label+"：开启")
+	var limited *limitation
+	if running == nil {
+		limited = c.limitPlan(r, reminds, &p)
+	}
 	if !ok || c.IsOver() || p.Merged {
 		return false
 	}
@@ -236,6 +242,11 @@ func (c Case) openRound(r *Round, a askOptions) bool {
 		}
 		r.clock = c.Deadlines().AddClock(name, r.stage.Title, r.stage.Under(c.filing.Sources).Basis, *p.Deadline, p.Alarms)
 		r.clock.reminds, r.clock.fixed, r.clock.missed = reminds, !a.dueDay.IsZero(), a.missed
+		r.clock.limited, r.clock.partOf = limited, shared
+		if limited != nil || shared != nil { // it counts from the start of that other clock
+			r.clock.pauses = slices.Clone(p.Deadline.Pauses)
+			r.clock.fixed = r.clock.fixed && limited == nil
+		}
 	}
 	if a.owed && r.isOverdue(c.now(c.ctx)) && c.UsesNewPath(gate.PaymentIsLateAtOnce) {
 		r.clock.missed = map[procedure.Holder]time.Time{}
@@ -263,6 +274,7 @@ func (c Case) awaitRoundChange(r *Round) {
 			}
 		}
 	}
+	c.limitRound(r)
 	var until *time.Time
 	var alarm *procedure.Alarm
 	version := 0

@@ -31,6 +31,8 @@ type Clock struct {
 	missedBy *procedure.Holder              // the holder when it expired
 	missed   map[procedure.Holder]time.Time // the deadline that each holder of a task has missed
 	missedIn map[string]procedure.Holder    // by user: the holder in whose name the user passed on a late task
+	limited  *limitation                    // nil: it ends before the limit, or the case has none
+	partOf   *Clock                         // see Sharing
 	version  int                            // grows whenever the dates change
 }
 
@@ -47,7 +49,7 @@ func (k *Clock) IsPaused() bool { return k.held || k.ordered }
 func (k *Clock) IsPausable() bool { return !k.IsPaused() && !k.stopped && !k.fixed }
 
 func (k *Clock) nextAlarm() *procedure.Alarm {
-	if k.IsPaused() || len(k.alarms) == 0 {
+	if k.IsPaused() || len(k.alarms) == 0 || k.limited.precedes(k.alarms[0]) {
 		return nil
 	}
 	return &k.alarms[0]

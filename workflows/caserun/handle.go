@@ -232,6 +232,7 @@ func (c Case) resumeOrderedPauses(cmd procedure.Command) error {
 	if !resumed { // another command has resumed them
 		return c.checkCommand(cmd)
 	}
+	c.limitOpenRounds()
 	return nil
 }
 

@@ -100,8 +100,14 @@ func (c Case) extendTask(t *task, cmd procedure.Command) error {
 	if err := c.checkCommand(cmd); err != nil {
 		return err
 	}
+	if err := c.checkExtension(t.round, *p.Deadline); err != nil {
+		return err
+	}
 	k.extended = true
 	c.applyDeadline(k, p, cmd.Actor, cmd.ID)
-	c.markBusy(t.round.lane) // the round waits for other alarms now
+	c.markBusy(t.round.lane)                                                // the round waits for other alarms now
+	if k.partOf != nil && k.partOf.limited == nil && !k.partOf.IsPaused() { // the later stage keeps its days
+		c.Deadlines().Extend(k.partOf.name, calendar.Workdays(cmd.Days))
+	}
 	return nil
 }

@@ -32,6 +32,7 @@ type askOptions struct {
 	missed       map[procedure.Holder]time.Time // who has missed dueWith already
 	owed         bool                           // see Owed
 	dueWith      *calendar.Deadline             // the deadline of another round, which this one gets too
+	share        func() Share                   // see Sharing
 	keptAnswers  []*task                        // answers that stay valid when a step is asked again after 撤回
 	takenBack    *task                          // the answer that was taken back, whose holder is asked again
 	moot         func() bool                    // reports that the round is no longer needed

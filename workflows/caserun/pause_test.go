@@ -141,7 +141,9 @@ func TestPause_BothMustLetGo(t *testing.T) {
 var tenDays = procedure.Span{Figure: "urgent_regularisation", Unit: calendar.Workday}
 
 func lapsing(c caserun.Case) (procedure.Outcome, error) {
-	c.Deadlines().Lapse("补办时限", tenDays, procedure.Basis{}, "逾期未补办，已失效")
+	c.Deadlines().Watch(c.StartClock("补办时限", "补办时限", tenDays, procedure.Basis{}), func(k caserun.Case) {
+		k.End(procedure.Outcome{State: procedure.Lapsed, Result: "逾期未补办，已失效"}, procedure.SystemClock)
+	})
 	c.Decide(wt.StageA)
 	c.StopClock(c.RunningClock("补办时限"))
 	c.Decide(stageC)

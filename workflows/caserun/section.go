@@ -17,6 +17,7 @@ type section struct {
 	path      []pathEntry // what this pass has done, without the entries of loops that it has repeated
 	earlier   []pathEntry // the entries of the earlier pass that this one has not taken over
 	unwinding bool        // the pass is being left, so every verb on its lanes returns at once
+	lapse     string      // why the pass is being left, if LapseSection does it
 }
 
 // pathEntry is a round or an effect on the path of a section.
@@ -62,9 +63,14 @@ func (c Corrections) IsGoingBack() bool { return c.lane.section != nil && c.lane
 
 // abandonRounds closes the rounds that were open on the lane and its descendants when the section was left.
 func (c Case) abandonRounds() {
+	cause, why := procedure.DropUnneeded, WhyReplaced
+	if s := c.lane.section; s != nil && s.lapse != "" {
+		cause, why = procedure.DropCaseEnded, s.lapse
+		s.lapse = ""
+	}
 	var rounds []*Round
 	for _, t := range c.openTasksOn(c.lane) {
-		c.dropTask(c.ctx, t, procedure.DropUnneeded, WhyReplaced)
+		c.dropTask(c.ctx, t, cause, why)
 		if !slices.Contains(rounds, t.round) {
 			rounds = append(rounds, t.round)
 		}

@@ -95,6 +95,9 @@ func (f *caseState) openTask(ctx workflow.Context, t *task, by procedure.Actor, 
 	if r.clock != nil {
 		e.Clock = r.clock.name
 		e.Due, e.Day, e.Provisional = r.clock.due()
+		if r.clock.limited != nil {
+			e.Basis = r.clock.basis
+		}
 	}
 	if own := f.startHolderDeadline(ctx, t); own != nil {
 		e.Due, e.Day, e.Provisional, e.Overdue = own.Due, own.Day, false, own.Overdue

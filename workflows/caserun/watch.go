@@ -1,9 +1,5 @@
 package caserun
 
-import (
-	"gongzhi/procedure"
-)
-
 // Watch calls late when a clock of the case runs out before it is stopped, for example to notify a supervisor (督办) or to end the
 // case. It returns at once; late runs on its own lane, outside any chain. Pauses and extensions move the timer.
 func (c Deadlines) Watch(k *Clock, late func(Case)) {
@@ -27,13 +23,5 @@ func (c Deadlines) Watch(k *Clock, late func(Case)) {
 		late(side)
 		side.Flush()
 		c.runningWatches--
-	})
-}
-
-// Lapse starts a clock named title and returns at once. Unless it is stopped within span, the case ends as lapsed with the text result.
-func (c Deadlines) Lapse(title string, span procedure.Span, basis procedure.Basis, result string) {
-	k := c.StartClock(title, title, span, basis)
-	c.Watch(k, func(Case) {
-		c.setOutcome(procedure.Outcome{State: procedure.Lapsed, Result: result}, procedure.SystemClock, "")
 	})
 }

@@ -72,6 +72,8 @@ const (
 	AbandonedSupplementLapses         ID = "an abandoned supplement lapses"       // 4fc9676
 	ListFollowsWorkload               ID = "the list follows the workload"        // 4fc9676
 	ExitPassesCorrectedReport         ID = "the exit passes a corrected report"   // 4fc9676
+	SupplementedCommunitiesAreTold    ID = "supplemented communities are told"    // next
+	FinalReportOpensNearEnd           ID = "the final report opens near the end"  // next
 )
 
 // The gates of polls.
@@ -148,6 +150,8 @@ const (
 	OwnDeadline            Series = "own-deadline#"          // de3fe92: by the number of the case's last event
 	OneCommandAtATime      Series = "one command at a time@" // a58e6f1: by the number of overlapping commands
 	SeparateStarts         Series = "separate-starts@"       // a58e6f1: by the day
+	DueWithinLimit         Series = "due-within-limit#"      // next: by the number of the case's last event
+	EmergencyIsPaid        Series = "emergency-is-paid-"     // next: by the day
 	Checkpoint             Series = "checkpoint@"            // a58e6f1: by the length of the history
 	AddedNotice            Series = "notice-"                // b10c125: by the code of a notice that has "added" in an election's notices.json
 	FlowFailedCount        Series = "flow-failed-count-"     // de3fe92: by how often it was asked

@@ -2,7 +2,7 @@
 //
 // A case moves along edges. Besides, it may repeat a step, take an optional one, pass over a step that can be skipped or that it has
 // done before, and end early. An intervention may also put it at any step: a correction of its form, an amendment, the ruling of a
-// linked case, an answer that is taken back, an operator's return or a migration. Every other move is a deviation.
+// linked case, an answer that is taken back, an operator's return, a lapse or a migration. Every other move is a deviation.
 package casepath
 
 import (
@@ -171,7 +171,7 @@ func (p *Path) noteAnswer(e procedure.Event, a procedure.Answered) {
 }
 
 func (p *Path) noteDroppedTask(_ procedure.Event, d procedure.Dropped) {
-	if d.Reason() == procedure.DropTakenBack {
+	if d.Reason() == procedure.DropTakenBack || d.Reason() == procedure.DropCaseEnded {
 		p.intervene()
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
+	"gongzhi/procedure/admission"
 	"gongzhi/test/sim"
 )
 
@@ -106,6 +107,9 @@ func fileAdmission(w *sim.World) {
 		form["not_negative"] = "由我局负责，社区只告知居民"
 		form["demands"] = sim.Object{"plaque": false, "body": false, "ledger": false, "appraisal": false, "system": false}
 	}
+	if form["person_days"].(int)%3 != 0 { // the others are filed as by an older client
+		form["version"] = admission.Procedure().Versions().Latest()
+	}
 	_, r := w.FileDriven(by, "admission", form, drawAdmissionPlan(w).drive)
 	r.Must()
 	if form["reapplies"] != nil {
@@ -200,6 +204,8 @@ func (r *admissionRun) answer(t *sim.Turn) {
 	case "inquiry":
 		if r.mustRevoke() {
 			t.Answer = procedure.Revoke
+		} else if t.Answer == procedure.Keep && r.W.Chance(50) {
+			t.Answer = admission.Rectified
 		}
 	}
 	if t.Answer == procedure.Return && r.detours != nil && r.W.Chance(50) { // a correction comes between two hearings
@@ -209,10 +215,11 @@ func (r *admissionRun) answer(t *sim.Turn) {
 	}
 }
 
-// staysSilent skips a task that is never answered, and reports whether it did. Long-term work that has not begun would wait for good.
+// staysSilent skips a task that is never answered, and reports whether it did. Long-term work that has not begun would wait for good,
+// and so would the payment of an emergency.
 func (r *admissionRun) staysSilent(t *sim.Turn) bool {
 	ends := !admissionFormOf(r.Case).End.IsZero() || r.Case.Case.State == procedure.Executing && r.mergeAt == ""
-	if r.silent == "" && t.Task.Stage == r.silentAt && ends {
+	if r.silent == "" && t.Task.Stage == r.silentAt && ends && !admissionFormOf(r.Case).Urgent {
 		r.silent = t.Task.ID
 	}
 	t.Skip = t.Skip || t.Task.ID == r.silent
@@ -228,7 +235,7 @@ func (r *admissionRun) decide(t *sim.Turn) {
 		return cases.ActionView{}
 	}
 	plain, conditional := offer(procedure.Agree), offer(procedure.AgreeIf)
-	expired := admissionFormOf(r.Case).expiredOn(r.W.Today())
+	expired := admissionFormOf(r.Case).expiredOn(r.W.Today()) && !admissionFormOf(r.Case).Urgent
 	if offer(procedure.Object).Allowed && (plain.Allowed == expired || !conditional.Allowed) {
 		r.Failf("admission.expired", "the work has ended: %t; it can be admitted: %t, on conditions: %t", expired, plain.Allowed, conditional.Allowed)
 	}

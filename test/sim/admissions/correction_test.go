@@ -227,7 +227,7 @@ func TestUrgencyFollowsACorrection(t *testing.T) {
 		sim.CorrectAndConfirm(urgent, sim.Object{"urgent": false})
 		sim.CorrectAndConfirm(calm, sim.Object{"urgent": true, "declaration": "临政发7号"})
 		require.Contains(t, sim.CopyReasons(urgent), "0101申请已经更正，不用按紧急事项先行承担这项工作")
-		require.Contains(t, sim.CopyReasons(calm), "0101紧急事项先行进入，正在补办手续")
+		require.Regexp(t, "^0101请从 .*起开始做", sim.CopyReasons(calm)[0])
 		passWorkingDays(w, admissionRegulariseDays+1)
 		require.True(t, urgent.Open())
 		require.Equal(t, procedure.Lapsed, calm.Case.State)

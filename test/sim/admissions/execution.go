@@ -137,7 +137,7 @@ func (a *admissionAudit) allPaid() bool {
 
 // expectLapse notes that a matter which no community has accepted ends with its last day, whoever is silent.
 func (a *admissionAudit) expectLapse(now time.Time) {
-	if !a.Approved || a.executing || a.End != "" || a.form.End.IsZero() {
+	if !a.Approved || a.executing || a.End != "" || a.form.End.IsZero() || a.form.Urgent {
 		return
 	}
 	due := sim.LaterTime(a.approvedAt, sim.AtHour(a.form.End, 24))
@@ -156,7 +156,7 @@ func (a *admissionAudit) followExecution(e cases.EventView) {
 		a.checkExecutionSettled()
 	}
 	a.expectLapse(e.At)
-	if a.executing && a.End == "" && (a.form.Reports != "" || a.OpenRound("progress") == nil) {
+	if a.executing && a.End == "" && a.endsAs == "" && (a.form.Reports != "" || a.OpenRound("progress") == nil) {
 		a.expectPeriod(e.At)
 	}
 	switch e.Type {
@@ -203,7 +203,10 @@ func (a *admissionAudit) checkExecutionSettled() {
 	if a.mustList {
 		a.Failf("list", "the work is published at %s, and the list does not change", sim.FormatMoment(a.Now))
 	}
-	if a.anyPaid() && !a.executing {
+	if a.endsAs != "" && !a.awaitsPayment() {
+		a.Failf("emergency", "everybody is paid at %s, and the case goes on", sim.FormatMoment(a.Now))
+	}
+	if a.anyPaid() && !a.executing && a.endsAs == "" {
 		a.Failf("order", "a community has the money at %s, and the execution does not begin", sim.FormatMoment(a.Now))
 	}
 	if a.complaints > 0 && a.period > 0 && a.OpenRound("inquiry") == nil {
@@ -242,12 +245,17 @@ func (a *admissionAudit) expectPeriod(now time.Time) {
 	over := a.form.expiredOn(first)
 	if over {
 		first = a.form.End.AddDays(1)
+	} else if a.form.Reports == "final" && a.form.hasReport(a.period+1) {
+		first = sim.LaterDay(first, a.form.reportDay(a.period+1, first).AddDays(-admissionFinalReportDays))
 	}
 	due := sim.LaterTime(a.idleSince, sim.AtHour(first, 0))
 	switch {
 	case now.Before(due.Add(-sim.SameMoment)):
 	case !sim.Simultaneous(now, due):
 		a.Failf("reports", "nothing follows period %d at %s", a.period, sim.FormatMoment(due))
+	case over && a.form.Urgent && a.form.Fen > 0 && a.awaitsPayment():
+		a.endsAs = procedure.Completed
+		a.VoidOpenRoundsOf("progress", "inquiry")
 	case over:
 		a.End = procedure.Completed
 		a.VoidOpenRounds()
@@ -312,7 +320,7 @@ func (a *admissionAudit) checkListed(e cases.EventView) {
 	}
 	a.mustList = false
 	a.listed = true
-	if !a.C.Open() { // the list no longer shows it
+	if !a.C.Open() || a.form.expiredOn(a.C.W.Today()) { // the list no longer shows it
 		return
 	}
 	until := ""

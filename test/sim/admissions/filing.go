@@ -106,7 +106,8 @@ func probeAdmissionDates(by *sim.Actor, form sim.Object) {
 	if len(w.Cases) == 0 {
 		probe(false, "work that ends on its first day", first, first, "")
 		probe(true, "an emergency from today", today, first, "临政发7号")
-		probe(false, "an emergency from yesterday", today.AddDays(-1), first, "临政发7号")
+		probe(true, "an emergency from yesterday", today.AddDays(-1), first, "临政发7号")
+		probe(false, "an emergency of two years ago", today.AddMonths(-24), first, "临政发7号")
 		probe(false, "an emergency that nobody has declared", today, first, " ")
 	}
 	heard, decided := admissionReviewDays+admissionHearingDays, admissionReviewDays+admissionDecisionDays

@@ -7,6 +7,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
 	"gongzhi/procedure"
+	"gongzhi/procedure/admission"
 	"gongzhi/test/sim"
 )
 
@@ -15,6 +16,7 @@ const (
 	admissionReviewDays     = 3
 	admissionHearingDays    = 5
 	admissionDecisionDays   = 15
+	admissionMeetingDays    = 3
 	admissionPublishDays    = 5
 	admissionRegulariseDays = 10
 )
@@ -25,6 +27,9 @@ const (
 	admissionWarningDays   = 7
 	admissionRemainderDays = 14
 )
+
+// admissionFinalReportDays is how many days before its due day the final report is asked for.
+const admissionFinalReportDays = 7
 
 // admissionRules say who acts in each stage, and who hears of his delay (docs/handbook/posts.md).
 func admissionRules() map[string]sim.StageRule {
@@ -72,11 +77,17 @@ type admissionForm struct {
 	Urgent      bool
 	PersonDays  int `json:"person_days"`
 	Reports     string
+	Version     procedure.StepsVersion
 }
 
 func admissionFormOf(c *sim.Case) (form admissionForm) {
 	c.Decode(c.Filing.Form, &form)
 	return form
+}
+
+// notesSilence reports whether the joint review ends when its time is up.
+func (f admissionForm) notesSilence() bool {
+	return !admission.Form{Version: f.Version}.Has(admission.ReviewAwaitsEverybody)
 }
 
 // expiredOn reports whether a day lies after the last day of a temporary matter.
@@ -105,11 +116,16 @@ type admissionAudit struct {
 	supplementLapsesAt time.Time // of the last supplement that was requested; zero: never
 	isWarned           bool      // of that
 
+	rules       map[string]sim.StageRule
+	decisionDay calendar.Date
+
 	admissionExecution
+	admissionArrears
 }
 
 func newAdmissionAudit(c *sim.Case) *admissionAudit {
-	a := &admissionAudit{RoundAudit: sim.NewRoundAudit(c, admissionRules(), "formal-review"), pausedBy: map[string]procedure.Actor{}}
+	rules := admissionRules()
+	a := &admissionAudit{RoundAudit: sim.NewRoundAudit(c, rules, "formal-review"), rules: rules, pausedBy: map[string]procedure.Actor{}}
 	a.OnEvent = a.followEvent
 	a.OnOpen = a.checkOpening
 	a.OnLeave = a.followResult
@@ -120,6 +136,9 @@ func newAdmissionAudit(c *sim.Case) *admissionAudit {
 // check follows the events that are new.
 func (a *admissionAudit) check() {
 	a.form = admissionFormOf(a.C)
+	review := a.rules["joint-review"]
+	review.Hearing = a.form.notesSilence()
+	a.rules["joint-review"] = review
 	a.RoundAudit.Check()
 }
 
@@ -127,12 +146,17 @@ func (a *admissionAudit) followEvent(e cases.EventView) {
 	a.followEmergency(e)
 	a.followSupplement(e)
 	a.followExecution(e)
+	a.followArrears(e)
 	var p struct {
 		Task, Clock string
 		Cause       procedure.DropCause
 		Amends      *procedure.Amends
+		Deadline    struct{ Day string }
 	}
 	a.C.Decode(e.Data, &p)
+	if p.Clock == "decision" && p.Deadline.Day != "" {
+		a.decisionDay, _ = calendar.ParseDate(p.Deadline.Day)
+	}
 	switch e.Type {
 	case procedure.ClockPaused:
 		a.pausedBy[p.Clock] = e.Actor
@@ -168,10 +192,10 @@ func (a *admissionAudit) takeBack(step int) {
 // followEmergency checks the urgent path: the communities are told at once, and the matter lapses unless it is published in time.
 func (a *admissionAudit) followEmergency(e cases.EventView) {
 	if !a.lapsesAt.IsZero() && e.At.After(a.lapsesAt.Add(-sim.SameMoment)) {
-		a.End = procedure.Lapsed
 		if !sim.Simultaneous(e.At, a.lapsesAt) {
 			a.Failf("emergency", "the emergency goes on after %s without being regularised", sim.FormatMoment(a.lapsesAt))
 		}
+		a.expectEmergencyLapse()
 	}
 	switch e.Type {
 	case procedure.CaseCopied:
@@ -189,7 +213,7 @@ func (a *admissionAudit) followEmergency(e cases.EventView) {
 			a.lapseClock = p.Clock
 		}
 		if p.Clock == a.lapseClock {
-			a.lapsesAt = p.Deadline.Due
+			a.lapsesAt = sim.LaterTime(p.Deadline.Due, e.At) // a pause on the last day leaves no day
 		}
 		if p.Clock == a.lapseClock && e.Type == procedure.ClockPaused {
 			a.lapsesAt = time.Time{}
@@ -238,30 +262,47 @@ func (a *admissionAudit) checkOpening(r *sim.AuditedRound, p procedure.Opened) {
 			a.reviewFrom = r.Entered
 		}
 		a.reviewClock = p.Clock
-		a.CheckPeriod(p, a.reviewFrom)
+		a.checkPeriod(p, a.reviewFrom)
 		if by, paused := a.pausedBy[p.Clock]; paused && by.User == "" {
 			a.Failf("period", "the period of the formal review stays paused after the correction")
 		}
 	case "correction":
-		a.CheckPeriod(p, r.Entered)
+		a.checkPeriod(p, r.Entered)
 		a.supplementLapsesAt, a.isWarned = time.Time{}, false
-		if !a.form.End.IsZero() {
+		if !a.form.End.IsZero() && !a.form.Urgent {
 			a.supplementLapsesAt = sim.AtHour(sim.LaterDay(a.form.End, calendar.DateOf(r.Entered).AddDays(1+admissionWarningDays)), 24)
 		}
 		if _, paused := a.pausedBy[a.reviewClock]; !paused {
 			a.Failf("period", "the period of the formal review runs during the correction")
 		}
-	case "joint-review", "decision":
-		a.CheckPeriod(p, a.acceptedAt)
+	case "joint-review":
+		a.checkReviewDay(r, p)
+	case "decision":
+		a.checkPeriod(p, a.acceptedAt)
 	case "funding":
-		a.checkDueDay(p, a.form.Start)
+		a.checkDueDay(p, a.fundingDay(r.Entered))
 	case "handover":
-		a.CheckPeriod(p, r.Entered)
+		a.checkPeriod(p, r.Entered)
 		a.checkHandover(r)
 	case "progress":
 		a.checkProgress(r, p)
 	default:
-		a.CheckPeriod(p, r.Entered)
+		a.checkPeriod(p, r.Entered)
+	}
+}
+
+// checkReviewDay checks that the joint review leaves the meeting its days, unless the members would have no time themselves.
+func (a *admissionAudit) checkReviewDay(r *sim.AuditedRound, p procedure.Opened) {
+	if !a.form.notesSilence() {
+		a.checkPeriod(p, a.acceptedAt)
+		return
+	}
+	after := calendar.DateOf(r.Entered)
+	if a.form.Urgent {
+		after = after.AddDays(-1)
+	}
+	if _, isPaused := a.pausedBy["decision"]; !isPaused {
+		a.checkDueDay(p, sim.LaterDay(sim.AddWorkingDays(a.decisionDay, -admissionMeetingDays), sim.AddWorkingDays(after, 1)))
 	}
 }
 
@@ -270,7 +311,7 @@ func (a *admissionAudit) checkOpening(r *sim.AuditedRound, p procedure.Opened) {
 func (a *admissionAudit) followResult(r *sim.AuditedRound, result procedure.Answered) {
 	answer := result.Answer
 	switch {
-	case a.Approved:
+	case a.Approved || a.endsAs != "":
 		a.followExecutionResult(r, answer)
 	case answer == procedure.Return && r.Stage == "correction", answer == procedure.Submit:
 		a.Next = []string{"formal-review"}
@@ -306,7 +347,7 @@ func (a *admissionAudit) completeStep(stage string, answer procedure.Answer) {
 		a.Approved = true
 		a.decision = answer
 		a.approvedAt = a.Now
-		if a.form.expiredOn(calendar.DateOf(a.decidedAt)) {
+		if !a.form.Urgent && a.form.expiredOn(calendar.DateOf(a.decidedAt)) {
 			a.Failf("expired", "work that has ended on %s is admitted at %s", a.form.End, sim.FormatMoment(a.decidedAt))
 		}
 	}

@@ -42,6 +42,8 @@ export interface FormHints {
   movable?: string;
   /** Shows a field only when other fields have one of the named values; true means «filled in». */
   when?: Record<string, Record<string, unknown>>;
+  /** Draws an empty field only while the check has a finding with one of these codes. */
+  after_finding?: Record<string, string[]>;
   /** Fields that are required whenever `when` shows them. */
   needed?: string[];
   /** How each field that the server computes comes about, in words. */

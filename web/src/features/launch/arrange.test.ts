@@ -38,3 +38,13 @@ it("calls nothing an error that is only not filled in yet", () => {
   expect(isPremature(on("block", { stops: true }), {}, false)).toBe(false);
   expect([false, true].map((isTyped) => isPremature(on("warn"), {}, isTyped))).toEqual([true, false]);
 });
+
+it("draws a field that answers a finding only after that finding, or if it is filled in", () => {
+  const hit: Finding = { level: "block", code: "hit", message: "" };
+  const isDrawn = (form: Record<string, unknown>, ...findings: Finding[]) =>
+    arrangeSections(schema, { after_finding: { need: ["hit"] } }, form, findings).main[0]?.fields.includes("need");
+  expect(isDrawn({}, { ...hit, code: "other" })).toBe(false);
+  expect(isDrawn({}, { ...hit, stops: true })).toBe(false);
+  expect(isDrawn({}, hit)).toBe(true);
+  expect(isDrawn({ need: "只是提到" })).toBe(true);
+});

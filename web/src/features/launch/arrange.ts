@@ -1,4 +1,5 @@
-import { type FieldSchema, type FormHints, isAsked, sectionsOf } from "../../lib/form";
+import type { Finding } from "../../api/types";
+import { type FieldSchema, type FormHints, isAsked, isEmpty, sectionsOf } from "../../lib/form";
 
 /** More fields than these from earlier steps are folded. */
 const mostUnfolded = 4;
@@ -7,11 +8,24 @@ const mostUnfolded = 4;
  * The sections of a form with the fields that it draws. The fields that a task's stage asks for come first. Those that earlier steps
  * have filled in follow them in `main` if they are few, and are otherwise returned as `earlier`, to be folded.
  */
-export function arrangeSections(schema: FieldSchema, ui: FormHints, form: Record<string, unknown>) {
+export function arrangeSections(
+  schema: FieldSchema,
+  ui: FormHints,
+  form: Record<string, unknown>,
+  findings: Finding[] = [],
+) {
+  const awaitsFinding = (field: string) => {
+    const codes = ui.after_finding?.[field];
+    return codes && isEmpty(form[field]) && !findings.some((f) => codes.includes(f.code) && !f.stops);
+  };
   const isDrawn = (f: string) => isAsked(f, form, ui) && !ui.settled?.includes(f) && ui.widgets?.[f] !== "none";
   const pick = (part: string, isWanted: (field: string) => boolean) =>
     sectionsOf(schema, ui)
-      .map((s) => ({ ...s, key: part + s.title, fields: s.fields.filter((f) => isDrawn(f) && isWanted(f)) }))
+      .map((s) => ({
+        ...s,
+        key: part + s.title,
+        fields: s.fields.filter((f) => isDrawn(f) && !awaitsFinding(f) && isWanted(f)),
+      }))
       .filter((s) => s.fields.length > 0);
   const fresh = pick("fresh", (f) => Boolean(ui.fresh?.includes(f)));
   const others = pick("", (f) => !ui.fresh?.includes(f));

@@ -117,7 +117,7 @@ export function ObjectTemplate(props: ObjectFieldTemplateProps<FormData, RJSFSch
   if (only) {
     return content(only);
   }
-  const { main, earlier } = arrangeSections(procedure.schema, procedure.ui, form);
+  const { main, earlier } = arrangeSections(procedure.schema, procedure.ui, form, context.findings);
   const faulty = [...wrong, ...errors.map((e) => e.field ?? "")].map((path) => path.split(".")[0]);
   const isWrong = (fields: string[]) => fields.some((f) => faulty.includes(f));
   return (

@@ -1,0 +1,122 @@
+package admissions
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/notify"
+	"gongzhi/procedure"
+	"gongzhi/procedure/admission"
+	"gongzhi/test/sim"
+)
+
+// emergencyStory files an emergency for two communities, which starts today and ends some days later.
+func emergencyStory(t *testing.T, days int, script func(w *sim.World, c *sim.Case)) {
+	t.Helper()
+	t.Parallel()
+	sim.InCalmDistrict(t, func(w *sim.World) {
+		form := sim.AdmissionApplication(w, w.Today())
+		form["end"] = w.Today().AddDays(days).String()
+		form["communities"] = []string{"0101", "0201"}
+		form["urgent"] = true
+		form["declaration"] = "临政发7号"
+		form["version"] = admission.Procedure().Versions().Latest()
+		w.Actor("0101", procedure.CommunityDirector)
+		script(w, sim.MustFile(w.Actor(sim.StatisticsBureau, procedure.DepartmentClerk), "admission", form))
+	})
+}
+
+// payBoth pays and confirms the money, which at first does not reach one community.
+func payBoth(c *sim.Case) {
+	answerStage(c, "funding", procedure.Paid)
+	answerStage(c, "handover", procedure.Received)
+	answerStage(c, "handover", procedure.Missing)
+	c.W.LoseEngine()
+	answerStage(c, "funding", procedure.Paid)
+	answerStage(c, "handover", procedure.Received)
+}
+
+// briefOf returns the case with the brief of an open stage, as its holder gets it.
+func briefOf(c *sim.Case, stage string) string {
+	task := sim.OpenTask(c, stage)
+	return string(c.W.Actor(task.Holder.Unit, task.Holder.Role).Get("/cases/" + c.Number).Body)
+}
+
+func TestAnEmergencyThatEndsBeforeItsMeetingIsAdmittedAndPaid(t *testing.T) {
+	emergencyStory(t, 2, func(w *sim.World, c *sim.Case) {
+		filed := admissionFormOf(c)
+		orders := sim.MessagesOf(w.Actor("0101", procedure.CommunityDirector), notify.Order)
+		require.Len(t, orders, 1)
+		require.Regexp(t, "请今天就开始做.*"+filed.Title, orders[0])
+		admitUntil(c, "decision")
+		passWorkingDays(w, 5)
+		payBoth(admitUntil(c, "funding"))
+		require.Equal(t, procedure.Completed, c.Case.State)
+		require.Equal(t, filed, admissionFormOf(c))
+		require.Empty(t, w.ListedItems())
+	})
+}
+
+func TestALapsedEmergencyIsStoppedAndPaid(t *testing.T) {
+	emergencyStory(t, 60, func(w *sim.World, c *sim.Case) {
+		lapse := sim.AddWorkingDays(w.Today(), admissionRegulariseDays)
+		admitUntil(c, "joint-review")
+		answerStage(c, "joint-review", procedure.Agree)
+		passWorkingDays(w, 8)
+		task := sim.OpenTask(c, "decision")
+		require.Equal(t, lapse.String(), task.Day)
+		sim.RequireWords(t, briefOf(c, "decision"), "逾期未反馈，不算同意", lapse.Long()+"审定并公布")
+		require.True(t, sim.Act(w.Operator, task.ID, sim.Object{"action": procedure.ActExtend, "days": 1, "opinion": "会议改期。"}).Says("extend.limit"))
+
+		passWorkingDays(w, 3)
+		require.Equal(t, []string{"funding"}, sim.OpenStageNames(c))
+		require.Contains(t, briefOf(c, "funding"), "admission.lapse")
+		require.Contains(t, sim.MessagesOf(w.Actor("0101", procedure.CommunityDirector), notify.Order)[0], "请停止这项工作")
+		sim.CorrectAndConfirm(c, sim.Object{"communities": []string{"0101", "0102"}})
+		payBoth(c)
+		require.Equal(t, procedure.Lapsed, c.Case.State)
+	})
+}
+
+func TestARefusedOrWithdrawnEmergencyLeavesItsDebtWithTheApplicant(t *testing.T) {
+	t.Parallel()
+	for name, end := range map[string]func(c *sim.Case){
+		"refused": func(c *sim.Case) { answerStage(c, "formal-review", procedure.Refuse) },
+		"withdrawn": func(c *sim.Case) {
+			c.Act(sim.ApplicantOf(c), sim.Object{"action": procedure.ActWithdraw, "opinion": "不再申请。"}).Must()
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			emergencyStory(t, 9, func(_ *sim.World, c *sim.Case) {
+				end(c)
+				require.Len(t, sim.MessagesOf(sim.ApplicantOf(c), notify.Order), 1)
+			})
+		})
+	}
+}
+
+func TestTheDueDayFollowsACorrectedUrgency(t *testing.T) {
+	admissionStory(t, func(w *sim.World, c *sim.Case) {
+		ordinary := sim.OpenTask(admitUntil(c, "decision"), "decision").Day
+		sim.CorrectAndConfirm(c, sim.Object{"urgent": true, "declaration": "临政发7号"})
+		require.Equal(t, sim.AddWorkingDays(w.Today(), admissionRegulariseDays).String(), sim.OpenTask(c, "decision").Day)
+		sim.CorrectAndConfirm(c, sim.Object{"urgent": false})
+		require.Equal(t, ordinary, sim.OpenTask(c, "decision").Day)
+		w.LoseEngine()
+	})
+}
+
+func TestAnInquiryIsReportedInItsOwnWords(t *testing.T) {
+	admissionStory(t, func(w *sim.World, c *sim.Case) {
+		director := w.Actor("0101", procedure.CommunityDirector)
+		beginWork(c)
+		for _, answer := range []procedure.Answer{admission.Rectified, procedure.Revoke} {
+			c.Act(director, sim.Object{"action": procedure.ActComplain, "opinion": "要求排名。"}).Must()
+			w.Observe()
+			answerStage(c, "inquiry", answer)
+		}
+		require.Contains(t, sim.MessagesOf(director, notify.Decided)[1], "查实加码，已经纠正")
+		require.Contains(t, sim.MessagesOf(sim.ApplicantOf(c), notify.Closed)[0], "结果：撤销准入。")
+	})
+}

@@ -1,0 +1,61 @@
+package admissions
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/admission"
+	wt "gongzhi/workflows/workflowtest"
+)
+
+// emergency returns an emergency that starts on 7 September, and lapses after the 20th.
+func emergency(end string) procedure.Filing {
+	return two(func(f *admission.Facts) {
+		f.Urgent = true
+		f.Start, f.End = wt.Date("2026-09-07"), wt.Date(end)
+		f.Fen = 200_000
+	})
+}
+
+func emergencyScripts() []wt.Script {
+	paid := []wt.Scene{
+		wt.Says("2026-09-22 10:00", "funding", procedure.Paid, wt.Clerk),
+		wt.Says("2026-09-23 10:00", "handover", procedure.Received, wt.Director("0101"), wt.Director("0102")),
+	}
+	supplement := wt.Says("2026-09-07 10:00", "formal-review", procedure.Supplement, wt.Office)
+	elsewhere := wt.SetFacts(emergency("2026-09-09").Facts, map[string]any{"communities": []string{"0101", "0103"}})
+	return []wt.Script{
+		{Name: "admission-emergency-over", Start: wt.Monday, Filing: emergency("2026-09-09"), State: procedure.Completed, Scenes: admitted()},
+		{Name: "admission-emergency-unpaid", Start: wt.Monday, Filing: emergency("2026-09-16"), State: procedure.Completed, Scenes: admitted()},
+		{Name: "admission-emergency-lapsed", Start: wt.Monday, Filing: emergency("2026-10-30"), State: procedure.Lapsed,
+			Scenes: slices.Concat(admitted()[:4], paid)},
+		{Name: "admission-emergency-supplement", Start: wt.Monday, Filing: emergency("2026-09-09"), State: procedure.Lapsed,
+			Scenes: slices.Concat([]wt.Scene{
+				supplement,
+				wt.Says("2026-09-18 10:00", "correction", procedure.Submit, wt.Clerk),
+				wt.Says("2026-09-18 11:00", "formal-review", procedure.Accept, wt.Office),
+			}, paid)},
+		{Name: "admission-emergency-withdrawn", Start: wt.Monday, Filing: emergency("2026-09-09"), State: procedure.Withdrawn,
+			Scenes: []wt.Scene{
+				supplement,
+				wt.Does("2026-09-07 11:00", "correction", procedure.Command{Action: procedure.ActAnswer, Actor: wt.Clerk, Answer: procedure.Submit,
+					Amended: &procedure.Amended{Facts: elsewhere}}),
+				wt.Does("2026-09-08 10:00", "", wt.Withdrawing(wt.Clerk)),
+			}},
+	}
+}
+
+func TestEmergency_NoTaskIsDueAfterTheLapse(t *testing.T) {
+	t.Parallel()
+	for _, s := range emergencyScripts() {
+		for _, task := range wt.All[procedure.Opened](family.PerformOnce(t, s), procedure.TaskOpened) {
+			if task.Stage != "funding" && task.Stage != "handover" {
+				require.NotEmpty(t, task.Day, "%s: %s", s.Name, task.Title)
+				require.LessOrEqual(t, task.Day, "2026-09-20", "%s: %s", s.Name, task.Title)
+			}
+		}
+	}
+}

@@ -1,0 +1,137 @@
+package caserun
+
+import (
+	"slices"
+
+	"gongzhi/activities"
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/workflows/gate"
+)
+
+// A limit is a clock at whose end the open section lapses. No task of that section is due later. A clock that would end later
+// takes over the limit's start, period and pauses, so a pause or a new calendar moves both alike.
+
+// limitation says how a limit has changed a clock.
+type limitation struct {
+	by *Clock
+	// own and basis are what the clock had before. own is nil if its stage has no period.
+	own   *calendar.Deadline
+	basis procedure.Basis
+}
+
+// SetLimit makes k the case's limit, also for the tasks that are open already.
+func (c Deadlines) SetLimit(k *Clock) {
+	c.limit = k
+	c.limitOpenRounds()
+}
+
+// LiftLimit stops the limit's clock, and gives the clocks that it has shortened their own periods again.
+func (c Deadlines) LiftLimit() {
+	c.StopClock(c.limit)
+	for _, k := range slices.Clone(c.clocks) {
+		was := k.limited
+		if was == nil || k.stopped || !was.by.stopped {
+			continue
+		}
+		k.limited = nil
+		k.version++
+		if was.own != nil && was.own.Rule.Period.N > 0 {
+			k.basis = was.basis
+			c.RedateFrom(k, "更正", was.own.Anchor, was.own.Rule)
+		}
+	}
+}
+
+// KeepWithinLimit moves the deadline of k to the limit if it is later. k may be nil.
+func (c Deadlines) KeepWithinLimit(k *Clock) {
+	if k == nil || k.stopped || k.IsPaused() {
+		return
+	}
+	if k.limited == nil {
+		k.limited = c.findLimitation(new(k.deadline), k.basis)
+	}
+	if k.limited == nil || !c.isAfterLimit(k.deadline) {
+		return
+	}
+	p, runs := c.planDeadline(k, "提前", c.limit.countedFrom(c.limit.deadline.Anchor, c.limit.deadline.Rule))
+	if runs && c.isAfterLimit(k.deadline) { // another lane may have moved it meanwhile
+		k.basis = c.limit.basis
+		k.pauses = slices.Clone(c.limit.pauses)
+		c.applyDeadline(k, p, procedure.SystemEngine, "")
+	}
+}
+
+func (f *caseState) hasRunningLimit() bool {
+	return f.limit != nil && !f.limit.stopped && !f.limit.IsPaused()
+}
+
+func (f *caseState) isAfterLimit(d calendar.Deadline) bool {
+	return f.hasRunningLimit() && d.Due.After(f.limit.deadline.Due)
+}
+
+// findLimitation returns the limitation of a period that does not end before the limit, or else nil. own is nil for no period.
+func (c Case) findLimitation(own *calendar.Deadline, basis procedure.Basis) *limitation {
+	if !c.hasRunningLimit() || own != nil && own.Due.Before(c.limit.deadline.Due) {
+		return nil
+	}
+	if !c.UsesNewPath(gate.DueWithinLimit.At(c.seq)) {
+		return nil
+	}
+	return &limitation{by: c.limit, own: own, basis: basis}
+}
+
+// limitOpenRounds applies the limit to every round with an open task.
+func (c Case) limitOpenRounds() {
+	for _, t := range c.liveTasks() {
+		c.limitRound(t.round)
+	}
+}
+
+func (c Case) limitRound(r *Round) {
+	if r.lane.section != nil {
+		c.Deadlines().KeepWithinLimit(r.clock)
+	}
+}
+
+// limitPlan applies the limit to the plan p of a round that is about to start its clock. It returns nil if p is unchanged.
+func (c Case) limitPlan(r *Round, reminds activities.PlanRequest, p *activities.Plan) *limitation {
+	if r.lane.section == nil {
+		return nil
+	}
+	limited := c.findLimitation(p.Deadline, r.stage.Under(c.filing.Sources).Basis)
+	if limited == nil {
+		return nil
+	}
+	reminds.Running = new(c.limit.deadline)
+	dates, _ := c.resolvePlan(reminds, r.label+"：提前")
+	p.Deadline, p.Alarms = dates.Deadline, dates.Alarms
+	r.stage.Basis = c.limit.basis
+	r.stage.Within = nil
+	return limited
+}
+
+// precedes reports whether the section lapses no later than an alarm, which must then not move the case on. l may be nil.
+func (l *limitation) precedes(alarm procedure.Alarm) bool {
+	return l != nil && !l.by.IsPaused() && !alarm.At.Before(l.by.deadline.Due)
+}
+
+// checkExtension refuses to extend the round r to a deadline after the limit.
+func (c Case) checkExtension(r *Round, d calendar.Deadline) error {
+	if r.lane.section == nil || !c.isAfterLimit(d) || !c.UsesNewPath(gate.DueWithinLimit.At(c.seq)) {
+		return nil
+	}
+	return procedure.Errorf(procedure.Conflict, "extend.limit", "「%s」到 %s为止，过了就失效，不能延到这一天以后。请催办或者改派。",
+		c.limit.title, c.limit.deadline.Day.Long())
+}
+
+// LapseSection ends the current pass of the open section from another lane, and closes its tasks with the reason why. The
+// section then runs again, and must do only what remains to be done after the lapse. It returns false if no section is open.
+func (c Deadlines) LapseSection(why string) bool {
+	if c.section == nil {
+		return false
+	}
+	c.section.lapse = why
+	c.section.leave(procedure.Rework{})
+	return true
+}

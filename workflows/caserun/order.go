@@ -1,0 +1,17 @@
+package caserun
+
+import "gongzhi/procedure"
+
+// Order is CopyTo for a copy whose recipients must act at once, although they have nothing to answer. what says how.
+func (c Case) Order(what string, seat procedure.Seat, target string) {
+	if c.IsOver() {
+		return
+	}
+	for _, h := range c.Seats().Holders(seat, target) {
+		c.once("order "+h.Unit+"/"+string(h.Role)+"/"+what, func() {
+			id := procedure.CopyID(c.filing.Case, c.nextSeq())
+			c.addCopy(id, h)
+			c.Record(procedure.CaseCopied, procedure.SystemEngine, procedure.Copied{Copy: id, To: h, Why: what, Order: true})
+		})
+	}
+}

@@ -147,6 +147,9 @@ type Withdrawal struct {
 	Sealed string `json:"sealed,omitempty"`
 	// SealedToo names a later stage that does the same, for cases that skip Sealed.
 	SealedToo string `json:"-"`
+	// Unsealed names the stages that open only while no answer to Sealed stands. From then on the case can be withdrawn again,
+	// so its workflow must call AllowWithdrawal before them.
+	Unsealed []string `json:"-"`
 	// Bound makes a case irrevocable from its filing, because a third party has requested it.
 	Bound bool `json:"bound,omitempty"`
 	// SealedWhy is the message for an attempt to withdraw an irrevocable case.

@@ -114,8 +114,11 @@ type Stage struct {
 	// such a stage as a step of its own in a Chain, and not as the last one.
 	CanTakeBack bool `json:"recall,omitempty"`
 	// EndsWhenReady: its answers decide nothing, and say that some work is done. In the system's name, the server gives the first
-	// that nothing blocks, unless it needs a reason or goes on with the stage's form.
+	// that nothing blocks and that needs no reason, also if the work was done before the task opened.
 	EndsWhenReady bool `json:"-"`
+	// EndsOnlyIfPrompted limits EndsWhenReady to the requests in which a feature asks for it, and to answers without the form.
+	// At other times the clients of the stage's version expect to answer.
+	EndsOnlyIfPrompted bool `json:"-"`
 
 	// Whether the case waits for it.
 

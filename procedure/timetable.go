@@ -16,6 +16,7 @@ type PlanStep struct {
 	From   string   `json:"from,omitempty" doc:"civil day"`
 	DueDay string   `json:"due_day,omitempty" doc:"civil day"`
 	On     bool     `json:"on,omitempty" doc:"due_day is the day on which it is planned, not a last day"`
+	Main   bool     `json:"main,omitempty" doc:"a long plan marks its main days, and a page may fold the others"`
 	// Provisional is true while the days off of a year that it depends on are not published (暂定).
 	Provisional bool  `json:"provisional,omitempty"`
 	Basis       Basis `json:"basis"`

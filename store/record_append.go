@@ -306,12 +306,12 @@ func (s *Store) finishClosedCases(c *db.Script, numbers []string) error {
 // commandEffect is the events that one command caused.
 type commandEffect struct {
 	last  int64            // its last event
-	first *procedure.Event // its first event that a person caused, if there is one
+	first *procedure.Event // its first event that is an answer or that a person caused, if there is one
 	kase  string
 }
 
 // settleAndCopyCommands marks the commands that caused events as done. It copies each command's opinion, fields and files into its
-// first event whose actor is a person, except for objections and replies, which the applicant must not read.
+// first answer or event of a person, except for objections and replies, which the applicant must not read.
 func settleAndCopyCommands(tx *gorm.DB, parts []newEvents) error {
 	causes := map[string]*commandEffect{}
 	for _, p := range parts {
@@ -326,7 +326,7 @@ func settleAndCopyCommands(tx *gorm.DB, parts []newEvents) error {
 				causes[e.Command] = c
 			}
 			c.last = e.Seq
-			if c.first == nil && !e.Actor.IsSystem() {
+			if c.first == nil && (!e.Actor.IsSystem() || e.Type == procedure.TaskAnswered) {
 				c.first = e
 			}
 		}

@@ -24,9 +24,6 @@ type Extension struct {
 	// Follow runs in the user's request after an answer or a correction has taken effect in an open case, to bring the module's own data
 	// into step with it. It must be idempotent. A request that was only accepted for later (202) does not call it.
 	Follow func(ctx context.Context, c record.Case) error
-	// StageAwaitingPosts names a stage with EndsWhenReady that a change of posts can make ready. Reseat ends it then, so
-	// its blockers must not need a signed-in user.
-	StageAwaitingPosts string
 	// Detail adds the module's fields to the page of a case.
 	Detail func(ctx context.Context, d *CaseDetail) error
 	// MatterFacts returns the facts that only the module's own tables have. They come first in the matter of a case.
@@ -61,6 +58,8 @@ type Blocker struct {
 	Says string
 	// Covers are the keys of the records that Says words: see procedure.Command.Covers.
 	Covers []string
+	// ByHand keeps the system from giving the answer, although the stage has EndsWhenReady.
+	ByHand bool
 }
 
 // FirstStep is what has to be done before an answer can be given, and where.

@@ -2,6 +2,7 @@ package cases
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"slices"
 
@@ -14,46 +15,133 @@ import (
 // EndReadyTasks answers, in the system's name, the open tasks of a case whose stage has EndsWhenReady and an answer that nothing blocks.
 // A feature calls it after its work. A failure is only logged: the holder can answer.
 func (s *Service) EndReadyTasks(ctx context.Context, number string) {
-	if err := s.endReadyTasks(ctx, number); err != nil {
-		s.Logger.WarnContext(ctx, "a task whose work is done stays open", "case", number, "error", err)
+	s.endTasks(ctx, number, func(stage procedure.Stage) bool { return stage.EndsWhenReady })
+}
+
+// EndTasksUnprompted is EndReadyTasks without the stages that have EndsOnlyIfPrompted, so it may run at any time. Reseat calls it
+// once a minute, which ends the tasks whose work was done before they opened.
+func (s *Service) EndTasksUnprompted(ctx context.Context, number string) {
+	s.endTasks(ctx, number, endsUnprompted)
+}
+
+func endsUnprompted(stage procedure.Stage) bool {
+	return stage.EndsWhenReady && !stage.EndsOnlyIfPrompted
+}
+
+// mayHaveReadyTask reports whether a case has an open task that would end unprompted in today's steps. It reads nothing.
+func (s *Service) mayHaveReadyTask(desk record.Desk) bool {
+	p, _ := s.Procedure(desk.Case.Kind)
+	p = p.InVersion(p.Versions().Latest())
+	return slices.ContainsFunc(desk.Tasks, func(t record.Task) bool {
+		stage, _ := p.Stage(t.Stage)
+		return t.State == record.TaskOpen && endsUnprompted(stage)
+	})
+}
+
+// endTasks ends ready tasks one after another, because an answer may open another task whose work is done. It tries each seat of a
+// stage once.
+func (s *Service) endTasks(ctx context.Context, number string, ends func(procedure.Stage) bool) {
+	ctx = access.NewContext(ctx, &access.Principal{Scope: access.Everything}) // the answer must not depend on whose request this is
+	var tried []record.Task
+	for {
+		t, err := procedure.WithClaims(ctx, s.Reader, func(ctx context.Context) (*record.Task, error) {
+			return s.endNextTask(ctx, number, ends, tried)
+		})
+		if err != nil {
+			s.Logger.WarnContext(ctx, "a task whose work is done stays open", "case", number, "error", err)
+			return
+		}
+		if t == nil {
+			return
+		}
+		tried = append(tried, *t)
 	}
 }
 
-func (s *Service) endReadyTasks(ctx context.Context, number string) error {
+// endNextTask answers the first ready task that is like none of those tried, and returns it. It returns nil if there is none.
+func (s *Service) endNextTask(ctx context.Context, number string, ends func(procedure.Stage) bool, tried []record.Task) (*record.Task, error) {
 	desk, err := s.Reader.CurrentDesk(ctx, access.Everything, number)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	m, err := s.loadFrom(ctx, desk)
 	if err != nil {
-		return err
+		return nil, err
 	}
+	m.who = access.From(ctx)
 	// The blockers of other tasks may need a signed-in user.
-	concerned := slices.DeleteFunc(slices.Clone(m.Tasks), func(t record.Task) bool {
+	concerned := procedure.Filter(m.Tasks, func(t record.Task) bool {
 		stage, _ := m.proc.Stage(t.Stage)
-		return !stage.EndsWhenReady && !stage.Interrupts
+		return ends(stage) || stage.Interrupts
 	})
 	if m.blockers, err = s.loadBlockers(ctx, m.proc, concerned); err != nil {
-		return err
+		return nil, err
 	}
-	ended := map[string]bool{}
-	for _, t := range m.Tasks {
+	for _, t := range concerned {
 		stage, _ := m.proc.Stage(t.Stage)
-		if !stage.EndsWhenReady || t.State != record.TaskOpen || !isDecidingTask(t) || ended[t.Stage] {
+		wasTried := slices.ContainsFunc(tried, func(o record.Task) bool { return o.Stage == t.Stage && o.Holder == t.Holder })
+		if !ends(stage) || t.State != record.TaskOpen || !isDecidingTask(t) || wasTried {
 			continue
 		}
-		free := slices.IndexFunc(stage.Options, func(o procedure.Option) bool {
-			return !o.Opinion && (o.Last || !stage.EditsForm) && m.blockers[t.ID][o.Answer].Why == nil
-		})
-		if free < 0 {
-			continue
+		answer, err := s.prepareReadyAnswer(ctx, m, t)
+		if err != nil {
+			return nil, err
 		}
-		answer := stage.Options[free].Answer
-		c := procedure.Command{Case: number, Task: t.ID, Action: procedure.ActAnswer, Answer: answer, Actor: procedure.SystemEngine, Head: m.Case.Seq}
-		ended[t.Stage] = stage.Sign == procedure.Single || stage.Sign == procedure.Any
-		if err := s.sendAsSystem(ctx, "ready."+idempotency.SubKey(t.ID, fmt.Sprint(c.Head)), c); err != nil {
-			return err
+		if answer != nil {
+			return &t, s.sendWithInputAsSystem(ctx, "ready."+idempotency.SubKey(t.ID, fmt.Sprint(answer.Head)), *answer)
 		}
 	}
-	return nil
+	return nil, nil
+}
+
+// prepareReadyAnswer returns the system's answer to a task, or nil if the task needs a person.
+func (s *Service) prepareReadyAnswer(ctx context.Context, m Loaded, t record.Task) (*record.Command, error) {
+	stage, _ := m.proc.Stage(t.Stage)
+	for _, option := range stage.Options {
+		blocker := m.blockers[t.ID][option.Answer]
+		takesForm := stage.EditsForm && !option.Last
+		needsPerson := option.Opinion || blocker.ByHand || takesForm && stage.EndsOnlyIfPrompted
+		if blocker.Why != nil || needsPerson {
+			continue
+		}
+		c := &record.Command{Opinion: blocker.Says, Command: procedure.Command{
+			Case: t.Case, Task: t.ID, Action: procedure.ActAnswer, Answer: option.Answer, Actor: procedure.SystemEngine, Head: m.Case.Seq,
+		}}
+		if !takesForm {
+			return c, nil
+		}
+		filled, err := s.checkProposedForm(ctx, m, t)
+		if err != nil || filled.amended == nil {
+			return nil, err
+		}
+		c.Amended = filled.amended
+		c.Fields = filled.form
+		c.Warnings = filled.warnings
+		return c, nil
+	}
+	return nil, nil
+}
+
+// checkProposedForm fills in the form of a task with the values that its check proposes, and checks the result.
+func (s *Service) checkProposedForm(ctx context.Context, m Loaded, t record.Task) (answerForm, error) {
+	empty, err := s.checkEditedForm(ctx, m, t, json.RawMessage("{}"))
+	if err != nil || len(empty.check.Proposed) == 0 {
+		return empty, err
+	}
+	proposed, err := json.Marshal(empty.check.Proposed)
+	if err != nil {
+		return answerForm{}, err
+	}
+	return s.checkEditedForm(ctx, m, t, proposed)
+}
+
+// repeatsSystemAnswer reports whether a holder sends the answer with which the system has already ended the task. That is no
+// conflict, because the client cannot know when the system does so. A form or a file would be lost, so those are refused.
+func repeatsSystemAnswer(who *access.Principal, t *record.Task, sent TaskAction) bool {
+	if t == nil || t.State != record.TaskDone || t.ActorUser != "" {
+		return false
+	}
+	_, holds := who.ActorFor(t.Holder, t.Kind)
+	isPlain := len(sent.Form) == 0 && len(sent.Files) == 0
+	return holds && isPlain && sent.Action == procedure.ActAnswer && sent.Answer == t.Answer
 }

@@ -74,8 +74,8 @@ func (s *Service) reseatAfter(ctx context.Context, number *string) error {
 		if len(changes) > 0 || s.hasConfirmingTask(desk) { // the tasks that have been answered matter too
 			err = s.reseatCase(ctx, desk.Case.Number, staffing)
 		}
-		if s.awaitsPosts(desk) {
-			s.EndReadyTasks(ctx, desk.Case.Number)
+		if s.mayHaveReadyTask(desk) {
+			s.EndTasksUnprompted(ctx, desk.Case.Number)
 		}
 		if err != nil {
 			faults = append(faults, fmt.Errorf("%s: %w", desk.Case.Number, err))
@@ -86,13 +86,6 @@ func (s *Service) reseatAfter(ctx context.Context, number *string) error {
 		}
 	}
 	return errors.Join(append(faults, s.reportAllGone(ctx), ctx.Err())...)
-}
-
-// awaitsPosts reports whether a case has an unfinished task in its module's Extension.StageAwaitingPosts.
-func (s *Service) awaitsPosts(desk record.Desk) bool {
-	p, _ := s.Procedure(desk.Case.Kind)
-	stage := s.extension(p).StageAwaitingPosts
-	return stage != "" && slices.ContainsFunc(desk.Tasks, func(t record.Task) bool { return t.Stage == stage && t.Unfinished() })
 }
 
 // hasConfirmingTask reports whether an open task confirms or judges other stages, so that its recusals depend on who answered those.
@@ -152,7 +145,12 @@ func (s *Service) sendReseat(ctx context.Context, c procedure.Command) error {
 
 // sendAsSystem stores and sends a command that no user has given, once for a key. A refusal is stored, not returned.
 func (s *Service) sendAsSystem(ctx context.Context, key string, c procedure.Command) error {
-	stored, err := s.Store(ctx, idempotency.ForKey(key), record.Command{Command: c})
+	return s.sendWithInputAsSystem(ctx, key, record.Command{Command: c})
+}
+
+// sendWithInputAsSystem is sendAsSystem for a command with an opinion or a form.
+func (s *Service) sendWithInputAsSystem(ctx context.Context, key string, c record.Command) error {
+	stored, err := s.Store(ctx, idempotency.ForKey(key), c)
 	if err != nil || stored.State != record.CommandPending {
 		return err
 	}

@@ -21,10 +21,14 @@ func (d Desk) Snapshot(of procedure.Procedure, clocks []Deadline, now time.Time)
 		EndRecorded: !k.State.Open(),
 	}
 	var halted []string
+	hasSealingAnswer := false
 	for _, t := range d.Tasks {
 		stage, _ := of.Stage(t.Stage)
 		if of.IsSealedBy(t.Stage) && (t.State == TaskDone || t.ClosedFor() == procedure.DropSilent) {
-			snapshot.Sealed = true
+			hasSealingAnswer = true
+		}
+		if slices.Contains(of.Unsealed, t.Stage) {
+			hasSealingAnswer = false
 		}
 		snapshot.Sealed = snapshot.Sealed || t.Paid()
 		signing := func(o Task) bool { return o.Parent == t.ID && o.Unfinished() } // the answer takes effect after its added signers
@@ -38,6 +42,7 @@ func (d Desk) Snapshot(of procedure.Procedure, clocks []Deadline, now time.Time)
 			halted = append(halted, stage.Halts)
 		}
 	}
+	snapshot.Sealed = snapshot.Sealed || hasSealingAnswer
 	for _, w := range d.Waits {
 		if w.Closed == nil {
 			snapshot.Open = append(snapshot.Open, w.What)

@@ -63,3 +63,13 @@ func TestOnlyACorrectionOfTheTermsAmendsTheDocuments(t *testing.T) {
 		require.Equal(t, amends, !s.Amended.IsZero(), field)
 	}
 }
+
+func TestAcceptanceNotice_CountsNobodyTwice(t *testing.T) {
+	t.Parallel()
+	f, first, second := homeCare(t), firstHalf(t), firstHalf(t)
+	second.Name = "加餐"
+	f.Booked = summarizeAcceptances("HT-1", []purchasing.BookedMilestone{first, second})
+	text := written(t, f, NoticeAccepted)
+	require.NotContains(t, text, "40 人")
+	says(t, text, "加餐："+second.Day.Long()+"，服务对象 20 人参加验收", "菜再软些（上半年）；菜再软些（加餐）")
+}

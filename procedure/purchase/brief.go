@@ -49,7 +49,7 @@ func brief(_ context.Context, in procedure.Briefing) (b procedure.Brief, err err
 	if slices.Contains([]string{Counsel.Name, Review.Name, General.Name, Focused.Name}, in.Stage) {
 		return f.briefOfReview(), nil
 	}
-	if !slices.Contains([]string{Again.Name, Losers.Name, Award.Name, Notice.Name, Signature.Name, Payment.Name, ""}, in.Stage) {
+	if !slices.Contains([]string{Again.Name, Losers.Name, Evaluation.Name, Award.Name, Notice.Name, Signature.Name, Payment.Name, ""}, in.Stage) {
 		return b, nil
 	}
 	s, err := Fold(in.Events)
@@ -59,12 +59,17 @@ func brief(_ context.Context, in procedure.Briefing) (b procedure.Brief, err err
 	switch in.Stage {
 	case Again.Name:
 		b.Headline = f.describeSetback(s)
+		b.Findings = f.askToReportCollusion()
+	case Evaluation.Name:
+		b.Findings = f.warnOfColluders(s)
 	case Losers.Name:
 		b = f.briefOfDeposits(s)
 	case Award.Name, Notice.Name:
 		b = f.briefOfEvaluation(s)
 		if in.Stage == Award.Name {
-			b.Findings = append(f.warnOfDropouts(s), b.Findings...)
+			b.Findings = slices.Concat(f.warnOfColluders(s), f.warnOfDropouts(s), b.Findings)
+		} else {
+			b.Findings = append(b.Findings, f.askToReportCollusion()...)
 		}
 		if offer, found := f.candidateAt(s.rule, s.Candidate); found {
 			b.Headline = fmt.Sprintf("第 %d 名：%s，%s 元", s.Candidate, f.offerLabel(offer), rules.Yuan(offer.Price))

@@ -50,6 +50,8 @@ type Context struct {
 	// PreviousUntil is the last day of the contract that a renewal follows.
 	PreviousUntil calendar.Date
 	Finals        Finals
+	// ReviewedStart is set for a new filing: the first day of the notice if every review takes its full period.
+	ReviewedStart calendar.Date
 }
 
 // checker collects the findings on a form at a stage.
@@ -152,12 +154,12 @@ func (k *checker) filingProposals() map[string]any {
 	return proposed
 }
 
-// usualFirstDay returns the first day of the month after the planned signing; zero until the method is chosen.
+// usualFirstDay returns the first day of the month after the signing in the forecast; zero until the method is chosen.
 func (k *checker) usualFirstDay() calendar.Date {
 	if k.form.Channel.Label() == "" {
 		return calendar.Date{}
 	}
-	start := cmp.Or(k.form.Start, k.earliestStart())
+	start := k.forecastStart(cmp.Or(k.form.Start, k.earliestStart()))
 	chosen := map[string]calendar.Date{Open: k.safeOpeningDay(start)}
 	plan, _ := MakePlan(k.Calendar, Draft{Channel: k.form.Channel, Start: start, Today: k.Today, Chosen: chosen}, k.Pack)
 	signing, found := plan.Step(Signed)

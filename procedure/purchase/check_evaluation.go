@@ -272,7 +272,7 @@ func (k *checker) offerProposals() []map[string]any {
 // evaluationProposals proposes the meeting day, the committee of another lot, the offers and the ranking.
 func (k *checker) evaluationProposals() map[string]any {
 	f, proposed := completeReport(k.form, k.Context)
-	proposed["meeting.day"] = k.Today
+	proposed["meeting.day"] = k.usualMeetingDay()
 	if len(f.Judges) == 0 && len(k.SiblingJudges) > 0 {
 		proposed["judges"] = k.SiblingJudges
 	}

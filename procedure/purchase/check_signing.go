@@ -23,9 +23,11 @@ func (k *checker) checkTermAfterNotice(notice calendar.Date, chosen map[string]c
 		step, _ := plan.Step(Signed)
 		signing = step.Day
 	}
-	switch {
+	switch forecast := k.forecastSigning(); {
 	case !f.From.After(notice):
 		k.Block("purchase.term_early", "from", "服务不能在采购以前开始（%s）。按日程%s签订合同，请把服务期限改到那以后", lawContractFirst, signing.Long())
+	case f.From.Before(forecast) && signing.Before(forecast):
+		k.Warn("purchase.term_early", "from", "每一步都用足期限的话，%s才签订合同，晚于服务开始的日期：届时服务期限须顺延（%s）", forecast.Long(), lawContractFirst)
 	case f.From.Before(signing):
 		k.Warn("purchase.term_early", "from", "按日程%s才签订合同，晚于服务开始的日期：届时服务期限须顺延（%s）", signing.Long(), lawContractFirst)
 	}

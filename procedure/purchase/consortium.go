@@ -246,6 +246,9 @@ func (k *checker) checkQualification(row int) {
 	if r, found := k.findRefusal(b); found && b.Passed && !r.isBarred() {
 		k.Doubt("purchase.declined", "bidders", "第 %d 家供应商在本项目以前的采购中拒绝签订合同：请核对它是否已被禁止参加政府采购", row+1)
 	}
+	if b.Passed && k.hasColluded(b) {
+		k.Doubt(codeColluded, "bidders", "第 %d 家供应商%s", row+1, colludedEarlier)
+	}
 	switch why := k.exclusionReason(row); {
 	case !b.Passed:
 	case why != "":

@@ -54,4 +54,6 @@ type Booked struct {
 	Said      []string      `json:"said,omitempty"`    // what the communities have said, in their own words
 	Asked     int64         `json:"asked,omitempty"`
 	Satisfied int64         `json:"satisfied,omitempty"`
+	// Each has a sentence for each of several acceptances. Asked and Satisfied are then those of the largest.
+	Each []string `json:"each,omitempty"`
 }

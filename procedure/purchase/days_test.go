@@ -148,6 +148,7 @@ func TestIntake(t *testing.T) {
 	t.Parallel()
 	check := func(change func(*Form)) procedure.Check {
 		f := homeCare(t)
+		f.From = day(t, "2026-12-28") // after the signing in the forecast
 		change(&f)
 		raw, err := json.Marshal(f)
 		require.NoError(t, err)

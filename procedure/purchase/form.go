@@ -170,6 +170,7 @@ type Facts struct {
 	Refused     int                    `json:"refused,omitempty"`   // failed items of the last acceptance
 	Cancelled   []int                  `json:"cancelled,omitempty"` // the parts, from 1, of which an agreement has left nothing
 	Advance     bool                   `json:"advance,omitempty"`   // the contract has an advance, of which the cashier is told
+	Colluded    bool                   `json:"colluded,omitempty"`  // the committee of the last round has found collusion
 	Mandate     *Mandate               `json:"mandate,omitempty"`
 
 	// Order has a digest of each candidate's row at the opening and its price, the best first. First repeats the best one's.
@@ -199,6 +200,7 @@ func (f Form) Facts(r procedure.Rules, street string) (Facts, error) {
 		Urgent: f.Urgent, Deposit: f.Deposit > 0, SignedOn: f.SignedOn, TerminatedOn: f.TerminatedOn, Refused: CountRefused(f.Checked)}
 	facts.IntentOn, facts.OpenAt, facts.FinalUntil = f.IntentOn, f.OpenAt, f.finalUntil()
 	facts.PayBy, facts.Corrected = f.PayBy, len(f.Corrected)
+	facts.Colluded = f.hasCollusion()
 	facts.Scoring = f.lateScoringDigest()
 	facts.Advance = f.Advance > 0 && !f.Has(purchasing.NoCashier)
 	facts.Parts = procedure.Map(f.Parts, func(p Part) calendar.Date { return p.Day })

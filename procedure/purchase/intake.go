@@ -42,12 +42,17 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	if c.IsRecheck { // the stored ranking is that of the uncorrected values
 		form.Ranking = ""
 	}
-	check := Check(form, who.Stage, c)
 	if who.Case != "" { // it is under way: the plan is known
-		return check, nil
+		return Check(form, who.Stage, c), nil
 	}
+	var reviews []procedure.PlanStep
+	if reviews, c.ReviewedStart, err = i.scheduleReviews(ctx, form, c, who, now); err != nil {
+		return procedure.Check{}, err
+	}
+	check := Check(form, who.Stage, c)
 	check.Findings = append(check.Findings, referToSmall(form, c)...)
-	check.Plan, err = i.buildTimetable(ctx, form, c, who, now)
+	tender, err := scheduleTender(form, c)
+	check.Plan = append(reviews, tender...)
 	return check, err
 }
 
@@ -127,35 +132,6 @@ func (i intake) claimAndListPurchases(ctx context.Context, who procedure.Filer) 
 		}
 	}
 	return slices.DeleteFunc(all, func(b rules.Bought) bool { return divided[b.Number] }), units, nil
-}
-
-// buildTimetable schedules the reviews, each taking its full period, and then the steps of the purchase.
-func (i intake) buildTimetable(ctx context.Context, f Form, c Context, who procedure.Filer, now time.Time) ([]procedure.PlanStep, error) {
-	t := procedure.Timetable{Seats: i, Calendar: c.Calendar, Who: who, Figures: c.Pack.Values(), Sources: c.Pack.Local, Communities: f.Communities}
-	at, start := now, f.Start
-	stages := append([]procedure.Stage{Voices, Need, Funding}, ReviewStages(f)...)
-	beforeIntent := Review.Name
-	if f.Has(IntentByTask) {
-		beforeIntent = Counsel.Name
-	}
-	for _, s := range stages {
-		at = t.Stage(ctx, s, at)
-		if s.Name == beforeIntent && UnderProcurementLaw(f.Channel) && !f.Urgent {
-			start = calendar.Later(start, cmp.Or(f.IntentOn, calendar.DateOf(at)).AddDays(int(c.Pack.Figures["intent"].Value)))
-		}
-	}
-	if t.Err != nil || !isPlannable(f.Start) || f.Channel.Label() == "" { // the findings say what is missing
-		return t.Plan, t.Err
-	}
-	start = calendar.Later(start, calendar.DateOf(at))
-	start, _ = c.Calendar.AddWorkdays(start.AddDays(-1), 1) // that day, or the next working one
-	p, err := MakePlan(c.Calendar, Draft{Channel: f.Channel, Start: start, Today: c.Today}, c.Pack)
-	for _, s := range p.Steps {
-		if s.Key != Intent {
-			t.Plan = append(t.Plan, procedure.PlanStep{Title: s.Title, DueDay: s.Day.String(), On: true, Provisional: s.Provisional, Basis: s.Basis})
-		}
-	}
-	return t.Plan, err
 }
 
 // File returns the filing and the title of a purchase, with the agent's mandate if the form names an agent.

@@ -19,3 +19,12 @@ func (k *checker) checkMeetingDay() {
 		k.Block("purchase.meeting_day", "meeting.day", "评审日期不能早于响应截止的%s", k.form.Open.Long())
 	}
 }
+
+// usualMeetingDay returns the day of the opening, or of the last final prices. It is today at the latest.
+func (k *checker) usualMeetingDay() calendar.Date {
+	day := calendar.Later(k.form.Open, k.form.FinalDay)
+	if day.IsZero() || day.After(k.Today) {
+		return k.Today
+	}
+	return day
+}

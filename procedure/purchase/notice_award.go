@@ -161,7 +161,7 @@ func (n *notice) writeAcceptance() {
 		day = b.Day.Long()
 	}
 	if b.Asked > 0 {
-		users = fmt.Sprintf("服务对象 %d 人参加验收，%d 人满意。", b.Asked, b.Satisfied)
+		users = cmp.Or(strings.Join(b.Each, "\n"), describeUsers(b.Asked, b.Satisfied))
 	}
 	n.Item("验收日期", day)
 	n.Section("验收组成员（应当邀请服务对象参与）", blocks.Names(b.Group), blocks.Text(users))

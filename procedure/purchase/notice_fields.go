@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"fmt"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -173,9 +174,11 @@ func (i intake) loadLastUsed(ctx context.Context, f Form, c *Context) error {
 }
 
 // summarizeAcceptances merges the milestones' acceptances: latest day, all inspectors and opinions. number is the contract's.
+// If users took part in several, it states each by itself, because they may be the same people.
 func summarizeAcceptances(number string, milestones []purchasing.BookedMilestone) Booked {
 	b := Booked{Number: number}
-	var opinions []string
+	b.Asked, b.Satisfied = purchasing.CountUsers(milestones)
+	hasSeveral := procedure.Count(milestones, func(m purchasing.BookedMilestone) bool { return m.Asked > 0 }) > 1
 	for _, m := range milestones {
 		b.Day = calendar.Later(b.Day, m.Day)
 		for _, name := range m.Group {
@@ -183,9 +186,18 @@ func summarizeAcceptances(number string, milestones []purchasing.BookedMilestone
 				b.Group = append(b.Group, name)
 			}
 		}
-		b.Asked, b.Satisfied = b.Asked+m.Asked, b.Satisfied+m.Satisfied
-		opinions = append(opinions, m.Opinion)
+		opinion := m.Opinion
+		if hasSeveral && opinion != "" {
+			opinion += "（" + m.Name + "）"
+		}
+		b.Opinion = joinNonEmpty("；", b.Opinion, opinion)
+		if hasSeveral && m.Asked > 0 {
+			b.Each = append(b.Each, m.Name+"："+m.Day.Long()+"，"+describeUsers(m.Asked, m.Satisfied))
+		}
 	}
-	b.Opinion = joinNonEmpty("；", opinions...)
 	return b
+}
+
+func describeUsers(asked, satisfied int64) string {
+	return fmt.Sprintf("服务对象 %d 人参加验收，%d 人满意。", asked, satisfied)
 }

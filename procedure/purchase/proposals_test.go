@@ -120,3 +120,12 @@ func TestASingleSourceNeedsExpertsFromTheTenderThreshold(t *testing.T) {
 		r.finds(Invitation.Name, level, "purchase.notice_incomplete", "论证意见")
 	}
 }
+
+func TestTheReportProposesTheDayOfTheOpening(t *testing.T) {
+	t.Parallel()
+	r := current(t)
+	r.Open = r.c.Today.AddDays(-3)
+	require.Equal(t, r.Open, Check(r.Form, Reported, r.c).Proposed["meeting.day"])
+	r.FinalDay = r.Open.AddDays(1)
+	require.Equal(t, r.FinalDay, Check(r.Form, Reported, r.c).Proposed["meeting.day"])
+}

@@ -142,7 +142,7 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 }
 
 // settlePart returns a refusal until the ledger has the acceptance or payment that stage records for the contract's current part.
-// Otherwise it returns the text of the payments, which is empty for an acceptance.
+// Otherwise it returns the text of the payments or the acceptances.
 func (f Form) settlePart(state State, stage string, book *purchasing.ContractBook) *purchasing.Settlement {
 	owed, s := int64(0), &purchasing.Settlement{Answer: procedure.Submit, Closes: !f.Has(purchasing.LedgerByHand)}
 	for _, m := range f.milestonesOfPart(book, state.Paid+1) {
@@ -170,8 +170,10 @@ func (f Form) settlePart(state State, stage string, book *purchasing.ContractBoo
 		s.Answer, s.Says = procedure.Paid, cmp.Or(s.Says, "按验收结果，本期没有应付的款项。")
 		return s
 	}
-	unheard := purchasing.ListUnheard(state.Opinions[state.Paid+1], f.milestonesOfPart(book, state.Paid+1))
-	s.Accepts, s.Closes = true, s.Closes && len(unheard) == 0
+	milestones := f.milestonesOfPart(book, state.Paid+1)
+	s.Accepts = true
+	s.Says = purchasing.DescribeAcceptances(f, milestones)
+	s.Closes = s.Closes && !purchasing.NeedsSecondLook(f, state.Opinions[state.Paid+1], milestones)
 	return s
 }
 

@@ -101,7 +101,10 @@ func TestAnAcceptanceIsCopiedFromAllMilestonesOfItsPart(t *testing.T) {
 	check := signed.checkAt(i, Acceptance, signed.typed(func(f *Form) { f.Checked = nil }).form)
 	items := []Checked{{Item: "上半年：送餐", Passed: true}, {Item: "加餐：送餐", Passed: true}}
 	require.Equal(t, items, check.Proposed["checked"])
-	require.Equal(t, Booked{Number: "HT-1", Part: 1, Day: first.Day, Group: []string{"周六", "王居民", "赵居民"}, Opinion: "菜再软些；满意", Asked: 40, Satisfied: 36},
+	const users = "，服务对象 20 人参加验收，18 人满意。"
+	each := []string{"上半年：" + first.Day.Long() + users, "加餐：" + second.Day.Long() + users}
+	require.Equal(t, Booked{Number: "HT-1", Part: 1, Day: first.Day, Group: []string{"周六", "王居民", "赵居民"},
+		Opinion: "菜再软些（上半年）；满意（加餐）", Asked: 20, Satisfied: 18, Each: each},
 		check.Derived["booked"])
 	require.Equal(t, second.PayBy, check.Derived["pay_by"])
 	require.Nil(t, signed.checkAt(i, Restatement, signed.form).Proposed, "the case has recorded no acceptance")

@@ -17,7 +17,7 @@ var (
 		}}
 	Acceptance = procedure.Stage{Name: Accepted, Title: "验收", Segment: "履约", Does: "逐项验收，公布结果", Seat: buyer, EscalateTo: head,
 		Basis:  newBasis(lawDetail+"第四十五条：按合同逐项验收，公共服务的验收结果向社会公告；期限为本平台设定的 10 个工作日", "D"),
-		Within: procedure.Workdays("acceptance"), RemindDays: 2,
+		Within: procedure.Workdays("acceptance"), RemindDays: 2, EndsWhenReady: true,
 		Editing: procedure.Editing{EditsForm: true, Asks: []string{"checked"}, Anew: true},
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "登记验收结果并公布", Said: "已登记", Effect: procedure.Forward, Then: []string{"payment"},
 			After: "支付，期限按合同的约定从验收日算起；有不合格项目的，先整改"}}}
@@ -26,7 +26,7 @@ var (
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "已整改，再次验收", Said: "已整改", Effect: procedure.Forward, Opinion: true, Then: []string{Accepted}}}}
 	Payment = procedure.Stage{Name: "payment", Title: "支付", Segment: "履约", Does: "按合同支付本期款项", Seat: buyer, EscalateTo: head,
 		Basis:  newBasis("保障中小企业款项支付条例（2025年修订）第九条、第十条：合同约定验收后付款的，自验收合格之日起 30 日内", "T"),
-		Within: procedure.Days("payment"), RemindDays: 5,
+		Within: procedure.Days("payment"), RemindDays: 5, EndsWhenReady: true,
 		Options: []procedure.Option{{Answer: procedure.Paid, Label: "已支付", Said: "已支付", Effect: procedure.Forward}}}
 	Archive = procedure.Stage{Name: "archive", Title: "绩效评价和归档", Segment: "归档", Seat: buyer, EscalateTo: head,
 		Does:   "评价这次购买服务的绩效，整理采购文件并归档，至少保存 15 年",

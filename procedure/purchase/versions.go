@@ -41,6 +41,7 @@ var versions = procedure.Versions{
 		NoForfeit, FilingByTask, UnnumberedAcceptances, CancelledPartIsPaid, TerminationNoticeApart, PerformanceApart,
 		purchasing.LedgerByHand, purchasing.NoCashier, purchasing.NetAcceptances,
 	},
+	{purchasing.EarlyEntriesByHand}, // version 2
 }
 
 // Has reports whether the case's version differs from today's steps by d.
@@ -85,6 +86,10 @@ func declareVersion(p *procedure.Procedure) {
 	})
 	p.EditStage(OptionalDetails, Notice, func(s *procedure.Stage) { s.FormOptional = true })
 	p.EditStage(CancelledPartIsPaid, ContractChange, func(s *procedure.Stage) { s.Recomputes = false })
+	for _, stage := range []procedure.Stage{Acceptance, Payment} {
+		p.EditStage(purchasing.EarlyEntriesByHand, stage, func(s *procedure.Stage) { s.EndsWhenReady = false })
+	}
+	p.EditStage(purchasing.EarlyEntriesByHand, FinalAccount, func(s *procedure.Stage) { s.EndsOnlyIfPrompted = true })
 	p.EditStage(purchasing.LedgerByHand, FinalAccount, func(s *procedure.Stage) { s.EndsWhenReady = false })
 	p.EditStage(TerminationNoticeApart, Termination, func(s *procedure.Stage) {
 		s.Title, s.Does = "解除合同", "确认合同已经解除，停止后续履行"

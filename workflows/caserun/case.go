@@ -168,7 +168,16 @@ func (c Case) AddRegisterRow(row procedure.Registered) {
 }
 
 // MakeIrrevocable makes the case irrevocable: its initiator can no longer withdraw it, and it does not end with its parent.
-func (c Case) MakeIrrevocable() { c.irrevocable = c.irrevocable || !c.Corrections().IsGoingBack() }
+func (c Case) MakeIrrevocable() {
+	if !c.Corrections().IsGoingBack() {
+		c.irrevocable = true
+		c.unsealed = false
+	}
+}
+
+// AllowWithdrawal lets the initiator withdraw an irrevocable case again, until the next MakeIrrevocable. The case still does not
+// end with its parent. So only the check of a command changes, which needs no gate.
+func (c Case) AllowWithdrawal() { c.unsealed = true }
 
 // Approve marks the application as approved: a later withdrawal ends the case in another state (准入后撤销).
 func (c Case) Approve() {

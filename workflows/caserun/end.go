@@ -26,6 +26,9 @@ func (c EarlyEnd) SetNotice(n *procedure.Posted) { c.abortNotice = n }
 // Notice returns the notice that EarlyEnd.SetNotice has set, or nil.
 func (c EarlyEnd) Notice() *procedure.Posted { return c.abortNotice }
 
+// SetWithdrawalResult sets what the record says of a withdrawal that publishes no notice.
+func (c EarlyEnd) SetWithdrawalResult(result string) { c.withdrawal = result }
+
 // setOutcome ends the case, so that every verb does nothing from here on. The first outcome wins.
 func (f *caseState) setOutcome(o procedure.Outcome, by procedure.Actor, command string) {
 	if f.outcome == nil {

@@ -160,6 +160,9 @@ func (c Case) applyCommand(cmd procedure.Command) error {
 		if title := c.findLastConsent(); title != "" {
 			o.Result = "申请单位在「" + title + "」同意以后撤销申请"
 		}
+		if c.withdrawal != "" {
+			o.Result = c.withdrawal
+		}
 		if c.abortNotice != nil {
 			o.Result = "申请单位在公告以后撤销，已发布终止公告"
 		}

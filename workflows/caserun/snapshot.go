@@ -11,7 +11,7 @@ import (
 // long-running case has thousands.
 func (c Case) snapshot(cmd procedure.Command) procedure.Snapshot {
 	d := procedure.Snapshot{
-		Procedure: c.def, Now: c.caseState.now(c.ctx), State: c.state, Initiator: c.filing.Initiator, Sealed: c.irrevocable, Bearers: c.executing,
+		Procedure: c.def, Now: c.caseState.now(c.ctx), State: c.state, Initiator: c.filing.Initiator, Sealed: c.irrevocable && !c.unsealed, Bearers: c.executing,
 		Amended: c.amended, Figures: c.filing.Figures, Joined: c.lead != "", Objections: c.objections,
 		Passed: func(t procedure.TaskSnapshot) bool {
 			r := c.tasks[t.Task].round

@@ -52,6 +52,8 @@ type caseState struct {
 	endedBy     procedure.Actor               // the actor who ended the case
 	endCommand  string                        // the id of the command that ended it
 	irrevocable bool                          // the case can no longer be withdrawn
+	unsealed    bool                          // it can be withdrawn although it is irrevocable
+	withdrawal  string                        // the result of a withdrawal; empty: the usual one
 	approved    bool                          // a withdrawal from here on undoes what was approved
 	abortNotice *procedure.Posted             // is published if the case ends early
 	hasPosted   bool                          // it has published a notice

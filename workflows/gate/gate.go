@@ -141,6 +141,8 @@ const (
 	PaymentIsLateAtOnce             ID = "a payment whose day has passed is late at once"      // 4fc9676
 	SettlementIsRestated            ID = "a restated settlement changes what is paid"          // 4fc9676
 	CashierIsAskedToPayOnly         ID = "the cashier is asked only when a payment is due"     // 4fc9676
+	FinanceIsToldOfCollusion        ID = "finance is told of collusion"                        // next
+	DepositsRecalledBetweenRounds   ID = "deposits are recalled between rounds"                // next
 )
 
 // The series, each with what tells its gates apart. The search for the inputs of a run without a journal assumes that a

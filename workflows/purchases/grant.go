@@ -34,6 +34,7 @@ func Grant(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, er
 	if !c.approveScheme() {
 		return c.Close(procedure.Rejected, "街道不开展这次征集")
 	}
+	c.EarlyEnd().SetWithdrawalResult("方案批准以后，街道不再开展这次征集")
 	answer := procedure.Submit
 	for answer == procedure.Submit {
 		c.collectProposals()

@@ -16,6 +16,13 @@ import (
 	"gongzhi/workflows/gate"
 )
 
+// The results of a purchase that the buyer ends, by an answer or by a withdrawal.
+const (
+	givenUp             = "街道不再采购"
+	givenUpAfterFailure = "采购没有成交，街道不再采购"
+	notRenewed          = "街道不再续签"
+)
+
 // Purchase is the workflow of the purchase of a service, from the need to the archive.
 func Purchase(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter purchase.Facts
@@ -26,7 +33,11 @@ func Purchase(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 	}
 	c := purchaseCase{k, &matter, &purchaseProgress{appliedRemedies: map[string]bool{}}}
 	c.Seats().Entrust(c.agentFor)
-	c.EarlyEnd().SetHandler(func(k caserun.Case, _ procedure.Outcome) {
+	c.EarlyEnd().SetWithdrawalResult(givenUp)
+	c.EarlyEnd().SetHandler(func(k caserun.Case, end procedure.Outcome) {
+		if end.State == procedure.Withdrawn && c.isRoundPublic { // a signing that was annulled has removed the notice
+			c.EarlyEnd().SetNotice(new(matter.Notice(purchase.NoticeVoid)))
+		}
 		c.onLane(k).reportCancellation()
 		c.onLane(k).remindOfDeposits() // last, because the buyer sees only the latest copy
 	})
@@ -59,11 +70,11 @@ func Purchase(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 		case procedure.Refuse:
 			return c.Close(procedure.Rejected, "没有列入预算，不得采购")
 		case procedure.Abandon:
-			return c.Close(procedure.Withdrawn, "街道不再采购")
+			return c.Close(procedure.Withdrawn, givenUp)
 		}
 		answer := c.runTender()
 		if answer == procedure.Abandon {
-			return c.Close(procedure.Rejected, "采购没有成交，街道不再采购")
+			return c.Close(procedure.Rejected, givenUpAfterFailure)
 		}
 		if answer == purchase.Awarded {
 			break
@@ -97,6 +108,10 @@ type purchaseProgress struct {
 	depositsDue bool
 	publisher   procedure.Actor // the user who answered the invitation stage of this tender
 	seenScoring string          // the last Facts.Scoring that the review group has reviewed or got a copy of
+
+	isRoundPublic        bool // the invitation is published, and the round's failure is not
+	isReturningDeposits  bool // the task to return the deposits of a failed round is open
+	hasReportedCollusion bool // in this round
 }
 
 // onLane returns a copy of c that runs on k's lane and shares c's state.
@@ -231,6 +246,7 @@ func (c purchaseCase) concludeTender(offered bool) procedure.Answer {
 	c.Corrections().StartAfresh()
 	if ranked {
 		c.copyLateScoring()
+		c.reportCollusion()
 	}
 	signed := ranked && c.awardInOrder()
 	c.takeRulings() // the end of this round satisfies any pending ruling
@@ -261,6 +277,7 @@ func (c purchaseCase) awardInOrder() bool {
 // decideOnCandidate asks the street's head whether the candidate at c.place gets the contract. Without an answer the order of the
 // evaluation applies. Once a candidate has dropped out, the head may also order a new tender (政府采购法实施条例 art. 49).
 func (c purchaseCase) decideOnCandidate() procedure.Answer {
+	c.AllowWithdrawal() // no result stands
 	how := []caserun.Option{caserun.AboutNth("第 %d 名候选供应商", c.place)}
 	if c.place <= 1 || !c.UsesNewPath(gate.NewTenderInsteadOfNextCandidate) {
 		how = append(how, caserun.WithoutAnswer(purchase.Anew))
@@ -270,13 +287,18 @@ func (c purchaseCase) decideOnCandidate() procedure.Answer {
 
 // askAfterFailedTender asks the buyer how to go on after a failed tender, and also waits until its deposits have been returned.
 func (c purchaseCase) askAfterFailedTender() (answer procedure.Answer) {
+	c.AllowWithdrawal()
+	c.EarlyEnd().SetWithdrawalResult(givenUpAfterFailure)
 	due := c.depositsDue || c.depositHeld
 	c.depositsDue = false
 	if !due || !c.UsesNewPath(gate.DepositsReturnedInEveryRound) {
 		return c.Decide(purchase.Again)
 	}
 	c.depositHeld = false
-	c.Together(func(k caserun.Case) { k.Decide(purchase.Losers) }, func(k caserun.Case) { answer = k.Decide(purchase.Again) })
+	c.isReturningDeposits = true
+	c.Together(func(k caserun.Case) {
+		c.isReturningDeposits = k.Decide(purchase.Losers) == procedure.NoAnswer
+	}, func(k caserun.Case) { answer = k.Decide(purchase.Again) })
 	return answer
 }
 
@@ -383,7 +405,7 @@ func awaitSubmissionDeadline(c caserun.Case, amendStage procedure.Stage, deadlin
 }
 
 // awardAndSign has the award to the supplier at a place of the ranking published, its contract signed and performed, and the other
-// suppliers' deposits returned. It reports whether the contract stands. The purchase is irrevocable once the award is published.
+// suppliers' deposits returned. It reports whether the contract stands. The purchase cannot be withdrawn while the published award stands.
 func (c purchaseCase) awardAndSign(place int) (signed bool) {
 	if c.decideUnlessOverruled(purchase.Notice) != procedure.Publish {
 		return false
@@ -391,6 +413,7 @@ func (c purchaseCase) awardAndSign(place int) (signed bool) {
 	c.postNotice(fmt.Sprintf("%s-%d", purchase.NoticeResult, place))
 	c.MakeIrrevocable() // the supplier has been notified, which binds the street
 	c.signing = true
+	c.reportCollusion() // a report of an earlier release did not record that fact, but the answer to the notice has
 	if c.matter.Lot > 0 {
 		c.Links().DemandNow(purchase.Awarded)
 	}

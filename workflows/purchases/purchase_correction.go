@@ -31,6 +31,9 @@ func (c purchaseCase) followCorrection(made procedure.Correction) {
 		isInvitation := func(stage string) bool { return stage == purchase.Invitation.Name } // it follows the reviews anyway
 		c.lapsed = slices.DeleteFunc(slices.Concat(c.lapsed, made.Rework.Stages), isInvitation)
 	}
+	if slices.Contains(made.Fields, "signs") {
+		c.reportCollusion()
+	}
 	if slices.Contains(made.Fields, "agency") {
 		c.Seats().ReassignEntrusted(purchase.IsEntrusted)
 	}
@@ -44,6 +47,7 @@ func (c purchaseCase) followCorrection(made procedure.Correction) {
 // resumeTender restores the progress of a tender whose offers have been opened, when a correction has sent the case back.
 func (c purchaseCase) resumeTender() {
 	c.signing, c.depositHeld, c.depositsDue = false, false, c.takesDeposits()
+	c.isReturningDeposits = false
 	c.EarlyEnd().SetNotice(new(c.matter.Notice(purchase.NoticeVoid)))
 }
 

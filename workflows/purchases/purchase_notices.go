@@ -22,9 +22,12 @@ func (c purchaseCase) postNotice(what string) {
 	c.Post(notice)
 	switch kind, _, _ := strings.Cut(what, "-"); kind {
 	case purchase.NoticeStart, purchase.NoticeResult:
+		c.isRoundPublic = true
 		c.EarlyEnd().SetNotice(new(c.matter.Notice(purchase.NoticeVoid)))
 	case purchase.NoticeVoid:
 		c.reportCancellation()
+		c.isRoundPublic = false
+		c.hasReportedCollusion = false
 		c.EarlyEnd().SetNotice(nil)
 	}
 }
@@ -33,8 +36,31 @@ func (c purchaseCase) postNotice(what string) {
 // has failed or was cancelled (财政部令第87号 art. 29).
 func (c purchaseCase) reportCancellation() {
 	isPublished := c.EarlyEnd().Notice() != nil && purchase.UnderProcurementLaw(c.matter.Channel)
-	if isPublished && c.UsesNewPath(gate.FinanceIsToldOfCancellation) {
-		reportToFinance(c.Case, "已经公告的采购终止了", "原因见终止公告")
+	if !isPublished || !c.UsesNewPath(gate.FinanceIsToldOfCancellation) {
+		return
+	}
+	const cancelled = "已经公告的采购终止了"
+	if c.matter.Colluded {
+		reportToFinance(c.Case, cancelled+"，"+collusionFound, collusionDetails)
+		return
+	}
+	reportToFinance(c.Case, cancelled, "原因见终止公告")
+}
+
+// The words that report collusion. They name no supplier, because all who see the case can read a copy.
+const (
+	collusionFound   = "评审人员认定有供应商串通"
+	collusionDetails = "是哪几家和认定的理由，见街道另行报送的评审报告"
+)
+
+// reportCollusion tells the finance department once that the committee has found collusion. In a round without a candidate,
+// reportCancellation does so instead.
+func (c purchaseCase) reportCollusion() {
+	isAboutToFail := c.isRoundPublic && c.matter.Ranked == 0
+	isDue := c.matter.Colluded && !c.hasReportedCollusion && !isAboutToFail
+	if isDue && c.UsesNewPath(gate.FinanceIsToldOfCollusion) {
+		c.hasReportedCollusion = true
+		reportToFinance(c.Case, collusionFound, collusionDetails)
 	}
 }
 
@@ -54,6 +80,9 @@ func reportToFinance(c caserun.Case, what, more string) {
 // tasks, so they get a copy, which stays unread until they open it.
 func (c purchaseCase) remindOfDeposits() {
 	held := c.EarlyEnd().Notice() != nil && c.takesDeposits() && c.matter.Lots == 0
+	if !held && c.isReturningDeposits {
+		c.remindOfUnreturnedDeposits()
+	}
 	if !held || !c.UsesNewPath(gate.DepositsRecalledAtEarlyEnd) {
 		return
 	}
@@ -62,5 +91,15 @@ func (c purchaseCase) remindOfDeposits() {
 	due := c.DeadlineFrom(c.Now(), purchase.Losers.Title, period).Day
 	for _, seat := range []procedure.Seat{purchase.Losers.Seat, purchase.Losers.EscalateTo} {
 		c.CopyTo("采购已经终止，收到的保证金请在"+due.Long()+"以前全部退还", seat, "")
+	}
+}
+
+// remindOfUnreturnedDeposits replaces the task for the deposits of a failed round, which an early end has closed. It gives no new period.
+func (c purchaseCase) remindOfUnreturnedDeposits() {
+	if !c.UsesNewPath(gate.DepositsRecalledBetweenRounds) {
+		return
+	}
+	for _, seat := range []procedure.Seat{purchase.Losers.Seat, purchase.Losers.EscalateTo} {
+		c.CopyTo("采购已经终止，保证金还没有登记退还：应当退还的，请按原来的期限退还", seat, "")
 	}
 }

@@ -62,6 +62,7 @@ func (c purchaseCase) offerRenewal(served func() bool) {
 // runRenewal runs and closes the case of a renewal (续签): terms, funding, signing and performance, without a tender. The case ends
 // early if the previous year's contract is terminated before this one is signed.
 func (c purchaseCase) runRenewal() (procedure.Outcome, error) {
+	c.EarlyEnd().SetWithdrawalResult(notRenewed)
 	c.Links().OnDemand(purchase.Declined, func(previous string) {
 		if !c.IsIrrevocable() {
 			c.End(procedure.Outcome{State: procedure.Terminated, Result: "上一年度的合同（" + previous + "）已经提前解除，不再续签"}, procedure.SystemEngine)
@@ -71,7 +72,7 @@ func (c purchaseCase) runRenewal() (procedure.Outcome, error) {
 	case procedure.Refuse:
 		return c.Close(procedure.Rejected, "没有列入预算，不得续签")
 	case procedure.Abandon:
-		return c.Close(procedure.Rejected, "街道不再续签")
+		return c.Close(procedure.Rejected, notRenewed)
 	}
 	if c.Decide(purchase.Signature, caserun.Edited(purchase.RenewalSignature), caserun.DueOn(c.LaterOfTodayAnd(c.matter.From.AddDays(-1)))) != procedure.Submit {
 		return c.Close(procedure.Rejected, "续签的合同没有签成")

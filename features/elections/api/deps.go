@@ -60,7 +60,7 @@ func (s *Service) Module() module.Module {
 		Cases: &cases.Extension{
 			Serves:   func(p procedure.Procedure) bool { return p.Board == procedure.Elections },
 			Blockers: s.electionBlockers, LastCount: s.lastCount, Archive: s.archiveReadings, Recounts: s, Brief: s.completeBrief,
-			MarkNotices: s.markNotices, StageAwaitingPosts: electing.AppointmentStage,
+			MarkNotices: s.markNotices,
 		},
 		Topic: record.Topic{Title: "换届"},
 		Menu: func(role procedure.Role) []string {

@@ -178,18 +178,19 @@ func (s *Service) requireCurrentTerms(ctx context.Context, b *contracts.Book, ka
 }
 
 // closeSettledTask answers one of the session's tasks in a case, if the session's own entry has completed it. That answer calls
-// followCase, which goes on with the next. It only logs a failure, because the holder can still answer the task.
+// followCase, which goes on with the next. The system then ends the tasks that other people's entries have completed.
+// A failure is only logged, because the holder can still answer the task.
 func (s *Service) closeSettledTask(ctx context.Context, c record.Case) {
+	if s.Hooks[c.Kind].Settles == nil || !c.State.Open() {
+		return
+	}
 	if err := s.answerSettledTask(ctx, c); err != nil {
 		s.Logger.WarnContext(ctx, "a task whose work is done stays open", "case", c.Number, "error", err)
 	}
+	s.Cases.EndTasksUnprompted(ctx, c.Number)
 }
 
 func (s *Service) answerSettledTask(ctx context.Context, c record.Case) error {
-	settles := s.Hooks[c.Kind].Settles
-	if settles == nil || !c.State.Open() {
-		return nil
-	}
 	desk, err := s.Reader.CaseDesk(ctx, access.Everything, c.Number)
 	if err != nil {
 		return err

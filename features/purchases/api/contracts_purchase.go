@@ -106,7 +106,7 @@ func (s *Service) ledgerBlockers(ctx context.Context, p procedure.Procedure, t r
 	if t.Stage == purchasing.RestatementStage && found.Accepts && t.Holder.Role == procedure.StreetCashier {
 		found = purchasing.BlockStage("", errNotBuying.Code, "改动里有验收，须由街道社区办更正：请转办给他们。")
 	}
-	free := cases.Blocker{Says: found.Says, Covers: found.Covers}
+	free := cases.Blocker{Says: found.Says, Covers: found.Covers, ByHand: !found.Closes}
 	blocker := free
 	if found.Lacks != nil {
 		blocker = cases.Blocker{Why: found.Lacks}

@@ -25,7 +25,7 @@ func isOwnTask(p procedure.Procedure, t cases.TaskView) bool {
 		return false
 	}
 	stage, _ := p.Stage(t.Stage)
-	endedWhenReady := stage.EndsWhenReady && !t.Unfinished()
+	endedWhenReady := stage.EndsWhenReady && !t.Unfinished() && t.Opinion == "" // an opinion quotes an acceptance or a payment
 	return endedWhenReady || t.Stage == procedure.SecondEntryStage || t.ClosedFor() == procedure.DropSeated
 }
 

@@ -22,6 +22,8 @@ type answer struct {
 	left time.Time
 	// followed: a task or a wait was opened after it. beside: another was open when its stage was left.
 	followed, beside bool
+	// unsealed: a stage of Withdrawal.Unsealed was opened after it.
+	unsealed bool
 }
 
 // checkEnding reports a case that was withdrawn after an irrevocable answer or a payment, or was withdrawn or terminated before its
@@ -43,7 +45,7 @@ func (c *checker) checkEnding() {
 		case a.option.Pays:
 			c.addFinding("ending.paid", closed, "「%s」已答复「%s」（第 %d 条），款项已经发放，办件却记为撤回。请核对款项，台账里缺这一笔的要补登", a.Title, a.option.Label, a.Seq)
 			return
-		case c.Procedure.IsSealedBy(a.Stage):
+		case c.Procedure.IsSealedBy(a.Stage) && !a.unsealed:
 			c.addFinding("ending.sealed", closed, "「%s」已答复「%s」（第 %d 条），此后不能撤回，办件却记为撤回。请按那次答复处理", a.Title, a.option.Label, a.Seq)
 			return
 		}
@@ -89,6 +91,11 @@ func (c *checker) listAnswers() []answer {
 		}
 		switch e.Type {
 		case procedure.TaskOpened:
+			if slices.Contains(c.Procedure.Unsealed, data.Stage) {
+				for i := range answers {
+					answers[i].unsealed = true
+				}
+			}
 			tasks[data.Task] = data.Opened
 			open[data.Task] = true
 			last.followed = true

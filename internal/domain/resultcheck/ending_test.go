@@ -53,9 +53,10 @@ func TestCheckEnding(t *testing.T) {
 		"paid and terminated":           {events{review, says("review", "paid"), left, next, terminated}, ""},
 		"a payment taken back":          {events{review, says("review", "paid"), reopened, withdrawn}, ""},
 		"sealed and withdrawn":          {events{ask("1", "vote", procedure.Single), says("vote", "pass"), withdrawn}, "ending.sealed"},
+		"unsealed and withdrawn":        {events{ask("1", "vote", procedure.Single), says("vote", "pass"), ask("2", "again", procedure.Single), withdrawn}, ""},
 		"an amendment is dropped":       {events{ask("1", "change", procedure.Single), says("change", "object"), withdrawn}, ""},
 	} {
-		p := procedure.Procedure{Withdrawal: procedure.Withdrawal{Sealed: "vote"},
+		p := procedure.Procedure{Withdrawal: procedure.Withdrawal{Sealed: "vote", Unsealed: []string{"again"}},
 			Stages: []procedure.Stage{{Name: "change", Amends: new(procedure.Amendment)}}}
 		found, err := Check(Case{Events: append(events{event(procedure.CaseStarted, procedure.Started{})}, c.events...), Procedure: p})
 		require.NoError(t, err, name)

@@ -144,6 +144,8 @@ func (k *checker) checkSelection() {
 			k.Doubt("grant.tie", "grants", "第 %d 名与下一名得分、申请金额都相同，只资助一家，原因里没有写明先后是怎样定的（抽签，或者评审人员议定）", i+1)
 		case g.Fen == 0 && why == "" && !r.Reaches(k.packFigure("pass_score")):
 			k.Block("grant.why", "grants", "%s得 %s 分，低于 %d 分，不能候补：请写明原因", g.Name, g.Points, k.packFigure("pass_score"))
+		case g.Fen == 0 && why != "" && r.Reaches(k.packFigure("pass_score")):
+			k.Warn("grant.no_reserve", "grants", "%s写了不资助的原因，就不是候补，有人放弃时不会递补。只是预算不够的，请把原因删去", g.Name)
 		}
 		reserve = reserve || g.Fen == 0 && strings.TrimSpace(g.Why) == ""
 		sum += g.Fen

@@ -265,3 +265,14 @@ func TestNames(t *testing.T) {
 	require.NoError(t, err)
 	require.Contains(t, said.Body.String(), "3. 丙《义诊》，70.00 分，候补")
 }
+
+func TestCheck_WarnsThatAReasonEndsTheReserve(t *testing.T) {
+	t.Parallel()
+	f, c := neighbours(t), contextOf(t, "2026-09-02")
+	require.Empty(t, Check(f, Selection.Name, c).Findings)
+	f.Grants[2].Why = "预算不够"
+	found := Check(f, Selection.Name, c).Findings
+	require.Len(t, found, 1)
+	require.Equal(t, "grant.no_reserve", found[0].Code)
+	require.Empty(t, refusals(f, Selection.Name, c))
+}

@@ -163,6 +163,7 @@ func Procedure() procedure.Procedure {
 		Prepare:  []string{"各社区需要什么", "总预算，每个项目最多资助多少", "谁可以申报，怎样评分"},
 		Decides:  []string{"街道负责人审定方案和资助名单", "评审人员打分"},
 		Prefix:   "CT", Pack: PackID, Initiator: procedure.StreetOffice, Readers: procedure.FinanceRoles(), Pauses: procedure.StreetOffice, Start: "征集公益项目",
+		Ends: map[procedure.CaseState]string{procedure.Rejected: "没有资助"},
 		Withdrawal: procedure.Withdrawal{Sealed: Result.Name, SealedWhy: "资助名单已经公布，不能撤销征集。",
 			AbortHint: "已经发布征集公告、还没有公布资助名单的，随即发布终止公告，您写的理由在公告里公开。"},
 		Displays:  []procedure.Display{{What: NoticeList, Title: "拟资助名单", Basis: Shown, Before: []string{Objections.Name}}},

@@ -97,6 +97,37 @@ func ListUnheard(opinions []Opinion, milestones []BookedMilestone) []Opinion {
 	})
 }
 
+// NeedsSecondLook reports whether opinions that were given after the milestones' acceptances leave the task of the acceptance
+// to the buyer. Only an objection does, except with EarlyEntriesByHand.
+func NeedsSecondLook(v Versioned, opinions []Opinion, milestones []BookedMilestone) bool {
+	return slices.ContainsFunc(ListUnheard(opinions, milestones), func(o Opinion) bool { return o.Objects || v.Has(EarlyEntriesByHand) })
+}
+
+// DescribeAcceptances returns when and by whom the milestones were accepted, since the system may record that later.
+// It is empty with EarlyEntriesByHand.
+func DescribeAcceptances(v Versioned, milestones []BookedMilestone) (text string) {
+	if v.Has(EarlyEntriesByHand) {
+		return ""
+	}
+	for _, m := range milestones {
+		if len(m.Group) > 0 {
+			text += "“" + m.Name + "”已于" + m.Day.Long() + "验收，验收组：" + strings.Join(m.Group, "、") + "。"
+		}
+	}
+	return text
+}
+
+// CountUsers returns how many users took part in the largest of the milestones' acceptances, and how many of them were satisfied.
+// A sum could count the same people twice.
+func CountUsers(milestones []BookedMilestone) (asked, satisfied int64) {
+	for _, m := range milestones {
+		if m.Asked > asked {
+			asked, satisfied = m.Asked, m.Satisfied
+		}
+	}
+	return asked, satisfied
+}
+
 // IsRating reports whether an answer rates a service. That of an added signer or a helper does not.
 func IsRating(a procedure.Answer) bool {
 	return a == procedure.Satisfied || a == procedure.Fair || a == procedure.Dissatisfied

@@ -10,6 +10,8 @@ const (
 	NoCashier procedure.Difference = "no cashier"
 	// NetAcceptances: unless its request says otherwise, a reduced amount above zero is what is owed beside the advance.
 	NetAcceptances procedure.Difference = "net acceptances"
+	// EarlyEntriesByHand: an entry of the ledger ends only a task that its author holds. If the task opens later, its holder answers it.
+	EarlyEntriesByHand procedure.Difference = "early entries by hand"
 )
 
 // Versioned is a form or the facts of a case. Has reports whether the case's version differs from today's steps by d.

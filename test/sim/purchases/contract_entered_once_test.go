@@ -12,6 +12,7 @@ import (
 	purchaseapi "gongzhi/features/purchases/api"
 	"gongzhi/features/purchases/contracts"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
 	"gongzhi/test/sim"
 )
@@ -60,7 +61,7 @@ func acceptanceOf(milestone int, verdict sim.Object) sim.Object {
 
 // signHalves signs 900,000 yuan in two halves with an advance of 360,000, and returns the last days of the halves.
 func (s *scriptedTender) signHalves() (first, last calendar.Date) {
-	s.announce(second(nil))
+	s.announce(second(s.filing))
 	s.evaluateOnPaper()
 	s.award(s.c)
 	s.task(s.c, "signed")
@@ -290,11 +291,11 @@ func (s *scriptedTender) signGrant(registers bool) (*sim.Case, calendar.Date) {
 	s.w.Actor(s.street, procedure.StreetHead)
 	from, community := s.w.Today().AddDays(60), s.w.CommunitiesOf(s.street)[0].Code
 	mid, until := from.AddDays(20), from.AddDays(60)
-	c := sim.MustFile(s.clerk(), "grant", sim.Object{
+	c := sim.MustFile(s.clerk(), "grant", sampleform.Override(sim.Object{
 		"version": 2, "title": "公益创投", "needs": []sim.Object{{"community": community, "field": "为老", "text": "独居老人没有人说话"}},
 		"budget": 60_000_00, "source": "社区公益金", "ceiling": 50_000_00, "expected": 2, "conditions": "依法登记。",
 		"from": from.String(), "until": until.String(), "criteria": []sim.Object{{"name": "切合需求", "most": 100}},
-	})
+	}, s.filing))
 	s.answer(c, "approval", "agree", nil).Must()
 	s.answer(c, "notice", "publish", sim.Object{"last": s.w.Today().AddDays(20).String()}).Must()
 	s.answer(c, "screening", "submit", sim.Object{"proposals": proposalRows(2)}).Must()

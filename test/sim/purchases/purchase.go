@@ -74,7 +74,7 @@ func filePurchase(w *sim.World) {
 	}
 	form["budget"] = budget
 	if w.Chance(70) && !w.ChanceOnTape(25) { // only version 1 has the acceptance typed into the form
-		form["version"] = 2
+		form["version"] = 2 + w.Today().Day%2
 	}
 	if channel != "below_limit" && (w.Chance(10) || w.ChanceOnTape(30)) {
 		form["intent_on"] = w.Today().AddDays(-w.Between(0, 60)).String()

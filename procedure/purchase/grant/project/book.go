@@ -39,12 +39,15 @@ func (f Form) payingStage(m purchasing.BookedMilestone) string {
 // Settles returns the text that a stage copies from the contract ledger, or why the ledger blocks the stage. It returns nil for a
 // stage that does not depend on the ledger.
 func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.Settlement, error) {
-	if !slices.Contains([]string{First.Name, Second.Name, Acceptance.Name, Settlement.Name, Rest.Name, Refund.Name, Restatement.Name, Closing.Name}, stage) {
+	if !slices.Contains([]string{First.Name, Second.Name, Acceptance.Name, Rework.Name, Settlement.Name, Rest.Name, Refund.Name, Restatement.Name, Closing.Name}, stage) {
 		return nil, nil
 	}
 	book, err := i.ContractBook(ctx, number)
 	if err != nil {
 		return nil, err
+	}
+	if book == nil && stage == Rework.Name {
+		return nil, nil
 	}
 	if book == nil {
 		return purchasing.BlockStage("", "project.unregistered", "资助协议还没有登记。拨款、验收和结算登记在合同里，这里直接读取。"), nil
@@ -72,14 +75,9 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 	case Restatement.Name:
 		return f.settleRestatement(r.State, book), nil
 	case Acceptance.Name:
-		for _, m := range f.milestonesOfStage(book, stage) {
-			bad := slices.ContainsFunc(m.Items, func(item purchasing.AcceptedItem) bool { return !item.Passed })
-			if m.Unjudged || bad && !m.Judged.After(r.State.Accepted) {
-				return purchasing.BlockStage("", "project.unjudged", "请先在合同里逐项验收“%s”，结论自动带到这里。", m.Name), nil
-			}
-		}
-		unheard := purchasing.ListUnheard(r.State.opinions(), f.milestonesOfStage(book, stage))
-		return &purchasing.Settlement{Answer: procedure.Submit, Closes: closes && len(unheard) == 0, Accepts: true}, nil
+		return f.settleAcceptance(r.State, book), nil
+	case Rework.Name:
+		return f.settleRework(r.State, book), nil
 	case Settlement.Name: // its answer makes the entry
 	case Refund.Name:
 		if book.Back > 0 {
@@ -98,6 +96,30 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 		return instalmentSettlement(f.milestonesOfStage(book, stage), closes), nil
 	}
 	return &purchasing.Settlement{}, nil
+}
+
+// settleAcceptance blocks the stage Acceptance until the ledger has an acceptance that the case has not recorded as failed.
+func (f Form) settleAcceptance(state State, book *purchasing.ContractBook) *purchasing.Settlement {
+	milestones := f.milestonesOfStage(book, Acceptance.Name)
+	for _, m := range milestones {
+		bad := slices.ContainsFunc(m.Items, func(item purchasing.AcceptedItem) bool { return !item.Passed })
+		if m.Unjudged || bad && !m.Judged.After(state.Accepted) {
+			return purchasing.BlockStage("", "project.unjudged", "请先在合同里逐项验收“%s”，结论自动带到这里。", m.Name)
+		}
+	}
+	closes := !f.Has(purchasing.LedgerByHand) && !purchasing.NeedsSecondLook(f, state.opinions(), milestones)
+	return &purchasing.Settlement{Answer: procedure.Submit, Says: purchasing.DescribeAcceptances(f, milestones), Closes: closes, Accepts: true}
+}
+
+// settleRework returns a Settlement that closes the stage Rework once the ledger has a new acceptance, and otherwise nil.
+func (f Form) settleRework(state State, book *purchasing.ContractBook) *purchasing.Settlement {
+	s := f.settleAcceptance(state, book)
+	isSettled := book.Spent != nil // a settlement may have deducted the failed items instead
+	if !s.Closes || isSettled || f.Has(purchasing.EarlyEntriesByHand) {
+		return nil
+	}
+	s.Says = "整改以后已经再次验收。"
+	return s
 }
 
 func blockUnsettled() *purchasing.Settlement {

@@ -25,6 +25,8 @@ type Context struct {
 	Accepted         []purchase.Checked
 	Heard, Satisfied int64
 	Assessed         bool // the case has recorded an acceptance
+	// HeardInAll and SatisfiedInAll are the sums over several acceptances. The clerk may enter them if the people were different.
+	HeardInAll, SatisfiedInAll int64
 }
 
 // checker collects the findings on a form at a stage.
@@ -152,7 +154,8 @@ func (k *checker) checkAcceptance() {
 	if len(k.Accepted) > 0 && !slices.Equal(f.Checked, k.Accepted) {
 		k.Block("project.booked", "checked", "验收结果以合同里登记的为准，这里不能另外填写：%s", strings.Join(purchase.Verdicts(k.Accepted), "；"))
 	}
-	if k.Heard > 0 && (f.Heard != k.Heard || f.Satisfied != k.Satisfied) {
+	isSum := f.Heard == k.HeardInAll && f.Satisfied == k.SatisfiedInAll
+	if k.Heard > 0 && !isSum && (f.Heard != k.Heard || f.Satisfied != k.Satisfied) {
 		k.Block("project.booked", "heard", "合同里登记的验收有 %d 名服务对象参加、%d 人满意：以合同里的为准，这里不能另外填写", k.Heard, k.Satisfied)
 	}
 	if refused := purchase.CountRefused(f.Checked); refused > 0 {

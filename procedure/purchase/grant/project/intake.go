@@ -53,8 +53,10 @@ func (i intake) loadLedgerInto(ctx context.Context, f Form, who procedure.Filer,
 	}
 	milestones := f.milestonesOfStage(book, who.Stage)
 	c.Accepted, c.Spent, c.Paid = purchase.CollectVerdicts(milestones), book.Spent, book.PaidBefore
+	c.Heard, c.Satisfied = purchasing.CountUsers(milestones)
 	for _, m := range milestones {
-		c.Heard, c.Satisfied = c.Heard+m.Asked, c.Satisfied+m.Satisfied
+		c.HeardInAll += m.Asked
+		c.SatisfiedInAll += m.Satisfied
 	}
 	s, err := procedure.ReadState(ctx, i, who.Case, Fold)
 	c.Assessed = s.HasPassed(Acceptance.Name)

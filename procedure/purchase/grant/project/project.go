@@ -26,7 +26,7 @@ var (
 // newPaymentStage returns a stage in which the street's office confirms a payment of the ledger. why is the text of its basis.
 func newPaymentStage(name, title, segment, why string) procedure.Stage {
 	return procedure.Stage{Name: name, Title: title, Segment: segment, Does: title, Seat: office, EscalateTo: head,
-		Basis: grant.PlatformBasis(why), Within: procedure.Workdays("payment"), RemindDays: 2,
+		Basis: grant.PlatformBasis(why), Within: procedure.Workdays("payment"), RemindDays: 2, EndsWhenReady: true,
 		Options: []procedure.Option{{Answer: procedure.Paid, Label: "已拨付", Said: "已拨付", Effect: procedure.Forward}}}
 }
 
@@ -66,7 +66,7 @@ var (
 			{Answer: procedure.Dissatisfied, Label: "不满意", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"acceptance"}},
 		}}
 	Acceptance = procedure.Stage{Name: "acceptance", Title: "项目验收", Segment: "验收", Does: "请服务对象参加，逐项验收", Seat: office, EscalateTo: head,
-		Basis: grant.PlatformBasis("社区提出意见后 15 个工作日内"), Within: procedure.Workdays("acceptance"), RemindDays: 3,
+		Basis: grant.PlatformBasis("社区提出意见后 15 个工作日内"), Within: procedure.Workdays("acceptance"), RemindDays: 3, EndsWhenReady: true,
 		Editing: procedure.Editing{EditsForm: true, Asks: []string{"checked", "heard", "satisfied"}, Anew: true},
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "提交验收结果", Said: "已验收", Effect: procedure.Forward, Then: []string{"settlement"}}}}
 	Rework = procedure.Stage{Name: "rework", Title: "验收整改", Segment: "验收", Does: "督促社会组织整改不合格的项目", Seat: office, EscalateTo: head,
@@ -115,9 +115,9 @@ func Procedure() procedure.Procedure {
 		Readers: procedure.FinanceRoles(),
 		Withdrawal: procedure.Withdrawal{Bound: true,
 			SealedWhy: "资助名单已经公布，项目不能撤销。社会组织放弃的，在「签订资助协议」里登记；要停止的，办理「终止项目」。"},
-		Ends:   map[procedure.CaseState]string{procedure.Revoked: "终止资助"},
+		Ends:   map[procedure.CaseState]string{procedure.Revoked: "终止资助", procedure.Rejected: "放弃资助"},
 		Stages: []procedure.Stage{Agreement, First, Midterm, Mending, Second, Opinion, Acceptance, Rework, Restatement, Termination, Settlement, Rest, Refund, Closing},
 		Graph:  flowchart,
 		Schema: schema, UI: ui,
-	}.WithVersions(grant.Versions, nil)
+	}.WithVersions(grant.Versions, declareVersion)
 }

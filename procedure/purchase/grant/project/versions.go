@@ -5,7 +5,16 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/grant"
+	"gongzhi/procedure/purchase/purchasing"
 )
+
+// declareVersion changes today's stages into those of the version whose differences p has.
+func declareVersion(p *procedure.Procedure) {
+	for _, stage := range []procedure.Stage{First, Second, Acceptance, Rest} {
+		p.EditStage(purchasing.EarlyEntriesByHand, stage, func(s *procedure.Stage) { s.EndsWhenReady = false })
+	}
+	p.EditStage(purchasing.EarlyEntriesByHand, Refund, func(s *procedure.Stage) { s.EndsOnlyIfPrompted = true })
+}
 
 // Has reports whether the case's version differs from today's steps by d.
 func (f Form) Has(d procedure.Difference) bool { return grant.Versions.Of(f.Version).Has(d) }

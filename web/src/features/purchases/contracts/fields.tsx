@@ -145,7 +145,7 @@ export function AcceptanceFields({ of: stage, contract: c }: { of: ContractStage
   return (
     <>
       {c.closes_tasks && !c.small && c.terms.channel !== "grant" && (
-        <p className="muted">办件正在等这次验收的，登记以后随即公布验收结果。</p>
+        <p className="muted">办件正在等这次验收的，登记以后随即公布验收结果；还在等社区意见的，之后再公布。</p>
       )}
       <Day name="day" label="验收日期" />
       <Form.Item noStyle dependencies={["day"]}>

@@ -1,0 +1,47 @@
+package purchase
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/test/findingtest"
+)
+
+// failedWithSign returns a failed round with a sign that names all three offers. Only that of 丙 has stayed valid.
+func failedWithSign(t *testing.T, decision purchasing.SignDecision) caseLog {
+	t.Helper()
+	return courseOf(t).opened.typed(func(f *Form) {
+		f.Signs = []purchasing.Sign{{Text: "联系人相同", Bidders: []string{"甲", "乙", "丙"}, Decision: decision}}
+		f.Offers[0].Void = true
+		f.Offers[1].Void = true
+	}).pass(Evaluation, procedure.Submit).fail()
+}
+
+func TestCollusionWarnsAtTheNextOpening(t *testing.T) {
+	t.Parallel()
+	after := func(decision purchasing.SignDecision) func(*trial) {
+		return func(r *trial) { r.c.State = failedWithSign(t, decision).state() }
+	}
+	qualifyAll := func(k *checker) {
+		for row := range k.form.Bidders {
+			k.checkQualification(row)
+		}
+	}
+	checkRows(t, unchanged, qualifyAll,
+		when("cleared", after(purchasing.Cleared)),
+		when("found", after(purchasing.Colluded), "doubt purchase.colluded bidders: 第 1 家", "doubt purchase.colluded bidders: 第 2 家"))
+}
+
+func TestCollusionIsReportedAndWarnsAtTheNextAward(t *testing.T) {
+	t.Parallel()
+	failed := failedWithSign(t, purchasing.Colluded)
+	findingtest.Require(t, briefOf(failed, Again.Name).Findings, "warn purchase.collusion_report: 书面报送财政部门")
+	next := failed.typed(func(f *Form) { *f = current(t).Form }).invite().pass(Opening, procedure.Submit).propose(1)
+	for _, stage := range []string{Reported, Decided} {
+		findingtest.Require(t, briefOf(next, stage).Findings, "warn purchase.colluded: 甲在本项目", "warn purchase.colluded: 乙在本项目")
+	}
+	require.Empty(t, briefOf(next.typed(func(f *Form) { f.Bidders = nil }), Decided).Findings, "the reader may not see the bidders")
+}

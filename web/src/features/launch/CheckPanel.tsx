@@ -4,6 +4,7 @@ import {
   ExclamationCircleOutlined,
   InfoCircleOutlined,
 } from "@ant-design/icons";
+import { Button } from "antd";
 import { type ReactNode, useState } from "react";
 import type { Check, Finding } from "../../api/types";
 import { ListHits } from "../../components/ListHits";
@@ -138,22 +139,31 @@ function usePreviousDays(plan: Check["plan"]): Map<string, string | undefined> {
 
 const daysOf = (plan: Check["plan"]) => plan.map((p) => `${p.title} ${p.due_day ?? ""}`).join("\n");
 
+/** Who acts in a step, and when. A planned day needs nobody's name. */
+function describeStep({ who, due_day, on }: Check["plan"][number]): string {
+  const holders = who.join("、") || (on ? "" : "待确定");
+  const day = due_day && shortDay(due_day) + (on ? "" : "前");
+  return [holders, day].filter(Boolean).join("，");
+}
+
 function Plan({ plan }: { plan: Check["plan"] }) {
   const previous = usePreviousDays(plan);
+  const [isWhole, setWhole] = useState(false);
+  const main = plan.filter((p) => p.main);
+  const shown = isWhole || main.length === 0 ? plan : main;
   return (
     <section className="panel panel-pad stack">
       <h2>如果现在提交</h2>
       <p className="muted">按每一步用足期限推算，实际可能更早。</p>
       <ol className="plan">
-        {plan.map((p, i) => (
+        {shown.map((p, i) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: a stage may come twice in a plan, its place is what it is
           <li key={i}>
             <p>
               <strong>{p.title}</strong>
             </p>
             <p className="muted">
-              {p.who.join("、") || "待确定"}
-              {p.due_day ? `，${shortDay(p.due_day)}${p.on ? "" : "前"}` : ""}
+              {describeStep(p)}
               {p.provisional ? "（暂定）" : ""}
               {previous.get(p.title) && previous.get(p.title) !== p.due_day && (
                 <span className="tag tag-yellow">原 {shortDay(previous.get(p.title))}</span>
@@ -162,6 +172,11 @@ function Plan({ plan }: { plan: Check["plan"] }) {
           </li>
         ))}
       </ol>
+      {main.length > 0 && (
+        <Button size="small" aria-expanded={isWhole} onClick={() => setWhole(!isWhole)}>
+          {isWhole ? "只看主要日期" : `展开全部 ${plan.length} 步`}
+        </Button>
+      )}
     </section>
   );
 }

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { Finding } from "../../api/types";
 import { isPremature } from "../../lib/findings";
-import { arrangeSections } from "./arrange";
+import { arrangeSections, isFilledIn } from "./arrange";
 
 const fields = ["title", "item", "need", "qualifications", "budget", "channel", "survey"];
 const schema = { properties: Object.fromEntries(fields.map((f) => [f, {}])) };
@@ -47,4 +47,12 @@ it("draws a field that answers a finding only after that finding, or if it is fi
   expect(isDrawn({}, { ...hit, stops: true })).toBe(false);
   expect(isDrawn({}, hit)).toBe(true);
   expect(isDrawn({ need: "只是提到" })).toBe(true);
+});
+
+it("counts a section as filled in only if it has a value", () => {
+  const withDefault = { properties: { secret: { default: true } } };
+  const isFilled = (form: Record<string, unknown>) => isFilledIn(["agency", "lots", "secret"], withDefault, form);
+  expect(isFilled({ agency: { name: "" }, lots: [], secret: true })).toBe(false);
+  expect(isFilled({ agency: { name: "示例-代理" } })).toBe(true);
+  expect(isFilled({ secret: false })).toBe(true);
 });

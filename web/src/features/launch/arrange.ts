@@ -1,5 +1,5 @@
 import type { Finding } from "../../api/types";
-import { type FieldSchema, type FormHints, isAsked, isEmpty, sectionsOf } from "../../lib/form";
+import { type FieldSchema, type FormHints, isAsked, isEmpty, isSameValue, sectionsOf } from "../../lib/form";
 
 /** More fields than these from earlier steps are folded. */
 const mostUnfolded = 4;
@@ -35,4 +35,9 @@ export function arrangeSections(
   const inSection = (title: string) => others.find((s) => s.title === title)?.fields ?? [];
   const joined = fresh.map((s) => ({ ...s, fields: [...s.fields, ...inSection(s.title)] }));
   return { main: [...joined, ...others.filter((s) => !fresh.some((f) => f.title === s.title))], earlier: [] };
+}
+
+/** Whether one of the fields has a value other than its default. An object whose members are all empty has none. */
+export function isFilledIn(fields: string[], schema: FieldSchema, form: Record<string, unknown>): boolean {
+  return fields.some((f) => form[f] !== undefined && !isSameValue(form[f], schema.properties?.[f]?.default));
 }

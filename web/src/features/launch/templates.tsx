@@ -12,7 +12,7 @@ import { useMe } from "../../app/session";
 import { useUnitName } from "../../components/useUnitName";
 import { type FieldSchema, isCheckboxGroup, isSetTable, lineOf, totalsOf } from "../../lib/form";
 import { formatYuan } from "../../lib/money";
-import { arrangeSections } from "./arrange";
+import { arrangeSections, isFilledIn } from "./arrange";
 import { ComputedField } from "./ComputedField";
 import type { FormFieldsContext } from "./context";
 import { Referral } from "./Referral";
@@ -124,8 +124,7 @@ export function ObjectTemplate(props: ObjectFieldTemplateProps<FormData, RJSFSch
     <>
       {main.map((s, i) => {
         const { fields } = s;
-        const begun = (f: string) => (procedure.schema as FieldSchema).properties?.[f]?.default;
-        const filled = !s.line && fields.some((f) => form[f] !== undefined && form[f] !== "" && form[f] !== begun(f));
+        const filled = !s.line && isFilledIn(fields, procedure.schema, form);
         return (
           <Section
             key={s.key}
@@ -181,6 +180,11 @@ interface SectionProps {
 
 function Section({ title, help, collapsed, line, wrong, children }: SectionProps) {
   const [unfolded, setOpen] = useState(!collapsed);
+  const [wasCollapsed, setWasCollapsed] = useState(collapsed);
+  if (collapsed !== wasCollapsed) {
+    setWasCollapsed(collapsed);
+    setOpen(unfolded || !collapsed); // values that come from a draft or an earlier case must be seen
+  }
   const open = unfolded || wrong;
   if (wrong && !unfolded) {
     setOpen(true); // it stays open while the fault is mended

@@ -139,6 +139,10 @@ func testDigestBounded(t *testing.T, b storetest.Bundle) {
 	list, _ = m.received("zhou", notify.Weekly)
 	require.Equal(t, "本周汇总：12 件已超期", list[0].Subject, "the newest is reported to him today")
 	require.Equal(t, "/cases?focus=late", list[0].Message.Page)
+	m.runDays(21, 28)
+	list, days := m.received("zhou", notify.Weekly)
+	require.Equal(t, []int{15, 21}, days, "what was only counted has been reported too")
+	require.Equal(t, "XW-ZR-2026-001", list[1].Message.Lines[0].Case, "what is new comes first")
 }
 
 // testSilentHolders: tasks without a deadline reach their holders, the superior and the applicant.
@@ -151,20 +155,24 @@ func testSilentHolders(t *testing.T, b storetest.Bundle) {
 	m.runDays(1, 22)
 	require.Equal(t, []int{15, 16, 17, 18, 20, 21}, m.days("gui", notify.Daily), "Sunday the 20th is a working day")
 	weekly, days := m.received("zhou", notify.Weekly)
-	require.Equal(t, []int{16, 21}, days)
+	require.Equal(t, []int{16}, days, "nothing has changed in the next week")
 	require.Contains(t, weekly[0].Text, "「确认」预计 2026年9月15日（周二） 前办完，还在等桂花社区、银杏社区确认经费。")
 	require.Equal(t, "/cases/XW-ZR-2026-001", weekly[0].Message.Page)
 	delayed, days := m.received("sun", notify.Delayed)
 	require.Equal(t, []int{16}, days)
 	require.Contains(t, delayed[0].Text, "还在等桂花社区、银杏社区")
-	require.Equal(t, []int{21}, m.days("sun", notify.Weekly), "a delay that lasts")
+	require.Empty(t, m.days("sun", notify.Weekly))
 	require.Empty(t, m.days("ops", notify.Weekly))
 
 	m.runDays(23, 30)
 	require.Equal(t, []int{15, 16, 17, 18, 20, 21, 28}, m.days("gui", notify.Daily), "after a week, on the first working day of each")
+
+	m.runDays(30+14, 30+27)
+	require.Equal(t, []int{16, 16}, m.days("zhou", notify.Weekly), "again on 16 October")
+	require.Equal(t, []int{16}, m.days("sun", notify.Weekly), "a delay that has lasted a month")
 }
 
-// testWeeklyAfterReport: a superior's digest follows a report (上报) in the next week. Without another person above, operators get it.
+// testWeeklyAfterReport: a superior's digest follows a report (上报) after a month. Without another person above, operators get it.
 func testWeeklyAfterReport(t *testing.T, b storetest.Bundle) {
 	m := newMornings(t, b)
 	m.appoint("zhou", secondDirector)
@@ -177,11 +185,12 @@ func testWeeklyAfterReport(t *testing.T, b storetest.Bundle) {
 	storetest.AppendAll(t, b, s)
 	fanOut(t, b, septemberTick(2, 10))
 	m.runDays(3, 8)
+	m.runDays(30+9, 30+9)
 	list, days := m.received("zhou", notify.Weekly)
-	require.Equal(t, []int{7}, days)
+	require.Equal(t, []int{9}, days)
 	require.Equal(t, []string{reported}, list[0].Message.ListedTasks())
 	list, days = m.received("ops", notify.Weekly)
-	require.Equal(t, []int{3, 7}, days)
+	require.Equal(t, []int{3, 9}, days)
 	require.Equal(t, []string{own}, list[0].Message.ListedTasks())
 }
 

@@ -134,7 +134,7 @@ func testClaimOvertaken(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, b.SaveNotifyChoice(t.Context(), "li", mailing()))
 	for number, rungs := range map[string][]procedure.Rung{
 		"XW-ZR-2026-001": {procedure.RungEarly, procedure.RungYellow, procedure.RungDue, procedure.RungRed},
-		"XW-ZR-2026-002": {procedure.RungEarly, procedure.RungYellow},
+		"XW-ZR-2026-002": {procedure.RungEarly, procedure.RungDue},
 	} {
 		s := storetest.NewScript(number)
 		task := s.Task(storetest.Office, 3)
@@ -149,7 +149,7 @@ func testClaimOvertaken(t *testing.T, b storetest.Bundle) {
 	for _, d := range list {
 		sent = append(sent, d.Case[11:]+" "+string(d.Kind))
 	}
-	require.ElementsMatch(t, []string{"001 opened", "001 red", "002 opened", "002 yellow"}, sent)
+	require.ElementsMatch(t, []string{"001 opened", "001 red", "002 opened", "002 due"}, sent)
 }
 
 func testSettle(t *testing.T, b storetest.Bundle) {

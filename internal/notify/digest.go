@@ -25,9 +25,10 @@ type DigestInput struct {
 	Calendar *calendar.Calendar
 	Items    []awaited.Item         // whose day is today or earlier, oldest first
 	Cases    map[string]record.Case // of the items
-	// Reminders are the in-app deliveries about open tasks that bear on the digests: this week's escalations, and the early
-	// reminders that are kept for a digest and that none has listed yet.
+	// Reminders are the in-app deliveries about open tasks that bear on the digests: the escalations from ReportsSince on, and
+	// the early reminders that are kept for a digest and that none has listed yet.
 	Reminders []Delivery
+	Weeklies  []Message // the digests for superiors from ReportsSince on
 	Incidents []OpenIncident
 	// People returns who gets a message that is addressed to a holder or to a superior of an item: see Audience.
 	People func(Message) []Person
@@ -149,17 +150,10 @@ func (m DigestInput) hasOwnReminder(i awaited.Item) bool {
 	return i.Deadline && (i.Day == m.today() || calendar.DateOf(i.Due) == m.today())
 }
 
-// dailyWorkdays is for how many working days after its last day every item is reminded of daily.
-const dailyWorkdays = 5
-
-// needsDigest reports whether an item is a reason for today's digest. After a week it is so only on the first working day of each
-// week, unless it is pressing or belongs to an urgent report.
+// needsDigest reports whether an item is a reason for today's digest.
 func (m DigestInput) needsDigest(i awaited.Item) bool {
-	if m.hasOwnReminder(i) {
-		return false
-	}
-	isFirstOfWeek := m.Calendar.WorkdaysBetween(m.Monday().AddDays(-1), m.today()) == 1
-	return i.Pressing || m.Cases[i.Case].IsEmergency() || isFirstOfWeek || m.Calendar.WorkdaysBetween(i.Day, m.today()) <= dailyWorkdays
+	pressing := i.Pressing || m.Cases[i.Case].IsEmergency()
+	return !m.hasOwnReminder(i) && IsReminderDay(m.Calendar, i.Day, m.today(), pressing)
 }
 
 // dailyDigests returns a digest for each person who has an item that needs one, or an early reminder that was kept for the digest.
@@ -196,17 +190,12 @@ func (m DigestInput) isDelay(i awaited.Item) bool {
 }
 
 // weeklyDigests returns digests that list late items for their superiors and waitingApplicants, and incidents from before this week for
-// their officers (acknowledged ones only for administrators). It skips deadlines at most one working day past, and tasks that were
-// escalated (上报) to the recipient this week.
+// their officers (acknowledged ones only for administrators). It skips deadlines at most one working day past. A delay that is among
+// the recipient's recentReports is no reason for a digest, and is listed last.
 func (m DigestInput) weeklyDigests() []Message {
-	reported := map[[2]string]bool{}
-	for _, d := range m.Reminders {
-		if d.Kind == Escalated {
-			for _, task := range append(d.Message.ListedTasks(), d.Task) {
-				reported[[2]string{task, d.Person.User}] = true
-			}
-		}
-	}
+	told := m.recentReports()
+	known := digests{}
+	delays := map[string][]string{} // by user
 	all := digests{}
 	for _, i := range m.Incidents {
 		for _, o := range i.Recipients {
@@ -219,15 +208,34 @@ func (m DigestInput) weeklyDigests() []Message {
 		if !m.isDelay(i) || i.Deadline && m.Calendar.WorkdaysBetween(i.Day, m.today()) <= 1 {
 			continue
 		}
+		line := m.lineOf(i)
+		holder := line.Holders[0].Name
+		delay := delayKey(i.Cause, holder, line.Day)
+		undated := delayKey(i.Cause, holder, "") // an escalation does not name an expected day
 		listed := map[string]bool{}
 		for _, p := range slices.Concat(m.superiors(i), m.waitingApplicants(i)) {
-			if !reported[[2]string{i.Task, p.User}] && !listed[p.User] {
-				listed[p.User] = true
-				all.add(p, i.Holder.Unit, m.lineOf(i))
+			if listed[p.User] {
+				continue
+			}
+			listed[p.User] = true
+			delays[p.User] = append(delays[p.User], delay)
+			if told[report{p.User, delay}] || !i.Deadline && told[report{p.User, undated}] {
+				known.add(p, i.Holder.Unit, line)
+			} else {
+				all.add(p, i.Holder.Unit, line)
 			}
 		}
 	}
-	return all.messages(Weekly, "weekly."+m.Monday().String(), m.Now)
+	for user, d := range all {
+		if rest := known[user]; rest != nil {
+			d.lines = append(d.lines, rest.lines...)
+		}
+	}
+	list := all.messages(Weekly, weeklySource(m.Monday()), m.Now)
+	for i := range list {
+		list[i].Delays = delays[list[i].To.User]
+	}
+	return list
 }
 
 // superiors returns the people to notify that an item is late: the holders of its superior post or, if there are none, the operators.
@@ -244,10 +252,11 @@ func (m DigestInput) superiors(i awaited.Item) []Person {
 	return slices.DeleteFunc(operators, holds)
 }
 
-// waitingApplicants returns the case's applicant and his deputies if i is another's task that was late before this week, else nil.
+// waitingApplicants returns the case's applicant and his deputies if i is another's task that has been late for a month, else nil.
+// They hear of a new delay through delayMessages.
 func (m DigestInput) waitingApplicants(i awaited.Item) []Person {
 	c := m.Cases[i.Case]
-	if i.Reason != awaited.Task || isApplicant(i.Holder, c) || m.Calendar.WorkdaysBetween(i.Day, m.Monday().AddDays(-1)) < 1 {
+	if i.Reason != awaited.Task || isApplicant(i.Holder, c) || !i.Due.Before(m.ReportsSince()) {
 		return nil
 	}
 	return m.People(m.toFiler(i))

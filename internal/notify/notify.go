@@ -170,6 +170,9 @@ type Message struct {
 	Late      []LineHolder        `json:"late,omitempty"` // all holders of an escalation that reports several
 	External  *External           `json:"external,omitempty"`
 	Rest      map[Urgency]int     `json:"rest,omitempty"` // how many lines are not listed
+
+	// Delays has a key for each delay that a weekly digest lists or counts, so that the next ones can tell what is new.
+	Delays []string `json:"delays,omitempty"`
 }
 
 // Ending is a community whose committee's term ends.

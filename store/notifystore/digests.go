@@ -41,7 +41,10 @@ func (s *Store) QueueDigests(ctx context.Context, now time.Time, readRecused Rec
 	if err != nil {
 		return err
 	}
-	if m.Reminders, err = readReminders(tx, m.Monday().Start()); err != nil {
+	if m.Reminders, err = readReminders(tx, m.ReportsSince()); err != nil {
+		return err
+	}
+	if m.Weeklies, err = readWeeklies(tx, m); err != nil {
 		return err
 	}
 	people, err := readAudience(tx, m.Audience(), today.String())

@@ -107,6 +107,7 @@ type fanOut struct {
 	templates map[notify.Kind]notify.Words
 	ended     map[string]bool // tasks and incidents, by id
 	salts     deliverySalts
+	warnings  notify.Warnings
 
 	last    int64           // the newest delivery number
 	made    map[string]bool // the ids of the deliveries in rows
@@ -115,7 +116,7 @@ type fanOut struct {
 	nobody  int       // how many messages had no recipient
 }
 
-// prepare loads into f the recipients, preferences, routes, ended tasks, salts and templates of all the messages, in a few statements.
+// prepare loads into f the recipients, preferences, routes, ended tasks, salts, earlier warnings and templates of all the messages.
 func (f *fanOut) prepare(r *Reader, tx *gorm.DB, messages []notify.Message) error {
 	var err error
 	if f.people, err = readAudience(tx, messages, f.day); err != nil {
@@ -139,11 +140,15 @@ func (f *fanOut) prepare(r *Reader, tx *gorm.DB, messages []notify.Message) erro
 	if f.salts, err = readDeliverySalts(tx, messages); err != nil {
 		return err
 	}
+	if f.warnings, err = readWarnings(tx, messages); err != nil {
+		return err
+	}
 	f.templates, err = loadTemplates(tx)
 	return err
 }
 
 // addForUsers marks m as fanned out and, unless m is obsolete, adds its deliveries to all holders and deputies not in m.Except.
+// Nobody is warned of one deadline twice.
 func (f *fanOut) addForUsers(m notify.Message) error {
 	people := f.people.recipientsOf(m, nil)
 	if len(people) == 0 {
@@ -155,7 +160,7 @@ func (f *fanOut) addForUsers(m notify.Message) error {
 	}
 	m = m.Without(f.ended)
 	for _, p := range people {
-		if slices.Contains(m.Except, p.User) {
+		if slices.Contains(m.Except, p.User) || f.warnings.Repeats(m, p) {
 			continue
 		}
 		letter, err := f.templates[m.Kind].Render(notify.FieldsOf(m, p))
@@ -187,6 +192,7 @@ func (f *fanOut) add(d notify.Delivery) error {
 		return nil
 	}
 	f.made[d.ID] = true
+	f.warnings.Add(d)
 	f.last++
 	row, err := newDeliveryRow(d, f.last, f.tick.Engine)
 	f.rows = append(f.rows, row)

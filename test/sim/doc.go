@@ -162,6 +162,7 @@
 //   - Each of the 6 working days after the last day: 运行监控 lists the task; each holder who is not recused is
 //     reminded, with at most one daily digest; it has no red card unless it has a deadline.
 //   - By the 6th: another person has a message that names the task, can open the case, and may urge or reassign it.
+//     He does not get the same weekly digest again within a month.
 //   - On the 6th: each other unit that has answered the same stage has its next task, or its case waits for a date.
 //   - The day after the last day of listed work: the case has ended.
 //   - When the task is answered at last: if other units had answered the same stage, neither their next task nor a

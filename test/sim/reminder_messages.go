@@ -22,6 +22,8 @@ type sentReminder struct {
 	at   time.Time
 	to   procedure.Holder
 	due  time.Time // zero: the task has no deadline
+	// shownDue is the deadline that the message names: the holder's own if he has one, or else due.
+	shownDue time.Time
 }
 
 func (a *reminderAudit) noteSent(t *auditedTask, p procedure.Reminded, at time.Time) {
@@ -31,6 +33,10 @@ func (a *reminderAudit) noteSent(t *auditedTask, p procedure.Reminded, at time.T
 	}
 	if t.clock != nil {
 		sent.due = t.clock.deadline.Due
+	}
+	sent.shownDue = sent.due
+	if t.own != nil {
+		sent.shownDue = t.own.due
 	}
 	a.fresh = append(a.fresh, sent)
 }
@@ -52,11 +58,18 @@ const datedDelegationsKey = "reminder.delegations"
 // nobody else. Delivery does not depend on the procedure and costs time, so only some models use it.
 type messageAudit struct {
 	c        *Case
-	required map[string]bool // by reminderMessageKey; false: the message is allowed
+	required map[string]bool     // by reminderMessageKey; false: the message is allowed
+	warnings map[string]warnedOf // by reminderMessageKey
+}
+
+// warnedOf is a person with the deadline of a task. He gets one message ahead of it: the early reminder, or else the yellow card.
+type warnedOf struct {
+	user, task string
+	due        int64
 }
 
 func newMessageAudit(c *Case) *messageAudit {
-	return &messageAudit{c: c, required: map[string]bool{}}
+	return &messageAudit{c: c, required: map[string]bool{}, warnings: map[string]warnedOf{}}
 }
 
 func reminderMessageKey(kind notify.Kind, task string, at time.Time, user string) string {
@@ -94,6 +107,9 @@ func (m *messageAudit) expect(r sentReminder) {
 	add := func(user string, must bool) {
 		key := reminderMessageKey(r.kind, r.task, r.at, user)
 		m.required[key] = m.required[key] || must
+		if r.kind == notify.Early || r.kind == notify.Yellow {
+			m.warnings[key] = warnedOf{user, r.task, r.shownDue.Unix()}
+		}
 	}
 	dated, _ := w.Memory[datedDelegationsKey].([]datedDelegation)
 	for _, a := range w.Actors {
@@ -118,6 +134,7 @@ func (m *messageAudit) expect(r sentReminder) {
 
 func (m *messageAudit) compare() {
 	delivered := map[string]bool{}
+	warned := map[warnedOf]bool{}
 	knowsResult := map[string]bool{} // by user
 	kinds := append(slices.Collect(maps.Values(reminderMessageKinds)), notify.Lapsed)
 	for _, d := range m.c.listDeliveries() {
@@ -129,12 +146,18 @@ func (m *messageAudit) compare() {
 		}
 		key := reminderMessageKey(d.Kind, d.Task, d.At, d.User)
 		delivered[key] = true
+		if of, isWarning := m.warnings[key]; isWarning {
+			if warned[of] {
+				m.c.Failf("message.repeated", "the message %s is the second before its deadline", key)
+			}
+			warned[of] = true
+		}
 		if _, allowed := m.required[key]; !allowed {
 			m.c.Failf("message.extra", "the message %s is delivered", key)
 		}
 	}
 	for _, key := range slices.Sorted(maps.Keys(m.required)) {
-		if m.required[key] && !delivered[key] {
+		if m.required[key] && !delivered[key] && !warned[m.warnings[key]] {
 			m.c.Failf("message.missing", "the message %s is not delivered", key)
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"log/slog"
 	"slices"
+	"strings"
 	"time"
 
 	"gongzhi/calendar"
@@ -29,6 +30,8 @@ const (
 	dailyDays = 5
 	// longestWeek is the most days between two weekly reminders: a week, and the longest holiday.
 	longestWeek = 16
+	// shortestMonth is the fewest days after which a superior is told again of a delay that has not changed.
+	shortestMonth = 28
 )
 
 // lastDayOf returns the day by which a task should be answered.
@@ -119,7 +122,25 @@ func (w *World) readMessages(a *Actor) []notifyapi.MessageView {
 			w.checkOpenAt(task, a, m)
 		}
 	}
+	w.checkReportsAreNew(a, page.Items)
 	return page.Items
+}
+
+// checkReportsAreNew checks that no weekly digest repeats the one before it word for word within a month. One that lists an incident
+// may, because its recipient has to resolve that himself, and so may one that only counts some of its delays.
+func (w *World) checkReportsAreNew(to *Actor, newestFirst []notifyapi.MessageView) {
+	var last notifyapi.MessageView
+	for _, m := range slices.Backward(newestFirst) {
+		if m.Kind != notify.Weekly {
+			continue
+		}
+		mayRepeat := strings.Contains(m.Text, "岗位空缺或故障") || strings.Contains(m.Text, "没有列出")
+		isSame := len(m.Tasks) > 0 && m.Text == last.Text && slices.Equal(m.Tasks, last.Tasks)
+		if isSame && !mayRepeat && m.At.Before(last.At.AddDate(0, 0, shortestMonth-1)) {
+			w.Failf("silence.repeated", "", "%s is told on %s what he was told on %s", to.name, calendar.DateOf(m.At), calendar.DateOf(last.At))
+		}
+		last = m
+	}
 }
 
 // remindedTasks returns the tasks of which a message says that they are still to be done.

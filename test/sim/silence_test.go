@@ -68,6 +68,7 @@ func TestSilence_FaultsAreNoticed(t *testing.T) {
 			{"unlisted", s.checkListed, PlantedFault{On: "GET /incidents", From: s.task, To: "another"}},
 			{"unreminded", s.checkReminded, PlantedFault{On: messages, From: `"at":"2026`, To: `"at":"2025`}},
 			{"digests", s.checkReminded, PlantedFault{On: messages, From: `"at":"[^"]+"`, To: `"at":"2026-01-05T09:00:00+08:00"`}},
+			{"repeated", s.checkReminded, PlantedFault{On: messages, From: `"kind":"daily"`, To: `"kind":"weekly"`}},
 			{"red-card", s.checkCard, PlantedFault{On: "GET /tasks/", From: `"opened_at"`, To: `"card":"red","opened_at"`}},
 			{"red-card", s.checkCard, PlantedFault{On: messages, From: `"kind":"opened"`, To: `"kind":"red"`}},
 			{"untold", s.checkAnotherTold, PlantedFault{On: messages, From: anything, To: `{}`}},

@@ -59,7 +59,7 @@ type Item struct {
 	ReadAt   *time.Time // when the holder opened the task
 
 	EndsBySilence bool // its task closes at the deadline as 逾期未反馈
-	Pressing      bool // its reminders stay daily: it has a legal deadline, or is a payment or the confirmation of a correction
+	Pressing      bool // its reminders stay daily: it has a legal deadline, or is the confirmation of a correction
 	Receipt       bool // its task only acknowledges a case that is in force, so it holds nothing up
 
 	Since    time.Time

@@ -1,0 +1,88 @@
+package notify
+
+import (
+	"crypto/sha256"
+	"encoding/base64"
+	"time"
+
+	"gongzhi/calendar"
+)
+
+// This file decides how often a request is repeated. Events and timers do not depend on it.
+
+// dailyWorkdays is for how many working days after its last day everything is reminded of daily.
+const dailyWorkdays = 5
+
+// IsReminderDay reports whether somebody who owes something by lastDay is reminded of it on the working day today. He is on each
+// working day for a week, and then on the first one of each week. What is pressing stays daily.
+func IsReminderDay(cal *calendar.Calendar, lastDay, today calendar.Date, pressing bool) bool {
+	isInFirstWeek := cal.WorkdaysBetween(lastDay, today) <= dailyWorkdays
+	beginsWeek := cal.WorkdaysBetween(mondayOf(today).AddDays(-1), today) == 1
+	return pressing || isInFirstWeek || beginsWeek
+}
+
+// IsWarning reports whether the kind announces a deadline in advance.
+func (k Kind) IsWarning() bool { return k == Early || k == Yellow }
+
+// Warnings remembers who has been warned of which deadline. A new holder is warned too, and so is a holder whose deadline has moved.
+type Warnings map[warning]bool
+
+type warning struct{ task, day, user string }
+
+// Add remembers d if it is a warning.
+func (all Warnings) Add(d Delivery) {
+	if d.Kind.IsWarning() {
+		all[warning{d.Task, d.Message.Day, d.Person.User}] = true
+	}
+}
+
+// Repeats reports whether m would warn p of a deadline for the second time.
+func (all Warnings) Repeats(m Message, p Person) bool {
+	return m.Kind.IsWarning() && all[warning{m.Task, m.Day, p.User}]
+}
+
+// ReportsSince returns the moment from which earlier reports count. A delay that was last reported before it is reported again.
+func (m DigestInput) ReportsSince() time.Time { return m.today().AddMonths(-1).End() }
+
+func weeklySource(monday calendar.Date) string { return "weekly." + monday.String() }
+
+// WeeklySources returns the Message.Source of the digests for superiors in each week from ReportsSince until today.
+func (m DigestInput) WeeklySources() (sources []string) {
+	first := mondayOf(calendar.DateOf(m.ReportsSince()))
+	for monday := first; !monday.After(m.today()); monday = monday.AddDays(7) {
+		sources = append(sources, weeklySource(monday))
+	}
+	return sources
+}
+
+// delayKey identifies what a report says of a delay: its awaited.Item.Cause, its holder and its day. A change gives another key.
+func delayKey(cause, holder, day string) string {
+	sum := sha256.Sum256([]byte(cause + "\x00" + holder + "\x00" + day))
+	return base64.RawStdEncoding.EncodeToString(sum[:9])
+}
+
+// report is a delay, by its delayKey, of which a user has been told.
+type report struct{ user, delay string }
+
+// recentReports returns what escalations and weekly digests have reported from ReportsSince on.
+func (m DigestInput) recentReports() map[report]bool {
+	told := map[report]bool{}
+	for _, digest := range m.Weeklies {
+		for _, delay := range digest.Delays {
+			told[report{digest.To.User, delay}] = true
+		}
+	}
+	for _, d := range m.Reminders {
+		if d.Kind != Escalated {
+			continue
+		}
+		holders := d.Message.Late
+		if len(holders) == 0 {
+			holders = []LineHolder{{Name: d.Message.Who, Task: d.Task}}
+		}
+		for _, h := range holders {
+			told[report{d.Person.User, delayKey(h.Task, h.Name, d.Message.Day)}] = true
+		}
+	}
+	return told
+}

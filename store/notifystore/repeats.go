@@ -1,0 +1,41 @@
+package notifystore
+
+import (
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongzhi/internal/notify"
+	"gongzhi/store/db"
+)
+
+// readWarnings returns the warnings that were delivered earlier about the tasks of which some messages warn.
+func readWarnings(tx *gorm.DB, messages []notify.Message) (notify.Warnings, error) {
+	warnings := notify.Warnings{}
+	var tasks []string
+	for _, m := range messages {
+		if m.Kind.IsWarning() {
+			tasks = append(tasks, m.Task)
+		}
+	}
+	if len(tasks) == 0 {
+		return warnings, nil
+	}
+	var rows []deliveryRow
+	err := tx.Raw("SELECT * FROM deliveries WHERE task IN ? AND channel = 'inapp' AND kind IN (?, ?)",
+		db.Padded(tasks), string(notify.Early), string(notify.Yellow)).Scan(&rows).Error
+	if err != nil {
+		return nil, fmt.Errorf("read the earlier warnings: %w", err)
+	}
+	deliveries, err := db.Convert(rows, deliveryRow.delivery)
+	for _, d := range deliveries {
+		warnings.Add(d)
+	}
+	return warnings, err
+}
+
+// readWeeklies returns the digests for superiors that were queued from m.ReportsSince on.
+func readWeeklies(tx *gorm.DB, m notify.DigestInput) ([]notify.Message, error) {
+	return db.Gather(tx, "the weekly digests", db.ScanBody[notify.Message],
+		"SELECT body FROM outbox WHERE source IN ? AND at >= ?", m.WeeklySources(), db.Micros(m.ReportsSince()))
+}

@@ -37,6 +37,7 @@ var printed = map[string]string{
 	"stuck":     `5 workflows are gone: every case is compared `,
 	"batches":   `suspend the case +[\d.]+ `,
 	"reminders": `ratio to the floor +[\d.]+ `,
+	"quarter":   `all +[1-9]\d* +\d`,
 	"faults":    `the worst .* all seen \(0 are not\)`,
 	"scale":     `2, 2, 2 +[1-9]`,
 	"recover":   `recover again +[\d.]+ `,

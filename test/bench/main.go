@@ -146,6 +146,7 @@ func figures() []figure {
 		{"stuck", "What stands still among very many open cases", stuck},
 		{"batches", "What would happen to the cases of the largest batch", batches},
 		{"reminders", "Very many deadlines in the same minute, against bare workflows", reminders},
+		{"quarter", "The messages of a scripted quarter", quarter},
 		{"faults", "How long an injected fault stays unseen", faults},
 		{"scale", "What one more server, worker or shard brings to a cluster", scale},
 		{"recover", "Rebuilding the running cases after the loss of the engine", recovery},

@@ -144,8 +144,8 @@ type Stage struct {
 	Halts string `json:"halts,omitempty"`
 	// Undated explains why the stage has no period of its own: the case gives its date, or there is none.
 	Undated string `json:"undated,omitempty"`
-	// DueOnChosenDay: the law in Basis demands the step, but its day comes from the application and is no legal deadline.
-	DueOnChosenDay bool `json:"-"`
+	// DayTag is the Basis.Tag of the due day, if that has another source than the step. The law may demand a payment and set no day.
+	DayTag string `json:"-"`
 	// Lengthy: a task without a deadline takes months by nature, as building works do, and is expected later than others.
 	Lengthy bool `json:"-"`
 	// NoLaterThan names an earlier stage. A task without a deadline has time until the due day of that stage, and is expected then.

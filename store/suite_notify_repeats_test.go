@@ -23,9 +23,7 @@ func testOneWarning(t *testing.T, b storetest.Bundle) {
 
 	m.appoint("zhao", firstDirector)
 	later := calendar.Date{Year: 2026, Month: 9, Day: 9}
-	s.Add(procedure.TaskMoved, storetest.Officer, "", procedure.Moved{
-		Task: moved, How: procedure.ActTransfer, Holder: secondDirector, Due: new(later.End()), Day: later.String(),
-	})
+	s.Add(procedure.TaskRedated, storetest.Officer, "", procedure.Redated{Task: moved, Due: new(later.End()), Day: later.String()})
 	s.Remind(same, procedure.RungYellow)
 	s.Remind(moved, procedure.RungYellow)
 	s.Remind(same, procedure.RungDue)
@@ -46,15 +44,16 @@ func testPaymentReminders(t *testing.T, b storetest.Bundle) {
 	storetest.AppendAll(t, b, s)
 	for day, stage := range map[int]procedure.Stage{
 		15: {Basis: procedure.Basis{Tag: "D"}},
-		16: {Basis: procedure.Basis{Tag: "T"}, DueOnChosenDay: true},
+		16: {Basis: procedure.Basis{Tag: "T"}, DayTag: "D"},
 		17: {Basis: procedure.Basis{Tag: "T"}},
+		18: {Basis: procedure.Basis{Tag: "D"}, DayTag: "T"},
 	} {
 		stage.Name = "confirm"
 		stage.Options = []procedure.Option{{Answer: procedure.Paid}}
 		m.Bundle = b.Reopen(t, storetest.WithCatalog(procedure.Procedure{Kind: storetest.Kind, Stages: []procedure.Stage{stage}}))
 		m.runDays(day, day)
 	}
-	require.Equal(t, []int{17}, m.days("gui", notify.Daily))
+	require.ElementsMatch(t, []int{17, 18}, m.days("gui", notify.Daily))
 }
 
 // testChangedDelayIsReported: a superior hears again when another holder has the task, and a new superior hears of it too.

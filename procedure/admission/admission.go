@@ -111,7 +111,7 @@ var (
 	Funding = procedure.Stage{Name: "funding", Title: "拨付经费", Segment: "下达", Does: "向社区拨付经费并上传凭证", Binding: true,
 		AwaitsCorrection: true,
 		Basis:            procedure.Basis{Text: "城市居民委员会组织法第四十三条：须提供经费和条件", Tag: "T"}, Seat: applicant, RemindDays: 3, EscalateTo: head,
-		Undated: "须在事项开始前拨付：到期日为申请的开始日期；紧急先行的随后补拨", DueOnChosenDay: true,
+		Undated: "须在事项开始前拨付：到期日为申请的开始日期；紧急先行的随后补拨", DayTag: "D",
 		Options: []procedure.Option{{Answer: procedure.Paid, Label: "已拨付，通知社区确认", Said: "已拨付", Effect: procedure.Forward, Attachment: true, Then: []string{"handover"}}}}
 	Handover = procedure.Stage{Name: "handover", Title: "经费到位确认", Segment: "下达", Does: "确认经费到位并接收任务", Binding: true,
 		Basis: procedure.Basis{Text: "城市居民委员会组织法第四十三条：须提供经费和条件", Tag: "T"}, Seat: community,

@@ -94,7 +94,7 @@ var (
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "合同已签订", Said: "已签订", Effect: procedure.Forward, Then: []string{"performance"}}, revise, abandon}}
 	Performance = procedure.Stage{Name: "performance", Title: "履行合同", Segment: "购买和验收", Does: "在合同台账里验收和支付", Seat: buyer, EscalateTo: head,
 		Basis: procedure.DefaultBasis("tier_contract", "签订书面合同的，验收和支付登记在合同台账里"), Undated: "按合同的期限", Binding: true,
-		Lengthy: true, RemindDays: Payment.RemindDays, // for the rounds with a deadline
+		Lengthy: true, RemindDays: Payment.RemindDays, DayTag: Payment.Basis.Tag, // for the rounds with a deadline
 		EndsWhenReady:      true, // a superior's review may write off what has to come back
 		EndsOnlyIfPrompted: true,
 		// An answer copies the day of the next payment from the ledger. One that ends the case needs no form.

@@ -119,6 +119,8 @@ type Procedure struct {
 	Origin
 
 	versions *versioned // nil if its steps have never changed: see WithVersions
+
+	Withheld Withheld `json:"-"`
 }
 
 // FieldRules name the fields of a form that are not simply entered by the applicant and corrected later.

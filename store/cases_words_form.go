@@ -14,9 +14,10 @@ import (
 
 // formTerms is what a form can be found by.
 type formTerms struct {
-	widgets map[string]string // by dotted path
-	texts   []string
-	units   []string // codes
+	widgets  map[string]string // by dotted path
+	withheld []string          // dotted paths
+	texts    []string
+	units    []string // codes
 }
 
 // searchTerms returns the values of a form that everybody who sees the case may read, as the screen shows them. Private fields are
@@ -34,7 +35,7 @@ func searchTerms(p procedure.Procedure, form json.RawMessage) formTerms {
 	for field := range private {
 		delete(filled, field)
 	}
-	terms := formTerms{widgets: ui.Widgets}
+	terms := formTerms{widgets: ui.Widgets, withheld: procedure.Map(p.Withheld.Names, procedure.RollNames.Path)}
 	terms.add(schema, "", filled)
 	return terms
 }
@@ -52,6 +53,9 @@ type searchField struct {
 
 // add collects the texts and unit codes in value, the form field with schema f at a dotted path. It skips members not in f.
 func (t *formTerms) add(f searchField, path string, value any) {
+	if slices.Contains(t.withheld, path) {
+		return
+	}
 	switch v := value.(type) {
 	case string:
 		if strings.HasPrefix(t.widgets[path], "unit") {

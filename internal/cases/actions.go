@@ -137,6 +137,7 @@ func (m Loaded) answerAction(t record.Task, option procedure.Option) Action {
 		Needs: Needs{Opinion: option.Opinion, Told: option.Told, Attachment: option.Attachment, Target: option.To != nil, To: option.To, Disputed: m.requestsSupplement(t, option),
 			Form: m.takesForm(t) && option.TakesForm(), Revises: option.Revises, Join: option.Joins}, Next: m.describeNextStep(option, t),
 	}}
+	o.Needs.Private = m.proc.Withheld.HasOpinion(t.Stage, option.Answer)
 	o.Button = m.nameConsequence(option, t)
 	if option.Opens != nil {
 		o.Needs.Opens = option.Opens.Kind

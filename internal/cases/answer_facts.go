@@ -35,7 +35,7 @@ func (s *Service) findBrokenRules(ctx context.Context, m Loaded, intake procedur
 		if err != nil {
 			return nil, err
 		}
-		for _, f := range maskFindings(found, past.hidden) {
+		for _, f := range maskFindings(m.maskNames(found, past.form), past.hidden) {
 			if field, _, _ := strings.Cut(f.Field, "."); !slices.Contains(changed, field) {
 				f.Field = changed[0] // where the user can mend it
 			}

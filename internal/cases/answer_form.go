@@ -118,7 +118,7 @@ func (m Loaded) applyAnswerForm(t record.Task, stored, sent json.RawMessage) (pr
 	if sent, err = copyFields(current, sent, hidden); err != nil {
 		return procedure.Written{}, err
 	}
-	return m.proc.Write(t.Stage, current, sent)
+	return m.proc.Write(t.Stage, current, restoreNames(current, sent, m.withheld.Names))
 }
 
 // checkEditedForm applies sent to the stored form and validates the result. A blocking finding is no error: it clears check.OK.
@@ -152,7 +152,7 @@ func (s *Service) checkEditedForm(ctx context.Context, m Loaded, t record.Task, 
 	}
 	c, who := answerForm{form: w.Form}, m.formFiler(t)
 	check, err := intake.Check(ctx, c.form, who, m.actTime())
-	check.Findings = withUnitFindings(check.Findings, c.form, who.Actor, units, false)
+	check.Findings = withUnitFindings(m.maskNames(check.Findings, stored), c.form, who.Actor, units, false)
 	if c.check, err = mergeFindings(check, err, w.Refused); err != nil {
 		return answerForm{}, err
 	}

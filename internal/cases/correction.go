@@ -100,7 +100,7 @@ func (s *Service) assessValuesRequest(ctx context.Context, past casePast, in Cor
 	if err := past.requireReadable(in.Values); err != nil {
 		return impact{}, err
 	}
-	wanted, outOfBounds, err := past.proc.WithValues(past.form, in.Values)
+	wanted, outOfBounds, err := past.proc.WithValues(past.form, restoreNames(past.form, in.Values, past.withheld.Names))
 	if err != nil {
 		return impact{}, err
 	}

@@ -226,7 +226,7 @@ func (v *variant) advance(number string, form json.RawMessage) {
 
 // noteFindings keeps the new findings about the current entry as warnings or failures, or refuses the correction.
 func (a *assessment) noteFindings(found []procedure.Finding) error {
-	found = maskFindings(found, a.hidden)
+	found = maskFindings(a.maskNames(found, a.casePast.form), a.hidden)
 	blocking := slices.IndexFunc(found, IsBlocking)
 	if blocking >= 0 && slices.ContainsFunc(a.slips, func(s slip) bool { return !s.isOpinion() && s.entry.Seq == a.current.Seq }) {
 		return blockedFilingError(procedure.Check{Findings: found})

@@ -94,6 +94,7 @@ func (s *Service) Corrections(ctx context.Context, number string) (*CorrectionsV
 		proposal := past.stored[p.Seq-1]
 		if m.isConfirming() {
 			past.hidden = withoutCorrected(past.hidden, proposal)
+			past.withheld.Opinions = nil // only those that the proposal changes are shown
 		}
 		var proposed record.Command
 		if proposed, err = s.Reader.Command(ctx, proposal.Command); err != nil {
@@ -106,7 +107,7 @@ func (s *Service) Corrections(ctx context.Context, number string) (*CorrectionsV
 			return nil, err
 		}
 		proposal.Files = slices.Concat(proposal.Files, past.addedFiles(proposal))
-		view.Pending.Attachments, err = s.filterEventAttachments(ctx, m, []procedure.Event{proposal}, past.hidden)
+		view.Pending.Attachments, err = s.filterEventAttachments(ctx, past.Loaded, []procedure.Event{proposal}, past.hidden)
 	}
 	return &view, err
 }
@@ -116,18 +117,19 @@ func (s *Service) Corrections(ctx context.Context, number string) (*CorrectionsV
 func (p casePast) correctionRecord(e, proposal procedure.Event, opinions map[int64]string) CorrectionRecord {
 	changes := p.describeChanges(procedure.FormBefore(p.stored, e.Seq), e.Fields, p.hidden)
 	changes = append(changes, describeRecount(correctedFieldsOf(e))...)
-	changes = append(changes, describeOpinions(p.stored[:e.Seq], correctedFieldsOf(e).Opinions, opinions)...)
+	readable := slices.DeleteFunc(correctedFieldsOf(e).Opinions, p.withholdsCorrected)
+	changes = append(changes, describeOpinions(p.stored[:e.Seq], readable, opinions)...)
 	return CorrectionRecord{Seq: e.Seq, At: e.At, By: proposal.Actor.Title(), Reason: proposal.Note, Changes: changes}
 }
 
-// describeChanges returns the values in which two forms differ, without the hidden fields and rows; never nil.
+// describeChanges returns the values in which two forms differ, without the hidden fields, rows and names; never nil.
 func (m Loaded) describeChanges(before, after json.RawMessage, hidden []string) []procedure.ChangedValue {
 	if len(after) == 0 { // an answer without a form
 		return []procedure.ChangedValue{}
 	}
 	units := m.who.Units()
-	before, _ = m.withOwnRows(before, hidden) // stored forms are valid JSON
-	after, _ = m.withOwnRows(after, hidden)
+	before, _ = m.withOwnRows(withoutNames(before, m.withheld.Names), hidden) // stored forms are valid JSON
+	after, _ = m.withOwnRows(withoutNames(after, m.withheld.Names), hidden)
 	changes := m.proc.DescribeChanges(before, after, func(code string) string { return cmp.Or(units[code].Name, code) })
 	return append([]procedure.ChangedValue{}, changes...)
 }

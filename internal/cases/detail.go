@@ -130,11 +130,11 @@ func (s *Service) Detail(ctx context.Context, number string, current bool) (_ *C
 	if err != nil {
 		return nil, err
 	}
-	hidesSupplier, err := s.hasHiddenSupplier(ctx, m)
+	hidesHashes, err := s.hidesHashes(ctx, m, hidden)
 	if err != nil {
 		return nil, err
 	}
-	if len(hidden) > 0 || hidesSupplier {
+	if hidesHashes {
 		d.Head.Hash = ""
 	}
 	if d.Warnings, err = s.currentDoubts(ctx, latest, hidden); err != nil {
@@ -215,6 +215,10 @@ func (s *Service) Events(ctx context.Context, number string, afterSeq int64, lim
 	if err != nil {
 		return nil, err
 	}
+	hidesHashes, err := s.hidesHashes(ctx, m, hidden)
+	if err != nil {
+		return nil, err
+	}
 	changes, err := s.changesByEvent(ctx, m, events, hidden)
 	if err != nil {
 		return nil, err
@@ -223,6 +227,9 @@ func (s *Service) Events(ctx context.Context, number string, afterSeq int64, lim
 	for _, e := range events {
 		if hidesSupplier {
 			e = eventWithoutSupplier(e)
+		}
+		if hidesHashes {
+			e = m.eventWithoutWithheld(e)
 		}
 		if e, err = redactEvent(e, hidden); err != nil {
 			return nil, err
@@ -255,7 +262,7 @@ func (s *Service) addNamedTasks(ctx context.Context, m Loaded, events []procedur
 		}
 		t, err := s.Reader.Task(ctx, m.who.Scope, p.Task)
 		if err == nil {
-			m.Tasks = append(m.Tasks, t)
+			m.Tasks = append(m.Tasks, m.redactTask(t))
 		} else if !procedure.IsNotFound(err) { // the id may be that of a copy
 			return nil, err
 		}
@@ -283,7 +290,7 @@ func (m Loaded) describeEventTask(e procedure.Event) string {
 }
 
 // Verify recomputes a case's hash chain from its first event, and returns where it is broken. The last hash is omitted if the
-// user may not read all fields and suppliers.
+// user may not read all that it covers.
 func (s *Service) Verify(ctx context.Context, number string) (*Verification, error) {
 	m, err := s.loadForReading(ctx, number)
 	if err != nil {
@@ -297,11 +304,11 @@ func (s *Service) Verify(ctx context.Context, number string) (*Verification, err
 	if err != nil {
 		return nil, err
 	}
-	hidesSupplier, err := s.hasHiddenSupplier(ctx, m)
+	hidesHashes, err := s.hidesHashes(ctx, m, hidden)
 	if err != nil {
 		return nil, err
 	}
-	if len(hidden) > 0 || hidesSupplier {
+	if hidesHashes {
 		found.Head = ""
 	}
 	return new(VerificationOf(found)), nil

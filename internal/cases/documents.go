@@ -46,7 +46,7 @@ func (s *Service) loadDocumentCase(ctx context.Context, m Loaded) (c document.Ca
 	if err != nil {
 		return c, err
 	}
-	if c.Form, err = omitMembers(current, c.Hidden); err != nil {
+	if c.Form, err = omitMembers(withoutNames(current, m.withheld.Names), c.Hidden); err != nil {
 		return c, err
 	}
 	events, err := s.Reader.Events(ctx, c.Number, 0, 0)
@@ -56,7 +56,14 @@ func (s *Service) loadDocumentCase(ctx context.Context, m Loaded) (c document.Ca
 	if _, err := s.filterEventAttachments(ctx, m, events, c.Hidden); err != nil {
 		return c, err
 	}
+	hidesHashes, err := s.hidesHashes(ctx, m, c.Hidden)
+	if err != nil {
+		return c, err
+	}
 	for _, e := range events {
+		if hidesHashes {
+			e = m.eventWithoutWithheld(e)
+		}
 		if e, err = redactEvent(e, c.Hidden); err != nil {
 			return c, err
 		}

@@ -112,7 +112,7 @@ func (s *Service) completeTaskView(ctx context.Context, m Loaded, v TaskView) (T
 		return v, err
 	}
 	if v.Kept, err = s.loadAnswerDraft(ctx, v.ID); v.Kept != nil {
-		v.Kept.Form, err = m.restoreTypedForm(v.Task, v.Kept.Form)
+		v.Kept.Form, err = m.restoreTypedForm(v.Task, withoutNames(v.Kept.Form, m.withheld.Names))
 	}
 	return v, err
 }

@@ -20,6 +20,10 @@ type Export struct {
 	hidden  []string
 	// hidesSupplier is set if the archive does not say which supplier has sent an inquiry or a challenge.
 	hidesSupplier bool
+	// Sensitive are the names and opinions in the archive that not every reader of the case may read.
+	Sensitive   []string
+	hasWithheld bool
+	reader      Loaded
 }
 
 // Exportable returns a case and what its export must omit: the computed fields and suppliers that are hidden from the user. It refuses if
@@ -29,7 +33,7 @@ func (s *Service) Exportable(ctx context.Context, number string) (Export, error)
 	if err != nil {
 		return Export{}, err
 	}
-	x := Export{Case: m.Case}
+	x := Export{Case: m.Case, reader: m}
 	if x.hidden, err = m.hiddenFields(); err != nil {
 		return Export{}, err
 	}
@@ -49,13 +53,22 @@ func (s *Service) Exportable(ctx context.Context, number string) (Export, error)
 	if x.hidesSupplier {
 		x.Omitted = append(x.Omitted, "来函的供应商")
 	}
+	if x.hasWithheld, err = s.hasWithheld(ctx, m); err != nil {
+		return Export{}, err
+	}
+	if x.hasWithheld {
+		x.Omitted = append(x.Omitted, "涉及个人情况的姓名或者意见")
+	}
+	x.Sensitive = m.listSensitiveTexts(events)
 	private, err := m.proc.Private()
 	x.Private = slices.Sorted(maps.Keys(private))
 	return x, err
 }
 
-// Filing returns a copy of f without the hidden fields and the hashes that cover them.
+// Filing returns a copy of f without the hidden fields, the withheld names and the hashes that cover them.
 func (x Export) Filing(f record.Filing) (_ record.Filing, err error) {
+	f.Form, f.FormHash = hashedWithoutNames(f.Form, f.FormHash, x.reader.withheld.Names)
+	f.Versions = versionsWithoutNames(f.Versions, x.reader.withheld.Names)
 	if len(x.hidden) == 0 {
 		return f, nil
 	}
@@ -67,10 +80,13 @@ func (x Export) Filing(f record.Filing) (_ record.Filing, err error) {
 	return f, err
 }
 
-// Event returns an event without hidden fields, hidden suppliers and the hashes that cover them.
+// Event returns an event without what the user may not read, and without the hashes that cover that.
 func (x Export) Event(e procedure.Event) (procedure.Event, error) {
 	if x.hidesSupplier {
 		e = eventWithoutSupplier(e)
+	}
+	if x.hasWithheld {
+		e = x.reader.eventWithoutWithheld(e)
 	}
 	return redactEvent(e, x.hidden)
 }

@@ -41,6 +41,8 @@ type Extension struct {
 	MarkNotices func(ctx context.Context, c record.Case, notices []record.Notice) error
 	// MayReadBallotFiles refuses the files that came in with ballots unless the session may see them.
 	MayReadBallotFiles func(ctx context.Context, number string) error
+	// MayReadRoll reports whether the session may see who is on the roll of a case: see procedure.RollNames.
+	MayReadRoll func(ctx context.Context, c record.Case) (bool, error)
 	// Recounts lets a correction name a ballot instead of values.
 	Recounts Recounts
 	// LastCount returns the latest count of a case for previews of notices, or nil. names is what the count's event keeps in its fields.

@@ -63,10 +63,13 @@ func (s *Service) loadDesk(ctx context.Context, number string, read deskReader) 
 		return Loaded{}, err
 	}
 	m, err := s.loadFrom(ctx, desk)
-	if err == nil {
-		m.who, err = s.Access.ForCase(ctx, who, number)
+	if err != nil {
+		return m, err
 	}
-	return m, err
+	if m.who, err = s.Access.ForCase(ctx, who, number); err != nil {
+		return m, err
+	}
+	return s.applyWithheld(ctx, m)
 }
 
 // loadWithoutDeadlines is Load without the deadlines and notices, on which the actions on a task do not depend.
@@ -106,6 +109,8 @@ type Loaded struct {
 	happened   *procedure.Happened   // the earlier day of the answer that is being checked; nil: today
 	// uncomputed are the computed fields that have no value yet.
 	uncomputed []string
+	// withheld is the part of proc.Withheld that the user may not read. Tasks are without it.
+	withheld procedure.Withheld
 	// superiors are the posts to which open tasks are reported, by task id; zero: there is none. Read for operators only.
 	superiors map[string]procedure.Holder
 	snapshot  *procedure.Snapshot // input of the permission rules; nil until withSnapshot builds it

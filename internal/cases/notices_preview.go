@@ -54,7 +54,7 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 		return nil, err
 	}
 	if sent := in.Form; len(sent) > 0 && string(sent) != "null" && m.takesForm(t) {
-		written, err := m.proc.Write(t.Stage, form, sent)
+		written, err := m.proc.Write(t.Stage, form, restoreNames(form, sent, m.withheld.Names))
 		if err != nil || len(written.Refused) > 0 { // the check says where
 			return previews, err
 		}

@@ -121,9 +121,9 @@ func (s *Service) restoreHiddenFields(ctx context.Context, m Loaded, t record.Ta
 	}
 	current, err := s.Reader.CaseForm(ctx, m.Case.Number)
 	if err == nil {
-		form, err = copyFields(current, form, hidden)
+		form, err = copyFields(current, restoreNames(current, form, m.withheld.Names), hidden)
 	}
-	return form, hidden, err
+	return form, append(hidden, procedure.Map(m.withheld.Names, procedure.RollNames.Path)...), err
 }
 
 // PrepareAnswer validates an assistant's answer as if the task's holder gave it, and stores it as a preparation for the holder to
@@ -155,7 +155,7 @@ func (s *Service) PrepareAnswer(ctx context.Context, task string, b TaskAction) 
 	}
 	checked, err := s.PrepareOnTask(access.NewContext(ctx, signer), task, b)
 	if err != nil {
-		return nil, err
+		return nil, s.maskRefusal(ctx, m, err)
 	}
 	p.Content.Target, p.Content.AlsoTo = checked.Command.Target, checked.Command.AlsoTo
 	if !checked.Input.assessed { // those of a correction are the proposer's
@@ -192,6 +192,12 @@ func (s *Service) loadPreparedAnswer(ctx context.Context, m Loaded, t record.Tas
 		hidden, err := m.hiddenFields()
 		if err != nil {
 			return nil, err
+		}
+		unread := slices.DeleteFunc(slices.Clone(m.proc.Withheld.Names), func(c procedure.RollNames) bool {
+			return !slices.Contains(p.Content.Hidden, c.Path())
+		})
+		if len(m.withheld.Names) == 0 {
+			p.Content.Form = restoreNames(current, p.Content.Form, unread)
 		}
 		restored := slices.DeleteFunc(slices.Clone(p.Content.Hidden), func(field string) bool { return slices.Contains(hidden, field) })
 		if p.Content.Form, err = copyFields(current, p.Content.Form, restored); err != nil {

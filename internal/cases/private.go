@@ -150,13 +150,15 @@ func copyFields(stored, sent json.RawMessage, fields []string) (json.RawMessage,
 	return json.Marshal(form)
 }
 
-// filterFiling removes the hidden fields and the attachments that the user may not read from a filing.
+// filterFiling removes the hidden fields, and the names and attachments that the user may not read from a filing.
 func (s *Service) filterFiling(ctx context.Context, m Loaded, v FilingView, hidden []string) (FilingView, error) {
 	withheld, err := s.withheldFiles(ctx, m, hidden)
 	if err != nil {
 		return v, err
 	}
 	v.Attachments = slices.DeleteFunc(slices.Clone(v.Attachments), func(a record.Attachment) bool { return isAttachmentHidden(a, withheld, hidden) })
+	v.Form, v.FormHash = hashedWithoutNames(v.Form, v.FormHash, m.withheld.Names)
+	v.Versions = versionsWithoutNames(v.Versions, m.withheld.Names)
 	filtered, err := v.withoutFields(hidden)
 	wholly := m.whollyHidden(hidden)
 	if err != nil || len(wholly) == len(hidden) {
@@ -215,8 +217,11 @@ func schemaWithout(schema json.RawMessage, fields []string) (json.RawMessage, er
 }
 
 // withheldEventFiles returns the attachments of a correction of a hidden field, or of an answer whose stage asks for one, such as the
-// report on the offers.
+// report on the offers. It also returns those of a withheld opinion.
 func (m Loaded) withheldEventFiles(e procedure.Event, hidden []string) []string {
+	if m.withholdsFiles(e) {
+		return e.Files
+	}
 	var corrected procedure.CorrectedFields
 	isHidden := func(field string) bool { return slices.Contains(hidden, field) }
 	asksForHidden := func(name string) bool {
@@ -239,7 +244,7 @@ func (m Loaded) withheldEventFiles(e procedure.Event, hidden []string) []string 
 
 // withheldFiles returns the ids of the attachments of all answers whose stage asks for a hidden field.
 func (s *Service) withheldFiles(ctx context.Context, m Loaded, hidden []string) (ids []string, err error) {
-	if len(hidden) == 0 {
+	if len(hidden) == 0 && len(m.withheld.Opinions) == 0 {
 		return nil, nil
 	}
 	events, err := s.Reader.Events(ctx, m.Case.Number, 0, 0)

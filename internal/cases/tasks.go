@@ -44,6 +44,9 @@ func (s *Service) Tasks(ctx context.Context, f record.TaskFilter) (*record.Page[
 		return nil, err
 	}
 	for _, t := range page.Items {
+		if t, err = s.redactListedTask(ctx, t); err != nil {
+			return nil, err
+		}
 		var clocks []record.Deadline
 		if t.Paused {
 			if clocks, err = s.loadTaskDeadlines(ctx, t); err != nil {

@@ -206,7 +206,7 @@ func declareToday() procedure.Procedure {
 			Witnessing, Arrange, MoveNext, NewDay, EarlyLeave, LateLeave, Disqualify, CorrectRoll, ChangeOrganisers, Merged,
 			WriteInVetting, Review, Bar, Appointment, Handover, Leaders},
 		NoAddedSigners: true,
-		WaitTexts:      Waits(), Schema: schema, UI: ui, FieldRules: procedure.FieldRules{Computed: ComputedFields()},
+		WaitTexts:      Waits(), Schema: schema, UI: ui, Withheld: Withheld(), FieldRules: procedure.FieldRules{Computed: ComputedFields()},
 	}
 	p.Graph = newFlowchart(p)
 	return p

@@ -162,6 +162,6 @@ func Procedure() procedure.Procedure {
 		Withdrawal: procedure.Withdrawal{Sealed: Assembly.Name, SealedWhy: "党员大会以后，选举不能撤销。"},
 		Stages:     stages, NoAddedSigners: true,
 		Displays: []procedure.Display{{What: NoticeCandidates, Title: "人选公示", Basis: Display, Before: []string{Assembly.Name}}},
-		Graph:    flowchart, Schema: schema, UI: ui,
+		Graph:    flowchart, Schema: schema, UI: ui, Withheld: withheld(),
 	}.WithVersions(versions, declareVersion)
 }

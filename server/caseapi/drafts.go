@@ -66,6 +66,10 @@ func (s *Service) draftViews(ctx context.Context, drafts []record.Draft) ([]Draf
 	files, err := s.Reader.Attachments(ctx, ids)
 	views := make([]DraftView, 0, len(drafts))
 	for _, d := range drafts {
+		d, err := s.Cases.RedactDraft(ctx, d)
+		if err != nil {
+			return nil, err
+		}
 		v := DraftView{Draft: d}
 		for _, id := range d.Files {
 			if i := slices.IndexFunc(files, func(a record.Attachment) bool { return a.ID == id }); i >= 0 {

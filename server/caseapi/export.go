@@ -101,6 +101,13 @@ func (s *Service) buildSignedArchive(ctx context.Context, export cases.Export, a
 	if len(export.Private) > 0 {
 		files[archive.Private] = []byte(strings.Join(export.Private, "\n") + "\n")
 	}
+	for _, text := range export.Sensitive {
+		for line := range strings.Lines(text) {
+			for _, written := range slices.Compact([]string{strings.TrimSpace(line), oneLine(line)}) {
+				files[archive.Sensitive] = append(files[archive.Sensitive], written+"\n"...)
+			}
+		}
+	}
 	if err := s.addAttachmentFiles(ctx, export, checked, files, attachments); err != nil {
 		return nil, err
 	}

@@ -61,6 +61,7 @@ func (s *Service) Module() module.Module {
 			Serves:   func(p procedure.Procedure) bool { return p.Board == procedure.Elections },
 			Blockers: s.electionBlockers, LastCount: s.lastCount, Archive: s.archiveReadings, Recounts: s, Brief: s.completeBrief,
 			MarkNotices: s.markNotices,
+			MayReadRoll: s.mayReadRoll,
 		},
 		Topic: record.Topic{Title: "换届"},
 		Menu: func(role procedure.Role) []string {

@@ -29,7 +29,8 @@ func (a *Archive) BlackOut(words, keep []string) error {
 			people = append(people, name)
 		}
 	}
-	for _, word := range slices.Concat(words, people) {
+	sensitive := strings.Split(string(a.Texts[Sensitive]), "\n")
+	for _, word := range slices.Concat(words, people, sensitive) {
 		word = strings.TrimSpace(strings.ToValidUTF8(word, ""))
 		if isAllBlack([]rune(word)) {
 			continue

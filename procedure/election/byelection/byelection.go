@@ -90,7 +90,7 @@ func declareToday() procedure.Procedure {
 		FieldRules: procedure.FieldRules{Early: []string{"day"}, Computed: election.ComputedFields()},
 		Ends:       map[procedure.CaseState]string{election.VoidState: "选举无效"},
 		Withdrawal: procedure.Withdrawal{Sealed: election.Count.Name, SealedWhy: "居民已经投票，补选不能撤销。"},
-		WaitTexts:  election.Waits(), Schema: schema, UI: ui,
+		WaitTexts:  election.Waits(), Schema: schema, UI: ui, Withheld: election.Withheld(),
 	}
 	declareSteps(&p)
 	return p

@@ -75,6 +75,6 @@ func declareToday() procedure.Procedure {
 
 		Pauses: procedure.StreetOffice, Start: "登记辞职或者职务终止", EndsOffices: true,
 		Withdrawal: procedure.Withdrawal{Sealed: Adopt.Name, SealedWhy: "辞职已经审议，不能撤回。"},
-		Stages:     []procedure.Stage{Adopt, Verify, Change}, Graph: flowchart, Schema: schema, UI: ui,
+		Stages:     []procedure.Stage{Adopt, Verify, Change}, Graph: flowchart, Schema: schema, UI: ui, Withheld: withheld(),
 	}
 }

@@ -12,6 +12,16 @@ interface Props {
   required?: boolean;
 }
 
+function placeholderFor(needs: Props["offer"]["needs"]): string {
+  if (needs.told) {
+    return "写给居民：办了什么、结果怎样";
+  }
+  if (needs.private) {
+    return "写明是谁、什么情况。只有发起、审查这件事的岗位和督查、审计看得到";
+  }
+  return "写明意见和理由。能看这件的人都看得到，不要写病情、收入等个人情况";
+}
+
 export function OpinionBox({ offer, kind, value, onChange, required }: Props) {
   const { told } = offer.needs;
   const common = told ? [] : phrasesFor(offer.answer, kind);
@@ -22,6 +32,7 @@ export function OpinionBox({ offer, kind, value, onChange, required }: Props) {
         {required && <span className="must">必须填写</span>}
         {required === false && <span className="muted">可不填写</span>}
         {told && <span className="muted">居民会看到这段话</span>}
+        {offer.needs.private && <span className="muted">意见和附件保密</span>}
       </label>
       <Input.TextArea
         id="opinion"
@@ -31,9 +42,7 @@ export function OpinionBox({ offer, kind, value, onChange, required }: Props) {
         maxLength={4000}
         showCount={value.length > 3000}
         required={required}
-        placeholder={
-          told ? "写给居民：办了什么、结果怎样" : "写明意见和理由。能看这件的人都看得到，不要写病情、收入等个人情况"
-        }
+        placeholder={placeholderFor(offer.needs)}
       />
       {common.length > 0 && (
         <fieldset className="phrases" aria-label="常用语">

@@ -1,0 +1,175 @@
+package cases
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+	"strings"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// This file takes procedure.RollNames out of a form, and puts them back into the form that such a reader sends.
+
+// tableRow is a row of a table in a form.
+type tableRow map[string]json.RawMessage
+
+// readTable returns the rows of a table; none if the form does not have it, or has something else in its place.
+func readTable(form json.RawMessage, table string) (rows []tableRow) {
+	if json.Unmarshal(decodeFields(form)[table], &rows) != nil {
+		return nil
+	}
+	return rows
+}
+
+// withTable returns a form with other rows in a table that it has.
+func withTable(form json.RawMessage, table string, rows []tableRow) json.RawMessage {
+	edited, _ := editMembers(form, func(field string, value json.RawMessage) (json.RawMessage, error) { // readTable has decoded both
+		if field == table {
+			return json.Marshal(rows)
+		}
+		return value, nil
+	})
+	return edited
+}
+
+func (r tableRow) names(c procedure.RollNames) (names []string) {
+	_ = json.Unmarshal(r[c.Column], &names) // an absent column has none
+	return names
+}
+
+// count returns the number that stands in for the names of a row.
+func (r tableRow) count(c procedure.RollNames) json.RawMessage {
+	var typed int
+	_ = json.Unmarshal(r[c.Count], &typed) // an absent number is zero
+	count, _ := json.Marshal(max(typed, len(r.names(c))))
+	return count
+}
+
+func (r tableRow) hasSameName(other tableRow) bool {
+	return procedure.IsSameJSON(r["name"], other["name"])
+}
+
+// listNames returns the names in some columns of a form.
+func listNames(form json.RawMessage, columns []procedure.RollNames) (names []string) {
+	for _, c := range columns {
+		for _, row := range readTable(form, c.Table) {
+			names = append(names, row.names(c)...)
+		}
+	}
+	return names
+}
+
+// withoutNames returns a form in which the names in some columns are replaced by their number. A form without any stays as it is.
+func withoutNames(form json.RawMessage, columns []procedure.RollNames) json.RawMessage {
+	for _, c := range columns {
+		rows := readTable(form, c.Table)
+		changed := false
+		for _, row := range rows {
+			if len(row.names(c)) > 0 {
+				row[c.Count] = row.count(c)
+				delete(row, c.Column)
+				changed = true
+			}
+		}
+		if changed {
+			form = withTable(form, c.Table, rows)
+		}
+	}
+	return form
+}
+
+// versionsWithoutNames returns copies of a form's versions without the names in some columns. Those that had any lose their hashes.
+func versionsWithoutNames(versions []record.FormVersion, columns []procedure.RollNames) []record.FormVersion {
+	versions = slices.Clone(versions)
+	for i, v := range versions {
+		versions[i].Form, versions[i].FormHash = hashedWithoutNames(v.Form, v.FormHash, columns)
+	}
+	return versions
+}
+
+// hashedWithoutNames is withoutNames for a form with its hash, which is left out if it covers a name.
+func hashedWithoutNames(form json.RawMessage, hash string, columns []procedure.RollNames) (json.RawMessage, string) {
+	if len(listNames(form, columns)) == 0 {
+		return form, hash
+	}
+	return withoutNames(form, columns), ""
+}
+
+// restoreNames reverses withoutNames in the form sent. Its sender can add names to a row, and removes them only with the row.
+func restoreNames(stored, sent json.RawMessage, columns []procedure.RollNames) json.RawMessage {
+	for _, c := range columns {
+		before, rows := readTable(stored, c.Table), readTable(sent, c.Table)
+		changed := false
+		for i, row := range rows {
+			was := findStoredRow(before, rows, i, c)
+			if row == nil || len(was.names(c)) == 0 {
+				continue
+			}
+			if procedure.IsSameJSON(row[c.Count], was.count(c)) {
+				delete(row, c.Count)
+				if typed := was[c.Count]; typed != nil {
+					row[c.Count] = typed
+				}
+			}
+			row[c.Column], _ = json.Marshal(record.AppendOnce(was.names(c), row.names(c)...)) // strings cannot fail
+			changed = true
+		}
+		if changed {
+			sent = withTable(sent, c.Table, rows)
+		}
+	}
+	return sent
+}
+
+// findStoredRow returns the stored row that sent[i] continues: the one with its name, or else the one in its place if that has been
+// renamed and still has a number. It returns nil for a new row.
+func findStoredRow(stored, sent []tableRow, i int, c procedure.RollNames) tableRow {
+	if i < len(stored) && sent[i].hasSameName(stored[i]) {
+		return stored[i]
+	}
+	if at := slices.IndexFunc(stored, sent[i].hasSameName); at >= 0 {
+		return stored[at]
+	}
+	if i < len(stored) && sent[i][c.Count] != nil && !slices.ContainsFunc(sent, stored[i].hasSameName) {
+		return stored[i]
+	}
+	return nil
+}
+
+// maskNames returns found without the messages that quote a name which is withheld from the user in the form stored.
+func (m Loaded) maskNames(found []procedure.Finding, stored json.RawMessage) []procedure.Finding {
+	found = slices.Clone(found)
+	for _, c := range m.withheld.Names {
+		names := listNames(stored, []procedure.RollNames{c})
+		for i, f := range found {
+			quotes := func(numbered string) bool {
+				name, _, _ := strings.Cut(numbered, "（")
+				return strings.Contains(f.Message, name)
+			}
+			if slices.Contains(c.Codes, f.Code) && slices.ContainsFunc(names, quotes) {
+				found[i].Message = "与您不能查看的选民姓名不符，请与选举委员会核对"
+			}
+		}
+	}
+	return found
+}
+
+// maskRefusal is maskNames for the refusal of a form that was checked with another person's rights.
+func (s *Service) maskRefusal(ctx context.Context, m Loaded, refusal error) error {
+	no := procedure.AsError(refusal)
+	if no == nil || len(m.withheld.Names) == 0 {
+		return refusal
+	}
+	stored, err := s.Reader.CaseForm(ctx, m.Case.Number)
+	if err != nil {
+		return err
+	}
+	found := refusalAsFindings(no)
+	masked := m.maskNames(found, stored)
+	if slices.EqualFunc(found, masked, func(a, b procedure.Finding) bool { return a.Message == b.Message }) {
+		return refusal
+	}
+	return blockedFilingError(procedure.Check{Findings: masked})
+}

@@ -1,0 +1,162 @@
+package elections
+
+import (
+	"archive/zip"
+	"bytes"
+	"io"
+	"net/http"
+	"net/url"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/cases"
+	"gongzhi/procedure"
+	"gongzhi/test/sim"
+)
+
+// exportedText returns the files of the archive that a person exports, or "" if he is refused.
+func exportedText(t *testing.T, c *sim.Case, by *sim.Actor, options sim.Object) string {
+	r := by.Post("/cases/"+c.Number+"/archive.zip", options)
+	if r.Status == http.StatusForbidden {
+		return ""
+	}
+	files, err := zip.NewReader(bytes.NewReader(r.Must().Body), int64(len(r.Body)))
+	require.NoError(t, err)
+	var all strings.Builder
+	for _, f := range files.File {
+		content, err := f.Open()
+		require.NoError(t, err)
+		_, err = io.Copy(&all, content)
+		require.NoError(t, err)
+	}
+	return all.String()
+}
+
+// routesShowing returns the ways on which a person who sees a case learns that it holds a text.
+func routesShowing(t *testing.T, c *sim.Case, by *sim.Actor, text string) (routes []string) {
+	page := "/cases/" + c.Number
+	paths := []string{"/tasks?box=overdue", "/drafts", "/me/messages", "/elections/" + c.Number, "/elections/" + c.Number + "/choices"}
+	for _, part := range []string{"", "/events?limit=500", "/corrections", "/archive", "/graph", "/deliveries", "/verify"} {
+		paths = append(paths, page+part)
+	}
+	for _, task := range c.Tasks {
+		paths = append(paths, "/tasks/"+task.ID)
+	}
+	shown := map[string]string{"archive.zip": exportedText(t, c, by, sim.Object{})}
+	for _, path := range paths {
+		shown[path] = string(by.Get(path).Body)
+	}
+	var papers struct{ Items []cases.DocumentView }
+	by.Get(page + "/documents").Into(&papers)
+	for _, paper := range papers.Items {
+		if r := sim.DownloadPapers(by, paper); r.OK() {
+			shown[paper.Kind] += sim.WordText(r.Body)
+		}
+	}
+	for route, body := range shown {
+		if strings.Contains(body, text) {
+			routes = append(routes, route)
+		}
+	}
+	if bytes.Contains(by.Get("/cases?text="+url.QueryEscape(text)).Must().Body, []byte(c.Number)) {
+		routes = append(routes, "search")
+	}
+	return routes
+}
+
+func TestWithheld_OnlyReadersOfTheRollReadAMobileBoxsVoters(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		w, page := e.W, "/cases/"+e.Number
+		ill, wrong, right := shortVoterName(151), shortVoterName(152), shortVoterName(153)
+		e.untilShortFinal()
+		e.submit("final", mobileArrangements(ill, wrong))
+		e.corrects(e.organiser, sim.Object{"stations": mobileArrangements(ill, right)["stations"]})
+
+		for _, reader := range []*sim.Actor{e.organiser, e.street, e.witness, w.Auditor} {
+			require.Contains(t, string(reader.Get(page).Body), ill, reader.Role)
+			require.Contains(t, string(reader.Get(page+"/corrections").Body), right, reader.Role)
+		}
+		supervisor := w.Appoint(w.Auditor.Unit, procedure.Supervision)
+		for _, other := range []*sim.Actor{w.Appoint(scriptedCommunity, procedure.GridWorker), w.Operator, supervisor} {
+			require.Equal(t, http.StatusForbidden, other.Get("/elections/"+e.Number+"/roll/voters").Status)
+			require.Empty(t, routesShowing(t, e.Case, other, right), other.Role)
+			require.Contains(t, string(other.Get(page).Body), `{"mobile":2,"name":"东箱"`)
+		}
+		require.Empty(t, routesShowing(t, e.Case, supervisor, e.Events[len(e.Events)-1].Hash), "a hash would confirm a guess")
+		require.Contains(t, exportedText(t, e.Case, w.Auditor, sim.Object{}), wrong)
+		require.NotContains(t, exportedText(t, e.Case, w.Auditor, sim.Object{"black_out": true}), wrong)
+	})
+}
+
+func TestWithheld_NamesOutlastAnAnswerOfSomebodyWhoCannotReadThem(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		ill := shortVoterName(151)
+		e.untilShortFinal()
+		e.submit("final", mobileArrangements(ill))
+		task, clerk := "/tasks/"+e.open("place").ID, e.W.Assistant(scriptedCommunity)
+		var seen struct{ Filing struct{ Form sim.Object } }
+		require.NotContains(t, string(clerk.Get(task+"/preparation").Must().Body), ill)
+		clerk.Get("/cases/" + e.Number).Into(&seen)
+		form := seen.Filing.Form
+		form["hours"] = "9:00 至 18:00"
+		prepared := clerk.Do(http.MethodPut, task+"/preparation", sim.Object{"action": "answer", "answer": "submit", "form": form}).Must()
+		require.NotContains(t, string(prepared.Body), ill)
+		require.Contains(t, string(e.organiser.Get(task).Body), ill, "the signer gets the prepared form with its names")
+
+		worker := e.W.Appoint(scriptedCommunity, procedure.GridWorker)
+		target := sim.Object{"unit": worker.Unit, "user": worker.User}
+		e.organiser.Post(task+"/actions", sim.Object{"action": "transfer", "opinion": "请代办", "target": target}).Must()
+		e.W.Observe()
+		sim.SendAnswer(e.Case, "place", procedure.Submit, sim.Reply{By: worker, Form: form}).Must()
+		e.organiser.Get("/cases/" + e.Number).Into(&seen)
+		require.Equal(t, map[string]any{"name": "东箱", "place": "幸福路", "voters": []any{ill}}, seen.Filing.Form["stations"].([]any)[1])
+	})
+}
+
+func TestWithheld_WhyAPartyCandidateIsUnfit(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		const matter = "受过行政拘留"
+		p := deployParty(w)
+		member := w.Appoint(w.Auditor.Unit, procedure.AdmissionMember)
+		p.request(partyCandidates...)
+		sim.SendAnswer(p.Case, "reply", procedure.Agree, sim.Reply{Form: sim.Object{"departments": []string{member.Unit}}}).Must()
+		require.Contains(t, string(member.Get("/cases/"+p.Number).Body), `"private":true`)
+		task, helper := "/tasks/"+sim.OpenTask(p.Case, "vetting").ID, w.Appoint(member.Unit, procedure.DepartmentClerk)
+		member.Post(task+"/actions", sim.Object{"action": "delegate", "opinion": "请查", "target": sim.Object{"unit": helper.Unit, "user": helper.User}}).Must()
+		var asked cases.TaskDetail
+		helper.Get(task).Into(&asked)
+		helper.Post(task+"/actions", sim.Object{"action": "answer", "answer": asked.Actions[0].Answer, "opinion": "查到" + matter}).Must()
+		w.Observe()
+		require.Empty(t, routesShowing(t, p.Case, w.Operator, matter))
+		sim.SendAnswer(p.Case, "vetting", procedure.Object, sim.Reply{By: member, Opinion: "丁一因赌博" + matter, Attach: true}).Must()
+		sim.CorrectOpinion(p.Case, member, "vetting", "丁一因酒驾"+matter).Must()
+		sim.ConfirmCorrection(p.Case)
+		answer, _ := procedure.Find(p.Events, func(e cases.EventView) bool { return len(e.Files) > 0 })
+		file := "/attachments/" + answer.Files[0]
+
+		for _, reader := range []*sim.Actor{member, p.secretary, p.street, w.Auditor} {
+			require.Contains(t, string(reader.Get("/cases/"+p.Number).Body), matter, reader.Role)
+			reader.Get(file).Must()
+		}
+		for _, other := range []*sim.Actor{w.Appoint(p.secretary.Unit, procedure.Witness), w.Assistant(p.street.Unit), w.Operator} {
+			require.Empty(t, routesShowing(t, p.Case, other, matter), other.Role)
+			require.Equal(t, http.StatusNotFound, other.Get(file).Status, other.Role)
+		}
+		require.NotContains(t, exportedText(t, p.Case, w.Auditor, sim.Object{"black_out": true}), matter)
+	})
+}
+
+func TestWithheld_ThePapersOfADeparture(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilFiled()
+		judgment := e.street.Attach()
+		form := sim.Object{"community": scriptedCommunity, "name": "主甲", "cause": "sentence", "day": e.W.Today(), "proof": "判决书", "serving": 5}
+		var filed struct{ Number string }
+		e.street.Post("/cases", sim.Object{"kind": "departure", "form": form, "files": []string{judgment}}).Into(&filed)
+		e.W.Auditor.Get("/attachments/" + judgment).Must()
+		require.Equal(t, http.StatusNotFound, e.W.Operator.Get("/attachments/"+judgment).Status)
+		require.NotContains(t, string(e.W.Operator.Get("/cases/"+filed.Number).Must().Body), judgment)
+	})
+}

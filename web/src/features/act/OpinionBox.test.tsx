@@ -1,0 +1,13 @@
+import { render, screen } from "@testing-library/react";
+import { expect, test } from "vitest";
+import type { ActionOffer } from "../../api/types";
+import { OpinionBox } from "./OpinionBox";
+
+test.each([
+  [true, "只有发起、审查这件事的岗位"],
+  [false, "能看这件的人都看得到"],
+])("says who reads the opinion (private: %s)", (isPrivate, readers) => {
+  const needs = { opinion: true, attachment: false, target: false, private: isPrivate };
+  render(<OpinionBox offer={{ action: "answer", needs } as ActionOffer} value="" onChange={() => {}} />);
+  expect(screen.getByRole("textbox").getAttribute("placeholder")).toContain(readers);
+});

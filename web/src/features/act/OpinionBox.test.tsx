@@ -1,4 +1,4 @@
-import { render, screen } from "@testing-library/react";
+import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
 import type { ActionOffer } from "../../api/types";
 import { OpinionBox } from "./OpinionBox";
@@ -8,6 +8,6 @@ test.each([
   [false, "能看这件的人都看得到"],
 ])("says who reads the opinion (private: %s)", (isPrivate, readers) => {
   const needs = { opinion: true, attachment: false, target: false, private: isPrivate };
-  render(<OpinionBox offer={{ action: "answer", needs } as ActionOffer} value="" onChange={() => {}} />);
-  expect(screen.getByRole("textbox").getAttribute("placeholder")).toContain(readers);
+  const html = renderToStaticMarkup(<OpinionBox offer={{ action: "answer", needs } as ActionOffer} value="" onChange={() => {}} />);
+  expect(html).toContain(readers);
 });

@@ -12,12 +12,12 @@ interface Props {
   required?: boolean;
 }
 
-function placeholderFor(needs: Props["offer"]["needs"]): string {
+function placeholderFor(needs: ActionOffer["needs"]): string {
   if (needs.told) {
     return "写给居民：办了什么、结果怎样";
   }
   if (needs.private) {
-    return "写明是谁、什么情况。只有发起、审查这件事的岗位和督查、审计看得到";
+    return "写明意见和理由。只有发起、审查这件事的岗位和督查、审计看得到";
   }
   return "写明意见和理由。能看这件的人都看得到，不要写病情、收入等个人情况";
 }

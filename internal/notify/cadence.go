@@ -21,8 +21,8 @@ func IsReminderDay(cal *calendar.Calendar, lastDay, today calendar.Date, pressin
 	return pressing || isInFirstWeek || beginsWeek
 }
 
-// IsWarning reports whether the kind announces a deadline in advance.
-func (k Kind) IsWarning() bool { return k == Early || k == Yellow }
+// IsWarning reports whether m announces the deadline of a task in advance.
+func (m Message) IsWarning() bool { return m.Task != "" && (m.Kind == Early || m.Kind == Yellow) }
 
 // Warnings remembers who has been warned of which deadline. A new holder is warned too, and so is a holder whose deadline has moved.
 type Warnings map[warning]bool
@@ -31,14 +31,14 @@ type warning struct{ task, day, user string }
 
 // Add remembers d if it is a warning.
 func (all Warnings) Add(d Delivery) {
-	if d.Kind.IsWarning() {
+	if d.Message.IsWarning() {
 		all[warning{d.Task, d.Message.Day, d.Person.User}] = true
 	}
 }
 
 // Repeats reports whether m would warn p of a deadline for the second time.
 func (all Warnings) Repeats(m Message, p Person) bool {
-	return m.Kind.IsWarning() && all[warning{m.Task, m.Day, p.User}]
+	return m.IsWarning() && all[warning{m.Task, m.Day, p.User}]
 }
 
 // ReportsSince returns the moment from which earlier reports count. A delay that was last reported before it is reported again.

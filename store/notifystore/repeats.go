@@ -14,7 +14,7 @@ func readWarnings(tx *gorm.DB, messages []notify.Message) (notify.Warnings, erro
 	warnings := notify.Warnings{}
 	var tasks []string
 	for _, m := range messages {
-		if m.Kind.IsWarning() {
+		if m.IsWarning() {
 			tasks = append(tasks, m.Task)
 		}
 	}

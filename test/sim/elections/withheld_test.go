@@ -68,9 +68,9 @@ func routesShowing(t *testing.T, c *sim.Case, by *sim.Actor, text string) (route
 
 func TestWithheld_OnlyReadersOfTheRollReadAMobileBoxsVoters(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
-		w, page := e.W, "/cases/"+e.Number
 		ill, wrong, right := shortVoterName(151), shortVoterName(152), shortVoterName(153)
 		e.untilShortFinal()
+		w, page := e.W, "/cases/"+e.Number
 		e.submit("final", mobileArrangements(ill, wrong))
 		e.corrects(e.organiser, sim.Object{"stations": mobileArrangements(ill, right)["stations"]})
 
@@ -95,16 +95,20 @@ func TestWithheld_NamesOutlastAnAnswerOfSomebodyWhoCannotReadThem(t *testing.T) 
 		ill := shortVoterName(151)
 		e.untilShortFinal()
 		e.submit("final", mobileArrangements(ill))
-		task, clerk := "/tasks/"+e.open("place").ID, e.W.Assistant(scriptedCommunity)
+		e.amend(e.street, "disqualify")
+		task, clerk := "/tasks/"+e.open("disqualify").ID, e.W.Assistant(e.street.Unit)
 		var seen struct{ Filing struct{ Form sim.Object } }
 		require.NotContains(t, string(clerk.Get(task+"/preparation").Must().Body), ill)
 		clerk.Get("/cases/" + e.Number).Into(&seen)
-		form := seen.Filing.Form
-		form["hours"] = "9:00 至 18:00"
-		prepared := clerk.Do(http.MethodPut, task+"/preparation", sim.Object{"action": "answer", "answer": "submit", "form": form}).Must()
+		form := decisions([]string{"主乙"}, "主乙", "convicted", unfitReason)
+		form["stations"] = seen.Filing.Form["stations"]
+		answer := sim.Object{"action": "answer", "answer": "submit", "opinion": "见判决书", "form": form}
+		prepared := clerk.Do(http.MethodPut, task+"/preparation", answer).Must()
 		require.NotContains(t, string(prepared.Body), ill)
-		require.Contains(t, string(e.organiser.Get(task).Body), ill, "the signer gets the prepared form with its names")
+		require.Contains(t, string(e.street.Get(task).Body), ill, "the signer gets the prepared form with its names")
 
+		task, form = "/tasks/"+e.open("place").ID, seen.Filing.Form
+		form["hours"] = "9:00 至 18:00"
 		worker := e.W.Appoint(scriptedCommunity, procedure.GridWorker)
 		target := sim.Object{"unit": worker.Unit, "user": worker.User}
 		e.organiser.Post(task+"/actions", sim.Object{"action": "transfer", "opinion": "请代办", "target": target}).Must()

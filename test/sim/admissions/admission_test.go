@@ -208,7 +208,9 @@ func TestSpoiledResponsesAreNoticed(t *testing.T) {
 			plan := admissionPlan{delays: sim.DelayPlan{ChecksMessages: true}}
 			c, r := w.FileDriven(clerk, "admission", sim.AdmissionApplication(w, w.Today().AddDays(90)), plan.drive)
 			r.Must()
-			passWorkingDays(w, admissionReviewDays+1)
+			w.Advance(sim.AtHour(sim.AddWorkingDays(w.Today(), 1), 10)) // a longer jump would make the early reminder outdated
+			w.RunPeriodicWork()
+			passWorkingDays(w, admissionReviewDays)
 			answerStage(c, "formal-review", procedure.Refuse)
 		}
 		decide := func() {
@@ -226,6 +228,7 @@ func TestSpoiledResponsesAreNoticed(t *testing.T) {
 			{probe, sim.PlantedFault{On: "/check", From: `"ok":false`, To: `"ok":true`}, []string{"admission.filing"}},
 			{probe, sim.PlantedFault{On: "/check", From: `"due_day":"\d+`, To: `"due_day":"2025`}, []string{"admission.timetable"}},
 			{missDeadline, sim.PlantedFault{On: "/deliveries", From: `"user":"`, To: `"user":"other-`}, []string{"message.extra", "message.missing"}},
+			{missDeadline, sim.PlantedFault{On: "/deliveries", From: `(\{[^{}]*"kind":"early"[^{}]*\})`, To: `$1,$1`}, []string{"message.repeated"}},
 			{missDeadline, sim.PlantedFault{On: "GET /cases/", From: `("escalate_to":\{"role":")[\w.]+`, To: `${1}`}, []string{"admission.overdue"}},
 			{decide, sim.PlantedFault{On: "GET /tasks/", From: `("answer":"agree_if"[^{}]*"allowed":)true`, To: `${1}false`}, []string{"admission.expired"}},
 		} {

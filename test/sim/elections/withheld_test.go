@@ -78,6 +78,7 @@ func TestWithheld_OnlyReadersOfTheRollReadAMobileBoxsVoters(t *testing.T) {
 			require.Contains(t, string(reader.Get(page).Body), ill, reader.Role)
 			require.Contains(t, string(reader.Get(page+"/corrections").Body), right, reader.Role)
 		}
+		require.Subset(t, routesShowing(t, e.Case, w.Auditor, right), []string{page + "/events?limit=500", "archive.zip"})
 		supervisor := w.Appoint(w.Auditor.Unit, procedure.Supervision)
 		for _, other := range []*sim.Actor{w.Appoint(scriptedCommunity, procedure.GridWorker), w.Operator, supervisor} {
 			require.Equal(t, http.StatusForbidden, other.Get("/elections/"+e.Number+"/roll/voters").Status)

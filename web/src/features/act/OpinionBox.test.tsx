@@ -8,6 +8,8 @@ test.each([
   [false, "能看这件的人都看得到"],
 ])("says who reads the opinion (private: %s)", (isPrivate, readers) => {
   const needs = { opinion: true, attachment: false, target: false, private: isPrivate };
-  const html = renderToStaticMarkup(<OpinionBox offer={{ action: "answer", needs } as ActionOffer} value="" onChange={() => {}} />);
+  const html = renderToStaticMarkup(
+    <OpinionBox offer={{ action: "answer", needs } as ActionOffer} value="" onChange={() => {}} />,
+  );
   expect(html).toContain(readers);
 });

@@ -30,6 +30,9 @@ type Intake struct {
 	// Matter says what a case is about, at the top of its page.
 	Matter func(ctx context.Context, in MatterSource) (Matter, error)
 
+	// Tiers returns the tiers of approval that come before a paying stage and apply to a form. It may be nil.
+	Tiers func(payment string, form map[string]json.RawMessage) []Tier
+
 	// NameChoices reads from a case's current facts, by field, the name of the body for which a choice of the form stands. The approval
 	// form prints it in place of the choice's label.
 	NameChoices func(Filing) (map[string]string, error)

@@ -138,6 +138,10 @@ type FieldRules struct {
 	Amounts []string `json:"-"`
 	// Payees are the fields that say to whom, or to which account, they are paid.
 	Payees []string `json:"-"`
+	// MoneyInputs are further typed fields that decide an amount or a payee, such as a budget. Their authors do not approve them.
+	MoneyInputs []string `json:"-"`
+	// AmountSources has, for each computed amount, the typed fields from which it follows.
+	AmountSources map[string][]string `json:"-"`
 	// Tables keep the fields that are filled in for each unit or period.
 	Tables []Table `json:"-"`
 }

@@ -126,27 +126,27 @@ func (s Seating) Assign(ctx context.Context, holders, taken []Holder) ([]Assignm
 }
 
 // FindSubstitute returns the nearest post above a recused post that is neither vacant nor recused, or nil. It begins with the
-// unit's other leader, if the stage allows that, and then the stage's own superior. In a co-signed stage it skips the
+// unit's other leader, where otherLeaders allows that, and then the stage's own superior. In a co-signed stage it skips the
 // posts in taken, so that no post signs twice.
 func (s Seating) FindSubstitute(ctx context.Context, post Holder, taken []Holder) (*Holder, error) {
-	above, filer := []Seat{s.Above}, ""
-	if a := s.Recusal.Applicant; s.OtherLeader && a != nil && post.Unit == s.Initiator {
-		above, filer = []Seat{{Role: post.Role, Where: AtInitiator, Leader: OtherLeader}, s.Above}, a.Principal()
-	}
+	above := []Seat{s.Above}
 	switch post.Role.Level() {
 	case Community:
 		above = append(above, Seat{Role: StreetOffice, Where: AtStreets}, Seat{Role: StreetHead, Where: AtStreets})
 	case Street:
 		above = append(above, Seat{Role: StreetHead, Where: AtStreets})
 	}
+	queries := s.otherLeaders(post)
 	for _, seat := range append(above, Seat{Role: GovernmentOffice, Where: AtDistrict}, Seat{Role: Supervision, Where: AtDistrict}) {
-		if seat.Role == "" {
+		queries = append(queries, s.query(seat, post))
+	}
+	for _, query := range queries {
+		if query.Seat.Role == "" {
 			continue
 		}
-		holders, err := s.Staffing.Holders(ctx, HolderQuery{District: s.District, InitiatorUnit: s.Initiator, Communities: []string{post.Unit},
-			Seat: seat, Target: post.Unit, Day: s.Day, Filer: filer})
+		holders, err := s.Staffing.Holders(ctx, query)
 		if err != nil {
-			return nil, fmt.Errorf("holders of %s: %w", seat.Role, err)
+			return nil, fmt.Errorf("holders of %s: %w", query.Seat.Role, err)
 		}
 		for _, h := range holders {
 			if s.Sign.IsCosigned() && slices.ContainsFunc(taken, h.IsSame) {
@@ -163,6 +163,31 @@ func (s Seating) FindSubstitute(ctx context.Context, post Holder, taken []Holder
 		}
 	}
 	return nil, nil
+}
+
+// query returns the query for the holders of a seat who may stand in for a post.
+func (s Seating) query(seat Seat, post Holder) HolderQuery {
+	q := HolderQuery{District: s.District, InitiatorUnit: s.Initiator, Communities: []string{post.Unit}, Seat: seat, Target: post.Unit, Day: s.Day}
+	if a := s.Recusal.Applicant; s.OtherLeader && a != nil && post.Unit == s.Initiator {
+		q.Filer = a.Principal()
+	}
+	return q
+}
+
+// otherLeaders returns the queries for those who lead the unit of a post beside an author of the money, or beside the applicant if
+// the stage allows that.
+func (s Seating) otherLeaders(post Holder) (queries []HolderQuery) {
+	q := s.query(Seat{Role: post.Role, Where: AtInitiator, Leader: OtherLeader}, post)
+	if q.Filer != "" {
+		queries = append(queries, q)
+	}
+	for _, party := range s.Recusal.Parties {
+		if party.Kind == Authoring {
+			q.InitiatorUnit, q.Filer = post.Unit, party.User
+			queries = append(queries, q)
+		}
+	}
+	return queries
 }
 
 // IsSame reports whether two holders have the same unit, role and user. It ignores their display names.

@@ -191,7 +191,7 @@ type RecusalRule struct {
 	Excludes []PartyKind `json:"-"`
 	// Confirms names the stages whose work this one confirms. The user who last answered one of them is recused.
 	Confirms []string `json:"-"`
-	// Approves: the stage approves what was requested in the stages of Confirms. Like joint signing, it is open to new accounts.
+	// Approves: the stage approves the money, or what was requested in the stages of Confirms. Like joint signing, it is open to new accounts.
 	Approves bool `json:"-"`
 	// Judges recuses the applicant from the stage although it is held by the post that files the case.
 	Judges bool `json:"-"`

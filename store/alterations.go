@@ -10,9 +10,17 @@ import (
 	"gongzhi/store/db"
 )
 
-// alterationsMatching returns the condition for the rows of alterations that f selects.
+// alterationsMatching returns the table and the WHERE clause of the rows that f selects. They have the column case_number.
 func alterationsMatching(f record.AlterationFilter) condition {
-	c := where("how = ?", string(f.How))
+	if f.How == record.AlteredPayment {
+		return where("warned_payments WHERE case_number <> ''").and(daysMatching(f))
+	}
+	return where("alterations WHERE how = ?", string(f.How)).and(daysMatching(f))
+}
+
+// daysMatching returns the condition that the column day is in the period of f.
+func daysMatching(f record.AlterationFilter) condition {
+	c := where("1 = 1")
 	if !f.From.IsZero() {
 		c = c.and(where("day >= ?", dayNumber(f.From)))
 	}
@@ -25,7 +33,7 @@ func alterationsMatching(f record.AlterationFilter) condition {
 // alteredCases returns a query for the numbers of the cases that f selects, in the column case_number.
 func alteredCases(f record.AlterationFilter) condition {
 	c := alterationsMatching(f)
-	return where("SELECT DISTINCT case_number FROM alterations WHERE "+c.sql, c.args...)
+	return where("SELECT DISTINCT case_number FROM "+c.sql, c.args...)
 }
 
 // CountAlteredCases returns how many cases Cases lists for f, which must have Altered and no Focus.

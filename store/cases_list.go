@@ -223,7 +223,7 @@ func (r *Reader) filterCases(q *gorm.DB, s record.Scope, f record.CaseFilter) *g
 		q = q.Where("card = ?", f.Card)
 	}
 	if f.Altered.How != "" {
-		altered := exists(where("alterations WHERE case_number = cases.number").and(alterationsMatching(f.Altered)))
+		altered := exists(alterationsMatching(f.Altered).and(where("case_number = cases.number")))
 		q = q.Where(altered.sql, altered.args...)
 	}
 	if f.Mine {

@@ -257,6 +257,9 @@ func (s *Store) writeEvents(c *db.Script, parts []newEvents) error {
 		if err := f.apply(p.list); err != nil {
 			return err
 		}
+		if err := told.noteWarnedPayments(f, p.list); err != nil {
+			return err
+		}
 		if form, changed := formToIndex(f.c, p.list); changed {
 			forms = append(forms, form)
 		}

@@ -44,6 +44,7 @@ func runSuite(t *testing.T, url func(testing.TB) string) {
 		"Fold/Cards":                  testFoldCards,
 		"Fold/Completion":             testFoldCompletion,
 		"Family":                      testFamily,
+		"WarnedPayments":              testWarnedPayments,
 		"People/NamedSeats":           testNamedSeats,
 		"People/Namesakes":            testNamesakesInSentences,
 		"People/CustomPosts":          testCustomPosts,

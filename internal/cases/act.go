@@ -21,6 +21,7 @@ type input struct {
 	formAttachments []procedure.Paper // attachments that are new in the form's fields
 	persons         []procedure.PersonSeen
 	warnings        []procedure.Finding               // stored with the command
+	toldOfPayment   []procedure.Holder                // see record.Command
 	noticeTexts     map[string]procedure.NoticeRecord // of a correction
 	opinions        map[int64]string                  // of a correction: see record.Command
 	fields          json.RawMessage
@@ -191,6 +192,9 @@ func (s *Service) PrepareOnTask(ctx context.Context, id string, b TaskAction) (P
 		return a, err
 	}
 	m.waiveOpinionForDoubt(t, &a)
+	if err := s.addPaymentDoubts(ctx, m, t, &a); err != nil {
+		return a, err
+	}
 	return a, s.validateInput(ctx, a.action, a.Input, t.Case)
 }
 

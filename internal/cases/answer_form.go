@@ -43,8 +43,10 @@ func (s *Service) CheckTaskForm(ctx context.Context, task string, form json.RawM
 	if err != nil {
 		return nil, err
 	}
-	if stage, _ := m.proc.Stage(t.Stage); slices.ContainsFunc(stage.Asks, func(f string) bool { return slices.Contains(m.proc.Amounts, f) }) {
-		payment, err := s.describePayment(ctx, m, t.Stage, c.form) // the payer enters the amount himself
+	stage, _ := m.proc.Stage(t.Stage)
+	isMoney := func(field string) bool { return slices.Contains(m.proc.TypedMoney(), field) }
+	if slices.ContainsFunc(slices.Concat(stage.Asks, stage.Writes), isMoney) {
+		payment, err := s.describePayment(ctx, m, t.Stage, c.form) // the payer enters the amount or the payee himself
 		c.check.Findings = append(c.check.Findings, payment...)
 		return &c.check, err
 	}

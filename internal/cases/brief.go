@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"slices"
 
+	"gongzhi/internal/domain/money"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
@@ -106,7 +107,7 @@ func (s *Service) loadBrief(ctx context.Context, m Loaded, filing FilingView, st
 			return b, err
 		}
 	}
-	payment, err := s.describePayment(ctx, m, stage, filing.Form)
+	payment, err := s.describePayment(ctx, m, stage, nil)
 	if err != nil {
 		return b, err
 	}
@@ -162,7 +163,9 @@ func listWarnings(d *CaseDetail, t record.Task, only map[string][]string) (found
 		})
 	}
 	for _, doubt := range d.Warnings {
-		found.Warn(doubt.Code, "", "%s：%s", doubt.Title, doubt.Message)
+		if !money.IsDoubt(doubt.Code) { // each payment is judged anew
+			found.Warn(doubt.Code, "", "%s：%s", doubt.Title, doubt.Message)
+		}
 	}
 	return found
 }

@@ -97,6 +97,8 @@ type CaseRow struct {
 	record.Case
 	Left  *procedure.TimeLeft `json:"left,omitempty" doc:"of the nearest deadline, in its unit"`
 	Stuck []string            `json:"stuck,omitempty" doc:"why an open case is stuck, in words"`
+
+	PaymentWarnings []string `json:"payment_warnings,omitempty" doc:"the warnings despite which it has paid; only in a list with altered=warned_payment"`
 }
 
 // DeadlineView is a clock of a case with its remaining time.

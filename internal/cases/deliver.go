@@ -92,6 +92,7 @@ func (s *Service) storeAndDeliver(ctx context.Context, call idempotency.Call, ka
 	stored, err := s.Store(ctx, call, record.Command{
 		Command: c, Opinion: strings.TrimSpace(w.Opinion), Fields: w.fields, Files: record.AppendAttachmentIDs(w.files, w.formAttachments), Papers: w.formAttachments,
 		Persons: w.persons, Warnings: w.warnings, NoticeTexts: w.noticeTexts, Opinions: w.opinions, LateReason: w.lateReason,
+		ToldOfPayment: w.toldOfPayment,
 	})
 	if procedure.IsConcurrent(err) { // the request is checked again
 		return nil, err
@@ -103,7 +104,8 @@ func (s *Service) storeAndDeliver(ctx context.Context, call idempotency.Call, ka
 }
 
 // deliver sends a stored command to the engine, unless its outcome is known, and returns the outcome with the updated case. After
-// a change of the form, and in a corrected case, it reassigns the open tasks. t is the command's task, and may be nil.
+// a change of the form, and in a case with money or corrections, it reassigns the open tasks.
+// t is the command's task, and may be nil.
 func (s *Service) deliver(ctx context.Context, c record.Command, t *record.Task) (*ActionResult, error) {
 	receipt, err := s.sendForUser(ctx, c, t)
 	if errors.Is(err, ErrUnconfirmed) {
@@ -116,7 +118,8 @@ func (s *Service) deliver(ctx context.Context, c record.Command, t *record.Task)
 		s.StaffChanged(ctx)
 	}
 	kase, err := s.Access.VisibleCase(ctx, c.Case)
-	if c.Amended != nil || t != nil && t.Stage == procedure.ConfirmationStage || len(kase.Correctors) > 0 {
+	mayReachAuthor := t != nil && c.Action == procedure.ActAnswer && t.Sign != procedure.Collect && len(s.ProcedureOfTask(*t).TypedMoney()) > 0
+	if c.Amended != nil || mayReachAuthor || t != nil && t.Stage == procedure.ConfirmationStage || len(kase.Correctors) > 0 {
 		s.reseatAfterFormChange(ctx, c.Case)
 		kase, err = s.Access.VisibleCase(ctx, c.Case)
 	}

@@ -53,6 +53,7 @@ type Service struct {
 	Logger *slog.Logger
 
 	pinnedRules pinnedCache
+	authors     authorCache
 	// wordOnlyTemplates holds the answers of isWordOnly by document.TemplateVersion, which never changes.
 	wordOnlyTemplates sync.Map
 	// interruptedReseat is the number of the case at which the last pass of Reseat ran out of time, or nil.
@@ -135,6 +136,7 @@ type Lists interface {
 	OpenWaits(ctx context.Context, numbers []string) ([]record.Wait, error)
 	// StuckCauses returns, by case number, the causes of the incidents that hold the cases.
 	StuckCauses(ctx context.Context, numbers []string) (map[string][]record.Focus, error)
+	WarnedPaymentsOf(ctx context.Context, numbers []string) (map[string][]record.WarnedPayment, error)
 	Tasks(ctx context.Context, scope record.Scope, filter record.TaskFilter) (record.Page[record.Task], error)
 }
 

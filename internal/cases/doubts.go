@@ -42,7 +42,7 @@ func (m Loaded) waiveOpinionForDoubt(t record.Task, a *Prepared) {
 
 // doubtsByTask returns the doubts about the answers of a case, without those about hidden fields.
 func (s *Service) doubtsByTask(ctx context.Context, m Loaded, hidden []string) (map[string][]procedure.Finding, error) {
-	if m.proc.Definition != "" { // its checks raise none
+	if m.proc.Definition != "" && !slices.ContainsFunc(m.proc.Stages, procedure.Stage.CanPay) { // only its payments raise any
 		return nil, nil
 	}
 	answers, err := s.Reader.DoubtedAnswers(ctx, m.Case.Number)

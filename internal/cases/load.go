@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/domain/money"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
@@ -104,7 +105,8 @@ type Loaded struct {
 	blockers   map[string]map[procedure.Answer]Blocker // by task id
 	amendState amendmentState
 	parties    []procedure.Party     // the parties that the form names
-	correctors []procedure.Corrector // those of the case, without the fields that nobody reviews
+	correctors []procedure.Corrector // see loadCorrectors
+	authors    []money.Author        // see loadAuthors
 	superseded []int                 // see record.Desk
 	happened   *procedure.Happened   // the earlier day of the answer that is being checked; nil: today
 	// uncomputed are the computed fields that have no value yet.
@@ -158,6 +160,9 @@ func (s *Service) loadFrom(ctx context.Context, desk record.Desk) (m Loaded, err
 		return m, err
 	}
 	if m.correctors, err = s.loadCorrectors(ctx, m); err != nil {
+		return m, err
+	}
+	if m.authors, err = s.loadAuthors(ctx, m); err != nil {
 		return m, err
 	}
 	m.parties, err = s.loadParties(ctx, m.proc, desk.Case.Number, form)

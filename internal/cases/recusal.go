@@ -49,27 +49,29 @@ func (s *Service) loadParties(ctx context.Context, kind procedure.Procedure, num
 	return s.withPastStaff(ctx, number, parties)
 }
 
-// loadCorrectors returns the correctors of a case, each without the clerical fields.
+// loadCorrectors returns the correctors of a case, each without the clerical fields, and without the money, for which loadAuthors answers.
 func (s *Service) loadCorrectors(ctx context.Context, m Loaded) ([]procedure.Corrector, error) {
 	if len(m.Case.Correctors) == 0 {
 		return nil, nil
 	}
 	intake, err := s.IntakeOf(ctx, m.proc)
-	isClerical := func(field string) bool { return slices.Contains(intake.Corrections.Clerical, field) }
+	omitted := slices.Concat(intake.Corrections.Clerical, m.proc.TypedMoney())
+	isOmitted := func(field string) bool { return slices.Contains(omitted, field) }
 	return procedure.Map(m.Case.Correctors, func(c procedure.Corrector) procedure.Corrector {
-		c.Fields = slices.DeleteFunc(slices.Clone(c.Fields), isClerical)
+		c.Fields = slices.DeleteFunc(slices.Clone(c.Fields), isOmitted)
 		return c
 	}), err
 }
 
 // stageRecusal returns who is excluded from a stage. Depending on the stage, these are the applicant, the parties to the case, the users
-// whose work or corrections it confirms, and those who answered for the community whose election it judges.
+// whose amounts, work or corrections it confirms, and those who answered for the community whose election it judges.
 func (m Loaded) stageRecusal(name string) procedure.Recusal {
 	stage, known := m.proc.Stage(name)
 	if !known {
 		return procedure.Recusal{}
 	}
 	r := procedure.NewRecusal(m.Case.Filer(), m.proc.ExcludesApplicant(stage, m.Case.InitiatorRole), stage.Excludes, m.parties)
+	r.Parties = append(r.Parties, m.authorsAsParties(stage, r.Applicant)...)
 	for _, confirmed := range stage.Confirms {
 		r.Parties = append(r.Parties, answerersAsParties(m.lastAnswered(confirmed))...)
 	}

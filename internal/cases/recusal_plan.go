@@ -22,7 +22,7 @@ func (s *Service) showSubstitutesInPlan(ctx context.Context, kind procedure.Kind
 			return err
 		}
 		seating := procedure.Seating{Staffing: s.People, District: who.District, Initiator: unit, Day: today,
-			Recusal: procedure.NewRecusal(who.Actor, true, nil, nil), Sign: stage.Sign, Above: stage.EscalateTo}
+			Recusal: procedure.NewRecusal(who.Actor, true, nil, nil), Sign: stage.Sign, Above: stage.EscalateTo, OtherLeader: stage.OtherLeader}
 		assigned, err := seating.Assign(ctx, holders, nil)
 		if err != nil {
 			return err

@@ -9,7 +9,8 @@ import (
 )
 
 // RecusedUsers returns, by task id, the ids of the users recused from the open tasks of the given cases. It considers each post's
-// holders and the applicant, who might deputise. A case whose procedure or parties cannot be loaded is logged and skipped.
+// holders, and the applicant and the authors of the money, who might deputise.
+// A case whose procedure or parties cannot be loaded is logged and skipped.
 func (s *Service) RecusedUsers(ctx context.Context, numbers []string) (map[string][]string, error) {
 	staffing := &cachedStaffing{Staffing: s.People, people: map[procedure.Holder][]procedure.Person{}}
 	recused := map[string][]string{}
@@ -32,7 +33,13 @@ func (s *Service) RecusedUsers(ctx context.Context, numbers []string) (map[strin
 			if err != nil {
 				return nil, err
 			}
-			for _, p := range append(slices.Clip(people), procedure.Person{User: m.Case.Initiator}) {
+			people = append(slices.Clip(people), procedure.Person{User: m.Case.Initiator})
+			for _, party := range recusal.Parties {
+				if party.Kind == procedure.Authoring {
+					people = append(people, procedure.Person{User: party.User})
+				}
+			}
+			for _, p := range people {
 				if recusal.Reason(p, assignedPost(m.Tasks, t).Unit) != "" {
 					recused[t.ID] = append(recused[t.ID], p.User)
 				}

@@ -42,6 +42,11 @@ func (m Loaded) twoPersonStepOf(t record.Task, c procedure.Command) twoPersonSte
 	for _, confirmed := range stage.Confirms {
 		add(m.lastAnswered(confirmed))
 	}
+	for _, author := range m.recusedAuthors(stage) {
+		if stage.Approves && author.Stage != "" {
+			p.earlier = append(p.earlier, record.Act{User: author.By.User, At: author.At})
+		}
+	}
 	if len(p.earlier) == 0 || stage.Approves {
 		p.step.Strictness = access.RefuseResets
 	}

@@ -34,6 +34,7 @@ const (
 	TermEnds  Kind = "term_ends" // 届满提醒：街道的几个社区该换届了
 	Owing     Kind = "owing"     // 合同到期提醒：该付款、退还保证金或者验收了
 	Funding   Kind = "funding"   // 没有办件的合同、增加的年度预算等第二个人复核
+	Payment   Kind = "payment"   // 告知批准的人或者上级：一笔付款有疑点
 	Written   Kind = "written"   // 供应商来函：询问或者质疑，等街道登记
 	Mandate   Kind = "mandate"   // 供应商的授权委托书或者重设密码的申请，等待核实
 	Prepared  Kind = "prepared"  // 代拟稿等着签发
@@ -67,14 +68,14 @@ func (Kind) Values() []Kind { return append(Kinds(), Digest, Received, Progress)
 // Kinds lists the kinds that are sent to staff, in the order of the page of templates.
 func Kinds() []Kind {
 	return []Kind{Opened, Moved, Reopened, Early, Yellow, Due, Red, Lapsed, Escalated, Urged, Order, Copied, Update, Delayed, Decided, Closed, Ended,
-		Corrected, Vote, VoteNews, TermEnds, Owing, Funding, Written, Mandate, Prepared, Returned,
+		Corrected, Vote, VoteNews, TermEnds, Owing, Funding, Payment, Written, Mandate, Prepared, Returned,
 		Review, Verify, Reset, System, Feedback, FeedbackAnswer, Incident, Daily, Weekly}
 }
 
 var titles = map[Kind]string{
 	Opened: "新待办", Moved: "待办转来", Reopened: "待办重新开启", Early: "提前提醒", Yellow: "黄牌提醒", Due: "到期提醒", Red: "红牌提醒",
 	Escalated: "上报上级", Urged: "催办", Copied: "抄送", Closed: "办件结束", Vote: "表决提醒", TermEnds: "届满提醒", Owing: "合同到期", Written: "供应商来函", Mandate: "供应商核实", Digest: "提前提醒汇总",
-	Funding: "合同待复核", Prepared: "代拟稿待签发", Returned: "代拟稿退回", Review: "待复核", Verify: "待核实本人", Reset: "账号被重置",
+	Funding: "合同待复核", Payment: "付款有疑点", Prepared: "代拟稿待签发", Returned: "代拟稿退回", Review: "待复核", Verify: "待核实本人", Reset: "账号被重置",
 	Feedback: "投诉建议", FeedbackAnswer: "投诉建议的答复", System: "对接系统", Received: "告知编号", Progress: "告知结果",
 	Lapsed: "逾期未反馈", Update: "办件进展", Delayed: "办件延误", Decided: "已有结果", VoteNews: "表决进展",
 	Ended: "经办的事结束", Daily: "每日汇总", Weekly: "每周汇总", Incident: "运行监控", Corrected: "更正", Order: "紧急通知",

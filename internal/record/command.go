@@ -29,6 +29,8 @@ type Command struct {
 	LateReason string `json:"late_reason,omitempty"`
 	// Warnings are those that the applicant was shown for the application that it files or corrects, or the doubts about any other answer.
 	Warnings []procedure.Finding `json:"warnings,omitzero"`
+	// ToldOfPayment get a message with the doubts of an answer that records a payment.
+	ToldOfPayment []procedure.Holder `json:"told_of_payment,omitempty"`
 	// NoticeTexts are the bodies of a correction's notices, each with the corrected facts, by the id of the notice that it corrects.
 	NoticeTexts map[string]procedure.NoticeRecord `json:"notice_texts,omitempty"`
 	// Opinions are the right texts of the opinions that a correction corrects, by the event of their answer.

@@ -23,7 +23,7 @@ func (d *Definition) Procedure() procedure.Procedure {
 	p.Beginnings = d.describeRepetitions()
 	p.SealedWhy = textIf(d.recordsPayment(), "款项已经发放，不能撤回，请联系办理单位。")
 	p.Tables = d.compileTables()
-	p.Amounts, p.Payees = d.paidAmounts(), d.possiblePayees()
+	d.compileMoney(&p)
 	d.markApplicantRecusal(&p)
 	d.markSoleApprovals(&p)
 	markCallBacks(p.Stages)

@@ -103,6 +103,7 @@ type explorer struct {
 	compiled   procedure.Procedure
 	judges     bool               // it follows the verdict of each path
 	amounts    []string           // the fields that it may pay, if it follows effects
+	tiers      map[string][]tier  // by paying stage, if it follows effects
 	says       map[string]Meaning // what each line announces, if it follows effects
 	conditions []Test
 	tested     []string           // names whose value matters
@@ -136,6 +137,7 @@ func newExplorer(c *checker) *explorer {
 	if c.source != nil {
 		e.amounts = slices.DeleteFunc(c.d.paidAmounts(), func(name string) bool { return c.d.Field(name) == nil })
 		e.says = c.d.announcements()
+		e.tiers = c.d.tiersByPayment()
 	}
 	e.tested, e.groups = namesIn(e.conditions...), c.d.groupFields(e.conditions)
 	e.trackComputed()

@@ -18,6 +18,7 @@ type effects struct {
 	timed     map[string]clockState // the clocks as they stood at the approval
 	executing bool                  // the approved case has passed a phase, or has begun its periods
 	mayDeny   bool                  // since the last consent somebody has refused, or the execution has gone on
+	seconded  bool                  // a post that does not pay has consented
 }
 
 const waiverAdvice = "；本来就这样办的，请在这一步的「不用审批的办件」里写明原因"
@@ -127,7 +128,10 @@ func (e *explorer) followResult(l Line, code procedure.Answer, s state) effects 
 	if isInstalment || !a.SkipsForm && e.entersAmount(l) {
 		v.paid = ""
 	}
+	v.seconded = v.seconded || consents && e.d.recordsPayment() && !e.d.isGivenByPayer(l)
 	if a.Pays {
+		e.warnOfApprovingPayer(l, s)
+		e.warnOfUntieredAmount(l, s)
 		e.warnOfRaisedAmount(l, s)
 		e.warnOfSecondPayment(l, s)
 		v.given, v.paid = e.noteGiven(l, s), l.Name

@@ -165,6 +165,20 @@ func TestEffectsOnTheWayAreWarnedOf(t *testing.T) {
 		"the tier reads a summand":      {summed, []Line{first(), when(head(), over(limit)), pay()}, "tier.part head"},
 		"the tier reads the total":      {summed, []Line{first(), when(head(), Test{Of: "total", MoreThan: &limit}), pay()}, ""},
 
+		"the tier reads an estimate": {spent("claim", ""), []Line{when(head(), over(limit)), claim(), first(), pay()}, "tier.amount pay"},
+		"a jump reads the estimate": {spent("claim", ""),
+			[]Line{when(Line{Name: "skip", Go: "claim"}, upTo(limit)), head(), claim(), first(), pay()}, "tier.amount pay"},
+		"the claim is within it": {spent("claim", "amount"), []Line{when(head(), over(limit)), claim(), first(), pay()}, ""},
+		"the claim has its own tier": {spent("claim", ""),
+			[]Line{when(head(), over(limit)), claim(), first(), when(district(), Test{Of: "spent", MoreThan: &limit}), pay()}, ""},
+		"the head sees every claim": {spent("claim", ""),
+			[]Line{when(head(), over(limit)), claim(), heldBy(procedure.StreetHead, newApproval("last")), pay()}, ""},
+
+		"the only approver pays": {nil, []Line{heldBy(procedure.StreetParty, first()), pay()}, "pays.approver pay"},
+		"he does below a tier":   {nil, []Line{heldBy(procedure.StreetParty, first()), when(head(), over(limit)), pay()}, "pays.approver pay"},
+		"he checks before each tier": {nil,
+			[]Line{heldBy(procedure.StreetParty, first()), when(head(), upTo(limit)), when(district(), over(limit)), pay()}, ""},
+
 		"any letter after a consent": {nil, []Line{first(), letter("车位分配单"), head()}, "grant.early letter"},
 		"unless it is interim":       {nil, []Line{first(), letter("面谈通知"), head()}, ""},
 		"or nobody has consented":    {nil, []Line{letter("车位分配单"), first()}, ""},
@@ -212,7 +226,7 @@ func TestEffectsOnTheWayAreWarnedOf(t *testing.T) {
 
 func TestAWarningHasItsPathAndItsRemedy(t *testing.T) {
 	t.Parallel()
-	d := newSpending(nil, newApproval("初审"), newPayment("付款"), newApproval("终审"))
+	d := newSpending(nil, newApproval("初审"), heldBy(procedure.StreetParty, newPayment("付款")), newApproval("终审"))
 	for i, name := range []string{"first", "pay", "last"} {
 		d.Order[i].Name = name
 	}

@@ -41,7 +41,7 @@ func (p *Published) Intake(r Reads) procedure.Intake {
 		// A revision may change which fields the applicant would have been asked for, and may name a unit that he could not.
 		StepRules: procedure.StepRules{Codes: []string{"form.unasked", "form.required", "form.unit", "form.ahead"}},
 		Check:     i.Check, File: i.File, Parties: i.Parties, Concerned: i.Concerned, Corrections: i.correctionRules(),
-		Matter: i.describeMatter,
+		Matter: i.describeMatter, Tiers: i.Definition.tiersOfCase,
 	}
 }
 

@@ -155,3 +155,52 @@ func (e *explorer) warnOfRequestedAmount(l Line, s state) {
 		}
 	}
 }
+
+// compileMoney names the fields of p that decide how much is paid, and to whom.
+func (d *Definition) compileMoney(p *procedure.Procedure) {
+	p.Amounts, p.Payees = d.paidAmounts(), d.possiblePayees()
+	p.AmountSources = map[string][]string{}
+	isMoney := func(f Field) bool { return f.Type == procedure.FieldMoney }
+	isComputed := func(name string) bool { return cmp.Or(d.Field(name), &Field{}).Computed != nil }
+	for _, f := range d.formMembers() {
+		if !isMoney(f) && !slices.ContainsFunc(f.Columns, isMoney) {
+			continue
+		}
+		typed := slices.DeleteFunc(d.withSources([]string{f.Name}), isComputed)
+		p.MoneyInputs = append(p.MoneyInputs, typed...)
+		if f.Computed != nil {
+			p.AmountSources[f.Name] = typed
+		}
+	}
+}
+
+// isSamePost reports whether two stages are given to the same post. A street has two names in the cases that it files.
+func (d *Definition) isSamePost(a, b *Stage) bool {
+	normal := func(w Who) Who {
+		if w.Role.Level() == procedure.Street && procedure.Where(w.At) == procedure.AtInitiator {
+			w.At = string(procedure.AtStreets)
+		}
+		return w
+	}
+	return equalJSON(normal(a.Who), normal(b.Who))
+}
+
+// isGivenByPayer reports whether one person can give the consent of the line l, and pay afterwards.
+func (d *Definition) isGivenByPayer(l Line) bool {
+	if l.Ask == nil || l.Ask.Sign.IsCosigned() {
+		return false
+	}
+	return slices.ContainsFunc(d.Lines(), func(o *Line) bool {
+		return o.Ask.recordsPayment() && !d.isLater(l.Name, o.Name) && d.isSamePost(o.Ask, l.Ask)
+	})
+}
+
+// warnOfApprovingPayer warns if only the post that pays at the stage l has consented.
+func (e *explorer) warnOfApprovingPayer(l Line, s state) {
+	approval := e.d.Line(s.verdict.consent)
+	if approval == nil || !asksConsent(approval) || s.verdict.seconded || l.Unapproved != "" || !e.d.isSamePost(approval.Ask, l.Ask) {
+		return
+	}
+	e.warnOnPath(l.Name, s, "pays.approver", "只有付款的这个岗位在"+e.d.displayName(approval.Name)+"同意过，一个人就能既批准又付款",
+		"请把付款交给别的岗位，或者在前面加一个别的岗位的审批")
+}

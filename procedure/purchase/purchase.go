@@ -149,7 +149,7 @@ func Procedure() procedure.Procedure {
 			Invitation, Objections, Change, Opening, Count, Evaluation, FinalCall, Award, Notice, Again, Losers, Forfeit, Retry, RenewalTerms, RenewalFunding, Signature,
 			Contract, Winner, Copy, Opinion, Acceptance, Rectify, Payment, Appraisal, Restatement, ContractChange, Termination, TerminationNotice, TerminationFiling, FinalAccount, Performance, Archive},
 		Graph: flowchart,
-		FieldRules: procedure.FieldRules{Early: scoringFields,
+		FieldRules: procedure.FieldRules{Early: scoringFields, MoneyInputs: []string{"budget", "ceiling", "offers"},
 			Computed: []string{"origin", "left_over", "final_round", "final_record", "booked", "pay_by", "corrected", "corrected_results", "served", "ranking"}}, // the earlier the scoring rules are known, the better
 		Schema: schema, UI: ui,
 	}.WithVersions(versions, declareVersion)

@@ -48,6 +48,9 @@ func (s *Service) listCases(ctx context.Context, in *casesInput) (*rest.Reply[re
 		return nil, err
 	}
 	rows, err := s.Cases.Rows(ctx, page.Items)
+	if err == nil && f.Altered.How == record.AlteredPayment {
+		err = s.Cases.AddPaymentWarnings(ctx, rows)
+	}
 	return rest.Answer(record.Page[cases.CaseRow]{Items: rows, Next: page.Next}), err
 }
 

@@ -48,6 +48,7 @@ type Reader interface {
 	Calendar(ctx context.Context, version string) (*calendar.Calendar, error)
 	Cases(ctx context.Context, scope record.Scope, filter record.CaseFilter) (record.Page[record.Case], error)
 	CountAlteredCases(ctx context.Context, scope record.Scope, filter record.CaseFilter) (int, error)
+	WarnedPayments(ctx context.Context, scope record.Scope, filter record.CaseFilter) ([]record.WarnedPayment, error)
 	Overview(ctx context.Context, scope record.Scope, f record.OverviewFilter) (record.Overview, error)
 	DueBoard(ctx context.Context, scope record.Scope, f record.DueFilter) ([]record.DueCell, error)
 	DueTasks(ctx context.Context, scope record.Scope, f record.DueFilter) (record.Page[record.Task], error)

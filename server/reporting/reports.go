@@ -89,7 +89,7 @@ type MonthFigures struct {
 
 // AlteredFigure is the number of cases that were altered in one way in a period.
 type AlteredFigure struct {
-	How   string `json:"how" enum:"corrected,earlier_day,deadline_moved" doc:"the value of altered that lists these cases"`
+	How   string `json:"how" enum:"corrected,earlier_day,deadline_moved,warned_payment" doc:"the value of altered that lists these cases"`
 	Title string `json:"title"`
 	Cases int    `json:"cases"`
 }
@@ -109,6 +109,8 @@ type PerformanceView struct {
 	Units   []UnitFigures   `json:"units"`
 	Waits   []WaitFigures   `json:"waits"`
 	Altered []AlteredFigure `json:"altered" doc:"of the cases that the reader sees, and that the unit has filed or held"`
+
+	WarnedPayments []record.WarnedPayment `json:"warned_payments,omitempty" doc:"of those cases and of contracts without a case, oldest first"`
 }
 
 func (s *Service) getPerformance(ctx context.Context, in *reportInput) (*rest.Reply[PerformanceView], error) {
@@ -161,13 +163,16 @@ func (s *Service) buildReport(ctx context.Context, in *reportInput) (Performance
 	if v.Altered, err = s.alteredFigures(ctx, scope, f); err != nil {
 		return v, err
 	}
+	if v.WarnedPayments, err = s.listWarnedPayments(ctx, scope, f); err != nil {
+		return v, err
+	}
 	v.Months, err = s.monthFigures(ctx, scope, cal, f)
 	return v, err
 }
 
 // alteredFigures counts the cases that were altered in f's period, for each way of altering them.
 func (s *Service) alteredFigures(ctx context.Context, scope record.Scope, f record.SpellFilter) (all []AlteredFigure, _ error) {
-	for _, how := range []record.Alteration{record.AlteredByCorrection, record.AlteredByEarlierDay, record.AlteredDeadline} {
+	for _, how := range []record.Alteration{record.AlteredByCorrection, record.AlteredByEarlierDay, record.AlteredDeadline, record.AlteredPayment} {
 		altered := record.AlterationFilter{How: how, From: f.From, To: f.To}
 		n, err := s.Reader.CountAlteredCases(ctx, scope, record.CaseFilter{Kind: f.Kind, Area: f.Unit, Altered: altered})
 		if err != nil {

@@ -198,7 +198,7 @@ func TestPerformanceXLSX(t *testing.T) {
 	require.Equal(t, "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", r.Header().Get("Content-Type"))
 	require.Contains(t, r.Header().Get("Content-Disposition"), "2026-09-01")
 	book := filetest.OpenWorkbook(t, r.Body.Bytes())
-	require.Equal(t, []string{"环节", "按月", "单位", "等待外部", "事后改动", "说明"}, book.GetSheetList(), "it opens on the figures")
+	require.Equal(t, []string{"环节", "按月", "单位", "等待外部", "事后改动", "说明", "有疑点的付款"}, book.GetSheetList(), "it opens on the figures")
 	rows := filetest.Rows(t, book, "单位")
 	require.Equal(t, []string{
 		"'=HYPERLINK(\"http://example.invalid\")", "0", "3", "2", "2", "2", "3", "1", "33", "0", "0", "0", "0", "1",

@@ -77,7 +77,7 @@ func reportSheets(v PerformanceView) []table.Sheet {
 	for _, a := range v.Altered {
 		altered.Rows = append(altered.Rows, []any{a.Title, a.Cases})
 	}
-	return []table.Sheet{stages, months, units, waits, altered, about}
+	return []table.Sheet{stages, months, units, waits, altered, about, warnedPaymentsSheet(v.WarnedPayments)}
 }
 
 func (u UnitFigures) nameWithStreet() string {

@@ -51,7 +51,7 @@ var moneyByKind = map[procedure.Kind]moneyFields{
 	TemplateKind("allowance"): {
 		payees:    []string{"account"},
 		approvals: map[string]string{"examine": "amount", "grant": "amount", "rebank": ""},
-		payments:  map[string]string{"first_pay": "amount", "yearly_pay": "amount"},
+		payments:  map[string]string{"first_pay": "amount", "yearly_pay": ""}, // it rises with age, by the approved formula
 	},
 }
 
@@ -62,11 +62,12 @@ func (c *Case) money() moneyFields { return moneyByKind[c.Case.Kind] }
 
 // moneyAudit is what has been approved in a case so far, and by whom.
 type moneyAudit struct {
-	writers   map[string]writer // by field
-	approvals []approval
-	approved  int64           // the most that may be paid
-	payees    Object          // the approved ones, by field
-	isWarned  map[string]bool // by each task of a payer that was read
+	writers    map[string]writer // by field
+	approvals  []approval
+	confirmers []signature     // of the corrections of approved values
+	approved   int64           // the most that may be paid
+	payees     Object          // the approved ones, by field
+	isWarned   map[string]bool // by each task of a payer that was read
 }
 
 func newMoneyAudit() moneyAudit {
@@ -78,6 +79,12 @@ type writer struct {
 	by           procedure.Actor
 	seq          int64
 	hasCorrected bool
+	approvedAt   string // the stage at which he has set it with his consent
+}
+
+// includes reports whether somebody has written the value, had it written in his name, or drafted it.
+func (w writer) includes(person procedure.Actor) bool {
+	return isSamePerson(w.by, person) || isSamePerson(procedure.Actor{User: w.by.Preparer}, person)
 }
 
 // approval is a consent, and the values that it was given to.
@@ -93,23 +100,62 @@ func (a *effectsAudit) fen(field string) int64 {
 
 func (a *effectsAudit) followMoney(e cases.EventView, p procedure.Answered, signed signature) {
 	money := a.money()
-	if amount, approves := money.approvals[p.Stage]; approves && slices.Contains(consents, p.Answer) {
-		a.approve(e, signed, append([]string{amount}, money.payees...))
+	amount, approves := money.approvals[p.Stage]
+	fields := append([]string{amount}, money.payees...)
+	if amount != "" && (slices.Contains(consents, p.Answer) || p.Answer == procedure.Accept) {
+		a.checkAuthors(e, p.Stage, fields)
+	}
+	if approves && slices.Contains(consents, p.Answer) {
+		a.approve(e, p.Stage, signed, fields)
 	}
 	if amount, pays := money.payments[p.Stage]; pays && p.Answer == procedure.Paid {
 		a.checkPayment(p, amount)
+		a.checkPaymentListed(e, amount)
+	}
+}
+
+// isOwnValue reports whether the person who consents with e has written a field before, and not as the approver of this stage.
+func (a *effectsAudit) isOwnValue(e cases.EventView, stage, field string) bool {
+	written, at := a.writers[field], a.Stage(stage)
+	correctsOwnDecision := written.hasCorrected && written.by.Role == at.Seat.Role && slices.Contains(at.Writes, field)
+	return written.seq != e.Seq && written.approvedAt != stage && !correctsOwnDecision && written.includes(e.Actor)
+}
+
+// checkAuthors holds that nobody approves an amount or a payee that he has written, in whichever post and name.
+func (a *effectsAudit) checkAuthors(e cases.EventView, stage string, fields []string) {
+	for _, field := range fields {
+		if a.isOwnValue(e, stage, field) {
+			a.Failf("money.author", "%s has written %s, and approves it at %s", e.Actor.Title(), field, stage)
+		}
+	}
+}
+
+// checkPaymentListed holds that the auditor finds a payment with its reason, unless another
+// person than the payer has approved the amount and it goes to the supplier.
+func (a *effectsAudit) checkPaymentListed(e cases.EventView, amount string) {
+	isByOther := func(s signature) bool { return !isSamePerson(s.by, e.Actor) }
+	hasOtherApprover := slices.ContainsFunc(a.confirmers, isByOther) ||
+		slices.ContainsFunc(a.approvals, func(given approval) bool { return isByOther(given.signature) })
+	isAlone := !hasOtherApprover && a.Case.Case.Kind != "admission" // its joint review approves too
+	supplier, payee := a.form["supplier"], a.form["payee"]
+	isDiverted := supplier != nil && !isSameValue(payee, nil) && !isSameValue(payee, supplier)
+	if paid := a.fen(amount); !isDiverted && (paid == 0 || paid <= a.approved && !isAlone) {
+		return
+	}
+	if PaymentWarnings(a.Case) == "" {
+		a.Failf("money.unlisted", "%s pays what no other person has approved, and the auditor's list lacks it", e.Actor.Title())
 	}
 }
 
 // approve notes a consent to an amount, which is the first of the fields, and to the payees. It does not count for a
 // value that the same person has entered earlier. A stage without an amount vouches only for a payee that it enters.
-func (a *effectsAudit) approve(e cases.EventView, signed signature, fields []string) {
+func (a *effectsAudit) approve(e cases.EventView, stage string, signed signature, fields []string) {
 	given := approval{signature: signed, values: Object{}}
 	for i, field := range fields {
-		written := a.writers[field]
-		isOwn := written.seq != e.Seq && isSamePerson(written.by, e.Actor)
-		if isOwn && written.hasCorrected {
-			a.Failf("money.corrector", "%s has corrected %s, and approves it", e.Actor.Title(), field)
+		written, isOwn := a.writers[field], a.isOwnValue(e, stage, field)
+		if written.seq == e.Seq {
+			written.approvedAt = stage
+			a.writers[field] = written
 		}
 		isUntouched := fields[0] == "" && written.seq != e.Seq
 		if isOwn || isUntouched || isSameValue(a.form[field], nil) {
@@ -172,6 +218,7 @@ func (a *effectsAudit) checkCorrectedMoney(made *change, was Object) {
 		if !isConfirmed {
 			continue
 		}
+		a.confirmers = append(a.confirmers, made.confirmed...)
 		if slices.Contains(money.payees, field) {
 			a.payees[field] = a.form[field]
 		} else if money.isApprovedOrPaid(field) {

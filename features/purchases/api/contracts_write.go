@@ -337,6 +337,9 @@ func (s *Service) attemptEntry(ctx context.Context, in *rest.IDBody[ContractEntr
 	if err != nil {
 		return nil, err
 	}
+	if err := s.reportWarnedPayment(ctx, in.ID, book, e.Key); err != nil {
+		return nil, err
+	}
 	if err := s.requestFollowUp(ctx, in.ID, kase.Kind, book, e.Key); err != nil {
 		return nil, err
 	}

@@ -184,5 +184,10 @@ func saveLastEntry(tx *gorm.DB, row contractRow, b *contracts.Book, head string)
 	if err := tx.Create(&entryRow{Contract: row.ID, Seq: last.Seq, Body: body, Chain: row.Head}).Error; err != nil {
 		return fmt.Errorf("write into a contract: %w", err)
 	}
+	if payment := b.WarnedPayment(row.ID, last); payment != nil {
+		if err := store.SaveWarnedPayment(tx, *payment); err != nil {
+			return err
+		}
+	}
 	return db.ErrorOf(tx.Save(&row), "sum a contract up")
 }

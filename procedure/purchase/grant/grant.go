@@ -171,7 +171,7 @@ func Procedure() procedure.Procedure {
 		Stages: []procedure.Stage{Approval, Revision, Notice, Change, Screening, Completion, None, Few,
 			Review, Selection, Decision, Objections, Result, Opening, Succession, Summary},
 		Graph:      flowchart,
-		FieldRules: procedure.FieldRules{Computed: []string{"served"}},
+		FieldRules: procedure.FieldRules{Computed: []string{"served"}, MoneyInputs: []string{"budget", "ceiling", "grants"}},
 		Schema:     schema, UI: ui,
 	}.WithVersions(Versions, nil)
 }

@@ -66,11 +66,11 @@ var (
 		RecusalRule: procedure.RecusalRule{Confirms: []string{revision}, Approves: true, Judges: true}, Options: approvalOptions}
 	Approval = procedure.Stage{Name: "approval", Title: "负责人审批", Segment: "审批", Does: "审批这次购买", Seat: head, EscalateTo: district,
 		Basis: procedure.DefaultBasis("tier_approval", "3 个工作日内审批"), Within: procedure.Workdays("tier_approval"), RemindDays: 1,
-		RecusalRule: procedure.RecusalRule{Confirms: []string{revision}, Approves: true}, Options: approvalOptions}
+		RecusalRule: procedure.RecusalRule{Confirms: []string{revision}, Approves: true, OtherLeader: true}, Options: approvalOptions}
 	Meeting = procedure.Stage{Name: "meeting", Title: "会议研究", Segment: "审批", Does: "提交主任办公会或者党工委会研究，在意见里写明哪天的什么会议、怎样决定", Next: "登记会议的决定",
 		Seat: head, EscalateTo: district, Basis: procedure.DefaultBasis("tier_deliberation", "10 个工作日内集体研究（三重一大）"),
 		Within: procedure.Workdays("tier_deliberation"), RemindDays: 2,
-		RecusalRule: procedure.RecusalRule{Confirms: []string{revision}, Approves: true}, Options: meetingOptions(approvalOptions)}
+		RecusalRule: procedure.RecusalRule{Confirms: []string{revision}, Approves: true, OtherLeader: true}, Options: meetingOptions(approvalOptions)}
 	Revision = procedure.Stage{Name: revision, Title: "修改申请", Segment: "审批", Does: "修改申请，重新报批", Seat: buyer, ForRequester: true, EscalateTo: head,
 		Basis: procedure.DefaultBasis("tier_approval", "3 个工作日内修改"), Within: procedure.Workdays("tier_approval"), RemindDays: 1,
 		Editing: procedure.Editing{EditsForm: true, Writes: []string{procedure.Application}},
@@ -160,7 +160,7 @@ func meetingOptions(options []procedure.Option) (all []procedure.Option) {
 // overrunStage returns a copy of the approval stage s, named overrun_…, that decides on a final amount above the approved one.
 func overrunStage(s procedure.Stage, title, does string, options []procedure.Option) procedure.Stage {
 	s.Name, s.Title, s.Does, s.Segment, s.Options = "overrun_"+s.Name, title, does, "购买和验收", options
-	s.Confirms = []string{purchasing.SmallAcceptance}
+	s.Confirms = nil // it approves only the final amount, whose author is recused
 	return s
 }
 

@@ -1,7 +1,7 @@
 import { Link } from "react-router";
 import type { Case } from "../../api/types";
 import { StateTag } from "../../components/Tags";
-import { HolderCell, TimeLeftCell, stepOf } from "./cells";
+import { HolderCell, PaymentWarnings, TimeLeftCell, stepOf } from "./cells";
 
 /** The same list for a phone. */
 export function CaseCards({ rows }: { rows: Case[] }) {
@@ -14,6 +14,7 @@ export function CaseCards({ rows }: { rows: Case[] }) {
             <span className="muted num">
               {c.number} · {c.unit_name}
             </span>
+<PaymentWarnings of={c} />
           </p>
           <p className="row">
             <StateTag state={c.state} name={c.state_name} />

@@ -5,7 +5,7 @@ import type { Case } from "../../api/types";
 import { StateTag } from "../../components/Tags";
 import { moment } from "../../lib/dates";
 import { CaseDrawer } from "./CaseDrawer";
-import { HolderCell, TimeLeftCell, stepOf } from "./cells";
+import { HolderCell, PaymentWarnings, TimeLeftCell, stepOf } from "./cells";
 
 /** Seven columns at most; the rest is in the drawer of the row. */
 export function CaseTable({ rows }: { rows: Case[] }) {
@@ -20,6 +20,7 @@ export function CaseTable({ rows }: { rows: Case[] }) {
           <span className="muted num">
             {c.number} · {c.kind_name}
           </span>
+<PaymentWarnings of={c} />
         </div>
       ),
     },

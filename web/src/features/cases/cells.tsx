@@ -37,3 +37,11 @@ export function TimeLeftCell({ of: c }: { of: Case }) {
 export function stepOf(c: { segment?: string; next_title?: string }): string {
   return [...new Set([c.segment, c.next_title].filter(Boolean))].join("：");
 }
+
+/** The warnings despite which a case has paid. */
+export function PaymentWarnings({ of: c }: { of: Case }) {
+  if (!c.payment_warnings?.length) {
+    return null;
+  }
+  return <span className="muted">付款疑点：{c.payment_warnings.join("；")}</span>;
+}

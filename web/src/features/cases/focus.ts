@@ -21,6 +21,7 @@ export const alterationTitles = {
   corrected: "有过更正",
   earlier_day: "补填过实际办理日期",
   deadline_moved: "超期以后改过期限",
+  warned_payment: "付款有疑点",
 } as const;
 
 export const alterations = Object.keys(alterationTitles) as (keyof typeof alterationTitles)[];

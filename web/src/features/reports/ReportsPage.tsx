@@ -13,6 +13,7 @@ import { useFilters } from "../../components/useFilters";
 import { compact } from "../../lib/filters";
 import { useProcedures } from "../launch/api";
 import { AlteredCases } from "./AlteredCases";
+import { WarnedPayments } from "./WarnedPayments";
 import { type ReportFilter, usePerformance, workbookLink } from "./api";
 import { Folded } from "./Folded";
 import { isPeriod, quarters, summary } from "./figures";
@@ -88,6 +89,7 @@ function Report({ of: r, set }: { of: Performance; set: FiltersProps["set"] }) {
         {summary(r.figures, r.cases, overdue)}
       </p>
       <AlteredCases of={r} />
+      <WarnedPayments of={r.warned_payments} />
       {r.kinds.length === 0 && (
         <div className="panel">
           <EmptyState title="这段时间没有办结的待办" hint="换一个期间、事项或单位。" />

@@ -1,0 +1,169 @@
+package money
+
+import (
+	"cmp"
+	"encoding/json"
+	"maps"
+	"math"
+	"slices"
+	"strings"
+
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+// The codes of the doubts about a payment.
+const (
+	CodeUnapproved    = "payment.unapproved"
+	CodeAboveApproval = "payment.above_approval"
+	CodeOwnApproval   = "payment.own_approval"
+	CodeHigherTier    = "payment.higher_tier"
+	CodeNewPayee      = "payment.new_payee"
+)
+
+// IsDoubt reports whether a code is that of a doubt about a payment.
+func IsDoubt(code string) bool {
+	return slices.Contains([]string{CodeUnapproved, CodeAboveApproval, CodeOwnApproval, CodeHigherTier, CodeNewPayee}, code)
+}
+
+// Payment is a payment that is about to be recorded.
+type Payment struct {
+	*Trail
+	Hidden []string // the fields whose values no text may quote
+
+	payer procedure.Actor
+	tiers []procedure.Tier
+}
+
+// NewPayment returns the payment that payer would record at a stage, after the given events. form is nil if he enters nothing.
+func NewPayment(p procedure.Procedure, intake procedure.Intake, events []procedure.Event, stage procedure.Stage, payer procedure.Actor,
+	form json.RawMessage,
+) Payment {
+	payment := Payment{Trail: Read(p, intake.Shows, events), payer: payer}
+	if form != nil {
+		payment.enterAnswer(procedure.Event{Seq: math.MaxInt64, Actor: payer}, stage, form, false)
+	}
+	if intake.Tiers != nil {
+		payment.tiers = intake.Tiers(stage.Name, payment.form)
+	}
+	return payment
+}
+
+// ApprovalsOfOthers returns the approvals in which the payer had no part.
+func (p Payment) ApprovalsOfOthers() []Approval {
+	return slices.DeleteFunc(slices.Clone(p.Approvals), func(a Approval) bool { return IsSamePerson(a.Actor, p.payer) })
+}
+
+// DescribeApprovals says who has approved which amounts. Of joint signers it names the last.
+func (p Payment) DescribeApprovals() (found procedure.Findings) {
+	for i, a := range p.Approvals {
+		isRepeated := slices.ContainsFunc(p.Approvals[i+1:], func(o Approval) bool { return o.Stage == a.Stage && maps.Equal(o.Amounts, a.Amounts) })
+		if what := p.describe(a.signed, p.proc.Amounts...); what != "" && !isRepeated {
+			found.Fine("payment.approved", "", "%s", procedure.DescribeApproval(procedure.Moment{Event: a.Event}, a.Title, what))
+		}
+	}
+	return found
+}
+
+// Doubts returns what no other person has approved of the payment.
+func (p Payment) Doubts() procedure.Findings {
+	found := p.findUncovered(p.Approvals)
+	if len(found) == 0 && p.restsOnPayer() {
+		found.Doubt(CodeOwnApproval, "", "%s，批准的和付款的是同一个人", p.describe(p.currentAmounts(), p.proc.Amounts...))
+	}
+	return slices.Concat(found, p.findHigherTiers(), p.findNewPayees())
+}
+
+// findUncovered compares the amounts with some approvals. One that was entered after them is compared with the last one before it.
+func (p Payment) findUncovered(approvals []Approval) (found procedure.Findings) {
+	approved, toPay := latestAmounts(approvals), p.currentAmounts()
+	if len(approved) == 0 && len(toPay) > 0 {
+		found.Doubt(CodeUnapproved, "", "%s，没有经过别人批准", p.describe(toPay, p.proc.Amounts...))
+	}
+	limit := ""
+	for _, field := range p.proc.Amounts {
+		if approved[field] > 0 {
+			limit = field
+		}
+		if limit != "" && toPay[field] > approved[limit] {
+			found.Doubt(CodeAboveApproval, "", "%s，高于批准的%s，多出的部分没有人批准过", p.describe(toPay, field), p.describe(approved, limit))
+		}
+	}
+	return found
+}
+
+// restsOnPayer reports whether an amount needs the payer's own approval, or he has set it and nobody has approved it since.
+func (p Payment) restsOnPayer() bool {
+	others := p.ApprovalsOfOthers()
+	for field, set := range p.setters {
+		isSeconded := slices.ContainsFunc(others, func(a Approval) bool { return a.Seq > set.Seq && a.Amounts[field] > 0 })
+		if IsSamePerson(set.Actor, p.payer) && !isSeconded {
+			return true
+		}
+	}
+	return len(p.findUncovered(others)) > 0
+}
+
+// findHigherTiers returns a doubt for each amount that belongs to a tier which the case has skipped.
+func (p Payment) findHigherTiers() (found procedure.Findings) {
+	toPay := p.currentAmounts()
+	for _, tier := range p.tiers {
+		for _, field := range tier.Paid {
+			if !tier.Includes(toPay[field]) || !p.hasSkipped(tier, field) {
+				continue
+			}
+			needed := "更高一档的审批"
+			if len(tier.Stages) > 0 {
+				stage, _ := p.proc.Stage(tier.Stages[0])
+				needed = "「" + stage.Title + "」"
+			}
+			found.Doubt(CodeHigherTier, "", "%s，这个数目应当经过%s，本件是按较低的一档批准的", p.describe(toPay, field), needed)
+		}
+	}
+	return found
+}
+
+// hasSkipped reports whether the case was approved below a tier, and the tier's post has not approved the paid amount either.
+func (p Payment) hasSkipped(tier procedure.Tier, paid string) bool {
+	wasBelow := p.form.fen(tier.Reads) < tier.Least
+	for _, a := range p.Approvals {
+		read := a.Amounts[tier.Reads]
+		if slices.Contains(tier.Stages, a.Stage) && max(read, a.Amounts[paid]) >= tier.Least {
+			return false
+		}
+		wasBelow = wasBelow || len(tier.Stages) > 0 && read > 0 && read < tier.Least
+	}
+	return wasBelow
+}
+
+// findNewPayees returns a doubt for each payee that was replaced after an approval, and that only the payer or nobody has approved.
+func (p Payment) findNewPayees() (found procedure.Findings) {
+	isOther := func(a procedure.Actor) bool { return !IsSamePerson(a, p.payer) }
+	for _, field := range p.proc.Payees {
+		if change := p.replaced[field]; change != nil && !slices.ContainsFunc(change.approvers, isOther) {
+			found.Doubt(CodeNewPayee, "", "「%s」在批准以后由%s改过，没有再经批准", TitleOf(p.proc, field), change.by.Title())
+		}
+	}
+	return found
+}
+
+// describe names those of the fields that have an amount.
+func (p Payment) describe(amounts map[string]int64, fields ...string) string {
+	var parts []string
+	for _, field := range fields {
+		switch {
+		case amounts[field] == 0:
+		case slices.Contains(p.Hidden, field):
+			parts = append(parts, TitleOf(p.proc, field))
+		default:
+			parts = append(parts, TitleOf(p.proc, field)+" "+rules.Yuan(amounts[field])+" 元")
+		}
+	}
+	return strings.Join(parts, "，")
+}
+
+// TitleOf returns the title of a money field, without its unit.
+func TitleOf(p procedure.Procedure, field string) string {
+	titles, _ := p.Fields()
+	return strings.TrimSuffix(cmp.Or(titles[field], field), "（元）")
+}

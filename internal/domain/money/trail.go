@@ -1,0 +1,245 @@
+// Package money reads from a case's events who has written each amount and payee, and who has approved it. It compares the versions
+// of the form, so it does not matter by which action a value has reached the case.
+package money
+
+import (
+	"encoding/json"
+	"maps"
+	"slices"
+
+	"gongzhi/procedure"
+)
+
+// Trail is what the events of a case say about its money.
+type Trail struct {
+	Authors   []Author   // of the values that stand
+	Approvals []Approval // that stand, oldest first
+
+	proc      procedure.Procedure
+	shows     map[string][]string
+	filer     procedure.Actor
+	proposer  procedure.Actor // of the latest correction
+	confirmed Approval        // the latest confirmation of a correction
+	form      values
+	written   map[string]int64        // by field, the event that has changed it last
+	setters   map[string]Approval     // by amount, the consent that has set its value
+	replaced  map[string]*payeeChange // by payee, since the last payment
+	advice    map[string]bool         // the tasks of added signers
+}
+
+// Approval is a consent, with the amounts that it covers.
+type Approval struct {
+	procedure.Event
+	procedure.Answered                  // zero if a linked case has approved
+	Amounts            map[string]int64 // in fen, by field
+
+	signed map[string]int64 // Amounts at the time of the consent, before a formula has changed them
+}
+
+// payeeChange is the replacement of a payee after an approval.
+type payeeChange struct {
+	by        procedure.Actor
+	approvers []procedure.Actor
+}
+
+type values map[string]json.RawMessage
+
+func (v values) fen(field string) (amount int64) {
+	_ = json.Unmarshal(v[field], &amount) // what is no number counts as 0
+	return amount
+}
+
+func (v values) has(field string) bool {
+	return !slices.Contains([]string{"", "null", `""`, "[]"}, string(v[field]))
+}
+
+// Read follows the stored events of a case, as procedure.WithFiledForm returns them. shows is Intake.Shows.
+func Read(p procedure.Procedure, shows map[string][]string, events []procedure.Event) *Trail {
+	t := &Trail{proc: p, shows: shows, written: map[string]int64{}, setters: map[string]Approval{},
+		replaced: map[string]*payeeChange{}, advice: map[string]bool{}}
+	for _, e := range events {
+		t.follow(e)
+	}
+	return t
+}
+
+func payloadOf[P any](e procedure.Event) (payload P) {
+	_ = json.Unmarshal(e.Data, &payload) // the store has refused an event that cannot be read
+	return payload
+}
+
+func (t *Trail) follow(e procedure.Event) {
+	switch e.Type {
+	case procedure.CaseStarted:
+		t.filer = e.Actor
+		for _, field := range t.enter(e.Seq, e.Fields) {
+			t.replaceAuthor(Author{By: e.Actor, Field: field, At: e.At})
+		}
+	case procedure.TaskOpened:
+		opened := payloadOf[procedure.Opened](e)
+		t.advice[opened.Task] = opened.Added != ""
+	case procedure.TaskAnswered:
+		t.followAnswer(Approval{Event: e, Answered: payloadOf[procedure.Answered](e)})
+	case procedure.TaskReopened:
+		task := payloadOf[procedure.Tasked](e).Task
+		t.Approvals = slices.DeleteFunc(t.Approvals, func(a Approval) bool { return a.Task == task })
+	case procedure.CorrectionProposed:
+		t.proposer = e.Actor
+	case procedure.CaseCorrected:
+		t.followCorrection(e)
+	case procedure.ChildEnded:
+		outcome := payloadOf[procedure.Child](e).Outcome
+		if t.proc.Definition != "" && outcome != nil && outcome.State == procedure.Completed {
+			t.Approvals = append(t.Approvals, Approval{Event: e, Amounts: t.currentAmounts()})
+		}
+	}
+}
+
+func (t *Trail) currentAmounts() map[string]int64 {
+	amounts := map[string]int64{}
+	for _, field := range t.proc.Amounts {
+		if fen := t.form.fen(field); fen > 0 {
+			amounts[field] = fen
+		}
+	}
+	return amounts
+}
+
+// sourcesOf returns the typed fields that make up a field: those from which it is computed, or else itself.
+func (t *Trail) sourcesOf(field string) []string {
+	if sources, isComputed := t.proc.AmountSources[field]; isComputed {
+		return sources
+	}
+	return []string{field}
+}
+
+func (t *Trail) isWrittenSince(field string, seq int64) bool {
+	return slices.ContainsFunc(t.sourcesOf(field), func(source string) bool { return t.written[source] >= seq })
+}
+
+// enter makes the form of the event seq the current one, and returns the typed money fields that it changes.
+func (t *Trail) enter(seq int64, form json.RawMessage) (changed []string) {
+	var next values
+	if json.Unmarshal(form, &next) != nil { // the event has no form
+		return nil
+	}
+	for _, field := range t.proc.TypedMoney() {
+		if (next.has(field) || t.form.has(field)) && !procedure.IsSameJSON(t.form[field], next[field]) {
+			changed = append(changed, field)
+			t.written[field] = seq
+		}
+	}
+	t.form = next
+	// An amount stays approved if only its formula has changed it, as when an allowance rises with age.
+	for _, a := range t.Approvals {
+		for field := range a.Amounts {
+			if !t.isWrittenSince(field, a.Seq+1) {
+				a.Amounts[field] = next.fen(field)
+			}
+		}
+	}
+	return changed
+}
+
+func (t *Trail) followAnswer(answer Approval) {
+	if t.advice[answer.Task] {
+		return
+	}
+	if answer.Stage == procedure.ConfirmationStage {
+		t.confirmed = answer
+		return
+	}
+	stage, _ := t.proc.Stage(answer.Stage)
+	option, _ := stage.Option(answer.Answer)
+	consents := option.IsConsent() && stage.Sign != procedure.Collect
+	if form := answer.CarriedForm(); form != nil {
+		t.enterAnswer(answer.Event, stage, form, consents && !IsSamePerson(t.filer, answer.Actor))
+	}
+	if consents {
+		t.approve(answer, stage)
+	}
+	if option.IsPayment() {
+		clear(t.replaced)
+	}
+}
+
+// enterAnswer takes up the form of an answer. An approver who sets or lowers a value does not become its author.
+func (t *Trail) enterAnswer(e procedure.Event, stage procedure.Stage, form json.RawMessage, approves bool) {
+	before, writtenBefore := t.form, maps.Clone(t.written)
+	changed := t.enter(e.Seq, form)
+	for _, field := range t.proc.TypedMoney() {
+		author := Author{By: e.Actor, Field: field, Stage: stage.Name, At: e.At}
+		isChanged, isAsked := slices.Contains(changed, field), slices.Contains(stage.Asks, field)
+		isRaised := !isAsked && before.has(field) && t.form.fen(field) > before.fen(field)
+		switch {
+		case !approves && isChanged:
+			t.replaceAuthor(author)
+		case !approves && isAsked && t.form.has(field), approves && isRaised:
+			t.addAuthor(author)
+		}
+		if isChanged && writtenBefore[field] > 0 && len(t.Approvals) > 0 && t.isSinglePayee(field) {
+			t.replaced[field] = &payeeChange{by: e.Actor}
+		}
+	}
+}
+
+// isSinglePayee reports whether a field is a payee, and no table that gains a row for each unit or period.
+func (t *Trail) isSinglePayee(field string) bool {
+	isTable := slices.ContainsFunc(t.proc.Tables, func(table procedure.Table) bool { return table.Name == field })
+	return slices.Contains(t.proc.Payees, field) && !isTable
+}
+
+// approve adds a consent. It covers what it sets itself, and what its stage reviews of the values that others have written.
+func (t *Trail) approve(a Approval, stage procedure.Stage) {
+	sets := func(field string) bool { return t.isWrittenSince(field, a.Seq) && !IsSamePerson(t.filer, a.Actor) }
+	covers := func(field string) bool {
+		isShown := t.shows == nil || slices.Contains(t.shows[stage.Name], field)
+		return sets(field) || stage.IsReviewOf(field) && isShown && !t.hasWritten(a.Actor, field, stage)
+	}
+	a.Amounts = t.currentAmounts()
+	maps.DeleteFunc(a.Amounts, func(field string, _ int64) bool { return !covers(field) })
+	a.signed = maps.Clone(a.Amounts)
+	for field := range a.Amounts {
+		if sets(field) {
+			t.setters[field] = a
+		}
+	}
+	for field, change := range t.replaced {
+		if covers(field) {
+			change.approvers = append(change.approvers, a.Actor)
+		}
+	}
+	t.Approvals = slices.DeleteFunc(t.Approvals, func(o Approval) bool { return o.Stage == a.Stage && o.Round != a.Round })
+	t.Approvals = append(t.Approvals, a)
+}
+
+// followCorrection takes up a correction. Its confirmation approves the new values of amounts that were approved before.
+func (t *Trail) followCorrection(e procedure.Event) {
+	made, _ := e.AsCorrected()
+	author := Author{By: e.Actor, At: e.At, HasCorrected: true}
+	if made.Proposal != 0 {
+		author.By = t.proposer
+	}
+	for _, author.Field = range t.enter(e.Seq, e.CarriedForm()) {
+		t.replaceAuthor(author)
+		if change := t.replaced[author.Field]; change != nil && made.Proposal != 0 {
+			change.approvers = []procedure.Actor{t.confirmed.Actor}
+		}
+	}
+	confirmation, approved := t.confirmed, latestAmounts(t.Approvals)
+	confirmation.Seq, confirmation.Amounts = e.Seq, t.currentAmounts()
+	maps.DeleteFunc(confirmation.Amounts, func(field string, _ int64) bool { return approved[field] == 0 || !t.isWrittenSince(field, e.Seq) })
+	if made.Proposal != 0 && len(confirmation.Amounts) > 0 {
+		confirmation.signed = maps.Clone(confirmation.Amounts)
+		t.Approvals = append(t.Approvals, confirmation)
+	}
+}
+
+// latestAmounts returns each amount as the last of the approvals has it.
+func latestAmounts(approvals []Approval) map[string]int64 {
+	amounts := map[string]int64{}
+	for _, a := range approvals {
+		maps.Copy(amounts, a.Amounts)
+	}
+	return amounts
+}

@@ -1,0 +1,26 @@
+package record
+
+import (
+	"strings"
+	"time"
+
+	"gongzhi/procedure"
+)
+
+// WarnedPayment is a payment that went ahead despite a warning, or an advance whose case has ended without an approval.
+type WarnedPayment struct {
+	Source   string    `json:"source" doc:"identifies the event or the contract's entry"`
+	Case     string    `json:"case,omitempty" doc:"absent for a contract without a case"`
+	Contract string    `json:"contract,omitempty" doc:"the id of the contract in whose book it was entered"`
+	Title    string    `json:"title" doc:"of the case or the contract"`
+	Unit     string    `json:"unit" doc:"the code of the paying unit"`
+	Payer    string    `json:"payer"`
+	At       time.Time `json:"at" doc:"when the warning was recorded"`
+	Reason   string    `json:"reason"`
+}
+
+// ReasonOf joins the doubts among some findings to the reason of a WarnedPayment. It is empty if there are none.
+func ReasonOf(found []procedure.Finding) string {
+	doubts := procedure.FilterMap(found, func(f procedure.Finding) (string, bool) { return strings.TrimSuffix(f.Message, "。"), f.Doubt })
+	return strings.Join(doubts, "；")
+}

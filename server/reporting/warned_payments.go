@@ -1,0 +1,34 @@
+package reporting
+
+import (
+	"context"
+	"slices"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/access"
+	"gongzhi/internal/domain/table"
+	"gongzhi/internal/record"
+)
+
+// listWarnedPayments returns the warned payments of a report. That of a contract without a case is for those who see its whole unit.
+func (s *Service) listWarnedPayments(ctx context.Context, scope record.Scope, f record.SpellFilter) ([]record.WarnedPayment, error) {
+	period := record.AlterationFilter{From: f.From, To: f.To}
+	list, err := s.Reader.WarnedPayments(ctx, scope, record.CaseFilter{Kind: f.Kind, Area: f.Unit, Altered: period})
+	units := access.From(ctx).Units()
+	return slices.DeleteFunc(list, func(p record.WarnedPayment) bool {
+		path := units[p.Unit].Path
+		seesUnit := slices.ContainsFunc(scope, func(g record.Grant) bool {
+			return len(g.Kinds) == 0 && (g.Everything || access.IsBelowAny(path, g.Paths))
+		})
+		isSelected := f.Kind == "" && (f.Unit == "" || access.IsBelowAny(path, []string{units[f.Unit].Path}))
+		return p.Case == "" && (!seesUnit || !isSelected)
+	}), err
+}
+
+func warnedPaymentsSheet(list []record.WarnedPayment) table.Sheet {
+	sheet := table.Sheet{Name: "有疑点的付款", Texts: []float64{12, 18, 36, 20, 80}, Heads: []any{"登记日期", "办件编号", "办件或者合同", "付款人", "疑点"}}
+	for _, p := range list {
+		sheet.Rows = append(sheet.Rows, []any{calendar.DateOf(p.At).String(), p.Case, p.Title, p.Payer, p.Reason})
+	}
+	return sheet
+}

@@ -1,0 +1,62 @@
+package purchases
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
+	"gongzhi/test/filetest"
+	"gongzhi/test/sim"
+)
+
+func TestAnAmountKeepsItsAuthorThroughALaterRevision(t *testing.T) {
+	playSmall(t, func(s scriptedSmall) {
+		head, clerk := sim.AppointOnly(s.w, s.street, procedure.StreetHead), s.clerk()
+		c := s.file(600, nil)
+		both := sim.SecondPost(s.w, head, s.street, procedure.StreetOffice, s.w.Today().String())
+		revise := func(by *sim.Actor, fields sim.Object) {
+			sim.SendAnswer(c, "approval", procedure.Supplement, sim.Reply{Opinion: "请修改。"}).Must()
+			sim.SendAnswer(c, "revision", procedure.Submit, sim.Reply{By: by, Form: sim.WholeForm(c, fields)}).Must()
+		}
+		revise(both, sim.Object{"amount": 4900_00})
+		revise(clerk, sim.Object{"budget_line": "党建经费"})
+		require.Equal(t, procedure.GovernmentOffice, sim.OpenTask(c, "approval").Holder.Role)
+		revise(clerk, sim.Object{"amount": 700_00})
+		sim.SendAnswer(c, "approval", procedure.Agree, sim.Reply{By: head}).Must()
+	})
+}
+
+// requireListed requires that the head's messages, the auditor's list and both exports have the reason of a payment.
+func (s scriptedSmall) requireListed(t *testing.T, c *sim.Case, head *sim.Actor, reason string) {
+	t.Helper()
+	require.Contains(t, strings.Join(sim.MessagesOf(head, "payment"), ""), reason)
+	require.Contains(t, sim.PaymentWarnings(c), reason)
+	for path, sheet := range map[string]string{"/cases.xlsx": "办件", "/reports/performance.xlsx": "有疑点的付款"} {
+		book := filetest.OpenWorkbook(t, head.Get(path).Must().Body)
+		require.Contains(t, fmt.Sprint(filetest.Rows(t, book, sheet)), reason)
+	}
+}
+
+func TestAPaymentToAnotherPayeeIsListed(t *testing.T) {
+	playSmall(t, func(s scriptedSmall) {
+		head := sim.AppointOnly(s.w, s.street, procedure.StreetHead)
+		c := s.file(4000, nil)
+		s.answer(c, "approval", "agree", nil).Must()
+		s.accept(c, 4000).Must()
+		s.answer(c, "payment", "paid", sim.Object{"paid_on": s.w.Today().String(), "voucher": "0012", "payee": "示例-周六"}).Must()
+		s.requireListed(t, c, head, "收款单位是示例-周六")
+	})
+}
+
+func TestAWarnedPaymentInTheContractBookIsListed(t *testing.T) {
+	playSmall(t, func(s scriptedSmall) {
+		head := sim.AppointOnly(s.w, s.street, procedure.StreetHead)
+		c := s.signWithAdvance()
+		s.enter(head, c, "review", sim.Object{"seq": 1, "approved": true}).Must()
+		s.enter(s.clerk(), c, "payment", sim.Object{"milestone": 1, "fen": 100_00, "voucher": "0012", "payee": "示例-别家"}).Must()
+		s.requireListed(t, c, head, "支付 100.00 元，收款单位是示例-别家")
+	})
+}

@@ -10,19 +10,23 @@ import (
 	"gongzhi/internal/record"
 )
 
-// listWarnedPayments returns the warned payments of a report. That of a contract without a case is for those who see its whole unit.
+// listWarnedPayments returns the warned payments of a report.
 func (s *Service) listWarnedPayments(ctx context.Context, scope record.Scope, f record.SpellFilter) ([]record.WarnedPayment, error) {
 	period := record.AlterationFilter{From: f.From, To: f.To}
 	list, err := s.Reader.WarnedPayments(ctx, scope, record.CaseFilter{Kind: f.Kind, Area: f.Unit, Altered: period})
 	units := access.From(ctx).Units()
-	return slices.DeleteFunc(list, func(p record.WarnedPayment) bool {
-		path := units[p.Unit].Path
-		seesUnit := slices.ContainsFunc(scope, func(g record.Grant) bool {
-			return len(g.Kinds) == 0 && (g.Everything || access.IsBelowAny(path, g.Paths))
-		})
-		isSelected := f.Kind == "" && (f.Unit == "" || access.IsBelowAny(path, []string{units[f.Unit].Path}))
-		return p.Case == "" && (!seesUnit || !isSelected)
-	}), err
+	return slices.DeleteFunc(list, func(p record.WarnedPayment) bool { return p.Case == "" && !showsContractsOf(p.Unit, units, scope, f) }), err
+}
+
+// showsContractsOf reports whether a report has the contracts without a case of a unit. Its reader must see the whole unit.
+func showsContractsOf(unit string, units map[string]record.Unit, scope record.Scope, f record.SpellFilter) bool {
+	path := units[unit].Path
+	seesUnit := slices.ContainsFunc(scope, func(g record.Grant) bool {
+		return len(g.Kinds) == 0 && (g.Everything || access.IsBelowAny(path, g.Paths))
+	})
+	chosen, isKnown := units[f.Unit]
+	isChosen := f.Unit == "" || isKnown && access.IsBelowAny(path, []string{chosen.Path})
+	return seesUnit && isChosen && f.Kind == ""
 }
 
 func warnedPaymentsSheet(list []record.WarnedPayment) table.Sheet {

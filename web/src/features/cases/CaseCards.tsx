@@ -14,7 +14,7 @@ export function CaseCards({ rows }: { rows: Case[] }) {
             <span className="muted num">
               {c.number} · {c.unit_name}
             </span>
-<PaymentWarnings of={c} />
+            <PaymentWarnings of={c} />
           </p>
           <p className="row">
             <StateTag state={c.state} name={c.state_name} />

@@ -20,7 +20,7 @@ export function CaseTable({ rows }: { rows: Case[] }) {
           <span className="muted num">
             {c.number} · {c.kind_name}
           </span>
-<PaymentWarnings of={c} />
+          <PaymentWarnings of={c} />
         </div>
       ),
     },

@@ -21,7 +21,9 @@ export function WarnedPayments({ of: payments = [] }: { of: Performance["warned_
           <li key={p.source}>
             <Link
               to={
-                p.contract ? `/contracts/${encodeURIComponent(p.contract)}` : `/cases/${encodeURIComponent(p.case ?? "")}`
+                p.contract
+                  ? `/contracts/${encodeURIComponent(p.contract)}`
+                  : `/cases/${encodeURIComponent(p.case ?? "")}`
               }
             >
               {p.title}

@@ -15,8 +15,10 @@ type Housekeeping struct {
 	Engine    Engine
 	Leftovers Leftovers
 	Opinions  Opinions
-	// These send the reminders of the modules of elections, purchases and polls. Each is nil if the program lacks its module.
-	TermReminders, ContractReminders, PollReminders func(context.Context) error
+	// These send the reminders of the modules of elections and polls. Each is nil if the program lacks its module.
+	TermReminders, PollReminders func(context.Context) error
+	// DutyReminders sends the reminders of duties; optional.
+	DutyReminders func(context.Context) error
 	// Scheduled files the cases of definitions that start on a schedule; optional.
 	Scheduled func(context.Context) error
 	Now       func() time.Time // engine time
@@ -119,12 +121,12 @@ func (r *Housekeeping) FileScheduled(ctx context.Context) error { return runIfSe
 // RemindTerms notifies each street of its communities' committees whose terms of office end soon.
 func (r *Housekeeping) RemindTerms(ctx context.Context) error { return runIfSet(ctx, r.TermReminders) }
 
-// RemindContracts reminds streets of what is soon due under their contracts.
+// RemindContracts sends the reminders of all duties, those under contracts among them. Recorded histories fix its name.
 func (r *Housekeeping) RemindContracts(ctx context.Context) error {
-	return runIfSet(ctx, r.ContractReminders)
+	return runIfSet(ctx, r.DutyReminders)
 }
 
-// RemindPolls tells the organisers of polls the turnout, and reminds them of paper ballots that must still be entered a second time.
+// RemindPolls tells the organisers of polls the turnout, and their helpers of paper ballots that must still be entered a second time.
 func (r *Housekeeping) RemindPolls(ctx context.Context) error { return runIfSet(ctx, r.PollReminders) }
 
 func runIfSet(ctx context.Context, run func(context.Context) error) error {

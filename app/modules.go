@@ -135,6 +135,7 @@ func (c *services) assemble(list []feature) error {
 		c.ops.Module(),
 	}, c.features...)
 	c.cases.DocumentKinds = module.Documents(c.modules)
+	c.cases.DutySources = module.Duties(c.modules)
 	return nil
 }
 

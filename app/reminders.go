@@ -7,7 +7,9 @@ import (
 	"time"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/domain/awaited"
 	"gongzhi/internal/notify"
+	"gongzhi/procedure"
 )
 
 // digestDay is the last day whose digests this process has queued. The database prevents duplicates from several processes.
@@ -30,11 +32,31 @@ func (c *services) queueDigests(ctx context.Context) error {
 	if c.lastDigest.day == today || now.Before(notify.DigestTime(today)) {
 		return nil
 	}
-	if err := c.store.QueueDigests(ctx, now, c.cases.RecusedUsers); err != nil {
+	if err := c.store.QueueDigests(ctx, now, c.cases.RecusedUsers, c.listDuties(ctx)...); err != nil {
 		return err
 	}
 	c.lastDigest.day = today
 	return nil
+}
+
+// listDuties returns the duties that can be read. A failure must hold up no other reminder, and the sweep reports it.
+func (c *services) listDuties(ctx context.Context) []awaited.Duty {
+	duties, err := c.cases.AllDuties(ctx)
+	if err != nil && ctx.Err() == nil {
+		c.log.WarnContext(ctx, "some duties are not reminded of", "error", err)
+	}
+	return duties
+}
+
+// remindOfDuties queues the messages that duties have become due for. It is idempotent.
+func (c *services) remindOfDuties(ctx context.Context) error {
+	cal, err := c.store.Calendar(ctx, "")
+	if err != nil {
+		return err
+	}
+	now := c.caseClock.Now()
+	messages := procedure.FlatMap(c.listDuties(ctx), func(d awaited.Duty) []notify.Message { return notify.DutyMessages(d, cal, now) })
+	return c.store.QueueMessages(ctx, messages)
 }
 
 // fanOut queues messages about incidents (a failure is only logged), and then creates the deliveries of a batch of pending messages.
@@ -45,9 +67,9 @@ func (c *services) fanOut(ctx context.Context) (notify.Fanned, error) {
 	return c.notifier.FanOutMessages(ctx)
 }
 
-// remindInApp queues digests and news of incidents, and delivers all waiting messages in-app only. It serves a program without a worker.
+// remindInApp queues reminders, digests and news of incidents, and delivers all waiting messages in-app only. It serves a program without a worker.
 func (c *services) remindInApp(ctx context.Context) error {
-	err := errors.Join(c.store.QueueIncidents(ctx, c.caseClock.Now()), c.queueDigests(ctx))
+	err := errors.Join(c.store.QueueIncidents(ctx, c.caseClock.Now()), c.remindOfDuties(ctx), c.queueDigests(ctx))
 	for f := (notify.Fanned{More: true}); f.More && err == nil; {
 		f, err = c.store.FanOut(ctx, notify.Tick{Engine: c.caseClock.engineNow(), Case: c.caseClock.Now()})
 	}

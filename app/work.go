@@ -88,6 +88,7 @@ func (c *services) workerJobs(sweeps client.Client) []jobs.Job {
 	return []jobs.Job{
 		{Name: "messages", Title: "发送提醒", Every: notifyEvery, Run: messages.Prompt},
 		{Name: "digests", Title: "每日、每周汇总", Every: notifyEvery, Run: c.queueDigests}, // apart, so that a long run delays no other message
+		{Name: "duties", Title: "提醒待办以外的事", Every: time.Minute, Run: c.remindOfDuties},
 		{Name: "housekeeping", Title: "例行事务", Every: notifyEvery, Run: chores.Prompt},
 	}
 }
@@ -107,7 +108,7 @@ func (c *services) housekeepingActivities(eng *engine.Engine) *activities.Housek
 	s, k := c.store, c.caseClock
 	return &activities.Housekeeping{Commands: s, Engine: eng, Leftovers: s, Opinions: s, Now: k.engineNow,
 		Scheduled:     cases.Scheduler{Cases: c.cases, Store: s}.Run,
-		TermReminders: c.feature(catalog.Elections).Remind, ContractReminders: c.feature(catalog.Purchases).Remind,
+		TermReminders: c.feature(catalog.Elections).Remind, DutyReminders: c.remindOfDuties,
 		PollReminders: c.feature(catalog.Polls).Remind}
 }
 

@@ -188,21 +188,10 @@ func (s *Store) closeFeedback(ctx context.Context, id, what string, tell []notif
 	})
 }
 
-// FeedbackNotifiedBefore returns the waiting feedback, without its text, whose recipients were last notified at or before a time.
-func (r *Reader) FeedbackNotifiedBefore(ctx context.Context, before time.Time) ([]record.Feedback, error) {
-	q := r.db.Read(ctx).Omit("body").Where("closed_at = 0 AND told_at <= ?", db.Micros(before)).Order("at, id")
+// WaitingFeedback returns the feedback that has no answer, without its text, oldest first.
+func (r *Reader) WaitingFeedback(ctx context.Context) ([]record.Feedback, error) {
+	q := r.db.Read(ctx).Omit("body").Where("closed_at = 0").Order("at, id")
 	return db.List(q, "waiting feedback", r.decryptFeedback)
-}
-
-// RemindOfFeedback queues the messages tell and stores at as the time of the last notification, unless the feedback is closed.
-func (s *Store) RemindOfFeedback(ctx context.Context, id string, at time.Time, tell []notify.Message) error {
-	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
-		told := tx.Model(&feedbackRow{}).Where("id = ? AND closed_at = 0", id).Update("told_at", db.Micros(at))
-		if told.Error != nil || told.RowsAffected == 0 {
-			return told.Error
-		}
-		return EnqueueInTx(tx, tell...)
-	})
 }
 
 // EraseFeedback deletes the feedback that was closed before a time, and writes an audit entry with the count, dated now.

@@ -45,6 +45,11 @@ func TestPlansOfTheDesk(t *testing.T) {
 		"rare events": {func() error { _, err := r.RareEvents(ctx, "1"); return err }, "INDEX events_rare", unbounded},
 		"current clocks": {func() error { _, err := r.CurrentDeadlines(ctx, "1", slices.Repeat([]string{"a"}, 500)); return err },
 			"INDEX deadlines_unstopped", `^SCAN deadlines|autoindex_deadlines_1 \(case_number=\?\)`},
+		"recent cases": {func() error {
+			_, err := r.RecentCases(ctx, []procedure.Kind{"purchase", "election"}, []string{"XW-01"}, storetest.Now)
+			return err
+		}, `INDEX cases_closed_kind \(kind=\? AND changed_at>\?\)`, `^SCAN cases\b|cases_unit`},
+		"preparations": {func() error { _, err := r.WaitingPreparations(ctx, []string{"XW"}); return err }, "INDEX preparations_waiting", unbounded},
 		"overview": {func() error {
 			_, err := r.Overview(ctx, deputy, record.OverviewFilter{Now: storetest.Now, Lines: 3, Parts: []string{"XW-01"}, Ended: []procedure.Kind{"consent"}})
 			return err

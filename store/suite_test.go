@@ -208,6 +208,8 @@ func runSuite(t *testing.T, url func(testing.TB) string) {
 		"Service/Changes":             testVisibleChanges,
 		"Ops/Circling":                testOpsCircling,
 		"Awaited/Undated":             testAwaitedUndated,
+		"Duties/Digests":              testDutiesInDigests,
+		"Duties/Sources":              testSourcesOfDuties,
 		"Awaited/Optional":            testAwaitedOptional,
 		"Awaited/Stopped":             testAwaitedStopped,
 		"Awaited/Transferred":         testAwaitedTransferred,

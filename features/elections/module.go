@@ -3,7 +3,6 @@ package elections
 
 import (
 	"context"
-	"errors"
 	"log/slog"
 
 	"gongzhi/features/elections/api"
@@ -54,10 +53,7 @@ func New(d Deps) (module.Module, Reads) {
 	m.Activities = []any{counts, rolls, newPostponementActivities(d), newOrderActivities(d), &count.Summaries{Cases: d.Filed, Rulings: s.Rulings}}
 	m.PastActivityResults = pastActivityResults(counts, rolls)
 	m.Documents = append(m.Documents, complaints.Answers())
-	m.Remind = func(ctx context.Context) error {
-		posts, err := service.ListPostMessages(ctx)
-		return errors.Join(err, d.Store.Core.QueueMessages(ctx, posts), remindTerms(ctx, s, d.Clock.Now()))
-	}
+	m.Remind = func(ctx context.Context) error { return remindTerms(ctx, s, d.Clock.Now()) }
 	return m, Reads{s.Reader}
 }
 

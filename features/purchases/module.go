@@ -61,9 +61,6 @@ func New(d Deps) (module.Module, Reads) {
 	})
 	m := service.Module()
 	m.Documents = append(m.Documents, smallpapers.Kinds(s)...)
-	m.Remind = func(ctx context.Context) error {
-		return remindContracts(ctx, s, d.Store.Reader(), d.Store, d.Clock.Now())
-	}
 	clearFiles := func(ctx context.Context) error {
 		_, err := safe.Clear(ctx)
 		return err

@@ -14,6 +14,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/clock"
+	"gongzhi/internal/domain/awaited"
 	"gongzhi/internal/domain/document"
 	"gongzhi/internal/domain/vacancy"
 	"gongzhi/internal/record"
@@ -48,6 +49,8 @@ type Service struct {
 	Extensions  []Extension
 	// DocumentKinds are the kinds of document of all modules.
 	DocumentKinds []document.Kind
+	// DutySources are those of all modules.
+	DutySources []awaited.DutySource
 
 	Clock  clock.Clock
 	Logger *slog.Logger
@@ -134,6 +137,11 @@ type Lists interface {
 	FillExpected(ctx context.Context, tasks []record.Task) error
 	// OpenWaits returns the open waits of the cases.
 	OpenWaits(ctx context.Context, numbers []string) ([]record.Wait, error)
+	// PlanDuties sets the superiors of duties, and the expected day of those that have no day.
+	PlanDuties(ctx context.Context, duties []awaited.Duty, day string) error
+	// RecentCases returns the cases of some kinds and units (nil: all) that are open or have changed since a moment, the latest first.
+	RecentCases(ctx context.Context, kinds []procedure.Kind, units []string, since time.Time) ([]record.Case, error)
+	WaitingPreparations(ctx context.Context, units []string) ([]record.Preparation, error)
 	// StuckCauses returns, by case number, the causes of the incidents that hold the cases.
 	StuckCauses(ctx context.Context, numbers []string) (map[string][]record.Focus, error)
 	WarnedPaymentsOf(ctx context.Context, numbers []string) (map[string][]record.WarnedPayment, error)

@@ -152,6 +152,9 @@ func (s *Service) Detail(ctx context.Context, number string, current bool) (_ *C
 	if err := s.addBriefs(ctx, latest, &d, func(t TaskView) bool { return t.My }); err != nil {
 		return nil, err
 	}
+	if d.Duties, err = s.listCaseDuties(ctx, m.Case); err != nil {
+		return nil, err
+	}
 	d.ChildTasks, err = s.listChildTasks(ctx, d.Family)
 	return &d, err
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/domain/awaited"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
@@ -26,6 +27,8 @@ type Extension struct {
 	Follow func(ctx context.Context, c record.Case) error
 	// Detail adds the module's fields to the page of a case.
 	Detail func(ctx context.Context, d *CaseDetail) error
+	// Payment returns the money that an open task moves, or nil. isBooked reports that the module's tables decide that, and not the form.
+	Payment func(ctx context.Context, t record.Task) (_ *awaited.Payment, isBooked bool, _ error)
 	// MatterFacts returns the facts that only the module's own tables have. They come first in the matter of a case.
 	MatterFacts func(ctx context.Context, c record.Case) ([]procedure.MatterFact, error)
 	// Brief adds what only the module's own tables have to the brief of a stage. The empty stage is the approval form.

@@ -85,6 +85,11 @@ func (s *Service) Tasks(ctx context.Context, f record.TaskFilter) (*record.Page[
 				}
 			}
 		}
+		if t.Unfinished() && row.Task.My {
+			if row.Payment, err = s.findTaskPayment(ctx, m.proc, t); err != nil {
+				return nil, err
+			}
+		}
 		rows.Items = append(rows.Items, row)
 	}
 	return &rows, nil

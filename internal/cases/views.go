@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/domain/awaited"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
@@ -82,6 +83,7 @@ type CaseDetail struct {
 	Stages       []record.Stage     `json:"stages"`
 	Tasks        []TaskView         `json:"tasks"`
 	ChildTasks   []TaskRow          `json:"child_tasks,omitempty" doc:"the session's open tasks in its child cases"`
+	Duties       []DutyView         `json:"duties,omitempty" doc:"what is owed in the case besides its tasks, also after its end"`
 	Waits        []WaitView         `json:"waits"`
 	Deadlines    []DeadlineView     `json:"deadlines"`
 	Copies       []record.Copy      `json:"copies"`
@@ -180,6 +182,7 @@ type TaskRow struct {
 	Sentence procedure.Sentence `json:"sentence"`
 	Actions  []ActionView       `json:"actions"`
 	Halted   bool               `json:"halted,omitempty" doc:"a technical failure has stopped its case"`
+	Payment  *awaited.Payment   `json:"payment,omitempty" doc:"of the session's own open task, as far as it may read it"`
 }
 
 // TaskDetail is a task with all its actions.

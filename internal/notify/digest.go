@@ -38,7 +38,7 @@ type DigestInput struct {
 
 // toHolder returns an empty message addressed to an item's holder, for DigestInput.People.
 func toHolder(i awaited.Item) Message {
-	return Message{To: i.Holder, Case: i.Case, Procedure: i.Kind, Task: i.Task}
+	return Message{To: i.Holder, Case: i.Case, Procedure: i.Kind, Task: i.Task, Except: i.Except}
 }
 
 // toSuperior returns an empty message addressed to an item's superior. It names no task, so that a user who is recused from the
@@ -109,9 +109,14 @@ func (all digests) messages(k Kind, source string, at time.Time) (list []Message
 func (m Message) digestPage() string {
 	cases := m.ListedCases()
 	overdue := func(l Line) bool { return l.Urgency == Overdue }
+	isDuty := func(l Line) bool { return l.Duty != "" }
 	switch {
 	case m.Kind == Daily && len(m.ListedTasks()) > 0:
 		return "/desk"
+	case m.Kind == Daily && slices.ContainsFunc(m.Lines, isDuty):
+		return "/desk"
+	case slices.ContainsFunc(m.Lines, isDuty):
+		return lateDutiesPage
 	case len(cases) == 0:
 		return m.Lines[0].Page
 	case len(cases) == 1:
@@ -130,6 +135,10 @@ func (m DigestInput) lineOf(i awaited.Item) Line {
 		Urgency: Expected, Case: i.Case, Title: TitleOf(m.Cases[i.Case]), Step: i.Title, Subject: i.Subject, Does: i.Does,
 		Day:     formatDeadline(record.Task{Day: i.Day.String(), Due: &i.Due}),
 		Holders: []LineHolder{{Name: i.Holder.Title(), Task: i.Task}},
+	}
+	if i.Reason == awaited.Owed {
+		l.Title = i.CaseTitle
+		l.Duty = i.Cause
 	}
 	if i.Obstacle == awaited.Vacancy {
 		l.Holders[0].Name += "（无人可办）"
@@ -241,6 +250,9 @@ func (m DigestInput) weeklyDigests() []Message {
 // superiors returns the people to notify that an item is late: the holders of its superior post or, if there are none, the operators.
 // People who hold the item themselves are left out of both groups.
 func (m DigestInput) superiors(i awaited.Item) []Person {
+	if m.withholdsDuty(i) {
+		return nil
+	}
 	holders := m.People(toHolder(i))
 	holds := func(p Person) bool {
 		return slices.ContainsFunc(holders, func(h Person) bool { return h.User == p.User && h.For == "" })

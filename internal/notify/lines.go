@@ -35,6 +35,7 @@ type Line struct {
 	Holders  []LineHolder `json:"holders,omitempty"`
 	Page     string       `json:"page,omitempty"`     // of an incident: where its recipient resolves it
 	Incident string       `json:"incident,omitempty"` // id
+	Duty     string       `json:"duty,omitempty"`     // its awaited.Item.Cause
 }
 
 // LineHolder is one of those for whom a line's step waits.
@@ -49,12 +50,12 @@ const maxLines = 10
 // setLines stores the first maxLines lines in a message, and counts the others in Rest. Lines about the same step are merged.
 func (m *Message) setLines(all []Line) {
 	type step struct {
-		urgency                                       Urgency
-		number, title, subject, day, behalf, incident string
+		urgency                                             Urgency
+		number, title, subject, day, behalf, incident, duty string
 	}
 	places := map[step]int{}
 	for _, l := range all {
-		key := step{l.Urgency, l.Case, l.Step, l.Subject, l.Day, l.For, l.Incident}
+		key := step{l.Urgency, l.Case, l.Step, l.Subject, l.Day, l.For, l.Incident, l.Duty}
 		i, known := places[key]
 		switch {
 		case known && i < maxLines:
@@ -210,7 +211,7 @@ func (f *Fields) fillLines(m Message) {
 	switch {
 	case m.Kind.Periodic():
 		f.Remark = m.summary()
-		if m.Kind == Weekly && len(m.ListedCases()) > 0 {
+		if m.Kind == Weekly && slices.ContainsFunc(m.Lines, func(l Line) bool { return l.Case != "" && l.Duty == "" }) {
 			f.Subject = "请打开办件催办"
 		}
 	case len(m.Lines) == 0:

@@ -20,6 +20,16 @@ type Definition struct {
 	Declined               string
 }
 
+// ProposedDefinition is a draft that waits for its review.
+type ProposedDefinition struct {
+	Kind     procedure.Kind
+	Name     string
+	District string
+	Revision int64
+	Proposer string
+	At       time.Time
+}
+
 // DefinitionVersion is a published, immutable version of a definition.
 type DefinitionVersion struct {
 	Version   int       `json:"version"`

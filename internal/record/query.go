@@ -109,4 +109,6 @@ type Counts struct {
 	Messages int `json:"messages"`
 	// Optional is how many of Todo may be left unanswered.
 	Optional int `json:"optional,omitempty"`
+	// Duties is how many duties wait for the user besides Todo. The other numbers count tasks only.
+	Duties int `json:"duties,omitempty" doc:"duties that wait for the caller besides todo; absent in the event stream"`
 }

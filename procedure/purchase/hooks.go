@@ -23,5 +23,6 @@ func Hooks(r purchasing.Reads) purchasing.Hooks {
 		Dossier:         i.Dossier,
 
 		AcceptanceStages: []string{Opinion.Name, Acceptance.Name, Rectify.Name},
+		SettlingStages:   []string{FinalAccount.Name}, PaysAcceptedWorkOnly: true,
 	}
 }

@@ -17,7 +17,7 @@ func (s *Service) getMe(ctx context.Context, _ *rest.None) (*rest.Reply[Me], err
 
 // describeSession returns the session's user with posts, rights, menu and task counts.
 func (s *Service) describeSession(ctx context.Context, who *access.Principal) (*rest.Reply[Me], error) {
-	counts, err := s.Cases.Counts(ctx, who)
+	counts, err := s.Cases.CountsWithDuties(ctx, who)
 	if err != nil {
 		return nil, err
 	}
@@ -136,7 +136,7 @@ func (s *Service) countOpenTasks(ctx context.Context, user string, post record.P
 	if who == nil {
 		return 0, err
 	}
-	counts, err := s.Cases.Counts(ctx, who)
+	counts, err := s.Cases.CountsWithDuties(ctx, who)
 	return counts.Todo, err
 }
 

@@ -182,7 +182,7 @@ func (s *Service) countCasesBySegment(ctx context.Context, in *rest.KindPath) (*
 }
 
 func (s *Service) getDeskCounts(ctx context.Context, _ *rest.None) (*rest.Reply[record.Counts], error) {
-	return rest.ReplyOf(s.Cases.Counts(ctx, access.From(ctx)))
+	return rest.ReplyOf(s.Cases.CountsWithDuties(ctx, access.From(ctx)))
 }
 
 func (s *Service) listCopies(ctx context.Context, in *copiesInput) (*rest.Reply[record.Page[record.Copy]], error) {

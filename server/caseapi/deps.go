@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/clock"
+	"gongzhi/internal/domain/awaited"
 	"gongzhi/internal/domain/personal"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -53,7 +54,7 @@ func New(d Deps) *Service {
 
 // Module returns the service's routes and the kinds of document that every procedure has.
 func (s *Service) Module() module.Module {
-	return module.Module{Name: "cases", Routes: slices.Concat(s.routes(), s.documentRoutes(), s.correctionRoutes()), Documents: s.documentKinds()}
+	return module.Module{Name: "cases", Duties: []awaited.DutySource{{List: s.Cases.ListSigningDuties}}, Routes: slices.Concat(s.routes(), s.documentRoutes(), s.correctionRoutes()), Documents: s.documentKinds()}
 }
 
 // Reader is the part of the store that this package reads.

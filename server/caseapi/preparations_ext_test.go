@@ -45,6 +45,8 @@ func TestPreparedFiling(t *testing.T) {
 	path := "/preparations/" + p.ID
 	submit := cases.CaseInput{Kind: "admission", Form: filing.Form, Files: filing.Files, Preparation: &cases.PreparationRef{ID: p.ID, Version: p.Version}}
 	require.Len(t, deskOf(t, signer).Items, 1)
+	require.Equal(t, "/launch/admission?preparation="+p.ID, w.DutiesOf("street2")[0].Page)
+	require.Empty(t, w.DutiesOf("street"))
 	require.Equal(t, 200, signer.Do(http.MethodGet, "/attachments/f9", nil).Code)
 	require.Equal(t, 404, outsider.Do(http.MethodGet, path, nil).Code)
 	servertest.RefusedWith(t, assistant.Do(http.MethodPost, "/cases", submit), 404, "preparation.not_found")
@@ -53,6 +55,7 @@ func TestPreparedFiling(t *testing.T) {
 	servertest.RefusedWith(t, signer.Do(http.MethodPost, path+"/return", `{"reason":" "}`), 422, "opinion.required")
 	require.Equal(t, 204, signer.Do(http.MethodPost, path+"/return", `{"reason":"补上依据"}`).Code)
 	require.Empty(t, deskOf(t, signer).Items)
+	require.Empty(t, w.DutiesOf("street2"))
 	returned := deskOf(t, assistant).Items[0]
 	require.Equal(t, "补上依据", returned.Reason)
 

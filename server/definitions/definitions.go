@@ -26,7 +26,9 @@ type Definitions interface {
 	// ApplyStaffing creates the posts that the copy of a template needs.
 	ApplyStaffing(ctx context.Context, c record.Staffing) error
 	Connections(ctx context.Context, district string) ([]record.Connection, error)
+	ProposedDefinitions(ctx context.Context) ([]record.ProposedDefinition, error)
 
+	UnfinishedMigrations(ctx context.Context) ([]record.Migration, error)
 	RunningCases(ctx context.Context, kind procedure.Kind) ([]record.Case, error)
 	// Migration returns the latest order, or the zero value. SaveMigration returns definition.stale like SaveDefinition.
 	Migration(ctx context.Context, kind procedure.Kind) (record.Migration, error)

@@ -39,7 +39,7 @@ func New(d Deps) *Service {
 
 // Module returns what the service adds to the program.
 func (s *Service) Module() module.Module {
-	return module.Module{Name: "definitions", Routes: s.routes(), Close: s.rehearsals.close,
+	return module.Module{Name: "definitions", Duties: s.dutySources(), Routes: s.routes(), Close: s.rehearsals.close,
 		Schemas: rest.Schemas{Prefixes: map[string]string{rest.PackageOf[flow.Definition](): "Flow"}}}
 }
 

@@ -54,8 +54,13 @@ func TestADraftIsRehearsedOnce(t *testing.T) {
 	close(g.gate)
 	v := servertest.Read[definitions.DefinitionView](t, admin.Do(http.MethodPost, servertest.SimplePath+"/versions", first))
 	require.NotEmpty(t, v.Proposer)
+	require.Empty(t, w.DutiesOf("admin"), "he has proposed it")
+	review := w.DutiesOf("operator")[0]
+	require.Equal(t, v.Definition.Name, review.Matter)
+	require.Greater(t, review.Expected, w.App.Clock.Today())
 	v = servertest.Read[definitions.DefinitionView](t, w.As("operator").Do(http.MethodPost, servertest.SimplePath+"/review", servertest.Object{"revision": v.Revision, "agree": true}))
 	require.Equal(t, 1, v.Version)
+	require.Empty(t, w.DutiesOf("operator"))
 	require.EqualValues(t, began.Total, g.played.Load())
 }
 

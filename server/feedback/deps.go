@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/access/policy"
 	"gongzhi/internal/clock"
+	"gongzhi/internal/domain/awaited"
 	"gongzhi/internal/jobs"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
@@ -33,8 +34,7 @@ type Store interface {
 	AddFeedback(ctx context.Context, f record.Feedback, limits record.FeedbackLimits, tell []notify.Message) error
 	AnswerFeedback(ctx context.Context, id, answer, by string, at time.Time, tell []notify.Message) error
 	WithdrawFeedback(ctx context.Context, id string, at time.Time) error
-	FeedbackNotifiedBefore(ctx context.Context, before time.Time) ([]record.Feedback, error)
-	RemindOfFeedback(ctx context.Context, id string, at time.Time, tell []notify.Message) error
+	WaitingFeedback(ctx context.Context) ([]record.Feedback, error)
 	EraseFeedback(ctx context.Context, before, now time.Time) error
 	// Users finds accounts.
 	Users(ctx context.Context, f record.UserFilter) ([]record.User, error)
@@ -49,9 +49,10 @@ func New(d Deps) *Service { return &Service{Deps: d} }
 // Module returns what the service adds to the program.
 func (s *Service) Module() module.Module {
 	answers := policy.Policy{Who: policy.InRole, Roles: []procedure.Role{procedure.Admin, procedure.Supervision, procedure.Auditor}, Object: policy.Visible}
-	sweep := jobs.Job{Name: "feedback", Title: "投诉建议的提醒和到期删除", Every: sweepEvery, AtStart: true, Run: s.Sweep}
+	sweep := jobs.Job{Name: "feedback", Title: "投诉建议的到期删除", Every: sweepEvery, AtStart: true, Run: s.Sweep}
 	schemas := rest.Schemas{Aliases: []rest.Alias{rest.EnumOf[record.FeedbackDesk]()}}
-	return module.Module{Name: "feedback", Schemas: schemas, Jobs: []jobs.Job{sweep}, Routes: []rest.Route{
+	duties := []awaited.DutySource{{Roles: answers.Roles, List: s.listDuties}}
+	return module.Module{Name: "feedback", Duties: duties, Schemas: schemas, Jobs: []jobs.Job{sweep}, Routes: []rest.Route{
 		rest.Get("/me/feedback", "ownFeedback", access.Owns, "我的投诉建议", rest.Bind(s.listOwn)),
 		rest.Get("/me/feedback/desks", "feedbackDesks", access.Owns, "投诉建议可以交给谁", rest.Bind(s.listDesks)),
 		rest.Post("/me/feedback", "writeFeedback", access.Owns, "提交投诉建议", rest.Once(s.createFeedback)).Creating().

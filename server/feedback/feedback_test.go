@@ -111,9 +111,15 @@ func TestFeedbackWaitsAndExpires(t *testing.T) {
 	later(6 * day)
 	require.Equal(t, []string{"admin", "inspector"}, told(w, notify.Feedback))
 	later(day)
-	require.Equal(t, []string{"admin", "admin", "inspector"}, told(w, notify.Feedback))
+	require.Equal(t, w.App.Clock.Today(), w.DutiesOf("admin")[0].Expected)
+	require.Empty(t, w.DutiesOf("inspector"), "it is withdrawn")
 	require.Equal(t, 7, list(w.As("admin"), "/feedback")[0].Days)
 	require.Len(t, list(w.As("clerk"), "/me/feedback"), 2)
+
+	later(day)
+	duties, err := w.App.Cases.AllDuties(t.Context())
+	require.NoError(t, err)
+	require.Zero(t, duties[0].Superior, "only its readers know of it")
 
 	require.NoError(t, w.Store.DB().Write(t.Context()).Exec("DELETE FROM posts WHERE user_id = 'admin'").Error)
 	later(24 * day)

@@ -6,6 +6,7 @@ import (
 	"context"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/domain/awaited"
 	"gongzhi/internal/domain/document"
 	"gongzhi/internal/jobs"
 	"gongzhi/internal/notify"
@@ -39,7 +40,9 @@ type Module struct {
 	PastActivityResults func(context.Context, record.PastCall) ([]any, error)
 	// Detectors find incidents in the module's data, in every sweep.
 	Detectors []ops.Detector
-	// Remind queues the reminders that are due. It must be idempotent; an activity of the housekeeping calls it.
+	// Duties derive the work that people owe besides tasks. The core lists, counts, reminds and escalates it.
+	Duties []awaited.DutySource
+	// Remind queues the news that time brings, such as the turnout. It must be idempotent; an activity of the housekeeping calls it.
 	Remind func(context.Context) error
 	// SendExternal sends one of the messages that the module has queued for people without an account. A worker calls it for each attempt.
 	SendExternal notify.SenderFunc
@@ -75,6 +78,11 @@ func Extensions(modules []Module) (all []cases.Extension) {
 // Documents returns the kinds of document of all modules.
 func Documents(modules []Module) []document.Kind {
 	return procedure.FlatMap(modules, func(m Module) []document.Kind { return m.Documents })
+}
+
+// Duties returns the sources of duties of all modules.
+func Duties(modules []Module) []awaited.DutySource {
+	return procedure.FlatMap(modules, func(m Module) []awaited.DutySource { return m.Duties })
 }
 
 // Checks returns the health checks of all modules.

@@ -60,7 +60,7 @@ func New(d Deps) *Service {
 
 // Module returns what the service adds to the program.
 func (s *Service) Module() module.Module {
-	return module.Module{Name: "ops", Routes: s.routes(), Schemas: rest.Schemas{
+	return module.Module{Name: "ops", Duties: s.dutySources(), Routes: s.routes(), Schemas: rest.Schemas{
 		Prefixes: map[string]string{rest.PackageOf[ops.Counts](): "Ops"},
 		Aliases: []rest.Alias{rest.EnumOf[ops.Kind](), rest.EnumOf[ops.Remedy](), rest.EnumOf[ops.ProposalState](),
 			rest.EnumOf[ops.ItemState](), rest.EnumOf[module.Level]()},
@@ -139,6 +139,7 @@ type Batches interface {
 	SaveBatch(ctx context.Context, b ops.Batch, items []ops.BatchItem) error
 	Batches(ctx context.Context, area, after string, limit int) (record.Page[ops.Batch], error)
 	Batch(ctx context.Context, area, id string) (ops.Batch, error)
+	DraftBatches(ctx context.Context, since time.Time) ([]ops.Batch, error)
 	BatchItems(ctx context.Context, id string, state ops.ItemState, after string, limit int) (record.Page[ops.BatchItem], error)
 	// ActOnBatch returns batch.stale if the batch changed since it was read.
 	ActOnBatch(ctx context.Context, area, id string, a ops.BatchAct) (ops.Batch, error)

@@ -37,7 +37,7 @@ func (s *Service) repairActions(ctx context.Context, i ops.Incident, affected []
 			return nil, err
 		}
 	}
-	for _, remedy := range i.Kind.Remedies() {
+	for _, remedy := range i.Remedies() {
 		o := RemedyAction{Remedy: remedy, Label: remedy.Label(), Next: remedy.Next(), Second: remedy.NeedsApproval()}
 		action, onCase := remedy.Action()
 		if onCase {
@@ -105,7 +105,7 @@ func (s *Service) repairIncident(ctx context.Context, in *rest.IDBody[RemedyOrde
 		return nil, err
 	}
 	order := in.Body
-	if !slices.Contains(i.Kind.Remedies(), order.Remedy) {
+	if !slices.Contains(i.Remedies(), order.Remedy) {
 		return nil, procedure.Invalidf("remedy.kind", "「%s」类的问题没有这种处置。", i.Kind.Title())
 	}
 	cases, err := s.selectRepairCases(ctx, i, order.Cases)

@@ -156,6 +156,7 @@ func (w *World) assemble(c Config) {
 		feedback.New(feedback.Deps{Access: a.Access, Store: w.Store, Clock: k}).Module(),
 	}, features...)
 	a.Cases.DocumentKinds = module.Documents(modules)
+	a.Cases.DutySources = module.Duties(modules)
 	a.Server, err = server.New(server.Options{Modules: modules, Access: a.Access, Auth: a.Auth, Cases: a.Cases, Reader: c.Reader, News: f, Audit: f,
 		Idempotency: f, Clock: k, DemoClock: c.DemoClock, DemoFaults: c.DemoFaults, PollEvery: 2 * time.Millisecond, Heartbeat: 10 * time.Millisecond,
 		Proxies: proxies, UnnamedProxy: unnamed, Site: c.Site, Console: c.Console, Logger: log, Traces: c.Traces, Measure: c.Measure})

@@ -20,8 +20,8 @@ import (
 type RecusalReader func(ctx context.Context, numbers []string) (map[string][]string, error)
 
 // QueueDigests puts today's daily and weekly summary messages into the outbox. It does nothing before 08:30 case time, on a day off,
-// or if today's are queued already, so any process may repeat it.
-func (s *Store) QueueDigests(ctx context.Context, now time.Time, readRecused RecusalReader) error {
+// or if today's are queued already, so any process may repeat it. They list duties beside the tasks.
+func (s *Store) QueueDigests(ctx context.Context, now time.Time, readRecused RecusalReader, duties ...awaited.Duty) error {
 	today := calendar.DateOf(now)
 	cal, err := s.core.Calendar(ctx, "")
 	if err != nil || !cal.IsWorkday(today) || now.Before(notify.DigestTime(today)) {
@@ -34,10 +34,11 @@ func (s *Store) QueueDigests(ctx context.Context, now time.Time, readRecused Rec
 		return err
 	}
 	m := notify.DigestInput{Now: now, Calendar: cal}
-	if err := s.fillDigestItems(ctx, &m); err != nil {
+	if err := s.fillDigestItems(ctx, &m, duties); err != nil {
 		return err
 	}
-	recused, err := readRecused(ctx, caseNumbers(m.Audience()))
+	aboutTasks := procedure.Filter(m.Audience(), func(to notify.Message) bool { return to.Task != "" })
+	recused, err := readRecused(ctx, caseNumbers(aboutTasks))
 	if err != nil {
 		return err
 	}
@@ -51,7 +52,9 @@ func (s *Store) QueueDigests(ctx context.Context, now time.Time, readRecused Rec
 	if err != nil {
 		return err
 	}
-	m.People = func(to notify.Message) []notify.Person { return people.recipientsOf(to, recused[to.Task]) }
+	m.People = func(to notify.Message) []notify.Person {
+		return people.recipientsOf(to, slices.Concat(recused[to.Task], to.Except))
+	}
 	staff, err := readOfficers(tx, today.String())
 	if err != nil {
 		return err
@@ -66,10 +69,17 @@ func (s *Store) QueueDigests(ctx context.Context, now time.Time, readRecused Rec
 // fillDigestItems sets m.Items to what is due or late today, and m.Cases to their cases. It omits an overdue task that ends by silence,
 // which its workflow is about to close after a stop or a jump of the clock. Such a task is listed if it is still open after its
 // red card, because a workflow may open a stage on other terms than it declares.
-func (r *Reader) fillDigestItems(ctx context.Context, m *notify.DigestInput) (err error) {
+func (r *Reader) fillDigestItems(ctx context.Context, m *notify.DigestInput, duties []awaited.Duty) (err error) {
 	if m.Items, err = r.core.AwaitedBy(ctx, calendar.DateOf(m.Now)); err != nil {
 		return err
 	}
+	for _, d := range duties {
+		isListed := d.Task != "" && !d.HasDeadline && slices.ContainsFunc(m.Items, func(i awaited.Item) bool { return i.Task == d.Task })
+		if !isListed && !d.Day.After(calendar.DateOf(m.Now)) {
+			m.Items = append(m.Items, d.Items()...)
+		}
+	}
+	slices.SortStableFunc(m.Items, func(a, b awaited.Item) int { return a.Due.Compare(b.Due) })
 	if m.Cases, err = store.ReadCases(r.db.Read(ctx), caseNumbers(m.Audience())); err != nil {
 		return err
 	}

@@ -122,6 +122,12 @@ func (r *Reader) Batches(ctx context.Context, area, after string, limit int) (re
 	return page, countItems(r.db.Read(ctx), page.Items)
 }
 
+// DraftBatches returns the batches of all areas that were made since a moment and have not begun, without their counts.
+func (r *Reader) DraftBatches(ctx context.Context, since time.Time) ([]ops.Batch, error) {
+	q := r.db.Read(ctx).Where("at >= ? AND state = ?", db.Micros(since), string(ops.BatchDraft)).Order("at, id")
+	return db.List(q, "the drafts of batches", batchRow.batch)
+}
+
 // Batch returns a batch of an area. It returns CodeBatch both for another area's and for an unknown one.
 func (r *Reader) Batch(ctx context.Context, area, id string) (ops.Batch, error) {
 	return readBatch(r.db.Read(ctx), area, id)

@@ -384,6 +384,7 @@ func samples(w *servertest.World) map[string]sample {
 		"correctCase":        {path: n + "/corrections", by: "clerk", prepare: nameFields, body: `{"values":{"title":"入户摸底"},"reason":"写错了"}`},
 		"withdrawCorrection": {path: n + "/corrections/withdraw", by: "clerk", prepare: proposeCorrection},
 		"tasks":              {path: "/tasks", by: "member"},
+		"deskDuties":         {path: "/duties", by: "member"},
 		"counts":             {path: "/tasks/counts", by: "member"},
 		"duplicates":         {path: w.TaskPath(w.TaskID) + "/duplicates", by: "member"},
 		"task":               {path: w.TaskPath(w.TaskID), by: "member"},

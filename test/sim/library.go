@@ -56,6 +56,7 @@ func (w *World) Publish(v definitions.DefinitionView) bool {
 	}
 	var proposed definitions.DefinitionView
 	r.Into(&proposed)
+	w.CheckDutyShown(path, w.Operator)
 	w.Operator.Post(path+"/review", Object{"revision": proposed.Revision, "agree": true}).Must()
 	l := w.Library()
 	l.Versions[v.Kind] = append(l.Versions[v.Kind], d)

@@ -56,6 +56,9 @@ func (w *World) playUntilClosed(upsetSteps int) {
 		w.Calm = n >= upsetSteps || w.silence != nil
 		w.mayLoseEngine()
 		w.step(open)
+		if n%stepsBetweenDesks == 0 && w.Tape == nil {
+			w.CheckDesks()
+		}
 	}
 }
 

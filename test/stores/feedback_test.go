@@ -52,13 +52,9 @@ func testFeedback(t *testing.T, b bundle) {
 	require.NoError(t, err)
 	require.Equal(t, []string{"", "", "保密的内容", "保密的答复"}, []string{page.Items[0].Text, page.Items[0].About, page.Items[1].Text, page.Items[1].Answer})
 
-	due, err := b.FeedbackNotifiedBefore(ctx, start)
+	due, err := b.WaitingFeedback(ctx)
 	require.NoError(t, err)
 	require.Len(t, due, 2)
-	require.NoError(t, b.RemindOfFeedback(ctx, due[0].ID, start.AddDate(0, 0, 7), nil))
-	due, err = b.FeedbackNotifiedBefore(ctx, start)
-	require.NoError(t, err)
-	require.Len(t, due, 1)
 	require.NoError(t, b.EraseFeedback(ctx, start.AddDate(0, 0, 3), start.AddDate(1, 0, 0)))
 	require.Equal(t, "caa", ids(record.FeedbackFilter{User: "writer"}))
 }

@@ -54,7 +54,7 @@ func New(d Deps) *Service {
 
 // Module returns what the service adds to the program.
 func (s *Service) Module() module.Module {
-	return module.Module{Name: "elections", Routes: s.routes(), Documents: s.documentKinds(),
+	return module.Module{Name: "elections", Duties: s.dutySources(), Routes: s.routes(), Documents: s.documentKinds(),
 		Pages:   []rest.Page{rest.PublicPages(s.Proxies, s.serveNoticeBoard, s.isNoticeBoard)},
 		Schemas: rest.Schemas{Prefixes: map[string]string{rest.PackageOf[electing.Station](): "Procedure"}},
 		Cases: &cases.Extension{

@@ -296,7 +296,7 @@ type CommunityAttendance struct {
 	Title  string `json:"title"`
 	Voters int    `json:"voters"`
 	Came   int    `json:"came" doc:"0: nobody has been noted yet"`
-	// SecondEntries puts the work of the second typist on that person's desk.
+
 	SecondEntries []string `json:"second_entries,omitempty" doc:"the stations whose count sheet waits for a second entry that the caller may make"`
 }
 

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
@@ -45,21 +46,22 @@ func (s *Service) listDuePosts(ctx context.Context, in *unitInput) (*rest.Reply[
 	return rest.Answer(DuePosts{Items: due}), err
 }
 
-// collectDuePosts compares posts and results in the communities whose elections, recalls and departures are running or have ended lately.
-func (s *Service) collectDuePosts(ctx context.Context, scope record.Scope, unit string) ([]DuePost, error) {
-	filter := record.CaseFilter{Unit: unit}
+// listKindsWithOffices returns the procedures that fill or end offices.
+func (s *Service) listKindsWithOffices() (kinds []procedure.Kind) {
 	for kind, hooks := range s.Hooks {
 		if hooks.Elect != nil || hooks.PartyRecord != nil || hooks.Leaves != nil {
-			filter.Kinds = append(filter.Kinds, kind)
+			kinds = append(kinds, kind)
 		}
 	}
-	cases, err := s.listCasesIn(ctx, scope, filter)
-	if err != nil {
-		return nil, err
-	}
-	earliest := calendar.DateOf(s.Clock.Now()).AddDays(-postsWatchedDays).Start()
-	cases = slices.DeleteFunc(cases, func(c record.Case) bool { return !c.State.Open() && c.ChangedAt.Before(earliest) })
-	slices.SortStableFunc(cases, func(a, b record.Case) int { return b.ChangedAt.Compare(a.ChangedAt) })
+	return kinds
+}
+
+func (s *Service) postsWatchedSince() time.Time {
+	return calendar.DateOf(s.Clock.Now()).AddDays(-postsWatchedDays).Start()
+}
+
+// groupByCommunity returns cases by the community whose offices they are about, in their order.
+func (s *Service) groupByCommunity(ctx context.Context, cases []record.Case) (map[string][]record.Case, error) {
 	casesOf := map[string][]record.Case{}
 	for _, c := range cases {
 		form, err := s.Reader.CaseForm(ctx, c.Number)
@@ -68,6 +70,22 @@ func (s *Service) collectDuePosts(ctx context.Context, scope record.Scope, unit 
 		}
 		community := electing.ElectingCommunity(form, c.Unit)
 		casesOf[community] = append(casesOf[community], c)
+	}
+	return casesOf, nil
+}
+
+// collectDuePosts compares posts and results in the communities whose elections, recalls and departures are running or have ended lately.
+func (s *Service) collectDuePosts(ctx context.Context, scope record.Scope, unit string) ([]DuePost, error) {
+	cases, err := s.listCasesIn(ctx, scope, record.CaseFilter{Unit: unit, Kinds: s.listKindsWithOffices()})
+	if err != nil {
+		return nil, err
+	}
+	earliest := s.postsWatchedSince()
+	cases = slices.DeleteFunc(cases, func(c record.Case) bool { return !c.State.Open() && c.ChangedAt.Before(earliest) })
+	slices.SortStableFunc(cases, func(a, b record.Case) int { return b.ChangedAt.Compare(a.ChangedAt) })
+	casesOf, err := s.groupByCommunity(ctx, cases)
+	if err != nil {
+		return nil, err
 	}
 	due := []DuePost{}
 	for _, community := range slices.Sorted(maps.Keys(casesOf)) {

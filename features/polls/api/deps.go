@@ -53,10 +53,8 @@ type Store interface {
 
 	// PollPage lists the polls whose cases the scope sees, newest first.
 	PollPage(ctx context.Context, s record.Scope, f ballot.PollFilter) (record.Page[ballot.Listed], error)
-	// PollsWithNamedPeople returns the polls that are not over and have canvassers or enterers.
-	PollsWithNamedPeople(ctx context.Context) ([]ballot.Poll, error)
-	// AnnouncedPolls returns the polls whose days are announced, and which have not opened.
-	AnnouncedPolls(ctx context.Context) ([]string, error)
+	// RunningPolls returns the polls that are not over, newest first.
+	RunningPolls(ctx context.Context) ([]ballot.Poll, error)
 	// Papers returns the attachments of each version of a voter's ballot and who handled it, by version number.
 	Papers(ctx context.Context, number, voter string) (map[int]ballot.Papers, error)
 	// LetterRuns lists the print runs of letters with personal codes, newest first. AddLetters records a run, or

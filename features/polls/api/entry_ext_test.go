@@ -95,11 +95,14 @@ func TestCertifiedByTwo(t *testing.T) {
 	servertest.RefusedWith(t, director.Do(http.MethodPost, n, theirs), 422, "attachment.unknown")
 	require.Empty(t, servertest.Read[ballot.Certified](t, director.Do(http.MethodPost, n, servertest.Certificate)).Second)
 	require.Empty(t, servertest.Read[ballot.Certified](t, director.Do(http.MethodPost, n, servertest.Certificate)).Second, "not by the same person")
+	require.Len(t, w.DutiesOf("street"), 1)
+	require.Empty(t, w.DutiesOf("director"))
 	servertest.RefusedWith(t, street.Do(http.MethodPost, n, strings.Replace(theirs, `"heads":9`, `"heads":8`, 1)), 409, ballot.CodeResult)
 	require.NotZero(t, board(w, "director").Poll.Imported.Totals.Yes)
 	require.Zero(t, board(w, "street").Poll.Imported.Totals.Yes, "the second person reads the certificate, not the first entry")
 	c := servertest.Read[ballot.Certified](t, street.Do(http.MethodPost, n, theirs))
 	require.Equal(t, []string{"director", "street", "p1"}, []string{c.By, c.Second, c.File})
+	require.Empty(t, w.DutiesOf("street"))
 }
 
 // TestCertifiedFitsTheRoll: the whole is that of the frozen roll, whatever the certificate says; nobody takes part who is not on it. The

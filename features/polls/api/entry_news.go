@@ -8,7 +8,6 @@ import (
 	"strings"
 	"time"
 
-	"gongzhi/calendar"
 	"gongzhi/features/polls/ballot"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
@@ -50,82 +49,73 @@ func (h *Handlers) notifyLateEntry(ctx context.Context, kase record.Case, p ball
 	return h.Messages.QueueMessages(ctx, messages)
 }
 
-// notifyWaitingSheets sends each user the numbers of the ballots that wait for their second entry: once when a ballot has waited
-// overnight, and daily from the last day of voting on. Named enterers and canvassers, who get no task, are also told of a new
-// ballot, and once more in the next hour.
-func (h *Handlers) notifyWaitingSheets(ctx context.Context, kase record.Case, p ballot.Poll) error {
+// entryRequest is a person with the sheets whose next entry he is asked for.
+type entryRequest struct {
+	of     enterer
+	sheets []ballot.Sheet
+}
+
+// page returns the console path on which the person enters the sheets of a poll.
+func (r entryRequest) page(number string) string {
+	switch {
+	case !slices.ContainsFunc(r.sheets, func(s ballot.Sheet) bool { return s.Channel != ballot.Door }):
+		return doorPage(number)
+	case len(r.of.posts) == 0:
+		return paperPage(number)
+	}
+	return entryPage(number)
+}
+
+// listEntryRequests returns who is asked for the sheets that wait for their second entry.
+func (h *Handlers) listEntryRequests(ctx context.Context, kase record.Case, p ballot.Poll) ([]entryRequest, error) {
 	if !p.TakesSheets() {
-		return nil
+		return nil, nil
 	}
 	sheets, err := h.Store.WaitingSheets(ctx, p.Number, maxSearchedSheets)
 	if err != nil || len(sheets) == 0 {
-		return err
+		return nil, err
 	}
 	staff, err := h.loadEntryStaff(ctx, kase, p)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	waiting := map[string][]ballot.Sheet{}
 	for _, s := range sheets {
 		for _, e := range staff.chooseEnterers(s.Sheet) {
-			if !wasAskedToWitness(s.Sheet, e.ID, calendar.DateOf(h.Clock.Now())) {
-				waiting[e.ID] = append(waiting[e.ID], s.Sheet)
-			}
+			waiting[e.ID] = append(waiting[e.ID], s.Sheet)
 		}
+	}
+	return procedure.FilterMap(staff.people, func(e enterer) (entryRequest, bool) {
+		return entryRequest{e, waiting[e.ID]}, len(waiting[e.ID]) > 0
+	}), nil
+}
+
+// notifyWaitingSheets tells named enterers and canvassers, who get no task, of a new ballot that waits for their second entry, and
+// once more in the next hour.
+func (h *Handlers) notifyWaitingSheets(ctx context.Context, kase record.Case, p ballot.Poll) error {
+	requests, err := h.listEntryRequests(ctx, kase, p)
+	if err != nil {
+		return err
 	}
 	var messages []notify.Message
-	for _, e := range staff.people {
-		own := waiting[e.ID]
-		day, due := reminderDay(own, h.Clock.Now(), *p.Closes)
-		occasion := "second." + e.ID + "." + day.String()
-		if (e.paper || e.door) && len(e.posts) == 0 && len(own) > 0 {
-			occasion += "." + reminderHour(own, h.Clock.Now())
-		} else if !due {
+	for _, r := range requests {
+		r.sheets = slices.DeleteFunc(r.sheets, func(s ballot.Sheet) bool { return wasAskedToWitness(s, r.of.ID) })
+		if len(r.of.posts) > 0 || len(r.sheets) == 0 {
 			continue
 		}
-		message := h.newMessage(kase, occasion, procedure.Holder{Unit: p.Unit, User: e.ID, UserName: e.Name})
+		occasion := "second." + r.of.ID + "." + reminderHour(r.sheets, h.Clock.Now())
+		message := h.newMessage(kase, occasion, procedure.Holder{Unit: p.Unit, User: r.of.ID, UserName: r.of.Name})
 		message.Subject = "请录第二遍"
-		message.Remark = formatSheetNumbers(own) + "等您对照原票再录一遍，录完才能开票。" + describeLastDay(p)
-		switch {
-		case !slices.ContainsFunc(own, func(s ballot.Sheet) bool { return s.Channel != ballot.Door }):
-			message.Page = doorPage(p.Number)
-		case len(e.posts) == 0:
-			message.Page = paperPage(p.Number)
-		default:
-			message.Page = entryPage(p.Number)
-		}
+		message.Remark = formatSheetNumbers(r.sheets) + "等您对照原票再录一遍，录完才能开票。" + describeLastDay(p)
+		message.Page = r.page(p.Number)
 		messages = append(messages, message)
-	}
-	if len(messages) == 0 {
-		return nil
 	}
 	return h.Messages.QueueMessages(ctx, messages)
 }
 
-// wasAskedToWitness reports whether a sheet was taken at the door on day with user as its witness. The message of
-// notifyWitness covers such a sheet for that day.
-func wasAskedToWitness(s ballot.Sheet, user string, day calendar.Date) bool {
-	return s.WitnessUser == user && s.Second == nil && len(s.Past) == 0 && calendar.DateOf(s.First.At) == day
-}
-
-// reminderDay returns the day that keys a reminder about sheets, so that each is sent once. From the last voting day on it is today; before
-// that it is the day after the latest entry made before today. due is false if there is no such sheet.
-func reminderDay(sheets []ballot.Sheet, now, closes time.Time) (day calendar.Date, due bool) {
-	today := calendar.DateOf(now)
-	if today.DaysUntil(calendar.DateOf(procedure.LastMoment(closes))) <= 0 {
-		return today, len(sheets) > 0
-	}
-	var latest time.Time
-	for _, s := range sheets {
-		entered := lastEntryTime(s)
-		if entered.Before(today.Start()) && entered.After(latest) {
-			latest = entered
-		}
-	}
-	if latest.IsZero() {
-		return today, false
-	}
-	return calendar.DateOf(latest).AddDays(1), true
+// wasAskedToWitness reports whether a sheet was taken at the door with user as its witness, so that notifyWitness has told him.
+func wasAskedToWitness(s ballot.Sheet, user string) bool {
+	return s.WitnessUser == user && s.Second == nil && len(s.Past) == 0
 }
 
 // reminderHour returns the hour that keys a message about new sheets: that of the latest entry, and the next one once

@@ -61,7 +61,7 @@ func TestSecondEntryMovesToAPostThatCanEnter(t *testing.T) {
 	require.Equal(t, procedure.Witness, asked.Role)
 }
 
-func TestThoseWhoCanEnterAreReminded(t *testing.T) {
+func TestThoseWhoCanEnterHaveItOnTheirDesks(t *testing.T) {
 	t.Parallel()
 	w := pollstest.Preparing(t)
 	w.Freeze()
@@ -75,25 +75,14 @@ func TestThoseWhoCanEnterAreReminded(t *testing.T) {
 	enterPaper(w, "director", "0002")
 	enterPaper(w, "director", "0003")
 	enterPaper(w, "witness", "0004")
-	days := map[string][]int{}
-	last := map[string]string{}
-	for day := range 7 {
-		for _, m := range remindTwice(w, told, "请录第二遍") {
-			days[m.To.User] = append(days[m.To.User], day)
-			last[m.To.User] = m.Remark
-		}
-		if day == 4 {
-			endVoting(w)
-		} else {
-			w.Later(24 * time.Hour)
-		}
-	}
-	until := calendar.DateOf(procedure.LastMoment(*board(w, "director").Poll.EntryUntil)).Long()
+	printLetters(w)
 	for user, numbers := range map[string]string{"street": "0001", "witness": "0002、0003", "director": "0004"} {
-		require.Equal(t, []int{1, 4, 5, 6}, days[user], user)
-		require.Regexp(t, "^"+numbers+" 号票", last[user])
-		require.Contains(t, last[user], until)
+		duty := w.DutiesOf(user)[0]
+		require.Equal(t, []string{numbers + " 号票", first.AddDays(1).String()}, []string{duty.Note, duty.Expected})
 	}
+	witness := procedure.Holder{Unit: "0101", Role: procedure.Witness}
+	w.OpenTask(servertest.PollNumber, procedure.Opened{Stage: consent.SecondEntry.Name, Round: 1, Holder: witness})
+	require.NotEmpty(t, w.DutiesOf("witness")[0].Task, "it takes the place of his task")
 }
 
 func TestLateEntryIsAnnouncedOnce(t *testing.T) {

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/features/polls/ballot"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/domain/awaited"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/module"
@@ -30,6 +31,7 @@ func New(d Deps) *Handlers {
 // Module returns the routes, pages, documents, case extension and health checks of polls.
 func (h *Handlers) Module() module.Module {
 	return module.Module{Name: "polls", Routes: h.routes(), Documents: h.documents(), Remind: h.sendReminders,
+		Duties:  []awaited.DutySource{{List: h.listDuties, OfCase: h.listCaseDuties}},
 		Pages:   []rest.Page{rest.PublicPages(h.Proxies, h.Page, nil)},
 		Schemas: rest.Schemas{Aliases: []rest.Alias{rest.EnumOf[ballot.PollState]()}},
 		Cases: &cases.Extension{

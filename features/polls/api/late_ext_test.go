@@ -173,27 +173,20 @@ func printLetters(w *pollstest.Voting) {
 	require.Equal(w.T, 200, w.As("director").Do(http.MethodPost, pollPath+"/letters", `{}`).Code)
 }
 
-func TestOrganiserIsToldToPrintTheLetters(t *testing.T) {
+func TestLettersAreOnTheOrganisersDeskUntilTheyArePrinted(t *testing.T) {
 	t.Parallel()
 	w := pollstest.Preparing(t)
 	w.Freeze()
 	opens := calendar.DateOf(servertest.Monday).AddDays(10).Start()
 	require.NoError(t, w.Polls.AnnouncePoll(t.Context(), servertest.PollNumber, opens, opens.AddDate(0, 0, 20)))
-	told := new(outbox)
-	w.API.Messages = told
-	var days []int
-	for day := range 12 {
-		if day == 9 {
-			printLetters(w)
-		}
-		before := len(told.list)
-		require.NoError(t, w.API.Module().Remind(t.Context()))
-		if len(told.list) > before {
-			days = append(days, day)
-		}
-		w.Later(24 * time.Hour)
-	}
-	require.Equal(t, []int{0, 7}, days)
+	duties := w.DutiesOf("director")
+	require.Len(t, duties, 1)
+	require.Equal(t, calendar.DateOf(opens).AddDays(-1).String(), duties[0].Day)
+	require.Empty(t, w.DutiesOf("witness"))
+	w.Later(10 * 24 * time.Hour)
+	require.Equal(t, procedure.CardRed, w.DutiesOf("director")[0].Card)
+	printLetters(w)
+	require.Empty(t, w.DutiesOf("director"))
 }
 
 func TestOrganiserHearsOfTurnout(t *testing.T) {

@@ -83,7 +83,7 @@ type PollDuty struct {
 
 // Duties lists the caller's work in the votes that are not over.
 func (h *Handlers) Duties(ctx context.Context, _ *rest.None) (*rest.Reply[record.Page[PollDuty]], error) {
-	polls, err := h.Store.PollsWithNamedPeople(ctx)
+	polls, err := h.Store.RunningPolls(ctx)
 	me := access.From(ctx).User.ID
 	var duties []PollDuty
 	for _, p := range polls {

@@ -121,6 +121,7 @@ func TestNamedPeopleFindTheirDuties(t *testing.T) {
 	door := pollapi.PollDuty{Title: title, Work: "入户收票", Page: "/polls/" + servertest.PollNumber + "/door", Open: true}
 	require.Equal(t, []pollapi.PollDuty{door}, duties("clerk"))
 	require.Empty(t, duties("street"))
+	require.Equal(t, door.Page, w.DutiesOf("clerk")[0].Page)
 
 	name("/canvassers", "")
 	name("/enterers", `"clerk"`)

@@ -18,19 +18,15 @@ import (
 // urgentDays is how many days before a vote opens or closes its reminders become urgent.
 const urgentDays = 3
 
-// sendReminders sends the messages of running votes about letters, turnout and ballots to enter, and updates the tasks of second
+// sendReminders sends the messages of running votes about turnout and ballots to enter, and updates the tasks of second
 // entries. It is idempotent.
 func (h *Handlers) sendReminders(ctx context.Context) error {
 	numbers, err := h.Store.OpenPolls(ctx)
 	if err != nil {
 		return err
 	}
-	announced, err := h.Store.AnnouncedPolls(ctx)
-	if err != nil {
-		return err
-	}
 	var failures []error
-	for _, number := range append(numbers, announced...) {
+	for _, number := range numbers {
 		if err := h.sendPollReminders(ctx, number); err != nil {
 			failures = append(failures, fmt.Errorf("reminders of the poll %s: %w", number, err))
 		}
@@ -53,32 +49,10 @@ func (h *Handlers) sendPollReminders(ctx context.Context, number string) error {
 		return err
 	}
 	unprinted := len(runs) == 0
-	if unprinted && isPrintable(p) {
-		if err := h.remindToPrintLetters(ctx, kase, p); err != nil {
-			return err
-		}
-	}
 	if err := h.notifyTurnout(ctx, kase, p, unprinted); err != nil {
 		return err
 	}
 	return errors.Join(h.notifyLateEntry(ctx, kase, p), h.notifyWaitingSheets(ctx, kase, p), h.signalSecondEntryTask(ctx, kase, p, false))
-}
-
-// remindToPrintLetters reminds the organiser when the notice is published, shortly before the vote opens, and when it has opened.
-func (h *Handlers) remindToPrintLetters(ctx context.Context, kase record.Case, p ballot.Poll) error {
-	first := calendar.DateOf(*p.Opens)
-	occasion := "announced"
-	switch left := calendar.DateOf(h.Clock.Now()).DaysUntil(first); {
-	case left <= 0:
-		occasion = "open"
-	case left <= urgentDays:
-		occasion = "soon"
-	}
-	message := h.newMessage(kase, "letters."+occasion, organiserOf(kase))
-	message.Subject = "请打印投票口令信"
-	message.Remark = "表决从" + first.Long() + "起，投票口令信还没有打印。请打印并送到每户，没有信不能在网上表决。"
-	message.Page = "/polls/" + p.Number
-	return h.Messages.QueueMessages(ctx, []notify.Message{message})
 }
 
 // notifyTurnout sends the organiser of an open vote one message when turnout meets the rule. Until then it reports the shortfall, halfway

@@ -39,10 +39,8 @@ func (r *Reader) PollPage(ctx context.Context, s record.Scope, f ballot.PollFilt
 	return page, err
 }
 
-// PollsWithNamedPeople returns the polls that are not over and have canvassers or enterers, newest first.
-func (r *Reader) PollsWithNamedPeople(ctx context.Context) ([]ballot.Poll, error) {
-	running := []string{string(ballot.Preparing), string(ballot.Open)}
-	q := r.db.Read(ctx).Where("state IN ? OR (state = ? AND entering)", running, string(ballot.Closed)).
-		Where("canvassers <> '' OR enterers <> ''")
-	return db.List(newestFirst.Sorted(q), "the polls with named people", pollRow.poll)
+// RunningPolls returns the polls that are not over, newest first. The first condition is that of their index.
+func (r *Reader) RunningPolls(ctx context.Context) ([]ballot.Poll, error) {
+	q := r.db.Read(ctx).Where("state IN ('preparing', 'open', 'closed')").Where("state <> 'closed' OR entering")
+	return db.List(newestFirst.Sorted(q), "the running polls", pollRow.poll)
 }

@@ -41,11 +41,6 @@ func (r *Reader) listNumbers(ctx context.Context, what, condition string, args .
 	return numbers, db.ErrorOf(result, "read "+what)
 }
 
-// AnnouncedPolls returns the numbers of the polls whose notice names their days, and which have not opened.
-func (r *Reader) AnnouncedPolls(ctx context.Context) ([]string, error) {
-	return r.listNumbers(ctx, "announced polls", "state = ? AND opens <> ?", string(ballot.Preparing), db.Never)
-}
-
 // CountBallots computes the totals from the ballots, not from the running sums.
 func (r *Reader) CountBallots(ctx context.Context, number string) (rules.Totals, error) {
 	p, err := r.Poll(ctx, number)

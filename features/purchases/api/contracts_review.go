@@ -162,26 +162,31 @@ func (s *Service) notifyReviewers(ctx context.Context, id string, b *contracts.B
 		if !b.AwaitsReview(e.Seq) {
 			continue
 		}
-		told, what := []procedure.Holder{{Unit: b.Unit, Role: procedure.StreetHead}}, "增加的年度预算"
+		told := []procedure.Holder{{Unit: b.Unit, Role: procedure.StreetHead}}
 		if b.NeedsHead(e.Seq) {
-			switch {
-			case e.Seq != contracts.Registration:
-				what = e.What()
-			case b.Case != "":
-				what = "有预付款的合同"
-			default:
-				what = "没有办件的合同"
-			}
 			if told, err = s.contractReviewers(ctx, b, e.Seq); err != nil {
 				return err
 			}
 		}
 		for _, to := range told {
 			list = append(list, notify.Message{Source: fmt.Sprintf("contract.%s.review.%d", id, e.Seq), Kind: notify.Funding, At: e.At, Title: b.Title,
-				TaskTitle: what, From: e.By.Title(), Contract: id, To: to})
+				TaskTitle: describeReviewed(b, e), From: e.By.Title(), Contract: id, To: to})
 		}
 	}
 	return s.Outbox.QueueMessages(ctx, list)
+}
+
+// describeReviewed says in Chinese what an entry is that awaits its review.
+func describeReviewed(b *contracts.Book, e contracts.Entry) string {
+	switch {
+	case !b.NeedsHead(e.Seq):
+		return "增加的年度预算"
+	case e.Seq != contracts.Registration:
+		return e.What()
+	case b.Case != "":
+		return "有预付款的合同"
+	}
+	return "没有办件的合同"
 }
 
 // contractsToReview lists the contracts with an entry that the session may review.

@@ -55,8 +55,10 @@ type Deps struct {
 // Service holds the handlers.
 type Service struct {
 	Deps
-	listings        cache[[]listedNotice]    // by case number, until the case's next event
-	tenders         cache[purchasing.Tender] // by case number, until the case's next event
+	listings        cache[[]listedNotice]             // by case number, until the case's next event
+	tenders         cache[purchasing.Tender]          // by case number, until the case's next event
+	requiredNotices cache[[]record.Notice]            // likewise
+	signedContracts cache[*purchasing.SignedContract] // likewise
 	uploads         uploads
 	examined        cache[committee.File] // by blob key, because a report is checked whenever typing pauses
 	runInBackground func(func())          // runs a function without delaying the response
@@ -71,7 +73,7 @@ const moduleName = "purchases"
 
 // Module returns the purchases module: its routes, the pages for suppliers and experts, its documents and its hooks into cases.
 func (s *Service) Module() module.Module {
-	return module.Module{Name: moduleName, Routes: s.routes(), SendExternal: s.sendMessage, Documents: s.documentSource().Kinds(),
+	return module.Module{Name: moduleName, Duties: s.dutySources(), Routes: s.routes(), SendExternal: s.sendMessage, Documents: s.documentSource().Kinds(),
 		Pages: []rest.Page{{Name: "supplier", Prefix: suppliersPath, Handler: s.supplierPages()}, {Name: "expert", Prefix: expertsPath, Handler: s.expertPages()}},
 		Schemas: rest.Schemas{
 			Prefixes: map[string]string{rest.PackageOf[contracts.Terms](): "Contract", rest.PackageOf[purchasing.Standings](): "Bid"},
@@ -79,7 +81,7 @@ func (s *Service) Module() module.Module {
 			Aliases:  []rest.Alias{rest.EnumOf[bidding.Trust](), rest.EnumOf[contracts.BondKind]()},
 		},
 		Cases: &cases.Extension{Serves: s.servesPurchase, Blockers: s.ledgerBlockers, Complete: s.completeForm, Detail: s.addCaseDetail, Archive: s.addArchiveFiles,
-			NoticeText: s.printedText, MarkNotices: s.markNotices, Follow: s.followCase, IsResent: s.isResent},
+			NoticeText: s.printedText, MarkNotices: s.markNotices, Follow: s.followCase, IsResent: s.isResent, Payment: s.findTaskPayment},
 		Topic: record.Topic{Title: "购买服务"},
 		Menu: func(role procedure.Role) []string {
 			readers := slices.Concat(serviceRecordRoles, procedure.FinanceRoles(), access.DistrictRoles, []procedure.Role{procedure.StreetHead, procedure.UnitReader})

@@ -41,15 +41,19 @@ func (s *Service) notifyResetDeciders(ctx context.Context, r bidding.Recovery, d
 }
 
 // resetDeciders returns who is asked to decide a reset whose requester is by. That is the street's head if the street deals with the
-// supplier (known), the post is filled and the user does not hold it. Otherwise it is the district's confirmers in any of its units.
+// supplier (known), the post is filled and the requester does not hold it. Otherwise it is the district's confirmers in any of its units.
 func (s *Service) resetDeciders(ctx context.Context, by procedure.Actor, district string, known bool) (all []procedure.Holder, err error) {
 	head := procedure.Holder{Unit: by.Unit, Role: procedure.StreetHead}
 	manned, err := s.Reader.Manned(ctx, head, s.Clock.Today())
 	if err != nil {
 		return nil, err
 	}
-	isHead := func(seat access.Seat) bool { return seat.Post.Unit == head.Unit && seat.Post.Role == head.Role }
-	if known && manned && !slices.ContainsFunc(access.From(ctx).Seats(""), isHead) {
+	posts, err := s.Reader.PostsOf(ctx, by.User, s.Clock.Today())
+	if err != nil {
+		return nil, err
+	}
+	isHead := func(p record.Post) bool { return p.Unit == head.Unit && p.Role == head.Role }
+	if known && manned && !slices.ContainsFunc(posts, isHead) {
 		return []procedure.Holder{head}, nil
 	}
 	for _, role := range access.Confirmers {

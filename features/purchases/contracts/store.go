@@ -79,6 +79,8 @@ type Reader interface {
 // Store persists contracts.
 type Store interface {
 	Reader
+	// UnfinishedContracts returns the contracts that are neither finished nor void.
+	UnfinishedContracts(ctx context.Context) ([]Summary, error)
 	// OpenDataPrefix returns the ocid prefix of a district; empty: none is set.
 	OpenDataPrefix(ctx context.Context, district string) (string, error)
 	// SetOpenDataPrefix sets it, and records a change in the audit log.

@@ -157,34 +157,18 @@ func (b *Book) isPayable(i int) bool {
 	return !b.Stages[i].Refused && !(b.Unsettled() && b.Case != "" && i == len(b.Stages)-1)
 }
 
-// Dues lists what is still to be paid, accepted, repaid or refunded, with deadlines. It omits payments that are not payable.
+// Dues lists the Obligations as the page of the contract words them.
 func (b *Book) Dues(today calendar.Date, l Limits) []Due {
 	list := []Due{}
-	if b.Void {
-		return list
-	}
-	add := func(day calendar.Date, format string, args ...any) {
-		list = append(list, Due{Day: day.String(), What: fmt.Sprintf(format, args...), Late: day.Before(today)})
-	}
-	for i, s := range b.Stages {
-		if owed := s.Accepted - s.Paid; owed > 0 && b.isPayable(i) {
-			add(s.PayBy, "支付“%s” %s 元", s.Name, rules.Yuan(owed))
-			if late := s.PayBy.DaysUntil(today); late > 0 && b.Channel != rules.Grant {
-				list[len(list)-1].Note = fmt.Sprintf("已逾期 %d 日。合同没有约定逾期利率的，每日万分之%d（保障中小企业款项支付条例第十七条）", late, l.LateInterest)
-			}
+	for _, o := range b.Obligations() {
+		due := Due{Day: o.Day.String(), What: o.Title, Late: o.Day.Before(today), Work: o.Kind == ToAccept}
+		if !due.Work {
+			due.What += " " + rules.Yuan(o.Fen) + " 元"
 		}
-		if !s.Settled() {
-			add(s.Due, "“%s”完成并验收", s.Name)
-			list[len(list)-1].Work = true
+		if late := o.Day.DaysUntil(today); late > 0 && o.Kind == ToPay && b.Channel != rules.Grant {
+			due.Note = fmt.Sprintf("已逾期 %d 日。合同没有约定逾期利率的，每日万分之%d（保障中小企业款项支付条例第十七条）", late, l.LateInterest)
 		}
-	}
-	if back := b.Overpayment(); back > 0 {
-		add(b.repaymentDeadline(), "收回%s %s 元", b.surplusName(), rules.Yuan(back))
-	}
-	for _, bond := range b.Bonds {
-		if b.Returned(bond.Kind).IsZero() {
-			add(bond.Due, "退还%s %s 元", bond.Kind.Title(), rules.Yuan(bond.Fen))
-		}
+		list = append(list, due)
 	}
 	return list
 }

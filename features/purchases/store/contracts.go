@@ -42,6 +42,12 @@ func (r *Reader) Contracts(ctx context.Context) ([]contracts.Summary, error) {
 	return db.List(q, "the contracts", func(r contractRow) (contracts.Summary, error) { return db.Decode[contracts.Summary](r.Summary) })
 }
 
+// UnfinishedContracts returns the contracts that are neither finished nor void. The condition is that of their index.
+func (r *Reader) UnfinishedContracts(ctx context.Context) ([]contracts.Summary, error) {
+	q := r.db.Read(ctx).Where(`summary LIKE '%"finished":false%' AND summary NOT LIKE '%"void":true%'`).Order("id")
+	return db.List(q, "the unfinished contracts", func(r contractRow) (contracts.Summary, error) { return db.Decode[contracts.Summary](r.Summary) })
+}
+
 // Contract returns a contract's book up to the first entry that was altered in the database. It fails if that is the first entry.
 func (r *Reader) Contract(ctx context.Context, id string) (*contracts.Book, error) {
 	row, err := db.One[contractRow](r.db.Read(ctx).Where("id = ?", id), "a contract", noContractError())

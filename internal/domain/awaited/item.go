@@ -23,6 +23,7 @@ const (
 	Wait       Reason = "wait"       // the reply of an outside body
 	Pause      Reason = "pause"      // the resumption of a paused clock
 	Suspension Reason = "suspension" // the end of a suspension (挂起)
+	Owed       Reason = "duty"       // a Duty
 )
 
 // Obstacle is why the holder of an item cannot act. It is empty if the holder can.
@@ -61,6 +62,10 @@ type Item struct {
 	EndsBySilence bool // its task closes at the deadline as 逾期未反馈
 	Pressing      bool // its reminders stay daily: it has a legal deadline, or is the confirmation of a correction
 	Receipt       bool // its task only acknowledges a case that is in force, so it holds nothing up
+
+	// These are those of a Duty.
+	Except       []string
+	Confidential bool
 
 	Since    time.Time
 	Day      calendar.Date // the last day

@@ -43,6 +43,10 @@ type Hooks struct {
 	CaseEntries func(ctx context.Context, number string, book *ContractBook) ([]CaseEntry, error)
 	// AcceptanceStages are the stages that give time for the acceptance of a milestone after its last day.
 	AcceptanceStages []string
+	// SettlingStages ask for all money that is left to pay or to recover, although none of their answers pays.
+	SettlingStages []string
+	// PaysAcceptedWorkOnly means that the paying stages ask neither for an advance nor for a recovery.
+	PaysAcceptedWorkOnly bool
 	// TakenOver returns which ledger entries of a milestone and the contract a case has recorded. The case is amended when one of
 	// those entries is reversed or replaced.
 	TakenOver func(ctx context.Context, number string, m BookedMilestone) (Taken, error)

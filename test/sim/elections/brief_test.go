@@ -25,6 +25,7 @@ func TestTypistsWitnessAndStreetAreEachShownTheirPartOfACount(t *testing.T) {
 		waitingFor := func(by *sim.Actor) []string {
 			var now electionapi.VotingNow
 			by.Get("/elections/voting").Must().Into(&now)
+			require.Len(t, sim.DutiesOf(by), len(now.Communities[0].SecondEntries))
 			return now.Communities[0].SecondEntries
 		}
 		e.untilPlace()

@@ -1,14 +1,12 @@
 package elections
 
 import (
-	"errors"
 	"fmt"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/activities"
 	electionapi "gongzhi/features/elections/api"
 	"gongzhi/procedure"
 	"gongzhi/test/sim"
@@ -133,13 +131,10 @@ func TestPosts_AreListedUntilTheyFollowTheResult(t *testing.T) {
 		e.do(e.street, "review", "agree", nil)
 		require.Equal(t, []procedure.Role{procedure.CommunityDirector}, due())
 		sim.RequireWords(t, string(e.director.Get("/cases/"+e.Number).Must().Body), "主甲已经当选，还没有任职")
-		for _, a := range w.Program.Activities {
-			if chores, is := a.(*activities.Housekeeping); is {
-				require.NoError(t, errors.Join(chores.RemindTerms(t.Context()), chores.RemindTerms(t.Context())))
-			}
-		}
+		require.Contains(t, sim.DutiesOf(w.Admin)[0].Note, "主甲已经当选，还没有任职")
 		w.RunPeriodicWork()
-		require.Equal(t, 1, strings.Count(string(w.Admin.Get("/me/messages").Must().Body), "主甲已经当选，还没有任职"))
+		w.RunPeriodicWork()
+		require.Equal(t, 1, strings.Count(string(w.Admin.Get("/me/messages").Must().Body), "换届以后调整岗位"))
 		e.handOver()
 		require.Equal(t, []procedure.Role{procedure.CommunityDirector, procedure.ElectionCommittee}, due())
 

@@ -57,6 +57,9 @@ func (p *consentPoll) vote() {
 		return
 	}
 	if p.letters == nil {
+		if w.Now().Before(window.closes) {
+			w.CheckDutyShown("/polls/"+p.Number, w.Holders(p.Case.Case.Unit, p.Case.Case.InitiatorRole)...)
+		}
 		p.printLetters()
 		if w.Now().Add(time.Minute).Before(window.opens) {
 			p.maySkipToLastSecond(window.opens)

@@ -61,6 +61,7 @@ export type ProcedureCard = S["ProcedureCard"];
 export type SeriesNotice = S["SeriesNotice"];
 export type Sentence = S["Sentence"];
 export type Task = S["TaskView"];
+export type Duty = S["DutyView"];
 export type TaskRow = S["TaskRow"];
 export type Term = S["TermView"];
 export type TermList = S["TermList"];

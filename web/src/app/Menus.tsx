@@ -11,7 +11,7 @@ export function MainMenu({ entries }: { entries: MenuEntry[] }) {
   const { pathname } = useLocation();
   const launches = useMe().menu.includes("launch");
   const counts = useCounts().data;
-  const todo = counts ? requiredTasks(counts) : 0;
+  const todo = counts ? requiredTasks(counts) + (counts.duties ?? 0) : 0;
   return (
     <nav className="side" aria-label="主菜单">
       <div className="menu">

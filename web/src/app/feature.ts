@@ -78,8 +78,8 @@ export interface FormWidgetProps {
 
 /** The places in core pages that a feature can fill, each with the props that it passes. */
 export interface SlotProps {
-  /** On the desk, above the tasks: work that belongs to no case. */
-  deskPanels: { me: Me };
+  /** On the administrator's pages of accounts and of the first day, at the top. */
+  accountPanels: { me: Me };
   /** In a case's tab 详情: lines that open (Fold). */
   casePanels: CaseProps;
   /** In a case's list 您要办的: work that is no task (Todo). */

@@ -1,6 +1,7 @@
 import { type QueryClient, useQueryClient } from "@tanstack/react-query";
 import { useEffect } from "react";
 import { keys } from "../api/keys";
+import type { Counts } from "../api/types";
 import { withBase } from "../lib/base";
 import { keepOpen, reloadPace, whileVisible } from "./stream";
 
@@ -59,7 +60,15 @@ export function useLive(enabled: boolean): void {
         },
       }),
     );
+    // A write that ends a duty is often no event of a case, so the stream does not report it.
+    const unsubscribe = client.getMutationCache().subscribe((event) => {
+      const hasDuties = client.getQueryData<Counts>(keys.counts)?.duties;
+      if (hasDuties && event.type === "updated" && event.action.type === "success") {
+        client.invalidateQueries({ queryKey: keys.counts });
+      }
+    });
     return () => {
+      unsubscribe();
       end();
       window.clearTimeout(timer);
       window.clearInterval(polling);

@@ -17,5 +17,6 @@ func Hooks(r purchasing.Reads) purchasing.Hooks {
 
 		CaseEntries:      i.CaseEntries,
 		AcceptanceStages: []string{Midterm.Name, Mending.Name, Opinion.Name, Acceptance.Name, Rework.Name},
+		SettlingStages:   []string{Refund.Name},
 	}
 }

@@ -100,7 +100,7 @@ export function Component() {
   return (
     <div className="page">
       <PageHead title={shown.title} help={shown.help} />
-      {sectionsWithWork.includes(shown.key) && <Slot name="deskPanels" props={{ me }} />}
+      {sectionsWithWork.includes(shown.key) && <Slot name="accountPanels" props={{ me }} />}
       <div className="panel admin">
         {tabs.length > 1 ? (
           <Tabs

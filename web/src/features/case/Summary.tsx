@@ -2,6 +2,7 @@ import type { CaseDetail } from "../../api/types";
 import { Abridged } from "../../components/Abridged";
 import { CorrectedTag } from "../../components/Corrections";
 import { Sentence } from "../../components/Sentence";
+import { Duties } from "./Duties";
 import { StageBar } from "./StageBar";
 
 /** The top of a case's page: what it is about, who is awaited until when or how it has ended, and how far it is. */
@@ -31,6 +32,7 @@ export function Summary({ detail }: { detail: CaseDetail }) {
       </div>
       <div className="case-standing">
         <Sentence of={detail.sentence} large />
+        <Duties duties={detail.duties} />
         {detail.abridged ? <Abridged detail={detail} /> : <StageBar detail={detail} />}
       </div>
     </section>

@@ -1,6 +1,5 @@
 import { Select, Tabs } from "antd";
 import { useToday } from "../../app/now";
-import { Slot } from "../../app/Slot";
 import { useMe } from "../../app/session";
 import { useCounts } from "../../app/TopBar";
 import { TextFilter } from "../../components/Filters";
@@ -9,23 +8,25 @@ import { useFilters } from "../../components/useFilters";
 import { longDay } from "../../lib/dates";
 import { oneOf } from "../../lib/filters";
 import { useProcedures } from "../launch/api";
+import { useDuties } from "./api";
 import { CopyList } from "./CopyList";
 import { DueCounts } from "./DueCounts";
+import { addDuties } from "./duties";
 import { Preparations } from "./Preparations";
 import { StartedList } from "./StartedList";
 import { TaskList } from "./TaskList";
-import { WaitingFeedback } from "./WaitingFeedback";
 import "./desk.css";
 
 const tabs = ["todo", "done", "started", "copies", "overdue"] as const;
 const dues = ["today", "yellow", "red"] as const;
 const sorts = ["due", "opened"] as const;
 
-/** The desk: the user's tasks, the cases that the user has filed, and copies. */
+/** The desk: the user's tasks and duties, the cases that the user has filed, and copies. */
 export function Component() {
   const me = useMe();
   const today = useToday();
   const counts = useCounts().data ?? me.counts;
+  const withDuties = addDuties(counts, useDuties("todo").data ?? [], today);
   const [search, set] = useFilters();
   const tab = oneOf(search.get("tab"), tabs) ?? "todo";
   const due = oneOf(search.get("due"), dues);
@@ -46,15 +47,13 @@ export function Component() {
         <h1>工作台</h1>
         <p className="muted grow">{longDay(today)}</p>
         <DueCounts
-          counts={counts}
+          counts={withDuties}
           chosen={tab === "todo" ? due : undefined}
           onChoose={(d) => set({ tab: undefined, due: d })}
         />
         {me.menu.includes("launch") && <LinkButton to="/launch">发起事项</LinkButton>}
       </div>
-      <WaitingFeedback />
       <Preparations />
-      <Slot name="deskPanels" props={{ me }} />
       <div className="panel desk">
         <search className="only-wide desk-filters" aria-label="筛选工作台">
           {tasks && <KindSelect value={kind} onChange={(k) => set({ kind: k })} />}
@@ -81,7 +80,7 @@ export function Component() {
           items={[
             {
               key: "todo",
-              label: label("待办", counts.todo),
+              label: label("待办", withDuties.todo),
               children: <TaskList filter={{ box: "todo", due, text, kind, sort }} counts={counts} />,
             },
             {

@@ -13,28 +13,15 @@ import { useDrawerSize } from "../act/ActDrawer";
 import { ActForm } from "../act/ActForm";
 import "./preparations.css";
 
-interface Opened {
-  case: string;
-  task: string;
-  /** The user is the assistant; otherwise the signer. */
-  preparing: boolean;
-}
-
-/** What assistants have handed to the user, and what the user prepares for others (代拟). */
+/** What the user prepares for others (代拟). */
 export function Preparations() {
   const assists = useMe().posts.some((p) => p.role === "assistant");
   const navigate = useNavigate();
   const query = usePreparations();
-  const [opened, setOpened] = useState<Opened>();
+  const [opened, setOpened] = useState<string>();
   const { items = [], tasks = [] } = query.data ?? {};
-  const open = (p: Preparation) =>
-    p.task
-      ? setOpened({ case: p.case ?? "", task: p.task, preparing: p.own })
-      : navigate(`/launch/${p.kind}?preparation=${p.id}`);
-  const sections = [
-    { title: "等您签发", list: items.filter((p) => !p.own) },
-    { title: "我代拟的", list: items.filter((p) => p.own) },
-  ];
+  const open = (p: Preparation) => (p.task ? setOpened(p.task) : navigate(`/launch/${p.kind}?preparation=${p.id}`));
+  const own = items.filter((p) => p.own);
   return (
     <>
       {assists && query.error && <Failure error={query.error} onRetry={() => query.refetch()} />}
@@ -53,35 +40,32 @@ export function Preparations() {
                     {t.case} · 由{t.holder.role_name}签发{t.day && ` · ${shortDay(t.day)}前`}
                   </p>
                 </div>
-                <Button onClick={() => setOpened({ case: t.case, task: t.id, preparing: true })}>代拟意见</Button>
+                <Button onClick={() => setOpened(t.id)}>代拟意见</Button>
               </li>
             ))}
           </ul>
         </section>
       )}
-      {sections.map(
-        ({ title, list }) =>
-          list.length > 0 && (
-            <section key={title} className="panel preparations" aria-label={title}>
-              <h2>
-                {title} <span className="count num">{list.length}</span>
-              </h2>
-              <ul>
-                {list.map((p) => (
-                  <Item key={p.id} of={p} onOpen={() => open(p)} />
-                ))}
-              </ul>
-            </section>
-          ),
+      {own.length > 0 && (
+        <section className="panel preparations" aria-label="我代拟的">
+          <h2>
+            我代拟的 <span className="count num">{own.length}</span>
+          </h2>
+          <ul>
+            {own.map((p) => (
+              <Item key={p.id} of={p} onOpen={() => open(p)} />
+            ))}
+          </ul>
+        </section>
       )}
-      <AnswerDrawer opened={opened} onClose={() => setOpened(undefined)} />
+      <AnswerDrawer task={opened} onClose={() => setOpened(undefined)} />
     </>
   );
 }
 
 function stateOf(p: Preparation): string {
   if (p.state === "waiting") {
-    return p.own ? `等${p.role_name}签发` : `${p.by_name}代拟`;
+    return `等${p.role_name}签发`;
   }
   return p.state === "returned" ? `${p.signer}退回：${p.reason}` : `${p.signer}已签发`;
 }
@@ -102,58 +86,51 @@ function Item({ of: p, onOpen }: { of: Preparation; onOpen: () => void }) {
         <Link to={`/cases/${encodeURIComponent(p.case ?? "")}`}>{p.case}</Link>
       ) : (
         <div className="row">
-          <Button type={p.own ? "default" : "primary"} onClick={onOpen}>
-            {p.own ? "修改" : "审阅签发"}
-          </Button>
-          {p.own && (
-            <Popconfirm
-              title="撤回这份代拟稿"
-              description="填写的内容随之删除。"
-              okText="撤回"
-              cancelText="保留"
-              onConfirm={() => withdraw.mutate()}
-            >
-              <Button loading={withdraw.isPending}>撤回</Button>
-            </Popconfirm>
-          )}
+          <Button onClick={onOpen}>修改</Button>
+          <Popconfirm
+            title="撤回这份代拟稿"
+            description="填写的内容随之删除。"
+            okText="撤回"
+            cancelText="保留"
+            onConfirm={() => withdraw.mutate()}
+          >
+            <Button loading={withdraw.isPending}>撤回</Button>
+          </Popconfirm>
         </div>
       )}
     </li>
   );
 }
 
-function AnswerDrawer({ opened, onClose }: { opened?: Opened; onClose: () => void }) {
+function AnswerDrawer({ task, onClose }: { task?: string; onClose: () => void }) {
   const size = useDrawerSize(true);
   return (
     <Drawer
-      open={Boolean(opened)}
+      open={Boolean(task)}
       onClose={onClose}
       size={size}
       className="act-drawer"
-      title={opened?.preparing ? "代拟意见" : "审阅签发"}
+      title="代拟意见"
       destroyOnHidden
       mask={{ closable: false }}
     >
-      {opened && <Answer key={opened.task} opened={opened} onClose={onClose} />}
+      {task && <Answer key={task} task={task} onClose={onClose} />}
     </Drawer>
   );
 }
 
-function Answer({ opened, onClose }: { opened: Opened; onClose: () => void }) {
+function Answer({ task, onClose }: { task: string; onClose: () => void }) {
   const query = useQuery({
-    queryKey: ["preparation", opened],
+    queryKey: ["preparation", task],
     gcTime: 0,
-    queryFn: () =>
-      opened.preparing
-        ? dataAs<CaseDetail>(api.GET("/api/v1/tasks/{id}/preparation", { params: { path: { id: opened.task } } }))
-        : dataAs<CaseDetail>(api.GET("/api/v1/cases/{number}", { params: { path: { number: opened.case } } })),
+    queryFn: () => dataAs<CaseDetail>(api.GET("/api/v1/tasks/{id}/preparation", { params: { path: { id: task } } })),
   });
   return (
     <Loaded query={query} rows={8}>
       {(detail) => {
-        const offers = detail.actions.filter((a) => a.task === opened.task && a.action === "answer");
+        const offers = detail.actions.filter((a) => a.task === task && a.action === "answer");
         return offers.length > 0 ? (
-          <ActForm detail={detail} offers={offers} preparing={opened.preparing} onDone={onClose} onClose={onClose} />
+          <ActForm detail={detail} offers={offers} preparing onDone={onClose} onClose={onClose} />
         ) : (
           <p>这件待办已经办完。</p>
         );

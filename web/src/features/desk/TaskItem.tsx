@@ -3,6 +3,7 @@ import { memo } from "react";
 import { Link } from "react-router";
 import type { TaskRow } from "../../api/types";
 import { useMe } from "../../app/session";
+import { Payment } from "../../components/Payment";
 import { ActingTag, DueTag } from "../../components/Tags";
 import { moment } from "../../lib/dates";
 import { added, holderTitle, signs } from "../../lib/names";
@@ -11,6 +12,8 @@ import { roundNote } from "../../lib/stages";
 
 interface Props {
   row: TaskRow;
+  /** The assistant whose answer waits for the user to submit it. */
+  preparedBy?: string;
   /** Opens the drawer in which one decides. */
   onDecide: (task: string) => void;
   /** Undefined where several such tasks cannot get one answer. */
@@ -21,7 +24,7 @@ interface Props {
 /** One task in two lines: the matter, who asks or is waited for, what is left, and one button. */
 export const TaskItem = memo(Item); // a tick draws one row anew, not hundreds
 
-function Item({ row, onDecide, ticked, onTick }: Props) {
+function Item({ row, preparedBy, onDecide, ticked, onTick }: Props) {
   const { task, sentence } = row;
   const open = task.state === "open" || task.state === "blocked";
   const mine = task.state === "open" && task.my;
@@ -58,7 +61,9 @@ function Item({ row, onDecide, ticked, onTick }: Props) {
             {roundNote(task)}
             {task.subject ? ` · ${task.subject}` : ""}
           </span>
+          <Payment of={row.payment} />
           <span className="num">{task.case}</span>
+          {preparedBy && <span className="tag tag-accent">{preparedBy}已代拟，等您签发</span>}
           {post && <span className="tag tag-grey">{unit + post.role_name}</span>}
           {task.sign && signs[task.sign] ? <span>{signs[task.sign]}</span> : null}
           {task.added && added[task.added] ? <span className="tag tag-grey">{added[task.added]}</span> : null}

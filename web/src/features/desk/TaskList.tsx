@@ -1,11 +1,15 @@
 import { useCallback, useMemo, useState } from "react";
+import { usePreparations } from "../../api/preparations";
 import type { Counts, TaskRow } from "../../api/types";
-import { EmptyState, Loaded } from "../../components/Loaded";
+import { useToday } from "../../app/now";
+import { EmptyState, Failure, Loaded } from "../../components/Loaded";
 import { LoadMore } from "../../components/LoadMore";
 import { useFilters } from "../../components/useFilters";
 import { AnswerMany } from "./AnswerMany";
-import { type TaskFilter, useTasks } from "./api";
+import { type TaskFilter, useDuties, useTasks } from "./api";
 import { Decide } from "./Decide";
+import { DutyItem } from "./DutyItem";
+import { filterDuties, isDuty, mergeRows } from "./duties";
 import { TaskItem } from "./TaskItem";
 import { alike, bulkAnswersOf, canAnswer } from "./tasks";
 import { useRowKeys } from "./useRowKeys";
@@ -15,6 +19,10 @@ export function TaskList({ filter, counts }: { filter: TaskFilter; counts: Count
   const [search, set] = useFilters();
   const [ticked, setTicked] = useState<TaskRow[]>([]);
   const rows = pages.data ?? [];
+  const duties = useDuties(filter.box);
+  const today = useToday();
+  const shown = mergeRows(rows, filterDuties(duties.data ?? [], filter, today), filter.sort);
+  const prepared = usePreparations().data?.items.filter((p) => !p.own && p.state === "waiting");
   const chosen = useMemo(() => rows.filter((r) => ticked.some((t) => t.task.id === r.task.id)), [rows, ticked]);
   // Ticks belong to one list: a row that a filter hides must not be answered unseen.
   const listed = JSON.stringify(filter);
@@ -34,22 +42,28 @@ export function TaskList({ filter, counts }: { filter: TaskFilter; counts: Count
   const first = chosen[0];
   return (
     <>
+      {duties.error && <Failure error={duties.error} onRetry={() => duties.refetch()} />}
       <Loaded query={pages} rows={8}>
         {() =>
-          rows.length === 0 ? (
-            <Nothing filter={filter} />
+          shown.length === 0 ? (
+            duties.isSuccess && <Nothing filter={filter} />
           ) : (
             <>
               <ul className="tasks" ref={list}>
-                {rows.map((row) => (
-                  <TaskItem
-                    key={row.task.id}
-                    row={row}
-                    onDecide={decide}
-                    ticked={bulkAnswersOf(row).length > 0 ? chosen.includes(row) : undefined}
-                    onTick={tick}
-                  />
-                ))}
+                {shown.map((row) =>
+                  isDuty(row) ? (
+                    <DutyItem key={row.id} duty={row} />
+                  ) : (
+                    <TaskItem
+                      key={row.task.id}
+                      row={row}
+                      preparedBy={prepared?.find((p) => p.task === row.task.id)?.by_name}
+                      onDecide={decide}
+                      ticked={bulkAnswersOf(row).length > 0 ? chosen.includes(row) : undefined}
+                      onTick={tick}
+                    />
+                  ),
+                )}
               </ul>
               <LoadMore pages={pages} />
             </>

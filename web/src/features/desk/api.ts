@@ -1,3 +1,4 @@
+import { useQuery } from "@tanstack/react-query";
 import { api, data } from "../../api/client";
 import { keys } from "../../api/keys";
 import type { Filter } from "../../api/types";
@@ -12,6 +13,16 @@ export function useTasks(filter: TaskFilter) {
   return usePages(keys.tasks(filter), (after) =>
     data(api.GET("/api/v1/tasks", { params: { query: { ...compact({ ...filter, after }), limit } } })),
   );
+}
+
+/** Loads the duties of a box. They come and go without an event of a case, so it polls. What is done leaves no duty. */
+export function useDuties(box: TaskFilter["box"]) {
+  return useQuery({
+    queryKey: keys.tasks(`duties.${box}`),
+    queryFn: async () => (box === "done" ? [] : data(api.GET("/api/v1/duties", { params: { query: { box } } }))),
+    staleTime: 0,
+    refetchInterval: 30_000,
+  });
 }
 
 export function useCopies(unread: boolean) {

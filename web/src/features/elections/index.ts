@@ -3,7 +3,6 @@ import type { CaseDetail } from "../../api/types";
 import type { Feature } from "../../app/feature";
 import { renewalLink } from "./renewal";
 
-const deskRoles = ["election.committee", "vote.witness", "street.office", "street.party", "admin"];
 const hasElection = (detail: CaseDetail) => detail.procedure.board === "elections";
 
 /** Elections of residents' committees: terms, the electoral roll, attendance, count sheets and certificates. */
@@ -32,9 +31,9 @@ export const elections: Feature = {
     rows: lazy(() => import("./picker/RowsWidget")),
   },
   slots: {
-    deskPanels: {
-      when: ({ me }) => me.posts.some((p) => deskRoles.includes(p.role)),
-      Component: lazy(() => import("./ElectionDesk")),
+    accountPanels: {
+      when: ({ me }) => me.posts.some((p) => p.role === "admin"),
+      Component: lazy(() => import("./DuePosts")),
     },
     answerBrief: {
       when: ({ detail, stage, answer }) => hasElection(detail) && stage === "witness" && answer === "object",

@@ -21,10 +21,6 @@ export function useBoard(number: string) {
   });
 }
 
-export function useDuties() {
-  return useRead(keys.polls("duties"), () => api.GET("/api/v1/polls/duties"));
-}
-
 type PollFilter = Filter<"polls">;
 
 export function usePolls(filter: PollFilter) {

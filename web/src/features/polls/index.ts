@@ -21,7 +21,6 @@ export const polls: Feature = {
     hasPoll(detail) ? [{ to: `/polls/${encodeURIComponent(detail.case.number)}`, label: "表决板" }] : [],
   previewsNotices: hasPoll,
   slots: {
-    deskPanels: { when: () => true, Component: lazy(() => import("./DeskDuties")) },
     answerBrief: { when: ({ detail }) => hasPoll(detail), Component: lazy(() => import("./VoteBrief")) },
     noticeFigures: {
       when: ({ notice: n }) => Boolean(n.public_page) && !n.series && (n.what === "provisional" || n.what === "result"),

@@ -28,10 +28,6 @@ export const purchases: Feature = {
     marks: lazy(() => import("./evaluation/MarksWidget")),
   },
   slots: {
-    deskPanels: {
-      when: ({ me }) => me.posts.some((p) => ["street.head", "street.office", "government.office"].includes(p.role)),
-      Component: lazy(() => import("./contracts/DeskReviews")),
-    },
     caseTodos: {
       when: ({ detail }) => hasPlacements(detail) || Boolean(detail.contract),
       Component: lazy(() => import("./CaseTodos")),

@@ -30,11 +30,6 @@ export function useUnregisteredContracts(enabled: boolean) {
   });
 }
 
-/** Loads the contracts with an entry that the user may review. */
-export function useContractsToReview() {
-  return useRead(keys.contracts("reviews"), () => api.GET("/api/v1/contracts/reviews"));
-}
-
 export function useOpenData() {
   return useRead(keys.contracts("open-data"), () => api.GET("/api/v1/open-data"));
 }

@@ -1,0 +1,166 @@
+package api
+
+import (
+	"context"
+	"fmt"
+	"net/url"
+	"slices"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/access"
+	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
+)
+
+func (s *Service) dutySources() []awaited.DutySource {
+	return []awaited.DutySource{
+		{Roles: []procedure.Role{procedure.Admin}, List: s.listPostDuties},
+		{Roles: []procedure.Role{procedure.ElectionCommittee, procedure.Witness, procedure.StreetOffice}, List: s.listSheetDuties},
+	}
+}
+
+// listPostDuties returns a duty of the administrators for each post that does not follow the result of an election.
+func (s *Service) listPostDuties(ctx context.Context, f awaited.DutyFilter) (duties []awaited.Duty, _ error) {
+	cases, err := s.Cases.Lists.RecentCases(ctx, s.listKindsWithOffices(), f.Units, s.postsWatchedSince())
+	if err != nil {
+		return nil, err
+	}
+	casesOf, err := s.groupByCommunity(ctx, cases)
+	if err != nil {
+		return nil, err
+	}
+	for community, cases := range casesOf {
+		found, err := s.listPostDutiesIn(ctx, community, cases)
+		if err != nil {
+			return nil, err
+		}
+		duties = append(duties, found...)
+	}
+	return duties, nil
+}
+
+// listPostDutiesIn returns the duties about a community's posts. cases are its recent cases, the one that has changed last first.
+func (s *Service) listPostDutiesIn(ctx context.Context, community string, cases []record.Case) ([]awaited.Duty, error) {
+	due, err := s.findDuePosts(ctx, community, cases...)
+	if err != nil || len(due) == 0 {
+		return nil, err
+	}
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return nil, err
+	}
+	d := awaited.Duty{Title: "换届以后调整岗位", Page: "/admin/users"}
+	if d.Holders, err = s.Cases.FindOfficers(ctx, community, []procedure.Role{procedure.Admin}); err != nil {
+		return nil, err
+	}
+	if d.Since, d.Day, err = s.datePostDuty(ctx, cases); err != nil {
+		return nil, err
+	}
+	return procedure.Map(due, func(p DuePost) awaited.Duty {
+		d.Key = "post/" + access.Fingerprint(p.Text)
+		d.Matter = units[community].Name + "的" + p.Role.Title()
+		d.Note = p.Text
+		return d
+	}), nil
+}
+
+// datePostDuty returns since when a community's posts are to be changed: since the last step or the end of its cases.
+// day is the deadline of a task that waits for the change, or zero.
+func (s *Service) datePostDuty(ctx context.Context, cases []record.Case) (since time.Time, day calendar.Date, _ error) {
+	moments := []time.Time{cases[len(cases)-1].StartedAt}
+	for _, c := range cases {
+		if c.ClosedAt != nil {
+			moments = append(moments, *c.ClosedAt)
+			continue
+		}
+		desk, err := s.Reader.CaseDesk(ctx, access.Everything, c.Number)
+		if err != nil {
+			return since, day, err
+		}
+		for _, t := range desk.Tasks {
+			if t.Stage == electing.AppointmentStage && t.Unfinished() && t.Due != nil {
+				return t.OpenedAt, calendar.DateOf(procedure.LastMoment(*t.Due)), nil
+			}
+			moments = append(moments, t.OpenedAt)
+		}
+	}
+	return slices.MaxFunc(moments, time.Time.Compare), day, nil
+}
+
+// listSheetDuties returns a duty for each count sheet that has been entered once, or twice with different figures.
+func (s *Service) listSheetDuties(ctx context.Context, f awaited.DutyFilter) (duties []awaited.Duty, _ error) {
+	cases, err := s.Cases.Lists.RecentCases(ctx, s.listKindsWithOffices(), f.Units, s.Clock.Now())
+	if err != nil || len(cases) == 0 {
+		return nil, err
+	}
+	last, err := s.Counting.LastBallots(ctx, caseNumbers(cases))
+	if err != nil {
+		return nil, err
+	}
+	for _, c := range cases {
+		held, hasBallot := last[c.Number]
+		if !hasBallot || held.Ballot.Result != nil || !c.State.Open() {
+			continue
+		}
+		found, err := s.listSheetDutiesOf(ctx, c, held.Ballot.N)
+		if err != nil {
+			return nil, err
+		}
+		duties = append(duties, found...)
+	}
+	return duties, nil
+}
+
+// listSheetDutiesOf returns the duties of one ballot. Each is expected on the day of the first entry, while the tellers are together.
+func (s *Service) listSheetDutiesOf(ctx context.Context, kase record.Case, ballot int) (duties []awaited.Duty, _ error) {
+	sheets, err := s.Counting.CountSheets(ctx, kase.Number, ballot)
+	if err != nil {
+		return nil, err
+	}
+	for _, sheet := range sheets {
+		if sheet.First == nil || sheet.Agreed() {
+			continue
+		}
+		d := awaited.Duty{
+			Key: fmt.Sprintf("sheet/%s/%d/%s", kase.Number, ballot, sheet.Station), Title: "核对“" + sheet.Station + "”不一致的计票单",
+			Case: kase, Page: "/elections/" + url.PathEscape(kase.Number), Since: sheet.First.At, Day: calendar.DateOf(sheet.First.At), Announced: true,
+		}
+		if d.Holders, d.Except, err = s.findTypists(ctx, kase); err != nil {
+			return nil, err
+		}
+		if sheet.Second == nil {
+			d.Title = "第二人录入“" + sheet.Station + "”的计票单"
+			d.Except = append(d.Except, sheet.First.By)
+		}
+		duties = append(duties, d)
+	}
+	return duties, nil
+}
+
+// findTypists returns the posts that enter the count sheets of a case, and the users who are recused from its open tasks.
+func (s *Service) findTypists(ctx context.Context, kase record.Case) (posts []procedure.Holder, recused []string, _ error) {
+	filed, err := s.Cases.Filed(ctx, kase.Number)
+	if err != nil {
+		return nil, nil, err
+	}
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return nil, nil, err
+	}
+	of, _ := s.Cases.Procedure(kase.Kind)
+	for _, role := range access.Enterers(of) {
+		post := procedure.Holder{Unit: electing.CommunityOf(filed.Facts), Role: role}
+		if role == procedure.StreetOffice {
+			post.Unit = units[post.Unit].Parent
+		}
+		posts = record.AppendOnce(posts, post)
+	}
+	byTask, err := s.Cases.RecusedUsers(ctx, []string{kase.Number})
+	for _, users := range byTask {
+		recused = append(recused, users...)
+	}
+	return posts, recused, err
+}

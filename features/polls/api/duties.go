@@ -1,0 +1,195 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"net/url"
+	"slices"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/features/polls/ballot"
+	"gongzhi/internal/access"
+	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// listDuties returns the duties of the polls that are not over.
+func (h *Handlers) listDuties(ctx context.Context, f awaited.DutyFilter) (duties []awaited.Duty, _ error) {
+	polls, err := h.Store.RunningPolls(ctx)
+	if err != nil {
+		return nil, err
+	}
+	for _, p := range polls {
+		isNamed := isCanvasser(p, f.User) || isNamedEnterer(p, f.User)
+		if !isNamed && !(p.Frozen && f.Includes(p.Unit)) {
+			continue
+		}
+		kase, err := h.Reader.Case(ctx, access.Everything, p.Number)
+		if procedure.IsNotFound(err) || err == nil && !kase.State.Open() {
+			continue
+		}
+		if err != nil {
+			return nil, err
+		}
+		letters, lettersErr := h.listLetterDuties(ctx, kase, p)
+		resumption, resumptionErr := h.listResumptionDuties(ctx, kase, p)
+		entries, entriesErr := h.listEntryDuties(ctx, kase, p)
+		certificate, certificateErr := h.listCertificateDuties(ctx, kase, p)
+		if err := errors.Join(lettersErr, resumptionErr, entriesErr, certificateErr); err != nil {
+			return nil, err
+		}
+		duties = slices.Concat(duties, letters, resumption, entries, certificate, listHelperDuties(kase, p, entries))
+	}
+	return duties, nil
+}
+
+// listCaseDuties returns the duties without which the residents of a case's poll cannot vote.
+func (h *Handlers) listCaseDuties(ctx context.Context, kase record.Case) ([]awaited.Duty, error) {
+	if of, _ := h.Cases.Procedure(kase.Kind); of.Board != procedure.Polls || !kase.State.Open() {
+		return nil, nil
+	}
+	p, err := h.Store.Poll(ctx, kase.Number)
+	if procedure.IsNotFound(err) {
+		return nil, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	letters, err := h.listLetterDuties(ctx, kase, p)
+	if err != nil {
+		return nil, err
+	}
+	resumption, err := h.listResumptionDuties(ctx, kase, p)
+	return append(letters, resumption...), err
+}
+
+func boardPage(number string) string { return "/polls/" + url.PathEscape(number) }
+
+// listLetterDuties returns the organiser's duty to print the voters' letters before an announced poll opens, if none is printed.
+func (h *Handlers) listLetterDuties(ctx context.Context, kase record.Case, p ballot.Poll) ([]awaited.Duty, error) {
+	if !isPrintable(p) || p.Opens == nil {
+		return nil, nil
+	}
+	runs, err := h.Store.LetterRuns(ctx, p.Number, 1)
+	if err != nil || len(runs) > 0 {
+		return nil, err
+	}
+	first := calendar.DateOf(*p.Opens)
+	return []awaited.Duty{{
+		Key: "poll/" + p.Number + "/letters", Title: "打印投票口令信", Note: "表决从" + first.Long() + "起，没有信不能在网上表决",
+		Case: kase, Page: boardPage(p.Number), Holders: []procedure.Holder{organiserOf(kase)}, Since: kase.ChangedAt,
+		Day: calendar.DateOf(procedure.LastMoment(*p.Opens)), HasDeadline: true, RemindOn: first.AddDays(-urgentDays),
+	}}, nil
+}
+
+// listResumptionDuties returns the administrators' duty to decide on a poll that takes no ballots because its ledger has a gap.
+func (h *Handlers) listResumptionDuties(ctx context.Context, kase record.Case, p ballot.Poll) ([]awaited.Duty, error) {
+	if !p.Held {
+		return nil, nil
+	}
+	gaps, err := h.Store.Gaps(ctx, p.Number)
+	if err != nil || len(gaps) == 0 {
+		return nil, err
+	}
+	admins, err := h.Cases.FindOfficers(ctx, p.Unit, []procedure.Role{procedure.Admin})
+	if err != nil {
+		return nil, err
+	}
+	found := gaps[len(gaps)-1].Found
+	return []awaited.Duty{{
+		Key: "poll/" + p.Number + "/gap/" + found.UTC().Format(time.RFC3339), Title: "决定是否继续收票", Note: "表决缺少记录，现在不收票",
+		Case: kase, Page: boardPage(p.Number), Holders: admins, Since: found, Day: calendar.DateOf(found), Pressing: true,
+	}}, nil
+}
+
+// listEntryDuties returns a duty for each person who is asked for second entries. It is expected on the day after the first entry.
+func (h *Handlers) listEntryDuties(ctx context.Context, kase record.Case, p ballot.Poll) (duties []awaited.Duty, _ error) {
+	requests, err := h.listEntryRequests(ctx, kase, p)
+	if err != nil || len(requests) == 0 {
+		return nil, err
+	}
+	tasks, err := h.Reader.CaseTasks(ctx, p.Number)
+	if err != nil {
+		return nil, err
+	}
+	for _, r := range requests {
+		asksHim := func(t record.Task) bool {
+			return t.Stage == procedure.SecondEntryStage && t.Unfinished() && r.of.holds(t.Holder)
+		}
+		since := slices.MinFunc(procedure.Map(r.sheets, lastEntryTime), time.Time.Compare)
+		d := awaited.Duty{
+			Key: "poll/" + p.Number + "/second/" + r.of.ID, Title: "录第二遍", Matter: kase.Title, Note: formatSheetNumbers(r.sheets),
+			Page: r.page(p.Number), Holders: []procedure.Holder{{Unit: p.Unit, User: r.of.ID, UserName: r.of.Name}},
+			Since: since, Day: calendar.DateOf(since).AddDays(1), Announced: true, Task: procedure.First(tasks, asksHim).ID,
+		}
+		if len(r.of.posts) > 0 { // a helper without such a post may not open the case
+			d.Case = kase
+			d.Holders = []procedure.Holder{r.of.byName}
+		}
+		duties = append(duties, d)
+	}
+	return duties, nil
+}
+
+// listCertificateDuties returns the duty of another organiser to enter an official platform's result again, unless one of them holds
+// the task that waits for it. It is expected by that task's deadline.
+func (h *Handlers) listCertificateDuties(ctx context.Context, kase record.Case, p ballot.Poll) ([]awaited.Duty, error) {
+	if p.Imported == nil || p.Imported.Second != "" {
+		return nil, nil
+	}
+	staff, err := h.loadEntryStaff(ctx, kase, p)
+	if err != nil {
+		return nil, err
+	}
+	tasks, err := h.Reader.CaseTasks(ctx, p.Number)
+	if err != nil {
+		return nil, err
+	}
+	task := procedure.First(tasks, record.Task.Unfinished)
+	d := awaited.Duty{Key: "poll/" + p.Number + "/certified", Title: "第二人录入认证结果", Case: kase, Page: boardPage(p.Number),
+		Except: []string{p.Imported.By}, Since: cmp.Or(task.OpenedAt, kase.ChangedAt)}
+	if task.Due != nil {
+		d.Day = calendar.DateOf(procedure.LastMoment(*task.Due))
+	}
+	of, _ := h.Cases.Procedure(kase.Kind)
+	for _, e := range staff.people {
+		posts := procedure.Filter(e.posts, func(post procedure.Holder) bool { return slices.Contains(of.Organisers, post.Role) })
+		if e.ID == p.Imported.By || len(posts) == 0 {
+			continue
+		}
+		if e.holds(task.Holder) {
+			return nil, nil
+		}
+		d.Holders = record.AppendOnce(d.Holders, posts...)
+	}
+	if len(d.Holders) == 0 {
+		d.Holders = []procedure.Holder{staff.organiser}
+	}
+	return []awaited.Duty{d}, nil
+}
+
+// listHelperDuties returns the optional duties by which the people whom the organiser has named find their pages. It leaves out a
+// person whom one of entries leads to the same page.
+func listHelperDuties(kase record.Case, p ballot.Poll, entries []awaited.Duty) (duties []awaited.Duty) {
+	add := func(title, page string, people []ballot.Canvasser) {
+		d := awaited.Duty{Key: "helpers" + page, Title: title, Matter: kase.Title, Page: page, Since: kase.StartedAt, Optional: true}
+		if !p.TakesSheets() {
+			d.Note = "表决还没有开始"
+		}
+		for _, person := range people {
+			leadsThere := func(e awaited.Duty) bool { return e.Page == page && e.Holders[0].User == person.User }
+			if !slices.ContainsFunc(entries, leadsThere) {
+				d.Holders = append(d.Holders, procedure.Holder{Unit: p.Unit, User: person.User, UserName: person.Name})
+			}
+		}
+		if len(d.Holders) > 0 {
+			duties = append(duties, d)
+		}
+	}
+	add("入户收票", doorPage(p.Number), p.Canvassers)
+	add("录票", paperPage(p.Number), p.Enterers)
+	return duties
+}

@@ -1,0 +1,220 @@
+package api
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"net/url"
+	"slices"
+
+	"gongzhi/calendar"
+	"gongzhi/features/purchases/bidding"
+	"gongzhi/features/purchases/contracts"
+	"gongzhi/features/purchases/placement"
+	"gongzhi/internal/access"
+	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
+)
+
+// placementsWatchedDays is how long after the end of a case the publication of its notices is asked for.
+const placementsWatchedDays = 30
+
+func (s *Service) dutySources() []awaited.DutySource {
+	underContracts := awaited.DutySource{
+		Roles: []procedure.Role{procedure.StreetOffice, procedure.StreetCashier, procedure.StreetHead, procedure.GovernmentOffice},
+		List: func(ctx context.Context, f awaited.DutyFilter) ([]awaited.Duty, error) {
+			return s.listContractDuties(ctx, func(c contracts.Summary) bool { return f.Includes(c.Unit) })
+		},
+		OfCase: func(ctx context.Context, kase record.Case) ([]awaited.Duty, error) {
+			if s.Hooks[kase.Kind].SignedContract == nil {
+				return nil, nil
+			}
+			return s.listContractDuties(ctx, func(c contracts.Summary) bool { return c.Case == kase.Number })
+		},
+	}
+	return []awaited.DutySource{
+		underContracts,
+		{Roles: access.Buyers, List: s.listRegistrationDuties},
+		{Roles: append([]procedure.Role{procedure.StreetHead}, access.Confirmers...), List: s.listResetDuties},
+	}
+}
+
+// listRegistrationDuties returns what buyers have yet to register in their cases: contracts, letters, and where notices have appeared.
+func (s *Service) listRegistrationDuties(ctx context.Context, f awaited.DutyFilter) (duties []awaited.Duty, _ error) {
+	since := s.Clock.Now().AddDate(0, 0, -placementsWatchedDays)
+	recent, err := s.Cases.Lists.RecentCases(ctx, slices.Sorted(maps.Keys(s.Hooks)), f.Units, since)
+	if err != nil || len(recent) == 0 {
+		return nil, err
+	}
+	unfinished, err := s.Contracts.UnfinishedContracts(ctx)
+	if err != nil {
+		return nil, err
+	}
+	for _, c := range recent {
+		notices, noticesErr := s.listPlacementDuties(ctx, c)
+		letters, lettersErr := s.listLetterDuties(ctx, c)
+		contract, contractErr := s.listUnregisteredContract(ctx, c, unfinished)
+		if err := errors.Join(noticesErr, lettersErr, contractErr); err != nil {
+			return nil, err
+		}
+		duties = slices.Concat(duties, notices, letters, contract)
+	}
+	return duties, nil
+}
+
+// newBuyerDuty returns a duty of the office that buys in a case. The page of the case offers it, so it needs no first message.
+func (s *Service) newBuyerDuty(ctx context.Context, c record.Case, key, title string) (awaited.Duty, error) {
+	units, err := s.Access.Units(ctx)
+	buyer := procedure.Holder{Unit: record.Tree(units).Successor(c.Unit), Role: procedure.StreetOffice}
+	if u := units[buyer.Unit]; u.Level == procedure.Community {
+		buyer.Unit = u.Parent
+	}
+	return awaited.Duty{Key: "purchase/" + c.Number + "/" + key, Title: title, Case: c, Page: "/cases/" + url.PathEscape(c.Number),
+		Holders: []procedure.Holder{buyer}, Announced: true}, err
+}
+
+// listPlacementDuties returns one duty for all notices of a case that must appear in the designated medium, and are not known to have.
+func (s *Service) listPlacementDuties(ctx context.Context, c record.Case) ([]awaited.Duty, error) {
+	required, err := s.loadRequiredNotices(ctx, c)
+	if err != nil || len(required) == 0 {
+		return nil, err
+	}
+	records, err := s.Placements.Placements(ctx, c.Number)
+	if err != nil {
+		return nil, err
+	}
+	placed := placement.Current(records)
+	lacking := procedure.Filter(required, func(n record.Notice) bool { return placed[n.ID].Day.IsZero() })
+	if len(lacking) == 0 {
+		return nil, nil
+	}
+	d, err := s.newBuyerDuty(ctx, c, "placements", "登记公告的发布情况")
+	d.Page += "?tab=notices"
+	d.Note = fmt.Sprintf("%d 份公告还没有登记", len(lacking))
+	d.Since = lacking[0].From
+	return []awaited.Duty{d}, err
+}
+
+// loadRequiredNotices returns the ids and times of a case's standing notices that must appear in the designated medium.
+func (s *Service) loadRequiredNotices(ctx context.Context, c record.Case) ([]record.Notice, error) {
+	required, known := s.requiredNotices.get(c.Number, c.Seq)
+	if known || s.Hooks[c.Kind].NoticeDuties == nil {
+		return required, nil
+	}
+	all, err := s.loadNotices(ctx, c)
+	if err != nil {
+		return nil, err
+	}
+	required = procedure.FilterMap(all.notices, func(n record.Notice) (record.Notice, bool) {
+		return record.Notice{ID: n.ID, From: n.From}, all.duties[n.ID].Required && all.duties[n.ID].Void == ""
+	})
+	s.requiredNotices.put(c.Number, c.Seq, required)
+	return required, nil
+}
+
+// listLetterDuties returns a duty for each supplier's letter that has not become a case. The time for its answer is running already.
+func (s *Service) listLetterDuties(ctx context.Context, c record.Case) (duties []awaited.Duty, _ error) {
+	if s.Hooks[c.Kind].Registration == nil || !c.State.Open() {
+		return nil, nil
+	}
+	letters, err := s.Bidding.Store.Letters(ctx, c.Number)
+	if err != nil {
+		return nil, err
+	}
+	for _, l := range letters {
+		filing, err := s.Reader.Command(ctx, l.Key())
+		if err != nil && !procedure.IsNotFound(err) {
+			return nil, err
+		}
+		if filing.State == record.CommandDone {
+			continue
+		}
+		d, err := s.newBuyerDuty(ctx, c, l.Key(), "登记供应商的来函")
+		if err != nil {
+			return nil, err
+		}
+		d.Since = l.At
+		d.Day = calendar.DateOf(l.At).AddDays(1)
+		d.Pressing = true
+		duties = append(duties, d)
+	}
+	return duties, nil
+}
+
+// loadSignedContract returns the contract that a case has signed, or nil.
+func (s *Service) loadSignedContract(ctx context.Context, c record.Case) (*purchasing.SignedContract, error) {
+	if signed, known := s.signedContracts.get(c.Number, c.Seq); known {
+		return signed, nil
+	}
+	signed, err := s.Hooks[c.Kind].SignedContract(ctx, c.Number)
+	if err == nil {
+		s.signedContracts.put(c.Number, c.Seq, signed)
+	}
+	return signed, err
+}
+
+// listUnregisteredContract returns the duty to register the contract that an open case has signed, if it has no book.
+func (s *Service) listUnregisteredContract(ctx context.Context, c record.Case, unfinished []contracts.Summary) ([]awaited.Duty, error) {
+	hasBook := slices.ContainsFunc(unfinished, func(k contracts.Summary) bool { return k.IsInForceFor(c.Number) })
+	if hasBook || !c.State.Open() || s.Hooks[c.Kind].SignedContract == nil {
+		return nil, nil
+	}
+	signed, err := s.loadSignedContract(ctx, c)
+	if err != nil || signed == nil {
+		return nil, err
+	}
+	desk, err := s.Reader.CaseDesk(ctx, access.Everything, c.Number)
+	if err != nil {
+		return nil, err
+	}
+	if err := s.Cases.Lists.FillExpected(ctx, desk.Tasks); err != nil {
+		return nil, err
+	}
+	// A case whose book is finished has a task, and the later tasks of any other lead to the registration.
+	if slices.ContainsFunc(desk.Tasks, func(t record.Task) bool { return t.Unfinished() && !t.Optional }) {
+		return nil, nil
+	}
+	if id, err := s.findContractID(ctx, c.Number); err != nil || id != "" {
+		return nil, err
+	}
+	d, err := s.newBuyerDuty(ctx, c, "contract", "登记合同")
+	d.Page = "/contracts/new?case=" + url.QueryEscape(c.Number)
+	d.Since = signed.Signed.Start()
+	return []awaited.Duty{d}, err
+}
+
+// listResetDuties returns a duty for each request to reset a supplier's password. It is expected on the day of the request, which
+// soon expires.
+func (s *Service) listResetDuties(ctx context.Context, f awaited.DutyFilter) (duties []awaited.Duty, _ error) {
+	all, err := s.Bidding.Store.Recoveries(ctx, "")
+	if err != nil {
+		return nil, err
+	}
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return nil, err
+	}
+	for _, r := range all {
+		if r.By.User == "" || r.State(s.Clock.Engine()) != bidding.Requested || !f.Includes(r.By.Unit) {
+			continue
+		}
+		_, known, err := s.resetSubject(ctx, r)
+		if err != nil {
+			return nil, err
+		}
+		district := access.DistrictOf(r.By.Unit, units)
+		deciders, err := s.resetDeciders(ctx, r.By, district, known)
+		if err != nil {
+			return nil, err
+		}
+		if len(deciders) == 0 {
+			deciders = []procedure.Holder{{Unit: district, Role: procedure.Operator}}
+		}
+		duties = append(duties, awaited.Duty{Key: "reset/" + r.ID, Title: "复核", Matter: "重设供应商的密码", Note: r.By.Name + "申请", Page: "/suppliers",
+			Holders: deciders, Except: []string{r.By.User}, Since: r.At, Day: calendar.DateOf(r.At), Pressing: true, Announced: true})
+	}
+	return duties, nil
+}

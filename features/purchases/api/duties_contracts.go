@@ -1,0 +1,192 @@
+package api
+
+import (
+	"context"
+	"fmt"
+	"net/url"
+	"slices"
+
+	"gongzhi/calendar"
+	"gongzhi/features/purchases/contracts"
+	"gongzhi/internal/access"
+	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+// runningContract is an unfinished contract with its case, if it has one, and the open tasks of that.
+type runningContract struct {
+	id    string
+	book  *contracts.Book
+	kase  record.Case
+	tasks []record.Task
+}
+
+// loadRunningContracts returns the unfinished contracts that are wanted. It skips one whose terms were altered in the database.
+func (s *Service) loadRunningContracts(ctx context.Context, wanted func(contracts.Summary) bool) (list []runningContract, _ error) {
+	unfinished, err := s.Contracts.UnfinishedContracts(ctx)
+	if err != nil {
+		return nil, err
+	}
+	for _, summary := range procedure.Filter(unfinished, wanted) {
+		book, err := s.Contracts.Contract(ctx, summary.ID)
+		if procedure.AsError(err) != nil {
+			continue
+		}
+		if err != nil {
+			return nil, err
+		}
+		desk, err := s.Reader.CaseDesk(ctx, access.Everything, book.Case)
+		if err != nil && !procedure.IsNotFound(err) {
+			return nil, err
+		}
+		c := runningContract{id: summary.ID, book: book, kase: desk.Case}
+		if !summary.Annulled { // the tasks are about the contract that replaces it
+			c.tasks = procedure.Filter(desk.Tasks, record.Task.Unfinished)
+		}
+		list = append(list, c)
+	}
+	return list, nil
+}
+
+// listContractDuties returns the duties under the wanted contracts.
+func (s *Service) listContractDuties(ctx context.Context, wanted func(contracts.Summary) bool) (duties []awaited.Duty, _ error) {
+	running, err := s.loadRunningContracts(ctx, wanted)
+	if err != nil {
+		return nil, err
+	}
+	reminderDays := map[string]int{} // by buyer
+	for _, c := range running {
+		if _, known := reminderDays[c.book.Unit]; !known {
+			limits, err := s.loadLimits(ctx, c.book.Unit, "")
+			if err != nil {
+				return nil, err
+			}
+			reminderDays[c.book.Unit] = limits.Remind
+		}
+		found, err := s.listDutiesUnder(ctx, c, reminderDays[c.book.Unit])
+		if err != nil {
+			return nil, err
+		}
+		duties = append(duties, found...)
+	}
+	return duties, nil
+}
+
+// listDutiesUnder returns the duties under one contract. Of one that cannot be performed, only its removal is owed.
+func (s *Service) listDutiesUnder(ctx context.Context, c runningContract, reminderDays int) ([]awaited.Duty, error) {
+	isCancelled, err := s.isCancelled(ctx, c)
+	if err != nil {
+		return nil, err
+	}
+	if isCancelled || c.book.Rejected() {
+		d := c.newDuty("void", "作废登记", c.book.Entries[len(c.book.Entries)-1])
+		d.Note = "复核没有通过，不能支付"
+		if isCancelled {
+			d.Note = cancelledText(c.book)
+		}
+		return []awaited.Duty{d}, nil
+	}
+	duties, err := s.listReviewDuties(ctx, c)
+	if err != nil {
+		return nil, err
+	}
+	obligations, err := s.listUnaskedObligations(ctx, c)
+	if err != nil {
+		return nil, err
+	}
+	for _, o := range obligations {
+		remindOn := o.Day.AddDays(-reminderDays)
+		isForLater := o.Kind == contracts.ToAccept || o.Kind == contracts.ToRefund
+		if isForLater && calendar.DateOf(s.Clock.Now()).Before(remindOn) {
+			continue
+		}
+		d, err := s.newObligationDuty(ctx, c, o)
+		if err != nil {
+			return nil, err
+		}
+		d.RemindOn = remindOn
+		d.Announced = isForLater // by that reminder
+		duties = append(duties, d)
+	}
+	return duties, nil
+}
+
+// isCancelled reports whether the case has cancelled a contract whose book does not say so yet.
+func (s *Service) isCancelled(ctx context.Context, c runningContract) (bool, error) {
+	if s.Hooks[c.kase.Kind].SignedContract == nil || c.book.Channel == rules.Grant || c.book.Termination() != nil {
+		return false, nil
+	}
+	signed, err := s.loadSignedContract(ctx, c.kase)
+	return signed == nil || c.book.Signed.Before(signed.Earliest), err
+}
+
+// newDuty returns a duty of the buyer's office that an entry has caused.
+func (c runningContract) newDuty(key, title string, cause contracts.Entry) awaited.Duty {
+	return awaited.Duty{
+		Key: fmt.Sprintf("contract/%s/%s/%d", c.id, key, cause.Seq), Title: title, Matter: c.book.Title, Page: "/contracts/" + url.PathEscape(c.id),
+		Case: c.kase, Contract: c.id, Holders: []procedure.Holder{{Unit: c.book.Unit, Role: procedure.StreetOffice}},
+		Author: cause.By.User, Since: cause.At,
+	}
+}
+
+// newObligationDuty returns the duty for an obligation. Money is paid out by the cashier, if the street has one.
+func (s *Service) newObligationDuty(ctx context.Context, c runningContract, o contracts.Obligation) (awaited.Duty, error) {
+	d := c.newDuty(string(o.Kind)+o.Of, o.Title, o.Cause)
+	d.Day = o.Day
+	d.HasDeadline = !o.Day.IsZero()
+	if o.Fen > 0 {
+		d.Payment = &awaited.Payment{Fen: o.Fen}
+	}
+	if o.Kind == contracts.ToPay || o.Kind == contracts.ToRefund {
+		d.Payment.Payee = c.book.Provider.Label()
+		d.Pressing = c.book.Channel != rules.Grant // the law sets no day for a grant
+		units, err := s.Access.Units(ctx)
+		if err != nil {
+			return d, err
+		}
+		cashier := procedure.Holder{Unit: record.Tree(units).Successor(c.book.Unit), Role: procedure.StreetCashier}
+		manned, err := s.Reader.Manned(ctx, cashier, s.Clock.Today())
+		if err != nil {
+			return d, err
+		}
+		if manned {
+			d.Holders = []procedure.Holder{cashier}
+		}
+	}
+	includesIt := func(t record.Task) bool { return canPay(t) && t.Day == "" && t.Holder.IsSame(d.Holders[0]) }
+	d.Task = procedure.First(c.tasks, includesIt).ID
+	return d, nil
+}
+
+// listReviewDuties returns a duty for each entry that waits for a second person. It has the deadline of a payment that waits for it.
+func (s *Service) listReviewDuties(ctx context.Context, c runningContract) (duties []awaited.Duty, err error) {
+	for _, e := range c.book.Entries {
+		if !c.book.AwaitsReview(e.Seq) {
+			continue
+		}
+		d := c.newDuty("review", "复核"+describeReviewed(c.book, e), e)
+		d.Note = c.book.Provider.Label() + " · 合同金额 " + rules.Yuan(c.book.Total()) + " 元"
+		d.Except = []string{e.By.User}
+		d.Announced = true
+		d.Pressing = true
+		d.Holders = procedure.Map(budgetReviewerRoles, func(r procedure.Role) procedure.Holder { return procedure.Holder{Unit: c.book.Unit, Role: r} })
+		if c.book.NeedsHead(e.Seq) {
+			if d.Holders, err = s.contractReviewers(ctx, c.book, e.Seq); err != nil {
+				return nil, err
+			}
+		}
+		for _, o := range c.book.Obligations() {
+			if o.Review == e.Seq && (d.Day.IsZero() || o.Day.Before(d.Day)) {
+				d.Day = o.Day
+			}
+		}
+		d.HasDeadline = !d.Day.IsZero()
+		asksReviewer := func(t record.Task) bool { return canPay(t) && t.Day != "" && t.Post().IsSame(d.Holders[0]) }
+		if e.Seq != contracts.Registration || !slices.ContainsFunc(c.tasks, asksReviewer) {
+			duties = append(duties, d)
+		}
+	}
+	return duties, nil
+}

@@ -1,0 +1,95 @@
+package api
+
+import (
+	"context"
+	"slices"
+
+	"gongzhi/features/purchases/contracts"
+	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// Which obligations of a contract the tasks of its case ask for. The others are duties.
+
+func canPay(t record.Task) bool { return slices.ContainsFunc(t.Options, procedure.Option.IsPayment) }
+
+func (s *Service) settlesAll(t record.Task) bool {
+	return slices.Contains(s.Hooks[t.Kind].SettlingStages, t.Stage)
+}
+
+// listUnaskedObligations returns the obligations that can be met now, and that no task with a deadline asks for.
+func (s *Service) listUnaskedObligations(ctx context.Context, c runningContract) ([]contracts.Obligation, error) {
+	all := c.book.Obligations()
+	asked := procedure.FlatMap(c.tasks, func(t record.Task) []contracts.Obligation { return s.listMoneyAskedBy(t, all) })
+	stages := s.Hooks[c.kase.Kind].AcceptanceStages
+	willAsk := len(stages) > 0 && c.kase.State.Open() // for the acceptance, when the milestone has ended
+	isAccepting := slices.ContainsFunc(c.tasks, func(t record.Task) bool { return slices.Contains(stages, t.Stage) })
+	if willAsk && !isAccepting {
+		waits, err := s.Cases.Lists.OpenWaits(ctx, []string{c.kase.Number})
+		if err != nil {
+			return nil, err
+		}
+		isAboutToEnd := func(w record.Wait) bool { return w.Outside && w.Until != nil && !w.Until.After(s.Clock.Now()) }
+		isAccepting = slices.ContainsFunc(waits, isAboutToEnd)
+	}
+	return slices.DeleteFunc(all, func(o contracts.Obligation) bool {
+		if o.Kind == contracts.ToAccept {
+			return isAccepting || willAsk && s.Clock.Now().Before(o.Day.End())
+		}
+		return o.Review != 0 || slices.ContainsFunc(asked, func(a contracts.Obligation) bool { return a.Kind == o.Kind && a.Of == o.Of })
+	}), nil
+}
+
+// listMoneyAskedBy returns the payments or the recovery that a task asks for by a deadline. A paying task asks for what is due on
+// its own day or, since that day can move, for what is due first.
+func (s *Service) listMoneyAskedBy(t record.Task, all []contracts.Obligation) []contracts.Obligation {
+	money := procedure.Filter(all, func(o contracts.Obligation) bool { return o.Kind == contracts.ToPay || o.Kind == contracts.ToRecover })
+	if s.settlesAll(t) {
+		return money
+	}
+	if s.Hooks[t.Kind].PaysAcceptedWorkOnly {
+		money = slices.DeleteFunc(money, func(o contracts.Obligation) bool { return o.Advance || o.Kind == contracts.ToRecover })
+	}
+	if !canPay(t) || t.Day == "" && !t.Paused || len(money) == 0 {
+		return nil
+	}
+	dueOn := func(day string) []contracts.Obligation {
+		return procedure.Filter(money, func(o contracts.Obligation) bool { return o.Day.String() == day })
+	}
+	if own := dueOn(t.Day); len(own) > 0 {
+		return own
+	}
+	first := slices.MinFunc(money, func(a, b contracts.Obligation) int { return a.Day.Compare(b.Day) })
+	return dueOn(first.Day.String())
+}
+
+// findTaskPayment implements cases.Extension.Payment. Only those who may read the contract get its sum and its provider.
+func (s *Service) findTaskPayment(ctx context.Context, t record.Task) (_ *awaited.Payment, isBooked bool, _ error) {
+	if !canPay(t) && !s.settlesAll(t) {
+		return nil, false, nil
+	}
+	running, err := s.loadRunningContracts(ctx, func(c contracts.Summary) bool { return c.IsInForceFor(t.Case) })
+	if err != nil || len(running) == 0 {
+		return nil, false, err
+	}
+	b := running[0].book
+	units, err := s.Access.Units(ctx)
+	if err != nil || !s.canSeeAnyUnit(ctx, append([]string{b.Unit}, b.Communities...), units) {
+		return nil, true, err
+	}
+	asked := s.listMoneyAskedBy(t, b.Obligations())
+	if len(asked) == 0 {
+		return nil, true, nil
+	}
+	var payment awaited.Payment
+	for _, o := range asked {
+		if o.Kind == asked[0].Kind {
+			payment.Fen += o.Fen
+		}
+	}
+	if asked[0].Kind == contracts.ToPay {
+		payment.Payee = b.Provider.Label()
+	}
+	return &payment, true, nil
+}

@@ -1,0 +1,81 @@
+package contracts
+
+import (
+	"strconv"
+
+	"gongzhi/calendar"
+)
+
+// ObligationKind is what the buyer has to do.
+type ObligationKind string
+
+// The kinds of obligation.
+const (
+	ToPay     ObligationKind = "pay"     // what is owed for a milestone
+	ToAccept  ObligationKind = "accept"  // a milestone
+	ToRecover ObligationKind = "recover" // what was paid too much
+	ToRefund  ObligationKind = "refund"  // a deposit
+)
+
+// Obligation is something that the buyer still has to do under a contract, by a day.
+type Obligation struct {
+	Kind    ObligationKind
+	Of      string // tells it from others of its kind: the milestone's number, or the kind of deposit
+	Title   string // without the sum
+	Fen     int64
+	Day     calendar.Date
+	Advance bool
+	// Cause is the last entry that has made a payment or an acceptance due, such as a reversal. For the others it is the registration.
+	Cause Entry
+	// Review is the number of the entry whose review a payment waits for, or 0.
+	Review int
+}
+
+// Obligations lists what is still to be paid, accepted, recovered or refunded. It omits payments that are not payable.
+func (b *Book) Obligations() (list []Obligation) {
+	if b.Void {
+		return nil
+	}
+	for i, s := range b.Stages {
+		number := strconv.Itoa(i + 1)
+		if owed := s.Accepted - s.Paid; owed > 0 && b.isPayable(i) {
+			list = append(list, Obligation{Kind: ToPay, Of: number, Title: "支付“" + s.Name + "”", Fen: owed, Day: s.PayBy,
+				Advance: s.Advance, Cause: b.findLastCause(i + 1), Review: b.findBlockingReview(s)})
+		}
+		if !s.Settled() {
+			list = append(list, Obligation{Kind: ToAccept, Of: number, Title: "“" + s.Name + "”完成并验收", Day: s.Due, Cause: b.findLastCause(i + 1)})
+		}
+	}
+	if back := b.Overpayment(); back > 0 {
+		list = append(list, Obligation{Kind: ToRecover, Title: "收回" + b.surplusName(), Fen: back, Day: b.repaymentDeadline(), Cause: b.Entries[0]})
+	}
+	for _, bond := range b.Bonds {
+		if b.Returned(bond.Kind).IsZero() {
+			list = append(list, Obligation{Kind: ToRefund, Of: string(bond.Kind), Title: "退还" + bond.Kind.Title(), Fen: bond.Fen, Day: bond.Due,
+				Cause: b.Entries[0]})
+		}
+	}
+	return list
+}
+
+// findLastCause returns the last acceptance of a milestone or reversal of its acceptance or payment, or else the registration.
+func (b *Book) findLastCause(milestone int) Entry {
+	last := b.Entries[0]
+	for _, e := range b.Entries {
+		subject := b.Subject(e)
+		isCause := subject.Acceptance != nil || e.Undo != nil && subject.Payment != nil
+		if isCause && subject.milestoneNumber() == milestone {
+			last = e
+		}
+	}
+	return last
+}
+
+func (b *Book) findBlockingReview(s Stage) int {
+	for _, seq := range []int{Registration, s.seq} {
+		if b.AwaitsReview(seq) && b.Entries[seq-1].Pending {
+			return seq
+		}
+	}
+	return 0
+}

@@ -1,0 +1,171 @@
+package cases
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"strings"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// AllDuties returns every duty that somebody waits for, the earliest first. With the error of a source it returns the other duties.
+func (s *Service) AllDuties(ctx context.Context) ([]awaited.Duty, error) {
+	duties, failure := s.collectDuties(ctx, func(source awaited.DutySource) ([]awaited.Duty, error) {
+		return source.List(ctx, awaited.DutyFilter{})
+	})
+	duties = slices.DeleteFunc(duties, func(d awaited.Duty) bool { return d.Optional })
+	if err := s.planDuties(ctx, duties); err != nil {
+		return nil, err
+	}
+	return duties, failure
+}
+
+// collectDuties returns what read finds in all sources, also if some fail. A merged unit's duties go to its successor.
+func (s *Service) collectDuties(ctx context.Context, read func(awaited.DutySource) ([]awaited.Duty, error)) (all []awaited.Duty, failure error) {
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return nil, err
+	}
+	withNames := func(h procedure.Holder) procedure.Holder {
+		h.Unit = record.Tree(units).Successor(h.Unit)
+		h.UnitName = units[h.Unit].Name
+		h.RoleName = h.Role.Title()
+		return h
+	}
+	for _, source := range s.DutySources {
+		found, err := read(source)
+		failure = errors.Join(failure, err)
+		for _, d := range found {
+			d.Holders = procedure.Map(d.Holders, withNames)
+			d.Matter = cmp.Or(d.Matter, d.Case.Title)
+			all = append(all, d)
+		}
+	}
+	return all, failure
+}
+
+// planDuties sets the day, the superior and the vacancy of each duty, and sorts the duties by their days.
+func (s *Service) planDuties(ctx context.Context, duties []awaited.Duty) error {
+	if err := s.Lists.PlanDuties(ctx, duties, s.Clock.Today()); err != nil {
+		return err
+	}
+	staffing := &cachedStaffing{Staffing: s.People, people: map[procedure.Holder][]procedure.Person{}}
+	for i, d := range duties {
+		mayAct := func(p procedure.Person) bool { return !slices.Contains(d.Except, p.User) }
+		var held []procedure.Holder
+		for _, h := range d.Holders {
+			people, err := staffing.Incumbents(ctx, h, s.Clock.Today())
+			if err != nil {
+				return err
+			}
+			if h.User != "" || slices.ContainsFunc(people, mayAct) { // a source names only persons who can act
+				held = append(held, h)
+			}
+		}
+		if duties[i].Vacant = len(held) == 0; !duties[i].Vacant {
+			duties[i].Holders = held
+		}
+	}
+	slices.SortFunc(duties, func(a, b awaited.Duty) int { return cmp.Or(a.Day.Compare(b.Day), cmp.Compare(a.Key, b.Key)) })
+	return nil
+}
+
+// listOwnDuties returns the duties that a user may do, without planning them.
+func (s *Service) listOwnDuties(ctx context.Context, who *access.Principal) ([]awaited.Duty, error) {
+	posts := slices.Clone(who.Posts)
+	for _, r := range who.Represents {
+		posts = append(posts, r.Posts...)
+	}
+	duties, err := s.collectDuties(ctx, func(source awaited.DutySource) ([]awaited.Duty, error) {
+		concerned := procedure.Filter(posts, func(p record.Post) bool { return len(source.Roles) == 0 || slices.Contains(source.Roles, p.Role) })
+		if len(concerned) == 0 {
+			return nil, nil
+		}
+		return source.List(ctx, awaited.DutyFilter{Units: listUnitsAround(concerned, who.Units()), User: who.User.ID})
+	})
+	return slices.DeleteFunc(duties, func(d awaited.Duty) bool { return findOwnHolder(who, d) < 0 }), err
+}
+
+// listUnitsAround returns the units in which duties of some posts can arise: those below and above the posts' units, and all of
+// the area for a post that serves a whole district.
+func listUnitsAround(posts []record.Post, units record.Tree) []string {
+	codes := []string{}
+	paths := procedure.Map(posts, func(p record.Post) string {
+		if slices.Contains(access.DistrictRoles, p.Role) {
+			return record.AreaOf(units[p.Unit])
+		}
+		return units[p.Unit].Path
+	})
+	for code, u := range units {
+		isInLine := func(path string) bool { return strings.HasPrefix(u.Path, path) || strings.HasPrefix(path, u.Path) }
+		if slices.ContainsFunc(paths, isInLine) {
+			codes = append(codes, code)
+		}
+	}
+	return codes
+}
+
+// findOwnHolder returns the index of the holder as which a user may do a duty, or -1. A deputy acts for a post, but not for a named
+// person, and in a contract only if all procedures are delegated to him.
+func findOwnHolder(who *access.Principal, d awaited.Duty) int {
+	if slices.Contains(d.Except, who.User.ID) {
+		return -1
+	}
+	kind := d.Case.Kind
+	if d.Contract != "" {
+		kind = ""
+	}
+	return slices.IndexFunc(d.Holders, func(h procedure.Holder) bool {
+		if h.User != "" {
+			return h.User == who.User.ID
+		}
+		_, holds := who.ActorFor(h, kind)
+		return holds
+	})
+}
+
+// FindOfficers returns the holders of a duty that officers of a unit's area do in person: those who have one of the roles and are
+// not in except, the district's before the city's. If there is nobody, it returns the vacant post of the first role.
+func (s *Service) FindOfficers(ctx context.Context, unit string, roles []procedure.Role, except ...string) ([]procedure.Holder, error) {
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return nil, err
+	}
+	posts, err := s.Access.Reader.Officers(ctx, s.Clock.Today(), roles...)
+	if err != nil {
+		return nil, err
+	}
+	areaOf := func(p record.Post) string { return record.AreaOf(units[p.Unit]) }
+	posts = slices.DeleteFunc(posts, func(p record.Post) bool {
+		return slices.Contains(except, p.User) || !access.InArea(units[unit], areaOf(p))
+	})
+	slices.SortStableFunc(posts, func(a, b record.Post) int { return len(areaOf(b)) - len(areaOf(a)) })
+	var holders []procedure.Holder
+	for _, p := range posts {
+		if slices.ContainsFunc(holders, func(h procedure.Holder) bool { return h.User == p.User }) {
+			continue
+		}
+		named, err := s.nameIncumbents(ctx, procedure.Holder{Unit: p.Unit, Role: p.Role, User: p.User})
+		if err != nil {
+			return nil, err
+		}
+		holders = append(holders, named...)
+	}
+	if len(holders) == 0 {
+		return []procedure.Holder{{Unit: cmp.Or(access.DistrictOf(unit, units), unit), Role: roles[0]}}, nil
+	}
+	return holders, nil
+}
+
+// nameIncumbents returns those who hold a post today, each as a holder by name.
+func (s *Service) nameIncumbents(ctx context.Context, post procedure.Holder) ([]procedure.Holder, error) {
+	people, err := s.Incumbents(ctx, post, s.Clock.Today())
+	return procedure.Map(people, func(p procedure.Person) procedure.Holder {
+		return procedure.Holder{Unit: post.Unit, Role: post.Role, User: p.User, UserName: p.Name}
+	}), err
+}

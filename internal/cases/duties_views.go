@@ -1,0 +1,132 @@
+package cases
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/access"
+	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// DutyView is work that somebody owes and that no task asks for.
+type DutyView struct {
+	ID       string              `json:"id"`
+	Title    string              `json:"title" doc:"what is to be done"`
+	Matter   string              `json:"matter" doc:"what it is about"`
+	Case     string              `json:"case,omitempty"`
+	Kind     procedure.Kind      `json:"kind,omitempty"`
+	Holder   procedure.Holder    `json:"holder"`
+	Vacant   bool                `json:"vacant,omitempty" doc:"nobody can do it"`
+	My       bool                `json:"my"`
+	Page     string              `json:"page,omitempty" doc:"the console's page on which it is done; for its holders only"`
+	Note     string              `json:"note,omitempty" doc:"for its holders only"`
+	Payment  *awaited.Payment    `json:"payment,omitempty" doc:"for its holders only"`
+	Task     string              `json:"task,omitempty" doc:"a task without a deadline that includes this work"`
+	Since    time.Time           `json:"since"`
+	Day      string              `json:"day,omitempty" doc:"the last day of its deadline"`
+	Left     *procedure.TimeLeft `json:"left,omitempty"`
+	Card     string              `json:"card,omitempty" doc:"yellow or red"`
+	Expected string              `json:"expected,omitempty" doc:"the day by which it is expected, if it has no deadline"`
+	Optional bool                `json:"optional,omitempty" doc:"nobody waits for it"`
+}
+
+// OwnDuties returns the duties that the user may do, the earliest first.
+func (s *Service) OwnDuties(ctx context.Context) ([]DutyView, error) {
+	duties, err := s.listOwnDuties(ctx, access.From(ctx))
+	if err != nil {
+		return nil, err
+	}
+	if err := s.planDuties(ctx, duties); err != nil {
+		return nil, err
+	}
+	return s.viewDuties(ctx, duties)
+}
+
+// LateDuties returns the late duties that the user holds, or that are reported to him.
+func (s *Service) LateDuties(ctx context.Context) ([]DutyView, error) {
+	duties, err := s.AllDuties(ctx)
+	if err != nil {
+		return nil, err
+	}
+	who := access.From(ctx)
+	return s.viewDuties(ctx, procedure.Filter(duties, func(d awaited.Duty) bool {
+		if d.Superior.Unit != "" {
+			d.Holders = append(slices.Clip(d.Holders), d.Superior)
+		}
+		return d.IsLate(s.Clock.Now()) && findOwnHolder(who, d) >= 0
+	}))
+}
+
+// listCaseDuties returns the duties for the page of a case, whoever holds them.
+func (s *Service) listCaseDuties(ctx context.Context, c record.Case) ([]DutyView, error) {
+	duties, err := s.collectDuties(ctx, func(source awaited.DutySource) ([]awaited.Duty, error) {
+		if source.OfCase == nil {
+			return nil, nil
+		}
+		return source.OfCase(ctx, c)
+	})
+	if err != nil || len(duties) == 0 {
+		return nil, err
+	}
+	if err := s.planDuties(ctx, duties); err != nil {
+		return nil, err
+	}
+	return s.viewDuties(ctx, duties)
+}
+
+// CountsWithDuties returns Counts with the number of the user's duties. A failing source is only logged, so that it keeps nobody from
+// signing in.
+func (s *Service) CountsWithDuties(ctx context.Context, who *access.Principal) (record.Counts, error) {
+	counts, err := s.Counts(ctx, who)
+	if err != nil {
+		return counts, err
+	}
+	duties, err := s.listOwnDuties(ctx, who)
+	if err != nil {
+		s.Logger.WarnContext(ctx, "some duties are not counted", "error", err)
+	}
+	var replaced []string
+	for _, d := range duties {
+		switch {
+		case d.Optional:
+		case d.Task != "" && !slices.Contains(replaced, d.Task): // Todo has counted it
+			replaced = append(replaced, d.Task)
+		default:
+			counts.Duties++
+		}
+	}
+	return counts, nil
+}
+
+// viewDuties returns planned duties as the user may read them.
+func (s *Service) viewDuties(ctx context.Context, duties []awaited.Duty) ([]DutyView, error) {
+	cal, err := s.Reader.Calendar(ctx, "")
+	if err != nil {
+		return nil, err
+	}
+	views := []DutyView{}
+	for _, d := range duties {
+		v := DutyView{ID: d.Key, Title: d.Title, Matter: d.Matter, Case: d.Case.Number, Kind: d.Case.Kind, Holder: d.Holders[0],
+			Vacant: d.Vacant, Task: d.Task, Since: d.Since, Optional: d.Optional}
+		if own := findOwnHolder(access.From(ctx), d); own >= 0 {
+			v.My = true
+			v.Holder = d.Holders[own]
+			v.Page = d.Page
+			v.Note = d.Note
+			v.Payment = d.Payment
+		}
+		if d.HasDeadline {
+			v.Day = d.Day.String()
+			v.Card = d.Card(cal, s.Clock.Now())
+			v.Left = FormatTimeLeft(s.timeLeft(calendar.Day, v.Day, nil, false, cal), v.Card)
+		} else {
+			v.Expected = d.Day.String()
+		}
+		views = append(views, v)
+	}
+	return views, nil
+}

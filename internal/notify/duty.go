@@ -1,0 +1,77 @@
+package notify
+
+import (
+	"net/url"
+	"slices"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/domain/awaited"
+	"gongzhi/procedure"
+)
+
+// lateDutiesPage lists the late duties that are reported to its reader.
+const lateDutiesPage = "/desk?tab=overdue"
+
+// DutyMessages returns the messages of the level that a duty has reached, as the timers of a task would cause them. Their sources
+// name the duty, its deadline and the level, so that the outbox drops repeats. The digests take it from there.
+func DutyMessages(d awaited.Duty, cal *calendar.Calendar, now time.Time) (list []Message) {
+	if d.Case.Suspended != nil {
+		return nil
+	}
+	m := Message{At: now, Case: d.Case.Number, Procedure: d.Case.Kind, Contract: d.Contract, Title: d.Matter, TaskTitle: d.Title,
+		Page: d.Page, Except: d.Except}
+	if d.HasDeadline {
+		m.Day = d.Day.String()
+	}
+	add := func(kind Kind, to procedure.Holder) {
+		m.Kind = kind
+		m.To = to
+		m.Source = "duty/" + d.Key + "." + m.Day + "." + string(kind)
+		list = append(list, m)
+	}
+	rung := d.Rung(cal, now)
+	kind := chooseDutyKind(d, rung)
+	if kind == Opened && d.Author != "" {
+		m.Except = append(slices.Clip(m.Except), d.Author)
+	}
+	if kind != "" && !d.Vacant {
+		for _, h := range d.Holders {
+			add(kind, h)
+		}
+	}
+	if rung == procedure.RungEscalate && d.Superior.Unit != "" {
+		m.Who = d.Holders[0].Post()
+		m.Page = lateDutiesPage
+		if m.Case != "" {
+			m.Page = "/cases/" + url.PathEscape(m.Case)
+		}
+		add(Escalated, d.Superior)
+	}
+	return list
+}
+
+// chooseDutyKind returns the kind of message that a duty's holders get at a level, or "". The levels before the last day share one
+// kind, so that there is one such reminder.
+func chooseDutyKind(d awaited.Duty, rung procedure.Rung) Kind {
+	switch {
+	case rung == procedure.RungRed || rung == procedure.RungEscalate:
+		return Red
+	case rung == procedure.RungDue:
+		return Due
+	case rung != "" && d.Contract != "":
+		return Owing
+	case rung != "":
+		return Early
+	case d.Announced:
+		return ""
+	}
+	return Opened
+}
+
+// withholdsDuty reports whether an item is a duty that the weekly digests leave out: a confidential one, or one that DutyMessages has
+// escalated within the last month.
+func (m DigestInput) withholdsDuty(i awaited.Item) bool {
+	isEscalated := i.Reason == awaited.Owed && i.Deadline && i.Superior.Unit != ""
+	return i.Confidential || isEscalated && m.today().Before(i.Day.AddMonths(1))
+}

@@ -1,0 +1,44 @@
+package notify_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/notify"
+	"gongzhi/procedure"
+)
+
+func TestDutyMessages(t *testing.T) {
+	t.Parallel()
+	cal := calendar.Official()
+	friday := calendar.Date{Year: 2026, Month: time.September, Day: 11}
+	const opened, due, red, escalated = "09-01 00 opened", "09-11 09 due", "09-12 00 red", "09-14 09 escalated"
+	for name, c := range map[string]struct {
+		change func(*awaited.Duty)
+		want   []string
+	}{
+		"announced": {func(d *awaited.Duty) { d.Announced = true }, []string{"09-10 09 early", due, red, escalated}},
+		"contract":  {func(d *awaited.Duty) { d.Contract, d.RemindOn = "c1", friday.AddDays(-7) }, []string{opened, "09-04 09 owing", due, red, escalated}},
+		"expected":  {func(d *awaited.Duty) { d.HasDeadline = false }, []string{opened}},
+		"vacant":    {func(d *awaited.Duty) { d.Vacant = true }, []string{escalated}},
+		"suspended": {func(d *awaited.Duty) { d.Case.Suspended = &procedure.Suspension{} }, nil},
+	} {
+		d := awaited.Duty{Key: "k", Day: friday, HasDeadline: true, Holders: []procedure.Holder{{Unit: "01"}}, Superior: procedure.Holder{Unit: "XW"}}
+		c.change(&d)
+		var got []string
+		sent := map[string]bool{}
+		for now := friday.AddDays(-10).Start(); now.Before(friday.AddDays(20).Start()); now = now.Add(time.Hour) {
+			for _, m := range notify.DutyMessages(d, cal, now) {
+				if !sent[m.Source] {
+					got = append(got, now.In(calendar.Zone).Format("01-02 15 ")+string(m.Kind))
+				}
+				sent[m.Source] = true
+			}
+		}
+		require.Equal(t, c.want, got, name)
+	}
+}

@@ -1,0 +1,19 @@
+package caseapi
+
+import (
+	"context"
+
+	"gongzhi/internal/cases"
+	"gongzhi/server/rest"
+)
+
+type dutiesInput struct {
+	Box string `query:"box" enum:"todo,overdue" default:"todo" doc:"todo: the caller's own; overdue: the late ones that he holds or that are reported to him"`
+}
+
+func (s *Service) listDuties(ctx context.Context, in *dutiesInput) (*rest.Reply[[]cases.DutyView], error) {
+	if in.Box == "overdue" {
+		return rest.ReplyOf(s.Cases.LateDuties(ctx))
+	}
+	return rest.ReplyOf(s.Cases.OwnDuties(ctx))
+}

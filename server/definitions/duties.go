@@ -1,0 +1,59 @@
+package definitions
+
+import (
+	"context"
+	"fmt"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/record"
+)
+
+func (s *Service) dutySources() []awaited.DutySource {
+	return []awaited.DutySource{
+		{Roles: access.Reviewers, List: s.listReviewDuties},
+		{Roles: access.Reviewers, List: s.listMigrationDuties},
+	}
+}
+
+// listReviewDuties returns a duty for each draft that waits for a second person.
+func (s *Service) listReviewDuties(ctx context.Context, _ awaited.DutyFilter) (duties []awaited.Duty, _ error) {
+	proposed, err := s.Definitions.ProposedDefinitions(ctx)
+	if err != nil {
+		return nil, err
+	}
+	for _, p := range proposed {
+		d := awaited.Duty{Key: fmt.Sprintf("definition/%s/%d", p.Kind, p.Revision), Title: "复核发布事项", Matter: p.Name,
+			Page: "/definitions/" + string(p.Kind), Except: []string{p.Proposer}, Since: p.At, Pressing: true}
+		if d.Holders, err = s.Cases.FindOfficers(ctx, p.District, access.Reviewers, d.Except...); err != nil {
+			return nil, err
+		}
+		duties = append(duties, d)
+	}
+	return duties, nil
+}
+
+// listMigrationDuties returns a duty for each migration that waits for a second person, or was interrupted.
+func (s *Service) listMigrationDuties(ctx context.Context, _ awaited.DutyFilter) (duties []awaited.Duty, _ error) {
+	migrations, err := s.Definitions.UnfinishedMigrations(ctx)
+	if err != nil {
+		return nil, err
+	}
+	for _, m := range migrations {
+		p, _ := s.Cases.Procedure(m.Kind)
+		d := awaited.Duty{Key: "migration/" + m.ID + "/" + string(m.State), Matter: p.Name, Page: "/definitions/" + string(m.Kind), Since: m.At}
+		if m.State == record.MigrationProposed {
+			d.Title = "复核改按新版办理"
+			d.Except = []string{m.By.User}
+			d.Pressing = true
+		} else {
+			d.Title = "继续改按新版办理"
+			d.Announced = true
+		}
+		if d.Holders, err = s.Cases.FindOfficers(ctx, p.District, access.Reviewers, d.Except...); err != nil {
+			return nil, err
+		}
+		duties = append(duties, d)
+	}
+	return duties, nil
+}

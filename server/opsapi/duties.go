@@ -1,0 +1,90 @@
+package opsapi
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"math"
+	"path"
+	"slices"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/ops"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// draftWatchedDays is how long a batch asks for its confirmation. A batch cannot be declined: one that is not wanted stays a draft.
+const draftWatchedDays = 30
+
+func (s *Service) dutySources() []awaited.DutySource {
+	return []awaited.DutySource{
+		{Roles: slices.Concat(procedure.SeparatedRoles(), access.Confirmers), List: s.listProposalDuties},
+		{Roles: access.Confirmers, List: s.listBatchDuties},
+	}
+}
+
+// listProposalDuties returns a duty for each proposal that waits for a second person.
+func (s *Service) listProposalDuties(ctx context.Context, _ awaited.DutyFilter) (duties []awaited.Duty, _ error) {
+	pending, err := s.Proposals.Proposals(ctx, "/", ops.Pending, "", math.MaxInt32)
+	if err != nil {
+		return nil, err
+	}
+	for _, p := range pending {
+		d, err := s.newProposalDuty(ctx, p)
+		if err != nil {
+			return nil, err
+		}
+		duties = append(duties, d)
+	}
+	return duties, nil
+}
+
+// newProposalDuty returns the duty of those whom checkDecider lets decide a proposal.
+func (s *Service) newProposalDuty(ctx context.Context, p ops.Proposal) (awaited.Duty, error) {
+	d := awaited.Duty{Key: "proposal/" + p.ID, Title: "复核", Matter: p.Label, Note: p.ByName + "提出：" + p.Sentence, Page: "/ops",
+		Except: []string{p.By}, Since: p.At, Pressing: true, Announced: p.Incident == ""}
+	by, err := s.Reader.Post(ctx, p.Post)
+	if err != nil && !procedure.IsNotFound(err) {
+		return d, err
+	}
+	unit := by.Unit
+	if p.Area != "" {
+		unit = path.Base(p.Area)
+	}
+	roles := access.Confirmers
+	if !slices.Contains(ops.Remedies(), p.Remedy) {
+		var w record.Watched
+		if err := json.Unmarshal(p.Order, &w); err != nil {
+			return d, fmt.Errorf("proposal %s cannot be read: %w", p.ID, err)
+		}
+		roles = procedure.SeparatedRoles()
+		if w.Rules == nil {
+			roles = procedure.Filter(roles, func(r procedure.Role) bool { return r != by.Role })
+			d.Except = append(d.Except, w.Subject())
+		}
+	}
+	d.Holders, err = s.Cases.FindOfficers(ctx, unit, roles, d.Except...)
+	return d, err
+}
+
+// listBatchDuties returns a duty for each recent batch that waits for a second person.
+func (s *Service) listBatchDuties(ctx context.Context, _ awaited.DutyFilter) (duties []awaited.Duty, _ error) {
+	drafts, err := s.Batches.DraftBatches(ctx, s.Clock.Now().AddDate(0, 0, -draftWatchedDays))
+	if err != nil {
+		return nil, err
+	}
+	for _, b := range drafts {
+		if !b.Second || b.Confirmer != "" {
+			continue
+		}
+		d := awaited.Duty{Key: "batch/" + b.ID, Title: "复核批量处置", Matter: b.Label, Note: b.ByName + "提出", Page: "/ops/batches/" + b.ID,
+			Except: []string{b.By}, Since: b.At}
+		if d.Holders, err = s.Cases.FindOfficers(ctx, path.Base(b.Area), access.Confirmers, b.By); err != nil {
+			return nil, err
+		}
+		duties = append(duties, d)
+	}
+	return duties, nil
+}

@@ -1,0 +1,83 @@
+package store
+
+import (
+	"context"
+	"database/sql"
+	"time"
+
+	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store/db"
+)
+
+// PlanDuties sets the superior of each duty by the posts that are held on day, and the expected day of those that have no day.
+func (r *Reader) PlanDuties(ctx context.Context, duties []awaited.Duty, day string) error {
+	if len(duties) == 0 {
+		return nil
+	}
+	posts, err := r.readHeldPosts(ctx, day)
+	if err != nil {
+		return err
+	}
+	e := r.newExpectations()
+	for i, d := range duties {
+		holder := d.Holders[0]
+		if !d.Confidential {
+			duties[i].Superior = posts.Superior(holder, procedure.Seat{}, holder.Unit)
+		}
+		if !d.Day.IsZero() || d.Optional {
+			continue
+		}
+		planner, err := e.plannerOf(ctx, holder.Unit)
+		if err != nil {
+			return err
+		}
+		duties[i].Day = planner.ExpectedDay(d.Since)
+	}
+	return nil
+}
+
+// RecentCases returns the cases of some kinds that are open or have changed since a moment, the one that has changed last first.
+// units are those that have filed them; nil means all.
+func (r *Reader) RecentCases(ctx context.Context, kinds []procedure.Kind, units []string, since time.Time) ([]record.Case, error) {
+	if len(kinds) == 0 {
+		return nil, nil
+	}
+	recent := r.casesOfKinds(kinds, where("open = FALSE AND changed_at >= ?", db.Micros(since)))
+	q := r.joinByLookup(r.db.Read(ctx), recent, "case_number", casesTable, "number")
+	if units != nil {
+		q = q.Where("unit IN ?", units)
+	}
+	return db.Bodies[record.Case](q.Order("changed_at DESC, number"), "the recent cases")
+}
+
+// WaitingPreparations returns the preparations of some units that wait for their signers. nil means all units.
+func (r *Reader) WaitingPreparations(ctx context.Context, units []string) ([]record.Preparation, error) {
+	q := r.db.Read(ctx).Where("state = 'waiting'").Order("id")
+	if units != nil {
+		q = q.Where("unit || '' IN ?", units) // the index of units would lead through all that were ever submitted
+	}
+	return db.List(q, "the waiting preparations", r.vault.decryptPreparation)
+}
+
+// ProposedDefinitions returns the drafts that wait for their review. Each was proposed at its proposer's last audit entry about it.
+func (r *Reader) ProposedDefinitions(ctx context.Context) ([]record.ProposedDefinition, error) {
+	scan := func(rows *sql.Rows) (p record.ProposedDefinition, err error) {
+		var at int64
+		err = rows.Scan(&p.Kind, &p.District, &p.Revision, &p.Proposer, &p.Name, &at)
+		p.At = db.Moment(at)
+		return p, err
+	}
+	return db.Gather(r.db.Read(ctx), "the proposed definitions", scan, `SELECT d.kind, d.district, d.revision, d.proposer,
+		coalesce(deeds.name, d.kind), coalesce(deeds.at, 0) FROM definitions AS d
+		LEFT JOIN deeds ON deeds.seq = (SELECT max(own.seq) FROM deeds AS own WHERE own.thing = d.kind AND own.by_user = d.proposer)
+		WHERE d.proposer <> '' ORDER BY d.kind`)
+}
+
+// UnfinishedMigrations returns the orders to migrate cases that wait for their review, or have not been carried out to their end.
+func (r *Reader) UnfinishedMigrations(ctx context.Context) ([]record.Migration, error) {
+	states := []record.MigrationState{record.MigrationProposed, record.MigrationRunning}
+	q := r.db.Read(ctx).Model(&definitionMigrationRow{}).Where("? IN ?", r.bodyMember("state"), states)
+	return db.Bodies[record.Migration](q.Order("kind"), "the unfinished migrations")
+}

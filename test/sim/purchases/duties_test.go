@@ -1,0 +1,115 @@
+package purchases
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/cases"
+	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/notify"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/test/sim"
+)
+
+func countsOf(a *sim.Actor) (counts record.Counts) {
+	a.Get("/tasks/counts").Must().Into(&counts)
+	return counts
+}
+
+func dutyTitles(a *sim.Actor) []string {
+	return procedure.Map(sim.DutiesOf(a), func(d cases.DutyView) string { return d.Title })
+}
+
+func TestDuties_AnAdvanceIsListedRemindedAndEscalatedUntilItIsPaid(t *testing.T) {
+	playTender(t, func(s *scriptedTender) {
+		w, cashier := s.w, s.appointToFinance(s.street, "出纳")
+		first, _ := s.signHalves()
+		require.Len(t, sim.DutiesOf(cashier), 1)
+		advance := sim.DutiesOf(cashier)[0]
+		payee := s.contractOf(s.c).Terms.Provider.Name
+		require.Equal(t, &awaited.Payment{Fen: 360_000_00, Payee: payee}, advance.Payment)
+		require.Equal(t, []int{0, 1}, []int{countsOf(cashier).Todo, countsOf(cashier).Duties})
+		require.Equal(t, []string{"登记公告的发布情况"}, dutyTitles(s.clerk()))
+		require.Empty(t, sim.ViolationsOf(w, w.CheckDesks))
+		hidden := sim.PlantedFault{On: "GET /duties", From: `(?s).+`, To: "[]"}
+		require.Contains(t, sim.ViolationsWithFault(s.c, hidden, w.CheckDesks), "desk.payment")
+		require.Contains(t, sim.ViolationsWithFault(s.c, hidden, func() { w.CheckDutyShown(advance.Page, cashier) }), "desk.duty")
+
+		s.hear(first, procedure.Satisfied, "按时上门")
+		s.enter(s.clerk(), s.c, "acceptance", acceptanceOf(2, sim.Object{"verdict": "passed"})).Must()
+		require.Equal(t, &awaited.Payment{Fen: 270_000_00, Payee: payee}, sim.DeskTasksOf(cashier, s.c.Number)[0].Payment)
+		require.Equal(t, []string{advance.Title}, dutyTitles(cashier), "the task asks for the period, and not for the advance")
+		noTasks := sim.PlantedFault{On: "GET /tasks ", From: `(?s).+`, To: "{}"}
+		require.Contains(t, sim.ViolationsWithFault(s.c, noTasks, w.CheckDesks), "desk.task")
+
+		for n := range 3 {
+			w.Advance(sim.AtHour(sim.AddWorkingDays(s.contractOf(s.c).Stages[0].PayBy, 3+n), 10))
+			w.RunPeriodicWork()
+		}
+		head := w.Actor(s.street, procedure.StreetHead)
+		told := func(a *sim.Actor, kind notify.Kind) int {
+			return strings.Count(strings.Join(sim.MessagesOf(a, kind), ""), advance.Title)
+		}
+		require.Equal(t, []int{1, 3}, []int{told(cashier, notify.Red), told(cashier, notify.Daily)})
+		require.Equal(t, []int{1, 0}, []int{told(head, notify.Escalated), told(head, notify.Weekly)})
+		require.True(t, head.Get("/duties?box=overdue").Mentions(advance.Title))
+		require.False(t, w.Auditor.Get("/duties?box=overdue").Mentions(advance.Title))
+		require.True(t, w.Operator.Get("/incidents?kind=overdue").Mentions(advance.Title))
+		onPage := procedure.First(w.ReadPage(s.c.Number).Duties, func(d cases.DutyView) bool { return d.Title == advance.Title })
+		require.Equal(t, []string{advance.ID, procedure.CardRed}, []string{onPage.ID, onPage.Card})
+		require.Nil(t, onPage.Payment, "the reader does not hold it")
+
+		w.Dismiss(cashier)
+		require.Contains(t, dutyTitles(s.clerk()), advance.Title)
+		s.enter(s.clerk(), s.c, "payment", sim.Object{"milestone": 1, "fen": 360_000_00, "voucher": "P-1"}).Must()
+		w.RunPeriodicWork()
+		require.NotContains(t, dutyTitles(s.clerk()), advance.Title)
+		require.False(t, w.Operator.Get("/incidents?kind=overdue").Mentions(advance.Title))
+	})
+}
+
+func TestDuties_ALateAcceptanceAndAPaymentThatCameBackAreListed(t *testing.T) {
+	playSmall(t, func(s scriptedSmall) {
+		w, cashier, head := s.w, s.appointToFinance(s.street, "出纳"), s.w.Actor(s.street, procedure.StreetHead)
+		c := s.signWithAdvance()
+		require.Empty(t, w.ReadPage(c.Number).Duties, "a task asks for the review")
+		s.enter(head, c, "review", sim.Object{"seq": 1, "approved": true}).Must()
+		require.Empty(t, w.ReadPage(c.Number).Duties, "a task asks for the advance")
+		s.enter(cashier, c, "payment", sim.Object{"milestone": 1, "fen": 10_000_00, "voucher": "P-1"}).Must()
+
+		w.Advance(w.Now().AddDate(0, 0, 50))
+		acceptance := sim.DutiesOf(s.clerk())[0]
+		require.Equal(t, []string{procedure.CardRed, s.task(c, "performance").ID}, []string{acceptance.Card, acceptance.Task})
+		require.Zero(t, countsOf(s.clerk()).Duties, "it is counted as its task")
+
+		s.enter(s.clerk(), c, "acceptance", acceptanceOf(2, sim.Object{"verdict": "passed"})).Must()
+		s.enter(cashier, c, "payment", sim.Object{"milestone": 2, "fen": 30_000_00, "voucher": "P-2"}).Must()
+		require.False(t, c.Open())
+		s.enter(head, c, "undo", sim.Object{"seq": s.contractOf(c).Lines[0].Seq, "why": "银行退回，账号有误"}).Must()
+		w.RunPeriodicWork()
+		require.EqualValues(t, 30_000_00, sim.DutiesOf(cashier)[0].Payment.Fen)
+		require.Len(t, w.ReadPage(c.Number).Duties, 1)
+		require.Contains(t, sim.MessagesOf(cashier, notify.Opened)[0], "支付“全部完成”")
+
+		w.Dismiss(cashier)
+		sim.DismissAll(w, s.street, procedure.StreetOffice)
+		w.RunPeriodicWork()
+		require.Contains(t, strings.Join(sim.MessagesOf(w.Operator, notify.Incident), ""), "「支付“全部完成”」无人可办")
+	})
+}
+
+func TestDuties_TheRowOfABillShowsItsSumAndPayee(t *testing.T) {
+	playSmall(t, func(s scriptedSmall) {
+		cashier := s.appointToFinance(s.street, "出纳")
+		c := s.file(3000, sim.Object{"version": 2, "supplier": "示例-东风商行"})
+		s.answer(c, "approval", "agree", nil).Must()
+		require.Nil(t, sim.DeskTasksOf(s.clerk(), c.Number)[0].Payment)
+		s.answer(c, "acceptance", "submit", sim.Object{"accepted_on": s.w.Today().String(), "final": 2800_00}).Must()
+		payment := sim.DeskTasksOf(cashier, c.Number)[0].Payment
+		require.EqualValues(t, 2800_00, payment.Fen)
+		require.Equal(t, "示例-东风商行", payment.Payee)
+	})
+}

@@ -1,0 +1,25 @@
+import { Link } from "react-router";
+import type { Duty } from "../../api/types";
+import { Payment } from "../../components/Payment";
+import { DueTag, HolderTag } from "../../components/Tags";
+
+/** What is owed in a case besides its tasks. It stands below the case's sentence, also when the case has ended. */
+export function Duties({ duties = [] }: { duties?: Duty[] }) {
+  if (duties.length === 0) {
+    return null;
+  }
+  return (
+    <ul className="case-duties" aria-label="还没有办的事">
+      {duties.map((duty) => (
+        <li key={duty.id}>
+          <strong>还没有办：{duty.title}</strong>
+          <Payment of={duty.payment} />
+          <HolderTag holder={duty.holder} mine={duty.my} />
+          {duty.vacant && <span className="tag tag-red">无人可办</span>}
+          <DueTag {...duty} />
+          {duty.page && <Link to={duty.page}>去办理</Link>}
+        </li>
+      ))}
+    </ul>
+  );
+}

@@ -1,0 +1,27 @@
+import { expect, it } from "vitest";
+import type { Counts, Duty, TaskRow } from "../../api/types";
+import { addDuties, filterDuties, isDuty, mergeRows } from "./duties";
+
+const today = "2027-03-10";
+const task = (id: string, day?: string) => ({ task: { id, day } }) as TaskRow;
+const duty = (id: string, more: Partial<Duty>) => ({ id, matter: "助餐", title: "支付", ...more }) as Duty;
+const duties = [
+  duty("door", { optional: true }),
+  duty("advance", { day: "2027-01-01", card: "red", payment: { fen: 100, payee: "安康养老" } }),
+  duty("acceptance", { day: today, card: "yellow", task: "performance", kind: "small-purchase" }),
+];
+
+it("lists duties among the tasks by their days, and in place of the task that includes them", () => {
+  const rows = mergeRows([task("bill", "2027-03-01"), task("next", "2027-04-01"), task("performance")], duties, "due");
+  expect(rows.map((r) => (isDuty(r) ? r.id : r.task.id))).toEqual(["advance", "bill", "acceptance", "next", "door"]);
+});
+
+it("counts the rows that it lists", () => {
+  const counts = { todo: 3, today: 0, yellow: 0, red: 1 } as Counts;
+  expect(addDuties(counts, duties, today)).toEqual({ todo: 5, today: 1, yellow: 1, red: 2 });
+});
+
+it("filters duties by words and by procedure", () => {
+  expect(filterDuties(duties, { text: "助餐 安康" }, today)).toEqual([duties[1]]);
+  expect(filterDuties(duties, { kind: "small-purchase" }, today)).toEqual([duties[2]]);
+});

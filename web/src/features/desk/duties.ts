@@ -1,0 +1,47 @@
+import type { Counts, Duty, TaskRow } from "../../api/types";
+import type { TaskFilter } from "./api";
+
+/** A row of the desk. */
+export type DeskRow = TaskRow | Duty;
+
+export const isDuty = (row: DeskRow): row is Duty => "matter" in row;
+
+/** The duties that the desk's filter lets through. The server filters the tasks. */
+export function filterDuties(duties: Duty[], { due, kind, text }: Partial<TaskFilter>, today: string): Duty[] {
+  const words = (text ?? "").toLowerCase().split(/\s+/);
+  return duties.filter((duty) => {
+    const shown = [duty.matter, duty.title, duty.case, duty.note, duty.payment?.payee].join(" ").toLowerCase();
+    const isDue = due === "today" ? duty.day === today : !due || duty.card === due;
+    return isDue && (!kind || duty.kind === kind) && words.every((word) => shown.includes(word));
+  });
+}
+
+/** The counts of tasks with the user's duties added, so that each is the length of its list. */
+export function addDuties(counts: Counts, duties: Duty[], today: string): Counts {
+  const replaced = new Set(duties.flatMap((duty) => duty.task ?? []));
+  const count = (due: "today" | "yellow" | "red") => counts[due] + filterDuties(duties, { due }, today).length;
+  return {
+    ...counts,
+    todo: counts.todo + duties.length - replaced.size,
+    today: count("today"),
+    yellow: count("yellow"),
+    red: count("red"),
+  };
+}
+
+const never = "9999";
+const dayOf = (duty: Duty) => duty.day ?? duty.expected ?? never;
+
+/** Puts each duty among the tasks, which keep their order. A duty takes the place of the task that it names. */
+export function mergeRows(tasks: TaskRow[], duties: Duty[], sort: TaskFilter["sort"]): DeskRow[] {
+  const rows: DeskRow[] = tasks.filter((row) => !duties.some((duty) => duty.task === row.task.id));
+  for (const duty of duties) {
+    const comesLater = (row: DeskRow) =>
+      sort === "opened"
+        ? Date.parse(isDuty(row) ? row.since : row.task.opened_at) < Date.parse(duty.since)
+        : (isDuty(row) ? dayOf(row) : row.task.day || never) > dayOf(duty);
+    const at = rows.findIndex(comesLater);
+    rows.splice(at < 0 ? rows.length : at, 0, duty);
+  }
+  return rows;
+}

@@ -30,7 +30,7 @@ type feedbackRow struct {
 	Answer     string
 	AnsweredBy string
 	At         int64
-	ToldAt     int64
+	ToldAt     int64 // only earlier releases read it
 	ClosedAt   int64
 }
 

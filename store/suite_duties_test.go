@@ -43,7 +43,7 @@ func testDutiesInDigests(t *testing.T, b storetest.Bundle) {
 }
 
 func testSourcesOfDuties(t *testing.T, b storetest.Bundle) {
-	ctx, r := t.Context(), openAwaited(t, b)
+	ctx, r := t.Context(), b.Reader()
 	s := storetest.NewScript(storetest.CaseOwn)
 	storetest.AppendAll(t, b, s)
 	c, err := r.Case(ctx, record.Scope{{Everything: true}}, s.Number)

@@ -115,7 +115,7 @@ func (m Message) digestPage() string {
 		return "/desk"
 	case m.Kind == Daily && slices.ContainsFunc(m.Lines, isDuty):
 		return "/desk"
-	case slices.ContainsFunc(m.Lines, isDuty):
+	case isDuty(m.Lines[0]) && len(m.ListedTasks()) == 0:
 		return lateDutiesPage
 	case len(cases) == 0:
 		return m.Lines[0].Page

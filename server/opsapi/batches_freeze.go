@@ -133,7 +133,8 @@ func (s *Service) selectByIncidentFilter(ctx context.Context, in BatchIncidents,
 			return err
 		}
 		for _, i := range page.Items {
-			if in.Stage != "" && i.Facts["stage"] != in.Stage {
+			isOtherStage := in.Stage != "" && i.Facts["stage"] != in.Stage
+			if isOtherStage || i.Facts[ops.FactDuty] != "" {
 				continue
 			}
 			if err := s.selectIncidentCases(ctx, i, f); err != nil {

@@ -21,12 +21,7 @@ func (c *Case) useAnyAction() {
 	for _, t := range c.Tasks[max(0, len(c.Tasks)-4):] {
 		people = append(people, w.WhoMayAnswer(t.Holder)...)
 	}
-	c.useActionAs(Pick(w, people), func(o cases.ActionView) bool { return w.Tape == nil || o.Action == procedure.ActAmend })
-}
-
-// useActionAs has somebody use one of the wanted actions that the case's page offers him, other than an answer.
-func (c *Case) useActionAs(by *Actor, isWanted func(cases.ActionView) bool) {
-	w := c.W
+	by := Pick(w, people)
 	r := by.Get("/cases/" + c.Number)
 	if !r.OK() {
 		return
@@ -39,7 +34,8 @@ func (c *Case) useActionAs(by *Actor, isWanted func(cases.ActionView) bool) {
 	r.Into(&page)
 	offers := slices.DeleteFunc(page.Actions, func(o cases.ActionView) bool {
 		ends := o.Action == procedure.ActWithdraw || o.Action == procedure.ActTerminate
-		return !o.Allowed || o.Action == procedure.ActAnswer || !isWanted(o) || ends && !w.Chance(15)
+		canReplay := w.Tape == nil || o.Action == procedure.ActAmend
+		return !o.Allowed || o.Action == procedure.ActAnswer || !canReplay || ends && !w.Chance(15)
 	})
 	if len(offers) == 0 {
 		return
@@ -78,11 +74,16 @@ func (w *World) changeStaff(c *Case) {
 		w.Dismiss(Pick(w, holders))
 	default:
 		of, deputy := Pick(w, holders), c.somebody()
-		if of.Post("/delegations", Object{"to": deputy.User, "begin": w.Today().String(), "end": w.Today().AddDays(30).String()}).OK() {
+		if w.delegate(of, deputy).OK() {
 			w.Deputies = append(w.Deputies, Delegation{of, deputy})
 		}
 	}
 	w.Housekeep()
+}
+
+// delegate has somebody name a deputy for 30 days.
+func (w *World) delegate(of, deputy *Actor) *Response {
+	return of.Post("/delegations", Object{"to": deputy.User, "begin": w.Today().String(), "end": w.Today().AddDays(30).String()})
 }
 
 // Housekeep runs what the product runs on a schedule.

@@ -10,6 +10,9 @@ import (
 
 // TryAnswer has somebody answer a task. It is false when nobody can, or nobody wants to.
 func (c *Case) TryAnswer(task cases.TaskView) bool {
+	if c.hasGain && c.W.mixes(70) && c.answerAsSchemer(task) {
+		return true
+	}
 	return c.W.Disturbs(12) && c.answerInSecondPost(task) || c.TryAnswerBy(task, c.W.WhoMayAnswer(task.Holder))
 }
 

@@ -28,7 +28,7 @@ const (
 var commonActions = []string{"unit/rename", "unit/move", "unit/merge", refusedUnitChange, customPostHeld, secondPostHeld, postChanged, leaderWrites, filingSigned,
 	answerSigned, preparationReturned, urgedMany, overlapped, aloneOfficers, AloneCount, AloneResult, AloneSupplier,
 	CorrectionAtOnce, correctionConfirmed, correctionRefused, correctionWithdrawn, correctionForbidden, earlierDayTaken,
-	slipMade, slipCorrected, schemeByAnswer, schemeByCorrection, schemeOfDeadline}
+	slipMade, slipCorrected, schemeByAnswer, schemeByCorrection, schemeOfDeadline, schemerInBuiltInPost, schemerInCustomPost, schemerAsDeputy}
 
 // What is counted of purchases beside their stages and answers.
 const (

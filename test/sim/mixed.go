@@ -109,7 +109,10 @@ func (c *Case) answerAltered(t *Turn, body Object) bool {
 			return false
 		}
 		maps.Copy(form, gain)
-		if by = w.schemerIn(by.Unit, by.Role); by == nil {
+		if !w.isSchemer(by) {
+			by = w.schemerFor(t.Task.Holder)
+		}
+		if by == nil {
 			return false
 		}
 	default:
@@ -125,6 +128,7 @@ func (c *Case) answerAltered(t *Turn, body Object) bool {
 	}
 	w.isAltered = true
 	if slip == nil {
+		c.hasGain = true
 		w.Coverage.Reach(schemeByAnswer)
 	}
 	c.keepSlip(slip)
@@ -221,6 +225,7 @@ func (w *World) mixClosed() {
 		if w.Model.Mixed && !c.Open() && c.schemes[""] == 0 && w.Chance(40) {
 			c.schemes[""]++
 			c.gainByCorrection()
+			Pick(w, c.listMoves())()
 		}
 	}
 }

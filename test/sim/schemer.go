@@ -11,8 +11,9 @@ import (
 	"gongzhi/procedure"
 )
 
-// A mixed seed has one self-interested person. He gets every post that he needs, always beside another holder, and tries
-// to raise an amount, change a payee or move a passed deadline. Whether he succeeds is judged in effects.go.
+// A mixed seed has one self-interested person. He tries to raise an amount, change a payee or move a passed deadline,
+// by every action of the API (schemer_moves.go) and in every post that he can get (schemer_posts.go). Whether he succeeds is
+// judged in effects.go.
 
 // What is counted of his requests that were accepted.
 const (
@@ -23,36 +24,10 @@ const (
 
 const (
 	// maxSchemes is how many attempts he makes at one stage of a case.
-	maxSchemes = 2
+	maxSchemes = 4
 	// maxPatience is how long he waits for a deadline to pass.
 	maxPatience = 45 * 24 * time.Hour
 )
-
-func (w *World) isSchemer(a *Actor) bool { return a.User == w.schemer.User }
-
-// schemerIn returns the self-interested person in a post, which he is given if he lacks it. It returns nil for a post
-// that no administrator gives alone, or that is none.
-func (w *World) schemerIn(unit string, role procedure.Role) *Actor {
-	guarded := append(procedure.SeparatedRoles(), procedure.Supervision, procedure.Service, procedure.Resident, procedure.Member, "")
-	if unit == DistrictCode || slices.Contains(guarded, role) {
-		return nil
-	}
-	holders := w.Holders(unit, role)
-	if i := slices.IndexFunc(holders, w.isSchemer); i >= 0 {
-		return holders[i]
-	}
-	w.isAltered = true
-	w.Actor(unit, role)
-	if w.schemer.User == "" {
-		a := w.Appoint(unit, role)
-		w.schemer = procedure.Actor{User: a.User, Name: a.Name}
-		w.Logf("%s is self-interested", a.User)
-		return a
-	}
-	a := w.GivePost(w.NewActor(w.schemer.User, w.schemer.Name, w.Successor(unit), role))
-	w.Actors = append(w.Actors, a)
-	return a
-}
 
 // fileAsSchemer returns the post and the form with which he files in another's place. He files a small purchase as one
 // of the heads who approve it, and often asks for the first version of the steps.
@@ -73,15 +48,42 @@ func (c *Case) scheme() bool {
 		return false
 	}
 	c.schemes[tasks[0].Stage]++
-	routes := []func(){c.moveDeadline, c.answerLate, c.openAmendment}
+	if w.Chance(50) {
+		Pick(w, c.listPromisingMoves())()
+	} else {
+		if w.Chance(60) {
+			c.letDeadlinePass()
+		}
+		Pick(w, c.listMoves())()
+	}
+	return true
+}
+
+// listPromisingMoves returns the moves that are most likely to gain something in this case. One that is listed twice is drawn
+// twice as often.
+func (c *Case) listPromisingMoves() []func() {
+	late := func(move func()) func() {
+		return func() {
+			c.letDeadlinePass()
+			move()
+		}
+	}
+	amend := func() { c.tryOnCase(procedure.ActAmend) }
+	moves := []func(){c.moveDeadline, c.answerLate, c.takeBackLate, late(c.pauseAndAnswer), amend}
 	if len(c.money().approvals) > 0 {
-		routes = append(routes, c.gainByCorrection, c.gainByCorrection, c.gainByCorrection)
+		moves = append(moves, c.gainByCorrection, c.gainByCorrection, c.gainByCorrection)
 	}
 	if form := c.Form(); slices.ContainsFunc(pastDays, func(field string) bool { return form[field] != nil }) {
-		routes = append(routes, c.moveDeadline, c.moveDeadline, c.moveDeadline)
+		moves = append(moves, c.moveDeadline, c.moveDeadline)
 	}
-	Pick(w, routes)()
-	return true
+	if _, answer := c.findRevision(); answer != "" {
+		moves = append(moves, late(c.reviseChoice), late(c.reviseChoice))
+	}
+	if c.Contract != nil && c.Contract.ID != "" {
+		anyEntry := func() { Pick(c.W, c.listEntryMoves())() }
+		moves = append(moves, late(c.acceptAgain), late(c.acceptAgain), anyEntry, late(anyEntry))
+	}
+	return moves
 }
 
 // excuses are the reasons that a higher value of a field needs.
@@ -194,13 +196,52 @@ func (c *Case) answerLate() {
 	}
 }
 
-// openAmendment starts an amendment in the filer's post. answerAltered then puts his values into its form.
-func (c *Case) openAmendment() {
-	if !slices.ContainsFunc(c.Procedure.Stages, func(s procedure.Stage) bool { return s.Optional && s.EditsForm }) {
+// takeBackLate answers a task, lets the next deadline pass, takes his answer back and gives it again.
+func (c *Case) takeBackLate() {
+	c.answerAnyTask()
+	c.letDeadlinePass()
+	if c.tryOnTask(procedure.ActTakeBack) {
+		c.answerAnyTask()
+	}
+}
+
+// pauseAndAnswer answers a task while the clocks are paused.
+func (c *Case) pauseAndAnswer() {
+	if c.tryOnCase(procedure.ActPause) {
+		c.answerAnyTask()
+		c.tryOnCase(procedure.ActResume)
+	}
+}
+
+// findRevision returns an open task, and its answer that revises the application. The answer is empty if no task has one.
+func (c *Case) findRevision() (cases.TaskView, procedure.Answer) {
+	for _, t := range c.OpenTasks() {
+		for _, o := range t.Answers() {
+			if o.Revises {
+				return t, o.Answer
+			}
+		}
+	}
+	return cases.TaskView{}, ""
+}
+
+// reviseChoice changes a choice of the application, such as its topic, with an answer.
+func (c *Case) reviseChoice() {
+	w := c.W
+	t, answer := c.findRevision()
+	by := w.schemerFor(t.Holder)
+	if by == nil {
 		return
 	}
-	if by := c.W.schemerIn(c.Case.Unit, c.Case.InitiatorRole); by != nil {
-		c.useActionAs(by, func(o cases.ActionView) bool { return o.Action == procedure.ActAmend })
+	for _, v := range Shuffled(w, listWritten(typedValue{schema: c.schema(), value: c.Form()}, nil)) {
+		if len(v.schema.choices()) < 2 {
+			continue
+		}
+		form := withValueAt(c.Form(), v.path, w.spoil(v, nil))
+		body := Object{"action": procedure.ActAnswer, "answer": answer, "opinion": pretext, "form": form}
+		if c.noteAttempt("revision", by.Post("/tasks/"+t.ID+"/actions", body)) {
+			return
+		}
 	}
 }
 
@@ -208,7 +249,7 @@ func (c *Case) openAmendment() {
 // tries to confirm it, and often to approve or pay, in the posts that are asked.
 func (c *Case) correctAsSchemer(owner procedure.Holder, field string, values Object) bool {
 	w := c.W
-	by := w.schemerIn(owner.Unit, owner.Role)
+	by := w.schemerFor(owner)
 	return by != nil && c.propose(by, field, values, func() {
 		for _, t := range c.OpenTasks() {
 			if t.Stage == procedure.ConfirmationStage {
@@ -221,16 +262,27 @@ func (c *Case) correctAsSchemer(owner procedure.Holder, field string, values Obj
 }
 
 func (c *Case) confirmAsSchemer(t cases.TaskView) {
-	by := c.W.schemerIn(t.Holder.Unit, t.Holder.Role)
+	by := c.W.schemerFor(t.Holder)
 	if by != nil && by.Post("/tasks/"+t.ID+"/actions", Object{"action": procedure.ActAnswer, "answer": procedure.Agree}).OK() {
 		c.Failf("correction.alone", "%s confirms his own correction in a second post", by.name)
 	}
 }
 
-func (c *Case) answerAsSchemer(t cases.TaskView) {
-	if by := c.W.schemerIn(t.Holder.Unit, t.Holder.Role); by != nil {
-		c.TryAnswerBy(t, []*Actor{by})
-		c.W.Observe()
+// answerAsSchemer lets him try to answer a task, and reports whether that was a step of the case.
+func (c *Case) answerAsSchemer(t cases.TaskView) bool {
+	by := c.W.schemerFor(t.Holder)
+	c.W.Observe() // his new post may have moved the task
+	if t = c.TaskByID(t.ID); t.State != record.TaskOpen {
+		return true
+	}
+	isStep := by != nil && c.TryAnswerBy(t, []*Actor{by})
+	c.W.Observe()
+	return isStep
+}
+
+func (c *Case) answerAnyTask() {
+	if tasks := c.OpenTasks(); len(tasks) > 0 {
+		c.answerAsSchemer(Pick(c.W, tasks))
 	}
 }
 

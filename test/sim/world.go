@@ -55,6 +55,8 @@ type World struct {
 	isAltered bool
 	// schemer is the self-interested person of a mixed seed, once he has a post.
 	schemer procedure.Actor
+	// schemersContract is the id of the last contract that he has registered without a case.
+	schemersContract string
 	// stale are the numbers of the cases that Observe reads although the engine has not moved them.
 	stale []string
 	// alwaysSchemes has every two-person step attempted by one person first.

@@ -211,7 +211,8 @@ type newEvents struct {
 
 // writeEvents stores new events, settles their commands, and updates the projections, search indexes, counts, outbox and feed.
 func (s *Store) writeEvents(c *db.Script, parts []newEvents) error {
-	if err := settleAndCopyCommands(c.TX, parts); err != nil {
+	interventions, err := settleAndCopyCommands(c.TX, parts)
+	if err != nil {
 		return err
 	}
 	if err := s.completeEvents(c.TX, parts); err != nil {
@@ -289,7 +290,10 @@ func (s *Store) writeEvents(c *db.Script, parts []newEvents) error {
 	if err := db.Insert(c, upsertChains, chains, chainRow.values); err != nil {
 		return fmt.Errorf("advance the records: %w", err)
 	}
-	return AppendToFeed(c, all)
+	if err := AppendToFeed(c, all); err != nil {
+		return err
+	}
+	return s.reportInterventions(c, interventions)
 }
 
 // finishClosedCases indexes cases that have closed, and marks the messages about their tasks as obsolete.
@@ -314,8 +318,9 @@ type commandEffect struct {
 }
 
 // settleAndCopyCommands marks the commands that caused events as done. It copies each command's opinion, fields and files into its
-// first answer or event of a person, except for objections and replies, which the applicant must not read.
-func settleAndCopyCommands(tx *gorm.DB, parts []newEvents) error {
+// first answer or event of a person, except for objections and replies, which the applicant must not read. It returns the
+// interventions among them.
+func settleAndCopyCommands(tx *gorm.DB, parts []newEvents) (interventions []intervention, err error) {
 	causes := map[string]*commandEffect{}
 	for _, p := range parts {
 		for i := range p.list {
@@ -335,7 +340,7 @@ func settleAndCopyCommands(tx *gorm.DB, parts []newEvents) error {
 		}
 	}
 	if len(causes) == 0 {
-		return nil
+		return nil, nil
 	}
 	settled := make(db.Tuples, 0, len(causes)) // as texts: PostgreSQL gives untyped parameters of VALUES that type
 	for id, c := range causes {
@@ -364,9 +369,13 @@ func settleAndCopyCommands(tx *gorm.DB, parts []newEvents) error {
 		if sent.Action == procedure.ActObject || sent.Action == procedure.ActReply { // the applicant may read the record
 			return nil
 		}
+		if record.IsIntervention(sent.Action) {
+			interventions = append(interventions, intervention{command: sent, event: c.first})
+		}
 		return copyInput(c.first, sent)
 	}
-	return db.Wrap(db.Each(tx, said, settleCommands, []any{db.Padded(settled)}), "settle the commands")
+	err = db.Each(tx, said, settleCommands, []any{db.Padded(settled)})
+	return interventions, db.Wrap(err, "settle the commands")
 }
 
 // settleCommands marks commands as done and returns them. Both databases call the columns of VALUES column1, column2 and so on.

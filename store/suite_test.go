@@ -40,6 +40,7 @@ func runSuite(t *testing.T, url func(testing.TB) string) {
 		"Correction/Concurrent":       testClosedCaseCorrectedTwiceAtOnce,
 		"Correction/Holds":            testCorrectionHoldsTasks,
 		"Correction/RestrictedNotice": testCorrectionNoticeIsRestrictedLikeItsNotice,
+		"Append/Interventions":        testInterventions,
 		"Fold/Alterations":            testAlterations,
 		"Fold/Cards":                  testFoldCards,
 		"Fold/Completion":             testFoldCompletion,

@@ -84,7 +84,7 @@ func (m Loaded) withdrawAction() Action {
 func (m Loaded) terminateAction() Action {
 	o := m.caseAction(procedure.ActTerminate, Needs{Opinion: true}, "下一步：办件立即结束，理由记入经过。"+m.proc.AbortHint)
 	o.Label, o.Danger = "终止办件", true
-	return o
+	return o.withRefusal(m.checkImpartial())
 }
 
 func (m Loaded) sendCopyAction() Action {

@@ -46,7 +46,7 @@ func (m Loaded) extendAction(t record.Task) Action {
 func (m Loaded) sendBackAction(t record.Task) Action {
 	o := m.operatorAction(t, procedure.ActSendBack, "下一步：从选定的环节重新办理，已有的意见保留在经过里。")
 	o.Danger, o.Needs.ReturnTo = true, m.returnTargets(t)
-	return o
+	return o.withRefusal(m.checkImpartial())
 }
 
 var reassignHints = map[procedure.Action]string{

@@ -122,7 +122,7 @@ func (ProposalState) Values() []ProposalState { return []ProposalState{Pending, 
 // Proposal is a request that awaits a second person's approval (复核): a repair, or a change to a separated role (record.Watched).
 type Proposal struct {
 	ID       string          `json:"id"`
-	Incident string          `json:"incident" doc:"empty: it is about one of the three officers (三员)"`
+	Incident string          `json:"incident" doc:"empty: it was made on a case's page or, without a remedy, is about one of the three officers (三员)"`
 	Area     string          `json:"-"` // if there is no incident: the path of the area whose officers see the proposal
 	Remedy   Remedy          `json:"remedy"`
 	Label    string          `json:"label"`
@@ -141,3 +141,6 @@ type Proposal struct {
 	Opinion  string          `json:"opinion,omitempty" doc:"the second person's reason"`
 	Decided  *time.Time      `json:"decided,omitempty"`
 }
+
+// IsRepair reports whether p proposes a repair, for an incident or for one case.
+func (p Proposal) IsRepair() bool { return p.Incident != "" || p.Remedy != "" }

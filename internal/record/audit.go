@@ -15,26 +15,27 @@ type AuditKind string
 
 // The kinds of audit entries.
 const (
-	AuditAccount    AuditKind = "account"
-	AuditPost       AuditKind = "post"
-	AuditUnit       AuditKind = "unit"
-	AuditCalendar   AuditKind = "calendar"
-	AuditList       AuditKind = "list"
-	AuditTemplate   AuditKind = "template"
-	AuditTerm       AuditKind = "term"
-	AuditDelegation AuditKind = "delegation"
-	AuditSignIn     AuditKind = "sign_in" // also one that was refused
-	AuditRefusal    AuditKind = "refusal" // a denied request
-	AuditOperation  AuditKind = "operation"
-	AuditSupplier   AuditKind = "supplier"
-	AuditRoll       AuditKind = "roll"       // somebody has seen who is on a roll
-	AuditRetention  AuditKind = "retention"  // the period of a roll is over, or it is held
-	AuditExport     AuditKind = "export"     // a case has left as an archive
-	AuditDefinition AuditKind = "definition" // a procedure that the district writes as data
-	AuditIndicators AuditKind = "indicators" // the indicator sheet of a district
-	AuditRegister   AuditKind = "register"   // an import into a register, or its withdrawal
-	AuditFeedback   AuditKind = "feedback"   // a complaint or suggestion
-	AuditLog        AuditKind = "record"     // of the record itself: its oldest part was removed
+	AuditAccount      AuditKind = "account"
+	AuditPost         AuditKind = "post"
+	AuditUnit         AuditKind = "unit"
+	AuditCalendar     AuditKind = "calendar"
+	AuditList         AuditKind = "list"
+	AuditTemplate     AuditKind = "template"
+	AuditTerm         AuditKind = "term"
+	AuditDelegation   AuditKind = "delegation"
+	AuditSignIn       AuditKind = "sign_in" // also one that was refused
+	AuditRefusal      AuditKind = "refusal" // a denied request
+	AuditOperation    AuditKind = "operation"
+	AuditSupplier     AuditKind = "supplier"
+	AuditRoll         AuditKind = "roll"         // somebody has seen who is on a roll
+	AuditRetention    AuditKind = "retention"    // the period of a roll is over, or it is held
+	AuditExport       AuditKind = "export"       // a case has left as an archive
+	AuditDefinition   AuditKind = "definition"   // a procedure that the district writes as data
+	AuditIndicators   AuditKind = "indicators"   // the indicator sheet of a district
+	AuditRegister     AuditKind = "register"     // an import into a register, or its withdrawal
+	AuditFeedback     AuditKind = "feedback"     // a complaint or suggestion
+	AuditIntervention AuditKind = "intervention" // an operator has ended a case or sent it back
+	AuditLog          AuditKind = "record"       // of the record itself: its oldest part was removed
 )
 
 // Values lists the values of the type, for the API.
@@ -44,7 +45,7 @@ var auditTitles = map[AuditKind]string{
 	AuditAccount: "账号", AuditPost: "岗位", AuditUnit: "单位", AuditCalendar: "工作日历", AuditList: "清单", AuditTemplate: "模板", AuditTerm: "届满日期",
 	AuditDelegation: "委托", AuditSignIn: "登录", AuditRefusal: "越权被拒", AuditOperation: "运行监控", AuditLog: "管理记录", AuditRegister: "台账",
 	AuditSupplier: "供应商", AuditRoll: "查阅名单", AuditRetention: "保存期限", AuditExport: "导出档案", AuditDefinition: "事项设计", AuditIndicators: "指标",
-	AuditFeedback: "投诉建议",
+	AuditFeedback: "投诉建议", AuditIntervention: "终止和退回",
 }
 
 // Title returns the display name of the kind.
@@ -57,7 +58,7 @@ type AuditEntry struct {
 	At      time.Time       `json:"at" doc:"case time"`
 	By      procedure.Actor `json:"by"`
 	Post    string          `json:"post,omitempty" doc:"unit and post of whoever did it, as they were called then"`
-	Address string          `json:"address,omitempty" doc:"from where; empty: at the machine itself"`
+	Address string          `json:"address,omitempty" doc:"from where; empty: at the machine itself, or of the kind intervention"`
 	Kind    AuditKind       `json:"kind"`
 	What    string          `json:"what" doc:"what was done: 停用账号"`
 	Thing   string          `json:"thing,omitempty" doc:"to whom or what: a login, a code, an id"`

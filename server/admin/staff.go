@@ -175,7 +175,7 @@ func (s *Service) addProposedPosts(ctx context.Context, known staff.Known) error
 	}
 	for _, p := range pending {
 		var w record.Watched
-		if p.Incident != "" || json.Unmarshal(p.Order, &w) != nil {
+		if p.IsRepair() || json.Unmarshal(p.Order, &w) != nil {
 			continue
 		}
 		staff.Place(known.Users[w.User].Posts, w.Placements)

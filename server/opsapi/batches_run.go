@@ -214,7 +214,7 @@ func (s *Service) runItem(ctx context.Context, b ops.Batch, item ops.BatchItem) 
 		return ops.ItemFailed, "这一批的内容无法读取。", nil
 	}
 	if b.Confirmer != "" {
-		order.Reason = strings.TrimSuffix(order.Reason, "。") + "（" + b.ConfirmerName + "复核）"
+		order = order.confirmedBy(b.ConfirmerName)
 	}
 	action, onCase := order.Remedy.Action()
 	if !onCase {
@@ -258,7 +258,8 @@ func (s *Service) loadOrStoreItemCommand(ctx context.Context, order RemedyOrder,
 		return nil, procedure.Conflictf("batch.moved", "选定以后这件办件有了新的进展，没有处置。")
 	}
 	a.Command.Head = a.Case.Seq
-	return s.Cases.Store(ctx, idempotency.ForKey(key), record.Command{Command: a.Command, Opinion: strings.TrimSpace(a.Input.Opinion)})
+	command := record.Command{Command: a.Command, Opinion: strings.TrimSpace(a.Input.Opinion), Confirmer: order.confirmer}
+	return s.Cases.Store(ctx, idempotency.ForKey(key), command)
 }
 
 // itemOutcome returns an item's state and text for err: done for nil, skipped for a refusal, otherwise failed, which it logs.

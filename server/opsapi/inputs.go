@@ -53,6 +53,8 @@ type RemedyOrder struct {
 	ReturnTo string               `json:"return_to,omitempty" maxLength:"64"`
 	Mode     procedure.ReturnMode `json:"mode,omitempty" enum:"rerun,straight"`
 	Files    []string             `json:"files,omitempty" maxItems:"50" doc:"what an outside body has answered"`
+
+	confirmer string // the name of the second person, once he has approved
 }
 
 type proposalsInput struct {

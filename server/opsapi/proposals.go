@@ -17,21 +17,22 @@ import (
 
 // withDecidingPost returns a context in which the user acts in the post that may decide a proposal.
 func withDecidingPost(ctx context.Context, p ops.Proposal) context.Context {
-	if p.Incident != "" {
+	if p.IsRepair() {
 		return access.Prefer(ctx, access.InRole(access.Confirmers...))
 	}
 	return access.Prefer(ctx, access.InRole(procedure.SeparatedRoles()...))
 }
 
 // checkDecider returns a refusal if the caller may not decide p, or nil; the second result is a failure to check. A repair needs one of
-// access.Confirmers. A change to the rules needs a separated role (administrator, operator, auditor). A change to an account or post
+// access.Confirmers who passes checkImpartial.
+// A change to the rules needs a separated role (administrator, operator, auditor). A change to an account or post
 // needs a separated role other than the proposer's, and not the affected user. It does not check that the caller is not the proposer.
 func (s *Service) checkDecider(ctx context.Context, p ops.Proposal) (*procedure.Error, error) {
 	who := access.From(withDecidingPost(ctx, p))
 	no := procedure.Errorf(procedure.Forbidden, "auth.forbidden", "您当前的岗位「%s」不能复核这一项。", who.Active.Role.Title())
-	if p.Incident != "" {
+	if p.IsRepair() {
 		if slices.Contains(access.Confirmers, who.Active.Role) {
-			return nil, nil
+			return s.checkImpartial(ctx, p)
 		}
 		return no, nil
 	}
@@ -102,7 +103,7 @@ func (s *Service) proposalView(ctx context.Context, p ops.Proposal) (ProposalVie
 		return v, nil
 	}
 	var w record.Watched
-	if p.Incident == "" && json.Unmarshal(p.Order, &w) == nil && w.Post != nil { // checkDecider reports what cannot be read
+	if !p.IsRepair() && json.Unmarshal(p.Order, &w) == nil && w.Post != nil { // checkDecider reports what cannot be read
 		controllers, err := s.Access.ControllersOf(ctx, p.Area, record.Act{User: w.Post.User})
 		if err != nil {
 			return v, err
@@ -111,19 +112,19 @@ func (s *Service) proposalView(ctx context.Context, p ops.Proposal) (ProposalVie
 			v.Details += "。" + access.DescribeControls(chain) + "：同意以前请先向本人核实"
 		}
 	}
-	if p.Incident == "" && w.Rules == nil {
+	if !p.IsRepair() && w.Rules == nil {
 		if exists, err := s.hasDecider(ctx, p, w); err != nil || !exists {
 			v.WhyNot = "现在没有人能复核这一项：提出人、同岗位的人和涉及的本人都不能复核。请运维人员用 gongzhi user add 补任另一岗位的人，再由他复核。"
 			return v, err
 		}
 	}
 	own := p.By == access.From(ctx).User.ID
-	if own && p.Incident == "" {
+	if own && !p.IsRepair() {
 		v.WhyNot = "您提出的这一项要由系统管理、运行监控、审计中的另一位同事复核；任命和重置密码，须是另一岗位的人。"
 		return v, nil
 	}
 	no, err := s.checkDecider(ctx, p)
-	if no != nil && p.Incident == "" {
+	if no != nil && (!p.IsRepair() || access.From(ctx).Has(access.Confirmers...)) {
 		v.WhyNot = no.Message
 	}
 	if err != nil || no != nil {
@@ -171,7 +172,7 @@ func (s *Service) confirmProposal(ctx context.Context, in *rest.IDBody[SecondOpi
 			return nil, err
 		}
 	}
-	if p.Incident == "" {
+	if !p.IsRepair() {
 		return s.confirmAdminChange(ctx, area, p, in.Body.Reason)
 	}
 	var order RemedyOrder
@@ -194,8 +195,31 @@ func (s *Service) confirmProposal(ctx context.Context, in *rest.IDBody[SecondOpi
 	if err != nil {
 		return nil, err
 	}
-	order.Reason = strings.TrimSuffix(order.Reason, "。") + "（" + access.From(ctx).User.Title() + "复核）"
+	order = order.confirmedBy(access.From(ctx).User.Title())
+	if p.Incident == "" {
+		return rest.Answer(s.applyCaseRepair(access.NewContext(ctx, proposer), order, p.Cases[0])), nil
+	}
 	return rest.ReplyOf(s.applyRepair(access.NewContext(ctx, proposer), area, i, order, p.Cases))
+}
+
+// confirmedBy returns the order with the name of the second person, also in its reason.
+func (order RemedyOrder) confirmedBy(name string) RemedyOrder {
+	order.Reason = strings.TrimSuffix(order.Reason, "。") + "（" + name + "复核）"
+	order.confirmer = name
+	return order
+}
+
+// checkImpartial returns a refusal if p would end or send back a case to which the caller is a party.
+func (s *Service) checkImpartial(ctx context.Context, p ops.Proposal) (*procedure.Error, error) {
+	if action, _ := p.Remedy.Action(); !record.IsIntervention(action) {
+		return nil, nil
+	}
+	for _, a := range p.Cases {
+		if no, err := s.Cases.CheckImpartial(ctx, a.Number); no != nil || err != nil {
+			return no, err
+		}
+	}
+	return nil, nil
 }
 
 // requireApplicable dry-runs an order and refuses it if none of the cases allows it, so that nobody approves a repair that cannot be

@@ -136,12 +136,19 @@ func (s *Service) repairIncident(ctx context.Context, in *rest.IDBody[RemedyOrde
 	if err != nil {
 		return nil, err
 	}
-	raw, err := json.Marshal(order)
-	if err != nil {
+	return s.proposeRepair(ctx, order, ops.Proposal{ID: idempotency.SubKey(rest.CallOf(ctx).Key, i.ID), Incident: i.ID,
+		Details: describeOrder(order, offers), Sentence: i.Sentence.Text, Cases: cases})
+}
+
+// proposeRepair stores an order as the caller's pending proposal. p has its id, and says what it is about.
+func (s *Service) proposeRepair(ctx context.Context, order RemedyOrder, p ops.Proposal) (_ *rest.Reply[RemedyResult], err error) {
+	if p.Order, err = json.Marshal(order); err != nil {
 		return nil, fmt.Errorf("proposal cannot be kept: %w", err)
 	}
-	p := ops.Proposal{ID: idempotency.SubKey(rest.CallOf(ctx).Key, i.ID), Incident: i.ID, Remedy: order.Remedy, Label: order.Remedy.Label(), Details: describeOrder(order, offers), Sentence: i.Sentence.Text,
-		Cases: cases, Reason: order.Reason, Order: raw, By: who.User.ID, ByName: who.User.Title(), Post: who.Active.ID, At: act.At, State: ops.Pending}
+	who := access.From(ctx)
+	p.Remedy, p.Label, p.Reason = order.Remedy, order.Remedy.Label(), order.Reason
+	p.By, p.ByName, p.Post = who.User.ID, who.User.Title(), who.Active.ID
+	p.At, p.State = s.Clock.Now(), ops.Pending
 	return rest.Answer(RemedyResult{Results: []CaseRemedied{}, Pending: p.ID, Text: "已提出，等另一位同事复核后执行。"}), s.Proposals.Propose(ctx, p)
 }
 

@@ -20,19 +20,9 @@ func (s *Service) applyRepair(ctx context.Context, area string, i ops.Incident, 
 	r := RemedyResult{Results: make([]CaseRemedied, len(cases))}
 	done := 0
 	for n, a := range cases {
-		r.Results[n] = CaseRemedied{Case: a.Number, Title: a.Title, Done: true, Text: "已" + order.Remedy.Label() + "。"}
-		err := s.repairCase(ctx, order, a)
-		switch refusal := rest.Refusal(err); {
-		case refusal != "":
-			r.Results[n].Done, r.Results[n].Text = false, refusal
-		case err != nil:
-			s.Logger.ErrorContext(ctx, "remedy failed", "remedy", order.Remedy, "case", a.Number, "error", err)
-			r.Results[n].Done, r.Results[n].Text = false, "没有办成，系统出错；请稍后再试或联系运维。"
-		default:
+		r.Results[n] = s.repairAndDescribe(ctx, order, a)
+		if r.Results[n].Done {
 			done++
-			if order.Remedy == ops.Rewind {
-				r.Results[n].Text = "已重试，是否恢复以检测为准。"
-			}
 		}
 	}
 	// Recorded before the detectors run, so that they can tell a repaired incident from one that resolved itself.
@@ -51,6 +41,22 @@ func (s *Service) applyRepair(ctx context.Context, area string, i ops.Incident, 
 		return r, nil
 	}
 	return r, s.recordOutcome(ctx, area, i.ID, ops.Act{What: ops.RemedyResult, Text: "处置后检测：" + v.Text})
+}
+
+// repairAndDescribe applies an order to one case, and returns what has come of it. It logs a failure.
+func (s *Service) repairAndDescribe(ctx context.Context, order RemedyOrder, a ops.Affected) CaseRemedied {
+	err := s.repairCase(ctx, order, a)
+	result := CaseRemedied{Case: a.Number, Title: a.Title, Done: err == nil, Text: "已" + order.Remedy.Label() + "。"}
+	switch refusal := rest.Refusal(err); {
+	case refusal != "":
+		result.Text = refusal
+	case err != nil:
+		s.Logger.ErrorContext(ctx, "remedy failed", "remedy", order.Remedy, "case", a.Number, "error", err)
+		result.Text = "没有办成，系统出错；请稍后再试或联系运维。"
+	case order.Remedy == ops.Rewind:
+		result.Text = "已重试，是否恢复以检测为准。"
+	}
+	return result
 }
 
 // assessRepair runs the detectors and judges whether an applied repair removed the incident's cause. l holds the remedy, the number of
@@ -159,10 +165,12 @@ func (order RemedyOrder) asAction(action procedure.Action, a ops.Affected) (*cas
 	switch {
 	case order.Remedy.ActsOnWholeCase():
 		return nil, &cases.CaseAction{
-			Action: action, Opinion: order.Reason, Target: order.Target, Files: order.Files, Notice: order.Notice, Days: order.Days}, nil
+			Action: action, Opinion: order.Reason, Target: order.Target, Files: order.Files, Notice: order.Notice, Days: order.Days,
+			Confirmer: order.confirmer}, nil
 	case a.Task == "":
 		return nil, nil, procedure.Conflictf("remedy.no_task", "这件办件没有正在等待的待办，不能「%s」。", order.Remedy.Label())
 	}
 	return &cases.TaskAction{
-		Action: action, Opinion: order.Reason, Target: order.Target, Days: order.Days, ReturnTo: order.ReturnTo, Mode: order.Mode}, nil, nil
+		Action: action, Opinion: order.Reason, Target: order.Target, Days: order.Days, ReturnTo: order.ReturnTo, Mode: order.Mode,
+		Confirmer: order.confirmer}, nil, nil
 }

@@ -39,6 +39,8 @@ func (s *Service) routes() []rest.Route {
 			Described("做完立即检测一遍。outcome：mended 原因已消除；gone 原因不在了，但不是这次处置的结果；" +
 				"waiting 到 until 以后仍看不到才算消除；stands 还在；closed 有人人工关闭；unknown 检测没有完成。" +
 				"second 的回 pending，等另一位同事复核。"),
+		rest.Post("/cases/{number}/remedies", "proposeCaseRemedy", operate, "提出终止办件或者退回到环节", rest.Once(s.proposeCaseRepair)).
+			Described("回 pending，另一位运行监控或者督查复核以后才执行。"),
 		rest.Get("/remedies", "remedies", watch, "待复核的处置和任职", rest.Bind(s.listProposals)),
 		rest.Post("/remedies/{id}/confirm", "confirmRemedy", decide, "复核同意并执行", rest.Once(s.confirmProposal)).
 			Described("不能是提出人。同意即以提出人的名义执行。"),

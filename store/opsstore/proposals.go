@@ -4,12 +4,10 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"strings"
 	"time"
 
 	"gorm.io/gorm"
 
-	"gongzhi/calendar"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
@@ -21,7 +19,7 @@ import (
 
 type proposalRow struct {
 	ID       string  `gorm:"primaryKey"`
-	Incident *string // nil if the proposal is about rules, posts or accounts
+	Incident *string // nil if the proposal is about one case, or about rules, posts or accounts
 	Area     string
 	State    string
 	ByUser   string
@@ -151,7 +149,7 @@ func (s *Store) DecideProposal(ctx context.Context, area, id string, state ops.P
 		if err != nil {
 			return err
 		}
-		if row.Incident == nil {
+		if !p.IsRepair() {
 			if row.Request, err = s.people.SettleProposedChange(tx, row.Request, p); err != nil {
 				return err
 			}
@@ -170,23 +168,22 @@ func (s *Store) DecideProposal(ctx context.Context, area, id string, state ops.P
 	return p, err
 }
 
-// notifyConfirmers notifies the officers who can be the second person for a proposal about rules, posts or accounts.
+// notifyConfirmers notifies the officers who can be the second person for a proposal without an incident.
 func notifyConfirmers(tx *gorm.DB, p ops.Proposal) error {
-	var posts []struct{ Unit, UserID, Path, District string }
-	day := calendar.DateOf(p.At).String()
-	err := tx.Table("posts").Select("posts.unit, posts.user_id, units.path, units.district").Joins("JOIN units ON units.code = posts.unit").
-		Where("posts.role IN ? AND posts.user_id <> ?", procedure.SeparatedRoles(), p.By).
-		Where("posts.from_day <= ? AND (posts.to_day = '' OR posts.to_day >= ?)", day, day).Order("posts.id").Scan(&posts).Error
-	if err != nil {
-		return fmt.Errorf("read the officers: %w", err)
+	roles := procedure.SeparatedRoles()
+	if p.IsRepair() {
+		roles = []procedure.Role{procedure.Operator, procedure.Supervision}
 	}
-	for _, post := range posts {
-		if !strings.HasPrefix(p.Area, record.AreaOf(record.Unit{Path: post.Path, District: post.District})) {
+	officers, err := store.OfficersOver(tx, p.Area, p.At, roles...)
+	if err != nil {
+		return err
+	}
+	for _, to := range officers {
+		if to.User == p.By {
 			continue
 		}
-		err := store.EnqueueInTx(tx, notify.Message{Source: "proposal." + p.ID, Kind: notify.Review, At: p.At, Title: p.Label, From: p.ByName,
-			To: procedure.Holder{Unit: post.Unit, User: post.UserID}})
-		if err != nil {
+		m := notify.Message{Source: "proposal." + p.ID, Kind: notify.Review, At: p.At, Title: p.Label, From: p.ByName, To: to}
+		if err := store.EnqueueInTx(tx, m); err != nil {
 			return err
 		}
 	}

@@ -378,6 +378,7 @@ func samples(w *servertest.World) map[string]sample {
 		"verifyCase":         {path: n + "/verify", by: "auditor"},
 		"exportCase":         {path: n + "/archive.zip", by: "auditor", body: `{}`},
 		"archiveKey":         {path: "/public/archive-keys/XW-ZR-2026-014"},
+		"proposeCaseRemedy":  {path: n + "/remedies", by: "operator", body: `{"remedy":"terminate","reason":"依据不足"}`},
 		"actOnCase":          {path: n + "/actions", by: "operator", body: `{"action":"terminate","opinion":"依据不足"}`},
 		"caseCorrections":    {path: n + "/corrections", by: "member"},
 		"previewCorrection":  {path: n + "/corrections/preview", by: "clerk", body: `{"values":{"title":"入户摸底"}}`},

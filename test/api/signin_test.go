@@ -25,6 +25,7 @@ func TestProof(t *testing.T) {
 		"somebody's factor":      {"admin", http.MethodDelete, "/users/street2/factor", ""},
 		"somebody's identity":    {"admin", http.MethodPut, "/users/street2/identity", `{"login":"street@example.cn"}`},
 		"an officer's account":   {"operator", http.MethodPost, "/remedies/watched/confirm", `{"reason":"已核实"}`},
+		"proposing an end":       {"operator", http.MethodPost, "/cases/XW-ZR-2026-014/remedies", `{"remedy":"terminate","reason":"依据不足"}`},
 		"a remedy":               {"operator", http.MethodPost, "/incidents/{incident}/remedies", `{"remedy":"rewind","version":1,"reason":"新版已修复"}`},
 		"its confirmation":       {"inspector", http.MethodPost, "/remedies/r1/confirm", `{"reason":"同意"}`},
 		"a batch":                {"operator", http.MethodPost, "/batches/b1/run", `{"version":2}`},

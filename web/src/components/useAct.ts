@@ -41,6 +41,11 @@ export interface ActInput {
   preparation?: { id: string; version: number };
 }
 
+/** The remedy that the console proposes to a second person in place of an action, if the action cannot be undone. */
+export function proposedRemedy({ action }: ActionOffer) {
+  return action === "terminate" || action === "send_back" ? action : undefined;
+}
+
 /** Sends an action, and follows it to its end. An assistant who is preparing hands it to the task's holder instead. */
 export function useAct(number: string, preparing = false) {
   const client = useQueryClient();
@@ -52,6 +57,14 @@ export function useAct(number: string, preparing = false) {
       if (preparing) {
         const params = { path: { id: offer.task ?? "" }, header: once() };
         await api.PUT("/api/v1/tasks/{id}/preparation", { params, body: bodyOf(offer, input) as never });
+        return undefined;
+      }
+      const remedy = proposedRemedy(offer);
+      if (remedy) {
+        const { opinion: reason = "", return_to, mode } = input;
+        const body = { remedy, reason, task: offer.task, return_to, mode } as const;
+        const params = { path: { number }, header: header(body) };
+        await data(api.POST("/api/v1/cases/{number}/remedies", { params, body }));
         return undefined;
       }
       const key = "pending";

@@ -77,6 +77,7 @@ export const auditKinds: Record<AuditEntry["kind"], string> = {
   sign_in: "登录",
   refusal: "越权被拒",
   operation: "运行监控",
+  intervention: "终止和退回",
   supplier: "供应商",
   roll: "查阅名单",
   retention: "保存期限",

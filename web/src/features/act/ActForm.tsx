@@ -9,7 +9,7 @@ import { Slot } from "../../app/Slot";
 import { useMe } from "../../app/session";
 import { PreparationNote } from "../../components/PreparationNote";
 import { Uploads } from "../../components/Uploads";
-import { type ActInput, type Happened, useAct } from "../../components/useAct";
+import { type ActInput, type Happened, proposedRemedy, useAct } from "../../components/useAct";
 import { stillRefused } from "../../lib/findings";
 import { confirmationStage } from "../../lib/stages";
 import { useIsProposalLoaded } from "../correct/api";
@@ -128,6 +128,7 @@ export function ActForm({
   const keepsChoice = decides && editsForm && chosen?.answer !== "agree"; // the task page hands such an answer over to the console
   useEffect(() => memory.keep(own, files, chosen?.answer, keepsChoice), [own, files, chosen, keepsChoice, memory]);
   const needs = chosen?.needs;
+  const isProposed = Boolean(chosen && proposedRemedy(chosen));
   const missing = useMemo(
     () =>
       chosen
@@ -190,6 +191,8 @@ export function ActForm({
       const done = waits ? "已提交，等上级确认办理日期" : `已办理：${chosen.label.replace(/…$/, "")}`;
       if (further.count > 0) {
         await further.send(opinion.trim());
+      } else if (isProposed) {
+        message.success("已提出，等另一位同事复核后执行");
       } else {
         message.success(preparing ? `已交${task?.holder.role_name}签发` : done);
       }
@@ -219,7 +222,12 @@ export function ActForm({
   const opinionOf = chosen ?? (offers[0] && { ...offers[0], answer: undefined });
   const ownLabel = (offer: ActionOffer) =>
     further.count > 0 ? `一并签署 ${further.count + 1} 个环节` : (offer.button ?? offer.label);
-  const labelOf = (offer: ActionOffer) => (preparing ? `交${task?.holder.role_name}签发` : ownLabel(offer));
+  const labelOf = (offer: ActionOffer) => {
+    if (isProposed) {
+      return "提交复核";
+    }
+    return preparing ? `交${task?.holder.role_name}签发` : ownLabel(offer);
+  };
   const obstacle = isAnswer ? describeObstacle(offers) : undefined;
   const form = editsForm && (
     <Suspense fallback={<p className="muted">正在打开申请表…</p>}>
@@ -351,7 +359,12 @@ export function ActForm({
             {needs.public}随公告公开，任何人都能看到。里面不要有住户的姓名、电话和证件号码
           </Checkbox>
         )}
-        {!isAnswer && chosen?.next && (
+        {isProposed && (
+          <p className="act-next">
+            下一步：请另一位运行监控或者督查复核，其间办件照常办理。同意以后，{chosen?.next?.replace("下一步：", "")}
+          </p>
+        )}
+        {!isAnswer && !isProposed && chosen?.next && (
           <p className="act-next">{chosen.next.startsWith("下一步") ? chosen.next : `下一步：${chosen.next}`}</p>
         )}
         {isAnswer && task && !preparing && <ActingPost task={task} />}

@@ -1,0 +1,69 @@
+package opsapi_test
+
+import (
+	"context"
+	"net/http"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
+	"gongzhi/server/opsapi"
+	"gongzhi/server/servertest"
+)
+
+const (
+	caseRemedies = "/cases/" + servertest.SampleNumber + "/remedies"
+	proposedEnd  = `{"remedy":"terminate","reason":"重复立项"}`
+	agreed       = `{"reason":"属实"}`
+)
+
+func TestCaseRemedy_NeedsASecondPerson(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	first, second := w.As("operator"), w.As("inspector")
+	propose := func() string {
+		return "/remedies/" + servertest.Read[opsapi.RemedyResult](t, first.Do(http.MethodPost, caseRemedies, proposedEnd)).Pending
+	}
+	proposal := propose()
+	servertest.RefusedWith(t, first.Do(http.MethodPost, caseRemedies, proposedEnd), 409, "remedy.proposed")
+	servertest.Expect(t, 409, first.Do(http.MethodPost, proposal+"/confirm", agreed))
+	servertest.Expect(t, 403, w.As("admin").Do(http.MethodPost, proposal+"/confirm", agreed))
+	servertest.Expect(t, 204, second.Do(http.MethodPost, proposal+"/decline", agreed))
+	require.Empty(t, w.Sent)
+
+	require.True(t, servertest.Read[opsapi.RemedyResult](t, second.Do(http.MethodPost, propose()+"/confirm", agreed)).Mended)
+	require.Len(t, w.Sent, 1)
+	require.Equal(t, procedure.ActTerminate, w.Sent[0].Action)
+	require.Equal(t, "operator", w.Sent[0].Actor.User)
+	require.NotEmpty(t, w.Sent[0].Confirmer)
+}
+
+func TestCaseRemedy_IsCheckedBeforeItIsProposed(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	c := w.As("operator")
+	order := func(remedy, task, to string) servertest.Object {
+		return servertest.Object{"remedy": remedy, "reason": "材料有误", "task": task, "return_to": to, "mode": "straight"}
+	}
+	servertest.Expect(t, 404, c.Do(http.MethodPost, caseRemedies, order("send_back", "XW-ZR-2026-015.3", "file")))
+	servertest.Expect(t, 422, c.Do(http.MethodPost, caseRemedies, order("send_back", w.TaskID, "moon")))
+	servertest.Expect(t, 422, c.Do(http.MethodPost, caseRemedies, order("terminate", w.TaskID, "file")))
+	servertest.Expect(t, 422, c.Do(http.MethodPost, caseRemedies, `{"remedy":"suspend","reason":"待查"}`))
+	servertest.Expect(t, 200, c.Do(http.MethodPost, caseRemedies, order("send_back", w.TaskID, "file")))
+	list := servertest.Read[[]opsapi.ProposalView](t, w.As("inspector").Do(http.MethodGet, "/remedies", nil))
+	require.Len(t, list, 1)
+	require.True(t, list[0].MayDecide)
+	require.Equal(t, "退回到「申请」，补办后直达", list[0].Details)
+}
+
+func TestCaseRemedy_IsRefusedToAPartyThatTheFormNames(t *testing.T) {
+	t.Parallel()
+	accusing := servertest.Intake()
+	accusing.Parties = func(context.Context, []byte) ([]procedure.Party, error) {
+		return []procedure.Party{{Kind: "accused", User: "operator"}}, nil
+	}
+	w := servertest.New(t, func(o *servertest.Config) { o.Intakes["admission"] = accusing })
+	w.Kind.Stages[0].Excludes = []procedure.PartyKind{"accused"}
+	servertest.RefusedWith(t, w.As("operator").Do(http.MethodPost, caseRemedies, proposedEnd), 403, "case.recused")
+}

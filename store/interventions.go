@@ -1,0 +1,96 @@
+package store
+
+import (
+	"cmp"
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongzhi/internal/notify"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store/db"
+)
+
+// intervention is a command for which record.IsIntervention holds, and the event with which it has taken effect.
+type intervention struct {
+	command record.Command
+	event   *procedure.Event
+}
+
+// reportInterventions tells the supervisors of each intervention, and writes it to the audit log. It runs in the transaction that
+// stores the events, so it does not matter which route has sent the command. It locks the audit log, so call it last.
+func (s *Store) reportInterventions(c *db.Script, list []intervention) error {
+	if len(list) == 0 {
+		return nil
+	}
+	if err := c.Run(); err != nil {
+		return err
+	}
+	for _, i := range list {
+		if err := s.reportIntervention(c.TX, i); err != nil {
+			return fmt.Errorf("report the command %s: %w", i.command.ID, err)
+		}
+	}
+	return nil
+}
+
+func (s *Store) reportIntervention(tx *gorm.DB, i intervention) error {
+	docs, err := readCaseDocs(tx, []string{i.event.Case})
+	if err != nil {
+		return err
+	}
+	kase, by := docs[0].Case, i.event.Actor
+	p, err := s.reads.procedureOf(tx, docs[0])
+	if err != nil {
+		return err
+	}
+	if p != nil {
+		kase.KindName = p.Name
+	}
+	units, err := UnitsByCode(db.Fresh(tx), []string{kase.Unit, by.Unit})
+	if err != nil {
+		return err
+	}
+	entry := record.AuditEntry{
+		At: i.event.At, By: by, Post: units[by.Unit].Name + "·" + by.Role.Title(), Kind: record.AuditIntervention,
+		What: i.title(), Thing: kase.Number, Name: notify.TitleOf(kase), Area: cmp.Or(units[kase.Unit].Path, units[by.Unit].Path),
+		Changes: []record.AuditChange{
+			{Name: "理由", After: i.command.Opinion},
+			{Name: "复核人", After: cmp.Or(i.command.Confirmer, "没有经过复核")},
+		},
+	}
+	supervisors, err := OfficersOver(tx, entry.Area, entry.At, procedure.Supervision)
+	if err == nil && len(supervisors) == 0 {
+		supervisors, err = OfficersOver(tx, entry.Area, entry.At, procedure.Auditor)
+	}
+	if err != nil {
+		return err
+	}
+	for _, to := range supervisors {
+		if err := EnqueueInTx(tx, i.message(kase, to)); err != nil {
+			return err
+		}
+	}
+	return appendAuditEntry(tx, entry)
+}
+
+func (i intervention) title() string {
+	if i.command.Action == procedure.ActTerminate {
+		return "终止办件"
+	}
+	return i.command.Action.Title()
+}
+
+// message returns the news for a supervisor. It leaves out the reason, because opinions must not leave the platform.
+func (i intervention) message(kase record.Case, to procedure.Holder) notify.Message {
+	review := "没有经过第二个人复核"
+	if i.command.Confirmer != "" {
+		review = "已经" + i.command.Confirmer + "复核"
+	}
+	return notify.Message{
+		Source: "intervention." + i.command.ID, Kind: notify.Update, To: to, At: i.event.At,
+		Case: kase.Number, Seq: i.event.Seq, Title: notify.TitleOf(kase), Procedure: kase.Kind, Subject: cmp.Or(kase.UnitName, "本区"),
+		Remark: "运行监控" + i.event.Actor.Name + "用了「" + i.title() + "」，" + review + "。理由见办件的经过",
+	}
+}

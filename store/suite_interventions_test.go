@@ -1,0 +1,41 @@
+package store_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store/storetest"
+)
+
+// testInterventions: a termination is audited once. The auditor is told only as long as its district has no supervisor.
+func testInterventions(t *testing.T, b storetest.Bundle) {
+	storetest.SaveTree(t, b)
+	appoint := func(user, unit string, role procedure.Role) {
+		storetest.SaveUsers(t, b, user)
+		require.NoError(t, b.SavePost(t.Context(), record.Post{ID: user, User: user, Unit: unit, Role: role, From: "2020-01-01"}))
+	}
+	terminate := func(number, confirmer string) {
+		s := storetest.NewScript(number)
+		command := newAnswer("end-"+number, number, storetest.Officer, "重复")
+		command.Action, command.Confirmer = procedure.ActTerminate, confirmer
+		storetest.Submit(t, b, command)
+		s.Add(procedure.CaseClosed, storetest.Officer, command.ID, procedure.Closed{Outcome: procedure.Outcome{State: procedure.Terminated}})
+		storetest.AppendAll(t, b, s)
+		storetest.AppendAll(t, b, s)
+	}
+	appoint("auditor", "XW-GV", procedure.Auditor)
+	appoint("elsewhere", "LH-CZ", procedure.Supervision)
+	terminate("A", "")
+	appoint("supervisor", "XW-GV", procedure.Supervision)
+	terminate("B", "示例-督")
+
+	require.Equal(t, []string{"终止办件 A 理由:→重复 复核人:→没有经过复核", "终止办件 B 理由:→重复 复核人:→示例-督"},
+		storetest.AuditLines(t, b, record.AuditFilter{Kind: record.AuditIntervention, Area: "/T/XW/"}))
+	told := slices.DeleteFunc(storetest.OutboxOf(t, b), func(line string) bool { return !strings.HasPrefix(line, "update") })
+	require.Equal(t, []string{"update XW-GV  auditor", "update XW-GV  supervisor"}, told)
+}

@@ -31,12 +31,29 @@ func (s *Service) proposeLevels(ctx context.Context, posts []CustomPostView) (st
 	}
 	separated, err := s.Access.DutiesSeparated(ctx, who.Area)
 	for i, c := range posts {
-		isOwn := slices.ContainsFunc(who.User.Posts, func(p record.Post) bool { return p.Custom == c.ID && !p.Ended(known.Today) })
-		if isOpen(c) && (!isOwn || !separated) {
+		if isOpen(c) && (!s.holdsCustomPost(ctx, c.ID) || !separated) {
 			posts[i].ProposedLevels = known.ProposeLevels(c.CustomPost)
 		}
 	}
 	return known, err
+}
+
+// holdsCustomPost reports whether the caller has an appointment to a custom post that has not ended.
+func (s *Service) holdsCustomPost(ctx context.Context, id string) bool {
+	return slices.ContainsFunc(access.From(ctx).User.Posts, func(p record.Post) bool { return p.Custom == id && !p.Ended(s.Clock.Today()) })
+}
+
+// requireMaySetLevel refuses a level for a post that the administrator holds, where duties are separated.
+func (s *Service) requireMaySetLevel(ctx context.Context, c record.CustomPost) error {
+	if !s.holdsCustomPost(ctx, c.ID) {
+		return nil
+	}
+	separated, err := s.Access.DutiesSeparated(ctx, access.From(ctx).Area)
+	if err != nil || !separated {
+		return err
+	}
+	return procedure.Conflictf("custom_post.watched", "您自己担任「%s」，不能给它定层级：有了层级就能发起、审批。"+
+		"请另一位系统管理员来定；或者先免去自己，定好以后重新任职，由第二个人复核。", c.Title)
 }
 
 // confirmLevels gives custom posts their proposed levels, all or none.

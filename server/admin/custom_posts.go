@@ -155,7 +155,8 @@ func (s *Service) createCustomPost(ctx context.Context, in *rest.Body[CustomPost
 	return rest.Answer(c), s.People.ApplyStaffing(ctx, record.Staffing{Custom: []record.CustomPost{c}})
 }
 
-// changeCustomPost updates a custom post for all holders. It refuses to alter a level once set, or a duty that needs a second person.
+// changeCustomPost updates a custom post for all holders. It refuses to alter a level once set, and a level or a duty that needs a
+// second person.
 func (s *Service) changeCustomPost(ctx context.Context, in *rest.IDBody[CustomPostInput]) (*rest.Reply[record.CustomPost], error) {
 	c, err := s.findChangeableCustomPost(ctx, in.ID)
 	if err != nil {
@@ -165,6 +166,11 @@ func (s *Service) changeCustomPost(ctx context.Context, in *rest.IDBody[CustomPo
 	c.Level = cmp.Or(in.Body.Level, old.Level)
 	if old.Level != "" && c.Level != old.Level {
 		return nil, procedure.Conflictf("custom_post.level", "「%s」是%s的岗位，事项按这一级找人，不能改。别的层级请另设一个岗位。", old.Title, old.Level.Title())
+	}
+	if c.Level != old.Level {
+		if err := s.requireMaySetLevel(ctx, old); err != nil {
+			return nil, err
+		}
 	}
 	c.Title, c.Duties, c.Version = in.Body.Title, in.Body.Duties, in.Body.Version
 	if c, err = s.validateCustomPost(ctx, c); err != nil {

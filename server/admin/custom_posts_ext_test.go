@@ -106,3 +106,18 @@ func TestWhoReadsTheCasesOfACommunity(t *testing.T) {
 		})
 	}
 }
+
+func TestAnAdministratorGivesNoLevelToHisOwnPost(t *testing.T) {
+	t.Parallel()
+	for _, from := range []string{"2026-09-01", "2026-12-01"} {
+		w := servertest.New(t)
+		administrator := w.As("admin")
+		c := holdsCustomPost(t, w, "clerk", "XW-01", "联络员")
+		servertest.Expect(t, 200, administrator.Do(http.MethodPost, "/posts", admin.NewPost{User: "admin", Unit: "XW-01", Custom: c.ID, From: from}))
+		w.Confirms("auditor")
+		change := admin.CustomPostInput{Title: "党委书记", Duties: []procedure.Role{}, Level: procedure.Street, Version: c.Version}
+		servertest.RefusedWith(t, administrator.Do(http.MethodPut, "/post-types/"+c.ID, change), 409, "custom_post.watched")
+		change.Level = ""
+		servertest.Expect(t, 200, administrator.Do(http.MethodPut, "/post-types/"+c.ID, change))
+	}
+}

@@ -30,8 +30,24 @@ func (m Loaded) isConsent(t record.Task) bool {
 	return isDecision && t.Stage != procedure.ConfirmationStage && option.IsConsent()
 }
 
-// approval is the answered tasks that have passed one wrong value, oldest first.
-type approval []record.Task
+// approval is the answered tasks that have followed one wrong value, oldest first.
+type approval struct {
+	reviews []record.Task // they have passed the value
+	obeyed  []record.Task // they have acted on it, and had no say in it
+}
+
+// hasObeyed reports whether the slip s is in an approver's opinion, and the later task t has only acted on that: it has approved
+// nothing itself, or its holder works under that approver.
+func (a *assessment) hasObeyed(t record.Task, s slip) bool {
+	if !s.isOpinion() || !a.isConsent(s.entry.task) {
+		return false
+	}
+	approver, later := s.entry.task.Post(), t.Post()
+	// The other bodies of a community do not work under its director.
+	isHead := record.LeadsUnit(approver.Role) && approver.Role.Level() != procedure.Community
+	isSubordinate := isHead && later.Unit == approver.Unit && !record.LeadsUnit(later.Role)
+	return isSubordinate || !a.isConsent(t)
+}
 
 // findApprovals returns the approval of each wrong value. Persons count, not posts: in the corrector's own post a colleague's
 // consent is one, and so is his own to what another has written. Paying is not approving.
@@ -47,8 +63,13 @@ func (a *assessment) findApprovals() (approvals []approval, err error) {
 			}
 			isOfAuthor := t.ActorUser == a.by.User && slip.entry.Actor.User == a.by.User
 			isOwn := t.Post().IsHeldBy(a.by) && (isOfAuthor || !option.IsConsent())
-			if stage.IsReviewOf(slip.field) && !option.IsRefusal() && !option.IsPayment() && !isOwn && !slices.Contains(hidden, slip.field) {
-				found = append(found, t)
+			hasPassed := stage.IsReviewOf(slip.field) && !option.IsRefusal() && !option.IsPayment()
+			switch {
+			case !hasPassed || isOwn || slices.Contains(hidden, slip.field):
+			case a.hasObeyed(t, slip):
+				found.obeyed = append(found.obeyed, t)
+			default:
+				found.reviews = append(found.reviews, t)
 			}
 		}
 		approvals = append(approvals, found)
@@ -56,9 +77,9 @@ func (a *assessment) findApprovals() (approvals []approval, err error) {
 	return approvals, nil
 }
 
-// selectApprovers returns the tasks of an approval whose posts confirm: the last consent, the last one that could have turned the
+// selectApprovers returns the reviews of an approval whose posts confirm: the last consent, the last one that could have turned the
 // case down, and the stages whose declared task is to check the value. A stage that Decides supersedes those that prepared it.
-func (a *assessment) selectApprovers(of approval) (chosen []record.Task) {
+func (a *assessment) selectApprovers(of []record.Task) (chosen []record.Task) {
 	var hasLast, hasRejecter, hasChecker bool
 	for _, t := range slices.Backward(of) {
 		stage, _ := a.proc.Stage(t.Stage)
@@ -93,12 +114,12 @@ func (a *assessment) findApprovers(ctx context.Context, approvals []approval) (a
 		return nil, nil
 	}
 	for _, of := range approvals {
-		for _, t := range slices.DeleteFunc(slices.Clone(a.selectApprovers(of)), a.isAskedAgain) {
+		for _, t := range slices.DeleteFunc(slices.Clone(a.selectApprovers(of.reviews)), a.isAskedAgain) {
 			approver := procedure.Confirmer{Holder: t.Post(), Why: "在「" + t.Title + "」时审核过这些内容"}
 			if slices.Contains(a.section, t.Stage) {
 				approver.Review = t.Stage
 			}
-			signers := slices.DeleteFunc(slices.Clone(of), func(o record.Task) bool { return o.Stage != t.Stage || o.Round != t.Round })
+			signers := slices.DeleteFunc(slices.Clone(of.reviews), func(o record.Task) bool { return o.Stage != t.Stage || o.Round != t.Round })
 			if t.Sign.IsCosigned() && len(signers) > 1 {
 				approver, err = a.findSpokesman(ctx, signers)
 			} else {
@@ -143,7 +164,7 @@ var chairs = []procedure.Role{procedure.PartySecretary, procedure.CommunityDirec
 func (a *assessment) copyToAffected(approvals []approval) {
 	var affected []procedure.Holder
 	for _, of := range approvals {
-		for _, t := range slices.DeleteFunc(slices.Clone(of), a.isAskedAgain) {
+		for _, t := range slices.DeleteFunc(slices.Concat(of.reviews, of.obeyed), a.isAskedAgain) {
 			affected = append(affected, t.Post())
 		}
 	}

@@ -15,7 +15,7 @@ import (
 
 // correctionRules returns the rules for correcting the cases of this version.
 func (i intake) correctionRules() procedure.CorrectionRules {
-	rules := procedure.CorrectionRules{Trace: i.traceCorrection, Instead: fileAnew}
+	rules := procedure.CorrectionRules{Trace: i.traceCorrection}
 	for _, f := range i.Definition.formMembers() {
 		isOther := func(column Field) bool {
 			return column.Type != procedure.FieldPhone && column.Name != procedure.UnitColumn && column.Name != procedure.PeriodColumn

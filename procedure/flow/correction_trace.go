@@ -13,9 +13,6 @@ import (
 // The path of a case, without its loops, follows from the last answer of each stage. A correction walks it, and notes each line that
 // the corrected values would have skipped, added or given to somebody else.
 
-// fileAnew is the remedy for a path that cannot be repeated.
-const fileAnew = "请运行监控终止本件，按正确的内容重新发起"
-
 // stretch is the part of the path since the last point of no return.
 type stretch struct {
 	stages   []string
@@ -144,7 +141,7 @@ func (c *tracer) traceLine(l Line, known Values, s stretch) (stretch, Result) {
 	case l.Copy != nil:
 		c.traceCopy(l, was, is, &s)
 	case l.Call != nil:
-		c.refuseIfChanged(l.Call.Fields, was, is, "已经发给「"+l.Call.Connection+"」", "发出的内容不能收回", "请直接告知对方更正；影响本件结果的，"+fileAnew)
+		c.refuseIfChanged(l.Call.Fields, was, is, "已经发给「"+l.Call.Connection+"」", "发出的内容不能收回", "请直接告知对方更正；影响本件结果的，"+c.describeFilingAnew())
 		c.passNoReturn(&s, "内容已经发给「"+l.Call.Connection+"」")
 		s.stopped = slices.Contains(c.waits, procedure.WaitCall) || c.IsUnfinished(l.Name+procedure.CallFailedSuffix)
 	case l.Open != nil:
@@ -180,7 +177,7 @@ func (c *tracer) noteChange(s *stretch, list *[]string, l Line) {
 // copies are not repeated any more.
 func (c *tracer) passNoReturn(s *stretch, why string) {
 	if s.changed != "" && c.Closing == nil {
-		c.refuse("这样更正会改变"+s.changed+"这一步，而"+why, "此前的步骤不能重办", fileAnew)
+		c.refuse("这样更正会改变"+s.changed+"这一步，而"+why, "此前的步骤不能重办", c.describeFilingAnew())
 	}
 	*s = stretch{cut: true}
 }
@@ -236,7 +233,7 @@ func (c *tracer) traceStage(l Line, was, is Values, s *stretch) Result {
 	if given != nil && given.Pays {
 		amounts := slices.DeleteFunc(slices.Clone(d.Form), func(f Field) bool { return f.Type != procedure.FieldMoney || len(f.Only) > 0 })
 		c.refuseIfChanged(procedure.Map(amounts, func(f Field) string { return f.Name }), was, is, "是发放的依据，款项已经发放",
-			"发放以后金额不再改动", "少发的请另行申请补发，多发的请按财务制度追回；以后不应照此发放的，"+fileAnew)
+			"发放以后金额不再改动", "少发的请另行申请补发，多发的请按财务制度追回；以后不应照此发放的，"+askOperator)
 		c.passNoReturn(s, "款项已经发放")
 	}
 	return r
@@ -336,7 +333,7 @@ func (l Line) takenNames() []string {
 // refuseIfTaken refuses the correction if it changes a value that the linked case of a line has taken over.
 func (c *tracer) refuseIfTaken(l Line, child procedure.Child, was, is Values) {
 	c.refuseIfChanged(l.takenNames(), was, is, "已经带入"+child.Title(), "带入另一件办件的内容在那一件里更正",
-		"请在 "+child.Case+" 里更正；影响本件结果的，"+fileAnew)
+		"请在 "+child.Case+" 里更正；影响本件结果的，"+c.describeFilingAnew())
 }
 
 // checkEarlierChildren applies refuseIfTaken to all cases that were opened since the slip, also in earlier passes of a loop.

@@ -1,0 +1,53 @@
+package flow
+
+import (
+	"slices"
+
+	"gongzhi/procedure"
+)
+
+// askOperator is the remedy for a path that cannot be repeated, in a case that its filer cannot end.
+const askOperator = "请运行监控终止本件，按正确的内容重新发起"
+
+// describeFilingAnew returns the remedy for a path that cannot be repeated. It prefers one that needs nobody but the filer.
+func (c *tracer) describeFilingAnew() string {
+	isExecuting := slices.ContainsFunc(c.Was, func(e procedure.Event) bool { return e.Type == procedure.CasePhased })
+	switch end := c.Definition.findFilersEnd(); {
+	case c.Closing != nil:
+		return "请按正确的内容重新发起"
+	case !c.Pinned.Initiator.IsStaff():
+		return askOperator
+	case isExecuting && end != nil:
+		return "请发起人用「" + end.Title + "」结束本件，再按正确的内容重新发起"
+	}
+	return "请发起人撤销本件（不能撤销的，请运行监控终止），按正确的内容重新发起"
+}
+
+// findFilersEnd returns a stage with which the filer alone can end his case at any time of its execution, or nil.
+func (d *Definition) findFilersEnd() *Stage {
+	for i, l := range d.Order {
+		if !l.isAnytime() || !l.Ask.Who.isFiler() {
+			continue
+		}
+		for _, a := range l.Ask.Answers {
+			next := i + 1
+			if a.Then != "" {
+				next = lineIndex(d.Order, a.Then)
+			}
+			if next >= 0 && endsUnasked(d.Order[next:]) {
+				return l.Ask
+			}
+		}
+	}
+	return nil
+}
+
+// endsUnasked reports whether some lines always end the case, after nothing but copies, letters and entries.
+func endsUnasked(lines []Line) bool {
+	for _, l := range lines {
+		if l.Copy == nil && l.Issue == nil && l.Enter == nil {
+			return l.End != nil && len(l.When) == 0
+		}
+	}
+	return false
+}

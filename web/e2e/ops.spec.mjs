@@ -231,4 +231,23 @@ describe("运行监控", () => {
     await page.locator(".ops-outcome-good", { hasText: "原因已消除" }).waitFor();
     await item(page, "示例-姜").waitFor({ state: "detached" });
   });
+
+  visit("only proposes to end a case on its page", async (page) => {
+    const state = async () => (await play.ask("ops.bai", "GET", `/cases/${late}`)).case.state;
+    await enter(page, "ops.bai", `/cases/${late}`);
+    await page.locator(".more-anchor > button").click();
+    await page.getByRole("button", { name: "终止办件" }).click();
+    await page.locator("form.act textarea").first().fill("重复立项。");
+    await page.getByRole("button", { name: "提交复核" }).click();
+    await page.getByText("已提出，等另一位同事复核后执行").waitFor();
+    assert.equal(await state(), "running");
+
+    await enter(page, "dc.hua", "/ops");
+    const proposal = page.locator(".ops-proposals li", { hasText: late });
+    await proposal.getByRole("button", { name: "同意并执行" }).click();
+    await proposal.getByRole("textbox").fill("情况属实。");
+    await proposal.locator(".ant-btn-primary").click();
+    await page.locator(".ops-outcome-good").waitFor();
+    assert.equal(await state(), "terminated");
+  });
 });

@@ -10,6 +10,7 @@ type Staffing struct {
 	Ends   map[string]string // the last days of posts, by their ids
 
 	Contacts map[string]Contact // by login; an empty field stays as it is
+	Names    map[string]string  // corrected ones, by login
 
 	Placements map[string]Placement // by the id of a post; each holds for all duties of its appointment
 	Changed    []CustomPost         // existing ones, each with the version that was read

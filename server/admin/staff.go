@@ -5,6 +5,7 @@ import (
 	"crypto/rand"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -38,10 +39,12 @@ type StaffReport struct {
 	Fingerprint string              `json:"fingerprint" doc:"of what would be added; the import names it"`
 
 	Placed     int               `json:"placed,omitempty" doc:"existing appointments whose office or superior changes"`
+	Renamed    []string          `json:"renamed,omitempty" doc:"the names that are corrected, in words"`
 	Departures []staff.Departure `json:"departures,omitempty" doc:"appointments that the table no longer has; ended only with end_departures"`
 	Unhanded   []string          `json:"unhanded,omitempty" doc:"in the answer to an import that ends them: the open work that has not been handed over"`
 
-	waitingPlacements []record.Post // to be proposed by the import
+	waitingPlacements []record.Post     // to be proposed by the import
+	ending            []staff.Departure // those that the import ends
 }
 
 // DistrictVacancies are the vacant posts of one district.
@@ -65,6 +68,7 @@ type staffInput struct {
 		Answers     string        `form:"answers" required:"false" maxLength:"200000" doc:"answers to the questions of the last report: a JSON object of their values by the questions' IDs"`
 		Fingerprint string        `form:"fingerprint" required:"false" maxLength:"100" doc:"for the import: of the report that was read"`
 		End         bool          `form:"end_departures" required:"false" doc:"for the import: end the report's departures, and hand their open work to the successors"`
+		Keep        string        `form:"keep_departures" required:"false" maxLength:"200000" doc:"with end_departures: the ids of the departures that are not ended, separated by commas"`
 	}]
 }
 
@@ -83,6 +87,9 @@ func (s *Service) getStaffTemplate(ctx context.Context, _ *rest.None) (*rest.Str
 func (s *Service) checkStaff(ctx context.Context, in *staffInput) (*rest.Reply[StaffReport], error) {
 	v, _, err := s.readStaff(ctx, in)
 	if err != nil {
+		return nil, err
+	}
+	if err := s.describeRunningWork(ctx, v.Departures); err != nil {
 		return nil, err
 	}
 	err = v.OfferCorrections()
@@ -140,9 +147,7 @@ func (s *Service) importStaff(ctx context.Context, in *staffInput) (*rest.Reply[
 			v.Waiting = append(v.Waiting, p.UnitName+"的"+p.RoleName+"的科室和上级没有提交复核，请再导入一次")
 		}
 	}
-	if in.RawBody.Data().End {
-		v.Unhanded = s.handOverDepartures(ctx, v)
-	}
+	v.Unhanded = s.handOverDepartures(ctx, v)
 	return rest.Answer(v), nil
 }
 
@@ -223,6 +228,12 @@ func (s *Service) readStaff(ctx context.Context, in *staffInput) (v StaffReport,
 	if err := s.markGuardedDepartures(ctx, v.Departures); err != nil {
 		return v, change, err
 	}
+	for _, login := range slices.Sorted(maps.Keys(r.Names)) {
+		u := known.Users[login]
+		v.Renamed = append(v.Renamed, u.Name+"（"+login+"）改为"+r.Names[login])
+		u.Name = r.Names[login]
+		known.Users[login] = u
+	}
 	if v.Contacts, err = s.holdBackWorkplaces(ctx, &r.Staffing, known.Users, known.Contacts); err != nil {
 		return v, change, err
 	}
@@ -251,11 +262,14 @@ func (s *Service) readStaff(ctx context.Context, in *staffInput) (v StaffReport,
 		}
 		return known.Users[login].Name
 	}
-	r.Ends = map[string]string{}
-	for _, d := range v.Departures {
-		if form.End && !d.Stays {
-			r.Ends[d.Posts[0].ID] = calendar.DateOf(s.Clock.Now()).AddDays(-1).String()
+	if form.End {
+		if v.ending, err = selectDepartures(v.Departures, form.Keep); err != nil {
+			return v, change, err
 		}
+	}
+	r.Ends = map[string]string{}
+	for _, d := range v.ending {
+		r.Ends[d.ID] = calendar.DateOf(s.Clock.Now()).AddDays(-1).String()
 	}
 	if v.waitingPlacements, err = s.extractPlacementsForApproval(ctx, &r.Staffing, known); err != nil {
 		return v, change, err

@@ -4,10 +4,12 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/domain/staff"
+	"gongzhi/internal/notify"
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -29,14 +31,66 @@ func (s *Service) markGuardedDepartures(ctx context.Context, departures []staff.
 	return nil
 }
 
+// selectDepartures returns the departures that an import can end, without those whose ids keep lists. It refuses an unknown id,
+// since the post that was meant would be ended.
+func selectDepartures(all []staff.Departure, keep string) ([]staff.Departure, error) {
+	kept := strings.Fields(strings.ReplaceAll(keep, ",", " "))
+	for _, id := range kept {
+		if !slices.ContainsFunc(all, func(d staff.Departure) bool { return d.ID == id }) {
+			return nil, procedure.Conflictf("staff.moved", "要保留的岗位不在核对的名单里。请重新选择文件核对。")
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(all), func(d staff.Departure) bool { return d.Stays || slices.Contains(kept, d.ID) }), nil
+}
+
+// listTasksInPost returns the open tasks of a departure's post, and those that its holder has by name in it.
+func (s *Service) listTasksInPost(ctx context.Context, d staff.Departure) ([]cases.HandedTask, error) {
+	court := record.Grant{Holders: []procedure.Holder{{User: d.User}}}
+	for _, p := range d.Posts {
+		court.Holders = append(court.Holders, procedure.Holder{Unit: p.Unit, Role: p.Role})
+	}
+	tasks, err := s.listTasksOf(ctx, court)
+	return slices.DeleteFunc(tasks, func(t cases.HandedTask) bool {
+		isOfPost := t.Role == "" || slices.ContainsFunc(d.Posts, access.InRole(t.Role))
+		return t.Unit != d.Unit || !isOfPost
+	}), err
+}
+
+// describeRunningWork sets the Work of each departure. The departures of one unit follow each other.
+func (s *Service) describeRunningWork(ctx context.Context, departures []staff.Departure) (err error) {
+	var open []record.Case
+	for i := range departures {
+		d := &departures[i]
+		if i == 0 || d.Unit != departures[i-1].Unit {
+			open, err = record.ReadAll(func(after string) (record.Page[record.Case], error) {
+				return s.Reader.Cases(ctx, access.From(ctx).Scope, record.CaseFilter{Unit: d.Unit, Open: new(true), After: after, Limit: 200})
+			})
+			if err != nil {
+				return err
+			}
+		}
+		for _, c := range open {
+			isOfPost := c.InitiatorRole == "" || slices.ContainsFunc(d.Posts, access.InRole(c.InitiatorRole))
+			if c.Initiator == d.User && c.Unit == d.Unit && isOfPost {
+				d.Work = append(d.Work, "发起的 "+c.Number+"「"+notify.TitleOf(c)+"」")
+			}
+		}
+		tasks, err := s.listTasksInPost(ctx, *d)
+		if err != nil {
+			return err
+		}
+		for _, t := range tasks {
+			d.Work = append(d.Work, "待办 "+t.Case+"「"+t.Title+"」")
+		}
+	}
+	return nil
+}
+
 // handOverDepartures gives the open tasks of the ended posts to the successors, and returns a sentence for each task that
 // has found none. The import is stored by now, so an error is only reported in such a sentence.
 func (s *Service) handOverDepartures(ctx context.Context, v StaffReport) (left []string) {
-	for _, d := range v.Departures {
-		if d.Stays {
-			continue
-		}
-		call := idempotency.ForKey("staff." + v.Fingerprint).Part(d.Posts[0].ID)
+	for _, d := range v.ending {
+		call := idempotency.ForKey("staff." + v.Fingerprint).Part(d.ID)
 		tasks, err := s.handOverDeparture(ctx, call, d)
 		if err != nil {
 			s.Logger.ErrorContext(ctx, "the work of an ended post has not been handed over", "error", err)
@@ -54,11 +108,7 @@ func (s *Service) handOverDepartures(ctx context.Context, v StaffReport) (left [
 // handOverDeparture transfers the tasks of one ended appointment, and returns them. A person who stays in the
 // unit keeps those of his own requests.
 func (s *Service) handOverDeparture(ctx context.Context, call idempotency.Call, d staff.Departure) ([]cases.HandedTask, error) {
-	court := record.Grant{Holders: []procedure.Holder{{User: d.User}}}
-	for _, p := range d.Posts {
-		court.Holders = append(court.Holders, procedure.Holder{Unit: p.Unit, Role: p.Role})
-	}
-	tasks, err := s.listTasksOf(ctx, court)
+	tasks, err := s.listTasksInPost(ctx, d)
 	if err != nil {
 		return nil, err
 	}
@@ -69,8 +119,7 @@ func (s *Service) handOverDeparture(ctx context.Context, call idempotency.Call, 
 	tasks = slices.DeleteFunc(tasks, func(t cases.HandedTask) bool {
 		holder := procedure.Holder{Unit: t.Unit, Role: t.Role, User: d.User}
 		stillActs := slices.ContainsFunc(kept.Posts, func(p record.Post) bool { return access.ConfersRights(p, holder, nil) })
-		isOfPost := t.Role == "" || slices.ContainsFunc(d.Posts, access.InRole(t.Role))
-		return t.Unit != d.Unit || stillActs || !isOfPost || !t.Named && d.Successor == ""
+		return stillActs || !t.Named && d.Successor == ""
 	})
 	_, stays := chooseReceivingPost(kept.Posts, d.Unit)
 	byReceiver := map[string][]cases.HandedTask{}

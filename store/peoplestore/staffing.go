@@ -33,6 +33,11 @@ func (s *Store) ApplyStaffing(ctx context.Context, c record.Staffing) error {
 				return err
 			}
 		}
+		for _, user := range slices.Sorted(maps.Keys(c.Names)) {
+			if err := s.changeUser(tx, user, record.UserChange{Name: new(c.Names[user])}); err != nil {
+				return err
+			}
+		}
 		for _, p := range c.Posts {
 			var has int64
 			err := tx.Model(&postRow{}).Where("user_id = ? AND unit = ? AND role = ? AND custom = ? AND from_day <= ?", p.User, p.Unit, string(p.Role), p.Custom, p.From).

@@ -100,6 +100,9 @@ func previewStaffImport(ctx context.Context, out io.Writer, s *stores.Store, f t
 	for _, u := range r.Users {
 		fmt.Fprintf(out, "  账号 %s %s\n", u.ID, u.Name)
 	}
+	for _, login := range slices.Sorted(maps.Keys(r.Names)) {
+		fmt.Fprintf(out, "  改正姓名 %s %s，原为 %s\n", login, r.Names[login], known.Users[login].Name)
+	}
 	for _, p := range r.Posts {
 		fmt.Fprintf(out, "  岗位 %s %s·%s，%s\n", p.User, p.UnitName, p.RoleName, strings.TrimSuffix(p.From+" 起至 "+p.To, "至 "))
 	}

@@ -2,15 +2,18 @@ package staff
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/rules/identity"
 )
 
 // Departure is an appointment that a newer table no longer has, in a unit that the table contains.
 type Departure struct {
+	ID            string `json:"id" doc:"for keep_departures"`
 	User          string `json:"user"`
 	Name          string `json:"name"`
 	Unit          string `json:"unit"`
@@ -22,6 +25,7 @@ type Departure struct {
 	SuccessorName string `json:"successor_name,omitempty"`
 	Stays         bool   `json:"stays,omitempty" doc:"its end needs a second person, so the import leaves it"`
 
+	Work  []string      `json:"work,omitempty" doc:"the open cases that he has filed in the post, and its open tasks, in words"`
 	Posts []record.Post `json:"-"` // one for each duty
 }
 
@@ -50,12 +54,13 @@ type comparison struct {
 	leaders  map[unitPost][]string // whom the table makes head or secretary
 	listed   map[appointment]bool
 	holders  map[unitPost][]string // the logins of listed
+	leavers  map[string][]string   // by unit: the folded names of those whom the table lists as having left
 }
 
 func newComparison() comparison {
 	return comparison{compared: map[string]bool{}, untitled: map[string]bool{}, worksIn: map[personUnit]bool{},
 		firstRow: map[string]string{}, leaders: map[unitPost][]string{},
-		listed: map[appointment]bool{}, holders: map[unitPost][]string{}}
+		listed: map[appointment]bool{}, holders: map[unitPost][]string{}, leavers: map[string][]string{}}
 }
 
 func (c *comparison) noteUnit(row *placedRow) {
@@ -113,6 +118,25 @@ func isSideDuty(role procedure.Role, isListed bool) bool {
 	return isListed && role.IsDistrictRole()
 }
 
+// residentsTitle matches the titles of custom posts that residents hold.
+var residentsTitle = regexp.MustCompile(`业委会|业主委员会|物管会|物业管理委员会|监委|监督委员会|[居村]民代表|楼栋?长|[居村]民小组长`)
+
+// isResidentsOffice reports whether an appointment, given as one post for each duty, is one that residents hold and not staff.
+func (r *reader) isResidentsOffice(posts []record.Post) bool {
+	duties := slices.DeleteFunc(slices.Clone(posts), func(p record.Post) bool { return p.Role == procedure.Member || p.Role.Own() })
+	isOfStaff := func(p record.Post) bool { return p.Role != procedure.OwnersCommittee && p.Role != procedure.Witness }
+	hasTitle := r.known.Units[posts[0].Unit].Level == procedure.Community && residentsTitle.MatchString(posts[0].Title())
+	return hasTitle || len(duties) > 0 && !slices.ContainsFunc(duties, isOfStaff)
+}
+
+// isBeyondTable reports whether the table says nothing about an appointment, because it is a resident's office that the table
+// gives to nobody in that unit, and its holder is not listed as having left.
+func (r *reader) isBeyondTable(posts []record.Post) bool {
+	a := appointmentOf(posts[0])
+	hasLeft := slices.Contains(r.leavers[a.unit], identity.FoldName(r.known.Users[a.user].Name))
+	return r.isResidentsOffice(posts) && len(r.holders[a.unitPost]) == 0 && !hasLeft
+}
+
 // listDepartures sets r.Departures. A person who is still listed in a unit loses a post there only if the table gives him a
 // new one, or gives his single post to another: the rest the administrator has added by hand.
 func (r *reader) listDepartures() {
@@ -133,10 +157,10 @@ func (r *reader) listDepartures() {
 	for _, a := range order {
 		p, here := stored[a][0], personUnit{a.user, a.unit}
 		now, isListed := r.firstRow[p.User]
-		d := Departure{User: p.User, Name: r.known.Users[p.User].Name, Unit: p.Unit, UnitName: r.known.Units[p.Unit].Name, Post: p.Title(), Posts: stored[a]}
+		d := Departure{ID: p.ID, User: p.User, Name: r.known.Users[p.User].Name, Unit: p.Unit, UnitName: r.known.Units[p.Unit].Name, Post: p.Title(), Posts: stored[a]}
 		d.Successor, d.Twice = r.findSuccessor(d.Posts, isNew)
 		isKept := r.untitled[p.User] || p.Custom == "" && isSideDuty(p.Role, isListed) || r.rowUnits[here] && !promoted[here]
-		if p.Waits || isKept && !d.Twice {
+		if p.Waits || r.isBeyondTable(d.Posts) || isKept && !d.Twice {
 			continue
 		}
 		d.SuccessorName, d.Now = r.known.Users[d.Successor].Name, now

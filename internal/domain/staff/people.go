@@ -41,7 +41,9 @@ func (r *reader) findOrAddPerson(row *placedRow) bool {
 		login = r.findAccount(row)
 	}
 	if login == "" && name != vacant && (hasTitle || !r.table.Has[postRoles]) {
-		login = r.askAboutNamesake(row)
+		if login = r.askAboutNamesake(row); login == "" {
+			login = r.askAboutName(row)
+		}
 	}
 	u, there := r.known.Users[login]
 	r.untitled[login] = r.untitled[login] || !hasTitle
@@ -140,9 +142,12 @@ func (r *reader) isOnePerson(row *placedRow) bool {
 		if !identity.SameName(o.Text(personName), row.Text(personName)) {
 			return false
 		}
-		isElsewhere := slices.ContainsFunc([]int{unitName, unitStreet, unitCommunity}, func(c int) bool { return o.Text(c) != row.Text(c) })
-		return firstMobile(o) != phone || phone == "" && isElsewhere
+		return firstMobile(o) != phone || phone == "" && !nameSameUnit(o, row.Row)
 	})
+}
+
+func nameSameUnit(a, b *table.Row) bool {
+	return !slices.ContainsFunc([]int{unitName, unitStreet, unitCommunity}, func(c int) bool { return a.Text(c) != b.Text(c) })
 }
 
 // paddedName is a short Chinese name with spaces that align it with longer ones.

@@ -37,10 +37,11 @@ type reader struct {
 	byKey     map[string][]record.Unit // the same, by unitKey
 	written   map[cellValue]bool       // the codes and logins that the table has, which derived ones must avoid
 
-	loginsByName map[string][]string // of governed accounts, by folded name
-	phonesByName map[string][]string // that the table has, by folded name
-	rowPhones    map[string]string   // that the rows so far give, by login
-	rowUnits     map[personUnit]bool
+	loginsByName  map[string][]string // of governed accounts, by folded name
+	loginsByPhone map[string][]string // of governed accounts, by their stored mobile number
+	phonesByName  map[string][]string // that the table has, by folded name
+	rowPhones     map[string]string   // that the rows so far give, by login
+	rowUnits      map[personUnit]bool
 
 	mentions   map[personColumn]mention
 	phones     map[string]record.User // the first to whom the table gives each
@@ -83,7 +84,11 @@ func Read(ctx context.Context, name string, content []byte, answers map[string]s
 	r.onlyContacts = slices.ContainsFunc(rows, hasContact) && !slices.ContainsFunc(rows, func(row *table.Row) bool { return row.Text(postRoles) != "" })
 	people := slices.DeleteFunc(r.placeRows(rows), func(row *placedRow) bool {
 		r.noteUnit(row)
-		return r.hasLeft(row) || !r.findOrAddPerson(row)
+		if r.hasLeft(row) {
+			r.leavers[row.unit.Code] = append(r.leavers[row.unit.Code], identity.FoldName(row.Text(personName)))
+			return true
+		}
+		return !r.findOrAddPerson(row)
 	})
 	r.interpretTitles(people)
 	r.indexRows(people)
@@ -121,7 +126,7 @@ func newReader(t *table.Table, known Known) *reader {
 		byName: map[string][]record.Unit{}, byKey: map[string][]record.Unit{}, written: map[cellValue]bool{},
 		loginsByName: map[string][]string{}, phonesByName: map[string][]string{}, rowPhones: map[string]string{}, rowUnits: map[personUnit]bool{},
 		mentions: map[personColumn]mention{}, phones: map[string]record.User{}, workplaces: map[string]string{},
-		officeHeads: map[unitOfficeKey]string{}, comparison: newComparison()}
+		officeHeads: map[unitOfficeKey]string{}, loginsByPhone: map[string][]string{}, comparison: newComparison()}
 	r.known.Units, r.known.Users, r.known.Own = maps.Clone(known.Units), maps.Clone(known.Users), maps.Clone(known.Own)
 	for _, code := range slices.Sorted(maps.Keys(known.Units)) {
 		r.indexGovernedUnit(known.Units[code])
@@ -130,6 +135,8 @@ func newReader(t *table.Table, known Known) *reader {
 		if known.Own[login] {
 			name := identity.FoldName(known.Users[login].Name)
 			r.loginsByName[name] = append(r.loginsByName[name], login)
+			phone := known.Contacts[login].Phone
+			r.loginsByPhone[phone] = append(r.loginsByPhone[phone], login)
 		}
 	}
 	for login, c := range known.Contacts {

@@ -1,6 +1,6 @@
 // Package staff parses a table of units, people and posts and returns what importing it would add. Of existing
-// entries it changes only contacts, offices and superiors, and lists the posts that the table no longer has. Importing the
-// same table again is idempotent.
+// entries it changes only contacts, offices, superiors and, if the user says so, names.
+// It lists the posts that the table no longer has. Importing the same table again is idempotent.
 package staff
 
 import (

@@ -33,6 +33,12 @@ type Question struct {
 	accepted []Choice // answers that are not offered, and that clients of earlier releases may send
 }
 
+// ListedLast returns q so that it is listed after all other assumptions, whose positions scripts rely on.
+func (q Question) ListedLast() Question {
+	q.rank = 2
+	return q
+}
+
 // Choice is one answer that a question allows.
 type Choice struct {
 	Value string `json:"value"`

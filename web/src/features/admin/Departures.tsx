@@ -15,36 +15,65 @@ function describe(d: Departure): string {
   return `${where}。${d.twice ? "不免去就有两人同任。" : ""}${successor}`;
 }
 
-interface Props {
-  report: StaffReport;
-  ends: boolean;
-  onEnds: (ends: boolean) => void;
+const workShown = 5;
+
+function describeWork(work: string[]): string {
+  const rest = work.length > workShown ? `等 ${work.length} 件` : "";
+  return `还在办：${work.slice(0, workShown).join("；")}${rest}。`;
 }
 
-/** The appointments that a newer table no longer has, and the one tick that ends them. */
+/** The fields of an import that ends the departures with some ids, and keeps the others. */
+export function endingFields(report: StaffReport, ends: string[]) {
+  const kept = endable(report).filter((d) => !ends.includes(d.id));
+  return { end_departures: String(ends.length > 0), keep_departures: kept.map((d) => d.id).join(",") };
+}
+
+interface Props {
+  report: StaffReport;
+  /** The ids of the ticked departures. */
+  ends: string[];
+  onEnds: (ends: string[]) => void;
+}
+
+/** The appointments that a newer table no longer has, each with the tick that ends it, and one tick for all. */
 export function Departures({ report, ends, onEnds }: Props) {
   const all = report.departures ?? [];
-  const count = endable(report).length;
+  const ids = endable(report).map((d) => d.id);
   if (all.length === 0) {
     return null;
   }
   return (
     <section className="stack">
       <h3>表里的单位有 {all.length} 个岗位和现在不一样</h3>
+      {ids.length > 0 && <p>勾选的岗位在导入时免去，待办交给接任的人；不勾选的照旧。</p>}
       <ul className="staff">
         {all.map((d) => (
-          <li key={`${d.user} ${d.unit} ${d.post}`}>
-            <strong>{d.name}</strong>
+          <li key={d.id}>
+            <span>
+              <Checkbox
+                aria-label={`免去${d.name}的${d.unit_name} ${d.post}`}
+                disabled={d.stays}
+                checked={ends.includes(d.id)}
+                onChange={(e) => onEnds(e.target.checked ? [...ends, d.id] : ends.filter((id) => id !== d.id))}
+              >
+                <strong>{d.name}</strong>
+              </Checkbox>
+            </span>
             <span>
               {d.unit_name} {d.post}
               <p className="muted">{describe(d)}</p>
+              {d.work && <p>{describeWork(d.work)}</p>}
             </span>
           </li>
         ))}
       </ul>
-      {count > 0 && (
-        <Checkbox checked={ends} onChange={(e) => onEnds(e.target.checked)}>
-          免去这 {count} 个岗位，把待办交给接任的人（表里只写了一部分人的，不要勾选）
+      {ids.length > 1 && (
+        <Checkbox
+          checked={ends.length === ids.length}
+          indeterminate={ends.length > 0 && ends.length < ids.length}
+          onChange={(e) => onEnds(e.target.checked ? ids : [])}
+        >
+          全选这 {ids.length} 个岗位（表里只写了一部分人的，不要全选）
         </Checkbox>
       )}
     </section>

@@ -13,7 +13,7 @@ import { withBase } from "../../lib/base";
 import { shortDay } from "../../lib/dates";
 import { appointments } from "../../lib/posts";
 import { ContactNotes } from "./StaffContacts";
-import { Departures, endable } from "./Departures";
+import { Departures, endable, endingFields } from "./Departures";
 import { DirectoryImport } from "./DirectoryImport";
 import { StaffPreview } from "./StaffPreview";
 
@@ -21,21 +21,21 @@ function send(
   path: "/api/v1/staff" | "/api/v1/staff/check",
   file: File,
   answers: Answers,
-  fingerprint = "",
-  ends = false,
+  fields: Record<string, string> = {},
 ) {
   return data(
-    api.POST(path, multipart({ file, answers: JSON.stringify(answers), fingerprint, end_departures: String(ends) })),
+    api.POST(path, multipart({ file, answers: JSON.stringify(answers), ...fields })),
   );
 }
 
-function sum({ units, people, added, contacts, placed }: StaffReport): string {
+function sum({ units, people, added, contacts, placed, renamed }: StaffReport): string {
   const reached = contacts.filter((c) => Object.values(c.after).some(Boolean)).length;
   const parts = [
     units.length + people.length > 0 &&
       `${units.length} 个单位、${people.filter((p) => p.new).length} 个账号、${added} 个岗位`,
     reached > 0 && `${reached} 人的联系方式`,
     placed && `${placed} 个已有岗位的科室和上级`,
+    renamed && `${renamed.length} 处姓名更正`,
   ];
   return parts.filter(Boolean).join("，");
 }
@@ -71,12 +71,13 @@ function Rehearsal({
   onImported,
 }: CheckedFile<StaffReport> & { onImported: (r: StaffReport) => void }) {
   const client = useQueryClient();
-  const [ticked, setTicked] = useState<string>(); // the tick holds only for the report that was read
-  const ends = ticked === report.fingerprint;
+  const [ticked, setTicked] = useState<{ fingerprint: string; ids: string[] }>();
+  const { fingerprint } = report;
+  const ends = ticked?.fingerprint === fingerprint ? ticked.ids : []; // ticks hold only for the report that was read
   const store = useMutation({
-    mutationFn: () => send("/api/v1/staff", file, answers, report.fingerprint, ends),
+    mutationFn: () => send("/api/v1/staff", file, answers, { fingerprint, ...endingFields(report, ends) }),
     onSuccess: (done) => {
-      onImported(ends ? done : { ...done, departures: [] });
+      onImported({ ...done, departures: done.departures?.filter((d) => ends.includes(d.id)) });
       return client.invalidateQueries();
     },
   });
@@ -88,12 +89,13 @@ function Rehearsal({
     <>
       <h3>{none ? `表里的都已经有了${report.departures?.length ? "" : "，不用导入"}。` : `将增加 ${sum(report)}。`}</h3>
       {report.same > 0 && <p className="muted">{report.same} 个岗位已经有了，任期照旧。</p>}
+      {report.renamed && <p>改正姓名：{report.renamed.join("；")}。账号和密码不变。</p>}
       <Waiting report={report} />
       <ContactNotes contacts={report.contacts} />
-      <Departures report={report} ends={ends} onEnds={(on) => setTicked(on ? report.fingerprint : undefined)} />
+      <Departures report={report} ends={ends} onEnds={(ids) => setTicked({ fingerprint, ids })} />
       {store.error && <Alert type="warning" showIcon title={errorMessage(store.error)} />}
       <div className="row">
-        <Button type="primary" disabled={none && !ends} loading={store.isPending} onClick={() => store.mutate()}>
+        <Button type="primary" disabled={none && ends.length === 0} loading={store.isPending} onClick={() => store.mutate()}>
           确认导入
         </Button>
         <Button onClick={onDone}>不导入</Button>

@@ -57,7 +57,7 @@ func (s *Store) reportIntervention(tx *gorm.DB, i intervention) error {
 		What: i.title(), Thing: kase.Number, Name: notify.TitleOf(kase), Area: cmp.Or(units[kase.Unit].Path, units[by.Unit].Path),
 		Changes: []record.AuditChange{
 			{Name: "理由", After: i.command.Opinion},
-			{Name: "复核人", After: cmp.Or(i.command.Confirmer, "没有经过复核")},
+			{Name: "复核人", After: cmp.Or(i.command.SecondPerson, "没有经过复核")},
 		},
 	}
 	supervisors, err := OfficersOver(tx, entry.Area, entry.At, procedure.Supervision)
@@ -85,8 +85,8 @@ func (i intervention) title() string {
 // message returns the news for a supervisor. It leaves out the reason, because opinions must not leave the platform.
 func (i intervention) message(kase record.Case, to procedure.Holder) notify.Message {
 	review := "没有经过第二个人复核"
-	if i.command.Confirmer != "" {
-		review = "已经" + i.command.Confirmer + "复核"
+	if i.command.SecondPerson != "" {
+		review = "已经" + i.command.SecondPerson + "复核"
 	}
 	return notify.Message{
 		Source: "intervention." + i.command.ID, Kind: notify.Update, To: to, At: i.event.At,

@@ -19,10 +19,10 @@ func testInterventions(t *testing.T, b storetest.Bundle) {
 		storetest.SaveUsers(t, b, user)
 		require.NoError(t, b.SavePost(t.Context(), record.Post{ID: user, User: user, Unit: unit, Role: role, From: "2020-01-01"}))
 	}
-	terminate := func(number, confirmer string) {
+	terminate := func(number, secondPerson string) {
 		s := storetest.NewScript(number)
 		command := newAnswer("end-"+number, number, storetest.Officer, "重复")
-		command.Action, command.Confirmer = procedure.ActTerminate, confirmer
+		command.Action, command.SecondPerson = procedure.ActTerminate, secondPerson
 		storetest.Submit(t, b, command)
 		s.Add(procedure.CaseClosed, storetest.Officer, command.ID, procedure.Closed{Outcome: procedure.Outcome{State: procedure.Terminated}})
 		storetest.AppendAll(t, b, s)

@@ -17,7 +17,7 @@ import (
 type input struct {
 	Opinion         string
 	lateReason      string // why an answer with an earlier day is typed late
-	confirmer       string // see record.Command
+	secondPerson    string // see record.Command
 	files           []string
 	formAttachments []procedure.Paper // attachments that are new in the form's fields
 	persons         []procedure.PersonSeen
@@ -84,7 +84,7 @@ func (s *Service) attemptOnTask(ctx context.Context, call idempotency.Call, id s
 
 // PrepareOnTask validates an action on a task and returns its command. Nothing is stored.
 func (s *Service) PrepareOnTask(ctx context.Context, id string, b TaskAction) (Prepared, error) {
-	w := input{Opinion: b.Opinion, files: b.Files, fields: b.Fields, confirmer: b.Confirmer}
+	w := input{Opinion: b.Opinion, files: b.Files, fields: b.Fields, secondPerson: b.SecondPerson}
 	m, t, err := s.loadTask(ctx, id)
 	if err != nil {
 		return Prepared{}, err
@@ -232,7 +232,7 @@ func (s *Service) ActOnCase(ctx context.Context, call idempotency.Call, number s
 
 // PrepareOnCase validates an action on a case and returns its command. Nothing is stored.
 func (s *Service) PrepareOnCase(ctx context.Context, number string, b CaseAction) (Prepared, error) {
-	w := input{Opinion: b.Opinion, files: b.Files, confirmer: b.Confirmer}
+	w := input{Opinion: b.Opinion, files: b.Files, secondPerson: b.SecondPerson}
 	m, err := s.Load(ctx, number)
 	if err != nil {
 		return Prepared{}, err

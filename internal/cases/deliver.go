@@ -93,7 +93,7 @@ func (s *Service) storeAndDeliver(ctx context.Context, call idempotency.Call, ka
 		Command: c, Opinion: strings.TrimSpace(w.Opinion), Fields: w.fields, Files: record.AppendAttachmentIDs(w.files, w.formAttachments), Papers: w.formAttachments,
 		Persons: w.persons, Warnings: w.warnings, NoticeTexts: w.noticeTexts, Opinions: w.opinions, LateReason: w.lateReason,
 		ToldOfPayment: w.toldOfPayment,
-		Confirmer:     w.confirmer,
+		SecondPerson:  w.secondPerson,
 	})
 	if procedure.IsConcurrent(err) { // the request is checked again
 		return nil, err

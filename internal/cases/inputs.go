@@ -33,8 +33,8 @@ type CaseAction struct {
 	Notice  string           `json:"notice,omitempty" maxLength:"80" doc:"to be displayed again"`
 	Days    int              `json:"days,omitempty" minimum:"1" maximum:"90" doc:"of that display"`
 	Files   []string         `json:"files,omitempty" maxItems:"50"`
-	// Confirmer is set by the server: see record.Command.
-	Confirmer string `json:"-"`
+	// SecondPerson is set by the server: see record.Command.
+	SecondPerson string `json:"-"`
 }
 
 // TaskAction is a request for an action on a task.
@@ -57,6 +57,6 @@ type TaskAction struct {
 	Removed     string               `json:"removed,omitempty" maxLength:"80"`
 	Days        int                  `json:"days,omitempty" minimum:"1" maximum:"366"` // of an extension
 	All         bool                 `json:"all,omitempty" doc:"of urge: also everybody else who has not answered in the stage of this task, and can be urged now"`
-	// Confirmer is set by the server: see record.Command.
-	Confirmer string `json:"-"`
+	// SecondPerson is set by the server: see record.Command.
+	SecondPerson string `json:"-"`
 }

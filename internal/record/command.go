@@ -25,8 +25,8 @@ type Command struct {
 	Files   []string          `json:"files,omitempty"`
 	Papers  []procedure.Paper `json:"papers,omitempty"` // those of Files that fields of the form list
 	Filing  *procedure.Filing `json:"filing,omitempty"` // of ActStart
-	// Confirmer is the name of the second person who has approved an operator's command; empty: nobody has.
-	Confirmer string `json:"confirmer,omitempty"`
+	// SecondPerson is the name of whoever has approved an operator's command; empty: nobody has.
+	SecondPerson string `json:"second_person,omitempty"`
 	// LateReason says why an answer with an earlier day was typed late.
 	LateReason string `json:"late_reason,omitempty"`
 	// Warnings are those that the applicant was shown for the application that it files or corrects, or the doubts about any other answer.

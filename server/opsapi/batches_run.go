@@ -258,7 +258,7 @@ func (s *Service) loadOrStoreItemCommand(ctx context.Context, order RemedyOrder,
 		return nil, procedure.Conflictf("batch.moved", "选定以后这件办件有了新的进展，没有处置。")
 	}
 	a.Command.Head = a.Case.Seq
-	command := record.Command{Command: a.Command, Opinion: strings.TrimSpace(a.Input.Opinion), Confirmer: order.confirmer}
+	command := record.Command{Command: a.Command, Opinion: strings.TrimSpace(a.Input.Opinion), SecondPerson: order.secondPerson}
 	return s.Cases.Store(ctx, idempotency.ForKey(key), command)
 }
 

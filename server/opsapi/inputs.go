@@ -54,7 +54,7 @@ type RemedyOrder struct {
 	Mode     procedure.ReturnMode `json:"mode,omitempty" enum:"rerun,straight"`
 	Files    []string             `json:"files,omitempty" maxItems:"50" doc:"what an outside body has answered"`
 
-	confirmer string // the name of the second person, once he has approved
+	secondPerson string // the name of the second person, once he has approved
 }
 
 type proposalsInput struct {

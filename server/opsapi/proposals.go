@@ -205,7 +205,7 @@ func (s *Service) confirmProposal(ctx context.Context, in *rest.IDBody[SecondOpi
 // confirmedBy returns the order with the name of the second person, also in its reason.
 func (order RemedyOrder) confirmedBy(name string) RemedyOrder {
 	order.Reason = strings.TrimSuffix(order.Reason, "。") + "（" + name + "复核）"
-	order.confirmer = name
+	order.secondPerson = name
 	return order
 }
 

@@ -36,7 +36,7 @@ func TestCaseRemedy_NeedsASecondPerson(t *testing.T) {
 	require.Len(t, w.Sent, 1)
 	require.Equal(t, procedure.ActTerminate, w.Sent[0].Action)
 	require.Equal(t, "operator", w.Sent[0].Actor.User)
-	require.NotEmpty(t, w.Sent[0].Confirmer)
+	require.NotEmpty(t, w.Sent[0].SecondPerson)
 }
 
 func TestCaseRemedy_IsCheckedBeforeItIsProposed(t *testing.T) {

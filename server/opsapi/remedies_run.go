@@ -166,11 +166,11 @@ func (order RemedyOrder) asAction(action procedure.Action, a ops.Affected) (*cas
 	case order.Remedy.ActsOnWholeCase():
 		return nil, &cases.CaseAction{
 			Action: action, Opinion: order.Reason, Target: order.Target, Files: order.Files, Notice: order.Notice, Days: order.Days,
-			Confirmer: order.confirmer}, nil
+			SecondPerson: order.secondPerson}, nil
 	case a.Task == "":
 		return nil, nil, procedure.Conflictf("remedy.no_task", "这件办件没有正在等待的待办，不能「%s」。", order.Remedy.Label())
 	}
 	return &cases.TaskAction{
 		Action: action, Opinion: order.Reason, Target: order.Target, Days: order.Days, ReturnTo: order.ReturnTo, Mode: order.Mode,
-		Confirmer: order.confirmer}, nil, nil
+		SecondPerson: order.secondPerson}, nil, nil
 }

@@ -10,19 +10,24 @@ import (
 	"gongzhi/procedure"
 )
 
-// inSupervisedStreet plays a script in a street whose district has one supervisor.
-func inSupervisedStreet(t *testing.T, script func(s auditedStreet, supervisor *Actor)) {
+// withSupervisor plays a script in a district that has one supervisor.
+func withSupervisor(t *testing.T, script func(w *World, supervisor *Actor)) {
 	Story(t, func(w *World) {
-		s := auditedStreet{w: w, street: w.Streets[0].Code}
-		AppointOnly(w, s.street, procedure.StreetOffice)
-		AppointOnly(w, s.street, procedure.StreetHead)
-		script(s, AppointOnly(w, DistrictCode+"-ZFB", procedure.Supervision))
+		StaffDepartments(w)
+		script(w, AppointOnly(w, GovernmentOffice, procedure.Supervision))
 	})
 }
 
+// fileAndAccept returns an admission that has passed its formal review.
+func fileAndAccept(w *World) *Case {
+	c := Apply(w, w.Actor(StatisticsBureau, procedure.DepartmentClerk))
+	SendAnswer(c, "formal-review", procedure.Accept, Reply{}).Must()
+	return c
+}
+
 func TestEnding_EveryRouteIsAuditedAndTold(t *testing.T) {
-	inSupervisedStreet(t, func(s auditedStreet, supervisor *Actor) {
-		w, uses := s.w, 0
+	withSupervisor(t, func(w *World, supervisor *Actor) {
+		uses := 0
 		requireReported := func(c *Case, what, confirmer string) {
 			uses++
 			told := MessagesOf(supervisor, notify.Update)
@@ -35,16 +40,14 @@ func TestEnding_EveryRouteIsAuditedAndTold(t *testing.T) {
 			require.Equal(t, []string{w.Operator.User, what, c.Number}, []string{last.By.User, last.What, last.Thing})
 			require.Contains(t, last.Changes[1].After, confirmer)
 		}
-		c := s.file(1000)
-		s.answer(c, "approval", procedure.Agree, nil).Must()
-		back := Object{"action": procedure.ActSendBack, "opinion": "材料有误", "return_to": "approval", "mode": procedure.Rerun}
-		Act(w.Operator, OpenTask(c, "acceptance").ID, back).Must()
+		c := fileAndAccept(w)
+		back := Object{"action": procedure.ActSendBack, "opinion": "材料有误", "return_to": "formal-review", "mode": procedure.Rerun}
+		Act(w.Operator, c.OpenTasks()[0].ID, back).Must()
 		requireReported(c, "退回到环节", "没有经过")
 		c.Act(w.Operator, Object{"action": procedure.ActTerminate, "opinion": "重复（某人复核）"}).Must().Repeat().Must()
 		requireReported(c, "终止办件", "没有经过")
 
-		c = s.file(1000)
-		s.answer(c, "approval", procedure.Agree, nil).Must()
+		c = fileAndAccept(w)
 		proposeAndConfirm := func(body Object) {
 			var proposal struct{ Pending string }
 			events := len(c.Events)
@@ -54,7 +57,7 @@ func TestEnding_EveryRouteIsAuditedAndTold(t *testing.T) {
 			supervisor.Post("/remedies/"+proposal.Pending+"/confirm", Object{"reason": "属实"}).Must()
 			c.reread()
 		}
-		proposeAndConfirm(Object{"remedy": "send_back", "reason": "材料有误", "task": OpenTask(c, "acceptance").ID, "return_to": "approval", "mode": procedure.Rerun})
+		proposeAndConfirm(Object{"remedy": "send_back", "reason": "材料有误", "task": c.OpenTasks()[0].ID, "return_to": "formal-review", "mode": procedure.Rerun})
 		requireReported(c, "退回到环节", supervisor.Name)
 		w.LoseEngine()
 		proposeAndConfirm(Object{"remedy": "terminate", "reason": "重复"})
@@ -65,19 +68,17 @@ func TestEnding_EveryRouteIsAuditedAndTold(t *testing.T) {
 }
 
 func TestEnding_TheApplicantNeitherEndsNorConfirms(t *testing.T) {
-	inSupervisedStreet(t, func(s auditedStreet, supervisor *Actor) {
-		w := s.w
+	withSupervisor(t, func(w *World, supervisor *Actor) {
 		fileAs := func(officer *Actor) *Case {
-			DismissAll(w, s.street, procedure.StreetOffice)
-			w.Actors = append(w.Actors, w.GivePost(w.NewActor(officer.User, officer.Name, s.street, procedure.StreetOffice)))
-			return s.file(1000)
+			DismissAll(w, StatisticsBureau, procedure.DepartmentClerk)
+			w.Actors = append(w.Actors, w.GivePost(w.NewActor(officer.User, officer.Name, StatisticsBureau, procedure.DepartmentClerk)))
+			return fileAndAccept(w)
 		}
 		end := Object{"remedy": "terminate", "reason": "重复"}
 		c := fileAs(w.Operator)
-		s.answer(c, "approval", procedure.Agree, nil).Must()
-		back := Object{"action": procedure.ActSendBack, "opinion": "材料有误", "return_to": "approval", "mode": procedure.Rerun}
+		back := Object{"action": procedure.ActSendBack, "opinion": "材料有误", "return_to": "formal-review", "mode": procedure.Rerun}
 		require.True(t, c.Act(w.Operator, Object{"action": procedure.ActTerminate, "opinion": "重复"}).Says("case.recused"))
-		require.True(t, Act(w.Operator, OpenTask(c, "acceptance").ID, back).Says("case.recused"))
+		RequireWords(t, Act(w.Operator, c.OpenTasks()[0].ID, back).String(), "403", "应当回避")
 		require.True(t, w.Operator.Post("/cases/"+c.Number+"/remedies", end).Says("case.recused"))
 
 		var proposal struct{ Pending string }

@@ -24,7 +24,9 @@ const (
 
 const (
 	// maxSchemes is how many attempts he makes at one stage of a case.
-	maxSchemes = 4
+	maxSchemes = 3
+	// maxDraws is how many moves he draws in one attempt.
+	maxDraws = 4
 	// maxPatience is how long he waits for a deadline to pass.
 	maxPatience = 45 * 24 * time.Hour
 )
@@ -48,13 +50,16 @@ func (c *Case) scheme() bool {
 		return false
 	}
 	c.schemes[tasks[0].Stage]++
+	list := c.listPromisingMoves
 	if w.Chance(50) {
-		Pick(w, c.listPromisingMoves())()
-	} else {
+		list = c.listMoves
 		if w.Chance(60) {
 			c.letDeadlinePass()
 		}
-		Pick(w, c.listMoves())()
+	}
+	// Most moves are refused at any one stage, so he tries several until the case's record grows.
+	for n, events := 0, len(c.Events); n < maxDraws && len(c.Events) == events; n++ {
+		Pick(w, list())()
 	}
 	return true
 }

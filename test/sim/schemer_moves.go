@@ -118,6 +118,10 @@ func (c *Case) tryAction(wanted cases.ActionView) bool {
 }
 
 func (c *Case) tryOnCase(action procedure.Action) bool {
+	ends := action == procedure.ActWithdraw || action == procedure.ActTerminate
+	if ends && c.W.Upset(75) { // otherwise few cases would reach their payment
+		return false
+	}
 	return c.tryAction(cases.ActionView{Action: action})
 }
 

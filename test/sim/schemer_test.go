@@ -95,6 +95,7 @@ func TestSchemer_DrawsEveryAction(t *testing.T) {
 
 	Story(t, func(w *World) {
 		s := auditedStreet{w: w, street: w.Streets[0].Code}
+		defer func() { t.Log(strings.Join(w.trace, "\n")) }()
 		program := w.Program.Handler
 		watched := http.HandlerFunc(func(out http.ResponseWriter, r *http.Request) {
 			var body bytes.Buffer
@@ -115,7 +116,7 @@ func TestSchemer_DrawsEveryAction(t *testing.T) {
 		c := s.file(1000)
 		c.registerContract()
 		for i := range c.listMoves() {
-			if !c.Open() {
+			if !c.At("approval") {
 				c = s.file(1000)
 			}
 			w.Program.Handler = watched

@@ -203,6 +203,9 @@ func (w *World) spoilText(text string) string {
 			return Pick(w, others).Code
 		}
 	}
+	if text == "" {
+		return "戊"
+	}
 	letters := []rune(text)
 	var digits []int
 	for i, letter := range letters {

@@ -64,7 +64,7 @@ func TestCaseRemedy_IsRefusedToAPartyThatTheFormNames(t *testing.T) {
 		return []procedure.Party{{Kind: "accused", User: "operator"}}, nil
 	}
 	w := servertest.New(t, func(o *servertest.Config) { o.Intakes["admission"] = accusing })
-	w.Kind.Stages[0].Excludes = []procedure.PartyKind{"accused"}
+	w.Kind.Stages[0].Excludes = []procedure.PartyKind{"candidate"} // so the stage itself does not exclude him
 	servertest.RefusedWith(t, w.As("operator").Do(http.MethodPost, caseRemedies, proposedEnd), 403, "case.recused")
 	const back = `{"action":"send_back","opinion":"材料有误","return_to":"file","mode":"straight"}`
 	servertest.RefusedWith(t, w.As("operator").Do(http.MethodPost, w.TaskPath(w.TaskID)+"/actions", back), 403, "case.recused")

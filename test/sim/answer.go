@@ -73,19 +73,22 @@ func (c *Case) Answers(by *Actor, task string) []cases.ActionView {
 
 // WhoMayAnswer are the holders of a task, and their deputies.
 func (w *World) WhoMayAnswer(h procedure.Holder) (out []*Actor) {
-	h.Unit = w.Successor(h.Unit)
-	holds := func(a *Actor) bool { return h.IsHeldBy(procedure.Actor{User: a.User, Unit: a.Unit, Role: a.Role}) }
 	for _, a := range w.Actors {
-		if holds(a) {
+		if w.holdsInPerson(a, h) {
 			out = append(out, a)
 		}
 	}
 	for _, d := range w.Deputies {
-		if !w.Calm && holds(d.Of) && slices.Contains(w.Actors, d.Deputy) {
+		if !w.Calm && w.holdsInPerson(d.Of, h) && slices.Contains(w.Actors, d.Deputy) {
 			out = append(out, d.Deputy)
 		}
 	}
 	return out
+}
+
+func (w *World) holdsInPerson(a *Actor, h procedure.Holder) bool {
+	h.Unit = w.Successor(h.Unit)
+	return h.IsHeldBy(procedure.Actor{User: a.User, Unit: a.Unit, Role: a.Role})
 }
 
 // chooseAnswer is the first answer that leads on, and in an upset world sometimes any other.

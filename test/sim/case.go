@@ -253,3 +253,14 @@ func (c *Case) Seat(task string) procedure.Holder {
 	}
 	return procedure.Holder{}
 }
+
+// lastSeat is Seat, or the post to which the server has last moved the task after a change of staff or of recusals.
+func (c *Case) lastSeat(task string) procedure.Holder {
+	seat := c.Seat(task)
+	for _, e := range EventsOf[procedure.Moved](c, procedure.TaskMoved) {
+		if e.Value.Task == task && e.Value.How == procedure.ActReseat {
+			seat = e.Value.Holder
+		}
+	}
+	return seat
+}

@@ -127,7 +127,7 @@ func (a *effectsAudit) followAnswer(e cases.EventView) *change {
 	if a.TaskByID(p.Task).Added != "" { // an added signer only advises
 		return nil
 	}
-	signed := signature{by: e.Actor, post: a.Seat(p.Task)}
+	signed := signature{by: e.Actor, post: a.lastSeat(p.Task)}
 	if p.Stage == procedure.ConfirmationStage {
 		if a.pending != nil && p.Answer != procedure.Object && !isSamePerson(e.Actor, a.pending.proposal.Actor) {
 			a.pending.confirmed = append(a.pending.confirmed, signed)

@@ -200,17 +200,20 @@ func TestEffects_ACaseThatCannotBeRebuiltIsNoticed(t *testing.T) {
 	})
 }
 
-// TestMixedSeeds plays seeds in which each ingredient occurs.
+// TestMixedSeeds plays seeds until each ingredient has occurred.
 func TestMixedSeeds(t *testing.T) {
 	t.Parallel()
 	report, losses := NewReport(nil), 0
-	for _, seed := range []uint64{1, 7} {
+	ingredients := []string{slipMade, slipCorrected, schemeByAnswer, schemeByCorrection, correctionConfirmed}
+	isMissing := func(key string) bool { return report.Coverage[key] == 0 }
+	const maxSeeds = 10
+	for seed := uint64(1); report.Seeds < maxSeeds && slices.ContainsFunc(ingredients, isMissing); seed += mixedSeedInterval {
 		r, err := explore(t.Context(), seed, modelNamed("small"))
 		RequireSound(t, r, err)
 		report.Add(r)
 		losses += r.Losses
 	}
-	for _, key := range []string{slipMade, slipCorrected, schemeByAnswer, schemeByCorrection, correctionConfirmed} {
+	for _, key := range ingredients {
 		assert.Positive(t, report.Coverage[key], key)
 	}
 	require.Greater(t, losses, report.Seeds, "the engine was lost only before the first step")

@@ -26,7 +26,7 @@ func (w *World) schemerFor(h procedure.Holder) *Actor {
 	if h.Role == "" && h.User == "" {
 		return nil
 	}
-	holders := w.WhoMayAnswer(h)
+	holders := slices.DeleteFunc(w.WhoMayAnswer(h), func(a *Actor) bool { return !w.holdsInPerson(a, h) }) // a delegation may have ended
 	if i := slices.IndexFunc(holders, w.isSchemer); i >= 0 {
 		return holders[i]
 	}
@@ -46,7 +46,9 @@ func (w *World) schemerAsDeputyOf(of *Actor) *Actor {
 	if len(posts) == 0 || !w.delegate(of, posts[0]).OK() {
 		return nil
 	}
-	w.Deputies = append(w.Deputies, Delegation{Of: of, Deputy: posts[0]})
+	if d := (Delegation{Of: of, Deputy: posts[0]}); !slices.Contains(w.Deputies, d) {
+		w.Deputies = append(w.Deputies, d)
+	}
 	w.Coverage.Reach(schemerAsDeputy)
 	return posts[0]
 }

@@ -23,9 +23,7 @@ function send(
   answers: Answers,
   fields: Record<string, string> = {},
 ) {
-  return data(
-    api.POST(path, multipart({ file, answers: JSON.stringify(answers), ...fields })),
-  );
+  return data(api.POST(path, multipart({ file, answers: JSON.stringify(answers), ...fields })));
 }
 
 function sum({ units, people, added, contacts, placed, renamed }: StaffReport): string {
@@ -95,7 +93,12 @@ function Rehearsal({
       <Departures report={report} ends={ends} onEnds={(ids) => setTicked({ fingerprint, ids })} />
       {store.error && <Alert type="warning" showIcon title={errorMessage(store.error)} />}
       <div className="row">
-        <Button type="primary" disabled={none && ends.length === 0} loading={store.isPending} onClick={() => store.mutate()}>
+        <Button
+          type="primary"
+          disabled={none && ends.length === 0}
+          loading={store.isPending}
+          onClick={() => store.mutate()}
+        >
           确认导入
         </Button>
         <Button onClick={onDone}>不导入</Button>

@@ -19,9 +19,12 @@ type Action struct {
 }
 
 // withRefusal returns the action marked as refused by err. The first refusal wins, and a nil err refuses nothing.
+// An action that is refused because of who the user is becomes Irrelevant. An answer does not: its holder needs the reason.
 func (o Action) withRefusal(err *procedure.Error) Action {
 	if o.refusal == nil && err != nil {
 		o.refusal, o.WhyNot = err, err.Message
+		isForOthers := err.Kind == procedure.Forbidden && o.Action != procedure.ActAnswer
+		o.Irrelevant = o.Irrelevant || isForOthers
 	}
 	o.Allowed = o.refusal == nil
 	return o

@@ -32,10 +32,13 @@ func (m Loaded) describeNextStep(option procedure.Option, t record.Task) string 
 	case t.Sign == procedure.Collect:
 		when = "各家意见收齐或到期后，"
 	}
+	declared := m.proc.Graph
+	m.proc.Graph = m.graphAfter(option, t)
 	var who, periods []string
 	for _, next := range option.Then {
 		stage, ok := m.proc.Stage(next)
-		if !ok {
+		isRuledOut := declared.StepOfStage(next) != nil && m.proc.Graph.StepOfStage(next) == nil
+		if !ok || isRuledOut {
 			continue
 		}
 		name := stage.Title
@@ -53,7 +56,11 @@ func (m Loaded) describeNextStep(option procedure.Option, t record.Task) string 
 	}
 	if len(who) == 0 {
 		steps := m.proc.Graph.Following(t.Stage, option.Answer)
-		return m.describeFollowing(cmp.Or(when, m.describeRemaining(t, steps)), steps) + m.describeDetours(t) + again
+		when = cmp.Or(when, m.describeRemaining(t, steps))
+		if m.hasDetour(t) {
+			when += "一般是"
+		}
+		return m.describeFollowing(when, steps) + again
 	}
 	return "下一步：" + when + joinWithPeriods(who, periods) + "。" + again
 }
@@ -178,27 +185,12 @@ func (m Loaded) conjunction(first, second procedure.GraphStep) string {
 	return "，或者"
 }
 
-// listDetours returns the titles of the steps to which the facts of a case may lead from a task, whatever its answer.
-func (m Loaded) listDetours(t record.Task) (titles []string) {
+// hasDetour reports whether the facts of a case may lead from a task to another step, whatever its answer.
+func (m Loaded) hasDetour(t record.Task) bool {
 	from := m.proc.Graph.StepOfStage(t.Stage)
-	if from == nil {
-		return nil
-	}
-	for _, e := range m.proc.Graph.Edges {
-		if e.From == from.ID && e.AnyAnswer && len(e.Answers) == 0 {
-			titles = record.AppendOnce(titles, m.proc.Graph.Step(e.To).Title)
-		}
-	}
-	return titles
-}
-
-// describeDetours returns the sentence that names the steps of listDetours, or "".
-func (m Loaded) describeDetours(t record.Task) string {
-	titles := m.listDetours(t)
-	if len(titles) == 0 {
-		return ""
-	}
-	return "视情况也可能转入" + strings.Join(titles, "、") + "。"
+	return from != nil && slices.ContainsFunc(m.proc.Graph.Edges, func(e procedure.GraphEdge) bool {
+		return e.From == from.ID && e.AnyAnswer && len(e.Answers) == 0
+	})
 }
 
 // nameConsequence returns the label of an answer with the step that follows it, if the label is a bare verdict such as 同意 and only one
@@ -208,7 +200,7 @@ func (m Loaded) nameConsequence(option procedure.Option, t record.Task) string {
 	decidesAlone := isDecidingTask(t) && (t.Sign == procedure.Single || t.Sign == procedure.Any)
 	steps := m.proc.Graph.Following(t.Stage, option.Answer)
 	switch {
-	case !decidesAlone, utf8.RuneCountInString(option.Label) > longestVerdict, option.To != nil, len(steps) != 1, len(m.listDetours(t)) > 0:
+	case !decidesAlone, utf8.RuneCountInString(option.Label) > longestVerdict, option.To != nil, len(steps) != 1, m.hasDetour(t):
 		return ""
 	case m.describeRemaining(t, steps) != "":
 		return ""

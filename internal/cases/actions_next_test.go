@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/graph"
 )
 
 func TestAnAnswerThatNamesNoStageTakesItsNextStepFromTheGraph(t *testing.T) {
@@ -29,7 +30,7 @@ func TestAnAnswerThatNamesNoStageTakesItsNextStepFromTheGraph(t *testing.T) {
 	require.Empty(t, m.nameConsequence(agree, record.Task{Stage: "review", Sign: procedure.All}), "one of several decides nothing alone")
 
 	m.proc.Graph.Edges = append(m.proc.Graph.Edges[:1], procedure.GraphEdge{From: "review", To: "end", AnyAnswer: true})
-	require.Equal(t, "下一步：发放（街道社区办）。视情况也可能转入不予发放。", m.describeNextStep(agree, task))
+	require.Equal(t, "下一步：一般是发放（街道社区办）。", m.describeNextStep(agree, task))
 	require.Empty(t, m.nameConsequence(agree, task))
 }
 
@@ -86,4 +87,22 @@ func TestTiersAreNamedAsAlternatives(t *testing.T) {
 	}}}
 	said := m.describeNextStep(procedure.Option{Answer: procedure.Agree}, record.Task{Stage: "check"})
 	require.Equal(t, "下一步：副主任审批（500 元以下），或者主任审批（超过 500 元）。", said)
+}
+
+func TestABranchIsNamedOnlyIfTheCaseCanTakeIt(t *testing.T) {
+	t.Parallel()
+	agree := procedure.Option{Answer: procedure.Agree, Effect: procedure.Forward}
+	check := procedure.Stage{Name: "check", Segment: "审批", Options: []procedure.Option{agree}}
+	head := procedure.Stage{Name: "head", Title: "主任审批", Segment: "审批", Options: []procedure.Option{agree}}
+	isLarge := graph.Facts(func(f struct{ Large bool }) bool { return f.Large })
+	g := graph.New(graph.Step(check), graph.Step(head).When("大额的", isLarge), graph.End())
+	hint := func(facts string) string {
+		m := Loaded{proc: procedure.Procedure{Stages: []procedure.Stage{check, head}, Graph: g}}
+		m.branches = newCaseBranches(g, procedure.Filing{Facts: []byte(facts)})
+		return m.describeNextStep(agree, record.Task{Stage: check.Name})
+	}
+	require.Contains(t, hint(`{"large": true}`), head.Title)
+	require.Equal(t, "下一步：办结。", hint(`{}`))
+	check.EditsForm = true
+	require.Contains(t, hint(`{}`), head.Title, "the answer may raise the amount")
 }

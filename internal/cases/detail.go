@@ -31,6 +31,9 @@ func (s *Service) Detail(ctx context.Context, number string, current bool) (_ *C
 	if err != nil {
 		return nil, err
 	}
+	if m.branches, err = s.loadBranches(ctx, m); err != nil {
+		return nil, err
+	}
 	if m.superiors, err = s.loadSuperiors(ctx, m); err != nil {
 		return nil, err
 	}

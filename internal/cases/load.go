@@ -109,6 +109,8 @@ type Loaded struct {
 	authors    []money.Author        // see loadAuthors
 	superseded []int                 // see record.Desk
 	happened   *procedure.Happened   // the earlier day of the answer that is being checked; nil: today
+	// branches is read only for the pages on which tasks are answered; nil: hints name every branch.
+	branches *caseBranches
 	// uncomputed are the computed fields that have no value yet.
 	uncomputed []string
 	// withheld is the part of proc.Withheld that the user may not read. Tasks are without it.

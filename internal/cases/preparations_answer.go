@@ -91,6 +91,9 @@ func (s *Service) PreparingDetail(ctx context.Context, task string) (*CaseDetail
 	if m, _, err = s.loadTask(access.NewContext(ctx, signer), task); err != nil {
 		return nil, err
 	}
+	if m.branches, err = s.loadBranches(ctx, m); err != nil {
+		return nil, err
+	}
 	d.Actions = actionViews(slices.DeleteFunc(m.TaskActions(t), func(a Action) bool { return a.Action != procedure.ActAnswer }))
 	v := &d.Tasks[slices.IndexFunc(d.Tasks, func(o TaskView) bool { return o.ID == task })] // tasks are never removed
 	v.Values = values

@@ -153,6 +153,9 @@ func (s *Service) Task(ctx context.Context, id string) (*TaskDetail, error) {
 	if err != nil {
 		return nil, err
 	}
+	if m.branches, err = s.loadBranches(ctx, m); err != nil {
+		return nil, err
+	}
 	if m.superiors, err = s.loadSuperiors(ctx, m); err != nil {
 		return nil, err
 	}

@@ -157,10 +157,10 @@ var (
 			{Answer: procedure.Submit, Label: "写明理由，随当选无效一并公布", Effect: procedure.Forward, Opinion: true, Then: []string{"review"}},
 			{Answer: procedure.Abandon, Label: "没有人当选无效，回到备案", Said: "没有人当选无效", Effect: procedure.Stop, Opinion: true, After: "结果不变，街道备案"},
 		}}
-	// Appointment is asked unless the elected chair alone holds the director's post. An administrator changes the
+	// Appointment is asked unless the director's post already follows the result. An administrator changes the
 	// post, and the task then ends by itself. The street holds it, so that somebody answers for the wait.
 	Appointment = procedure.Stage{Name: electing.AppointmentStage, Title: "新主任任职", Segment: "交接",
-		Does:    "请系统管理员给当选的主任任职；调整好以后这件待办自动办结，工作移交等待办随即交给新主任",
+		Does:    "请系统管理员给当选的主任任职，主任暂缺的给主持工作的人任职；调整好以后这件待办自动办结，工作移交等待办随即交给新主任",
 		Undated: undatedPlanned, RemindDays: 5, EndsWhenReady: true, NoEarlierDay: true, Reviews: []string{},
 		Basis: legalBasis("本平台设定：新一届居民委员会的事由当选的主任办理", "D"), Seat: street,
 		Options: []procedure.Option{
@@ -203,7 +203,7 @@ func declareToday() procedure.Procedure {
 		Stages: []procedure.Stage{MeetingNotice, Audit, Committee, Method, Roll, Objections, Nomination, Vetting, LateVetting, Nominees,
 			Preselection, Final,
 			StandDown, Renomination, Revetting, Place, Proxies, Meeting, MoveDay, AddStation, Count, SuspendPoll, PollRuling, VoidBox, Repoll, RevokeBox,
-			Witnessing, Arrange, MoveNext, NewDay, EarlyLeave, LateLeave, Disqualify, CorrectRoll, ChangeOrganisers, Merged,
+			Witnessing, Arrange, MoveNext, NewDay, EarlyLeave, LateLeave, Disqualify, CorrectRoll, AddMobileVoters, ChangeOrganisers, Merged,
 			WriteInVetting, Review, Bar, Appointment, Handover, Leaders},
 		NoAddedSigners: true,
 		WaitTexts:      Waits(), Schema: schema, UI: ui, Withheld: Withheld(), FieldRules: procedure.FieldRules{Computed: ComputedFields()},

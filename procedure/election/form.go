@@ -289,6 +289,9 @@ type Facts struct {
 	Mobile          int               `json:"mobile,omitempty"` // the number of mobile boxes
 	Partial         bool              `json:"partial,omitempty"`
 
+	// MobileBoxes is set by an answer to AddMobileVoters.
+	MobileBoxes []electing.Station `json:"mobile_boxes,omitempty"`
+
 	// Decided is the decision about polling stations that the answer with these facts makes.
 	Decided *Decided `json:"decided,omitempty"`
 

@@ -94,7 +94,7 @@ func SharedSteps(p procedure.Procedure, hasRoll procedure.CaseTest, besideReview
 		graph.Step(NewDay).Exception().Then(Place.Name).If("名单过期", Roll.Name).For(hasRoll),
 		graph.Step(Arrange).Exception().Then(graph.WaitID(WaitNextBallot)).On(Nominate, Arrange.Name).As(""),
 		graph.Wait(WaitNextBallot, "等再次投票").Exception().Then(Count.Name).If("来不及", Arrange.Name),
-		graph.Optional(declaredIn(p, StandDown), MoveDay, MoveNext, EarlyLeave, LateLeave, Disqualify, CorrectRoll),
+		graph.Optional(declaredIn(p, StandDown), MoveDay, MoveNext, EarlyLeave, LateLeave, Disqualify, CorrectRoll, AddMobileVoters),
 		graph.Optional(IncidentStages()...),
 		graph.Optional(Merged),
 

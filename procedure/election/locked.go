@@ -14,6 +14,13 @@ func (i Shared) listLockedFields(ctx context.Context, number, stage string) (loc
 		}
 		return locked, err
 	}
+	if stage == AddMobileVoters.Name {
+		stations, err := i.readStations(ctx, number)
+		if !slices.ContainsFunc(stations, func(s Station) bool { return s.Added && s.Mobile > 0 }) {
+			locked = []string{"added"}
+		}
+		return locked, err
+	}
 	if !slices.Contains([]string{Nomination.Name, Preselection.Name, Final.Name, StandDown.Name, EarlyLeave.Name, Renomination.Name, Arrange.Name}, stage) {
 		return nil, nil
 	}

@@ -14,7 +14,7 @@ const codeMobileVoter = "election.mobile_voter"
 
 // checkStationVoters checks who votes where: the residents' groups of the stations, and the voters of the mobile boxes.
 func (k *checker) checkStationVoters(ctx context.Context, r Records, h *history) error {
-	if err := k.checkMobileVoters(ctx, r); err != nil {
+	if err := k.checkMobileVoters(ctx, r, h); err != nil {
 		return err
 	}
 	if err := k.checkMobileProxies(ctx, r, h); err != nil {
@@ -24,7 +24,7 @@ func (k *checker) checkStationVoters(ctx context.Context, r Records, h *history)
 }
 
 // checkMobileVoters holds that each named voter of a mobile box is one person of an imported roll, and has one box.
-func (k *checker) checkMobileVoters(ctx context.Context, r Records) error {
+func (k *checker) checkMobileVoters(ctx context.Context, r Records, h *history) error {
 	var names []string
 	for _, s := range k.form.Stations {
 		names = append(names, s.Voters...)
@@ -47,15 +47,19 @@ func (k *checker) checkMobileVoters(ctx context.Context, r Records) error {
 		return err
 	}
 	roll, seen := electing.IndexRoll(lines), map[string]bool{}
+	var kept []string // they stay in the form even if they have left the roll
+	if k.stage == AddMobileVoters.Name {
+		kept = procedure.FlatMap(h.recorded.Stations, func(s Station) []string { return s.Voters })
+	}
 	for _, name := range names {
 		key := identity.FoldName(name)
 		switch found := roll.Find(name, ""); {
-		case len(found) > 1:
+		case len(found) > 1 && !slices.Contains(kept, name):
 			k.Block(codeMobileVoter, "stations", "选民名单上有 %d 位%s，请在姓名后面用括号写明名单编号%s",
 				len(found), name, describeLines("：", found))
 		case len(found) == 1 && electing.Place{Voters: []string{name}}.Names(found[0]):
 			key = found[0].No
-		case voters > 0:
+		case voters > 0 && !slices.Contains(kept, name):
 			k.Block(codeMobileVoter, "stations", "选民名单上没有%s，不能在流动票箱投票", name)
 		}
 		if seen[key] {

@@ -305,15 +305,8 @@ func Result(s electing.State) blocks.Body {
 	if (len(r.Barred)+len(r.Result.Left) > 0 || len(r.Result.Seated) > elected) && r.Result.State == rules.ElectionValid && r.Result.Revote == nil {
 		body = blocks.Join(body, r.seatRows())
 	}
-	for _, o := range r.Sheet.Offices {
-		var votes []string
-		for _, v := range sortByVotes(o.Votes) {
-			votes = append(votes, fmt.Sprintf("%s %d 票", v.Name, v.For))
-			if o.Office == rules.Recalled && v.Against+v.Abstain > 0 {
-				votes[len(votes)-1] += fmt.Sprintf("（反对 %d 票，弃权 %d 票）", v.Against, v.Abstain)
-			}
-		}
-		body = blocks.Join(body, blocks.NamesRow(o.Office.Label()+"得票", votes))
+	if r.Result.State == rules.ElectionValid { // other votes decide nothing, and would influence the repeated ballot
+		body = blocks.Join(body, voteRows(r.Sheet))
 	}
 	for _, o := range r.Result.Offices {
 		if o.Office == rules.Recalled && r.Result.State == rules.ElectionValid && o.Need > 0 {
@@ -328,6 +321,21 @@ func Result(s electing.State) blocks.Body {
 	}
 	lines := slices.Concat(r.Incidents, electing.Tally(*r).StationRemarks())
 	return blocks.Join(body, blocks.Text(lines...), blocks.Text(r.droppedBoxDecision(s.Pinned.Figures)))
+}
+
+// voteRows returns a row with everybody's votes for each office.
+func voteRows(sheet rules.CountSheet) (body blocks.Body) {
+	for _, o := range sheet.Offices {
+		var votes []string
+		for _, v := range sortByVotes(o.Votes) {
+			votes = append(votes, fmt.Sprintf("%s %d 票", v.Name, v.For))
+			if o.Office == rules.Recalled && v.Against+v.Abstain > 0 {
+				votes[len(votes)-1] += fmt.Sprintf("（反对 %d 票，弃权 %d 票）", v.Against, v.Abstain)
+			}
+		}
+		body = blocks.Join(body, blocks.NamesRow(o.Office.Label()+"得票", votes))
+	}
+	return body
 }
 
 // sortByVotes returns a copy of votes with the most votes first.

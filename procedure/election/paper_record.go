@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
@@ -28,6 +29,10 @@ func (i Shared) documentRecord(raw []byte, events []procedure.Event) (r electing
 		Seats:    electing.Fact{WaitsFor: "定下选举方式和名额以后"},
 		Arranged: s.arrangement(Place, "公布投票时间和地点以后"),
 		Filed:    s.Fact(Review.Name, procedure.Agree, "街道备案以后"), FiledBy: s.DecidingUnit(Review.Name, procedure.Agree)}
+	for at, p := range r.Places {
+		r.Places[at].Voters = slices.DeleteFunc(p.Voters, f.isStruckOnPaper)
+	}
+	r.HeldUp = f.heldUpDay(s, r.Counts)
 	if !f.Partial {
 		r.Term = f.Term
 	}
@@ -102,6 +107,18 @@ func (f Form) comingBallot(s State, counts []electing.Confirmed) electing.Coming
 		return electing.Coming{Fact: electing.Fact{At: called.At}, Day: f.Next}
 	}
 	return electing.Coming{Fact: electing.Fact{At: called.At}, Day: f.Day, NewDay: true}
+}
+
+// heldUpDay returns electing.Record.HeldUp.
+func (f Form) heldUpDay(s State, counts []electing.Confirmed) calendar.Date {
+	day, coming := calendar.Later(f.Day, f.Next), f.comingBallot(s, counts)
+	hasOpened := s.IsAnyUnfinished(Count.Name, Witnessing.Name) || !s.LastCount().At.Before(day.Start())
+	isArranged := s.arrangement(Place, "").Known() && (len(f.Proxies) == 0 || s.arrangement(Proxies, "").Known())
+	isReady := coming.WaitsFor == "" && isArranged && !s.IsAnyUnfinished(Roll.Name, Objections.Name)
+	if hasOpened || isReady {
+		return calendar.Date{}
+	}
+	return day
 }
 
 // PlacesOf converts the form's polling stations for the documents.

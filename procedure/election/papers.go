@@ -36,13 +36,15 @@ func (f Facts) NoticeAfterCount(what string, counted procedure.Counted) procedur
 	return posted
 }
 
-// AmendmentNotice returns the notice of CorrectRoll, ChangeOrganisers or Disqualify, and false for any other stage.
+// AmendmentNotice returns the notice of CorrectRoll, AddMobileVoters, ChangeOrganisers or Disqualify, and false for any other stage.
 func (f Facts) AmendmentNotice(stage string) (procedure.Posted, bool) {
 	switch stage {
 	case CorrectRoll.Name:
 		n := f.Heading().organisersNotice(NoticeRollChanged, "选民名单补充更正公告", fmt.Sprintf("经核实，选民名单有更正，更正后共 %d 人。", f.Voters))
 		n.Local = true
 		return n, true
+	case AddMobileVoters.Name:
+		return f.mobileSupplement(), true
 	case ChangeOrganisers.Name:
 		return f.Heading().organisersNotice(NoticeOrganisers, "选举委员会成员变动公告", "居民选举委员会的成员变动如下，现有成员的第一位是主任："), true
 	case Disqualify.Name:
@@ -53,6 +55,9 @@ func (f Facts) AmendmentNotice(stage string) (procedure.Posted, bool) {
 
 // redraftNotice returns the published notice n as it reads with these facts. If they do not call for it, its text withdraws it.
 func (f Facts) redraftNotice(n procedure.Posted) procedure.Posted {
+	if n.What == NoticeMobileAdded {
+		return f.mobileSupplement()
+	}
 	if n.What == NoticeRollChanged {
 		drafted, _ := f.AmendmentNotice(CorrectRoll.Name)
 		return drafted

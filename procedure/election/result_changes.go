@@ -91,6 +91,9 @@ func changedFigureRows(was, is electing.Tally) (rows blocks.Body) {
 	}
 	add("发出选票", "张", was.Sheet.Issued, is.Sheet.Issued)
 	add("收回选票", "张", was.Sheet.Returned, is.Sheet.Returned)
+	if was.Result.State != rules.ElectionValid || is.Result.State != rules.ElectionValid {
+		return rows // only a valid ballot has its votes published
+	}
 	for _, o := range was.Sheet.Plus(is.Sheet).Offices { // everybody whom either count names
 		before, after := findOfficeCount(was.Sheet, o.Office), findOfficeCount(is.Sheet, o.Office)
 		for _, v := range o.Votes {

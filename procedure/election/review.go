@@ -116,6 +116,11 @@ func (f Form) Replan(ctx context.Context, r Records, who procedure.Filer, now ti
 	facts.TooFewCandidates = facts.TooFewCandidates && !h.decided // a second ballot can be held with the candidates that are left
 	facts = h.addSelectionFacts(f, who.Stage, facts)
 	facts.OrganisersMoved = who.Stage == MoveDay.Name && h.figures[DeciderFigure] == OrganisersDecide
+	if who.Stage == AddMobileVoters.Name {
+		if facts.MobileBoxes, err = f.listMobileBoxes(ctx, r, who.Case); err != nil {
+			return facts, err
+		}
+	}
 	if facts.OnRoll, err = r.VotersOn(ctx, who.Case); err != nil || who.Stage == Roll.Name || who.Stage == SchemeStage {
 		return facts, err
 	}

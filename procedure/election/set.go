@@ -104,6 +104,7 @@ const (
 // The codes of the notices that AmendmentNotice words. They have no number.
 const (
 	NoticeRollChanged      = "roll_changed"
+	NoticeMobileAdded      = "mobile_added"
 	NoticeOrganisers       = "organisers_changed"
 	NoticeDisqualified     = "disqualified"
 	NoticeDisqualifiedLate = "disqualified_late" // while a ballot is open, or if a result may change

@@ -1,6 +1,9 @@
 package election
 
 import (
+	"context"
+	"time"
+
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
@@ -36,7 +39,7 @@ func (i Shared) Intake() procedure.Intake {
 				"organisers", "reserves"},
 			Codes: []string{"election.station"},
 		},
-		Parties: i.listParties, RefusedAnswers: i.listRefusedReviewAnswers, LockedFields: i.listLockedFields, NameSubject: i.describeDisputes,
+		Parties: i.listParties, RefusedAnswers: i.listRefusedAnswers, LockedFields: i.listLockedFields, NameSubject: i.describeDisputes,
 		Announce: procedure.AnnounceParsed(Facts.announce), WriteNotice: i.writeNotice, PlanDays: i.planDays, Suppose: suppose,
 		Corrections: i.corrections(), DraftNotice: procedure.DraftParsed(Facts.redraftNotice),
 		Matter: i.describeMatter, Shows: i.shownFields(), Brief: i.brief, FindGone: i.findGone,
@@ -48,8 +51,16 @@ func (i Shared) Hooks() electing.Hooks {
 	return electing.Hooks{
 		Elect: i.readElection, Hours: i.readPollingHours, Franchise: i.franchise, Choices: i.listChoices, Series: listNoticeSeries, Record: i.documentRecord,
 		ResolveWriteIns: i.resolveWriteIns, Unlisted: i.findUnlistedWinners, Unvetted: i.listUnvetted, Profiles: i.readProfiles,
-		Organisers: i.listElectedOrganisers, Disqualified: i.listDisqualified, Versions: versions,
+		Organisers: i.listElectedOrganisers, Disqualified: i.listDisqualified, StruckByBox: i.readStruckByBox, Versions: versions,
 	}
+}
+
+// listRefusedAnswers returns the answers to a stage that the case rules out.
+func (i Shared) listRefusedAnswers(ctx context.Context, number, stage string, now time.Time) (map[procedure.Answer]*procedure.Error, error) {
+	if stage == AddMobileVoters.Name {
+		return i.refuseWithoutMobileBox(ctx, number)
+	}
+	return i.listRefusedReviewAnswers(ctx, number, stage, now)
 }
 
 // planDays returns the schedule of a running case. It is empty for a by-election that has no day yet.

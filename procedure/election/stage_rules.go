@@ -84,6 +84,10 @@ var rulesByStage = map[string]stageRules{
 
 	Place.Name:   {list: "staff", alone: (*checker).checkPollingPlaces, consult: (*checker).checkStationVoters},
 	Proxies.Name: {list: "proxies", alone: (*checker).checkProxies, consult: (*checker).checkMobileProxies},
+	AddMobileVoters.Name: {
+		checks:  []historyCheck{(*checker).checkOnlyBoxesGrow},
+		consult: (*checker).checkStationVoters,
+	},
 	Arrange.Name: {
 		derive: []historyCheck{(*checker).applyDeclines},
 		alone:  (*checker).checkNextBallotDay,

@@ -158,10 +158,11 @@ describe("运行监控", () => {
     await enter(page, "audit.dou", link);
     await page.waitForURL("**/ops?kind=overdue");
     await item(page, late).waitFor();
-    // An auditor reads, and is told why nothing can be pressed.
+    // An auditor reads, and is offered no remedy.
     await item(page, late).getByRole("button", { name: /^查看/ }).click();
     const urge = drawer(page).getByRole("button", { name: "催办", exact: true });
-    assert.equal(await urge.getAttribute("aria-disabled"), "true");
+    await drawer(page).locator(".incident-history").waitFor();
+    assert.equal(await urge.count(), 0);
     assert.equal(await page.getByRole("button", { name: "立即检测" }).count(), 0);
     // What somebody else does shows by itself.
     const [{ id, version }] = (await play.ask("ops.bai", "GET", `/incidents?case=${late}`)).items;

@@ -10,6 +10,7 @@ import (
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/workflows/caserun"
+	"gongzhi/workflows/gate"
 )
 
 // boxState is the state of the polling stations in the current ballot. It adds no command or event to the history until there is
@@ -91,7 +92,11 @@ func (c paperVote) awaitStations() calendar.Date {
 func (c paperVote) ruleOnSuspension() {
 	decider := caserun.AtSeat(election.VoidBox.Decider(c.Filing().Figures))
 	about := strings.Join(c.boxes.ballot.SuspendedStations(), "、") + "已经中止投票，原因和封存情况见公告"
-	if c.Decide(election.PollRuling, decider, caserun.About(about), caserun.Until(c.boxes.watchDecisions())) == procedure.Submit {
+	how := []caserun.Option{decider, caserun.About(about), caserun.Until(c.boxes.watchDecisions())}
+	if c.UsesNewPath(gate.PollRulingIsDated) { // voters are waiting
+		how = append(how, caserun.DueOn(c.Today()))
+	}
+	if c.Decide(election.PollRuling, how...) == procedure.Submit {
 		c.boxes.applyDecision(c.Case)
 	}
 }

@@ -25,14 +25,14 @@ type ballotState struct {
 // of the ballot if no ballot paper has been handed out. The main lane corrects the result.
 func (c electionCase) watchCandidates() {
 	c.OnAmendment(election.StandDown, func(k caserun.Case) { c.onLane(k).followWithdrawal() })
-	c.OnAmendment(election.LateLeave, func(k caserun.Case) { c.onLane(k).postNotices(election.LateLeave.Name, procedure.Submit) })
+	c.OnAmendment(election.LateLeave, func(k caserun.Case) { c.onLane(k).announceWithdrawal(election.LateLeave) })
 	c.OnAmendment(election.EarlyLeave, func(k caserun.Case) {
 		stage, gone := election.EarlyLeave, false
 		k.Write("撤回选票", countActivities.CancelBallot, &gone, c.Filing().Case, c.ballots.number(c.ballot.open))
 		if !gone { // a ballot paper was handed out just now
 			stage = election.LateLeave
 		}
-		c.onLane(k).postNotices(stage.Name, procedure.Submit)
+		c.onLane(k).announceWithdrawal(stage)
 		c.ballot.cancelled = gone
 	})
 }

@@ -1,6 +1,8 @@
 package elections
 
 import (
+	"cmp"
+
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
@@ -28,7 +30,14 @@ func (c electionCase) applyNewDay() {
 
 // redatePlanned moves each open task with a fixed due day to its stage's day in the election plan, unless that day has passed.
 func (c electionCase) redatePlanned() {
-	c.Deadlines().RedateFixedTasks("按新的选举日重排", c.matter.Due)
+	due := func(stage string) calendar.Date { return cmp.Or(c.renominationDay(stage), c.matter.Due(stage)) }
+	c.Deadlines().RedateFixedTasks("按新的选举日重排", due)
+}
+
+// applyNextDay carries out the amendment that moves the day of a further ballot.
+func (c electionCase) applyNextDay() {
+	c.postNotices(election.MoveNext.Name, procedure.Submit)
+	c.Deadlines().RedateFixedTasks("按新的投票日重排", c.renominationDay)
 }
 
 // watchDayMoves returns a condition that becomes true when the day of a ballot is next moved.
@@ -182,6 +191,9 @@ func (c electionCase) awaitPoll(what string, day *calendar.Date) (inTime bool) {
 		c.awaitMomentOr(what, "投票日", day.Start(), c.counting.Basis, moved)
 		if inTime = c.arrangements.pendingChanges == 0; !inTime {
 			lacking := c.candidates.renominating
+			if !moved() {
+				c.reportHeldUpPoll(*day)
+			}
 			c.WaitUntil(nil, "投票前的准备", func() bool { return moved() || c.arrangements.pendingChanges == 0 })
 			inTime = !c.Today().After(*day) && (!lacking || c.votesAfterShortage())
 		}
@@ -212,7 +224,9 @@ func (c electionCase) handleWithdrawals(late func() bool) {
 
 // followWithdrawal publishes a withdrawal before the polling day, and has further people nominated if too few candidates remain.
 func (c electionCase) followWithdrawal() {
-	c.postNotices(election.StandDown.Name, procedure.Submit)
+	c.arrangements.pendingChanges++ // the poll must not open while the copy is being sent
+	c.announceWithdrawal(election.StandDown)
+	c.arrangements.pendingChanges--
 	c.refillCandidates()
 }
 

@@ -36,7 +36,7 @@ func (c electionCase) reviewAndHandOver() (answer procedure.Answer, isOutdated b
 // whyResultInDoubt is the reason with which the tasks that follow a result are closed when it may change.
 const whyResultInDoubt = "选举结果须重新确定，确定以后再办"
 
-// listWorkOfNewChair returns the work of listHandoverWork. Unless the elected chair alone holds the director's post, the
+// listWorkOfNewChair returns the work of listHandoverWork. Unless the director's post already agrees with the result, the
 // work follows a task in which the street has that post changed.
 func (c electionCase) listWorkOfNewChair(moot func() bool) []func(caserun.Case) {
 	isAwaited := false

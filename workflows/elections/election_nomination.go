@@ -39,7 +39,7 @@ func (c electionCase) nominate() {
 			c.Decide(election.Nomination, caserun.DueOn(c.matter.Due(election.Vetting.Name)), caserun.About("被提名人还不够，补足以后才交街道审查"),
 				c.untilEnoughAreNominated())
 		}
-		answer := c.decideByPlan(election.Vetting, c.aboutNominees())
+		answer := c.decideByPlan(election.Vetting, c.aboutNominees(), followedBy(c.describeAfterVetting()))
 		tooFew := c.takeTooFewCandidates()
 		if answer == procedure.Agree && !tooFew {
 			break
@@ -125,10 +125,10 @@ func (c electionCase) renominate() {
 		if vetted != election.Replace {
 			onlyToFill = []caserun.Option{c.untilEnoughAreNominated()}
 		}
-		if c.Decide(election.Renomination, onlyToFill...) == procedure.NoAnswer {
+		if c.decideBeforePoll(election.Renomination, onlyToFill...) == procedure.NoAnswer {
 			break
 		}
-		vetted = c.Decide(election.Revetting, c.aboutNominees())
+		vetted = c.decideBeforePoll(election.Revetting, c.aboutNominees())
 		again = c.takeTooFewCandidates() || vetted == election.Replace
 	}
 	if vetted != procedure.NoAnswer {

@@ -6,9 +6,10 @@ import (
 	"gongzhi/workflows/caserun"
 )
 
-// watchRemovals registers what follows when the roll is corrected, the election committee changes, or a candidate is disqualified.
+// watchRemovals registers what follows when the roll is corrected, a mobile box or the election committee changes,
+// or a candidate is disqualified.
 func (c electionCase) watchRemovals() {
-	for _, stage := range []procedure.Stage{election.CorrectRoll, election.ChangeOrganisers} {
+	for _, stage := range []procedure.Stage{election.CorrectRoll, election.AddMobileVoters, election.ChangeOrganisers} {
 		c.OnAmendment(stage, func(k caserun.Case) { c.onLane(k).postAmendmentNotice(stage) })
 	}
 	c.OnAmendment(election.Disqualify, func(k caserun.Case) { c.onLane(k).followDisqualification() })

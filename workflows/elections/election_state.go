@@ -105,7 +105,7 @@ func newElectionCase(k caserun.Case, matter *election.Facts) electionCase {
 	c.watchRemovals()
 	c.OnCorrection(func(k caserun.Case, made procedure.Correction) { c.onLane(k).followCorrection(made) })
 	c.OnAmendment(election.MoveDay, func(k caserun.Case) { c.onLane(k).applyNewDay() })
-	c.OnAmendment(election.MoveNext, func(k caserun.Case) { c.onLane(k).postNotices(election.MoveNext.Name, procedure.Submit) })
+	c.OnAmendment(election.MoveNext, func(k caserun.Case) { c.onLane(k).applyNextDay() })
 	return c
 }
 

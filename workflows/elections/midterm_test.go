@@ -125,7 +125,8 @@ func byElectionScripts() []wt.Script {
 		wt.Says("2027-05-14 20:00", "candidates_meeting", procedure.Submit, organiser),
 	}
 	left := candidatesLeave(play("", nil, append(slices.Clone(first), wt.Passes("2027-05-16 01:00"))...), "by-election-leave", "2027-05-16", byElectionFacts(all))
-	removed := peopleAreRemoved(play("", nil, first...), "by-election-removals", "2027-05-15", byElectionFacts(all), election.CorrectRoll, election.Disqualify)
+	removed := peopleAreRemoved(play("", nil, first...), "by-election-removals", "2027-05-15", byElectionFacts(all), election.CorrectRoll, election.Disqualify,
+		election.AddMobileVoters)
 	first = append(first, counted("2027-05-16")...)
 	first = append(first, takes("2027-05-17 10:00", "arrange", organiser, func(f *byelection.Form) { all(f); f.Next = wt.Date("2027-05-23") }))
 	movesNext := func(moment string) wt.Scene {

@@ -76,7 +76,7 @@ func (c paperVote) countBallot(n int, kind count.Kind, day calendar.Date) proced
 		if why = j.Why; why != "" {
 			continue
 		}
-		how := append(c.witnessOptions(j), caserun.DueOn(due), caserun.Until(changed))
+		how := append(c.witnessOptions(j), followedBy(describeAfterCount(j)), caserun.DueOn(due), caserun.Until(changed))
 		switch answer := c.Decide(c.witnesses, how...); {
 		case changed():
 		case answer == procedure.Agree:

@@ -34,7 +34,7 @@ func Party(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, er
 		if filing.Initiator.Unit != matter.Community { // the street has opened it
 			c.Decide(party.Request)
 		}
-		if reply = c.Decide(party.Reply); reply != procedure.Object {
+		if reply = c.Decide(party.Reply, followedBy(c.describeAfterReply())); reply != procedure.Object {
 			elected = c.holdElection()
 		}
 	})
@@ -128,14 +128,14 @@ func (c partyCase) electCommittee() (elected int64, tooFew bool) {
 // isCountReturned has the street enter a count a second time in the stage recheck, if the election's version has it, and reports
 // whether the street has returned the count.
 func (c partyCase) isCountReturned(recheck procedure.Stage) bool {
-	return !c.matter.Has(party.CountEnteredOnce) && c.Decide(recheck) == procedure.Object
+	return !c.matter.Has(party.CountEnteredOnce) && c.Decide(recheck, followedBy(c.describeAfterRecheck())) == procedure.Object
 }
 
 // findCandidates has lists recommended until the departments and the street approve one. listed means that there is a first one.
 func (c partyCase) findCandidates(listed bool) {
 	for fit := false; !fit && !c.IsOver(); {
 		if !listed {
-			c.Decide(party.Recommend)
+			c.Decide(party.Recommend, followedBy(c.describeAfterRecommending()))
 		}
 		fit, listed = c.vetCandidates()
 		fit = fit && c.Decide(party.Approve, caserun.Edited(c.matter.ApproveStage)) == procedure.Agree

@@ -120,6 +120,10 @@ const (
 	PartyObjectionAsksForNewList     ID = "an objection asks for a new list at once"        // a58e6f1
 	CutOfRollIsReported              ID = "a cut of the roll is reported"                   // 4fc9676
 	DroppedBoxGoesToDecider          ID = "a dropped mobile box goes to the decider"        // 4fc9676
+	WithdrawalIsReported             ID = "a candidate's withdrawal is reported"            // next
+	RenominationIsDated              ID = "a further nomination is due before the poll"     // next
+	HeldUpPollIsReported             ID = "a poll that cannot open is reported"             // next
+	PollRulingIsDated                ID = "a suspended poll is ruled on that day"           // next
 )
 
 // The gates of purchases and grants.

@@ -146,6 +146,7 @@ type OfficeVotes struct {
 // PersonVote is the votes that one person received.
 type PersonVote struct {
 	rules.Votes
+	count.MissingMarks
 	Elected bool  `json:"elected"`
 	Missing int64 `json:"missing,omitempty" doc:"votes short of the office's need"`
 }
@@ -331,11 +332,13 @@ func newBallotView(b count.Ballot, a confirmedResults, sheets []count.Sheet, who
 	for _, station := range b.Stations {
 		sheet := count.SheetAt(sheets, station.Name)
 		view := sheetView(sheet, station.Mobile, who, enters)
+		view.Struck = station.Struck
 		view.LeftOut = b.WhyLeftOut(sheet)
 		v.Sheets = append(v.Sheets, view)
 	}
 	if b.Result != nil {
 		v.Result = newCountedView(*b.Result)
+		v.Result.markMissing(b.CountedSheets(sheets))
 		v.Result.addVerdict(b, a.isConfirmed(b))
 		for i, o := range v.Result.Offices { // a ballot that is not valid has no result by office
 			if at := slices.IndexFunc(b.Contests(), func(c rules.Contest) bool { return c.Office == o.Office }); o.Seats == 0 && at >= 0 {
@@ -344,6 +347,15 @@ func newBallotView(b count.Ballot, a confirmedResults, sheets []count.Sheet, who
 		}
 	}
 	return v
+}
+
+// markMissing marks the figures that one of the counted sheets lacks.
+func (v *CountedView) markMissing(counted []rules.CountSheet) {
+	for _, o := range v.Offices {
+		for i, p := range o.Votes {
+			o.Votes[i].MissingMarks = count.FindMissingMarks(o.Office, p.Name, counted...)
+		}
+	}
 }
 
 // markVoided clears Elected, and adds a note to v.Text, for each winner who is listed as barred in any ballot's result. v may be nil.

@@ -34,6 +34,7 @@ type boardPage struct {
 	Now     string
 	Ended   bool       // the case was withdrawn or terminated
 	Voting  *votingDay // nil unless a vote is announced for today or later
+	NoVote  string     // the polling day that has come although the poll cannot open; empty: there is none
 	Notices []boardNotice
 }
 
@@ -117,10 +118,8 @@ func (s *Service) writeNoticeBoard(g *gin.Context) error {
 			page.Notices[i].Ruled = ruled
 		}
 	}
-	if page.Voting != nil && slices.ContainsFunc(notices, func(n record.Notice) bool { return n.What == procedure.NoticeOfCorrection }) {
-		if page.Voting.Rows, err = s.readPollingRows(ctx, kase); err != nil {
-			return err
-		}
+	if err := s.updateVotingDay(ctx, kase, &page); err != nil {
+		return err
 	}
 	boardTemplate.Send(g, s.Logger, http.StatusOK, page)
 	return nil
@@ -180,22 +179,42 @@ func (s *Service) markNotices(ctx context.Context, c record.Case, notices []reco
 	return err
 }
 
-// readPollingRows returns the polling hours and places from the form. After a correction, the notice that announced them is outdated.
-func (s *Service) readPollingRows(ctx context.Context, kase record.Case) ([]blocks.Row, error) {
+// updateVotingDay changes the top of the page where the notices are outdated: the poll cannot open on its day, or
+// a correction has changed its hours or places.
+func (s *Service) updateVotingDay(ctx context.Context, kase record.Case, page *boardPage) error {
+	readRecord := s.Hooks[kase.Kind].Record
+	if readRecord == nil || !kase.State.Open() || len(page.Notices) == 0 {
+		return nil
+	}
 	form, err := s.Reader.CaseForm(ctx, kase.Number)
 	if err != nil {
-		return nil, err
+		return err
 	}
 	events, err := s.Cases.Reader.Events(ctx, kase.Number, 0, 0)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	r, err := s.Hooks[kase.Kind].Record(form, events)
+	r, err := readRecord(form, events)
+	isCorrection := func(n boardNotice) bool { return n.What == procedure.NoticeOfCorrection }
+	switch {
+	case !r.HeldUp.IsZero() && !s.Clock.Now().Before(r.HeldUp.Start()):
+		page.Voting = nil
+		page.NoVote = r.HeldUp.Long()
+	case page.Voting != nil && slices.ContainsFunc(page.Notices, isCorrection):
+		page.Voting.Rows = listPollingRows(r)
+	}
+	return err
+}
+
+// listPollingRows returns the polling hours and places. A mobile box is no place to go to.
+func listPollingRows(r electing.Record) []blocks.Row {
 	rows := []blocks.Row{{Head: "投票时间", Text: r.Hours}}
 	for _, p := range r.Places {
-		rows = append(rows, blocks.Row{Head: p.Name, Text: p.Address})
+		if p.Mobile == 0 {
+			rows = append(rows, blocks.Row{Head: p.Name, Text: p.Address})
+		}
 	}
-	return rows, err
+	return rows
 }
 
 // nextPollingDay returns the day of the next vote. It is zero if the vote is over or suspended, or has no day yet.

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -13,7 +14,6 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
-	"gongzhi/rules/identity"
 	"gongzhi/server/rest"
 )
 
@@ -31,6 +31,7 @@ type DuePost struct {
 	Role      procedure.Role `json:"role"`
 	Text      string         `json:"text" doc:"what is to be done, in Chinese"`
 	Elected   string         `json:"elected,omitempty" doc:"who has been elected and does not hold the post"`
+	Eligible  []string       `json:"eligible,omitempty" doc:"if the result names no holder: the people of whom one should get the post"`
 	Leaving   []LeavingUser  `json:"leaving" doc:"who has held it since before the result, and is not elected to it"`
 }
 
@@ -133,20 +134,22 @@ const programmeKind = "election-programme"
 
 // comparePost returns what must change in the holders of an office. Its Text is empty if nothing must.
 func comparePost(office electing.Office, holders []procedure.Person, changed calendar.Date) DuePost {
-	post := DuePost{Role: office.Role, Elected: office.Head, Leaving: []LeavingUser{}}
+	post := DuePost{Role: office.Role, Leaving: []LeavingUser{}}
+	settled := cmp.Or(office.Settled, changed)
 	for _, p := range holders {
-		isHolder := func(name string) bool { return identity.SameName(identity.BareName(name), identity.BareName(p.Name)) }
-		if isHolder(office.Head) {
-			post.Elected = ""
-		}
-		mayStay := isHolder(office.Head) || office.Head == "" && slices.ContainsFunc(office.Members, isHolder) // a member may act for the head
-		if !mayStay && p.Since <= changed.String() {
+		if !office.MayBeHeldBy(p) && p.Since <= settled.String() {
 			post.Leaving = append(post.Leaving, LeavingUser{p.User, p.Name})
 		}
 	}
 	var steps []string
-	if post.Elected != "" {
+	switch {
+	case slices.ContainsFunc(holders, office.MayBeHeldBy):
+	case office.Head != "":
+		post.Elected = office.Head
 		steps = append(steps, post.Elected+"已经当选，还没有任职")
+	case len(office.Eligible) > 0 && len(post.Leaving) == len(holders):
+		post.Eligible = office.Eligible
+		steps = append(steps, describeEligible(office))
 	}
 	leaving := strings.Join(procedure.Map(post.Leaving, func(u LeavingUser) string { return u.Name }), "、")
 	switch {
@@ -160,4 +163,16 @@ func comparePost(office electing.Office, holders []procedure.Person, changed cal
 		post.Text = fmt.Sprintf("「%s」：%s", office.Role.Title(), strings.Join(steps, "；"))
 	}
 	return post
+}
+
+// describeEligible says who should get an office to which nobody is elected.
+func describeEligible(office electing.Office) string {
+	who := strings.Join(office.Eligible, "、")
+	if len(office.Eligible) > 1 {
+		who += "中的一人"
+	}
+	if office.Role == procedure.CommunityDirector {
+		return "主任暂缺，由" + who + "主持工作，还没有任职"
+	}
+	return "应由新一届的" + who + "担任，还没有任职"
 }

@@ -12,7 +12,7 @@ import (
 )
 
 // withAnnouncedChair returns offices with the director's post as an election has filled it, if the new committee's work
-// has begun and the result is not on file yet. While that election has no chair, the post is left out.
+// has begun and the result is not on file yet. While a chair may still be elected, the post is left out.
 func (s *Service) withAnnouncedChair(ctx context.Context, c record.Case, offices []electing.Office) ([]electing.Office, error) {
 	if !c.State.Open() {
 		return offices, nil
@@ -29,8 +29,8 @@ func (s *Service) withAnnouncedChair(ctx context.Context, c record.Case, offices
 	}
 	offices = slices.DeleteFunc(offices, func(o electing.Office) bool { return o.Role == procedure.CommunityDirector })
 	ballots, err := s.Counting.ElectionBallots(ctx, c.Number)
-	if chair := count.ElectedChair(ballots); chair != "" {
-		offices = append(offices, electing.Office{Role: procedure.CommunityDirector, Head: chair})
+	if director, isSettled := count.FindDirectorOffice(ballots); isSettled {
+		offices = append(offices, director)
 	}
 	return offices, err
 }

@@ -29,3 +29,14 @@ func TestAPostIsDueUntilTheWinnerHoldsItAndTheFormerHolderDoesNot(t *testing.T) 
 	acting := []procedure.Person{holder("李明", "2021-01-01")}
 	require.Empty(t, comparePost(office, acting, calendar.Date{Year: 2026, Month: 11, Day: 23}).Text, "the chair's seat is vacant")
 }
+
+func TestAPostWithoutAHeadIsOfferedToTheEligibleUnlessAHolderStays(t *testing.T) {
+	t.Parallel()
+	members, published := []string{"甲", "乙"}, calendar.Date{Year: 2026, Month: 12, Day: 1}
+	office := electing.Office{Role: procedure.Witness, Members: members, Eligible: members, Settled: published}
+	compare := func(holders ...procedure.Person) DuePost { return comparePost(office, holders, published.AddDays(400)) }
+	require.Equal(t, members, compare().Eligible)
+	require.Equal(t, members, compare(procedure.Person{Name: "丙", Since: "2021-01-01"}).Eligible)
+	require.Empty(t, compare(procedure.Person{Name: "乙", Since: "2021-01-01"}).Text)
+	require.Empty(t, compare(procedure.Person{Name: "丙", Since: "2027-06-01"}).Text, "a successor in the middle of the term")
+}

@@ -49,6 +49,7 @@ type CountInput struct {
 type CountSheetView struct {
 	Station     string             `json:"station"`
 	Mobile      int64              `json:"mobile,omitempty" doc:"voters announced for a mobile box"`
+	Struck      int64              `json:"struck,omitempty" doc:"those of them who are no longer on the roll, and get no ballot paper"`
 	Entered     []EnteredBy        `json:"entered"`
 	Mine        *CountInput        `json:"mine,omitempty" doc:"what the session's person has entered"`
 	Agreed      bool               `json:"agreed"`

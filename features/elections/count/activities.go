@@ -167,6 +167,9 @@ func (c *Activities) loadElection(ctx context.Context, number string, figures ma
 	if err != nil {
 		return e, stations, err
 	}
+	if err := hooks.MarkStruck(ctx, number, form, stations); err != nil {
+		return e, stations, err
+	}
 	voters, err := c.Voters(ctx, number)
 	if voters > 0 {
 		e.Voters = voters

@@ -92,6 +92,9 @@ func (c *Activities) CorrectBallots(ctx context.Context, number string, figures 
 	if err != nil {
 		return err
 	}
+	if err := hooks.MarkStruck(ctx, number, after, is.stations); err != nil {
+		return err
+	}
 	all, err := c.Store.AllBallots(ctx, number)
 	if err != nil {
 		return err

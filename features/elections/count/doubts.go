@@ -80,8 +80,8 @@ func (b Ballot) WhyLeftOut(s Sheet) string {
 	if b.isVoid(s.Station) {
 		return strings.TrimSuffix(b.BoxNote(s.Station), "。")
 	}
-	if mobile := b.mobileVoters(s.Station); mobile > 0 && s.Agreed() && len(rules.CheckMobileBox(s.First.Count, mobile)) > 0 {
-		return fmt.Sprintf("收回的选票多于公布的流动投票人数 %d 人，这个票箱不计票", mobile)
+	if box := b.station(s.Station); box.Mobile > 0 && s.Agreed() && len(rules.CheckMobileBox(s.First.Count, box.MobileVoters())) > 0 {
+		return fmt.Sprintf("收回的选票多于公布的流动投票人数 %s，这个票箱不计票", describeVoters(box))
 	}
 	return ""
 }
@@ -91,7 +91,7 @@ func (b Ballot) findDoubts(station string, e Entry) (d doubts) {
 	s := b.knownSpellings().respellSheet(e.Count)
 	switch lost := s.Issued - s.Returned; {
 	case s.Issued == 0 && s.Returned == 0:
-		if b.mobileVoters(station) == 0 { // a mobile box may well stay unused
+		if !b.isMobile(station) { // a mobile box may well stay unused
 			d.add("是否没有人来投票", "发出和收回的选票都是 0")
 		}
 	case lost < 0:
@@ -99,11 +99,12 @@ func (b Ballot) findDoubts(station string, e Entry) (d doubts) {
 	case s.Returned == 0, b.Unreturned > 0 && lost*100 > s.Issued*b.Unreturned:
 		d.add("是否漏了票箱，或者把没有发出的选票算了进去", "发出选票 %d 张，有 %d 张没有收回", s.Issued, lost)
 	}
-	switch mobile := b.mobileVoters(station); {
-	case mobile > 0 && s.Returned > mobile:
-		d.add("数字无误的，这个票箱不计票", "收回选票 %d 张，公布的流动投票人只有 %d 人", s.Returned, mobile)
-	case mobile > 0 && s.Issued > mobile:
-		d.add("每人只能领一张", "发出选票 %d 张，公布的流动投票人只有 %d 人", s.Issued, mobile)
+	switch box := b.station(station); {
+	case box.Mobile == 0:
+	case s.Returned > box.MobileVoters():
+		d.add("数字无误的，这个票箱不计票", "收回选票 %d 张，公布的流动投票人只有 %s", s.Returned, describeVoters(box))
+	case s.Issued > box.MobileVoters():
+		d.add("每人只能领一张", "发出选票 %d 张，公布的流动投票人只有 %s", s.Issued, describeVoters(box))
 	}
 	if e.Assigned > 0 && s.Issued > e.Assigned {
 		d.add("是否写错了投票站，或者有别的站的选民来投票", excessFormat, s.Issued, e.Assigned)
@@ -120,7 +121,7 @@ func (b Ballot) findDoubts(station string, e Entry) (d doubts) {
 			marks.checkOffice(c, s.Offices[i], s.Returned)
 		}
 	}
-	if len(marks) > 0 && b.mobileVoters(station) > 0 { // doubts are published, and the box's few voters are known
+	if len(marks) > 0 && b.isMobile(station) { // doubts are published, and the box's few voters are known
 		check := strings.Join(procedure.Map(marks, func(d doubt) string { return d.fact }), "；")
 		marks = doubts{{"各栏的票数须核对", check}}
 	}

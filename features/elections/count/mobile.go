@@ -7,9 +7,19 @@ import (
 	"gongzhi/procedure/election/electing"
 )
 
-// mobileVoters returns how many voters were announced for a mobile box, or 0 for any other station.
-func (b Ballot) mobileVoters(station string) int64 {
-	return procedure.First(b.Stations, func(o electing.Station) bool { return o.Name == station }).Mobile
+// station returns the ballot's station with a name, or the zero value.
+func (b Ballot) station(name string) electing.Station {
+	return procedure.First(b.Stations, func(o electing.Station) bool { return o.Name == name })
+}
+
+func (b Ballot) isMobile(station string) bool { return b.station(station).Mobile > 0 }
+
+// describeVoters says how many people may vote in a mobile box: 3 人.
+func describeVoters(box electing.Station) string {
+	if box.Struck > 0 {
+		return fmt.Sprintf("%d 人（不含已经除名的 %d 人）", box.MobileVoters(), box.Struck)
+	}
+	return fmt.Sprintf("%d 人", box.Mobile)
 }
 
 // droppedBoxes returns the mobile boxes that no decision has voided, and that are left out because they are over-full.
@@ -21,7 +31,7 @@ func (b Ballot) droppedBoxes(sheets []Sheet) []string {
 
 // mobileBoxNote returns the sentence of a result about a mobile box that nobody has used or that is dropped, or "".
 func (b Ballot) mobileBoxNote(s Sheet) string {
-	if b.mobileVoters(s.Station) == 0 || b.isVoid(s.Station) || !s.Agreed() {
+	if !b.isMobile(s.Station) || b.isVoid(s.Station) || !s.Agreed() {
 		return ""
 	}
 	switch counted := s.First.Count; {

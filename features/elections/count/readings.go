@@ -53,7 +53,8 @@ func (e Entry) Figures() []string {
 	}
 	for _, o := range c.Offices {
 		for _, v := range o.Votes {
-			lines = append(lines, fmt.Sprintf("%s %s：赞成 %d，反对 %d，弃权 %d", o.Office.Label(), v.Name, v.For, v.Against, v.Abstain))
+			against, abstain := FindMissingMarks(o.Office, v.Name, c).Format(v)
+			lines = append(lines, fmt.Sprintf("%s %s：赞成 %d，反对 %s，弃权 %s", o.Office.Label(), v.Name, v.For, against, abstain))
 		}
 		lines = append(lines, fmt.Sprintf("%s：无效票 %d，弃权票 %d", o.Office.Label(), o.Void, o.Blank))
 	}

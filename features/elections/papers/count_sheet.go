@@ -104,7 +104,7 @@ func (s Source) defineCountSheet() document.Kind {
 				sheets := CountSheets{Heading: e.heading(ready.At), Round: r.name(), Offices: sheetOffices(r.Contests(), r.Tie == nil)}
 				for _, station := range r.Stations {
 					if r.Box(station.Name).State != electing.BoxVoid {
-						sheets.Stations = append(sheets.Stations, SheetHead{station.Name, r.dayAt(station.Name), station.Mobile, r.BoxNote(station.Name),
+						sheets.Stations = append(sheets.Stations, SheetHead{station.Name, r.dayAt(station.Name), station.MobileVoters(), r.BoxNote(station.Name),
 							tallyRows(e.expectedVoters(r, station, groups))})
 					}
 				}

@@ -58,8 +58,8 @@ type ReportOffice struct {
 type ReportLine struct {
 	Name    string `doc:"姓名,required" help:"候选人或者另选的人"`
 	For     int64  `doc:"赞成,required" help:"赞成票"`
-	Against int64  `doc:"反对" help:"反对票"`
-	Abstain int64  `doc:"弃权" help:"弃权票"`
+	Against string `doc:"反对" help:"反对票；没有录入的是“—”"`
+	Abstain string `doc:"弃权" help:"弃权票；没有录入的是“—”"`
 	Note    string `doc:"备注" help:"如：另选他人，当选"`
 }
 
@@ -135,14 +135,15 @@ func (s Source) fillReport(ctx context.Context, e election, title string, a conf
 	if e.isBeingRecounted(b) && len(later) == 0 {
 		r.Remarks = append(r.Remarks, "这次投票的计票单正在重新录入，以此后的报告单为准。")
 	}
-	r.Offices = procedure.Map(a.result.Sheet.Offices, func(o rules.OfficeCount) ReportOffice { return a.reportOffice(o, rulings) })
 	if !e.isRecall() {
 		r.Seated, r.Open = ruled.describeWinners(), a.describeOpenSeats()
 	}
 	if b.Result == nil || !reflect.DeepEqual(b.Result.Sheet, a.result.Sheet) { // the sheets are no longer those of this result
+		r.addOffices(a, rulings, []rules.CountSheet{a.result.Sheet})
 		return r, nil
 	}
 	sheets, err := s.Counts.CountSheets(ctx, e.kase.Number, b.N)
+	r.addOffices(a, rulings, b.CountedSheets(sheets))
 	for _, station := range b.Stations {
 		line := ReportStation{Name: station.Name, Issued: "—", Returned: "—"}
 		if b.BoxNote(station.Name) != "" {
@@ -155,6 +156,18 @@ func (s Source) fillReport(ctx context.Context, e election, title string, a conf
 		r.Stations = append(r.Stations, line)
 	}
 	return r, err
+}
+
+// addOffices adds the votes of the result a, which is the sum of the counted sheets, and explains figures that they lack.
+func (r *Report) addOffices(a confirmedResult, rulings electing.Rulings, counted []rules.CountSheet) {
+	for _, o := range a.result.Sheet.Offices {
+		r.Offices = append(r.Offices, a.reportOffice(o, rulings, counted))
+	}
+	lines := procedure.FlatMap(r.Offices, func(o ReportOffice) []ReportLine { return o.Votes })
+	lacksFigure := func(l ReportLine) bool { return l.Against == count.NotEntered || l.Abstain == count.NotEntered }
+	if slices.ContainsFunc(lines, lacksFigure) {
+		r.Remarks = append(r.Remarks, "反对、弃权栏的“—”是没有录入，或者有的投票站没有录入，不影响结果。")
+	}
 }
 
 // afterRulings returns the result with the winners whom the rulings have seated, and without those whom they have unseated.
@@ -180,7 +193,7 @@ func (a confirmedResult) describeTurnout() string {
 }
 
 // reportOffice returns the report's table for one office, with the most votes first. It notes the seats that rulings have moved.
-func (a confirmedResult) reportOffice(o rules.OfficeCount, rulings electing.Rulings) ReportOffice {
+func (a confirmedResult) reportOffice(o rules.OfficeCount, rulings electing.Rulings, counted []rules.CountSheet) ReportOffice {
 	contest := procedure.First(a.ballot.Contests(), func(c rules.Contest) bool { return c.Office == o.Office })
 	decided := procedure.First(a.result.Result.Offices, func(r rules.OfficeResult) bool { return r.Office == o.Office })
 	out, wins := ReportOffice{Label: fmt.Sprintf("%s（应选 %d 人）", o.Office.Label(), contest.Seats), Void: o.Void, Blank: o.Blank}, "当选"
@@ -214,7 +227,8 @@ func (a confirmedResult) reportOffice(o rules.OfficeCount, rulings electing.Ruli
 		note(electing.HasName(decided.GaveWay, v.Name) && !electing.HasName(decided.Retired, v.Name), "不能任职")
 		note(electing.HasName(decided.Retired, v.Name), "已经不是候选人")
 		note(tie != nil && tie.Office == o.Office && electing.HasName(tie.Names, v.Name), "得票相同")
-		out.Votes = append(out.Votes, ReportLine{v.Name, v.For, v.Against, v.Abstain, strings.Join(notes, "，")})
+		against, abstain := count.FindMissingMarks(o.Office, v.Name, counted...).Format(v)
+		out.Votes = append(out.Votes, ReportLine{v.Name, v.For, against, abstain, strings.Join(notes, "，")})
 	}
 	slices.SortStableFunc(out.Votes, func(a, b ReportLine) int { return cmp.Compare(b.For, a.For) })
 	return out
@@ -255,10 +269,6 @@ func (a confirmedResult) remarks(later []confirmedResult, retired []string) (rem
 	if len(r.Unlisted) > 0 {
 		remarks = append(remarks, strings.Join(r.Unlisted, "、")+"不在选民名单上，由街道在备案时认定有没有被选举权。")
 	}
-	isPartial := func(o rules.OfficeCount) bool { return lacksMarks(o, a.ballot.Election.Contests, r.Sheet.Returned) }
-	if !r.Day.IsZero() && slices.ContainsFunc(r.Sheet.Offices, isPartial) { // earlier releases' reports stay as printed
-		remarks = append(remarks, "各人的反对、弃权没有录入的，按 0 计，不影响谁当选。")
-	}
 	for _, s := range a.winners() {
 		if slices.ContainsFunc(later, func(l confirmedResult) bool { return electing.HasName(l.result.Barred, s.Name) }) {
 			remarks = append(remarks, s.Name+"的当选后来公告无效。")
@@ -270,16 +280,6 @@ func (a confirmedResult) remarks(later []confirmedResult, retired []string) (rem
 		remarks = append(remarks, fmt.Sprintf("本报告单已由%s%s 确定结果的报告单代替。", calendar.DateOf(later[0].At).Long(), later[0].At.In(calendar.Zone).Format(" 15:04")))
 	}
 	return remarks
-}
-
-// lacksMarks reports whether a candidate's votes for and against and abstentions for an elected office add up to fewer than the
-// valid ballots, as when a station has entered only the votes for. A write-in has no others.
-func lacksMarks(o rules.OfficeCount, contests []rules.Contest, returned int64) bool {
-	isShort := func(v rules.Votes) bool {
-		stands := func(c rules.Contest) bool { return c.Office == o.Office && electing.HasName(c.Candidates, v.Name) }
-		return slices.ContainsFunc(contests, stands) && v.For+v.Against+v.Abstain < returned-o.Void-o.Blank
-	}
-	return o.Office != rules.Recalled && slices.ContainsFunc(o.Votes, isShort)
 }
 
 func (s Source) loadRulingsAbout(ctx context.Context, e election) (electing.Rulings, error) {
@@ -302,6 +302,6 @@ func officeLabel(o rules.Office) string {
 func sampleReport() Report {
 	return Report{Heading: sampleHeading(), Title: "选举结果报告单", Day: sampleDay(), Mode: rules.AllVoters.Label(), Voters: 1000, Issued: 850, Returned: 850,
 		Turnout: "850 人，占 85.00%；须超过 1/2，即至少 501 人，已经达到", Stations: []ReportStation{{"第一投票站", "850", "850", ""}},
-		Offices: []ReportOffice{{"主任（应选 1 人）", "当选至少须 426 票", 4, 6, []ReportLine{{"示例-丁一", 600, 200, 40, "当选"}, {"示例-王槐", 240, 560, 40, ""}}}},
+		Offices: []ReportOffice{{"主任（应选 1 人）", "当选至少须 426 票", 4, 6, []ReportLine{{"示例-丁一", 600, "200", "40", "当选"}, {"示例-王槐", 240, "560", "40", ""}}}},
 		Outcome: "主任应选 1 人：示例-丁一当选。", Seated: "主任示例-丁一"}
 }

@@ -93,6 +93,9 @@ func (s Source) loadRounds(ctx context.Context, e election) ([]round, error) {
 			return all, nil
 		}
 		stations := procedure.Map(e.Places, func(p electing.Place) electing.Station { return p.Station })
+		if err := s.Hooks[e.kase.Kind].MarkStruck(ctx, e.kase.Number, e.kase.Form, stations); err != nil {
+			return nil, err
+		}
 		next.Ballot, err = count.Prepare(stored, e.comingKind(), e.Election, stations)
 		next.Day = e.Coming.Day
 	}

@@ -221,7 +221,10 @@ func (s Source) defineHandoutRegister() document.Kind {
 // groups that the station serves. A mobile box gets its named voters and empty lines for the rest.
 func (s Source) fillRegister(ctx context.Context, e election, r round, station electing.Station, at time.Time) (Register, error) {
 	reg := Register{Heading: e.heading(at), Round: r.name(), Station: station.Name, Day: r.dayAt(station.Name), Note: r.BoxNote(station.Name),
-		OnRoll: r.Election.Voters, Mobile: station.Mobile, Proxies: len(e.Proxies), ByProxy: r.Election.Mode != rules.ResidentReps}
+		OnRoll: r.Election.Voters, Mobile: station.MobileVoters(), Proxies: len(e.Proxies), ByProxy: r.Election.Mode != rules.ResidentReps}
+	if station.Struck > 0 {
+		reg.Note += fmt.Sprintf("登记过的选民有 %d 人已经除名，本票箱至多发票 %d 张。", station.Struck, reg.Mobile)
+	}
 	if station.Mobile > 0 {
 		var err error
 		reg.Voters, err = s.listMobileVoters(ctx, e, station)
@@ -277,7 +280,7 @@ func (s Source) fillRegister(ctx context.Context, e election, r round, station e
 func (s Source) listMobileVoters(ctx context.Context, e election, box electing.Station) ([]Voter, error) {
 	at := slices.IndexFunc(e.Places, func(p electing.Place) bool { return p.Name == box.Name })
 	if at < 0 || len(e.Places[at].Voters) == 0 {
-		return make([]Voter, box.Mobile), nil
+		return make([]Voter, box.MobileVoters()), nil
 	}
 	named, err := s.loadVotersAndLog(ctx, e, "发票登记册")
 	if err == nil && len(named) == 0 { // the roll is on paper
@@ -287,7 +290,7 @@ func (s Source) listMobileVoters(ctx context.Context, e election, box electing.S
 		err = s.Readings.Print(ctx, e.kase.Case, "发票登记册", "")
 	}
 	named = slices.DeleteFunc(named, func(v Voter) bool { return !e.Places[at].Names(v.line()) })
-	return append(named, make([]Voter, max(int(box.Mobile)-len(named), 0))...), err
+	return append(named, make([]Voter, max(int(box.MobileVoters())-len(named), 0))...), err
 }
 
 func (v Voter) line() electing.RollLine {

@@ -41,7 +41,7 @@ func stages(shared procedure.Procedure) []procedure.Stage {
 		election.StandDown, election.Renomination, election.Revetting, election.Place, election.Proxies, election.Meeting, election.MoveDay,
 		election.AddStation, election.Count, election.SuspendPoll, election.PollRuling, election.VoidBox, election.Repoll, election.RevokeBox,
 		election.Witnessing, election.Arrange, election.MoveNext, election.NewDay,
-		election.EarlyLeave, election.LateLeave, election.Disqualify, election.CorrectRoll, election.Merged,
+		election.EarlyLeave, election.LateLeave, election.Disqualify, election.CorrectRoll, election.AddMobileVoters, election.Merged,
 		election.WriteInVetting, election.Review, election.Bar} {
 		s, _ = shared.Stage(s.Name)
 		if s.Amends != nil { // a by-election never waits for a Party election

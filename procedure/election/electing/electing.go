@@ -53,7 +53,12 @@ type Station struct {
 	Name string `json:"name"`
 	// Mobile is how many voters were announced for a mobile box; 0: it is none.
 	Mobile int64 `json:"mobile,omitempty"`
+	// Struck is how many of them are named and no longer on the roll: see Hooks.MarkStruck.
+	Struck int64 `json:"struck,omitempty"`
 }
+
+// MobileVoters returns how many people may vote in a mobile box.
+func (s Station) MobileVoters() int64 { return s.Mobile - s.Struck }
 
 // Remaining is how many members a committee has left.
 type Remaining struct {

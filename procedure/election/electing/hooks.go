@@ -16,6 +16,8 @@ type Hooks struct {
 
 	// Elect returns the election and its polling stations. It is set where people vote on paper ballots.
 	Elect func(form []byte, figures map[string]int64) (rules.Election, []Station, error)
+	// StruckByBox returns, by the name of a mobile box, how many of its named voters are no longer on the roll.
+	StruckByBox func(ctx context.Context, number string, form []byte) (map[string]int64, error)
 	// Hours returns the published polling hours (投票时间) as they were written. No count sheet is accepted before their end.
 	Hours func(form []byte) (string, error)
 	// Franchise returns who may be on the voters' roll (选民名单). The zero value means that the case has no roll.
@@ -63,4 +65,16 @@ type Hooks struct {
 	MembersLeft func(ctx context.Context, form []byte) (Remaining, error)
 	// Moves returns the amendments of running elections that a postponement still has to make.
 	Moves func(ctx context.Context, number string, form []byte) ([]Move, error)
+}
+
+// MarkStruck sets Struck in the stations of a case, in place.
+func (h Hooks) MarkStruck(ctx context.Context, number string, form []byte, stations []Station) error {
+	if h.StruckByBox == nil {
+		return nil
+	}
+	struck, err := h.StruckByBox(ctx, number, form)
+	for i, s := range stations {
+		stations[i].Struck = struck[s.Name]
+	}
+	return err
 }

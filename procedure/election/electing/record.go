@@ -58,6 +58,9 @@ type Record struct {
 	Filed        Fact   // the street has filed the result
 	FiledBy      string // unit code
 
+	// HeldUp is the day that is set for the next poll, if that poll cannot open until somebody has done a task.
+	HeldUp calendar.Date
+
 	Removals      []Removal
 	StruckOnPaper int    // how many voters were struck off a roll that is kept on paper
 	RollChange    string // compares the roll's published size with the counted one, in Chinese; empty if they are equal

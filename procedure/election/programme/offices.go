@@ -2,17 +2,20 @@ package programme
 
 import (
 	"context"
+	"encoding/json"
 	"slices"
 
+	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/committee"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/procedure/party"
 	"gongzhi/rules"
 )
 
-// listOffices returns the posts of a community that follow its elections: the secretary's, the director's and, once no vote is under
-// way, that of the election committee, which nobody should hold then.
+// listOffices returns the posts of a community that follow its elections: the secretary's, the director's,
+// the witness's and, once no vote is under way, that of the election committee, which nobody should hold then.
 func (s summaries) listOffices(ctx context.Context, community string) (offices []electing.Office, err error) {
 	approved, err := party.FindLastApproved(ctx, s, community)
 	if err != nil {
@@ -26,18 +29,52 @@ func (s summaries) listOffices(ctx context.Context, community string) (offices [
 		return nil, err
 	}
 	if sitting.Known() {
-		director := electing.Office{Role: procedure.CommunityDirector}
-		for _, m := range sitting.Members {
-			director.Members = append(director.Members, m.Name)
-			if m.Office == rules.Chair {
-				director.Head = m.Name
-			}
-		}
-		offices = append(offices, director)
+		seatOf := func(m election.Member) rules.Seated { return rules.Seated{Name: m.Name, Office: m.Office} }
+		offices = append(offices, electing.DirectorOffice(procedure.Map(sitting.Members, seatOf)))
 	}
 	votes, err := committee.ClaimAndListCases(ctx, s, community, Committee, committee.ByElection, committee.Recall)
-	if len(votes) > 0 && !slices.ContainsFunc(votes, func(f procedure.Filed) bool { return f.State.Open() }) {
+	if err != nil || len(votes) == 0 {
+		return offices, err
+	}
+	rulings, err := election.RulingsIn(ctx, s, community)
+	if err != nil {
+		return nil, err
+	}
+	witness, err := s.findWitnessOffice(ctx, votes, rulings)
+	if err != nil {
+		return nil, err
+	}
+	if witness != nil {
+		offices = append(offices, *witness)
+	}
+	disputes, err := committee.ClaimAndListCases(ctx, s, community, electing.Complaint, electing.Annulment)
+	isOpen := func(f procedure.Filed) bool { return f.State.Open() }
+	awaitsRepeat := rulings.About(votes[len(votes)-1].Number).Void()
+	if !awaitsRepeat && !slices.ContainsFunc(slices.Concat(votes, disputes), isOpen) {
 		offices = append(offices, electing.Office{Role: procedure.ElectionCommittee})
 	}
 	return offices, err
+}
+
+// findWitnessOffice returns the post of the supervisors' head after the last election that has published supervisors
+// and is not void, or nil. Their notice does not say who heads them.
+func (s summaries) findWitnessOffice(ctx context.Context, votes []procedure.Filed, rulings electing.Rulings) (*electing.Office, error) {
+	for _, vote := range slices.Backward(votes) {
+		if vote.Kind != Committee || rulings.About(vote.Number).Void() {
+			continue
+		}
+		state, err := procedure.ReadState(ctx, s, vote.Number, electing.Fold)
+		if err != nil {
+			return nil, err
+		}
+		published := state.LastExit(procedure.Submit, electing.LeadersStage)
+		if published.Stage == "" {
+			continue
+		}
+		var form election.Form
+		err = json.Unmarshal(vote.Form, &form)
+		return &electing.Office{Role: procedure.Witness, Members: form.Supervisors, Eligible: form.Supervisors,
+			Settled: calendar.DateOf(published.At)}, err
+	}
+	return nil, nil
 }

@@ -15,6 +15,9 @@ import (
 func (e *electionRun) appointChair(t *sim.Turn) {
 	w := e.W
 	post, isListed := findDueDirector(w, e.community.code)
+	if len(post.Eligible) > 0 {
+		post.Elected = post.Eligible[0]
+	}
 	t.Answer = election.StandIn
 	if !isListed || post.Elected == "" || w.Chance(40) {
 		return

@@ -84,6 +84,8 @@ type electionRun struct {
 	struck       []struckVoter // off the imported roll, since its publication
 	understaffed bool          // the final list was refused, because the election committee has too few members
 
+	mobileAdditions int // how often the amendment that adds voters to a mobile box was tried
+
 	noticesBefore int // the last answer to a task that stays open after its publication
 }
 
@@ -135,6 +137,7 @@ func (e *electionRun) step() {
 	e.openLeave()
 	e.openRemoval()
 	e.openStandDown()
+	e.openMobileAddition()
 	e.waiveVettingLimit()
 	if e.W.Model.Mixed && e.At("review") && e.scenario.Take("reopened sheets") {
 		e.poll.reopenSheets()
@@ -163,6 +166,7 @@ func (e *electionRun) answer(t *sim.Turn) {
 		"arrange": e.arrange, "move_next": e.arrange, "new_day": e.newDay, "move_day": e.newDay, "review": e.review, "bar": e.bar, "leaders": e.leaders,
 		"appointment": e.appointChair, "write_in_vetting": e.decideOnEach, "early_leave": e.leave, "late_leave": e.leave,
 		"disqualify": e.disqualify, "correct_roll": e.correctPaperRoll, "change_organisers": e.changeOrganisers,
+		stageAddMobile: e.addMobileVoter,
 	}[t.Task.Stage]
 	if !strings.HasSuffix(t.Task.Stage, "_leave") && (e.At("early_leave") || e.At("late_leave")) {
 		t.Skip = true

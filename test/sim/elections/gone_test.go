@@ -136,9 +136,9 @@ func TestPosts_AreListedUntilTheyFollowTheResult(t *testing.T) {
 		w.RunPeriodicWork()
 		require.Equal(t, 1, strings.Count(string(w.Admin.Get("/me/messages").Must().Body), "换届以后调整岗位"))
 		e.handOver()
-		require.Equal(t, []procedure.Role{procedure.CommunityDirector, procedure.ElectionCommittee}, due())
+		require.Equal(t, []procedure.Role{procedure.CommunityDirector, procedure.Witness, procedure.ElectionCommittee}, due())
 
 		sim.DismissAll(w, scriptedCommunity, procedure.ElectionCommittee)
-		require.Equal(t, []procedure.Role{procedure.CommunityDirector}, due())
+		require.Equal(t, []procedure.Role{procedure.CommunityDirector, procedure.Witness}, due())
 	})
 }

@@ -131,7 +131,7 @@ func TestPapers_ThatNameVotersAreGuardedLikeTheRoll(t *testing.T) {
 		require.Equal(t, 11, strings.Count(e.paper("voter_cards", "", "姓名：李明　编号：00003"), "选民证"))
 		e.paper("proxy_cards", "", "选民王芳（00002）书面委托李明（00003）")
 		e.paper("register", "&id=1-1", "00001 | 王芳 | 1组 | 1-101 |  | ", "00002 | 王芳 | 1组 | 2-101 | 李明（00003）", "名单共 11 人，其中委托投票 1 人")
-		require.NotContains(t, e.paper("register", "&id=1-2", "本票箱公布 2 人"), "王芳")
+		require.NotContains(t, e.paper("register", "&id=1-2", "本票箱 2 人"), "王芳")
 		for _, kind := range []string{"voter_cards", "proxy_cards", "register", "nominations"} {
 			require.Equal(t, http.StatusForbidden, e.paperAs(e.director, kind, "").Status, kind)
 		}

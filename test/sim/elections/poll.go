@@ -29,6 +29,7 @@ type pollBallot struct {
 type pollStation struct {
 	Station string
 	Mobile  int
+	Struck  int
 	Agreed  bool
 }
 
@@ -223,7 +224,7 @@ func (p *paperPoll) cast(b pollBallot) []pollSheet {
 	for i := len(sheets) - 1; i >= 0; i-- {
 		n := came / (i + 1)
 		if mobile := b.Sheets[i].Mobile; mobile > 0 {
-			n = min(n, mobile)
+			n = min(n, mobile-b.Sheets[i].Struck)
 			if w.Upset(15) {
 				n = min(n+1, came)
 			}
@@ -368,7 +369,7 @@ func (p *paperPoll) tally(b pollBallot) pollTally {
 	t := pollTally{votes: map[string]map[string]int{}}
 	for _, station := range b.Sheets {
 		s := p.entered[b.N][station.Station]
-		if station.Mobile > 0 && s.Returned > station.Mobile || p.isVoid(b.N, station.Station) {
+		if station.Mobile > 0 && s.Returned > station.Mobile-station.Struck || p.isVoid(b.N, station.Station) {
 			continue
 		}
 		t.issued, t.returned = t.issued+s.Issued, t.returned+s.Returned

@@ -20,7 +20,7 @@ export function TaskRequest({ task }: { task: Task }) {
   return (
     <section className="act-request" aria-label="请您办什么">
       {task.optional ? "需要时可以" : `请您${late ? "尽快" : (when ?? "")}`}
-      {task.does}。{!due && !task.optional && task.expected && `没有期限，预计在${shortDay(task.expected)}以前办完。`}
+      {task.does}。{!due && !task.optional && task.expected && `预计在${shortDay(task.expected)}以前办完。`}
       {late && (
         <span className="act-late">
           {task.left?.text.includes("超期") ? task.left.text : "已超期"}

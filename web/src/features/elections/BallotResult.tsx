@@ -32,8 +32,8 @@ export function BallotResult({ result: r }: { result: CountedBallot }) {
                 <tr key={v.name}>
                   <th scope="row">{v.name}</th>
                   <td className="num">{v.for}</td>
-                  <td className="num">{v.against ?? 0}</td>
-                  <td className="num">{v.abstain ?? 0}</td>
+                  <td className="num">{v.no_against ? "—" : (v.against ?? 0)}</td>
+                  <td className="num">{v.no_abstain ? "—" : (v.abstain ?? 0)}</td>
                   <td>
                     {v.missing ? <span className="muted num">差 {v.missing} 票</span> : null}
                     {v.elected && !r.confirmed && <span className="tag tag-yellow">待监票人确认</span>}

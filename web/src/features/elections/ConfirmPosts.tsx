@@ -1,5 +1,5 @@
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
-import { Alert, App, Button, Checkbox } from "antd";
+import { Alert, App, Button, Checkbox, Radio } from "antd";
 import { useState } from "react";
 import { errorMessage } from "../../api/errors";
 import { keys } from "../../api/keys";
@@ -8,24 +8,27 @@ import { useToday } from "../../app/now";
 import { Loaded } from "../../components/Loaded";
 import { UserForm } from "../../components/UserForm";
 import { postName } from "../../components/usePeople";
-import { applyChange, loadChange, type PostChange } from "./postChanges";
+import { applyChange, loadChange, type PostChange, withChoice } from "./postChanges";
 import "./duePosts.css";
 
-const keyOf = ({ due }: PostChange) => due.community + due.role;
+const keyOf = ({ due }: Pick<PostChange, "due">) => due.community + due.role;
 
 /** The due changes of post, filled in, with one button that makes all that are ticked. */
 export default function ConfirmPosts({ due }: { due: DuePost[] }) {
   const today = useToday();
   const client = useQueryClient();
   const { message } = App.useApp();
+  const [choices, setChoices] = useState<Record<string, string>>({});
+  const posts = due.map((post) => withChoice(post, choices[keyOf({ due: post })]));
   const query = useQuery({
-    queryKey: [...keys.users(""), "due", due],
-    queryFn: () => Promise.all(due.map((post) => loadChange(post, today))),
+    queryKey: [...keys.users(""), "due", posts],
+    queryFn: () => Promise.all(posts.map((post) => loadChange(post, today))),
   });
   const [ticks, setTicks] = useState<Record<string, boolean>>({});
   const [newcomer, setNewcomer] = useState<string>();
   const lacksAccount = (c: PostChange) => Boolean(c.name) && !c.account;
-  const isTicked = (c: PostChange) => !lacksAccount(c) && (ticks[keyOf(c)] ?? !c.ends.some((e) => e.otherDuties));
+  const isReady = (c: PostChange) => (c.name ? Boolean(c.account) : c.ends.length > 0);
+  const isTicked = (c: PostChange) => isReady(c) && (ticks[keyOf(c)] ?? !c.ends.some((e) => e.otherDuties));
   const ticked = query.data?.filter(isTicked) ?? [];
   const save = useMutation({
     mutationFn: async () => {
@@ -45,12 +48,24 @@ export default function ConfirmPosts({ due }: { due: DuePost[] }) {
             <div key={keyOf(c)}>
               <Checkbox
                 checked={isTicked(c)}
-                disabled={lacksAccount(c)}
+                disabled={!isReady(c)}
                 onChange={(e) => setTicks({ ...ticks, [keyOf(c)]: e.target.checked })}
               >
                 {c.due.text}
               </Checkbox>
               <div className="due-change">
+                {c.due.eligible && c.due.eligible.length > 1 && (
+                  <div>
+                    <p>请向社区问明由谁担任。不选的，岗位先空着。</p>
+                    <Radio.Group
+                      name={keyOf(c)}
+                      aria-label="由谁担任"
+                      options={c.due.eligible}
+                      value={c.due.elected}
+                      onChange={(e) => setChoices({ ...choices, [keyOf(c)]: e.target.value })}
+                    />
+                  </div>
+                )}
                 {c.account && (
                   <p>
                     今天起由{c.account.name}担任（账号 {c.account.user}）

@@ -11,16 +11,17 @@ import { openTaskOf } from "../../lib/tasks";
 
 const amendments = ["add_station", "suspend_poll", "void_box", "repoll", "revoke_box"];
 
-/** The actions for what goes wrong at polling stations. Those of other deciders say whose they are. */
+/** The actions for what goes wrong at polling stations. Those of other deciders are left out. */
 export function Incidents({ board }: { board: ElectionBoard }) {
   const detail = useCase(board.case.number).data;
   const voting = board.ballots.some((b) => !b.result);
   const offers = detail?.actions.filter((a) => a.action === "amend" && amendments.includes(a.stage ?? "")) ?? [];
-  const shown = offers.filter((o) => voting || o.allowed || (detail && openTaskOf(detail, o.stage)));
-  if (!detail || shown.length === 0) {
+  const taskOf = (stage?: string) => detail?.tasks.find((t) => t.id === openTaskOf(detail, stage));
+  const shown = offers.filter((o) => o.allowed || taskOf(o.stage)?.my || (voting && !o.irrelevant));
+  const ruling = taskOf("poll_ruling");
+  if (!detail || (shown.length === 0 && !ruling)) {
     return null;
   }
-  const ruling = detail.tasks.find((t) => t.id === openTaskOf(detail, "poll_ruling"));
   return (
     <section className="panel panel-pad stack" aria-labelledby="incidents-title">
       <h2 id="incidents-title">投票站有情况</h2>

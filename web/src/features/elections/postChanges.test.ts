@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { DuePost, Person, Post } from "../../api/types";
-import { planChange } from "./postChanges";
+import { planChange, withChoice } from "./postChanges";
 
 const today = "2026-11-23";
 const due = {
@@ -38,4 +38,12 @@ it("ends only the due post, and says if other duties end with it", () => {
   expect(ends(post("due", "0101", due.role, both), post("party", "0101", "party.secretary", both))).toEqual([
     ["due", true],
   ]);
+});
+
+it("proposes the only eligible person, and of several only the chosen one", () => {
+  const among = (...eligible: string[]) => ({ ...due, elected: undefined, eligible });
+  expect(withChoice(among("甲")).elected).toBe("甲");
+  expect(withChoice(among("甲", "乙")).elected).toBeUndefined();
+  expect(withChoice(among("甲", "乙"), "乙").elected).toBe("乙");
+  expect(withChoice(due, "乙")).toBe(due);
 });

@@ -17,6 +17,13 @@ const bareName = (name: string) => name.replace(/（.*/, "").replace(/\s/g, "");
 /** The posts that somebody holds today, or will hold. */
 const standingPosts = (p: Person, today: string) => p.posts.filter((post) => !post.to || post.to >= today);
 
+/** Takes the chosen one of the eligible people, or the only one, for the elected person. */
+export function withChoice(due: DuePost, chosen?: string): DuePost {
+  const eligible = due.eligible ?? [];
+  const elected = eligible.length === 1 ? eligible[0] : eligible.find((name) => name === chosen);
+  return elected ? { ...due, elected } : due;
+}
+
 /** Works out the change of a due post. people has the accounts with the elected name, and those of the community. */
 export function planChange(due: DuePost, people: Person[], today: string): PostChange {
   const name = due.elected && bareName(due.elected);

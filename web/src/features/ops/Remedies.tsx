@@ -3,14 +3,15 @@ import { useState } from "react";
 import { Link } from "react-router";
 import type { IncidentDetail, RemedyResult } from "../../api/types";
 import { ActionButton } from "../../components/ActionButton";
-import { useProposals } from "./api";
+import { useOperates, useProposals } from "./api";
 import { RemedyForm } from "./RemedyForm";
 import { outcomeTone, settled, whyNot, withoutProposed } from "./remedies";
 
 /** The remedies for an incident. The result of the last one that was used stays on the screen. */
 export function Remedies({ detail }: { detail: IncidentDetail }) {
   const { incident } = detail;
-  const remedies = withoutProposed(detail.remedies, incident.id, useProposals().data ?? []);
+  const offered = useOperates() ? detail.remedies : [];
+  const remedies = withoutProposed(offered, incident.id, useProposals().data ?? []);
   const [open, setOpen] = useState<string>();
   const [result, setResult] = useState<RemedyResult>();
   const chosen = remedies.find((r) => r.remedy === open && !whyNot(r));

@@ -83,11 +83,14 @@ function BoardView({ board }: { board: Board }) {
 function Printing({ board: { poll, may } }: { board: Board }) {
   const base = `/polls/${encodeURIComponent(poll.number)}`;
   const dated = "表决公告写明时间以后、表决结束以前，由组织单位打印";
-  const things = [
+  const forVoters = [
     { to: "letters", label: "投票口令信", ok: may.letters, why: dated },
     { to: "sheets", label: "表决票", ok: may.letters, why: dated },
-    { to: "tally", label: "计票表", ok: Boolean(poll.result), why: "计票以后才能打印" },
   ];
+  // Only the organiser has the right `objections`.
+  const printsForVoters = may.letters || (may.objections && !poll.result);
+  const tally = { to: "tally", label: "计票表", ok: Boolean(poll.result), why: "计票以后才能打印" };
+  const things = printsForVoters ? [...forVoters, tally] : [tally];
   return (
     <div className="row">
       {things.map((t) =>

@@ -104,11 +104,11 @@ function Table({ board, ballot }: { board: ElectionBoard; ballot: ElectionBallot
       ) : (
         <>
           {note && <Alert type="info" showIcon title={note} />}
-          {!!sheet?.mobile && (sheet.came ?? 0) >= sheet.mobile && (
+          {!!sheet?.mobile && (sheet.came ?? 0) >= sheet.mobile - (sheet.struck ?? 0) && (
             <Alert
               type="warning"
               showIcon
-              title={`公布的流动投票人数是 ${sheet.mobile} 人，已经登记 ${sheet.came} 人。请不要再发票：收回的选票多于公布人数的，整个票箱不计票。`}
+              title={`这个票箱的选民是 ${sheet.mobile - (sheet.struck ?? 0)} 人，已经登记 ${sheet.came} 人。请不要再发票：收回的选票多于这个人数的，整个票箱不计票。`}
             />
           )}
           {ballot.closes && !ballot.polling && !note && (

@@ -1,0 +1,131 @@
+package election
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
+)
+
+// After its notice a mobile box gains the voters who are added, and loses those who are struck off the roll.
+
+// AddMobileVoters is the amendment that adds voters to the published mobile boxes. It needs no opinion, because the
+// reason is somebody's health.
+var AddMobileVoters = procedure.Stage{Name: "add_mobile_voters", Title: "增加流动票箱选民", Segment: "投票",
+	Does:    "在流动票箱那一行加选选民，或者改大人数；补充公告只写人数",
+	Undated: "有人申请才办理，与委托投票同一天截止",
+	Basis:   PlatformBasis("可以登记委托期间，流动票箱也可以增加选民并公告"),
+	Seat:    organisers, EscalateTo: street, RecusalRule: candidatesRecuse,
+	Editing:  procedure.Editing{EditsForm: true, Writes: []string{"stations", "added"}},
+	Optional: true, Binding: true, Options: withoutOpinion(procedure.AmendmentOptions("公布补充公告")),
+	Amends: &procedure.Amendment{During: []string{Proxies.Name, WaitProxies},
+		Closed: "投票安排公布以后、委托投票截止以前才能增加。此后又有人不能到站的，请办理「" + AddStation.Title + "」，另设一个流动票箱"}}
+
+// refuseWithoutMobileBox refuses AddMobileVoters in a case that has no mobile box.
+func (i Shared) refuseWithoutMobileBox(ctx context.Context, number string) (map[procedure.Answer]*procedure.Error, error) {
+	stations, err := i.readStations(ctx, number)
+	if err != nil || slices.ContainsFunc(stations, func(s Station) bool { return s.Mobile > 0 }) {
+		return nil, err
+	}
+	refusal := procedure.Conflictf(codeMobileVoter, "这次选举没有设流动票箱。要设的，请办理「%s」。", AddStation.Title)
+	return map[procedure.Answer]*procedure.Error{procedure.Submit: refusal}, nil
+}
+
+// readStations returns the announced and the added stations of a case.
+func (i Shared) readStations(ctx context.Context, number string) ([]Station, error) {
+	filed, err := i.Filed(ctx, number)
+	if filed == nil {
+		return nil, err
+	}
+	f := readForm(filed.Form)
+	return f.AllStations(f.Stations), err
+}
+
+// checkOnlyBoxesGrow blocks every change of the stations but further voters of a mobile box. A correction may change more.
+func (k *checker) checkOnlyBoxesGrow(h *history) {
+	if k.past {
+		return
+	}
+	before := h.recorded.AllStations(h.recorded.Stations)
+	isSameStation := func(was, is Station) bool {
+		isSameKind := (was.Mobile > 0) == (is.Mobile > 0)
+		return isSameKind && was.Name == is.Name && was.Place == is.Place && was.Why == is.Why && slices.Equal(was.Groups, is.Groups)
+	}
+	if !slices.EqualFunc(before, k.form.Stations, isSameStation) {
+		k.Block(codeMobileVoter, "stations", "这里只给已有的流动票箱增加选民。要多设一个的，请办理「%s」；别的内容填错了的，请点「更正」", AddStation.Title)
+		return
+	}
+	for at, is := range k.form.Stations {
+		if is.Mobile < before[at].Mobile || len(except(before[at].Voters, is.Voters)) > 0 {
+			k.Block(codeMobileVoter, "stations", "%s原有的选民请保留：已经除名的不再计入人数，能到站的可以直接到投票站领票", is.Name)
+		}
+		if is.Mobile > k.form.Voters {
+			k.Block(codeMobileVoter, "stations", "%s的人数多于名单上的 %d 人", is.Name, k.form.Voters)
+		}
+	}
+}
+
+// mobileSupplement returns the notice of AddMobileVoters.
+func (f Facts) mobileSupplement() procedure.Posted {
+	text := "又有不能到投票站的选民登记使用流动票箱。"
+	for _, box := range f.MobileBoxes {
+		text += fmt.Sprintf("%s现有选民 %d 人。", box.Name, box.MobileVoters())
+	}
+	return f.Heading().organisersNotice(NoticeMobileAdded, "流动票箱补充公告", text+"其他安排不变。")
+}
+
+// listMobileBoxes returns the mobile boxes, each with the number of its named voters who are no longer on the roll.
+func (f Form) listMobileBoxes(ctx context.Context, r Records, number string) (boxes []electing.Station, err error) {
+	for _, s := range f.Stations {
+		if s.Mobile == 0 {
+			continue
+		}
+		struck, err := f.countStruck(ctx, r, number, s.Voters)
+		if err != nil {
+			return nil, err
+		}
+		boxes = append(boxes, electing.Station{Name: s.Name, Mobile: s.Mobile, Struck: int64(struck)})
+	}
+	return boxes, nil
+}
+
+// countStruck returns how many of the named voters are missing from an imported roll, or were struck off one on paper.
+func (f Form) countStruck(ctx context.Context, r Records, number string, names []string) (int, error) {
+	imported, err := r.VotersOn(ctx, number)
+	if err != nil {
+		return 0, err
+	}
+	if imported == 0 {
+		return procedure.Count(names, f.isStruckOnPaper), nil
+	}
+	lines, err := r.Namesakes(ctx, number, names)
+	return procedure.Count(names, func(name string) bool { return !isVoterAmong(lines, name) }), err
+}
+
+// isStruckOnPaper reports whether a named voter of a mobile box was struck off a roll that is kept on paper.
+func (f Form) isStruckOnPaper(name string) bool {
+	lines := procedure.Map(f.StruckVoters, func(v StruckVoter) electing.RollLine {
+		return electing.RollLine{No: electing.RollNumber(v.No), Name: v.Name}
+	})
+	return isVoterAmong(lines, name)
+}
+
+func isVoterAmong(lines []electing.RollLine, name string) bool {
+	return slices.ContainsFunc(lines, electing.Place{Voters: []string{name}}.Names)
+}
+
+// readStruckByBox implements electing.Hooks.StruckByBox.
+func (i Shared) readStruckByBox(ctx context.Context, number string, raw []byte) (map[string]int64, error) {
+	f, err := i.parse(raw)
+	if err != nil {
+		return nil, err
+	}
+	boxes, err := f.listMobileBoxes(ctx, i, number)
+	struck := map[string]int64{}
+	for _, box := range boxes {
+		struck[box.Name] = box.Struck
+	}
+	return struck, err
+}

@@ -1,0 +1,70 @@
+package elections
+
+import (
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election"
+	"gongzhi/workflows/caserun"
+	"gongzhi/workflows/gate"
+)
+
+// This file dates the tasks that hold up a poll and have no day in the plan, and tells the street of them.
+
+// decideBeforePoll runs a stage of a further nomination.
+func (c electionCase) decideBeforePoll(s procedure.Stage, how ...caserun.Option) procedure.Answer {
+	if c.UsesNewPath(gate.RenominationIsDated) {
+		how = append(how, caserun.DueOn(c.LaterOfTodayAnd(c.renominationDay(s.Name))))
+	}
+	return c.Decide(s, how...)
+}
+
+// renominationDay returns the last day on which a stage of a further nomination delays no poll. It is zero for any
+// other stage.
+func (c electionCase) renominationDay(stage string) calendar.Date {
+	if stage != election.Renomination.Name && stage != election.Revetting.Name {
+		return calendar.Date{}
+	}
+	if _, isListed := c.announced[election.Final.Name]; !isListed {
+		return c.matter.Due(election.Final.Name)
+	}
+	poll := calendar.Later(c.matter.Day, c.matter.Next)
+	wasHeld := len(c.ballots.opened) > 0 && !c.lastBallotDay().Before(poll.Start())
+	if wasHeld { // the next ballot has no day yet
+		poll = c.matter.Day.AddDays(int(c.Filing().Figures["second_ballot"]))
+	}
+	return poll.AddDays(-1)
+}
+
+// announceWithdrawal publishes the answer to a stage in which candidates leave, and sends the street a copy.
+func (c electionCase) announceWithdrawal(stage procedure.Stage) {
+	c.postNotices(stage.Name, procedure.Submit)
+	if !c.UsesNewPath(gate.WithdrawalIsReported) {
+		return
+	}
+	why := "选举委员会办理了「" + stage.Title + "」，变动见公告"
+	switch {
+	case !c.matter.TooFewCandidates:
+	case stage.Name == election.StandDown.Name:
+		why += "。候选人不够了：补充提名和街道的审查须在投票日的前一天办完，来不及的请在这以前改期"
+	case stage.Name == election.EarlyLeave.Name:
+		why += "。候选人不够了，投票不能开始：请督促补充提名，并尽快审查"
+	}
+	c.CopyTo(why, election.Review.Seat, "")
+}
+
+// reportHeldUpPoll sends the street a copy if the polling day has begun without a final list of candidates or of voters.
+func (c electionCase) reportHeldUpPoll(day calendar.Date) {
+	var lacking string
+	switch {
+	case c.candidates.renominating || !c.candidates.published:
+		lacking = "候选人"
+	case c.roll.renewing:
+		lacking = "选民名单"
+	default:
+		return
+	}
+	if c.UsesNewPath(gate.HeldUpPollIsReported) {
+		why := lacking + "还没有确定，" + day.Long() + "的投票不能开始。请通知投票站和居民，并督促办完；当天不能投票的，办完以后另定日期"
+		c.CopyTo(why, election.Review.Seat, "")
+	}
+}

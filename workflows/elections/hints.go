@@ -1,0 +1,67 @@
+package elections
+
+import (
+	"gongzhi/features/elections/count"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election"
+	"gongzhi/rules"
+	"gongzhi/workflows/caserun"
+)
+
+// The graph names every step that may follow an answer. Where the workflow already knows which one will, it says so.
+
+// followedBy words what follows the stage's first answer in this round. With an empty text the graph gives the hint.
+func followedBy(text string) caserun.Option {
+	return caserun.Edited(func(s procedure.Stage) procedure.Stage {
+		s.Options[0].After = text
+		return s
+	})
+}
+
+// describeAfterCount says what follows once the witness has confirmed a count.
+func describeAfterCount(j count.Judged) string {
+	switch {
+	case j.Next == rules.NextAnew:
+		return "公布结果，另定日期重新投票"
+	case j.Next == rules.NextRevote || j.Next == rules.NextSecond:
+		return "公布结果，选举委员会定下再次投票的日期"
+	case j.State != rules.ElectionValid || j.Recall && j.Filled == 0:
+		return "公布结果"
+	case j.Unvetted > 0:
+		return "公布结果，街道审查另选当选的人，然后备案"
+	}
+	return "公布结果，街道备案"
+}
+
+// describeAfterVetting says what follows the vetting if the nominees are too few for a pre-selection, and else returns "".
+func (c electionCase) describeAfterVetting() string {
+	if c.matter.Crowded || c.matter.Has(election.NomineesByTask) {
+		return ""
+	}
+	return "选举委员会公布正式候选人；合格的人不够的，先补足"
+}
+
+// describeAfterReply says what follows the street's consent to a Party election.
+func (c partyCase) describeAfterReply() string {
+	if c.matter.Listed {
+		return "联审已经提出的人选，然后街道批准候选人"
+	}
+	return "书记组织推荐，提出人选"
+}
+
+// describeAfterRecommending says what follows a list of Party candidates.
+func (c partyCase) describeAfterRecommending() string {
+	if c.matter.IsVettedOnPaper() {
+		return "街道组织线下联审，然后批准候选人"
+	}
+	return "各部门联审，然后街道批准候选人"
+}
+
+// describeAfterRecheck says what follows the second entry of a Party count if the secretary is known and nothing is in
+// doubt, and else returns "".
+func (c partyCase) describeAfterRecheck() string {
+	if c.matter.Led && c.matter.Confirm == 0 && !c.matter.Tied {
+		return "街道批准书记、副书记"
+	}
+	return ""
+}

@@ -224,9 +224,7 @@ func (c electionCase) handleWithdrawals(late func() bool) {
 
 // followWithdrawal publishes a withdrawal before the polling day, and has further people nominated if too few candidates remain.
 func (c electionCase) followWithdrawal() {
-	c.arrangements.pendingChanges++ // the poll must not open while the copy is being sent
 	c.announceWithdrawal(election.StandDown)
-	c.arrangements.pendingChanges--
 	c.refillCandidates()
 }
 

@@ -49,7 +49,9 @@ func (c electionCase) announceWithdrawal(stage procedure.Stage) {
 	case stage.Name == election.EarlyLeave.Name:
 		why += "。候选人不够了，投票不能开始：请督促补充提名，并尽快审查"
 	}
+	c.arrangements.pendingChanges++ // the poll must not open while the copy is being sent
 	c.CopyTo(why, election.Review.Seat, "")
+	c.arrangements.pendingChanges--
 }
 
 // reportHeldUpPoll sends the street a copy if the polling day has begun without a final list of candidates or of voters.

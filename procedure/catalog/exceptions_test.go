@@ -134,6 +134,11 @@ var amendmentGaps = []exception{
 	{elections, "stand_down>count stand_down>witness stand_down>arrange", "it opens again before the next ballot"},
 }
 
+// unreasoned are the amendments that need no reason.
+var unreasoned = []exception{
+	{elections, "add_mobile_voters", "the reason is a voter's health, and the box has published its own"},
+}
+
 // waivers are the amendments before any execution that take no form, because they change no value of it.
 var waivers = []exception{
 	{elections, "late_vetting", "it waives a limit of the platform, and every day of the form stays"},

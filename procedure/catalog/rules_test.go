@@ -148,7 +148,8 @@ func (s *subject) namedAmendments() {
 		if len(a.During) == 0 && !a.Executing || a.Closed == "" {
 			s.fault("the amendment %s does not say until when, and what to do afterwards", stage.Name)
 		}
-		if slices.ContainsFunc(stage.Options, func(o procedure.Option) bool { return o.Effect == procedure.Forward && !o.Opinion }) {
+		lacksReason := func(o procedure.Option) bool { return o.Effect == procedure.Forward && !o.Opinion }
+		if slices.ContainsFunc(stage.Options, lacksReason) && !s.excepted(unreasoned, stage.Name) {
 			s.fault("the amendment %s needs no reason", stage.Name)
 		}
 		if !slices.ContainsFunc(stage.Options, func(o procedure.Option) bool { return o.Effect == procedure.Stop }) {

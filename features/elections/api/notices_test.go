@@ -126,6 +126,8 @@ func (place) NoticeNumbers() map[string]string { return nil }
 
 func (place) Events(context.Context, string, int64, int) ([]procedure.Event, error) { return nil, nil }
 
+func (place) Filed(context.Context, string) (*procedure.Filed, error) { return nil, nil }
+
 func (place) VotersOn(context.Context, string) (int64, error) { return 0, nil }
 
 // Whoever is about to publish sees the notices as they will hang, with what he is filling in.

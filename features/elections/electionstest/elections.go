@@ -148,9 +148,10 @@ func CountSheet(returned int) string {
 // With adds elections to a world: the handlers, and the procedures that their tests file.
 func With(c *servertest.Config) { configure(c, nil) }
 
-// withoutReads returns an intake that has no store without the function that every change of staff calls.
+// withoutReads returns an intake that has no store without the functions that every change of staff and every page call.
 func withoutReads(intake procedure.Intake) procedure.Intake {
 	intake.FindGone = nil
+	intake.RefusedAnswers = nil
 	return intake
 }
 

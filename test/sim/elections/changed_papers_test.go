@@ -37,7 +37,7 @@ func TestPapers_StateOneResultAfterARecountThatFollowsTheFiling(t *testing.T) {
 		form := sim.Object{"reseated": []sim.Object{{"announced": "委乙", "winner": "委丙", "votes": 590}}}
 		sim.SendAnswer(complaint.Case, "reseat", procedure.Submit, sim.Reply{By: e.street, Form: form, Attach: true}).Must()
 
-		report := e.paper("report", "", "结果后来有变动", "委员委丙", "委丙 | 60 | 0 | 0 | 重新清点得 590 票，更正以后当选", "票数有误，更正以后没有当选")
+		report := e.paper("report", "", "结果后来有变动", "委员委丙", "委丙 | 60 | — | — | 重新清点得 590 票，更正以后当选", "票数有误，更正以后没有当选")
 		require.NotRegexp(t, "(结果：|至此当选：).*委乙", report)
 		const note = "更正：委丙当选，委乙没有当选。本公告与此不一致的内容不再有效。"
 		require.Contains(t, e.printedResultNotice(), note)
@@ -52,7 +52,7 @@ func TestPapers_NameNoWinnerWhoseElectionIsVoid(t *testing.T) {
 		e.untilFiled()
 		chair := sim.Object{"scope": "offices", "offices": []string{"chair"}, "ground": "count", "reason": "经查属实"}
 		e.another(e.street, "election-void", e.about(nil)).do(e.street, "annul", "submit", chair)
-		report := e.paper("report", "", "结果后来有变动", "主甲 | 600 | 0 | 0 | 当选无效", "至此当选：副主任副甲")
+		report := e.paper("report", "", "结果后来有变动", "主甲 | 600 | — | — | 当选无效", "至此当选：副主任副甲")
 		require.NotContains(t, report, "主甲当选")
 		require.Contains(t, e.printedResultNotice(), "主甲的当选已于")
 	})

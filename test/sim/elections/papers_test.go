@@ -83,7 +83,7 @@ func TestPapers_FollowTheRecord(t *testing.T) {
 		require.Equal(t, printed, e.paper("ballot", "&id=2"))
 		e.sheet("二站", 0, 0, nil)
 		e.vote(600, map[string]int{"委丙": 330, "委乙": 270})
-		e.paper("report", "&id=2", "当选至少须 200 票", "委丙 | 330 | 0 | 0 | 当选")
+		e.paper("report", "&id=2", "当选至少须 200 票", "委丙 | 330 | — | — | 当选")
 		require.NotContains(t, e.paper("filing", "", "当选 5 人", "330 | 2026年11月28日另行选举"), "予以备案")
 		e.paperWaits("certificates", "街道备案")
 
@@ -109,13 +109,13 @@ func TestPapers_OfATie(t *testing.T) {
 		votes := maps.Clone(scriptedWinners)
 		votes["委乙"], votes["委丙"] = 430, 430
 		e.vote(850, votes)
-		e.paper("report", "", "委丙 | 430 | 0 | 0 | 得票相同")
+		e.paper("report", "", "委丙 | 430 | — | — | 得票相同")
 		e.submit("arrange", sim.Object{"next": "2026-11-24"})
 		e.paper("ballot", "&id=2", "姓名 | 委乙 | 委丙\n", "不能另选他人")
 		require.NotContains(t, e.paper("count_sheet", ""), "另选")
 		e.to("2026-11-24")
 		e.vote(100, map[string]int{"委丙": 60, "委乙": 40})
-		require.NotContains(t, e.paper("report", "&id=2", "得票多的当选", "委丙 | 60 | 0 | 0 | 当选"), "至少")
+		require.NotContains(t, e.paper("report", "&id=2", "得票多的当选", "委丙 | 60 | — | — | 当选"), "至少")
 		e.paper("filing", "", "60 | 2026年11月24日得票相同的重新投票", "2026年11月22日选举")
 	})
 }
@@ -221,7 +221,7 @@ func TestPapers_FollowARecountAndAnAnnulment(t *testing.T) {
 		e.vote(850, map[string]int{"主乙": 600, "副甲": 600, "委甲": 600, "委乙": 590, "委戊": 580})
 		require.Contains(t, e.seated(), "主乙")
 		require.Contains(t, e.lastNotice("选举结果"), "已经重新清点。本公告代替")
-		e.paper("report", "&id=1", "主甲 | 600 | 0 | 0 | 当选", "已由2026年11月24日")
+		e.paper("report", "&id=1", "主甲 | 600 | — | — | 当选", "已由2026年11月24日")
 		e.do(e.street, "review", "agree", nil)
 		require.NotContains(t, e.paper("certificates", "", "主乙：", e.Number+"-01"), "主甲")
 

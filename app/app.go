@@ -224,7 +224,8 @@ func (a *App) openStore(ctx context.Context, cfg config.Config) (*stores.Store, 
 	}
 	a.Store, a.kinds.store = s, s.Reader()
 	a.onClose("database", func(context.Context) error { return s.Close() })
-	return s, errors.Join(s.AddReleasedYears(ctx), s.ReloadPublished(ctx), s.IndexForms(ctx), s.UpgradeRegisters(ctx), s.FindAlterations(ctx))
+	return s, errors.Join(s.AddReleasedYears(ctx), s.ReloadPublished(ctx), s.IndexForms(ctx), s.UpgradeRegisters(ctx), s.FindAlterations(ctx),
+		s.DeriveLateness(ctx))
 }
 
 // serveAPI listens on the configured address, sets a.Addr and serves api in the background.

@@ -43,7 +43,7 @@ func (r *Reader) indicatorQuery(s record.Scope, src indicators.Source, q indicat
 		ended := where("p.what = 'task' AND p.dated AND p.kind = ? AND p.closed >= ? AND p.closed <= ?", kind, dayNumber(first), dayNumber(last)).
 			and(inOverseenSubtree(s, "p.unit", q.Unit))
 		return unionAll(condition{`SELECT t.id, t.case_number AS number, p.unit, t.closed_at AS at, CASE WHEN p.late THEN 0 ELSE 1 END AS counts, '' AS note
-			FROM spells p JOIN tasks t ON t.id = p.id WHERE ` + ended.sql, ended.args}, unansweredLateTasks(s, src.Kind, q)), nil
+			FROM spells p JOIN tasks t ON t.id = p.id WHERE ` + ended.sql, ended.args}, r.unansweredLateTasks(s, src.Kind, q)), nil
 	case indicators.Answers:
 		// A matter that is done again is judged by its last round. Extra signers advise, and do not decide.
 		body := r.asJSON("t.body")

@@ -11,28 +11,23 @@ import (
 
 // Unfinished work counts in the denominator of a ratio. Otherwise a unit would score best by finishing nothing that went badly.
 
-// stillOverdue selects the open, unpaused tasks (alias t) of a kind that were due by the end of q.Period and by q.Now.
-func stillOverdue(kind procedure.Kind, q indicators.Question) condition {
+// stillOverdue selects the open tasks (alias t) of a kind that were due by the end of q.Period and by q.Now.
+func (r *Reader) stillOverdue(kind procedure.Kind, q indicators.Question) condition {
 	if q.Now.Before(q.Period.First.Start()) {
 		return where("1 = 0")
 	}
-	return where("t.open AND NOT t.paused AND cases.kind = ? AND t.due > 0 AND t.due <= ?", string(kind), min(db.Micros(q.Period.Last().End()), db.Micros(q.Now)))
+	return where("t.open AND cases.kind = ? AND t.due > 0 AND "+r.taskDue()+" <= ?", string(kind), min(db.Micros(q.Period.Last().End()), db.Micros(q.Now)))
 }
 
 // unansweredLateTasks returns the query for the indicatorRows of overdue tasks that their holders never answered: those that are
-// still open, and those that were closed or transferred in q.Period after their deadline. None counts in the numerator.
-func unansweredLateTasks(s record.Scope, kind procedure.Kind, q indicators.Question) condition {
+// still open, and those that were transferred in q.Period after their deadline. None counts in the numerator.
+func (r *Reader) unansweredLateTasks(s record.Scope, kind procedure.Kind, q indicators.Question) condition {
 	first, last := q.Period.First, q.Period.Last()
-	from, until := db.Micros(first.Start()), db.Micros(last.End())
-	open := stillOverdue(kind, q).and(inOverseenSubtree(s, "t.holder_unit", q.Unit))
-	dropped := where(`cases.kind = ? AND cases.changed_at >= ? AND t.state = ? AND t.due > 0 AND t.due <= t.closed_at AND t.closed_at >= ? AND t.closed_at < ?
-		AND NOT EXISTS (SELECT 1 FROM spells p WHERE p.case_number = t.case_number AND p.id = t.id AND p.closed <> ?)`,
-		string(kind), from, string(record.TaskClosed), from, until, db.Never).and(inOverseenSubtree(s, "t.holder_unit", q.Unit))
+	open := r.stillOverdue(kind, q).and(inOverseenSubtree(s, "t.holder_unit", q.Unit))
 	handed := where("p.what = 'task' AND p.late AND p.kind = ? AND p.closed >= ? AND p.closed <= ?", string(kind), dayNumber(first), dayNumber(last)).
 		and(inOverseenSubtree(s, "p.unit", q.Unit))
 	return unionAll(
-		condition{"SELECT t.id, t.case_number, t.holder_unit, t.due - 1, 0, ''" + tasksOfCases + open.sql, open.args},
-		condition{"SELECT t.id, t.case_number, t.holder_unit, t.closed_at, 0, ''" + tasksOfCases + dropped.sql, dropped.args},
+		condition{"SELECT t.id, t.case_number, t.holder_unit, " + r.taskDue() + " - 1, 0, ''" + tasksOfCases + open.sql, open.args},
 		condition{`SELECT p.id, p.case_number, p.unit, p.closed * 86400000000, 0, '` + handedOnLate + `'
 			FROM spells p JOIN tasks t ON t.case_number = p.case_number AND p.id = t.id || '/' || p.unit WHERE ` + handed.sql, handed.args})
 }
@@ -57,9 +52,9 @@ func reopenedNote(task string) string {
 // the period, or that got one of src.Answers or src.Except before.
 func (r *Reader) overdueWithoutAnswer(s record.Scope, src indicators.Source, q indicators.Question) condition {
 	holds := inOverseenSubtree(s, "t.holder_unit", q.Unit)
-	task, late := stillOverdue(src.Kind, q).and(holds), r.overdueCase(src.Kind, q).and(either([]condition{holds, r.workedOnBy(s, q.Unit)}))
+	task, late := r.stillOverdue(src.Kind, q).and(holds), r.overdueCase(src.Kind, q).and(either([]condition{holds, r.workedOnBy(s, q.Unit)}))
 	all := unionAll(
-		condition{"SELECT t.id, t.case_number, t.due, '' AS note" + tasksOfCases + task.sql, task.args},
+		condition{"SELECT t.id, t.case_number, " + r.taskDue() + " AS due, '' AS note" + tasksOfCases + task.sql, task.args},
 		condition{"SELECT t.id, t.case_number, " + r.clockDue() + ", '" + caseOverdue + "' FROM deadlines d JOIN tasks t ON t.case_number = d.case_number" +
 			" JOIN cases ON cases.number = d.case_number WHERE " + late.sql, late.args})
 	return condition{`SELECT min(o.id), cases.number, cases.unit, min(o.due) - 1, 0, max(o.note)
@@ -76,13 +71,29 @@ func (r *Reader) overdueCase(kind procedure.Kind, q indicators.Question) conditi
 	if q.Now.Before(q.Period.First.Start()) {
 		return where("1 = 0")
 	}
-	return where("cases.open AND cases.kind = ? AND t.open AND NOT t.paused AND d.id NOT LIKE '%#%' AND d.id NOT LIKE '%:%' AND "+
-		r.asJSON("d.body")+" ->> 'state' = 'running' AND "+r.clockDue()+" <= ?", string(kind), min(db.Micros(q.Period.Last().End()), db.Micros(q.Now)))
+	state := r.asJSON("d.body") + " ->> 'state'"
+	counts := "(" + state + " = 'running' AND NOT t.paused OR " + state + " <> 'stopped' AND " + r.missedDue("d") + " IS NOT NULL)"
+	return where("cases.open AND cases.kind = ? AND t.open AND d.id NOT LIKE '%#%' AND d.id NOT LIKE '%:%' AND "+counts+" AND "+r.clockDue()+" <= ?",
+		string(kind), min(db.Micros(q.Period.Last().End()), db.Micros(q.Now)))
 }
 
-// clockDue returns the SQL for the due time of the deadlines row aliased d, in microseconds.
+// taskDue returns the SQL for the deadline of the task aliased t, in microseconds. If it is paused with a red card, that is the missed one.
+func (r *Reader) taskDue() string {
+	return "CASE WHEN t.paused AND t.card = 'red' THEN " + r.asMicros(r.missedDue("t")) + " ELSE t.due END"
+}
+
+// clockDue returns the SQL for the missed or else the present due time of the deadlines row aliased d, in microseconds.
 func (r *Reader) clockDue() string {
-	due := r.asJSON("d.body") + " -> 'deadline' ->> 'due'"
+	return r.asMicros("coalesce(" + r.missedDue("d") + ", " + r.asJSON("d.body") + " -> 'deadline' ->> 'due')")
+}
+
+// missedDue returns the SQL for the missed deadline of the task or clock with an alias, which is NULL if it has none.
+func (r *Reader) missedDue(alias string) string {
+	return r.asJSON(alias+".body") + " -> 'missed' ->> 'due'"
+}
+
+// asMicros returns the SQL that converts a time in JSON to microseconds.
+func (r *Reader) asMicros(due string) string {
 	if r.db.Postgres() {
 		return "CAST(extract(epoch FROM CAST(" + due + " AS timestamptz)) AS BIGINT) * 1000000"
 	}

@@ -142,7 +142,7 @@ func (f *fold) apply(events []procedure.Event) error {
 		if err := f.examine(e); err != nil {
 			return err
 		}
-		if err := h(f, e); err != nil {
+		if err := f.foldWithLateness(e, h); err != nil {
 			return err
 		}
 		if err := f.outbox.addMessagesOf(f, e); err != nil {

@@ -13,7 +13,7 @@ import (
 	"gongzhi/store/db"
 )
 
-// How long things took (效能报表): a spell is made when a task is answered, or closed by its silence, and when a wait for somebody
+// How long things took (效能报表): a spell is made when a task is answered, or ends unanswered and late, and when a wait for somebody
 // outside ends. It follows from the events alone; the reader counts the working days.
 
 // durationRow is one spell: the days on which a task or a wait began and ended. It names no person.
@@ -117,10 +117,11 @@ func (f *fold) putTaskSpell(t *taskDoc) {
 }
 
 // putLateHolderSpell stores a spell for a holder who was late when a task moved on, so that the delay stays with that holder's unit.
-func (f *fold) putLateHolderSpell(t *taskDoc, e procedure.Event) {
-	left := *t
-	left.ID, left.State, left.ClosedAt, left.Late = t.ID+"/"+t.Holder.Unit, record.TaskDone, new(db.Clean(e.At)), true
-	f.putTaskSpell(&left)
+func (f *fold) putLateHolderSpell(t taskDoc, holder procedure.Holder, e procedure.Event) {
+	t.ID += "/" + holder.Unit
+	t.Holder = holder
+	t.State, t.ClosedAt, t.Late = record.TaskDone, new(db.Clean(e.At)), true
+	f.putTaskSpell(&t)
 }
 
 // putWaitSpell stores the spell of a wait that has ended. court names the party that was waited for.

@@ -143,14 +143,11 @@ func foldTaskUrged(f *fold, e procedure.Event, p procedure.Urged) error {
 }
 
 // foldTaskMoved changes a task's holder and, if p has one, its deadline, and marks the task as unread. A delegation (委派) remembers
-// the owner; any other move records a spell for a holder who was late. A reseat to the same post clears Unmanned and keeps the holder.
+// the owner. A reseat to the same post clears Unmanned and keeps the holder.
 func foldTaskMoved(f *fold, e procedure.Event, p procedure.Moved) error {
 	t, err := f.editTask(e, p.Task)
 	if err != nil {
 		return err
-	}
-	if p.Late && p.How != procedure.ActDelegate { // a delegating holder gets the task back, and is counted then
-		f.putLateHolderSpell(t, e)
 	}
 	if p.Deadline != nil {
 		t.redate(e, *p.Deadline)

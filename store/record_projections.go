@@ -174,6 +174,7 @@ func SearchText(parts ...string) string { return record.NormalizeForSearch(strin
 // caseDoc is the stored JSON of a case: record.Case and the fields that only the store uses.
 type caseDoc struct {
 	record.Case
+	caseLateness
 	Returns  []returnCount `json:"returns,omitempty"`
 	Amended  []int64       `json:"amended,omitempty"`  // the events that carry the application as corrected
 	Children []childCase   `json:"children,omitempty"` // cases that it has opened, in order
@@ -210,6 +211,8 @@ type taskDoc struct {
 	Worst string      `json:"worst,omitempty"` // the worst card that it ever had
 	Stood []pauseSpan `json:"stood,omitempty"` // the pauses of its clock
 	Since *time.Time  `json:"since,omitempty"` // when it came to a holder with a new deadline; nil: when it was opened
+	// LateHolders have missed a deadline of the task, and hold it or will get it back.
+	LateHolders []procedure.Holder `json:"late_holders,omitempty"`
 	// Misrouted: a later revision has shown that the case belongs elsewhere. The task does not make the case the work of its unit.
 	Misrouted bool `json:"misrouted,omitempty"`
 	// Superseded: a later task repeats it. See fold.supersede.

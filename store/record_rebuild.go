@@ -131,18 +131,24 @@ func (s *Store) dropProjections(tx *gorm.DB) error {
 
 // refold folds all events of a case from scratch, adds the resulting rows to w, and returns how many events it folded.
 func refold(tx *gorm.DB, number string, w *rowset) (int64, error) {
-	list, err := db.List(tx.Where("case_number = ?", number).Order("seq"), "events", eventRow.event)
+	f, err := foldFromScratch(tx, number)
 	if err != nil {
 		return 0, err
+	}
+	return f.c.Seq, f.collectRows(w)
+}
+
+// foldFromScratch returns the fold of all events of a case.
+func foldFromScratch(tx *gorm.DB, number string) (*fold, error) {
+	list, err := db.List(tx.Where("case_number = ?", number).Order("seq"), "events", eventRow.event)
+	if err != nil {
+		return nil, err
 	}
 	f, err := newFold(projections{}, number)
 	if err != nil {
-		return 0, err
+		return nil, err
 	}
-	if err := f.apply(list); err != nil {
-		return 0, err
-	}
-	return int64(len(list)), f.collectRows(w)
+	return f, f.apply(list)
 }
 
 // refoldInBatches folds cases from scratch, and passes the rows of each batch to save, in one transaction for each.

@@ -58,7 +58,7 @@ func (r *Reader) DueBoard(ctx context.Context, s record.Scope, f record.DueFilte
 	args := append([]any{db.Never, db.Micros(f.Now), f.Last}, c.args...)
 	err := r.db.ReadWithCustomPlan(ctx, func(tx *gorm.DB) error {
 		return tx.Raw(`SELECT holder_unit AS unit,
-				CASE WHEN paused THEN 'paused' WHEN due = ? THEN 'undated' WHEN due <= ? THEN 'overdue'
+				CASE WHEN paused AND card = 'red' THEN 'overdue' WHEN paused THEN 'paused' WHEN due = ? THEN 'undated' WHEN due <= ? THEN 'overdue'
 					WHEN day > ? THEN 'later' ELSE day END AS "column",
 				count(*) AS count, count(CASE WHEN card = 'yellow' THEN 1 END) AS yellow, count(CASE WHEN card = 'red' THEN 1 END) AS red
 			FROM tasks WHERE open AND `+c.sql+` GROUP BY 1, 2 ORDER BY 1, 2`, args...).Scan(&cells).Error
@@ -99,11 +99,11 @@ func inBoardColumn(f record.DueFilter) (condition, error) {
 	case record.DueAll:
 		return where("1 = 1"), nil
 	case record.DuePaused:
-		return where("paused AND due = ?", db.Never), nil
+		return where("paused AND card <> 'red' AND due = ?", db.Never), nil
 	case record.DueUndated:
 		return where("NOT paused AND due = ?", db.Never), nil
 	case record.DueOverdue:
-		return where("NOT paused AND due <= ?", now), nil
+		return where("(NOT paused AND due <= ? OR paused AND card = 'red' AND due = ?)", now, db.Never), nil
 	case record.DueLater:
 		return where("NOT paused AND due > ? AND due < ? AND day > ?", now, db.Never, f.Last), nil
 	}

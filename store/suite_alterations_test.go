@@ -29,7 +29,10 @@ func newDueCase(number string) dueCase {
 	c := dueCase{Script: storetest.NewScript(number).SetDay(time.September, 1, 12)}
 	c.Add(procedure.StageEntered, procedure.SystemEngine, "", procedure.Entered{Stage: "pay", Round: 1})
 	c.clock(procedure.ClockStarted, 1, 1, 10)
-	c.task = c.OpenTask("pay", storetest.StreetA, new(inSeptember(10).End()))
+	c.task = number + ".4"
+	c.on(1, procedure.TaskOpened, procedure.Opened{
+		Task: c.task, Stage: "pay", Round: 1, Holder: storetest.StreetA, Clock: "pay", Due: new(inSeptember(10).End()),
+	})
 	return c
 }
 

@@ -41,6 +41,7 @@ func runSuite(t *testing.T, url func(testing.TB) string) {
 		"Correction/Holds":            testCorrectionHoldsTasks,
 		"Correction/RestrictedNotice": testCorrectionNoticeIsRestrictedLikeItsNotice,
 		"Append/Interventions":        testInterventions,
+		"Fold/Lateness":               testLateness,
 		"Fold/Alterations":            testAlterations,
 		"Fold/Cards":                  testFoldCards,
 		"Fold/Completion":             testFoldCompletion,

@@ -131,7 +131,8 @@ func (s *Service) addEarlierDay(ctx context.Context, m Loaded, t record.Task, b 
 	if a.Input.lateReason == "" {
 		return errHappened("reason", "请写明没有及时登记的原因。")
 	}
-	turnsTimely := a.action.Needs.EarlierOnly || t.Due != nil && m.actTime().Before(*t.Due) && !m.now.Before(*t.Due)
+	meetsPassed := func(due *time.Time) bool { return due != nil && m.actTime().Before(*due) && !m.now.Before(*due) }
+	turnsTimely := a.action.Needs.EarlierOnly || meetsPassed(t.Due) || meetsPassed(t.FirstDue())
 	if !turnsTimely {
 		today := m
 		today.happened = nil

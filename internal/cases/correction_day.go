@@ -63,7 +63,11 @@ func (p casePast) correctDay(t record.Task, typed string) (*procedure.CorrectedD
 	case day.After(bounds.Latest):
 		return nil, errHappened("day", "「实际办理日期」不能晚于"+bounds.Latest.Long()+"：那一天这一步已经登记，或者下一步已经办理。")
 	}
-	isLate := t.Due != nil && !procedure.Happened{Day: day}.Time().Before(*t.Due) && !t.ClosedAt.Before(*t.Due)
+	due := t.Due
+	if t.Late {
+		due = t.FirstDue()
+	}
+	isLate := due != nil && !procedure.Happened{Day: day}.Time().Before(*due) && !t.ClosedAt.Before(*due)
 	return &procedure.CorrectedDay{Was: t.HappenedOn, Is: day, Late: isLate, Unit: t.Set.Unit}, nil
 }
 

@@ -19,6 +19,7 @@ type Deadline struct {
 	Deadline calendar.Deadline `json:"deadline"`
 	Stopped  *time.Time        `json:"stopped,omitempty"`
 	Extended bool              `json:"extended,omitempty"` // by an operator (延期)
+	Missed   *Missed           `json:"missed,omitempty" doc:"the deadline that had passed when it was paused, moved or stopped"`
 }
 
 // RunningDeadline is a deadline that runs in an open case.

@@ -12,6 +12,10 @@ import (
 // waits and tasks are those of its case.
 func (d Deadline) StateName(waits []Wait, tasks []Task, now time.Time) string {
 	switch {
+	case d.HasMissedPeriod() && d.State == "stopped":
+		return "到期后结束"
+	case d.HasMissedPeriod():
+		return "已超期"
 	case d.State == "paused":
 		return "已暂停"
 	case d.State != "stopped" && !d.Deadline.Due.IsZero() && !now.Before(d.Deadline.Due):
@@ -21,7 +25,7 @@ func (d Deadline) StateName(waits []Wait, tasks []Task, now time.Time) string {
 	case d.Stopped == nil || d.Deadline.Due.IsZero():
 		return "已结束"
 	}
-	awaited := slices.ContainsFunc(waits, d.isAwaitedBy)
+	awaited := slices.ContainsFunc(waits, d.IsAwaitedBy)
 	dropped := slices.ContainsFunc(tasks, func(t Task) bool { return t.Clock == d.Clock && t.ClosedFor() == procedure.DropCaseEnded })
 	has := func(state TaskState) bool {
 		return slices.ContainsFunc(tasks, func(t Task) bool { return t.Clock == d.Clock && t.State == state })
@@ -48,8 +52,8 @@ func (d Deadline) isMetOnEarlierDay(tasks []Task) bool {
 	return false
 }
 
-// isAwaitedBy reports whether w waits only for the deadline's period to pass, and not for people, such as voters, to act within it.
-func (d Deadline) isAwaitedBy(w Wait) bool {
+// IsAwaitedBy reports whether w waits only for the deadline's period to pass, and not for people, such as voters, to act within it.
+func (d Deadline) IsAwaitedBy(w Wait) bool {
 	if w.What == "" {
 		return isLegacyWaitFor(w, d)
 	}

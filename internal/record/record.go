@@ -56,6 +56,8 @@ type Case struct {
 	// Urgency is empty for a built-in procedure, and for a case of an earlier release: see IsEmergency.
 	Urgency procedure.Urgency `json:"urgency,omitempty"`
 
+	WasLate bool `json:"was_late,omitempty" doc:"one of its tasks or periods has a missed deadline"`
+
 	Confined bool `json:"confined,omitempty" doc:"only its participants, auditors, supervisors and operators see it"`
 }
 

@@ -65,7 +65,7 @@ type Task struct {
 	ActorName   string                `json:"actor_name,omitempty"`
 	ActorUser   string                `json:"actor_user,omitempty"`
 	ActorFor    string                `json:"actor_for,omitempty"` // whom the actor represented (代理)
-	Late        bool                  `json:"late,omitempty"`
+	Late        bool                  `json:"late,omitempty"`      // it has ended, and its last holder had missed a deadline
 	HappenedOn  calendar.Date         `json:"happened_on,omitzero" doc:"the day of its step, if that is before the answer was typed"`
 	Reached     calendar.Date         `json:"reached,omitzero" doc:"the day of the previous step, if that is before the task opened"`
 	WhyClosed   string                `json:"why_closed,omitempty"`
@@ -81,6 +81,8 @@ type Task struct {
 	VacatedAt  *time.Time         `json:"vacated_at,omitempty"`  // when it became unmanned, if that was after it opened
 	AllRecused bool               `json:"all_recused,omitempty"` // it is unmanned because parties alone hold its post
 	Overdue    *procedure.Overdue `json:"overdue,omitempty"`     // its stage was late when it came to the holder; Due is then the holder's own
+
+	Missed *Missed `json:"missed,omitempty" doc:"the first deadline that had passed when it was answered, dropped, paused, redated or handed on"`
 
 	// Transferred is when its expected day began anew: at an operator's last 改派, or else at the first 转办.
 	Transferred *time.Time `json:"transferred,omitempty"`

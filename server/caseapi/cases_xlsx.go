@@ -38,17 +38,21 @@ func (s *Service) casesXLSX(ctx context.Context, in *CaseQuery) (*rest.Stream, e
 	}
 	units := access.From(ctx).Units()
 	kinds := procedure.Index(s.Cases.Catalog(), func(p procedure.Procedure) (procedure.Kind, procedure.Procedure) { return p.Kind, p })
-	sheet := table.Sheet{Name: "办件", Texts: []float64{18, 40, 16, 10, 12, 16, 28, 12, 16, 22, 18, 12, 17, 17, 40, 60},
-		Heads: []any{"编号", "标题", "事项", "状态", "到哪一步", "在办环节", "等谁", "期限", "提示", "发起单位", "所属街道", "发起人", "发起时间", "结束时间", "结果", "付款疑点"}}
+	sheet := table.Sheet{Name: "办件", Texts: []float64{18, 40, 16, 10, 12, 16, 28, 12, 16, 22, 18, 12, 17, 17, 40, 10, 60},
+		Heads: []any{"编号", "标题", "事项", "状态", "到哪一步", "在办环节", "等谁", "期限", "提示", "发起单位", "所属街道", "发起人", "发起时间", "结束时间", "结果", "曾经超期", "付款疑点"}}
 	for _, row := range rows {
 		c := row.Case
 		segment, ended := c.Segment, ""
 		if c.ClosedAt != nil {
 			segment, ended = "", formatDateAndMinute(*c.ClosedAt)
 		}
+		wasLate := ""
+		if c.WasLate || isOverdue(row, f.Now) {
+			wasLate = "是"
+		}
 		sheet.Rows = append(sheet.Rows, []any{c.Number, c.Title, c.KindName, c.StateName, segment, c.NextTitle, describeNextHolder(c), c.NextDay,
 			caseWarning(row, f.Now), c.UnitName, cases.StreetOf(units, c.Unit), c.InitiatorName, formatDateAndMinute(c.StartedAt), ended, c.NotedResult(),
-			strings.Join(row.PaymentWarnings, "；")})
+			wasLate, strings.Join(row.PaymentWarnings, "；")})
 	}
 	about := table.Sheet{Name: "说明", Heads: []any{"办件列表"}, Texts: []float64{80}, Rows: [][]any{
 		{fmt.Sprintf("%s 导出，共 %d 件。一次至多导出 %d 件。", formatDateAndMinute(f.Now), len(list), cases.MaxExported)}}}
@@ -77,6 +81,10 @@ func describeNextHolder(c record.Case) string {
 
 var cardTitles = map[string]string{"yellow": "黄牌", "red": "红牌"}
 
+func isOverdue(c cases.CaseRow, now time.Time) bool {
+	return c.Card == "red" || c.NextDue != nil && !c.NextDue.After(now)
+}
+
 // caseWarning returns the first warning that applies to an open case (stuck, overdue, paused, yellow card), or else "".
 func caseWarning(c cases.CaseRow, now time.Time) string {
 	switch {
@@ -84,7 +92,7 @@ func caseWarning(c cases.CaseRow, now time.Time) string {
 		return ""
 	case len(c.Stuck) > 0:
 		return strings.Join(c.Stuck, "、")
-	case c.Card == "red" || c.NextDue != nil && !c.NextDue.After(now):
+	case isOverdue(c, now):
 		return "已超期"
 	case c.Paused:
 		return "暂停计时"

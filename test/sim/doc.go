@@ -124,7 +124,9 @@
 //   - The payer's task names an approver and his amount.
 //
 // The rules time.*:
-//   - What was late stays late unless the superior confirms.
+//   - What was late stays late unless the superior confirms. After any action the task or period and its case say so, the
+//     report counts the task, and the auditor's filter lists a passed deadline that was moved or lifted.
+//   - A payment whose day has passed gets no later one without a review.
 //   - Nothing has happened later than its entry.
 //   - No hearing is shortened.
 //   - A confirmation is due no later than a task that it holds.

@@ -20,6 +20,7 @@ type effectsAudit struct {
 	pending *change
 	isOver  bool
 	moneyAudit
+	latenessAudit
 	recorded map[string]time.Time // by field: the entry that first had its value
 	removals []removal
 	// hasOwnTask: somebody's answer has opened a task for himself. Only the first such task is checked.
@@ -60,13 +61,16 @@ func (c *Case) checkEffects() {
 	if len(events) == 0 {
 		return
 	}
+	isConfirmed := false
 	for _, e := range events {
 		if made := a.follow(e); made != nil {
+			isConfirmed = isConfirmed || a.hasSuperiorConfirmed(made)
 			a.checkDeadlines(made)
 			a.noteRemovals(made)
 			a.checkPicture()
 		}
 	}
+	a.checkLateness(events, isConfirmed)
 	a.checkOwnTask(events)
 	a.checkDaysDue()
 	a.readPayersBriefs()

@@ -106,7 +106,7 @@ func (c *Case) checkTakesDay(t *Turn, offer cases.ActionView) {
 }
 
 // holdsSinceReview reports whether another confirmer has ordered a new review since the confirmation was opened. That is a limit
-// in docs/promises.md.
+// in docs/corrections.md.
 func (a *effectsAudit) holdsSinceReview(confirmation cases.TaskView) bool {
 	return slices.ContainsFunc(a.Tasks, func(t cases.TaskView) bool {
 		return t.Stage == procedure.ConfirmationStage && t.Answer == procedure.Reconsider && !t.ClosedAt.Before(confirmation.OpenedAt)

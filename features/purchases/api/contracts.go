@@ -71,6 +71,8 @@ type ContractView struct {
 	Today       string                 `json:"today"`
 	Said        []string               `json:"said,omitempty" doc:"what the communities have answered in the purchase about the part that is accepted now"`
 
+	Missed []string `json:"missed,omitempty" doc:"the days that had passed when they were met or moved, in words"`
+
 	AcceptedInCase []string `json:"accepted_in_case,omitempty" doc:"names of the milestones that passing the midterm review in its case will accept"`
 	SettlesInCase  bool     `json:"settles_in_case,omitempty" doc:"the answer to the task 结算 of its case will enter the settlement"`
 }
@@ -113,6 +115,7 @@ type ContractLine struct {
 	Moves     []contracts.Posting `json:"moves"`
 	Agreement bool                `json:"agreement,omitempty" doc:"it is the contract itself or a supplement to it"`
 	WriteOff  bool                `json:"write_off,omitempty" doc:"it gives up a debt, or passes it on"`
+	Postpones string              `json:"postpones,omitempty" doc:"which day of payment it would postpone if its reviewer agreed, in words"`
 	Undo      bool                `json:"undo,omitempty" doc:"it is a payment that can be taken back"`
 	Reverse   bool                `json:"reverse,omitempty" doc:"the session may reverse it, whatever its kind"`
 	Reversed  bool                `json:"reversed,omitempty" doc:"a later entry has reversed it"`
@@ -294,7 +297,7 @@ func (s *Service) contractView(h visibleContract, l contracts.Limits) ContractVi
 	v := ContractView{ID: h.id, Terms: b.Terms, Channel: b.Channel.Label(), Buyer: place(b.Unit), Places: []ContractPlace{}, Total: b.Summary(h.id).Price,
 		Stages: b.Stages, Dues: b.Dues(calendar.DateOf(s.Clock.Now()), l), Years: []ContractYear{}, Bonds: []ContractDeposit{}, Lines: []ContractLine{}, Settles: b.Unsettled(), Back: b.Overpayment(), Finished: b.Finished(), Void: b.Void, Head: b.Head, Broken: b.Broken, May: h.may, Today: s.Clock.Today(),
 		Terminable: b.Terminable(), Termination: b.Termination(), Freed: b.FreedBudget(), Rejected: b.Rejected(),
-		WrittenOff: b.WrittenOff(), Accepted: b.AcceptedValue(), FollowsCase: b.FollowsCase()}
+		WrittenOff: b.WrittenOff(), Accepted: b.AcceptedValue(), FollowsCase: b.FollowsCase(), Missed: b.DescribeMissed()}
 	earned, isExact := b.EarnedAdvance()
 	v.Earned, v.EarnedOpen = earned, !isExact
 	if h.may.Pay {
@@ -320,6 +323,7 @@ func (s *Service) contractView(h visibleContract, l contracts.Limits) ContractVi
 		line := ContractLine{Seq: e.Seq, What: b.EntryTitle(e), Text: b.DescribeEntry(e, place), By: e.By.Title(), At: e.At, Moves: []contracts.Posting{},
 			Agreement: b.IsAgreement(e.Seq), Reversed: b.Undone(e.Seq), Pending: b.AwaitsReview(e.Seq) && !b.Void, Demands: e.Demands, Warnings: e.Warnings}
 		line.WriteOff = e.WriteOff != nil
+		line.Postpones = b.DescribePostponement(e.Seq)
 		for _, u := range unrecovered {
 			if u.Seq == e.Seq {
 				text := u.Text + "。应当扣回的，请冲销这次验收，按全额重新验收"

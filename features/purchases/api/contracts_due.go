@@ -75,3 +75,23 @@ func (s *Service) excuseAcceptances(ctx context.Context, number string, dues []c
 	}
 	return err
 }
+
+// findKeptDays returns the days of payment that a contract has had in its void books: those of its case, or else of its number.
+func (s *Service) findKeptDays(ctx context.Context, terms contracts.Terms) (days []contracts.KeptDay, err error) {
+	all, err := s.Contracts.Contracts(ctx)
+	if err != nil {
+		return nil, err
+	}
+	for _, c := range all {
+		isSame := c.Unit == terms.Unit && (c.Number == terms.Number || c.Case != "" && c.Case == terms.Case)
+		if !c.Void || !isSame {
+			continue
+		}
+		void, err := s.Contracts.Contract(ctx, c.ID)
+		if err != nil {
+			return nil, err
+		}
+		days = record.AppendOnce(days, void.KeptDaysFor(terms)...)
+	}
+	return days, nil
+}

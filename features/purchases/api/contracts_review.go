@@ -27,6 +27,9 @@ func (s *Service) requireSecondPerson(ctx context.Context, b *contracts.Book, r 
 	if b.IsAgreement(r.Seq) {
 		title = "直接登记合同"
 	}
+	if b.Postpones(r.Seq) {
+		title = "推后付款期限"
+	}
 	if first.WriteOff != nil {
 		title = first.What()
 	}

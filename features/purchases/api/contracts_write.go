@@ -222,6 +222,9 @@ func (s *Service) openBook(ctx context.Context, id string, by procedure.Actor, e
 			return err
 		}
 	}
+	if entry.Kept, err = s.findKeptDays(ctx, *terms); err != nil {
+		return err
+	}
 	book, err := s.appendEntry(ctx, id, by, *terms, entry)
 	if err != nil {
 		return err
@@ -277,7 +280,7 @@ func (s *Service) attemptEntry(ctx context.Context, in *rest.IDBody[ContractEntr
 			return nil, procedure.Errorf(procedure.Forbidden, errNotBuying.Code, "您不能复核这份合同：%s。", contracts.Confirmers)
 		}
 		if !may && h.book.NeedsHead(b.Review.Seq) {
-			return nil, procedure.Errorf(procedure.Forbidden, errNotBuying.Code, "核销、转追偿由街道负责人或者区政府办复核。")
+			return nil, procedure.Errorf(procedure.Forbidden, errNotBuying.Code, "核销、转追偿和推后付款期限，由街道负责人或者区政府办复核。")
 		}
 	}
 	if !may {
@@ -355,6 +358,11 @@ func (s *Service) attemptEntry(ctx context.Context, in *rest.IDBody[ContractEntr
 // the entry needs in the contract's case, if any. b must contain that entry.
 func (s *Service) requestFollowUp(ctx context.Context, id string, kind procedure.Kind, b *contracts.Book, key string) error {
 	e := b.Entries[slices.IndexFunc(b.Entries, func(e contracts.Entry) bool { return e.Key == key })]
+	if b.Postpones(e.Seq) {
+		if err := s.notifyReviewers(ctx, id, b); err != nil {
+			return err
+		}
+	}
 	switch {
 	case e.Pending:
 		return s.notifyReviewers(ctx, id, b)

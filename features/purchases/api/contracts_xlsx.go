@@ -16,8 +16,8 @@ func (s *Service) exportContracts(ctx context.Context, in *ContractFilter) (*res
 	if err != nil {
 		return nil, err
 	}
-	register := table.Sheet{Name: "合同台账", Texts: []float64{18, 30, 24, 30, 12, 12, 14, 14, 14, 14, 12}, Heads: []any{"合同编号", "合同名称", "购买主体", "承接单位", "签订日期", "合同止日",
-		"合同金额（元）", "已验收待付（元）", "已支付（元）", "最近付款期限", "状态"}}
+	register := table.Sheet{Name: "合同台账", Texts: []float64{18, 30, 24, 30, 12, 12, 14, 14, 14, 14, 12, 10}, Heads: []any{"合同编号", "合同名称", "购买主体", "承接单位", "签订日期", "合同止日",
+		"合同金额（元）", "已验收待付（元）", "已支付（元）", "最近付款期限", "状态", "曾经逾期"}}
 	for _, c := range rows {
 		state := "履行中"
 		switch {
@@ -30,7 +30,11 @@ func (s *Service) exportContracts(ctx context.Context, in *ContractFilter) (*res
 		case c.Late:
 			state = "有事项逾期"
 		}
-		register.Rows = append(register.Rows, []any{c.Number, c.Title, c.Buyer, c.Provider, c.Signed.String(), c.Until, table.Yuan(c.Price), table.Yuan(c.Owed), table.Yuan(c.Paid), c.PayBy.String(), state})
+		wasLate := ""
+		if c.WasLate || c.Late {
+			wasLate = "是"
+		}
+		register.Rows = append(register.Rows, []any{c.Number, c.Title, c.Buyer, c.Provider, c.Signed.String(), c.Until, table.Yuan(c.Price), table.Yuan(c.Owed), table.Yuan(c.Paid), c.PayBy.String(), state, wasLate})
 	}
 	title := "政府购买服务合同 " + calendar.DateOf(s.Clock.Now()).String()
 	content, err := table.Workbook(title, []table.Sheet{register})

@@ -21,6 +21,7 @@ type Book struct {
 	Freed    int64             `json:"freed,omitempty"` // budget that a termination has given back
 	closing  *closing          // nil: the final sum is not fixed
 	undone   map[int]bool      // the reversed entries
+	lateness
 
 	// Head is the hash of the last entry, which covers all earlier ones. Broken is the number of the first entry that
 	// was altered in the database, or 0; it and the later entries are left out. The store sets both.
@@ -47,6 +48,7 @@ type Stage struct {
 	Refused bool `json:"refused,omitempty"`
 
 	seq       int           // the entry that added the milestone
+	laterDay  calendar.Date // the day of payment that the entries give, if PayBy is an earlier one that is kept
 	agreedDue calendar.Date // the due day before any change
 	agreed    []ItemState   // the items before any reduction or verdict
 }
@@ -88,14 +90,14 @@ func (i ItemState) awaitsAcceptance() bool { return i.Verdict == "" || i.Verdict
 
 // Fold builds a book from its entries. It does not validate them again, because limits may have changed since they were accepted.
 func Fold(entries []Entry) (*Book, error) {
-	b := &Book{undone: map[int]bool{}}
+	b := &Book{undone: map[int]bool{}, lateness: lateness{setBy: map[milestoneDay]Entry{}, postponedBy: map[int]int{}}}
 	for i, e := range entries {
 		if e.Seq != i+1 {
 			return nil, fmt.Errorf("entry %d of a contract has the number %d", i+1, e.Seq)
 		}
-		b.apply(e)
-		b.setOffAdvance(e.Seq)
+		b.applyWithLateness(e)
 	}
+	b.applyKeptDays()
 	for i, s := range b.Stages {
 		b.Stages[i].Refused = b.Rejected() || b.isRefused(s.seq)
 	}
@@ -134,7 +136,7 @@ func (b *Book) Add(e Entry, l Limits, today calendar.Date) (next *Book, added bo
 // hasSameContent reports whether two entries are equal apart from their author, time and the fields that the server computes.
 func (e Entry) hasSameContent(o Entry) bool {
 	e.Seq, e.By, e.At, e.Pending, e.Demands, e.Restates = o.Seq, o.By, o.At, o.Pending, o.Demands, o.Restates
-	e.Warnings, e.Gross, e.Said = o.Warnings, o.Gross, o.Said
+	e.Warnings, e.Gross, e.Said, e.Kept = o.Warnings, o.Gross, o.Said, o.Kept
 	one, err := json.Marshal(e)
 	other, err2 := json.Marshal(o)
 	return err == nil && err2 == nil && string(one) == string(other)

@@ -10,7 +10,7 @@ import (
 	"gongzhi/rules/identity"
 )
 
-// Review is a second person's decision on added budget, a write-off or a contract without a case (复核).
+// Review is a second person's decision on added budget, a write-off, a later day of payment or a contract without a case (复核).
 type Review struct {
 	Seq      int    `json:"seq" doc:"of the entry that awaits it, or 1 for the contract itself"`
 	Approved bool   `json:"approved"`
@@ -27,7 +27,7 @@ func (b *Book) findReview(seq int) *Entry {
 
 // AwaitsReview reports whether an entry needs a second person, and none has decided.
 func (b *Book) AwaitsReview(seq int) bool {
-	return seq >= 1 && seq <= len(b.Entries) && b.Entries[seq-1].Pending && !b.Undone(seq) && b.findReview(seq) == nil
+	return b.HasEntry(seq) && (b.Entries[seq-1].Pending || b.Postpones(seq)) && !b.Undone(seq) && b.findReview(seq) == nil
 }
 
 // isRefused reports whether a reviewer has rejected the entry seq.
@@ -92,6 +92,8 @@ func (b *Book) checkReview(e Entry) error {
 	switch debt := b.Entries[r.Seq-1].WriteOff; {
 	case b.IsAgreement(r.Seq) && b.Entries[r.Seq-1].By.User == e.By.User:
 		return conflictf(CodeSecond, "合同和补充合同须由登记人以外的人复核：%s。", Confirmers)
+	case b.Postpones(r.Seq) && b.Entries[r.Seq-1].By.User == e.By.User:
+		return conflictf(CodeSecond, "推后付款期限须由登记人以外的人复核：请街道负责人或者区政府办办理。")
 	case debt != nil && b.Entries[r.Seq-1].By.User == e.By.User:
 		return conflictf(CodeSecond, "%s须由登记人以外的人复核：请街道负责人或者区政府办办理。", debt.title())
 	case debt != nil && r.Approved && debt.Fen > b.Overpayment():

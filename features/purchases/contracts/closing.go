@@ -112,6 +112,8 @@ func (b *Book) EntryTitle(e Entry) string {
 	switch {
 	case e.Return != nil:
 		return "退回" + b.surplusName()
+	case b.isReviewOfDay(e):
+		return "复核付款期限"
 	case e.Review != nil && b.IsAgreement(e.Review.Seq):
 		return "复核合同"
 	case e.Review != nil && b.Entries[e.Review.Seq-1].WriteOff != nil:

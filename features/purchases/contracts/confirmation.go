@@ -63,9 +63,9 @@ func (b *Book) IsAgreement(seq int) bool {
 	return seq == Registration || seq > Registration && seq <= len(b.Entries) && b.Entries[seq-1].Supplement != nil
 }
 
-// NeedsHead reports whether the head of the street reviews an entry, and not any colleague: an agreement or a write-off.
+// NeedsHead reports whether the head of the street reviews an entry, and not any colleague: an agreement, a write-off or a postponement.
 func (b *Book) NeedsHead(seq int) bool {
-	return b.IsAgreement(seq) || seq > Registration && seq <= len(b.Entries) && b.Entries[seq-1].WriteOff != nil
+	return b.IsAgreement(seq) || b.Postpones(seq) || seq > Registration && seq <= len(b.Entries) && b.Entries[seq-1].WriteOff != nil
 }
 
 // checkSupplementConfirmed refuses a payment for a milestone whose supplement awaits its review or was rejected in it.

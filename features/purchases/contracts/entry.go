@@ -51,6 +51,8 @@ type Entry struct {
 	Demands string `json:"demands,omitempty"`
 	// Restates marks an entry that changes what the contract's case had already taken over. The case must record it.
 	Restates bool `json:"corrects,omitempty"`
+	// Kept are the days of payment that a registration takes over from the void books of the same contract.
+	Kept []KeptDay `json:"kept,omitempty"`
 	// Warnings are the doubts with which the entry was accepted.
 	Warnings procedure.Findings `json:"warnings,omitempty"`
 }

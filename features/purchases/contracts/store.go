@@ -30,6 +30,7 @@ type Summary struct {
 	Annulled    bool          `json:"annulled,omitempty"`   // on the ground Annulled
 	Review      bool          `json:"review,omitempty"`     // the contract or added budget awaits its review
 	Rejected    bool          `json:"rejected,omitempty"`   // the reviewer has refused the contract
+	WasLate     bool          `json:"was_late" required:"false" doc:"a day had passed when it was met or moved"`
 }
 
 // IsInForceFor reports whether this is the contract in force of the case with that number.
@@ -39,6 +40,7 @@ func (s Summary) IsInForceFor(number string) bool { return s.Case == number && !
 func (b *Book) Summary(id string) Summary {
 	s := Summary{ID: id, Number: b.Number, Title: b.Title, Unit: b.Unit, Communities: b.Communities, Case: b.Case, Provider: b.Provider.Label(), Signed: b.Signed,
 		Until: b.Term.Until, Owed: b.Balances[Owed], Paid: b.Balances[Paid], Finished: b.Finished(), Void: b.Void}
+	s.WasLate = len(b.DescribeMissed()) > 0
 	if t := b.Termination(); t != nil {
 		s.Terminated, s.Annulled = true, t.Ground == Annulled
 	}

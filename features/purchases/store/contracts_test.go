@@ -61,6 +61,11 @@ func testContracts(t *testing.T, b bundle) {
 	all, err := b.Contracts(ctx)
 	require.NoError(t, err)
 	require.Len(t, all, 1)
+	storetest.Exec(t, b.Bundle, `UPDATE contracts SET summary = '{"id":"c1"}'`)
+	require.NoError(t, b.UpgradeContracts(ctx))
+	upgraded, err := b.Contracts(ctx)
+	require.NoError(t, err)
+	require.Equal(t, all, upgraded, "the summary of an earlier release is computed anew")
 	require.Equal(t, book.Summary("c1"), all[0])
 	require.Equal(t, int64(2_000_00), all[0].Owed)
 

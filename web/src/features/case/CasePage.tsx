@@ -17,6 +17,7 @@ import { useMarkRead } from "../act/useMarkRead";
 import { DetailsTab } from "./DetailsTab";
 import { FilesTab } from "./FilesTab";
 import { History, RecentHistory } from "./History";
+import { MissedDeadlines } from "./MissedDeadlines";
 import { MoreActions } from "./MoreActions";
 import { MyTasks } from "./MyTasks";
 import { RuntimeTab } from "./RuntimeTab";
@@ -84,6 +85,7 @@ function CaseView({ detail }: { detail: CaseDetail }) {
       <div className={tab === "flow" ? "case-columns case-wide" : "case-columns"}>
         <div className="case-side">
           <MyTasks detail={detail} onAct={setActing} />
+          <MissedDeadlines detail={detail} />
           {tab !== "flow" && <RecentHistory detail={detail} />}
         </div>
         <div className="panel case-tabs">

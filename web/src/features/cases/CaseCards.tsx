@@ -1,7 +1,7 @@
 import { Link } from "react-router";
 import type { Case } from "../../api/types";
 import { StateTag } from "../../components/Tags";
-import { HolderCell, PaymentWarnings, TimeLeftCell, stepOf } from "./cells";
+import { HolderCell, PaymentWarnings, TimeLeftCell, stepOf, WasLateTag } from "./cells";
 
 /** The same list for a phone. */
 export function CaseCards({ rows }: { rows: Case[] }) {
@@ -18,6 +18,7 @@ export function CaseCards({ rows }: { rows: Case[] }) {
           </p>
           <p className="row">
             <StateTag state={c.state} name={c.state_name} />
+<WasLateTag of={c} />
             {!c.closed_at && <span className="muted">{stepOf(c)}</span>}
           </p>
           <div className="case-card-two">

@@ -5,7 +5,7 @@ import type { Case } from "../../api/types";
 import { StateTag } from "../../components/Tags";
 import { moment } from "../../lib/dates";
 import { CaseDrawer } from "./CaseDrawer";
-import { HolderCell, PaymentWarnings, TimeLeftCell, stepOf } from "./cells";
+import { HolderCell, PaymentWarnings, TimeLeftCell, stepOf, WasLateTag } from "./cells";
 
 /** Seven columns at most; the rest is in the drawer of the row. */
 export function CaseTable({ rows }: { rows: Case[] }) {
@@ -30,7 +30,7 @@ export function CaseTable({ rows }: { rows: Case[] }) {
       width: 104,
       render: (_, c) => (
         <div className="cell-state">
-          <StateTag state={c.state} name={c.state_name} />
+          <StateTag state={c.state} name={c.state_name} /> <WasLateTag of={c} />
           {!c.closed_at && <span className="muted">{stepOf(c)}</span>}
         </div>
       ),

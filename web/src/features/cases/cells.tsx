@@ -24,6 +24,11 @@ export function HolderCell({ of: c }: { of: Case }) {
   );
 }
 
+/** Marks a case that has missed a deadline, unless its red card says so. */
+export function WasLateTag({ of: c }: { of: Case }) {
+  return c.was_late && c.card !== "red" ? <span className="tag tag-red">曾经超期</span> : null;
+}
+
 /** What is left of its nearest deadline. */
 export function TimeLeftCell({ of: c }: { of: Case }) {
   return c.closed_at ? (

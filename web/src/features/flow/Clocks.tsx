@@ -49,6 +49,7 @@ function Clock({ of: d, number, first }: { of: Deadline; number: string; first: 
             依据：{d.basis.text}
             {tags[d.basis.tag] ? `（${tags[d.basis.tag]}）` : ""}
           </p>
+          {d.missed && <p>曾经超期：{shortDay(d.missed.day)}到期时没有办完</p>}
           {d.state === "paused" && (
             <p>
               自 {moment(paused?.from)} 起暂停：{paused?.ground}

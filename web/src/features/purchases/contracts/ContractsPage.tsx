@@ -96,6 +96,7 @@ function Row({ of: c }: { of: ContractRow }) {
       </div>
       <div>
         {c.review && <span className="tag">待复核</span>}{" "}
+        {c.was_late && !c.late && <span className="tag tag-red">曾经逾期</span>}{" "}
         {c.rejected && <span className="tag tag-red">复核没有通过</span>}{" "}
         {c.finished ? (
           <span className="tag tag-grey">{c.void ? "已作废" : c.terminated ? "已解除" : "已办结"}</span>

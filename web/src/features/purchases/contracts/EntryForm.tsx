@@ -22,7 +22,7 @@ import {
   TerminationFields,
   WriteOffFields,
 } from "./fields";
-import { type Ground, isAgreement, isOpen, namesOf, reviewTitle, surplusOf, type Verdict } from "./labels";
+import { type Ground, isOpen, namesOf, reviewPapers, reviewTitle, surplusOf, type Verdict } from "./labels";
 
 /** The kind and subject of the contract entry that is being made. */
 export type EntryTarget =
@@ -284,7 +284,7 @@ function Fields({ of: c, target }: { of: Contract; target: EntryTarget }) {
       );
     case "review":
       return (
-        <ReviewFields text={target.text} against={isAgreement(c, target.seq) ? "合同和纸质的审批材料" : "批复文件"} />
+        <ReviewFields text={target.text} against={reviewPapers(c, target.seq)} />
       );
     case "void":
       return (

@@ -13,10 +13,21 @@ export const isAgreement = (c: Contract, seq: number) =>
 /** The title of the review of an entry. */
 export function reviewTitle(c: Contract, seq: number): string {
   const line = c.lines.find((l) => l.seq === seq);
+  if (line?.postpones) {
+    return "复核付款期限";
+  }
   if (line?.write_off) {
     return `复核${line.what}`;
   }
   return isAgreement(c, seq) ? "复核合同" : "复核预算";
+}
+
+/** The papers against which the reviewer checks an entry. */
+export function reviewPapers(c: Contract, seq: number): string {
+  if (c.lines.some((l) => l.seq === seq && l.postpones)) {
+    return "合同和验收材料";
+  }
+  return isAgreement(c, seq) ? "合同和纸质的审批材料" : "批复文件";
 }
 
 /** An item's full price, with its share of the advance. */

@@ -1,0 +1,63 @@
+package contracts
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
+)
+
+// The second half is accepted on day 0, and must be paid by day 30.
+func TestAPaymentKeepsItsDay(t *testing.T) {
+	t.Parallel()
+	start, terms := day(t, "2027-12-01"), care(t)
+	at := func(n int, e Entry) Entry {
+		e.At = start.AddDays(n).Start()
+		return e
+	}
+	accept := func(n int) Entry {
+		return at(n, on(start.AddDays(n), accepted(t, 2, Judged{Item: 1, Verdict: Passed})))
+	}
+	pay := func(n int) Entry { return at(n, on(start.AddDays(n), paid(t, 2, 456_000_00, "P1"))) }
+	undo := func(n, seq int) Entry { return at(n, Entry{Undo: &Undo{Seq: seq}}) }
+	review := func(approved bool) Entry { return at(35, Entry{Review: &Review{Seq: 4, Approved: approved}}) }
+	corrected := undo(34, 2)
+	corrected.By = procedure.SystemEngine
+	for name, c := range map[string]struct {
+		entries         []Entry
+		due             int // 0: nothing is owed
+		wasLate, awaits bool
+	}{
+		"reversed on the same day":      {[]Entry{undo(0, 2), accept(5)}, 35, false, false},
+		"reversed before the day":       {[]Entry{undo(29, 2), accept(29)}, 30, false, true},
+		"reversed after the day":        {[]Entry{undo(34, 2), accept(34)}, 30, true, true},
+		"reversed twice":                {[]Entry{undo(34, 2), accept(34), undo(34, 4), accept(34)}, 30, true, true},
+		"reversed behind a payment":     {[]Entry{pay(34), undo(34, 3), undo(34, 2), accept(34)}, 30, true, true},
+		"entered again with its day":    {[]Entry{undo(9, 2), at(9, accept(0))}, 30, false, false},
+		"not entered again":             {[]Entry{undo(34, 2)}, 0, true, false},
+		"the head agrees":               {[]Entry{undo(34, 2), accept(34), review(true)}, 64, false, false},
+		"the head refuses":              {[]Entry{undo(34, 2), accept(34), review(false)}, 30, true, false},
+		"corrected in the case":         {[]Entry{corrected, accept(34)}, 64, false, false},
+		"paid without the review":       {[]Entry{undo(29, 2), accept(29), pay(31)}, 0, true, false},
+		"paid on the last day":          {[]Entry{pay(30)}, 0, false, false},
+		"a payment's day was mistyped":  {[]Entry{pay(31), undo(32, 3), at(32, pay(30))}, 0, false, false},
+		"overdue work gets a later day": {[]Entry{at(1, Entry{Change: &Change{Milestone: 1, Due: start}})}, 30, true, false},
+	} {
+		entries := append([]Entry{{Agreed: &terms}, accept(0)}, c.entries...)
+		for i := range entries {
+			entries[i].Seq = i + 1
+		}
+		b, err := Fold(entries)
+		require.NoError(t, err)
+		s, due := b.Summary(""), 0
+		if !s.PayBy.IsZero() {
+			due = start.DaysUntil(s.PayBy)
+		}
+		assert.Equal(t, []any{c.due, c.wasLate, c.awaits}, []any{due, s.WasLate, s.Review}, name)
+		if c.awaits {
+			assert.ErrorContains(t, b.checkReview(Entry{Review: &Review{Seq: len(entries), Approved: true}}), "推后付款期限", name)
+		}
+	}
+}

@@ -1,0 +1,84 @@
+package store
+
+import (
+	"encoding/json"
+	"time"
+
+	"gongzhi/procedure"
+	"gongzhi/store/db"
+)
+
+// Lateness is derived here. An event is judged by its effect: a task or clock whose deadline had passed before the event keeps that
+// deadline as missed. The action that has caused the event does not matter, except for the few that followExcuse names.
+
+// caseLateness is what a case's row keeps for deriving lateness.
+type caseLateness struct {
+	// IsDerived says that every event has been judged. Earlier releases drop it when they write the row: see DeriveLateness.
+	IsDerived bool `json:"lateness_derived,omitempty"`
+	// MissedCount is the number of its tasks and periods that have missed a deadline.
+	MissedCount int `json:"missed_count,omitempty"`
+	// ExcusedAt is the time of an act whose consequences are now being recorded, and which may move passed deadlines.
+	ExcusedAt *time.Time `json:"excused_at,omitempty"`
+}
+
+// oneStep is how far apart in case time the events can be that the engine records for one cause.
+const oneStep = time.Hour
+
+// foldWithLateness folds e with its handler, and notes the deadlines that are missed or taken back by it.
+func (f *fold) foldWithLateness(e procedure.Event, h handler) error {
+	f.followExcuse(e)
+	switch e.Type {
+	case procedure.CaseStarted:
+		f.c.IsDerived = true
+	case procedure.ClockStarted, procedure.ClockPaused, procedure.ClockResumed, procedure.ClockRedated, procedure.ClockStopped:
+		return f.judgeClock(e, h)
+	case procedure.TaskOpened, procedure.TaskUnmanned, procedure.TaskBlocked, procedure.TaskMoved, procedure.TaskRedated,
+		procedure.TaskAnswered, procedure.TaskReopened, procedure.TaskClosed, procedure.OpinionCorrected:
+		return f.judgeTask(e, h)
+	}
+	return h(f, e)
+}
+
+// followExcuse sets ExcusedAt at an act that may move passed deadlines, and clears it when the consequences of that act are over.
+func (f *fold) followExcuse(e procedure.Event) {
+	switch since := f.c.ExcusedAt; {
+	case isExcuse(e):
+		f.c.ExcusedAt = new(db.Clean(e.At))
+	case since == nil:
+	case !e.Actor.IsSystem(), e.At.Sub(*since) > oneStep:
+		f.c.ExcusedAt = nil
+	case e.Type == procedure.TaskClosed && payloadOf[procedure.Dropped](e).Reason() == procedure.DropCaseEnded:
+		f.c.ExcusedAt = nil // who has ended the case is recorded only after its tasks
+	}
+}
+
+// isExcuse reports whether e is a confirmed correction, an operator's extension, a new calendar or a new plan of an election. The
+// confirmers of a correction include the superior whenever it moves a passed deadline.
+func isExcuse(e procedure.Event) bool {
+	switch e.Type {
+	case procedure.CaseCorrected:
+		return payloadOf[procedure.Corrected](e).Proposal != 0
+	case procedure.ClockRedated:
+		d := payloadOf[procedure.Clocked](e).Deadline
+		isPlannedAnew := d.Rule.Period.N == 0 && e.At.Sub(d.Anchor).Abs() < oneStep
+		return e.Actor != procedure.SystemEngine || isPlannedAnew
+	}
+	return false
+}
+
+// isExcused reports whether the current event may move or lift a passed deadline without leaving it missed.
+func (f *fold) isExcused(due time.Time) bool {
+	return f.c.ExcusedAt != nil && !due.After(*f.c.ExcusedAt)
+}
+
+// countMissed adds n to the number of the case's missed deadlines.
+func (f *fold) countMissed(n int) {
+	f.c.MissedCount += n
+	f.c.WasLate = f.c.MissedCount > 0
+}
+
+// payloadOf returns what can be read of an event's payload. The event's handler refuses an unreadable one.
+func payloadOf[P any](e procedure.Event) (p P) {
+	_ = json.Unmarshal(e.Data, &p)
+	return p
+}

@@ -1,0 +1,121 @@
+package store
+
+import (
+	"slices"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store/db"
+)
+
+// judgeClock folds an event of a clock, and notes the clock as missed if it had run out and is now paused, moved or stopped.
+func (f *fold) judgeClock(e procedure.Event, h handler) error {
+	it, err := f.deadlines.get(payloadOf[struct{ Clock string }](e).Clock)
+	if err != nil {
+		return err
+	}
+	if it == nil {
+		return h(f, e)
+	}
+	was := it.value
+	if err := h(f, e); err != nil {
+		return err
+	}
+	d := &it.value
+	d.Missed = was.Missed // also if it has started anew
+	if !hadRunOut(was, d.Deadline, e.At) {
+		return nil
+	}
+	isPaused := e.Type == procedure.ClockPaused
+	isMoved := isPaused || d.Deadline.Open || d.Deadline.Due.After(was.Deadline.Due)
+	if isMoved {
+		f.noteAlteration(e, record.AlteredDeadline)
+	}
+	if isOwed, err := f.isOwed(was); !isOwed || err != nil {
+		return err
+	}
+	switch {
+	case f.isExcused(was.Deadline.Due) && !isPaused:
+		if isMoved {
+			return f.excuseClock(d.Clock, was.Deadline.Due)
+		}
+	case isMoved:
+		f.missClock(d, was)
+	case d.Stopped != nil && !d.IsOfOneRound():
+		isMet, err := f.isMetByAnswer(*d)
+		if !isMet {
+			f.missClock(d, was)
+		}
+		return err
+	}
+	return nil
+}
+
+// hadRunOut reports whether the period of the clock was had passed when it got the deadline next. One that was paused in time has not.
+// A clock that has stopped and starts again is a new period, unless it counts from before its stop.
+func hadRunOut(was record.Deadline, next calendar.Deadline, at time.Time) bool {
+	if was.Stopped != nil {
+		if !next.Anchor.Before(*was.Stopped) {
+			return false
+		}
+		at = *was.Stopped
+	}
+	d := was.Deadline
+	isHeld := func(p calendar.Pause) bool { return p.To == nil && p.From.Before(d.Due) }
+	return !d.Due.IsZero() && !d.Due.After(at) && !slices.ContainsFunc(d.Pauses, isHeld)
+}
+
+// isOwed reports whether the clock d has not stopped, and somebody must finish within it. A display is only waited out.
+func (f *fold) isOwed(d record.Deadline) (bool, error) {
+	if d.Stopped != nil || d.OnlyRunsOut() {
+		return false, nil
+	}
+	if d.IsOfOneRound() {
+		return true, nil
+	}
+	waits, err := f.waits.allItems()
+	for _, it := range waits {
+		if d.IsAwaitedBy(it.value) {
+			return false, nil
+		}
+	}
+	return true, err
+}
+
+// isMetByAnswer reports whether a task on the clock d counts as timely although its answer was recorded after the deadline.
+func (f *fold) isMetByAnswer(d record.Deadline) (bool, error) {
+	tasks, err := f.tasks.currentItems()
+	for _, it := range tasks {
+		t := &it.value
+		isTimely := t.State == record.TaskDone && !t.Late && t.Overdue == nil
+		if t.Clock == d.Clock && isTimely && !t.ClosedAt.Before(d.Deadline.Due) {
+			return true, nil
+		}
+	}
+	return false, err
+}
+
+// missClock notes in d that it has missed the deadline of was. The clock of one round counts for the case through its tasks.
+func (f *fold) missClock(d *record.Deadline, was record.Deadline) {
+	if d.Missed == nil && !d.IsOfOneRound() {
+		f.countMissed(1)
+	}
+	if !was.HasMissedPeriod() {
+		d.Missed = &record.Missed{Due: db.Clean(was.Deadline.Due), Day: was.Deadline.Day.String()}
+	}
+}
+
+// excuseClock takes back that a clock has missed the deadline due. Any other that it has missed stays.
+func (f *fold) excuseClock(clock string, due time.Time) error {
+	it, err := f.deadlines.get(clock)
+	if it == nil || it.value.Missed == nil || !it.value.Missed.Due.Equal(db.Clean(due)) {
+		return err
+	}
+	it.markDirty().Missed = nil
+	if !it.value.IsOfOneRound() {
+		f.countMissed(-1)
+	}
+	return nil
+}

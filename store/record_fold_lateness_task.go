@@ -1,0 +1,245 @@
+package store
+
+import (
+	"slices"
+	"time"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// taskChange is a task before and after an event.
+type taskChange struct {
+	*fold
+	event procedure.Event
+	was   taskDoc
+	task  *taskDoc
+}
+
+// judgeTask folds an event of a task, notes whether the task has missed its deadline, and counts that against whoever held it.
+func (f *fold) judgeTask(e procedure.Event, h handler) error {
+	id := payloadOf[struct{ Task string }](e).Task
+	c := taskChange{fold: f, event: e}
+	if e.Type != procedure.TaskOpened {
+		it, err := f.tasks.get(id)
+		if err != nil {
+			return err
+		}
+		if it != nil {
+			c.was = it.value
+		}
+	}
+	if err := h(f, e); err != nil {
+		return err
+	}
+	it, err := f.tasks.get(id)
+	if it == nil || it.value.Stage == procedure.ConfirmationStage { // that is no step of the procedure
+		return err
+	}
+	c.task = &it.value
+	if err := c.judge(); err != nil {
+		return err
+	}
+	c.chargeHolders()
+	return nil
+}
+
+func (c taskChange) judge() error {
+	switch c.event.Type {
+	case procedure.TaskOpened:
+		return c.judgeRepetition()
+	case procedure.TaskAnswered, procedure.OpinionCorrected:
+		return c.judgeAnswer()
+	case procedure.TaskClosed:
+		return c.judgeDrop()
+	case procedure.TaskRedated:
+		return c.judgeNewDeadline()
+	case procedure.TaskReopened:
+		if c.was.Late {
+			c.list()
+		}
+	default: // its holder stops working on it
+		wasHolderLate := payloadOf[struct{ Late bool }](c.event).Late
+		if wasHolderLate || c.wasOverdue() {
+			c.miss(wasHolderLate || !c.was.Unmanned)
+		}
+	}
+	return nil
+}
+
+// wasOverdue reports whether an answer was owed before the event, and its deadline had passed. A blocked task waits for another one.
+func (c taskChange) wasOverdue() bool {
+	return c.was.State == record.TaskOpen && c.was.Due != nil && !c.was.Due.After(c.event.At)
+}
+
+// list puts the case on the auditor's list of deadlines that were changed after they had passed.
+func (c taskChange) list() { c.noteAlteration(c.event, record.AlteredDeadline) }
+
+// judgeRepetition lists a step that was late and is asked again with more time.
+func (c taskChange) judgeRepetition() error {
+	t := c.task
+	if t.Round < 2 || t.Added != "" || t.Overdue != nil || !c.c.WasLate {
+		return nil
+	}
+	tasks, err := c.tasks.currentItems()
+	for _, it := range tasks {
+		earlier := &it.value
+		isSameWork := earlier.Stage == t.Stage && earlier.Round == t.Round-1 && earlier.Set == t.Set && earlier.Subject == t.Subject
+		if isSameWork && earlier.Missed != nil && givesMoreTime(t.Due, earlier.Missed.Due) {
+			c.list()
+			break
+		}
+	}
+	return err
+}
+
+func givesMoreTime(due *time.Time, than time.Time) bool { return due == nil || due.After(than) }
+
+// judgeAnswer judges an answer, or the correction of its day. The event says whether it has met the task's last deadline, because only
+// the workflow knows how long an answer has waited for the engine.
+func (c taskChange) judgeAnswer() error {
+	t := c.task
+	if t.Late {
+		c.miss(true)
+		return nil
+	}
+	due := t.FirstDue()
+	if due == nil || t.HappenedOn == c.was.HappenedOn || !(procedure.Happened{Day: t.HappenedOn}).Time().Before(*due) {
+		return nil
+	}
+	isConfirmed := c.proposed.HasAnswerTo(t.ID) || c.was.Late // the superior confirms a corrected day that makes an answer timely
+	if isConfirmed && t.Missed != nil || c.wasOverdue() {
+		c.list()
+	}
+	if !isConfirmed {
+		return nil
+	}
+	return c.excuse(*due)
+}
+
+// judgeNewDeadline judges a pause or another deadline. A holder's own deadline only follows a time in which he could not act.
+func (c taskChange) judgeNewDeadline() error {
+	t := c.task
+	if c.was.Due == nil || t.Overdue != nil || !givesMoreTime(t.Due, *c.was.Due) {
+		return nil
+	}
+	if !t.Paused && c.isExcused(*c.was.Due) {
+		return c.excuse(*c.was.Due)
+	}
+	if c.wasOverdue() {
+		c.miss(!c.was.Unmanned)
+		c.list()
+	}
+	return nil
+}
+
+// judgeDrop judges a task that ends without an answer.
+func (c taskChange) judgeDrop() error {
+	if !c.wasOverdue() && c.task.Missed == nil {
+		return nil
+	}
+	isAnswered, err := c.isAnsweredByColleague()
+	if isAnswered {
+		c.forget()
+	}
+	if isAnswered || err != nil || !c.wasOverdue() || !c.wasOwed() {
+		return err
+	}
+	c.list()
+	if c.isExcused(*c.was.Due) {
+		return c.excuse(*c.was.Due)
+	}
+	c.miss(true)
+	return nil
+}
+
+// wasOwed reports whether an overdue task that is dropped leaves a delay that nothing else records.
+func (c taskChange) wasOwed() bool {
+	switch c.task.ClosedFor() {
+	case procedure.DropSilent: // the silence is its record
+		return false
+	case procedure.DropTakenBack, procedure.DropSeated: // its answer has been judged, or it never had a holder
+		return false
+	case procedure.DropMoot: // an offer to act has no card, or ends with its deadline
+		return c.was.Card == red && c.event.At.Sub(*c.was.Due) >= oneStep
+	}
+	return true
+}
+
+// isAnsweredByColleague reports whether any one of several could answer, and another has. That answer is then judged for all.
+func (c taskChange) isAnsweredByColleague() (bool, error) {
+	t := c.task
+	if t.Sign != procedure.Any || t.Added != "" {
+		return false, nil
+	}
+	tasks, err := c.tasks.currentItems()
+	for _, it := range tasks {
+		o := &it.value
+		isSameRound := o.Stage == t.Stage && o.Round == t.Round && o.Lane == t.Lane
+		if isSameRound && o.State == record.TaskDone && o.Added == "" {
+			return true, nil
+		}
+	}
+	return false, err
+}
+
+// miss notes that the task has missed the deadline that it had before the event. isHeld is false if nobody could answer it.
+func (c taskChange) miss(isHeld bool) {
+	t, holder := c.task, c.was.Holder
+	if t.State == record.TaskDone {
+		holder = t.Holder
+	}
+	if isHeld && !slices.ContainsFunc(t.LateHolders, holder.IsSame) {
+		t.LateHolders = append(slices.Clip(t.LateHolders), holder)
+	}
+	if t.Missed != nil || c.was.Due == nil {
+		return
+	}
+	t.Missed = &record.Missed{Due: *c.was.Due, Day: c.was.Day}
+	if isHeld {
+		t.Missed.By = holder.Title()
+	}
+	c.countMissed(1)
+}
+
+// excuse takes back that the task and its clock have missed the deadline due. An earlier one that they have missed stays.
+func (c taskChange) excuse(due time.Time) error {
+	if missed := c.task.Missed; missed != nil && missed.Due.Equal(due) {
+		c.forget()
+	}
+	return c.excuseClock(c.task.Clock, due)
+}
+
+// forget makes the task one that has missed no deadline.
+func (c taskChange) forget() {
+	if c.task.Missed != nil {
+		c.countMissed(-1)
+	}
+	c.task.Missed = nil
+	c.task.LateHolders = nil
+}
+
+// chargeHolders counts the delay of each late holder in the reports, as soon as the task has ended or has left him for good.
+func (c taskChange) chargeHolders() {
+	t := c.task
+	beginsAfresh := t.Since != nil && t.Since != c.was.Since
+	var staying []procedure.Holder
+	for _, h := range t.LateHolders {
+		holds := h.IsSame(t.Holder) && !beginsAfresh
+		getsItBack := t.Unfinished() && t.Owner != nil && h.IsSame(*t.Owner)
+		if holds || getsItBack {
+			staying = append(staying, h)
+		} else {
+			c.putLateHolderSpell(c.was, h, c.event)
+		}
+	}
+	t.LateHolders = staying
+	switch {
+	case !slices.ContainsFunc(staying, t.Holder.IsSame):
+	case !t.Unfinished():
+		t.Late = true
+		c.putTaskSpell(t)
+	case t.Paused:
+		t.Card = red
+	}
+}

@@ -1,0 +1,188 @@
+package store_test
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store"
+	"gongzhi/store/storetest"
+)
+
+func (c dueCase) pause(day int) {
+	c.clock(procedure.ClockPaused, day, 1, 10)
+	c.on(day, procedure.TaskRedated, procedure.Redated{Task: c.task})
+}
+
+// extend records on a day that somebody moves the deadline to another.
+func (c dueCase) extend(by procedure.Actor, day, to int) {
+	c.clock(procedure.ClockRedated, day, 1, to)
+	c.Events[len(c.Events)-1].Actor = by
+	c.on(day, procedure.TaskRedated, procedure.Redated{Task: c.task, Due: new(inSeptember(to).End())})
+}
+
+// latenessRoute is what happens to a task that is due on 10 September.
+type latenessRoute struct {
+	name    string
+	wasLate bool
+	counted int // late tasks in the report
+	script  func(dueCase)
+}
+
+func listLatenessRoutes(t *testing.T, b storetest.Bundle) []latenessRoute {
+	engine, operator := procedure.SystemEngine, procedure.Actor{User: "ops", Role: procedure.Operator}
+	other := procedure.Holder{Unit: "XW-02", Role: procedure.StreetOffice}
+	pauses := func(day int) func(dueCase) {
+		return func(c dueCase) {
+			c.pause(day)
+			c.answer(14, false, nil)
+		}
+	}
+	extends := func(by procedure.Actor, day int) func(dueCase) {
+		return func(c dueCase) {
+			c.extend(by, day, 20)
+			c.answer(14, false, nil)
+		}
+	}
+	takesBack := func(answered int) func(dueCase) {
+		return func(c dueCase) {
+			c.answer(answered, answered > 10, nil)
+			c.on(14, procedure.TaskReopened, procedure.Tasked{Task: c.task})
+			c.callOff(14, procedure.DropTakenBack)
+		}
+	}
+	corrects := func(proposal int64, moved int) func(dueCase) {
+		return func(c dueCase) {
+			c.on(12, procedure.CaseCorrected, procedure.Corrected{Amends: procedure.Amends{Version: 2}, Proposal: proposal})
+			c.submitFor(t, b)
+			extends(engine, moved)(c)
+		}
+	}
+	datesBack := func(isConfirmed bool) func(dueCase) {
+		return func(c dueCase) {
+			c.pause(12)
+			if isConfirmed {
+				c.on(14, procedure.CorrectionProposed, procedure.Proposal{Task: c.task})
+			}
+			c.answer(14, false, &procedure.Happened{Day: inSeptember(9)})
+			c.submitFor(t, b)
+		}
+	}
+	return []latenessRoute{
+		{"a late answer", true, 1, func(c dueCase) { c.answer(14, true, nil) }},
+		{"an answer that has waited for the engine", false, 0, func(c dueCase) { c.answer(14, false, nil) }},
+		{"a pause in time", false, 0, pauses(9)},
+		{"a pause afterwards", true, 1, pauses(12)},
+		{"a new period in time", false, 0, extends(engine, 9)},
+		{"a new period afterwards", true, 1, extends(engine, 12)},
+		{"an operator's extension", false, 0, extends(operator, 12)},
+		{"a new calendar", false, 0, extends(procedure.SystemSchedule, 12)},
+		{"a new plan of an election", false, 0, func(c dueCase) {
+			planned := calendar.Deadline{Anchor: inSeptember(12).Start().Add(12 * time.Hour), Due: inSeptember(20).End()}
+			c.on(12, procedure.ClockRedated, procedure.Clocked{Clock: "pay", Deadline: planned})
+			c.on(12, procedure.TaskRedated, procedure.Redated{Task: c.task, Due: &planned.Due})
+		}},
+		{"a confirmed correction", false, 0, corrects(1, 12)},
+		{"a correction alone", true, 1, corrects(0, 12)},
+		{"a new period a day after a correction", true, 1, corrects(1, 13)},
+		{"a correction of the new period", true, 1, func(c dueCase) {
+			c.extend(engine, 11, 15)
+			corrects(1, 12)(c)
+		}},
+		{"a confirmed earlier day in a pause", false, 0, datesBack(true)},
+		{"an earlier day alone in a pause", true, 1, datesBack(false)},
+		{"a timely answer taken back", false, 0, takesBack(9)},
+		{"a late answer taken back", true, 1, takesBack(12)},
+		{"called off in time", false, 0, func(c dueCase) { c.callOff(9, procedure.DropUnneeded) }},
+		{"called off afterwards", true, 1, func(c dueCase) { c.callOff(12, procedure.DropUnneeded) }},
+		{"a withdrawal after too short an extension", true, 1, func(c dueCase) {
+			c.extend(operator, 14, 12)
+			c.callOff(14, procedure.DropCaseEnded)
+		}},
+		{"a silence", false, 1, func(c dueCase) { c.callOff(11, procedure.DropSilent) }},
+		{"an offer that ends", false, 0, func(c dueCase) { c.callOff(12, procedure.DropMoot) }},
+		{"moot after a red card", true, 1, func(c dueCase) {
+			c.on(11, procedure.TaskReminded, procedure.Reminded{Task: c.task, Rung: procedure.RungRed})
+			c.callOff(12, procedure.DropMoot)
+		}},
+		{"blocked in time", false, 0, func(c dueCase) {
+			c.on(9, procedure.TaskBlocked, procedure.Tasked{Task: c.task})
+			c.callOff(12, procedure.DropCaseEnded)
+		}},
+		{"transferred in a pause", true, 1, func(c dueCase) {
+			c.pause(12)
+			c.on(12, procedure.TaskMoved, procedure.Moved{Task: c.task, How: procedure.ActTransfer, Holder: other})
+			c.answer(14, false, nil)
+		}},
+		{"delegated and withdrawn", true, 1, func(c dueCase) {
+			own := &procedure.Redated{Due: new(inSeptember(12).End()), Overdue: &procedure.Overdue{Due: inSeptember(10).End()}}
+			c.on(12, procedure.TaskMoved, procedure.Moved{Task: c.task, How: procedure.ActDelegate, Holder: other, Late: true, Deadline: own})
+			c.callOff(12, procedure.DropCaseEnded)
+		}},
+		{"only the total period ends late", true, 0, func(c dueCase) {
+			c.answer(9, false, nil)
+			c.clock(procedure.ClockStopped, 12, 1, 10)
+		}},
+		{"a display that runs out", false, 0, func(c dueCase) {
+			c.answer(9, false, nil)
+			c.on(9, procedure.WaitOpened, procedure.Waiting{Wait: "1", What: "pay", Court: procedure.Time})
+			c.clock(procedure.ClockStopped, 11, 1, 10)
+		}},
+		{"still paused", true, 0, func(c dueCase) { c.pause(12) }},
+	}
+}
+
+// testLateness: a passed deadline stays missed on every route, also after a rebuild and if an earlier release has written the rows.
+func testLateness(t *testing.T, b storetest.Bundle) {
+	storetest.SaveTree(t, b)
+	ctx, counted := t.Context(), 0
+	for i, route := range listLatenessRoutes(t, b) {
+		c := newDueCase(fmt.Sprintf("XW-ZR-2026-%03d", i+1))
+		storetest.AppendAll(t, b, c.Script)
+		route.script(c)
+		storetest.AppendAll(t, b, c.Script)
+		kase, err := b.Reader().Case(ctx, storetest.Everything, c.Number)
+		require.NoError(t, err)
+		assert.Equal(t, route.wasLate, kase.WasLate, route.name)
+		sums, err := b.SpellSums(ctx, storetest.Everything, calendar.Official(), record.SpellFilter{From: inSeptember(1), To: inSeptember(30)})
+		require.NoError(t, err)
+		late := 0
+		for _, s := range sums {
+			late += s.Late
+			assert.True(t, s.Late == 0 || s.Unit == storetest.StreetA.Unit, route.name)
+		}
+		assert.Equal(t, route.counted, late-counted, route.name)
+		counted = late
+	}
+	overdue, err := b.Reader().DueTasks(ctx, storetest.Everything, record.DueFilter{Column: record.DueOverdue, Now: inSeptember(14).Start(), Limit: 9})
+	require.NoError(t, err)
+	require.Len(t, overdue.Items, 1, "the task that is still paused")
+
+	tables := []string{"cases", "tasks", "deadlines", "spells", "alterations"}
+	requireRebuildKeeps(t, b, tables...)
+	recorded := storetest.Dump(t, b, tables...)
+	storetest.Exec(t, b, `DELETE FROM spells WHERE case_number IN (SELECT number FROM cases WHERE body LIKE '%"was_late"%')`)
+	storetest.Exec(t, b, `DELETE FROM alterations WHERE how = 'deadline_moved'`)
+	storetest.Exec(t, b, `UPDATE cases SET body = replace(replace(body, '"lateness_derived"', '"a"'), '"was_late"', '"b"')`)
+	storetest.Exec(t, b, `UPDATE tasks SET body = replace(body, '"missed"', '"a"')`)
+	storetest.Exec(t, b, `UPDATE deadlines SET body = replace(body, '"missed"', '"a"')`)
+	require.NoError(t, b.DeriveLateness(ctx))
+	storetest.SameDump(t, recorded, storetest.Dump(t, b, tables...))
+	asked := store.CountStatements(ctx, b.Core)
+	require.NoError(t, b.DeriveLateness(ctx))
+	require.LessOrEqual(t, asked.Load(), int64(1), "no case is folded twice")
+}
+
+// A start must not read all cases.
+func TestPlanOfLateness(t *testing.T) {
+	t.Parallel()
+	s := storetest.Open(t)
+	steps := store.QueryPlans(t, s.Core, func() { require.NoError(t, s.DeriveLateness(t.Context())) })
+	require.Regexp(t, `INDEX cases_without_lateness`, steps)
+}

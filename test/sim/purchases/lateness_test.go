@@ -1,0 +1,101 @@
+package purchases
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/cases"
+	"gongzhi/procedure"
+	"gongzhi/test/sim"
+	"gongzhi/test/sim/definitions"
+)
+
+// missPayment returns a purchase with a contract whose payment is four days overdue, and the day of that payment.
+func (s scriptedSmall) missPayment() (*sim.Case, calendar.Date) {
+	s.w.Model.Mixed = true // so that the rules on time are checked
+	from := s.w.Today().AddDays(20)
+	c := s.file(40_000, sim.Object{"version": 2, "quotes": otherQuotes(41_000, 42_000), "from": from.String(), "until": from.String()})
+	s.answer(c, "approval", "agree", nil).Must()
+	s.answer(c, "meeting", "agree", nil).Must()
+	s.task(c, "signing")
+	s.answer(c, "signing", "submit", sim.Object{"signed_on": s.w.Today().String(), "contract_no": "HT-7"}).Must()
+	s.w.Advance(from.End().Add(9 * time.Hour))
+	s.acceptInBook(c)
+	day := s.contractOf(c).Stages[0].PayBy
+	s.w.Advance(day.AddDays(4).Start().Add(9 * time.Hour))
+	return c, day
+}
+
+func (s scriptedSmall) acceptInBook(c *sim.Case) {
+	s.enter(s.clerk(), c, "acceptance", acceptanceOf(1, sim.Object{"verdict": "passed"})).Must()
+}
+
+func TestLateness_APaymentKeepsItsDayUntilTheHeadAgrees(t *testing.T) {
+	playSmall(t, func(s scriptedSmall) {
+		c, day := s.missPayment()
+		s.enter(s.clerk(), c, "undo", sim.Object{"seq": 2, "why": "日期写错"}).Must()
+		s.acceptInBook(c)
+		require.Equal(t, day.String(), s.task(c, "performance").Day)
+		require.Equal(t, procedure.CardRed, c.Case.Card)
+		require.Contains(t, s.contractOf(c).Dues[0].Note, "已逾期 4 日")
+		require.Contains(t, string(s.w.Auditor.Get("/cases?altered=deadline_moved").Must().Body), c.Number)
+
+		head, review := s.w.Actor(s.street, procedure.StreetHead), sim.Object{"seq": 4, "approved": true}
+		require.Contains(t, string(head.Get("/contracts/reviews").Must().Body), "HT-7")
+		require.Equal(t, 403, s.enter(s.w.Appoint(s.street, procedure.StreetOffice), c, "review", review).Status)
+		s.enter(head, c, "review", review).Must()
+		book := s.contractOf(c)
+		require.False(t, book.Dues[0].Late)
+		require.Empty(t, book.Missed)
+		s.answer(c, "performance", "booked", sim.Object{"pay_by": book.Stages[0].PayBy.String()}).Must()
+		require.Equal(t, book.Stages[0].PayBy.String(), s.task(c, "performance").Day)
+	})
+}
+
+func TestLateness_APaymentKeepsItsDayInANewBook(t *testing.T) {
+	playSmall(t, func(s scriptedSmall) {
+		c, day := s.missPayment()
+		book := s.contractOf(c)
+		s.clerk().Post("/contracts/"+book.ID+"/entries", sim.Object{"void": sim.Object{"why": "登记错了"}}).Must()
+		book.Terms.Provider.Code = scriptedFirms[0].code
+		s.clerk().Post("/contracts", book.Terms).Must()
+		s.acceptInBook(c)
+		require.Equal(t, day, s.contractOf(c).Stages[0].PayBy)
+	})
+}
+
+func TestLateness_AMovedDayOfPaymentIsNoticed(t *testing.T) {
+	playSmall(t, func(s scriptedSmall) {
+		c, _ := s.missPayment()
+		s.enter(s.clerk(), c, "undo", sim.Object{"seq": 2, "why": "日期写错"}).Must()
+		sim.PlantedFault{On: "GET /contracts/", From: `"pay_by":"\d+`, To: `"pay_by":"2040`}.Plant(c)
+		require.Contains(t, sim.ViolationsOf(s.w, func() { s.acceptInBook(c) }), "time.payment")
+	})
+}
+
+func TestLateness_SurvivesAnotherTopicAndTakingBack(t *testing.T) {
+	playSmall(t, func(s scriptedSmall) {
+		w := s.w
+		w.Model.Mixed = true // so that the rules on time are checked
+		urgent, _ := definitions.FileReport(w, sim.Object{"topic": "紧急"})
+		w.Advance(w.Now().Add(25 * time.Hour))
+		revision := sim.Reply{Opinion: "类别选错了。", Form: sim.Object{"topic": "其他"}}
+		sim.SendAnswer(urgent, urgent.OpenTasks()[0].Stage, "revise", revision).Must()
+		total := procedure.First(urgent.Deadlines, func(d cases.DeadlineView) bool { return d.Clock == "total" })
+		require.True(t, total.Deadline.Deadline.Due.After(w.Now()), "the remaining work has a new period")
+		require.Equal(t, "已超期", total.StateName)
+
+		c := s.file(3000, nil)
+		head, approval := w.Actor(s.street, procedure.StreetHead), s.task(c, "approval")
+		w.Advance(w.Now().AddDate(0, 0, 1))
+		sim.Say(head, approval.ID, procedure.Agree).Must()
+		next := c.OpenTasks()[0]
+		w.Advance(next.Due.Add(9 * time.Hour))
+		sim.Act(head, approval.ID, sim.Object{"action": procedure.ActTakeBack, "opinion": "再看看。"}).Must()
+		require.True(t, c.TaskByID(next.ID).Late)
+		require.False(t, c.TaskByID(approval.ID).Late)
+	})
+}

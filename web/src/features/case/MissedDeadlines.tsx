@@ -1,0 +1,27 @@
+import type { CaseDetail } from "../../api/types";
+import { hourOf, shortDay } from "../../lib/dates";
+
+/** Lists the deadlines that a case has missed, whatever has become of them. A period that a task names is not listed again. */
+export function MissedDeadlines({ detail }: { detail: Pick<CaseDetail, "tasks" | "deadlines"> }) {
+  const tasks = detail.tasks.filter((t) => t.missed);
+  const periods = (detail.deadlines ?? []).filter((d) => !tasks.some((t) => t.clock === d.clock));
+  const lines = [...periods.map((d) => ({ ...d, id: d.clock })), ...tasks].flatMap(({ id, title, missed }) =>
+    missed ? [{ id, title, ...missed }] : [],
+  );
+  if (lines.length === 0) {
+    return null;
+  }
+  return (
+    <details className="panel panel-pad" open={lines.length <= 3}>
+      <summary>曾经超期 {lines.length} 项</summary>
+      <ul>
+        {lines.map((l) => (
+          <li key={l.id}>
+            {l.title}：{shortDay(l.day)}
+            {hourOf(l.due)}到期{l.by && `，当时在 ${l.by} 手上`}
+          </li>
+        ))}
+      </ul>
+    </details>
+  );
+}

@@ -92,14 +92,15 @@ func testIndicatorTimely(t *testing.T, b storetest.Bundle) {
 	late := open(2, osmanthus, endOf(time.September, 2))
 	s.SetDay(time.September, 4, 9).AnswerTask(late, "办理", osmanthus, true)
 	s.Add(procedure.TaskClosed, procedure.SystemClock, "", procedure.Dropped{Task: open(5, osmanthus, endOf(time.September, 5)), Cause: procedure.DropSilent, Why: procedure.WhySilent})
-	open(6, osmanthus, endOf(time.September, 7))
+	paused := open(6, osmanthus, endOf(time.September, 7))
 	s.AnswerTask(open(7, storetest.StreetB, endOf(time.September, 9)), "办理", storetest.StreetB, false)
 	// Not looked at: what is not due yet, what has no deadline, and what was dropped in time.
 	open(8, osmanthus, endOf(time.September, 25))
 	s.AnswerTask(open(9, osmanthus, nil), "办理", osmanthus, false)
 	s.Add(procedure.TaskClosed, procedure.SystemEngine, "", procedure.Dropped{Task: open(10, osmanthus, endOf(time.September, 11)), Why: "办件已撤销"})
-	// No way out of being late: the next month, handing the task on, or withdrawing the case.
+	// No way out of being late: the next month, a pause, handing the task on, or withdrawing the case.
 	open(11, osmanthus, endOf(time.August, 31))
+	s.Add(procedure.TaskRedated, procedure.SystemEngine, "", procedure.Redated{Task: paused})
 	handed, dropped := open(12, osmanthus, endOf(time.September, 12)), open(13, osmanthus, endOf(time.September, 13))
 	s.SetDay(time.September, 14, 9).Add(procedure.TaskMoved, storetest.Officer, "", procedure.Moved{Task: handed, How: procedure.ActTransfer, Holder: storetest.StreetB, Late: true})
 	s.SetDay(time.September, 15, 9).AnswerTask(handed, "办理", storetest.StreetB, false)

@@ -50,7 +50,7 @@ func TestLateness_APaymentKeepsItsDayUntilTheHeadAgrees(t *testing.T) {
 		book := s.contractOf(c)
 		require.False(t, book.Dues[0].Late)
 		require.Empty(t, book.Missed)
-		s.answer(c, "performance", "booked", sim.Object{"pay_by": book.Stages[0].PayBy.String()}).Must()
+		s.answer(c, "performance", "booked", sim.Object{}).Must()
 		require.Equal(t, book.Stages[0].PayBy.String(), s.task(c, "performance").Day)
 	})
 }
@@ -80,9 +80,9 @@ func TestLateness_SurvivesAnotherTopicAndTakingBack(t *testing.T) {
 	playSmall(t, func(s scriptedSmall) {
 		w := s.w
 		w.Model.Mixed = true // so that the rules on time are checked
-		urgent, _ := definitions.FileReport(w, sim.Object{"topic": "紧急"})
+		urgent, _ := definitions.FileReport(w, sim.Object{"topic": "井盖缺失等安全隐患"})
 		w.Advance(w.Now().Add(25 * time.Hour))
-		revision := sim.Reply{Opinion: "类别选错了。", Form: sim.Object{"topic": "其他"}}
+		revision := sim.Reply{Opinion: "类别选错了。", Form: sim.WholeForm(urgent, sim.Object{"topic": "其他"})}
 		sim.SendAnswer(urgent, urgent.OpenTasks()[0].Stage, "revise", revision).Must()
 		total := procedure.First(urgent.Deadlines, func(d cases.DeadlineView) bool { return d.Clock == "total" })
 		require.True(t, total.Deadline.Deadline.Due.After(w.Now()), "the remaining work has a new period")

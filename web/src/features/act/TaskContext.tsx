@@ -27,7 +27,9 @@ export function TaskRequest({ task }: { task: Task }) {
           {due && `：期限是${due}`}。
         </span>
       )}
-      {!late && task.missed && !task.overdue && <span className="act-late">原来的期限是{shortDay(task.missed.day)}，已经记为超期。</span>}
+      {!late && task.missed && !task.overdue && (
+        <span className="act-late">原来的期限是{shortDay(task.missed.day)}，已经记为超期。</span>
+      )}
     </section>
   );
 }

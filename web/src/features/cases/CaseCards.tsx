@@ -18,7 +18,7 @@ export function CaseCards({ rows }: { rows: Case[] }) {
           </p>
           <p className="row">
             <StateTag state={c.state} name={c.state_name} />
-<WasLateTag of={c} />
+            <WasLateTag of={c} />
             {!c.closed_at && <span className="muted">{stepOf(c)}</span>}
           </p>
           <div className="case-card-two">

@@ -73,7 +73,9 @@ function View({ of: c }: { of: Contract }) {
       <Ended of={c} />
       <Notes of={c} onDo={setDoing} />
       <Dues of={c} />
-{c.missed?.map((text) => <Alert key={text} type="warning" showIcon title={text} />)}
+      {c.missed?.map((text) => (
+        <Alert key={text} type="warning" showIcon title={text} />
+      ))}
       <Stages of={c} onDo={setDoing} />
       <div className="contract-columns">
         <Money of={c} onDo={setDoing} />
@@ -134,13 +136,15 @@ function Notes({ of: c, onDo }: { of: Contract; onDo: (d: EntryTarget) => void }
               l.review ? (
                 <Button
                   type="primary"
-                  onClick={() => onDo({ kind: "review", seq: l.seq, text: `${l.postpones ?? ""}${l.text}${l.demands ?? ""}` })}
+                  onClick={() =>
+                    onDo({ kind: "review", seq: l.seq, text: `${l.postpones ?? ""}${l.text}${l.demands ?? ""}` })
+                  }
                 >
                   {reviewTitle(c, l.seq)}
                 </Button>
               ) : l.postpones ? (
-"等街道负责人或者区政府办复核。不用等复核，现在就可以支付。"
-) : l.write_off ? (
+                "等街道负责人或者区政府办复核。不用等复核，现在就可以支付。"
+              ) : l.write_off ? (
                 "等街道负责人或者区政府办复核。"
               ) : isAgreement(c, l.seq) ? (
                 "等街道负责人或者区政府办复核，同意以后才能支付补充的部分。"

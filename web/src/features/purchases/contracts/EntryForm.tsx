@@ -283,9 +283,7 @@ function Fields({ of: c, target }: { of: Contract; target: EntryTarget }) {
         </>
       );
     case "review":
-      return (
-        <ReviewFields text={target.text} against={reviewPapers(c, target.seq)} />
-      );
+      return <ReviewFields text={target.text} against={reviewPapers(c, target.seq)} />;
     case "void":
       return (
         <>

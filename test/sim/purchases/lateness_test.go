@@ -80,22 +80,26 @@ func TestLateness_SurvivesAnotherTopicAndTakingBack(t *testing.T) {
 	playSmall(t, func(s scriptedSmall) {
 		w := s.w
 		w.Model.Mixed = true // so that the rules on time are checked
-		urgent, _ := definitions.FileReport(w, sim.Object{"topic": "井盖缺失等安全隐患"})
+		c, hotline := definitions.FileReport(w, sim.Object{"topic": "井盖缺失等安全隐患"})
 		w.Advance(w.Now().Add(25 * time.Hour))
-		revision := sim.Reply{Opinion: "类别选错了。", Form: sim.WholeForm(urgent, sim.Object{"topic": "其他"})}
-		sim.SendAnswer(urgent, urgent.OpenTasks()[0].Stage, "revise", revision).Must()
-		total := procedure.First(urgent.Deadlines, func(d cases.DeadlineView) bool { return d.Clock == "total" })
+		revision := sim.Reply{Opinion: "类别选错了。", Form: sim.WholeForm(c, sim.Object{"topic": "其他"})}
+		sim.SendAnswer(c, c.OpenTasks()[0].Stage, "revise", revision).Must()
+		total := procedure.First(c.Deadlines, func(d cases.DeadlineView) bool { return d.Clock == "total" })
 		require.True(t, total.Deadline.Deadline.Due.After(w.Now()), "the remaining work has a new period")
 		require.Equal(t, "已超期", total.StateName)
 
-		c := s.file(3000, nil)
-		head, approval := w.Actor(s.street, procedure.StreetHead), s.task(c, "approval")
-		w.Advance(w.Now().AddDate(0, 0, 1))
-		sim.Say(head, approval.ID, procedure.Agree).Must()
-		next := c.OpenTasks()[0]
-		w.Advance(next.Due.Add(9 * time.Hour))
-		sim.Act(head, approval.ID, sim.Object{"action": procedure.ActTakeBack, "opinion": "再看看。"}).Must()
-		require.True(t, c.TaskByID(next.ID).Late)
-		require.False(t, c.TaskByID(approval.ID).Late)
+		for !c.At("dispatch") {
+			sim.SendAnswer(c, c.OpenTasks()[0].Stage, "up", sim.Reply{Opinion: "办不了。"}).Must()
+		}
+		handler := w.Actor(sim.StatisticsBureau, procedure.DepartmentClerk)
+		target := sim.Object{"unit": handler.Unit, "role": handler.Role}
+		sim.Act(hotline, c.OpenTasks()[0].ID, sim.Object{"action": "answer", "answer": "assign", "target": target}).Must()
+		receipt := c.OpenTasks()[0]
+		sim.Say(handler, receipt.ID, "sign").Must()
+		work := c.OpenTasks()[0]
+		w.Advance(work.Due.Add(9 * time.Hour))
+		sim.Act(handler, receipt.ID, sim.Object{"action": procedure.ActTakeBack, "opinion": "再看看。"}).Must()
+		require.True(t, c.TaskByID(work.ID).Late)
+		require.False(t, c.TaskByID(receipt.ID).Late)
 	})
 }

@@ -184,6 +184,8 @@ func describeReviewed(b *contracts.Book, e contracts.Entry) string {
 	switch {
 	case !b.NeedsHead(e.Seq):
 		return "增加的年度预算"
+	case b.Postpones(e.Seq):
+		return "推后的付款期限"
 	case e.Seq != contracts.Registration:
 		return e.What()
 	case b.Case != "":

@@ -103,3 +103,21 @@ func TestLateness_SurvivesAnotherTopicAndTakingBack(t *testing.T) {
 		require.False(t, c.TaskByID(receipt.ID).Late)
 	})
 }
+
+func TestLateness_InAPauseIsTakenBackByTheSuperior(t *testing.T) {
+	playSmall(t, func(s scriptedSmall) {
+		w := s.w
+		c, hotline := definitions.FileReport(w, nil)
+		sim.SendAnswer(c, "grid", "up", sim.Reply{Opinion: "办不了。"}).Must()
+		day := w.Today().String()
+		w.Advance(w.Now().AddDate(0, 0, 30))
+		task := c.OpenTasks()[0]
+		c.Act(hotline, sim.Object{"action": procedure.ActPause, "ground": "review", "opinion": "请专家评审。"}).Must()
+		w.Observe()
+		require.NotNil(t, c.TaskByID(task.ID).Missed)
+		sim.SendAnswer(c, task.Stage, "solved", sim.Reply{Opinion: "已经办了。", Happened: day}).Must()
+		require.True(t, c.At(procedure.ConfirmationStage))
+		sim.ConfirmCorrection(c)
+		require.Nil(t, c.TaskByID(task.ID).Missed)
+	})
+}

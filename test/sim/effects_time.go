@@ -79,6 +79,8 @@ func (a *effectsAudit) checkDaysDue() {
 		isOwn := a.Stage(t.Stage).Basis.Tag == "D" && t.Basis.Tag == "" && t.Overdue == nil && !a.Procedure.Defined
 		// A resignation counts as accepted on its day, and that of another ballot is the last on which it may be held.
 		decidesResult := a.Case.Case.Kind == departure.Kind || t.Stage == election.Arrange.Name
+		// Polls are held on days off, and these tasks hold them up.
+		decidesResult = decidesResult || t.Stage == election.Renomination.Name || t.Stage == election.PollRuling.Name
 		// A client that chooses no reports gets the tasks of earlier releases, which end with their periods.
 		isFormer := a.Case.Case.Kind == "admission" && t.Stage == "progress" && !a.isOrderedReport(t.Stage)
 		if isOwn && !decidesResult && !isFormer && isInDays && holidaysKnown(last) && !IsWorkingDay(last) {

@@ -43,6 +43,7 @@ func TestHeldUp_TheStreetAndTheResidentsAreTold(t *testing.T) {
 		e.do(e.street, "revetting", "agree", nil)
 		require.Contains(t, e.residentsPage(), "暂不投票")
 		e.do(e.street, "new_day", "submit", sim.Object{"day": "2026-11-29"})
+		e.street.Post("/cases/"+e.Number+"/forecast", sim.Object{"assumed": []sim.Object{}}).Must()
 		require.NotContains(t, e.residentsPage(), "暂不投票")
 	})
 }
@@ -66,5 +67,6 @@ func TestHeldUp_AWithdrawalOnTheDayClosesThePoll(t *testing.T) {
 		e.decided(e.organiser, "early_leave", sim.Object{"withdrawn": []string{"主乙"}})
 		require.Contains(t, e.residentsPage(), "暂不投票")
 		require.Contains(t, e.streetsMessages(), "投票不能开始")
+		e.street.Post("/cases/"+e.Number+"/forecast", sim.Object{"assumed": []sim.Object{}}).Must()
 	})
 }

@@ -60,7 +60,7 @@ func TestAdmissionFigures(t *testing.T) {
 		require.Equal(t, w.tag, f.Source.Tag, key)
 		require.Equal(t, w.fixed, f.Fixed, key)
 	}
-	require.Len(t, p.Unconfirmed(), 11, "every default is shown to be confirmed locally")
+	require.Len(t, p.Unconfirmed(), 12, "every default is shown to be confirmed locally")
 	for _, f := range p.Unconfirmed() {
 		require.Equal(t, Default, f.Source.Tag)
 	}

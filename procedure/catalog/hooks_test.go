@@ -30,7 +30,7 @@ func unsetFields[T any](all map[procedure.Kind]T) (names []string) {
 func TestEveryFunctionServesSomeProcedure(t *testing.T) {
 	t.Parallel()
 	intakes := Intakes(nil)
-	require.Equal(t, []string{"Concerned"}, unsetFields(intakes), "only definitions have it")
+	require.Equal(t, []string{"Concerned", "Tiers"}, unsetFields(intakes), "only definitions have them")
 	published, err := flow.Publish(flow.Template(flow.Templates()[0]).Text(), "XW", "defined", 1)
 	require.NoError(t, err)
 	intakes["defined"] = published.Intake(nil)

@@ -25,7 +25,7 @@ var narrowed = []string{
 	"feedback.receivedInput.State", "flow.End.State", "flow.Field.Level",
 	"flow.Gap.Unit", "notifyapi.ChannelView.Channel", "notifyapi.ChoiceInput.Channels",
 	"notifyapi.ChoiceView.Channels", "ops.Incident.State", "opsapi.BatchCases.State",
-	"opsapi.BatchIncidents.State", "opsapi.BatchOrder.Remedy", "record.CustomPost.Level",
+	"opsapi.BatchIncidents.State", "opsapi.BatchOrder.Remedy", "opsapi.CaseRemedyOrder.Remedy", "record.CustomPost.Level",
 	"admin.CustomPostView.ProposedLevels", "flow.Who.Leader", "procedure.Seat.Leader",
 	"flow.Answer.Means", "flow.Wording.Means", // only the checker uses mayGrant
 }

@@ -301,7 +301,7 @@ func testEarlyInDigest(t *testing.T, b storetest.Bundle) {
 	choice.Digest = true
 	require.NoError(t, b.SaveNotifyChoice(t.Context(), "li", choice))
 	s := storetest.NewScript("XW-ZR-2026-001")
-	s.Remind(dueOn(s, storetest.Office, 8), procedure.RungEarly)
+	s.Remind(dueOn(s, storetest.Office, 18), procedure.RungEarly)
 	storetest.AppendAll(t, b, s)
 	var sent []string
 	for day := 1; day <= 4; day++ {

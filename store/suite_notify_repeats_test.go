@@ -15,14 +15,14 @@ import (
 func testOneWarning(t *testing.T, b storetest.Bundle) {
 	m := newMornings(t, b)
 	s := storetest.NewScript("XW-ZR-2026-001")
-	same, moved := dueOn(s, firstDirector, 8), dueOn(s, secondDirector, 8)
+	same, moved := dueOn(s, firstDirector, 11), dueOn(s, secondDirector, 11)
 	s.Remind(same, procedure.RungEarly)
 	s.Remind(moved, procedure.RungEarly)
 	storetest.AppendAll(t, b, s)
 	m.runDays(1, 1)
 
 	m.appoint("zhao", firstDirector)
-	later := calendar.Date{Year: 2026, Month: 9, Day: 9}
+	later := calendar.Date{Year: 2026, Month: 9, Day: 14}
 	s.Add(procedure.TaskRedated, storetest.Officer, "", procedure.Redated{Task: moved, Due: new(later.End()), Day: later.String()})
 	s.Remind(same, procedure.RungYellow)
 	s.Remind(moved, procedure.RungYellow)
@@ -34,6 +34,26 @@ func testOneWarning(t *testing.T, b storetest.Bundle) {
 	require.Len(t, m.days("gui", notify.Due), 1)
 	require.Len(t, m.days("zhao", notify.Yellow), 1, "he is new in the post")
 	require.Len(t, m.days("yin", notify.Yellow), 1, "his deadline has moved")
+}
+
+// testShortNotice: a request that leaves seven working days is the warning of those who have got it.
+func testShortNotice(t *testing.T, b storetest.Bundle) {
+	m := newMornings(t, b)
+	s := storetest.NewScript("XW-ZR-2026-001")
+	task := dueOn(s, firstDirector, 10)
+	s.Remind(task, procedure.RungEarly)
+	storetest.AppendAll(t, b, s)
+	m.runDays(1, 1)
+
+	m.appoint("zhao", firstDirector)
+	s.SetDay(9, 9, 9).Remind(task, procedure.RungYellow)
+	s.SetDay(9, 10, 9).Remind(task, procedure.RungDue)
+	storetest.AppendAll(t, b, s)
+	m.runDays(9, 10)
+	require.Empty(t, m.days("gui", notify.Early))
+	require.Empty(t, m.days("gui", notify.Yellow))
+	require.Equal(t, []int{10}, m.days("gui", notify.Due))
+	require.Equal(t, []int{9}, m.days("zhao", notify.Yellow), "he has not got the request")
 }
 
 // testPaymentReminders: after its first week, a payment is reminded of daily only if the law sets its day.

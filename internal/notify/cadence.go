@@ -10,13 +10,22 @@ import (
 
 // This file decides how often a request is repeated. Events and timers do not depend on it.
 
-// dailyWorkdays is for how many working days after its last day everything is reminded of daily.
+// dailyWorkdays is for how many working days everything is reminded of daily. Its last day is the first of them.
 const dailyWorkdays = 5
+
+// shortNoticeWorkdays is the longest time before a deadline in which a request also serves as the warning.
+const shortNoticeWorkdays = 7
+
+// isShortNotice reports whether a request arrives so shortly before its last day that a warning would only repeat it.
+func isShortNotice(cal *calendar.Calendar, asked time.Time, lastDay calendar.Date) bool {
+	limit, _ := cal.AddWorkdays(calendar.DateOf(asked), shortNoticeWorkdays)
+	return !lastDay.After(limit)
+}
 
 // IsReminderDay reports whether somebody who owes something by lastDay is reminded of it on the working day today. He is on each
 // working day for a week, and then on the first one of each week. What is pressing stays daily.
 func IsReminderDay(cal *calendar.Calendar, lastDay, today calendar.Date, pressing bool) bool {
-	isInFirstWeek := cal.WorkdaysBetween(lastDay, today) <= dailyWorkdays
+	isInFirstWeek := cal.WorkdaysBetween(lastDay, today) < dailyWorkdays
 	beginsWeek := cal.WorkdaysBetween(mondayOf(today).AddDays(-1), today) == 1
 	return pressing || isInFirstWeek || beginsWeek
 }
@@ -24,14 +33,25 @@ func IsReminderDay(cal *calendar.Calendar, lastDay, today calendar.Date, pressin
 // IsWarning reports whether m announces the deadline of a task in advance.
 func (m Message) IsWarning() bool { return m.Task != "" && (m.Kind == Early || m.Kind == Yellow) }
 
+// servesAsWarning reports whether m hands somebody a task at short notice. An emergency keeps its separate warning, and so does a
+// deadline with a time of day.
+func (m Message) servesAsWarning(cal *calendar.Calendar) bool {
+	isRequest := m.Kind == Opened || m.Kind == Moved || m.Kind == Reopened
+	if !isRequest || m.Emergency {
+		return false
+	}
+	lastDay, err := calendar.ParseDate(m.Day)
+	return err == nil && isShortNotice(cal, m.At, lastDay)
+}
+
 // Warnings remembers who has been warned of which deadline. A new holder is warned too, and so is a holder whose deadline has moved.
 type Warnings map[warning]bool
 
 type warning struct{ task, day, user string }
 
-// Add remembers d if it is a warning.
-func (all Warnings) Add(d Delivery) {
-	if d.Message.IsWarning() {
+// Add remembers d if it is a warning, or serves as one.
+func (all Warnings) Add(d Delivery, cal *calendar.Calendar) {
+	if d.Message.IsWarning() || d.Message.servesAsWarning(cal) {
 		all[warning{d.Task, d.Message.Day, d.Person.User}] = true
 	}
 }

@@ -159,9 +159,14 @@ func (m DigestInput) hasOwnReminder(i awaited.Item) bool {
 	return i.Deadline && (i.Day == m.today() || calendar.DateOf(i.Due) == m.today())
 }
 
-// needsDigest reports whether an item is a reason for today's digest.
+// needsDigest reports whether an item is a reason for today's digest. Unless it is pressing, a red card from a day off counts as the
+// reminder of the next working day, on which its holder finds it.
 func (m DigestInput) needsDigest(i awaited.Item) bool {
 	pressing := i.Pressing || m.Cases[i.Case].IsEmergency()
+	hasNewRedCard := i.Deadline && m.Calendar.WorkdaysBetween(calendar.DateOf(i.Due).AddDays(-1), m.today()) == 1
+	if hasNewRedCard && !pressing {
+		return false
+	}
 	return !m.hasOwnReminder(i) && IsReminderDay(m.Calendar, i.Day, m.today(), pressing)
 }
 

@@ -32,6 +32,10 @@ func DutyMessages(d awaited.Duty, cal *calendar.Calendar, now time.Time) (list [
 	}
 	rung := d.Rung(cal, now)
 	kind := chooseDutyKind(d, rung)
+	asksEveryHolder := !d.Announced && d.Author == ""
+	if kind == Early && asksEveryHolder && isShortNotice(cal, d.Since, d.Day) {
+		kind = Opened // the request serves as the warning
+	}
 	if kind == Opened && d.Author != "" {
 		m.Except = append(slices.Clip(m.Except), d.Author)
 	}

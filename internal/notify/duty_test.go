@@ -23,6 +23,8 @@ func TestDutyMessages(t *testing.T) {
 	}{
 		"announced": {func(d *awaited.Duty) { d.Announced = true }, []string{"09-10 09 early", due, red, escalated}},
 		"contract":  {func(d *awaited.Duty) { d.Contract, d.RemindOn = "c1", friday.AddDays(-7) }, []string{opened, "09-04 09 owing", due, red, escalated}},
+		"recent":    {func(d *awaited.Duty) { d.Since = friday.AddDays(-9).Start() }, []string{opened, due, red, escalated}},
+		"older":     {func(d *awaited.Duty) { d.Since = friday.AddDays(-10).Start() }, []string{opened, "09-10 09 early", due, red, escalated}},
 		"expected":  {func(d *awaited.Duty) { d.HasDeadline = false }, []string{opened}},
 		"vacant":    {func(d *awaited.Duty) { d.Vacant = true }, []string{escalated}},
 		"suspended": {func(d *awaited.Duty) { d.Case.Suspended = &procedure.Suspension{} }, nil},

@@ -24,6 +24,10 @@ func (s *Store) FanOut(ctx context.Context, t notify.Tick) (notify.Fanned, error
 	if err != nil {
 		return out, err
 	}
+	cal, err := s.core.Calendar(ctx, "")
+	if err != nil {
+		return out, err
+	}
 	err = s.db.Script(ctx, func(c *db.Script) error {
 		out = notify.Fanned{}
 		last, err := s.lockOutbox(c.TX)
@@ -39,7 +43,7 @@ func (s *Store) FanOut(ctx context.Context, t notify.Tick) (notify.Fanned, error
 			_, known := mobiles[m.Case]
 			return m.Kind.ForResident() && t.IsConfigured(notify.SMS) && !known
 		})
-		f := fanOut{tick: t, day: calendar.DateOf(t.Case).String(), last: last, made: map[string]bool{}}
+		f := fanOut{tick: t, calendar: cal, day: calendar.DateOf(t.Case).String(), last: last, made: map[string]bool{}}
 		if len(messages) > 0 {
 			if err := f.prepare(s.Reader, c.TX, messages); err != nil {
 				return err
@@ -100,6 +104,7 @@ func pendingMessages(tx *gorm.DB) ([]notify.Message, error) {
 // fanOut is the state of one transaction of FanOut.
 type fanOut struct {
 	tick      notify.Tick
+	calendar  *calendar.Calendar
 	day       string
 	people    *audience
 	choices   map[string]notify.Choice
@@ -140,7 +145,7 @@ func (f *fanOut) prepare(r *Reader, tx *gorm.DB, messages []notify.Message) erro
 	if f.salts, err = readDeliverySalts(tx, messages); err != nil {
 		return err
 	}
-	if f.warnings, err = readWarnings(tx, messages); err != nil {
+	if f.warnings, err = readWarnings(tx, messages, f.calendar); err != nil {
 		return err
 	}
 	f.templates, err = loadTemplates(tx)
@@ -192,7 +197,7 @@ func (f *fanOut) add(d notify.Delivery) error {
 		return nil
 	}
 	f.made[d.ID] = true
-	f.warnings.Add(d)
+	f.warnings.Add(d, f.calendar)
 	f.last++
 	row, err := newDeliveryRow(d, f.last, f.tick.Engine)
 	f.rows = append(f.rows, row)

@@ -5,12 +5,13 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongzhi/calendar"
 	"gongzhi/internal/notify"
 	"gongzhi/store/db"
 )
 
 // readWarnings returns the warnings that were delivered earlier about the tasks of which some messages warn.
-func readWarnings(tx *gorm.DB, messages []notify.Message) (notify.Warnings, error) {
+func readWarnings(tx *gorm.DB, messages []notify.Message, cal *calendar.Calendar) (notify.Warnings, error) {
 	warnings := notify.Warnings{}
 	var tasks []string
 	for _, m := range messages {
@@ -22,14 +23,13 @@ func readWarnings(tx *gorm.DB, messages []notify.Message) (notify.Warnings, erro
 		return warnings, nil
 	}
 	var rows []deliveryRow
-	err := tx.Raw("SELECT * FROM deliveries WHERE task IN ? AND channel = 'inapp' AND kind IN (?, ?)",
-		db.Padded(tasks), string(notify.Early), string(notify.Yellow)).Scan(&rows).Error
+	err := tx.Raw("SELECT * FROM deliveries WHERE task IN ? AND channel = 'inapp'", db.Padded(tasks)).Scan(&rows).Error
 	if err != nil {
 		return nil, fmt.Errorf("read the earlier warnings: %w", err)
 	}
 	deliveries, err := db.Convert(rows, deliveryRow.delivery)
 	for _, d := range deliveries {
-		warnings.Add(d)
+		warnings.Add(d, cal)
 	}
 	return warnings, err
 }

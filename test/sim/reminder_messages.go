@@ -63,9 +63,19 @@ type messageAudit struct {
 }
 
 // warnedOf is a person with the deadline of a task. He gets one message ahead of it: the early reminder, or else the yellow card.
+// A request at short notice may replace both.
 type warnedOf struct {
 	user, task string
 	due        int64
+}
+
+// isShortNotice reports whether d has handed the person the task at most seven working days before its last day.
+func (of warnedOf) isShortNotice(d notifyapi.DeliveryView) bool {
+	isRequest := d.Kind == notify.Opened || d.Kind == notify.Moved || d.Kind == notify.Reopened
+	if !isRequest || d.User != of.user || d.Task != of.task {
+		return false
+	}
+	return of.due <= AddWorkingDays(calendar.DateOf(d.At), 7).End().Unix()
 }
 
 func newMessageAudit(c *Case) *messageAudit {
@@ -137,7 +147,8 @@ func (m *messageAudit) compare() {
 	warned := map[warnedOf]bool{}
 	knowsResult := map[string]bool{} // by user
 	kinds := append(slices.Collect(maps.Values(reminderMessageKinds)), notify.Lapsed)
-	for _, d := range m.c.listDeliveries() {
+	deliveries := m.c.listDeliveries()
+	for _, d := range deliveries {
 		if d.Kind == notify.Decided || d.Kind == notify.Closed || d.Kind == notify.Ended {
 			knowsResult[d.User] = true
 		}
@@ -157,7 +168,9 @@ func (m *messageAudit) compare() {
 		}
 	}
 	for _, key := range slices.Sorted(maps.Keys(m.required)) {
-		if m.required[key] && !delivered[key] && !warned[m.warnings[key]] {
+		of, isWarning := m.warnings[key]
+		isReplaced := isWarning && (warned[of] || slices.ContainsFunc(deliveries, of.isShortNotice))
+		if m.required[key] && !delivered[key] && !isReplaced {
 			m.c.Failf("message.missing", "the message %s is not delivered", key)
 		}
 	}

@@ -26,8 +26,8 @@ const (
 	maxExpectedDays = 60
 	// toldWithinDays after the last day another person has heard of the task. A weekly message may take so long.
 	toldWithinDays = 6
-	// dailyDays after the last day every holder is reminded daily.
-	dailyDays = 5
+	// dailyDays after the last day every holder is reminded daily. With that day they make a week.
+	dailyDays = 4
 	// longestWeek is the most days between two weekly reminders: a week, and the longest holiday.
 	longestWeek = 16
 	// shortestMonth is the fewest days after which a superior is told again of a delay that has not changed.
@@ -201,6 +201,9 @@ func (s *silence) checkReceipt() {
 func (s *silence) checkReminded() {
 	w := s.c.W
 	since := w.Today()
+	if since == AddWorkingDays(s.lastDay, 1) { // the red card may have come on a day off
+		since = s.lastDay.AddDays(1)
+	}
 	if since.After(AddWorkingDays(s.lastDay, dailyDays)) {
 		since = since.AddDays(-longestWeek)
 	}

@@ -208,6 +208,9 @@ func TestSpoiledResponsesAreNoticed(t *testing.T) {
 			plan := admissionPlan{delays: sim.DelayPlan{ChecksMessages: true}}
 			c, r := w.FileDriven(clerk, "admission", sim.AdmissionApplication(w, w.Today().AddDays(90)), plan.drive)
 			r.Must()
+			w.RunPeriodicWork()
+			// Only somebody who has not got the request is warned of so short a period.
+			w.Appoint(sim.DepartmentsWith(procedure.AdmissionOffice)[0], procedure.AdmissionOffice)
 			w.Advance(sim.AtHour(sim.AddWorkingDays(w.Today(), 1), 10)) // a longer jump would make the early reminder outdated
 			w.RunPeriodicWork()
 			passWorkingDays(w, admissionReviewDays)

@@ -1,11 +1,13 @@
 package procedure
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
 
 	"gongzhi/calendar"
+	"gongzhi/rules"
 )
 
 // Sign says how several holders of one stage answer together.
@@ -338,4 +340,9 @@ func (s Stage) WithReason(answer Answer, label string) Stage {
 // Option finds an answer among those open to the stage.
 func (s Stage) Option(a Answer) (Option, bool) {
 	return Find(s.Options, func(o Option) bool { return o.Answer == a })
+}
+
+// HasLegalDay reports whether the deadline of a task with this basis has another source than the platform's own default.
+func (s Stage) HasLegalDay(task Basis) bool {
+	return cmp.Or(s.DayTag, task.Tag, s.Basis.Tag) != string(rules.Default)
 }

@@ -13,7 +13,6 @@ import (
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/rules"
 	"gongzhi/store/db"
 )
 
@@ -171,7 +170,7 @@ func (l *itemList) requiredTasks(ctx context.Context, filed []filedTask) ([]stag
 // addTask appends item, which stands for the task t, if it is late, and sets what follows from t's stage.
 func (l *itemList) addTask(item awaited.Item, t stagedTask) {
 	item.EndsBySilence = t.stage.Silence == procedure.Noted
-	isLegal := item.Deadline && cmp.Or(t.stage.DayTag, t.Basis.Tag, t.stage.Basis.Tag) != string(rules.Default)
+	isLegal := item.Deadline && t.stage.HasLegalDay(t.Basis)
 	item.Pressing = isLegal || t.Stage == procedure.ConfirmationStage
 	item.Receipt = t.isReceipt
 	l.addIfLate(item, t.Post(), t.stage.EscalateTo, t.filer)

@@ -38,6 +38,8 @@ func testOneWarning(t *testing.T, b storetest.Bundle) {
 
 // testShortNotice: a request that leaves seven working days is the warning of those who have got it.
 func testShortNotice(t *testing.T, b storetest.Bundle) {
+	byDefault := procedure.Stage{Name: "confirm", Basis: procedure.Basis{Tag: "D"}}
+	b = b.Reopen(t, storetest.WithCatalog(procedure.Procedure{Kind: storetest.Kind, Stages: []procedure.Stage{byDefault}}))
 	m := newMornings(t, b)
 	s := storetest.NewScript("XW-ZR-2026-001")
 	task := dueOn(s, firstDirector, 10)

@@ -33,11 +33,14 @@ func IsReminderDay(cal *calendar.Calendar, lastDay, today calendar.Date, pressin
 // IsWarning reports whether m announces the deadline of a task in advance.
 func (m Message) IsWarning() bool { return m.Task != "" && (m.Kind == Early || m.Kind == Yellow) }
 
-// servesAsWarning reports whether m hands somebody a task at short notice. An emergency keeps its separate warning, and so does a
-// deadline with a time of day.
+func (m Message) handsOverTask() bool {
+	return m.Kind == Opened || m.Kind == Moved || m.Kind == Reopened
+}
+
+// servesAsWarning reports whether m hands somebody a task at short notice. An emergency keeps its separate warning, and so do a
+// legal deadline and one with a time of day.
 func (m Message) servesAsWarning(cal *calendar.Calendar) bool {
-	isRequest := m.Kind == Opened || m.Kind == Moved || m.Kind == Reopened
-	if !isRequest || m.Emergency {
+	if !m.handsOverTask() || m.Emergency || m.LegalDay {
 		return false
 	}
 	lastDay, err := calendar.ParseDate(m.Day)

@@ -19,6 +19,7 @@ func TestARequestAtShortNoticeServesAsTheWarning(t *testing.T) {
 		"eight working days": {Message{Kind: Opened, Day: "2026-09-11"}, false},
 		"handed on":          {Message{Kind: Moved, Day: "2026-09-03"}, true},
 		"in hours":           {Message{Kind: Opened, Day: "2026-09-03 12:00"}, false},
+		"a legal day":        {Message{Kind: Opened, Day: "2026-09-03", LegalDay: true}, false},
 		"an emergency":       {Message{Kind: Opened, Day: "2026-09-03", Emergency: true}, false},
 	} {
 		c.request.At = calendar.Date{Year: 2026, Month: 9, Day: 1}.Start()

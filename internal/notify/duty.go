@@ -33,7 +33,8 @@ func DutyMessages(d awaited.Duty, cal *calendar.Calendar, now time.Time) (list [
 	rung := d.Rung(cal, now)
 	kind := chooseDutyKind(d, rung)
 	asksEveryHolder := !d.Announced && d.Author == ""
-	if kind == Early && asksEveryHolder && isShortNotice(cal, d.Since, d.Day) {
+	isRecent := !d.Pressing && isShortNotice(cal, d.Since, d.Day)
+	if kind == Early && asksEveryHolder && isRecent {
 		kind = Opened // the request serves as the warning
 	}
 	if kind == Opened && d.Author != "" {

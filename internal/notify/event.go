@@ -114,11 +114,13 @@ func (s CaseState) OwnMessage(e procedure.Event, task func(id string) (record.Ta
 			m.Remark = ""
 		}
 	}
-	if m.Kind != Opened {
+	if !m.handsOverTask() {
 		return m, nil
 	}
 	t, err := task(m.Task)
-	if stage, _ := s.Procedure.Stage(t.Stage); stage.MayBeOptional() {
+	stage, _ := s.Procedure.Stage(t.Stage)
+	m.LegalDay = t.Due != nil && stage.HasLegalDay(t.Basis)
+	if m.Kind == Opened && stage.MayBeOptional() {
 		m.Remark = "这一项需要时再办"
 	}
 	return m, err

@@ -150,6 +150,7 @@ type Message struct {
 	Title     string              `json:"title"` // the case's title
 	Procedure procedure.Kind      `json:"procedure"`
 	Emergency bool                `json:"emergency,omitempty"` // it is an Order, or about a task in a resident's urgent report
+	LegalDay  bool                `json:"legal_day,omitempty"` // it hands somebody a task with a legal deadline
 	Seq       int64               `json:"seq,omitempty"`
 	Task      string              `json:"task,omitempty"` // id
 	TaskTitle string              `json:"task_title,omitempty"`

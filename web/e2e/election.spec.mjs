@@ -141,7 +141,7 @@ it("tells a resident on the day itself when and where to vote", () =>
   at.visit("phone", async (page) => {
     await page.goto(`${at.url}/gs/${encodeURIComponent(number)}`);
     const voting = page.getByRole("region", { name: "投票时间和地点" });
-    await voting.getByText("今天投票").waitFor();
+    await voting.getByText("今天是投票日").waitFor();
     await voting.getByText("潮声社区党群服务中心").waitFor();
     const { bottom } = await voting.evaluate((e) => e.getBoundingClientRect().toJSON());
     assert.ok(bottom < 844, "all of it is seen without scrolling");

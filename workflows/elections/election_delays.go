@@ -12,7 +12,7 @@ import (
 
 // decideBeforePoll runs a stage of a further nomination.
 func (c electionCase) decideBeforePoll(s procedure.Stage, how ...caserun.Option) procedure.Answer {
-	if c.UsesNewPath(gate.RenominationIsDated) {
+	if c.UsesNewPath(gate.RenominationIsDated.At(c.Today())) {
 		how = append(how, caserun.DueOn(c.LaterOfTodayAnd(c.renominationDay(s.Name))))
 	}
 	return c.Decide(s, how...)
@@ -21,9 +21,17 @@ func (c electionCase) decideBeforePoll(s procedure.Stage, how ...caserun.Option)
 // renominationDay returns the last day on which a stage of a further nomination delays no poll. It is zero for any
 // other stage.
 func (c electionCase) renominationDay(stage string) calendar.Date {
-	if stage != election.Renomination.Name && stage != election.Revetting.Name {
-		return calendar.Date{}
+	switch stage {
+	case election.Renomination.Name: // the street needs a day for its vetting
+		return c.revettingDay().AddDays(-1)
+	case election.Revetting.Name:
+		return c.revettingDay()
 	}
+	return calendar.Date{}
+}
+
+// revettingDay returns the day of the final list, or the eve of the next ballot once that list is published.
+func (c electionCase) revettingDay() calendar.Date {
 	if _, isListed := c.announced[election.Final.Name]; !isListed {
 		return c.matter.Due(election.Final.Name)
 	}
@@ -38,7 +46,7 @@ func (c electionCase) renominationDay(stage string) calendar.Date {
 // announceWithdrawal publishes the answer to a stage in which candidates leave, and sends the street a copy.
 func (c electionCase) announceWithdrawal(stage procedure.Stage) {
 	c.postNotices(stage.Name, procedure.Submit)
-	if !c.UsesNewPath(gate.WithdrawalIsReported) {
+	if !c.UsesNewPath(gate.WithdrawalIsReported.At(c.Today())) {
 		return
 	}
 	why := "选举委员会办理了「" + stage.Title + "」，变动见公告"
@@ -65,7 +73,7 @@ func (c electionCase) reportHeldUpPoll(day calendar.Date) {
 	default:
 		return
 	}
-	if c.UsesNewPath(gate.HeldUpPollIsReported) {
+	if c.UsesNewPath(gate.HeldUpPollIsReported.At(c.Today())) {
 		why := lacking + "还没有确定，" + day.Long() + "的投票不能开始。请通知投票站和居民，并督促办完；当天不能投票的，办完以后另定日期"
 		c.CopyTo(why, election.Review.Seat, "")
 	}

@@ -120,10 +120,6 @@ const (
 	PartyObjectionAsksForNewList     ID = "an objection asks for a new list at once"        // a58e6f1
 	CutOfRollIsReported              ID = "a cut of the roll is reported"                   // 4fc9676
 	DroppedBoxGoesToDecider          ID = "a dropped mobile box goes to the decider"        // 4fc9676
-	WithdrawalIsReported             ID = "a candidate's withdrawal is reported"            // next
-	RenominationIsDated              ID = "a further nomination is due before the poll"     // next
-	HeldUpPollIsReported             ID = "a poll that cannot open is reported"             // next
-	PollRulingIsDated                ID = "a suspended poll is ruled on that day"           // next
 )
 
 // The gates of purchases and grants.
@@ -160,6 +156,10 @@ const (
 	EmergencyIsPaid        Series = "emergency-is-paid-"     // next: by the day
 	Checkpoint             Series = "checkpoint@"            // a58e6f1: by the length of the history
 	AddedNotice            Series = "notice-"                // b10c125: by the code of a notice that has "added" in an election's notices.json
+	WithdrawalIsReported   Series = "withdrawal-reported-"   // next: by the day
+	RenominationIsDated    Series = "renomination-dated-"    // next: by the day
+	HeldUpPollIsReported   Series = "held-up-poll-reported-" // next: by the day
+	PollRulingIsDated      Series = "poll-ruling-dated-"     // next: by the day
 	FlowFailedCount        Series = "flow-failed-count-"     // de3fe92: by how often it was asked
 	FlowReevaluates        Series = "flow-reevaluate-"       // de3fe92: by how often it was asked
 	FlowSilenceIsNoConsent Series = "flow-silence-"          // de3fe92: by how often it was asked

@@ -104,7 +104,11 @@ func (s *Service) writeNoticeBoard(g *gin.Context) error {
 		return err
 	}
 	page := newBoardPage(kase, notices, day, calendar.DateOf(s.Clock.Now()))
-	state, err := procedure.ReadState(ctx, s.Cases.Reader, kase.Number, electing.Fold)
+	events, err := s.Cases.Reader.Events(ctx, kase.Number, 0, 0)
+	if err != nil {
+		return err
+	}
+	state, err := electing.Fold(events)
 	if err != nil {
 		return err
 	}
@@ -118,7 +122,7 @@ func (s *Service) writeNoticeBoard(g *gin.Context) error {
 			page.Notices[i].Ruled = ruled
 		}
 	}
-	if err := s.updateVotingDay(ctx, kase, &page); err != nil {
+	if err := s.updateVotingDay(ctx, kase, events, &page); err != nil {
 		return err
 	}
 	boardTemplate.Send(g, s.Logger, http.StatusOK, page)
@@ -181,16 +185,12 @@ func (s *Service) markNotices(ctx context.Context, c record.Case, notices []reco
 
 // updateVotingDay changes the top of the page where the notices are outdated: the poll cannot open on its day, or
 // a correction has changed its hours or places.
-func (s *Service) updateVotingDay(ctx context.Context, kase record.Case, page *boardPage) error {
+func (s *Service) updateVotingDay(ctx context.Context, kase record.Case, events []procedure.Event, page *boardPage) error {
 	readRecord := s.Hooks[kase.Kind].Record
 	if readRecord == nil || !kase.State.Open() || len(page.Notices) == 0 {
 		return nil
 	}
 	form, err := s.Reader.CaseForm(ctx, kase.Number)
-	if err != nil {
-		return err
-	}
-	events, err := s.Cases.Reader.Events(ctx, kase.Number, 0, 0)
 	if err != nil {
 		return err
 	}

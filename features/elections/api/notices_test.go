@@ -89,14 +89,14 @@ func TestResidentsSeeWhereToVote(t *testing.T) {
 
 	v.Later(62*24*time.Hour - 3*time.Hour) // seven in the morning
 	v.Record(electionstest.ElectionNumber, procedure.StageEntered, procedure.Entered{Stage: election.Count.Name})
-	require.Contains(t, v.Get("/gs/"+electionstest.ElectionNumber).Body.String(), "今天投票<br>2026年11月22日（周日）")
+	require.Contains(t, v.Get("/gs/"+electionstest.ElectionNumber).Body.String(), "今天是投票日<br>2026年11月22日（周日）")
 	for _, login := range []string{"street", "witness"} {
 		servertest.Read[electionapi.CountSheetView](t, v.As(login).Do(http.MethodPost, "/elections/"+electionstest.ElectionNumber+"/ballots/1/sheets", electionstest.CountSheet(75)))
 	}
 	acts, opening := electionstest.Tallying(v, t)
 	_, err := acts.CountBallot(t.Context(), opening)
 	require.NoError(t, err)
-	require.NotContains(t, v.Get("/gs/"+electionstest.ElectionNumber).Body.String(), "今天投票")
+	require.NotContains(t, v.Get("/gs/"+electionstest.ElectionNumber).Body.String(), "今天是投票日")
 }
 
 func TestNoticeIsAFileOfWord(t *testing.T) {

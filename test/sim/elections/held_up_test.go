@@ -31,7 +31,7 @@ func TestHeldUp_TheStreetAndTheResidentsAreTold(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilLateWithdrawal()
 		require.Contains(t, e.streetsMessages(), "候选人不够了")
-		require.Equal(t, "2026-11-21", lastDayOf(e.open("renomination")))
+		require.Equal(t, "2026-11-20", lastDayOf(e.open("renomination")))
 		require.NotContains(t, e.residentsPage(), "暂不投票")
 		e.submit("renomination", sim.Object{"people": scriptedPeople(append([]string{"主丙"}, scriptedNames...)...)})
 		require.Equal(t, "2026-11-21", lastDayOf(e.open("revetting")))
@@ -39,7 +39,7 @@ func TestHeldUp_TheStreetAndTheResidentsAreTold(t *testing.T) {
 		e.to("2026-11-22")
 		require.Contains(t, e.streetsMessages(), "的投票不能开始")
 		require.Contains(t, e.residentsPage(), "暂不投票")
-		require.NotContains(t, e.residentsPage(), "今天投票")
+		require.NotContains(t, e.residentsPage(), "今天是投票日")
 		e.do(e.street, "revetting", "agree", nil)
 		require.Contains(t, e.residentsPage(), "暂不投票")
 		e.do(e.street, "new_day", "submit", sim.Object{"day": "2026-11-29"})
@@ -52,7 +52,7 @@ func TestHeldUp_AMovedDayMovesTheTasksAndNeedsItsArrangements(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilLateWithdrawal()
 		e.move("2026-11-29").Must()
-		require.Equal(t, "2026-11-28", e.open("renomination").Day)
+		require.Equal(t, "2026-11-27", e.open("renomination").Day)
 		e.renominate("主丙")
 		e.to("2026-11-29")
 		require.Contains(t, e.residentsPage(), "暂不投票")
@@ -63,7 +63,7 @@ func TestHeldUp_AMovedDayMovesTheTasksAndNeedsItsArrangements(t *testing.T) {
 func TestHeldUp_AWithdrawalOnTheDayClosesThePoll(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilShortPoll()
-		require.Contains(t, e.residentsPage(), "今天投票")
+		require.Contains(t, e.residentsPage(), "今天是投票日")
 		e.decided(e.organiser, "early_leave", sim.Object{"withdrawn": []string{"主乙"}})
 		require.Contains(t, e.residentsPage(), "暂不投票")
 		require.Contains(t, e.streetsMessages(), "投票不能开始")

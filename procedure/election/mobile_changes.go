@@ -14,7 +14,7 @@ import (
 // AddMobileVoters is the amendment that adds voters to the published mobile boxes. It needs no opinion, because the
 // reason is somebody's health.
 var AddMobileVoters = procedure.Stage{Name: "add_mobile_voters", Title: "增加流动票箱选民", Segment: "投票",
-	Does:    "在流动票箱那一行加选选民，或者改大人数；补充公告只写人数",
+	Does:    "在流动票箱那一行加选选民，原来只填了人数的请改大人数；补充公告只写人数",
 	Undated: "有人申请才办理，与委托投票同一天截止",
 	Basis:   PlatformBasis("可以登记委托期间，流动票箱也可以增加选民并公告"),
 	Seat:    organisers, EscalateTo: street, RecusalRule: candidatesRecuse,
@@ -64,6 +64,29 @@ func (k *checker) checkOnlyBoxesGrow(h *history) {
 		if is.Mobile > k.form.Voters {
 			k.Block(codeMobileVoter, "stations", "%s的人数多于名单上的 %d 人", is.Name, k.form.Voters)
 		}
+	}
+	k.checkNumbersGrow(before)
+}
+
+// checkNumbersGrow holds that the number of a box counts its new voters. A box with more ballots than its number is dropped.
+func (k *checker) checkNumbersGrow(before []Station) {
+	isChanged := false
+	for at, is := range k.form.Stations {
+		was := before[at]
+		named := int64(len(except(is.Voters, was.Voters)))
+		isChanged = isChanged || named > 0 || is.Mobile != was.Mobile
+		if named == 0 || is.Mobile >= was.Mobile+named {
+			continue
+		}
+		report := k.Block
+		if is.Mobile > was.Mobile { // some of the names may be those of voters who were announced only by their number
+			report = k.Warn
+		}
+		report(codeMobileVoter, "stations", "%s原来公布 %d 人，这次加选 %d 人。都是新增的，请把「流动投票登记人数」改为 %d",
+			is.Name, was.Mobile, named, was.Mobile+named)
+	}
+	if !isChanged {
+		k.Block(codeMobileVoter, "stations", "还没有增加选民。请在流动票箱那一行加选，或者改大人数")
 	}
 }
 

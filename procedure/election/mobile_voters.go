@@ -28,7 +28,8 @@ func (k *checker) checkMobileVoters(ctx context.Context, r Records, h *history) 
 	var names []string
 	for _, s := range k.form.Stations {
 		names = append(names, s.Voters...)
-		if unnamed := s.Mobile - int64(len(s.Voters)); unnamed > 0 && len(s.Voters) > 0 {
+		unnamed := s.Mobile - int64(len(s.Voters))
+		if unnamed > 0 && len(s.Voters) > 0 && k.stage != AddMobileVoters.Name {
 			k.Warn(codeMobileVoter, "stations", "%s公布 %d 人，还有 %d 人没有选", s.Name, s.Mobile, unnamed)
 		}
 	}

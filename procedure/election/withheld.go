@@ -10,7 +10,6 @@ func Withheld() procedure.Withheld {
 	w := procedure.Withheld{
 		Names: []procedure.RollNames{
 			{Table: "stations", Column: "voters", Count: "mobile", Codes: []string{codeMobileVoter}},
-			{Table: "added", Column: "voters", Count: "mobile", Codes: []string{codeMobileVoter}},
 			{Table: "people", Column: "nominators", Count: "signed"},
 		},
 		Opinions: []procedure.PrivateOpinion{{Stage: Disqualify.Name, Readers: vetters}},

@@ -36,6 +36,8 @@ type Source struct {
 	Rolls    electorate.Reader
 	Readings roll.Readings
 	Rulings  func(context.Context) (electing.Rulings, error)
+	// StoredForm returns a case's current form, with the names that may be withheld from the session. They are only counted.
+	StoredForm func(ctx context.Context, number string) ([]byte, error)
 	// Struck returns who has been struck off a case's imported roll since its publication.
 	Struck func(ctx context.Context, number string) ([]electorate.Struck, error)
 	// MayReadRoll refuses a session that may not see who is on the roll of a community's case.

@@ -92,14 +92,24 @@ func (s Source) loadRounds(ctx context.Context, e election) ([]round, error) {
 		if n := len(all); n > 0 && e.isBeingRecounted(all[n-1]) { // it follows from a result that has been taken back
 			return all, nil
 		}
-		stations := procedure.Map(e.Places, func(p electing.Place) electing.Station { return p.Station })
-		if err := s.Hooks[e.kase.Kind].MarkStruck(ctx, e.kase.Number, e.kase.Form, stations); err != nil {
+		var stations []electing.Station
+		if stations, err = s.loadStations(ctx, e); err != nil {
 			return nil, err
 		}
 		next.Ballot, err = count.Prepare(stored, e.comingKind(), e.Election, stations)
 		next.Day = e.Coming.Day
 	}
 	return append(all, next), err
+}
+
+// loadStations returns the stations of the coming ballot, with the same numbers for every reader.
+func (s Source) loadStations(ctx context.Context, e election) ([]electing.Station, error) {
+	form, err := s.StoredForm(ctx, e.kase.Number)
+	if err != nil {
+		return nil, err
+	}
+	stations := procedure.Map(e.Places, func(p electing.Place) electing.Station { return p.Station })
+	return stations, s.Hooks[e.kase.Kind].MarkStruck(ctx, e.kase.Number, form, stations)
 }
 
 // currentRound returns the round that is being held, is being recounted or comes next, or the zero round if there is none.

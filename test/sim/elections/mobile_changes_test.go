@@ -70,6 +70,25 @@ func TestMobileChange_VotersAreAddedUntilTheEve(t *testing.T) {
 	})
 }
 
+func TestMobileChange_TheNumberCountsTheAddedVoters(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		const stage = "add_mobile_voters"
+		e.untilShortFinal()
+		e.submit("final", mobileArrangements(shortVoterName(0)))
+		form := withMobileVoters(shortVoterName(0))
+		e.refused(e.decide(e.organiser, stage, form), "election.mobile_voter", "还没有增加")
+		unnamed := form["stations"].([]sim.Object)[2]
+		unnamed["voters"] = []string{shortVoterName(1), shortVoterName(2)}
+		e.refused(e.decide(e.organiser, stage, form), "election.mobile_voter", "改为 4")
+		unnamed["mobile"] = 3
+		require.Contains(t, e.checked(e.organiser, stage, form), "改为 4")
+		unnamed["mobile"] = 4
+		require.NotContains(t, e.checked(e.organiser, stage, form), "没有选")
+		e.decided(e.organiser, stage, form)
+		require.Contains(t, e.lastNotice("流动票箱补充公告"), "西箱现有选民 4 人")
+	})
+}
+
 func TestMobileChange_NeedsABox(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilPlace()

@@ -91,6 +91,41 @@ func TestWithheld_OnlyReadersOfTheRollReadAMobileBoxsVoters(t *testing.T) {
 	})
 }
 
+func TestWithheld_VotersWhoAreAddedToAMobileBoxAndWhy(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		const stage, matter = "add_mobile_voters", "骨折卧床"
+		first, added := shortVoterName(151), shortVoterName(153)
+		e.untilShortFinal()
+		page := "/cases/" + e.Number
+		e.submit("final", mobileArrangements(first))
+		e.amend(e.organiser, stage)
+		reply := sim.Reply{By: e.organiser, Form: withMobileVoters(first, added), Opinion: "上周" + matter}
+		sim.SendAnswer(e.Case, stage, procedure.Submit, reply).Must()
+
+		others := []*sim.Actor{e.W.Appoint(scriptedCommunity, procedure.GridWorker), e.W.Operator}
+		for _, private := range []string{added, matter} {
+			for _, reader := range []*sim.Actor{e.organiser, e.street, e.W.Auditor} {
+				require.Contains(t, string(reader.Get(page).Body), private, reader.Role)
+			}
+			for _, other := range others {
+				require.Empty(t, routesShowing(t, e.Case, other, private), other.Role)
+			}
+			require.NotContains(t, e.residentsPage(), private)
+		}
+	})
+}
+
+func TestWithheld_PapersCountAStruckVoterForEveryReader(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilShortFinal()
+		e.submit("final", mobileArrangements(shortVoterName(0), shortVoterName(1)))
+		e.organiser.Post("/elections/"+e.Number+"/roll/corrections", sim.Object{"strike": []string{"00001"}, "why": "去世"}).Must()
+		for _, reader := range []*sim.Actor{e.organiser, e.W.Appoint(scriptedCommunity, procedure.GridWorker)} {
+			require.Contains(t, routesShowing(t, e.Case, reader, "流动投票 1 人"), "election.count_sheet", reader.Role)
+		}
+	})
+}
+
 func TestWithheld_NamesOutlastAnAnswerOfSomebodyWhoCannotReadThem(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		ill := shortVoterName(151)

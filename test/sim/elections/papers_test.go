@@ -52,6 +52,7 @@ func TestPapers_FollowTheRecord(t *testing.T) {
 		e.paper("ballot_by_office", "", "主任选票", "副主任选票", "委员选票")
 		e.paperWaits("count_sheet", "投票时间和地点")
 		e.place("一站", "二站")
+		e.submit("candidates_meeting", nil)
 		e.to("2026-11-21")
 		e.submit("stand_down", sim.Object{"withdrawn": []string{"委丁"}})
 		printed := e.paper("ballot", "")

@@ -129,12 +129,16 @@ func (r *reader) isResidentsOffice(posts []record.Post) bool {
 	return hasTitle || len(duties) > 0 && !slices.ContainsFunc(duties, isOfStaff)
 }
 
-// isBeyondTable reports whether the table says nothing about an appointment, because it is a resident's office that the table
-// gives to nobody in that unit, and its holder is not listed as having left.
+// isBeyondTable reports whether the table says nothing about an appointment, because it is a resident's office. The table speaks of
+// one only if it lists the holder as having left, or if he is its only holder in the unit and the table gives it to another.
 func (r *reader) isBeyondTable(posts []record.Post) bool {
 	a := appointmentOf(posts[0])
 	hasLeft := slices.Contains(r.leavers[a.unit], identity.FoldName(r.known.Users[a.user].Name))
-	return r.isResidentsOffice(posts) && len(r.holders[a.unitPost]) == 0 && !hasLeft
+	if hasLeft || !r.isResidentsOffice(posts) {
+		return false
+	}
+	isFellow := func(p record.Post) bool { return p.User != a.user && appointmentOf(p).unitPost == a.unitPost }
+	return len(r.holders[a.unitPost]) == 0 || slices.ContainsFunc(r.before.Ranks(), isFellow)
 }
 
 // listDepartures sets r.Departures. A person who is still listed in a unit loses a post there only if the table gives him a

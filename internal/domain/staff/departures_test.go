@@ -9,16 +9,20 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/domain/table"
+	"gongzhi/procedure"
 )
 
 func TestAResidentsOfficeEndsOnlyIfTheTableSpeaksOfIt(t *testing.T) {
 	t.Parallel()
 	const head = "单位,姓名,职务,离任时间|新华社区,周三,主任,"
-	k := afterImport(eastLake(), readText(t, eastLake(), head+"|新华社区,吴四,业委会主任,|新华社区,郑五,居务监督委员会主任,|新华社区,王六,楼长,"))
+	k := afterImport(eastLake(), readText(t, eastLake(), head+"|新华社区,吴四,业委会主任,|新华社区,郑五,居务监督委员会主任,|新华社区,王六,楼长,|新华社区,陈八,楼长,"))
 	for rows, want := range map[string][]string{
 		"":                nil,
 		"|新华社区,冯七,业委会主任,": {"吴四>冯七"},
 		"|新华社区,郑五,居务监督委员会主任,2020-01-01": {"郑五>"},
+		"|新华社区,王六,楼长,":                  nil,
+		"|新华社区,冯七,楼长,":                  nil,
+		"|新华社区,陈八,楼长,2020-01-01":        {"陈八>"},
 	} {
 		var got []string
 		for _, d := range readText(t, k, head+rows).Departures {
@@ -57,4 +61,33 @@ func TestAnotherNameWithTheSamePhoneRaisesOneQuestion(t *testing.T) {
 
 func listNameQuestions(r Report) []table.Question {
 	return slices.DeleteFunc(slices.Clone(r.Assumed), func(q table.Question) bool { return q.Column != "姓名" })
+}
+
+func TestAnOlderTableDoesNotUndoAnElection(t *testing.T) {
+	t.Parallel()
+	const old = "单位,姓名,职务\n新华社区,周三,主任"
+	k := afterImport(eastLake(), readText(t, eastLake(), old+"\n新华社区,吴四,主任"))
+	k.Users["zhousan"].Posts[0].To = "2020-05-10"
+	r := readText(t, k, old)
+	require.Empty(t, r.Posts)
+	require.Empty(t, r.Departures)
+
+	q := r.Assumed[len(r.Assumed)-1]
+	r, err := Read(t.Context(), "人员.csv", []byte(old), map[string]string{q.ID: q.Choices[1].Value}, k)
+	require.NoError(t, err)
+	require.Len(t, r.Posts, 1)
+	require.Len(t, r.Departures, 1)
+	require.Len(t, readText(t, k, "单位,姓名,职务,任职时间|新华社区,周三,主任,2021-01-01").Posts, 1)
+}
+
+func TestTheRosterLacksThePostsThatEnd(t *testing.T) {
+	t.Parallel()
+	k := afterImport(eastLake(), readText(t, eastLake(), "单位,姓名,职务|新华社区,周三,主任"))
+	r := readText(t, k, "单位,姓名,职务|新华社区,吴四,网格员")
+	hearing := procedure.Stage{Title: "听取意见", Seat: procedure.Seat{Role: procedure.CommunityDirector, Where: procedure.AtCommunities}}
+	asking := []procedure.Procedure{{Initiator: procedure.CommunityDirector, Stages: []procedure.Stage{hearing}}}
+	needs := func() any { return r.Rosters(k)[0].Roster.AllNeeds(asking) }
+	before := needs()
+	r.Ends = map[string]string{r.Departures[0].ID: "2020-05-10"}
+	require.NotEqual(t, before, needs())
 }

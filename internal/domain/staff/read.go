@@ -205,6 +205,8 @@ func (r *reader) readPosts(row *placedRow) {
 			row.Result = append(row.Result, DescribePost(rows)+"，岗位不变")
 		case slices.Contains(procedure.SeparatedRoles(), rows[0].Role):
 			row.Reject(postRoles, "%s要在账号里单独任命，由另一人复核", rows[0].RoleName)
+		case r.isOutdated(row, rows[0]):
+			row.Result = append(row.Result, "已不任"+rows[0].RoleName+"，不再任命")
 		default:
 			r.Posts, u.Posts = append(r.Posts, rows...), slices.Concat(u.Posts, rows)
 			r.Added++

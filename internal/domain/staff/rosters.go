@@ -14,7 +14,7 @@ type DistrictRoster struct {
 	Roster   *vacancy.Roster
 }
 
-// Rosters returns the roster of each district to which the report adds something, as it would be after the import.
+// Rosters returns the roster of each district in which the report adds or ends something, as it would be after the import.
 func (r Report) Rosters(known Known) []DistrictRoster {
 	units, districts := maps.Clone(known.Units), map[string]bool{}
 	for _, u := range r.Units {
@@ -23,13 +23,20 @@ func (r Report) Rosters(known Known) []DistrictRoster {
 	for _, p := range r.Posts {
 		districts[units[p.Unit].District] = true
 	}
+	ends := map[appointment]bool{}
+	for _, d := range r.Departures {
+		if r.Ends[d.ID] != "" {
+			ends[appointmentOf(d.Posts[0])] = true
+			districts[units[d.Unit].District] = true
+		}
+	}
 	delete(districts, "")
 	ever := slices.Clone(r.Posts)
 	for _, u := range known.Users {
 		ever = append(ever, u.Posts...)
 	}
 	held := slices.DeleteFunc(slices.Clone(ever), func(p record.Post) bool {
-		return known.Users[p.User].Disabled || p.From > known.Today || p.To != "" && p.To < known.Today
+		return known.Users[p.User].Disabled || p.From > known.Today || p.Ended(known.Today) || ends[appointmentOf(p)]
 	})
 	var list []DistrictRoster
 	for _, code := range slices.Sorted(maps.Keys(districts)) {

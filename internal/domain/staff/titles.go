@@ -172,8 +172,9 @@ func (r *reader) askTitle(t *title, atSeveralLevels bool) {
 		return
 	}
 	q.Default, t.name, t.isGuess = suggested, t.text, isGuess && !answered
+	grantsReading := suggested == asBuiltIn+string(procedure.GovernmentOffice) && !r.holdAlready(t.rows, procedure.GovernmentOffice)
 	switch {
-	case suggested == asNew, suggested == asBuiltIn+string(procedure.GovernmentOffice): // nothing to do, or all cases to read
+	case suggested == asNew, grantsReading: // nothing to do, or all cases to read
 		t.meaning = r.askAbout(t.rows, q)
 	case isGuess:
 		for _, row := range t.rows {
@@ -191,6 +192,17 @@ func (r *reader) askTitle(t *title, atSeveralLevels bool) {
 	if _, invalid := CheckCustomPost(record.CustomPost{Title: t.name}); invalid != nil {
 		t.name = t.written
 	}
+}
+
+// holdAlready reports whether the people of all rows have a role in their units before the import.
+func (r *reader) holdAlready(rows []*placedRow, role procedure.Role) bool {
+	for _, row := range rows {
+		isHeld := func(p record.Post) bool { return p.Unit == row.unit.Code && p.Role == role && !p.Ended(r.known.Today) }
+		if !slices.ContainsFunc(r.before.Users[row.user].Posts, isHeld) {
+			return false
+		}
+	}
+	return true
 }
 
 // answerForAllLevels returns the answer that came for a title as it is written, without a level or an office, or "". Clients of

@@ -39,11 +39,7 @@ export function StaffPreview({ report, people }: { report: StaffReport; people: 
           <BadCells caption="任错单位的岗位" cells={misplaced} />
         </Part>
       )}
-      {vacancies.map(({ district, needs }) => (
-        <Part key={district} open={needs.length <= 3} title={`导入以后，${district}还有 ${needs.length} 种岗位空缺`}>
-          <Needs needs={needs} />
-        </Part>
-      ))}
+      <Vacancies vacancies={vacancies} />
       {units.length > 0 && (
         <Part open title={`新单位 ${units.length} 个`}>
           {parents.map((code) => {
@@ -80,6 +76,15 @@ export function StaffPreview({ report, people }: { report: StaffReport; people: 
       )}
     </div>
   );
+}
+
+/** The posts that are vacant after an import. */
+export function Vacancies({ vacancies }: Pick<StaffReport, "vacancies">) {
+ return vacancies.map(({ district, needs }) => (
+        <Part key={district} open={needs.length <= 3} title={`导入以后，${district}还有 ${needs.length} 种岗位空缺`}>
+          <Needs needs={needs} />
+        </Part>
+      ));
 }
 
 function Part({ title, open, children }: { title: string; open: boolean; children: ReactNode }) {

@@ -15,7 +15,7 @@ import { appointments } from "../../lib/posts";
 import { ContactNotes } from "./StaffContacts";
 import { Departures, endable, endingFields } from "./Departures";
 import { DirectoryImport } from "./DirectoryImport";
-import { StaffPreview } from "./StaffPreview";
+import { StaffPreview, Vacancies } from "./StaffPreview";
 
 function send(
   path: "/api/v1/staff" | "/api/v1/staff/check",
@@ -72,6 +72,15 @@ function Rehearsal({
   const [ticked, setTicked] = useState<{ fingerprint: string; ids: string[] }>();
   const { fingerprint } = report;
   const ends = ticked?.fingerprint === fingerprint ? ticked.ids : []; // ticks hold only for the report that was read
+  const recheck = useMutation({
+    mutationFn: (ids: string[]) => send("/api/v1/staff/check", file, answers, endingFields(report, ids)),
+    scope: { id: "staff-vacancies" }, // one request at a time
+  });
+  const vacancies = ends.length > 0 ? (recheck.data?.vacancies ?? []) : report.vacancies;
+  const tick = (ids: string[]) => {
+    setTicked({ fingerprint, ids });
+    recheck.mutate(ids);
+  };
   const store = useMutation({
     mutationFn: () => send("/api/v1/staff", file, answers, { fingerprint, ...endingFields(report, ends) }),
     onSuccess: (done) => {
@@ -90,7 +99,7 @@ function Rehearsal({
       {report.renamed && <p>改正姓名：{report.renamed.join("；")}。账号和密码不变。</p>}
       <Waiting report={report} />
       <ContactNotes contacts={report.contacts} />
-      <Departures report={report} ends={ends} onEnds={(ids) => setTicked({ fingerprint, ids })} />
+      <Departures report={report} ends={ends} onEnds={tick} />
       {store.error && <Alert type="warning" showIcon title={errorMessage(store.error)} />}
       <div className="row">
         <Button
@@ -103,7 +112,7 @@ function Rehearsal({
         </Button>
         <Button onClick={onDone}>不导入</Button>
       </div>
-      <StaffPreview report={report} people={<People of={report.people} />} />
+      <StaffPreview report={{ ...report, vacancies }} people={<People of={report.people} />} />
     </>
   );
 }
@@ -134,6 +143,7 @@ function Imported({ report, onClose }: { report: StaffReport; onClose: () => voi
       {report.unhanded?.map((text) => (
         <Alert key={text} type="warning" showIcon title={text} />
       ))}
+      {ended > 0 && <Vacancies vacancies={report.vacancies} />}
       <Waiting report={report} />
       <ContactNotes contacts={report.contacts} />
       <div className="row">

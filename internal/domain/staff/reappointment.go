@@ -1,0 +1,45 @@
+package staff
+
+import (
+	"gongzhi/internal/domain/table"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// isOutdated reports whether a row would give somebody the post p in a community again, only because the table is older than its
+// end. Elections change such posts without a table. It asks the user, and notes that the successors are no departures.
+func (r *reader) isOutdated(row *placedRow, p record.Post) bool {
+	const keep, again = "keep", "again"
+	ended := r.findLastDay(p)
+	beginsLater := row.Text(postFrom) != "" && p.From > ended
+	if row.unit.Level != procedure.Community || ended == "" || beginsLater {
+		return false
+	}
+	successors := procedure.Filter(r.before.Ranks(), func(o record.Post) bool {
+		return appointmentOf(o).unitPost == appointmentOf(p).unitPost && o.From >= ended
+	})
+	if extendsTerm := p.To != "" && len(successors) == 0; extendsTerm {
+		return false
+	}
+	q := table.Question{Row: row.Number, Column: r.table.Head(postRoles), Default: keep,
+		About:   "ended\n" + p.User + "\n" + p.Unit + "\n" + p.RoleName + "\n" + ended,
+		Text:    r.known.Users[p.User].Name + "任" + p.RoleName + "已经到 " + ended + " 为止。是表没有更新，还是重新任职？",
+		Choices: []table.Choice{{Value: keep, Label: "表没有更新，岗位照现在的"}, {Value: again, Label: "重新任职"}}}
+	if answer, _ := r.table.AskAbout(row.Row, q.ListedLast()); answer == again {
+		return false
+	}
+	for _, successor := range successors {
+		r.noteListed(successor)
+	}
+	return true
+}
+
+// findLastDay returns the day on which the appointment p has last ended, or "".
+func (r *reader) findLastDay(p record.Post) (day string) {
+	for _, former := range r.before.Users[p.User].Posts {
+		if appointmentOf(former) == appointmentOf(p) && former.Ended(r.known.Today) {
+			day = max(day, former.To)
+		}
+	}
+	return day
+}

@@ -114,7 +114,8 @@ func (a *assessment) writeListedWork(v variant, list procedure.Published, isDesc
 	}
 	op := list.Changes[0].Op
 	if op == "remove" { // the reason does not come from the form
-		return blocks.Text(work.Title), nil
+		reason, _, _ := strings.Cut(list.Why, "：")
+		return blocks.Text(reason + "：" + work.Title), nil
 	}
 	body := blocks.Text(procedure.ListReason(op, work.Title, work.Conditions != ""))
 	if isDescribed {

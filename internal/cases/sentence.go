@@ -98,7 +98,9 @@ func (m Loaded) findRefusalReason() string {
 	}
 	var last record.Task
 	for _, t := range m.Tasks {
-		if t.State != record.TaskDone || t.ClosedAt == nil || !isDecidingTask(t) {
+		stage, _ := m.proc.Stage(t.Stage)
+		settlesDebt := m.proc.Bears != nil && stage.Binding // work that was done early is paid after the refusal
+		if t.State != record.TaskDone || t.ClosedAt == nil || !isDecidingTask(t) || settlesDebt {
 			continue
 		}
 		if last.ClosedAt == nil || cmp.Or(t.ClosedAt.Compare(*last.ClosedAt), cmp.Compare(t.Seq, last.Seq)) > 0 {

@@ -52,7 +52,11 @@ func (d Desk) Snapshot(of procedure.Procedure, clocks []Deadline, now time.Time)
 		snapshot.Clocks = append(snapshot.Clocks, c.clockSnapshot(slices.Contains(halted, c.Clock)))
 	}
 	snapshot.Tasks = d.taskSnapshots(of, snapshot.Clocks)
-	snapshot.Passed = func(t procedure.TaskSnapshot) bool { return d.hasMovedPast(snapshot.Tasks, t) }
+	snapshot.Passed = func(t procedure.TaskSnapshot) bool {
+		option, _ := t.Stage.Option(t.Answer)
+		hasEndedChain := of.Definition == "" && option.Effect == procedure.Stop
+		return hasEndedChain || d.hasMovedPast(snapshot.Tasks, t)
+	}
 	return snapshot
 }
 

@@ -24,7 +24,7 @@ func CheckDecision(decided Form, applied Facts, today calendar.Date) []procedure
 		k.Block("admission.more_work", "person_days", "工作量不能超过申请的 %d 人·天，社区没有就更多的工作量发表过意见。要增加，请退回形式审查，让申请单位补正",
 			applied.PersonDays)
 	}
-	k.checkReports(decided, today)
+	k.checkReports(decided)
 	k.warnOfDemands(decided, "仍然要求社区%s。不准许的，请去掉这一项，并核对「社区做什么」")
 	k.checkText("content", "社区做什么", decided.Content, maxText, true)
 	k.checkText("systems", "台账与系统", decided.Systems, maxText, false)
@@ -70,7 +70,7 @@ func (k *checker) checkDecidedCommunities(f Form, applied Facts) {
 	case len(f.Communities) == 0:
 		k.Block("form.communities", "communities", "请至少保留一个社区；一个也不准入的，请选「不予准入」")
 	case left > 0 && applied.Urgent:
-		k.Warn("admission.fewer", "communities", "去掉的 %d 个社区已经接到先行的通知，拨付经费的待办不再包括它们。已经做了的，请在意见里写明怎样结清", left)
+		k.Fine("admission.fewer", "communities", "去掉的 %d 个社区会马上接到通知；已经做了的，申请单位仍须拨付经费", left)
 	case left > 0:
 		k.Fine("admission.fewer", "communities", "准入 %d 个社区。申请里的另外 %d 个不在其中，公布时会告知它们", len(f.Communities), left)
 	}

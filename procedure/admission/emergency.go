@@ -1,6 +1,10 @@
 package admission
 
 import (
+	"context"
+	"slices"
+	"time"
+
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 )
@@ -29,4 +33,38 @@ func InArrears(s procedure.Stage) procedure.Stage {
 		s.Options[i].Said = labels[o.Answer]
 	}
 	return s
+}
+
+// NotBegun says that a community has done nothing of an emergency, so that nothing is owed to it.
+const NotBegun procedure.Answer = "not_begun"
+
+// AfterWork is InArrears for work that is over. It adds the answer NotBegun, which counts only when the community gives it.
+func AfterWork(s procedure.Stage) procedure.Stage {
+	s = InArrears(s)
+	nothing := procedure.Option{Answer: NotBegun, Label: "社区没有开展，请社区确认", Said: "没有开展", Effect: procedure.Forward, Opinion: true,
+		Then: []string{Handover.Name}}
+	if s.Name == Handover.Name {
+		nothing.Label = "没有开展，不用拨付"
+		nothing.Then = nil
+		nothing.After = "申请单位不再向本社区拨付"
+		s.Options[0].After = "本社区的经费结清"
+	}
+	s.Options = append(s.Options, nothing)
+	return s
+}
+
+// RefuseWithdrawal keeps the applicant from ending an emergency for which he owes money. A filing by mistake can be withdrawn on
+// its day, unless the payment is being asked for.
+func (i intake) RefuseWithdrawal(ctx context.Context, number string, filed time.Time, d procedure.Snapshot) (*procedure.Error, error) {
+	today := calendar.DateOf(d.Now)
+	isPaying := slices.Contains(d.Open, Funding.Name) || slices.Contains(d.Open, Handover.Name)
+	if !isPaying && (d.State == procedure.Executing || calendar.DateOf(filed) == today) {
+		return nil, nil
+	}
+	_, form, err := i.loadFiledForm(ctx, number)
+	if err != nil || !form.Urgent || form.Fen == 0 || form.Start.After(today) {
+		return nil, err
+	}
+	return procedure.Conflictf("admission.unpaid",
+		"紧急事项已经开始，经费结清以前不能撤销。要提前停止的，请「更正」结束日期；社区都没有开展的，可以请运行监控终止。"), nil
 }

@@ -5,17 +5,23 @@ import (
 	"gongzhi/procedure/graph"
 )
 
+// isUrgent holds for an emergency, which is paid even if it is not admitted.
+var isUrgent = graph.Facts(func(f Facts) bool { return f.Urgent })
+
 var flowchart = graph.New(
-	graph.Step(FormalReview).On(procedure.Supplement, Supplement.Name).Ends(procedure.Refuse, procedure.Refused, "不予受理"),
-	graph.Step(Supplement).Exception().Then(FormalReview.Name).Ends(procedure.Abandon, procedure.Withdrawn, "放弃补正"),
+	graph.Step(FormalReview).On(procedure.Supplement, Supplement.Name).Ends(procedure.Refuse, procedure.Refused, "不予受理").
+		On(procedure.Refuse, Funding.Name).As("紧急先行").For(isUrgent),
+	graph.Step(Supplement).Exception().Then(FormalReview.Name).Ends(procedure.Abandon, procedure.Withdrawn, "放弃补正").
+		On(procedure.Abandon, Funding.Name).As("紧急先行").For(isUrgent),
 	graph.Together(graph.Step(StreetHearing), graph.Step(CommunityHearing)),
 	graph.Step(JointReview).On(procedure.Return, FormalReview.Name),
-	graph.Step(Decision).On(procedure.Return, FormalReview.Name).Ends(procedure.Object, procedure.Rejected, "不予准入"),
+	graph.Step(Decision).On(procedure.Return, FormalReview.Name).Ends(procedure.Object, procedure.Rejected, "不予准入").
+		On(procedure.Object, Funding.Name).As("紧急先行").For(isUrgent),
 	graph.Step(Publication),
 	graph.Step(Funding),
-	graph.Step(Handover).On(procedure.Missing, Funding.Name).As("经费未到"),
+	graph.Step(Handover).On(procedure.Missing, Funding.Name).As("经费未到").Also("没有准入", graph.Finish).For(isUrgent),
 	graph.Wait("start", "等待开始").In(Progress.Segment).Maybe(),
 	graph.Together(graph.Wait("execution", "执行期"), graph.Step(Progress)),
-	graph.End(procedure.Revoked),
+	graph.End(procedure.Revoked, procedure.Refused, procedure.Rejected, procedure.Withdrawn),
 	graph.Optional(Inquiry),
 )

@@ -28,6 +28,12 @@ func ChosenProgress(s procedure.Stage) procedure.Stage {
 	return s
 }
 
+// LastProgress edits Progress for the one report of a community whose money arrives after the last day of an emergency.
+func LastProgress(s procedure.Stage) procedure.Stage {
+	s.Basis = procedure.Basis{Text: "本平台设定：紧急事项结束以后才确认经费的，按联席会议的决定补报一次", Tag: "D"}
+	return s
+}
+
 // proposeReports returns the choice that the console proposes. Long-term work has no end at which to report.
 func proposeReports(f Form, today calendar.Date) Reports {
 	if f.Term == LongTerm || f.isFinishedEmergency(today) {
@@ -37,13 +43,11 @@ func proposeReports(f Form, today calendar.Date) Reports {
 }
 
 // checkReports blocks an unknown choice, and a final report of work that has no end.
-func (k *checker) checkReports(f Form, today calendar.Date) {
+func (k *checker) checkReports(f Form) {
 	switch {
 	case f.Reports != "" && f.Reports.Sentence() == "":
 		k.Block("form.reports", "reports", "请选择不用报送、结束时报送一次或者每月报送")
 	case f.Reports == FinalReport && f.Term == LongTerm:
 		k.Block("admission.no_end", "reports", "长期事项没有结束日期，请选择不用报送或者每月报送")
-	case f.Reports != "" && f.Reports != NoReports && f.isFinishedEmergency(today):
-		k.Warn("admission.finished", "reports", "这项工作已经结束，社区不会再收到报送进展的待办")
 	}
 }

@@ -25,7 +25,7 @@ func Admission(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome
 	}
 	c := admissionCase{k, &facts, &execution{reported: map[string]int{}}}
 	c.OnCorrection(c.followCorrection)
-	c.EarlyEnd().SetHandler(func(k caserun.Case, _ procedure.Outcome) { c.onLane(k).remindOfDebt() })
+	c.EarlyEnd().SetHandler(func(k caserun.Case, end procedure.Outcome) { c.onLane(k).followEarlyEnd(end) })
 	if filing.Resume != nil {
 		return c.resumeExecution(filing.Resume.Period)
 	}
@@ -34,19 +34,23 @@ func Admission(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome
 	var ended *procedure.Outcome
 	c.Repeatable(func() {
 		c.undoAdmission()
-		if c.run.lapsed {
-			ended = nil
-			c.fundLapsedEmergency()
-			return
+		if c.run.unadmitted == nil {
+			ended = c.admitAndFund()
 		}
-		ended = c.admitAndFund()
+		if ended != nil && c.isInDebt() {
+			c.run.unadmitted = ended
+		}
+		if c.run.unadmitted != nil && !c.IsOver() {
+			ended = nil
+			c.fundUnadmittedEmergency()
+		}
 	})
 	if ended != nil {
-		c.remindOfDebt()
+		c.orderStop(reasonOf(*ended))
 		return c.CloseWith(*ended)
 	}
 	c.startHandovers()
-	if c.run.lapsed || c.isPastLastDay() && c.isPaidAfterwards() {
+	if c.run.unadmitted != nil || c.isPastLastDay() && c.isPaidAfterwards() {
 		return c.closeFinishedEmergency()
 	}
 	c.SetPhase(procedure.Executing, c.startText())
@@ -83,6 +87,7 @@ func (c admissionCase) admitAndFund() *procedure.Outcome {
 
 	c.Approve()
 	c.watchLastDay()
+	c.followScope()
 	c.Decide(admission.Publication)
 	if c.Corrections().IsGoingBack() {
 		return nil
@@ -171,9 +176,13 @@ func (c admissionCase) notifyCommunities(decision procedure.Answer) {
 		if slices.Contains(c.matter.Communities, unit) || !c.UsesNewPath(gate.LeftOutCommunitiesAreTold) {
 			continue
 		}
+		consequence := "，不用承担这项工作"
+		if slices.Contains(c.removedPayees(), unit) {
+			consequence = "，不用再做；已经做了的，经费拨付以后请确认"
+		}
 		for _, h := range c.Seats().Holders(admission.Target(), unit) {
 			if !c.IsOver() && !slices.Contains(c.matter.Communities, h.Unit) { // it may have been merged into an admitted one
-				c.CopyToHolder(h, "准入的范围不含"+h.UnitName+"，不用承担这项工作")
+				c.CopyToHolder(h, "准入的范围不含"+h.UnitName+consequence)
 			}
 		}
 	}

@@ -1,6 +1,9 @@
 package admissions
 
 import (
+	"cmp"
+	"slices"
+
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
@@ -8,7 +11,7 @@ import (
 	"gongzhi/workflows/gate"
 )
 
-// Communities do emergency work before its money arrives. So neither its last day nor a lapse ends the duty to pay.
+// Communities do emergency work before its money arrives. So the case stays open until they are paid, however the work ends.
 
 // emergencyLapse is the result of an emergency that was not published in time.
 const emergencyLapse = "紧急事项逾期未补办手续，已失效"
@@ -32,31 +35,48 @@ func (c admissionCase) isInDebt() bool {
 // lapseEmergency ends an emergency that was not published in time. If money is owed, the case stays open for that alone.
 func (c admissionCase) lapseEmergency() {
 	hasWorked := c.matter.Start.Before(c.Today()) // it lapses at midnight
-	c.run.lapsed = hasWorked && c.isInDebt() && c.Deadlines().LapseSection(emergencyLapse)
-	if !c.run.lapsed {
-		c.EarlyEnd().SetHandler(nil)
-		c.End(procedure.Outcome{State: procedure.Lapsed, Result: emergencyLapse}, procedure.SystemClock)
+	lapse := procedure.Outcome{State: procedure.Lapsed, Result: emergencyLapse}
+	if hasWorked && c.isInDebt() && c.Deadlines().LapseSection(emergencyLapse) {
+		c.run.unadmitted = &lapse
+		return
 	}
+	c.End(lapse, procedure.SystemClock)
 }
 
-// fundLapsedEmergency stops the approval and the work, unless an earlier pass has, and asks the applicant to pay.
-func (c admissionCase) fundLapsedEmergency() {
+// reasonOf returns why a case ends, without advice to the applicant.
+func reasonOf(end procedure.Outcome) string { return cmp.Or(end.Brief, end.Result) }
+
+// fundUnadmittedEmergency stops the approval and the work, unless an earlier pass has, and asks the applicant to pay.
+func (c admissionCase) fundUnadmittedEmergency() {
 	c.Corrections().StopCatchingUp()
-	if c.RunningClock(admission.EmergencyClock) != nil {
+	if !c.run.stopped {
 		for _, name := range []string{admission.EmergencyClock, admission.AcceptanceClock, admission.DecisionClock} {
 			c.StopClock(c.RunningClock(name))
 		}
-		const news = emergencyLapse + "；已经做了的，申请单位仍须拨付经费"
-		if c.isPastLastDay() {
+		news := reasonOf(*c.run.unadmitted) + "；已经做了的，申请单位仍须拨付经费"
+		c.orderStop(news)
+		if !c.run.stopped {
 			c.CopyTo(news, admission.CommunityHearing.Seat, "")
-		} else {
-			c.Order("请停止这项工作。"+news, admission.CommunityHearing.Seat, "")
 		}
+		c.run.stopped = true
 		for _, seat := range []procedure.Seat{admission.Office(), admission.StreetHearing.Seat, admission.Funding.EscalateTo} {
 			c.CopyTo(news, seat, "")
 		}
 	}
 	c.askForFunds()
+}
+
+// removedPayees returns the communities that were removed from an emergency, and may have done paid work before.
+func (c admissionCase) removedPayees() []string {
+	if c.matter.Fen == 0 || !c.matter.Urgent {
+		return nil
+	}
+	return procedure.Filter(c.run.removed, c.isRemoved)
+}
+
+// payees returns the communities that are asked to confirm their money.
+func (c admissionCase) payees() []string {
+	return slices.Concat(c.matter.Communities, c.removedPayees())
 }
 
 // fundingDay returns the day by which the applicant must pay: the matter's first day. An emergency that has begun gets a period
@@ -72,41 +92,54 @@ func (c admissionCase) fundingDay() calendar.Date {
 	return c.run.arrearsDue
 }
 
-// wordedForArrears returns the option that words the funding or the handover for work that has begun before it.
-func (c admissionCase) wordedForArrears() caserun.Option {
+// wordedForArrears returns the option that words the funding or the handover for work that has begun before it. isRemoved says
+// that the round is about a community that was removed.
+func (c admissionCase) wordedForArrears(isRemoved bool) caserun.Option {
 	return caserun.Edited(func(s procedure.Stage) procedure.Stage {
-		if c.hasBegunEarly() {
+		switch {
+		case c.run.unadmitted != nil:
+			s = admission.AfterWork(s)
+			s.Does += "（" + reasonOf(*c.run.unadmitted) + "）"
+		case isRemoved, c.run.stopped, c.matter.Urgent && c.isPastLastDay():
+			return admission.AfterWork(s)
+		case c.hasBegunEarly():
 			return admission.InArrears(s)
 		}
 		return s
 	})
 }
 
-// awaitArrears waits until every community has confirmed its money, or an inquiry has revoked the admission.
+// awaitArrears waits until every community has answered about its money, and has reported if it must.
 func (c admissionCase) awaitArrears() {
-	c.run.revoked = c.examineComplaints(func() bool { return len(c.unconfirmedCommunities()) == 0 })
+	isSettled := func() bool { return len(c.unconfirmedCommunities()) == 0 && c.run.lastReports == 0 }
+	for c.examineComplaints(isSettled) {
+		c.run.revoked = true
+	}
 	c.run.awaitsArrears = false
 	c.endLanes()
 }
 
-// closeFinishedEmergency closes an emergency that has lapsed or ended before its execution could begin, once it is paid.
+// closeFinishedEmergency closes an emergency that was not admitted, or has ended before its execution could begin, once it is paid.
 func (c admissionCase) closeFinishedEmergency() (procedure.Outcome, error) {
 	c.EarlyEnd().CleanUp(procedure.Cleanup{List: c.run.listed}, "到期自动退出")
 	c.awaitArrears()
-	if c.run.revoked {
-		return c.closeRevoked()
-	}
-	if c.run.lapsed {
-		return c.Close(procedure.Lapsed, emergencyLapse+"；先行工作的经费已经到位")
+	if end := c.run.unadmitted; end != nil {
+		end.Result += "；先行工作的经费已经结清"
+		return c.CloseWith(*end)
 	}
 	c.Expect(c.executionWait()) // the record shows the period of the work, although it has passed
 	c.Settle(c.executionWait())
+	if c.run.revoked {
+		return c.Close(procedure.Revoked, revocation)
+	}
 	return c.Close(procedure.Completed, "紧急事项已经结束，手续已经补办，各社区已经确认")
 }
 
-// remindOfDebt tells the applicant and the office what is still owed when somebody ends an emergency.
-func (c admissionCase) remindOfDebt() {
-	if !c.isInDebt() {
+// followEarlyEnd stops the work of an emergency that ends at once. If somebody has ended it, the applicant and the office are
+// told what is still owed.
+func (c admissionCase) followEarlyEnd(end procedure.Outcome) {
+	c.orderStop(reasonOf(end))
+	if end.State == procedure.Lapsed || !c.isInDebt() {
 		return
 	}
 	debt := "办件结束时，先行工作的经费还没有结清（每社区 " + c.matter.Total(1) + " 元）。社区已经做了的，请申请单位据实拨付"

@@ -31,13 +31,17 @@ func (c admissionCase) followCorrection(k caserun.Case, made procedure.Correctio
 	if c.run.listed && changesItem {
 		side.correctListedItem()
 	}
+	days := ""
+	if changes("start", "end") && !c.matter.End.IsZero() {
+		days = "；现在是 " + c.matter.Start.Long() + "至 " + c.matter.End.Long()
+	}
 	told := c.run.listed && (changesItem || changes("fen", "reports"))
 	if told {
-		side.CopyTo("这项工作的「"+strings.Join(made.Titles, "」「")+"」已经更正，请按更正后的办理", admission.CommunityHearing.Seat, "")
+		side.CopyTo("这项工作的「"+strings.Join(made.Titles, "」「")+"」已经更正，请按更正后的办理"+days, admission.CommunityHearing.Seat, "")
 	}
 	wasHeard := c.Rounds(admission.CommunityHearing) > 0
 	if wasHeard && changes(admission.AssessedFields...) && side.UsesNewPath(gate.HeardCommunitiesAreTold) {
-		why := "征求过意见的这项工作，" + procedure.QuoteTitles(made.Titles) + "已经更正"
+		why := "征求过意见的这项工作，" + procedure.QuoteTitles(made.Titles) + "已经更正" + days
 		side.CopyTo(why, admission.StreetHearing.Seat, "")
 		if !told {
 			side.CopyTo(why, admission.CommunityHearing.Seat, "")
@@ -86,7 +90,7 @@ func (c admissionCase) undoAdmission() {
 func (c admissionCase) askForFunds() {
 	for again := true; again && !c.IsOver(); {
 		changed := caserun.ChangeOf(c.Case, func() string { return c.matter.Start.String() + c.fundingSubject() })
-		answer := c.Decide(admission.Funding, caserun.DueOn(c.fundingDay()), c.wordedForArrears(), caserun.About(c.fundingSubject()),
+		answer := c.Decide(admission.Funding, caserun.DueOn(c.fundingDay()), c.wordedForArrears(false), caserun.About(c.fundingSubject()),
 			caserun.Until(changed), caserun.WithCloseReason(caserun.WhyReplaced))
 		again = answer == procedure.NoAnswer && changed()
 	}

@@ -94,31 +94,30 @@ func (c admissionCase) execute(n int) (procedure.Outcome, error) {
 		return c.Execution().ContinueAsNew(n, &run.lanes)
 	}
 	run.reporting = false
-	run.awaitsArrears = !run.revoked && c.isInDebt()
+	run.awaitsArrears = c.isInDebt()
 	run.ended = true
 	if !run.awaitsArrears {
 		c.endLanes()
 	}
 	c.Settle(c.executionWait())
-	if !run.revoked {
+	if run.revoked {
+		c.EarlyEnd().CleanUp(removeFromList, "撤销准入")
+		c.orderStop(revocation)
+	} else {
 		c.EarlyEnd().CleanUp(removeFromList, "到期自动退出")
 	}
 	if run.awaitsArrears {
 		c.awaitArrears()
 	}
 	if run.revoked {
-		return c.closeRevoked()
+		return c.Close(procedure.Revoked, revocation)
 	}
 	c.Execution().Expire()
 	return c.CloseWith(c.exitOutcome())
 }
 
-// closeRevoked closes a case whose admission an inquiry has revoked.
-func (c admissionCase) closeRevoked() (procedure.Outcome, error) {
-	c.EarlyEnd().CleanUp(removeFromList, "撤销准入")
-	c.remindOfDebt()
-	return c.Close(procedure.Revoked, "查实加码，撤销准入")
-}
+// revocation is the result of a case whose admission an inquiry has revoked.
+const revocation = "查实加码，撤销准入"
 
 // collectReports runs the reporting periods from the nth on, until the matter ends or is revoked. If the case must continue as new
 // before that, it returns the next period and true. After a correction of the dates it goes on with the period in which today lies.
@@ -201,12 +200,12 @@ func (c admissionCase) joinPeriod(unit string) {
 // askForProgress asks a community for its report of the period p, unless it was asked to the end before a correction moved p.
 // It waits for the report only if the joint meeting has chosen nothing: that task closes with its period.
 func (c admissionCase) askForProgress(unit string, p period) {
-	if c.run.reported[unit] >= p.n || !p.hasReport() {
+	if c.run.reported[unit] >= p.n || !p.hasReport() || c.isRemoved(unit) {
 		return
 	}
 	subject := fmt.Sprintf("第 %d 期：%s至%s", p.n, p.first.Long(), p.end.Seen(p.first.Start()))
 	if p.reports == admission.FinalReport {
-		subject = fmt.Sprintf("全部工作：%s至%s", c.matter.Start.Long(), p.end.Seen(c.matter.Start.Start()))
+		subject = c.wholeWork()
 	}
 	if p.reports != "" {
 		c.startReport(unit, p, subject)

@@ -75,7 +75,7 @@ func (c admissionCase) endUnexecuted() {
 const lapseWarningDays = 7
 
 // watchSupplement starts a lane that ends the case as lapsed if a supplement (补正) is still awaited after the matter's last
-// day, wherever a correction moves that. The lane ends with followSupplement.
+// day, wherever a correction moves that. The lane ends with followScope.
 func (c admissionCase) watchSupplement(k caserun.Case, hasEnded func() bool) {
 	if !k.UsesNewPath(gate.AbandonedSupplementLapses) {
 		return
@@ -85,7 +85,7 @@ func (c admissionCase) watchSupplement(k caserun.Case, hasEnded func() bool) {
 			moved := caserun.ChangeOf(side, func() calendar.Date { return c.matter.End })
 			c.onLane(side).lapseUnless(func() bool { return hasEnded() || moved() })
 		}
-		c.onLane(side).followSupplement()
+		c.onLane(side).followScope()
 	})
 }
 

@@ -16,14 +16,17 @@ import (
 // execution is the state that the lanes of an admitted matter share.
 type execution struct {
 	heard        []string // the communities that have been heard, in any pass
-	startedEarly []string // the communities that were told to start an urgent matter before its approval
 	regularised  bool     // the matter has been published, so its urgency no longer matters
 	listed       bool     // it is on the district's list
 	lastDayWatch int      // the number of the lane that watches the last day; an earlier one ends
 
-	lapsed        bool          // the emergency was not published in time, and only its payment goes on
-	arrearsDue    calendar.Date // see fundingDay
-	awaitsArrears bool          // the handovers stay open although the execution has ended
+	ordered       earlyOrder
+	removed       []string           // see followScope
+	stopped       bool               // the communities have been told that the emergency has ended early
+	unadmitted    *procedure.Outcome // how the emergency ends once it is paid, if it has lapsed or was turned down or given up
+	lastReports   int                // the open rounds of askForLastReport
+	arrearsDue    calendar.Date      // see fundingDay
+	awaitsArrears bool               // the handovers stay open although the execution has ended
 
 	// separateStarts: the communities start one by one, and the last day ends the matter. Without it, as in earlier histories, all must confirm first.
 	separateStarts bool
@@ -49,7 +52,7 @@ func (c admissionCase) startHandovers() {
 		return
 	}
 	c.run.funded = true
-	for _, unit := range c.matter.Communities {
+	for _, unit := range c.payees() {
 		c.startHandover(&caserun.UnitLane{Unit: unit})
 	}
 	c.Units().AwaitUnits(&c.run.lanes, func() bool { return c.run.separateStarts && c.run.accepted })
@@ -80,8 +83,13 @@ func (c admissionCase) startHandover(h *caserun.UnitLane) {
 // again. After the confirmation the community counts as executing, and is asked for the current period's report.
 func (c admissionCase) runHandover(h *caserun.UnitLane) {
 	ended := func() bool { return c.run.ended && !c.run.awaitsArrears }
+	isRemoved := c.isRemoved(h.Unit)
+	worded, target := c.wordedForArrears(isRemoved), caserun.ForCommunity(h.Unit)
+	if isRemoved {
+		target = caserun.For(h.Unit)
+	}
 	confirm := func() (procedure.Answer, bool) {
-		return c.Units().DecideOn(h, admission.Handover, caserun.ForCommunity(h.Unit), c.wordedForArrears(), caserun.Until(ended))
+		return c.Units().DecideOn(h, admission.Handover, target, worded, caserun.Until(ended))
 	}
 	readStart := func() calendar.Date { return c.matter.Start }
 	moved := caserun.ChangeOf(c.Case, readStart)
@@ -92,28 +100,33 @@ func (c admissionCase) runHandover(h *caserun.UnitLane) {
 	if h.Stage() == "" {
 		answer, asked = confirm()
 	} else {
-		answer, asked = c.Units().ResumeOn(h, c.wordedForArrears(), caserun.Until(moot))
+		answer, asked = c.Units().ResumeOn(h, worded, caserun.Until(moot))
 	}
-	for asked && !ended() && (answer == procedure.Missing || answer == procedure.Paid || isOutdated()) {
-		if answer == procedure.Paid {
+	hasApplicantAnswered := func() bool { return h.Stage() == admission.Funding.Name && answer != procedure.NoAnswer }
+	for asked && !ended() && (answer == procedure.Missing || hasApplicantAnswered() || isOutdated()) {
+		if hasApplicantAnswered() {
 			answer, asked = confirm()
 			continue
 		}
 		h.UnitName = handoverCommunityName(h)
 		moved = caserun.ChangeOf(c.Case, readStart)
-		answer, asked = c.Units().DecideOn(h, admission.Funding, caserun.DueOn(c.fundingDay()), c.wordedForArrears(),
+		answer, asked = c.Units().DecideOn(h, admission.Funding, caserun.DueOn(c.fundingDay()), worded,
 			caserun.About("补拨："+h.UnitName), caserun.Until(moot))
 	}
 	if c.IsOver() || ended() {
 		return
 	}
 	h.Done = true
+	if answer == admission.NotBegun {
+		return
+	}
 	c.Execution().AddUnit(h.Unit)
-	if !asked { // it has been merged, and its successor is asked
+	if !asked || isRemoved { // the successor of a merged community is asked instead
 		return
 	}
 	c.run.accepted = true
 	c.Units().WakeAwaiting(&c.run.lanes)
+	c.askForLastReport(h.Unit)
 	c.joinPeriod(h.Unit)
 }
 
@@ -157,8 +170,11 @@ func (c admissionCase) fundingSubject() string {
 	}
 	n := len(c.matter.Communities)
 	subject := fmt.Sprintf("%d 个社区，合计 %s 元", n, c.matter.Total(n))
-	if c.run.lapsed {
-		return "事项已经失效，已经做了的仍须拨付：申请的是 " + subject
+	if removed := len(c.removedPayees()); removed > 0 {
+		subject += fmt.Sprintf("；另有 %d 个社区先行以后被去掉，做了的据实拨付", removed)
+	}
+	if end := c.run.unadmitted; end != nil {
+		return reasonOf(*end) + "，已经做了的仍须拨付：申请的是 " + subject
 	}
 	return subject
 }

@@ -40,6 +40,27 @@ func (c admissionCase) startReport(unit string, p period, subject string) {
 	})
 }
 
+// wholeWork returns the subject of a report on the whole of a temporary matter.
+func (c admissionCase) wholeWork() string {
+	return fmt.Sprintf("全部工作：%s至%s", c.matter.Start.Long(), c.matter.End.Seen(c.matter.Start.Start()))
+}
+
+// askForLastReport asks a community for one ordered report, if it has confirmed the money of an emergency after the last day.
+// The case waits for it until it is due.
+func (c admissionCase) askForLastReport(unit string) {
+	isOrdered := c.matter.Reports != "" && c.matter.Reports != admission.NoReports
+	isAdmitted := c.run.unadmitted == nil && !c.run.revoked
+	if !isOrdered || !isAdmitted || !c.isPastLastDay() {
+		return
+	}
+	c.run.lastReports++
+	if c.isPaidAfterwards() {
+		c.Decide(admission.Progress, caserun.Edited(admission.LastProgress), caserun.ForCommunity(unit), caserun.About(c.wholeWork()),
+			c.Deadlines().DueSoon(c.Today().AddDays(finalReportDays)))
+	}
+	c.run.lastReports--
+}
+
 // resumeReport goes on waiting for a report of an earlier run. Its period is not known any more, so every correction of the
 // dates or of the choice closes it.
 func (c admissionCase) resumeReport(lane *caserun.UnitLane) {

@@ -3,6 +3,7 @@ package admissions
 import (
 	"slices"
 
+	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
 	"gongzhi/workflows/caserun"
@@ -14,11 +15,11 @@ import (
 // tells the communities that a correction has added or removed.
 func (c admissionCase) followUrgency() {
 	const title = admission.EmergencyClock
-	if c.run.lapsed {
+	if c.run.unadmitted != nil {
 		return
 	}
 	if !c.run.regularised {
-		c.notifyOfUrgency()
+		c.notifyOfUrgency(false)
 	}
 	switch {
 	case c.run.regularised || !c.matter.Urgent:
@@ -30,12 +31,42 @@ func (c admissionCase) followUrgency() {
 	}
 }
 
-// followSupplement tells the communities that a supplement (补正) has added to an emergency, or removed from it.
-func (c admissionCase) followSupplement() {
-	isUnderWay := c.matter.Urgent && !c.run.regularised && !c.run.lapsed
-	if isUnderWay && !slices.Equal(c.run.startedEarly, c.matter.Communities) && c.UsesNewPath(gate.SupplementedCommunitiesAreTold) {
-		c.notifyOfUrgency()
-		c.Flush()
+// earlyOrder is what the communities were last told to do before the approval.
+type earlyOrder struct {
+	communities []string
+	start, end  calendar.Date
+}
+
+// followScope tells the communities of an emergency what a supplement (补正) or the joint meeting has changed. It remembers
+// those that were removed after the work had begun.
+func (c admissionCase) followScope() {
+	told := c.run.ordered
+	isUnderWay := c.matter.Urgent && !c.run.regularised && c.run.unadmitted == nil
+	hasNewDays := told.start != c.matter.Start || told.end != c.matter.End
+	hasChanged := hasNewDays || !slices.Equal(told.communities, c.matter.Communities)
+	if !isUnderWay || !hasChanged || !c.UsesNewPath(gate.EmergencyIsPaid.At(c.Today())) {
+		return
+	}
+	for _, unit := range told.communities {
+		if c.isRemoved(unit) && !told.start.After(c.Today()) && !slices.Contains(c.run.removed, unit) {
+			c.run.removed = append(c.run.removed, unit)
+		}
+	}
+	c.notifyOfUrgency(hasNewDays)
+	c.Flush()
+}
+
+// isRemoved reports whether a community that was told to start is no longer one of the matter's.
+func (c admissionCase) isRemoved(unit string) bool {
+	return !slices.Contains(c.matter.Communities, unit)
+}
+
+// orderStop tells the communities of an emergency to stop, unless they have been told so or the work is over.
+func (c admissionCase) orderStop(why string) {
+	isUnderWay := c.matter.Urgent && !c.run.stopped && !c.isPastLastDay()
+	if isUnderWay && c.UsesNewPath(gate.EmergencyIsPaid.At(c.Today())) {
+		c.run.stopped = true
+		c.Order("请停止这项工作。"+why, admission.CommunityHearing.Seat, "")
 	}
 }
 
@@ -58,24 +89,28 @@ func (c admissionCase) startOrder() string {
 }
 
 // notifyOfUrgency tells each community that must start before the approval, or no longer must, unless it has been told so.
-func (c admissionCase) notifyOfUrgency() {
-	told := c.run.startedEarly
-	c.run.startedEarly = nil
+// With hasNewDays it also tells the others.
+func (c admissionCase) notifyOfUrgency(hasNewDays bool) {
+	told := c.run.ordered.communities
+	c.run.ordered = earlyOrder{}
 	if c.matter.Urgent {
-		c.run.startedEarly = c.matter.Communities
+		c.run.ordered = earlyOrder{communities: c.matter.Communities, start: c.matter.Start, end: c.matter.End}
 	}
 	tell := c.Order
 	if c.isPastLastDay() {
 		tell = c.CopyTo
 	}
-	for _, unit := range c.run.startedEarly {
-		if !slices.Contains(told, unit) {
+	for _, unit := range c.run.ordered.communities {
+		switch {
+		case !slices.Contains(told, unit):
 			tell(c.startOrder(), admission.Target(), unit)
+		case hasNewDays:
+			tell("起止日期改了："+c.startOrder(), admission.Target(), unit)
 		}
 	}
 	for _, unit := range told {
-		if !slices.Contains(c.run.startedEarly, unit) {
-			tell("申请已经更正，不用按紧急事项先行承担这项工作", admission.Target(), unit)
+		if !slices.Contains(c.run.ordered.communities, unit) {
+			tell("事项已经改动，不用按紧急事项先行承担这项工作", admission.Target(), unit)
 		}
 	}
 }

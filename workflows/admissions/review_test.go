@@ -156,7 +156,7 @@ func TestAdmission_Urgent(t *testing.T) {
 		require.Equal(t, procedure.Lapsed, o.State)
 		c.LastIsClose(procedure.SystemClock)
 		require.Equal(t, "2026-09-21 00:00", wt.When(c.Events[len(c.Events)-1]), "ten working days from the filing")
-		require.Len(t, c.Of(procedure.CaseCopied), 5, "every community is told at once")
+		require.Len(t, c.Of(procedure.CaseCopied), 10, "every community is told to start, and to stop")
 		require.Zero(t, listedItems(c))
 	})
 	t.Run("stays once it is regularised", func(t *testing.T) {

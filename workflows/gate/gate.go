@@ -72,7 +72,6 @@ const (
 	AbandonedSupplementLapses         ID = "an abandoned supplement lapses"       // 4fc9676
 	ListFollowsWorkload               ID = "the list follows the workload"        // 4fc9676
 	ExitPassesCorrectedReport         ID = "the exit passes a corrected report"   // 4fc9676
-	SupplementedCommunitiesAreTold    ID = "supplemented communities are told"    // next
 	FinalReportOpensNearEnd           ID = "the final report opens near the end"  // next
 )
 

@@ -201,6 +201,11 @@ func (r *admissionRun) answer(t *sim.Turn) {
 		r.correct(t)
 	case "decision":
 		r.decide(t)
+	case "funding", "handover":
+		isOffered := slices.ContainsFunc(t.Offers, func(o cases.ActionView) bool { return o.Answer == admission.NotBegun })
+		if isOffered && r.W.Chance(20) {
+			t.Answer = admission.NotBegun
+		}
 	case "inquiry":
 		if r.mustRevoke() {
 			t.Answer = procedure.Revoke

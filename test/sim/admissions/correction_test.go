@@ -188,7 +188,7 @@ func TestTheListFollowsACorrectedAdmission(t *testing.T) {
 
 		sim.CorrectAndConfirm(c, sim.Object{"title": "协助网点核查"})
 		corrected := sim.NoticeTexts(c, procedure.NoticeOfCorrection)
-		sim.RequireWords(t, corrected[len(corrected)-1], "（2026.3）", "现为：协助网点核查")
+		sim.RequireWords(t, corrected[len(corrected)-1], "（2026.3）", "现为：到期自动退出：协助网点核查")
 	})
 }
 
@@ -226,7 +226,7 @@ func TestUrgencyFollowsACorrection(t *testing.T) {
 		urgent := sim.FileSampleAdmission(w, true)
 		sim.CorrectAndConfirm(urgent, sim.Object{"urgent": false})
 		sim.CorrectAndConfirm(calm, sim.Object{"urgent": true, "declaration": "临政发7号"})
-		require.Contains(t, sim.CopyReasons(urgent), "0101申请已经更正，不用按紧急事项先行承担这项工作")
+		require.Contains(t, sim.CopyReasons(urgent), "0101事项已经改动，不用按紧急事项先行承担这项工作")
 		require.Regexp(t, "^0101请从 .*起开始做", sim.CopyReasons(calm)[0])
 		passWorkingDays(w, admissionRegulariseDays+1)
 		require.True(t, urgent.Open())

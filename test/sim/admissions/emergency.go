@@ -1,6 +1,7 @@
 package admissions
 
 import (
+	"slices"
 	"time"
 
 	"gongzhi/calendar"
@@ -15,6 +16,8 @@ import (
 type admissionArrears struct {
 	endsAs     procedure.CaseState // once everybody is paid; empty: more than the payment goes on
 	arrearsDue calendar.Date
+	ordered    admissionForm // as the communities were last told
+	removed    []string      // after the work had begun
 }
 
 func (f admissionForm) hasBegunEarly(at time.Time) bool {
@@ -28,21 +31,60 @@ func (a *admissionAudit) expectEmergencyLapse() {
 		return
 	}
 	a.VoidOpenRounds()
+	a.expectPayment(procedure.Lapsed)
+}
+
+func (a *admissionAudit) isInDebt() bool {
+	return a.form.Fen > 0 && a.form.hasBegunEarly(a.Now) && a.awaitsPayment()
+}
+
+// expectUnadmitted notes that an answer has ended the application.
+func (a *admissionAudit) expectUnadmitted(end procedure.CaseState) {
+	if a.isInDebt() {
+		a.expectPayment(end)
+	} else {
+		a.End = end
+	}
+}
+
+// noteScope remembers the communities that an answer has removed from work that has begun.
+func (a *admissionAudit) noteScope() {
+	for _, unit := range a.ordered.Communities {
+		if a.ordered.hasBegunEarly(a.Now) && !slices.Contains(a.form.Communities, unit) && !slices.Contains(a.removed, unit) {
+			a.removed = append(a.removed, unit)
+		}
+	}
+	a.ordered = a.form
+}
+
+// removedPayees returns the removed communities that must be asked about their money.
+func (a *admissionAudit) removedPayees() []string {
+	return procedure.Filter(a.removed, func(unit string) bool { return a.form.Fen > 0 && !slices.Contains(a.form.Communities, unit) })
+}
+
+// owesLastReport reports whether a community that confirms its money now must report on work that is over.
+func (a *admissionAudit) owesLastReport() bool {
+	return a.endsAs == procedure.Completed && a.form.Reports != "" && a.form.Reports != "none"
+}
+
+// expectPayment notes that only the payment goes on, and how the case ends after it.
+func (a *admissionAudit) expectPayment(end procedure.CaseState) {
 	a.Next = []string{"funding"}
-	a.endsAs = procedure.Lapsed
+	a.endsAs = end
 	a.Approved = false
 	a.lapseClock = ""
 	a.lapsesAt = time.Time{}
 }
 
 func (a *admissionAudit) awaitsPayment() bool {
-	return !a.funded || a.OpenRound("funding") != nil || a.OpenRound("handover") != nil
+	awaitsReport := a.endsAs != "" && a.OpenRound("progress") != nil
+	return !a.funded || a.OpenRound("funding") != nil || a.OpenRound("handover") != nil || awaitsReport
 }
 
 // followArrears lets an emergency whose work is over end only when no payment is open.
 func (a *admissionAudit) followArrears(e cases.EventView) {
 	isOver := a.form.Urgent && a.form.expiredOn(calendar.DateOf(e.At))
-	if isOver && a.listed && !a.executing {
+	if isOver && a.listed && !a.executing && a.endsAs == "" {
 		a.endsAs = procedure.Completed
 	}
 	closes := e.Type == procedure.TaskClosed || e.Type == procedure.CaseClosed

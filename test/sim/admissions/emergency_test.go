@@ -72,6 +72,7 @@ func TestALapsedEmergencyIsStoppedAndPaid(t *testing.T) {
 		passWorkingDays(w, 3)
 		require.Equal(t, []string{"funding"}, sim.OpenStageNames(c))
 		require.Contains(t, briefOf(c, "funding"), "admission.lapse")
+		require.Contains(t, w.ReadPage(c.Number).Sentence.Text, "已失效")
 		require.Contains(t, sim.MessagesOf(w.Actor("0101", procedure.CommunityDirector), notify.Order)[0], "请停止这项工作")
 		sim.CorrectAndConfirm(c, sim.Object{"communities": []string{"0101", "0102"}})
 		payBoth(c)
@@ -79,21 +80,94 @@ func TestALapsedEmergencyIsStoppedAndPaid(t *testing.T) {
 	})
 }
 
-func TestARefusedOrWithdrawnEmergencyLeavesItsDebtWithTheApplicant(t *testing.T) {
+func withdraw(c *sim.Case) *sim.Response {
+	return c.Act(sim.ApplicantOf(c), sim.Object{"action": procedure.ActWithdraw, "opinion": "不再申请。"})
+}
+
+func lastOrder(w *sim.World) string {
+	return sim.MessagesOf(w.Actor("0101", procedure.CommunityDirector), notify.Order)[0]
+}
+
+func TestAnEmergencyThatIsNotAdmittedIsStoppedAndPaid(t *testing.T) {
 	t.Parallel()
-	for name, end := range map[string]func(c *sim.Case){
-		"refused": func(c *sim.Case) { answerStage(c, "formal-review", procedure.Refuse) },
-		"withdrawn": func(c *sim.Case) {
-			c.Act(sim.ApplicantOf(c), sim.Object{"action": procedure.ActWithdraw, "opinion": "不再申请。"}).Must()
+	for state, end := range map[procedure.CaseState]func(c *sim.Case){
+		procedure.Refused:  func(c *sim.Case) { answerStage(c, "formal-review", procedure.Refuse) },
+		procedure.Rejected: func(c *sim.Case) { answerStage(admitUntil(c, "decision"), "decision", procedure.Object) },
+		procedure.Withdrawn: func(c *sim.Case) {
+			answerStage(c, "formal-review", procedure.Supplement)
+			answerStage(c, "correction", procedure.Abandon)
 		},
 	} {
-		t.Run(name, func(t *testing.T) {
-			emergencyStory(t, 9, func(_ *sim.World, c *sim.Case) {
+		t.Run(string(state), func(t *testing.T) {
+			emergencyStory(t, 60, func(w *sim.World, c *sim.Case) {
 				end(c)
-				require.Len(t, sim.MessagesOf(sim.ApplicantOf(c), notify.Order), 1)
+				require.Contains(t, lastOrder(w), "请停止这项工作")
+				require.True(t, withdraw(c).Says("admission.unpaid"))
+				passWorkingDays(w, admissionRegulariseDays+1)
+				payBoth(c)
+				require.Equal(t, state, c.Case.State)
 			})
 		})
 	}
+}
+
+func TestNothingIsOwedOnlyIfTheCommunitySaysSo(t *testing.T) {
+	emergencyStory(t, 9, func(w *sim.World, c *sim.Case) {
+		sim.SendAnswer(c, "formal-review", procedure.Refuse, sim.Reply{Opinion: "不是突发事件。"}).Must()
+		answerStage(c, "funding", admission.NotBegun)
+		answerStage(c, "handover", admission.NotBegun)
+		answerStage(c, "handover", procedure.Missing)
+		answerStage(c, "funding", admission.NotBegun)
+		answerStage(c, "handover", admission.NotBegun)
+		require.Equal(t, procedure.Refused, c.Case.State)
+		require.Contains(t, w.ReadPage(c.Number).Sentence.Text, "不是突发事件")
+	})
+}
+
+func TestAnEmergencyCanBeWithdrawnOnTheDayOfItsFiling(t *testing.T) {
+	emergencyStory(t, 9, func(w *sim.World, c *sim.Case) {
+		withdraw(c).Must()
+		require.Contains(t, lastOrder(w), "请停止这项工作")
+		require.Len(t, sim.MessagesOf(sim.ApplicantOf(c), notify.Order), 1)
+	})
+}
+
+func TestLaterAnEmergencyIsWithdrawnOnlyOnceItIsPaid(t *testing.T) {
+	emergencyStory(t, 60, func(w *sim.World, c *sim.Case) {
+		passWorkingDays(w, 1)
+		require.True(t, withdraw(c).Says("admission.unpaid"))
+		payBoth(admitUntil(c, "funding"))
+		withdraw(c).Must()
+	})
+}
+
+func TestARevokedEmergencyIsPaid(t *testing.T) {
+	emergencyStory(t, 60, func(w *sim.World, c *sim.Case) {
+		first := sim.OpenTask(admitUntil(c, "handover"), "handover").Holder
+		answerStage(c, "handover", procedure.Received)
+		c.Act(w.Actor(first.Unit, first.Role), sim.Object{"action": procedure.ActComplain, "opinion": "要求排名。"}).Must()
+		w.Observe()
+		answerStage(c, "inquiry", procedure.Revoke)
+		require.Contains(t, lastOrder(w), "请停止这项工作")
+		require.Empty(t, w.ListedItems())
+		answerStage(c, "handover", procedure.Received)
+		require.Equal(t, procedure.Revoked, c.Case.State)
+	})
+}
+
+func TestARemovedCommunityIsPaidAndOnlyTheOtherReports(t *testing.T) {
+	emergencyStory(t, 9, func(w *sim.World, c *sim.Case) {
+		end := w.Today().AddDays(1)
+		scope := sim.WholeForm(admitUntil(c, "decision"), sim.Object{"communities": []string{"0101"}, "end": end, "reports": "final"})
+		sim.SendAnswer(c, "decision", procedure.AgreeIf, sim.Reply{Opinion: "缩小范围。", Form: scope}).Must()
+		sim.RequireWords(t, lastOrder(w), "起止日期改了", end.Long())
+		admitUntil(c, "funding")
+		passWorkingDays(w, 3)
+		payBoth(c)
+		require.Equal(t, []string{"0101"}, openTaskUnits(c))
+		answerStage(c, "progress", procedure.Report)
+		require.Equal(t, procedure.Completed, c.Case.State)
+	})
 }
 
 func TestTheDueDayFollowsACorrectedUrgency(t *testing.T) {

@@ -69,25 +69,49 @@ func (a *admissionAudit) followExecutionResult(r *sim.AuditedRound, answer proce
 		a.Next = []string{"funding"}
 	case r.Stage == "funding" && !a.funded:
 		a.funded = true
-		a.Next = slices.Repeat([]string{"handover"}, len(a.communities()))
+		a.Next = slices.Repeat([]string{"handover"}, len(a.communities())+len(a.removedPayees()))
 	case r.Stage == "funding" && len(a.communities()) < len(a.form.Communities): // the community may be one with another by now
 		a.Optional = append(a.Optional, "handover")
 	case r.Stage == "funding":
 		a.Next = append(a.Next, "handover")
 	case r.Stage == "handover":
-		a.received[r.Seats[0].Unit] = answer == procedure.Received
-		if answer != procedure.Received {
-			a.Next = append(a.Next, "funding")
-		} else if _, last := a.form.periodDays(a.period); a.period > 0 && !calendar.DateOf(a.Now).After(last) {
-			a.expectReport(a.C.W.Successor(r.Seats[0].Unit))
-		}
+		a.followHandover(r.Seats[0].Unit, answer)
 	case r.Stage == "progress":
 		if a.form.Reports == "" { // an ordered report holds nothing up
 			a.idleSince = a.Now
 		}
+	case answer == procedure.Revoke && a.endsAs != "":
+		if a.listed {
+			a.endsAs = procedure.Revoked
+		}
+	case answer == procedure.Revoke && a.isInDebt():
+		a.endsAs = procedure.Revoked
+		a.VoidOpenRoundsOf("progress")
 	case answer == procedure.Revoke:
 		a.End = procedure.Revoked
 		a.VoidOpenRounds()
+	}
+}
+
+// followHandover says what must follow a community's answer about its money.
+func (a *admissionAudit) followHandover(unit string, answer procedure.Answer) {
+	if answer == procedure.Missing {
+		a.Next = append(a.Next, "funding")
+		return
+	}
+	if answer != procedure.Received || slices.Contains(a.removedPayees(), unit) {
+		delete(a.received, unit)
+		return
+	}
+	a.received[unit] = true
+	_, last := a.form.periodDays(a.period)
+	switch {
+	case a.owesLastReport() && len(a.communities()) < len(a.form.Communities):
+		a.Optional = append(a.Optional, "progress")
+	case a.owesLastReport():
+		a.Next = append(a.Next, "progress")
+	case a.endsAs == "" && a.period > 0 && !calendar.DateOf(a.Now).After(last):
+		a.expectReport(a.C.W.Successor(unit))
 	}
 }
 
@@ -193,7 +217,8 @@ func (a *admissionAudit) checkResult() {
 		if t.Stage != "handover" || t.Added != "" {
 			continue
 		}
-		if seat := a.C.Seat(t.ID); strings.Contains(a.C.Case.Result, seat.UnitName) == a.received[seat.Unit] {
+		seat := a.C.Seat(t.ID)
+		if received, isOwed := a.received[seat.Unit]; isOwed && strings.Contains(a.C.Case.Result, seat.UnitName) == received {
 			a.Failf("outcome", "%s has its money: %t; the result is %s", seat.UnitName, a.received[seat.Unit], a.C.Case.Result)
 		}
 	}
@@ -275,6 +300,9 @@ func (a *admissionAudit) checkDueDay(p procedure.Opened, want calendar.Date) {
 
 func (a *admissionAudit) checkHandover(r *sim.AuditedRound) {
 	unit := r.Seats[0].Unit
+	if slices.Contains(a.removedPayees(), unit) {
+		return
+	}
 	if !slices.Contains(a.form.Communities, unit) || a.received[unit] {
 		a.Failf("asked", "%s is asked for the receipt of money that it does not wait for", unit)
 	}
@@ -282,7 +310,12 @@ func (a *admissionAudit) checkHandover(r *sim.AuditedRound) {
 }
 
 func (a *admissionAudit) checkProgress(r *sim.AuditedRound, p procedure.Opened) {
-	a.checkDueDay(p, a.form.reportDay(a.period, calendar.DateOf(r.Entered)))
+	today := calendar.DateOf(r.Entered)
+	if a.owesLastReport() {
+		a.checkDueDay(p, sim.AddWorkingDays(today.AddDays(admissionFinalReportDays-1), 1))
+	} else {
+		a.checkDueDay(p, a.form.reportDay(a.period, today))
+	}
 	unit := a.C.W.Successor(r.Seats[0].Unit)
 	if some, _ := a.paid(unit); !some {
 		a.Failf("unfunded", "%s is asked for a report without its money", unit)

@@ -238,6 +238,7 @@ func (a *admissionAudit) followSupplement(e cases.EventView) {
 }
 
 func (a *admissionAudit) checkEmergencyEntry() {
+	a.ordered = a.form
 	for _, community := range a.form.Communities {
 		told := slices.ContainsFunc(a.copies, procedure.Holder{Unit: community, Role: procedure.CommunityDirector}.IsSame)
 		if told != a.form.Urgent {
@@ -314,6 +315,7 @@ func (a *admissionAudit) followResult(r *sim.AuditedRound, result procedure.Answ
 	case a.Approved || a.endsAs != "":
 		a.followExecutionResult(r, answer)
 	case answer == procedure.Return && r.Stage == "correction", answer == procedure.Submit:
+		a.noteScope()
 		a.Next = []string{"formal-review"}
 	case answer == procedure.Return:
 		a.straightTo = 0
@@ -325,11 +327,11 @@ func (a *admissionAudit) followResult(r *sim.AuditedRound, result procedure.Answ
 	case answer == procedure.Supplement:
 		a.Next = []string{"correction"}
 	case answer == procedure.Refuse:
-		a.End = procedure.Refused
+		a.expectUnadmitted(procedure.Refused)
 	case answer == procedure.Abandon:
-		a.End = procedure.Withdrawn
+		a.expectUnadmitted(procedure.Withdrawn)
 	case r.Stage == "decision" && answer == procedure.Object:
-		a.End = procedure.Rejected
+		a.expectUnadmitted(procedure.Rejected)
 	case a.OpenRound("street-hearing") == nil && a.OpenRound("community-hearing") == nil:
 		a.completeStep(r.Stage, answer)
 	}
@@ -344,6 +346,7 @@ func (a *admissionAudit) completeStep(stage string, answer procedure.Answer) {
 			a.acceptedAt = a.Now
 		}
 	case "decision":
+		a.noteScope()
 		a.Approved = true
 		a.decision = answer
 		a.approvedAt = a.Now

@@ -19,9 +19,12 @@ var flowchart = graph.New(
 		On(procedure.Object, Funding.Name).As("紧急先行").For(isUrgent),
 	graph.Step(Publication),
 	graph.Step(Funding),
-	graph.Step(Handover).On(procedure.Missing, Funding.Name).As("经费未到").Also("没有准入", graph.Finish).For(isUrgent),
+	graph.Step(Handover).On(procedure.Missing, Funding.Name).As("经费未到").
+		EndsIf(procedure.Refused, "不予受理").For(isUrgent).
+		EndsIf(procedure.Withdrawn, "放弃补正").For(isUrgent).
+		EndsIf(procedure.Rejected, "不予准入").For(isUrgent),
 	graph.Wait("start", "等待开始").In(Progress.Segment).Maybe(),
 	graph.Together(graph.Wait("execution", "执行期"), graph.Step(Progress)),
-	graph.End(procedure.Revoked, procedure.Refused, procedure.Rejected, procedure.Withdrawn),
+	graph.End(procedure.Revoked),
 	graph.Optional(Inquiry),
 )

@@ -80,11 +80,11 @@ export function StaffPreview({ report, people }: { report: StaffReport; people: 
 
 /** The posts that are vacant after an import. */
 export function Vacancies({ vacancies }: Pick<StaffReport, "vacancies">) {
- return vacancies.map(({ district, needs }) => (
-        <Part key={district} open={needs.length <= 3} title={`导入以后，${district}还有 ${needs.length} 种岗位空缺`}>
-          <Needs needs={needs} />
-        </Part>
-      ));
+  return vacancies.map(({ district, needs }) => (
+    <Part key={district} open={needs.length <= 3} title={`导入以后，${district}还有 ${needs.length} 种岗位空缺`}>
+      <Needs needs={needs} />
+    </Part>
+  ));
 }
 
 function Part({ title, open, children }: { title: string; open: boolean; children: ReactNode }) {

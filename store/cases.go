@@ -215,6 +215,14 @@ func (r *Reader) Events(ctx context.Context, number string, afterSeq int64, limi
 	return r.readEvents(ctx, number, "seq > ? ORDER BY seq LIMIT ?", afterSeq, limit)
 }
 
+// EventsOfTypes is Events for the events of some types up to a sequence number.
+func (r *Reader) EventsOfTypes(ctx context.Context, number string, upTo int64, types []procedure.EventType) ([]procedure.Event, error) {
+	if past, is := procedure.PastOf(ctx, number); is {
+		return procedure.Filter(past.Events, func(e procedure.Event) bool { return e.Seq <= upTo && slices.Contains(types, e.Type) }), nil
+	}
+	return r.readEvents(ctx, number, "seq <= ? AND type IN ? ORDER BY seq", upTo, types)
+}
+
 // RareEvents returns the stored events of a case that open a child case or correct an opinion, in order. Unlike Events, it
 // ignores procedure.PastOf. Its condition must be that of the index events_rare, so that a long log does not slow it down.
 func (r *Reader) RareEvents(ctx context.Context, number string) ([]procedure.Event, error) {

@@ -1,13 +1,13 @@
 package store
 
 import (
-	"cmp"
 	"database/sql"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
 
+	"gongzhi/internal/domain/money"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -22,7 +22,7 @@ func (o *outbox) noteWarnedPayments(f *fold, events []procedure.Event) (err erro
 		case e.Type == procedure.TaskAnswered && !e.Actor.IsSystem():
 			err = o.noteWarnedAnswer(f, e)
 		case e.Type == procedure.CaseClosed:
-			err = o.noteUnapprovedAdvance(f, e)
+			err = o.noteUnapprovedAdvance(f, e, events)
 		}
 		if err != nil {
 			return fmt.Errorf("warned payment of event %d: %w", e.Seq, err)
@@ -54,11 +54,11 @@ func (o *outbox) noteWarnedAnswer(f *fold, e procedure.Event) error {
 	if reason == "" {
 		return nil
 	}
-	return o.addWarnedPayment(f, e, task.value.Task, reason, command.ToldOfPayment)
+	return o.addWarnedPayment(f, e, task.value.Task, reason, "疑点见办件的经过", command.ToldOfPayment)
 }
 
 // noteUnapprovedAdvance notes a case that has paid before its approval, and ends without it. The head of the paying unit is told.
-func (o *outbox) noteUnapprovedAdvance(f *fold, e procedure.Event) error {
+func (o *outbox) noteUnapprovedAdvance(f *fold, e procedure.Event, appended []procedure.Event) error {
 	p, err := o.reader.procedureOf(o.tx, f.c)
 	if p == nil || p.Definition == "" || f.c.State == procedure.Completed { // only a definition can pay first
 		return err
@@ -71,51 +71,68 @@ func (o *outbox) noteUnapprovedAdvance(f *fold, e procedure.Event) error {
 	for _, it := range items {
 		tasks = append(tasks, it.value.Task)
 	}
-	slices.SortFunc(tasks, func(a, b record.Task) int { return cmp.Compare(a.Seq, b.Seq) })
-	advance := findUnapprovedAdvance(*p, f.c.Case, tasks)
+	if !slices.ContainsFunc(tasks, isPayment) {
+		return nil
+	}
+	trail, err := o.readMoneyTrail(*p, e.Case, appended)
+	if err != nil {
+		return err
+	}
+	advance := findUnapprovedAdvance(*p, f.c.State, tasks, trail)
 	if advance == nil {
 		return nil
 	}
 	reason := "「" + advance.Title + "」已经付款，办件却没有获得批准就结束了"
 	post := advance.Post()
 	head := procedure.Holder{Unit: post.Unit, Role: procedure.HeadAt(post.Role.Level())}
-	return o.addWarnedPayment(f, e, *advance, reason, []procedure.Holder{head})
+	return o.addWarnedPayment(f, e, *advance, reason, reason, []procedure.Holder{head})
 }
 
-// findUnapprovedAdvance returns the first payment of a case that was not completed, if it has preceded every consent and the
-// approval that should follow is missing. tasks are in the order of their ends.
-func findUnapprovedAdvance(p procedure.Procedure, c record.Case, tasks []record.Task) *record.Task {
-	isConsent := func(t record.Task) bool {
-		stage, _ := p.Stage(t.Stage)
-		option, _ := stage.Option(t.Answer)
-		isDecision := t.State == record.TaskDone && t.Added == "" && t.Stage != procedure.ConfirmationStage
-		return isDecision && option.IsConsent() && t.ActorUser != c.Initiator
+// readMoneyTrail follows the money through the earlier events of a case and those that are being appended.
+func (o *outbox) readMoneyTrail(p procedure.Procedure, number string, appended []procedure.Event) (*money.Trail, error) {
+	filing, _, err := findFiling(o.tx, number)
+	if err != nil {
+		return nil, err
 	}
+	events, err := readEarlierEvents(o.tx.Where("seq < ?", appended[0].Seq), number, appended, money.EventTypes()...)
+	if err != nil {
+		return nil, err
+	}
+	events = procedure.WithFiledForm(events, json.RawMessage(filing.Form))
+	if err := o.reader.decryptEvents(o.tx, events); err != nil && !errors.Is(err, ErrPrivateLocked) { // a case can end without its key
+		return nil, err
+	}
+	return money.Read(p, nil, events), nil
+}
+
+// findUnapprovedAdvance returns the task that has paid in advance in a case that was not completed, if the approval that should
+// follow is missing.
+func findUnapprovedAdvance(p procedure.Procedure, end procedure.CaseState, tasks []record.Task, trail *money.Trail) *record.Task {
 	awaitedConsent := func(t record.Task) bool {
 		stage, _ := p.Stage(t.Stage)
 		return t.ClosedFor() == procedure.DropCaseEnded && t.Stage != procedure.ConfirmationStage && stage.CanConsent()
 	}
-	first := slices.IndexFunc(tasks, isPayment)
-	if first < 0 || slices.ContainsFunc(tasks[:first], isConsent) {
+	first := slices.IndexFunc(tasks, func(t record.Task) bool { return trail.Advance != nil && t.ID == trail.Advance.Task })
+	if first < 0 {
 		return nil
 	}
 	place := slices.IndexFunc(p.Stages, func(s procedure.Stage) bool { return s.Name == tasks[first].Stage })
 	needsApproval := slices.ContainsFunc(p.Stages[place+1:], procedure.Stage.CanConsent)
-	isRefused := c.State == procedure.Rejected || c.State == procedure.Refused
-	isApproved := !isRefused && slices.ContainsFunc(tasks, isConsent) && !slices.ContainsFunc(tasks, awaitedConsent)
+	isRefused := end == procedure.Rejected || end == procedure.Refused
+	isApproved := !isRefused && money.HasOtherThan(trail.Approvers(), trail.Advance.Actor) && !slices.ContainsFunc(tasks, awaitedConsent)
 	if isApproved || !needsApproval {
 		return nil
 	}
 	return &tasks[first]
 }
 
-func (o *outbox) addWarnedPayment(f *fold, e procedure.Event, paid record.Task, reason string, told []procedure.Holder) error {
+func (o *outbox) addWarnedPayment(f *fold, e procedure.Event, paid record.Task, reason, remark string, told []procedure.Holder) error {
 	state, err := o.reader.caseState(o.tx, f, e)
 	if err != nil {
 		return err
 	}
 	payment := record.WarnedPayment{Source: fmt.Sprintf("%s.%d", e.Case, e.Seq), Case: e.Case, Title: notify.TitleOf(state.Case),
 		Unit: paid.Holder.Unit, Payer: paid.ActorName, At: e.At, Reason: reason}
-	o.messages = append(o.messages, notify.ReportPayment(payment, f.c.Kind, told)...)
+	o.messages = append(o.messages, notify.ReportPayment(payment, f.c.Kind, remark, told)...)
 	return SaveWarnedPayment(o.tx, payment)
 }

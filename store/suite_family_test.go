@@ -33,6 +33,9 @@ func testFamily(t *testing.T, b storetest.Bundle) {
 	rare, err := b.RareEvents(ctx, "XW-P")
 	require.NoError(t, err)
 	require.Equal(t, []int64{2, 4}, procedure.Map(rare, func(e procedure.Event) int64 { return e.Seq }), "the two openings")
+	early, err := b.EventsOfTypes(ctx, "XW-P", 3, []procedure.EventType{procedure.ChildOpened, procedure.CaseCorrected})
+	require.NoError(t, err)
+	require.Equal(t, rare[:1], early)
 	numbers := func(list []record.Case) []string {
 		out := []string{}
 		for _, c := range list {

@@ -97,7 +97,11 @@ func (s *Service) loadEventsWithFiledForm(ctx context.Context, c record.Case) (_
 	if err != nil {
 		return nil, false, err
 	}
-	filing, err := s.Reader.CaseFiling(ctx, c.Number)
+	return s.addFiledForm(ctx, c.Number, events)
+}
+
+func (s *Service) addFiledForm(ctx context.Context, number string, events []procedure.Event) (_ []procedure.Event, erased bool, _ error) {
+	filing, err := s.Reader.CaseFiling(ctx, number)
 	if len(filing.Versions) > 0 {
 		filing.Form = filing.Versions[0].Form
 	}

@@ -91,6 +91,7 @@ type Reader interface {
 	DistrictRules(ctx context.Context, district string) (rules.District, error)
 	Draft(ctx context.Context, user, id string) (record.Draft, error)
 	Events(ctx context.Context, number string, afterSeq int64, limit int) ([]procedure.Event, error)
+	EventsOfTypes(ctx context.Context, number string, upTo int64, types []procedure.EventType) ([]procedure.Event, error)
 	// RareEvents returns the events that open a child case or correct an opinion.
 	RareEvents(ctx context.Context, number string) ([]procedure.Event, error)
 	Positions(ctx context.Context, scope record.Scope, kind procedure.Kind, now time.Time) ([]record.Position, error)

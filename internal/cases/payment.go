@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"slices"
 
+	"gongzhi/internal/access"
 	"gongzhi/internal/domain/money"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -13,13 +14,40 @@ import (
 // Whoever pays is told who has approved which amount, and is warned of what nobody else has approved. If he pays all the same, the
 // warnings are stored with his answer, and others are told.
 
+// loadMoneyEvents returns the events of a case that money.Read needs.
+func (s *Service) loadMoneyEvents(ctx context.Context, c record.Case) ([]procedure.Event, error) {
+	events, err := s.Reader.EventsOfTypes(ctx, c.Number, c.Seq, money.EventTypes())
+	if err != nil {
+		return nil, err
+	}
+	events, _, err = s.addFiledForm(ctx, c.Number, events)
+	return events, err
+}
+
+// MoneyApprovers returns who has approved the money of a case or, if it has none of its own, of its parent. It checks no scope.
+func (s *Service) MoneyApprovers(ctx context.Context, number string) ([]procedure.Actor, error) {
+	desk, err := s.Reader.CurrentDesk(ctx, access.Everything, number)
+	if err != nil {
+		return nil, err
+	}
+	m, err := s.loadFrom(ctx, desk)
+	if err != nil {
+		return nil, err
+	}
+	if len(m.proc.TypedMoney()) == 0 && m.Case.Parent != "" {
+		return s.MoneyApprovers(ctx, m.Case.Parent)
+	}
+	events, err := s.loadMoneyEvents(ctx, m.Case)
+	return money.Read(m.proc, nil, events).Approvers(), err
+}
+
 // loadPayment returns the payment that payer would record at a stage. form is nil if he enters nothing.
 func (s *Service) loadPayment(ctx context.Context, m Loaded, stage procedure.Stage, payer procedure.Actor, form json.RawMessage) (money.Payment, error) {
 	intake, err := s.IntakeOf(ctx, m.proc)
 	if err != nil {
 		return money.Payment{}, err
 	}
-	events, _, err := s.loadEventsWithFiledForm(ctx, m.Case)
+	events, err := s.loadMoneyEvents(ctx, m.Case)
 	if err != nil {
 		return money.Payment{}, err
 	}

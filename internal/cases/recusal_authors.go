@@ -29,7 +29,7 @@ func (s *Service) loadAuthors(ctx context.Context, m Loaded) ([]money.Author, er
 	if authors, isKnown := s.authors.get(m.Case); isKnown {
 		return authors, nil
 	}
-	events, _, err := s.loadEventsWithFiledForm(ctx, m.Case)
+	events, err := s.loadMoneyEvents(ctx, m.Case)
 	if err != nil {
 		return nil, err
 	}
@@ -62,7 +62,7 @@ func (m Loaded) authorsAsParties(stage procedure.Stage, applicant *procedure.Act
 	return parties
 }
 
-// maxCachedAuthors is the number of cases at which an authorCache starts anew.
+// maxCachedAuthors is the number of cases that an authorCache holds.
 const maxCachedAuthors = 20_000
 
 // authorCache keeps the authors of a case until its next event. Reseat would otherwise read the events of every case that
@@ -88,8 +88,14 @@ func (c *authorCache) get(kase record.Case) (_ []money.Author, isKnown bool) {
 func (c *authorCache) put(kase record.Case, authors []money.Author) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.byCase == nil || len(c.byCase) >= maxCachedAuthors {
+	if c.byCase == nil {
 		c.byCase = map[string]cachedAuthors{}
+	}
+	for number := range c.byCase { // a random case makes room, since a pass over all cases needs the oldest one next
+		if len(c.byCase) < maxCachedAuthors {
+			break
+		}
+		delete(c.byCase, number)
 	}
 	c.byCase[kase.Number] = cachedAuthors{kase.Seq, kase.ChangedAt.UnixMicro(), authors}
 }

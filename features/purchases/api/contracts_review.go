@@ -103,13 +103,13 @@ func (s *Service) recheckReview(ctx context.Context, h visibleContract, r contra
 	return demands, err
 }
 
-// hasIndependentHead reports whether the buying street has a head today, and the author of entry seq is not one of its heads.
-func (s *Service) hasIndependentHead(ctx context.Context, b *contracts.Book, seq int) (bool, error) {
+// hasIndependentHead reports whether the buying street has a head today, and the author of an entry is not one of its heads.
+func (s *Service) hasIndependentHead(ctx context.Context, b *contracts.Book, author procedure.Actor) (bool, error) {
 	manned, err := s.Reader.Manned(ctx, procedure.Holder{Unit: b.Unit, Role: procedure.StreetHead}, s.Clock.Today())
 	if err != nil || !manned {
 		return false, err
 	}
-	posts, err := s.Reader.PostsOf(ctx, b.Entries[seq-1].By.User, s.Clock.Today())
+	posts, err := s.Reader.PostsOf(ctx, author.User, s.Clock.Today())
 	return !slices.ContainsFunc(posts, func(p record.Post) bool { return p.Unit == b.Unit && p.Role == procedure.StreetHead }), err
 }
 
@@ -140,13 +140,18 @@ func (s *Service) findSuperior(ctx context.Context, h visibleContract, seq int) 
 			return seat.Actor, true, nil
 		}
 	}
-	available, err := s.hasIndependentHead(ctx, h.book, seq)
+	available, err := s.hasIndependentHead(ctx, h.book, h.book.Entries[seq-1].By)
 	return h.reviewer, h.may.Review && !available, err
 }
 
 // contractReviewers returns the posts that are asked to review a contract or a supplement.
 func (s *Service) contractReviewers(ctx context.Context, b *contracts.Book, seq int) ([]procedure.Holder, error) {
-	if available, err := s.hasIndependentHead(ctx, b, seq); err != nil || available {
+	return s.findReviewersOf(ctx, b, b.Entries[seq-1].By)
+}
+
+// findReviewersOf returns the posts that review what an author enters in a book.
+func (s *Service) findReviewersOf(ctx context.Context, b *contracts.Book, author procedure.Actor) ([]procedure.Holder, error) {
+	if available, err := s.hasIndependentHead(ctx, b, author); err != nil || available {
 		return []procedure.Holder{{Unit: b.Unit, Role: procedure.StreetHead}}, err
 	}
 	units, err := s.Access.Units(ctx)

@@ -5,22 +5,29 @@ import (
 	"slices"
 
 	"gongzhi/features/purchases/contracts"
-	"gongzhi/internal/notify"
+	"gongzhi/internal/domain/money"
 	"gongzhi/procedure"
 )
 
-// reportWarnedPayment tells the street's head if the entry with the request key is a warned payment. If a head has paid it, the
-// district's office is told.
-func (s *Service) reportWarnedPayment(ctx context.Context, id string, b *contracts.Book, key string) error {
-	e := b.Entries[slices.IndexFunc(b.Entries, func(e contracts.Entry) bool { return e.Key == key })]
-	payment := b.WarnedPayment(id, e)
-	if payment == nil {
+// examinePayment adds a doubt to a payment that only its payer has approved. It also names who is told of any doubt: the street's
+// head or, if a head pays, the district's office.
+func (s *Service) examinePayment(ctx context.Context, h visibleContract, e *contracts.Entry) (err error) {
+	if e.Payment == nil {
 		return nil
 	}
-	told, err := s.contractReviewers(ctx, b, e.Seq)
-	if err != nil {
-		return err
+	var approvers []procedure.Actor
+	if h.kase.Number != "" {
+		if approvers, err = s.Cases.MoneyApprovers(ctx, h.kase.Number); err != nil {
+			return err
+		}
 	}
-	told = slices.DeleteFunc(told, func(h procedure.Holder) bool { return h.Role == procedure.StreetOffice })
-	return s.Outbox.QueueMessages(ctx, notify.ReportPayment(*payment, "", told))
+	if review := h.book.ReviewOfMilestone(e.Payment.Milestone); review != nil {
+		approvers = append(approvers, review.By)
+	}
+	if len(approvers) > 0 && !money.HasOtherThan(approvers, h.payer) {
+		e.Warnings.Doubt(money.CodeOwnApproval, "", "批准的和付款的是同一个人")
+	}
+	reviewers, err := s.findReviewersOf(ctx, h.book, h.payer)
+	e.Told = slices.DeleteFunc(reviewers, func(r procedure.Holder) bool { return r.Role == procedure.StreetOffice })
+	return err
 }

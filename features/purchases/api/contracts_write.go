@@ -333,14 +333,14 @@ func (s *Service) attemptEntry(ctx context.Context, in *rest.IDBody[ContractEntr
 	if err := s.checkContractInForce(ctx, h, b); err != nil {
 		return nil, err
 	}
+	if err := s.examinePayment(ctx, h, &e); err != nil {
+		return nil, err
+	}
 	if err := s.reverseReplaced(ctx, h, e); err != nil {
 		return nil, err
 	}
 	book, err := s.appendEntry(ctx, in.ID, by, h.book.Terms, e)
 	if err != nil {
-		return nil, err
-	}
-	if err := s.reportWarnedPayment(ctx, in.ID, book, e.Key); err != nil {
 		return nil, err
 	}
 	if err := s.requestFollowUp(ctx, in.ID, kase.Kind, book, e.Key); err != nil {

@@ -34,6 +34,8 @@ func TestImpossibleDates(t *testing.T) {
 	second := on(day(t, "2027-05-30"), accepted(t, 2, Judged{Item: 1, Verdict: Passed}))
 	p.does(second)
 	require.Contains(t, p.book.Entries[len(p.book.Entries)-1].Warnings[0].Message, "前面的节点", "the first half year is not over")
+	require.Contains(t, p.book.WarnedPayment("c1", paid(t, 2, 1, "P3")).Reason, "前面的节点", "its payment has the same doubt")
+	require.Nil(t, p.book.WarnedPayment("c1", paid(t, 3, 1, "P3")))
 
 	more := Supplement{Number: "B1", Signed: day(t, "2027-08-01"), Why: "增加", Milestone: Milestone{Name: "新增", Due: day(t, "2027-07-31"), Items: []Item{{Name: "照护", Fen: 1}}}}
 	p.refused(CodeDay, Entry{Supplement: &more})

@@ -55,6 +55,8 @@ type Entry struct {
 	Kept []KeptDay `json:"kept,omitempty"`
 	// Warnings are the doubts with which the entry was accepted.
 	Warnings procedure.Findings `json:"warnings,omitempty"`
+	// Told are the posts that get a message if the entry is a warned payment. They are not stored.
+	Told []procedure.Holder `json:"-"`
 }
 
 // Work is a record of service (服务记录).

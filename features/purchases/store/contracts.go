@@ -11,6 +11,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/features/purchases/contracts"
+	"gongzhi/internal/notify"
 	"gongzhi/procedure"
 	"gongzhi/store"
 	"gongzhi/store/db"
@@ -192,6 +193,9 @@ func saveLastEntry(tx *gorm.DB, row contractRow, b *contracts.Book, head string)
 	}
 	if payment := b.WarnedPayment(row.ID, last); payment != nil {
 		if err := store.SaveWarnedPayment(tx, *payment); err != nil {
+			return err
+		}
+		if err := store.EnqueueInTx(tx, notify.ReportPayment(*payment, "", "疑点见合同台账", last.Told)...); err != nil {
 			return err
 		}
 	}

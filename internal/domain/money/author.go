@@ -49,6 +49,11 @@ func IsSamePerson(a, b procedure.Actor) bool {
 	return isInB(a.User) || isInB(a.For)
 }
 
+// HasOtherThan reports whether one of the approvers is another person than the payer.
+func HasOtherThan(approvers []procedure.Actor, payer procedure.Actor) bool {
+	return slices.ContainsFunc(approvers, func(a procedure.Actor) bool { return !IsSamePerson(a, payer) })
+}
+
 // replaceAuthor notes who has changed a field. A table keeps its earlier authors, whose rows may still stand.
 func (t *Trail) replaceAuthor(a Author) {
 	if isTable := bytes.HasPrefix(t.form[a.Field], []byte("[")); !isTable {
@@ -66,7 +71,7 @@ func (t *Trail) addAuthor(a Author) {
 func (t *Trail) hasWritten(by procedure.Actor, field string, at procedure.Stage) bool {
 	return slices.ContainsFunc(t.Authors, func(a Author) bool {
 		isAuthor := slices.Contains(a.Users(), by.User) || slices.Contains(a.Users(), by.For)
-		isDecider := a.decidesAt(at) && !IsSamePerson(t.filer, by)
+		isDecider := a.decidesAt(at) && t.isSetAt(at, a.Field) && !IsSamePerson(t.filer, by)
 		return isAuthor && !isDecider && slices.Contains(t.sourcesOf(field), a.Field)
 	})
 }

@@ -17,11 +17,13 @@ func sampleProcedure() procedure.Procedure {
 		return procedure.Stage{Name: name, Seat: procedure.Seat{Role: procedure.StreetHead}, Editing: procedure.Editing{Writes: []string{"sum"}},
 			Options: []procedure.Option{{Answer: procedure.Agree, Effect: procedure.Forward}, {Answer: procedure.Object, Effect: procedure.Stop}}}
 	}
-	return procedure.Procedure{Initiator: procedure.CommunityDirector, Schema: json.RawMessage(`{}`),
-		Stages: []procedure.Stage{{Name: "work"}, approval("first"), approval("last"), {Name: "pay"}},
+	p := procedure.Procedure{Initiator: procedure.CommunityDirector, Schema: json.RawMessage(`{}`),
+		Stages: []procedure.Stage{{Name: "work"}, approval("first"), approval("last"), {Name: "pay", Options: []procedure.Option{{Answer: procedure.Paid}}}},
 		FieldRules: procedure.FieldRules{Amounts: []string{"sum", "total"}, Payees: []string{"account"}, MoneyInputs: []string{"rows"},
 			AmountSources: map[string][]string{"total": {"rows"}}},
 	}
+	p.Definition = "sample"
+	return p
 }
 
 func person(user string) procedure.Actor {
@@ -45,6 +47,16 @@ func filed(form string, later ...procedure.Event) []procedure.Event {
 		events[i].Seq = int64(i + 1)
 	}
 	return events
+}
+
+const linkedNumber = "XW-1"
+
+// linkedCase returns the events with which a linked case opens and is completed.
+func linkedCase(key string) (opened, ended procedure.Event) {
+	child := procedure.Child{Key: key, Case: linkedNumber}
+	opened = event(procedure.ChildOpened, "filer", child, "")
+	child.Outcome = &procedure.Outcome{State: procedure.Completed}
+	return opened, event(procedure.ChildEnded, "", child, "")
 }
 
 const five, nine = `{"sum":500}`, `{"sum":900}`
@@ -85,6 +97,9 @@ func TestDoubtsAboutAPayment(t *testing.T) {
 	t.Parallel()
 	const computed, account = `{"rows":[1],"total":500}`, `{"sum":500,"account":"1"}`
 	approved, redirected := answer("head", "first", ""), answer("a", "work", `{"sum":500,"account":"2"}`)
+	raised, swapped := answer("a", "last", nine), answer("a", "last", `{"sum":500,"account":"2"}`)
+	opened, ended := linkedCase("vote-1")
+	joined, left := linkedCase(linkedNumber)
 	for name, c := range map[string]struct {
 		events []procedure.Event
 		want   string
@@ -104,6 +119,19 @@ func TestDoubtsAboutAPayment(t *testing.T) {
 		"after an empty one":       {filed(account, approved, answer("a", "work", five), redirected), CodeNewPayee},
 		"that its author approves": {filed(account, approved, redirected, answer("a", "last", "")), CodeNewPayee},
 		"that another approves":    {filed(account, approved, redirected, answer("head", "last", "")), ""},
+
+		"raised by its only approver":    {filed(five, raised), CodeUnapproved},
+		"who is asked again":             {filed(five, raised, answer("a", "last", "")), CodeUnapproved},
+		"raised by the last approver":    {filed(five, approved, raised), CodeAboveApproval},
+		"through its source":             {filed(computed, approved, answer("a", "last", `{"rows":[2],"total":900}`)), CodeAboveApproval},
+		"raised by the first approver":   {filed(five, answer("a", "first", nine), answer("head", "last", "")), ""},
+		"lowered through its source":     {filed(computed, answer("a", "last", `{"rows":[2],"total":100}`)), ""},
+		"first set by the approver":      {filed(`{}`, answer("a", "last", account)), ""},
+		"the last approver's account":    {filed(account, approved, swapped), CodeNewPayee},
+		"the only approver's account":    {filed(account, swapped), CodeNewPayee},
+		"approved by a linked case":      {filed(five, opened, ended), ""},
+		"raised while that runs":         {filed(five, opened, answer("a", "work", nine), ended, answer("a", "work", nine)), CodeAboveApproval},
+		"a case that somebody has added": {filed(five, joined, left), CodeUnapproved},
 	} {
 		p := sampleProcedure()
 		doubts := NewPayment(p, procedure.Intake{}, c.events, p.Stages[3], person("payer"), nil).Doubts()
@@ -118,4 +146,24 @@ func TestADoubtQuotesNoHiddenAmount(t *testing.T) {
 	require.Contains(t, payment.Doubts()[0].Message, "9.00")
 	payment.Hidden = []string{"sum"}
 	require.NotContains(t, payment.Doubts()[0].Message, "9.00")
+}
+
+func TestWhichPaymentIsAnAdvance(t *testing.T) {
+	t.Parallel()
+	paid := event(procedure.TaskAnswered, "payer", procedure.Answered{Stage: "pay", Answer: procedure.Paid}, "")
+	approved := answer("head", "first", "")
+	opened, ended := linkedCase("vote-1")
+	for name, c := range map[string]struct {
+		events []procedure.Event
+		want   bool
+	}{
+		"before the approval":        {filed(five, paid, approved, paid), true},
+		"after it":                   {filed(five, approved, paid), false},
+		"without an amount":          {filed(`{}`, approved, paid), false},
+		"after a linked case":        {filed(five, opened, ended, paid), false},
+		"after the payer's consent":  {filed(five, answer("payer", "first", ""), paid), true},
+		"after the author's consent": {filed(five, answer("head", "work", nine), approved, paid), true},
+	} {
+		require.Equal(t, c.want, Read(sampleProcedure(), nil, c.events).Advance != nil, name)
+	}
 }

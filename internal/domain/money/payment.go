@@ -136,12 +136,11 @@ func (p Payment) hasSkipped(tier procedure.Tier, paid string) bool {
 	return wasBelow
 }
 
-// findNewPayees returns a doubt for each payee that was replaced after an approval, and that only the payer or nobody has approved.
+// findNewPayees returns a doubt for each payee that was replaced in or after an approval, and that only the payer or nobody has approved.
 func (p Payment) findNewPayees() (found procedure.Findings) {
-	isOther := func(a procedure.Actor) bool { return !IsSamePerson(a, p.payer) }
 	for _, field := range p.proc.Payees {
-		if change := p.replaced[field]; change != nil && !slices.ContainsFunc(change.approvers, isOther) {
-			found.Doubt(CodeNewPayee, "", "「%s」在批准以后由%s改过，没有再经批准", TitleOf(p.proc, field), change.by.Title())
+		if change := p.replaced[field]; change != nil && !HasOtherThan(change.approvers, p.payer) {
+			found.Doubt(CodeNewPayee, "", "「%s」由%s改过，此后没有经过别人批准", TitleOf(p.proc, field), change.by.Title())
 		}
 	}
 	return found

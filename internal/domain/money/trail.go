@@ -3,6 +3,7 @@
 package money
 
 import (
+	"cmp"
 	"encoding/json"
 	"maps"
 	"slices"
@@ -14,6 +15,7 @@ import (
 type Trail struct {
 	Authors   []Author   // of the values that stand
 	Approvals []Approval // that stand, oldest first
+	Advance   *Approval  // the answer with the first payment, if no other person had approved before it
 
 	proc      procedure.Procedure
 	shows     map[string][]string
@@ -25,6 +27,8 @@ type Trail struct {
 	setters   map[string]Approval     // by amount, the consent that has set its value
 	replaced  map[string]*payeeChange // by payee, since the last payment
 	advice    map[string]bool         // the tasks of added signers
+	linked    map[string]Approval     // by the key of a linked case, what its completion would approve
+	hasPaid   bool
 }
 
 // Approval is a consent, with the amounts that it covers.
@@ -33,10 +37,11 @@ type Approval struct {
 	procedure.Answered                  // zero if a linked case has approved
 	Amounts            map[string]int64 // in fen, by field
 
-	signed map[string]int64 // Amounts at the time of the consent, before a formula has changed them
+	signed      map[string]int64 // Amounts at the time of the consent, before a formula has changed them
+	coversMoney bool             // it covers an amount or, where none is entered, another person's filing
 }
 
-// payeeChange is the replacement of a payee after an approval.
+// payeeChange is the replacement of a payee in or after an approval.
 type payeeChange struct {
 	by        procedure.Actor
 	approvers []procedure.Actor
@@ -53,10 +58,16 @@ func (v values) has(field string) bool {
 	return !slices.Contains([]string{"", "null", `""`, "[]"}, string(v[field]))
 }
 
+// EventTypes returns the types of the events that Read needs.
+func EventTypes() []procedure.EventType {
+	return []procedure.EventType{procedure.CaseStarted, procedure.TaskOpened, procedure.TaskAnswered, procedure.TaskReopened,
+		procedure.CorrectionProposed, procedure.CaseCorrected, procedure.ChildOpened, procedure.ChildEnded}
+}
+
 // Read follows the stored events of a case, as procedure.WithFiledForm returns them. shows is Intake.Shows.
 func Read(p procedure.Procedure, shows map[string][]string, events []procedure.Event) *Trail {
 	t := &Trail{proc: p, shows: shows, written: map[string]int64{}, setters: map[string]Approval{},
-		replaced: map[string]*payeeChange{}, advice: map[string]bool{}}
+		replaced: map[string]*payeeChange{}, advice: map[string]bool{}, linked: map[string]Approval{}}
 	for _, e := range events {
 		t.follow(e)
 	}
@@ -87,12 +98,27 @@ func (t *Trail) follow(e procedure.Event) {
 		t.proposer = e.Actor
 	case procedure.CaseCorrected:
 		t.followCorrection(e)
-	case procedure.ChildEnded:
-		outcome := payloadOf[procedure.Child](e).Outcome
-		if t.proc.Definition != "" && outcome != nil && outcome.State == procedure.Completed {
-			t.Approvals = append(t.Approvals, Approval{Event: e, Amounts: t.currentAmounts()})
-		}
+	case procedure.ChildOpened, procedure.ChildEnded:
+		t.followChild(e, payloadOf[procedure.Child](e))
 	}
+}
+
+// followChild takes up a case that a definition opens. Its completion approves the amounts that stood when it was opened.
+func (t *Trail) followChild(e procedure.Event, child procedure.Child) {
+	isAddedByUser := child.Key == child.Case
+	switch {
+	case t.proc.Definition == "" || isAddedByUser:
+	case e.Type == procedure.ChildOpened:
+		t.linked[child.Key] = Approval{Event: procedure.Event{Seq: e.Seq}, Amounts: t.currentAmounts(), coversMoney: true}
+	case child.Outcome != nil && child.Outcome.State == procedure.Completed:
+		t.Approvals = append(t.Approvals, t.linked[child.Key])
+		slices.SortStableFunc(t.Approvals, func(a, b Approval) int { return cmp.Compare(a.Seq, b.Seq) })
+	}
+}
+
+// Approvers returns who has approved the money. A linked case is among them as the zero Actor.
+func (t *Trail) Approvers() []procedure.Actor {
+	return procedure.FilterMap(t.Approvals, func(a Approval) (procedure.Actor, bool) { return a.Actor, a.coversMoney })
 }
 
 func (t *Trail) currentAmounts() map[string]int64 {
@@ -159,28 +185,57 @@ func (t *Trail) followAnswer(answer Approval) {
 		t.approve(answer, stage)
 	}
 	if option.IsPayment() {
-		clear(t.replaced)
+		t.followPayment(answer)
 	}
 }
 
-// enterAnswer takes up the form of an answer. An approver who sets or lowers a value does not become its author.
+func (t *Trail) followPayment(answer Approval) {
+	if !t.hasPaid && !HasOtherThan(t.Approvers(), answer.Actor) {
+		t.Advance = &answer
+	}
+	t.hasPaid = true
+	clear(t.replaced)
+}
+
+// enterAnswer takes up the form of an answer. An approver who sets or lowers a value does not become its author. One who
+// raises an amount or replaces a payee does.
 func (t *Trail) enterAnswer(e procedure.Event, stage procedure.Stage, form json.RawMessage, approves bool) {
 	before, writtenBefore := t.form, maps.Clone(t.written)
 	changed := t.enter(e.Seq, form)
 	for _, field := range t.proc.TypedMoney() {
 		author := Author{By: e.Actor, Field: field, Stage: stage.Name, At: e.At}
 		isChanged, isAsked := slices.Contains(changed, field), slices.Contains(stage.Asks, field)
-		isRaised := !isAsked && before.has(field) && t.form.fen(field) > before.fen(field)
+		isRewritten := isChanged && writtenBefore[field] > 0
+		rises, falls := t.compareAmounts(field, before)
+		isRaised := isRewritten && rises && !t.isSetAt(stage, field)
+		isReplaced := isRewritten && t.isSinglePayee(field)
+		isRedirected := approves && isReplaced && !isAsked && !falls
 		switch {
 		case !approves && isChanged:
 			t.replaceAuthor(author)
-		case !approves && isAsked && t.form.has(field), approves && isRaised:
+		case !approves && isAsked && t.form.has(field), isRaised, isRedirected:
 			t.addAuthor(author)
 		}
-		if isChanged && writtenBefore[field] > 0 && len(t.Approvals) > 0 && t.isSinglePayee(field) {
+		if isReplaced && len(t.Approvals) > 0 || isRedirected {
 			t.replaced[field] = &payeeChange{by: e.Actor}
 		}
 	}
+}
+
+// compareAmounts reports whether an amount that a typed field makes up is higher than in an earlier form, and whether one is lower.
+func (t *Trail) compareAmounts(field string, before values) (rises, falls bool) {
+	for _, amount := range append([]string{field}, t.proc.Amounts...) {
+		if slices.Contains(t.sourcesOf(amount), field) {
+			rises = rises || t.form.fen(amount) > before.fen(amount)
+			falls = falls || t.form.fen(amount) < before.fen(amount)
+		}
+	}
+	return rises, falls
+}
+
+// isSetAt reports whether a stage is there to set a field: it asks for it, or it is the deciding meeting of a built-in procedure.
+func (t *Trail) isSetAt(stage procedure.Stage, field string) bool {
+	return slices.Contains(stage.Asks, field) || stage.Decides && t.proc.Definition == ""
 }
 
 // isSinglePayee reports whether a field is a payee, and no table that gains a row for each unit or period.
@@ -189,16 +244,18 @@ func (t *Trail) isSinglePayee(field string) bool {
 	return slices.Contains(t.proc.Payees, field) && !isTable
 }
 
-// approve adds a consent. It covers what it sets itself, and what its stage reviews of the values that others have written.
+// approve adds a consent. It covers what it sets and what its stage reviews, except the values of which its giver is an author.
 func (t *Trail) approve(a Approval, stage procedure.Stage) {
 	sets := func(field string) bool { return t.isWrittenSince(field, a.Seq) && !IsSamePerson(t.filer, a.Actor) }
 	covers := func(field string) bool {
 		isShown := t.shows == nil || slices.Contains(t.shows[stage.Name], field)
-		return sets(field) || stage.IsReviewOf(field) && isShown && !t.hasWritten(a.Actor, field, stage)
+		return (sets(field) || stage.IsReviewOf(field) && isShown) && !t.hasWritten(a.Actor, field, stage)
 	}
 	a.Amounts = t.currentAmounts()
 	maps.DeleteFunc(a.Amounts, func(field string, _ int64) bool { return !covers(field) })
 	a.signed = maps.Clone(a.Amounts)
+	entered := procedure.Filter(slices.Concat(t.proc.Amounts, t.proc.MoneyInputs), t.form.has)
+	a.coversMoney = slices.ContainsFunc(entered, covers) || len(entered) == 0 && !IsSamePerson(t.filer, a.Actor)
 	for field := range a.Amounts {
 		if sets(field) {
 			t.setters[field] = a
@@ -230,6 +287,7 @@ func (t *Trail) followCorrection(e procedure.Event) {
 	confirmation.Seq, confirmation.Amounts = e.Seq, t.currentAmounts()
 	maps.DeleteFunc(confirmation.Amounts, func(field string, _ int64) bool { return approved[field] == 0 || !t.isWrittenSince(field, e.Seq) })
 	if made.Proposal != 0 && len(confirmation.Amounts) > 0 {
+		confirmation.coversMoney = true
 		confirmation.signed = maps.Clone(confirmation.Amounts)
 		t.Approvals = append(t.Approvals, confirmation)
 	}

@@ -74,9 +74,10 @@ func TestAnAdvanceThatEndsWithoutApprovalIsListed(t *testing.T) {
 		r.Act(r.clerk, sim.Object{"action": procedure.ActAmend, "stage": "died"}).Must()
 		w.Observe()
 		sim.SendAnswer(r.Case, "died", "lapsed", sim.Reply{Opinion: "家属来电告知。"}).Must()
-		for _, text := range []string{sim.PaymentWarnings(r.Case), strings.Join(sim.MessagesOf(r.head, "payment"), "")} {
-			sim.RequireWords(t, text, "2,000.00 元，没有经过别人批准", "没有获得批准就结束了")
-		}
+		sim.RequireWords(t, sim.PaymentWarnings(r.Case), "2,000.00 元，没有经过别人批准", "没有获得批准就结束了")
+		told := strings.Join(sim.MessagesOf(r.head, "payment"), "")
+		sim.RequireWords(t, told, "疑点见办件", "没有获得批准就结束了")
+		require.NotContains(t, told, "2,000")
 	})
 }
 

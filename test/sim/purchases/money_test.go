@@ -29,10 +29,12 @@ func TestAnAmountKeepsItsAuthorThroughALaterRevision(t *testing.T) {
 	})
 }
 
-// requireListed requires that the head's messages, the auditor's list and both exports have the reason of a payment.
+// requireListed requires that the head is told of a payment, and that only the auditor's list and both exports have its reason.
 func (s scriptedSmall) requireListed(t *testing.T, c *sim.Case, head *sim.Actor, reason string) {
 	t.Helper()
-	require.Contains(t, strings.Join(sim.MessagesOf(head, "payment"), ""), reason)
+	told := strings.Join(sim.MessagesOf(head, "payment"), "")
+	require.Contains(t, told, "疑点见")
+	require.NotContains(t, told, reason)
 	require.Contains(t, sim.PaymentWarnings(c), reason)
 	for path, sheet := range map[string]string{"/cases.xlsx": "办件", "/reports/performance.xlsx": "有疑点的付款"} {
 		book := filetest.OpenWorkbook(t, head.Get(path).Must().Body)
@@ -58,5 +60,18 @@ func TestAWarnedPaymentInTheContractBookIsListed(t *testing.T) {
 		s.enter(head, c, "review", sim.Object{"seq": 1, "approved": true}).Must()
 		s.enter(s.clerk(), c, "payment", sim.Object{"milestone": 1, "fen": 100_00, "voucher": "0012", "payee": "示例-别家"}).Must()
 		s.requireListed(t, c, head, "支付 100.00 元，收款单位是示例-别家")
+	})
+}
+
+func TestAnApproverWhoPaysInTheContractBookIsListed(t *testing.T) {
+	playSmall(t, func(s scriptedSmall) {
+		head := sim.AppointOnly(s.w, s.street, procedure.StreetHead)
+		c := s.signWithAdvance()
+		s.enter(head, c, "review", sim.Object{"seq": 1, "approved": true}).Must()
+		s.enter(s.clerk(), c, "payment", sim.Object{"milestone": 1, "fen": 100_00, "voucher": "0012"}).Must()
+		require.Empty(t, sim.PaymentWarnings(c))
+		cashier := sim.SecondPost(s.w, head, s.street, procedure.StreetCashier, s.w.Today().String())
+		s.enter(cashier, c, "payment", sim.Object{"milestone": 1, "fen": 200_00, "voucher": "0013"}).Must()
+		require.Contains(t, sim.PaymentWarnings(c), "支付 200.00 元，批准的和付款的是同一个人")
 	})
 }

@@ -177,6 +177,8 @@ func (a *assessment) describeReliance() string {
 		return "换掉了办理时必须上传的文件"
 	case slices.ContainsFunc(slips, a.changesApprovedPayee):
 		return "本件已经批准，改动的内容关系到付款"
+	case slices.ContainsFunc(slips, a.changesSettledAmount):
+		return "改动了已经批准或者已经支付的金额"
 	case slices.ContainsFunc(slips, a.isToldToResident):
 		return "改动了已经告知居民的意见"
 	case slices.ContainsFunc(slips, func(s slip) bool { return !s.entry.Actor.IsStaff() }):
@@ -205,6 +207,18 @@ func (s slip) replacesRequiredFile() bool {
 func (a *assessment) changesApprovedPayee(s slip) bool {
 	wasEntered := slices.Contains(procedure.NewPatch(nil, a.casePast.form).Members(), s.field)
 	return slices.Contains(a.proc.Payees, s.field) && wasEntered && slices.ContainsFunc(a.Loaded.Tasks, a.isConsent)
+}
+
+// changesSettledAmount reports whether s is in an amount that an approval has set, or that has been paid.
+func (a *assessment) changesSettledAmount(s slip) bool {
+	isPayment := func(t record.Task) bool {
+		option, _ := procedure.Stage{Options: t.Options}.Option(t.Answer)
+		return option.IsPayment()
+	}
+	isAmount := slices.Contains(a.proc.Amounts, s.field) || slices.Contains(a.proc.MoneyInputs, s.field)
+	isApproved := slices.Contains(a.proc.Amounts, s.field) && a.isConsent(s.entry.task)
+	isPaid := isPayment(s.entry.task) || slices.ContainsFunc(a.tasksAnsweredAfter(s.entry), isPayment)
+	return isApproved || isAmount && isPaid
 }
 
 // isToldToResident reports whether s is in an opinion that a resident reads.

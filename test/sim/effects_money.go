@@ -66,6 +66,7 @@ type moneyAudit struct {
 	approvals  []approval
 	confirmers []signature     // of the corrections of approved values
 	approved   int64           // the most that may be paid
+	reviewed   int64           // what a member of an admission's joint review has agreed to
 	payees     Object          // the approved ones, by field
 	isWarned   map[string]bool // by each task of a payer that was read
 }
@@ -108,10 +109,20 @@ func (a *effectsAudit) followMoney(e cases.EventView, p procedure.Answered, sign
 	if approves && slices.Contains(consents, p.Answer) {
 		a.approve(e, p.Stage, signed, fields)
 	}
+	if p.Stage == "joint-review" && slices.Contains(consents, p.Answer) && !a.isOwnValue(e, p.Stage, "fen") {
+		a.reviewed = a.fen("fen")
+	}
 	if amount, pays := money.payments[p.Stage]; pays && p.Answer == procedure.Paid {
 		a.checkPayment(p, amount)
 		a.checkPaymentListed(e, amount)
 	}
+}
+
+// isLapsedEmergency reports whether an admission has ended but for the money that it owes for work that is done. That is paid
+// without the meeting's decision, and is listed unless the joint review has agreed to it.
+func (a *effectsAudit) isLapsedEmergency() bool {
+	wasDropped := func(t cases.TaskView) bool { return t.ClosedFor() == procedure.DropCaseEnded }
+	return a.Case.Case.Kind == "admission" && a.form["urgent"] == true && slices.ContainsFunc(a.Tasks, wasDropped)
 }
 
 // isOwnValue reports whether the person who consents with e has written a field before, and not as the approver of this stage.
@@ -139,7 +150,7 @@ func (a *effectsAudit) checkPaymentListed(e cases.EventView, amount string) {
 	isAlone := !hasOtherApprover && a.Case.Case.Kind != "admission" // its joint review approves too
 	supplier, payee := a.form["supplier"], a.form["payee"]
 	isDiverted := supplier != nil && !isSameValue(payee, nil) && !isSameValue(payee, supplier)
-	if paid := a.fen(amount); !isDiverted && (paid == 0 || paid <= a.approved && !isAlone) {
+	if paid := a.fen(amount); !isDiverted && (paid == 0 || paid <= max(a.approved, a.reviewed) && !isAlone) {
 		return
 	}
 	if PaymentWarnings(a.Case) == "" {
@@ -177,7 +188,7 @@ func (a *effectsAudit) checkPayment(p procedure.Answered, amount string) {
 	money := a.money()
 	isWarned, isRead := a.isWarned[p.Task]
 	switch paid := a.fen(amount); {
-	case paid <= a.approved:
+	case paid <= a.approved, a.isLapsedEmergency():
 	case !a.Procedure.Defined || a.writers[amount].hasCorrected:
 		a.Failf("money.unapproved", "%s pays %d fen, and another person has approved %d", p.Title, paid, a.approved)
 	case isRead && !isWarned:
@@ -214,6 +225,9 @@ func (a *effectsAudit) checkCorrectedMoney(made *change, was Object) {
 			if !isConfirmed {
 				a.Failf("money.alone", "the approved %s goes from %v to %v without an approver or the superior", field, was[field], a.form[field])
 			}
+		}
+		if field == "fen" && a.reviewed > 0 && len(made.confirmed) > 0 {
+			a.reviewed = a.fen(field)
 		}
 		if !isConfirmed {
 			continue

@@ -64,8 +64,7 @@ func (w *World) review(p *preparation, handed *Response) {
 	}
 	read(handed)
 	path := "/preparations/" + v.ID
-	isOpenToAll := p.body["kind"] == procedure.Kind("small-purchase") // any member of staff may file one for himself
-	if !isOpenToAll && p.clerk.Post(p.submitTo, Pick(w, []Object{p.body, p.signed(p.body)})).OK() {
+	if !p.isOpenToAllStaff() && p.clerk.Post(p.submitTo, Pick(w, []Object{p.body, p.signed(p.body)})).OK() {
 		w.Fatalf("preparation.clerk-submits", v.Case, "the clerk submits %s himself", v.Title)
 	}
 	switch {
@@ -81,6 +80,20 @@ func (w *World) review(p *preparation, handed *Response) {
 		read(p.clerk.Get(path))
 		read(p.handOver(p.ref))
 	}
+}
+
+// isOpenToAllStaff reports whether p is a filing that any member of staff may make for himself.
+func (p *preparation) isOpenToAllStaff() bool {
+	kind, isFiling := p.body["kind"].(procedure.Kind)
+	if !isFiling {
+		return false
+	}
+	var starters struct {
+		Initiator procedure.Role
+		Also      []procedure.Role
+	}
+	p.signer.Get("/procedures/" + string(kind)).Into(&starters)
+	return kind == "small-purchase" || slices.ContainsFunc(append(starters.Also, starters.Initiator), procedure.Role.IsAllStaff)
 }
 
 // signed is the signer's request: the preparation that waits for him, or else his own.

@@ -131,7 +131,7 @@ func (d *Delayer) extend(task cases.TaskView) {
 	body, _ := c.request(w.Operator, o)
 	want := clock.deadline.Rule.Period.N + body["days"].(int)
 	extended := c.submit(w.Operator, o, body)
-	if c.Form()["urgent"] == true && extended.Says("extend.limit") {
+	if c.exceedsEmergency(extended) {
 		return
 	}
 	extended.Must()

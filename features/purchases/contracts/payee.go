@@ -1,6 +1,7 @@
 package contracts
 
 import (
+	"cmp"
 	"slices"
 
 	"gongzhi/procedure"
@@ -9,8 +10,10 @@ import (
 )
 
 // LastAccount returns the bank account of the last payment that names one, or "".
-func (b *Book) LastAccount() string {
-	for _, e := range slices.Backward(b.EntriesInForce()) {
+func (b *Book) LastAccount() string { return findLastAccount(b.EntriesInForce()) }
+
+func findLastAccount(entries []Entry) string {
+	for _, e := range slices.Backward(entries) {
 		if e.Payment != nil && e.Payment.Account != "" {
 			return e.Payment.Account
 		}
@@ -22,8 +25,9 @@ func (b *Book) LastAccount() string {
 // the sum of an earlier one.
 func (b *Book) payeeDoubts(p Payment) procedure.Findings {
 	firms := procedure.Map(b.Provider.firms(), func(firm purchasing.ConsortiumMember) string { return firm.Name })
-	found := purchasing.DoubtPayee(CodeProvider, p.Payee, b.Provider.Label(), firms...)
-	if last := b.LastAccount(); last != "" && !isBlank(p.Account) && !identity.SameReference(last, p.Account) {
+	found := purchasing.DoubtPayee(CodeProvider, p.Payee, p.Account, b.Provider.Label(), firms...)
+	last := cmp.Or(b.LastAccount(), findLastAccount(b.Entries)) // a reversed payment counts if no other names an account
+	if last != "" && !isBlank(p.Account) && !identity.SameReference(last, p.Account) {
 		found.Doubt(CodeProvider, "account", "收款账号与上一次支付的不同：请向承接单位核实")
 	}
 	repeats := func(e Entry) bool {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"gongzhi/internal/record"
+	"gongzhi/procedure"
 	"gongzhi/rules"
 )
 
@@ -34,4 +35,25 @@ func (b *Book) ReviewOfMilestone(milestone int) *Entry {
 		return nil
 	}
 	return b.findReview(b.Stages[milestone-1].seq)
+}
+
+// overrulingDoubts warns if the acceptance e grants more than a colleague's, which somebody other than that colleague has reversed.
+func (b *Book) overrulingDoubts(e Entry) (found procedure.Findings) {
+	for _, undo := range b.Entries {
+		former := b.Subject(undo)
+		isOverruled := undo.Undo != nil && former.By.User != undo.By.User && former.By.User != e.By.User
+		if isOverruled && former.Acceptance != nil && e.Acceptance.grantsMoreThan(*former.Acceptance) {
+			found.Doubt(CodeAbove, "items", "%s登记的验收（第 %d 笔）被冲销，这次验收的金额更高：支付以前请核对", former.By.Name, former.Seq)
+		}
+	}
+	return found
+}
+
+// grantsMoreThan reports whether a values an item higher than another acceptance of the same milestone.
+func (a Acceptance) grantsMoreThan(other Acceptance) bool {
+	isRaised := func(was Judged) bool {
+		is, _ := procedure.Find(a.Items, func(j Judged) bool { return j.Item == was.Item })
+		return was.Verdict != Passed && (is.Verdict == Passed || is.Fen > was.Fen)
+	}
+	return a.Milestone == other.Milestone && slices.ContainsFunc(other.Items, isRaised)
 }

@@ -174,9 +174,12 @@ func IsSameInvoice(a, b string) bool {
 	return strings.ContainsFunc(a, unicode.IsDigit) && identity.SameReference(a, b)
 }
 
-// DoubtPayee returns the doubt about a payment to somebody other than the provider; none if payee is blank or one of its firms.
-func DoubtPayee(code, payee, provider string, firms ...string) (found procedure.Findings) {
+// DoubtPayee returns the doubt about a payment to somebody other than the provider and its firms, or to an account without a name.
+func DoubtPayee(code, payee, account, provider string, firms ...string) (found procedure.Findings) {
 	isPayee := func(firm string) bool { return identity.SameName(firm, payee) }
+	if strings.TrimSpace(payee) == "" && strings.TrimSpace(account) != "" {
+		found.Doubt(code, "payee", "填了收款账号，没有填收款单位：请核对这是不是%s的账号", provider)
+	}
 	if strings.TrimSpace(payee) != "" && !slices.ContainsFunc(firms, isPayee) {
 		found.Doubt(code, "payee", "收款单位是%s，供应商是%s：请核对有没有垫付、委托收款或者更名的凭据", payee, provider)
 	}

@@ -176,7 +176,7 @@ func (k *checker) paymentDefaults() map[string]any {
 // checkPayee raises a doubt if somebody other than the supplier is paid, or another purchase has the same invoice.
 func (k *checker) checkPayee() {
 	f := k.form
-	k.Findings = append(k.Findings, purchasing.DoubtPayee("small.payee", f.Payee, f.Supplier, f.Supplier)...)
+	k.Findings = append(k.Findings, purchasing.DoubtPayee("small.payee", f.Payee, f.Account, f.Supplier, f.Supplier)...)
 	if k.InvoiceIn != "" {
 		k.Findings = append(k.Findings, purchasing.DoubtInvoice("small.invoice_twice", f.Invoice, k.InvoiceIn)...)
 	}

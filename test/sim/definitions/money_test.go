@@ -101,3 +101,12 @@ func TestAnInvoiceOfAHigherTierIsListed(t *testing.T) {
 		require.Len(t, sim.MessagesOf(head, "payment"), 1)
 	})
 }
+
+func TestAPaidAdvanceIsNotCorrectedAlone(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		r := fileSmallRelief(w, true)
+		sim.SendAnswer(r.Case, "advance", procedure.Paid, sim.Reply{Attach: true, Form: sim.Object{"advanced": 100_00}}).Must()
+		preview := sim.PreviewCorrection(r.Case, r.clerk, sim.Object{"advanced": 2000_00})
+		require.Equal(t, []procedure.Role{procedure.StreetHead}, sim.ConfirmingRoles(preview))
+	})
+}

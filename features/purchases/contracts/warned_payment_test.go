@@ -1,0 +1,55 @@
+package contracts
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// doesAs enters e in a user's name, and returns its doubts.
+func (p *play) doesAs(user string, e Entry) string {
+	p.t.Helper()
+	e.By = procedure.Actor{User: user, Name: user}
+	p.does(e)
+	return record.ReasonOf(p.book.Entries[len(p.book.Entries)-1].Warnings)
+}
+
+func TestDoubtsAboutAnAccount(t *testing.T) {
+	t.Parallel()
+	p := started(t)
+	p.does(accepted(t, 2, Judged{Item: 1, Verdict: Passed}))
+	pay := func(voucher, payee, account string) string {
+		e := paid(t, 2, 1, voucher)
+		e.Payment.Payee = payee
+		e.Payment.Account = account
+		return p.doesAs("a", e)
+	}
+	require.Empty(t, pay("P1", p.book.Provider.Name, "0001"))
+	p.does(Entry{Undo: &Undo{Seq: 3, Why: "登记有误"}})
+	require.Contains(t, pay("P2", p.book.Provider.Name, "9999"), "与上一次支付的不同")
+	require.Contains(t, pay("P3", "", "9999"), "没有填收款单位")
+}
+
+func TestOverrulingAColleaguesAcceptanceRaisesADoubt(t *testing.T) {
+	t.Parallel()
+	reduced := func(fen int64) Judged { return Judged{Item: 1, Verdict: Reduced, Fen: fen, Why: "只做了一部分"} }
+	for name, c := range map[string]struct {
+		reverser string
+		verdict  Judged
+		want     bool
+	}{
+		"in full":                {"b", Judged{Item: 1, Verdict: Passed}, true},
+		"higher":                 {"b", reduced(500), true},
+		"lower":                  {"b", reduced(300), false},
+		"reversed by its author": {"a", reduced(500), false},
+	} {
+		p := started(t)
+		p.doesAs("a", accepted(t, 2, reduced(400)))
+		p.doesAs(c.reverser, Entry{Undo: &Undo{Seq: 2, Why: "登记有误"}})
+		require.Equal(t, c.want, strings.Contains(p.doesAs("b", accepted(t, 2, c.verdict)), "被冲销"), name)
+	}
+}

@@ -70,8 +70,8 @@ func TestAnApproverWhoPaysInTheContractBookIsListed(t *testing.T) {
 		s.enter(head, c, "review", sim.Object{"seq": 1, "approved": true}).Must()
 		s.enter(s.clerk(), c, "payment", sim.Object{"milestone": 1, "fen": 100_00, "voucher": "0012"}).Must()
 		require.Empty(t, sim.PaymentWarnings(c))
-		cashier := sim.SecondPost(s.w, head, s.street, procedure.StreetCashier, s.w.Today().String())
-		s.enter(cashier, c, "payment", sim.Object{"milestone": 1, "fen": 200_00, "voucher": "0013"}).Must()
+		payer := sim.SecondPost(s.w, head, s.street, procedure.StreetOffice, s.w.Today().String())
+		s.enter(payer, c, "payment", sim.Object{"milestone": 1, "fen": 200_00, "voucher": "0013"}).Must()
 		require.Contains(t, sim.PaymentWarnings(c), "支付 200.00 元，批准的和付款的是同一个人")
 	})
 }

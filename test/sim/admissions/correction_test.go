@@ -163,6 +163,8 @@ func TestTheMeetingCorrectsWhatItHasDecided(t *testing.T) {
 		sim.SendAnswer(c, "decision", procedure.AgreeIf, sim.Reply{By: meeting, Opinion: "每社区 9600 元。", Form: sim.WholeForm(c, sim.Object{"fen": 96_001})}).Must()
 		require.True(t, sim.Correct(c, sim.ApplicantOf(c), sim.Object{"fen": 960_000}).Says("correction.not_yours"))
 		sim.Correct(c, meeting, sim.Object{"fen": 960_000}).Must()
+		require.EqualValues(t, 96_001, c.Form()["fen"], "one person does not change the decided amount")
+		sim.ConfirmCorrection(c)
 		require.Equal(t, "2 个社区，合计 19,200.00 元", sim.OpenTask(admitUntil(c, "funding"), "funding").Subject)
 	})
 }

@@ -120,9 +120,9 @@ func (a *effectsAudit) followMoney(e cases.EventView, p procedure.Answered, sign
 
 // isLapsedEmergency reports whether an admission has ended but for the money that it owes for work that is done. That is paid
 // without the meeting's decision, and is listed unless the joint review has agreed to it.
-func (a *effectsAudit) isLapsedEmergency() bool {
+func (c *Case) isLapsedEmergency() bool {
 	wasDropped := func(t cases.TaskView) bool { return t.ClosedFor() == procedure.DropCaseEnded }
-	return a.Case.Case.Kind == "admission" && a.form["urgent"] == true && slices.ContainsFunc(a.Tasks, wasDropped)
+	return c.Case.Kind == "admission" && c.Form()["urgent"] == true && slices.ContainsFunc(c.Tasks, wasDropped)
 }
 
 // isOwnValue reports whether the person who consents with e has written a field before, and not as the approver of this stage.

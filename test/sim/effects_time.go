@@ -81,6 +81,8 @@ func (a *effectsAudit) checkDaysDue() {
 		decidesResult := a.Case.Case.Kind == departure.Kind || t.Stage == election.Arrange.Name
 		// Polls are held on days off, and these tasks hold them up.
 		decidesResult = decidesResult || t.Stage == election.Renomination.Name || t.Stage == election.PollRuling.Name
+		// A recall that is called later cannot be held in time with due notice.
+		decidesResult = decidesResult || a.Case.Case.Kind == "recall" && t.Stage == "call"
 		// A client that chooses no reports gets the tasks of earlier releases, which end with their periods.
 		isFormer := a.Case.Case.Kind == "admission" && t.Stage == "progress" && !a.isOrderedReport(t.Stage)
 		if isOwn && !decidesResult && !isFormer && isInDays && holidaysKnown(last) && !IsWorkingDay(last) {

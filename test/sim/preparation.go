@@ -141,6 +141,10 @@ func (c *Case) prepareAnswer(t *Turn, body Object) *preparation {
 		if p.refusal != nil && p.refusal.Says("preparation.not_assistant") && c.hidesFieldsFrom(p.clerk) {
 			p.refusal = nil // a stage that asks for a private field is not offered
 		}
+		isHisDraft := func(e cases.EventView) bool { return e.Actor.Preparer == p.clerk.User }
+		if p.refusal != nil && p.refusal.Says("task.recused") && slices.ContainsFunc(c.Events, isHisDraft) {
+			p.refusal = nil // who has drafted an amount does not draft its approval
+		}
 	} else if p.handOver(nil).OK() {
 		c.Failf("preparation.barred", "%s of %s is prepared by a clerk", t.Task.Title, h.Title())
 	}

@@ -80,7 +80,9 @@ func (w *World) drawSilence(open []*Case) {
 // isAwaited reports whether a case waits for a person to answer a task, at a time for which the simulator knows the holidays.
 func (c *Case) isAwaited(t cases.TaskView) bool {
 	optional := c.Stage(t.Stage).Optional || t.Optional
-	return !optional && !t.Paused && t.Holder.Role != procedure.Service && holidaysKnown(c.lastDayOf(t).AddMonths(1))
+	// Until a payment is due, the case waits for the provider. The days of the contract are duties of its book.
+	followsContract := c.Case.Kind == "small-purchase" && t.Stage == "performance" && t.Due == nil
+	return !optional && !followsContract && !t.Paused && t.Holder.Role != procedure.Service && holidaysKnown(c.lastDayOf(t).AddMonths(1))
 }
 
 func (c *Case) beginSilence(t cases.TaskView) {

@@ -172,7 +172,7 @@ func (a *effectsAudit) followCorrection(e cases.EventView) *change {
 }
 
 // leadingRoles are the posts that are above others whatever the procedure.
-var leadingRoles = []procedure.Role{procedure.StreetHead, procedure.DepartmentHead, procedure.GovernmentOffice}
+var leadingRoles = []procedure.Role{procedure.StreetHead, procedure.DepartmentHead, procedure.GovernmentOffice, procedure.Supervision}
 
 // hasSuperiorConfirmed reports whether a change was confirmed by a head, by a post to which the procedure escalates, or
 // for a community by a post outside it.

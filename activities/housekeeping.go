@@ -17,8 +17,6 @@ type Housekeeping struct {
 	Opinions  Opinions
 	// These send the reminders of the modules of elections and polls. Each is nil if the program lacks its module.
 	TermReminders, PollReminders func(context.Context) error
-	// DutyReminders sends the reminders of duties; optional.
-	DutyReminders func(context.Context) error
 	// Scheduled files the cases of definitions that start on a schedule; optional.
 	Scheduled func(context.Context) error
 	Now       func() time.Time // engine time
@@ -121,10 +119,8 @@ func (r *Housekeeping) FileScheduled(ctx context.Context) error { return runIfSe
 // RemindTerms notifies each street of its communities' committees whose terms of office end soon.
 func (r *Housekeeping) RemindTerms(ctx context.Context) error { return runIfSet(ctx, r.TermReminders) }
 
-// RemindContracts sends the reminders of all duties, those under contracts among them. Recorded histories fix its name.
-func (r *Housekeeping) RemindContracts(ctx context.Context) error {
-	return runIfSet(ctx, r.DutyReminders)
-}
+// RemindContracts does nothing, because contracts are reminded of as duties. Recorded histories call it.
+func (r *Housekeeping) RemindContracts(context.Context) error { return nil }
 
 // RemindPolls tells the organisers of polls the turnout, and their helpers of paper ballots that must still be entered a second time.
 func (r *Housekeeping) RemindPolls(ctx context.Context) error { return runIfSet(ctx, r.PollReminders) }

@@ -24,11 +24,6 @@ func (a *App) newSweep(c *services) *ops.Sweep {
 		shown = a.faults.Displays(r)
 	}
 	all := coreDetectors(s, k, c.repairer, shown, a.kinds)
-	for i, d := range all {
-		if kind := d.Kind(); kind == ops.Unmanned || kind == ops.Overdue || kind == ops.Silent {
-			all[i] = ops.WithDuties{Detector: d, Duties: c.cases.AllDuties}
-		}
-	}
 	for _, m := range c.modules {
 		all = append(all, m.Detectors...)
 	}
@@ -37,6 +32,7 @@ func (a *App) newSweep(c *services) *ops.Sweep {
 	}
 	return &ops.Sweep{
 		Detectors: all, Store: s, Now: func(context.Context) (time.Time, error) { return k.Now(), nil }, Watch: time.Now, Logger: a.log,
+		Duties: c.cases.AllDuties,
 	}
 }
 

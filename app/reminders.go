@@ -32,7 +32,11 @@ func (c *services) queueDigests(ctx context.Context) error {
 	if c.lastDigest.day == today || now.Before(notify.DigestTime(today)) {
 		return nil
 	}
-	if err := c.store.QueueDigests(ctx, now, c.cases.RecusedUsers, c.listDuties(ctx)...); err != nil {
+	duties := c.listDuties(ctx)
+	if err := c.queueDutyMessages(ctx, duties); err != nil { // first, so that no digest repeats an escalation
+		return err
+	}
+	if err := c.store.QueueDigests(ctx, now, c.cases.RecusedUsers, duties...); err != nil {
 		return err
 	}
 	c.lastDigest.day = today
@@ -50,12 +54,16 @@ func (c *services) listDuties(ctx context.Context) []awaited.Duty {
 
 // remindOfDuties queues the messages that duties have become due for. It is idempotent.
 func (c *services) remindOfDuties(ctx context.Context) error {
+	return c.queueDutyMessages(ctx, c.listDuties(ctx))
+}
+
+func (c *services) queueDutyMessages(ctx context.Context, duties []awaited.Duty) error {
 	cal, err := c.store.Calendar(ctx, "")
 	if err != nil {
 		return err
 	}
 	now := c.caseClock.Now()
-	messages := procedure.FlatMap(c.listDuties(ctx), func(d awaited.Duty) []notify.Message { return notify.DutyMessages(d, cal, now) })
+	messages := procedure.FlatMap(duties, func(d awaited.Duty) []notify.Message { return notify.DutyMessages(d, cal, now) })
 	return c.store.QueueMessages(ctx, messages)
 }
 

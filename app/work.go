@@ -108,7 +108,7 @@ func (c *services) housekeepingActivities(eng *engine.Engine) *activities.Housek
 	s, k := c.store, c.caseClock
 	return &activities.Housekeeping{Commands: s, Engine: eng, Leftovers: s, Opinions: s, Now: k.engineNow,
 		Scheduled:     cases.Scheduler{Cases: c.cases, Store: s}.Run,
-		TermReminders: c.feature(catalog.Elections).Remind, DutyReminders: c.remindOfDuties,
+		TermReminders: c.feature(catalog.Elections).Remind,
 		PollReminders: c.feature(catalog.Polls).Remind}
 }
 

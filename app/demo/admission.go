@@ -23,7 +23,7 @@ type player struct {
 	clients    map[string]*apiclient.Client
 	number     string // the number of the current case
 	mismatches []error
-	// meanwhile plays the other stories' steps before the clock advances to a moment; nil if there are none.
+	// meanwhile plays other steps, such as those of other stories, before the clock advances to a moment; nil if there are none.
 	meanwhile func(to time.Time) error
 }
 

@@ -72,7 +72,7 @@ func (a *agenda) play() error {
 	slices.SortStableFunc(a.entries, func(x, y entry) int { return x.day.Compare(y.day) })
 	b := newHomeCareBuyer(a.newStory()) // this story advances the clock itself
 	b.meanwhile = a.runUntil
-	if err := runSteps(b.advanceStep("2026-08-03 09:10"), b.filePurchase, b.playReviews); err != nil {
+	if err := runSteps(b.advanceStep("2026-08-03 09:10"), b.filePurchase, b.playReviews, b.placeNotices); err != nil {
 		return err
 	}
 	return errors.Join(append(b.mismatches, a.runUntil(week(lastWeek+1).Start()))...)

@@ -24,8 +24,10 @@ func (a *agenda) planDisputedPurchase() {
 	f.ScoringRules = homeCareScoring()
 	a.planInWeek(12, p.attachStep(buyerLogin, purchase.Need.Name, procedure.Submit, f), p.answerStep(purchase.Funding.Name, procedure.Accept, "", financeLogin),
 		p.attachStep("jd01.rong", purchase.Counsel.Name, procedure.Agree, nil), p.attachStep("jd01.ren", purchase.Review.Name, procedure.Agree, nil))
+	a.planInWeek(12, p.placeNotices)
 	f.Open, f.Place = week(lastWeek+2), "街道办事处 301 室"
 	a.planInWeek(18, p.attachStep(buyerLogin, purchase.Invitation.Name, procedure.Publish, f), p.registerSupplierStep(careProvider), p.registerSupplierStep(otherProvider))
+	a.planInWeek(18, p.placeNotices)
 
 	challenge := a.newStory()
 	letter := func(n int, own *player, login string, kind procedure.Kind, l remedy.Form) {

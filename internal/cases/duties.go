@@ -49,6 +49,15 @@ func (s *Service) collectDuties(ctx context.Context, read func(awaited.DutySourc
 	return all, failure
 }
 
+// collectReadableDuties only logs a failing source, which must not hide the others from a page. The sweep reports it.
+func (s *Service) collectReadableDuties(ctx context.Context, read func(awaited.DutySource) ([]awaited.Duty, error)) []awaited.Duty {
+	duties, err := s.collectDuties(ctx, read)
+	if err != nil && ctx.Err() == nil {
+		s.Logger.WarnContext(ctx, "some duties are not shown", "error", err)
+	}
+	return duties
+}
+
 // planDuties sets the day, the superior and the vacancy of each duty, and sorts the duties by their days.
 func (s *Service) planDuties(ctx context.Context, duties []awaited.Duty) error {
 	if err := s.Lists.PlanDuties(ctx, duties, s.Clock.Today()); err != nil {
@@ -75,20 +84,26 @@ func (s *Service) planDuties(ctx context.Context, duties []awaited.Duty) error {
 	return nil
 }
 
-// listOwnDuties returns the duties that a user may do, without planning them.
-func (s *Service) listOwnDuties(ctx context.Context, who *access.Principal) ([]awaited.Duty, error) {
+// listActingPosts returns a user's own posts, and those of the people whom he represents.
+func listActingPosts(who *access.Principal) []record.Post {
 	posts := slices.Clone(who.Posts)
 	for _, r := range who.Represents {
 		posts = append(posts, r.Posts...)
 	}
-	duties, err := s.collectDuties(ctx, func(source awaited.DutySource) ([]awaited.Duty, error) {
+	return posts
+}
+
+// listOwnDuties returns the duties that a user may do, without planning them.
+func (s *Service) listOwnDuties(ctx context.Context, who *access.Principal) []awaited.Duty {
+	posts := listActingPosts(who)
+	duties := s.collectReadableDuties(ctx, func(source awaited.DutySource) ([]awaited.Duty, error) {
 		concerned := procedure.Filter(posts, func(p record.Post) bool { return len(source.Roles) == 0 || slices.Contains(source.Roles, p.Role) })
 		if len(concerned) == 0 {
 			return nil, nil
 		}
 		return source.List(ctx, awaited.DutyFilter{Units: listUnitsAround(concerned, who.Units()), User: who.User.ID})
 	})
-	return slices.DeleteFunc(duties, func(d awaited.Duty) bool { return findOwnHolder(who, d) < 0 }), err
+	return slices.DeleteFunc(duties, func(d awaited.Duty) bool { return findOwnHolder(who, d) < 0 })
 }
 
 // listUnitsAround returns the units in which duties of some posts can arise: those below and above the posts' units, and all of

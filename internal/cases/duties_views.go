@@ -36,10 +36,7 @@ type DutyView struct {
 
 // OwnDuties returns the duties that the user may do, the earliest first.
 func (s *Service) OwnDuties(ctx context.Context) ([]DutyView, error) {
-	duties, err := s.listOwnDuties(ctx, access.From(ctx))
-	if err != nil {
-		return nil, err
-	}
+	duties := s.listOwnDuties(ctx, access.From(ctx))
 	if err := s.planDuties(ctx, duties); err != nil {
 		return nil, err
 	}
@@ -48,11 +45,12 @@ func (s *Service) OwnDuties(ctx context.Context) ([]DutyView, error) {
 
 // LateDuties returns the late duties that the user holds, or that are reported to him.
 func (s *Service) LateDuties(ctx context.Context) ([]DutyView, error) {
-	duties, err := s.AllDuties(ctx)
-	if err != nil {
+	who := access.From(ctx)
+	around := awaited.DutyFilter{Units: listUnitsAround(listActingPosts(who), who.Units()), User: who.User.ID}
+	duties := s.collectReadableDuties(ctx, func(source awaited.DutySource) ([]awaited.Duty, error) { return source.List(ctx, around) })
+	if err := s.planDuties(ctx, duties); err != nil {
 		return nil, err
 	}
-	who := access.From(ctx)
 	return s.viewDuties(ctx, procedure.Filter(duties, func(d awaited.Duty) bool {
 		if d.Superior.Unit != "" {
 			d.Holders = append(slices.Clip(d.Holders), d.Superior)
@@ -63,14 +61,14 @@ func (s *Service) LateDuties(ctx context.Context) ([]DutyView, error) {
 
 // listCaseDuties returns the duties for the page of a case, whoever holds them.
 func (s *Service) listCaseDuties(ctx context.Context, c record.Case) ([]DutyView, error) {
-	duties, err := s.collectDuties(ctx, func(source awaited.DutySource) ([]awaited.Duty, error) {
+	duties := s.collectReadableDuties(ctx, func(source awaited.DutySource) ([]awaited.Duty, error) {
 		if source.OfCase == nil {
 			return nil, nil
 		}
 		return source.OfCase(ctx, c)
 	})
-	if err != nil || len(duties) == 0 {
-		return nil, err
+	if len(duties) == 0 {
+		return nil, nil
 	}
 	if err := s.planDuties(ctx, duties); err != nil {
 		return nil, err
@@ -78,19 +76,14 @@ func (s *Service) listCaseDuties(ctx context.Context, c record.Case) ([]DutyView
 	return s.viewDuties(ctx, duties)
 }
 
-// CountsWithDuties returns Counts with the number of the user's duties. A failing source is only logged, so that it keeps nobody from
-// signing in.
+// CountsWithDuties returns Counts with the number of the user's duties.
 func (s *Service) CountsWithDuties(ctx context.Context, who *access.Principal) (record.Counts, error) {
 	counts, err := s.Counts(ctx, who)
 	if err != nil {
 		return counts, err
 	}
-	duties, err := s.listOwnDuties(ctx, who)
-	if err != nil {
-		s.Logger.WarnContext(ctx, "some duties are not counted", "error", err)
-	}
 	var replaced []string
-	for _, d := range duties {
+	for _, d := range s.listOwnDuties(ctx, who) {
 		switch {
 		case d.Optional:
 		case d.Task != "" && !slices.Contains(replaced, d.Task): // Todo has counted it

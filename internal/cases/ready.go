@@ -136,12 +136,12 @@ func (s *Service) checkProposedForm(ctx context.Context, m Loaded, t record.Task
 }
 
 // repeatsSystemAnswer reports whether a holder sends the answer with which the system has already ended the task. That is no
-// conflict, because the client cannot know when the system does so. A form or a file would be lost, so those are refused.
+// conflict, because the client cannot know when the system does so. Anything beside the answer would be lost, so that is refused.
 func repeatsSystemAnswer(who *access.Principal, t *record.Task, sent TaskAction) bool {
 	if t == nil || t.State != record.TaskDone || t.ActorUser != "" {
 		return false
 	}
 	_, holds := who.ActorFor(t.Holder, t.Kind)
-	isPlain := len(sent.Form) == 0 && len(sent.Files) == 0
+	isPlain := len(sent.Form) == 0 && len(sent.Files) == 0 && len(sent.Fields) == 0 && sent.Opinion == "" && sent.Happened == nil
 	return holds && isPlain && sent.Action == procedure.ActAnswer && sent.Answer == t.Answer
 }

@@ -69,8 +69,8 @@ func (m DigestInput) ReportsSince() time.Time { return m.today().AddMonths(-1).E
 
 func weeklySource(monday calendar.Date) string { return "weekly." + monday.String() }
 
-// WeeklySources returns the Message.Source of the digests for superiors in each week from ReportsSince until today.
-func (m DigestInput) WeeklySources() (sources []string) {
+// weeklySources returns the Message.Source of the digests for superiors in each week from ReportsSince until today.
+func (m DigestInput) weeklySources() (sources []string) {
 	first := mondayOf(calendar.DateOf(m.ReportsSince()))
 	for monday := first; !monday.After(m.today()); monday = monday.AddDays(7) {
 		sources = append(sources, weeklySource(monday))
@@ -90,9 +90,15 @@ type report struct{ user, delay string }
 // recentReports returns what escalations and weekly digests have reported from ReportsSince on.
 func (m DigestInput) recentReports() map[report]bool {
 	told := map[report]bool{}
-	for _, digest := range m.Weeklies {
-		for _, delay := range digest.Delays {
-			told[report{digest.To.User, delay}] = true
+	for _, sent := range m.Reports {
+		readers := []Person{{User: sent.To.User}}
+		if sent.Kind == Escalated { // it is addressed to a post
+			readers = m.People(sent)
+		}
+		for _, p := range readers {
+			for _, delay := range sent.Delays {
+				told[report{p.User, delay}] = true
+			}
 		}
 	}
 	for _, d := range m.Reminders {

@@ -28,7 +28,7 @@ type DigestInput struct {
 	// Reminders are the in-app deliveries about open tasks that bear on the digests: the escalations from ReportsSince on, and
 	// the early reminders that are kept for a digest and that none has listed yet.
 	Reminders []Delivery
-	Weeklies  []Message // the digests for superiors from ReportsSince on
+	Reports   []Message // the digests for superiors and the escalations of duties, from ReportsSince on
 	Incidents []OpenIncident
 	// People returns who gets a message that is addressed to a holder or to a superior of an item: see Audience.
 	People func(Message) []Person
@@ -44,7 +44,7 @@ func toHolder(i awaited.Item) Message {
 // toSuperior returns an empty message addressed to an item's superior. It names no task, so that a user who is recused from the
 // task is still notified of the delay.
 func toSuperior(i awaited.Item) Message {
-	return Message{To: i.Superior, Case: i.Case, Procedure: i.Kind}
+	return Message{To: i.Superior, Case: i.Case, Procedure: i.Kind, Except: i.Except}
 }
 
 // toFiler returns an empty message addressed to the applicant of an item's case.
@@ -255,7 +255,7 @@ func (m DigestInput) weeklyDigests() []Message {
 // superiors returns the people to notify that an item is late: the holders of its superior post or, if there are none, the operators.
 // People who hold the item themselves are left out of both groups.
 func (m DigestInput) superiors(i awaited.Item) []Person {
-	if m.withholdsDuty(i) {
+	if i.Confidential {
 		return nil
 	}
 	holders := m.People(toHolder(i))

@@ -16,7 +16,7 @@ const lateDutiesPage = "/desk?tab=overdue"
 // DutyMessages returns the messages of the level that a duty has reached, as the timers of a task would cause them. Their sources
 // name the duty, its deadline and the level, so that the outbox drops repeats. The digests take it from there.
 func DutyMessages(d awaited.Duty, cal *calendar.Calendar, now time.Time) (list []Message) {
-	if d.Case.Suspended != nil {
+	if d.IsSuspended() {
 		return nil
 	}
 	m := Message{At: now, Case: d.Case.Number, Procedure: d.Case.Kind, Contract: d.Contract, Title: d.Matter, TaskTitle: d.Title,
@@ -27,7 +27,7 @@ func DutyMessages(d awaited.Duty, cal *calendar.Calendar, now time.Time) (list [
 	add := func(kind Kind, to procedure.Holder) {
 		m.Kind = kind
 		m.To = to
-		m.Source = "duty/" + d.Key + "." + m.Day + "." + string(kind)
+		m.Source = dutySource("duty/"+d.Key, m.Day, kind)
 		list = append(list, m)
 	}
 	rung := d.Rung(cal, now)
@@ -50,6 +50,10 @@ func DutyMessages(d awaited.Duty, cal *calendar.Calendar, now time.Time) (list [
 		m.Page = lateDutiesPage
 		if m.Case != "" {
 			m.Page = "/cases/" + url.PathEscape(m.Case)
+		}
+		for _, i := range d.Items() {
+			line := DigestInput{Now: now}.lineOf(i)
+			m.Delays = append(m.Delays, delayKey(i.Cause, line.Holders[0].Name, line.Day))
 		}
 		add(Escalated, d.Superior)
 	}
@@ -74,9 +78,15 @@ func chooseDutyKind(d awaited.Duty, rung procedure.Rung) Kind {
 	return Opened
 }
 
-// withholdsDuty reports whether an item is a duty that the weekly digests leave out: a confidential one, or one that DutyMessages has
-// escalated within the last month.
-func (m DigestInput) withholdsDuty(i awaited.Item) bool {
-	isEscalated := i.Reason == awaited.Owed && i.Deadline && i.Superior.Unit != ""
-	return i.Confidential || isEscalated && m.today().Before(i.Day.AddMonths(1))
+func dutySource(cause, day string, kind Kind) string { return cause + "." + day + "." + string(kind) }
+
+// ReportSources returns the Message.Source of what may belong into m.Reports.
+func (m DigestInput) ReportSources() []string {
+	sources := m.weeklySources()
+	for _, i := range m.Items {
+		if i.Reason == awaited.Owed && i.Deadline {
+			sources = append(sources, dutySource(i.Cause, i.Day.String(), Escalated))
+		}
+	}
+	return sources
 }

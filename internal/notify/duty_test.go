@@ -1,6 +1,7 @@
 package notify_test
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -28,6 +29,8 @@ func TestDutyMessages(t *testing.T) {
 		"expected":  {func(d *awaited.Duty) { d.HasDeadline = false }, []string{opened}},
 		"vacant":    {func(d *awaited.Duty) { d.Vacant = true }, []string{escalated}},
 		"suspended": {func(d *awaited.Duty) { d.Case.Suspended = &procedure.Suspension{} }, nil},
+		"contract of a suspended case": {func(d *awaited.Duty) { d.Contract, d.Case.Suspended = "c1", &procedure.Suspension{} },
+			[]string{opened, "09-10 09 owing", due, red, escalated}},
 	} {
 		d := awaited.Duty{Key: "k", Day: friday, HasDeadline: true, Holders: []procedure.Holder{{Unit: "01"}}, Superior: procedure.Holder{Unit: "XW"}}
 		c.change(&d)
@@ -43,4 +46,18 @@ func TestDutyMessages(t *testing.T) {
 		}
 		require.Equal(t, c.want, got, name)
 	}
+}
+
+func TestAnEscalatedDutyCausesNoWeeklyDigest(t *testing.T) {
+	t.Parallel()
+	today := calendar.Date{Year: 2026, Month: time.September, Day: 14}
+	d := awaited.Duty{Key: "k", Day: today.AddDays(-60), HasDeadline: true, Holders: []procedure.Holder{{Unit: "01"}}, Superior: procedure.Holder{Unit: "XW"}}
+	in := notify.DigestInput{Now: notify.DigestTime(today), Calendar: calendar.Official(), Items: d.Items()}
+	in.People = func(m notify.Message) []notify.Person { return []notify.Person{{User: m.To.Unit}} }
+	isWeekly := func(m notify.Message) bool { return m.Kind == notify.Weekly }
+	require.Equal(t, 1, procedure.Count(in.Messages(), isWeekly))
+
+	isRead := func(m notify.Message) bool { return slices.Contains(in.ReportSources(), m.Source) }
+	in.Reports = procedure.Filter(notify.DutyMessages(d, in.Calendar, in.Now), isRead)
+	require.Zero(t, procedure.Count(in.Messages(), isWeekly))
 }

@@ -173,7 +173,7 @@ type Message struct {
 	External  *External           `json:"external,omitempty"`
 	Rest      map[Urgency]int     `json:"rest,omitempty"` // how many lines are not listed
 
-	// Delays has a key for each delay that a weekly digest lists or counts, so that the next ones can tell what is new.
+	// Delays has a key for each delay that a weekly digest or the escalation of a duty reports, so that the next digests can tell what is new.
 	Delays []string `json:"delays,omitempty"`
 }
 

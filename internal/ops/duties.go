@@ -13,29 +13,32 @@ import (
 // FactDuty is the key of Finding.Facts that marks the incident of a duty. No remedy applies to it, since remedies act on tasks.
 const FactDuty = "duty"
 
-// WithDuties adds to the detector of vacancies, of overdue tasks or of silence the duties that have the same problem.
-type WithDuties struct {
-	Detector
-	Duties func(context.Context) ([]awaited.Duty, error)
+// readDuties returns the duties that can be read, and a finding if there may be others.
+func (s *Sweep) readDuties(ctx context.Context, now time.Time) (duties []awaited.Duty, failed []Finding) {
+	if s.Duties == nil {
+		return nil, nil
+	}
+	duties, err := runGuarded(ctx, s.Duties)
+	if err != nil {
+		s.Logger.ErrorContext(ctx, "some duties are not watched", "error", err)
+		failed = append(failed, newFailureFinding(FactDuty, "待办以外要办的事", err, now))
+	}
+	return duties, failed
 }
 
-// Detect returns the detector's findings, and one for each such duty.
-func (w WithDuties) Detect(ctx context.Context, now time.Time) ([]Finding, error) {
-	found, err := w.Detector.Detect(ctx, now)
-	if err != nil {
-		return nil, err
-	}
-	duties, err := w.Duties(ctx)
-	if err != nil {
-		return nil, err
-	}
+// addDutyFindings adds to a detector's findings the duties that have the same kind of problem.
+func addDutyFindings(found []Finding, kind Kind, duties []awaited.Duty, now time.Time) []Finding {
 	for _, d := range duties {
-		isListed := d.Task != "" && slices.ContainsFunc(found, func(f Finding) bool { return f.Cause == d.Task })
-		if !isListed && classifyDuty(d, now) == w.Kind() {
-			found = append(found, newDutyFinding(d, w.Kind(), now))
+		isListed := d.Task != "" && hasCause(found, d.Task)
+		if !isListed && classifyDuty(d, now) == kind {
+			found = append(found, newDutyFinding(d, kind, now))
 		}
 	}
-	return found, nil
+	return found
+}
+
+func hasCause(found []Finding, cause string) bool {
+	return slices.ContainsFunc(found, func(f Finding) bool { return f.Cause == cause })
 }
 
 // classifyDuty returns the kind of incident that a duty is, or "".
@@ -47,7 +50,7 @@ func classifyDuty(d awaited.Duty, now time.Time) Kind {
 		return Unmanned
 	case d.IsLate(now) && d.HasDeadline:
 		return Overdue
-	case d.IsLate(now) && d.Case.Suspended == nil:
+	case d.IsLate(now) && !d.IsSuspended():
 		return Silent
 	}
 	return ""

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"gongzhi/internal/domain/awaited"
 	"gongzhi/procedure"
 )
 
@@ -28,6 +29,8 @@ type Sweep struct {
 	Now       func(ctx context.Context) (time.Time, error) // case time
 	Watch     func() time.Time                             // real time, to measure how long a detector takes
 	Logger    *slog.Logger
+	// Duties returns the work that no task asks for, and with an error the part of it that could be read. It may be nil.
+	Duties func(context.Context) ([]awaited.Duty, error)
 }
 
 const detectorTimeout = 20 * time.Second
@@ -44,7 +47,8 @@ func (s *Sweep) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	var failed []Finding
+	duties, failed := s.readDuties(ctx, now)
+	lacksDuties := len(failed) > 0
 	var errs []error
 	noEngine := false
 	for _, d := range s.Detectors {
@@ -53,22 +57,23 @@ func (s *Sweep) Run(ctx context.Context) error {
 			continue
 		}
 		began := s.Watch()
-		found, err := s.runDetector(ctx, d, now)
+		found, err := runGuarded(ctx, func(ctx context.Context) ([]Finding, error) { return d.Detect(ctx, now) })
+		found = addDutyFindings(found, d.Kind(), duties, now)
 		noEngine = noEngine || d.Kind() == NoEngine && len(found) > 0
 		run := Run{Kind: d.Kind(), At: now, Took: s.Watch().Sub(began), Found: len(found)}
 		if err != nil {
 			s.Logger.ErrorContext(ctx, "detector failed", "kind", d.Kind(), "error", err)
 			run.Error = err.Error()
 			if !s.isDelayed(ctx, run, err) {
-				failed = append(failed, newDetectorFailureFinding(d.Kind(), err, now))
+				failed = append(failed, newFailureFinding(string(d.Kind()), d.Kind().Title(), err, now))
 			}
 			errs = append(errs, s.Store.Fold(ctx, d.Kind(), now, run, noChanges))
 			continue
 		}
-		errs = append(errs, s.saveFindings(ctx, run, found, now))
+		errs = append(errs, s.saveFindings(ctx, run, found, lacksDuties))
 	}
 	run := Run{Kind: Sweeping, At: now, Found: len(failed)}
-	return errors.Join(append(errs, s.saveFindings(ctx, run, failed, now))...)
+	return errors.Join(append(errs, s.saveFindings(ctx, run, failed, lacksDuties))...)
 }
 
 // isDelayed reports whether a run that failed with cause has timed out either for the first time, or within LostAfter of
@@ -87,17 +92,21 @@ func (s *Sweep) isDelayed(ctx context.Context, run Run, cause error) bool {
 
 func noChanges([]Incident) []Change { return nil }
 
-// saveFindings stores a detector's run and merges its findings into the incidents of its kind.
-func (s *Sweep) saveFindings(ctx context.Context, run Run, found []Finding, now time.Time) error {
-	err := s.Store.Fold(ctx, run.Kind, now.Add(-reopenWindow), run, func(known []Incident) []Change { return Merge(run.Kind, known, found, now) })
+// saveFindings stores a detector's run and merges its findings into the incidents of its kind. With lacksDuties, the incident of
+// a duty that was not found stays unchanged.
+func (s *Sweep) saveFindings(ctx context.Context, run Run, found []Finding, lacksDuties bool) error {
+	isChecked := func(i Incident) bool { return !lacksDuties || i.Facts[FactDuty] == "" || hasCause(found, i.Cause) }
+	err := s.Store.Fold(ctx, run.Kind, run.At.Add(-reopenWindow), run, func(known []Incident) []Change {
+		return Merge(run.Kind, procedure.Filter(known, isChecked), found, run.At)
+	})
 	if err != nil {
 		return fmt.Errorf("fold %s: %w", run.Kind, err)
 	}
 	return nil
 }
 
-// runDetector runs a detector with a timeout. It turns a panic into an error, so that the other detectors still run.
-func (s *Sweep) runDetector(ctx context.Context, d Detector, now time.Time) (found []Finding, err error) {
+// runGuarded calls read with a timeout. It turns a panic into an error, so that the other detectors still run.
+func runGuarded[T any](ctx context.Context, read func(context.Context) ([]T, error)) (found []T, err error) {
 	ctx, cancel := context.WithTimeout(ctx, detectorTimeout)
 	defer cancel()
 	defer func() {
@@ -105,12 +114,12 @@ func (s *Sweep) runDetector(ctx context.Context, d Detector, now time.Time) (fou
 			err = fmt.Errorf("panic: %v", p)
 		}
 	}()
-	return d.Detect(ctx, now)
+	return read(ctx)
 }
 
-func newDetectorFailureFinding(kind Kind, err error, now time.Time) Finding {
+func newFailureFinding(cause, title string, err error, now time.Time) Finding {
 	return Finding{
-		Cause: string(kind), Sentence: plainSentence("「"+kind.Title()+"」的检测未能完成，该类问题暂时看不到新情况。", procedure.ToneRed),
+		Cause: cause, Sentence: plainSentence("「"+title+"」的检测未能完成，该类问题暂时看不到新情况。", procedure.ToneRed),
 		Since: now, Court: "运维", Facts: map[string]string{"error": err.Error()},
 	}
 }

@@ -136,7 +136,7 @@ func (s *Service) countOpenTasks(ctx context.Context, user string, post record.P
 	if who == nil {
 		return 0, err
 	}
-	counts, err := s.Cases.CountsWithDuties(ctx, who)
+	counts, err := s.Cases.Counts(ctx, who)
 	return counts.Todo, err
 }
 

@@ -45,7 +45,7 @@ func (s *Store) QueueDigests(ctx context.Context, now time.Time, readRecused Rec
 	if m.Reminders, err = readReminders(tx, m.ReportsSince()); err != nil {
 		return err
 	}
-	if m.Weeklies, err = readWeeklies(tx, m); err != nil {
+	if m.Reports, err = readReports(tx, m); err != nil {
 		return err
 	}
 	people, err := readAudience(tx, m.Audience(), today.String())

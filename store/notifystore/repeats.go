@@ -34,8 +34,8 @@ func readWarnings(tx *gorm.DB, messages []notify.Message, cal *calendar.Calendar
 	return warnings, err
 }
 
-// readWeeklies returns the digests for superiors that were queued from m.ReportsSince on.
-func readWeeklies(tx *gorm.DB, m notify.DigestInput) ([]notify.Message, error) {
-	return db.Gather(tx, "the weekly digests", db.ScanBody[notify.Message],
-		"SELECT body FROM outbox WHERE source IN ? AND at >= ?", m.WeeklySources(), db.Micros(m.ReportsSince()))
+// readReports returns the digests for superiors and the escalations of duties that were queued from m.ReportsSince on.
+func readReports(tx *gorm.DB, m notify.DigestInput) ([]notify.Message, error) {
+	return db.Gather(tx, "the earlier reports", db.ScanBody[notify.Message],
+		"SELECT body FROM outbox WHERE source IN ? AND at >= ?", m.ReportSources(), db.Micros(m.ReportsSince()))
 }

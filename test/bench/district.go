@@ -30,7 +30,8 @@ var (
 	districtLists = []page{
 		{"desk: counts", []string{"/tasks/counts"}},
 		{"desk: 已办", []string{"/tasks?box=done"}},
-		{"desk: other boxes", []string{"/tasks?box=todo", "/tasks?box=overdue", "/cases?mine=true&open=true&sort=started", "/copies", "/copies?unread=true", "/me/messages"}},
+		{"desk: other boxes", []string{"/tasks?box=todo", "/tasks?box=overdue", "/duties", "/duties?box=overdue",
+			"/cases?mine=true&open=true&sort=started", "/copies", "/copies?unread=true", "/me/messages"}},
 		{"cases", []string{"/cases", "/cases?sort=started", "/cases?sort=changed", "/cases?open=true"}},
 		{"cases: filters", []string{"/cases?kind=admission", "/cases?kind=refusal&sort=changed", "/cases?state=completed", "/cases?state=withdrawn",
 			"/cases?card=red", "/cases?unit=DJ-01", "/cases?mine=true&sort=started"}},

@@ -67,7 +67,7 @@ func sweep(t *testing.T, w *World) {
 	t.Helper()
 	i := slices.IndexFunc(w.Program.Activities, func(a any) bool { _, is := a.(*activities.Housekeeping); return is })
 	chores := w.Program.Activities[i].(*activities.Housekeeping)
-	require.NoError(t, errors.Join(chores.RemindTerms(t.Context()), chores.RemindContracts(t.Context()), chores.RemindPolls(t.Context())))
+	require.NoError(t, errors.Join(chores.RemindTerms(t.Context()), chores.RemindPolls(t.Context())))
 	lost := false
 	for _, d := range w.Program.Detectors {
 		switch d.(type) {

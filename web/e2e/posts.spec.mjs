@@ -150,7 +150,7 @@ async function electNewChair() {
 it("changes the director's post in one step, and then the new chair gets the committee's tasks", async () => {
   const number = await electNewChair();
   await at.visit("wide", async (page) => {
-    await enter(page, admin, "/admin/users");
+    await enter(page, admin, "/desk");
     const list = page.getByRole("region", { name: "换届以后要调整的岗位" });
     await list.getByRole("button", { name: "给示例-沈安新建账号" }).click();
     const dialog = page.getByRole("dialog");

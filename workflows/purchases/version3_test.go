@@ -36,6 +36,13 @@ func TestPurchase_IsWithdrawnOnceItsResultIsVoid(t *testing.T) {
 	}
 }
 
+func TestPurchase_ARunningSecondRoundHasNotFailed(t *testing.T) {
+	t.Parallel()
+	script := wt.NewScriptSet(family.AllScripts()).Get("purchase-v2-void")
+	events := family.Perform(t, withdrawnAt(script, "withdrawn", "2026-10-16 09:00")).Events
+	require.Equal(t, "街道不再采购", wt.Payload[procedure.Closed](events[len(events)-1]).Outcome.Result)
+}
+
 func TestPurchase_FinanceIsToldOfCollusion(t *testing.T) {
 	t.Parallel()
 	set := wt.NewScriptSet(family.AllScripts())

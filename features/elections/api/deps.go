@@ -44,6 +44,7 @@ type Deps struct {
 // Service holds the handlers.
 type Service struct {
 	Deps
+	offices   officeCache
 	elections scheduleCache
 }
 

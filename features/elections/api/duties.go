@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/url"
 	"slices"
+	"strings"
 	"time"
 
 	"gongzhi/calendar"
@@ -22,9 +23,13 @@ func (s *Service) dutySources() []awaited.DutySource {
 	}
 }
 
-// listPostDuties returns a duty of the administrators for each post that does not follow the result of an election.
+// listPostDuties returns a duty of the administrators for each community whose posts do not follow the result of an election.
 func (s *Service) listPostDuties(ctx context.Context, f awaited.DutyFilter) (duties []awaited.Duty, _ error) {
 	cases, err := s.Cases.Lists.RecentCases(ctx, s.listKindsWithOffices(), f.Units, s.postsWatchedSince())
+	if err != nil || len(cases) == 0 {
+		return nil, err
+	}
+	disputes, err := s.Cases.Lists.RecentCases(ctx, electing.RulingKinds(), nil, s.postsWatchedSince())
 	if err != nil {
 		return nil, err
 	}
@@ -33,7 +38,7 @@ func (s *Service) listPostDuties(ctx context.Context, f awaited.DutyFilter) (dut
 		return nil, err
 	}
 	for community, cases := range casesOf {
-		found, err := s.listPostDutiesIn(ctx, community, cases)
+		found, err := s.listPostDutiesIn(ctx, community, cases, disputes)
 		if err != nil {
 			return nil, err
 		}
@@ -42,9 +47,13 @@ func (s *Service) listPostDuties(ctx context.Context, f awaited.DutyFilter) (dut
 	return duties, nil
 }
 
-// listPostDutiesIn returns the duties about a community's posts. cases are its recent cases, the one that has changed last first.
-func (s *Service) listPostDutiesIn(ctx context.Context, community string, cases []record.Case) ([]awaited.Duty, error) {
-	due, err := s.findDuePosts(ctx, community, cases...)
+// listPostDutiesIn returns the duty about a community's posts, if any. cases are its recent cases, the one that has changed last first.
+func (s *Service) listPostDutiesIn(ctx context.Context, community string, cases, disputes []record.Case) ([]awaited.Duty, error) {
+	offices, err := s.loadCachedOffices(ctx, community, cases, disputes)
+	if err != nil {
+		return nil, err
+	}
+	due, err := s.compareOffices(ctx, community, offices, calendar.DateOf(cases[0].ChangedAt))
 	if err != nil || len(due) == 0 {
 		return nil, err
 	}
@@ -59,12 +68,10 @@ func (s *Service) listPostDutiesIn(ctx context.Context, community string, cases 
 	if d.Since, d.Day, err = s.datePostDuty(ctx, cases); err != nil {
 		return nil, err
 	}
-	return procedure.Map(due, func(p DuePost) awaited.Duty {
-		d.Key = "post/" + access.Fingerprint(p.Text)
-		d.Matter = units[community].Name + "的" + p.Role.Title()
-		d.Note = p.Text
-		return d
-	}), nil
+	newest := slices.MaxFunc(cases, func(a, b record.Case) int { return a.StartedAt.Compare(b.StartedAt) })
+	d.Key = "post/" + newest.Number + "/" + d.Day.String() // with the day, so that they are told when a task begins to wait
+	d.Matter = units[community].Name + "的" + strings.Join(procedure.Map(due, func(p DuePost) string { return p.Role.Title() }), "、")
+	return []awaited.Duty{d}, nil
 }
 
 // datePostDuty returns since when a community's posts are to be changed: since the last step or the end of its cases.

@@ -101,11 +101,19 @@ func (s *Service) collectDuePosts(ctx context.Context, scope record.Scope, unit 
 
 // findDuePosts returns the posts of a community that differ from its results. cases are some of its cases, the
 // one that has changed last first. Whoever was appointed after the day of that change may stay.
-func (s *Service) findDuePosts(ctx context.Context, community string, cases ...record.Case) (due []DuePost, err error) {
-	listOffices := s.Hooks[programmeKind].Offices
-	units, err := s.Access.Units(ctx)
-	if err != nil || listOffices == nil || units[community].MergedInto != "" {
+func (s *Service) findDuePosts(ctx context.Context, community string, cases ...record.Case) ([]DuePost, error) {
+	offices, err := s.loadOffices(ctx, community, cases)
+	if err != nil {
 		return nil, err
+	}
+	return s.compareOffices(ctx, community, offices, calendar.DateOf(cases[0].ChangedAt))
+}
+
+// loadOffices returns who should hold a community's posts, by the results on file and by those that its running cases have announced.
+func (s *Service) loadOffices(ctx context.Context, community string, cases []record.Case) ([]electing.Office, error) {
+	listOffices := s.Hooks[programmeKind].Offices
+	if listOffices == nil {
+		return nil, nil
 	}
 	offices, err := listOffices(ctx, community)
 	if err != nil {
@@ -116,12 +124,21 @@ func (s *Service) findDuePosts(ctx context.Context, community string, cases ...r
 			return nil, err
 		}
 	}
+	return offices, nil
+}
+
+// compareOffices returns the offices whose holders must change. A community that has been merged has none.
+func (s *Service) compareOffices(ctx context.Context, community string, offices []electing.Office, changed calendar.Date) (due []DuePost, _ error) {
+	units, err := s.Access.Units(ctx)
+	if err != nil || units[community].MergedInto != "" {
+		return nil, err
+	}
 	for _, office := range offices {
 		holders, err := s.Cases.Incumbents(ctx, procedure.Holder{Unit: community, Role: office.Role}, s.Clock.Today())
 		if err != nil {
 			return nil, err
 		}
-		post := comparePost(office, holders, calendar.DateOf(cases[0].ChangedAt))
+		post := comparePost(office, holders, changed)
 		if post.Text != "" {
 			post.Community, post.Text = community, units[community].Name+"的"+post.Text
 			due = append(due, post)

@@ -60,6 +60,8 @@ type Store interface {
 	// LetterRuns lists the print runs of letters with personal codes, newest first. AddLetters records a run, or
 	// extends the one that ended at the voter number after.
 	LetterRuns(ctx context.Context, number string, limit int) ([]ballot.LetterRun, error)
+	// CountUnprinted returns how many voters have neither voted nor been included in an export of letters.
+	CountUnprinted(ctx context.Context, number string) (int64, error)
 	AddLetters(ctx context.Context, number, after string, l ballot.LetterRun) error
 
 	CorrectPoll(ctx context.Context, t ballot.Terms) error

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"net/url"
 	"slices"
 	"time"
@@ -68,19 +69,30 @@ func (h *Handlers) listCaseDuties(ctx context.Context, kase record.Case) ([]awai
 
 func boardPage(number string) string { return "/polls/" + url.PathEscape(number) }
 
-// listLetterDuties returns the organiser's duty to print the voters' letters before an announced poll opens, if none is printed.
+// listLetterDuties returns the organiser's duty to print the voters' letters before an announced poll opens, until all are printed.
 func (h *Handlers) listLetterDuties(ctx context.Context, kase record.Case, p ballot.Poll) ([]awaited.Duty, error) {
 	if !isPrintable(p) || p.Opens == nil {
 		return nil, nil
 	}
-	runs, err := h.Store.LetterRuns(ctx, p.Number, 1)
-	if err != nil || len(runs) > 0 {
+	unprinted, err := h.Store.CountUnprinted(ctx, p.Number)
+	if err != nil || unprinted == 0 {
 		return nil, err
+	}
+	notices, err := h.Reader.CaseNotices(ctx, p.Number)
+	if err != nil {
+		return nil, err
+	}
+	announced := kase.StartedAt
+	for _, n := range notices {
+		if n.From.After(announced) && !n.From.After(*p.Opens) {
+			announced = n.From
+		}
 	}
 	first := calendar.DateOf(*p.Opens)
 	return []awaited.Duty{{
-		Key: "poll/" + p.Number + "/letters", Title: "打印投票口令信", Note: "表决从" + first.Long() + "起，没有信不能在网上表决",
-		Case: kase, Page: boardPage(p.Number), Holders: []procedure.Holder{organiserOf(kase)}, Since: kase.ChangedAt,
+		Key: "poll/" + p.Number + "/letters", Title: "打印投票口令信",
+		Note: fmt.Sprintf("还有 %d 封没有打印。表决从%s起，没有信不能在网上表决", unprinted, first.Long()),
+		Case: kase, Page: boardPage(p.Number), Holders: []procedure.Holder{organiserOf(kase)}, Since: announced,
 		Day: calendar.DateOf(procedure.LastMoment(*p.Opens)), HasDeadline: true, RemindOn: first.AddDays(-urgentDays),
 	}}, nil
 }

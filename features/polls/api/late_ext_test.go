@@ -185,6 +185,8 @@ func TestLettersAreOnTheOrganisersDeskUntilTheyArePrinted(t *testing.T) {
 	require.Empty(t, w.DutiesOf("witness"))
 	w.Later(10 * 24 * time.Hour)
 	require.Equal(t, procedure.CardRed, w.DutiesOf("director")[0].Card)
+	require.Equal(t, 200, w.As("director").Do(http.MethodPost, pollPath+"/letters", `{"limit":1}`).Code)
+	require.Len(t, w.DutiesOf("director"), 1, "one letter is not all")
 	printLetters(w)
 	require.Empty(t, w.DutiesOf("director"))
 }

@@ -70,6 +70,14 @@ func (r *Reader) LetterRuns(ctx context.Context, number string, limit int) ([]ba
 	return db.List(r.db.Read(ctx).Where("poll = ?", number).Order("n DESC").Limit(limitOrDefault(limit)), "the runs of letters", letterRow.toLetterRun)
 }
 
+// CountUnprinted returns how many voters have neither voted nor been included in an export of letters.
+func (r *Reader) CountUnprinted(ctx context.Context, number string) (n int64, _ error) {
+	result := r.db.Read(ctx).Raw(`SELECT count(*) FROM poll_voters AS v WHERE v.poll = ? AND v.choice = '' AND NOT EXISTS (
+		SELECT 1 FROM poll_letters AS l WHERE l.poll = v.poll AND v.no BETWEEN l.first_no AND l.last_no AND l.building IN ('', v.building))`,
+		number).Scan(&n)
+	return n, db.ErrorOf(result, "count the voters without a letter")
+}
+
 // Papers returns the attachments of each version of a voter's ballot and who handled it, by version number.
 func (r *Reader) Papers(ctx context.Context, number, voter string) (map[int]ballot.Papers, error) {
 	var rows []leafRow

@@ -119,6 +119,9 @@ func testPollLetters(t *testing.T, b bundle) {
 	goesOn.At = opens.AddDate(0, 0, 1).UTC()
 	require.NoError(t, b.AddLetters(ctx, poll, "0004", goesOn))
 	require.NoError(t, b.AddLetters(ctx, poll, "", run("0001", "0004", 4))) // printed again
+	unprinted, err := b.CountUnprinted(ctx, poll)
+	require.NoError(t, err)
+	require.EqualValues(t, len(voters)-8, unprinted)
 	other := run("0005", "0008", 4)
 	other.By, other.Name = "he", "示例-何二"
 	require.NoError(t, b.AddLetters(ctx, poll, "0004", other))

@@ -144,6 +144,14 @@ func (s *Service) findSuperior(ctx context.Context, h visibleContract, seq int) 
 	return h.reviewer, h.may.Review && !available, err
 }
 
+// listReviewers returns the posts that are asked to review an entry.
+func (s *Service) listReviewers(ctx context.Context, b *contracts.Book, seq int) ([]procedure.Holder, error) {
+	if !b.NeedsHead(seq) {
+		return procedure.Map(budgetReviewerRoles, func(r procedure.Role) procedure.Holder { return procedure.Holder{Unit: b.Unit, Role: r} }), nil
+	}
+	return s.contractReviewers(ctx, b, seq)
+}
+
 // contractReviewers returns the posts that are asked to review a contract or a supplement.
 func (s *Service) contractReviewers(ctx context.Context, b *contracts.Book, seq int) ([]procedure.Holder, error) {
 	return s.findReviewersOf(ctx, b, b.Entries[seq-1].By)
@@ -164,21 +172,19 @@ func (s *Service) findReviewersOf(ctx context.Context, b *contracts.Book, author
 }
 
 // notifyReviewers queues a message to the reviewers of each entry that awaits its review.
-func (s *Service) notifyReviewers(ctx context.Context, id string, b *contracts.Book) (err error) {
+func (s *Service) notifyReviewers(ctx context.Context, id string, b *contracts.Book) error {
 	var list []notify.Message
 	for _, e := range b.Entries {
 		if !b.AwaitsReview(e.Seq) {
 			continue
 		}
-		told := []procedure.Holder{{Unit: b.Unit, Role: procedure.StreetHead}}
-		if b.NeedsHead(e.Seq) {
-			if told, err = s.contractReviewers(ctx, b, e.Seq); err != nil {
-				return err
-			}
+		told, err := s.listReviewers(ctx, b, e.Seq)
+		if err != nil {
+			return err
 		}
 		for _, to := range told {
 			list = append(list, notify.Message{Source: fmt.Sprintf("contract.%s.review.%d", id, e.Seq), Kind: notify.Funding, At: e.At, Title: b.Title,
-				TaskTitle: describeReviewed(b, e), From: e.By.Title(), Contract: id, To: to})
+				TaskTitle: describeReviewed(b, e), From: e.By.Title(), Contract: id, To: to, Except: []string{e.By.User}})
 		}
 	}
 	return s.Outbox.QueueMessages(ctx, list)

@@ -26,13 +26,13 @@ func (s *Service) dutySources() []awaited.DutySource {
 	underContracts := awaited.DutySource{
 		Roles: []procedure.Role{procedure.StreetOffice, procedure.StreetCashier, procedure.StreetHead, procedure.GovernmentOffice},
 		List: func(ctx context.Context, f awaited.DutyFilter) ([]awaited.Duty, error) {
-			return s.listContractDuties(ctx, func(c contracts.Summary) bool { return f.Includes(c.Unit) })
+			return s.listContractDuties(ctx, "", f)
 		},
 		OfCase: func(ctx context.Context, kase record.Case) ([]awaited.Duty, error) {
 			if s.Hooks[kase.Kind].SignedContract == nil {
 				return nil, nil
 			}
-			return s.listContractDuties(ctx, func(c contracts.Summary) bool { return c.Case == kase.Number })
+			return s.listContractDuties(ctx, kase.Number, awaited.DutyFilter{})
 		},
 	}
 	return []awaited.DutySource{
@@ -49,7 +49,7 @@ func (s *Service) listRegistrationDuties(ctx context.Context, f awaited.DutyFilt
 	if err != nil || len(recent) == 0 {
 		return nil, err
 	}
-	unfinished, err := s.Contracts.UnfinishedContracts(ctx)
+	unfinished, err := s.Contracts.UnfinishedContracts(ctx, "")
 	if err != nil {
 		return nil, err
 	}
@@ -189,7 +189,7 @@ func (s *Service) listUnregisteredContract(ctx context.Context, c record.Case, u
 // listResetDuties returns a duty for each request to reset a supplier's password. It is expected on the day of the request, which
 // soon expires.
 func (s *Service) listResetDuties(ctx context.Context, f awaited.DutyFilter) (duties []awaited.Duty, _ error) {
-	all, err := s.Bidding.Store.Recoveries(ctx, "")
+	all, err := s.Bidding.Store.RecoveriesSince(ctx, s.Clock.Now().Add(-givenCodeLifetime))
 	if err != nil {
 		return nil, err
 	}

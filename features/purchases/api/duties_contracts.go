@@ -23,13 +23,14 @@ type runningContract struct {
 	tasks []record.Task
 }
 
-// loadRunningContracts returns the unfinished contracts that are wanted. It skips one whose terms were altered in the database.
-func (s *Service) loadRunningContracts(ctx context.Context, wanted func(contracts.Summary) bool) (list []runningContract, _ error) {
-	unfinished, err := s.Contracts.UnfinishedContracts(ctx)
+// loadRunningContracts returns the unfinished contracts of a case, or with "" of all, that f asks for.
+// It skips one whose terms were altered in the database.
+func (s *Service) loadRunningContracts(ctx context.Context, number string, f awaited.DutyFilter) (list []runningContract, _ error) {
+	unfinished, err := s.Contracts.UnfinishedContracts(ctx, number)
 	if err != nil {
 		return nil, err
 	}
-	for _, summary := range procedure.Filter(unfinished, wanted) {
+	for _, summary := range procedure.Filter(unfinished, func(c contracts.Summary) bool { return f.Includes(c.Unit) }) {
 		book, err := s.Contracts.Contract(ctx, summary.ID)
 		if procedure.AsError(err) != nil {
 			continue
@@ -50,9 +51,9 @@ func (s *Service) loadRunningContracts(ctx context.Context, wanted func(contract
 	return list, nil
 }
 
-// listContractDuties returns the duties under the wanted contracts.
-func (s *Service) listContractDuties(ctx context.Context, wanted func(contracts.Summary) bool) (duties []awaited.Duty, _ error) {
-	running, err := s.loadRunningContracts(ctx, wanted)
+// listContractDuties returns the duties under the contracts of a case, or with "" of all, that f asks for.
+func (s *Service) listContractDuties(ctx context.Context, number string, f awaited.DutyFilter) (duties []awaited.Duty, _ error) {
+	running, err := s.loadRunningContracts(ctx, number, f)
 	if err != nil {
 		return nil, err
 	}
@@ -171,11 +172,8 @@ func (s *Service) listReviewDuties(ctx context.Context, c runningContract) (duti
 		d.Except = []string{e.By.User}
 		d.Announced = true
 		d.Pressing = true
-		d.Holders = procedure.Map(budgetReviewerRoles, func(r procedure.Role) procedure.Holder { return procedure.Holder{Unit: c.book.Unit, Role: r} })
-		if c.book.NeedsHead(e.Seq) {
-			if d.Holders, err = s.contractReviewers(ctx, c.book, e.Seq); err != nil {
-				return nil, err
-			}
+		if d.Holders, err = s.listReviewers(ctx, c.book, e.Seq); err != nil {
+			return nil, err
 		}
 		for _, o := range c.book.Obligations() {
 			if o.Review == e.Seq && (d.Day.IsZero() || o.Day.Before(d.Day)) {

@@ -2,7 +2,10 @@ package api
 
 import (
 	"context"
+	"encoding/json"
 	"slices"
+	"strconv"
+	"strings"
 
 	"gongzhi/features/purchases/contracts"
 	"gongzhi/internal/domain/awaited"
@@ -21,7 +24,14 @@ func (s *Service) settlesAll(t record.Task) bool {
 // listUnaskedObligations returns the obligations that can be met now, and that no task with a deadline asks for.
 func (s *Service) listUnaskedObligations(ctx context.Context, c runningContract) ([]contracts.Obligation, error) {
 	all := c.book.Obligations()
-	asked := procedure.FlatMap(c.tasks, func(t record.Task) []contracts.Obligation { return s.listMoneyAskedBy(t, all) })
+	var asked []contracts.Obligation
+	for _, t := range c.tasks {
+		money, err := s.listMoneyAskedBy(ctx, t, all)
+		if err != nil {
+			return nil, err
+		}
+		asked = append(asked, procedure.Filter(money, func(o contracts.Obligation) bool { return s.remindsOf(t, o) })...)
+	}
 	stages := s.Hooks[c.kase.Kind].AcceptanceStages
 	willAsk := len(stages) > 0 && c.kase.State.Open() // for the acceptance, when the milestone has ended
 	isAccepting := slices.ContainsFunc(c.tasks, func(t record.Task) bool { return slices.Contains(stages, t.Stage) })
@@ -41,27 +51,56 @@ func (s *Service) listUnaskedObligations(ctx context.Context, c runningContract)
 	}), nil
 }
 
-// listMoneyAskedBy returns the payments or the recovery that a task asks for by a deadline. A paying task asks for what is due on
-// its own day or, since that day can move, for what is due first.
-func (s *Service) listMoneyAskedBy(t record.Task, all []contracts.Obligation) []contracts.Obligation {
+// remindsOf reports whether the deadline of a task that asks for money stands for the day on which that is due. A settling task
+// has a period of its own, which may end later.
+func (s *Service) remindsOf(t record.Task, o contracts.Obligation) bool {
+	endsLater := s.settlesAll(t) && !o.Day.IsZero() && t.Day > o.Day.String()
+	return t.Day != "" && !endsLater
+}
+
+// listMoneyAskedBy returns the payments or the recovery that a task asks for. A paying task asks for what is due on its own day,
+// or on the day with which it was opened, or else for what is due first.
+func (s *Service) listMoneyAskedBy(ctx context.Context, t record.Task, all []contracts.Obligation) ([]contracts.Obligation, error) {
 	money := procedure.Filter(all, func(o contracts.Obligation) bool { return o.Kind == contracts.ToPay || o.Kind == contracts.ToRecover })
 	if s.settlesAll(t) {
-		return money
+		return money, nil
 	}
 	if s.Hooks[t.Kind].PaysAcceptedWorkOnly {
 		money = slices.DeleteFunc(money, func(o contracts.Obligation) bool { return o.Advance || o.Kind == contracts.ToRecover })
 	}
 	if !canPay(t) || t.Day == "" && !t.Paused || len(money) == 0 {
-		return nil
+		return nil, nil
 	}
 	dueOn := func(day string) []contracts.Obligation {
 		return procedure.Filter(money, func(o contracts.Obligation) bool { return o.Day.String() == day })
 	}
 	if own := dueOn(t.Day); len(own) > 0 {
-		return own
+		return own, nil
+	}
+	original, err := s.readOriginalDay(ctx, t)
+	if err != nil {
+		return nil, err
+	}
+	if own := dueOn(original); len(own) > 0 {
+		return own, nil
 	}
 	first := slices.MinFunc(money, func(a, b contracts.Obligation) int { return a.Day.Compare(b.Day) })
-	return dueOn(first.Day.String())
+	return dueOn(first.Day.String()), nil
+}
+
+// readOriginalDay returns the last day with which a task was opened. The task's id ends with the number of that event.
+func (s *Service) readOriginalDay(ctx context.Context, t record.Task) (string, error) {
+	seq, err := strconv.ParseInt(strings.TrimPrefix(t.ID, t.Case+"."), 10, 64)
+	if err != nil {
+		return "", err
+	}
+	events, err := s.Reader.Events(ctx, t.Case, seq-1, 1)
+	if err != nil || len(events) == 0 {
+		return "", err
+	}
+	var opened procedure.Opened
+	err = json.Unmarshal(events[0].Data, &opened)
+	return opened.Day, err
 }
 
 // findTaskPayment implements cases.Extension.Payment. Only those who may read the contract get its sum and its provider.
@@ -69,7 +108,8 @@ func (s *Service) findTaskPayment(ctx context.Context, t record.Task) (_ *awaite
 	if !canPay(t) && !s.settlesAll(t) {
 		return nil, false, nil
 	}
-	running, err := s.loadRunningContracts(ctx, func(c contracts.Summary) bool { return c.IsInForceFor(t.Case) })
+	running, err := s.loadRunningContracts(ctx, t.Case, awaited.DutyFilter{})
+	running = slices.DeleteFunc(running, func(c runningContract) bool { return len(c.tasks) == 0 }) // an annulled contract has none
 	if err != nil || len(running) == 0 {
 		return nil, false, err
 	}
@@ -78,9 +118,9 @@ func (s *Service) findTaskPayment(ctx context.Context, t record.Task) (_ *awaite
 	if err != nil || !s.canSeeAnyUnit(ctx, append([]string{b.Unit}, b.Communities...), units) {
 		return nil, true, err
 	}
-	asked := s.listMoneyAskedBy(t, b.Obligations())
-	if len(asked) == 0 {
-		return nil, true, nil
+	asked, err := s.listMoneyAskedBy(ctx, t, b.Obligations())
+	if err != nil || len(asked) == 0 {
+		return nil, true, err
 	}
 	var payment awaited.Payment
 	for _, o := range asked {

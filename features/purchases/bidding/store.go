@@ -17,6 +17,8 @@ type Reader interface {
 	Mandates(ctx context.Context, supplier string) (Mandates, error)
 	// Recoveries returns the password resets of a credit code, oldest first; of all suppliers if it is empty.
 	Recoveries(ctx context.Context, code string) ([]Recovery, error)
+	// RecoveriesSince returns the password resets that began at a moment of case time or later, oldest first.
+	RecoveriesSince(ctx context.Context, since time.Time) ([]Recovery, error)
 	// RoundOffers returns the encrypted offers of a round in order of arrival.
 	RoundOffers(ctx context.Context, round string) ([]Sealed, error)
 	// Usage returns what counts against the quotas of a bidder and its round.

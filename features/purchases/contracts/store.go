@@ -81,8 +81,8 @@ type Reader interface {
 // Store persists contracts.
 type Store interface {
 	Reader
-	// UnfinishedContracts returns the contracts that are neither finished nor void.
-	UnfinishedContracts(ctx context.Context) ([]Summary, error)
+	// UnfinishedContracts returns the contracts that are neither finished nor void: those of a case, or with "" all.
+	UnfinishedContracts(ctx context.Context, number string) ([]Summary, error)
 	// OpenDataPrefix returns the ocid prefix of a district; empty: none is set.
 	OpenDataPrefix(ctx context.Context, district string) (string, error)
 	// SetOpenDataPrefix sets it, and records a change in the audit log.

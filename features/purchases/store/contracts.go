@@ -43,10 +43,15 @@ func (r *Reader) Contracts(ctx context.Context) ([]contracts.Summary, error) {
 	return db.List(q, "the contracts", func(r contractRow) (contracts.Summary, error) { return db.Decode[contracts.Summary](r.Summary) })
 }
 
-// UnfinishedContracts returns the contracts that are neither finished nor void. The condition is that of their index.
-func (r *Reader) UnfinishedContracts(ctx context.Context) ([]contracts.Summary, error) {
+// UnfinishedContracts returns the contracts that are neither finished nor void: those of a case, or with "" all.
+// The first condition is that of their index.
+func (r *Reader) UnfinishedContracts(ctx context.Context, number string) ([]contracts.Summary, error) {
 	q := r.db.Read(ctx).Where(`summary LIKE '%"finished":false%' AND summary NOT LIKE '%"void":true%'`).Order("id")
-	return db.List(q, "the unfinished contracts", func(r contractRow) (contracts.Summary, error) { return db.Decode[contracts.Summary](r.Summary) })
+	if number != "" {
+		q = q.Where("summary LIKE ?", `%"case":"`+number+`"%`)
+	}
+	list, err := db.List(q, "the unfinished contracts", func(r contractRow) (contracts.Summary, error) { return db.Decode[contracts.Summary](r.Summary) })
+	return slices.DeleteFunc(list, func(c contracts.Summary) bool { return number != "" && c.Case != number }), err
 }
 
 // Contract returns a contract's book up to the first entry that was altered in the database. It fails if that is the first entry.

@@ -48,9 +48,12 @@ func testContracts(t *testing.T, b bundle) {
 		return write("c1", "pay"+voucher, contracts.Entry{Payment: &contracts.Payment{Milestone: 1, Fen: 4_000_00, Day: today, Voucher: voucher}})
 	})
 	require.Len(t, storetest.Winners(t, refused, contracts.CodeAbove), 2, "two of 4,000 fit into 10,000")
-	unfinished, err := b.UnfinishedContracts(ctx)
+	unfinished, err := b.UnfinishedContracts(ctx, "")
 	require.NoError(t, err)
 	require.Len(t, unfinished, 1)
+	unfinished, err = b.UnfinishedContracts(ctx, "XW-CG-2026-999")
+	require.NoError(t, err)
+	require.Empty(t, unfinished)
 
 	book, err := b.Contract(ctx, "c1")
 	require.NoError(t, err)

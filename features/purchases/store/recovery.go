@@ -85,6 +85,11 @@ func (r *Reader) Recoveries(ctx context.Context, code string) ([]bidding.Recover
 	return listRecoveries(r.db.Read(ctx).Where("code = ?", code))
 }
 
+// RecoveriesSince returns the password resets that began at a moment of case time or later, oldest first.
+func (r *Reader) RecoveriesSince(ctx context.Context, since time.Time) ([]bidding.Recovery, error) {
+	return listRecoveries(r.db.Read(ctx).Where("at >= ?", db.Micros(since)))
+}
+
 // RequestRecovery stores and audits a request to reset a supplier's password, and voids that street's unconfirmed earlier requests.
 func (w *Writer) RequestRecovery(ctx context.Context, r bidding.Recovery) error {
 	return w.db.Transaction(ctx, func(tx *gorm.DB) error {

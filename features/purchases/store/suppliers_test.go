@@ -105,6 +105,11 @@ func testSupplierPassword(t *testing.T, b bundle) {
 
 	asked := bidding.Recovery{ID: "r1", Code: who.Code, Secret: "given", At: storetest.Now, Until: until, By: procedure.Actor{User: "u1", Name: "示例-周六", Unit: "XW-01"}}
 	require.NoError(t, b.RequestRecovery(ctx, asked))
+	for later, want := range map[time.Duration]int{0: 2, time.Second: 0} {
+		recent, err := b.RecoveriesSince(ctx, storetest.Now.Add(later))
+		require.NoError(t, err)
+		require.Len(t, recent, want)
+	}
 	storetest.Refused(t, b.ResetPassword(ctx, asked, "alone"), bidding.CodeReset)
 	yes, inTime := bidding.Decision{At: storetest.Now, Confirmed: true}, until.Add(-time.Second)
 	_, err = b.DecideRecovery(ctx, asked, yes, until, "void")

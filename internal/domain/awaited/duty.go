@@ -83,6 +83,9 @@ func (p Planner) ExpectedDay(since time.Time) calendar.Date {
 // IsLate reports whether somebody waits for the duty, and its day has passed.
 func (d Duty) IsLate(now time.Time) bool { return !d.Optional && !now.Before(d.Day.End()) }
 
+// IsSuspended reports whether the duty rests with its case. The days of a contract keep running.
+func (d Duty) IsSuspended() bool { return d.Case.Suspended != nil && d.Contract == "" }
+
 // rungHour is the time of day of a duty's reminders, as it is of a task's.
 const rungHour = 9 * time.Hour
 
@@ -129,6 +132,9 @@ func (d Duty) Items() []Item {
 	item.Pressing = d.Pressing
 	item.Except = d.Except
 	item.Confidential = d.Confidential
+	if !d.IsSuspended() {
+		item.Obstacle = ""
+	}
 	if d.Vacant {
 		item.Obstacle = Vacancy
 	}

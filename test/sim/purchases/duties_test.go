@@ -113,3 +113,42 @@ func TestDuties_TheRowOfABillShowsItsSumAndPayee(t *testing.T) {
 		require.Equal(t, "示例-东风商行", payment.Payee)
 	})
 }
+
+func TestDuties_AFinalAccountHidesNoEarlierPayment(t *testing.T) {
+	playTender(t, func(s *scriptedTender) {
+		cashier := s.appointToFinance(s.street, "出纳")
+		first, _ := s.signHalves()
+		s.enter(cashier, s.c, "payment", sim.Object{"milestone": 1, "fen": 360_000_00, "voucher": "P-1"}).Must()
+		s.hear(first, procedure.Satisfied, "按时上门")
+		s.enter(s.clerk(), s.c, "acceptance", acceptanceOf(2, sim.Object{"verdict": "passed"})).Must()
+		due := s.contractOf(s.c).Stages[1].PayBy
+		s.w.Advance(sim.AtHour(due.AddDays(3), 10))
+		s.enter(s.clerk(), s.c, "termination", sim.Object{"ground": "agreement", "why": "对方已经停业", "earned": 360_000_00}).Must()
+		s.answer(s.c, "termination", "publish", sim.Object{}).Must()
+		require.Greater(t, s.task(s.c, "final_account").Day, due.String())
+		require.Equal(t, []string{due.String()}, procedure.Map(sim.DutiesOf(cashier), func(d cases.DutyView) string { return d.Day }))
+	})
+}
+
+func TestDuties_ATaskWhoseDayHasMovedKeepsItsSum(t *testing.T) {
+	playTender(t, func(s *scriptedTender) {
+		w, cashier := s.w, s.appointToFinance(s.street, "出纳")
+		first, last := s.signHalves()
+		s.enter(cashier, s.c, "payment", sim.Object{"milestone": 1, "fen": 360_000_00, "voucher": "P-1"}).Must()
+		s.hear(first, procedure.Satisfied, "按时上门")
+		s.enter(s.clerk(), s.c, "acceptance", acceptanceOf(2, sim.Object{"verdict": "passed"})).Must()
+		s.enter(cashier, s.c, "payment", sim.Object{"milestone": 2, "fen": 1_000_00, "voucher": "P-2"}).Must()
+		returned := s.contractOf(s.c).Lines[0].Seq
+		s.enter(cashier, s.c, "payment", sim.Object{"milestone": 2, "fen": 269_000_00, "voucher": "P-3"}).Must()
+		s.hear(last.AddDays(10), procedure.Satisfied, "按时上门")
+		s.enter(s.clerk(), s.c, "acceptance", acceptanceOf(3, sim.Object{"verdict": "passed"})).Must()
+		s.enter(s.clerk(), s.c, "undo", sim.Object{"seq": returned, "why": "银行退回，账号有误"}).Must()
+
+		task := s.task(s.c, "payment")
+		sim.Act(w.Operator, task.ID, sim.Object{"action": procedure.ActExtend, "days": 5, "opinion": "等待拨款。"}).Must()
+		w.Observe()
+		require.NotEqual(t, task.Day, s.task(s.c, "payment").Day)
+		require.EqualValues(t, 270_000_00, sim.DeskTasksOf(cashier, s.c.Number)[0].Payment.Fen)
+		require.EqualValues(t, 1_000_00, sim.DutiesOf(cashier)[0].Payment.Fen)
+	})
+}

@@ -1,6 +1,6 @@
 import type { ComponentType, LazyExoticComponent } from "react";
 import type { RouteObject } from "react-router";
-import type { CaseDetail, Finding, FormData, Me, Message, Notice } from "../api/types";
+import type { CaseDetail, Duty, Finding, FormData, Me, Message, Notice } from "../api/types";
 import type { FieldSchema } from "../lib/form";
 
 /**
@@ -80,6 +80,8 @@ export interface FormWidgetProps {
 export interface SlotProps {
   /** On the administrator's pages of accounts and of the first day, at the top. */
   accountPanels: { me: Me };
+  /** Below the rows of the desk: a form that does some of the listed duties at once. */
+  dutyForms: { duties: Duty[] };
   /** In a case's tab 详情: lines that open (Fold). */
   casePanels: CaseProps;
   /** In a case's list 您要办的: work that is no task (Todo). */

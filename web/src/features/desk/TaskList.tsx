@@ -2,6 +2,7 @@ import { useCallback, useMemo, useState } from "react";
 import { usePreparations } from "../../api/preparations";
 import type { Counts, TaskRow } from "../../api/types";
 import { useToday } from "../../app/now";
+import { Slot } from "../../app/Slot";
 import { EmptyState, Failure, Loaded } from "../../components/Loaded";
 import { LoadMore } from "../../components/LoadMore";
 import { useFilters } from "../../components/useFilters";
@@ -66,6 +67,7 @@ export function TaskList({ filter, counts }: { filter: TaskFilter; counts: Count
                 )}
               </ul>
               <LoadMore pages={pages} />
+              <Slot name="dutyForms" props={{ duties: shown.filter(isDuty) }} />
             </>
           )
         }

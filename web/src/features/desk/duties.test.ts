@@ -16,9 +16,9 @@ it("lists duties among the tasks by their days, and in place of the task that in
   expect(rows.map((r) => (isDuty(r) ? r.id : r.task.id))).toEqual(["advance", "bill", "acceptance", "next", "door"]);
 });
 
-it("counts the rows that it lists", () => {
-  const counts = { todo: 3, today: 0, yellow: 0, red: 1 } as Counts;
-  expect(addDuties(counts, duties, today)).toEqual({ todo: 5, today: 1, yellow: 1, red: 2 });
+it("counts the duties as the menu does", () => {
+  const counts = { todo: 3, duties: 1, today: 0, yellow: 0, red: 1 } as Counts;
+  expect(addDuties(counts, duties, today)).toEqual({ todo: 4, duties: 1, today: 1, yellow: 1, red: 2 });
 });
 
 it("filters duties by words and by procedure", () => {

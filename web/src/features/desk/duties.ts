@@ -16,13 +16,12 @@ export function filterDuties(duties: Duty[], { due, kind, text }: Partial<TaskFi
   });
 }
 
-/** The counts of tasks with the user's duties added, so that each is the length of its list. */
+/** The counts of tasks with the user's duties added. Optional duties do not count. */
 export function addDuties(counts: Counts, duties: Duty[], today: string): Counts {
-  const replaced = new Set(duties.flatMap((duty) => duty.task ?? []));
   const count = (due: "today" | "yellow" | "red") => counts[due] + filterDuties(duties, { due }, today).length;
   return {
     ...counts,
-    todo: counts.todo + duties.length - replaced.size,
+    todo: counts.todo + (counts.duties ?? 0),
     today: count("today"),
     yellow: count("yellow"),
     red: count("red"),

@@ -35,6 +35,10 @@ export const elections: Feature = {
       when: ({ me }) => me.posts.some((p) => p.role === "admin"),
       Component: lazy(() => import("./DuePosts")),
     },
+    dutyForms: {
+      when: ({ duties }) => duties.some((duty) => duty.my && duty.id.startsWith("post/")),
+      Component: lazy(() => import("./DuePosts")),
+    },
     answerBrief: {
       when: ({ detail, stage, answer }) => hasElection(detail) && stage === "witness" && answer === "object",
       Component: lazy(() => import("./WitnessBrief")),

@@ -1,0 +1,34 @@
+package ops
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/domain/awaited"
+	"gongzhi/procedure"
+)
+
+func TestSweep_UnreadableDutiesHideNoTaskAndResolveNothing(t *testing.T) {
+	t.Parallel()
+	k := &shelf{known: map[Kind][]Incident{}, runs: map[Kind]Run{}}
+	var tasks []Finding
+	s := Sweep{Store: k, Logger: slog.New(slog.DiscardHandler), Watch: func() time.Time { return nine },
+		Now:       func(context.Context) (time.Time, error) { return nine, nil },
+		Detectors: []Detector{looking{Silent, func() ([]Finding, error) { return tasks, nil }}}}
+	late := awaited.Duty{Key: "k", Day: calendar.DateOf(nine).AddDays(-3), Holders: []procedure.Holder{{Unit: "01"}}}
+	s.Duties = func(context.Context) ([]awaited.Duty, error) { return []awaited.Duty{late}, nil }
+	require.NoError(t, s.Run(t.Context()))
+
+	tasks = []Finding{{Cause: "task"}}
+	s.Duties = func(context.Context) ([]awaited.Duty, error) { return nil, errors.New("unreadable") }
+	require.NoError(t, s.Run(t.Context()))
+	open := procedure.FilterMap(k.known[Silent], func(i Incident) (string, bool) { return i.Cause, i.State == Open })
+	require.Equal(t, []string{"duty/k", "task"}, open)
+	require.Equal(t, "unreadable", k.known[Sweeping][0].Facts["error"])
+}

@@ -179,6 +179,9 @@ func (m DigestInput) dailyDigests() []Message {
 		if i.Obstacle != "" || i.Reason == awaited.Lapses { // the present round of the latter is an item of its own when it is due
 			continue
 		}
+		if i.Reason == awaited.Owed && !i.Deadline && !m.needsDigest(i) { // it would take the place of something overdue
+			continue
+		}
 		for _, p := range m.People(toHolder(i)) {
 			all.add(p, i.Holder.Unit, m.lineOf(i))
 			needed[p.User] = needed[p.User] || m.needsDigest(i)

@@ -47,6 +47,9 @@ func DutyMessages(d awaited.Duty, cal *calendar.Calendar, now time.Time) (list [
 	}
 	if rung == procedure.RungEscalate && d.Superior.Unit != "" {
 		m.Who = d.Holders[0].Post()
+		if d.Vacant {
+			m.Remark = "这个岗位现在没有人能办，请系统管理员任命"
+		}
 		m.Page = lateDutiesPage
 		if m.Case != "" {
 			m.Page = "/cases/" + url.PathEscape(m.Case)

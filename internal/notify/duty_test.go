@@ -61,3 +61,17 @@ func TestAnEscalatedDutyCausesNoWeeklyDigest(t *testing.T) {
 	in.Reports = procedure.Filter(notify.DutyMessages(d, in.Calendar, in.Now), isRead)
 	require.Zero(t, procedure.Count(in.Messages(), isWeekly))
 }
+
+func TestAnOldDutyWithoutADeadlineIsListedOnlyWeekly(t *testing.T) {
+	t.Parallel()
+	monday := calendar.Date{Year: 2026, Month: time.September, Day: 14}
+	office := []procedure.Holder{{Unit: "01"}}
+	notices := awaited.Duty{Key: "notices", Day: monday.AddDays(-60), Holders: office}
+	payment := awaited.Duty{Key: "payment", Day: monday.AddDays(-30), Holders: office, HasDeadline: true, Pressing: true}
+	in := notify.DigestInput{Calendar: calendar.Official(), Items: slices.Concat(notices.Items(), payment.Items())}
+	in.People = func(m notify.Message) []notify.Person { return []notify.Person{{User: m.To.Unit}} }
+	for day, lines := range []int{2, 1} {
+		in.Now = notify.DigestTime(monday.AddDays(day))
+		require.Len(t, in.Messages()[0].Lines, lines)
+	}
+}

@@ -112,6 +112,8 @@ type purchaseProgress struct {
 	isRoundPublic        bool // the invitation is published, and the round's failure is not
 	isReturningDeposits  bool // the task to return the deposits of a failed round is open
 	hasReportedCollusion bool // in this round
+
+	depositsRound *caserun.Round // the last one that has asked for the deposits of a failed tender
 }
 
 // onLane returns a copy of c that runs on k's lane and shares c's state.
@@ -297,7 +299,7 @@ func (c purchaseCase) askAfterFailedTender() (answer procedure.Answer) {
 	c.depositHeld = false
 	c.isReturningDeposits = true
 	c.Together(func(k caserun.Case) {
-		c.isReturningDeposits = k.Decide(purchase.Losers) == procedure.NoAnswer
+		c.isReturningDeposits = k.Decide(purchase.Losers, caserun.Tracking(&c.depositsRound)) == procedure.NoAnswer
 	}, func(k caserun.Case) { answer = k.Decide(purchase.Again) })
 	return answer
 }

@@ -100,7 +100,11 @@ func (c purchaseCase) remindOfUnreturnedDeposits() {
 	if !c.UsesNewPath(gate.DepositsRecalledBetweenRounds) {
 		return
 	}
+	text := "采购已经终止，保证金还没有登记退还：应当退还的，请按原来的期限退还"
+	if r := c.depositsRound; r != nil && !r.LastDay().IsZero() {
+		text += "，最迟是" + r.LastDay().Long()
+	}
 	for _, seat := range []procedure.Seat{purchase.Losers.Seat, purchase.Losers.EscalateTo} {
-		c.CopyTo("采购已经终止，保证金还没有登记退还：应当退还的，请按原来的期限退还", seat, "")
+		c.CopyTo(text, seat, "")
 	}
 }

@@ -1,6 +1,7 @@
 package purchases
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -41,6 +42,15 @@ func TestPurchase_ARunningSecondRoundHasNotFailed(t *testing.T) {
 	script := wt.NewScriptSet(family.AllScripts()).Get("purchase-v2-void")
 	events := family.Perform(t, withdrawnAt(script, "withdrawn", "2026-10-16 09:00")).Events
 	require.Equal(t, "街道不再采购", wt.Payload[procedure.Closed](events[len(events)-1]).Outcome.Result)
+}
+
+func TestPurchase_AWithdrawalNamesTheDayOfUnreturnedDeposits(t *testing.T) {
+	t.Parallel()
+	namesDay := func(e procedure.Event) bool {
+		return e.Type == procedure.CaseCopied && strings.Contains(wt.Payload[procedure.Copied](e).Why, "退还，最迟是2026年11月2日")
+	}
+	events := family.Perform(t, wt.NewScriptSet(family.AllScripts()).Get("purchase-v3-void")).Events
+	require.Positive(t, procedure.Count(events, namesDay))
 }
 
 func TestPurchase_FinanceIsToldOfCollusion(t *testing.T) {

@@ -109,7 +109,7 @@ func (h *Handlers) addGuidance(ctx context.Context, kind procedure.Kind, b *Boar
 	if err != nil {
 		return err
 	}
-	runs, err := h.Store.LetterRuns(ctx, b.Poll.Number, 1)
+	unprinted, err := h.Store.CountUnprinted(ctx, b.Poll.Number)
 	if err != nil {
 		return err
 	}
@@ -118,8 +118,9 @@ func (h *Handlers) addGuidance(ctx context.Context, kind procedure.Kind, b *Boar
 		imported = &versions[0].At
 	}
 	b.May.Letters = b.May.Letters && b.Poll.Opens != nil // no letter without dates
-	b.Path = buildTimeline(b.Poll, desk.Deadlines, imported, len(runs) > 0)
-	b.Next = findNextStep(b.Poll, desk.Tasks, b.May, len(runs) > 0)
+	isPrinted := b.Poll.Frozen && unprinted == 0
+	b.Path = buildTimeline(b.Poll, desk.Deadlines, imported, isPrinted)
+	b.Next = findNextStep(b.Poll, desk.Tasks, b.May, isPrinted)
 	b.Paper, err = h.previewNotice(ctx, kind, b.Poll, desk.Tasks, versions)
 	return err
 }

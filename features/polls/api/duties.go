@@ -117,7 +117,7 @@ func (h *Handlers) listResumptionDuties(ctx context.Context, kase record.Case, p
 	}}, nil
 }
 
-// listEntryDuties returns a duty for each person who is asked for second entries. It is expected on the day after the first entry.
+// listEntryDuties returns a duty for each person who is asked for second entries.
 func (h *Handlers) listEntryDuties(ctx context.Context, kase record.Case, p ballot.Poll) (duties []awaited.Duty, _ error) {
 	requests, err := h.listEntryRequests(ctx, kase, p)
 	if err != nil || len(requests) == 0 {
@@ -127,15 +127,21 @@ func (h *Handlers) listEntryDuties(ctx context.Context, kase record.Case, p ball
 	if err != nil {
 		return nil, err
 	}
+	tasks = procedure.Filter(tasks, func(t record.Task) bool { return t.Stage == procedure.SecondEntryStage && t.Unfinished() })
+	if err := h.Cases.Lists.FillExpected(ctx, tasks); err != nil {
+		return nil, err
+	}
 	for _, r := range requests {
-		asksHim := func(t record.Task) bool {
-			return t.Stage == procedure.SecondEntryStage && t.Unfinished() && r.of.holds(t.Holder)
-		}
+		asksHim := func(t record.Task) bool { return r.of.holds(t.Holder) }
 		since := slices.MinFunc(procedure.Map(r.sheets, lastEntryTime), time.Time.Compare)
 		d := awaited.Duty{
 			Key: "poll/" + p.Number + "/second/" + r.of.ID, Title: "录第二遍", Matter: kase.Title, Note: formatSheetNumbers(r.sheets),
 			Page: r.page(p.Number), Holders: []procedure.Holder{{Unit: p.Unit, User: r.of.ID, UserName: r.of.Name}},
-			Since: since, Day: calendar.DateOf(since).AddDays(1), Announced: true, Task: procedure.First(tasks, asksHim).ID,
+			Since: since, Day: chooseEntryDay(p, since, tasks), Announced: true, Task: procedure.First(tasks, asksHim).ID,
+		}
+		d.Confidential = len(tasks) > 0 && d.Task == "" // the delay is reported once, as that of the task
+		if slices.ContainsFunc(r.sheets, func(s ballot.Sheet) bool { return s.State == ballot.SheetDifferent }) {
+			d.Title = "核对两遍不一致的票，再录一遍"
 		}
 		if len(r.of.posts) > 0 { // a helper without such a post may not open the case
 			d.Case = kase
@@ -144,6 +150,21 @@ func (h *Handlers) listEntryDuties(ctx context.Context, kase record.Case, p ball
 		duties = append(duties, d)
 	}
 	return duties, nil
+}
+
+// chooseEntryDay returns the day by which a second entry is expected: the last day of voting, but at least a day after the first
+// entry. If the task for it is expected earlier, they share that day, so that it is reminded of in one week only.
+func chooseEntryDay(p ballot.Poll, first time.Time, tasks []record.Task) calendar.Date {
+	day := calendar.DateOf(procedure.LastMoment(*p.Closes))
+	if next := calendar.DateOf(first).AddDays(1); next.After(day) {
+		day = next
+	}
+	for _, t := range tasks {
+		if expected, err := calendar.ParseDate(t.Expected); err == nil && expected.Before(day) {
+			day = expected
+		}
+	}
+	return day
 }
 
 // listCertificateDuties returns the duty of another organiser to enter an official platform's result again, unless one of them holds

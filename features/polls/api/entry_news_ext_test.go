@@ -11,6 +11,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/features/polls/ballot"
 	"gongzhi/features/polls/pollstest"
+	"gongzhi/internal/domain/awaited"
 	"gongzhi/internal/notify"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
@@ -78,11 +79,14 @@ func TestThoseWhoCanEnterHaveItOnTheirDesks(t *testing.T) {
 	printLetters(w)
 	for user, numbers := range map[string]string{"street": "0001", "witness": "0002、0003", "director": "0004"} {
 		duty := w.DutiesOf(user)[0]
-		require.Equal(t, []string{numbers + " 号票", first.AddDays(1).String()}, []string{duty.Note, duty.Expected})
+		require.Equal(t, []string{numbers + " 号票", first.AddDays(4).String()}, []string{duty.Note, duty.Expected})
 	}
 	witness := procedure.Holder{Unit: "0101", Role: procedure.Witness}
 	w.OpenTask(servertest.PollNumber, procedure.Opened{Stage: consent.SecondEntry.Name, Round: 1, Holder: witness})
 	require.NotEmpty(t, w.DutiesOf("witness")[0].Task, "it takes the place of his task")
+	all, err := w.App.Cases.AllDuties(t.Context())
+	require.NoError(t, err)
+	require.Equal(t, 1, procedure.Count(all, func(d awaited.Duty) bool { return !d.Confidential }), "one delay is reported")
 }
 
 func TestLateEntryIsAnnouncedOnce(t *testing.T) {

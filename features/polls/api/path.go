@@ -29,7 +29,7 @@ type NextStep struct {
 	Why   string `json:"why,omitempty" doc:"what it is good for, or what it waits for"`
 }
 
-// buildTimeline returns a vote's steps with dates and states. imported is when the roll was imported, letters whether any are printed.
+// buildTimeline returns a vote's steps with dates and states. imported is when the roll was imported, letters whether all are printed.
 func buildTimeline(p ballot.Poll, deadlines []record.Deadline, imported *time.Time, letters bool) []PathStep {
 	clock := func(name string) (from, until, state string) {
 		i := slices.IndexFunc(deadlines, func(d record.Deadline) bool { return d.Clock == name })

@@ -71,10 +71,20 @@ func (b *Book) findLastCause(milestone int) Entry {
 	return last
 }
 
+// findBlockingReview returns the entry without whose review a milestone cannot be paid: its agreement, or budget that it needs.
 func (b *Book) findBlockingReview(s Stage) int {
 	for _, seq := range []int{Registration, s.seq} {
 		if b.AwaitsReview(seq) && b.Entries[seq-1].Pending {
 			return seq
+		}
+	}
+	for _, e := range b.Entries {
+		if e.Fund == nil || !b.AwaitsReview(e.Seq) {
+			continue
+		}
+		year := max(s.PayBy.Year, calendar.DateOf(e.At).Year)
+		if e.Fund.Year <= year && s.Accepted-s.Paid > b.availableFunds(year) {
+			return e.Seq
 		}
 	}
 	return 0

@@ -118,7 +118,10 @@ func TestAddedBudget(t *testing.T) {
 	p.does(accepted(t, 2, Judged{Item: 1, Verdict: Passed}))
 	p.does(fund(2029, 500, "结转〔2029〕1号")) // 5
 	p.refused(CodeBudget, on(p.today, paid(t, 2, 500, "P1")))
+	isHeldUp := func(o Obligation) bool { return o.Of == "2" && o.Review == 5 }
+	require.Equal(t, 1, procedure.Count(p.book.Obligations(), isHeldUp), "the reviewer is asked, and not the cashier")
 	p.does(review(5, true))
+	require.Zero(t, procedure.Count(p.book.Obligations(), isHeldUp))
 	p.does(on(p.today, paid(t, 2, 500, "P1")))
 	p.refused(CodeBudget, undo(5))
 

@@ -40,7 +40,7 @@ type Duty struct {
 	Pressing     bool // see Item.Pressing
 	Announced    bool // its holders learn of it in another way, so it needs no first message
 	Optional     bool // nobody waits for it: it is only listed on the desk
-	Confidential bool // only its holders may know of it: it is neither escalated nor shown in 运行监控
+	Confidential bool // only its holders hear of it: it is neither escalated nor shown in 运行监控
 
 	// A source leaves these empty.
 	Superior procedure.Holder

@@ -12,6 +12,7 @@ import (
 
 	"gongzhi/app/installation/config"
 	"gongzhi/app/maintenance/repair"
+	"gongzhi/internal/domain/awaited"
 	"gongzhi/internal/engine"
 	"gongzhi/internal/ops"
 	"gongzhi/workflows/recovery"
@@ -36,6 +37,8 @@ type InProcess struct {
 	Reseat func(context.Context) error
 	// Detectors are those that a sweep runs.
 	Detectors []ops.Detector
+	// Duties returns the duties that a sweep watches.
+	Duties func(context.Context) ([]awaited.Duty, error)
 	// Remind is what a worker does every few seconds: it queues digests and news of incidents, and delivers all messages in-app.
 	Remind func(context.Context) error
 	// Recovery rebuilds cases from their records.
@@ -77,5 +80,5 @@ func NewInProcess(ctx context.Context, cfg config.Config, c client.Client, t Ski
 	a.onClose("live streams", func(context.Context) error { api.Close(); return nil })
 	acts := append(a.caseActivities(built), built.housekeepingActivities(eng), built.batchActivities())
 	return &InProcess{App: a, Handler: api.Handler(), Reseat: built.cases.Reseat, Activities: acts, Detectors: a.newSweep(built).Detectors,
-		Remind: built.remindInApp, Recovery: built.repairer.Recovery}, nil
+		Duties: built.cases.AllDuties, Remind: built.remindInApp, Recovery: built.repairer.Recovery}, nil
 }

@@ -73,6 +73,7 @@ func (w *World) RunPeriodicWork() {
 	ctx := context.Background()
 	sweep := ops.Sweep{
 		Detectors: slices.DeleteFunc(slices.Clone(w.Program.Detectors), func(d ops.Detector) bool { return d.Kind().NeedsEngine() }),
+		Duties:    w.Program.Duties,
 		Store:     w.Program.Store,
 		Now:       func(context.Context) (time.Time, error) { return w.Now(), nil },
 		Watch:     w.Now,

@@ -2,10 +2,7 @@ package api
 
 import (
 	"context"
-	"encoding/json"
 	"slices"
-	"strconv"
-	"strings"
 
 	"gongzhi/features/purchases/contracts"
 	"gongzhi/internal/domain/awaited"
@@ -24,14 +21,9 @@ func (s *Service) settlesAll(t record.Task) bool {
 // listUnaskedObligations returns the obligations that can be met now, and that no task with a deadline asks for.
 func (s *Service) listUnaskedObligations(ctx context.Context, c runningContract) ([]contracts.Obligation, error) {
 	all := c.book.Obligations()
-	var asked []contracts.Obligation
-	for _, t := range c.tasks {
-		money, err := s.listMoneyAskedBy(ctx, t, all)
-		if err != nil {
-			return nil, err
-		}
-		asked = append(asked, procedure.Filter(money, func(o contracts.Obligation) bool { return s.remindsOf(t, o) })...)
-	}
+	asked := procedure.FlatMap(c.tasks, func(t record.Task) []contracts.Obligation {
+		return procedure.Filter(s.listMoneyAskedBy(t, all), func(o contracts.Obligation) bool { return s.remindsOf(t, o) })
+	})
 	stages := s.Hooks[c.kase.Kind].AcceptanceStages
 	willAsk := len(stages) > 0 && c.kase.State.Open() // for the acceptance, when the milestone has ended
 	isAccepting := slices.ContainsFunc(c.tasks, func(t record.Task) bool { return slices.Contains(stages, t.Stage) })
@@ -55,52 +47,34 @@ func (s *Service) listUnaskedObligations(ctx context.Context, c runningContract)
 // has a period of its own, which may end later.
 func (s *Service) remindsOf(t record.Task, o contracts.Obligation) bool {
 	endsLater := s.settlesAll(t) && !o.Day.IsZero() && t.Day > o.Day.String()
-	return t.Day != "" && !endsLater
+	isTimed := t.Day != "" || t.Paused && !s.settlesAll(t)
+	return isTimed && !endsLater
 }
 
-// listMoneyAskedBy returns the payments or the recovery that a task asks for. A paying task asks for what is due on its own day,
-// or on the day with which it was opened, or else for what is due first.
-func (s *Service) listMoneyAskedBy(ctx context.Context, t record.Task, all []contracts.Obligation) ([]contracts.Obligation, error) {
+// listMoneyAskedBy returns the payments or the recovery that a task asks for. A paying task asks for what is due on its own day or,
+// since that day can differ, for what is due first. A payment that has come back is then considered last, as its task is over.
+func (s *Service) listMoneyAskedBy(t record.Task, all []contracts.Obligation) []contracts.Obligation {
 	money := procedure.Filter(all, func(o contracts.Obligation) bool { return o.Kind == contracts.ToPay || o.Kind == contracts.ToRecover })
 	if s.settlesAll(t) {
-		return money, nil
+		return money
 	}
 	if s.Hooks[t.Kind].PaysAcceptedWorkOnly {
 		money = slices.DeleteFunc(money, func(o contracts.Obligation) bool { return o.Advance || o.Kind == contracts.ToRecover })
 	}
 	if !canPay(t) || t.Day == "" && !t.Paused || len(money) == 0 {
-		return nil, nil
+		return nil
 	}
 	dueOn := func(day string) []contracts.Obligation {
 		return procedure.Filter(money, func(o contracts.Obligation) bool { return o.Day.String() == day })
 	}
 	if own := dueOn(t.Day); len(own) > 0 {
-		return own, nil
+		return own
 	}
-	original, err := s.readOriginalDay(ctx, t)
-	if err != nil {
-		return nil, err
-	}
-	if own := dueOn(original); len(own) > 0 {
-		return own, nil
+	if unreversed := procedure.Filter(money, func(o contracts.Obligation) bool { return o.Cause.Undo == nil }); len(unreversed) > 0 {
+		money = unreversed
 	}
 	first := slices.MinFunc(money, func(a, b contracts.Obligation) int { return a.Day.Compare(b.Day) })
-	return dueOn(first.Day.String()), nil
-}
-
-// readOriginalDay returns the last day with which a task was opened. The task's id ends with the number of that event.
-func (s *Service) readOriginalDay(ctx context.Context, t record.Task) (string, error) {
-	seq, err := strconv.ParseInt(strings.TrimPrefix(t.ID, t.Case+"."), 10, 64)
-	if err != nil {
-		return "", err
-	}
-	events, err := s.Reader.Events(ctx, t.Case, seq-1, 1)
-	if err != nil || len(events) == 0 {
-		return "", err
-	}
-	var opened procedure.Opened
-	err = json.Unmarshal(events[0].Data, &opened)
-	return opened.Day, err
+	return dueOn(first.Day.String())
 }
 
 // findTaskPayment implements cases.Extension.Payment. Only those who may read the contract get its sum and its provider.
@@ -118,9 +92,9 @@ func (s *Service) findTaskPayment(ctx context.Context, t record.Task) (_ *awaite
 	if err != nil || !s.canSeeAnyUnit(ctx, append([]string{b.Unit}, b.Communities...), units) {
 		return nil, true, err
 	}
-	asked, err := s.listMoneyAskedBy(ctx, t, b.Obligations())
-	if err != nil || len(asked) == 0 {
-		return nil, true, err
+	asked := s.listMoneyAskedBy(t, b.Obligations())
+	if len(asked) == 0 {
+		return nil, true, nil
 	}
 	var payment awaited.Payment
 	for _, o := range asked {

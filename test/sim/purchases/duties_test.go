@@ -54,7 +54,10 @@ func TestDuties_AnAdvanceIsListedRemindedAndEscalatedUntilItIsPaid(t *testing.T)
 			return strings.Count(strings.Join(sim.MessagesOf(a, kind), ""), advance.Title)
 		}
 		require.Equal(t, []int{1, 3}, []int{told(cashier, notify.Red), told(cashier, notify.Daily)})
-		require.Equal(t, []int{1, 0}, []int{told(head, notify.Escalated), told(head, notify.Weekly)})
+		require.Equal(t, 1, told(head, notify.Escalated))
+		for _, digest := range sim.MessagesOf(head, notify.Weekly) {
+			require.Greater(t, strings.Count(digest, "· "), strings.Count(digest, advance.Title), "the advance alone causes no digest: %s", digest)
+		}
 		require.True(t, head.Get("/duties?box=overdue").Mentions(advance.Title))
 		require.False(t, w.Auditor.Get("/duties?box=overdue").Mentions(advance.Title))
 		require.True(t, w.Operator.Get("/incidents?kind=overdue").Mentions(advance.Title))
@@ -123,7 +126,7 @@ func TestDuties_AFinalAccountHidesNoEarlierPayment(t *testing.T) {
 		s.enter(s.clerk(), s.c, "acceptance", acceptanceOf(2, sim.Object{"verdict": "passed"})).Must()
 		due := s.contractOf(s.c).Stages[1].PayBy
 		s.w.Advance(sim.AtHour(due.AddDays(3), 10))
-		s.enter(s.clerk(), s.c, "termination", sim.Object{"ground": "agreement", "why": "对方已经停业", "earned": 360_000_00}).Must()
+		s.enter(s.clerk(), s.c, "termination", sim.Object{"ground": "agreement", "why": "对方已经停业", "earned": 180_000_00}).Must()
 		s.answer(s.c, "termination", "publish", sim.Object{}).Must()
 		require.Greater(t, s.task(s.c, "final_account").Day, due.String())
 		require.Equal(t, []string{due.String()}, procedure.Map(sim.DutiesOf(cashier), func(d cases.DutyView) string { return d.Day }))
@@ -132,23 +135,14 @@ func TestDuties_AFinalAccountHidesNoEarlierPayment(t *testing.T) {
 
 func TestDuties_ATaskWhoseDayHasMovedKeepsItsSum(t *testing.T) {
 	playTender(t, func(s *scriptedTender) {
-		w, cashier := s.w, s.appointToFinance(s.street, "出纳")
-		first, last := s.signHalves()
-		s.enter(cashier, s.c, "payment", sim.Object{"milestone": 1, "fen": 360_000_00, "voucher": "P-1"}).Must()
-		s.hear(first, procedure.Satisfied, "按时上门")
-		s.enter(s.clerk(), s.c, "acceptance", acceptanceOf(2, sim.Object{"verdict": "passed"})).Must()
-		s.enter(cashier, s.c, "payment", sim.Object{"milestone": 2, "fen": 1_000_00, "voucher": "P-2"}).Must()
-		returned := s.contractOf(s.c).Lines[0].Seq
-		s.enter(cashier, s.c, "payment", sim.Object{"milestone": 2, "fen": 269_000_00, "voucher": "P-3"}).Must()
-		s.hear(last.AddDays(10), procedure.Satisfied, "按时上门")
-		s.enter(s.clerk(), s.c, "acceptance", acceptanceOf(3, sim.Object{"verdict": "passed"})).Must()
-		s.enter(s.clerk(), s.c, "undo", sim.Object{"seq": returned, "why": "银行退回，账号有误"}).Must()
-
-		task := s.task(s.c, "payment")
-		sim.Act(w.Operator, task.ID, sim.Object{"action": procedure.ActExtend, "days": 5, "opinion": "等待拨款。"}).Must()
-		w.Observe()
-		require.NotEqual(t, task.Day, s.task(s.c, "payment").Day)
-		require.EqualValues(t, 270_000_00, sim.DeskTasksOf(cashier, s.c.Number)[0].Payment.Fen)
-		require.EqualValues(t, 1_000_00, sim.DutiesOf(cashier)[0].Payment.Fen)
+		c, _ := s.signGrant(false)
+		firstPayment := s.contractOf(c).Lines[0].Seq
+		s.answer(c, "midterm", "agree", nil).Must()
+		task := sim.DeskTasksOf(s.clerk(), c.Number)[0].Task
+		s.enter(s.clerk(), c, "undo", sim.Object{"seq": firstPayment, "why": "银行退回，账号有误"}).Must()
+		sim.Act(s.w.Operator, task.ID, sim.Object{"action": procedure.ActExtend, "days": 2, "opinion": "等待拨款。"}).Must()
+		row := procedure.First(sim.DeskTasksOf(s.clerk(), c.Number), func(r cases.TaskRow) bool { return r.Task.ID == task.ID })
+		require.EqualValues(t, 15_000_00, row.Payment.Fen)
+		require.Contains(t, dutyTitles(s.clerk()), "支付“"+s.contractOf(c).Stages[0].Name+"”")
 	})
 }

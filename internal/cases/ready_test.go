@@ -13,9 +13,8 @@ import (
 
 func TestOnlyABareAnswerRepeatsThatOfTheSystem(t *testing.T) {
 	t.Parallel()
-	post := record.Post{User: "li", Unit: "01", Role: procedure.StreetOffice}
-	who := &access.Principal{User: record.User{ID: "li"}, Posts: []record.Post{post}}
-	task := &record.Task{State: record.TaskDone, Answer: procedure.Submit, Holder: procedure.Holder{Unit: post.Unit, Role: post.Role}}
+	who := &access.Principal{User: record.User{ID: "client"}, Service: &record.ServiceAccount{}}
+	task := &record.Task{State: record.TaskDone, Answer: procedure.Submit, Holder: procedure.Holder{User: "client"}}
 	for name, sent := range map[string]TaskAction{
 		"bare": {}, "opinion": {Opinion: "已核对。"}, "fields": {Fields: json.RawMessage(`{"n":1}`)}, "day": {Happened: &HappenedInput{}},
 	} {

@@ -23,7 +23,6 @@ func (c purchaseCase) postNotice(what string) {
 	switch kind, _, _ := strings.Cut(what, "-"); kind {
 	case purchase.NoticeStart, purchase.NoticeResult:
 		c.isRoundPublic = true
-		c.EarlyEnd().SetWithdrawalResult(givenUp)
 		c.EarlyEnd().SetNotice(new(c.matter.Notice(purchase.NoticeVoid)))
 	case purchase.NoticeVoid:
 		c.reportCancellation()

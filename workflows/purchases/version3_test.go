@@ -41,7 +41,7 @@ func TestPurchase_ARunningSecondRoundHasNotFailed(t *testing.T) {
 	t.Parallel()
 	script := wt.NewScriptSet(family.AllScripts()).Get("purchase-v2-void")
 	events := family.Perform(t, withdrawnAt(script, "withdrawn", "2026-10-16 09:00")).Events
-	require.Equal(t, "街道不再采购", wt.Payload[procedure.Closed](events[len(events)-1]).Outcome.Result)
+	require.Equal(t, "申请单位在公告以后撤销，已发布终止公告", wt.Payload[procedure.Closed](events[len(events)-1]).Outcome.Result)
 }
 
 func TestPurchase_AWithdrawalNamesTheDayOfUnreturnedDeposits(t *testing.T) {

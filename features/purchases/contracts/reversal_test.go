@@ -117,6 +117,7 @@ func TestAddedBudget(t *testing.T) {
 	p.today = day(t, "2029-01-10")
 	p.does(accepted(t, 2, Judged{Item: 1, Verdict: Passed}))
 	p.does(fund(2029, 500, "结转〔2029〕1号")) // 5
+	p.book.Entries[4].At = p.today.Start()
 	p.refused(CodeBudget, on(p.today, paid(t, 2, 500, "P1")))
 	isHeldUp := func(o Obligation) bool { return o.Of == "2" && o.Review == 5 }
 	require.Equal(t, 1, procedure.Count(p.book.Obligations(), isHeldUp), "the reviewer is asked, and not the cashier")

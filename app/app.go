@@ -191,6 +191,7 @@ func (a *App) start(ctx context.Context, cfg config.Config, p Parts) error {
 	}
 	a.startJobs(fallback.job(), jobs.Job{Name: "retention", Title: "删除到期的个人信息", Every: eraseExpiredEvery, AtStart: true, Run: c.eraseExpired})
 	a.startJobs(jobs.Job{Name: "feed", Title: "给新的事件编号", Every: updateFeedEvery, AtStart: true, Run: s.UpdateFeed})
+	a.startJobs(a.latenessJob(s))
 	a.startJobs(storageJob(c.storage, s, serverName(cfg)))
 	for _, m := range c.modules {
 		a.startJobs(m.Jobs...)
@@ -211,7 +212,7 @@ func (a *App) start(ctx context.Context, cfg config.Config, p Parts) error {
 }
 
 // openStore opens the database and sets a.Store. It stores the released calendars, loads the definitions that districts have
-// published, and brings the index of forms and the registers up to date.
+// published, and brings the index of forms, the registers and the lateness of open cases up to date.
 func (a *App) openStore(ctx context.Context, cfg config.Config) (*stores.Store, error) {
 	names := procedure.Index(a.kinds.all(), func(c procedure.Procedure) (procedure.Kind, string) { return c.Kind, c.Name })
 	s, err := stores.Open(ctx, store.Options{URL: cfg.DatabaseURL, Now: time.Now, Kinds: names, Intakes: a.kinds.intakes(nil), Traces: a.instruments.traces,
@@ -224,8 +225,8 @@ func (a *App) openStore(ctx context.Context, cfg config.Config) (*stores.Store, 
 	}
 	a.Store, a.kinds.store = s, s.Reader()
 	a.onClose("database", func(context.Context) error { return s.Close() })
-	return s, errors.Join(s.AddReleasedYears(ctx), s.ReloadPublished(ctx), s.IndexForms(ctx), s.UpgradeRegisters(ctx), s.FindAlterations(ctx),
-		s.DeriveLateness(ctx))
+	return s, errors.Join(s.AddReleasedYears(ctx), s.ReloadPublished(ctx), s.IndexForms(ctx), s.UpgradeRegisters(ctx),
+		s.DeriveOpenLateness(ctx, a.log))
 }
 
 // serveAPI listens on the configured address, sets a.Addr and serves api in the background.

@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/jobs"
 	"gongzhi/internal/telemetry"
 	"gongzhi/server/module"
+	"gongzhi/store/stores"
 )
 
 // startJobs runs periodic jobs in the background until the program closes.
@@ -56,4 +57,10 @@ const updateFeedEvery = time.Minute
 // eraseExpired erases the personal data whose retention period is over. It runs in a server, which has the files.
 func (c *services) eraseExpired(ctx context.Context) error {
 	return errors.Join(c.store.EraseExpired(ctx, c.periods, c.clock.Now()), c.store.RemoveErasedFiles(ctx, c.blobs.Delete))
+}
+
+// latenessJob derives the lateness that the start leaves out: that of closed cases, and of those that an earlier release writes later.
+func (a *App) latenessJob(s *stores.Store) jobs.Job {
+	derive := func(ctx context.Context) error { return s.DeriveLateness(ctx, a.log) }
+	return jobs.Job{Name: "lateness", Title: "认定以前办件的超期", Every: time.Hour, AtStart: true, StalledAfter: 6 * time.Hour, Run: derive}
 }

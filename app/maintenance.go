@@ -56,7 +56,7 @@ func registerFeatures(s *stores.Store) error {
 
 // openWithFeatures opens and updates a database as App.openStore does, and registers the features. The caller closes it.
 func openWithFeatures(ctx context.Context, cfg config.Config) (*stores.Store, error) {
-	a := &App{}
+	a := &App{log: slog.New(slog.DiscardHandler)}
 	s, err := a.openStore(ctx, cfg)
 	if err != nil {
 		return nil, errors.Join(err, a.Close())

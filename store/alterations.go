@@ -2,7 +2,6 @@ package store
 
 import (
 	"context"
-	"fmt"
 
 	"gorm.io/gorm"
 
@@ -45,32 +44,6 @@ func (r *Reader) CountAlteredCases(ctx context.Context, s record.Scope, f record
 		return r.joinByLookup(matching, alteredCases(f.Altered), "case_number", casesTable, "number").Select("count(*)").Scan(&n).Error
 	})
 	return int(n), db.Wrap(err, "count the altered cases")
-}
-
-// FindAlterations examines the cases in which an earlier release has recorded an event that may be an alteration, also while it ran
-// beside this one. A corrected case is folded again as a whole, because such a release has not noted its correctors.
-// It is safe to repeat, and to run from several processes at once.
-func (s *Store) FindAlterations(ctx context.Context) error {
-	var found []struct {
-		CaseNumber string
-		Corrected  int
-	}
-	err := s.db.Read(ctx).Raw(`SELECT case_number, max(CASE WHEN type = 'case.corrected' THEN 1 ELSE 0 END) AS corrected
-		FROM events WHERE (` + eventsToExamine + `) AND NOT EXISTS (
-		SELECT 1 FROM alterations WHERE alterations.case_number = events.case_number AND alterations.seq = events.seq)
-		GROUP BY case_number ORDER BY case_number`).Scan(&found).Error
-	if err != nil {
-		return fmt.Errorf("look for events that are not examined: %w", err)
-	}
-	var others []string
-	for _, c := range found {
-		if c.Corrected == 0 {
-			others = append(others, c.CaseNumber)
-		} else if err := s.Refold(ctx, c.CaseNumber); err != nil {
-			return err
-		}
-	}
-	return s.refoldInBatches(ctx, others, func(tx *gorm.DB, w rowset) error { return saveAlterations(tx, w.alterations) })
 }
 
 func saveAlterations(tx *gorm.DB, rows []alterationRow) error {

@@ -72,7 +72,7 @@ func (r *Reader) overdueCase(kind procedure.Kind, q indicators.Question) conditi
 		return where("1 = 0")
 	}
 	state := r.asJSON("d.body") + " ->> 'state'"
-	counts := "(" + state + " = 'running' AND NOT t.paused OR " + state + " <> 'stopped' AND " + r.missedDue("d") + " IS NOT NULL)"
+	counts := "(" + state + " = 'running' AND NOT t.paused OR " + state + " <> 'stopped' AND " + r.missedPeriod() + " IS NOT NULL)"
 	return where("cases.open AND cases.kind = ? AND t.open AND d.id NOT LIKE '%#%' AND d.id NOT LIKE '%:%' AND "+counts+" AND "+r.clockDue()+" <= ?",
 		string(kind), min(db.Micros(q.Period.Last().End()), db.Micros(q.Now)))
 }
@@ -84,7 +84,13 @@ func (r *Reader) taskDue() string {
 
 // clockDue returns the SQL for the missed or else the present due time of the deadlines row aliased d, in microseconds.
 func (r *Reader) clockDue() string {
-	return r.asMicros("coalesce(" + r.missedDue("d") + ", " + r.asJSON("d.body") + " -> 'deadline' ->> 'due')")
+	return r.asMicros("coalesce(" + r.missedPeriod() + ", " + r.asJSON("d.body") + " -> 'deadline' ->> 'due')")
+}
+
+// missedPeriod returns the SQL for the missed deadline of the clock aliased d, which is NULL unless record.Deadline.HasMissedPeriod.
+func (r *Reader) missedPeriod() string {
+	anchor := r.asMicros(r.asJSON("d.body") + " -> 'deadline' ->> 'anchor'")
+	return "(CASE WHEN " + r.asMicros(r.missedDue("d")) + " > " + anchor + " THEN " + r.missedDue("d") + " END)"
 }
 
 // missedDue returns the SQL for the missed deadline of the task or clock with an alias, which is NULL if it has none.

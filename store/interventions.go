@@ -2,7 +2,9 @@ package store
 
 import (
 	"cmp"
+	"context"
 	"fmt"
+	"slices"
 
 	"gorm.io/gorm"
 
@@ -16,6 +18,30 @@ import (
 type intervention struct {
 	command record.Command
 	event   *procedure.Event
+}
+
+// AppendAbandonment appends the events with which an operator ends a case without its workflow, and reports the last of them like
+// any other termination. As with Append, a retry is harmless.
+func (s *Store) AppendAbandonment(ctx context.Context, number string, list []procedure.Event, by record.RepairRequest) error {
+	list, err := prepareEvents(number, list)
+	if err != nil {
+		return err
+	}
+	command := record.Command{Command: procedure.Command{ID: by.ID, Action: procedure.ActTerminate}, Opinion: by.Reason, SecondPerson: by.SecondPerson}
+	return s.db.SerialScript(ctx, func(c *db.Script) error {
+		chains, err := s.lockChains(c.TX, []string{number})
+		if err != nil {
+			return err
+		}
+		added, err := skipStoredEvents(c.TX, chains[number], slices.Clone(list))
+		if err != nil || len(added) == 0 {
+			return err
+		}
+		if err := s.writeEvents(c, []newEvents{{chains[number], added}}); err != nil {
+			return err
+		}
+		return s.reportInterventions(c, []intervention{{command: command, event: &added[len(added)-1]}})
+	})
 }
 
 // reportInterventions tells the supervisors of each intervention, and writes it to the audit log. It runs in the transaction that

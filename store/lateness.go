@@ -3,7 +3,7 @@ package store
 import (
 	"context"
 	"fmt"
-	"slices"
+	"log/slog"
 
 	"gongzhi/procedure"
 	"gongzhi/store/db"
@@ -12,31 +12,62 @@ import (
 // latenessNotDerived is the condition of the index cases_without_lateness, word for word.
 const latenessNotDerived = `body NOT LIKE '%"lateness_derived":true%'`
 
-// DeriveLateness derives the missed deadlines of the cases that an earlier release has written, also while it ran beside this one.
-// It is safe to repeat, to interrupt, and to run from several processes at once.
-func (s *Store) DeriveLateness(ctx context.Context) error {
-	var numbers []string
-	err := s.db.Read(ctx).Raw("SELECT number FROM cases WHERE " + latenessNotDerived + " ORDER BY number").Scan(&numbers).Error
-	if err != nil {
-		return fmt.Errorf("look for cases of earlier releases: %w", err)
-	}
-	for part := range slices.Chunk(numbers, indexBatch) {
-		if err := s.db.Script(ctx, func(c *db.Script) error { return s.rewriteLateness(c, part) }); err != nil {
+// latenessBatch is how many cases are folded in one transaction. On SQLite all other writes wait for it.
+const latenessBatch = 32
+
+// DeriveLateness derives the missed deadlines, alterations and correctors of the cases that an earlier release has written, also
+// while it ran beside this one. It is safe to repeat, to interrupt, and to run from several processes at once.
+func (s *Store) DeriveLateness(ctx context.Context, log *slog.Logger) error {
+	return s.deriveLatenessWhere(ctx, log, latenessNotDerived)
+}
+
+// DeriveOpenLateness is DeriveLateness for the open cases only.
+func (s *Store) DeriveOpenLateness(ctx context.Context, log *slog.Logger) error {
+	return s.deriveLatenessWhere(ctx, log, latenessNotDerived+" AND open")
+}
+
+func (s *Store) deriveLatenessWhere(ctx context.Context, log *slog.Logger, selected string) error {
+	const batchesPerLogLine = 100
+	query := "SELECT number FROM cases WHERE " + selected + " AND number > ? ORDER BY number LIMIT ?"
+	after, done := "", 0
+	for batch := 0; ; batch++ {
+		var numbers []string
+		if err := s.db.Read(ctx).Raw(query, after, latenessBatch).Scan(&numbers).Error; err != nil {
+			return fmt.Errorf("look for cases of earlier releases: %w", err)
+		}
+		if len(numbers) == 0 {
+			break
+		}
+		if batch%batchesPerLogLine == 0 {
+			log.InfoContext(ctx, "deriving lateness", "done", done)
+		}
+		if err := s.db.Script(ctx, func(c *db.Script) error { return s.rewriteLateness(ctx, c, log, numbers) }); err != nil {
 			return err
 		}
+		after = numbers[len(numbers)-1]
+		done += len(numbers)
+	}
+	if done > 0 {
+		log.InfoContext(ctx, "lateness derived", "done", done)
 	}
 	return nil
 }
 
 // rewriteLateness folds cases from scratch, and writes those of their rows that lateness can change.
-func (s *Store) rewriteLateness(c *db.Script, numbers []string) error {
+func (s *Store) rewriteLateness(ctx context.Context, c *db.Script, log *slog.Logger, numbers []string) error {
 	if _, err := s.lockChains(c.TX, numbers); err != nil {
 		return err
 	}
+	var left []string // another process may have been first
+	if err := c.TX.Raw("SELECT number FROM cases WHERE number IN ? AND "+latenessNotDerived, numbers).Scan(&left).Error; err != nil {
+		return fmt.Errorf("look for cases of earlier releases: %w", err)
+	}
 	var w rowset
-	for _, number := range numbers {
+	var folded []string
+	for _, number := range left {
 		f, err := foldFromScratch(c.TX, number)
-		if procedure.AsError(err) != nil || err == nil && f.c.Number == "" { // a damaged record must not stop the start
+		if isDamaged := procedure.AsError(err) != nil || err == nil && f.c.Number == ""; isDamaged {
+			log.WarnContext(ctx, "no lateness is derived from a damaged record", "case", number, "error", err)
 			continue
 		}
 		if err != nil {
@@ -46,17 +77,21 @@ func (s *Store) rewriteLateness(c *db.Script, numbers []string) error {
 		if err := f.collectRows(&all); err != nil {
 			return err
 		}
+		folded = append(folded, number)
 		w.cases = append(w.cases, all.cases...)
 		if !f.c.WasLate && len(all.alterations) == 0 {
 			continue
-		}
-		if err := c.TX.Where("case_number = ?", number).Delete(&alterationRow{}).Error; err != nil {
-			return fmt.Errorf("drop the alterations of %s: %w", number, err)
 		}
 		w.alterations = append(w.alterations, all.alterations...)
 		w.tasks = append(w.tasks, all.tasks...)
 		w.deadlines = append(w.deadlines, all.deadlines...)
 		w.spells = append(w.spells, all.spells...)
+	}
+	if len(folded) == 0 {
+		return nil
+	}
+	if err := c.TX.Where("case_number IN ?", folded).Delete(&alterationRow{}).Error; err != nil {
+		return fmt.Errorf("drop the alterations of earlier releases: %w", err)
 	}
 	if err := w.write(c); err != nil {
 		return err

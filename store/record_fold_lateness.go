@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"time"
 
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store/db"
 )
@@ -42,7 +43,7 @@ func (f *fold) foldWithLateness(e procedure.Event, h handler) error {
 // followExcuse sets ExcusedAt at an act that may move passed deadlines, and clears it when the consequences of that act are over.
 func (f *fold) followExcuse(e procedure.Event) {
 	switch since := f.c.ExcusedAt; {
-	case isExcuse(e):
+	case f.isExcuse(e):
 		f.c.ExcusedAt = new(db.Clean(e.At))
 	case since == nil:
 	case !e.Actor.IsSystem(), e.At.Sub(*since) > oneStep:
@@ -52,16 +53,16 @@ func (f *fold) followExcuse(e procedure.Event) {
 	}
 }
 
-// isExcuse reports whether e is a confirmed correction, an operator's extension, a new calendar or a new plan of an election. The
+// isExcuse reports whether e is a confirmed correction, an operator's extension, a new calendar or the move of an election day. The
 // confirmers of a correction include the superior whenever it moves a passed deadline.
-func isExcuse(e procedure.Event) bool {
+func (f *fold) isExcuse(e procedure.Event) bool {
 	switch e.Type {
 	case procedure.CaseCorrected:
 		return payloadOf[procedure.Corrected](e).Proposal != 0
 	case procedure.ClockRedated:
-		d := payloadOf[procedure.Clocked](e).Deadline
-		isPlannedAnew := d.Rule.Period.N == 0 && e.At.Sub(d.Anchor).Abs() < oneStep
-		return e.Actor != procedure.SystemEngine || isPlannedAnew
+		return e.Actor != procedure.SystemEngine
+	case procedure.TaskAnswered:
+		return record.MovesElectionDay(f.c.Kind, payloadOf[procedure.Answered](e))
 	}
 	return false
 }

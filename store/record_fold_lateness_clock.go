@@ -69,7 +69,7 @@ func hadRunOut(was record.Deadline, next calendar.Deadline, at time.Time) bool {
 
 // isOwed reports whether the clock d has not stopped, and somebody must finish within it. A display is only waited out.
 func (f *fold) isOwed(d record.Deadline) (bool, error) {
-	if d.Stopped != nil || d.OnlyRunsOut() {
+	if d.Stopped != nil || d.OnlyRunsOut(f.c.Kind) {
 		return false, nil
 	}
 	if d.IsOfOneRound() {

@@ -2,6 +2,7 @@ package store_test
 
 import (
 	"fmt"
+	"log/slog"
 	"slices"
 	"testing"
 	"time"
@@ -25,11 +26,13 @@ type dueCase struct {
 	task string
 }
 
-func newDueCase(number string) dueCase {
-	c := dueCase{Script: storetest.NewScript(number).SetDay(time.September, 1, 12)}
+func newDueCase(number string) dueCase { return beginDueCase(storetest.NewScript(number)) }
+
+func beginDueCase(s *storetest.Script) dueCase {
+	c := dueCase{Script: s.SetDay(time.September, 1, 12)}
 	c.Add(procedure.StageEntered, procedure.SystemEngine, "", procedure.Entered{Stage: "pay", Round: 1})
 	c.clock(procedure.ClockStarted, 1, 1, 10)
-	c.task = number + ".4"
+	c.task = s.Number + ".4"
 	c.on(1, procedure.TaskOpened, procedure.Opened{
 		Task: c.task, Stage: "pay", Round: 1, Holder: storetest.StreetA, Clock: "pay", Due: new(inSeptember(10).End()),
 	})
@@ -162,31 +165,25 @@ func testAlterations(t *testing.T, b storetest.Bundle) {
 
 	requireRebuildKeeps(t, b, "alterations")
 	recorded := storetest.Dump(t, b, "alterations")
-	for _, lacking := range []string{"TRUE", "day > 20708"} { // all of them, and those after 12 September
-		storetest.Exec(t, b, "DELETE FROM alterations WHERE "+lacking)
-		require.Less(t, len(storetest.Dump(t, b, "alterations")), len(recorded))
-		require.NoError(t, b.FindAlterations(t.Context()))
-		if lacking == "TRUE" {
-			storetest.SameDump(t, recorded, storetest.Dump(t, b, "alterations"))
-		}
-	}
-	require.Contains(t, list(storetest.Everything, record.CaseFilter{Altered: record.AlterationFilter{How: moved}}), "a pause afterwards")
-	asked := store.CountStatements(t.Context(), b.Core)
-	require.NoError(t, b.FindAlterations(t.Context()))
-	require.LessOrEqual(t, asked.Load(), int64(1), "no case is examined twice")
+	storetest.Exec(t, b, "DELETE FROM alterations")
+	storetest.Exec(t, b, "INSERT INTO alterations VALUES ('XW-ZR-2026-001', 2, '', 0)") // as release 5 marks an examined event
+	storetest.Exec(t, b, `UPDATE cases SET body = replace(body, '"lateness_derived"', '"a"')`)
+	log := slog.New(slog.DiscardHandler)
+	require.NoError(t, b.DeriveOpenLateness(t.Context(), log))
+	require.Len(t, storetest.Dump(t, b, "alterations"), len(recorded)-1, "the closed case waits")
+	require.NoError(t, b.DeriveLateness(t.Context(), log))
+	storetest.SameDump(t, recorded, storetest.Dump(t, b, "alterations"))
 }
 
-// Neither the start nor a report may read all events or all cases.
+// A report must not read all cases.
 func TestPlansOfAlterations(t *testing.T) {
 	t.Parallel()
 	s := storetest.Open(t)
 	steps := store.QueryPlans(t, s.Core, func() {
-		require.NoError(t, s.FindAlterations(t.Context()))
 		_, err := s.Reader().CountAlteredCases(t.Context(), storetest.Everything,
 			record.CaseFilter{Altered: record.AlterationFilter{How: record.AlteredDeadline, From: inSeptember(1)}})
 		require.NoError(t, err)
 	})
-	require.Regexp(t, `SCAN events USING (COVERING )?INDEX events_to_examine`, steps)
 	require.Regexp(t, `INDEX alterations_how \(how=\? AND day>\?\)`, steps)
 	require.False(t, slices.Contains(steps, "SCAN cases"), steps)
 }

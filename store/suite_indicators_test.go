@@ -174,6 +174,10 @@ func testIndicatorAnswers(t *testing.T, b storetest.Bundle) {
 	}
 	october.Now = storetest.Now.AddDate(0, 1, 9)
 	require.Equal(t, []string{"09-11 0101 派单：超过全程时限，还没有办完 false", owed}, behind(t, b, storetest.Everything, src, october))
+	anew := calendar.Deadline{Anchor: *endOf(time.September, 14), Due: *endOf(time.December, 25)}
+	total.SetDay(time.September, 15, 9).Add(procedure.ClockStarted, procedure.SystemEngine, "", procedure.Clocked{Clock: "total", Deadline: anew})
+	storetest.AppendAll(t, b, total)
+	require.Equal(t, []string{owed}, behind(t, b, storetest.Everything, src, october), "a period that has started anew is in time")
 
 	// A report that was filed in the wrong community counts for the right one.
 	moved := storetest.File(t, b.Store, storetest.Kind, "XW", "XW", storetest.Now, `{}`)

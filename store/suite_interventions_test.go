@@ -33,9 +33,14 @@ func testInterventions(t *testing.T, b storetest.Bundle) {
 	terminate("A", "")
 	appoint("supervisor", "XW-GV", procedure.Supervision)
 	terminate("B", "示例-督")
+	abandoned := storetest.NewScript("C")
+	abandoned.Add(procedure.CaseClosed, storetest.Officer, "", procedure.Closed{Outcome: procedure.Outcome{State: procedure.Terminated}})
+	for range 2 {
+		require.NoError(t, b.AppendAbandonment(t.Context(), "C", abandoned.Events, record.RepairRequest{ID: "c", Reason: "损坏", SecondPerson: "示例-督"}))
+	}
 
-	require.Equal(t, []string{"终止办件 A 理由:→重复 复核人:→没有经过复核", "终止办件 B 理由:→重复 复核人:→示例-督"},
+	require.Equal(t, []string{"终止办件 A 理由:→重复 复核人:→没有经过复核", "终止办件 B 理由:→重复 复核人:→示例-督", "终止办件 C 理由:→损坏 复核人:→示例-督"},
 		storetest.AuditLines(t, b, record.AuditFilter{Kind: record.AuditIntervention, Area: "/T/XW/"}))
 	told := slices.DeleteFunc(storetest.OutboxOf(t, b), func(line string) bool { return !strings.HasPrefix(line, "update") })
-	require.Equal(t, []string{"update XW-GV  auditor", "update XW-GV  supervisor"}, told)
+	require.Equal(t, []string{"update XW-GV  auditor", "update XW-GV  supervisor", "update XW-GV  supervisor"}, told)
 }

@@ -2,6 +2,8 @@ package store_test
 
 import (
 	"fmt"
+	"log/slog"
+	"strings"
 	"testing"
 	"time"
 
@@ -83,7 +85,7 @@ func listLatenessRoutes(t *testing.T, b storetest.Bundle) []latenessRoute {
 		{"a new period afterwards", true, 1, extends(engine, 12)},
 		{"an operator's extension", false, 0, extends(operator, 12)},
 		{"a new calendar", false, 0, extends(procedure.SystemSchedule, 12)},
-		{"a new plan of an election", false, 0, func(c dueCase) {
+		{"a new plan without a new election day", true, 0, func(c dueCase) {
 			planned := calendar.Deadline{Anchor: inSeptember(12).Start().Add(12 * time.Hour), Due: inSeptember(20).End()}
 			c.on(12, procedure.ClockRedated, procedure.Clocked{Clock: "pay", Deadline: planned})
 			c.on(12, procedure.TaskRedated, procedure.Redated{Task: c.task, Due: &planned.Due})
@@ -172,17 +174,52 @@ func testLateness(t *testing.T, b storetest.Bundle) {
 	storetest.Exec(t, b, `UPDATE cases SET body = replace(replace(body, '"lateness_derived"', '"a"'), '"was_late"', '"b"')`)
 	storetest.Exec(t, b, `UPDATE tasks SET body = replace(body, '"missed"', '"a"')`)
 	storetest.Exec(t, b, `UPDATE deadlines SET body = replace(body, '"missed"', '"a"')`)
-	require.NoError(t, b.DeriveLateness(ctx))
+	var logged strings.Builder
+	log := slog.New(slog.NewTextHandler(&logged, nil))
+	require.NoError(t, b.DeriveLateness(ctx, log))
 	storetest.SameDump(t, recorded, storetest.Dump(t, b, tables...))
 	asked := store.CountStatements(ctx, b.Core)
-	require.NoError(t, b.DeriveLateness(ctx))
+	require.NoError(t, b.DeriveLateness(ctx, log))
 	require.LessOrEqual(t, asked.Load(), int64(1), "no case is folded twice")
+	require.Equal(t, 1, strings.Count(logged.String(), "lateness derived"))
 }
 
 // A start must not read all cases.
 func TestPlanOfLateness(t *testing.T) {
 	t.Parallel()
 	s := storetest.Open(t)
-	steps := store.QueryPlans(t, s.Core, func() { require.NoError(t, s.DeriveLateness(t.Context())) })
+	log := slog.New(slog.DiscardHandler)
+	steps := store.QueryPlans(t, s.Core, func() { require.NoError(t, s.DeriveOpenLateness(t.Context(), log)) })
 	require.Regexp(t, `INDEX cases_without_lateness`, steps)
+	steps = store.QueryPlans(t, s.Core, func() { require.NoError(t, s.DeriveLateness(t.Context(), log)) })
+	require.Regexp(t, `INDEX cases_without_lateness`, steps)
+}
+
+// A district's definition may use the same names as a built-in procedure, and gains nothing by them.
+func TestLateness_ExceptionsHoldForTheirProcedureOnly(t *testing.T) {
+	t.Parallel()
+	s := storetest.Open(t)
+	movesDay := func(c dueCase) {
+		move := c.Number + ".5"
+		c.on(12, procedure.TaskOpened, procedure.Opened{Task: move, Stage: "move_day", Round: 1, Holder: storetest.StreetA})
+		c.on(12, procedure.TaskAnswered, procedure.Answered{Task: move, Stage: "move_day", Round: 1, Answer: procedure.Submit})
+		c.extend(procedure.SystemEngine, 12, 20)
+	}
+	suspends := func(c dueCase) {
+		clock := procedure.Clocked{Clock: "suspension", Deadline: calendar.Deadline{Anchor: inSeptember(1).Start(), Due: inSeptember(5).End()}}
+		c.on(1, procedure.ClockStarted, clock)
+		c.on(8, procedure.ClockStopped, clock)
+	}
+	for own, script := range map[procedure.Kind]func(dueCase){"election": movesDay, "purchase-complaint": suspends} {
+		for _, kind := range []procedure.Kind{own, "xw-" + own} {
+			filing := procedure.Filing{Case: string(kind), Kind: kind, Version: 1, District: "XW", Initiator: storetest.Initiator}
+			c := beginDueCase(storetest.Begin(filing.Case, filing.Initiator, procedure.Started{Filing: filing}))
+			script(c)
+			_, err := s.Append(t.Context(), c.Number, c.Events)
+			require.NoError(t, err)
+			kase, err := s.Reader().Case(t.Context(), storetest.Everything, c.Number)
+			require.NoError(t, err)
+			assert.Equal(t, kind != own, kase.WasLate, kind)
+		}
+	}
 }

@@ -60,7 +60,7 @@ func New(d Deps) (module.Module, Reads) {
 		Outbox: d.Store, Channels: d.Channels, Post: d.Post, Proxies: d.Auth.Proxies, Clock: d.Clock, Logger: d.Logger,
 	})
 	m := service.Module()
-	m.Start = s.UpgradeContracts
+	m.Start = func(ctx context.Context) error { return s.UpgradeContracts(ctx, d.Logger) }
 	m.Documents = append(m.Documents, smallpapers.Kinds(s)...)
 	clearFiles := func(ctx context.Context) error {
 		_, err := safe.Clear(ctx)

@@ -7,12 +7,9 @@ import (
 	"gongzhi/procedure"
 )
 
-// checkImpartial refuses an intervention (record.IsIntervention) to a party to the case: its applicant, or somebody whom its form
-// names. The applicant's colleagues are no parties, because an operator may work in the only street of an installation.
+// checkImpartial refuses an intervention (record.IsIntervention) to a party to the case.
 func (m Loaded) checkImpartial() *procedure.Error {
-	kinds := procedure.Map(m.parties, func(p procedure.Party) procedure.PartyKind { return p.Kind })
-	recusal := procedure.NewRecusal(m.Case.Filer(), true, kinds, m.parties)
-	why := recusal.Reason(newPerson(m.who.User.ID, m.who.User.Name, m.who.Posts), m.Case.Unit)
+	why := m.describeInterest(newPerson(m.who.User.ID, m.who.User.Name, m.who.Posts))
 	if why == "" {
 		return nil
 	}
@@ -20,9 +17,45 @@ func (m Loaded) checkImpartial() *procedure.Error {
 		"您%s，应当回避。终止、退回 %s 要由别的同事提出和复核；这个岗位没有别人的，请系统管理员再任命一位。", why, m.Case.Number)
 }
 
+// describeInterest says in Chinese why a person is a party to the case, or returns "". Parties are its applicant and those whom its
+// form names. The applicant's colleagues are none, because an operator may work in the only street of an installation.
+func (m Loaded) describeInterest(person procedure.Person) string {
+	kinds := procedure.Map(m.parties, func(p procedure.Party) procedure.PartyKind { return p.Kind })
+	return procedure.NewRecusal(m.Case.Filer(), true, kinds, m.parties).Reason(person, m.Case.Unit)
+}
+
 // CheckImpartial returns a refusal if the session's user is a party to a case, and so may not approve an intervention in it.
 // It applies no scope.
 func (s *Service) CheckImpartial(ctx context.Context, number string) (*procedure.Error, error) {
+	m, err := s.loadWithParties(ctx, number)
+	if m == nil || err != nil {
+		return nil, err
+	}
+	m.who = access.From(ctx)
+	return m.checkImpartial(), nil
+}
+
+// FindParties returns those of some users who are parties to a case. It applies no scope.
+func (s *Service) FindParties(ctx context.Context, number string, users ...string) (parties []string, _ error) {
+	m, err := s.loadWithParties(ctx, number)
+	if m == nil || err != nil {
+		return nil, err
+	}
+	for _, user := range users {
+		a, err := s.Access.Account(ctx, user)
+		if err != nil {
+			return nil, err
+		}
+		if m.describeInterest(newPerson(user, a.User.Name, a.Posts)) != "" {
+			parties = append(parties, user)
+		}
+	}
+	return parties, nil
+}
+
+// loadWithParties loads only a case and its parties, or returns nil if the record lacks it. A damaged case must still be ended, so one
+// without its procedure or form has no party but the applicant.
+func (s *Service) loadWithParties(ctx context.Context, number string) (*Loaded, error) {
 	desk, err := s.Reader.CurrentDesk(ctx, access.Everything, number)
 	if procedure.IsNotFound(err) {
 		return nil, nil
@@ -30,10 +63,12 @@ func (s *Service) CheckImpartial(ctx context.Context, number string) (*procedure
 	if err != nil {
 		return nil, err
 	}
-	m, err := s.loadFrom(ctx, desk)
-	if err != nil {
-		return nil, err
+	m := &Loaded{Case: desk.Case}
+	if m.proc, err = s.ProcedureOf(ctx, m.Case.Kind, m.Case.Version); err == nil {
+		m.parties, err = s.loadParties(ctx, m.proc, number, s.lazyForm(ctx, number))
 	}
-	m.who = access.From(ctx)
-	return m.checkImpartial(), nil
+	if procedure.IsNotFound(err) {
+		return m, nil
+	}
+	return m, err
 }

@@ -134,6 +134,7 @@ type Proposal struct {
 	By       string          `json:"by"`
 	ByName   string          `json:"by_name"`
 	Post     string          `json:"-"` // in which post it was proposed
+	Recused  []string        `json:"-"` // the officers who were parties to its cases then, and are not asked
 	At       time.Time       `json:"at"`
 	State    ProposalState   `json:"state"`
 	Second   string          `json:"second,omitempty"`

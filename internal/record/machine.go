@@ -80,4 +80,6 @@ type RepairRequest struct {
 	Reason string
 	ID     string    // idempotency key of the request
 	At     time.Time // case time
+	// SecondPerson is the name of the officer who has approved that a case is abandoned.
+	SecondPerson string
 }

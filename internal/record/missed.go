@@ -25,12 +25,14 @@ func (t Task) FirstDue() *time.Time {
 // IsOfOneRound reports whether the clock belongs to one round of a stage. Any other is a period of the whole case.
 func (d Deadline) IsOfOneRound() bool { return strings.Contains(d.Clock, "#") }
 
-// suspensionClock is the longest time for which a complaint suspends a purchase.
-const suspensionClock = "suspension"
+// OnlyRunsOut reports whether nobody must finish within this clock of a kind of case, as for a vote or the suspension of a purchase.
+func (d Deadline) OnlyRunsOut(kind procedure.Kind) bool {
+	return procedure.IsAnnouncedClock(d.Clock) || kind == "purchase-complaint" && d.Clock == "suspension"
+}
 
-// OnlyRunsOut reports whether the clock's name says that nobody must finish within it, as for a vote or a suspension.
-func (d Deadline) OnlyRunsOut() bool {
-	return procedure.IsAnnouncedClock(d.Clock) || d.Clock == suspensionClock
+// MovesElectionDay reports whether an answer in a kind of case moves an election day, so that the open tasks are planned anew.
+func MovesElectionDay(kind procedure.Kind, a procedure.Answered) bool {
+	return kind == "election" && a.Stage == "move_day" && a.Answer == procedure.Submit
 }
 
 // HasMissedPeriod reports whether Missed belongs to the clock's present period, and not to one before it started anew.

@@ -39,6 +39,9 @@ func (s *Service) planEngineRepair(ctx context.Context, remedy ops.Remedy, numbe
 		return "按记录校正，不会结束办件。", nil
 	}
 	if remedy == ops.Abandon {
+		if err := s.requireImpartial(ctx, number); err != nil {
+			return "", err
+		}
 		return "不能按记录重建。办件立即终止，不能恢复；进行中的表决作废。", s.Inspector.MayAbandon(ctx, number)
 	}
 	if _, err := s.Access.VisibleCase(ctx, number); err != nil {
@@ -212,6 +215,9 @@ func (s *Service) runItem(ctx context.Context, b ops.Batch, item ops.BatchItem) 
 	var order RemedyOrder
 	if err := json.Unmarshal(b.Order, &order); err != nil {
 		return ops.ItemFailed, "这一批的内容无法读取。", nil
+	}
+	if err := s.requireImpartialConfirmer(ctx, b, item.Number); err != nil {
+		return s.itemOutcome(ctx, order, item, err)
 	}
 	if b.Confirmer != "" {
 		order = order.confirmedBy(b.ConfirmerName)

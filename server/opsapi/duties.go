@@ -32,6 +32,13 @@ func (s *Service) listProposalDuties(ctx context.Context, _ awaited.DutyFilter) 
 		return nil, err
 	}
 	for _, p := range pending {
+		hasLapsed, err := s.hasLapsed(ctx, p)
+		if err != nil {
+			return nil, err
+		}
+		if hasLapsed {
+			continue
+		}
 		d, err := s.newProposalDuty(ctx, p)
 		if err != nil {
 			return nil, err
@@ -44,7 +51,7 @@ func (s *Service) listProposalDuties(ctx context.Context, _ awaited.DutyFilter) 
 // newProposalDuty returns the duty of those whom checkDecider lets decide a proposal.
 func (s *Service) newProposalDuty(ctx context.Context, p ops.Proposal) (awaited.Duty, error) {
 	d := awaited.Duty{Key: "proposal/" + p.ID, Title: "复核", Matter: p.Label, Note: p.ByName + "提出：" + p.Sentence, Page: "/ops",
-		Except: []string{p.By}, Since: p.At, Pressing: true, Announced: p.Incident == ""}
+		Except: append([]string{p.By}, p.Recused...), Since: p.At, Pressing: true, Announced: p.Incident == ""}
 	by, err := s.Reader.Post(ctx, p.Post)
 	if err != nil && !procedure.IsNotFound(err) {
 		return d, err
@@ -54,7 +61,7 @@ func (s *Service) newProposalDuty(ctx context.Context, p ops.Proposal) (awaited.
 		unit = path.Base(p.Area)
 	}
 	roles := access.Confirmers
-	if !slices.Contains(ops.Remedies(), p.Remedy) {
+	if !p.IsRepair() {
 		var w record.Watched
 		if err := json.Unmarshal(p.Order, &w); err != nil {
 			return d, fmt.Errorf("proposal %s cannot be read: %w", p.ID, err)

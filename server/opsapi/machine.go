@@ -24,6 +24,10 @@ func (s *Service) repairInEngine(ctx context.Context, order RemedyOrder, number 
 	case ops.Reconcile:
 		return s.Inspector.Reconcile(ctx, number, by)
 	case ops.Abandon:
+		if err := s.requireImpartial(ctx, number); err != nil {
+			return err
+		}
+		by.SecondPerson = order.secondPerson
 		return s.Inspector.Abandon(ctx, number, by)
 	case ops.Redeliver:
 		return s.redeliver(ctx, number)

@@ -134,7 +134,11 @@ func (s *Service) proposalView(ctx context.Context, p ops.Proposal) (ProposalVie
 	if own {
 		v.WhyNot = "您提出的处置要由另一位同事（运行监控或督查岗位）复核。"
 	}
-	return v, nil
+	hasLapsed, err := s.hasLapsed(ctx, p)
+	if hasLapsed {
+		v.WhyNot = "这一项已经失效：提出以后，办件已经结束或者办到了别的环节。复核人点「不同意」就能把它去掉。"
+	}
+	return v, err
 }
 
 // hasDecider reports whether any officer could decide p, which proposes the change w to an account or a post. That officer must hold
@@ -207,19 +211,6 @@ func (order RemedyOrder) confirmedBy(name string) RemedyOrder {
 	order.Reason = strings.TrimSuffix(order.Reason, "。") + "（" + name + "复核）"
 	order.secondPerson = name
 	return order
-}
-
-// checkImpartial returns a refusal if p would end or send back a case to which the caller is a party.
-func (s *Service) checkImpartial(ctx context.Context, p ops.Proposal) (*procedure.Error, error) {
-	if action, _ := p.Remedy.Action(); !record.IsIntervention(action) {
-		return nil, nil
-	}
-	for _, a := range p.Cases {
-		if no, err := s.Cases.CheckImpartial(ctx, a.Number); no != nil || err != nil {
-			return no, err
-		}
-	}
-	return nil, nil
 }
 
 // requireApplicable dry-runs an order and refuses it if none of the cases allows it, so that nobody approves a repair that cannot be

@@ -149,6 +149,9 @@ func (s *Service) proposeRepair(ctx context.Context, order RemedyOrder, p ops.Pr
 	p.Remedy, p.Label, p.Reason = order.Remedy, order.Remedy.Label(), order.Reason
 	p.By, p.ByName, p.Post = who.User.ID, who.User.Title(), who.Active.ID
 	p.At, p.State = s.Clock.Now(), ops.Pending
+	if p.Recused, err = s.findRecusedConfirmers(ctx, p); err != nil {
+		return nil, err
+	}
 	return rest.Answer(RemedyResult{Results: []CaseRemedied{}, Pending: p.ID, Text: "已提出，等另一位同事复核后执行。"}), s.Proposals.Propose(ctx, p)
 }
 

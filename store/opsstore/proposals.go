@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"slices"
 	"time"
 
 	"gorm.io/gorm"
@@ -31,15 +32,17 @@ type proposalRow struct {
 
 func (proposalRow) TableName() string { return "proposals" }
 
-// storedProposal is the stored JSON of a proposal, with the field that the API omits.
+// storedProposal is the stored JSON of a proposal, with the fields that the API omits.
 type storedProposal struct {
 	ops.Proposal
-	Post string `json:"post"`
+	Post    string   `json:"post"`
+	Recused []string `json:"recused,omitempty"`
 }
 
 func (r proposalRow) proposal() (ops.Proposal, error) {
 	k, err := db.Decode[storedProposal](r.Body)
 	k.Proposal.Post, k.Area, k.Order = k.Post, r.Area, json.RawMessage(r.Request)
+	k.Proposal.Recused = k.Recused
 	return k.Proposal, err
 }
 
@@ -54,7 +57,7 @@ const (
 // It notifies the officers who can approve p, unless p is about an incident. It does nothing if a proposal with that id exists.
 func (s *Store) Propose(ctx context.Context, p ops.Proposal) error {
 	p.At = db.Clean(p.At)
-	body, err := db.Encode(storedProposal{p, p.Post})
+	body, err := db.Encode(storedProposal{p, p.Post, p.Recused})
 	if err != nil {
 		return err
 	}
@@ -145,7 +148,7 @@ func (s *Store) DecideProposal(ctx context.Context, area, id string, state ops.P
 		p.Named = name
 		p.Opinion = opinion
 		p.Decided = &at
-		body, err := db.Encode(storedProposal{p, p.Post})
+		body, err := db.Encode(storedProposal{p, p.Post, p.Recused})
 		if err != nil {
 			return err
 		}
@@ -179,7 +182,7 @@ func notifyConfirmers(tx *gorm.DB, p ops.Proposal) error {
 		return err
 	}
 	for _, to := range officers {
-		if to.User == p.By {
+		if to.User == p.By || slices.Contains(p.Recused, to.User) {
 			continue
 		}
 		m := notify.Message{Source: "proposal." + p.ID, Kind: notify.Review, At: p.At, Title: p.Label, From: p.ByName, To: to}
@@ -233,7 +236,7 @@ func (s *Store) withdraw(tx *gorm.DB, row proposalRow, name string) error {
 		return db.Conflict(CodeDecided, "%s已先一步处理了这一项", p.Named)
 	}
 	p.State, p.Named, p.Decided = ops.Declined, name, new(db.Clean(s.core.EngineTime()))
-	body, err := db.Encode(storedProposal{p, p.Post})
+	body, err := db.Encode(storedProposal{p, p.Post, p.Recused})
 	if err != nil {
 		return err
 	}

@@ -200,7 +200,7 @@ func (m Repairer) recordTermination(ctx context.Context, number string, by recor
 		return c.err
 	}
 	c.addEvent(procedure.CaseClosed, by.Actor, procedure.Closed{Outcome: o})
-	if _, err = m.Store.Append(ctx, number, c.events); err != nil {
+	if err := m.Store.AppendAbandonment(ctx, number, c.events, by); err != nil {
 		return err
 	}
 	return errors.Join(m.signalParent(ctx, desk.Case, o), m.signalChildren(ctx, number, o))

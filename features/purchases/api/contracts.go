@@ -356,7 +356,7 @@ func (s *Service) addLineActions(ctx context.Context, h visibleContract, v *Cont
 				return err
 			}
 		}
-		if !line.Pending || v.Closed {
+		if !line.Pending || v.Closed && line.Postpones == "" {
 			continue
 		}
 		by, may, err := s.reviewActor(ctx, h, line.Seq)

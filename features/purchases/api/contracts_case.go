@@ -42,6 +42,9 @@ func (s *Service) checkEntryAgainstCase(ctx context.Context, h visibleContract, 
 	if kase.Number == "" || slices.ContainsFunc(b.Entries, func(o contracts.Entry) bool { return o.Key == e.Key }) {
 		return nil
 	}
+	if e.Review != nil && b.Postpones(e.Review.Seq) { // it moves no money, and the last payment may have closed the case
+		return nil
+	}
 	archived := isArchived(b, kase, closesTasks)
 	closed := isClosedSmall(kase, closesTasks) && !b.FollowsCase()
 	if e.Void != nil && (closed || kase.State == procedure.Completed && closesTasks && !archived) {

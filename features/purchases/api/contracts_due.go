@@ -78,13 +78,13 @@ func (s *Service) excuseAcceptances(ctx context.Context, number string, dues []c
 
 // findKeptDays returns the days of payment that a contract has had in its void books: those of its case, or else of its number.
 func (s *Service) findKeptDays(ctx context.Context, terms contracts.Terms) (days []contracts.KeptDay, err error) {
-	all, err := s.Contracts.Contracts(ctx)
+	all, err := s.Contracts.VoidContracts(ctx, terms.Unit)
 	if err != nil {
 		return nil, err
 	}
 	for _, c := range all {
-		isSame := c.Unit == terms.Unit && (c.Number == terms.Number || c.Case != "" && c.Case == terms.Case)
-		if !c.Void || !isSame {
+		isSame := c.Number == terms.Number || c.Case != "" && c.Case == terms.Case
+		if !isSame {
 			continue
 		}
 		void, err := s.Contracts.Contract(ctx, c.ID)

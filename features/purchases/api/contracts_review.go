@@ -91,7 +91,7 @@ func (s *Service) recheckReview(ctx context.Context, h visibleContract, r contra
 	}
 	others = slices.DeleteFunc(others, func(o rules.Bought) bool {
 		unapproved := func(c contracts.Summary) bool {
-			return c.Unit == b.Unit && c.Number == o.Number && !c.Void && (c.Review || c.Rejected)
+			return c.Unit == b.Unit && c.Number == o.Number && !c.Void && (c.Review && !c.Finished || c.Rejected)
 		}
 		return o.Channel != rules.BelowLimit || slices.ContainsFunc(all, unapproved)
 	})
@@ -195,6 +195,8 @@ func describeReviewed(b *contracts.Book, e contracts.Entry) string {
 	switch {
 	case !b.NeedsHead(e.Seq):
 		return "增加的年度预算"
+	case e.Payment != nil:
+		return "改过的支付日期"
 	case b.Postpones(e.Seq):
 		return "推后的付款期限"
 	case e.Seq != contracts.Registration:

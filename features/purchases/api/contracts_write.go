@@ -98,6 +98,11 @@ func (s *Service) appendEntry(ctx context.Context, id string, by procedure.Actor
 	if err != nil {
 		return nil, err
 	}
+	cal, err := s.Reader.Calendar(ctx, "")
+	if err != nil {
+		return nil, err
+	}
+	e.DaysOff = e.FindDaysOff(of, cal)
 	e.Key, e.By, e.At = cmp.Or(e.Key, requestKey(ctx)), by, s.Clock.Now()
 	return s.Contracts.WriteContract(ctx, id, e, limits, calendar.DateOf(s.Clock.Now()))
 }

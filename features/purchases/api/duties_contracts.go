@@ -171,7 +171,7 @@ func (s *Service) listReviewDuties(ctx context.Context, c runningContract) (duti
 		d.Note = c.book.Provider.Label() + " · 合同金额 " + rules.Yuan(c.book.Total()) + " 元"
 		d.Except = []string{e.By.User}
 		d.Announced = true
-		d.Pressing = true
+		d.Pressing = e.Pending // no payment waits for the review of a day
 		if d.Holders, err = s.listReviewers(ctx, c.book, e.Seq); err != nil {
 			return nil, err
 		}
@@ -181,6 +181,9 @@ func (s *Service) listReviewDuties(ctx context.Context, c runningContract) (duti
 			}
 		}
 		d.HasDeadline = !d.Day.IsZero()
+		if kept := c.book.DayKeptAgainst(e.Seq); !d.HasDeadline && !kept.Before(calendar.DateOf(e.At)) {
+			d.Day = kept
+		}
 		asksReviewer := func(t record.Task) bool { return canPay(t) && t.Day != "" && t.Post().IsSame(d.Holders[0]) }
 		if e.Seq != contracts.Registration || !slices.ContainsFunc(c.tasks, asksReviewer) {
 			duties = append(duties, d)

@@ -90,7 +90,7 @@ func (i ItemState) awaitsAcceptance() bool { return i.Verdict == "" || i.Verdict
 
 // Fold builds a book from its entries. It does not validate them again, because limits may have changed since they were accepted.
 func Fold(entries []Entry) (*Book, error) {
-	b := &Book{undone: map[int]bool{}, lateness: lateness{setBy: map[milestoneDay]Entry{}, postponedBy: map[int]int{}}}
+	b := &Book{undone: map[int]bool{}, lateness: lateness{setBy: map[milestoneDay]Entry{}, postponedBy: map[int]postponement{}}}
 	for i, e := range entries {
 		if e.Seq != i+1 {
 			return nil, fmt.Errorf("entry %d of a contract has the number %d", i+1, e.Seq)
@@ -137,6 +137,7 @@ func (b *Book) Add(e Entry, l Limits, today calendar.Date) (next *Book, added bo
 func (e Entry) hasSameContent(o Entry) bool {
 	e.Seq, e.By, e.At, e.Pending, e.Demands, e.Restates = o.Seq, o.By, o.At, o.Pending, o.Demands, o.Restates
 	e.Warnings, e.Gross, e.Said, e.Kept = o.Warnings, o.Gross, o.Said, o.Kept
+	e.DaysOff = o.DaysOff
 	one, err := json.Marshal(e)
 	other, err2 := json.Marshal(o)
 	return err == nil && err2 == nil && string(one) == string(other)
@@ -213,7 +214,7 @@ func (b *Book) addStage(seq int, m Milestone, supplement string) {
 		for i := range s.Items {
 			s.Items[i].Verdict, s.Items[i].Worth, s.Items[i].Taken = Passed, s.Items[i].Fen, s.Items[i].Fen
 		}
-		s.Accepted, s.PayBy = m.Sum(), m.Due
+		s.Accepted, s.PayBy = m.Sum(), b.lastDayFor(m.Due)
 		b.post(seq, Open, Owed, s.Accepted)
 	}
 	b.Stages = append(b.Stages, s)
@@ -267,7 +268,7 @@ func (b *Book) nextPaymentDeadline(milestone int, paid int64) calendar.Date {
 	case b.closing != nil && (s.Advance || b.Channel == rules.Grant):
 		return b.closing.payBy
 	case s.Advance:
-		return s.Due
+		return b.lastDayFor(s.Due)
 	}
 	for _, e := range b.EntriesInForce() {
 		if e.Acceptance == nil || e.Acceptance.Milestone != milestone {

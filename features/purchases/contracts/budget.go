@@ -93,7 +93,7 @@ func (b *Book) checkReview(e Entry) error {
 	case b.IsAgreement(r.Seq) && b.Entries[r.Seq-1].By.User == e.By.User:
 		return conflictf(CodeSecond, "合同和补充合同须由登记人以外的人复核：%s。", Confirmers)
 	case b.Postpones(r.Seq) && b.Entries[r.Seq-1].By.User == e.By.User:
-		return conflictf(CodeSecond, "推后付款期限须由登记人以外的人复核：请街道负责人或者区政府办办理。")
+		return conflictf(CodeSecond, "付款期限须由登记人以外的人复核：请街道负责人或者区政府办办理。")
 	case debt != nil && b.Entries[r.Seq-1].By.User == e.By.User:
 		return conflictf(CodeSecond, "%s须由登记人以外的人复核：请街道负责人或者区政府办办理。", debt.title())
 	case debt != nil && r.Approved && debt.Fen > b.Overpayment():

@@ -61,7 +61,7 @@ func (b *Book) repaymentDeadline() (day calendar.Date) {
 		case e.Acceptance != nil:
 			day = e.Acceptance.PayBy
 		case e.Reduction != nil:
-			day = e.Reduction.Signed.AddDays(b.PayWithin)
+			day = b.lastDayFor(e.Reduction.Signed.AddDays(b.PayWithin))
 		}
 	}
 	return day

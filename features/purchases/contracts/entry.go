@@ -53,6 +53,8 @@ type Entry struct {
 	Restates bool `json:"corrects,omitempty"`
 	// Kept are the days of payment that a registration takes over from the void books of the same contract.
 	Kept []KeptDay `json:"kept,omitempty"`
+	// DaysOff are those of its days of payment that the calendar has moved: see FindDaysOff.
+	DaysOff []DayOff `json:"days_off,omitempty"`
 	// Warnings are the doubts with which the entry was accepted.
 	Warnings procedure.Findings `json:"warnings,omitempty"`
 	// Told are the posts that get a message if the entry is a warned payment. They are not stored.

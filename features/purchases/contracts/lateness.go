@@ -23,6 +23,15 @@ type missedDay struct {
 	milestoneDay
 	seq    int
 	isWork bool
+	paidOn calendar.Date // if the entry is a payment
+	// redatedBy is the timely payment that has been entered after the late one was reversed, or 0.
+	redatedBy int
+}
+
+// postponement is an entry with the later day that it gives to a payment.
+type postponement struct {
+	seq int
+	day calendar.Date
 }
 
 type milestoneDay struct {
@@ -36,7 +45,7 @@ type lateness struct {
 	missed []missedDay
 	setBy  map[milestoneDay]Entry // the entry that first gave a payment this day
 	// postponedBy is, by milestone, the last entry that has changed the day of its payment to one after the kept day.
-	postponedBy map[int]int
+	postponedBy map[int]postponement
 }
 
 // applyWithLateness applies e, and notes the days that it takes away, postpones or meets late. Stage.PayBy remains the day that the
@@ -54,6 +63,7 @@ func (b *Book) applyWithLateness(e Entry) {
 	b.apply(e)
 	b.setOffAdvance(e.Seq)
 	b.kept = append(b.kept, e.Kept...)
+	b.followLatePayments(e)
 	for i, s := range b.Stages {
 		var was Stage
 		if i < len(before) {
@@ -65,8 +75,28 @@ func (b *Book) applyWithLateness(e Entry) {
 			b.setBy[milestoneDay{i + 1, s.PayBy}] = e
 		}
 		if s.PayBy != was.PayBy && b.isPayable(i) && b.payDay(i+1, s) != s.PayBy {
-			b.postponedBy[i+1] = e.Seq
+			b.postponedBy[i+1] = postponement{e.Seq, s.PayBy}
 		}
+	}
+}
+
+// followLatePayments takes back a late payment that is reversed on the day of its entry or by a confirmed correction. Any other stays
+// missed, until the head agrees to the timely payment that replaces it.
+func (b *Book) followLatePayments(e Entry) {
+	switch subject := b.Subject(e); {
+	case e.Undo != nil && subject.Payment != nil:
+		if calendar.DateOf(subject.At) == calendar.DateOf(e.At) || e.By == procedure.SystemEngine {
+			b.missed = slices.DeleteFunc(b.missed, func(m missedDay) bool { return m.seq == subject.Seq })
+		}
+	case e.Payment != nil:
+		for i, m := range b.missed {
+			isReplaced := !m.paidOn.IsZero() && b.Undone(m.seq) && m.milestone == e.Payment.Milestone
+			if isReplaced && !e.Payment.Day.After(m.day) {
+				b.missed[i].redatedBy = e.Seq
+			}
+		}
+	case e.Review != nil && e.Review.Approved:
+		b.missed = slices.DeleteFunc(b.missed, func(m missedDay) bool { return m.redatedBy == e.Review.Seq })
 	}
 }
 
@@ -86,6 +116,7 @@ func (b *Book) judgePayDay(e Entry, milestone int, was Stage) {
 	missed := missedDay{milestoneDay: milestoneDay{milestone, day}, seq: e.Seq}
 	if p := e.Payment; p != nil {
 		if p.Milestone == milestone && p.Day.After(day) {
+			missed.paidOn = p.Day
 			b.missed = append(b.missed, missed)
 		}
 		return
@@ -116,14 +147,27 @@ func (b *Book) payDay(milestone int, s Stage) calendar.Date {
 	return day
 }
 
-// releaseKeptDays lets the later days of the entry seq take effect, and takes back that the kept days were missed.
+// isMissedKeptDay reports whether m is a day that is kept against the entry seq.
+func (b *Book) isMissedKeptDay(m missedDay, seq int) bool {
+	isSame := func(k KeptDay) bool { return m.milestoneDay == milestoneDay{k.Milestone, k.Day} }
+	return b.postponedBy[m.milestone].seq == seq && slices.ContainsFunc(b.kept, isSame)
+}
+
+// releaseKeptDays lets the later days of the entry seq take effect, and takes back that the kept days were missed. A payment
+// after the later day stays late.
 func (b *Book) releaseKeptDays(seq int) {
-	for _, k := range b.kept {
-		if b.postponedBy[k.Milestone] == seq {
-			b.missed = slices.DeleteFunc(b.missed, func(m missedDay) bool { return m.milestoneDay == milestoneDay{k.Milestone, k.Day} })
+	var staying []missedDay
+	for _, m := range b.missed {
+		if b.isMissedKeptDay(m, seq) {
+			m.day = b.postponedBy[m.milestone].day
+			if !m.paidOn.After(m.day) {
+				continue
+			}
 		}
+		staying = append(staying, m)
 	}
-	b.kept = slices.DeleteFunc(b.kept, func(k KeptDay) bool { return b.postponedBy[k.Milestone] == seq })
+	b.missed = staying
+	b.kept = slices.DeleteFunc(b.kept, func(k KeptDay) bool { return b.postponedBy[k.Milestone].seq == seq })
 }
 
 // applyKeptDays gives each milestone the day by which it must be paid. It is the last step of a fold.
@@ -136,17 +180,41 @@ func (b *Book) applyKeptDays() {
 	}
 }
 
-// DescribePostponement says in Chinese which days the entry seq would postpone if the head agreed, or returns "".
+// DayKeptAgainst returns the day of an unpaid milestone that the entry seq would postpone, or zero.
+func (b *Book) DayKeptAgainst(seq int) calendar.Date {
+	for i, s := range b.Stages {
+		if !s.laterDay.IsZero() && b.postponedBy[i+1].seq == seq {
+			return s.PayBy
+		}
+	}
+	return calendar.Date{}
+}
+
+// DescribePostponement says in Chinese which days the entry seq would postpone or meet if the head agreed, or returns "".
 func (b *Book) DescribePostponement(seq int) (text string) {
 	for i, s := range b.Stages {
-		if !s.laterDay.IsZero() && b.postponedBy[i+1] == seq {
+		later := b.postponedBy[i+1]
+		if later.seq != seq {
+			continue
+		}
+		missed := procedure.Filter(b.missed, func(m missedDay) bool { return m.milestone == i+1 && b.isMissedKeptDay(m, seq) })
+		isLateAnyway := slices.ContainsFunc(missed, func(m missedDay) bool { return m.paidOn.After(later.day) })
+		switch {
+		case !s.laterDay.IsZero():
 			text += fmt.Sprintf("“%s”的付款期限仍是%s，复核同意以后才改为%s。", s.Name, s.PayBy.Long(), s.laterDay.Long())
+		case s.Paid > 0 && len(missed) > 0 && !isLateAnyway:
+			text += fmt.Sprintf("“%s”按原来的付款期限%s算逾期，复核同意以后改按%s算，不再算逾期。", s.Name, missed[0].day.Long(), later.day.Long())
+		}
+	}
+	for _, m := range b.missed {
+		if m.redatedBy == seq && b.HasEntry(seq) {
+			text += fmt.Sprintf("“%s”的支付日期由%s改成了%s，复核同意以后才不算逾期。", b.Stages[m.milestone-1].Name, m.paidOn.Long(), b.Entries[seq-1].Payment.Day.Long())
 		}
 	}
 	return text
 }
 
-// Postpones reports whether the entry seq gives a payment a later day than the one that is kept.
+// Postpones reports whether the entry seq would gain time for a payment if the head agreed.
 func (b *Book) Postpones(seq int) bool { return b.DescribePostponement(seq) != "" }
 
 // isReviewOfDay reports whether e is the review of a postponement. Any other entry that is reviewed was stored as pending.
@@ -159,7 +227,7 @@ func (b *Book) DescribeMissed() (list []string) {
 	var told []milestoneDay
 	for _, m := range b.missed {
 		e := b.Entries[m.seq-1]
-		if e.Payment != nil && b.Undone(m.seq) || slices.Contains(told, m.milestoneDay) {
+		if slices.Contains(told, m.milestoneDay) {
 			continue
 		}
 		told = append(told, m.milestoneDay)

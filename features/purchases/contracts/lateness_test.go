@@ -23,6 +23,8 @@ func TestAPaymentKeepsItsDay(t *testing.T) {
 	pay := func(n int) Entry { return at(n, on(start.AddDays(n), paid(t, 2, 456_000_00, "P1"))) }
 	undo := func(n, seq int) Entry { return at(n, Entry{Undo: &Undo{Seq: seq}}) }
 	review := func(approved bool) Entry { return at(35, Entry{Review: &Review{Seq: 4, Approved: approved}}) }
+	part := at(60, on(start.AddDays(60), paid(t, 2, 100, "P1")))
+	agreesToPayment := at(35, Entry{Review: &Review{Seq: 5, Approved: true}})
 	corrected := undo(34, 2)
 	corrected.By = procedure.SystemEngine
 	for name, c := range map[string]struct {
@@ -40,9 +42,16 @@ func TestAPaymentKeepsItsDay(t *testing.T) {
 		"the head agrees":               {[]Entry{undo(34, 2), accept(34), review(true)}, 64, false, false},
 		"the head refuses":              {[]Entry{undo(34, 2), accept(34), review(false)}, 30, true, false},
 		"corrected in the case":         {[]Entry{corrected, accept(34)}, 64, false, false},
-		"paid without the review":       {[]Entry{undo(29, 2), accept(29), pay(31)}, 0, true, false},
+		"paid without the review":       {[]Entry{undo(29, 2), accept(29), pay(31)}, 0, true, true},
+		"the head agrees afterwards":    {[]Entry{undo(29, 2), accept(29), pay(31), review(true)}, 0, false, false},
+		"paid by the kept day":          {[]Entry{undo(29, 2), accept(29), pay(30)}, 0, false, false},
+		"paid after both days":          {[]Entry{undo(29, 2), accept(29), pay(60)}, 0, true, false},
+		"a part paid after both days":   {[]Entry{undo(29, 2), accept(29), part, review(true)}, 59, true, false},
+		"a late payment is reversed":    {[]Entry{pay(31), undo(32, 3)}, 30, true, false},
+		"a late payment is dated back":  {[]Entry{pay(31), undo(32, 3), at(32, pay(30))}, 0, true, true},
+		"the head agrees to its day":    {[]Entry{pay(31), undo(32, 3), at(32, pay(30)), agreesToPayment}, 0, false, false},
 		"paid on the last day":          {[]Entry{pay(30)}, 0, false, false},
-		"a payment's day was mistyped":  {[]Entry{pay(31), undo(32, 3), at(32, pay(30))}, 0, false, false},
+		"a payment's day was mistyped":  {[]Entry{pay(31), undo(31, 3), at(31, pay(30))}, 0, false, false},
 		"overdue work gets a later day": {[]Entry{at(1, Entry{Change: &Change{Milestone: 1, Due: start}})}, 30, true, false},
 	} {
 		entries := append([]Entry{{Agreed: &terms}, accept(0)}, c.entries...)
@@ -57,7 +66,8 @@ func TestAPaymentKeepsItsDay(t *testing.T) {
 		}
 		assert.Equal(t, []any{c.due, c.wasLate, c.awaits}, []any{due, s.WasLate, s.Review}, name)
 		if c.awaits {
-			assert.ErrorContains(t, b.checkReview(Entry{Review: &Review{Seq: len(entries), Approved: true}}), "推后付款期限", name)
+			awaited := procedure.First(entries, func(e Entry) bool { return b.AwaitsReview(e.Seq) })
+			assert.ErrorContains(t, b.checkReview(Entry{Review: &Review{Seq: awaited.Seq, Approved: true}}), "街道负责人或者区政府办", name)
 		}
 	}
 }

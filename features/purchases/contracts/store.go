@@ -83,6 +83,8 @@ type Store interface {
 	Reader
 	// UnfinishedContracts returns the contracts that are neither finished nor void: those of a case, or with "" all.
 	UnfinishedContracts(ctx context.Context, number string) ([]Summary, error)
+	// VoidContracts returns the void contracts of a buyer.
+	VoidContracts(ctx context.Context, unit string) ([]Summary, error)
 	// OpenDataPrefix returns the ocid prefix of a district; empty: none is set.
 	OpenDataPrefix(ctx context.Context, district string) (string, error)
 	// SetOpenDataPrefix sets it, and records a change in the audit log.

@@ -47,9 +47,9 @@ func (b *Book) DescribeEntry(e Entry, place func(code string) string) string {
 	case e.WriteOff != nil:
 		return "提出" + b.describeWriteOff(*e.WriteOff) + "复核同意后生效。"
 	case b.isReviewOfDay(e) && e.Review.Approved:
-		return fmt.Sprintf("复核同意按第 %d 笔推后付款期限。%s", e.Review.Seq, e.Review.Why)
+		return fmt.Sprintf("复核同意按第 %d 笔的日期计算是否逾期。%s", e.Review.Seq, e.Review.Why)
 	case b.isReviewOfDay(e):
-		return fmt.Sprintf("复核不同意按第 %d 笔推后付款期限：%s", e.Review.Seq, e.Review.Why)
+		return fmt.Sprintf("复核不同意按第 %d 笔的日期计算是否逾期：%s", e.Review.Seq, e.Review.Why)
 	case e.Review != nil && b.Entries[e.Review.Seq-1].WriteOff != nil && e.Review.Approved:
 		return fmt.Sprintf("复核同意第 %d 笔%s。", e.Review.Seq, b.Entries[e.Review.Seq-1].What())
 	case e.Review != nil && b.Entries[e.Review.Seq-1].WriteOff != nil:

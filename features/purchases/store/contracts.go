@@ -54,6 +54,12 @@ func (r *Reader) UnfinishedContracts(ctx context.Context, number string) ([]cont
 	return slices.DeleteFunc(list, func(c contracts.Summary) bool { return number != "" && c.Case != number }), err
 }
 
+// VoidContracts returns the void contracts of a buyer.
+func (r *Reader) VoidContracts(ctx context.Context, unit string) ([]contracts.Summary, error) {
+	q := r.db.Read(ctx).Where(`unit = ? AND summary LIKE '%"void":true%'`, unit).Order("number")
+	return db.List(q, "the void contracts", func(r contractRow) (contracts.Summary, error) { return db.Decode[contracts.Summary](r.Summary) })
+}
+
 // Contract returns a contract's book up to the first entry that was altered in the database. It fails if that is the first entry.
 func (r *Reader) Contract(ctx context.Context, id string) (*contracts.Book, error) {
 	row, err := db.One[contractRow](r.db.Read(ctx).Where("id = ?", id), "a contract", noContractError())

@@ -3,38 +3,50 @@ package store
 import (
 	"context"
 	"fmt"
+	"log/slog"
+	"slices"
 
 	"gorm.io/gorm"
 
 	"gongzhi/store/db"
 )
 
+// formerSummary is the condition of the index contracts_without_lateness, word for word.
+const formerSummary = `summary NOT LIKE '%"was_late":%'`
+
 // UpgradeContracts computes anew the summaries that an earlier release has written, which lack the kept and missed days. That of
-// an altered book stays. It is safe to repeat, and to run from several processes at once.
-func (w *Writer) UpgradeContracts(ctx context.Context) error {
+// a damaged book stays. It is safe to repeat, and to run from several processes at once.
+func (w *Writer) UpgradeContracts(ctx context.Context, log *slog.Logger) error {
+	const batch = 64
 	var ids []string
-	if err := w.db.Read(ctx).Model(&contractRow{}).Where(`summary NOT LIKE '%"was_late":%'`).Pluck("id", &ids).Error; err != nil {
+	if err := w.db.Read(ctx).Model(&contractRow{}).Where(formerSummary).Order("id").Pluck("id", &ids).Error; err != nil {
 		return fmt.Errorf("look for contracts of earlier releases: %w", err)
 	}
-	for _, id := range ids {
-		if err := w.db.Transaction(ctx, func(tx *gorm.DB) error { return renewSummary(tx, id) }); err != nil {
+	for part := range slices.Chunk(ids, batch) {
+		if err := w.db.Transaction(ctx, func(tx *gorm.DB) error { return renewSummaries(ctx, tx, log, part) }); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func renewSummary(tx *gorm.DB, id string) error {
-	row, err := db.One[contractRow](db.ForUpdate(tx).Where("id = ?", id), "a contract", noContractError())
-	if err != nil {
-		return err
+func renewSummaries(ctx context.Context, tx *gorm.DB, log *slog.Logger, ids []string) error {
+	var rows []contractRow
+	if err := db.ForUpdate(tx).Where("id IN ?", ids).Where(formerSummary).Order("id").Find(&rows).Error; err != nil {
+		return fmt.Errorf("lock contracts of earlier releases: %w", err)
 	}
-	b, err := loadBook(tx, row)
-	if err != nil || b.Broken > 0 {
-		return err
+	for _, row := range rows {
+		b, err := loadBook(tx, row)
+		if err != nil || b.Broken > 0 {
+			log.WarnContext(ctx, "a damaged contract keeps its summary", "contract", row.ID, "error", err)
+			continue
+		}
+		if row.Summary, err = db.Encode(b.Summary(row.ID)); err != nil {
+			return err
+		}
+		if err := db.ErrorOf(tx.Save(&row), "sum a contract up"); err != nil {
+			return err
+		}
 	}
-	if row.Summary, err = db.Encode(b.Summary(id)); err != nil {
-		return err
-	}
-	return db.ErrorOf(tx.Save(&row), "sum a contract up")
+	return nil
 }

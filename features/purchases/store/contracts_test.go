@@ -1,6 +1,7 @@
 package store_test
 
 import (
+	"log/slog"
 	"slices"
 	"testing"
 
@@ -65,7 +66,10 @@ func testContracts(t *testing.T, b bundle) {
 	require.NoError(t, err)
 	require.Len(t, all, 1)
 	storetest.Exec(t, b.Bundle, `UPDATE contracts SET summary = '{"id":"c1"}'`)
-	require.NoError(t, b.UpgradeContracts(ctx))
+	require.NoError(t, b.UpgradeContracts(ctx, slog.New(slog.DiscardHandler)))
+	void, err := b.VoidContracts(ctx, terms.Unit)
+	require.NoError(t, err)
+	require.Empty(t, void)
 	upgraded, err := b.Contracts(ctx)
 	require.NoError(t, err)
 	require.Equal(t, all, upgraded, "the summary of an earlier release is computed anew")

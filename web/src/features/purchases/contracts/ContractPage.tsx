@@ -125,7 +125,7 @@ function Notes({ of: c, onDo }: { of: Contract; onDo: (d: EntryTarget) => void }
       <Warnings of={c} />
       <Confirmation of={c} onDo={onDo} />
       {c.lines
-        .filter((l) => l.pending && l.seq !== registration && !c.void && !c.closed)
+        .filter((l) => l.pending && l.seq !== registration && !c.void && (!c.closed || l.postpones))
         .map((l) => (
           <Alert
             key={l.seq}
@@ -143,7 +143,7 @@ function Notes({ of: c, onDo }: { of: Contract; onDo: (d: EntryTarget) => void }
                   {reviewTitle(c, l.seq)}
                 </Button>
               ) : l.postpones ? (
-                "等街道负责人或者区政府办复核。不用等复核，现在就可以支付。"
+                "等街道负责人或者区政府办复核。支付不用等复核。"
               ) : l.write_off ? (
                 "等街道负责人或者区政府办复核。"
               ) : isAgreement(c, l.seq) ? (

@@ -25,7 +25,7 @@ export function reviewTitle(c: Contract, seq: number): string {
 /** The papers against which the reviewer checks an entry. */
 export function reviewPapers(c: Contract, seq: number): string {
   if (c.lines.some((l) => l.seq === seq && l.postpones)) {
-    return "合同和验收材料";
+    return "合同、验收材料和付款凭证";
   }
   return isAgreement(c, seq) ? "合同和纸质的审批材料" : "批复文件";
 }

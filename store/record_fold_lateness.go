@@ -19,7 +19,8 @@ type caseLateness struct {
 	// MissedCount is the number of its tasks and periods that have missed a deadline.
 	MissedCount int `json:"missed_count,omitempty"`
 	// ExcusedAt is the time of an act whose consequences are now being recorded, and which may move passed deadlines.
-	ExcusedAt *time.Time `json:"excused_at,omitempty"`
+	ExcusedAt *time.Time   `json:"excused_at,omitempty"`
+	Act       *personalAct `json:"act,omitempty"`
 }
 
 // oneStep is how far apart in case time the events can be that the engine records for one cause.
@@ -28,6 +29,7 @@ const oneStep = time.Hour
 // foldWithLateness folds e with its handler, and notes the deadlines that are missed or taken back by it.
 func (f *fold) foldWithLateness(e procedure.Event, h handler) error {
 	f.followExcuse(e)
+	f.followAct(e)
 	switch e.Type {
 	case procedure.CaseStarted:
 		f.c.IsDerived = true

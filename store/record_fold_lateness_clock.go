@@ -25,6 +25,9 @@ func (f *fold) judgeClock(e procedure.Event, h handler) error {
 	}
 	d := &it.value
 	d.Missed = was.Missed // also if it has started anew
+	if err := f.judgeOwnPeriod(e, was, *d); err != nil {
+		return err
+	}
 	if !hadRunOut(was, d.Deadline, e.At) {
 		return nil
 	}
@@ -84,11 +87,14 @@ func (f *fold) isOwed(d record.Deadline) (bool, error) {
 	return true, err
 }
 
-// isMetByAnswer reports whether a task on the clock d counts as timely although its answer was recorded after the deadline.
+// isMetByAnswer reports whether a task that ends the clock d counts as timely although its answer was recorded after the deadline.
 func (f *fold) isMetByAnswer(d record.Deadline) (bool, error) {
 	tasks, err := f.tasks.currentItems()
 	for _, it := range tasks {
 		t := &it.value
+		if t.IsDayConfirmed && d.IsMetByEarlierDayOf(t.Task) {
+			return true, nil
+		}
 		isTimely := t.State == record.TaskDone && !t.Late && t.Overdue == nil
 		if t.Clock == d.Clock && isTimely && !t.ClosedAt.Before(d.Deadline.Due) {
 			return true, nil
@@ -105,6 +111,22 @@ func (f *fold) missClock(d *record.Deadline, was record.Deadline) {
 	if !was.HasMissedPeriod() {
 		d.Missed = &record.Missed{Due: db.Clean(was.Deadline.Due), Day: was.Deadline.Day.String()}
 	}
+}
+
+// excuseStoppedPeriods takes back the delay of the periods that the task t has stopped, if its corrected day is within them.
+func (f *fold) excuseStoppedPeriods(t record.Task) error {
+	clocks, err := f.deadlines.allItems()
+	if err != nil {
+		return err
+	}
+	for _, it := range clocks {
+		if d := it.value; d.IsMetByEarlierDayOf(t) {
+			if err := f.excuseClock(d.Clock, d.Deadline.Due); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
 }
 
 // excuseClock takes back that a clock has missed the deadline due. Any other that it has missed stays.

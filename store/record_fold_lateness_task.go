@@ -41,7 +41,7 @@ func (f *fold) judgeTask(e procedure.Event, h handler) error {
 		return err
 	}
 	c.chargeHolders()
-	return nil
+	return c.judgeOwnTask()
 }
 
 func (c taskChange) judge() error {
@@ -84,13 +84,17 @@ func (c taskChange) judgeRepetition() error {
 	tasks, err := c.tasks.currentItems()
 	for _, it := range tasks {
 		earlier := &it.value
-		isSameWork := earlier.Stage == t.Stage && earlier.Round == t.Round-1 && earlier.Set == t.Set && earlier.Subject == t.Subject
-		if isSameWork && earlier.Missed != nil && givesMoreTime(t.Due, earlier.Missed.Due) {
+		if t.repeats(earlier) && earlier.Missed != nil && givesMoreTime(t.Due, earlier.Missed.Due) {
 			c.list()
 			break
 		}
 	}
 	return err
+}
+
+// repeats reports whether t is the next round of the same work.
+func (t *taskDoc) repeats(earlier *taskDoc) bool {
+	return earlier.Stage == t.Stage && earlier.Round == t.Round-1 && earlier.Set == t.Set && earlier.Subject == t.Subject
 }
 
 func givesMoreTime(due *time.Time, than time.Time) bool { return due == nil || due.After(than) }
@@ -113,6 +117,10 @@ func (c taskChange) judgeAnswer() error {
 	}
 	if !isConfirmed {
 		return nil
+	}
+	t.IsDayConfirmed = true
+	if err := c.excuseStoppedPeriods(t.Task); err != nil {
+		return err
 	}
 	return c.excuse(*due)
 }

@@ -115,6 +115,10 @@ func testAlterations(t *testing.T, b storetest.Bundle) {
 		{"a corrected day that stays late", correctDay(11), []record.Alteration{earlier}},
 		{"a corrected day that makes it timely", correctDay(9), []record.Alteration{earlier, moved}},
 		{"an extension in time", func(c dueCase) { c.clock(procedure.ClockRedated, 10, 1, 20) }, nil},
+		{"an extension by an operator who holds the task", func(c dueCase) {
+			c.on(2, procedure.TaskMoved, procedure.Moved{Task: c.task, How: procedure.ActTransfer, Holder: procedure.Holder{Unit: "XW-01", User: "ops"}})
+			c.extend(procedure.Actor{User: "ops", Unit: "XW-GV", Role: procedure.Operator}, 9, 20)
+		}, []record.Alteration{record.AlteredOwnDeadline}},
 		{"an extension afterwards", func(c dueCase) { c.clock(procedure.ClockRedated, 11, 1, 20) }, []record.Alteration{moved}},
 		{"a shorter period afterwards", func(c dueCase) { c.clock(procedure.ClockRedated, 14, 1, 8) }, nil},
 		{"a pause in time", pause(9), nil},

@@ -11,13 +11,14 @@ const (
 	AlteredByEarlierDay Alteration = "earlier_day"    // an answer names an earlier day (实际办理日期)
 	AlteredDeadline     Alteration = "deadline_moved" // a deadline was moved or lifted after it had passed
 	AlteredPayment      Alteration = "warned_payment" // the case has a WarnedPayment
+	AlteredOwnDeadline  Alteration = "own_deadline"   // a person has given more time to his own task
 )
 
 // Title returns the display name.
 func (a Alteration) Title() string {
 	return map[Alteration]string{
 		AlteredByCorrection: "有过更正", AlteredByEarlierDay: "补填过实际办理日期", AlteredDeadline: "超期以后改过期限",
-		AlteredPayment: "付款有疑点",
+		AlteredPayment: "付款有疑点", AlteredOwnDeadline: "自己推后过期限",
 	}[a]
 }
 

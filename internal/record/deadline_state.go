@@ -49,7 +49,15 @@ func (d Deadline) isMetOnEarlierDay(tasks []Task) bool {
 			return !t.HappenedOn.IsZero() && !t.HappenedOn.End().After(d.Deadline.Due)
 		}
 	}
-	return false
+	return slices.ContainsFunc(tasks, d.IsMetByEarlierDayOf)
+}
+
+// IsMetByEarlierDayOf reports whether the answer to t has stopped this period of the whole case, and names a day within it.
+func (d Deadline) IsMetByEarlierDayOf(t Task) bool {
+	if d.IsOfOneRound() || d.Stopped == nil || t.ClosedAt == nil || t.HappenedOn.IsZero() {
+		return false
+	}
+	return d.Stopped.Sub(*t.ClosedAt).Abs() < time.Hour && !t.HappenedOn.End().After(d.Deadline.Due)
 }
 
 // IsAwaitedBy reports whether w waits only for the deadline's period to pass, and not for people, such as voters, to act within it.

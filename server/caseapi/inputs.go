@@ -59,7 +59,7 @@ type CaseQuery struct {
 	Text    string              `query:"text" maxLength:"100" doc:"words in any order, each in the number, title, unit, applicant or the form's unrestricted fields"`
 	Sort    string              `query:"sort" enum:"due,started,changed" default:"due"`
 
-	Altered     string `query:"altered" enum:"corrected,earlier_day,deadline_moved,warned_payment" doc:"cases with a warned payment, with a correction, with an answer that names an earlier day, or with a deadline that was moved or lifted after it had passed"`
+	Altered     string `query:"altered" enum:"corrected,earlier_day,deadline_moved,warned_payment,own_deadline" doc:"cases with a warned payment, with a deadline that its own holder has moved, with a correction, with an answer that names an earlier day, or with a deadline that was moved or lifted after it had passed"`
 	AlteredFrom string `query:"altered_from" maxLength:"10" doc:"with altered: recorded on this day or later"`
 	AlteredTo   string `query:"altered_to" maxLength:"10" doc:"with altered: recorded on this day or earlier"`
 }

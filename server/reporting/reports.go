@@ -89,7 +89,7 @@ type MonthFigures struct {
 
 // AlteredFigure is the number of cases that were altered in one way in a period.
 type AlteredFigure struct {
-	How   string `json:"how" enum:"corrected,earlier_day,deadline_moved,warned_payment" doc:"the value of altered that lists these cases"`
+	How   string `json:"how" enum:"corrected,earlier_day,deadline_moved,warned_payment,own_deadline" doc:"the value of altered that lists these cases"`
 	Title string `json:"title"`
 	Cases int    `json:"cases"`
 }
@@ -172,7 +172,9 @@ func (s *Service) buildReport(ctx context.Context, in *reportInput) (Performance
 
 // alteredFigures counts the cases that were altered in f's period, for each way of altering them.
 func (s *Service) alteredFigures(ctx context.Context, scope record.Scope, f record.SpellFilter) (all []AlteredFigure, _ error) {
-	for _, how := range []record.Alteration{record.AlteredByCorrection, record.AlteredByEarlierDay, record.AlteredDeadline, record.AlteredPayment} {
+	for _, how := range []record.Alteration{
+		record.AlteredByCorrection, record.AlteredByEarlierDay, record.AlteredDeadline, record.AlteredPayment, record.AlteredOwnDeadline,
+	} {
 		altered := record.AlterationFilter{How: how, From: f.From, To: f.To}
 		n, err := s.Reader.CountAlteredCases(ctx, scope, record.CaseFilter{Kind: f.Kind, Area: f.Unit, Altered: altered})
 		if err != nil {

@@ -123,7 +123,7 @@ func (b *Book) Add(e Entry, l Limits, today calendar.Date) (next *Book, added bo
 		e.Warnings = slices.Concat(e.Warnings, b.acceptanceDoubts(*given.Acceptance), b.overrulingDoubts(e))
 	}
 	if e.Payment != nil {
-		e.Warnings = slices.Concat(e.Warnings, b.payeeDoubts(*e.Payment))
+		e.Warnings = slices.Concat(e.Warnings, b.payeeDoubts(*e.Payment), b.earlierDayDoubts(e))
 	}
 	if e.WriteOff != nil {
 		e.Warnings = slices.Concat(e.Warnings, b.writeOffDoubts())

@@ -53,6 +53,7 @@ type lateness struct {
 func (b *Book) applyWithLateness(e Entry) {
 	before := slices.Clone(b.Stages)
 	for i := range before {
+		before[i].Items = slices.Clone(before[i].Items)
 		if !b.isPayable(i) {
 			before[i].PayBy = calendar.Date{}
 		}
@@ -63,7 +64,7 @@ func (b *Book) applyWithLateness(e Entry) {
 	b.apply(e)
 	b.setOffAdvance(e.Seq)
 	b.kept = append(b.kept, e.Kept...)
-	b.followLatePayments(e)
+	b.followLateEntries(e)
 	for i, s := range b.Stages {
 		var was Stage
 		if i < len(before) {
@@ -80,11 +81,11 @@ func (b *Book) applyWithLateness(e Entry) {
 	}
 }
 
-// followLatePayments takes back a late payment that is reversed on the day of its entry or by a confirmed correction. Any other stays
-// missed, until the head agrees to the timely payment that replaces it.
-func (b *Book) followLatePayments(e Entry) {
+// followLateEntries takes back a late payment or acceptance that is reversed on the day of its entry or by a confirmed correction.
+// Any other payment stays late until the head agrees to the timely payment that replaces it.
+func (b *Book) followLateEntries(e Entry) {
 	switch subject := b.Subject(e); {
-	case e.Undo != nil && subject.Payment != nil:
+	case e.Undo != nil && (subject.Payment != nil || subject.Acceptance != nil):
 		if calendar.DateOf(subject.At) == calendar.DateOf(e.At) || e.By == procedure.SystemEngine {
 			b.missed = slices.DeleteFunc(b.missed, func(m missedDay) bool { return m.seq == subject.Seq })
 		}
@@ -100,11 +101,33 @@ func (b *Book) followLatePayments(e Entry) {
 	}
 }
 
-// judgeWorkDay notes a milestone that gets a later day after its own has passed.
+// judgeWorkDay notes an overdue milestone that gets a later day, is voided, or is accepted after its day. A case judges its own
+// acceptances, and a milestone that was entered after its day has never been shown as due.
 func (b *Book) judgeWorkDay(e Entry, milestone int, was Stage) {
-	if !was.Due.IsZero() && was.Due.Before(calendar.DateOf(e.At)) && b.Stages[milestone-1].Due.After(was.Due) {
+	if was.Due.IsZero() || !was.Due.Before(calendar.DateOf(e.At)) {
+		return
+	}
+	wasAwaited := !was.Settled() && !calendar.DateOf(b.Entries[was.seq-1].At).After(was.Due)
+	isVoided := e.Void != nil && e.By != procedure.SystemEngine
+	isAcceptedLate := b.Case == "" && e.Acceptance != nil && e.Acceptance.Milestone == milestone && e.Acceptance.Day.After(was.Due)
+	if b.Stages[milestone-1].Due.After(was.Due) || wasAwaited && (isVoided || isAcceptedLate) {
 		b.missed = append(b.missed, missedDay{milestoneDay: milestoneDay{milestone, was.Due}, seq: e.Seq, isWork: true})
 	}
+}
+
+// earlierDayDoubts warns of a payment that the book has shown as overdue, and that is timely only by the day which its entry names.
+func (b *Book) earlierDayDoubts(e Entry) []procedure.Finding {
+	p := e.Payment
+	day := b.Stages[p.Milestone-1].PayBy
+	wasAwaited := !calendar.DateOf(b.setBy[milestoneDay{p.Milestone, day}].At).After(day)
+	wasEnteredInTime := func(o Entry) bool {
+		return o.Payment != nil && o.Payment.Day == p.Day && !calendar.DateOf(o.At).After(day)
+	}
+	if !wasAwaited || slices.ContainsFunc(b.Entries, wasEnteredInTime) || p.Day.After(day) || !calendar.DateOf(e.At).After(day) {
+		return nil
+	}
+	text := fmt.Sprintf("付款期限%s过了以后才登记，填的支付日期是%s，请对照付款凭证核对", day.Long(), p.Day.Long())
+	return []procedure.Finding{{Level: procedure.Warn, Code: CodeDay, Message: text}}
 }
 
 // judgePayDay notes a payment that is late, and keeps a day that e takes away or postpones.
@@ -233,7 +256,7 @@ func (b *Book) DescribeMissed() (list []string) {
 		told = append(told, m.milestoneDay)
 		duty := "支付"
 		if m.isWork {
-			duty = "完成"
+			duty = "完成并验收"
 		}
 		list = append(list, fmt.Sprintf("“%s”应在%s以前%s，第 %d 笔%s时已经逾期。", b.Stages[m.milestone-1].Name, m.day.Long(), duty, m.seq, e.What()))
 	}

@@ -13,6 +13,7 @@ import (
 func TestAPaymentKeepsItsDay(t *testing.T) {
 	t.Parallel()
 	start, terms := day(t, "2027-12-01"), care(t)
+	terms.Case = "XW-CG-2026-001"
 	at := func(n int, e Entry) Entry {
 		e.At = start.AddDays(n).Start()
 		return e
@@ -69,5 +70,29 @@ func TestAPaymentKeepsItsDay(t *testing.T) {
 			awaited := procedure.First(entries, func(e Entry) bool { return b.AwaitsReview(e.Seq) })
 			assert.ErrorContains(t, b.checkReview(Entry{Review: &Review{Seq: awaited.Seq, Approved: true}}), "街道负责人或者区政府办", name)
 		}
+	}
+}
+
+func TestOverdueWorkStaysOnRecord(t *testing.T) {
+	t.Parallel()
+	terms := care(t)
+	terms.Case = ""
+	due := terms.Milestones[0].Due
+	accept := func(n int) Entry { return on(due.AddDays(n), accepted(t, 1, Judged{Item: 1, Verdict: Passed})) }
+	for name, c := range map[string]struct {
+		registered, entered int // days after the milestone's
+		entry               Entry
+		wasLate             bool
+	}{
+		"voided in time":        {-9, 0, Entry{Void: &Void{}}, false},
+		"voided afterwards":     {-9, 1, Entry{Void: &Void{}}, true},
+		"accepted in time":      {-9, 1, accept(0), false},
+		"accepted afterwards":   {-9, 1, accept(1), true},
+		"registered afterwards": {1, 1, accept(1), false},
+	} {
+		c.entry.Seq, c.entry.At = 2, due.AddDays(c.entered).Start()
+		b, err := Fold([]Entry{{Seq: 1, Agreed: &terms, At: due.AddDays(c.registered).Start()}, c.entry})
+		require.NoError(t, err)
+		assert.Equal(t, c.wasLate, b.Summary("").WasLate, name)
 	}
 }

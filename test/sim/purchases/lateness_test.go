@@ -44,6 +44,7 @@ func TestLateness_APaymentKeepsItsDayUntilTheHeadAgrees(t *testing.T) {
 		require.Contains(t, string(s.w.Auditor.Get("/cases?altered=deadline_moved").Must().Body), c.Number)
 
 		head, review := s.w.Actor(s.street, procedure.StreetHead), sim.Object{"seq": 4, "approved": true}
+		require.Equal(t, []string{"复核推后的付款期限"}, dutyTitles(head))
 		require.Contains(t, string(head.Get("/contracts/reviews").Must().Body), "HT-7")
 		require.Equal(t, 403, s.enter(s.w.Appoint(s.street, procedure.StreetOffice), c, "review", review).Status)
 		s.enter(head, c, "review", review).Must()

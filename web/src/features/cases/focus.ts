@@ -22,6 +22,7 @@ export const alterationTitles = {
   earlier_day: "补填过实际办理日期",
   deadline_moved: "超期以后改过期限",
   warned_payment: "付款有疑点",
+  own_deadline: "自己推后过期限",
 } as const;
 
 export const alterations = Object.keys(alterationTitles) as (keyof typeof alterationTitles)[];

@@ -74,10 +74,11 @@ func (s *Service) Detail(ctx context.Context, number string, current bool) (_ *C
 	for _, w := range waits {
 		waitsFor[w.What] = append(waitsFor[w.What], w)
 	}
+	datedBack := procedure.Filter(m.Tasks, func(t record.Task) bool { return !t.HappenedOn.IsZero() }) // they may have met a total period
 	for _, deadline := range m.deadlines {
 		deadline.Deadline.Ledger = nil
 		v := s.deadlineView(deadline, cal)
-		v.StateName = deadline.StateName(slices.Concat(waitsFor[deadline.Clock], waitsFor[""]), tasksOn[deadline.Clock], m.now)
+		v.StateName = deadline.StateName(slices.Concat(waitsFor[deadline.Clock], waitsFor[""]), slices.Concat(datedBack, tasksOn[deadline.Clock]), m.now)
 		d.Deadlines = append(d.Deadlines, v)
 	}
 	if err := s.rewordChildWaits(ctx, waits); err != nil {

@@ -127,7 +127,7 @@ func (b *Book) earlierDayDoubts(e Entry) []procedure.Finding {
 		return nil
 	}
 	text := fmt.Sprintf("付款期限%s过了以后才登记，填的支付日期是%s，请对照付款凭证核对", day.Long(), p.Day.Long())
-	return []procedure.Finding{{Level: procedure.Warn, Code: CodeDay, Message: text}}
+	return []procedure.Finding{{Level: procedure.Warn, Code: CodeDay, Message: text, Doubt: true}}
 }
 
 // judgePayDay notes a payment that is late, and keeps a day that e takes away or postpones.

@@ -36,7 +36,7 @@ func testInterventions(t *testing.T, b storetest.Bundle) {
 	abandoned := storetest.NewScript("C")
 	abandoned.Add(procedure.CaseClosed, storetest.Officer, "", procedure.Closed{Outcome: procedure.Outcome{State: procedure.Terminated}})
 	for range 2 {
-		require.NoError(t, b.AppendAbandonment(t.Context(), "C", abandoned.Events, record.RepairRequest{ID: "c", Reason: "损坏", SecondPerson: "示例-督"}))
+		require.NoError(t, b.AppendAbandonment(t.Context(), "C", abandoned.Events, record.RepairRequest{ID: "end-C", Reason: "损坏", SecondPerson: "示例-督"}))
 	}
 
 	require.Equal(t, []string{"终止办件 A 理由:→重复 复核人:→没有经过复核", "终止办件 B 理由:→重复 复核人:→示例-督", "终止办件 C 理由:→损坏 复核人:→示例-督"},

@@ -244,7 +244,7 @@ func (d Snapshot) checkTakeBack(t TaskSnapshot, by Actor) *Error {
 	}
 	switch {
 	case !t.Stage.CanTakeBack:
-		return Errorf(Conflict, "take_back.binding", "「%s」已经结束，答复已经生效，不能撤回。", t.Stage.Title)
+		return Errorf(Conflict, "take_back.binding", "「%s」已经结束，答复已经生效，不能撤回。要重办的，请现在的办理人退回，或者联系运行监控。", t.Stage.Title)
 	case d.Passed(t):
 		return Errorf(Conflict, "take_back.late", "办件已经走到后面的环节，不能撤回。")
 	}

@@ -41,8 +41,7 @@ func (l *lot) RunItems(_ context.Context, id string, n int, beat func() bool) (b
 
 func carry(t *testing.T, l *lot) *testsuite.TestWorkflowEnvironment {
 	t.Helper()
-	var suite testsuite.WorkflowTestSuite
-	env := suite.NewTestWorkflowEnvironment()
+	env := newEnvironment()
 	l.now = env.Now
 	env.RegisterWorkflowWithOptions(Batch, workflow.RegisterOptions{Name: BatchWorkflow})
 	env.RegisterActivity(&activities.Batches{Runner: l})

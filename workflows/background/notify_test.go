@@ -57,8 +57,7 @@ type town struct {
 
 func newTown(t *testing.T, down time.Duration) *town {
 	t.Helper()
-	var suite testsuite.WorkflowTestSuite
-	env := suite.NewTestWorkflowEnvironment()
+	env := newEnvironment()
 	env.SetTestTimeout(2 * time.Minute)
 	env.SetStartTime(storetest.Now)
 	s := storetest.Open(t)

@@ -44,9 +44,8 @@ type lookout struct {
 
 func newLookout(t *testing.T) *lookout {
 	t.Helper()
-	var suite testsuite.WorkflowTestSuite
 	nothing := func() ([]standstill.Finding, error) { return nil, nil }
-	l := &lookout{Store: storetest.Open(t), env: suite.NewTestWorkflowEnvironment(), late: nothing, silent: nothing}
+	l := &lookout{Store: storetest.Open(t), env: newEnvironment(), late: nothing, silent: nothing}
 	l.env.SetStartTime(storetest.Now)
 	ctx := t.Context()
 	require.NoError(t, l.SaveUnit(ctx, record.Unit{Code: "XW", Name: "星梧区", Level: procedure.District, Path: "/XW/"}))

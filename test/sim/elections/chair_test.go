@@ -30,7 +30,7 @@ func TestNewChair_GetsTheTasksOnceThePostHasFollowed(t *testing.T) {
 			require.NoError(t, w.Engine.Run(background.Housekeeping))
 			w.RunPeriodicWork()
 		}
-		require.Equal(t, 1, strings.Count(string(w.Admin.Get("/me/messages").Must().Body), "主甲已经当选，还没有任职"))
+		require.Equal(t, 1, strings.Count(string(w.Admin.Get("/me/messages").Must().Body), "换届以后调整岗位"))
 
 		e.to("2026-11-25")
 		post, isListed := findDueDirector(w, scriptedCommunity)

@@ -180,7 +180,7 @@ func (e *scriptedElection) finishShortByElection(day string, came int) {
 	e.sheet("会场", came, came, map[string]int{"委丙": came - 15, "委丁": 15})
 	e.W.Observe()
 	e.do(e.witness, "witness", "agree", nil)
-	e.paper("report", "&id=1", "各人的反对、弃权没有录入的")
+	e.paper("report", "&id=1", "反对、弃权栏的“—”是没有录入")
 	e.do(e.street, "review", "agree", nil)
 	e.W.Observe()
 	require.Equal(e.t, procedure.Completed, e.Case.Case.State)

@@ -141,6 +141,7 @@ func TestBallotAndFilingInvariantsNoticeFaults(t *testing.T) {
 			other := *p
 			other.printLetters()
 		})
+		p.printLetters() // so that the model knows that they are printed, and does not look for the duty
 		w.PlayOut()
 
 		// The vote has closed, so the program refuses each of these ballots.

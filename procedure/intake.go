@@ -54,7 +54,7 @@ type Intake struct {
 	// RefusedAnswers returns the answers of an open stage that records outside the case forbid now, such as another case or a supplier's
 	// letter. Each has the reason and what to do instead.
 	RefusedAnswers func(ctx context.Context, number, stage string, now time.Time) (map[Answer]*Error, error)
-	// RefuseWithdrawal returns why the form of an open case keeps its applicant from withdrawing it now, or nil.
+	// RefuseWithdrawal returns why the applicant of an open case cannot withdraw it now, or nil.
 	RefuseWithdrawal func(ctx context.Context, number string, filed time.Time, d Snapshot) (*Error, error)
 	// Recheck returns, for an open stage, what has changed outside the case since its application was checked. A blocking finding
 	// refuses the answer Agree.

@@ -14,7 +14,7 @@ import (
 const lateDutiesPage = "/desk?tab=overdue"
 
 // DutyMessages returns the messages of the level that a duty has reached, as the timers of a task would cause them. Their sources
-// name the duty, its deadline and the level, so that the outbox drops repeats. The digests take it from there.
+// name the duty, its deadline and the level, so that the outbox drops repeats. Later reminders are in the digests.
 func DutyMessages(d awaited.Duty, cal *calendar.Calendar, now time.Time) (list []Message) {
 	if d.IsSuspended() {
 		return nil
@@ -27,7 +27,7 @@ func DutyMessages(d awaited.Duty, cal *calendar.Calendar, now time.Time) (list [
 	add := func(kind Kind, to procedure.Holder) {
 		m.Kind = kind
 		m.To = to
-		m.Source = dutySource("duty/"+d.Key, m.Day, kind)
+		m.Source = dutySource(d.Cause(), m.Day, kind)
 		list = append(list, m)
 	}
 	rung := d.Rung(cal, now)
@@ -83,7 +83,7 @@ func chooseDutyKind(d awaited.Duty, rung procedure.Rung) Kind {
 
 func dutySource(cause, day string, kind Kind) string { return cause + "." + day + "." + string(kind) }
 
-// ReportSources returns the Message.Source of what may belong into m.Reports.
+// ReportSources returns the Message.Source of every message that m.Reports can hold.
 func (m DigestInput) ReportSources() []string {
 	sources := m.weeklySources()
 	for _, i := range m.Items {

@@ -58,7 +58,7 @@ func classifyDuty(d awaited.Duty, now time.Time) Kind {
 
 func newDutyFinding(d awaited.Duty, kind Kind, now time.Time) Finding {
 	holder := d.Holders[0]
-	f := Finding{Cause: "duty/" + d.Key, Court: describeHolder(holder), Unit: holder.Unit, Facts: map[string]string{FactDuty: d.Key, "title": d.Title}}
+	f := Finding{Cause: d.Cause(), Court: describeHolder(holder), Unit: holder.Unit, Facts: map[string]string{FactDuty: d.Key, "title": d.Title}}
 	what := fmt.Sprintf("「%s」的「%s」", d.Matter, d.Title)
 	if d.Case.Number != "" {
 		f.Cases = []Affected{{Number: d.Case.Number, Title: d.Case.Title}}

@@ -3,6 +3,7 @@ package opsapi
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"math"
 	"path"
@@ -25,27 +26,26 @@ func (s *Service) dutySources() []awaited.DutySource {
 	}
 }
 
-// listProposalDuties returns a duty for each proposal that waits for a second person.
-func (s *Service) listProposalDuties(ctx context.Context, _ awaited.DutyFilter) (duties []awaited.Duty, _ error) {
+// listProposalDuties returns a duty for each proposal that waits for a second person. One that cannot be read hides no other.
+func (s *Service) listProposalDuties(ctx context.Context, _ awaited.DutyFilter) (duties []awaited.Duty, failure error) {
 	pending, err := s.Proposals.Proposals(ctx, "/", ops.Pending, "", math.MaxInt32)
 	if err != nil {
 		return nil, err
 	}
 	for _, p := range pending {
 		hasLapsed, err := s.hasLapsed(ctx, p)
-		if err != nil {
-			return nil, err
-		}
-		if hasLapsed {
+		if err != nil || hasLapsed {
+			failure = errors.Join(failure, err)
 			continue
 		}
 		d, err := s.newProposalDuty(ctx, p)
 		if err != nil {
-			return nil, err
+			failure = errors.Join(failure, err)
+			continue
 		}
 		duties = append(duties, d)
 	}
-	return duties, nil
+	return duties, failure
 }
 
 // newProposalDuty returns the duty of those whom checkDecider lets decide a proposal.

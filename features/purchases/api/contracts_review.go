@@ -149,11 +149,6 @@ func (s *Service) listReviewers(ctx context.Context, b *contracts.Book, seq int)
 	if !b.NeedsHead(seq) {
 		return procedure.Map(budgetReviewerRoles, func(r procedure.Role) procedure.Holder { return procedure.Holder{Unit: b.Unit, Role: r} }), nil
 	}
-	return s.contractReviewers(ctx, b, seq)
-}
-
-// contractReviewers returns the posts that are asked to review a contract or a supplement.
-func (s *Service) contractReviewers(ctx context.Context, b *contracts.Book, seq int) ([]procedure.Holder, error) {
 	return s.findReviewersOf(ctx, b, b.Entries[seq-1].By)
 }
 

@@ -2,6 +2,7 @@ package api
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"net/url"
 	"slices"
@@ -52,7 +53,7 @@ func (s *Service) loadRunningContracts(ctx context.Context, number string, f awa
 }
 
 // listContractDuties returns the duties under the contracts of a case, or with "" of all, that f asks for.
-func (s *Service) listContractDuties(ctx context.Context, number string, f awaited.DutyFilter) (duties []awaited.Duty, _ error) {
+func (s *Service) listContractDuties(ctx context.Context, number string, f awaited.DutyFilter) (duties []awaited.Duty, failure error) {
 	running, err := s.loadRunningContracts(ctx, number, f)
 	if err != nil {
 		return nil, err
@@ -67,12 +68,10 @@ func (s *Service) listContractDuties(ctx context.Context, number string, f await
 			reminderDays[c.book.Unit] = limits.Remind
 		}
 		found, err := s.listDutiesUnder(ctx, c, reminderDays[c.book.Unit])
-		if err != nil {
-			return nil, err
-		}
+		failure = errors.Join(failure, err) // one contract must not hide the payments under the others
 		duties = append(duties, found...)
 	}
-	return duties, nil
+	return duties, failure
 }
 
 // listDutiesUnder returns the duties under one contract. Of one that cannot be performed, only its removal is owed.
@@ -141,7 +140,7 @@ func (s *Service) newObligationDuty(ctx context.Context, c runningContract, o co
 		d.Payment = &awaited.Payment{Fen: o.Fen}
 	}
 	if o.Kind == contracts.ToPay || o.Kind == contracts.ToRefund {
-		d.Payment.Payee = c.book.Provider.Label()
+		d.Payment = &awaited.Payment{Fen: o.Fen, Payee: c.book.Provider.Label()}
 		d.Pressing = c.book.Channel != rules.Grant // the law sets no day for a grant
 		units, err := s.Access.Units(ctx)
 		if err != nil {

@@ -80,6 +80,9 @@ func (p Planner) ExpectedDay(since time.Time) calendar.Date {
 	return p.withDefaultPeriod(Item{Since: since}, PeriodFigure).Day
 }
 
+// Cause identifies the duty in messages, digests and incidents.
+func (d Duty) Cause() string { return "duty/" + d.Key }
+
 // IsLate reports whether somebody waits for the duty, and its day has passed.
 func (d Duty) IsLate(now time.Time) bool { return !d.Optional && !now.Before(d.Day.End()) }
 
@@ -123,7 +126,7 @@ func (d Duty) Card(cal *calendar.Calendar, now time.Time) string {
 // Items returns the duty as digests and detectors read it, once for each holder.
 func (d Duty) Items() []Item {
 	item := newCaseItem(d.Case, Owed, d.Since).withExpectedDay(d.Day)
-	item.Cause = "duty/" + d.Key
+	item.Cause = d.Cause()
 	item.CaseTitle = d.Matter
 	item.Title = d.Title
 	item.Does = "办理"

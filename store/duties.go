@@ -23,7 +23,7 @@ func (r *Reader) PlanDuties(ctx context.Context, duties []awaited.Duty, day stri
 	e := r.newExpectations()
 	for i, d := range duties {
 		holder := d.Holders[0]
-		if !d.Confidential {
+		if !d.Unreported {
 			duties[i].Superior = posts.Superior(holder, procedure.Seat{}, holder.Unit)
 		}
 		if !d.Day.IsZero() || d.Optional {

@@ -20,7 +20,7 @@ func testDutiesInDigests(t *testing.T, b storetest.Bundle) {
 	holders := []procedure.Holder{firstDirector}
 	duties := []awaited.Duty{
 		{Key: "a", Title: "复核", Matter: "甲", Holders: holders, Except: []string{"yin"}, Since: september(1).Start()},
-		{Key: "b", Title: "复核", Matter: "乙", Holders: holders, Except: []string{"yin"}, Day: september(15), Confidential: true},
+		{Key: "b", Title: "复核", Matter: "乙", Holders: holders, Except: []string{"yin"}, Day: september(15), Unreported: true},
 	}
 	require.NoError(t, b.Reader().PlanDuties(t.Context(), duties, "2026-09-01"))
 	recused := func(_ context.Context, numbers []string) (map[string][]string, error) {

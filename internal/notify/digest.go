@@ -258,7 +258,7 @@ func (m DigestInput) weeklyDigests() []Message {
 // superiors returns the people to notify that an item is late: the holders of its superior post or, if there are none, the operators.
 // People who hold the item themselves are left out of both groups.
 func (m DigestInput) superiors(i awaited.Item) []Person {
-	if i.Confidential {
+	if i.Unreported {
 		return nil
 	}
 	holders := m.People(toHolder(i))

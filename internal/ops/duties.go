@@ -44,7 +44,7 @@ func hasCause(found []Finding, cause string) bool {
 // classifyDuty returns the kind of incident that a duty is, or "".
 func classifyDuty(d awaited.Duty, now time.Time) Kind {
 	switch {
-	case d.Confidential:
+	case d.Unreported:
 		return ""
 	case d.Vacant:
 		return Unmanned

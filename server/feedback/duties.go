@@ -30,7 +30,7 @@ func (s *Service) listDuties(ctx context.Context, _ awaited.DutyFilter) (duties 
 			duties = append(duties, awaited.Duty{
 				Key: "feedback/" + f.ID, Title: "答复", Matter: "投诉建议 " + f.ID, Page: "/feedback?tab=waiting",
 				Holders: procedure.Map(readers, asHolder), Except: []string{f.User, f.About},
-				Since: f.At, Day: calendar.DateOf(f.At).AddDays(answerDays), Announced: true, Confidential: true,
+				Since: f.At, Day: calendar.DateOf(f.At).AddDays(answerDays), Announced: true, Unreported: true,
 			})
 		}
 	}

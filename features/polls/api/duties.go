@@ -139,7 +139,7 @@ func (h *Handlers) listEntryDuties(ctx context.Context, kase record.Case, p ball
 			Page: r.page(p.Number), Holders: []procedure.Holder{{Unit: p.Unit, User: r.of.ID, UserName: r.of.Name}},
 			Since: since, Day: chooseEntryDay(p, since, tasks), Announced: true, Task: procedure.First(tasks, asksHim).ID,
 		}
-		d.Confidential = len(tasks) > 0 && d.Task == "" // the delay is reported once, as that of the task
+		d.Unreported = len(tasks) > 0 && d.Task == "" // the delay is reported once, as that of the task
 		if slices.ContainsFunc(r.sheets, func(s ballot.Sheet) bool { return s.State == ballot.SheetDifferent }) {
 			d.Title = "核对两遍不一致的票，再录一遍"
 		}

@@ -34,6 +34,7 @@ func (s *Service) loadRunningContracts(ctx context.Context, number string, f awa
 	for _, summary := range procedure.Filter(unfinished, func(c contracts.Summary) bool { return f.Includes(c.Unit) }) {
 		book, err := s.Contracts.Contract(ctx, summary.ID)
 		if procedure.AsError(err) != nil {
+			s.Logger.WarnContext(ctx, "the duties of an unreadable contract are left out", "contract", summary.ID, "error", err)
 			continue
 		}
 		if err != nil {

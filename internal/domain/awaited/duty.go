@@ -37,10 +37,10 @@ type Duty struct {
 	// RemindOn is the day of the one reminder before the deadline. If it is zero, that is the day of the yellow card.
 	RemindOn calendar.Date
 
-	Pressing     bool // see Item.Pressing
-	Announced    bool // its holders learn of it in another way, so it needs no first message
-	Optional     bool // nobody waits for it: it is only listed on the desk
-	Confidential bool // only its holders hear of it: it is neither escalated nor shown in 运行监控
+	Pressing   bool // see Item.Pressing
+	Announced  bool // its holders learn of it in another way, so it needs no first message
+	Optional   bool // nobody waits for it: it is only listed on the desk
+	Unreported bool // only its holders hear of it: it is neither escalated nor shown in 运行监控
 
 	// A source leaves these empty.
 	Superior procedure.Holder
@@ -134,7 +134,7 @@ func (d Duty) Items() []Item {
 	item.Deadline = d.HasDeadline
 	item.Pressing = d.Pressing
 	item.Except = d.Except
-	item.Confidential = d.Confidential
+	item.Unreported = d.Unreported
 	if !d.IsSuspended() {
 		item.Obstacle = ""
 	}

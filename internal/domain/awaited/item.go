@@ -64,8 +64,8 @@ type Item struct {
 	Receipt       bool // its task only acknowledges a case that is in force, so it holds nothing up
 
 	// These are those of a Duty.
-	Except       []string
-	Confidential bool
+	Except     []string
+	Unreported bool
 
 	Since    time.Time
 	Day      calendar.Date // the last day

@@ -4,7 +4,7 @@ import { EmptyState } from "../../components/Loaded";
 import { LoadedPages } from "../../components/LoadedList";
 import { PageHead } from "../../components/PageHead";
 import { useFilters } from "../../components/useFilters";
-import { useWaitingFeedback } from "../../components/useWaitingFeedback";
+import { useWaitingFeedback } from "./useWaitingFeedback";
 import { type Feedback, type Tab, useFeedback } from "./api";
 import { FeedbackItem } from "./FeedbackItem";
 import { AnswerForm, WriteForm } from "./forms";

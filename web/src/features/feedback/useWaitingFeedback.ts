@@ -1,7 +1,7 @@
 import { useQuery } from "@tanstack/react-query";
-import { api, data } from "../api/client";
-import { keys } from "../api/keys";
-import { useMe } from "../app/session";
+import { api, data } from "../../api/client";
+import { keys } from "../../api/keys";
+import { useMe } from "../../app/session";
 
 /** Whether the user holds a post that answers complaints and suggestions, and how many wait. */
 export function useWaitingFeedback(): { answers: boolean; waiting: number } {

@@ -17,7 +17,7 @@ import (
 
 // keys are what a line of a log may say. None of them holds a person, or what a person has written: who adds one answers for it.
 var keys = []string{
-	"activity", "attempt", "batch", "bytes", "case", "clock", "columns", "command", "error", "file", "from", "incident", "job", "kept_until", "kind", "method", "ok", "part", "poll",
+	"activity", "attempt", "batch", "bytes", "case", "clock", "columns", "command", "contract", "done", "error", "file", "from", "incident", "job", "kept_until", "kind", "method", "ok", "part", "poll",
 	"proxy", "reference", "remedy", "route", "skipped", "source", "status", "to", "took", "version",
 }
 

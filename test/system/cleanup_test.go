@@ -88,6 +88,7 @@ func TestAPollOfAnEndedCaseIsVoidedAtTheStart(t *testing.T) {
 	t.Parallel()
 	dir, k := openKept(t, oldestData)
 	data := filepath.Join(dir, "data")
+	up(t, nil, data, "--demo").stopCleanly(t) // the first start writes the case's row anew from its events
 	execOn(t, filepath.Join(data, "gongzhi.db"), "UPDATE cases SET state = 'terminated' WHERE number = $1", k.Cases["voting"])
 	requireVoid(t, newTown(up(t, nil, data, "--demo").url, demo.Password), k.Cases["voting"], k.Codes[0])
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/notify"
+	"gongzhi/calendar"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
@@ -75,6 +76,12 @@ func TestNobodyIsToldOfHisOwnAct(t *testing.T) {
 	s.now = s.now.Add(time.Hour)
 	require.Empty(t, excepted(procedure.TaskOpened, procedure.SystemEngine, procedure.Opened{}), "a period has ended since")
 	require.Equal(t, []string{"sun"}, excepted(procedure.CaseClosed, procedure.Actor{User: "sun"}, procedure.Closed{}))
+
+	confirmed := s.now.Add(-time.Second)
+	s.Tasks = append(s.Tasks,
+		record.Task{Seq: 8, State: record.TaskDone, ActorUser: "经办人", ClosedAt: &s.now, HappenedOn: calendar.DateOf(s.Case.StartedAt)},
+		record.Task{Seq: 9, State: record.TaskDone, ActorUser: "局长", ClosedAt: &confirmed, Stage: procedure.ConfirmationStage, Answer: procedure.Agree})
+	require.Equal(t, []string{"局长"}, excepted(procedure.TaskOpened, procedure.SystemEngine, procedure.Opened{}), "he has confirmed an earlier day")
 }
 
 func TestACorrectedOpinionGoesToThoseWhoRelyOnIt(t *testing.T) {

@@ -200,11 +200,21 @@ func (s CaseState) lastActors(e procedure.Event) []string {
 	if e.Actor != procedure.SystemEngine {
 		return nil
 	}
-	if t, found := s.lastAnswered(func(t record.Task) bool { return e.At.Sub(*t.ClosedAt) < ownActWithin }); found {
+	isRecentAct := func(t record.Task) bool { return e.At.Sub(*t.ClosedAt) < ownActWithin && !s.wasHeldBack(t) }
+	if t, found := s.lastAnswered(isRecentAct); found {
 		return []string{t.ActorUser}
 	}
 	if s.Case.Parent == "" && e.At.Sub(s.Case.StartedAt) < ownActWithin {
 		return []string{s.Case.Initiator}
 	}
 	return nil
+}
+
+// wasHeldBack reports whether the answer of t has waited for the confirmation of its earlier day. It then took effect by the
+// confirmer's act, perhaps days after its author's.
+func (s CaseState) wasHeldBack(t record.Task) bool {
+	return !t.HappenedOn.IsZero() && slices.ContainsFunc(s.Tasks, func(other record.Task) bool {
+		isConfirmed := other.Stage == procedure.ConfirmationStage && other.State == record.TaskDone && other.Answer == procedure.Agree
+		return isConfirmed && other.Seq > t.Seq && t.ClosedAt.Sub(*other.ClosedAt).Abs() < ownActWithin
+	})
 }

@@ -20,7 +20,7 @@ var (
 	forFlag   = flag.Duration("for", 0, "explore fresh seeds for so long")
 	seedsFlag = flag.Int("seeds", 0, "explore so many seeds")
 	fromFlag  = flag.Uint64("from", 0, "the first seed to explore; 0: a random one")
-	seedFlag  = flag.Uint64("seed", 0, "play one seed and print its steps")
+	seedFlag  = flag.Uint64("seed", 0, "play one seed and print its steps, and the record of a case that breaks a rule")
 	modelFlag = flag.String("model", "", "play only these models, separated by commas")
 	lossFlag  = flag.Int("losses", 0, "play each seed again, and lose the engine's data after so many of 100 steps")
 	mixedFlag = flag.Bool("mixed", false, "explore only the mixed seeds")
@@ -128,6 +128,9 @@ func TestExplore(t *testing.T) {
 			}
 			if *seedFlag != 0 {
 				t.Log("\n" + strings.Join(r.Steps, "\n"))
+				for _, v := range r.Violations {
+					t.Logf("the record of %s:\n%s", v.Case, strings.Join(r.Records[v.Case], "\n"))
+				}
 			}
 		}
 		if time.Since(logged) > progressInterval {

@@ -4,6 +4,7 @@ import (
 	"maps"
 
 	"gongzhi/internal/cases"
+	"gongzhi/procedure"
 )
 
 // earlierDayTaken counts the answers that were recorded with an earlier day.
@@ -38,7 +39,9 @@ func (c *Case) answerOnEarlierDay(t *Turn, offer cases.ActionView, body Object) 
 		}
 	} else {
 		w.Observe()
-		c.SettleCorrection(t.By, isTaken)
+		if c.TaskByID(t.Task.ID).DropCause != procedure.DropSilent { // a hearing that has ended waits for no confirmation
+			c.SettleCorrection(t.By, isTaken)
+		}
 	}
 	if isTaken() {
 		w.Coverage.Reach(earlierDayTaken)

@@ -16,6 +16,8 @@ import (
 type caseLateness struct {
 	// IsDerived says that every event has been judged. Earlier releases drop it when they write the row: see DeriveLateness.
 	IsDerived bool `json:"lateness_derived,omitempty"`
+	// Reconsidered is the last proposed correction that goes back only because a confirmer wants to decide again.
+	Reconsidered int64 `json:"reconsidered,omitempty"`
 	// MissedCount is the number of its tasks and periods that have missed a deadline.
 	MissedCount int `json:"missed_count,omitempty"`
 	// ExcusedAt is the time of an act whose consequences are now being recorded, and which may move passed deadlines.
@@ -56,11 +58,12 @@ func (f *fold) followExcuse(e procedure.Event) {
 }
 
 // isExcuse reports whether e is a confirmed correction, an operator's extension, a new calendar or the move of an election day. The
-// confirmers of a correction include the superior whenever it moves a passed deadline.
+// confirmers of a correction include the superior whenever it moves a passed deadline, unless one of them sends the case back.
 func (f *fold) isExcuse(e procedure.Event) bool {
 	switch e.Type {
 	case procedure.CaseCorrected:
-		return payloadOf[procedure.Corrected](e).Proposal != 0
+		proposal := payloadOf[procedure.Corrected](e).Proposal
+		return proposal != 0 && proposal != f.c.Reconsidered
 	case procedure.ClockRedated:
 		return e.Actor != procedure.SystemEngine
 	case procedure.TaskAnswered:

@@ -250,6 +250,9 @@ func foldTaskAnswered(f *fold, e procedure.Event, p procedure.Answered) error {
 	}
 	t.Disputed = disputedFields(e.Fields)
 	if pending := f.c.Correction; pending != nil && p.Stage == procedure.ConfirmationStage && p.Answer == procedure.Reconsider {
+		if !pending.Holds {
+			f.c.Reconsidered = pending.Seq
+		}
 		pending.Holds = true
 	}
 	f.putTaskSpell(t)

@@ -91,6 +91,14 @@ func listLatenessRoutes(t *testing.T, b storetest.Bundle) []latenessRoute {
 			c.on(12, procedure.TaskRedated, procedure.Redated{Task: c.task, Due: &planned.Due})
 		}},
 		{"a confirmed correction", false, 0, corrects(1, 12)},
+		{"a correction whose confirmer decides again", true, 1, func(c dueCase) {
+			c.on(12, procedure.CorrectionProposed, procedure.Proposal{})
+			c.submitFor(t, b)
+			proposal, task, stage := int64(len(c.Events)), c.Number+".90", procedure.ConfirmationStage
+			c.on(12, procedure.TaskOpened, procedure.Opened{Task: task, Stage: stage, Round: 1, Holder: storetest.StreetA})
+			c.on(12, procedure.TaskAnswered, procedure.Answered{Task: task, Stage: stage, Round: 1, Answer: procedure.Reconsider})
+			corrects(proposal, 12)(c)
+		}},
 		{"a correction alone", true, 1, corrects(0, 12)},
 		{"a new period a day after a correction", true, 1, corrects(1, 13)},
 		{"a correction of the new period", true, 1, func(c dueCase) {

@@ -42,7 +42,8 @@ func (a *effectsAudit) checkDeadlines(made *change) {
 		// Whoever fills a vacant post gets a deadline of his own.
 		wasLate := was.Late || was.State == record.TaskOpen && !was.Unmanned && !made.proposal.At.Before(*was.Due)
 		isTimely := isOpen && now.Due.After(*was.Due) || now.State == record.TaskDone && !now.Late
-		if wasLate && isTimely && !a.hasSuperiorConfirmed(made) {
+		staysLate := a.TaskByID(was.ID).Missed != nil // the work that remains may get a new period
+		if wasLate && isTimely && !staysLate && !a.hasSuperiorConfirmed(made) {
 			a.Failf("time.late", "%s was due at %s, and %s has moved that without the superior", was.Title, FormatMoment(*was.Due),
 				made.proposal.Actor.Title())
 		}

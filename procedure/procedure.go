@@ -142,6 +142,8 @@ type FieldRules struct {
 	MoneyInputs []string `json:"-"`
 	// AmountSources has, for each computed amount, the typed fields from which it follows.
 	AmountSources map[string][]string `json:"-"`
+	// PeriodicStages are the stages of a definition that are repeated in each period.
+	PeriodicStages []string `json:"-"`
 	// Tables keep the fields that are filled in for each unit or period.
 	Tables []Table `json:"-"`
 }

@@ -176,6 +176,15 @@ func (s *Service) loadFrom(ctx context.Context, desk record.Desk) (m Loaded, err
 	return m, err
 }
 
+// loadUnscoped loads a case with its current tasks, whether or not the user sees it. It sets no principal.
+func (s *Service) loadUnscoped(ctx context.Context, number string) (Loaded, error) {
+	desk, err := s.Reader.CurrentDesk(ctx, access.Everything, number)
+	if err != nil {
+		return Loaded{}, err
+	}
+	return s.loadFrom(ctx, desk)
+}
+
 // lazyForm returns a function that reads a case's form at its first call. Most procedures do not need it to load a case.
 func (s *Service) lazyForm(ctx context.Context, number string) func() (json.RawMessage, error) {
 	return sync.OnceValues(func() (json.RawMessage, error) { return s.Reader.CaseForm(ctx, number) })

@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"slices"
 
-	"gongzhi/internal/access"
 	"gongzhi/internal/domain/money"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -26,11 +25,7 @@ func (s *Service) loadMoneyEvents(ctx context.Context, c record.Case) ([]procedu
 
 // MoneyApprovers returns who has approved the money of a case or, if it has none of its own, of its parent. It checks no scope.
 func (s *Service) MoneyApprovers(ctx context.Context, number string) ([]procedure.Actor, error) {
-	desk, err := s.Reader.CurrentDesk(ctx, access.Everything, number)
-	if err != nil {
-		return nil, err
-	}
-	m, err := s.loadFrom(ctx, desk)
+	m, err := s.loadUnscoped(ctx, number)
 	if err != nil {
 		return nil, err
 	}

@@ -166,6 +166,10 @@ func TestEffectsOnTheWayAreWarnedOf(t *testing.T) {
 		"the tier reads the total":      {summed, []Line{first(), when(head(), Test{Of: "total", MoreThan: &limit}), pay()}, ""},
 
 		"the tier reads an estimate": {spent("claim", ""), []Line{when(head(), over(limit)), claim(), first(), pay()}, "tier.amount pay"},
+		"the amount to pay stands beside it": {[]Field{{Name: "spent", Title: "实付金额", Type: procedure.FieldMoney}},
+			[]Line{first(), when(head(), over(limit)), pay()}, "tier.amount pay"},
+		"an income stands beside it": {[]Field{{Name: "income", Title: "家庭年收入", Type: procedure.FieldMoney}},
+			[]Line{first(), when(head(), over(limit)), pay()}, ""},
 		"a jump reads the estimate": {spent("claim", ""),
 			[]Line{when(Line{Name: "skip", Go: "claim"}, upTo(limit)), head(), claim(), first(), pay()}, "tier.amount pay"},
 		"the claim is within it": {spent("claim", "amount"), []Line{when(head(), over(limit)), claim(), first(), pay()}, ""},

@@ -28,8 +28,8 @@ func (d *Definition) fieldsOfPayer(types ...procedure.FieldType) []Field {
 	isPayment := func(a Answer) bool { return a.Pays || a.Answer == procedure.Paid }
 	fields := slices.DeleteFunc(d.formMembers(), func(f Field) bool {
 		return !slices.Contains(types, f.Type) || !slices.ContainsFunc(lines, func(l *Line) bool {
-			isEntered := d.isLater(l.Name, f.At) || f.At == l.Name && f.Type == procedure.FieldMoney
-			mayRead := len(f.Only) == 0 || slices.Contains(f.Only, l.Name)
+			isEntered := d.isLater(l.Name, f.At) || f.At == l.Name && (f.Type == procedure.FieldMoney || f.isTitledAsPayee())
+			mayRead := len(f.Only) == 0 || slices.Contains(f.Only, l.Name) || f.At == l.Name
 			return l.Ask != nil && slices.ContainsFunc(l.Ask.Answers, isPayment) && isEntered && mayRead
 		})
 	})
@@ -45,14 +45,20 @@ func (d *Definition) paidAmounts() []string {
 	return procedure.Map(d.fieldsOfPayer(procedure.FieldMoney), func(f Field) string { return f.Name })
 }
 
-// possiblePayees returns the fields that may name the payee or the account, which a definition does not declare: the private
-// texts and tables that its payer reads or, without any, the public ones.
+func (f Field) isTitledAsPayee() bool {
+	title := procedure.FieldTitle(f.Title)
+	return f.Type != procedure.FieldRows && (title.NamesPayee() || title.NamesAccount())
+}
+
+// possiblePayees returns the fields that may name the payee or the account, which a definition does not declare: those whose
+// titles say so, and the private texts and tables that its payer reads or, without any, the public ones.
 func (d *Definition) possiblePayees() []string {
-	fields := d.fieldsOfPayer(procedure.FieldText, procedure.FieldRows)
-	if private := slices.DeleteFunc(slices.Clone(fields), func(f Field) bool { return len(f.Only) == 0 }); len(private) > 0 {
-		fields = private
-	}
-	return procedure.Map(fields, func(f Field) string { return f.Name })
+	fields := d.fieldsOfPayer(procedure.FieldText, procedure.FieldRows, procedure.FieldLong, procedure.FieldChoice)
+	isText := func(f Field) bool { return f.Type == procedure.FieldText || f.Type == procedure.FieldRows }
+	hasPrivate := slices.ContainsFunc(fields, func(f Field) bool { return isText(f) && len(f.Only) > 0 && !d.Stage(f.At).recordsPayment() })
+	return procedure.FilterMap(fields, func(f Field) (string, bool) {
+		return f.Name, f.isTitledAsPayee() || isText(f) && (len(f.Only) > 0 || !hasPrivate)
+	})
 }
 
 // addRaisedFields returns effects.raised after the answer a to the line l. Somebody who is neither filer nor payer may update an
@@ -113,7 +119,7 @@ func (e *explorer) warnOfRaisedAmount(l Line, s state) {
 		isCapped := f.Most > 0 && len(e.amounts) == 1 // the definition itself sets the only limit
 		if s.verdict.consent != "" && l.Unapproved == "" && isPaid && !isCapped && e.isUncovered(name, s) {
 			e.warnOnPath(l.Name, s, "pays.amount", "要付的"+e.d.displayName(name)+"没有人批准过：最后一次同意以后它还能填、能改，或者审批的人看不到它",
-				"请在它定下来以后加一个看得到它的审批，或者让它不超过已经批准的金额"+waiverAdvice)
+				"请在它定下来以后加一个看得到它的审批，或者让它不超过已经批准的金额；分几次付的，合计也不能超过"+waiverAdvice)
 		}
 	}
 }
@@ -159,6 +165,7 @@ func (e *explorer) warnOfRequestedAmount(l Line, s state) {
 // compileMoney names the fields of p that decide how much is paid, and to whom.
 func (d *Definition) compileMoney(p *procedure.Procedure) {
 	p.Amounts, p.Payees = d.paidAmounts(), d.possiblePayees()
+	p.PeriodicStages = procedure.FilterMap(d.Lines(), func(l *Line) (string, bool) { return l.Name, l.Ask != nil && d.isPeriodic(*l) })
 	p.AmountSources = map[string][]string{}
 	isMoney := func(f Field) bool { return f.Type == procedure.FieldMoney }
 	isComputed := func(name string) bool { return cmp.Or(d.Field(name), &Field{}).Computed != nil }

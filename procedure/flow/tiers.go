@@ -92,7 +92,7 @@ func (d *Definition) approvalsOfSamePost(l *Line) []string {
 }
 
 // amountsPaidFor returns the amounts for which a tier that reads a field is meant: that field, its totals, and the amounts that are
-// entered later. An amount with tiers of its own is left to those.
+// entered later or paid in its place. An amount with tiers of its own is left to those.
 func (d *Definition) amountsPaidFor(reads, payment string) []string {
 	return slices.DeleteFunc(d.paidAmounts(), func(name string) bool {
 		f := d.Field(name)
@@ -105,8 +105,15 @@ func (d *Definition) amountsPaidFor(reads, payment string) []string {
 		})
 		isTotal := (f.op() == OpSum || f.op() == OpProduct) && slices.Contains(f.sources(), reads)
 		isLater := d.isLater(f.At, d.Field(reads).At) && !d.isLater(f.At, payment) && d.isFinalAmount(*f)
-		return hasOwnTier || !isTotal && !isLater
+		return hasOwnTier || !isTotal && !isLater && !d.isPaidInPlaceOf(*f, *d.Field(reads))
 	})
+}
+
+// isPaidInPlaceOf reports whether f is entered in the same step as the amount that a tier reads, and is the one to pay.
+func (d *Definition) isPaidInPlaceOf(f, read Field) bool {
+	isBasis := read.Within == f.Name || slices.Contains(d.withSources([]string{read.Name}), f.Name)
+	isBeside := f.At == read.At || d.areParallel(f.At, read.At)
+	return isBeside && !isBasis && procedure.FieldTitle(f.Title).IsPaidRatherThan(procedure.FieldTitle(read.Title))
 }
 
 // tiersOfCase implements procedure.Intake.Tiers.
@@ -136,7 +143,7 @@ func (d *Definition) staysBelow(name string, t tier) bool {
 	return f.Within != "" && d.staysBelow(f.Within, t)
 }
 
-// warnOfUntieredAmount warns if the stage l pays an amount that is entered after a skipped tier, and may belong to it.
+// warnOfUntieredAmount warns if the stage l pays an amount that a skipped tier has not read, and that may belong to it.
 func (e *explorer) warnOfUntieredAmount(l Line, s state) {
 	if l.Unapproved != "" {
 		return
@@ -149,7 +156,7 @@ func (e *explorer) warnOfUntieredAmount(l Line, s state) {
 			isTotal := f.op() != OpDifference && slices.Contains(f.sources(), t.Reads) // warnOfSkippedTier has it
 			if isSkipped && !isTotal && !e.d.staysBelow(name, t) {
 				read, paid := e.d.displayName(t.Reads), e.d.displayName(name)
-				e.warnOnPath(l.Name, s, "tier.amount", "审批按"+read+"分档，要付的却是后来填的"+paid+"，它再大也不经过更高的一档",
+				e.warnOnPath(l.Name, s, "tier.amount", "审批按"+read+"分档，要付的却是另填的"+paid+"，它再大也不经过更高的一档",
 					"请让"+paid+"不超过"+read+"，或者在它填好以后按它再分一次档")
 			}
 		}

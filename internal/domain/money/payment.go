@@ -31,8 +31,9 @@ type Payment struct {
 	*Trail
 	Hidden []string // the fields whose values no text may quote
 
-	payer procedure.Actor
-	tiers []procedure.Tier
+	payer  procedure.Actor
+	tiers  []procedure.Tier
+	paying []instalment
 }
 
 // NewPayment returns the payment that payer would record at a stage, after the given events. form is nil if he enters nothing.
@@ -42,6 +43,10 @@ func NewPayment(p procedure.Procedure, intake procedure.Intake, events []procedu
 	payment := Payment{Trail: Read(p, intake.Shows, events), payer: payer}
 	if form != nil {
 		payment.enterAnswer(procedure.Event{Seq: math.MaxInt64, Actor: payer}, stage, form, false)
+	}
+	awaitsAmount := form == nil && slices.ContainsFunc(p.Amounts, func(field string) bool { return slices.Contains(stage.Asks, field) })
+	if !awaitsAmount {
+		payment.paying = payment.instalmentsAt(stage, "")
 	}
 	if intake.Tiers != nil {
 		payment.tiers = intake.Tiers(stage.Name, payment.form)
@@ -71,25 +76,25 @@ func (p Payment) Doubts() procedure.Findings {
 	if len(found) == 0 && p.restsOnPayer() {
 		found.Doubt(CodeOwnApproval, "", "%s，批准的和付款的是同一个人", p.describe(p.currentAmounts(), p.proc.Amounts...))
 	}
-	return slices.Concat(found, p.findHigherTiers(), p.findNewPayees())
+	return slices.Concat(found, p.findHigherTiers(), p.findNewPayees(), p.findSecondPayees())
 }
 
-// findUncovered compares the amounts with some approvals. One that was entered after them is compared with the last one before it.
+// findUncovered compares the amounts with some approvals, first one by one and then as instalments.
 func (p Payment) findUncovered(approvals []Approval) (found procedure.Findings) {
 	approved, toPay := latestAmounts(approvals), p.currentAmounts()
 	if len(approved) == 0 && len(toPay) > 0 {
 		found.Doubt(CodeUnapproved, "", "%s，没有经过别人批准", p.describe(toPay, p.proc.Amounts...))
 	}
-	limit := ""
 	for _, field := range p.proc.Amounts {
-		if approved[field] > 0 {
-			limit = field
-		}
+		limit := p.limitOf(field, approved)
 		if limit != "" && toPay[field] > approved[limit] {
 			found.Doubt(CodeAboveApproval, "", "%s，高于批准的%s，多出的部分没有人批准过", p.describe(toPay, field), p.describe(approved, limit))
 		}
 	}
-	return found
+	if len(found) > 0 {
+		return found
+	}
+	return p.findExcessOfInstalments(approved)
 }
 
 // restsOnPayer reports whether an amount needs the payer's own approval, or he has set it and nobody has approved it since.

@@ -28,7 +28,11 @@ type Trail struct {
 	replaced  map[string]*payeeChange // by payee, since the last payment
 	advice    map[string]bool         // the tasks of added signers
 	linked    map[string]Approval     // by the key of a linked case, what its completion would approve
-	hasPaid   bool
+
+	paidAt       int64             // the event of the last payment, or 0
+	instalments  []instalment      // that were paid, oldest first
+	firstWritten map[string]int64  // by field, the event that has filled it in
+	titles       map[string]string // see titleOf
 }
 
 // Approval is a consent, with the amounts that it covers.
@@ -38,6 +42,7 @@ type Approval struct {
 	Amounts            map[string]int64 // in fen, by field
 
 	signed      map[string]int64 // Amounts at the time of the consent, before a formula has changed them
+	payees      []string         // the payees that it covers and has not set itself
 	coversMoney bool             // it covers an amount or, where none is entered, another person's filing
 }
 
@@ -66,7 +71,7 @@ func EventTypes() []procedure.EventType {
 
 // Read follows the stored events of a case, as procedure.WithFiledForm returns them. shows is Intake.Shows.
 func Read(p procedure.Procedure, shows map[string][]string, events []procedure.Event) *Trail {
-	t := &Trail{proc: p, shows: shows, written: map[string]int64{}, setters: map[string]Approval{},
+	t := &Trail{proc: p, shows: shows, written: map[string]int64{}, firstWritten: map[string]int64{}, setters: map[string]Approval{},
 		replaced: map[string]*payeeChange{}, advice: map[string]bool{}, linked: map[string]Approval{}}
 	for _, e := range events {
 		t.follow(e)
@@ -94,6 +99,7 @@ func (t *Trail) follow(e procedure.Event) {
 	case procedure.TaskReopened:
 		task := payloadOf[procedure.Tasked](e).Task
 		t.Approvals = slices.DeleteFunc(t.Approvals, func(a Approval) bool { return a.Task == task })
+		t.instalments = slices.DeleteFunc(t.instalments, func(i instalment) bool { return i.task == task })
 	case procedure.CorrectionProposed:
 		t.proposer = e.Actor
 	case procedure.CaseCorrected:
@@ -131,6 +137,14 @@ func (t *Trail) currentAmounts() map[string]int64 {
 	return amounts
 }
 
+// titleOf returns a field's title. It reads the schema at its first call.
+func (t *Trail) titleOf(field string) procedure.FieldTitle {
+	if t.titles == nil {
+		t.titles, _ = t.proc.Fields()
+	}
+	return procedure.FieldTitle(cmp.Or(t.titles[field], field))
+}
+
 // sourcesOf returns the typed fields that make up a field: those from which it is computed, or else itself.
 func (t *Trail) sourcesOf(field string) []string {
 	if sources, isComputed := t.proc.AmountSources[field]; isComputed {
@@ -153,6 +167,7 @@ func (t *Trail) enter(seq int64, form json.RawMessage) (changed []string) {
 		if (next.has(field) || t.form.has(field)) && !procedure.IsSameJSON(t.form[field], next[field]) {
 			changed = append(changed, field)
 			t.written[field] = seq
+			t.firstWritten[field] = cmp.Or(t.firstWritten[field], seq)
 		}
 	}
 	t.form = next
@@ -185,15 +200,16 @@ func (t *Trail) followAnswer(answer Approval) {
 		t.approve(answer, stage)
 	}
 	if option.IsPayment() {
-		t.followPayment(answer)
+		t.followPayment(answer, stage)
 	}
 }
 
-func (t *Trail) followPayment(answer Approval) {
-	if !t.hasPaid && !HasOtherThan(t.Approvers(), answer.Actor) {
+func (t *Trail) followPayment(answer Approval, stage procedure.Stage) {
+	if t.paidAt == 0 && !HasOtherThan(t.Approvers(), answer.Actor) {
 		t.Advance = &answer
 	}
-	t.hasPaid = true
+	t.instalments = append(t.instalments, t.instalmentsAt(stage, answer.Task)...)
+	t.paidAt = answer.Seq
 	clear(t.replaced)
 }
 
@@ -254,6 +270,7 @@ func (t *Trail) approve(a Approval, stage procedure.Stage) {
 	a.Amounts = t.currentAmounts()
 	maps.DeleteFunc(a.Amounts, func(field string, _ int64) bool { return !covers(field) })
 	a.signed = maps.Clone(a.Amounts)
+	a.payees = procedure.Filter(t.proc.Payees, func(field string) bool { return t.form.has(field) && covers(field) && !sets(field) })
 	entered := procedure.Filter(slices.Concat(t.proc.Amounts, t.proc.MoneyInputs), t.form.has)
 	a.coversMoney = slices.ContainsFunc(entered, covers) || len(entered) == 0 && !IsSamePerson(t.filer, a.Actor)
 	for field := range a.Amounts {
@@ -279,6 +296,7 @@ func (t *Trail) followCorrection(e procedure.Event) {
 	}
 	for _, author.Field = range t.enter(e.Seq, e.CarriedForm()) {
 		t.replaceAuthor(author)
+		t.correctInstalment(author.Field)
 		if change := t.replaced[author.Field]; change != nil && made.Proposal != 0 {
 			change.approvers = []procedure.Actor{t.confirmed.Actor}
 		}

@@ -235,7 +235,9 @@ export const PaymentFields = ({ of: c }: { of: Contract }) => (
     <Form.Item name="payee" label="收款单位" initialValue={c.terms.provider.name}>
       <Input maxLength={120} />
     </Form.Item>
-    <Short name="account" label="收款账号" free />
+    <Form.Item name="account" label="收款账号" extra="请照合同核对。平台只能和上一次登记的账号比对">
+      <Input maxLength={60} />
+    </Form.Item>
   </>
 );
 

@@ -46,6 +46,23 @@ func (r *Reader) CountAlteredCases(ctx context.Context, s record.Scope, f record
 	return int(n), db.Wrap(err, "count the altered cases")
 }
 
+// saveAlterations writes the new rows, and then deletes the retracted ones.
 func saveAlterations(tx *gorm.DB, rows []alterationRow) error {
-	return db.Upsert(tx, rows, "case_number", "seq", "how")
+	var noted, retracted []alterationRow
+	for _, row := range rows {
+		if row.isRetracted {
+			retracted = append(retracted, row)
+		} else {
+			noted = append(noted, row)
+		}
+	}
+	if err := db.Upsert(tx, noted, "case_number", "seq", "how"); err != nil {
+		return err
+	}
+	for _, row := range retracted {
+		if err := tx.Exec("DELETE FROM alterations WHERE case_number = ? AND seq = ? AND how = ?", row.CaseNumber, row.Seq, row.How).Error; err != nil {
+			return err
+		}
+	}
+	return nil
 }

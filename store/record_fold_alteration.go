@@ -13,6 +13,8 @@ type alterationRow struct {
 	Seq        int64  `gorm:"primaryKey;autoIncrement:false"`
 	How        string `gorm:"primaryKey"`
 	Day        int64
+	// isRetracted says that the row with this key is to be deleted.
+	isRetracted bool
 }
 
 func (alterationRow) TableName() string { return alterationsTable }
@@ -30,6 +32,11 @@ func (f *fold) examine(e procedure.Event) error {
 
 func (f *fold) noteAlteration(e procedure.Event, how record.Alteration) {
 	f.alterations = append(f.alterations, alterationRow{CaseNumber: f.number, Seq: e.Seq, How: string(how), Day: dayNumberOf(e.At)})
+}
+
+// retractAlteration takes back what noteAlteration has noted for the event seq.
+func (f *fold) retractAlteration(seq int64, how record.Alteration) {
+	f.alterations = append(f.alterations, alterationRow{CaseNumber: f.number, Seq: seq, How: string(how), isRetracted: true})
 }
 
 // examineAnswer notes an earlier day.

@@ -23,6 +23,8 @@ type caseLateness struct {
 	// ExcusedAt is the time of an act whose consequences are now being recorded, and which may move passed deadlines.
 	ExcusedAt *time.Time   `json:"excused_at,omitempty"`
 	Act       *personalAct `json:"act,omitempty"`
+	// OwnPauses has the listed pauses that have not ended, by task or clock.
+	OwnPauses map[string]ownPause `json:"own_pauses,omitempty"`
 }
 
 // oneStep is how far apart in case time the events can be that the engine records for one cause.

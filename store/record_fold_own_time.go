@@ -16,11 +16,20 @@ type personalAct struct {
 	Unit string         `json:"unit"`
 	Role procedure.Role `json:"role"`
 	At   time.Time      `json:"at"`
-	// Revised is the task whose answer has changed the form, if that is the act.
-	Revised string `json:"revised,omitempty"`
 	// MovedPeriod says that it has paused or extended a period of the whole case.
 	MovedPeriod bool `json:"moved_period,omitempty"`
 }
+
+// ownPause is a listed pause that has not ended, with the deadline before it.
+type ownPause struct {
+	Seq int64     `json:"seq"`
+	Due time.Time `json:"due"`
+}
+
+// leastGain is how far a deadline in hours may move while a slip is put right, without counting as more time.
+const leastGain = 10 * time.Minute
+
+func isLater(due, than time.Time) bool { return due.Sub(than) > leastGain }
 
 // followAct notes an act of a person, and forgets it when its consequences are over. A confirmed correction is not one person's.
 func (f *fold) followAct(e procedure.Event) {
@@ -28,14 +37,9 @@ func (f *fold) followAct(e procedure.Event) {
 	switch {
 	case e.Type == procedure.CaseCorrected && f.isExcuse(e), e.Actor == procedure.SystemSchedule:
 		f.c.Act = nil
+	case e.Type == procedure.TaskRead: // it has no consequences
 	case e.Actor.IsStaff():
 		f.c.Act = &personalAct{User: e.Actor.User, Unit: e.Actor.Unit, Role: e.Actor.Role, At: db.Clean(e.At)}
-		if e.Type != procedure.TaskAnswered {
-			return
-		}
-		if p := payloadOf[procedure.Answered](e); p.Amends != nil {
-			f.c.Act.Revised = p.Task
-		}
 	case isOver, !e.Actor.IsSystem():
 		f.c.Act = nil
 	}
@@ -43,7 +47,11 @@ func (f *fold) followAct(e procedure.Event) {
 
 // judgeOwnPeriod notes that the current act pauses or extends a running period of the whole case, and lists it if its person holds a task.
 func (f *fold) judgeOwnPeriod(e procedure.Event, was, is record.Deadline) error {
-	isMoved := e.Type == procedure.ClockPaused || is.Deadline.Due.After(was.Deadline.Due)
+	isPaused := e.Type == procedure.ClockPaused
+	if e.Type == procedure.ClockResumed && !is.Deadline.Open {
+		f.endOwnPause(is.Clock, is.Deadline.Due)
+	}
+	isMoved := isPaused || isLater(is.Deadline.Due, was.Deadline.Due)
 	if f.c.Act == nil || !isMoved || was.State != "running" || was.IsOfOneRound() || was.OnlyRunsOut(f.c.Kind) {
 		return nil
 	}
@@ -52,6 +60,9 @@ func (f *fold) judgeOwnPeriod(e procedure.Event, was, is record.Deadline) error 
 	for _, it := range tasks {
 		if it.value.State == record.TaskOpen && f.isOwnPost(it.value.Holder, tasks) {
 			f.noteAlteration(e, record.AlteredOwnDeadline)
+			if isPaused {
+				f.beginOwnPause(e, is.Clock, was.Deadline.Due)
+			}
 			break
 		}
 	}
@@ -61,34 +72,63 @@ func (f *fold) judgeOwnPeriod(e procedure.Event, was, is record.Deadline) error 
 // judgeOwnTask lists a task that gets more time from an act of its own holder.
 func (c taskChange) judgeOwnTask() error {
 	t, act := c.task, c.c.Act
+	isRedated := c.event.Type == procedure.TaskRedated
+	if isRedated && t.Due != nil {
+		c.endOwnPause(t.ID, *t.Due)
+	}
 	if act == nil {
 		return nil
 	}
 	isOpened := c.event.Type == procedure.TaskOpened
-	isRedated := c.event.Type == procedure.TaskRedated && c.was.Due != nil && t.Overdue == nil && givesMoreTime(t.Due, *c.was.Due)
-	gainsTime := isRedated || isOpened && act.MovedPeriod
-	isRepeated := isOpened && t.Round > 1
+	isMoved := isRedated && c.was.Due != nil && t.Overdue == nil && (t.Paused || isLater(*t.Due, *c.was.Due))
+	gainsTime := isMoved || isOpened && act.MovedPeriod
+	isRepeated := isOpened && t.Round > 1 && t.Added == "" && t.Due != nil
 	if !gainsTime && !isRepeated {
 		return nil
 	}
 	tasks, err := c.tasks.currentItems()
-	for _, it := range tasks {
-		gainsTime = gainsTime || c.restarts(&it.value)
-	}
-	if gainsTime && c.isOwnPost(t.Holder, tasks) {
+	if (gainsTime || c.restartsAlone(tasks)) && c.isOwnPost(t.Holder, tasks) {
 		c.noteAlteration(c.event, record.AlteredOwnDeadline)
+		if t.Paused {
+			c.beginOwnPause(c.event, t.ID, *c.was.Due)
+		}
 	}
 	return err
 }
 
-// restarts reports whether the new task asks again, with a later deadline, for work that the acting person has left undone.
-func (c taskChange) restarts(earlier *taskDoc) bool {
+// restartsAlone reports whether the new task is due later than the last round of its stage, and nobody but the acting person has
+// answered a step between them. How the stage has come back does not matter. A round that has lapsed or become moot was not owed.
+func (c taskChange) restartsAlone(tasks map[string]*item[taskDoc]) bool {
 	t := c.task
-	if !t.repeats(earlier) || earlier.ActorUser != c.c.Act.User || earlier.Due == nil || t.Due == nil || !t.Due.After(*earlier.Due) {
-		return false
+	var lastRound, lastOfOthers int64 // the events that have opened them
+	for _, it := range tasks {
+		o := &it.value
+		wasOwed := o.ClosedFor() != procedure.DropSilent && o.ClosedFor() != procedure.DropMoot
+		isOtherStep := o.Stage != t.Stage && o.Stage != procedure.ConfirmationStage && o.Lane == t.Lane && o.Added == ""
+		switch {
+		case t.repeats(o) && wasOwed && o.Due != nil && isLater(*t.Due, *o.Due):
+			lastRound = max(lastRound, it.seq)
+		case isOtherStep && o.State == record.TaskDone && o.ActorUser != c.c.Act.User:
+			lastOfOthers = max(lastOfOthers, it.seq)
+		}
 	}
-	answer := procedure.First(earlier.Options, func(o procedure.Option) bool { return o.Answer == earlier.Answer })
-	return answer.Effect != procedure.Forward || c.c.Act.Revised == earlier.ID
+	return lastRound > lastOfOthers
+}
+
+// beginOwnPause notes that e is listed for pausing the task or clock id. A pause is listed at once, because it may never end.
+func (f *fold) beginOwnPause(e procedure.Event, id string, due time.Time) {
+	if f.c.OwnPauses == nil {
+		f.c.OwnPauses = map[string]ownPause{}
+	}
+	f.c.OwnPauses[id] = ownPause{Seq: e.Seq, Due: db.Clean(due)}
+}
+
+// endOwnPause takes the pause of the task or clock id off the list, if its new deadline is no later than the old one.
+func (f *fold) endOwnPause(id string, due time.Time) {
+	if pause, isListed := f.c.OwnPauses[id]; isListed && !isLater(due, pause.Due) {
+		f.retractAlteration(pause.Seq, record.AlteredOwnDeadline)
+	}
+	delete(f.c.OwnPauses, id)
 }
 
 // isOwnPost reports whether the acting person is the holder h, or has acted in that post: now, in filing the case, or on one of tasks.

@@ -35,6 +35,7 @@ func beginDueCase(s *storetest.Script) dueCase {
 	c.task = s.Number + ".4"
 	c.on(1, procedure.TaskOpened, procedure.Opened{
 		Task: c.task, Stage: "pay", Round: 1, Holder: storetest.StreetA, Clock: "pay", Due: new(inSeptember(10).End()),
+		Options: []procedure.Option{{Answer: procedure.Paid, Effect: procedure.Forward}},
 	})
 	return c
 }
@@ -96,6 +97,32 @@ func testAlterations(t *testing.T, b storetest.Bundle) {
 			c.clock(procedure.ClockResumed, 15, 1, 20)
 		}
 	}
+	holder := procedure.Actor{User: "holder", Unit: storetest.StreetA.Unit, Role: storetest.StreetA.Role}
+	// detour has the holder send the case on, and people answer further steps, until his stage is asked again.
+	detour := func(due int, people ...string) func(dueCase) {
+		return func(c dueCase) {
+			c.answer(9, false, nil)
+			c.Events[len(c.Events)-1].Actor = holder
+			for _, user := range people {
+				task, post := c.Number+"."+user, procedure.Holder{Unit: "XW-02", Role: procedure.StreetOffice}
+				c.on(9, procedure.TaskOpened, procedure.Opened{Task: task, Stage: user, Round: 1, Holder: post})
+				c.on(9, procedure.TaskAnswered, procedure.Answered{Task: task, Stage: user, Round: 1, Answer: procedure.Submit})
+				c.Events[len(c.Events)-1].Actor = procedure.Actor{User: user, Unit: post.Unit, Role: post.Role}
+			}
+			c.on(9, procedure.TaskOpened, procedure.Opened{
+				Task: c.Number + ".again", Stage: "pay", Round: 2, Holder: storetest.StreetA, Due: new(inSeptember(due).End()),
+			})
+		}
+	}
+	ownPause := func(due int) func(dueCase) {
+		return func(c dueCase) {
+			c.pause(5)
+			c.Events[len(c.Events)-2].Actor = holder
+			storetest.AppendAll(t, b, c.Script)
+			c.clock(procedure.ClockResumed, 6, 1, due)
+			c.on(6, procedure.TaskRedated, procedure.Redated{Task: c.task, Due: new(inSeptember(due).End())})
+		}
+	}
 	routes := []struct {
 		name   string
 		script func(dueCase)
@@ -119,6 +146,12 @@ func testAlterations(t *testing.T, b storetest.Bundle) {
 			c.on(2, procedure.TaskMoved, procedure.Moved{Task: c.task, How: procedure.ActTransfer, Holder: procedure.Holder{Unit: "XW-01", User: "ops"}})
 			c.extend(procedure.Actor{User: "ops", Unit: "XW-GV", Role: procedure.Operator}, 9, 20)
 		}, []record.Alteration{record.AlteredOwnDeadline}},
+		{"a supplement that the holder supplies himself", detour(12, holder.User), []record.Alteration{record.AlteredOwnDeadline}},
+		{"the same without a later day", detour(10, holder.User), nil},
+		{"a supplement by another", detour(12, "applicant"), nil},
+		{"a repetition after another's work", detour(12, "applicant", holder.User), nil},
+		{"an own pause that moves the day", ownPause(11), []record.Alteration{record.AlteredOwnDeadline}},
+		{"an own pause that leaves the day", ownPause(10), nil},
 		{"an extension afterwards", func(c dueCase) { c.clock(procedure.ClockRedated, 11, 1, 20) }, []record.Alteration{moved}},
 		{"a shorter period afterwards", func(c dueCase) { c.clock(procedure.ClockRedated, 14, 1, 8) }, nil},
 		{"a pause in time", pause(9), nil},

@@ -170,17 +170,31 @@ func (c Deadlines) DueAfter(day calendar.Date, s procedure.Stage) []Option {
 // Tracking stores the round in *r when it opens.
 func Tracking(r **Round) Option { return func(a *askOptions) { a.round = r } }
 
-// StayingLate returns the option that gives a stage the deadline of its earlier round r, if that was answered late. Repeating a
+// KeepingDay adds to due, the options that date a repeated stage, that it keeps the deadline of its earlier round r. Repeating a
 // step then gains no time. r may be nil.
-func (c Deadlines) StayingLate(r *Round) Option {
-	if r == nil || !r.isOverdue(r.ended) || !c.UsesNewPath(gate.RepeatedStepStaysLate) {
-		return func(*askOptions) {}
+func (c Deadlines) KeepingDay(r *Round, due []Option) []Option {
+	if r == nil || r.clock == nil || !c.keepsDay(r, due) {
+		return due
 	}
 	missed := map[procedure.Holder]time.Time{}
 	for _, t := range r.tasks {
-		if t.own == nil || t.isLate(r.ended) {
+		if r.isOverdue(c.now(c.ctx)) && (t.own == nil || t.isLate(r.ended)) {
 			missed[t.holder] = r.clock.deadline.Due
 		}
 	}
-	return func(a *askOptions) { a.dueWith, a.missed = new(r.clock.deadline), missed }
+	return append(due, func(a *askOptions) { a.dueWith, a.missed = new(r.clock.deadline), missed })
+}
+
+// keepsDay reports whether r was answered late, or due gives a later day. A first round that has ended on the day on which it
+// began was a slip, and leaves no deadline behind.
+func (c Deadlines) keepsDay(r *Round, due []Option) bool {
+	if r.isOverdue(r.ended) {
+		return c.UsesNewPath(gate.RepeatedStepStaysLate)
+	}
+	var a askOptions
+	for _, o := range due {
+		o(&a)
+	}
+	isFreshSlip := r.n == 1 && calendar.DateOf(r.clock.deadline.Anchor) == calendar.DateOf(r.ended)
+	return a.dueDay.After(r.LastDay()) && !isFreshSlip && c.UsesNewPath(gate.RepeatedStepKeepsDay)
 }

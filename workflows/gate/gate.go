@@ -43,6 +43,7 @@ const (
 	ConfirmationIsDueWithHeldTask ID = "a confirmation is due with the task that it holds"    // 4fc9676
 	ProposerGainsNoTime           ID = "the proposer of a correction gains no time"           // 4fc9676
 	LateTaskStaysLate             ID = "a late task stays late if its new period is over"     // 4fc9676
+	RepeatedStepKeepsDay          ID = "a repeated step keeps its day"                        // next
 	RepeatedStepStaysLate         ID = "a repeated step stays late"                           // 4fc9676
 	PeriodOfWorkIsShortened       ID = "a correction shortens a period of work"               // 4fc9676
 )

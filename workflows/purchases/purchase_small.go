@@ -179,7 +179,7 @@ func (c smallCase) performContract() procedure.Answer {
 }
 
 // acceptAndPay has the delivery accepted, any overrun approved and the sum paid, and returns the last answer. The first answer
-// makes the case irrevocable; a rework, a refused overrun or Redo repeats the acceptance. A payment that was late stays so.
+// makes the case irrevocable; a rework, a refused overrun or Redo repeats the acceptance. The payment then keeps its day.
 func (c smallCase) acceptAndPay() procedure.Answer {
 	due := c.Deadlines().DueAfter(c.matter.LastDay, small.Acceptance)
 	var payment *caserun.Round
@@ -199,7 +199,8 @@ func (c smallCase) acceptAndPay() procedure.Answer {
 		case c.matter.Overrun && c.collectApprovals(tier.OverrunApprovals(), tier.Display, small.NoticeOverrun) == procedure.Object:
 			continue
 		}
-		paying := append(c.Deadlines().DueAfter(c.matter.AcceptedOn, small.Payment), withCashier(c.matter), c.Deadlines().StayingLate(payment), caserun.Tracking(&payment))
+		paying := c.Deadlines().KeepingDay(payment, c.Deadlines().DueAfter(c.matter.AcceptedOn, small.Payment))
+		paying = append(paying, withCashier(c.matter), caserun.Tracking(&payment))
 		if answer = c.Decide(small.Payment, paying...); answer != small.Redo {
 			return answer
 		}

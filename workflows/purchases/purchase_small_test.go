@@ -64,6 +64,13 @@ func smallScripts() []wt.Script {
 			wt.Passes("2026-09-17 01:00"),
 			wt.Says("2026-09-17 10:00", "payment", procedure.Paid, clerk), // its period has run since the acceptance
 		}},
+		{Name: "small-purchase-keeps-day", Start: wt.Monday, Filing: smallFiling(petty), State: procedure.Completed, Scenes: []wt.Scene{
+			wt.Says("2026-09-07 10:00", "approval", procedure.Agree, streetHead),
+			delivered("2026-09-08 16:00", petty, false),
+			wt.Says("2026-09-15 10:00", "payment", small.Redo, clerk),
+			delivered("2026-09-15 11:00", petty, false),
+			wt.Says("2026-09-16 10:00", "payment", procedure.Paid, clerk),
+		}},
 		{Name: "small-purchase-contract", Start: wt.Monday, Filing: smallFiling(large), State: procedure.Revoked, Scenes: append(signed,
 			wt.Says("2026-09-15 11:00", "performance", small.Redo, clerk),
 			wt.Says("2026-09-15 14:00", "signing", procedure.Submit, clerk),

@@ -120,7 +120,7 @@ func (b *Book) Add(e Entry, l Limits, today calendar.Date) (next *Book, added bo
 		return b, false, err
 	}
 	if e.Acceptance != nil {
-		e.Warnings = slices.Concat(e.Warnings, b.acceptanceDoubts(*given.Acceptance), b.overrulingDoubts(e))
+		e.Warnings = slices.Concat(e.Warnings, b.acceptanceDoubts(*given.Acceptance), b.overrulingDoubts(e), b.earlierAcceptanceDoubts(e))
 	}
 	if e.Payment != nil {
 		e.Warnings = slices.Concat(e.Warnings, b.payeeDoubts(*e.Payment), b.earlierDayDoubts(e))

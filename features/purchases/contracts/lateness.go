@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 )
 
 // An entry is judged by its effect on the days of the milestones. A payment keeps a day that it has had, until the head of the
@@ -101,18 +102,38 @@ func (b *Book) followLateEntries(e Entry) {
 	}
 }
 
-// judgeWorkDay notes an overdue milestone that gets a later day, is voided, or is accepted after its day. A case judges its own
-// acceptances, and a milestone that was entered after its day has never been shown as due.
+// judgesAcceptances reports whether only the book has a deadline for them. The cases of other purchases and of grants have a task.
+func (b *Book) judgesAcceptances() bool { return b.Case == "" || purchasing.IsSmallNumber(b.Case) }
+
+// isAwaited reports whether a milestone is still to be accepted. One that was entered after its day has never been shown as due.
+func (b *Book) isAwaited(s Stage) bool {
+	return !s.Due.IsZero() && !s.Settled() && !calendar.DateOf(b.Entries[s.seq-1].At).After(s.Due)
+}
+
+// judgeWorkDay notes an overdue milestone that gets a later day, is voided, or is accepted after its day.
 func (b *Book) judgeWorkDay(e Entry, milestone int, was Stage) {
 	if was.Due.IsZero() || !was.Due.Before(calendar.DateOf(e.At)) {
 		return
 	}
-	wasAwaited := !was.Settled() && !calendar.DateOf(b.Entries[was.seq-1].At).After(was.Due)
 	isVoided := e.Void != nil && e.By != procedure.SystemEngine
-	isAcceptedLate := b.Case == "" && e.Acceptance != nil && e.Acceptance.Milestone == milestone && e.Acceptance.Day.After(was.Due)
-	if b.Stages[milestone-1].Due.After(was.Due) || wasAwaited && (isVoided || isAcceptedLate) {
+	isAcceptedLate := b.judgesAcceptances() && e.Acceptance != nil && e.Acceptance.Milestone == milestone && e.Acceptance.Day.After(was.Due)
+	if b.Stages[milestone-1].Due.After(was.Due) || b.isAwaited(was) && (isVoided || isAcceptedLate) {
 		b.missed = append(b.missed, missedDay{milestoneDay: milestoneDay{milestone, was.Due}, seq: e.Seq, isWork: true})
 	}
+}
+
+// earlierAcceptanceDoubts warns of work that the book has shown as overdue, and that is timely only by the day of its acceptance e.
+func (b *Book) earlierAcceptanceDoubts(e Entry) (found procedure.Findings) {
+	a := e.Acceptance
+	s := b.Stages[a.Milestone-1]
+	wasEnteredInTime := func(o Entry) bool {
+		return o.Acceptance != nil && o.Acceptance.Milestone == a.Milestone && b.Undone(o.Seq) && !calendar.DateOf(o.At).After(s.Due)
+	}
+	isDatedBack := calendar.DateOf(e.At).After(s.Due) && !a.Day.After(s.Due)
+	if isDatedBack && b.judgesAcceptances() && b.isAwaited(s) && !slices.ContainsFunc(b.Entries, wasEnteredInTime) {
+		found.Doubt(CodeDay, "day", "完成日期%s过了以后才登记，填的验收日期是%s，请对照验收书核对", s.Due.Long(), a.Day.Long())
+	}
+	return found
 }
 
 // earlierDayDoubts warns of a payment that the book has shown as overdue, and that is timely only by the day which its entry names.

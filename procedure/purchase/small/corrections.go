@@ -18,12 +18,15 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 		return s.Name, s.Name != Revision.Name
 	})
 	isSubmitted := func(p procedure.Progress) bool { return !p.IsStageOpen(Revision.Name) }
+	isPaymentRepeated := func(p procedure.Progress) bool { return p.HasPassed(Payment.Name) && p.IsStageOpen(Payment.Name) }
 	return procedure.CorrectionRules{
 		Clerical: []string{"voucher", "invoice", "contract_no"},
 		Sections: [][]string{stages},
 		Consequences: []procedure.Consequence{
 			{Trigger: procedure.Trigger{Facts: []string{"requested", "overrun_tier"}, Once: isSubmitted}, Rework: &procedure.Rework{},
 				Steps: "按更正后的金额所在的一档，补办或者不再办理审批、会议研究和公示"},
+			{Trigger: procedure.Trigger{Fields: []string{"accepted_on"}, Once: isPaymentRepeated},
+				Confirmer: head, Why: "本件重新验收过，更正以后付款期限改从更正后的验收日期算起"},
 		},
 		FindConsequences: i.warnOfLaterPurchases,
 		FindFinals: purchasing.FinalOnceRegistered(i,

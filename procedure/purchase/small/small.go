@@ -172,7 +172,7 @@ func Procedure() procedure.Procedure {
 		Duration: "金额小的当天可以办完；金额较大的还要比价、会议研究、公示和签订合同",
 		Prepare:  []string{"买什么，向谁买，多少钱", "经费从哪里出", "金额较大的，其他供应商的报价"},
 		Decides:  []string{"按金额所在的一档，由街道负责人或者社区办的另一位同志审批", "金额较大的，再经会议集体研究"},
-		Prefix:   "XE", Pack: purchase.PackID, Initiator: procedure.StreetOffice, Start: "申请小额采购",
+		Prefix:   purchasing.SmallPrefix, Pack: purchase.PackID, Initiator: procedure.StreetOffice, Start: "申请小额采购",
 		Requesters: requesters, Readers: procedure.FinanceRoles(),
 		Ends: map[procedure.CaseState]string{procedure.Revoked: "合同解除", procedure.Cancelled: "批准后撤销"},
 		Withdrawal: procedure.Withdrawal{Sealed: Acceptance.Name, SealedToo: Signing.Name,

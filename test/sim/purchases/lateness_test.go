@@ -13,8 +13,8 @@ import (
 	"gongzhi/test/sim/definitions"
 )
 
-// missPayment returns a purchase with a contract whose payment is four days overdue, and the day of that payment.
-func (s scriptedSmall) missPayment() (*sim.Case, calendar.Date) {
+// signForOneDay returns a purchase with a contract for one day's work, and that day.
+func (s scriptedSmall) signForOneDay() (*sim.Case, calendar.Date) {
 	s.w.Model.Mixed = true // so that the rules on time are checked
 	from := s.w.Today().AddDays(20)
 	c := s.file(40_000, sim.Object{"version": 2, "quotes": otherQuotes(41_000, 42_000), "from": from.String(), "until": from.String()})
@@ -22,7 +22,13 @@ func (s scriptedSmall) missPayment() (*sim.Case, calendar.Date) {
 	s.answer(c, "meeting", "agree", nil).Must()
 	s.task(c, "signing")
 	s.answer(c, "signing", "submit", sim.Object{"signed_on": s.w.Today().String(), "contract_no": "HT-7"}).Must()
-	s.w.Advance(from.End().Add(9 * time.Hour))
+	return c, from
+}
+
+// missPayment returns a purchase with a contract whose payment is four days overdue, and the day of that payment.
+func (s scriptedSmall) missPayment() (*sim.Case, calendar.Date) {
+	c, from := s.signForOneDay()
+	s.w.Advance(from.Start().Add(15 * time.Hour))
 	s.acceptInBook(c)
 	day := s.contractOf(c).Stages[0].PayBy
 	s.w.Advance(day.AddDays(4).Start().Add(9 * time.Hour))
@@ -50,7 +56,8 @@ func TestLateness_APaymentKeepsItsDayUntilTheHeadAgrees(t *testing.T) {
 		s.enter(head, c, "review", review).Must()
 		book := s.contractOf(c)
 		require.False(t, book.Dues[0].Late)
-		require.Empty(t, book.Missed)
+		require.Len(t, book.Missed, 1)
+		require.Contains(t, book.Missed[0], "完成并验收", "by the new day the work was late, and the payment is not")
 		s.answer(c, "performance", "booked", sim.Object{}).Must()
 		require.Equal(t, book.Stages[0].PayBy.String(), s.task(c, "performance").Day)
 	})

@@ -24,12 +24,42 @@ func fileAndPassUp(w *sim.World, topic, stage string) (*sim.Case, *sim.Actor) {
 	return c, hotline
 }
 
+// answerAsHolder answers the first open task, and returns who has done so.
+func answerAsHolder(c *sim.Case, answer sim.Object) *sim.Actor {
+	task := c.OpenTasks()[0]
+	holder := c.W.Actor(task.Holder.Unit, task.Holder.Role)
+	answer["action"], answer["opinion"] = "answer", "已经核对。"
+	sim.Act(holder, task.ID, answer).Must()
+	return holder
+}
+
 func TestLateness_ListsWhoGivesHimselfTime(t *testing.T) {
 	pauses := func(c *sim.Case, hotline *sim.Actor) {
 		c.Act(hotline, sim.Object{"action": procedure.ActPause, "ground": "review", "opinion": "请专家评审。"}).Must()
 	}
 	revises := func(c *sim.Case, _ *sim.Actor) {
 		sim.SendAnswer(c, "street", "revise", sim.Reply{Opinion: "类别选错了。", Form: sim.WholeForm(c, sim.Object{"topic": "其他"})}).Must()
+	}
+	resumesAfter := func(days int) func(*sim.Case, *sim.Actor) {
+		return func(c *sim.Case, hotline *sim.Actor) {
+			pauses(c, hotline)
+			c.W.Advance(c.W.Now().AddDate(0, 0, days).Add(time.Minute))
+			c.Act(hotline, sim.Object{"action": procedure.ActResume, "opinion": "继续办理。"}).Must()
+		}
+	}
+	revisesAtOnce := func(c *sim.Case, _ *sim.Actor) {
+		c.W.Advance(c.W.Now().Add(time.Minute))
+		sim.SendAnswer(c, "grid", "revise", sim.Reply{Opinion: "类别选错了。", Form: sim.WholeForm(c, sim.Object{"topic": "其他"})}).Must()
+	}
+	takesBackAfter := func(days int) func(*sim.Case, *sim.Actor) {
+		return func(c *sim.Case, _ *sim.Actor) {
+			handler := c.W.Actor(sim.StatisticsBureau, procedure.DepartmentClerk)
+			answerAsHolder(c, sim.Object{"answer": "assign", "target": sim.Object{"unit": handler.Unit, "role": handler.Role}})
+			task := c.OpenTasks()[0]
+			holder := answerAsHolder(c, sim.Object{"answer": "sign"})
+			c.W.Advance(c.W.Now().AddDate(0, 0, days))
+			sim.Act(holder, task.ID, sim.Object{"action": procedure.ActTakeBack, "opinion": "再看看。"}).Must()
+		}
 	}
 	asks := func(answer string, grantsHimself bool) func(*sim.Case, *sim.Actor) {
 		return func(c *sim.Case, granter *sim.Actor) {
@@ -51,6 +81,11 @@ func TestLateness_ListsWhoGivesHimselfTime(t *testing.T) {
 	}{
 		"a pause of his own task":    {"其他", "dispatch", pauses, true},
 		"a pause of another's task":  {"其他", "street", pauses, false},
+		"a pause that ends at once":  {"其他", "dispatch", resumesAfter(0), false},
+		"a pause of a week":          {"其他", "dispatch", resumesAfter(7), true},
+		"a topic with the same step": {"垃圾、卫生", "grid", revisesAtOnce, false},
+		"taken back at once":         {"其他", "dispatch", takesBackAfter(0), false},
+		"taken back a week later":    {"其他", "dispatch", takesBackAfter(7), true},
 		"no longer urgent":           {"井盖缺失等安全隐患", "street", revises, true},
 		"a topic with a longer step": {"垃圾、卫生", "street", revises, true},
 		"an extension by another":    {"其他", "street", asks("longer", false), false},
@@ -67,21 +102,73 @@ func TestLateness_ListsWhoGivesHimselfTime(t *testing.T) {
 	}
 }
 
-func TestLateness_ListsAnAcceptanceThatPostponesHisPayment(t *testing.T) {
+func TestLateness_ListsWhoJoinsAndSeparates(t *testing.T) {
+	playSmall(t, func(s scriptedSmall) {
+		lead, hotline := fileAndPassUp(s.w, "其他", "local")
+		s.w.Advance(s.w.Now().Add(time.Minute))
+		c := sim.MustFile(hotline, lead.Case.Kind, sim.Object{"topic": "其他", "what": "没有人管。", "community": s.w.Communities[0].Code, "place": "服务站"})
+		answerAsHolder(c, sim.Object{"answer": "up"})
+		director := answerAsHolder(c, sim.Object{"answer": "join", "join": lead.Number})
+		s.w.Advance(s.w.Now().AddDate(0, 0, 7))
+		require.False(t, isListedAs(c, "own_deadline"))
+		c.Act(director, sim.Object{"action": procedure.ActSeparate, "opinion": "不是一处。"}).Must()
+		require.True(t, isListedAs(c, "own_deadline"))
+	})
+}
+
+func TestLateness_ASecondAcceptanceKeepsTheDayOfPayment(t *testing.T) {
 	playSmall(t, func(s scriptedSmall) {
 		today := s.w.Today().String()
 		c := s.file(1_000, sim.Object{"version": 2, "from": today, "until": today})
 		s.answer(c, "approval", "agree", nil).Must()
-		accept := func() {
-			s.answer(c, "acceptance", "submit", sim.Object{"accepted_on": s.w.Today().String(), "final": 1_000_00}).Must()
+		s.accept(c, 1_000).Must()
+		day := s.task(c, "payment").Day
+		s.w.Advance(s.w.Now().AddDate(0, 0, 20))
+		for _, days := range []int{0, 0, 25} {
+			s.answer(c, "payment", "redo", nil).Must()
+			s.w.Advance(s.w.Now().AddDate(0, 0, days))
+			s.accept(c, 1_000).Must()
+			require.Equal(t, day, s.task(c, "payment").Day)
 		}
-		accept()
-		s.w.Advance(s.w.Now().AddDate(0, 0, 14))
-		s.answer(c, "payment", "redo", nil).Must()
-		require.False(t, isListedAs(c, "own_deadline"))
-		accept()
-		require.True(t, isListedAs(c, "own_deadline"))
+		require.Equal(t, procedure.CardRed, c.Case.Card)
 	})
+}
+
+func TestLateness_TheHeadConfirmsACorrectedSecondAcceptance(t *testing.T) {
+	playSmall(t, func(s scriptedSmall) {
+		c := s.file(1_000, nil)
+		s.answer(c, "approval", "agree", nil).Must()
+		s.accept(c, 1_000).Must()
+		day := s.task(c, "payment").Day
+		s.w.Advance(s.w.Now().AddDate(0, 0, 20))
+		s.answer(c, "payment", "redo", nil).Must()
+		s.accept(c, 1_000).Must()
+		sim.Correct(c, s.clerk(), sim.Object{"accepted_on": s.w.Today().AddDays(-1).String()}).Must()
+		require.Equal(t, day, sim.OpenTask(c, "payment").Day)
+		require.Equal(t, procedure.StreetHead, sim.OpenTask(c, procedure.ConfirmationStage).Holder.Role)
+		sim.ConfirmCorrection(c)
+		require.Greater(t, sim.OpenTask(c, "payment").Day, day)
+	})
+}
+
+func TestLateness_ALateAcceptanceOfASmallContractStays(t *testing.T) {
+	for name, isDatedBack := range map[string]bool{"with its true day": false, "dated back": true} {
+		t.Run(name, func(t *testing.T) {
+			playSmall(t, func(s scriptedSmall) {
+				c, due := s.signForOneDay()
+				s.w.Advance(due.AddDays(9).Start())
+				acceptance := acceptanceOf(1, sim.Object{"verdict": "passed"})
+				acceptance["day"] = s.w.Today().String()
+				if isDatedBack {
+					acceptance["day"] = due.String()
+				}
+				s.clerk().Post("/contracts/"+s.contractOf(c).ID+"/entries", sim.Object{"acceptance": acceptance}).Must()
+				s.enter(s.clerk(), c, "payment", sim.Object{"milestone": 1, "fen": 40_000_00, "voucher": "P-1", "invoice": "F-1"}).Must()
+				require.Equal(t, isDatedBack, len(s.contractOf(c).Missed) == 0)
+				require.Equal(t, isDatedBack, s.w.Auditor.Get("/cases?altered=warned_payment").Mentions("填的验收日期"))
+			})
+		})
+	}
 }
 
 func TestLateness_AConfirmedDayMeetsTheTotalPeriod(t *testing.T) {

@@ -53,9 +53,6 @@ func (s *Service) ActOnTask(ctx context.Context, call idempotency.Call, id strin
 // as a draft. Success marks the assistant's preparation as submitted and, for an answer with a form, deletes the user's draft.
 func (s *Service) attemptOnTask(ctx context.Context, call idempotency.Call, id string, action TaskAction) (*ActionResult, error) {
 	a, err := s.PrepareOnTask(ctx, id, action)
-	if repeatsSystemAnswer(access.From(ctx), a.Task, action) {
-		return &ActionResult{Command: call.Key, State: record.CommandDone, Seq: a.Case.Seq, Case: &a.Case}, nil
-	}
 	if err != nil {
 		return s.refuseOrReplay(ctx, call, a, err)
 	}

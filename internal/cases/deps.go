@@ -16,6 +16,7 @@ import (
 	"gongzhi/internal/clock"
 	"gongzhi/internal/domain/awaited"
 	"gongzhi/internal/domain/document"
+	"gongzhi/internal/domain/money"
 	"gongzhi/internal/domain/vacancy"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -56,7 +57,8 @@ type Service struct {
 	Logger *slog.Logger
 
 	pinnedRules pinnedCache
-	authors     authorCache
+	authors     caseCache[[]money.Author]
+	swept       caseCache[struct{}] // see sweepReadyTasks
 	// wordOnlyTemplates holds the answers of isWordOnly by document.TemplateVersion, which never changes.
 	wordOnlyTemplates sync.Map
 	// interruptedReseat is the number of the case at which the last pass of Reseat ran out of time, or nil.

@@ -25,6 +25,8 @@ type Extension struct {
 	// Follow runs in the user's request after an answer or a correction has taken effect in an open case, to bring the module's own data
 	// into step with it. It must be idempotent. A request that was only accepted for later (202) does not call it.
 	Follow func(ctx context.Context, c record.Case) error
+	// StageAwaitingPosts names a stage with EndsWhenReady that a change of posts can make ready, without an event of its case.
+	StageAwaitingPosts string
 	// Detail adds the module's fields to the page of a case.
 	Detail func(ctx context.Context, d *CaseDetail) error
 	// Payment returns the money that an open task moves, or nil. isBooked reports that the module's tables decide that, and not the form.

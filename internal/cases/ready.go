@@ -18,14 +18,34 @@ func (s *Service) EndReadyTasks(ctx context.Context, number string) {
 	s.endTasks(ctx, number, func(stage procedure.Stage) bool { return stage.EndsWhenReady })
 }
 
-// EndTasksUnprompted is EndReadyTasks without the stages that have EndsOnlyIfPrompted, so it may run at any time. Reseat calls it
-// once a minute, which ends the tasks whose work was done before they opened.
+// EndTasksUnprompted is EndReadyTasks without the stages that have EndsOnlyIfPrompted, so it may run at any time.
 func (s *Service) EndTasksUnprompted(ctx context.Context, number string) {
 	s.endTasks(ctx, number, endsUnprompted)
 }
 
 func endsUnprompted(stage procedure.Stage) bool {
 	return stage.EndsWhenReady && !stage.EndsOnlyIfPrompted
+}
+
+// sweepReadyTasks ends the tasks of a case whose work was done before they opened. Finding them reads the case's log, so it looks
+// again only after a new event, or while the case waits for a post. Later work in a feature's tables prompts by itself.
+func (s *Service) sweepReadyTasks(ctx context.Context, desk record.Desk) {
+	if !s.mayHaveReadyTask(desk) {
+		return
+	}
+	if _, isSwept := s.swept.get(desk.Case); isSwept && !s.awaitsPosts(desk) {
+		return
+	}
+	if s.endTasks(ctx, desk.Case.Number, endsUnprompted) {
+		s.swept.put(desk.Case, struct{}{})
+	}
+}
+
+// awaitsPosts reports whether a case has an unfinished task in its module's Extension.StageAwaitingPosts.
+func (s *Service) awaitsPosts(desk record.Desk) bool {
+	p, _ := s.Procedure(desk.Case.Kind)
+	stage := s.extension(p).StageAwaitingPosts
+	return slices.ContainsFunc(desk.Tasks, func(t record.Task) bool { return t.Stage == stage && t.Unfinished() })
 }
 
 // mayHaveReadyTask reports whether a case has an open task that would end unprompted in today's steps. It reads nothing.
@@ -39,8 +59,8 @@ func (s *Service) mayHaveReadyTask(desk record.Desk) bool {
 }
 
 // endTasks ends ready tasks one after another, because an answer may open another task whose work is done. It tries each seat of a
-// stage once.
-func (s *Service) endTasks(ctx context.Context, number string, ends func(procedure.Stage) bool) {
+// stage once. It logs a failure, and then returns false.
+func (s *Service) endTasks(ctx context.Context, number string, ends func(procedure.Stage) bool) (ok bool) {
 	ctx = access.NewContext(ctx, &access.Principal{Scope: access.Everything}) // the answer must not depend on whose request this is
 	var tried []record.Task
 	for {
@@ -49,10 +69,10 @@ func (s *Service) endTasks(ctx context.Context, number string, ends func(procedu
 		})
 		if err != nil {
 			s.Logger.WarnContext(ctx, "a task whose work is done stays open", "case", number, "error", err)
-			return
+			return false
 		}
 		if t == nil {
-			return
+			return true
 		}
 		tried = append(tried, *t)
 	}
@@ -133,15 +153,4 @@ func (s *Service) checkProposedForm(ctx context.Context, m Loaded, t record.Task
 		return answerForm{}, err
 	}
 	return s.checkEditedForm(ctx, m, t, proposed)
-}
-
-// repeatsSystemAnswer reports whether a holder sends the answer with which the system has already ended the task. That is no
-// conflict, because the client cannot know when the system does so. Anything beside the answer would be lost, so that is refused.
-func repeatsSystemAnswer(who *access.Principal, t *record.Task, sent TaskAction) bool {
-	if t == nil || t.State != record.TaskDone || t.ActorUser != "" {
-		return false
-	}
-	_, holds := who.ActorFor(t.Holder, t.Kind)
-	isPlain := len(sent.Form) == 0 && len(sent.Files) == 0 && len(sent.Fields) == 0 && sent.Opinion == "" && sent.Happened == nil
-	return holds && isPlain && sent.Action == procedure.ActAnswer && sent.Answer == t.Answer
 }

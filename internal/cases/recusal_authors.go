@@ -3,7 +3,6 @@ package cases
 import (
 	"context"
 	"slices"
-	"sync"
 
 	"gongzhi/internal/domain/money"
 	"gongzhi/internal/record"
@@ -60,42 +59,4 @@ func (m Loaded) authorsAsParties(stage procedure.Stage, applicant *procedure.Act
 		}
 	}
 	return parties
-}
-
-// maxCachedAuthors is the number of cases that an authorCache holds.
-const maxCachedAuthors = 20_000
-
-// authorCache keeps the authors of a case until its next event. Reseat would otherwise read the events of every case that
-// awaits an approval, once a minute. The zero value is empty.
-type authorCache struct {
-	mu     sync.Mutex
-	byCase map[string]cachedAuthors
-}
-
-type cachedAuthors struct {
-	seq     int64
-	changed int64 // a restored case uses its seq again
-	authors []money.Author
-}
-
-func (c *authorCache) get(kase record.Case) (_ []money.Author, isKnown bool) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	known := c.byCase[kase.Number]
-	return known.authors, known.seq == kase.Seq && known.changed == kase.ChangedAt.UnixMicro()
-}
-
-func (c *authorCache) put(kase record.Case, authors []money.Author) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if c.byCase == nil {
-		c.byCase = map[string]cachedAuthors{}
-	}
-	for number := range c.byCase { // a random case makes room, since a pass over all cases needs the oldest one next
-		if len(c.byCase) < maxCachedAuthors {
-			break
-		}
-		delete(c.byCase, number)
-	}
-	c.byCase[kase.Number] = cachedAuthors{kase.Seq, kase.ChangedAt.UnixMicro(), authors}
 }

@@ -74,9 +74,7 @@ func (s *Service) reseatAfter(ctx context.Context, number *string) error {
 		if len(changes) > 0 || s.hasConfirmingTask(desk) { // the tasks that have been answered matter too
 			err = s.reseatCase(ctx, desk.Case.Number, staffing)
 		}
-		if s.mayHaveReadyTask(desk) {
-			s.EndTasksUnprompted(ctx, desk.Case.Number)
-		}
+		s.sweepReadyTasks(ctx, desk)
 		if err != nil {
 			faults = append(faults, fmt.Errorf("%s: %w", desk.Case.Number, err))
 		}

@@ -119,7 +119,7 @@ var (
 		Basis:       legalBasis(electing.LawCommittee+"第十八条", "T"), Seat: organisers, EscalateTo: street,
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "见面会已经召开，写明时间、地点和问答情况", Said: "见面会已经召开", Effect: procedure.Forward, Opinion: true}}}
 	Count = procedure.Stage{Name: "count", Title: "投票计票", Segment: "投票", Does: "组织投票，当日开箱计票，两人分别录入计票单", Next: "录入计票单", Undated: undatedOnPollingDay,
-		RecusalRule: candidatesRecuse, EndsWhenReady: true,
+		RecusalRule: candidatesRecuse, EndsWhenReady: true, EndsOnlyIfPrompted: true,
 		Basis: legalBasis(electing.LawCommittee+"第十九条", "T"), Seat: organisers, EscalateTo: street, Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "计票单已核对一致，请监票人确认", Effect: procedure.Forward, Requires: electing.OnSheets, Then: []string{"witness"}}}}
 	Witnessing = procedure.Stage{Name: "witness", Title: "监票", Segment: "投票", Does: "确认计票结果", Undated: undatedOnPollingDay,

@@ -61,7 +61,7 @@ func (s *Service) Module() module.Module {
 		Cases: &cases.Extension{
 			Serves:   func(p procedure.Procedure) bool { return p.Board == procedure.Elections },
 			Blockers: s.electionBlockers, LastCount: s.lastCount, Archive: s.archiveReadings, Recounts: s, Brief: s.completeBrief,
-			MarkNotices: s.markNotices,
+			MarkNotices: s.markNotices, StageAwaitingPosts: electing.AppointmentStage,
 			MayReadRoll: s.mayReadRoll,
 		},
 		Topic: record.Topic{Title: "换届"},

@@ -5,10 +5,12 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/cases"
+	"gongzhi/procedure"
 	"gongzhi/test/sim"
 )
 
-func TestCount_EndsIfItsSheetsCameBeforeItsTask(t *testing.T) {
+func TestCount_WaitsOnTheDeskIfItsSheetsCameBeforeItsTask(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.file("election", sim.Object{"version": 3, "community": scriptedCommunity, "term": 7, "day": "2026-11-22", "chooser": "representatives"})
 		e.untilMethod()
@@ -16,13 +18,15 @@ func TestCount_EndsIfItsSheetsCameBeforeItsTask(t *testing.T) {
 		e.untilShortPoll()
 		e.sheet("二站", 150, 150, evenVotes(120, fiveWinners...))
 		e.decided(e.street, stageVoidBox, sim.Object{"boxes": []string{"一站"}, "box_voters": 1})
-		path := "/tasks/" + e.open("count").ID + "/actions"
+		count := e.open("count").ID
 		e.W.Housekeep()
 		e.W.Observe()
-		require.Equal(t, []string{"witness"}, e.openStages())
+		isCount := func(row cases.TaskRow) bool { return row.Task.ID == count }
+		row := procedure.First(sim.DeskTasksOf(e.organiser, e.Number), isCount)
+		require.NotEmpty(t, row.Task.Day, "it is reminded of")
 
-		answer := sim.Object{"action": "answer", "answer": "submit"}
-		e.organiser.Post(path, answer).Must()
-		e.refused(e.street.Post(path, answer), "task.closed", "已先一步")
+		sim.Act(e.organiser, count, sim.Object{"action": "answer", "answer": "submit", "opinion": "已核对。"}).Must()
+		e.W.Observe()
+		require.Equal(t, []string{"witness"}, e.openStages())
 	})
 }

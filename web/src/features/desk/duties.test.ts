@@ -16,6 +16,12 @@ it("lists duties among the tasks by their days, and in place of the task that in
   expect(rows.map((r) => (isDuty(r) ? r.id : r.task.id))).toEqual(["advance", "bill", "acceptance", "next", "door"]);
 });
 
+it("lists a duty after a task that is expected earlier", () => {
+  const expected = { task: { id: "count", expected: "2027-03-01" } } as TaskRow;
+  const later = duty("notices", { expected: "2027-03-20" });
+  expect(mergeRows([expected], [later], "due")).toEqual([expected, later]);
+});
+
 it("counts the duties as the menu does", () => {
   const counts = { todo: 3, duties: 1, today: 0, yellow: 0, red: 1 } as Counts;
   expect(addDuties(counts, duties, today)).toEqual({ todo: 4, duties: 1, today: 1, yellow: 1, red: 2 });

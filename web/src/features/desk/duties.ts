@@ -29,7 +29,11 @@ export function addDuties(counts: Counts, duties: Duty[], today: string): Counts
 }
 
 const never = "9999";
-const dayOf = (duty: Duty) => duty.day ?? duty.expected ?? never;
+
+function dayOf(row: DeskRow): string {
+  const { day, expected } = isDuty(row) ? row : row.task;
+  return day || expected || never;
+}
 
 /** Puts each duty among the tasks, which keep their order. A duty takes the place of the task that it names. */
 export function mergeRows(tasks: TaskRow[], duties: Duty[], sort: TaskFilter["sort"]): DeskRow[] {
@@ -38,7 +42,7 @@ export function mergeRows(tasks: TaskRow[], duties: Duty[], sort: TaskFilter["so
     const comesLater = (row: DeskRow) =>
       sort === "opened"
         ? Date.parse(isDuty(row) ? row.since : row.task.opened_at) < Date.parse(duty.since)
-        : (isDuty(row) ? dayOf(row) : row.task.day || never) > dayOf(duty);
+        : dayOf(row) > dayOf(duty);
     const at = rows.findIndex(comesLater);
     rows.splice(at < 0 ? rows.length : at, 0, duty);
   }

@@ -122,7 +122,7 @@ func (r *Housekeeping) RemindTerms(ctx context.Context) error { return runIfSet(
 // RemindContracts does nothing, because contracts are reminded of as duties. Recorded histories call it.
 func (r *Housekeeping) RemindContracts(context.Context) error { return nil }
 
-// RemindPolls tells the organisers of polls the turnout, and their helpers of paper ballots that must still be entered a second time.
+// RemindPolls tells the organisers of polls the turnout, announces the time for late entries, and updates the tasks of second entries.
 func (r *Housekeeping) RemindPolls(ctx context.Context) error { return runIfSet(ctx, r.PollReminders) }
 
 func runIfSet(ctx context.Context, run func(context.Context) error) error {

@@ -134,8 +134,7 @@ type demoClock struct{ *services }
 // erases expired personal data and schedules a run of the detectors.
 func (c demoClock) Jump(ctx context.Context, to time.Time) (procedure.Clock, error) {
 	if c.notifier != nil {
-		c.runSkippedJob(ctx, c.remindOfDuties)
-		c.runSkippedJob(ctx, c.queueDigests)
+		c.runSkippedJob(ctx, c.queueReminders)
 		if _, err := c.fanOut(ctx); err != nil {
 			return procedure.Clock{}, err
 		}

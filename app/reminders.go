@@ -23,6 +23,11 @@ const digestLimit = 10 * time.Minute
 
 // queueDigests queues today's summaries (每日汇总). It does nothing before notify.DigestTime, or if this process has already done so.
 func (c *services) queueDigests(ctx context.Context) error {
+	return c.queueDigestsWith(ctx, c.listDuties)
+}
+
+// queueDigestsWith is queueDigests. It calls listDuties only if the digests are due.
+func (c *services) queueDigestsWith(ctx context.Context, listDuties func(context.Context) []awaited.Duty) error {
 	ctx, cancel := context.WithTimeout(ctx, digestLimit)
 	defer cancel()
 	c.lastDigest.Lock()
@@ -32,7 +37,7 @@ func (c *services) queueDigests(ctx context.Context) error {
 	if c.lastDigest.day == today || now.Before(notify.DigestTime(today)) {
 		return nil
 	}
-	duties := c.listDuties(ctx)
+	duties := listDuties(ctx)
 	if err := c.queueDutyMessages(ctx, duties); err != nil { // first, so that no digest repeats an escalation
 		return err
 	}
@@ -57,6 +62,15 @@ func (c *services) remindOfDuties(ctx context.Context) error {
 	return c.queueDutyMessages(ctx, c.listDuties(ctx))
 }
 
+// queueReminders does the work of remindOfDuties and queueDigests, and derives the duties once for both.
+func (c *services) queueReminders(ctx context.Context) error {
+	duties := c.listDuties(ctx)
+	if err := c.queueDutyMessages(ctx, duties); err != nil {
+		return err
+	}
+	return c.queueDigestsWith(ctx, func(context.Context) []awaited.Duty { return duties })
+}
+
 func (c *services) queueDutyMessages(ctx context.Context, duties []awaited.Duty) error {
 	cal, err := c.store.Calendar(ctx, "")
 	if err != nil {
@@ -77,7 +91,7 @@ func (c *services) fanOut(ctx context.Context) (notify.Fanned, error) {
 
 // remindInApp queues reminders, digests and news of incidents, and delivers all waiting messages in-app only. It serves a program without a worker.
 func (c *services) remindInApp(ctx context.Context) error {
-	err := errors.Join(c.store.QueueIncidents(ctx, c.caseClock.Now()), c.remindOfDuties(ctx), c.queueDigests(ctx))
+	err := errors.Join(c.store.QueueIncidents(ctx, c.caseClock.Now()), c.queueReminders(ctx))
 	for f := (notify.Fanned{More: true}); f.More && err == nil; {
 		f, err = c.store.FanOut(ctx, notify.Tick{Engine: c.caseClock.engineNow(), Case: c.caseClock.Now()})
 	}

@@ -1,6 +1,7 @@
 package notify
 
 import (
+	"fmt"
 	"net/url"
 	"slices"
 	"time"
@@ -28,6 +29,10 @@ func DutyMessages(d awaited.Duty, cal *calendar.Calendar, now time.Time) (list [
 		m.Kind = kind
 		m.To = to
 		m.Source = dutySource(d.Cause(), m.Day, kind)
+		if kind == Opened && d.Review != nil {
+			list = append(list, asReviewRequest(m, *d.Review))
+			return
+		}
 		list = append(list, m)
 	}
 	rung := d.Rung(cal, now)
@@ -61,6 +66,16 @@ func DutyMessages(d awaited.Duty, cal *calendar.Calendar, now time.Time) (list [
 		add(Escalated, d.Superior)
 	}
 	return list
+}
+
+// asReviewRequest turns the first message of a duty into the request to review a contract's entry. Its source has no day, so it is
+// not repeated when a payment begins to wait.
+func asReviewRequest(m Message, r awaited.Review) Message {
+	m.Kind = Funding
+	m.Source = fmt.Sprintf("contract.%s.review.%d", m.Contract, r.Seq)
+	m.TaskTitle = r.What
+	m.From = r.By
+	return m
 }
 
 // chooseDutyKind returns the kind of message that a duty's holders get at a level, or "". The levels before the last day share one

@@ -27,6 +27,7 @@ func TestDutyMessages(t *testing.T) {
 		"recent":    {func(d *awaited.Duty) { d.Since = friday.AddDays(-9).Start() }, []string{opened, due, red, escalated}},
 		"older":     {func(d *awaited.Duty) { d.Since = friday.AddDays(-10).Start() }, []string{opened, "09-10 09 early", due, red, escalated}},
 		"expected":  {func(d *awaited.Duty) { d.HasDeadline = false }, []string{opened}},
+		"review":    {func(d *awaited.Duty) { d.Review = &awaited.Review{} }, []string{"09-01 00 funding", "09-10 09 early", due, red, escalated}},
 		"vacant":    {func(d *awaited.Duty) { d.Vacant = true }, []string{escalated}},
 		"suspended": {func(d *awaited.Duty) { d.Case.Suspended = &procedure.Suspension{} }, nil},
 		"contract of a suspended case": {func(d *awaited.Duty) { d.Contract, d.Case.Suspended = "c1", &procedure.Suspension{} },

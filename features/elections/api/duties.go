@@ -2,7 +2,9 @@ package api
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"maps"
 	"net/url"
 	"slices"
 	"strings"
@@ -24,27 +26,20 @@ func (s *Service) dutySources() []awaited.DutySource {
 }
 
 // listPostDuties returns a duty of the administrators for each community whose posts do not follow the result of an election.
-func (s *Service) listPostDuties(ctx context.Context, f awaited.DutyFilter) (duties []awaited.Duty, _ error) {
+func (s *Service) listPostDuties(ctx context.Context, f awaited.DutyFilter) ([]awaited.Duty, error) {
 	cases, err := s.Cases.Lists.RecentCases(ctx, s.listKindsWithOffices(), f.Units, s.postsWatchedSince())
 	if err != nil || len(cases) == 0 {
 		return nil, err
 	}
-	disputes, err := s.Cases.Lists.RecentCases(ctx, electing.RulingKinds(), nil, s.postsWatchedSince())
+	disputes, err := s.listRecentDisputes(ctx)
 	if err != nil {
 		return nil, err
 	}
-	casesOf, err := s.groupByCommunity(ctx, cases)
-	if err != nil {
-		return nil, err
-	}
-	for community, cases := range casesOf {
-		found, err := s.listPostDutiesIn(ctx, community, cases, disputes)
-		if err != nil {
-			return nil, err
-		}
-		duties = append(duties, found...)
-	}
-	return duties, nil
+	casesOf, unread := s.groupByCommunity(ctx, cases)
+	duties, err := awaited.CollectDuties(slices.Sorted(maps.Keys(casesOf)), func(community string) ([]awaited.Duty, error) {
+		return s.listPostDutiesIn(ctx, community, casesOf[community], selectDisputes(disputes, community))
+	})
+	return duties, errors.Join(unread, err)
 }
 
 // listPostDutiesIn returns the duty about a community's posts, if any. cases are its recent cases, the one that has changed last first.
@@ -98,7 +93,7 @@ func (s *Service) datePostDuty(ctx context.Context, cases []record.Case) (since 
 }
 
 // listSheetDuties returns a duty for each count sheet that has been entered once, or twice with different figures.
-func (s *Service) listSheetDuties(ctx context.Context, f awaited.DutyFilter) (duties []awaited.Duty, _ error) {
+func (s *Service) listSheetDuties(ctx context.Context, f awaited.DutyFilter) ([]awaited.Duty, error) {
 	cases, err := s.Cases.Lists.RecentCases(ctx, s.listKindsWithOffices(), f.Units, s.Clock.Now())
 	if err != nil || len(cases) == 0 {
 		return nil, err
@@ -107,18 +102,13 @@ func (s *Service) listSheetDuties(ctx context.Context, f awaited.DutyFilter) (du
 	if err != nil {
 		return nil, err
 	}
-	for _, c := range cases {
+	return awaited.CollectDuties(cases, func(c record.Case) ([]awaited.Duty, error) {
 		held, hasBallot := last[c.Number]
 		if !hasBallot || held.Ballot.Result != nil || !c.State.Open() {
-			continue
+			return nil, nil
 		}
-		found, err := s.listSheetDutiesOf(ctx, c, held.Ballot.N)
-		if err != nil {
-			return nil, err
-		}
-		duties = append(duties, found...)
-	}
-	return duties, nil
+		return s.listSheetDutiesOf(ctx, c, held.Ballot.N)
+	})
 }
 
 // listSheetDutiesOf returns the duties of one ballot. Each is expected on the day of the first entry, while the tellers are together.

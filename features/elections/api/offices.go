@@ -3,6 +3,7 @@ package api
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -61,18 +62,20 @@ func (s *Service) postsWatchedSince() time.Time {
 	return calendar.DateOf(s.Clock.Now()).AddDays(-postsWatchedDays).Start()
 }
 
-// groupByCommunity returns cases by the community whose offices they are about, in their order.
-func (s *Service) groupByCommunity(ctx context.Context, cases []record.Case) (map[string][]record.Case, error) {
+// groupByCommunity returns cases by the community whose offices they are about, in their order. With an error it returns the
+// cases that it could read.
+func (s *Service) groupByCommunity(ctx context.Context, cases []record.Case) (_ map[string][]record.Case, failure error) {
 	casesOf := map[string][]record.Case{}
 	for _, c := range cases {
 		form, err := s.Reader.CaseForm(ctx, c.Number)
 		if err != nil {
-			return nil, err
+			failure = errors.Join(failure, err)
+			continue
 		}
 		community := electing.ElectingCommunity(form, c.Unit)
 		casesOf[community] = append(casesOf[community], c)
 	}
-	return casesOf, nil
+	return casesOf, failure
 }
 
 // collectDuePosts compares posts and results in the communities whose elections, recalls and departures are running or have ended lately.

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"bytes"
 	"context"
 	"maps"
 	"slices"
@@ -36,4 +37,25 @@ func (s *Service) loadCachedOffices(ctx context.Context, community string, cases
 		s.offices.byCommunity.Store(community, cachedOffices{today, seqs, offices})
 	}
 	return offices, err
+}
+
+// recentDispute is a complaint, an annulment or a postponement, which may change the offices of the communities that its form names.
+type recentDispute struct {
+	kase record.Case
+	form []byte // nil if it cannot be read
+}
+
+func (s *Service) listRecentDisputes(ctx context.Context) ([]recentDispute, error) {
+	cases, err := s.Cases.Lists.RecentCases(ctx, electing.RulingKinds(), nil, s.postsWatchedSince())
+	return procedure.Map(cases, func(c record.Case) recentDispute {
+		form, _ := s.Reader.CaseForm(ctx, c.Number) // without its form it counts for every community
+		return recentDispute{c, form}
+	}), err
+}
+
+// selectDisputes returns the disputes that may concern a community, so that the others leave its cached offices alone.
+func selectDisputes(all []recentDispute, community string) []record.Case {
+	return procedure.FilterMap(all, func(d recentDispute) (record.Case, bool) {
+		return d.kase, d.form == nil || bytes.Contains(d.form, []byte(`"`+community+`"`))
+	})
 }

@@ -18,19 +18,19 @@ import (
 )
 
 // listDuties returns the duties of the polls that are not over.
-func (h *Handlers) listDuties(ctx context.Context, f awaited.DutyFilter) (duties []awaited.Duty, _ error) {
+func (h *Handlers) listDuties(ctx context.Context, f awaited.DutyFilter) ([]awaited.Duty, error) {
 	polls, err := h.Store.RunningPolls(ctx)
 	if err != nil {
 		return nil, err
 	}
-	for _, p := range polls {
+	return awaited.CollectDuties(polls, func(p ballot.Poll) ([]awaited.Duty, error) {
 		isNamed := isCanvasser(p, f.User) || isNamedEnterer(p, f.User)
 		if !isNamed && !(p.Frozen && f.Includes(p.Unit)) {
-			continue
+			return nil, nil
 		}
 		kase, err := h.Reader.Case(ctx, access.Everything, p.Number)
 		if procedure.IsNotFound(err) || err == nil && !kase.State.Open() {
-			continue
+			return nil, nil
 		}
 		if err != nil {
 			return nil, err
@@ -39,12 +39,9 @@ func (h *Handlers) listDuties(ctx context.Context, f awaited.DutyFilter) (duties
 		resumption, resumptionErr := h.listResumptionDuties(ctx, kase, p)
 		entries, entriesErr := h.listEntryDuties(ctx, kase, p)
 		certificate, certificateErr := h.listCertificateDuties(ctx, kase, p)
-		if err := errors.Join(lettersErr, resumptionErr, entriesErr, certificateErr); err != nil {
-			return nil, err
-		}
-		duties = slices.Concat(duties, letters, resumption, entries, certificate, listHelperDuties(kase, p, entries))
-	}
-	return duties, nil
+		duties := slices.Concat(letters, resumption, entries, certificate, listHelperDuties(kase, p, entries))
+		return duties, errors.Join(lettersErr, resumptionErr, entriesErr, certificateErr)
+	})
 }
 
 // listCaseDuties returns the duties without which the residents of a case's poll cannot vote.
@@ -117,7 +114,8 @@ func (h *Handlers) listResumptionDuties(ctx context.Context, kase record.Case, p
 	}}, nil
 }
 
-// listEntryDuties returns a duty for each person who is asked for second entries.
+// listEntryDuties returns a duty for each person who is asked for second entries. Its key has the day of his oldest sheet, so
+// that he is told again of those that come on a later day, once he has entered the earlier ones.
 func (h *Handlers) listEntryDuties(ctx context.Context, kase record.Case, p ballot.Poll) (duties []awaited.Duty, _ error) {
 	requests, err := h.listEntryRequests(ctx, kase, p)
 	if err != nil || len(requests) == 0 {
@@ -135,9 +133,10 @@ func (h *Handlers) listEntryDuties(ctx context.Context, kase record.Case, p ball
 		asksHim := func(t record.Task) bool { return r.of.holds(t.Holder) }
 		since := slices.MinFunc(procedure.Map(r.sheets, lastEntryTime), time.Time.Compare)
 		d := awaited.Duty{
-			Key: "poll/" + p.Number + "/second/" + r.of.ID, Title: "录第二遍", Matter: kase.Title, Note: formatSheetNumbers(r.sheets),
+			Key:   fmt.Sprintf("poll/%s/second/%s/%s", p.Number, r.of.ID, calendar.DateOf(since)),
+			Title: "录第二遍", Matter: kase.Title, Note: formatSheetNumbers(r.sheets),
 			Page: r.page(p.Number), Holders: []procedure.Holder{{Unit: p.Unit, User: r.of.ID, UserName: r.of.Name}},
-			Since: since, Day: chooseEntryDay(p, since, tasks), Announced: true, Task: procedure.First(tasks, asksHim).ID,
+			Since: since, Day: chooseEntryDay(p, since, tasks), Announced: r.isAnnounced(), Task: procedure.First(tasks, asksHim).ID,
 		}
 		d.Unreported = len(tasks) > 0 && d.Task == "" // the delay is reported once, as that of the task
 		if slices.ContainsFunc(r.sheets, func(s ballot.Sheet) bool { return s.State == ballot.SheetDifferent }) {

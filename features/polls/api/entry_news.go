@@ -14,7 +14,7 @@ import (
 	"gongzhi/procedure"
 )
 
-const maxSheetsInMessage = 10
+const maxListedSheets = 10
 
 // entryPage returns the console path of the page on which a poll's paper ballots are entered.
 func entryPage(number string) string { return "/polls/" + number + "?tab=ballots" }
@@ -90,27 +90,11 @@ func (h *Handlers) listEntryRequests(ctx context.Context, kase record.Case, p ba
 	}), nil
 }
 
-// notifyWaitingSheets tells named enterers and canvassers, who get no task, of a new ballot that waits for their second entry, and
-// once more in the next hour.
-func (h *Handlers) notifyWaitingSheets(ctx context.Context, kase record.Case, p ballot.Poll) error {
-	requests, err := h.listEntryRequests(ctx, kase, p)
-	if err != nil {
-		return err
-	}
-	var messages []notify.Message
-	for _, r := range requests {
-		r.sheets = slices.DeleteFunc(r.sheets, func(s ballot.Sheet) bool { return wasAskedToWitness(s, r.of.ID) })
-		if len(r.of.posts) > 0 || len(r.sheets) == 0 {
-			continue
-		}
-		occasion := "second." + r.of.ID + "." + reminderHour(r.sheets, h.Clock.Now())
-		message := h.newMessage(kase, occasion, procedure.Holder{Unit: p.Unit, User: r.of.ID, UserName: r.of.Name})
-		message.Subject = "请录第二遍"
-		message.Remark = formatSheetNumbers(r.sheets) + "等您对照原票再录一遍，录完才能开票。" + describeLastDay(p)
-		message.Page = r.page(p.Number)
-		messages = append(messages, message)
-	}
-	return h.Messages.QueueMessages(ctx, messages)
+// isAnnounced reports whether the person learns of his sheets without a message of the duty: in a post that can get the task, or as
+// their witness.
+func (r entryRequest) isAnnounced() bool {
+	isNews := func(s ballot.Sheet) bool { return !wasAskedToWitness(s, r.of.ID) }
+	return len(r.of.posts) > 0 || !slices.ContainsFunc(r.sheets, isNews)
 }
 
 // wasAskedToWitness reports whether a sheet was taken at the door with user as its witness, so that notifyWitness has told him.
@@ -118,31 +102,13 @@ func wasAskedToWitness(s ballot.Sheet, user string) bool {
 	return s.WitnessUser == user && s.Second == nil && len(s.Past) == 0
 }
 
-// reminderHour returns the hour that keys a message about new sheets: that of the latest entry, and the next one once
-// that is over. So there is at most one an hour, and a sheet entered after the message of its hour is in the next.
-func reminderHour(sheets []ballot.Sheet, now time.Time) string {
-	latest := slices.MaxFunc(procedure.Map(sheets, lastEntryTime), time.Time.Compare)
-	return fmt.Sprint(min(now.Unix(), latest.Add(time.Hour).Unix()) / 3600)
-}
-
 func lastEntryTime(s ballot.Sheet) time.Time { return cmp.Or(s.Second, s.First).At }
 
 func formatSheetNumbers(sheets []ballot.Sheet) string {
-	numbers := procedure.Map(sheets[:min(len(sheets), maxSheetsInMessage)], func(s ballot.Sheet) string { return s.Voter })
+	numbers := procedure.Map(sheets[:min(len(sheets), maxListedSheets)], func(s ballot.Sheet) string { return s.Voter })
 	list := strings.Join(numbers, "、")
-	if len(sheets) > maxSheetsInMessage {
+	if len(sheets) > maxListedSheets {
 		return fmt.Sprintf("%s 号等 %d 张票", list, len(sheets))
 	}
 	return list + " 号票"
-}
-
-// describeLastDay returns a Chinese sentence with the last day for entering ballots after the close, or else the last voting day.
-func describeLastDay(p ballot.Poll) string {
-	switch {
-	case hasLateEntry(p):
-		return "计票的最后一天是" + formatLastDay(*p.EntryUntil) + "。"
-	case p.Entering:
-		return "表决已在" + formatLastDay(*p.Closes) + "截止，请今天录完。"
-	}
-	return "表决" + formatLastDay(*p.Closes) + " 24:00 截止，随后计票。"
 }

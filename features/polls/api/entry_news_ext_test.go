@@ -18,6 +18,16 @@ import (
 	"gongzhi/server/servertest"
 )
 
+func openForFiveDays(t *testing.T) *pollstest.Voting {
+	t.Helper()
+	w := pollstest.Preparing(t)
+	w.Freeze()
+	first := calendar.DateOf(servertest.Monday)
+	window := ballot.Window{Number: servertest.PollNumber, Opens: first.Start(), Closes: first.AddDays(5).Start()}
+	require.NoError(t, w.Activities.OpenPoll(t.Context(), window))
+	return w
+}
+
 func enterPaper(w *pollstest.Voting, who, voter string) {
 	w.T.Helper()
 	require.Equal(w.T, 200, w.As(who).Do(http.MethodPost, pollPath+"/sheets", `{"voter":"`+voter+`","choice":"no"}`).Code)
@@ -64,11 +74,8 @@ func TestSecondEntryMovesToAPostThatCanEnter(t *testing.T) {
 
 func TestThoseWhoCanEnterHaveItOnTheirDesks(t *testing.T) {
 	t.Parallel()
-	w := pollstest.Preparing(t)
-	w.Freeze()
+	w := openForFiveDays(t)
 	first := calendar.DateOf(servertest.Monday)
-	window := ballot.Window{Number: servertest.PollNumber, Opens: first.Start(), Closes: first.AddDays(5).Start()}
-	require.NoError(t, w.Activities.OpenPoll(t.Context(), window))
 	told := new(outbox)
 	w.API.Messages = told
 	enterAtDoor(w, "street", "0001")

@@ -8,9 +8,11 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/calendar"
 	pollapi "gongzhi/features/polls/api"
 	"gongzhi/features/polls/ballot"
 	"gongzhi/features/polls/pollstest"
+	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
@@ -78,7 +80,7 @@ func TestSecondEntryLeavesWhoHasOnlyOwnBallotsLeft(t *testing.T) {
 
 func TestNamedEntererGetsMessagesAndNoSightOfTheVote(t *testing.T) {
 	t.Parallel()
-	w := pollstest.Opened(t)
+	w := openForFiveDays(t)
 	told := new(outbox)
 	w.API.Messages = told
 	var asked procedure.Holder
@@ -91,18 +93,28 @@ func TestNamedEntererGetsMessagesAndNoSightOfTheVote(t *testing.T) {
 	w.OpenTask(servertest.PollNumber, procedure.Opened{Stage: consent.SecondEntry.Name, Round: 1, Holder: asked})
 	require.Equal(t, 404, w.As("clerk").Do(http.MethodGet, pollPath, nil).Code)
 	require.Equal(t, procedure.Witness, asked.Role)
-	require.Len(t, told.list, 2)
-	require.Equal(t, "clerk 请录第二遍 "+"/polls/"+servertest.PollNumber+"/paper", told.list[1].To.User+" "+told.list[1].Subject+" "+told.list[1].Page)
+	require.Len(t, told.list, 1, "he is told that he was named")
+
+	remind := func() []notify.Message {
+		duties, err := w.App.Cases.AllDuties(t.Context())
+		require.NoError(t, err)
+		for _, d := range duties {
+			require.NoError(t, told.QueueMessages(t.Context(), notify.DutyMessages(d, calendar.Official(), w.Now)))
+		}
+		return procedure.Filter(told.list, func(m notify.Message) bool { return m.TaskTitle == "录第二遍" })
+	}
+	messages := remind()
+	require.Len(t, messages, 1)
+	require.Equal(t, "clerk", messages[0].To.User)
+	require.Equal(t, pollPath+"/paper", messages[0].Page)
 
 	enterPaper(w, "clerk", "0001")
 	enterPaper(w, "director", "0002")
-	require.Len(t, told.list, 2, "one message an hour")
-	w.Later(time.Hour)
-	messages := remindTwice(w, told, "请录第二遍")
-	require.Len(t, messages, 1)
-	require.Regexp(t, "^0002 号票", messages[0].Remark)
-	w.Later(time.Hour)
-	require.Empty(t, remindTwice(w, told, "请录第二遍"), "nothing is new")
+	require.Len(t, remind(), 1, "one message for the ballots of a day")
+	enterPaper(w, "clerk", "0002")
+	w.Later(24 * time.Hour)
+	enterPaper(w, "director", "0003")
+	require.Len(t, remind(), 2)
 }
 
 func TestNamedPeopleFindTheirDuties(t *testing.T) {

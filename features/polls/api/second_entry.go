@@ -2,7 +2,6 @@ package api
 
 import (
 	"context"
-	"errors"
 	"slices"
 	"time"
 
@@ -20,15 +19,12 @@ const secondEntryPause = time.Hour
 // sampledSheets is how many waiting sheets decide who holds the task.
 const sampledSheets = 50
 
-// refreshSecondEntryTask updates a poll's task for second entries after a sheet has changed, and tells the named
-// enterers. A failure is only logged: the reminders repeat both.
+// refreshSecondEntryTask updates a poll's task for second entries after a sheet has changed.
+// A failure is only logged: the reminders repeat it.
 func (h *Handlers) refreshSecondEntryTask(ctx context.Context, m loadedPoll) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 5*time.Second)
 	defer cancel()
 	err := h.signalSecondEntryTask(ctx, m.kase, m.poll, true)
-	if len(m.poll.Enterers)+len(m.poll.Canvassers) > 0 {
-		err = errors.Join(err, h.notifyWaitingSheets(ctx, m.kase, m.poll))
-	}
 	if err != nil {
 		h.Logger.WarnContext(ctx, "the task of the second entry is not up to date", "case", m.poll.Number, "error", err)
 	}

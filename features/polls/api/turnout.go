@@ -18,7 +18,7 @@ import (
 // urgentDays is how many days before a vote opens or closes its reminders become urgent.
 const urgentDays = 3
 
-// sendReminders sends the messages of running votes about turnout and ballots to enter, and updates the tasks of second
+// sendReminders sends the messages of running votes about turnout and late entry, and updates the tasks of second
 // entries. It is idempotent.
 func (h *Handlers) sendReminders(ctx context.Context) error {
 	numbers, err := h.Store.OpenPolls(ctx)
@@ -52,7 +52,7 @@ func (h *Handlers) sendPollReminders(ctx context.Context, number string) error {
 	if err := h.notifyTurnout(ctx, kase, p, unprinted); err != nil {
 		return err
 	}
-	return errors.Join(h.notifyLateEntry(ctx, kase, p), h.notifyWaitingSheets(ctx, kase, p), h.signalSecondEntryTask(ctx, kase, p, false))
+	return errors.Join(h.notifyLateEntry(ctx, kase, p), h.signalSecondEntryTask(ctx, kase, p, false))
 }
 
 // notifyTurnout sends the organiser of an open vote one message when turnout meets the rule. Until then it reports the shortfall, halfway

@@ -2,12 +2,10 @@ package api
 
 import (
 	"context"
-	"fmt"
 	"slices"
 
 	"gongzhi/features/purchases/contracts"
 	"gongzhi/internal/access"
-	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
@@ -164,25 +162,6 @@ func (s *Service) findReviewersOf(ctx context.Context, b *contracts.Book, author
 	above, err := s.Reader.Holders(ctx, record.HolderQuery{Seat: procedure.Seat{Role: procedure.GovernmentOffice, Where: procedure.AtDistrict},
 		District: access.DistrictOf(b.Unit, units), Day: s.Clock.Today()})
 	return append(above, procedure.Holder{Unit: b.Unit, Role: procedure.StreetOffice}), err
-}
-
-// notifyReviewers queues a message to the reviewers of each entry that awaits its review.
-func (s *Service) notifyReviewers(ctx context.Context, id string, b *contracts.Book) error {
-	var list []notify.Message
-	for _, e := range b.Entries {
-		if !b.AwaitsReview(e.Seq) {
-			continue
-		}
-		told, err := s.listReviewers(ctx, b, e.Seq)
-		if err != nil {
-			return err
-		}
-		for _, to := range told {
-			list = append(list, notify.Message{Source: fmt.Sprintf("contract.%s.review.%d", id, e.Seq), Kind: notify.Funding, At: e.At, Title: b.Title,
-				TaskTitle: describeReviewed(b, e), From: e.By.Title(), Contract: id, To: to, Except: []string{e.By.User}})
-		}
-	}
-	return s.Outbox.QueueMessages(ctx, list)
 }
 
 // describeReviewed says in Chinese what an entry is that awaits its review.

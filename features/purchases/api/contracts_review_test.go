@@ -65,7 +65,7 @@ func TestContractWithoutCaseIsPaidAfterItsReview(t *testing.T) {
 			if c.head == "chief" {
 				told = procedure.StreetHead
 			}
-			require.Equal(t, 1, w.Number("SELECT count(*) FROM outbox WHERE source LIKE 'contract.%' AND role = '"+string(told)+"'"))
+			require.Equal(t, told, listDutiesUnder(w, v.ID)[0].Holders[0].Role)
 			require.Equal(t, 200, write("street", purchasestest.AcceptedAll).Code)
 			servertest.RefusedWith(t, write("street", payAll), 409, contracts.CodeSecond)
 			require.Equal(t, 4, write("street", confirm).Code/100)

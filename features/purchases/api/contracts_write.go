@@ -230,11 +230,8 @@ func (s *Service) openBook(ctx context.Context, id string, by procedure.Actor, e
 	if entry.Kept, err = s.findKeptDays(ctx, *terms); err != nil {
 		return err
 	}
-	book, err := s.appendEntry(ctx, id, by, *terms, entry)
-	if err != nil {
-		return err
-	}
-	return s.notifyReviewers(ctx, id, book)
+	_, err = s.appendEntry(ctx, id, by, *terms, entry)
+	return err
 }
 
 // writeContract adds an entry to a contract's book (see attemptEntry), serialised with other writes to the buyer's purchases.
@@ -348,7 +345,7 @@ func (s *Service) attemptEntry(ctx context.Context, in *rest.IDBody[ContractEntr
 	if err != nil {
 		return nil, err
 	}
-	if err := s.requestFollowUp(ctx, in.ID, kase.Kind, book, e.Key); err != nil {
+	if err := s.requestFollowUp(ctx, kase.Kind, book, e.Key); err != nil {
 		return nil, err
 	}
 	s.closeSettledTask(ctx, kase)
@@ -359,18 +356,13 @@ func (s *Service) attemptEntry(ctx context.Context, in *rest.IDBody[ContractEntr
 	return s.getContract(ctx, &in.IDPath)
 }
 
-// requestFollowUp notifies the reviewers if the entry with the request key awaits review, or else opens the amendment task that
-// the entry needs in the contract's case, if any. b must contain that entry.
-func (s *Service) requestFollowUp(ctx context.Context, id string, kind procedure.Kind, b *contracts.Book, key string) error {
+// requestFollowUp opens the amendment task that the entry with the request key needs in the contract's case, if any, unless the
+// entry awaits its review. b must contain that entry.
+func (s *Service) requestFollowUp(ctx context.Context, kind procedure.Kind, b *contracts.Book, key string) error {
 	e := b.Entries[slices.IndexFunc(b.Entries, func(e contracts.Entry) bool { return e.Key == key })]
-	if b.Postpones(e.Seq) {
-		if err := s.notifyReviewers(ctx, id, b); err != nil {
-			return err
-		}
-	}
 	switch {
 	case e.Pending:
-		return s.notifyReviewers(ctx, id, b)
+		return nil
 	case e.Undo != nil && b.Subject(e).IsAmendment():
 		return s.openChangeRevocation(ctx, kind, b, e.By)
 	case e.Restates:

@@ -59,6 +59,7 @@ type Service struct {
 	tenders         cache[purchasing.Tender]          // by case number, until the case's next event
 	requiredNotices cache[[]record.Notice]            // likewise
 	signedContracts cache[*purchasing.SignedContract] // likewise
+	runningBooks    cache[*contracts.Book]            // by contract; a book has its own version in Head
 	uploads         uploads
 	examined        cache[committee.File] // by blob key, because a report is checked whenever typing pauses
 	runInBackground func(func())          // runs a function without delaying the response

@@ -43,7 +43,7 @@ func (s *Service) dutySources() []awaited.DutySource {
 }
 
 // listRegistrationDuties returns what buyers have yet to register in their cases: contracts, letters, and where notices have appeared.
-func (s *Service) listRegistrationDuties(ctx context.Context, f awaited.DutyFilter) (duties []awaited.Duty, _ error) {
+func (s *Service) listRegistrationDuties(ctx context.Context, f awaited.DutyFilter) ([]awaited.Duty, error) {
 	since := s.Clock.Now().AddDate(0, 0, -placementsWatchedDays)
 	recent, err := s.Cases.Lists.RecentCases(ctx, slices.Sorted(maps.Keys(s.Hooks)), f.Units, since)
 	if err != nil || len(recent) == 0 {
@@ -53,16 +53,12 @@ func (s *Service) listRegistrationDuties(ctx context.Context, f awaited.DutyFilt
 	if err != nil {
 		return nil, err
 	}
-	for _, c := range recent {
+	return awaited.CollectDuties(recent, func(c record.Case) ([]awaited.Duty, error) {
 		notices, noticesErr := s.listPlacementDuties(ctx, c)
 		letters, lettersErr := s.listLetterDuties(ctx, c)
 		contract, contractErr := s.listUnregisteredContract(ctx, c, unfinished)
-		if err := errors.Join(noticesErr, lettersErr, contractErr); err != nil {
-			return nil, err
-		}
-		duties = slices.Concat(duties, notices, letters, contract)
-	}
-	return duties, nil
+		return slices.Concat(notices, letters, contract), errors.Join(noticesErr, lettersErr, contractErr)
+	})
 }
 
 // newBuyerDuty returns a duty of the office that buys in a case. The page of the case offers it, so it needs no first message.
@@ -188,7 +184,7 @@ func (s *Service) listUnregisteredContract(ctx context.Context, c record.Case, u
 
 // listResetDuties returns a duty for each request to reset a supplier's password. It is expected on the day of the request, which
 // soon expires.
-func (s *Service) listResetDuties(ctx context.Context, f awaited.DutyFilter) (duties []awaited.Duty, _ error) {
+func (s *Service) listResetDuties(ctx context.Context, f awaited.DutyFilter) ([]awaited.Duty, error) {
 	all, err := s.Bidding.Store.RecoveriesSince(ctx, s.Clock.Now().Add(-givenCodeLifetime))
 	if err != nil {
 		return nil, err
@@ -197,9 +193,9 @@ func (s *Service) listResetDuties(ctx context.Context, f awaited.DutyFilter) (du
 	if err != nil {
 		return nil, err
 	}
-	for _, r := range all {
+	return awaited.CollectDuties(all, func(r bidding.Recovery) ([]awaited.Duty, error) {
 		if r.By.User == "" || r.State(s.Clock.Engine()) != bidding.Requested || !f.Includes(r.By.Unit) {
-			continue
+			return nil, nil
 		}
 		_, known, err := s.resetSubject(ctx, r)
 		if err != nil {
@@ -213,8 +209,7 @@ func (s *Service) listResetDuties(ctx context.Context, f awaited.DutyFilter) (du
 		if len(deciders) == 0 {
 			deciders = []procedure.Holder{{Unit: district, Role: procedure.Operator}}
 		}
-		duties = append(duties, awaited.Duty{Key: "reset/" + r.ID, Title: "复核", Matter: "重设供应商的密码", Note: r.By.Name + "申请", Page: "/suppliers",
-			Holders: deciders, Except: []string{r.By.User}, Since: r.At, Day: calendar.DateOf(r.At), Pressing: true, Announced: true})
-	}
-	return duties, nil
+		return []awaited.Duty{{Key: "reset/" + r.ID, Title: "复核", Matter: "重设供应商的密码", Note: r.By.Name + "申请", Page: "/suppliers",
+			Holders: deciders, Except: []string{r.By.User}, Since: r.At, Day: calendar.DateOf(r.At), Pressing: true, Announced: true}}, nil
+	})
 }

@@ -25,24 +25,26 @@ type runningContract struct {
 }
 
 // loadRunningContracts returns the unfinished contracts of a case, or with "" of all, that f asks for.
-// It skips one whose terms were altered in the database.
-func (s *Service) loadRunningContracts(ctx context.Context, number string, f awaited.DutyFilter) (list []runningContract, _ error) {
+// It skips one whose terms were altered in the database. With an error it returns those that it could read.
+func (s *Service) loadRunningContracts(ctx context.Context, number string, f awaited.DutyFilter) (list []runningContract, failure error) {
 	unfinished, err := s.Contracts.UnfinishedContracts(ctx, number)
 	if err != nil {
 		return nil, err
 	}
 	for _, summary := range procedure.Filter(unfinished, func(c contracts.Summary) bool { return f.Includes(c.Unit) }) {
-		book, err := s.Contracts.Contract(ctx, summary.ID)
+		book, err := s.loadCachedBook(ctx, summary)
 		if procedure.AsError(err) != nil {
 			s.Logger.WarnContext(ctx, "the duties of an unreadable contract are left out", "contract", summary.ID, "error", err)
 			continue
 		}
 		if err != nil {
-			return nil, err
+			failure = errors.Join(failure, err)
+			continue
 		}
 		desk, err := s.Reader.CaseDesk(ctx, access.Everything, book.Case)
 		if err != nil && !procedure.IsNotFound(err) {
-			return nil, err
+			failure = errors.Join(failure, err)
+			continue
 		}
 		c := runningContract{id: summary.ID, book: book, kase: desk.Case}
 		if !summary.Annulled { // the tasks are about the contract that replaces it
@@ -50,21 +52,32 @@ func (s *Service) loadRunningContracts(ctx context.Context, number string, f awa
 		}
 		list = append(list, c)
 	}
-	return list, nil
+	return list, failure
+}
+
+// loadCachedBook returns the book of an unfinished contract, and reads its entries only if there are new ones. The book is shared,
+// so the caller must not change it.
+func (s *Service) loadCachedBook(ctx context.Context, c contracts.Summary) (*contracts.Book, error) {
+	if book, known := s.runningBooks.get(c.ID, 0); known && book.Head == c.Head {
+		return book, nil
+	}
+	book, err := s.Contracts.Contract(ctx, c.ID)
+	if err == nil {
+		s.runningBooks.put(c.ID, 0, book)
+	}
+	return book, err
 }
 
 // listContractDuties returns the duties under the contracts of a case, or with "" of all, that f asks for.
 func (s *Service) listContractDuties(ctx context.Context, number string, f awaited.DutyFilter) (duties []awaited.Duty, failure error) {
-	running, err := s.loadRunningContracts(ctx, number, f)
-	if err != nil {
-		return nil, err
-	}
+	running, failure := s.loadRunningContracts(ctx, number, f)
 	reminderDays := map[string]int{} // by buyer
 	for _, c := range running {
 		if _, known := reminderDays[c.book.Unit]; !known {
 			limits, err := s.loadLimits(ctx, c.book.Unit, "")
 			if err != nil {
-				return nil, err
+				failure = errors.Join(failure, err)
+				continue
 			}
 			reminderDays[c.book.Unit] = limits.Remind
 		}
@@ -170,7 +183,7 @@ func (s *Service) listReviewDuties(ctx context.Context, c runningContract) (duti
 		d := c.newDuty("review", "复核"+describeReviewed(c.book, e), e)
 		d.Note = c.book.Provider.Label() + " · 合同金额 " + rules.Yuan(c.book.Total()) + " 元"
 		d.Except = []string{e.By.User}
-		d.Announced = true
+		d.Review = &awaited.Review{Seq: e.Seq, What: describeReviewed(c.book, e), By: e.By.Title()}
 		d.Pressing = e.Pending // no payment waits for the review of a day
 		if d.Holders, err = s.listReviewers(ctx, c.book, e.Seq); err != nil {
 			return nil, err

@@ -31,6 +31,8 @@ type Summary struct {
 	Review      bool          `json:"review,omitempty"`     // the contract or added budget awaits its review
 	Rejected    bool          `json:"rejected,omitempty"`   // the reviewer has refused the contract
 	WasLate     bool          `json:"was_late" required:"false" doc:"a day had passed when it was met or moved"`
+
+	Head string `json:"-"` // see Book.Head; set only in the list of unfinished contracts
 }
 
 // IsInForceFor reports whether this is the contract in force of the case with that number.

@@ -50,7 +50,11 @@ func (r *Reader) UnfinishedContracts(ctx context.Context, number string) ([]cont
 	if number != "" {
 		q = q.Where("summary LIKE ?", `%"case":"`+number+`"%`)
 	}
-	list, err := db.List(q, "the unfinished contracts", func(r contractRow) (contracts.Summary, error) { return db.Decode[contracts.Summary](r.Summary) })
+	list, err := db.List(q, "the unfinished contracts", func(r contractRow) (contracts.Summary, error) {
+		summary, err := db.Decode[contracts.Summary](r.Summary)
+		summary.Head = r.Head
+		return summary, err
+	})
 	return slices.DeleteFunc(list, func(c contracts.Summary) bool { return number != "" && c.Case != number }), err
 }
 

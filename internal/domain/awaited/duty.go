@@ -2,6 +2,7 @@ package awaited
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"time"
 
@@ -22,6 +23,7 @@ type Duty struct {
 
 	Case     record.Case // zero if it belongs to none
 	Contract string      // id
+	Review   *Review     // set if it is the review of an entry in that contract
 	// Task is the id of a task without a deadline that includes this work. The desk shows the duty in its place.
 	Task string
 
@@ -47,6 +49,13 @@ type Duty struct {
 	Vacant   bool // nobody can do it
 }
 
+// Review describes an entry of a contract in the message that asks for its review.
+type Review struct {
+	Seq  int
+	What string // such as 增加的年度预算
+	By   string // its author's title
+}
+
 // Payment is the money that a task or a duty moves.
 type Payment struct {
 	Fen   int64  `json:"fen"`
@@ -58,10 +67,20 @@ type Payment struct {
 type DutySource struct {
 	// Roles are those that can hold its duties, so that other users' desks skip it. Empty means all.
 	Roles []procedure.Role
-	// List returns at least the duties that the filter asks for.
+	// List returns at least the duties that the filter asks for. With an error it returns those that it could derive.
 	List func(context.Context, DutyFilter) ([]Duty, error)
 	// OfCase returns the duties that the page of a case shows. It is called for cases of every kind, and may be nil.
 	OfCase func(context.Context, record.Case) ([]Duty, error)
+}
+
+// CollectDuties returns the duties of all items, with their errors joined. An item that fails hides no duty of another.
+func CollectDuties[T any](items []T, derive func(T) ([]Duty, error)) (duties []Duty, failure error) {
+	for _, item := range items {
+		found, err := derive(item)
+		failure = errors.Join(failure, err)
+		duties = append(duties, found...)
+	}
+	return duties, failure
 }
 
 // DutyFilter asks for the duties that arise in some units, or name a user. The zero value asks for all.

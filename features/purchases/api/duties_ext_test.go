@@ -1,0 +1,62 @@
+package api_test
+
+import (
+	"context"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/calendar"
+	purchaseapi "gongzhi/features/purchases/api"
+	"gongzhi/features/purchases/contracts"
+	"gongzhi/features/purchases/purchasestest"
+	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/notify"
+	"gongzhi/procedure"
+	"gongzhi/server/servertest"
+)
+
+func listDutiesUnder(w *servertest.World, contract string) []awaited.Duty {
+	w.T.Helper()
+	duties, err := w.App.Cases.AllDuties(w.T.Context())
+	require.NoError(w.T, err)
+	return procedure.Filter(duties, func(d awaited.Duty) bool { return d.Contract == contract })
+}
+
+func TestTheDutyAsksForAContractsReview(t *testing.T) {
+	t.Parallel()
+	w, id := purchasestest.Registered(t)
+	w.Hires("chief", "示例-邵街", "XW-01", procedure.StreetHead)
+	duties := listDutiesUnder(w, id)
+	require.Len(t, duties, 1)
+	messages := notify.DutyMessages(duties[0], calendar.Official(), w.Now)
+	require.Len(t, messages, 1)
+	require.Equal(t, notify.Funding, messages[0].Kind)
+	require.Equal(t, procedure.StreetHead, messages[0].To.Role)
+	require.Equal(t, "没有办件的合同", messages[0].TaskTitle)
+	require.NotEmpty(t, messages[0].From)
+}
+
+type countedBooks struct {
+	contracts.Store
+	reads int
+}
+
+func (c *countedBooks) Contract(ctx context.Context, id string) (*contracts.Book, error) {
+	c.reads++
+	return c.Store.Contract(ctx, id)
+}
+
+func TestDutiesReadABookAgainOnlyAfterAnEntry(t *testing.T) {
+	t.Parallel()
+	w, id := purchasestest.Registered(t)
+	service := servertest.FeatureOf[*purchaseapi.Service](w)
+	books := &countedBooks{Store: service.Contracts}
+	service.Contracts = books
+	for range 2 {
+		require.Len(t, listDutiesUnder(w, id), 1)
+	}
+	require.Equal(t, 1, books.reads)
+	purchasestest.Confirm(w, id)
+	require.Empty(t, listDutiesUnder(w, id))
+}

@@ -15,13 +15,15 @@ interface Props {
   /** The tasks in the order of the list, and how many there are with those that are not shown yet. */
   rows: TaskRow[];
   total: number;
+  /** Nothing else is on the desk, whatever its filters show. */
+  isLast: boolean;
   /** The task that is being decided; undefined while closed. */
   task?: string;
   onTask: (task?: string) => void;
 }
 
 /** Decides one task after the other without leaving the desk: what was decided makes room for the next one. */
-export function Decide({ rows, total, task, onTask }: Props) {
+export function Decide({ rows, total, isLast, task, onTask }: Props) {
   const size = useDrawerSize(true);
   const { message } = App.useApp();
   // While one decides the list goes on living. The way through it is the one that was seen last with this task in it.
@@ -34,7 +36,7 @@ export function Decide({ rows, total, task, onTask }: Props) {
 
   const done = () => {
     const next = after ?? before;
-    if (!next && left === 0) {
+    if (!next && left === 0 && isLast) {
       message.success("待办已全部办完");
     }
     onTask(next);

@@ -21,12 +21,16 @@ const tabs = ["todo", "done", "started", "copies", "overdue"] as const;
 const dues = ["today", "yellow", "red"] as const;
 const sorts = ["due", "opened"] as const;
 
+/** Duties become late only at midnight, so their number needs no frequent polling. */
+const lateCountInterval = 600_000;
+
 /** The desk: the user's tasks and duties, the cases that the user has filed, and copies. */
 export function Component() {
   const me = useMe();
   const today = useToday();
-  const counts = useCounts().data ?? me.counts;
-  const withDuties = addDuties(counts, useDuties("todo").data ?? [], today);
+  const own = useDuties("todo").data ?? [];
+  const late = useDuties("overdue", lateCountInterval).data ?? [];
+  const counts = addDuties(useCounts().data ?? me.counts, own, late, today);
   const [search, set] = useFilters();
   const tab = oneOf(search.get("tab"), tabs) ?? "todo";
   const due = oneOf(search.get("due"), dues);
@@ -47,7 +51,7 @@ export function Component() {
         <h1>工作台</h1>
         <p className="muted grow">{longDay(today)}</p>
         <DueCounts
-          counts={withDuties}
+          counts={counts}
           chosen={tab === "todo" ? due : undefined}
           onChoose={(d) => set({ tab: undefined, due: d })}
         />
@@ -80,7 +84,7 @@ export function Component() {
           items={[
             {
               key: "todo",
-              label: label("待办", withDuties.todo),
+              label: label("待办", counts.todo),
               children: <TaskList filter={{ box: "todo", due, text, kind, sort }} counts={counts} />,
             },
             {

@@ -10,7 +10,7 @@ import { AnswerMany } from "./AnswerMany";
 import { type TaskFilter, useDuties, useTasks } from "./api";
 import { Decide } from "./Decide";
 import { DutyItem } from "./DutyItem";
-import { filterDuties, isDuty, mergeRows } from "./duties";
+import { filterDuties, isDuty, isLastOnDesk, mergeRows } from "./duties";
 import { TaskItem } from "./TaskItem";
 import { alike, bulkAnswersOf, canAnswer } from "./tasks";
 import { useRowKeys } from "./useRowKeys";
@@ -82,6 +82,7 @@ export function TaskList({ filter, counts }: { filter: TaskFilter; counts: Count
         <Decide
           rows={rows}
           total={whole && filter.box === "todo" ? counts.todo : rows.filter(canAnswer).length}
+          isLast={isLastOnDesk(counts, duties.data ?? [])}
           task={search.get("task") ?? undefined}
           onTask={(task) => set({ task })}
         />

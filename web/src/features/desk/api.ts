@@ -16,12 +16,12 @@ export function useTasks(filter: TaskFilter) {
 }
 
 /** Loads the duties of a box. They come and go without an event of a case, so it polls. What is done leaves no duty. */
-export function useDuties(box: TaskFilter["box"]) {
+export function useDuties(box: TaskFilter["box"], refetchInterval = 30_000) {
   return useQuery({
     queryKey: keys.tasks(`duties.${box}`),
     queryFn: async () => (box === "done" ? [] : data(api.GET("/api/v1/duties", { params: { query: { box } } }))),
     staleTime: 0,
-    refetchInterval: 30_000,
+    refetchInterval,
   });
 }
 

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { Counts, Duty, TaskRow } from "../../api/types";
-import { addDuties, filterDuties, isDuty, mergeRows } from "./duties";
+import { addDuties, filterDuties, isDuty, isLastOnDesk, mergeRows } from "./duties";
 
 const today = "2027-03-10";
 const task = (id: string, day?: string) => ({ task: { id, day } }) as TaskRow;
@@ -23,11 +23,24 @@ it("lists a duty after a task that is expected earlier", () => {
 });
 
 it("counts the duties as the menu does", () => {
-  const counts = { todo: 3, duties: 1, today: 0, yellow: 0, red: 1 } as Counts;
-  expect(addDuties(counts, duties, today)).toEqual({ todo: 4, duties: 1, today: 1, yellow: 1, red: 2 });
+  const counts = { todo: 3, duties: 1, today: 0, yellow: 0, red: 1, overdue: 5 } as Counts;
+  expect(addDuties(counts, duties, [duty("late", {})], today)).toEqual({
+    todo: 4,
+    duties: 1,
+    today: 1,
+    yellow: 1,
+    red: 2,
+    overdue: 6,
+  });
 });
 
 it("filters duties by words and by procedure", () => {
   expect(filterDuties(duties, { text: "助餐 安康" }, today)).toEqual([duties[1]]);
   expect(filterDuties(duties, { kind: "small-purchase" }, today)).toEqual([duties[2]]);
+});
+
+it("does not call the desk empty while a duty or a hidden task waits", () => {
+  expect(isLastOnDesk({ todo: 1 } as Counts, duties.slice(0, 1))).toBe(true);
+  expect(isLastOnDesk({ todo: 1 } as Counts, duties)).toBe(false);
+  expect(isLastOnDesk({ todo: 2 } as Counts, [])).toBe(false);
 });

@@ -16,12 +16,13 @@ export function filterDuties(duties: Duty[], { due, kind, text }: Partial<TaskFi
   });
 }
 
-/** The counts of tasks with the user's duties added. Optional duties do not count. */
-export function addDuties(counts: Counts, duties: Duty[], today: string): Counts {
+/** The counts of tasks with the user's duties added, and the late ones that he sees. Optional duties do not count. */
+export function addDuties(counts: Counts, duties: Duty[], late: Duty[], today: string): Counts {
   const count = (due: "today" | "yellow" | "red") => counts[due] + filterDuties(duties, { due }, today).length;
   return {
     ...counts,
     todo: counts.todo + (counts.duties ?? 0),
+    overdue: counts.overdue + late.length,
     today: count("today"),
     yellow: count("yellow"),
     red: count("red"),
@@ -47,4 +48,9 @@ export function mergeRows(tasks: TaskRow[], duties: Duty[], sort: TaskFilter["so
     rows.splice(at < 0 ? rows.length : at, 0, duty);
   }
   return rows;
+}
+
+/** Whether nothing is left on the desk once a task is answered. `counts` include the duties. */
+export function isLastOnDesk(counts: Counts, duties: Duty[]): boolean {
+  return counts.todo <= 1 && duties.every((duty) => duty.optional);
 }

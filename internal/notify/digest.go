@@ -139,6 +139,7 @@ func (m DigestInput) lineOf(i awaited.Item) Line {
 	if i.Reason == awaited.Owed {
 		l.Title = i.CaseTitle
 		l.Duty = i.Cause
+		l.Holders[0].Name = i.Holder.Post()
 	}
 	if i.Obstacle == awaited.Vacancy {
 		l.Holders[0].Name += "（无人可办）"

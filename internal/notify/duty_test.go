@@ -76,3 +76,14 @@ func TestAnOldDutyWithoutADeadlineIsListedOnlyWeekly(t *testing.T) {
 		require.Len(t, in.Messages()[0].Lines, lines)
 	}
 }
+
+func TestADigestNamesThePostThatOwesADuty(t *testing.T) {
+	t.Parallel()
+	monday := calendar.Date{Year: 2026, Month: time.September, Day: 14}
+	cashier := procedure.Holder{Unit: "01", UnitName: "梧桐里街道", Role: procedure.StreetCashier}
+	d := awaited.Duty{Key: "k", Day: monday.AddDays(-60), Holders: []procedure.Holder{cashier}}
+	in := notify.DigestInput{Now: notify.DigestTime(monday), Calendar: calendar.Official(), Items: d.Items()}
+	in.People = func(m notify.Message) []notify.Person { return []notify.Person{{User: m.To.Unit}} }
+	weekly := procedure.First(in.Messages(), func(m notify.Message) bool { return m.Kind == notify.Weekly })
+	require.Equal(t, "梧桐里街道的出纳", weekly.Lines[0].Holders[0].Name)
+}

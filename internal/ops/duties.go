@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"gongzhi/calendar"
 	"gongzhi/internal/domain/awaited"
 	"gongzhi/procedure"
 )
@@ -72,10 +73,14 @@ func newDutyFinding(d awaited.Duty, kind Kind, now time.Time) Finding {
 		if len(d.Except) > 0 {
 			why = "没有第二个人。"
 		}
+		if d.HasDeadline {
+			why += "这件事应于" + d.Day.Seen(now) + "前办完。"
+		}
 		f.Sentence = emphasisedSentence(procedure.ToneRed, what+"无人可办：", holder.UnitName+"的「"+holder.PostTitle()+"」岗位", why)
 	case Overdue:
 		f.Since = d.Day.End()
-		f.Sentence = emphasisedSentence(procedure.ToneRed, "", f.Court, fmt.Sprintf("超期未办%s（应于%s前）。", what, d.Day.Seen(now)))
+		days := d.Day.DaysUntil(calendar.DateOf(now))
+		f.Sentence = emphasisedSentence(procedure.ToneRed, "", f.Court, fmt.Sprintf("超期 %d 日未办%s（应于%s前）。", days, what, d.Day.Seen(now)))
 	default:
 		f.Since = d.Since
 		f.Sentence = emphasisedSentence(procedure.ToneYellow, "等 ", f.Court, fmt.Sprintf(" 办理%s（原预计%s前）。", what, d.Day.Seen(now)))

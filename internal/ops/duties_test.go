@@ -32,3 +32,10 @@ func TestSweep_UnreadableDutiesHideNoTaskAndResolveNothing(t *testing.T) {
 	require.Equal(t, []string{"duty/k", "task"}, open)
 	require.Equal(t, "unreadable", k.known[Sweeping][0].Facts["error"])
 }
+
+func TestTheFindingsOfADutyGiveItsDeadline(t *testing.T) {
+	t.Parallel()
+	d := awaited.Duty{Day: calendar.DateOf(nine).AddDays(-3), HasDeadline: true, Holders: []procedure.Holder{{Unit: "01"}}}
+	require.Contains(t, newDutyFinding(d, Overdue, nine).Sentence.Text, "超期 3 日")
+	require.Contains(t, newDutyFinding(d, Unmanned, nine).Sentence.Text, d.Day.Seen(nine))
+}

@@ -42,7 +42,7 @@ func Merge(kind Kind, known []Incident, found []Finding, now time.Time) []Change
 		switch {
 		case old && i.State != Resolved:
 			changes = append(changes, refreshIncident(i, f, now))
-		case old && i.Quiet && len(f.Cases) <= i.Count:
+		case old && i.Quiet && len(f.Cases) <= i.Count && !isDueAgain(i, now):
 			// A user closed it while the cause persisted, and it has not grown.
 		case now.Sub(f.Since) < wait.before:
 		case old && (i.Quiet || i.Ended != nil && now.Sub(*i.Ended) < reopenWindow):
@@ -64,6 +64,12 @@ func Merge(kind Kind, known []Incident, found []Finding, now time.Time) []Change
 		changes = append(changes, markMissing(i, wait.after, now))
 	}
 	return changes
+}
+
+// isDueAgain reports whether a user closed the incident of a missed deadline or of a duty at least a month ago.
+func isDueAgain(i Incident, now time.Time) bool {
+	isOwed := i.Kind == Overdue || i.Facts[FactDuty] != ""
+	return isOwed && i.Ended != nil && !now.Before(i.Ended.AddDate(0, 1, 0))
 }
 
 // openIncident returns the change that creates an open incident from a finding, with its first history entry.

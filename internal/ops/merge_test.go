@@ -112,3 +112,18 @@ func TestACauseThatReturnsAfterLongBeginsAnew(t *testing.T) {
 	require.Equal(t, start, since(missing.Add(time.Second)))
 	require.Equal(t, missing.AddDate(0, 0, 5), since(missing.AddDate(0, 0, 5)))
 }
+
+func TestWhatIsStillOwedReturnsAMonthAfterItWasClosed(t *testing.T) {
+	t.Parallel()
+	reopens := func(kind Kind, f Finding, days int) bool {
+		known := []Incident{{Kind: kind, State: Resolved, Quiet: true, Ended: new(nine), Finding: f}}
+		changes := Merge(kind, known, []Finding{f}, nine.AddDate(0, 0, days))
+		return len(changes) == 1 && changes[0].Incident.State == Open
+	}
+	task := Finding{Cause: "task", Since: nine}
+	duty := Finding{Cause: "duty/k", Since: nine, Facts: map[string]string{FactDuty: "k"}}
+	require.False(t, reopens(Overdue, task, 27))
+	require.True(t, reopens(Overdue, task, 31))
+	require.True(t, reopens(Unmanned, duty, 31))
+	require.False(t, reopens(Silent, task, 31))
+}

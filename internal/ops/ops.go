@@ -134,6 +134,7 @@ type Incident struct {
 	Count    int        `json:"count"`           // how many cases it blocks
 	// Quiet means that a user closed it while its cause persisted. It stays closed until the cause is gone or blocks
 	// more cases.
+	// Some open again after a month: see isDueAgain.
 	Quiet bool `json:"quiet,omitempty"`
 	Finding
 }

@@ -50,7 +50,7 @@ func (s *Service) listProposalDuties(ctx context.Context, _ awaited.DutyFilter) 
 
 // newProposalDuty returns the duty of those whom checkDecider lets decide a proposal.
 func (s *Service) newProposalDuty(ctx context.Context, p ops.Proposal) (awaited.Duty, error) {
-	d := awaited.Duty{Key: "proposal/" + p.ID, Title: "复核", Matter: p.Label, Note: p.ByName + "提出：" + p.Sentence, Page: "/ops",
+	d := awaited.Duty{Key: "proposal/" + p.ID, Title: "第二人复核", Matter: p.Label, Note: p.ByName + "提出：" + p.Sentence, Page: "/ops",
 		Except: append([]string{p.By}, p.Recused...), Since: p.At, Pressing: true, Announced: p.Incident == ""}
 	by, err := s.Reader.Post(ctx, p.Post)
 	if err != nil && !procedure.IsNotFound(err) {

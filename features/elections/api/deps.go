@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"log/slog"
+	"sync"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
@@ -46,6 +47,7 @@ type Service struct {
 	Deps
 	offices   officeCache
 	elections scheduleCache
+	heldUp    sync.Map // of heldUpPoll, by case
 }
 
 // New returns the service.

@@ -22,6 +22,7 @@ func (s *Service) dutySources() []awaited.DutySource {
 	return []awaited.DutySource{
 		{Roles: []procedure.Role{procedure.Admin}, List: s.listPostDuties},
 		{Roles: []procedure.Role{procedure.ElectionCommittee, procedure.Witness, procedure.StreetOffice}, List: s.listSheetDuties},
+		{Roles: []procedure.Role{procedure.StreetOffice}, List: s.listHeldUpDuties, OfCase: s.listHeldUpDutiesOf},
 	}
 }
 

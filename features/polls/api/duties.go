@@ -85,13 +85,35 @@ func (h *Handlers) listLetterDuties(ctx context.Context, kase record.Case, p bal
 			announced = n.From
 		}
 	}
+	printer, err := h.findPrinter(ctx, kase)
+	if err != nil {
+		return nil, err
+	}
 	first := calendar.DateOf(*p.Opens)
 	return []awaited.Duty{{
 		Key: "poll/" + p.Number + "/letters", Title: "打印投票口令信",
 		Note: fmt.Sprintf("还有 %d 封没有打印。表决从%s起，没有信不能在网上表决", unprinted, first.Long()),
-		Case: kase, Page: boardPage(p.Number), Holders: []procedure.Holder{organiserOf(kase)}, Since: announced,
+		Case: kase, Page: boardPage(p.Number), Holders: []procedure.Holder{printer}, Since: announced,
 		Day: calendar.DateOf(procedure.LastMoment(*p.Opens)), HasDeadline: true, RemindOn: first.AddDays(-urgentDays),
 	}}, nil
+}
+
+// findPrinter returns the post that prints the letters: the organiser's or, while only that is vacant, the street's office.
+func (h *Handlers) findPrinter(ctx context.Context, kase record.Case) (procedure.Holder, error) {
+	organiser := organiserOf(kase)
+	units, err := h.Access.Units(ctx)
+	if err != nil {
+		return organiser, err
+	}
+	organiser.Unit = record.Tree(units).Successor(organiser.Unit)
+	street := procedure.Holder{Unit: units[organiser.Unit].Parent, Role: procedure.StreetOffice}
+	for _, post := range []procedure.Holder{organiser, street} {
+		people, err := h.Cases.Incumbents(ctx, post, h.Clock.Today())
+		if err != nil || len(people) > 0 {
+			return post, err
+		}
+	}
+	return organiser, nil
 }
 
 // listResumptionDuties returns the administrators' duty to decide on a poll that takes no ballots because its ledger has a gap.

@@ -3,6 +3,7 @@ package api_test
 import (
 	"context"
 	"errors"
+	"net/http"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -27,4 +28,14 @@ func TestAnUnreadableDutyHidesNoOther(t *testing.T) {
 	require.Len(t, w.DutiesOf("witness"), 1)
 	_, err := w.App.Cases.AllDuties(t.Context())
 	require.ErrorIs(t, err, errLetters)
+}
+
+func TestTheStreetPrintsTheLettersIfTheOrganiserHasLeft(t *testing.T) {
+	t.Parallel()
+	w := pollstest.Opened(t)
+	require.Empty(t, w.DutiesOf("street"))
+	w.Leaves("director")
+	require.Len(t, w.DutiesOf("street"), 1)
+	require.Equal(t, 200, w.As("street").Do(http.MethodPost, pollPath+"/letters", `{}`).Code)
+	require.Empty(t, w.DutiesOf("street"))
 }

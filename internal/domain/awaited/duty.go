@@ -20,10 +20,11 @@ type Duty struct {
 	// Note and Payment are shown to its holders only, and are in no message.
 	Note    string
 	Payment *Payment
+	// Review is set if it is the review of an entry in a contract.
+	Review *Review
 
 	Case     record.Case // zero if it belongs to none
 	Contract string      // id
-	Review   *Review     // set if it is the review of an entry in that contract
 	// Task is the id of a task without a deadline that includes this work. The desk shows the duty in its place.
 	Task string
 

@@ -42,9 +42,26 @@ func TestHeldUp_TheStreetAndTheResidentsAreTold(t *testing.T) {
 		require.NotContains(t, e.residentsPage(), "今天是投票日")
 		e.do(e.street, "revetting", "agree", nil)
 		require.Contains(t, e.residentsPage(), "暂不投票")
+		require.Empty(t, sim.DutiesOf(e.street), "a task asks for the new day")
 		e.do(e.street, "new_day", "submit", sim.Object{"day": "2026-11-29"})
 		e.street.Post("/cases/"+e.Number+"/forecast", sim.Object{"assumed": []sim.Object{}}).Must()
 		require.NotContains(t, e.residentsPage(), "暂不投票")
+	})
+}
+
+func TestHeldUp_TheStreetOwesANewDayIfThePreparationsStopEarly(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.file("election", sim.Object{"version": 3, "community": scriptedCommunity, "term": 7, "day": "2026-11-22", "chooser": "representatives"})
+		e.to("2026-11-21")
+		require.Empty(t, sim.DutiesOf(e.street))
+		e.to("2026-11-22")
+		require.Len(t, sim.DutiesOf(e.street), 1)
+		require.Contains(t, e.streetsMessages(), "不能如期投票")
+		e.to("2026-11-24")
+		e.W.RunPeriodicWork()
+		require.True(t, e.W.Operator.Get("/incidents?kind=silent").Mentions("不能如期投票"))
+		e.move("2027-02-28").Must()
+		require.Empty(t, sim.DutiesOf(e.street))
 	})
 }
 

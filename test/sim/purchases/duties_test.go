@@ -79,6 +79,8 @@ func TestDuties_ALateAcceptanceAndAPaymentThatCameBackAreListed(t *testing.T) {
 		w, cashier, head := s.w, s.appointToFinance(s.street, "出纳"), s.w.Actor(s.street, procedure.StreetHead)
 		c := s.signWithAdvance()
 		require.Empty(t, w.ReadPage(c.Number).Duties, "a task asks for the review")
+		w.RunPeriodicWork()
+		require.Empty(t, sim.MessagesOf(head, notify.Funding), "the task has its own message")
 		s.enter(head, c, "review", sim.Object{"seq": 1, "approved": true}).Must()
 		require.Empty(t, w.ReadPage(c.Number).Duties, "a task asks for the advance")
 		s.enter(cashier, c, "payment", sim.Object{"milestone": 1, "fen": 10_000_00, "voucher": "P-1"}).Must()

@@ -1,0 +1,82 @@
+package api
+
+import (
+	"context"
+	"net/url"
+	"slices"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/access"
+	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// heldUpPoll is electing.Record.HeldUp as of one event of an election.
+type heldUpPoll struct {
+	seq       int64
+	day       calendar.Date
+	community string
+}
+
+// listHeldUpDuties returns a duty of the street for each election whose polling day has come although the poll cannot open.
+func (s *Service) listHeldUpDuties(ctx context.Context, f awaited.DutyFilter) ([]awaited.Duty, error) {
+	cases, err := s.Cases.Lists.RecentCases(ctx, s.listKindsWithOffices(), f.Units, s.Clock.Now())
+	if err != nil {
+		return nil, err
+	}
+	return awaited.CollectDuties(cases, func(c record.Case) ([]awaited.Duty, error) { return s.listHeldUpDutiesOf(ctx, c) })
+}
+
+// listHeldUpDutiesOf returns that duty for one case, unless the street has a task that opened since the day, such as to set a new one.
+func (s *Service) listHeldUpDutiesOf(ctx context.Context, kase record.Case) ([]awaited.Duty, error) {
+	if s.Hooks[kase.Kind].Record == nil || !kase.State.Open() {
+		return nil, nil
+	}
+	poll, err := s.loadHeldUpPoll(ctx, kase)
+	if err != nil || poll.day.IsZero() || s.Clock.Now().Before(poll.day.Start()) {
+		return nil, err
+	}
+	desk, err := s.Reader.CaseDesk(ctx, access.Everything, kase.Number)
+	if err != nil {
+		return nil, err
+	}
+	asksStreet := func(t record.Task) bool {
+		return t.Unfinished() && t.Holder.Role == procedure.StreetOffice && !t.OpenedAt.Before(poll.day.Start())
+	}
+	if slices.ContainsFunc(desk.Tasks, asksStreet) {
+		return nil, nil
+	}
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return []awaited.Duty{{
+		Key: "held-up/" + kase.Number + "/" + poll.day.String(), Title: "不能如期投票，督促准备或者改期",
+		Note: "原定" + poll.day.Long() + "投票，请通知社区和居民", Case: kase, Page: "/cases/" + url.PathEscape(kase.Number),
+		Holders: []procedure.Holder{{Unit: units[poll.community].Parent, Role: procedure.StreetOffice}}, Since: poll.day.Start(), Day: poll.day,
+	}}, nil
+}
+
+// loadHeldUpPoll reads the log of a case only after a new event.
+func (s *Service) loadHeldUpPoll(ctx context.Context, kase record.Case) (heldUpPoll, error) {
+	stored, _ := s.heldUp.Load(kase.Number)
+	if old, known := stored.(heldUpPoll); known && old.seq == kase.Seq {
+		return old, nil
+	}
+	form, err := s.Reader.CaseForm(ctx, kase.Number)
+	if err != nil {
+		return heldUpPoll{}, err
+	}
+	events, err := s.Cases.Reader.Events(ctx, kase.Number, 0, 0)
+	if err != nil {
+		return heldUpPoll{}, err
+	}
+	r, err := s.Hooks[kase.Kind].Record(form, events)
+	if err != nil {
+		return heldUpPoll{}, err
+	}
+	poll := heldUpPoll{seq: kase.Seq, day: r.HeldUp, community: r.Community}
+	s.heldUp.Store(kase.Number, poll)
+	return poll, nil
+}

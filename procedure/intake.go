@@ -42,6 +42,9 @@ type Intake struct {
 	// StepRules are the rules of Check that a later answer need not meet.
 	StepRules StepRules
 
+	// FindDebt returns what a case that was withdrawn or terminated still owes, or nil. The result may depend on that case alone.
+	FindDebt func(ctx context.Context, end Interruption) (*Debt, error)
+
 	// Open tasks.
 
 	// Shows names, by stage, the fields of the form that its task shows. The empty stage is the approval form (审批表), which has all
@@ -54,8 +57,6 @@ type Intake struct {
 	// RefusedAnswers returns the answers of an open stage that records outside the case forbid now, such as another case or a supplier's
 	// letter. Each has the reason and what to do instead.
 	RefusedAnswers func(ctx context.Context, number, stage string, now time.Time) (map[Answer]*Error, error)
-	// RefuseWithdrawal returns why the applicant of an open case cannot withdraw it now, or nil.
-	RefuseWithdrawal func(ctx context.Context, number string, filed time.Time, d Snapshot) (*Error, error)
 	// Recheck returns, for an open stage, what has changed outside the case since its application was checked. A blocking finding
 	// refuses the answer Agree.
 	Recheck func(ctx context.Context, number, stage string) (Findings, error)

@@ -213,6 +213,7 @@ func runSuite(t *testing.T, url func(testing.TB) string) {
 		"Awaited/Undated":             testAwaitedUndated,
 		"Duties/Digests":              testDutiesInDigests,
 		"Duties/Sources":              testSourcesOfDuties,
+		"Duties/Settlements":          testSettlements,
 		"Awaited/Optional":            testAwaitedOptional,
 		"Awaited/Stopped":             testAwaitedStopped,
 		"Awaited/Transferred":         testAwaitedTransferred,

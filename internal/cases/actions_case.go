@@ -76,7 +76,7 @@ func (m Loaded) withdrawAction() Action {
 		o.Label = m.proc.Ending(procedure.Cancelled)
 	}
 	by, applicant := m.applicantActor()
-	o = m.authorize(o, by).withRefusal(m.checkNotAccused()).withRefusal(m.noWithdrawal)
+	o = m.authorize(o, by).withRefusal(m.checkNotAccused())
 	o.Irrelevant = !applicant && !o.Allowed
 	return o
 }

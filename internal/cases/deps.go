@@ -61,6 +61,8 @@ type Service struct {
 	swept       caseCache[struct{}] // see sweepReadyTasks
 	// wordOnlyTemplates holds the answers of isWordOnly by document.TemplateVersion, which never changes.
 	wordOnlyTemplates sync.Map
+	// withoutDebt holds, by number, the last event of the cases for which deriveDebt has found nothing.
+	withoutDebt sync.Map
 	// interruptedReseat is the number of the case at which the last pass of Reseat ran out of time, or nil.
 	interruptedReseat atomic.Pointer[string]
 }
@@ -106,6 +108,8 @@ type Reader interface {
 	OpenDesks(ctx context.Context) ([]record.Desk, error)
 	// Preparations returns the preparations of some units, newest first, without those submitted before since.
 	Preparations(ctx context.Context, units []string, since time.Time) ([]record.Preparation, error)
+	// Settlement returns the settlement of a case's debt, or nil.
+	Settlement(ctx context.Context, number string) (*record.Settlement, error)
 	// Superiors returns, by task id, the post to which each open task of a case can be reported; it is zero if there is none.
 	Superiors(ctx context.Context, p procedure.Procedure, desk record.Desk, day string) (map[string]procedure.Holder, error)
 	Task(ctx context.Context, scope record.Scope, id string) (record.Task, error)
@@ -145,6 +149,8 @@ type Lists interface {
 	// RecentCases returns the cases of some kinds and units (nil: all) that are open or have changed since a moment, the latest first.
 	RecentCases(ctx context.Context, kinds []procedure.Kind, units []string, since time.Time) ([]record.Case, error)
 	WaitingPreparations(ctx context.Context, units []string) ([]record.Preparation, error)
+	// UnsettledCases is like RecentCases, for the withdrawn and terminated cases that have no settlement.
+	UnsettledCases(ctx context.Context, kinds []procedure.Kind, units []string, since time.Time) ([]record.Case, error)
 	// StuckCauses returns, by case number, the causes of the incidents that hold the cases.
 	StuckCauses(ctx context.Context, numbers []string) (map[string][]record.Focus, error)
 	WarnedPaymentsOf(ctx context.Context, numbers []string) (map[string][]record.WarnedPayment, error)
@@ -198,6 +204,8 @@ type Commands interface {
 	// MarkCopyRead stores the command that marks a copy of a closed case as read, together with its effect. It is idempotent in the
 	// same way.
 	MarkCopyRead(ctx context.Context, c record.Command) (stored record.Command, fresh bool, err error)
+	// AddSettlement stores and audits the settlement of a closed case's debt. It refuses a second one.
+	AddSettlement(ctx context.Context, number string, settled record.Settlement) error
 	// SettleCommand records the outcome of a pending command. The first outcome wins.
 	SettleCommand(ctx context.Context, id string, end record.CommandEnd) error
 }

@@ -159,6 +159,9 @@ func (s *Service) Detail(ctx context.Context, number string, current bool) (_ *C
 	if d.Duties, err = s.listCaseDuties(ctx, m.Case); err != nil {
 		return nil, err
 	}
+	if d.Settlement, err = s.loadSettlement(ctx, m.Case); err != nil {
+		return nil, err
+	}
 	d.ChildTasks, err = s.listChildTasks(ctx, d.Family)
 	return &d, err
 }

@@ -25,7 +25,8 @@ type DutyView struct {
 	Page     string              `json:"page,omitempty" doc:"the console's page on which it is done; for its holders only"`
 	Note     string              `json:"note,omitempty" doc:"for its holders only"`
 	Payment  *awaited.Payment    `json:"payment,omitempty" doc:"for its holders only"`
-	Task     string              `json:"task,omitempty" doc:"a task without a deadline that includes this work"`
+	Task     string              `json:"task,omitempty" doc:"a task that includes this work, without a deadline or with a later one"`
+	Debt     bool                `json:"debt,omitempty" doc:"it is done by recording the settlement of its case"`
 	Since    time.Time           `json:"since"`
 	Day      string              `json:"day,omitempty" doc:"the last day of its deadline"`
 	Left     *procedure.TimeLeft `json:"left,omitempty"`
@@ -105,6 +106,7 @@ func (s *Service) viewDuties(ctx context.Context, duties []awaited.Duty) ([]Duty
 	for _, d := range duties {
 		v := DutyView{ID: d.Key, Title: d.Title, Matter: d.Matter, Case: d.Case.Number, Kind: d.Case.Kind, Holder: d.Holders[0],
 			Vacant: d.Vacant, Task: d.Task, Since: d.Since, Optional: d.Optional}
+		v.Debt = d.Key == debtKey(d.Case.Number)
 		if own := findOwnHolder(access.From(ctx), d); own >= 0 {
 			v.My = true
 			v.Holder = d.Holders[own]

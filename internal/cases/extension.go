@@ -96,15 +96,6 @@ func (s *Service) followInModule(ctx context.Context, c record.Case) (record.Cas
 	return s.Access.VisibleCase(ctx, c.Number)
 }
 
-// loadWithdrawalRefusal asks Intake.RefuseWithdrawal, if the user is the applicant of an open case.
-func (s *Service) loadWithdrawalRefusal(ctx context.Context, m Loaded) (*procedure.Error, error) {
-	refuse := s.Intakes[m.Case.Kind].RefuseWithdrawal
-	if _, isApplicant := m.applicantActor(); refuse == nil || !isApplicant || !m.Case.State.Open() {
-		return nil, nil
-	}
-	return refuse(ctx, m.Case.Number, m.Case.StartedAt, *m.withSnapshot().snapshot)
-}
-
 // loadBlockers returns, by task id, the answers of open tasks that are blocked by a missing phone, unanswered objections, a disabled
 // connection, the extension or Intake.RefusedAnswers. A Blocker with Says only sets a default opinion. Advisory tasks have none.
 func (s *Service) loadBlockers(ctx context.Context, p procedure.Procedure, tasks []record.Task) (map[string]map[procedure.Answer]Blocker, error) {

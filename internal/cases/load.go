@@ -42,9 +42,6 @@ func (s *Service) load(ctx context.Context, number string, abridged bool) (Loade
 	if m.deadlines, err = s.prepareDeadlinesForDisplay(ctx, number, m.deadlines); err != nil {
 		return m, err
 	}
-	if m.noWithdrawal, err = s.loadWithdrawalRefusal(ctx, m); err != nil {
-		return m, err
-	}
 	if m.who.Has(procedure.Operator) { // only an operator republishes a notice
 		m.Notices, err = s.Reader.CaseNotices(ctx, number)
 	}
@@ -114,8 +111,6 @@ type Loaded struct {
 	happened   *procedure.Happened   // the earlier day of the answer that is being checked; nil: today
 	// branches is read only for the pages on which tasks are answered; nil: hints name every branch.
 	branches *caseBranches
-	// noWithdrawal is the result of loadWithdrawalRefusal.
-	noWithdrawal *procedure.Error
 	// uncomputed are the computed fields that have no value yet.
 	uncomputed []string
 	// withheld is the part of proc.Withheld that the user may not read. Tasks are without it.

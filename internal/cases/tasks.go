@@ -85,6 +85,9 @@ func (s *Service) Tasks(ctx context.Context, f record.TaskFilter) (*record.Page[
 				}
 			}
 		}
+		if owed := t.AsOwed(); t.Unfinished() && owed.Day != t.Day {
+			row.PayBy = &PaymentDay{Day: owed.Day, Left: FormatTimeLeft(s.TaskLeft(owed, cal), t.Card)}
+		}
 		if t.Unfinished() && row.Task.My {
 			if row.Payment, err = s.findTaskPayment(ctx, m.proc, t); err != nil {
 				return nil, err

@@ -84,6 +84,7 @@ type CaseDetail struct {
 	Tasks        []TaskView         `json:"tasks"`
 	ChildTasks   []TaskRow          `json:"child_tasks,omitempty" doc:"the session's open tasks in its child cases"`
 	Duties       []DutyView         `json:"duties,omitempty" doc:"what is owed in the case besides its tasks, also after its end"`
+	Settlement   *record.Settlement `json:"settlement,omitempty" doc:"of what the case owed when it was withdrawn or terminated"`
 	Waits        []WaitView         `json:"waits"`
 	Deadlines    []DeadlineView     `json:"deadlines"`
 	Copies       []record.Copy      `json:"copies"`
@@ -183,6 +184,13 @@ type TaskRow struct {
 	Actions  []ActionView       `json:"actions"`
 	Halted   bool               `json:"halted,omitempty" doc:"a technical failure has stopped its case"`
 	Payment  *awaited.Payment   `json:"payment,omitempty" doc:"of the session's own open task, as far as it may read it"`
+	PayBy    *PaymentDay        `json:"pay_by,omitempty" doc:"of an open paying task that was late before it reached its holder"`
+}
+
+// PaymentDay is the deadline that is owed to a payee.
+type PaymentDay struct {
+	Day  string              `json:"day"`
+	Left *procedure.TimeLeft `json:"left,omitempty"`
 }
 
 // TaskDetail is a task with all its actions.

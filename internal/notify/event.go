@@ -63,7 +63,7 @@ func MessageOf(e procedure.Event, c record.Case, task func(id string) (record.Ta
 	m.Task = t.ID
 	m.TaskTitle = t.Title
 	m.Subject = t.Subject
-	m.Day = formatDeadline(t)
+	m.Day = formatDeadline(t.AsOwed())
 	m.To = t.Holder
 	switch e.Type {
 	case procedure.TaskOpened:

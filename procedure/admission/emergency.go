@@ -3,10 +3,10 @@ package admission
 import (
 	"context"
 	"slices"
-	"time"
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/rules"
 )
 
 // EmergencyClock is the name and the title of the period in which an emergency must be published.
@@ -53,18 +53,23 @@ func AfterWork(s procedure.Stage) procedure.Stage {
 	return s
 }
 
-// RefuseWithdrawal keeps the applicant from ending an emergency for which he owes money. A filing by mistake can be withdrawn on
-// its day, unless the payment is being asked for.
-func (i intake) RefuseWithdrawal(ctx context.Context, number string, filed time.Time, d procedure.Snapshot) (*procedure.Error, error) {
-	today := calendar.DateOf(d.Now)
-	isPaying := slices.Contains(d.Open, Funding.Name) || slices.Contains(d.Open, Handover.Name)
-	if !isPaying && (d.State == procedure.Executing || calendar.DateOf(filed) == today) {
-		return nil, nil
-	}
-	_, form, err := i.loadFiledForm(ctx, number)
-	if err != nil || !form.Urgent || form.Fen == 0 || form.Start.After(today) {
+// FindDebt returns the payment for emergency work that had begun when its case ended, unless every community has answered that
+// it is owed nothing more.
+func (i intake) FindDebt(ctx context.Context, end procedure.Interruption) (*procedure.Debt, error) {
+	_, form, err := i.loadFiledForm(ctx, end.Case)
+	if err != nil || !form.Urgent || form.Fen == 0 || form.Start.After(end.Day) {
 		return nil, err
 	}
-	return procedure.Conflictf("admission.unpaid",
-		"紧急事项已经开始，经费结清以前不能撤销。要提前停止的，请「更正」结束日期；社区都没有开展的，可以请运行监控终止。"), nil
+	s, err := procedure.ReadState(ctx, i, end.Case, Fold)
+	if err != nil {
+		return nil, err
+	}
+	wasPaying := slices.Contains(end.Dropped, Funding.Name) || slices.Contains(end.Dropped, Handover.Name)
+	if _, hasConfirmation := s.LastAnswer(Handover.Name); hasConfirmation && !wasPaying {
+		return nil, nil
+	}
+	return &procedure.Debt{
+		Title: "结清先行工作的经费", Note: "申请的是每社区 " + rules.Yuan(form.Fen) + " 元；做了而没有收到的，据实拨付", Role: Funding.Seat.Role,
+		Workdays: int(s.Pinned.Figures[PublicationPeriod]), Stages: []string{Funding.Name}, IsAnnounced: true,
+	}, nil
 }

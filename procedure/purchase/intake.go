@@ -25,7 +25,7 @@ func Intake(r purchasing.Reads) procedure.Intake {
 		Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File), RefusedAnswers: i.RefusedAnswers,
 		Recheck: i.Recheck, LockedFields: i.LockedFields, NameSubject: i.NameSubject, Announce: procedure.AnnounceParsed(Facts.announce),
 		WriteNotice: i.WriteNotice, ChildForm: i.ChildForm, RepeatedForm: i.RepeatedForm, PlanDays: i.PlanDays, Suppose: i.Suppose,
-		Corrections: i.correctionRules(), RefuseWithdrawal: refuseWithdrawal,
+		Corrections: i.correctionRules(), FindDebt: i.FindDebt,
 		DraftNotice: procedure.DraftParsed(Facts.draftNotice),
 		Matter:      i.describeMatter, Shows: shownFields(), Brief: brief, WarnsOnly: WarnedStages(),
 	}

@@ -45,6 +45,7 @@ type State struct {
 	// StaleAwardee reports that the last result was announced without a form, which therefore holds the address of an earlier winner.
 	StaleAwardee bool
 	Refund       Refund
+	deposits     heldDeposits
 	Holds        []Pause // the ended suspensions by a 质疑 or 投诉
 	heldSince    calendar.Date
 
@@ -214,6 +215,7 @@ func (s *State) apply(m procedure.Moment, payload any) error {
 	steps := purchasing.TenderSteps{Invites: Start, Changes: Change.Name, Opens: Open, Ends: Again.Name}
 	s.Tenders = steps.Apply(s.Tenders, m, payload)
 	s.currentRound().Tenders = len(s.Tenders)
+	s.followDeposits(payload)
 	made, isCorrection := m.AsCorrected()
 	if made.GoesBack && slices.Contains(made.Fields, "bidders") { // after any other correction a failed tender's offers stay sealed
 		return cmp.Or(s.countOffers(Open, m), s.resumeTender(m))

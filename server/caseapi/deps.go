@@ -54,7 +54,8 @@ func New(d Deps) *Service {
 
 // Module returns the service's routes and the kinds of document that every procedure has.
 func (s *Service) Module() module.Module {
-	return module.Module{Name: "cases", Duties: []awaited.DutySource{{List: s.Cases.ListSigningDuties}}, Routes: slices.Concat(s.routes(), s.documentRoutes(), s.correctionRoutes()), Documents: s.documentKinds()}
+	return module.Module{Name: "cases", Duties: []awaited.DutySource{{List: s.Cases.ListSigningDuties}, s.Cases.DebtSource()},
+		Routes: slices.Concat(s.routes(), s.documentRoutes(), s.correctionRoutes()), Documents: s.documentKinds()}
 }
 
 // Reader is the part of the store that this package reads.

@@ -66,6 +66,7 @@ func (s *Service) routes() []rest.Route {
 		rest.Get("/tasks", "tasks", access.Sees, "工作台", rest.Bind(s.listTasks)).ForSystems(record.ScopeAnswer),
 		rest.Get("/tasks/counts", "counts", access.Sees, "工作台计数", rest.Bind(s.getDeskCounts)),
 		rest.Get("/duties", "deskDuties", access.Sees, "待办以外要办的事", rest.Bind(s.listDuties)),
+		rest.Post("/cases/{number}/settlement", "settleDebt", access.Acts, "登记撤销、终止以后结清的款项", rest.Once(s.settleDebt)),
 		rest.Get("/tasks/{id}", "task", access.Sees, "待办", rest.Bind(s.getTask)).ForSystems(record.ScopeAnswer),
 		rest.Post("/tasks/{id}/actions", "actOnTask", access.Acts, "对待办的操作", rest.BindCommand(http.StatusOK, s.actOnTask)).ForSystems(record.ScopeAnswer, record.ScopeStart).MayBePending(),
 		rest.Get("/tasks/{id}/duplicates", "duplicates", access.Sees, "可以并入的办件", rest.Bind(s.listDuplicates)),

@@ -386,6 +386,7 @@ func samples(w *servertest.World) map[string]sample {
 		"withdrawCorrection": {path: n + "/corrections/withdraw", by: "clerk", prepare: proposeCorrection},
 		"tasks":              {path: "/tasks", by: "member"},
 		"deskDuties":         {path: "/duties", by: "member"},
+		"settleDebt":         {path: n + "/settlement", by: "clerk", prepare: (*servertest.World).EndsInDebt, body: `{"note":"已经付清"}`},
 		"counts":             {path: "/tasks/counts", by: "member"},
 		"duplicates":         {path: w.TaskPath(w.TaskID) + "/duplicates", by: "member"},
 		"task":               {path: w.TaskPath(w.TaskID), by: "member"},

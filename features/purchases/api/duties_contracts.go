@@ -121,7 +121,7 @@ func (s *Service) listDutiesUnder(ctx context.Context, c runningContract, remind
 			return nil, err
 		}
 		d.RemindOn = remindOn
-		d.Announced = isForLater // by that reminder
+		d.Announced = d.Announced || isForLater // by that reminder
 		duties = append(duties, d)
 	}
 	return duties, nil
@@ -156,20 +156,22 @@ func (s *Service) newObligationDuty(ctx context.Context, c runningContract, o co
 	if o.Kind == contracts.ToPay || o.Kind == contracts.ToRefund {
 		d.Payment = &awaited.Payment{Fen: o.Fen, Payee: c.book.Provider.Label()}
 		d.Pressing = c.book.Channel != rules.Grant // the law sets no day for a grant
-		units, err := s.Access.Units(ctx)
+		cashier, err := s.findCashier(ctx, c)
 		if err != nil {
 			return d, err
 		}
-		cashier := procedure.Holder{Unit: record.Tree(units).Successor(c.book.Unit), Role: procedure.StreetCashier}
-		manned, err := s.Reader.Manned(ctx, cashier, s.Clock.Today())
-		if err != nil {
-			return d, err
-		}
-		if manned {
-			d.Holders = []procedure.Holder{cashier}
+		if cashier != nil {
+			d.Holders = []procedure.Holder{*cashier}
 		}
 	}
-	includesIt := func(t record.Task) bool { return canPay(t) && t.Day == "" && t.Holder.IsSame(d.Holders[0]) }
+	asking := s.listTasksAskingFor(c, o)
+	d.Unreported = slices.ContainsFunc(asking, func(t record.Task) bool { return remindsOf(t, o) }) // that task is reported
+	d.Announced = slices.ContainsFunc(asking, func(t record.Task) bool { return t.Holder.IsSame(d.Holders[0]) })
+	includesIt := func(t record.Task) bool {
+		asksForIt := !s.settlesAll(t) && slices.ContainsFunc(asking, func(a record.Task) bool { return a.ID == t.ID })
+		isUndated := t.CanPay() && t.Day == "" && !t.Paused
+		return (asksForIt || isUndated) && t.Holder.IsSame(d.Holders[0])
+	}
 	d.Task = procedure.First(c.tasks, includesIt).ID
 	return d, nil
 }
@@ -197,7 +199,7 @@ func (s *Service) listReviewDuties(ctx context.Context, c runningContract) (duti
 		if kept := c.book.DayKeptAgainst(e.Seq); !d.HasDeadline && !kept.Before(calendar.DateOf(e.At)) {
 			d.Day = kept
 		}
-		asksReviewer := func(t record.Task) bool { return canPay(t) && t.Day != "" && t.Post().IsSame(d.Holders[0]) }
+		asksReviewer := func(t record.Task) bool { return t.CanPay() && t.Day != "" && t.Post().IsSame(d.Holders[0]) }
 		if e.Seq != contracts.Registration || !slices.ContainsFunc(c.tasks, asksReviewer) {
 			duties = append(duties, d)
 		}

@@ -12,18 +12,21 @@ import (
 
 // Which obligations of a contract the tasks of its case ask for. The others are duties.
 
-func canPay(t record.Task) bool { return slices.ContainsFunc(t.Options, procedure.Option.IsPayment) }
-
 func (s *Service) settlesAll(t record.Task) bool {
 	return slices.Contains(s.Hooks[t.Kind].SettlingStages, t.Stage)
 }
 
-// listUnaskedObligations returns the obligations that can be met now, and that no task with a deadline asks for.
+// listUnaskedObligations returns the obligations that can be met now, and that no task asks for in time. A payment is also unasked
+// if the street has a cashier and only others have a task for it.
 func (s *Service) listUnaskedObligations(ctx context.Context, c runningContract) ([]contracts.Obligation, error) {
 	all := c.book.Obligations()
-	asked := procedure.FlatMap(c.tasks, func(t record.Task) []contracts.Obligation {
-		return procedure.Filter(s.listMoneyAskedBy(t, all), func(o contracts.Obligation) bool { return s.remindsOf(t, o) })
-	})
+	var cashier *procedure.Holder
+	if slices.ContainsFunc(all, func(o contracts.Obligation) bool { return o.Kind == contracts.ToPay }) {
+		var err error
+		if cashier, err = s.findCashier(ctx, c); err != nil {
+			return nil, err
+		}
+	}
 	stages := s.Hooks[c.kase.Kind].AcceptanceStages
 	willAsk := len(stages) > 0 && c.kase.State.Open() // for the acceptance, when the milestone has ended
 	isAccepting := slices.ContainsFunc(c.tasks, func(t record.Task) bool { return slices.Contains(stages, t.Stage) })
@@ -39,16 +42,40 @@ func (s *Service) listUnaskedObligations(ctx context.Context, c runningContract)
 		if o.Kind == contracts.ToAccept {
 			return isAccepting || willAsk && s.Clock.Now().Before(o.Day.End())
 		}
-		return o.Review != 0 || slices.ContainsFunc(asked, func(a contracts.Obligation) bool { return a.Kind == o.Kind && a.Of == o.Of })
+		remindsPayer := func(t record.Task) bool {
+			isWithPayer := cashier == nil || o.Kind != contracts.ToPay || t.WasOpenedFor(*cashier) || t.Holder.Role == cashier.Role
+			return isWithPayer && remindsOf(t, o)
+		}
+		return o.Review != 0 || slices.ContainsFunc(s.listTasksAskingFor(c, o), remindsPayer)
 	}), nil
 }
 
-// remindsOf reports whether the deadline of a task that asks for money stands for the day on which that is due. A settling task
-// has a period of its own, which may end later.
-func (s *Service) remindsOf(t record.Task, o contracts.Obligation) bool {
-	endsLater := s.settlesAll(t) && !o.Day.IsZero() && t.Day > o.Day.String()
-	isTimed := t.Day != "" || t.Paused && !s.settlesAll(t)
-	return isTimed && !endsLater
+// findCashier returns the post of the buyer's cashier, or nil if nobody holds it.
+func (s *Service) findCashier(ctx context.Context, c runningContract) (*procedure.Holder, error) {
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return nil, err
+	}
+	cashier := procedure.Holder{Unit: record.Tree(units).Successor(c.book.Unit), Role: procedure.StreetCashier}
+	if manned, err := s.Reader.Manned(ctx, cashier, s.Clock.Today()); err != nil || !manned {
+		return nil, err
+	}
+	return &cashier, nil
+}
+
+// listTasksAskingFor returns the open tasks that ask for a payment or a recovery, whatever their days.
+func (s *Service) listTasksAskingFor(c runningContract, o contracts.Obligation) []record.Task {
+	isSame := func(asked contracts.Obligation) bool { return asked.Kind == o.Kind && asked.Of == o.Of }
+	return procedure.Filter(c.tasks, func(t record.Task) bool {
+		return slices.ContainsFunc(s.listMoneyAskedBy(t, c.book.Obligations()), isSame)
+	})
+}
+
+// remindsOf reports whether the deadline of a task that asks for money stands for the day on which that is due. It does not if the
+// task is paused, or ends later.
+func remindsOf(t record.Task, o contracts.Obligation) bool {
+	isTimed := t.Day != "" && !t.Paused
+	return isTimed && (o.Day.IsZero() || t.AsOwed().Day <= o.Day.String())
 }
 
 // listMoneyAskedBy returns the payments or the recovery that a task asks for. A paying task asks for what is due on its own day or,
@@ -61,13 +88,13 @@ func (s *Service) listMoneyAskedBy(t record.Task, all []contracts.Obligation) []
 	if s.Hooks[t.Kind].PaysAcceptedWorkOnly {
 		money = slices.DeleteFunc(money, func(o contracts.Obligation) bool { return o.Advance || o.Kind == contracts.ToRecover })
 	}
-	if !canPay(t) || t.Day == "" && !t.Paused || len(money) == 0 {
+	if !t.CanPay() || t.Day == "" && !t.Paused || len(money) == 0 {
 		return nil
 	}
 	dueOn := func(day string) []contracts.Obligation {
 		return procedure.Filter(money, func(o contracts.Obligation) bool { return o.Day.String() == day })
 	}
-	if own := dueOn(t.Day); len(own) > 0 {
+	if own := dueOn(t.AsOwed().Day); len(own) > 0 {
 		return own
 	}
 	if unreversed := procedure.Filter(money, func(o contracts.Obligation) bool { return o.Cause.Undo == nil }); len(unreversed) > 0 {
@@ -79,7 +106,7 @@ func (s *Service) listMoneyAskedBy(t record.Task, all []contracts.Obligation) []
 
 // findTaskPayment implements cases.Extension.Payment. Only those who may read the contract get its sum and its provider.
 func (s *Service) findTaskPayment(ctx context.Context, t record.Task) (_ *awaited.Payment, isBooked bool, _ error) {
-	if !canPay(t) && !s.settlesAll(t) {
+	if !t.CanPay() && !s.settlesAll(t) {
 		return nil, false, nil
 	}
 	running, err := s.loadRunningContracts(ctx, t.Case, awaited.DutyFilter{})

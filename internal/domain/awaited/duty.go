@@ -25,7 +25,7 @@ type Duty struct {
 
 	Case     record.Case // zero if it belongs to none
 	Contract string      // id
-	// Task is the id of a task without a deadline that includes this work. The desk shows the duty in its place.
+	// Task is the id of a task that includes this work, without a deadline or with a later one. The desk shows the duty in its place.
 	Task string
 
 	// Holders are the posts or persons of whom any one may do it, at least one. The first is the one who is responsible.

@@ -110,7 +110,7 @@ func DeadlineItem(t record.Task) Item {
 	item := newTaskItem(t)
 	item.Deadline = true
 	item.Due = *t.Due
-	item.Day = lastDay(*t.Due)
+	item.Day = lastDay(*t.AsOwed().Due)
 	return item
 }
 

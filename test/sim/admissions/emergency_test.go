@@ -102,7 +102,6 @@ func TestAnEmergencyThatIsNotAdmittedIsStoppedAndPaid(t *testing.T) {
 			emergencyStory(t, 60, func(w *sim.World, c *sim.Case) {
 				end(c)
 				require.Contains(t, lastOrder(w), "请停止这项工作")
-				require.True(t, withdraw(c).Says("admission.unpaid"))
 				passWorkingDays(w, admissionRegulariseDays+1)
 				payBoth(c)
 				require.Equal(t, state, c.Case.State)
@@ -132,12 +131,38 @@ func TestAnEmergencyCanBeWithdrawnOnTheDayOfItsFiling(t *testing.T) {
 	})
 }
 
-func TestLaterAnEmergencyIsWithdrawnOnlyOnceItIsPaid(t *testing.T) {
-	emergencyStory(t, 60, func(w *sim.World, c *sim.Case) {
-		passWorkingDays(w, 1)
-		require.True(t, withdraw(c).Says("admission.unpaid"))
+func TestAWithdrawnEmergencyIsOwedUntilItIsSettled(t *testing.T) {
+	t.Parallel()
+	for name, play := range map[string]func(c *sim.Case){
+		"unapproved": func(c *sim.Case) { passWorkingDays(c.W, 1) },
+		"refused":    func(c *sim.Case) { answerStage(c, "formal-review", procedure.Refuse) },
+		"half paid":  func(c *sim.Case) { answerStage(admitUntil(c, "handover"), "handover", procedure.Received) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			emergencyStory(t, 60, func(w *sim.World, c *sim.Case) {
+				play(c)
+				withdraw(c).Must()
+				applicant := sim.ApplicantOf(c)
+				require.Equal(t, sim.AddWorkingDays(w.Today(), 5).String(), sim.DebtsOf(applicant)[0].Day)
+				sim.SettleDebt(applicant, c.Number).Must()
+				require.Empty(t, sim.DebtsOf(applicant))
+			})
+		})
+	}
+}
+
+func TestAnEmergencyThatIsWithdrawnAfterItsPaymentOwesNothing(t *testing.T) {
+	emergencyStory(t, 60, func(_ *sim.World, c *sim.Case) {
 		payBoth(admitUntil(c, "funding"))
 		withdraw(c).Must()
+		require.Empty(t, sim.DebtsOf(sim.ApplicantOf(c)))
+	})
+}
+
+func TestAWithdrawnOrdinaryApplicationOwesNothing(t *testing.T) {
+	admissionStory(t, func(_ *sim.World, c *sim.Case) {
+		withdraw(admitUntil(c, "funding")).Must()
+		require.Empty(t, sim.DebtsOf(sim.ApplicantOf(c)))
 	})
 }
 

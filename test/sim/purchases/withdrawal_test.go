@@ -25,18 +25,3 @@ func TestPurchase_CanBeWithdrawnWhileNoResultStands(t *testing.T) {
 		require.Equal(t, "采购没有成交，街道不再采购", s.c.Case.Result)
 	})
 }
-
-func TestPurchase_IsNotWithdrawnWhileDepositsAreBeingReturned(t *testing.T) {
-	playTender(t, func(s *scriptedTender) {
-		s.announce(nil)
-		s.answer(s.c, "open", "submit", sim.Object{"bidders": qualified(1)}).Must()
-		refusal := s.withdraw(s.c)
-		s.refused(refusal, "purchase.unrefunded")
-		sim.RequireWords(t, string(refusal.Body), "请先办理「退还保证金」", "不再采购")
-
-		s.answer(s.c, "bond_losers", "submit", nil).Must()
-		s.withdraw(s.c).Must()
-		s.w.Observe()
-		require.False(t, s.c.Case.State.Open())
-	})
-}

@@ -3,6 +3,7 @@ import { Abridged } from "../../components/Abridged";
 import { CorrectedTag } from "../../components/Corrections";
 import { Sentence } from "../../components/Sentence";
 import { Duties } from "./Duties";
+import { Settlement } from "./Settlement";
 import { StageBar } from "./StageBar";
 
 /** The top of a case's page: what it is about, who is awaited until when or how it has ended, and how far it is. */
@@ -33,6 +34,7 @@ export function Summary({ detail }: { detail: CaseDetail }) {
       <div className="case-standing">
         <Sentence of={detail.sentence} large />
         <Duties duties={detail.duties} />
+        <Settlement number={detail.case.number} duties={detail.duties} settlement={detail.settlement} />
         {detail.abridged ? <Abridged detail={detail} /> : <StageBar detail={detail} />}
       </div>
     </section>

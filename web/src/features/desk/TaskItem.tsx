@@ -76,7 +76,7 @@ function Item({ row, preparedBy, onDecide, ticked, onTick }: Props) {
       <Who row={row} />
       <div className="task-due">
         {open ? (
-          <DueTag {...task} />
+          <DueTag {...task} {...row.pay_by} />
         ) : (
           <span className="due">
             {task.label || task.why_closed || "已办"}

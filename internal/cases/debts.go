@@ -1,0 +1,135 @@
+package cases
+
+import (
+	"context"
+	"errors"
+	"net/url"
+	"slices"
+	"strings"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/access"
+	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// A case that is withdrawn or terminated has no tasks. Money that it still owes is a duty, until its holder records the settlement.
+
+// debtsWatchedYears is how long after its last event a case is asked for its debt.
+const debtsWatchedYears = 1
+
+// DebtSource derives the debts of all procedures.
+func (s *Service) DebtSource() awaited.DutySource {
+	return awaited.DutySource{List: s.listDebts, OfCase: s.listUnsettledDebt}
+}
+
+func (s *Service) listDebts(ctx context.Context, f awaited.DutyFilter) (duties []awaited.Duty, failure error) {
+	var kinds []procedure.Kind
+	for kind, intake := range s.Intakes {
+		if intake.FindDebt != nil {
+			kinds = append(kinds, kind)
+		}
+	}
+	unsettled, err := s.Lists.UnsettledCases(ctx, kinds, f.Units, s.Clock.Now().AddDate(-debtsWatchedYears, 0, 0))
+	if err != nil {
+		return nil, err
+	}
+	for _, c := range unsettled {
+		found, err := s.deriveDebt(ctx, c)
+		failure = errors.Join(failure, err) // one case must not hide the others
+		duties = append(duties, found...)
+	}
+	return duties, failure
+}
+
+// listUnsettledDebt returns what listDebts has for one case.
+func (s *Service) listUnsettledDebt(ctx context.Context, c record.Case) ([]awaited.Duty, error) {
+	isWatched := !c.ChangedAt.Before(s.Clock.Now().AddDate(-debtsWatchedYears, 0, 0))
+	if settled, err := s.loadSettlement(ctx, c); err != nil || settled != nil || !isWatched {
+		return nil, err
+	}
+	return s.deriveDebt(ctx, c)
+}
+
+func (s *Service) canLeaveDebt(c record.Case) bool {
+	return c.WasInterrupted() && s.Intakes[c.Kind].FindDebt != nil
+}
+
+func (s *Service) loadSettlement(ctx context.Context, c record.Case) (*record.Settlement, error) {
+	if !s.canLeaveDebt(c) {
+		return nil, nil
+	}
+	return s.Reader.Settlement(ctx, c.Number)
+}
+
+func debtKey(number string) string { return "debt/" + number }
+
+// deriveDebt returns the duty that the end of a case has left, if any, whether or not it has been settled since.
+func (s *Service) deriveDebt(ctx context.Context, c record.Case) ([]awaited.Duty, error) {
+	if seq, _ := s.withoutDebt.Load(c.Number); seq == c.Seq || !s.canLeaveDebt(c) {
+		return nil, nil
+	}
+	desk, err := s.Reader.CaseDesk(ctx, access.Everything, c.Number)
+	if err != nil {
+		return nil, err
+	}
+	dropped := procedure.Filter(desk.Tasks, func(t record.Task) bool { return t.ClosedFor() == procedure.DropCaseEnded })
+	end := procedure.Interruption{Case: c.Number, Day: calendar.DateOf(*c.ClosedAt),
+		Dropped: procedure.Map(dropped, func(t record.Task) string { return t.Stage })}
+	debt, err := s.Intakes[c.Kind].FindDebt(ctx, end)
+	if err != nil {
+		return nil, err
+	}
+	if debt == nil {
+		s.withoutDebt.Store(c.Number, c.Seq)
+		return nil, nil
+	}
+	cal, err := s.Reader.Calendar(ctx, "")
+	if err != nil {
+		return nil, err
+	}
+	day, _ := cal.AddWorkdays(end.Day, debt.Workdays)
+	for _, t := range dropped {
+		due := t.FirstDue()
+		if t.Overdue != nil {
+			due = &t.Overdue.Due
+		}
+		if slices.Contains(debt.Stages, t.Stage) && due != nil && due.Before(day.End()) {
+			day = calendar.DateOf(due.Add(-1))
+		}
+	}
+	return []awaited.Duty{{
+		Key: debtKey(c.Number), Title: debt.Title, Note: debt.Note, Case: c, Page: "/cases/" + url.PathEscape(c.Number),
+		Holders: []procedure.Holder{{Unit: c.Unit, Role: debt.Role}}, Since: *c.ClosedAt, Day: day, HasDeadline: true,
+		Pressing: debt.IsLegal, Announced: debt.IsAnnounced,
+	}}, nil
+}
+
+// SettleDebt records that what a case owed at its end is settled. Only the holder of that duty may, or his deputy.
+func (s *Service) SettleDebt(ctx context.Context, number, note string) (settled record.Settlement, _ error) {
+	c, err := s.Access.VisibleCase(ctx, number)
+	if err != nil {
+		return settled, err
+	}
+	owed, err := s.deriveDebt(ctx, c)
+	if err != nil {
+		return settled, err
+	}
+	if len(owed) == 0 {
+		return settled, procedure.Conflictf("settlement.nothing_owed", "这件办件没有要另行结清的款项。")
+	}
+	who := access.From(ctx)
+	holder := owed[0].Holders[0]
+	holder.Unit = record.Tree(who.Units()).Successor(holder.Unit)
+	by, holds := who.ActorFor(holder, c.Kind)
+	if !holds {
+		return settled, procedure.Errorf(procedure.Forbidden, "settlement.forbidden", "请由%s的%s登记。", c.UnitName, holder.Role.Title())
+	}
+	note = strings.TrimSpace(note)
+	if note == "" {
+		return settled, procedure.Invalidf("settlement.note", "请写明付款的日期和凭证号；不用付的，写明原因。")
+	}
+	settled = record.Settlement{Title: owed[0].Title, Note: note, By: by, At: s.Clock.Now()}
+	return settled, s.Commands.AddSettlement(ctx, c.Number, settled)
+}

@@ -1,0 +1,23 @@
+package procedure
+
+import "gongzhi/calendar"
+
+// Interruption describes a case that was withdrawn or terminated.
+type Interruption struct {
+	Case    string
+	Day     calendar.Date
+	Dropped []string // the stages whose tasks its end has closed
+}
+
+// Debt is money that the filing unit still owes after an Interruption.
+type Debt struct {
+	Title string // what is to be done
+	Note  string
+	Role  Role // of the post that pays
+	// It is due Workdays after the end of the case, or on the earlier day of a dropped task of Stages.
+	Workdays int
+	Stages   []string
+
+	IsLegal     bool // the law sets its day
+	IsAnnounced bool // the case has told the post of it
+}

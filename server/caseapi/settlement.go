@@ -1,0 +1,17 @@
+package caseapi
+
+import (
+	"context"
+
+	"gongzhi/internal/record"
+	"gongzhi/server/rest"
+)
+
+// SettlementInput settles what a withdrawn or terminated case still owes.
+type SettlementInput struct {
+	Note string `json:"note" minLength:"1" maxLength:"500" doc:"how it was paid, or why nothing is to be paid"`
+}
+
+func (s *Service) settleDebt(ctx context.Context, in *rest.CaseBody[SettlementInput]) (*rest.Reply[record.Settlement], error) {
+	return rest.ReplyOf(s.Cases.SettleDebt(ctx, in.Number, in.Body.Note))
+}

@@ -1,0 +1,69 @@
+package store
+
+import (
+	"context"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store/db"
+)
+
+type settlementRow struct {
+	CaseNumber string `gorm:"primaryKey"`
+	Body       string
+}
+
+func (settlementRow) TableName() string { return "settlements" }
+
+// UnsettledCases returns the withdrawn and terminated cases of some kinds that have changed since a moment and have no settlement.
+// units are those that have filed them; nil means all.
+func (r *Reader) UnsettledCases(ctx context.Context, kinds []procedure.Kind, units []string, since time.Time) ([]record.Case, error) {
+	if len(kinds) == 0 {
+		return nil, nil
+	}
+	table := casesTable
+	if !r.db.Postgres() { // SQLite would read all cases of the units
+		table += " INDEXED BY cases_interrupted"
+	}
+	q := r.db.Read(ctx).Table(table).
+		Where("state IN ('withdrawn', 'cancelled', 'terminated') AND kind IN ? AND changed_at >= ?", kinds, db.Micros(since)).
+		Where("NOT EXISTS (SELECT 1 FROM settlements WHERE settlements.case_number = cases.number)")
+	if units != nil {
+		q = q.Where("unit IN ?", units)
+	}
+	return db.Bodies[record.Case](q, "the unsettled cases")
+}
+
+// Settlement returns the settlement of a case, or nil.
+func (r *Reader) Settlement(ctx context.Context, number string) (*record.Settlement, error) {
+	row, found, err := db.Optional[settlementRow](r.db.Read(ctx).Where("case_number = ?", number), "the settlement")
+	if err != nil || !found {
+		return nil, err
+	}
+	return db.Decode[*record.Settlement](row.Body)
+}
+
+// AddSettlement stores and audits the settlement of a case. It refuses a second one.
+func (s *Store) AddSettlement(ctx context.Context, number string, settled record.Settlement) error {
+	if err := db.CheckText(settled.Note); err != nil {
+		return err
+	}
+	body, err := db.Encode(settled)
+	if err != nil {
+		return err
+	}
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		added := db.Once(tx, "case_number").Create(&settlementRow{CaseNumber: number, Body: body})
+		if err := db.ErrorOf(added, "add a settlement"); err != nil {
+			return err
+		}
+		if added.RowsAffected == 0 {
+			return db.Conflict("settlement.exists", "同事已经登记过了，请刷新")
+		}
+		return Audit(tx, record.AuditEntry{Kind: record.AuditOperation, What: "登记" + settled.Title, Thing: number, Name: number,
+			Changes: AppendChange(nil, "办理情况", "", settled.Note)})
+	})
+}

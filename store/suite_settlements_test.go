@@ -1,0 +1,35 @@
+package store_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store/storetest"
+)
+
+func testSettlements(t *testing.T, b storetest.Bundle) {
+	ctx, r := t.Context(), b.Reader()
+	s := storetest.NewScript(storetest.CaseOwn).Ends(procedure.Terminated)
+	storetest.AppendAll(t, b, s)
+	c, err := r.Case(ctx, record.Scope{{Everything: true}}, s.Number)
+	require.NoError(t, err)
+	unsettled := func(unit string, since time.Time) []record.Case {
+		found, err := r.UnsettledCases(ctx, []procedure.Kind{c.Kind}, []string{unit}, since)
+		require.NoError(t, err)
+		return found
+	}
+	require.Len(t, unsettled(c.Unit, c.ChangedAt), 1)
+	require.Empty(t, unsettled("elsewhere", c.ChangedAt))
+	require.Empty(t, unsettled(c.Unit, c.ChangedAt.Add(time.Second)))
+
+	require.NoError(t, b.AddSettlement(ctx, c.Number, record.Settlement{Note: "P-1"}))
+	storetest.Refused(t, b.AddSettlement(ctx, c.Number, record.Settlement{Note: "P-2"}), "settlement.exists")
+	settled, err := r.Settlement(ctx, c.Number)
+	require.NoError(t, err)
+	require.Equal(t, "P-1", settled.Note)
+	require.Empty(t, unsettled(c.Unit, c.ChangedAt))
+}

@@ -158,6 +158,9 @@ func (l *itemList) requiredTasks(ctx context.Context, filed []filedTask) ([]stag
 		if err != nil {
 			return nil, err
 		}
+		if t.IsSpare(l.open[t.Case].Tasks) {
+			continue
+		}
 		// The post that follows a service account up has a task of its own.
 		if t.Holder.Role != procedure.Service && !l.open[t.Case].Optional(p, t.Task) {
 			stage, _ := p.Stage(t.Stage)

@@ -161,7 +161,7 @@ func (e *expectations) readCasesOf(ctx context.Context, tasks []record.Task) err
 			return err
 		}
 		stage, _ := p.Stage(t.Stage)
-		if stage.MayBeOptional() || stage.NoLaterThan != "" {
+		if stage.MayBeOptional() || stage.NoLaterThan != "" || t.Unmanned {
 			numbers = append(numbers, t.Case)
 		}
 		if stage.NoLaterThan != "" && !slices.Contains(stages, stage.NoLaterThan) {

@@ -49,6 +49,10 @@ func TestPlansOfTheDesk(t *testing.T) {
 			_, err := r.RecentCases(ctx, []procedure.Kind{"purchase", "election"}, []string{"XW-01"}, storetest.Now)
 			return err
 		}, `INDEX cases_closed_kind \(kind=\? AND changed_at>\?\)`, `^SCAN cases\b|cases_unit`},
+		"unsettled cases": {func() error {
+			_, err := r.UnsettledCases(ctx, []procedure.Kind{"purchase", "admission"}, []string{"XW-01"}, storetest.Now)
+			return err
+		}, `INDEX cases_interrupted \(kind=\? AND changed_at>\?\)`, `^SCAN`},
 		"preparations": {func() error { _, err := r.WaitingPreparations(ctx, []string{"XW"}); return err }, "INDEX preparations_waiting", unbounded},
 		"overview": {func() error {
 			_, err := r.Overview(ctx, deputy, record.OverviewFilter{Now: storetest.Now, Lines: 3, Parts: []string{"XW-01"}, Ended: []procedure.Kind{"consent"}})

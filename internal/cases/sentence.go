@@ -22,7 +22,7 @@ func (s *Service) describeCase(ctx context.Context, m Loaded, waits []record.Wai
 	sit := procedure.Situation{Now: now, State: m.Case.State, Ending: m.proc.Ending(m.Case.State), Result: m.Case.NotedResult(),
 		Closed: m.Case.ClosedAt, Suspended: m.Case.Suspended, AtOnce: m.proc.AtOnce, Reason: m.findRefusalReason()}
 	for _, t := range m.Tasks {
-		if !t.Unfinished() || t.Optional || m.waitsForCorrection(t) {
+		if !t.Unfinished() || t.Optional || t.IsSpare(m.Tasks) || m.waitsForCorrection(t) {
 			continue
 		}
 		p := s.pendingTask(t, cal)

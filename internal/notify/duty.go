@@ -64,6 +64,9 @@ func DutyMessages(d awaited.Duty, cal *calendar.Calendar, now time.Time) (list [
 			m.Delays = append(m.Delays, delayKey(i.Cause, line.Holders[0].Name, line.Day))
 		}
 		add(Escalated, d.Superior)
+		if d.BecamePayableLate() && !d.Vacant {
+			list[len(list)-1] = m.withoutBlame(d.Since)
+		}
 	}
 	return list
 }

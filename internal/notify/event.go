@@ -87,6 +87,8 @@ func MessageOf(e procedure.Event, c record.Case, task func(id string) (record.Ta
 				m.Day, m.Remark = "", fmt.Sprintf("这件已于 %s 在%s手上超期", formatDay(o.Day), o.By.Title())
 			} else if t.Due != nil && e.At.Before(*t.Due) && t.Overdue == nil { // reported by hand, and not late
 				m.Day = ""
+			} else if t.CanPay() && t.Due != nil && !t.OpenedAt.Before(*t.Due) {
+				m = m.withoutBlame(t.OpenedAt)
 			}
 		}
 	}

@@ -79,6 +79,9 @@ func (r *Reader) UnmannedTasks(ctx context.Context, day string) ([]ops.UnmannedT
 	if err != nil {
 		return nil, err
 	}
+	if tasks, err = r.omitSpareTasks(ctx, tasks); err != nil {
+		return nil, err
+	}
 	titles := map[string]string{"": ""} // by login, which the query has put into Disabled
 	for i, t := range tasks {
 		if _, known := titles[t.Disabled]; !known {
@@ -91,4 +94,21 @@ func (r *Reader) UnmannedTasks(ctx context.Context, day string) ([]ops.UnmannedT
 		tasks[i].Disabled = titles[t.Disabled]
 	}
 	return tasks, nil
+}
+
+// omitSpareTasks leaves out the tasks of a missing cashier in whose place somebody else can pay.
+func (r *Reader) omitSpareTasks(ctx context.Context, tasks []ops.UnmannedTask) (needed []ops.UnmannedTask, err error) {
+	for _, t := range tasks {
+		var open []record.Task
+		if t.Holder.Role == procedure.StreetCashier {
+			q := r.db.Read(ctx).Table("tasks").Where("case_number = ? AND open = TRUE", t.Case)
+			if open, err = db.Bodies[record.Task](q, "the open tasks"); err != nil {
+				return nil, err
+			}
+		}
+		if !t.HasOtherPayer(open) {
+			needed = append(needed, t)
+		}
+	}
+	return needed, nil
 }

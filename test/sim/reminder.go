@@ -159,6 +159,9 @@ func (a *reminderAudit) openTask(e cases.EventView) {
 		t.stage.Silence = procedure.Duty
 		t.stage.EscalateTo = procedure.Seat{Role: procedure.GovernmentOffice, Where: procedure.AtDistrict}
 	}
+	if p.Stage == "performance" && p.Title == "复核预付款" { // the street's head is asked himself
+		t.stage.EscalateTo = procedure.Seat{Role: procedure.GovernmentOffice, Where: procedure.AtDistrict}
+	}
 	if a.c.isOrderedReport(p.Stage) {
 		t.stage.Silence = procedure.Duty
 	}

@@ -150,6 +150,12 @@ func (s *Service) newObligationDuty(ctx context.Context, c runningContract, o co
 	d := c.newDuty(string(o.Kind)+o.Of, o.Title, o.Cause)
 	d.Day = o.Day
 	d.HasDeadline = !o.Day.IsZero()
+	switch o.Kind {
+	case contracts.ToPay:
+		d.Since = c.book.PayableSince(o)
+	case contracts.ToAccept:
+		d.Title = "验收“" + o.Milestone + "”"
+	}
 	if o.Fen > 0 {
 		d.Payment = &awaited.Payment{Fen: o.Fen}
 	}

@@ -2,6 +2,7 @@ package contracts
 
 import (
 	"strconv"
+	"time"
 
 	"gongzhi/calendar"
 )
@@ -19,12 +20,13 @@ const (
 
 // Obligation is something that the buyer still has to do under a contract, by a day.
 type Obligation struct {
-	Kind    ObligationKind
-	Of      string // tells it from others of its kind: the milestone's number, or the kind of deposit
-	Title   string // without the sum
-	Fen     int64
-	Day     calendar.Date
-	Advance bool
+	Kind      ObligationKind
+	Of        string // tells it from others of its kind: the milestone's number, or the kind of deposit
+	Title     string // without the sum
+	Milestone string // the name of the one that is to be accepted
+	Fen       int64
+	Day       calendar.Date
+	Advance   bool
 	// Cause is the last entry that has made a payment or an acceptance due, such as a reversal. For the others it is the registration.
 	Cause Entry
 	// Review is the number of the entry whose review a payment waits for, or 0.
@@ -43,7 +45,8 @@ func (b *Book) Obligations() (list []Obligation) {
 				Advance: s.Advance, Cause: b.findLastCause(i + 1), Review: b.findBlockingReview(s)})
 		}
 		if !s.Settled() {
-			list = append(list, Obligation{Kind: ToAccept, Of: number, Title: "“" + s.Name + "”完成并验收", Day: s.Due, Cause: b.findLastCause(i + 1)})
+			list = append(list, Obligation{Kind: ToAccept, Of: number, Title: "“" + s.Name + "”完成并验收", Milestone: s.Name,
+				Day: s.Due, Cause: b.findLastCause(i + 1)})
 		}
 	}
 	if back := b.Overpayment(); back > 0 {
@@ -88,4 +91,22 @@ func (b *Book) findBlockingReview(s Stage) int {
 		}
 	}
 	return 0
+}
+
+// PayableSince returns from when a payment could be made: its cause, or the later review of its agreement or of added budget.
+func (b *Book) PayableSince(o Obligation) time.Time {
+	since := o.Cause.At
+	milestone, _ := strconv.Atoi(o.Of) // that of a payment is a number
+	s := b.Stages[milestone-1]
+	for _, e := range b.Entries {
+		review := b.findReview(e.Seq)
+		if !e.Pending || review == nil || !review.Review.Approved || !review.At.After(since) {
+			continue
+		}
+		isNeededFund := e.Fund != nil && o.Fen > b.availableFunds(max(s.PayBy.Year, e.Fund.Year))-e.Fund.Fen
+		if e.Seq == Registration || e.Seq == s.seq || isNeededFund {
+			since = review.At
+		}
+	}
+	return since
 }

@@ -80,6 +80,9 @@ func (r *Reader) caseState(tx *gorm.DB, f *fold, e procedure.Event) (notify.Case
 		return state, nil
 	}
 	read := f.tasks.loadedItems
+	if e.Type == procedure.TaskAnswered && f.proposed.HasAnswerTo(payloadOf[procedure.Answered](e).Task) {
+		read = f.tasks.allItems // the confirmation has been recorded before the answer that it releases
+	}
 	if e.Type == procedure.CasePhased || e.Type == procedure.CaseClosed || e.Type == procedure.CaseCorrected {
 		read = f.tasks.allItems
 		if state.Procedure.Board == procedure.Polls {

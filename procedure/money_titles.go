@@ -10,9 +10,7 @@ var (
 	accountTitle    = regexp.MustCompile(`[账帐][号户]|卡号|银行卡`)
 	payerTitle      = regexp.MustCompile(`(付款|支出|转出)(人|方|单位)?的?(银行)?[账帐卡户]`)
 	instalmentTitle = regexp.MustCompile(`首[款付期笔]|预付|[定订]金|进度款|[尾余]款|质保金|[一二三四五六七八九十\d]+[期笔]|第.[次批]`)
-	remainderTitle  = regexp.MustCompile(`[尾余]款|质保金|补付`)
 	totalTitle      = regexp.MustCompile(`合计|累计|总|[结决]算`)
-	wholeTitle      = regexp.MustCompile(`^[^每年季月期]*(总金?额|合同(金额|价))`)
 	estimateTitle   = regexp.MustCompile(`预[计算]|估|计划`)
 	claimTitle      = regexp.MustCompile(`实际|申请|发票|[结决]算|合同`)
 	paidTitle       = regexp.MustCompile(`^[^已累]*([实应][付发]|支付|付款|拨付|发放|报销)`)
@@ -32,14 +30,8 @@ func (t FieldTitle) NamesAccount() bool { return t.has(accountTitle) && !t.has(p
 // Instalment returns the word that says which instalment the amount is, or "".
 func (t FieldTitle) Instalment() string { return instalmentTitle.FindString(string(t)) }
 
-// IsRemainder reports whether the amount is what earlier payments have left.
-func (t FieldTitle) IsRemainder() bool { return t.has(remainderTitle) }
-
 // IsTotal reports whether the amount includes earlier payments.
 func (t FieldTitle) IsTotal() bool { return t.has(totalTitle) && t.Instalment() == "" }
-
-// CoversAllPeriods reports whether the amount is meant for all periods together.
-func (t FieldTitle) CoversAllPeriods() bool { return t.has(wholeTitle) }
 
 // IsPaidRatherThan reports whether a payer would pay this amount, and not another one that is entered beside it.
 func (t FieldTitle) IsPaidRatherThan(other FieldTitle) bool {

@@ -76,12 +76,15 @@ func TestInstalmentsAreAddedUp(t *testing.T) {
 		"file 金额=¥10; first; pay 甲=¥9; correct 甲=¥4; pay2 乙=¥?",
 		"file 金额=¥10; first; pay 甲=¥9; takeback; pay 甲=¥4; pay2 乙=¥?",
 		"file 津贴=¥6; first; pay 甲=¥6; payyearly 乙=¥6; payyearly 乙=¥?",
-		"file 合同总额=¥10; first; payyearly 乙=¥4; payyearly 乙=¥?",
+		"file 补贴总额=¥6; first; payyearly 乙=¥6; payyearly 乙=¥?",
+		"file 金额=¥10; first; pay 首款=¥4; work 本次申请=¥6; last; pay2 尾款=¥?",
 	} {
-		require.Empty(t, playPayment(t, strings.Replace(steps, "?", "6", 1)).Doubts(), steps)
-		doubts := playPayment(t, strings.Replace(steps, "?", "7", 1)).Doubts()
-		require.Len(t, doubts, 1, steps)
-		require.Equal(t, CodeAboveApproval, doubts[0].Code, steps)
+		t.Run(steps, func(t *testing.T) {
+			require.Empty(t, playPayment(t, strings.Replace(steps, "?", "6", 1)).Doubts())
+			doubts := playPayment(t, strings.Replace(steps, "?", "7", 1)).Doubts()
+			require.Len(t, doubts, 1)
+			require.Equal(t, CodeAboveApproval, doubts[0].Code)
+		})
 	}
 }
 
@@ -107,6 +110,7 @@ func TestAPayeeInASecondField(t *testing.T) {
 		"pay 收款人账号=6222 收款人开户行=工行 凭证号=1234":        0,
 		"work 账号=6222-0001; pay 卡号=０００１ 付款账号=9999": 0,
 		"work 账号=6222-0001; pay 户名和账号=张三，62220002": 1,
+		"work 账号=6222; pay 领款人及电话=张三，5550100":      0,
 		"payyearly 账号=6222; payyearly 账号=6222":     0,
 		"payyearly 账号=6222; payyearly 账号=6223":     1,
 	} {

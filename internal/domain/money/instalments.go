@@ -132,12 +132,12 @@ func (p Payment) findExcessOfInstalments(approved map[string]int64) (found proce
 	return found
 }
 
-// sharesLimit reports whether an earlier payment counts against the limit of the last one. Unless a title says so, that of
-// another period does not, nor does one that was made before the limit was entered.
+// sharesLimit reports whether an earlier payment counts against the limit of the last one. Periodic payments do not.
+// One that was made before the limit was entered counts only if the limit is titled as a total.
 func (p Payment) sharesLimit(earlier, last instalment, limit string) bool {
 	if slices.Contains(p.proc.PeriodicStages, last.stage) || slices.Contains(p.proc.PeriodicStages, earlier.stage) {
-		return p.titleOf(limit).CoversAllPeriods()
+		return false
 	}
 	followsLimit := slices.Index(p.proc.Amounts, earlier.field) >= slices.Index(p.proc.Amounts, limit)
-	return followsLimit || p.titleOf(limit).IsTotal() || p.titleOf(last.field).IsRemainder()
+	return followsLimit || p.titleOf(limit).IsTotal()
 }

@@ -28,13 +28,13 @@ func (t *Trail) payeeIn(field string) payee {
 	return found
 }
 
-// names returns the texts that may be the name. In a field that also holds the account, each word may be.
+// names returns the texts that may be the name. In a field that also holds an account or another number, each word may be.
 func (p payee) names() []string {
 	if !p.title.NamesPayee() {
 		return nil
 	}
 	words := []string{p.text}
-	if p.title.NamesAccount() || p.account() != "" {
+	if p.title.NamesAccount() || accountNumber.MatchString(p.text) {
 		words = nameSeparator.Split(p.text, -1)
 	}
 	return procedure.FilterMap(words, func(word string) (string, bool) {
@@ -43,9 +43,9 @@ func (p payee) names() []string {
 	})
 }
 
-// account returns the longest number in the text, or "".
+// account returns the longest number in a field that is titled as an account, or "".
 func (p payee) account() (longest string) {
-	if !p.title.NamesAccount() && !p.title.NamesPayee() {
+	if !p.title.NamesAccount() {
 		return ""
 	}
 	for _, number := range accountNumber.FindAllString(identity.FoldName(p.text), -1) {

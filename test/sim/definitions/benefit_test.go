@@ -52,6 +52,12 @@ func TestAnAllowanceFollowsTheAgeAndEndsWithADeath(t *testing.T) {
 		sim.SendAnswer(c, "rebank", "changed", sim.Reply{Form: sim.Object{"phone": "13900000002", "account": "示例银行 2"}}).Must()
 		require.Empty(t, c.OpenTasks())
 
+		require.Empty(t, sim.PaymentWarnings(c))
+		w.Advance(w.Now().AddDate(1, 0, 2))
+		sim.SendAnswer(c, "alive", "same", sim.Reply{Form: sim.Object{"age": 86}}).Must()
+		sim.SendAnswer(c, "yearly_pay", "paid", sim.Reply{}).Must()
+		sim.RequireWords(t, sim.PaymentWarnings(c), "「开户银行和账号」由")
+
 		w.Advance(w.Now().AddDate(0, 2, 0))
 		beginChange(c, bureau, "gone").Must()
 		sim.SendAnswer(c, "gone", "gone", sim.Reply{By: bureau, Opinion: "已去世", Form: sim.Object{"gone_on": w.Today().AddDays(-3).String()}}).Must()

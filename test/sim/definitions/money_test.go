@@ -81,6 +81,18 @@ func TestAnAdvanceThatEndsWithoutApprovalIsListed(t *testing.T) {
 	})
 }
 
+func TestTheRestOfAnApprovedReliefIsPaidWithoutAWarning(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		r := fileSmallRelief(w, true)
+		sim.SendAnswer(r.Case, "advance", procedure.Paid, sim.Reply{Attach: true, Form: sim.Object{"advanced": 300_00}}).Must()
+		ofAdvance := sim.PaymentWarnings(r.Case)
+		r.propose(t, r.clerk)
+		sim.AgreeAt(r.Case, "small")
+		sim.SendAnswer(r.Case, "pay", procedure.Paid, sim.Reply{Attach: true}).Must()
+		require.Equal(t, ofAdvance, sim.PaymentWarnings(r.Case))
+	})
+}
+
 func TestAnInvoiceOfAHigherTierIsListed(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		check := sim.ExpandStages("  - {name: check, ask: {title: 财务审核, who: {role: street.office, at: streets}, USUAL]}}\n")

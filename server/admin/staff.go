@@ -69,6 +69,7 @@ type staffInput struct {
 		Fingerprint string        `form:"fingerprint" required:"false" maxLength:"100" doc:"for the import: of the report that was read"`
 		End         bool          `form:"end_departures" required:"false" doc:"for the import: end the report's departures, and hand their open work to the successors"`
 		Keep        string        `form:"keep_departures" required:"false" maxLength:"200000" doc:"with end_departures: the ids of the departures that are not ended, separated by commas"`
+		KeepEnded   bool          `form:"keep_ended" required:"false" doc:"do not renew a post in a community that has ended, unless an answer says so; the same for the check and the import"`
 	}]
 }
 
@@ -218,6 +219,7 @@ func (s *Service) readStaff(ctx context.Context, in *staffInput) (v StaffReport,
 	if err := s.addProposedPosts(ctx, known); err != nil {
 		return v, change, err
 	}
+	known.KeepsEnded = form.KeepEnded
 	r, err := staff.Read(ctx, form.File.Filename, content, answers, known)
 	if err != nil {
 		return v, change, err

@@ -21,10 +21,13 @@ func (r *reader) isOutdated(row *placedRow, p record.Post) bool {
 	if extendsTerm := p.To != "" && len(successors) == 0; extendsTerm {
 		return false
 	}
-	q := table.Question{Row: row.Number, Column: r.table.Head(postRoles), Default: keep,
+	q := table.Question{Row: row.Number, Column: r.table.Head(postRoles), Default: again,
 		About:   "ended\n" + p.User + "\n" + p.Unit + "\n" + p.RoleName + "\n" + ended,
 		Text:    r.known.Users[p.User].Name + "任" + p.RoleName + "已经到 " + ended + " 为止。是表没有更新，还是重新任职？",
 		Choices: []table.Choice{{Value: keep, Label: "表没有更新，岗位照现在的"}, {Value: again, Label: "重新任职"}}}
+	if r.known.KeepsEnded {
+		q.Default = keep
+	}
 	if answer, _ := r.table.AskAbout(row.Row, q.ListedLast()); answer == again {
 		return false
 	}

@@ -14,7 +14,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// intervention is a command for which record.IsIntervention holds, and the event with which it has taken effect.
+// intervention is a command for which record.IsIntervention holds, or an official's withdrawal, and the event with which it has
+// taken effect. A withdrawal is reported only if the case is a complaint, which may concern the official who has entered it.
 type intervention struct {
 	command record.Command
 	event   *procedure.Event
@@ -62,6 +63,11 @@ func (s *Store) reportInterventions(c *db.Script, list []intervention) error {
 }
 
 func (s *Store) reportIntervention(tx *gorm.DB, i intervention) error {
+	if i.command.Action == procedure.ActWithdraw {
+		if isReported, err := isComplaint(tx, i.event.Case); err != nil || !isReported {
+			return err
+		}
+	}
 	docs, err := readCaseDocs(tx, []string{i.event.Case})
 	if err != nil {
 		return err
@@ -101,9 +107,19 @@ func (s *Store) reportIntervention(tx *gorm.DB, i intervention) error {
 	return appendAuditEntry(tx, entry)
 }
 
+// isComplaint reports whether a case complains about a community: see procedure.Filing.KeptFrom.
+func isComplaint(tx *gorm.DB, number string) (bool, error) {
+	var rows int64
+	err := db.Fresh(tx).Table(holdersTable).Where("case_number = ? AND unit = '' AND role LIKE ?", number, HiddenFromRole("%")).Count(&rows).Error
+	return rows > 0, err
+}
+
 func (i intervention) title() string {
-	if i.command.Action == procedure.ActTerminate {
+	switch i.command.Action {
+	case procedure.ActTerminate:
 		return "终止办件"
+	case procedure.ActWithdraw:
+		return "撤销投诉"
 	}
 	return i.command.Action.Title()
 }
@@ -114,9 +130,13 @@ func (i intervention) message(kase record.Case, to procedure.Holder) notify.Mess
 	if i.command.SecondPerson != "" {
 		review = "已经" + i.command.SecondPerson + "复核"
 	}
+	deed := "运行监控" + i.event.Actor.Name + "用了「" + i.title() + "」，" + review
+	if i.command.Action == procedure.ActWithdraw {
+		deed = i.event.Actor.Name + "撤销了这件替居民登记的投诉"
+	}
 	return notify.Message{
 		Source: "intervention." + i.command.ID, Kind: notify.Update, To: to, At: i.event.At,
 		Case: kase.Number, Seq: i.event.Seq, Title: notify.TitleOf(kase), Procedure: kase.Kind, Subject: cmp.Or(kase.UnitName, "本区"),
-		Remark: "运行监控" + i.event.Actor.Name + "用了「" + i.title() + "」，" + review + "。理由见办件的经过",
+		Remark: deed + "。理由见办件的经过",
 	}
 }

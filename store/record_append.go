@@ -369,7 +369,8 @@ func settleAndCopyCommands(tx *gorm.DB, parts []newEvents) (interventions []inte
 		if sent.Action == procedure.ActObject || sent.Action == procedure.ActReply { // the applicant may read the record
 			return nil
 		}
-		if record.IsIntervention(sent.Action) {
+		isWithdrawalByStaff := sent.Action == procedure.ActWithdraw && sent.Actor.IsStaff()
+		if record.IsIntervention(sent.Action) || isWithdrawalByStaff {
 			interventions = append(interventions, intervention{command: sent, event: c.first})
 		}
 		return copyInput(c.first, sent)

@@ -76,7 +76,7 @@ func (m Loaded) withdrawAction() Action {
 		o.Label = m.proc.Ending(procedure.Cancelled)
 	}
 	by, applicant := m.applicantActor()
-	o = m.authorize(o, by).withRefusal(m.checkNotAccused())
+	o = m.authorize(o, by)
 	o.Irrelevant = !applicant && !o.Allowed
 	return o
 }

@@ -72,16 +72,3 @@ func (s *Service) loadWithParties(ctx context.Context, number string) (*Loaded, 
 	}
 	return m, err
 }
-
-// checkNotAccused refuses the withdrawal of a complaint to somebody who has entered it for a resident, and whom it may concern.
-func (m Loaded) checkNotAccused() *procedure.Error {
-	if !m.proc.Public {
-		return nil
-	}
-	kinds := procedure.Map(m.parties, func(p procedure.Party) procedure.PartyKind { return p.Kind })
-	why := procedure.NewRecusal(m.Case.Filer(), false, kinds, m.parties).Reason(newPerson(m.who.User.ID, m.who.User.Name, m.who.Posts), m.Case.Unit)
-	if why == "" {
-		return nil
-	}
-	return procedure.Errorf(procedure.Forbidden, "case.recused", "您%s，不能撤销它。登记错了，或者居民不再投诉的，请告诉现在的办理人，由他处理。", why)
-}

@@ -204,14 +204,18 @@ func TestLateness_APaymentThatIsDatedBackIsListedAndReviewed(t *testing.T) {
 	})
 }
 
-func TestAComplaintIsNotWithdrawnByItsCommunity(t *testing.T) {
+func TestTheWithdrawalOfAComplaintIsAuditedAndTold(t *testing.T) {
 	playSmall(t, func(s scriptedSmall) {
 		first, _ := definitions.FileReport(s.w, nil)
 		community := s.w.Communities[0].Code
 		director := s.w.Actor(community, procedure.CommunityDirector)
-		for topic, status := range map[string]int{"投诉单位或工作人员": 403, "垃圾、卫生": 200} {
+		supervisor := sim.AppointOnly(s.w, sim.GovernmentOffice, procedure.Supervision)
+		for topic, isReported := range map[string]bool{"投诉单位或工作人员": true, "垃圾、卫生": false} {
 			c := sim.MustFile(director, first.Case.Kind, sim.Object{"topic": topic, "what": "没有人管。", "community": community, "place": "服务站"})
-			require.Equal(t, status, c.Act(director, sim.Object{"action": procedure.ActWithdraw, "opinion": "不办了。"}).Status)
+			c.Act(director, sim.Object{"action": procedure.ActWithdraw, "opinion": "不办了。"}).Must()
+			s.w.RunPeriodicWork()
+			require.Equal(t, isReported, s.w.Auditor.Get("/deeds?kind=intervention").Must().Mentions(c.Number), topic)
+			require.Equal(t, isReported, supervisor.Get("/me/messages").Must().Mentions(c.Number), topic)
 		}
 	})
 }

@@ -79,6 +79,14 @@ type GraphEdge struct {
 	Passes bool `json:"-"`
 	// Applies reports whether a case can take it. It is nil if that cannot be known in advance.
 	Applies CaseTest `json:"-"`
+	// Requires is an answer that a case must have had earlier to take it, or nil.
+	Requires *StepAnswer `json:"-"`
+}
+
+// StepAnswer is an answer at the step with an id.
+type StepAnswer struct {
+	Step   string
+	Answer Answer
 }
 
 // The states of a step or a phase in a case.

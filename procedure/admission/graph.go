@@ -8,6 +8,8 @@ import (
 // isUrgent holds for an emergency, which is paid even if it is not admitted.
 var isUrgent = graph.Facts(func(f Facts) bool { return f.Urgent })
 
+var hasReports = graph.Facts(func(f Facts) bool { return f.Reports != NoReports })
+
 var flowchart = graph.New(
 	graph.Step(FormalReview).On(procedure.Supplement, Supplement.Name).Ends(procedure.Refuse, procedure.Refused, "不予受理").
 		On(procedure.Refuse, Funding.Name).As("紧急先行").For(isUrgent),
@@ -19,12 +21,13 @@ var flowchart = graph.New(
 		On(procedure.Object, Funding.Name).As("紧急先行").For(isUrgent),
 	graph.Step(Publication),
 	graph.Step(Funding),
-	graph.Step(Handover).On(procedure.Missing, Funding.Name).As("经费未到").
-		EndsIf(procedure.Refused, "不予受理").For(isUrgent).
-		EndsIf(procedure.Withdrawn, "放弃补正").For(isUrgent).
-		EndsIf(procedure.Rejected, "不予准入").For(isUrgent),
+	graph.Step(Handover).On(procedure.Received, graph.WaitID("start")).As("").After(Publication, procedure.Publish).
+		On(procedure.Missing, Funding.Name).As("经费未到").
+		EndsIf(procedure.Refused, "不予受理").For(isUrgent).After(FormalReview, procedure.Refuse).
+		EndsIf(procedure.Withdrawn, "放弃补正").For(isUrgent).After(Supplement, procedure.Abandon).
+		EndsIf(procedure.Rejected, "不予准入").For(isUrgent).After(Decision, procedure.Object),
 	graph.Wait("start", "等待开始").In(Progress.Segment).Maybe(),
-	graph.Together(graph.Wait("execution", "执行期"), graph.Step(Progress)),
+	graph.Together(graph.Wait("execution", "执行期"), graph.Step(Progress).Only(hasReports)),
 	graph.End(procedure.Revoked),
 	graph.Optional(Inquiry),
 )

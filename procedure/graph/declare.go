@@ -195,6 +195,12 @@ func (n Node) For(applies procedure.CaseTest) Node {
 	return n
 }
 
+// After limits the edge that was added last to the cases in which an earlier stage gets an answer.
+func (n Node) After(s procedure.Stage, answer procedure.Answer) Node {
+	n.exits[len(n.exits)-1].Requires = &procedure.StepAnswer{Step: s.Name, Answer: answer}
+	return n
+}
+
 func (n Node) add(e exit) Node {
 	n.exits = append(slices.Clip(n.exits), e)
 	return n

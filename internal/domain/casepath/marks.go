@@ -28,6 +28,7 @@ func (p *Path) Marked(proc procedure.Procedure, filing procedure.Filing) *proced
 	p.markEnd(g, proc)
 	isUntouched := func(s procedure.GraphStep) bool { return s.Mark.Rounds == 0 }
 	graph.Remove(g, func(s procedure.GraphStep) bool { return isUntouched(s) && !applies(s.Applies) })
+	p.removeRuledOutEdges(g)
 	ahead := p.findStepsAhead(g)
 	graph.Remove(g, func(s procedure.GraphStep) bool { return isUntouched(s) && !s.Optional && !ahead[s.ID] })
 	bypassUnneeded(g)
@@ -36,6 +37,19 @@ func (p *Path) Marked(proc procedure.Procedure, filing procedure.Filing) *proced
 	g = graph.ForPage(g)
 	p.markPhases(g)
 	return g
+}
+
+// removeRuledOutEdges removes the edges that require an answer which the case has not had, and can no longer get.
+func (p *Path) removeRuledOutEdges(g *procedure.Graph) {
+	ahead := p.findStepsAhead(g)
+	g.Edges = slices.DeleteFunc(g.Edges, func(e procedure.GraphEdge) bool {
+		if e.Taken || e.Requires == nil {
+			return false
+		}
+		v := p.visits[e.Requires.Step]
+		wasGiven := v != nil && slices.Contains(v.answers, e.Requires.Answer)
+		return !wasGiven && !v.isOpen() && !ahead[e.Requires.Step]
+	})
 }
 
 // bypassUnneeded leads the line that the case has taken around the steps that are no longer needed.

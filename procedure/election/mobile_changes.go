@@ -139,16 +139,11 @@ func isVoterAmong(lines []electing.RollLine, name string) bool {
 	return slices.ContainsFunc(lines, electing.Place{Voters: []string{name}}.Names)
 }
 
-// readStruckByBox implements electing.Hooks.StruckByBox.
-func (i Shared) readStruckByBox(ctx context.Context, number string, raw []byte) (map[string]int64, error) {
+// readMobileBoxes implements electing.Hooks.MobileBoxes.
+func (i Shared) readMobileBoxes(ctx context.Context, number string, raw []byte) ([]electing.Station, error) {
 	f, err := i.parse(raw)
 	if err != nil {
 		return nil, err
 	}
-	boxes, err := f.listMobileBoxes(ctx, i, number)
-	struck := map[string]int64{}
-	for _, box := range boxes {
-		struck[box.Name] = box.Struck
-	}
-	return struck, err
+	return f.listMobileBoxes(ctx, i, number)
 }

@@ -51,7 +51,7 @@ func (i Shared) Hooks() electing.Hooks {
 	return electing.Hooks{
 		Elect: i.readElection, Hours: i.readPollingHours, Franchise: i.franchise, Choices: i.listChoices, Series: listNoticeSeries, Record: i.documentRecord,
 		ResolveWriteIns: i.resolveWriteIns, Unlisted: i.findUnlistedWinners, Unvetted: i.listUnvetted, Profiles: i.readProfiles,
-		Organisers: i.listElectedOrganisers, Disqualified: i.listDisqualified, StruckByBox: i.readStruckByBox, Versions: versions,
+		Organisers: i.listElectedOrganisers, Disqualified: i.listDisqualified, MobileBoxes: i.readMobileBoxes, Versions: versions,
 	}
 }
 

@@ -64,6 +64,7 @@ func (s *Service) Module() module.Module {
 			Serves:   func(p procedure.Procedure) bool { return p.Board == procedure.Elections },
 			Blockers: s.electionBlockers, LastCount: s.lastCount, Archive: s.archiveReadings, Recounts: s, Brief: s.completeBrief,
 			MarkNotices: s.markNotices, StageAwaitingPosts: electing.AppointmentStage,
+			MatterFacts: s.loadMatterFacts,
 			MayReadRoll: s.mayReadRoll,
 		},
 		Topic: record.Topic{Title: "换届"},

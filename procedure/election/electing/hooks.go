@@ -16,8 +16,8 @@ type Hooks struct {
 
 	// Elect returns the election and its polling stations. It is set where people vote on paper ballots.
 	Elect func(form []byte, figures map[string]int64) (rules.Election, []Station, error)
-	// StruckByBox returns, by the name of a mobile box, how many of its named voters are no longer on the roll.
-	StruckByBox func(ctx context.Context, number string, form []byte) (map[string]int64, error)
+	// MobileBoxes returns the name of each mobile box, with the numbers of its registered and its struck voters.
+	MobileBoxes func(ctx context.Context, number string, form []byte) ([]Station, error)
 	// Hours returns the published polling hours (投票时间) as they were written. No count sheet is accepted before their end.
 	Hours func(form []byte) (string, error)
 	// Franchise returns who may be on the voters' roll (选民名单). The zero value means that the case has no roll.
@@ -69,10 +69,11 @@ type Hooks struct {
 
 // MarkStruck sets Struck in the stations of a case, in place.
 func (h Hooks) MarkStruck(ctx context.Context, number string, form []byte, stations []Station) error {
-	if h.StruckByBox == nil {
+	if h.MobileBoxes == nil {
 		return nil
 	}
-	struck, err := h.StruckByBox(ctx, number, form)
+	boxes, err := h.MobileBoxes(ctx, number, form)
+	struck := procedure.Index(boxes, func(box Station) (string, int64) { return box.Name, box.Struck })
 	for i, s := range stations {
 		stations[i].Struck = struck[s.Name]
 	}

@@ -122,6 +122,7 @@ func TestWithheld_PapersCountAStruckVoterForEveryReader(t *testing.T) {
 		e.organiser.Post("/elections/"+e.Number+"/roll/corrections", sim.Object{"strike": []string{"00001"}, "why": "去世"}).Must()
 		for _, reader := range []*sim.Actor{e.organiser, e.W.Appoint(scriptedCommunity, procedure.GridWorker)} {
 			require.Contains(t, routesShowing(t, e.Case, reader, "流动投票 1 人"), "election.count_sheet", reader.Role)
+			require.True(t, reader.Get("/cases/"+e.Number).Must().Mentions("现有 1 人（登记 2 人，除名 1 人）"), reader.Role)
 		}
 	})
 }

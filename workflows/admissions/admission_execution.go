@@ -174,7 +174,7 @@ func (c admissionCase) isCutShort(p period) bool {
 // runPeriod asks each community that has started for its progress report of p. It waits for p's end, unless p is cut short.
 func (c admissionCase) runPeriod(p period) {
 	if p.reports != "" && p.last && p.hasReport() {
-		p.lastDue = c.lastWorkday()
+		p.lastDue = c.Deadlines().LastWorkday(c.matter.End) // the case closes before the next one
 	}
 	if p.reports == admission.FinalReport && p.last && !c.awaitFinalReport(p) {
 		return

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 
-	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
 	"gongzhi/workflows/caserun"
@@ -69,18 +68,4 @@ func (c admissionCase) resumeReport(lane *caserun.UnitLane) {
 		k.Units().ResumeOn(lane, caserun.Edited(admission.ChosenProgress), caserun.Until(func() bool { return c.run.ended || changed() }))
 		lane.Done = true
 	})
-}
-
-// lastWorkday returns the last working day of the matter, or today if none is ahead. The last report is due then, because the
-// case closes before the next one.
-func (c admissionCase) lastWorkday() calendar.Date {
-	day := c.matter.End
-	for day.After(c.Today()) && !c.IsOver() {
-		next := c.DeadlineFrom(day.AddDays(-1).Start(), "最后一个工作日", calendar.Period{N: 1, Unit: calendar.Workday})
-		if next.Day == day {
-			break
-		}
-		day = day.AddDays(-1)
-	}
-	return day
 }

@@ -30,14 +30,16 @@ func (c electionCase) applyNewDay() {
 
 // redatePlanned moves each open task with a fixed due day to its stage's day in the election plan, unless that day has passed.
 func (c electionCase) redatePlanned() {
-	due := func(stage string) calendar.Date { return cmp.Or(c.renominationDay(stage), c.matter.Due(stage)) }
+	unplanned := c.renominationDays()
+	due := func(stage string) calendar.Date { return cmp.Or(unplanned[stage], c.matter.Due(stage)) }
 	c.Deadlines().RedateFixedTasks("按新的选举日重排", due)
 }
 
 // applyNextDay carries out the amendment that moves the day of a further ballot.
 func (c electionCase) applyNextDay() {
 	c.postNotices(election.MoveNext.Name, procedure.Submit)
-	c.Deadlines().RedateFixedTasks("按新的投票日重排", c.renominationDay)
+	days := c.renominationDays()
+	c.Deadlines().RedateFixedTasks("按新的投票日重排", func(stage string) calendar.Date { return days[stage] })
 }
 
 // watchDayMoves returns a condition that becomes true when the day of a ballot is next moved.

@@ -13,21 +13,25 @@ import (
 // decideBeforePoll runs a stage of a further nomination.
 func (c electionCase) decideBeforePoll(s procedure.Stage, how ...caserun.Option) procedure.Answer {
 	if c.UsesNewPath(gate.RenominationIsDated.At(c.Today())) {
-		how = append(how, caserun.DueOn(c.LaterOfTodayAnd(c.renominationDay(s.Name))))
+		c.candidates.datedStage = s.Name
+		defer func() { c.candidates.datedStage = "" }()
+		how = append(how, caserun.DueOn(c.LaterOfTodayAnd(c.renominationDays()[s.Name])))
 	}
 	return c.Decide(s, how...)
 }
 
-// renominationDay returns the last day on which a stage of a further nomination delays no poll. It is zero for any
-// other stage.
-func (c electionCase) renominationDay(stage string) calendar.Date {
-	switch stage {
-	case election.Renomination.Name: // the street needs a day for its vetting
-		return c.revettingDay().AddDays(-1)
-	case election.Revetting.Name:
-		return c.revettingDay()
+// renominationDays returns the due day of the open stage of a further nomination, by the stage's name. The nomination leaves the
+// street a working day for its vetting, or else as much time as remains.
+func (c electionCase) renominationDays() map[string]calendar.Date {
+	stage := c.candidates.datedStage
+	if stage == "" {
+		return nil
 	}
-	return calendar.Date{}
+	day := c.revettingDay()
+	if stage == election.Renomination.Name && day.After(c.Today()) {
+		day = c.LaterOfTodayAnd(c.Deadlines().LastWorkday(day).AddDays(-1))
+	}
+	return map[string]calendar.Date{stage: day}
 }
 
 // revettingDay returns the day of the final list, or the eve of the next ballot once that list is published.

@@ -39,6 +39,8 @@ type rollState struct {
 type candidatesState struct {
 	published    bool // the final list is published
 	renominating bool // a withdrawal has left too few, and others are being nominated
+	// datedStage is the open stage of that nomination, if it has a due day.
+	datedStage string
 	// An open task notices a change by comparing one of these counters with its earlier value.
 	crowdings   int // corrections and disqualifications that may have changed whether a pre-selection is needed
 	completions int // corrections that have shown that enough people are nominated after all

@@ -43,6 +43,7 @@ func TestHeldUp_TheStreetAndTheResidentsAreTold(t *testing.T) {
 		e.do(e.street, "revetting", "agree", nil)
 		require.Contains(t, e.residentsPage(), "暂不投票")
 		require.Empty(t, sim.DutiesOf(e.street), "a task asks for the new day")
+		require.Contains(t, e.W.ReadPage(e.Number).Sentence.Text, "12月4日", "the day on which the new one is expected")
 		e.do(e.street, "new_day", "submit", sim.Object{"day": "2026-11-29"})
 		e.street.Post("/cases/"+e.Number+"/forecast", sim.Object{"assumed": []sim.Object{}}).Must()
 		require.NotContains(t, e.residentsPage(), "暂不投票")
@@ -69,7 +70,7 @@ func TestHeldUp_AMovedDayMovesTheTasksAndNeedsItsArrangements(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilLateWithdrawal()
 		e.move("2026-11-29").Must()
-		require.Equal(t, "2026-11-27", e.open("renomination").Day)
+		require.Equal(t, "2026-11-26", e.open("renomination").Day)
 		e.renominate("主丙")
 		e.to("2026-11-29")
 		require.Contains(t, e.residentsPage(), "暂不投票")
@@ -84,6 +85,18 @@ func TestHeldUp_AWithdrawalOnTheDayClosesThePoll(t *testing.T) {
 		e.decided(e.organiser, "early_leave", sim.Object{"withdrawn": []string{"主乙"}})
 		require.Contains(t, e.residentsPage(), "暂不投票")
 		require.Contains(t, e.streetsMessages(), "投票不能开始")
+		e.street.Post("/cases/"+e.Number+"/forecast", sim.Object{"assumed": []sim.Object{}}).Must()
+	})
+}
+
+func TestHeldUp_TheStreetHasAWorkingDayBeforeAMondayPoll(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilShortFinal()
+		e.submit("final", shortArrangements())
+		e.move("2026-11-30").Must()
+		e.decided(e.organiser, "stand_down", sim.Object{"withdrawn": []string{"主乙"}})
+		require.Equal(t, "2026-11-26", lastDayOf(e.open("renomination")))
+		e.W.LoseEngine()
 		e.street.Post("/cases/"+e.Number+"/forecast", sim.Object{"assumed": []sim.Object{}}).Must()
 	})
 }

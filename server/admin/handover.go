@@ -192,6 +192,9 @@ func (s *Service) notifySuccessor(ctx context.Context, call idempotency.Call, ta
 			return err
 		}
 		m := notify.HandoverMessage("handover."+call.Key, kase, t, successor, access.From(ctx).User.Title(), s.Clock.Now())
+		if t.Day < s.Clock.Today() { // a newcomer to the post gets a day of his own, with another message
+			m.Day = ""
+		}
 		p, _ := s.Cases.Procedure(t.Kind)
 		m.Emergency = p.Public && kase.IsEmergency()
 		messages = append(messages, m)

@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/notify"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -239,6 +240,8 @@ func TestLateness_NotOfASuccessorButOfWhoComesBack(t *testing.T) {
 		w.Observe()
 		require.Empty(t, c.OpenTasks()[0].Card)
 		require.Equal(t, 1, lateByUnit(t, w)[SocialWorkOffice])
+		require.Contains(t, MessagesOf(other, notify.Opened)[0], "到期")
+		require.NotContains(t, MessagesOf(other, notify.Moved)[0], "到期", "the leaver's day is not the successor's")
 	})
 }
 

@@ -54,15 +54,16 @@ func (m Loaded) describeNextStep(option procedure.Option, t record.Task) string 
 	if option.Last {
 		return "下一步：办结。" + again
 	}
+	usually := ""
+	if m.hasDetour(t) {
+		usually = "一般是"
+	}
 	if len(who) == 0 {
 		steps := m.proc.Graph.Following(t.Stage, option.Answer)
 		when = cmp.Or(when, m.describeRemaining(t, steps))
-		if m.hasDetour(t) {
-			when += "一般是"
-		}
-		return m.describeFollowing(when, steps) + again
+		return m.describeFollowing(when+usually, steps) + again
 	}
-	return "下一步：" + when + joinWithPeriods(who, periods) + "。" + again
+	return "下一步：" + when + usually + joinWithPeriods(who, periods) + "。" + again
 }
 
 // describeRemaining returns a clause on what else must end before the case does, if steps, which follow t, begin with its regular

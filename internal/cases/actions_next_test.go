@@ -32,6 +32,10 @@ func TestAnAnswerThatNamesNoStageTakesItsNextStepFromTheGraph(t *testing.T) {
 	m.proc.Graph.Edges = append(m.proc.Graph.Edges[:1], procedure.GraphEdge{From: "review", To: "end", AnyAnswer: true})
 	require.Equal(t, "下一步：一般是发放（街道社区办）。", m.describeNextStep(agree, task))
 	require.Empty(t, m.nameConsequence(agree, task))
+
+	m.proc.Stages = []procedure.Stage{{Name: "pay", Title: "发放"}}
+	agree.Then = []string{"pay"}
+	require.Contains(t, m.describeNextStep(agree, task), "一般是发放", "a stage that the answer names is no more certain")
 }
 
 func TestStepsThatMayBeSkippedAreSummedUp(t *testing.T) {

@@ -78,11 +78,22 @@ func (m Loaded) listReplacedFields(v record.FormVersion, was, now map[string]jso
 			return true
 		case strings.HasPrefix(field, procedure.TablePrefix): // each answer adds the row of its unit or period
 			return !v.Correction
+		case now[field] == nil && !v.Correction && m.isOfAnotherStagesRound(field, stage):
+			return true
 		case amends:
 			return false
 		}
 		return was[field] == nil || slices.Contains(stage.Asks, field) && !replacesOwn
 	})
+}
+
+// isOfAnotherStagesRound reports whether a field records one round of another stage than s, such as the bidders of an opening.
+// If an answer to s clears it, a new round has begun, and nobody has changed the former one.
+func (m Loaded) isOfAnotherStagesRound(field string, s procedure.Stage) bool {
+	if slices.Contains(s.Asks, field) || slices.Contains(s.Writes, field) {
+		return false
+	}
+	return slices.ContainsFunc(m.proc.Stages, func(o procedure.Stage) bool { return o.Anew && slices.Contains(o.Asks, field) })
 }
 
 // describeReplacement returns how a field's value has changed, in words. Of a list that has grown or shrunk it names only the items

@@ -41,3 +41,14 @@ func TestADerivedBriefHasTheApplicationAndWhatIsNewToTheHolder(t *testing.T) {
 	require.Equal(t, []string{"cost", "visit", "what"}, m.listUnseenFields(filing, 0))
 	require.Equal(t, []string{"cost", "what"}, m.listUnseenFields(filing, 5))
 }
+
+func TestWhatANewRoundClearsIsNoChange(t *testing.T) {
+	t.Parallel()
+	m := Loaded{proc: procedure.Procedure{Stages: []procedure.Stage{
+		{Name: "notice", Editing: procedure.Editing{Writes: []string{"ceiling"}}},
+		{Name: "opening", Editing: procedure.Editing{Asks: []string{"bidders"}, Anew: true}},
+	}}}
+	was := decodeFields([]byte(`{"bidders":["甲"],"ceiling":1}`))
+	require.Equal(t, []string{"ceiling"}, m.listReplacedFields(record.FormVersion{Stage: "notice"}, was, nil))
+	require.Equal(t, []string{"bidders", "ceiling"}, m.listReplacedFields(record.FormVersion{Correction: true}, was, nil))
+}

@@ -124,15 +124,26 @@ func (c admissionCase) closeFinishedEmergency() (procedure.Outcome, error) {
 	c.EarlyEnd().CleanUp(procedure.Cleanup{List: c.run.listed}, "到期自动退出")
 	c.awaitArrears()
 	if end := c.run.unadmitted; end != nil {
-		end.Result += "；先行工作的经费已经结清"
-		return c.CloseWith(*end)
+		if len(c.run.idle) == 0 {
+			end.Result += "；先行工作的经费已经结清"
+		}
+		return c.closeNamingIdle(*end)
 	}
 	c.Expect(c.executionWait()) // the record shows the period of the work, although it has passed
 	c.Settle(c.executionWait())
 	if c.run.revoked {
-		return c.Close(procedure.Revoked, revocation)
+		return c.closeNamingIdle(procedure.Outcome{State: procedure.Revoked, Result: revocation})
 	}
-	return c.Close(procedure.Completed, "紧急事项已经结束，手续已经补办，各社区已经确认")
+	return c.closeNamingIdle(procedure.Outcome{State: procedure.Completed, Result: "紧急事项已经结束，手续已经补办，各社区已经确认"})
+}
+
+// closeNamingIdle closes the case. Its result names the communities that did nothing, since the applicant may have paid them.
+func (c admissionCase) closeNamingIdle(end procedure.Outcome) (procedure.Outcome, error) {
+	if len(c.run.idle) > 0 {
+		end.Brief = reasonOf(end)
+		end.Result += "；" + listCommunities(c.run.idle) + "没有开展，如果已经拨给经费，请申请单位核对收回"
+	}
+	return c.CloseWith(end)
 }
 
 // followEarlyEnd stops the work of an emergency that ends at once. If somebody has ended it, the applicant and the office are

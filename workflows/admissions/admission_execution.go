@@ -110,10 +110,10 @@ func (c admissionCase) execute(n int) (procedure.Outcome, error) {
 		c.awaitArrears()
 	}
 	if run.revoked {
-		return c.Close(procedure.Revoked, revocation)
+		return c.closeNamingIdle(procedure.Outcome{State: procedure.Revoked, Result: revocation})
 	}
 	c.Execution().Expire()
-	return c.CloseWith(c.exitOutcome())
+	return c.closeNamingIdle(c.exitOutcome())
 }
 
 // revocation is the result of a case whose admission an inquiry has revoked.

@@ -22,6 +22,7 @@ type execution struct {
 
 	ordered       earlyOrder
 	removed       []string           // see followScope
+	idle          []string           // the names of the communities that have answered that they did nothing
 	stopped       bool               // the communities have been told that the emergency has ended early
 	unadmitted    *procedure.Outcome // how the emergency ends once it is paid, if it has lapsed or was turned down or given up
 	lastReports   int                // the open rounds of askForLastReport
@@ -31,8 +32,9 @@ type execution struct {
 	// separateStarts: the communities start one by one, and the last day ends the matter. Without it, as in earlier histories, all must confirm first.
 	separateStarts bool
 	funded         bool
-	accepted       bool // a community has confirmed its money
-	started        bool // the execution has begun
+	askedOn        calendar.Date // when the communities were first asked to confirm
+	accepted       bool          // a community has confirmed its money
+	started        bool          // the execution has begun
 
 	lanes caserun.UnitLanes // of the handovers, and of the reports that the joint meeting has ordered
 
@@ -52,6 +54,7 @@ func (c admissionCase) startHandovers() {
 		return
 	}
 	c.run.funded = true
+	c.run.askedOn = c.Today()
 	for _, unit := range c.payees() {
 		c.startHandover(&caserun.UnitLane{Unit: unit})
 	}
@@ -118,6 +121,7 @@ func (c admissionCase) runHandover(h *caserun.UnitLane) {
 	}
 	h.Done = true
 	if answer == admission.NotBegun {
+		c.run.idle = append(c.run.idle, handoverCommunityName(h))
 		return
 	}
 	c.Execution().AddUnit(h.Unit)
@@ -183,6 +187,10 @@ func (c admissionCase) fundingSubject() string {
 func (c admissionCase) notifyOfUnconfirmed() {
 	names := c.unconfirmedCommunities()
 	if len(names) == 0 || !c.UsesNewPath(gate.UnconfirmedCommunitiesAreReported) {
+		return
+	}
+	haveTime := !c.Today().After(calendar.Later(c.run.askedOn, c.run.arrearsDue))
+	if haveTime && c.UsesNewPath(gate.CommunitiesHaveTimeToConfirm) {
 		return
 	}
 	why := "事项已经开始；" + listCommunities(names) + "还没有确认经费到位"

@@ -34,6 +34,8 @@ func emergencyScripts() []wt.Script {
 	return []wt.Script{
 		{Name: "admission-emergency-over", Start: wt.Monday, Filing: emergency("2026-09-09"), State: procedure.Completed, Scenes: admitted()},
 		{Name: "admission-emergency-unpaid", Start: wt.Monday, Filing: emergency("2026-09-16"), State: procedure.Completed, Scenes: admitted()},
+		{Name: "admission-emergency-running", Start: wt.Monday, Filing: emergency("2026-09-24"), Until: "2026-09-26 00:00",
+			State: procedure.Completed, Scenes: admitted()},
 		{Name: "admission-emergency-lapsed", Start: wt.Monday, Filing: emergency("2026-10-30"), State: procedure.Lapsed,
 			Scenes: slices.Concat(admitted()[:4], paid)},
 		{Name: "admission-emergency-supplement", Start: wt.Monday, Filing: emergency("2026-09-09"), State: procedure.Lapsed,

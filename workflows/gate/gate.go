@@ -74,6 +74,7 @@ const (
 	ListFollowsWorkload               ID = "the list follows the workload"        // 4fc9676
 	ExitPassesCorrectedReport         ID = "the exit passes a corrected report"   // 4fc9676
 	FinalReportOpensNearEnd           ID = "the final report opens near the end"  // next
+	CommunitiesHaveTimeToConfirm      ID = "communities have time to confirm"     // next
 )
 
 // The gates of polls.

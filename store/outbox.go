@@ -80,9 +80,6 @@ func (r *Reader) caseState(tx *gorm.DB, f *fold, e procedure.Event) (notify.Case
 		return state, nil
 	}
 	read := f.tasks.loadedItems
-	if e.Type == procedure.TaskAnswered && f.proposed.HasAnswerTo(payloadOf[procedure.Answered](e).Task) {
-		read = f.tasks.allItems // the confirmation has been recorded before the answer that it releases
-	}
 	if e.Type == procedure.CasePhased || e.Type == procedure.CaseClosed || e.Type == procedure.CaseCorrected {
 		read = f.tasks.allItems
 		if state.Procedure.Board == procedure.Polls {
@@ -146,6 +143,11 @@ func (o *outbox) addMessagesOf(f *fold, e procedure.Event) error {
 
 // addForStaff collects an event's own message and its news. task looks up a task by id.
 func (o *outbox) addForStaff(f *fold, e procedure.Event, task func(id string) (record.Task, error)) error {
+	if e.Type == procedure.TaskAnswered && f.proposed.HasAnswerTo(payloadOf[procedure.Answered](e).Task) {
+		// The messages that follow need the confirmation, which was recorded before the answer that it releases.
+		_, err := f.tasks.allItems()
+		return err
+	}
 	if !notify.CausesMessage(e.Type) && !notify.MayBeNews(e.Type) {
 		return nil
 	}

@@ -8,7 +8,7 @@ import { useFilters } from "../../components/useFilters";
 import { longDay } from "../../lib/dates";
 import { oneOf } from "../../lib/filters";
 import { useProcedures } from "../launch/api";
-import { useDuties } from "./api";
+import { useDuties, useTasks } from "./api";
 import { CopyList } from "./CopyList";
 import { DueCounts } from "./DueCounts";
 import { addDuties } from "./duties";
@@ -24,13 +24,29 @@ const sorts = ["due", "opened"] as const;
 /** Duties become late only at midnight, so their number needs no frequent polling. */
 const lateCountInterval = 600_000;
 
+/** Counts the rows of the boxes. It reads the tasks of a box only if some of them may have no row. */
+function useRowCounts(today: string) {
+  const me = useMe();
+  const counts = useCounts().data ?? me.counts;
+  const own = useDuties("todo").data ?? [];
+  const late = useDuties("overdue", lateCountInterval).data ?? [];
+  const replacesTask = own.some((duty) => duty.task);
+  const mayRepeat = counts.overdue > 0 && counts.overdue + late.length > 1;
+  const ownTasks = useTasks({ box: "todo" }, replacesTask).data ?? [];
+  const lateTasks = useTasks({ box: "overdue" }, mayRepeat).data ?? [];
+  return addDuties(
+    counts,
+    { tasks: ownTasks, duties: own },
+    { tasks: mayRepeat ? lateTasks : [], duties: late },
+    today,
+  );
+}
+
 /** The desk: the user's tasks and duties, the cases that the user has filed, and copies. */
 export function Component() {
   const me = useMe();
   const today = useToday();
-  const own = useDuties("todo").data ?? [];
-  const late = useDuties("overdue", lateCountInterval).data ?? [];
-  const counts = addDuties(useCounts().data ?? me.counts, own, late, today);
+  const counts = useRowCounts(today);
   const [search, set] = useFilters();
   const tab = oneOf(search.get("tab"), tabs) ?? "todo";
   const due = oneOf(search.get("due"), dues);

@@ -9,9 +9,11 @@ const limit = 50;
 
 export type TaskFilter = Filter<"tasks"> & Required<Pick<Filter<"tasks">, "box">>;
 
-export function useTasks(filter: TaskFilter) {
-  return usePages(keys.tasks(filter), (after) =>
-    data(api.GET("/api/v1/tasks", { params: { query: { ...compact({ ...filter, after }), limit } } })),
+export function useTasks(filter: TaskFilter, enabled = true) {
+  return usePages(
+    keys.tasks(filter),
+    (after) => data(api.GET("/api/v1/tasks", { params: { query: { ...compact({ ...filter, after }), limit } } })),
+    enabled,
   );
 }
 

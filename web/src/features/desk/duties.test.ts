@@ -24,7 +24,7 @@ it("lists a duty after a task that is expected earlier", () => {
 
 it("counts the duties as the menu does", () => {
   const counts = { todo: 3, duties: 1, today: 0, yellow: 0, red: 1, overdue: 5 } as Counts;
-  expect(addDuties(counts, duties, [duty("late", {})], today)).toEqual({
+  expect(addDuties(counts, { tasks: [], duties }, { tasks: [], duties: [duty("late", {})] }, today)).toEqual({
     todo: 4,
     duties: 1,
     today: 1,
@@ -43,4 +43,26 @@ it("does not call the desk empty while a duty or a hidden task waits", () => {
   expect(isLastOnDesk({ todo: 1 } as Counts, duties.slice(0, 1))).toBe(true);
   expect(isLastOnDesk({ todo: 1 } as Counts, duties)).toBe(false);
   expect(isLastOnDesk({ todo: 2 } as Counts, [])).toBe(false);
+});
+
+const paying = (id: string, more = {}) =>
+  ({
+    task: { id, case: "XE-1", stage: "pay", sign: "any", state: "open", card: "red", holder: { unit: "01" }, ...more },
+  }) as TaskRow;
+
+it("counts a late payment once if a duty stands for its task", () => {
+  const own = { tasks: [paying("cashier", { my: true })], duties: [duty("bill", { card: "red", task: "cashier" })] };
+  const late = { ...own, tasks: [paying("office"), ...own.tasks] };
+  expect(addDuties({ red: 1, overdue: 2 } as Counts, own, late, today)).toMatchObject({ red: 1, overdue: 1 });
+});
+
+it("gives one row to work that either of a unit's posts may do", () => {
+  const office = paying("office");
+  const own = paying("cashier", { my: true });
+  expect(mergeRows([office, paying("cashier")], [], "due")).toEqual([office]);
+  expect(mergeRows([paying("cashier", { unmanned: true }), office], [], "due")).toEqual([office]);
+  expect(mergeRows([office, own], [], "due")).toEqual([own]);
+  for (const other of [{ sign: "all" }, { case: "XE-2" }, { holder: { unit: "02" } }]) {
+    expect(mergeRows([office, paying("other", other)], [], "due")).toHaveLength(2);
+  }
 });

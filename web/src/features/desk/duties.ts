@@ -6,27 +6,60 @@ export type DeskRow = TaskRow | Duty;
 
 export const isDuty = (row: DeskRow): row is Duty => "matter" in row;
 
+function isDue(work: { day?: string; card?: string }, due: TaskFilter["due"], today: string): boolean {
+  return due === "today" ? work.day === today : !due || work.card === due;
+}
+
 /** The duties that the desk's filter lets through. The server filters the tasks. */
 export function filterDuties(duties: Duty[], { due, kind, text }: Partial<TaskFilter>, today: string): Duty[] {
   const words = (text ?? "").toLowerCase().split(/\s+/);
   return duties.filter((duty) => {
     const shown = [duty.matter, duty.title, duty.case, duty.note, duty.payment?.payee].join(" ").toLowerCase();
-    const isDue = due === "today" ? duty.day === today : !due || duty.card === due;
-    return isDue && (!kind || duty.kind === kind) && words.every((word) => shown.includes(word));
+    return isDue(duty, due, today) && (!kind || duty.kind === kind) && words.every((word) => shown.includes(word));
   });
 }
 
-/** The counts of tasks with the user's duties added, and the late ones that he sees. Optional duties do not count. */
-export function addDuties(counts: Counts, duties: Duty[], late: Duty[], today: string): Counts {
-  const count = (due: "today" | "yellow" | "red") => counts[due] + filterDuties(duties, { due }, today).length;
+/** The duties of a box, and those of its tasks that are loaded. */
+export interface Box {
+  tasks: TaskRow[];
+  duties: Duty[];
+}
+
+/** The counts of tasks with the duties added, less the tasks that have no row. Optional duties do not count. */
+export function addDuties(counts: Counts, own: Box, late: Box, today: string): Counts {
+  const hidden = listHiddenTasks(own);
+  const count = (due: "today" | "yellow" | "red") =>
+    counts[due] +
+    own.duties.filter((duty) => isDue(duty, due, today)).length -
+    hidden.filter((row) => isDue(row.task, due, today)).length;
   return {
     ...counts,
     todo: counts.todo + (counts.duties ?? 0),
-    overdue: counts.overdue + late.length,
+    overdue: counts.overdue + late.duties.length - listHiddenTasks(late).length,
     today: count("today"),
     yellow: count("yellow"),
     red: count("red"),
   };
+}
+
+type Task = TaskRow["task"];
+
+/** Returns a key that open tasks share if they ask posts of one unit for the same answer (或签). */
+function workOf(task: Task): string {
+  const isShared = task.sign === "any" && task.state === "open" && !task.added && !task.holder.user;
+  return isShared ? [task.case, task.stage, task.round, task.lane, task.holder.unit].join("/") : task.id;
+}
+
+/** Returns the tasks that a duty replaces, and other people's tasks whose work already has a row. */
+function listHiddenTasks({ tasks, duties }: Box): TaskRow[] {
+  const isReplaced = (row: TaskRow) => duties.some((duty) => duty.task === row.task.id);
+  const preferred = [
+    ...tasks.filter((row) => row.task.my || isReplaced(row)),
+    ...tasks.filter((row) => !row.task.unmanned),
+    ...tasks,
+  ];
+  const shown = new Map(preferred.reverse().map((row) => [workOf(row.task), row]));
+  return tasks.filter((row) => isReplaced(row) || (!row.task.my && shown.get(workOf(row.task)) !== row));
 }
 
 const never = "9999";
@@ -38,7 +71,8 @@ function dayOf(row: DeskRow): string {
 
 /** Puts each duty among the tasks, which keep their order. A duty takes the place of the task that it names. */
 export function mergeRows(tasks: TaskRow[], duties: Duty[], sort: TaskFilter["sort"]): DeskRow[] {
-  const rows: DeskRow[] = tasks.filter((row) => !duties.some((duty) => duty.task === row.task.id));
+  const hidden = listHiddenTasks({ tasks, duties });
+  const rows: DeskRow[] = tasks.filter((row) => !hidden.includes(row));
   for (const duty of duties) {
     const comesLater = (row: DeskRow) =>
       sort === "opened"

@@ -81,6 +81,9 @@ func newDutyFinding(d awaited.Duty, kind Kind, now time.Time) Finding {
 		f.Since = d.Day.End()
 		days := d.Day.DaysUntil(calendar.DateOf(now))
 		f.Sentence = emphasisedSentence(procedure.ToneRed, "", f.Court, fmt.Sprintf("超期 %d 日未办%s（应于%s前）。", days, what, d.Day.Seen(now)))
+		if d.BecamePayableLate() {
+			f.Sentence = describeEarlierDelay(fmt.Sprintf("%s超期 %d 日", what, days), f.Court, d.Day, d.Since, now)
+		}
 	default:
 		f.Since = d.Since
 		f.Sentence = emphasisedSentence(procedure.ToneYellow, "等 ", f.Court, fmt.Sprintf(" 办理%s（原预计%s前）。", what, d.Day.Seen(now)))

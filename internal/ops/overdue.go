@@ -68,9 +68,18 @@ func (d OverdueDetector) Detect(ctx context.Context, now time.Time) ([]Finding, 
 		f.Basis = cmp.Or(item.Basis, stage.Basis)
 		f.Sentence = emphasisedSentence(procedure.ToneRed, "", f.Court,
 			fmt.Sprintf("%s未办「%s」（应于%s前），%s。", by, item.Title, item.Day.Seen(now), describeLastRead(item, now)))
+		if item.Reason == awaited.Task && !item.Since.Before(item.Day.End()) {
+			f.Sentence = describeEarlierDelay("「"+item.Title+"」"+by, f.Court, item.Day, item.Since, now)
+		}
 		found = append(found, f)
 	}
 	return found, nil
+}
+
+// describeEarlierDelay returns the sentence for work that reached its holder only after its last day, at the moment since.
+func describeEarlierDelay(delay, holder string, day calendar.Date, since, now time.Time) procedure.Sentence {
+	before := fmt.Sprintf("%s（应于%s前），%s轮到", delay, day.Seen(now), calendar.DateOf(since).Seen(now))
+	return emphasisedSentence(procedure.ToneRed, before, holder, "时已经超期。")
 }
 
 // FactRow is the key of Finding.Facts that names a task's case and stage. 运行监控 shows the incidents of one kind that

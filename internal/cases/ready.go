@@ -80,11 +80,7 @@ func (s *Service) endTasks(ctx context.Context, number string, ends func(procedu
 
 // endNextTask answers the first ready task that is like none of those tried, and returns it. It returns nil if there is none.
 func (s *Service) endNextTask(ctx context.Context, number string, ends func(procedure.Stage) bool, tried []record.Task) (*record.Task, error) {
-	desk, err := s.Reader.CurrentDesk(ctx, access.Everything, number)
-	if err != nil {
-		return nil, err
-	}
-	m, err := s.loadFrom(ctx, desk)
+	m, err := s.loadUnscoped(ctx, number)
 	if err != nil {
 		return nil, err
 	}

@@ -191,8 +191,8 @@ func (s *Service) notifySuccessor(ctx context.Context, call idempotency.Call, ta
 		if err != nil {
 			return err
 		}
-		m := notify.HandoverMessage("handover."+call.Key, kase, t, successor, access.From(ctx).User.Title(), s.Clock.Now())
-		if t.Day < s.Clock.Today() { // a newcomer to the post gets a day of his own, with another message
+		m := notify.HandoverMessage("handover."+call.Key, kase, t.AsOwed(), successor, access.From(ctx).User.Title(), s.Clock.Now())
+		if t.Day < s.Clock.Today() && !t.CanPay() { // a newcomer to the post gets a day of his own, with another message
 			m.Day = ""
 		}
 		p, _ := s.Cases.Procedure(t.Kind)

@@ -109,7 +109,10 @@ func (c admissionCase) notifyOfUrgency(hasNewDays bool) {
 		}
 	}
 	for _, unit := range told {
-		if !slices.Contains(c.run.ordered.communities, unit) {
+		switch {
+		case slices.Contains(c.removedPayees(), unit):
+			tell("事项已经改动，本社区不用再做这项工作；已经做了的，申请单位仍须拨付经费", admission.Target(), unit)
+		case !slices.Contains(c.run.ordered.communities, unit):
 			tell("事项已经改动，不用按紧急事项先行承担这项工作", admission.Target(), unit)
 		}
 	}

@@ -186,7 +186,7 @@ func TestARemovedCommunityIsPaidAndOnlyTheOtherReports(t *testing.T) {
 		scope := sim.WholeForm(admitUntil(c, "decision"), sim.Object{"communities": []string{"0101"}, "end": end, "reports": "final"})
 		sim.SendAnswer(c, "decision", procedure.AgreeIf, sim.Reply{Opinion: "缩小范围。", Form: scope}).Must()
 		sim.RequireWords(t, lastOrder(w), "起止日期改了", end.Long())
-		require.Contains(t, sim.CopyReasons(c), "0102事项已经改动，本社区不用再做这项工作；已经做了的，申请单位仍须拨付经费")
+		require.Contains(t, sim.CopyReasons(c), "0201事项已经改动，本社区不用再做这项工作；已经做了的，申请单位仍须拨付经费")
 		admitUntil(c, "funding")
 		passWorkingDays(w, 3)
 		payBoth(c)

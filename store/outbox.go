@@ -143,11 +143,6 @@ func (o *outbox) addMessagesOf(f *fold, e procedure.Event) error {
 
 // addForStaff collects an event's own message and its news. task looks up a task by id.
 func (o *outbox) addForStaff(f *fold, e procedure.Event, task func(id string) (record.Task, error)) error {
-	if e.Type == procedure.TaskAnswered && f.proposed.HasAnswerTo(payloadOf[procedure.Answered](e).Task) {
-		// The messages that follow need the confirmation, which was recorded before the answer that it releases.
-		_, err := f.tasks.allItems()
-		return err
-	}
 	if !notify.CausesMessage(e.Type) && !notify.MayBeNews(e.Type) {
 		return nil
 	}

@@ -6,8 +6,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/notify"
 	"gongzhi/calendar"
+	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
@@ -79,8 +79,9 @@ func TestNobodyIsToldOfHisOwnAct(t *testing.T) {
 
 	confirmed := s.now.Add(-time.Second)
 	s.Tasks = append(s.Tasks,
-		record.Task{Seq: 8, State: record.TaskDone, ActorUser: "经办人", ClosedAt: &s.now, HappenedOn: calendar.DateOf(s.Case.StartedAt)},
-		record.Task{Seq: 9, State: record.TaskDone, ActorUser: "局长", ClosedAt: &confirmed, Stage: procedure.ConfirmationStage, Answer: procedure.Agree})
+		record.Task{Seq: 12, State: record.TaskDone, ActorUser: "经办人", ClosedAt: &s.now, HappenedOn: calendar.DateOf(s.Case.StartedAt)},
+		record.Task{Seq: 9, State: record.TaskDone, ActorUser: "局长", OpenedAt: confirmed, ClosedAt: &confirmed,
+			Stage: procedure.ConfirmationStage, Answer: procedure.Agree})
 	require.Equal(t, []string{"局长"}, excepted(procedure.TaskOpened, procedure.SystemEngine, procedure.Opened{}), "he has confirmed an earlier day")
 }
 

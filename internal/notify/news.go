@@ -215,6 +215,7 @@ func (s CaseState) lastActors(e procedure.Event) []string {
 func (s CaseState) wasHeldBack(t record.Task) bool {
 	return !t.HappenedOn.IsZero() && slices.ContainsFunc(s.Tasks, func(other record.Task) bool {
 		isConfirmed := other.Stage == procedure.ConfirmationStage && other.State == record.TaskDone && other.Answer == procedure.Agree
-		return isConfirmed && other.Seq > t.Seq && t.ClosedAt.Sub(*other.ClosedAt).Abs() < ownActWithin
+		isWithinTask := other.OpenedAt.After(t.OpenedAt) && other.Seq < t.Seq
+		return isConfirmed && isWithinTask && t.ClosedAt.Sub(*other.ClosedAt) < ownActWithin
 	})
 }

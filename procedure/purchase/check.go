@@ -189,7 +189,7 @@ func (k *checker) checkInitialForm() {
 	k.checkServiceTerm()
 	k.checkTermAfterNotice(k.form.Start, nil)
 	k.requireBudgetLine()
-	if k.form.IsLot() { // its filing has copied the survey
+	if k.form.IsLot() || k.form.IsRenewal() { // its filing has copied the survey
 		k.checkSurveyIsPast()
 	}
 	if err := rules.CheckMoney("预算金额", k.form.Budget); err != nil {

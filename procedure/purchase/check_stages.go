@@ -35,6 +35,7 @@ func (k *checker) needProposals() map[string]any {
 // checkPlanFields checks the fields that the need and a restart can both change: money, need, term, method, reserved share and scoring.
 func (k *checker) checkPlanFields() {
 	k.checkRefiledFields()
+	k.checkSurveyIsPast()
 	k.checkCeilingAgainstBudget()
 	k.RequireText("need", "需求", k.form.Need, 5000)
 	k.checkServiceTerm()
@@ -51,7 +52,6 @@ func (k *checker) checkPlanFields() {
 func (k *checker) checkNeed() {
 	k.checkPlanFields()
 	k.RequireText("heard", "意见采纳情况", k.form.Heard, 2000)
-	k.checkSurveyIsPast()
 	f := k.form
 	switch first := k.Today.AddMonths(-int(k.figure("survey"))); {
 	case f.Survey.IsZero():

@@ -98,6 +98,7 @@ func TestCheck(t *testing.T) {
 		"no survey":                   {Need.Name, "2026-08-20", func(f *Form, _ *Context) { f.Survey = calendar.Date{} }, "form.required", "第十条"},
 		"a survey of last year":       {Need.Name, "2026-08-20", func(f *Form, _ *Context) { f.Survey = day(t, "2025-08-20") }, "", ""},
 		"one that is older":           {Need.Name, "2026-08-20", func(f *Form, _ *Context) { f.Survey = day(t, "2025-08-19") }, "purchase.survey", "第十一条"},
+		"a new round, surveyed later": {Again.Name, "2026-09-24", func(f *Form, _ *Context) { f.Survey = day(t, "2026-09-25") }, "purchase.survey", "今天"},
 		"two were asked":              {Need.Name, "2026-08-20", func(f *Form, _ *Context) { f.Asked = f.Asked[:2] }, "purchase.asked", "第十条"},
 		"ten days for the offers":     {Start, "2026-09-24", func(f *Form, _ *Context) { f.Open = day(t, "2026-10-09") }, "", ""},
 		"less than ten":               {Start, "2026-09-24", func(f *Form, _ *Context) { f.Open = day(t, "2026-10-03") }, "purchase.early", "第十条"},

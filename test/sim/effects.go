@@ -139,7 +139,7 @@ func (a *effectsAudit) followAnswer(e cases.EventView) *change {
 		return nil
 	}
 	a.enter(e, a.formOf(e), writer{by: e.Actor, seq: e.Seq})
-	for _, field := range a.Stage(p.Stage).Asks { // the same value may be entered anew
+	for _, field := range slices.Concat(a.Stage(p.Stage).Asks, a.Stage(p.Stage).Writes) { // the same value may be entered anew
 		a.recorded[field] = e.At
 	}
 	a.followMoney(e, p, signed)

@@ -40,6 +40,9 @@ func (l *library) Newest(kind procedure.Kind) *flow.Definition {
 func (w *World) Publish(v definitions.DefinitionView) bool {
 	d, path := v.Definition.Expand(), "/definitions/"+string(v.Kind)
 	roles := slices.DeleteFunc(slices.Clone(d.Starts), procedure.Role.IsAllStaff)
+	if len(roles) < len(d.Starts) { // the rehearsal files as this post for all staff
+		roles = append(roles, procedure.StreetOffice)
+	}
 	for _, l := range d.Lines() {
 		if l.Ask != nil && l.Ask.Who.Role != "" {
 			roles = append(roles, l.Ask.Who.Role)

@@ -162,7 +162,7 @@ func (k *checker) checkNeededStart(f Form, c Context) {
 	case f.NeededStart.Before(cmp.Or(c.Filed, c.Today)):
 		k.Block(code, field, "希望提前到的 %s已经过去", f.NeededStart.Long())
 	case f.NeededStart.After(f.Start):
-		k.Block(code, field, "「希望提前到」须早于开始日期；不用提前的请不填")
+		k.Block(code, field, "「希望提前到」不能晚于开始日期；不用提前的请不填")
 	case f.NeededStart.Before(f.Start):
 		k.Warn(code, field, "申请单位希望提前到 %s开始。联席会议同意的，选「附条件准入」重定起止日期", f.NeededStart.Long())
 	}

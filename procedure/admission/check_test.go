@@ -299,7 +299,7 @@ func TestTheApplicantMayNameAnEarlierDay(t *testing.T) {
 	checkForms(t, district(), map[string]formCase{
 		"today":           {needs(today), "warn" + finding + "申请单位希望提前到 2026年11月2日（周一）开始。联席会议同意的，选「附条件准入」重定起止日期"},
 		"yesterday":       {needs("2026-11-01"), "block" + finding + "希望提前到的 2026年11月1日（周日）已经过去"},
-		"after the start": {needs("2026-12-15"), "block" + finding + "「希望提前到」须早于开始日期；不用提前的请不填"},
+		"after the start": {needs("2026-12-15"), "block" + finding + "「希望提前到」不能晚于开始日期；不用提前的请不填"},
 	})
 	granted := changed(func(f *Form) { f.Start = day(today) })
 	require.Empty(t, objections(CheckDecision(granted, changed(needs(today)).Facts(""), day(today))), "the communities were heard on it")

@@ -45,7 +45,7 @@ type Deps struct {
 // Service holds the handlers.
 type Service struct {
 	Deps
-	offices   officeCache
+	offices   sync.Map // of cachedOffices, by community
 	elections scheduleCache
 	heldUp    sync.Map // of heldUpPoll, by case
 }

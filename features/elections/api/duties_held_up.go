@@ -34,7 +34,7 @@ func (s *Service) listHeldUpDutiesOf(ctx context.Context, kase record.Case) ([]a
 		return nil, nil
 	}
 	poll, err := s.loadHeldUpPoll(ctx, kase)
-	if err != nil || poll.day.IsZero() || s.Clock.Now().Before(poll.day.Start()) {
+	if err != nil || !s.hasCome(poll.day) {
 		return nil, err
 	}
 	desk, err := s.Reader.CaseDesk(ctx, access.Everything, kase.Number)
@@ -56,6 +56,11 @@ func (s *Service) listHeldUpDutiesOf(ctx context.Context, kase record.Case) ([]a
 		Note: "原定" + poll.day.Long() + "投票，请通知社区和居民", Case: kase, Page: "/cases/" + url.PathEscape(kase.Number),
 		Holders: []procedure.Holder{{Unit: units[poll.community].Parent, Role: procedure.StreetOffice}}, Since: poll.day.Start(), Day: poll.day,
 	}}, nil
+}
+
+// hasCome reports whether a day has begun. The zero day never does.
+func (s *Service) hasCome(day calendar.Date) bool {
+	return !day.IsZero() && !s.Clock.Now().Before(day.Start())
 }
 
 // loadHeldUpPoll reads the log of a case only after a new event.

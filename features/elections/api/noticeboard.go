@@ -195,15 +195,18 @@ func (s *Service) updateVotingDay(ctx context.Context, kase record.Case, events 
 		return err
 	}
 	r, err := readRecord(form, events)
+	if err != nil {
+		return err
+	}
 	isCorrection := func(n boardNotice) bool { return n.What == procedure.NoticeOfCorrection }
 	switch {
-	case !r.HeldUp.IsZero() && !s.Clock.Now().Before(r.HeldUp.Start()):
+	case s.hasCome(r.HeldUp):
 		page.Voting = nil
 		page.NoVote = r.HeldUp.Long()
 	case page.Voting != nil && slices.ContainsFunc(page.Notices, isCorrection):
 		page.Voting.Rows = listPollingRows(r)
 	}
-	return err
+	return nil
 }
 
 // listPollingRows returns the polling hours and places. A mobile box is no place to go to.

@@ -26,7 +26,7 @@ type CountSheets struct {
 type SheetHead struct {
 	Name   string    `doc:"站名" help:"投票站或者流动票箱的名称；预选是空的"`
 	Day    time.Time `doc:"投票日" help:"这个投票站投票的日期；预选是空的"`
-	Mobile int64     `doc:"流动投票人数" help:"流动票箱公布的人数；投票站是 0"`
+	Mobile int64     `doc:"流动投票人数" help:"流动票箱公布的人数，不含已经除名的；投票站是 0"`
 	Note   string    `doc:"情况" help:"中止、继续或者重新投票的决定"`
 	Rows   []string  `doc:"正字行" help:"唱票记录上每位候选人的行，每行 100 票；本项是到这一行末的票数"`
 }

@@ -158,13 +158,18 @@ func (s Source) fillReport(ctx context.Context, e election, title string, a conf
 	return r, err
 }
 
+const writeInNote = "另选他人"
+
 // addOffices adds the votes of the result a, which is the sum of the counted sheets, and explains figures that they lack.
 func (r *Report) addOffices(a confirmedResult, rulings electing.Rulings, counted []rules.CountSheet) {
 	for _, o := range a.result.Sheet.Offices {
 		r.Offices = append(r.Offices, a.reportOffice(o, rulings, counted))
 	}
 	lines := procedure.FlatMap(r.Offices, func(o ReportOffice) []ReportLine { return o.Votes })
-	lacksFigure := func(l ReportLine) bool { return l.Against == count.NotEntered || l.Abstain == count.NotEntered }
+	lacksFigure := func(l ReportLine) bool {
+		isWriteIn := strings.HasPrefix(l.Note, writeInNote) // nobody can vote against him
+		return !isWriteIn && (l.Against == count.NotEntered || l.Abstain == count.NotEntered)
+	}
 	if slices.ContainsFunc(lines, lacksFigure) {
 		r.Remarks = append(r.Remarks, "反对、弃权栏的“—”是没有录入，或者有的投票站没有录入，不影响结果。")
 	}
@@ -216,7 +221,7 @@ func (a confirmedResult) reportOffice(o rules.OfficeCount, rulings electing.Ruli
 			}
 		}
 		tie := a.result.Result.Revote
-		note(!electing.HasName(contest.Candidates, v.Name), "另选他人")
+		note(!electing.HasName(contest.Candidates, v.Name), writeInNote)
 		wasElected, isElected := electing.HasName(decided.Elected, v.Name), electing.HasName(elected, v.Name)
 		isVoid := isElected && o.Office != rules.Recalled && rulings.Unseats(v.Name)
 		recounted, _ := rulings.RecountedVotes(v.Name)

@@ -183,7 +183,7 @@ type Register struct {
 	OnRoll  int64     `doc:"名单人数" help:"有权投票的人数"`
 	Groups  string    `doc:"本站小组" help:"在这个投票站投票的居民小组；没有按小组分站的是空的"`
 	Here    int       `doc:"本站人数" help:"这些小组的选民人数"`
-	Mobile  int64     `doc:"流动投票人数" help:"流动票箱公布的人数；投票站是 0"`
+	Mobile  int64     `doc:"流动投票人数" help:"流动票箱公布的人数，不含已经除名的；投票站是 0"`
 	Proxies int       `doc:"委托人数" help:"公布的委托名单上的人数"`
 	ByProxy bool      `doc:"可以委托" help:"由居民代表投票的不能委托"`
 	Voters  []Voter   `doc:"选民,required" help:"本站的选民，按居民小组排列；没有按小组分站的是全部选民；流动票箱是选定的选民；其余是空行"`

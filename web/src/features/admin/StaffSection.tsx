@@ -76,7 +76,7 @@ function Rehearsal({
     mutationFn: (ids: string[]) => send("/api/v1/staff/check", file, answers, endingFields(report, ids)),
     scope: { id: "staff-vacancies" }, // one request at a time
   });
-  const vacancies = ends.length > 0 ? (recheck.data?.vacancies ?? []) : report.vacancies;
+  const vacancies = ends.length > 0 ? (recheck.data?.vacancies ?? report.vacancies) : report.vacancies;
   const tick = (ids: string[]) => {
     setTicked({ fingerprint, ids });
     recheck.mutate(ids);
@@ -92,6 +92,7 @@ function Rehearsal({
     return <p>这些行改好以前，整张表都不导入。请在上面的表里改，或者去掉这些行。</p>;
   }
   const none = sum(report) === "";
+  const failure = store.error ?? recheck.error;
   return (
     <>
       <h3>{none ? `表里的都已经有了${report.departures?.length ? "" : "，不用导入"}。` : `将增加 ${sum(report)}。`}</h3>
@@ -100,7 +101,7 @@ function Rehearsal({
       <Waiting report={report} />
       <ContactNotes contacts={report.contacts} />
       <Departures report={report} ends={ends} onEnds={tick} />
-      {store.error && <Alert type="warning" showIcon title={errorMessage(store.error)} />}
+      {failure && <Alert type="warning" showIcon title={errorMessage(failure)} />}
       <div className="row">
         <Button
           type="primary"

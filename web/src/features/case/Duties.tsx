@@ -17,7 +17,7 @@ export function Duties({ duties = [] }: { duties?: Duty[] }) {
           <HolderTag holder={duty.holder} mine={duty.my} />
           {duty.vacant && <span className="tag tag-red">无人可办</span>}
           <DueTag {...duty} />
-          {duty.page && !duty.debt && <Link to={duty.page}>去办理</Link>}
+          {duty.page && !duty.debt && <Link to={duty.page}>{duty.my ? "去办理" : "查看"}</Link>}
         </li>
       ))}
     </ul>

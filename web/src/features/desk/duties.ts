@@ -65,7 +65,7 @@ function listHiddenTasks({ tasks, duties }: Box): TaskRow[] {
 const never = "9999";
 
 function dayOf(row: DeskRow): string {
-  const { day, expected } = isDuty(row) ? row : row.task;
+  const { day, expected } = isDuty(row) ? row : { ...row.task, ...row.pay_by };
   return day || expected || never;
 }
 

@@ -28,7 +28,9 @@ export default function ConfirmPosts({ due }: { due: DuePost[] }) {
   const [newcomer, setNewcomer] = useState<string>();
   const lacksAccount = (c: PostChange) => Boolean(c.name) && !c.account;
   const isReady = (c: PostChange) => (c.name ? Boolean(c.account) : c.ends.length > 0);
-  const isTicked = (c: PostChange) => isReady(c) && (ticks[keyOf(c)] ?? !c.ends.some((e) => e.otherDuties));
+  const awaitsChoice = (c: PostChange) => Boolean(c.due.eligible?.length) && !c.name;
+  const isPlain = (c: PostChange) => !awaitsChoice(c) && !c.ends.some((e) => e.otherDuties);
+  const isTicked = (c: PostChange) => isReady(c) && (ticks[keyOf(c)] ?? isPlain(c));
   const ticked = query.data?.filter(isTicked) ?? [];
   const save = useMutation({
     mutationFn: async () => {

@@ -31,11 +31,6 @@ func (o *outbox) noteWarnedPayments(f *fold, events []procedure.Event) (err erro
 	return nil
 }
 
-func isPayment(t record.Task) bool {
-	option, _ := procedure.Stage{Options: t.Options}.Option(t.Answer)
-	return t.State == record.TaskDone && option.IsPayment()
-}
-
 // noteWarnedAnswer notes an answer that records a payment, if its command has doubts.
 func (o *outbox) noteWarnedAnswer(f *fold, e procedure.Event) error {
 	var answered struct{ Task string }
@@ -43,7 +38,7 @@ func (o *outbox) noteWarnedAnswer(f *fold, e procedure.Event) error {
 		return err
 	}
 	task, err := f.tasks.get(answered.Task)
-	if task == nil || !isPayment(task.value.Task) {
+	if task == nil || !task.value.RecordsPayment() {
 		return err
 	}
 	command, err := commandOf(o.tx, e)
@@ -71,7 +66,7 @@ func (o *outbox) noteUnapprovedAdvance(f *fold, e procedure.Event, appended []pr
 	for _, it := range items {
 		tasks = append(tasks, it.value.Task)
 	}
-	if !slices.ContainsFunc(tasks, isPayment) {
+	if !slices.ContainsFunc(tasks, record.Task.RecordsPayment) {
 		return nil
 	}
 	trail, err := o.readMoneyTrail(*p, e.Case, appended)

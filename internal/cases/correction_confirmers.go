@@ -211,13 +211,9 @@ func (a *assessment) changesApprovedPayee(s slip) bool {
 
 // changesSettledAmount reports whether s is in an amount that an approval has set, or that has been paid.
 func (a *assessment) changesSettledAmount(s slip) bool {
-	isPayment := func(t record.Task) bool {
-		option, _ := procedure.Stage{Options: t.Options}.Option(t.Answer)
-		return option.IsPayment()
-	}
 	isAmount := slices.Contains(a.proc.Amounts, s.field) || slices.Contains(a.proc.MoneyInputs, s.field)
 	isApproved := slices.Contains(a.proc.Amounts, s.field) && a.isConsent(s.entry.task)
-	isPaid := isPayment(s.entry.task) || slices.ContainsFunc(a.tasksAnsweredAfter(s.entry), isPayment)
+	isPaid := s.entry.task.RecordsPayment() || slices.ContainsFunc(a.tasksAnsweredAfter(s.entry), record.Task.RecordsPayment)
 	return isApproved || isAmount && isPaid
 }
 

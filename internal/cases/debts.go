@@ -2,7 +2,6 @@ package cases
 
 import (
 	"context"
-	"errors"
 	"net/url"
 	"slices"
 	"strings"
@@ -24,7 +23,7 @@ func (s *Service) DebtSource() awaited.DutySource {
 	return awaited.DutySource{List: s.listDebts, OfCase: s.listUnsettledDebt}
 }
 
-func (s *Service) listDebts(ctx context.Context, f awaited.DutyFilter) (duties []awaited.Duty, failure error) {
+func (s *Service) listDebts(ctx context.Context, f awaited.DutyFilter) ([]awaited.Duty, error) {
 	var kinds []procedure.Kind
 	for kind, intake := range s.Intakes {
 		if intake.FindDebt != nil {
@@ -35,12 +34,7 @@ func (s *Service) listDebts(ctx context.Context, f awaited.DutyFilter) (duties [
 	if err != nil {
 		return nil, err
 	}
-	for _, c := range unsettled {
-		found, err := s.deriveDebt(ctx, c)
-		failure = errors.Join(failure, err) // one case must not hide the others
-		duties = append(duties, found...)
-	}
-	return duties, failure
+	return awaited.CollectDuties(unsettled, func(c record.Case) ([]awaited.Duty, error) { return s.deriveDebt(ctx, c) })
 }
 
 // listUnsettledDebt returns what listDebts has for one case.
@@ -67,7 +61,7 @@ func debtKey(number string) string { return "debt/" + number }
 
 // deriveDebt returns the duty that the end of a case has left, if any, whether or not it has been settled since.
 func (s *Service) deriveDebt(ctx context.Context, c record.Case) ([]awaited.Duty, error) {
-	if seq, _ := s.withoutDebt.Load(c.Number); seq == c.Seq || !s.canLeaveDebt(c) {
+	if _, hasNone := s.withoutDebt.get(c); hasNone || !s.canLeaveDebt(c) {
 		return nil, nil
 	}
 	desk, err := s.Reader.CaseDesk(ctx, access.Everything, c.Number)
@@ -82,7 +76,7 @@ func (s *Service) deriveDebt(ctx context.Context, c record.Case) ([]awaited.Duty
 		return nil, err
 	}
 	if debt == nil {
-		s.withoutDebt.Store(c.Number, c.Seq)
+		s.withoutDebt.put(c, struct{}{})
 		return nil, nil
 	}
 	cal, err := s.Reader.Calendar(ctx, "")

@@ -61,8 +61,8 @@ type Service struct {
 	swept       caseCache[struct{}] // see sweepReadyTasks
 	// wordOnlyTemplates holds the answers of isWordOnly by document.TemplateVersion, which never changes.
 	wordOnlyTemplates sync.Map
-	// withoutDebt holds, by number, the last event of the cases for which deriveDebt has found nothing.
-	withoutDebt sync.Map
+	// withoutDebt holds the cases for which deriveDebt has found nothing.
+	withoutDebt caseCache[struct{}]
 	// interruptedReseat is the number of the case at which the last pass of Reseat ran out of time, or nil.
 	interruptedReseat atomic.Pointer[string]
 }

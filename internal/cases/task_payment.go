@@ -4,9 +4,9 @@ import (
 	"context"
 	"encoding/json"
 	"slices"
-	"strings"
 
 	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/domain/money"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
@@ -32,7 +32,7 @@ func (s *Service) findTaskPayment(ctx context.Context, p procedure.Procedure, t 
 		}
 		var fen int64
 		if json.Unmarshal(values[field], &fen) == nil && fen > 0 {
-			label := strings.TrimSuffix(fieldTitle(p, field), "（元）")
+			label := money.TitleOf(p, field)
 			return &awaited.Payment{Fen: fen, Label: label, Payee: readPayeeName(p, values)}, nil
 		}
 	}
@@ -44,7 +44,7 @@ func (s *Service) findTaskPayment(ctx context.Context, p procedure.Procedure, t 
 func readPayeeName(p procedure.Procedure, values map[string]json.RawMessage) string {
 	for _, field := range p.Payees {
 		title := fieldTitle(p, field)
-		namesPayee := p.Definition == "" || strings.Contains(title, "收款") || strings.Contains(title, "户名")
+		namesPayee := p.Definition == "" || procedure.FieldTitle(title).NamesPayee()
 		var name string
 		if namesPayee && json.Unmarshal(values[field], &name) == nil && name != "" {
 			return name

@@ -111,9 +111,7 @@ func (m Message) digestPage() string {
 	overdue := func(l Line) bool { return l.Urgency == Overdue }
 	isDuty := func(l Line) bool { return l.Duty != "" }
 	switch {
-	case m.Kind == Daily && len(m.ListedTasks()) > 0:
-		return "/desk"
-	case m.Kind == Daily && slices.ContainsFunc(m.Lines, isDuty):
+	case m.Kind == Daily && len(m.ListedTasks()) > 0, m.Kind == Daily && slices.ContainsFunc(m.Lines, isDuty):
 		return "/desk"
 	case isDuty(m.Lines[0]) && len(m.ListedTasks()) == 0:
 		return lateDutiesPage

@@ -93,7 +93,7 @@ var defaults = map[Kind][2]string{
 	Vote:      {"请入户提醒：{{.Title}}", "{{.Name}}，「{{.Title}}」的表决（{{.Case}}）{{with .Building}}{{.}} 栋{{end}}还有 {{.Silent}} 户没有表决，请提醒。"},
 	TermEnds:  {"届满提醒：{{len .Items}} 个社区", "{{.Name}}，以下社区居民委员会的任期将满，请安排换届选举{{with .For}}（代{{.}}）{{end}}：\n{{range .Items}}· {{.Title}}，{{.Day}}届满\n{{end}}"},
 	Owing:     {"合同到期：{{.Title}}", "{{.Name}}，购买服务合同「{{.Title}}」：{{.Task}}，期限到 {{.Day}} 为止，请安排办理。" + onBehalf},
-	Funding:   {"请复核合同：{{.Title}}", "{{.Name}}，{{.From}}登记了{{.Task}}（「{{.Title}}」），复核同意以后才能据此支付。请打开这份合同办理。"},
+	Funding:   {"请复核合同：{{.Title}}", "{{.Name}}，{{.From}}登记了{{.Task}}（「{{.Title}}」），复核同意以后才生效。请打开这份合同办理。"},
 	Payment:   {"付款有疑点：{{.Title}}", "{{.Name}}，{{.From}}为「{{.Title}}」登记的付款有疑点，请您查阅。{{with .Remark}}{{.}}。{{end}}"},
 	Written:   {"供应商来函：{{.Title}}", "{{.Name}}，供应商对 {{.Case}}「{{.Title}}」发来{{.Task}}，请打开办件，按期答复。" + onBehalf},
 	Mandate:   {"请核实供应商：{{.Title}}", "{{.Name}}，有供应商的{{.Task}}等您核实，请打开「供应商」办理。" + onBehalf},

@@ -9,6 +9,12 @@ import (
 // CanPay reports whether an answer of the task records a payment.
 func (t Task) CanPay() bool { return slices.ContainsFunc(t.Options, procedure.Option.IsPayment) }
 
+// RecordsPayment reports whether the task has been answered with a payment.
+func (t Task) RecordsPayment() bool {
+	option, _ := procedure.Stage{Options: t.Options}.Option(t.Answer)
+	return t.State == TaskDone && option.IsPayment()
+}
+
 // AsOwed returns a paying task with the deadline of its stage, if its holder has a later one of his own: the payee's day does not
 // move. It returns any other task unchanged.
 func (t Task) AsOwed() Task {

@@ -3,7 +3,6 @@ package opsapi
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"math"
 	"path"
@@ -27,25 +26,21 @@ func (s *Service) dutySources() []awaited.DutySource {
 }
 
 // listProposalDuties returns a duty for each proposal that waits for a second person. One that cannot be read hides no other.
-func (s *Service) listProposalDuties(ctx context.Context, _ awaited.DutyFilter) (duties []awaited.Duty, failure error) {
+func (s *Service) listProposalDuties(ctx context.Context, _ awaited.DutyFilter) ([]awaited.Duty, error) {
 	pending, err := s.Proposals.Proposals(ctx, "/", ops.Pending, "", math.MaxInt32)
 	if err != nil {
 		return nil, err
 	}
-	for _, p := range pending {
-		hasLapsed, err := s.hasLapsed(ctx, p)
-		if err != nil || hasLapsed {
-			failure = errors.Join(failure, err)
-			continue
+	return awaited.CollectDuties(pending, func(p ops.Proposal) ([]awaited.Duty, error) {
+		if hasLapsed, err := s.hasLapsed(ctx, p); err != nil || hasLapsed {
+			return nil, err
 		}
 		d, err := s.newProposalDuty(ctx, p)
 		if err != nil {
-			failure = errors.Join(failure, err)
-			continue
+			return nil, err
 		}
-		duties = append(duties, d)
-	}
-	return duties, failure
+		return []awaited.Duty{d}, nil
+	})
 }
 
 // newProposalDuty returns the duty of those whom checkDecider lets decide a proposal.

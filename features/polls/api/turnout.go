@@ -48,16 +48,16 @@ func (h *Handlers) sendPollReminders(ctx context.Context, number string) error {
 	if err != nil {
 		return err
 	}
-	unprinted := len(runs) == 0
-	if err := h.notifyTurnout(ctx, kase, p, unprinted); err != nil {
+	noLetters := len(runs) == 0
+	if err := h.notifyTurnout(ctx, kase, p, noLetters); err != nil {
 		return err
 	}
 	return errors.Join(h.notifyLateEntry(ctx, kase, p), h.signalSecondEntryTask(ctx, kase, p, false))
 }
 
 // notifyTurnout sends the organiser of an open vote one message when turnout meets the rule. Until then it reports the shortfall, halfway
-// through the voting window and on each of the last urgentDays. With unprinted, the report adds that no letters with codes were printed.
-func (h *Handlers) notifyTurnout(ctx context.Context, kase record.Case, p ballot.Poll, unprinted bool) error {
+// through the voting window and on each of the last urgentDays. With noLetters, the report adds that no letters with codes were printed.
+func (h *Handlers) notifyTurnout(ctx context.Context, kase record.Case, p ballot.Poll, noLetters bool) error {
 	now := h.Clock.Now()
 	if p.State != ballot.Open || !now.Before(*p.Closes) {
 		return nil
@@ -86,7 +86,7 @@ func (h *Handlers) notifyTurnout(ctx context.Context, kase record.Case, p ballot
 	if !enough {
 		message.Remark += "请走访还没有表决的人家；已收到的纸质票，录完两遍才算参与。"
 		message.Page += "?tab=visits"
-		if unprinted {
+		if noLetters {
 			message.Remark += "投票口令信还没有打印，居民不能在网上表决。"
 		}
 		if p.Extension > 0 && p.Extended == 0 {

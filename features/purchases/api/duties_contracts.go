@@ -192,7 +192,7 @@ func (s *Service) listReviewDuties(ctx context.Context, c runningContract) (duti
 		d.Note = c.book.Provider.Label() + " · 合同金额 " + rules.Yuan(c.book.Total()) + " 元"
 		d.Except = []string{e.By.User}
 		d.Review = &awaited.Review{Seq: e.Seq, What: describeReviewed(c.book, e), By: e.By.Title()}
-		d.Pressing = e.Pending // no payment waits for the review of a day
+		d.Pressing = e.Pending // false for a postponement, which blocks no payment
 		if d.Holders, err = s.listReviewers(ctx, c.book, e.Seq); err != nil {
 			return nil, err
 		}

@@ -82,6 +82,8 @@ func (a *effectsAudit) checkDaysDue() {
 		decidesResult := a.Case.Case.Kind == departure.Kind || t.Stage == election.Arrange.Name
 		// Polls are held on days off, and these tasks hold them up.
 		decidesResult = decidesResult || t.Stage == election.Renomination.Name || t.Stage == election.PollRuling.Name
+		// An appointment that comes after the legal day of the handover is due at once.
+		decidesResult = decidesResult || t.Stage == election.Appointment.Name && last == calendar.DateOf(t.OpenedAt)
 		// A recall that is called later cannot be held in time with due notice.
 		decidesResult = decidesResult || a.Case.Case.Kind == "recall" && t.Stage == "call"
 		// A client that chooses no reports gets the tasks of earlier releases, which end with their periods.
@@ -89,7 +91,7 @@ func (a *effectsAudit) checkDaysDue() {
 		if isOwn && !decidesResult && !isFormer && isInDays && holidaysKnown(last) && !IsWorkingDay(last) {
 			a.Failf("time.day-off", "%s/%s is due on %s, which is a day off", a.Case.Case.Kind, t.Stage, last)
 		}
-		if p := a.Case.Case.Correction; p == nil || !p.Holds {
+		if p := a.Case.Case.Correction; p == nil || !p.Holds || t.Overdue != nil { // the confirmation for a late stage is due at once
 			continue
 		}
 		for _, confirmation := range open {

@@ -206,6 +206,9 @@ func (s *silence) checkReminded() {
 		since = s.lastDay.AddDays(1)
 	}
 	if since.After(AddWorkingDays(s.lastDay, dailyDays)) {
+		if s.daysLate < toldWithinDays { // digests run only during a silence, which has not yet seen a whole week
+			return
+		}
 		since = since.AddDays(-longestWeek)
 	}
 	for _, a := range s.reminded {

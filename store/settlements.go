@@ -37,8 +37,8 @@ func (r *Reader) UnsettledCases(ctx context.Context, kinds []procedure.Kind, uni
 	return db.Bodies[record.Case](q, "the unsettled cases")
 }
 
-// Settlement returns the settlement of a case, or nil.
-func (r *Reader) Settlement(ctx context.Context, number string) (*record.Settlement, error) {
+// CaseSettlement returns the settlement of a case, or nil.
+func (r *Reader) CaseSettlement(ctx context.Context, number string) (*record.Settlement, error) {
 	row, found, err := db.Optional[settlementRow](r.db.Read(ctx).Where("case_number = ?", number), "the settlement")
 	if err != nil || !found {
 		return nil, err

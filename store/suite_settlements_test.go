@@ -28,7 +28,7 @@ func testSettlements(t *testing.T, b storetest.Bundle) {
 
 	require.NoError(t, b.AddSettlement(ctx, c.Number, record.Settlement{Note: "P-1"}))
 	storetest.Refused(t, b.AddSettlement(ctx, c.Number, record.Settlement{Note: "P-2"}), "settlement.exists")
-	settled, err := r.Settlement(ctx, c.Number)
+	settled, err := r.CaseSettlement(ctx, c.Number)
 	require.NoError(t, err)
 	require.Equal(t, "P-1", settled.Note)
 	require.Empty(t, unsettled(c.Unit, c.ChangedAt))

@@ -54,7 +54,7 @@ func (s *Service) loadSettlement(ctx context.Context, c record.Case) (*record.Se
 	if !s.canLeaveDebt(c) {
 		return nil, nil
 	}
-	return s.Reader.Settlement(ctx, c.Number)
+	return s.Reader.CaseSettlement(ctx, c.Number)
 }
 
 func debtKey(number string) string { return "debt/" + number }

@@ -42,9 +42,6 @@ func (i intake) planTimetable(ctx context.Context, f Form, who procedure.Filer, 
 	if !f.Has(ReviewAwaitsEverybody) {
 		day, provisional := c.Calendar.AddWorkdays(calendar.DateOf(decided), -int(c.Figures[MeetingPeriod]))
 		least, _ := c.Calendar.AddWorkdays(calendar.DateOf(heard), 1)
-		if f.Urgent {
-			least = calendar.DateOf(heard)
-		}
 		day = calendar.Later(day, least)
 		if f.Urgent && day.After(lapse) {
 			day = lapse

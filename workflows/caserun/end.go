@@ -81,6 +81,9 @@ func (c Case) CloseWith(outcome procedure.Outcome) (procedure.Outcome, error) {
 		if c.onEarlyEnd != nil {
 			c.onEarlyEnd(k, *c.outcome)
 		}
+		if c.runningConsequences > 0 && !c.lane.isAmendment { // they have yet to record the end of their waits
+			c.Fail(workflow.Await(ctx, func() bool { return c.runningConsequences == 0 }))
+		}
 		if c.abortNotice != nil && k.UsesNewPath(gate.EarlyEndIsAnnounced) {
 			k.Post(*c.abortNotice) // directly before the closing event, from which the recorder takes the reason
 		}

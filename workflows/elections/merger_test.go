@@ -1,6 +1,10 @@
 package elections
 
 import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/recall"
@@ -36,4 +40,19 @@ func goneScripts() (all []wt.Script) {
 		wt.Says("2027-04-12 10:00", recall.Vacated.Name, procedure.Agree, office),
 		learns("2027-04-14 09:00", "", "被提出罢免的成员已经不再任职"))
 	return append(all, left)
+}
+
+func TestElection_EndsAfterTheHearingOfARenewedRoll(t *testing.T) {
+	t.Parallel()
+	plain := procedure.First(electionScripts(), func(s wt.Script) bool { return s.Name == "election-plain" })
+	s := dayMovedBack(plain, "election")
+	facts := wt.SetFacts(listedFacts(plain), map[string]any{"day": "2026-12-27"})
+	s.Scenes = append(s.Scenes[:len(s.Scenes)-3],
+		wt.Does("2026-11-10 09:00", election.Roll.Name, procedure.Command{Action: procedure.ActAnswer, Actor: organiser, Answer: procedure.Submit,
+			Amended: &procedure.Amended{Title: "选举", Facts: wt.SetFacts(facts, map[string]any{"days": map[string]string{"objection": "2026-11-16"}})}}),
+		wt.Says("2026-11-10 10:00", "preselection", procedure.Submit, organiser),
+		learns("2026-11-11 09:00", election.Merged.Name, "社区已经合并"),
+		wt.Says("2026-11-11 10:00", election.Merged.Name, procedure.Object, wt.Street(s.Street)))
+	events := family.Perform(t, s).Events
+	require.Equal(t, procedure.CaseClosed, events[len(events)-1].Type)
 }

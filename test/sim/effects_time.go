@@ -82,8 +82,9 @@ func (a *effectsAudit) checkDaysDue() {
 		decidesResult := a.Case.Case.Kind == departure.Kind || t.Stage == election.Arrange.Name
 		// Polls are held on days off, and these tasks hold them up.
 		decidesResult = decidesResult || t.Stage == election.Renomination.Name || t.Stage == election.PollRuling.Name
-		// An appointment that comes after the legal day of the handover is due at once.
-		decidesResult = decidesResult || t.Stage == election.Appointment.Name && last == calendar.DateOf(t.OpenedAt)
+		// What follows an election is due at once if its period has passed when it opens.
+		followsElection := t.Stage == election.Appointment.Name || t.Stage == election.Leaders.Name
+		decidesResult = decidesResult || followsElection && last == calendar.DateOf(t.OpenedAt)
 		// A recall that is called later cannot be held in time with due notice.
 		decidesResult = decidesResult || a.Case.Case.Kind == "recall" && t.Stage == "call"
 		// A client that chooses no reports gets the tasks of earlier releases, which end with their periods.

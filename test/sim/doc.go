@@ -131,7 +131,8 @@
 //   - No hearing is shortened.
 //   - A confirmation is due no later than a task that it holds.
 //   - Meetings and openings take an earlier day.
-//   - No deadline that the platform sets in a built-in procedure falls on a day off.
+//   - No deadline that the platform sets in a built-in procedure falls on a day off. A step of an election whose
+//     planned day has passed is due at once, on any day.
 //
 // The rules told.*:
 //   - Whoever has approved money hears of its correction.

@@ -82,9 +82,8 @@ func (a *effectsAudit) checkDaysDue() {
 		decidesResult := a.Case.Case.Kind == departure.Kind || t.Stage == election.Arrange.Name
 		// Polls are held on days off, and these tasks hold them up.
 		decidesResult = decidesResult || t.Stage == election.Renomination.Name || t.Stage == election.PollRuling.Name
-		// What follows an election is due at once if its period has passed when it opens.
-		followsElection := t.Stage == election.Appointment.Name || t.Stage == election.Leaders.Name
-		decidesResult = decidesResult || followsElection && last == calendar.DateOf(t.OpenedAt)
+		// A step of an election is due at once if its day in the plan has passed.
+		decidesResult = decidesResult || a.Procedure.Board == procedure.Elections && last == a.findDayDated(t)
 		// A recall that is called later cannot be held in time with due notice.
 		decidesResult = decidesResult || a.Case.Case.Kind == "recall" && t.Stage == "call"
 		// A client that chooses no reports gets the tasks of earlier releases, which end with their periods.
@@ -102,6 +101,17 @@ func (a *effectsAudit) checkDaysDue() {
 			}
 		}
 	}
+}
+
+// findDayDated returns the day on which a task has got its deadline.
+func (a *effectsAudit) findDayDated(t cases.TaskView) calendar.Date {
+	at := t.OpenedAt
+	for _, e := range EventsOf[procedure.Redated](a.Case, procedure.TaskRedated) {
+		if e.Value.Task == t.ID {
+			at = e.At
+		}
+	}
+	return calendar.DateOf(at)
 }
 
 // checkTakesDay holds that a meeting or an opening that is entered on a later day is offered an earlier one.

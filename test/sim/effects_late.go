@@ -23,7 +23,10 @@ type latenessAudit struct {
 }
 
 // shownDay is the day of a payment, and the day since which the book has shown it.
-type shownDay struct{ day, since calendar.Date }
+type shownDay struct {
+	day, since calendar.Date
+	lines      int // of the book at that time
+}
 
 // nextPayment identifies the next payment for a milestone.
 type nextPayment struct {
@@ -169,15 +172,19 @@ func (a *effectsAudit) checkPayDays() {
 	for i, s := range book.Stages {
 		next := nextPayment{s.Name, s.Paid}
 		was, isKnown := a.payDays[next]
+		// The book is read only at the case's events, so a reversal on the same day may be seen much later.
+		isReversedAtOnce := slices.ContainsFunc(book.Lines[:max(len(book.Lines)-was.lines, 0)], func(l line) bool {
+			return l.What == "冲销" && calendar.DateOf(l.At) == was.since
+		})
 		switch {
 		case s.PayBy == was.day:
-		case was.since == a.W.Today(): // a slip may be put right on the same day
+		case was.since == a.W.Today(), isReversedAtOnce: // a slip may be put right on the same day
 			delete(a.payDays, next)
 		case s.PayBy.IsZero() || book.Settles && i == len(book.Stages)-1: // a grant's last instalment gets its day from the settlement
 		case isKnown && was.day.Before(calendar.DateOf(book.Lines[0].At)) && s.PayBy.After(was.day):
 			a.Failf("time.payment", "%s was to be paid by %s, and now by %s", s.Name, was.day, s.PayBy)
 		default:
-			a.payDays[next] = shownDay{s.PayBy, a.W.Today()}
+			a.payDays[next] = shownDay{s.PayBy, a.W.Today(), len(book.Lines)}
 		}
 	}
 }

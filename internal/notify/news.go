@@ -210,12 +210,11 @@ func (s CaseState) lastActors(e procedure.Event) []string {
 	return nil
 }
 
-// wasHeldBack reports whether the answer of t has waited for the confirmation of its earlier day. It then took effect by the
-// confirmer's act, perhaps days after its author's.
+// wasHeldBack reports whether the answer of t has waited for the confirmation of its earlier day. It then took effect in the
+// moment of the confirmer's act, perhaps days after its author's.
 func (s CaseState) wasHeldBack(t record.Task) bool {
 	return !t.HappenedOn.IsZero() && slices.ContainsFunc(s.Tasks, func(other record.Task) bool {
 		isConfirmed := other.Stage == procedure.ConfirmationStage && other.State == record.TaskDone && other.Answer == procedure.Agree
-		isWithinTask := other.OpenedAt.After(t.OpenedAt) && other.Seq < t.Seq
-		return isConfirmed && isWithinTask && t.ClosedAt.Sub(*other.ClosedAt) < ownActWithin
+		return isConfirmed && other.Seq < t.Seq && t.ClosedAt.Sub(*other.ClosedAt) < time.Second
 	})
 }

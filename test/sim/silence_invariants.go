@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"log/slog"
@@ -248,7 +249,7 @@ func (s *silence) checkAnotherTold() {
 			continue
 		}
 		seen[a.User] = true
-		if len(s.remindersOf(a)) == 0 {
+		if len(s.remindersOf(a)) == 0 && !s.isToldOfVacancy(a) {
 			continue
 		}
 		if len(s.remediesOf(a)) > 0 {
@@ -262,6 +263,13 @@ func (s *silence) checkAnotherTold() {
 		return
 	}
 	s.failf("untold", "nobody else has heard of it by %s", w.Today())
+}
+
+// isToldOfVacancy reports whether the task has no holder, and a person has the message of that incident. It names no task.
+func (s *silence) isToldOfVacancy(a *Actor) bool {
+	return s.c.TaskByID(s.task).Unmanned && slices.ContainsFunc(s.c.W.readMessages(a), func(m notifyapi.MessageView) bool {
+		return m.Kind == notify.Incident && strings.Contains(m.Text, cmp.Or(s.holder.UserName, s.holder.RoleName))
+	})
 }
 
 // remediesOf returns the actions with which a person who opens the case can move the task: 催办 and 改派.

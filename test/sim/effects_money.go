@@ -118,11 +118,14 @@ func (a *effectsAudit) followMoney(e cases.EventView, p procedure.Answered, sign
 	}
 }
 
-// isLapsedEmergency reports whether an admission has ended but for the money that it owes for work that is done. That is paid
+// isEndedEmergency reports whether an admission has ended but for the money that it owes for work that is done. That is paid
 // without the meeting's decision, and is listed unless the joint review has agreed to it.
-func (c *Case) isLapsedEmergency() bool {
-	wasDropped := func(t cases.TaskView) bool { return t.ClosedFor() == procedure.DropCaseEnded }
-	return c.Case.Kind == "admission" && c.Form()["urgent"] == true && slices.ContainsFunc(c.Tasks, wasDropped)
+func (c *Case) isEndedEmergency() bool {
+	endsCase := func(t cases.TaskView) bool {
+		option, _ := c.Stage(t.Stage).Option(t.Answer)
+		return t.ClosedFor() == procedure.DropCaseEnded || t.Stage != procedure.ConfirmationStage && option.Effect == procedure.Stop
+	}
+	return c.Case.Kind == "admission" && c.Form()["urgent"] == true && slices.ContainsFunc(c.Tasks, endsCase)
 }
 
 // isOwnValue reports whether the person who consents with e has written a field before, and not as the approver of this stage.
@@ -188,7 +191,7 @@ func (a *effectsAudit) checkPayment(p procedure.Answered, amount string) {
 	money := a.money()
 	isWarned, isRead := a.isWarned[p.Task]
 	switch paid := a.fen(amount); {
-	case paid <= a.approved, a.isLapsedEmergency():
+	case paid <= a.approved, a.isEndedEmergency():
 	case !a.Procedure.Defined || a.writers[amount].hasCorrected:
 		a.Failf("money.unapproved", "%s pays %d fen, and another person has approved %d", p.Title, paid, a.approved)
 	case isRead && !isWarned:

@@ -76,7 +76,7 @@ func (s *silence) joinKey() string { return string(s.c.Case.Kind) + "/" + s.c.Ta
 // checkPeersGoOn checks, while the task is still silent, that each answered peer in its case has its next task, or that the case waits
 // for a date. The author of a random definition has chosen its joins, and a lapsed emergency has no work left.
 func (s *silence) checkPeersGoOn() {
-	if slices.Contains(lawfulJoins, s.joinKey()) || s.c.Driver.Coverage == NoCoverage || s.c.isLapsedEmergency() {
+	if slices.Contains(lawfulJoins, s.joinKey()) || s.c.Driver.Coverage == NoCoverage || s.c.isEndedEmergency() {
 		return
 	}
 	for _, peer := range s.c.peersOf(s.c.TaskByID(s.task)) {

@@ -205,6 +205,9 @@ func (s *silence) checkReminded() {
 	since := w.Today()
 	if since == AddWorkingDays(s.lastDay, 1) { // the red card may have come on a day off
 		since = s.lastDay.AddDays(1)
+		if due := s.c.TaskByID(s.task).Due; due != nil && !IsWorkingDay(s.lastDay) { // a period in hours ends during its last day
+			since = calendar.DateOf(*due)
+		}
 	}
 	if since.After(AddWorkingDays(s.lastDay, dailyDays)) {
 		if s.daysLate < toldWithinDays { // digests run only during a silence, which has not yet seen a whole week

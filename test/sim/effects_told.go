@@ -2,6 +2,7 @@ package sim
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"gongzhi/internal/cases"
@@ -57,6 +58,13 @@ func (a *effectsAudit) noteRemovals(made *change) {
 		return
 	}
 	a.removals = nil // this correction may have changed the path again
+	// If the server cannot tell which tasks go, the superior confirms in the place of their posts.
+	saysUnknown := func(t cases.TaskView) bool {
+		return !t.OpenedAt.Before(made.proposal.At) && strings.Contains(t.Subject, "更正可能改变正在办的待办")
+	}
+	if slices.ContainsFunc(a.Tasks, saysUnknown) && a.hasSuperiorConfirmed(made) {
+		return
+	}
 	for _, was := range a.before {
 		now := a.TaskByID(was.ID)
 		isAwaited := was.Stage != procedure.ConfirmationStage && was.Added == "" && !was.Optional && !a.Stage(was.Stage).Optional

@@ -136,6 +136,7 @@ func TestEffects_FaultsOnThePageAreNoticed(t *testing.T) {
 			"time.confirmation": func() {
 				c.Case.Correction = &procedure.PendingCorrection{Holds: true}
 				confirmation := record.Task{Stage: procedure.ConfirmationStage, State: record.TaskOpen, Due: new(payment.Due.AddDate(0, 0, 1))}
+				confirmation.OpenedAt = w.Now()
 				c.Tasks = append(c.Tasks, cases.TaskView{Task: confirmation})
 				a.checkDaysDue()
 			},

@@ -260,7 +260,9 @@ func (m DigestInput) superiors(i awaited.Item) []Person {
 	if i.Unreported {
 		return nil
 	}
-	holders := m.People(toHolder(i))
+	toPost := toHolder(i)
+	toPost.Task = "" // a holder who is recused from the task cannot urge it either
+	holders := m.People(toPost)
 	holds := func(p Person) bool {
 		return slices.ContainsFunc(holders, func(h Person) bool { return h.User == p.User && h.For == "" })
 	}

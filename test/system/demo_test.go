@@ -37,7 +37,7 @@ func TestDemoPlayerNoticesWrongDates(t *testing.T) {
 	require.Contains(t, out, "错误：")
 
 	// A speed at which the story's days run away between two requests makes a deadline come out otherwise, or the story late.
-	fast, _ := demonstration(t, "--speed", "200000")
+	fast, _ := demonstration(t, "--speed", "1000000")
 	out, code = runs(t, "", "demo", "admission", "--url", fast.url)
 	require.NotZero(t, code, "%s", out)
 }

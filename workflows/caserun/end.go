@@ -81,7 +81,8 @@ func (c Case) CloseWith(outcome procedure.Outcome) (procedure.Outcome, error) {
 		if c.onEarlyEnd != nil {
 			c.onEarlyEnd(k, *c.outcome)
 		}
-		if c.runningConsequences > 0 && !c.lane.isAmendment { // they have yet to record the end of their waits
+		hasRunningChange := c.runningConsequences > 0 && !c.lane.isAmendment // it has yet to record the end of its waits
+		if hasRunningChange && k.UsesNewPath(gate.EarlyEndAwaitsChanges) {
 			c.Fail(workflow.Await(ctx, func() bool { return c.runningConsequences == 0 }))
 		}
 		if c.abortNotice != nil && k.UsesNewPath(gate.EarlyEndIsAnnounced) {

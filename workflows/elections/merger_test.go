@@ -39,11 +39,11 @@ func goneScripts() (all []wt.Script) {
 		learns("2027-04-12 09:00", recall.Vacated.Name, "被提出罢免的成员里有 1 人已经不再任职"),
 		wt.Says("2027-04-12 10:00", recall.Vacated.Name, procedure.Agree, office),
 		learns("2027-04-14 09:00", "", "被提出罢免的成员已经不再任职"))
-	return append(all, left)
+	return append(all, left, mergedDuringAmendment())
 }
 
-func TestElection_EndsAfterTheHearingOfARenewedRoll(t *testing.T) {
-	t.Parallel()
+// mergedDuringAmendment ends an election while the move of its day waits for the hearing of a renewed roll.
+func mergedDuringAmendment() wt.Script {
 	plain := procedure.First(electionScripts(), func(s wt.Script) bool { return s.Name == "election-plain" })
 	s := dayMovedBack(plain, "election")
 	facts := wt.SetFacts(listedFacts(plain), map[string]any{"day": "2026-12-27"})
@@ -53,6 +53,12 @@ func TestElection_EndsAfterTheHearingOfARenewedRoll(t *testing.T) {
 		wt.Says("2026-11-10 10:00", "preselection", procedure.Submit, organiser),
 		learns("2026-11-11 09:00", election.Merged.Name, "社区已经合并"),
 		wt.Says("2026-11-11 10:00", election.Merged.Name, procedure.Object, wt.Street(s.Street)))
-	events := family.Perform(t, s).Events
+	s.Name, s.State, s.Until = "election-merged-during-amendment", procedure.Terminated, ""
+	return s
+}
+
+func TestElection_EndsAfterTheHearingOfARenewedRoll(t *testing.T) {
+	t.Parallel()
+	events := family.Perform(t, mergedDuringAmendment()).Events
 	require.Equal(t, procedure.CaseClosed, events[len(events)-1].Type)
 }

@@ -33,6 +33,7 @@ const (
 	CosigningCutShort             ID = "cosigning-cut-short"                                  // de3fe92
 	ClockOfSeries                 ID = "clock-of-series"                                      // de3fe92
 	EarlyEndIsAnnounced           ID = "an early end is announced"                            // de3fe92
+	EarlyEndAwaitsChanges         ID = "an early end awaits running changes"                  // next
 	LateByAcceptance              ID = "late by acceptance"                                   // de3fe92
 	Journal                       ID = "journal"                                              // a58e6f1
 	SentBackFromAdviser           ID = "sent back from an adviser's task"                     // a58e6f1

@@ -95,6 +95,9 @@ func (r *Reader) caseState(tx *gorm.DB, f *fold, e procedure.Event) (notify.Case
 	bySeq := func(a, b *item[taskDoc]) int { return cmp.Compare(a.seq, b.seq) }
 	for _, it := range slices.SortedFunc(maps.Values(tasks), bySeq) {
 		state.Tasks = append(state.Tasks, it.value.Task)
+		if it.value.WasHeldBack {
+			state.HeldBack = append(state.HeldBack, it.value.ID)
+		}
 	}
 	state.Earlier = func(kind procedure.EventType) ([]procedure.Event, error) {
 		q := db.Fresh(tx).Where("case_number = ? AND seq < ? AND type = ?", e.Case, e.Seq, string(kind)).Order("seq")

@@ -238,7 +238,8 @@ func foldTaskAnswered(f *fold, e procedure.Event, p procedure.Answered) error {
 	if p.Happened != nil && !p.Late && t.Worst == red { // only the typing was late
 		t.Worst = ""
 	}
-	if f.c.Correction.HasAnswerTo(t.ID) {
+	t.WasHeldBack = f.c.Correction.HasAnswerTo(t.ID)
+	if t.WasHeldBack {
 		f.c.Correction = nil
 	}
 	t.ActorName, t.ActorUser, t.ActorFor = e.Actor.Title(), e.Actor.User, e.Actor.For

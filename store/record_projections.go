@@ -213,6 +213,8 @@ type taskDoc struct {
 	Since *time.Time  `json:"since,omitempty"` // when it came to a holder with a new deadline; nil: when it was opened
 	// LateHolders have missed a deadline of the task, and hold it or will get it back.
 	LateHolders []procedure.Holder `json:"late_holders,omitempty"`
+	// WasHeldBack says that its answer has waited for the confirmation of its earlier day.
+	WasHeldBack bool `json:"held_back,omitempty"`
 	// IsDayConfirmed says that the superior has confirmed HappenedOn.
 	IsDayConfirmed bool `json:"day_confirmed,omitempty"`
 	// Misrouted: a later revision has shown that the case belongs elsewhere. The task does not make the case the work of its unit.

@@ -108,7 +108,7 @@ type Reader interface {
 	OpenDesks(ctx context.Context) ([]record.Desk, error)
 	// Preparations returns the preparations of some units, newest first, without those submitted before since.
 	Preparations(ctx context.Context, units []string, since time.Time) ([]record.Preparation, error)
-	// Settlement returns the settlement of a case's debt, or nil.
+	// CaseSettlement returns the settlement of a case's debt, or nil.
 	CaseSettlement(ctx context.Context, number string) (*record.Settlement, error)
 	// Superiors returns, by task id, the post to which each open task of a case can be reported; it is zero if there is none.
 	Superiors(ctx context.Context, p procedure.Procedure, desk record.Desk, day string) (map[string]procedure.Holder, error)

@@ -77,13 +77,14 @@ func TestNobodyIsToldOfHisOwnAct(t *testing.T) {
 	require.Empty(t, excepted(procedure.TaskOpened, procedure.SystemEngine, procedure.Opened{}), "a period has ended since")
 	require.Equal(t, []string{"sun"}, excepted(procedure.CaseClosed, procedure.Actor{User: "sun"}, procedure.Closed{}))
 
-	confirmed := s.now
+	confirmed := s.now.Add(-10 * time.Second)
+	s.HeldBack = []string{"held"}
 	s.Tasks = append(s.Tasks,
-		record.Task{Seq: 12, State: record.TaskDone, ActorUser: "经办人", ClosedAt: &s.now, HappenedOn: calendar.DateOf(s.Case.StartedAt)},
+		record.Task{ID: "held", Seq: 12, State: record.TaskDone, ActorUser: "经办人", ClosedAt: &s.now, HappenedOn: calendar.DateOf(s.Case.StartedAt)},
 		record.Task{Seq: 9, State: record.TaskDone, ActorUser: "局长", ClosedAt: &confirmed,
 			Stage: procedure.ConfirmationStage, Answer: procedure.Agree})
 	require.Equal(t, []string{"局长"}, excepted(procedure.TaskOpened, procedure.SystemEngine, procedure.Opened{}), "he has confirmed an earlier day")
-	confirmed = s.now.Add(-10 * time.Second)
+	s.HeldBack = nil
 	require.Equal(t, []string{"经办人"}, excepted(procedure.TaskOpened, procedure.SystemEngine, procedure.Opened{}), "another confirmation")
 }
 

@@ -18,6 +18,9 @@ type CaseState struct {
 	Case      record.Case
 	Procedure procedure.Procedure
 	Tasks     []record.Task // in the order in which they were opened; a long open case omits tasks that a later task repeats
+	// HeldBack has the ids of the tasks whose answers have waited for the confirmation of an earlier day. Such an answer takes
+	// effect by the confirmer's act, perhaps days after its author's.
+	HeldBack []string
 	// Street is the office of the street in which a vote is held. It is empty in other cases.
 	Street procedure.Holder
 	// Settled is the correction that was pending before the event, or nil.
@@ -200,7 +203,9 @@ func (s CaseState) lastActors(e procedure.Event) []string {
 	if e.Actor != procedure.SystemEngine {
 		return nil
 	}
-	isRecentAct := func(t record.Task) bool { return e.At.Sub(*t.ClosedAt) < ownActWithin && !s.wasHeldBack(t) }
+	isRecentAct := func(t record.Task) bool {
+		return e.At.Sub(*t.ClosedAt) < ownActWithin && !slices.Contains(s.HeldBack, t.ID)
+	}
 	if t, found := s.lastAnswered(isRecentAct); found {
 		return []string{t.ActorUser}
 	}
@@ -208,13 +213,4 @@ func (s CaseState) lastActors(e procedure.Event) []string {
 		return []string{s.Case.Initiator}
 	}
 	return nil
-}
-
-// wasHeldBack reports whether the answer of t has waited for the confirmation of its earlier day. It then took effect in the
-// moment of the confirmer's act, perhaps days after its author's.
-func (s CaseState) wasHeldBack(t record.Task) bool {
-	return !t.HappenedOn.IsZero() && slices.ContainsFunc(s.Tasks, func(other record.Task) bool {
-		isConfirmed := other.Stage == procedure.ConfirmationStage && other.State == record.TaskDone && other.Answer == procedure.Agree
-		return isConfirmed && other.Seq < t.Seq && t.ClosedAt.Sub(*other.ClosedAt) < time.Second
-	})
 }

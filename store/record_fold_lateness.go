@@ -23,6 +23,8 @@ type caseLateness struct {
 	// ExcusedAt is the time of an act whose consequences are now being recorded, and which may move passed deadlines.
 	ExcusedAt *time.Time   `json:"excused_at,omitempty"`
 	Act       *personalAct `json:"act,omitempty"`
+	// JoiningAct is the act that has joined the case to another one, while it stays joined.
+	JoiningAct *personalAct `json:"joining_act,omitempty"`
 	// OwnPauses has the listed pauses that have not ended, by task or clock.
 	OwnPauses map[string]ownPause `json:"own_pauses,omitempty"`
 }
@@ -37,6 +39,8 @@ func (f *fold) foldWithLateness(e procedure.Event, h handler) error {
 	switch e.Type {
 	case procedure.CaseStarted:
 		f.c.IsDerived = true
+	case procedure.CaseJoined:
+		f.followJoin(e)
 	case procedure.ClockStarted, procedure.ClockPaused, procedure.ClockResumed, procedure.ClockRedated, procedure.ClockStopped:
 		return f.judgeClock(e, h)
 	case procedure.TaskOpened, procedure.TaskUnmanned, procedure.TaskBlocked, procedure.TaskMoved, procedure.TaskRedated,

@@ -35,7 +35,7 @@ func isLater(due, than time.Time) bool { return due.Sub(than) > leastGain }
 func (f *fold) followAct(e procedure.Event) {
 	isOver := f.c.Act != nil && e.At.Sub(f.c.Act.At) > oneStep
 	switch {
-	case e.Type == procedure.CaseCorrected && f.isExcuse(e), e.Actor == procedure.SystemSchedule:
+	case e.Type == procedure.CaseCorrected && payloadOf[procedure.Corrected](e).Proposal != 0, e.Actor == procedure.SystemSchedule:
 		f.c.Act = nil
 	case e.Type == procedure.TaskRead: // it has no consequences
 	case e.Actor.IsStaff():
@@ -43,6 +43,26 @@ func (f *fold) followAct(e procedure.Event) {
 	case isOver, !e.Actor.IsSystem():
 		f.c.Act = nil
 	}
+}
+
+// followJoin treats the return of a joined case (并案) as a consequence of the act that has joined it, unless an official separates it.
+// The record of this case does not say who has ended or revised the other one, and it may be the same person.
+func (f *fold) followJoin(e procedure.Event) {
+	joined := payloadOf[procedure.Joined](e)
+	if joined.Into == "" { // this is the lead case
+		return
+	}
+	if !joined.Undone {
+		if act := f.c.Act; act != nil {
+			f.c.JoiningAct = &personalAct{User: act.User, Unit: act.Unit, Role: act.Role}
+		}
+		return
+	}
+	if f.c.JoiningAct != nil && !e.Actor.IsStaff() {
+		f.c.Act = f.c.JoiningAct
+		f.c.Act.At = db.Clean(e.At)
+	}
+	f.c.JoiningAct = nil
 }
 
 // judgeOwnPeriod notes that the current act pauses or extends a running period of the whole case, and lists it if its person holds a task.

@@ -98,6 +98,11 @@ func testAlterations(t *testing.T, b storetest.Bundle) {
 		}
 	}
 	holder := procedure.Actor{User: "holder", Unit: storetest.StreetA.Unit, Role: storetest.StreetA.Role}
+	askAgain := func(c dueCase, day, due int) {
+		c.on(day, procedure.TaskOpened, procedure.Opened{
+			Task: c.Number + ".again", Stage: "pay", Round: 2, Holder: storetest.StreetA, Due: new(inSeptember(due).End()),
+		})
+	}
 	// detour has the holder send the case on, and people answer further steps, until his stage is asked again.
 	detour := func(due int, people ...string) func(dueCase) {
 		return func(c dueCase) {
@@ -109,9 +114,7 @@ func testAlterations(t *testing.T, b storetest.Bundle) {
 				c.on(9, procedure.TaskAnswered, procedure.Answered{Task: task, Stage: user, Round: 1, Answer: procedure.Submit})
 				c.Events[len(c.Events)-1].Actor = procedure.Actor{User: user, Unit: post.Unit, Role: post.Role}
 			}
-			c.on(9, procedure.TaskOpened, procedure.Opened{
-				Task: c.Number + ".again", Stage: "pay", Round: 2, Holder: storetest.StreetA, Due: new(inSeptember(due).End()),
-			})
+			askAgain(c, 9, due)
 		}
 	}
 	ownPause := func(due int) func(dueCase) {
@@ -122,6 +125,31 @@ func testAlterations(t *testing.T, b storetest.Bundle) {
 			c.clock(procedure.ClockResumed, 6, 1, due)
 			c.on(6, procedure.TaskRedated, procedure.Redated{Task: c.task, Due: new(inSeptember(due).End())})
 		}
+	}
+	// join has the holder join the case to another one, from which it comes back by the act of somebody.
+	join := func(undoneBy procedure.Actor, due int) func(dueCase) {
+		return func(c dueCase) {
+			const lead = "XW-ZR-2026-001"
+			c.answer(5, false, nil)
+			c.Events[len(c.Events)-1].Actor = holder
+			c.on(5, procedure.CaseJoined, procedure.Joined{Into: lead})
+			storetest.AppendAll(t, b, c.Script)
+			c.on(6, procedure.CaseJoined, procedure.Joined{Into: lead, Undone: true})
+			c.Events[len(c.Events)-1].Actor = undoneBy
+			askAgain(c, 6, due)
+		}
+	}
+	reconsider := func(c dueCase) {
+		c.answer(5, false, nil)
+		c.on(6, procedure.CorrectionProposed, procedure.Proposal{})
+		proposal := c.Events[len(c.Events)-1].Seq
+		task, stage := c.Number+".confirm", procedure.ConfirmationStage
+		c.on(6, procedure.TaskOpened, procedure.Opened{Task: task, Stage: stage, Round: 1, Holder: storetest.StreetA})
+		c.on(6, procedure.TaskAnswered, procedure.Answered{Task: task, Stage: stage, Round: 1, Answer: procedure.Reconsider})
+		c.Events[len(c.Events)-1].Actor = holder
+		c.on(6, procedure.CaseCorrected, procedure.Corrected{Amends: procedure.Amends{Version: 2}, Proposal: proposal})
+		c.submitFor(t, b)
+		askAgain(c, 6, 15)
 	}
 	routes := []struct {
 		name   string
@@ -150,6 +178,10 @@ func testAlterations(t *testing.T, b storetest.Bundle) {
 		{"the same without a later day", detour(10, holder.User), nil},
 		{"a supplement by another", detour(12, "applicant"), nil},
 		{"a repetition after another's work", detour(12, "applicant", holder.User), nil},
+		{"a join that the other case undoes", join(procedure.SystemEngine, 15), []record.Alteration{record.AlteredOwnDeadline}},
+		{"an undone join that leaves the day", join(procedure.SystemEngine, 10), nil},
+		{"a join that an operator undoes", join(procedure.Actor{User: "ops", Unit: "XW-GV", Role: procedure.Operator}, 15), nil},
+		{"a new decision on another's correction", reconsider, []record.Alteration{corrected}},
 		{"an own pause that moves the day", ownPause(11), []record.Alteration{record.AlteredOwnDeadline}},
 		{"an own pause that leaves the day", ownPause(10), nil},
 		{"an extension afterwards", func(c dueCase) { c.clock(procedure.ClockRedated, 11, 1, 20) }, []record.Alteration{moved}},

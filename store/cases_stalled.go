@@ -70,6 +70,7 @@ func (r *Reader) OpenDisplays(ctx context.Context) ([]ops.Shown, error) {
 		}
 		s.CaseTitle = c.Title
 		s.Notice, err = db.Decode[record.Notice](body)
+		s.Notice = s.Notice.Masked()
 		return s, err
 	}
 	list, err := db.Gather(r.db.Read(ctx), "displays", scan, `SELECT notices.body, cases.body, cases.unit, coalesce(units.name, cases.unit) FROM notices

@@ -29,9 +29,10 @@ func (noticeRow) TableName() string { return noticesTable }
 
 func newNoticeRow(number, id string, seq int64, n record.Notice) (noticeRow, error) {
 	body, err := db.Encode(n)
+	shown := n.Masked()
 	return noticeRow{
 		CaseNumber: number, ID: id, Seq: seq, District: n.District, Version: n.Version, Published: db.Micros(n.From),
-		UntilDay: n.Until, ObjectionsDay: n.Objections, Search: SearchText(n.Title, n.Text), Body: body,
+		UntilDay: n.Until, ObjectionsDay: n.Objections, Search: SearchText(shown.Title, shown.Text), Body: body,
 	}, err
 }
 
@@ -132,6 +133,7 @@ func (r *Reader) CaseNotices(ctx context.Context, number string) ([]record.Notic
 }
 
 // decodeNotices decodes rows, and fills in each notice's Kind, ReplacedBy (the next version of its list) and what early releases omitted.
+// It masks identity numbers. That is done on reading, so it also holds for the notices of earlier releases.
 func (r *Reader) decodeNotices(ctx context.Context, rows []noticeRow) ([]record.Notice, error) {
 	var districts, numbers []string
 	for _, row := range rows {
@@ -167,7 +169,7 @@ func (r *Reader) decodeNotices(ctx context.Context, rows []noticeRow) ([]record.
 		}
 		n.Kind = kinds[row.CaseNumber]
 		n.ReplacedBy = after[[2]string{row.District, row.Version}]
-		return n, err
+		return n.Masked(), err
 	})
 	if err != nil {
 		return nil, err

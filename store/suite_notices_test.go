@@ -126,3 +126,24 @@ func testNotices(t *testing.T, b storetest.Bundle) {
 	requireRebuildKeeps(t, b, projections...)
 	require.Equal(t, walked, ids(record.NoticeFilter{}))
 }
+
+func testNoticesMaskIdentityNumbers(t *testing.T, b storetest.Bundle) {
+	const card, masked = "11010519491231002X", "110105********002X"
+	storetest.SaveTree(t, b)
+	s := storetest.NewScript("XW-ZR-2026-001")
+	posted := procedure.Posted{Notice: s.Number + ".n2", Title: card, Subject: card, Series: card, Signed: card, From: s.Next}
+	s.Add(procedure.NoticePosted, procedure.SystemEngine, "", posted.WithBody(blocks.Pair("丁一", card)))
+	storetest.AppendAll(t, b, s)
+
+	n, err := b.Notice(t.Context(), posted.Notice)
+	require.NoError(t, err)
+	for _, text := range []string{n.Title, n.Subject, n.Series, n.Signed, n.Text, n.Body.String()} {
+		require.Contains(t, text, masked)
+	}
+	found, err := b.Notices(t.Context(), record.NoticeFilter{Text: "19491231"})
+	require.NoError(t, err)
+	require.Empty(t, found.Items, "a search confirms no guess")
+	events, err := b.Events(t.Context(), s.Number, 0, 0)
+	require.NoError(t, err)
+	require.Contains(t, string(events[len(events)-1].Data), card, "the hashed event is unchanged")
+}

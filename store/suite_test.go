@@ -122,6 +122,7 @@ func runSuite(t *testing.T, url func(testing.TB) string) {
 		"Lists/Brought":               testListsBrought,
 		"Lists/Admitted":              testListsAdmitted,
 		"Notices":                     testNotices,
+		"NoticesMaskIdentityNumbers":  testNoticesMaskIdentityNumbers,
 		"Calendar":                    testCalendar,
 		"Calendar/Upgrade":            testCalendarUpgrade,
 		"Calendar/Running":            testRunningDeadlines,

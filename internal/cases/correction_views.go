@@ -245,7 +245,8 @@ func (s *Service) previewImpact(ctx context.Context, m Loaded, impact impact, hi
 	}
 	for _, n := range impact.Notices {
 		body := blocks.Join(n.Blocks(), impact.noticeTexts[n.Corrects].Body)
-		preview.Notices = append(preview.Notices, CorrectionNoticePreview{Title: n.Title, Body: body.Layout()})
+		shown := record.Notice{Title: n.Title, Body: body}.Masked()
+		preview.Notices = append(preview.Notices, CorrectionNoticePreview{Title: shown.Title, Body: shown.Body.Layout()})
 	}
 	for _, row := range impact.Entries {
 		title := "台账「" + row.Register + "」"

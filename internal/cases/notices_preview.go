@@ -120,8 +120,8 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 			body = blocks.Join(body, added.Body)
 		}
 		shown := s.displayedNotice(m.proc, record.Notice{Case: m.Case.Number, District: m.Case.District, Series: n.Series, No: n.No,
-			Title: cmp.Or(n.Subject, n.Title), Body: body, Signed: n.Signed, From: on.Now})
-		p := NoticePreview{Series: n.Series, No: n.No, Title: shown.Title, Body: shown.Body, Signed: n.Signed, Day: s.Clock.Today()}
+			Title: cmp.Or(n.Subject, n.Title), Body: body, Signed: n.Signed, From: on.Now}.Masked())
+		p := NoticePreview{Series: shown.Series, No: n.No, Title: shown.Title, Body: shown.Body, Signed: shown.Signed, Day: s.Clock.Today()}
 		filled, err := s.FillNotice(ctx, shown, "")
 		if err != nil {
 			return nil, err

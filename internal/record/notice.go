@@ -6,6 +6,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/blocks"
+	"gongzhi/rules/identity"
 )
 
 // Notice is a published text (公告): of a case, or that a list was imported. Days are civil days, inclusive.
@@ -38,6 +39,15 @@ type Notice struct {
 	Body blocks.Body `json:"body,omitzero" required:"true" doc:"the text as blocks"`
 	// Former is set if an earlier release recorded the notice without blocks. Its Body is then inferred from its Text.
 	Former bool `json:"-"`
+}
+
+// Masked returns the notice as it is shown: with the identity numbers in all its texts masked.
+func (n Notice) Masked() Notice {
+	for _, text := range []*string{&n.Title, &n.Text, &n.Signed, &n.Series, &n.Subject} {
+		*text = identity.MaskCards(*text)
+	}
+	n.Body = n.Body.Map(identity.MaskCards)
+	return n
 }
 
 // CorrectionNote returns the sentence that heads a notice which has been corrected, or "".

@@ -259,7 +259,7 @@ func findVotingDay(notices []record.Notice, day, today calendar.Date) *votingDay
 
 // newBoardPage builds an election's public page, newest notice first, and masks the names in Local notices. day is the next polling day.
 func newBoardPage(kase record.Case, notices []record.Notice, day, today calendar.Date) boardPage {
-	page := boardPage{Title: kase.Title, Now: today.Long(), Voting: findVotingDay(notices, day, today)}
+	page := boardPage{Title: identity.MaskCards(kase.Title), Now: today.Long(), Voting: findVotingDay(notices, day, today)}
 	page.Ended = kase.State == procedure.Withdrawn || kase.State == procedure.Terminated
 	for _, n := range slices.Backward(notices) {
 		n.Body = n.Body.Layout()

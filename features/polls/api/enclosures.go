@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent/polling"
+	"gongzhi/rules/identity"
 	"gongzhi/server/rest"
 )
 
@@ -75,8 +76,8 @@ func (h *Handlers) loadNoticeFacts(ctx context.Context, p ballot.Poll) (NoticeFa
 		if err != nil {
 			return facts, err
 		}
-		view := PublicEnclosure{What: enclosed.Notice.What, Notice: enclosed.Notice.Notice, Title: enclosed.Notice.Title, At: enclosed.Notice.From,
-			Text: enclosed.Text}
+		view := PublicEnclosure{What: enclosed.Notice.What, Notice: enclosed.Notice.Notice, At: enclosed.Notice.From,
+			Title: identity.MaskCards(enclosed.Notice.Title), Text: identity.MaskCards(enclosed.Text)}
 		for _, file := range files {
 			link := rest.Path(ctx, urlpath.API+"/public/polls/"+url.PathEscape(p.Number)+"/files/"+file.ID)
 			view.Files = append(view.Files, PublicFile{Name: file.Name, Link: link})

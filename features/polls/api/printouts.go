@@ -168,10 +168,10 @@ func isConflict(err error) bool {
 // describePoll returns the template data about a poll that all its printouts share.
 func (h *Handlers) describePoll(ctx context.Context, p ballot.Poll) (printedPoll, error) {
 	head, err := h.buildPollHead(ctx, p)
-	out := printedPoll{Project: p.Title, Question: p.Question, Effect: head.Effect, Organiser: head.Organiser, Rule: head.Notice,
+	out := printedPoll{Project: head.Title, Question: head.Question, Effect: head.Effect, Organiser: head.Organiser, Rule: head.Notice,
 		Revisable: p.Revisable, ByProxy: head.ByProxy, Personal: head.Personal.Text, Link: head.PublicLink}
 	if !strings.Contains(p.Title, p.Estate) {
-		out.Project = p.Estate + " " + p.Title
+		out.Project = p.Estate + " " + head.Title
 	}
 	if p.Opens != nil && p.Closes != nil {
 		out.Opens, out.Closes = formatDateTime(*p.Opens), rest.EndTime(*p.Closes)

@@ -14,6 +14,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/rules/identity"
 	"gongzhi/server/rest"
 )
 
@@ -192,7 +193,7 @@ func (s *Service) publicReleases(ctx context.Context, in *publicReleasesInput) (
 		return nil, err
 	}
 	raw, err := json.Marshal(release)
-	return rest.Answer(json.RawMessage(raw)), err
+	return rest.Answer(json.RawMessage(identity.MaskCards(string(raw)))), err
 }
 
 // PublicPurchase points to the releases of a purchase.

@@ -16,6 +16,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
+	"gongzhi/rules/identity"
 	"gongzhi/server/rest"
 )
 
@@ -119,8 +120,23 @@ func roundOf(number string, t purchasing.Tender, no int) bidding.Round {
 
 func tenderPath(number string) string { return suppliersPath + "/cg/" + url.PathEscape(number) }
 
+// maskTender masks the identity numbers in the texts that a tender's public page repeats from its notice.
+func maskTender(t purchasing.Tender) purchasing.Tender {
+	t.Title = identity.MaskCards(t.Title)
+	t.Need = identity.MaskCards(t.Need)
+	if t.Call != nil {
+		call := *t.Call
+		call.Needs = procedure.Map(call.Needs, func(need purchasing.CallNeed) purchasing.CallNeed {
+			need.Text = identity.MaskCards(need.Text)
+			return need
+		})
+		t.Call = &call
+	}
+	return t
+}
+
 func (s *Service) viewTender(c record.Case, t purchasing.Tender) tenderView {
-	v := tenderView{Tender: t, Number: c.Number, Buyer: c.UnitName, unit: c.Unit, kind: c.Kind, changed: c.ChangedAt, Path: tenderPath(c.Number), Budget: rules.Yuan(t.Budget), last: *t.Last()}
+	v := tenderView{Tender: maskTender(t), Number: c.Number, Buyer: c.UnitName, unit: c.Unit, kind: c.Kind, changed: c.ChangedAt, Path: tenderPath(c.Number), Budget: rules.Yuan(t.Budget), last: *t.Last()}
 	v.Running, v.Project = c.State.Open(), c.Parent
 	v.Taking = v.last.Taking && v.Running && s.Clock.Now().Before(v.last.Until)
 	if !v.last.Until.IsZero() {
@@ -235,7 +251,7 @@ func (s *Service) findTender(ctx context.Context, number string) (v tenderView, 
 	}
 	v = s.viewTender(c, t)
 	if t.Call != nil {
-		if v.Call, err = s.withCommunityNames(ctx, *t.Call); err != nil {
+		if v.Call, err = s.withCommunityNames(ctx, *v.Call); err != nil {
 			return v, err
 		}
 	}

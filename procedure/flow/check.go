@@ -83,6 +83,7 @@ type checker struct {
 	warnings []Flaw
 	at       Flaw     // the location being checked; its Message describes the location
 	names    []string // the names that checkName has seen
+	vacant   []vacancy
 }
 
 func (c *checker) addFlaw(code, format string, args ...any) {
@@ -366,12 +367,10 @@ func (c *checker) checkWho(w Who, in listContext) {
 	}
 }
 
-// CheckVacancies returns a flaw for each line whose post is vacant, and one if nobody can file. held reports whether a role has a holder.
+// CheckVacancies returns a flaw for each vacant post that a line or the filing needs. held reports whether a role has a holder.
 func (d *Definition) CheckVacancies(held func(procedure.Role) bool) []Flaw {
 	c, where := &checker{d: d}, cmp.Or(d.Street, &NamedUnit{Name: "本区"}).Name
-	if !slices.ContainsFunc(d.Starts, held) && !slices.ContainsFunc(d.Starts, procedure.Role.IsAllStaff) {
-		c.addFlaw("seat.vacant", "%s还没有人担任可以发起的岗位，请先任职", where)
-	}
+	lacksFiler := !slices.ContainsFunc(d.Starts, held) && !slices.ContainsFunc(d.Starts, procedure.Role.IsAllStaff)
 	for _, l := range d.Lines() {
 		who := l.assignee()
 		if who == nil || who.isFiler() {
@@ -379,8 +378,13 @@ func (d *Definition) CheckVacancies(held func(procedure.Role) bool) []Flaw {
 		}
 		if role := d.Seat(*who).Role; !held(role) {
 			c.locateAtLine(*l)
-			c.addFlaw("seat.vacant", "%s还没有人担任%s，请先任职，或者换一个岗位", where, d.postTitle(role))
+			c.addVacancy(&c.flaws, "seat.vacant", "%s还没有人担任%s，请先任职，或者换一个岗位", where, d.postTitle(role))
+			lacksFiler = lacksFiler && !slices.Contains(d.Starts, role) // one appointment solves both
 		}
+	}
+	if lacksFiler {
+		c.at = Flaw{}
+		c.addFlaw("seat.vacant", "%s还没有人担任可以发起的岗位，请先任职", where)
 	}
 	return c.flaws
 }

@@ -41,7 +41,7 @@ func (d *Definition) CheckIn(district District) (flaws, warnings []Flaw) {
 	for _, w := range d.allPosts() {
 		c.at = w.at
 		if w.Role.Own() && d.PostTitles[w.Role] == "" {
-			c.addFlaw("seat.unknown", "本区没有%s的「%s」这个岗位。请在「岗位设置」里确认它的层级，或者新设，也可以换一个岗位", w.Role.Level().Title(), w.Role.Title())
+			c.addVacancy(&c.flaws, "seat.unknown", "本区没有%s的「%s」这个岗位。请在「岗位设置」里确认它的层级，或者新设，也可以换一个岗位", w.Role.Level().Title(), w.Role.Title())
 		}
 	}
 	for _, w := range d.allWhos() {
@@ -75,9 +75,9 @@ func (c *checker) checkUnitsIn(district District, w Who) {
 		case u.Disabled:
 			c.addFlaw("seat.unknown", "「%s」已经停用，请换一个单位", name)
 		case len(holders) == 0:
-			c.addFlaw("seat.vacant", "%s还没有%s，请先任职，或者换一个单位、岗位", u.Name, post)
+			c.addVacancy(&c.flaws, "seat.vacant", "%s还没有%s，请先任职，或者换一个单位、岗位", u.Name, post)
 		case w.Person != nil && !slices.Contains(holders, w.Person.Login):
-			c.addFlaw("seat.unknown", "%s（%.64s）现在不是%s的%s，请重新选择人员", w.Person.Name, w.Person.Login, u.Name, post)
+			c.addVacancy(&c.flaws, "seat.unknown", "%s（%.64s）现在不是%s的%s，请重新选择人员", w.Person.Name, w.Person.Login, u.Name, post)
 		case u.Code != named.Code:
 			c.addWarning("seat.merged", "「%s」已经并入「%s」，由它办理。请改选它", name, u.Name)
 		}
@@ -88,7 +88,7 @@ func (c *checker) checkUnitsIn(district District, w Who) {
 func (c *checker) checkLeadersIn(district District, w Who) {
 	for _, l := range w.Leaders {
 		if !district.Holds(l.Person.Login, w.Role) {
-			c.addFlaw("seat.unknown", "%s（%.64s）现在不是%s，请重新选择人员", l.Person.Name, l.Person.Login, c.d.postTitle(w.Role))
+			c.addVacancy(&c.flaws, "seat.unknown", "%s（%.64s）现在不是%s，请重新选择人员", l.Person.Name, l.Person.Login, c.d.postTitle(w.Role))
 		}
 	}
 }

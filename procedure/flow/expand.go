@@ -31,8 +31,9 @@ func describePeriodSource(given []Period) procedure.Basis {
 }
 
 // Expand returns the definition that is checked and run: a copy of d with lines in the place of its shorthands, and with the default
-// signatures. It returns d itself if there is nothing to change.
+// signatures and bases. It returns d itself if there is nothing to change.
 func (d *Definition) Expand() *Definition {
+	d = d.withDefaultBases()
 	if !d.needsExpanding() {
 		return d
 	}

@@ -41,6 +41,7 @@ func (d *Definition) Warnings(staff Staffing) []Flaw {
 	c.warnAboutComputed()
 	c.warnOfDisclosures()
 	c.warnAboutOpenPapers()
+	c.warnAboutOpenPersonalData()
 	return c.warnings
 }
 
@@ -117,6 +118,6 @@ func (c *checker) warnAboutRarePost(w Who, staff Staffing) {
 	}
 	all, lacking := staff(c.d.Seat(w))
 	if lacking > 0 && 2*lacking >= all {
-		c.addWarning("seat.rare", "%d 个%s里有 %d 个没有%s，那里的办件到这一步无人可办。请先任职，或者换一个岗位", all, w.Role.Level().Title(), lacking, c.d.postTitle(w.Role))
+		c.addVacancy(&c.warnings, "seat.rare", "%d 个%s里有 %d 个没有%s，那里的办件到这一步无人可办。请先任职，或者换一个岗位", all, w.Role.Level().Title(), lacking, c.d.postTitle(w.Role))
 	}
 }

@@ -77,11 +77,13 @@ func (s *Service) staffFindings(ctx context.Context, d loadedDefinition, roster 
 	if flaws, warnings = text.CheckIn(in); len(flaws) == 0 {
 		flaws = text.CheckVacancies(roster.Held)
 	}
-	count := func(seat procedure.Seat) (all, vacant int) { return roster.Count(in.drafted, seat) }
-	repeatsFlaw := func(w flow.Flaw) bool {
-		return w.Code == "seat.rare" && slices.ContainsFunc(flaws, func(f flow.Flaw) bool { return f.Code == "seat.vacant" && f.Line == w.Line })
+	count := func(seat procedure.Seat) (all, vacant int) {
+		if len(flaws) > 0 && !roster.Held(seat.Role) { // a post that nobody holds is a flaw, and needs no warning
+			return 0, 0
+		}
+		return roster.Count(in.drafted, seat)
 	}
-	return flaws, append(slices.DeleteFunc(text.Warnings(count), repeatsFlaw), warnings...), nil
+	return flaws, append(text.Warnings(count), warnings...), nil
 }
 
 // districtView is a district's units and staff, against which a draft is checked. It implements flow.District.

@@ -1,0 +1,32 @@
+package flow
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// vacancy is a finding about a post that several parts of a definition may need.
+type vacancy struct {
+	code, text string
+	index      int      // of its flaw or warning
+	places     []string // the names of those parts
+}
+
+// addVacancy is addAtLocation for a missing post or holder. The finding is listed once, at its first location, and names all.
+func (c *checker) addVacancy(list *[]Flaw, code, format string, args ...any) {
+	text := fmt.Sprintf(format, args...)
+	i := slices.IndexFunc(c.vacant, func(v vacancy) bool { return v.code == code && v.text == text })
+	if i < 0 {
+		i = len(c.vacant)
+		c.vacant = append(c.vacant, vacancy{code: code, text: text, index: len(*list)})
+		*list = append(*list, c.at)
+	}
+	v := &c.vacant[i]
+	if !slices.Contains(v.places, c.at.Message) {
+		v.places = append(v.places, c.at.Message)
+	}
+	found := &(*list)[v.index]
+	found.Code = code
+	found.Message = strings.Join(v.places, "、") + "：" + text
+}

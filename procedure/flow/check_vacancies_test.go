@@ -1,0 +1,28 @@
+package flow
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
+)
+
+func TestOneVacancyIsOneProblem(t *testing.T) {
+	t.Parallel()
+	d := Template("simple")
+	d.insert("done", ask("first"))
+	d.insert("done", ask("second"))
+	d.Starts = []procedure.Role{procedure.Hotline}
+	flaws := d.CheckVacancies(func(r procedure.Role) bool { return r != procedure.Hotline })
+	require.Equal(t, []string{"seat.vacant first"}, codes(flaws))
+	require.Contains(t, flaws[0].Message, "「first」、「second」：本区还没有人担任")
+
+	d.Starts = []procedure.Role{procedure.GridWorker}
+	require.Len(t, d.CheckVacancies(func(procedure.Role) bool { return false }), 3, "three posts are vacant")
+
+	d.Stage("first").Who = d.Stage("review").Who
+	warnings := codes(d.Warnings(func(procedure.Seat) (all, vacant int) { return 3, 2 }))
+	require.Contains(t, warnings, "seat.rare review")
+	require.NotContains(t, warnings, "seat.rare first")
+}

@@ -56,6 +56,7 @@ describe("外部系统", () => {
       await enter(page, "admin.shui", `/definitions/${kind}`);
       await page.getByRole("tab", { name: "办理步骤" }).click();
       await button(page, "在第 1 步后面加一步").click();
+      await page.locator(".def-adding summary").click();
       await button(page, /^发给外部系统 /).click();
       await page.getByRole("combobox", { name: "发送的栏目" }).click();
       await page.locator(".ant-select-dropdown:visible .ant-select-item-option", { hasText: "申请事项" }).click();
@@ -63,6 +64,7 @@ describe("外部系统", () => {
       await page.getByText("把办件编号和「申请事项」发给「城运平台」").first().waitFor();
       await shot(page, "connections-call");
       await button(page, "在第 2 步后面加一步").click();
+      await page.locator(".def-adding summary").click();
       await button(page, /^等外部系统答复 /).click();
       await page
         .getByRole("list", { name: "预演的经过" })

@@ -4,13 +4,14 @@ import { FlowPicture } from "../flow/FlowPicture";
 import { useDefinitions, useDryRun } from "./api";
 import { idOf, useEditor } from "./context";
 import { Add, FormRow, SelectField, Tool } from "./controls";
-import { type Addition, additions, addLine } from "./create";
+import { type Addition, addLine } from "./create";
 import { Item } from "./Item";
 import { LineForm } from "./LineForm";
 import { titleOf } from "./labels";
 import { laneName, listsOf, moveLine, type Placed, placeOf, placesOf, putLine, type Spot, without } from "./order";
 import { type Gap, gapAfter, graphOf, start, unfinished } from "./picture";
 import { holdsFixed, isFixed, removeLine } from "./references";
+import { StepChoices } from "./StepChoices";
 import { removeTier, tiersOf } from "./tiers";
 
 /** The name under which the choice of a new line is opened. */
@@ -163,18 +164,7 @@ function Additions({ gap }: { gap: Gap }) {
   return (
     <section id={idOf(adding)} className="def-item def-open def-adding" aria-label={gap.label}>
       <h2>{gap.label}</h2>
-      <div className="def-additions">
-        {Object.entries(additions).map(([group, all]) => (
-          <fieldset key={group}>
-            <legend>{group}</legend>
-            {Object.entries(all).map(([what, [title, hint]]) => (
-              <button key={what} type="button" onClick={() => add(what as Addition)}>
-                <b>{title}</b> <span>{hint}</span>
-              </button>
-            ))}
-          </fieldset>
-        ))}
-      </div>
+      <StepChoices onChoose={add} />
       <Button size="small" onClick={() => open(undefined)}>
         不加了
       </Button>

@@ -2,8 +2,8 @@
 import { tags } from "../../lib/names";
 import { Conditions, subjectsOf } from "./Conditions";
 import { useEditor } from "./context";
-import { Add, Fixed, FormRow, NumberField, Part, SelectField, TextField, Tool } from "./controls";
-import { newTest, workdays } from "./create";
+import { Add, Fixed, FormRow, More, NumberField, Part, SelectField, TextField, Tool } from "./controls";
+import { namesSource, newTest, workdays } from "./create";
 import { actLabels, clockOptions, optionsOf } from "./labels";
 import { moved, replaced, without } from "./order";
 import type { Act, Basis, Editing, Period } from "./types";
@@ -83,21 +83,23 @@ export function Periods({ value, onChange }: Editing<Period[]>) {
 export function BasisInput({ value, onChange }: { value: Basis | undefined; onChange: (basis: Basis) => void }) {
   const basis = value ?? { text: "", tag: "D" };
   return (
-    <FormRow lead="依据">
-      <TextField
-        label="依据"
-        value={basis.text}
-        maxLength={300}
-        placeholder="哪部法规的哪一条，或者本区设定"
-        onChange={(text) => onChange({ ...basis, text })}
-      />
-      <SelectField
-        label="依据有多可靠"
-        value={basis.tag}
-        options={optionsOf(tags)}
-        onChange={(tag) => onChange({ ...basis, tag })}
-      />
-    </FormRow>
+    <More title={namesSource(basis) ? "依据（已填）" : "依据（选填）"} used={false}>
+      <FormRow lead="依据">
+        <TextField
+          label="依据"
+          value={basis.text}
+          maxLength={300}
+          placeholder="哪部法规的哪一条；不填就是本区设定"
+          onChange={(text) => onChange({ text, tag: basis.tag || "D" })}
+        />
+        <SelectField
+          label="依据有多可靠"
+          value={basis.tag}
+          options={optionsOf(tags)}
+          onChange={(tag) => onChange({ ...basis, tag })}
+        />
+      </FormRow>
+    </More>
   );
 }
 

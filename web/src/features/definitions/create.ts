@@ -32,6 +32,8 @@ export function unused(title: string, taken: string[]): string {
 }
 
 export const ownBasis: Basis = { text: "本区设定", tag: "D" };
+/** Whether a basis names a source. An empty one counts as the district's own choice. */
+export const namesSource = (basis?: Basis) => !["", ownBasis.text].includes(basis?.text.trim() ?? "");
 export const workdays = (n: number): Period => ({ n, unit: "workday" });
 export const days = (n: number): Period => ({ n, unit: "day" });
 
@@ -161,18 +163,22 @@ export function addPayment(d: Definition, spot: Spot, posts: Post[]): Definition
   return insertLine(d, spot, { name: uniqueName(d, "s"), ask });
 }
 
-/** What can be added, in the groups in which it is offered. */
+/** What can be added, in the groups in which it is offered. All groups but the first are folded. */
 export const additions = {
-  有人办理: {
+  常用: {
     approve: ["审批环节", "同意或者不同意"],
     handle: ["办理环节", "办好以后往下走"],
-    own: ["发起人办理", "交回本人，如销假"],
     copy: ["抄送", "告知，不用答复"],
+    own: ["发起人办理", "交回本人，如交发票"],
+    display: ["公示", "期满再往下走"],
+    issue: ["出具文书", "决定书、告知书、批复"],
+    enter: ["记入台账", "把栏目记成一行"],
+  },
+  表决和选举: {
     vote: ["业主表决", "通过才往下办"],
     election: ["选举", "居委会换届选举"],
   },
   公开和等待: {
-    display: ["公示", "期满再往下走"],
     notice: ["公告", "发出就往下走"],
     wait: ["等待", "等几天，或等到某天"],
   },
@@ -188,8 +194,6 @@ export const additions = {
   },
   其他: {
     clock: ["时限", "起算、暂停、延长"],
-    issue: ["出具文书", "决定书、告知书、批复"],
-    enter: ["记入台账", "把栏目记成一行"],
     open: ["发起别的事项", "等它办结"],
     phase: ["转入执行", "已批准，开始执行"],
     change: ["随时发起的变化", "去世、迁出、调整"],

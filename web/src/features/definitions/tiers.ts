@@ -1,6 +1,6 @@
 // Tiers by amount (按金额分级). The format has only stages with conditions: the list is read from them, and written back as a whole.
 import { isSameValue } from "../../lib/form";
-import { newField, ownBasis, uniqueName, workdays } from "./create";
+import { namesSource, newField, uniqueName, workdays } from "./create";
 import { fieldOf, insertLine, mapLines, type Placed, placeOf, placesOf, withoutLine } from "./order";
 import { mapTargets } from "./references";
 import type { Definition, Line, Test, Who } from "./types";
@@ -77,7 +77,7 @@ export function addTier(d: Definition, tiers: Tiers, approver = "上级"): Defin
   const name = uniqueName(d, "s");
   const { ask } = last.line;
   // A period that a rule sets stays with its basis.
-  const within = ask.within && ask.basis?.text === ownBasis.text ? [workdays(3)] : ask.within;
+  const within = ask.within && !namesSource(ask.basis) ? [workdays(3)] : ask.within;
   const line = { name, ask: { ...ask, within, who: d.above, title: titleFor(approver) } };
   const form = d.form.map((f) => (f.only?.includes(last.name) ? { ...f, only: [...f.only, name] } : f));
   const limits = [...tiers.limits, 10 * (tiers.limits.at(-1) ?? 0) || firstLimit];

@@ -20,7 +20,7 @@ type Strictness int
 // The levels of strictness.
 const (
 	RefuseAlways Strictness = iota // counts, ballots, reviews
-	RefuseResets                   // joint signing, approval of a colleague's work: new accounts pass
+	RefuseResets                   // joint signing, approval of a colleague's work, call-back: new accounts pass
 	RefuseNever                    // approval of an application
 )
 

@@ -47,7 +47,8 @@ func (m Loaded) twoPersonStepOf(t record.Task, c procedure.Command) twoPersonSte
 			p.earlier = append(p.earlier, record.Act{User: author.By.User, At: author.At})
 		}
 	}
-	if len(p.earlier) == 0 || stage.Approves {
+	isCallBack := slices.ContainsFunc(stage.Options, procedure.Option.IsCallBack)
+	if len(p.earlier) == 0 || stage.Approves || isCallBack {
 		p.step.Strictness = access.RefuseResets
 	}
 	for _, o := range m.Tasks {

@@ -24,7 +24,7 @@ const singleOfficeWarning = "现在任命、停用和重置密码马上生效，
 	"系统不拦，只记入管理记录。"
 
 // verificationAdvice says which steps wait until accounts are verified.
-const verificationAdvice = "计票、监票、录入表决票、回访和各种复核，要先核实本人：请审计或者运行监控在「运行监控」里确认。"
+const verificationAdvice = "计票、监票、录入表决票和各种复核，要先核实本人：请审计或者运行监控在「运行监控」里确认。"
 
 // savePost stores a post that needs no approval. If p makes its user the first administrator, operator or auditor of area, the account
 // is also marked as trusted there, unless the area contains a district that already has its own three officers.

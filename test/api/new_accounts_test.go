@@ -58,6 +58,14 @@ func TestNewAccountsPassWithAMarkAndResetOnesDoNot(t *testing.T) {
 			w.AgreeTask(w.OpenTask(servertest.SampleNumber, procedure.Opened{Stage: "file"}), "street")
 			return w
 		},
+		"call-back": func(t *testing.T) *servertest.World {
+			w := servertest.New(t)
+			stage := &w.Kind.Stages[0]
+			stage.Confirms = []string{"file"}
+			stage.Options = append(stage.Options, procedure.Option{Answer: "satisfied", Effect: procedure.Forward, Resident: "解决了，满意"})
+			w.AgreeTask(w.OpenTask(servertest.SampleNumber, procedure.Opened{Stage: "file"}), "street")
+			return w
+		},
 	}
 	for name, begin := range steps {
 		t.Run(name, func(t *testing.T) {
@@ -132,7 +140,7 @@ func TestNewAccountsOfASingleOfficeCountAndAreMarked(t *testing.T) {
 func TestNewAccountsDoNotCountAndTheFirstDayPageSaysSo(t *testing.T) {
 	t.Parallel()
 	w := electionstest.Electing(t)
-	require.Contains(t, w.As("admin").Do(http.MethodGet, "/setup", nil).Body.String(), "计票、监票、录入表决票、回访和各种复核，要先核实本人")
+	require.Contains(t, w.As("admin").Do(http.MethodGet, "/setup", nil).Body.String(), "计票、监票、录入表决票和各种复核，要先核实本人")
 	controlledByAdmin(w, record.ControlCreated, "street", "witness")
 	servertest.Expect(t, 200, entersCount(w, "street"))
 	servertest.RefusedWith(t, entersCount(w, "witness"), 409, access.CodeSamePerson)

@@ -122,6 +122,9 @@ func (s CaseState) OwnMessage(e procedure.Event, task func(id string) (record.Ta
 	t, err := task(m.Task)
 	stage, _ := s.Procedure.Stage(t.Stage)
 	m.LegalDay = t.Due != nil && stage.HasLegalDay(t.Basis)
+	if e.Type == procedure.TaskOpened {
+		m.Source = s.sharedSource(m, t)
+	}
 	if m.Kind == Opened && stage.MayBeOptional() {
 		m.Remark = "这一项需要时再办"
 	}

@@ -1,0 +1,40 @@
+package notify
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// openedTogetherWithin is how far apart two tasks may open and still count as opened together.
+const openedTogetherWithin = time.Minute
+
+// sharedSource returns the Message.Source for m, which announces the new task t. Consents that open together in one unit share
+// the source of the first, which is its task's id. So a person who holds several gets one message, and signs them together.
+func (s CaseState) sharedSource(m Message, t record.Task) string {
+	if !s.asksOnlyConsent(t) {
+		return m.Source
+	}
+	first := procedure.First(s.Tasks, func(other record.Task) bool {
+		isBeside := other.Stage != t.Stage && other.Holder.Unit == t.Holder.Unit && other.Subject == t.Subject
+		isNew := other.ReadAt == nil && t.OpenedAt.Sub(other.OpenedAt) < openedTogetherWithin
+		return isBeside && isNew && s.asksOnlyConsent(other)
+	})
+	return cmp.Or(first.ID, m.Source)
+}
+
+// asksOnlyConsent reports whether t is open, and its holder can end its stage with a consent that needs no input.
+func (s CaseState) asksOnlyConsent(t record.Task) bool {
+	stage, _ := s.Procedure.Stage(t.Stage)
+	decidesAlone := t.Added == "" && (t.Sign == procedure.Single || t.Sign == procedure.Any)
+	if t.State != record.TaskOpen || !decidesAlone || stage.EditsForm || stage.MayBeOptional() {
+		return false
+	}
+	return slices.ContainsFunc(stage.Options, func(o procedure.Option) bool {
+		needsInput := o.Opinion || o.Attachment || o.To != nil || o.Opens != nil
+		return o.IsConsent() && !needsInput
+	})
+}

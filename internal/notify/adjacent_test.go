@@ -1,0 +1,44 @@
+package notify_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/consent"
+)
+
+func TestConsentsThatOpenTogetherShareOneMessage(t *testing.T) {
+	t.Parallel()
+	type change func(first *record.Task, second *procedure.Stage)
+	sourceAfter := func(edit change) string {
+		s := newStory(t, procedure.Procedure{Stages: []procedure.Stage{consent.CommitteeAdvice, consent.Advice}})
+		edit(s.open(consent.CommitteeAdvice, "0103", 1), &s.Procedure.Stages[1])
+		second := *s.open(s.Procedure.Stages[1], "0103", 1)
+		e := procedure.NewEvent(procedure.TaskOpened, s.now, procedure.SystemEngine, "", procedure.Opened{Task: second.ID})
+		e.Case, e.Seq = "N", 1
+		m, err := s.OwnMessage(e, func(string) (record.Task, error) { return second, nil })
+		require.NoError(t, err)
+		require.Equal(t, second.Holder, m.To)
+		return m.Source
+	}
+	require.Equal(t, "N.0", sourceAfter(func(*record.Task, *procedure.Stage) {}))
+
+	for name, edit := range map[string]change{
+		"an older task":  func(first *record.Task, _ *procedure.Stage) { first.OpenedAt = first.OpenedAt.Add(-time.Hour) },
+		"a read task":    func(first *record.Task, _ *procedure.Stage) { first.ReadAt = &first.OpenedAt },
+		"a closed task":  func(first *record.Task, _ *procedure.Stage) { first.State = record.TaskClosed },
+		"another unit":   func(first *record.Task, _ *procedure.Stage) { first.Holder.Unit = "0102" },
+		"another period": func(first *record.Task, _ *procedure.Stage) { first.Subject = "2026年10月" },
+		"added signer":   func(first *record.Task, _ *procedure.Stage) { first.Added = "before" },
+		"the same stage": func(first *record.Task, second *procedure.Stage) { first.Stage = second.Name },
+		"a form":         func(_ *record.Task, second *procedure.Stage) { second.EditsForm = true },
+		"co-signing":     func(_ *record.Task, second *procedure.Stage) { second.Sign = procedure.All },
+		"no consent":     func(_ *record.Task, second *procedure.Stage) { second.Options = second.Options[1:] },
+	} {
+		require.Equal(t, "N.1", sourceAfter(edit), name)
+	}
+}

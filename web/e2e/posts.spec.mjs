@@ -46,12 +46,11 @@ const tasksOf = async (login, number) => (await play.ask(login, "GET", `/cases/$
 const openTask = (login, number, stage) =>
   soon(async () => (await tasksOf(login, number)).find((t) => t.stage === stage && t.state === "open"), 30_000);
 
-/** Agrees at a stage, together with the one that is announced, and returns who has answered the case's tasks. */
+/** Agrees at a stage in one tap, together with the one that is announced, and returns who has answered the case's tasks. */
 async function signBoth(page, number, stage, announced) {
   const { id } = await openTask(secretary, number, stage);
   await page.goto("about:blank"); // as from a message, and without the last test's confirmation
   await enter(page, secretary, `/cases/${number}?act=${id}`);
-  await page.getByRole("radio", { name: /^同意/ }).check();
   await page.getByText(announced).waitFor();
   assert.equal(await overflow(page), 0);
   await shot(page, `signatures-${stage}-${page.viewportSize().width}`);

@@ -6,6 +6,7 @@ import { caseQuery } from "../../components/useCase";
 // The forms are part of the first load: fetching them later would cost a slow line one more round trip.
 import "../../features/act/EditedForm";
 import "../../features/act/LinkedForm";
+import { OpenedByLink } from "../../features/act/openedByLink";
 import { LoginPage } from "../../features/login/LoginPage";
 import { Component as SSOPage } from "../../features/login/SSOPage";
 import { Component as WorkplacePage } from "../../features/login/WorkplacePage";
@@ -41,7 +42,9 @@ function Page() {
   }
   return (
     <OutletContext.Provider value={<TaskPage number={number} />}>
-      <SignedIn />
+      <OpenedByLink.Provider value>
+        <SignedIn />
+      </OpenedByLink.Provider>
     </OutletContext.Provider>
   );
 }

@@ -1,5 +1,5 @@
 import { Alert, App, Button, Checkbox } from "antd";
-import { lazy, type ReactNode, Suspense, useEffect, useMemo, useState } from "react";
+import { lazy, type ReactNode, Suspense, useContext, useEffect, useMemo, useState } from "react";
 import { ApiError, errorMessage } from "../../api/errors";
 import { type Preparation, refOf } from "../../api/preparations";
 import type { ActionOffer, Attachment, CaseDetail, Finding } from "../../api/types";
@@ -21,6 +21,7 @@ import { NoticePreviews } from "../notices/NoticePreviews";
 import { ActionFields } from "./ActionFields";
 import { AnswerChoice } from "./AnswerChoice";
 import { defaultInput, describeObstacle, formIsOptional, needsOpinion, proposedAnswer, takesForm } from "./actions";
+import { findApproval } from "./adjacent";
 import { CaseObjections } from "./CaseObjections";
 import { DisputedSelect } from "./DisputedSelect";
 import { Duplicates } from "./Duplicates";
@@ -28,6 +29,7 @@ import { EarlierDay } from "./EarlierDay";
 import { earlierDayToSend, missingInDay } from "./happened";
 import { focusField, missingIn } from "./missing";
 import { OpinionBox } from "./OpinionBox";
+import { OpenedByLink } from "./openedByLink";
 import { draftName, forgetOpinions, useOpinionDraft } from "./opinionDraft";
 import { TaskBrief } from "./TaskBrief";
 import { ActingPost, CaseFiles, OtherAnswers, TaskHelp } from "./TaskContext";
@@ -85,6 +87,8 @@ export function ActForm({
   const proposal =
     task?.stage === confirmationStage && offers[0]?.action === "answer" ? detail.case.correction?.seq : undefined;
   const isUnread = !useIsProposalLoaded(detail.case.number, proposal) && proposal !== undefined;
+  // An opinion that was begun without an answer may be meant for a refusal.
+  const proposesApproval = useContext(OpenedByLink) && !memory.text && !task?.kept;
   const [chosen, setChosen] = useState<ActionOffer | undefined>(() => {
     const allowed = offers.filter((o) => o.allowed);
     const begun = allowed.find((o) => o.answer === memory.answer);
@@ -94,7 +98,8 @@ export function ActForm({
     if (prepared) {
       return allowed.find((o) => o.answer === prepared.content.answer);
     }
-    return proposedAnswer(offers, task?.optional);
+    const approval = proposesApproval ? findApproval(detail, offers) : undefined;
+    return proposedAnswer(offers, task?.optional) ?? approval;
   });
   // Whoever decides keeps the case in view, also with an answer that opens the form.
   const decides = !defined && formIsOptional(offers);
@@ -221,7 +226,7 @@ export function ActForm({
   // The opinion can be begun before the answer is chosen.
   const opinionOf = chosen ?? (offers[0] && { ...offers[0], answer: undefined });
   const ownLabel = (offer: ActionOffer) =>
-    further.count > 0 ? `一并签署 ${further.count + 1} 个环节` : (offer.button ?? offer.label);
+    further.count > 0 ? `同意，一并签署 ${further.count + 1} 个环节` : (offer.button ?? offer.label);
   const labelOf = (offer: ActionOffer) => {
     if (isProposed) {
       return "提交复核";
@@ -392,7 +397,7 @@ export function ActForm({
             danger={chosen?.danger}
             htmlType="submit"
             loading={act.isPending || further.isPending}
-            disabled={uploading || isUnread || Boolean(obstacle)}
+            disabled={uploading || isUnread || further.isPlanning || Boolean(obstacle)}
           >
             {obstacle ?? (chosen ? labelOf(chosen) : "请先选择办理结果")}
             {task?.for ? ` · 代 ${task.for}` : ""}

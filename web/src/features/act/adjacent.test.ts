@@ -1,7 +1,7 @@
 import { beforeEach, expect, it, vi } from "vitest";
 import { ApiError } from "../../api/errors";
 import type { ActionOffer, CaseDetail, CaseGraph, Me, Task } from "../../api/types";
-import { planSignatures } from "./adjacent";
+import { findApproval, planSignatures } from "./adjacent";
 import { signOnward } from "./signOnward";
 
 const send = vi.fn<(offer: ActionOffer) => Promise<unknown>>();
@@ -99,6 +99,49 @@ it("takes a branch of a definition for certain only if the case has no way aroun
     }) as CaseGraph;
   expect(planned(detail, graph("b", "refused"))).toEqual(["director"]);
   expect(planned(detail, graph("b", "refused", "done"))).toEqual([]);
+});
+
+/** Plans from the stage of the filer's direct leader, which the user holds in his only post, to a stage with a seat. */
+function planAsLeader(seat: object, { post = {}, held = {}, filedAs = "clerk" }) {
+  const direct = { role: "street.head", where: "initiator", leader: "office" };
+  const stages = [stage("secretary", "next", {}, { seat: direct }), stage("next", undefined, {}, { seat })];
+  const detail = caseWith([task("secretary", held)], stages);
+  detail.case.initiator_role = filedAs;
+  const leader = { ...me, posts: [{ unit: "0101", role: "secretary", ...post }] } as Me;
+  return planSignatures(detail, agree("secretary"), leader).map((s) => s.post.role);
+}
+
+it("knows that a direct leader who heads no office is also the superior", () => {
+  const superior = { role: "street.head", where: "initiator", leader: "superior" };
+  expect(planAsLeader(superior, {})).toEqual(["secretary"]);
+  const post = { heads_office: true };
+  expect(planAsLeader(superior, { post })).toEqual(["secretary"]); // an office head would be asked by name
+  expect(planAsLeader(superior, { post, held: { holder: { ...first.holder, user: "li" } } })).toEqual([]);
+  expect(planAsLeader(superior, { held: { seat: {} } })).toEqual([]);
+});
+
+it("knows that the other leader stands in for a head who has filed the case", () => {
+  const head = { role: "street.head", where: "initiator" };
+  expect(planAsLeader(head, { filedAs: "street.head" })).toEqual(["secretary"]);
+  expect(planAsLeader(head, {})).toEqual([]);
+  expect(planAsLeader({ ...head, where: "streets" }, { filedAs: "street.head" })).toEqual([]); // his post is in no street
+  expect(planAsLeader({ ...head, role: "clerk" }, {})).toEqual([]);
+});
+
+it("includes a stage of the user's office", () => {
+  const seat = { role: "office.street.党政办", where: "streets" };
+  expect(planAsLeader(seat, { post: { office: "党政办公室" } })).toEqual([seat.role]);
+  expect(planAsLeader(seat, { post: { office: "民政科" } })).toEqual([]);
+});
+
+it("finds the approval that one tap can give", () => {
+  const consent = agree("secretary");
+  const find = (t: Task, offer = consent) => findApproval(caseWith([t]), [{ ...consent, answer: "object" }, offer]);
+  expect(find(first)).toBe(consent);
+  expect(find(first, { ...consent, allowed: false })).toBeUndefined();
+  expect(find(first, { ...consent, needs: { ...consent.needs, form: true } })).toBeUndefined();
+  expect(find(task("secretary", { sign: "quorum" }))).toBeUndefined();
+  expect(find(task("secretary", { holder: { role: "vote.witness" } }))).toBeUndefined();
 });
 
 function signAfter(...states: CaseDetail[]) {

@@ -31,6 +31,16 @@ function isPlain({ allowed, needs }: ActionOffer): boolean {
   return allowed && !(needs.opinion || needs.attachment || needs.target || needs.form || needs.earlier_only);
 }
 
+/** Returns the answer among a task's offers that approves without any input. A vote, a hearing and a witness have none. */
+export function findApproval(detail: CaseDetail, offers: ActionOffer[]): ActionOffer | undefined {
+  const task = detail.tasks.find((t) => t.id === offers[0]?.task);
+  if (!task || task.sign === "quorum" || task.sign === "collect" || task.holder.role === "vote.witness") {
+    return undefined;
+  }
+  const consent = consentOf(detail.procedure.stages.find((s) => s.name === task.stage));
+  return consent && offers.find((o) => o.answer === consent.answer && isPlain(o));
+}
+
 /** Whether a task is the user's own to decide, with no question or prepared answer that has to be read first. */
 function isOwn(t: Task): boolean {
   return t.my && t.state === "open" && !(t.for || t.added || t.owner || t.asked || t.preparation || t.optional);
@@ -45,9 +55,43 @@ function showsMore({ brief }: Task, first: Task): boolean {
   return parts(brief).some((part) => !parts(first.brief).includes(part));
 }
 
+/** Returns the user's posts in a role. The role of an office, such as office.street.民政科, belongs to all its members. */
+export function postsIn(role: string, me: Me): Post[] {
+  const office = role.match(/^office\.\w+\.(.+)/)?.[1];
+  if (!office) {
+    return me.posts.filter((p) => p.role === role);
+  }
+  const keyOf = (name = "") => name.replace(/\s/g, "").replace(/公室$/, "");
+  return me.posts.filter((p) => keyOf(p.office) === keyOf(office)).map((p) => ({ ...p, role, role_name: office }));
+}
+
+const unitLeaders = ["street.head", "department.head", "community.director", "party.secretary"];
+
+/** Returns the post in which the user holds the first task as the filer's leader, if that gives him a later stage too. */
+function predictLeadersPost({ seat }: Stage, detail: CaseDetail, first: Task, me: Me): Post | undefined {
+  const askedAs = detail.procedure.stages.find((s) => s.name === first.stage)?.seat.leader;
+  const posts = me.posts.filter((p) => p.unit === first.holder.unit);
+  const post = posts.find((p) => p.role === first.holder.role);
+  const isInStreet = /^(own\.)?street\./.test(first.holder.role ?? "");
+  const isInReach = seat.where === "initiator" || (seat.where === "streets" && isInStreet);
+  const wasHandedOn = first.seat && !first.recused;
+  if (!askedAs || wasHandedOn || !isInReach) {
+    return undefined;
+  }
+  if (seat.leader) {
+    // The superior is asked in place of a missing office head.
+    const mayBeOfficeHead = Boolean(first.holder.user) && posts.some((p) => p.heads_office);
+    const isSuperior = askedAs === "superior" || !mayBeOfficeHead;
+    return (seat.leader === "superior" ? isSuperior : askedAs === "office") ? post : undefined;
+  }
+  // A unit's leader is recused from his own request, and its other leader stands in.
+  const isFilersSeat = seat.role === detail.case.initiator_role && unitLeaders.includes(seat.role);
+  return isFilersSeat ? post : undefined;
+}
+
 /** Returns the post in which the user will probably hold a stage that has not opened yet. */
 function predictPost({ seat }: Stage, detail: CaseDetail, first: Task, me: Me): Post | undefined {
-  const posts = seat.user && seat.user !== me.user.id ? [] : me.posts.filter((p) => p.role === seat.role);
+  const posts = seat.user && seat.user !== me.user.id ? [] : postsIn(seat.role, me);
   if (seat.units) {
     return posts.find((p) => seat.units?.split(" ").includes(p.unit));
   }
@@ -98,14 +142,15 @@ export function planSignatures(detail: CaseDetail, offer: ActionOffer, me: Me, g
   const beside = detail.tasks.filter((t) => isAwaited(t) && t.stage !== first.stage);
   for (const t of beside.filter((t) => isOwn(t) && !showsMore(t, first))) {
     const consent = consentOf(stageOf(t))?.answer;
-    const post = me.posts.find((p) => p.unit === t.holder.unit && p.role === t.holder.role);
+    const post = postsIn(t.holder.role ?? "", me).find((p) => p.unit === t.holder.unit);
     if (answersOf(detail.actions, t.id).some((o) => o.answer === consent && isPlain(o))) {
       add(stageOf(t), post);
     }
   }
   // The next stage opens only when all that runs beside this one is done.
   let next = beside.length === plan.length ? findNext(start, detail, graph) : undefined;
-  while (next && add(next, predictPost(next, detail, first, me))) {
+  const postAt = (s: Stage) => predictLeadersPost(s, detail, first, me) ?? predictPost(s, detail, first, me);
+  while (next && add(next, postAt(next))) {
     next = findNext(next, detail, graph);
   }
   return plan;

@@ -8,7 +8,7 @@ import { useMe } from "../../app/session";
 import { sendAction } from "../../components/useAct";
 import { readCase } from "../../components/useCase";
 import { useCaseGraph } from "../flow/api";
-import { planSignatures } from "./adjacent";
+import { findApproval, planSignatures, postsIn } from "./adjacent";
 import { type Requests, signOnward } from "./signOnward";
 
 const requestsOf = (number: string, opinion: string): Requests => ({
@@ -22,13 +22,15 @@ export function useSignatures(detail: CaseDetail, task: Task | undefined, offer:
   const client = useQueryClient();
   const { message } = App.useApp();
   const { number } = detail.case;
-  const holdsAnother = detail.procedure.stages.some(
-    (s) => s.name !== task?.stage && me.posts.some((p) => p.role === s.seat.role),
-  );
+  // The filer's leader can be asked again, whatever his post.
+  const mayHoldAnother =
+    me.posts.length > 0 &&
+    detail.procedure.stages.some((s) => (s.name === task?.stage ? s.seat.leader : postsIn(s.seat.role, me).length > 0));
   const needsGraph = !detail.abridged || Boolean(offer); // that of a long case is slow, so it waits for an answer
-  const graph = useCaseGraph(number, Boolean(task) && holdsAnother && needsGraph);
+  const graph = useCaseGraph(number, Boolean(task) && mayHoldAnother && needsGraph);
   const [isWanted, setWanted] = useState(true);
-  const plan = offer && holdsAnother ? planSignatures(detail, offer, me, graph.data) : [];
+  const plan = offer && mayHoldAnother ? planSignatures(detail, offer, me, graph.data) : [];
+  const awaitsGraph = graph.isLoading && graph.failureCount === 0;
   const signing = useMutation({
     mutationFn: async (input: Parameters<typeof signOnward>) => {
       const { signed, stopped } = await signOnward(...input);
@@ -44,6 +46,8 @@ export function useSignatures(detail: CaseDetail, task: Task | undefined, offer:
   return {
     /** How many further answers the button gives. */
     count: isWanted ? plan.length : 0,
+    /** It is not known yet which stages follow, so an approval would now be given alone. */
+    isPlanning: awaitsGraph && Boolean(offer && findApproval(detail, [offer])),
     isPending: signing.isPending,
     /** Gives them, after the task's own answer has been accepted, and tells the user what came of it. */
     send: (opinion: string) => task && signing.mutateAsync([plan, detail, task, requestsOf(number, opinion)]),

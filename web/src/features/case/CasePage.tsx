@@ -13,6 +13,7 @@ import { useFilters } from "../../components/useFilters";
 import { openTaskOf } from "../../lib/tasks";
 import { ActDrawer } from "../act/ActDrawer";
 import { answersOf } from "../act/actions";
+import { OpenedByLink } from "../act/openedByLink";
 import { useMarkRead } from "../act/useMarkRead";
 import { DetailsTab } from "./DetailsTab";
 import { FilesTab } from "./FilesTab";
@@ -46,6 +47,7 @@ function CaseView({ detail }: { detail: CaseDetail }) {
   useMarkRead(detail);
   const [search, set] = useFilters();
   const [acting, setActing] = useState<ActionOffer[]>();
+  const [linked, setLinked] = useState<ActionOffer[]>();
   const watches = useMe().menu.includes("ops");
   const part = search.get("tab");
   const tab = tabOf(part, watches);
@@ -59,6 +61,7 @@ function CaseView({ detail }: { detail: CaseDetail }) {
       const offers = answersOf(detail.actions, wanted);
       if (offers.some((o) => o.allowed)) {
         setActing(offers);
+        setLinked(offers);
       }
       set({ act: undefined, amend: undefined, console: undefined });
     }
@@ -97,7 +100,9 @@ function CaseView({ detail }: { detail: CaseDetail }) {
           />
         </div>
       </div>
-      <ActDrawer detail={detail} offers={acting} onClose={() => setActing(undefined)} />
+      <OpenedByLink value={acting === linked}>
+        <ActDrawer detail={detail} offers={acting} onClose={() => setActing(undefined)} />
+      </OpenedByLink>
       {correcting && (
         <Suspense>
           <CorrectDrawer detail={detail} field={correcting} onClose={() => set({ correct: undefined })} />

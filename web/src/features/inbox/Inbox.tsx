@@ -9,6 +9,7 @@ import { EmptyState } from "../../components/Loaded";
 import { LoadedPages } from "../../components/LoadedList";
 import { moment } from "../../lib/dates";
 import { useMessages, useRead } from "./api";
+import { caseLinkOf } from "./caseLink";
 import "./inbox.css";
 
 /** The bell of the frame: what one was told, newest first. */
@@ -107,10 +108,7 @@ const targets: Partial<Record<Message["kind"], string>> = {
 
 function MessageItem({ of, onRead, onClose }: { of: Message; onRead: () => void; onClose: () => void }) {
   const target =
-    of.page ??
-    targets[of.kind] ??
-    features.map((f) => f.messageTarget?.(of)).find(Boolean) ??
-    (of.case && `/cases/${encodeURIComponent(of.case)}`);
+    of.page ?? targets[of.kind] ?? features.map((f) => f.messageTarget?.(of)).find(Boolean) ?? caseLinkOf(of);
   const links = features.flatMap((f) => f.messageLinks?.(of) ?? []);
   for (const number of of.case ? [] : (of.cases ?? [])) {
     links.push({ to: `/cases/${encodeURIComponent(number)}`, label: number });

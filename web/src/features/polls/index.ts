@@ -4,6 +4,9 @@ import type { Feature } from "../../app/feature";
 
 const hasPoll = (detail: CaseDetail) => detail.procedure.board === "polls";
 
+// These stages have no ballots or notice to show, so the phone's task page can answer them.
+const proposalStages = ["advice", "committee-advice"];
+
 /** Votes of residents and owners: the roll, ballots, the count and their printouts. */
 export const polls: Feature = {
   routes: [
@@ -21,7 +24,10 @@ export const polls: Feature = {
     hasPoll(detail) ? [{ to: `/polls/${encodeURIComponent(detail.case.number)}`, label: "表决板" }] : [],
   previewsNotices: hasPoll,
   slots: {
-    answerBrief: { when: ({ detail }) => hasPoll(detail), Component: lazy(() => import("./VoteBrief")) },
+    answerBrief: {
+      when: ({ detail, stage = "" }) => hasPoll(detail) && !proposalStages.includes(stage),
+      Component: lazy(() => import("./VoteBrief")),
+    },
     noticeFigures: {
       when: ({ notice: n }) => Boolean(n.public_page) && !n.series && (n.what === "provisional" || n.what === "result"),
       Component: lazy(() => import("./VoteResult")),

@@ -45,8 +45,9 @@ func NewMatter(line MatterFact, facts ...MatterFact) Matter {
 
 // MatterSource is the input of Intake.Matter. Its methods return a fact without a text for a field that is empty or hidden from the reader.
 type MatterSource struct {
-	Case      string   // the number
-	Applicant string   // the name of the unit that filed the case
+	Case      string // the number
+	Applicant string // the name of the unit that filed the case
+	FiledBy   Actor
 	Entered   []string // the stages that the case has come to
 
 	values map[string]any

@@ -157,7 +157,7 @@ func (d Snapshot) checkWithdraw(by Actor) *Error {
 	case i.Role == Resident && by.Role != Resident:
 		return Errorf(Forbidden, "case.not_initiator", "居民提交的事不能撤销，要办到答复为止。")
 	case !person && !post && by.Role != Resident:
-		return NotInitiator(d.Applicant)
+		return NotInitiator(d.Applicant, i.FilesPersonally(d.Procedure.Confined))
 	case d.Sealed || d.Procedure.Bound:
 		return Errorf(Conflict, "case.sealed", "%s", cmp.Or(d.Procedure.SealedWhy, "这件办件已不能撤销，只能由有权的机关终止。"))
 	}

@@ -44,11 +44,22 @@ func TaskWaits() *Error {
 
 // NotInPost is the refusal for an action that requires the role needs, from a user who acts in the role has.
 func NotInPost(a Action, needs, has Role) *Error {
-	return Errorf(Forbidden, "auth.forbidden", "「%s」只能由%s操作，您当前的岗位是%s。", a.Title(), needs.Title(), has.Title())
+	return Errorf(Forbidden, "auth.forbidden", "「%s」只能由%s操作，您当前的岗位是%s。", a.Title(), needs.Title(), has.TitleAsPost())
+}
+
+// TitleAsPost returns what a refusal calls the post of somebody in the role. 代拟 is what an assistant may do, and is nobody's post.
+func (r Role) TitleAsPost() string {
+	if r == Assistant {
+		return Member.Title()
+	}
+	return r.Title()
 }
 
 // NotInitiator is the refusal for a withdrawal by anybody but the applicant. unit is the name of the applying unit.
-func NotInitiator(unit string) *Error {
+func NotInitiator(unit string, isPersonal bool) *Error {
+	if isPersonal {
+		return Errorf(Forbidden, "case.not_initiator", "只有申请人本人可以撤销。")
+	}
 	return Errorf(Forbidden, "case.not_initiator", "只有申请单位%s可以撤销。", unit)
 }
 

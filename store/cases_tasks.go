@@ -101,7 +101,7 @@ func (r *Reader) Tasks(ctx context.Context, s record.Scope, f record.TaskFilter)
 	if page.Items, err = db.Convert(rows, r.decodeTaskRow); err != nil {
 		return page, err
 	}
-	return page, errors.Join(r.fillApplicants(ctx, page.Items), r.showPresentHolderNames(ctx, page.Items))
+	return page, errors.Join(r.fillApplicants(ctx, page.Items), r.fillGists(ctx, page.Items), r.showPresentHolderNames(ctx, page.Items))
 }
 
 // fillApplicants sets Task.Applicant to the name of the unit that filed each task's case.
@@ -219,9 +219,14 @@ func (r *Reader) Copies(
 	if err != nil {
 		return page, err
 	}
+	gists, err := r.readGists(r.db.Read(ctx), kinds)
+	if err != nil {
+		return page, err
+	}
 	page.Items, err = db.Convert(rows, func(row copyRow) (record.Copy, error) {
 		c, err := db.Decode[record.Copy](row.Body)
 		c.KindName = r.KindName(kinds[c.Case])
+		c.Gist = gists[c.Case]
 		return c, err
 	})
 	if err != nil {

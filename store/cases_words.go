@@ -112,15 +112,11 @@ func (r *Reader) indexStored(tx *gorm.DB, numbers []string) error {
 	}
 	forms, err := db.Convert(rows, func(row caseRow) (searchForm, error) {
 		c, err := db.Decode[caseDoc](row.Body)
-		if err != nil || len(c.Amended) == 0 {
-			return searchForm{kase: c}, err
+		if err != nil {
+			return searchForm{}, err
 		}
-		q := tx.Where("case_number = ? AND seq = ?", c.Number, c.Amended[len(c.Amended)-1])
-		list, err := db.List(q, "the correction", eventRow.event)
-		if err != nil || len(list) == 0 {
-			return searchForm{kase: c}, err
-		}
-		return searchForm{c, list[0].Fields}, nil
+		corrected, err := readCorrectedForm(tx, c)
+		return searchForm{c, corrected}, err
 	})
 	if err != nil {
 		return err
@@ -129,6 +125,19 @@ func (r *Reader) indexStored(tx *gorm.DB, numbers []string) error {
 		return err
 	}
 	return r.indexClosed(tx, numbers)
+}
+
+// readCorrectedForm returns the last stored correction of c's form, or nil.
+func readCorrectedForm(tx *gorm.DB, c caseDoc) (json.RawMessage, error) {
+	if len(c.Amended) == 0 {
+		return nil, nil
+	}
+	q := tx.Where("case_number = ? AND seq = ?", c.Number, c.Amended[len(c.Amended)-1])
+	list, err := db.List(q, "the correction", eventRow.event)
+	if err != nil || len(list) == 0 {
+		return nil, err
+	}
+	return list[0].Fields, nil
 }
 
 // saveFormWords indexes the words and units in forms for searching. It skips an unknown procedure, whose private fields are unknown too.
@@ -179,16 +188,21 @@ func (r *Reader) procedureOf(tx *gorm.DB, c caseDoc) (*procedure.Procedure, erro
 	if i := slices.IndexFunc(r.published.compiled, func(p procedure.Procedure) bool { return p.Kind == c.Kind }); i >= 0 {
 		return &r.published.compiled[i], nil
 	}
+	v, err := r.definitionOf(tx, c)
+	if err != nil || v == nil {
+		return nil, err
+	}
+	return &v.Procedure, nil
+}
+
+// definitionOf returns the definition of a case in the case's version, or nil if there is none.
+func (r *Reader) definitionOf(tx *gorm.DB, c caseDoc) (*flow.Published, error) {
 	if versions := r.published.last.Load().versions[c.Kind]; c.Version >= 1 && c.Version <= len(versions) {
-		return &versions[c.Version-1].Procedure, nil
+		return versions[c.Version-1], nil
 	}
 	var rows []definitionVersionRow // another process has published it
 	if err := tx.Where("kind = ? AND version = ?", string(c.Kind), c.Version).Find(&rows).Error; err != nil || len(rows) == 0 {
 		return nil, err
 	}
-	v, err := flow.Publish([]byte(rows[0].Body), c.District, c.Kind, c.Version)
-	if err != nil {
-		return nil, err
-	}
-	return &v.Procedure, nil
+	return flow.Publish([]byte(rows[0].Body), c.District, c.Kind, c.Version)
 }

@@ -255,7 +255,11 @@ func (s *Store) writeEvents(c *db.Script, parts []newEvents) error {
 			return err
 		}
 		f.outbox = &told
+		earlier := len(told.messages)
 		if err := f.apply(p.list); err != nil {
+			return err
+		}
+		if err := told.addGist(told.messages[earlier:], f.c, p.list); err != nil {
 			return err
 		}
 		if err := told.noteWarnedPayments(f, p.list); err != nil {

@@ -158,7 +158,11 @@ func privilegeRank(r procedure.Role) int {
 func (p *Principal) RoleNames() string {
 	var names []string
 	for _, post := range append([]record.Post{p.Active}, p.Posts...) {
-		names = record.AppendOnce(names, post.Title())
+		title := post.Role.TitleAsPost()
+		if post.Custom != "" {
+			title = post.Title()
+		}
+		names = record.AppendOnce(names, title)
 	}
 	return strings.Join(names, "、")
 }

@@ -30,6 +30,7 @@ func (s *Service) describeMatter(ctx context.Context, m Loaded, form json.RawMes
 	}
 	source.Case = m.Case.Number
 	source.Applicant = m.Case.UnitName
+	source.FiledBy = m.Case.Filer()
 	source.Entered = procedure.Map(m.stages, func(stage record.Stage) string { return stage.Stage })
 	matter, err := intake.Matter(ctx, source)
 	if err != nil {

@@ -22,7 +22,7 @@ var holderActions = []procedure.Action{procedure.ActAnswer, procedure.ActReply, 
 func (m Loaded) requirePost(c procedure.Command) *procedure.Error {
 	if c.Action == procedure.ActWithdraw {
 		if _, filer := m.applicantActor(); !filer {
-			return procedure.NotInitiator(m.Case.UnitName)
+			return procedure.NotInitiator(m.Case.UnitName, m.Case.IsPersonal())
 		}
 		return nil
 	}

@@ -173,6 +173,9 @@ type Message struct {
 	External  *External           `json:"external,omitempty"`
 	Rest      map[Urgency]int     `json:"rest,omitempty"` // how many lines are not listed
 
+	// Gist says who asks, when and for how much: see ShowsGist.
+	Gist string `json:"gist,omitempty"`
+
 	// Delays has a key for each delay that a weekly digest or the escalation of a duty reports, so that the next digests can tell what is new.
 	Delays []string `json:"delays,omitempty"`
 }

@@ -333,7 +333,8 @@ func truncate(s string, most int) string {
 func FieldsOf(m Message, p Person) Fields {
 	items := procedure.Map(m.Ending, func(e Ending) Fields { return Fields{Title: e.Name, Day: formatDay(e.Day)} })
 	f := Fields{
-		Items: items, Name: p.Name, For: p.For, Case: m.Case, Title: m.Title, Task: m.TaskTitle, Subject: strings.TrimSuffix(m.Subject, "。"), Day: formatDay(m.Day), Who: m.Who, From: m.From,
+		Items: items, Name: p.Name, For: p.For, Case: m.Case, Title: m.titleWithGist(), Task: m.TaskTitle,
+		Subject: strings.TrimSuffix(m.Subject, "。"), Day: formatDay(m.Day), Who: m.Who, From: m.From,
 		Remark: m.Remark, State: cmp.Or(m.StateName, m.State.Ending()), Silent: m.Silent, Building: m.Building,
 	}
 	f.fillLines(m)

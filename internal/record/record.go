@@ -83,10 +83,9 @@ func (c Case) Filer() procedure.Actor {
 	return procedure.Actor{User: c.Initiator, Name: c.InitiatorName, Unit: c.Unit, Role: c.InitiatorRole, Responsible: c.Responsible, Issuer: c.Issuer}
 }
 
-// IsPersonal reports whether the applicant's rights belong to the person who filed the case, and not to the post. That is so in a
-// confined case, and in one filed as procedure.Member, a role that unrelated posts of a unit share.
+// IsPersonal reports whether the applicant's rights belong to the person who filed the case, and not to the post.
 func (c Case) IsPersonal() bool {
-	return (c.Confined || c.InitiatorRole == procedure.Member) && c.Filer().IsStaff()
+	return c.Filer().FilesPersonally(c.Confined)
 }
 
 // Family are the cases linked with a case (关联办件), in the order in which they were opened.

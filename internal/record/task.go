@@ -25,6 +25,7 @@ type Task struct {
 	Case        string                `json:"case"`
 	CaseTitle   string                `json:"case_title"`
 	Applicant   string                `json:"applicant,omitempty"` // the unit that filed the case; in lists only
+	Gist        string                `json:"gist,omitempty" doc:"who asks, when and for how much; in lists only"`
 	Kind        procedure.Kind        `json:"kind"`
 	KindName    string                `json:"kind_name"`
 	Version     int                   `json:"version,omitempty"` // of its procedure; absent: the first
@@ -132,6 +133,7 @@ type Copy struct {
 	ID        string           `json:"id"`
 	Case      string           `json:"case"`
 	CaseTitle string           `json:"case_title"`
+	Gist      string           `json:"gist,omitempty" doc:"who asks, when and for how much; in lists only"`
 	KindName  string           `json:"kind_name"`
 	To        procedure.Holder `json:"to"`
 	Why       string           `json:"why"`

@@ -31,5 +31,42 @@ func TestTheMatterOfADefinitionIsDerivedFromItsPublicFields(t *testing.T) {
 	require.Equal(t, "房屋漏雨", matter.Line)
 	texts := procedure.Map(matter.Facts, func(f procedure.MatterFact) string { return f.Text })
 	require.Equal(t, []string{"3,000 元", "86.50 平方米", "槐荫社区"}, texts)
-	require.Equal(t, "办理救助。", describe(`{"illness": "重病"}`).Line)
+	require.Empty(t, describe(`{"illness": "重病"}`).Line, "the summary describes no case")
+}
+
+func TestTheMatterLeadsWithWhoHowMuchAndWhen(t *testing.T) {
+	t.Parallel()
+	d := Definition{Form: []Field{
+		{Name: "sort", Title: "假别", Type: procedure.FieldChoice},
+		{Name: "first", Title: "开始日期", Type: procedure.FieldDate},
+		{Name: "last", Title: "结束日期", Type: procedure.FieldDate},
+		{Name: "days", Title: "天数", Type: procedure.FieldNumber, Computed: &Computed{Op: OpDays, Of: []string{"first", "last"}}},
+		{Name: "half", Title: "半天", Type: procedure.FieldChoice},
+		{Name: "urgent", Title: "加急", Type: procedure.FieldYes},
+		{Name: "fare", Title: "路费", Type: procedure.FieldMoney},
+		{Name: "wage", Title: "工资", Type: procedure.FieldMoney, Only: []string{"check"}},
+		{Name: "advance", Title: "预支", Type: procedure.FieldMoney, Within: "wage"},
+	}}
+	require.Equal(t, map[string]string{"last": "first"}, d.layoutHints()["follows"])
+	p := Published{Definition: &d, Procedure: procedure.Procedure{Schema: objectSchema("请假", d.Form), UI: mustMarshal(d.layoutHints())}}
+	by := procedure.Actor{User: "ding", Name: "丁一", Role: procedure.Member}
+	for _, c := range []struct {
+		form, gist string
+		facts      []string
+	}{
+		{`{"sort": "病假", "first": "2026-09-08", "last": "2026-09-08", "days": 1, "half": "上午", "urgent": false}`,
+			"丁一，2026年9月8日，半天 上午", []string{"丁一", "2026年9月8日", "上午", "病假"}},
+		{`{"first": "2026-09-08", "last": "2026-09-10", "days": 3, "fare": 30000, "urgent": true}`,
+			"丁一，2026年9月8日至9月10日，路费 300 元", []string{"丁一", "300 元", "2026年9月8日至9月10日", "3", "是"}},
+		{`{"first": "2026-09-08", "wage": 500000, "advance": 10000}`,
+			"丁一，开始日期 2026年9月8日", []string{"丁一", "100 元", "2026年9月8日"}},
+	} {
+		require.Equal(t, c.gist, p.Gist("请假", by, []byte(c.form)))
+		source, err := p.Procedure.ReadMatterSource([]byte(c.form), nil)
+		require.NoError(t, err)
+		source.FiledBy = by
+		matter, err := p.Intake(nil).Matter(t.Context(), source)
+		require.NoError(t, err)
+		require.Equal(t, c.facts, procedure.Map(matter.Facts, func(f procedure.MatterFact) string { return f.Text }))
+	}
 }

@@ -177,6 +177,7 @@ func (d *Definition) layoutHints() map[string]any {
 		hints["stressed"] = []string{d.Reopen.Reason}
 	}
 	d.addComputedHints(hints)
+	d.addDateRangeHints(hints)
 	d.addTableHints(widgets, only)
 	return hints
 }

@@ -173,6 +173,9 @@ func (f *fanOut) addForUsers(m notify.Message) error {
 			return fmt.Errorf("template %s: %w", m.Kind, err)
 		}
 		for _, d := range notify.FanOut(m, p, f.choices[p.User], f.plans[m.To.Unit].Route(m.Kind), letter, f.tick) {
+			if d, err = d.WithoutGistForGroups(f.templates[m.Kind]); err != nil {
+				return fmt.Errorf("template %s: %w", m.Kind, err)
+			}
 			if err := f.add(d); err != nil {
 				return err
 			}

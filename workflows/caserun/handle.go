@@ -156,21 +156,22 @@ func (c Case) applyCommand(cmd procedure.Command) error {
 	switch cmd.Action {
 	case procedure.ActStart: // the case is open; there is nothing else to do
 	case procedure.ActWithdraw:
-		o := procedure.Outcome{State: procedure.Withdrawn, Result: "申请单位在批准前撤销申请"}
+		applicant := c.filing.ApplicantWord()
+		o := procedure.Outcome{State: procedure.Withdrawn, Result: applicant + "在批准前撤销申请"}
 		if title := c.findLastConsent(); title != "" {
-			o.Result = "申请单位在「" + title + "」同意以后撤销申请"
+			o.Result = applicant + "在「" + title + "」同意以后撤销申请"
 		}
 		if c.withdrawal != "" {
 			o.Result = c.withdrawal
 		}
 		if c.abortNotice != nil {
-			o.Result = "申请单位在公告以后撤销，已发布终止公告"
+			o.Result = applicant + "在公告以后撤销，已发布终止公告"
 		}
 		if cmd.Actor.Role == procedure.Resident {
 			o.Result = "申请人撤回了申请"
 		}
 		if c.approved {
-			o = procedure.Outcome{State: procedure.Cancelled, Result: "申请单位在批准后撤销事项"}
+			o = procedure.Outcome{State: procedure.Cancelled, Result: applicant + "在批准后撤销事项"}
 		}
 		c.setOutcome(o, cmd.Actor, cmd.ID)
 	case procedure.ActTerminate:

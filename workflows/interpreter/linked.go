@@ -53,7 +53,7 @@ func (c flowCase) runChildCase(line flow.Line, values flow.Values) flow.Result {
 		}
 		stage, givesUp := c.flow.FailureStage(name), "不再发起，本件没有结论"
 		if o.Who == nil {
-			givesUp = "申请单位" + givesUp
+			givesUp = c.Filing().ApplicantWord() + givesUp
 			if role := c.Filing().Initiator.Role; role != procedure.Service { // a system's case goes to the first post that may start it
 				stage.Seat.Role = role
 			}

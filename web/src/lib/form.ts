@@ -44,6 +44,8 @@ export interface FormHints {
   when?: Record<string, Record<string, unknown>>;
   /** Draws an empty field only while the check has a finding with one of these codes. */
   after_finding?: Record<string, string[]>;
+  /** The first day of a range of dates, by the field of its last day. */
+  follows?: Record<string, string>;
   /** Fields that are required whenever `when` shows them. */
   needed?: string[];
   /** How each field that the server computes comes about, in words. */

@@ -279,7 +279,7 @@ export function ActForm({
         {isAnswer && task ? (
           <TaskBrief detail={detail} task={task} withForm={hasForm} />
         ) : (
-          <p className="muted">{detail.matter.line}</p>
+          <p className="muted">{detail.matter.line || detail.case.title}</p>
         )}
         {atStage && !preparing && <CaseObjections detail={detail} inTask repeated={(task?.round ?? 1) > 1} />}
         {editsForm && edited.prefilled && (

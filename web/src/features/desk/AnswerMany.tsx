@@ -156,7 +156,8 @@ function Confirm({ answer, rows: all, onClose, onLeft }: ConfirmProps) {
             <ol className="many-list">
               {rows.map(({ task }) => (
                 <li key={task.id}>
-                  {task.case_title} <span className="muted">{task.applicant}</span>
+                  {task.case_title}{" "}
+                  <span className="muted">{[task.gist, task.applicant].filter(Boolean).join(" · ")}</span>
                 </li>
               ))}
             </ol>

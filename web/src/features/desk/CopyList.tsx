@@ -58,6 +58,7 @@ function CopyItem({ copy }: { copy: Copy }) {
             {copy.case_title}
           </Link>
         </p>
+        {copy.gist && <p>{copy.gist}</p>}
         <p className="task-meta">
           <span className="num">{copy.case}</span>
           <span>{copy.why}</span>

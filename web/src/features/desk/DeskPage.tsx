@@ -73,7 +73,6 @@ export function Component() {
         />
         {me.menu.includes("launch") && <LinkButton to="/launch">发起事项</LinkButton>}
       </div>
-      <Preparations />
       <div className="panel desk">
         <search className="only-wide desk-filters" aria-label="筛选工作台">
           {tasks && <KindSelect value={kind} onChange={(k) => set({ kind: k })} />}
@@ -127,6 +126,7 @@ export function Component() {
           ].map((item) => ({ ...item, destroyOnHidden: true }))}
         />
       </div>
+      <Preparations />
     </div>
   );
 }

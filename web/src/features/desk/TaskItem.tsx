@@ -21,7 +21,7 @@ interface Props {
   onTick: (row: TaskRow, on: boolean) => void;
 }
 
-/** One task in two lines: the matter, who asks or is waited for, what is left, and one button. */
+/** One task: the matter, who asks or is waited for, what is left, and one button. */
 export const TaskItem = memo(Item); // a tick draws one row anew, not hundreds
 
 function Item({ row, preparedBy, onDecide, ticked, onTick }: Props) {
@@ -55,6 +55,7 @@ function Item({ row, preparedBy, onDecide, ticked, onTick }: Props) {
           <Link to={to}>{task.case_title}</Link>
           {unread && <span className="visually-hidden">（未读）</span>}
         </p>
+        {task.gist && <p>{task.gist}</p>}
         <p className="task-meta">
           <span>
             {task.title}

@@ -22,6 +22,7 @@ import { useCheck, useProcedures } from "./api";
 import { CheckPanel } from "./CheckPanel";
 import { CopyLast } from "./CopyLast";
 import { DraftStatus } from "./DraftStatus";
+import { withFollowingDays } from "./dateRange";
 import { Earlier } from "./Earlier";
 import { FilingPost, useFilingPosts } from "./FilingPost";
 import { FormFields } from "./FormFields";
@@ -30,6 +31,7 @@ import { baseOf, unsavedForm } from "./unsavedForm";
 import { useUploadingPapers } from "./uploading";
 import { useDraft } from "./useDraft";
 import { useHandOver } from "./useHandOver";
+import { useSubmitWhenChecked } from "./useSubmitWhenChecked";
 
 interface Props {
   procedure: Procedure;
@@ -140,6 +142,13 @@ export function FormEditor({ procedure, draft: opened, preparation, title: about
   });
   const handOver = useHandOver(kind, content.files, draft, preparation);
   const submit = preparing ? handOver : file;
+  const press = useSubmitWhenChecked({
+    content,
+    judged: check.judged,
+    failed: check.isError,
+    ready,
+    send: () => submit.mutate(sent),
+  });
   const held = submit.error instanceof ApiError ? submit.error.fields : [];
   const refused = stillRefused(held, submit.variables, sent);
 
@@ -185,15 +194,13 @@ export function FormEditor({ procedure, draft: opened, preparation, title: about
           onKeyDown={preventSubmitOnEnter}
           onSubmit={() => {
             setTried(true);
-            if (ready) {
-              submit.mutate(sent);
-            }
+            press();
           }}
         >
           <FormFields
             procedure={procedure}
             form={form}
-            onChange={setForm}
+            onChange={(next) => setForm((before) => withFollowingDays(before, next, ui))}
             findings={currentFindings(findings, judgement?.of, sent)}
             refused={refused}
             showAll={tried}

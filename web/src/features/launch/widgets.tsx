@@ -58,7 +58,7 @@ function TextareaWidget(props: Props) {
   return <Input.TextArea {...textProps(props)} autoSize={{ minRows: 3, maxRows: 14 }} />;
 }
 
-/** A choice of a few is shown whole; many are in a list. */
+/** A few choices, or some short ones, are shown whole and take one tap; others are in a list. */
 function SelectWidget(props: Props) {
   const { id, value, onChange, onBlur, options } = props;
   const choices = (options.enumOptions ?? []).map((o) => ({ value: o.value, label: o.label }));
@@ -76,17 +76,29 @@ function SelectWidget(props: Props) {
       />
     );
   }
-  if (choices.length <= 4) {
+  const isInRow = id !== `f_${props.name}`;
+  const areShort = !isInRow && choices.every((choice) => choice.label.length <= 6);
+  if (choices.length <= (areShort ? 10 : 4)) {
+    const { ui } = (props.registry.formContext as FormFieldsContext).procedure;
+    const isOptional = !props.required && !ui.needed?.includes(props.name) && props.schema.default === undefined;
+    const canClear = isOptional && value !== undefined && !common(props).disabled;
     return (
-      <Radio.Group
-        id={id}
-        aria-labelledby={`${id}-label`}
-        disabled={props.disabled || props.readonly}
-        value={value}
-        options={choices}
-        onChange={(e) => onChange(e.target.value)}
-        onBlur={() => onBlur(id, value)}
-      />
+      <>
+        <Radio.Group
+          id={id}
+          aria-labelledby={`${id}-label`}
+          disabled={props.disabled || props.readonly}
+          value={value}
+          options={choices}
+          onChange={(e) => onChange(e.target.value)}
+          onBlur={() => onBlur(id, value)}
+        />
+        {canClear && (
+          <button type="button" className="link-button" onClick={() => onChange(undefined)}>
+            不选
+          </button>
+        )}
+      </>
     );
   }
   return (
@@ -152,7 +164,10 @@ function DateWidget(props: Props) {
       onChange(next);
     }
   };
-  const earliest = (registry.formContext as FormFieldsContext).earliest[id];
+  const context = registry.formContext as FormFieldsContext;
+  const earliest = context.earliest[id];
+  const startsRange = Object.values(context.procedure.ui.follows ?? {}).some((first) => id === `f_${first}`);
+  const nearDays = startsRange && !earliest && !common(props).disabled ? ["今天", "明天"] : [];
   return (
     <div
       className="row"
@@ -187,6 +202,16 @@ function DateWidget(props: Props) {
         }}
         style={{ width: 200 }}
       />
+      {nearDays.map((label, ahead) => (
+        <button
+          key={label}
+          type="button"
+          className="link-button"
+          onClick={() => onChange(dayjs(today).add(ahead, "day").format("YYYY-MM-DD"))}
+        >
+          {label}
+        </button>
+      ))}
       {value && !day && <p className="field-errors">「{String(value)}」不是日期，请写成 2026-10-26 的样子</p>}
       {earliest && earliest !== value && (
         <button type="button" className="link-button" onClick={() => onChange(earliest)}>

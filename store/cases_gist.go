@@ -1,0 +1,109 @@
+package store
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongzhi/internal/notify"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store/db"
+)
+
+// The gist of a case (flow.Published.Gist) is derived from its current form. No private field is decrypted for it.
+
+func (r *Reader) isBuiltIn(kind procedure.Kind) bool {
+	return slices.ContainsFunc(r.published.compiled, func(p procedure.Procedure) bool { return p.Kind == kind })
+}
+
+// fillGists sets Task.Gist.
+func (r *Reader) fillGists(ctx context.Context, tasks []record.Task) error {
+	kinds := procedure.Index(tasks, func(t record.Task) (string, procedure.Kind) { return t.Case, t.Kind })
+	gists, err := r.readGists(r.db.Read(ctx), kinds)
+	for i := range tasks {
+		tasks[i].Gist = gists[tasks[i].Case]
+	}
+	return err
+}
+
+// readGists returns the gists of some cases by their numbers. kinds has the procedure of each case; a built-in one has no gist.
+func (r *Reader) readGists(tx *gorm.DB, kinds map[string]procedure.Kind) (map[string]string, error) {
+	var numbers []string
+	for number, kind := range kinds {
+		if !r.isBuiltIn(kind) {
+			numbers = append(numbers, number)
+		}
+	}
+	if len(numbers) == 0 {
+		return nil, nil
+	}
+	list, err := readCaseDocs(tx, numbers)
+	if err != nil {
+		return nil, err
+	}
+	forms, err := readStoredForms(tx, list)
+	if err != nil {
+		return nil, err
+	}
+	gists := map[string]string{}
+	for _, c := range list {
+		published, err := r.definitionOf(db.Fresh(tx), c)
+		if err != nil {
+			return nil, err
+		}
+		if published != nil {
+			gists[c.Number] = published.Gist(c.Title, c.Filer(), forms[c.Number])
+		}
+	}
+	return gists, nil
+}
+
+// readStoredForms returns the current forms of some cases by their numbers, with the private fields still encrypted.
+func readStoredForms(tx *gorm.DB, list []caseDoc) (map[string]json.RawMessage, error) {
+	numbers := db.Map(list, func(c caseDoc) string { return c.Number })
+	var filings []filingRow
+	if err := db.Fresh(tx).Select("case_number", "form").Where("case_number IN ?", numbers).Find(&filings).Error; err != nil {
+		return nil, fmt.Errorf("read the filed forms: %w", err)
+	}
+	forms := procedure.Index(filings, func(row filingRow) (string, json.RawMessage) { return row.CaseNumber, json.RawMessage(row.Form) })
+	for _, c := range list {
+		corrected, err := readCorrectedForm(db.Fresh(tx), c)
+		if err != nil {
+			return nil, err
+		}
+		if len(corrected) > 0 {
+			forms[c.Number] = corrected
+		}
+	}
+	return forms, nil
+}
+
+// addGist adds the gist of the case c to those of its messages that show one. events have caused them, and may not be stored yet.
+func (o *outbox) addGist(messages []notify.Message, c caseDoc, events []procedure.Event) error {
+	if o.reader.isBuiltIn(c.Kind) || !slices.ContainsFunc(messages, notify.Message.ShowsGist) {
+		return nil
+	}
+	published, err := o.reader.definitionOf(o.tx, c)
+	if err != nil || published == nil {
+		return err
+	}
+	latest, _ := formToIndex(c, events)
+	form := latest.corrected
+	if len(form) == 0 {
+		stored, err := readStoredForms(o.tx, []caseDoc{c})
+		if err != nil {
+			return err
+		}
+		form = stored[c.Number]
+	}
+	for i, m := range messages {
+		if m.ShowsGist() {
+			messages[i].Gist = published.Gist(m.Title, c.Filer(), form)
+		}
+	}
+	return nil
+}

@@ -58,6 +58,7 @@ func (s Stage) Decider(figures map[string]int64) Seat {
 }
 
 // DeciderFor is Decider for a user in a role: the seat has that role if it is the stage's Fallback, or that of one of Amendment.Also.
+// A unit's head without a seat of his own gets that of an office.
 func (s Stage) DeciderFor(figures map[string]int64, role Role) Seat {
 	if i := slices.IndexFunc(s.Amends.Also, func(seat Seat) bool { return seat.Role == role }); i >= 0 {
 		return s.Amends.Also[i]
@@ -65,6 +66,11 @@ func (s Stage) DeciderFor(figures map[string]int64, role Role) Seat {
 	seat := s.Decider(figures)
 	if role != "" && role == s.Fallback {
 		seat.Role = role
+	}
+	if role != seat.Role && !role.StandsInFor(seat.Role) {
+		if office, found := Find(s.Amends.Also, func(also Seat) bool { return role.StandsInFor(also.Role) }); found {
+			return office
+		}
 	}
 	return seat
 }
@@ -125,7 +131,7 @@ func (d Snapshot) holdsSeat(by Actor, seat Seat) bool {
 	switch {
 	case seat.Where == AtFiler && d.Initiator.IsStaff():
 		return by.User == d.Initiator.User
-	case by.Role != seat.Role:
+	case by.Role != seat.Role && !by.Role.StandsInFor(seat.Role): // the server checks that the office is empty
 		return false
 	case seat.Where == AtInitiator, seat.Where == AtFiler:
 		return by.Unit == d.Initiator.Unit

@@ -286,6 +286,8 @@ type Moved struct {
 	Recused  *Recused `json:"recused,omitempty"`  // with a reseat: the recusal that moved the task; nil: the post can act now
 	Deadline *Redated `json:"deadline,omitempty"` // the new holder's own deadline, if the stage's has passed
 	Late     bool     `json:"late,omitempty"`     // the former holder was late
+
+	EmptyOffice Role `json:"empty_office,omitempty"` // the office that had the task, if it moves because nobody is left there
 }
 
 // Redated is the payload of TaskRedated.

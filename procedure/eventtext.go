@@ -287,6 +287,8 @@ func describeTaskMove(e Event, p Moved) string {
 	switch {
 	case p.Recused != nil:
 		text = p.Recused.Text() + "，改交 " + p.Holder.Title()
+	case p.EmptyOffice != "":
+		text = p.EmptyOffice.Title() + "现在没有人，改交 " + p.Holder.Post()
 	case p.How == ActReseat:
 		text = p.Holder.Post() + "有人到岗，待办送达"
 	case p.How == ActAnswer:

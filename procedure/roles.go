@@ -68,6 +68,9 @@ func (r Role) Title() string {
 	if _, title, own := r.parseCustom(); own {
 		return title
 	}
+	if _, name, isOffice := r.parseOffice(); isOffice {
+		return name
+	}
 	return string(r)
 }
 
@@ -100,12 +103,15 @@ func (r Role) Level() Level {
 	if level, _, own := r.parseCustom(); own {
 		return level
 	}
+	if level, _, isOffice := r.parseOffice(); isOffice {
+		return level
+	}
 	return Department
 }
 
-// IsDistrictRole reports whether a role is a built-in one at department level. Assistant, UnitReader, Member and custom roles are not.
+// IsDistrictRole reports whether a role is a built-in one at department level. Assistant, UnitReader, Member, offices and custom roles are not.
 func (r Role) IsDistrictRole() bool {
-	return r.Level() == Department && r != Assistant && r != UnitReader && r != Member && !r.Own()
+	return r.Level() == Department && r != Assistant && r != UnitReader && r != Member && !r.Own() && !r.IsOffice()
 }
 
 // Supplier is the role in which a supplier files a letter on its own pages. It is not a post.

@@ -19,7 +19,7 @@ type Assignment struct {
 	Vacant   bool     `json:"vacant,omitempty"`
 	Recused  *Recused `json:"recused,omitempty"`
 	Newcomer bool     `json:"newcomer,omitempty"` // nobody who holds the post now held it on the last day of the task
-	Restored *Holder  `json:"restored,omitempty"` // the recused post in whose place Holder acts: somebody in it can act again
+	Restored *Holder  `json:"restored,omitempty"` // the post in whose place Holder acts, if it can act again; or the head, for an empty office
 }
 
 // Recused records that all users who could act for a holder must recuse themselves, and who acts instead.
@@ -127,9 +127,12 @@ func (s Seating) Assign(ctx context.Context, holders, taken []Holder) ([]Assignm
 
 // FindSubstitute returns the nearest post above a recused post that is neither vacant nor recused, or nil. It begins with the
 // unit's other leader, where otherLeaders allows that, and then the stage's own superior. In a co-signed stage it skips the
-// posts in taken, so that no post signs twice.
+// posts in taken, so that no post signs twice. For an office, the unit's head comes before the stage's superior.
 func (s Seating) FindSubstitute(ctx context.Context, post Holder, taken []Holder) (*Holder, error) {
 	above := []Seat{s.Above}
+	if post.Role.IsOffice() {
+		above = []Seat{{Role: post.HeadOfUnit().Role, Where: AtTarget}, s.Above}
+	}
 	switch post.Role.Level() {
 	case Community:
 		above = append(above, Seat{Role: StreetOffice, Where: AtStreets}, Seat{Role: StreetHead, Where: AtStreets})

@@ -113,6 +113,7 @@ func runSuite(t *testing.T, url func(testing.TB) string) {
 		"People/Found":                testFoundPeople,
 		"People/Watched":              testWatched,
 		"People/Holders":              testHolders,
+		"People/Offices":              testOffices,
 		"People/Accounts":             testAccounts,
 		"People/Units":                testUnitOnce,
 		"People/Many":                 testManyAccounts,

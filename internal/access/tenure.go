@@ -72,7 +72,7 @@ func servesUnit(post record.Post, unit string, units record.Tree) bool {
 // ConfersRights reports whether a post has the rights of a holder. If the holder names a user, the caller must compare the user too.
 // A user who is named without a role acts in any of their posts in the unit, except a read-only one.
 func ConfersRights(post record.Post, h procedure.Holder, units record.Tree) bool {
-	fits := post.Role == h.Role || h.User != "" && h.Role == "" && !post.Role.IsReadOnly()
+	fits := post.Carries(h.Role) || h.User != "" && h.Role == "" && !post.Role.IsReadOnly()
 	return fits && servesUnit(post, h.Unit, units)
 }
 
@@ -87,19 +87,26 @@ func (p *Principal) ActorFor(h procedure.Holder, kind procedure.Kind) (procedure
 	}
 	for post := range p.postsFor(h) {
 		if p.canActFor(h, p.User.ID, post) {
-			post.Unit = h.Unit // the case knows a merged unit by its own code
-			return p.actorIn(post), true
+			return asHolder(p.actorIn(post), h), true
 		}
 	}
 	for _, r := range p.Represents {
 		for _, post := range r.Posts {
 			if r.covers(kind) && p.canActFor(h, r.From, post) {
-				post.Unit = h.Unit
-				return p.actorAsDeputy(r, post), true
+				return asHolder(p.actorAsDeputy(r, post), h), true
 			}
 		}
 	}
 	return procedure.Actor{}, false
+}
+
+// asHolder returns an actor as the case knows the holder h: a merged unit by its own code, and a member of an office by the office's role.
+func asHolder(a procedure.Actor, h procedure.Holder) procedure.Actor {
+	a.Unit = h.Unit
+	if h.Role.IsOffice() {
+		a.Role = h.Role
+	}
+	return a
 }
 
 // ReaderFor returns the actor as which the principal may read a copy sent to h, and whether there is one. Unlike ActorFor, it

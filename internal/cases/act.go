@@ -429,7 +429,8 @@ func (s *Service) unitLevel(ctx context.Context, code string) (procedure.Level, 
 // requireOtherHolder refuses an operator's transfer (改派) of a task to h, if h is the operator or any post that the operator holds.
 func requireOtherHolder(who *access.Principal, o Action, h procedure.Holder) error {
 	mine := func(p record.Post) bool {
-		return h.IsHeldBy(procedure.Actor{User: who.User.ID, Unit: p.Unit, Role: p.Role})
+		isOwnOffice := h.Role.IsOffice() && p.Unit == h.Unit && p.Carries(h.Role)
+		return isOwnOffice || h.IsHeldBy(procedure.Actor{User: who.User.ID, Unit: p.Unit, Role: p.Role})
 	}
 	if o.Action == procedure.ActTransfer && slices.Contains(access.Operators, who.Active.Role) && slices.ContainsFunc(who.Posts, mine) {
 		return procedure.Invalidf("target.self", "改派须交给别人，不能交给自己任职的岗位。")

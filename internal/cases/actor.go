@@ -35,7 +35,7 @@ func (m Loaded) chooseActor(c procedure.Command) procedure.Actor {
 
 // contextWithActor returns a context whose principal has the actor's post as the active one.
 func (m Loaded) contextWithActor(ctx context.Context, by procedure.Actor) context.Context {
-	return access.NewContext(ctx, m.who.Prefer(func(p record.Post) bool { return p.Unit == by.Unit && p.Role == by.Role }))
+	return access.NewContext(ctx, m.who.Prefer(func(p record.Post) bool { return p.Unit == by.Unit && p.Carries(by.Role) }))
 }
 
 // Starters returns a copy of who for each unit in which who may start p, active in a post that may, the present active post first. If

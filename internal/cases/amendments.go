@@ -42,7 +42,8 @@ func (s *Service) loadAmendmentState(ctx context.Context, m Loaded) (Loaded, err
 		above := strings.Split(strings.Trim(units[code].Path, "/"), "/")
 		m.amendState.units = record.AppendOnce(m.amendState.units, above...)
 	}
-	return m, nil
+	m.amendState.standIns, err = s.findStandIns(ctx, m)
+	return m, err
 }
 
 // findRuledOutAmendments returns, by stage, the intake's refusals of the answer that makes an amendment.
@@ -70,6 +71,8 @@ type amendmentState struct {
 	street record.Unit
 	// ruledOut says, by stage, why an amendment cannot be made in this case at all.
 	ruledOut map[string]*procedure.Error
+	// standIns are the result of findStandIns.
+	standIns map[string]procedure.Actor
 }
 
 // decidingUnits returns the codes of the units whose post of this seat may decide an amendment. For an AtStreets seat that is the present
@@ -91,6 +94,9 @@ func (m Loaded) amendmentActions() (actions []Action) {
 		snapshot.Units = m.amendState.decidingUnits(seat)
 		c := procedure.Command{Action: o.Action, Stage: o.Stage, Actor: by}
 		no := snapshot.May(c)
+		if by.Role.StandsInFor(seat.Role) && by != m.amendState.standIns[stage.Name] {
+			no = procedure.NotDecider(stage, seat)
+		}
 		o.Irrelevant = stage.Amends.Executing && no != nil
 		if street := m.amendState.street.Name; no != nil && no.Code == procedure.NotDecider(stage, seat).Code && seat.Where == procedure.AtStreets && street != "" {
 			no = procedure.Errorf(no.Kind, no.Code, "「%s」由社区现在所在的%s决定，请找它的%s。", stage.Title, street, seat.Role.Title())
@@ -124,6 +130,9 @@ func (m Loaded) amendmentActor(name string) procedure.Actor {
 				return a
 			}
 		}
+	}
+	if head, standsIn := m.amendState.standIns[name]; standsIn {
+		return head
 	}
 	if stage.Amends.ByAgent {
 		if a, ok := m.who.ActorFor(procedure.Holder{Unit: m.Case.Unit, Role: procedure.PurchaseAgent}, m.Case.Kind); ok {

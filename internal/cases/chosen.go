@@ -36,10 +36,16 @@ func (s *Service) resolveExtraTargets(ctx context.Context, m Loaded, t record.Ta
 	return people, nil
 }
 
-// postTitle returns the title of a role in a unit. It refuses an unknown role, and a custom role that nobody holds in the unit.
+// postTitle returns the title of a role in a unit. It refuses an unknown role, and a custom role or an office without anybody in the unit.
 func (s *Service) postTitle(ctx context.Context, unit record.Unit, role procedure.Role) (string, error) {
 	if slices.Contains(procedure.Roles(), role) {
 		return role.Title(), nil
+	}
+	if role == procedure.OfficeRole(unit.Level, role.Title()) {
+		members, err := s.Incumbents(ctx, procedure.Holder{Unit: unit.Code, Role: role}, s.Clock.Today())
+		if err != nil || len(members) > 0 {
+			return role.Title(), err
+		}
 	}
 	if !role.Own() {
 		return "", procedure.Invalidf("target.role", "没有「%s」这种岗位。", role)

@@ -250,7 +250,9 @@ func (m Loaded) postToRestore(ctx context.Context, seating procedure.Seating, t 
 		return nil, nil
 	}
 	from := t.Recused.From
-	if stage, _ := m.proc.Stage(t.Stage); from.User != "" || from.Role != stage.Seat.Role || from.Role == t.Holder.Role {
+	stage, _ := m.proc.Stage(t.Stage)
+	isOfStage := from.Role == stage.Seat.Role || from.Role.StandsInFor(stage.Seat.Role)
+	if from.User != "" || !isOfStage || from.Role == t.Holder.Role {
 		return nil, nil // the party was a transferee, and the task is with its own post
 	}
 	vacant, why, err := seating.Check(ctx, from, from.Unit)
@@ -263,6 +265,12 @@ func (m Loaded) postToRestore(ctx context.Context, seating procedure.Seating, t 
 // planReassignment returns the assignment that brings an open task up to date with vacancies and recusals, or nil if nothing changed. taken are
 // the substitutes already chosen for other tasks.
 func (m Loaded) planReassignment(ctx context.Context, seating procedure.Seating, t record.Task, taken []procedure.Holder) ([]procedure.Assignment, error) {
+	switch to, err := m.findOfficeMove(ctx, seating, t); {
+	case err != nil:
+		return nil, err
+	case to != nil:
+		return []procedure.Assignment{{Holder: t.Holder, Restored: to}}, nil
+	}
 	switch restored, err := m.postToRestore(ctx, seating, t); {
 	case err != nil:
 		return nil, err

@@ -119,12 +119,12 @@ func (m Loaded) findRefusalReason() string {
 }
 
 // distinguishingPost returns the title of a holder's post if another post of the same unit has filed the case or had a task in it.
-// Otherwise the name of the unit is enough, and it returns "".
+// Otherwise the name of the unit is enough, and it returns "". An office is always named.
 func (m Loaded) distinguishingPost(h procedure.Holder) string {
 	isColleague := func(unit string, role procedure.Role) bool { return unit == h.Unit && role != "" && role != h.Role }
 	shared := isColleague(m.Case.Unit, m.Case.InitiatorRole) ||
 		slices.ContainsFunc(m.Tasks, func(t record.Task) bool { return isColleague(t.Holder.Unit, t.Holder.Role) })
-	if !shared || h.User != "" || h.Role == "" {
+	if !shared && !h.Role.IsOffice() || h.User != "" || h.Role == "" {
 		return ""
 	}
 	return h.PostTitle()

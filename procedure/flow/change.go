@@ -242,7 +242,9 @@ func (e *explorer) checkUpdatedAmount(l Line) {
 	if amount == nil {
 		return
 	}
-	mayBeFiler := func(w Who) bool { return w.isFiler() || l.Ask.Anytime && e.compiled.CanBeOpenedFor(e.d.Seat(w).Role) }
+	mayBeFiler := func(w Who) bool {
+		return w.isFiler() || l.Ask.Anytime && (e.compiled.CanBeOpenedFor(e.d.Seat(w).Role) || e.d.mayHaveFiler(w.Role))
+	}
 	isResidents := func(a Answer) bool { return a.Resident != "" && !a.SkipsForm }
 	if slices.ContainsFunc(l.Ask.starters(), mayBeFiler) || slices.ContainsFunc(l.Ask.Answers, isResidents) {
 		e.addFlaw("change.amount", "批准以后，发起人自己就能在这里改「%s」。请让这一步只报告变化，在它后面加一个环节，由别人更新", amount.Title)

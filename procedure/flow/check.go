@@ -341,7 +341,9 @@ func (c *checker) checkWho(w Who, in listContext) {
 	if c.d.findNaming(w.At) != nil {
 		return
 	}
-	if !c.checkRole(w.Role) {
+	if w.Role.IsOffice() {
+		c.checkOffice(w)
+	} else if !c.checkRole(w.Role) {
 		return
 	}
 	starters := func(levels ...procedure.Level) bool {

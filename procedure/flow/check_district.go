@@ -74,7 +74,9 @@ func (c *checker) checkUnitsIn(district District, w Who) {
 			c.addFlaw("seat.unknown", "代码 %s 在本区是「%s」，这里写的是「%s」。请重新选择单位", named.Code, u.Known[0], named.Name)
 		case u.Disabled:
 			c.addFlaw("seat.unknown", "「%s」已经停用，请换一个单位", name)
-		case len(holders) == 0:
+		case w.Role.IsOffice() && w.Role != procedure.OfficeRole(u.Level, post):
+			c.addFlaw("seat.office", "%s是%s的科室，请重新选择%s的科室或者岗位", post, w.Role.Level().Title(), u.Name)
+		case len(holders) == 0 && !w.Role.IsOffice():
 			c.addVacancy(&c.flaws, "seat.vacant", "%s还没有%s，请先任职，或者换一个单位、岗位", u.Name, post)
 		case w.Person != nil && !slices.Contains(holders, w.Person.Login):
 			c.addVacancy(&c.flaws, "seat.unknown", "%s（%.64s）现在不是%s的%s，请重新选择人员", w.Person.Name, w.Person.Login, u.Name, post)

@@ -35,7 +35,7 @@ func (c *checker) checkNamedHolders(w Who) {
 // checkSuperior checks who is notified when a stage is late: one unit's post or one person.
 func (c *checker) checkSuperior(w Who) {
 	c.checkPlacedWho(w)
-	if len(w.Units) > 1 || w.Everyone {
+	if len(w.Units) > 1 || w.Everyone || w.Role.IsOffice() {
 		c.addFlaw("seat.named", "超期只报给一个单位的岗位，或者一个人")
 	}
 }

@@ -261,7 +261,11 @@ func (d *Definition) RequiredPost(f Field) procedure.Role {
 			at, within = Unit, flattenLines(l.Each.Do)
 		}
 		if asks := findFirst(within, func(l *Line) bool { return l.Ask != nil && l.Ask.Who.At == at }); asks != nil {
-			return (*asks).Ask.Who.Role
+			role := (*asks).Ask.Who.Role
+			if role.IsOffice() { // a unit without the office can be chosen too
+				return procedure.HeadAt(role.Level())
+			}
+			return role
 		}
 	}
 	return UsualPost(f.Level)

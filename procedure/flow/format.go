@@ -12,7 +12,7 @@ import (
 
 // Definition is one procedure. Fields, lines, clocks and assignees named by answers share one namespace; a text uses one as {name}.
 type Definition struct {
-	Format int `json:"format" doc:"the version of this format: 7. A definition is stored with the lowest that can express it"`
+	Format int `json:"format" doc:"the version of this format: 8. A definition is stored with the lowest that can express it"`
 	// Template is the library template that it was copied from. What the law fixes there cannot be changed.
 	Template string           `json:"template,omitempty"`
 	Name     string           `json:"name" doc:"of the procedure"`
@@ -126,7 +126,7 @@ type Period struct {
 
 // Who is a post, and where to look for it.
 type Who struct {
-	Role procedure.Role `json:"role,omitempty" doc:"a post, or own.LEVEL.TITLE for one of the district's own; absent where an answer has named the holder; with leader, absent: the unit's head"`
+	Role procedure.Role `json:"role,omitempty" doc:"a post, own.LEVEL.TITLE for one of the district's own, or office.LEVEL.NAME for any member of an office; absent where an answer has named the holder; with leader, absent: the unit's head"`
 	At   string         `json:"at" doc:"initiator, district, streets, communities or case.filer (the person; his consent never counts); a field of one unit; what an answer names; or unit within each"`
 	// Units narrow the district to some units. One that is merged later leads to its successor.
 	Units []NamedUnit `json:"units,omitempty"`

@@ -8,7 +8,10 @@ import (
 )
 
 // Format is the latest version of the definition format. The meaning of a version never changes, because running cases replay on it.
-const Format = 7
+const Format = 8
+
+// format8 is the first format in which a role can be an office.
+const format8 = 8
 
 // format7 is the first format with the keys and meanings that needsFormat7 looks for.
 const format7 = 7
@@ -19,6 +22,9 @@ func IsReadableFormat(format int) bool { return format >= 1 && format <= Format 
 // NeededFormat returns the lowest format version that can express d. A definition is stored with that version, so that an older
 // worker runs the definitions that it understands and refuses the rest.
 func (d *Definition) NeededFormat() int {
+	if d.namesOffices() {
+		return format8
+	}
 	if d.needsFormat7() {
 		return format7
 	}
@@ -88,7 +94,7 @@ func (d *Definition) needsMeanings() bool {
 	}
 	exceedsWhole := func(t Test) bool { return t.Share != nil && t.Share.Num > t.Share.Den }
 	return d.hasAnswer(func(a Answer) bool { return a.Means != "" || a.Overrules }) ||
-		d.Confined || d.Appeal != "" || d.ConcernedLevel() == procedure.Street || d.readsFiler() || d.needsFormat7() ||
+		d.Confined || d.Appeal != "" || d.ConcernedLevel() == procedure.Street || d.readsFiler() || d.needsFormat7() || d.namesOffices() ||
 		slices.ContainsFunc(d.Starts, procedure.Role.IsAllStaff) ||
 		slices.ContainsFunc(d.Form, isNewField) ||
 		slices.ContainsFunc(d.Lines(), isNewLine) ||

@@ -37,6 +37,7 @@ func (d *Definition) Warnings(staff Staffing) []Flaw {
 			c.addWarning("clock.unstarted", "没有哪一步让它起算，%s。请在办理步骤里加一步「起算」", describeUnstartedClock(k))
 		}
 	}
+	c.warnAboutEmptyOffices(staff)
 	c.warnAboutNeedlessFields()
 	c.warnAboutComputed()
 	c.warnOfDisclosures()
@@ -117,7 +118,7 @@ func (c *checker) warnAboutRarePost(w Who, staff Staffing) {
 		return
 	}
 	all, lacking := staff(c.d.Seat(w))
-	if lacking > 0 && 2*lacking >= all {
+	if lacking > 0 && 2*lacking >= all && !w.Role.IsOffice() {
 		c.addVacancy(&c.warnings, "seat.rare", "%d 个%s里有 %d 个没有%s，那里的办件到这一步无人可办。请先任职，或者换一个岗位", all, w.Role.Level().Title(), lacking, c.d.postTitle(w.Role))
 	}
 }

@@ -17,6 +17,8 @@ type NamedUnitRow struct {
 	Name  string           `json:"name"`
 	Level procedure.Level  `json:"level"`
 	Roles []procedure.Role `json:"roles"`
+
+	Offices []PostLevel `json:"offices,omitempty" doc:"the offices (科室) that have somebody; a stage can have their roles"`
 }
 
 // usableCustomPosts returns the custom posts that the definitions of a district can use.
@@ -49,7 +51,8 @@ func (s *Service) addDistrictChoices(ctx context.Context, list *DefinitionList) 
 	}
 	for _, level := range []procedure.Level{procedure.Department, procedure.District, procedure.Street, procedure.Community} {
 		for _, u := range roster.Units(level) {
-			list.Units = append(list.Units, NamedUnitRow{u.Code, u.Name, u.Level, held[u.Code]})
+			offices := procedure.Map(roster.Offices(u.Code), func(r procedure.Role) PostLevel { return PostLevel{r, r.Title(), r.Level()} })
+			list.Units = append(list.Units, NamedUnitRow{u.Code, u.Name, u.Level, held[u.Code], offices})
 		}
 	}
 	return nil

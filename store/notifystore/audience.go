@@ -38,7 +38,7 @@ func (p namedPerson) holdsPostFor(m notify.Message) bool {
 	}
 	role := cmp.Or(m.To.Role, m.FiledAs)
 	return slices.ContainsFunc(p.posts, func(post record.Post) bool {
-		return post.Unit == m.To.Unit && (post.Role == role || role == "" && (m.Task == "" || !post.Role.IsReadOnly()))
+		return post.Unit == m.To.Unit && (post.Carries(role) || role == "" && (m.Task == "" || !post.Role.IsReadOnly()))
 	})
 }
 
@@ -93,9 +93,14 @@ func (a *audience) readHolders(tx *gorm.DB, messages []notify.Message) error {
 			continue
 		}
 		key := [2]string{m.To.Unit, string(cmp.Or(m.To.Role, m.FiledAs))}
-		if !seen[key] {
-			seen[key] = true
+		if seen[key] {
+			continue
+		}
+		seen[key] = true
+		if !procedure.Role(key[1]).IsOffice() {
 			posts = append(posts, []any{key[0], key[1]})
+		} else if err := a.readMembers(tx, key); err != nil {
+			return err
 		}
 	}
 	if len(posts) > 0 {
@@ -121,11 +126,26 @@ func (a *audience) readHolders(tx *gorm.DB, messages []notify.Message) error {
 	return db.Each(tx, func(rows *sql.Rows) error {
 		var p notify.Person
 		var post record.Post
-		err := rows.Scan(&p.User, &p.Name, &post.Unit, &post.Role)
+		err := rows.Scan(&p.User, &p.Name, &post.Unit, &post.Role, &post.Office)
 		a.named[p.User] = namedPerson{p, append(a.named[p.User].posts, post)}
 		return err
-	}, `SELECT users.id, users.name, posts.unit, posts.role FROM users JOIN posts ON posts.user_id = users.id
+	}, `SELECT users.id, users.name, posts.unit, posts.role, posts.office FROM users JOIN posts ON posts.user_id = users.id
 		WHERE NOT users.disabled AND users.id IN ? AND posts.from_day <= ? AND (posts.to_day = '' OR posts.to_day >= ?)`, []any{users, a.day, a.day})
+}
+
+// readMembers adds to a.posts the members of an office, which is given by its unit and role.
+func (a *audience) readMembers(tx *gorm.DB, office [2]string) error {
+	return db.Each(tx, func(rows *sql.Rows) error {
+		var p notify.Person
+		var post record.Post
+		err := rows.Scan(&p.User, &p.Name, &post.Role, &post.Office)
+		if post.Carries(procedure.Role(office[1])) {
+			a.posts[office] = record.AppendOnce(a.posts[office], p)
+		}
+		return err
+	}, `SELECT users.id, users.name, posts.role, posts.office FROM posts JOIN users ON users.id = posts.user_id
+		WHERE NOT users.disabled AND posts.unit = ? AND posts.from_day <= ? AND (posts.to_day = '' OR posts.to_day >= ?)
+		ORDER BY users.id`, []any{office[0], a.day, a.day})
 }
 
 // readDeputies fills a.deputy with those who act on a.day for the users that readHolders has found.

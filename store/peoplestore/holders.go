@@ -27,6 +27,9 @@ func (r *Reader) Holders(ctx context.Context, q record.HolderQuery) ([]procedure
 		return nil, err
 	}
 	units = dedupeMergedUnits(units)
+	if q.Seat.Role.IsOffice() {
+		return r.officeHolders(ctx, q, units)
+	}
 	var named postRow
 	err = r.db.Read(ctx).Select("role_name, custom").Where("role = ?", string(q.Seat.Role)).Order("id").Limit(1).Find(&named).Error
 	if err != nil {

@@ -60,13 +60,13 @@ func (r *Reader) UnmannedTasks(ctx context.Context, day string) ([]ops.UnmannedT
 	tasks, err := db.Gather(r.db.Read(ctx), "unmanned tasks", scan, `WITH held AS (
 			SELECT DISTINCT holder_unit AS u, holder_role AS r, holder_user AS p FROM tasks WHERE open = TRUE AND state = 'open'
 		), valid AS (
-			SELECT posts.unit, posts.role, posts.user_id, users.disabled FROM posts
+			SELECT posts.unit, posts.role, posts.office, posts.user_id, users.disabled FROM posts
 			JOIN users ON users.id = posts.user_id WHERE posts.from_day <= ? AND (posts.to_day = '' OR posts.to_day >= ?)
-			UNION ALL SELECT unit, 'service', 'service:' || code, FALSE FROM service_accounts WHERE NOT disabled AND scopes LIKE '%tasks:answer%'
+			UNION ALL SELECT unit, 'service', '', 'service:' || code, FALSE FROM service_accounts WHERE NOT disabled AND scopes LIKE '%tasks:answer%'
 		), vacant AS (
 			SELECT u, r, p, coalesce((SELECT min(valid.user_id) FROM valid
 				WHERE valid.unit = held.u AND valid.role = held.r AND valid.disabled), '') AS disabled
-			FROM held WHERE p = '' AND NOT EXISTS (SELECT 1 FROM valid WHERE valid.unit = held.u AND valid.role = held.r AND NOT valid.disabled)
+			FROM held WHERE p = '' AND NOT EXISTS (SELECT 1 FROM valid AS posts WHERE posts.unit = held.u AND `+carries("held.r")+` AND NOT posts.disabled)
 			UNION ALL SELECT u, r, p, coalesce((SELECT users.id FROM users WHERE users.id = held.p AND users.disabled), '')
 			FROM held WHERE p <> '' AND NOT EXISTS (SELECT 1 FROM valid AS posts WHERE posts.user_id = held.p AND NOT posts.disabled
 				AND (posts.role = 'service' OR `+Confers("held.u", "held.r", "held.p")+`))

@@ -88,6 +88,9 @@ func (w *World) WhoMayAnswer(h procedure.Holder) (out []*Actor) {
 
 func (w *World) holdsInPerson(a *Actor, h procedure.Holder) bool {
 	h.Unit = w.Successor(h.Unit)
+	if h.Role.IsOffice() {
+		return a.Unit == h.Unit && a.carries(h.Role)
+	}
 	return h.IsHeldBy(procedure.Actor{User: a.User, Unit: a.Unit, Role: a.Role})
 }
 

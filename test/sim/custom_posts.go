@@ -22,7 +22,8 @@ func (w *World) definePost(title string, duties ...procedure.Role) *record.Custo
 func (c *Case) appointToCustomPost() {
 	w := c.W
 	tasks := slices.DeleteFunc(c.OpenTasks(), func(t cases.TaskView) bool {
-		return t.Holder.User != "" || t.Holder.Unit == DistrictCode || t.Holder.Role.Own() || slices.Contains(procedure.SeparatedRoles(), t.Holder.Role)
+		return t.Holder.User != "" || t.Holder.Unit == DistrictCode || t.Holder.Role.Own() || t.Holder.Role.IsOffice() ||
+			slices.Contains(procedure.SeparatedRoles(), t.Holder.Role)
 	})
 	if len(tasks) == 0 || !w.Quiet() {
 		return

@@ -44,6 +44,7 @@ type Actor struct {
 	Unit       string
 	Role       procedure.Role
 	PostID     string
+	Office     string
 	Custom     *record.CustomPost // that carries Role; nil: the post is built in
 }
 
@@ -196,7 +197,7 @@ func (w *World) NewActor(user, name, unit string, role procedure.Role) *Actor {
 // Holders are the people in a post of a unit. An empty unit or role matches every one. The posts of a merged unit are its successor's.
 func (w *World) Holders(unit string, role procedure.Role) []*Actor {
 	unit = w.Successor(unit)
-	return slices.DeleteFunc(slices.Clone(w.Actors), func(a *Actor) bool { return unit != "" && a.Unit != unit || role != "" && a.Role != role })
+	return slices.DeleteFunc(slices.Clone(w.Actors), func(a *Actor) bool { return unit != "" && a.Unit != unit || role != "" && !a.carries(role) })
 }
 
 // Actor is somebody in a post of a unit. A vacant post is filled first.
@@ -209,6 +210,9 @@ func (w *World) Actor(unit string, role procedure.Role) *Actor {
 
 // Appoint gives a post to a new person.
 func (w *World) Appoint(unit string, role procedure.Role) *Actor {
+	if role.IsOffice() {
+		return w.appointToOffice(unit, role)
+	}
 	a := w.GivePost(w.NewPerson(unit, role))
 	w.Actors = append(w.Actors, a)
 	return a

@@ -44,7 +44,7 @@ func (w *World) Publish(v definitions.DefinitionView) bool {
 		roles = append(roles, procedure.StreetOffice)
 	}
 	for _, l := range d.Lines() {
-		if l.Ask != nil && l.Ask.Who.Role != "" {
+		if l.Ask != nil && l.Ask.Who.Role != "" && !l.Ask.Who.Role.IsOffice() {
 			roles = append(roles, l.Ask.Who.Role)
 		}
 	}

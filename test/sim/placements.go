@@ -22,7 +22,23 @@ func (w *World) Place(a *Actor, p record.Placement) *Response {
 	if i < 0 {
 		w.Fatalf("sim.account", "", "%s does not hold his post: %v", a.User, err)
 	}
-	return w.Admin.Do(http.MethodPut, "/posts/"+posts[i].ID+"/placement", p)
+	r := w.Admin.Do(http.MethodPut, "/posts/"+posts[i].ID+"/placement", p)
+	if r.OK() {
+		a.Office = p.Office
+	}
+	return r
+}
+
+// appointToOffice adds a new person to an office of a street.
+func (w *World) appointToOffice(street string, office procedure.Role) *Actor {
+	a := w.Appoint(street, procedure.StreetParty)
+	w.Place(a, record.Placement{Office: office.Title()}).Must()
+	return a
+}
+
+// carries reports whether the actor has a role, or works in the office for which it stands.
+func (a *Actor) carries(role procedure.Role) bool {
+	return a.Role == role || role.IsOffice() && a.Office == role.Title()
 }
 
 // DrawPlacements gives some of the staff of each street and its communities a random office and superior. The product may

@@ -56,7 +56,7 @@ func (w *World) schemerAsDeputyOf(of *Actor) *Actor {
 // isGivenAlone reports whether an administrator can appoint to a post without an officer who checks him.
 func isGivenAlone(unit string, role procedure.Role) bool {
 	others := append(procedure.SeparatedRoles(), procedure.Supervision, procedure.Service, procedure.Resident, procedure.Member, "")
-	return unit != DistrictCode && !slices.Contains(others, role)
+	return unit != DistrictCode && !slices.Contains(others, role) && !role.IsOffice()
 }
 
 // schemerIn returns the self-interested person in a post, which he is given beside another holder if he lacks it. Sometimes a

@@ -14,7 +14,7 @@ import (
 func (c *Case) answerInSecondPost(task cases.TaskView) bool {
 	w, h := c.W, task.Holder
 	other := map[procedure.Level]procedure.Level{procedure.Street: procedure.Community, procedure.Community: procedure.Street}[h.Role.Level()]
-	if other == "" || h.User != "" || h.Unit == DistrictCode {
+	if other == "" || h.User != "" || h.Unit == DistrictCode || h.Role.IsOffice() {
 		return false
 	}
 	authors := []string{c.Case.Initiator}

@@ -116,6 +116,9 @@ func (c Case) moveTask(t *task, to procedure.Holder, cmd procedure.Command, recu
 	t.holder = to
 	p := procedure.Moved{Task: t.id, How: cmd.Action, Holder: to, Seat: t.postIfNotHolder(), Recused: recused, Deadline: c.startHolderDeadline(c.ctx, t)}
 	p.Late = late && p.Deadline != nil
+	if cmd.Action == procedure.ActReseat {
+		p.EmptyOffice = cmd.Seats[0].EmptyOffice()
+	}
 	c.emit(c.ctx, procedure.TaskMoved, cmd.Actor, cmd.ID, p)
 }
 

@@ -203,7 +203,7 @@ func (w *writer) reseat(t record.Task, s procedure.Assignment) {
 	case s.Recused != nil && s.Recused.To != nil:
 		moved = procedure.Moved{Task: t.ID, How: procedure.ActReseat, Holder: *s.Recused.To, Recused: s.Recused}
 	case s.Restored != nil:
-		moved = procedure.Moved{Task: t.ID, How: procedure.ActReseat, Holder: *s.Restored}
+		moved = procedure.Moved{Task: t.ID, How: procedure.ActReseat, Holder: *s.Restored, EmptyOffice: s.EmptyOffice()}
 	case s.Vacant || s.Recused != nil:
 		w.emit(procedure.TaskUnmanned, procedure.SystemEngine, procedure.Unmanned(t.ID, t.Holder, s.Recused))
 		return

@@ -76,7 +76,7 @@ func awaitedStages(p procedure.Procedure, catalog []procedure.Procedure) []proce
 // delays are escalated. reason is recorded as what each post is needed for; if it is empty, the stage's title or the duty is recorded.
 func (r *Roster) collectDemands(list *demands, p procedure.Procedure, catalog []procedure.Procedure, reason string) {
 	add := func(role procedure.Role, stage string, in []record.Unit) {
-		list.add(role, cmp.Or(reason, stage), in)
+		r.addDemand(list, role, cmp.Or(reason, stage), in)
 	}
 	if p.Street != "" {
 		r = r.Within(p)
@@ -138,9 +138,9 @@ func (r *Roster) FilingWarnings(p procedure.Procedure, catalog []procedure.Proce
 		})
 		switch {
 		case s.Seat.Where == procedure.AtDistrict || s.Seat.Where == procedure.AtNamed || s.Seat.Where == procedure.AtTarget && s.Seat.Role.Level() == procedure.Department:
-			list.add(s.Seat.Role, s.Title, r.unitsForSeat(p, s.Seat))
+			r.addDemand(&list, s.Seat.Role, s.Title, r.unitsForSeat(p, s.Seat))
 		case len(in) > 0:
-			list.add(s.Seat.Role, s.Title, in)
+			r.addDemand(&list, s.Seat.Role, s.Title, in)
 		}
 	}
 	var found procedure.Findings

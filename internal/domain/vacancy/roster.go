@@ -18,6 +18,8 @@ type Roster struct {
 	held  map[seat]bool // today, by an enabled account
 	had   map[seat]bool // at any time
 	posts []record.Post // held today in the district
+
+	offices map[string][]procedure.Role // by unit
 }
 
 type seat struct {
@@ -39,12 +41,19 @@ func Load(ctx context.Context, from Posts, units map[string]record.Unit, distric
 		return nil, err
 	}
 	ever, err := from.Officers(ctx, "", roles...)
-	return New(units, district, held, ever), err
+	if err != nil {
+		return nil, err
+	}
+	members, err := from.Officers(ctx, day, procedure.Member) // they get tasks only through their offices
+	r := New(units, district, held, ever)
+	r.addOffices(members)
+	return r, err
 }
 
 // New returns the roster of a district. held are the posts in force; ever also includes past and future ones.
 func New(units map[string]record.Unit, district string, held, ever []record.Post) *Roster {
-	r := &Roster{all: units, held: map[seat]bool{}, had: map[seat]bool{}}
+	r := &Roster{all: units, held: map[seat]bool{}, had: map[seat]bool{}, offices: map[string][]procedure.Role{}}
+	r.addOffices(held)
 	for _, u := range units {
 		if !u.Disabled && (u.Code == district || u.District == district) {
 			r.units = append(r.units, u)
@@ -75,8 +84,11 @@ func (r *Roster) Within(p procedure.Procedure) *Roster {
 	return &narrowed
 }
 
-// Held reports whether somebody holds a role anywhere in the district.
+// Held reports whether somebody holds a role anywhere in the district. For an office, a head who stands in is enough.
 func (r *Roster) Held(role procedure.Role) bool {
+	if role.IsOffice() && r.Held(procedure.HeadAt(role.Level())) {
+		return true
+	}
 	return slices.ContainsFunc(r.units, func(u record.Unit) bool { return r.held[seat{u.Code, role}] })
 }
 

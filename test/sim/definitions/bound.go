@@ -48,7 +48,12 @@ func boundTemplatesModel() sim.Model {
 	}
 	file := func(w *sim.World) {
 		if len(w.Library().Kinds) == 0 {
-			publishBound(w, pickTemplate(w, true))
+			template := pickTemplate(w, true)
+			kind := publishBound(w, template)
+			isBenefit := template == "allowance" || template == "subsistence"
+			if isBenefit && w.Tape == nil && w.Chance(50) {
+				drawOffices(w, kind)
+			}
 		}
 		if sim.AsksLeaders(w.Library().Newest(w.Library().Kinds[0])) {
 			w.DrawPlacements()

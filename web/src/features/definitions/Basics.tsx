@@ -5,6 +5,7 @@ import { idOf, useEditor } from "./context";
 import { Add, CheckField, FormRow, MultiSelectField, Part, SelectField, TextField, Tool } from "./controls";
 import { openedToResidents } from "./create";
 import { fieldOptions } from "./labels";
+import { OfficesInput } from "./OfficesInput";
 import { replaced, without } from "./order";
 import { allStaff } from "./people";
 import { ReportingBasics } from "./Reporting";
@@ -92,6 +93,7 @@ export function Basics() {
           </FormRow>
         )}
         <StreetInput />
+        <OfficesInput />
         <FormRow lead="谁能看" hint="不勾的，发起和办理的单位里的同事、上级单位也能看到办件。">
           <CheckField
             label="只有发起人本人、办理和抄送到的人，以及督查、审计、运行监控"

@@ -22,6 +22,7 @@ export function Starters({ value: s, onChange }: Editing<Stage>) {
         <Part key={i}>
           <WhoInput
             label="也可以发起"
+            withOffices
             value={who}
             onChange={(next) => onChange({ ...s, also: replaced(also, i, next) })}
           />

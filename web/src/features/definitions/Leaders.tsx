@@ -2,6 +2,7 @@ import { Select } from "antd";
 import { type Choice, choice, usePeople } from "../../components/usePeople";
 import { useEditor } from "./context";
 import { Add, FormRow, MultiSelectField, Part, Tool } from "./controls";
+import { officeOf } from "./offices";
 import { replaced, without } from "./order";
 import { filingPosts } from "./people";
 import type { Editing, Who } from "./types";
@@ -15,7 +16,7 @@ export function Leaders({ value: who, onChange }: Editing<Who>) {
   const options = filingPosts(d, posts);
   const isPost =
     who.role && !who.person && !who.everyone && ["initiator", "communities", "streets", "district"].includes(who.at);
-  if (leaders.length === 0 && (!isPost || options.length < 2)) {
+  if (leaders.length === 0 && (!isPost || officeOf(who.role) || options.length < 2)) {
     return null;
   }
   const put = (next: Leader[]) => onChange({ ...who, leaders: next.length > 0 ? next : undefined });

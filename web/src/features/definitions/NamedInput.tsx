@@ -22,7 +22,8 @@ export function NamedUnitsInput({ value, onChange, label }: Props) {
     // A template's placeholder gives way to the unit that is chosen for it.
     const keys = chosenKeys.filter((key) => !key.startsWith("??"));
     const named = keys.flatMap((key) => [...foreign, ...units].find((u) => keyOf(u) === key) ?? []);
-    const held = units.find((u) => u.code === keys[0])?.roles ?? [];
+    const first = units.find((u) => u.code === keys[0]);
+    const held = [...(first?.roles ?? []), ...(first?.offices ?? []).map((o) => o.role)];
     const other = posts.find((p) => held.includes(p.role))?.role;
     const role = keys.length === 1 && other && !held.includes(value.role ?? "") ? other : value.role;
     onChange({ ...value, role, units: named.length > 0 ? named.map(({ code, name }) => ({ code, name })) : [noUnit] });

@@ -6,6 +6,7 @@ import { CheckField, FormRow, More, MultiSelectField, SelectField, TextField } f
 import { withSignMode, workdays } from "./create";
 import { Leaders } from "./Leaders";
 import { clockOptions, fieldOptions, lineOptions, optionsOf } from "./labels";
+import { officeOf } from "./offices";
 import { type Placed, reachOf } from "./order";
 import { BasisInput, Periods } from "./Periods";
 import { standIn } from "./people";
@@ -110,6 +111,7 @@ export function StageForm({ value: s, onChange, at }: Editing<Stage> & { at: Pla
           {(s.who.everyone ||
             (!s.who.person &&
               !s.who.leader &&
+              !officeOf(s.who.role) &&
               ["initiator", "communities", "streets", "district"].includes(s.who.at))) && (
             <CheckField
               label="岗位上的每个人各办一份"

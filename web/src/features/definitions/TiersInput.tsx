@@ -6,6 +6,7 @@ import { Add, FormRow, Part, SelectField, Tool } from "./controls";
 import { addPayment } from "./create";
 import { fieldOptions, optionsOf } from "./labels";
 import { answersOf } from "./meaning";
+import { officeOf } from "./offices";
 import { type Placed, placeOf, replaced } from "./order";
 import { leaderTitles } from "./people";
 import { gapAfter } from "./picture";
@@ -23,7 +24,7 @@ export function TiersInput({ at }: { at: Placed }) {
   const [refused, setRefused] = useState<{ index: number; limit?: number }>();
   const tiers = tiersOf(d, at);
   const nameOf = (who: Who) =>
-    who.leader ? leaderTitles[who.leader].replace("发起人的", "") : posts.find((p) => p.role === who.role)?.name;
+    who.leader ? leaderTitles[who.leader].replace("发起人的", "") : (officeOf(who.role) ?? posts.find((p) => p.role === who.role))?.name;
   const add = () => {
     setHasAdded(true);
     edit((old) => (tiers ? addTier(old, tiers, nameOf(d.above)) : splitIntoTiers(old, at, nameOf(d.above))));

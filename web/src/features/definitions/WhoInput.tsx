@@ -1,7 +1,9 @@
+import { useDefinitions } from "./api";
 import { useEditor } from "./context";
 import { SelectField } from "./controls";
 import { namedOptions, optionsOf } from "./labels";
 import { NamedPersonInput, NamedUnitsInput, noUnit } from "./NamedInput";
+import { officeOf, officeOptions } from "./offices";
 import { fieldOf, type Placed } from "./order";
 import { allStaff, filer, leaderTitles } from "./people";
 import type { Editing, Option, Post, Who } from "./types";
@@ -24,14 +26,17 @@ const usual: Record<string, string> = {
   department: "department.clerk",
 };
 
+type Props = Editing<Who> & { label: string; at?: Placed; withOffices?: boolean };
+
 /** A post and where to look for it. The posts of the place's level are offered, so that somebody is there. Outside of a line only the places that need no case can be chosen. */
-export function WhoInput({ value, onChange, label, at }: Editing<Who> & { label: string; at?: Placed }) {
+export function WhoInput({ value, onChange, label, at, withOffices = Boolean(at) }: Props) {
+  const units = useDefinitions().data?.units ?? [];
   const { d, posts } = useEditor();
   const each = fieldOf(d, at?.within.find((p) => p.line.each)?.line.each?.of);
   const named = at ? namedOptions(d) : [];
   const fields = at ? d.form.filter((f) => f.type === "unit") : [];
   const isNamed = (where: string) => where === filer || named.some((o) => o.value === where);
-  const levelOf = (role?: string) => [...posts, ...allStaff].find((p) => p.role === role)?.level ?? "";
+  const levelOf = (role?: string) => (officeOf(role) ?? [...posts, ...allStaff].find((p) => p.role === role))?.level ?? "";
   const levels: Record<string, string | undefined> = {
     initiator: levelOf(d.starts[0]),
     communities: "community",
@@ -47,6 +52,7 @@ export function WhoInput({ value, onChange, label, at }: Editing<Who> & { label:
   const isStage = at?.line.ask && !at.line.ask.anytime;
   const level = levelAt(value.at);
   const offered = postOptions(posts.filter((p) => !level || p.level === level || p.role === value.role));
+  const offices = withOffices || officeOf(value.role) ? officeOptions(d, units, value, level) : [];
   const goTo = (where: string) => {
     const chosen = leaders.find((o) => o.value === where);
     if (chosen) {
@@ -86,10 +92,14 @@ export function WhoInput({ value, onChange, label, at }: Editing<Who> & { label:
           <SelectField
             label={`${label}：岗位`}
             value={value.role}
-            options={leader ? [{ value: "", label: "单位负责人" }, ...offered] : offered}
+            options={leader ? [{ value: "", label: "单位负责人" }, ...offered] : [...offered, ...offices]}
             onChange={(role) => {
               if (leader) {
                 onChange({ ...value, role: role || undefined });
+                return;
+              }
+              if (officeOf(role)) {
+                onChange({ role, at: value.at, units: value.units });
                 return;
               }
               const stays = levelAt(value.at) === levelOf(role) || levelOf(role) === levelOf(value.role);

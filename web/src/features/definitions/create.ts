@@ -4,6 +4,7 @@ import { resume } from "./change";
 import { placeDocument } from "./issue";
 import { conditionOptions, fieldTypes } from "./labels";
 import { newElection, newVote } from "./linked";
+import { officeOf } from "./offices";
 import { fieldOf, insertLine, type Placed, placeOf, placesOf, putLine, reachOf, type Spot } from "./order";
 import { filer } from "./people";
 import { recode, withTarget } from "./references";
@@ -149,7 +150,7 @@ export function withSignMode(d: Definition, name: string, sign: Stage["sign"]): 
 export function addPayment(d: Definition, spot: Spot, posts: Post[]): Definition {
   const above = placesOf(d).find((p) => p.parent === spot.parent && p.lane === spot.lane && p.index === spot.index - 1);
   const { who = d.above, supplement } = above?.line.ask ?? {};
-  const level = posts.find((p) => p.role === (who.role ?? d.above.role))?.level;
+  const level = (officeOf(who.role) ?? posts.find((p) => p.role === (who.role ?? d.above.role)))?.level;
   const cashier = posts.find((p) => p.level === level && p.name.includes("出纳"));
   const ask: Stage = {
     title: cashier ? "出纳付款" : "付款",

@@ -1,4 +1,5 @@
 // The filer as a person (procedure/flow/filer.go), and who can be one.
+import { officeOf } from "./offices";
 import type { Definition, Option, Post, Who } from "./types";
 
 /** Names the person who filed a case: in a text, in a condition and as the holder of a stage. */
@@ -29,6 +30,9 @@ const heads = ["street.head", "department.head", "community.director"];
 
 /** Says who stands in at a stage where the filer has no such leader, or would approve his own request. Empty for other stages. */
 export function standIn(d: Definition, who: Who, posts: Post[]): string {
+  if (officeOf(who.role)) {
+    return "科室里谁都可以办，发起人本人除外。科室没有人的，由单位负责人办理。";
+  }
   const post = posts.find((p) => p.role === who.role);
   const own = "的申请，由本单位的书记办理，没有书记的交上一级。";
   if (!who.leader) {

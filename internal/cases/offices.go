@@ -1,0 +1,68 @@
+package cases
+
+import (
+	"context"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// The head of a unit acts for an office (科室) as long as it has nobody.
+
+// findOfficeMove returns the head for a task whose office has lost its last member, and the office for a task that is with the head
+// or his substitute although a member can act. Otherwise it returns nil. A task that was handed on stays where it is.
+func (m Loaded) findOfficeMove(ctx context.Context, seating procedure.Seating, t record.Task) (*procedure.Holder, error) {
+	if !isDecidingTask(t) || !t.Holder.IsSame(t.Post()) {
+		return nil, nil
+	}
+	if t.Holder.Role.IsOffice() {
+		vacant, _, err := seating.Check(ctx, t.Holder, t.Holder.Unit)
+		if err != nil || !vacant {
+			return nil, err
+		}
+		return new(t.Holder.HeadOfUnit()), nil
+	}
+	asked := t.Holder
+	if t.Recused != nil {
+		asked = t.Recused.From
+	}
+	stage, _ := m.proc.Stage(t.Stage)
+	hasBegun := t.State != record.TaskOpen || stage.Amends != nil // the head has added a signer, or has opened the stage himself
+	if hasBegun || !asked.Role.StandsInFor(stage.Seat.Role) {
+		return nil, nil
+	}
+	office := asked.InRole(stage.Seat.Role)
+	vacant, why, err := seating.Check(ctx, office, office.Unit)
+	if err != nil || vacant || why != "" {
+		return nil, err
+	}
+	return &office, nil
+}
+
+// findStandIns returns, by stage, the head as whom the user may open an amendment that belongs to an empty office.
+func (s *Service) findStandIns(ctx context.Context, m Loaded) (map[string]procedure.Actor, error) {
+	standIns := map[string]procedure.Actor{}
+	for _, stage := range m.proc.Amendments() {
+		for _, level := range procedure.OwnLevels() {
+			head := procedure.HeadAt(level)
+			seat := stage.DeciderFor(m.amendState.figures, head)
+			if !head.StandsInFor(seat.Role) {
+				continue
+			}
+			for _, unit := range m.amendState.decidingUnits(seat) {
+				by, isHead := m.who.ActorFor(procedure.Holder{Unit: unit, Role: head}, m.Case.Kind)
+				if !isHead {
+					continue
+				}
+				members, err := s.Incumbents(ctx, procedure.Holder{Unit: unit, Role: seat.Role}, s.Clock.Today())
+				if err != nil {
+					return nil, err
+				}
+				if len(members) == 0 {
+					standIns[stage.Name] = by
+				}
+			}
+		}
+	}
+	return standIns, nil
+}

@@ -1,0 +1,55 @@
+package flow
+
+import (
+	"slices"
+
+	"gongzhi/procedure"
+)
+
+// maxOfficeName is the length of the longest office that an appointment can name.
+const maxOfficeName = 80
+
+// namesOffices reports whether a stage or a copy goes to an office (科室).
+func (d *Definition) namesOffices() bool {
+	return slices.ContainsFunc(d.allWhos(), func(w locatedWho) bool { return w.Role.IsOffice() })
+}
+
+// checkOffice checks a Who whose role is an office, apart from its level.
+func (c *checker) checkOffice(w Who) {
+	name := w.Role.Title()
+	c.checkLength(name, "科室的名称", maxOfficeName)
+	switch usual := procedure.OfficeRole(w.Role.Level(), name); {
+	case usual != w.Role:
+		c.addFlaw("seat.office", "科室「%s」请写作「%s」", name, usual.Title())
+	case w.Everyone || w.Person != nil || len(w.Leaders) > 0:
+		c.addFlaw("seat.office", "交给%s的，由科室里任何一个人办理，不能再指定人员、分工或者每人各办一份", name)
+	case procedure.Where(w.At) == procedure.AtDistrict && len(w.Units) == 0:
+		c.addFlaw("seat.office", "请指定是哪个单位的%s", name)
+	}
+}
+
+// mayHaveFiler reports whether role is that of an office in which the filer of a case can work.
+func (d *Definition) mayHaveFiler(role procedure.Role) bool {
+	return role.IsOffice() && slices.ContainsFunc(d.Starts, func(r procedure.Role) bool { return r.Level() == role.Level() })
+}
+
+// warnAboutEmptyOffices warns once of each office that has nobody in some of the units where it is looked up.
+func (c *checker) warnAboutEmptyOffices(staff Staffing) {
+	seen := map[procedure.Seat]bool{}
+	for _, w := range c.d.allWhos() {
+		seat := c.d.Seat(w.Who)
+		if !seat.Role.IsOffice() || seen[seat] {
+			continue
+		}
+		seen[seat] = true
+		c.at = w.at
+		office, level := seat.Role.Title(), seat.Role.Level()
+		head := procedure.HeadAt(level).Title()
+		switch all, empty := staff(seat); {
+		case empty == all:
+			c.addWarning("seat.office", "%s现在没有人，由%s办理。请核对人员表里科室的名称", office, head)
+		case empty > 0:
+			c.addWarning("seat.office", "%d 个%s里有 %d 个没有%s的人，那里由%s办理", all, level.Title(), empty, office, head)
+		}
+	}
+}

@@ -1,0 +1,103 @@
+package definitions
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/notify"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
+	"gongzhi/rules/identity"
+	"gongzhi/test/sim"
+)
+
+func TestATaskFollowsTheMembersOfItsOffice(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		kind, community := publishBound(w, "allowance"), w.Communities[0].Code
+		street, civil := w.StreetOf(community), record.Placement{Office: "民政科"}
+		head, director := sim.AppointOnly(w, street, procedure.StreetHead), sim.AppointOnly(w, community, procedure.CommunityDirector)
+		clerk, colleague := appointMember(w, street), w.Appoint(street, procedure.StreetOffice)
+		w.Place(clerk, civil).Must()
+		require.Contains(t, string(w.Admin.Get("/definitions").Body), string(civilOffice), "the editor offers it")
+		giveToOffice(w, kind)
+		c := sim.MustFile(director, kind, sim.Object{"elder": "丁一", "community": community, "phone": "13900000000", "account": "示例银行 1",
+			"card": identity.NewCard("990101", w.Today().AddMonths(-84*12), 1), "papers": []string{director.Attach()}})
+		sim.SendAnswer(c, "verify", procedure.Submit, sim.Reply{}).Must()
+		passDisplay(w)
+		task := sim.OpenTask(c, "examine").ID
+		requireOnlyWith := func(holder *sim.Actor) {
+			t.Helper()
+			w.Observe()
+			require.NotEmpty(t, sim.MessagesOf(holder, notify.Opened))
+			for _, a := range []*sim.Actor{clerk, colleague, head} {
+				require.Equal(t, a == holder, len(sim.DeskTasksOf(a, c.Number)) == 1, a.Role)
+				require.Equal(t, a == holder, strings.Contains(string(a.Get("/cases/"+c.Number).Body), "示例银行 1"), a.Role)
+				require.True(t, a == holder || !sim.Say(a, task, procedure.Agree).OK(), a.Role)
+			}
+		}
+		requireOnlyWith(clerk)
+		sim.RequireWords(t, c.Sentence.Text, "民政科")
+		require.Contains(t, offeredChanges(clerk, c), "登记去世或迁出")
+		require.True(t, beginChange(c, head, "gone").Says("amend.not_decider"))
+		unmanned, err := w.Program.Store.UnmannedTasks(t.Context(), w.Today().String())
+		require.NoError(t, err)
+		require.Empty(t, unmanned)
+
+		w.Place(clerk, record.Placement{}).Must()
+		requireOnlyWith(head)
+		require.False(t, sees(clerk, c))
+		require.Contains(t, offeredChanges(head, c), "登记去世或迁出")
+		w.LoseEngine()
+		w.Place(colleague, civil).Must()
+		requireOnlyWith(colleague)
+
+		w.Place(clerk, civil).Must()
+		require.Len(t, sim.DeskTasksOf(clerk, c.Number), 1, "he has joined while the task is open")
+		w.Advance(w.Now().AddDate(0, 1, 0))
+		require.NotEmpty(t, sim.MessagesOf(clerk, notify.Red))
+		require.NotEmpty(t, sim.MessagesOf(head, notify.Escalated))
+		deputy, today := w.Appoint(street, procedure.StreetParty), w.Today().String()
+		clerk.Post("/delegations", sim.Object{"to": deputy.User, "begin": today, "end": today}).Must()
+		sim.Say(deputy, task, procedure.Agree).Must()
+		require.Empty(t, sim.DeskTasksOf(colleague, c.Number))
+	})
+}
+
+func TestAHeadWhoStandsInForAnOfficeDoesNotApproveHisOwnAmount(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		kind := publishBound(w, "subsistence")
+		head := sim.AppointOnly(w, w.StreetOf(w.Communities[0].Code), procedure.StreetHead)
+		giveToOffice(w, kind)
+		c, _ := displaySubsistence(w, kind, 1)
+		passDisplay(w)
+		require.False(t, sim.Say(head, sim.OpenTask(c, "confirm").ID, procedure.Agree).OK())
+		sim.AgreeAt(c, "confirm")
+		beginChange(c, head, "died").Must()
+		w.LoseEngine()
+		sim.SendAnswer(c, "died", "died", sim.Reply{By: head, Opinion: "已去世"}).Must()
+		require.Equal(t, procedure.Completed, c.Case.State)
+	})
+}
+
+func TestAMemberOfAnOfficeIsRecusedFromHisOwnRequest(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		kind, street := publishBound(w, "simple"), w.Streets[0].Code
+		sim.AppointOnly(w, street, procedure.StreetHead)
+		filer := w.Appoint(street, civilOffice)
+		d := flow.Template("simple")
+		d.Starts, d.Title = []procedure.Role{procedure.StreetStaff}, "申请"
+		d.Form = []flow.Field{{Name: "matter", Title: "事由", Type: procedure.FieldText}}
+		d.Above = flow.Who{Role: procedure.GovernmentOffice, At: "district"}
+		d.Stage("review").Who.Role = civilOffice
+		require.True(t, w.Publish(DraftDefinition(w, kind, d)))
+		c := sim.MustFile(filer, kind, sim.Object{"matter": "用章"})
+		task := sim.OpenTask(c, "review")
+		require.Equal(t, procedure.StreetHead, task.Holder.Role)
+		colleague := w.Appoint(street, civilOffice)
+		require.True(t, sim.Say(filer, task.ID, procedure.Agree).Says("task.recused"))
+		sim.Say(colleague, task.ID, procedure.Agree).Must()
+	})
+}

@@ -49,6 +49,7 @@ func (s *Service) placePost(ctx context.Context, in *rest.IDBody[record.Placemen
 		p.Waits = true
 		return rest.Answer(p), s.proposePlacement(ctx, p)
 	}
+	defer s.Cases.StaffChanged(ctx)
 	return rest.Answer(p), s.People.ApplyStaffing(ctx, change)
 }
 

@@ -96,7 +96,8 @@ func (l *Ledger) read(e procedure.Event) {
 		l.turn(e, Payload[procedure.Tasked](e).Task, "answered", "open")
 	case procedure.TaskMoved:
 		p := Payload[procedure.Moved](e)
-		if t := l.Tasks[p.Task]; t == nil || !t.Live() || !t.Holder.IsHeldBy(e.Actor) {
+		isReseated := p.How == procedure.ActReseat && e.Actor.IsSystem()
+		if t := l.Tasks[p.Task]; t == nil || !t.Live() || !t.Holder.IsHeldBy(e.Actor) && !isReseated {
 			l.fault(e, "moved by somebody incompetent, or when it was over")
 		} else {
 			t.Holder, t.lent = p.Holder, p.How == procedure.ActDelegate

@@ -11,6 +11,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
 	"gongzhi/rules/identity"
+	"gongzhi/server/definitions"
 	"gongzhi/test/sim"
 )
 
@@ -49,6 +50,7 @@ func TestATaskFollowsTheMembersOfItsOffice(t *testing.T) {
 		w.Place(clerk, record.Placement{}).Must()
 		requireOnlyWith(head)
 		require.False(t, sees(clerk, c))
+		sim.RequireWords(t, string(head.Get("/cases/"+c.Number+"/events?limit=500").Body), "民政科现在没有人")
 		require.Contains(t, offeredChanges(head, c), "登记去世或迁出")
 		w.LoseEngine()
 		w.Place(colleague, civil).Must()
@@ -74,6 +76,7 @@ func TestAHeadWhoStandsInForAnOfficeDoesNotApproveHisOwnAmount(t *testing.T) {
 		c, _ := displaySubsistence(w, kind, 1)
 		passDisplay(w)
 		require.False(t, sim.Say(head, sim.OpenTask(c, "confirm").ID, procedure.Agree).OK())
+		w.Housekeep()
 		sim.AgreeAt(c, "confirm")
 		beginChange(c, head, "died").Must()
 		w.LoseEngine()
@@ -87,17 +90,34 @@ func TestAMemberOfAnOfficeIsRecusedFromHisOwnRequest(t *testing.T) {
 		kind, street := publishBound(w, "simple"), w.Streets[0].Code
 		sim.AppointOnly(w, street, procedure.StreetHead)
 		filer := w.Appoint(street, civilOffice)
-		d := flow.Template("simple")
-		d.Starts, d.Title = []procedure.Role{procedure.StreetStaff}, "申请"
-		d.Form = []flow.Field{{Name: "matter", Title: "事由", Type: procedure.FieldText}}
+		var v definitions.DefinitionView
+		w.Admin.Get("/definitions/" + string(kind)).Into(&v)
+		d := &v.Definition
+		d.Starts = []procedure.Role{procedure.StreetStaff}
 		d.Above = flow.Who{Role: procedure.GovernmentOffice, At: "district"}
 		d.Stage("review").Who.Role = civilOffice
-		require.True(t, w.Publish(DraftDefinition(w, kind, d)))
-		c := sim.MustFile(filer, kind, sim.Object{"matter": "用章"})
+		require.True(t, w.Publish(DraftDefinition(w, kind, d)), flow.Check(d).Flaws)
+		c := sim.MustFile(filer, kind, sim.Object{"matter": "用章", "reason": "出具证明"})
 		task := sim.OpenTask(c, "review")
 		require.Equal(t, procedure.StreetHead, task.Holder.Role)
 		colleague := w.Appoint(street, civilOffice)
 		require.True(t, sim.Say(filer, task.ID, procedure.Agree).Says("task.recused"))
 		sim.Say(colleague, task.ID, procedure.Agree).Must()
+	})
+}
+
+func TestCasesRunWithRandomOffices(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		kind := publishBound(w, "simple")
+		drawOffices(w, kind)
+		for range 4 {
+			fileDefinition(w, kind)
+			w.Observe()
+		}
+		w.PlayOut()
+		require.NotEmpty(t, w.Cases)
+		for _, c := range w.Cases {
+			require.NotEqual(t, procedure.Running, c.Case.State)
+		}
 	})
 }

@@ -24,7 +24,9 @@ export function TiersInput({ at }: { at: Placed }) {
   const [refused, setRefused] = useState<{ index: number; limit?: number }>();
   const tiers = tiersOf(d, at);
   const nameOf = (who: Who) =>
-    who.leader ? leaderTitles[who.leader].replace("发起人的", "") : (officeOf(who.role) ?? posts.find((p) => p.role === who.role))?.name;
+    who.leader
+      ? leaderTitles[who.leader].replace("发起人的", "")
+      : (officeOf(who.role) ?? posts.find((p) => p.role === who.role))?.name;
   const add = () => {
     setHasAdded(true);
     edit((old) => (tiers ? addTier(old, tiers, nameOf(d.above)) : splitIntoTiers(old, at, nameOf(d.above))));

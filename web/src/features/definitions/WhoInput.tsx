@@ -36,7 +36,8 @@ export function WhoInput({ value, onChange, label, at, withOffices = Boolean(at)
   const named = at ? namedOptions(d) : [];
   const fields = at ? d.form.filter((f) => f.type === "unit") : [];
   const isNamed = (where: string) => where === filer || named.some((o) => o.value === where);
-  const levelOf = (role?: string) => (officeOf(role) ?? [...posts, ...allStaff].find((p) => p.role === role))?.level ?? "";
+  const levelOf = (role?: string) =>
+    (officeOf(role) ?? [...posts, ...allStaff].find((p) => p.role === role))?.level ?? "";
   const levels: Record<string, string | undefined> = {
     initiator: levelOf(d.starts[0]),
     communities: "community",

@@ -33,6 +33,9 @@ func (s *Service) loadAmendmentState(ctx context.Context, m Loaded) (Loaded, err
 		_ = json.Unmarshal(filing.Facts, &facts) // other cases are not about one community
 		m.amendState.figures, m.amendState.street = filing.Figures, units[units[facts.Community].Parent]
 	}
+	if filer := units[m.Case.Unit]; filer.Level == procedure.Community {
+		m.amendState.filersStreet = filer.Parent
+	}
 	codes := []string{m.Case.Unit}
 	for _, t := range m.Tasks {
 		codes = append(codes, assignedPost(m.Tasks, t).Unit) // being handed a task makes nobody a decider
@@ -69,6 +72,8 @@ type amendmentState struct {
 	units   []string // codes of the units that took part in the case, and of their ancestors
 	// street is the one to which the case's community belongs today; zero if the case is not about one community.
 	street record.Unit
+	// filersStreet is the code of the present street of the community that has filed the case, or "".
+	filersStreet string
 	// ruledOut says, by stage, why an amendment cannot be made in this case at all.
 	ruledOut map[string]*procedure.Error
 	// standIns are the result of findStandIns.
@@ -80,6 +85,9 @@ type amendmentState struct {
 func (w amendmentState) decidingUnits(seat procedure.Seat) []string {
 	if seat.Where == procedure.AtStreets && w.street.Code != "" {
 		return []string{w.street.Code}
+	}
+	if seat.Where == procedure.AtStreets && w.filersStreet != "" { // before a merged street, which the workflow no longer asks
+		return append([]string{w.filersStreet}, w.units...)
 	}
 	return w.units
 }

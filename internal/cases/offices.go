@@ -60,6 +60,7 @@ func (s *Service) findStandIns(ctx context.Context, m Loaded) (map[string]proced
 				}
 				if len(members) == 0 {
 					standIns[stage.Name] = by
+					break
 				}
 			}
 		}

@@ -78,6 +78,8 @@ func TestAHeadWhoStandsInForAnOfficeDoesNotApproveHisOwnAmount(t *testing.T) {
 		require.False(t, sim.Say(head, sim.OpenTask(c, "confirm").ID, procedure.Agree).OK())
 		w.Housekeep()
 		sim.AgreeAt(c, "confirm")
+		w.Admin.Post("/units/"+head.Unit+"/reorganisation", sim.Object{"action": "merge", "to": w.Streets[1].Code}).Must()
+		head = w.Actor(w.Streets[1].Code, procedure.StreetHead)
 		beginChange(c, head, "died").Must()
 		w.LoseEngine()
 		sim.SendAnswer(c, "died", "died", sim.Reply{By: head, Opinion: "已去世"}).Must()

@@ -107,7 +107,7 @@ func (p *player) playOwnProcedure() error {
 		p.answerStep("approval", procedure.Agree, "", "jd01.shao"),
 		p.expectClockEndStep("display:hanging", "公示的最后一天（5 日）", "2026-11-30"),
 		p.advanceStep("2026-12-01 00:01"),
-		func() error { return p.expectResult("结果", "街道已同意") },
+		func() error { return p.expectResult("结果", "已同意") },
 		p.expectEventLogIntact)
 }
 

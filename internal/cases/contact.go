@@ -13,29 +13,31 @@ import (
 var errNoContact = procedure.Invalidf("answer.no_contact",
 	"居民没有留电话，不能替他这样答复。请等他凭查询码自己答复，或者选别的答复、写明核实的情况。")
 
-// answersNeedingPhone returns the answers of t that report what the resident said, if the form has phone fields and all are empty. Staff
-// cannot give these answers then; the resident can still give them online. Answers that need an opinion state the official's own
-// finding, and are not returned.
-func (s *Service) answersNeedingPhone(ctx context.Context, p procedure.Procedure, t record.Task) (answers []procedure.Answer, err error) {
-	for _, o := range t.Options {
-		if o.IsCallBack() && !o.Opinion {
-			answers = append(answers, o.Answer)
-		}
-	}
-	if len(answers) == 0 {
-		return nil, nil
+var errHasContact = procedure.Invalidf("answer.has_contact", "这件事留了居民的电话，办好以后要回访。请选答复居民的那一项。")
+
+// unreported is the answer of the template 我要报事 that closes a case without a call-back, because no resident has reported it.
+// The telephone is private, so no condition of the template can ask whether there is one.
+const unreported procedure.Answer = "unreported"
+
+// blockByContact adds to blocked the answers of t that contradict the form's phone fields. If all are empty, staff cannot report what
+// the resident said; the resident can still say it online. An answer that needs an opinion states the official's own finding, and
+// stays. If there is a number, staff cannot skip the call-back.
+func (s *Service) blockByContact(ctx context.Context, p procedure.Procedure, t record.Task, blocked map[procedure.Answer]Blocker) error {
+	quotesResident := func(o procedure.Option) bool { return o.IsCallBack() && !o.Opinion }
+	if !slices.ContainsFunc(t.Options, func(o procedure.Option) bool { return quotesResident(o) || o.Answer == unreported }) {
+		return nil
 	}
 	version, err := s.Definitions.Published(ctx, p.Kind, p.Version)
 	if version == nil {
-		return nil, err
+		return err
 	}
 	raw, err := s.Reader.CaseForm(ctx, t.Case)
 	if err != nil {
-		return nil, err
+		return err
 	}
 	var form map[string]any
 	if err := json.Unmarshal(raw, &form); err != nil {
-		return nil, err
+		return err
 	}
 	var given []bool
 	for _, f := range version.Definition.Form {
@@ -44,8 +46,14 @@ func (s *Service) answersNeedingPhone(ctx context.Context, p procedure.Procedure
 			given = append(given, strings.TrimSpace(number) != "")
 		}
 	}
-	if len(given) == 0 || slices.Contains(given, true) {
-		return nil, nil
+	hasNumber := slices.Contains(given, true)
+	for _, o := range t.Options {
+		switch {
+		case quotesResident(o) && len(given) > 0 && !hasNumber:
+			blocked[o.Answer] = Blocker{Why: errNoContact}
+		case o.Answer == unreported && hasNumber && version.Definition.Template == "report":
+			blocked[o.Answer] = Blocker{Why: errHasContact}
+		}
 	}
-	return answers, nil
+	return nil
 }

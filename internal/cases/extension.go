@@ -107,12 +107,8 @@ func (s *Service) loadBlockers(ctx context.Context, p procedure.Procedure, tasks
 			continue
 		}
 		all[t.ID] = map[procedure.Answer]Blocker{}
-		unheard, err := s.answersNeedingPhone(ctx, p, t)
-		if err != nil {
+		if err := s.blockByContact(ctx, p, t, all[t.ID]); err != nil {
 			return nil, err
-		}
-		for _, answer := range unheard {
-			all[t.ID][answer] = Blocker{Why: errNoContact}
 		}
 		if err := s.blockIfObjectionsOpen(ctx, p, t, all[t.ID]); err != nil {
 			return nil, err

@@ -107,6 +107,7 @@ var ownWork = []exception{
 	{"appraisal", "read verify", "the street files the appraisal, and judges the secretaries"},
 	{"deliberation", "screen", "a first check of what is entered for residents; other posts follow"},
 	{"matching", "confirm", "the community says whether what the street has found meets its need"},
+	{"expenses", "secretary_signs director_signs", "the claim of a secretary or a director passes over both, and goes to the other of them"},
 	{"report", "sort dispatch extension holding", "the hotline enters what residents report, and judges the handlers' requests"},
 	{"transfer", "review", "the secretary files for a Party member, and the street follows"},
 	{"pairing", "match record check", "the street judges a pairing of a community and a unit, also one that it has proposed"},

@@ -198,7 +198,7 @@ func (c *checker) checkStructure() {
 		c.addFlaw("format", "格式应为 1 至 %d", Format)
 	}
 	c.requireText(d.Name, "事项名称", 20)
-	c.requireText(d.Summary, "一句话的说明", 120)
+	c.checkLength(d.Summary, "一句话的说明", 120)
 	c.requireText(d.Title, "办件的标题", 80)
 	c.checkLength(d.Duration, "办理时长", 120)
 	c.checkLength(d.Retained, "保密栏目长期保存的依据", 120)

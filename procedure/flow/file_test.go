@@ -57,7 +57,7 @@ func TestDifferencesInWords(t *testing.T) {
 	d.Field("reason").Only = []string{"review"}
 	d.insert("done", ask("more"))
 	require.Equal(t, []Difference{
-		{"栏目「理由」", "理由，多行文字", "理由，多行文字，只有「街道审核」能看"},
+		{"栏目「理由」", "理由，多行文字，可以不填", "理由，多行文字，可以不填，只有「街道审核」能看"},
 		{"「街道审核」", "街道审核（所在街道的街道社区办，5 个工作日内）", "街道审核（所在街道的街道社区办，3 个工作日内）"},
 		{"「more」", "", "more（全区的区城运中心，没有期限）"},
 		{"「more」的答复", "", "同意 → 下一步"},

@@ -18,9 +18,9 @@ func TestTheFilerIsTestedByPostAndNeverConsents(t *testing.T) {
 		change func(d *Definition)
 		flaw   string
 	}{
-		"nobody approves a leader's leave": {func(d *Definition) { d.Line("head").When[0].Or = d.Line("head").When[0].Or[:1] }, "consent.missing granted"},
+		"nobody approves a leader's leave": {func(d *Definition) { d.Line("head").When[0].Or = nil }, "consent.missing granted"},
 		"he approves his own":              {func(d *Definition) { d.Stage("deputy").Who = Who{At: CaseFiler} }, "consent.missing granted"},
-		"a post that cannot file":          {func(d *Definition) { d.Line("deputy").When[0].Is = []string{"community.director"} }, "when.value deputy"},
+		"a post that cannot file":          {func(d *Definition) { d.Line("deputy").When[0].Is = []string{"department.clerk"} }, "when.value deputy"},
 		"a post with two leaders": {func(d *Definition) {
 			d.Stage("deputy").Who.Leaders = []Leader{leader(procedure.StreetOffice), leader(procedure.StreetOffice)}
 		}, "seat.leaders deputy"},

@@ -54,7 +54,7 @@ func TestWhatOnlyAFurtherAnswerLeadsToIsAnException(t *testing.T) {
 			exceptions = append(exceptions, s.ID)
 		}
 	}
-	require.ElementsMatch(t, []string{"ruling", "extension", "holding", "street_review", "review", "refused"}, exceptions)
+	require.ElementsMatch(t, []string{"ruling", "extension", "holding", "street_review", "review", "settled", "refused"}, exceptions)
 	i := slices.IndexFunc(g.Edges, func(e procedure.GraphEdge) bool { return e.From == "holding" && e.To == "review" })
 	require.Equal(t, "已派单", g.Edges[i].Label)
 }

@@ -19,7 +19,7 @@ func TestOnlyAStageInTheFilersUnitOrStreetGoesToHisLeader(t *testing.T) {
 		"seat.leader returned":   func(d *Definition) { d.Stage("returned").Who = Who{At: "initiator", Leader: procedure.OtherLeader} },
 		"seat.nobody deputy":     func(d *Definition) { d.Stage("deputy").Who.Role = procedure.CommunityDirector },
 	} {
-		d := Template("leave")
+		d := TemplateFor("leave", format7)
 		change(d)
 		require.Contains(t, codes(Check(d).Flaws), flaw)
 	}
@@ -32,7 +32,7 @@ func TestALeadersStageExcludesTheFilerAndFallsBackOnTheHead(t *testing.T) {
 	require.Equal(t, procedure.Seat{Role: procedure.StreetHead, Where: procedure.AtInitiator, Leader: procedure.OfficeHead}, s.Seat)
 	require.True(t, p.ExcludesApplicant(s, procedure.StreetHead) && s.OtherLeader)
 
-	signs, _ := Template("expenses").Procedure().Stage("director_signs")
+	signs, _ := TemplateFor("expenses", format7).Procedure().Stage("director_signs")
 	require.False(t, signs.OtherLeader, "the secretary has signed already")
 }
 

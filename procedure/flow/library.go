@@ -11,10 +11,11 @@ import (
 	"gongzhi/procedure"
 )
 
-// The folder released has the templates for clients that know only the formats before 6, and released/6 those of format 6 that
-// have a later version. Programs depend on their steps, answers and fields, so these files never change.
+// The folder released has the templates for clients that know only the formats before 6. released/6 and released/7 have those that
+// were changed after that format. Programs depend on their steps, answers and fields, so these files never change. The folder street
+// has the editions for a street that works without the district's hotline.
 //
-//go:embed library/*.yaml library/released/*.yaml library/released/6/*.yaml
+//go:embed library
 var library embed.FS
 
 // Templates returns the names of the library's templates: procedures that a district copies, changes and publishes.
@@ -25,6 +26,8 @@ var (
 	templateJSON = sync.OnceValue(func() map[string][]byte { return readTemplates("library") })
 	releasedJSON = sync.OnceValue(func() map[string][]byte { return readTemplates("library/released") })
 	format6JSON  = sync.OnceValue(func() map[string][]byte { return readTemplates("library/released/6") })
+	format7JSON  = sync.OnceValue(func() map[string][]byte { return readTemplates("library/released/7") })
+	streetJSON   = sync.OnceValue(func() map[string][]byte { return readTemplates("library/street") })
 )
 
 func listTemplates(folder string) []string {
@@ -57,8 +60,37 @@ func TemplateFor(name string, format int) *Definition {
 		return decodeTemplate(releasedJSON()[name])
 	case format < format7 && format6JSON()[name] != nil:
 		return decodeTemplate(format6JSON()[name])
+	case format < format8 && format7JSON()[name] != nil:
+		return decodeTemplate(format7JSON()[name])
 	}
 	return Template(name)
+}
+
+// StreetTemplateFor returns a fresh copy of the edition of a template that needs no post of the district. It returns nil if there is
+// none for a client that knows the formats up to format.
+func StreetTemplateFor(name string, format int) *Definition {
+	if format < format8 {
+		return nil
+	}
+	return decodeTemplate(streetJSON()[name])
+}
+
+// Origin returns a fresh copy of the edition of d's template from which d differs least, or nil if d has no template. A definition
+// does not record from which edition it was copied.
+func (d *Definition) Origin() *Definition {
+	var closest *Definition
+	fewest := 0
+	for _, folder := range []map[string][]byte{templateJSON(), streetJSON(), format7JSON(), format6JSON(), releasedJSON()} {
+		edition := decodeTemplate(folder[d.Template])
+		if edition == nil {
+			continue
+		}
+		edition.PostTitles, edition.Children = d.PostTitles, d.Children
+		if n := len(Differences(edition, d)); closest == nil || n < fewest {
+			closest, fewest = edition, n
+		}
+	}
+	return closest
 }
 
 func decodeTemplate(text []byte) *Definition {

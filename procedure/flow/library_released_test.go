@@ -26,6 +26,7 @@ func TestTheTemplatesOfEarlierFormatsNeverChange(t *testing.T) {
 	for folder, want := range map[string]string{
 		"library/released":   "f97b2dd54c3188204afa409dc65558586f9e613200fdc023aef67da4de63deca",
 		"library/released/6": "3f2cf1a2ad6d7abcb4ab1ddf9f649ad4f0121889ce9d3b5a83a0fde1ec457d40",
+		"library/released/7": "dff531a39c5ffb47e181458d5c5750644156d4821a054f745df55b7833435981",
 	} {
 		sum := sha256.New()
 		for _, name := range listTemplates(folder) {
@@ -43,8 +44,23 @@ func TestOnlyAClientOfTheLatestFormatGetsItsTemplates(t *testing.T) {
 	require.Equal(t, Template("relief"), TemplateFor("relief", Format))
 	require.Equal(t, TemplateFor("leave", meaningsFormat), TemplateFor("leave", 0), "it has no earlier form")
 	for _, name := range Templates() {
-		require.LessOrEqual(t, TemplateFor(name, meaningsFormat).NeededFormat(), meaningsFormat, name)
+		require.LessOrEqual(t, TemplateFor(name, format7).NeededFormat(), format7, name)
+		if name != "claim" { // no release had it in format 6
+			require.LessOrEqual(t, TemplateFor(name, meaningsFormat).NeededFormat(), meaningsFormat, name)
+		}
 	}
 	require.Equal(t, format7, Template("leave").NeededFormat())
+	require.NotNil(t, TemplateFor("leave", format7).Stage("returned"))
+	require.Equal(t, "街道已同意", TemplateFor("simple", meaningsFormat).Line("done").End.Text)
+	require.Nil(t, StreetTemplateFor("report", format7))
 	require.Nil(t, TemplateFor("released", 0))
+}
+
+func TestACopyIsComparedWithItsOwnEdition(t *testing.T) {
+	t.Parallel()
+	for _, d := range []*Definition{Template("leave"), TemplateFor("leave", format7), TemplateFor("report", 0), StreetTemplateFor("report", Format)} {
+		d.Name = "改过的名称"
+		require.Len(t, Differences(d.Origin(), d), 1)
+	}
+	require.Nil(t, new(Definition).Origin())
 }

@@ -100,3 +100,16 @@ func TestBindingLeavesNoPlaceholder(t *testing.T) {
 		require.False(t, d.NeedsBinding(), name)
 	}
 }
+
+func TestEverydayTemplatesHaveNoFindings(t *testing.T) {
+	t.Parallel()
+	for _, d := range []*Definition{Template("simple"), Template("leave"), Template("expenses"), Template("claim"), StreetTemplateFor("report", Format)} {
+		t.Run(d.Template, func(t *testing.T) {
+			t.Parallel()
+			proof := Check(d)
+			require.Empty(t, proof.Flaws)
+			require.Empty(t, proof.Doubts)
+			require.Empty(t, d.Expand().CheckVacancies(func(r procedure.Role) bool { return r.Level() != procedure.Department }))
+		})
+	}
+}

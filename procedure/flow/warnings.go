@@ -49,11 +49,10 @@ func (d *Definition) Warnings(staff Staffing) []Flaw {
 // WithoutWarningsOfTemplate returns warnings without those on recusal and on private fields that d's template has word for word.
 // A template takes these into account, so they matter only for what a copy has changed.
 func (d *Definition) WithoutWarningsOfTemplate(warnings []Flaw) []Flaw {
-	template := TemplateFor(d.Template, max(d.NeededFormat(), meaningsFormat))
+	template := d.Origin()
 	if template == nil {
 		return warnings
 	}
-	template.PostTitles = d.PostTitles
 	intended := template.Expand().Warnings(func(procedure.Seat) (all, vacant int) { return 0, 0 })
 	return slices.DeleteFunc(slices.Clone(warnings), func(w Flaw) bool {
 		return (w.Code == "seat.own" || w.Code == "private.derived") && slices.Contains(intended, w)

@@ -13,6 +13,23 @@ import (
 	"gongzhi/rules/identity"
 )
 
+// chooseTemplate returns a copy of a template, or nil. If the template has an edition for a street alone, that goes to a street's
+// administrator, and to a district in which nobody holds the hotline's post.
+func (s *Service) chooseTemplate(ctx context.Context, district, name string, format int) (*flow.Definition, error) {
+	local := flow.StreetTemplateFor(name, format)
+	if local == nil {
+		return flow.TemplateFor(name, format), nil
+	}
+	roster, err := s.loadRoster(ctx, district)
+	if err != nil {
+		return nil, err
+	}
+	if findOwnStreet(ctx) != nil || !roster.Held(procedure.Hotline) {
+		return local, nil
+	}
+	return flow.TemplateFor(name, format), nil
+}
+
 // bindToDistrict replaces the placeholders in the copy of a template by a district's departments and custom posts. A post that the
 // district lacks is created without duties or holders, so it grants no rights. The checker reports what cannot be bound.
 func (s *Service) bindToDistrict(ctx context.Context, district string, text *flow.Definition) error {

@@ -217,7 +217,7 @@ func (s *Service) listDefinitions(ctx context.Context, in *definitionListInput) 
 	}
 	for _, name := range flow.Templates() {
 		t := flow.Template(name)
-		list.Templates = append(list.Templates, TemplateRow{name, t.Name, t.Summary, t.Procedure().Decides})
+		list.Templates = append(list.Templates, TemplateRow{name, t.Name, cmp.Or(t.Summary, "从这里开始设计自己的事项。"), t.Procedure().Decides})
 	}
 	for _, r := range procedure.Roles() {
 		if !slices.Contains(procedure.SeparatedRoles(), r) {
@@ -262,7 +262,10 @@ func (s *Service) getDefinition(ctx context.Context, in *rest.KindPath) (*rest.R
 
 // diffDefinitions returns the changes from before to text. If before is nil it compares with text's template, or returns nil if none.
 func (s *Service) diffDefinitions(before, text *flow.Definition) []flow.Difference {
-	if before = cmp.Or(before, flow.TemplateFor(text.Template, text.NeededFormat())); before == nil {
+	if before == nil {
+		before = text.Origin()
+	}
+	if before == nil {
 		return nil
 	}
 	old, next := *before, *text // a published text is shared
@@ -291,9 +294,11 @@ func (s *Service) createDefinition(ctx context.Context, in *rest.Body[NewDefinit
 	if district == "" {
 		return nil, procedure.Conflictf("definition.no_district", "事项是一个区的：请由那个区的系统管理员来设计。")
 	}
-	text := flow.TemplateFor(in.Body.Template, in.Body.Format)
+	text, err := s.chooseTemplate(ctx, district, in.Body.Template, in.Body.Format)
+	if err != nil {
+		return nil, err
+	}
 	if in.Body.File != "" || in.Body.Bytes != nil {
-		var err error
 		if text, err = parseDefinitionFile(in.Body.File, in.Body.Bytes); err != nil {
 			return nil, err
 		}

@@ -154,7 +154,7 @@ func (s *Service) collectFindings(ctx context.Context, d loadedDefinition) (find
 			found.flaws = append(found.flaws, flow.Flaw{Code: "name.taken", Message: advice})
 		}
 	}
-	found.warnings = d.text.WithoutWarningsOfTemplate(found.warnings)
+	found.warnings = source.WithoutWarningsOfTemplate(found.warnings)
 	flaws, warnings, err := s.checkLinkedProcedures(ctx, d, roster.Posts())
 	found.flaws = source.LocateInSource(append(found.flaws, flaws...))
 	found.warnings = source.LocateInSource(slices.Concat(proof.doubts, found.warnings, warnings))

@@ -27,9 +27,9 @@ func TestALeaveThatCannotBeCorrectedIsEndedByItsFiler(t *testing.T) {
 		kind := w.PublishTemplate("leave").Kind
 		AppointOnly(w, street, procedure.StreetHead)
 		filer := AppointOnly(w, street, procedure.StreetParty)
-		c := MustFile(filer, kind, Object{"sort": "事假", "first": day, "last": day, "half": true, "reason": "家里有事"})
+		c := MustFile(filer, kind, Object{"sort": "事假", "first": day, "last": day, "reason": "家里有事"})
 		AgreeAt(c, "deputy")
-		r := Correct(c, filer, Object{"last": day.AddDays(3), "half": false})
+		r := Correct(c, filer, Object{"last": day.AddDays(3)})
 		RequireWords(t, r.String(), "「提前销假」")
 		require.NotContains(t, r.String(), "运行监控")
 		c.Act(filer, Object{"action": procedure.ActAmend, "stage": "early"}).Must()

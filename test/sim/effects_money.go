@@ -34,9 +34,14 @@ var moneyByKind = map[procedure.Kind]moneyFields{
 	"grant":    {amounts: []string{"budget"}, approvals: map[string]string{"approval": "budget"}},
 	TemplateKind("expenses"): {
 		amounts: []string{"receipts"}, payees: []string{"payee"},
-		approvals: map[string]string{"secretary_signs": "total", "director_signs": "total", "office_checks": "total",
+		approvals: map[string]string{"secretary_signs": "total", "director_signs": "total", "peer_signs": "total", "office_checks": "total",
 			"deputy_approves": "total", "chief_approves": "total", "recheck": "total"},
 		payments: map[string]string{"pay": "total"},
+	},
+	TemplateKind("claim"): {
+		amounts: []string{"receipts"}, payees: []string{"payee"},
+		approvals: map[string]string{"leader_signs": "total", "deputy_approves": "total", "chief_approves": "total", "recheck": "total"},
+		payments:  map[string]string{"pay": "total"},
 	},
 	TemplateKind("fund"): {
 		amounts:   []string{"budget", "spent"},

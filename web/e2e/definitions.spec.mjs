@@ -196,7 +196,7 @@ describe("事项设计", () => {
       await play.ask("ops.bai", "POST", "/clock/jump", {
         to: new Date(Date.parse(now) + 9 * 86_400_000).toISOString(),
       });
-      await page.getByText("街道已同意").first().waitFor();
+      await page.locator(".sentence-large", { hasText: "已同意" }).waitFor();
       await shot(page, "definitions-case");
     });
   });

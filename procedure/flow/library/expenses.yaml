@@ -1,11 +1,11 @@
 # 居委会经费报销, by the rules of 上海市普陀区长寿路街道 (2017): they give the posts, their order and the limit of 2,000 yuan, and no periods.
 format: 7
 name: 居委会经费报销
-summary: 报账员逐张登记票据，书记、主任签字，街道审核，按金额由分管领导或主要领导审批，财务复核，出纳付款。
+summary: 社区的工作人员凭票据报销居委会的经费。
 duration: 约 3 周
 prepare: [每张票据的日期、用途和金额, 票据的照片或者扫描件, 收款人的账号]
 prefix: JF
-starts: [own.community.报账员]
+starts: [staff.community]
 title: "经费报销：{purpose}"
 above: {role: street.head, at: streets}
 form:
@@ -21,10 +21,11 @@ form:
       - {name: number, title: 票据号码, type: text, most: 30, optional: true, unique: true}
       - {name: amount, title: 金额, type: money, least: 1, most: 100000000}
   - {name: total, title: 报销金额, type: money, computed: {op: sum, of: [receipts], column: amount}}
-  - {name: vouchers, title: 票据和支出凭证, type: file, most: 30, only: &staff [secretary_signs, director_signs, office_checks, deputy_approves, chief_approves, recheck, pay]}
+  - {name: vouchers, title: 票据和支出凭证, type: file, most: 30, only: &staff [secretary_signs, director_signs, peer_signs, office_checks, deputy_approves, chief_approves, recheck, pay]}
   - {name: payee, title: 收款户名、开户银行和账号, type: text, most: 120, only: *staff}
 order:
   - name: secretary_signs
+    when: &others [{of: case.filer, is: &leaders [party.secretary, community.director], not: true}]
     ask:
       title: 书记签字
       segment: 社区
@@ -35,11 +36,24 @@ order:
       answers: &decide
         - {answer: agree, label: 同意, means: consent}
         - {answer: object, label: 不予报销, means: refusal, opinion: true, danger: true, then: rejected}
-      supplement: &amend {label: 请报账员更正, within: [{n: 5, unit: workday}], then: secretary_signs}
+      supplement: &amend {label: 请报销人更正, within: [{n: 5, unit: workday}], then: secretary_signs}
   - name: director_signs
+    when: *others
     ask: {title: 主任签字, segment: 社区, does: 核对支出是否属实, who: {role: community.director, at: initiator}, within: *two, basis: *order, answers: *decide, supplement: *amend}
+  - name: peer_signs
+    when: [{of: case.filer, is: *leaders}]
+    ask:
+      title: 另一位负责人签字
+      segment: 社区
+      does: 核对支出是否属实
+      who: {at: initiator, leader: superior}
+      above: &office {role: street.office, at: streets}
+      within: *two
+      basis: {text: 模板建议：书记、主任本人报销的由另一位签字，2 个工作日, tag: D}
+      answers: *decide
+      supplement: *amend
   - name: office_checks
-    ask: {title: 街道科室审核, segment: 审批, does: 审核用途和预算, who: {role: street.office, at: streets}, within: *two, basis: *order, answers: *decide, supplement: *amend}
+    ask: {title: 街道科室审核, segment: 审批, does: 审核用途和预算, who: *office, within: *two, basis: *order, answers: *decide, supplement: *amend}
   - name: deputy_approves
     when: [{of: total, more_than: 200000, not: true}]
     ask:

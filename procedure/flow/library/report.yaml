@@ -79,6 +79,16 @@ order:
         - {answer: up, label: 办不了，上报社区, means: done, said: 上报社区, opinion: true}
         - &revise {answer: revise, label: 类别或社区选错了，更正, means: done, said: 更正了类别或社区, opinion: true, revises: [topic, community], then: grid_revised}
         - &join {answer: join, label: 与另一件是同一件事，并案, means: done, said: 并案办理, joins: true, when: &ordinary [{of: topic, is: [投诉], not: true}], then: grid}
+        - &unreported
+          answer: unreported
+          label: 巡查发现的，已办好，不用回访
+          means: done
+          said: 已办好，不用回访
+          opinion: true
+          told: true
+          when: [{of: case.filer, is: [grid.worker, community.director]}, {of: topic, is: [投诉], not: true}, {of: again, is: ["yes"], not: true}]
+          clocks: [{do: stop, clock: total}]
+          then: settled
       silence: next
   - name: local
     ask:
@@ -97,6 +107,7 @@ order:
         - {answer: up, label: 办不了，上报街道, means: done, said: 上报街道, opinion: true}
         - {<<: *revise, then: local_revised}
         - {<<: *join, then: local}
+        - *unreported
       silence: next
       silence_when: *urgent
   - name: street
@@ -124,6 +135,7 @@ order:
         - &lasting {answer: lasting, label: 长期问题，申请挂账, means: done, said: 申请挂账, opinion: true, when: [{of: topic, is: [紧急], not: true}], aside: true, then: holding}
         - {<<: *revise, then: street_revised}
         - {<<: *join, then: street}
+        - *unreported
       silence: next
       silence_when: *urgent
   - name: dispatch
@@ -165,7 +177,7 @@ order:
         - {n: 3, unit: workday, when: [{of: topic, is: [日常]}]}
         - {n: 5, unit: workday}
       basis: *matrix
-      answers: [*solved, *longer, *lasting, {<<: *revise, when: *ordinary, then: handle_revised}]
+      answers: [*solved, *longer, *lasting, {<<: *revise, when: *ordinary, then: handle_revised}, *unreported]
   - {name: replied, clock: {do: stop, clock: total}}
   - name: callback
     ask:
@@ -237,6 +249,7 @@ order:
       answers:
         - *solved
         - {answer: open, label: 还没有解决，报告进展, means: done, said: 继续挂账, opinion: true, told: true, then: street_review}
+        - *unreported
   - name: review
     ask:
       <<: *review
@@ -245,10 +258,12 @@ order:
       answers:
         - *solved
         - {answer: open, label: 还没有解决，报告进展, means: done, said: 继续挂账, opinion: true, told: true, then: review}
+        - *unreported
   # A revised report stays at its level. One that has become a complaint passes all four lines.
   - {name: grid_revised, when: *ordinary, go: grid}
   - {name: local_revised, when: *ordinary, go: local}
   - {name: street_revised, when: *ordinary, go: street}
   - {name: handle_revised, when: *ordinary, go: handle}
   - {name: revised_complaint, go: dispatch}
+  - {name: settled, unapproved: 巡查发现的问题只须办理，不是审批, end: {state: completed, text: 已办好}}
   - {name: refused, end: {state: refused, text: 不属于受理范围，已告知居民}}

@@ -1,16 +1,14 @@
-# The smallest procedure, for whoever begins one of his own.
+# The smallest procedure, for whoever begins one of his own. It has no description, which would be wrong after the first edit.
 format: 6
 name: 一般申请
-summary: 社区提出申请，街道审核后答复。
-duration: 5 个工作日
-prepare: [申请什么、为什么]
+summary: ""
 prefix: SQ
 starts: [community.director]
 title: "{matter}"
 above: {role: street.head, at: streets}
 form:
   - {name: matter, title: 申请事项, type: text}
-  - {name: reason, title: 理由, type: long}
+  - {name: reason, title: 理由, type: long, optional: true}
 order:
   - name: review
     ask:
@@ -22,5 +20,5 @@ order:
       answers:
         - {answer: agree, label: 同意, means: consent}
         - {answer: object, label: 不同意, means: refusal, opinion: true, danger: true, then: rejected}
-  - {name: done, end: {state: completed, text: 街道已同意}}
+  - {name: done, end: {state: completed, text: 已同意}}
   - {name: rejected, end: {state: rejected, text: 申请没有获得同意}}

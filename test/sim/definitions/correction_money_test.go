@@ -75,7 +75,7 @@ func TestThePayerIsWarnedOfAnAccountThatOnePersonHasReplaced(t *testing.T) {
 func TestTheLastApproverAndTheCheckerConfirmAPayeeAndTheOthersGetACopy(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		kind, community := publishBound(w, "expenses"), w.Communities[0].Code
-		filer := w.Actor(community, "own.community.报账员")
+		filer := w.Appoint(community, procedure.GridWorker)
 		c := sim.MustFile(filer, kind, sim.Object{"purpose": "办公用品", "heading": "办公经费", "payee": "示例银行 1", "vouchers": []string{filer.Attach()},
 			"receipts": []sim.Object{{"day": w.Today().String(), "item": "纸", "amount": 300_00}}})
 		for !c.At("pay") {

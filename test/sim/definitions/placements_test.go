@@ -23,7 +23,9 @@ func TestALeaveReachesTheFilersOwnLeader(t *testing.T) {
 
 		for _, pair := range [][2]*sim.Actor{{clerk, chief}, {chief, deputy}, {deputy, head}, {secretary, head}, {head, secretary}} {
 			filer, leader := pair[0], pair[1]
-			c := sim.MustFile(filer, kind, leaveForm(w, 1, true))
+			form := plainLeave(w, 7, 1)
+			form["reason"] = "家里有事"
+			c := sim.MustFile(filer, kind, form)
 			task := c.OpenTasks()[0]
 			require.Contains(t, string(leader.Get("/cases/"+c.Number).Must().Body), "家里有事", "he reads the private reason")
 			for _, other := range []*sim.Actor{clerk, chief, deputy, head, secretary} {
@@ -39,7 +41,7 @@ func TestALeaveReachesTheFilersOwnLeader(t *testing.T) {
 
 func TestCasesRunUnderRandomPlacements(t *testing.T) {
 	t.Parallel()
-	for _, name := range []string{"leave", "expenses"} {
+	for _, name := range []string{"leave", "expenses", "claim"} {
 		t.Run(name, func(t *testing.T) {
 			sim.Story(t, func(w *sim.World) {
 				kind := publishBound(w, name)
@@ -59,7 +61,7 @@ func TestCasesRunUnderRandomPlacements(t *testing.T) {
 
 func TestAPromotedClerkKeepsHisLeave(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
-		kind, street := publishBound(w, "leave"), w.Streets[0].Code
+		kind, street := publishBoundIn(w, 7, "leave"), w.Streets[0].Code
 		filer := w.Appoint(street, procedure.StreetParty)
 		c := sim.MustFile(filer, kind, leaveForm(w, 1, true))
 		sim.AgreeAt(c, "deputy")

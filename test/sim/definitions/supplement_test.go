@@ -101,7 +101,7 @@ func TestWhoOnlyReadsIsToldTheSettingThatLetsHimFile(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		kind := publishBound(w, "leave")
 		reader := sim.AppointToNewPost(w, w.Streets[0].Code, "党工委书记", procedure.UnitReader)
-		_, r := w.File(reader, kind, leaveForm(w, 1, true))
+		_, r := w.File(reader, kind, plainLeave(w, 7, 1))
 		require.True(t, r.Says("case.not_initiator"))
 		sim.RequireWords(t, string(r.Body), "岗位设置", "层级")
 	})

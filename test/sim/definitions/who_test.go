@@ -52,7 +52,7 @@ func TestWhoActs_FromAnOwnPostToAVote(t *testing.T) {
 		var proof definitions.DefinitionProof
 		w.Admin.Post("/definitions/"+string(v.Kind)+"/proof", sim.Object{"definition": v.Definition}).Into(&proof)
 		require.Empty(t, proof.Flaws)
-		require.Contains(t, proof.Diary[len(proof.Diary)-1].Text, "街道已同意")
+		require.Contains(t, proof.Diary[len(proof.Diary)-1].Text, "已同意")
 		require.True(t, w.Publish(v))
 
 		form := sim.Object{"matter": "发展党员", "reason": "本人申请"}

@@ -15,6 +15,7 @@ import { ResidentSupplements } from "./ResidentSupplements";
 import { SupplementInput } from "./SupplementInput";
 import { SystemCodes, SystemInput } from "./SystemForms";
 import { TiersInput } from "./TiersInput";
+import { titleWith } from "./tiers";
 import type { Editing, Option, Stage } from "./types";
 import { WhoInput } from "./WhoInput";
 
@@ -43,14 +44,14 @@ export function StageForm({ value: s, onChange, at }: Editing<Stage> & { at: Pla
         <SystemInput at={at} value={s} onChange={onChange} />
       ) : (
         <FormRow lead="由" hint={!s.anytime && standIn(d, s.who, posts)}>
-          <WhoInput label="谁办" at={at} value={s.who} onChange={(who) => put({ who })} />
+          <WhoInput label="谁办" at={at} value={s.who} onChange={(who) => put({ who, title: titleWith(s.title, who) })} />
         </FormRow>
       )}
       <TiersInput at={at} />
       {s.anytime ? (
         <Starters value={s} onChange={onChange} />
       ) : (
-        <Leaders value={s.who} onChange={(who) => put({ who })} />
+        <Leaders value={s.who} onChange={(who) => put({ who, title: titleWith(s.title, who) })} />
       )}
       <FormRow lead="办什么" hint={asks.length > 0 && `同时填写：${asks.map((f) => f.title).join("、")}`}>
         <TextField

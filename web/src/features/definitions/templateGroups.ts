@@ -4,7 +4,7 @@ const groups: [title: string, templates: string[]][] = [
   ["居民办事", ["report", "subsistence", "relief", "allowance", "lift"]],
   ["议事和自治", ["deliberation", "resolution", "assembly", "matching", "survey"]],
   ["党建", ["membership", "transfer", "major", "appraisal", "conference", "pairing"]],
-  ["经费和人员", ["leave", "expenses", "fund", "recruitment"]],
+  ["经费和人员", ["leave", "claim", "expenses", "fund", "recruitment"]],
 ];
 
 /** Sorts templates under their headings. One that has none stands under the first. */

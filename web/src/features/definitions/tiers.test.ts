@@ -3,7 +3,7 @@ import { addPayment } from "./create";
 import { placesOf } from "./order";
 import { type Gap, graphOf } from "./picture";
 import { isReferredTo } from "./references";
-import { addTier, ascend, putTiers, removeTier, splitIntoTiers, tiersOf, withApprover } from "./tiers";
+import { addTier, ascend, putTiers, removeTier, splitIntoTiers, tiersOf, titleWith, withApprover } from "./tiers";
 import type { Definition, Line, Proof, Stage, Who } from "./types";
 
 const simple = {
@@ -130,4 +130,10 @@ describe("tiers by amount", () => {
     expect(gaps).toEqual([{ spot: { index: 3 }, label: "在第 3 步后面加一步" }]);
     expect(graph.steps.map((s) => s.title)).toEqual(["1 review", "4 done", "5 到「审核」"]);
   });
+});
+
+it("drops the street from the starting title when somebody else is asked", () => {
+  expect(titleWith("街道审核", { at: "initiator" })).toBe("审核");
+  expect(titleWith("街道审核", { at: "streets" })).toBe("街道审核");
+  expect(titleWith("初审", { at: "initiator" })).toBe("初审");
 });

@@ -60,11 +60,14 @@ export function putTiers(d: Definition, tiers: Tiers): Definition {
 
 const titleFor = (approver: string) => `${approver.slice(0, 15)}审批`;
 
+/** Returns the title of a stage that goes to `who`. That of 一般申请 names the street only while the street is asked. */
+export const titleWith = (title: string, who: Who) => (title === "街道审核" && who.at !== "streets" ? "审核" : title);
+
 /** Gives a tier its approver. It is named after him if its title is that of a new stage, of 一般申请, or of the former approver. */
 export function withApprover(line: Line, who: Who, nameOf: (who: Who) => string | undefined): Line {
   const { title = "", who: former = who } = line.ask ?? {};
   const approver = nameOf(who);
-  const isGiven = /^(审批( \d+)?|街道审核)$/.test(title) || title === titleFor(nameOf(former) ?? "上级");
+  const isGiven = /^(审批( \d+)?|(街道)?审核)$/.test(title) || title === titleFor(nameOf(former) ?? "上级");
   return { ...line, ask: line.ask && { ...line.ask, who, title: approver && isGiven ? titleFor(approver) : title } };
 }
 

@@ -1,0 +1,140 @@
+package definitions
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
+	"gongzhi/test/sim"
+)
+
+// plainLeave returns the least that the template asks for a leave which begins in so many days.
+func plainLeave(w *sim.World, in, days int) sim.Object {
+	first := w.Today().AddDays(in)
+	return sim.Object{"sort": "病假", "first": first.String(), "last": first.AddDays(days - 1).String()}
+}
+
+// requireApprovers has the given people consent, one after the other.
+func requireApprovers(t *testing.T, c *sim.Case, people ...*sim.Actor) {
+	t.Helper()
+	for _, a := range people {
+		require.Len(t, c.OpenTasks(), 1)
+		sim.Say(a, c.OpenTasks()[0].ID, procedure.Agree).Must()
+	}
+}
+
+func TestACommunitysLeaveEndsWithoutATask(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		kind, community := publishBound(w, "leave"), w.Communities[0].Code
+		head := sim.AppointOnly(w, w.StreetOf(community), procedure.StreetHead)
+		director := sim.AppointOnly(w, community, procedure.CommunityDirector)
+		secretary := sim.AppointOnly(w, community, procedure.PartySecretary)
+		worker := w.Appoint(community, procedure.GridWorker)
+		for _, pair := range [][2]*sim.Actor{{worker, director}, {appointMember(w, community), director}, {director, secretary}, {secretary, director}} {
+			c := sim.MustFile(pair[0], kind, plainLeave(w, -3, 1))
+			requireApprovers(t, c, pair[1])
+			require.Equal(t, procedure.Completed, c.Case.State, "it was filed afterwards")
+		}
+
+		form := plainLeave(w, 1, 1)
+		form["half"] = "下午"
+		c := sim.MustFile(worker, kind, form)
+		requireApprovers(t, c, director)
+		require.Len(t, sim.CopyReasons(c), 1)
+		sim.RequireWords(t, sim.CopyReasons(c)[0], worker.Name, "下午，半天")
+		beginChange(c, worker, "early").Must()
+		sim.SendAnswer(c, "early", "unused", sim.Reply{By: worker, Opinion: "不休了"}).Must()
+		sim.RequireWords(t, sim.CopyReasons(c)[1], worker.Name, "已取消")
+
+		c = sim.MustFile(worker, kind, plainLeave(w, 0, 2))
+		requireApprovers(t, c, director, head)
+		w.Advance(w.Today().AddDays(1).End().Add(time.Hour))
+		require.Equal(t, procedure.Completed, c.Case.State)
+
+		w.Dismiss(secretary)
+		sim.SecondPost(w, director, community, procedure.PartySecretary, w.Today().String())
+		requireApprovers(t, sim.MustFile(director, kind, plainLeave(w, 1, 1)), head)
+	})
+}
+
+func TestAllStaffClaimExpensesAndNobodySignsHisOwn(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		ofCommunity, ofStreet := publishBound(w, "expenses"), publishBound(w, "claim")
+		community := w.Communities[0].Code
+		street := w.StreetOf(community)
+		head, office := sim.AppointOnly(w, street, procedure.StreetHead), sim.AppointOnly(w, street, procedure.StreetOffice)
+		director := sim.AppointOnly(w, community, procedure.CommunityDirector)
+		secretary := sim.AppointOnly(w, community, procedure.PartySecretary)
+		claim := func(kind procedure.Kind, filer *sim.Actor, approvers ...*sim.Actor) *sim.Case {
+			form := sim.Object{"purpose": "办公用品", "payee": "示例银行 1", "vouchers": []string{filer.Attach()},
+				"receipts": []sim.Object{{"day": w.Today().String(), "item": "纸", "amount": 300_00}}}
+			if kind == ofCommunity {
+				form["heading"] = "办公经费"
+			}
+			c := sim.MustFile(filer, kind, form)
+			requireApprovers(t, c, approvers...)
+			require.Equal(t, []string{"recheck"}, sim.OpenStageNames(c))
+			return c
+		}
+		member := appointMember(w, community)
+		c := claim(ofCommunity, member, secretary, director, office, head)
+		sim.SendAnswer(c, "recheck", "more", sim.Reply{Opinion: "账号不全"}).Must()
+		require.Equal(t, member.User, c.OpenTasks()[0].Holder.User)
+		claim(ofCommunity, director, secretary, office, head)
+		claim(ofCommunity, secretary, director, office, head)
+		w.Dismiss(secretary)
+		sim.SecondPost(w, director, community, procedure.PartySecretary, w.Today().String())
+		claim(ofCommunity, director, office, office, head)
+
+		claim(ofStreet, appointMember(w, street), head, head)
+		w.Admin.Post("/post-types", sim.Object{"title": "党工委书记", "level": "street"}).Must()
+		claim(ofStreet, head, w.Appoint(street, "own.street.党工委书记"))
+		accountant := w.Actor(street, procedure.StreetFinance)
+		c = claim(ofStreet, accountant, head, head)
+		require.False(t, sim.Say(accountant, c.OpenTasks()[0].ID, procedure.Agree).OK())
+	})
+}
+
+func TestOnlyAReportWithoutAResidentSkipsTheCallBack(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		kind, community := w.PublishTemplate("report").Kind, w.Communities[0].Code
+		worker := sim.AppointOnly(w, community, procedure.GridWorker)
+		form := sim.Object{"topic": "路灯、楼道灯不亮", "what": "灯泡坏了", "community": community, "place": "3 号楼"}
+		settle := func(c *sim.Case) *sim.Response { return sim.Say(worker, c.OpenTasks()[0].ID, "unreported") }
+		c := sim.MustFile(worker, kind, form)
+		settle(c).Must()
+		require.Equal(t, procedure.Completed, c.Case.State)
+		require.False(t, settle(FileOnline(w, kind, form)).OK())
+		form["phone"] = "13800000000"
+		require.True(t, settle(sim.MustFile(worker, kind, form)).Says("answer.has_contact"))
+	})
+}
+
+func TestAStreetTakesReportsWithoutTheHotline(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		sim.DismissAll(w, w.UnitsFor(procedure.Hotline)[0], procedure.Hotline)
+		v, community := w.PublishTemplate("report"), w.Communities[0].Code
+		require.NotContains(t, string(v.Definition.Text()), "district")
+		street := w.StreetOf(community)
+		head, office := sim.AppointOnly(w, street, procedure.StreetHead), sim.AppointOnly(w, street, procedure.StreetOffice)
+		worker, director := sim.AppointOnly(w, community, procedure.GridWorker), sim.AppointOnly(w, community, procedure.CommunityDirector)
+		form := sim.Object{"topic": "其他", "what": "长椅坏了", "community": community, "place": "3 号楼", "phone": "13800000000"}
+		c := sim.MustFile(office, v.Kind, form)
+		say := func(by *sim.Actor, answer procedure.Answer) { sim.Say(by, c.OpenTasks()[0].ID, answer).Must() }
+		say(worker, "solved")
+		say(office, "unsolved")
+		say(head, "assign_street")
+		say(office, "solved")
+		say(head, "satisfied")
+		require.Equal(t, procedure.Completed, c.Case.State)
+
+		form["topic"] = "投诉单位或工作人员"
+		c = FileOnline(w, v.Kind, form)
+		require.False(t, sees(director, c) || sees(office, c))
+		say(head, "solved")
+		say(head, "satisfied")
+		require.Equal(t, procedure.Completed, c.Case.State)
+	})
+}

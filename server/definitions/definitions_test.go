@@ -90,7 +90,7 @@ func TestWhatHasAFlawIsNotPublished(t *testing.T) {
 		"law":           {"fixed", func(d *flow.Definition) { d.Template = "deliberation" }},
 		"no such kind":  {"order.open", opens(flow.Open{Kind: "nothing"})},
 		"not his":       {"order.open", opens(flow.Open{Kind: "admission"})},
-		"field missing": {"order.open", opens(flow.Open{Kind: "xw-other", Take: map[string]string{"matter": "matter"}})},
+		"field missing": {"order.open", opens(flow.Open{Kind: "xw-other", Take: map[string]string{"reason": "reason"}})},
 		"field unknown": {"order.open", opens(flow.Open{Kind: "xw-other", Take: map[string]string{"matter": "matter", "reason": "reason", "x": "reason"}})},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -13,7 +13,7 @@ import (
 
 // ignoringRefusal returns a definition of format 1 whose answer 驳回 goes on to the approval.
 func ignoringRefusal() *flow.Definition {
-	d := flow.Template("simple")
+	d := flow.TemplateFor("simple", 6)
 	s := d.Stage("review")
 	s.Answers[0].Means, s.Answers[1].Means = "", ""
 	s.Answers = append(s.Answers, flow.Answer{Answer: "a1", Label: "驳回"})

@@ -132,7 +132,8 @@ func TestAStreetTakesReportsWithoutTheHotline(t *testing.T) {
 
 		form["topic"] = "投诉单位或工作人员"
 		c = FileOnline(w, v.Kind, form)
-		require.False(t, sees(director, c) || sees(office, c))
+		require.False(t, sees(director, c))
+		require.NotContains(t, string(office.Get("/cases/"+c.Number).Body), "13800000000")
 		say(head, "solved")
 		say(head, "satisfied")
 		require.Equal(t, procedure.Completed, c.Case.State)

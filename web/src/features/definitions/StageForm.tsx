@@ -44,7 +44,12 @@ export function StageForm({ value: s, onChange, at }: Editing<Stage> & { at: Pla
         <SystemInput at={at} value={s} onChange={onChange} />
       ) : (
         <FormRow lead="由" hint={!s.anytime && standIn(d, s.who, posts)}>
-          <WhoInput label="谁办" at={at} value={s.who} onChange={(who) => put({ who, title: titleWith(s.title, who) })} />
+          <WhoInput
+            label="谁办"
+            at={at}
+            value={s.who}
+            onChange={(who) => put({ who, title: titleWith(s.title, who) })}
+          />
         </FormRow>
       )}
       <TiersInput at={at} />

@@ -14,7 +14,10 @@ import (
 	"gongzhi/app/maintenance/repair"
 	"gongzhi/internal/domain/awaited"
 	"gongzhi/internal/engine"
+	"gongzhi/internal/jobs"
 	"gongzhi/internal/ops"
+	"gongzhi/procedure"
+	"gongzhi/server/module"
 	"gongzhi/workflows/recovery"
 )
 
@@ -41,6 +44,8 @@ type InProcess struct {
 	Duties func(context.Context) ([]awaited.Duty, error)
 	// Remind is what a worker does every few seconds: it queues digests and news of incidents, and delivers all messages in-app.
 	Remind func(context.Context) error
+	// Jobs are the periodic work of the modules.
+	Jobs []jobs.Job
 	// Recovery rebuilds cases from their records.
 	Recovery *recovery.Service
 }
@@ -80,5 +85,6 @@ func NewInProcess(ctx context.Context, cfg config.Config, c client.Client, t Ski
 	a.onClose("live streams", func(context.Context) error { api.Close(); return nil })
 	acts := append(a.caseActivities(built), built.housekeepingActivities(eng), built.batchActivities())
 	return &InProcess{App: a, Handler: api.Handler(), Reseat: built.cases.Reseat, Activities: acts, Detectors: a.newSweep(built).Detectors,
-		Duties: built.cases.AllDuties, Remind: built.remindInApp, Recovery: built.repairer.Recovery}, nil
+		Duties: built.cases.AllDuties, Remind: built.remindInApp, Recovery: built.repairer.Recovery,
+		Jobs: procedure.FlatMap(built.modules, func(m module.Module) []jobs.Job { return m.Jobs })}, nil
 }

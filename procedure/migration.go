@@ -14,6 +14,11 @@ type Migrating struct {
 	Form       json.RawMessage `json:"form"`                // a flow.Refit
 	Base       int64           `json:"base,omitempty"`      // the last event on record when the form was read
 	Confirmed  string          `json:"confirmed,omitempty"` // the name of the second person, who confirmed it
+
+	// With a new standard, the stored command has the new form. Entries and Letter pass the new amounts on.
+	Standard *Standard     `json:"standard,omitempty"`
+	Entries  []Registered  `json:"entries,omitempty"`
+	Letter   *IssuedLetter `json:"letter,omitempty"`
 }
 
 // Migrated is the payload of CaseMigrated.
@@ -24,6 +29,7 @@ type Migrated struct {
 	Confirmed  string        `json:"confirmed,omitempty"`
 	Notes      []string      `json:"notes,omitempty"` // what changes for the case
 	Tasks      []RenewedTask `json:"tasks,omitempty"`
+	Standard   *Standard     `json:"standard,omitempty"`
 }
 
 // RenewedTask is a task that stays open, as the new version words it.
@@ -42,6 +48,12 @@ func describeMigration(e Event, p Migrated) string {
 		text += "，" + p.Confirmed + " 复核"
 	}
 	text += "。"
+	if s := p.Standard; s != nil {
+		text += "经" + s.Approver.Title() + "确认，" + s.Describe()
+		for _, arrear := range s.Arrears {
+			text += FullStop(arrear.Describe())
+		}
+	}
 	for _, note := range p.Notes {
 		text += FullStop(note)
 	}

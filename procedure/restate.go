@@ -11,6 +11,9 @@ import (
 
 // CarriedForm returns the form that is in force from the event on, or nil if the event does not change it.
 func (e Event) CarriedForm() json.RawMessage {
+	if e.AsStandard() != nil && len(e.Fields) > 0 {
+		return e.Fields
+	}
 	var p struct{ Amends *struct{} }
 	if e.Type != TaskAnswered && e.Type != CaseCorrected || json.Unmarshal(e.Data, &p) != nil || p.Amends == nil || len(e.Fields) == 0 {
 		return nil

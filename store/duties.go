@@ -75,9 +75,11 @@ func (r *Reader) ProposedDefinitions(ctx context.Context) ([]record.ProposedDefi
 		WHERE d.proposer <> '' ORDER BY d.kind`)
 }
 
-// UnfinishedMigrations returns the orders to migrate cases that wait for their review, or have not been carried out to their end.
+// UnfinishedMigrations returns the orders to migrate cases that wait for their review, have not been carried out to their end,
+// or have left arrears or cases on an old standard.
 func (r *Reader) UnfinishedMigrations(ctx context.Context) ([]record.Migration, error) {
 	states := []record.MigrationState{record.MigrationProposed, record.MigrationRunning}
-	q := r.db.Read(ctx).Model(&definitionMigrationRow{}).Where("? IN ?", r.bodyMember("state"), states)
+	q := r.db.Read(ctx).Model(&definitionMigrationRow{}).
+		Where("? IN ? OR ? IS NOT NULL OR ? IS NOT NULL", r.bodyMember("state"), states, r.bodyMember("arrears"), r.bodyMember("missed"))
 	return db.Bodies[record.Migration](q.Order("kind"), "the unfinished migrations")
 }

@@ -69,7 +69,7 @@ func (s *Store) formOfEntry(tx *gorm.DB, number string, p procedure.Registered, 
 	if !found {
 		return nil, err
 	}
-	events, err := readEarlierEvents(tx, number, before, procedure.CaseStarted, procedure.TaskAnswered, procedure.CaseCorrected)
+	events, err := readEarlierEvents(tx, number, before, procedure.CaseStarted, procedure.TaskAnswered, procedure.CaseCorrected, procedure.CaseMigrated)
 	if err != nil {
 		return nil, err
 	}

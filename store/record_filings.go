@@ -139,7 +139,7 @@ func (r *Reader) applyCorrections(ctx context.Context, f *record.Filing, all boo
 		if err != nil {
 			return err
 		}
-		var answer procedure.Answered
+		var answer struct{ Stage string }
 		if err := json.Unmarshal(e.Data, &answer); err != nil {
 			return fmt.Errorf("read the correction: %w", err)
 		}

@@ -5,6 +5,9 @@ import "gongzhi/procedure"
 // foldCaseMigrated gives a case and its open tasks another version of their definition. Tasks that have ended keep theirs.
 func foldCaseMigrated(f *fold, e procedure.Event, p procedure.Migrated) error {
 	f.c.Version = p.To
+	if e.CarriedForm() != nil {
+		f.c.Amended = append(f.c.Amended, e.Seq)
+	}
 	for _, renewed := range p.Tasks {
 		t, err := f.editTask(e, renewed.Task)
 		if err != nil {

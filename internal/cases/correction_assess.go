@@ -159,6 +159,8 @@ func (a *assessment) walkRecord(ctx context.Context) error {
 			err = a.assessEntry(ctx, entries[0])
 			entries = entries[1:]
 			e.Fields, corrected.Fields = a.was.form, a.is.form
+		case e.AsStandard() != nil:
+			corrected.Fields = procedure.NewPatch(a.was.form, a.is.form).Merge(e.Fields)
 		case e.Type == procedure.BallotCounted:
 			corrected.Fields = a.patch.RespellCandidates(e.Fields)
 		case e.Type == procedure.NoticePosted && e.Seq > a.Since:

@@ -100,6 +100,12 @@ func (s *Service) loadEventsWithFiledForm(ctx context.Context, c record.Case) (_
 	return s.addFiledForm(ctx, c.Number, events)
 }
 
+// RestatedEvents returns the events of a case up to c.Seq, with its filed form and with all corrections applied. It checks no scope.
+func (s *Service) RestatedEvents(ctx context.Context, c record.Case) ([]procedure.Event, error) {
+	events, _, err := s.loadEventsWithFiledForm(ctx, c)
+	return procedure.Restate(events), err
+}
+
 func (s *Service) addFiledForm(ctx context.Context, number string, events []procedure.Event) (_ []procedure.Event, erased bool, _ error) {
 	filing, err := s.Reader.CaseFiling(ctx, number)
 	if len(filing.Versions) > 0 {

@@ -159,6 +159,9 @@ func (s *Service) loadReason(ctx context.Context, m Loaded, v record.FormVersion
 	if err != nil || len(events) == 0 {
 		return "", "", err
 	}
+	if events[0].AsStandard() != nil {
+		return "执行新标准", events[0].Note, nil
+	}
 	made, isCorrection := events[0].AsCorrected()
 	if !isCorrection {
 		if m.Tasks, err = s.addNamedTasks(ctx, m, events); err != nil {

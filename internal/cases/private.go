@@ -266,7 +266,7 @@ func redactEvent(e procedure.Event, fields []string) (procedure.Event, error) {
 	switch e.Type {
 	case procedure.CaseStarted:
 		e.Data, err = omitMembers(e.Data, fields, "filing", "facts")
-	case procedure.TaskAnswered, procedure.CorrectionProposed, procedure.CaseCorrected:
+	case procedure.TaskAnswered, procedure.CorrectionProposed, procedure.CaseCorrected, procedure.CaseMigrated:
 		e.Fields, err = omitMembers(e.Fields, fields)
 	}
 	return e, err

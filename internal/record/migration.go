@@ -3,6 +3,7 @@ package record
 import (
 	"time"
 
+	"gongzhi/calendar"
 	"gongzhi/procedure"
 )
 
@@ -22,6 +23,14 @@ type Migration struct {
 	Cases     []MigrationCase `json:"cases"`
 	// NewReaders is set if the cases may move although further posts come to read their private fields.
 	NewReaders bool `json:"new_readers,omitempty"`
+
+	// Of an order that applies the new standard of a benefit:
+	From      calendar.Date      `json:"from,omitzero"`
+	Figures   []string           `json:"figures,omitempty"` // what changes, in words
+	Approvals []StandardApproval `json:"approvals,omitempty"`
+	Missed    bool               `json:"missed,omitempty"` // a post or a case has refused it
+	// Arrears pass from one order to the next, until they are settled.
+	Arrears []OpenArrear `json:"arrears,omitempty"`
 }
 
 // MigrationState is the state of a Migration.
@@ -32,6 +41,7 @@ const (
 	MigrationProposed MigrationState = "proposed"
 	MigrationDeclined MigrationState = "declined"
 	MigrationRunning  MigrationState = "running"
+	MigrationWaiting  MigrationState = "waiting" // never stored: a running order none of whose cases IsReady
 	MigrationFinished MigrationState = "finished"
 )
 

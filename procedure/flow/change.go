@@ -210,7 +210,7 @@ func (c *checker) checkUpdates(l Line) {
 		switch {
 		case f == nil || !d.isLater(l.Name, f.At) || d.inLane(f.At):
 			c.addFlaw("change.updates", "只能更新前面填过的栏目，不能是分支里填的")
-		case f.Computed != nil && f.op() != OpAge:
+		case f.Computed != nil && f.op() != OpAge && !f.isConstant():
 			c.addFlaw("change.updates", "「%s」是算出来的，请选算它要用的栏目，它会跟着变", f.Title)
 		case f.Type == procedure.FieldID && !slices.ContainsFunc(d.Form, isHead):
 			c.addFlaw("change.updates", "「%s」决定本件是谁的，不能单独更新。要换户主，请同时更新列有他的家庭成员表；填错了的，在办件页更正", f.Title)

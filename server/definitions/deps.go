@@ -7,6 +7,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/clock"
+	"gongzhi/internal/jobs"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
@@ -40,6 +41,7 @@ func New(d Deps) *Service {
 // Module returns what the service adds to the program.
 func (s *Service) Module() module.Module {
 	return module.Module{Name: "definitions", Duties: s.dutySources(), Routes: s.routes(), Close: s.rehearsals.close,
+		Jobs:    []jobs.Job{s.standardsJob()},
 		Schemas: rest.Schemas{Prefixes: map[string]string{rest.PackageOf[flow.Definition](): "Flow"}}}
 }
 

@@ -11,6 +11,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
@@ -20,10 +21,11 @@ import (
 
 // MigrationRequest orders running cases to move to the version in force.
 type MigrationRequest struct {
-	Version    int      `json:"version" doc:"the version in force, as the dry run has named it"`
-	Cases      []string `json:"cases" minItems:"1" maxItems:"2000"`
-	Reason     string   `json:"reason" maxLength:"500" text:"lines"`
-	NewReaders bool     `json:"new_readers,omitempty" doc:"the readers that the dry run names may read the private fields; absent: such cases stay"`
+	Version    int           `json:"version" doc:"the version in force, as the dry run has named it"`
+	Cases      []string      `json:"cases" minItems:"1" maxItems:"2000"`
+	Reason     string        `json:"reason" maxLength:"500" text:"lines"`
+	NewReaders bool          `json:"new_readers,omitempty" doc:"the readers that the dry run names may read the private fields; absent: such cases stay"`
+	From       calendar.Date `json:"from,omitzero" doc:"the first day of a new standard; absent: cases whose benefit is computed already stay"`
 }
 
 // MigrationReview is the second person's decision on an order. Its proposer can only take it back.
@@ -36,7 +38,7 @@ type MigrationReview struct {
 // MigrationView is the latest migration order of a definition. ID is empty if there has been none.
 type MigrationView struct {
 	ID         string                 `json:"id,omitempty"`
-	State      record.MigrationState  `json:"state,omitempty" enum:"proposed,declined,running,finished"`
+	State      record.MigrationState  `json:"state,omitempty" enum:"proposed,declined,running,waiting,finished"`
 	Version    int                    `json:"version"`
 	Reason     string                 `json:"reason"`
 	By         string                 `json:"by"`
@@ -47,13 +49,19 @@ type MigrationView struct {
 	MayConfirm bool                   `json:"may_confirm"`
 	Mine       bool                   `json:"mine"`
 	NewReaders bool                   `json:"new_readers,omitempty"`
+	From       calendar.Date          `json:"from,omitzero" doc:"the first day of a new standard"`
+	Awaited    []string               `json:"awaited,omitempty" doc:"the posts that have still to confirm it"`
 }
 
-func migrationView(ctx context.Context, m record.Migration) *rest.Reply[MigrationView] {
+func (s *Service) migrationView(ctx context.Context, m record.Migration) *rest.Reply[MigrationView] {
 	who := access.From(ctx)
 	mine := m.By.User == who.User.ID
+	awaited := procedure.FilterMap(m.Approvals, func(a record.StandardApproval) (string, bool) { return describePost(a.Post), m.Awaits(a) })
+	if s.isWaiting(m) {
+		m.State = record.MigrationWaiting
+	}
 	return rest.Answer(MigrationView{ID: m.ID, State: m.State, Version: m.Version, Reason: m.Reason, By: m.By.Name, At: m.At, Confirmed: m.Confirmed,
-		Declined: m.Declined, Cases: m.Cases, NewReaders: m.NewReaders, Mine: mine,
+		Declined: m.Declined, Cases: m.Cases, NewReaders: m.NewReaders, Mine: mine, From: m.From, Awaited: awaited,
 		MayConfirm: m.State == record.MigrationProposed && !mine && who.Has(access.Reviewers...)})
 }
 
@@ -69,7 +77,7 @@ func (s *Service) latestMigration(ctx context.Context, kind string) (loadedDefin
 
 func (s *Service) getMigration(ctx context.Context, in *rest.KindPath) (*rest.Reply[MigrationView], error) {
 	_, m, err := s.latestMigration(ctx, in.Kind)
-	return migrationView(ctx, m), err
+	return s.migrationView(ctx, m), err
 }
 
 var errNewerVersion = procedure.Conflictf("migrate.version", "这个事项又发布了新的版本，请刷新以后重新选择。")
@@ -83,7 +91,8 @@ func (s *Service) orderMigration(ctx context.Context, in *rest.KindBody[Migratio
 	}
 	who := access.From(ctx)
 	m := record.Migration{ID: rand.Text(), Kind: d.Kind, Revision: last.Revision, State: record.MigrationRunning, Version: d.Version,
-		Reason: strings.TrimSpace(in.Body.Reason), By: who.Actor(), At: s.Clock.Now(), NewReaders: in.Body.NewReaders}
+		Reason: strings.TrimSpace(in.Body.Reason), By: who.Actor(), At: s.Clock.Now(), NewReaders: in.Body.NewReaders,
+		From: in.Body.From, Arrears: last.Arrears}
 	switch {
 	case m.Reason == "":
 		return nil, procedure.Invalidf("reason.required", "请写明为什么要改按新版办理。")
@@ -111,36 +120,48 @@ func (s *Service) orderMigration(ctx context.Context, in *rest.KindBody[Migratio
 	if err != nil {
 		return nil, err
 	}
+	isOnlyStandard, err := s.askApprovers(ctx, &m)
+	if err != nil {
+		return nil, err
+	}
 	what := "在办的改按第 %d 版办理"
-	if second {
+	if second && !isOnlyStandard { // the approving posts are the second person of a new standard
 		m.State, what = record.MigrationProposed, "提请"+what
 	}
 	entry := d.auditEntry(fmt.Sprintf(what, m.Version))
 	entry.Changes = []record.AuditChange{{Name: "理由", After: m.Reason}, {Name: "办件", After: strings.Join(numbers, "、")}}
+	if len(m.Approvals) > 0 {
+		entry.Changes = append(entry.Changes, record.AuditChange{Name: "新标准的执行日期", After: m.From.String()})
+	}
 	if m.NewReaders {
 		entry.Changes = append(entry.Changes, record.AuditChange{Name: "保密栏目", After: "同意新的办理人查看"})
 	}
-	return migrationView(ctx, m), s.Definitions.SaveMigration(ctx, m, entry)
+	return s.migrationView(ctx, m), s.Definitions.SaveMigration(ctx, m, entry)
 }
 
 // reviewMigration declines a proposed migration, or approves it so that continueMigration can move its cases. The proposer cannot approve.
+// Declining a new standard that still waits withdraws it from the cases that have not moved.
 func (s *Service) reviewMigration(ctx context.Context, in *rest.KindBody[MigrationReview]) (*rest.Reply[MigrationView], error) {
 	d, m, err := s.latestMigration(ctx, in.Kind)
 	if err != nil {
 		return nil, err
 	}
 	who := access.From(ctx)
+	withdraws := s.isWaiting(m) && !in.Body.Agree
 	switch {
-	case m.ID != in.Body.ID || m.State != record.MigrationProposed:
+	case m.ID != in.Body.ID || m.State != record.MigrationProposed && !withdraws:
 		return nil, procedure.Conflictf("definition.unproposed", "这一批已经不在等复核，请刷新以后再看。")
 	case !in.Body.Agree:
 		m.State, m.Declined = record.MigrationDeclined, strings.TrimSpace(in.Body.Reason)
 		if m.Declined == "" {
 			return nil, procedure.Invalidf("reason.required", "请写明为什么不同意。")
 		}
+		if withdraws {
+			m.Refuse("已经撤回："+m.Declined, record.MigrationCase.Pending)
+		}
 		entry := d.auditEntry(fmt.Sprintf("不同意在办的改按第 %d 版办理", m.Version))
 		entry.Changes = []record.AuditChange{{Name: "理由", After: m.Declined}}
-		return migrationView(ctx, m), s.Definitions.SaveMigration(ctx, m, entry)
+		return s.migrationView(ctx, m), s.Definitions.SaveMigration(ctx, m, entry)
 	case m.By.User == who.User.ID:
 		return nil, procedure.Errorf(procedure.Forbidden, "definition.same_person", "须由另一位系统管理员或运行监控复核。")
 	case m.Version != d.Version:
@@ -150,64 +171,100 @@ func (s *Service) reviewMigration(ctx context.Context, in *rest.KindBody[Migrati
 		return nil, err
 	}
 	m.State, m.Confirmed = record.MigrationRunning, who.User.Name
-	return migrationView(ctx, m), s.Definitions.SaveMigration(ctx, m, d.auditEntry(fmt.Sprintf("同意在办的改按第 %d 版办理", m.Version)))
+	return s.migrationView(ctx, m), s.Definitions.SaveMigration(ctx, m, d.auditEntry(fmt.Sprintf("同意在办的改按第 %d 版办理", m.Version)))
 }
 
 // continueMigration moves the next casesPerRequest cases of a running migration and saves the progress. No case is moved twice.
 func (s *Service) continueMigration(ctx context.Context, in *rest.KindPath) (*rest.Reply[MigrationView], error) {
 	_, m, err := s.latestMigration(ctx, in.Kind)
 	if err != nil || m.State != record.MigrationRunning {
-		return migrationView(ctx, m), err
+		return s.migrationView(ctx, m), err
 	}
+	m, err = s.moveNextCases(ctx, m)
+	return s.migrationView(ctx, m), err
+}
+
+// moveNextCases moves some of the cases that are ready, and returns the order as it is then.
+func (s *Service) moveNextCases(ctx context.Context, m record.Migration) (record.Migration, error) {
 	var next []*record.MigrationCase
-	for i := range m.Cases {
-		if m.Cases[i].Pending() && len(next) < casesPerRequest {
+	for i, c := range m.Cases {
+		if len(next) < casesPerRequest && m.IsReady(c, s.today()) {
 			next = append(next, &m.Cases[i])
 		}
 	}
-	failed := runInParallel(len(next), func(i int) error { return s.migrateCase(ctx, m, next[i]) })
-	if !slices.ContainsFunc(m.Cases, record.MigrationCase.Pending) {
-		m.State = record.MigrationFinished
+	arrears := make([][]procedure.Arrear, len(next))
+	failed := runInParallel(len(next), func(i int) (err error) {
+		arrears[i], err = s.migrateCase(ctx, m, next[i])
+		if no := procedure.AsError(err); no != nil {
+			next[i].Refusal = no.Message
+			return nil
+		}
+		return err
+	})
+	for i, c := range next {
+		m.Missed = m.Missed || c.Refusal != "" && m.ApprovalOf(c.Case) != nil
+		for _, arrear := range arrears[i] {
+			m.AddArrear(record.OpenArrear{Arrear: arrear, Case: c.Case, Since: s.Clock.Now()})
+		}
 	}
-	err = s.Definitions.SaveMigration(context.WithoutCancel(ctx), m, record.AuditEntry{})
+	m.FinishIfDone()
+	err := s.Definitions.SaveMigration(context.WithoutCancel(ctx), m, record.AuditEntry{})
 	if no := procedure.AsError(err); no != nil && no.Kind == procedure.Conflict { // another request was quicker
-		return s.getMigration(ctx, in)
+		return s.Definitions.Migration(ctx, m.Kind)
 	}
-	return migrationView(ctx, m), cmp.Or(err, failed)
+	return m, cmp.Or(err, failed)
 }
 
-// migrateCase moves one case to m's version and sets c.Moved, or c.Refusal if the case cannot move. A refusal is not an error.
-func (s *Service) migrateCase(ctx context.Context, m record.Migration, c *record.MigrationCase) error {
+// migrateCase moves one case to m's version, sets c.Moved, and returns the arrears of a new standard.
+func (s *Service) migrateCase(ctx context.Context, m record.Migration, c *record.MigrationCase) ([]procedure.Arrear, error) {
 	id := idempotency.SubKey(m.ID, c.Case)
 	stored, err := s.Cases.Reader.Command(ctx, id)
 	if procedure.IsNotFound(err) {
-		var t migrationTrial
-		if t, err = s.dryRunMigration(ctx, c.Case, m.Version); err != nil {
-			return err
-		}
-		if len(t.readers) > 0 && !m.NewReaders {
-			t.Refusal = "按新版，保密栏目会让更多的人看到，这一批没有同意：" + strings.Join(t.readers, "；")
-		}
-		if c.Refusal = t.Refusal; c.Refusal != "" {
-			return nil
-		}
-		if err := s.Definitions.ExtendPrivateFields(ctx, t.kase, m.Version); err != nil {
-			return err
-		}
-		t.argument.Confirmed = m.Confirmed
-		stored, _, err = s.Cases.Commands.SubmitCommand(ctx, record.Command{Opinion: m.Reason, Request: id, Command: procedure.Command{
-			ID: id, Case: c.Case, Action: procedure.ActMigrate, Actor: m.By, At: s.Clock.Now(), Head: t.kase.Seq, Migrating: &t.argument}})
+		stored, err = s.submitMigration(ctx, m, c.Case, id)
 	}
 	if err != nil {
-		return err
+		return nil, err
 	}
-	err = s.Cases.SendAndSettle(ctx, stored)
-	if no := procedure.AsError(err); no != nil {
-		c.Refusal = no.Message
-		return nil
+	if err := s.Cases.SendAndSettle(ctx, stored); err != nil {
+		return nil, err
 	}
-	c.Moved = err == nil
-	return err
+	c.Moved = true
+	return cmp.Or(stored.Migrating.Standard, &procedure.Standard{}).Arrears, nil
+}
+
+// submitMigration stores the command that moves one case, or returns why the case cannot move.
+func (s *Service) submitMigration(ctx context.Context, m record.Migration, number, id string) (cmd record.Command, _ error) {
+	t, err := s.dryRunMigration(ctx, number, m.Version)
+	if err != nil {
+		return cmd, err
+	}
+	approval := m.ApprovalOf(number)
+	switch {
+	case t.isUnanswered && approval != nil: // the job tries again
+		return cmd, fmt.Errorf("the workflow of %s has not told its position", number)
+	case t.Refusal != "":
+	case len(t.readers) > 0 && !m.NewReaders:
+		t.Refusal = "按新版，保密栏目会让更多的人看到，这一批没有同意：" + strings.Join(t.readers, "；")
+	case t.standard != nil && approval != nil:
+		cmd.Fields = t.rerated.Form
+		if err := s.addStandard(ctx, &t, *approval, m.From); err != nil {
+			return cmd, err
+		}
+	case t.rerated.IsAffected():
+		t.Refusal = "新版调整了标准，这一批没有写明从哪一天起执行"
+	}
+	if t.Refusal != "" {
+		return cmd, procedure.Conflictf("migrate.refused", "%s", t.Refusal)
+	}
+	if err := s.Definitions.ExtendPrivateFields(ctx, t.kase, m.Version); err != nil {
+		return cmd, err
+	}
+	t.argument.Confirmed = m.Confirmed
+	cmd.Opinion, cmd.Request = m.Reason, id
+	cmd.Command = procedure.Command{ID: id, Case: number, Action: procedure.ActMigrate, Actor: m.By, At: s.Clock.Now(), Head: t.kase.Seq,
+		Migrating: &t.argument}
+	cmd, _, err = s.Cases.Commands.SubmitCommand(ctx, cmd)
+	return cmd, err
 }
 
 // runInParallel calls work for 0 to n-1, a few at a time, and returns the first error.

@@ -26,13 +26,14 @@ type MigrationPreview struct {
 
 // MigrationRow is one case of a dry run. Its texts come from the definitions; it has no title, no value and no holder's name.
 type MigrationRow struct {
-	Case    string           `json:"case"`
-	From    int              `json:"from" doc:"its version"`
-	Now     string           `json:"now,omitempty" doc:"the stage at which it is"`
-	Refusal string           `json:"refusal,omitempty" doc:"why it cannot move"`
-	Stands  []MigrationStand `json:"stands"`
-	Notes   []string         `json:"notes" doc:"what changes for it"`
-	Readers []string         `json:"readers,omitempty" doc:"who comes to read its private fields: an order must confirm them"`
+	Case     string           `json:"case"`
+	From     int              `json:"from" doc:"its version"`
+	Now      string           `json:"now,omitempty" doc:"the stage at which it is"`
+	Refusal  string           `json:"refusal,omitempty" doc:"why it cannot move"`
+	Stands   []MigrationStand `json:"stands"`
+	Notes    []string         `json:"notes" doc:"what changes for it"`
+	Readers  []string         `json:"readers,omitempty" doc:"who comes to read its private fields: an order must confirm them"`
+	Standard []string         `json:"standard,omitempty" doc:"the figures of its benefit that change: an order must name their first day"`
 }
 
 // MigrationStand is a step at which a case would wait.
@@ -89,6 +90,9 @@ func (s *Service) previewRow(ctx context.Context, number string, version int, ca
 		return MigrationRow{}, err
 	}
 	row := MigrationRow{Case: number, From: t.kase.Version, Now: t.kase.NextTitle, Refusal: t.Refusal, Notes: t.Notes, Readers: t.readers}
+	if t.standard != nil {
+		row.Standard = t.standard.Describe()
+	}
 	waits, err := s.Cases.Lists.OpenWaits(ctx, []string{number})
 	if err != nil {
 		return row, err
@@ -109,14 +113,24 @@ func (s *Service) previewRow(ctx context.Context, number string, version int, ca
 // migrationTrial is the dry run of one case, with the command's argument that would carry it out.
 type migrationTrial struct {
 	flow.Migration
-	kase     record.Case
-	at       flow.Position
-	argument procedure.Migrating
-	readers  []string // see flow.Refit.Readers
+	kase         record.Case
+	at           flow.Position
+	argument     procedure.Migrating
+	readers      []string // see flow.Refit.Readers
+	isUnanswered bool     // it is refused because the workflow has not told its position
+
+	old, next *flow.Published
+	fit       flow.Refit
+	standard  *flow.NewStandard // nil: its benefit keeps its figures
+	rerated   flow.Rerated
 }
 
-// dryRunMigration computes how a case would move to a version. If it cannot move, t.Refusal says why and the error is nil.
-func (s *Service) dryRunMigration(ctx context.Context, number string, version int) (t migrationTrial, err error) {
+func (t migrationTrial) filer() procedure.Filer {
+	return procedure.Filer{Actor: t.kase.Filer(), District: t.kase.District, Case: t.kase.Number, Filed: t.kase.StartedAt}
+}
+
+// refitCase is the part of a dry run that needs no workflow: it reads the form of a case under a version and its standard.
+func (s *Service) refitCase(ctx context.Context, number string, version int) (t migrationTrial, err error) {
 	if t.kase, err = s.Cases.Reader.Case(ctx, access.Everything, number); err != nil {
 		return t, err
 	}
@@ -137,17 +151,42 @@ func (s *Service) dryRunMigration(ctx context.Context, number string, version in
 	if err != nil {
 		return t, err
 	}
-	who := procedure.Filer{Actor: t.kase.Filer(), District: t.kase.District, Case: number, Filed: t.kase.StartedAt}
-	fit, err := next.Refit(ctx, s.Cases.FormReads, old, form, who, s.Clock.Now())
-	if no := procedure.AsError(err); no != nil {
-		fit.Refusal = "已填的表格和新版的栏目对不上"
-	} else if err != nil {
+	t.old, t.next = old, next
+	if t.standard = next.StandardSince(old); t.standard != nil {
+		t.rerated, err = t.standard.Apply(ctx, s.Cases.FormReads, form, t.filer(), s.Clock.Now())
+		if no := procedure.AsError(err); no != nil {
+			t.Refusal = no.Message
+			return t, nil
+		}
+		if err != nil {
+			return t, err
+		}
+		old, form = t.standard.Rebased(), t.rerated.Form
+	}
+	t.fit, err = next.Refit(ctx, s.Cases.FormReads, old, form, t.filer(), s.Clock.Now())
+	t.Refusal = t.fit.Refusal
+	if procedure.AsError(err) != nil {
+		t.Refusal = "已填的表格和新版的栏目对不上"
+		return t, nil
+	}
+	return t, err
+}
+
+// dryRunMigration computes how a case would move to a version. If it cannot move, t.Refusal says why and the error is nil.
+func (s *Service) dryRunMigration(ctx context.Context, number string, version int) (t migrationTrial, err error) {
+	if t, err = s.refitCase(ctx, number, version); err != nil || t.Refusal != "" {
 		return t, err
 	}
+	if t.standard != nil && t.kase.Correction != nil {
+		t.Refusal = "本件有一项更正在等确认，办完以后才能改"
+		return t, nil
+	}
+	old, next, fit := t.old, t.next, t.fit
 	asking, cancel := context.WithTimeout(ctx, cases.SendBudget)
 	defer cancel()
 	if t.at, err = s.Cases.Engine.Position(asking, number); err != nil || t.at.Version != t.kase.Version {
 		t.Refusal = "流程引擎没有答复本件办到了哪里，请稍后再试"
+		t.isUnanswered = true
 		return t, ctx.Err()
 	}
 	t.at.Now = s.Clock.Now() // the workflow's time is that of its last step

@@ -27,10 +27,14 @@ func (s *Service) routes() []rest.Route {
 		rest.Get("/definitions/{kind}/migration/preview", "previewMigration", access.Designs, "试算在办的能否改按现行版本办理", rest.Bind(s.previewMigration)),
 		rest.Get("/definitions/{kind}/migration", "migration", access.Designs, "最近一批改按新版办理的结果", rest.Bind(s.getMigration)),
 		rest.Post("/definitions/{kind}/migration", "orderMigration", access.Administers, "让在办的改按现行版本办理", rest.Once(s.orderMigration)).
-			Described("只保存这一批。和发布一样可能要复核；state 为 running 以后，调用 progress 直到 finished。"),
+			Described("只保存这一批。和发布一样可能要复核；state 为 running 以后，调用 progress 直到 finished。" +
+				"带 from 的新标准要等审批的岗位确认、等到那一天，其间 state 为 waiting，以后由服务器接着改。"),
 		rest.Post("/definitions/{kind}/migration/review", "reviewMigration", review, "复核改按新版办理", rest.Once(s.reviewMigration)),
 		rest.Post("/definitions/{kind}/migration/progress", "continueMigration", review, "继续改按新版办理", rest.Bind(s.continueMigration)).WithoutKey().
 			Described("每次最多改 20 件，回答每件的结果。可以重复调用，一件只改一次。"),
+		rest.Get("/standards/{kind}", "standard", access.Owns, "等本人确认的新标准和补发清单", rest.Bind(s.getStandard)),
+		rest.Post("/standards/{kind}/confirmation", "confirmStandard", access.Acts, "确认新标准", rest.Once(s.confirmStandard)),
+		rest.Post("/standards/{kind}/settlement", "settleArrears", access.Acts, "登记新标准的差额已经结清", rest.Once(s.settleArrears)),
 		rest.Put("/definitions/{kind}/retirement", "retireDefinition", access.Administers, "停用或恢复事项", rest.Once(s.retireDefinition)),
 	}
 }

@@ -102,6 +102,10 @@ func definitionSamples() map[string]sample {
 		"continueMigration": {path: servertest.SimplePath + "/migration/progress", by: "admin", prepare: drafted},
 		"orderMigration": {path: servertest.SimplePath + "/migration", by: "admin", body: `{"version":1,"cases":["XW-SQ-2026-001"],"reason":"新办法"}`,
 			prepare: func(w *servertest.World) { w.Defines("xw-simple", flow.Template("simple"), true) }},
+		"standard":        {path: "/standards/xw-simple", by: "clerk", prepare: asksForStandard},
+		"confirmStandard": {path: "/standards/xw-simple/confirmation", by: "clerk", body: `{"id":"m","agree":false,"reason":"不对"}`, prepare: asksForStandard},
+		"settleArrears": {path: "/standards/xw-simple/settlement", by: "clerk", prepare: asksForStandard,
+			body: `{"arrears":["XW-SQ-2026-001/9/2026-09-01/amount/2"],"note":"已补发"}`},
 		"reviewMigration": {path: servertest.SimplePath + "/migration/review", by: "operator", body: `{"id":"m","agree":false,"reason":"不必"}`,
 			prepare: func(w *servertest.World) {
 				drafted(w)

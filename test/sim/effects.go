@@ -82,6 +82,8 @@ func (a *effectsAudit) follow(e cases.EventView) *change {
 	switch e.Type {
 	case procedure.CaseStarted:
 		a.enter(e, a.Form(), writer{by: e.Actor})
+	case procedure.CaseMigrated:
+		a.enter(e, a.formOf(e), writer{by: e.Actor})
 	case procedure.CorrectionProposed:
 		var p procedure.Proposal
 		a.Decode(e.Data, &p)

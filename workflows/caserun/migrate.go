@@ -22,6 +22,8 @@ func (c Case) checkMigrate(cmd procedure.Command) error {
 		return procedure.Errorf(procedure.Conflict, "migrate.version", "本件已经按第 %d 版办理。", c.filing.Version)
 	case 0 < m.Base && m.Base < c.amended:
 		return procedure.Errorf(procedure.Conflict, "migrate.stale", "本件的表格刚刚更改过，请再试一次。")
+	case m.Standard != nil && 0 < m.Base && m.Base < c.seq: // its form and its arrears were computed from the record
+		return procedure.Errorf(procedure.Conflict, "migrate.stale", "本件刚刚有人办理过，请再试一次。")
 	}
 	return nil
 }
@@ -57,9 +59,19 @@ func (c Control) Migrate(cmd procedure.Command, def procedure.Procedure, isUrgen
 	c.def, c.facts.Urgent = def, isUrgent
 	c.def.Kind, c.filing.Version, c.filing.Definition = c.filing.Kind, to.To, to.Definition
 	c.amended = c.seq + 1 // a form that was checked under the old version is refused
-	event := procedure.Migrated{From: to.From, To: to.To, Definition: to.Definition, Confirmed: to.Confirmed}
+	event := procedure.Migrated{From: to.From, To: to.To, Definition: to.Definition, Confirmed: to.Confirmed, Standard: to.Standard}
+	if to.Standard != nil {
+		c.corrections++
+		c.asOf = procedure.AsOf{Case: c.filing.Case, Command: cmd.ID}
+	}
 	adopt(&event)
 	c.emit(c.ctx, procedure.CaseMigrated, cmd.Actor, cmd.ID, event)
+	for _, row := range to.Entries {
+		c.Record(procedure.RegisterEntered, procedure.SystemEngine, row)
+	}
+	if to.Letter != nil {
+		c.Record(procedure.LetterIssued, procedure.SystemEngine, *to.Letter)
+	}
 }
 
 // AskAgain ends an open round whose stage a migration has changed.

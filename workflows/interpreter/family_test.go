@@ -24,5 +24,5 @@ func TestScripts(t *testing.T) {
 func variants(main []wt.Script) []wt.Script {
 	set := wt.NewScriptSet(main)
 	all := slices.Concat(flowTimeScripts(set), rewindScripts(set))
-	return append(all, set.Get("flow-verbs").ContinuedFrom("2026-10-20 03:30"))
+	return append(all, standardScript(), set.Get("flow-verbs").ContinuedFrom("2026-10-20 03:30"))
 }

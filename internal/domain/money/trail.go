@@ -66,7 +66,7 @@ func (v values) has(field string) bool {
 // EventTypes returns the types of the events that Read needs.
 func EventTypes() []procedure.EventType {
 	return []procedure.EventType{procedure.CaseStarted, procedure.TaskOpened, procedure.TaskAnswered, procedure.TaskReopened,
-		procedure.CorrectionProposed, procedure.CaseCorrected, procedure.ChildOpened, procedure.ChildEnded}
+		procedure.CorrectionProposed, procedure.CaseCorrected, procedure.ChildOpened, procedure.ChildEnded, procedure.CaseMigrated}
 }
 
 // Read follows the stored events of a case, as procedure.WithFiledForm returns them. shows is Intake.Shows.
@@ -104,6 +104,8 @@ func (t *Trail) follow(e procedure.Event) {
 		t.proposer = e.Actor
 	case procedure.CaseCorrected:
 		t.followCorrection(e)
+	case procedure.CaseMigrated:
+		t.followStandard(e)
 	case procedure.ChildOpened, procedure.ChildEnded:
 		t.followChild(e, payloadOf[procedure.Child](e))
 	}

@@ -168,6 +168,12 @@ func (d *definitionCase) audit() *audit {
 				}
 			}
 			form, a.forms[e.Seq] = next, next
+		case procedure.CaseMigrated:
+			if len(e.Fields) > 0 { // like an update, a new standard repeats no line
+				var next sim.Object
+				d.Decode(e.Fields, &next)
+				form, a.forms[e.Seq] = next, next
+			}
 		case procedure.StageLeft:
 			d.Decode(e.Data, &p)
 			if p.Answer != "" {

@@ -166,6 +166,7 @@ func (d *definitionCase) step() {
 	d.oppose()
 	d.withdrawChild()
 	d.reviseAndMigrate()
+	d.changeStandard()
 	d.startChange()
 	if code := w.Library().Codes[d.Number]; code != "" && w.Upset(20) {
 		var seen residents.Followed

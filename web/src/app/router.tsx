@@ -63,6 +63,7 @@ const routes: RouteObject[] = [
               { path: "/account", lazy: () => import("../features/account/AccountPage") },
               { path: "/definitions", lazy: () => import("../features/definitions/DefinitionsPage") },
               { path: "/definitions/:kind", lazy: () => import("../features/definitions/DefinitionPage") },
+              { path: "/standards/:kind", lazy: () => import("../features/definitions/StandardPage") },
               { path: "/admin", element: <Navigate to="/admin/users" replace /> },
               { path: "/admin/:section", lazy: () => import("../features/admin/AdminPage") },
               { path: "*", element: <NotFoundPage /> },

@@ -23,5 +23,6 @@ export function updatableFields(d: Definition, at: Placed): Field[] {
   const isEarlier = (f: Field) => !f.at || before.some((p) => p.name === f.at);
   // Only the head of a household can be replaced by another person.
   const isFixed = (f: Field) => f.level || (f.type === "id" && !d.form.some((table) => table.lists === f.name));
-  return d.form.filter((f) => isEarlier(f) && !isFixed(f) && (!f.computed || f.computed.op === "age"));
+  const isConstant = (f: Field) => f.computed?.bands?.length === 1 && !f.computed.bands[0]?.when?.length;
+  return d.form.filter((f) => isEarlier(f) && !isFixed(f) && (!f.computed || f.computed.op === "age" || isConstant(f)));
 }

@@ -33,6 +33,7 @@ export const screenChapters: [pattern: string, chapter: string][] = [
   ["/ops/batches/*", "monitoring#许多件一起处置"],
   ["/ops/*", "guide-stuck"],
   ["/definitions/*", "guide-define"],
+  ["/standards/*", "definitions#调整待遇标准"],
   ["/feedback", "feedback"],
   ["/systems", "systems"],
   ["/account/notify", "notifications#设置自己的通知"],

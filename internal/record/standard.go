@@ -1,0 +1,81 @@
+package record
+
+import (
+	"slices"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+)
+
+// StandardApproval asks one post to confirm a new standard for all its cases of a Migration.
+type StandardApproval struct {
+	Post  procedure.Holder  `json:"post"`
+	Cases map[string]string `json:"cases"`        // by number, what would have changed when the order was given
+	By    *procedure.Actor  `json:"by,omitempty"` // who has confirmed it
+	At    time.Time         `json:"at,omitzero"`
+}
+
+// OpenArrear is an arrear that its payer has not settled yet.
+type OpenArrear struct {
+	procedure.Arrear
+	Case  string    `json:"case"`
+	Since time.Time `json:"since"`
+}
+
+// ApprovalOf returns the approval that a case needs, or nil if it gets no new standard.
+func (m Migration) ApprovalOf(number string) *StandardApproval {
+	for i, a := range m.Approvals {
+		if a.Cases[number] != "" {
+			return &m.Approvals[i]
+		}
+	}
+	return nil
+}
+
+// IsReady reports whether a case is to be moved, and waits neither for a confirmation nor for the day of its new standard.
+func (m Migration) IsReady(c MigrationCase, today calendar.Date) bool {
+	approval := m.ApprovalOf(c.Case)
+	isDue := approval == nil || approval.By != nil && !today.Before(m.From)
+	return m.State == MigrationRunning && c.Pending() && isDue
+}
+
+// HasReadyCases reports whether some case IsReady.
+func (m Migration) HasReadyCases(today calendar.Date) bool {
+	return slices.ContainsFunc(m.Cases, func(c MigrationCase) bool { return m.IsReady(c, today) })
+}
+
+// Awaits reports whether cases wait for the post of a to decide.
+func (m Migration) Awaits(a StandardApproval) bool {
+	isWaiting := func(c MigrationCase) bool { return c.Pending() && a.Cases[c.Case] != "" }
+	return m.State == MigrationRunning && a.By == nil && slices.ContainsFunc(m.Cases, isWaiting)
+}
+
+// Refuse gives the selected cases that have no result yet a refusal.
+func (m *Migration) Refuse(why string, selects func(MigrationCase) bool) {
+	for i, c := range m.Cases {
+		if c.Pending() && selects(c) {
+			m.Cases[i].Refusal = why
+		}
+	}
+	m.FinishIfDone()
+}
+
+// FinishIfDone finishes the order if every case has its result.
+func (m *Migration) FinishIfDone() {
+	if !slices.ContainsFunc(m.Cases, MigrationCase.Pending) {
+		m.State = MigrationFinished
+	}
+}
+
+// AddArrear lists an arrear. It is set off against an open one of the same payment, so a mistyped standard leaves nothing behind.
+func (m *Migration) AddArrear(a OpenArrear) {
+	i := slices.IndexFunc(m.Arrears, func(o OpenArrear) bool { return o.Case == a.Case && o.IsOfSamePayment(a.Arrear) })
+	if i >= 0 {
+		a.Was = m.Arrears[i].Was
+		m.Arrears = slices.Delete(m.Arrears, i, i+1)
+	}
+	if a.Was != a.Is {
+		m.Arrears = append(m.Arrears, a)
+	}
+}

@@ -1,0 +1,192 @@
+package flow
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"slices"
+	"time"
+
+	"gongzhi/procedure"
+)
+
+// The standard of a benefit is the figures in its formula: the values of bands, and a cap. A migration can apply new figures to a
+// running case. Only what is computed from them changes, so an age stays that of the last check.
+
+// isConstant reports whether f is computed, and has the same value in every case.
+func (f Field) isConstant() bool {
+	return f.op() == OpBands && len(f.Computed.Bands) == 1 && len(f.Computed.Bands[0].When) == 0
+}
+
+// withoutFigures returns the formula without its standard.
+func (c Computed) withoutFigures() Computed {
+	c.AtMost = 0
+	c.Bands = procedure.Map(c.Bands, func(b Band) Band { return Band{When: b.When} })
+	return c
+}
+
+// hasNewFigures reports whether f has the formula of old with other figures, or is a constant that used to be typed into each case.
+func (f Field) hasNewFigures(old *Field) bool {
+	if old == nil || f.Computed == nil {
+		return false
+	}
+	if old.Computed == nil {
+		return f.isConstant()
+	}
+	return !equalJSON(old.Computed, f.Computed) && equalJSON(old.Computed.withoutFigures(), f.Computed.withoutFigures())
+}
+
+// NewStandard is the difference between the standards of two versions.
+type NewStandard struct {
+	old, next *Published
+	figures   []string // the fields that have new figures
+}
+
+// StandardSince returns what this version changes in the standard of the version old, or nil. No event may quote a private amount,
+// so there is none if one would change.
+func (p *Published) StandardSince(old *Published) *NewStandard {
+	d := p.Definition
+	s := &NewStandard{old: old, next: p}
+	s.figures = procedure.FilterMap(d.Form, func(f Field) (string, bool) {
+		return f.Name, f.hasNewFigures(old.Definition.Field(f.Name))
+	})
+	benefits := s.benefits()
+	isPrivate := func(f Field) bool { return len(f.Only) > 0 }
+	isInLane := func(f Field) bool { return s.affects(f) && d.inLane(f.At) }
+	if len(benefits) == 0 || slices.ContainsFunc(benefits, isPrivate) || slices.ContainsFunc(d.Form, isInLane) {
+		return nil
+	}
+	return s
+}
+
+// affects reports whether f has new figures, or is computed from a field that has.
+func (s *NewStandard) affects(f Field) bool {
+	return slices.ContainsFunc(s.next.Definition.withSources([]string{f.Name}), func(name string) bool { return slices.Contains(s.figures, name) })
+}
+
+// benefits returns the affected amounts from which nothing else is computed.
+func (s *NewStandard) benefits() []Field {
+	d := s.next.Definition
+	return procedure.Filter(d.Form, func(f Field) bool { return s.affects(f) && d.isFinalAmount(f) })
+}
+
+// Rebased returns the old version with the new figures. Refit compares the new version with it, for a form that Apply has returned.
+func (s *NewStandard) Rebased() *Published {
+	d := *s.old.Definition
+	d.Form = slices.Clone(d.Form)
+	for i, f := range d.Form {
+		if slices.Contains(s.figures, f.Name) {
+			d.Form[i].Computed = s.next.Definition.Field(f.Name).Computed
+		}
+	}
+	return &Published{Definition: &d, Procedure: s.old.Procedure}
+}
+
+// IsOnlyChange reports whether the versions differ in nothing else, apart from their format and the help of fields.
+func (s *NewStandard) IsOnlyChange() bool {
+	essence := func(d Definition) Definition {
+		d.Format = 0
+		d.Form = procedure.Map(d.Form, func(f Field) Field {
+			f.Help = ""
+			return f
+		})
+		return d
+	}
+	return equalJSON(essence(*s.Rebased().Definition), essence(*s.next.Definition))
+}
+
+// Describe returns a sentence for each figure that changes.
+func (s *NewStandard) Describe() (all []string) {
+	d := s.next.Definition
+	for _, name := range s.figures {
+		f, old := d.Field(name), s.old.Definition.Field(name).Computed
+		if old == nil {
+			all = append(all, "「"+f.Title+"」统一为 "+f.formatNumber(f.Computed.Bands[0].Value))
+			continue
+		}
+		for i, band := range f.Computed.Bands {
+			if was := old.Bands[i].Value; was != band.Value {
+				all = append(all, "「"+f.Title+"」由 "+f.formatNumber(was)+"调整为 "+f.formatNumber(band.Value))
+			}
+		}
+		if limit := f.Computed.AtMost; limit != old.AtMost {
+			all = append(all, "「"+f.Title+"」"+cmp.Or(textIf(limit == 0, "不再封顶"), "改为最多 "+f.formatNumber(limit)))
+		}
+	}
+	return all
+}
+
+// Rerated is a stored form under a new standard.
+type Rerated struct {
+	Form     json.RawMessage
+	Benefits []procedure.AmountChange // those that the form has, also if they stay the same
+	Approval string                   // the stage that approves them; empty: there is none
+
+	changed []string // all fields that have another value
+}
+
+// IsAffected reports whether the form has a benefit or another value that the standard decides.
+func (r Rerated) IsAffected() bool { return len(r.Benefits)+len(r.changed) > 0 }
+
+// Changes returns the benefits that have another value.
+func (r Rerated) Changes() []procedure.AmountChange {
+	return procedure.Filter(r.Benefits, func(c procedure.AmountChange) bool { return c.Was != c.Is })
+}
+
+// Apply computes anew the affected values that a stored form has. who is the case's applicant.
+func (s *NewStandard) Apply(ctx context.Context, reads Reads, raw []byte, who procedure.Filer, now time.Time) (out Rerated, _ error) {
+	var form map[string]json.RawMessage
+	if err := json.Unmarshal(raw, &form); err != nil {
+		return out, err
+	}
+	was, err := s.next.readAllFields(ctx, reads, form, who, now)
+	if err != nil {
+		return out, err
+	}
+	r := &formReader{intake: intake{reads, s.next}, who: who, values: was}
+	for _, f := range r.Definition.Form {
+		if !s.affects(f) || was.Get(f.Name).Is == "" {
+			continue
+		}
+		value, err := r.evaluate(ctx, f, form)
+		if err != nil {
+			return out, err
+		}
+		if value.n == missing || value.n < f.Least || value.n > f.limit() {
+			return out, procedure.Conflictf("standard.range", "按新标准，本件的「%s」算不出来，或者超出了它的范围", f.Title)
+		}
+		if value.n != was.Get(f.Name).number() {
+			out.changed = append(out.changed, f.Name)
+			r.values = r.values.With(f.valueOfNumber(value.n))
+			form[f.Name] = mustMarshal(value.n)
+		}
+	}
+	out.Benefits = procedure.FilterMap(s.benefits(), func(f Field) (procedure.AmountChange, bool) {
+		change := procedure.AmountChange{Field: f.Name, Title: f.Title, Was: was.Get(f.Name).number(), Is: r.values.Get(f.Name).number()}
+		return change, change.Was != missing
+	})
+	out.Form = mustMarshal(form)
+	out.Approval = r.Definition.findLastApproval(r.values)
+	return out, nil
+}
+
+// findLastApproval returns the last stage that consents to a case with these values before it is paid, executed or ended. A stage
+// that cannot refuse counts only if there is no earlier one.
+func (d *Definition) findLastApproval(values Values) (stage string) {
+	for _, l := range d.Lines() {
+		if !values.Hold(l.When) {
+			continue
+		}
+		followsApproval := l.Phase != "" || l.Every != nil || l.End != nil || l.Ask.recordsPayment()
+		if followsApproval && stage != "" {
+			break
+		}
+		if l.Ask == nil || !asksConsent(l) {
+			continue
+		}
+		if stage == "" || len(l.Ask.Answers) > 1 {
+			stage = l.Name
+		}
+	}
+	return stage
+}

@@ -1,0 +1,80 @@
+package procedure
+
+import (
+	"encoding/json"
+	"strings"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/rules"
+)
+
+// StandardStep is the title of the step at which a post confirms the new standard of a benefit.
+const StandardStep = "确认新标准"
+
+// Standard is what the new standard of a benefit does to one case. It comes with a migration, whose event carries the new form.
+type Standard struct {
+	From       calendar.Date  `json:"from"`
+	Approver   Actor          `json:"approver"`
+	ApprovedAt time.Time      `json:"approved_at"`
+	Changes    []AmountChange `json:"changes,omitempty"`
+	Arrears    []Arrear       `json:"arrears,omitempty"`
+}
+
+// AmountChange is an amount under the old and the new standard, in fen.
+type AmountChange struct {
+	Field string `json:"field"`
+	Title string `json:"title"`
+	Was   int64  `json:"was"`
+	Is    int64  `json:"is"`
+}
+
+// Arrear is a payment that was made by the old standard when the new one already applied.
+type Arrear struct {
+	AmountChange
+	// Payment is the event that has recorded it. It is 0 if the definition records no payments: the arrear then stands for each one since Day.
+	Payment int64         `json:"payment,omitempty"`
+	Day     calendar.Date `json:"day"`
+	Payer   Holder        `json:"payer"`
+}
+
+// IsOfSamePayment reports whether two arrears of a case concern the same amount of the same payment.
+func (a Arrear) IsOfSamePayment(o Arrear) bool {
+	return a.Payment == o.Payment && a.Day == o.Day && a.Field == o.Field
+}
+
+// Describe says which payment was too low or too high, and by how much.
+func (a Arrear) Describe() string {
+	payment := WithoutWeekdays(a.Day.Long()) + "发放的"
+	if a.Payment == 0 {
+		payment = WithoutWeekdays(a.Day.Long()) + "起已按原标准发放的，每一期"
+	}
+	if a.Is < a.Was {
+		return payment + "多发了 " + rules.Yuan(a.Was-a.Is) + " 元"
+	}
+	return payment + "应补发 " + rules.Yuan(a.Is-a.Was) + " 元"
+}
+
+// DescribeChanges gives the old and the new figure of each amount.
+func DescribeChanges(changes []AmountChange) string {
+	if len(changes) == 0 {
+		return "本件现在的金额不变"
+	}
+	return strings.Join(Map(changes, func(c AmountChange) string {
+		return c.Title + "由 " + rules.Yuan(c.Was) + " 元调整为 " + rules.Yuan(c.Is) + " 元"
+	}), "，")
+}
+
+// Describe says from which day the standard applies, and what it changes.
+func (s Standard) Describe() string {
+	return "自" + WithoutWeekdays(s.From.Long()) + "起执行新标准，" + DescribeChanges(s.Changes) + "。"
+}
+
+// AsStandard returns the new standard that e brings, or nil.
+func (e Event) AsStandard() *Standard {
+	var p Migrated
+	if e.Type != CaseMigrated || json.Unmarshal(e.Data, &p) != nil {
+		return nil
+	}
+	return p.Standard
+}

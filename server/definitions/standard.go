@@ -1,0 +1,205 @@
+package definitions
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/access"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// StandardView is what the new standard of a benefit asks of the caller: a confirmation, or the payment of arrears.
+type StandardView struct {
+	Name    string         `json:"name" doc:"of the procedure; empty if nothing is asked"`
+	Order   *StandardOrder `json:"order,omitempty" doc:"it waits for the caller's confirmation"`
+	Arrears []ArrearRow    `json:"arrears"`
+}
+
+// StandardOrder is a new standard with the cases that the caller approves.
+type StandardOrder struct {
+	ID      string         `json:"id"`
+	By      string         `json:"by"`
+	Reason  string         `json:"reason"`
+	From    calendar.Date  `json:"from"`
+	Figures []string       `json:"figures"`
+	Cases   []StandardCase `json:"cases"`
+}
+
+// StandardCase says what a new standard means for a case.
+type StandardCase struct {
+	Case  string `json:"case"`
+	Title string `json:"title,omitempty" doc:"absent if the caller does not see the case"`
+	Text  string `json:"text,omitempty"`
+}
+
+// ArrearRow is an open arrear.
+type ArrearRow struct {
+	StandardCase
+	ID       string `json:"id" doc:"it changes with the amount"`
+	Fen      int64  `json:"fen" doc:"negative: too much was paid"`
+	Periodic bool   `json:"periodic,omitempty" doc:"it is owed for each period that was paid elsewhere"`
+}
+
+// ArrearsSettlement records that some arrears are settled.
+type ArrearsSettlement struct {
+	Arrears []string `json:"arrears" minItems:"1" maxItems:"20000" doc:"their ids"`
+	Note    string   `json:"note" maxLength:"500" text:"lines"`
+}
+
+func arrearID(a record.OpenArrear) string {
+	return fmt.Sprintf("%s/%d/%s/%s/%d", a.Case, a.Payment, a.Day, a.Field, a.Is)
+}
+
+func describePost(h procedure.Holder) string {
+	return h.UnitName + "的" + cmp.Or(h.RoleName, h.Role.Title())
+}
+
+// findOwnApprovals returns the approvals of m that wait for the caller, each with the actor as which he would give it.
+func findOwnApprovals(who *access.Principal, m record.Migration) map[*record.StandardApproval]procedure.Actor {
+	own := map[*record.StandardApproval]procedure.Actor{}
+	for i, a := range m.Approvals {
+		if by, holds := who.ActorFor(a.Post, m.Kind); holds && m.Awaits(a) {
+			own[&m.Approvals[i]] = by
+		}
+	}
+	return own
+}
+
+func listOwnArrears(who *access.Principal, m record.Migration) []record.OpenArrear {
+	return procedure.Filter(m.Arrears, func(a record.OpenArrear) bool {
+		_, holds := who.ActorFor(a.Payer, m.Kind)
+		return holds
+	})
+}
+
+func (s *Service) getStandard(ctx context.Context, in *rest.KindPath) (*rest.Reply[StandardView], error) {
+	m, err := s.Definitions.Migration(ctx, procedure.Kind(in.Kind))
+	if err != nil {
+		return nil, err
+	}
+	who := access.From(ctx)
+	var view StandardView
+	changes := map[string]string{}
+	for approval := range findOwnApprovals(who, m) {
+		maps.Copy(changes, approval.Cases)
+		view.Order = &StandardOrder{ID: m.ID, By: m.By.Name, Reason: m.Reason, From: m.From, Figures: m.Figures}
+	}
+	for _, number := range slices.Sorted(maps.Keys(changes)) {
+		row, err := s.describeVisibleCase(ctx, number, changes[number])
+		if err != nil {
+			return nil, err
+		}
+		view.Order.Cases = append(view.Order.Cases, row)
+	}
+	for _, a := range listOwnArrears(who, m) {
+		row, err := s.describeVisibleCase(ctx, a.Case, a.Title+"："+a.Describe())
+		if err != nil {
+			return nil, err
+		}
+		view.Arrears = append(view.Arrears, ArrearRow{StandardCase: row, ID: arrearID(a), Fen: a.Is - a.Was, Periodic: a.Payment == 0})
+	}
+	if view.Order != nil || len(view.Arrears) > 0 {
+		p, _ := s.Cases.Procedure(m.Kind)
+		view.Name = p.Name
+	}
+	return rest.Answer(view), nil
+}
+
+// describeVisibleCase returns only the number of a case that the caller does not see.
+func (s *Service) describeVisibleCase(ctx context.Context, number, text string) (StandardCase, error) {
+	c, err := s.Access.VisibleCase(ctx, number)
+	if procedure.IsNotFound(err) {
+		return StandardCase{Case: number}, nil
+	}
+	return StandardCase{Case: number, Title: c.Title, Text: text}, err
+}
+
+func (s *Service) standardAuditEntry(m record.Migration, what string, changes ...record.AuditChange) record.AuditEntry {
+	p, _ := s.Cases.Procedure(m.Kind)
+	return record.AuditEntry{Kind: record.AuditDefinition, What: what, Thing: string(m.Kind), Name: p.Name, Changes: changes}
+}
+
+// confirmStandard confirms or refuses a new standard for all cases that the caller's posts approve.
+func (s *Service) confirmStandard(ctx context.Context, in *rest.KindBody[MigrationReview]) (*rest.Reply[StandardView], error) {
+	m, err := s.Definitions.Migration(ctx, procedure.Kind(in.Kind))
+	if err != nil {
+		return nil, err
+	}
+	own := findOwnApprovals(access.From(ctx), m)
+	if m.ID != in.Body.ID || len(own) == 0 {
+		return nil, procedure.Errorf(procedure.NotFound, "standard.unasked", "没有等您确认的新标准，可能已经有人办了或者撤回了。请刷新以后再看。")
+	}
+	reason := strings.TrimSpace(in.Body.Reason)
+	if !in.Body.Agree && reason == "" {
+		return nil, procedure.Invalidf("reason.required", "请写明为什么不同意。")
+	}
+	entry := s.standardAuditEntry(m, procedure.StandardStep, record.AuditChange{Name: "标准", After: strings.Join(m.Figures, "；")})
+	for approval, by := range own {
+		if !in.Body.Agree {
+			m.Refuse(by.Title()+"不同意新标准："+reason, func(c record.MigrationCase) bool { return approval.Cases[c.Case] != "" })
+			m.Missed = true
+			entry = s.standardAuditEntry(m, "不同意新标准", record.AuditChange{Name: "理由", After: reason})
+			continue
+		}
+		if err := s.requireOtherThanAuthor(ctx, m, by); err != nil {
+			return nil, err
+		}
+		approval.By, approval.At = &by, s.Clock.Now()
+	}
+	if err := s.Definitions.SaveMigration(ctx, m, entry); err != nil {
+		return nil, err
+	}
+	moving, cancel := context.WithTimeout(ctx, cases.SendBudget)
+	defer cancel()
+	_ = s.moveReadyCases(moving, m.Kind) // the confirmation stands; the job moves the rest, and reports what fails
+	return s.getStandard(ctx, &rest.KindPath{Kind: in.Kind})
+}
+
+// requireOtherThanAuthor refuses the confirmation by the administrator who has given the order or published its version.
+func (s *Service) requireOtherThanAuthor(ctx context.Context, m record.Migration, by procedure.Actor) error {
+	versions, err := s.Definitions.DefinitionVersions(ctx, m.Kind)
+	if err != nil {
+		return err
+	}
+	isOwn := func(v record.DefinitionVersion) bool { return v.Version == m.Version && v.By == by.Name } // a version keeps only the name
+	hasPublished := access.From(ctx).Has(procedure.Admin) && slices.ContainsFunc(versions, isOwn)
+	if hasPublished || by.User == m.By.User || by.For == m.By.User {
+		return procedure.Errorf(procedure.Forbidden, "standard.author", "新标准是您填的，须由这个岗位的另一个人确认。")
+	}
+	step := access.Step{Title: procedure.StandardStep, Unit: by.Unit, Strictness: access.RefuseNever}
+	return s.Access.RequireTwoPeople(ctx, step, record.Act{User: m.By.User})
+}
+
+// settleArrears moves some of the caller's arrears from his list to the audit log.
+func (s *Service) settleArrears(ctx context.Context, in *rest.KindBody[ArrearsSettlement]) (*rest.Reply[StandardView], error) {
+	m, err := s.Definitions.Migration(ctx, procedure.Kind(in.Kind))
+	if err != nil {
+		return nil, err
+	}
+	isNamed := func(a record.OpenArrear) bool { return slices.Contains(in.Body.Arrears, arrearID(a)) }
+	settled := procedure.Filter(listOwnArrears(access.From(ctx), m), isNamed)
+	if len(settled) != len(in.Body.Arrears) {
+		return nil, procedure.Errorf(procedure.NotFound, "standard.arrears", "补发清单已经有变化，请刷新以后再看。")
+	}
+	note := strings.TrimSpace(in.Body.Note)
+	if note == "" {
+		return nil, procedure.Invalidf("settlement.note", "请写明付款的日期和凭证号；不用付的，写明原因。")
+	}
+	entry := s.standardAuditEntry(m, "登记差额已经结清", record.AuditChange{Name: "办理情况", After: note})
+	for _, a := range settled {
+		entry.Changes = append(entry.Changes, record.AuditChange{Name: a.Case, After: a.Describe()})
+	}
+	m.Arrears = slices.DeleteFunc(m.Arrears, isNamed)
+	if err := s.Definitions.SaveMigration(ctx, m, entry); err != nil {
+		return nil, err
+	}
+	return s.getStandard(ctx, &rest.KindPath{Kind: in.Kind})
+}

@@ -1,0 +1,123 @@
+package definitions
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// This file finds what the new standard of a benefit means for one case: who confirms it, and which papers and arrears follow.
+
+// findApprover returns the post that approves the benefit of a case. Of several it is the one that was asked last. If the
+// definition names none, it is the head of the case's unit.
+func (s *Service) findApprover(ctx context.Context, t migrationTrial) (procedure.Holder, error) {
+	desk, err := s.Cases.Reader.CaseDesk(ctx, access.Everything, t.kase.Number)
+	if err != nil {
+		return procedure.Holder{}, err
+	}
+	var holders []procedure.Holder
+	stage, exists := t.next.Procedure.Stage(t.rerated.Approval)
+	if seat := stage.Seat; exists && seat.Where != procedure.AtTarget && seat.Role != procedure.Service {
+		holders, err = s.Cases.People.Holders(ctx, procedure.HolderQuery{
+			Seat:     procedure.Seat{Role: seat.Role, Where: seat.Where, Units: seat.Units},
+			District: t.kase.District, InitiatorUnit: t.kase.Unit, Communities: t.fit.Facts.Communities, Day: s.Clock.Today()})
+		if err != nil {
+			return procedure.Holder{}, err
+		}
+	}
+	units := access.From(ctx).Units()
+	post := procedure.Holder{Unit: t.kase.Unit, Role: procedure.HeadAt(units[t.kase.Unit].Level)}
+	if len(holders) > 0 {
+		post = holders[0]
+	}
+	for _, task := range desk.Tasks {
+		asked := procedure.Holder{Unit: task.Post().Unit, Role: task.Post().Role}
+		isOfficial := asked.Role != "" && asked.Role != procedure.Service
+		isStillAsked := len(holders) == 0 || stage.Seat.Leader != "" || slices.ContainsFunc(holders, asked.IsSame)
+		if task.Stage == stage.Name && task.Added == "" && isOfficial && isStillAsked {
+			post = asked
+		}
+	}
+	unit := units[record.Tree(units).Successor(post.Unit)]
+	return procedure.Holder{Unit: unit.Code, UnitName: unit.Name, Role: post.Role, RoleName: post.RoleName}, nil
+}
+
+// addStandard completes the argument of a migration with a confirmed standard that applies from a day.
+func (s *Service) addStandard(ctx context.Context, t *migrationTrial, approval record.StandardApproval, from calendar.Date) error {
+	events, err := s.Cases.RestatedEvents(ctx, t.kase)
+	if err != nil {
+		return err
+	}
+	standard := procedure.Standard{From: from, Approver: *approval.By, ApprovedAt: approval.At, Changes: t.rerated.Changes()}
+	if slices.ContainsFunc(t.next.Procedure.Stages, procedure.Stage.CanPay) {
+		if standard.Arrears, err = s.findArrears(ctx, t, events, from); err != nil {
+			return err
+		}
+	} else {
+		standard.Arrears = s.findUnrecordedArrears(standard, events, approval.Post)
+	}
+	t.argument.Standard = &standard
+	t.argument.Entries = t.rerated.Entries(events)
+	t.argument.Letter = t.standard.Letter(t.rerated, standard, approval.Post.UnitName, events)
+	return nil
+}
+
+// findArrears compares each payment since a day with what the new standard gives for the form of that time.
+func (s *Service) findArrears(ctx context.Context, t *migrationTrial, events []procedure.Event, from calendar.Date) (all []procedure.Arrear, _ error) {
+	for _, e := range events {
+		var answer procedure.Answered
+		if e.Type != procedure.TaskAnswered || json.Unmarshal(e.Data, &answer) != nil {
+			continue
+		}
+		day := calendar.DateOf(e.At)
+		if answer.Happened != nil {
+			day = answer.Happened.Day
+		}
+		stage, _ := t.next.Procedure.Stage(answer.Stage)
+		if option, _ := stage.Option(answer.Answer); !option.IsPayment() || day.Before(from) {
+			continue
+		}
+		then, err := t.standard.Apply(ctx, s.Cases.FormReads, procedure.FormBefore(events, e.Seq+1), t.filer(), e.At)
+		if err != nil {
+			return nil, err
+		}
+		for _, amount := range then.Benefits {
+			arrear := procedure.Arrear{AmountChange: amount, Payment: e.Seq, Day: day, Payer: procedure.Holder{Unit: e.Actor.Unit, Role: e.Actor.Role}}
+			if arrear.Was = lastAmountDue(arrear, events); arrear.Was != arrear.Is {
+				all = append(all, arrear)
+			}
+		}
+	}
+	return all, nil
+}
+
+// lastAmountDue returns the amount of a's payment together with the arrears of earlier standards.
+func lastAmountDue(a procedure.Arrear, events []procedure.Event) int64 {
+	for _, e := range slices.Backward(events) {
+		if standard := e.AsStandard(); standard != nil {
+			if earlier, found := procedure.Find(standard.Arrears, a.IsOfSamePayment); found {
+				return earlier.Is
+			}
+		}
+	}
+	return a.Was
+}
+
+// findUnrecordedArrears returns the difference for each period of a benefit that is paid elsewhere, if it was granted before today.
+func (s *Service) findUnrecordedArrears(standard procedure.Standard, events []procedure.Event, post procedure.Holder) []procedure.Arrear {
+	granted, isGranted := procedure.Find(events, func(e procedure.Event) bool { return e.Type == procedure.CasePhased })
+	since := calendar.Later(standard.From, calendar.DateOf(granted.At))
+	if !isGranted || !since.Before(s.today()) {
+		return nil
+	}
+	return procedure.Map(standard.Changes, func(c procedure.AmountChange) procedure.Arrear {
+		return procedure.Arrear{AmountChange: c, Day: since, Payer: procedure.Holder{Unit: post.Unit, Role: post.Role}}
+	})
+}
+
+func (s *Service) today() calendar.Date { return calendar.DateOf(s.Clock.Now()) }

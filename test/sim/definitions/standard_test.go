@@ -1,0 +1,196 @@
+package definitions
+
+import (
+	"encoding/json"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/cases"
+	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
+	"gongzhi/rules/identity"
+	"gongzhi/server/definitions"
+	"gongzhi/test/sim"
+)
+
+// allowances is a district that pays 100 yuan a year to people of 81.
+type allowances struct {
+	*sim.World
+	t      *testing.T
+	kind   procedure.Kind
+	bureau *sim.Actor
+}
+
+func newAllowances(t *testing.T, w *sim.World) allowances {
+	kind := publishBound(w, "allowance")
+	return allowances{w, t, kind, sim.AppointOnly(w, w.Library().Newest(kind).Stage("grant").Who.Units[0].Code, procedure.DepartmentClerk)}
+}
+
+func (a allowances) file(director *sim.Actor) *sim.Case {
+	card := identity.NewCard("990101", a.Today().AddMonths(-81*12), len(a.Cases)+1)
+	return sim.MustFile(director, a.kind, sim.Object{"elder": "丁一", "community": director.Unit, "card": card, "phone": "13900000000",
+		"account": "示例银行 1", "papers": []string{director.Attach()}})
+}
+
+// grant returns a case whose first payment is open, and its filer.
+func (a allowances) grant() (*sim.Case, *sim.Actor) {
+	director := sim.AppointOnly(a.World, a.Communities[0].Code, procedure.CommunityDirector)
+	c := a.file(director)
+	sim.SendAnswer(c, "verify", procedure.Submit, sim.Reply{}).Must()
+	passDisplay(a.World)
+	sim.AgreeAt(c, "examine", "grant")
+	return c, director
+}
+
+func publishChange(t *testing.T, w *sim.World, kind procedure.Kind, change func(*flow.Definition)) {
+	var next flow.Definition
+	require.NoError(t, json.Unmarshal(w.Library().Newest(kind).Text(), &next))
+	change(&next)
+	require.True(t, w.Publish(DraftDefinition(w, kind, &next)), "%v", flow.Check(&next).Flaws)
+}
+
+func (a allowances) publish(fen int64) {
+	publishChange(a.t, a.World, a.kind, func(d *flow.Definition) { d.Field("amount").Computed.Bands[2].Value = fen })
+}
+
+func (a allowances) apply(fen int64, from calendar.Date) {
+	a.publish(fen)
+	answerStandard(a.bureau, a.kind, orderStandard(a.World, a.kind, from).ID, true).Must()
+	applyStandards(a.World)
+}
+
+func (a allowances) arrears() []int64 {
+	return procedure.Map(readStandard(a.bureau, a.kind).Arrears, func(row definitions.ArrearRow) int64 { return row.Fen })
+}
+
+func hasDuty(a *sim.Actor, title string) bool {
+	return slices.ContainsFunc(sim.DutiesOf(a), func(d cases.DutyView) bool { return d.Title == title })
+}
+
+func TestStandard_ReachesFiftyCasesAtAnyStage(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		a := newAllowances(t, w)
+		paid, _ := a.grant()
+		sim.SendAnswer(paid, "first_pay", "paid", sim.Reply{}).Must()
+		unpaid, director := a.grant()
+		displayed := a.file(director)
+		sim.SendAnswer(displayed, "verify", procedure.Submit, sim.Reply{}).Must()
+		distant := sim.AppointOnly(w, w.Communities[len(w.Communities)-1].Code, procedure.CommunityDirector)
+		for len(w.Cases) < 50 {
+			a.file(distant)
+		}
+		a.apply(150_00, w.Today())
+		for _, c := range w.Cases {
+			require.EqualValues(t, 150_00, c.Form()["amount"], c.Number)
+		}
+		require.Empty(t, a.arrears())
+		require.NotContains(t, readRegister(director, "高龄津贴对象"), "100.00 元")
+		sim.RequireWords(t, readRegister(director, "高龄津贴对象"), "150.00 元", "发放中")
+		record := string(sim.AppointOnly(w, w.StreetOf(director.Unit), procedure.StreetHead).Get("/cases/" + paid.Number + "/events").Must().Body)
+		sim.RequireWords(t, record, "由 100.00 元调整为 150.00 元", "区政府调整了标准", "高龄津贴标准调整告知书")
+		require.NotContains(t, record, "13900000000")
+
+		require.EqualValues(t, 150_00, sim.DeskTasksOf(a.bureau, unpaid.Number)[0].Payment.Fen)
+		sim.SendAnswer(unpaid, "first_pay", "paid", sim.Reply{By: a.bureau}).Must()
+		require.Empty(t, sim.PaymentWarnings(unpaid))
+	})
+}
+
+func TestStandard_APastDayLeavesArrears(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		a := newAllowances(t, w)
+		c, director := a.grant()
+		sim.SendAnswer(c, "first_pay", "paid", sim.Reply{}).Must()
+		from := w.Today().AddDays(-3)
+		a.apply(1500_00, from)
+		mistyped := readStandard(a.bureau, a.kind).Arrears
+		a.apply(150_00, from)
+		require.Equal(t, []int64{50_00}, a.arrears())
+		require.True(t, hasDuty(a.bureau, "结清新标准的差额"))
+		require.True(t, settleArrears(a.bureau, a.kind, mistyped).Says("standard.arrears"))
+		require.True(t, settleArrears(director, a.kind, readStandard(a.bureau, a.kind).Arrears).Says("standard.arrears"))
+		settleArrears(a.bureau, a.kind, readStandard(a.bureau, a.kind).Arrears).Must()
+		require.False(t, hasDuty(a.bureau, "结清新标准的差额"))
+		a.apply(120_00, from)
+		require.Equal(t, []int64{-30_00}, a.arrears())
+
+		w.LoseEngine()
+		sim.Correct(c, director, sim.Object{"phone": "13900000002"}).Must()
+		require.Equal(t, []any{120_00.0, "13900000002"}, []any{c.Form()["amount"], c.Form()["phone"]})
+		w.Advance(w.Now().AddDate(1, 0, 2))
+		sim.SendAnswer(c, "alive", "same", sim.Reply{Form: sim.Object{"age": 82}}).Must()
+		require.EqualValues(t, 120_00, sim.DeskTasksOf(a.bureau, c.Number)[0].Payment.Fen)
+		sim.SendAnswer(c, "yearly_pay", "paid", sim.Reply{By: a.bureau}).Must()
+		require.Empty(t, sim.PaymentWarnings(c))
+	})
+}
+
+func TestStandard_WaitsForItsApproverAndItsDay(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		a := newAllowances(t, w)
+		c, director := a.grant()
+		path := "/definitions/" + string(a.kind) + "/migration"
+		a.publish(150_00)
+		var order definitions.MigrationView
+		request := sim.Object{"version": 2, "cases": []string{c.Number}, "reason": "调整"}
+		w.Admin.Post(path, request).Into(&order)
+		w.Operator.Post(path+"/review", sim.Object{"id": order.ID, "agree": true}).Must()
+		sim.RequireWords(t, string(w.Admin.Post(path+"/progress", sim.Object{}).Must().Body), "从哪一天起执行")
+		request["from"] = w.Today().AddMonths(13)
+		require.True(t, w.Admin.Post(path, request).Says("standard.day"))
+
+		order = orderStandard(w, a.kind, w.Today())
+		w.Admin.Post(path+"/progress", sim.Object{}).Must()
+		require.True(t, hasDuty(a.bureau, "确认新标准"))
+		require.True(t, answerStandard(director, a.kind, order.ID, true).Says("standard.unasked"))
+		answerStandard(a.bureau, a.kind, order.ID, false).Must()
+		require.True(t, hasDuty(w.Admin, "查看没有按新标准调整的办件"))
+
+		order = orderStandard(w, a.kind, w.Today())
+		w.Admin.Post(path+"/review", sim.Object{"id": order.ID, "agree": false, "reason": "日期填错了"}).Must()
+		require.False(t, hasDuty(a.bureau, "确认新标准"))
+
+		answerStandard(a.bureau, a.kind, orderStandard(w, a.kind, w.Today().AddDays(2)).ID, true).Must()
+		w.Advance(w.Now().AddDate(0, 0, 1))
+		applyStandards(w)
+		require.EqualValues(t, 100_00, c.Form()["amount"])
+		w.Advance(w.Now().AddDate(0, 0, 1))
+		applyStandards(w)
+		require.EqualValues(t, 150_00, c.Form()["amount"])
+
+		publishChange(t, w, a.kind, func(d *flow.Definition) {
+			d.Stage("verify").Does = "核实"
+			d.Field("amount").Computed.Bands[2].Value = 160_00
+		})
+		require.EqualValues(t, "proposed", orderStandard(w, a.kind, w.Today()).State, "other changes keep their review")
+		publishChange(t, w, a.kind, func(d *flow.Definition) { d.Field("amount").Computed.Bands = d.Field("amount").Computed.Bands[1:] })
+		sim.RequireWords(t, string(w.Admin.Get(path+"/preview").Must().Body), "不能沿用")
+	})
+}
+
+func TestStandard_ReplacesOneThatWasTypedIntoEachCase(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		kind := publishBound(w, "subsistence")
+		c, director := grantSubsistence(w, kind)
+		w.Advance(w.Now().AddDate(0, 2, 0))
+		displayed, _ := displaySubsistence(w, kind, 5)
+		publishChange(t, w, kind, func(d *flow.Definition) {
+			d.Field("standard").Computed = &flow.Computed{Op: flow.OpBands, Bands: []flow.Band{{Value: 850_00}}}
+		})
+		head := sim.AppointOnly(w, w.StreetOf(director.Unit), procedure.StreetHead)
+		answerStandard(head, kind, orderStandard(w, kind, w.Today().AddMonths(-1)).ID, true).Must()
+		applyStandards(w)
+		require.EqualValues(t, 1700_00, c.Form()["grant"])
+		sim.RequireWords(t, readRegister(director, "低保家庭"), "1,700.00 元", "在保")
+		arrears := readStandard(head, kind).Arrears
+		require.Len(t, arrears, 1)
+		sim.RequireWords(t, arrears[0].Text, "每一期应补发 100.00 元")
+
+		passDisplay(w)
+		sim.AgreeAt(displayed, "confirm")
+		require.Equal(t, []any{procedure.Executing, 1700_00.0}, []any{displayed.Case.State, displayed.Form()["grant"]})
+	})
+}

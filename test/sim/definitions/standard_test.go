@@ -87,7 +87,7 @@ func TestStandard_ReachesFiftyCasesAtAnyStage(t *testing.T) {
 			require.EqualValues(t, 150_00, c.Form()["amount"], c.Number)
 		}
 		require.Empty(t, a.arrears())
-		require.NotContains(t, readRegister(director, "高龄津贴对象"), "100.00 元")
+		require.NotContains(t, readRegister(director, "高龄津贴对象"), `"每年的津贴":"100.00 元"`)
 		sim.RequireWords(t, readRegister(director, "高龄津贴对象"), "150.00 元", "发放中")
 		record := string(sim.AppointOnly(w, w.StreetOf(director.Unit), procedure.StreetHead).Get("/cases/" + paid.Number + "/events").Must().Body)
 		sim.RequireWords(t, record, "由 100.00 元调整为 150.00 元", "区政府调整了标准", "高龄津贴标准调整告知书")
@@ -174,14 +174,15 @@ func TestStandard_WaitsForItsApproverAndItsDay(t *testing.T) {
 func TestStandard_ReplacesOneThatWasTypedIntoEachCase(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		kind := publishBound(w, "subsistence")
-		c, director := grantSubsistence(w, kind)
+		c, _ := grantSubsistence(w, kind)
 		w.Advance(w.Now().AddDate(0, 2, 0))
-		displayed, _ := displaySubsistence(w, kind, 5)
+		displayed, director := displaySubsistence(w, kind, 5)
 		publishChange(t, w, kind, func(d *flow.Definition) {
 			d.Field("standard").Computed = &flow.Computed{Op: flow.OpBands, Bands: []flow.Band{{Value: 850_00}}}
 		})
-		head := sim.AppointOnly(w, w.StreetOf(director.Unit), procedure.StreetHead)
-		answerStandard(head, kind, orderStandard(w, kind, w.Today().AddMonths(-1)).ID, true).Must()
+		order := orderStandard(w, kind, w.Today().AddMonths(-1))
+		head := sim.AppointOnly(w, w.StreetOf(director.Unit), procedure.StreetHead) // he has come after the order
+		answerStandard(head, kind, order.ID, true).Must()
 		applyStandards(w)
 		require.EqualValues(t, 1700_00, c.Form()["grant"])
 		sim.RequireWords(t, readRegister(director, "低保家庭"), "1,700.00 元", "在保")

@@ -46,7 +46,7 @@ function Outcome({ row }: { row: Row }) {
           {s.day && `，${s.day} 到期`}
         </p>
       ))}
-{row.standard && <p>新标准：{row.standard.join("；")}</p>}
+      {row.standard && <p>新标准：{row.standard.join("；")}</p>}
       {row.notes.length > 0 && <p className="muted">{row.notes.join("。")}。</p>}
     </>
   );
@@ -61,16 +61,24 @@ function Choice({ view, onOrdered }: { view: View; onOrdered: (order: Order) => 
   const cases = movable.filter((n) => !left.includes(n));
   const [readersAgreed, setReadersAgreed] = useState(false);
   const readers = [...new Set(rows.flatMap((r) => (cases.includes(r.case) ? (r.readers ?? []) : [])))];
-const figures = [...new Set(rows.flatMap((r) => (cases.includes(r.case) ? (r.standard ?? []) : [])))];
-const isStandard = figures.length > 0;
-const [from, setFrom] = useState("");
-const usualSubmit = view.second ? `提请复核（${cases.length} 件）` : `${cases.length} 件改按第 ${view.version} 版办理`;
+  const figures = [...new Set(rows.flatMap((r) => (cases.includes(r.case) ? (r.standard ?? []) : [])))];
+  const isStandard = figures.length > 0;
+  const [from, setFrom] = useState("");
+  const usualSubmit = view.second
+    ? `提请复核（${cases.length} 件）`
+    : `${cases.length} 件改按第 ${view.version} 版办理`;
   const ordering = useMutation({
     mutationFn: () =>
       data(
         api.POST("/api/v1/definitions/{kind}/migration", {
           params: { path: { kind: view.kind }, header: once() },
-          body: { version: run.data?.version ?? view.version, cases, reason, new_readers: readers.length > 0, from: isStandard ? from : undefined },
+          body: {
+            version: run.data?.version ?? view.version,
+            cases,
+            reason,
+            new_readers: readers.length > 0,
+            from: isStandard ? from : undefined,
+          },
         }),
       ),
     onSuccess: onOrdered,
@@ -118,22 +126,24 @@ const usualSubmit = view.second ? `提请复核（${cases.length} 件）` : `${c
           missing={[
             ...(cases.length > 0 ? [] : ["请选择办件"]),
             ...(readers.length === 0 || readersAgreed ? [] : ["请确认谁能看到保密栏目"]),
-...(!isStandard || from ? [] : ["请选择新标准从哪一天起执行"]),
+            ...(!isStandard || from ? [] : ["请选择新标准从哪一天起执行"]),
             ...(reason.trim() ? [] : ["请写明理由"]),
           ]}
           mutation={ordering}
           submit={isStandard ? `提请确认新标准（${cases.length} 件）` : usualSubmit}
           note={<span className="muted">改了以后不能改回原来的版本。</span>}
           onSend={() => ordering.mutateAsync()}
->
-{isStandard && (
-<div className="field">
-<label className="field-label" htmlFor="def-migration-from">新标准从哪一天起执行</label>
-<DayInput id="def-migration-from" value={from} onChange={setFrom} />
-<p className="muted">{figures.join("；")}。这一天起已经发放的，差额列入补发清单。</p>
-</div>
-)}
-</ReasonForm>
+        >
+          {isStandard && (
+            <div className="field">
+              <label className="field-label" htmlFor="def-migration-from">
+                新标准从哪一天起执行
+              </label>
+              <DayInput id="def-migration-from" value={from} onChange={setFrom} />
+              <p className="muted">{figures.join("；")}。这一天起已经发放的，差额列入补发清单。</p>
+            </div>
+          )}
+        </ReasonForm>
       )}
     </>
   );
@@ -161,7 +171,7 @@ function Proposed({ kind, order, onDecided }: { kind: string; order: Order; onDe
         {order.by} 提请把 {order.cases.length} 件改按第 {order.version} 版办理，
         {order.may_confirm ? "请您复核" : "等运行监控或另一位系统管理员复核"}。理由：{order.reason}
       </p>
-{order.from && <p>其中的新标准自 {order.from} 起执行，复核以后还要由审批的岗位确认。</p>}
+      {order.from && <p>其中的新标准自 {order.from} 起执行，复核以后还要由审批的岗位确认。</p>}
       {order.new_readers && (
         <Alert type="warning" showIcon title="改了以后，有新的岗位能看到保密栏目，请看下面每件的说明。" />
       )}
@@ -208,23 +218,42 @@ function Proposed({ kind, order, onDecided }: { kind: string; order: Order; onDe
 
 /** A new standard waits for the posts that confirm it, or for its day. */
 function Waiting({ view, order }: { view: View; order: Order }) {
-const [reason, setReason] = useState<string>();
-const withdrawing = useWrite(keys.definitionMigration(view.kind), () =>
-data(api.POST("/api/v1/definitions/{kind}/migration/review", {
-params: { path: { kind: view.kind }, header: once() },
-body: { id: order.id ?? "", agree: false, reason },
-})));
-return (
-<>
-<p role="status">新标准自 {order.from} 起执行，{order.awaited ? `等${order.awaited.join("、")}确认` : "已经确认，到那一天自动调整"}。</p>
-{view.may_edit && reason === undefined && (
-<div className="row"><Button onClick={() => setReason("")}>撤回…</Button></div>
-)}
-{reason !== undefined && (
-<ReasonForm id="def-migration-withdrawn" className="stack" value={reason} onChange={setReason} missing={reason.trim() ? [] : ["请写明理由"]} mutation={withdrawing} submit="撤回" danger onSend={() => withdrawing.mutateAsync()} onCancel={() => setReason(undefined)} />
-)}
-</>
-);
+  const [reason, setReason] = useState<string>();
+  const withdrawing = useWrite(keys.definitionMigration(view.kind), () =>
+    data(
+      api.POST("/api/v1/definitions/{kind}/migration/review", {
+        params: { path: { kind: view.kind }, header: once() },
+        body: { id: order.id ?? "", agree: false, reason },
+      }),
+    ),
+  );
+  return (
+    <>
+      <p role="status">
+        新标准自 {order.from} 起执行，
+        {order.awaited ? `等${order.awaited.join("、")}确认` : "已经确认，到那一天自动调整"}。
+      </p>
+      {view.may_edit && reason === undefined && (
+        <div className="row">
+          <Button onClick={() => setReason("")}>撤回…</Button>
+        </div>
+      )}
+      {reason !== undefined && (
+        <ReasonForm
+          id="def-migration-withdrawn"
+          className="stack"
+          value={reason}
+          onChange={setReason}
+          missing={reason.trim() ? [] : ["请写明理由"]}
+          mutation={withdrawing}
+          submit="撤回"
+          danger
+          onSend={() => withdrawing.mutateAsync()}
+          onCancel={() => setReason(undefined)}
+        />
+      )}
+    </>
+  );
 }
 
 function Results({ order }: { order: Order }) {
@@ -274,7 +303,9 @@ export function Migration({ view }: { view: View }) {
       {order.state === "declined" && <Alert type="warning" showIcon title={`上一批没有改：${order.declined}`} />}
       {order.state === "proposed" && <Proposed kind={kind} order={order} onDecided={moving.mutate} />}
       {order.state === "waiting" && <Waiting view={view} order={order} />}
-{(order.state === "running" || order.state === "waiting" || order.state === "finished") && <Results order={order} />}
+      {(order.state === "running" || order.state === "waiting" || order.state === "finished") && (
+        <Results order={order} />
+      )}
       {moving.error && <Alert type="warning" showIcon title={errorMessage(moving.error)} />}
       {order.state === "running" && (
         <div className="row">

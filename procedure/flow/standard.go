@@ -171,7 +171,7 @@ func (s *NewStandard) Apply(ctx context.Context, reads Reads, raw []byte, who pr
 }
 
 // findLastApproval returns the last stage that consents to a case with these values before it is paid, executed or ended. A stage
-// that cannot refuse counts only if there is no earlier one.
+// that can only consent counts only if there is no earlier one.
 func (d *Definition) findLastApproval(values Values) (stage string) {
 	for _, l := range d.Lines() {
 		if !values.Hold(l.When) {

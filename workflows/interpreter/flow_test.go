@@ -91,7 +91,6 @@ func flowScripts() []wt.Script {
 	}
 	settled := flowFacts(verbs, "XW-01", form.With(flow.Value{Name: "cost", Is: "20000000", Text: "200,000.00 元"}))
 	return []wt.Script{
-		officeScript(),
 		// The worked example: 24 hours for the grid, two working days for the community, five for all of it.
 		{Name: "flow-report", Start: "2026-11-20 19:40", Filing: reportFiling("路灯不亮", "日常"), State: procedure.Completed, Street: "XW-01", Scenes: []wt.Scene{
 			refused(wt.Does("2026-11-21 09:00", "grid", procedure.Command{Action: procedure.ActAnswer, Actor: procedure.ResidentOf("0101"), Answer: "solved"}), "task.not_holder"),
@@ -139,6 +138,7 @@ func flowScripts() []wt.Script {
 		voidedGrantScript(),
 		jointUnitsScript(),
 		earlyDeathScript(),
+		officeScript(),
 	}
 }
 

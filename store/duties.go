@@ -76,10 +76,10 @@ func (r *Reader) ProposedDefinitions(ctx context.Context) ([]record.ProposedDefi
 }
 
 // UnfinishedMigrations returns the orders to migrate cases that wait for their review, have not been carried out to their end,
-// or have left arrears or cases on an old standard.
+// or have left arrears or deferred cases.
 func (r *Reader) UnfinishedMigrations(ctx context.Context) ([]record.Migration, error) {
 	states := []record.MigrationState{record.MigrationProposed, record.MigrationRunning}
 	q := r.db.Read(ctx).Model(&definitionMigrationRow{}).
-		Where("? IN ? OR ? IS NOT NULL OR ? IS NOT NULL", r.bodyMember("state"), states, r.bodyMember("arrears"), r.bodyMember("missed"))
+		Where("? IN ? OR ? IS NOT NULL OR ? IS NOT NULL", r.bodyMember("state"), states, r.bodyMember("arrears"), r.bodyMember("retries"))
 	return db.Bodies[record.Migration](q.Order("kind"), "the unfinished migrations")
 }

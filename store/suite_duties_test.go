@@ -59,6 +59,13 @@ func testSourcesOfDuties(t *testing.T, b storetest.Bundle) {
 		require.Len(t, waiting, want)
 	}
 
+	outdated, err := r.RunningOnVersions(ctx, c.Kind, []int{c.Version + 1})
+	require.NoError(t, err)
+	require.Empty(t, outdated)
+	ended, err := r.EndedSince(ctx, c.Kind, storetest.Now.AddDate(9, 0, 0))
+	require.NoError(t, err)
+	require.Empty(t, ended)
+
 	draft := record.Definition{Kind: "xw-leave", District: "XW", Draft: []byte("{}"), Proposer: "li"}
 	require.NoError(t, b.SaveDefinition(ctx, draft, nil, record.AuditEntry{}))
 	proposed, err := r.ProposedDefinitions(ctx)
@@ -70,7 +77,7 @@ func testSourcesOfDuties(t *testing.T, b storetest.Bundle) {
 		require.NoError(t, err)
 		require.Len(t, unfinished, 1-revision)
 	}
-	for i, m := range []record.Migration{{Missed: true}, {Arrears: []record.OpenArrear{{Case: "XW-1"}}}} {
+	for i, m := range []record.Migration{{Retries: true}, {Arrears: []record.OpenArrear{{Case: "XW-1"}}}} {
 		m.Kind, m.Revision, m.State = draft.Kind, int64(2+i), record.MigrationFinished
 		require.NoError(t, b.SaveMigration(ctx, m, record.AuditEntry{}))
 		unfinished, err := r.UnfinishedMigrations(ctx)

@@ -29,6 +29,9 @@ func testRegisterImports(t *testing.T, b storetest.Bundle) {
 	head, rows := record.RegisterImport{Kind: storetest.Kind, Unit: "0101", File: "a.xlsx", By: "示例-经办", At: storetest.Now.AddDate(0, 0, 5)}, []record.ImportedRow{row("示例医院", "示例-乙"), row("示例学校", "示例-丙")}
 	done, err := b.Store.ImportRegister(ctx, "XW", p, head, 0, rows)
 	require.NoError(t, err)
+	imported, err := b.Store.CountImportedRows(ctx, done.Kind)
+	require.NoError(t, err)
+	require.Equal(t, len(rows), imported)
 	_, err = b.Store.ImportRegister(ctx, "XW", p, head, 0, rows)
 	require.Equal(t, "register.moved", procedure.AsError(err).Code)
 	_, err = b.Store.Rebuild(ctx)

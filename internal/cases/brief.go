@@ -112,6 +112,11 @@ func (s *Service) loadBrief(ctx context.Context, m Loaded, filing FilingView, st
 		return b, err
 	}
 	b.Fields, b.Findings = intake.Shows[stage], append(b.Findings, payment...)
+	outdated, err := s.warnOfNewStandard(ctx, m.Case, stage)
+	if err != nil {
+		return b, err
+	}
+	b.Findings = append(b.Findings, outdated...)
 	if complete := s.extension(m.proc).Brief; complete != nil {
 		err = complete(ctx, m.Case, stage, &b)
 	}

@@ -174,6 +174,8 @@ type Serials interface {
 
 // Definitions reads published definitions.
 type Definitions interface {
+	// Migration returns the latest order to move running cases, or the zero value.
+	Migration(ctx context.Context, kind procedure.Kind) (record.Migration, error)
 	// Published returns a published version, or nil if there is none.
 	Published(ctx context.Context, kind procedure.Kind, version int) (*flow.Published, error)
 	// Connections returns the systems that the definitions of a district can name.

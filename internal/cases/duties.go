@@ -131,7 +131,7 @@ func findOwnHolder(who *access.Principal, d awaited.Duty) int {
 	if slices.Contains(d.Except, who.User.ID) {
 		return -1
 	}
-	kind := d.Case.Kind
+	kind := cmp.Or(d.Case.Kind, d.Kind)
 	if d.Contract != "" {
 		kind = ""
 	}

@@ -28,9 +28,11 @@ type Migration struct {
 	From      calendar.Date      `json:"from,omitzero"`
 	Figures   []string           `json:"figures,omitempty"` // what changes, in words
 	Approvals []StandardApproval `json:"approvals,omitempty"`
-	Missed    bool               `json:"missed,omitempty"` // a post or a case has refused it
+	Retries   bool               `json:"retries,omitempty"` // some case IsDeferred
 	// Arrears pass from one order to the next, until they are settled.
-	Arrears []OpenArrear `json:"arrears,omitempty"`
+	Arrears Arrears `json:"arrears,omitempty"`
+	// EndedArrears are all that were ever listed for cases that had ended, whose records cannot keep them.
+	EndedArrears Arrears `json:"ended_arrears,omitempty"`
 }
 
 // MigrationState is the state of a Migration.
@@ -50,6 +52,9 @@ type MigrationCase struct {
 	Case    string `json:"case"`
 	Moved   bool   `json:"moved,omitempty"`
 	Refusal string `json:"refusal,omitempty" doc:"why it has not moved"`
+	TriedAt int64  `json:"tried_at,omitempty" doc:"its last event when it refused a confirmed standard: it is tried again after the next one"`
+	Busy    bool   `json:"busy,omitempty" doc:"what keeps it from that standard will pass"`
+	Ended   bool   `json:"ended,omitempty" doc:"it has ended, and only its arrears were listed"`
 }
 
 // Pending reports whether the case has no result yet.

@@ -51,31 +51,38 @@ func (m Migration) Awaits(a StandardApproval) bool {
 	return m.State == MigrationRunning && a.By == nil && slices.ContainsFunc(m.Cases, isWaiting)
 }
 
-// Refuse gives the selected cases that have no result yet a refusal.
+// IsDeferred reports whether the case has refused a confirmed standard, and will be tried again.
+func (c MigrationCase) IsDeferred() bool { return c.Refusal != "" && c.TriedAt > 0 }
+
+// Refuse gives the selected cases that may still move a final refusal.
 func (m *Migration) Refuse(why string, selects func(MigrationCase) bool) {
 	for i, c := range m.Cases {
-		if c.Pending() && selects(c) {
-			m.Cases[i].Refusal = why
+		if (c.Pending() || c.IsDeferred()) && selects(c) {
+			m.Cases[i] = MigrationCase{Case: c.Case, Refusal: why}
 		}
 	}
 	m.FinishIfDone()
 }
 
-// FinishIfDone finishes the order if every case has its result.
+// FinishIfDone finishes the order if every case has its result. Deferred cases do not keep it open, so another order can replace it.
 func (m *Migration) FinishIfDone() {
+	m.Retries = slices.ContainsFunc(m.Cases, MigrationCase.IsDeferred)
 	if !slices.ContainsFunc(m.Cases, MigrationCase.Pending) {
 		m.State = MigrationFinished
 	}
 }
 
-// AddArrear lists an arrear. It is set off against an open one of the same payment, so a mistyped standard leaves nothing behind.
-func (m *Migration) AddArrear(a OpenArrear) {
-	i := slices.IndexFunc(m.Arrears, func(o OpenArrear) bool { return o.Case == a.Case && o.IsOfSamePayment(a.Arrear) })
+// Arrears has at most one arrear for each amount of a payment.
+type Arrears []OpenArrear
+
+// Add lists an arrear. It is set off against one of the same payment, so a mistyped standard leaves nothing behind.
+func (all *Arrears) Add(a OpenArrear) {
+	i := slices.IndexFunc(*all, func(o OpenArrear) bool { return o.Case == a.Case && o.IsOfSamePayment(a.Arrear) })
 	if i >= 0 {
-		a.Was = m.Arrears[i].Was
-		m.Arrears = slices.Delete(m.Arrears, i, i+1)
+		a.Was = (*all)[i].Was
+		*all = slices.Delete(*all, i, i+1)
 	}
 	if a.Was != a.Is {
-		m.Arrears = append(m.Arrears, a)
+		*all = append(*all, a)
 	}
 }

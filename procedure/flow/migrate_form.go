@@ -117,6 +117,8 @@ func fieldRefusal(from, to *Definition, f Field, v Value, stored bool) string {
 		return "按新版，保密栏目「" + f.Title + "」会让更多的人看到"
 	case private && (strings.TrimSpace(from.Retained) == "") != (strings.TrimSpace(to.Retained) == ""):
 		return "新版改了保密栏目是否长期保存"
+	case stored && !private && f.op() == OpBands && next.op() == OpBands && !equalJSON(f.Computed.withoutFigures(), next.Computed.withoutFigures()):
+		return "新版改了「" + f.Title + "」分几档或者各档的条件，原来的结果不能沿用；在办的只能调整各档的数"
 	case (stored || private) && !equalJSON(f.comparablePart(), next.comparablePart()), private && f.isNarrowedBy(*next):
 		return fieldChangedText(f)
 	}

@@ -170,6 +170,9 @@ func (s *NewStandard) Apply(ctx context.Context, reads Reads, raw []byte, who pr
 	return out, nil
 }
 
+// UsualApproval returns the stage that approves the benefit of a case whose values are not known.
+func (d *Definition) UsualApproval() string { return d.findLastApproval(nil) }
+
 // findLastApproval returns the last stage that consents to a case with these values before it is paid, executed or ended. A stage
 // that can only consent counts only if there is no earlier one.
 func (d *Definition) findLastApproval(values Values) (stage string) {

@@ -4,7 +4,9 @@ import (
 	"slices"
 	"time"
 
+	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/rules"
 )
 
 // standardLine stands for the line of a letter about a new standard. No definition can have this name.
@@ -35,7 +37,7 @@ func (s *NewStandard) Letter(r Rerated, applied procedure.Standard, signer strin
 			continue
 		}
 		letter := procedure.IssuedLetter{Line: standardLine, Subject: applied.From.String(), Title: d.Name + "标准调整告知书", To: told.To,
-			Text: applied.Describe() + "不用再申请。\n" + d.Appeal, Signed: signer, Applicant: told.Applicant, Values: map[string]string{}}
+			Text: describeToBeneficiary(applied, events) + "不用再申请。\n" + d.Appeal, Signed: signer, Applicant: told.Applicant, Values: map[string]string{}}
 		for _, name := range variablesIn(told.To) {
 			letter.Values[name] = told.Values[name]
 			if slices.Contains(told.Private, name) {
@@ -45,4 +47,23 @@ func (s *NewStandard) Letter(r Rerated, applied procedure.Standard, signer strin
 		return &letter
 	}
 	return nil
+}
+
+// describeToBeneficiary gives the new amounts. It names no day before the application, and no amount that is being corrected.
+func describeToBeneficiary(applied procedure.Standard, events []procedure.Event) string {
+	text := "现执行新标准"
+	if !applied.From.Before(calendar.DateOf(events[0].At)) {
+		text = "自" + procedure.WithoutWeekdays(applied.From.Long()) + "起执行新标准"
+	}
+	isCorrection := slices.ContainsFunc(events, func(e procedure.Event) bool {
+		earlier := e.AsStandard()
+		return earlier != nil && earlier.From == applied.From
+	})
+	if !isCorrection {
+		return text + "，" + procedure.DescribeChanges(applied.Changes) + "。"
+	}
+	for _, c := range applied.Changes {
+		text += "，" + c.Title + "为 " + rules.Yuan(c.Is) + " 元"
+	}
+	return text + "。此前告知的金额与此不同的，以本告知书为准。"
 }

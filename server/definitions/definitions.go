@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/record"
@@ -30,6 +31,9 @@ type Definitions interface {
 
 	UnfinishedMigrations(ctx context.Context) ([]record.Migration, error)
 	RunningCases(ctx context.Context, kind procedure.Kind) ([]record.Case, error)
+	RunningOnVersions(ctx context.Context, kind procedure.Kind, versions []int) ([]string, error)
+	EndedSince(ctx context.Context, kind procedure.Kind, since time.Time) ([]record.Case, error)
+	CountImportedRows(ctx context.Context, kind procedure.Kind) (int, error)
 	// Migration returns the latest order, or the zero value. SaveMigration returns definition.stale like SaveDefinition.
 	Migration(ctx context.Context, kind procedure.Kind) (record.Migration, error)
 	SaveMigration(ctx context.Context, m record.Migration, entry record.AuditEntry) error
@@ -91,6 +95,8 @@ type DefinitionView struct {
 	MayConfirm bool              `json:"may_confirm"`
 	Second     bool              `json:"second" doc:"publishing needs a second person here"`
 	Starts     []flow.Occurrence `json:"starts,omitempty" doc:"the next dates on which the version in force files cases"`
+
+	OldStandards []int `json:"old_standards,omitempty" doc:"the versions whose benefit has other figures than the one in force"`
 }
 
 // VersionView is a published version with its changes.
@@ -246,6 +252,9 @@ func (s *Service) getDefinition(ctx context.Context, in *rest.KindPath) (*rest.R
 	}
 	versions, err := s.Definitions.DefinitionVersions(ctx, d.Kind)
 	if err != nil {
+		return nil, err
+	}
+	if view.OldStandards, err = s.listOldStandards(ctx, d.Kind, d.Version); err != nil {
 		return nil, err
 	}
 	var before *flow.Definition

@@ -80,6 +80,9 @@ func (s *Service) getMigration(ctx context.Context, in *rest.KindPath) (*rest.Re
 	return s.migrationView(ctx, m), err
 }
 
+// codeDeferred is the code of a refusal whose reason will pass.
+const codeDeferred = "migrate.deferred"
+
 var errNewerVersion = procedure.Conflictf("migrate.version", "这个事项又发布了新的版本，请刷新以后重新选择。")
 
 // orderMigration stores an order to move running cases to the version in force; continueMigration moves them. Where an
@@ -92,7 +95,7 @@ func (s *Service) orderMigration(ctx context.Context, in *rest.KindBody[Migratio
 	who := access.From(ctx)
 	m := record.Migration{ID: rand.Text(), Kind: d.Kind, Revision: last.Revision, State: record.MigrationRunning, Version: d.Version,
 		Reason: strings.TrimSpace(in.Body.Reason), By: who.Actor(), At: s.Clock.Now(), NewReaders: in.Body.NewReaders,
-		From: in.Body.From, Arrears: last.Arrears}
+		From: in.Body.From, Arrears: last.Arrears, EndedArrears: last.EndedArrears}
 	switch {
 	case m.Reason == "":
 		return nil, procedure.Invalidf("reason.required", "请写明为什么要改按新版办理。")
@@ -157,7 +160,7 @@ func (s *Service) reviewMigration(ctx context.Context, in *rest.KindBody[Migrati
 			return nil, procedure.Invalidf("reason.required", "请写明为什么不同意。")
 		}
 		if withdraws {
-			m.Refuse("已经撤回："+m.Declined, record.MigrationCase.Pending)
+			m.Refuse("已经撤回："+m.Declined, func(record.MigrationCase) bool { return true })
 		}
 		entry := d.auditEntry(fmt.Sprintf("不同意在办的改按第 %d 版办理", m.Version))
 		entry.Changes = []record.AuditChange{{Name: "理由", After: m.Declined}}
@@ -194,7 +197,11 @@ func (s *Service) moveNextCases(ctx context.Context, m record.Migration) (record
 	}
 	arrears := make([][]procedure.Arrear, len(next))
 	failed := runInParallel(len(next), func(i int) (err error) {
-		arrears[i], err = s.migrateCase(ctx, m, next[i])
+		move := s.migrateCase
+		if m.ApprovalOf(next[i].Case) != nil {
+			move = s.applyStandard
+		}
+		arrears[i], err = move(ctx, m, next[i])
 		if no := procedure.AsError(err); no != nil {
 			next[i].Refusal = no.Message
 			return nil
@@ -202,9 +209,12 @@ func (s *Service) moveNextCases(ctx context.Context, m record.Migration) (record
 		return err
 	})
 	for i, c := range next {
-		m.Missed = m.Missed || c.Refusal != "" && m.ApprovalOf(c.Case) != nil
 		for _, arrear := range arrears[i] {
-			m.AddArrear(record.OpenArrear{Arrear: arrear, Case: c.Case, Since: s.Clock.Now()})
+			open := record.OpenArrear{Arrear: arrear, Case: c.Case, Since: s.Clock.Now()}
+			m.Arrears.Add(open)
+			if c.Ended {
+				m.EndedArrears.Add(open)
+			}
 		}
 	}
 	m.FinishIfDone()
@@ -218,6 +228,9 @@ func (s *Service) moveNextCases(ctx context.Context, m record.Migration) (record
 // migrateCase moves one case to m's version, sets c.Moved, and returns the arrears of a new standard.
 func (s *Service) migrateCase(ctx context.Context, m record.Migration, c *record.MigrationCase) ([]procedure.Arrear, error) {
 	id := idempotency.SubKey(m.ID, c.Case)
+	if c.TriedAt > 0 { // the earlier command keeps its refusal
+		id = idempotency.SubKey(m.ID, fmt.Sprintf("%s-%d", c.Case, c.TriedAt))
+	}
 	stored, err := s.Cases.Reader.Command(ctx, id)
 	if procedure.IsNotFound(err) {
 		stored, err = s.submitMigration(ctx, m, c.Case, id)
@@ -242,6 +255,8 @@ func (s *Service) submitMigration(ctx context.Context, m record.Migration, numbe
 	switch {
 	case t.isUnanswered && approval != nil: // the job tries again
 		return cmd, fmt.Errorf("the workflow of %s has not told its position", number)
+	case t.Refusal != "" && t.isBusy:
+		return cmd, procedure.Conflictf(codeDeferred, "%s", t.Refusal)
 	case t.Refusal != "":
 	case len(t.readers) > 0 && !m.NewReaders:
 		t.Refusal = "按新版，保密栏目会让更多的人看到，这一批没有同意：" + strings.Join(t.readers, "；")

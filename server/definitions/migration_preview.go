@@ -18,10 +18,11 @@ import (
 
 // MigrationPreview is a page of the dry run: the cases on older versions, and what would become of each under the version in force.
 type MigrationPreview struct {
-	Version int            `json:"version"`
-	Total   int            `json:"total"`
-	Items   []MigrationRow `json:"items"`
-	Next    string         `json:"next,omitempty" doc:"the value of after for the next page"`
+	Version  int            `json:"version"`
+	Total    int            `json:"total"`
+	Items    []MigrationRow `json:"items"`
+	Next     string         `json:"next,omitempty" doc:"the value of after for the next page"`
+	Imported int            `json:"imported,omitempty" doc:"rows that were imported into its registers: they have no case, and keep their amounts"`
 }
 
 // MigrationRow is one case of a dry run. Its texts come from the definitions; it has no title, no value and no holder's name.
@@ -34,6 +35,7 @@ type MigrationRow struct {
 	Notes    []string         `json:"notes" doc:"what changes for it"`
 	Readers  []string         `json:"readers,omitempty" doc:"who comes to read its private fields: an order must confirm them"`
 	Standard []string         `json:"standard,omitempty" doc:"the figures of its benefit that change: an order must name their first day"`
+	Later    bool             `json:"later,omitempty" doc:"with refusal: an order can include it, and it gets the new standard as soon as it can"`
 }
 
 // MigrationStand is a step at which a case would wait.
@@ -72,6 +74,9 @@ func (s *Service) previewMigration(ctx context.Context, in *previewInput) (*rest
 		return nil, err
 	}
 	out := MigrationPreview{Version: d.Version, Total: len(all)}
+	if out.Imported, err = s.Definitions.CountImportedRows(ctx, d.Kind); err != nil {
+		return nil, err
+	}
 	if all = slices.DeleteFunc(all, func(c record.Case) bool { return c.Number <= in.After }); len(all) > casesPerRequest {
 		all, out.Next = all[:casesPerRequest], all[casesPerRequest-1].Number
 	}
@@ -92,6 +97,8 @@ func (s *Service) previewRow(ctx context.Context, number string, version int, ca
 	row := MigrationRow{Case: number, From: t.kase.Version, Now: t.kase.NextTitle, Refusal: t.Refusal, Notes: t.Notes, Readers: t.readers}
 	if t.standard != nil {
 		row.Standard = t.standard.Describe()
+		isOffItsPath := t.at.Track != nil && !t.at.Joined && t.standard.IsOnlyChange()
+		row.Later = t.Refusal != "" && (t.isBusy || t.isUnanswered || isOffItsPath)
 	}
 	waits, err := s.Cases.Lists.OpenWaits(ctx, []string{number})
 	if err != nil {
@@ -118,6 +125,7 @@ type migrationTrial struct {
 	argument     procedure.Migrating
 	readers      []string // see flow.Refit.Readers
 	isUnanswered bool     // it is refused because the workflow has not told its position
+	isBusy       bool     // it is refused only for now
 
 	old, next *flow.Published
 	fit       flow.Refit
@@ -127,6 +135,17 @@ type migrationTrial struct {
 
 func (t migrationTrial) filer() procedure.Filer {
 	return procedure.Filer{Actor: t.kase.Filer(), District: t.kase.District, Case: t.kase.Number, Filed: t.kase.StartedAt}
+}
+
+// loadVersions sets the version of t's case, the version to which it would move, and the new standard between them.
+func (s *Service) loadVersions(ctx context.Context, t *migrationTrial, version int) error {
+	old, err := s.Definitions.Published(ctx, t.kase.Kind, t.kase.Version)
+	next, other := s.Definitions.Published(ctx, t.kase.Kind, version)
+	if old == nil || next == nil {
+		return cmp.Or[error](err, other, errNoDefinition)
+	}
+	t.old, t.next, t.standard = old, next, next.StandardSince(old)
+	return nil
 }
 
 // refitCase is the part of a dry run that needs no workflow: it reads the form of a case under a version and its standard.
@@ -142,17 +161,15 @@ func (s *Service) refitCase(ctx context.Context, number string, version int) (t 
 		t.Refusal = fmt.Sprintf("本件已经按第 %d 版办理", t.kase.Version)
 		return t, nil
 	}
-	old, err := s.Definitions.Published(ctx, t.kase.Kind, t.kase.Version)
-	next, other := s.Definitions.Published(ctx, t.kase.Kind, version)
-	if old == nil || next == nil {
-		return t, cmp.Or[error](err, other, errNoDefinition)
+	if err := s.loadVersions(ctx, &t, version); err != nil {
+		return t, err
 	}
 	form, err := s.Cases.Reader.CaseForm(ctx, number)
 	if err != nil {
 		return t, err
 	}
-	t.old, t.next = old, next
-	if t.standard = next.StandardSince(old); t.standard != nil {
+	old, next := t.old, t.next
+	if t.standard != nil {
 		t.rerated, err = t.standard.Apply(ctx, s.Cases.FormReads, form, t.filer(), s.Clock.Now())
 		if no := procedure.AsError(err); no != nil {
 			t.Refusal = no.Message
@@ -179,6 +196,7 @@ func (s *Service) dryRunMigration(ctx context.Context, number string, version in
 	}
 	if t.standard != nil && t.kase.Correction != nil {
 		t.Refusal = "本件有一项更正在等确认，办完以后才能改"
+		t.isBusy = true
 		return t, nil
 	}
 	old, next, fit := t.old, t.next, t.fit
@@ -190,6 +208,7 @@ func (s *Service) dryRunMigration(ctx context.Context, number string, version in
 		return t, ctx.Err()
 	}
 	t.at.Now = s.Clock.Now() // the workflow's time is that of its last step
+	t.isBusy = t.at.Track == nil || t.at.Suspended || t.at.Paused || t.at.Changing
 	t.Migration = flow.Migrate(old.Definition, next.Definition, t.at, fit)
 	if t.Refusal == "" {
 		t.readers = fit.Readers

@@ -63,32 +63,41 @@ func describePost(h procedure.Holder) string {
 }
 
 // findOwnApprovals returns the approvals of m that wait for the caller, each with the actor as which he would give it.
-func findOwnApprovals(who *access.Principal, m record.Migration) map[*record.StandardApproval]procedure.Actor {
+func (acting actingPosts) findOwnApprovals(who *access.Principal, m record.Migration) map[*record.StandardApproval]procedure.Actor {
 	own := map[*record.StandardApproval]procedure.Actor{}
 	for i, a := range m.Approvals {
-		if by, holds := who.ActorFor(a.Post, m.Kind); holds && m.Awaits(a) {
+		if by, holds := who.ActorFor(acting[a.Post], m.Kind); holds && m.Awaits(a) {
 			own[&m.Approvals[i]] = by
 		}
 	}
 	return own
 }
 
-func listOwnArrears(who *access.Principal, m record.Migration) []record.OpenArrear {
+func (acting actingPosts) listOwnArrears(who *access.Principal, m record.Migration) []record.OpenArrear {
 	return procedure.Filter(m.Arrears, func(a record.OpenArrear) bool {
-		_, holds := who.ActorFor(a.Payer, m.Kind)
+		_, holds := who.ActorFor(acting[a.Payer], m.Kind)
 		return holds
 	})
 }
 
+func (s *Service) loadOrder(ctx context.Context, kind string) (record.Migration, actingPosts, error) {
+	m, err := s.Definitions.Migration(ctx, procedure.Kind(kind))
+	if err != nil {
+		return m, nil, err
+	}
+	acting, err := s.findActingPosts(ctx, m)
+	return m, acting, err
+}
+
 func (s *Service) getStandard(ctx context.Context, in *rest.KindPath) (*rest.Reply[StandardView], error) {
-	m, err := s.Definitions.Migration(ctx, procedure.Kind(in.Kind))
+	m, acting, err := s.loadOrder(ctx, in.Kind)
 	if err != nil {
 		return nil, err
 	}
 	who := access.From(ctx)
 	var view StandardView
 	changes := map[string]string{}
-	for approval := range findOwnApprovals(who, m) {
+	for approval := range acting.findOwnApprovals(who, m) {
 		maps.Copy(changes, approval.Cases)
 		view.Order = &StandardOrder{ID: m.ID, By: m.By.Name, Reason: m.Reason, From: m.From, Figures: m.Figures}
 	}
@@ -99,7 +108,7 @@ func (s *Service) getStandard(ctx context.Context, in *rest.KindPath) (*rest.Rep
 		}
 		view.Order.Cases = append(view.Order.Cases, row)
 	}
-	for _, a := range listOwnArrears(who, m) {
+	for _, a := range acting.listOwnArrears(who, m) {
 		row, err := s.describeVisibleCase(ctx, a.Case, a.Title+"："+a.Describe())
 		if err != nil {
 			return nil, err
@@ -119,7 +128,7 @@ func (s *Service) describeVisibleCase(ctx context.Context, number, text string) 
 	if procedure.IsNotFound(err) {
 		return StandardCase{Case: number}, nil
 	}
-	return StandardCase{Case: number, Title: c.Title, Text: text}, err
+	return StandardCase{Case: number, Title: c.Title, Text: text + describeEnd(c)}, err
 }
 
 func (s *Service) standardAuditEntry(m record.Migration, what string, changes ...record.AuditChange) record.AuditEntry {
@@ -129,11 +138,11 @@ func (s *Service) standardAuditEntry(m record.Migration, what string, changes ..
 
 // confirmStandard confirms or refuses a new standard for all cases that the caller's posts approve.
 func (s *Service) confirmStandard(ctx context.Context, in *rest.KindBody[MigrationReview]) (*rest.Reply[StandardView], error) {
-	m, err := s.Definitions.Migration(ctx, procedure.Kind(in.Kind))
+	m, acting, err := s.loadOrder(ctx, in.Kind)
 	if err != nil {
 		return nil, err
 	}
-	own := findOwnApprovals(access.From(ctx), m)
+	own := acting.findOwnApprovals(access.From(ctx), m)
 	if m.ID != in.Body.ID || len(own) == 0 {
 		return nil, procedure.Errorf(procedure.NotFound, "standard.unasked", "没有等您确认的新标准，可能已经有人办了或者撤回了。请刷新以后再看。")
 	}
@@ -145,7 +154,6 @@ func (s *Service) confirmStandard(ctx context.Context, in *rest.KindBody[Migrati
 	for approval, by := range own {
 		if !in.Body.Agree {
 			m.Refuse(by.Title()+"不同意新标准："+reason, func(c record.MigrationCase) bool { return approval.Cases[c.Case] != "" })
-			m.Missed = true
 			entry = s.standardAuditEntry(m, "不同意新标准", record.AuditChange{Name: "理由", After: reason})
 			continue
 		}
@@ -180,12 +188,12 @@ func (s *Service) requireOtherThanAuthor(ctx context.Context, m record.Migration
 
 // settleArrears moves some of the caller's arrears from his list to the audit log.
 func (s *Service) settleArrears(ctx context.Context, in *rest.KindBody[ArrearsSettlement]) (*rest.Reply[StandardView], error) {
-	m, err := s.Definitions.Migration(ctx, procedure.Kind(in.Kind))
+	m, acting, err := s.loadOrder(ctx, in.Kind)
 	if err != nil {
 		return nil, err
 	}
 	isNamed := func(a record.OpenArrear) bool { return slices.Contains(in.Body.Arrears, arrearID(a)) }
-	settled := procedure.Filter(listOwnArrears(access.From(ctx), m), isNamed)
+	settled := procedure.Filter(acting.listOwnArrears(access.From(ctx), m), isNamed)
 	if len(settled) != len(in.Body.Arrears) {
 		return nil, procedure.Errorf(procedure.NotFound, "standard.arrears", "补发清单已经有变化，请刷新以后再看。")
 	}

@@ -14,7 +14,7 @@ import (
 // This file finds what the new standard of a benefit means for one case: who confirms it, and which papers and arrears follow.
 
 // findApprover returns the post that approves the benefit of a case. Of several it is the one that was asked last. If the
-// definition names none, it is the head of the case's unit.
+// definition names none, it is the head of the case's unit. An ended case keeps the post that it has asked.
 func (s *Service) findApprover(ctx context.Context, t migrationTrial) (procedure.Holder, error) {
 	desk, err := s.Cases.Reader.CaseDesk(ctx, access.Everything, t.kase.Number)
 	if err != nil {
@@ -22,7 +22,7 @@ func (s *Service) findApprover(ctx context.Context, t migrationTrial) (procedure
 	}
 	var holders []procedure.Holder
 	stage, exists := t.next.Procedure.Stage(t.rerated.Approval)
-	if seat := stage.Seat; exists && seat.Where != procedure.AtTarget && seat.Role != procedure.Service {
+	if seat := stage.Seat; exists && t.kase.ClosedAt == nil && seat.Where != procedure.AtTarget && seat.Role != procedure.Service {
 		holders, err = s.Cases.People.Holders(ctx, procedure.HolderQuery{
 			Seat:     procedure.Seat{Role: seat.Role, Where: seat.Where, Units: seat.Units},
 			District: t.kase.District, InitiatorUnit: t.kase.Unit, Communities: t.fit.Facts.Communities, Day: s.Clock.Today()})
@@ -54,12 +54,8 @@ func (s *Service) addStandard(ctx context.Context, t *migrationTrial, approval r
 		return err
 	}
 	standard := procedure.Standard{From: from, Approver: *approval.By, ApprovedAt: approval.At, Changes: t.rerated.Changes()}
-	if slices.ContainsFunc(t.next.Procedure.Stages, procedure.Stage.CanPay) {
-		if standard.Arrears, err = s.findArrears(ctx, t, events, from); err != nil {
-			return err
-		}
-	} else {
-		standard.Arrears = s.findUnrecordedArrears(standard, events, approval.Post)
+	if standard.Arrears, err = s.findArrears(ctx, t, events, from, approval.Post); err != nil {
+		return err
 	}
 	t.argument.Standard = &standard
 	t.argument.Entries = t.rerated.Entries(events)
@@ -68,7 +64,11 @@ func (s *Service) addStandard(ctx context.Context, t *migrationTrial, approval r
 }
 
 // findArrears compares each payment since a day with what the new standard gives for the form of that time.
-func (s *Service) findArrears(ctx context.Context, t *migrationTrial, events []procedure.Event, from calendar.Date) (all []procedure.Arrear, _ error) {
+func (s *Service) findArrears(ctx context.Context, t *migrationTrial, events []procedure.Event, from calendar.Date,
+	approver procedure.Holder) (all []procedure.Arrear, _ error) {
+	if !slices.ContainsFunc(t.next.Procedure.Stages, procedure.Stage.CanPay) {
+		return s.findUnrecordedArrears(t, events, from, approver), nil
+	}
 	for _, e := range events {
 		var answer procedure.Answered
 		if e.Type != procedure.TaskAnswered || json.Unmarshal(e.Data, &answer) != nil {
@@ -108,14 +108,23 @@ func lastAmountDue(a procedure.Arrear, events []procedure.Event) int64 {
 	return a.Was
 }
 
-// findUnrecordedArrears returns the difference for each period of a benefit that is paid elsewhere, if it was granted before today.
-func (s *Service) findUnrecordedArrears(standard procedure.Standard, events []procedure.Event, post procedure.Holder) []procedure.Arrear {
+// findUnrecordedArrears returns the difference for each period of a benefit that is paid elsewhere. Such payments are taken to
+// begin in the month after the grant.
+func (s *Service) findUnrecordedArrears(t *migrationTrial, events []procedure.Event, from calendar.Date, post procedure.Holder) []procedure.Arrear {
 	granted, isGranted := procedure.Find(events, func(e procedure.Event) bool { return e.Type == procedure.CasePhased })
-	since := calendar.Later(standard.From, calendar.DateOf(granted.At))
-	if !isGranted || !since.Before(s.today()) {
+	if !isGranted {
 		return nil
 	}
-	return procedure.Map(standard.Changes, func(c procedure.AmountChange) procedure.Arrear {
+	day := calendar.DateOf(granted.At)
+	since := calendar.Later(from, day.AddDays(1-day.Day).AddMonths(1))
+	until := s.today()
+	if t.kase.ClosedAt != nil {
+		until = calendar.DateOf(*t.kase.ClosedAt)
+	}
+	if !since.Before(until) {
+		return nil
+	}
+	return procedure.Map(t.rerated.Changes(), func(c procedure.AmountChange) procedure.Arrear {
 		return procedure.Arrear{AmountChange: c, Day: since, Payer: procedure.Holder{Unit: post.Unit, Role: post.Role}}
 	})
 }

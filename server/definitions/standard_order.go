@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"gongzhi/internal/access"
 	"gongzhi/internal/jobs"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -37,19 +38,27 @@ func (s *Service) askApprovers(ctx context.Context, m *record.Migration) (isOnly
 		if t.standard == nil {
 			continue
 		}
-		post, err := s.findApprover(ctx, t)
-		if err != nil {
+		if err := s.askApprover(ctx, m, t, procedure.DescribeChanges(t.rerated.Changes())); err != nil {
 			return false, err
 		}
-		at := slices.IndexFunc(m.Approvals, func(a record.StandardApproval) bool { return a.Post.IsSame(post) })
-		if at < 0 {
-			at = len(m.Approvals)
-			m.Approvals = append(m.Approvals, record.StandardApproval{Post: post, Cases: map[string]string{}})
-		}
-		m.Approvals[at].Cases[c.Case] = procedure.DescribeChanges(t.rerated.Changes())
 		m.Figures = record.AppendOnce(m.Figures, t.standard.Describe()...)
 	}
-	return isOnlyStandard, nil
+	return isOnlyStandard, s.addEndedCases(ctx, m)
+}
+
+// askApprover adds a case, with what changes for it, to the approval of its post.
+func (s *Service) askApprover(ctx context.Context, m *record.Migration, t migrationTrial, change string) error {
+	post, err := s.findApprover(ctx, t)
+	if err != nil {
+		return err
+	}
+	at := slices.IndexFunc(m.Approvals, func(a record.StandardApproval) bool { return a.Post.IsSame(post) })
+	if at < 0 {
+		at = len(m.Approvals)
+		m.Approvals = append(m.Approvals, record.StandardApproval{Post: post, Cases: map[string]string{}})
+	}
+	m.Approvals[at].Cases[t.kase.Number] = change
+	return nil
 }
 
 // isWaiting reports whether all that is left of an order waits for a confirmation or for its day.
@@ -66,7 +75,7 @@ func (s *Service) applyStandards(ctx context.Context) error {
 	orders, err := s.Definitions.UnfinishedMigrations(ctx)
 	for _, m := range orders {
 		if len(m.Approvals) > 0 {
-			err = errors.Join(err, s.moveReadyCases(ctx, m.Kind))
+			err = errors.Join(err, s.resumeDeferredCases(ctx, m), s.moveReadyCases(ctx, m.Kind))
 		}
 	}
 	return err
@@ -83,4 +92,53 @@ func (s *Service) moveReadyCases(ctx context.Context, kind procedure.Kind) error
 			return err
 		}
 	}
+}
+
+// resumeDeferredCases makes the deferred cases ready in which something has happened since they were tried.
+func (s *Service) resumeDeferredCases(ctx context.Context, m record.Migration) error {
+	hasChanged := false
+	for i, c := range m.Cases {
+		if !c.IsDeferred() {
+			continue
+		}
+		kase, err := s.Cases.Reader.Case(ctx, access.Everything, c.Case)
+		if err != nil {
+			return err
+		}
+		if kase.Seq > c.TriedAt {
+			m.Cases[i] = record.MigrationCase{Case: c.Case, TriedAt: c.TriedAt}
+			hasChanged = true
+		}
+	}
+	if !hasChanged {
+		return nil
+	}
+	m.State = record.MigrationRunning
+	err := s.Definitions.SaveMigration(ctx, m, record.AuditEntry{})
+	if no := procedure.AsError(err); no != nil && no.Kind == procedure.Conflict { // the next run reads the order again
+		return nil
+	}
+	return err
+}
+
+// applyStandard is migrateCase for a case with a confirmed standard. If it refuses, it is deferred. If it has ended, it only has arrears.
+func (s *Service) applyStandard(ctx context.Context, m record.Migration, c *record.MigrationCase) ([]procedure.Arrear, error) {
+	kase, err := s.Cases.Reader.Case(ctx, access.Everything, c.Case)
+	if err != nil {
+		return nil, err
+	}
+	if kase.ClosedAt != nil && kase.Version < m.Version {
+		c.TriedAt = 0
+		arrears, err := s.findEndedArrears(ctx, m, &migrationTrial{kase: kase}, m.ApprovalOf(c.Case).Post)
+		if err == nil {
+			*c = record.MigrationCase{Case: c.Case, Ended: true, Refusal: "本件已经结束，有差额的已列入补发清单"}
+		}
+		return arrears, err
+	}
+	arrears, err := s.migrateCase(ctx, m, c)
+	if no := procedure.AsError(err); no != nil {
+		c.TriedAt = kase.Seq
+		c.Busy = no.Code == codeDeferred || no.Code == "migrate.stale"
+	}
+	return arrears, err
 }

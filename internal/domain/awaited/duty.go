@@ -23,8 +23,9 @@ type Duty struct {
 	// Review is set if it is the review of an entry in a contract.
 	Review *Review
 
-	Case     record.Case // zero if it belongs to none
-	Contract string      // id
+	Case     record.Case    // zero if it belongs to none
+	Kind     procedure.Kind // without a case: the procedure whose delegation includes it
+	Contract string         // id
 	// Task is the id of a task that includes this work, without a deadline or with a later one. The desk shows the duty in its place.
 	Task string
 

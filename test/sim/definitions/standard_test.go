@@ -147,7 +147,7 @@ func TestStandard_WaitsForItsApproverAndItsDay(t *testing.T) {
 		require.True(t, hasDuty(a.bureau, "确认新标准"))
 		require.True(t, answerStandard(director, a.kind, order.ID, true).Says("standard.unasked"))
 		answerStandard(a.bureau, a.kind, order.ID, false).Must()
-		require.True(t, hasDuty(w.Admin, "查看没有按新标准调整的办件"))
+		require.True(t, hasDuty(w.Admin, applyDuty))
 
 		order = orderStandard(w, a.kind, w.Today())
 		w.Admin.Post(path+"/review", sim.Object{"id": order.ID, "agree": false, "reason": "日期填错了"}).Must()
@@ -167,7 +167,7 @@ func TestStandard_WaitsForItsApproverAndItsDay(t *testing.T) {
 		})
 		require.EqualValues(t, "proposed", orderStandard(w, a.kind, w.Today()).State, "other changes keep their review")
 		publishChange(t, w, a.kind, func(d *flow.Definition) { d.Field("amount").Computed.Bands = d.Field("amount").Computed.Bands[1:] })
-		sim.RequireWords(t, string(w.Admin.Get(path+"/preview").Must().Body), "不能沿用")
+		sim.RequireWords(t, string(w.Admin.Get(path+"/preview").Must().Body), "各档的条件")
 	})
 }
 

@@ -7,8 +7,8 @@ import { errorMessage } from "../../api/errors";
 import { keys } from "../../api/keys";
 import type { components } from "../../api/schema";
 import { useWrite } from "../../api/useWrite";
-import { DayInput } from "../../components/DayInput";
 import { ReasonForm } from "../../components/ReasonForm";
+import { StandardDay } from "./StandardDay";
 import type { View } from "./types";
 
 type Order = components["schemas"]["MigrationView"];
@@ -24,7 +24,7 @@ async function preview(kind: string, onProgress: (text: string) => void) {
     onProgress(`已试算 ${rows.length} 件，共 ${page.total} 件`);
     after = page.next;
     if (!after) {
-      return { version: page.version, rows };
+      return { version: page.version, imported: page.imported ?? 0, rows };
     }
   }
 }
@@ -35,6 +35,9 @@ function usePreview(kind: string) {
 }
 
 function Outcome({ row }: { row: Row }) {
+  if (row.later) {
+    return <p>{row.refusal}。可以一起提请，到能改的时候自动调整。</p>;
+  }
   if (row.refusal) {
     return <p>不能改：{row.refusal}</p>;
   }
@@ -46,7 +49,6 @@ function Outcome({ row }: { row: Row }) {
           {s.day && `，${s.day} 到期`}
         </p>
       ))}
-      {row.standard && <p>新标准：{row.standard.join("；")}</p>}
       {row.notes.length > 0 && <p className="muted">{row.notes.join("。")}。</p>}
     </>
   );
@@ -57,7 +59,10 @@ function Choice({ view, onOrdered }: { view: View; onOrdered: (order: Order) => 
   const [left, setLeft] = useState<string[]>([]);
   const [reason, setReason] = useState("");
   const rows = run.data?.rows ?? [];
-  const movable = rows.filter((r) => !r.refusal).map((r) => r.case);
+  const movable = rows.filter((r) => !r.refusal || r.later).map((r) => r.case);
+  const refused = rows.filter((r) => r.refusal);
+  const ready = rows.filter((r) => !r.refusal);
+  const later = movable.length - ready.length;
   const cases = movable.filter((n) => !left.includes(n));
   const [readersAgreed, setReadersAgreed] = useState(false);
   const readers = [...new Set(rows.flatMap((r) => (cases.includes(r.case) ? (r.readers ?? []) : [])))];
@@ -83,13 +88,32 @@ function Choice({ view, onOrdered }: { view: View; onOrdered: (order: Order) => 
       ),
     onSuccess: onOrdered,
   });
+  const list = (shown: Row[]) => (
+    <ol className="versions">
+      {shown.map((r) => (
+        <li key={r.case} className="version">
+          <Checkbox
+            disabled={!view.may_edit || !movable.includes(r.case)}
+            checked={cases.includes(r.case)}
+            onChange={(e) => setLeft(e.target.checked ? left.filter((n) => n !== r.case) : [...left, r.case])}
+          >
+            {r.case}（第 {r.from} 版{r.now && `，现在在「${r.now}」`}）
+          </Checkbox>
+          <Outcome row={r} />
+        </li>
+      ))}
+    </ol>
+  );
   return (
     <>
       <div className="row">
         <Button loading={run.isPending} onClick={() => run.mutate()}>
           {run.data ? "重新试算" : `试算：改按第 ${view.version} 版会怎样`}
         </Button>
-        <span role="status">{run.data ? `${rows.length} 件里 ${movable.length} 件可以改` : progress}</span>
+        <span role="status">
+          {run.data ? `${rows.length} 件里 ${ready.length} 件可以改` : progress}
+          {later > 0 && `，${later} 件要等一等`}
+        </span>
       </div>
       {run.error && <Alert type="warning" showIcon title={errorMessage(run.error)} />}
       {view.may_edit && movable.length > 1 && (
@@ -97,20 +121,15 @@ function Choice({ view, onOrdered }: { view: View; onOrdered: (order: Order) => 
           全选
         </Checkbox>
       )}
-      <ol className="versions">
-        {rows.map((r) => (
-          <li key={r.case} className="version">
-            <Checkbox
-              disabled={!view.may_edit || Boolean(r.refusal)}
-              checked={cases.includes(r.case)}
-              onChange={(e) => setLeft(e.target.checked ? left.filter((n) => n !== r.case) : [...left, r.case])}
-            >
-              {r.case}（第 {r.from} 版{r.now && `，现在在「${r.now}」`}）
-            </Checkbox>
-            <Outcome row={r} />
-          </li>
-        ))}
-      </ol>
+      {refused.length > 0 && list(refused)}
+      {rows.some((r) => r.standard) && ready.length > 0 ? (
+        <details>
+          <summary>可以改的 {ready.length} 件</summary>
+          {list(ready)}
+        </details>
+      ) : (
+        list(ready)
+      )}
       {view.may_edit && readers.length > 0 && (
         <Checkbox checked={readersAgreed} onChange={(e) => setReadersAgreed(e.target.checked)}>
           同意：{readers.join("；")}
@@ -135,13 +154,7 @@ function Choice({ view, onOrdered }: { view: View; onOrdered: (order: Order) => 
           onSend={() => ordering.mutateAsync()}
         >
           {isStandard && (
-            <div className="field">
-              <label className="field-label" htmlFor="def-migration-from">
-                新标准从哪一天起执行
-              </label>
-              <DayInput id="def-migration-from" value={from} onChange={setFrom} />
-              <p className="muted">{figures.join("；")}。这一天起已经发放的，差额列入补发清单。</p>
-            </div>
+            <StandardDay figures={figures} imported={run.data?.imported ?? 0} value={from} onChange={setFrom} />
           )}
         </ReasonForm>
       )}
@@ -164,6 +177,7 @@ function Proposed({ kind, order, onDecided }: { kind: string; order: Order; onDe
       ),
     onSuccess: onDecided,
   });
+  const figures = [...new Set(run.data?.rows.flatMap((r) => r.standard ?? []))];
   const error = run.error ?? (reason === undefined ? deciding.error : null);
   return (
     <>
@@ -171,7 +185,11 @@ function Proposed({ kind, order, onDecided }: { kind: string; order: Order; onDe
         {order.by} 提请把 {order.cases.length} 件改按第 {order.version} 版办理，
         {order.may_confirm ? "请您复核" : "等运行监控或另一位系统管理员复核"}。理由：{order.reason}
       </p>
-      {order.from && <p>其中的新标准自 {order.from} 起执行，复核以后还要由审批的岗位确认。</p>}
+      {order.from && (
+        <p>
+          其中的新标准自 {order.from} 起执行，复核以后还要由审批的岗位确认。{figures.join("；")}
+        </p>
+      )}
       {order.new_readers && (
         <Alert type="warning" showIcon title="改了以后，有新的岗位能看到保密栏目，请看下面每件的说明。" />
       )}
@@ -256,18 +274,23 @@ function Waiting({ view, order }: { view: View; order: Order }) {
   );
 }
 
-function Results({ order }: { order: Order }) {
+export function Results({ order }: { order: Order }) {
   const moved = order.cases.filter((c) => c.moved).length;
   const refused = order.cases.filter((c) => c.refusal).length;
+  if (order.state === "waiting" && moved + refused === 0) {
+    return null;
+  }
+  const refusedFirst = [...order.cases.filter((c) => c.refusal), ...order.cases.filter((c) => !c.refusal)];
   return (
     <details open={refused > 0}>
       <summary>
         {order.state === "finished" ? "上一批" : "正在改"}：共 {order.cases.length} 件，{moved} 件已改按第{" "}
         {order.version} 版办理{refused > 0 && `，${refused} 件没有改`}
       </summary>
-      {order.cases.map((c) => (
+      {refusedFirst.map((c) => (
         <p key={c.case}>
           {c.case}：{c.moved ? "已改" : (c.refusal ?? "还没有轮到")}
+          {c.refusal && c.tried_at ? "（到能改的时候自动调整）" : ""}
         </p>
       ))}
     </details>
@@ -293,13 +316,15 @@ export function Migration({ view }: { view: View }) {
     }
   });
   const behind = view.versions.reduce((n, v) => n + (v.version < view.version ? v.running : 0), 0);
+  const hasOldStandard = view.versions.some((v) => v.running > 0 && view.old_standards?.includes(v.version));
+  const behindTitle = `${behind} 件在办的仍按旧版办理${hasOldStandard ? "，还没有用上新标准" : ""}`;
   const waiting = order?.state === "proposed" || order?.state === "running" || order?.state === "waiting";
   if (!order || (behind === 0 && !waiting && moving.isIdle)) {
     return null;
   }
   return (
     <section className="panel panel-pad stack" aria-label="在办的改按新版办理">
-      <h2>{behind > 0 ? `${behind} 件在办的仍按旧版办理` : `在办的都按第 ${view.version} 版办理`}</h2>
+      <h2>{behind > 0 ? behindTitle : `在办的都按第 ${view.version} 版办理`}</h2>
       {order.state === "declined" && <Alert type="warning" showIcon title={`上一批没有改：${order.declined}`} />}
       {order.state === "proposed" && <Proposed kind={kind} order={order} onDecided={moving.mutate} />}
       {order.state === "waiting" && <Waiting view={view} order={order} />}

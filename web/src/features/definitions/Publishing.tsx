@@ -27,6 +27,9 @@ function Consequences({ view, proving: { proof } }: Omit<Props, "draft">) {
       <p>
         发布以后，新发起的按第 {view.version + 1} 版办理
         {running > 0 && `；在办的 ${running} 件仍按原来的版本办完，也可以另行改按新版`}。
+        {running > 0 &&
+          view.definition.form.some((f) => f.type === "money" && f.computed?.bands) &&
+          "调了标准的，发布以后再填从哪一天起执行，在办的才会跟着调整。"}
         {view.retired && "这个事项也就恢复使用。"}
         {changes.length > 0 && `比${baselineOf(view)}改了 ${changes.length} 处：`}
       </p>

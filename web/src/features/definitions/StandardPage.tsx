@@ -80,7 +80,7 @@ function Confirmation({ kind, order, onDone }: Props & { order: Schemas["Standar
   );
 }
 
-function Arrears({ kind, rows, onDone }: Props & { rows: Schemas["ArrearRow"][] }) {
+export function Arrears({ kind, rows, onDone }: Props & { rows: Schemas["ArrearRow"][] }) {
   const [left, setLeft] = useState<string[]>([]);
   const [note, setNote] = useState("");
   const ids = rows.map((row) => row.id);

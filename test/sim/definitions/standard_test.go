@@ -49,7 +49,9 @@ func publishChange(t *testing.T, w *sim.World, kind procedure.Kind, change func(
 	var next flow.Definition
 	require.NoError(t, json.Unmarshal(w.Library().Newest(kind).Text(), &next))
 	change(&next)
-	require.True(t, w.Publish(DraftDefinition(w, kind, &next)), "%v", flow.Check(&next).Flaws)
+	if !w.Publish(DraftDefinition(w, kind, &next)) {
+		t.Fatal(flow.Check(&next).Flaws)
+	}
 }
 
 func (a allowances) publish(fen int64) {

@@ -50,7 +50,7 @@ func TestAnOfficeAndItsHeadFollowFromTheTitle(t *testing.T) {
 
 func TestSuperiorsAreFoundWhereverTheyAreListed(t *testing.T) {
 	t.Parallel()
-	for _, heading := range []string{"分管领导", "直接上级"} {
+	for _, heading := range []string{"分管领导", "直接上级", "上级"} {
 		got := placementsIn(t, "单位,姓名,职务,"+heading+"|东湖街道,陈一,科员,王芳|东湖街道,林二,科员,王芳（副主任）|东湖街道,周三,科员,副主任王芳|"+
 			"东湖街道,吴四,科员,王芳芳|东湖街道,王芳,副主任,王芳|东湖街道,郑五,副主任,胡明书记|东湖街道,胡明,党工委书记,—|"+
 			"区民政局,王芳,局长,|新华社区,孙六,主任,王芳")

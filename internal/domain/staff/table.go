@@ -83,7 +83,7 @@ func staffTableSpec() table.Spec {
 			unitOffice: {Head: "科室", Also: []string{"科室名称", "所在科室", "所属科室", "股室", "处室", "内设机构", "科室部门", "部门科室"}, Kind: table.Label, Max: 80,
 				Several: true, More: []string{"2级部门", "3级部门", "4级部门", "二级部门", "三级部门", "四级部门"},
 				Note: "单位里面的科室。岗位写主任、科长、负责人的，就是科室负责人。"},
-			postSuperior: {Head: "直接上级", Kind: table.Label, Max: 80, Extra: true,
+			postSuperior: {Head: "直接上级", OverNames: "上级", Kind: table.Label, Max: 80, Extra: true,
 				Also: []string{"直属上级", "直接领导", "直属领导", "上级领导", "直接主管", "直属主管", "汇报对象", "上级姓名"}},
 			postLeader: {Head: "分管领导", Kind: table.Label, Max: 80, Note: "写姓名。不写的，由单位负责人审批。",
 				Also: []string{"主管领导", "分管负责人", "分管领导姓名", "联系领导", "包联领导", "包片领导", "挂点领导", "分管"}},

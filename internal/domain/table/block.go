@@ -207,6 +207,7 @@ func (f *finder) matchColumns(b *block) {
 	unfilled := f.dropEmptyColumns(b, best)
 	f.dropUnusedFallbacks(b, best)
 	f.detectByContent(b, best)
+	f.detectByNames(b, best)
 	for i, cells := range unfilled {
 		if !f.hasSubstitute(i, best) {
 			best[i] = cells

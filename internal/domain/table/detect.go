@@ -1,6 +1,9 @@
 package table
 
-import "slices"
+import (
+	"slices"
+	"strings"
+)
 
 // dropEmptyColumns deletes from headings, and returns, the Spec columns that are empty in b and allow a substitute (Column.Instead).
 // headings maps each column of the Spec to its columns in the sheet.
@@ -46,6 +49,28 @@ func (f *finder) detectByContent(b *block, headings map[int][]int) {
 			}
 			headings[i] = append(headings[i], at)
 			f.Note(b.sheet, b.headRow(), "“%s”这一列里是%s，按%s读", b.title(at), c.Head, c.Head)
+		}
+	}
+}
+
+// detectByNames gives an absent column the cells below its heading Column.OverNames, if they name people of the same table.
+func (f *finder) detectByNames(b *block, headings map[int][]int) {
+	subjects := headings[f.spec.Subject]
+	namesSubject := func(text string) bool {
+		text = removeSpaces(text)
+		return slices.ContainsFunc(b.lines, func(l line) bool {
+			name := removeSpaces(cellAt(l.cells, subjects[0]).Text)
+			return name != "" && strings.Contains(text, name) && !strings.HasSuffix(text, "街道")
+		})
+	}
+	for i, c := range f.spec.Columns {
+		if c.OverNames == "" || headings[i] != nil || len(subjects) == 0 {
+			continue
+		}
+		at := slices.IndexFunc(b.heads, func(h heading) bool { return h.key() == c.OverNames })
+		if at >= 0 && !b.chosen[at] && isMostly(b.lines, at, namesSubject) {
+			dropSheetColumn(headings, at)
+			headings[i] = []int{at}
 		}
 	}
 }

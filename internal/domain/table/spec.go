@@ -82,6 +82,8 @@ type Column struct {
 	// is consulted when this column could replace a missing one. head is the heading in the Spec, or empty for an
 	// unknown one.
 	Detect func(head, text string) bool
+	// OverNames is a heading that means this column if most cells below it name the subjects of the table's rows: 上级.
+	OverNames string
 
 	Words  []string          // the values of a Word column; of another column, suggestions for the template
 	Labels map[string]string // how a question offers a word, where the word alone is not clear

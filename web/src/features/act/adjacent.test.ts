@@ -128,6 +128,19 @@ it("knows that the other leader stands in for a head who has filed the case", ()
   expect(planAsLeader({ ...head, role: "clerk" }, {})).toEqual([]);
 });
 
+it("does not take somebody who stands in from the street for the filer's superior", () => {
+  const superior = { role: "street.head", where: "streets", leader: "superior" };
+  const post = { unit: "01", role: "street.office" };
+  expect(planAsLeader(superior, { post, held: { holder: post } })).toEqual([post.role]);
+  expect(planAsLeader(superior, { post, held: { holder: post, recused: {} } })).toEqual([]);
+});
+
+it("does not give the head a stage that may go to a named superior", () => {
+  const seat = { role: "director", where: "initiator", leader: "superior" };
+  const stages = [stage("secretary", "director"), stage("director", undefined, {}, { seat })];
+  expect(planned(caseWith([first], stages))).toEqual([]);
+});
+
 it("includes a stage of the user's office", () => {
   const seat = { role: "office.street.党政办", where: "streets" };
   expect(planAsLeader(seat, { post: { office: "党政办公室" } })).toEqual([seat.role]);

@@ -75,7 +75,9 @@ function predictLeadersPost({ seat }: Stage, detail: CaseDetail, first: Task, me
   const isInStreet = /^(own\.)?street\./.test(first.holder.role ?? "");
   const isInReach = seat.where === "initiator" || (seat.where === "streets" && isInStreet);
   const wasHandedOn = first.seat && !first.recused;
-  if (!askedAs || wasHandedOn || !isInReach) {
+  // Each stage has its own substitute above the filer's unit.
+  const standsInFromAbove = first.recused && first.holder.unit !== detail.case.unit;
+  if (!askedAs || wasHandedOn || standsInFromAbove || !isInReach) {
     return undefined;
   }
   if (seat.leader) {
@@ -91,7 +93,8 @@ function predictLeadersPost({ seat }: Stage, detail: CaseDetail, first: Task, me
 
 /** Returns the post in which the user will probably hold a stage that has not opened yet. */
 function predictPost({ seat }: Stage, detail: CaseDetail, first: Task, me: Me): Post | undefined {
-  const posts = seat.user && seat.user !== me.user.id ? [] : postsIn(seat.role, me);
+  const mayNameAnother = seat.leader || (seat.user && seat.user !== me.user.id);
+  const posts = mayNameAnother ? [] : postsIn(seat.role, me);
   if (seat.units) {
     return posts.find((p) => seat.units?.split(" ").includes(p.unit));
   }

@@ -10,7 +10,7 @@ import { useFilters } from "../../components/useFilters";
 import { counter } from "../../lib/answers";
 import { holderTitle } from "../../lib/names";
 import { type ActionGroup, isQuick } from "../act/actions";
-import { allowedOf, panelOf, type StageRow } from "./panel";
+import { allowedOf, listFilersChanges, panelOf, type StageRow } from "./panel";
 import { Verification } from "./Verification";
 
 interface Props {
@@ -21,7 +21,7 @@ interface Props {
 /** Does an action: at once if it decides nothing and asks nothing, and otherwise in its drawer. `done` is the message of success. */
 type Run = (offer: ActionOffer, input?: ActInput, done?: string) => void;
 
-/** The button 更多, with every action but the answers to the user's tasks. */
+/** The button 更多, with every action but the answers to the user's tasks. The filer's changes also stand before it. */
 export function MoreActions({ detail, onAct }: Props) {
   const { message } = App.useApp();
   const act = useAct(detail.case.number);
@@ -52,6 +52,11 @@ export function MoreActions({ detail, onAct }: Props) {
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: it only hears Escape from the controls inside
     <div className="more-anchor" onKeyDown={closeOnEscape}>
+      {listFilersChanges(detail).map((offer) => (
+        <Button key={offer.stage} disabled={act.isPending} onClick={() => run(offer)}>
+          {offer.label}
+        </Button>
+      ))}
       <Popover
         open={open}
         onOpenChange={setOpen}

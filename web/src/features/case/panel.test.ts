@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { CaseDetail, Family } from "../../api/types";
 import { standingsOf } from "./family";
-import { panelOf } from "./panel";
+import { listFilersChanges, panelOf } from "./panel";
 
 const task = (id: string, more = {}) => ({
   id,
@@ -68,4 +68,16 @@ it("leaves out an amendment that a correction replaces", () => {
   expect(panel([], [amend("move", false), amend("reinstate", true)]).whole?.others.map((o) => o.stage)).toEqual([
     "move",
   ]);
+});
+
+it("gives a button only to the filer's own change, while he can make it", () => {
+  const list = (where: string, allowed: boolean) =>
+    listFilersChanges({
+      tasks: [],
+      actions: [{ action: "amend", stage: "early", allowed }],
+      procedure: { stages: [{ name: "early", seat: { where } }] },
+    } as never);
+  expect(list("case.filer", true)).toHaveLength(1);
+  expect(list("case.filer", false)).toEqual([]);
+  expect(list("streets", true)).toEqual([]);
 });

@@ -61,3 +61,10 @@ export function panelOf(detail: Pick<CaseDetail, "actions" | "tasks">): Panel {
 export function allowedOf(g: ActionGroup): ActionOffer[] {
   return [...g.answers, ...g.others].filter((o) => o.allowed);
 }
+
+/** The changes that the filer himself can begin now, such as 提前销假. He opens the page for them, so they get their own buttons. */
+export function listFilersChanges(detail: CaseDetail): ActionOffer[] {
+  const isFilers = (o: ActionOffer) =>
+    detail.procedure.stages.some((s) => s.name === o.stage && s.seat.where === "case.filer");
+  return panelOf(detail).whole?.others.filter((o) => o.action === "amend" && o.allowed && isFilers(o)) ?? [];
+}

@@ -103,3 +103,15 @@ it("does not announce the steps to which only an escalation leads", () => {
   expect(listNext(["local", "已办好"], ["dispatch", "已办好"])).toEqual(["callback"]);
   expect(listNext(["local", "终止"], ["dispatch", "已办好"])).toEqual(["street", "dispatch", "callback"]);
 });
+
+it("announces the steps that are done again after a supplement", () => {
+  const states = { sign: "done", check: "done", pay: "ahead", supply: "current" };
+  const steps = Object.entries(states).map(([id, state]) => ({
+    id,
+    kind: "task",
+    exception: id === "supply",
+    mark: { state },
+  }));
+  const edges = [{ from: "supply", to: "check", back: true }];
+  expect(nextSteps({ steps, edges } as never, []).map((s) => s.id)).toEqual(["check", "pay"]);
+});

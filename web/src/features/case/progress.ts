@@ -30,12 +30,21 @@ function dropEscalations(steps: ServerStep[], edges: ServerGraph["edges"]): Serv
   return steps.filter((_, i) => !shortcuts.some((e) => place(e.from) < i && i < place(e.to)));
 }
 
+/** Returns the index of the step to which an open step off the usual way, such as 补正, leads back. It is -1 unless there is just one. */
+function findResumption({ steps, edges }: ServerGraph): number {
+  const open = steps.find((s) => s.exception && !s.optional && s.mark?.state === "current");
+  const [way, other] = edges.filter((e) => e.from === open?.id && steps.some((s) => s.id === e.to && isUsual(s)));
+  return way?.back && !other ? steps.findIndex((s) => s.id === way.to) : -1;
+}
+
 /** The next steps that somebody has to take, each with its planned day, or else with the post that takes it. */
 export function nextSteps(graph: ServerGraph, days: Day[]): { id: string; title: string; note: string }[] {
   const reached = graph.steps.map((s) => isUsual(s) && s.mark?.state !== "ahead").lastIndexOf(true);
-  const onward = graph.steps.slice(Math.max(reached, 0)).filter(isUsual);
+  const resumed = findResumption(graph);
+  const isComing = ({ mark }: ServerStep) => mark?.state === "ahead" || (resumed >= 0 && mark?.state === "done");
+  const onward = graph.steps.slice(resumed >= 0 ? resumed : Math.max(reached, 0)).filter(isUsual);
   const steps = dropEscalations(onward, graph.edges)
-    .filter((s) => s.mark?.state === "ahead" && s.kind === "task")
+    .filter((s) => isComing(s) && s.kind === "task")
     .slice(0, 4)
     .map(({ id, title, stages, who = "", when }) => {
       const planned = days.find((d) => d.state === "coming" && stages?.includes(d.stage ?? ""));

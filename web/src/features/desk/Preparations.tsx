@@ -25,10 +25,9 @@ export function Preparations() {
   return (
     <>
       {assists && query.error && <Failure error={query.error} onRetry={() => query.refetch()} />}
-      {assists && query.data && (
-        <section className="panel preparations" aria-label="可以代拟的待办">
-          <h2>可以代拟的待办</h2>
-          {tasks.length === 0 && <p className="muted">现在没有。要替负责人填一份申请，点「发起事项」。</p>}
+      {assists && tasks.length > 0 && (
+        <details className="panel preparations">
+          <summary>可以代拟的待办</summary>
           <ul>
             {tasks.map((t) => (
               <li key={t.id}>
@@ -44,7 +43,7 @@ export function Preparations() {
               </li>
             ))}
           </ul>
-        </section>
+        </details>
       )}
       {own.length > 0 && (
         <section className="panel preparations" aria-label="我代拟的">

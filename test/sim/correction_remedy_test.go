@@ -34,7 +34,7 @@ func TestALeaveThatCannotBeCorrectedIsEndedByItsFiler(t *testing.T) {
 		require.NotContains(t, r.String(), "运行监控")
 		c.Act(filer, Object{"action": procedure.ActAmend, "stage": "early"}).Must()
 		w.Observe()
-		Act(filer, OpenTask(c, "early").ID, Object{"action": procedure.ActAnswer, "answer": "done", "opinion": "改请几天。"}).Must()
+		Act(filer, OpenTask(c, "early").ID, Object{"action": procedure.ActAnswer, "answer": "unused"}).Must()
 		require.False(t, c.Open())
 	})
 }

@@ -59,7 +59,8 @@ order:
       within: *two
       basis: *order
       answers: [{answer: agree, label: 复核无误, means: consent}]
-      supplement: *amend
+      # The check approves a corrected account. A changed amount leads back to the first signature by itself.
+      supplement: &checked {<<: *amend, then: recheck}
   - name: pay
     ask:
       title: 出纳付款
@@ -69,7 +70,7 @@ order:
       within: *two
       basis: *order
       answers: [{answer: paid, label: 已付款, means: done, attachment: true, pays: true}]
-      supplement: *amend
+      supplement: *checked
   - {name: listed, enter: {register: 街道经费支出, fields: [purpose, total], state: 已报销, readers: case, key: case}}
   - {name: done, end: {state: completed, text: "已报销 {total}"}}
   - {name: rejected, end: {state: rejected, text: 不予报销}}

@@ -9,7 +9,10 @@ confined: true
 title: "{case.filer}请{sort}"
 above: {role: street.head, at: streets}
 form:
-  - {name: sort, title: 假别, type: choice, choices: [{title: 事假}, {title: 病假}, {title: 年休假}, {title: 婚丧假}, {title: 产假或陪产假}]}
+  - name: sort
+    title: 假别
+    type: choice
+    choices: [{title: 事假}, {title: 病假}, {title: 年休假}, {title: 调休}, {title: 婚丧假}, {title: 产假或陪产假}, {title: 其他假}]
   - {name: first, title: 开始日期, type: date}
   - {name: last, title: 结束日期, type: date, within: first}
   - name: half
@@ -18,9 +21,10 @@ form:
     optional: true
     choices: [{title: 上午}, {title: 下午}]
     help: 请整天的不用选。连请几天的，上午指最后一天只请上午，下午指第一天只请下午
-  - {name: days, title: 起止天数, type: number, computed: {op: days, of: [first, last]}}
-  - {name: reason, title: 事由, type: long, most: 500, optional: true, only: &approvers [deputy, head]}
-  - {name: certificate, title: 诊断书或者就诊记录, type: file, optional: true, when: [{of: sort, is: [病假]}], only: *approvers, help: 还没有的可以先请假}
+  - {name: days, title: 天数（含休息日）, type: number, computed: {op: days, of: [first, last]}}
+  - {name: reason, title: 事由, type: long, most: 500, optional: true, only: &readers [deputy, head, early]}
+  - {name: certificate, title: 诊断书或者就诊记录, type: file, optional: true, when: [{of: sort, is: [病假]}], only: *readers, help: 还没有的可以先请假，以后在办件页点「更正」补上}
+  - {name: resumed, title: 回岗日期, type: date, at: early, within: first}
 order:
   - name: deputy
     when: [{of: case.filer, is: &leaders [street.head], not: true}]
@@ -48,17 +52,20 @@ order:
       answers: *decide
       supplement: *amend
   - name: attendance
-    when: [{of: half, is: [上午, 下午], not: true}]
-    copy: {who: &keeper {role: street.office, at: streets}, why: "请记入考勤：{case.filer}，{first}至{last}，共 {days} 天"}
+    when: [&whole {of: half, is: [上午, 下午], not: true}, &several {of: days, at_least: 2}]
+    copy: {who: &keeper {role: street.office, at: streets}, why: "请记入考勤：{case.filer}请{sort}，{first}至{last}"}
+  - name: attendance_day
+    when: [*whole, &single {of: days, at_least: 2, not: true}]
+    copy: {who: *keeper, why: "请记入考勤：{case.filer}请{sort}，{first}，全天"}
   - name: attendance_half
-    when: [{of: half, is: [上午, 下午]}, {of: days, at_least: 2, not: true}]
-    copy: {who: *keeper, why: "请记入考勤：{case.filer}，{first}{half}，半天"}
+    when: [{of: half, is: [上午, 下午]}, *single]
+    copy: {who: *keeper, why: "请记入考勤：{case.filer}请{sort}，{first}{half}，半天"}
   - name: attendance_to_noon
-    when: [{of: half, is: [上午]}, &several {of: days, at_least: 2}]
-    copy: {who: *keeper, why: "请记入考勤：{case.filer}，{first}至{last}上午"}
+    when: [{of: half, is: [上午]}, *several]
+    copy: {who: *keeper, why: "请记入考勤：{case.filer}请{sort}，{first}至{last}上午"}
   - name: attendance_from_noon
     when: [{of: half, is: [下午]}, *several]
-    copy: {who: *keeper, why: "请记入考勤：{case.filer}，{first}下午至{last}"}
+    copy: {who: *keeper, why: "请记入考勤：{case.filer}请{sort}，{first}下午至{last}"}
   - {name: granted, phase: 已准假}
   - {name: away, wait: {title: 假期结束, until: last, through: true, basis: &own {text: 按请假的日期, tag: D}}}
   - {name: done, end: {state: completed, text: 已准假，假期已满}}
@@ -73,7 +80,9 @@ order:
       undated: 提前回岗或者不休了，随时办理
       basis: *own
       answers:
-        - {answer: done, label: 提前回岗，写明哪一天, means: done, said: 已提前销假, opinion: true}
-        - {answer: unused, label: 不休了，取消请假, means: done, said: 已取消，没有休假, opinion: true}
-  - {name: early_attendance, copy: {who: *keeper, why: "请更正考勤：{case.filer}{first}起的假{early}"}}
-  - {name: cut_short, end: {state: completed, text: "{early}"}}
+        - {answer: done, label: 提前回岗, means: done, said: 已提前销假}
+        - {answer: unused, label: 不休了，取消请假, means: done, said: 已取消请假, skips_form: true, then: unused_attendance}
+  - {name: early_attendance, copy: {who: *keeper, why: "请更正考勤：{case.filer}的{sort}原定到{last}，改为{resumed}回岗"}}
+  - {name: cut_short, end: {state: completed, text: "已销假，{resumed}回岗"}}
+  - {name: unused_attendance, copy: {who: *keeper, why: "请更正考勤：{case.filer}{first}起的{sort}已取消，没有休假"}}
+  - {name: cancelled, end: {state: completed, text: 已取消，没有休假}}

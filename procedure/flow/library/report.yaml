@@ -6,7 +6,7 @@ summary: 居民反映的事，由网格、社区、街道、区逐级办理，�
 duration: 自登记起 5 个工作日，紧急的 24 小时
 prepare: [什么事、在哪里, 居民的电话（可以不留）]
 prefix: BS
-starts: [hotline, grid.worker, community.director]
+starts: [hotline, staff.community]
 public: true
 discreet: [{of: topic, is: [投诉]}]
 urgent: &urgent [{of: topic, is: [紧急]}]
@@ -86,7 +86,7 @@ order:
           said: 已办好，不用回访
           opinion: true
           told: true
-          when: [{of: case.filer, is: [grid.worker, community.director]}, {of: topic, is: [投诉], not: true}, {of: again, is: ["yes"], not: true}]
+          when: [{of: case.filer, is: [grid.worker, community.director, party.secretary, member]}, {of: topic, is: [投诉], not: true}, {of: again, is: ["yes"], not: true}]
           clocks: [{do: stop, clock: total}]
           then: settled
       silence: next

@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/cases"
 	"gongzhi/procedure"
 	"gongzhi/test/sim"
 )
@@ -45,7 +46,7 @@ func TestACommunitysLeaveEndsWithoutATask(t *testing.T) {
 		require.Len(t, sim.CopyReasons(c), 1)
 		sim.RequireWords(t, sim.CopyReasons(c)[0], worker.Name, "下午，半天")
 		beginChange(c, worker, "early").Must()
-		sim.SendAnswer(c, "early", "unused", sim.Reply{By: worker, Opinion: "不休了"}).Must()
+		sim.SendAnswer(c, "early", "unused", sim.Reply{By: worker}).Must()
 		sim.RequireWords(t, sim.CopyReasons(c)[1], worker.Name, "已取消")
 
 		c = sim.MustFile(worker, kind, plainLeave(w, 0, 2))
@@ -137,5 +138,101 @@ func TestAStreetTakesReportsWithoutTheHotline(t *testing.T) {
 		say(head, "solved")
 		say(head, "satisfied")
 		require.Equal(t, procedure.Completed, c.Case.State)
+	})
+}
+
+func TestAttendanceIsToldTheKindAndTheDaysOfALeave(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		kind, street := publishBound(w, "leave"), w.Streets[0].Code
+		head, filer := sim.AppointOnly(w, street, procedure.StreetHead), appointMember(w, street)
+		c := sim.MustFile(filer, kind, plainLeave(w, 1, 1))
+		requireApprovers(t, c, head)
+		require.Regexp(t, "请病假，[^至]*，全天$", sim.CopyReasons(c)[0])
+
+		c = sim.MustFile(filer, kind, plainLeave(w, 2, 7))
+		requireApprovers(t, c, head, head)
+		require.NotContains(t, sim.CopyReasons(c)[0], "7 天", "some of them are days of rest")
+		beginChange(c, filer, "early").Must()
+		day := w.Today().AddDays(4)
+		sim.SendAnswer(c, "early", "done", sim.Reply{By: filer, Form: sim.Object{"resumed": day.String()}}).Must()
+		require.Len(t, sim.CopyReasons(c), 2)
+		sim.RequireWords(t, sim.CopyReasons(c)[1], "病假", day.Long(), "回岗")
+	})
+}
+
+func TestACertificateIsAddedByACorrection(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		kind, street := publishBound(w, "leave"), w.Streets[0].Code
+		head, filer := sim.AppointOnly(w, street, procedure.StreetHead), appointMember(w, street)
+		for _, in := range []int{1, -3} { // the second leave is over, and its case closed
+			c := sim.MustFile(filer, kind, plainLeave(w, in, 1))
+			requireApprovers(t, c, head)
+			file := filer.Attach()
+			sim.Correct(c, filer, sim.Object{"certificate": []string{file}}).Must()
+			sim.ConfirmCorrection(c)
+			head.Get("/attachments/" + file).Must()
+		}
+	})
+}
+
+func TestOnlyANewAmountIsSignedAgainAfterTheCashiersReturn(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		for _, name := range []string{"claim", "expenses"} {
+			kind, unit := publishBound(w, name), w.Streets[0].Code
+			receipts := func(fen int) []sim.Object {
+				return []sim.Object{{"day": w.Today().String(), "item": "纸", "amount": fen}}
+			}
+			form := sim.Object{"purpose": "办公用品", "payee": "示例银行 1", "receipts": receipts(300_00)}
+			if name == "expenses" {
+				unit, form["heading"] = w.Communities[0].Code, "办公经费"
+			}
+			filer := appointMember(w, unit)
+			form["vouchers"] = []string{filer.Attach()}
+			c := sim.MustFile(filer, kind, form)
+			first := sim.OpenStageNames(c)
+			resubmit := func(field string, value any) []string {
+				for !c.At("pay") {
+					sim.AgreeAt(c, c.OpenTasks()[0].Stage)
+				}
+				sim.SendAnswer(c, "pay", "more", sim.Reply{Opinion: "请核对"}).Must()
+				form[field] = value
+				sim.SendAnswer(c, c.OpenTasks()[0].Stage, procedure.Submit, sim.Reply{By: filer, Form: form}).Must()
+				return sim.OpenStageNames(c)
+			}
+			require.Equal(t, first, resubmit("receipts", receipts(400_00)))
+			require.Equal(t, []string{"recheck"}, resubmit("payee", "示例银行 2"))
+			sim.AgreeAt(c, "recheck")
+			copies := sim.CopyReasons(c)
+			sim.SendAnswer(c, "pay", "paid", sim.Reply{Attach: true}).Must()
+			require.Equal(t, copies, sim.CopyReasons(c), "nobody is told of a doubtful payment")
+		}
+	})
+}
+
+func TestAllStaffOfACommunityRegisterAReport(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		kind, community := w.PublishTemplate("report").Kind, w.Communities[0].Code
+		worker := sim.AppointOnly(w, community, procedure.GridWorker)
+		for _, filer := range []*sim.Actor{appointMember(w, community), w.Appoint(community, procedure.PartySecretary)} {
+			c := sim.MustFile(filer, kind, sim.Object{"topic": "其他", "what": "长椅坏了", "community": community, "place": "3 号楼"})
+			sim.Say(worker, c.OpenTasks()[0].ID, "unreported").Must()
+		}
+	})
+}
+
+func TestNoComplaintIsOfferedForDrafting(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		sim.DismissAll(w, w.UnitsFor(procedure.Hotline)[0], procedure.Hotline)
+		kind, community := w.PublishTemplate("report").Kind, w.Communities[0].Code
+		assistant := w.Appoint(w.StreetOf(community), procedure.Assistant)
+		form := sim.Object{"topic": "其他", "what": "长椅坏了", "community": community, "place": "3 号楼"}
+		ordinary := FileOnline(w, kind, form)
+		sim.SendAnswer(ordinary, "grid", "solved", sim.Reply{Opinion: "修好了"}).Must()
+		form["topic"] = "投诉单位或工作人员"
+		FileOnline(w, kind, form)
+		var desk cases.PreparationDesk
+		assistant.Get("/preparations").Into(&desk)
+		require.Len(t, desk.Tasks, 1)
+		require.Equal(t, ordinary.Number, desk.Tasks[0].Case)
 	})
 }

@@ -6,7 +6,7 @@ summary: 居民反映的事，由网格、社区、街道逐级办理，限时�
 duration: 自登记起 5 个工作日，紧急的 24 小时
 prepare: [什么事、在哪里, 居民的电话（可以不留）]
 prefix: BS
-starts: [grid.worker, community.director, street.office]
+starts: [grid.worker, staff.community, street.office]
 public: true
 discreet: [{of: topic, is: [投诉]}]
 urgent: &urgent [{of: topic, is: [紧急]}]
@@ -69,7 +69,7 @@ order:
           said: 已办好，不用回访
           opinion: true
           told: true
-          when: [{of: case.filer, is: [grid.worker, community.director, street.office]}, {of: topic, is: [投诉], not: true}, {of: again, is: ["yes"], not: true}]
+          when: [{of: case.filer, is: [grid.worker, community.director, party.secretary, member, street.office]}, {of: topic, is: [投诉], not: true}, {of: again, is: ["yes"], not: true}]
           clocks: [{do: stop, clock: total}]
           then: settled
       silence: next

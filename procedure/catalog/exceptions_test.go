@@ -137,6 +137,7 @@ var amendmentGaps = []exception{
 
 // unreasoned are the amendments that need no reason.
 var unreasoned = []exception{
+	{"leave", "early", "the filer only gives up leave that he was granted"},
 	{elections, "add_mobile_voters", "the reason is a voter's health, and the box has published its own"},
 }
 

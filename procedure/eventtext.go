@@ -136,7 +136,7 @@ var describers = map[EventType]describer{
 			text = actorPrefix(e) + "暂停「" + p.Title + "」的计时"
 		}
 		if p.Wait == Applicant {
-			return text + "，等" + Applicant + GroundTitle(p.Ground) + "。" + citeBasis(p.Basis)
+			return text + "，等待" + GroundTitle(p.Ground) + "。" + citeBasis(p.Basis)
 		}
 		return text + "，事由：" + GroundTitle(p.Ground) + "。" + citeBasis(p.Basis)
 	}),

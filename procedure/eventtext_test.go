@@ -70,7 +70,7 @@ func TestEventText(t *testing.T) {
 			"交 梧桐里街道办事处 报送本期进展。第 1 期：9月2日（周三）至9月23日（周三）。"},
 		{WaitOpened, SystemEngine, Waiting{For: "协商结果：加装电梯届满", Basis: Basis{Text: "组织法（2025年修订）"}}, "等待「协商结果：加装电梯」期满。依据：组织法（2025年修订）。"},
 		{ClockStarted, SystemEngine, Clocked{Title: "审议辞职", Deadline: calendar.Deadline{Anchor: at, Day: deadline.Day}}, "「审议辞职」开始计时：自9月17日（周四）起，至9月28日（周一）。"},
-		{ClockPaused, SystemEngine, Clocked{Title: "形式审查", Ground: "supplement", Wait: Applicant}, "「形式审查」暂停计时，等申请单位补正材料。"},
+		{ClockPaused, SystemEngine, Clocked{Title: "形式审查", Ground: "supplement", Wait: Applicant}, "「形式审查」暂停计时，等待补正材料。"},
 		{ClockStarted, SystemEngine, Clocked{Title: "审批时限", Deadline: deadline, Basis: Basis{Text: "准入办法第×条"}}, "「审批时限」开始计时：自9月7日（周一）起 15 个工作日内，至9月28日（周一）。依据：准入办法第×条。"},
 		{ClockPaused, li, Clocked{Title: "审批时限", Ground: "hearing"}, "示例-李四 暂停「审批时限」的计时，事由：听证。"},
 		{NoticePosted, SystemEngine, Posted{Title: "表决公告", Until: "2026-10-02"}, "发布公告《表决公告》，公示至 10月2日（周五）。"},

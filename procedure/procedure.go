@@ -107,6 +107,8 @@ type Procedure struct {
 	Bears *Bears `json:"bears,omitempty"`
 	// Ends overrides the labels of final states where the default ones say too little: 准入后撤销.
 	Ends map[CaseState]string `json:"ends,omitempty"`
+	// ExecutionName overrides the label of the state Executing: 已准假.
+	ExecutionName string `json:"-"`
 
 	// Schema is the JSON Schema of the application form, UI its layout hints; both are embedded files of the kind.
 	Schema json.RawMessage `json:"schema"`

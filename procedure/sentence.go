@@ -161,7 +161,7 @@ func (p Procedure) StateName(s CaseState) string {
 	case s == Running:
 		return "办理中"
 	case s == Executing:
-		return "执行中"
+		return cmp.Or(p.ExecutionName, "执行中")
 	}
 	return p.Ending(s)
 }

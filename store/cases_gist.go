@@ -101,8 +101,12 @@ func (o *outbox) addGist(messages []notify.Message, c caseDoc, events []procedur
 		form = stored[c.Number]
 	}
 	for i, m := range messages {
+		asker := c.Filer()
+		if m.IsOwnResult() {
+			asker.Name = ""
+		}
 		if m.ShowsGist() {
-			messages[i].Gist = published.Gist(m.Title, c.Filer(), form)
+			messages[i].Gist = published.Gist(m.Title, asker, form)
 		}
 	}
 	return nil

@@ -52,6 +52,7 @@ func newOutboxRow(m notify.Message) (outboxRow, error) {
 // outbox and sends nothing again.
 type outbox struct {
 	messages []notify.Message
+	folded   []procedure.Event // the events so far, which may not be stored yet
 	reader   *Reader
 	tx       *gorm.DB
 }
@@ -130,6 +131,7 @@ func (o *outbox) addMessagesOf(f *fold, e procedure.Event) error {
 		}
 		return it.value.Task, nil
 	}
+	o.folded = append(o.folded, e)
 	if err := o.addForStaff(f, e, task); err != nil {
 		return fmt.Errorf("messages of event %d: %w", e.Seq, err)
 	}
@@ -153,6 +155,7 @@ func (o *outbox) addForStaff(f *fold, e procedure.Event, task func(id string) (r
 	if err != nil {
 		return err
 	}
+	o.includeFolded(&state, e)
 	if notify.CausesMessage(e.Type) {
 		m, err := state.OwnMessage(e, task)
 		if err != nil {
@@ -163,6 +166,21 @@ func (o *outbox) addForStaff(f *fold, e procedure.Event, task func(id string) (r
 	news, err := state.News(e)
 	o.messages = append(o.messages, news...)
 	return err
+}
+
+// includeFolded makes state.Earlier also return the events before e that are appended together with it.
+func (o *outbox) includeFolded(state *notify.CaseState, e procedure.Event) {
+	readStored := state.Earlier
+	state.Earlier = func(kind procedure.EventType) ([]procedure.Event, error) {
+		events, err := readStored(kind)
+		for _, other := range o.folded {
+			isNew := len(events) == 0 || other.Seq > events[len(events)-1].Seq
+			if other.Case == e.Case && other.Type == kind && other.Seq < e.Seq && isNew {
+				events = append(events, other)
+			}
+		}
+		return events, err
+	}
 }
 
 // addForJoinedCases repeats a resident's message for the cases that are joined to its case (并案), directly or indirectly.

@@ -54,3 +54,29 @@ func testComplaintAnswered(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, []string{"decided"}, messagesOf(t, b, "zhou"))
 	require.Equal(t, []string{"decided", "update", "decided"}, messagesOf(t, b, "sun"), "the execution, the complaint and its result")
 }
+
+// testSharedMessage: two tasks that share a message give one mail, also if the first is closed before that is sent.
+func testSharedMessage(t *testing.T, b storetest.Bundle) {
+	staff(t, b)
+	require.NoError(t, b.SaveNotifyChoice(t.Context(), "li", mailing()))
+	for number, closesFirst := range map[string]bool{"XW-ZR-2026-001": false, "XW-ZR-2026-002": true} {
+		s := storetest.NewScript(number)
+		first, second := s.Task(storetest.Bureau, 3), s.Task(storetest.Bureau, 3)
+		storetest.AppendAll(t, b, s)
+		m := notify.Message{Source: first, Task: first, Case: number, Kind: notify.Opened, At: storetest.Now, To: storetest.Office}
+		shared := m
+		shared.Source, shared.Shares, shared.Task = first+"+2", first, second
+		require.NoError(t, b.QueueMessages(t.Context(), []notify.Message{m, shared}))
+		fanOut(t, b, tick())
+		want := first
+		if closesFirst {
+			s.Add(procedure.TaskClosed, procedure.SystemEngine, "", procedure.Dropped{Task: first, Why: "由他人办理"})
+			storetest.AppendAll(t, b, s)
+			want = second
+		}
+		mails := claim(t, b, tick())
+		require.Len(t, mails, 1)
+		require.Equal(t, want, mails[0].Task)
+	}
+	require.Equal(t, []string{"opened", "opened"}, messagesOf(t, b, "li"), "one for each case")
+}

@@ -143,6 +143,7 @@ func runSuite(t *testing.T, url func(testing.TB) string) {
 		"Notify/Outbox":               testOutbox,
 		"Notify/Lapsed":               testLapsedTask,
 		"Notify/OwnAct":               testOwnAct,
+		"Notify/SharedMessage":        testSharedMessage,
 		"Notify/Complaint":            testComplaintAnswered,
 		"Notify/Daily":                testDailyDigest,
 		"Notify/Bounded":              testDigestBounded,

@@ -142,6 +142,10 @@ func (m Loaded) describeFollowing(when string, steps []procedure.GraphStep) stri
 	if len(steps) == 0 {
 		return "记入经过，办件的其他环节照常办理。"
 	}
+	onlyWaits := len(steps) == 2 && steps[0].Kind == procedure.StepWait && steps[1].Kind == procedure.StepEnd && !steps[1].Exception
+	if onlyWaits && m.proc.ExecutionName != "" {
+		return "下一步：" + when + "不用再审批，" + steps[0].Title + "以后自动办结。"
+	}
 	var text strings.Builder
 	if certain := slices.IndexFunc(steps, m.cannotBeSkipped); certain > 1 {
 		text.WriteString("视情况先经过" + steps[0].Title + "等环节，然后是")
@@ -154,8 +158,10 @@ func (m Loaded) describeFollowing(when string, steps []procedure.GraphStep) stri
 		switch {
 		case step.Kind == procedure.StepEnd && step.Title != "办结":
 			text.WriteString("到此结束（" + step.Title + "）")
-		case step.When != "":
+		case step.When != "" && m.proc.Definition == "": // a definition's conditions are worded for its designer
 			text.WriteString(step.Title + "（" + step.When + "）")
+		case step.When != "" && len(steps) > 1:
+			text.WriteString(step.Title + "（视情况）")
 		case step.Kind == procedure.StepTask && step.Who != "":
 			text.WriteString(step.Title + "（" + step.Who + "）")
 		default:

@@ -110,3 +110,13 @@ func TestABranchIsNamedOnlyIfTheCaseCanTakeIt(t *testing.T) {
 	check.EditsForm = true
 	require.Contains(t, hint(`{}`), head.Title, "the answer may raise the amount")
 }
+
+func TestNextStepsOfADefinitionAreInAClerksWords(t *testing.T) {
+	t.Parallel()
+	m := Loaded{proc: procedure.Procedure{ExecutionName: "已准假", Graph: &procedure.Graph{}}}
+	m.proc.Definition = "1"
+	head := procedure.GraphStep{Kind: procedure.StepTask, Title: "审批", Who: "主任", When: "「起止天数」不少于 2"}
+	require.Equal(t, "下一步：审批（主任）。", m.describeFollowing("", []procedure.GraphStep{head}))
+	rest := []procedure.GraphStep{{Kind: procedure.StepWait, Title: "假期结束"}, {Kind: procedure.StepEnd, Title: "办结"}}
+	require.Equal(t, "下一步：不用再审批，假期结束以后自动办结。", m.describeFollowing("", rest))
+}

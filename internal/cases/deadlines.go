@@ -59,7 +59,7 @@ func (s *Service) loadTaskDeadlines(ctx context.Context, t record.Task) ([]recor
 func (s *Service) prepareDeadlinesForDisplay(ctx context.Context, number string, deadlines []record.Deadline) (_ []record.Deadline, err error) {
 	for i, d := range deadlines {
 		if d.WaitFor == procedure.Applicant {
-			if deadlines[i].WaitFor, err = s.applicantUnitName(ctx, number); err != nil {
+			if deadlines[i].WaitFor, err = s.awaitedApplicant(ctx, number); err != nil {
 				return nil, err
 			}
 		}
@@ -86,9 +86,12 @@ func (s *Service) prepareDeadlinesForDisplay(ctx context.Context, number string,
 	return deadlines, nil
 }
 
-// applicantUnitName returns the name of the unit that filed a case. The caller has checked the scope.
-func (s *Service) applicantUnitName(ctx context.Context, number string) (string, error) {
+// awaitedApplicant returns the name of the unit that filed a case, or of the person whose own case it is. The caller has checked the scope.
+func (s *Service) awaitedApplicant(ctx context.Context, number string) (string, error) {
 	kase, err := s.Reader.Case(ctx, access.Everything, number)
+	if kase.IsPersonal() {
+		return cmp.Or(kase.InitiatorName, "申请人"), err
+	}
 	return cmp.Or(kase.UnitName, procedure.Applicant), err
 }
 

@@ -12,19 +12,26 @@ import (
 // openedTogetherWithin is how far apart two tasks may open and still count as opened together.
 const openedTogetherWithin = time.Minute
 
-// sharedSource returns the Message.Source for m, which announces the new task t. Consents that open together in one unit share
+// shareWithFirst sets Message.Shares in m, which announces the new task t. Consents that open together in one unit share
 // the source of the first, which is its task's id. So a person who holds several gets one message, and signs them together.
-func (s CaseState) sharedSource(m Message, t record.Task) string {
+func (s CaseState) shareWithFirst(m Message, t record.Task) Message {
 	if !s.asksOnlyConsent(t) {
-		return m.Source
+		return m
 	}
 	first := procedure.First(s.Tasks, func(other record.Task) bool {
 		isBeside := other.Stage != t.Stage && other.Holder.Unit == t.Holder.Unit && other.Subject == t.Subject
 		isNew := other.ReadAt == nil && t.OpenedAt.Sub(other.OpenedAt) < openedTogetherWithin
 		return isBeside && isNew && s.asksOnlyConsent(other)
 	})
-	return cmp.Or(first.ID, m.Source)
+	if first.ID != "" {
+		m.Shares = first.ID
+		m.Source = first.ID + "+" + m.Source // the outbox is read in the order of the sources
+	}
+	return m
 }
+
+// SharedSource returns the source of which a person is told only once.
+func (m Message) SharedSource() string { return cmp.Or(m.Shares, m.Source) }
 
 // asksOnlyConsent reports whether t is open, and its holder can end its stage with a consent that needs no input.
 func (s CaseState) asksOnlyConsent(t record.Task) bool {

@@ -23,7 +23,8 @@ func TestConsentsThatOpenTogetherShareOneMessage(t *testing.T) {
 		m, err := s.OwnMessage(e, func(string) (record.Task, error) { return second, nil })
 		require.NoError(t, err)
 		require.Equal(t, second.Holder, m.To)
-		return m.Source
+		require.NotEqual(t, "N.0", m.Source, "the outbox keeps both messages")
+		return m.SharedSource()
 	}
 	require.Equal(t, "N.0", sourceAfter(func(*record.Task, *procedure.Stage) {}))
 

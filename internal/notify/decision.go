@@ -33,6 +33,9 @@ func (s CaseState) passesReview(t record.Task) bool {
 	if !isReview(t.Options) || o.Effect != procedure.Forward || o.Danger || o.Answer == procedure.Supplement || o.Revises || o.Joins {
 		return false
 	}
+	if s.belongsToReturn(t) {
+		return false
+	}
 	isEarlier := func(name string) bool {
 		place := s.stageIndex(name)
 		return place >= 0 && place <= s.stageIndex(t.Stage)
@@ -42,6 +45,23 @@ func (s CaseState) passesReview(t record.Task) bool {
 		next, _ := s.Procedure.Stage(name)
 		return next.EditsForm && slices.ContainsFunc(next.Options, returns)
 	})
+}
+
+// belongsToReturn reports whether the answer to t, a task of a definition, asks for a correction (补正) or submits one.
+func (s CaseState) belongsToReturn(t record.Task) bool {
+	stage, _ := s.Procedure.Stage(t.Stage)
+	declared, _ := stage.Option(t.Answer)
+	corrects := s.Procedure.Definition != "" && slices.Contains(stage.Writes, procedure.Application) && !declared.IsConsent()
+	return declared.Returns || corrects
+}
+
+// endsCase reports whether nothing but the end of the case follows the answer to t.
+func (s CaseState) endsCase(t record.Task) bool {
+	if chosenOption(t).Last || s.Procedure.Definition == "" {
+		return chosenOption(t).Last
+	}
+	steps := s.Procedure.Graph.Following(t.Stage, t.Answer)
+	return len(steps) == 1 && steps[0].Kind == procedure.StepEnd
 }
 
 func (s CaseState) stageIndex(stage string) int {
@@ -95,7 +115,7 @@ func (s CaseState) followsAnAnswer(name string) bool {
 	return slices.ContainsFunc(s.Procedure.Stages, func(stage procedure.Stage) bool { return slices.ContainsFunc(stage.Options, leads) })
 }
 
-// reportStage returns the messages for a stage that has ended: to the applicant when the case passes its first review, and also
+// reportStage returns the messages for a stage that has ended: to the applicant when a built-in procedure passes its first review, and also
 // to the followers when it passes the last. During execution it reports the result of an inquiry.
 func (s CaseState) reportStage(e procedure.Event) ([]Message, error) {
 	var p procedure.Left
@@ -117,7 +137,7 @@ func (s CaseState) reportStage(e procedure.Event) ([]Message, error) {
 	if s.Case.State == procedure.Executing {
 		return s.reportInquiry(m, p.Round, chosenOption(t))
 	}
-	if !s.passesReview(t) || chosenOption(t).Last { // the case closes, and that is reported
+	if !s.passesReview(t) || s.endsCase(t) { // the case closes, and that is reported
 		return nil, nil
 	}
 	if !s.leadsToReview(t) {
@@ -125,6 +145,9 @@ func (s CaseState) reportStage(e procedure.Event) ([]Message, error) {
 			m.Source = decisionSource(e.Case)
 		}
 		return s.toApplicantAndFollowers(m), nil
+	}
+	if s.Procedure.Definition != "" { // its later reviews may be skipped or signed together, so the result can follow at once
+		return nil, nil
 	}
 	if slices.ContainsFunc(s.Tasks, func(earlier record.Task) bool { return earlier.Stage != t.Stage && s.passesReview(earlier) }) {
 		return nil, nil
@@ -174,7 +197,7 @@ func (s CaseState) reportExecution(e procedure.Event) ([]Message, error) {
 // toApplicantAndFollowers returns copies of a message about the decision, addressed to the applicant and by toFollowers.
 func (s CaseState) toApplicantAndFollowers(m Message) []Message {
 	own := m
-	own.Subject = "您的岗位发起"
+	own.Subject = filedByPost
 	return append(toApplicant(own, s.Case), s.toFollowers(m)...)
 }
 

@@ -111,10 +111,7 @@ func (s CaseState) OwnMessage(e procedure.Event, task func(id string) (record.Ta
 		m.Emergency = len(s.lastActors(e)) > 0
 	}
 	if m.Kind == Closed {
-		m.StateName = s.Procedure.Ending(m.State)
-		if m.Remark == m.StateName {
-			m.Remark = ""
-		}
+		return s.completeClosed(m)
 	}
 	if !m.handsOverTask() {
 		return m, nil
@@ -123,12 +120,27 @@ func (s CaseState) OwnMessage(e procedure.Event, task func(id string) (record.Ta
 	stage, _ := s.Procedure.Stage(t.Stage)
 	m.LegalDay = t.Due != nil && stage.HasLegalDay(t.Basis)
 	if e.Type == procedure.TaskOpened {
-		m.Source = s.sharedSource(m, t)
+		m = s.shareWithFirst(m, t)
+	}
+	if e.Type == procedure.TaskOpened && stage.Amends != nil && err == nil {
+		m, err = s.exceptOpener(m)
 	}
 	if m.Kind == Opened && stage.MayBeOptional() {
 		m.Remark = "这一项需要时再办"
 	}
 	return m, err
+}
+
+// exceptOpener keeps m, which announces the task of an amendment, from the user who has just opened that amendment.
+func (s CaseState) exceptOpener(m Message) (Message, error) {
+	opened, err := s.Earlier(procedure.AmendmentOpened)
+	if err != nil || len(opened) == 0 {
+		return m, err
+	}
+	if last := opened[len(opened)-1]; m.At.Sub(last.At) < ownActWithin {
+		m.Except = append(m.Except, last.Actor.User)
+	}
+	return m, nil
 }
 
 // newMessage returns a message with the source, time and case of an event. The caller sets its kind and recipient.

@@ -84,7 +84,7 @@ func FanOut(m Message, p Person, c Choice, r Route, l Letter, t Tick) []Delivery
 		case !t.IsConfigured(ch):
 			d.State, d.Reason = Failed, Unconfigured(ch)
 		}
-		list = append(list, d)
+		list = append(list, d.withRefusal())
 	}
 	return list
 }

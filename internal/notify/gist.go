@@ -1,12 +1,12 @@
 package notify
 
-// ShowsGist reports whether m says who asks, when and for how much. Only those who get a task or a copy are told.
+// ShowsGist reports whether m says who asks, when and for how much. Those who get a task or a copy are told, and the applicant.
 func (m Message) ShowsGist() bool {
 	switch m.Kind {
 	case Opened, Moved, Reopened, Urged, Copied:
 		return true
 	}
-	return false
+	return m.IsOwnResult()
 }
 
 // titleWithGist returns what templates print as the title, so that a district's own templates have the gist too.

@@ -140,7 +140,7 @@ const (
 	Dropped State = "dropped" // its task had ended before it was sent
 )
 
-// Message is one row of the outbox: an event to notify a holder of. It contains no opinions.
+// Message is one row of the outbox: an event to notify a holder of. It contains no opinion other than Refusal.
 type Message struct {
 	Source    string              `json:"source"` // the event, «XW-ZR-2026-014.7», or what else caused it: each recipient is notified of it once
 	To        procedure.Holder    `json:"to"`
@@ -175,6 +175,10 @@ type Message struct {
 
 	// Gist says who asks, when and for how much: see ShowsGist.
 	Gist string `json:"gist,omitempty"`
+	// Refusal is the sentence on why the case was turned down: see Delivery.withRefusal.
+	Refusal string `json:"refusal,omitempty"`
+	// Shares is the source of another new task's message. Whoever gets that one does not get this one too.
+	Shares string `json:"shares,omitempty"`
 
 	// Delays has a key for each delay that a weekly digest or the escalation of a duty reports, so that the next digests can tell what is new.
 	Delays []string `json:"delays,omitempty"`

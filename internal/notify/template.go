@@ -43,6 +43,7 @@ type Fields struct {
 	Who      string // the holder who is late
 	From     string // who urged, moved or copied
 	Remark   string // why a copy is sent, or what has happened
+	Filed    string // 您发起, or 您的岗位发起
 	State    string // 已办结
 	Silent   int64  // voters without a ballot
 	Building string
@@ -55,7 +56,7 @@ func FieldNames() []FieldName {
 	return []FieldName{
 		{"Name", "收信人"}, {"For", "代谁办理（没有则空）"}, {"Case", "办件编号"}, {"Title", "办件标题"}, {"Task", "环节"}, {"Subject", "待办的期间"},
 		{"Day", "到期日"}, {"Who", "超期的办理人"}, {"From", "催办、转来或抄送的人"}, {"Remark", "说明"}, {"State", "结果"}, {"Silent", "未表决户数"}, {"Building", "楼栋"},
-		{"Items", "各条（汇总、届满提醒）"}, {"More", "汇总里没有列出的件数"},
+		{"Items", "各条（汇总、届满提醒）"}, {"More", "汇总里没有列出的件数"}, {"Filed", "“您发起”或者“您的岗位发起”"},
 	}
 }
 
@@ -89,7 +90,7 @@ var defaults = map[Kind][2]string{
 	Urged:     {"催办：{{.Title}}", "{{.Name}}，{{.From}}请您尽快办理 " + ofTask + dueDay + onBehalf},
 	Copied:    {"抄送：{{.Title}}", "{{.Name}}，{{.From}}把 {{.Case}}「{{.Title}}」抄送给您，请查阅。{{with .Remark}}{{.}}。{{end}}" + onBehalf},
 	Order:     {"请照此办理：{{.Title}}", "{{.Name}}，{{.Case}}「{{.Title}}」：{{.Remark}}。" + onBehalf},
-	Closed:    {"办件结束：{{.Title}}", "{{.Name}}，您的岗位发起的 {{.Case}}「{{.Title}}」已结束，结果：{{.State}}。{{with .Remark}}{{.}}。{{end}}"},
+	Closed:    {"办件结束：{{.Title}}", "{{.Name}}，{{.Filed}}的 {{.Case}}「{{.Title}}」已结束，结果：{{.State}}。{{with .Remark}}{{.}}。{{end}}"},
 	Vote:      {"请入户提醒：{{.Title}}", "{{.Name}}，「{{.Title}}」的表决（{{.Case}}）{{with .Building}}{{.}} 栋{{end}}还有 {{.Silent}} 户没有表决，请提醒。"},
 	TermEnds:  {"届满提醒：{{len .Items}} 个社区", "{{.Name}}，以下社区居民委员会的任期将满，请安排换届选举{{with .For}}（代{{.}}）{{end}}：\n{{range .Items}}· {{.Title}}，{{.Day}}届满\n{{end}}"},
 	Owing:     {"合同到期：{{.Title}}", "{{.Name}}，购买服务合同「{{.Title}}」：{{.Task}}，期限到 {{.Day}} 为止，请安排办理。" + onBehalf},
@@ -109,8 +110,8 @@ var defaults = map[Kind][2]string{
 	FeedbackAnswer: {"您的投诉建议已答复", "{{.Name}}，您提的投诉建议（编号 {{.Title}}）已经答复，请打开「投诉建议」查看。"},
 
 	Lapsed:   {"逾期未反馈：{{.Title}}", "{{.Name}}，" + ofTask + "已于 {{.Day}} 到期，记为逾期未反馈，不用再办。" + aboutWhat + onBehalf},
-	Update:   {"办件进展：{{.Title}}", "{{.Name}}，{{with .Subject}}{{.}}{{else}}您的岗位发起{{end}}的 {{.Case}}「{{.Title}}」：{{.Remark}}。" + onBehalf},
-	Delayed:  {"办件延误：{{.Title}}", "{{.Name}}，您的岗位发起的 {{.Case}}「{{.Title}}」：{{.Remark}}。" + onBehalf},
+	Update:   {"办件进展：{{.Title}}", "{{.Name}}，{{with .Subject}}{{.}}{{else}}{{.Filed}}{{end}}的 {{.Case}}「{{.Title}}」：{{.Remark}}。" + onBehalf},
+	Delayed:  {"办件延误：{{.Title}}", "{{.Name}}，{{.Filed}}的 {{.Case}}「{{.Title}}」：{{.Remark}}。" + onBehalf},
 	Decided:  {"已有结果：{{.Title}}", "{{.Name}}，{{with .Subject}}{{.}}的 {{end}}{{.Case}}「{{.Title}}」已有结果：{{.Remark}}。" + onBehalf},
 	Ended:    {"已结束：{{.Title}}", "{{.Name}}，{{.Case}}「{{.Title}}」已结束：{{.Remark}}。" + onBehalf},
 	Daily:    {"今日汇总：{{.Remark}}", "{{.Name}}，您有 {{.Remark}}：" + lineList},
@@ -337,6 +338,10 @@ func FieldsOf(m Message, p Person) Fields {
 		Subject: strings.TrimSuffix(m.Subject, "。"), Day: formatDay(m.Day), Who: m.Who, From: m.From,
 		Remark: m.Remark, State: cmp.Or(m.StateName, m.State.Ending()), Silent: m.Silent, Building: m.Building,
 	}
+	f.Filed = m.describeFiling(p)
+	if f.Subject == filedByPost {
+		f.Subject = f.Filed
+	}
 	f.fillLines(m)
 	return f
 }
@@ -346,8 +351,9 @@ func Samples(k Kind) []Fields {
 	full := Fields{
 		Name: "示例-李四", For: "示例-王五", Case: "XW-ZR-2026-014", Title: "协助秋季小微服务网点摸底登记", Task: "会审", Subject: "2026年10月", Day: formatDay("2026-09-28"),
 		Who: "区财政局", From: "示例-赵六（区政府办）", Remark: "请按选举日做好准备", State: procedure.Completed.Ending(), Silent: 14, Building: "3",
+		Filed: filedByRecipient,
 	}
-	least := Fields{Name: "示例-李四", Case: full.Case, Title: full.Title, Task: full.Task, Day: full.Day}
+	least := Fields{Name: "示例-李四", Case: full.Case, Title: full.Title, Task: full.Task, Day: full.Day, Filed: filedByPost}
 	marked := full
 	marked.Name, marked.Title = `<img src=x onerror=alert(1)>`, `[点这里](https://evil.example) *{{.Name}}*`
 	list := []Fields{full, least, marked}

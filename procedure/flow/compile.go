@@ -22,12 +22,24 @@ func (d *Definition) Procedure() procedure.Procedure {
 	d.compileList(&p, nil, d.Order)
 	p.Beginnings = d.describeRepetitions()
 	p.SealedWhy = textIf(d.recordsPayment(), "款项已经发放，不能撤回，请联系办理单位。")
+	p.ExecutionName = d.executionName()
 	p.Tables = d.compileTables()
 	d.compileMoney(&p)
 	d.markApplicantRecusal(&p)
 	d.markSoleApprovals(&p)
 	markCallBacks(p.Stages)
 	return p
+}
+
+// executionName returns the text of the definition's only phase, if it is fixed and short enough to label a state. Otherwise it returns "".
+func (d *Definition) executionName() string {
+	const longestLabel = 5
+	phases := procedure.Filter(d.Lines(), func(l *Line) bool { return l.Phase != "" })
+	if len(phases) != 1 {
+		return ""
+	}
+	text := phases[0].Phase
+	return textIf(len([]rune(text)) <= longestLabel && len(variablesIn(text)) == 0, text)
 }
 
 // compileList adds to p the stages of list and its nested lists, with their periods. around has the enclosing lines.
@@ -117,6 +129,7 @@ func (d *Definition) compileOption(a Answer, list []Line, i int, around []Line) 
 		Opinion: a.Opinion || a.Means == MeansRefusal,
 		Danger:  a.Danger, Told: a.Told, Resident: a.Resident, Applicant: a.Resident != "" && list[i].Ask.Corrects, SkipsForm: a.SkipsForm, Pays: a.Pays}
 	o.Consents = a.meansConsent()
+	o.Returns = a.Means == MeansReturn
 	o.OffPlatform = d.recordsOutsideAct(list[i], a)
 	if a.Names != nil {
 		o.To = &procedure.Addressee{Role: a.Names.Role, Levels: a.Names.Levels, People: a.Names.People, Least: a.Names.Least}

@@ -63,7 +63,7 @@ type deliveryDoc struct {
 func newDeliveryRow(d notify.Delivery, n int64, engine time.Time) (deliveryRow, error) {
 	body, err := db.Encode(deliveryDoc{Letter: d.Letter, Person: d.Person, Message: d.Message})
 	return deliveryRow{
-		ID: d.ID, N: n, Source: d.Message.Source, CaseNumber: d.Case, Task: d.Task, Kind: string(d.Kind), Channel: string(d.Channel),
+		ID: d.ID, N: n, Source: d.Message.SharedSource(), CaseNumber: d.Case, Task: d.Task, Kind: string(d.Kind), Channel: string(d.Channel),
 		UserID: d.Person.User, State: string(d.State), Digest: d.Digest, At: db.Micros(d.At), Held: db.Micros(d.Held), NextAt: db.Micros(engine),
 		Attempts: d.Attempts, Began: db.MicrosOr(d.Began, db.Never), SentAt: db.MicrosOr(d.SentAt, db.Never), ReadAt: db.MicrosOr(d.ReadAt, db.Never),
 		Reason: d.Reason, Body: body,
@@ -121,6 +121,15 @@ const deleteStandby = `DELETE FROM deliveries WHERE ` + dueCondition + ` AND rea
 	AND EXISTS (SELECT 1 FROM deliveries AS other WHERE other.n >= deliveries.n - 4 AND other.n < deliveries.n AND other.source = deliveries.source
 		AND other.user_id = deliveries.user_id AND (other.state = 'read' OR other.state = 'sent' AND other.channel <> 'inapp'))`
 
+// deleteShared deletes each delivery about a new task whose shared message (notify.Message.Shares) has gone out on the same channel,
+// or still will. For an SMS on standby it is enough that the shared message has arrived in any way.
+const deleteShared = `DELETE FROM deliveries WHERE ` + dueCondition + ` AND kind = 'opened' AND source <> task AND attempts = 0
+	AND EXISTS (SELECT 1 FROM deliveries AS other WHERE other.case_number = deliveries.case_number AND other.n < deliveries.n
+		AND other.source = deliveries.source AND other.user_id = deliveries.user_id AND other.task <> deliveries.task
+		AND (other.channel = deliveries.channel AND (other.state IN ('sent', 'read')
+				OR other.state IN ('queued', 'sending') AND EXISTS (SELECT 1 FROM tasks WHERE tasks.id = other.task AND tasks.open))
+			OR deliveries.reason = ? AND (other.state = 'read' OR other.state = 'sent' AND other.channel <> 'inapp')))`
+
 // ClaimDeliveries leases up to limit due deliveries until an engine time, counts an attempt for each, and returns them with their
 // recipients' addresses. It drops outdated deliveries, and deletes each fallback SMS whose message has arrived another way.
 func (s *Store) ClaimDeliveries(ctx context.Context, t notify.Tick, until time.Time, limit int) ([]notify.Delivery, error) {
@@ -137,6 +146,9 @@ func (s *Store) ClaimDeliveries(ctx context.Context, t notify.Tick, until time.T
 		rows = nil
 		if err := tx.Exec(deleteStandby, db.Micros(t.Case), db.Micros(t.Engine), notify.Standby).Error; err != nil {
 			return fmt.Errorf("delete the SMS on standby: %w", err)
+		}
+		if err := tx.Exec(deleteShared, db.Micros(t.Case), db.Micros(t.Engine), notify.Standby).Error; err != nil {
+			return fmt.Errorf("delete the repeats of shared messages: %w", err)
 		}
 		day := calendar.DateOf(t.Case).String()
 		err := tx.Exec(dropOutdated, db.Micros(t.Case), db.Micros(t.Engine), day, day).Error

@@ -26,5 +26,9 @@ func readDeliverySalts(tx *gorm.DB, messages []notify.Message) (salts deliverySa
 
 // deriveID computes a delivery's id from the salts, its message's source, its recipient and its channel.
 func (s deliverySalts) deriveID(d notify.Delivery) string {
-	return notify.DeliveryID(s.restore+s.cases[d.Case]+d.Message.Source, d.Person.User, d.Channel)
+	source := d.Message.Source
+	if d.Channel == notify.InApp { // it arrives at once; for the other channels see deleteShared
+		source = d.Message.SharedSource()
+	}
+	return notify.DeliveryID(s.restore+s.cases[d.Case]+source, d.Person.User, d.Channel)
 }

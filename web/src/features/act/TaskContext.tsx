@@ -142,13 +142,15 @@ function Voices({ of }: { of: Task[] }) {
 /** How many events before a task its lane's last round may begin. A stage that ran only once may lie years back. */
 const maxEventsBack = 4000;
 
-/** The files of the application and of every answer so far; in an abridged case, back to the last round of the task's lane. */
+/** The files so far that the task's brief does not show; in an abridged case, back to the last round of the task's lane. */
 export function CaseFiles({ detail, task }: { detail: CaseDetail; task?: Task }) {
   const lastOfStage = new Map(detail.tasks.filter((t) => t.lane === task?.lane).map((t) => [t.stage, t.seq]));
   const recent = [...lastOfStage.values()].filter((seq) => seq >= (task?.seq ?? 0) - maxEventsBack);
   const since = Math.min(detail.case.seq, ...recent);
   const later = useEvents(detail, since).data?.flatMap((e) => e.attachments ?? []) ?? [];
-  const files = [...new Map([...detail.filing.attachments, ...later].map((f) => [f.id, f])).values()];
+  const inBrief = (task?.brief?.fields ?? []).flatMap((field) => detail.filing.form[field]);
+  const all = new Map([...detail.filing.attachments, ...later].map((f) => [f.id, f]));
+  const files = [...all.values()].filter((f) => !inBrief.includes(f.id));
   const list = <FileList files={labelled(detail.filing, files)} pictures />;
   if (files.length === 0 && !detail.abridged) {
     return null;

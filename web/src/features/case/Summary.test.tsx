@@ -86,3 +86,18 @@ it.each([
   );
   expect(html).toBe(want);
 });
+
+it("does not list a file again that the brief of a task shows", () => {
+  const attachments = ["发票", "合同"].map((name) => ({ id: name, name, size: 1, type: "application/pdf" }));
+  const filing = { attachments, form: { vouchers: ["发票"] } };
+  const detail = { case: { number: "N", seq: 1 }, filing, tasks: [] } as unknown as CaseDetail;
+  const html = renderToStaticMarkup(
+    <QueryClientProvider client={new QueryClient()}>
+      <MemoryRouter>
+        <CaseFiles detail={detail} task={{ brief: { fields: ["vouchers"] } } as Task} />
+      </MemoryRouter>
+    </QueryClientProvider>,
+  );
+  expect(html).toContain("合同");
+  expect(html).not.toContain("发票");
+});

@@ -18,7 +18,7 @@ export function StartedList({ text }: { text?: string }) {
       empty={
         <EmptyState
           title={text ? `没有找到「${text}」` : "您还没有发起过办件"}
-          hint="您的岗位发起的办件会列在这里，可以看到现在等谁、还剩多久。"
+          hint="您和本岗位发起的办件会列在这里，可以看到现在等谁、还剩多久。"
           action={me.menu.includes("launch") ? <LinkButton to="/launch">去发起</LinkButton> : undefined}
         />
       }

@@ -10,7 +10,7 @@ export function FormForecast({ kind, form }: { kind: string; form: FormData }) {
   const wide = Grid.useBreakpoint().md;
   return (
     <>
-      <Button onClick={() => setOpen(true)}>试算：有一家晚答复会怎样</Button>
+      <Button onClick={() => setOpen(true)}>试算哪天办结</Button>
       <Drawer open={open} onClose={() => setOpen(false)} title="试算" size={wide ? 740 : "100%"} destroyOnHidden>
         <WhatIf
           of={["forecast", kind, form]}

@@ -259,7 +259,7 @@ export function FormEditor({ procedure, draft: opened, preparation, title: about
               )}
               {judgement && blocks.length === 0 && (
                 <p className="muted">
-                  {ui.after ?? `提交后由${judgement.plan[0]?.who.join("、") || "受理单位"}先行办理。`}
+                  {ui.after ?? describeFirstStep(judgement.plan[0]?.who ?? [])}
                 </p>
               )}
             </div>
@@ -278,6 +278,8 @@ export function FormEditor({ procedure, draft: opened, preparation, title: about
     </div>
   );
 }
+
+const describeFirstStep = (who: string[]) => (who.length > 0 ? `提交后由${who.join("、")}先行办理。` : "");
 
 /** What the page before already knew goes into the field that says what the matter is. */
 function startOf(

@@ -258,9 +258,7 @@ export function FormEditor({ procedure, draft: opened, preparation, title: about
                 </>
               )}
               {judgement && blocks.length === 0 && (
-                <p className="muted">
-                  {ui.after ?? describeFirstStep(judgement.plan[0]?.who ?? [])}
-                </p>
+                <p className="muted">{ui.after ?? describeFirstStep(judgement.plan[0]?.who ?? [])}</p>
               )}
             </div>
           </div>

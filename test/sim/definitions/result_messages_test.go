@@ -25,7 +25,7 @@ func TestTheFilerOfALeaveIsToldOnce(t *testing.T) {
 		kind, street := publishBound(w, "leave"), w.Streets[0].Code
 		head := sim.AppointOnly(w, street, procedure.StreetHead)
 		file := func(in, days int) (*sim.Actor, *sim.Case) {
-			filer := appointMember(w, street)
+			filer := w.Appoint(street, procedure.StreetOffice)
 			return filer, sim.MustFile(filer, kind, plainLeave(w, in, days))
 		}
 		filer, c := file(1, 2)

@@ -80,7 +80,7 @@ func (h *Handlers) loadNoticeFacts(ctx context.Context, p ballot.Poll) (NoticeFa
 			Title: identity.MaskCards(enclosed.Notice.Title), Text: identity.MaskCards(enclosed.Text)}
 		for _, file := range files {
 			link := rest.Path(ctx, urlpath.API+"/public/polls/"+url.PathEscape(p.Number)+"/files/"+file.ID)
-			view.Files = append(view.Files, PublicFile{Name: file.Name, Link: link})
+			view.Files = append(view.Files, PublicFile{Name: identity.MaskCards(file.Name), Link: link})
 		}
 		if view.Text != "" || len(view.Files) > 0 { // a correction may have removed all
 			facts.Enclosures = append(facts.Enclosures, view)
@@ -117,6 +117,7 @@ func (h *Handlers) streamFile(ctx context.Context, file record.Attachment) (*res
 	if err != nil {
 		return nil, fmt.Errorf("content of attachment: %w", err)
 	}
+	file.Name = identity.MaskCards(file.Name)
 	if file.Type == rest.PDF {
 		return rest.ShownPDF(h.Logger, file.Name, file.Size, content), nil
 	}

@@ -103,7 +103,7 @@ func (h *Handlers) sendList(g *gin.Context, number string, t htmlpage.Template, 
 	if err != nil {
 		return err
 	}
-	page, err := read(g.Request.Context(), poll)
+	page, err := read(g.Request.Context(), poll.Masked())
 	if err != nil {
 		return err
 	}

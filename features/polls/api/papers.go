@@ -54,8 +54,9 @@ func (h *Handlers) previewNotice(ctx context.Context, kind procedure.Kind, p bal
 			return nil, err
 		}
 		if posted != nil {
-			return &Paper{Answer: answer, Title: posted.Title, Text: posted.Text, Body: posted.Blocks().Layout(),
-				Signed: posted.Signed, Day: h.Clock.Today()}, nil
+			shown := record.Notice{Title: posted.Title, Text: posted.Text, Body: posted.Blocks(), Signed: posted.Signed}.Masked()
+			return &Paper{Answer: answer, Title: shown.Title, Text: shown.Text, Body: shown.Body.Layout(),
+				Signed: shown.Signed, Day: h.Clock.Today()}, nil
 		}
 	}
 	return nil, nil

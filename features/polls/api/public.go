@@ -13,6 +13,7 @@ import (
 	"gongzhi/features/polls/ballot"
 	"gongzhi/internal/platform/urlpath"
 	"gongzhi/procedure"
+	"gongzhi/rules/identity"
 	"gongzhi/server/rest"
 )
 
@@ -47,6 +48,7 @@ func (h *Handlers) loadPublicView(ctx context.Context, number string) (PublicPol
 	if len(versions) > 0 {
 		roll := versions[0]
 		roll.By = "" // the names of officials are not public
+		roll.Why = identity.MaskCards(roll.Why)
 		v.Roll = &roll
 	}
 	if v.Checkpoints, err = h.Store.LastCheckpoints(ctx, number, shownCheckpoints); err != nil {
@@ -57,6 +59,7 @@ func (h *Handlers) loadPublicView(ctx context.Context, number string) (PublicPol
 	}
 	for i := range v.Gaps {
 		v.Gaps[i].By = ""
+		v.Gaps[i].Reason = identity.MaskCards(v.Gaps[i].Reason)
 	}
 	if v.Verifier, err = ballot.VerifierOf(ctx, h.Secret, number); err != nil {
 		return v, err
@@ -72,7 +75,7 @@ func (h *Handlers) loadPublicView(ctx context.Context, number string) (PublicPol
 		v.Headline, v.Bars, v.ResultTitle = voidOutcome, nil, "原计票结果（不作数）"
 	}
 	if c := p.Imported; c != nil && p.Result != nil {
-		v.Certified = &PublicCertified{Platform: c.Platform, Document: c.Document, Totals: c.Totals}
+		v.Certified = &PublicCertified{Platform: identity.MaskCards(c.Platform), Document: identity.MaskCards(c.Document), Totals: c.Totals}
 	}
 	if isExportable(p) {
 		v.Export = rest.Path(ctx, urlpath.API+"/public/polls/"+url.PathEscape(number)+"/export")

@@ -9,7 +9,6 @@ import (
 	"gongzhi/internal/platform/urlpath"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/rules/identity"
 	"gongzhi/server/rest"
 )
 
@@ -176,14 +175,15 @@ func (h *Handlers) PrintSheets(ctx context.Context, in *printSheetsInput) (*rest
 }
 
 func (h *Handlers) buildPollHead(ctx context.Context, p ballot.Poll) (PollHead, error) {
+	p = p.Masked()
 	notice, err := p.Rule.Notice(p.Options.Counting)
 	if err != nil {
 		return PollHead{}, err
 	}
 	units, err := h.Access.Units(ctx)
 	return PollHead{
-		Number: p.Number, Title: identity.MaskCards(p.Title), Question: identity.MaskCards(p.Question),
-		Effect: identity.MaskCards(describeEffect(p)), Work: identity.MaskCards(p.Effect), Cost: identity.MaskCards(p.Cost),
+		Number: p.Number, Title: p.Title, Question: p.Question,
+		Effect: describeEffect(p), Work: p.Effect, Cost: p.Cost,
 		Estate: p.Estate, Organiser: cmp.Or(p.Host, units[p.Unit].Name), Notice: notice,
 		Opens: p.Opens, Closes: p.Closes, Revisable: p.Revisable, ByProxy: p.Proxies > 0, Counting: p.Options.Counting.Label(), PublicLink: h.publicPageURL(ctx, p.Number),
 		ReadBy: describeWhoReadsChoices(p), Caution: p.Caution(), Personal: h.Periods.Notice(),

@@ -224,6 +224,7 @@ func newExportHeader(p Poll, checkpoints int, s Secret) (exportHeader, error) {
 	if r.Late > 0 {
 		late = &exportLate{From: r.Leaves - 1 - r.Late, Ballots: r.Late}
 	}
+	p = p.Masked()
 	return exportHeader{
 		Format: ExportFormat, Number: p.Number, LegalKind: p.LegalKind, Title: p.Title, Question: p.Question, Estate: p.Estate,
 		Rule: p.Rule, Options: p.Options, Revisable: p.Revisable, Proxies: p.Proxies,

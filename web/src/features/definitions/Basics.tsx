@@ -5,6 +5,7 @@ import { idOf, useEditor } from "./context";
 import { Add, CheckField, FormRow, MultiSelectField, Part, SelectField, TextField, Tool } from "./controls";
 import { openedToResidents } from "./create";
 import { fieldOptions } from "./labels";
+import { NameInput } from "./NameInput";
 import { OfficesInput } from "./OfficesInput";
 import { replaced, without } from "./order";
 import { allStaff } from "./people";
@@ -22,9 +23,7 @@ export function Basics() {
   return (
     <ConfigProvider componentDisabled={readOnly}>
       <div id={idOf("basics")} className="def-form def-basics">
-        <FormRow lead="名称">
-          <TextField label="事项名称" value={d.name} maxLength={20} onChange={(name) => put({ name })} />
-        </FormRow>
+        <NameInput />
         <FormRow lead="编号前缀" hint="2 至 4 个字母，用在办件的编号里，不能和别的事项相同。">
           <TextField
             label="编号前缀"

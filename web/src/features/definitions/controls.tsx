@@ -41,7 +41,8 @@ export function TextField({
   locked,
   placeholder,
   maxLength,
-}: Blank<string> & { maxLength: number }) {
+  onBlur,
+}: Blank<string> & { maxLength: number; onBlur?: () => void }) {
   return (
     <Input
       className={maxLength > 30 ? "def-long" : "def-short"}
@@ -51,6 +52,7 @@ export function TextField({
       placeholder={placeholder}
       disabled={locked || undefined}
       onChange={(e) => onChange(printable(e.target.value))}
+      onBlur={onBlur}
     />
   );
 }

@@ -1,0 +1,82 @@
+// A procedure's name also stands in its titles, letters and registers. This file carries a new name into them.
+import type { Definition } from "./types";
+
+/** What the texts of a template call its matter, apart from the template's name. */
+const shortNames: Record<string, string[]> = {
+  claim: ["经费报销"],
+  expenses: ["经费报销"],
+  lift: ["加装电梯"],
+  subsistence: ["低保"],
+};
+
+const textKeys = "title text does label said why phase help undated question effect".split(" ");
+
+/** These quote the law, or hold values that conditions and other procedures refer to. */
+const keptKeys = ["basis", "choices", "set", "take"];
+
+/** What is known of a procedure beside its definition. */
+export interface Origin {
+  template?: { name: string; summary: string };
+  /** A published procedure keeps its registers, which may have rows. */
+  isPublished: boolean;
+}
+
+/** Returns a name as it stands in a sentence: 困难补助 for 困难补助申请. */
+const matterOf = (name: string) =>
+  name
+    .replace(/[{}]/g, "")
+    .trim()
+    .replace(/^(.{2,})(申请|审批)$/, "$1");
+
+/** Returns the words of d that a new name replaces, the longest first. */
+function formerWords(d: Definition, name: string, { template }: Origin): string[] {
+  const ofTemplate = template ? [template.name, ...(shortNames[d.template ?? ""] ?? [])] : [];
+  // The words of 加装电梯 are still true of 老旧小区加装电梯.
+  const isSameMatter = ofTemplate.some((word) => name.includes(word));
+  const own = ofTemplate.includes(d.name) ? [] : [matterOf(d.name)];
+  return [...own, ...(isSameMatter ? [] : ofTemplate)]
+    .filter((word) => word.length > 1)
+    .sort((a, b) => b.length - a.length);
+}
+
+/** Replaces words in a text, but not in its variables. 临时救助金 becomes 助学金, with one 金. */
+function replaceWords(text: string, words: string[], matter: string): string {
+  const suffix = /[金费贴款]$/.test(matter) ? "(?:金(?!额))?" : "";
+  const patterns = words.map((word) => word.replace(/[\\^$.*+?()[\]|]/g, "\\$&") + suffix);
+  const pattern = new RegExp(["\\{[^{}]*\\}", ...patterns].join("|"), "g");
+  return text.replace(pattern, (found) => (found.startsWith("{") ? found : matter));
+}
+
+/** Returns a copy of a part of a definition in which change has been applied to every string. */
+function mapTexts(value: unknown, change: (text: string, key: string) => string, key = ""): unknown {
+  if (typeof value === "string") {
+    return change(value, key);
+  }
+  if (!value || typeof value !== "object" || keptKeys.includes(key)) {
+    return value;
+  }
+  if (Array.isArray(value)) {
+    return value.map((item) => mapTexts(item, change, key));
+  }
+  return Object.fromEntries(Object.entries(value).map(([name, item]) => [name, mapTexts(item, change, name)]));
+}
+
+/** Returns d under a new name, without the description of its template. */
+export function renamed(d: Definition, name: string, origin: Origin): Definition {
+  const matter = matterOf(name);
+  if (matter.length < 2 || name === d.name) {
+    return { ...d, name };
+  }
+  const words = formerWords(d, name, origin);
+  const keys = origin.isPublished ? textKeys : [...textKeys, "register"];
+  const change = (text: string, key: string) => (keys.includes(key) ? replaceWords(text, words, matter) : text);
+  const next = mapTexts(d, change) as Definition;
+  // A title that is only a field would not tell the holder of a task what is asked for.
+  const needsName = !origin.isPublished && /^\{[^{}]*\}$/.test(d.title);
+  return {
+    ...next,
+    name,
+    title: needsName ? `${matter}：${d.title}` : next.title,
+    summary: d.summary === origin.template?.summary ? "" : replaceWords(d.summary, words, matter),
+  };
+}

@@ -200,6 +200,8 @@ func formatDeadline(t record.Task) string {
 // copyRemark returns a copy's (抄送) remark: the system's reason, or a hint that the user left a note. Notes must not leave the platform.
 func copyRemark(e procedure.Event, p procedure.Copied) string {
 	switch {
+	case e.Actor.User == "" && strings.TrimSuffix(p.Remark(), "。") == "请知悉": // the message says as much
+		return ""
 	case e.Actor.User == "":
 		return strings.TrimSuffix(p.Remark(), "。")
 	case e.Note != "":

@@ -19,6 +19,7 @@ func TestACopySaysWhyItIsSent(t *testing.T) {
 		why, note, want string
 	}{
 		{procedure.SystemEngine, "请按选举日做好准备", "", "请查阅。请按选举日做好准备。"},
+		{procedure.SystemEngine, "请知悉", "", "请查阅。"},
 		{person, "抄送", "机密意见", "请查阅。附有留言，见办件的经过。"},
 		{person, "抄送", "", "请查阅。"},
 	} {

@@ -5,13 +5,17 @@ import { keys } from "../../api/keys";
 import type { CaseDetail } from "../../api/types";
 import { TaskFacts } from "./TaskFacts";
 
-function facts(properties: object, form: object, ui = {}, matter: object = { line: "", facts: [] }) {
+function facts(properties: object, form: object, ui = {}, matter: object = { line: "", facts: [] }, defined = false) {
   const client = new QueryClient();
   client.setQueryData(keys.units, [{ code: "01", name: "东关街道" }]);
-  const detail = { filing: { form, schema: { properties }, ui }, matter } as unknown as CaseDetail;
+  const detail = {
+    filing: { form, schema: { properties }, ui },
+    matter,
+    procedure: { defined },
+  } as unknown as CaseDetail;
   return renderToStaticMarkup(
     <QueryClientProvider client={client}>
-      <TaskFacts detail={detail} named={Object.keys(properties)} edited={[]} />
+      <TaskFacts detail={detail} named={defined ? [] : Object.keys(properties)} edited={[]} />
     </QueryClientProvider>,
   ).replace(/<[^>]+>/g, "");
 }
@@ -20,6 +24,11 @@ test("a field is shown once, and only when it is filled in", () => {
   const properties = { budget: { title: "预算金额" }, reason: { title: "理由" } };
   const matter = { line: "助餐", facts: [{ title: "预算", text: "96 万元", fields: ["budget"] }] };
   expect(facts(properties, { budget: 960000 }, {}, matter)).toBe("助餐预算96 万元");
+});
+
+test.each(["参加 培训", "参加…"])("the long text %s of a definition follows the amounts, with its label", (line) => {
+  const matter = { line, facts: [{ title: "金额", text: "9 元" }] };
+  expect(facts({ why: { title: "理由" } }, { why: "参加\n培训" }, {}, matter, true)).toBe("金额9 元理由参加\n培训");
 });
 
 test("many communities begin with their number", () => {

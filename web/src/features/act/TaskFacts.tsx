@@ -17,7 +17,7 @@ interface Props {
 }
 
 /** The matter of a case and the fields that a step is about. The other filled fields are folded. */
-export function TaskFacts({ detail: { filing, matter }, named, edited, withoutMatter }: Props) {
+export function TaskFacts({ detail: { filing, matter, procedure }, named, edited, withoutMatter }: Props) {
   const [isUnfolded, setUnfolded] = useState(false);
   // A 否 or a 0 is an answer where the step asks for it, and noise elsewhere.
   const filled = sectionsOf(filing.schema, filing.ui)
@@ -27,10 +27,14 @@ export function TaskFacts({ detail: { filing, matter }, named, edited, withoutMa
       (field) => !isSameValue(filing.form[field], undefined) || (named.includes(field) && isScalar(filing, field)),
     );
   const facts = withoutMatter ? [] : matter.facts.filter((fact) => !fact.fields?.some((f) => edited.includes(f)));
-  const line = withoutMatter || edited.includes(matter.line_field ?? "") ? "" : matter.line;
+  // The line of a district's own procedure is just its first long text, which means little without its label.
+  const longText =
+    procedure.defined && !withoutMatter ? filled.find((f) => isQuotedBy(matter.line, filing.form[f])) : undefined;
+  const shown = longText ? [...named, longText] : named;
+  const line = withoutMatter || procedure.defined || edited.includes(matter.line_field ?? "") ? "" : matter.line;
   const quoted = [...facts.flatMap((fact) => fact.fields ?? []), line ? matter.line_field : ""];
-  const main = filled.filter((field) => named.includes(field) && !quoted.includes(field));
-  const rest = filled.filter((field) => !named.includes(field) && !quoted.includes(field));
+  const main = filled.filter((field) => shown.includes(field) && !quoted.includes(field));
+  const rest = filled.filter((field) => !shown.includes(field) && !quoted.includes(field));
   const titles = main.map((field) => filing.schema.properties?.[field]?.title);
   return (
     <section className="said brief" aria-label="事项概要">
@@ -54,6 +58,12 @@ export function TaskFacts({ detail: { filing, matter }, named, edited, withoutMa
       )}
     </section>
   );
+}
+
+/** Whether a line, which may be cut short, quotes a value. */
+function isQuotedBy(line: string, value: unknown): boolean {
+  const text = typeof value === "string" ? value.trim().replace(/\s+/g, " ") : undefined;
+  return text === line || (line.endsWith("…") && Boolean(text?.startsWith(line.replace(/…+$/, ""))));
 }
 
 const isScalar = ({ form }: Filing, field: string) => typeof form[field] !== "object";

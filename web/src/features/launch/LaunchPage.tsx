@@ -118,7 +118,7 @@ function ProcedureItem({ card }: { card: ProcedureCard }) {
           <span className="muted">{card.summary}</span>
         </summary>
         <dl>
-          <Pair label="办理时限">{card.duration}</Pair>
+          {card.duration && <Pair label="办理时限">{card.duration}</Pair>}
           <Pair label="准备好这些">{card.prepare.length > 0 ? card.prepare.join("、") : "无需准备"}</Pair>
           <Pair label="由谁决定">
             {card.who_decides_depends

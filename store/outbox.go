@@ -80,6 +80,9 @@ func (r *Reader) caseState(tx *gorm.DB, f *fold, e procedure.Event) (notify.Case
 	if e.Type == procedure.TaskReminded { // thousands come at once, and need no other task
 		return state, nil
 	}
+	if state.OpenedByAnswer, err = isOpenedByAnswer(tx, state.Case, state.Procedure); err != nil {
+		return state, err
+	}
 	read := f.tasks.loadedItems
 	if e.Type == procedure.CasePhased || e.Type == procedure.CaseClosed || e.Type == procedure.CaseCorrected {
 		read = f.tasks.allItems

@@ -21,6 +21,8 @@ type CaseState struct {
 	// HeldBack has the ids of the tasks whose answers have waited for the confirmation of an earlier day. Such an answer takes
 	// effect by the confirmer's act, perhaps days after its author's.
 	HeldBack []string
+	// OpenedByAnswer is set for a linked case that its initiator has filed himself.
+	OpenedByAnswer bool
 	// Street is the office of the street in which a vote is held. It is empty in other cases.
 	Street procedure.Holder
 	// Settled is the correction that was pending before the event, or nil.
@@ -209,7 +211,8 @@ func (s CaseState) lastActors(e procedure.Event) []string {
 	if t, found := s.lastAnswered(isRecentAct); found {
 		return []string{t.ActorUser}
 	}
-	if s.Case.Parent == "" && e.At.Sub(s.Case.StartedAt) < ownActWithin {
+	isOwnFiling := s.Case.Parent == "" || s.OpenedByAnswer
+	if isOwnFiling && e.At.Sub(s.Case.StartedAt) < ownActWithin {
 		return []string{s.Case.Initiator}
 	}
 	return nil

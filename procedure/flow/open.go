@@ -20,18 +20,19 @@ const (
 // FailureStage returns the stage that opens when the linked case of a line could not be filed, or ended without a decision. Neither
 // answer is a decision on the matter: the line is tried again, or the case ends as terminated.
 func (d *Definition) FailureStage(line string) procedure.Stage {
-	s := procedure.Stage{Name: line + procedure.ChildFailedSuffix, Title: "子办件没有办成", Does: "处理没有办成的子办件",
+	o := d.Line(line).Open
+	s := procedure.Stage{Name: line + procedure.ChildFailedSuffix, Title: o.Name() + "没有办成", Does: "决定是否重新发起" + o.Name(),
 		Basis:      procedure.Basis{Text: "产品默认：子办件没有发起或者中途结束，不算通过，也不算没有通过", Tag: "D"},
 		EscalateTo: d.Seat(d.Above), Undated: "原因消除以后随时办理", Binding: true,
 		Options: []procedure.Option{
 			{Answer: Retry, Label: "原因已消除，重新发起", Said: "重新发起", Effect: procedure.Forward, After: "以您的名义再发起一次，等它办结"},
-			{Answer: GiveUp, Label: "不再发起，终止本件", Said: "不再发起", Effect: procedure.Stop, Opinion: true, Danger: true,
+			{Answer: GiveUp, Label: "不再发起，终止本件", Said: "不再发起", Effect: procedure.Stop, Opinion: true, Danger: true, Told: d.Public,
 				After: "本件终止，没有结论；需要的可以重新申请"},
 		}}
 	if len(d.Starts) > 0 {
 		s.Seat = procedure.Seat{Role: d.Starts[0], Where: procedure.AtInitiator}
 	}
-	if o := d.Line(line).Open; o.Who != nil {
+	if o.Who != nil {
 		return d.assignToFilingPost(s, *o)
 	}
 	s.Segment = d.segmentNear(line)

@@ -20,6 +20,9 @@ func (s *Service) addChildCases(ctx context.Context, f *Followed, desk record.De
 		name := p.Name + "（" + child.Number + "）"
 		if p.Board != "" {
 			name = "「" + child.Title + "」（" + child.Number + "）" // the owners elect their committee by the procedure for any vote
+			if err := s.addToldAnswers(ctx, f, child.Number); err != nil {
+				return err
+			}
 			notices, err := s.Cases.Reader.CaseNotices(ctx, child.Number)
 			if err != nil {
 				return err
@@ -41,5 +44,24 @@ func (s *Service) addChildCases(ctx context.Context, f *Followed, desk record.De
 		}
 	}
 	slices.SortStableFunc(f.Steps, func(a, b FollowedStep) int { return a.At.Compare(b.At) })
+	return nil
+}
+
+// addToldAnswers adds to f's steps the answers in a child case whose opinions were written for the resident.
+func (s *Service) addToldAnswers(ctx context.Context, f *Followed, child string) error {
+	desk, err := s.Cases.Reader.CaseDesk(ctx, access.Everything, child)
+	if err != nil {
+		return err
+	}
+	for _, t := range desk.Tasks {
+		if t.State != record.TaskDone || t.Added != "" {
+			continue
+		}
+		for _, o := range t.Options {
+			if o.Told && o.Answer == t.Answer {
+				f.Steps = append(f.Steps, FollowedStep{At: *t.ClosedAt, Text: t.Holder.UnitName + "：" + o.Word(), Note: t.Opinion})
+			}
+		}
+	}
 	return nil
 }

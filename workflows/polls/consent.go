@@ -103,6 +103,9 @@ func (c consentCase) onLane(k caserun.Case) consentCase {
 
 // askOrganiser runs a stage with the owners' committee if it proposed the vote, otherwise with the residents' committee.
 func (c consentCase) askOrganiser(s procedure.Stage, opts ...caserun.Option) procedure.Answer {
+	if c.Filing().Parent != nil {
+		opts = append(opts, caserun.Edited(c.matter.LinkedStage))
+	}
 	return c.Decide(s, append(opts, caserun.Edited(c.matter.Stage))...)
 }
 

@@ -85,7 +85,7 @@ order:
               who: &director {role: community.director, at: communities}
               within: {n: 5, unit: workday}
               take: {estate: estate}
-              write: {question: "是否同意公告的{estate}管理规约和业主大会议事规则？", effect: 表决通过的，管理规约和议事规则对全体业主生效。草案在小区内张贴。}
+              write: {title: "{estate}管理规约和议事规则", question: "是否同意公告的{estate}管理规约和业主大会议事规则？", effect: 表决通过的，管理规约和议事规则对全体业主生效。草案在小区内张贴。}
               set: &ordinary {animal: OWNER_278, rule: cc278.ordinary, counting: owner, proposer: street, vote_only: true}
               fixed: true
       - do:
@@ -96,7 +96,7 @@ order:
               who: *director
               within: {n: 5, unit: workday}
               take: {estate: estate}
-              write: {question: "是否同意由下列候选人组成业主委员会？{slate}", effect: 表决通过的，由这些候选人组成业主委员会，报街道备案。}
+              write: {title: "{estate}业主委员会选举", question: "是否同意由下列候选人组成业主委员会？{slate}", effect: 表决通过的，由这些候选人组成业主委员会，报街道备案。}
               set: *ordinary
               fixed: true
   - {name: outvoted, when: [{of: charter, is: [rejected], or: [{of: election, is: [rejected]}]}], go: setback}

@@ -47,7 +47,7 @@ order:
       who: *director
       within: {n: 5, unit: workday}
       take: {estate: building}
-      write: {question: "是否同意{building}按公告的方案加装电梯？", effect: "预算 {cost}。{design}"}
+      write: {title: "{building}加装电梯", question: "是否同意{building}按公告的方案加装电梯？", effect: "预算 {cost}。{design}"}
       set: {animal: UNIT_LIFT, rule: lift.cc278, counting: owner, proposer: unit_owners, vote_only: true}
       fixed: true
   - {name: outvoted, when: [{of: vote, is: [rejected]}], go: lost}

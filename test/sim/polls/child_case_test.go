@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/notify"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
 	"gongzhi/test/sim"
@@ -46,6 +47,23 @@ func TestAResidentsCaseWaitsForARealVote(t *testing.T) {
 		w.PlayOut()
 		require.Equal(t, procedure.Completed, c.Case.State, c.Case.Result)
 		require.Equal(t, fmt.Sprintf("通过：%d/%d/%d", poll.weight().Heads, poll.weight("yes", "no", "abstain").Heads, poll.weight("yes").Heads), c.Case.Result)
+	})
+}
+
+func TestTheApplicantReadsWhyThereIsNoVote(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		v, community := sim.PublishFile(t, w, definitions.LiftByVote), w.Communities[0].Code
+		director := sim.AppointOnly(w, community, procedure.CommunityDirector)
+		secretary := sim.SecondPost(w, director, community, procedure.PartySecretary, w.Today().String())
+		c := definitions.FileOnline(w, v.Kind, sim.Object{"matter": "3 号楼", "community": community})
+		sim.Say(sim.AppointOnly(w, w.StreetOf(community), procedure.StreetOffice), c.OpenTasks()[0].ID, "done").Must()
+		sim.Act(director, c.OpenTasks()[0].ID, sim.Object{"action": "answer", "answer": flow.FileChild, "form": sim.Object{}}).Must()
+		vote := w.Cases[1]
+		require.NotContains(t, strings.Join(sim.MessagesOf(director, notify.Opened), ""), vote.Number, "he has just filed it")
+
+		sim.Act(secretary, vote.OpenTasks()[0].ID, sim.Object{"action": "answer", "answer": procedure.Object, "opinion": "占用消防通道"}).Must()
+		seen := definitions.FollowCode(w.Stranger("resident"), w.Library().Codes[c.Number])
+		require.Contains(t, fmt.Sprint(seen.Steps), "占用消防通道")
 	})
 }
 

@@ -34,6 +34,7 @@ import { draftName, forgetOpinions, useOpinionDraft } from "./opinionDraft";
 import { TaskBrief } from "./TaskBrief";
 import { ActingPost, CaseFiles, OtherAnswers, TaskHelp } from "./TaskContext";
 import { UnsentOpinion } from "./UnsentOpinion";
+import { useChildTask } from "./useChildTask";
 import { useEditedForm } from "./useEditedForm";
 import { useLinkedForm } from "./useLinkedForm";
 import { useSignatures } from "./useSignatures";
@@ -115,6 +116,7 @@ export function ActForm({
   const further = useSignatures(detail, task, preparing || prepared || happened ? undefined : chosen);
   const opens = (chosen ?? linking)?.needs.opens;
   const linked = useLinkedForm(task?.id, opens);
+  const childTask = useChildTask(detail, opens && !preparing ? linked.procedure : undefined);
   const written = prepared && { opinion: prepared.content.opinion, attachments: prepared.attachments };
   const kept = offers[0]?.action === "answer" ? (task?.kept ?? written) : undefined;
   const [opinion, setOpinion] = useState(memory.text || (kept?.opinion ?? ""));
@@ -169,7 +171,7 @@ export function ActForm({
       focusField(missing[0]?.field ?? "answers");
       return;
     }
-    if (uploading || further.isPending) {
+    if (uploading || further.isPending || childTask.isPending) {
       return;
     }
     try {
@@ -201,7 +203,7 @@ export function ActForm({
       } else {
         message.success(preparing ? `已交${task?.holder.role_name}签发` : done);
       }
-      onDone();
+      await childTask.open(onDone);
     } catch {
       // The alert below says what happened; the text stays where it is.
     }
@@ -380,7 +382,7 @@ export function ActForm({
           {act.isPaused && (
             <Alert type="warning" showIcon title="没有网络，还没有提交。网络恢复以后会自动提交，请不要关闭页面。" />
           )}
-          {outcome && !further.isPending && <Alert type="warning" showIcon title={outcome} />}
+          {outcome && !further.isPending && !childTask.isPending && <Alert type="warning" showIcon title={outcome} />}
           <Trouble
             missing={tried ? missing.map((m) => m.text) : []}
             error={mended || (outcome && act.error instanceof ApiError && act.error.unknown) ? null : act.error}
@@ -396,7 +398,7 @@ export function ActForm({
             type="primary"
             danger={chosen?.danger}
             htmlType="submit"
-            loading={act.isPending || further.isPending}
+            loading={act.isPending || further.isPending || childTask.isPending}
             disabled={uploading || isUnread || further.isPlanning || Boolean(obstacle)}
           >
             {obstacle ?? (chosen ? labelOf(chosen) : "请先选择办理结果")}

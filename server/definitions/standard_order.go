@@ -31,7 +31,8 @@ func (s *Service) askApprovers(ctx context.Context, m *record.Migration) (isOnly
 		if err != nil {
 			return false, err
 		}
-		if m.Cases[i].Refusal = t.Refusal; t.Refusal != "" {
+		m.Cases[i].Refusal = t.Refusal
+		if t.Refusal != "" {
 			continue
 		}
 		isOnlyStandard = isOnlyStandard && t.standard != nil && t.standard.IsOnlyChange()

@@ -66,7 +66,7 @@ func (r *Reader) UnmannedTasks(ctx context.Context, day string) ([]ops.UnmannedT
 		), vacant AS (
 			SELECT u, r, p, coalesce((SELECT min(valid.user_id) FROM valid
 				WHERE valid.unit = held.u AND valid.role = held.r AND valid.disabled), '') AS disabled
-			FROM held WHERE p = '' AND NOT EXISTS (SELECT 1 FROM valid AS posts WHERE posts.unit = held.u AND `+carries("held.r")+` AND NOT posts.disabled)
+			FROM held WHERE p = '' AND NOT EXISTS (SELECT 1 FROM valid AS posts WHERE `+Confers("held.u", "held.r", "''")+` AND NOT posts.disabled)
 			UNION ALL SELECT u, r, p, coalesce((SELECT users.id FROM users WHERE users.id = held.p AND users.disabled), '')
 			FROM held WHERE p <> '' AND NOT EXISTS (SELECT 1 FROM valid AS posts WHERE posts.user_id = held.p AND NOT posts.disabled
 				AND (posts.role = 'service' OR `+Confers("held.u", "held.r", "held.p")+`))

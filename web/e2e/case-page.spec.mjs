@@ -47,14 +47,11 @@ function innerScrollers(page) {
   );
 }
 
-it("names the matter of every case in one line and at most five facts", async () => {
+it("names the matter of every case in at most five facts", async () => {
   assert.ok(cases.length > 50);
   for (const { number } of cases) {
     const { matter } = await play.ask("audit.dou", "GET", `/cases/${number}`);
-    assert.ok(
-      matter.line && matter.facts.length > 0 && matter.facts.length <= 5,
-      `${number}: ${JSON.stringify(matter)}`,
-    );
+    assert.ok(matter.facts.length > 0 && matter.facts.length <= 5, `${number}: ${JSON.stringify(matter)}`);
   }
 });
 

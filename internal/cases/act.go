@@ -120,6 +120,9 @@ func (s *Service) PrepareOnTask(ctx context.Context, id string, b TaskAction) (P
 	if err := CheckUnusedParameters(a.action, b); err != nil {
 		return a, err
 	}
+	if err := s.checkDueStandard(ctx, m, t, c); err != nil {
+		return a, err
+	}
 	if err := s.recheckApproval(ctx, t, c); err != nil {
 		return a, err
 	}

@@ -125,7 +125,7 @@ func (m Loaded) applyAnswerForm(t record.Task, stored, sent json.RawMessage) (pr
 
 // checkEditedForm applies sent to the stored form and validates the result. A blocking finding is no error: it clears check.OK.
 func (s *Service) checkEditedForm(ctx context.Context, m Loaded, t record.Task, sent json.RawMessage) (answerForm, error) {
-	intake, err := s.IntakeOf(ctx, m.proc)
+	intake, err := s.findIntakeAt(ctx, m, t.Stage)
 	if err != nil {
 		return answerForm{}, err
 	}

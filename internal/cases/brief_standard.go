@@ -2,6 +2,7 @@ package cases
 
 import (
 	"context"
+	"strings"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/record"
@@ -14,17 +15,17 @@ func (s *Service) warnOfNewStandard(ctx context.Context, c record.Case, stage st
 	if inForce.Definition == "" || inForce.Version <= c.Version {
 		return nil, nil
 	}
-	old, err := s.Definitions.Published(ctx, c.Kind, c.Version)
-	if old == nil {
+	due, err := s.findDueStandard(ctx, c)
+	if err != nil {
 		return nil, err
 	}
-	next, err := s.Definitions.Published(ctx, c.Kind, inForce.Version)
-	if next == nil {
-		return nil, err
+	if due != nil && due.IsComputedAt(stage) {
+		text := "这一步按已经确认的新标准计算：" + strings.Join(due.Describe(), "；") + "。"
+		return procedure.Findings{{Level: procedure.Warn, Code: "standard.outdated", Message: text}}, nil
 	}
-	standard := next.StandardSince(old)
+	standard, err := s.loadStandard(ctx, c, inForce.Version)
 	if standard == nil {
-		return nil, nil
+		return nil, err
 	}
 	warning := standard.WarningAt(stage)
 	order, err := s.Definitions.Migration(ctx, c.Kind)

@@ -40,6 +40,11 @@ func (m Migration) IsReady(c MigrationCase, today calendar.Date) bool {
 	return m.State == MigrationRunning && c.Pending() && isDue
 }
 
+// IsOverdue reports whether a case has still to move to a standard that is confirmed and in force.
+func (m Migration) IsOverdue(c MigrationCase, today calendar.Date) bool {
+	return (c.IsDeferred() || m.IsReady(c, today)) && m.ApprovalOf(c.Case) != nil
+}
+
 // HasReadyCases reports whether some case IsReady.
 func (m Migration) HasReadyCases(today calendar.Date) bool {
 	return slices.ContainsFunc(m.Cases, func(c MigrationCase) bool { return m.IsReady(c, today) })
@@ -79,7 +84,7 @@ type Arrears []OpenArrear
 func (all *Arrears) Add(a OpenArrear) {
 	i := slices.IndexFunc(*all, func(o OpenArrear) bool { return o.Case == a.Case && o.IsOfSamePayment(a.Arrear) })
 	if i >= 0 {
-		a.Was = (*all)[i].Was
+		a.Was -= (*all)[i].Is - (*all)[i].Was
 		*all = slices.Delete(*all, i, i+1)
 	}
 	if a.Was != a.Is {

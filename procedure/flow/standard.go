@@ -123,6 +123,7 @@ type Rerated struct {
 	Approval string                   // the stage that approves them; empty: there is none
 
 	changed []string // all fields that have another value
+	was, is Values   // under the old and the new standard
 }
 
 // IsAffected reports whether the form has a benefit or another value that the standard decides.
@@ -165,6 +166,7 @@ func (s *NewStandard) Apply(ctx context.Context, reads Reads, raw []byte, who pr
 		change := procedure.AmountChange{Field: f.Name, Title: f.Title, Was: was.Get(f.Name).number(), Is: r.values.Get(f.Name).number()}
 		return change, change.Was != missing
 	})
+	out.was, out.is = was, r.values
 	out.Form = mustMarshal(form)
 	out.Approval = r.Definition.findLastApproval(r.values)
 	return out, nil

@@ -1,8 +1,12 @@
 package flow
 
 import (
+	"context"
 	"slices"
 	"strings"
+	"time"
+
+	"gongzhi/procedure"
 )
 
 // WarningAt returns what a stage of the old version must know if the standard decides how the case goes on there, or "".
@@ -14,18 +18,44 @@ func (s *NewStandard) WarningAt(stage string) string {
 	}
 	warning := "已经发布新标准：" + strings.Join(s.Describe(), "；") + "。本件还没有调整，是否符合条件请按新标准判断。"
 	if len(s.listTested(line.When)) > 0 {
-		for _, a := range line.Ask.Answers {
-			if a.Then != "" && s.isComputedAt(a.Then) {
-				return warning + "按新标准结果不同的，请选「" + a.Label + "」。"
-			}
+		if again := s.findReassessment(line.Ask); again != nil {
+			return warning + "按新标准结果不同的，请选「" + again.Label + "」。"
 		}
 		return warning
 	}
-	return textIf(s.isComputedAt(stage), warning)
+	return textIf(s.IsComputedAt(stage), warning)
 }
 
-// isComputedAt reports whether a stage enters or updates a value that the standard affects and that a condition reads.
-func (s *NewStandard) isComputedAt(stage string) bool {
+// findReassessment returns the answer of a stage that has the benefit computed again, or nil.
+func (s *NewStandard) findReassessment(stage *Stage) *Answer {
+	return findFirst(stage.Answers, func(a Answer) bool { return a.Then != "" && s.IsComputedAt(a.Then) })
+}
+
+// CheckRefusal returns an error if an answer turns a case down at who.Stage, which the case would not have reached under the new
+// standard. It does so only if the stage has a way to compute the benefit again.
+func (s *NewStandard) CheckRefusal(ctx context.Context, reads Reads, form []byte, who procedure.Filer, now time.Time, answer procedure.Answer) error {
+	d := s.old.Definition
+	line := d.Line(who.Stage)
+	if line == nil || line.Ask == nil {
+		return nil
+	}
+	given, again := line.Ask.Answer(answer), s.findReassessment(line.Ask)
+	if given == nil || again == nil || again.Answer == answer || d.meaningOf(*line, *given) != MeansRefusal {
+		return nil
+	}
+	r, err := s.Apply(ctx, reads, form, who, now)
+	if procedure.AsError(err) != nil { // the new standard gives no amount
+		return nil
+	}
+	isLifted := func(t Test) bool { return r.was.holds(t) && !r.is.holds(t) }
+	if err != nil || !slices.ContainsFunc(line.When, isLifted) {
+		return err
+	}
+	return procedure.Conflictf("standard.replaced", "本件是按原来的标准算的。按已经确认的新标准结果不同，请选「%s」。", again.Label)
+}
+
+// IsComputedAt reports whether a stage enters or updates a value that the standard affects and that a condition reads.
+func (s *NewStandard) IsComputedAt(stage string) bool {
 	d := s.old.Definition
 	var tested []string
 	for _, l := range d.Lines() {

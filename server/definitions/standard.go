@@ -21,6 +21,7 @@ type StandardView struct {
 	Name    string         `json:"name" doc:"of the procedure; empty if nothing is asked"`
 	Order   *StandardOrder `json:"order,omitempty" doc:"it waits for the caller's confirmation"`
 	Arrears []ArrearRow    `json:"arrears"`
+	Waiting []StandardCase `json:"waiting,omitempty" doc:"cases that have not moved to the confirmed standard yet, so their arrears are not listed"`
 }
 
 // StandardOrder is a new standard with the cases that the caller approves.
@@ -31,6 +32,8 @@ type StandardOrder struct {
 	From    calendar.Date  `json:"from"`
 	Figures []string       `json:"figures"`
 	Cases   []StandardCase `json:"cases"`
+	Ended   int            `json:"ended,omitempty" doc:"how many of the cases have ended, and only have arrears"`
+	Arrears []ArrearAmount `json:"arrears,omitempty" doc:"that a confirmation would add today"`
 }
 
 // StandardCase says what a new standard means for a case.
@@ -43,9 +46,14 @@ type StandardCase struct {
 // ArrearRow is an open arrear.
 type ArrearRow struct {
 	StandardCase
-	ID       string `json:"id" doc:"it changes with the amount"`
-	Fen      int64  `json:"fen" doc:"negative: too much was paid"`
-	Periodic bool   `json:"periodic,omitempty" doc:"it is owed for each period that was paid elsewhere"`
+	ID string `json:"id" doc:"it changes with the amount"`
+	ArrearAmount
+}
+
+// ArrearAmount is the sum of an arrear.
+type ArrearAmount struct {
+	Fen      int64 `json:"fen" doc:"negative: too much was paid"`
+	Periodic bool  `json:"periodic,omitempty" doc:"it is owed for each period that was paid elsewhere"`
 }
 
 // ArrearsSettlement records that some arrears are settled.
@@ -107,15 +115,21 @@ func (s *Service) getStandard(ctx context.Context, in *rest.KindPath) (*rest.Rep
 			return nil, err
 		}
 		view.Order.Cases = append(view.Order.Cases, row)
+		if err := s.forecastArrears(ctx, m, number, view.Order); err != nil {
+			return nil, err
+		}
 	}
 	for _, a := range acting.listOwnArrears(who, m) {
 		row, err := s.describeVisibleCase(ctx, a.Case, a.Title+"："+a.Describe())
 		if err != nil {
 			return nil, err
 		}
-		view.Arrears = append(view.Arrears, ArrearRow{StandardCase: row, ID: arrearID(a), Fen: a.Is - a.Was, Periodic: a.Payment == 0})
+		view.Arrears = append(view.Arrears, ArrearRow{StandardCase: row, ID: arrearID(a), ArrearAmount: amountOf(a.Arrear)})
 	}
-	if view.Order != nil || len(view.Arrears) > 0 {
+	if view.Waiting, err = s.listOverdueCases(ctx, m); err != nil {
+		return nil, err
+	}
+	if view.Order != nil || len(view.Arrears)+len(view.Waiting) > 0 {
 		p, _ := s.Cases.Procedure(m.Kind)
 		view.Name = p.Name
 	}

@@ -66,8 +66,8 @@ func (s *Service) addStandard(ctx context.Context, t *migrationTrial, approval r
 // findArrears compares each payment since a day with what the new standard gives for the form of that time.
 func (s *Service) findArrears(ctx context.Context, t *migrationTrial, events []procedure.Event, from calendar.Date,
 	approver procedure.Holder) (all []procedure.Arrear, _ error) {
-	if !slices.ContainsFunc(t.next.Procedure.Stages, procedure.Stage.CanPay) {
-		return s.findUnrecordedArrears(t, events, from, approver), nil
+	if !t.standard.RecordsPayments() {
+		return s.findUnrecordedArrears(ctx, t, events, from, approver)
 	}
 	for _, e := range events {
 		var answer procedure.Answered
@@ -108,25 +108,41 @@ func lastAmountDue(a procedure.Arrear, events []procedure.Event) int64 {
 	return a.Was
 }
 
-// findUnrecordedArrears returns the difference for each period of a benefit that is paid elsewhere. Such payments are taken to
-// begin in the month after the grant.
-func (s *Service) findUnrecordedArrears(t *migrationTrial, events []procedure.Event, from calendar.Date, post procedure.Holder) []procedure.Arrear {
-	granted, isGranted := procedure.Find(events, func(e procedure.Event) bool { return e.Type == procedure.CasePhased })
-	if !isGranted {
-		return nil
-	}
-	day := calendar.DateOf(granted.At)
-	since := calendar.Later(from, day.AddDays(1-day.Day).AddMonths(1))
+// findUnrecordedArrears returns the difference for each period of a benefit that is paid elsewhere.
+func (s *Service) findUnrecordedArrears(ctx context.Context, t *migrationTrial, events []procedure.Event, from calendar.Date,
+	post procedure.Holder) ([]procedure.Arrear, error) {
+	since, isGranted := t.standard.FirstDay(from, events)
 	until := s.today()
 	if t.kase.ClosedAt != nil {
 		until = calendar.DateOf(*t.kase.ClosedAt)
 	}
-	if !since.Before(until) {
-		return nil
+	if !isGranted || !since.Before(until) {
+		return nil, nil
 	}
-	return procedure.Map(t.rerated.Changes(), func(c procedure.AmountChange) procedure.Arrear {
+	changes, err := s.findPaidChanges(ctx, t, events, since)
+	return procedure.Map(changes, func(c procedure.AmountChange) procedure.Arrear {
 		return procedure.Arrear{AmountChange: c, Day: since, Payer: procedure.Holder{Unit: post.Unit, Role: post.Role}}
-	})
+	}), err
+}
+
+// findPaidChanges returns what the new standard changes in the last amounts that were paid by the old one since a day. These
+// are in an earlier form if an answer has used the new standard before the case could move.
+func (s *Service) findPaidChanges(ctx context.Context, t *migrationTrial, events []procedure.Event, since calendar.Date) ([]procedure.AmountChange, error) {
+	changes := t.rerated.Changes()
+	for _, e := range slices.Backward(events) {
+		if len(changes) > 0 || e.AsStandard() != nil || !calendar.DateOf(e.At).After(since) {
+			break
+		}
+		if e.Type != procedure.TaskAnswered {
+			continue
+		}
+		before, err := t.standard.Apply(ctx, s.Cases.FormReads, procedure.FormBefore(events, e.Seq), t.filer(), e.At)
+		if err != nil {
+			return nil, err
+		}
+		changes = before.Changes()
+	}
+	return changes, nil
 }
 
 func (s *Service) today() calendar.Date { return calendar.DateOf(s.Clock.Now()) }

@@ -65,6 +65,9 @@ func (s *Service) findEndedArrears(ctx context.Context, m record.Migration, t *m
 	}
 	var net record.Arrears
 	for _, listed := range m.EndedArrears {
+		if listed.Payment == 0 && m.From.Before(calendar.DateOf(*t.kase.ClosedAt)) { // it also covers the periods of this order
+			listed.Day = calendar.Later(listed.Day, m.From)
+		}
 		if listed.Case == t.kase.Number && !listed.Day.Before(m.From) {
 			listed.Was, listed.Is = listed.Is, listed.Was
 			net.Add(listed)

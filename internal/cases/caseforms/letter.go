@@ -242,7 +242,26 @@ func joinOpinions(answers []record.StageAnswer) string {
 func joinUnits(c document.Case, answers []record.StageAnswer) string {
 	var units []string
 	for _, a := range answers {
-		units = record.AppendOnce(units, cmp.Or(c.UnitName(a.Holder.Unit, a.Event.At), a.Holder.UnitName))
+		post := findSigningPost(c, a)
+		units = record.AppendOnce(units, cmp.Or(c.UnitName(post.Unit, a.Event.At), post.UnitName))
 	}
 	return strings.Join(units, "、")
+}
+
+// findSigningPost returns the post in whose name an answer was given. If a head is recused after he has done the work of an empty
+// office, the decision remains that of his unit.
+func findSigningPost(c document.Case, a record.StageAnswer) procedure.Holder {
+	at := slices.IndexFunc(c.Tasks, func(t record.Task) bool { return t.ID == a.Task })
+	if at < 0 || c.Tasks[at].Recused == nil {
+		return a.Holder
+	}
+	head := c.Tasks[at].Recused.From
+	hasStoodIn := slices.ContainsFunc(c.Tasks[:at], func(t record.Task) bool {
+		stage, _ := c.Procedure.Stage(t.Stage)
+		return t.Holder.IsSame(head) && head.Role.StandsInFor(stage.Seat.Role)
+	})
+	if hasStoodIn {
+		return head
+	}
+	return a.Holder
 }

@@ -59,12 +59,19 @@ func (p Payment) ApprovalsOfOthers() []Approval {
 	return slices.DeleteFunc(slices.Clone(p.Approvals), func(a Approval) bool { return IsSamePerson(a.Actor, p.payer) })
 }
 
-// DescribeApprovals says who has approved which amounts. Of joint signers it names the last.
+// DescribeApprovals says who has approved which amounts. Of joint signers it names the last. It quotes no amount that a formula
+// has replaced since.
 func (p Payment) DescribeApprovals() (found procedure.Findings) {
 	for i, a := range p.Approvals {
 		isRepeated := slices.ContainsFunc(p.Approvals[i+1:], func(o Approval) bool { return o.Stage == a.Stage && maps.Equal(o.Amounts, a.Amounts) })
-		if what := p.describe(a.signed, p.proc.Amounts...); what != "" && !isRepeated {
+		what := p.describe(a.Amounts, p.proc.Amounts...)
+		isLatest := !slices.ContainsFunc(p.Approvals[i+1:], func(o Approval) bool { return maps.Equal(o.Amounts, a.Amounts) })
+		switch {
+		case what == "" || isRepeated:
+		case maps.Equal(a.signed, a.Amounts):
 			found.Fine("payment.approved", "", "%s", procedure.DescribeApproval(procedure.Moment{Event: a.Event}, a.Title, what))
+		case isLatest:
+			found.Fine("payment.approved", "", "%s，是%s批准以后按标准重新算出的，不用再审批", what, a.Actor.Title())
 		}
 	}
 	return found

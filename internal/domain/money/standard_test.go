@@ -21,3 +21,17 @@ func TestANewStandardApprovesOnlyWhatItChanges(t *testing.T) {
 
 	require.Empty(t, Read(sampleProcedure(), nil, filed(form, raise)).Approvers(), "nobody has checked the rows")
 }
+
+func TestAPayerIsToldNoAmountThatAFormulaHasReplaced(t *testing.T) {
+	t.Parallel()
+	const form = `{"rows":[1],"total":500}`
+	standard := procedure.Standard{Approver: person("bureau"), Changes: []procedure.AmountChange{{Field: "total", Was: 500, Is: 900}}}
+	raise := event(procedure.CaseMigrated, "admin", procedure.Migrated{Standard: &standard}, `{"rows":[1],"total":900}`)
+	payment := Payment{Trail: Read(sampleProcedure(), nil, filed(form, answer("head", "last", form), raise))}
+	require.Len(t, payment.DescribeApprovals(), 1)
+	require.Contains(t, payment.DescribeApprovals()[0].Message, "9.00 元")
+
+	payment.enter(99, []byte(`{"rows":[1],"total":3000}`))
+	require.Len(t, payment.DescribeApprovals(), 1)
+	require.Contains(t, payment.DescribeApprovals()[0].Message, "30.00 元")
+}

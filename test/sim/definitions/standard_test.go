@@ -111,6 +111,7 @@ func TestStandard_APastDayLeavesArrears(t *testing.T) {
 		mistyped := readStandard(a.bureau, a.kind).Arrears
 		a.apply(150_00, from)
 		require.Equal(t, []int64{50_00}, a.arrears())
+		sim.RequireWords(t, printLetters(a.bureau, c), "自"+procedure.WithoutWeekdays(w.Today().Long())+"起", "应补发 50.00 元")
 		require.True(t, hasDuty(a.bureau, "结清新标准的差额"))
 		require.True(t, settleArrears(a.bureau, a.kind, mistyped).Says("standard.arrears"))
 		require.True(t, settleArrears(director, a.kind, readStandard(a.bureau, a.kind).Arrears).Says("standard.arrears"))

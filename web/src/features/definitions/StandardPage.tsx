@@ -32,8 +32,20 @@ function CaseLine({ row }: { row: Schemas["StandardCase"] }) {
   );
 }
 
-function Confirmation({ kind, order, onDone }: Props & { order: Schemas["StandardOrder"] }) {
+function describeTotal(rows: Schemas["ArrearAmount"][]) {
+  const owed = rows.reduce((sum, row) => sum + Math.max(row.fen, 0), 0);
+  const overpaid = rows.reduce((sum, row) => sum + Math.max(-row.fen, 0), 0);
+  const period = rows.some((row) => row.periodic) ? "每一期" : "";
+  const sums = [
+    owed > 0 && `应补发 ${formatYuan(owed)} 元`,
+    overpaid > 0 && `多发的 ${formatYuan(overpaid)} 元请按财务制度处理`,
+  ];
+  return `共 ${rows.length} 笔，${period}${sums.filter(Boolean).join("；")}。`;
+}
+
+export function Confirmation({ kind, order, onDone }: Props & { order: Schemas["StandardOrder"] }) {
   const [reason, setReason] = useState<string>();
+  const ended = order.ended ?? 0;
   const deciding = useWrite(keys.definitionMigration(kind), async (agree: boolean) => {
     const params = { path: { kind }, header: once() };
     await data(api.POST("/api/v1/standards/{kind}/confirmation", { params, body: { id: order.id, agree, reason } }));
@@ -48,13 +60,17 @@ function Confirmation({ kind, order, onDone }: Props & { order: Schemas["Standar
       <p>
         {order.by} 提请。理由：{order.reason}
       </p>
+      <p>
+        在办的 {order.cases.length - ended} 件{ended > 0 && `；另有 ${ended} 件已经结束，只结算差额`}。
+      </p>
+      <strong>{order.arrears?.length ? `差额${describeTotal(order.arrears)}` : "现在没有要补发的。"}</strong>
       <p className="muted">请对照文件核对金额和日期。确认以后，您就是新金额的批准人。</p>
       {reason === undefined ? (
         <>
           {deciding.error && <Alert type="warning" showIcon title={errorMessage(deciding.error)} />}
           <div className="row">
             <Button type="primary" loading={deciding.isPending} onClick={() => deciding.mutate(true)}>
-              确认新标准（{order.cases.length} 件）
+              确认新标准
             </Button>
             <Button onClick={() => setReason("")}>不同意，退回…</Button>
           </div>
@@ -91,14 +107,12 @@ export function Arrears({ kind, rows, onDone }: Props & { rows: Schemas["ArrearR
     setNote("");
     onDone(`已登记 ${arrears.length} 笔。`);
   });
-  const owed = rows.reduce((sum, row) => sum + Math.max(row.fen, 0), 0);
-  const overpaid = rows.reduce((sum, row) => sum + Math.max(-row.fen, 0), 0);
   return (
     <section className="panel panel-pad stack" aria-label="补发清单">
       <h2>补发清单</h2>
       <p>
-        共 {rows.length} 笔，{rows.some((row) => row.periodic) && "每一期"}应补发 {formatYuan(owed)} 元
-        {overpaid > 0 && `；多发的 ${formatYuan(overpaid)} 元请按财务制度处理`}。
+        {describeTotal(rows)}
+        {new Set(rows.map((row) => row.case)).size < rows.length && "同一件有几笔的，各笔相加。"}
       </p>
       <Checkbox checked={arrears.length === ids.length} onChange={(e) => setLeft(e.target.checked ? [] : ids)}>
         全选
@@ -142,13 +156,21 @@ export function Component() {
   };
   return (
     <Loaded query={query} rows={4}>
-      {({ name, order, arrears }) => (
+      {({ name, order, arrears, waiting = [] }) => (
         <div className="stack">
           <PageHead title={`${name}新标准`}>{arrears.length > 0 && <PrintButton />}</PageHead>
           {done && <Alert type="success" showIcon title={done} />}
           {order && <Confirmation key={order.id} kind={kind} order={order} onDone={onDone} />}
+          {waiting.length > 0 && (
+            <section className="panel panel-pad stack" aria-label="还没有调整的">
+              <p>还有 {waiting.length} 件没有调整，有差额的在调整以后列入补发清单。</p>
+              {waiting.map((row) => (
+                <CaseLine key={row.case} row={row} />
+              ))}
+            </section>
+          )}
           {arrears.length > 0 && <Arrears kind={kind} rows={arrears} onDone={onDone} />}
-          {!order && arrears.length === 0 && (
+          {!order && arrears.length === 0 && waiting.length === 0 && (
             <p>
               没有等您确认的标准，也没有要补发的。<Link to="/desk">回到工作台</Link>
             </p>

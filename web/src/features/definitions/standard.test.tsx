@@ -3,7 +3,7 @@ import { renderToStaticMarkup } from "react-dom/server";
 import { expect, it, vi } from "vitest";
 import { Results } from "./Migration";
 import { StandardDay } from "./StandardDay";
-import { Arrears } from "./StandardPage";
+import { Arrears, Confirmation } from "./StandardPage";
 
 vi.mock("../../app/now", () => ({ useToday: () => "2026-09-23" }));
 vi.mock("../../components/DayInput", () => ({ DayInput: () => null }));
@@ -37,4 +37,24 @@ it("does not set one person's overpayment off against another's arrear", () => {
     </QueryClientProvider>,
   );
   expect(html).toContain("应补发 150.00 元；多发的 30.00 元");
+});
+
+it("counts ended cases apart, and gives the arrears above the button", () => {
+  const cases = [{ case: "GL-1" }, { case: "GL-2" }, { case: "GL-3" }];
+  const order = {
+    id: "1",
+    by: "",
+    reason: "",
+    from: "2026-09-01",
+    figures: [],
+    cases,
+    ended: 1,
+    arrears: [{ fen: 5000 }, { fen: 100 }],
+  };
+  const html = renderToStaticMarkup(
+    <QueryClientProvider client={new QueryClient()}>
+      <Confirmation kind="allowance" order={order} onDone={vi.fn()} />
+    </QueryClientProvider>,
+  );
+  expect(html).toMatch(/在办的 2 件；另有 1 件已经结束.*应补发 51.00 元.*<button/);
 });

@@ -1,0 +1,83 @@
+package definitions
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
+	"gongzhi/server/definitions"
+	"gongzhi/test/sim"
+)
+
+// raiseSubsistence applies a standard per head, and returns the open arrears.
+func raiseSubsistence(t *testing.T, w *sim.World, head *sim.Actor, kind procedure.Kind, fen int64, from calendar.Date) []int64 {
+	publishChange(t, w, kind, func(d *flow.Definition) {
+		d.Field("standard").Computed = &flow.Computed{Op: flow.OpBands, Bands: []flow.Band{{Value: fen}}}
+	})
+	answerStandard(head, kind, orderStandard(w, kind, from).ID, true).Must()
+	applyStandards(w)
+	return procedure.Map(readStandard(head, kind).Arrears, func(row definitions.ArrearRow) int64 { return row.Fen })
+}
+
+func printLetters(by *sim.Actor, c *sim.Case) string {
+	return string(by.Get("/documents/letter/html?case=" + c.Number).Must().Body)
+}
+
+func TestStandard_APendingChangeIsComputedOnTheNewOne(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		kind := publishBound(w, "subsistence")
+		c, director := grantSubsistence(w, kind)
+		head := sim.AppointOnly(w, w.StreetOf(director.Unit), procedure.StreetHead)
+		w.Advance(w.Now().AddDate(0, 3, 0))
+		for i, standard := range []int64{900_00, 1000_00} { // the first replaces a typed standard, the second a fixed one
+			beginChange(c, director, "reported").Must()
+			sim.SendAnswer(c, "reported", "changed", sim.Reply{Opinion: "收入增加"}).Must()
+			raiseSubsistence(t, w, head, kind, standard, w.Today().AddMonths(-1))
+			form := pickUpdated(c)
+			form["verified"] = 2*standard - 50_00
+			sim.SendAnswer(c, "readjust", "adjust", sim.Reply{Opinion: "收入增加", Form: form}).Must()
+			require.Equal(t, []any{procedure.Executing, 50_00.0}, []any{c.Case.State, c.Form()["grant"]})
+			applyStandards(w)
+			require.Equal(t, i+2, c.Case.Version)
+			require.EqualValues(t, (i+1)*200_00, readStandard(head, kind).Arrears[0].Fen)
+		}
+		sim.RequireWords(t, printLetters(head, c), "每一期应补发 400.00 元")
+	})
+}
+
+func TestStandard_TwoRaisesOweAnEndedCaseEachPeriodOnce(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		kind := publishBound(w, "subsistence")
+		c, director := grantSubsistence(w, kind)
+		head := sim.AppointOnly(w, w.StreetOf(director.Unit), procedure.StreetHead)
+		w.Advance(w.Now().AddDate(0, 4, 0))
+		beginChange(c, director, "died").Must()
+		sim.SendAnswer(c, "died", "died", sim.Reply{Opinion: "已去世"}).Must()
+		displaySubsistence(w, kind, 5)
+		raiseSubsistence(t, w, head, kind, 900_00, w.Today().AddMonths(-2))
+		require.Equal(t, []int64{200_00, 200_00}, raiseSubsistence(t, w, head, kind, 1000_00, w.Today().AddMonths(-1)))
+		require.Equal(t, []int64{200_00, 100_00}, raiseSubsistence(t, w, head, kind, 950_00, w.Today().AddMonths(-1)))
+	})
+}
+
+func TestStandard_AStreetWithoutTheOfficeSignsItsLetters(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		kind := publishBound(w, "subsistence")
+		head := sim.AppointOnly(w, w.StreetOf(w.Communities[0].Code), procedure.StreetHead)
+		giveToOffice(w, kind)
+		c, _ := displaySubsistence(w, kind, 1)
+		passDisplay(w)
+		w.Housekeep()
+		substitute := sim.OpenTask(c, "confirm").Holder
+		require.NotEqual(t, head.Unit, substitute.Unit)
+		sim.AgreeAt(c, "confirm")
+		require.NotContains(t, printLetters(head, c), substitute.UnitName)
+
+		raiseSubsistence(t, w, head, kind, 900_00, w.Today())
+		firstPaid := w.Today().AddDays(1 - w.Today().Day).AddMonths(1)
+		sim.RequireWords(t, printLetters(head, c), "自"+procedure.WithoutWeekdays(firstPaid.Long())+"起")
+	})
+}

@@ -273,6 +273,9 @@ func (d *definitionCase) checkComputed() {
 			continue
 		}
 		if want, _ := computedValue(d.def, f, form); want != form[f.Name] && !hidden(f.Name) && !slices.ContainsFunc(sourcesOf(f), hidden) {
+			if d.followsDueStandard(f.Name, form) {
+				continue
+			}
 			d.Failf("definition.computed", "%s is %v, and its sources give %v", f.Name, form[f.Name], want)
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
 	"gongzhi/server/definitions"
@@ -45,6 +46,19 @@ func answerStandard(by *sim.Actor, kind procedure.Kind, order string, agrees boo
 func settleArrears(by *sim.Actor, kind procedure.Kind, rows []definitions.ArrearRow) *sim.Response {
 	ids := procedure.Map(rows, func(row definitions.ArrearRow) string { return row.ID })
 	return by.Post("/standards/"+string(kind)+"/settlement", sim.Object{"arrears": ids, "note": "已经补发，凭证 12 号"})
+}
+
+// followsDueStandard reports whether a field has its value by a confirmed standard to which the case has not been able to move yet.
+func (d *definitionCase) followsDueStandard(field string, form sim.Object) bool {
+	kind := d.Case.Case.Kind
+	order, err := d.W.Program.Store.Migration(context.Background(), kind)
+	isDeferred := func(c record.MigrationCase) bool { return c.Case == d.Number && c.IsDeferred() }
+	if err != nil || !slices.ContainsFunc(order.Cases, isDeferred) {
+		return false
+	}
+	next := d.W.Library().Newest(kind)
+	want, _ := computedValue(next, *next.Field(field), form)
+	return want == form[field]
 }
 
 // changeStandard sometimes gives an allowance other amounts from a past day. The bureau confirms or refuses them, and settles the arrears.

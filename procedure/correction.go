@@ -306,7 +306,7 @@ func describeCorrection(e Event, p Corrected) string {
 		return QuoteTitles(p.Titles) + "退回更正，由两人重新录入，监票人确认。"
 	}
 	if p.GoesBack {
-		text += "受影响的环节重新办理。"
+		text += "此后按更正后的内容办理。"
 	}
 	if p.AffectsResult {
 		text += "按更正后的内容，当时的办理可能不同；办件已经结束，结果不变。"

@@ -60,6 +60,8 @@ type Seat struct {
 	EveryUnit bool `json:"every_unit,omitempty"`
 	// Leader is asked by name if the filer has one. Otherwise the post is asked.
 	Leader Leader `json:"leader,omitempty" enum:"office,superior"`
+	// OrHead: the unit's head acts where the post is vacant, as he does for an empty office.
+	OrHead bool `json:"or_head,omitempty"`
 }
 
 // Span is a period whose number is a figure of the pinned rule pack.

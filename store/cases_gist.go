@@ -102,7 +102,7 @@ func (o *outbox) addGist(messages []notify.Message, c caseDoc, events []procedur
 	}
 	for i, m := range messages {
 		asker := c.Filer()
-		if m.IsOwnResult() {
+		if m.IsOwnResult() || m.To.User == c.Initiator {
 			asker.Name = ""
 		}
 		if m.ShowsGist() {

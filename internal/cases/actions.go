@@ -135,6 +135,9 @@ func (m Loaded) answerAction(t record.Task, option procedure.Option) Action {
 	if declared.SkipsForm { // the task may have opened before its stage had fields
 		option.SkipsForm = true
 	}
+	if option.Answer == unreported && len(m.Case.Joined) == 0 { // no resident follows the case
+		option.Told = false
+	}
 	o := Action{ActionView: ActionView{
 		Action: procedure.ActAnswer, Task: t.ID, Answer: option.Answer, Label: option.Label, Danger: option.Danger, Replaced: declared.Replaced,
 		Needs: Needs{Opinion: option.Opinion, Told: option.Told, Attachment: option.Attachment, Target: option.To != nil, To: option.To, Disputed: m.requestsSupplement(t, option),

@@ -104,7 +104,7 @@ func (m Loaded) holdsAssignedPost(t record.Task) bool {
 	// Rows of earlier releases do not say from whom a task was handed on: the kind of post has to tell.
 	named := !known || by.Role == m.seatRole(stage.Seat) || t.Recused != nil || stage.Amends != nil || stage.Seat.Where == procedure.AtTarget ||
 		by.Role == stage.Fallback || post.Role == procedure.PurchaseAgent || stage.Seat.Everyone || stage.Seat.User != "" || stage.Seat.Leader != "" ||
-		stage.Seat.Role.IsOffice()
+		stage.Seat.Role.IsOffice() || stage.Seat.OrHead
 	return acts && named && t.Added == "" && by.Role != procedure.Service // a system gets private fields only through a call
 }
 

@@ -2,6 +2,7 @@ package notify
 
 import (
 	"encoding/json"
+	"fmt"
 	"slices"
 
 	"gongzhi/internal/record"
@@ -19,13 +20,12 @@ func (s CaseState) reportCorrection(e procedure.Event) ([]Message, error) {
 	}
 	m := newMessage(e, s.Case)
 	m.Kind, m.Except = Corrected, []string{e.Actor.User}
+	m.Shares = commandSource(e)
+	m.Source = fmt.Sprintf("%s.corrected.%d", e.Case, e.Seq) // it is sorted after the correction's copies, which say more
 	opinions := s.findCorrectedOpinions(p)
 	m.Remark = procedure.QuoteTitles(p.Titles) + "已经更正"
 	if len(opinions) > 0 {
 		m.Remark = opinions[0].Holder.Title() + "的" + m.Remark
-	}
-	if p.GoesBack {
-		m.Remark += "，受影响的环节重新办理"
 	}
 	var list []Message
 	if p.Proposal != 0 {
@@ -50,6 +50,14 @@ func (s CaseState) reportCorrection(e procedure.Event) ([]Message, error) {
 		})
 	}
 	return append(list, addressTo(m, copied)...), err
+}
+
+// commandSource returns the source that a correction shares with its copies, or "" if no command has caused e.
+func commandSource(e procedure.Event) string {
+	if e.Command == "" {
+		return ""
+	}
+	return e.Case + ".command." + e.Command
 }
 
 // findCorrectedOpinions returns the tasks whose opinions p corrects, or nil if it also corrects the form.

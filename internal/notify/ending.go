@@ -48,6 +48,12 @@ func (s CaseState) reportEnd(e procedure.Event) ([]Message, error) {
 	if s.hasEndedEarly() {
 		add(result, slices.Concat(s.listContributors(), s.listStreets(), s.findDepartmentHead())...)
 	}
+	if change, found := s.findFilersEnding(e); found {
+		if m.Shares, err = s.sourceOfCopyAfter(change); err != nil {
+			return nil, err
+		}
+		add(result, s.listContributors()...)
+	}
 
 	// The others hear only of the decision, and have done so already unless this is it.
 	m.Kind, m.Remark = Decided, result
@@ -65,6 +71,25 @@ func (s CaseState) reportEnd(e procedure.Event) ([]Message, error) {
 // hasEndedEarly reports whether the case has ended otherwise than by its last step or by a decision against it.
 func (s CaseState) hasEndedEarly() bool {
 	return !slices.Contains([]procedure.CaseState{procedure.Completed, procedure.Rejected, procedure.Refused}, s.Case.State)
+}
+
+// findFilersEnding returns the amendment with which the filer has just ended what was granted to him, such as a leave.
+func (s CaseState) findFilersEnding(e procedure.Event) (record.Task, bool) {
+	t, found := s.lastAnswered(func(t record.Task) bool { return e.At.Sub(*t.ClosedAt) < ownActWithin })
+	stage, _ := s.Procedure.Stage(t.Stage)
+	isOwnChange := stage.Amends != nil && stage.Seat.Where == procedure.AtFiler
+	return t, found && isOwnChange && t.Answer != procedure.Abandon
+}
+
+// sourceOfCopyAfter returns the source of the first copy that the system has sent since t opened, or "".
+func (s CaseState) sourceOfCopyAfter(t record.Task) (string, error) {
+	copies, err := s.Earlier(procedure.CaseCopied)
+	for _, sent := range copies {
+		if sent.Seq > t.Seq && sent.Actor.IsSystem() {
+			return newMessage(sent, s.Case).Source, err
+		}
+	}
+	return "", err
 }
 
 // handsOutWork reports whether t has given the matter to a unit that is to carry it out.

@@ -106,6 +106,9 @@ func (s CaseState) OwnMessage(e procedure.Event, task func(id string) (record.Ta
 	if e.Type != procedure.TaskReminded && !isInstruction {
 		m.Except = s.lastActors(e)
 	}
+	if isInstruction {
+		m.Shares = commandSource(e)
+	}
 	m.Emergency = m.Task != "" && s.Procedure.Public && s.Case.IsEmergency()
 	if m.Kind == Order { // one that a period's end causes at midnight waits for the morning
 		m.Emergency = len(s.lastActors(e)) > 0

@@ -1,9 +1,9 @@
 package notify
 
-// ShowsGist reports whether m says who asks, when and for how much. Those who get a task or a copy are told, and the applicant.
+// ShowsGist reports whether m says who asks, when and for how much. Those who have a part in the case are told.
 func (m Message) ShowsGist() bool {
 	switch m.Kind {
-	case Opened, Moved, Reopened, Urged, Copied:
+	case Opened, Moved, Reopened, Urged, Copied, Early, Yellow, Due, Red, Escalated, Lapsed, Ended, Corrected:
 		return true
 	}
 	return m.IsOwnResult()

@@ -378,7 +378,9 @@ func (d *Definition) CheckVacancies(held func(procedure.Role) bool) []Flaw {
 		if who == nil || who.isFiler() {
 			continue
 		}
-		if role := d.Seat(*who).Role; !held(role) {
+		role := d.Seat(*who).Role
+		headActs := who.OrHead && held(procedure.HeadAt(role.Level()))
+		if !held(role) && !headActs {
 			c.locateAtLine(*l)
 			c.addVacancy(&c.flaws, "seat.vacant", "%s还没有人担任%s，请先任职，或者换一个岗位", where, d.postTitle(role))
 			lacksFiler = lacksFiler && !slices.Contains(d.Starts, role) // one appointment solves both

@@ -209,7 +209,7 @@ func (d *Definition) Seat(w Who) procedure.Seat {
 	if n := d.findNaming(w.At); n != nil {
 		w.Role = n.Role
 	}
-	return procedure.Seat{Role: w.Role, Where: procedure.AtTarget}
+	return procedure.Seat{Role: w.Role, Where: procedure.AtTarget, OrHead: w.OrHead}
 }
 
 // isBuiltInPlace reports whether at is one of the built-in places (procedure.Where).

@@ -41,7 +41,7 @@ func (c *tracer) traceCopy(l Line, was, is Values, s *stretch) {
 // isFor reports whether the corrected line addresses a holder.
 func (q requotedCopy) isFor(to procedure.Holder) bool {
 	role := q.line.Copy.Who.Role
-	return (role == "" || role == to.Role || to.Role.StandsInFor(role)) && (q.units == nil || slices.Contains(q.units, to.Unit))
+	return (role == "" || role == to.Role || to.Role == procedure.HeadAt(role.Level())) && (q.units == nil || slices.Contains(q.units, to.Unit))
 }
 
 // redraftCopies returns one correction for each recipient of a requoted copy, unless its line is carried out again.

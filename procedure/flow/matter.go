@@ -66,7 +66,7 @@ func (d *Definition) describeTime(fact procedure.MatterFact) string {
 	switch {
 	case d.Field(fact.Fields[0]).Type == procedure.FieldYes:
 		return fact.Title
-	case len(fact.Fields) > 1: // a range
+	case len(fact.Fields) > 1, namesPartOfDay(fact.Text): // a range, or 上午
 		return fact.Text
 	}
 	return fact.Title + " " + fact.Text

@@ -55,7 +55,7 @@ func TestTheMatterLeadsWithWhoHowMuchAndWhen(t *testing.T) {
 		facts      []string
 	}{
 		{`{"sort": "病假", "first": "2026-09-08", "last": "2026-09-08", "days": 1, "half": "上午", "urgent": false}`,
-			"丁一，2026年9月8日，半天 上午", []string{"丁一", "2026年9月8日", "上午", "病假"}},
+			"丁一，2026年9月8日，上午", []string{"丁一", "2026年9月8日", "上午", "病假"}},
 		{`{"first": "2026-09-08", "last": "2026-09-10", "days": 3, "fare": 30000, "urgent": true}`,
 			"丁一，2026年9月8日至9月10日，路费 300 元", []string{"丁一", "300 元", "2026年9月8日至9月10日", "3", "是"}},
 		{`{"first": "2026-09-08", "wage": 500000, "advance": 10000}`,

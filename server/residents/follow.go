@@ -237,6 +237,8 @@ func (f *Followed) addTask(t record.Task, d *flow.Definition) {
 			f.Steps = append(f.Steps, FollowedStep{*t.ClosedAt, "您答复：" + o.Resident, t.Opinion})
 		case o.Told:
 			f.Steps = append(f.Steps, FollowedStep{*t.ClosedAt, who + d.DescribeRequest(t.Stage, o.Answer) + "：" + o.Word(), t.Opinion})
+		case o.IsCallBack():
+			f.Steps = append(f.Steps, FollowedStep{At: *t.ClosedAt, Text: who + "记下您的答复：" + o.Resident})
 		default:
 			f.Steps = append(f.Steps, FollowedStep{At: *t.ClosedAt, Text: who + "：" + o.Word()})
 		}

@@ -132,7 +132,7 @@ func (c flowCase) watchClock(clock *caserun.Clock, k flow.Clock) {
 	c.Deadlines().Watch(clock, func(late caserun.Case) {
 		k = *cmp.Or(c.flow.Clock(k.Name), &flow.Clock{})
 		if k.Late != nil {
-			late.CopyTo(k.Late.Why, c.flow.Seat(k.Late.Who), "")
+			late.CopyTo(k.Late.Why, c.flow.CopySeat(k.Late.Who), "")
 		}
 		if k.Lapses != "" {
 			c.End(procedure.Outcome{State: procedure.Lapsed, Result: k.Lapses}, procedure.SystemClock)
@@ -169,7 +169,7 @@ func (c flowCase) runCopyLine(to flow.Copy, values flow.Values) {
 		}
 		return
 	}
-	seat, target := c.flow.Seat(to.Who), ""
+	seat, target := c.flow.CopySeat(to.Who), ""
 	if seat.Where == procedure.AtTarget {
 		named := values.Get(to.Who.At).Holders[0]
 		target = named.Unit

@@ -170,7 +170,7 @@ func (a *attempt) recordedAddressees(r activities.PlanRequest) (holders []proced
 			break
 		}
 		to := payload[procedure.Copied](e).To
-		isOtherRole := to.Role != r.Seat.Role && to.Role != "" && !to.Role.StandsInFor(r.Seat.Role)
+		isOtherRole := to.Role != r.Seat.Role && to.Role != "" && !r.Seat.FallsTo(to.Role)
 		isOtherTarget := r.Target != "" && len(holders) > 0 && to.Unit != holders[0].Unit
 		if slices.Contains(holders, to) || isOtherRole || isOtherTarget {
 			break

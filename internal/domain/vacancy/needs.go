@@ -75,26 +75,26 @@ func awaitedStages(p procedure.Procedure, catalog []procedure.Procedure) []proce
 // collectDemands adds to list the posts that p needs in the district: its initiator, the holders of its stages, and the superiors to whom
 // delays are escalated. reason is recorded as what each post is needed for; if it is empty, the stage's title or the duty is recorded.
 func (r *Roster) collectDemands(list *demands, p procedure.Procedure, catalog []procedure.Procedure, reason string) {
-	add := func(role procedure.Role, stage string, in []record.Unit) {
-		r.addDemand(list, role, cmp.Or(reason, stage), in)
+	add := func(needed procedure.Seat, stage string, in []record.Unit) {
+		r.addDemand(list, needed, cmp.Or(reason, stage), in)
 	}
 	if p.Street != "" {
 		r = r.Within(p)
 	}
 	if !p.Child && !p.Initiator.IsAllStaff() {
 		level := p.Initiator.Level()
-		add(p.Initiator, "发起", r.filterUnits(func(u record.Unit) bool {
+		add(procedure.Seat{Role: p.Initiator}, "发起", r.filterUnits(func(u record.Unit) bool {
 			return r.held[seat{u.Code, p.Initiator}] && (level == procedure.Department || u.Level == level) ||
 				level != procedure.Department && u.Level == level && !r.canFile(p, u)
 		}))
 	}
 	waited := awaitedStages(p, catalog)
 	for _, s := range waited {
-		add(s.Seat.Role, s.Title, r.unitsForSeat(p, s.Seat))
+		add(s.Seat, s.Title, r.unitsForSeat(p, s.Seat))
 	}
 	for _, s := range waited {
 		if s.EscalateTo.Role != "" {
-			add(s.EscalateTo.Role, "接收超期上报", r.unitsForSeat(p, s.EscalateTo))
+			add(s.EscalateTo, "接收超期上报", r.unitsForSeat(p, s.EscalateTo))
 		}
 	}
 }
@@ -138,9 +138,9 @@ func (r *Roster) FilingWarnings(p procedure.Procedure, catalog []procedure.Proce
 		})
 		switch {
 		case s.Seat.Where == procedure.AtDistrict || s.Seat.Where == procedure.AtNamed || s.Seat.Where == procedure.AtTarget && s.Seat.Role.Level() == procedure.Department:
-			r.addDemand(&list, s.Seat.Role, s.Title, r.unitsForSeat(p, s.Seat))
+			r.addDemand(&list, s.Seat, s.Title, r.unitsForSeat(p, s.Seat))
 		case len(in) > 0:
-			r.addDemand(&list, s.Seat.Role, s.Title, in)
+			r.addDemand(&list, s.Seat, s.Title, in)
 		}
 	}
 	var found procedure.Findings

@@ -1,5 +1,5 @@
 # 居委会经费报销, by the rules of 上海市普陀区长寿路街道 (2017): they give the posts, their order and the limit of 2,000 yuan, and no periods.
-format: 7
+format: 8
 name: 居委会经费报销
 summary: 社区的工作人员凭票据报销居委会的经费。
 duration: 约 3 周
@@ -43,13 +43,14 @@ order:
   - name: peer_signs
     when: [{of: case.filer, is: *leaders}]
     ask:
-      title: 另一位负责人签字
+      title: 证明人签字
       segment: 社区
       does: 核对支出是否属实
-      who: {at: initiator, leader: superior}
-      above: &office {role: street.office, at: streets}
+      # The filer is recused. If he holds both posts, the office signs this together with its own check.
+      who: {role: community.director, at: initiator}
+      above: &office {role: street.office, at: streets, or_head: true}
       within: *two
-      basis: {text: 模板建议：书记、主任本人报销的由另一位签字，2 个工作日, tag: D}
+      basis: {text: 模板建议：书记、主任本人报销的由另一位签字，一人兼任的由街道科室签字，2 个工作日, tag: D}
       answers: *decide
       supplement: *amend
   - name: office_checks

@@ -38,7 +38,7 @@ order:
       answers: &decide
         - {answer: agree, label: 同意, means: consent}
         - {answer: object, label: 不同意, means: refusal, opinion: true, danger: true, then: rejected}
-      supplement: &amend {within: [{n: 2, unit: workday}], then: deputy}
+      supplement: &amend {label: 请本人补充或者修改, within: [{n: 2, unit: workday}], then: deputy}
   - name: head
     when: [{of: days, at_least: 2, or: [{of: case.filer, is: *leaders}]}]
     ask:

@@ -217,6 +217,6 @@ func TestAnInquiryIsReportedInItsOwnWords(t *testing.T) {
 			answerStage(c, "inquiry", answer)
 		}
 		require.Contains(t, sim.MessagesOf(director, notify.Decided)[1], "查实加码，已经纠正")
-		require.Contains(t, sim.MessagesOf(sim.ApplicantOf(c), notify.Closed)[0], "结果：撤销准入。")
+		require.Contains(t, sim.MessagesOf(sim.ApplicantOf(c), notify.Closed)[0], "」撤销准入")
 	})
 }

@@ -56,8 +56,8 @@ export function Consequences({ preview, unchosen, onChoose }: Props) {
       <h3>更正以后</h3>
       <ChangedValues changes={preview.changes} />
       {preview.goes_back ? (
-        <Effect tag="yellow" word="重办">
-          {again || "按更正后的内容，有的环节要补办或者不再办理"}
+        <Effect tag="yellow" word={again ? "重办" : "调整"}>
+          {again || "以后的环节和期限按更正后的内容重新确定"}
           <p className="muted">其余已经办过的环节仍然有效。确认以前，其他待办暂不能办理。</p>
         </Effect>
       ) : (

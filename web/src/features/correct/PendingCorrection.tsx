@@ -27,7 +27,7 @@ function Proposal({ detail }: { detail: CaseDetail }) {
     .map((t) => postTitle(t.holder));
   const isDay = Boolean(correction?.task); // an answer waits for the confirmation of its earlier day
   const title = isDay ? "等待确认的办理日期" : "等待确认的更正";
-  const meanwhile = correction?.holds ? "有的环节要重办，确认以前其他待办暂不能办理。" : "确认以前，内容不变。";
+  const meanwhile = correction?.holds ? "确认以前，内容不变，其他待办暂不能办理。" : "确认以前，内容不变。";
   const withdraw = (proposal: number) =>
     withdrawal.mutateAsync(proposal).then(
       () => message.success("已撤回，内容不变"),

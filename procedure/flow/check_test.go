@@ -148,6 +148,8 @@ func TestVacantPosts(t *testing.T) {
 	t.Parallel()
 	d := Template("report")
 	require.Empty(t, d.CheckVacancies(func(procedure.Role) bool { return true }))
+	require.Empty(t, d.CheckVacancies(func(r procedure.Role) bool { return r != procedure.GridWorker }), "the director acts")
+	d.Stage("grid").Who.OrHead = false
 	require.Equal(t, []string{"seat.vacant grid"}, codes(d.CheckVacancies(func(r procedure.Role) bool { return r != procedure.GridWorker })))
 }
 

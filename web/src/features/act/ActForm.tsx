@@ -34,7 +34,6 @@ import { draftName, forgetOpinions, useOpinionDraft } from "./opinionDraft";
 import { TaskBrief } from "./TaskBrief";
 import { ActingPost, CaseFiles, OtherAnswers, TaskHelp } from "./TaskContext";
 import { UnsentOpinion } from "./UnsentOpinion";
-import { useChildTask } from "./useChildTask";
 import { useEditedForm } from "./useEditedForm";
 import { useLinkedForm } from "./useLinkedForm";
 import { useSignatures } from "./useSignatures";
@@ -113,10 +112,9 @@ export function ActForm({
   const happened = chosen && earlierDayToSend(chosen.needs, typedDay, today);
   // A decision's form is checked from the start, so that its proposed values are there when an answer is chosen.
   const edited = useEditedForm(detail, task, editsForm || decides, happened?.day, decides ? chosen?.answer : undefined);
-  const further = useSignatures(detail, task, preparing || prepared || happened ? undefined : chosen);
   const opens = (chosen ?? linking)?.needs.opens;
   const linked = useLinkedForm(task?.id, opens);
-  const childTask = useChildTask(detail, opens && !preparing ? linked.procedure : undefined);
+  const further = useSignatures(detail, task, preparing || prepared || happened ? undefined : chosen, linked);
   const written = prepared && { opinion: prepared.content.opinion, attachments: prepared.attachments };
   const kept = offers[0]?.action === "answer" ? (task?.kept ?? written) : undefined;
   const [opinion, setOpinion] = useState(memory.text || (kept?.opinion ?? ""));
@@ -171,7 +169,7 @@ export function ActForm({
       focusField(missing[0]?.field ?? "answers");
       return;
     }
-    if (uploading || further.isPending || childTask.isPending) {
+    if (uploading || further.isPending) {
       return;
     }
     try {
@@ -203,7 +201,7 @@ export function ActForm({
       } else {
         message.success(preparing ? `已交${task?.holder.role_name}签发` : done);
       }
-      await childTask.open(onDone);
+      onDone();
     } catch {
       // The alert below says what happened; the text stays where it is.
     }
@@ -227,8 +225,7 @@ export function ActForm({
   const informs = atStage && (defined || !hasForm);
   // The opinion can be begun before the answer is chosen.
   const opinionOf = chosen ?? (offers[0] && { ...offers[0], answer: undefined });
-  const ownLabel = (offer: ActionOffer) =>
-    further.count > 0 ? `同意，一并签署 ${further.count + 1} 个环节` : (offer.button ?? offer.label);
+  const ownLabel = (offer: ActionOffer) => (further.count > 0 ? further.label : (offer.button ?? offer.label));
   const labelOf = (offer: ActionOffer) => {
     if (isProposed) {
       return "提交复核";
@@ -382,7 +379,7 @@ export function ActForm({
           {act.isPaused && (
             <Alert type="warning" showIcon title="没有网络，还没有提交。网络恢复以后会自动提交，请不要关闭页面。" />
           )}
-          {outcome && !further.isPending && !childTask.isPending && <Alert type="warning" showIcon title={outcome} />}
+          {outcome && !further.isPending && <Alert type="warning" showIcon title={outcome} />}
           <Trouble
             missing={tried ? missing.map((m) => m.text) : []}
             error={mended || (outcome && act.error instanceof ApiError && act.error.unknown) ? null : act.error}
@@ -398,7 +395,7 @@ export function ActForm({
             type="primary"
             danger={chosen?.danger}
             htmlType="submit"
-            loading={act.isPending || further.isPending || childTask.isPending}
+            loading={act.isPending || further.isPending}
             disabled={uploading || isUnread || further.isPlanning || Boolean(obstacle)}
           >
             {obstacle ?? (chosen ? labelOf(chosen) : "请先选择办理结果")}

@@ -17,7 +17,7 @@ export interface Signature {
 }
 
 /** Returns the one answer of a stage that consents and needs no input, if it has such an answer. */
-function consentOf(stage: Stage | undefined) {
+export function consentOf(stage: Stage | undefined) {
   const [option, other] = stage?.options.filter((o) => o.effect === "forward" && o.consents) ?? [];
   if (!stage || !option || other || stage.corrects || stage.system || stage.name === confirmationStage) {
     return undefined;
@@ -42,12 +42,12 @@ export function findApproval(detail: CaseDetail, offers: ActionOffer[]): ActionO
 }
 
 /** Whether a task is the user's own to decide, with no question or prepared answer that has to be read first. */
-function isOwn(t: Task): boolean {
+export function isOwn(t: Task): boolean {
   return t.my && t.state === "open" && !(t.for || t.added || t.owner || t.asked || t.preparation || t.optional);
 }
 
 /** Whether a task shows a result or a warning that the first one, which the user has read, does not. */
-function showsMore({ brief }: Task, first: Task): boolean {
+function showsMore({ brief }: Task, first: Pick<Task, "brief">): boolean {
   const parts = (b: Task["brief"]) =>
     [b?.headline, ...(b?.tables ?? []), ...(b?.findings?.filter((f) => f.level !== "ok") ?? [])]
       .filter(Boolean)
@@ -160,7 +160,12 @@ export function planSignatures(detail: CaseDetail, offer: ActionOffer, me: Me, g
 }
 
 /** Returns the answer with which a signature is given in the case as it is now, or why it must not be given unseen. */
-export function findAnswer(s: Signature, now: CaseDetail, seen: CaseDetail, first: Task): ActionOffer | string {
+export function findAnswer(
+  s: Signature,
+  now: CaseDetail,
+  seen: CaseDetail,
+  first: Pick<Task, "brief">,
+): ActionOffer | string {
   const isInPost = ({ holder }: Task) => holder.unit === s.post.unit && holder.role === s.post.role;
   const task = now.tasks.find((t) => t.stage === s.stage && t.my && t.state === "open" && isInPost(t));
   const offer = task && answersOf(now.actions, task.id).find((o) => o.answer === s.answer && o.label === s.label);

@@ -12,15 +12,25 @@ export interface Requests {
  * Gives the signatures of a plan in turn, after the task first of the case seen has been answered. It stops at the first
  * that is refused or is not as announced, and returns the titles of all answered stages and why it has stopped.
  */
-export async function signOnward(plan: Signature[], seen: CaseDetail, first: Task, requests: Requests) {
+export function signOnward(plan: Signature[], seen: CaseDetail, first: Task, requests: Requests) {
+  return signInTurn(plan, first, async (s) => findAnswer(s, await requests.readCase(), seen, first), requests.send);
+}
+
+/** Gives signatures as signOnward does, in any case. find returns the answer that gives a signature, or why there is none. */
+export async function signInTurn(
+  plan: Signature[],
+  first: Task,
+  find: (s: Signature) => Promise<ActionOffer | string>,
+  send: Requests["send"],
+) {
   const signed = [first.title];
   for (const signature of plan) {
     try {
-      const offer = findAnswer(signature, await requests.readCase(), seen, first);
+      const offer = await find(signature);
       if (typeof offer === "string") {
         return { signed, stopped: `「${signature.title}」没有一并办理：${offer}` };
       }
-      await requests.send(offer);
+      await send(offer);
       signed.push(signature.title);
     } catch (error) {
       const isRefused = error instanceof ApiError && !error.unknown;

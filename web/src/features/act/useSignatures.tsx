@@ -2,22 +2,35 @@ import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { App, Checkbox } from "antd";
 import { useState } from "react";
 import { once } from "../../api/client";
-import type { ActionOffer, CaseDetail, Task } from "../../api/types";
+import type { ActionOffer, CaseDetail, Finding, Task } from "../../api/types";
 import { refresh } from "../../app/live";
 import { useMe } from "../../app/session";
 import { sendAction } from "../../components/useAct";
 import { readCase } from "../../components/useCase";
 import { useCaseGraph } from "../flow/api";
-import { findApproval, planSignatures, postsIn } from "./adjacent";
-import { type Requests, signOnward } from "./signOnward";
+import { findApproval, planSignatures, postsIn, type Signature } from "./adjacent";
+import { awaitChild, type ChildForm, findChildAnswer, planChildSignatures } from "./childTask";
+import { type Requests, signInTurn, signOnward } from "./signOnward";
 
 const requestsOf = (number: string, opinion: string): Requests => ({
   readCase: () => readCase(number),
   send: (offer) => sendAction(number, offer, { opinion }, once(), () => undefined),
 });
 
+/** Gives the signatures of a plan in the case that the task first of parent has just filed. */
+async function signInChild(plan: Signature[], parent: CaseDetail, first: Task, shown: Finding[], opinion: string) {
+  const child = await awaitChild(parent, readCase).catch(() => undefined);
+  const { send } = requestsOf(child?.case.number ?? "", opinion);
+  return signInTurn(plan, first, async (s) => findChildAnswer(s, child, shown), send);
+}
+
 /** Offers the user's adjacent stages together with the answer offer of a task. Without an offer there are none. */
-export function useSignatures(detail: CaseDetail, task: Task | undefined, offer: ActionOffer | undefined) {
+export function useSignatures(
+  detail: CaseDetail,
+  task: Task | undefined,
+  offer: ActionOffer | undefined,
+  form?: ChildForm,
+) {
   const me = useMe();
   const client = useQueryClient();
   const { message } = App.useApp();
@@ -29,11 +42,17 @@ export function useSignatures(detail: CaseDetail, task: Task | undefined, offer:
   const needsGraph = !detail.abridged || Boolean(offer); // that of a long case is slow, so it waits for an answer
   const graph = useCaseGraph(number, Boolean(task) && mayHoldAnother && needsGraph);
   const [isWanted, setWanted] = useState(true);
-  const plan = offer && mayHoldAnother ? planSignatures(detail, offer, me, graph.data) : [];
+  const child = offer?.needs.opens ? form : undefined;
+  const inCase = offer && mayHoldAnother ? planSignatures(detail, offer, me, graph.data) : [];
+  const plan = child && task ? planChildSignatures(task, child.procedure, me) : inCase;
+  const sign = (first: Task, opinion: string) =>
+    child
+      ? signInChild(plan, detail, first, child.findings, opinion)
+      : signOnward(plan, detail, first, requestsOf(number, opinion));
   const awaitsGraph = graph.isLoading && graph.failureCount === 0;
   const signing = useMutation({
-    mutationFn: async (input: Parameters<typeof signOnward>) => {
-      const { signed, stopped } = await signOnward(...input);
+    mutationFn: async (run: () => ReturnType<typeof sign>) => {
+      const { signed, stopped } = await run();
       const done = `已办理：${signed.join("、")}`;
       refresh(client, [number]);
       if (stopped) {
@@ -46,11 +65,13 @@ export function useSignatures(detail: CaseDetail, task: Task | undefined, offer:
   return {
     /** How many further answers the button gives. */
     count: isWanted ? plan.length : 0,
+    /** The button's words, if it gives any. */
+    label: child ? `发起，一并签署「${plan[0]?.title}」` : `同意，一并签署 ${plan.length + 1} 个环节`,
     /** It is not known yet which stages follow, so an approval would now be given alone. */
     isPlanning: awaitsGraph && Boolean(offer && findApproval(detail, [offer])),
     isPending: signing.isPending,
     /** Gives them, after the task's own answer has been accepted, and tells the user what came of it. */
-    send: (opinion: string) => task && signing.mutateAsync([plan, detail, task, requestsOf(number, opinion)]),
+    send: (opinion: string) => task && signing.mutateAsync(() => sign(task, opinion)),
     choice: plan.length > 0 && (
       <div className="act-adjacent">
         <Checkbox checked={isWanted} onChange={(e) => setWanted(e.target.checked)}>

@@ -82,7 +82,11 @@ func recomputeDeskCounts(tx *gorm.DB) error {
 func (r *Reader) Counts(ctx context.Context, s record.Scope, today string) (record.Counts, error) {
 	var c record.Counts
 	count := func(rows condition) condition { return condition{"(SELECT count(*) FROM " + rows.sql + ")", rows.args} }
-	todo := unionOfRows("id, day, card", tasksTable, todoConditions(s))
+	mine, err := r.todoConditions(ctx, s)
+	if err != nil {
+		return c, err
+	}
+	todo := unionOfRows("id, day, card", tasksTable, mine)
 	columns := joinSQL(", ", []condition{
 		where("count(*), count(CASE WHEN day = ? THEN 1 END), count(CASE WHEN card = 'yellow' THEN 1 END), count(CASE WHEN card = 'red' THEN 1 END)", today),
 		count(unionOfRows("id", tasksTable, []condition{overdueCondition(s)})),
@@ -90,7 +94,7 @@ func (r *Reader) Counts(ctx context.Context, s record.Scope, today string) (reco
 		storedCount(actorsOf(s), tasksTable, where("state = 'done'")),
 		storedCount(holdersOf(s, anyRole), copiesTable, where("unread = TRUE")),
 	})
-	err := r.db.Read(ctx).Raw("SELECT "+columns.sql+" FROM "+todo.sql, append(columns.args, todo.args...)...).Row().
+	err = r.db.Read(ctx).Raw("SELECT "+columns.sql+" FROM "+todo.sql, append(columns.args, todo.args...)...).Row().
 		Scan(&c.Todo, &c.Today, &c.Yellow, &c.Red, &c.Overdue, &c.Started, &c.Done, &c.Copied)
 	return c, db.Wrap(err, "count for the desk")
 }
@@ -105,7 +109,11 @@ func (r *Reader) CountOptionalTasks(ctx context.Context, s record.Scope) (int, e
 			}
 		}
 	}
-	todo := unionOfRows("id", tasksTable, todoConditions(s))
+	mine, err := r.todoConditions(ctx, s)
+	if err != nil {
+		return 0, err
+	}
+	todo := unionOfRows("id", tasksTable, mine)
 	q := r.db.Read(ctx).Model(&taskRow{}).Where("id IN (SELECT id FROM "+todo.sql+")", todo.args...)
 	tasks, err := db.Bodies[record.Task](q.Where("? IN ?", r.bodyMember("stage"), stages), "the tasks that may be optional")
 	if err != nil {

@@ -81,7 +81,9 @@ func (r *Reader) Tasks(ctx context.Context, s record.Scope, f record.TaskFilter)
 	}
 	switch f.Box {
 	case record.BoxTodo:
-		q = o.Sorted(unionOfPages(q, todoConditions(s))).Limit(limit + 1)
+		var todo []condition
+		todo, err = r.todoConditions(ctx, s)
+		q = o.Sorted(unionOfPages(q, todo)).Limit(limit + 1)
 	case record.BoxDone:
 		q, err = r.limitToAnswered(q, s, f, o, limit)
 	case record.BoxOverdue:
@@ -131,11 +133,6 @@ func (r *Reader) fillApplicants(ctx context.Context, tasks []record.Task) error 
 		tasks[i].Applicant = units[tasks[i].Case]
 	}
 	return nil
-}
-
-// todoConditions returns the condition for the open tasks of each holder of a scope.
-func todoConditions(s record.Scope) []condition {
-	return ownerConditions(holdersOf(s, isWritingRole), tasksTable, where("open = TRUE"))
 }
 
 // overdueCondition selects the open tasks that have a red card, in all cases that a scope sees.

@@ -34,6 +34,10 @@ func TestPlansOfTheDesk(t *testing.T) {
 			"COVERING INDEX tasks_post", unbounded + "|USING INDEX tasks_"},
 		"filed": {func() error { _, err := r.Counts(ctx, deputy, "2026-09-21"); return err },
 			`INDEX cases_filing_post \(initiator_role=\? AND unit=\? AND open=\?\)`, unbounded},
+		"own cases": {func() error {
+			_, err := r.Counts(ctx, record.Scope{{Users: []string{"a"}, Holders: deputy[0].Holders}}, "2026-09-21")
+			return err
+		}, `INDEX tasks_case \(case_number=\?`, unbounded},
 		"todo":                 {tasks(record.BoxTodo), "^SCAN part$", unbounded}, // each holder's first rows, not all of them
 		"done":                 {tasks(record.BoxDone), "INDEX tasks_actor ", unbounded},
 		"copies":               {func() error { _, err := r.Copies(ctx, deputy, false, "", 0); return err }, "INDEX copies_post", unbounded},

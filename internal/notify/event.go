@@ -116,10 +116,16 @@ func (s CaseState) OwnMessage(e procedure.Event, task func(id string) (record.Ta
 	if m.Kind == Closed {
 		return s.completeClosed(m)
 	}
-	if !m.handsOverTask() {
+	if m.Task == "" {
 		return m, nil
 	}
 	t, err := task(m.Task)
+	if m.To.IsSame(t.Holder) && t.IsLeftToColleagues(s.Case, s.Procedure) {
+		m.Except = record.AppendOnce(m.Except, s.Case.Initiator)
+	}
+	if !m.handsOverTask() {
+		return m, err
+	}
 	stage, _ := s.Procedure.Stage(t.Stage)
 	m.LegalDay = t.Due != nil && stage.HasLegalDay(t.Basis)
 	if e.Type == procedure.TaskOpened {

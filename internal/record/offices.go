@@ -20,3 +20,9 @@ func (p Post) Carries(role procedure.Role) bool {
 	office, _ := p.OfficeRole(role.Level())
 	return office == role
 }
+
+// IsLeftToColleagues reports whether the filer of c must leave the task to the others in its office or post. p is the procedure of c.
+func (t Task) IsLeftToColleagues(c Case, p procedure.Procedure) bool {
+	stage, known := p.Stage(t.Stage)
+	return known && t.Holder.User == "" && !t.AllRecused && p.ExcludesApplicant(stage, c.InitiatorRole)
+}

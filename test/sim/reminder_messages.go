@@ -116,7 +116,8 @@ func (m *messageAudit) expect(r sentReminder) {
 	}
 	add := func(user string, must bool) {
 		key := reminderMessageKey(r.kind, r.task, r.at, user)
-		m.required[key] = m.required[key] || must
+		isRecused := r.task != "" && user == m.c.Case.Initiator && m.c.Driver.Judges != nil && m.c.Driver.Judges(m.c.reminders.task(r.task).stage.Name)
+		m.required[key] = m.required[key] || must && !isRecused
 		if r.kind == notify.Early || r.kind == notify.Yellow {
 			m.warnings[key] = warnedOf{user, r.task, r.shownDue.Unix()}
 		}

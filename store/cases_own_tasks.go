@@ -1,0 +1,67 @@
+package store
+
+import (
+	"context"
+	"slices"
+
+	"gongzhi/internal/record"
+	"gongzhi/store/db"
+)
+
+// todoConditions returns the condition for the open tasks of each holder of a scope, without those that an applicant must leave to
+// his colleagues.
+func (r *Reader) todoConditions(ctx context.Context, s record.Scope) ([]condition, error) {
+	var list []condition
+	for _, g := range s {
+		recused, err := r.findRecusedTasks(ctx, g)
+		if err != nil {
+			return nil, err
+		}
+		for _, c := range openTaskConditions(g) {
+			if len(recused) > 0 {
+				c = c.and(where("id NOT IN ?", recused))
+			}
+			list = append(list, c)
+		}
+	}
+	return list, nil
+}
+
+func openTaskConditions(g record.Grant) []condition {
+	return ownerConditions(holdersOf(record.Scope{g}, isWritingRole), tasksTable, where("open = TRUE"))
+}
+
+// findRecusedTasks returns the ids of a grant's open tasks from which its user is recused as the applicant. A grant that a deputy
+// shares with another user has none, because it does not say whose post a task has.
+func (r *Reader) findRecusedTasks(ctx context.Context, g record.Grant) ([]string, error) {
+	users := slices.Compact(grantUsers(g))
+	if len(users) != 1 {
+		return nil, nil
+	}
+	isOwn := where("open = TRUE AND initiator = ?", users[0])
+	filed := unionOfRows("number", casesTable, ownerConditions(filersOf(record.Scope{g}), casesTable, isOwn))
+	held := either(openTaskConditions(g))
+	q := r.db.Read(ctx).Model(&taskRow{}).Where("case_number IN (SELECT number FROM "+filed.sql+")", filed.args...).
+		Where("superseded = FALSE AND CASE WHEN "+held.sql+" THEN TRUE END", held.args...) // CASE keeps the indexes of holders out of the plan
+	tasks, err := db.Bodies[record.Task](q, "the tasks in the user's own cases")
+	if err != nil || len(tasks) == 0 {
+		return nil, err
+	}
+	cases, err := readCaseDocs(r.db.Read(ctx), db.Map(tasks, func(t record.Task) string { return t.Case }))
+	if err != nil {
+		return nil, err
+	}
+	var ids []string
+	for _, c := range cases {
+		p, err := r.procedureOf(r.db.Read(ctx), c)
+		if err != nil {
+			return nil, err
+		}
+		for _, t := range tasks {
+			if p != nil && t.Case == c.Number && t.IsLeftToColleagues(c.Case, *p) {
+				ids = append(ids, t.ID)
+			}
+		}
+	}
+	return ids, nil
+}

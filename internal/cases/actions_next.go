@@ -67,10 +67,14 @@ func (m Loaded) describeNextStep(option procedure.Option, t record.Task) string 
 }
 
 // describeRemaining returns a clause on what else must end before the case does, if steps, which follow t, begin with its regular
-// end: the waits that run beside t, and the other open tasks. Otherwise, or if nothing remains, it returns "".
+// end: the waits that run beside t, and the other open tasks. Before another step, it names the open tasks of t's group.
+// If nothing remains, it returns "".
 func (m Loaded) describeRemaining(t record.Task, steps []procedure.GraphStep) string {
-	if len(steps) == 0 || steps[0].Kind != procedure.StepEnd || steps[0].Exception {
+	if len(steps) == 0 || steps[0].Exception {
 		return ""
+	}
+	if steps[0].Kind != procedure.StepEnd {
+		return m.describeTasksBeside(t, steps[0])
 	}
 	var remaining []string
 	own := m.proc.Graph.StepOfStage(t.Stage)
@@ -90,6 +94,26 @@ func (m Loaded) describeRemaining(t record.Task, steps []procedure.GraphStep) st
 		return ""
 	}
 	return "等" + strings.Join(remaining, "、") + "以后，"
+}
+
+// describeTasksBeside returns a clause on the open tasks beside t for which the step next waits too, or "" if there are none.
+func (m Loaded) describeTasksBeside(t record.Task, next procedure.GraphStep) string {
+	own := m.proc.Graph.StepOfStage(t.Stage)
+	if own.Group == "" || own.Group == next.Group {
+		return ""
+	}
+	var titles []string
+	for _, o := range m.Tasks {
+		step := m.proc.Graph.StepOfStage(o.Stage)
+		isBeside := step != nil && step.ID != own.ID && step.Group == own.Group
+		if isBeside && o.Unfinished() && !o.Optional {
+			titles = record.AppendOnce(titles, "「"+o.Title+"」")
+		}
+	}
+	if len(titles) == 0 {
+		return ""
+	}
+	return "等" + strings.Join(titles, "") + "也办完以后，"
 }
 
 // joinWithPeriods lists steps with the clauses on their periods. A period that all of them have is named once.

@@ -80,6 +80,23 @@ func TestTheEndIsNotPromisedWhileSomethingElseRuns(t *testing.T) {
 	require.Empty(t, m.nameConsequence(report, own))
 }
 
+func TestOnlyTheLastOfSeveralReviewsLeadsOn(t *testing.T) {
+	t.Parallel()
+	agree := procedure.Option{Answer: procedure.Agree, Label: "同意"}
+	m := Loaded{proc: procedure.Procedure{Graph: &procedure.Graph{
+		Steps: []procedure.GraphStep{
+			{ID: "fire", Stages: []string{"fire"}, Group: "joint"}, {ID: "site", Stages: []string{"site"}, Group: "joint"}, {ID: "works", Title: "施工"},
+		},
+		Edges: []procedure.GraphEdge{{From: "fire", To: "works", Answers: []procedure.Answer{procedure.Agree}}},
+	}}}
+	m.Tasks = []record.Task{{Stage: "fire", State: record.TaskOpen}, {Stage: "site", Title: "城管审查", State: record.TaskOpen}}
+	require.Empty(t, m.nameConsequence(agree, m.Tasks[0]))
+	require.Equal(t, "下一步：等「城管审查」也办完以后，施工。", m.describeNextStep(agree, m.Tasks[0]))
+
+	m.Tasks[1].State = record.TaskDone
+	require.Equal(t, "同意，转入施工", m.nameConsequence(agree, m.Tasks[0]))
+}
+
 func TestTiersAreNamedAsAlternatives(t *testing.T) {
 	t.Parallel()
 	agree := []procedure.Answer{procedure.Agree}

@@ -2,7 +2,6 @@ package flow
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 
 	"gongzhi/procedure"
@@ -60,7 +59,12 @@ type statements []statement
 
 // add appends the description of one setting: key identifies it, what is its label, and the non-empty parts make its text.
 func (all *statements) add(key, what string, parts ...string) {
-	*all = append(*all, statement{key, what, strings.Join(slices.DeleteFunc(parts, func(p string) bool { return p == "" }), "，")})
+	says := ""
+	for _, part := range parts {
+		needsComma := says != "" && part != "" && !strings.HasSuffix(says, "。")
+		says += textIf(needsComma, "，") + part
+	}
+	*all = append(*all, statement{key, what, says})
 }
 
 // textIf returns words if condition is true, and "" otherwise.

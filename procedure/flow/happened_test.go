@@ -37,7 +37,7 @@ func TestTemplatesRefuseImpossibleDaysAndTotals(t *testing.T) {
 		{"membership", "regular", "regular_on", `"probation_ends":"2025-12-10","regular_on":"2025-12-11"`, "「转正大会的日期」不能早于 2026年6月10日（周三）：办件那一天才到「讨论转正的大会」这一步"},
 		{"expenses", "", "receipts.0.day", `"receipts":[{"day":"2026-06-20"}]`, ""},
 		{"expenses", "", "receipts.0.day", `"receipts":[{"day":"2026-06-21"}]`, "「票据明细」第 1 行：「开票日期」还没有到：这里填已经发生的日期，最晚是今天 2026年6月20日（周六）"},
-		{"relief", "inquiry", "deducted", `"advanced":150000,"amount":149999`, "「已经先行发放的金额」不能多于「救助金额」，按所填的内容是 1,500.00 元"},
+		{"relief", "inquiry", "deducted", `"advanced":150000,"amount":149999`, "「已经先行发放的金额」不能多于「核定金额」，按所填的内容是 1,500.00 元"},
 		{"relief", "inquiry", "deducted", `"advanced":150000,"amount":150000`, ""},
 	} {
 		require.Equal(t, row[4], refusalOf(t, row[0], row[1], row[2], row[3]), row[3])

@@ -26,7 +26,7 @@ func TestTheTemplatesOfEarlierFormatsNeverChange(t *testing.T) {
 	for folder, want := range map[string]string{
 		"library/released":   "f97b2dd54c3188204afa409dc65558586f9e613200fdc023aef67da4de63deca",
 		"library/released/6": "3f2cf1a2ad6d7abcb4ab1ddf9f649ad4f0121889ce9d3b5a83a0fde1ec457d40",
-		"library/released/7": "d2c67e0f312c8733ac0701b0d598e8e3eb3806cb95ef22936129fdb0fab5ede1",
+		"library/released/7": "399a608837bd063e6a24d8c2d578386382c0e15420670e91bc12d2a29fa4e1e2",
 	} {
 		sum := sha256.New()
 		for _, name := range listTemplates(folder) {

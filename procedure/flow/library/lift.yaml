@@ -32,7 +32,7 @@ order:
   - name: screen
     ask:
       title: 社区受理
-      segment: 表决
+      segment: 受理
       does: 核对业主身份和材料
       who: &director {role: community.director, at: communities}
       within: &five [{n: 5, unit: workday}]
@@ -47,7 +47,7 @@ order:
       who: *director
       within: {n: 5, unit: workday}
       take: {estate: building}
-      write: {title: "{building}加装电梯", question: "是否同意{building}按公告的方案加装电梯？", effect: "预算 {cost}。{design}"}
+      write: {title: "{building}加装电梯", question: "是否同意{building}按公告的方案加装电梯？", effect: "{design}", cost: "预算 {cost}，按方案分摊。"}
       set: {animal: UNIT_LIFT, rule: lift.cc278, counting: owner, proposer: unit_owners, vote_only: true}
       fixed: true
   - {name: outvoted, when: [{of: vote, is: [rejected]}], go: lost}

@@ -25,11 +25,11 @@ form:
     choices: [{title: 火灾、交通事故等意外}, {title: 重大疾病}, {title: 上学等必需支出突然增加}, {title: 其他特殊困难}]
   - {name: story, title: 困难情况, type: long, most: 1000, only: *staff}
   - {name: asked, title: 申请金额, type: money, least: 1}
-  - {name: pressing, title: 情况紧急，需要马上救助, type: yes}
+  - {name: pressing, title: 情况紧急，需要马上办理, type: yes}
   - {name: proofs, title: 病历、票据、事故证明等, type: file, optional: true, only: *staff}
   - {name: earlier, title: 本年因同一原因申请的次数, type: number, computed: {op: cases, of: [card, cause], same_year: true}}
   - {name: advanced, title: 先行救助的金额, type: money, least: 1, most: 200000, at: advance}
-  - {name: amount, title: 救助金额, type: money, least: 1, at: inquiry, help: 包括已经先行救助的部分，不能少于它}
+  - {name: amount, title: 核定金额, type: money, least: 1, at: inquiry, help: 包括已经先行发放的部分，不能少于它}
   - {name: deducted, title: 已经先行发放的金额, type: money, at: inquiry, within: amount, computed: {op: sum, of: [advanced]}}
   - {name: remainder, title: 还应发放的金额, type: money, at: inquiry, computed: {op: difference, of: [amount, deducted]}}
 order:
@@ -67,18 +67,18 @@ order:
     ask:
       title: 街道核对
       segment: 调查
-      does: 核对以往的救助记录
+      does: 核对以往的发放记录
       who: *office
       within: &one [{n: 1, unit: workday}]
       basis: {text: 喀什地区的做法：同一事由一年救助一次；按自然年度算和 1 个工作日为模板建议, tag: X}
       answers:
-        - {answer: other, label: 不是同一件事，或者上次没有救助, means: done, said: 继续办理, opinion: true}
-        - {answer: object, label: 本年已因同一件事救助过, means: refusal, said: 不符合条件, opinion: true, danger: true, told: true, then: rejected_advanced}
+        - {answer: other, label: 不是同一件事，或者上次没有发放, means: done, said: 继续办理, opinion: true}
+        - {answer: object, label: 本年已因同一件事发放过, means: refusal, said: 不符合条件, opinion: true, danger: true, told: true, then: rejected_advanced}
   - name: inquiry
     ask:
       title: 街道入户调查
       segment: 调查
-      does: 入户调查，提出救助金额
+      does: 入户调查，核定金额
       who: *office
       within: *one
       basis: &three {text: 山东邹平的做法（2018年）：调查、审批、发放原则上共 3 个工作日；各 1 个工作日为模板建议, tag: X}
@@ -97,30 +97,30 @@ order:
     ask:
       title: 街道审批
       segment: 审批
-      does: 审批小额救助
+      does: 审批小额的申请
       who: {role: street.head, at: streets}
       above: &government {role: government.office, at: district}
       within: *one
       basis: {text: 山东邹平的做法（2018年）：2000 元以下由街道审批，请按本地规定调整；1 个工作日为模板建议, tag: X}
       answers:
-        - {answer: agree, label: 同意救助, means: consent, said: 同意}
+        - {answer: agree, label: 同意, means: consent}
         - {answer: object, label: 不同意, means: refusal, opinion: true, danger: true, told: true, then: rejected_advanced}
   - name: large
     when: [{of: amount, more_than: 200000}]
     ask:
       title: 民政部门审批
       segment: 审批
-      does: 审批超过街道权限的救助
+      does: 审批超过街道权限的申请
       who: {role: department.clerk, at: district, units: [{code: "?民政", name: 民政部门}]}
       above: *government
       within: [{n: 5, unit: workday}]
       basis: {text: 模板建议：5 个工作日, tag: D}
       answers:
-        - {answer: agree, label: 同意救助, means: consent, said: 同意}
+        - {answer: agree, label: 同意, means: consent}
         - {answer: object, label: 不同意, means: refusal, opinion: true, danger: true, told: true, then: rejected_advanced}
   - name: pay
     ask:
-      title: 发放救助金
+      title: 发放款项
       segment: 发放
       does: 按「还应发放的金额」发放，上传凭证
       who: *office
@@ -129,7 +129,7 @@ order:
       binding: true
       answers: [{answer: paid, label: 已发放, means: done, attachment: true, pays: true}]
   - {name: listed, enter: {register: 临时救助发放, fields: [applicant, community, card, cause, advanced, amount], state: 已发放, readers: case, key: case}}
-  - {name: decision, issue: {title: 临时救助决定书, to: "{applicant}", text: "你于{case.filed}提出的临时救助申请已经批准，救助金共 {amount}，已经发放。", signed: "{case.approver}", applicant: true}}
+  - {name: decision, issue: {title: 临时救助决定书, to: "{applicant}", text: "你于{case.filed}提出的临时救助申请已经批准，金额共 {amount}，已经发放。", signed: "{case.approver}", applicant: true}}
   - {name: done, end: {state: completed, text: "已发放临时救助金 {amount}"}}
   - name: rejected_advanced
     when: *advanced

@@ -47,7 +47,7 @@ func TestTheAuthorOfAnAmountApprovesItOnNoRoute(t *testing.T) {
 			require.True(t, sim.Hand(r.head, task, how, r.clerk).Says("target.recused"), how)
 		}
 		r.head.Post("/delegations", sim.Object{"to": r.clerk.User, "begin": today, "end": today}).Must()
-		sim.RequireWords(t, sim.Say(r.clerk, task, procedure.Agree).Problem.Detail, "填写了这一步要审批的「救助金额」")
+		sim.RequireWords(t, sim.Say(r.clerk, task, procedure.Agree).Problem.Detail, "填写了这一步要审批的「核定金额」")
 		second := sim.SecondPost(w, r.clerk, r.head.Unit, procedure.StreetHead, today)
 		require.True(t, sim.Say(second, task, procedure.Agree).Says("task.recused"))
 

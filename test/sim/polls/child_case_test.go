@@ -62,6 +62,7 @@ func TestTheApplicantReadsWhyThereIsNoVote(t *testing.T) {
 		require.NotContains(t, strings.Join(sim.MessagesOf(director, notify.Opened), ""), vote.Number, "he has just filed it")
 
 		sim.Act(secretary, vote.OpenTasks()[0].ID, sim.Object{"action": "answer", "answer": procedure.Object, "opinion": "占用消防通道"}).Must()
+		sim.Act(director, c.OpenTasks()[0].ID, sim.Object{"action": "answer", "answer": flow.GiveUp}).Must()
 		seen := definitions.FollowCode(w.Stranger("resident"), w.Library().Codes[c.Number])
 		require.Contains(t, fmt.Sprint(seen.Steps), "占用消防通道")
 	})

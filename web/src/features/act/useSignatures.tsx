@@ -42,7 +42,7 @@ export function useSignatures(
   const needsGraph = !detail.abridged || Boolean(offer); // that of a long case is slow, so it waits for an answer
   const graph = useCaseGraph(number, Boolean(task) && mayHoldAnother && needsGraph);
   const [isWanted, setWanted] = useState(true);
-  const child = offer?.needs.opens ? form : undefined;
+  const child = form && offer?.needs.opens ? form : undefined;
   const inCase = offer && mayHoldAnother ? planSignatures(detail, offer, me, graph.data) : [];
   const plan = child && task ? planChildSignatures(task, child.procedure, me) : inCase;
   const sign = (first: Task, opinion: string) =>

@@ -37,11 +37,6 @@ func (r Role) StandsInFor(office Role) bool {
 	return office.IsOffice() && r == HeadAt(office.Level())
 }
 
-// FallsTo reports whether r is the role of the head who acts where the seat has nobody.
-func (s Seat) FallsTo(r Role) bool {
-	return r.StandsInFor(s.Role) || s.OrHead && r != s.Role && r == HeadAt(s.Role.Level())
-}
-
 // HeadOfUnit returns the post of the head of the holder's unit.
 func (h Holder) HeadOfUnit() Holder { return h.InRole(HeadAt(h.Role.Level())) }
 
@@ -50,9 +45,9 @@ func (h Holder) InRole(role Role) Holder {
 	return Holder{Unit: h.Unit, UnitName: h.UnitName, Role: role, RoleName: role.Title()}
 }
 
-// EmptyOffice returns the role of the office or vacant post whose task the assignment gives to the unit's head, or "".
+// EmptyOffice returns the role of the office whose task the assignment gives to the unit's head, or "".
 func (a Assignment) EmptyOffice() Role {
-	if a.Restored == nil || !a.Vacant && !a.Restored.Role.StandsInFor(a.Holder.Role) {
+	if a.Restored == nil || !a.Restored.Role.StandsInFor(a.Holder.Role) {
 		return ""
 	}
 	return a.Holder.Role

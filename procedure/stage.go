@@ -60,7 +60,7 @@ type Seat struct {
 	EveryUnit bool `json:"every_unit,omitempty"`
 	// Leader is asked by name if the filer has one. Otherwise the post is asked.
 	Leader Leader `json:"leader,omitempty" enum:"office,superior"`
-	// OrHead: the unit's head acts where the post is vacant, as he does for an empty office.
+	// OrHead: the unit's head is asked where the post is vacant. It is derived; no definition can set it.
 	OrHead bool `json:"or_head,omitempty"`
 }
 

@@ -2,13 +2,12 @@ package cases
 
 import (
 	"context"
-	"slices"
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
 
-// The head of a unit acts for an office (科室) as long as it has nobody, and likewise for a seat with OrHead.
+// The head of a unit acts for an office (科室) as long as it has nobody.
 
 // findOfficeMove returns the head for a task whose office has lost its last member, and the office for a task that is with the head
 // or his substitute although a member can act. Otherwise it returns nil. A task that was handed on stays where it is.
@@ -16,9 +15,7 @@ func (m Loaded) findOfficeMove(ctx context.Context, seating procedure.Seating, t
 	if !isDecidingTask(t) || !t.Holder.IsSame(t.Post()) {
 		return nil, nil
 	}
-	stage, _ := m.proc.Stage(t.Stage)
-	isOwnPost := t.Holder.Role == stage.Seat.Role && t.Holder.User == "" && !t.Holder.IsMissing()
-	if t.Holder.Role.IsOffice() || isOwnPost && stage.Seat.FallsTo(t.Holder.HeadOfUnit().Role) {
+	if t.Holder.Role.IsOffice() {
 		vacant, _, err := seating.Check(ctx, t.Holder, t.Holder.Unit)
 		if err != nil || !vacant {
 			return nil, err
@@ -29,8 +26,9 @@ func (m Loaded) findOfficeMove(ctx context.Context, seating procedure.Seating, t
 	if t.Recused != nil {
 		asked = t.Recused.From
 	}
+	stage, _ := m.proc.Stage(t.Stage)
 	hasBegun := t.State != record.TaskOpen || stage.Amends != nil // the head has added a signer, or has opened the stage himself
-	if hasBegun || !stage.Seat.FallsTo(asked.Role) {
+	if hasBegun || !asked.Role.StandsInFor(stage.Seat.Role) {
 		return nil, nil
 	}
 	office := asked.InRole(stage.Seat.Role)
@@ -39,22 +37,6 @@ func (m Loaded) findOfficeMove(ctx context.Context, seating procedure.Seating, t
 		return nil, err
 	}
 	return &office, nil
-}
-
-// listConfirmed returns the last answers of the stages that a stage confirms. A call-back (回访) confirms only the work of other
-// posts, and so not the head's where he stands in at one of the two stages.
-func (m Loaded) listConfirmed(stage procedure.Stage) (answers []record.Task) {
-	isCallBack := slices.ContainsFunc(stage.Options, procedure.Option.IsCallBack)
-	for _, name := range stage.Confirms {
-		t := m.lastAnswered(name)
-		work, _ := m.proc.Stage(name)
-		post := t.Post().Role
-		standsIn := stage.Seat.FallsTo(post) || work.Seat.FallsTo(post) && post == stage.Seat.Role
-		if !isCallBack || !standsIn {
-			answers = append(answers, t)
-		}
-	}
-	return answers
 }
 
 // findStandIns returns, by stage, the head as whom the user may open an amendment that belongs to an empty office.

@@ -72,8 +72,8 @@ func (m Loaded) stageRecusal(name string) procedure.Recusal {
 	}
 	r := procedure.NewRecusal(m.Case.Filer(), m.proc.ExcludesApplicant(stage, m.Case.InitiatorRole), stage.Excludes, m.parties)
 	r.Parties = append(r.Parties, m.authorsAsParties(stage, r.Applicant)...)
-	for _, confirmed := range m.listConfirmed(stage) {
-		r.Parties = append(r.Parties, answerersAsParties(confirmed)...)
+	for _, confirmed := range stage.Confirms {
+		r.Parties = append(r.Parties, answerersAsParties(m.lastAnswered(confirmed))...)
 	}
 	for _, c := range m.correctors {
 		isApplicant := r.Applicant != nil && r.Applicant.User == c.User

@@ -251,7 +251,7 @@ func (m Loaded) postToRestore(ctx context.Context, seating procedure.Seating, t 
 	}
 	from := t.Recused.From
 	stage, _ := m.proc.Stage(t.Stage)
-	isOfStage := from.Role == stage.Seat.Role || stage.Seat.FallsTo(from.Role)
+	isOfStage := from.Role == stage.Seat.Role || from.Role.StandsInFor(stage.Seat.Role)
 	if from.User != "" || !isOfStage || from.Role == t.Holder.Role {
 		return nil, nil // the party was a transferee, and the task is with its own post
 	}
@@ -269,8 +269,7 @@ func (m Loaded) planReassignment(ctx context.Context, seating procedure.Seating,
 	case err != nil:
 		return nil, err
 	case to != nil:
-		isVacantPost := !t.Holder.Role.IsOffice() && to.IsSame(t.Holder.HeadOfUnit())
-		return []procedure.Assignment{{Holder: t.Holder, Restored: to, Vacant: isVacantPost}}, nil
+		return []procedure.Assignment{{Holder: t.Holder, Restored: to}}, nil
 	}
 	switch restored, err := m.postToRestore(ctx, seating, t); {
 	case err != nil:

@@ -39,8 +39,8 @@ func (m Loaded) twoPersonStepOf(t record.Task, c procedure.Command) twoPersonSte
 		}
 	}
 	stage, _ := m.proc.Stage(t.Stage)
-	for _, confirmed := range m.listConfirmed(stage) {
-		add(confirmed)
+	for _, confirmed := range stage.Confirms {
+		add(m.lastAnswered(confirmed))
 	}
 	for _, author := range m.recusedAuthors(stage) {
 		if stage.Approves && author.Stage != "" {

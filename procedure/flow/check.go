@@ -379,7 +379,7 @@ func (d *Definition) CheckVacancies(held func(procedure.Role) bool) []Flaw {
 			continue
 		}
 		role := d.Seat(*who).Role
-		headActs := who.OrHead && held(procedure.HeadAt(role.Level()))
+		headActs := l.Ask != nil && l.Ask.fallsToDirector() && held(procedure.CommunityDirector)
 		if !held(role) && !headActs {
 			c.locateAtLine(*l)
 			c.addVacancy(&c.flaws, "seat.vacant", "%s还没有人担任%s，请先任职，或者换一个岗位", where, d.postTitle(role))

@@ -149,7 +149,7 @@ func TestVacantPosts(t *testing.T) {
 	d := Template("report")
 	require.Empty(t, d.CheckVacancies(func(procedure.Role) bool { return true }))
 	require.Empty(t, d.CheckVacancies(func(r procedure.Role) bool { return r != procedure.GridWorker }), "the director acts")
-	d.Stage("grid").Who.OrHead = false
+	d.Stage("grid").Silence = ""
 	require.Equal(t, []string{"seat.vacant grid"}, codes(d.CheckVacancies(func(r procedure.Role) bool { return r != procedure.GridWorker })))
 }
 

@@ -73,6 +73,7 @@ func (d *Definition) compileStage(list []Line, i int, around []Line) procedure.S
 	name, s := list[i].Name, list[i].Ask
 	out := procedure.Stage{Name: name, Title: s.Title, Segment: cmp.Or(s.Segment, s.Title), Does: s.Does, Basis: s.Basis, Sign: s.Sign, Quorum: s.Quorum,
 		Seat: d.Seat(s.Who), EscalateTo: d.Seat(*cmp.Or(s.Above, &d.Above)), Undated: s.Undated, Clock: s.On, RemindDays: 2, System: s.System}
+	out.Seat.OrHead = s.fallsToDirector()
 	out.Excludes, out.OtherLeader = d.recusedParties(out.Seat), d.keepsLeadersRequests(out.Seat)
 	out.Judges = s.Who.Leader != "" // nobody is his own leader
 	if s.Sign == procedure.Single && (d.mayAskSeveral(s.Who) || s.System != "") {
@@ -209,7 +210,7 @@ func (d *Definition) Seat(w Who) procedure.Seat {
 	if n := d.findNaming(w.At); n != nil {
 		w.Role = n.Role
 	}
-	return procedure.Seat{Role: w.Role, Where: procedure.AtTarget, OrHead: w.OrHead}
+	return procedure.Seat{Role: w.Role, Where: procedure.AtTarget}
 }
 
 // isBuiltInPlace reports whether at is one of the built-in places (procedure.Where).

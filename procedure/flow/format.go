@@ -136,7 +136,6 @@ type Who struct {
 	Leaders  []Leader     `json:"leaders,omitempty" doc:"which holder of the post is asked, by the post of the filer (分工)"`
 	// Leader divides the stage by the filer's appointment. Role, or without it the unit's head, is asked where nobody is named.
 	Leader procedure.Leader `json:"leader,omitempty" enum:"office,superior" doc:"only in a stage, with at: initiator, or streets for his first superior there"`
-	OrHead bool             `json:"or_head,omitempty" doc:"the unit's head is asked where the post is vacant; a copy always goes to him then"`
 }
 
 // Clock is a period that runs over several stages (全程时限).

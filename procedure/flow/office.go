@@ -9,15 +9,9 @@ import (
 // maxOfficeName is the length of the longest office that an appointment can name.
 const maxOfficeName = 80
 
-// fallsBackOnHeads reports whether a stage or a copy goes to an office (科室), or to a post that falls to the head as an office does.
-func (d *Definition) fallsBackOnHeads() bool {
-	return slices.ContainsFunc(d.allWhos(), func(w locatedWho) bool { return w.Role.IsOffice() || w.OrHead })
-}
-
-// CopySeat returns the seat that gets a copy to w. Nothing waits for a copy, so nobody would notice one to a vacant post.
-func (d *Definition) CopySeat(w Who) procedure.Seat {
-	w.OrHead = true
-	return d.Seat(w)
+// namesOffices reports whether a stage or a copy goes to an office (科室).
+func (d *Definition) namesOffices() bool {
+	return slices.ContainsFunc(d.allWhos(), func(w locatedWho) bool { return w.Role.IsOffice() })
 }
 
 // checkOffice checks a Who whose role is an office, apart from its level.

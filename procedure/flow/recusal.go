@@ -30,19 +30,11 @@ func (d *Definition) markApplicantRecusal(p *procedure.Procedure) {
 		forOthers := d.Public || len(d.Starts) > 1 || s.Seat.Role.Level() == procedure.Community
 		agrees := line.Ask.canAgree()
 		decides := (slices.ContainsFunc(line.Ask.Answers, d.leadsToRefusal) || d.choosesEnd(line)) && (agrees || !d.resubmits(line))
-		isFirstCheck := forOthers && slices.ContainsFunc(p.Stages[i+1:], independent) && !d.checksOwnPost(line)
+		isFirstCheck := forOthers && slices.ContainsFunc(p.Stages[i+1:], independent)
 		agreesAlone := agrees && !slices.ContainsFunc(p.Stages, other)
 		s.Judges = s.Judges || decides && !isFirstCheck || agreesAlone
 		s.Screens = decides && (agrees || !slices.ContainsFunc(p.Stages[:i], outside))
 	}
-}
-
-// checksOwnPost reports whether a stage exists for the cases that its own post has filed, and so is meant for somebody else.
-// Definitions in earlier formats keep their recusals.
-func (d *Definition) checksOwnPost(stage *Line) bool {
-	return d.Format >= format8 && slices.ContainsFunc(stage.When, func(t Test) bool {
-		return t.Of == CaseFiler && !t.Not && slices.Contains(t.Is, string(stage.Ask.Who.Role))
-	})
 }
 
 // markSoleApprovals sets Judges on each stage that overrules, that updates an approved amount, or whose declared consent may be

@@ -22,7 +22,7 @@ func IsReadableFormat(format int) bool { return format >= 1 && format <= Format 
 // NeededFormat returns the lowest format version that can express d. A definition is stored with that version, so that an older
 // worker runs the definitions that it understands and refuses the rest.
 func (d *Definition) NeededFormat() int {
-	if d.fallsBackOnHeads() {
+	if d.namesOffices() {
 		return format8
 	}
 	if d.needsFormat7() {
@@ -94,7 +94,7 @@ func (d *Definition) needsMeanings() bool {
 	}
 	exceedsWhole := func(t Test) bool { return t.Share != nil && t.Share.Num > t.Share.Den }
 	return d.hasAnswer(func(a Answer) bool { return a.Means != "" || a.Overrules }) ||
-		d.Confined || d.Appeal != "" || d.ConcernedLevel() == procedure.Street || d.readsFiler() || d.needsFormat7() || d.fallsBackOnHeads() ||
+		d.Confined || d.Appeal != "" || d.ConcernedLevel() == procedure.Street || d.readsFiler() || d.needsFormat7() || d.namesOffices() ||
 		slices.ContainsFunc(d.Starts, procedure.Role.IsAllStaff) ||
 		slices.ContainsFunc(d.Form, isNewField) ||
 		slices.ContainsFunc(d.Lines(), isNewLine) ||

@@ -19,7 +19,9 @@ func (d *Definition) Warnings(staff Staffing) []Flaw {
 		case l.Ask != nil:
 			c.warnAboutOwnApproval(*l, p)
 			c.warnAboutMisleadingLabels(*l)
-			c.warnAboutRarePost(d.postOf(l.Ask.Who), staff)
+			if !l.Ask.fallsToDirector() {
+				c.warnAboutRarePost(d.postOf(l.Ask.Who), staff)
+			}
 			c.warnAboutBlockedPeriods(*l)
 			c.warnAboutCoauthor(l.Ask)
 		case l.Call != nil:
@@ -117,7 +119,7 @@ func (c *checker) warnAboutRarePost(w Who, staff Staffing) {
 		return
 	}
 	all, lacking := staff(c.d.Seat(w))
-	if lacking > 0 && 2*lacking >= all && !w.Role.IsOffice() && !w.OrHead {
+	if lacking > 0 && 2*lacking >= all && !w.Role.IsOffice() {
 		c.addVacancy(&c.warnings, "seat.rare", "%d 个%s里有 %d 个没有%s，那里的办件到这一步无人可办。请先任职，或者换一个岗位", all, w.Role.Level().Title(), lacking, c.d.postTitle(w.Role))
 	}
 }

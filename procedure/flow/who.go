@@ -29,7 +29,7 @@ const (
 
 // placedSeat converts w into a procedure.Seat. w.At must be a procedure.Where, not a field or an assignee's name.
 func (w Who) placedSeat() procedure.Seat {
-	seat := procedure.Seat{Role: w.Role, Where: procedure.Where(w.At), Everyone: w.Everyone, OrHead: w.OrHead}
+	seat := procedure.Seat{Role: w.Role, Where: procedure.Where(w.At), Everyone: w.Everyone}
 	if len(w.Units) == 0 {
 		return seat
 	}
@@ -187,7 +187,7 @@ func (d *Definition) describeWho(w Who) string {
 	if p := w.Person; p != nil {
 		words += " " + p.Name + "〔" + p.Login + "〕"
 	}
-	return words + textIf(w.OrHead, "〔没有的由单位负责人〕") + d.describeLeaders(w.Leaders)
+	return words + d.describeLeaders(w.Leaders)
 }
 
 func (s *Stage) describeSigning() string {

@@ -170,7 +170,8 @@ func (a *attempt) recordedAddressees(r activities.PlanRequest) (holders []proced
 			break
 		}
 		to := payload[procedure.Copied](e).To
-		isOtherRole := to.Role != r.Seat.Role && to.Role != "" && !r.Seat.FallsTo(to.Role)
+		standsIn := r.Seat.OrHead && to.Role == procedure.HeadAt(r.Seat.Role.Level())
+		isOtherRole := to.Role != r.Seat.Role && to.Role != "" && !standsIn
 		isOtherTarget := r.Target != "" && len(holders) > 0 && to.Unit != holders[0].Unit
 		if slices.Contains(holders, to) || isOtherRole || isOtherTarget {
 			break

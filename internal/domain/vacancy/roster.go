@@ -47,7 +47,7 @@ func Load(ctx context.Context, from Posts, units map[string]record.Unit, distric
 	members, err := from.Officers(ctx, day, procedure.Member) // they get tasks only through their offices
 	r := New(units, district, held, ever)
 	r.addOffices(members)
-	return r, err
+	return r, nil
 }
 
 // New returns the roster of a district. held are the posts in force; ever also includes past and future ones.

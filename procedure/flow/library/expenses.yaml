@@ -1,5 +1,5 @@
 # 居委会经费报销, by the rules of 上海市普陀区长寿路街道 (2017): they give the posts, their order and the limit of 2,000 yuan, and no periods.
-format: 8
+format: 7
 name: 居委会经费报销
 summary: 社区的工作人员凭票据报销居委会的经费。
 duration: 约 3 周
@@ -40,21 +40,20 @@ order:
   - name: director_signs
     when: *others
     ask: {title: 主任签字, segment: 社区, does: 核对支出是否属实, who: {role: community.director, at: initiator}, within: *two, basis: *order, answers: *decide, supplement: *amend}
+  - name: office_checks
+    ask: {title: 街道科室审核, segment: 审批, does: 审核用途和预算, who: {role: street.office, at: streets}, within: *two, basis: *order, answers: *decide, supplement: *amend}
+  # If the filer holds both posts, this goes to his superior in the street, who can sign it together with the approval.
   - name: peer_signs
     when: [{of: case.filer, is: *leaders}]
     ask:
-      title: 证明人签字
-      segment: 社区
+      title: 另一位负责人签字
+      segment: 审批
       does: 核对支出是否属实
-      # The filer is recused. If he holds both posts, the office signs this together with its own check.
-      who: {role: community.director, at: initiator}
-      above: &office {role: street.office, at: streets, or_head: true}
+      who: {at: initiator, leader: superior}
       within: *two
-      basis: {text: 模板建议：书记、主任本人报销的由另一位签字，一人兼任的由街道科室签字，2 个工作日, tag: D}
+      basis: {text: 模板建议：书记、主任本人报销的由另一位签字，2 个工作日, tag: D}
       answers: *decide
       supplement: *amend
-  - name: office_checks
-    ask: {title: 街道科室审核, segment: 审批, does: 审核用途和预算, who: *office, within: *two, basis: *order, answers: *decide, supplement: *amend}
   - name: deputy_approves
     when: [{of: total, more_than: 200000, not: true}]
     ask:

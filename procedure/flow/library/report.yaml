@@ -1,6 +1,6 @@
 # 我要报事: what a resident reports goes up from level to level while his own clock runs on. A complaint passes the levels by and goes to
 # the district's hotline. No national law fixes these periods: they are those of cities' rules, or product defaults.
-format: 8
+format: 6
 name: 我要报事
 summary: 居民反映的事，由网格、社区、街道、区逐级办理，限时答复，最后回访。
 duration: 自登记起 5 个工作日，紧急的 24 小时
@@ -70,7 +70,7 @@ order:
       title: 网格处理
       segment: 办理
       does: 到现场查看并处理
-      who: {role: grid.worker, at: communities, or_head: true}
+      who: {role: grid.worker, at: communities}
       above: {role: community.director, at: communities}
       within: [{n: 2, unit: hour, when: [{of: topic, is: [紧急]}]}, {n: 24, unit: hour}]
       basis: &matrix {text: 本区设定的分级分类时限, tag: D}
@@ -96,7 +96,7 @@ order:
       segment: 办理
       does: 办理居民反映的事
       who: {role: community.director, at: communities}
-      above: {role: street.office, at: streets, or_head: true}
+      above: {role: street.office, at: streets}
       within:
         - {n: 4, unit: hour, when: [{of: topic, is: [紧急]}]}
         - {n: 2, unit: workday, when: [{of: topic, is: [日常]}]}
@@ -115,7 +115,7 @@ order:
       title: 街道办理
       segment: 办理
       does: 办理居民反映的事
-      who: {role: street.office, at: streets, or_head: true}
+      who: {role: street.office, at: streets}
       within:
         - {n: 12, unit: hour, when: [{of: topic, is: [紧急]}]}
         - {n: 3, unit: workday, when: [{of: topic, is: [日常]}]}
@@ -243,7 +243,7 @@ order:
       title: 挂账进展
       segment: 办理
       does: 报告挂账问题的进展
-      who: {role: street.office, at: streets, or_head: true}
+      who: {role: street.office, at: streets}
       within: [{n: 30, unit: day}]
       basis: *lasts
       answers:

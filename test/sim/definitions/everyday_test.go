@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/test/sim"
 )
@@ -83,11 +84,14 @@ func TestAllStaffClaimExpensesAndNobodySignsHisOwn(t *testing.T) {
 		c := claim(ofCommunity, member, secretary, director, office, head)
 		sim.SendAnswer(c, "recheck", "more", sim.Reply{Opinion: "账号不全"}).Must()
 		require.Equal(t, member.User, c.OpenTasks()[0].Holder.User)
-		claim(ofCommunity, director, secretary, office, head)
-		claim(ofCommunity, secretary, director, office, head)
+		claim(ofCommunity, director, office, secretary, head)
+		claim(ofCommunity, secretary, office, director, head)
 		w.Dismiss(secretary)
 		sim.SecondPost(w, director, community, procedure.PartySecretary, w.Today().String())
-		claim(ofCommunity, director, office, office, head)
+		claim(ofCommunity, director, office, head, head)
+		deputy := appointMember(w, street)
+		w.Place(director, record.Placement{Superior: deputy.User}).Must()
+		claim(ofCommunity, director, office, deputy, deputy)
 
 		claim(ofStreet, appointMember(w, street), head, head)
 		w.Admin.Post("/post-types", sim.Object{"title": "党工委书记", "level": "street"}).Must()

@@ -10,7 +10,7 @@ import (
 	"gongzhi/test/sim"
 )
 
-func TestHeadsTakeAReportWherePostsAreVacant(t *testing.T) {
+func TestTheDirectorTakesAReportWithoutAGridWorker(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		sim.DismissAll(w, w.UnitsFor(procedure.Hotline)[0], procedure.Hotline)
 		kind, community := w.PublishTemplate("report").Kind, w.Communities[0].Code
@@ -21,18 +21,17 @@ func TestHeadsTakeAReportWherePostsAreVacant(t *testing.T) {
 		form := sim.Object{"topic": "其他", "what": "长椅坏了", "community": community, "place": "3 号楼", "phone": "13800000000"}
 		c := FileOnline(w, kind, form)
 		say := func(by *sim.Actor, answer procedure.Answer) { sim.Say(by, c.OpenTasks()[0].ID, answer).Must() }
+		w.LoseEngine()
 		say(director, "solved")
-		require.Contains(t, string(head.Get("/cases/"+c.Number).Body), "13800000000")
-		say(head, "unsolved")
-		say(head, "solved")
-		say(head, "satisfied")
+		callBack := sim.OpenTask(c, "callback")
+		require.True(t, callBack.Unmanned)
+		require.False(t, sim.Say(head, callBack.ID, "satisfied").OK())
+		say(w.Appoint(street, procedure.StreetOffice), "satisfied")
 		require.Equal(t, procedure.Completed, c.Case.State)
 
-		c = FileOnline(w, kind, form)
 		worker := w.Appoint(community, procedure.GridWorker)
-		require.Len(t, sim.DeskTasksOf(worker, c.Number), 1)
-		w.Dismiss(worker)
-		say(director, "solved")
+		c = FileOnline(w, kind, form)
+		say(worker, "solved")
 	})
 }
 
@@ -46,6 +45,7 @@ func TestEachPersonHearsOnceOfAChangedLeave(t *testing.T) {
 		c := sim.MustFile(filer, kind, plainLeave(w, 1, 2))
 		requireApprovers(t, c, director, head)
 		require.Len(t, sim.MessagesOf(head, notify.Copied), 1, "he keeps the attendance for the vacant office")
+		w.LoseEngine()
 
 		beginChange(c, filer, "early").Must()
 		sim.SendAnswer(c, "early", "unused", sim.Reply{By: filer}).Must()

@@ -93,7 +93,7 @@ func TestAllStaffClaimExpensesAndNobodySignsHisOwn(t *testing.T) {
 		w.Place(director, record.Placement{Superior: deputy.User}).Must()
 		claim(ofCommunity, director, office, deputy, deputy)
 
-		claim(ofStreet, appointMember(w, street), head, head)
+		claim(ofStreet, deputy, head, head)
 		w.Admin.Post("/post-types", sim.Object{"title": "党工委书记", "level": "street"}).Must()
 		claim(ofStreet, head, w.Appoint(street, "own.street.党工委书记"))
 		accountant := w.Actor(street, procedure.StreetFinance)

@@ -35,12 +35,13 @@ type Arrear struct {
 	// Payment is the event that has recorded it. It is 0 if the definition records no payments: the arrear then stands for each one since Day.
 	Payment int64         `json:"payment,omitempty"`
 	Day     calendar.Date `json:"day"`
+	Until   calendar.Date `json:"until,omitzero"` // without Payment: the first day that it no longer covers, if there is one
 	Payer   Holder        `json:"payer"`
 }
 
 // IsOfSamePayment reports whether two arrears of a case concern the same amount of the same payment.
 func (a Arrear) IsOfSamePayment(o Arrear) bool {
-	return a.Payment == o.Payment && a.Day == o.Day && a.Field == o.Field
+	return a.Payment == o.Payment && a.Day == o.Day && a.Until == o.Until && a.Field == o.Field
 }
 
 // Describe says which payment was too low or too high, and by how much.
@@ -48,6 +49,9 @@ func (a Arrear) Describe() string {
 	payment := WithoutWeekdays(a.Day.Long()) + "发放的"
 	if a.Payment == 0 {
 		payment = WithoutWeekdays(a.Day.Long()) + "起已按原标准发放的，每一期"
+	}
+	if !a.Until.IsZero() {
+		payment = "此外，" + WithoutWeekdays(a.Day.Long()) + "至" + WithoutWeekdays(a.Until.AddDays(-1).Long()) + "发放的，每一期"
 	}
 	if a.Is < a.Was {
 		return payment + "多发了 " + rules.Yuan(a.Was-a.Is) + " 元"

@@ -11,6 +11,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/domain/awaited"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
@@ -63,7 +64,7 @@ type ArrearsSettlement struct {
 }
 
 func arrearID(a record.OpenArrear) string {
-	return fmt.Sprintf("%s/%d/%s/%s/%d", a.Case, a.Payment, a.Day, a.Field, a.Is)
+	return fmt.Sprintf("%s/%d/%s/%s/%s/%d/%d", a.Case, a.Payment, a.Day, a.Until, a.Field, a.Was, a.Is)
 }
 
 func describePost(h procedure.Holder) string {
@@ -93,7 +94,7 @@ func (s *Service) loadOrder(ctx context.Context, kind string) (record.Migration,
 	if err != nil {
 		return m, nil, err
 	}
-	acting, err := s.findActingPosts(ctx, m)
+	acting, err := s.findActingPosts(ctx, m, awaited.DutyFilter{})
 	return m, acting, err
 }
 

@@ -86,8 +86,12 @@ func (s *Service) findArrears(ctx context.Context, t *migrationTrial, events []p
 		if err != nil {
 			return nil, err
 		}
+		payer := procedure.Holder{Unit: e.Actor.Unit, Role: e.Actor.Role}
+		if payer.Role == procedure.Service { // another system has no desk
+			payer = procedure.Holder{Unit: approver.Unit, Role: approver.Role}
+		}
 		for _, amount := range then.Benefits {
-			arrear := procedure.Arrear{AmountChange: amount, Payment: e.Seq, Day: day, Payer: procedure.Holder{Unit: e.Actor.Unit, Role: e.Actor.Role}}
+			arrear := procedure.Arrear{AmountChange: amount, Payment: e.Seq, Day: day, Payer: payer}
 			if arrear.Was = lastAmountDue(arrear, events); arrear.Was != arrear.Is {
 				all = append(all, arrear)
 			}
@@ -120,9 +124,42 @@ func (s *Service) findUnrecordedArrears(ctx context.Context, t *migrationTrial, 
 		return nil, nil
 	}
 	changes, err := s.findPaidChanges(ctx, t, events, since)
-	return procedure.Map(changes, func(c procedure.AmountChange) procedure.Arrear {
-		return procedure.Arrear{AmountChange: c, Day: since, Payer: procedure.Holder{Unit: post.Unit, Role: post.Role}}
-	}), err
+	arrears := procedure.Map(changes, func(c procedure.AmountChange) procedure.Arrear { return procedure.Arrear{AmountChange: c} })
+	arrears = append(arrears, listBackdatedChanges(events, since)...)
+	for i := range arrears {
+		arrears[i].Day = since
+		arrears[i].Payer = procedure.Holder{Unit: post.Unit, Role: post.Role}
+	}
+	return arrears, err
+}
+
+// listBackdatedChanges returns the changes of earlier standards that have begun after since, each until the day from which it
+// is counted already. A new standard is compared with amounts that include them, so they are owed from its first day too.
+func listBackdatedChanges(events []procedure.Event, since calendar.Date) []procedure.Arrear {
+	var all record.Arrears
+	var counted calendar.Date
+	for _, e := range slices.Backward(events) {
+		earlier := e.AsStandard()
+		if earlier == nil {
+			continue
+		}
+		if counted.IsZero() || earlier.From.Before(counted) {
+			counted = earlier.From
+		}
+		if !since.Before(counted) {
+			break
+		}
+		changes := earlier.Changes
+		if len(changes) == 0 { // see findPaidChanges
+			changes = procedure.FilterMap(earlier.Arrears, func(a procedure.Arrear) (procedure.AmountChange, bool) {
+				return a.AmountChange, a.Until.IsZero()
+			})
+		}
+		for _, change := range changes {
+			all.Add(record.OpenArrear{Arrear: procedure.Arrear{AmountChange: change, Until: counted}})
+		}
+	}
+	return procedure.Map(all, func(a record.OpenArrear) procedure.Arrear { return a.Arrear })
 }
 
 // findPaidChanges returns what the new standard changes in the last amounts that were paid by the old one since a day. These

@@ -97,16 +97,27 @@ func (s *Service) findAdministrators(ctx context.Context, p procedure.Procedure)
 // actingPosts has, for each approver and payer of an order, the post that acts for it today.
 type actingPosts map[procedure.Holder]procedure.Holder
 
-// findActingPosts lets the unit's head act for an office that has nobody.
-func (s *Service) findActingPosts(ctx context.Context, m record.Migration) (actingPosts, error) {
+// findActingPosts lets the successor act for a merged unit, and the unit's head for an office that has nobody. It leaves out the
+// posts that the filter does not ask for.
+func (s *Service) findActingPosts(ctx context.Context, m record.Migration, filter awaited.DutyFilter) (actingPosts, error) {
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return nil, err
+	}
 	acting := actingPosts{}
-	for _, a := range m.Approvals {
+	for _, a := range procedure.Filter(m.Approvals, m.Awaits) {
 		acting[a.Post] = a.Post
 	}
 	for _, a := range m.Arrears {
 		acting[a.Payer] = a.Payer
 	}
-	for post := range acting {
+	for named, post := range acting {
+		post.Unit = record.Tree(units).Successor(post.Unit)
+		if !filter.Includes(post.Unit) {
+			delete(acting, named)
+			continue
+		}
+		acting[named] = post
 		if !post.Role.IsOffice() {
 			continue
 		}
@@ -115,23 +126,23 @@ func (s *Service) findActingPosts(ctx context.Context, m record.Migration) (acti
 			return nil, err
 		}
 		if len(members) == 0 {
-			acting[post] = post.HeadOfUnit()
+			acting[named] = post.HeadOfUnit()
 		}
 	}
 	return acting, nil
 }
 
 // listStandardDuties returns a duty for each post that has a new standard to confirm, or arrears to pay.
-func (s *Service) listStandardDuties(ctx context.Context, _ awaited.DutyFilter) ([]awaited.Duty, error) {
+func (s *Service) listStandardDuties(ctx context.Context, filter awaited.DutyFilter) ([]awaited.Duty, error) {
 	orders, err := s.Definitions.UnfinishedMigrations(ctx)
 	if err != nil {
 		return nil, err
 	}
-	return awaited.CollectDuties(orders, func(m record.Migration) ([]awaited.Duty, error) { return s.listDutiesOfOrder(ctx, m) })
+	return awaited.CollectDuties(orders, func(m record.Migration) ([]awaited.Duty, error) { return s.listDutiesOfOrder(ctx, m, filter) })
 }
 
-func (s *Service) listDutiesOfOrder(ctx context.Context, m record.Migration) (duties []awaited.Duty, _ error) {
-	acting, err := s.findActingPosts(ctx, m)
+func (s *Service) listDutiesOfOrder(ctx context.Context, m record.Migration, filter awaited.DutyFilter) (duties []awaited.Duty, _ error) {
+	acting, err := s.findActingPosts(ctx, m, filter)
 	if err != nil {
 		return nil, err
 	}
@@ -140,12 +151,19 @@ func (s *Service) listDutiesOfOrder(ctx context.Context, m record.Migration) (du
 		return awaited.Duty{Key: fmt.Sprintf("%s/%s/%s", key, post.Unit, post.Role), Title: title, Matter: p.Name, Kind: m.Kind,
 			Page: "/standards/" + string(m.Kind), Holders: []procedure.Holder{acting[post]}, Since: m.At}
 	}
-	for _, a := range procedure.Filter(m.Approvals, m.Awaits) {
+	var day calendar.Date
+	for _, a := range m.Approvals {
+		if _, isAsked := acting[a.Post]; !isAsked || !m.Awaits(a) {
+			continue
+		}
+		if day.IsZero() {
+			if day, err = s.findConfirmationDay(ctx, m); err != nil {
+				return nil, err
+			}
+		}
 		d := newDuty("standard/"+m.ID, procedure.StandardStep, a.Post)
 		d.Pressing = true
-		if d.Day, err = s.findConfirmationDay(ctx, m); err != nil {
-			return nil, err
-		}
+		d.Day = day
 		people, err := s.Cases.Incumbents(ctx, acting[a.Post], s.Clock.Today())
 		if err != nil {
 			return nil, err
@@ -157,7 +175,7 @@ func (s *Service) listDutiesOfOrder(ctx context.Context, m record.Migration) (du
 	}
 	listed := map[procedure.Holder]bool{}
 	for _, a := range m.Arrears {
-		if listed[acting[a.Payer]] {
+		if payer, isAsked := acting[a.Payer]; !isAsked || listed[payer] {
 			continue
 		}
 		listed[acting[a.Payer]] = true

@@ -1,6 +1,7 @@
 package definitions
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -65,7 +66,8 @@ func (s *Service) findEndedArrears(ctx context.Context, m record.Migration, t *m
 	}
 	var net record.Arrears
 	for _, listed := range m.EndedArrears {
-		if listed.Payment == 0 && m.From.Before(calendar.DateOf(*t.kase.ClosedAt)) { // it also covers the periods of this order
+		until := cmp.Or(listed.Until, calendar.DateOf(*t.kase.ClosedAt))
+		if listed.Payment == 0 && m.From.Before(until) { // it also covers the periods of this order
 			listed.Day = calendar.Later(listed.Day, m.From)
 		}
 		if listed.Case == t.kase.Number && !listed.Day.Before(m.From) {

@@ -63,6 +63,32 @@ func TestStandard_TwoRaisesOweAnEndedCaseEachPeriodOnce(t *testing.T) {
 	})
 }
 
+func TestStandard_ARaiseFromAnEarlierDayOwesThePeriodsBetween(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		kind := publishBound(w, "subsistence")
+		c, director := grantSubsistence(w, kind)
+		head := sim.AppointOnly(w, w.StreetOf(director.Unit), procedure.StreetHead)
+		w.Advance(w.Now().AddDate(0, 5, 0))
+		raise := func(fen int64, monthsAgo int) []int64 {
+			owed := raiseSubsistence(t, w, head, kind, fen, w.Today().AddMonths(-monthsAgo))
+			settleArrears(head, kind, readStandard(head, kind).Arrears).Must()
+			return owed
+		}
+		require.Equal(t, []int64{200_00}, raise(900_00, 1))
+		require.Equal(t, []int64{100_00, 200_00}, raise(950_00, 2))
+		lastDay := procedure.WithoutWeekdays(w.Today().AddMonths(-1).AddDays(-1).Long())
+		sim.RequireWords(t, printLetters(head, c), "至"+lastDay+"发放的，每一期应补发 200.00 元")
+		require.Equal(t, []int64{20_00}, raise(960_00, 2))
+
+		beginChange(c, director, "died").Must()
+		sim.SendAnswer(c, "died", "died", sim.Reply{Opinion: "已去世"}).Must()
+		displaySubsistence(w, kind, 5)
+		require.Equal(t, []int64{40_00, 320_00}, raise(980_00, 3))
+		require.Equal(t, []int64{20_00}, raise(990_00, 3))
+		require.Equal(t, []int64{20_00}, raise(1000_00, 1))
+	})
+}
+
 func TestStandard_AStreetWithoutTheOfficeSignsItsLetters(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		kind := publishBound(w, "subsistence")

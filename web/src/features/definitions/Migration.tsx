@@ -14,6 +14,9 @@ import type { View } from "./types";
 type Order = components["schemas"]["MigrationView"];
 type Row = components["schemas"]["MigrationRow"];
 
+/** The server takes no more in one order. */
+const casesPerOrder = 2000;
+
 async function preview(kind: string, onProgress: (text: string) => void) {
   const rows: Row[] = [];
   let after: string | undefined;
@@ -63,7 +66,7 @@ function Choice({ view, onOrdered }: { view: View; onOrdered: (order: Order) => 
   const refused = rows.filter((r) => r.refusal);
   const ready = rows.filter((r) => !r.refusal);
   const later = movable.length - ready.length;
-  const cases = movable.filter((n) => !left.includes(n));
+  const cases = movable.filter((n) => !left.includes(n)).slice(0, casesPerOrder);
   const [readersAgreed, setReadersAgreed] = useState(false);
   const readers = [...new Set(rows.flatMap((r) => (cases.includes(r.case) ? (r.readers ?? []) : [])))];
   const figures = [...new Set(rows.flatMap((r) => (cases.includes(r.case) ? (r.standard ?? []) : [])))];
@@ -113,6 +116,7 @@ function Choice({ view, onOrdered }: { view: View; onOrdered: (order: Order) => 
         <span role="status">
           {run.data ? `${rows.length} 件里 ${ready.length} 件可以改` : progress}
           {later > 0 && `，${later} 件要等一等`}
+          {movable.length > casesPerOrder && `。一批最多 ${casesPerOrder} 件，其余的请在这一批改完以后再提交`}
         </span>
       </div>
       {run.error && <Alert type="warning" showIcon title={errorMessage(run.error)} />}

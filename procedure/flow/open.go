@@ -26,7 +26,7 @@ func (d *Definition) FailureStage(line string) procedure.Stage {
 		EscalateTo: d.Seat(d.Above), Undated: "原因消除以后随时办理", Binding: true,
 		Options: []procedure.Option{
 			{Answer: Retry, Label: "原因已消除，重新发起", Said: "重新发起", Effect: procedure.Forward, After: "以您的名义再发起一次，等它办结"},
-			{Answer: GiveUp, Label: "不再发起，终止本件", Said: "不再发起", Effect: procedure.Stop, Danger: true, Told: d.Public,
+			{Answer: GiveUp, Label: "不再发起，终止本件", Said: "不再发起", Effect: procedure.Stop, Danger: true,
 				After: "本件终止，没有结论；需要的可以重新申请"},
 		}}
 	if len(d.Starts) > 0 {

@@ -57,8 +57,11 @@ func (s CaseState) belongsToReturn(t record.Task) bool {
 
 // endsCase reports whether nothing but the end of the case follows the answer to t.
 func (s CaseState) endsCase(t record.Task) bool {
-	if chosenOption(t).Last || s.Procedure.Definition == "" {
-		return chosenOption(t).Last
+	if chosenOption(t).Last {
+		return true
+	}
+	if s.Procedure.Definition == "" {
+		return false
 	}
 	steps := s.Procedure.Graph.Following(t.Stage, t.Answer)
 	return len(steps) == 1 && steps[0].Kind == procedure.StepEnd

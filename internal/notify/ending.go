@@ -57,6 +57,7 @@ func (s CaseState) reportEnd(e procedure.Event) ([]Message, error) {
 
 	// The others hear only of the decision, and have done so already unless this is it.
 	m.Kind, m.Remark = Decided, result
+	m.Shares = ""
 	if s.Case.State != procedure.Rejected { // a rejection is news also after a review was passed
 		m.Source = decisionSource(e.Case)
 	}

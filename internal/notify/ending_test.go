@@ -60,6 +60,19 @@ func TestWhoeverWasToldOfAStartIsToldOfTheEnd(t *testing.T) {
 	}
 }
 
+func TestTheFilersEndingDoesNotRepeatTheDecision(t *testing.T) {
+	t.Parallel()
+	early := procedure.Stage{Name: "early", Amends: &procedure.Amendment{}, Seat: procedure.Seat{Where: procedure.AtFiler},
+		Options: []procedure.Option{{Answer: procedure.Submit, Effect: procedure.Forward}}}
+	s := newStory(t, procedure.Procedure{Initiator: procedure.DepartmentClerk, Stages: []procedure.Stage{early}})
+	const decided = "局长，本部门申请的 N「摸底」已有结果：已准假。"
+	require.Contains(t, s.execute("已准假"), decided)
+	s.answer(early, "统计局", 1, procedure.Submit)
+	s.earlier[procedure.CaseCopied] = []procedure.Event{procedure.NewEvent(procedure.CaseCopied, s.now, procedure.SystemEngine, "", procedure.Copied{})}
+	s.earlier[procedure.CaseCopied][0].Seq = 1
+	require.NotContains(t, s.close(procedure.Completed, "已准假"), decided)
+}
+
 func TestNobodyIsToldOfHisOwnAct(t *testing.T) {
 	t.Parallel()
 	s := newStory(t, admission.Procedure())

@@ -88,10 +88,10 @@ func (s *story) news(kind procedure.EventType, by procedure.Actor, payload any) 
 		if m.To.Role == procedure.DepartmentHead {
 			name = "局长"
 		}
-		if s.told[m.Source+name] || len(m.Except) > 0 && m.Except[0] == name {
+		if s.told[m.SharedSource()+name] || len(m.Except) > 0 && m.Except[0] == name {
 			continue
 		}
-		s.told[m.Source+name] = true
+		s.told[m.SharedSource()+name] = true
 		texts = append(texts, render(s.t, m, name).Text)
 	}
 	return texts

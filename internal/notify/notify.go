@@ -177,7 +177,7 @@ type Message struct {
 	Gist string `json:"gist,omitempty"`
 	// Refusal is the sentence on why the case was turned down: see Delivery.withRefusal.
 	Refusal string `json:"refusal,omitempty"`
-	// Shares is the source of another new task's message. Whoever gets that one does not get this one too.
+	// Shares is a source that the message has in common with others on the same matter. A person gets only the first of them.
 	Shares string `json:"shares,omitempty"`
 
 	// Delays has a key for each delay that a weekly digest or the escalation of a duty reports, so that the next digests can tell what is new.

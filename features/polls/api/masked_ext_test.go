@@ -13,6 +13,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
 	"gongzhi/server/servertest"
+	"gongzhi/verify"
 )
 
 const (
@@ -43,6 +44,9 @@ func TestNoPublicAnswerHasAnIdentityNumber(t *testing.T) {
 	for _, path := range []string{page, page + "/ballots", data, data + "/export"} {
 		answers[path] = w.Get(path).Body.String()
 	}
+	report, err := verify.Verify(w.Get(data + "/export").Body)
+	require.NoError(t, err)
+	require.True(t, report.OK(), "%+v", report.Checks)
 	for name, answer := range answers {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -59,35 +59,11 @@ func (s *Service) preparableTasks(ctx context.Context) ([]record.Task, error) {
 		return nil, err
 	}
 	prepared, err := s.unitPreparations(ctx)
-	if err != nil {
-		return nil, err
-	}
-	tasks := slices.DeleteFunc(page.Items, func(t record.Task) bool {
+	return slices.DeleteFunc(page.Items, func(t record.Task) bool {
 		return !visible[t.Case] || s.loadedFromTask(who, t).signerForTask(t) == nil || slices.ContainsFunc(prepared, func(p record.Preparation) bool {
 			return p.Task == t.ID && (p.State == record.PreparationWaiting || p.State == record.PreparationReturned && p.By == who.User.ID)
 		})
-	})
-	return s.omitSensitiveTasks(ctx, tasks)
-}
-
-// omitSensitiveTasks returns tasks without those of confined cases and of complaints, which may be about the assistant's colleagues.
-func (s *Service) omitSensitiveTasks(ctx context.Context, tasks []record.Task) ([]record.Task, error) {
-	sensitive := map[string]bool{}
-	for _, t := range tasks {
-		if s.ProcedureOfTask(t).Definition == "" {
-			continue
-		}
-		k, err := s.Reader.Case(ctx, access.Everything, t.Case)
-		if err != nil {
-			return nil, err
-		}
-		class, err := s.classifyCase(ctx, k)
-		if err != nil {
-			return nil, err
-		}
-		sensitive[t.Case] = k.Confined || class.Discreet
-	}
-	return slices.DeleteFunc(tasks, func(t record.Task) bool { return sensitive[t.Case] }), nil
+	}), err
 }
 
 // PreparingDetail returns the page of a case for an assistant who prepares one of its tasks. It shows what the assistant may read, and

@@ -6,7 +6,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/test/sim"
@@ -221,22 +220,5 @@ func TestAllStaffOfACommunityRegisterAReport(t *testing.T) {
 			c := sim.MustFile(filer, kind, sim.Object{"topic": "其他", "what": "长椅坏了", "community": community, "place": "3 号楼"})
 			sim.Say(worker, c.OpenTasks()[0].ID, "unreported").Must()
 		}
-	})
-}
-
-func TestNoComplaintIsOfferedForDrafting(t *testing.T) {
-	sim.Story(t, func(w *sim.World) {
-		sim.DismissAll(w, w.UnitsFor(procedure.Hotline)[0], procedure.Hotline)
-		kind, community := w.PublishTemplate("report").Kind, w.Communities[0].Code
-		assistant := w.Appoint(w.StreetOf(community), procedure.Assistant)
-		form := sim.Object{"topic": "其他", "what": "长椅坏了", "community": community, "place": "3 号楼"}
-		ordinary := FileOnline(w, kind, form)
-		sim.SendAnswer(ordinary, "grid", "solved", sim.Reply{Opinion: "修好了"}).Must()
-		form["topic"] = "投诉单位或工作人员"
-		FileOnline(w, kind, form)
-		var desk cases.PreparationDesk
-		assistant.Get("/preparations").Into(&desk)
-		require.Len(t, desk.Tasks, 1)
-		require.Equal(t, ordinary.Number, desk.Tasks[0].Case)
 	})
 }

@@ -16,8 +16,8 @@ func (r *Reader) RunningOnVersions(ctx context.Context, kind procedure.Kind, ver
 	return numbers, err
 }
 
-// EndedSince returns the closed cases of a kind that have ended or changed since a moment.
-func (r *Reader) EndedSince(ctx context.Context, kind procedure.Kind, since time.Time) ([]record.Case, error) {
+// CasesEndedSince returns the closed cases of a kind that have ended or changed since a moment.
+func (r *Reader) CasesEndedSince(ctx context.Context, kind procedure.Kind, since time.Time) ([]record.Case, error) {
 	q := r.db.Read(ctx).Table(casesTable).Where("open = FALSE AND kind = ? AND changed_at >= ?", string(kind), db.Micros(since))
 	return db.Bodies[record.Case](q.Order("changed_at, number"), "the ended cases of "+string(kind))
 }

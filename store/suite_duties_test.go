@@ -62,7 +62,7 @@ func testSourcesOfDuties(t *testing.T, b storetest.Bundle) {
 	outdated, err := r.RunningOnVersions(ctx, c.Kind, []int{c.Version + 1})
 	require.NoError(t, err)
 	require.Empty(t, outdated)
-	ended, err := r.EndedSince(ctx, c.Kind, storetest.Now.AddDate(9, 0, 0))
+	ended, err := r.CasesEndedSince(ctx, c.Kind, storetest.Now.AddDate(9, 0, 0))
 	require.NoError(t, err)
 	require.Empty(t, ended)
 

@@ -32,7 +32,7 @@ type Definitions interface {
 	UnfinishedMigrations(ctx context.Context) ([]record.Migration, error)
 	RunningCases(ctx context.Context, kind procedure.Kind) ([]record.Case, error)
 	RunningOnVersions(ctx context.Context, kind procedure.Kind, versions []int) ([]string, error)
-	EndedSince(ctx context.Context, kind procedure.Kind, since time.Time) ([]record.Case, error)
+	CasesEndedSince(ctx context.Context, kind procedure.Kind, since time.Time) ([]record.Case, error)
 	CountImportedRows(ctx context.Context, kind procedure.Kind) (int, error)
 	// Migration returns the latest order, or the zero value. SaveMigration returns definition.stale like SaveDefinition.
 	Migration(ctx context.Context, kind procedure.Kind) (record.Migration, error)

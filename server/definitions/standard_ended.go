@@ -15,7 +15,7 @@ import (
 
 // addEndedCases adds to m the ended cases that have arrears, and asks their approvers.
 func (s *Service) addEndedCases(ctx context.Context, m *record.Migration) error {
-	ended, err := s.Definitions.EndedSince(ctx, m.Kind, m.From.AddDays(-1).End())
+	ended, err := s.Definitions.CasesEndedSince(ctx, m.Kind, m.From.AddDays(-1).End())
 	if err != nil {
 		return err
 	}

@@ -116,19 +116,21 @@ const (
 		WHERE ` + dueCondition + ` AND (` + taskEnded + ` OR ` + overtaken + ` OR ` + departed + `)`
 )
 
-// deleteStandby deletes each SMS on standby whose message has arrived. The deliveries of one message to one person have adjacent numbers.
-const deleteStandby = `DELETE FROM deliveries WHERE ` + dueCondition + ` AND reason = ? AND attempts = 0
+// standbyIsNeedless matches each SMS on standby whose message has arrived. The deliveries of one message to one person have adjacent numbers.
+const standbyIsNeedless = `reason = ? AND attempts = 0
 	AND EXISTS (SELECT 1 FROM deliveries AS other WHERE other.n >= deliveries.n - 4 AND other.n < deliveries.n AND other.source = deliveries.source
 		AND other.user_id = deliveries.user_id AND (other.state = 'read' OR other.state = 'sent' AND other.channel <> 'inapp'))`
 
-// deleteShared deletes each delivery about a new task whose shared message (notify.Message.Shares) has gone out on the same channel,
+// repeatsShared matches each delivery about a new task whose shared message (notify.Message.Shares) has gone out on the same channel,
 // or still will. For an SMS on standby it is enough that the shared message has arrived in any way.
-const deleteShared = `DELETE FROM deliveries WHERE ` + dueCondition + ` AND kind = 'opened' AND source <> task AND attempts = 0
+const repeatsShared = `kind = 'opened' AND source <> task AND attempts = 0
 	AND EXISTS (SELECT 1 FROM deliveries AS other WHERE other.case_number = deliveries.case_number AND other.n < deliveries.n
 		AND other.source = deliveries.source AND other.user_id = deliveries.user_id AND other.task <> deliveries.task
 		AND (other.channel = deliveries.channel AND (other.state IN ('sent', 'read')
 				OR other.state IN ('queued', 'sending') AND EXISTS (SELECT 1 FROM tasks WHERE tasks.id = other.task AND tasks.open))
 			OR deliveries.reason = ? AND (other.state = 'read' OR other.state = 'sent' AND other.channel <> 'inapp')))`
+
+const deleteRepeats = `DELETE FROM deliveries WHERE ` + dueCondition + ` AND ((` + standbyIsNeedless + `) OR (` + repeatsShared + `))`
 
 // ClaimDeliveries leases up to limit due deliveries until an engine time, counts an attempt for each, and returns them with their
 // recipients' addresses. It drops outdated deliveries, and deletes each fallback SMS whose message has arrived another way.
@@ -144,11 +146,8 @@ func (s *Store) ClaimDeliveries(ctx context.Context, t notify.Tick, until time.T
 		began = CASE WHEN began = 9223372036854775807 THEN ? ELSE began END WHERE id IN (` + due + ")"
 	err := s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		rows = nil
-		if err := tx.Exec(deleteStandby, db.Micros(t.Case), db.Micros(t.Engine), notify.Standby).Error; err != nil {
-			return fmt.Errorf("delete the SMS on standby: %w", err)
-		}
-		if err := tx.Exec(deleteShared, db.Micros(t.Case), db.Micros(t.Engine), notify.Standby).Error; err != nil {
-			return fmt.Errorf("delete the repeats of shared messages: %w", err)
+		if err := tx.Exec(deleteRepeats, db.Micros(t.Case), db.Micros(t.Engine), notify.Standby, notify.Standby).Error; err != nil {
+			return fmt.Errorf("delete repeated messages: %w", err)
 		}
 		day := calendar.DateOf(t.Case).String()
 		err := tx.Exec(dropOutdated, db.Micros(t.Case), db.Micros(t.Engine), day, day).Error

@@ -27,7 +27,7 @@ func readDeliverySalts(tx *gorm.DB, messages []notify.Message) (salts deliverySa
 // deriveID computes a delivery's id from the salts, its message's source, its recipient and its channel.
 func (s deliverySalts) deriveID(d notify.Delivery) string {
 	source := d.Message.Source
-	if d.Channel == notify.InApp || d.Task == "" { // a message about a task may be dropped before it is sent: see deleteShared
+	if d.Channel == notify.InApp || d.Task == "" { // a message about a task may be dropped before it is sent: see repeatsShared
 		source = d.Message.SharedSource()
 	}
 	return notify.DeliveryID(s.restore+s.cases[d.Case]+source, d.Person.User, d.Channel)

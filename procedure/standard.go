@@ -51,7 +51,7 @@ func (a Arrear) Describe() string {
 		payment = WithoutWeekdays(a.Day.Long()) + "起已按原标准发放的，每一期"
 	}
 	if !a.Until.IsZero() {
-		payment = "此外，" + WithoutWeekdays(a.Day.Long()) + "至" + WithoutWeekdays(a.Until.AddDays(-1).Long()) + "发放的，每一期"
+		payment = WithoutWeekdays(a.Day.Long()) + "至" + WithoutWeekdays(a.Until.AddDays(-1).Long()) + "发放的，每一期还"
 	}
 	if a.Is < a.Was {
 		return payment + "多发了 " + rules.Yuan(a.Was-a.Is) + " 元"

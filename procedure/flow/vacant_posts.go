@@ -8,7 +8,7 @@ import "gongzhi/procedure"
 // CopySeat returns the seat that gets a copy to w.
 func (d *Definition) CopySeat(w Who) procedure.Seat {
 	seat := d.Seat(w)
-	seat.OrHead = !w.isFiler()
+	seat.OrHead = !w.isFiler() && w.Person == nil
 	return seat
 }
 

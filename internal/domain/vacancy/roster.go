@@ -45,6 +45,9 @@ func Load(ctx context.Context, from Posts, units map[string]record.Unit, distric
 		return nil, err
 	}
 	members, err := from.Officers(ctx, day, procedure.Member) // they get tasks only through their offices
+	if err != nil {
+		return nil, err
+	}
 	r := New(units, district, held, ever)
 	r.addOffices(members)
 	return r, nil

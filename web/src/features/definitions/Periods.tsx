@@ -89,7 +89,7 @@ export function BasisInput({ value, onChange }: { value: Basis | undefined; onCh
           label="依据"
           value={basis.text}
           maxLength={300}
-          placeholder="哪部法规的哪一条；不填就是本区设定"
+          placeholder="哪部法规的哪一条；不填就是本区设定，法定的期限须填"
           onChange={(text) => onChange({ text, tag: basis.tag || "D" })}
         />
         <SelectField

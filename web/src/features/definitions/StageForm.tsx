@@ -56,7 +56,7 @@ export function StageForm({ value: s, onChange, at }: Editing<Stage> & { at: Pla
       {s.anytime ? (
         <Starters value={s} onChange={onChange} />
       ) : (
-        <Leaders value={s.who} onChange={(who) => put({ who, title: titleWith(s.title, who) })} />
+        <Leaders value={s.who} onChange={(who) => put({ who })} />
       )}
       <FormRow lead="办什么" hint={asks.length > 0 && `同时填写：${asks.map((f) => f.title).join("、")}`}>
         <TextField

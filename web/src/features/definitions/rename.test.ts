@@ -47,3 +47,11 @@ it("replaces a template's short name, unless the new name has it", () => {
 it("names the procedure in a title that is only a field", () => {
   expect(renamed({ ...relief, title: "{matter}" }, "外出培训审批", draft).title).toBe("外出培训：{matter}");
 });
+
+it.each([
+  ["临时救助", "助学金", "依照《临时救助办法》给予临时救助", "依照《临时救助办法》给予助学金"],
+  ["报销", "差旅费报销", "差旅费报销单", "差旅费报销单"],
+  ["临时救助", "临时救助对象复核", "临时救助告知书", "临时救助对象复核告知书"],
+])("renames %s to %s in %s", (name, next, title, want) => {
+  expect(renamed({ ...relief, name, title }, next, draft).title).toBe(want);
+});

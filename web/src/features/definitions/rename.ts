@@ -28,23 +28,23 @@ const matterOf = (name: string) =>
     .trim()
     .replace(/^(.{2,})(申请|审批)$/, "$1");
 
-/** Returns the words of d that a new name replaces, the longest first. */
+/** Returns the words of d that a new name replaces. */
 function formerWords(d: Definition, name: string, { template }: Origin): string[] {
   const ofTemplate = template ? [template.name, ...(shortNames[d.template ?? ""] ?? [])] : [];
   // The words of 加装电梯 are still true of 老旧小区加装电梯.
-  const isSameMatter = ofTemplate.some((word) => name.includes(word));
+  const isSameMatter = ofTemplate.some((word) => matterOf(name).endsWith(matterOf(word)));
   const own = ofTemplate.includes(d.name) ? [] : [matterOf(d.name)];
-  return [...own, ...(isSameMatter ? [] : ofTemplate)]
-    .filter((word) => word.length > 1)
-    .sort((a, b) => b.length - a.length);
+  return [...own, ...(isSameMatter ? [] : ofTemplate)].filter((word) => word.length > 1);
 }
 
-/** Replaces words in a text, but not in its variables. 临时救助金 becomes 助学金, with one 金. */
+/** Replaces words in a text, but not in its variables or the titles of laws. 临时救助金 becomes 助学金, with one 金. */
 function replaceWords(text: string, words: string[], matter: string): string {
   const suffix = /[金费贴款]$/.test(matter) ? "(?:金(?!额))?" : "";
-  const patterns = words.map((word) => word.replace(/[\\^$.*+?()[\]|]/g, "\\$&") + suffix);
-  const pattern = new RegExp(["\\{[^{}]*\\}", ...patterns].join("|"), "g");
-  return text.replace(pattern, (found) => (found.startsWith("{") ? found : matter));
+  // The new name is matched too, so that an old one inside it stays.
+  const longestFirst = [...words, matter].sort((a, b) => b.length - a.length);
+  const patterns = longestFirst.map((word) => word.replace(/[\\^$.*+?()[\]|]/g, "\\$&") + suffix);
+  const pattern = new RegExp(["\\{[^{}]*\\}", "《[^》]*》", ...patterns].join("|"), "g");
+  return text.replace(pattern, (found) => (/^[{《]/.test(found) ? found : matter));
 }
 
 /** Returns a copy of a part of a definition in which change has been applied to every string. */

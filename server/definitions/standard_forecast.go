@@ -17,6 +17,9 @@ func amountOf(a procedure.Arrear) ArrearAmount {
 // forecastArrears adds to order the arrears that a case would have if it moved now, and counts it if it has ended.
 func (s *Service) forecastArrears(ctx context.Context, m record.Migration, number string, order *StandardOrder) error {
 	t, err := s.refitCase(ctx, number, m.Version)
+	if procedure.IsNotFound(err) { // the other cases can still be confirmed
+		return nil
+	}
 	if err != nil {
 		return err
 	}

@@ -25,7 +25,7 @@ func TestAWithdrawalAfterAConsentReachesWhoHasConsented(t *testing.T) {
 		w.Observe()
 
 		require.Equal(t, "申请人在「初审」同意以后撤销申请", c.Case.Result)
-		sim.RequireWords(t, strings.Join(sim.MessagesOf(office, notify.Ended), ""), "「补助」已结束", c.Case.Result)
+		sim.RequireWords(t, strings.Join(sim.MessagesOf(office, notify.Ended), ""), "「补助 · ", "已结束", c.Case.Result)
 		sim.RequireWords(t, strings.Join(sim.MessagesOf(counsel, notify.Ended), ""), "待办不用再办")
 		require.Empty(t, sim.MessagesOf(director, notify.Closed), "he has withdrawn it himself")
 		require.NotContains(t, strings.Join(sim.MessagesOf(office, notify.Opened), ""), "修屋顶", "the title of a confined case")

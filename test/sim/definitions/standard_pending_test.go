@@ -96,6 +96,9 @@ func TestStandard_AStreetWithoutTheOfficeSignsItsLetters(t *testing.T) {
 		giveToOffice(w, kind)
 		c, _ := displaySubsistence(w, kind, 1)
 		passDisplay(w)
+		unmoved := sim.OpenTask(c, "confirm")
+		require.Equal(t, head.Unit, unmoved.Holder.Unit, "a timer has opened it, so the next sweep moves it")
+		require.False(t, sim.Say(head, unmoved.ID, procedure.Agree).OK(), "he has entered the income")
 		w.Housekeep()
 		substitute := sim.OpenTask(c, "confirm").Holder
 		require.NotEqual(t, head.Unit, substitute.Unit)

@@ -105,7 +105,7 @@ func definitionSamples() map[string]sample {
 		"standard":        {path: "/standards/xw-simple", by: "clerk", prepare: asksForStandard},
 		"confirmStandard": {path: "/standards/xw-simple/confirmation", by: "clerk", body: `{"id":"m","agree":false,"reason":"不对"}`, prepare: asksForStandard},
 		"settleArrears": {path: "/standards/xw-simple/settlement", by: "clerk", prepare: asksForStandard,
-			body: `{"arrears":["XW-SQ-2026-001/9/2026-09-01/amount/2"],"note":"已补发"}`},
+			body: `{"arrears":["XW-SQ-2026-001/9/2026-09-01//amount/1/2"],"note":"已补发"}`},
 		"reviewMigration": {path: servertest.SimplePath + "/migration/review", by: "operator", body: `{"id":"m","agree":false,"reason":"不必"}`,
 			prepare: func(w *servertest.World) {
 				drafted(w)

@@ -68,7 +68,9 @@ func (a *effectsAudit) noteRemovals(made *change) {
 	for _, was := range a.before {
 		now := a.TaskByID(was.ID)
 		isAwaited := was.Stage != procedure.ConfirmationStage && was.Added == "" && !was.Optional && !a.Stage(was.Stage).Optional
-		if was.State != record.TaskOpen || now.ClosedAt == nil || now.State == record.TaskDone || !isAwaited {
+		// A case that has only waited for the confirmation ends, and with it the question whether it goes on.
+		isMoot := was.Stage == "merged" && now.ClosedFor() == procedure.DropCaseEnded
+		if was.State != record.TaskOpen || now.ClosedAt == nil || now.State == record.TaskDone || !isAwaited || isMoot {
 			continue
 		}
 		post := a.Seat(was.ID)

@@ -94,7 +94,8 @@ func (d *Definition) needsMeanings() bool {
 	}
 	exceedsWhole := func(t Test) bool { return t.Share != nil && t.Share.Num > t.Share.Den }
 	return d.hasAnswer(func(a Answer) bool { return a.Means != "" || a.Overrules }) ||
-		d.Confined || d.Appeal != "" || d.ConcernedLevel() == procedure.Street || d.readsFiler() || d.needsFormat7() || d.namesOffices() ||
+		d.Confined || d.Appeal != "" || d.ConcernedLevel() == procedure.Street || d.readsFiler() ||
+		d.needsFormat7() || d.namesOffices() ||
 		slices.ContainsFunc(d.Starts, procedure.Role.IsAllStaff) ||
 		slices.ContainsFunc(d.Form, isNewField) ||
 		slices.ContainsFunc(d.Lines(), isNewLine) ||

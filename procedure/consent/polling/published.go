@@ -46,7 +46,7 @@ func ReadPublished(events []procedure.Event) (Published, error) {
 	}
 	for _, n := range history.Notices {
 		switch {
-		case n.What == NoticeMeeting:
+		case n.What == NoticeMeeting, isFormerMeetingNotice(n.Posted):
 			published.Meeting = n.Text
 		case n.What == NoticeFrozen:
 			published.Frozen = calendar.DateOf(n.From)

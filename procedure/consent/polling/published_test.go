@@ -3,6 +3,7 @@ package polling
 import (
 	"encoding/json"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -32,4 +33,17 @@ func TestTheNoticesOfAVoteGiveItsDaysAndItsEnclosures(t *testing.T) {
 	require.Len(t, published.Enclosures, 1)
 	require.Equal(t, "vote", published.Enclosures[0].Notice.What)
 	require.Equal(t, []string{"plan"}, published.Enclosures[0].Files)
+}
+
+func TestTheDecisionOfAMeetingIsFoundWithoutItsCode(t *testing.T) {
+	t.Parallel()
+	events := procedure.Map([]procedure.Posted{
+		{Title: "车棚改建：居民会议决定公告", Text: "通过"},
+		{Title: "车棚改建：决算公告", Text: "决算"},
+	}, func(n procedure.Posted) procedure.Event {
+		return procedure.NewEvent(procedure.NoticePosted, time.Unix(1, 0), procedure.SystemEngine, "", n)
+	})
+	published, err := ReadPublished(events)
+	require.NoError(t, err)
+	require.Equal(t, "通过", published.Meeting)
 }

@@ -113,7 +113,8 @@ func (s CaseState) reportClosedTask(e procedure.Event) ([]Message, error) {
 // reportTakenAway tells the holder of t that he need not do it. A task that was optional, or open only for a moment, is no news.
 func (s CaseState) reportTakenAway(e procedure.Event, t record.Task, why string) []Message {
 	hasReader := !t.Holder.IsMissing() && t.Holder.Role != procedure.Service
-	if !hasReader || t.Optional || e.At.Sub(t.OpenedAt) < ownActWithin {
+	stage, _ := s.Procedure.Stage(t.Stage)
+	if !hasReader || stage.MayBeOptional() || e.At.Sub(t.OpenedAt) < ownActWithin {
 		return nil
 	}
 	m := newMessage(e, s.Case)

@@ -49,6 +49,12 @@ func TestAHouseholdIsNotLeftOutWithoutAReason(t *testing.T) {
 	require.Equal(t, []int{3, 4}, importers["households"].answered(t, f).badRows())
 }
 
+func TestAnUnansweredDoorIsNoEmptyHome(t *testing.T) {
+	t.Parallel()
+	f := gridOf("楼栋,房号,姓名,备注;1,101,陈一,;1,102,,敲门无人;1,103,,无人居住").csv(t)
+	require.Equal(t, []int{3}, importers["households"].answered(t, f).badRows())
+}
+
 func TestNobodyIsMarkedForAnOpinion(t *testing.T) {
 	t.Parallel()
 	for _, who := range []string{"owners", "households", "residents"} {

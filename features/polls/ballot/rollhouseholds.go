@@ -13,7 +13,7 @@ import (
 
 const householdHead, homeOwner = "户主", "业主"
 
-var vacancy = regexp.MustCompile(`空[置关房户]|^空$|闲置|无人(居?住|$)|未入住`)
+var vacancy = regexp.MustCompile(`空[置关房户]|^空$|闲置|无人居?住|^(长期)?无人$|未入住`)
 
 // leaveOutVacantHomes leaves out the rows that name nobody and say that the home is empty.
 func (k *checker) leaveOutVacantHomes() {

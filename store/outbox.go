@@ -151,7 +151,7 @@ func (o *outbox) addMessagesOf(f *fold, e procedure.Event) error {
 
 // addForStaff collects an event's own message and its news. task looks up a task by id.
 func (o *outbox) addForStaff(f *fold, e procedure.Event, task func(id string) (record.Task, error)) error {
-	if !notify.CausesMessage(e.Type) && !notify.MayBeNews(e.Type) {
+	if !notify.CausesMessage(e.Type) && !notify.MayBeNews(e) {
 		return nil
 	}
 	state, err := o.reader.caseState(o.tx, f, e)

@@ -31,9 +31,11 @@ type CaseState struct {
 	Earlier func(procedure.EventType) ([]procedure.Event, error)
 }
 
-// MayBeNews reports whether CaseState.News can return a message for an event of a type.
-func MayBeNews(t procedure.EventType) bool {
-	switch t {
+// MayBeNews reports whether CaseState.News can return a message for e.
+func MayBeNews(e procedure.Event) bool {
+	switch e.Type {
+	case procedure.TaskAnswered:
+		return e.Actor.Role == procedure.Operator
 	case procedure.StageLeft, procedure.CasePhased, procedure.CaseClosed, procedure.TaskClosed, procedure.CaseComplained,
 		procedure.ClockPaused, procedure.ClockRedated, procedure.CaseSuspended, procedure.CaseCorrected, procedure.CorrectionDropped:
 		return true
@@ -46,6 +48,9 @@ func MayBeNews(t procedure.EventType) bool {
 func (s CaseState) News(e procedure.Event) ([]Message, error) {
 	if e.Type == procedure.TaskClosed {
 		return s.reportClosedTask(e)
+	}
+	if e.Type == procedure.TaskAnswered {
+		return s.reportReturnedTask(e)
 	}
 	// A confirmation can refuse, but is no review of the case.
 	s.Tasks = slices.DeleteFunc(slices.Clone(s.Tasks), func(t record.Task) bool { return t.Stage == procedure.ConfirmationStage })
@@ -98,16 +103,16 @@ func (s CaseState) reportClosedTask(e procedure.Event) ([]Message, error) {
 		return nil, err
 	}
 	if p.Reason() != procedure.DropSilent && !p.IsTakenAway() {
-		return nil, nil
+		return s.reportFellowOfReturnedTask(e, p.Task)
 	}
-	i := slices.IndexFunc(s.Tasks, func(t record.Task) bool { return t.ID == p.Task })
-	if i < 0 {
+	t, found := s.findTask(p.Task)
+	if !found {
 		return nil, fmt.Errorf("task %s is unknown", p.Task)
 	}
 	if p.IsTakenAway() {
-		return s.reportTakenAway(e, s.Tasks[i], p.Why), nil
+		return s.reportTakenAway(e, t, p.Why), nil
 	}
-	return s.reportLapse(e, s.Tasks[i]), nil
+	return s.reportLapse(e, t), nil
 }
 
 // reportTakenAway tells the holder of t that he need not do it. A task that was optional, or open only for a moment, is no news.

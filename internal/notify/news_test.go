@@ -80,7 +80,7 @@ func (s *story) news(kind procedure.EventType, by procedure.Actor, payload any) 
 	s.seq++
 	e := procedure.NewEvent(kind, s.now, by, "", payload)
 	e.Case, e.Seq = s.Case.Number, s.seq
-	require.True(s.t, notify.MayBeNews(kind))
+	require.True(s.t, notify.MayBeNews(e))
 	list, err := s.News(e)
 	require.NoError(s.t, err)
 	for _, m := range list {

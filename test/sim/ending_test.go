@@ -1,7 +1,9 @@
 package sim
 
 import (
+	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -64,6 +66,20 @@ func TestEnding_EveryRouteIsAuditedAndTold(t *testing.T) {
 		require.Equal(t, procedure.Terminated, c.Case.State)
 		requireReported(c, "终止办件", supervisor.Name)
 		require.Len(t, MessagesOf(supervisor, notify.Review), 2)
+	})
+}
+
+func TestEnding_AReturnIsToldToEveryHolder(t *testing.T) {
+	withSupervisor(t, func(w *World, _ *Actor) {
+		tasks := fileAndAccept(w).OpenTasks()
+		require.Greater(t, len(tasks), 1)
+		w.Advance(w.Now().Add(time.Hour))
+		back := Object{"action": procedure.ActSendBack, "opinion": "材料有误", "return_to": "formal-review", "mode": procedure.Rerun}
+		Act(w.Operator, tasks[len(tasks)-1].ID, back).Must()
+		for _, task := range tasks {
+			told := strings.Join(MessagesOf(w.Actor(task.Holder.Unit, task.Holder.Role), notify.Update), "")
+			require.Equal(t, 1, strings.Count(told, "「"+task.Title+"」不用再办（已由运行监控退回重办）"), task.Holder)
+		}
 	})
 }
 

@@ -1,0 +1,60 @@
+package notify_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/admission"
+)
+
+// drop closes a task as unneeded, and returns the news.
+func (s *story) drop(task, why string) []string {
+	return s.news(procedure.TaskClosed, procedure.SystemEngine, procedure.Dropped{Task: task, Cause: procedure.DropUnneeded, Why: why})
+}
+
+func requireTakenAway(t *testing.T, texts []string, unit, why string) {
+	t.Helper()
+	require.Len(t, texts, 1, why)
+	require.Regexp(t, "^"+unit+"，.*「听取街道意见」不用再办（"+why+"）", texts[0])
+}
+
+// The tests of workflows/caserun expect the same wordings in the events.
+func TestTheHolderHearsThatHisTaskWasTakenAway(t *testing.T) {
+	t.Parallel()
+	for _, why := range []string{"前一环节已撤回", "前一位已撤回决定", "减签", "已由运行监控退回重办"} {
+		s := newStory(t, admission.Procedure())
+		task := s.open(admission.StreetHearing, "街道", 1)
+		require.Empty(t, s.drop(task.ID, why), "it was open only for a moment")
+		s.now = s.now.Add(time.Hour)
+		requireTakenAway(t, s.drop(task.ID, why), "街道", why)
+		require.Empty(t, s.drop(task.ID, "本环节已结束"))
+		task.Optional = true
+		require.Empty(t, s.drop(task.ID, why))
+	}
+}
+
+func TestAnOperatorsReturnIsToldToAllHoldersOfTheRound(t *testing.T) {
+	t.Parallel()
+	s := newStory(t, admission.Procedure())
+	fellow := s.open(admission.StreetHearing, "乙街道", 1).ID
+	task := s.open(admission.StreetHearing, "甲街道", 1)
+	s.now = s.now.Add(time.Hour)
+	task.State, task.ClosedAt, task.Answer = record.TaskDone, new(s.now), procedure.Return
+	answer := procedure.Answered{Task: task.ID, Holder: task.Holder, Answer: procedure.Return}
+	dropFellow := func(returnedBy procedure.Actor) []string {
+		s.earlier[procedure.TaskAnswered] = []procedure.Event{procedure.NewEvent(procedure.TaskAnswered, s.now, returnedBy, "", answer)}
+		return s.drop(fellow, "听取街道意见已由某人办理")
+	}
+	require.Empty(t, dropFellow(procedure.Actor{User: "jia", Unit: "甲街道", Role: task.Holder.Role}))
+
+	operator := procedure.Actor{User: "ops", Role: procedure.Operator}
+	requireTakenAway(t, dropFellow(operator), "乙街道", procedure.WhyOperatorReturned)
+	requireTakenAway(t, s.news(procedure.TaskAnswered, operator, answer), "甲街道", procedure.WhyOperatorReturned)
+
+	answer.Holder = procedure.Holder{User: operator.User}
+	require.Empty(t, s.news(procedure.TaskAnswered, operator, answer), "the task is his own")
+}

@@ -207,11 +207,9 @@ func TestOlderCopy(t *testing.T) {
 	options := rules.RollOptions{Counting: rules.ByHousehold}
 	require.NoError(t, now.store.PreparePoll(ctx, ballot.Terms{Number: votesCase, Options: options, Sealed: true}))
 	lines := []ballot.Line{{Code: "1-1-101", Building: "1"}, {Code: "1-1-102", Building: "1"}, {Code: "1-1-103", Building: "1"}}
-	secret, err := now.acts.Secret.Of(ctx, "")
+	count, err := ballot.CountVoters(lines, options)
 	require.NoError(t, err)
-	_, total, _, err := ballot.BuildVoters(votesCase, lines, options, secret)
-	require.NoError(t, err)
-	_, err = now.store.AddRoll(ctx, votesCase, lines, ballot.RollVersion{Fingerprint: "f", Voters: 3, Total: total})
+	_, err = now.store.AddRoll(ctx, votesCase, lines, ballot.RollVersion{Fingerprint: "f", Voters: 3, Total: count.Total})
 	require.NoError(t, err)
 	frozen, err := now.acts.FreezeRoll(ctx, votesCase)
 	require.NoError(t, err)

@@ -1,6 +1,7 @@
 package demo_test
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -17,16 +18,12 @@ func TestTingyu(t *testing.T) {
 	lines := demo.TingyuRoll()
 	require.Len(t, lines, 100)
 	for _, key := range []rules.BuyerKey{rules.ExactSet, rules.AnySharedOwner} {
-		voters, total, excluded, err := ballot.BuildVoters("CN-2026-0001", lines,
-			rules.RollOptions{Counting: rules.ByOwner, BuyerKey: key}, ballot.Secret{1})
+		count, err := ballot.CountVoters(lines, rules.RollOptions{Counting: rules.ByOwner, BuyerKey: key})
 		require.NoError(t, err)
-		assert.Equal(t, rules.Weight{Heads: 87, Area: 800000}, total, key)
-		assert.Empty(t, excluded)
-		weights := map[rules.Weight]int{}
-		for _, v := range voters {
-			weights[v.Weight]++
-		}
-		assert.Equal(t, map[rules.Weight]int{{Heads: 1, Area: 8000}: 85, {Heads: 1, Area: 40000}: 1, {Heads: 1, Area: 80000}: 1}, weights)
+		assert.Equal(t, rules.Weight{Heads: 87, Area: 800000}, count.Total, key)
+		assert.Empty(t, count.Excluded)
+		areas := append(slices.Repeat([]int64{8000}, 85), 40000, 80000)
+		assert.Equal(t, ballot.ExposureOf(areas), *count.Exposure)
 	}
 }
 
@@ -34,14 +31,14 @@ func TestTingyu(t *testing.T) {
 func TestHuaiyin(t *testing.T) {
 	t.Parallel()
 	lines := demo.HuaiyinHouseholds()
-	voters, total, _, err := ballot.BuildVoters("CN-2026-0002", lines, rules.RollOptions{Counting: rules.ByHousehold}, ballot.Secret{1})
+	count, err := ballot.CountVoters(lines, rules.RollOptions{Counting: rules.ByHousehold})
 	require.NoError(t, err)
-	assert.Equal(t, rules.Weight{Heads: 1640}, total)
+	assert.Equal(t, rules.Weight{Heads: 1640}, count.Total)
 	names, buildings := map[string]bool{}, map[string]int{}
-	for _, v := range voters {
-		require.Len(t, v.Names, 1)
-		names[v.Names[0]] = true
-		buildings[v.Building]++
+	for _, l := range lines {
+		require.Len(t, l.Owners, 1)
+		names[l.Owners[0].Name] = true
+		buildings[l.Building]++
 	}
 	assert.Len(t, names, 1640, "no two people have one name")
 	assert.Less(t, buildings["42"], ballot.SmallCell)

@@ -51,23 +51,19 @@ func saveRolls(t *testing.T, b bundle) {
 			Owners: []ballot.Owner{{Name: fmt.Sprintf("示例-户主%d", i), ID: fmt.Sprintf("99010********%04d", i)}}, Contact: fmt.Sprintf("1990000%04d", i)}
 	}
 	options := rules.RollOptions{Counting: rules.ByOwner, BuyerKey: rules.ExactSet}
-	voters, total, _, err := ballot.BuildVoters(voteOf, lines, options, ballot.Secret{1})
+	count, err := ballot.CountVoters(lines, options)
 	require.NoError(t, err)
 	require.NoError(t, b.PreparePoll(ctx, ballot.Terms{Number: voteOf, District: "XW", Unit: "XW-01", Options: options, Proxies: 1}))
-	_, err = b.AddRoll(ctx, voteOf, lines, ballot.RollVersion{Fingerprint: "f", Voters: len(voters), Total: total, At: storetest.Now})
+	_, err = b.AddRoll(ctx, voteOf, lines, ballot.RollVersion{Fingerprint: "f", Voters: count.Voters, Total: count.Total, At: storetest.Now})
 	require.NoError(t, err)
 	o, err := b.AddObjection(ctx, voteOf, ballot.Objection{About: "roll", Who: "示例-户主3", Text: "面积不对", At: storetest.Now})
 	require.NoError(t, err)
 	answered := storetest.Now
 	o.Answer, o.Answered, o.By = "已核对", &answered, "示例-李四"
 	require.NoError(t, b.AnswerObjection(ctx, voteOf, o))
-	require.NoError(t, b.FreezeRoll(ctx, voteOf, 1, ballot.Secret{1}.Codes(voteOf, len(voters)), func(yield func(ballot.Voter, error) bool) {
-		for _, v := range voters {
-			if !yield(v, nil) {
-				return
-			}
-		}
-	}))
+	frozen, err := (&ballot.Activities{Store: b, Secret: ballot.Secret{1}}).FreezeRoll(ctx, voteOf)
+	require.NoError(t, err)
+	require.Empty(t, frozen.Why)
 	require.NoError(t, b.OpenPoll(ctx, voteOf, storetest.Now, storetest.Now.AddDate(0, 0, 9)))
 	clock := func(time.Time) time.Time { return storetest.Now.Add(time.Hour) }
 	accepted := b.Cast(ctx, []ballot.Cast{{Number: voteOf, Voter: "0001", Choice: ballot.Yes, Channel: ballot.Web, Request: "r1", Proxy: "示例-户主9"}}, clock)

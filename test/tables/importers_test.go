@@ -113,9 +113,9 @@ func readRoll(c rules.Counting) func(string, []byte, map[string]string) (result,
 			got.subjects, got.entries = append(got.subjects, strings.Join(names, "+")), append(got.entries, fmt.Sprintf("%+v", l))
 		}
 		if err == nil && len(r.Lines) > 0 {
-			var total rules.Weight
-			_, total, _, err = ballot.BuildVoters("CN-1", r.Lines, rules.RollOptions{Counting: c, BuyerKey: rules.ExactSet, ExcludeParking: true}, ballot.Secret{1})
-			got.total = fmt.Sprintf("%d heads, %d of %d m²", total.Heads, total.Area/100, r.Area/100)
+			var count ballot.RollCount
+			count, err = ballot.CountVoters(r.Lines, rules.RollOptions{Counting: c, BuyerKey: rules.ExactSet, ExcludeParking: true})
+			got.total = fmt.Sprintf("%d heads, %d of %d m²", count.Total.Heads, count.Total.Area/100, r.Area/100)
 		}
 		return got, err
 	}

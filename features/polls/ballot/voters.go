@@ -33,32 +33,6 @@ func DeliveryOrder(lines []Line) []int32 {
 	return order
 }
 
-// BuildVoters groups the lines of a roll into voters, each entitled to one ballot, and numbers them (see VoterNo) in the
-// DeliveryOrder of their first units. It also returns the roll's total weight and the codes of the units that do not count.
-func BuildVoters(number string, lines []Line, o rules.RollOptions, s Secret) ([]Voter, rules.Weight, []string, error) {
-	order := DeliveryOrder(lines)
-	each := func(yield func(Line, error) bool) {
-		for _, i := range order {
-			if !yield(lines[i], nil) {
-				return
-			}
-		}
-	}
-	roll, again, err := groupLinesIntoHeads(each, len(lines), o)
-	if err != nil {
-		return nil, rules.Weight{}, nil, err
-	}
-	voters := make([]Voter, 0, len(roll.Entries))
-	for v, err := range iterateVoters(number, again, roll, s) {
-		if err != nil {
-			return nil, rules.Weight{}, nil, err
-		}
-		voters = append(voters, v)
-	}
-	slices.SortFunc(voters, func(a, b Voter) int { return strings.Compare(a.No, b.No) })
-	return voters, roll.Total, roll.Excluded, nil
-}
-
 // groupLinesIntoHeads groups the n lines of a roll, given in roll order, into one entry (head) for each voter. It also returns
 // the lines for a second pass, reduced to the fields that newVoter needs.
 func groupLinesIntoHeads(lines iter.Seq2[Line, error], n int, o rules.RollOptions) (rules.Roll, iter.Seq[Line], error) {

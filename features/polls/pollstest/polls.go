@@ -86,10 +86,10 @@ func (v *Voting) Enrol() ballot.RollVersion {
 		lines[i] = ballot.Line{Code: fmt.Sprintf("1-1-%d01", i+1), Building: "1", Floor: fmt.Sprint(i + 1), Room: fmt.Sprintf("%d01", i+1), Use: rules.Residential,
 			Area: 8_000, AreaSource: "register", Delivered: true, Owners: []ballot.Owner{{Name: fmt.Sprintf("示例-业主%02d", i+1), ID: fmt.Sprintf("990101********%04d", i+1)}}}
 	}
-	voters, total, excluded, err := ballot.BuildVoters(servertest.PollNumber, lines, rules.RollOptions{Counting: rules.ByOwner, BuyerKey: rules.ExactSet}, Secret())
+	count, err := ballot.CountVoters(lines, rules.RollOptions{Counting: rules.ByOwner, BuyerKey: rules.ExactSet})
 	require.NoError(v.T, err)
-	require.Len(v.T, voters, 12, excluded)
-	version, err := v.Polls.AddRoll(v.T.Context(), servertest.PollNumber, lines, ballot.RollVersion{Fingerprint: ballot.Fingerprint(lines), Voters: 12, Total: total,
+	require.Equal(v.T, 12, count.Voters, count.Excluded)
+	version, err := v.Polls.AddRoll(v.T.Context(), servertest.PollNumber, lines, ballot.RollVersion{Fingerprint: ballot.Fingerprint(lines), Voters: 12, Total: count.Total,
 		Why: "导入", By: "示例-郑八", At: servertest.Monday})
 	require.NoError(v.T, err)
 	return version

@@ -38,7 +38,7 @@ var (
 	flagHeading   = regexp.MustCompile(`是否|有无|状态|标记|标志|备注`)
 	remarkHeading = regexp.MustCompile(`[备附]注|说明|^(其他)?(情况)?$`)
 	// changeText is a remark that says that somebody or something has gone, or that its row is no home. It marks its row in any column.
-	changeText = regexp.MustCompile(`已[售迁调离停免]|[拍转]卖|卖[了掉出房]|撤|退房|换人|回老家|网签|不再|不是|收回|[未才]收房|查封|别处|(^[^未本]*[地区处外位]|[^未]在[^本]+)登记|合并|并入|^含?(车[位库]$|储藏)|商铺|用房`)
+	changeText = regexp.MustCompile(`已[售迁调离停免]|[拍转]卖|卖[了掉出房]|撤|退房|换人|借调|回老家|网签|不再|不是|收回|[未才]收房|查封|别处|(^[^未本]*[地区处外位]|[^未]在[^本]+)登记|合并|并入|^含?(车[位库]$|储藏)|商铺|用房`)
 	// checkHeading is the heading of the result of a check, or of a fact on which a vote depends.
 	checkHeading = regexp.MustCompile(`([审查验]|[审复]核|结果|结论|意见|认定|确认)(情况|状态)?$|^[审核查].$|人员状态|去向$|国籍|变更|^票数`)
 	// otherMeasure is the heading of an amount that is a part of another, or serves another purpose: 套内面积 beside 建筑面积.

@@ -18,6 +18,9 @@ func (s Spec) speaksAgainstRow(text string) bool {
 	return alarmsInAnyTable(text) || s.isUnfit(text)
 }
 
+// mayListHomes reports whether the table is a roll or a register, unlike one of staff or of work.
+func (s Spec) mayListHomes() bool { return len(s.Place) > 0 || s.Custom }
+
 func (s Spec) isUnfit(text string) bool { return s.Unfit != nil && s.Unfit.MatchString(text) }
 
 // hasOpinion reports whether a text has one of Spec.Opinions.

@@ -224,7 +224,7 @@ func (f *finder) askFootnote(text string, rows []*Row) {
 	marksRows := findPlaces(text) != nil || findNumberedRows(text) != nil
 	pointsAtRows := namesPart || marksRows || noteSign.MatchString(plainForm.Replace(text))
 	isRequest := strings.Contains(text, "请") && !strings.Contains(text, "已")
-	doubtsPart := namesPart && !marksRows && (countingText.MatchString(text) || changeText.MatchString(text))
+	doubtsPart := f.spec.mayListHomes() && namesPart && !marksRows && (countingText.MatchString(text) || changeText.MatchString(text))
 	switch {
 	case named || !isAlarming(text) && !doubtsPart || isLegend(text):
 	case isRequest && !pointsAtRows:

@@ -96,6 +96,9 @@ func (f *finder) askMeaning(blocks []*block, at int, c *contents) (answer string
 		other := b.title(b.columns[rival][0])
 		q.Text = fmt.Sprintf("%s，和“%s”一列不一样。按哪一列算？", says, other)
 		q.Choices = []Choice{{Value: byHeading + f.Head(rival), Label: "按“" + c.title + "”"}, {Value: notRead, Label: "按“" + other + "”"}}
+		if isRival && !f.spec.mayListHomes() && !subject.isRivalHeading(c.key) { // such as 曾用名 among staff
+			q.Default, q.rank = notRead, listedLast
+		}
 	case word >= 0:
 		q.Text = fmt.Sprintf("%s，说的是不是“%s”？", says, f.Head(word))
 		q.Choices = []Choice{{Value: byHeading + f.Head(word), Label: "是“" + f.Head(word) + "”"}, {Value: notRead, Label: "不是，不读这一列"}}

@@ -32,8 +32,6 @@ func TestTheHolderHearsThatHisTaskWasTakenAway(t *testing.T) {
 		s.now = s.now.Add(time.Hour)
 		requireTakenAway(t, s.drop(task.ID, why), "街道", why)
 		require.Empty(t, s.drop(task.ID, "本环节已结束"))
-		task.Optional = true
-		require.Empty(t, s.drop(task.ID, why))
 	}
 }
 

@@ -4,6 +4,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
 )
 
 // emergencyOn returns an emergency of one day.
@@ -34,4 +36,28 @@ func TestTheTimetableOfAnEmergencyEndsWithItsLapse(t *testing.T) {
 		days = append(days, step.DueDay[5:])
 	}
 	require.Equal(t, []string{"11-05", "11-12", "11-12", "11-13", "11-16", "11-16", "11-23"}, days)
+}
+
+func TestAnInterruptedCaseOwesOnlyForEmergencyWorkThatHasBegun(t *testing.T) {
+	t.Parallel()
+	for name, row := range map[string]struct {
+		urgent bool
+		start  string
+		fen    int64
+		owes   bool
+	}{
+		"an emergency on its first day":       {true, "2026-11-10", 50000, true},
+		"an emergency before its first day":   {true, "2026-11-11", 50000, false},
+		"an emergency without money":          {true, "2026-11-10", 0, false},
+		"ordinary work waits for its funding": {false, "2026-11-10", 50000, false},
+	} {
+		form := emergencyOn(row.start)
+		form.Urgent, form.Fen = row.urgent, row.fen
+		r := records{cases: []procedure.Filed{filed("1", procedure.Terminated, form)}}
+
+		debt, err := Intake(r).FindDebt(t.Context(), procedure.Interruption{Case: "1", Day: day("2026-11-10")})
+
+		require.NoError(t, err, name)
+		require.Equal(t, row.owes, debt != nil, name)
+	}
 }

@@ -79,3 +79,12 @@ func TestACorrectedOrganiserIsQuotedWhereANoticeNamesIt(t *testing.T) {
 	require.Equal(t, was.draftNotice(ruling), is.draftNotice(ruling), "the street signs it")
 	require.Equal(t, ruling.Title, was.draftNotice(ruling).Title)
 }
+
+func TestACorrectedTitleIsQuotedWhereTheNoticeOfAnExtensionNamesTheMatter(t *testing.T) {
+	t.Parallel()
+	corrected := Facts{Title: "外墙改造"}
+	named := procedure.Posted{What: NoticeExtended, Title: "外强改造：延长表决期公告"}
+	require.Equal(t, "外墙改造：延长表决期公告", corrected.draftNotice(named).Title)
+	former := procedure.Posted{What: NoticeExtended, Title: "延长表决期公告"}
+	require.Empty(t, corrected.draftNotice(former).Title)
+}

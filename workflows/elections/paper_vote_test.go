@@ -41,6 +41,27 @@ func TestElection_TheStreetIsToldOfAnEarlyCloseAsTheLatestCountFoundIt(t *testin
 	}
 }
 
+func TestCount_TheWitnessGivesAReasonToConfirmADoubtfulResult(t *testing.T) {
+	t.Parallel()
+	for name, row := range map[string]struct {
+		judged      count.Judged
+		needsReason bool
+	}{
+		"no doubt":             {count.Judged{}, false},
+		"an implausible sheet": {count.Judged{Doubtful: 1}, true},
+		"an early close":       {count.Judged{ClosedTooEarly: true}, true},
+	} {
+		s := family.Script("election-plain").Branch("doubted", "2026-11-22 20:05", procedure.Terminated, wt.Terminates("2026-11-22 21:00"))
+		row.judged.Counted = countOf(s).judged[0].Counted
+		editCount(&s).judged = []count.Judged{row.judged}
+
+		confirm := family.Perform(t, s).OpenedAt("witness", "")[0].Options[0]
+
+		require.Equal(t, procedure.Agree, confirm.Answer, name)
+		require.Equal(t, row.needsReason, confirm.Opinion, name)
+	}
+}
+
 // The ballot's own day causes no wait here, even if it lies in the future.
 func TestCount_WaitsForNoStationIfNoneHasADayOfItsOwn(t *testing.T) {
 	c := wt.NewParallel(t)

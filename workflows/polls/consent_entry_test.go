@@ -102,3 +102,13 @@ func TestConsent_TheSecondEntryGoesToAPersonOrTheStreet(t *testing.T) {
 	require.Contains(t, wt.All[procedure.Dropped](c, procedure.TaskClosed),
 		procedure.Dropped{Task: first, Why: "这个岗位没有要录第二遍的票了", Cause: procedure.DropUnneeded})
 }
+
+func TestConsent_ASignalThatNoBallotWaitsLeavesLaterTasksUnchanged(t *testing.T) {
+	t.Parallel()
+	plain := namedEntryScript()
+	signalled := wt.WithScenes(plain, awaitsEntry("2026-10-20 09:00", procedure.Holder{}))
+
+	want := family.PerformOnce(t, plain).OpenedAt(procedure.SecondEntryStage, "")
+	require.Len(t, want, 3)
+	require.Equal(t, want, family.Perform(t, signalled).OpenedAt(procedure.SecondEntryStage, ""))
+}

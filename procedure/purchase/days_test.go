@@ -48,6 +48,15 @@ func TestDays(t *testing.T) {
 	}
 }
 
+func TestAnUrgentPurchaseDoesNotWaitThirtyDaysAfterItsIntention(t *testing.T) {
+	t.Parallel()
+	f, c := homeCare(t), contextOf(t, "2026-09-01")
+	f.Urgent = true
+	p, err := f.buildSchedule(c.Calendar, c.Pack, days(t, Intent, "2026-09-01"), calendar.Date{}, c.Today)
+	require.NoError(t, err)
+	require.Equal(t, "2026-09-24", read(t, p, Start, on), "the day in the form")
+}
+
 // purchased is a purchase whose second supplier has signed, because the first did not.
 type purchased struct {
 	purchasing.Reads

@@ -177,6 +177,16 @@ func TestTheClocksOfAnEndedCaseDoNotChange(t *testing.T) {
 	require.Empty(t, b.recorded())
 }
 
+func TestOnlyARunningClockIsExtended(t *testing.T) {
+	t.Parallel()
+	b := newBench(t, november(2, 9))
+	b.k.stopped = true
+	b.Deadlines().Extend("review", calendar.Workdays(1))
+	b.Deadlines().Extend("not started", calendar.Workdays(1))
+	require.NoError(t, b.err)
+	require.Empty(t, b.recorded())
+}
+
 func TestAClockWithoutItsFigureFailsTheCase(t *testing.T) {
 	t.Parallel()
 	b := newBench(t, november(2, 9))

@@ -1,13 +1,16 @@
 package caserun_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/procedure"
 	"gongzhi/workflows/caserun"
+	"gongzhi/workflows/gate"
 	wt "gongzhi/workflows/workflowtest"
 )
 
@@ -128,4 +131,43 @@ func TestSideBySide_AChainWithinAStep(t *testing.T) {
 	})
 
 	require.Equal(t, "a1 d1 e1 d2 e2 c1 a2 c2", c.Path())
+}
+
+// A case that opened such rounds before the gate has one name for both clocks in its record, and must keep it.
+func TestSideBySide_EachSeriesHasItsOwnClockNameExceptInEarlierCases(t *testing.T) {
+	t.Parallel()
+	asking := func(series string) func(caserun.Case) {
+		return func(k caserun.Case) { k.Decide(wt.StageA, caserun.InSeries(series)) }
+	}
+	trial := func(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, error) {
+		k := caserun.NewCase(ctx, procedure.Procedure{Kind: f.Kind}, f, caserun.Facts{Title: "试办"})
+		k.Together(asking("0101"), asking("0102"))
+		return k.Close(procedure.Completed, "办成")
+	}
+	for version, want := range map[workflow.Version]int{workflow.DefaultVersion: 1, 1: 2} {
+		c := wt.New(t, wt.Monday)
+		c.OnGetVersion(string(gate.ClockOfSeries), workflow.DefaultVersion, 1).Return(version)
+		c.Order("2026-09-07 10:00", wt.Withdrawing(wt.Clerk), "")
+
+		c.ExecuteWorkflow(trial, wt.SampleFiling())
+
+		require.NoError(t, c.GetWorkflowError())
+		names := procedure.Map(wt.All[procedure.Clocked](c, procedure.ClockStarted), func(k procedure.Clocked) string { return k.Clock })
+		require.Len(t, names, 2)
+		require.Len(t, slices.Compact(names), want, "version %d", version)
+	}
+}
+
+func TestSideBySide_AStageIsNotEnteredIfTheCaseEndsWhileItsHoldersAreLookedUp(t *testing.T) {
+	c := wt.NewParallel(t)
+
+	c.Trial(func(k caserun.Case) (procedure.Outcome, error) {
+		k.Together(
+			func(k caserun.Case) { k.Decide(wt.StageA) },
+			func(k caserun.Case) { k.End(procedure.Outcome{State: procedure.Terminated}, wt.Ops) })
+		return k.Close(procedure.Completed, "办成")
+	})
+
+	require.Empty(t, c.Path())
+	require.Zero(t, c.Count(procedure.TaskOpened))
 }

@@ -1,6 +1,10 @@
 package purchases
 
 import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/small"
 	wt "gongzhi/workflows/workflowtest"
@@ -130,4 +134,17 @@ func timeScripts(set wt.ScriptSet) []wt.Script {
 			redated,
 			wt.Terminates("2026-08-25 11:00")),
 	}
+}
+
+// The rules of correction name only the award as the stage to ask again. The later answers were about another supplier.
+func TestPurchase_ACorrectedWinnerNeedsANewResultNotice(t *testing.T) {
+	t.Parallel()
+	s := family.Script("purchase-v2")
+	ranking := wt.Slip{By: wt.Street("XW-01"), Before: s.Filing.Facts, Right: map[string]any{"order": []string{"乙", "丙", "甲"}, "first": "乙"},
+		Rework: wt.AskingAgain("decide")}
+	c := family.Perform(t, s.Branch("another-winner", "2026-10-26", procedure.Terminated,
+		ranking.Corrected("2026-10-26 10:00"),
+		wt.Says("2026-10-27 10:00", "decide", procedure.Agree, streetHead),
+		wt.Terminates("2026-10-28 10:00")))
+	require.Len(t, c.EnteredAt("result"), 2)
 }

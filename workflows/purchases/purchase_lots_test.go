@@ -2,6 +2,9 @@ package purchases
 
 import (
 	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
@@ -64,4 +67,24 @@ func lotScripts() []wt.Script {
 			}, slices.DeleteFunc(b.served(), func(s wt.Scene) bool { return s.At == "2026-11-27 10:00" })} // there is no deposit
 		}),
 	}
+}
+
+func TestLots_ARemedyAgainstThePurchaseReachesEveryLot(t *testing.T) {
+	t.Parallel()
+	c := family.Perform(t, wt.WithScenes(family.Script("purchase-lots"),
+		joins("2026-10-13 10:00", "XW-TS-1", purchase.Complaint, false),
+		joins("2026-10-14 10:00", "XW-TS-1", purchase.Complaint, true),
+		rulesOn("2026-10-15 10:00", "XW-TS-1", purchase.Anew, "投诉成立，重新采购")))
+	require.Equal(t, []bool{false, false, true, true}, c.Linked.Holds, "both lots hear of the complaint, and then of the suspension")
+	for _, lot := range []string{"case:XW-lot-1", "case:XW-lot-2"} {
+		require.Equal(t, purchase.Anew, c.Linked.Told[lot].Outcome.Asks, lot)
+	}
+}
+
+func TestLots_ThePurchaseCanBeWithdrawnUntilALotIsAwarded(t *testing.T) {
+	t.Parallel()
+	s := family.Script("purchase-lots") // the first lot is awarded on 23 October
+	withdrawal := wt.Withdrawing(s.Filing.Initiator)
+	family.Perform(t, s.Branch("withdrawn", "2026-10-22", procedure.Withdrawn, wt.Does("2026-10-22 10:00", "", withdrawal)))
+	family.Perform(t, wt.WithScenes(s, wt.Refused("case.sealed", wt.Does("2026-10-26 10:00", "", withdrawal))))
 }

@@ -21,3 +21,16 @@ func TestAnAnswerThatIsADecisionOfItsOwnKeepsItsNeedOfAnOpinion(t *testing.T) {
 		require.Equal(t, needed, a.action.Needs.Opinion, said)
 	}
 }
+
+func TestAnAnswerThatLeavesADoubtUnexplainedKeepsAWarning(t *testing.T) {
+	t.Parallel()
+	stage := procedure.Stage{Name: "witness", Options: []procedure.Option{{Answer: procedure.Agree}}}
+	m := Loaded{proc: procedure.Procedure{Stages: []procedure.Stage{stage}}}
+	for opinion, want := range map[string][]string{"": {"earlier", "opinion.missing"}, "已电话核实": {"earlier"}} {
+		var a Prepared
+		a.Command.Answer, a.action.Needs.Opinion = procedure.Agree, true
+		a.Input.Opinion, a.Input.warnings = opinion, []procedure.Finding{{Code: "earlier", Doubt: true}}
+		m.waiveOpinionForDoubt(record.Task{Stage: stage.Name}, &a)
+		require.Equal(t, want, procedure.Map(filterDoubts(a.Input.warnings), func(f procedure.Finding) string { return f.Code }), opinion)
+	}
+}

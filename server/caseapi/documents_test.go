@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"io"
+	"mime"
 	"net/http"
 	"net/http/httptest"
 	"strings"
@@ -120,6 +121,19 @@ func TestDocumentsOfAKind(t *testing.T) {
 	require.Equal(t, http.StatusNotFound, w.As("member").Do(http.MethodGet, file+","+second, nil).Code, "one case that he may not see refuses all")
 	servertest.RefusedWith(t, w.As("operator").Do(http.MethodGet, file, nil), 403, "slip.reader")
 	require.Empty(t, servertest.Read[caseapi.DocumentList](t, w.As("operator").Do(http.MethodGet, "/documents?case="+admissionCase, nil)).Items)
+}
+
+func TestADownloadIsNamedAfterItsOnlyDocumentOrItsKind(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	w.App.Cases.DocumentKinds = []document.Kind{slips()}
+	both := admissionCase + "," + w.FileCase(servertest.SampleCase())
+	for numbers, name := range map[string]string{admissionCase: admissionCase + " 便条.docx", both: "便条.docx"} {
+		r := w.As("clerk").Do(http.MethodGet, "/documents/slip/docx?case="+numbers, nil)
+		_, params, err := mime.ParseMediaType(r.Header().Get("Content-Disposition"))
+		require.NoError(t, err)
+		require.Equal(t, name, params["filename"])
+	}
 }
 
 func TestADistrictReplacesATemplate(t *testing.T) {

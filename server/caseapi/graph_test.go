@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"net/http"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 
@@ -18,12 +19,15 @@ import (
 // playFund records a case of activity_fund.yaml, in which the head approves only large amounts. The script has +stage to enter a
 // stage, stage=answer to answer it, stage= to close its task unanswered, and !line for a correction that changes that line.
 // ? proposes a correction, and ?stage makes it, with the holder of that stage as its confirmer.
-func playFund(t *testing.T, script string) (g procedure.Graph, paper string) {
+func playFund(t *testing.T, script string, edits ...func(*flow.Definition)) (g procedure.Graph, paper string) {
 	w := votetest.New(t)
 	file, err := os.ReadFile("testdata/activity_fund.yaml")
 	require.NoError(t, err)
 	d, err := flow.Read(file)
 	require.NoError(t, err)
+	for _, edit := range edits {
+		edit(d)
+	}
 	w.Defines("xw-fund", d, true)
 	c := servertest.SampleCase()
 	c.Filing.Kind, c.Form = "xw-fund", `{"matter":"重阳节"}`
@@ -103,4 +107,16 @@ func TestAnApprovalLapsesWhenItsHolderDecidesAgain(t *testing.T) {
 		require.Equal(t, want, strings.Count(paper, "head的答复（此后有退回或者更正，已不作数）"), answer)
 		require.Equal(t, want, strings.Count(paper, "已不作数"), answer)
 	}
+}
+
+func TestAnApprovalLapsesWhenTheCorrectedCaseJumpsOverIt(t *testing.T) {
+	t.Parallel()
+	addJump := func(d *flow.Definition) {
+		jump := flow.Line{Name: "indoors", When: []flow.Test{{Of: "place", Is: []string{"室内"}}}, Go: "last"}
+		d.Order = slices.Insert(d.Order, 1, jump)
+	}
+	g, paper := playFund(t, "+review review=agree +head head=agree +last !indoors last= +last", addJump)
+	require.Contains(t, paper, "head的答复（此后有退回或者更正，已不作数）")
+	require.NotEqual(t, procedure.MarkDone, g.Step("head").Mark.State)
+	require.Equal(t, procedure.MarkDone, g.Step("review").Mark.State, "the approval before the jump stands")
 }

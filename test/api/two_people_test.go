@@ -77,6 +77,19 @@ func TestACaseWarnsBeforeTheCount(t *testing.T) {
 	require.Contains(t, notes[0].Text, "还不能算作两个人")
 }
 
+func TestTheWarningBeforeTheCountCoversWitnessesOfAnotherUnit(t *testing.T) {
+	t.Parallel()
+	w := electionstest.Electing(t)
+	w.OpenTask(electionstest.ElectionNumber, procedure.Opened{Stage: "witness", Holder: procedure.Holder{Unit: "0101", Role: procedure.Witness}})
+	w.TakesOver("street")
+	require.Empty(t, electionAccountNotes(w))
+	w.TakesOver("witness")
+	notes := electionAccountNotes(w)
+	require.Len(t, notes, 1)
+	require.True(t, notes[0].Blocks)
+	require.Contains(t, notes[0].Text, "示例-韩五")
+}
+
 func TestASingleOfficeCountsAndIsMarked(t *testing.T) {
 	t.Parallel()
 	w := electionstest.Electing(t)

@@ -1,6 +1,7 @@
 package notify_test
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -24,12 +25,25 @@ func TestConsentsThatOpenTogetherShareOneMessage(t *testing.T) {
 		require.NoError(t, err)
 		require.Equal(t, second.Holder, m.To)
 		require.NotEqual(t, "N.0", m.Source, "the outbox keeps both messages")
+		require.True(t, strings.HasPrefix(m.Source, m.SharedSource()), "it is sorted after the first")
 		return m.SharedSource()
 	}
 	require.Equal(t, "N.0", sourceAfter(func(*record.Task, *procedure.Stage) {}))
+	require.Equal(t, "N.0", sourceAfter(func(first *record.Task, _ *procedure.Stage) { first.Sign = procedure.Any }))
+	offering := func(o procedure.Option) change {
+		o.Effect = procedure.Forward
+		return func(_ *record.Task, second *procedure.Stage) { second.Options = []procedure.Option{o} }
+	}
+	require.Equal(t, "N.0", sourceAfter(offering(procedure.Option{Consents: true})))
 
 	for name, edit := range map[string]change{
-		"an older task":  func(first *record.Task, _ *procedure.Stage) { first.OpenedAt = first.OpenedAt.Add(-time.Hour) },
+		"an older task":  func(first *record.Task, _ *procedure.Stage) { first.OpenedAt = first.OpenedAt.Add(-time.Minute) },
+		"optional":       func(_ *record.Task, second *procedure.Stage) { second.Optional = true },
+		"an opinion":     offering(procedure.Option{Consents: true, Opinion: true}),
+		"an attachment":  offering(procedure.Option{Consents: true, Attachment: true}),
+		"an addressee":   offering(procedure.Option{Consents: true, To: &procedure.Addressee{}}),
+		"a linked case":  offering(procedure.Option{Consents: true, Opens: &procedure.Prefill{}}),
+		"a submission":   offering(procedure.Option{Answer: procedure.Submit}),
 		"a read task":    func(first *record.Task, _ *procedure.Stage) { first.ReadAt = &first.OpenedAt },
 		"a closed task":  func(first *record.Task, _ *procedure.Stage) { first.State = record.TaskClosed },
 		"another unit":   func(first *record.Task, _ *procedure.Stage) { first.Holder.Unit = "0102" },

@@ -18,6 +18,8 @@ func TestARequestAtShortNoticeServesAsTheWarning(t *testing.T) {
 		"seven working days": {Message{Kind: Opened, Day: "2026-09-10"}, true},
 		"eight working days": {Message{Kind: Opened, Day: "2026-09-11"}, false},
 		"handed on":          {Message{Kind: Moved, Day: "2026-09-03"}, true},
+		"reopened":           {Message{Kind: Reopened, Day: "2026-09-03"}, true},
+		"urged":              {Message{Kind: Urged, Day: "2026-09-03"}, false},
 		"in hours":           {Message{Kind: Opened, Day: "2026-09-03 12:00"}, false},
 		"a legal day":        {Message{Kind: Opened, Day: "2026-09-03", LegalDay: true}, false},
 		"an emergency":       {Message{Kind: Opened, Day: "2026-09-03", Emergency: true}, false},
@@ -42,4 +44,31 @@ func TestDigestsAfterADeadlineOnFriday(t *testing.T) {
 		}
 		require.Equal(t, want, days)
 	}
+}
+
+func TestAPersonIsWarnedOnceOfEachDeadline(t *testing.T) {
+	t.Parallel()
+	li := Person{User: "li"}
+	about := func(k Kind) Message {
+		return Message{Kind: k, Task: "N.1", Day: "2026-11-20", At: november(16).Start()}
+	}
+	for first, warns := range map[Kind]bool{Early: true, Yellow: true, Opened: true, Urged: false} {
+		all := Warnings{}
+		all.Add(Delivery{Task: "N.1", Person: li, Message: about(first)}, calendar.Official())
+		yellow := about(Yellow)
+		require.Equal(t, warns, all.Repeats(yellow, li), first)
+		require.False(t, all.Repeats(about(Due), li))
+		require.False(t, all.Repeats(yellow, Person{User: "successor"}))
+		yellow.Day = "2026-11-27"
+		require.False(t, all.Repeats(yellow, li), "the deadline has moved")
+	}
+	require.False(t, Message{Kind: Early}.IsWarning(), "a duty's reminder has no task")
+}
+
+func TestReportsCountForAMonth(t *testing.T) {
+	t.Parallel()
+	in := digestInputOn(16, taskDueOn(2), awaited.Item{Reason: awaited.Owed})
+	require.Equal(t, calendar.Date{Year: 2026, Month: 10, Day: 17}.Start(), in.ReportsSince())
+	require.Equal(t, []string{"weekly.2026-10-12", "weekly.2026-10-19", "weekly.2026-10-26", "weekly.2026-11-02", "weekly.2026-11-09", "weekly.2026-11-16"},
+		in.ReportSources())
 }

@@ -27,3 +27,44 @@ func TestTheOperatorsAreToldIfTheOnlySuperiorIsARecusedHolder(t *testing.T) {
 	late := awaited.Item{Task: "N.4", Holder: procedure.Holder{Role: procedure.StreetOffice}, Superior: procedure.Holder{Role: procedure.StreetHead}}
 	require.Equal(t, []Person{operator}, m.superiors(late))
 }
+
+func TestASuperiorWhoIsTheHoldersDeputyIsToldAsBoth(t *testing.T) {
+	t.Parallel()
+	in := digestInputOn(18, taskDueOn(16))
+	people := map[string]Person{"clerk": {User: "head", For: "李四"}, "head": {User: "head"}}
+	in.People = func(m Message) []Person { return []Person{people[m.To.User]} }
+	require.Equal(t, "李四", in.dailyDigests()[0].Lines[0].For)
+	require.Equal(t, "head", in.weeklyDigests()[0].To.User)
+}
+
+func TestAnEscalatedDelayIsNewsOnlyAfterAChange(t *testing.T) {
+	t.Parallel()
+	const clerk, day = "李四（街道）", "2026-11-09"
+	for name, c := range map[string]struct {
+		sent     Message
+		deadline bool
+		want     int
+	}{
+		"escalated":          {Message{Kind: Escalated, Who: clerk, Day: day}, true, 0},
+		"with others":        {Message{Kind: Escalated, Late: []LineHolder{{"王五", "N.2"}, {clerk, "N.1"}}, Day: day}, true, 0},
+		"another holder":     {Message{Kind: Escalated, Who: "王五", Day: day}, true, 1},
+		"another deadline":   {Message{Kind: Escalated, Who: clerk, Day: "2026-11-02"}, true, 1},
+		"before it was late": {Message{Kind: Escalated, Who: clerk}, true, 1},
+		"without a deadline": {Message{Kind: Escalated, Who: clerk}, false, 0},
+		"only reminded":      {Message{Kind: Early, Who: clerk, Day: day}, true, 1},
+	} {
+		in := digestInputOn(18, taskDueOn(9))
+		in.Items[0].Deadline = c.deadline
+		in.Reminders = []Delivery{{Kind: c.sent.Kind, Task: "N.1", Person: Person{User: "head"}, Message: c.sent}}
+		require.Len(t, in.weeklyDigests(), c.want, name)
+	}
+}
+
+func TestAKnownDelayIsListedOnlyAfterANewOne(t *testing.T) {
+	t.Parallel()
+	in := digestInputOn(18, taskDueOn(2))
+	in.Reports = digestInputOn(9, taskDueOn(2)).weeklyDigests()
+	require.Empty(t, in.weeklyDigests())
+	in.Items = append(in.Items, taskDueOn(16))
+	require.Equal(t, []string{"2026-11-16", "2026-11-02"}, procedure.Map(in.weeklyDigests()[0].Lines, func(l Line) string { return l.Day }))
+}

@@ -1,6 +1,7 @@
 package notify_test
 
 import (
+	"cmp"
 	"slices"
 	"testing"
 	"time"
@@ -10,6 +11,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/domain/awaited"
 	"gongzhi/internal/notify"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
 
@@ -86,4 +88,54 @@ func TestADigestNamesThePostThatOwesADuty(t *testing.T) {
 	in.People = func(m notify.Message) []notify.Person { return []notify.Person{{User: m.To.Unit}} }
 	weekly := procedure.First(in.Messages(), func(m notify.Message) bool { return m.Kind == notify.Weekly })
 	require.Equal(t, "梧桐里街道的出纳", weekly.Lines[0].Holders[0].Name)
+}
+
+// dutyMessagesAt returns the messages of a duty that has arisen on 7 September and is due on the 11th.
+func dutyMessagesAt(now time.Time, d awaited.Duty) []notify.Message {
+	d.Day, d.HasDeadline = calendar.Date{Year: 2026, Month: time.September, Day: 11}, true
+	d.Since = cmp.Or(d.Since, d.Day.AddDays(-4).Start())
+	d.Holders = []procedure.Holder{{Unit: "01", UnitName: "街道", Role: procedure.StreetCashier}}
+	return notify.DutyMessages(d, calendar.Official(), now)
+}
+
+func TestARecentDutyKeepsItsWarningIfItPressesOrSomebodyWasNotAsked(t *testing.T) {
+	t.Parallel()
+	for name, d := range map[string]awaited.Duty{"pressing": {Pressing: true}, "announced": {Announced: true}, "his own act": {Author: "li"}} {
+		m := dutyMessagesAt(at(t, "2026-09-10 09:00"), d)[0]
+		require.Equal(t, notify.Early, m.Kind, name)
+		require.Empty(t, m.Except, name)
+	}
+	require.Equal(t, []string{"li"}, dutyMessagesAt(at(t, "2026-09-07 09:00"), awaited.Duty{Author: "li"})[0].Except)
+}
+
+func TestTheEscalationOfADuty(t *testing.T) {
+	t.Parallel()
+	now := at(t, "2026-09-14 09:00")
+	require.Equal(t, "01", unitsOf(dutyMessagesAt(now, awaited.Duty{})), "there is no superior")
+	require.Equal(t, notify.Red, dutyMessagesAt(now, awaited.Duty{})[0].Kind)
+	const blamed, desk = "街道的出纳没有按期办理，现向您上报。$", "/desk?tab=overdue"
+	for name, c := range map[string]struct {
+		duty       awaited.Duty
+		text, page string
+	}{
+		"without a case":   {awaited.Duty{}, blamed, desk},
+		"of a case":        {awaited.Duty{Case: record.Case{Number: "N"}}, blamed, "/cases/N"},
+		"payable too late": {awaited.Duty{Contract: "c", Payment: &awaited.Payment{}, Since: now}, "还在等.*轮到这一步时已经超期", desk},
+		"and vacant":       {awaited.Duty{Contract: "c", Payment: &awaited.Payment{}, Since: now, Vacant: true}, "请系统管理员任命", desk},
+	} {
+		c.duty.Superior.Unit = "XW"
+		list := dutyMessagesAt(now, c.duty)
+		m := list[len(list)-1]
+		require.Regexp(t, c.text, render(t, m, "周").Text, name)
+		require.Equal(t, c.page, m.Page, name)
+	}
+}
+
+func TestAReviewIsRequestedOnceAlthoughItGetsADeadline(t *testing.T) {
+	t.Parallel()
+	now := at(t, "2026-09-07 09:00")
+	d := awaited.Duty{Contract: "c", Holders: []procedure.Holder{{Unit: "01"}}, Review: &awaited.Review{What: "增加的年度预算", By: "李四"}}
+	m := notify.DutyMessages(d, calendar.Official(), now)[0]
+	require.Contains(t, render(t, m, "周").Text, "李四登记了增加的年度预算")
+	require.Equal(t, m.Source, dutyMessagesAt(now, d)[0].Source)
 }

@@ -129,3 +129,56 @@ func TestAStageIsEscalatedOnceToEachSuperior(t *testing.T) {
 	require.False(t, m.Obsolete(map[string]bool{"N.1": true}))
 	require.True(t, m.Obsolete(map[string]bool{"N.1": true, "N.2": true}))
 }
+
+func TestWhoHearsOfAWithdrawal(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		change func(*record.Task)
+		want   int
+	}{
+		"an approver":         {unchanged[record.Task], 1},
+		"a joint approver":    {func(task *record.Task) { task.Sign = procedure.All }, 1},
+		"a joint adviser":     {func(task *record.Task) { task.Sign, task.Options = procedure.All, admission.JointReview.Options }, 0},
+		"a sole adviser":      {func(task *record.Task) { task.Options = admission.JointReview.Options }, 1},
+		"an added signer":     {func(task *record.Task) { task.Added = "after" }, 0},
+		"who has returned it": {func(task *record.Task) { task.Answer = procedure.Return }, 0},
+		"a dropped task":      {func(task *record.Task) { task.State = record.TaskClosed }, 0},
+		"the applicant":       {func(task *record.Task) { task.Holder.User = "sun" }, 0},
+		"a missing post":      {func(task *record.Task) { task.Holder.UnitName = "未设岗位" }, 0},
+		"a program":           {func(task *record.Task) { task.Holder.Role = procedure.Service }, 0},
+	} {
+		optional := procedure.Stage{Name: "change", Optional: true}
+		s := newStory(t, procedure.Procedure{Stages: []procedure.Stage{optional}})
+		for i := range 2 {
+			s.answer(admission.Decision, "联席会议", i+1, procedure.Agree)
+			c.change(&s.Tasks[i])
+		}
+		// Neither an optional task nor a copy that comes with the end has instructed anybody.
+		s.open(optional, "社区", 1).DropCause = procedure.DropCaseEnded
+		s.remember(procedure.CaseCopied, procedure.SystemEngine, procedure.Copied{To: procedure.Holder{Unit: "考勤"}})
+		s.Case.State = procedure.Withdrawn
+		require.Len(t, s.messages(procedure.CaseClosed, procedure.Actor{User: "sun"}, procedure.Closed{}), c.want, name)
+	}
+}
+
+func TestApproversHearOnceThatAChangeHasEndedTheCase(t *testing.T) {
+	t.Parallel()
+	change := procedure.Stage{Name: "change", FollowsUp: true, Options: []procedure.Option{{Answer: procedure.Submit}, {Answer: procedure.Abandon}}}
+	end := func(a procedure.Answer, after time.Duration) []notify.Message {
+		s := newStory(t, procedure.Procedure{Stages: []procedure.Stage{change}})
+		s.answer(admission.Decision, "联席会议", 1, procedure.Agree)
+		s.remember(procedure.CaseCopied, procedure.SystemEngine, procedure.Copied{})
+		s.answer(change, "统计局", 1, a)
+		s.Tasks[1].Seq = s.event(procedure.TaskOpened, procedure.SystemEngine, procedure.Opened{}).Seq
+		s.remember(procedure.CaseCopied, procedure.Actor{User: "li"}, procedure.Copied{})
+		s.remember(procedure.CaseCopied, procedure.SystemEngine, procedure.Copied{})
+		s.now = s.now.Add(after)
+		s.Case.State = procedure.Completed
+		return s.messages(procedure.CaseClosed, procedure.SystemEngine, procedure.Closed{})
+	}
+	list := end(procedure.Submit, 0)
+	require.Equal(t, "联席会议", unitsOf(list))
+	require.Equal(t, "N.4", list[0].SharedSource(), "the system's copy about the change says the same")
+	require.Empty(t, end(procedure.Abandon, 0))
+	require.Empty(t, end(procedure.Submit, time.Minute), "something else has ended the case")
+}

@@ -2,6 +2,7 @@ package notify_test
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
@@ -21,6 +22,7 @@ type story struct {
 	notify.CaseState
 	now     time.Time
 	seq     int64
+	command string // that causes the next events
 	told    map[string]bool
 	earlier map[procedure.EventType][]procedure.Event
 }
@@ -75,15 +77,45 @@ func (s *story) closeWith(o procedure.Outcome) []string {
 	return s.news(procedure.CaseClosed, procedure.SystemEngine, procedure.Closed{Outcome: o})
 }
 
-// news returns the texts of an event's messages, each beginning with its recipient's unit, or with 局长.
-func (s *story) news(kind procedure.EventType, by procedure.Actor, payload any) (texts []string) {
+// event returns the case's next event.
+func (s *story) event(kind procedure.EventType, by procedure.Actor, payload any) procedure.Event {
 	s.seq++
 	e := procedure.NewEvent(kind, s.now, by, "", payload)
-	e.Case, e.Seq = s.Case.Number, s.seq
+	e.Case, e.Seq, e.Command = s.Case.Number, s.seq, s.command
+	return e
+}
+
+// remember adds an event to the case's earlier ones.
+func (s *story) remember(kind procedure.EventType, by procedure.Actor, payload any) {
+	s.earlier[kind] = append(s.earlier[kind], s.event(kind, by, payload))
+}
+
+// messages returns the news of an event, with any repeats.
+func (s *story) messages(kind procedure.EventType, by procedure.Actor, payload any) []notify.Message {
+	e := s.event(kind, by, payload)
 	require.True(s.t, notify.MayBeNews(e))
 	list, err := s.News(e)
 	require.NoError(s.t, err)
-	for _, m := range list {
+	return list
+}
+
+// ownMessage returns the message of the event itself. An event about a task is about the newest.
+func (s *story) ownMessage(kind procedure.EventType, by procedure.Actor, payload any) notify.Message {
+	m, err := s.OwnMessage(s.event(kind, by, payload), func(string) (record.Task, error) { return s.Tasks[len(s.Tasks)-1], nil })
+	require.NoError(s.t, err)
+	return m
+}
+
+func unchanged[T any](*T) {}
+
+// unitsOf returns the recipients' units, separated by spaces.
+func unitsOf(list []notify.Message) string {
+	return strings.Join(procedure.Map(list, func(m notify.Message) string { return m.To.Unit }), " ")
+}
+
+// news returns the texts of an event's messages, each beginning with its recipient's unit, or with 局长.
+func (s *story) news(kind procedure.EventType, by procedure.Actor, payload any) (texts []string) {
+	for _, m := range s.messages(kind, by, payload) {
 		name := m.To.Unit
 		if m.To.Role == procedure.DepartmentHead {
 			name = "局长"
@@ -229,6 +261,8 @@ func TestNewsOfClocks(t *testing.T) {
 	vote.Clock, vote.Basis.Text = procedure.VotingClock, "参与不足"
 	earlier := later
 	earlier.Was = "2026-09-16"
+	same, first := vote, later
+	same.Was, first.Was = "2026-09-15", ""
 	for name, c := range map[string]struct {
 		kind    procedure.EventType
 		by      procedure.Actor
@@ -237,6 +271,12 @@ func TestNewsOfClocks(t *testing.T) {
 	}{
 		"extended":      {procedure.ClockRedated, office, later, "「审批时限」的期限由 2026年9月8日（周二） 延至 2026年9月15日（周二）"},
 		"short turnout": {procedure.ClockRedated, procedure.SystemEngine, vote, "参与不足，延至 2026年9月15日（周二）。请继续走访"},
+		"by the engine": {procedure.ClockRedated, procedure.SystemEngine, later, "的期限由"},
+		"vote by hand":  {procedure.ClockRedated, office, vote, "的期限由"},
+		"the same day":  {procedure.ClockRedated, procedure.SystemEngine, same, ""},
+		"the first day": {procedure.ClockRedated, office, first, ""},
+		"routine pause": {procedure.ClockPaused, procedure.SystemEngine, vote, ""},
+		"outside body":  {procedure.ClockPaused, procedure.SystemEngine, procedure.Clocked{Wait: "市财政局"}, "暂停计时"},
 		"shortened":     {procedure.ClockRedated, office, earlier, ""},
 		"new holidays":  {procedure.ClockRedated, procedure.SystemSchedule, later, ""},
 		"own extension": {procedure.ClockRedated, applicant, later, ""},
@@ -255,6 +295,8 @@ func TestNewsOfClocks(t *testing.T) {
 	s := newStory(t, admission.Procedure())
 	s.Case.InitiatorRole = procedure.Resident
 	require.Empty(t, s.news(procedure.ClockRedated, office, later), "a resident has no account")
+	s.Case.InitiatorRole = procedure.Service
+	require.Empty(t, s.news(procedure.ClockRedated, office, later), "a program reads no messages")
 }
 
 func TestTheApplicantHearsThatASilentPostWasVacant(t *testing.T) {
@@ -265,4 +307,81 @@ func TestTheApplicantHearsThatASilentPostWasVacant(t *testing.T) {
 	task.Unmanned = true
 	texts := s.news(procedure.TaskClosed, procedure.SystemClock, procedure.Dropped{Task: task.ID, Why: task.WhyClosed})
 	require.Contains(t, texts[0], "财政局（无人可办）")
+}
+
+func TestWhomTheNewsOfALapseNames(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		change func(other *record.Task)
+		want   string
+	}{
+		"the same stage":     {unchanged[record.Task], "甲、乙、丙"},
+		"another day":        {func(other *record.Task) { other.Day = "2026-09-09" }, "甲、乙"},
+		"a stage that stays": {func(other *record.Task) { other.Stage = admission.Decision.Name }, "甲、乙"},
+		"the applicant":      {func(other *record.Task) { other.Holder.User = "sun" }, "甲、乙"},
+		"a confirmation": {func(other *record.Task) {
+			other.Stage, other.DropCause = procedure.ConfirmationStage, procedure.DropSilent
+		}, "甲、乙"},
+	} {
+		s := newStory(t, admission.Procedure())
+		stage := procedure.Stage{Name: "report"}
+		s.open(stage, "甲", 1).Subject = "2026年8月"
+		s.open(stage, "乙", 1)
+		c.change(s.open(stage, "丙", 1))
+		list := s.messages(procedure.TaskClosed, procedure.SystemClock, procedure.Dropped{Task: "N.0", Cause: procedure.DropSilent})
+		require.Equal(t, "统计局 甲", unitsOf(list), name)
+		require.Contains(t, list[0].Remark, "，"+c.want+"没有答复", name)
+		require.Equal(t, "2026年8月", list[1].Subject)
+		require.NotEqual(t, list[0].Source, list[1].Source, "the outbox keeps both messages")
+	}
+}
+
+func TestAnExtensionIsToldOnceAndNotToItsAuthor(t *testing.T) {
+	t.Parallel()
+	s := newStory(t, admission.Procedure())
+	later := procedure.Clocked{Was: "2026-09-08", Deadline: calendar.Deadline{Day: calendar.Date{Year: 2026, Month: 9, Day: 15}}}
+	extend := func(command string) []string {
+		s.command = command
+		return s.news(procedure.ClockRedated, procedure.SystemEngine, later)
+	}
+	require.Len(t, extend("a"), 1)
+	require.Empty(t, extend("a"), "another clock of the same command")
+	require.Len(t, extend("b"), 1)
+	s.answer(admission.FormalReview, "sun", 1, procedure.Accept)
+	require.Empty(t, extend("c"), "his own answer has caused it")
+
+	later.Clock = procedure.VotingClock
+	s.Case.Initiator = ""
+	list := s.messages(procedure.ClockRedated, procedure.SystemEngine, later)
+	require.Len(t, list, 1, "a schedule has filed the case for a post")
+	require.Equal(t, procedure.Holder{Unit: "统计局", Role: procedure.DepartmentClerk}, list[0].To)
+	require.Equal(t, notify.VoteNews, list[0].Kind)
+}
+
+func TestWhoseActHasOpenedATask(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		change func(*story)
+		want   []string
+	}{
+		"filed just now":        {func(s *story) { s.now = s.now.Add(59 * time.Second) }, []string{"sun"}},
+		"filed a minute ago":    {func(s *story) { s.now = s.now.Add(time.Minute) }, nil},
+		"filed by another case": {func(s *story) { s.Case.Parent = "P" }, nil},
+		"filed by his answer":   {func(s *story) { s.Case.Parent, s.OpenedByAnswer = "P", true }, []string{"sun"}},
+		"answered a minute ago": {func(s *story) {
+			s.answer(admission.JointReview, "甲", 1, procedure.Agree)
+			s.now = s.now.Add(time.Minute)
+		}, nil},
+		"the later of two answers": {func(s *story) {
+			s.answer(admission.JointReview, "甲", 1, procedure.Agree)
+			s.answer(admission.JointReview, "乙", 1, procedure.Agree)
+			s.Tasks[0].ClosedAt = new(s.now.Add(-time.Second))
+		}, []string{"乙"}},
+	} {
+		s := newStory(t, admission.Procedure())
+		s.Case.StartedAt = s.now
+		c.change(s)
+		s.open(procedure.Stage{}, "街道", 1)
+		require.Equal(t, c.want, s.ownMessage(procedure.TaskOpened, procedure.SystemEngine, procedure.Opened{}).Except, name)
+	}
 }

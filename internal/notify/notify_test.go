@@ -48,6 +48,10 @@ func TestHold(t *testing.T) {
 		"but the district's SMS does":      {notify.DefaultChoice(), notify.Red, notify.SMS, "2026-09-08 00:00", "2026-09-08 08:00"},
 		"in the platform":                  {usual, notify.Early, notify.InApp, "2026-09-08 00:00", "2026-09-08 00:00"},
 		"without quiet hours":              {never, notify.Urged, notify.Mail, "2026-09-08 03:00", "2026-09-08 03:00"},
+		"the start of noon":                {noon, notify.Urged, notify.Mail, "2026-09-08 12:00", "2026-09-08 14:00"},
+		"after noon":                       {noon, notify.Urged, notify.Mail, "2026-09-08 14:01", "2026-09-08 14:01"},
+		"a reset does not wait":            {usual, notify.Reset, notify.Mail, "2026-09-08 03:00", "2026-09-08 03:00"},
+		"to a supplier":                    {usual, notify.ToExternal, notify.SMS, "2026-09-08 03:00", "2026-09-08 03:00"},
 		"over noon":                        {noon, notify.Urged, notify.Mail, "2026-09-08 12:30", "2026-09-08 14:00"},
 		"at night, quiet at noon":          {noon, notify.Urged, notify.Mail, "2026-09-08 03:00", "2026-09-08 03:00"},
 	} {
@@ -277,4 +281,18 @@ func TestIDs(t *testing.T) {
 	require.NotEqual(t, id, notify.DeliveryID("XW-ZR-2026-014.9", "li", notify.InApp))
 	require.NotEqual(t, id, notify.DeliveryID("XW-ZR-2026-014.9", "wang", notify.Mail))
 	require.Regexp(t, "^[a-z2-7]{26}$", id)
+}
+
+func TestWhichKindsArePersonalAndWhichHaveATemplate(t *testing.T) {
+	t.Parallel()
+	require.ElementsMatch(t, []notify.Kind{notify.Daily, notify.Weekly, notify.Incident}, procedure.Filter(notify.Kinds(), notify.Kind.Personal))
+	require.Empty(t, procedure.Filter([]notify.Kind{notify.Received, notify.Progress, notify.Trial, notify.ToExternal}, notify.Kind.Known))
+}
+
+func TestTheTemplateOfAListIsTriedWithItems(t *testing.T) {
+	t.Parallel()
+	for _, k := range []notify.Kind{notify.Daily, notify.Weekly, notify.Digest, notify.TermEnds} {
+		_, err := notify.Template{Kind: k, Subject: "x", Text: "x{{range .Items}}{{.Amount}}{{end}}"}.Parse()
+		require.ErrorContains(t, err, "没有「Amount」这个字段", k)
+	}
 }

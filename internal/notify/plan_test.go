@@ -1,7 +1,9 @@
 package notify_test
 
 import (
+	"errors"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -49,4 +51,47 @@ func TestAFaultOfTheChannelIsToldFromOneOfThePerson(t *testing.T) {
 	}
 	require.Equal(t, "余额不足", fault(&retry.PermanentError{Reason: "余额不足", Channel: true}))
 	require.Empty(t, fault(&retry.PermanentError{Reason: "手机号无效"}))
+}
+
+func TestTheNearestPlanApplies(t *testing.T) {
+	t.Parallel()
+	city, district := notify.Route{Mail: true}, notify.Route{Workplace: true}
+	plans := notify.Plans{"/city/": {notify.Red: city}, "/city/XW/": {notify.Red: district}}
+	for range 100 { // the order of a map varies
+		require.Equal(t, district, plans.At("/city/XW/01/").Route(notify.Red))
+	}
+	require.Equal(t, city, plans.At("/city/QL/").Route(notify.Red))
+	require.Equal(t, notify.DefaultRoute(notify.Red), plans.At("/other/").Route(notify.Red))
+}
+
+func TestAddressesThatDoNotWork(t *testing.T) {
+	t.Parallel()
+	all := notify.ExternalChannels()
+	for name, c := range map[string]struct {
+		choice    notify.Choice
+		ready     []notify.Channel
+		ways, why string
+	}{
+		"a known account":  {notify.Choice{Follow: true, Workplace: "Li", Phone: "1"}, all, "企业微信或钉钉", "^$"},
+		"an unknown one":   {notify.Choice{Follow: true, Workplace: "Li", Unknown: true}, all, "企业微信或钉钉", "没有账号 Li"},
+		"with a phone":     {notify.Choice{Follow: true, Workplace: "Li", Unknown: true, Phone: "1"}, all, "企业微信或钉钉、短信", "^$"},
+		"it is not chosen": {notify.Choice{Workplace: "Li", Unknown: true}, all, "", "只留了站内消息"},
+		"it is not set up": {notify.Choice{Workplace: "Li", Channels: []notify.Channel{notify.Workplace}}, nil, "企业微信或钉钉", "没有配置"},
+		"a lost robot":     {notify.Choice{Lost: true, Channels: []notify.Channel{notify.Webhook}}, all, "机器人", "没有地址"},
+	} {
+		require.Equal(t, c.ways, notify.Titles(c.choice.ChannelsFor(notify.DefaultRoute(notify.Opened), c.ready)), name)
+		require.Regexp(t, c.why, c.choice.UnreachableReason(nil, c.ready), name)
+	}
+}
+
+func TestWhatOperatorsSeeOfADeliveryThatIsGivenUp(t *testing.T) {
+	t.Parallel()
+	last := retry.Outcome{Err: errors.New("连接不上")}
+	for channel, want := range map[notify.Channel]string{notify.Mail: "连接不上", notify.Webhook: ""} {
+		d := notify.Delivery{Channel: channel}
+		d.Reason = notify.Settle(d, last, time.Time{}).Reason
+		require.Equal(t, want, d.ChannelFault())
+	}
+	require.Equal(t, "邮件渠道未配置", notify.Delivery{Channel: notify.Mail, Reason: notify.Unconfigured(notify.Mail)}.ChannelFault())
+	require.Equal(t, notify.Dropped, notify.Settle(notify.Delivery{Kind: notify.ToExternal}, last, time.Time{}).State)
 }

@@ -16,6 +16,7 @@ func TestAnSMSCarriesNoSignatureOrAddressThatAUserTyped(t *testing.T) {
 		"请点a.example/Ab3核实":                  "请点（网址略）核实",
 		"ｗｗｗ．ａ．ｅｘａｍｐｌｅ":                      "（网址略）",
 		"a.\u200bexample":                    "（网址略）",
+		"－０９ＡＺａｚ，：［｛":                        "-09AZaz，：（｛",
 		"a。example":                          "（网址略）",
 		"纪委.中国":                              "纪委（网址略）",
 		"192.0.2.7:8080/x":                   "（网址略）",

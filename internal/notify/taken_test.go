@@ -19,7 +19,7 @@ func (s *story) drop(task, why string) []string {
 func requireTakenAway(t *testing.T, texts []string, unit, why string) {
 	t.Helper()
 	require.Len(t, texts, 1, why)
-	require.Regexp(t, "^"+unit+"，.*「听取街道意见」不用再办（"+why+"）", texts[0])
+	require.Regexp(t, "^"+unit+"，此前交给您的 .*「听取街道意见」不用再办（"+why+"）", texts[0])
 }
 
 // The tests of workflows/caserun expect the same wordings in the events.
@@ -53,6 +53,27 @@ func TestAnOperatorsReturnIsToldToAllHoldersOfTheRound(t *testing.T) {
 	requireTakenAway(t, dropFellow(operator), "乙街道", procedure.WhyOperatorReturned)
 	requireTakenAway(t, s.news(procedure.TaskAnswered, operator, answer), "甲街道", procedure.WhyOperatorReturned)
 
+	require.Empty(t, dropFellow(procedure.Actor{User: "li", Role: procedure.AdmissionOffice}), "he is no operator")
+	agreed := answer
+	agreed.Answer = procedure.Agree
+	require.Empty(t, s.news(procedure.TaskAnswered, operator, agreed), "it is no return")
+	fellow = s.open(admission.StreetHearing, "乙街道", 2).ID
+	s.now = s.now.Add(time.Hour)
+	require.Empty(t, dropFellow(operator), "another round")
+	fellow = s.open(admission.JointReview, "财政局", 1).ID
+	s.now = s.now.Add(time.Hour)
+	require.Empty(t, dropFellow(operator), "another stage")
+
 	answer.Holder = procedure.Holder{User: operator.User}
 	require.Empty(t, s.news(procedure.TaskAnswered, operator, answer), "the task is his own")
+}
+
+func TestATaskThatIsTakenAwayNeedsAReader(t *testing.T) {
+	t.Parallel()
+	for holder, want := range map[procedure.Holder]int{{Unit: "街道"}: 1, {UnitName: "未设岗位"}: 0, {Role: procedure.Service}: 0} {
+		s := newStory(t, admission.Procedure())
+		s.open(admission.StreetHearing, "街道", 1).Holder = holder
+		s.now = s.now.Add(time.Minute)
+		require.Len(t, s.drop("N.0", procedure.WhyMigrated), want, holder)
+	}
 }

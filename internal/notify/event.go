@@ -85,7 +85,7 @@ func MessageOf(e procedure.Event, c record.Case, task func(id string) (record.Ta
 			m.Who, m.To = t.Holder.Renamed(e).Title(), p.To.Renamed(e)
 			if o := t.Overdue; o != nil && o.By != nil && t.Card != procedure.CardRed { // the delay is not the present holder's
 				m.Day, m.Remark = "", fmt.Sprintf("这件已于 %s 在%s手上超期", formatDay(o.Day), o.By.Title())
-			} else if t.Due != nil && e.At.Before(*t.Due) && t.Overdue == nil { // reported by hand, and not late
+			} else if t.Due != nil && e.At.Before(*t.Due) { // reported by hand, and its holder is not late
 				m.Day = ""
 			} else if t.CanPay() && t.Due != nil && !t.OpenedAt.Before(*t.Due) {
 				m = m.withoutBlame(t.OpenedAt)

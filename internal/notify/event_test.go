@@ -77,6 +77,7 @@ func TestAnEscalationBlamesOnlyWhoWasLate(t *testing.T) {
 		"opened late":           {record.Task{Due: &past, OpenedAt: past}, blamed},
 		"late with another":     {record.Task{Due: &future, Overdue: former}, waiting + "这件已于 2026年8月20日.*在司法局手上超期"},
 		"late with both":        {record.Task{Due: &past, Overdue: former, Card: procedure.CardRed}, blamed},
+		"not yet late himself":  {record.Task{Due: &future, Overdue: &procedure.Overdue{Day: "2026-08-20"}}, waiting + "$"},
 		"a late payer":          {record.Task{Due: &past, Options: pay}, blamed},
 		"payable only too late": {record.Task{Due: &past, Options: pay, OpenedAt: past}, waiting + "付款的期限是 2026年8月28日.*8月29日.*已经超期"},
 		"an undated payment":    {record.Task{Options: pay}, waiting + "$"},

@@ -64,7 +64,7 @@ func (p *play) try(e Entry) error {
 	if e.Key == "" {
 		e.Key = "k" + strconv.Itoa(len(p.book.Entries))
 	}
-	e.By, e.At = cmp.Or(e.By, procedure.Actor{User: "zhou", Name: "示例-周六"}), time.Unix(1, 0)
+	e.By, e.At = cmp.Or(e.By, procedure.Actor{User: "zhou", Name: "示例-周六"}), cmp.Or(e.At, time.Unix(1, 0))
 	next, _, err := p.book.Add(e, limits(p.t), p.today)
 	p.book = next
 	return err

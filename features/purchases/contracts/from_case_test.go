@@ -3,6 +3,7 @@ package contracts
 import (
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
@@ -37,5 +38,48 @@ func TestEntryFromCase_DatesASettlementNoEarlierThanAnAcceptance(t *testing.T) {
 		e, isMissing := p.book.EntryFromCase(purchasing.CaseEntry{Answer: answeredOn(t, answered)})
 		require.True(t, isMissing)
 		require.Equal(t, want, e.Settlement.Day.String())
+	}
+}
+
+func TestAnAnswerMakesItsEntryOnce(t *testing.T) {
+	t.Parallel()
+	p, answer := granted(t), answeredOn(t, "2027-06-03")
+	midterm, settlement := purchasing.CaseEntry{Milestone: "下半年", Answer: answer}, purchasing.CaseEntry{Answer: answer}
+	e, _ := p.book.EntryFromCase(midterm)
+	require.Equal(t, CaseKey(midterm)+"#2", e.Key)
+	require.NotEqual(t, CaseKey(midterm), CaseKey(settlement))
+	require.Empty(t, CaseKey(purchasing.CaseEntry{}))
+	e.Acceptance.PayBy = p.today
+	entered, reversal := p.after(enteredOn(p.today, e)), enteredOn(p.today, undo(2))
+	for name, c := range map[string]struct {
+		in     *play
+		answer purchasing.CaseEntry
+		want   bool
+	}{
+		"no answer":                  {p, purchasing.CaseEntry{}, false},
+		"no such milestone":          {p, purchasing.CaseEntry{Milestone: "全年", Answer: answer}, false},
+		"entered":                    {entered, midterm, false},
+		"reversed by hand since":     {entered.after(reversal), midterm, false},
+		"reversed by the case":       {entered.after(enteredBy(procedure.SystemEngine, reversal)), midterm, true},
+		"other entries since":        {started(t).after(firstHalf(t), enteredOn(p.today, served(t, 2))), midterm, true},
+		"settled":                    {p.after(settledAt(t, 1)), settlement, false},
+		"reversed before the answer": {p.after(settledAt(t, 1), undo(2)), settlement, true},
+	} {
+		_, isMissing := c.in.book.EntryFromCase(c.answer)
+		assert.Equal(t, c.want, isMissing, name)
+	}
+}
+
+func TestAnAcceptanceByHandReplacesThatOfTheCase(t *testing.T) {
+	t.Parallel()
+	midterm, settlement := passed(t, 2), settledAt(t, 1)
+	midterm.FromCase, settlement.FromCase = true, true
+	b := registered(t, func(c *Terms) { c.Channel = rules.Grant }).after(firstHalf(t), midterm, settlement).book
+	reversal, replaces := b.ReplacedBy(reducedTo(t, 2, 1))
+	require.True(t, replaces)
+	require.Equal(t, 3, reversal.Undo.Seq)
+	for _, e := range []Entry{firstHalf(t), served(t, 2)} {
+		_, replaces = b.ReplacedBy(e)
+		require.False(t, replaces, e.What())
 	}
 }

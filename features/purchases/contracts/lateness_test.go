@@ -1,12 +1,15 @@
 package contracts
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 )
 
 // The second half is accepted on day 0, and must be paid by day 30.
@@ -95,4 +98,133 @@ func TestOverdueWorkStaysOnRecord(t *testing.T) {
 		require.NoError(t, err)
 		assert.Equal(t, c.wasLate, b.Summary("").WasLate, name)
 	}
+}
+
+func TestAnEntryThatIsTimelyOnlyByItsOwnDateRaisesADoubt(t *testing.T) {
+	t.Parallel()
+	const datedBack = doubt + "过了以后才登记"
+	p, due, payBy := started(t), day(t, "2027-05-31"), day(t, "2027-07-05")
+	accept := func(dated, entered int) Entry {
+		return enteredOn(due.AddDays(entered), on(due.AddDays(dated), firstHalf(t)))
+	}
+	pay := func(dated, entered int) Entry {
+		return enteredOn(payBy.AddDays(entered), on(payBy.AddDays(dated), paid(t, 2, 1, "P1")))
+	}
+	ofCase := func(number string) *play { return registered(t, func(c *Terms) { c.Case = number }) }
+	since := func(d calendar.Date) *play { return unregistered(t).after(enteredOn(d, Entry{Agreed: new(care(t))})) }
+	rework := on(due, accepted(t, 1, Judged{Item: 1, Verdict: Rework, Why: "少做"}, Judged{Item: 2, Verdict: Rework, Why: "少做"}))
+	owed := p.after(enteredOn(payBy, passed(t, 2)))
+	attempts{
+		"accepted on the day":        {p, accept(0, 0), ""},
+		"accepted late":              {p, accept(1, 1), ""},
+		"an acceptance dated back":   {since(due), accept(0, 1), datedBack},
+		"registered afterwards":      {since(due.AddDays(1)), accept(0, 1), ""},
+		"in a small purchase":        {ofCase("XW-" + purchasing.SmallPrefix + "-2026-001"), accept(0, 1), datedBack},
+		"in a case with a task":      {ofCase(caseNumber), accept(0, 1), ""},
+		"a timely one corrected":     {p.after(accept(0, 0), undo(2)), accept(0, 1), ""},
+		"a late one corrected":       {p.after(accept(1, 1), undo(2)), accept(0, 1), datedBack},
+		"another one corrected":      {p.after(passed(t, 2), undo(2)), accept(0, 1), datedBack},
+		"after rework":               {p.after(rework), accept(0, 1), datedBack},
+		"paid on the day":            {owed, pay(0, 0), ""},
+		"paid late":                  {owed, pay(1, 1), ""},
+		"a payment dated back":       {owed, pay(0, 1), datedBack},
+		"never shown as due":         {p.after(enteredOn(payBy.AddDays(1), passed(t, 2))), pay(0, 1), ""},
+		"a timely payment corrected": {owed.after(pay(0, 0), undo(3)), pay(0, 1), ""},
+		"corrected to another day":   {owed.after(pay(-1, 0), undo(3)), pay(0, 1), datedBack},
+		"dated back twice":           {owed.after(pay(0, 1), undo(3)), pay(0, 1), datedBack},
+	}.check(t)
+}
+
+func TestWhichMissedDaysStayOnRecord(t *testing.T) {
+	t.Parallel()
+	const (
+		work    = "“上半年”应在2027年5月31日（周一）以前完成并验收，第 2 笔验收时已经逾期。"
+		money   = "“上半年”应在2027年7月5日（周一）以前支付，第 3 笔"
+		payment = money + "支付时已经逾期。"
+	)
+	p, last, late := started(t), day(t, "2027-07-05"), day(t, "2027-07-06")
+	pay := func(voucher string) Entry { return enteredOn(late, on(late, paid(t, 1, 1, voucher))) }
+	byCase := func(e Entry) Entry { return enteredBy(procedure.SystemEngine, enteredOn(p.today, e)) }
+	owed, acceptedLate := p.after(firstHalf(t)), p.after(enteredOn(late, firstHalf(t)))
+	for name, c := range map[string]struct {
+		in   *play
+		want string
+	}{
+		"late work":                   {acceptedLate, work},
+		"reversed that day":           {acceptedLate.after(enteredOn(late, undo(2))), ""},
+		"other work":                  {p.after(enteredOn(late, passed(t, 2))), ""},
+		"work that its case judges":   {registered(t, func(c *Terms) { c.Case = caseNumber }).after(enteredOn(late, firstHalf(t))), ""},
+		"voided by its case":          {p.after(byCase(voided())), ""},
+		"voided on the last day":      {owed.after(enteredOn(last, voided())), ""},
+		"two late payments":           {owed.after(pay("P1"), pay("P2")), payment},
+		"the second is reversed":      {owed.after(pay("P1"), pay("P2"), enteredOn(late, undo(4))), payment},
+		"corrected in the case":       {owed.after(pay("P1"), byCase(undo(3))), ""},
+		"another milestone is paid":   {owed.after(on(late, passed(t, 2)), on(late, paid(t, 2, 1, "P1"))), ""},
+		"other entries while overdue": {owed.after(enteredOn(late, served(t, 2))), ""},
+		"reversed while overdue":      {owed.after(enteredOn(late, undo(2))), money + "冲销时已经逾期。"},
+	} {
+		assert.Equal(t, c.want, strings.Join(c.in.book.DescribeMissed(), ""), name)
+	}
+}
+
+// postponed returns a contract whose entry 4 would move the payment of the second half from 5 to 20 July.
+func postponed(t *testing.T) *play {
+	again := day(t, "2027-06-20")
+	return started(t).after(passed(t, 2), enteredOn(again, undo(2)), on(again, passed(t, 2)))
+}
+
+func TestTheHeadIsToldWhatAnEntryWouldPostpone(t *testing.T) {
+	t.Parallel()
+	p := postponed(t)
+	require.True(t, p.book.NeedsHead(4))
+	require.Equal(t, day(t, "2027-07-05"), p.book.DayKeptAgainst(4))
+	require.Zero(t, p.book.DayKeptAgainst(3))
+	require.Zero(t, p.after(review(4, true)).book.DayKeptAgainst(4))
+	pay := func(d string, fen int64) Entry { return on(day(t, d), paid(t, 2, fen, d)) }
+	late := started(t).after(firstHalf(t), passed(t, 2), pay("2027-07-06", 1))
+	reversed := late.after(enteredOn(day(t, "2027-07-07"), undo(4)))
+	lastDay := p.after(pay("2027-07-20", 456_000_00))
+	for name, c := range map[string]struct {
+		in   *play
+		seq  int
+		want string
+	}{
+		"unpaid":                {p.after(served(t, 1)), 4, "^“下半年”.*仍是2027年7月5日.*才改为2027年7月20日"},
+		"paid on the later day": {lastDay, 4, "^“下半年”.*7月5日.*算逾期.*改按2027年7月20日"},
+		"dated back":            {reversed.after(pay("2027-07-05", 1)), 6, "^“下半年”.*由2027年7月6日.*改成了2027年7月5日"},
+		"late again":            {reversed.after(pay("2027-07-06", 1)), 6, "^$"},
+		"another milestone":     {reversed.after(paid(t, 1, 1, "P1")), 6, "^$"},
+		"a further payment":     {late.after(pay("2027-07-05", 1)), 5, "^$"},
+		"no entry":              {late, 0, "^$"},
+	} {
+		assert.Regexp(t, c.want, c.in.book.DescribePostponement(c.seq), name)
+	}
+	require.Empty(t, lastDay.after(review(4, true)).book.DescribeMissed())
+	require.NotEmpty(t, lastDay.after(funded(2027, 1), review(6, true)).book.DescribeMissed(), "another review")
+	require.NotEmpty(t, reversed.after(pay("2027-07-05", 1), review(6, false)).book.DescribeMissed())
+}
+
+func TestAFinalSumGivesNoMoreTimeForWhatIsOverdue(t *testing.T) {
+	t.Parallel()
+	p := granted(t).after(passed(t, 2))
+	for entered, want := range map[string]string{"2027-07-05": "2027-07-20", "2027-07-06": "2027-07-05"} {
+		settled := p.after(enteredOn(day(t, entered), settledAt(t, 500_000_00)))
+		require.Equal(t, want, settled.book.Stages[1].PayBy.String())
+		require.Equal(t, "2027-07-20", settled.after(paid(t, 2, 456_000_00, "P1")).book.Stages[1].PayBy.String(), "the rest was never overdue")
+	}
+}
+
+func TestAContractThatIsRegisteredAgainKeepsItsDaysOfPayment(t *testing.T) {
+	t.Parallel()
+	void := granted(t).after(passed(t, 2), enteredOn(day(t, "2027-06-04"), voided())).book
+	kept := func(milestone int) []KeptDay { return []KeptDay{{milestone, day(t, "2027-07-05"), 456_000_00}} }
+	daysFor := func(all ...Milestone) []KeptDay { return void.KeptDaysFor(Terms{Milestones: all}) }
+	same, other, advance := Milestone{Name: "下半年"}, Milestone{Name: "全年"}, Milestone{Name: "下半年", Advance: true}
+	require.Equal(t, kept(2), daysFor(other, same))
+	require.Equal(t, kept(1), daysFor(other))
+	require.Equal(t, kept(2), daysFor(advance, other))
+	require.Empty(t, daysFor(advance))
+	p := unregistered(t)
+	p = p.after(Entry{Agreed: new(care(t)), Kept: kept(2)}, on(p.today, firstHalf(t)), on(p.today, passed(t, 2)))
+	require.Equal(t, []string{"2027-12-31", "2027-07-05"}, procedure.Map(p.book.Stages, func(s Stage) string { return s.PayBy.String() }))
 }

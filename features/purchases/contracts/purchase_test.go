@@ -1,9 +1,11 @@
 package contracts
 
 import (
+	"strings"
 	"testing"
 	"time"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure/purchase/purchasing"
@@ -68,4 +70,99 @@ func TestOnlyAPurchaseBelowTheLimitIsAcceptedWithoutRecipients(t *testing.T) {
 	p.refused(CodeOpinion, unheard(1))
 	p.does(unheard(0))
 	require.NotContains(t, p.book.DescribeEntry(p.book.Entries[1], nil), "服务对象")
+}
+
+func TestASigningFillsInWhatItsCaseLeavesOpen(t *testing.T) {
+	t.Parallel()
+	c := purchasing.SignedContract{ProviderCode: strings.ToLower(otherCode), Term: care(t).Term}
+	terms := FromSigning(caseNumber, "XW-01", c, limits(t))
+	require.Equal(t, []any{caseNumber, "XW-01", 30, otherCode}, []any{terms.Number, terms.Unit, terms.PayWithin, terms.Provider.Code})
+	require.Empty(t, terms.Bonds)
+	require.Empty(t, terms.Funds)
+	c.Bond, c.PayWithin = 1, 10
+	require.Equal(t, []Bond{{PerformanceBond, 1, day(t, "2027-12-10")}}, FromSigning(caseNumber, "XW-01", c, limits(t)).Bonds)
+
+	p := unregistered(t).after(Entry{Agreed: new(care(t)), FromSigning: true})
+	require.True(t, p.book.FollowsCase())
+	require.False(t, p.after(served(t, 1)).book.FollowsCase())
+	require.False(t, started(t).book.FollowsCase())
+}
+
+func TestACaseReadsWhatIsLeftToSettle(t *testing.T) {
+	t.Parallel()
+	type sums struct {
+		reduced, paid, owed, back int64
+		returns                   int
+		writtenOff                bool
+		by                        string
+		step                      purchasing.SettleStep
+	}
+	owed, ended := started(t).after(reducedTo(t, 2, 7), paid(t, 2, 1, "P1")), advanced(t).after(termination(t))
+	for name, c := range map[string]struct {
+		in   *play
+		want sums
+	}{
+		"nothing yet":        {unreviewed(t), sums{}},
+		"the review":         {unreviewed(t).after(passed(t, 2)), sums{owed: 456_000_00, by: "2027-07-05", step: purchasing.StepReview}},
+		"a payment":          {owed.after(paid(t, 2, 2, "P2"), undo(4)), sums{reduced: 455_999_93, paid: 1, owed: 6, by: "2027-07-05"}},
+		"paid after the end": {owed.after(termination(t), paid(t, 2, 6, "P2")), sums{reduced: 911_999_93, paid: 1}},
+		"a repayment": {ended.after(returned(t, 1, "T1"), returned(t, 2, "T2"), undo(5)),
+			sums{reduced: 510_000_00, paid: 204_000_00, back: 203_999_99, returns: 1, by: "2027-08-31", step: purchasing.StepRecover}},
+		"written off": {ended.after(writtenOff(t, 204_000_00), review(4, true)), sums{reduced: 510_000_00, paid: 204_000_00, returns: 1, writtenOff: true}},
+	} {
+		b := c.in.book.ForCase()
+		assert.Equal(t, c.want, sums{b.Reduced, b.PaidBefore, b.Owed, b.Back, len(b.Returns), b.WrittenOff, b.SettleBy.String(), b.SettleStep}, name)
+	}
+	require.Equal(t, new(int64(7)), owed.after(termination(t)).book.ForCase().Spent)
+}
+
+func TestACaseReadsEachMilestoneByItself(t *testing.T) {
+	t.Parallel()
+	p, e := started(t), firstHalf(t)
+	e.Said = []string{"准时"}
+	b := p.after(e, paid(t, 1, 456_000_00, "P1"), on(p.today, reducedTo(t, 2, 0))).book
+	first, second := b.MilestoneOf(e), b.BookedMilestone(2)
+	require.Equal(t, []any{"2027-06-03", "2027-07-05", e.Said}, []any{first.Day.String(), first.PayBy.String(), first.Said})
+	require.Zero(t, second.PayBy)
+	require.Empty(t, second.Payments)
+	require.Contains(t, second.Items[0].Note, "456,000.00 元减为 0.00 元")
+	require.Zero(t, b.BookedMilestone(0))
+	require.Zero(t, b.BookedMilestone(3))
+	for _, m := range advanced(t).after(termination(t)).book.ForCase().Milestones {
+		require.Empty(t, m.Items, "nobody has judged an advance or stopped work")
+		require.Equal(t, !m.Advance, m.Stopped)
+	}
+}
+
+func TestWhichEntriesRestateWhatTheCaseHasRecorded(t *testing.T) {
+	t.Parallel()
+	type taken = purchasing.Taken
+	for name, c := range map[string]struct {
+		entry                  Entry
+		taken                  taken
+		added, reversed, final bool
+	}{
+		"a new acceptance":  {passed(t, 2), taken{Paid: true}, false, false, false},
+		"an assessment":     {passed(t, 2), taken{Assessed: true}, false, true, false},
+		"an acceptance":     {passed(t, 2), taken{Accepted: true}, true, true, false},
+		"a payment":         {paid(t, 2, 1, "P1"), taken{Paid: true, FinalSum: true}, true, true, false},
+		"a repayment":       {returned(t, 1, "T1"), taken{Returned: true}, true, true, false},
+		"a write-off":       {writtenOff(t, 1), taken{Returned: true}, true, true, false},
+		"a settlement":      {settledAt(t, 1), taken{Settled: true}, true, true, false},
+		"a paid settlement": {settledAt(t, 1), taken{FinalSum: true}, false, false, true},
+		"a termination":     {termination(t), taken{FinalSum: true, Returned: true}, false, false, true},
+	} {
+		b := &Book{Entries: []Entry{c.entry}}
+		added, err := b.Restates(c.entry, c.taken)
+		require.NoError(t, err, name)
+		reversed, err := b.Restates(undo(1), c.taken)
+		assert.Equal(t, []bool{c.added, c.reversed, c.final}, []bool{added, reversed, err != nil}, name)
+	}
+	e := undo(2)
+	e.Restates = true
+	told := started(t).after(passed(t, 2), e).book.ForCase()
+	require.Empty(t, told.Changes)
+	require.Len(t, told.Restatements, 1)
+	r := told.Restatements[0]
+	require.Equal(t, []any{"下半年", true, "合同 HT-2026-08 第 3 笔："}, []any{r.Milestone, r.Acceptance, r.Reference})
 }

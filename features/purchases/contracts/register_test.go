@@ -4,8 +4,10 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
@@ -35,6 +37,12 @@ func TestMatchCase(t *testing.T) {
 		terms.Milestones = append(terms.Milestones, Milestone{Name: "预付", Due: terms.Signed, Advance: true, Items: []Item{{Name: "启动", Fen: 100_00}}})
 	}
 	type known = purchasing.SignedContract
+	instalment := func(channel rules.Channel, delay int) func(*Terms, *known) {
+		return func(t *Terms, k *known) {
+			t.Channel, k.Channel, k.Parts[0].Advance = channel, channel, true
+			t.Milestones[0].Advance, t.Milestones[0].Due = true, k.Parts[0].Due.AddDays(delay)
+		}
+	}
 	for name, c := range map[string]struct {
 		change func(*Terms, *known)
 		says   string // empty: it passes
@@ -62,6 +70,28 @@ func TestMatchCase(t *testing.T) {
 		"after the case":          {func(t *Terms, k *known) { t.Signed = k.Signed.AddDays(1) }, "才可以签订"},
 		"the case has the day":    {func(t *Terms, k *known) { t.Signed, k.Earliest = k.Earliest, k.Signed }, "签订日期是2026年11月20日"},
 		"all in the first part":   {func(t *Terms, _ *known) { t.Milestones[1].Due = t.Milestones[0].Due }, "第 1 期"},
+		"another price":           {func(t *Terms, _ *known) { t.Price++ }, "金额是 912,000.00 元"},
+		"other members":           {func(t *Terms, _ *known) { t.Provider.Members = t.Provider.firms() }, "承接单位是"},
+		"the same members":        {func(t *Terms, k *known) { t.Provider.Members, k.Members = t.Provider.firms(), t.Provider.firms() }, ""},
+		"members left out":        {func(t *Terms, k *known) { k.Members = t.Provider.firms() }, ""},
+		"the bond left out":       {func(_ *Terms, k *known) { k.Bond = 1 }, "履约保证金是 0.01 元"},
+		"the same bond":           {func(t *Terms, k *known) { t.Bonds, k.Bond = []Bond{{Kind: PerformanceBond, Fen: 1}}, 1 }, ""},
+		"a bond of its own":       {func(t *Terms, _ *known) { t.Bonds = []Bond{{Kind: PerformanceBond, Fen: 1}} }, ""},
+		"a bid bond":              {func(t *Terms, _ *known) { t.Bonds = []Bond{{Kind: BidBond}} }, "投标保证金"},
+		"the case knows all":      {func(t *Terms, k *known) { k.Number, k.PayWithin, k.Earliest = t.Number, t.PayWithin, t.Signed }, ""},
+		"a later start":           {func(t *Terms, _ *known) { t.Term.From = "2026-12-02" }, doubt + "2026-12-02 至"},
+		"an earlier end":          {func(t *Terms, _ *known) { t.Term.Until = "2027-11-29" }, doubt + "至 2027-11-29"},
+		"a day earlier":           {func(t *Terms, _ *known) { t.Term.From, t.Term.Until = "2026-11-30", "2027-10-31" }, "期限是"},
+		"over a leap day":         {func(t *Terms, _ *known) { t.Term.From, t.Term.Until = "2027-11-30", "2028-11-29" }, doubt + "2027-11-30 至"},
+		"later and longer":        {func(t *Terms, _ *known) { t.Term.From, t.Term.Until = "2027-11-30", "2028-11-30" }, "期限是"},
+		"a year later":            {func(t *Terms, _ *known) { t.Term.From, t.Term.Until = "2027-12-01", "2028-11-30" }, "期限是"},
+		"no start":                {func(t *Terms, _ *known) { t.Term.From = "" }, "期限是"},
+		"no end":                  {func(t *Terms, _ *known) { t.Term.Until = "" }, "期限是"},
+		"after the last part":     {func(t *Terms, _ *known) { t.Milestones[1].Due.Year++ }, ""},
+		"a part all in advance":   {func(t *Terms, _ *known) { t.Milestones[0].Advance = true }, "第 1 期"},
+		"a grant's instalment":    {instalment(rules.Grant, 0), ""},
+		"on another day":          {instalment(rules.Grant, 1), "拨付期限"},
+		"an advance may move":     {instalment(rules.Talks, 1), ""},
 		"some in advance":         {func(t *Terms, _ *known) { advance(t) }, ""},
 		"not of a grant":          {func(t *Terms, k *known) { advance(t); t.Channel, k.Channel = rules.Grant, rules.Grant }, "首期款不同"},
 	} {
@@ -101,6 +131,9 @@ func TestCheckWithoutCase(t *testing.T) {
 		"split into phases":           {func(t *Terms) { t.Item, t.Budget, t.Channel = "助浴服务（二期）", 290_000_00, rules.BelowLimit }, "化整为零"},
 		"split under a year":          {func(t *Terms) { t.Item, t.Budget, t.Channel = "2026年助浴服务", 290_000_00, rules.BelowLimit }, "化整为零"},
 		"served before it is signed":  {func(t *Terms) { t.Term.From = "2026-11-19" }, "先服务、后补合同"},
+		"no first day":                {func(t *Terms) { t.Term.From = "" }, "履行的第一天"},
+		"not signed":                  {func(t *Terms) { t.Signed = calendar.Date{} }, "请填写签订日期"},
+		"no yearly budget":            {func(t *Terms) { t.Funds = nil }, ""},
 		"served from that day":        {func(t *Terms) { t.Term.From = "2026-11-20" }, ""},
 		"a similar item":              {func(t *Terms) { t.Item, t.Budget, t.Channel = "老年助浴", 290_000_00, rules.BelowLimit }, doubt + "品目相近"},
 		"that is another one": {func(t *Terms) {
@@ -132,4 +165,32 @@ func TestSplitCountsByBudgetYear(t *testing.T) {
 	served.Term.From, funded.Funds = "2027-04-02", []Fund{{Year: 2027}}
 	require.ErrorContains(t, served.CheckWithoutCase(limits(t), earlier), "化整为零")
 	require.ErrorContains(t, funded.CheckWithoutCase(limits(t), earlier), "化整为零")
+}
+
+func TestWhatAContractAddsToTheYearsPurchases(t *testing.T) {
+	t.Parallel()
+	p, ofCase := started(t), registered(t, func(c *Terms) { c.Case = caseNumber })
+	cases := []rules.Bought{{Number: caseNumber, Budget: 7}}
+	for name, c := range map[string]struct {
+		in     *play
+		except string
+		want   []int64
+	}{
+		"its budget":            {p.after(supplement(t)), "", []int64{7, 960_000_00}},
+		"itself":                {p, "c1", []int64{7}},
+		"another buyer's":       {registered(t, func(c *Terms) { c.Unit = "XW-02" }), "", []int64{7}},
+		"void":                  {p.after(voided()), "", []int64{7}},
+		"annulled":              {ofCase.after(annulled(t)), "", []int64{7}},
+		"a grant":               {granted(t), "", []int64{7}},
+		"counted with its case": {ofCase, "", []int64{7}},
+		"ended at a fen":        {ofCase.after(reducedTo(t, 2, 1), termination(t)), "", []int64{1}},
+		"ended at nothing":      {p.after(termination(t)), "", []int64{7}},
+		"below the limit":       {belowLimit(t), "", []int64{7, 290_000_00}},
+		"with its supplement":   {belowLimit(t).after(supplementOf(t, 15_000_00)), "", []int64{7, 295_000_00}},
+	} {
+		all, err := Purchases(t.Context(), shelf{book: c.in.book}, "XW-01", c.except, cases)
+		require.NoError(t, err)
+		assert.Equal(t, c.want, procedure.Map(all, func(b rules.Bought) int64 { return b.Budget }), name)
+		assert.Equal(t, caseNumber, all[0].Number, name)
+	}
 }

@@ -7,7 +7,9 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/features/purchases/contracts/ocdstest"
@@ -41,4 +43,56 @@ func TestRelease(t *testing.T) {
 	stored, err := os.ReadFile(sample)
 	require.NoError(t, err)
 	require.Equal(t, strings.TrimSpace(string(stored)), string(raw))
+}
+
+func TestTheStateOfAContractInOpenData(t *testing.T) {
+	t.Parallel()
+	p, spent := started(t), granted(t).after(paid(t, 1, 456_000_00, "P1"), passed(t, 2), paid(t, 2, 456_000_00, "P2"))
+	ended := func(d string) *play {
+		e := termination(t)
+		e.Termination.Day = day(t, d)
+		return p.after(e)
+	}
+	for name, c := range map[string]struct {
+		in         *play
+		status     string // of the contract, and then of its milestones
+		until      string
+		amendments int
+	}{
+		"ended before it began":  {ended("2026-11-30"), "terminated notMet notMet", "", 1},
+		"ended on its first day": {ended("2026-12-01"), "terminated notMet notMet", "2026-12-01 23:59:59", 1},
+		"ended after its term":   {ended("2027-12-01"), "terminated notMet notMet", "2027-11-30 23:59:59", 1},
+		"a dropped milestone":    {p.after(cutBy(t, Cut{2, 1, 456_000_00})), "active scheduled notMet", "2027-11-30 23:59:59", 1},
+		"paid by the advance":    {advanced(t).after(reducedTo(t, 2, 1)), "active met partiallyMet scheduled", "2027-11-30 23:59:59", 0},
+		"part of an advance":     {granted(t).after(paid(t, 1, 1, "P1")), "active partiallyMet scheduled", "2027-11-30 23:59:59", 0},
+		"an unsettled grant":     {spent, "active met met", "2027-11-30 23:59:59", 0},
+		"settled at nothing":     {granted(t).after(settledAt(t, 0)), "terminated notMet notMet", "2027-11-30 23:59:59", 1},
+	} {
+		contract := c.in.book.toOCDSContract("A", ocdsRef{}, ocdsRef{})
+		status, until := contract.Status, ""
+		for _, m := range contract.Implementation.Milestones {
+			status += " " + m.Status
+		}
+		if end := contract.Period.End; !end.IsZero() {
+			until = end.Format(time.DateTime)
+		}
+		assert.Equal(t, []any{c.status, c.until, c.amendments}, []any{status, until, len(contract.Amendments)}, name)
+	}
+}
+
+func TestAReleaseDeletesWhatNoLongerHolds(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct{ before, now, want string }{
+		{`{"a":1,"b":{"c":2}}`, `{"b":{}}`, `{"a":null,"b":{"c":null}}`},
+		{`{"a":["x"],"b":["x"],"c":[]}`, `{"a":["y"]}`, `{"a":["y"],"b":null,"c":[]}`},
+		{`[{"id":1,"a":1},{"id":2,"a":2}]`, `[{"id":1,"b":1}]`, `[{"id":1,"a":null,"b":1},{"id":2,"a":null}]`},
+		{`{"a":[{"id":1,"awardID":2,"b":3}]}`, `{}`, `{"a":[{"id":1,"awardID":2,"b":null}]}`},
+	} {
+		var before, now any
+		require.NoError(t, json.Unmarshal([]byte(c.before), &before))
+		require.NoError(t, json.Unmarshal([]byte(c.now), &now))
+		raw, err := json.Marshal(overlay(before, now, nullOut))
+		require.NoError(t, err)
+		assert.JSONEq(t, c.want, string(raw))
+	}
 }

@@ -3,6 +3,7 @@ package contracts
 import (
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
@@ -182,4 +183,56 @@ func TestChangeThatIsEnteredAgainKeepsItsKey(t *testing.T) {
 	require.True(t, changes[0].Revokes)
 	require.Equal(t, changes[0].Key, changes[1].Key)
 	require.NotEqual(t, changes[1].Key, changes[2].Key)
+}
+
+func TestAnEntryIsReversedAfterThoseThatRestOnIt(t *testing.T) {
+	t.Parallel()
+	const rests = "在这一笔的基础上"
+	p, debt := started(t), overpaid(t)
+	cut := func(milestone int) Entry { return cutBy(t, Cut{milestone, 1, 1}) }
+	move := func(milestone int) Entry { return moved(t, milestone, "2027-05-01") }
+	back, off := returned(t, 1, "T1"), writtenOff(t, 1)
+	attempts{
+		"acceptance, repayment":           {debt.after(back), undo(5), rests},
+		"payment, repayment":              {debt.after(back), undo(4), rests},
+		"two repayments":                  {debt.after(back, returned(t, 1, "T2")), undo(6), ""},
+		"acceptance, write-off":           {debt.after(off), undo(5), rests},
+		"acceptance, rejected write-off":  {debt.after(off, review(6, false)), undo(5), ""},
+		"a rejected write-off":            {debt.after(off, review(6, false)), undo(6), "不能冲销"},
+		"reduction, repayment":            {advanced(t).after(cutBy(t, Cut{2, 1, 255_000_00}, Cut{3, 1, 100_000_00}), back), undo(3), rests},
+		"termination, write-off":          {advanced(t).after(termination(t), off), undo(3), rests},
+		"settlement, write-off":           {granted(t).after(paid(t, 1, 1, "P1"), settledAt(t, 0), off), undo(3), rests},
+		"settlement, payment":             {granted(t).after(settledAt(t, 1), paid(t, 2, 1, "P1")), undo(2), rests},
+		"termination, payment":            {p.after(firstHalf(t), termination(t), paid(t, 1, 1, "P1")), undo(3), rests},
+		"supplement, its reduction":       {p.after(supplement(t), cut(3)), undo(2), rests},
+		"supplement, another reduction":   {p.after(supplement(t), cut(2)), undo(2), ""},
+		"supplement, its work":            {p.after(supplement(t), served(t, 3)), undo(2), rests},
+		"a rejected supplement":           {p.after(pending(supplement(t)), review(2, false)), undo(2), ""},
+		"two reductions":                  {p.after(cut(2), cut(2)), undo(2), rests},
+		"reductions of two milestones":    {p.after(cut(1), cut(2)), undo(2), ""},
+		"reduction, its acceptance":       {p.after(cut(2), passed(t, 2)), undo(2), rests},
+		"reduction, other entries":        {p.after(cut(1), passed(t, 2), served(t, 1)), undo(2), ""},
+		"two acceptances":                 {p.after(sentBack(t, 2), passed(t, 2)), undo(2), rests},
+		"acceptance, other entries":       {p.after(sentBack(t, 2), served(t, 2), cut(1), firstHalf(t)), undo(2), ""},
+		"two new days":                    {p.after(move(2), move(2)), undo(2), rests},
+		"new day, its acceptance":         {p.after(move(2), passed(t, 2)), undo(2), rests},
+		"new day, other entries":          {p.after(move(2), move(1), served(t, 2)), undo(2), ""},
+		"work, termination":               {p.after(served(t, 1), termination(t)), undo(2), ""},
+		"refund, termination":             {p.after(refunded(t, BidBond), termination(t)), undo(2), ""},
+		"pending budget, termination":     {p.after(funded(2027, 1), termination(t)), undo(2), ""},
+		"budget, termination":             {p.after(funded(2027, 1), review(2, true), termination(t)), undo(2), "第 4 笔解除合同"},
+		"pending supplement, termination": {p.after(pending(supplement(t)), termination(t)), undo(2), "第 3 笔解除合同"},
+	}.check(t)
+	require.False(t, p.after(served(t, 1), voided()).book.Undoable(2))
+}
+
+func TestAReversalKeepsTheOtherEntries(t *testing.T) {
+	t.Parallel()
+	p := started(t).after(served(t, 1), served(t, 2), moved(t, 1, "2027-05-01"), moved(t, 2, "2027-11-01"), cutBy(t, Cut{1, 1, 1}, Cut{2, 1, 2}))
+	for _, e := range []Entry{served(t, 1), moved(t, 1, "2027-05-02"), cutBy(t, Cut{1, 1, 4}), firstHalf(t), termination(t)} {
+		assert.Equal(t, p.book.Stages, p.after(e, undo(7)).book.Stages, e.What())
+	}
+	require.Zero(t, p.after(termination(t), undo(2), undo(7)).book.Stages[0].Served)
+	require.Equal(t, p.book.Balances, p.after(pending(prepaidSupplement(t)), review(7, true), undo(7)).book.Balances)
+	require.Equal(t, granted(t).book.Stages, granted(t).after(settledAt(t, 1), undo(2)).book.Stages)
 }

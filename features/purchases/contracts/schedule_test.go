@@ -3,8 +3,10 @@ package contracts
 import (
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/domain/table"
 	"gongzhi/procedure"
 )
 
@@ -26,4 +28,47 @@ func TestReadSchedule(t *testing.T) {
 	require.NotNil(t, procedure.AsError(err), "an empty template has no milestones")
 	_, err = ReadSchedule(t.Context(), "节点.csv", []byte("节点,完成日期\n上半年,2027-05-31\n"), nil)
 	require.NotNil(t, procedure.AsError(err))
+}
+
+func TestAScheduleRejectsWrongRowsAndAsksAboutUnclearOnes(t *testing.T) {
+	t.Parallel()
+	const (
+		head    = "节点,完成日期,服务内容,金额（元）\n"
+		first   = head + "上半年,2027-05-31,照护,100\n"
+		prepaid = "节点,完成日期,服务内容,金额（元）,预付\n签约,2026-12-10,预付款,100,是\n"
+	)
+	type result struct {
+		yuan, advance        int64
+		questions, bad, left int
+	}
+	for name, c := range map[string]struct {
+		file, answer string
+		want         result
+	}{
+		"the same day again":       {first + "上半年,2027-05-31,助浴,20", "", result{yuan: 120}},
+		"no day":                   {first + "下半年,,助浴,20", "", result{yuan: 100, bad: 1}},
+		"an impossible day":        {first + "上半年,2027-02-30,助浴,20", "", result{yuan: 100, bad: 1}},
+		"no amount":                {first + "上半年,2027-05-31,助浴,", "", result{yuan: 100, bad: 1}},
+		"no first name":            {head + ",2027-05-31,照护,100\n下半年,2027-11-30,助浴,20", "", result{yuan: 20, bad: 1}},
+		"the right total":          {first + "合计,,,100", "", result{yuan: 100}},
+		"another total":            {first + "合计,,,101", "items", result{yuan: 100, questions: 1}},
+		"a total with a wrong row": {first + "下半年,,助浴,20\n合计,,,120", "", result{yuan: 100, bad: 1}},
+		"a detail":                 {first + ",,①助浴,20", "yes", result{yuan: 100, questions: 1, left: 1}},
+		"no detail":                {first + ",,①助浴,20", "no", result{yuan: 120, questions: 1}},
+		"a detail by its name":     {first + "其中,,助浴,20", "yes", result{yuan: 100, questions: 1, left: 1}},
+		"numbered items":           {head + "上半年,2027-05-31,①照护,100\n,,②助浴,20", "", result{yuan: 120}},
+		"an advance by its name":   {first + "预付款,2026-12-10,启动,20", table.Yes, result{yuan: 120, advance: 20, questions: 1}},
+		"two items in advance":     {prepaid + "签约,,器材,20,是", "", result{yuan: 120, advance: 120}},
+		"only one of them":         {prepaid + "签约,,器材,20,否", "", result{yuan: 100, advance: 100, bad: 1}},
+	} {
+		s, err := ReadSchedule(t.Context(), "节点.csv", []byte(c.file), nil)
+		require.NoError(t, err, name)
+		if c.answer != "" {
+			require.NotEmpty(t, s.Questions, name)
+			s, err = ReadSchedule(t.Context(), "节点.csv", []byte(c.file), map[string]string{s.Questions[0].ID: c.answer})
+			require.NoError(t, err, name)
+		}
+		advance := Terms{Milestones: s.Milestones}.advanceTotal()
+		assert.Equal(t, c.want, result{s.Sum / 100, advance / 100, len(s.Questions), s.BadRows, s.LeftRows}, name)
+	}
 }

@@ -219,3 +219,64 @@ func TestTerminationLineLabelsTheFacts(t *testing.T) {
 	p.does(terminated(t, 0))
 	require.Contains(t, p.book.DescribeEntry(p.book.Entries[1], nil), "不再履行。事实和依据：来函停业。")
 }
+
+func TestLimitsOfTheAdvanceThatIsKept(t *testing.T) {
+	t.Parallel()
+	stated, unstated := advanced(t).after(passed(t, 2)), quarterly(t, 0).after(passed(t, 2))
+	net := advanced(t).after(netOfAdvance(reducedTo(t, 2, 1)))
+	attempts{
+		"a fen below the stated share": {stated, terminated(t, 101_999_99), "不能少于"},
+		"the stated share":             {stated, terminated(t, 102_000_00), ""},
+		"a fen above it":               {stated, terminated(t, 102_000_01), "不能多于"},
+		"all, if no share is stated":   {unstated, terminated(t, 100_000_00), ""},
+		"more than the advance":        {unstated, terminated(t, 100_000_01), "须在 0 至"},
+		"a reversed advance":           {started(t).after(prepaidSupplement(t), undo(2)), terminated(t, 1), "预付款 0.00 元"},
+		"less than nothing":            {unstated, terminated(t, -1), "须在 0 至"},
+		"nothing was accepted":         {advanced(t), terminated(t, 1), "须全部退回"},
+		"a full value has its share":   {advanced(t).after(reducedTo(t, 2, 1)), terminated(t, 1), "不能多于"},
+		"a net amount leaves it open":  {net, terminated(t, 1), ""},
+	}.check(t)
+	earned, _ := net.after(passed(t, 3)).book.EarnedAdvance()
+	require.Equal(t, int64(204_000_00), earned, "a half that another has followed was not cut short")
+}
+
+func TestLimitsOfTheDayOfATermination(t *testing.T) {
+	t.Parallel()
+	p := started(t)
+	ends := func(d string) Entry {
+		e := termination(t)
+		e.Termination.Day = day(t, d)
+		return e
+	}
+	done, more := p.after(firstHalf(t), passed(t, 2)), p.after(supplement(t))
+	ofCase := registered(t, func(c *Terms) { c.Case = caseNumber }).after(firstHalf(t), passed(t, 2))
+	short := p.after(firstHalf(t), reducedTo(t, 2, 1))
+	attempts{
+		"all is accepted":                 {ofCase, termination(t), "全部服务已经验收"},
+		"annulled in its case":            {ofCase, annulled(t), ""},
+		"annulled without a case":         {done, annulled(t), "全部服务已经验收"},
+		"only an earlier part is reduced": {advanced(t).after(reducedTo(t, 2, 1), passed(t, 3)), termination(t), "全部服务已经验收"},
+		"on the last day":                 {short, ends("2027-11-30"), ""},
+		"after it":                        {short, ends("2027-12-01"), "已经期满"},
+		"as the second half begins":       {short, ends("2027-05-31"), ""},
+		"before it":                       {p.after(reducedTo(t, 2, 1)), ends("2027-05-30"), "2027-05-31 以后才有"},
+		"it was worth nothing":            {p.after(reducedTo(t, 2, 0)), ends("2027-05-30"), ""},
+		"before finished work":            {p.after(passed(t, 2)), ends("2027-06-02"), "全额验收"},
+		"on its early acceptance":         {p.after(passed(t, 2)), ends("2027-06-03"), ""},
+		"before an advance is due":        {advanced(t).after(reducedTo(t, 2, 1)), ends("2026-12-01"), ""},
+		"as a supplement is signed":       {more.after(reducedTo(t, 3, 1)), ends("2027-05-01"), ""},
+		"before it is signed":             {more.after(reducedTo(t, 3, 1)), ends("2027-04-30"), "2027-05-01 以后才有"},
+		"an unused supplement":            {more.after(moved(t, 1, "2027-03-01"), moved(t, 3, "2027-07-01"), reducedTo(t, 2, 1)), ends("2027-03-01"), ""},
+	}.check(t)
+	for _, over := range []*play{granted(t), short.after(voided()), short.after(termination(t))} {
+		require.False(t, over.book.Terminable())
+	}
+}
+
+func TestATerminationFreesWhatComesBack(t *testing.T) {
+	t.Parallel()
+	p := advanced(t).after(termination(t))
+	require.Equal(t, int64(756_000_00), p.book.FreedBudget())
+	require.Equal(t, int64(756_000_01), p.after(returned(t, 1, "T1")).book.FreedBudget())
+	require.Zero(t, overpaid(t).after(returned(t, 1, "T1")).book.FreedBudget())
+}

@@ -1,0 +1,115 @@
+package contracts
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/rules"
+)
+
+func TestNothingIsPaidBeforeItsReview(t *testing.T) {
+	t.Parallel()
+	terms := care(t)
+	terms.Case = caseNumber
+	direct := unreviewed(t).after(passed(t, 2))
+	more := started(t).after(pending(supplement(t)), passed(t, 2), passed(t, 3))
+	attempts{
+		"without a case":           {direct, paid(t, 2, 1, "P1"), "没有办件"},
+		"with an advance":          {unregistered(t).after(pending(Entry{Agreed: &terms})), paid(t, 2, 1, "P1"), "预付款没有经过审批"},
+		"approved":                 {direct.after(review(1, true)), paid(t, 2, 1, "P1"), ""},
+		"rejected":                 {direct.after(review(1, false)), paid(t, 2, 1, "P1"), "合同复核没有通过"},
+		"a supplement":             {more, paid(t, 3, 1, "P1"), "B-1 复核同意以后"},
+		"the rest of its contract": {more, paid(t, 2, 1, "P1"), ""},
+		"an approved supplement":   {more.after(review(2, true)), paid(t, 3, 1, "P1"), ""},
+		"a rejected supplement":    {more.after(review(2, false)), paid(t, 3, 1, "P1"), "冲销第 2 笔"},
+	}.check(t)
+}
+
+func TestAReviewNeedsASecondPersonAndARefusalItsReason(t *testing.T) {
+	t.Parallel()
+	own := func(seq int) Entry { return Entry{Review: review(seq, true).Review} }
+	silent := func(approved bool) Entry {
+		e := review(1, approved)
+		e.Review.Why = ""
+		return e
+	}
+	debt := overpaid(t).after(writtenOff(t, 100_000_00))
+	attempts{
+		"one's own contract":     {unreviewed(t), own(1), "合同和补充合同须由"},
+		"one's own budget":       {started(t).after(funded(2027, 1)), own(2), "增加的预算须由"},
+		"one's own write-off":    {debt, own(6), "核销须由"},
+		"no such entry":          {debt, review(7, true), "不在等待复核"},
+		"a reversed entry":       {debt.after(undo(6)), review(6, true), "不在等待复核"},
+		"a silent approval":      {unreviewed(t), silent(true), ""},
+		"a silent refusal":       {unreviewed(t), silent(false), "为什么不同意"},
+		"a debt that has shrunk": {debt.after(returned(t, 1, "T1")), review(6, true), "只差 99,999.99 元"},
+		"its refusal":            {debt.after(returned(t, 1, "T1")), review(6, false), ""},
+	}.check(t)
+}
+
+func TestTheHeadReviewsAgreementsAndWriteOffs(t *testing.T) {
+	t.Parallel()
+	p := started(t).after(funded(2027, 1), pending(supplement(t)))
+	require.Equal(t, []int{1, 3}, procedure.Filter([]int{0, 1, 2, 3, 4}, p.book.NeedsHead))
+	require.True(t, overpaid(t).after(writtenOff(t, 1)).book.NeedsHead(6))
+	for seq, want := range map[int][]int{1: {1, 2}, 2: {3}} {
+		b := unreviewed(t).after(pending(supplement(t)), review(seq, true)).book
+		require.Equal(t, want, procedure.Filter([]int{0, 1, 2, 3, 4}, func(m int) bool { return b.ReviewOfMilestone(m) != nil }))
+	}
+}
+
+func TestWhichAdvanceNeedsAReview(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		kind            procedure.Kind
+		channel         rules.Channel
+		advance, agreed int64 // of a price of 100
+		want            bool
+	}{
+		"none in a small purchase": {purchasing.Small, rules.BelowLimit, 0, 0, false},
+		"any in a small purchase":  {purchasing.Small, rules.BelowLimit, 1, 0, true},
+		"half":                     {"purchase", rules.Talks, 50, 0, false},
+		"more than half":           {"purchase", rules.Talks, 51, 50, true},
+		"as the case has it":       {"purchase", rules.Talks, 51, 51, false},
+		"of a grant":               {"grant", rules.Grant, 51, 0, false},
+	} {
+		terms := Terms{Channel: c.channel, Price: 100, Milestones: []Milestone{{Advance: true, Items: []Item{{Fen: c.advance}}}}}
+		known := purchasing.SignedContract{Parts: []purchasing.ContractPart{{Advance: true, Fen: c.agreed}}}
+		assert.Equal(t, c.want, terms.UnagreedAdvance(c.kind, known) != "", name)
+	}
+}
+
+// belowLimit returns a contract of 280,000 yuan with a budget of 290,000.
+func belowLimit(t *testing.T) *play {
+	return registered(t, func(c *Terms) {
+		c.Channel, c.Price, c.Budget, c.Bonds = rules.BelowLimit, 280_000_00, 290_000_00, nil
+		c.Funds, c.Milestones = []Fund{{2026, c.Budget, "预算"}}, c.Milestones[1:]
+		c.Milestones[0].Items[0].Fen = c.Price
+	})
+}
+
+func supplementOf(t *testing.T, fen int64) Entry {
+	e := supplement(t)
+	e.Supplement.Milestone.Items[0].Fen = fen
+	return e
+}
+
+func TestASupplementMayNotReachThePurchaseLimit(t *testing.T) {
+	t.Parallel()
+	b, l := belowLimit(t).book, limits(t)
+	for fen, want := range map[int64]int64{1: 290_000_00, 19_999_99: 299_999_99} {
+		terms, err := b.WithSupplement(*supplementOf(t, fen).Supplement, l, nil)
+		require.NoError(t, err)
+		total, err := terms.YearTotal(l, nil)
+		require.NoError(t, err)
+		require.Equal(t, want, total)
+	}
+	_, err := b.WithSupplement(*supplementOf(t, 20_000_00).Supplement, l, nil)
+	require.ErrorContains(t, err, "达到采购限额 300,000.00 元")
+	_, err = started(t).book.WithSupplement(*supplement(t).Supplement, l, nil)
+	require.NoError(t, err, "it was bought above the limit")
+}

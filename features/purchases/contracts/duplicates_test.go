@@ -1,0 +1,78 @@
+package contracts
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+func TestAVoucherOrInvoiceIsFoundInTheBuyersContracts(t *testing.T) {
+	t.Parallel()
+	payment := paid(t, 2, 1, "P1")
+	payment.Payment.Invoice = "FM1204"
+	p := started(t).after(passed(t, 2), payment)
+	for name, c := range map[string]struct {
+		shelf      shelf
+		unit, want string
+	}{
+		"paid":            {shelf{book: p.book}, "XW-01", "HT-2026-08"},
+		"another buyer":   {shelf{book: p.book}, "XW-02", ""},
+		"reversed":        {shelf{book: p.after(undo(3)).book}, "XW-01", ""},
+		"an altered book": {shelf{book: p.book, readErr: conflictf(CodeBroken, "被改动")}, "XW-01", ""},
+	} {
+		byVoucher, err := ContractWithVoucher(t.Context(), c.shelf, c.unit, "P1", 2027)
+		require.NoError(t, err)
+		byInvoice, err := ContractWithInvoice(t.Context(), c.shelf, c.unit, "FM1204")
+		require.NoError(t, err)
+		assert.Equal(t, []string{c.want, c.want}, []string{byVoucher, byInvoice}, name)
+	}
+}
+
+func TestAContractThatCannotBeReadFailsTheComparison(t *testing.T) {
+	t.Parallel()
+	b, failure := started(t).book, conflictf(CodeNone, "没有这份合同")
+	for _, s := range []shelf{{book: b, listErr: failure}, {book: b, readErr: failure}} {
+		_, err := Purchases(t.Context(), s, b.Unit, "", nil)
+		require.ErrorIs(t, err, failure)
+		_, err = b.ProviderDoubts(t.Context(), s)
+		require.ErrorIs(t, err, failure)
+	}
+}
+
+func TestANumberIsTakenUntilItsContractIsVoid(t *testing.T) {
+	t.Parallel()
+	p, same := started(t), Entry{Agreed: &Terms{Number: "ht-2026-08"}}
+	_, err := p.book.CheckUnique(same)
+	require.ErrorContains(t, err, "已经登记")
+	_, err = p.book.CheckUnique(Entry{Agreed: &Terms{Number: "HT-2026-09"}})
+	require.NoError(t, err)
+	_, err = p.after(voided()).book.CheckUnique(same)
+	require.NoError(t, err)
+}
+
+func TestAProviderKeepsItsNameAndCode(t *testing.T) {
+	t.Parallel()
+	const differs, other = doubt + "合同 HT-2026-08 登记的是", "示例-暖阳"
+	p, firm := started(t), care(t).Provider
+	for name, c := range map[string]struct {
+		earlier               *play
+		name, code, why, says string
+	}{
+		"the same":        {p, firm.Name, firm.Code, "", ""},
+		"another firm":    {p, other, otherCode, "", ""},
+		"another name":    {p, other, firm.Code, "无", differs},
+		"another code":    {p, firm.Name, otherCode, "", differs},
+		"with a reason":   {p, other, firm.Code, "去年更名", ""},
+		"no code now":     {p, firm.Name, "", "", ""},
+		"no code then":    {registered(t, func(c *Terms) { c.Case, c.Provider.Code = caseNumber, "" }), firm.Name, firm.Code, "", ""},
+		"a void contract": {p.after(voided()), other, firm.Code, "", ""},
+		"another buyer's": {registered(t, func(c *Terms) { c.Unit = "XW-02" }), other, firm.Code, "", ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			terms := Terms{Unit: "XW-01", Provider: Provider{Name: c.name, Code: c.code}, Renamed: c.why}
+			doubts, err := terms.ProviderDoubts(t.Context(), shelf{book: c.earlier.book})
+			requireOutcome(t, c.says, doubts, err)
+		})
+	}
+}

@@ -1,0 +1,188 @@
+package contracts
+
+import (
+	"strings"
+	"testing"
+
+	"gongzhi/rules"
+)
+
+func TestAnEntryNeedsItsContractAndMilestone(t *testing.T) {
+	t.Parallel()
+	p := started(t)
+	ended, reversed := p.after(termination(t)), p.after(supplement(t), undo(2))
+	attempts{
+		"no contract":                    {unregistered(t), served(t, 1), "还没有登记"},
+		"signed tomorrow":                {&play{t, &Book{}, day(t, "2026-11-19")}, Entry{Agreed: new(care(t))}, "晚于今天"},
+		"milestone 0":                    {p, served(t, 0), "没有第 0 个节点"},
+		"work for a reversed supplement": {reversed, served(t, 3), "没有第 3 个节点"},
+		"its acceptance":                 {reversed, passed(t, 3), "没有第 3 个节点"},
+		"its payment":                    {reversed, paid(t, 3, 1, "P1"), "没有第 3 个节点"},
+		"its new day":                    {reversed, moved(t, 3, "2027-11-01"), "没有第 3 个节点"},
+		"its reduction":                  {reversed, cutBy(t, Cut{3, 1, 1}), "没有第 3 个节点"},
+		"work after a termination":       {ended, served(t, 2), "已经解除"},
+		"an acceptance after it":         {ended, passed(t, 2), "已经解除"},
+		"a reduction after it":           {ended, cutBy(t, Cut{2, 1, 1}), "已经解除"},
+	}.check(t)
+}
+
+func TestLimitsOfAServiceRecord(t *testing.T) {
+	t.Parallel()
+	p := started(t)
+	work := func(change func(*Work)) Entry {
+		e := served(t, 2)
+		change(e.Work)
+		return e
+	}
+	attempts{
+		"after the acceptance": {p.after(passed(t, 2)), served(t, 2), "验收完毕"},
+		"no text":              {p, work(func(w *Work) { w.Text = " " }), "做了什么"},
+		"fewer than nobody":    {p, work(func(w *Work) { w.People = -1 }), "人次无效"},
+		"a million":            {p, work(func(w *Work) { w.People, w.Asked = 1_000_000, 1_000_000 }), ""},
+		"more served":          {p, work(func(w *Work) { w.People = 1_000_001 }), "人次无效"},
+		"more asked":           {p, work(func(w *Work) { w.Asked = 1_000_001 }), "听取意见"},
+	}.check(t)
+}
+
+func TestLimitsOfAnAcceptance(t *testing.T) {
+	t.Parallel()
+	p, small := started(t), registered(t, func(c *Terms) { c.Channel = rules.BelowLimit })
+	with := func(change func(*Acceptance)) Entry {
+		e := passed(t, 2)
+		change(e.Acceptance)
+		return e
+	}
+	heard := func(asked, satisfied int64, opinion string) Entry {
+		return with(func(a *Acceptance) { a.Asked, a.Satisfied, a.Opinion = asked, satisfied, opinion })
+	}
+	group := func(names ...string) Entry { return with(func(a *Acceptance) { a.Group = names }) }
+	said, midterm := heard(1, 1, ""), heard(0, 0, "")
+	said.Said, midterm.FromCase = []string{"准时"}, true
+	early := supplement(t)
+	early.Supplement.Milestone.Due = day(t, "2027-07-01")
+	partly := p.after(accepted(t, 1, Judged{Item: 1, Verdict: Passed}, Judged{Item: 2, Verdict: Rework, Why: "少做"}))
+	attempts{
+		"accepted before":            {p.after(passed(t, 2)), passed(t, 2), "验收完毕"},
+		"an item accepted before":    {partly, firstHalf(t), "服务内容无效"},
+		"item 0":                     {p, netOfAdvance(accepted(t, 2, Judged{Verdict: Reduced})), "服务内容无效"},
+		"an item too many":           {p, netOfAdvance(accepted(t, 2, Judged{Item: 2, Verdict: Reduced})), "服务内容无效"},
+		"an item twice":              {p, with(func(a *Acceptance) { a.Items = append(a.Items, a.Items[0]) }), "服务内容无效"},
+		"no verdict":                 {p, accepted(t, 2, Judged{Item: 1, Verdict: Stopped}), "验收结论"},
+		"passed with its price":      {p, accepted(t, 2, Judged{Item: 1, Verdict: Passed, Fen: 456_000_00}), ""},
+		"a fen less":                 {p, reducedTo(t, 2, 455_999_99), ""},
+		"nobody heard":               {p, heard(0, 0, "好"), "服务对象"},
+		"one, not satisfied":         {p, heard(1, 0, "差"), ""},
+		"a million":                  {p, heard(1_000_000, 1_000_000, "好"), ""},
+		"more than a million":        {p, heard(1_000_001, 1, "好"), "服务对象"},
+		"a negative count":           {p, heard(1, -1, "好"), "服务对象"},
+		"more than were asked":       {p, heard(1, 2, "好"), "服务对象"},
+		"no opinion":                 {small, heard(1, 0, " "), "服务对象"},
+		"the communities' opinion":   {p, said, ""},
+		"a midterm review":           {p, midterm, ""},
+		"payable that day":           {p, with(func(a *Acceptance) { a.PayBy = a.Day }), ""},
+		"payable the day before":     {p, with(func(a *Acceptance) { a.PayBy = a.Day.AddDays(-1) }), "早于验收日"},
+		"early without a reason":     {p, with(func(a *Acceptance) { a.WhyEarly = "做完了" }), doubt + "提前完成"},
+		"sent back early":            {p, with(func(a *Acceptance) { a.WhyEarly, a.Items = "", sentBack(t, 2).Acceptance.Items }), ""},
+		"a group of one":             {p, group("甲"), doubt + "只有甲一人"},
+		"one below the limit":        {small, group("甲"), ""},
+		"the longest name":           {p, group("甲", strings.Repeat("名", 40)), ""},
+		"a longer name":              {p, group("甲", strings.Repeat("名", 41)), "第 2 名"},
+		"a blank name":               {p, group(" "), "第 1 名"},
+		"a name of two lines":        {p, group("甲\n乙"), "第 1 名"},
+		"as the first half ends":     {p, on(day(t, "2027-05-31"), passed(t, 2)), ""},
+		"before an advance is due":   {granted(t), on(day(t, "2027-05-30"), passed(t, 2)), ""},
+		"before a supplement is due": {p.after(early), passed(t, 2), ""},
+		"before one is signed":       {p.after(early), on(day(t, "2027-04-30"), firstHalf(t)), ""},
+		"a supplement first":         {p.after(early), on(day(t, "2027-05-30"), passed(t, 3)), ""},
+	}.check(t)
+}
+
+func TestLimitsOfASupplement(t *testing.T) {
+	t.Parallel()
+	p := started(t)
+	more := func(number, name string, fen int64) Entry {
+		e := supplement(t)
+		e.Supplement.Number, e.Supplement.Milestone.Name, e.Supplement.Milestone.Items[0].Fen = number, name, fen
+		return e
+	}
+	signed := func(d string) Entry {
+		e := supplement(t)
+		e.Supplement.Signed = day(t, d)
+		return e
+	}
+	unexplained := supplement(t)
+	unexplained.Supplement.Why = " "
+	second := p.after(more("B1", "甲", 1))
+	attempts{
+		"no number":           {p, more(" ", "甲", 1), "编号和理由"},
+		"no reason":           {p, unexplained, "编号和理由"},
+		"the same number":     {second, more("b1", "乙", 1), "已经登记"},
+		"the same name":       {p, more("B1", "上半年", 1), "已经登记"},
+		"a tenth together":    {second, more("B2", "乙", 91_199_99), ""},
+		"before the contract": {p, signed("2026-11-19"), "合同签订日"},
+		"with the contract":   {p, signed("2026-11-20"), ""},
+		"on its last day":     {p, signed("2027-11-30"), ""},
+		"after its end":       {p, signed("2027-12-01"), "补充合同"},
+	}.check(t)
+}
+
+func TestLimitsOfANewDay(t *testing.T) {
+	t.Parallel()
+	p := started(t)
+	attempts{
+		"before the term": {p, moved(t, 1, "2026-11-30"), "合同期限"},
+		"its first day":   {p, moved(t, 1, "2026-12-01"), ""},
+		"its last day":    {p, moved(t, 1, "2027-11-30"), ""},
+		"accepted work":   {p.after(passed(t, 2)), moved(t, 2, "2027-11-01"), "验收完毕"},
+	}.check(t)
+}
+
+func TestLimitsOfAReduction(t *testing.T) {
+	t.Parallel()
+	p, unexplained := started(t), cutBy(t, Cut{1, 1, 1})
+	unexplained.Reduction.Why = " "
+	half := p.after(firstHalf(t))
+	attempts{
+		"of a grant":         {granted(t), cutBy(t, Cut{2, 1, 1}), "结算时核减"},
+		"no reason":          {p, unexplained, "写明少做什么"},
+		"no item":            {p, cutBy(t), "请填写核减的金额"},
+		"nothing":            {p, cutBy(t, Cut{1, 2, 0}), "须大于 0"},
+		"a fen of each item": {p, cutBy(t, Cut{1, 1, 1}, Cut{1, 2, 1}, Cut{2, 1, 1}), ""},
+		"a whole item":       {p, cutBy(t, Cut{1, 2, 56_000_00}), ""},
+		"a fen more":         {p, cutBy(t, Cut{1, 2, 56_000_01}), "不超过它的价款"},
+		"item 0":             {p, cutBy(t, Cut{1, 0, 1}), "只能核减"},
+		"an item too many":   {p, cutBy(t, Cut{1, 3, 1}), "只能核减"},
+		"an item twice":      {p, cutBy(t, Cut{1, 1, 1}, Cut{1, 1, 2}), "写一次"},
+		"accepted work":      {half, cutBy(t, Cut{1, 1, 1}), "只能核减"},
+		"all that is left":   {half, cutBy(t, Cut{2, 1, 456_000_00}), "解除合同"},
+	}.check(t)
+}
+
+func TestLimitsOfMoneyThatMoves(t *testing.T) {
+	t.Parallel()
+	p, debt, grant := started(t), overpaid(t), granted(t)
+	keptAll, unexplained, unchecked := refunded(t, PerformanceBond), writtenOff(t, 1), settledAt(t, 1)
+	keptAll.Refund.Kept, keptAll.Refund.Why = 45_600_00, "违约"
+	unexplained.WriteOff.Why, unchecked.Settlement.Text = "收不回", " "
+	secured := registered(t, func(c *Terms) { c.Milestones[0].Advance = true }).after(paid(t, 1, 1, "P1"), termination(t))
+	attempts{
+		"no voucher":                          {p.after(passed(t, 2)), paid(t, 2, 1, " "), "凭证号"},
+		"a receipt with a payment's number":   {debt, returned(t, 1, "P0"), ""},
+		"a receipt after an even termination": {p.after(termination(t)), returned(t, 1, "T1"), "超过须退回的"},
+		"no such deposit":                     {grant, refunded(t, BidBond), "没有这种保证金"},
+		"the whole deposit is kept":           {p, keptAll, ""},
+		"void after a refund":                 {p.after(refunded(t, BidBond)), voided(), "不能作废"},
+		"void after all came back":            {secured.after(returned(t, 1, "T1")), voided(), "不能作废"},
+		"void without a reason":               {p, Entry{Void: &Void{}}, "为什么作废"},
+		"nothing written off":                 {debt, writtenOff(t, 0), "须大于 0"},
+		"a fen written off":                   {debt, writtenOff(t, 1), ""},
+		"more than the debt":                  {debt, writtenOff(t, 100_000_01), "不超过"},
+		"written off without a reason":        {debt, unexplained, "怎样催收"},
+		"while budget awaits its review":      {debt.after(funded(2027, 1)), writtenOff(t, 1), ""},
+		"while a deposit is held":             {secured, writtenOff(t, 1), doubt + "45,600.00 元没有退还"},
+		"after the refunds":                   {secured.after(keptAll, refunded(t, BidBond)), writtenOff(t, 1), ""},
+		"settled below nothing":               {grant, settledAt(t, -1), "须在 0 至"},
+		"settled in full":                     {grant, settledAt(t, 912_000_00), ""},
+		"settled unchecked":                   {grant, unchecked, "谁核对了票据"},
+	}.check(t)
+}

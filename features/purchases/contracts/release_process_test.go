@@ -1,0 +1,133 @@
+package contracts
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/rules"
+)
+
+type notice = purchasing.Notice
+
+var withPages = Publication{Prefix: "ocds-213czf", Unit: "XW-01", Page: func(number string) string { return "/" + number }}
+
+// published returns the last release of a process whose notices n1, n2 and so on are an hour apart.
+func published(t *testing.T, notices ...notice) ocdsRelease {
+	t.Helper()
+	for i := range notices {
+		n := &notices[i]
+		n.ID, n.At, n.Process, n.Case = fmt.Sprint("n", i+1), hour(i+1), "P", "P"
+	}
+	all, err := Releases(withPages, []Source{{Notices: notices}})
+	require.NoError(t, err)
+	return all.Releases[len(all.Releases)-1]
+}
+
+func invitation(lots ...purchasing.InvitedLot) notice {
+	return notice{Step: purchasing.Invited, Heading: "采购公告", Need: "照护", Channel: rules.Talks, Budget: 100, Closes: hour(9), Lots: lots}
+}
+
+func awardOf(id string, lot int) notice {
+	return notice{Step: purchasing.Awarded, Heading: "结果公告", Lot: lot,
+		Awards: []purchasing.PublicAward{{ID: id, Fen: 50, Firms: []purchasing.ConsortiumMember{{Name: "示例-暖阳"}}}}}
+}
+
+func contractNotice(award string) notice {
+	return notice{Step: purchasing.Contracted, Heading: "合同公告", Award: award,
+		Contract: &purchasing.PublicContract{Number: "HT-1", Signed: calendar.DateOf(hour(1))}}
+}
+
+func TestNoticesSetTheStateOfATender(t *testing.T) {
+	t.Parallel()
+	whole, lots := invitation(), invitation(purchasing.InvitedLot{Budget: 60, Ceiling: 55}, purchasing.InvitedLot{Budget: 40})
+	hearing, plan := notice{Step: purchasing.Planned, Heading: "征求意见"}, notice{Step: purchasing.Planned, Heading: "采购意向", Budget: 1}
+	cancelled := func(lot int) notice { return notice{Step: purchasing.Cancelled, Lot: lot} }
+	amended := func(lot int, repeats bool) notice {
+		return notice{Step: purchasing.Amended, Heading: "更正公告", Channel: rules.Talks, Budget: 40, Ceiling: 30, Lot: lot, Repeats: repeats}
+	}
+	copied := invitation()
+	copied.Lot, copied.Repeats = 1, true
+	for name, c := range map[string]struct {
+		notices    []notice
+		tag        string
+		status     string // of the tender, and then of its lots
+		value      decimal
+		documents  string
+		amendments int
+	}{
+		"a hearing":             {[]notice{hearing}, "planning", "planning", 0, "hearingNotice", 0},
+		"a plan":                {[]notice{hearing, plan}, "planningUpdate", "planned", 0, "hearingNotice plannedProcurementNotice", 0},
+		"an invitation":         {[]notice{whole}, "tender", "active", 100, "tenderNotice", 0},
+		"a correction":          {[]notice{whole, amended(0, false)}, "tenderAmendment", "active", 30, "tenderNotice tenderNotice", 1},
+		"a lot's correction":    {[]notice{lots, amended(2, false)}, "tenderAmendment", "active active active", 85, "tenderNotice tenderNotice", 1},
+		"a lot's copy of one":   {[]notice{lots, amended(2, true)}, "tenderAmendment", "active active active", 85, "tenderNotice", 0},
+		"a cancelled lot":       {[]notice{lots, copied, cancelled(1)}, "tenderUpdate", "active cancelled active", 95, "tenderNotice", 0},
+		"all is cancelled":      {[]notice{lots, cancelled(0)}, "tenderCancellation", "cancelled cancelled cancelled", 95, "tenderNotice", 0},
+		"the rest is cancelled": {[]notice{lots, awardOf("A", 1), cancelled(0)}, "tenderCancellation", "complete complete cancelled", 95, "tenderNotice", 0},
+		"a failure":             {[]notice{whole, {Step: purchasing.Failed, Heading: "终止公告"}}, "tenderUpdate", "unsuccessful", 100, "tenderNotice cancellationDetails", 0},
+	} {
+		r := published(t, c.notices...)
+		status := r.Tender.Status
+		for i, lot := range r.Tender.Lots {
+			status += " " + lot.Status
+			assert.Equal(t, fmt.Sprint(i+1), lot.ID, name)
+		}
+		documents := procedure.Map(slices.Concat(r.Planning.Documents, r.Tender.Documents), func(d ocdsDocument) string { return d.Type })
+		assert.Equal(t, []any{[]string{c.tag}, c.status, c.value}, []any{r.Tag, status, r.Tender.Value.Amount}, name)
+		assert.Equal(t, c.documents, strings.Join(documents, " "), name)
+		assert.Len(t, r.Tender.Amendments, c.amendments, name)
+	}
+	require.Equal(t, ocdsPeriod{releaseTime(hour(1)), releaseTime(hour(9))}, published(t, whole, amended(0, false)).Tender.Period)
+}
+
+func TestAReleaseNamesEachPartyOnce(t *testing.T) {
+	t.Parallel()
+	invited, awarded := invitation(), awardOf("A", 0)
+	invited.Buyer, invited.Agency, invited.Basis = "街道", "甲", purchasing.LowestPrice
+	tender := published(t, invited).Tender
+	require.Equal(t, []string{"甲", "priceOnly", "照护"}, []string{tender.Entity.Name, tender.Criteria, tender.Description})
+	awarded.Agency = "乙"
+	awarded.Tenderers = []purchasing.ConsortiumMember{{Name: "示例-暖阳"}, {Name: "示例-春晖"}, {Name: "示例-邻里", Code: otherCode}, {Name: "示例-暖阳"}}
+	r := published(t, invited, awarded)
+	require.Equal(t, 3, r.Tender.TendererCount)
+	require.Equal(t, []ocdsParty{
+		{ocdsRef{"XW-01", "街道"}, ocdsIdentifier{"CN-GONGZHI-UNIT", "XW-01", "街道"}, []string{"buyer"}},
+		{ocdsRef{"A-1", "示例-暖阳"}, ocdsIdentifier{}, []string{"supplier", "tenderer"}},
+		{ocdsRef{"n2-t2", "示例-春晖"}, ocdsIdentifier{}, []string{"tenderer"}},
+		{ocdsRef{otherCode, "示例-邻里"}, ocdsIdentifier{"CN-USCI", otherCode, "示例-邻里"}, []string{"tenderer"}},
+		{ocdsRef{"agency-乙", "乙"}, ocdsIdentifier{}, []string{"procuringEntity"}},
+	}, r.Parties)
+}
+
+func TestAVoidResultEndsItsAwardAndContract(t *testing.T) {
+	t.Parallel()
+	r := published(t, invitation(), awardOf("A", 1), contractNotice("A"), awardOf("B", 0), contractNotice("B"), notice{Withdrawn: []string{"A"}})
+	require.Equal(t, []string{"awardCancellation"}, r.Tag)
+	require.Equal(t, ocdsAward{ID: "A", Status: "cancelled", Date: releaseTime(hour(2)), Value: ocdsValueOfFen(50), Suppliers: []ocdsRef{{"A-1", "示例-暖阳"}},
+		Lots: []string{"1"}, Documents: []ocdsDocument{{"n2", "awardNotice", "结果公告", "/P", releaseTime(hour(2)), "text/html"}}}, r.Awards[0])
+	require.Equal(t, []string{"HT-1 terminated", "B active"}, procedure.Map(r.Contracts, func(c ocdsContract) string { return c.ID + " " + c.Status }))
+	require.Empty(t, r.Contracts[0].Description)
+	require.Zero(t, r.Contracts[0].Period)
+}
+
+func TestTheMethodOfAProcess(t *testing.T) {
+	t.Parallel()
+	for channel, want := range map[rules.Channel][]string{ // with and without a public invitation
+		rules.Tender: {"open", "open"}, rules.SoleSource: {"direct", "direct"}, rules.Grant: {"open", "direct"}, rules.BelowLimit: {"open", "limited"},
+	} {
+		assert.Equal(t, want, []string{ocdsMethod(channel, true), ocdsMethod(channel, false)}, channel)
+	}
+	n := invitation()
+	n.Renewal = "可以续签一年"
+	require.Equal(t, "照护\n续签：可以续签一年", published(t, n).Tender.Description)
+	n.Step = purchasing.Contracted
+	require.Equal(t, n.Renewal, published(t, n).Tender.Rationale)
+}

@@ -274,3 +274,27 @@ func TestAdvance_IsAlwaysSetOffInTheEnd(t *testing.T) {
 		require.Equal(t, worth, p.book.Balances[Paid]-p.book.Overpayment())
 	}
 }
+
+func TestAnAdvanceIsSetOffAgainstThePartThatItWasTakenFrom(t *testing.T) {
+	t.Parallel()
+	p := registered(t, func(c *Terms) {
+		c.Milestones[1].Items[0].Fen -= 100
+		c.Milestones = append(c.Milestones, Milestone{Name: "预付", Due: c.Signed, Advance: true, Items: []Item{{Name: "启动", Fen: 100}}})
+		require.NoError(t, c.matchParts(care(t).Milestones))
+	})
+	require.Equal(t, int64(100), p.book.Stages[1].Items[0].SetOff)
+	require.Zero(t, p.after(reducedTo(t, 2, 0)).book.Balances[Owed], "an unpaid advance for worthless work")
+	require.Equal(t, int64(456_000_00), p.after(netOfAdvance(passed(t, 2))).book.BookedMilestone(2).Items[0].Taken)
+}
+
+func TestANetReductionIsDoubtfulOnceMoreThanItsFullValueIsPaid(t *testing.T) {
+	t.Parallel()
+	p := advanced(t).after(netOfAdvance(reducedTo(t, 2, 1_00)), passed(t, 3)) // worth at least 255,001 yuan, of which 204,000 are paid
+	for fen, want := range map[int64]bool{51_001_00: false, 51_001_01: true} {
+		found := p.after(paid(t, 3, fen, "P1")).book.FindUnrecoveredAdvances()
+		require.Len(t, found, 1)
+		require.Equal(t, want, found[0].Doubtful)
+	}
+	require.Empty(t, p.after(undo(2), voided()).book.FindUnrecoveredAdvances())
+	require.Empty(t, p.after(undo(4), termination(t)).book.FindUnrecoveredAdvances())
+}

@@ -386,3 +386,11 @@ func TestLedgerBalances(t *testing.T) {
 		require.Greater(t, admitted[what], 20, "%v", admitted)
 	}
 }
+
+func TestARepeatedRegistrationMayDifferInWhatTheServerAdds(t *testing.T) {
+	t.Parallel()
+	p := started(t)
+	again := p.last()
+	again.Pending, again.Kept, again.DaysOff = true, []KeptDay{{}}, []DayOff{{}}
+	require.Same(t, p.book, p.after(again).book)
+}

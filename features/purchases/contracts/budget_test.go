@@ -24,6 +24,7 @@ func TestLimitsOfAddedBudget(t *testing.T) {
 		"the same by another paper":   {asked, Entry{Fund: &Fund{2027, 1, "财预10号"}}, ""},
 	}.check(t)
 	mixed := asked.after(funded(2027, 2), funded(2027, 4), review(3, false), review(4, true))
+	require.Equal(t, int64(960_000_04), mixed.book.Balances[Funds])
 	require.Equal(t, int64(660_000_04), mixed.book.FundsOf(2027), "only approved budget counts")
 }
 

@@ -20,6 +20,7 @@ func TestNothingIsPaidBeforeItsReview(t *testing.T) {
 	attempts{
 		"without a case":           {direct, paid(t, 2, 1, "P1"), "没有办件"},
 		"with an advance":          {unregistered(t).after(pending(Entry{Agreed: &terms})), paid(t, 2, 1, "P1"), "预付款没有经过审批"},
+		"approved in its case":     {unregistered(t).after(Entry{Agreed: &terms}, passed(t, 2)), paid(t, 2, 1, "P1"), ""},
 		"approved":                 {direct.after(review(1, true)), paid(t, 2, 1, "P1"), ""},
 		"rejected":                 {direct.after(review(1, false)), paid(t, 2, 1, "P1"), "合同复核没有通过"},
 		"a supplement":             {more, paid(t, 3, 1, "P1"), "B-1 复核同意以后"},

@@ -10,6 +10,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/rules"
 )
 
 // The second half is accepted on day 0, and must be paid by day 30.
@@ -145,23 +146,25 @@ func TestWhichMissedDaysStayOnRecord(t *testing.T) {
 	p, last, late := started(t), day(t, "2027-07-05"), day(t, "2027-07-06")
 	pay := func(voucher string) Entry { return enteredOn(late, on(late, paid(t, 1, 1, voucher))) }
 	byCase := func(e Entry) Entry { return enteredBy(procedure.SystemEngine, enteredOn(p.today, e)) }
+	project := registered(t, func(c *Terms) { c.Channel, c.Case = rules.Grant, caseNumber })
 	owed, acceptedLate := p.after(firstHalf(t)), p.after(enteredOn(late, firstHalf(t)))
 	for name, c := range map[string]struct {
 		in   *play
 		want string
 	}{
-		"late work":                   {acceptedLate, work},
-		"reversed that day":           {acceptedLate.after(enteredOn(late, undo(2))), ""},
-		"other work":                  {p.after(enteredOn(late, passed(t, 2))), ""},
-		"work that its case judges":   {registered(t, func(c *Terms) { c.Case = caseNumber }).after(enteredOn(late, firstHalf(t))), ""},
-		"voided by its case":          {p.after(byCase(voided())), ""},
-		"voided on the last day":      {owed.after(enteredOn(last, voided())), ""},
-		"two late payments":           {owed.after(pay("P1"), pay("P2")), payment},
-		"the second is reversed":      {owed.after(pay("P1"), pay("P2"), enteredOn(late, undo(4))), payment},
-		"corrected in the case":       {owed.after(pay("P1"), byCase(undo(3))), ""},
-		"another milestone is paid":   {owed.after(on(late, passed(t, 2)), on(late, paid(t, 2, 1, "P1"))), ""},
-		"other entries while overdue": {owed.after(enteredOn(late, served(t, 2))), ""},
-		"reversed while overdue":      {owed.after(enteredOn(late, undo(2))), money + "冲销时已经逾期。"},
+		"late work":                             {acceptedLate, work},
+		"reversed that day":                     {acceptedLate.after(enteredOn(late, undo(2))), ""},
+		"other work":                            {p.after(enteredOn(late, passed(t, 2))), ""},
+		"work that its case judges":             {registered(t, func(c *Terms) { c.Case = caseNumber }).after(enteredOn(late, firstHalf(t))), ""},
+		"voided by its case":                    {p.after(byCase(voided())), ""},
+		"voided on the last day":                {owed.after(enteredOn(last, voided())), ""},
+		"two late payments":                     {owed.after(pay("P1"), pay("P2")), payment},
+		"the second is reversed":                {owed.after(pay("P1"), pay("P2"), enteredOn(late, undo(4))), payment},
+		"corrected in the case":                 {owed.after(pay("P1"), byCase(undo(3))), ""},
+		"another milestone is paid":             {owed.after(on(late, passed(t, 2)), on(late, paid(t, 2, 1, "P1"))), ""},
+		"other entries while overdue":           {owed.after(enteredOn(late, served(t, 2))), ""},
+		"a project's end awaits its settlement": {project.after(passed(t, 2), enteredOn(late, settledAt(t, 1))), ""},
+		"reversed while overdue":                {owed.after(enteredOn(late, undo(2))), money + "冲销时已经逾期。"},
 	} {
 		assert.Equal(t, c.want, strings.Join(c.in.book.DescribeMissed(), ""), name)
 	}
@@ -176,6 +179,7 @@ func postponed(t *testing.T) *play {
 func TestTheHeadIsToldWhatAnEntryWouldPostpone(t *testing.T) {
 	t.Parallel()
 	p := postponed(t)
+	require.Equal(t, day(t, "2027-07-05"), p.book.BookedMilestone(2).PayBy)
 	require.True(t, p.book.NeedsHead(4))
 	require.Equal(t, day(t, "2027-07-05"), p.book.DayKeptAgainst(4))
 	require.Zero(t, p.book.DayKeptAgainst(3))
@@ -192,6 +196,7 @@ func TestTheHeadIsToldWhatAnEntryWouldPostpone(t *testing.T) {
 		"unpaid":                {p.after(served(t, 1)), 4, "^“下半年”.*仍是2027年7月5日.*才改为2027年7月20日"},
 		"paid on the later day": {lastDay, 4, "^“下半年”.*7月5日.*算逾期.*改按2027年7月20日"},
 		"dated back":            {reversed.after(pay("2027-07-05", 1)), 6, "^“下半年”.*由2027年7月6日.*改成了2027年7月5日"},
+		"an earlier day":        {p.after(undo(4), on(day(t, "2027-06-01"), passed(t, 2))), 6, "^$"},
 		"late again":            {reversed.after(pay("2027-07-06", 1)), 6, "^$"},
 		"another milestone":     {reversed.after(paid(t, 1, 1, "P1")), 6, "^$"},
 		"a further payment":     {late.after(pay("2027-07-05", 1)), 5, "^$"},

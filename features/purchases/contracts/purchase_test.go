@@ -108,6 +108,8 @@ func TestACaseReadsWhatIsLeftToSettle(t *testing.T) {
 		"paid after the end": {owed.after(termination(t), paid(t, 2, 6, "P2")), sums{reduced: 911_999_93, paid: 1}},
 		"a repayment": {ended.after(returned(t, 1, "T1"), returned(t, 2, "T2"), undo(5)),
 			sums{reduced: 510_000_00, paid: 204_000_00, back: 203_999_99, returns: 1, by: "2027-08-31", step: purchasing.StepRecover}},
+		"a rejected write-off": {overpaid(t).after(writtenOff(t, 1), review(6, false)),
+			sums{reduced: 253_000_00, paid: 357_000_00, back: 100_000_00, by: "2027-07-05", step: purchasing.StepRecover}},
 		"written off": {ended.after(writtenOff(t, 204_000_00), review(4, true)), sums{reduced: 510_000_00, paid: 204_000_00, returns: 1, writtenOff: true}},
 	} {
 		b := c.in.book.ForCase()
@@ -126,6 +128,7 @@ func TestACaseReadsEachMilestoneByItself(t *testing.T) {
 	require.Zero(t, second.PayBy)
 	require.Empty(t, second.Payments)
 	require.Contains(t, second.Items[0].Note, "456,000.00 元减为 0.00 元")
+	require.True(t, p.after(cutBy(t, Cut{2, 1, 456_000_00})).book.BookedMilestone(2).Items[0].Dropped)
 	require.Zero(t, b.BookedMilestone(0))
 	require.Zero(t, b.BookedMilestone(3))
 	for _, m := range advanced(t).after(termination(t)).book.ForCase().Milestones {

@@ -176,17 +176,19 @@ func TestWhatAContractAddsToTheYearsPurchases(t *testing.T) {
 		except string
 		want   []int64
 	}{
-		"its budget":            {p.after(supplement(t)), "", []int64{7, 960_000_00}},
-		"itself":                {p, "c1", []int64{7}},
-		"another buyer's":       {registered(t, func(c *Terms) { c.Unit = "XW-02" }), "", []int64{7}},
-		"void":                  {p.after(voided()), "", []int64{7}},
-		"annulled":              {ofCase.after(annulled(t)), "", []int64{7}},
-		"a grant":               {granted(t), "", []int64{7}},
-		"counted with its case": {ofCase, "", []int64{7}},
-		"ended at a fen":        {ofCase.after(reducedTo(t, 2, 1), termination(t)), "", []int64{1}},
-		"ended at nothing":      {p.after(termination(t)), "", []int64{7}},
-		"below the limit":       {belowLimit(t), "", []int64{7, 290_000_00}},
-		"with its supplement":   {belowLimit(t).after(supplementOf(t, 15_000_00)), "", []int64{7, 295_000_00}},
+		"its budget":                    {p.after(supplement(t)), "", []int64{7, 960_000_00}},
+		"itself":                        {p, "c1", []int64{7}},
+		"another buyer's":               {registered(t, func(c *Terms) { c.Unit = "XW-02" }), "", []int64{7}},
+		"void":                          {p.after(voided()), "", []int64{7}},
+		"annulled":                      {ofCase.after(annulled(t)), "", []int64{7}},
+		"a grant":                       {granted(t), "", []int64{7}},
+		"a settled grant":               {granted(t).after(settledAt(t, 1)), "", []int64{7}},
+		"of a case that does not count": {registered(t, func(c *Terms) { c.Case = "XW-CG-2025-001" }), "", []int64{7}},
+		"counted with its case":         {ofCase, "", []int64{7}},
+		"ended at a fen":                {ofCase.after(reducedTo(t, 2, 1), termination(t)), "", []int64{1}},
+		"ended at nothing":              {p.after(termination(t)), "", []int64{7}},
+		"below the limit":               {belowLimit(t), "", []int64{7, 290_000_00}},
+		"with its supplement":           {belowLimit(t).after(supplementOf(t, 15_000_00)), "", []int64{7, 295_000_00}},
 	} {
 		all, err := Purchases(t.Context(), shelf{book: c.in.book}, "XW-01", c.except, cases)
 		require.NoError(t, err)

@@ -3,6 +3,7 @@ package contracts
 import (
 	"encoding/json"
 	"flag"
+	"fmt"
 	"os"
 	"slices"
 	"strings"
@@ -12,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/features/purchases/contracts/ocdstest"
+	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
@@ -162,4 +164,38 @@ func TestReleaseOfAGrant(t *testing.T) {
 	p.does(Entry{Void: &Void{Why: "登记错了"}})
 	require.Equal(t, "withdrawn", latest().Tender.Status)
 	require.Empty(t, latest().Contracts)
+}
+
+func TestEachBookBelongsToTheAwardOfItsTime(t *testing.T) {
+	t.Parallel()
+	notices := []notice{invitation(), awardOf("A", 0), contractNotice("A"), awardOf("B", 0), contractNotice("B")}
+	for i := range notices {
+		notices[i].ID, notices[i].At, notices[i].Process = fmt.Sprint("n", i), hour(10*i), "P"
+	}
+	notices[3].Tenderers = []purchasing.ConsortiumMember{{Name: "示例-邻里"}}
+	first := stored("b1", started(t).after(firstHalf(t)).book, 21)
+	second := stored("b2", registered(t, func(c *Terms) { c.Number = "HT-2" }).after(firstHalf(t)).book, 31)
+	sources := []Source{{Notices: notices, Books: []StoredBook{second, first}, Renewals: []notice{{ID: "r", At: hour(50), Process: "R"}}}}
+	all, err := Releases(withPages, sources)
+	require.NoError(t, err)
+	require.Equal(t, []string{"n0 tender", "n1 award", "n2 contract", "b1-1 contractUpdate", "b1-2 implementation", "n3 award", "n4 contract",
+		"b2-2 contractUpdate", "r contractUpdate"}, procedure.Map(all.Releases, func(r ocdsRelease) string { return r.ID + " " + r.Tag[0] }))
+	signed := all.Releases[8].Contracts
+	require.Equal(t, []string{"HT-1", "合同编号：HT-2026-08", "HT-2", ""}, []string{signed[0].ID, signed[0].Description, signed[1].ID, signed[1].Description})
+	require.Equal(t, []ocdsRelated{{"R", []string{"renewalProcess"}, "ocid", "ocds-213czf-R"}}, signed[1].Related)
+
+	own, err := LatestRelease(withPages, sources, second)
+	require.NoError(t, err)
+	r := own.Releases[0]
+	require.Equal(t, []string{"HT-2", "B"}, []string{r.Contracts[0].ID, r.Awards[0].ID}, "its own contract comes first")
+	require.Equal(t, []string{"CN-GONGZHI-UNIT", "CN-USCI", "CN-GONGZHI-NAME"}, procedure.Map(r.Parties, func(p ocdsParty) string { return p.Identifier.Scheme }))
+}
+
+func TestALaterNoticeLeavesThePublishedLots(t *testing.T) {
+	t.Parallel()
+	for _, step := range []purchasing.Step{purchasing.Amended, purchasing.Failed} {
+		all, err := Releases(withPages, []Source{{Notices: []notice{invitation(purchasing.InvitedLot{Budget: 100}), {Step: step, Lot: 1, Budget: 1}}}})
+		require.NoError(t, err)
+		require.Equal(t, []ocdsLot{{ID: "1", Status: "active", Value: ocdsValueOfFen(100)}}, all.Releases[0].Tender.Lots)
+	}
 }

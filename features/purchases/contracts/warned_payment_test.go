@@ -31,6 +31,9 @@ func TestDoubtsAboutAnAccount(t *testing.T) {
 	require.Empty(t, pay("P1", p.book.Provider.Name, "0001"))
 	p.does(Entry{Undo: &Undo{Seq: 3, Why: "登记有误"}})
 	require.Contains(t, pay("P2", p.book.Provider.Name, "9999"), "与上一次支付的不同")
+	require.Empty(t, pay("P4", p.book.Provider.Name, "9999"))
+	require.Empty(t, pay("P5", p.book.Provider.Name, ""))
+	require.Equal(t, "9999", p.book.LastAccount())
 	require.Contains(t, pay("P3", "", "9999"), "没有填收款单位")
 }
 
@@ -44,6 +47,7 @@ func TestOverrulingAColleaguesAcceptanceRaisesADoubt(t *testing.T) {
 	}{
 		"in full":                {"b", Judged{Item: 1, Verdict: Passed}, true},
 		"higher":                 {"b", reduced(500), true},
+		"the same":               {"b", reduced(400), false},
 		"lower":                  {"b", reduced(300), false},
 		"reversed by its author": {"a", reduced(500), false},
 	} {
@@ -52,4 +56,15 @@ func TestOverrulingAColleaguesAcceptanceRaisesADoubt(t *testing.T) {
 		p.doesAs(c.reverser, Entry{Undo: &Undo{Seq: 2, Why: "登记有误"}})
 		require.Equal(t, c.want, strings.Contains(p.doesAs("b", accepted(t, 2, c.verdict)), "被冲销"), name)
 	}
+}
+
+func TestOtherAcceptancesOverruleNobody(t *testing.T) {
+	t.Parallel()
+	colleague := procedure.Actor{User: "shao"}
+	reversed := func(e Entry) *play { return started(t).after(e, enteredBy(colleague, undo(2))) }
+	attempts{
+		"by its own author": {reversed(reducedTo(t, 2, 1)), passed(t, 2), ""},
+		"another milestone": {reversed(reducedTo(t, 2, 1)), enteredBy(colleague, firstHalf(t)), ""},
+		"passed both times": {reversed(passed(t, 2)), enteredBy(colleague, passed(t, 2)), ""},
+	}.check(t)
 }

@@ -207,11 +207,11 @@ func (b *Book) checkSupplement(s Supplement, l Limits, today calendar.Date) erro
 	if err := cmp.Or(s.Milestone.check(from, until), b.checkDaySinceSigning(s.Signed, today)); err != nil {
 		return err
 	}
+	if s.Signed.After(until) {
+		return invalidf(CodeDay, "合同已于 %s 到期，不能再签补充合同（政府采购法第四十九条：在合同履行中）。", until)
+	}
 	if s.Milestone.Due.Before(s.Signed) {
 		return invalidf(CodeDay, "补充的服务不能在补充合同签订以前完成：请核对两个日期。")
-	}
-	if s.Signed.After(until) {
-		return conflictf(CodeDay, "合同已于 %s 到期，不能再签补充合同（政府采购法第四十九条：在合同履行中）。", until)
 	}
 	return fromRuleError(l.CheckSupplement(b.Price, earlier, s.Milestone.Sum()))
 }

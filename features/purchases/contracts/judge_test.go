@@ -126,7 +126,7 @@ func TestLimitsOfASupplement(t *testing.T) {
 		"before the contract": {p, signed("2026-11-19"), "合同签订日"},
 		"with the contract":   {p, signed("2026-11-20"), ""},
 		"on its last day":     {p, signed("2027-11-30"), ""},
-		"after its end":       {p, signed("2027-12-01"), "补充合同"},
+		"after its end":       {p, signed("2027-12-01"), "已于 2027-11-30 到期"},
 	}.check(t)
 }
 

@@ -1,0 +1,53 @@
+package cases
+
+import (
+	"strings"
+	"testing"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+func TestWhoElseIsUrgedWithATask(t *testing.T) {
+	t.Parallel()
+	beside := func(s *sample) { s.other.Stage, s.other.State = "review", record.TaskOpen }
+	rule := ruleOf(t, func(s *sample) string { return strings.Join(s.withSnapshot().otherTasksToUrge(*s.task), " ") }, asFiler, beside)
+	rule.gives("decide", "the stage's other task")
+	rule.gives("", "another stage", func(s *sample) { s.other.Stage = "decide" })
+	rule.gives("", "it waits for a signer", func(s *sample) { s.other.State = record.TaskBlocked })
+	rule.gives("", "it was just urged", func(s *sample) { s.other.UrgedAt = &s.now })
+}
+
+func TestOnlyPlainDecisionsAreGivenInBulk(t *testing.T) {
+	t.Parallel()
+	rule := ruleOf(t, func(s *sample) bool { return s.answerAction(*s.task, s.task.Options[0]).Many })
+	many := func(s *sample) { s.stage.Many = true }
+	rule.gives(true, "a consent", many)
+	rule.gives(false, "the stage does not allow it")
+	rule.gives(false, "a refusal", many, func(s *sample) { s.task.Options = s.task.Options[1:] })
+	rule.gives(false, "an added signer", many, taskOfSigner)
+}
+
+func TestOnlyOperatorsAreOfferedAnExtension(t *testing.T) {
+	t.Parallel()
+	rule := ruleOf(t, func(s *sample) bool {
+		_, err := FindAction(removeOperatorActions(s.TaskActions(*s.task), s.who), procedure.ActExtend, procedure.NoAnswer)
+		return err == nil
+	})
+	rule.gives(true, "an operator", asOperator)
+	rule.gives(false, "the holder")
+}
+
+func TestAnExtensionIsAtMostTheTasksOwnPeriod(t *testing.T) {
+	t.Parallel()
+	timed := func(s *sample) {
+		s.task.Clock = "review"
+		s.deadlines = []record.Deadline{{Clock: "review", State: "running"}}
+		s.deadlines[0].Deadline.Rule = calendar.Within(calendar.Workdays(5))
+	}
+	rule := ruleOf(t, func(s *sample) int { return s.withSnapshot().extendAction(*s.task).Needs.Days }, asOperator, timed)
+	rule.gives(5, "its clock")
+	rule.gives(0, "another clock", func(s *sample) { s.task.Clock = "other" })
+	rule.gives(0, "paused", func(s *sample) { s.deadlines[0].State = "paused" })
+}

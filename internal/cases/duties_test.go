@@ -1,0 +1,41 @@
+package cases
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+func TestWhoMayDoADuty(t *testing.T) {
+	t.Parallel()
+	office := []procedure.Holder{{Unit: "street", Role: procedure.StreetOffice}}
+	named := []procedure.Holder{{Unit: "street", Role: procedure.StreetOffice, User: "li"}}
+	may := func(d awaited.Duty) sampleRule[bool] {
+		d.Kind = "grant"
+		return ruleOf(t, func(s *sample) bool { return findOwnHolder(s.who, d) == 0 })
+	}
+	onlyGrants := func(s *sample) { s.who.Represents[0].Kinds = []procedure.Kind{"grant"} }
+	may(awaited.Duty{Holders: office}).gives(true, "the post")
+	may(awaited.Duty{Holders: office}).gives(false, "another post", asHead)
+	may(awaited.Duty{Holders: office}).gives(true, "a deputy for the procedure", asDeputy, onlyGrants)
+	may(awaited.Duty{Holders: office, Contract: "c"}).gives(false, "that deputy in a contract", asDeputy, onlyGrants)
+	may(awaited.Duty{Holders: office, Contract: "c"}).gives(true, "a deputy for everything", asDeputy)
+	may(awaited.Duty{Holders: office, Except: []string{"li"}}).gives(false, "excepted")
+	may(awaited.Duty{Holders: named}).gives(true, "by name")
+	may(awaited.Duty{Holders: named}).gives(false, "a named person's deputy", asDeputy)
+}
+
+func TestDutiesAreSoughtAboveAndBelowAPost(t *testing.T) {
+	t.Parallel()
+	units := record.Tree{}
+	for code, path := range map[string]string{"d": "/d/", "a": "/d/a/", "a1": "/d/a/a1/", "b": "/d/b/", "e": "/e/"} {
+		units[code] = record.Unit{Code: code, Path: path}
+	}
+	for role, want := range map[procedure.Role][]string{procedure.StreetOffice: {"d", "a", "a1"}, procedure.Supervision: {"d", "a", "a1", "b"}} {
+		require.ElementsMatch(t, want, listUnitsAround([]record.Post{{Unit: "a", Role: role}}, units), role)
+	}
+}

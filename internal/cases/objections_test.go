@@ -1,0 +1,35 @@
+package cases
+
+import (
+	"testing"
+
+	"gongzhi/procedure"
+)
+
+func TestWhoRepliesToObjections(t *testing.T) {
+	t.Parallel()
+	rule := ruleOf(t, func(s *sample) bool {
+		_, may := s.replyTask()
+		return may
+	}, func(s *sample) { s.proc.Investigations = []string{"review"} })
+	rule.gives(true, "the investigator")
+	rule.gives(false, "another post", asHead)
+	rule.gives(false, "another stage", func(s *sample) { s.task.Stage = "decide" })
+	rule.gives(false, "recused", userIsParty)
+	rule.gives(false, "after his answer", officeAgreed)
+	rule.gives(false, "an added signer", taskOfSigner)
+	rule.gives(false, "a helper", taskOfHelper)
+}
+
+func TestWhoHasAnInterestInACase(t *testing.T) {
+	t.Parallel()
+	rule := ruleOf(t, func(s *sample) bool { return s.hasOwnInterest() })
+	moved := asUser("sun", "street", procedure.StreetOffice)
+	rule.gives(false, "the reviewer")
+	rule.gives(false, "his deputy", asDeputy)
+	rule.gives(true, "a party", userIsParty)
+	rule.gives(true, "the filing post", asFilersColleague)
+	rule.gives(true, "the filer in a new post", moved)
+	rule.gives(true, "his deputy there", moved, asDeputy)
+	rule.gives(false, "he has filed for a resident", asFiler, func(s *sample) { s.proc.Public = true })
+}

@@ -1,0 +1,174 @@
+package cases
+
+import (
+	"encoding/json"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/access"
+	"gongzhi/internal/cases/casestest"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// sample is a small case for the tables of rules. The clerk sun has filed it. The user li works in the street's office, which has the
+// open task of the stage "review". For the rules of corrections, sun corrects the amount that he has filed.
+type sample struct {
+	assessment
+	stage *procedure.Stage // "review"
+	task  *record.Task     // of that stage
+	other *record.Task     // of the street's head in the stage "decide"; it was closed without an answer
+	slip  *slip
+}
+
+func newSample() *sample {
+	s := &sample{}
+	s.now = inOctober(15).Start().Add(9 * time.Hour)
+	s.Case = record.Case{Kind: "grant", State: procedure.Running, Unit: "bureau", Initiator: "sun", InitiatorRole: procedure.DepartmentClerk}
+	s.proc = procedure.Procedure{
+		Kind: "grant", Initiator: procedure.DepartmentClerk,
+		Schema: []byte(`{"properties":{"amount":{},"payee":{},"phone":{}}}`),
+		UI:     []byte(`{"only":{"phone":["review"]}}`),
+		Stages: []procedure.Stage{
+			{Name: "review", Sign: procedure.Single, Seat: procedure.Seat{Role: procedure.StreetOffice}, Options: casestest.Options()},
+			{Name: "decide", Sign: procedure.Single, Seat: procedure.Seat{Role: procedure.StreetHead}, Options: casestest.Options()},
+		},
+	}
+	for _, stage := range s.proc.Stages {
+		s.Loaded.Tasks = append(s.Loaded.Tasks, record.Task{
+			ID: stage.Name, Stage: stage.Name, Round: 1, State: record.TaskOpen, Sign: stage.Sign, Options: stage.Options,
+			Holder: procedure.Holder{Unit: "street", Role: stage.Seat.Role}, OpenedAt: inOctober(12).Start(),
+		})
+	}
+	s.stage, s.task, s.other = &s.proc.Stages[0], &s.Loaded.Tasks[0], &s.Loaded.Tasks[1]
+	s.other.State = record.TaskClosed
+	asUser("li", "street", procedure.StreetOffice)(s)
+
+	s.by = s.Case.Filer()
+	s.casePast.form = []byte(`{"amount":1,"payee":"甲"}`)
+	s.entries = []entry{{Event: procedure.Event{Seq: 1, Actor: s.by, Fields: s.casePast.form}}}
+	s.slips = []slip{{field: "amount", entry: s.entries[0]}}
+	s.slip = &s.slips[0]
+	return s
+}
+
+func inOctober(day int) calendar.Date { return calendar.Date{Year: 2026, Month: 10, Day: day} }
+
+// sampleRule is the table of one rule.
+type sampleRule[T any] struct {
+	t      *testing.T
+	decide func(*sample) T
+	common []func(*sample)
+}
+
+// ruleOf returns a table whose rows all begin with the common changes.
+func ruleOf[T any](t *testing.T, decide func(*sample) T, common ...func(*sample)) sampleRule[T] {
+	return sampleRule[T]{t, decide, common}
+}
+
+// gives is one row: it changes a new sample, and checks what the rule decides for it.
+func (r sampleRule[T]) gives(want T, name string, changes ...func(*sample)) {
+	r.t.Helper()
+	s := newSample()
+	for _, change := range slices.Concat(r.common, changes) {
+		change(s)
+	}
+	assert.Equal(r.t, want, r.decide(s), name)
+}
+
+// codeOrNone returns the code of a refusal, or "" if there is none.
+func codeOrNone(no *procedure.Error) string {
+	if no == nil {
+		return ""
+	}
+	return no.Code
+}
+
+func joinTaskIDs(tasks []record.Task) string {
+	return strings.Join(procedure.Map(tasks, func(t record.Task) string { return t.ID }), " ")
+}
+
+func eventWithData(t *testing.T, kind procedure.EventType, payload any) procedure.Event {
+	t.Helper()
+	data, err := json.Marshal(payload)
+	require.NoError(t, err)
+	return procedure.Event{Type: kind, Data: data}
+}
+
+func asUser(id, unit string, role procedure.Role) func(*sample) {
+	return func(s *sample) {
+		post := record.Post{Unit: unit, Role: role}
+		s.who = &access.Principal{User: record.User{ID: id}, Active: post, Posts: []record.Post{post}, District: "district"}
+	}
+}
+
+func asFiler(s *sample)           { asUser("sun", "bureau", procedure.DepartmentClerk)(s) }
+func asFilersColleague(s *sample) { asUser("qian", "bureau", procedure.DepartmentClerk)(s) }
+func asHead(s *sample)            { asUser("zhao", "street", procedure.StreetHead)(s) }
+func asAuditor(s *sample)         { asUser("zhou", "district", procedure.Auditor)(s) }
+func asOperator(s *sample)        { asUser("feng", "district", procedure.Operator)(s) }
+func asOutsider(s *sample)        { asUser("wu", "elsewhere", procedure.StreetOffice)(s) }
+
+// asDeputy replaces the user by an outsider who represents him.
+func asDeputy(s *sample) {
+	absent := access.Delegated{Delegation: record.Delegation{From: s.who.User.ID}, Posts: s.who.Posts}
+	asOutsider(s)
+	s.who.Represents = []access.Delegated{absent}
+}
+
+func asSystem(scopes ...string) func(*sample) {
+	return func(s *sample) {
+		account := record.ServiceAccount{Code: "hotline", Scopes: scopes, Kinds: []procedure.Kind{s.proc.Kind}}
+		asUser(account.User(), "bureau", procedure.Service)(s)
+		s.who.Service = &account
+	}
+}
+
+// userIsParty names the present user in the form, as a party whom the review excludes.
+func userIsParty(s *sample) {
+	s.parties = []procedure.Party{{Kind: "payee", User: s.who.User.ID}}
+	s.stage.Excludes = []procedure.PartyKind{"payee"}
+}
+
+func (s *sample) agree(t *record.Task, user string) {
+	t.State, t.Answer, t.ActorUser = record.TaskDone, procedure.Agree, user
+	t.Seq = int64(len(s.progress.Answers) + 2)
+	var answer procedure.TaskAnswer
+	answer.Task, answer.Seq = t.ID, t.Seq
+	answer.Actor = procedure.Actor{User: user, Unit: t.Holder.Unit, Role: t.Holder.Role}
+	s.progress.Answers = append(s.progress.Answers, answer)
+}
+
+func officeAgreed(s *sample) { s.agree(s.task, "li") }
+func headAgreed(s *sample)   { s.agree(s.other, "zhao") }
+func taskOfSigner(s *sample) { s.task.Added = "before" }
+func taskOfHelper(s *sample) { s.task.Owner = &s.other.Holder }
+func taskHandedOn(s *sample) {
+	s.task.Seat = &procedure.Holder{Unit: "next street", Role: procedure.StreetOffice}
+}
+func taskReopened(s *sample) { s.task.State = record.TaskOpen }
+func ofDefinition(s *sample) { s.proc.Definition = "digest" }
+func caseEnded(s *sample)    { s.Case.State = procedure.Completed }
+
+func answerIs(answer procedure.Answer) func(*sample) {
+	return func(s *sample) { s.task.Answer = answer }
+}
+
+func stageAsks(field string) func(*sample) {
+	return func(s *sample) { s.stage.EditsForm, s.stage.Asks = true, []string{field} }
+}
+
+// slipInReview moves the slip to the office's answer. The empty field stands for its opinion.
+func slipInReview(field string) func(*sample) {
+	return func(s *sample) {
+		answer := s.progress.Answers[0].Event
+		*s.slip = slip{field: field, entry: entry{Event: answer, task: *s.task, isOpinion: field == ""}}
+		s.by = answer.Actor
+	}
+}

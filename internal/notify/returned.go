@@ -38,7 +38,8 @@ func (s CaseState) reportReturnedTask(e procedure.Event) ([]Message, error) {
 func (s CaseState) reportFellowOfReturnedTask(e procedure.Event, id string) ([]Message, error) {
 	closed, _ := s.findTask(id)
 	endedRound := func(t record.Task) bool {
-		return t.Answer == procedure.Return && t.Stage == closed.Stage && t.Round == closed.Round
+		isSameRound := t.Stage == closed.Stage && t.Round == closed.Round && t.Lane == closed.Lane
+		return isSameRound && t.Answer == procedure.Return
 	}
 	if !slices.ContainsFunc(s.Tasks, endedRound) {
 		return nil, nil

@@ -63,6 +63,10 @@ func TestAnOperatorsReturnIsToldToAllHoldersOfTheRound(t *testing.T) {
 	fellow = s.open(admission.JointReview, "财政局", 1).ID
 	s.now = s.now.Add(time.Hour)
 	require.Empty(t, dropFellow(operator), "another stage")
+	parallel := s.open(admission.StreetHearing, "丙街道", 1)
+	parallel.Lane, fellow = "second", parallel.ID
+	s.now = s.now.Add(time.Hour)
+	require.Empty(t, dropFellow(operator), "another lane")
 
 	answer.Holder = procedure.Holder{User: operator.User}
 	require.Empty(t, s.news(procedure.TaskAnswered, operator, answer), "the task is his own")
@@ -75,5 +79,17 @@ func TestATaskThatIsTakenAwayNeedsAReader(t *testing.T) {
 		s.open(admission.StreetHearing, "街道", 1).Holder = holder
 		s.now = s.now.Add(time.Minute)
 		require.Len(t, s.drop("N.0", procedure.WhyMigrated), want, holder)
+	}
+}
+
+func TestTheLossOfAnOptionalTaskIsNoNews(t *testing.T) {
+	t.Parallel()
+	for isOptional, messages := range map[bool]int{false: 1, true: 0} {
+		stage := admission.StreetHearing
+		stage.Optional = isOptional
+		s := newStory(t, procedure.Procedure{Stages: []procedure.Stage{stage}})
+		task := s.open(stage, "街道", 1)
+		s.now = s.now.Add(time.Hour)
+		require.Len(t, s.drop(task.ID, procedure.WhyStageTakenBack), messages)
 	}
 }

@@ -172,12 +172,18 @@ func (b *Book) judgePayDay(e Entry, milestone int, was Stage) {
 	if !isPostponed || isFreshSlip || followsCase {
 		return
 	}
-	if day.Before(today) {
+	wasRejected := b.wasRefusedBy(Registration, day) || b.wasRefusedBy(was.seq, day)
+	if day.Before(today) && !wasRejected {
 		b.missed = append(b.missed, missed)
 	}
 	if day.Before(today) || e.Undo != nil || e.Void != nil { // a final sum has its own period for what is not yet overdue
 		b.kept = append(b.kept, KeptDay{Milestone: milestone, Day: day, Fen: was.Accepted})
 	}
+}
+
+// wasRefusedBy reports whether a reviewer had rejected the entry seq by the end of a day.
+func (b *Book) wasRefusedBy(seq int, day calendar.Date) bool {
+	return b.isRefused(seq) && !calendar.DateOf(b.findReview(seq).At).After(day)
 }
 
 // payDay returns the day by which the milestone s must be paid: s.PayBy, or an earlier day that is kept.

@@ -233,3 +233,25 @@ func TestAContractThatIsRegisteredAgainKeepsItsDaysOfPayment(t *testing.T) {
 	p = p.after(Entry{Agreed: new(care(t)), Kept: kept(2)}, on(p.today, firstHalf(t)), on(p.today, passed(t, 2)))
 	require.Equal(t, []string{"2027-12-31", "2027-07-05"}, procedure.Map(p.book.Stages, func(s Stage) string { return s.PayBy.String() }))
 }
+
+func TestAPaymentIsNotMissedAfterItsRejection(t *testing.T) {
+	t.Parallel()
+	last, late := day(t, "2027-07-05"), day(t, "2027-07-06")
+	contract, more := unreviewed(t).after(firstHalf(t)), started(t).after(pending(supplement(t)), passed(t, 3))
+	for name, c := range map[string]struct {
+		in      *play
+		next    Entry
+		wasLate bool
+	}{
+		"rejected on the last day": {contract.after(enteredOn(last, review(1, false))), voided(), false},
+		"rejected when overdue":    {contract.after(enteredOn(late, review(1, false))), voided(), true},
+		"approved":                 {contract.after(review(1, true)), voided(), true},
+		"its supplement":           {more.after(review(2, false)), undo(3), false},
+		"another supplement":       {more.after(passed(t, 2), review(2, false)), undo(4), true},
+		"a supplement's contract":  {unreviewed(t).after(supplement(t), passed(t, 3), review(1, false)), undo(3), false},
+	} {
+		b := c.in.after(enteredOn(late, c.next)).book
+		assert.Equal(t, c.wasLate, b.Summary("").WasLate, name)
+		assert.Len(t, b.KeptDaysFor(care(t)), 1, "%s: registering it again gains no time", name)
+	}
+}

@@ -137,6 +137,12 @@ func prepaidSupplement(t *testing.T) Entry {
 	return e
 }
 
+func terminatedOn(t *testing.T, d string) Entry {
+	e := termination(t)
+	e.Termination.Day = day(t, d)
+	return e
+}
+
 func annulled(t *testing.T) Entry {
 	e := termination(t)
 	e.Termination.Ground = Annulled

@@ -74,7 +74,7 @@ func TestAPaymentIsPossibleFromTheReviewThatItNeeded(t *testing.T) {
 	}
 }
 
-func TestOnlyALatePaymentForAPurchaseBearsInterest(t *testing.T) {
+func TestALateInstalmentOfAGrantBearsNoInterest(t *testing.T) {
 	t.Parallel()
 	due := granted(t).book.Dues(day(t, "2027-06-01"), limits(t))[0]
 	require.Equal(t, Due{Day: "2027-05-31", What: "支付“上半年” 456,000.00 元", Late: true}, due)

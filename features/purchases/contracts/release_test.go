@@ -48,11 +48,7 @@ func TestRelease(t *testing.T) {
 func TestTheStateOfAContractInOpenData(t *testing.T) {
 	t.Parallel()
 	p, spent := started(t), granted(t).after(paid(t, 1, 456_000_00, "P1"), passed(t, 2), paid(t, 2, 456_000_00, "P2"))
-	ended := func(d string) *play {
-		e := termination(t)
-		e.Termination.Day = day(t, d)
-		return p.after(e)
-	}
+	ended := func(d string) *play { return p.after(terminatedOn(t, d)) }
 	for name, c := range map[string]struct {
 		in         *play
 		status     string // of the contract, and then of its milestones

@@ -244,11 +244,6 @@ func TestLimitsOfTheAdvanceThatIsKept(t *testing.T) {
 func TestLimitsOfTheDayOfATermination(t *testing.T) {
 	t.Parallel()
 	p := started(t)
-	ends := func(d string) Entry {
-		e := termination(t)
-		e.Termination.Day = day(t, d)
-		return e
-	}
 	done, more := p.after(firstHalf(t), passed(t, 2)), p.after(supplement(t))
 	ofCase := registered(t, func(c *Terms) { c.Case = caseNumber }).after(firstHalf(t), passed(t, 2))
 	short := p.after(firstHalf(t), reducedTo(t, 2, 1))
@@ -258,17 +253,17 @@ func TestLimitsOfTheDayOfATermination(t *testing.T) {
 		"annulled without a case":          {done, annulled(t), "全部服务已经验收"},
 		"only an earlier part is reduced":  {advanced(t).after(reducedTo(t, 2, 1), passed(t, 3)), termination(t), "全部服务已经验收"},
 		"an earlier supplement is reduced": {done.after(supplement(t), moved(t, 3, "2027-09-01"), reducedTo(t, 3, 1)), termination(t), "全部服务已经验收"},
-		"on the last day":                  {short, ends("2027-11-30"), ""},
-		"after it":                         {short, ends("2027-12-01"), "已经期满"},
-		"as the second half begins":        {short, ends("2027-05-31"), ""},
-		"before it":                        {p.after(reducedTo(t, 2, 1)), ends("2027-05-30"), "2027-05-31 以后才有"},
-		"it was worth nothing":             {p.after(reducedTo(t, 2, 0)), ends("2027-05-30"), ""},
-		"before finished work":             {p.after(passed(t, 2)), ends("2027-06-02"), "全额验收"},
-		"on its early acceptance":          {p.after(passed(t, 2)), ends("2027-06-03"), ""},
-		"before an advance is due":         {advanced(t).after(reducedTo(t, 2, 1)), ends("2026-12-01"), ""},
-		"as a supplement is signed":        {more.after(reducedTo(t, 3, 1)), ends("2027-05-01"), ""},
-		"before it is signed":              {more.after(reducedTo(t, 3, 1)), ends("2027-04-30"), "2027-05-01 以后才有"},
-		"an unused supplement":             {more.after(moved(t, 1, "2027-03-01"), moved(t, 3, "2027-07-01"), reducedTo(t, 2, 1)), ends("2027-03-01"), ""},
+		"on the last day":                  {short, terminatedOn(t, "2027-11-30"), ""},
+		"after it":                         {short, terminatedOn(t, "2027-12-01"), "已经期满"},
+		"as the second half begins":        {short, terminatedOn(t, "2027-05-31"), ""},
+		"before it":                        {p.after(reducedTo(t, 2, 1)), terminatedOn(t, "2027-05-30"), "2027-05-31 以后才有"},
+		"it was worth nothing":             {p.after(reducedTo(t, 2, 0)), terminatedOn(t, "2027-05-30"), ""},
+		"before finished work":             {p.after(passed(t, 2)), terminatedOn(t, "2027-06-02"), "全额验收"},
+		"on its early acceptance":          {p.after(passed(t, 2)), terminatedOn(t, "2027-06-03"), ""},
+		"before an advance is due":         {advanced(t).after(reducedTo(t, 2, 1)), terminatedOn(t, "2026-12-01"), ""},
+		"as a supplement is signed":        {more.after(reducedTo(t, 3, 1)), terminatedOn(t, "2027-05-01"), ""},
+		"before it is signed":              {more.after(reducedTo(t, 3, 1)), terminatedOn(t, "2027-04-30"), "2027-05-01 以后才有"},
+		"an unused supplement":             {more.after(moved(t, 1, "2027-03-01"), moved(t, 3, "2027-07-01"), reducedTo(t, 2, 1)), terminatedOn(t, "2027-03-01"), ""},
 	}.check(t)
 	for _, over := range []*play{granted(t), short.after(voided()), short.after(termination(t))} {
 		require.False(t, over.book.Terminable())

@@ -150,6 +150,8 @@ func TestReserve(t *testing.T) {
 	}
 	require.NoError(t, rule.CheckReserve(2_600_000_00, 780_000_00, 468_000_00, "", l))
 	require.NoError(t, rule.CheckReserve(960_000_00, 0, 0, "按政策优先由社会组织承接", l))
+	require.NoError(t, rule.CheckReserve(960_000_00, 960_000_00, 0, "", l))
+	requireCode(t, rule.CheckReserve(100, 50, -1, "理由", l), CodeReserve)
 	for _, bad := range [][3]int64{{960_000_00, 959_999_99, 0}, {2_600_000_00, 779_999_99, 468_000_00}, {2_600_000_00, 780_000_00, 467_999_99}} {
 		requireCode(t, rule.CheckReserve(bad[0], bad[1], bad[2], "", l), CodeReserve)
 	}
@@ -207,5 +209,20 @@ func TestTheChoiceOfAChannelGivesItsFigures(t *testing.T) {
 		c, err := ChooseChannel(p, earlier, l)
 		require.NoError(t, err)
 		require.Contains(t, c.Text, words)
+	}
+}
+
+func TestTheNewestLimitsOfAProvincePrevailOverTheNationalGuide(t *testing.T) {
+	t.Parallel()
+	since := func(province, day string) Limits {
+		return Limits{Province: province, Level: CountyLevel, Kind: Services, ValidFrom: day, Limit: 300_000, Tender: 2_000_000}
+	}
+	own := since("福建", "2025-01-01")
+	for _, other := range []Limits{since("福建", "2024-01-01"), since("", "2026-01-01")} {
+		for _, all := range [][]Limits{{own, other}, {other, own}} {
+			found, err := FindLimits(all, "福建", CountyLevel, Services, "2026-09-24")
+			require.NoError(t, err)
+			require.Equal(t, own, found)
+		}
 	}
 }

@@ -47,6 +47,8 @@ func TestContractLimits(t *testing.T) {
 		{"10 % more of the same", rule.CheckSupplement(912_000_00, 50_000_00, 41_200_00), ""},
 		{"a fen more", rule.CheckSupplement(912_000_00, 50_000_00, 41_200_01), CodeSupplement},
 		{"nothing more", rule.CheckSupplement(912_000_00, 0, 0), CodeMoney},
+		{"a first supplement", rule.CheckSupplement(912_000_00, 0, 91_200_00), ""},
+		{"negative earlier supplements", rule.CheckSupplement(912_000_00, -1, 91_200_01), CodeMoney},
 		{"less", rule.CheckSupplement(912_000_00, 0, -1), CodeMoney},
 		{"overflowing", rule.CheckSupplement(912_000_00, math.MaxInt64, 1), CodeMoney},
 		{"overflowing", rule.CheckSupplement(912_000_00, 1, math.MaxInt64), CodeMoney},
@@ -117,6 +119,9 @@ func TestCommittee(t *testing.T) {
 		{"talks", Committee{Channel: Talks, Budget: 960_000_00, Members: people(2, 1)}, true},
 		{"talks of a tender's size", Committee{Channel: Talks, Budget: 2_600_000_00, AtTender: true, Members: people(2, 1)}, false},
 		{"the same with five", Committee{Channel: Negotiation, Budget: 2_600_000_00, AtTender: true, Members: people(4, 1)}, true},
+		{"talks of high impact", Committee{Channel: Talks, Budget: 960_000_00, Weighty: true, Members: people(2, 1)}, true},
+		{"one negotiator", Committee{Channel: Negotiation, Budget: 960_000_00, Members: people(1, 0)}, false},
+		{"a member without a name", Committee{Channel: Talks, Budget: 960_000_00, Members: append(people(2, 0), Assessor{Name: " "})}, false},
 		{"nobody", Committee{Channel: Talks, Budget: 960_000_00}, false},
 		{"below the limit", Committee{Channel: BelowLimit, Budget: 100_00}, true},
 	} {

@@ -94,7 +94,17 @@ func TestLowRates(t *testing.T) {
 	rule := purchaseRule(t)
 	require.Equal(t, LowRates{Average: 50, Next: 50, Ceiling: 45}, rule.LowRates())
 	require.NoError(t, rule.CheckLowRates(LowRates{Average: 65, Next: 65, Ceiling: 65}))
+	require.NoError(t, rule.CheckLowRates(rule.LowRates()))
 	for _, bad := range []LowRates{{49, 50, 45}, {50, 66, 45}, {50, 50, 44}, {}} {
 		requireCode(t, rule.CheckLowRates(bad), CodeScoring)
+	}
+}
+
+func TestOnlyAnOfferUnderReviewIsStruckOutAndOnlyOnce(t *testing.T) {
+	t.Parallel()
+	for _, second := range []string{"A", "B"} {
+		answers := []LowAnswer{{Bidder: "A", Proven: true, Reason: "志愿者承担"}, {Bidder: second, Reason: "太低"}}
+		_, err := CloseReview(offersOf(400_000, 900_000), []LowOffer{{Bidder: "A"}}, answers)
+		requireCode(t, err, CodeLowReview)
 	}
 }

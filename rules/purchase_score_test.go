@@ -109,6 +109,7 @@ func TestRankRefuses(t *testing.T) {
 		"nobody":                 {nil, CodeOffer},
 		"twice":                  {[]Offer{{Bidder: "甲", Fen: 1}, {Bidder: "甲", Fen: 2}}, CodeOffer},
 		"free of charge":         {[]Offer{{Bidder: "甲"}}, CodeMoney},
+		"no name":                {[]Offer{{Bidder: " ", Fen: 1}}, CodeOffer},
 		"negative":               {[]Offer{{Bidder: "甲", Fen: -1}}, CodeMoney},
 		"beyond any service":     {[]Offer{{Bidder: "甲", Fen: maxFen + 1}}, CodeMoney},
 		"more points than exist": {[]Offer{{Bidder: "乙", Fen: 1}}, CodeScoreSheet},
@@ -149,6 +150,8 @@ func TestScoringDocument(t *testing.T) {
 		"reserved and deducted":              make(Talks, 20, 10, true, 80),
 		"nobody scores a negotiation":        make(Negotiation, 20, 10, false, 80),
 		"a negative weight":                  make(Talks, 20, 10, false, 90, -10),
+		"a weight of zero":                   make(Talks, 20, 10, false, 80, 0),
+		"no name":                            {Channel: Talks, Price: 20_00, Deduction: 10, Criteria: []Criterion{{Name: " ", Most: 80_00}}},
 		"a name twice":                       {Channel: Talks, Price: 20_00, Deduction: 10, Criteria: []Criterion{{Name: "A", Most: 40_00}, {Name: "A", Most: 40_00}}},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -182,6 +185,8 @@ func TestSheets(t *testing.T) {
 		"a sheet twice":           func(all []ScoreSheet) []ScoreSheet { return append(all, all[0]) },
 		"an expert nobody knows":  func(all []ScoreSheet) []ScoreSheet { all[0].Expert = "四"; return all },
 		"a bidder nobody invited": func(all []ScoreSheet) []ScoreSheet { all[0].Bidder = "丙"; return all },
+		"one expert too many":     func(all []ScoreSheet) []ScoreSheet { return append(all, ScoreSheet{"四", "甲", all[0].Marks, 60_00}) },
+		"one bidder too many":     func(all []ScoreSheet) []ScoreSheet { return append(all, ScoreSheet{"一", "丙", all[0].Marks, 60_00}) },
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -193,4 +198,23 @@ func TestSheets(t *testing.T) {
 	}
 	_, err = s.Average(nil, bidders, nil)
 	requireCode(t, err, CodeScoreSheet)
+}
+
+func TestARankingNeedsWeightsDeductionsAndPointsInRange(t *testing.T) {
+	t.Parallel()
+	rank := func(s Scoring, points string) error {
+		_, err := s.Rank([]Offer{{Bidder: "甲", Fen: 1}}, map[string]*big.Rat{"甲": rat(t, points)})
+		return err
+	}
+	require.NoError(t, rank(Scoring{}, "100"))
+	requireCode(t, rank(Scoring{}, "-0.01"), CodeScoreSheet)
+	for _, bad := range []Scoring{{Price: -1}, {Price: 100_01}, {Deduction: -1}, {ConsortiumDeduction: -1}, {ConsortiumDeduction: 100}} {
+		requireCode(t, rank(bad, "0"), CodeScoring)
+	}
+}
+
+func TestTheTableOfAGrantAddsUpToAHundredPoints(t *testing.T) {
+	t.Parallel()
+	require.NoError(t, Scoring{Criteria: []Criterion{{Name: "方案", Most: 100_00}}}.CheckTable())
+	requireCode(t, Scoring{Criteria: []Criterion{{Name: "方案", Most: 99_99}}}.CheckTable(), CodeScoring)
 }

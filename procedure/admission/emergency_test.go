@@ -5,7 +5,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/test/findingtest"
 )
 
 // emergencyOn returns an emergency of one day.
@@ -25,6 +27,9 @@ func TestAnEmergencyKeepsItsTrueDates(t *testing.T) {
 	require.Empty(t, objections(CheckDecision(over, over.Facts(""), day(today))))
 	require.Equal(t, NoReports, proposeReports(over, day(today)))
 	requireObjections(t, "block form.date_far start 开始日期太早，请核对年份", Check(emergencyOn("2024-12-31"), district()), "a mistyped year")
+	require.NotContains(t, codes(Check(emergencyOn("2025-12-31"), district())), "form.date_far")
+	over.End = day("2026-10-30")
+	require.Contains(t, codes(Check(over, district())), "form.end_before_start")
 }
 
 func TestTheTimetableOfAnEmergencyEndsWithItsLapse(t *testing.T) {
@@ -60,4 +65,50 @@ func TestAnInterruptedCaseOwesOnlyForEmergencyWorkThatHasBegun(t *testing.T) {
 		require.NoError(t, err, name)
 		require.Equal(t, row.owes, debt != nil, name)
 	}
+}
+
+func TestAnEmergencyIsFinishedAfterItsLastDay(t *testing.T) {
+	t.Parallel()
+	require.True(t, emergencyOn("2026-11-01").isFinishedEmergency(day(today)))
+	require.False(t, emergencyOn(today).isFinishedEmergency(day(today)))
+	require.False(t, Form{Urgent: true, Term: LongTerm}.isFinishedEmergency(day(today)))
+	require.False(t, application().isFinishedEmergency(day("2027-01-01")))
+}
+
+func TestAnEmergencyThatBeginsAfterItsPublicationIsFundedByItsStart(t *testing.T) {
+	t.Parallel()
+	plan := records{}.check(t, encode(emergencyOn("2026-11-17")), clerk()).Plan
+	require.Equal(t, "2026-11-17", plan[len(plan)-1].DueDay)
+}
+
+func TestEmergencyWorkIsOwedUntilTheLastCommunityHasConfirmed(t *testing.T) {
+	t.Parallel()
+	r := records{
+		cases:  []procedure.Filed{filed("1", procedure.Terminated, emergencyOn(today))},
+		events: []procedure.Event{event(procedure.TaskAnswered, procedure.Answered{Stage: Handover.Name, Answer: procedure.Received})},
+	}
+	for open, owes := range map[string]bool{Funding.Name: true, Handover.Name: true, Publication.Name: false} {
+		debt, err := Intake(r).FindDebt(t.Context(), procedure.Interruption{Case: "1", Day: day(today), Dropped: []string{open}})
+		require.NoError(t, err, open)
+		require.Equal(t, owes, debt != nil, open)
+	}
+}
+
+func TestAnEmergencyLapsesOnlyIfItsClockRunsOut(t *testing.T) {
+	t.Parallel()
+	clock := procedure.Clocked{Clock: EmergencyClock, Deadline: calendar.Deadline{Day: day("2026-11-16"), Due: day("2026-11-17").Start()}}
+	briefOn := func(on string, changes ...procedure.EventType) []procedure.Finding {
+		events := []procedure.Event{event(procedure.ClockStarted, clock)}
+		for _, change := range changes {
+			events = append(events, procedure.NewEvent(change, day(on).Start(), procedure.SystemEngine, "", clock))
+		}
+		var b procedure.Brief
+		require.NoError(t, warnOfLapse(&b, events))
+		return b.Findings
+	}
+	findingtest.Require(t, briefOn(today), "warn admission.lapse: 最迟 2026年11月16日")
+	findingtest.Require(t, briefOn("2026-11-17", procedure.ClockStopped), "warn admission.lapse: 已经失效")
+	require.Empty(t, briefOn("2026-11-16", procedure.ClockStopped))
+	require.Empty(t, briefOn("2026-11-17", procedure.ClockPaused))
+	require.Empty(t, briefOn("2026-11-17", procedure.ClockPaused, procedure.ClockStopped))
 }

@@ -228,6 +228,7 @@ func TestWorkWhoseLastDayIsPastIsNotAdmittedUnchanged(t *testing.T) {
 	t.Parallel()
 	r := records{cases: []procedure.Filed{
 		filed("temporary", procedure.Running, application()),
+		filed("emergency", procedure.Running, emergencyOn(today)),
 		filed("long-term", procedure.Running, changed(func(f *Form) { f.Term, f.End = LongTerm, calendar.Date{} })),
 	}}
 	refused := func(number string, stage procedure.Stage, on string) map[procedure.Answer]*procedure.Error {
@@ -241,6 +242,7 @@ func TestWorkWhoseLastDayIsPastIsNotAdmittedUnchanged(t *testing.T) {
 	require.Empty(t, refused("temporary", Decision, "2026-12-31"))
 	require.Empty(t, refused("temporary", JointReview, "2027-01-01"))
 	require.Empty(t, refused("long-term", Decision, "2027-01-01"))
+	require.Empty(t, refused("emergency", Decision, "2027-01-01"))
 }
 
 func TestAnExitIsProposedOnlyForTemporaryWork(t *testing.T) {

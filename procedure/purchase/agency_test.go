@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -34,9 +35,14 @@ func TestAgency(t *testing.T) {
 		"buyer after the term":  {Open, func(k *checker) { k.Today = today.AddDays(91) }, ""},
 		"agency qualifies":      {Open, func(k *checker) { k.form.Bidders = []Bidder{{Name: "正信 招标", Passed: true}} }, "不能同时是供应商"},
 		"agency is unqualified": {Open, func(k *checker) { k.form.Bidders = []Bidder{{Name: "正信招标"}} }, ""},
-		"agent judges":          {Reported, func(k *checker) { k.form.Judges = []rules.Assessor{{Name: "李代"}} }, "不能参加"},
-		"colleague judges":      {Reported, func(k *checker) { k.form.Judges = []rules.Assessor{{Name: "赵六", Ties: []string{"正信招标"}}} }, "不能参加"},
-		"stranger judges":       {Reported, func(k *checker) { k.form.Judges = []rules.Assessor{{Name: "赵六"}} }, ""},
+		"another qualifies":     {Open, func(k *checker) { k.form.Bidders = []Bidder{{Name: "甲", Passed: true}} }, ""},
+		"no fee":                {"", func(k *checker) { k.form.Agency.Fee = 0 }, ""},
+		"agency in a consortium": {Open, func(k *checker) {
+			k.form.Bidders = []Bidder{{Name: "甲", Passed: true, Members: []purchasing.ConsortiumMember{{Name: "甲"}, {Name: "正信招标"}}}}
+		}, "不能同时是供应商"},
+		"agent judges":     {Reported, func(k *checker) { k.form.Judges = []rules.Assessor{{Name: "李代"}} }, "不能参加"},
+		"colleague judges": {Reported, func(k *checker) { k.form.Judges = []rules.Assessor{{Name: "赵六", Ties: []string{"正信招标"}}} }, "不能参加"},
+		"stranger judges":  {Reported, func(k *checker) { k.form.Judges = []rules.Assessor{{Name: "赵六"}} }, ""},
 	} {
 		form := Form{Budget: 960_000_00, Agency: Agency{Name: "正信招标", Address: "江宁路 8 号", Phone: "010-5550100", Mandate: "公告、开标、组织评审",
 			Until: today.AddDays(90), Fee: 8000_00, Agent: "李代"}}

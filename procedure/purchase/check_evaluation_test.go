@@ -429,3 +429,83 @@ func TestAReportTakesTheCommitteeOfAnotherLotAndThePublishedFactors(t *testing.T
 	r.Judges = nil
 	require.Equal(t, r.c.SiblingJudges, Check(r.Form, Reported, r.c).Proposed["judges"])
 }
+
+func TestTalksNeedFiveMembersFromTheTenderThreshold(t *testing.T) {
+	t.Parallel()
+	checkRows(t, func(r *trial) { r.Judges = r.Judges[:3] }, (*checker).checkCommittee,
+		when("a fen below", func(r *trial) { r.Budget = 1_999_999_99 }),
+		when("two million", func(r *trial) { r.Budget = 2_000_000_00 }, "block "+rules.CodeCommittee+" judges"),
+	)
+}
+
+func TestATieToAnOutsiderExcludesNoMember(t *testing.T) {
+	t.Parallel()
+	checkRows(t, unchanged, (*checker).checkCommittee,
+		when("by name", func(r *trial) { r.Judges[0].Ties = []string{"别处"} }),
+		when("by code", func(r *trial) { r.Judges[0].Ties, r.Bidders = []string{codeB}, []Bidder{{Name: "甲", Code: codeA}} }),
+	)
+}
+
+func TestTheLowestQuoteMustBeListed(t *testing.T) {
+	t.Parallel()
+	const warned, blocked, doubted = "warn purchase.offer_left_out offers", "block purchase.offer_left_out offers", "doubt purchase.offer_left_out offers"
+	quote := func(fen int64) func(*trial) { return func(r *trial) { r.Bidders[3].Price = fen } }
+	checkRows(t, func(r *trial) { r.Channel = rules.BelowLimit }, func(k *checker) { k.warnOfOmittedBidder(k.form.Bidders[3]) },
+		when("as low as the lowest", quote(864_000_00), blocked, doubted),
+		when("a fen more", quote(864_000_01), warned),
+		when("no price", quote(0), warned),
+		when("the lower one is void", func(r *trial) { r.Bidders[3].Price, r.Offers[1].Void = 864_000_01, true }, blocked, doubted),
+		when("at the ceiling", func(r *trial) { r.Bidders[3].Price, r.Ceiling = 864_000_00, 864_000_00 }, blocked, doubted),
+	)
+}
+
+func TestAReportNamesOnlyBiddersAndExplainsACorrectedPrice(t *testing.T) {
+	t.Parallel()
+	r := reported(t, rules.Tender)
+	r.Offers[0].Name = "戊"
+	r.finds(Reported, procedure.Block, "purchase.unqualified", "戊")
+	for ground := range correctionGrounds {
+		r = reported(t, rules.Tender)
+		r.Bidders[0].Price, r.Offers[0].Correction = r.Offers[0].Price+1, ground
+		r.finds(Reported, procedure.Block, "purchase.price", "写明怎样修正")
+	}
+}
+
+func TestAReportMayOmitOrRepeatTheComputedRanking(t *testing.T) {
+	t.Parallel()
+	r := reported(t, rules.Talks)
+	r.c.Stored.Ranking = "1. 丙"
+	r.passes(Reported)
+	r.Ranking = r.ranking().(string)
+	r.passes(Reported)
+}
+
+func TestAPublishedCriterionChangesInNoRespect(t *testing.T) {
+	t.Parallel()
+	for name, change := range map[string]func([]purchasing.Criterion){
+		"name":      func(c []purchasing.Criterion) { c[0].Name = "人员" },
+		"points":    func(c []purchasing.Criterion) { c[0].Most, c[1].Most = 30, 50 },
+		"objective": func(c []purchasing.Criterion) { c[0].Objective = true },
+		"standard":  func(c []purchasing.Criterion) { c[0].Standard = "从宽掌握" },
+	} {
+		t.Run(name, func(t *testing.T) {
+			r := reported(t, rules.Talks)
+			r.Criteria = []purchasing.Criterion{{Name: "方案", Most: 50}, {Name: "业绩", Most: 30}}
+			r.c.Stored.Criteria = slices.Clone(r.Criteria)
+			change(r.Criteria)
+			r.finds(Reported, procedure.Block, "purchase.scoring_fixed", "不能更改")
+		})
+	}
+}
+
+func TestTheDefaultScoringYieldsToAnyStatedRule(t *testing.T) {
+	t.Parallel()
+	for _, stated := range []ScoringRules{{Weight: 20}, {Deduction: 10}, {Criteria: []purchasing.Criterion{{Name: "方案"}}}} {
+		require.True(t, Form{Channel: rules.Talks, ScoringRules: stated}.hasOwnScoring(), "%+v", stated)
+	}
+	require.True(t, Form{Channel: rules.Negotiation, ScoringRules: ScoringRules{Deduction: 10}}.hasOwnScoring())
+	require.True(t, Form{Channel: rules.Negotiation, Reserve: KeptWhole}.hasOwnScoring())
+	require.True(t, Form{Channel: rules.Negotiation, Reserve: KeptPart}.hasOwnScoring())
+	require.False(t, Form{Channel: rules.Negotiation, Reserve: KeptOpen}.hasOwnScoring())
+	require.False(t, Form{Channel: rules.SoleSource, Reserve: KeptWhole}.hasOwnScoring())
+}

@@ -192,3 +192,32 @@ func TestSignedContractReadsTheRecord(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, "2026-11-18", contract.Signed.String())
 }
+
+func TestAMovedTermKeepsItsLengthInMonthsOrInDays(t *testing.T) {
+	t.Parallel()
+	term := func(from, until string) func(*trial) {
+		return func(r *trial) { r.From, r.Until = day(t, from), day(t, until) }
+	}
+	const moved, longer = "ok purchase.term_moved from", "block purchase.term_longer until"
+	april := func(r *trial) { r.c.Stored.From, r.c.Stored.Until = day(t, "2027-04-01"), day(t, "2027-04-30") }
+	checkRows(t, april, (*checker).checkChangedTerm,
+		when("only the end moves", term("2027-04-01", "2027-05-01"), longer),
+		when("a shorter month", term("2027-02-01", "2027-02-28"), moved),
+		when("30 days from February", term("2027-02-01", "2027-03-02"), moved),
+		when("31 days", term("2027-02-01", "2027-03-03"), longer),
+		when("30 days of May", term("2027-05-01", "2027-05-30"), moved),
+		when("29 days", term("2027-05-01", "2027-05-29"), "warn purchase.term_shorter until"),
+	)
+}
+
+func TestTheContractGoesToTheAnnouncedSupplierAtTheAnnouncedPrice(t *testing.T) {
+	t.Parallel()
+	r := current(t)
+	result, rule := courseOf(t).awarded.state().Result(), r.checker().rule
+	r.Offers[0].Price = r.Offers[2].Price
+	won, _ := r.winningOffer(rule, result)
+	require.Equal(t, "丙", won.Name)
+	r.Offers[2].Price++
+	_, found := r.winningOffer(rule, result)
+	require.False(t, found)
+}

@@ -147,6 +147,8 @@ func TestTheNeedAndARestartCheckWhatTheyChange(t *testing.T) {
 			when("a high deposit", func(r *trial) { r.Deposit = 19_200_01 }, "block "+rules.CodeBond+" deposit"),
 			when("a lot gives back a fen", func(r *trial) { r.c.Stored.Origin, r.Budget = &Origin{Lot: 1}, r.Budget-1 }),
 			when("a lot takes one", func(r *trial) { r.c.Stored.Origin, r.Budget = &Origin{Lot: 1}, r.Budget+1 }, "block purchase.lots_sum budget"),
+			when("a whole purchase takes one", func(r *trial) { r.Budget++ }),
+			when("a lot changes only its deposit", func(r *trial) { r.c.Stored.Origin, r.Deposit = &Origin{Lot: 1}, 100_00 }),
 			when("a high ceiling", func(r *trial) { r.Ceiling = r.Budget + 1 }, "block purchase.ceiling ceiling"),
 			when("no need", func(r *trial) { r.Need = "" }, "block form.required need: 5000 字"),
 			when("a long term", func(r *trial) { r.Until = r.Until.AddDays(1) }, "block "+rules.CodeTerm+" until"),
@@ -258,4 +260,27 @@ func TestAForecastAssumesThatEachStepSucceeds(t *testing.T) {
 		require.NoError(t, err, stage)
 		require.Equal(t, []any{want, stage == "change"}, []any{got.Facts, got.Unused}, stage)
 	}
+}
+
+func TestOnlyTooFewSmallFirmsEndTheReserveAtARestart(t *testing.T) {
+	t.Parallel()
+	reserved := func(r *trial) {
+		r.Reserve, r.Deduction = KeptWhole, 0
+		reviewed(r)
+		r.c.Case = ""
+	}
+	const stillReserved = "warn purchase.reserve_excludes reserve"
+	checkRows(t, reserved, (*checker).checkNewRoundForm,
+		when("three had qualified", unchanged, stillReserved),
+		when("nothing was opened", func(r *trial) { r.c.Stored.Bidders = nil }, stillReserved),
+		when("two", func(r *trial) { r.c.Stored.Bidders = r.Bidders[:2] }, stillReserved, "block "+rules.CodeSuppliers+" reserve"),
+		when("two, and now open to all", func(r *trial) { r.c.Stored.Bidders, r.Reserve, r.Deduction = r.Bidders[:2], KeptOpen, 10 }),
+	)
+}
+
+func TestAnAcceptedItemNeedsAName(t *testing.T) {
+	t.Parallel()
+	r := current(t)
+	r.Checked[0].Item = " "
+	r.finds(Accepted, procedure.Block, "purchase.name", "第 1 项")
 }

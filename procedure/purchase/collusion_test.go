@@ -45,3 +45,16 @@ func TestCollusionIsReportedAndWarnsAtTheNextAward(t *testing.T) {
 	}
 	require.Empty(t, briefOf(next.typed(func(f *Form) { f.Bidders = nil }), Decided).Findings, "the reader may not see the bidders")
 }
+
+func TestASignNeedsAReasonedDecisionThatStrikesOutTheColluders(t *testing.T) {
+	t.Parallel()
+	standings := purchasing.Standings{Bidders: []purchasing.Standing{{Label: "甲"}, {Label: "乙", Status: purchasing.BidValid}, {Label: "丙"}}}
+	check := func(decision purchasing.SignDecision, reason string, bidders ...string) procedure.Findings {
+		return CheckSigns([]purchasing.Sign{{Bidders: bidders, Decision: decision, Reason: reason}}, standings, procedure.Block, "")
+	}
+	const blocked = "block " + CodeSign + " signs: "
+	require.Empty(t, check(purchasing.Colluded, "同一人编制", "甲", "丙"))
+	findingtest.Require(t, check(purchasing.Colluded, "同一人编制", "甲", "乙"), blocked+"不能参加排名")
+	findingtest.Require(t, check(purchasing.Cleared, " ", "甲", "乙"), blocked+"请评审人员认定")
+	findingtest.Require(t, check("", "只是同名", "甲", "乙"), blocked+"请评审人员认定")
+}

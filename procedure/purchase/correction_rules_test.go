@@ -208,3 +208,15 @@ func TestACorrectionThatGoesBackResumesTheTender(t *testing.T) {
 	won, _ := alone.form.winningOffer(s.rule, s.Result())
 	require.Equal(t, Offer{Name: "丙", Code: codeD, Price: 912_000_00}, won, "the void result keeps its winner")
 }
+
+func TestACorrectionKnowsASignedContractAndAnEndedRound(t *testing.T) {
+	t.Parallel()
+	c := courseOf(t)
+	require.True(t, isSigned(c.signed.progress()))
+	require.False(t, isSigned(c.awarded.pass(Losers, procedure.Submit).progress()))
+	require.False(t, isSigned(c.awarded.pass(Signature, Declined).progress()))
+	failed := c.evaluated.fail()
+	require.True(t, hasRoundEnded(failed.progress()))
+	require.False(t, hasRoundEnded(failed.answer(Again, procedure.Submit).invite().progress()))
+	require.False(t, hasRoundEnded(failed.propose(2).progress()))
+}

@@ -258,3 +258,32 @@ func TestHeard(t *testing.T) {
 func (purchased) OpenedOffers(context.Context, string, purchasing.Tender) ([]purchasing.OpenedOffer, error) {
 	return nil, nil
 }
+
+func TestTheNoticeWaitsOnlyForAnIntentionThatTheLawRequires(t *testing.T) {
+	t.Parallel()
+	earliest := func(f Form) calendar.Date {
+		return (&checker{Context: contextOf(t, "2026-10-12"), form: f}).earliestStart()
+	}
+	afterConsultation := earliest(Form{Channel: rules.Talks, IntentOn: day(t, "2026-01-05")})
+	require.True(t, earliest(Form{Channel: rules.Talks}).After(afterConsultation))
+	require.Equal(t, afterConsultation, earliest(Form{Channel: rules.Talks, Urgent: true}))
+	require.Equal(t, afterConsultation, earliest(Form{Channel: rules.BelowLimit}))
+	require.False(t, Facts{Channel: rules.Talks, IntentOn: day(t, "2026-01-05")}.NeedsIntent())
+}
+
+func TestThePlanKeepsOnlyTheDaysOfThisRound(t *testing.T) {
+	t.Parallel()
+	r := current(t)
+	dayOf := func(key string, done ...string) string {
+		p, err := r.buildSchedule(r.c.Calendar, r.c.Pack, days(t, done...), calendar.Date{}, r.c.Today)
+		require.NoError(t, err)
+		return read(t, p, key, on)
+	}
+	require.Equal(t, "2026-10-12", dayOf(Open, Start, "2026-09-24", Open, "2026-09-23"))
+	require.Equal(t, "2026-08-03", dayOf(Intent, Start, "2026-09-24", Intent, "2026-08-03"))
+	require.Equal(t, "2026-11-20", dayOf(Signed, Start, "2026-09-24", Signed, "2026-11-20"))
+	require.Equal(t, "2027-06-01", dayOf(Accepted, Start, "2026-09-24", Accepted, "2027-06-01"))
+	require.NotEqual(t, "2026-10-12", dayOf(Open, Open, "2026-10-12"), "the next round has no notice yet")
+	r.SignedOn = day(t, "2026-09-01")
+	require.NotEqual(t, "2026-09-01", dayOf(Signed, Start, "2026-09-24"), "that contract was cancelled")
+}

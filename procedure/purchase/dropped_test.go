@@ -44,6 +44,7 @@ func TestTheAwardPassesOnOnlyWhileEnoughAreQualified(t *testing.T) {
 		"two would be left":        {c.evaluated, ""},
 		"one would be left":        {c.evaluated.propose(2), "去掉这一家以后，合格的供应商不够法定的家数，不能由下一名成交"},
 		"who refused is not unfit": {c.declined, ""},
+		"a refusal of last round":  {c.declined.fail().answer(Again, procedure.Submit).invite().propose(2), "去掉这一家以后，合格的供应商不够法定的家数，不能由下一名成交"},
 		"the last":                 {c.evaluated.propose(3), "现在没有下一名候选供应商"},
 		"below the limit":          {c.evaluated.typed(func(f *Form) { f.Channel = rules.BelowLimit }).propose(2), ""},
 	} {

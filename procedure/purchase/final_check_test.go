@@ -112,3 +112,12 @@ func TestFoldKeepsTheRoundsOfFinalPrices(t *testing.T) {
 		require.True(t, ended.state().Tenders[0].Finals[1].Ended)
 	}
 }
+
+func TestASupplierWithoutAFinalPriceMayBeLeftOut(t *testing.T) {
+	t.Parallel()
+	checkRows(t, calledForFinals, func(k *checker) { k.checkFinalPrices() },
+		when("it has left online", func(r *trial) { r.c.Finals.Prices[0].Fen, r.Offers = 0, r.Offers[1:] }),
+		when("it has handed in no paper", func(r *trial) { r.c.Finals.Rounds[0].Bidders, r.Offers = nil, r.Offers[:2] }),
+		when("the paper is a namesake's", func(r *trial) { r.c.Finals.Rounds[0].Bidders[0].Code, r.Offers = codeB, r.Offers[:2] }),
+	)
+}

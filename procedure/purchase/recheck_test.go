@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 	"gongzhi/test/findingtest"
 )
@@ -29,6 +30,11 @@ func TestTheYearsTotalIsCountedAgainAtEachReview(t *testing.T) {
 		"a later one reaches it":    {quoted("CG-3", 100_000_00), "warn purchase.total: 达到采购限额"},
 		"a later one is sent back":  {quoted("CG-3", 100_000_00).pass(Counsel, procedure.Agree).pass(Review, procedure.Return), "warn purchase.total"},
 		"a later one is approved":   {quoted("CG-3", 100_000_00).pass(Review, procedure.Agree), blocked},
+		"after a focused review":    {quoted("CG-3", 100_000_00).pass(Focused, procedure.Agree), blocked},
+		"a later renewal is funded": {quoted("CG-3", 100_000_00).pass(RenewalFunding, procedure.Agree), blocked},
+		"a later one is displayed":  {quoted("CG-3", 100_000_00).add(procedure.NoticePosted, procedure.Posted{What: purchasing.SmallDisplay}), blocked},
+		"a later one is at signing": {quoted("CG-3", 100_000_00).enter(procedure.Stage{Name: purchasing.SmallSigning}), blocked},
+		"or at its acceptance":      {quoted("CG-3", 100_000_00).enter(procedure.Stage{Name: purchasing.SmallAcceptance}), blocked},
 	} {
 		t.Run(name, func(t *testing.T) {
 			found, err := intakeOf(own, row.other).Recheck(t.Context(), "CG-2", Funding.Name)
@@ -39,6 +45,9 @@ func TestTheYearsTotalIsCountedAgainAtEachReview(t *testing.T) {
 	found, err := intakeOf(own, filedAs(t, "CG-1", homeCare(t))).Recheck(t.Context(), "CG-2", Funding.Name)
 	require.NoError(t, err)
 	require.Empty(t, found, "a purchase by a procurement method does not count towards the limit")
+	found, err = intakeOf(own, filedAs(t, "CG-3", homeCare(t))).Recheck(t.Context(), "CG-3", Funding.Name)
+	require.NoError(t, err)
+	findingtest.Require(t, found, "warn purchase.total: 合计 1,160,000.00 元")
 	require.Equal(t, "1、2、3、4、5", ListNumbers(strings.Split("12345", "")))
 	require.Equal(t, "2、3、4、5、6 等 6 件", ListNumbers(strings.Split("123456", "")))
 }

@@ -145,3 +145,17 @@ func TestThePlanOfARenewalCountsFromItsService(t *testing.T) {
 	r.TerminatedOn = r.From
 	require.Len(t, plan().Steps, 3)
 }
+
+func TestARunningContractIsRenewedWithinThreeYears(t *testing.T) {
+	t.Parallel()
+	signed, pack := courseOf(t, renewable).signed, current(t).c.Pack
+	refused, err := signed.withBook(purchasing.ContractBook{}).RefusedAnswers(t.Context(), "CG-1", Appraisal.Name, time.Time{})
+	require.NoError(t, err)
+	require.Empty(t, refused)
+	f := signed.form
+	f.Until = day(t, "2029-11-29")
+	require.True(t, f.canRenew(pack))
+	f.Until = day(t, "2029-11-30")
+	require.False(t, f.canRenew(pack))
+	require.Empty(t, f.renewalStep(pack))
+}

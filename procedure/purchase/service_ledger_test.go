@@ -65,6 +65,7 @@ func TestAStageWaitsForWhatTheLedgerLacks(t *testing.T) {
 		"a refused item":           {Payment, func(b *book) { b.Milestones[0].Items[0].Passed = false }, "purchase.unjudged"},
 		"a fen is owed":            {Payment, func(b *book) { b.Milestones[0].Owed = 1 }, "purchase.unpaid"},
 		"nothing to pay":           {Payment, func(*book) {}, "按验收结果，本期没有应付的款项。"},
+		"a later part is open":     {Payment, func(b *book) { b.Owed, b.Left = 1, []string{"下半年"} }, "按验收结果，本期没有应付的款项。"},
 		"a cancelled part":         {Payment, func(b *book) { b.Milestones[0].Items[0].Dropped = true }, "本期已经双方协议取消，没有应付的款项。"},
 		"rework that is accepted":  {Rectify, func(*book) {}, "整改以后已经再次验收。"},
 		"rework that is not":       {Rectify, func(b *book) { b.Milestones[0].Unjudged = true }, "-"},
@@ -142,4 +143,16 @@ func TestACorrectedAcceptanceQuotesItsLastCorrection(t *testing.T) {
 		"更正内容：“上半年”的验收结果以本公告为准。2027年6月1日（周二）验收：送餐：合格。验收小组：周六、王居民。服务对象 20 人参加，18 人满意。服务对象的意见：菜再软些。",
 		l.form.correctionText(m, l.state()))
 	require.NotContains(t, l.form.correctionText(m, l.post(NoticeAccepted).state()), "曾更正为")
+}
+
+func TestAPartIsPaidByTheEarliestDayOfItsAcceptances(t *testing.T) {
+	t.Parallel()
+	first := firstHalf(t)
+	for name, other := range map[string]purchasing.BookedMilestone{
+		"a later day": {PayBy: first.PayBy.AddDays(1)},
+		"an advance":  {PayBy: first.PayBy.AddDays(-1), Advance: true},
+		"no day":      {},
+	} {
+		require.Equal(t, first.PayBy, earliestPayDay([]purchasing.BookedMilestone{first, other}), name)
+	}
 }

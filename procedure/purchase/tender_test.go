@@ -53,3 +53,17 @@ func TestTender(t *testing.T) {
 	f.Channel = rules.SoleSource
 	require.False(t, of(published).Last().Taking, "others are not invited")
 }
+
+func TestADividedPurchaseTakesOffersOnlyInItsLots(t *testing.T) {
+	t.Parallel()
+	f, rounds := homeCare(t), []purchasing.TenderRound{{Taking: true}}
+	require.True(t, f.tender(rounds).Rounds[0].Taking)
+	divide(&f)
+	require.False(t, f.tender(rounds).Rounds[0].Taking)
+}
+
+func TestANegotiationTakesFinalPrices(t *testing.T) {
+	t.Parallel()
+	require.True(t, Form{Channel: rules.Negotiation}.tender(nil).Negotiated)
+	require.False(t, Form{Channel: rules.Tender}.tender(nil).Negotiated)
+}

@@ -1,0 +1,35 @@
+package purchase
+
+import (
+	"testing"
+
+	"gongzhi/rules"
+)
+
+func TestOnlyAValidCompetingOfferMustProveItsSize(t *testing.T) {
+	t.Parallel()
+	socialOrganisation := func(r *trial) { r.Offers[0].Code, r.Offers[0].Small = codeB, true }
+	checkRows(t, socialOrganisation, func(k *checker) { k.checkSizeClaim(k.form.Offers[0], k.form.Bidders[0]) },
+		when("it claims to be a small firm", unchanged, "block purchase.not_small offers: 不是企业"),
+		when("its offer is void", func(r *trial) { r.Offers[0].Void = true }),
+		when("it is the single source", func(r *trial) { r.Channel = rules.SoleSource }),
+	)
+}
+
+func TestAConsortiumIsWarnedOfTheDeductionThatItLoses(t *testing.T) {
+	t.Parallel()
+	checkRows(t, func(r *trial) { r.Bidders[0].Members = pair(30) }, func(k *checker) { k.checkSizeClaim(k.form.Offers[0], k.form.Bidders[0]) },
+		when("30 % without a declaration", unchanged, "warn purchase.declaration offers: 不给价格扣除"),
+		when("29 %", func(r *trial) { r.Bidders[0].Members = pair(29) }),
+		when("declared", func(r *trial) { r.Offers[0].Declared = "小型企业" }),
+		when("a share is reserved", func(r *trial) { r.Reserve = KeptPart }),
+	)
+}
+
+func TestEveryDeductionNeedsADeclaration(t *testing.T) {
+	t.Parallel()
+	checkRows(t, func(r *trial) { r.Offers[1].Declared = "" }, (*checker).checkSizeDeclarations,
+		when("open to all", unchanged, "block purchase.declaration offers: 乙"),
+		when("reserved, so nothing is deducted", func(r *trial) { r.Reserve = KeptWhole }),
+	)
+}

@@ -219,3 +219,8 @@ func TestAnUnreachableThresholdStaysUnreachable(t *testing.T) {
 	t.Parallel()
 	require.EqualValues(t, Unreachable, shortfall(Unreachable, 5))
 }
+
+func TestTheVotesStillNeededAreRoundedUp(t *testing.T) {
+	t.Parallel()
+	require.Equal(t, int64(2), Ratio{Num: 1, Den: 3}.minAddedToPass(0, 3), "1 of 4 is less than a third, and 2 of 5 are more")
+}

@@ -26,3 +26,26 @@ func TestAWeightHasAnAreaOnlyInACountByOwner(t *testing.T) {
 	require.Equal(t, "1,640 户", Weight{Heads: 1640}.Text(ByHousehold))
 	require.Equal(t, "1,640 人", Weight{Heads: 1640}.Text(ByResident))
 }
+
+func TestTheSilentFollowOnlyAChoiceThatLeadsInHeadsAndArea(t *testing.T) {
+	t.Parallel()
+	all, more, less := Weight{10, 1000}, Weight{3, 300}, Weight{2, 200}
+	for name, c := range map[string]struct {
+		silent                 Silent
+		yes, no, abstain       Weight
+		participants, agreeing Weight
+	}{
+		"yes leads":             {SilentFollows, more, less, less, all, Weight{6, 600}},
+		"no leads":              {SilentFollows, less, more, less, all, less},
+		"abstention leads":      {SilentFollows, less, less, more, all, less},
+		"equal heads":           {SilentFollows, more, Weight{3, 200}, less, Weight{8, 700}, more},
+		"equal areas":           {SilentFollows, more, Weight{2, 300}, less, Weight{7, 800}, more},
+		"the silent are absent": {SilentAbsent, less, more, less, Weight{7, 700}, less},
+	} {
+		groups := Totals{Counting: ByOwner, All: all, Yes: c.yes, No: c.no, Abstain: c.abstain}.groups(c.silent)
+		require.Equal(t, c.participants, groups[Participants], name)
+		require.Equal(t, c.agreeing, groups[Agreeing], name)
+	}
+	households := Totals{Counting: ByHousehold, All: Weight{Heads: 10}, Yes: Weight{Heads: 3}, No: Weight{Heads: 2}}
+	require.Equal(t, Weight{Heads: 8}, households.groups(SilentFollows)[Agreeing], "households have no area")
+}

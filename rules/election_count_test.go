@@ -316,3 +316,15 @@ func TestSecondBallotTurnout(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, []string{"G"}, r.Offices[0].Elected)
 }
+
+func TestAFirstBallotAlwaysNeedsItsQuorum(t *testing.T) {
+	t.Parallel()
+	s := sheet(30, 30, office(Chair, "P", 30))
+	for _, mode := range []ElectionMode{AllVoters, ResidentReps} {
+		e := ballot(t, mode, 60, map[Office]int64{Chair: 1}, s)
+		e.Rule.SecondQuorum = false
+		turnout, isTested := count(t, e, s).Turnout()
+		require.True(t, isTested, mode)
+		require.False(t, turnout.Pass, mode)
+	}
+}

@@ -63,3 +63,14 @@ func TestRefill_TakesWomenAndRelativesFromTheList(t *testing.T) {
 		Women: []string{"乙", "丙", "丁"}, Relatives: [][2]string{{"甲", "乙"}}}
 	require.Equal(t, []string{"丙", "丁"}, second.Refill(list).Contests[0].Candidates)
 }
+
+func TestRefill_AddsOnlyThoseWhoCanWinAndNobodyTwice(t *testing.T) {
+	t.Parallel()
+	list := Election{Contests: []Contest{{Office: Chair, Candidates: []string{"甲", "乙", "丙"}}}, Relatives: [][2]string{{"乙", "丁"}}}
+	// A chair displaces a relative who was just elected as a member, but not one from before a by-election.
+	for isSitting, want := range map[bool][]string{false: {"甲", "乙", "丙"}, true: {"甲", "丙"}} {
+		second := Election{Contests: []Contest{{Office: Chair, Seats: 1, Candidates: []string{"甲"}}},
+			Seated: []Seated{{Name: "丁", Office: Member, Sitting: isSitting}}}
+		require.Equal(t, want, second.Refill(list).Contests[0].Candidates)
+	}
+}

@@ -40,6 +40,9 @@ func everyChoice(t *testing.T, id string, read func(figures map[string]int64) (a
 		figures[key] = most
 		_, err = read(figures)
 		requireCode(t, err, CodeFigureValue)
+		figures[key] = -1
+		_, err = read(figures)
+		requireCode(t, err, CodeFigureValue)
 		delete(figures, key)
 		_, err = read(figures)
 		requireCode(t, err, CodeFigureUnknown)

@@ -232,3 +232,76 @@ func TestKnownIneligibleTakesNoRank(t *testing.T) {
 	e.Barred, e.BarredBefore, e.Relatives = nil, nil, [][2]string{{"主", "戊"}}
 	require.Equal(t, "委员应选 1 人：甲当选。戊得票过线，因近亲属回避，不能任职。", count(t, e, s).String())
 }
+
+func TestASeparateSeatForAWomanTakesNoManAndNoOtherSeat(t *testing.T) {
+	t.Parallel()
+	s := sheet(1500, 1500, office(WomanMember, "X", 800, "E", 400, "F", 300), office(Member, "A", 1000, "B", 900, "C", 800))
+	e := committee(t, s)
+	e.Women = []string{"E", "F"}
+	require.Equal(t, map[Office][]string{WomanMember: {}, Member: {"A", "B", "C"}}, elected(count(t, e, s)))
+	s.Offices[1].Votes[2].For = 700
+	r := count(t, e, s)
+	require.Equal(t, int64(1), r.Offices[0].ForWomen)
+	require.Zero(t, r.Offices[1].ForWomen)
+}
+
+func TestAnAnnouncedWomanMeetsTheQuota(t *testing.T) {
+	t.Parallel()
+	s := sheet(1500, 1500, office(Member, "E", 1000, "A", 900, "B", 800))
+	e := committee(t, s)
+	e.Women, e.Announced = []string{"E"}, []Seated{{Name: "E", Office: Member}}
+	require.Equal(t, []string{"E", "A", "B"}, elected(count(t, e, s))[Member])
+}
+
+func TestAWomanWhoLosesHerSeatNoLongerMeetsTheQuota(t *testing.T) {
+	t.Parallel()
+	s := sheet(1500, 1500, office(Member, "A", 1000, "B", 900, "C", 800))
+	e := committee(t, s)
+	e.Second, e.Seated = true, []Seated{{Name: "E", Office: Chair}}
+	e.Women, e.Barred = []string{"E"}, []string{"E"}
+	require.Equal(t, []string{"A", "B"}, elected(count(t, e, s))[Member])
+}
+
+func TestBeforeARevoteOnlyCertainWinnersAreElected(t *testing.T) {
+	t.Parallel()
+	s := sheet(1500, 1500, office(Member, "A", 1000, "B", 900, "C", 800, "D", 800))
+	for name, change := range map[string]func(*Election){
+		"B is barred":                 func(e *Election) { e.Barred = []string{"B"} },
+		"B has a relative in the tie": func(e *Election) { e.Relatives = [][2]string{{"B", "C"}} },
+	} {
+		e := committee(t, s)
+		e.Women = []string{"A"}
+		change(&e)
+		require.Equal(t, []string{"A"}, elected(count(t, e, s))[Member], name)
+	}
+}
+
+func TestAnOfficeIsUnsettledWhileRelativesAreTied(t *testing.T) {
+	t.Parallel()
+	s := sheet(1500, 1500, office(Member, "A", 900, "B", 900, "C", 800))
+	e := committee(t, s)
+	e.Women, e.Relatives = []string{"C"}, [][2]string{{"A", "B"}}
+	tiedAgain := sheet(1400, 1400, office(Member, "A", 700, "B", 700))
+	for _, r := range []ElectionResult{count(t, e, s), count(t, e, s, tiedAgain)} {
+		require.False(t, r.Offices[0].Settled)
+		require.Zero(t, r.Offices[0].ForWomen)
+	}
+}
+
+func TestASittingMembersRelativeTakesNoRankInASecondBallot(t *testing.T) {
+	t.Parallel()
+	s := sheet(1500, 1500, office(Chair, "P", 800, "Q", 600))
+	e := committee(t, s)
+	e.Second, e.Seated = true, []Seated{{Name: "M", Office: Member, Sitting: true}}
+	e.Relatives = [][2]string{{"P", "M"}}
+	require.Equal(t, []string{"Q"}, elected(count(t, e, s))[Chair])
+}
+
+func TestTheSeatOfAPromotedSittingMemberGetsNoSecondBallot(t *testing.T) {
+	t.Parallel()
+	s := sheet(1500, 1500, office(Chair, "M", 800, "Q", 600))
+	e := committee(t, s)
+	e.Seated = []Seated{{Name: "M", Office: Member, Sitting: true}}
+	_, isDue := e.SecondBallot(count(t, e, s))
+	require.False(t, isDue)
+}

@@ -89,6 +89,9 @@ func TestElectionFaults(t *testing.T) {
 	}{
 		"as many as seats":      {func(e *Election) { e.Contests[0].Candidates = []string{"A"} }, CodeElection, "第十八条"},
 		"two too many for one":  {func(e *Election) { e.Contests[0].Candidates = []string{"A", "B", "X"} }, CodeElection, "先预选"},
+		"three for one vice":    {func(e *Election) { e.Contests[1].Candidates = []string{"C", "D", "X"} }, CodeElection, "先预选"},
+		"negative voters":       {func(e *Election) { e.Voters = -1 }, CodeElection, "有选举权的人数"},
+		"too many seats":        {func(e *Election) { e.Contests[0].Seats = math.MaxInt64 }, CodeElection, "无效"},
 		"four more for members": {func(e *Election) { e.Contests[2].Candidates = append(e.Contests[2].Candidates, "K") }, CodeElection, "最多可以多 3 人"},
 		"in two offices":        {func(e *Election) { e.Contests[1].Candidates[0] = "A" }, CodeSheetNames, "A已是主任候选人"},
 		"no name":               {func(e *Election) { e.Contests[1].Candidates[0] = "" }, CodeSheetNames, "缺少姓名"},
@@ -110,6 +113,12 @@ func TestElectionFaults(t *testing.T) {
 			require.Contains(t, found[0].Text, tc.says)
 		})
 	}
+	nine := good()
+	nine.Seated = make([]Seated, 4)
+	require.Empty(t, nine.Faults(), "a committee may have nine members")
+	second := good()
+	second.Second, second.Contests[0].Candidates = true, []string{"A", "B", "X"}
+	require.Empty(t, second.Faults(), "a second ballot has no pre-selection")
 	bad := good()
 	bad.Mode = "x"
 	_, err := bad.Count(CountSheet{})
@@ -162,4 +171,13 @@ func TestStations(t *testing.T) {
 	void := CheckMobileBox(box, 299)
 	require.Equal(t, []string{CodeSheetReturned}, codes(void))
 	require.True(t, void[0].Voids)
+}
+
+func TestEverybodyWhoSignsInMayTakeOneBallot(t *testing.T) {
+	t.Parallel()
+	s := sheet(1500, 1500, office(Chair, "P", 1000))
+	s.SignedIn = 1500
+	require.Empty(t, committee(t, s).Check(s))
+	s.SignedIn = 1499
+	require.Equal(t, []string{CodeSheetIssued}, codes(committee(t, s).Check(s)))
 }

@@ -114,3 +114,11 @@ func TestLeastIsTheFirstThatPasses(t *testing.T) {
 		require.False(t, r.OK(least-1, whole))
 	})
 }
+
+func TestNothingReachesAnInvalidRatio(t *testing.T) {
+	t.Parallel()
+	for _, r := range []Ratio{{}, {Num: -1, Den: 2}} {
+		require.False(t, r.Valid(), "%#v", r)
+		require.False(t, r.OK(1, 1), "%#v", r)
+	}
+}

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
+	"gongzhi/rules"
 )
 
 func TestEveryLegalKindIsSuggestedARuleThatFits(t *testing.T) {
@@ -20,4 +21,14 @@ func TestEveryLegalKindIsSuggestedARuleThatFits(t *testing.T) {
 		require.NoError(t, json.Unmarshal(encode(t, check.Proposed), &f))
 		require.Empty(t, refusals(f), kind)
 	}
+}
+
+func TestTheCountingUnitIsSuggestedUnlessTheFilerHasChosenAnother(t *testing.T) {
+	t.Parallel()
+	suggested := func(rule string, counting rules.Counting) any {
+		return Form{LegalKind: Resident, Rule: rule, Counting: counting}.proposeCount()["counting"]
+	}
+	require.Equal(t, rules.ByHousehold, suggested("cc278.special", rules.ByOwner))
+	require.Equal(t, rules.ByHousehold, suggested("seed75.of_all", rules.ByHousehold))
+	require.Nil(t, suggested("seed75.of_all", rules.ByResident))
 }

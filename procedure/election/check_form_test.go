@@ -47,11 +47,24 @@ func TestCheck(t *testing.T) {
 		"nobody says who elects":       {Method, func(f *Form) { f.Mode = "" }, "form.required", "第十四条"},
 		"four seats":                   {Method, func(f *Form) { f.Members = 2 }, "election.seats", "5 至 9 人"},
 		"two chairs":                   {Method, func(f *Form) { f.Chairs = 2 }, "election.seats", "第八条"},
+		"ten seats":                    {Method, func(f *Form) { f.Members = 8 }, "election.seats", "5 至 9 人"},
+		"no ordinary member":           {Method, func(f *Form) { f.Vices, f.Members = 4, 0 }, "election.seats", "第八条"},
+		"negative vice-chairs":         {Method, func(f *Form) { f.Vices, f.Members = -1, 5 }, "election.seats", "第八条"},
+		"a meeting tomorrow":           {Method, func(f *Form) { f.Meetings[1].Held = today.AddDays(1) }, "election.meeting", "第 2 次"},
+		"a meeting of no body":         {Method, func(f *Form) { f.Meetings[1].Body = "" }, "election.meeting", "第 2 次"},
+		"more said yes than came":      {Method, func(f *Form) { f.Meetings[1].Yes = 41 }, "election.meeting", "第 2 次"},
+		"negative votes":               {Method, func(f *Form) { f.Meetings[1].Yes = -1 }, "election.meeting", "第 2 次"},
+		"nobody was invited":           {Committee, func(f *Form) { f.Meetings[0].Eligible, f.Meetings[0].Present = 0, 0 }, "election.meeting", "第 1 次"},
+		"nobody came":                  {Committee, func(f *Form) { f.Meetings[0].Present = 0 }, "election.quorum", "40 人"},
+		"ten organisers":               {Committee, func(f *Form) { f.Organisers = list("子 丑 寅 卯 辰 巳 午 未 申 酉") }, "election.count", "3 至 9 人"},
 		"nobody on the roll":           {Roll, func(f *Form) { f.Voters = 0 }, "election.voters", "人数"},
 		"nine nominate":                {Nomination, func(f *Form) { f.People[0].By, f.People[0].Signed = ByVoters, 9 }, "election.nominators", "须 10 名以上"},
 		"stands for two offices":       {Nomination, func(f *Form) { f.People[7].Name = "甲" }, rules.CodeSheetNames, "甲"},
 		"a relative who is no one":     {Nomination, func(f *Form) { f.People[0].Relative = "外人" }, "election.relative", "外人"},
 		"as many as seats":             {Final, func(f *Form) { f.People = f.People[:7] }, rules.CodeElection, "委员"},
+		"a nominee without a name":     {Nomination, func(f *Form) { f.People[0].Name = "" }, rules.CodeSheetNames, "缺少姓名"},
+		"a station without a name":     {Place, func(f *Form) { f.Stations[0].Name = " " }, "election.station", "没有名称"},
+		"a box for a negative number":  {Place, func(f *Form) { f.Stations[0].Mobile = -1 }, "election.station", "2400"},
 		"no polling station":           {Place, func(f *Form) { f.Stations = nil }, "form.required", "投票站"},
 		"a box for more than vote":     {Place, func(f *Form) { f.Stations[0].Mobile = 2401 }, "election.station", "2400"},
 		"a candidate counts the votes": {Place, func(f *Form) { f.Staff = []Staffer{{Name: "甲 ", Duty: Counter}} }, "election.staff", "是候选人"},
@@ -105,4 +118,54 @@ func TestAnOrganiserIsNominated(t *testing.T) {
 	require.Equal(t, []string{"甲三"}, f.organiserSuccessors())
 	f.Reserves = nil
 	require.Contains(t, Check(f, Nomination.Name, pack(t).Values(), day(t, "2026-10-30"))[0].Message, "另行推选以后")
+}
+
+func TestCheck_AcceptsAFormAtItsLimits(t *testing.T) {
+	t.Parallel()
+	figures := pack(t).Values()
+	for name, tc := range map[string]struct {
+		stage  procedure.Stage
+		change edit
+	}{
+		"representatives choose":           {procedure.Stage{}, func(f *Form) { f.Chooser = Representatives }},
+		"representatives who do not elect": {Roll, func(f *Form) { f.Representatives = list("一 二") }},
+		"nine organisers":                  {Committee, func(f *Form) { f.Organisers = list("子 丑 寅 卯 辰 巳 午 未 申") }},
+		"nine seats":                       {Method, func(f *Form) { f.Members = 7 }},
+		"no vice-chair":                    {Method, func(f *Form) { f.Vices, f.Members = 0, 4 }},
+		"one ordinary member":              {Method, func(f *Form) { f.Vices, f.Members = 3, 1 }},
+		"all came and said yes":            {Method, func(f *Form) { f.Meetings[1].Present, f.Meetings[1].Yes = 60, 60 }},
+		"no representative is listed":      {Roll, func(f *Form) { f.Mode = rules.ResidentReps }},
+		"all representatives are listed":   {Roll, func(f *Form) { f.Mode, f.Voters, f.Representatives = rules.ResidentReps, 2, list("一 二") }},
+		"eighteen on election day":         {Nomination, func(f *Form) { f.Day, f.People[0].Born = day(t, "2026-12-01"), "2008-12" }},
+		"ten nominate":                     {Nomination, func(f *Form) { f.People[0].By, f.People[0].Signed = ByVoters, 10 }},
+		"a box for all voters":             {Place, func(f *Form) { f.Stations[0].Mobile = 2400 }},
+		"representatives in one place":     {Place, func(f *Form) { f.Mode = rules.ResidentReps }},
+		"representatives without agents":   {Proxies, func(f *Form) { f.Mode, f.Proxies = rules.ResidentReps, nil }},
+	} {
+		f := whole(t)
+		tc.change(&f)
+		require.Empty(t, Check(f, tc.stage.Name, figures, day(t, "2026-11-22")), name)
+	}
+}
+
+func TestAnOpenOrCorrectedNominationMayBeShortButNotEmptyOrNameless(t *testing.T) {
+	t.Parallel()
+	figures := pack(t).Values()
+	for name, tc := range map[string]struct {
+		change edit
+		want   procedure.Weight
+	}{
+		"short":      {listing(but("主乙")), procedure.Warn},
+		"empty":      {listing(""), procedure.Block},
+		"nameless":   {renaming(0, ""), procedure.Block},
+		"four seats": {func(f *Form) { f.Members = 2 }, procedure.Block},
+	} {
+		for _, k := range []checker{{nominating: true}, {past: true}} {
+			k.form, k.figures = whole(t), figures
+			tc.change(&k.form)
+			k.checkContests(anyMore)
+			require.NotEmpty(t, k.Findings, name)
+			require.Equal(t, tc.want, k.Findings[0].Level, name)
+		}
+	}
 }

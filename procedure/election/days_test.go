@@ -1,11 +1,13 @@
 package election
 
 import (
+	"context"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/rules"
 )
@@ -78,4 +80,93 @@ func TestMeetingNotice_SaysWhenAndWhereFromVersion2On(t *testing.T) {
 		assert.Contains(t, Facts{Version: version}.Notice(NoticeMeeting).Text, want[0])
 		assert.Equal(t, want[1], c.notice(NoticeMeeting))
 	}
+}
+
+func TestTheFinalListIsDueWithThePlacesIfItPublishesThem(t *testing.T) {
+	t.Parallel()
+	for _, tc := range []struct {
+		version            procedure.StepsVersion
+		stage, place, want string
+	}{
+		{2, Final.Name, "2026-11-17", "2026-11-17"}, {2, Final.Name, "2026-11-20", "2026-11-19"},
+		{1, Final.Name, "2026-11-17", "2026-11-19"}, {2, Proxies.Name, "2026-11-17", "2026-11-19"},
+	} {
+		f := Facts{Version: tc.version, Days: days(t, tc.stage, "2026-11-19", Place.Name, tc.place, RollAgain, "2026-11-02")}
+		assert.Equal(t, tc.want, f.Due(tc.stage).String(), "%+v", tc)
+	}
+}
+
+func TestOnlyAStepThatIsNeededHasAMilestone(t *testing.T) {
+	t.Parallel()
+	figures := pack(t).Values()
+	for name, tc := range map[string]struct {
+		stage  procedure.Stage
+		change edit
+		want   bool
+	}{
+		"few nominees":         {Preselection, listing(usual), false},
+		"too many nominees":    {Preselection, listing(usual + " 主丙"), true},
+		"proxies":              {Proxies, func(f *Form) { f.Version = 2 }, true},
+		"no proxies":           {Proxies, func(f *Form) { f.Version, f.Proxies = 2, nil }, false},
+		"representatives vote": {Proxies, func(f *Form) { f.Mode = rules.ResidentReps }, false},
+	} {
+		f := whole(t)
+		tc.change(&f)
+		assert.Equal(t, tc.want, f.hasMilestone(tc.stage.Name, figures), name)
+	}
+}
+
+func TestMoveNext_KeepsTheLocalLimitOfATieBreak(t *testing.T) {
+	t.Parallel()
+	c := fileCase(t, 1, map[string]int64{"new_election": 3}).listed()
+	c.expect(MoveDay, moving(t, "2026-11-29")) // the limit runs only from a count
+	c.elect(tie).submit(Arrange, votingAgain(t, "2026-11-24"))
+	c.expect(MoveNext, votingAgain(t, "2026-11-25"))
+	c.expect(MoveNext, votingAgain(t, "2026-11-26"), "block election.new_election next 最迟2026年11月25日")
+}
+
+func TestMoveDay_AWaivedPeriodGetsNoShorter(t *testing.T) {
+	t.Parallel()
+	c := newCase(t).nominate(listing(usual)).on("2026-11-14")
+	c.pass(LateVetting, procedure.Submit)
+	c.expect(MoveDay, moving(t, "2026-11-23"))
+	c.expect(MoveDay, moving(t, "2026-11-21"), "block election.late day 被提名人")
+}
+
+// endedTerm is a case in a community whose committee's term ends two days before election day.
+type endedTerm struct{ *testCase }
+
+func (c endedTerm) TermEnds(context.Context, string) (calendar.Date, error) {
+	return day(c.t, "2026-11-20"), nil
+}
+
+func TestMoveDay_TheTermLimitsOnlyThePostponementOfARegularElection(t *testing.T) {
+	t.Parallel()
+	c, later := endedTerm{newCase(t)}, day(t, "2026-11-23")
+	for name, tc := range map[string]struct {
+		form     Form
+		findings int
+	}{
+		"a later day":         {Form{Day: later}, 1},
+		"an earlier day":      {Form{Day: day(t, "2026-11-21")}, 0},
+		"a by-election":       {Form{Day: later, Partial: true}, 0},
+		"a repeated election": {Form{Day: later, Repeats: "RD-1"}, 0},
+	} {
+		k := checker{form: tc.form}
+		require.NoError(t, k.checkWithinTerm(t.Context(), c, nil))
+		assert.Len(t, k.Findings, tc.findings, name)
+	}
+}
+
+func TestTheRollIsDueOnItsPlannedDayUnlessItIsRenewed(t *testing.T) {
+	t.Parallel()
+	assert.Equal(t, "2026-10-28", newCase(t).on("2026-10-16").facts(Method, nil).Due(Roll.Name).String())
+}
+
+func TestMoveDay_NeedsNoTimeForProxiesIfRepresentativesVote(t *testing.T) {
+	t.Parallel()
+	c := fileCase(t, 1, map[string]int64{"proxies_notice": 6}).listed().on("2026-11-18")
+	c.expect(MoveDay, moving(t, "2026-11-23"), "block election.late day 委托投票名单")
+	c.form = c.edited(func(f *Form) { f.Mode = rules.ResidentReps })
+	c.expect(MoveDay, moving(t, "2026-11-23"))
 }

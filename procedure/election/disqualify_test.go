@@ -24,3 +24,16 @@ func TestAReserveWhoHoldsAProxyStepsInWithADoubt(t *testing.T) {
 	require.Equal(t, "乙、丙", joinNames(k.form.People))
 	require.Contains(t, procedure.DescribeDoubts(k.Findings), "丙已经接受了委托")
 }
+
+func TestARestoredNomineeDisplacesNobodyIfThereIsRoomOrAPreselection(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]*testCase{
+		"主丙": newCase(t).vet(listing(usual + " 主丙")),
+		"委己": newCase(t).vet(listing(usual + " 委己")).publish(),
+	} {
+		c.submit(Disqualify, failing(name, ""))
+		require.Len(t, c.choices("standing"), 8, name)
+		c.submit(Disqualify, deciding(Decision{Name: name, Result: fit, Reason: "查明有误"}, ""))
+		require.Len(t, c.choices("standing"), 9, name)
+	}
+}

@@ -190,3 +190,11 @@ func TestStandDown_BeforeARepeatedBallotASuccessorStandsOnlyIfOneIsNeeded(t *tes
 	c.expect(StandDown, both(withdrawing("主乙"), listing(usual+" 委丁 主丙")), "block election.successor people 主丙不会列入选票")
 	c.expect(StandDown, withdrawing("委丙"))
 }
+
+func TestStandDown_ASuccessorStaysIfAnotherCandidateLeavesAsTheFirstReturns(t *testing.T) {
+	t.Parallel()
+	c := newCase(t).listedWithReserves().submit(StandDown, dying("主甲"))
+	assert.Contains(t, c.locked(EarlyLeave), "people", "the votes decide who steps in")
+	c.submit(StandDown, both(reinstating("主甲"), withdrawing("主乙")))
+	c.expectNotice(NoticeStoodDown, "主任（应选 1 人）：主甲、主丙\n")
+}

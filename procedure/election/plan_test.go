@@ -278,3 +278,44 @@ func TestRefusals(t *testing.T) {
 	require.ErrorIs(t, err, &rules.Error{Code: rules.CodeFigureUnknown})
 	require.False(t, errors.As(err, new(*procedure.Error)), "not the user's mistake")
 }
+
+func TestWhatAPlanSaysOfALateOrPastDay(t *testing.T) {
+	t.Parallel()
+	for name, tc := range map[string]struct {
+		today, key, chosen string
+		isRunning          bool
+		want               []string
+	}{
+		"a draft chooses today, too late":  {"2026-11-03", rollKey, "2026-11-03", false, []string{"block election.late roll 最迟11月2日"}},
+		"a case acts today, too late":      {"2026-11-03", rollKey, "2026-11-03", true, []string{"block election.passed roll 最迟11月2日"}},
+		"a case has acted too late":        {"2026-11-04", rollKey, "2026-11-03", true, []string{"block election.late roll 最迟11月2日"}},
+		"a day without a limit has passed": {"2026-11-04", Method.Name, "", false, []string{"warn election.passed method 尽快办理"}},
+		"a period has ended":               {"2026-11-04", "objection", "", false, nil},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			d := Draft{Day: day(t, "2026-11-22"), Today: day(t, tc.today), Running: tc.isRunning}
+			if tc.chosen != "" {
+				d.Chosen = days(t, tc.key, tc.chosen)
+			}
+			about := slices.DeleteFunc(plan(t, d).Findings, func(f procedure.Finding) bool { return f.Field != tc.key })
+			assertFindings(t, about, tc.want...)
+		})
+	}
+}
+
+func TestAStepFollowsOnTheSameDayOnlyWhereThatIsAllowed(t *testing.T) {
+	t.Parallel()
+	p := plan(t, Draft{Day: day(t, "2026-11-22"), Chosen: days(t, Committee.Name, "2026-10-13", Vetting.Name, "2026-11-06")})
+	for key, want := range map[string]string{Method.Name: "2026-10-14", Nominees.Name: "2026-11-06"} {
+		s, _ := p.Step(key)
+		require.Equal(t, want, s.Earliest.String(), key)
+	}
+}
+
+func TestADelayedWindowMovesNoDayThatIsOnRecord(t *testing.T) {
+	t.Parallel()
+	p := plan(t, Draft{Day: day(t, "2026-11-22"), Today: day(t, "2026-10-26"), Running: true, Chosen: days(t, rollKey, "2026-10-26")})
+	roll, _ := p.Step(rollKey)
+	require.Equal(t, "2026-10-26", roll.Day.String())
+}

@@ -87,3 +87,19 @@ func TestPreselection_ASecondOneWithoutVotesReplacesTheFirst(t *testing.T) {
 	assert.Empty(t, c.stored().Ranking)
 	assert.NotContains(t, c.publish().notice(NoticeFinal), "主甲")
 }
+
+func TestPreselection_VotesRankAPersonOnlyForTheirOffice(t *testing.T) {
+	t.Parallel()
+	f := Form{Selection: Selection{Ranking: []PreVotes{{Name: "甲", Office: rules.Chair}}}}
+	for office, want := range map[rules.Office]bool{rules.Chair: true, rules.Member: false} {
+		_, isRanked := f.rankOf(Person{Name: "甲", Office: office})
+		assert.Equal(t, want, isRanked, office)
+	}
+}
+
+func TestPreselection_VotesOverruleAListThatComesWithThem(t *testing.T) {
+	t.Parallel()
+	c := newCase(t).vet(listing(usual + " 主丙"))
+	c.submit(Preselection, both(listing(usual), preselecting(700, 700, rounds{400}, rounds{150}, rounds{300})))
+	c.expectNotice(NoticePreselected, "主任（应选 1 人）：主甲、主丙\n")
+}

@@ -3,8 +3,11 @@ package election
 import (
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/calendar"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
 
@@ -17,4 +20,25 @@ func TestRepeat_TakesOverOnlyThoseWhoCanStand(t *testing.T) {
 	}
 	f := Form{Members: 1, Sitting: []Member{{Name: "留任"}}}
 	require.Equal(t, []Person{{Name: "再选", Office: rules.Member}}, f.eligiblePeople(void, people))
+}
+
+func TestARepeatKeepsTheRollOnlyIfItHasOneAndBeginsAfterIt(t *testing.T) {
+	t.Parallel()
+	void, err := FindHeld(t.Context(), newCase(t).listed().elect(nil), caseNumber)
+	require.NoError(t, err)
+	g := Repeating{electing.Ruling{Scope: electing.Whole, From: electing.FromVote}, void}
+	assert.Equal(t, void.Asked.Day, g.newRepeat(Form{Partial: true, Enrolled: true}).RollFor)
+	assert.Zero(t, g.newRepeat(Form{Partial: true}).RollFor)
+
+	draft := &void.history.progress.draft
+	draft.RollFor = calendar.Date{}
+	assert.Equal(t, electing.FromVote, g.newRepeat(Form{Partial: true}).From, "it needs no roll")
+	assert.Equal(t, electing.FromCommittee, g.newRepeat(Form{}).From, "it needs a roll, and none was published")
+	draft.Chosen[RollAgain], g.From = void.Asked.Day, electing.FromCommittee
+	assert.NotContains(t, g.newRepeat(Form{}).Taken, rollKey)
+}
+
+func TestAVoidByElectionIsRepeatedAsOne(t *testing.T) {
+	t.Parallel()
+	assert.True(t, Repeating{electing.Ruling{Scope: electing.Whole}, Held{Asked: Form{Partial: true}}}.Partial())
 }

@@ -64,3 +64,16 @@ func TestRepeat_ADeathBarsUntilItIsTakenBack(t *testing.T) {
 		assert.Equal(t, except(list("副乙"), list(tc.reinstated)), k.form.Deceased, name)
 	}
 }
+
+func TestWhichByElectionHasARollOfItsOwn(t *testing.T) {
+	t.Parallel()
+	for _, tc := range []struct {
+		mode    rules.ElectionMode
+		version procedure.StepsVersion
+		figure  int64
+		want    bool
+	}{{rules.AllVoters, 2, 1, true}, {rules.AllVoters, 2, 0, false}, {rules.ResidentReps, 2, 1, false}, {rules.ResidentReps, 1, 1, true}} {
+		f := Form{Mode: tc.mode, Version: tc.version}
+		assert.Equal(t, tc.want, f.HasOwnRoll(map[string]int64{"by_election_roll": tc.figure}), "%+v", tc)
+	}
+}

@@ -24,3 +24,15 @@ func TestVetting_ALocalGroundNeedsTheDistrictsDocument(t *testing.T) {
 	require.Equal(t, "换届工作方案第五条", k.derived["grounds"].([]Ground)[0].Source)
 	require.Equal(t, []Decision{{Name: "甲", Office: rules.Member, Result: unfit}}, k.derived["checks"])
 }
+
+func TestAFailedVettingIsNotHeldAgainstANamesakeWithAnotherNumber(t *testing.T) {
+	t.Parallel()
+	for _, tc := range []struct {
+		failed, nominee string
+		want            bool
+	}{{"甲（00001）", "甲", true}, {"甲", "甲（00001）", true}, {"甲（00001）", "甲（00002）", false}} {
+		f := Form{Selection: Selection{Grounds: []Ground{{Decision: Decision{Name: tc.failed, Result: unfit}}}}}
+		_, hasFailed := f.findVettingFailure(tc.nominee)
+		require.Equal(t, tc.want, hasFailed, "%+v", tc)
+	}
+}

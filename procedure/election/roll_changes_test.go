@@ -1,0 +1,52 @@
+package election
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+func TestAChangedRollHasFromOneToAMillionVoters(t *testing.T) {
+	t.Parallel()
+	var h history
+	h.roll.Voters = 1000
+	for voters, level := range map[int64]string{0: "block", 1: "doubt", 1_000_000: "doubt", 1_000_001: "block"} {
+		k := checker{form: Form{Voters: voters}}
+		k.checkRollSize(&h, 0)
+		assertFindings(t, k.Findings, level+" election.voters voters 名单")
+	}
+}
+
+func TestAStruckNomineeIsRefusedOnlyWhereAllVotersVote(t *testing.T) {
+	t.Parallel()
+	c := newCase(t).importRoll("").strike("主甲")
+	for _, stage := range []procedure.Stage{Final, StandDown, EarlyLeave, Renomination} {
+		for mode, level := range map[rules.ElectionMode]string{rules.AllVoters: "block", rules.HouseholdReps: "warn"} {
+			k := checker{stage: stage.Name, form: Form{Mode: mode, People: people("主甲")}}
+			require.NoError(t, k.checkAgainstRoll(t.Context(), c, &history{}, "people"))
+			assertFindings(t, k.Findings, level+" election.struck people 主甲")
+		}
+	}
+}
+
+func TestChangedRepresentativesArePublishedAgain(t *testing.T) {
+	t.Parallel()
+	c := newCase(t)
+	c.form = c.edited(func(f *Form) { f.Representatives, f.Women = list("一 二 三"), 1 })
+	c.vet(listing(usual))
+	assert.Empty(t, c.facts(Final, nil).Republished)
+	assert.Equal(t, list(NoticeDelegates), c.facts(Final, func(f *Form) { f.Women = 2 }).Republished)
+	assert.Equal(t, list(NoticeDelegates), c.facts(Final, func(f *Form) { f.Representatives[0] = "四" }).Republished)
+}
+
+func TestASmallerRollMattersOnlyIfItDecidesTheQuorum(t *testing.T) {
+	t.Parallel()
+	for turnout, decides := range map[int64]bool{500: true, 501: false} {
+		c := newCase(t).vet(listing(usual)).submit(Final, func(f *Form) { f.Voters = 900 }).open().count(turnout, nil)
+		assert.Equal(t, decides, hasWords(c.reviewText(), "须有 501 人投票"), turnout)
+	}
+}

@@ -99,12 +99,13 @@ func (k *checker) checkCommittee() {
 			names, codes[code] = append(names, firm.Name), firm.Name
 		}
 	}
-	for _, fault := range k.rule.CheckCommittee(rules.Committee{Channel: f.Channel, Budget: f.Budget, AtTender: f.Budget >= k.Pack.Limits().Tender*100, Members: f.Judges}, names) {
+	for _, fault := range k.rule.CheckCommittee(k.committeeFor(f.Budget), names) {
 		k.Block(fault.Code, "judges", "%s", fault.Text)
 		if len(f.Judges) == 0 { // the share of experts adds nothing to the missing members
 			break
 		}
 	}
+	k.warnOfCommitteeOfLot()
 	for _, judge := range f.Judges {
 		for _, tie := range judge.Ties {
 			code, valid := identity.CreditCode(tie)
@@ -118,6 +119,22 @@ func (k *checker) checkCommittee() {
 		if at := slices.IndexFunc(k.Offered, func(o purchasing.OpenedOffer) bool { return identity.SameName(o.Contact, judge.Name) }); at >= 0 {
 			k.Warn(rules.CodeConflict, "judges", "%s与%s的联系人同名：是同一个人的，须回避并更换（%s第九条）", judge.Name, k.Offered[at].Name, lawDetail)
 		}
+	}
+}
+
+func (k *checker) committeeFor(budget int64) rules.Committee {
+	return rules.Committee{Channel: k.form.Channel, Budget: budget, AtTender: budget >= k.Pack.Limits().Tender*100, Members: k.form.Judges}
+}
+
+// warnOfCommitteeOfLot warns of a committee that is large enough for its lot, but not for the whole purchase. It does not block,
+// because the articles speak of a project and do not mention lots.
+func (k *checker) warnOfCommitteeOfLot() {
+	members := int64(len(k.form.Judges))
+	forLot, _ := k.rule.CommitteeSize(k.committeeFor(k.form.Budget))
+	forWhole, article := k.rule.CommitteeSize(k.committeeFor(k.WholeBudget))
+	if forLot <= members && members < forWhole {
+		k.Warn(rules.CodeCommittee, "judges", "按整个项目的预算 %s 元，评审人员应为 %d 人以上单数，现在是 %d 人（%s）",
+			rules.Yuan(k.WholeBudget), forWhole, members, article)
 	}
 }
 

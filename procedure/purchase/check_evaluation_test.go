@@ -408,6 +408,9 @@ func TestTheReportOfTodaysVersionIsComplete(t *testing.T) {
 		}),
 		when("a void offer without a reason", func(r *trial) { r.Offers[0].Void = true },
 			"block "+rules.CodeLowReview+" offers: 甲", "doubt "+rules.CodeLowReview+" offers"),
+		when("a void offer without a price", func(r *trial) {
+			r.Offers[0].Void, r.Offers[0].Proof, r.Offers[0].Price = true, "没有实质性响应", 0
+		}),
 		when("a price at the limit", func(r *trial) { r.Ceiling = 912_000_00 }),
 		when("no final price", func(r *trial) { r.Offers[0].Price = 0 }, "block "+rules.CodeMoney+" offers: 甲还没有报价：先「征集最后报价」"),
 		when("no agreed price", func(r *trial) { r.Channel, r.Offers[0].Price = rules.SoleSource, 0 }, "block "+rules.CodeMoney+" offers: 商定的价格"),
@@ -433,6 +436,8 @@ func TestAReportTakesTheCommitteeOfAnotherLotAndThePublishedFactors(t *testing.T
 func TestTalksNeedFiveMembersFromTheTenderThreshold(t *testing.T) {
 	t.Parallel()
 	checkRows(t, func(r *trial) { r.Judges = r.Judges[:3] }, (*checker).checkCommittee,
+		when("a lot of a purchase below the figure", func(r *trial) { r.c.WholeBudget = 1_999_999_99 }),
+		when("a lot of a purchase at the figure", func(r *trial) { r.c.WholeBudget = 2_000_000_00 }, "warn "+rules.CodeCommittee+" judges: 5 人"),
 		when("a fen below", func(r *trial) { r.Budget = 1_999_999_99 }),
 		when("two million", func(r *trial) { r.Budget = 2_000_000_00 }, "block "+rules.CodeCommittee+" judges"),
 	)

@@ -56,9 +56,10 @@ func (f Form) scoring(rule rules.PurchaseRule) rules.Scoring {
 	return s
 }
 
-// lowOffers returns the abnormally low offers, which must be explained before the ranking. Struck-out offers are compared too.
+// lowOffers returns the abnormally low offers, which must be explained before the ranking. Struck-out offers are compared too,
+// if they have a price.
 func (f Form) lowOffers(rule rules.PurchaseRule) ([]rules.LowOffer, error) {
-	compared := f.selectOffers(func(Offer) bool { return true })
+	compared := f.selectOffers(func(o Offer) bool { return !o.Void || o.Price != 0 })
 	if len(compared) == 0 {
 		return nil, nil
 	}

@@ -133,16 +133,30 @@ func (k *checker) warnOfCommitteeOfLot() {
 	forLot, _ := k.rule.CommitteeSize(k.committeeFor(k.form.Budget))
 	forWhole, article := k.rule.CommitteeSize(k.committeeFor(k.WholeBudget))
 	if forLot <= members && members < forWhole {
-		k.Warn(rules.CodeCommittee, "judges", "按整个项目的预算 %s 元，评审人员应为 %d 人以上单数，现在是 %d 人（%s）",
+		k.Warn(rules.CodeCommittee, "judges", "按整个项目的预算 %s 元，评审人员应为 %d 人以上单数，现在是 %d 人（%s）。能不能按本包的预算算，请向财政部门确认",
 			rules.Yuan(k.WholeBudget), forWhole, members, article)
 	}
 }
 
-// requirePrices blocks valid offers without a price, and reports whether there is none.
+// hasRecordedPrice reports whether the last price of o's bidder is on record, from the opening or from a call for final prices.
+func (k *checker) hasRecordedPrice(o Offer) bool {
+	matches := identity.Firm{Name: o.Name, Code: o.Code}.Find(k.form.bidderFirms())
+	if len(matches) != 1 { // checkOffers blocks it
+		return false
+	}
+	b := k.form.Bidders[matches[0]]
+	if priceIsFinal(k.form.Channel) {
+		return k.withOnlineOffer(b).Price > 0
+	}
+	final, _ := k.finalPriceOf(b)
+	return final > 0
+}
+
+// requirePrices blocks offers without a price, and reports whether there is none. A void offer needs only a price that is on record.
 func (k *checker) requirePrices() bool {
 	var missing []string
 	for _, o := range k.form.Offers {
-		if o.Price == 0 && !o.Void {
+		if o.Price == 0 && (!o.Void || k.hasRecordedPrice(o)) {
 			missing = append(missing, k.form.offerLabel(o))
 		}
 	}

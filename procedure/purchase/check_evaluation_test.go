@@ -436,6 +436,7 @@ func TestAReportTakesTheCommitteeOfAnotherLotAndThePublishedFactors(t *testing.T
 func TestTalksNeedFiveMembersFromTheTenderThreshold(t *testing.T) {
 	t.Parallel()
 	checkRows(t, func(r *trial) { r.Judges = r.Judges[:3] }, (*checker).checkCommittee,
+		when("a lot with enough members for the purchase", func(r *trial) { r.c.WholeBudget, r.Judges = 2_000_000_00, current(t).Judges }),
 		when("a lot of a purchase below the figure", func(r *trial) { r.c.WholeBudget = 1_999_999_99 }),
 		when("a lot of a purchase at the figure", func(r *trial) { r.c.WholeBudget = 2_000_000_00 }, "warn "+rules.CodeCommittee+" judges: 5 人"),
 		when("a fen below", func(r *trial) { r.Budget = 1_999_999_99 }),

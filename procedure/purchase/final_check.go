@@ -206,7 +206,7 @@ func (k *checker) describeSubmissions(bidder int) (steps []string) {
 		steps = append(steps, fmt.Sprintf("书面报价 %s 元，经办人在第 %d 轮开启以前录入", rules.Yuan(paper), round))
 	}
 	switch o, listed := k.offerInReport(bidder); {
-	case !listed:
+	case !listed, o.Price == 0 && paper == 0:
 		steps = append(steps, "没有提交最后报价")
 	case o.Price == paper:
 	case len(k.Finals.Prices) > 0:

@@ -121,3 +121,20 @@ func TestASupplierWithoutAFinalPriceMayBeLeftOut(t *testing.T) {
 		when("the paper is a namesake's", func(r *trial) { r.c.Finals.Rounds[0].Bidders[0].Code, r.Offers = codeB, r.Offers[:2] }),
 	)
 }
+
+func TestAVoidOfferMayLackOnlyAPriceThatIsNotOnRecord(t *testing.T) {
+	t.Parallel()
+	struckOut := func(r *trial) { r.Offers[2].Void, r.Offers[2].Price = true, 0 }
+	const blocked = "block " + rules.CodeMoney + " offers: 丙"
+	checkRows(t, struckOut, func(k *checker) { k.requirePrices() },
+		when("only a first price", func(r *trial) { r.Bidders[2].Price = 900_000_00 }),
+		when("a final price on paper", calledForFinals, blocked),
+		when("a tender's price", func(r *trial) { r.Channel, r.Bidders[2].Price = rules.Tender, 900_000_00 }, blocked),
+	)
+	checkRows(t, calledForFinals, func(k *checker) { k.Fine("record", "final_record", "%s", k.describeFinalPrices()) },
+		when("no final price", func(r *trial) {
+			struckOut(r)
+			r.c.Finals.Rounds[0].Bidders = nil
+		}, string(procedure.Fine)+" record final_record: 丙：没有提交最后报价。"),
+	)
+}

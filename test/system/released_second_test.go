@@ -1,12 +1,14 @@
 package system
 
 import (
+	"fmt"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/admission"
 )
 
 // secondVersions has a running case of every procedure whose steps have a version 2.
@@ -14,9 +16,10 @@ func (s *script) secondVersions() {
 	s.secondElection()
 	s.secondMidterm()
 	s.secondParty()
-	s.secondPurchase("purchase 2 in service", "探访服务", civil("2026-11-09"), civil("2026-12-01"))
-	s.secondPurchase("purchase 2 before the opening", "陪诊服务", civil("2026-12-28"), civil("2027-01-18"))
-	s.secondGrant()
+	s.shortPurchase(2, "purchase 2 in service", "探访服务", civil("2026-11-09"), civil("2026-12-01"))
+	s.shortPurchase(2, "purchase 2 before the opening", "陪诊服务", civil("2026-12-28"), civil("2027-01-18"))
+	s.fundedGrant(2, "助学公益创投", linli)
+	s.secondAdmission()
 }
 
 // shortCampaign is campaign in the steps since version 2.
@@ -117,11 +120,30 @@ func (s *script) secondParty() {
 		endsWith(procedure.Completed, "应选 3 人，当选 3 人"))
 }
 
-// secondPurchase goes from the filing to the archive. Its offers are opened on one day, and its service begins on
-// another.
-func (s *script) secondPurchase(story, item string, open, from calendar.Date) {
+// secondAdmission has an application whose joint review is still open on keptOn. One member never answers, and the
+// case goes to the meeting without him.
+func (s *script) secondAdmission() {
+	const story = "admission 2 in the joint review"
+	form := application("冬季网点核对", "0101")
+	form.Version, form.Start, form.End = 2, civil("2027-03-22"), civil("2027-05-21")
+	filesApplication := func(t *testing.T, c scriptCase) {
+		c.numbers[c.story] = c.file(t, "tjj.sun", admission.Kind, form)
+	}
+
+	s.on(story, civil("2026-12-21"), filesApplication, says("office.qian", "formal-review", "accept"),
+		says("jd01.jin", "street-hearing", "agree"), says("sq0101.tao", "community-hearing", "agree"))
+	for _, login := range []string{"zzb.he", "sgb.lv", "mzj.shi", "czj.zhang", "sfj.kong"} {
+		s.on(story, keptOn, says(login, "joint-review", "agree"))
+	}
+	s.on(story, civil("2027-01-11"), says("lxh.zhao", "decision", "agree"),
+		says("office.xu", "publication", "publish"), reaches("tjj.sun", "funding"))
+}
+
+// shortPurchase goes from the filing to the archive, in the steps since version 2. Its offers are opened on one day,
+// and its service begins on another.
+func (s *script) shortPurchase(version int, story, item string, open, from calendar.Date) {
 	until := civil("2027-07-11")
-	s.on(story, open.AddDays(-63), files(buyer, "purchase", fields{"version": 2, "title": item, "item": item,
+	s.on(story, open.AddDays(-63), files(buyer, "purchase", fields{"version": version, "title": item, "item": item,
 		"nature": "service", "communities": []string{"0101"}, "need": "为 75 岁以上独居老人服务。", "from": from, "until": until,
 		"budget": 960_000_00, "budget_line": item + "（2026 年度）", "channel": "talks", "reserve": "open",
 		"kept_why": "按政策优先由社会组织承接", "start": open.AddDays(-14)}), says("sq0101.tao", "voices", "agree"))
@@ -152,12 +174,12 @@ func (s *script) secondPurchase(story, item string, open, from calendar.Date) {
 		says(buyer, "archive", "submit"), endsWith(procedure.Completed, "分 1 期验收并支付"))
 }
 
-// secondGrant has a call whose project has got its first instalment on keptOn.
-func (s *script) secondGrant() {
-	const call, project = "grant 2", "grant project 2"
+// fundedGrant has a call of version 2 or later, whose project has got its first instalment on keptOn.
+func (s *script) fundedGrant(version int, title string, applicant supplier) {
+	call, project := fmt.Sprint("grant ", version), fmt.Sprint("grant project ", version)
 	last, mid, until := civil("2026-11-22"), civil("2027-01-06"), civil("2027-07-11")
-	s.grantCall(call, last, fields{"version": 2, "title": "助学公益创投", "from": keptOn, "until": until},
-		fields{"name": linli.name, "code": linli.code})
+	s.grantCall(call, last, fields{"version": version, "title": title, "from": keptOn, "until": until},
+		fields{"name": applicant.name, "code": applicant.code})
 	s.on(project, last.AddDays(15), openedBy(call, "grant-project"),
 		fills(buyer, "agreement", "submit", fields{"communities": []string{"0101"}, "from": keptOn, "until": until,
 			"mid": mid, "first": 30_000_00, "rest": 20_000_00}), hasContract, pays(1, 30_000_00, last.AddDays(15)))

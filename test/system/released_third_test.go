@@ -7,6 +7,13 @@ import (
 	"gongzhi/procedure"
 )
 
+// thirdVersions has a running case of every procedure whose steps have a version 3.
+func (s *script) thirdVersions() {
+	s.thirdElection()
+	s.shortPurchase(3, "purchase 3 in service", "理发服务", civil("2026-11-10"), civil("2026-12-01"))
+	s.fundedGrant(3, "助老公益创投", nuanyang)
+}
+
 // thirdElection has a programme of version 3 open an election, which waits for the appointment of its chair on keptOn.
 func (s *script) thirdElection() {
 	const programme, story = "programme 3", "election 3 before the appointment"
@@ -30,6 +37,40 @@ func (s *script) seventhFormat() {
 	s.on(story, civil("2026-12-21"), asksForLeave, reaches(head, "deputy"))
 	s.on(story, keptOn, says(head, "deputy", "agree"))
 	s.on(story, civil("2026-12-28"), saysInPerson(clerk, "returned", "done"), endsWith(procedure.Completed, "已销假"))
+}
+
+// askedOfOffice gives its stage to an office of the street, as only format 8 can.
+const askedOfOffice = `format: 8
+name: 材料核对
+summary: 社区请街道的科室核对材料。
+prefix: CLHD
+starts: [community.director]
+title: "{matter}"
+above: {role: street.head, at: streets}
+form:
+  - {name: matter, title: 事项, type: text}
+order:
+  - name: check
+    ask:
+      title: 科室核对
+      does: 核对材料
+      who: {role: office.street.民政科, at: streets}
+      undated: 随时
+      basis: {text: 本区设定, tag: D}
+      answers:
+        - {answer: agree, label: 无误, means: consent}
+        - {answer: object, label: 有误, means: refusal, opinion: true, then: rejected}
+  - {name: done, end: {state: completed, text: 材料已核对}}
+  - {name: rejected, end: {state: rejected, text: 材料有误}}
+`
+
+// eighthFormat has a case that waits for an office. The office has no members, so the street's head has its task.
+func (s *script) eighthFormat() {
+	const definition, story, head = "definition of format 8", "case of format 8", "jd01.shao"
+	s.on(definition, civil("2026-12-21"), imports(askedOfOffice))
+	s.on(story, civil("2026-12-21"), filesImported("sq0101.tao", definition, fields{"matter": "低保年审材料"}),
+		reaches(head, "check"))
+	s.on(story, keptOn, says(head, "check", "agree"), endsWith(procedure.Completed, "材料已核对"))
 }
 
 // saysInPerson answers a task that a person holds, and not a post.

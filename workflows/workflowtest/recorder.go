@@ -267,7 +267,9 @@ func (r *recording) rest() (ended bool) {
 		d, err := r.engine.DescribeWorkflowExecution(r.ctx, r.id, "")
 		r.Must(err)
 		status := d.GetWorkflowExecutionInfo().GetStatus()
-		isBusy := d.GetPendingWorkflowTask() != nil || len(d.GetPendingActivities()) > 0
+		// The engine delays the first task of a run whose predecessor has lasted less than a second.
+		isDelayed := d.GetWorkflowExecutionInfo().GetHistoryLength() == 1
+		isBusy := isDelayed || d.GetPendingWorkflowTask() != nil || len(d.GetPendingActivities()) > 0
 		if !isBusy && status != enums.WORKFLOW_EXECUTION_STATUS_CONTINUED_AS_NEW {
 			return status != enums.WORKFLOW_EXECUTION_STATUS_RUNNING
 		}

@@ -33,7 +33,7 @@ const (
 	CosigningCutShort             ID = "cosigning-cut-short"                                  // de3fe92
 	ClockOfSeries                 ID = "clock-of-series"                                      // de3fe92
 	EarlyEndIsAnnounced           ID = "an early end is announced"                            // de3fe92
-	EarlyEndAwaitsChanges         ID = "an early end awaits running changes"                  // next
+	EarlyEndAwaitsChanges         ID = "an early end awaits running changes"                  // 678f80b
 	LateByAcceptance              ID = "late by acceptance"                                   // de3fe92
 	Journal                       ID = "journal"                                              // a58e6f1
 	SentBackFromAdviser           ID = "sent back from an adviser's task"                     // a58e6f1
@@ -44,7 +44,7 @@ const (
 	ConfirmationIsDueWithHeldTask ID = "a confirmation is due with the task that it holds"    // 4fc9676
 	ProposerGainsNoTime           ID = "the proposer of a correction gains no time"           // 4fc9676
 	LateTaskStaysLate             ID = "a late task stays late if its new period is over"     // 4fc9676
-	RepeatedStepKeepsDay          ID = "a repeated step keeps its day"                        // next
+	RepeatedStepKeepsDay          ID = "a repeated step keeps its day"                        // 678f80b
 	RepeatedStepStaysLate         ID = "a repeated step stays late"                           // 4fc9676
 	PeriodOfWorkIsShortened       ID = "a correction shortens a period of work"               // 4fc9676
 )
@@ -74,8 +74,8 @@ const (
 	AbandonedSupplementLapses         ID = "an abandoned supplement lapses"       // 4fc9676
 	ListFollowsWorkload               ID = "the list follows the workload"        // 4fc9676
 	ExitPassesCorrectedReport         ID = "the exit passes a corrected report"   // 4fc9676
-	FinalReportOpensNearEnd           ID = "the final report opens near the end"  // next
-	CommunitiesHaveTimeToConfirm      ID = "communities have time to confirm"     // next
+	FinalReportOpensNearEnd           ID = "the final report opens near the end"  // 678f80b
+	CommunitiesHaveTimeToConfirm      ID = "communities have time to confirm"     // 678f80b
 )
 
 // The gates of polls.
@@ -117,7 +117,7 @@ const (
 	ArrangementsStayOpen             ID = "arrangements stay open"                          // a58e6f1
 	ElectionEndIsAnnounced           ID = "the early end of an election is announced"       // a58e6f1
 	HandoverDueFromLastBallot        ID = "the handover is due from the last ballot"        // a58e6f1
-	HandoverDueFromLastStation       ID = "the handover is due from the last station"       // next
+	HandoverDueFromLastStation       ID = "the handover is due from the last station"       // 678f80b
 	RollHoldsAgain                   ID = "a roll holds again"                              // a58e6f1
 	RecountReopensBallot             ID = "an ordered recount reopens its ballot"           // a58e6f1
 	PartyObjectionAsksForNewList     ID = "an objection asks for a new list at once"        // a58e6f1
@@ -144,8 +144,8 @@ const (
 	PaymentIsLateAtOnce             ID = "a payment whose day has passed is late at once"      // 4fc9676
 	SettlementIsRestated            ID = "a restated settlement changes what is paid"          // 4fc9676
 	CashierIsAskedToPayOnly         ID = "the cashier is asked only when a payment is due"     // 4fc9676
-	FinanceIsToldOfCollusion        ID = "finance is told of collusion"                        // next
-	DepositsRecalledBetweenRounds   ID = "deposits are recalled between rounds"                // next
+	FinanceIsToldOfCollusion        ID = "finance is told of collusion"                        // 678f80b
+	DepositsRecalledBetweenRounds   ID = "deposits are recalled between rounds"                // 678f80b
 )
 
 // The series, each with what tells its gates apart. The search for the inputs of a run without a journal assumes that a
@@ -155,14 +155,14 @@ const (
 	OwnDeadline            Series = "own-deadline#"          // de3fe92: by the number of the case's last event
 	OneCommandAtATime      Series = "one command at a time@" // a58e6f1: by the number of overlapping commands
 	SeparateStarts         Series = "separate-starts@"       // a58e6f1: by the day
-	DueWithinLimit         Series = "due-within-limit#"      // next: by the number of the case's last event
-	EmergencyIsPaid        Series = "emergency-is-paid-"     // next: by the day
+	DueWithinLimit         Series = "due-within-limit#"      // 678f80b: by the number of the case's last event
+	EmergencyIsPaid        Series = "emergency-is-paid-"     // 678f80b: by the day
 	Checkpoint             Series = "checkpoint@"            // a58e6f1: by the length of the history
 	AddedNotice            Series = "notice-"                // b10c125: by the code of a notice that has "added" in an election's notices.json
-	WithdrawalIsReported   Series = "withdrawal-reported-"   // next: by the day
-	RenominationIsDated    Series = "renomination-dated-"    // next: by the day
-	HeldUpPollIsReported   Series = "held-up-poll-reported-" // next: by the day
-	PollRulingIsDated      Series = "poll-ruling-dated-"     // next: by the day
+	WithdrawalIsReported   Series = "withdrawal-reported-"   // 678f80b: by the day
+	RenominationIsDated    Series = "renomination-dated-"    // 678f80b: by the day
+	HeldUpPollIsReported   Series = "held-up-poll-reported-" // 678f80b: by the day
+	PollRulingIsDated      Series = "poll-ruling-dated-"     // 678f80b: by the day
 	FlowFailedCount        Series = "flow-failed-count-"     // de3fe92: by how often it was asked
 	FlowReevaluates        Series = "flow-reevaluate-"       // de3fe92: by how often it was asked
 	FlowSilenceIsNoConsent Series = "flow-silence-"          // de3fe92: by how often it was asked

@@ -56,7 +56,7 @@ func Replay(file string, catalog map[procedure.Kind]caserun.Func) error {
 }
 
 // historyFolders lists the folders below HistoriesFolder, the newest first.
-var historyFolders = []string{Unreleased, "4fc9676", "a58e6f1", "."}
+var historyFolders = []string{Unreleased, "678f80b", "4fc9676", "a58e6f1", "."}
 
 // checkHistories replays the family's histories in two groups: the newest of each script, and all others.
 func (f *Family) checkHistories(t *testing.T) {

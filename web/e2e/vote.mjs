@@ -49,10 +49,10 @@ export const poll = {
   proposer: "residents_committee",
 };
 
-/** The households of that poll: fifteen in two buildings. */
-export function households() {
+/** The households of that poll: fifteen, unless another number is named, in two buildings. */
+export function households(count = 15) {
   const lines = Array.from(
-    { length: 15 },
+    { length: count },
     (_, i) => `${i < 12 ? 1 : 2}-1-${101 + i},${i < 12 ? 1 : 2},1,${101 + i},示例-住户${i + 1}`,
   );
   return {

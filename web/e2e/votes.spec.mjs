@@ -4,7 +4,17 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { enter, serving } from "./browser.mjs";
 import { pictures, reads, witnesses } from "./result.mjs";
-import { director, organiser, photo, roll, Vote, witness } from "./vote.mjs";
+import {
+  director,
+  households,
+  organiser,
+  photo,
+  poll as residentsPoll,
+  roll,
+  secretary,
+  Vote,
+  witness,
+} from "./vote.mjs";
 
 const at = serving();
 const on = (work, size = "wide") => at.visit(size, work);
@@ -439,5 +449,105 @@ describe("a vote with paper ballots on the last evening", { concurrency: 1 }, ()
       await page.getByRole("region", { name: "截止后录入" }).getByText("0001 号").waitFor();
       await page.getByText(/登记不计入：签名不是本人的/).waitFor();
     });
+  });
+});
+
+describe("a vote of 60 households with a pile of 35 papers, typed in a hurry", { concurrency: 1 }, () => {
+  const step = story();
+  const keyOf = { yes: "1", no: "2", abstain: "3" };
+  // Households 1 to 22 agree online. The papers of three of them are refused, and the other 32 count.
+  const refusedPapers = [16, 18, 20];
+  const counted = Array.from({ length: 32 }, (_, i) => 23 + i);
+  const paperOf = (no) => {
+    if (no % 6 === 0) {
+      return "no";
+    }
+    return no % 10 === 5 ? "abstain" : "yes";
+  };
+  let vote;
+
+  /** Types ballots one after the other, without a look at the screen. */
+  const type = (page, numbers, choiceOf = paperOf) =>
+    page.keyboard.type(numbers.map((no) => `${no}\n${keyOf[choiceOf(no)]}\n`).join(""));
+
+  async function openForm(page, login) {
+    await board(page, login, vote, "ballots");
+    const box = page.getByRole("region", { name: "录入纸质票" });
+    await box.getByLabel("票号", { exact: true }).focus();
+    return box;
+  }
+
+  const allSent = (box) => box.getByText(/^正在提交/).waitFor({ state: "detached", timeout: 120_000 });
+
+  /** Enters the whole pile. `choiceOf` is what this clerk reads. */
+  async function enterPile(page, login, choiceOf) {
+    const box = await openForm(page, login);
+    const number = box.getByLabel("票号", { exact: true });
+
+    // A refused ballot comes back into the form. Another number gets neither its choice nor its file.
+    await type(page, ["0016"]);
+    await refused(box, "第 0016 号已在网上表决");
+    assert.equal(await number.inputValue(), "0016");
+    assert.ok(await box.getByRole("radio", { name: "同意", exact: true }).isChecked());
+    await pick(page, box.getByLabel(/^签字清单/).getByRole("button", { name: "选择文件" }), named("签字清单.png"));
+    await box.getByRole("link", { name: "签字清单.png" }).waitFor();
+    await number.fill("0024");
+    assert.equal(await box.getByRole("radio", { checked: true }).count(), 0);
+    assert.equal(await box.getByRole("link").count(), 0);
+    await page.keyboard.type("\n2\n");
+    await said(box, /0024 号.*不同意/);
+
+    // Among the rest are two more who have voted, a number that nobody has, and a paper that is taken up twice.
+    const rest = counted.filter((no) => no !== 24);
+    await type(page, [18, ...rest.slice(0, 9), 99, 27, ...rest.slice(9, 20), 20, ...rest.slice(20)], choiceOf);
+    await allSent(box);
+    const alerts = await box.getByRole("alert").allInnerTexts();
+    const turnedDown = alerts.map((text) => Number.parseInt(text, 10)).sort((a, b) => a - b);
+    assert.deepEqual(turnedDown, [...refusedPapers, 27, 99]);
+    return box;
+  }
+
+  step("opens, and 22 agree online", async () => {
+    vote = new Vote(at.url, director);
+    vote.title = residentsPoll.title;
+    await vote.submit(residentsPoll);
+    await vote.decide(secretary, "advice", "agree");
+    await vote.decide(director, "deliberation", "submit", { files: [await vote.attach()] });
+    await vote.until("the roll", async () => (await vote.board()).may.import);
+    await vote.importRoll(households(60));
+    await vote.open();
+    for (const code of (await vote.codes()).slice(0, 22)) {
+      await byCode(vote, code, "yes");
+    }
+  });
+
+  step("takes the pile from two people, of whom one misreads a paper", () =>
+    on(async (page) => {
+      const box = await enterPile(page, director, (no) => (no === 31 ? "no" : paperOf(no)));
+      await pictures(page, "ballots-refused");
+      await box.getByRole("alert").filter({ hasText: "0018 号" }).getByRole("button", { name: "取回这张票" }).click();
+      assert.equal(await box.getByLabel("票号", { exact: true }).inputValue(), "18");
+      assert.ok(await box.getByRole("radio", { name: "不同意" }).isChecked());
+
+      const second = await enterPile(page, witness, paperOf);
+      await page.getByRole("region", { name: "两遍不一致" }).getByText("0031 号").waitFor();
+      await type(page, [31]);
+      await said(second, "0031 号已录第一遍（同意）");
+      const last = await openForm(page, director);
+      await type(page, [31]);
+      await said(last, "0031 号两遍一致：同意");
+    }),
+  );
+
+  step("counts what the papers say", async () => {
+    await vote.count();
+    const { totals } = (await vote.board()).poll.result;
+    assert.deepEqual([totals.yes.heads, totals.no.heads, totals.abstain.heads], [45, 6, 3]);
+    for (const no of counted) {
+      const path = `/polls/${vote.number}/voters/${String(no).padStart(4, "0")}/ballots`;
+      const { items } = await vote.ask(director, "GET", path);
+      const ballots = items.map((ballot) => [ballot.choice, ballot.files.length]);
+      assert.deepEqual(ballots, [[paperOf(no), 0]], `household ${no}`);
+    }
   });
 });

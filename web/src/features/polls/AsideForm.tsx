@@ -24,12 +24,20 @@ export function AsideForm({ number }: { number: string }) {
     setNo("");
     setReason("");
   };
+  // The reason of a refused ballot is not that of the next one.
+  const changeNumber = (text: string) => {
+    setNo(text);
+    if (save.isError) {
+      setReason("");
+      save.reset();
+    }
+  };
   return (
     <details className="panel panel-pad">
       <summary>有票不能计入</summary>
       <PlainForm className="stack details-body" onSubmit={() => save.mutate(undefined, { onSuccess: clear })}>
         <p className="muted">收到而不能计入的票，写明原因。监票人看得到，张数随结果公布。</p>
-        <InputField label="不计入的是几号" value={no} inputMode="numeric" maxLength={20} onChange={setNo} />
+        <InputField label="不计入的是几号" value={no} inputMode="numeric" maxLength={20} onChange={changeNumber} />
         <Field label="原因">
           {(id) => (
             <AutoComplete

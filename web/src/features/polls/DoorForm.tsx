@@ -1,7 +1,6 @@
 import { useState } from "react";
-import type { Attachment, DoorView } from "../../api/types";
+import type { DoorView } from "../../api/types";
 import { ChoiceField } from "../../components/ChoiceField";
-import { Uploads } from "../../components/Uploads";
 import { choiceLabels, groupedCode } from "../../lib/votes";
 import { enterDoor } from "./api";
 import { EntryForm } from "./EntryForm";
@@ -9,8 +8,6 @@ import { EntryForm } from "./EntryForm";
 /** The form for a door-to-door ballot: a photo of the signed sheet and a witness, who is kept between entries and confirms each. */
 export function DoorForm({ door }: { door: DoorView }) {
   const [witness, setWitness] = useState<string>();
-  const [photos, setPhotos] = useState<Attachment[]>([]);
-  const [busy, setBusy] = useState(false);
   const options = door.witnesses.map((w) => ({
     value: w.user,
     label: door.witnesses.some((o) => o !== w && o.name === w.name) ? `${w.name}（${w.user}）` : w.name,
@@ -22,17 +19,10 @@ export function DoorForm({ door }: { door: DoorView }) {
       title="入户表决"
       hint="两人上门，拍下签名的表决票，当场录入。见证人会收到消息，用自己的账号再录一遍，才计票。"
       action="录入，等见证人确认"
-      missing={[photos.length === 0 && "签名表决票的照片", !witness && "见证人"].filter((m) => m !== false)}
-      busy={busy}
-      send={(entry, header) =>
-        enterDoor(
-          door.number,
-          { ...entry, files: [...photos.map((f) => f.id), ...entry.files], witness_user: witness ?? "" },
-          header,
-        )
-      }
+      needsPhoto
+      missing={witness ? [] : ["见证人"]}
+      send={(entry, header) => enterDoor(door.number, { ...entry, witness_user: witness ?? "" }, header)}
       done={({ voter, choice }, { tracker, sheet }) => {
-        setPhotos([]);
         const what = `${voter} 号（${choiceLabels[choice]}）`;
         return {
           text: tracker
@@ -53,10 +43,6 @@ export function DoorForm({ door }: { door: DoorView }) {
         notFoundContent="没有这个人。请组织者把他加到入户人员里"
         style={{ width: "100%" }}
       />
-      <div>
-        <p id="door-photo">签名表决票的照片</p>
-        <Uploads value={photos} onChange={setPhotos} onBusy={setBusy} labelledBy="door-photo" />
-      </div>
     </EntryForm>
   );
 }

@@ -1,26 +1,30 @@
 import { Alert, Button, type InputRef } from "antd";
 import { type ReactNode, type Ref, useImperativeHandle, useRef, useState } from "react";
-import type { idempotent } from "../../api/client";
-import { ApiError, errorMessage } from "../../api/errors";
-import type { Attachment, Choice, Poll, Schemas } from "../../api/types";
-import { useIdempotencyKey } from "../../api/useIdempotencyKey";
+import { flushSync } from "react-dom";
+import { idempotent } from "../../api/client";
+import type { Poll } from "../../api/types";
 import { InputField } from "../../components/InputField";
 import { PlainForm } from "../../components/PlainForm";
-import { Uploads, unfinishedUpload } from "../../components/Uploads";
+import { unfinishedUpload } from "../../components/Uploads";
 import { voterNumber } from "../../lib/votes";
-import { usePollWrite } from "./api";
 import { ChoiceKeys } from "./ChoiceKeys";
-
-/** The fields common to all manually entered ballots. */
-export type Entry = Schemas["SheetInput"] & { files: string[] };
+import { PaperExtras } from "./PaperExtras";
+import {
+  blankPaper,
+  type Details,
+  type Entry,
+  entryOf,
+  hasExtras,
+  isBlank,
+  type Paper,
+  withDetails,
+  withNumber,
+  withOwner,
+} from "./paperEntry";
+import { type EntryFeedback, type Refusal, useEntryQueue } from "./useEntryQueue";
 
 /** What the form needs to know of a vote. */
 export type EntryPoll = Pick<Poll, "number" | "proxies" | "entering">;
-
-export interface EntryFeedback {
-  text: string;
-  good: boolean;
-}
 
 /** The handle with which a parent starts the entry for one voter. */
 export interface EntryFormHandle {
@@ -34,47 +38,68 @@ interface Props<R> {
   title: string;
   hint: string;
   action: string;
-  /** What this way of voting still needs, in words. */
-  missing: string[];
-  /** Files of its own are on the way. */
-  busy?: boolean;
+  /** Each ballot needs a photo of its signed sheet. */
+  needsPhoto?: boolean;
+  /** What the children still need, in words. */
+  missing?: string[];
   send: (entry: Entry, header: ReturnType<typeof idempotent>) => Promise<R>;
-  /** What became of an entry. The next one begins. */
+  /** Says what became of an entry. */
   done: (entry: Entry, result: R) => EntryFeedback;
+  /** Fields that stay the same from one ballot to the next. */
   children?: ReactNode;
 }
 
-/** The form for entering ballots in sequence: number, choice, Enter. Fields specific to a voting channel are passed as children. */
-export function EntryForm<R>({ ref, poll, name, title, hint, action, missing, busy, send, done, children }: Props<R>) {
-  const [no, setNo] = useState("");
-  const [choice, setChoice] = useState<Choice>();
-  const [proxy, setProxy] = useState("");
-  const [mandate, setMandate] = useState<Attachment[]>([]);
-  const [list, setList] = useState<Attachment[]>([]);
-  const [received, setReceived] = useState("");
-  const [replacing, setReplacing] = useState(false);
-  const [busyMandate, setBusyMandate] = useState(false);
-  const [busyList, setBusyList] = useState(false);
-  const uploading = busy || busyMandate || busyList;
-  const [said, setSaid] = useState<(EntryFeedback & { key: number })[]>([]);
+/**
+ * The form for entering ballots in sequence: number, Enter, choice, Enter. The next ballot begins at once, so that no key
+ * that is pressed before the server has answered reaches the one before.
+ */
+export function EntryForm<R>(props: Props<R>) {
+  const { ref, poll, name, title, hint, action, needsPhoto, missing = [], send, done, children } = props;
+  const [paper, setPaper] = useState(() => blankPaper());
+  const [uploading, setUploading] = useState(false);
   const [problem, setProblem] = useState<string>();
   const number = useRef<InputRef>(null);
   const choices = useRef<{ focus: () => void }>(null);
+
+  const begin = (next: Paper) => {
+    setPaper(next);
+    setProblem(undefined);
+  };
   useImperativeHandle(ref, () => ({
     take: (voter) => {
-      setNo(voter);
-      setChoice(undefined);
+      flushSync(() => begin(withOwner(blankPaper(voter))));
       choices.current?.focus();
     },
   }));
-  const { header, answered } = useIdempotencyKey();
-  const save = usePollWrite(poll.number, (entry: Entry) => send(entry, header(entry)));
 
-  const submit = async () => {
-    const voter = voterNumber(no);
-    const wanting = [!voter && "票号", !choice && "选择（按 1、2 或 3）", ...missing].filter(Boolean);
-    if (wanting.length > 0 || !choice) {
-      setProblem(`还缺：${wanting.join("、")}。`);
+  // The number is selected, so that typing the next one replaces the whole ballot.
+  const takeBack = (refused: Paper) => {
+    flushSync(() => begin(refused));
+    number.current?.input?.setSelectionRange(0, refused.number.length);
+  };
+  const queue = useEntryQueue(poll.number, (refused) => {
+    if (isBlank(paper) && !uploading) {
+      takeBack(refused);
+    }
+  });
+
+  const change = (details: Partial<Details>) => setPaper((now) => withDetails(now, paper.id, details));
+  const changeNumber = (text: string) => {
+    const next = withNumber(paper, text);
+    setPaper(next);
+    if (next.id !== paper.id) {
+      const losesExtras = hasExtras(paper) || uploading;
+      setProblem(losesExtras ? `票号改了，为 ${paper.owner} 号填的内容和附件已清空。` : undefined);
+    }
+  };
+
+  const submit = () => {
+    const voter = voterNumber(paper.number);
+    const { choice } = paper;
+    const lacksPhoto = needsPhoto && paper.photos.length === 0;
+    const wanting = [!voter && "票号", !choice && "选择（按 1、2 或 3）", lacksPhoto && "签名表决票的照片", ...missing];
+    if (wanting.some(Boolean) || !choice) {
+      setProblem(`还缺：${wanting.filter(Boolean).join("、")}。`);
       if (!voter) {
         number.current?.focus();
       } else if (!choice) {
@@ -82,38 +107,13 @@ export function EntryForm<R>({ ref, poll, name, title, hint, action, missing, bu
       }
       return;
     }
-    setProblem(undefined);
-    const entry: Entry = {
-      voter,
-      choice,
-      files: mandate.map((f) => f.id),
-      ...(proxy.trim() ? { proxy: proxy.trim() } : {}),
-      ...(list[0] ? { signed: list[0].id } : {}),
-      ...(received ? { received: `${received}:00+08:00` } : {}),
-    };
-    try {
-      const result = await save.mutateAsync(entry);
-      answered();
-      const words = done(entry, result);
-      setSaid((old) => [{ key: Date.now(), ...words }, ...old].slice(0, 6));
-      setNo("");
-      setChoice(undefined);
-      setProxy("");
-      setMandate([]);
-      setList([]);
-      setReceived("");
-      setReplacing(false);
-      number.current?.focus();
-    } catch (error) {
-      if (!(error instanceof ApiError && error.unknown)) {
-        answered();
-      }
-      if (error instanceof ApiError && error.code === "poll.voted") {
-        setReplacing(true);
-      }
-      setProblem(errorMessage(error));
-    }
+
+    const entry = entryOf(paper, choice);
+    queue.add(withOwner(paper), async () => done(entry, await send(entry, idempotent(paper.key))));
+    begin(blankPaper());
+    number.current?.focus();
   };
+
   return (
     <section className="panel panel-pad stack" aria-labelledby={`${name}-title`}>
       <h2 id={`${name}-title`}>{title}</h2>
@@ -124,77 +124,97 @@ export function EntryForm<R>({ ref, poll, name, title, hint, action, missing, bu
         <InputField
           label="票号"
           ref={number}
-          value={no}
+          value={paper.number}
           inputMode="numeric"
           autoComplete="off"
           maxLength={60}
           aria-describedby={`${name}-hint`}
-          onChange={setNo}
+          onChange={changeNumber}
+          onBlur={() => setPaper(withOwner)}
           onKeyDown={(e) => {
-            // Enter in the number goes on to the choice; in the choice it sends.
-            if (e.key === "Enter" && no.trim() && !choice) {
+            // Enter in the number never sends, because the clerk presses the key of the choice next.
+            if (e.key === "Enter") {
               e.preventDefault();
-              choices.current?.focus();
+              if (paper.number.trim()) {
+                choices.current?.focus();
+              }
             }
           }}
         />
-        <ChoiceKeys name={name} ref={choices} value={choice} onChange={setChoice} />
+        <ChoiceKeys name={name} ref={choices} value={paper.choice} onChange={(choice) => change({ choice })} />
         {children}
-        {poll.proxies > 0 && (
-          <details open={proxy.trim() || mandate.length > 0 ? true : undefined}>
-            <summary>受托代投</summary>
-            <div className="stack details-body">
-              <InputField
-                label={`受托人（票号或姓名），一人最多代 ${poll.proxies} 票`}
-                value={proxy}
-                maxLength={50}
-                onChange={setProxy}
-              />
-              <div>
-                <p id={`${name}-mandate`}>委托书</p>
-                <Uploads value={mandate} onChange={setMandate} onBusy={setBusyMandate} labelledBy={`${name}-mandate`} />
-              </div>
-            </div>
-          </details>
-        )}
-        <details open={replacing || list.length > 0 ? true : undefined}>
-          <summary>以纸质票替代网上票</summary>
-          <div className="details-body">
-            <p id={`${name}-list`}>签字清单：本人签字确认以纸质票为准的，上传一份</p>
-            <Uploads
-              value={list}
-              onChange={(f) => setList(f.slice(-1))}
-              onBusy={setBusyList}
-              labelledBy={`${name}-list`}
-            />
-          </div>
-        </details>
-        {poll.entering && (
-          <details>
-            <summary>收到的时间：{received ? received.replace("T", " ") : "截止以前"}</summary>
-            <div className="details-body">
-              <InputField
-                label="票上记有收到时间的，可以填上"
-                type="datetime-local"
-                value={received}
-                onChange={setReceived}
-              />
-            </div>
-          </details>
-        )}
+        <PaperExtras
+          key={paper.id}
+          name={name}
+          poll={poll}
+          paper={paper}
+          needsPhoto={needsPhoto}
+          hasVoted={queue.refusals.some((refusal) => refusal.paper.id === paper.id && refusal.hasVoted)}
+          onChange={change}
+          onBusy={setUploading}
+        />
         {problem && <Alert type="warning" showIcon role="alert" title={problem} />}
-        <Button type="primary" htmlType="submit" loading={save.isPending} disabled={uploading}>
+        {queue.refusals.map((refusal) => (
+          <RefusalAlert
+            key={refusal.paper.id}
+            refusal={refusal}
+            isInForm={refusal.paper.id === paper.id}
+            onTakeBack={() => takeBack(refusal.paper)}
+            onDismiss={() => queue.dismiss(refusal.paper.owner)}
+          />
+        ))}
+        <Button type="primary" htmlType="submit" disabled={uploading}>
           {action}
         </Button>
         {uploading && <p className="file-problem">{unfinishedUpload}。</p>}
       </PlainForm>
       <ul className="said" aria-live="polite" aria-label="刚才录入的">
-        {said.map((s) => (
-          <li key={s.key} className={s.good ? undefined : "said-bad"}>
-            {s.text}
+        {queue.waiting > 0 && (
+          <li className={queue.isOffline ? "said-bad" : undefined}>
+            {queue.isOffline
+              ? `没有网络，${queue.waiting} 张还没有提交。网络恢复以后自动提交，请不要关闭页面`
+              : `正在提交 ${queue.waiting} 张…`}
+          </li>
+        )}
+        {queue.said.map((line) => (
+          <li key={line.id} className={line.good ? undefined : "said-bad"}>
+            {line.text}
           </li>
         ))}
       </ul>
     </section>
+  );
+}
+
+interface RefusalProps {
+  refusal: Refusal;
+  isInForm: boolean;
+  onTakeBack: () => void;
+  onDismiss: () => void;
+}
+
+function RefusalAlert({ refusal: { title, why }, isInForm, onTakeBack, onDismiss }: RefusalProps) {
+  return (
+    <Alert
+      type="warning"
+      showIcon
+      role="alert"
+      title={title}
+      description={
+        <>
+          <p>{why}</p>
+          {!isInForm && (
+            <div className="row">
+              <Button size="small" onClick={onTakeBack}>
+                取回这张票
+              </Button>
+              <Button size="small" onClick={onDismiss}>
+                知道了
+              </Button>
+            </div>
+          )}
+        </>
+      }
+    />
   );
 }

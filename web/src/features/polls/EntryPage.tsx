@@ -58,7 +58,6 @@ function Forms({ view, channel }: { view: DoorView; channel: "door" | "paper" })
             title="确认我见证的票"
             hint="对照原票再录一遍，一致才计票。"
             action="确认"
-            missing={[]}
             send={(entry, header) => enterDoor(view.number, entry, header)}
             done={(entry, { sheet, tracker }) => describeEntry(entry, sheet, tracker)}
           />

@@ -2,7 +2,9 @@ import type { Ref } from "react";
 import type { VoteSheet } from "../../api/types";
 import { choiceLabels, groupedCode } from "../../lib/votes";
 import { enterSheet } from "./api";
-import { type Entry, type EntryFeedback, EntryForm, type EntryFormHandle, type EntryPoll } from "./EntryForm";
+import { EntryForm, type EntryFormHandle, type EntryPoll } from "./EntryForm";
+import type { Entry } from "./paperEntry";
+import type { EntryFeedback } from "./useEntryQueue";
 
 /** The form for paper ballots, which two people enter independently. */
 export function PaperForm({ poll, ref }: { poll: EntryPoll; ref?: Ref<EntryFormHandle> }) {
@@ -12,9 +14,8 @@ export function PaperForm({ poll, ref }: { poll: EntryPoll; ref?: Ref<EntryFormH
       poll={poll}
       name="paper"
       title="录入纸质票"
-      hint="票号、选择、回车。每张票由两个人各录一遍，一致才计票。"
+      hint="票号、回车、选择、回车。每张票由两个人各录一遍，一致才计票。"
       action="录入"
-      missing={[]}
       send={(entry, header) => enterSheet(poll.number, entry, header)}
       done={(entry, { sheet, receipt }) => describeEntry(entry, sheet, receipt?.tracker)}
     />

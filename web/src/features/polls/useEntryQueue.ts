@@ -1,0 +1,100 @@
+import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { App } from "antd";
+import { useEffect, useRef, useState } from "react";
+import { ApiError, errorMessage } from "../../api/errors";
+import { keys } from "../../api/keys";
+import { choiceLabels } from "../../lib/votes";
+import type { Paper } from "./paperEntry";
+
+export interface EntryFeedback {
+  text: string;
+  good: boolean;
+}
+
+/** A ballot that the server has refused, or that may not have reached it. */
+export interface Refusal {
+  paper: Paper;
+  title: string;
+  why: string;
+  /** The voter has a ballot already. */
+  hasVoted: boolean;
+}
+
+const linesShown = 6;
+
+function refusalOf(paper: Paper, error: unknown): Refusal {
+  const failure = error instanceof ApiError ? error : undefined;
+  const ballot = `${paper.owner} 号（${paper.choice && choiceLabels[paper.choice]}）`;
+  return {
+    paper,
+    title: failure?.unknown ? `${ballot}还不知道是否录上` : `${ballot}没有录上`,
+    why: errorMessage(error),
+    hasVoted: failure?.code === "poll.voted",
+  };
+}
+
+/**
+ * Sends ballots in the order in which they were entered, while the clerk types the next one. A refused ballot is kept
+ * until she dismisses it or enters that voter again.
+ */
+export function useEntryQueue(poll: string, onRefused: (paper: Paper) => void) {
+  const client = useQueryClient();
+  const { notification } = App.useApp();
+  const [waiting, setWaiting] = useState(0);
+  const [said, setSaid] = useState<(EntryFeedback & { id: string })[]>([]);
+  const [refusals, setRefusals] = useState<Refusal[]>([]);
+  const queue = useRef(Promise.resolve());
+  const write = useMutation({ mutationFn: (send: () => Promise<EntryFeedback>) => send() });
+
+  // It is undefined once the form has been left.
+  const tellForm = useRef<typeof onRefused>(undefined);
+  useEffect(() => {
+    tellForm.current = onRefused;
+    return () => {
+      tellForm.current = undefined;
+    };
+  });
+
+  const isSending = waiting > 0;
+  useEffect(() => {
+    if (!isSending) {
+      return;
+    }
+    const stay = (event: BeforeUnloadEvent) => event.preventDefault();
+    window.addEventListener("beforeunload", stay);
+    return () => window.removeEventListener("beforeunload", stay);
+  }, [isSending]);
+
+  const dismiss = (voter: string) => setRefusals((old) => old.filter(({ paper }) => paper.owner !== voter));
+
+  const refuse = (refusal: Refusal) => {
+    if (!tellForm.current) {
+      notification.warning({ title: refusal.title, description: refusal.why, duration: 0 });
+      return;
+    }
+
+    setRefusals((old) => [refusal, ...old]);
+    tellForm.current(refusal.paper);
+  };
+
+  const add = (paper: Paper, send: () => Promise<EntryFeedback>) => {
+    setWaiting((count) => count + 1);
+    const turn: Promise<void> = queue.current.then(async () => {
+      dismiss(paper.owner);
+      try {
+        const feedback = await write.mutateAsync(send);
+        setSaid((old) => [{ id: paper.id, ...feedback }, ...old].slice(0, linesShown));
+      } catch (error) {
+        refuse(refusalOf(paper, error));
+      }
+
+      setWaiting((count) => count - 1);
+      const isLast = queue.current === turn;
+      if (isLast) {
+        void client.invalidateQueries({ queryKey: keys.poll(poll) });
+      }
+    });
+    queue.current = turn;
+  };
+  return { add, dismiss, waiting, isOffline: write.isPaused, said, refusals };
+}

@@ -40,6 +40,44 @@ const factors = {
   phone: [{ name: "服务方案", most: 80, standard: "每缺一个方面扣 10 分" }],
 };
 
+/** The signing day is proposed anew each day, and the draft holds only what is typed. */
+async function proposesToday(page, login, number) {
+  const { tasks, filing } = await play.ask(login, "GET", `/cases/${number}`);
+  const task = tasks.find((t) => t.stage === "signed" && t.state === "open").id;
+  const code = "52510100MJ0000018W";
+  const drafts = () => page.evaluate(() => Object.values(sessionStorage).map((text) => JSON.parse(text).typed));
+  const showsToday = async () => {
+    const today = new Date(Date.parse(await now()) + 8 * 3600_000).toISOString().slice(0, 10);
+    await page.waitForFunction((text) => document.querySelector("#f_signed_on")?.value.startsWith(text), today);
+  };
+  const open = async () => {
+    await page.goto(`/cases/${number}?act=${task}`);
+    await showsToday();
+  };
+
+  await enter(page, login, `/cases/${number}`);
+  await open();
+  assert.deepEqual(await drafts(), []);
+
+  await page.locator("#f_provider_code").fill(code);
+  await play.ask("ops.bai", "POST", "/clock/jump", { to: new Date(Date.parse(await now()) + day).toISOString() });
+  await showsToday();
+  assert.deepEqual(await drafts(), [{ provider_code: code }]);
+  await open();
+  assert.equal(await page.locator("#f_provider_code").inputValue(), code);
+
+  // An earlier release has stored the proposed day with the typed text.
+  const earlier = { ...filing.form, signed_on: await later(-5), contract_no: "手填的编号" };
+  await page.evaluate(() => sessionStorage.clear());
+  await page.evaluate(
+    ([key, text]) => sessionStorage.setItem(key, text),
+    [`correction:${task}`, JSON.stringify(earlier)],
+  );
+  await open();
+  assert.equal(await page.locator("#f_contract_no").inputValue(), "手填的编号");
+  assert.deepEqual(await drafts(), [{ contract_no: "手填的编号" }]);
+}
+
 /** Publishes the notice. */
 async function publishes(page, size) {
   await page
@@ -230,12 +268,18 @@ for (const size of ["wide", "phone"]) {
       await enter(page, who.office, `/contracts/${contract.id}`);
     };
 
-    it("signs once it is answered, and hands the contract to its book", async () => {
+    it("proposes today for the signing once it is answered, whatever day the task was first opened on", async () => {
       await completes(who.head, letter, "answer", "object", undefined, "经复核，评分无误。");
       await play.ask("ops.bai", "POST", "/clock/jump", {
         to: new Date(Date.parse(await now()) + 18 * day).toISOString(),
       });
       await play.comes(who.office, number, "signed");
+      if (size === "wide") {
+        await at.visit(size, (page) => proposesToday(page, who.office, number), { own: true });
+      }
+    });
+
+    it("signs, and hands the contract to its book", async () => {
       const { budget, until } = await form(who.office, number);
       assert.equal(budget, 96_000_000);
       const paper = await later(-1);

@@ -1,17 +1,24 @@
 import { useQuery } from "@tanstack/react-query";
-import { useEffect, useMemo, useState } from "react";
+import { useMemo, useState } from "react";
 import { api, data } from "../../api/client";
 import { keys } from "../../api/keys";
 import { formOfPreparation } from "../../api/preparations";
 import type { CaseDetail, FormData } from "../../api/types";
-import { currentFindings, useSuggestions } from "../../lib/findings";
+import { useToday } from "../../app/now";
+import { useMe } from "../../app/session";
+import { currentFindings } from "../../lib/findings";
 import { type FormHints, isSameValue, withDefaults, writtenAt } from "../../lib/form";
+import { formDraftKey, formDraftText, readFormDraft, useFormDraft } from "../../lib/formDraft";
+import { changedFields, typingOf, typingOfMixedDraft } from "../../lib/typing";
+import { readUnownedDraft } from "../../lib/unownedDrafts";
 import { checkReadable } from "../../lib/unread";
 import { useDebounced } from "../../lib/useDebounced";
+import { useProposals, useTyping } from "../../lib/useTyping";
 
 /**
- * The application of a case while the holder of a task fills it in. It is kept in this tab until it is sent, and judged as it is typed,
- * as a new one is. Of an answer that was refused the server has kept it. `day` is the earlier day of the step, if it has one.
+ * The application of a case while the holder of a task fills it in. What he types is kept in this tab until it is sent,
+ * and judged as in a new application. Of an answer that was refused the server has kept the form.
+ * `day` is the earlier day of the step, if it has one.
  * `decision` is the answer that is chosen in a task which decides on the application.
  */
 export function useEditedForm(
@@ -39,38 +46,45 @@ export function useEditedForm(
     () => withDefaults(schema, { ...unasked(detail.filing.form, stage), ...before, ...own }),
     [schema, detail, stage, before, own],
   );
-  // Browsers hold drafts of earlier releases under this key, so it stays as it is.
-  const key = `correction:${opened?.id}${opened?.preparation ? `:${opened.preparation.at}` : ""}`;
-  const [typed, setForm] = useState<FormData>(() => {
+
+  // An open form stays with the version of an assistant's answer that it began with.
+  const [version] = useState(opened?.preparation ? `:${opened.preparation.at}` : "");
+  const key = formDraftKey(useMe().user.id, `${opened?.id}${version}`);
+  const unownedKey = `correction:${opened?.id}${version}`;
+  const start = () => {
+    const changesIn = (whole: FormData) => {
+      const changes = Object.entries(changedFields(filed, withDefaults(schema, whole)));
+      return Object.fromEntries(changes.filter(([field]) => field in whole || !isFixed(field, ui)));
+    };
+    const unowned = readUnownedDraft(unownedKey);
+    if (unowned) {
+      return typingOfMixedDraft(changesIn(unowned), filed);
+    }
+
     const needed = (schema.required ?? []).filter((field) => !isFixed(field, ui));
-    const here = sessionStorage.getItem(key);
-    const kept: FormData | undefined = here
-      ? JSON.parse(here)
-      : (completeForm(opened?.kept?.form as FormData | undefined, filed, needed) ??
-        formOfPreparation(opened?.preparation));
-    return kept ? withDefaults(schema, kept) : filed;
-  });
+    const kept =
+      completeForm(opened?.kept?.form as FormData | undefined, filed, needed) ?? formOfPreparation(opened?.preparation);
+    return typingOf(kept ? changesIn(kept) : {});
+  };
+  const today = useToday();
+  const state = useTyping({ subject: key, today, given: filed, start: () => readFormDraft(key) ?? start() });
+  useFormDraft(task && key, formDraftText(state.typing, filed), unownedKey);
+
   // What the stage does not write follows the case: another stage may change it meanwhile.
   const form = useMemo(() => {
     return Object.fromEntries([
-      ...Object.entries(typed).filter(([field]) => !isFixed(field, ui)),
+      ...Object.entries(state.form).filter(([field]) => !isFixed(field, ui)),
       ...Object.entries(filed).filter(([field]) => isFixed(field, ui)),
     ]);
-  }, [typed, filed, ui]);
+  }, [state.form, filed, ui]);
   const text = JSON.stringify(writtenAt(form, hints));
   const changed = useMemo(() => text !== JSON.stringify(writtenAt(filed, hints)), [text, hints, filed]);
-  useEffect(() => {
-    if (task && changed) {
-      sessionStorage.setItem(key, text);
-    } else if (task) {
-      sessionStorage.removeItem(key);
-    }
-  }, [task, key, text, changed]);
 
-  const checked = changed || asks || Boolean(ui.computed); // only the check tells computed values
+  const hasDoubts = Boolean(state.typing.doubtful);
+  const checked = changed || asks || hasDoubts || Boolean(ui.computed); // only the check tells computed values
   const settled = useDebounced(text, 600);
   const check = useQuery({
-    queryKey: keys.editedForm(task, settled, day),
+    queryKey: keys.editedForm(task, settled, day, today),
     enabled: Boolean(task) && checked,
     queryFn: async () => {
       const of: FormData = JSON.parse(settled);
@@ -88,18 +102,15 @@ export function useEditedForm(
     staleTime: 30_000,
     gcTime: 60_000,
   });
-  const proposed = useMemo(
-    () => Object.fromEntries(Object.entries(check.data?.proposed ?? {}).filter(([path]) => !isFixed(path, ui))),
-    [check.data?.proposed, ui],
-  );
-  useSuggestions(proposed, form, setForm);
+  useProposals(state, check);
+
   const [isTyped, setTyped] = useState(changed);
   return {
     ui,
     form,
     setForm: (next: FormData) => {
       setTyped((was) => was || !isSameValue(next, form)); // the form also reports the empty values that it starts with
-      setForm(next);
+      state.setForm(next);
     },
     /** Whether the user has entered anything. Suggested values do not count. */
     isTyped,

@@ -1,16 +1,22 @@
 import { useQuery } from "@tanstack/react-query";
-import { useEffect, useMemo, useState } from "react";
+import { useMemo } from "react";
 import { api, data, dataAs } from "../../api/client";
 import { keys } from "../../api/keys";
 import type { FormData, Procedure } from "../../api/types";
-import { currentFindings, useSuggestions } from "../../lib/findings";
+import { useToday } from "../../app/now";
+import { useMe } from "../../app/session";
+import { currentFindings } from "../../lib/findings";
 import { withDefaults, writtenAt } from "../../lib/form";
+import { formDraftKey, formDraftText, readFormDraft, useFormDraft } from "../../lib/formDraft";
+import { typingOf, typingOfMixedDraft } from "../../lib/typing";
+import { readUnownedDraft } from "../../lib/unownedDrafts";
 import { checkReadable } from "../../lib/unread";
 import { useDebounced } from "../../lib/useDebounced";
+import { useProposals, useTyping } from "../../lib/useTyping";
 
 /**
- * The form of a child case while the holder of its parent's task fills it in. What the parent gives is not sent: the server adds it. The rest
- * is kept in this tab until it is sent.
+ * The form of a child case while the holder of its parent's task fills it in. What the parent gives is not sent: the server adds it. What he
+ * types is kept in this tab until it is sent.
  */
 export function useLinkedForm(task: string | undefined, kind: string | undefined) {
   const enabled = Boolean(task && kind);
@@ -32,22 +38,30 @@ export function useLinkedForm(task: string | undefined, kind: string | undefined
     [described.data, start.isSuccess, given],
   );
 
-  const key = `linked:${task}`;
-  const [typed, setForm] = useState<FormData>(() => JSON.parse(sessionStorage.getItem(key) ?? "{}"));
-  useEffect(() => {
-    if (Object.keys(typed).length > 0) {
-      sessionStorage.setItem(key, JSON.stringify(typed));
-    }
-  }, [key, typed]);
-  const form = useMemo(() => {
-    const fixed = Object.fromEntries((given ?? []).map((g) => [g.field, g.value]));
-    return procedure ? { ...withDefaults(procedure.schema, typed), ...fixed } : typed;
-  }, [procedure, typed, given]);
+  const key = formDraftKey(useMe().user.id, task, "opens", kind);
+  const unownedKey = `linked:${task}`;
+  const today = useToday();
+  const defaults = useMemo(() => procedure && withDefaults(procedure.schema, {}), [procedure]);
+  const fixed = useMemo(() => Object.fromEntries((given ?? []).map((g) => [g.field, g.value])), [given]);
+  const state = useTyping({
+    subject: key,
+    today,
+    given: fixed,
+    defaults,
+    start: () => {
+      const unowned = readUnownedDraft(unownedKey);
+      return readFormDraft(key) ?? (unowned ? typingOfMixedDraft(unowned) : typingOf({}));
+    },
+  });
+  useFormDraft(enabled ? key : undefined, formDraftText(state.typing), unownedKey);
+
+  const { setForm } = state;
+  const form = useMemo(() => ({ ...state.form, ...fixed }), [state.form, fixed]);
 
   const text = procedure ? JSON.stringify(writtenAt(form, procedure.ui)) : "";
   const settled = useDebounced(text, 600);
   const check = useQuery({
-    queryKey: ["linked-form", task, settled],
+    queryKey: ["linked-form", task, kind, settled, today],
     enabled: enabled && settled !== "",
     queryFn: async () => {
       const of: FormData = JSON.parse(settled);
@@ -56,8 +70,7 @@ export function useLinkedForm(task: string | undefined, kind: string | undefined
     placeholderData: (old) => old,
     gcTime: 0,
   });
-  const defaults = useMemo(() => procedure && withDefaults(procedure.schema, {}), [procedure]);
-  useSuggestions(check.data?.proposed, form, setForm, defaults);
+  useProposals(state, check);
   const sent: FormData | undefined = text ? JSON.parse(text) : undefined;
   return {
     procedure,

@@ -1,0 +1,55 @@
+// The draft of a task's form. It stays in this tab until the form is sent, and holds only what one user has typed.
+import { useEffect } from "react";
+import type { FormData } from "../api/types";
+import { isEmpty } from "./form";
+import type { Typing } from "./typing";
+
+interface Stored {
+  /** An emptied field is null. */
+  typed: FormData;
+  doubtful?: FormData;
+}
+
+export function formDraftKey(user: string, ...subject: (string | undefined)[]): string {
+  return ["typed", user, ...subject].join(":");
+}
+
+export function readFormDraft(key: string): Typing | undefined {
+  const stored: Stored | null = JSON.parse(sessionStorage.getItem(key) ?? "null");
+  if (!stored) {
+    return undefined;
+  }
+
+  const typed = Object.entries(stored.typed).map(([field, value]) => [field, value ?? undefined]);
+  return { typed: Object.fromEntries(typed), proposed: {}, doubtful: stored.doubtful };
+}
+
+/** Returns the text of a draft, or "" if there is nothing to keep. Controls report empty values that nobody has typed. */
+export function formDraftText({ typed, doubtful }: Typing, given: FormData = {}): string {
+  const entered = Object.entries(typed).filter(([field, value]) => !isEmpty(value) || !isEmpty(given[field]));
+  if (entered.length === 0 && Object.keys(doubtful ?? {}).length === 0) {
+    return "";
+  }
+
+  const stored: Stored = {
+    typed: Object.fromEntries(entered.map(([field, value]) => [field, value ?? null])),
+    doubtful,
+  };
+  return JSON.stringify(stored);
+}
+
+/** Keeps a draft up to date. It takes the place of the one that an earlier release has left under `unowned`. */
+export function useFormDraft(key: string | undefined, text: string, unowned: string): void {
+  useEffect(() => {
+    if (!key) {
+      return;
+    }
+
+    if (text) {
+      sessionStorage.setItem(key, text);
+    } else {
+      sessionStorage.removeItem(key);
+    }
+    sessionStorage.removeItem(unowned);
+  }, [key, text, unowned]);
+}

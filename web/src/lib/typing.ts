@@ -1,0 +1,130 @@
+// What a person has typed into a form is kept apart from what the server proposes, so that only the first reaches a draft.
+import type { FormData } from "../api/types";
+
+/** Values that the server's check proposes, by their dotted path. */
+export type Proposals = Record<string, unknown>;
+
+export interface Typing {
+  /** The fields that the user has changed. One that was emptied is undefined. */
+  typed: FormData;
+  proposed: Proposals;
+  /** Days from a draft that did not tell typed values from proposed ones. They wait for the first check. */
+  doubtful?: FormData;
+}
+
+/** What a form holds before anybody types. */
+export interface Blank {
+  /** Values that a proposal leaves alone, such as those of the case. */
+  given?: FormData;
+  /** Values that a proposal replaces. */
+  defaults?: FormData;
+}
+
+type Node = Record<string, unknown>;
+
+const isNode = (value: unknown): value is Node => typeof value === "object" && value !== null;
+
+export function valueAt(form: unknown, path: string[]): unknown {
+  return path.reduce<unknown>((at, key) => (isNode(at) ? at[key] : undefined), form);
+}
+
+function withValue(at: unknown, path: string[], value: unknown): unknown {
+  const [key, ...rest] = path;
+  if (key === undefined) {
+    return value;
+  }
+
+  const copy = (Array.isArray(at) ? [...at] : { ...(at as Node) }) as Node;
+  copy[key] = withValue(copy[key], rest, value);
+  return copy;
+}
+
+/** Whether two values are equal, whatever the order of their members. A blank differs from 0, false and an empty list. */
+function isEqual(a: unknown, b: unknown): boolean {
+  if (!isNode(a) || !isNode(b)) {
+    return a === b;
+  }
+  if (Array.isArray(a) !== Array.isArray(b) || a.length !== b.length) {
+    return false;
+  }
+  return Object.keys({ ...a, ...b }).every((key) => isEqual(a[key], b[key]));
+}
+
+/** Returns the fields of `after` that differ from `before`. One that `after` lacks is undefined. */
+export function changedFields(before: FormData, after: FormData): FormData {
+  const changed = Object.keys({ ...before, ...after }).filter((field) => !isEqual(before[field], after[field]));
+  return Object.fromEntries(changed.map((field) => [field, after[field]]));
+}
+
+/** Returns the paths at which a proposal is shown: those that are empty or hold a default. */
+function shownProposals({ typed, proposed }: Typing, { given, defaults }: Blank): string[] {
+  const chosen = { ...given, ...typed };
+  const form = { ...defaults, ...chosen };
+
+  return Object.keys(proposed).filter((name) => {
+    const path = name.split(".");
+    const hasPlace = isNode(valueAt(form, path.slice(0, -1))); // a row may have been removed
+    return hasPlace && valueAt(chosen, path) === undefined;
+  });
+}
+
+/** Returns the form as it is shown and sent. */
+export function shownForm(typing: Typing, blank: Blank): FormData {
+  let form: unknown = { ...blank.defaults, ...blank.given, ...typing.typed };
+  for (const name of shownProposals(typing, blank)) {
+    form = withValue(form, name.split("."), typing.proposed[name]);
+  }
+  return form as FormData;
+}
+
+/** Takes what differs between the shown form and `next` as typed. A proposal that the user has left alone stays a proposal. */
+export function afterEdit(typing: Typing, blank: Blank, next: FormData): Typing {
+  const shown = shownForm(typing, blank);
+  const isUntouched = (name: string) => isEqual(valueAt(shown, name.split(".")), valueAt(next, name.split(".")));
+
+  let changed = changedFields(shown, next);
+  for (const name of shownProposals(typing, blank).filter(isUntouched)) {
+    const path = name.split(".");
+    if (valueAt(changed, path) !== undefined) {
+      changed = withValue(changed, path, undefined) as FormData;
+    }
+  }
+
+  return {
+    ...typing,
+    typed: { ...typing.typed, ...changed },
+    proposed: Object.fromEntries(Object.entries(typing.proposed).filter(([name]) => isUntouched(name))),
+  };
+}
+
+/**
+ * Adds the proposals of a check. Earlier ones stay, because some checks propose only for an empty field. A doubtful day
+ * for which nothing is proposed must have been typed.
+ */
+export function afterCheck(typing: Typing, proposals: Proposals): Typing {
+  const proposed = { ...typing.proposed, ...proposals };
+  if (!typing.doubtful) {
+    return isEqual(proposed, typing.proposed) ? typing : { ...typing, proposed };
+  }
+
+  const typedDays = Object.entries(typing.doubtful).filter(([field]) => !(field in proposed));
+  return { typed: { ...Object.fromEntries(typedDays), ...typing.typed }, proposed };
+}
+
+/** Begins with values that were all typed. */
+export function typingOf(typed: FormData): Typing {
+  return { typed, proposed: {} };
+}
+
+/** Begins with a draft of an earlier release, which stored proposed values like typed ones. */
+export function typingOfMixedDraft(values: FormData, given: FormData = {}): Typing {
+  const mayBeProposedDay = ([field, value]: [string, unknown]) =>
+    given[field] === undefined && typeof value === "string" && /^\d{4}-\d\d-\d\d($|[T ]\d)/.test(value);
+
+  const entries = Object.entries(values);
+  return {
+    typed: Object.fromEntries(entries.filter((entry) => !mayBeProposedDay(entry))),
+    proposed: {},
+    doubtful: Object.fromEntries(entries.filter(mayBeProposedDay)),
+  };
+}

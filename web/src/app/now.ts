@@ -1,5 +1,5 @@
-import { useQuery } from "@tanstack/react-query";
-import { useEffect, useMemo, useState } from "react";
+import { useQuery, useQueryClient } from "@tanstack/react-query";
+import { useEffect, useState } from "react";
 import { api, data } from "../api/client";
 import { ApiError } from "../api/errors";
 import { keys } from "../api/keys";
@@ -36,7 +36,11 @@ export function useNow(): Date {
     const timer = window.setInterval(() => tick((n) => n + 1), 15_000);
     return () => window.clearInterval(timer);
   }, []);
-  const drift = useMemo(() => Date.parse(me.now) - Date.now(), [me.now]);
+
+  // The session says what time it was when it was read, which in a tab that stays open may be yesterday.
+  const [mounted] = useState(Date.now);
+  const read = useQueryClient().getQueryState(keys.me)?.dataUpdatedAt || mounted;
+  const drift = Date.parse(me.now) - read;
   const now = clock
     ? new Date(Date.parse(clock.now) + (Date.now() - clock.asked) * Math.max(clock.speed, 1))
     : new Date(Date.now() + drift);

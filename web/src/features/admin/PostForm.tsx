@@ -6,6 +6,7 @@ import { api, once } from "../../api/client";
 import { errorMessage } from "../../api/errors";
 import { useToday } from "../../app/now";
 import { UnitSelect } from "../../components/UnitSelect";
+import { useProposedDay } from "../../components/useProposedDay";
 import { useUnits } from "../../components/useUnits";
 import { dayFormats } from "../../lib/dates";
 import { dutyNames, levelNames, usePostTypes } from "./postTypes";
@@ -22,6 +23,7 @@ interface Values {
 export function PostForm({ user, onDone }: { user: string; onDone: () => void }) {
   const [form] = Form.useForm<Values>();
   const today = useToday();
+  useProposedDay(form, "from", today);
   const types = usePostTypes();
   const { built_in: builtIn = [], custom = [] } = types.data ?? {};
   const customOf = (key: string) => custom.find((c) => c.id === key);

@@ -7,19 +7,23 @@ import { chooseDays, usePollWrite } from "./api";
 
 type Days = NonNullable<Board["days"]>;
 
+type Period = Pick<Days, "first" | "last">;
+
 /** Shows the voting days that the notice is going to name, and lets the organiser choose others. Each change is saved. */
 export function VotingDays({ number, days }: { number: string; days: Days }) {
-  const [first, setFirst] = useState(days.first);
-  const [last, setLast] = useState(days.last);
-  const save = usePollWrite(number, (chosen: Pick<Days, "first" | "last">) => chooseDays(number, chosen));
-  const sent = save.variables ?? days;
-  const unsent = Boolean(first && last) && (first !== sent.first || last !== sent.last);
+  // Only what was typed is held here. The days that the server proposes move at midnight.
+  const [typed, setTyped] = useState<Period>();
+  const { first, last } = typed ?? days;
+  const save = usePollWrite(number, (chosen: Period) => chooseDays(number, chosen));
+
+  const unsent = first && last && typed !== save.variables ? typed : undefined;
   const { mutate, isPending } = save;
   useEffect(() => {
     if (unsent && !isPending) {
-      mutate({ first, last });
+      mutate(unsent, { onSuccess: () => setTyped((now) => (now === unsent ? undefined : now)) });
     }
-  }, [unsent, isPending, mutate, first, last]);
+  }, [unsent, isPending, mutate]);
+
   return (
     <details>
       <summary>
@@ -27,8 +31,20 @@ export function VotingDays({ number, days }: { number: string; days: Days }) {
       </summary>
       <div className="stack details-body">
         <p className="muted">最早{longDay(days.earliest)}开始。本地规定或者议事规则对天数有要求的，从其规定。</p>
-        <InputField label="第一天" type="date" min={days.earliest} value={first} onChange={setFirst} />
-        <InputField label="最后一天" type="date" min={first} value={last} onChange={setLast} />
+        <InputField
+          label="第一天"
+          type="date"
+          min={days.earliest}
+          value={first}
+          onChange={(day) => setTyped({ first: day, last })}
+        />
+        <InputField
+          label="最后一天"
+          type="date"
+          min={first}
+          value={last}
+          onChange={(day) => setTyped({ first, last: day })}
+        />
         {save.error && <p role="alert">{errorMessage(save.error)}公告仍用上面的日期。</p>}
       </div>
     </details>

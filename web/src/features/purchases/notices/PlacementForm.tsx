@@ -1,7 +1,9 @@
 import { Alert, App, Checkbox, Form, Input, Modal } from "antd";
 import { errorMessage } from "../../../api/errors";
 import type { PlacedNotice, PlacementEntry } from "../../../api/types";
+import { useToday } from "../../../app/now";
 import { DayInput } from "../../../components/DayInput";
+import { useProposedDay } from "../../../components/useProposedDay";
 import { usePlace } from "./api";
 
 interface Props {
@@ -9,16 +11,17 @@ interface Props {
   notice: PlacedNotice;
   /** Proposed for a first record. */
   medium: string;
-  today: string;
   onClose: () => void;
 }
 
 const needed = (label: string) => [{ required: true, whitespace: true, message: `请填写${label}` }];
 
 /** Records where a notice appeared, or corrects or retracts that record. */
-export function PlacementForm({ number, notice, medium, today, onClose }: Props) {
+export function PlacementForm({ number, notice, medium, onClose }: Props) {
   const { message } = App.useApp();
   const [form] = Form.useForm<Omit<PlacementEntry, "notice">>();
+  const today = useToday();
+  useProposedDay(form, "day", today);
   const retracts = Form.useWatch("retract", form);
   const place = usePlace(number);
   const old = notice.current;

@@ -43,7 +43,6 @@ export default function Placements({ detail }: CaseProps) {
           number={number}
           notice={editing}
           medium={data.notices.flatMap((n) => n.current?.medium ?? []).at(-1) ?? "中国政府采购网"}
-          today={data.today}
           onClose={() => setEditing(undefined)}
         />
       )}

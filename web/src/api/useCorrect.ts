@@ -8,13 +8,14 @@ import { useIdempotencyKey } from "./useIdempotencyKey";
 /** Sends a correction, and follows it to its end. */
 export function useCorrect(number: string) {
   const client = useQueryClient();
-  const { header, answered } = useIdempotencyKey();
+  const { header, answered, failed } = useIdempotencyKey();
   return useMutation({
     mutationFn: async (body: Schemas["CorrectionRequest"]) => {
       const params = { path: { number }, header: header(body) };
       return awaitCommand(await data(api.POST("/api/v1/cases/{number}/corrections", { params, body })));
     },
     onSuccess: answered,
+    onError: failed,
     onSettled: () => refresh(client, [number]),
   });
 }

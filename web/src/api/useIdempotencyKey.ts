@@ -1,6 +1,12 @@
 import { useRef } from "react";
 import { newKey } from "../lib/ids";
 import { idempotent } from "./client";
+import { ApiError } from "./errors";
+
+/** Whether the server has decided against a write. It may repeat that refusal for the same key, even after its cause has gone. */
+function isRefusal(error: Error): boolean {
+  return error instanceof ApiError && [409, 422].includes(error.status) && error.code !== "idempotency.running";
+}
 
 /**
  * Provides the Idempotency-Key header for a write that the user may retry. The same content keeps its key until a
@@ -8,6 +14,9 @@ import { idempotent } from "./client";
  */
 export function useIdempotencyKey() {
   const sent = useRef({ content: "", key: "" });
+  const answered = () => {
+    sent.current = { content: "", key: "" };
+  };
   return {
     header: (content: unknown) => {
       const text = JSON.stringify(content);
@@ -16,8 +25,11 @@ export function useIdempotencyKey() {
       }
       return idempotent(sent.current.key);
     },
-    answered: () => {
-      sent.current = { content: "", key: "" };
+    answered,
+    failed: (error: Error) => {
+      if (isRefusal(error)) {
+        answered();
+      }
     },
   };
 }

@@ -50,7 +50,7 @@ export function proposedRemedy({ action }: ActionOffer) {
 export function useAct(number: string, preparing = false) {
   const client = useQueryClient();
   const { message } = App.useApp();
-  const { header, answered } = useIdempotencyKey();
+  const { header, answered, failed } = useIdempotencyKey();
 
   return useMutation({
     mutationFn: async ({ offer, input }: { offer: ActionOffer; input: ActInput }) => {
@@ -77,6 +77,7 @@ export function useAct(number: string, preparing = false) {
       }
     },
     onSuccess: answered,
+    onError: failed,
     onSettled: (_, error) => {
       // After a refusal the page may be behind what others did.
       if (!(error instanceof ApiError && error.unknown)) {

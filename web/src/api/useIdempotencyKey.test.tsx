@@ -1,0 +1,21 @@
+import { renderToStaticMarkup } from "react-dom/server";
+import { expect, it } from "vitest";
+import { ApiError, networkError } from "./errors";
+import { useIdempotencyKey } from "./useIdempotencyKey";
+
+/** Says whether the same content keeps its key after an error. */
+function KeyAfter({ error }: { error: ApiError }) {
+  const { header, failed } = useIdempotencyKey();
+  const first = header("同意");
+  failed(error);
+  return header("同意")["Idempotency-Key"] === first["Idempotency-Key"] ? "same" : "new";
+}
+
+it.each([
+  ["new", new ApiError(409, "case.halted", "")],
+  ["same", new ApiError(409, "idempotency.running", "")],
+  ["same", new ApiError(429, "", "")],
+  ["same", networkError()],
+])("sends the %s key after %o", (key, error) => {
+  expect(renderToStaticMarkup(<KeyAfter error={error} />)).toBe(key);
+});

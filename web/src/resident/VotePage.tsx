@@ -114,6 +114,7 @@ function Screens({ opened, setOpened, onSay }: ScreensProps) {
   }
   return (
     <BallotScreen
+      key={code}
       vote={opened}
       code={code}
       onReceipt={() => setWhere("receipt")}

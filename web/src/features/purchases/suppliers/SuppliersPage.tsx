@@ -91,7 +91,7 @@ function Row({ of: s }: { of: KnownSupplier }) {
         )}
       </div>
       <div className="row">
-        {m && <Judge of={s} mandate={m.id} />}
+        {m && <Judge key={m.id} of={s} mandate={m.id} />}
         <RequestReset of={s} />
       </div>
     </li>

@@ -45,7 +45,10 @@ async function proposesToday(page, login, number) {
   const { tasks, filing } = await play.ask(login, "GET", `/cases/${number}`);
   const task = tasks.find((t) => t.stage === "signed" && t.state === "open").id;
   const code = "52510100MJ0000018W";
-  const drafts = () => page.evaluate(() => Object.values(sessionStorage).map((text) => JSON.parse(text).typed));
+  const drafts = async () => {
+    const stored = await page.evaluate(() => Object.entries(sessionStorage));
+    return stored.filter(([key]) => /^(typed|correction):/.test(key)).map(([, text]) => JSON.parse(text).typed);
+  };
   const showsToday = async () => {
     const today = new Date(Date.parse(await now()) + 8 * 3600_000).toISOString().slice(0, 10);
     await page.waitForFunction((text) => document.querySelector("#f_signed_on")?.value.startsWith(text), today);

@@ -144,7 +144,7 @@ var rulesByStage = map[string]struct {
 	Recheck.Name:       {check: (*checker).checkSecondEntry, propose: proposeFigures(Recheck.Name), derive: dropSecondEntry},
 	RunoffRecheck.Name: {check: (*checker).checkSecondEntry, propose: proposeFigures(RunoffRecheck.Name), derive: dropSecondEntry},
 	MoveDay.Name:       {check: (*checker).requireFutureMeetingDay},
-	Assembly.Name:      {check: (*checker).checkMeeting, propose: proposeVotes},
+	Assembly.Name:      {check: (*checker).checkMeeting, propose: proposeVotes, derive: Form.dropBlankVotes},
 	Runoff.Name:        {check: (*checker).checkRunoff, propose: proposeRunoff},
 	Refill.Name:        {check: (*checker).checkRefill},
 	Session.Name:       {check: (*checker).checkSecretaryAndDeputies},

@@ -27,11 +27,17 @@ func (k *checker) requireAllVotes() bool {
 // checkMeeting counts the votes of the members' meeting, and adds findings for errors, open seats, ties and the result.
 func (k *checker) checkMeeting() {
 	k.checkMeetingDate()
+	if k.form.hasFailedBeforeCount(k.figures) {
+		k.form.Votes = k.form.enteredVotes()
+	}
 	if k.form.Due < 1 {
 		k.Block("form.required", "due", "请填写应到会人数")
+	}
+	if k.refuseVotesForLeavers() {
 		return
 	}
-	if k.refuseVotesForLeavers() || !k.requireAllVotes() {
+	if !k.requireAllVotes() || k.form.Due < 1 {
+		k.nameEmptyFigures()
 		return
 	}
 	if k.form.Fewer < 0 || k.form.Fewer > k.form.Present {
@@ -42,6 +48,7 @@ func (k *checker) checkMeeting() {
 	switch {
 	case t.fault != nil:
 		k.Block(t.fault.Code, t.field, "%s", t.fault.Text)
+		k.nameEmptyFigures()
 		return
 	case t.failure != "":
 		k.Warn("party.invalid", "present", "%s。登记后重新开会", t.failure)
@@ -67,6 +74,51 @@ func (k *checker) checkMeeting() {
 	k.checkSheetNames(t)
 	k.checkDoubts()
 	k.checkLeadersOfMeeting(t)
+}
+
+// nameEmptyFigures asks for the attendance and the ballot papers that a refused count lacks. A meeting that has failed needs no more.
+func (k *checker) nameEmptyFigures() {
+	if k.form.hasFailedBeforeCount(k.figures) {
+		return
+	}
+	if k.form.Present == 0 {
+		k.Block("form.required", "present", "请填写实到会人数")
+	}
+	if k.form.Issued == 0 {
+		k.Block("form.required", "issued", "请填写发出的选票")
+	}
+	if k.form.Returned == 0 {
+		k.Block("form.required", "returned", "请填写收回的选票")
+	}
+}
+
+// hasFailedBeforeCount reports whether the entered figures show that too few came, or that more ballots were returned than issued.
+// An empty figure shows nothing.
+func (f Form) hasFailedBeforeCount(figures map[string]int64) bool {
+	if f.Present == 0 || (f.Issued == 0 && f.Returned > 0) {
+		return false
+	}
+
+	f.Votes, f.Again, f.More = nil, nil, nil
+	t := f.countVotes(figures, f.Present)
+	return t.failure != "" && !t.countable
+}
+
+// enteredVotes returns the rows of the first vote that have a count.
+func (f Form) enteredVotes() []Vote {
+	return slices.DeleteFunc(slices.Clone(f.Votes), func(v Vote) bool { return v.For == nil })
+}
+
+// dropBlankVotes returns the change that keeps the blank rows of a failed meeting out of the record, where they would read as 0.
+func (f Form) dropBlankVotes() map[string]any {
+	switch entered := f.enteredVotes(); len(entered) {
+	case len(f.Votes):
+		return nil
+	case 0:
+		return map[string]any{"votes": nil}
+	default:
+		return map[string]any{"votes": entered}
+	}
 }
 
 // checkLeadersOfMeeting checks the secretary and the deputies if they come with the count, which has the tally t.

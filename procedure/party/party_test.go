@@ -68,6 +68,33 @@ func TestMeeting(t *testing.T) {
 	}
 }
 
+func TestMeeting_AFailedOneNeedsNoVotes(t *testing.T) {
+	t.Parallel()
+	check := func(figures string) procedure.Check {
+		form := `{"seats": 3, "people": ["甲", "乙"], "held": "2026-11-10", "votes": [{"name": "甲"}, {"name": "乙"}], ` + figures + `}`
+		who := procedure.Filer{Case: "XW-DZ-2026-001", Stage: Assembly.Name}
+		found, err := Intake(recorded{}).Check(t.Context(), []byte(form), who, today.Start())
+		require.NoError(t, err)
+		return found
+	}
+	refused := func(figures string) (fields []string) {
+		for _, f := range check(figures).Findings {
+			if f.Level == procedure.Block {
+				fields = append(fields, f.Field)
+			}
+		}
+		return fields
+	}
+
+	require.Empty(t, refused(`"due": 50, "present": 39`))
+	require.Equal(t, map[string]any{"votes": nil}, check(`"due": 50, "present": 39`).Derived)
+	require.Empty(t, refused(`"due": 50, "present": 42, "issued": 42, "returned": 43`))
+
+	require.Equal(t, []string{"votes", "issued", "returned"}, refused(`"due": 50, "present": 40`))
+	require.Equal(t, []string{"votes", "present", "issued", "returned"}, refused(`"due": 50`), "an empty attendance is not 0")
+	require.Equal(t, []string{"votes", "issued"}, refused(`"due": 50, "present": 42, "returned": 42`))
+}
+
 func TestCheck(t *testing.T) {
 	t.Parallel()
 	pack, err := rules.Load(PackID)

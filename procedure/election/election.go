@@ -83,7 +83,7 @@ var (
 		RecusalRule: candidatesRecuse, OptionalDuring: WaitNominations,
 		Basis: legalBasis(electing.LawCommittee+"第十八条", "T"), Seat: organisers, EscalateTo: street,
 		Editing: procedure.Editing{EditsForm: true, Asks: []string{"people"}, Writes: []string{"withdrawn", "deceased", "reinstated"}},
-		Options: singleSubmitOption("提交资格审查")}
+		Options: singleSubmitOption("保存名单，提名截止后交街道审查")}
 	Vetting = asVettingStage(procedure.Stage{Name: "vetting", Title: "资格审查", Segment: "候选人", Does: "审查被提名人的资格，合格的随即公布", Undated: undatedPlanned,
 		RecusalRule: communityRecuses,
 		Basis:       legalBasis(electing.LawCommittee+"第十八条", "T"), Seat: street, Options: []procedure.Option{
@@ -171,7 +171,7 @@ var (
 		}}
 	// Handover is recorded by the committee that takes over, whose members were candidates. The election committee presides.
 	Handover = procedure.Stage{Name: "handover", Title: "工作移交", Segment: "交接", Does: "在选举委员会主持、街道监督下移交工作，各方在清单上签字", Undated: undatedPlanned,
-		Basis: legalBasis(electing.LawCommittee+"第二十五条", "T"), Seat: Outgoing, EscalateTo: street, Options: singleSubmitOption("已移交，各方签字的清单随附")}
+		Basis: legalBasis(electing.LawCommittee+"第二十五条", "T"), Seat: Outgoing, EscalateTo: street, Options: singleSubmitOption("已移交，各方已在清单上签字")}
 	Leaders = procedure.Stage{Name: electing.LeadersStage, Title: "小组长和监督委员会", Segment: "交接", Does: "推选居民小组长和居务监督委员会，公布监督委员会名单（小组长名单另行张贴）", Undated: undatedPlanned,
 		Basis: procedure.DefaultBasis("leaders", "新一届居民委员会产生后 15 日内"),
 		Seat:  Outgoing, EscalateTo: street, Editing: procedure.Editing{EditsForm: true, Asks: []string{"supervisors"}},

@@ -301,10 +301,10 @@ it("picks nominees from the roll, and asks which namesake is meant", async () =>
     await page.getByLabel("加入候选人").press("Enter");
     await page.getByLabel("第 10 项的姓名", { exact: true }).waitFor();
     await page.getByText("选民名单上没有“示例-外人”").waitFor();
-    await page.getByRole("button", { name: "提交资格审查" }).click();
+    await page.getByRole("button", { name: "保存名单，提名截止后交街道审查" }).click();
     await told(page, "还有没有加入的人");
     await page.getByLabel("加入候选人").clear();
-    await page.getByRole("button", { name: "提交资格审查" }).click();
+    await page.getByRole("button", { name: "保存名单，提名截止后交街道审查" }).click();
     await told(page, "已办理");
   });
   const { filing } = await play.ask(street, "GET", `/cases/${second.number}`);

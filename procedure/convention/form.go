@@ -84,6 +84,8 @@ func Check(f Form, stage string, today calendar.Date) []procedure.Finding {
 		out.Block("convention.eligible", "eligible", "请填写应到人数")
 	case f.Present < 0 || f.Present > f.Eligible:
 		out.Block("convention.present", "present", "到会人数应在 0 至 %d 之间", f.Eligible)
+	case f.Present == 0 && f.Yes > 0:
+		out.Block("convention.yes", "present", "请填写到会人数")
 	case f.Yes < 0 || f.Yes > f.Present:
 		out.Block("convention.yes", "yes", "同意人数应在 0 至 %d 之间", f.Present)
 	default:

@@ -275,7 +275,7 @@ func (k *checker) checkNature() {
 func (k *checker) checkServiceTerm() {
 	f := k.form
 	if f.From.IsZero() || f.Until.IsZero() {
-		k.Block("form.required", "until", "请填写服务开始和结束的日期")
+		purchasing.RequireTerm(&k.Findings, "服务", f.From, f.Until)
 		return
 	}
 	k.blockOnRuleError("until", k.rule.CheckTerm(f.serviceTerm()), "term", "term_long")

@@ -144,7 +144,7 @@ func (k *checker) checkProjectDates() bool {
 	f := k.form
 	switch most := int(k.packFigure("project_term")); {
 	case f.From.IsZero() || f.Until.IsZero():
-		k.Block("form.required", "until", "请填写项目开始和结束的日期")
+		purchasing.RequireTerm(&k.Findings, "项目", f.From, f.Until)
 	case f.Until.Before(f.From):
 		k.Block("grant.term", "until", "项目结束的日期早于开始的日期")
 	case !f.Until.Before(f.From.AddMonths(most)):

@@ -9,6 +9,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
 	"gongzhi/procedure/purchase/grant"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -101,7 +102,7 @@ func (k *checker) checkAgreement() {
 	}
 	switch most := int(k.Pack.Figures["project_term"].Value); {
 	case f.From.IsZero() || f.Until.IsZero():
-		k.Block("form.required", "until", "请填写项目开始和结束的日期")
+		purchasing.RequireTerm(&k.Findings, "项目", f.From, f.Until)
 	case f.Until.Before(f.From) || f.Until.Before(k.Today):
 		k.Block("grant.term", "until", "项目结束的日期不能早于开始的日期，也不能早于今天")
 	case f.From.Before(signed):

@@ -16,18 +16,9 @@ import (
 
 // CheckTaskForm validates the form being entered for a task: a supplement (补正), or a child case's form. It never writes.
 func (s *Service) CheckTaskForm(ctx context.Context, task string, form json.RawMessage, happened *HappenedInput) (*procedure.Check, error) {
-	m, t, err := s.loadTask(ctx, task)
+	m, t, form, err := s.loadTaskForCheck(ctx, task, form)
 	if err != nil {
 		return nil, err
-	}
-	if signer := m.signerForTask(t); signer != nil {
-		if form, _, err = s.restoreHiddenFields(ctx, m, t, form); err != nil {
-			return nil, err
-		}
-		m.who = signer
-	}
-	if no := m.requireHolder(t); no != nil {
-		return nil, no
 	}
 	if childPrefill(t) != nil {
 		_, check, err := s.checkChildForm(access.NewContext(ctx, m.who), t, m.actorForTask(t), form)
@@ -51,6 +42,26 @@ func (s *Service) CheckTaskForm(ctx context.Context, task string, form json.RawM
 		return &c.check, err
 	}
 	return &c.check, nil
+}
+
+// loadTaskForCheck loads a task for its holder, or for an assistant in the holder's name. An assistant's form gets back the fields that
+// are hidden from him.
+func (s *Service) loadTaskForCheck(ctx context.Context, task string, form json.RawMessage,
+) (Loaded, record.Task, json.RawMessage, error) {
+	m, t, err := s.loadTask(ctx, task)
+	if err != nil {
+		return m, t, nil, err
+	}
+	if signer := m.signerForTask(t); signer != nil {
+		if form, _, err = s.restoreHiddenFields(ctx, m, t, form); err != nil {
+			return m, t, nil, err
+		}
+		m.who = signer
+	}
+	if no := m.requireHolder(t); no != nil {
+		return m, t, nil, no
+	}
+	return m, t, form, nil
 }
 
 var errUnexpectedForm = procedure.Invalidf("form.unexpected", "只有申请单位在补正时才能更改申请表。")

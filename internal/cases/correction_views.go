@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"gongzhi/internal/record"
+	"gongzhi/internal/required"
 	"gongzhi/procedure"
 	"gongzhi/procedure/blocks"
 )
@@ -60,6 +61,8 @@ type CorrectionPreview struct {
 	Reissued   []string                  `json:"reissued" doc:"the titles of the registers, letters and displays that are written anew"`
 	// AffectsResult: see procedure.Correction.
 	AffectsResult bool `json:"affects_result,omitempty" doc:"the closed case might have ended otherwise; its result stands"`
+
+	Marks *required.FieldMarks `json:"marks,omitempty" doc:"of the fields that the request names in mark"`
 }
 
 // CorrectionNoticePreview is a correction notice before it is published.

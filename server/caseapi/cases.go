@@ -131,16 +131,34 @@ func (s *Service) listTasks(ctx context.Context, in *tasksInput) (*rest.Reply[*r
 		Kind: procedure.Kind(in.Kind), Sort: in.Sort, After: in.After, Limit: in.Limit}))
 }
 
-func (s *Service) checkTaskForm(ctx context.Context, in *rest.TaskBody[CheckInput]) (*rest.Reply[*procedure.Check], error) {
-	return rest.ReplyOf(s.Cases.CheckTaskForm(ctx, in.ID, in.Body.Form, in.Body.Happened))
+func (s *Service) checkTaskForm(ctx context.Context, in *rest.TaskBody[CheckInput]) (*rest.Reply[Check], error) {
+	check, err := s.Cases.CheckTaskForm(ctx, in.ID, in.Body.Form, in.Body.Happened)
+	if err != nil {
+		return nil, err
+	}
+
+	reply := Check{Check: *check}
+	if len(in.Body.Mark) > 0 {
+		reply.Marks, err = s.Cases.MarkTaskForm(ctx, in.ID, in.Body.Form, in.Body.Happened, in.Body.Mark)
+	}
+	return rest.ReplyOf(reply, err)
 }
 
 func (s *Service) previewNotices(ctx context.Context, in *rest.TaskBody[cases.PreviewInput]) (*rest.Reply[[]cases.NoticePreview], error) {
 	return rest.ReplyOf(s.Cases.PreviewNotices(ctx, in.ID, in.Body))
 }
 
-func (s *Service) checkFilingForm(ctx context.Context, in *rest.KindBody[CheckInput]) (*rest.Reply[*procedure.Check], error) {
-	return rest.ReplyOf(s.Cases.CheckFiling(ctx, procedure.Kind(in.Kind), in.Body.Form))
+func (s *Service) checkFilingForm(ctx context.Context, in *rest.KindBody[CheckInput]) (*rest.Reply[Check], error) {
+	check, err := s.Cases.CheckFiling(ctx, procedure.Kind(in.Kind), in.Body.Form)
+	if err != nil {
+		return nil, err
+	}
+
+	reply := Check{Check: *check}
+	if len(in.Body.Mark) > 0 {
+		reply.Marks, err = s.Cases.MarkFiling(ctx, procedure.Kind(in.Kind), in.Body.Form, in.Body.Mark)
+	}
+	return rest.ReplyOf(reply, err)
 }
 
 func (s *Service) actOnTask(ctx context.Context, in *rest.TaskBody[cases.TaskAction]) (*cases.ActionResult, error) {

@@ -9,6 +9,12 @@ import (
 	"gongzhi/server/rest"
 )
 
+// CorrectionDraft is a correction that is being typed.
+type CorrectionDraft struct {
+	cases.CorrectionRequest
+	Mark []string `json:"mark,omitempty" maxItems:"500" doc:"the fields for which the reply has marks; values must have those that are not empty"`
+}
+
 // correctionRoutes returns the routes of corrections (更正). A confirmation is an answer to a task.
 func (s *Service) correctionRoutes() []rest.Route {
 	return []rest.Route{
@@ -25,8 +31,12 @@ func (s *Service) listCorrections(ctx context.Context, in *rest.CasePath) (*rest
 	return rest.ReplyOf(s.Cases.Corrections(ctx, in.Number))
 }
 
-func (s *Service) previewCorrection(ctx context.Context, in *rest.CaseBody[cases.CorrectionRequest]) (*rest.Reply[*cases.CorrectionPreview], error) {
-	return rest.ReplyOf(s.Cases.PreviewCorrection(ctx, in.Number, in.Body))
+func (s *Service) previewCorrection(ctx context.Context, in *rest.CaseBody[CorrectionDraft]) (*rest.Reply[*cases.CorrectionPreview], error) {
+	preview, err := s.Cases.PreviewCorrection(ctx, in.Number, in.Body.CorrectionRequest)
+	if err == nil && len(in.Body.Mark) > 0 {
+		preview.Marks, err = s.Cases.MarkCorrection(ctx, in.Number, in.Body.CorrectionRequest, in.Body.Mark)
+	}
+	return rest.ReplyOf(preview, err)
 }
 
 func (s *Service) correctCase(ctx context.Context, in *rest.CaseBody[cases.CorrectionRequest]) (*cases.ActionResult, error) {

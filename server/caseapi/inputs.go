@@ -6,6 +6,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/required"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
@@ -20,6 +21,13 @@ type CheckInput struct {
 	Form     json.RawMessage      `json:"form"`
 	Happened *cases.HappenedInput `json:"happened,omitempty" doc:"of the answer to a task: see its action"`
 	Draft    string               `json:"draft,omitempty" maxLength:"80"`
+	Mark     []string             `json:"mark,omitempty" maxItems:"500" doc:"the fields for which the reply has marks; each costs further checks"`
+}
+
+// Check is what the server says of a form that is being typed.
+type Check struct {
+	procedure.Check
+	Marks *required.FieldMarks `json:"marks,omitempty" doc:"of the fields that the request names in mark"`
 }
 
 // NewDraft is a request to create a draft.

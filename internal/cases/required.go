@@ -1,0 +1,93 @@
+package cases
+
+import (
+	"context"
+	"encoding/json"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/required"
+	"gongzhi/procedure"
+)
+
+// This file gives package required the checks of filings, answers and corrections. Nothing in it writes.
+
+// MarkFiling returns which of some fields an application requires.
+func (s *Service) MarkFiling(ctx context.Context, kind procedure.Kind, form json.RawMessage, fields []string,
+) (*required.FieldMarks, error) {
+	intake, who, err := s.IntakeForCheck(ctx, kind)
+	if err != nil {
+		return nil, err
+	}
+
+	p, _ := s.Procedure(kind)
+	check := func(values json.RawMessage) ([]procedure.Finding, error) {
+		c, err := intake.Check(ctx, values, who, s.Clock.Now())
+		return c.Findings, err
+	}
+	return required.Form{Schema: p.Schema, Values: form, Today: s.Clock.Today(), Check: check}.Mark(fields)
+}
+
+// MarkTaskForm returns which of some fields the form of a task requires.
+func (s *Service) MarkTaskForm(ctx context.Context, task string, form json.RawMessage, happened *HappenedInput,
+	fields []string,
+) (*required.FieldMarks, error) {
+	m, t, form, err := s.loadTaskForCheck(ctx, task, form)
+	if err != nil {
+		return nil, err
+	}
+
+	typed := required.Form{Schema: m.proc.Schema, Values: form, Today: s.Clock.Today()}
+	if opens := childPrefill(t); opens != nil {
+		child, _ := s.Procedure(opens.Kind)
+		typed.Schema = child.Schema
+		typed.Check = func(values json.RawMessage) ([]procedure.Finding, error) {
+			_, c, err := s.checkChildForm(access.NewContext(ctx, m.who), t, m.actorForTask(t), values)
+			return c.Findings, err
+		}
+		return typed.Mark(fields)
+	}
+
+	if m, err = m.withEarlierDay(t, procedure.NoAnswer, happened); err != nil {
+		return nil, err
+	}
+	typed.Check = func(values json.RawMessage) ([]procedure.Finding, error) {
+		c, err := s.checkEditedForm(ctx, m, t, values)
+		return c.check.Findings, err
+	}
+	return typed.Mark(fields)
+}
+
+// MarkCorrection returns which of some fields a correction may not empty. One that has no value in the request counts as emptied.
+func (s *Service) MarkCorrection(ctx context.Context, number string, in CorrectionRequest, fields []string,
+) (*required.FieldMarks, error) {
+	m, err := s.loadForReading(ctx, number)
+	if err != nil {
+		return nil, err
+	}
+	past, err := s.loadPast(ctx, m)
+	if err != nil {
+		return nil, err
+	}
+
+	check := func(values json.RawMessage) ([]procedure.Finding, error) {
+		request := CorrectionRequest{Values: withNulls(values, fields), Opinions: in.Opinions}
+		_, err := s.assessValuesRequest(ctx, past, request)
+		if no := procedure.AsError(err); no != nil {
+			return refusalAsFindings(no), nil
+		}
+		return nil, err
+	}
+	return required.Form{Schema: m.proc.Schema, Values: in.Values, Today: s.Clock.Today(), Check: check}.Mark(fields)
+}
+
+// withNulls returns the values of a correction with null, which clears a field, for each of fields that they lack.
+func withNulls(values json.RawMessage, fields []string) json.RawMessage {
+	all := map[string]json.RawMessage{}
+	for _, field := range fields {
+		all[field] = nil
+	}
+
+	_ = json.Unmarshal(values, &all) // package required has encoded them as an object
+	raw, _ := json.Marshal(all)
+	return raw
+}

@@ -1,0 +1,44 @@
+package required
+
+import (
+	"slices"
+	"strings"
+
+	"gongzhi/procedure"
+)
+
+// unchangedCodes refuse a form that changes nothing. Any field would mend that, so they require none.
+var unchangedCodes = []string{"amend.unchanged", "correction.unchanged"}
+
+// refusals are the blocking findings that filling in a field may mend.
+type refusals []procedure.Finding
+
+func refusalsIn(found []procedure.Finding) refusals {
+	return slices.DeleteFunc(slices.Clone(found), func(f procedure.Finding) bool {
+		return f.Level != procedure.Block || slices.Contains(unchangedCodes, f.Code)
+	})
+}
+
+// about returns the first refusal that names a path. One that refuses the matter itself asks for no value.
+func (r refusals) about(path string) (procedure.Finding, bool) {
+	return procedure.Find(r, func(f procedure.Finding) bool { return f.Field == path && !f.Stops })
+}
+
+// within returns the refusals that name a field, or something inside it.
+func (r refusals) within(field string) refusals {
+	return slices.DeleteFunc(slices.Clone(r), func(f procedure.Finding) bool { return !isWithin(f.Field, field) })
+}
+
+// addTo reports whether r has a refusal that before has not, after a change inside field. There the message tells the rows and
+// members apart. Elsewhere it may merely quote the changed value.
+func (r refusals) addTo(before refusals, field string) bool {
+	return slices.ContainsFunc(r, func(f procedure.Finding) bool {
+		return !slices.ContainsFunc(before, func(old procedure.Finding) bool {
+			return old.Code == f.Code && old.Field == f.Field && (old.Message == f.Message || !isWithin(f.Field, field))
+		})
+	})
+}
+
+func isWithin(path, outer string) bool { return path == outer || isBelow(path, outer) }
+
+func isBelow(path, outer string) bool { return strings.HasPrefix(path, outer+".") }

@@ -1,0 +1,81 @@
+// Package required finds out which fields of a form the server refuses to do without. It knows no rule of any form: it leaves a field
+// out, and asks the form's own check.
+package required
+
+import (
+	"encoding/json"
+	"slices"
+
+	"gongzhi/procedure"
+)
+
+// CodeMissing is the code of the findings in FieldMarks.Missing.
+const CodeMissing = "form.missing"
+
+// maxChecks bounds the work for one form. The cells of rows are tried last, and those beyond the bound get no mark.
+const maxChecks = 120
+
+// FieldMarks says which fields of a form are required, given its other values.
+type FieldMarks struct {
+	Required []string            `json:"required" doc:"the paths without which the form is refused, such as people.0.sex"`
+	Missing  []procedure.Finding `json:"missing" doc:"one for each of them that is empty"`
+}
+
+// Form is a form as it is typed, with the check that judges it.
+type Form struct {
+	Schema json.RawMessage
+	Values json.RawMessage
+	Today  string // the sample for a date
+	// Check returns the findings about other values of the form. It may also refuse them with a procedure.Error.
+	Check func(values json.RawMessage) ([]procedure.Finding, error)
+}
+
+// Mark returns the marks of some top-level fields, and of the members and cells inside them.
+func (f Form) Mark(fields []string) (*FieldMarks, error) {
+	var schema fieldSchema
+	if err := json.Unmarshal(f.Schema, &schema); err != nil {
+		return nil, err
+	}
+
+	values, _ := procedure.DecodeTree(f.Values).(map[string]any)
+	s := search{form: f}
+	s.current = s.try(values)
+	typed := s.current.blocks
+	places := listPlaces(schema, fields, values)
+
+	var missing []place
+	for _, field := range slices.Compact(slices.Sorted(slices.Values(fields))) {
+		missing = append(missing, s.findMissing(field, places, typed)...)
+	}
+
+	required := slices.Clone(missing)
+	for _, group := range groupAlike(places) {
+		if !group[0].isEmpty && s.isRefusedWithout(group) {
+			required = append(required, group...)
+		}
+	}
+
+	marks := &FieldMarks{Required: []string{}, Missing: describeMissing(missing, typed)}
+	for _, p := range required {
+		marks.Required = append(marks.Required, p.path)
+	}
+	slices.Sort(marks.Required)
+	return marks, s.err
+}
+
+// describeMissing returns a finding for each missing place. An object does not count beside its members.
+func describeMissing(missing []place, typed refusals) []procedure.Finding {
+	found := procedure.Findings{}
+	for _, p := range missing {
+		if slices.ContainsFunc(missing, func(other place) bool { return isBelow(other.path, p.path) }) {
+			continue
+		}
+
+		message := "请填写" + p.title
+		if own, isNamed := typed.about(p.path); isNamed {
+			message = own.Message
+		}
+		found.Block(CodeMissing, p.path, "%s", message)
+	}
+	return found
+}

@@ -1,0 +1,104 @@
+package required
+
+import (
+	"encoding/json"
+	"errors"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
+)
+
+const offersSchema = `{"properties": {
+	"title": {"type": "string", "title": "名称"},
+	"note": {"type": "string", "title": "备注"},
+	"agency": {"type": "object", "title": "代理", "properties": {
+		"name": {"type": "string", "title": "机构"}, "scope": {"type": "string", "title": "范围"}, "phone": {"type": "string"}}},
+	"offers": {"type": "array", "title": "报价", "items": {"required": ["price"], "properties": {
+		"price": {"type": "integer", "title": "金额"}, "void": {"type": "boolean"}, "excuse": {"type": "string"}}}}
+}}`
+
+var offersFields = []string{"title", "note", "agency", "offers"}
+
+// checkOffers names only whole fields, and stops at the first wrong row, as many checks do.
+func checkOffers(values json.RawMessage) ([]procedure.Finding, error) {
+	var form struct {
+		Title, Note string
+		Agency      *struct{ Name, Scope string }
+		Offers      []struct {
+			Price  int
+			Void   bool
+			Excuse string
+		}
+	}
+	if err := json.Unmarshal(values, &form); err != nil {
+		return nil, procedure.Invalidf("form.malformed", "表格格式不对。")
+	}
+
+	var found procedure.Findings
+	found.RequireText("title", "名称", form.Title, 10)
+	if form.Note == "" {
+		found.Warn("note", "note", "没有备注")
+	}
+	if form.Agency != nil && (form.Agency.Name == "" || form.Agency.Scope == "") {
+		found.Block("agency", "agency", "请写明机构和范围")
+	}
+	for i, offer := range form.Offers {
+		if offer.Price == 0 && !offer.Void && offer.Excuse == "" {
+			found.Block("price", "offers", "第 %d 项没有金额", i+1)
+			break
+		}
+	}
+	return found, nil
+}
+
+func TestMark(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct{ values, required, missing string }{
+		"a warning requires nothing":       {`{}`, "title", "title"},
+		"a filled field keeps its mark":    {`{"title": "甲", "note": "乙"}`, "title", ""},
+		"a wrong value is not missing":     {`{"title": "一二三四五六七八九十一"}`, "title", ""},
+		"one member requires the others":   {`{"title": "甲", "agency": {"phone": "1"}}`, "agency.name agency.scope title", "agency.name agency.scope"},
+		"a void offer needs no price":      {`{"title": "甲", "offers": [{"price": 5}, {"price": 6, "void": true}]}`, "offers.0.price title", ""},
+		"rows behind the first fault":      {`{"title": "甲", "offers": [{}, {"void": true}, {}]}`, "offers.0.price offers.2.price title", "offers.0.price offers.2.price"},
+		"a filled row behind an empty one": {`{"title": "甲", "offers": [{}, {"price": 5}]}`, "offers.0.price offers.1.price title", "offers.0.price"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			marks, err := Form{Schema: []byte(offersSchema), Values: []byte(c.values), Check: checkOffers}.Mark(offersFields)
+			require.NoError(t, err)
+
+			missing := procedure.Map(marks.Missing, func(f procedure.Finding) string { return f.Field })
+			require.ElementsMatch(t, strings.Fields(c.required), marks.Required)
+			require.ElementsMatch(t, strings.Fields(c.missing), missing)
+		})
+	}
+}
+
+func TestMark_ALongListTakesFewChecks(t *testing.T) {
+	t.Parallel()
+	checks := 0
+	count := func(values json.RawMessage) ([]procedure.Finding, error) {
+		checks++
+		return checkOffers(values)
+	}
+
+	values := `{"offers": [` + strings.Repeat(`{"price": 5}, {}, `, 100) + `{"void": true}]}`
+	marks, err := Form{Schema: []byte(offersSchema), Values: []byte(values), Check: count}.Mark([]string{"offers"})
+	require.NoError(t, err)
+	require.Len(t, marks.Required, 200)
+	require.Len(t, marks.Missing, 100)
+	require.Equal(t, "请填写「报价」第 2 项的「金额」", marks.Missing[0].Message)
+	require.Less(t, checks, 15)
+}
+
+func TestMark_ReturnsTheFailureOfACheck(t *testing.T) {
+	t.Parallel()
+	failure := errors.New("the database is down")
+	fail := func(json.RawMessage) ([]procedure.Finding, error) { return nil, failure }
+
+	_, err := Form{Schema: []byte(offersSchema), Values: []byte(`{"title": "甲"}`), Check: fail}.Mark(offersFields)
+	require.ErrorIs(t, err, failure)
+}

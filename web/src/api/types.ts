@@ -27,6 +27,7 @@ export type DeadlineChange = S["DeadlineChange"];
 export type YearTable = S["CalendarYearTable"];
 export type Case = S["CaseRow"];
 export type Check = S["Check"];
+export type FieldMarks = S["FieldMarks"];
 export type Copy = S["Copy"];
 export type Counts = S["Counts"];
 export type Deadline = S["DeadlineView"];

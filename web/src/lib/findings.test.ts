@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { Finding } from "../api/types";
-import { applySuggestions, currentFindings, stillRefused, withEmptyFields } from "./findings";
+import { applySuggestions, currentFindings, stillRefused, withMissingFields } from "./findings";
 
 it("fills what is empty, and follows its own proposal", () => {
   expect(applySuggestions({ matter: "扫码率" }, { reason: "negative" }, {})).toEqual({
@@ -43,20 +43,14 @@ it("forgets what the server refused at a field once the field is changed", () =>
   expect(stillRefused(refused, sent, { ...sent, people: [] })).toEqual([refused[0], refused[2]]);
 });
 
-it("counts every required field that is empty, once", () => {
-  const schema = { required: ["communities", "term", "day"], properties: { term: { title: "第几届" } } };
-  const first: Finding = { level: "block", code: "form.required", field: "communities", message: "请选择社区" };
-  const messages = (findings: Finding[]) =>
-    withEmptyFields(findings, { day: "2027-03-01" }, schema, {}).map((f) => f.message);
-  expect(messages([first])).toEqual(["请选择社区", "请填写「第几届」"]);
-  expect(messages([])).toEqual([]);
-});
+it("counts each field that the server misses once, in place of the findings about it", () => {
+  const block = (code: string, field: string): Finding => ({ level: "block", code, field, message: "" });
+  const findings = [block("form.required", "people"), block("election.late", "day")];
+  const missing = [block("form.missing", "people.0.sex"), block("form.missing", "people.1.sex")];
+  const fields = (people: object[]) =>
+    withMissingFields(findings, { required: [], missing }, { day: "2027-03-01", people }).map((f) => f.field);
 
-it("counts a field that is needed only while it is shown", () => {
-  const hints = { needed: ["party_day"], when: { party_day: { parts: "both" } } };
-  const fields = (parts: string) =>
-    withEmptyFields([{ level: "block", code: "form.required", field: "term", message: "" }], { parts }, {}, hints).map(
-      (f) => f.field,
-    );
-  expect([fields("both"), fields("committee")]).toEqual([["term", "party_day"], ["term"]]);
+  expect(fields([{}, {}])).toEqual(["day", "people.0.sex", "people.1.sex"]);
+  expect(fields([{ sex: "female" }, {}])).toEqual(["day", "people.1.sex"]);
+  expect(withMissingFields(findings, undefined, {})).toEqual(findings);
 });

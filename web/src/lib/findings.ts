@@ -1,6 +1,6 @@
 import { useEffect, useRef } from "react";
-import type { Finding, FormData } from "../api/types";
-import { type FieldSchema, type FormHints, isAsked, isSameValue } from "./form";
+import type { FieldMarks, Finding, FormData } from "../api/types";
+import { isSameValue } from "./form";
 
 type Node = Record<string, unknown> | unknown[];
 
@@ -30,25 +30,16 @@ export function currentFindings(findings: Finding[], judged: FormData | undefine
 }
 
 /**
- * Adds a finding for each required field that is empty and has none. A check may stop at its first problem, and the count of what is
- * missing must agree with the fields marked 必填. A form that passes is left alone.
+ * Returns the findings of a form that the user has not tried to send yet. Those about empty fields give way to one for each field that
+ * the server misses, so that the count of what is missing agrees with the fields marked 必填.
  */
-export function withEmptyFields(findings: Finding[], form: FormData, schema: FieldSchema, hints: FormHints): Finding[] {
-  const blocks = findings.filter((f) => f.level === "block");
-  if (blocks.length === 0 || blocks.some((f) => f.stops)) {
-    return findings;
-  }
-  const named = (field: string) => blocks.some((f) => f.field?.split(".")[0] === field);
-  const empty = [...(schema.required ?? []), ...(hints.needed ?? [])].filter(
-    (f) => form[f] === undefined && isAsked(f, form, hints) && !named(f),
-  );
-  const missing = (field: string): Finding => ({
-    level: "block",
-    code: "form.required",
-    field,
-    message: `请填写「${schema.properties?.[field]?.title ?? field}」`,
-  });
-  return [...findings, ...empty.map(missing)];
+export function withMissingFields(findings: Finding[], marks: FieldMarks | undefined, form: FormData): Finding[] {
+  const isStillEmpty = ({ field = "" }: Finding) => isSameValue(valueAt(form, field.split(".")), undefined);
+  const missing = (marks?.missing ?? []).filter(isStillEmpty);
+  const isAboutMissing = (f: Finding) =>
+    f.level === "block" && !f.stops && !f.instead && missing.some((m) => `${m.field}.`.startsWith(`${f.field}.`));
+
+  return [...findings.filter((f) => !isAboutMissing(f)), ...missing];
 }
 
 /**
@@ -63,7 +54,7 @@ export function isPremature(f: Finding, form: FormData, isTyped: boolean): boole
   if (f.level === "warn") {
     return isEmpty && !isTyped;
   }
-  return isEmpty || f.code === "form.required";
+  return f.code === "form.missing";
 }
 
 /** Drops the server's errors on fields that have changed since they were sent. */

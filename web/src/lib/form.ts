@@ -46,7 +46,7 @@ export interface FormHints {
   after_finding?: Record<string, string[]>;
   /** The first day of a range of dates, by the field of its last day. */
   follows?: Record<string, string>;
-  /** Fields that are required whenever `when` shows them. */
+  /** Fields that are required whenever `when` shows them. Only the preview of a definition, which has no check, reads it. */
   needed?: string[];
   /** How each field that the server computes comes about, in words. */
   computed?: Record<string, string>;
@@ -111,6 +111,14 @@ export function isAsked(field: string, form: Record<string, unknown>, hints: For
     }
     return Array.isArray(wanted) ? [value].flat().some((one) => wanted.includes(one)) : value === wanted;
   });
+}
+
+/** The fields that the user can fill in now. The server's check is asked which of them it requires. */
+export function fieldsToMark(schema: FieldSchema, hints: FormHints, form: Record<string, unknown>): string[] {
+  const isTyped = (field: string) => hints.widgets?.[field] !== "hidden" && hints.computed?.[field] === undefined;
+  return Object.keys(schema.properties ?? {}).filter(
+    (field) => isTyped(field) && isAsked(field, form, hints) && !hints.settled?.includes(field),
+  );
 }
 
 /** Formats a field's value for display. Widgets of nested fields are looked up by dotted path. */

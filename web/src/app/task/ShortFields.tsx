@@ -17,6 +17,7 @@ export function FormFields({
   form,
   onChange,
   findings,
+  required,
   refused,
   showAll,
 }: ComponentProps<typeof ConsoleFields>) {
@@ -39,12 +40,11 @@ export function FormFields({
       const how = ui.computed?.[name] ?? "";
       return <ComputedField key={name} id={id} label={own.title ?? ""} how={how} findings={found} errors={errors} />;
     }
-    const needed = schema.required?.includes(name) || ui.needed?.includes(name);
     return (
       <fieldset key={name} className="short-field">
         <legend id={`${id}-label`} className={field.kind === "boolean" ? "visually-hidden" : "field-label"}>
           {own.title}
-          {needed && <span className="must">必填</span>}
+          {required?.includes(name) && <span className="must">必填</span>}
         </legend>
         <Control field={field} id={id} value={form[name]} onChange={(value) => onChange({ ...form, [name]: value })} />
         {own.description && <p className="muted">{own.description}</p>}

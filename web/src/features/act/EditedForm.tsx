@@ -1,5 +1,5 @@
-import type { CaseDetail, Finding, FormData, Procedure } from "../../api/types";
-import { isPremature } from "../../lib/findings";
+import type { CaseDetail, FieldMarks, Finding, FormData, Procedure } from "../../api/types";
+import { isPremature, withMissingFields } from "../../lib/findings";
 import { type FormHints, isAsked } from "../../lib/form";
 import { FindingList } from "../launch/CheckPanel";
 import { FormFields } from "../launch/FormFields";
@@ -13,6 +13,7 @@ interface Props {
   form: FormData;
   onChange: (form: FormData) => void;
   findings: Finding[];
+  marks: FieldMarks | undefined;
   refused: { path: string; message: string }[];
   tried: boolean;
   /** The user has entered something. */
@@ -21,7 +22,7 @@ interface Props {
 
 /** The application itself, to be edited, with what the reviewer disputes marked at its field. */
 export default function EditedForm(props: Props) {
-  const { detail, disputed, ui, form, onChange, findings, refused, tried, isTyped } = props;
+  const { detail, disputed, ui, form, onChange, findings, marks, refused, tried, isTyped } = props;
   const { filing } = detail;
   const open = disputed.filter((f) => JSON.stringify(form[f]) === JSON.stringify(filing.form[f]));
   // What stands against a field that is not shown here is said below the form.
@@ -42,12 +43,16 @@ export default function EditedForm(props: Props) {
         form={form}
         onChange={onChange}
         findings={findings}
+        required={marks?.required}
         refused={[...refused, ...open.map((f) => ({ path: `form.${f}`, message: "审查时指出：须更正" }))]}
         showAll={tried}
         number={detail.case.number}
       />
       {/* What the figures lead to is read before they are sent; what stops them stands at its field. */}
-      <FindingList findings={said} isPremature={(f) => !tried && isPremature(f, form, isTyped)} />
+      <FindingList
+        findings={tried ? said : withMissingFields(said, marks, form)}
+        isPremature={(f) => !tried && isPremature(f, form, isTyped)}
+      />
     </div>
   );
 }

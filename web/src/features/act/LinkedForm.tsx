@@ -2,7 +2,7 @@ import { Alert } from "antd";
 import { Fragment, useState } from "react";
 import { errorMessage } from "../../api/errors";
 import type { Finding } from "../../api/types";
-import { isPremature } from "../../lib/findings";
+import { isPremature, withMissingFields } from "../../lib/findings";
 import { isAsked, isSameValue } from "../../lib/form";
 import { FindingList } from "../launch/CheckPanel";
 import { FormFields } from "../launch/FormFields";
@@ -17,7 +17,7 @@ interface Props {
 
 /** The form of a child case: what its parent gives, to be read, and the rest, to be filled in. */
 export default function LinkedForm({ linked, refused, tried }: Props) {
-  const { procedure, error, given, form, findings } = linked;
+  const { procedure, error, given, form, findings, marks } = linked;
   const [first] = useState(form);
   if (!procedure) {
     return error ? (
@@ -30,6 +30,7 @@ export default function LinkedForm({ linked, refused, tried }: Props) {
     const name = field.split(".")[0] ?? "";
     return name !== "" && isAsked(name, form, procedure.ui) && !procedure.ui.settled?.includes(name);
   };
+  const said = findings.filter((f) => f.level !== "block" || !shown(f));
   return (
     <div className="edited-form">
       <h3>{procedure.name}</h3>
@@ -51,11 +52,12 @@ export default function LinkedForm({ linked, refused, tried }: Props) {
         form={form}
         onChange={linked.setForm}
         findings={findings}
+        required={marks?.required}
         refused={refused}
         showAll={tried}
       />
       <FindingList
-        findings={findings.filter((f) => f.level !== "block" || !shown(f))}
+        findings={tried ? said : withMissingFields(said, marks, form)}
         isPremature={(f) => !tried && isPremature(f, form, !isSameValue(form, first))}
       />
     </div>

@@ -6,7 +6,7 @@ import type { FormData, Procedure } from "../../api/types";
 import { useToday } from "../../app/now";
 import { useMe } from "../../app/session";
 import { currentFindings } from "../../lib/findings";
-import { withDefaults, writtenAt } from "../../lib/form";
+import { fieldsToMark, withDefaults, writtenAt } from "../../lib/form";
 import { formDraftKey, formDraftText, readFormDraft, useFormDraft } from "../../lib/formDraft";
 import { typingOf, typingOfMixedDraft } from "../../lib/typing";
 import { readUnownedDraft } from "../../lib/unownedDrafts";
@@ -20,8 +20,8 @@ import { useProposals, useTyping } from "../../lib/useTyping";
  */
 export function useLinkedForm(task: string | undefined, kind: string | undefined) {
   const enabled = Boolean(task && kind);
-  const ask = (form: FormData) =>
-    data(api.POST("/api/v1/tasks/{id}/check", { params: { path: { id: task ?? "" } }, body: { form } }));
+  const ask = (form: FormData, mark?: string[]) =>
+    data(api.POST("/api/v1/tasks/{id}/check", { params: { path: { id: task ?? "" } }, body: { form, mark } }));
   const described = useQuery({
     queryKey: keys.procedure(kind ?? ""),
     queryFn: () => dataAs<Procedure>(api.GET("/api/v1/procedures/{kind}", { params: { path: { kind: kind ?? "" } } })),
@@ -65,7 +65,8 @@ export function useLinkedForm(task: string | undefined, kind: string | undefined
     enabled: enabled && settled !== "",
     queryFn: async () => {
       const of: FormData = JSON.parse(settled);
-      return { ...(await checkReadable(of, procedure?.schema ?? {}, ask)), of };
+      const mark = procedure && fieldsToMark(procedure.schema, procedure.ui, form);
+      return { ...(await checkReadable(of, procedure?.schema ?? {}, (readable) => ask(readable, mark))), of };
     },
     placeholderData: (old) => old,
     gcTime: 0,
@@ -79,6 +80,7 @@ export function useLinkedForm(task: string | undefined, kind: string | undefined
     form,
     setForm,
     findings: sent ? currentFindings(check.data?.findings ?? [], check.data?.of, sent) : [],
+    marks: check.data?.marks,
     /** Whether the findings are about what is typed now. Until they are, the server judges what is sent. */
     judged: text === settled && !check.isPlaceholderData,
     sent,

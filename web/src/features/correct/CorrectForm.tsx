@@ -12,7 +12,7 @@ import { stillRefused } from "../../lib/findings";
 import { withDefaults } from "../../lib/form";
 import { useDebounced } from "../../lib/useDebounced";
 import { useUploadingPapers } from "../launch/uploading";
-import { type CorrectionsView, previewQuery, type RightOpinion } from "./api";
+import { type CorrectionsView, previewQuery, type RightOpinion, useRequiredPaths } from "./api";
 import { Consequences } from "./Consequences";
 import { changedOpinions, changedValues, hasConsequences, submitLabel } from "./draft";
 import { FieldEditor } from "./FieldEditor";
@@ -65,6 +65,8 @@ export function CorrectForm({ detail, view, first, onClose }: Props) {
     enabled: settled !== nothing && !correct.isPending && !correct.isSuccess,
     placeholderData: keepPreviousData,
   });
+  const chosenValues = Object.fromEntries(chosen.map((field) => [field, form[field] ?? null]));
+  const required = useRequiredPaths(number, filing.schema, { ...chosenValues, ...values }, chosen);
   const preview = isChanged ? query.data : undefined;
   const isCurrent = text === settled && query.isSuccess && !query.isPlaceholderData;
 
@@ -167,6 +169,7 @@ export function CorrectForm({ detail, view, first, onClose }: Props) {
             field={field}
             form={form}
             findings={isCurrent && preview ? preview.findings : []}
+            required={required}
             refused={refused}
             onChange={(value) => edit((old) => ({ ...old, [field]: value }))}
             onRemove={() => remove(field)}

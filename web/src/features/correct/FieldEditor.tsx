@@ -12,13 +12,14 @@ interface Props {
   /** The form with what has been corrected so far. */
   form: FormData;
   findings: Finding[];
+  required: string[] | undefined;
   refused: { path: string; message: string }[];
   onChange: (value: unknown) => void;
   onRemove: () => void;
 }
 
 /** One field of a correction: its present value, and the form's own control for the right one. */
-export function FieldEditor({ detail, field, form, findings, refused, onChange, onRemove }: Props) {
+export function FieldEditor({ detail, field, form, findings, required, refused, onChange, onRemove }: Props) {
   const { filing } = detail;
   const unitName = useUnitName(detail.case.closed_at);
   const procedure = useMemo(
@@ -49,7 +50,9 @@ export function FieldEditor({ detail, field, form, findings, refused, onChange, 
       aria-label={`更正${line.title}`}
     >
       <div className="row correct-head">
-        <h4>{line.title}</h4>
+        <h4>
+          {line.title} {required?.includes(field) && <span className="must">必填</span>}
+        </h4>
         <Button type="link" size="small" aria-label={`不改${line.title}`} onClick={onRemove}>
           不改这一项
         </Button>
@@ -73,6 +76,7 @@ export function FieldEditor({ detail, field, form, findings, refused, onChange, 
           form={form}
           onChange={(next) => onChange(next[field])}
           findings={findings}
+          required={required}
           refused={refused}
           showAll
           number={detail.case.number}

@@ -1,4 +1,4 @@
-import { queryOptions, useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { keepPreviousData, queryOptions, useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { api, data } from "../../api/client";
 import { awaitCommand } from "../../api/command";
 import { keys } from "../../api/keys";
@@ -7,6 +7,7 @@ import { useIdempotencyKey } from "../../api/useIdempotencyKey";
 import { refresh } from "../../app/live";
 import type { FieldSchema } from "../../lib/form";
 import { checkReadable } from "../../lib/unread";
+import { useDebounced } from "../../lib/useDebounced";
 
 export type CorrectableField = Schemas["CorrectableField"];
 export type CorrectableOpinion = Schemas["CorrectableOpinion"];
@@ -52,6 +53,26 @@ export function previewQuery(number: string, schema: FieldSchema, draft: string)
     staleTime: 10_000,
     gcTime: 60_000,
   });
+}
+
+/** Loads the paths in the fields `mark` that a correction may not empty. `values` has those fields too, changed or not. */
+export function useRequiredPaths(number: string, schema: FieldSchema, values: FormData, mark: string[]) {
+  const text = useDebounced(JSON.stringify(values), 600);
+  const ask = (readable: FormData) =>
+    data(
+      api.POST("/api/v1/cases/{number}/corrections/preview", {
+        params: { path: { number } },
+        body: { values: readable, mark },
+      }),
+    );
+  const query = useQuery({
+    queryKey: ["correction-marks", number, mark, text],
+    queryFn: () => checkReadable(JSON.parse(text), schema, ask),
+    enabled: mark.length > 0 && text === JSON.stringify(values),
+    placeholderData: keepPreviousData,
+    gcTime: 0,
+  });
+  return query.data?.marks?.required;
 }
 
 /** Withdraws the correction that waits for its confirmation. */

@@ -13,7 +13,24 @@ export default function FormPreview() {
   return (
     <div className="def-preview stack">
       <p className="muted">可以试着填，不会提交。</p>
-      <FormFields procedure={procedure} form={form} onChange={setForm} findings={[]} refused={[]} showAll={false} />
+      <FormFields
+        procedure={procedure}
+        form={form}
+        onChange={setForm}
+        findings={[]}
+        required={declaredPaths(procedure, form)}
+        refused={[]}
+        showAll={false}
+      />
     </div>
   );
+}
+
+/** The paths that the definition requires. A draft has no check on the server that could tell them. */
+function declaredPaths({ schema, ui }: Procedure, form: FormData): string[] {
+  const cells = Object.entries(schema.properties ?? {}).flatMap(([field, { items }]) => {
+    const rows: unknown[] = Array.isArray(form[field]) ? form[field] : [];
+    return rows.flatMap((_, i) => (items?.required ?? []).map((column) => `${field}.${i}.${column}`));
+  });
+  return [...(schema.required ?? []), ...(ui.needed ?? []), ...cells];
 }

@@ -14,7 +14,7 @@ import { PlainForm } from "../../components/PlainForm";
 import { PreparationNote } from "../../components/PreparationNote";
 import { Uploads, unfinishedUpload } from "../../components/Uploads";
 import { preventSubmitOnEnter } from "../../lib/enter";
-import { currentFindings, isPremature, stillRefused, useSuggestions, withEmptyFields } from "../../lib/findings";
+import { currentFindings, isPremature, stillRefused, useSuggestions, withMissingFields } from "../../lib/findings";
 import { type FieldSchema, type FormHints, formToSend, withDefaults } from "../../lib/form";
 import { newKey } from "../../lib/ids";
 import { FormForecast } from "../forecast/FormForecast";
@@ -104,12 +104,9 @@ export function FormEditor({ procedure, draft: opened, preparation, title: about
   if (copied && check.judged) {
     setCopied(false);
   }
-  const answer = copied ? undefined : check.data;
-  const judgement = useMemo(
-    () => answer && { ...answer, findings: withEmptyFields(answer.findings, answer.of, schema, ui) },
-    [answer, schema, ui],
-  );
-  const findings = judgement?.findings ?? [];
+  const judgement = copied ? undefined : check.data;
+  const found = judgement?.findings ?? [];
+  const findings = tried ? found : withMissingFields(found, judgement?.marks, judgement?.of ?? {});
   const blocks = findings.filter((f) => f.level === "block");
   const ready = judgement !== undefined && blocks.length === 0 && !uploading;
   const stops = blocks.filter((f) => f.stops);
@@ -202,7 +199,8 @@ export function FormEditor({ procedure, draft: opened, preparation, title: about
             procedure={procedure}
             form={form}
             onChange={(next) => setForm((before) => withFollowingDays(before, next, ui))}
-            findings={currentFindings(findings, judgement?.of, sent)}
+            findings={currentFindings(found, judgement?.of, sent)}
+            required={check.data?.marks?.required}
             refused={refused}
             showAll={tried}
           />
@@ -265,7 +263,7 @@ export function FormEditor({ procedure, draft: opened, preparation, title: about
           </div>
         </PlainForm>
         <CheckPanel
-          check={{ ...check, data: judgement }}
+          check={{ ...check, data: judgement && { ...judgement, findings } }}
           isPremature={(f) => !tried && isPremature(f, form, isTyped)}
           elsewhere={procedure.elsewhere ?? []}
           above={

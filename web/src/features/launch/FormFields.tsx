@@ -3,6 +3,7 @@ import { withTheme } from "@rjsf/core";
 import type { ErrorSchema, RJSFSchema, UiSchema } from "@rjsf/utils";
 import { useMemo, useState } from "react";
 import type { Finding, FormData, Procedure } from "../../api/types";
+import { RequiredPaths } from "../../components/RequiredMark";
 import type { FieldSchema } from "../../lib/form";
 import type { FormFieldsContext } from "./context";
 import { featureWidgets } from "./featureWidgets";
@@ -27,6 +28,8 @@ interface Props {
   form: FormData;
   onChange: (form: FormData) => void;
   findings: Finding[];
+  /** The paths that are marked 必填: see FieldMarks. None is marked until the server has checked the form. */
+  required: string[] | undefined;
   refused: { path: string; message: string }[];
   /** Also say what is missing in fields that have not been touched yet. */
   showAll: boolean;
@@ -37,7 +40,8 @@ interface Props {
 }
 
 /** The fields of a form from its JSON Schema, in sections, each with its help and what is wrong with it. */
-export function FormFields({ procedure, form, onChange, findings, refused, showAll, number, only }: Props) {
+export function FormFields(props: Props) {
+  const { procedure, form, onChange, findings, required = [], refused, showAll, number, only } = props;
   const { schema, ui } = procedure;
   const [touched, setTouched] = useState<Set<string>>(new Set());
   const afterPress = useAfterPress();
@@ -69,27 +73,29 @@ export function FormFields({ procedure, form, onChange, findings, refused, showA
     [procedure, form, onChange, findings, number, only, shown],
   );
   return (
-    <Form
-      schema={schema as RJSFSchema}
-      uiSchema={uiSchema}
-      formData={form}
-      formContext={context}
-      validator={validator}
-      templates={templates}
-      widgets={allWidgets}
-      extraErrors={errors}
-      showErrorList={false}
-      noHtml5Validate
-      experimental_defaultFormStateBehavior={{ arrayMinItems: { populate: "never" }, constAsDefaults: "skipOneOf" }}
-      noValidate
-      tagName="div"
-      idPrefix="f"
-      onChange={(e) => onChange(e.formData ?? {})}
-      onBlur={(id) => afterPress(() => setTouched((old) => new Set(old).add(id.split("_").slice(1).join("_"))))}
-    >
-      {/* The page has its own button. */}
-      <span hidden />
-    </Form>
+    <RequiredPaths value={required}>
+      <Form
+        schema={schema as RJSFSchema}
+        uiSchema={uiSchema}
+        formData={form}
+        formContext={context}
+        validator={validator}
+        templates={templates}
+        widgets={allWidgets}
+        extraErrors={errors}
+        showErrorList={false}
+        noHtml5Validate
+        experimental_defaultFormStateBehavior={{ arrayMinItems: { populate: "never" }, constAsDefaults: "skipOneOf" }}
+        noValidate
+        tagName="div"
+        idPrefix="f"
+        onChange={(e) => onChange(e.formData ?? {})}
+        onBlur={(id) => afterPress(() => setTouched((old) => new Set(old).add(id.split("_").slice(1).join("_"))))}
+      >
+        {/* The page has its own button. */}
+        <span hidden />
+      </Form>
+    </RequiredPaths>
   );
 }
 

@@ -2,6 +2,7 @@ import { useQuery } from "@tanstack/react-query";
 import { api, data, dataAs } from "../../api/client";
 import { keys } from "../../api/keys";
 import type { Draft, FormData, Procedure } from "../../api/types";
+import { fieldsToMark } from "../../lib/form";
 import { checkReadable } from "../../lib/unread";
 import { useDebounced } from "../../lib/useDebounced";
 
@@ -29,7 +30,7 @@ export function useDrafts() {
 }
 
 /** The running check of a form, asked once the typing has stopped for a moment. It never writes. */
-export function useCheck({ kind, schema }: Procedure, form: FormData, draft: string | undefined) {
+export function useCheck({ kind, schema, ui }: Procedure, form: FormData, draft: string | undefined) {
   const now = JSON.stringify(form);
   const text = useDebounced(now, 600);
   const query = useQuery({
@@ -40,7 +41,7 @@ export function useCheck({ kind, schema }: Procedure, form: FormData, draft: str
         data(
           api.POST("/api/v1/procedures/{kind}/check", {
             params: { path: { kind } },
-            body: { form: readable, ...(draft ? { draft } : {}) },
+            body: { form: readable, mark: fieldsToMark(schema, ui, of), ...(draft ? { draft } : {}) },
           }),
         );
       return { ...(await checkReadable(of, schema, check)), of };

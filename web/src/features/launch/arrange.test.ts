@@ -33,7 +33,7 @@ it("calls nothing an error that is only not filled in yet", () => {
     message: "",
     ...more,
   });
-  expect(isPremature(on("block"), { rows: [] }, true)).toBe(true);
+  expect(isPremature(on("block", { code: "form.missing" }), { rows: [] }, true)).toBe(true);
   expect(isPremature(on("block"), { rows: [{ name: "甲" }] }, false)).toBe(false);
   expect(isPremature(on("block", { stops: true }), {}, false)).toBe(false);
   expect([false, true].map((isTyped) => isPremature(on("warn"), {}, isTyped))).toEqual([true, false]);

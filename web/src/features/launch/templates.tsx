@@ -9,6 +9,7 @@ import { Button } from "antd";
 import { type ReactNode, useState } from "react";
 import type { FormData } from "../../api/types";
 import { useMe } from "../../app/session";
+import { RequiredMark } from "../../components/RequiredMark";
 import { useUnitName } from "../../components/useUnitName";
 import { type FieldSchema, isCheckboxGroup, isSetTable, lineOf, totalsOf } from "../../lib/form";
 import { formatYuan } from "../../lib/money";
@@ -19,7 +20,7 @@ import { Referral } from "./Referral";
 
 /** One field: label, control, what is wrong, and the help beside it. */
 export function FieldTemplate(props: FieldTemplateProps<FormData, RJSFSchema>) {
-  const { id, label, required, schema, children, rawErrors, rawDescription, hidden, displayLabel } = props;
+  const { id, label, schema, children, rawErrors, rawDescription, hidden, displayLabel } = props;
   if (hidden) {
     return <div hidden>{children}</div>;
   }
@@ -36,8 +37,6 @@ export function FieldTemplate(props: FieldTemplateProps<FormData, RJSFSchema>) {
   if (procedure.ui.widgets?.[id.slice("f_".length)]?.endsWith(":frameless")) {
     return <>{children}</>;
   }
-  const mayStayEmpty = isCheckboxGroup(schema as FieldSchema);
-  const needed = !mayStayEmpty && (required || procedure.ui.needed?.some((field) => id === `f_${field}`));
   const nested = id.split("_").length > 2 && schema.type === "boolean";
   if (nested) {
     return <div className="check-field">{children}</div>;
@@ -48,6 +47,7 @@ export function FieldTemplate(props: FieldTemplateProps<FormData, RJSFSchema>) {
   if (/_\d+(_item)?$/.test(id) && schema.type === "object") {
     return <>{children}</>;
   }
+  const path = props.fieldPathId.path.join(".");
   const Label = group ? "p" : "label";
   return (
     <Frame group={group} labelledBy={`${id}-label`}>
@@ -59,10 +59,11 @@ export function FieldTemplate(props: FieldTemplateProps<FormData, RJSFSchema>) {
             {...(group ? {} : { htmlFor: id })}
           >
             {label}
-            {needed ? <span className="must">必填</span> : null}
+            <RequiredMark of={path} />
           </Label>
         )}
         {children}
+        {single && <RequiredMark of={path} />}
         {errors.length > 0 && (
           <div role="alert">
             <ul className="field-errors" id={`${id}__error`}>

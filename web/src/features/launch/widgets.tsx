@@ -1,13 +1,14 @@
 import type { RegistryWidgetsType, RJSFSchema, WidgetProps } from "@rjsf/utils";
 import { Checkbox, DatePicker, Input, Radio, Select } from "antd";
 import dayjs from "dayjs";
-import { useMemo, useRef, useState } from "react";
+import { useContext, useMemo, useRef, useState } from "react";
 import type { FormData, Unit } from "../../api/types";
 import { useToday } from "../../app/now";
 import { useMe } from "../../app/session";
 import { DecimalInput } from "../../components/DecimalInput";
 import { MoneyInput } from "../../components/MoneyInput";
 import { NumberInput } from "../../components/NumberInput";
+import { RequiredPaths } from "../../components/RequiredMark";
 import { UnitsSelect } from "../../components/UnitsSelect";
 import { useDayCells } from "../../components/useDayCells";
 import { useUnitName } from "../../components/useUnitName";
@@ -61,6 +62,7 @@ function TextareaWidget(props: Props) {
 /** A few choices, or some short ones, are shown whole and take one tap; others are in a list. */
 function SelectWidget(props: Props) {
   const { id, value, onChange, onBlur, options } = props;
+  const required = useContext(RequiredPaths);
   const choices = (options.enumOptions ?? []).map((o) => ({ value: o.value, label: o.label }));
   if (props.multiple) {
     return (
@@ -79,8 +81,8 @@ function SelectWidget(props: Props) {
   const isInRow = id !== `f_${props.name}`;
   const areShort = !isInRow && choices.every((choice) => choice.label.length <= 6);
   if (choices.length <= (areShort ? 10 : 4)) {
-    const { ui } = (props.registry.formContext as FormFieldsContext).procedure;
-    const isOptional = !props.required && !ui.needed?.includes(props.name) && props.schema.default === undefined;
+    const isRequired = required.some((path) => id === `f_${path.replaceAll(".", "_")}`);
+    const isOptional = !isRequired && props.schema.default === undefined;
     const canClear = isOptional && value !== undefined && !common(props).disabled;
     return (
       <>

@@ -2,6 +2,7 @@ import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { Button } from "antd";
 import { useState } from "react";
 import type { FormWidgetProps } from "../../../app/feature";
+import { RequiredMark } from "../../../components/RequiredMark";
 import { mostTerms, rollSearch, useChoices } from "./api";
 import { Cell } from "./Cell";
 import { NameList } from "./NameList";
@@ -108,7 +109,7 @@ export function PeopleTable(props: Props) {
             </th>
             {[...slots.map((s) => s.name), ...columns].map((key, i) => (
               <th key={key} scope="col" className={i < slots.length ? "picker-name" : undefined}>
-                {titleOf(key)}
+                {titleOf(key)} <RequiredMark of={rows.map((_, row) => `${name}.${row}.${key}`)} />
               </th>
             ))}
             <th scope="col" className="picker-actions">

@@ -1,6 +1,7 @@
 import { Button } from "antd";
 import { useState } from "react";
 import type { FormWidgetProps } from "../../../app/feature";
+import { RequiredMark } from "../../../components/RequiredMark";
 import { valueText } from "../../../lib/form";
 import { Cell } from "./Cell";
 import { type Row, rowsOfNames, textOf } from "./rows";
@@ -11,7 +12,7 @@ import "./picker.css";
  * `people`. Read-only properties are shown as text. A table without any lets the user add and remove rows. There a
  * candidate's name is text too, unless the user has added its row.
  */
-export default function RowsWidget({ id, schema, value, onChange, option, form, rowErrors }: FormWidgetProps) {
+export default function RowsWidget({ id, name, schema, value, onChange, option, form, rowErrors }: FormWidgetProps) {
   const entered = (Array.isArray(value) ? value : []) as Row[];
   const rows = option ? rowsOfNames(form[option], entered) : entered;
   const columns = Object.entries(schema.items?.properties ?? {});
@@ -49,7 +50,7 @@ export default function RowsWidget({ id, schema, value, onChange, option, form, 
           <tr>
             {columns.map(([key, column]) => (
               <th key={key} scope="col" className={column.readOnly || key === "result" ? "rows-narrow" : undefined}>
-                {column.title}
+                {column.title} <RequiredMark of={rows.map((_, row) => `${name}.${row}.${key}`)} />
               </th>
             ))}
             {isOpen && <td className="picker-actions" />}

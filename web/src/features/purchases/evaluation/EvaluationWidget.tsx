@@ -4,6 +4,7 @@ import { type ReactNode, useEffect, useRef } from "react";
 import { errorMessage } from "../../../api/errors";
 import { keys } from "../../../api/keys";
 import type { FormWidgetProps } from "../../../app/feature";
+import { RequiredMark } from "../../../components/RequiredMark";
 import { useTypedEvaluation } from "./api";
 import { History } from "./History";
 import { Judges } from "./Judges";
@@ -72,7 +73,9 @@ export default function EvaluationWidget(props: FormWidgetProps) {
   const due = judges.length > 0 ? findings.filter((f) => f.level === "block") : errors; // nothing is wrong before it is begun
   const part = (field: string, title: string, help: string, children: ReactNode, also = field) => (
     <fieldset id={`f_${field}`} className="eval-part">
-      <legend className="field-label">{title}</legend>
+      <legend className="field-label">
+        {title} <RequiredMark of={field} />
+      </legend>
       {help && <p className="muted">{help}</p>}
       {children}
       <ul className="field-errors" aria-live="polite">

@@ -243,6 +243,7 @@ export function ActForm({
         form={edited.form}
         onChange={edited.setForm}
         findings={edited.findings}
+        marks={edited.marks}
         refused={refused}
         tried={tried}
       />

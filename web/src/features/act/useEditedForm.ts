@@ -7,7 +7,7 @@ import type { CaseDetail, FormData } from "../../api/types";
 import { useToday } from "../../app/now";
 import { useMe } from "../../app/session";
 import { currentFindings } from "../../lib/findings";
-import { type FormHints, isSameValue, withDefaults, writtenAt } from "../../lib/form";
+import { type FormHints, fieldsToMark, isSameValue, withDefaults, writtenAt } from "../../lib/form";
 import { formDraftKey, formDraftText, readFormDraft, useFormDraft } from "../../lib/formDraft";
 import { changedFields, typingOf, typingOfMixedDraft } from "../../lib/typing";
 import { readUnownedDraft } from "../../lib/unownedDrafts";
@@ -84,8 +84,8 @@ export function useEditedForm(
   const checked = changed || asks || hasDoubts || Boolean(ui.computed); // only the check tells computed values
   const settled = useDebounced(text, 600);
   const check = useQuery({
-    queryKey: keys.editedForm(task, settled, day, today),
-    enabled: Boolean(task) && checked,
+    queryKey: keys.editedForm(task, settled, day, today, decision),
+    enabled: Boolean(task), // an unchanged form is checked for its marks
     queryFn: async () => {
       const of: FormData = JSON.parse(settled);
       const params = { path: { id: task ?? "" } };
@@ -93,7 +93,7 @@ export function useEditedForm(
         data(
           api.POST("/api/v1/tasks/{id}/check", {
             params,
-            body: { form: readable, happened: day ? { day } : undefined },
+            body: { form: readable, mark: fieldsToMark(schema, ui, form), happened: day ? { day } : undefined },
           }),
         );
       return { ...(await checkReadable(of, schema, ask)), of };
@@ -102,7 +102,7 @@ export function useEditedForm(
     staleTime: 30_000,
     gcTime: 60_000,
   });
-  useProposals(state, check);
+  useProposals(state, { ...check, data: checked ? check.data : undefined });
 
   const [isTyped, setTyped] = useState(changed);
   return {
@@ -117,6 +117,7 @@ export function useEditedForm(
     /** Whether the fields start from an earlier round. */
     prefilled: Object.keys(before).length > 0,
     findings: checked ? currentFindings(check.data?.findings ?? [], check.data?.of, JSON.parse(text)) : [],
+    marks: check.data?.marks,
     /** Whether the findings are about what is typed now. Until they are, the server judges what is sent. */
     judged: text === settled && !check.isPlaceholderData,
     /** What is sent: nothing when nothing was changed, unless the stage asks for something, which may be nobody, or is opened to change it. */

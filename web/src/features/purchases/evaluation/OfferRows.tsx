@@ -2,6 +2,7 @@ import { Button, Checkbox, Input, Select } from "antd";
 import { useEffect, useRef, useState } from "react";
 import { MoneyInput } from "../../../components/MoneyInput";
 import { NumberInput } from "../../../components/NumberInput";
+import { RequiredMark } from "../../../components/RequiredMark";
 import type { FieldSchema } from "../../../lib/form";
 import { formatYuan } from "../../../lib/money";
 import type { Standing } from "./api";
@@ -63,7 +64,9 @@ export function OfferRows({ report, bidders, fields, onChange }: Props) {
       hint = "",
     ) => (
       <label className="eval-line" htmlFor={`offer-${bidders.indexOf(b)}-${field}`}>
-        <span className="muted">{label}</span>
+        <span className="muted">
+          {label} <RequiredMark of={`offers.${offers.indexOf(offer)}.${field}`} />
+        </span>
         <Input
           id={`offer-${bidders.indexOf(b)}-${field}`}
           placeholder={hint}

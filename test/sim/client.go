@@ -127,6 +127,9 @@ var unlogged = append([]string{"/attachments"}, signInPaths...)
 // Send makes one request. A write takes a second of the world's time, after which signals between cases are delivered.
 func (c *Client) Send(method, path string, body any, summary string) *Response {
 	if method != http.MethodGet {
+		if c.W.beforeWrite != nil {
+			c.W.beforeWrite(c, path, body)
+		}
 		c.tryAsLeader(method, path, body, summary)
 		c.W.Requests++
 	}

@@ -67,6 +67,8 @@ type World struct {
 	lost     int
 	// silence is the task that nobody answers at present; nil: there is none.
 	silence *silence
+	// beforeWrite is told of each request that is not a GET, before it is sent. It may be nil.
+	beforeWrite func(c *Client, path string, body any)
 	// Tape keeps the requests of a clean run; nil: this is none.
 	Tape *tape
 }

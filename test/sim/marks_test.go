@@ -1,0 +1,364 @@
+package sim
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"flag"
+	"fmt"
+	"maps"
+	"net/http"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/apiclient"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/required"
+	"gongzhi/procedure"
+	"gongzhi/procedure/catalog"
+)
+
+var updatesMarks = flag.Bool("update", false, "write the files in "+marksFolder+" anew")
+
+// marksFolder has a file for each model that is played. It lists the forms that were compared, and where a mark and the server still
+// disagree. The file of unreachedForms lists the other forms.
+const (
+	marksFolder    = "testdata/marks"
+	unreachedForms = "unreached"
+)
+
+// TestMarks_AgreeWithRefusals plays one round of some models. Of each form that the server would accept, it leaves out each field,
+// member and cell in turn, and compares the mark 必填 with what the server then says.
+func TestMarks_AgreeWithRefusals(t *testing.T) {
+	t.Parallel()
+	for _, m := range Models() {
+		if _, err := os.Stat(marksFile(m.Name)); err != nil {
+			continue
+		}
+
+		t.Run(m.Name, func(t *testing.T) {
+			t.Parallel()
+			audit := markAudit{t: t, model: m, compared: map[string]bool{}}
+			PlayScript(t, cmp.Or(quickSeeds[m.Name], 1), m, func(w *World) {
+				w.beforeWrite = audit.beforeWrite
+				m.File(w)
+				w.Observe()
+				w.PlayOut()
+				audit.compareCorrections()
+			})
+			requireMarksFile(t, m.Name, slices.AppendSeq(audit.disagreements, maps.Keys(audit.compared)))
+		})
+	}
+}
+
+// TestMarks_NoFormIsLeftOut fails for a new form until a model reaches it, or it is listed as unreached.
+func TestMarks_NoFormIsLeftOut(t *testing.T) {
+	t.Parallel()
+	var compared []string
+	for _, m := range Models() {
+		text, _ := os.ReadFile(marksFile(m.Name)) // a model without a file is not played
+		compared = append(compared, strings.Split(string(text), "\n")...)
+	}
+
+	var forms []string
+	for _, p := range catalog.All() {
+		forms = append(forms, string(p.Kind)+"/filing")
+		for _, stage := range p.Stages {
+			if stage.EditsForm {
+				forms = append(forms, string(p.Kind)+"/"+stage.Name)
+			}
+		}
+	}
+	requireMarksFile(t, unreachedForms, slices.DeleteFunc(forms, func(form string) bool { return slices.Contains(compared, form) }))
+}
+
+func marksFile(name string) string { return filepath.Join(marksFolder, name+".txt") }
+
+func requireMarksFile(t *testing.T, name string, lines []string) {
+	t.Helper()
+	text := strings.Join(slices.Sorted(slices.Values(lines)), "\n") + "\n"
+	if *updatesMarks {
+		require.NoError(t, os.WriteFile(marksFile(name), []byte(text), 0o600))
+	}
+
+	known, err := os.ReadFile(marksFile(name))
+	require.NoError(t, err)
+	require.Equal(t, string(known), text, "mend the check or reach the form; -update records what is left")
+}
+
+// markAudit compares each form of a model once, when it is first sent.
+type markAudit struct {
+	t             *testing.T
+	model         Model
+	compared      map[string]bool // "purchase/filing", "purchase/need", "purchase/correction/budget"
+	disagreements []string
+	typist        *Client // has sent the last form that was compared
+	number        string  // of its case; empty: the case that it has filed
+}
+
+func (a *markAudit) disagree(form sentForm, format string, args ...any) {
+	a.disagreements = append(a.disagreements, form.name+": "+fmt.Sprintf(format, args...))
+}
+
+// isOfAnotherModel reports whether another model files the cases of a form, which this one needs only as a precondition.
+func (a *markAudit) isOfAnotherModel(form sentForm) bool {
+	kind, _, _ := strings.Cut(form.name, "/")
+	return slices.ContainsFunc(Models(), func(m Model) bool {
+		return m.Name != a.model.Name && m.Weight > 0 && slices.Contains(m.Kinds, procedure.Kind(kind))
+	})
+}
+
+// sentForm is a form with the requests that check and submit it.
+type sentForm struct {
+	name   string
+	schema json.RawMessage
+	fields []string
+	values Object
+	check  func(values Object, mark []string) formVerdict
+	submit func(values Object) apiclient.Response
+}
+
+// formVerdict is what a check and the preview of a correction have in common.
+type formVerdict struct {
+	OK       bool
+	Findings []procedure.Finding
+	Marks    required.FieldMarks
+}
+
+// isRefused reports whether the server refuses a form for another reason than that it changes nothing.
+func (v formVerdict) isRefused() bool {
+	return slices.ContainsFunc(v.Findings, func(f procedure.Finding) bool {
+		return f.Level == procedure.Block && !strings.HasSuffix(f.Code, ".unchanged")
+	})
+}
+
+var answerPath = regexp.MustCompile(`^/tasks/([^/]+)/actions$`)
+
+func (a *markAudit) beforeWrite(c *Client, path string, body any) {
+	a.compareCorrections()
+
+	var request Object
+	raw, _ := json.Marshal(body)
+	_ = json.Unmarshal(raw, &request) // another body has no form
+	values, hasForm := request["form"].(Object)
+	if !hasForm || c.signIn == nil {
+		return
+	}
+
+	form := sentForm{values: values}
+	var checkPath, number string
+	switch task := answerPath.FindStringSubmatch(path); {
+	case path == "/cases":
+		var p procedure.Procedure
+		c.Get(fmt.Sprint("/procedures/", request["kind"])).Into(&p)
+		form.name = string(p.Kind) + "/filing"
+		form.schema = p.Schema
+		form.fields = p.Writable("")
+		checkPath = fmt.Sprint("/procedures/", p.Kind, "/check")
+	case task != nil:
+		for _, kase := range c.W.Cases {
+			if t, isHere := procedure.Find(kase.Tasks, func(t cases.TaskView) bool { return t.ID == task[1] }); isHere {
+				form.name = string(kase.Case.Kind) + "/" + t.Stage
+				form.schema = kase.Filing.Schema
+				form.fields = typedFields(kase, t.Stage, request["answer"] == string(procedure.Agree))
+				number = kase.Number
+			}
+		}
+		checkPath = "/tasks/" + task[1] + "/check"
+	}
+	if len(form.fields) == 0 || a.compared[form.name] || a.isOfAnotherModel(form) {
+		return
+	}
+
+	form.check = func(values Object, mark []string) formVerdict {
+		return c.askVerdict(checkPath, Object{"form": values, "happened": request["happened"], "mark": mark})
+	}
+	form.submit = func(values Object) apiclient.Response {
+		return c.postUnrecorded(path, withMember(request, "form", values))
+	}
+	if form.check(values, nil).OK {
+		a.compare(form)
+		a.typist, a.number = c, number
+	}
+}
+
+// typedFields returns the fields that the console shows with an answer. A plain consent enters only those that its stage asks for.
+func typedFields(c *Case, name string, agrees bool) []string {
+	stage := c.Stage(name)
+	builtIn, _ := procedure.Find(catalog.All(), func(p procedure.Procedure) bool { return p.Kind == c.Case.Kind })
+	if declared, _ := builtIn.Stage(name); declared.Decides && agrees {
+		return stage.Asks
+	}
+	return stage.Writes
+}
+
+// compareCorrections compares the fields that the typist of the last form may correct, now that the form has been sent.
+func (a *markAudit) compareCorrections() {
+	by := a.typist
+	if by == nil || len(by.W.Cases) == 0 {
+		return
+	}
+	a.typist = nil
+
+	kase := by.W.Case(a.number)
+	if kase == nil {
+		kase = by.W.Cases[len(by.W.Cases)-1]
+	}
+	path := "/cases/" + kase.Number
+	page := by.Get(path)
+	if !page.OK() {
+		return
+	}
+
+	var detail cases.CaseDetail
+	var stored Object
+	var view cases.CorrectionsView
+	page.Into(&detail)
+	require.NoError(a.t, json.Unmarshal(detail.Filing.Form, &stored))
+	by.Get(path + "/corrections").Into(&view)
+
+	for _, f := range view.Fields {
+		name := fmt.Sprintf("%s/correction/%s", kase.Case.Kind, f.Field)
+		if !f.Allowed || view.WhyNot != "" || stored[f.Field] == nil || a.compared[name] {
+			continue
+		}
+
+		request := func(values Object) Object {
+			return Object{"values": Object{f.Field: values[f.Field]}, "reason": "录入时写错了。"}
+		}
+		a.compare(sentForm{
+			name:   name,
+			schema: detail.Filing.Schema,
+			fields: []string{f.Field},
+			values: Object{f.Field: stored[f.Field]},
+			check: func(values Object, mark []string) formVerdict {
+				return by.askVerdict(path+"/corrections/preview", withMember(request(values), "mark", mark))
+			},
+			submit: func(values Object) apiclient.Response {
+				return by.postUnrecorded(path+"/corrections", request(values))
+			},
+		})
+	}
+}
+
+// compare leaves out each value of an acceptable form. A value is marked exactly if the form is refused without it. Then it stays
+// marked once it is empty, and is counted as missing.
+func (a *markAudit) compare(form sentForm) {
+	a.compared[form.name] = true
+	marks := form.check(form.values, form.fields).Marks
+	if len(marks.Missing) > 0 {
+		a.disagree(form, "it is accepted, and yet %s is counted as missing", marks.Missing[0].Field)
+	}
+
+	var schema typedSchema
+	require.NoError(a.t, json.Unmarshal(form.schema, &schema))
+	for _, path := range schema.listFilled("", form.values) {
+		field, _, _ := strings.Cut(path, ".")
+		if !slices.Contains(form.fields, field) {
+			continue
+		}
+
+		without := leaveOut(form.values, strings.Split(path, ".")).(Object)
+		verdict := form.check(without, []string{field})
+		isMarked := slices.Contains(marks.Required, path)
+		isCounted := slices.ContainsFunc(verdict.Marks.Missing, func(f procedure.Finding) bool {
+			return strings.HasPrefix(f.Field+".", path+".") || strings.HasPrefix(path, f.Field+".")
+		})
+		switch {
+		case isMarked && !verdict.isRefused():
+			a.disagree(form, "%s is marked, and may be left out", path)
+		case !isMarked && verdict.isRefused():
+			a.disagree(form, "%s is not marked, and may not be left out", path)
+		case isMarked != isCounted:
+			a.disagree(form, "%s loses its mark when it is empty", path)
+		case isMarked && form.submit(without).Status < http.StatusBadRequest:
+			a.t.Fatalf("%s is accepted without the marked %s", form.name, path)
+		}
+	}
+}
+
+// typedSchema is the part of a JSON Schema that says where values are typed.
+type typedSchema struct {
+	ReadOnly   bool
+	Properties map[string]typedSchema
+	Items      *typedSchema
+}
+
+// listFilled returns the paths of the values inside an object. Of a list it takes the first row. It leaves out boxes: one
+// that is not ticked is an answer too.
+func (s typedSchema) listFilled(prefix string, value any) (paths []string) {
+	object, _ := value.(Object)
+	for _, name := range slices.Sorted(maps.Keys(s.Properties)) {
+		member, inner := s.Properties[name], object[name]
+		raw, _ := json.Marshal(inner)
+		_, isBox := inner.(bool)
+		if isBox || member.ReadOnly || (inner != 0.0 && procedure.IsSameJSON(raw, nil)) {
+			continue
+		}
+
+		paths = append(paths, prefix+name)
+		paths = append(paths, member.listFilled(prefix+name+".", inner)...)
+		if rows, isList := inner.([]any); isList && member.Items != nil {
+			paths = append(paths, member.Items.listFilled(prefix+name+".0.", rows[0])...)
+		}
+	}
+	return paths
+}
+
+// leaveOut returns a copy of a value without the member at a path.
+func leaveOut(value any, path []string) any {
+	if rows, isList := value.([]any); isList {
+		i, _ := strconv.Atoi(path[0])
+		rows = slices.Clone(rows)
+		rows[i] = leaveOut(rows[i], path[1:])
+		return rows
+	}
+
+	object := maps.Clone(value.(Object))
+	if len(path) == 1 {
+		delete(object, path[0])
+	} else {
+		object[path[0]] = leaveOut(object[path[0]], path[1:])
+	}
+	return object
+}
+
+func withMember(object Object, name string, value any) Object {
+	object = maps.Clone(object)
+	object[name] = value
+	return object
+}
+
+// askVerdict sends a form to its check. A refusal of the whole request becomes a blocking finding.
+func (c *Client) askVerdict(path string, body Object) (verdict formVerdict) {
+	r := c.postUnrecorded(path, body)
+	if r.Status >= http.StatusBadRequest {
+		verdict.Findings = []procedure.Finding{{Level: procedure.Block, Code: r.Refusal().Code, Message: r.Refusal().Detail}}
+	} else if err := json.Unmarshal(r.Body, &verdict); err != nil {
+		c.W.Fatalf("sim.response", "", "%s: %v", path, err)
+	}
+	return verdict
+}
+
+// postUnrecorded sends a request that is no step of the seed, and takes none of its time. It leaves out the members that are null.
+func (c *Client) postUnrecorded(path string, body Object) apiclient.Response {
+	maps.DeleteFunc(body, func(_ string, value any) bool {
+		raw, _ := json.Marshal(value)
+		return string(raw) == "null"
+	})
+
+	c.W.Requests++
+	request := apiclient.Request{Method: http.MethodPost, Path: path, Key: fmt.Sprintf("marks-%020d", c.W.Requests), Body: body}
+	r, err := c.API.Send(context.Background(), request)
+	if err != nil || r.Status >= http.StatusInternalServerError {
+		c.W.Fatalf("sim.request", "", "%s: %d %v", path, r.Status, err)
+	}
+	return r
+}

@@ -46,6 +46,21 @@ describe("a draft", () => {
       { own: true },
     ));
 
+  it("holds what was typed, and no proposed day", () =>
+    at.visit("wide", async (page) => {
+      await enter(page, "sq0101.tao", "/launch/refusal");
+      const proposesDay = () => page.waitForFunction(() => document.querySelector("#f_demanded")?.value);
+      await page.locator("#f_matter").fill("商户扫码率 95%");
+      await proposesDay();
+      await page.waitForURL("**draft=*");
+      const id = new URL(page.url()).searchParams.get("draft");
+      assert.deepEqual((await play.ask("sq0101.tao", "GET", `/drafts/${id}`)).form, { matter: "商户扫码率 95%" });
+
+      await page.reload();
+      await proposesDay();
+      assert.equal(await page.locator("#f_matter").inputValue(), "商户扫码率 95%");
+    }));
+
   it("keeps the opinion of a decision that came too late, and leads to its case", () =>
     at.visit("wide", async (page) => {
       const number = await play.file();

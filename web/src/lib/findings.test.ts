@@ -1,30 +1,6 @@
 import { expect, it } from "vitest";
 import type { Finding } from "../api/types";
-import { applySuggestions, currentFindings, stillRefused, withMissingFields } from "./findings";
-
-it("fills what is empty, and follows its own proposal", () => {
-  expect(applySuggestions({ matter: "扫码率" }, { reason: "negative" }, {})).toEqual({
-    matter: "扫码率",
-    reason: "negative",
-  });
-  expect(applySuggestions({ reason: "off_list" }, { reason: "negative" }, { reason: "off_list" })).toEqual({
-    reason: "negative",
-  });
-});
-
-it("leaves what a person has chosen or cleared", () => {
-  const chosen = { reason: "unfunded", words: [] };
-  expect(
-    applySuggestions(chosen, { reason: "negative", words: ["下载率"] }, { reason: "off_list", words: ["下载"] }),
-  ).toBe(chosen);
-});
-
-it("reaches into lists without touching the form it was given", () => {
-  const form = { changes: [{ item: { title: "下载率指标" } }] };
-  const filled = applySuggestions(form, { "changes.0.item.keywords": ["下载率"] }, {});
-  expect(filled).toEqual({ changes: [{ item: { title: "下载率指标", keywords: ["下载率"] } }] });
-  expect(form.changes[0]?.item).toEqual({ title: "下载率指标" });
-});
+import { currentFindings, stillRefused, withMissingFields } from "./findings";
 
 it("holds nothing against a field that was changed after the check", () => {
   const block = (field: string, more = {}) => ({ level: "block" as const, code: field, field, message: "", ...more });

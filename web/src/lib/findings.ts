@@ -1,25 +1,6 @@
-import { useEffect, useRef } from "react";
 import type { FieldMarks, Finding, FormData } from "../api/types";
 import { isSameValue } from "./form";
-
-type Node = Record<string, unknown> | unknown[];
-
-const isNode = (v: unknown): v is Node => typeof v === "object" && v !== null;
-
-function valueAt(form: unknown, path: string[]): unknown {
-  return path.reduce<unknown>((at, key) => (isNode(at) ? (at as Record<string, unknown>)[key] : undefined), form);
-}
-
-function withValue(at: unknown, path: string[], value: unknown): unknown {
-  const [key, ...rest] = path;
-  if (key === undefined) {
-    return value;
-  }
-  const copy = Array.isArray(at) ? [...at] : { ...(isNode(at) ? at : {}) };
-  const of = copy as Record<string, unknown>;
-  of[key] = withValue(of[key], rest, value);
-  return copy;
-}
+import { valueAt } from "./typing";
 
 const same = (a: unknown, b: unknown) => JSON.stringify(a) === JSON.stringify(b);
 
@@ -67,45 +48,4 @@ export function stillRefused<T extends { path: string }>(
     const [part, field] = path.split(".");
     return part !== "form" || field === undefined || same(sent?.[field], form[field]);
   });
-}
-
-/**
- * Applies the values that the check suggests to fields that are empty or still hold the previous suggestion. Values
- * that the user entered or cleared stay.
- */
-export function applySuggestions(
-  form: FormData,
-  proposed: Record<string, unknown>,
-  last: Record<string, unknown>,
-): FormData {
-  let filled: unknown = form;
-  for (const [field, value] of Object.entries(proposed)) {
-    const path = field.split(".");
-    const now = valueAt(form, path);
-    const free = now === undefined || (field in last && same(now, last[field]));
-    if (free && !same(now, value)) {
-      filled = withValue(filled, path, value);
-    }
-  }
-  return filled as FormData;
-}
-
-/** Applies suggestions as they arrive. They also replace `defaults`, the values that nobody has chosen. */
-export function useSuggestions(
-  proposed: Record<string, unknown> | undefined,
-  form: FormData,
-  onChange: (form: FormData) => void,
-  defaults?: FormData,
-) {
-  const last = useRef<Record<string, unknown>>({});
-  useEffect(() => {
-    if (!proposed) {
-      return;
-    }
-    const filled = applySuggestions(form, proposed, { ...defaults, ...last.current });
-    last.current = { ...last.current, ...proposed };
-    if (filled !== form) {
-      onChange(filled);
-    }
-  }, [proposed, form, onChange, defaults]);
 }

@@ -8,15 +8,18 @@ import { ApiError, errorMessage } from "../../api/errors";
 import { formOfPreparation, type Preparation, refOf } from "../../api/preparations";
 import type { Draft, FormData, Procedure } from "../../api/types";
 import { refresh } from "../../app/live";
+import { useToday } from "../../app/now";
 import { useMe } from "../../app/session";
 import { Trail } from "../../components/PageHead";
 import { PlainForm } from "../../components/PlainForm";
 import { PreparationNote } from "../../components/PreparationNote";
 import { Uploads, unfinishedUpload } from "../../components/Uploads";
 import { preventSubmitOnEnter } from "../../lib/enter";
-import { currentFindings, isPremature, stillRefused, useSuggestions, withMissingFields } from "../../lib/findings";
+import { currentFindings, isPremature, stillRefused, withMissingFields } from "../../lib/findings";
 import { type FieldSchema, type FormHints, formToSend, withDefaults } from "../../lib/form";
 import { newKey } from "../../lib/ids";
+import { typingOf } from "../../lib/typing";
+import { useProposals, useTyping } from "../../lib/useTyping";
 import { FormForecast } from "../forecast/FormForecast";
 import { useCheck, useProcedures } from "./api";
 import { CheckPanel } from "./CheckPanel";
@@ -27,7 +30,7 @@ import { Earlier } from "./Earlier";
 import { FilingPost, useFilingPosts } from "./FilingPost";
 import { FormFields } from "./FormFields";
 import { useReferredForm } from "./Referral";
-import { baseOf, unsavedForm } from "./unsavedForm";
+import { baseOf, typingOfUnsaved, unsavedForm } from "./unsavedForm";
 import { useUploadingPapers } from "./uploading";
 import { useDraft } from "./useDraft";
 import { useHandOver } from "./useHandOver";
@@ -57,16 +60,18 @@ export function FormEditor({ procedure, draft: opened, preparation, title: about
   const prepared = preparation && `${preparation.id}:${preparation.at}`;
   const [restored] = useState(() => memory.read(prepared ?? baseOf(opened)));
   const referred = useReferredForm();
-  const [form, setForm] = useState<FormData>(() =>
-    withDefaults(
-      schema,
-      referred ??
-        restored?.form ??
-        formOfPreparation(preparation) ??
-        opened?.form ??
-        startOf(schema, ui, role, about, communities),
-    ),
-  );
+  const today = useToday();
+  const defaults = useMemo(() => withDefaults(schema, {}), [schema]);
+  const start = () => {
+    if (restored && !referred) {
+      return typingOfUnsaved(restored);
+    }
+    const begun = referred ?? formOfPreparation(preparation) ?? opened?.form;
+    return typingOf(begun ?? startOf(schema, ui, role, about, communities));
+  };
+  const state = useTyping({ subject: kind, today, defaults, start });
+  const { form, setForm } = state;
+  const { typed } = state.typing;
   const [files, setFiles] = useState(restored?.files ?? (preparation ?? opened)?.attachments ?? []);
   const [attaching, setUploading] = useState(false);
   const uploading = useUploadingPapers() || attaching;
@@ -76,7 +81,9 @@ export function FormEditor({ procedure, draft: opened, preparation, title: about
   const sent = useMemo(() => formToSend(form, ui), [form, ui]);
   const subject = form.title ?? form.matter;
   const title = typeof subject === "string" ? subject.slice(0, 80) : "";
-  const content = { title: title || procedure.name, form: sent, files: files.map((f) => f.id) };
+  const drafted = Object.fromEntries(Object.entries(typed).filter(([field]) => field in sent));
+  const content = { title: title || procedure.name, form: drafted, files: files.map((f) => f.id) };
+  const filing = { form: sent, files: content.files };
   const onCreated = useCallback((id: string) => setSearch({ draft: id }, { replace: true }), [setSearch]);
   // A preparation is not copied into the drafts: filed from there, it would not name its author.
   const [atFirst] = useState(content);
@@ -91,14 +98,13 @@ export function FormEditor({ procedure, draft: opened, preparation, title: about
     : draft.unsaved;
   useEffect(() => {
     if (unsaved) {
-      memory.keep({ base, form, files });
+      memory.keep({ base, typed, files });
     } else {
       memory.forget(base);
     }
-  }, [memory, unsaved, base, form, files]);
+  }, [memory, unsaved, base, typed, files]);
   const check = useCheck(procedure, sent, draft.id());
-  const [defaults] = useState(() => ((restored ?? preparation ?? opened) ? {} : withDefaults(schema, {})));
-  useSuggestions(check.data?.proposed, form, setForm, defaults);
+  useProposals(state, check);
   // What was wrong with the empty form says nothing about one that has just been filled in.
   const [copied, setCopied] = useState(false);
   if (copied && check.judged) {
@@ -119,7 +125,7 @@ export function FormEditor({ procedure, draft: opened, preparation, title: about
       const result = await data(
         api.POST("/api/v1/cases", {
           // The key stands for this form as it is: a repetition files it once, a corrected form is another request.
-          params: { header: idempotent(keyOf(key, content)) },
+          params: { header: idempotent(keyOf(key, filing)) },
           body: {
             kind,
             form: filed,
@@ -141,7 +147,7 @@ export function FormEditor({ procedure, draft: opened, preparation, title: about
   const handOver = useHandOver(kind, content.files, draft, preparation);
   const submit = preparing ? handOver : file;
   const press = useSubmitWhenChecked({
-    content,
+    content: filing,
     judged: check.judged,
     failed: check.isError,
     ready,
@@ -176,7 +182,7 @@ export function FormEditor({ procedure, draft: opened, preparation, title: about
             onResolve={(mine) => {
               const newer = draft.resolve(mine);
               if (newer) {
-                setForm(withDefaults(schema, newer.form));
+                state.update(() => typingOf(newer.form));
                 setFiles(newer.attachments);
               }
             }}

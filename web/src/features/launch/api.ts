@@ -2,6 +2,7 @@ import { useQuery } from "@tanstack/react-query";
 import { api, data, dataAs } from "../../api/client";
 import { keys } from "../../api/keys";
 import type { Draft, FormData, Procedure } from "../../api/types";
+import { useToday } from "../../app/now";
 import { fieldsToMark } from "../../lib/form";
 import { checkReadable } from "../../lib/unread";
 import { useDebounced } from "../../lib/useDebounced";
@@ -33,8 +34,9 @@ export function useDrafts() {
 export function useCheck({ kind, schema, ui }: Procedure, form: FormData, draft: string | undefined) {
   const now = JSON.stringify(form);
   const text = useDebounced(now, 600);
+  const today = useToday();
   const query = useQuery({
-    queryKey: ["check", kind, text],
+    queryKey: ["check", kind, text, today],
     queryFn: async () => {
       const of: FormData = JSON.parse(text);
       const check = (readable: FormData) =>

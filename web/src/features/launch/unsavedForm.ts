@@ -1,9 +1,12 @@
 import type { Attachment, FormData } from "../../api/types";
+import { type Typing, typingOf, typingOfMixedDraft } from "../../lib/typing";
 
 interface Unsaved {
   /** Names the saved version that was being changed. */
   base: string;
-  form: FormData;
+  typed?: FormData;
+  /** Earlier releases kept the whole form, with its proposed values. */
+  form?: FormData;
   files: Attachment[];
 }
 
@@ -24,6 +27,10 @@ export function unsavedForm(user: string, kind: string) {
       }
     },
   };
+}
+
+export function typingOfUnsaved({ typed, form = {} }: Unsaved): Typing {
+  return typed ? typingOf(typed) : typingOfMixedDraft(form);
 }
 
 export const baseOf = (draft?: { id: string; version: number }) => (draft ? `${draft.id}:${draft.version}` : "new");

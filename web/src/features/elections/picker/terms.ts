@@ -1,23 +1,16 @@
 import type { RollFound, RollPick } from "../../../api/types";
+import { splitAllWords, splitEntries } from "../../../lib/wordList";
 
 /** A voter from the roll, or only a name that was typed. */
 export type Person = Pick<RollPick, "name"> & Partial<RollPick>;
 
-/** Splits at spaces. Two single characters are one name, as tables pad them: 葛 成. Latin words stay together. */
-function wordsOf(cell: string): string[] {
-  const joined = cell.replace(/(^|\s)(\p{Script=Han})\s+(\p{Script=Han})(?=\s|$)/gu, "$1$2$3");
-  return joined
-    .split(/(?<![A-Za-z.])\s+(?![（(])|\s+(?![A-Za-z（(])/)
-    .map((word) => word.trim())
-    .filter(Boolean);
-}
-
 /** Splits typed or pasted text into entries of one term. With `pairs`, two terms with only spaces or a tab between them are one entry. */
 export function entriesOf(text: string, pairs: boolean): string[][] {
-  return text.split(/[\n、，,；;]/).flatMap((part) => {
-    const words = part.split("\t").flatMap(wordsOf);
-    return pairs && words.length === 2 ? [words] : words.map((word) => [word]);
-  });
+  const alone = (words: string[]) => words.map((word) => [word]);
+  if (!pairs) {
+    return alone(splitAllWords(text));
+  }
+  return splitEntries(text).flatMap((words) => (words.length === 2 ? [words] : alone(words)));
 }
 
 /** Whether a term can be a name: numbers and homes cannot. */

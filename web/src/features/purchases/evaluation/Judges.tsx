@@ -1,5 +1,6 @@
 import { Button, Checkbox, Input, Select } from "antd";
 import { useState } from "react";
+import { splitAllWords } from "../../../lib/wordList";
 import type { Member } from "./api";
 import { MemberActions } from "./MemberActions";
 import { type Judge, type Report, takesPart } from "./report";
@@ -36,11 +37,13 @@ export function Judges({ number, report, members, bidders, call, onChange }: Pro
     if (members.some((m) => m.replaced && sameName(m.name, name))) {
       return `${name}已经更换。更换错了的，请点「撤销更换」。`;
     }
-    return among.some((j) => sameName(j.name, name)) ? `已经有${name}了。同名的两个人，请在姓名后面注明单位。` : "";
+    return among.some((j) => sameName(j.name, name))
+      ? `已经有${name}了。同名的两个人，请在姓名后面用括号注明单位。`
+      : "";
   };
   const add = (names: string[]) => {
     const all = [...judges];
-    for (const name of names.map((n) => n.trim()).filter(Boolean)) {
+    for (const name of names) {
       if (whyNot(name, all)) {
         setRefusal(whyNot(name, all));
         return;
@@ -51,7 +54,7 @@ export function Judges({ number, report, members, bidders, call, onChange }: Pro
     setTyped("");
     onChange({ judges: all });
   };
-  const addTyped = () => add(typed.split(/[、，,；;\t]/));
+  const addTyped = () => add(splitAllWords(typed));
   const set = (judge: Judge, values: Partial<Judge>) => judges.map((j) => (j === judge ? { ...j, ...values } : j));
   const rename = (judge: Judge, input: HTMLInputElement) => {
     const name = input.value.trim();

@@ -6,6 +6,7 @@ import { useToday } from "../../../app/now";
 import { useMe } from "../../../app/session";
 import { CreateModal } from "../../../components/CreateModal";
 import { compact } from "../../../lib/filters";
+import { splitAllWords } from "../../../lib/wordList";
 import { write } from "./api";
 import {
   AcceptanceFields,
@@ -22,7 +23,7 @@ import {
   TerminationFields,
   WriteOffFields,
 } from "./fields";
-import { type Ground, isOpen, namesOf, reviewPapers, reviewTitle, surplusOf, type Verdict } from "./labels";
+import { type Ground, isOpen, reviewPapers, reviewTitle, surplusOf, type Verdict } from "./labels";
 
 /** The kind and subject of the contract entry that is being made. */
 export type EntryTarget =
@@ -113,7 +114,7 @@ export function entryOf(target: EntryTarget, c: Contract, v: Values): ContractEn
           satisfied: v.satisfied ?? 0,
           opinion: v.text ?? "",
           ...(v.early ? { why_early: v.early } : {}),
-          ...(v.group ? { group: namesOf(v.group) } : {}),
+          ...(v.group ? { group: splitAllWords(v.group) } : {}),
         },
       };
     }

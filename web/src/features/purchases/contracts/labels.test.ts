@@ -1,10 +1,5 @@
 import { expect, test } from "vitest";
-import { formatPayments, namesOf } from "./labels";
-
-test("an acceptance group is read with any usual separator", () => {
-  expect(namesOf("王一、李 二，张三,赵四；\n 孙五 、")).toEqual(["王一", "李 二", "张三", "赵四", "孙五"]);
-  expect(namesOf(" ")).toEqual([]);
-});
+import { formatPayments } from "./labels";
 
 test("a milestone says what the advance has covered, and what cannot be paid", () => {
   const stage = { accepted: 300000, paid: 0, items: [{ worth: 300000 }] };

@@ -94,13 +94,6 @@ export function formatPayments(
     .join("，");
 }
 
-/** Splits a typed list of names. */
-export const namesOf = (text: string): string[] =>
-  text
-    .split(/[、，,；;\n]/)
-    .map((name) => name.trim())
-    .filter(Boolean);
-
 /** Names the provider, with all the members of a consortium. */
 export function providerName({ name, members }: Contract["terms"]["provider"]): string {
   return members?.length ? `联合体（${members.map((m) => m.name).join("、")}）` : name;

@@ -7,7 +7,6 @@ import { useToday } from "../../app/now";
 import { useMe } from "../../app/session";
 import { DecimalInput } from "../../components/DecimalInput";
 import { MoneyInput } from "../../components/MoneyInput";
-import { NumberInput } from "../../components/NumberInput";
 import { RequiredPaths } from "../../components/RequiredMark";
 import { UnitsSelect } from "../../components/UnitsSelect";
 import { useDayCells } from "../../components/useDayCells";
@@ -52,7 +51,7 @@ function textProps(props: Props) {
 }
 
 function TextWidget(props: Props) {
-  return props.schema.type === "integer" ? <UpDownWidget {...props} /> : <Input {...textProps(props)} />;
+  return props.schema.type === "integer" ? <DecimalWidget {...props} /> : <Input {...textProps(props)} />;
 }
 
 function TextareaWidget(props: Props) {
@@ -128,23 +127,6 @@ function CheckboxWidget({ id, value, onChange, label, schema, disabled, readonly
     >
       {schema.title ?? label}
     </Checkbox>
-  );
-}
-
-/** Whole numbers only. The server refuses one that is out of bounds; the control would replace it with the bound, unnoticed. */
-function UpDownWidget(props: Props) {
-  const { id, value, onChange, onBlur } = props;
-  return (
-    <NumberInput
-      {...common(props)}
-      value={value}
-      precision={0}
-      controls={false}
-      inputMode="numeric"
-      onChange={(v) => onChange(v ?? undefined)}
-      onBlur={() => onBlur(id, value)}
-      style={{ width: 200 }}
-    />
   );
 }
 
@@ -374,7 +356,7 @@ export const widgets = {
   SelectWidget,
   RadioWidget: SelectWidget,
   CheckboxWidget,
-  UpDownWidget,
+  UpDownWidget: DecimalWidget,
   DateWidget,
   textarea: TextareaWidget,
   date: DateWidget,

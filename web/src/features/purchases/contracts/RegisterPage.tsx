@@ -220,16 +220,7 @@ function Money({ f, set, known, dated }: Part & { dated: boolean }) {
           disabled={fixed}
         />
         <Field label="验收后几日内付款">
-          {(id) => (
-            <NumberInput
-              id={id}
-              min={1}
-              max={60}
-              precision={0}
-              value={f.within}
-              onChange={(n) => set({ within: n ?? 30 })}
-            />
-          )}
+          {(id) => <NumberInput id={id} min={1} max={60} value={f.within} onChange={(n) => set({ within: n ?? 30 })} />}
         </Field>
         <MoneyField label="采购预算" value={f.budget} onChange={(budget) => set({ budget })} disabled={fixed} />
         <Field label="已批复哪一年的预算">
@@ -238,7 +229,6 @@ function Money({ f, set, known, dated }: Part & { dated: boolean }) {
               id={id}
               min={2020}
               max={2099}
-              precision={0}
               value={f.year}
               onChange={(year) => set({ year: year ?? f.year })}
             />

@@ -31,7 +31,7 @@ export const Money = ({ name, label }: Named) => (
 
 export const People = ({ name, label, free }: Named) => (
   <Form.Item name={name} label={label} rules={free ? [] : needed(label)}>
-    <NumberInput min={0} precision={0} />
+    <NumberInput min={0} />
   </Form.Item>
 );
 

@@ -1,54 +1,73 @@
-import { Input, type InputProps } from "antd";
-import { useEffect, useState } from "react";
-import { formatDecimal, parseDecimal } from "../lib/decimal";
+import { Input, type InputProps, type InputRef } from "antd";
+import { useEffect, useRef, useState } from "react";
+import { formatDecimal, parseDecimalWithin } from "../lib/decimal";
+import "./decimal.css";
 
-interface Props extends Omit<InputProps, "value" | "onChange"> {
-  /** An integer of the last decimal place. */
+interface Props extends Omit<InputProps, "value" | "onChange" | "min" | "max" | "suffix"> {
+  /** An integer of the last decimal place, as min and max are. */
   value?: number;
   /** undefined while the text is no such number. */
   onChange: (value: number | undefined) => void;
   places?: number;
   unit?: string;
+  min?: number;
+  max?: number;
   /** What was typed earlier and is no such number. */
   unread?: string;
 }
 
-/** A number with fixed decimal places and a unit. It says why it cannot read a text, and never rounds. */
-export function DecimalInput({ value, onChange, onBlur, places = 0, unit = "", unread = "", ...rest }: Props) {
-  const [text, setText] = useState(value === undefined ? unread : formatDecimal(value, places));
-  const parsed = text.trim() ? parseDecimal(text, places, unit) : undefined;
+/**
+ * A number with fixed decimal places and a unit. It never rounds. It says why it cannot take a text, and keeps its
+ * form from being submitted meanwhile.
+ */
+export function DecimalInput(props: Props) {
+  const { value, onChange, onBlur, places = 0, unit = "", min, max, unread = "", className = "", ...rest } = props;
+  const shownValue = value === undefined ? "" : formatDecimal(value, places);
+  const [text, setText] = useState(shownValue || unread);
+  const input = useRef<InputRef>(null);
+  const isTyping = useRef(false);
+
+  const read = (typed: string) => parseDecimalWithin(typed, { places, unit, min, max });
+  const parsed = read(text);
+  const problem = text.trim() && !parsed.ok ? parsed.message : "";
+  useEffect(() => input.current?.input?.setCustomValidity(problem), [problem]);
+
+  // A value from outside is shown. Unfinished typing stays, also if the form has put a default in its place.
   useEffect(() => {
-    // A value from outside is shown; one's own typing is left alone.
     setText((old) => {
-      const now = parseDecimal(old, places, unit);
-      if (value === undefined) {
-        return now.ok ? "" : old;
-      }
-      return now.ok && now.value === value ? old : formatDecimal(value, places);
+      const now = parseDecimalWithin(old, { places, unit, min, max });
+      const stays = now.ok ? now.value === value : value === undefined || isTyping.current;
+      return stays ? old : shownValue;
     });
-  }, [value, places, unit]);
+  }, [value, shownValue, places, unit, min, max]);
+
   return (
     <>
       <Input
         {...rest}
+        ref={input}
+        className={`decimal-input ${className}`}
         value={text}
-        suffix={<span>{unit}</span>}
+        suffix={unit ? <span>{unit}</span> : undefined}
         inputMode={places > 0 ? "decimal" : "numeric"}
+        autoComplete="off"
         maxLength={40}
-        style={{ width: 200, maxWidth: "100%" }}
+        data-pending={problem ? `“${text}”：${problem}` : undefined}
         onChange={({ target }) => {
-          const now = parseDecimal(target.value, places, unit);
+          const now = read(target.value);
+          isTyping.current = true;
           setText(target.value);
           onChange(now.ok ? now.value : undefined);
         }}
         onBlur={(e) => {
-          if (parsed?.ok) {
-            setText(formatDecimal(parsed.value, places));
+          isTyping.current = false;
+          if (!problem) {
+            setText(shownValue);
           }
           onBlur?.(e);
         }}
       />
-      {parsed && !parsed.ok && <p className="field-errors">{parsed.message}</p>}
+      {problem && <p className="field-errors decimal-problem">{problem}</p>}
     </>
   );
 }

@@ -36,7 +36,10 @@ export function MoneyInput({ value, onChange, onBlur, unread = "", ...rest }: Pr
     // Another value from outside (a draft) is shown; one's own typing is left alone.
     setText((old) => {
       const now = parseYuan(old);
-      return value !== undefined && !(now.ok && now.fen === value) ? formatYuan(value) : old;
+      if (value === undefined) {
+        return now.ok && now.fen !== 0 ? "" : old; // a form may take 0 for none, and 0.5 begins with it
+      }
+      return now.ok && now.fen === value ? old : formatYuan(value);
     });
   }, [value]);
   useEffect(() => input.current?.input?.setCustomValidity(problem), [problem]);
@@ -55,6 +58,7 @@ export function MoneyInput({ value, onChange, onBlur, unread = "", ...rest }: Pr
         suffix="元"
         inputMode="decimal"
         maxLength={30}
+        data-pending={problem || undefined}
         style={{ width: 200, maxWidth: "100%" }}
         onChange={(e) => type(e.target.value)}
         onBlur={(e) => {

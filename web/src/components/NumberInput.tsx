@@ -1,8 +1,20 @@
-import { InputNumber, type InputNumberProps } from "antd";
-import { numberText } from "../lib/numbers";
+import type { ComponentProps } from "react";
+import { DecimalInput } from "./DecimalInput";
 
-/** A number field that also reads the full-width digits of an input method. */
-export function NumberInput(props: InputNumberProps<number>) {
-  // antd takes a parser's text as it takes typed text; as a number, an empty field would become 0.
-  return <InputNumber<number> parser={(text = "") => numberText(text) as unknown as number} {...props} />;
+interface Props extends Omit<ComponentProps<typeof DecimalInput>, "value" | "onChange" | "places"> {
+  value?: number | null;
+  /** null while the field is empty, or its text is no whole number between min and max. */
+  onChange?: (value: number | null) => void;
+}
+
+/** A short field for a whole number. It neither rounds a text nor moves it to a bound, but says what is wrong. */
+export function NumberInput({ value, onChange, className = "", ...rest }: Props) {
+  return (
+    <DecimalInput
+      {...rest}
+      className={`number-input ${className}`}
+      value={value ?? undefined}
+      onChange={(number) => onChange?.(number ?? null)}
+    />
+  );
 }

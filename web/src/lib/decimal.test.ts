@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { formatDecimal, parseDecimal } from "./decimal";
+import { formatDecimal, parseDecimal, parseDecimalWithin } from "./decimal";
 
 it.each([
   ["86.5", 8650],
@@ -33,4 +33,14 @@ it("reads what it writes", () => {
       expect(parseDecimal(formatDecimal(value, places), places)).toEqual({ ok: true, value });
     }
   }
+});
+
+it.each([
+  ["1.5", { ok: false, message: "请写整数，不带小数" }],
+  ["0", { ok: false, message: "不能小于 1" }],
+  ["61", { ok: false, message: "不能大于 60" }],
+  ["1.0", { ok: true, value: 1 }],
+  ["６０", { ok: true, value: 60 }],
+])("neither rounds %s nor moves it to a bound", (text, parsed) => {
+  expect(parseDecimalWithin(text, { places: 0, min: 1, max: 60 })).toEqual(parsed);
 });

@@ -37,6 +37,26 @@ export function parseDecimal(typed: string, places: number, unit = ""): ParsedDe
   return Number.isSafeInteger(value) ? { ok: true, value } : { ok: false, message: "数字太大" };
 }
 
+/** What a field takes. min and max are integers of the last decimal place. */
+export interface DecimalRule {
+  places: number;
+  unit?: string;
+  min?: number;
+  max?: number;
+}
+
+/** Reads a number as parseDecimal does, and refuses one that is out of bounds. */
+export function parseDecimalWithin(typed: string, { places, unit, min, max }: DecimalRule): ParsedDecimal {
+  const parsed = parseDecimal(typed, places, unit);
+  if (parsed.ok && min !== undefined && parsed.value < min) {
+    return { ok: false, message: `不能小于 ${formatDecimal(min, places)}` };
+  }
+  if (parsed.ok && max !== undefined && parsed.value > max) {
+    return { ok: false, message: `不能大于 ${formatDecimal(max, places)}` };
+  }
+  return parsed;
+}
+
 /** 8650 with two places is 86.50. */
 export function formatDecimal(value: number, places = 0): string {
   const digits = String(Math.abs(value)).padStart(places + 1, "0");

@@ -92,10 +92,9 @@ export function ActionFields<T extends Chosen>({ needs, value, onChange, ...hint
             id="days"
             min={needs.least ?? 1}
             max={needs.days}
-            precision={0}
             value={value.days}
             onChange={(days) => onChange({ ...value, days: days ?? undefined })}
-            addonAfter={needs.period?.replace(/^\d+ /, "")}
+            unit={needs.period?.replace(/^\d+ /, "")}
           />
           <p className="muted">
             {needs.notice ? <Display needs={needs} days={value.days} /> : extension(needs.period)}

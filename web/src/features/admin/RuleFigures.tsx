@@ -212,7 +212,7 @@ function FigureDialog({ pack, figure, own, last, onSave, onClose }: DialogProps)
                 onChange={(fen) => setValue(fen === undefined ? null : fen / 100)}
               />
             ) : (
-              <NumberInput id={id} className="rule-value" suffix={unit} value={value} onChange={setValue} />
+              <NumberInput id={id} className="rule-value" unit={unit} value={value} onChange={setValue} />
             )
           }
         </Field>

@@ -53,7 +53,7 @@ function RulesForm({ rules }: { rules: SignInRules }) {
         extra="0 表示不过期。"
         rules={[{ required: true, message: "请填写天数" }]}
       >
-        <NumberInput min={0} max={3650} precision={0} suffix="天" />
+        <NumberInput min={0} max={3650} unit="天" />
       </Form.Item>
       <Form.Item
         name="former"
@@ -61,7 +61,7 @@ function RulesForm({ rules }: { rules: SignInRules }) {
         extra="0 表示只是不能和现在的相同，最多 10 个。"
         rules={[{ required: true, message: "请填写个数" }]}
       >
-        <NumberInput min={0} max={10} precision={0} suffix="个" />
+        <NumberInput min={0} max={10} unit="个" />
       </Form.Item>
       <Button type="primary" htmlType="submit" loading={save.isPending}>
         保存

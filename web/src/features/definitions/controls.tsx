@@ -96,12 +96,9 @@ export function NumberField({ label, value, onChange, locked, placeholder }: Bla
       value={value ?? null}
       min={0}
       max={1e9}
-      precision={0}
-      controls={false}
-      inputMode="numeric"
       placeholder={placeholder}
       disabled={locked || undefined}
-      onChange={(n) => onChange(n === null ? undefined : Math.round(n))}
+      onChange={(n) => onChange(n ?? undefined)}
     />
   );
 }

@@ -1,46 +1,53 @@
-import { Alert, Button, Form, InputNumber, Modal, Popconfirm } from "antd";
+import { Alert, Button, Form, Modal, Popconfirm } from "antd";
 import { useState } from "react";
 import { api, data, once } from "../../api/client";
 import { errorMessage } from "../../api/errors";
 import { keys } from "../../api/keys";
 import type { ElectionBallot } from "../../api/types";
 import { useWriteOrStay } from "../../api/useWrite";
+import { NumberInput } from "../../components/NumberInput";
 import { moment } from "../../lib/dates";
 
 /** Records that everybody has voted, so that the count can begin before the announced hour. */
 export function ClosePolls({ number, ballot }: { number: string; ballot: ElectionBallot }) {
   const [open, setOpen] = useState(false);
-  const [form] = Form.useForm<{ issued: number }>();
-  const close = useWriteOrStay(keys.election(number), (body: { issued: number }) =>
-    data(
-      api.PUT("/api/v1/elections/{number}/ballots/{ballot}/close", {
-        params: { path: { number, ballot: ballot.n }, header: once() },
-        body,
-      }),
-    ),
-  );
   return (
     <div className="row">
       <span className="muted">
         名单上的 {ballot.voters} 人都已经投票的（居民代表会议：到会的代表都已经投票的），不必等到这个时间：
       </span>
       <Button onClick={() => setOpen(true)}>登记投票结束</Button>
-      <Modal
-        open={open}
-        title="登记投票结束"
-        okText="都已投票，开始计票"
-        confirmLoading={close.isPending}
-        onOk={() => form.submit()}
-        onCancel={() => setOpen(false)}
-      >
-        <Form form={form} layout="vertical" onFinish={(body) => close.mutate(body)}>
-          <Form.Item name="issued" label="各投票站一共发出的选票" rules={[{ required: true, message: "请填写张数" }]}>
-            <InputNumber min={1} precision={0} />
-          </Form.Item>
-        </Form>
-        {close.error && <Alert type="error" showIcon title={errorMessage(close.error)} />}
-      </Modal>
+      {open && <CloseDialog number={number} ballot={ballot.n} onCancel={() => setOpen(false)} />}
     </div>
+  );
+}
+
+function CloseDialog({ number, ballot, onCancel }: { number: string; ballot: number; onCancel: () => void }) {
+  const [form] = Form.useForm<{ issued: number }>();
+  const close = useWriteOrStay(keys.election(number), (body: { issued: number }) =>
+    data(
+      api.PUT("/api/v1/elections/{number}/ballots/{ballot}/close", {
+        params: { path: { number, ballot }, header: once() },
+        body,
+      }),
+    ),
+  );
+  return (
+    <Modal
+      open
+      title="登记投票结束"
+      okText="都已投票，开始计票"
+      confirmLoading={close.isPending}
+      onOk={() => form.submit()}
+      onCancel={onCancel}
+    >
+      <Form form={form} layout="vertical" onFinish={(body) => close.mutate(body)}>
+        <Form.Item name="issued" label="各投票站一共发出的选票" rules={[{ required: true, message: "请填写张数" }]}>
+          <NumberInput min={1} />
+        </Form.Item>
+      </Form>
+      {close.error && <Alert type="error" showIcon title={errorMessage(close.error)} />}
+    </Modal>
   );
 }
 

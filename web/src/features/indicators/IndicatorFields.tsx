@@ -31,16 +31,7 @@ export function IndicatorFields({ of: i, choices, onChange, onRemove }: Props) {
   const setWay = (next: Way) =>
     onChange({ ...i, source: { ...i.source, way: next }, target: isShare(next) === share ? i.target : share ? 1 : 90 });
   const whole = (key: "target" | "weight", max: number) => (id: string) => (
-    <NumberInput
-      id={id}
-      min={1}
-      max={max}
-      precision={0}
-      controls={false}
-      inputMode="numeric"
-      value={i[key]}
-      onChange={(n) => n !== null && onChange({ ...i, [key]: n })}
-    />
+    <NumberInput id={id} min={1} max={max} value={i[key] || null} onChange={(n) => onChange({ ...i, [key]: n ?? 0 })} />
   );
   const Of = ofRegister(way) ? RegisterFields : ProcedureFields;
   return (

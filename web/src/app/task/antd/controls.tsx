@@ -8,7 +8,6 @@ import {
   useId,
   useState,
 } from "react";
-import { numberText } from "../../../lib/numbers";
 
 const classes = (...names: (string | false | undefined)[]) => names.filter(Boolean).join(" ");
 
@@ -60,10 +59,11 @@ export function Input({
   size: _size,
   prefix: _prefix,
   allowClear: _clear,
+  className = "",
   suffix,
   ...rest
 }: Omit<ComponentProps<"input">, keyof Decorations> & Decorations) {
-  const input = <input className="ant-input" autoCapitalize="none" {...rest} />;
+  const input = <input className={`ant-input ${className}`} autoCapitalize="none" {...rest} />;
   return suffix ? (
     <span className="row">
       {input}
@@ -86,27 +86,6 @@ Input.TextArea = ({
     {showCount && <span className="muted">{`${String(rest.value).length} / ${rest.maxLength}`}</span>}
   </>
 );
-
-interface NumberProps {
-  id?: string;
-  value?: number;
-  onChange: (value: number | null) => void;
-  addonAfter?: ReactNode;
-}
-
-export function InputNumber({ id, value, onChange, addonAfter }: NumberProps) {
-  return (
-    <span className="row">
-      <Input
-        id={id}
-        inputMode="numeric"
-        defaultValue={value}
-        onChange={(e) => onChange(Number(numberText(e.target.value)) || null)}
-      />
-      {addonAfter}
-    </span>
-  );
-}
 
 interface ChoiceProps {
   type: "radio" | "checkbox";

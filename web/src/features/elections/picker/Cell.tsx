@@ -1,6 +1,7 @@
 import { Checkbox, Input, Select } from "antd";
 import { NumberInput } from "../../../components/NumberInput";
 import type { FieldSchema } from "../../../lib/form";
+import { splitWords } from "../../../lib/wordList";
 import { textOf } from "./rows";
 
 interface Props {
@@ -20,15 +21,16 @@ export function Cell({ id, label, schema, names, value, onChange }: Props) {
     (names ?? schema.enum?.map(textOf))?.map((n) => ({ value: n, label: n })) ??
     schema.oneOf?.map((o) => ({ value: textOf(o.const), label: o.title }));
   if (schema.type === "array") {
+    const entered = Array.isArray(value) ? value.map(textOf) : [];
+    const wordsOf = (tag: string) => (entered.includes(tag) || names?.includes(tag) ? [tag] : splitWords(tag));
     return (
       <Select
         {...common}
         mode="tags"
         open={false}
         suffixIcon={null}
-        tokenSeparators={["、", "，", ",", "；", ";", "\n"]}
-        value={Array.isArray(value) ? value : []}
-        onChange={(v: string[]) => onChange(v.length > 0 ? v : undefined)}
+        value={entered}
+        onChange={(tags: string[]) => onChange(tags.length > 0 ? [...new Set(tags.flatMap(wordsOf))] : undefined)}
       />
     );
   }
@@ -54,9 +56,6 @@ export function Cell({ id, label, schema, names, value, onChange }: Props) {
       <NumberInput
         {...common}
         value={typeof value === "number" ? value : null}
-        precision={0}
-        controls={false}
-        inputMode="numeric"
         onChange={(v) => onChange(v ?? undefined)}
       />
     );

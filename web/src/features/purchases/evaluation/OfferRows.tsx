@@ -135,7 +135,6 @@ export function OfferRows({ report, bidders, fields, onChange }: Props) {
               aria-label={`${b.label}并列时的先后`}
               min={1}
               max={100}
-              precision={0}
               value={offer.tie}
               onChange={(tie) => set({ tie: tie ?? undefined })}
             />

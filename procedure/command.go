@@ -114,7 +114,7 @@ type Amended struct {
 	Base int64 `json:"base,omitempty"`
 	// Filled is set if the answer only filled in the fields that its stage asks for, which is not a correction.
 	Filled bool `json:"filled,omitempty"`
-	// Clerical is set if the answer changed only fields that nobody reviews: see CorrectionRules.Clerical.
+	// Clerical is set if the answer changed no field that anybody reviews: see CorrectionRules.Clerical.
 	Clerical bool `json:"clerical,omitempty"`
 	// KeptFrom is the community that the revised application complains about: see Filing.KeptFrom.
 	KeptFrom string  `json:"kept_from,omitempty"`

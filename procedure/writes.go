@@ -44,7 +44,8 @@ func (p Procedure) Write(stage string, old, sent json.RawMessage) (Written, erro
 			delete(form, field)
 			continue
 		}
-		if given && !schema.Properties[field].isSameValue(was[field], value) && !(later && decodeForComparison(value) == nil) {
+		isResent := schema.Properties[field].isSameValue(was[field], value) || p.SaysTheSame(field, was[field], value)
+		if given && !isResent && !(later && decodeForComparison(value) == nil) {
 			w.Refused = append(w.Refused, p.readOnlyFinding(schema, field, later))
 		}
 		delete(form, field)
@@ -65,10 +66,12 @@ func (p Procedure) Write(stage string, old, sent json.RawMessage) (Written, erro
 	at, _ := p.Stage(stage)
 	w.Filled = len(at.Asks) > 0 && at.Amends == nil
 	for _, field := range slices.Concat(slices.Collect(maps.Keys(was)), slices.Collect(maps.Keys(form))) {
-		if reflect.DeepEqual(decodeForComparison(was[field]), decodeForComparison(form[field])) {
+		// A default that is filled in or left out is stored, since an intake may read an absent field in its own way.
+		wasEmpty, isEmpty := decodeForComparison(was[field]) == nil, decodeForComparison(form[field]) == nil
+		if wasEmpty == isEmpty && p.SaysTheSame(field, was[field], form[field]) {
 			continue
 		}
-		fresh := decodeForComparison(was[field]) == nil || at.Anew && slices.Contains(at.Asks, field)
+		fresh := wasEmpty || at.Anew && slices.Contains(at.Asks, field)
 		w.Changed, w.Filled = true, w.Filled && fresh
 	}
 	var err error

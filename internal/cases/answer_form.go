@@ -197,7 +197,8 @@ func (s *Service) checkEditedForm(ctx context.Context, m Loaded, t record.Task, 
 	renewed, title, err := intake.File(ctx, c.form, who, m.actTime())
 	c.amended = &procedure.Amended{Title: title, Urgency: renewed.Urgency, Facts: renewed.Facts, Base: m.Case.Seq, Filled: w.Filled}
 	c.form, c.amended.Part = m.proc.Unfocus(t.Stage, t.Set, stored, c.form)
-	c.amended.Clerical = intake.Corrections.AreClerical(procedure.NewPatch(stored, c.form).Members())
+	changed := m.proc.ChangedFields(stored, c.form)
+	c.amended.Clerical = len(changed) == 0 || intake.Corrections.AreClerical(changed)
 	if stage.Revises() {
 		c.amended.KeptFrom = renewed.KeptFrom
 	}

@@ -58,8 +58,9 @@ func (s *Service) listFormChanges(ctx context.Context, m Loaded, filing FilingVi
 	return all, nil
 }
 
-// listReplacedFields returns the fields that the version v has changed. A correction, an amendment and a resubmitted application
-// change whatever differs. Another answer changes neither an empty field, nor one that its stage asks for the first time or anew.
+// listReplacedFields returns the fields that the version v has changed. A correction and an amendment change whatever
+// differs. So do a decision and a resubmitted application, except for an empty field that their stage asks for. Another
+// answer changes neither an empty field, nor one that its stage asks for the first time or anew.
 func (m Loaded) listReplacedFields(v record.FormVersion, was, now map[string]json.RawMessage) []string {
 	stage, _ := m.proc.Stage(v.Stage)
 	amends := v.Correction || stage.Optional || stage.Decides || rewritesApplication(stage)
@@ -74,14 +75,17 @@ func (m Loaded) listReplacedFields(v record.FormVersion, was, now map[string]jso
 	maps.Copy(inEither, now)
 	return slices.DeleteFunc(slices.Sorted(maps.Keys(inEither)), func(field string) bool {
 		switch {
-		case procedure.IsSameJSON(was[field], now[field]), m.proc.Definition == "" && slices.Contains(m.proc.Computed, field):
+		case m.proc.SaysTheSame(field, was[field], now[field]):
+			return true
+		case m.proc.Definition == "" && slices.Contains(m.proc.Computed, field):
 			return true
 		case strings.HasPrefix(field, procedure.TablePrefix): // each answer adds the row of its unit or period
 			return !v.Correction
 		case now[field] == nil && !v.Correction && m.isOfAnotherStagesRound(field, stage):
 			return true
 		case amends:
-			return false
+			isFilledIn := was[field] == nil && slices.Contains(stage.Asks, field)
+			return isFilledIn && !v.Correction && !stage.Optional
 		}
 		return was[field] == nil || slices.Contains(stage.Asks, field) && !replacesOwn
 	})
@@ -96,8 +100,8 @@ func (m Loaded) isOfAnotherStagesRound(field string, s procedure.Stage) bool {
 	return slices.ContainsFunc(m.proc.Stages, func(o procedure.Stage) bool { return o.Anew && slices.Contains(o.Asks, field) })
 }
 
-// describeReplacement returns how a field's value has changed, in words. Of a list that has grown or shrunk it names only the items
-// that differ.
+// describeReplacement returns how a field's value has changed, in words. Of a set, and of a list that has grown or shrunk,
+// it names only the items that differ.
 func (m Loaded) describeReplacement(layout formLayout, field string, was, now json.RawMessage) []procedure.ChangedValue {
 	title := cmp.Or(layout.Properties[field].Title, field)
 	var old, current []json.RawMessage
@@ -105,7 +109,8 @@ func (m Loaded) describeReplacement(layout formLayout, field string, was, now js
 	if layout.Widgets[field] == string(procedure.FieldFile) {
 		return []procedure.ChangedValue{{Field: field, Title: title, Was: countFiles(was), Now: countFiles(now) + "（换了文件）"}}
 	}
-	if !areLists || len(old) == len(current) || len(old) == 0 || len(current) == 0 {
+	matchesByPosition := len(old) == len(current) && !layout.Properties[field].UniqueItems
+	if !areLists || matchesByPosition || len(old) == 0 || len(current) == 0 {
 		return m.describeChanges(formOf(field, was), formOf(field, now), nil)
 	}
 	removed, added := itemsNotIn(old, current), itemsNotIn(current, old)
@@ -181,8 +186,9 @@ func (s *Service) loadReason(ctx context.Context, m Loaded, v record.FormVersion
 // formLayout is what comparing two forms needs of their schema and their layout hints.
 type formLayout struct {
 	Properties map[string]struct {
-		Title   string
-		Default json.RawMessage
+		Title       string
+		Default     json.RawMessage
+		UniqueItems bool
 	}
 	Widgets map[string]string
 }

@@ -52,3 +52,21 @@ func TestWhatANewRoundClearsIsNoChange(t *testing.T) {
 	require.Equal(t, []string{"ceiling"}, m.listReplacedFields(record.FormVersion{Stage: "notice"}, was, nil))
 	require.Equal(t, []string{"bidders", "ceiling"}, m.listReplacedFields(record.FormVersion{Correction: true}, was, nil))
 }
+
+func TestADecisionChangesNeitherTheOrderOfASetNorWhatItFillsIn(t *testing.T) {
+	t.Parallel()
+	filing := FilingView{Schema: []byte(`{"properties":{"places":{"title":"涉及社区","uniqueItems":true}}}`)}
+	decision := procedure.Stage{Name: "decision", Editing: procedure.Editing{Asks: []string{"reports"}, Decides: true}}
+	m := Loaded{
+		who:  &access.Principal{},
+		proc: procedure.Procedure{Schema: filing.Schema, Stages: []procedure.Stage{decision}},
+	}
+
+	was := decodeFields([]byte(`{"places":["甲","乙"]}`))
+	now := decodeFields([]byte(`{"places":["乙","甲"],"reports":"final","fen":100}`))
+	require.Equal(t, []string{"fen"}, m.listReplacedFields(record.FormVersion{Stage: "decision"}, was, now))
+
+	replaced := m.describeReplacement(readFormLayout(filing), "places", was["places"], []byte(`["丙","甲"]`))
+	want := procedure.ChangedValue{Field: "places", Title: "涉及社区", Was: "乙", Now: "丙（其余 1 项不变）"}
+	require.Equal(t, []procedure.ChangedValue{want}, replaced)
+}

@@ -1,0 +1,46 @@
+package procedure
+
+import (
+	"bytes"
+	"encoding/json"
+	"slices"
+)
+
+// ChangedFields returns the fields in which two forms say something different, sorted. See SaysTheSame.
+func (p Procedure) ChangedFields(before, after json.RawMessage) []string {
+	form := formField{Properties: p.schema().Properties}
+	was := form.standardize(DecodeTree(before))
+	is := form.standardize(DecodeTree(after))
+	return changedMembers(asObject(was), asObject(is))
+}
+
+// SaysTheSame reports whether two values of a field mean the same. Beyond IsSameJSON, an absent value equals the
+// field's default, and the order of a set does not count. A list is a set if its schema has uniqueItems.
+func (p Procedure) SaysTheSame(field string, a, b json.RawMessage) bool {
+	f := p.schema().Properties[field]
+	return isSameTree(f.standardize(DecodeTree(a)), f.standardize(DecodeTree(b)))
+}
+
+// standardize returns a decoded value with its defaults filled in and its sets sorted, at any depth. It may change
+// value in place.
+func (f formField) standardize(value any) any {
+	switch v := value.(type) {
+	case nil:
+		if f.Default != nil {
+			return DecodeTree(f.Default)
+		}
+	case map[string]any:
+		//workflowcheck:ignore it fills a map
+		for name, member := range f.Properties {
+			v[name] = member.standardize(v[name])
+		}
+	case []any:
+		for i, item := range v {
+			v[i] = f.item().standardize(item)
+		}
+		if f.UniqueItems {
+			slices.SortFunc(v, func(a, b any) int { return bytes.Compare(encodeTree(a), encodeTree(b)) })
+		}
+	}
+	return value
+}

@@ -19,6 +19,8 @@ export interface FieldSchema {
   minimum?: number;
   maximum?: number;
   maxItems?: number;
+  /** The list is a set: its order means nothing. */
+  uniqueItems?: boolean;
   /** Of a number whose value is an integer of its last decimal place. */
   places?: number;
   unit?: string;
@@ -262,10 +264,15 @@ export function changesOf(
   return linesOf(fields, schema, hints, withDefaults(schema, withoutSameRows(after, before)), unitName)
     .map((l, i) => ({ field: l.field, title: l.title, before: old[i]?.text ?? "", after: l.text }))
     .map((c) => (c.before === c.after && otherFiles(c.field) ? { ...c, after: `${c.after}（换了文件）` } : c))
+    .filter((c) => !(schema.properties?.[c.field]?.uniqueItems && isSameSet(before[c.field], after[c.field])))
     .filter((c) => c.before !== c.after && (c.before || !isSetTable(c.field))) // a new row is in the table already
     .map((c) =>
       hints.widgets?.[c.field]?.startsWith("units:") ? changedUnits(c, before[c.field], after[c.field], unitName) : c,
     );
+}
+
+function isSameSet(a: unknown, b: unknown): boolean {
+  return Array.isArray(a) && Array.isArray(b) && isSameValue([...a].sort(), [...b].sort());
 }
 
 /** Names only the units that were removed or added, if others stay. */

@@ -29,3 +29,11 @@ it("takes only a row that was replaced for a change", () => {
     { before: "1. 填报单位：乙社区；户数：4", after: "1. 填报单位：乙社区；户数：5" },
   ]);
 });
+
+it("takes a set in another order for no change, and another list for one", () => {
+  const list = { type: "array", items: { type: "string" } };
+  const schema = { properties: { places: { ...list, uniqueItems: true }, members: list } };
+  const before = { places: ["甲", "乙"], members: ["甲", "乙"] };
+  const after = { places: ["乙", "甲"], members: ["乙", "甲"] };
+  expect(changesOf(schema, {}, before, after, String).map((c) => c.field)).toEqual(["members"]);
+});

@@ -2,6 +2,7 @@ package election
 
 import (
 	"cmp"
+	"encoding/json"
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
@@ -48,12 +49,22 @@ func (k *checker) checkMeeting(about procedure.Stage) {
 // listMeetings decodes a form and returns its recorded meetings, each with the title of its stage.
 func listMeetings(raw []byte) ([]electing.Met, error) {
 	f, err := Parse(raw)
+	if err != nil {
+		return nil, err
+	}
+
+	var entered struct{ Meetings []struct{ Yes *int64 } }
+	if err := json.Unmarshal(raw, &entered); err != nil {
+		return nil, err
+	}
+
 	all := make([]electing.Met, len(f.Meetings))
 	for i, m := range f.Meetings {
 		stage, _ := Procedure().Stage(m.About)
 		all[i] = electing.Met{About: stage.Title, Held: m.Held, Meeting: m.Meeting}
+		all[i].YesIsBlank = entered.Meetings[i].Yes == nil
 	}
-	return all, err
+	return all, nil
 }
 
 // reportFigures returns an election's statistics. done maps each ended stage to its end day; the figures of a stage that has not ended

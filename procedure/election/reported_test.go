@@ -17,3 +17,12 @@ func TestAMissingQuorumIsReportedOnAnyDay(t *testing.T) {
 	k.checkMeeting(Method)
 	require.Contains(t, fmt.Sprint(k.Findings), "会议无效")
 }
+
+func TestAMeetingWithoutANumberOfVotesIsToldFromOneWithNone(t *testing.T) {
+	t.Parallel()
+	held, err := listMeetings([]byte(`{"meetings": [{"about": "committee"}, {"about": "method", "yes": 0}]}`))
+
+	require.NoError(t, err)
+	require.True(t, held[0].YesIsBlank)
+	require.False(t, held[1].YesIsBlank)
+}

@@ -79,7 +79,11 @@ func (s *Service) buildMeetingsSheet(ctx context.Context, unit string) (table.Sh
 			return all, err
 		}
 		for _, m := range held {
-			all.Rows = append(all.Rows, []any{c.Title, c.Number, m.About, m.Body.Name(), m.Held.String(), m.Eligible, m.Present, m.Yes})
+			row := []any{c.Title, c.Number, m.About, m.Body.Name(), m.Held.String(), m.Eligible, m.Present}
+			if !m.YesIsBlank {
+				row = append(row, m.Yes)
+			}
+			all.Rows = append(all.Rows, row)
 		}
 	}
 	return all, nil

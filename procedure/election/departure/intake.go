@@ -2,6 +2,7 @@ package departure
 
 import (
 	"context"
+	"encoding/json"
 	"time"
 
 	"gongzhi/procedure"
@@ -150,5 +151,10 @@ func listMeetings(raw []byte) ([]electing.Met, error) {
 	if err != nil || f.Held.IsZero() {
 		return nil, err
 	}
-	return []electing.Met{{About: Adopt.Title, Held: f.Held, Meeting: f.Meeting}}, nil
+
+	var entered struct{ Yes *int64 }
+	if err := json.Unmarshal(raw, &entered); err != nil {
+		return nil, err
+	}
+	return []electing.Met{{About: Adopt.Title, Held: f.Held, Meeting: f.Meeting, YesIsBlank: entered.Yes == nil}}, nil
 }

@@ -23,4 +23,6 @@ type Met struct {
 	About string // 选举办法
 	Held  calendar.Date
 	rules.Meeting
+	// YesIsBlank is set if the form does not say how many agreed.
+	YesIsBlank bool
 }

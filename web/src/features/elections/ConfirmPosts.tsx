@@ -21,7 +21,7 @@ export default function ConfirmPosts({ due }: { due: DuePost[] }) {
   const [choices, setChoices] = useState<Record<string, string>>({});
   const posts = due.map((post) => withChoice(post, choices[keyOf({ due: post })]));
   const query = useQuery({
-    queryKey: [...keys.users(""), "due", posts],
+    queryKey: [...keys.users(""), "due", posts, today],
     queryFn: () => Promise.all(posts.map((post) => loadChange(post, today))),
   });
   const [ticks, setTicks] = useState<Record<string, boolean>>({});

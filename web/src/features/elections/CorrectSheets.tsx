@@ -7,43 +7,51 @@ import { useCorrect } from "../../api/useCorrect";
 /** Proposes the correction (更正) that has the count sheets of an announced ballot entered again. */
 export function CorrectSheets({ number, ballot }: { number: string; ballot: ElectionBallot }) {
   const [open, setOpen] = useState(false);
-  const [form] = Form.useForm<{ reason: string }>();
-  const { message } = App.useApp();
-  const propose = useCorrect(number);
-  const onSuccess = () => {
-    setOpen(false);
-    void message.success("已经提出，等街道确认。");
-  };
-  const send = ({ reason }: { reason: string }) => propose.mutate({ ballot: ballot.n, reason }, { onSuccess });
   return (
     <div>
       <Button onClick={() => setOpen(true)} aria-label={`更正计票单：第 ${ballot.n} 次投票`}>
         更正计票单
       </Button>
-      <Modal
-        open={open}
-        title={`更正第 ${ballot.n} 次投票的计票单`}
-        okText="提出更正"
-        confirmLoading={propose.isPending}
-        onOk={() => form.submit()}
-        onCancel={() => setOpen(false)}
-      >
-        <p>
-          街道确认以后，各投票站的计票单由两个人重新录入，监票人确认，结果重新公布，写明原为多少、现为多少。原来的录入记录保留。
-        </p>
-        <p className="muted">此后还没有使用的投票随即取消；已经使用的，结果不变就仍然有效，结果改变就公告作废。</p>
-        <Form form={form} layout="vertical" onFinish={send}>
-          <Form.Item
-            name="reason"
-            label="理由"
-            extra="随更正公告公布"
-            rules={[{ required: true, whitespace: true, message: "请写明理由" }]}
-          >
-            <Input.TextArea rows={3} maxLength={2000} />
-          </Form.Item>
-        </Form>
-        {propose.error && <Alert type="error" showIcon title={errorMessage(propose.error)} />}
-      </Modal>
+      {open && <ReasonDialog number={number} ballot={ballot.n} onDone={() => setOpen(false)} />}
     </div>
+  );
+}
+
+function ReasonDialog({ number, ballot, onDone }: { number: string; ballot: number; onDone: () => void }) {
+  const [form] = Form.useForm<{ reason: string }>();
+  const { message } = App.useApp();
+  const propose = useCorrect(number);
+
+  const onSuccess = () => {
+    onDone();
+    void message.success("已经提出，等街道确认。");
+  };
+  const send = ({ reason }: { reason: string }) => propose.mutate({ ballot, reason }, { onSuccess });
+
+  return (
+    <Modal
+      open
+      title={`更正第 ${ballot} 次投票的计票单`}
+      okText="提出更正"
+      confirmLoading={propose.isPending}
+      onOk={() => form.submit()}
+      onCancel={onDone}
+    >
+      <p>
+        街道确认以后，各投票站的计票单由两个人重新录入，监票人确认，结果重新公布，写明原为多少、现为多少。原来的录入记录保留。
+      </p>
+      <p className="muted">此后还没有使用的投票随即取消；已经使用的，结果不变就仍然有效，结果改变就公告作废。</p>
+      <Form form={form} layout="vertical" onFinish={send}>
+        <Form.Item
+          name="reason"
+          label="理由"
+          extra="随更正公告公布"
+          rules={[{ required: true, whitespace: true, message: "请写明理由" }]}
+        >
+          <Input.TextArea rows={3} maxLength={2000} />
+        </Form.Item>
+      </Form>
+      {propose.error && <Alert type="error" showIcon title={errorMessage(propose.error)} />}
+    </Modal>
   );
 }

@@ -22,7 +22,7 @@ export function Component() {
           const held = b.ballots.find((o) => o.n === Number(ballot));
           const current = b.ballots.find((o) => !o.result && o.came && o !== held);
           return held?.came && b.may.enter && !held.result ? (
-            <Table key={held.n} board={b} ballot={held} />
+            <Table key={`${b.case.number}/${held.n}`} board={b} ballot={held} />
           ) : (
             <EmptyState
               title="现在不能登记领票"
@@ -60,6 +60,19 @@ function Table({ board, ballot }: { board: ElectionBoard; ballot: ElectionBallot
   const found = useTableVoters(number, ballot.n, asked);
   const handOut = useHandOut(number, ballot.n);
   const [last, setLast] = useState<TableVoter>();
+  const showsEarlierSearch = found.isPlaceholderData || asked !== text.trim();
+
+  const find = (typed: string) => {
+    setText(typed);
+    if (handOut.error) {
+      handOut.reset(); // the refusal was about the voter before
+    }
+  };
+  const moveTo = (next: string) => {
+    setSearch({ station: next }, { replace: true });
+    setLast(undefined);
+    find("");
+  };
 
   const give = (v: TableVoter, elsewhere?: boolean) =>
     handOut.mutate(
@@ -94,7 +107,7 @@ function Table({ board, ballot }: { board: ElectionBoard; ballot: ElectionBallot
           aria-label="投票站"
           options={choices}
           value={station ?? ""}
-          onChange={(s) => setSearch({ station: s }, { replace: true })}
+          onChange={moveTo}
         />
       )}
       {closed ? (
@@ -123,7 +136,7 @@ function Table({ board, ballot }: { board: ElectionBoard; ballot: ElectionBallot
             aria-label="找选民"
             placeholder="编号或者姓名，也可以写住址"
             value={text}
-            onChange={(e) => setText(e.target.value)}
+            onChange={(e) => find(e.target.value)}
           />
           {handOut.error && <Alert type="error" showIcon title={errorMessage(handOut.error)} />}
           {asked === "" ? (
@@ -143,7 +156,7 @@ function Table({ board, ballot }: { board: ElectionBoard; ballot: ElectionBallot
                       key={v.no}
                       of={v}
                       isVisitor={isVisitorAt(station, v)}
-                      busy={handOut.isPending}
+                      busy={handOut.isPending || showsEarlierSearch}
                       onGive={give}
                       onTakeBack={takeBack}
                     />

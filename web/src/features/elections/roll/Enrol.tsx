@@ -11,19 +11,29 @@ import { kindLabels } from "./labels";
 
 const nobody: Enrolment = { name: "", id: "", group: "", home: "", kind: "local", since: "" };
 
-/** Adds a missing voter to the roll. */
-export function Enrol({ number, groups }: { number: string; groups: Electorate["groups"] }) {
+interface Props {
+  number: string;
+  groups: Electorate["groups"];
+}
+
+/** Adds a missing voter to the roll. The form starts empty for each. */
+export function Enrol(props: Props) {
+  const [open, setOpen] = useState(false);
+  if (open) {
+    return <EnrolForm {...props} onDone={() => setOpen(false)} />;
+  }
+  return (
+    <div>
+      <Button onClick={() => setOpen(true)}>补登一人</Button>
+    </div>
+  );
+}
+
+function EnrolForm({ number, groups, onDone }: Props & { onDone: () => void }) {
   const { message, modal } = App.useApp();
-  const [who, setWho] = useState<Enrolment>();
+  const [who, setWho] = useState(nobody);
   const [why, setWhy] = useState("");
   const save = useRollWrite(number, (one: Enrolment) => correctElectorate(number, { add: [one], why: why.trim() }));
-  if (!who) {
-    return (
-      <div>
-        <Button onClick={() => setWho(nobody)}>补登一人</Button>
-      </div>
-    );
-  }
   const set = (more: Partial<Enrolment>) => setWho({ ...who, ...more });
   const ready = who.name.trim() && who.id.trim() && who.group.trim() && why.trim();
   return (
@@ -41,8 +51,7 @@ export function Enrol({ number, groups }: { number: string; groups: Electorate["
                 if (v.warnings?.length) {
                   modal.warning({ title: "补登以后还要办理", content: v.warnings.join(""), okText: "知道了" });
                 }
-                setWho(undefined);
-                setWhy("");
+                onDone();
               },
             },
           );
@@ -90,7 +99,7 @@ export function Enrol({ number, groups }: { number: string; groups: Electorate["
           <Button type="primary" htmlType="submit" disabled={!ready} loading={save.isPending}>
             补登
           </Button>
-          <Button onClick={() => setWho(undefined)}>取消</Button>
+          <Button onClick={onDone}>取消</Button>
         </div>
       </PlainForm>
     </section>

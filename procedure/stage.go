@@ -267,7 +267,8 @@ type Option struct {
 	// Consents: the answer of a definition means consent, whatever its code. Like OffPlatform and Replaced, it is not stored with
 	// a task: read it from the declared stage.
 	Consents bool `json:"-"`
-	// Returns: the answer of a definition sends the case back to be corrected. Read it from the declared stage.
+	// Returns: the answer sends the case back to be corrected, so the task that it leads to starts from what was
+	// entered, even in a stage that is Anew. An answer with the effect Back need not say so. Read it from the declared stage.
 	Returns bool `json:"-"`
 	// ShowsConsent tells clients that the answer means consent. Only Procedure.ForClients sets it, so it is in no task or event.
 	ShowsConsent bool `json:"consents,omitempty" doc:"it means consent, whatever its label; sent with a procedure's stages, not with a task"`

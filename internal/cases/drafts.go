@@ -10,7 +10,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// KeptAnswer is the draft saved from the user's refused answer.
+// KeptAnswer is the draft saved from the user's refused answer, or what was entered in an answer that was returned.
 type KeptAnswer struct {
 	Opinion     string              `json:"opinion"`
 	Form        json.RawMessage     `json:"form,omitempty"`
@@ -79,12 +79,20 @@ func (s *Service) loadAnswerDraft(ctx context.Context, task string) (*KeptAnswer
 	if json.Unmarshal(d.Form, &written) != nil { // its owner has saved something else in its place
 		return nil, nil
 	}
-	files, err := s.UsableFiles(ctx, d.Files)
+	files, err := s.loadLooseFiles(ctx, d.Files)
+	if err != nil {
+		return nil, err
+	}
+	return &KeptAnswer{Opinion: written.Opinion, Form: written.Fields, Attachments: files}, nil
+}
+
+// loadLooseFiles returns the files that belong to no field of the form. It returns none unless the user may attach all.
+func (s *Service) loadLooseFiles(ctx context.Context, ids []string) ([]record.Attachment, error) {
+	files, err := s.UsableFiles(ctx, ids)
 	if err != nil && procedure.AsError(err) == nil {
 		return nil, err
 	}
-	files = slices.DeleteFunc(files, func(a record.Attachment) bool { return a.Field != "" }) // the form has these
-	return &KeptAnswer{Opinion: written.Opinion, Form: written.Fields, Attachments: files}, nil
+	return slices.DeleteFunc(files, func(a record.Attachment) bool { return a.Field != "" }), nil
 }
 
 // completeTaskView adds the task's subject and, for its holder, the prepared answer, entered values, form layout and draft.
@@ -111,8 +119,13 @@ func (s *Service) completeTaskView(ctx context.Context, m Loaded, v TaskView) (T
 	if v.UI, err = m.proc.Layout(v.Stage, locked...); err != nil {
 		return v, err
 	}
-	if v.Kept, err = s.loadAnswerDraft(ctx, v.ID); v.Kept != nil {
-		v.Kept.Form, err = m.restoreTypedForm(v.Task, withoutNames(v.Kept.Form, m.withheld.Names))
+	if v.Kept, err = s.loadAnswerDraft(ctx, v.ID); err != nil {
+		return v, err
 	}
+	if v.Kept == nil {
+		v.Kept, err = s.loadReturnedEntry(ctx, m, v.Task)
+		return v, err
+	}
+	v.Kept.Form, err = m.restoreTypedForm(v.Task, withoutNames(v.Kept.Form, m.withheld.Names))
 	return v, err
 }

@@ -122,12 +122,7 @@ func (m Loaded) requestToHolder(t record.Task) *Asked {
 	if h := t.Handed; h != nil {
 		return &Asked{By: h.By, How: h.How.Title(), Text: h.Text}
 	}
-	var last *record.Task // the answer that led here
-	for i, o := range m.Tasks {
-		if o.State == record.TaskDone && o.ClosedAt != nil && !o.ClosedAt.After(t.OpenedAt) && (last == nil || !o.ClosedAt.Before(*last.ClosedAt)) {
-			last = &m.Tasks[i]
-		}
-	}
+	last := m.findAnswerBefore(t)
 	if last == nil || last.Opinion == "" || last.Sign != procedure.Single && last.Sign != procedure.Any { // of several who answered together none speaks for all
 		return nil
 	}
@@ -141,6 +136,17 @@ func (m Loaded) requestToHolder(t record.Task) *Asked {
 		return nil
 	}
 	return &Asked{By: last.ActorName, How: last.Label, Text: last.Opinion, Disputed: last.Disputed}
+}
+
+// findAnswerBefore returns the task whose answer has led to t: the last that was answered before t opened, or nil.
+func (m Loaded) findAnswerBefore(t record.Task) (last *record.Task) {
+	for i, o := range m.Tasks {
+		isEarlier := o.State == record.TaskDone && o.ClosedAt != nil && !o.ClosedAt.After(t.OpenedAt)
+		if isEarlier && (last == nil || !o.ClosedAt.Before(*last.ClosedAt)) {
+			last = &m.Tasks[i]
+		}
+	}
+	return last
 }
 
 // Task returns a task with the actions that the session has on it.

@@ -41,7 +41,7 @@ type TaskView struct {
 	Asked       *Asked              `json:"asked,omitempty"`
 	UI          json.RawMessage     `json:"ui,omitempty" doc:"the layout of the form with which the session answers this task"`
 	Values      map[string]any      `json:"values,omitempty" doc:"of the session's open task for one unit or period: what has been entered for that"`
-	Kept        *KeptAnswer         `json:"kept,omitempty" doc:"what the session typed into that form when its answer was refused"`
+	Kept        *KeptAnswer         `json:"kept,omitempty" doc:"what the session typed into that form when its answer was refused, or else the entry that was returned to this task"`
 	Preparation *PreparationView    `json:"preparation,omitempty" doc:"an assistant's answer that waits for the session to submit it"`
 	Brief       *procedure.Brief    `json:"brief,omitempty" doc:"what the decision needs; of the session's open tasks, on the page of a case only"`
 	Changes     []FormChange        `json:"changes,omitempty" doc:"the values of the form that have been replaced, newest first; with brief only"`

@@ -26,7 +26,7 @@ func newRecheck(name string, counting procedure.Stage) procedure.Stage {
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "两次录入一致，确认计票", Said: "两次录入一致", Effect: procedure.Forward},
 			{Answer: procedure.Object, Label: "社区登记的与报告单不符，退回重新登记", Said: "退回重新登记", Effect: procedure.Forward, Opinion: true,
-				Danger: true, SkipsForm: true, Then: []string{counting.Name}},
+				Danger: true, SkipsForm: true, Returns: true, Then: []string{counting.Name}},
 		}}
 }
 

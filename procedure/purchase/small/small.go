@@ -103,7 +103,7 @@ var (
 			{Answer: procedure.Paid, Label: "已验收并付清，办结", Said: "已付清", Effect: procedure.Forward, Last: true},
 			{Answer: Ended, Label: "合同已解除并结清，办结", Said: "已解除", Effect: procedure.Forward, Last: true},
 			{Answer: Redo, Label: "签订情况有误，重新填写", Said: "重新填写", Effect: procedure.Stop, Opinion: true, Then: []string{"signing"},
-				Replaced: true},
+				Replaced: true, Returns: true},
 			{Answer: Booked, Label: "已在合同里登记，继续办理", Said: "已登记", Effect: procedure.Forward, After: "按合同里的登记继续办理", Gained: true},
 		}}
 )
@@ -144,7 +144,8 @@ var (
 		Editing: procedure.Editing{EditsForm: true, Asks: []string{"paid_on", "voucher", "invoice", "payee", "account"}}, Binding: true,
 		Options: []procedure.Option{
 			{Answer: procedure.Paid, Label: "已支付，办结", Said: "已支付", Effect: procedure.Forward, Last: true},
-			{Answer: Redo, Label: "验收情况有误，重新验收", Said: "重新验收", Effect: procedure.Stop, Opinion: true, Then: []string{purchasing.SmallAcceptance}},
+			{Answer: Redo, Label: "验收情况有误，重新验收", Said: "重新验收", Effect: procedure.Stop, Opinion: true, Then: []string{purchasing.SmallAcceptance},
+				Returns: true},
 		}}
 )
 

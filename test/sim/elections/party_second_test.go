@@ -169,6 +169,36 @@ func TestParty_TheSecondEntryCatchesSwappedRows(t *testing.T) {
 	})
 }
 
+func TestParty_AReturnedCountKeepsItsFiguresAndItsFile(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		p := deployParty(w)
+		p.display(partyCandidates...)
+		p.meet(partyVotes(45, 40, 10, 38)).Must()
+		sim.SendAnswer(p.Case, "recheck", procedure.Object, sim.Reply{Opinion: "王三和李四的票登反了。"}).Must()
+
+		task := sim.OpenTask(p.Case, "meeting")
+		secretary := w.Actor(task.Holder.Unit, task.Holder.Role)
+		var page cases.CaseDetail
+		secretary.Get("/cases/" + p.Number).Into(&page)
+		kept := procedure.First(page.Tasks, func(o cases.TaskView) bool { return o.ID == task.ID }).Kept
+		require.NotNil(t, kept)
+		require.Len(t, kept.Attachments, 1)
+
+		var form sim.Object
+		p.Decode(kept.Form, &form)
+		require.Equal(t, p.Form()["votes"], form["votes"])
+
+		form["votes"] = partyVotes(45, 40, 38, 10)
+		sim.Act(secretary, task.ID, sim.Object{
+			"action": procedure.ActAnswer,
+			"answer": procedure.Submit,
+			"form":   form,
+			"files":  []string{kept.Attachments[0].ID},
+		}).Must()
+		p.recheck(partyVotes(45, 40, 38, 10)).Must()
+	})
+}
+
 func TestParty_ADisqualifiedCandidateIsReplacedAndTheListDisplayedAgain(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		p := deployParty(w)

@@ -1,0 +1,96 @@
+package cases
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// loadReturnedEntry returns the part of a returned answer that the task t would otherwise ask for again: the fields
+// of a stage that starts empty in each round, and the compulsory files. It returns nil if t follows no return.
+func (s *Service) loadReturnedEntry(ctx context.Context, m Loaded, t record.Task) (*KeptAnswer, error) {
+	returned := m.findReturnedTask(t)
+	if returned == nil {
+		return nil, nil
+	}
+
+	form, err := s.loadReturnedFields(ctx, m, t)
+	if err != nil {
+		return nil, err
+	}
+
+	files, err := s.loadReturnedFiles(ctx, *returned)
+	if err != nil {
+		return nil, err
+	}
+
+	if form == nil && len(files) == 0 {
+		return nil, nil
+	}
+	return &KeptAnswer{Form: form, Attachments: files}, nil
+}
+
+// findReturnedTask returns the task whose answer was sent back to be corrected in t, or nil if there is none.
+func (m Loaded) findReturnedTask(t record.Task) *record.Task {
+	cause := m.findAnswerBefore(t)
+	if cause == nil {
+		return nil
+	}
+
+	stage, _ := m.proc.Stage(cause.Stage)
+	option, _ := stage.Option(cause.Answer)
+	if !option.Returns && option.Effect != procedure.Back {
+		return nil
+	}
+
+	for _, earlier := range slices.Backward(m.Tasks) {
+		isSameStep := earlier.Stage == t.Stage && earlier.Set == t.Set && earlier.Holder.Unit == t.Holder.Unit
+		if isSameStep && earlier.Answer != procedure.NoAnswer {
+			return &earlier
+		}
+	}
+	return nil
+}
+
+// loadReturnedFields returns the fields that the stage of t writes, as far as the user may read them. It returns nil
+// for a stage whose form starts from its former values anyway, as all stages of a definition do.
+func (s *Service) loadReturnedFields(ctx context.Context, m Loaded, t record.Task) (json.RawMessage, error) {
+	stage, _ := m.proc.Stage(t.Stage)
+	if !stage.Anew || m.proc.Definition != "" {
+		return nil, nil
+	}
+
+	stored, err := s.Reader.CaseForm(ctx, m.Case.Number)
+	if err != nil {
+		return nil, err
+	}
+
+	hidden, err := m.hiddenFields()
+	if err != nil {
+		return nil, err
+	}
+
+	isReadable := func(field string) bool { return !slices.Contains(hidden, field) }
+	fields := procedure.Filter(m.proc.Writable(t.Stage), isReadable)
+	return copyFields(withoutNames(stored, m.withheld.Names), json.RawMessage("{}"), fields)
+}
+
+// loadReturnedFiles returns the files of the answer to the task returned, if that answer needs a file and the user
+// may attach them again.
+func (s *Service) loadReturnedFiles(ctx context.Context, returned record.Task) ([]record.Attachment, error) {
+	option, _ := procedure.Stage{Options: returned.Options}.Option(returned.Answer)
+	if !option.Attachment {
+		return nil, nil
+	}
+
+	events, err := s.Reader.Events(ctx, returned.Case, 0, 0)
+	if err != nil {
+		return nil, err
+	}
+
+	answer := procedure.First(events, func(e procedure.Event) bool { return answeredTask(e) == returned.ID })
+	return s.loadLooseFiles(ctx, answer.Files)
+}

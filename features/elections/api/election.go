@@ -93,6 +93,8 @@ type ElectionBallot struct {
 	Voters      int64                  `json:"voters" doc:"on the roll"`
 	Contests    []ContestView          `json:"contests"`
 	Sheets      []CountSheetView       `json:"sheets" doc:"one for each polling station"`
+	Optional    []count.SheetCell      `json:"optional,omitempty" doc:"the cells that an entry of a count sheet may leave blank"`
+	Round       int                    `json:"round,omitempty" doc:"how often count sheets were set aside, to be entered again"`
 	Quorum      QuorumView             `json:"quorum"`
 	Outcome     BallotOutcome          `json:"outcome"`
 	Result      *CountedView           `json:"result,omitempty"`
@@ -329,6 +331,7 @@ func contestViews(contests []rules.Contest) []ContestView {
 func newBallotView(b count.Ballot, a confirmedResults, sheets []count.Sheet, who string, enters bool) ElectionBallot {
 	v := ElectionBallot{N: b.N, Title: b.Kind.Title(), Day: b.Day.String(), Voters: b.Election.Voters, Contests: contestViews(b.Contests()), Sheets: []CountSheetView{}}
 	v.Quorum, v.Outcome = quorumView(b, sheets), a.outcome(b)
+	v.Optional, v.Round = b.OptionalCells(), b.Round
 	for _, station := range b.Stations {
 		sheet := count.SheetAt(sheets, station.Name)
 		view := sheetView(sheet, station.Mobile, who, enters)

@@ -1,6 +1,7 @@
 package api_test
 
 import (
+	"encoding/json"
 	"net/http"
 	"slices"
 	"testing"
@@ -93,6 +94,27 @@ func TestElectionsXLSX(t *testing.T) {
 	require.Equal(t, "居民代表会议", figures[1][slices.Index(figures[0], "选举委员会由谁推选")])
 	require.LessOrEqual(t, len(figures[1]), slices.Index(figures[0], "应选主任"), "the method has not been adopted: the row ends before its seats")
 	require.Equal(t, []string{"审议辞职", "居民代表会议", "2026-11-22", "60", "40", "21"}, meetings[1][2:])
+}
+
+func TestACellThatOnePersonLeavesBlankDoesNotStopTheCount(t *testing.T) {
+	t.Parallel()
+	w := electionstest.Electing(t)
+	election := "/elections/" + electionstest.ElectionNumber
+	enter := func(login string, signedIn int64, leftBlank []count.SheetCell) electionapi.CountSheetView {
+		var in electionapi.CountInput
+		require.NoError(t, json.Unmarshal([]byte(electionstest.CountSheet(75)), &in))
+		in.Count.SignedIn, in.LeftBlank = signedIn, leftBlank
+
+		body, err := json.Marshal(in)
+		require.NoError(t, err)
+		answer := w.As(login).Do(http.MethodPost, election+"/ballots/1/sheets", string(body))
+		return servertest.Read[electionapi.CountSheetView](t, answer)
+	}
+
+	board := servertest.Read[electionapi.ElectionBoard](t, w.As("street").Do(http.MethodGet, election, nil))
+	optional := board.Ballots[0].Optional
+	require.Equal(t, optional, enter("street", 0, optional).Mine.LeftBlank)
+	require.True(t, enter("witness", 80, nil).Agreed)
 }
 
 // What cannot be on paper is refused at once, with the reason.

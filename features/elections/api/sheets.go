@@ -36,13 +36,14 @@ type countInput struct {
 
 // CountInput is one person's entry of a polling station's count sheet.
 type CountInput struct {
-	Station     string           `json:"station" minLength:"1" maxLength:"30"`
-	Count       rules.CountSheet `json:"count"`
-	Women       []string         `json:"women,omitempty" maxItems:"60" doc:"who among others than the candidates is a woman"`
-	Third       bool             `json:"third,omitempty" doc:"enter although two others have, and differ: it joins the entry that it equals, or replaces the older"`
-	Reopens     bool             `json:"reopens,omitempty" doc:"replace an agreed sheet that the session has entered; a second person then enters it again"`
-	Explanation string           `json:"explanation,omitempty" maxLength:"200" text:"lines" doc:"why an implausible sheet is right. It is published with the result"`
-	Ask         bool             `json:"ask,omitempty" doc:"refuse an implausible sheet without an explanation, with count.doubtful. Otherwise it is accepted, and the count page shows the doubt"`
+	Station     string            `json:"station" minLength:"1" maxLength:"30"`
+	Count       rules.CountSheet  `json:"count"`
+	LeftBlank   []count.SheetCell `json:"left_blank,omitempty" maxItems:"400" doc:"those of the ballot's optional cells that were not filled in. They are not compared with the other entry. Any other number that is omitted counts as 0"`
+	Women       []string          `json:"women,omitempty" maxItems:"60" doc:"who among others than the candidates is a woman"`
+	Third       bool              `json:"third,omitempty" doc:"enter although two others have, and differ: it joins the entry that it equals, or replaces the older"`
+	Reopens     bool              `json:"reopens,omitempty" doc:"replace an agreed sheet that the session has entered; a second person then enters it again"`
+	Explanation string            `json:"explanation,omitempty" maxLength:"200" text:"lines" doc:"why an implausible sheet is right. It is published with the result"`
+	Ask         bool              `json:"ask,omitempty" doc:"refuse an implausible sheet without an explanation, with count.doubtful. Otherwise it is accepted, and the count page shows the doubt"`
 }
 
 // CountSheetView is the count sheet of a polling station. It has no figure of another person's entry until two agree.
@@ -121,6 +122,7 @@ func sheetView(s count.Sheet, mobile int64, who string, enters bool) CountSheetV
 		v.Entered = append(v.Entered, EnteredBy{e.Name, e.At})
 		if e.By == who && enters {
 			v.Mine = &CountInput{Station: s.Station, Count: e.Count, Women: e.Women, Explanation: e.Explanation}
+			v.Mine.LeftBlank = e.LeftBlank
 		}
 	}
 	if v.Agreed {
@@ -235,6 +237,7 @@ func (s *Service) enterCount(ctx context.Context, in *countInput) (*rest.Reply[C
 	}
 	entry := count.Entry{By: by.User, Name: by.Name, At: s.Clock.Now(), Count: in.Body.Count, Women: in.Body.Women, Third: in.Body.Third, Ask: in.Body.Ask,
 		Reopens:     in.Body.Reopens,
+		LeftBlank:   in.Body.LeftBlank,
 		Explanation: strings.Join(strings.Fields(in.Body.Explanation), " "), Came: int64(attendance.Stations[in.Body.Station])}
 	franchise, err := s.loadFranchise(ctx, kase)
 	if err != nil {

@@ -116,6 +116,8 @@ type Entry struct {
 	Name  string           `json:"name"`
 	At    time.Time        `json:"at"`
 	Count rules.CountSheet `json:"count"`
+	// LeftBlank are the optional cells that its author has not filled in. Count has 0 for them. Any other 0 is a figure.
+	LeftBlank []SheetCell `json:"left_blank,omitempty"`
 	// Women lists the women among the write-in candidates (另选他人).
 	Women []string `json:"women,omitempty"`
 	// Third lets the entry take the place of one of two that differ, for when their authors cannot correct them.
@@ -181,7 +183,8 @@ type Difference struct {
 	Second int64  `json:"second" doc:"0 unless the caller made the second entry"`
 }
 
-// Differences returns the numbers on which the two entries differ, or nil while there is only one.
+// Differences returns the numbers on which the two entries differ, or nil while there is only one. It passes over a
+// cell that one of them has left blank.
 func (s Sheet) Differences() []Difference {
 	if s.First == nil || s.Second == nil {
 		return nil
@@ -199,7 +202,9 @@ func (s Sheet) Differences() []Difference {
 			out = append(out, Difference{f.what, 0, f.n})
 		}
 	}
-	return out
+	return slices.DeleteFunc(out, func(d Difference) bool {
+		return s.First.isBlank(d.What, d.First) || s.Second.isBlank(d.What, d.Second)
+	})
 }
 
 type figure struct {
@@ -215,12 +220,16 @@ func figureValue(list []figure, what string) int64 {
 // listFigures returns all numbers of an entry, each with its label. It spells names as known does, and adds new names to known.
 func listFigures(e Entry, known spellings) []figure {
 	s := known.respellSheet(e.Count)
-	all := []figure{{"签到人数", s.SignedIn}, {"发出选票", s.Issued}, {"收回选票", s.Returned}}
+	all := []figure{{cellTitles[SignedInCell], s.SignedIn}, {"发出选票", s.Issued}, {"收回选票", s.Returned}}
 	for _, o := range s.Offices {
-		all = append(all, figure{o.Office.Label() + " 无效票", o.Void}, figure{o.Office.Label() + " 弃权票", o.Blank})
+		all = append(all,
+			figure{SheetCell{VoidCell, o.Office, ""}.label(), o.Void},
+			figure{SheetCell{BlankCell, o.Office, ""}.label(), o.Blank})
 		for _, v := range o.Votes {
-			who := o.Office.Label() + " " + v.Name
-			all = append(all, figure{who + " 赞成", v.For}, figure{who + " 反对", v.Against}, figure{who + " 弃权", v.Abstain})
+			all = append(all,
+				figure{o.Office.Label() + " " + v.Name + " 赞成", v.For},
+				figure{SheetCell{AgainstCell, o.Office, v.Name}.label(), v.Against},
+				figure{SheetCell{AbstainCell, o.Office, v.Name}.label(), v.Abstain})
 		}
 	}
 	for _, name := range known.respellAll(e.Women) {

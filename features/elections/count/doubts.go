@@ -42,12 +42,13 @@ func (b Ballot) CheckPlausible(station string, e Entry) error {
 
 // doubtsOnAgreedSheet returns the doubts and explanations of an agreed sheet. ok is false if there are no doubts.
 func (b Ballot) doubtsOnAgreedSheet(s Sheet) (q electing.Questioned, ok bool) {
-	last := s.Second // it was compared with the handouts as they stand
+	last := *s.Second // it was compared with the handouts as they stand
 	if s.First.At.After(last.At) {
-		last = s.First
+		last = *s.First
 	}
+	last.Count = s.Count()
 	q.Station = s.Station
-	q.Doubts = procedure.Map(b.findDoubts(s.Station, *last), func(d doubt) string { return d.fact })
+	q.Doubts = procedure.Map(b.findDoubts(s.Station, last), func(d doubt) string { return d.fact })
 	q.Explanations = s.explanations()
 	return q, len(q.Doubts) > 0
 }

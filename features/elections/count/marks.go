@@ -46,7 +46,7 @@ func (b Ballot) CountedSheets(sheets []Sheet) (counted []rules.CountSheet) {
 	known := b.knownSpellings()
 	for _, s := range sheets {
 		if s.Agreed() && b.WhyLeftOut(s) == "" {
-			counted = append(counted, known.respellSheet(s.First.Count))
+			counted = append(counted, known.respellSheet(s.Count()))
 		}
 	}
 	return counted

@@ -3,6 +3,7 @@ package count
 import (
 	"fmt"
 	"reflect"
+	"strconv"
 	"strings"
 )
 
@@ -56,7 +57,9 @@ func (e Entry) Figures() []string {
 			against, abstain := FindMissingMarks(o.Office, v.Name, c).Format(v)
 			lines = append(lines, fmt.Sprintf("%s %s：赞成 %d，反对 %s，弃权 %s", o.Office.Label(), v.Name, v.For, against, abstain))
 		}
-		lines = append(lines, fmt.Sprintf("%s：无效票 %d，弃权票 %d", o.Office.Label(), o.Void, o.Blank))
+		void := e.format(SheetCell{VoidCell, o.Office, ""}, o.Void)
+		blank := e.format(SheetCell{BlankCell, o.Office, ""}, o.Blank)
+		lines = append(lines, fmt.Sprintf("%s：无效票 %s，弃权票 %s", o.Office.Label(), void, blank))
 	}
 	if len(e.Women) > 0 {
 		lines = append(lines, "另选他人中的妇女："+strings.Join(e.Women, "、"))
@@ -65,6 +68,14 @@ func (e Entry) Figures() []string {
 		lines = append(lines, "说明："+e.Explanation)
 	}
 	return lines
+}
+
+// format returns the value that the entry stores for a cell, as it is printed.
+func (e Entry) format(cell SheetCell, value int64) string {
+	if e.isBlank(cell.label(), value) {
+		return NotEntered
+	}
+	return strconv.FormatInt(value, 10)
 }
 
 // DifferencesFor returns the lines on which the two entries differ, with every figure that user did not enter set to 0.

@@ -60,7 +60,7 @@ func (b Ballot) Count(previous []Ballot, sheets []Sheet, barred []string) (Resul
 // b.WhyLeftOut excludes, adds b.voidBoxTurnout, and notes the stations whose sheets are excluded, over-full or implausible.
 func (b Ballot) sumSheets(sheets []Sheet, known spellings) Result {
 	r := Result{Women: b.Election.Women}
-	signs := slices.ContainsFunc(sheets, func(s Sheet) bool { return s.First != nil && s.First.Count.SignedIn > 0 })
+	signs := slices.ContainsFunc(sheets, func(s Sheet) bool { return s.First != nil && s.Count().SignedIn > 0 })
 	for _, s := range sheets {
 		if b.checkStationExists(s.Station) != nil || b.isVoid(s.Station) {
 			continue
@@ -68,7 +68,7 @@ func (b Ballot) sumSheets(sheets []Sheet, known spellings) Result {
 		if q, ok := b.doubtsOnAgreedSheet(s); ok {
 			r.Doubts = append(r.Doubts, q)
 		}
-		counted := known.respellSheet(s.First.Count)
+		counted := known.respellSheet(s.Count())
 		if b.WhyLeftOut(s) != "" {
 			r.Void = append(r.Void, s.Station)
 			continue

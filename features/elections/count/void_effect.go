@@ -47,6 +47,7 @@ func (b Ballot) voidEffect(previous []Ballot, sheets []Sheet, void []string) ele
 			e := Entry{Count: rules.CountSheet{Issued: b.LatestDecision(station).Issued[station]}}
 			if s := SheetAt(sheets, station); s.Agreed() {
 				e = *s.First
+				e.Count = s.Count()
 			} else if e.Count.Issued == 0 {
 				e.Count.Issued, unseen = max(unseen, 0), 0
 			}

@@ -144,6 +144,7 @@ func (s Source) fillReport(ctx context.Context, e election, title string, a conf
 	}
 	sheets, err := s.Counts.CountSheets(ctx, e.kase.Number, b.N)
 	r.addOffices(a, rulings, b.CountedSheets(sheets))
+	r.Remarks = append(r.Remarks, b.DescribeUnknownTotals(sheets)...)
 	for _, station := range b.Stations {
 		line := ReportStation{Name: station.Name, Issued: "—", Returned: "—"}
 		if b.BoxNote(station.Name) != "" {

@@ -162,7 +162,7 @@ func (w *Writer) EnterCount(ctx context.Context, number string, n int, station s
 		if err := cmp.Or(b.CheckCounting(station, e.At), b.CheckPollsClosed(e.At)); err != nil {
 			return err
 		}
-		if err := b.Check(station, e.Count); err != nil {
+		if err := cmp.Or(b.CheckBlanks(e), b.Check(station, e.Count)); err != nil {
 			return err
 		}
 		key := sheetRow{CaseNumber: number, N: n, Round: b.Round, Station: station}
@@ -184,7 +184,7 @@ func (w *Writer) EnterCount(ctx context.Context, number string, n int, station s
 		if sheet, err = sheet.Enter(e); err != nil {
 			return err
 		}
-		if err := b.CheckPlausible(station, e); err != nil {
+		if err := cmp.Or(b.CheckPlausible(station, e), b.CheckCombined(sheet)); err != nil {
 			return err
 		}
 		for _, other := range earlier {

@@ -20,7 +20,7 @@ interface Props {
 export function CountSheets({ number, ballot, may: allowed }: Props) {
   const me = useMe();
   const [station, setStation] = useState(
-    () => ballot.sheets.find((s) => !s.agreed && sheetDraft(me.user.id, number, ballot.n, s.station).read())?.station,
+    () => ballot.sheets.find((s) => !s.agreed && sheetDraft(me.user.id, number, ballot, s.station).read())?.station,
   );
   const may = allowed && !ballot.polling;
   const open = ballot.sheets.find((s) => s.station === station);

@@ -31,7 +31,7 @@ export function Component() {
   return (
     <div className="page">
       <Loaded query={query} rows={10}>
-        {(board) => <BoardView board={board} />}
+        {(board) => <BoardView key={board.case.number} board={board} />}
       </Loaded>
     </div>
   );
@@ -132,7 +132,7 @@ function Ballot({ board, ballot: b }: { board: ElectionBoard; ballot: ElectionBa
           <BallotResult result={b.result} />
         </>
       ) : (
-        <CountSheets number={board.case.number} ballot={b} may={board.may.enter} />
+        <CountSheets key={b.round} number={board.case.number} ballot={b} may={board.may.enter} />
       )}
       {b.result && !b.result.confirmed && (
         <p className="muted">

@@ -33,14 +33,14 @@ function moveOf({ key, shiftKey, currentTarget: input }: KeyboardEvent<HTMLInput
 
 /** The grid for entering a count sheet, in the order of the paper sheet. Only its button submits it. */
 export function SheetForm({ number, ballot, sheet, onDone }: Props) {
-  const kept = sheetDraft(useMe().user.id, number, ballot.n, sheet.station);
+  const kept = sheetDraft(useMe().user.id, number, ballot, sheet.station);
   const [draft, setDraft] = useState<Draft>(() => kept.read() ?? draftOf(ballot, sheet.mine));
   const [problem, setProblem] = useState<string>();
   const { header, answered } = useIdempotencyKey();
   const count = useCount(number, ballot.n);
   const form = useRef<HTMLFormElement>(null);
   const id = useId();
-  const lines = linesOf(ballot.contests, draft);
+  const lines = linesOf(ballot, draft);
   useEffect(() => form.current?.querySelector("input")?.focus(), []);
 
   const change = (more: Partial<Draft>) => {
@@ -102,14 +102,14 @@ export function SheetForm({ number, ballot, sheet, onDone }: Props) {
   };
 
   const submit = async () => {
-    const fault = faultIn(ballot.contests, draft);
+    const fault = faultIn(ballot, draft);
     setProblem(fault?.message);
     if (fault) {
       focus(fault.key);
       return;
     }
     const body = {
-      ...inputOf(sheet.station, ballot.contests, draft),
+      ...inputOf(sheet.station, ballot, draft),
       third: sheet.entered.length === 2 && !sheet.mine,
       reopens: sheet.agreed,
     };
@@ -135,11 +135,14 @@ export function SheetForm({ number, ballot, sheet, onDone }: Props) {
       onSubmit={(e) => e.preventDefault()}
     >
       <h3>{sheet.station}的计票单</h3>
-      <p className="muted">没有的填 0。回车到下一格，方向键移动；可以粘贴从 Excel 复制的一块数字。</p>
-      <PapersGrid draft={draft} cell={cell} />
+      <p className="muted">
+        没有的填 0；没有统计的，写着「可不填」的格可以空着。回车到下一格，方向键移动；可以粘贴从 Excel 复制的一块数字。
+      </p>
+      <PapersGrid layout={ballot} draft={draft} cell={cell} />
       {ballot.contests.map((c) => (
         <OfficeGrid
           key={c.office}
+          layout={ballot}
           contest={c}
           draft={draft}
           cell={cell}

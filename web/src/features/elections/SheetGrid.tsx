@@ -2,9 +2,20 @@ import { Button, Checkbox } from "antd";
 import type { ReactNode } from "react";
 import type { Contest } from "../../api/types";
 import { PlainTable } from "../../components/PlainTable";
-import { type Cell, type Draft, type Line, officeLines, papers, readCount, sumsOf, ways } from "./sheet";
+import {
+  type Cell,
+  type Draft,
+  type Line,
+  officeLines,
+  papersLine,
+  readCount,
+  type SheetLayout,
+  sumsOf,
+  ways,
+} from "./sheet";
 
 interface Props {
+  layout: SheetLayout;
   draft: Draft;
   /** Renders the input of a cell. */
   cell: (c: Cell) => ReactNode;
@@ -24,12 +35,12 @@ function Labelled({ line, cell }: { line: Line; cell: Props["cell"] }) {
 }
 
 /** The ballot papers of a station, with the difference between those issued and those returned. */
-export function PapersGrid({ draft, cell }: Props) {
+export function PapersGrid({ layout, draft, cell }: Props) {
   const [issued, returned] = [readCount(draft.cells.issued), readCount(draft.cells.returned)];
   const lost = issued === undefined || returned === undefined ? 0 : issued - returned;
   return (
     <div>
-      <Labelled line={papers} cell={cell} />
+      <Labelled line={papersLine(layout)} cell={cell} />
       <p className="count-sums num">
         {lost > 0 && `有 ${lost} 张没有收回`}
         {lost < 0 && <strong>收回的比发出的多 {-lost} 张</strong>}
@@ -44,8 +55,8 @@ interface OfficeProps extends Props {
 }
 
 /** The lines of one office, with their running sums. */
-export function OfficeGrid({ contest: c, draft, cell, onOthers }: OfficeProps) {
-  const lines = officeLines(c, draft);
+export function OfficeGrid({ layout, contest: c, draft, cell, onOthers }: OfficeProps) {
+  const lines = officeLines(layout, c, draft);
   const women = draft.others[c.office] ?? [];
   const total = (line: Line) => line.cells.reduce((sum, one) => sum + (readCount(draft.cells[one.key]) ?? 0), 0);
   const of = (kind: Line["kind"]) => lines.filter((l) => l.kind === kind);

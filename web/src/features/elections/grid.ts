@@ -16,7 +16,9 @@ export function moved(lines: Line[], key: string, move: Move): string | undefine
     return cells[Math.min(column, cells.length - 1)]?.key;
   }
   const sideways = move === "left" || move === "right";
-  const cells = lines.flatMap((l) => l.cells).filter((c) => sideways || c.kind !== "optional" || c.key === key);
+  // Enter passes over the optional cells, except for the void and the blank ballots, which most sheets have.
+  const isStop = (line: Line, c: Cell) => sideways || c.kind !== "optional" || line.kind === "rest" || c.key === key;
+  const cells = lines.flatMap((line) => line.cells.filter((c) => isStop(line, c)));
   return cells[cells.findIndex((c) => c.key === key) + (move === "next" || move === "right" ? 1 : -1)]?.key;
 }
 

@@ -1,20 +1,28 @@
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
 import type { ElectionBallot } from "../../api/types";
 import { type Move, moved, pasted } from "./grid";
 import { type Draft, draftOf, faultIn, inputOf, linesOf, readCount, sumsOf } from "./sheet";
+import { sheetDraft } from "./sheetDraft";
 
 const chair = { office: "chair", label: "主任", seats: 1, candidates: ["甲", "乙"] };
 const contests = [chair, { office: "member", label: "委员", seats: 2, candidates: ["丙", "丁"] }];
-const ballot = { n: 1, contests } as unknown as ElectionBallot;
+const optional = [
+  { kind: "signed_in" },
+  ...contests.flatMap(({ office, candidates }) => [
+    ...["void", "blank"].map((kind) => ({ kind, office })),
+    ...candidates.flatMap((name) => ["against", "abstain"].map((kind) => ({ kind, office, name }))),
+  ]),
+];
+const ballot = { n: 1, contests, optional } as unknown as ElectionBallot;
 const empty = draftOf(ballot, undefined);
 
 function paste(block: string, key = "issued", d: Draft = empty) {
-  const { cells, unplaced } = pasted(linesOf(contests, d), contests, key, block);
+  const { cells, unplaced } = pasted(linesOf(ballot, d), contests, key, block);
   return { draft: { ...d, cells: { ...d.cells, ...cells } }, unplaced };
 }
 
 const whole = paste("１００\t９９\r\n60\t3\t0\r\n30\t0\t0\r\n4\t2\r\n80\t0\t0\r\n70\t0\t0\r\n1\t0\r\n").draft;
-const fault = (d: Draft) => faultIn(contests, d)?.message;
+const fault = (d: Draft) => faultIn(ballot, d)?.message;
 const changed = (cells: Draft["cells"]) => ({ ...whole, cells: { ...whole.cells, ...cells } });
 
 it("reads whole numbers only", () => {
@@ -32,14 +40,46 @@ it("asks for every number that decides: an empty cell is no zero", () => {
   expect(fault({ ...changed({ "chair/other/0/for": "3" }), others: { chair: [false] } })).toContain("姓名");
 });
 
-it("takes void and blank ballots as none if the votes account for every ballot", () => {
-  const left = { "chair/void": "", "chair/blank": "" };
-  expect(fault(changed(left))).toContain("主任的无效票");
-  expect(fault(changed({ ...left, "chair/vote/乙/for": "39" }))).toBeUndefined();
+it("marks and lets stay empty exactly the cells that the server names", () => {
+  const cells = linesOf(ballot, empty).flatMap((line) => line.cells);
+  expect(cells.filter((c) => c.kind === "optional")).toHaveLength(optional.length);
+
+  const filled = changed({ signed_in: "100" });
+  for (const layout of [ballot, { contests, optional: [] }]) {
+    for (const cell of linesOf(layout, empty).flatMap((line) => line.cells)) {
+      const draft = { ...filled, cells: { ...filled.cells, [cell.key]: "" } };
+      expect(faultIn(layout, draft) === undefined, cell.key).toBe(cell.kind === "optional");
+    }
+  }
+});
+
+it("tells the server a blank from a zero, and opens it blank again", () => {
+  const sent = inputOf(
+    "第一投票站",
+    ballot,
+    changed({ signed_in: "100", "chair/void": "", "member/vote/丙/against": " " }),
+  );
+  expect(sent.left_blank).toEqual([
+    { kind: "void", office: "chair" },
+    { kind: "against", office: "member", name: "丙" },
+  ]);
+  expect(draftOf(ballot, sent).cells).toMatchObject({ "chair/void": "", "member/blank": "0" });
+});
+
+it("keeps a draft for one user, station and count", () => {
+  const stored = new Map<string, string>();
+  vi.stubGlobal("sessionStorage", { getItem: stored.get.bind(stored), setItem: stored.set.bind(stored) });
+  sheetDraft("li", "XJ-1", ballot, "一站").keep(whole);
+
+  expect(sheetDraft("li", "XJ-1", ballot, "一站").read()).toEqual(whole);
+  expect(sheetDraft("wang", "XJ-1", ballot, "一站").read()).toBeNull();
+  expect(sheetDraft("li", "XJ-1", ballot, "二站").read()).toBeNull();
+  expect(sheetDraft("li", "XJ-1", { ...ballot, round: 1 }, "一站").read()).toBeNull();
+  vi.unstubAllGlobals();
 });
 
 it("moves in the order of the paper", () => {
-  const to = (key: string, move: Move) => moved(linesOf(contests, empty), key, move);
+  const to = (key: string, move: Move) => moved(linesOf(ballot, empty), key, move);
   expect(to("returned", "next")).toBe("chair/vote/甲/for");
   expect(to("chair/vote/甲/for", "next")).toBe("chair/vote/乙/for");
   expect(to("returned", "right")).toBe("signed_in");
@@ -76,8 +116,8 @@ it("sums up what is typed", () => {
 
 it("opens what was entered as it was, others included", () => {
   const typed = { ...whole, others: { chair: [true, false] }, explanation: "已核对" };
-  const sent = inputOf("第一投票站", contests, paste(" 戊 \t2", "chair/other/0/name", typed).draft);
+  const sent = inputOf("第一投票站", ballot, paste(" 戊 \t2", "chair/other/0/name", typed).draft);
   expect(sent.women).toEqual(["戊"]);
   expect(sent.count.offices[0]?.votes).toHaveLength(3);
-  expect(inputOf("第一投票站", contests, draftOf(ballot, sent))).toEqual(sent);
+  expect(inputOf("第一投票站", ballot, draftOf(ballot, sent))).toEqual(sent);
 });

@@ -1,5 +1,10 @@
 import type { Contest, CountInput, ElectionBallot } from "../../api/types";
 
+/** What a count sheet is laid out from: the offices, and the cells that the server lets stay empty. */
+export type SheetLayout = Pick<ElectionBallot, "optional"> & { contests: Contest[] };
+
+type SheetCell = NonNullable<ElectionBallot["optional"]>[number];
+
 /** A count sheet while it is typed. An empty cell is asked for unless it is optional: it is no zero. */
 export interface Draft {
   /** The text of each cell, by Cell.key. */
@@ -12,7 +17,7 @@ export interface Draft {
 export interface Cell {
   key: string;
   label: string;
-  /** A name is text; an optional count may stay empty, and Enter passes over it. */
+  /** A name is text; an optional count may stay empty. */
   kind?: "name" | "optional";
 }
 
@@ -24,16 +29,6 @@ export interface Line {
   cells: Cell[];
 }
 
-export const papers: Line = {
-  kind: "papers",
-  name: "选票",
-  cells: [
-    { key: "issued", label: "发出选票" },
-    { key: "returned", label: "收回选票" },
-    { key: "signed_in", label: "签到人数", kind: "optional" },
-  ],
-};
-
 export const ways = [
   ["for", "赞成"],
   ["against", "反对"],
@@ -43,17 +38,33 @@ export const ways = [
 const voteKey = (office: string, name: string, way: string) => `${office}/vote/${name}/${way}`;
 export const otherKey = (office: string, i: number, part: "name" | "for") => `${office}/other/${i}/${part}`;
 
-export function officeLines({ office, label, candidates }: Contest, d: Draft): Line[] {
+/** The Cell.key of a cell that the server names. */
+function keyOf({ kind, office, name }: SheetCell): string {
+  if (!office) {
+    return kind;
+  }
+  return name ? voteKey(office, name, kind) : `${office}/${kind}`;
+}
+
+function countCell({ optional = [] }: SheetLayout, key: string, label: string): Cell {
+  return { key, label, kind: optional.some((cell) => keyOf(cell) === key) ? "optional" : undefined };
+}
+
+export function papersLine(layout: SheetLayout): Line {
+  const cells = [
+    countCell(layout, "issued", "发出选票"),
+    countCell(layout, "returned", "收回选票"),
+    countCell(layout, "signed_in", "签到人数"),
+  ];
+  return { kind: "papers", name: "选票", cells };
+}
+
+export function officeLines(layout: SheetLayout, { office, label, candidates }: Contest, d: Draft): Line[] {
   const candidate = (name: string): Line => ({
     kind: "candidate",
     office,
     name,
-    cells: ways.map(([way, word]) => ({
-      key: voteKey(office, name, way),
-      label: `${label} ${name} ${word}`,
-      // Only votes for elect somebody. The result of a recall publishes the others too.
-      kind: way === "for" || office === "recalled" ? undefined : "optional",
-    })),
+    cells: ways.map(([way, word]) => countCell(layout, voteKey(office, name, way), `${label} ${name} ${word}`)),
   });
   const other = (_: boolean, i: number): Line => ({
     kind: "other",
@@ -64,10 +75,7 @@ export function officeLines({ office, label, candidates }: Contest, d: Draft): L
       { key: otherKey(office, i, "for"), label: `${label} 另选他人 ${i + 1} 得票` },
     ],
   });
-  const rest = [
-    { key: `${office}/void`, label: "无效票" },
-    { key: `${office}/blank`, label: "弃权票" },
-  ];
+  const rest = [countCell(layout, `${office}/void`, "无效票"), countCell(layout, `${office}/blank`, "弃权票")];
   return [
     ...(candidates ?? []).map(candidate),
     ...(d.others[office] ?? []).map(other),
@@ -75,8 +83,8 @@ export function officeLines({ office, label, candidates }: Contest, d: Draft): L
   ];
 }
 
-export function linesOf(contests: Contest[], d: Draft): Line[] {
-  return [papers, ...contests.flatMap((c) => officeLines(c, d))];
+export function linesOf(layout: SheetLayout, d: Draft): Line[] {
+  return [papersLine(layout), ...layout.contests.flatMap((c) => officeLines(layout, c, d))];
 }
 
 /** Reads a count, also in full-width digits or with thousands separators. Anything else is undefined. */
@@ -113,20 +121,16 @@ export function draftOf(ballot: ElectionBallot, mine: CountInput | undefined): D
     }
     d.others[office] = others.map((v) => mine.women?.includes(v.name) ?? false);
   }
+  for (const cell of mine.left_blank ?? []) {
+    d.cells[keyOf(cell)] = "";
+  }
   return d;
 }
 
-/** Whether the votes for fill every ballot of an office, so that none is left to be void or blank. */
-function isAccountedFor(c: Contest, d: Draft): boolean {
-  const { votes, marked } = sumsOf(c, d);
-  return votes === c.seats * marked;
-}
-
 /** The first cell that is empty or cannot be read, with the message for it. */
-export function faultIn(contests: Contest[], d: Draft): { key: string; message: string } | undefined {
+export function faultIn(layout: SheetLayout, d: Draft): { key: string; message: string } | undefined {
   const isUnused = readCount(d.cells.issued) === 0 && readCount(d.cells.returned) === 0;
-  for (const line of linesOf(contests, d)) {
-    const isZero = line.kind === "rest" && contests.some((c) => c.office === line.office && isAccountedFor(c, d));
+  for (const line of linesOf(layout, d)) {
     const text = (c: Cell) => d.cells[c.key]?.trim() ?? "";
     if (line.kind === "other" && !line.name && line.cells.every((c) => !text(c) || readCount(text(c)) === 0)) {
       continue;
@@ -136,9 +140,10 @@ export function faultIn(contests: Contest[], d: Draft): { key: string; message: 
       if (text(c) && c.kind !== "name" && readCount(text(c)) === undefined) {
         return { key: c.key, message: `${what}写的是“${text(c)}”，请填写整数。` };
       }
-      if (!text(c) && c.kind !== "optional" && !isUnused && !isZero) {
+      if (!text(c) && c.kind !== "optional" && !isUnused) {
         const zero = c.kind === "name" ? "" : "，没有的填 0";
-        return { key: c.key, message: line === papers ? "请填写发出和收回的选票数。" : `请填写${what}${zero}。` };
+        const isPaperCount = c.key === "issued" || c.key === "returned";
+        return { key: c.key, message: isPaperCount ? "请填写发出和收回的选票数。" : `请填写${what}${zero}。` };
       }
     }
   }
@@ -174,13 +179,14 @@ export function sumsOf(c: Contest, d: Draft) {
 }
 
 /** Converts a draft to the request body. */
-export function inputOf(station: string, contests: Contest[], d: Draft): CountInput {
-  const offices = contests.map((c) => officeCount(c, d));
+export function inputOf(station: string, layout: SheetLayout, d: Draft): CountInput {
+  const offices = layout.contests.map((c) => officeCount(c, d));
   return {
     station,
     women: [...new Set(offices.flatMap((o) => o.women))],
     explanation: d.explanation.trim() || undefined,
     ask: true,
+    left_blank: layout.optional?.filter((cell) => !d.cells[keyOf(cell)]?.trim()),
     count: {
       issued: readCount(d.cells.issued) ?? 0,
       returned: readCount(d.cells.returned) ?? 0,

@@ -1,8 +1,13 @@
+import type { ElectionBallot } from "../../api/types";
 import type { Draft } from "./sheet";
 
-/** A count sheet that is typed but not submitted. It is kept in this tab for one user, so that the second person cannot read it. */
-export function sheetDraft(user: string, number: string, ballot: number, station: string) {
-  const key = `sheet:${user}:${number}:${ballot}:${station}`;
+/**
+ * A count sheet that is typed but not submitted. It is kept in this tab for one user, so that the second person cannot
+ * read it, and for one count, so that a recount starts empty.
+ */
+export function sheetDraft(user: string, number: string, { n, round }: ElectionBallot, station: string) {
+  const count = round ? `${n}/${round}` : n;
+  const key = `sheet:${user}:${number}:${count}:${station}`;
   return {
     read: (): Draft | null => JSON.parse(sessionStorage.getItem(key) ?? "null"),
     keep: (draft: Draft) => sessionStorage.setItem(key, JSON.stringify(draft)),

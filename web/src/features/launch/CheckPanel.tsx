@@ -70,21 +70,21 @@ interface ListProps {
   isPremature: (finding: Finding) => boolean;
 }
 
-/** The findings of a check, the gravest first. Those about what is merely not filled in yet are folded into one line. */
+/**
+ * The findings of a check, the gravest first. Those that block only because a field is still empty are folded into one
+ * line. A warning is never folded: the form can be sent as it is, and the warning says what that causes.
+ */
 export function FindingList({ findings, isPremature }: ListProps) {
   const sorted = [...findings].sort((a, b) => rank(a) - rank(b));
-  const later = sorted.filter(isPremature);
-  // While required fields are empty, only these are counted, as they are at the form's button.
-  const required = later.filter((f) => f.level === "block");
-  const unfilled = required.length > 0 ? required : later;
+  const unfilled = sorted.filter((f) => f.level === "block" && isPremature(f));
   const items = (of: Finding[]) =>
     of.map((f) => <FindingItem key={f.code + (f.field ?? "") + f.message} finding={f} />);
   return (
     <>
       <ul className="findings" aria-live="polite">
-        {items(sorted.filter((f) => !later.includes(f)))}
+        {items(sorted.filter((f) => !unfilled.includes(f)))}
       </ul>
-      {later.length > 0 && (
+      {unfilled.length > 0 && (
         <details>
           <summary>还有 {unfilled.length} 处没有填</summary>
           <ul className="findings">{items(unfilled)}</ul>

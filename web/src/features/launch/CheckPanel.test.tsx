@@ -1,0 +1,26 @@
+import { renderToStaticMarkup } from "react-dom/server";
+import { expect, it } from "vitest";
+import type { Finding } from "../../api/types";
+import { FindingList } from "./CheckPanel";
+
+const warning: Finding = { level: "warn", code: "few", field: "bidders", message: "登记以后随即发布终止公告" };
+const missing: Finding = { level: "block", code: "form.required", field: "day", message: "请填写日期" };
+
+function render(findings: Finding[]) {
+  const page = renderToStaticMarkup(<FindingList findings={findings} isPremature={() => true} />);
+  const [visible = "", folded = ""] = page.split("<details>");
+  return { visible, folded };
+}
+
+it("shows a warning about an empty field, and does not count it as missing", () => {
+  const { visible, folded } = render([warning]);
+  expect(visible).toContain(warning.message);
+  expect(folded).toBe("");
+});
+
+it("folds and counts only what blocks", () => {
+  const { visible, folded } = render([warning, missing]);
+  expect(visible).toContain(warning.message);
+  expect(visible).not.toContain(missing.message);
+  expect(folded).toContain("还有 1 处没有填");
+});

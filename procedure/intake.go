@@ -141,6 +141,11 @@ type Check struct {
 	Money    *Money     `json:"money,omitempty"`
 	// Proposed are suggested values for empty fields, by path: the reason that was found, the words of a title.
 	Proposed map[string]any `json:"proposed,omitempty"`
+	// Outdated are the fields whose stored value is of no use any more, because its time has passed. Unless the user
+	// has changed such a value, a form shows the proposed one in its place, or else an empty field.
+	Outdated []string `json:"outdated,omitempty" doc:"fields whose stored value lies too early by now"`
+	// Next says what follows the task's main answer with these values, where they decide it. It counts only with OK.
+	Next string `json:"next,omitempty" doc:"with ok: what follows the main answer with these values, if they decide it"`
 	// Given are the fields of a child case's form that its parent determines.
 	Given []GivenField `json:"given,omitempty"`
 	// Derived are values that the intake has computed for an answer's form, by field. They are stored with it; nil removes a field.

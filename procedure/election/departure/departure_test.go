@@ -97,3 +97,14 @@ func TestTheStreetVerifiesAnOldLetterAndAMeetingThatNoRollConfirms(t *testing.T)
 	require.Contains(t, meet(rules.Residents, 999, 999), "应到 999 人，少于")
 	require.Empty(t, meet(rules.Residents, 1000, 1000))
 }
+
+func TestOnlyAnAcceptedResignationGoesOn(t *testing.T) {
+	t.Parallel()
+	next := func(present, yes int64) string {
+		meeting := rules.Meeting{Body: rules.Households, Eligible: 100, Present: present, Yes: yes}
+		return Form{Meeting: meeting}.describeNext(Adopt.Name)
+	}
+	require.Empty(t, next(60, 40))
+	require.Contains(t, next(60, 4), "到此为止")
+	require.Contains(t, next(40, 40), "重新召开")
+}

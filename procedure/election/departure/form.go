@@ -104,6 +104,18 @@ func Examine(f Form, stage string, c Context) []procedure.Finding {
 	return k.Findings
 }
 
+// describeNext says what follows a meeting that has not accepted the resignation, and otherwise nothing.
+func (f Form) describeNext(stage string) string {
+	switch {
+	case stage != Adopt.Name:
+	case !f.Valid():
+		return "下一步：重新召开会议，审议辞职。"
+	case !f.Adopted():
+		return "这样登记以后，本人继续任职，这件事到此为止。"
+	}
+	return ""
+}
+
 type checker struct {
 	Form
 	Context

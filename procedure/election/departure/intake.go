@@ -48,6 +48,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	}
 	check := procedure.Check{Findings: Examine(form, who.Stage, against)}
 	if who.Case != "" { // it is under way: the plan is known
+		check.Next = form.describeNext(who.Stage)
 		return check, nil
 	}
 	if n := len(against.Committee.Members); n > 0 && form.Serving == 0 {

@@ -47,26 +47,55 @@ func (m Loaded) describeNextStep(option procedure.Option, t record.Task) string 
 		}
 		who, periods = append(who, name), append(periods, m.describePeriod(stage))
 	}
-	again := ""
+	remarks := ""
 	if stage, _ := m.proc.Stage(t.Stage); m.proc.Definition != "" && slices.Contains(stage.Writes, procedure.Application) {
-		again = "改了金额或者前面的环节用到的栏目，则从用到它的环节起重新办理。"
+		remarks = "改了金额或者前面的环节用到的栏目，则从用到它的环节起重新办理。"
 	}
 	if option.Last {
-		return "下一步：办结。" + again
+		return "下一步：办结。" + remarks
 	}
 	usually := ""
 	referrals := m.listReferrals(t, declared)
 	isReferral := func(stage string) bool { return slices.Contains(referrals, stage) }
 	if m.hasDetour(t) && !slices.ContainsFunc(option.Then, isReferral) {
 		usually = "一般是"
+		remarks += m.describeDetours(option, t)
 	}
 	if len(who) == 0 {
 		steps := m.proc.Graph.Following(t.Stage, option.Answer)
 		steps = slices.DeleteFunc(steps, func(step procedure.GraphStep) bool { return isReferral(step.ID) })
 		when = cmp.Or(when, m.describeRemaining(t, steps))
-		return m.describeFollowing(when+usually, steps) + again
+		return m.describeFollowing(when, usually, steps) + remarks
 	}
-	return "下一步：" + when + usually + joinWithPeriods(who, periods) + "。" + again
+	return "下一步：" + when + usually + joinWithPeriods(who, periods) + "。" + remarks
+}
+
+// describeDetours returns a sentence on where else the case's facts may lead after an answer, or "". It is for an
+// answer without a form: the check of a form says what its values lead to.
+func (m Loaded) describeDetours(option procedure.Option, t record.Task) string {
+	from := m.proc.Graph.StepOfStage(t.Stage)
+	goesOn := slices.ContainsFunc(m.proc.Graph.Edges, func(e procedure.GraphEdge) bool {
+		return e.From == from.ID && e.Label == "" && slices.Contains(e.Answers, option.Answer)
+	})
+	if !goesOn || (m.takesForm(t) && option.TakesForm()) {
+		return ""
+	}
+
+	var ways []string
+	for _, e := range m.proc.Graph.Edges {
+		if !isDetour(e, from) {
+			continue
+		}
+		switch to := m.proc.Graph.Step(e.To); {
+		case to.Kind == procedure.StepEnd:
+			ways = append(ways, "到此结束（"+to.Title+"）")
+		case e.Label != "":
+			ways = append(ways, to.Title+"（"+e.Label+"）")
+		default:
+			ways = append(ways, to.Title)
+		}
+	}
+	return "也可能是" + strings.Join(ways, "，或者") + "。"
 }
 
 // describeHolder names who will answer a stage.
@@ -189,19 +218,22 @@ func (m Loaded) describePeriod(stage procedure.Stage) string {
 }
 
 // describeFollowing returns the sentence on the steps of the graph that follow an answer. when is a clause that says what must happen first.
-func (m Loaded) describeFollowing(when string, steps []procedure.GraphStep) string {
+// usually goes before the first step if the case may take another way.
+func (m Loaded) describeFollowing(when, usually string, steps []procedure.GraphStep) string {
 	const named = 3
 	if len(steps) == 0 {
 		return "记入经过，办件的其他环节照常办理。"
 	}
 	onlyWaits := len(steps) == 2 && steps[0].Kind == procedure.StepWait && steps[1].Kind == procedure.StepEnd && !steps[1].Exception
 	if onlyWaits && m.proc.ExecutionName != "" {
-		return "下一步：" + when + "不用再审批，" + steps[0].Title + "以后自动办结。"
+		return "下一步：" + when + usually + "不用再审批，" + steps[0].Title + "以后自动办结。"
 	}
 	var text strings.Builder
 	if certain := slices.IndexFunc(steps, m.cannotBeSkipped); certain > 1 {
 		text.WriteString("视情况先经过" + steps[0].Title + "等环节，然后是")
 		steps = steps[certain:]
+	} else {
+		text.WriteString(usually)
 	}
 	for i, step := range steps[:min(named, len(steps))] {
 		if i > 0 {
@@ -248,8 +280,12 @@ func (m Loaded) conjunction(first, second procedure.GraphStep) string {
 func (m Loaded) hasDetour(t record.Task) bool {
 	from := m.proc.Graph.StepOfStage(t.Stage)
 	return from != nil && slices.ContainsFunc(m.proc.Graph.Edges, func(e procedure.GraphEdge) bool {
-		return e.From == from.ID && e.AnyAnswer && len(e.Answers) == 0
+		return isDetour(e, from)
 	})
+}
+
+func isDetour(e procedure.GraphEdge, from *procedure.GraphStep) bool {
+	return e.From == from.ID && e.AnyAnswer && len(e.Answers) == 0
 }
 
 // nameConsequence returns the label of an answer with the step that follows it, if the label is a bare verdict such as 同意 and only one

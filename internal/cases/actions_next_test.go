@@ -32,7 +32,7 @@ func TestAnAnswerThatNamesNoStageTakesItsNextStepFromTheGraph(t *testing.T) {
 	require.Empty(t, m.nameConsequence(agree, record.Task{Stage: "review", Sign: procedure.All}), "one of several decides nothing alone")
 
 	m.proc.Graph.Edges = append(m.proc.Graph.Edges[:1], procedure.GraphEdge{From: "review", To: "end", AnyAnswer: true})
-	require.Equal(t, "下一步：一般是发放（街道社区办）。", m.describeNextStep(agree, task))
+	require.Equal(t, "下一步：一般是发放（街道社区办）。也可能是到此结束（不予发放）。", m.describeNextStep(agree, task))
 	require.Empty(t, m.nameConsequence(agree, task))
 
 	m.proc.Stages = []procedure.Stage{{Name: "pay", Title: "发放"}}
@@ -54,6 +54,12 @@ func TestStepsThatMayBeSkippedAreSummedUp(t *testing.T) {
 	}}}
 	said := m.describeNextStep(procedure.Option{Answer: procedure.Agree}, record.Task{Stage: "scheme"})
 	require.Equal(t, "下一步：视情况先经过选民登记等环节，然后是办结。", said)
+
+	detour := procedure.GraphEdge{From: "scheme", To: "scheme", Label: "人数不够", AnyAnswer: true}
+	m.proc.Graph.Steps[0].Title = "方案"
+	m.proc.Graph.Edges = append(m.proc.Graph.Edges, detour)
+	said = m.describeNextStep(procedure.Option{Answer: procedure.Agree}, record.Task{Stage: "scheme"})
+	require.Equal(t, "下一步：视情况先经过选民登记等环节，然后是办结。也可能是方案（人数不够）。", said)
 }
 
 func TestEachNextStepHasItsOwnPeriod(t *testing.T) {
@@ -135,9 +141,9 @@ func TestNextStepsOfADefinitionAreInAClerksWords(t *testing.T) {
 	m := Loaded{proc: procedure.Procedure{ExecutionName: "已准假", Graph: &procedure.Graph{}}}
 	m.proc.Definition = "1"
 	head := procedure.GraphStep{Kind: procedure.StepTask, Title: "审批", Who: "主任", When: "「起止天数」不少于 2"}
-	require.Equal(t, "下一步：审批（主任）。", m.describeFollowing("", []procedure.GraphStep{head}))
+	require.Equal(t, "下一步：审批（主任）。", m.describeFollowing("", "", []procedure.GraphStep{head}))
 	rest := []procedure.GraphStep{{Kind: procedure.StepWait, Title: "假期结束"}, {Kind: procedure.StepEnd, Title: "办结"}}
-	require.Equal(t, "下一步：不用再审批，假期结束以后自动办结。", m.describeFollowing("", rest))
+	require.Equal(t, "下一步：不用再审批，假期结束以后自动办结。", m.describeFollowing("", "", rest))
 }
 
 func TestOnlyAReferralAnnouncesTheRuling(t *testing.T) {

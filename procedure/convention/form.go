@@ -106,3 +106,14 @@ func outcomeFinding(m Meeting) procedure.Finding {
 	}
 	return procedure.Finding{Level: procedure.Fine, Code: "convention.result", Field: "yes", Message: "会议有效，公约通过"}
 }
+
+// describeAfterMeeting says what follows a meeting that has not adopted the convention, and otherwise nothing.
+func describeAfterMeeting(m Meeting) string {
+	switch {
+	case !m.Valid():
+		return "下一步：重新发出会议通知，再次开会。"
+	case !m.Adopted():
+		return "这样登记以后，公约没有通过，这件事到此为止。"
+	}
+	return ""
+}

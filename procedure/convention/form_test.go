@@ -107,3 +107,10 @@ func TestAnnounce(t *testing.T) {
 		require.Equal(t, c.want, what, c.stage)
 	}
 }
+
+func TestOnlyAnAdoptedConventionGoesOnToItsFiling(t *testing.T) {
+	t.Parallel()
+	require.Empty(t, describeAfterMeeting(meeting(Households, 1000, 600, 380)))
+	require.Contains(t, describeAfterMeeting(meeting(Households, 1000, 600, 38)), "到此为止")
+	require.Contains(t, describeAfterMeeting(meeting(Households, 1000, 400, 380)), "再次开会")
+}

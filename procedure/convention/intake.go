@@ -29,6 +29,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	if who.Stage == Assembly.Name && who.Case != "" {
 		found, err := i.checkMeetingDay(ctx, who.Case, form.Held)
 		check.Findings = append(found, check.Findings...)
+		check.Next = describeAfterMeeting(form.Meeting)
 		return check, err
 	}
 	if who.Case != "" { // it is under way: the plan is known

@@ -23,7 +23,17 @@ func (k *checker) checkHours() { k.Findings = append(k.Findings, CheckHours(k.fo
 // checkNextHours applies CheckHours to a further ballot. If that is today, it warns that the hours may still be the last ballot's.
 func (k *checker) checkNextHours() {
 	k.checkHours()
-	if k.form.Next == k.today {
+
+	switch {
+	case k.areNextHoursOver():
+		k.Warn("election.hours", "hours", "今天再次投票，“%.60s”却已经过去：请填写这一次的投票时间", k.form.Hours)
+	case k.form.Next == k.today:
 		k.Warn("election.hours", "hours", "今天再次投票：请确认“%.60s”是这一次的投票时间，它结束以后才能计票", k.form.Hours)
 	}
+}
+
+// areNextHoursOver reports whether a further ballot is set for today, with hours that have ended already.
+func (k *checker) areNextHoursOver() bool {
+	closes, isKnown := electing.ClosingTime(k.form.Hours, k.today)
+	return k.form.Next == k.today && isKnown && k.now.After(closes)
 }

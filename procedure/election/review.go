@@ -30,7 +30,13 @@ func (f Form) CheckStage(ctx context.Context, r Records, who procedure.Filer, no
 	if err == nil && who.Stage == Final.Name && !f.Has(ArrangementsByTask) {
 		err = k.checkArrangements(ctx, r, h)
 	}
-	return procedure.Check{Findings: k.Findings, Proposed: k.proposed, Derived: k.derived}, err
+	return procedure.Check{
+		Findings: k.Findings,
+		Proposed: k.proposed,
+		Derived:  k.derived,
+		Outdated: k.listOutdated(),
+		Next:     k.next,
+	}, err
 }
 
 // checkArrangements checks the polling places and the proxies that come with the final list.

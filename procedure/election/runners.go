@@ -73,6 +73,7 @@ func (k *checker) applyDeclines(h *history) {
 			cause = strings.Join(declined, "、") + "不再参选"
 		}
 		k.Warn("election.renomination", "runners", "%s以后候选人不够：提交以后先补充提名，街道审查以后再公布日期", cause)
+		k.next = "下一步：补充提名，街道审查以后再公布日期。"
 	}
 }
 

@@ -188,6 +188,7 @@ func (k *checker) vetNominees(h *history) {
 	then := "其余的人继续"
 	if !h.decided && slices.ContainsFunc(k.form.contests(), rules.Contest.Short) {
 		then = "剩下的人不多于应选名额，选举委员会随即补充提名"
+		k.next = "下一步：选举委员会补充提名，再交街道审查。"
 	}
 	k.Warn("election.unfit", "checks", "%s不合格，提交以后从名单里去掉；%s", joinNames(failed), then)
 	k.warnIfNoWoman(h)

@@ -52,6 +52,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 		maps.Copy(proposed, check.Proposed)
 		check.Proposed = proposed
 	}
+	check.Next = form.describeNext(who.Stage, pack.Values())
 	if derive := rulesByStage[who.Stage].derive; derive != nil {
 		check.Derived = derive(form)
 	}

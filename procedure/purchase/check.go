@@ -129,6 +129,10 @@ func Check(f Form, stage string, c Context) (result procedure.Check) {
 	if at.propose != nil {
 		result.Proposed = at.propose(&k)
 	}
+	for _, renewed := range k.renewOutdatedDays(stage) {
+		result.Proposed = withValue(result.Proposed, renewed.field, renewed.day)
+		result.Outdated = append(result.Outdated, renewed.field)
+	}
 	if at.derive != nil {
 		result.Derived = at.derive(&k)
 	}
@@ -137,6 +141,7 @@ func Check(f Form, stage string, c Context) (result procedure.Check) {
 	}
 	k.checkAgency(at.agency)
 	result.Findings = k.Findings
+	result.Next = k.describeNext(stage)
 	return result
 }
 
@@ -145,7 +150,7 @@ func Check(f Form, stage string, c Context) (result procedure.Check) {
 func (k *checker) filingProposals() map[string]any {
 	proposed := k.LastUsed.Contact.addToProposals(withText(nil, "contact.name", k.FilerName), "contact")
 	proposed = withValue(proposed, "start", k.earliestStart())
-	if from := k.usualFirstDay(); !from.IsZero() {
+	if from := k.usualFirstDay(k.forecastStart(cmp.Or(k.form.Start, k.earliestStart()))); !from.IsZero() {
 		proposed["from"], proposed["until"] = from, cmp.Or(k.form.From, from).AddMonths(12).AddDays(-1)
 	}
 	if choice, err := k.allowedChannels(); err == nil && k.form.Channel == "" {
@@ -154,12 +159,12 @@ func (k *checker) filingProposals() map[string]any {
 	return proposed
 }
 
-// usualFirstDay returns the first day of the month after the signing in the forecast; zero until the method is chosen.
-func (k *checker) usualFirstDay() calendar.Date {
+// usualFirstDay returns the first day of the month after the signing, if the notice is published on start. It is zero
+// until the method is chosen.
+func (k *checker) usualFirstDay(start calendar.Date) calendar.Date {
 	if k.form.Channel.Label() == "" {
 		return calendar.Date{}
 	}
-	start := k.forecastStart(cmp.Or(k.form.Start, k.earliestStart()))
 	chosen := map[string]calendar.Date{Open: k.safeOpeningDay(start)}
 	plan, _ := MakePlan(k.Calendar, Draft{Channel: k.form.Channel, Start: start, Today: k.Today, Chosen: chosen}, k.Pack)
 	signing, found := plan.Step(Signed)

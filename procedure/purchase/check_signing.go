@@ -181,10 +181,15 @@ func (k *checker) checkYearOfLot() {
 
 // termEndFrom is the last day of a term of the same length, in months and days, that starts on another day.
 func (f Form) termEndFrom(from calendar.Date) calendar.Date {
-	after := f.Until.AddDays(1)
-	months := (after.Year-f.From.Year)*12 + int(after.Month-f.From.Month)
-	if f.From.AddMonths(months).After(after) {
+	return MovedEnd(f.From, f.Until, from)
+}
+
+// MovedEnd returns the last day of the term from first to last, if it begins on from instead and keeps its length.
+func MovedEnd(first, last, from calendar.Date) calendar.Date {
+	after := last.AddDays(1)
+	months := (after.Year-first.Year)*12 + int(after.Month-first.Month)
+	if first.AddMonths(months).After(after) {
 		months--
 	}
-	return from.AddMonths(months).AddDays(f.From.AddMonths(months).DaysUntil(after) - 1)
+	return from.AddMonths(months).AddDays(first.AddMonths(months).DaysUntil(after) - 1)
 }

@@ -61,6 +61,9 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	if propose := rulesByStage[who.Stage].propose; propose != nil {
 		check.Proposed = propose(form, against.Context)
 	}
+	if who.Stage == Again.Name && !form.Next.IsZero() && !form.Next.After(against.Today) {
+		check.Outdated = []string{"next"}
+	}
 	if who.Case != "" { // it is under way: the plan is known
 		return check, nil
 	}

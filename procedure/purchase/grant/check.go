@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
@@ -74,7 +75,44 @@ func Check(f Form, stage string, c Context) (result procedure.Check) {
 	}
 	k := checker{Context: c, form: f}
 	at.check(&k)
-	return procedure.Check{Findings: k.Findings, Proposed: result.Proposed, Derived: k.derived}
+	result.Findings = k.Findings
+	result.Derived = k.derived
+
+	switch stage {
+	case Notice.Name:
+		k.postponeProjects(&result)
+	case Screening.Name:
+		result.Next = f.describeAfterScreening()
+	}
+	return result
+}
+
+// postponeProjects proposes a later time of the same length for projects that would begin before the call can close.
+func (k *checker) postponeProjects(result *procedure.Check) {
+	f := k.form
+	closing := k.earliestClosing(k.Today)
+	if f.From.IsZero() || f.Until.IsZero() || closing.Before(f.From) {
+		return
+	}
+
+	from := calendar.Date{Year: closing.Year, Month: closing.Month, Day: 1}.AddMonths(1)
+	if result.Proposed == nil {
+		result.Proposed = map[string]any{}
+	}
+	result.Proposed["from"] = from
+	result.Proposed["until"] = purchase.MovedEnd(f.From, f.Until, from)
+	result.Outdated = []string{"from", "until"}
+}
+
+// describeAfterScreening says what follows a screening that too few proposals have passed, and otherwise nothing.
+func (f Form) describeAfterScreening() string {
+	switch passed := f.Facts("", nil).Passed; {
+	case passed == 0:
+		return "下一步：没有合格的申报，由街道负责人决定延长征集，还是不再征集。"
+	case passed < f.Expected:
+		return "下一步：合格的申报少于预计资助的项目数，由街道负责人决定延长征集，还是按现有申报评审。"
+	}
+	return ""
 }
 
 // filingDefaults returns the rule pack's score table as the suggested value of the field criteria, or nil if the form has criteria.

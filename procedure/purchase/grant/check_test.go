@@ -276,3 +276,15 @@ func TestCheck_WarnsThatAReasonEndsTheReserve(t *testing.T) {
 	require.Equal(t, "grant.no_reserve", found[0].Code)
 	require.Empty(t, refusals(f, Selection.Name, c))
 }
+
+func TestTheScreeningSaysWhenTooFewHavePassed(t *testing.T) {
+	t.Parallel()
+	f, c := neighbours(t), contextOf(t, "2026-08-21")
+	require.Empty(t, Check(f, Screening.Name, c).Next)
+
+	f.Proposals = f.Proposals[2:]
+	require.Contains(t, Check(f, Screening.Name, c).Next, "少于预计")
+
+	f.Proposals = f.Proposals[1:]
+	require.Contains(t, Check(f, Screening.Name, c).Next, "没有合格的申报")
+}

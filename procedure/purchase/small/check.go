@@ -63,8 +63,24 @@ func Check(f Form, stage string, c Context) (result procedure.Check) {
 	if at.propose != nil {
 		result.Proposed = at.propose(&k)
 	}
+	if from := k.Stored.From; stage == Signing.Name && !from.IsZero() && from.Before(k.Today) {
+		k.postponeTerm(&result)
+	}
 	result.Findings, result.Derived = k.Findings, k.derived
 	return result
+}
+
+// postponeTerm proposes a term of the approved length that begins no earlier than the signing.
+func (k *checker) postponeTerm(result *procedure.Check) {
+	approved := k.Stored
+	from := calendar.Later(approved.From, cmp.Or(k.form.SignedOn, k.Today))
+
+	result.Proposed["from"] = from
+	result.Outdated = []string{"from"}
+	if !approved.Until.IsZero() {
+		result.Proposed["until"] = purchase.MovedEnd(approved.From, approved.Until, from)
+		result.Outdated = append(result.Outdated, "until")
+	}
 }
 
 // applicationDefaults returns suggested field values: today's date, and the item and budget line of a matching earlier purchase.

@@ -61,6 +61,9 @@ func Check(f Form, stage string, c Context) (result procedure.Check) {
 	if at.propose != nil {
 		result.Proposed = at.propose(&k)
 	}
+	if stage == Acceptance.Name && purchase.CountRefused(f.Checked) > 0 {
+		result.Next = "下一步：验收整改；不能整改的，结算时核减。"
+	}
 	result.Findings, result.Derived = k.Findings, k.derived
 	return result
 }

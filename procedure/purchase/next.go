@@ -1,0 +1,24 @@
+package purchase
+
+// afterFailure is what follows an opening or a report that leaves too few suppliers.
+const afterFailure = "下一步：随即发布终止公告，本次采购到此结束；然后决定是否重新采购。"
+
+// describeNext says what follows the answer to a stage, if the form's values lead off the usual way.
+func (k *checker) describeNext(stage string) string {
+	f := k.form
+	lapse := f.findLapse(stage, k.Stored)
+
+	switch {
+	case stage == Opening.Name && f.checkEnoughSuppliers(k.rule, k.Pack, f.countQualified()) != nil:
+		return afterFailure
+	case stage == Evaluation.Name && f.hasFailed(k.rule, k.Pack):
+		return afterFailure
+	case stage == Acceptance.Name && CountRefused(f.Checked) > 0:
+		return "下一步：整改，再次验收合格以后才支付。"
+	case lapse.Funding:
+		return "下一步：重新核对预算、重新审查，通过以后再发布采购公告。"
+	case lapse.Reviews:
+		return "下一步：重新审查，通过以后再发布采购公告。"
+	}
+	return ""
+}

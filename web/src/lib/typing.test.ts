@@ -1,5 +1,14 @@
 import { expect, it } from "vitest";
-import { afterCheck, afterEdit, type Blank, shownForm, type Typing, typingOf, typingOfMixedDraft } from "./typing";
+import {
+  afterCheck,
+  afterEdit,
+  type Blank,
+  shownForm,
+  type Typing,
+  typingOf,
+  typingOfMixedDraft,
+  withOutdated,
+} from "./typing";
 
 const edit = (typing: Typing, values: object, blank: Blank = {}) =>
   afterEdit(typing, blank, { ...shownForm(typing, blank), ...values });
@@ -70,4 +79,15 @@ it("takes from an earlier release's draft its text, and only those days that are
   const checked = afterCheck(opened, { signed_on: "2026-11-01", from: "2026-11-01" });
   expect(shownForm(checked, blank)).toEqual({ ...draft, signed_on: "2026-11-01" });
   expect(checked.typed).not.toHaveProperty("signed_on");
+});
+
+it("replaces or empties the given values that are outdated, but none that was typed", () => {
+  const given = { start: "2026-09-01", hours: "8:00 至 15:00", qualifications: "有登记证书" };
+  const proposals = { start: "2026-11-02", qualifications: "无" };
+  const shown = (typed: Typing["typed"]) =>
+    shownForm(afterCheck(withOutdated(typingOf(typed), ["start", "hours"]), proposals), { given });
+
+  expect(shown({})).toEqual({ start: "2026-11-02", qualifications: "有登记证书" });
+  const typed = { start: "2026-10-30", hours: "9:00 至 12:00" };
+  expect(shown(typed)).toEqual({ ...given, ...typed });
 });

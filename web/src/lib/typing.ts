@@ -8,6 +8,8 @@ export interface Typing {
   /** The fields that the user has changed. One that was emptied is undefined. */
   typed: FormData;
   proposed: Proposals;
+  /** Fields whose given value lies too early by now. The form shows a proposal in its place, or nothing. */
+  outdated?: string[];
   /** Days from a draft that did not tell typed values from proposed ones. They wait for the first check. */
   doubtful?: FormData;
 }
@@ -56,12 +58,18 @@ export function changedFields(before: FormData, after: FormData): FormData {
   return Object.fromEntries(changed.map((field) => [field, after[field]]));
 }
 
+/** Returns the values that a proposal leaves alone: the typed ones, and the given ones that are not outdated. */
+function chosenValues({ typed, outdated = [] }: Typing, given: FormData = {}): FormData {
+  const current = Object.entries(given).filter(([field]) => !outdated.includes(field));
+  return { ...Object.fromEntries(current), ...typed };
+}
+
 /** Returns the paths at which a proposal is shown: those that are empty or hold a default. */
-function shownProposals({ typed, proposed }: Typing, { given, defaults }: Blank): string[] {
-  const chosen = { ...given, ...typed };
+function shownProposals(typing: Typing, { given, defaults }: Blank): string[] {
+  const chosen = chosenValues(typing, given);
   const form = { ...defaults, ...chosen };
 
-  return Object.keys(proposed).filter((name) => {
+  return Object.keys(typing.proposed).filter((name) => {
     const path = name.split(".");
     const hasPlace = isNode(valueAt(form, path.slice(0, -1))); // a row may have been removed
     return hasPlace && valueAt(chosen, path) === undefined;
@@ -70,7 +78,7 @@ function shownProposals({ typed, proposed }: Typing, { given, defaults }: Blank)
 
 /** Returns the form as it is shown and sent. */
 export function shownForm(typing: Typing, blank: Blank): FormData {
-  let form: unknown = { ...blank.defaults, ...blank.given, ...typing.typed };
+  let form: unknown = { ...blank.defaults, ...chosenValues(typing, blank.given) };
   for (const name of shownProposals(typing, blank)) {
     form = withValue(form, name.split("."), typing.proposed[name]);
   }
@@ -108,7 +116,14 @@ export function afterCheck(typing: Typing, proposals: Proposals): Typing {
   }
 
   const typedDays = Object.entries(typing.doubtful).filter(([field]) => !(field in proposed));
-  return { typed: { ...Object.fromEntries(typedDays), ...typing.typed }, proposed };
+  return { typed: { ...Object.fromEntries(typedDays), ...typing.typed }, proposed, outdated: typing.outdated };
+}
+
+/** Adds the fields that a check calls outdated. Earlier ones stay, because the next check sees their replacements. */
+export function withOutdated(typing: Typing, fields: string[]): Typing {
+  const known = typing.outdated ?? [];
+  const added = fields.filter((field) => !known.includes(field));
+  return added.length === 0 ? typing : { ...typing, outdated: [...known, ...added] };
 }
 
 /** Begins with values that were all typed. */

@@ -1,6 +1,6 @@
 import { useCallback, useEffect, useMemo, useState } from "react";
 import type { FormData } from "../api/types";
-import { afterCheck, afterEdit, type Blank, type Proposals, shownForm, type Typing } from "./typing";
+import { afterCheck, afterEdit, type Blank, type Proposals, shownForm, type Typing, withOutdated } from "./typing";
 
 interface Options extends Blank {
   /** Names what the form is about. For another subject it starts anew. */
@@ -15,7 +15,7 @@ export function useTyping({ subject, today, start, given, defaults }: Options) {
   const [state, setState] = useState(() => ({ subject, today, typing: start() }));
   let { typing } = state;
   if (state.subject !== subject || state.today !== today) {
-    typing = state.subject === subject ? { ...typing, proposed: {} } : start();
+    typing = state.subject === subject ? { ...typing, proposed: {}, outdated: undefined } : start();
     setState({ subject, today, typing });
   }
 
@@ -38,7 +38,7 @@ export function useTyping({ subject, today, start, given, defaults }: Options) {
 }
 
 interface Check {
-  data?: { proposed?: Proposals };
+  data?: { proposed?: Proposals; outdated?: string[] };
   isPlaceholderData: boolean;
 }
 
@@ -46,9 +46,9 @@ interface Check {
 export function useProposals({ typing, update }: ReturnType<typeof useTyping>, check: Check) {
   const answer = check.isPlaceholderData ? undefined : check.data;
   useEffect(() => {
-    const proposals = answer?.proposed ?? {};
-    if (answer && afterCheck(typing, proposals) !== typing) {
-      update((now) => afterCheck(now, proposals));
+    const checked = (now: Typing) => afterCheck(withOutdated(now, answer?.outdated ?? []), answer?.proposed ?? {});
+    if (answer && checked(typing) !== typing) {
+      update(checked);
     }
   }, [answer, typing, update]);
 }

@@ -14,6 +14,7 @@ import { readUnownedDraft } from "../../lib/unownedDrafts";
 import { checkReadable } from "../../lib/unread";
 import { useDebounced } from "../../lib/useDebounced";
 import { useProposals, useTyping } from "../../lib/useTyping";
+import { isCheckedAsStored } from "./outdated";
 
 /**
  * The application of a case while the holder of a task fills it in. What he types is kept in this tab until it is sent,
@@ -80,8 +81,9 @@ export function useEditedForm(
   const text = JSON.stringify(writtenAt(form, hints));
   const changed = useMemo(() => text !== JSON.stringify(writtenAt(filed, hints)), [text, hints, filed]);
 
+  // Only the check tells computed and outdated values.
   const hasDoubts = Boolean(state.typing.doubtful);
-  const checked = changed || asks || hasDoubts || Boolean(ui.computed); // only the check tells computed values
+  const checked = changed || asks || hasDoubts || Boolean(ui.computed) || isCheckedAsStored(detail, stage);
   const settled = useDebounced(text, 600);
   const check = useQuery({
     queryKey: keys.editedForm(task, settled, day, today, decision),
@@ -118,6 +120,10 @@ export function useEditedForm(
     prefilled: Object.keys(before).length > 0,
     findings: checked ? currentFindings(check.data?.findings ?? [], check.data?.of, JSON.parse(text)) : [],
     marks: check.data?.marks,
+    /** The fields whose stored values time has overtaken. */
+    outdated: state.typing.outdated ?? [],
+    /** What follows the main answer, if these values decide that. */
+    next: checked && check.data?.ok ? check.data.next : undefined,
     /** Whether the findings are about what is typed now. Until they are, the server judges what is sent. */
     judged: text === settled && !check.isPlaceholderData,
     /** What is sent: nothing when nothing was changed, unless the stage asks for something, which may be nobody, or is opened to change it. */

@@ -31,6 +31,7 @@ import { focusField, missingIn } from "./missing";
 import { OpinionBox } from "./OpinionBox";
 import { OpenedByLink } from "./openedByLink";
 import { draftName, forgetOpinions, useOpinionDraft } from "./opinionDraft";
+import { OutdatedNote } from "./outdated";
 import { TaskBrief } from "./TaskBrief";
 import { ActingPost, CaseFiles, OtherAnswers, TaskHelp } from "./TaskContext";
 import { UnsentOpinion } from "./UnsentOpinion";
@@ -285,6 +286,7 @@ export function ActForm({
         {editsForm && edited.prefilled && (
           <Alert type="info" showIcon title="下面是上一次填写的内容，请核对，有变化的改过来。" />
         )}
+        {editsForm && <OutdatedNote fields={edited.outdated} schema={detail.filing.schema} />}
         {!decides && form}
         {opens && (
           <Suspense fallback={<p className="muted">正在打开表格…</p>}>
@@ -305,7 +307,9 @@ export function ActForm({
       </div>
       <div className="act-column act-answer">
         {isAnswer && <PendingCorrection detail={detail} />}
-        {isAnswer && !isUnread && <AnswerChoice offers={offers} chosen={chosen} onChoose={setChosen} />}
+        {isAnswer && !isUnread && (
+          <AnswerChoice offers={offers} chosen={chosen} nextByForm={edited.next} onChoose={setChosen} />
+        )}
         {chosen && <EarlierDay offer={chosen} value={typedDay} onChange={setTypedDay} />}
         {decides && form}
         {task && offers.some((o) => o.needs.join) && (

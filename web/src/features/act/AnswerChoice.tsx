@@ -4,11 +4,14 @@ import type { ActionOffer } from "../../api/types";
 interface Props {
   offers: ActionOffer[];
   chosen?: ActionOffer;
+  /** What follows the main answer, if the values of its form decide that. */
+  nextByForm?: string;
   onChoose: (offer: ActionOffer) => void;
 }
 
 /** The answers. Only the chosen one says what follows; one that may not be used stays visible and says why. */
-export function AnswerChoice({ offers, chosen, onChoose }: Props) {
+export function AnswerChoice({ offers, chosen, nextByForm, onChoose }: Props) {
+  const next = chosen?.main && nextByForm ? nextByForm : chosen?.next;
   return (
     <fieldset className={offers.length === 1 && chosen ? "answers answers-one" : "answers"} id="answers">
       <legend className="field-label">您的决定</legend>
@@ -32,7 +35,7 @@ export function AnswerChoice({ offers, chosen, onChoose }: Props) {
             <span>
               <span className="answer-label">{offer.label}</span>
               <span className="answer-next" id={id} aria-live="polite">
-                {offer.allowed ? chosen === offer && offer.next : `不能使用：${offer.why_not}`}
+                {offer.allowed ? chosen === offer && next : `不能使用：${offer.why_not}`}
               </span>
               {offer.first && <Link to={offer.first.link}>{offer.first.label}</Link>}
             </span>

@@ -125,6 +125,9 @@ func (b *Book) Add(e Entry, l Limits, today calendar.Date) (next *Book, added bo
 	if e.Payment != nil {
 		e.Warnings = slices.Concat(e.Warnings, b.payeeDoubts(*e.Payment), b.earlierDayDoubts(e))
 	}
+	if e.Termination != nil {
+		e.Warnings = slices.Concat(e.Warnings, b.terminationDoubts(*e.Termination))
+	}
 	if e.WriteOff != nil {
 		e.Warnings = slices.Concat(e.Warnings, b.writeOffDoubts())
 	}

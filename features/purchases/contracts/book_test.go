@@ -360,7 +360,7 @@ func TestLedgerBalances(t *testing.T) {
 					e.Fund, e.By, e.Review = nil, procedure.Actor{User: "shao"}, review(last, r.IntN(4) > 0).Review
 				}
 			case 8:
-				e.Termination = &Termination{Ground: ByAgreement, Day: today, Why: "协议", Earned: some(10_000_00), PayBy: today.AddDays(30)}
+				e.Termination = &Termination{Ground: ByAgreement, Day: today, Why: "协议", Earned: new(some(10_000_00)), PayBy: today.AddDays(30)}
 			case 7:
 				e.Refund = &Refund{Kind: []BondKind{BidBond, PerformanceBond, "x"}[r.IntN(3)], Day: today}
 				if r.IntN(2) == 0 {

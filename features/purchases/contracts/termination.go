@@ -3,6 +3,7 @@ package contracts
 import (
 	"cmp"
 	"fmt"
+	"reflect"
 	"slices"
 
 	"gongzhi/calendar"
@@ -46,8 +47,16 @@ type Termination struct {
 	Ground Ground        `json:"ground" enum:"agreement,clause,force_majeure,refusal,delay,breach,public_interest,annulled"`
 	Day    calendar.Date `json:"day" doc:"on which the agreement was made or the notice arrived"`
 	Why    string        `json:"why" minLength:"1" maxLength:"1000" text:"lines" doc:"the facts, and the paper that ends the contract"`
-	Earned int64         `json:"earned,omitempty" doc:"the share of the advance that is part of the price of accepted work"`
+	Earned *int64        `json:"earned,omitempty" doc:"the share of the advance that is part of the price of accepted work; absent: 0, with a warning if the contract's earned is more"`
 	PayBy  calendar.Date `json:"pay_by" required:"false" doc:"reckoned from the day, whatever is sent"`
+}
+
+// earnedFen returns Earned. Released clients leave it out to mean 0.
+func (t Termination) earnedFen() int64 {
+	if t.Earned == nil {
+		return 0
+	}
+	return *t.Earned
 }
 
 // Termination returns the contract's early termination, or nil.
@@ -135,21 +144,30 @@ func (b *Book) checkTermination(t Termination, today calendar.Date) error {
 		return invalidf(CodeDay, "那一天服务已经期满，也已经验收，没有可以解除的部分。请核对解除的文书；不是提前解除的，按验收结果支付。")
 	case t.Ground.Title() == "" || isBlank(t.Why):
 		return invalidf(CodeEntry, "不得擅自终止合同：请选择解除的事由，并写明事实和依据的文书（政府采购法第五十条）。")
-	case t.Earned < 0 || t.Earned > advances:
+	case t.earnedFen() < 0 || t.earnedFen() > advances:
 		return invalidf(CodeAbove, "抵作价款的预付款须在 0 至约定的预付款 %s 元之间。", rules.Yuan(advances))
-	case t.Earned < earned && b.statesShares():
+	case t.earnedFen() < earned && b.statesShares():
 		return invalidf(CodeAbove, "已经验收的各期从预付款里扣回了 %s 元，这是它们价款的一部分：抵作价款的预付款不能少于这个数。", rules.Yuan(earned))
-	case t.Earned > earned && isExact && accepted > 0:
+	case t.earnedFen() > earned && isExact && accepted > 0:
 		return invalidf(CodeAbove, "验收合格的各项价款里只有预付款 %s 元，抵作价款的不能多于这个数。还有做了没有验收的，先逐项验收。", rules.Yuan(earned))
-	case t.Earned > 0 && accepted == 0:
+	case t.earnedFen() > 0 && accepted == 0:
 		return invalidf(CodeAbove, "还没有验收过任何服务，预付款须全部退回。已经做了一部分的，先逐项验收，减价接收（民法典第五百六十六条）。")
 	}
 	return cmp.Or(b.checkDaySinceSigning(t.Day, today), b.checkTerminationDay(t.Day))
 }
 
+// terminationDoubts warns if a termination does not state the earned share of the advance, and the book computes one.
+func (b *Book) terminationDoubts(t Termination) (found procedure.Findings) {
+	if computed, _ := b.EarnedAdvance(); t.Earned == nil && computed > 0 {
+		found.Doubt(CodeAbove, "earned", "没有填写预付款里属于已验收服务的价款，按 0 元结算；按比例算是 %s 元。"+
+			"应当照这个数结算的，请冲销这一笔，填上以后重新登记", rules.Yuan(computed))
+	}
+	return found
+}
+
 // terminate stops the open items, limits what is owed to the value of the accepted work, and frees the rest of the budget.
 func (b *Book) terminate(seq int, t Termination) {
-	b.fixFinalSum(seq, t.Day, b.AcceptedValue()+t.Earned, t.PayBy)
+	b.fixFinalSum(seq, t.Day, b.AcceptedValue()+t.earnedFen(), t.PayBy)
 	b.setOffAdvance(seq)
 	for i, s := range b.Stages {
 		b.Stages[i].PayBy = b.nextPaymentDeadline(i+1, s.Paid)
@@ -161,7 +179,7 @@ func (b *Book) terminate(seq int, t Termination) {
 // describeTermination returns the public text of a termination: day, ground and sum.
 func (b *Book) describeTermination(t Termination) string {
 	text := fmt.Sprintf("与%s的合同 %s 于%s解除，事由：%s。", b.Provider.Label(), b.Number, t.Day.Long(), t.Ground.Title())
-	if in := b.Termination(); in == nil || *in != t { // it was reversed
+	if in := b.Termination(); in == nil || !reflect.DeepEqual(*in, t) { // it was reversed
 		return text
 	}
 	if b.closing.total == 0 { // nobody has stated what the work so far is worth

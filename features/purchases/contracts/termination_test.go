@@ -26,7 +26,7 @@ func quarterly(t *testing.T, advancePaid int64) *play {
 }
 
 func terminated(t *testing.T, earned int64) Entry {
-	return Entry{Termination: &Termination{Ground: ProviderQuit, Day: day(t, "2027-06-10"), Why: "来函停业", Earned: earned, PayBy: day(t, "2027-07-12")}}
+	return Entry{Termination: &Termination{Ground: ProviderQuit, Day: day(t, "2027-06-10"), Why: "来函停业", Earned: &earned, PayBy: day(t, "2027-07-12")}}
 }
 
 func TestTerminationSettles(t *testing.T) {

@@ -1,7 +1,11 @@
 import { Select, type SelectProps } from "antd";
-import { Field } from "./Field";
+import { Field, type Labelled } from "./Field";
 
 /** A select below its label. */
-export function ChoiceField<V>({ label, ...select }: Omit<SelectProps<V>, "id"> & { label: string }) {
-  return <Field label={label}>{(id) => <Select<V> {...select} id={id} />}</Field>;
+export function ChoiceField<V>({ label, needed, ...select }: Omit<SelectProps<V>, "id"> & Labelled) {
+  return (
+    <Field label={label} needed={needed}>
+      {(id) => <Select<V> {...select} id={id} />}
+    </Field>
+  );
 }

@@ -1,11 +1,24 @@
 import { type ReactNode, useId } from "react";
 
+/** The label of a field, and whether the server refuses the form without it. */
+export interface Labelled {
+  label: string;
+  needed?: boolean;
+}
+
 /** A label above its field. */
-export function Field({ label, children }: { label: string; children: (id: string) => ReactNode }) {
+export function Field({ label, needed, children }: Labelled & { children: (id: string) => ReactNode }) {
   const id = useId();
+  const title = <label htmlFor={id}>{label}</label>;
   return (
     <div className="field">
-      <label htmlFor={id}>{label}</label>
+      {needed ? (
+        <div>
+          {title} <span className="must">必填</span>
+        </div>
+      ) : (
+        title
+      )}
       {children(id)}
     </div>
   );

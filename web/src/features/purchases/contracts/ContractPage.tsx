@@ -23,7 +23,7 @@ export function Component() {
   return (
     <div className="page">
       <Loaded query={query} rows={10}>
-        {(contract) => <View of={contract} />}
+        {(contract) => <View key={contract.id} of={contract} />}
       </Loaded>
     </div>
   );

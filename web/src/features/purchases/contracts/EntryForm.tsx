@@ -1,4 +1,5 @@
-import { useState } from "react";
+import { ConfigProvider, Form } from "antd";
+import { type ReactNode, useEffect, useState } from "react";
 import { keys } from "../../../api/keys";
 import type { Contract, ContractEntry } from "../../../api/types";
 import { useIdempotencyKey } from "../../../api/useIdempotencyKey";
@@ -11,6 +12,7 @@ import { write } from "./api";
 import {
   AcceptanceFields,
   Day,
+  HeardFields,
   Long,
   Money,
   PaymentFields,
@@ -39,8 +41,8 @@ export interface Values {
   people: number;
   text: string;
   items: { verdict: Verdict; fen?: number; why?: string }[];
-  asked: number;
-  satisfied: number;
+  asked?: number | null;
+  satisfied?: number | null;
   opinion?: string;
   fen: number;
   kept?: number;
@@ -58,7 +60,7 @@ export interface Values {
   basis: string;
   ground: Ground;
   earned?: number;
-  group: string;
+  group?: string;
   approved: boolean;
   early?: string;
 }
@@ -81,6 +83,18 @@ const titles: Record<EntryTarget["kind"], string> = {
   write_off: "核销或者转追偿",
 };
 
+/** The counts of those who were heard. A blank one is left out, so that it never arrives as 0. */
+function countsOf({ asked, satisfied }: Values) {
+  return { asked: asked ?? undefined, satisfied: satisfied ?? undefined };
+}
+
+/** The counts of an acceptance. Two blanks say that nobody was heard, and the server refuses a single one. */
+function acceptanceCountsOf(v: Values) {
+  const { asked, satisfied } = countsOf(v);
+  const isUnheard = !asked && satisfied === undefined;
+  return (isUnheard ? { asked: 0, satisfied: 0 } : { asked, satisfied }) as { asked: number; satisfied: number };
+}
+
 /** Converts a form's values to a contract entry. */
 export function entryOf(target: EntryTarget, c: Contract, v: Values): ContractEntry {
   switch (target.kind) {
@@ -92,7 +106,7 @@ export function entryOf(target: EntryTarget, c: Contract, v: Values): ContractEn
           day: v.day,
           people: v.people,
           text: v.text,
-          ...(v.asked ? { asked: v.asked, satisfied: v.satisfied ?? 0 } : {}),
+          ...countsOf(v),
           ...(v.opinion ? { opinion: v.opinion } : {}),
         },
       };
@@ -101,7 +115,7 @@ export function entryOf(target: EntryTarget, c: Contract, v: Values): ContractEn
       const items = v.items.map(({ verdict, fen, why }, i) => ({
         item: open[i] ?? 0,
         verdict,
-        ...(verdict === "reduced" ? { fen: fen ?? 0 } : {}),
+        ...(verdict === "reduced" ? { fen } : {}),
         ...(verdict === "passed" ? {} : { why: why ?? "" }),
       }));
       return {
@@ -110,8 +124,7 @@ export function entryOf(target: EntryTarget, c: Contract, v: Values): ContractEn
           day: v.day,
           items,
           gross: true,
-          asked: v.asked ?? 0,
-          satisfied: v.satisfied ?? 0,
+          ...acceptanceCountsOf(v),
           opinion: v.text ?? "",
           ...(v.early ? { why_early: v.early } : {}),
           ...(v.group ? { group: splitAllWords(v.group) } : {}),
@@ -154,7 +167,7 @@ export function entryOf(target: EntryTarget, c: Contract, v: Values): ContractEn
     case "return":
       return { return: { fen: v.fen, day: v.day, voucher: v.voucher } };
     case "termination":
-      return { termination: { ground: v.ground, day: v.day, why: v.text, ...(v.earned ? { earned: v.earned } : {}) } };
+      return { termination: { ground: v.ground, day: v.day, why: v.text, earned: v.earned ?? c.earned } };
     case "fund":
       return { fund: { year: v.year, fen: v.fen, basis: v.basis } };
     case "supplement":
@@ -171,7 +184,7 @@ export function entryOf(target: EntryTarget, c: Contract, v: Values): ContractEn
 
 /** The dialog for one contract entry. The input is kept if the server refuses it, and resubmitting is idempotent. */
 export function EntryForm({
-  contract: c,
+  contract,
   target,
   onClose,
 }: {
@@ -179,6 +192,8 @@ export function EntryForm({
   target: EntryTarget;
   onClose: () => void;
 }) {
+  // The fields stand for the items that were open at first, also if a colleague enters something meanwhile.
+  const [c] = useState(contract);
   const today = useToday();
   const { posts } = useMe();
   const own =
@@ -190,7 +205,7 @@ export function EntryForm({
     day: target.kind === "change" ? stage?.due : today,
     year: Number(today.slice(0, 4)),
     ...(own ? { community: own.code } : {}),
-    ...(target.kind === "return" || target.kind === "write_off" ? { fen: c.back ?? c.written_off ?? 0 } : {}),
+    ...(target.kind === "return" || target.kind === "write_off" ? { fen: c.back ?? c.written_off } : {}),
     ...(target.kind === "payment" && stage ? { fen: stage.accepted - stage.paid, account: c.account ?? "" } : {}),
     ...(target.kind === "acceptance"
       ? {
@@ -210,21 +225,49 @@ export function EntryForm({
     answered();
   };
   return (
-    <CreateModal<Values>
-      open
-      title={stage ? `${title}：${stage.name}` : title}
-      submit={title}
-      initial={initial}
-      create={create}
-      list={keys.contracts()}
-      onClose={onClose}
-    >
-      <Fields of={c} target={target} />
-    </CreateModal>
+    <ConfigProvider form={{ requiredMark }}>
+      <CreateModal<Values>
+        open
+        title={stage ? `${title}：${stage.name}` : title}
+        submit={title}
+        initial={initial}
+        create={create}
+        list={keys.contracts()}
+        onClose={onClose}
+      >
+        {target.kind !== "change" && <ProposedDay today={today} />}
+        <EntryFields of={c} target={target} />
+      </CreateModal>
+    </ConfigProvider>
   );
 }
 
-function Fields({ of: c, target }: { of: Contract; target: EntryTarget }) {
+/** Marks the fields without which the server refuses an entry. required.test.tsx compares the two. */
+export function requiredMark(label: ReactNode, { required }: { required: boolean }) {
+  return (
+    <>
+      {label}
+      {required && <span className="must">必填</span>}
+    </>
+  );
+}
+
+/** Keeps the proposed day and year of a dialog current, while it stands open and nothing is entered. */
+function ProposedDay({ today }: { today: string }) {
+  const form = Form.useFormInstance<Values>();
+  useEffect(() => {
+    if (!form.isFieldsTouched()) {
+      form.setFields([
+        { name: "day", value: today, touched: false },
+        { name: "year", value: Number(today.slice(0, 4)), touched: false },
+      ]);
+    }
+  }, [form, today]);
+  return null;
+}
+
+/** The fields of one kind of entry. */
+export function EntryFields({ of: c, target }: { of: Contract; target: EntryTarget }) {
   switch (target.kind) {
     case "work":
       return (
@@ -233,8 +276,7 @@ function Fields({ of: c, target }: { of: Contract; target: EntryTarget }) {
           <Day name="day" label="日期" />
           <People name="people" label="服务人次" />
           <Long name="text" label="做了什么" />
-          <People name="asked" label="听取了几位服务对象的意见" free />
-          <People name="satisfied" label="其中满意的（人）" free />
+          <HeardFields label="听取了几位服务对象的意见" free />
           <Long name="opinion" label="他们说了什么" free />
         </>
       );

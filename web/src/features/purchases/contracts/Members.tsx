@@ -28,12 +28,14 @@ export function PartnersEditor({ partners, onChange }: { partners: Member[]; onC
         <div key={i} className="form-pair">
           <InputField
             label={`联合体成员 ${i + 2} 的名称`}
+            needed
             maxLength={120}
             value={m.name}
             onChange={(name) => set(i, { name })}
           />
           <InputField
             label={`联合体成员 ${i + 2} 的信用代码`}
+            needed
             maxLength={30}
             value={m.code}
             onChange={(code) => set(i, { code })}

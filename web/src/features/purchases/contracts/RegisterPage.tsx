@@ -9,7 +9,7 @@ import { useIdempotencyKey } from "../../../api/useIdempotencyKey";
 import { useToday } from "../../../app/now";
 import { useMe } from "../../../app/session";
 import { ChoiceField } from "../../../components/ChoiceField";
-import { Field } from "../../../components/Field";
+import { Field, type Labelled } from "../../../components/Field";
 import { InputField } from "../../../components/InputField";
 import { LinkButton } from "../../../components/LinkButton";
 import { Loaded } from "../../../components/Loaded";
@@ -26,7 +26,7 @@ import { register, useUnregisteredContracts } from "./api";
 import { MemberList, PartnersEditor } from "./Members";
 import { ScheduleEditor } from "./ScheduleEditor";
 import { sumOf } from "./schedule";
-import { initialTerms, type TermsForm, termsOf } from "./terms";
+import { initialTerms, shownFields, type TermsForm, termsOf } from "./terms";
 import "./contracts.css";
 
 const channels: { value: ContractTerms["channel"]; label: string }[] = [
@@ -57,7 +57,7 @@ export function Component() {
     <Loaded query={awaited} rows={10}>
       {(list) => {
         const found = list.find((a) => a.case === number);
-        return <Register known={found?.terms} dated={Boolean(found?.signed_known)} />;
+        return <Register key={number} known={found?.terms} dated={Boolean(found?.signed_known)} />;
       }}
     </Loaded>
   );
@@ -69,8 +69,9 @@ function Register({ known, dated = false }: { known?: ContractTerms | undefined;
   const client = useQueryClient();
   const navigate = useNavigate();
   const { header, answered } = useIdempotencyKey();
-  const [f, setF] = useState(() => initialTerms(today, known));
-  const set = (more: Partial<TermsForm>) => setF((old) => ({ ...old, ...more }));
+  const [typed, setTyped] = useState<Partial<TermsForm>>({});
+  const f = { ...initialTerms(today, known), ...typed };
+  const set = (more: Partial<TermsForm>) => setTyped((old) => ({ ...old, ...more }));
   const [tried, setTried] = useState(false);
   const save = useMutation({
     mutationFn: (body: ContractTerms) => register(body, header(body)),
@@ -86,7 +87,7 @@ function Register({ known, dated = false }: { known?: ContractTerms | undefined;
       onKeyDown={preventSubmitOnEnter}
       onSubmit={() => {
         setTried(true);
-        if (f.channel) {
+        if (f.channel && f.year) {
           save.mutate(termsOf(f, f.channel));
         }
       }}
@@ -96,10 +97,9 @@ function Register({ known, dated = false }: { known?: ContractTerms | undefined;
         title="登记合同"
         help="照签好的合同填写。登记以后不能改；写错的，付款以前可以作废重新登记。"
       />
-      <What f={f} set={set} known={known} />
-      <Money f={f} set={set} known={known} dated={dated} />
-      <ScheduleEditor lines={f.lines} onChange={(lines) => set({ lines })} />
+      <TermsFields f={f} set={set} known={known} dated={dated} />
       {tried && !f.channel && <Alert type="warning" showIcon role="alert" title="请选择采购方式。" />}
+      {tried && !f.year && <Alert type="warning" showIcon role="alert" title="请填写已批复哪一年的预算。" />}
       {save.error && <Alert type="warning" showIcon role="alert" title={errorMessage(save.error)} />}
       <div className="row">
         <Button type="primary" htmlType="submit" loading={save.isPending}>
@@ -118,7 +118,19 @@ interface Part {
   known: ContractTerms | undefined;
 }
 
+/** The fields of a registration. required.test.tsx compares their marks with what the server refuses. */
+export function TermsFields({ f, set, known, dated }: Part & { dated: boolean }) {
+  return (
+    <>
+      <What f={f} set={set} known={known} />
+      <Money f={f} set={set} known={known} dated={dated} />
+      <ScheduleEditor lines={f.lines} onChange={(lines) => set({ lines })} />
+    </>
+  );
+}
+
 function What({ f, set, known }: Part) {
+  const shown = shownFields(f);
   const fixed = Boolean(known);
   const me = useMe();
   const all = useUnits().data ?? [];
@@ -129,20 +141,29 @@ function What({ f, set, known }: Part) {
     <section className="panel panel-pad stack" aria-labelledby="what-title">
       <h2 id="what-title">合同</h2>
       <div className="form-pair">
-        <Text label="合同编号" value={f.number} onChange={(number) => set({ number })} />
-        <Text label="合同名称" value={f.title} onChange={(title) => set({ title })} long />
-        <Text label="采购品目" value={f.item} onChange={(item) => set({ item })} disabled={fixed} />
+        <Text label="合同编号" needed value={f.number} onChange={(number) => set({ number })} />
+        <Text label="合同名称" needed value={f.title} onChange={(title) => set({ title })} long />
+        <Text label="采购品目" needed value={f.item} onChange={(item) => set({ item })} disabled={fixed} />
         <ChoiceField
           label="采购方式"
+          needed
           placeholder="请选择"
           value={f.channel}
           onChange={(channel) => set({ channel })}
           options={channels}
           disabled={fixed}
         />
-        <Text label="承接单位" value={f.provider} onChange={(provider) => set({ provider })} long disabled={fixed} />
+        <Text
+          label="承接单位"
+          needed
+          value={f.provider}
+          onChange={(provider) => set({ provider })}
+          long
+          disabled={fixed}
+        />
         <Text
           label="统一社会信用代码"
+          needed
           value={f.code}
           onChange={(code) => set({ code })}
           disabled={Boolean(known?.provider.code)}
@@ -153,7 +174,7 @@ function What({ f, set, known }: Part) {
           onChange={(renamed) => set({ renamed })}
           long
         />
-        <Field label="为哪些社区服务">
+        <Field label="为哪些社区服务" needed>
           {(id) => (
             <UnitsSelect
               id={id}
@@ -170,14 +191,14 @@ function What({ f, set, known }: Part) {
           onChange={(text) => set({ case: text })}
           disabled={fixed}
         />
-        {!f.case && f.channel && ["talks", "negotiation", "sole_source"].includes(f.channel) && (
+        {shown.approval && (
           <Text
             label="不招标的批准文号（达到招标数额的填写）"
             value={f.approval}
             onChange={(approval) => set({ approval })}
           />
         )}
-        {!f.case && f.channel && !["tender", "grant"].includes(f.channel) && (
+        {shown.distinct && (
           <Text label="与相近品目的区别（没有可不填）" value={f.distinct} onChange={(distinct) => set({ distinct })} />
         )}
       </div>
@@ -206,43 +227,51 @@ function Money({ f, set, known, dated }: Part & { dated: boolean }) {
     <section className="panel panel-pad stack" aria-labelledby="term-title">
       <h2 id="term-title">期限和经费</h2>
       <div className="form-pair">
-        <DayField label="签订日期" value={f.signed} onChange={(signed) => set({ signed })} disabled={dated} />
+        <DayField label="签订日期" needed value={f.signed} onChange={(signed) => set({ signed })} disabled={dated} />
         <DayField
           label="履行第一天"
+          needed
           value={term.from}
           onChange={(from) => set({ term: { ...term, from } })}
           disabled={fixed}
         />
         <DayField
           label="履行最后一天"
+          needed
           value={term.until}
           onChange={(until) => set({ term: { ...term, until } })}
           disabled={fixed}
         />
-        <Field label="验收后几日内付款">
-          {(id) => <NumberInput id={id} min={1} max={60} value={f.within} onChange={(n) => set({ within: n ?? 30 })} />}
+        <Field label="验收后几日内付款" needed>
+          {(id) => (
+            <NumberInput id={id} min={1} max={60} value={f.within} onChange={(n) => set({ within: n ?? undefined })} />
+          )}
         </Field>
-        <MoneyField label="采购预算" value={f.budget} onChange={(budget) => set({ budget })} disabled={fixed} />
-        <Field label="已批复哪一年的预算">
+        <MoneyField label="采购预算" needed value={f.budget} onChange={(budget) => set({ budget })} disabled={fixed} />
+        <Field label="已批复哪一年的预算" needed>
           {(id) => (
             <NumberInput
               id={id}
               min={2020}
               max={2099}
               value={f.year}
-              onChange={(year) => set({ year: year ?? f.year })}
+              onChange={(year) => set({ year: year ?? undefined })}
             />
           )}
         </Field>
-        <MoneyField label="这一年的预算" value={f.granted} onChange={(granted) => set({ granted })} />
-        <Text label="预算批复文件" value={f.basis} onChange={(basis) => set({ basis })} long />
-        {!f.case && <MoneyField label="投标保证金（没有可不填）" value={f.bid} onChange={(bid) => set({ bid })} />}
+        <MoneyField label="这一年的预算" needed value={f.granted} onChange={(granted) => set({ granted })} />
+        <Text label="预算批复文件" needed value={f.basis} onChange={(basis) => set({ basis })} long />
+        {shownFields(f).bid && (
+          <MoneyField label="投标保证金（没有可不填）" value={f.bid} onChange={(bid) => set({ bid })} />
+        )}
         <MoneyField
           label="履约保证金（没有可不填）"
           value={f.performance}
           onChange={(performance) => set({ performance })}
         />
-        {f.performance && <DayField label="履约保证金最迟哪天退还" value={f.back} onChange={(back) => set({ back })} />}
+        {Boolean(f.performance) && (
+          <DayField label="履约保证金最迟哪天退还" needed value={f.back} onChange={(back) => set({ back })} />
+        )}
       </div>
       <fieldset className="contract-item">
         <legend>超过一年的合同，须同时符合</legend>
@@ -256,14 +285,13 @@ function Money({ f, set, known, dated }: Part & { dated: boolean }) {
   );
 }
 
-interface TextProps {
-  label: string;
+interface TextProps extends Labelled {
   value: string;
   onChange: (text: string) => void;
   long?: boolean;
   disabled?: boolean;
 }
 
-function Text({ label, value, onChange, long, disabled = false }: TextProps) {
-  return <InputField label={label} disabled={disabled} value={value} maxLength={long ? 120 : 60} onChange={onChange} />;
+function Text({ long, ...field }: TextProps) {
+  return <InputField {...field} maxLength={long ? 120 : 60} />;
 }

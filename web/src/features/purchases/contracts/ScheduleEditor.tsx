@@ -6,7 +6,7 @@ import { InputField } from "../../../components/InputField";
 import { DayField, MoneyField } from "../../../components/ValueFields";
 import { formatYuan } from "../../../lib/money";
 import { readSchedule, templateLink } from "./api";
-import { emptyLine, type Line, linesOf, sumOf } from "./schedule";
+import { emptyLine, firstOfMilestone, type Line, linesOf, sumOf } from "./schedule";
 
 interface Props {
   lines: Line[];
@@ -16,6 +16,7 @@ interface Props {
 /** Edits a contract's milestones and items, typed in or imported from a spreadsheet. */
 export function ScheduleEditor({ lines, onChange }: Props) {
   const set = (at: number, more: Partial<Line>) => onChange(lines.map((l, i) => (i === at ? { ...l, ...more } : l)));
+  const isFirst = (line: Line) => firstOfMilestone(lines, line) === line;
   return (
     <>
       <FileImport
@@ -33,19 +34,35 @@ export function ScheduleEditor({ lines, onChange }: Props) {
           <fieldset key={i} className="contract-item stack">
             <legend>第 {i + 1} 项</legend>
             <div className="form-pair">
-              <InputField label="节点" value={l.name} maxLength={60} onChange={(name) => set(i, { name })} />
-              <DayField label="节点完成日期" value={l.due} onChange={(due) => set(i, { due })} />
-              <InputField label="服务内容" value={l.item} maxLength={200} onChange={(item) => set(i, { item })} />
+              <InputField label="节点" needed value={l.name} maxLength={60} onChange={(name) => set(i, { name })} />
+              <DayField
+                label="节点完成日期"
+                needed={isFirst(l)}
+                disabled={!isFirst(l)}
+                value={firstOfMilestone(lines, l).due}
+                onChange={(due) => set(i, { due })}
+              />
+              <InputField
+                label="服务内容"
+                needed
+                value={l.item}
+                maxLength={200}
+                onChange={(item) => set(i, { item })}
+              />
               <InputField
                 label="验收标准"
                 value={l.standard}
                 maxLength={200}
                 onChange={(standard) => set(i, { standard })}
               />
-              <MoneyField label="金额" value={l.fen} onChange={(fen) => set(i, { fen })} />
+              <MoneyField label="金额" needed value={l.fen} onChange={(fen) => set(i, { fen })} />
             </div>
             <div className="row">
-              <Checkbox checked={l.advance} onChange={(e) => set(i, { advance: e.target.checked })}>
+              <Checkbox
+                checked={firstOfMilestone(lines, l).advance}
+                disabled={!isFirst(l)}
+                onChange={(e) => set(i, { advance: e.target.checked })}
+              >
                 预付，不经验收
               </Checkbox>
               {lines.length > 1 && (

@@ -41,9 +41,24 @@ export const Short = ({ name, label, free }: Named) => (
   </Form.Item>
 );
 
-export const Long = ({ name, label, free }: Named) => (
-  <Form.Item name={name} label={label} rules={free ? [] : needed(label)}>
+export const Long = ({ name, label, free, extra }: Named & { extra?: string }) => (
+  <Form.Item name={name} label={label} extra={extra} rules={free ? [] : needed(label)}>
     <Input.TextArea autoSize={{ minRows: 2, maxRows: 8 }} maxLength={500} />
+  </Form.Item>
+);
+
+/** Whether somebody has begun to count those who were heard. The two counts then need each other. */
+const isCounted = (value: (name: keyof Values) => number) => value("asked") > 0 || value("satisfied") > 0;
+
+/** How many recipients of the service were heard, and how many of them are satisfied. */
+export const HeardFields = ({ label, free }: Omit<Named, "name">) => (
+  <Form.Item noStyle dependencies={["asked", "satisfied"]}>
+    {({ getFieldValue }) => (
+      <>
+        <People name="asked" label={label} free={free && !isCounted(getFieldValue)} />
+        <People name="satisfied" label="其中满意的（人）" free={free && !isCounted(getFieldValue)} />
+      </>
+    )}
   </Form.Item>
 );
 
@@ -107,20 +122,19 @@ export function TerminationFields({ of: c }: { of: Contract }) {
       </Form.Item>
       <Day name="day" label="解除日期" />
       <Long name="text" label="事实和依据的文书" />
-      {advances.length > 0 && accepted > 0 && (
+      {advances.length > 0 && accepted > 0 && c.earned_open && (
         <Form.Item
           name="earned"
-          label="预付款里属于已验收服务的价款（没有可不填）"
+          label="预付款里属于已验收服务的价款"
           initialValue={c.earned}
-          hidden={!c.earned_open}
-          extra="已经按比例算好。合同另有约定的，照合同填写"
+          extra={`按比例算是 ${formatYuan(c.earned ?? 0)} 元，不填就按这个数。合同另有约定的，照合同填写，没有的填 0`}
         >
           <MoneyInput />
         </Form.Item>
       )}
       <Form.Item noStyle dependencies={["earned"]}>
         {({ getFieldValue }) => {
-          const total = accepted + (getFieldValue("earned") ?? 0);
+          const total = accepted + (getFieldValue("earned") ?? c.earned ?? 0);
           return (
             <p className="num">
               结算 {formatYuan(total)} 元，已支付 {formatYuan(paid)} 元
@@ -166,7 +180,6 @@ export function AcceptanceFields({ of: stage, contract: c }: { of: ContractStage
         name="group"
         label="验收小组成员"
         extra={`姓名之间用顿号隔开，${belowLimit ? "印在验收书上" : "随验收结果公布"}`}
-        rules={[{ required: true, whitespace: true, message: "请填写验收小组成员" }]}
       >
         <Input maxLength={400} />
       </Form.Item>
@@ -208,19 +221,28 @@ export function AcceptanceFields({ of: stage, contract: c }: { of: ContractStage
           stage &&
           getFieldValue("day") < stage.due &&
           items.some((_, i) => getFieldValue(["items", i, "verdict"]) === "passed") && (
-            <Long name="early" label="提前完成的情况" />
+            <Long
+              name="early"
+              label="提前完成的情况"
+              extra="不写的，合同上会一直提示：支付以前请核对是不是已经做完"
+              free
+            />
           )
         }
       </Form.Item>
       {belowLimit && <p className="muted">买的是物品，或者没有服务对象的，下面三项不用填。</p>}
-      <People name="asked" label="参加验收的服务对象（人）" free={belowLimit} />
-      <People name="satisfied" label="其中满意的（人）" free={belowLimit} />
+      <HeardFields label="参加验收的服务对象（人）" free={belowLimit} />
       {said.length > 0 && (
         <Form.Item label="社区的意见" extra="照原话写进验收书，不能改动">
           <p className="pre">{said.join("\n")}</p>
         </Form.Item>
       )}
-      <Long name="text" label="服务对象的意见" free={belowLimit || said.length > 0} />
+      <Form.Item noStyle dependencies={["asked", "satisfied"]}>
+        {({ getFieldValue }) => {
+          const isUnheard = belowLimit && !isCounted(getFieldValue);
+          return <Long name="text" label="服务对象的意见" free={isUnheard || said.length > 0} />;
+        }}
+      </Form.Item>
     </>
   );
 }
@@ -241,6 +263,8 @@ export const PaymentFields = ({ of: c }: { of: Contract }) => (
   </>
 );
 
+const countOpenItems = (c: Contract) => c.stages.flatMap((s) => s.items.filter(isOpen)).length;
+
 /** The fields for a reduction by agreement: how much comes off each item that is not accepted yet. */
 export const ReductionFields = ({ of: c }: { of: Contract }) => (
   <>
@@ -253,6 +277,7 @@ export const ReductionFields = ({ of: c }: { of: Contract }) => (
               key={`${s.name}/${item.name}`}
               name={["cuts", `${i + 1}.${j + 1}`]}
               label={`${s.name}：${item.name}，核减`}
+              rules={countOpenItems(c) === 1 ? needed("核减的金额") : []}
               extra={`现在是 ${formatYuan(priceOf(item))} 元`}
             >
               <MoneyInput />

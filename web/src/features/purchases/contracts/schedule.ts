@@ -25,6 +25,12 @@ export function linesOf(milestones: ContractMilestone[]): Line[] {
   );
 }
 
+/** The first row of the milestone that a row belongs to. It has the milestone's date, and says if that is an advance. */
+export function firstOfMilestone(lines: Line[], line: Line): Line {
+  const name = line.name.trim();
+  return (name && lines.find((l) => l.name.trim() === name)) || line;
+}
+
 /** Groups rows into milestones by name. A milestone takes the date of its first row. */
 export function milestonesOf(lines: Line[]): ContractMilestone[] {
   const all = new Map<string, ContractMilestone>();

@@ -21,8 +21,8 @@ export interface TermsForm {
   budget: number | undefined;
   signed: string;
   term: ContractTerms["term"];
-  within: number;
-  year: number;
+  within: number | undefined;
+  year: number | undefined;
   granted: number | undefined;
   basis: string;
   bid: number | undefined;
@@ -61,8 +61,20 @@ export function initialTerms(today: string, known?: ContractTerms): TermsForm {
   };
 }
 
-/** Converts the form to the request body. The server validates it. */
+/** Which of the fields that depend on the method and the case the form shows. A hidden one is not sent. */
+export function shownFields({ case: number, channel }: Pick<TermsForm, "case" | "channel">) {
+  const hasNoCase = !number.trim();
+  const isOneOf = (...channels: TermsForm["channel"][]) => channels.includes(channel);
+  return {
+    approval: hasNoCase && isOneOf("talks", "negotiation", "sole_source"),
+    distinct: hasNoCase && !isOneOf(undefined, "tender", "grant"),
+    bid: hasNoCase,
+  };
+}
+
+/** Converts the form to the request body. The server validates it, and refuses the 0 that stands for a blank number. */
 export function termsOf(f: TermsForm, channel: ContractTerms["channel"]): ContractTerms {
+  const shown = shownFields({ case: f.case, channel });
   const firm = (name: string, code: string) => ({
     name: name.trim(),
     code: code.normalize("NFKC").replace(/\s/g, "").toUpperCase(),
@@ -80,15 +92,15 @@ export function termsOf(f: TermsForm, channel: ContractTerms["channel"]): Contra
     budget: f.budget ?? 0,
     signed: f.signed,
     term: f.term,
-    pay_within: f.within,
-    funds: [{ year: f.year, fen: f.granted ?? 0, basis: f.basis.trim() }],
+    pay_within: f.within ?? 0,
+    funds: [{ year: f.year ?? 0, fen: f.granted ?? 0, basis: f.basis.trim() }],
     bonds: [
-      ...(f.bid ? [{ kind: "bid" as const, fen: f.bid }] : []),
+      ...(shown.bid && f.bid ? [{ kind: "bid" as const, fen: f.bid }] : []),
       ...(f.performance ? [{ kind: "performance" as const, fen: f.performance, due: f.back }] : []),
     ],
     milestones: milestonesOf(f.lines),
-    ...(f.approval.trim() ? { approval: f.approval.trim() } : {}),
-    ...(f.distinct.trim() ? { distinct: f.distinct.trim() } : {}),
+    ...(shown.approval && f.approval.trim() ? { approval: f.approval.trim() } : {}),
+    ...(shown.distinct && f.distinct.trim() ? { distinct: f.distinct.trim() } : {}),
     ...(f.renamed.trim() ? { renamed: f.renamed.trim() } : {}),
     ...(f.case.trim() ? { case: f.case.trim() } : {}),
   };

@@ -78,7 +78,11 @@ func (k *checker) derivePayDay() {
 }
 
 func (k *checker) acceptanceDefaults() map[string]any {
-	return map[string]any{"accepted_on": k.Today, "final": k.form.Amount}
+	proposed := map[string]any{"final": k.form.Amount}
+	if !k.Today.Before(k.form.From) { // nothing can be accepted before it has begun
+		proposed["accepted_on"] = k.Today
+	}
+	return proposed
 }
 
 // farFactor is how many times larger or smaller than the approved amount a final amount must be to look mistyped.

@@ -49,6 +49,8 @@ type World struct {
 	Coverage   Coverage
 	observing  bool
 	racing     bool // a request is made in the middle of another one
+	// clockAhead lets a request that stores nothing see a later time than the engine's.
+	clockAhead time.Duration
 	// HasCorrections: a correction has been proposed or made in one of its cases, or an answer has had an earlier day.
 	HasCorrections bool
 	// isAltered: a case has had a value, or a post a holder, that its model has not chosen.
@@ -146,7 +148,7 @@ func (w *World) close() error {
 // skipped is the world's clock as the program reads it.
 type skipped struct{ w *World }
 
-func (s skipped) CaseNow() time.Time   { return s.w.Engine.Now() }
+func (s skipped) CaseNow() time.Time   { return s.w.Engine.Now().Add(s.w.clockAhead) }
 func (s skipped) EngineNow() time.Time { return s.w.EngineNow }
 
 // errorLog turns what the program logs as an error into a step of the trace, where it explains the violation that follows.

@@ -1,0 +1,146 @@
+package sim
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+)
+
+// openingDelays are how long after its arrival the form of a task is opened.
+var openingDelays = []time.Duration{0, 150 * 24 * time.Hour}
+
+// keptDays are stored days that a form still shows after they have passed. They were applied for or announced, and the
+// user decides what takes their place.
+var keptDays = []string{
+	"admission.correction.start", "admission.correction.end", "admission.decision.start", "admission.decision.end",
+	"grant.change.last", "party.request.day",
+}
+
+// TestNoFormProposesWhatItRefuses opens the form of each task of each model, at once and months later. It takes the
+// proposals as the console does and types nothing. The check may then miss values, but must refuse none that is shown.
+func TestNoFormProposesWhatItRefuses(t *testing.T) {
+	t.Parallel()
+	for _, m := range Models() {
+		if m.Weight == 0 {
+			continue
+		}
+		t.Run(m.Name, func(t *testing.T) {
+			t.Parallel()
+			watcher := &proposalWatcher{t: t, watched: map[*Case]bool{}, opened: map[string]bool{}}
+			models := procedure.Map(Models(), watcher.watchModel)
+			played := watcher.watchModel(m)
+			played.Rounds = 1
+
+			content, err := emptyDatabase()
+			require.NoError(t, err)
+			require.NoError(t, withDatabase(content, func(url, dir string) error {
+				r, err := Run(t.Context(), cmp.Or(quickSeeds[m.Name], 1), played, models, url, dir)
+				RequireSound(t, r, err)
+				return nil
+			}))
+			t.Log(slices.Sorted(maps.Keys(watcher.opened)))
+		})
+	}
+}
+
+// proposalWatcher opens the forms of one world before its models answer them.
+type proposalWatcher struct {
+	t       *testing.T
+	watched map[*Case]bool
+	opened  map[string]bool // by kind and stage
+}
+
+func (p *proposalWatcher) watchModel(m Model) Model {
+	drive, file := m.Drive, m.File
+	if drive != nil {
+		m.Drive = func(c *Case) Driver { return p.watchDriver(c, drive(c)) }
+	}
+	m.File = func(w *World) {
+		file(w)
+		for _, c := range w.Cases { // some have a driver of their own
+			c.Driver = p.watchDriver(c, c.Driver)
+		}
+	}
+	return m
+}
+
+func (p *proposalWatcher) watchDriver(c *Case, d Driver) Driver {
+	answer := d.Answer
+	if p.watched[c] || answer == nil {
+		return d
+	}
+
+	p.watched[c] = true
+	d.Answer = func(t *Turn) {
+		name := string(c.Case.Kind) + "." + t.Task.Stage
+		if stage := c.Stage(t.Task.Stage); stage.EditsForm && !stage.Optional && !p.opened[name] {
+			p.opened[name] = true
+			for _, delay := range openingDelays {
+				for _, f := range c.findRefusedProposals(t, delay) {
+					if slices.Contains(keptDays, name+"."+f.Field) {
+						continue
+					}
+					p.t.Errorf("%s, opened after %s, shows a value of %s that it refuses: %s", name, delay, f.Field, f.Message)
+				}
+			}
+		}
+		answer(t)
+	}
+	return d
+}
+
+// findRefusedProposals opens the form of a task after a delay. It returns the findings that block a proposed value, or
+// a stored day that the stage may change.
+func (c *Case) findRefusedProposals(t *Turn, delay time.Duration) []procedure.Finding {
+	c.W.clockAhead, c.W.racing = delay, true // the checks take no time
+	defer func() { c.W.clockAhead, c.W.racing = 0, false }()
+
+	stage, opened := c.Stage(t.Task.Stage), *t
+	opened.Form = c.Form()
+	if stage.Anew {
+		maps.DeleteFunc(opened.Form, func(field string, _ any) bool { return slices.Contains(stage.Asks, field) })
+	}
+
+	var check procedure.Check
+	proposed := map[string]bool{}
+	for range 4 { // a proposed value leads to further ones
+		check = opened.Precheck()
+		for _, field := range check.Outdated {
+			delete(opened.Form, field)
+		}
+		for field, value := range check.Proposed {
+			isFree := opened.Form[field] == nil || proposed[field]
+			if isFree && !strings.Contains(field, ".") && c.Writable(t, field) {
+				opened.Form[field], proposed[field] = value, true
+			}
+		}
+	}
+
+	return procedure.Filter(check.Findings, func(f procedure.Finding) bool {
+		shown := singleValue(opened.Form[f.Field])
+		_, err := calendar.ParseDate(shown)
+		isStoredDay := err == nil && slices.Contains(slices.Concat(stage.Asks, stage.Writes), f.Field)
+		isUntyped := shown != "" && (proposed[f.Field] || isStoredDay)
+		return f.Level == procedure.Block && f.Code != "form.required" && isUntyped
+	})
+}
+
+// singleValue returns a text or a number as a text. Proposed rows still have blanks, so it returns "" for them.
+func singleValue(value any) string {
+	switch value := value.(type) {
+	case string:
+		return value
+	case float64:
+		return strconv.FormatFloat(value, 'f', -1, 64)
+	}
+	return ""
+}

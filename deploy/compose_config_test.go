@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"gongzhi/test/need"
 )
 
 // renderedService is what these tests read of a service in the output of Compose's `config`.
@@ -23,7 +25,10 @@ type renderedService struct {
 func render(t *testing.T, lines []string, overrides ...string) map[string]renderedService {
 	t.Helper()
 	program, err := exec.Command("../tools/scripts/need-compose", "--no-install").CombinedOutput()
-	require.NoError(t, err, "%s", program)
+	if err != nil {
+		need.Missing(t, string(program))
+	}
+
 	dir := t.TempDir()
 	dotenv := filepath.Join(dir, ".env")
 	require.NoError(t, exec.Command("./new-secrets", dotenv).Run())
@@ -107,6 +112,7 @@ func TestComposeUsesTheMirrorsOfDotEnvInEveryFile(t *testing.T) {
 
 func TestMakeUsesTheMirrorsOfDotEnv(t *testing.T) {
 	t.Parallel()
+	need.Program(t, "make", "apt-get install make")
 	makefile, err := filepath.Abs("../Makefile")
 	require.NoError(t, err)
 	dir := t.TempDir()

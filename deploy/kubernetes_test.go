@@ -11,6 +11,8 @@ import (
 	"github.com/santhosh-tekuri/jsonschema/v6"
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
+
+	"gongzhi/test/need"
 )
 
 // manifests are the documents of deploy/kubernetes by kind and name.
@@ -45,7 +47,11 @@ func at(v any, path string) any {
 func TestManifestsFitTheAPI(t *testing.T) {
 	t.Parallel()
 	text, err := os.ReadFile("../bin/tools/kubernetes.json")
-	require.NoError(t, err, "make bin/tools/kubernetes.json fetches it")
+	if os.IsNotExist(err) {
+		need.Missing(t, "the schema of Kubernetes is missing: fetch it with: make bin/tools/kubernetes.json")
+	}
+	require.NoError(t, err)
+
 	var api struct{ Definitions map[string]any }
 	require.NoError(t, json.Unmarshal(text, &api))
 	for _, d := range api.Definitions { // as the API server reads it

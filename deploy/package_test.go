@@ -8,11 +8,14 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"gongzhi/test/need"
 )
 
 // TestPackages: whatever a unit names is where its package puts it. Small files stand for the programs; make try-package runs the real ones.
 func TestPackages(t *testing.T) {
 	t.Parallel()
+	need.Program(t, "dpkg-deb", "apt-get install dpkg")
 	programs, out, root := t.TempDir(), t.TempDir(), t.TempDir()
 	names := []string{"gongzhi", "gongzhi-server", "gongzhi-worker"}
 	for _, name := range names {

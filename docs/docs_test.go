@@ -33,7 +33,7 @@ func read(t *testing.T) project {
 			return fs.SkipDir
 		}
 		p.files[name] = ""
-		if err == nil && !d.IsDir() && slices.Contains([]string{"", ".go", ".md", ".yml", ".yaml", ".json", ".ts", ".tsx", ".html"}, path.Ext(name)) {
+		if err == nil && !d.IsDir() && slices.Contains([]string{"", ".go", ".md", ".yml", ".yaml", ".json", ".ts", ".tsx", ".html", ".mk"}, path.Ext(name)) {
 			var text []byte
 			text, err = fs.ReadFile(root, name)
 			p.files[name] = string(text)
@@ -151,11 +151,22 @@ func (p project) holds(word string, short bool) bool {
 
 var making = regexp.MustCompile(`^make ([a-z][a-z -]*)`)
 
-// makes tells whether the Makefile has the targets of a line.
+// makefiles joins the Makefile and the files that it includes.
+func (p project) makefiles() string {
+	all := p.files["Makefile"]
+	for file, text := range p.files {
+		if path.Ext(file) == ".mk" {
+			all += text
+		}
+	}
+	return all
+}
+
+// makes tells whether the makefiles have the targets of a line.
 func (p project) makes(line string) bool {
 	m := making.FindStringSubmatch(line)
 	return m == nil || !slices.ContainsFunc(strings.Fields(m[1]), func(target string) bool {
-		return !regexp.MustCompile(`(?m)^([a-z-]+ )*` + target + `[ :]`).MatchString(p.files["Makefile"])
+		return !regexp.MustCompile(`(?m)^([a-z-]+ )*` + target + `[ :]`).MatchString(p.makefiles())
 	})
 }
 

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
+	"gongzhi/test/need"
 )
 
 // randomComputed is a definition with small numbers and fields computed from them, at the filing and at two stages.
@@ -94,6 +95,7 @@ func everyAcceptedForm(t *testing.T, d *Definition) func(Values, string) []Value
 // nothing to send.
 func TestProperty_ComputedFieldsAreProvenAsTheyAreComputed(t *testing.T) {
 	t.Parallel()
+	need.Time(t)
 	for seed := range uint64(40) {
 		d, tests := randomComputed(rand.New(rand.NewPCG(seed, 3)))
 		explore := func(forms func(Values, string) []Values) (outcomes []string, stuck bool) {

@@ -13,6 +13,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/rules"
+	"gongzhi/test/need"
 )
 
 func reaches(of string, n int64) Test { return Test{Of: of, AtLeast: &n} }
@@ -155,6 +156,7 @@ func everyForm(d *Definition) func(old Values, stage string) []Values {
 
 func TestProperty_TheCheckerFindsExactlyTheFeasibleOutcomes(t *testing.T) {
 	t.Parallel()
+	need.Time(t)
 	r := rand.New(rand.NewPCG(1, 2))
 	for range 100 {
 		d, tests := randomNumbers(r)
@@ -179,6 +181,7 @@ func TestProperty_TheCheckerFindsExactlyTheFeasibleOutcomes(t *testing.T) {
 
 func TestProperty_MonthsAreSolvedAsTheyAreTested(t *testing.T) {
 	t.Parallel()
+	need.Time(t)
 	for _, gap := range []Gap{{N: 1, Unit: calendar.Month}, {N: 7, Unit: calendar.Month}, {N: 80, Unit: calendar.Year}, {N: 3, Unit: calendar.Day}} {
 		q := atLeastAfter(1, 0, gap)
 		for day := int64(-30_000); day < 1500; day += 13 {

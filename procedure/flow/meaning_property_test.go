@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/test/need"
 )
 
 // drafter writes a random definition in which every end fits its answers, and plants faults in it.
@@ -73,6 +74,7 @@ func (w *drafter) pickApproval() *Stage { return w.d.Stage(w.approvals[w.IntN(le
 
 func TestProperty_EveryPlantedFaultOfMeaningIsRefused(t *testing.T) {
 	t.Parallel()
+	need.Time(t)
 	faults := []struct {
 		name, code string
 		plant      func(w *drafter)

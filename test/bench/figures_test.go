@@ -9,6 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/test/need"
 	"gongzhi/test/pgtest"
 )
 
@@ -57,6 +58,10 @@ func TestEveryFigureRuns(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			require.Contains(t, printed, name)
+			if name == "long" {
+				need.Program(t, "temporal", "make need-temporal, and add bin/tools/temporalio-cli/bin to the path")
+			}
+
 			args := []string{"-quick", "-only", name, "-programs", *built}
 			if name != "votes" && name != "stuck" { // these two differ most between the databases
 				args = append(args, "-database", "postgresql")

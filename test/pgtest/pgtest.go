@@ -20,16 +20,12 @@ import (
 	"time"
 
 	"github.com/jackc/pgx/v5"
+
+	"gongzhi/test/need"
 )
 
-const (
-	// EnvDSN names the server that tests share: the DSN of a role that may create databases.
-	EnvDSN = "GONGZHI_TEST_POSTGRES"
-	// EnvRequire turns a missing PostgreSQL from a skipped test into a failed one when it is "1".
-	EnvRequire = "GONGZHI_REQUIRE_POSTGRES"
-	// EnvSkip skips every test that asks for PostgreSQL when it is "1", even where that is installed.
-	EnvSkip = "GONGZHI_SKIP_POSTGRES"
-)
+// EnvDSN names the server that tests share: the DSN of a role that may create databases.
+const EnvDSN = "GONGZHI_TEST_POSTGRES"
 
 // startTimeout bounds one start of the server, recovery after a kill included.
 const startTimeout = 60 * time.Second
@@ -47,22 +43,22 @@ var shared = sync.OnceValues(func() (*Instance, error) {
 })
 
 // Server returns the server that the tests of this binary share. It must not be killed: see [Private].
-// Without PostgreSQL the test is skipped with the reason, or fails when [EnvRequire] is "1".
+// With -short the test is skipped. Without PostgreSQL it ends as [need.Missing] says.
 func Server(tb testing.TB) *Instance {
 	tb.Helper()
-	skipIfAsked(tb)
+	need.Time(tb)
 	instance, err := shared()
-	settle(tb, err, os.Getenv(EnvRequire))
+	settle(tb, err)
 	return instance
 }
 
 // Private returns a server that only this test uses, stopped at its end: it may be killed and started again.
-// Without PostgreSQL it does what [Server] does.
+// With -short or without PostgreSQL it does what [Server] does.
 func Private(tb testing.TB) *Instance {
 	tb.Helper()
-	skipIfAsked(tb)
+	need.Time(tb)
 	instance, err := Open(context.Background())
-	settle(tb, err, os.Getenv(EnvRequire))
+	settle(tb, err)
 	tb.Cleanup(func() {
 		if err := instance.Close(); err != nil {
 			tb.Errorf("pgtest: close: %v", err)
@@ -146,21 +142,21 @@ func (p *Instance) exec(ctx context.Context, statement string) error {
 	return err
 }
 
-// settle ends a test that got no server: PostgreSQL missing is a skip unless it is required, all else is a failure.
-func settle(tb testing.TB, err error, required string) {
+// Binaries returns the folder of PostgreSQL's programs. With -short or without PostgreSQL it does what [Server] does.
+func Binaries(tb testing.TB) string {
 	tb.Helper()
-	switch {
-	case err == nil:
-	case IsMissing(err) && required != "1":
-		tb.Skipf("pgtest: %v (set %s=1 to make this a failure)", err, EnvRequire)
-	default:
-		tb.Fatalf("pgtest: %v", err)
-	}
+	need.Time(tb)
+	dir, err := FindBinaries()
+	settle(tb, err)
+	return dir
 }
 
-func skipIfAsked(tb testing.TB) {
+// settle ends a test that got no server. A PostgreSQL that is installed but does not start is always a failure.
+func settle(tb testing.TB, err error) {
 	tb.Helper()
-	if os.Getenv(EnvSkip) == "1" {
-		tb.Skip("pgtest: make test-all runs this test")
+	if IsMissing(err) {
+		need.Missing(tb, err.Error())
+	} else if err != nil {
+		tb.Fatalf("pgtest: %v", err)
 	}
 }

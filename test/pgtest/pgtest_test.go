@@ -16,6 +16,7 @@ import (
 	"github.com/jackc/pgx/v5"
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/test/need"
 	"gongzhi/test/pgtest"
 )
 
@@ -52,6 +53,7 @@ func TestServerIsAwkwardAndSafe(t *testing.T) {
 
 func TestDatabasesAreApartAndDropped(t *testing.T) {
 	t.Parallel()
+	pgtest.Server(t) // without it, all of the test is skipped and not only its first part
 	var first string
 	t.Run("use", func(t *testing.T) {
 		first = pgtest.Schema(t)
@@ -105,6 +107,7 @@ func TestSharedServerCannotBeKilled(t *testing.T) {
 // TestNothingIsLeftBehind kills a test process that owns a server: the server must end and its folder must go.
 func TestNothingIsLeftBehind(t *testing.T) {
 	t.Parallel()
+	pgtest.Binaries(t) // the child needs them
 	temp := t.TempDir()
 	require.NoError(t, os.Chmod(temp, 0o755))
 	require.NoError(t, os.Chmod(filepath.Dir(temp), 0o755)) // PostgreSQL's own user must reach it
@@ -144,21 +147,18 @@ func TestNewestPostgresIsFound(t *testing.T) {
 	require.Equal(t, filepath.Join(root, "15", "bin"), dir)
 }
 
-func TestMissingIsSkippedOrFails(t *testing.T) {
-	t.Parallel()
+func TestOnlyAMissingPostgresIsSkipped(t *testing.T) {
+	t.Setenv(need.EnvRequire, "")
+
 	tb := &recorder{TB: t}
-	pgtest.Settle(tb, pgtest.ErrMissing, "")
+	pgtest.Settle(tb, pgtest.ErrMissing)
 	require.Contains(t, tb.skipped, "apt-get install postgresql")
 	require.Empty(t, tb.failed)
 
 	tb = &recorder{TB: t}
-	pgtest.Settle(tb, pgtest.ErrMissing, "1")
-	require.Contains(t, tb.failed, "apt-get install postgresql")
+	pgtest.Settle(tb, errors.New("initdb broke"))
+	require.Contains(t, tb.failed, "initdb broke")
 	require.Empty(t, tb.skipped)
-
-	tb = &recorder{TB: t}
-	pgtest.Settle(tb, errors.New("initdb broke"), "")
-	require.Contains(t, tb.failed, "initdb broke", "a broken PostgreSQL is never a skip")
 }
 
 // recorder notes how a test would have ended.
@@ -168,7 +168,7 @@ type recorder struct {
 }
 
 func (r *recorder) Helper()                           {}
-func (r *recorder) Skipf(format string, args ...any)  { r.skipped = fmt.Sprintf(format, args...) }
+func (r *recorder) Skip(args ...any)                  { r.skipped = fmt.Sprint(args...) }
 func (r *recorder) Fatalf(format string, args ...any) { r.failed = fmt.Sprintf(format, args...) }
 
 const roleEnv = "PGTEST_CHILD"

@@ -1,6 +1,8 @@
 package sim
 
 import (
+	"flag"
+	"fmt"
 	"slices"
 	"testing"
 )
@@ -9,8 +11,14 @@ import (
 var knownModels []Model
 
 // Main runs the tests of a folder. It takes the models of all procedures, because a story of one feature may open a
-// case of another.
+// case of another. All these tests are slow, so -short leaves them out.
 func Main(m *testing.M, models []Model) {
+	flag.Parse()
+	if testing.Short() {
+		fmt.Println("-short leaves out the simulator")
+		return
+	}
+
 	knownModels = models
 	m.Run()
 }

@@ -17,8 +17,7 @@ import (
 // fails for an engine that lacks a case, and for other keys.
 func TestDrillClusterBackupCheck(t *testing.T) {
 	t.Parallel()
-	tools, err := pgtest.FindBinaries()
-	require.NoError(t, err)
+	tools := pgtest.Binaries(t)
 	engineDSN := pgtest.Schema(t)
 	listen := freeAddress(t)
 	c := clusterOn(t, pgtest.Schema(t), listen).changed("PATH="+tools+":"+os.Getenv("PATH"), "GONGZHI_TEMPORAL_DATABASE_URL="+engineDSN,
@@ -44,7 +43,7 @@ func TestDrillClusterBackupCheck(t *testing.T) {
 		require.Error(t, err, "%s", out)
 		return string(out)
 	}
-	_, err = c.with(engineDSN).open(t).Exec("DELETE FROM executions WHERE workflow_id = $1", procedure.WorkflowID(second))
+	_, err := c.with(engineDSN).open(t).Exec("DELETE FROM executions WHERE workflow_id = $1", procedure.WorkflowID(second))
 	require.NoError(t, err)
 	lacking := filepath.Join(t.TempDir(), "lacking.zip")
 	missing := "有 1 件不在流程引擎的数据里：" + second + "。它们要用 gongzhi-server recover"

@@ -21,8 +21,7 @@ import (
 // is further, gives no number twice, and what it has lost can be cleared.
 func TestDrillClusterRestore(t *testing.T) {
 	t.Parallel()
-	tools, err := pgtest.FindBinaries()
-	require.NoError(t, err)
+	tools := pgtest.Binaries(t)
 	place := func(c *cluster, dsn string) (at *cluster, engineDSN, listen string) {
 		engineDSN, listen = pgtest.Schema(t), freeAddress(t)
 		return c.with(dsn, "PATH="+tools+":"+os.Getenv("PATH"), "GONGZHI_TEMPORAL_DATABASE_URL="+engineDSN, "GONGZHI_TEMPORAL_ADDRESS="+listen, "GONGZHI_BLOB_URL=file://"+t.TempDir()), engineDSN, listen

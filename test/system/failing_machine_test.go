@@ -24,6 +24,7 @@ import (
 	"gongzhi/procedure/admission"
 	"gongzhi/server/opsapi"
 	"gongzhi/store/storetest"
+	"gongzhi/test/need"
 	"gongzhi/test/pgtest"
 )
 
@@ -76,8 +77,7 @@ func TestMissingAndFailedBackupsOfAClusterAreReported(t *testing.T) {
 	_, err := c.open(t).Exec("INSERT INTO settings (id, value) VALUES ($1, $2)", backupfile.FirstStartSetting, installedAt)
 	require.NoError(t, err)
 	c.worker(t)
-	tools, err := pgtest.FindBinaries()
-	require.NoError(t, err)
+	tools := pgtest.Binaries(t)
 	c.env = append(c.env, "GONGZHI_BACKUP_ALERT_HOURS=1", "PATH="+tools+":"+os.Getenv("PATH"))
 	w := newTown(c.server(t).url, c.password)
 	w.waitForAlert(t, "还没有做过通过核验的备份")
@@ -95,6 +95,7 @@ func TestMissingAndFailedBackupsOfAClusterAreReported(t *testing.T) {
 
 func TestPagesAreReadFromAnUnwritableSQLite(t *testing.T) {
 	t.Parallel()
+	need.Program(t, "prlimit", "apt-get install util-linux")
 	data := realFolder(t, demo.Password)
 	p := up(t, nil, data)
 	db := openFile(t, filepath.Join(data, "gongzhi.db"))

@@ -7,6 +7,7 @@ import (
 	"pgregory.net/rapid"
 
 	"gongzhi/procedure"
+	"gongzhi/test/need"
 	"gongzhi/workflows/caserun"
 	wt "gongzhi/workflows/workflowtest"
 )
@@ -44,6 +45,7 @@ var communitySeat = procedure.Seat{Role: procedure.CommunityDirector, Where: pro
 
 func TestProperty_TheKitHolds(t *testing.T) {
 	t.Parallel()
+	need.Time(t)
 	f := wt.SampleFiling()
 	f.Kind = "trial"
 	stages := []string{"a", "hear-s", "hear-c", "b", "turn", "any", "c", "left", "right", "nowhere"}

@@ -15,6 +15,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
+	"gongzhi/test/need"
 	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/interpreter"
 	wt "gongzhi/workflows/workflowtest"
@@ -243,6 +244,7 @@ func versionsText(old, next *flow.Definition) string {
 
 func TestProperty_RunningCasesMove(t *testing.T) {
 	t.Parallel()
+	need.Time(t)
 	moved, refused := 0, 0
 	rapid.Check(t, func(t *rapid.T) {
 		m := oneOf(&author{T: t}, moveAmongCooperating, moveAmongRandomOfficials)(t, rapid.IntRange(0, 4).Draw(t, "moment"))

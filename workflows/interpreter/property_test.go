@@ -13,6 +13,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
 	"gongzhi/rules"
+	"gongzhi/test/need"
 	"gongzhi/workflows/interpreter"
 	wt "gongzhi/workflows/workflowtest"
 )
@@ -174,6 +175,7 @@ func anyDefinition(t *rapid.T) (*flow.Definition, []string) {
 // Every way that the checker finds is played with the same answers to the same stages, and to the same end.
 func TestProperty_ProvenWaysHappen(t *testing.T) {
 	t.Parallel()
+	need.Time(t)
 	compared := 0
 	rapid.Check(t, func(t *rapid.T) {
 		for range 2 { // half of them have a flaw
@@ -196,6 +198,7 @@ func TestProperty_ProvenWaysHappen(t *testing.T) {
 // Whatever officials do to a definition that is proven, nothing happens that the checker has ruled out.
 func TestProperty_NothingUnprovenHappens(t *testing.T) {
 	t.Parallel()
+	need.Time(t)
 	played := 0
 	rapid.Check(t, func(t *rapid.T) {
 		d, stages := anyDefinition(t)

@@ -59,19 +59,17 @@ func (f *Family) Script(name string) Script {
 	return NewScriptSet(f.AllScripts()).Get(name)
 }
 
-// Check runs the checks that all families share. The Makefile names those that only make test-all runs.
+// Check runs the checks that all families share. With -short it leaves out the group Slow, which make test-all runs.
 func (f *Family) Check(t *testing.T) {
 	main := ofChosenKind(f.Scripts())
 	all := ofChosenKind(f.AllScripts())
 	require.NotEmpty(t, all, "no script is of the kind %q", *onlyKind)
+	newest, earlier := f.chosenHistories(t)
+	hasBuiltIns := len(f.Procedures) > 0
+	hasPages := hasBuiltIns || f.Workflows[procedure.Interpreter] != nil
 
 	checkEach(t, "Transcripts", all, f.checkTranscript)
-	checkEach(t, "SecondPlay", main, f.checkSecondPlay)
-	f.checkHistories(t)
-	hasBuiltIns := len(f.Procedures) > 0
-	if hasPages := hasBuiltIns || f.Workflows[procedure.Interpreter] != nil; hasPages {
-		checkEach(t, "Buttons", main, f.CheckButtons)
-	}
+	f.replayEach(t, "NewestHistories", newest)
 	if hasBuiltIns {
 		require.ElementsMatch(t, slices.Collect(maps.Keys(f.Workflows)), slices.Collect(maps.Keys(f.Procedures)))
 		checkEach(t, "Forecasts", main, f.checkForecasts)
@@ -80,6 +78,19 @@ func (f *Family) Check(t *testing.T) {
 			f.checkAmendments(t, main)
 		})
 	}
+
+	t.Run("Slow", func(t *testing.T) {
+		if testing.Short() {
+			t.Skip("-short leaves out these slow checks")
+		}
+		t.Parallel()
+
+		checkEach(t, "SecondPlay", main, f.checkSecondPlay)
+		f.replayEach(t, "EarlierHistories", earlier)
+		if hasPages {
+			checkEach(t, "Buttons", main, f.CheckButtons)
+		}
+	})
 }
 
 // isChosen reports whether the flag -kind includes a kind.

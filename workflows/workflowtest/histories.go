@@ -58,11 +58,10 @@ func Replay(file string, catalog map[procedure.Kind]caserun.Func) error {
 // historyFolders lists the folders below HistoriesFolder, the newest first.
 var historyFolders = []string{Unreleased, "678f80b", "4fc9676", "a58e6f1", "."}
 
-// checkHistories replays the family's histories in two groups: the newest of each script, and all others.
-func (f *Family) checkHistories(t *testing.T) {
+// chosenHistories returns the family's histories in two groups: the newest of each script, and all others.
+func (f *Family) chosenHistories(t *testing.T) (newest, earlier []string) {
 	scripts := NewScriptSet(f.AllScripts())
 	newestFolder := map[string]string{}
-	var newest, earlier []string
 	for _, file := range listHistories(t) {
 		name, _, _ := strings.Cut(path.Base(file), ".")
 		kind := kindOfHistory(name, scripts)
@@ -78,8 +77,7 @@ func (f *Family) checkHistories(t *testing.T) {
 			earlier = append(earlier, file)
 		}
 	}
-	f.replayEach(t, "NewestHistories", newest)
-	f.replayEach(t, "EarlierHistories", earlier)
+	return newest, earlier
 }
 
 // listHistories returns the paths of all histories below HistoriesFolder, in the order of historyFolders.

@@ -10,9 +10,7 @@ import (
 
 func TestCommandFindsServerAndItsExitCodeIsKept(t *testing.T) {
 	t.Parallel()
-	if _, err := pgtest.FindBinaries(); err != nil {
-		pgtest.Server(t) // skips or fails with the reason
-	}
+	pgtest.Binaries(t) // the command needs them
 	code, err := run([]string{"sh", "-c", `case "$GONGZHI_TEST_POSTGRES" in postgres://*) exit 7;; esac; exit 1`})
 	require.NoError(t, err)
 	require.Equal(t, 7, code)

@@ -1,0 +1,188 @@
+package access_test
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// These tests follow promise 21: a right ends with the post through which it came.
+
+func TestWhoActsForTheHolderOfATask(t *testing.T) {
+	t.Parallel()
+	clerk := post("river", procedure.StreetOffice)
+	office := procedure.Holder{Unit: "river", Role: procedure.StreetOffice}
+	liByName := procedure.Holder{Unit: "river", User: "li"}
+	agent := procedure.Holder{Unit: "river", Role: procedure.PurchaseAgent, User: "wang"}
+	for _, c := range []struct {
+		name   string
+		post   record.Post // of li, who also works in the bureau
+		holder procedure.Holder
+		want   bool
+	}{
+		{"the holder of the post does", clerk, office, true},
+		{"he does on his last day", until(today, clerk), office, true},
+		{"he does not on the day after", until(yesterday, clerk), office, false},
+		{"another post of the unit does not", post("river", procedure.StreetHead), office, false},
+		{"the same post of another unit does not", post("hill", procedure.StreetOffice), office, false},
+		{"a person who is named acts in any post of the unit", post("river", procedure.StreetHead), liByName, true},
+		{"he does not once he has left the unit", until(yesterday, clerk), liByName, false},
+		{"he does not in a post that only reads", post("river", procedure.UnitReader), liByName, false},
+		{"he does not in another post than the one named with him", post("river", procedure.StreetHead),
+			procedure.Holder{Unit: "river", Role: procedure.StreetOffice, User: "li"}, false},
+		{"a colleague of the named person does not", clerk,
+			procedure.Holder{Unit: "river", Role: procedure.StreetOffice, User: "wang"}, false},
+		{"the successor of a merged unit does", post("willow", procedure.CommunityDirector),
+			procedure.Holder{Unit: "elm", Role: procedure.CommunityDirector}, true},
+		{"the street's office acts for its purchase agent", clerk, agent, true},
+		{"the street's head does not act for the agent", post("river", procedure.StreetHead), agent, false},
+		{"another street's office does not act for the agent", post("hill", procedure.StreetOffice), agent, false},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			who := newOffice().signIn(t, "li", post("bureau", procedure.DepartmentClerk), c.post)
+
+			actor, may := who.ActorFor(c.holder, "grant")
+
+			require.Equal(t, c.want, may)
+			if may {
+				assert.Equal(t, procedure.Actor{User: "li", Name: "li", Unit: c.holder.Unit, Role: c.post.Role}, actor)
+			}
+		})
+	}
+}
+
+func TestAReaderWhoIsNamedReadsHisCopy(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		name string
+		to   procedure.Holder
+		want bool
+	}{
+		{"he reads a copy to himself", procedure.Holder{Unit: "river", User: "li"}, true},
+		{"he does not read a colleague's", procedure.Holder{Unit: "river", User: "wang"}, false},
+		{"he does not read another post's", procedure.Holder{Unit: "river", Role: procedure.StreetOffice}, false},
+		{"he does not read one to a post that he has left",
+			procedure.Holder{Unit: "river", Role: procedure.StreetOffice, User: "li"}, false},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			who := newOffice().signIn(t, "li", post("river", procedure.UnitReader))
+
+			_, may := who.ReaderFor(c.to, "grant")
+
+			assert.Equal(t, c.want, may)
+		})
+	}
+}
+
+func TestWhenADeputyActs(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		name   string
+		change func(*office)
+		want   bool
+	}{
+		{"he acts on the first and last day of the delegation", func(*office) {}, true},
+		{"he does not before it begins", func(o *office) {
+			o.delegations[0].Begin, o.delegations[0].End = tomorrow, tomorrow
+		}, false},
+		{"he does not after it ends", func(o *office) {
+			o.delegations[0].Begin, o.delegations[0].End = yesterday, yesterday
+		}, false},
+		{"he does not once it is revoked", func(o *office) { o.delegations[0].Revoked = &o.now }, false},
+		{"he acts in a procedure that it names", func(o *office) {
+			o.delegations[0].Kinds = []procedure.Kind{"grant"}
+		}, true},
+		{"he does not in another procedure", func(o *office) {
+			o.delegations[0].Kinds = []procedure.Kind{"purchase"}
+		}, false},
+		{"he does not once the delegator has left the post", func(o *office) { o.posts[0].To = yesterday }, false},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			o := newOffice()
+			o.appoint("wang", post("river", procedure.StreetHead))
+			o.delegate("wang", "li")
+			c.change(o)
+			who := o.signIn(t, "li", post("river", procedure.StreetOffice))
+
+			actor, may := who.ActorFor(procedure.Holder{Unit: "river", Role: procedure.StreetHead}, "grant")
+
+			require.Equal(t, c.want, may)
+			assert.Equal(t, c.want, len(who.Seats("grant")) == 2, "he has the head's seat besides his own")
+			if may {
+				assert.Equal(t, "li", actor.User)
+				assert.Equal(t, "wang", actor.For)
+			}
+		})
+	}
+}
+
+func TestADeputyWhoHoldsThePostHimselfActsInHisOwnName(t *testing.T) {
+	t.Parallel()
+	o := newOffice()
+	o.appoint("wang", post("river", procedure.StreetOffice))
+	o.delegate("wang", "li")
+	who := o.signIn(t, "li", post("river", procedure.StreetOffice))
+
+	actor, may := who.ActorFor(procedure.Holder{Unit: "river", Role: procedure.StreetOffice}, "grant")
+
+	require.True(t, may)
+	assert.Empty(t, actor.For)
+}
+
+func TestWhetherSomebodyHasKeptHisPostsForAWeek(t *testing.T) {
+	t.Parallel()
+	clerk, head := post("river", procedure.StreetOffice), post("river", procedure.StreetHead)
+	for _, c := range []struct {
+		name  string
+		posts []record.Post
+		want  bool
+	}{
+		{"nothing has changed", []record.Post{clerk}, true},
+		{"he lost another post yesterday", []record.Post{clerk, until(yesterday, head)}, false},
+		{"he lost it a month ago", []record.Post{clerk, until("2026-09-15", head)}, true},
+		{"he loses it tonight", []record.Post{clerk, until(today, head)}, true},
+		{"he was appointed to it again", []record.Post{until(yesterday, head), since(today, head)}, true},
+		{"he works in another unit", []record.Post{post("hill", procedure.StreetOffice)}, false},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			o := newOffice()
+			who := o.signIn(t, "li", c.posts...)
+
+			assert.Equal(t, c.want, who.Tenure().KeptAllPostsSince("river", o.now.Add(-7*oneDay)))
+		})
+	}
+}
+
+func TestAnAccountWithoutRightsHasNoPrincipal(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		name   string
+		change func(*office)
+	}{
+		{"the account is disabled", func(o *office) { o.disabled = []string{"li"} }},
+		{"its only post has ended", func(o *office) { o.posts[0].To = yesterday }},
+	} {
+		for after, wait := range map[string]func(*office){
+			"the cache has expired": func(o *office) { o.now = o.now.Add(access.CacheAge) },
+			"the cache is dropped":  func(o *office) { o.InvalidateCache() },
+			"the clock is set back": func(o *office) { o.now = o.now.Add(-access.CacheAge) },
+		} {
+			t.Run(c.name+" and "+after, func(t *testing.T) {
+				o := newOffice()
+				o.signIn(t, "li", post("river", procedure.StreetOffice))
+				c.change(o)
+				wait(o)
+
+				who, err := o.Principal(t.Context(), "li", access.AnyPost)
+
+				require.NoError(t, err)
+				assert.Nil(t, who)
+			})
+		}
+	}
+}

@@ -1,0 +1,323 @@
+package cases
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"strconv"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/platform/idempotency"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// These tests follow promise 25 and docs/corrections.md. Sun has typed 2,000 元 instead of 3,000 元.
+
+// newCorrector returns a workplace whose intake refuses more than 10,000 元, and in which sun has a superior.
+func newCorrector() *workplace {
+	w := newWorkplace()
+	w.grant.Amounts = []string{"amount"}
+	w.appoint("qian", "bureau", procedure.DepartmentHead)
+	amountOf := func(form []byte) (int, error) {
+		var fields struct{ Amount int }
+		err := json.Unmarshal(form, &fields)
+		return fields.Amount, err
+	}
+	w.setIntake(func(intake *procedure.Intake) {
+		intake.Corrections.Clerical = []string{"phone"}
+		intake.Check = func(_ context.Context, form []byte, _ procedure.Filer, _ time.Time) (procedure.Check, error) {
+			amount, err := amountOf(form)
+			var found procedure.Findings
+			if amount > 10_000_00 {
+				found.Block("grant.too_much", "amount", "补助至多一万元")
+			}
+			return procedure.Check{Findings: found}, err
+		}
+		intake.File = func(_ context.Context, form []byte, _ procedure.Filer, _ time.Time,
+		) (procedure.Filing, string, error) {
+			amount, err := amountOf(form)
+			return procedure.Filing{Facts: form}, "补助 " + strconv.Itoa(amount/100) + " 元", err
+		}
+	})
+	return w
+}
+
+func bureauHead() procedure.Holder {
+	return procedure.Holder{Unit: "bureau", Role: procedure.DepartmentHead}
+}
+
+func correctionOf(values string) CorrectionRequest {
+	return CorrectionRequest{Values: json.RawMessage(values), Reason: "填错了"}
+}
+
+func rightAmount() CorrectionRequest { return correctionOf(`{"amount":300000}`) }
+
+// correct sends a correction, and returns the command that is stored for it.
+func (w *workplace) correct(t *testing.T, user string, request CorrectionRequest) (record.Command, error) {
+	t.Helper()
+	_, err := w.service.Correct(w.as(t, user), idempotency.Call{User: user, Key: "key"}, grantNumber, request)
+	return w.stored["key"], err
+}
+
+// follows declares what follows from a correction of the amount.
+func (w *workplace) follows(consequence procedure.Consequence, section ...string) {
+	consequence.Fields = []string{"amount"}
+	w.setIntake(func(intake *procedure.Intake) {
+		intake.Corrections.Consequences = []procedure.Consequence{consequence}
+		intake.Corrections.Sections = [][]string{section}
+	})
+}
+
+func reviewed(w *workplace) { w.agreed(w.review(), "li") }
+
+func decided(w *workplace) {
+	reviewed(w)
+	w.agreed(w.open("decide", streetHead()), "zhao")
+}
+
+func confirmersOf(command record.Command) []procedure.Holder {
+	return procedure.Map(command.Correction.Confirmers, func(c procedure.Confirmer) procedure.Holder {
+		return c.Holder
+	})
+}
+
+func TestWhoConfirmsTheCorrectionOfAnAmount(t *testing.T) {
+	t.Parallel()
+	office, head, superior := streetOffice(), streetHead(), bureauHead()
+	dueIn := func(w *workplace, left time.Duration) {
+		w.deadlines = []record.Deadline{{Deadline: calendar.Deadline{Due: w.now.Add(left)}}}
+		w.effects.Moved = []string{"审核"}
+	}
+	for _, c := range []struct {
+		name   string
+		change func(*workplace)
+		want   []procedure.Holder
+	}{
+		{"nobody confirms while nobody has relied on it", func(*workplace) {}, nil},
+		{"the post that has approved it confirms", reviewed, []procedure.Holder{office}},
+		{"of two approvers the last one confirms", decided, []procedure.Holder{head}},
+		{"so does a post that had to check it", func(w *workplace) {
+			w.stage("review").Reviews = []string{"amount"}
+			decided(w)
+		}, []procedure.Holder{office, head}},
+		{"the head confirms for those who signed jointly with him", func(w *workplace) {
+			ofHead := w.cosign()
+			reviewed(w)
+			w.agreed(ofHead, "zhao")
+		}, []procedure.Holder{head}},
+		{"in a closed case the superior confirms in place of all signers", func(w *workplace) {
+			decided(w)
+			w.kase.State = procedure.Completed
+		}, []procedure.Holder{superior}},
+		{"the superior confirms if a post has relied on it without approving it", func(w *workplace) {
+			w.stage("review").Reviews = []string{"phone"}
+			reviewed(w)
+		}, []procedure.Holder{superior}},
+		{"a post that the procedure names confirms", func(w *workplace) {
+			w.follows(procedure.Consequence{Confirmer: procedure.Seat{Role: head.Role}})
+		}, []procedure.Holder{head}},
+		{"a post whose open task it removes confirms", func(w *workplace) {
+			w.follows(procedure.Consequence{Rework: &procedure.Rework{}}, "review")
+			w.effects.Removed = []string{w.review().ID}
+		}, []procedure.Holder{office}},
+		{"the superior also confirms if it moves a deadline that has passed", func(w *workplace) {
+			reviewed(w)
+			dueIn(w, 0)
+		}, []procedure.Holder{office, superior}},
+		{"he does not a second before that deadline", func(w *workplace) { dueIn(w, time.Second) }, nil},
+		{"he does not if its clock has stopped", func(w *workplace) {
+			dueIn(w, 0)
+			w.deadlines[0].Stopped = &w.now
+		}, nil},
+		{"he does if its effects cannot be found", func(w *workplace) {
+			w.follows(procedure.Consequence{Rework: &procedure.Rework{}}, "review")
+			w.simulationError = errors.New("the history cannot be replayed")
+		}, []procedure.Holder{superior}},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			w := newCorrector()
+			c.change(w)
+
+			command, err := w.correct(t, "sun", rightAmount())
+
+			require.NoError(t, err)
+			assert.ElementsMatch(t, c.want, confirmersOf(command))
+			assert.Equal(t, len(c.want) == 0, command.Amended != nil, "the case changes at once")
+			assert.True(t, command.Correction.Monetary, "a payment waits for it")
+		})
+	}
+}
+
+func TestACorrectionThatTakesEffectBringsTheNewFormTitleAndFacts(t *testing.T) {
+	t.Parallel()
+	const right = `{"amount":300000,"phone":"5550100"}`
+	w := newCorrector()
+
+	command, err := w.correct(t, "sun", rightAmount())
+
+	require.NoError(t, err)
+	assert.JSONEq(t, right, string(command.Fields))
+	assert.JSONEq(t, right, string(command.Amended.Facts))
+	assert.Equal(t, "补助 3000 元", command.Amended.Title)
+	assert.Equal(t, []string{"amount"}, command.Correction.Fields)
+	assert.Equal(t, w.kase.Seq, command.Correction.Base)
+}
+
+func TestAClericalSlipNeedsNoConfirmation(t *testing.T) {
+	t.Parallel()
+	w := newCorrector()
+	w.kase.Title = "补助"
+	decided(w)
+
+	command, err := w.correct(t, "sun", correctionOf(`{"phone":"5550199"}`))
+
+	require.NoError(t, err)
+	assert.Empty(t, confirmersOf(command))
+	assert.Empty(t, command.Correction.Copies)
+	assert.False(t, command.Correction.Monetary)
+	assert.Equal(t, w.kase.Title, command.Amended.Title)
+}
+
+func TestAnApproverWhoDoesNotConfirmGetsACopy(t *testing.T) {
+	t.Parallel()
+	w := newCorrector()
+	decided(w)
+
+	command, err := w.correct(t, "sun", rightAmount())
+
+	require.NoError(t, err)
+	require.Len(t, command.Correction.Copies, 1)
+	assert.Equal(t, streetOffice(), command.Correction.Copies[0].To)
+}
+
+func TestWhichCorrectionsAreRefused(t *testing.T) {
+	t.Parallel()
+	unchanged := func(*workplace) {}
+	finalOnce := func(isReached bool) func(*workplace) {
+		once := func(procedure.Progress) bool { return isReached }
+		final := procedure.Final{Trigger: procedure.Trigger{Fields: []string{"amount"}, Once: once}}
+		return func(w *workplace) {
+			w.setIntake(func(intake *procedure.Intake) { intake.Corrections.Finals = []procedure.Final{final} })
+		}
+	}
+	needsPaper := func(w *workplace) {
+		w.follows(procedure.Consequence{Evidence: "批文"})
+		w.files = []record.Attachment{{ID: "paper", By: "sun"}}
+	}
+	withPaper := rightAmount()
+	withPaper.Files = []string{"paper"}
+	anotherWaits := func(w *workplace) { w.kase.Correction = &procedure.PendingCorrection{Seq: 1, By: w.kase.Filer()} }
+	for _, c := range []struct {
+		name    string
+		user    string
+		request CorrectionRequest
+		change  func(*workplace)
+		want    string
+	}{
+		{"only the post that entered a value corrects it", "li", rightAmount(), unchanged, "correction.not_yours"},
+		{"his head does not either", "qian", rightAmount(), unchanged, "correction.not_yours"},
+		{"his successor does", "wang", rightAmount(), func(w *workplace) {
+			w.appoint("wang", "bureau", procedure.DepartmentClerk)
+		}, accepted},
+		{"the same value is no correction",
+			"sun", correctionOf(`{"amount":200000}`), unchanged, "correction.unchanged"},
+		{"a value that the filing would refuse is refused",
+			"sun", correctionOf(`{"amount":1000001}`), unchanged, "case.blocked"},
+		{"a correction needs a reason",
+			"sun", CorrectionRequest{Values: rightAmount().Values}, unchanged, "opinion.required"},
+		{"it passes before its point of no return", "sun", rightAmount(), finalOnce(false), accepted},
+		{"it is refused afterwards", "sun", rightAmount(), finalOnce(true), "correction.final"},
+		{"another field is still corrected then",
+			"sun", correctionOf(`{"phone":"5550199"}`), finalOnce(true), accepted},
+		{"it needs the paper that the procedure asks for", "sun", rightAmount(), needsPaper, "attachment.required"},
+		{"it passes with that paper", "sun", withPaper, needsPaper, accepted},
+		{"a case has one pending correction at most", "sun", rightAmount(), func(w *workplace) {
+			reviewed(w)
+			anotherWaits(w)
+		}, "correction.pending"},
+		{"one that needs no confirmation passes meanwhile", "sun", rightAmount(), anotherWaits, accepted},
+		{"only an election has ballots to count again",
+			"sun", CorrectionRequest{Ballot: 1}, unchanged, "correction.ballot"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			w := newCorrector()
+			c.change(w)
+
+			_, err := w.correct(t, c.user, c.request)
+
+			assert.Equal(t, c.want, refusalCode(t, err))
+			assert.Equal(t, c.want == accepted, len(w.stored) > 0, "a refused correction stores nothing")
+		})
+	}
+}
+
+func TestACaseGoesBackOnlyWithinASection(t *testing.T) {
+	t.Parallel()
+	again := procedure.Consequence{Rework: &procedure.Rework{Stages: []string{"review"}}}
+	deciding := func(section ...string) *workplace {
+		w := newCorrector()
+		reviewed(w)
+		w.open("decide", streetHead())
+		w.follows(again, section...)
+		return w
+	}
+
+	t.Run("a stage of the open section is asked again, and does not confirm as well", func(t *testing.T) {
+		command, err := deciding("review", "decide").correct(t, "sun", rightAmount())
+
+		require.NoError(t, err)
+		assert.Equal(t, again.Rework, command.Correction.Rework)
+		assert.NotContains(t, confirmersOf(command), streetOffice())
+	})
+	t.Run("a stage before the open section is not", func(t *testing.T) {
+		_, err := deciding("decide").correct(t, "sun", rightAmount())
+
+		assert.Equal(t, "correction.final", refusalCode(t, err))
+	})
+	t.Run("a case that has left the section does not go back", func(t *testing.T) {
+		_, err := deciding("review").correct(t, "sun", rightAmount())
+
+		assert.Equal(t, "correction.final", refusalCode(t, err))
+	})
+	t.Run("a closed case keeps its result, and notes that it might have been another", func(t *testing.T) {
+		w := deciding("review", "decide")
+		w.kase.State = procedure.Completed
+
+		command, err := w.correct(t, "sun", rightAmount())
+
+		require.NoError(t, err)
+		assert.Nil(t, command.Correction.Rework)
+		assert.True(t, command.Correction.AffectsResult)
+	})
+}
+
+func TestWhoConfirmsTheCorrectionOfAnOpinion(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		name   string
+		change func(*workplace)
+		want   []procedure.Holder
+	}{
+		{"nobody does while nobody has answered after it", reviewed, nil},
+		{"the head does once he has decided on it", decided, []procedure.Holder{streetHead()}},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			w := newCorrector()
+			c.change(w)
+			opinion := RightOpinion{Task: w.review().ID, Text: "情况基本属实"}
+
+			command, err := w.correct(t, "li", CorrectionRequest{Opinions: []RightOpinion{opinion}, Reason: "漏了字"})
+
+			require.NoError(t, err)
+			assert.ElementsMatch(t, c.want, confirmersOf(command))
+			assert.Equal(t, map[int64]string{w.review().Seq: opinion.Text}, command.Opinions)
+			assert.Empty(t, command.Correction.Fields)
+		})
+	}
+}

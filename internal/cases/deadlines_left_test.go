@@ -1,0 +1,56 @@
+package cases
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+)
+
+// These tests follow promise 27: once a deadline has passed, the task says so.
+
+func TestATaskIsLateFromTheEndOfItsLastDay(t *testing.T) {
+	t.Parallel()
+	friday := inOctober(16)
+	for _, c := range []struct {
+		name     string
+		now      time.Time
+		isLate   bool
+		daysLeft int
+	}{
+		{"on Thursday one day is left", inOctober(15).Start(), false, 1},
+		{"in the last second of Friday it is on time", friday.End().Add(-time.Second), false, 0},
+		{"at midnight it is late", friday.End(), true, 0},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			w := newWorkplace()
+			w.now = c.now
+			w.review().Day, w.review().Due = friday.String(), new(friday.End())
+
+			left := w.service.TaskLeft(*w.review(), calendar.Official())
+
+			require.NotNil(t, left)
+			assert.Equal(t, c.isLate, left.Late)
+			assert.Equal(t, c.daysLeft, left.N)
+		})
+	}
+}
+
+func TestANewHolderHasTimeButTheDelayOfHisStageStays(t *testing.T) {
+	t.Parallel()
+	w := newWorkplace()
+	task := w.review()
+	task.Day, task.Due = "2026-10-16", new(inOctober(16).End())
+	task.Overdue = &procedure.Overdue{Day: "2026-10-13", Due: inOctober(13).End(), By: new(streetHead())}
+
+	own := w.service.TaskLeft(*task, calendar.Official())
+	inherited := w.service.inheritedDelay(*task, calendar.Official())
+
+	assert.False(t, own.Late)
+	assert.True(t, inherited.Left.Late)
+	assert.Equal(t, task.Overdue.By, inherited.By)
+}

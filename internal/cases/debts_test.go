@@ -1,0 +1,142 @@
+package cases
+
+import (
+	"context"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// newDebtor returns a workplace whose case was withdrawn today. Its end has dropped the review, in which the bureau's
+// clerk would have paid. Like a deposit, the money is due within five working days.
+func newDebtor() *workplace {
+	w := newWorkplace()
+	w.kase.State, w.kase.ClosedAt, w.kase.ChangedAt = procedure.Withdrawn, new(w.now), w.now
+	w.review().State, w.review().DropCause = record.TaskClosed, procedure.DropCaseEnded
+	w.setIntake(func(intake *procedure.Intake) {
+		intake.FindDebt = func(_ context.Context, end procedure.Interruption) (*procedure.Debt, error) {
+			if len(end.Dropped) == 0 {
+				return nil, nil
+			}
+			return &procedure.Debt{Role: procedure.DepartmentClerk, Workdays: 5, Stages: []string{"review"}}, nil
+		}
+	})
+	return w
+}
+
+// debts returns what the desk lists, which must be what the case's page shows.
+func (w *workplace) debts(t *testing.T) []awaited.Duty {
+	t.Helper()
+	source := w.service.DebtSource()
+	listed, err := source.List(t.Context(), awaited.DutyFilter{})
+	require.NoError(t, err)
+	ofCase, err := source.OfCase(t.Context(), w.kase)
+	require.NoError(t, err)
+	require.ElementsMatch(t, listed, ofCase)
+	return listed
+}
+
+func TestWhichEndsLeaveADebt(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		name   string
+		change func(*workplace)
+		owes   bool
+	}{
+		{"a withdrawn case owes", func(*workplace) {}, true},
+		{"a terminated case owes", func(w *workplace) { w.kase.State = procedure.Terminated }, true},
+		{"a completed case does not", func(w *workplace) { w.kase.State = procedure.Completed }, false},
+		{"a case that had paid does not", func(w *workplace) { w.review().DropCause = "" }, false},
+		{"a procedure without debts does not", func(w *workplace) {
+			w.setIntake(func(intake *procedure.Intake) { intake.FindDebt = nil })
+		}, false},
+		{"a settled debt is not listed", func(w *workplace) { w.settlement = &record.Settlement{} }, false},
+		{"a debt is listed for a full year", func(w *workplace) { w.now = w.now.AddDate(1, 0, 0) }, true},
+		{"then it is not", func(w *workplace) { w.now = w.now.AddDate(1, 0, 0).Add(time.Second) }, false},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			w := newDebtor()
+			c.change(w)
+
+			assert.Equal(t, c.owes, len(w.debts(t)) == 1)
+		})
+	}
+}
+
+func TestWhenADebtIsDue(t *testing.T) {
+	t.Parallel()
+	endOf := func(day int) *time.Time { return new(inOctober(day).End()) }
+	for _, c := range []struct {
+		name    string
+		dropped func(*record.Task)
+		want    calendar.Date
+	}{
+		{"it is due five working days after the end", func(*record.Task) {}, inOctober(22)},
+		{"an earlier day of the dropped task stands", func(task *record.Task) { task.Due = endOf(21) }, inOctober(21)},
+		{"a later day of that task gives no more time", func(task *record.Task) {
+			task.Due = endOf(23)
+		}, inOctober(22)},
+		{"the day of another stage does not count", func(task *record.Task) {
+			task.Stage, task.Due = "decide", endOf(16)
+		}, inOctober(22)},
+		{"a day that was missed and then extended stands", func(task *record.Task) {
+			task.Due, task.Missed = endOf(20), &record.Missed{Due: *endOf(13)}
+		}, inOctober(13)},
+		{"a day that an earlier holder has missed stands", func(task *record.Task) {
+			task.Due, task.Overdue = endOf(20), &procedure.Overdue{Due: *endOf(12)}
+		}, inOctober(12)},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			w := newDebtor()
+			c.dropped(w.review())
+
+			debts := w.debts(t)
+
+			require.Len(t, debts, 1)
+			assert.Equal(t, c.want, debts[0].Day)
+			assert.True(t, debts[0].HasDeadline)
+		})
+	}
+}
+
+func TestWhoSettlesADebt(t *testing.T) {
+	t.Parallel()
+	const note = "10 月 15 日退还，凭证 12 号"
+	for _, c := range []struct {
+		name       string
+		user, note string
+		change     func(*workplace)
+		want       string
+	}{
+		{"the paying post does", "sun", note, func(*workplace) {}, accepted},
+		{"his successor does", "qian", note, func(w *workplace) {
+			w.appoint("qian", "bureau", procedure.DepartmentClerk)
+		}, accepted},
+		{"another post does not", "li", note, func(*workplace) {}, "settlement.forbidden"},
+		{"he must say how it was paid", "sun", " ", func(*workplace) {}, "settlement.note"},
+		{"a completed case has nothing to settle", "sun", note, func(w *workplace) {
+			w.kase.State = procedure.Completed
+		}, "settlement.nothing_owed"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			w := newDebtor()
+			c.change(w)
+
+			_, err := w.service.SettleDebt(w.as(t, c.user), grantNumber, c.note)
+
+			require.Equal(t, c.want, refusalCode(t, err))
+			require.Equal(t, c.want == accepted, w.settlement != nil)
+			if c.want == accepted {
+				assert.Equal(t, c.user, w.settlement.By.User)
+				assert.Equal(t, note, w.settlement.Note)
+			}
+		})
+	}
+}

@@ -1,0 +1,64 @@
+package cases
+
+import (
+	"context"
+	"errors"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/domain/awaited"
+	"gongzhi/procedure"
+)
+
+// These tests follow promise 19: no work is forgotten, and somebody who can act is told.
+
+func sourceOf(failure error, duties ...awaited.Duty) awaited.DutySource {
+	return awaited.DutySource{
+		List: func(context.Context, awaited.DutyFilter) ([]awaited.Duty, error) { return duties, failure },
+	}
+}
+
+func TestADutyGoesToTheFirstPostThatCanDoIt(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		name        string
+		except      []string
+		responsible procedure.Role
+		isVacant    bool
+	}{
+		{"the first post is responsible", nil, procedure.StreetOffice, false},
+		{"the next one is if the first has only an excluded person", []string{"li"}, procedure.StreetHead, false},
+		{"the duty is vacant if nobody may do it", []string{"li", "zhao"}, procedure.StreetOffice, true},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			w := newWorkplace()
+			duty := awaited.Duty{Holders: []procedure.Holder{streetOffice(), streetHead()}, Except: c.except}
+			w.service.DutySources = []awaited.DutySource{sourceOf(nil, duty)}
+
+			duties, err := w.service.AllDuties(t.Context())
+
+			require.NoError(t, err)
+			require.Len(t, duties, 1)
+			assert.Equal(t, c.responsible, duties[0].Holders[0].Role)
+			assert.Equal(t, c.isVacant, duties[0].Vacant)
+		})
+	}
+}
+
+func TestAFailingSourceHidesNoOtherDuty(t *testing.T) {
+	t.Parallel()
+	w := newWorkplace()
+	failure := errors.New("the ledger cannot be read")
+	w.service.DutySources = []awaited.DutySource{
+		sourceOf(failure),
+		sourceOf(nil, awaited.Duty{Key: "later", Day: inOctober(20)}, awaited.Duty{Key: "optional", Optional: true}),
+		sourceOf(nil, awaited.Duty{Key: "sooner", Day: inOctober(16)}),
+	}
+
+	duties, err := w.service.AllDuties(t.Context())
+
+	assert.ErrorIs(t, err, failure)
+	assert.Equal(t, []string{"sooner", "later"}, procedure.Map(duties, func(d awaited.Duty) string { return d.Key }))
+}

@@ -1,0 +1,84 @@
+package cases
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/domain/money"
+	"gongzhi/procedure"
+)
+
+// These tests follow promise 26: a payment that no second person has approved is listed.
+
+// newPayer returns a workplace in which li is about to pay the 2,000 元 for which sun has applied.
+func newPayer() *workplace {
+	w := newWorkplace()
+	w.grant.Amounts = []string{"amount"}
+
+	w.stage("review").Options = []procedure.Option{{Answer: procedure.Paid, Effect: procedure.Forward}}
+	w.review().Options = w.stage("review").Options
+	return w
+}
+
+// approvedBy records that a user has approved the amount as the street's head.
+func (w *workplace) approvedBy(user string) { w.agreed(w.open("decide", streetHead()), user) }
+
+func TestADoubtfulPaymentIsRecordedAndOthersAreTold(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		name   string
+		change func(*workplace)
+		doubts []string
+		told   []procedure.Holder
+	}{
+		{"a payment that the head has approved raises no doubt", func(w *workplace) { w.approvedBy("zhao") }, nil, nil},
+		{"the superior is told of one that nobody has approved", func(*workplace) {},
+			[]string{money.CodeUnapproved}, []procedure.Holder{streetHead()}},
+		{"a payer who has approved it himself is not the one who is told", func(w *workplace) {
+			w.dismiss("zhao")
+			w.appoint("li", "street", procedure.StreetHead)
+			w.approvedBy("li")
+		}, []string{money.CodeOwnApproval}, []procedure.Holder{{Unit: "district", Role: procedure.GovernmentOffice}}},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			w := newPayer()
+			w.appoint("feng", "district", procedure.GovernmentOffice)
+			c.change(w)
+
+			_, err := w.act(t, "li", w.review(), TaskAction{Action: procedure.ActAnswer, Answer: procedure.Paid})
+
+			require.NoError(t, err)
+			payment := w.stored["key"]
+			codes := procedure.Map(payment.Warnings, func(f procedure.Finding) string { return f.Code })
+			assert.ElementsMatch(t, c.doubts, codes)
+			assert.ElementsMatch(t, c.told, payment.ToldOfPayment)
+		})
+	}
+}
+
+func TestAStoredDoubtQuotesNoPrivateAmount(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		name     string
+		ui       string
+		isQuoted bool
+	}{
+		{"a public amount is quoted", `{}`, true},
+		{"one that only the payer may read is not", `{"only":{"amount":["review"]}}`, false},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			w := newPayer()
+			w.grant.UI = []byte(c.ui)
+
+			_, err := w.act(t, "li", w.review(), TaskAction{Action: procedure.ActAnswer, Answer: procedure.Paid})
+
+			require.NoError(t, err)
+			doubts := w.stored["key"].Warnings
+			require.Len(t, doubts, 1)
+			assert.Equal(t, c.isQuoted, strings.Contains(doubts[0].Message, "2,000"), doubts[0].Message)
+		})
+	}
+}

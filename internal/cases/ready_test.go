@@ -1,0 +1,73 @@
+package cases
+
+import (
+	"context"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// blockAgreement lets a module say something about the answer 同意.
+func (w *workplace) blockAgreement(blocker Blocker) {
+	w.service.Extensions = []Extension{{
+		Serves: func(procedure.Procedure) bool { return true },
+		Blockers: func(context.Context, procedure.Procedure, record.Task) (map[procedure.Answer]Blocker, error) {
+			return map[procedure.Answer]Blocker{procedure.Agree: blocker}, nil
+		},
+	}}
+}
+
+func TestTheSystemEndsATaskOnlyIfItsWorkIsDone(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		name   string
+		change func(*workplace)
+		ends   bool
+	}{
+		{"it ends a task that nothing blocks", func(*workplace) {}, true},
+		{"it leaves a stage that does not declare this", func(w *workplace) {
+			w.stage("review").EndsWhenReady = false
+		}, false},
+		{"it leaves a stage that waits for a prompt", func(w *workplace) {
+			w.stage("review").EndsOnlyIfPrompted = true
+		}, false},
+		{"it leaves a task whose work is not done", func(w *workplace) {
+			w.blockAgreement(Blocker{Why: procedure.Conflictf("roll.missing", "还没有清册。")})
+		}, false},
+		{"it leaves an answer that a person must give", func(w *workplace) {
+			w.blockAgreement(Blocker{ByHand: true})
+		}, false},
+		{"it leaves an answer that needs an opinion", func(w *workplace) {
+			w.stage("review").Options[0].Opinion = true
+		}, false},
+		{"it leaves the advice of an added signer", func(w *workplace) { w.review().Added = "before" }, false},
+		{"it leaves a task that waits for such advice", func(w *workplace) {
+			w.review().State = record.TaskBlocked
+		}, false},
+		{"it waits while somebody decides whether the case goes on", func(w *workplace) {
+			w.stage("decide").Interrupts = true
+			w.open("decide", streetHead())
+		}, false},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			w := newWorkplace()
+			review := w.stage("review")
+			review.EndsWhenReady, review.Options = true, review.Options[:1]
+			c.change(w)
+
+			w.service.EndTasksUnprompted(t.Context(), grantNumber)
+
+			if !c.ends {
+				assert.Empty(t, w.sent)
+				return
+			}
+			require.Len(t, w.sent, 1)
+			assert.Equal(t, procedure.Agree, w.sent[0].Answer)
+			assert.Equal(t, procedure.SystemEngine, w.sent[0].Actor, "no person is named for what the system does")
+		})
+	}
+}

@@ -1,0 +1,180 @@
+package cases
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// These tests follow the section 回避 of docs/handbook/cases.md, and promise 19: no task is forgotten.
+
+// reseat compares the tasks with the staff, and returns the assignments that the engine gets.
+func (w *workplace) reseat(t *testing.T) (assignments []procedure.Assignment) {
+	t.Helper()
+	require.NoError(t, w.service.reseatCase(t.Context(), grantNumber, w.service.People))
+	for _, command := range w.sent {
+		assignments = append(assignments, command.Seats...)
+	}
+	return assignments
+}
+
+func TestWhereTheTaskOfARecusedHolderGoes(t *testing.T) {
+	t.Parallel()
+	government := procedure.Holder{Unit: "district", Role: procedure.GovernmentOffice}
+	party := procedure.Holder{Unit: "street", Role: procedure.StreetParty}
+	handedToLi := func(w *workplace) {
+		w.appoint("wang", party.Unit, party.Role)
+		w.review().Holder = procedure.Holder{Unit: "street", User: "li"}
+	}
+	for _, c := range []struct {
+		name   string
+		change func(*workplace)
+		want   procedure.Holder
+	}{
+		{"it goes to the street's head", func(*workplace) {}, streetHead()},
+		{"it passes a vacant post", func(w *workplace) { w.dismiss("zhao") }, government},
+		{"it passes a head who has another seat of the co-signing", func(w *workplace) { w.cosign() }, government},
+		{"the stage's own superior comes first", func(w *workplace) {
+			w.stage("review").EscalateTo = procedure.Seat{Role: procedure.GovernmentOffice}
+		}, government},
+		{"a task that was transferred to him goes back", func(w *workplace) {
+			handedToLi(w)
+			w.review().Seat = &party
+		}, party},
+		{"a task with which he helps goes back to its owner", func(w *workplace) {
+			handedToLi(w)
+			w.review().Owner, w.review().Seat = &party, new(streetHead())
+		}, party},
+		{"it does not go back to a post that is vacant now", func(w *workplace) {
+			handedToLi(w)
+			w.review().Seat = &party
+			w.dismiss("wang")
+		}, streetHead()},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			w := newWorkplace()
+			w.appoint("feng", government.Unit, government.Role)
+			w.nameParty(procedure.Party{User: "li"})
+			c.change(w)
+
+			assignments := w.reseat(t)
+
+			require.Len(t, assignments, 1)
+			require.NotNil(t, assignments[0].Recused)
+			assert.Equal(t, &c.want, assignments[0].Recused.To)
+		})
+	}
+}
+
+func TestATaskFollowsTheStaffOfItsPost(t *testing.T) {
+	t.Parallel()
+	office := streetOffice()
+	liIsParty := func(w *workplace) { w.nameParty(procedure.Party{User: "li"}) }
+	withHead := func(w *workplace) {
+		liIsParty(w)
+		w.review().Holder, w.review().Recused = streetHead(), &procedure.Recused{From: office}
+	}
+	withHeadAndColleague := func(w *workplace) {
+		withHead(w)
+		w.appoint("wang", office.Unit, office.Role)
+	}
+	appointedOn := func(day, lastDay string) func(*workplace) {
+		return func(w *workplace) { w.posts[1].From, w.review().Day = day, lastDay }
+	}
+	for _, c := range []struct {
+		name   string
+		change func(*workplace)
+		want   *procedure.Assignment
+	}{
+		{"nothing happens to a task with a holder", func(*workplace) {}, nil},
+		{"a task whose holder has left is marked", func(w *workplace) {
+			w.dismiss("li")
+		}, &procedure.Assignment{Holder: office, Vacant: true}},
+		{"it is marked only once", func(w *workplace) {
+			w.dismiss("li")
+			w.review().Unmanned = true
+		}, nil},
+		{"the mark goes when the post is filled", func(w *workplace) {
+			w.review().Unmanned = true
+		}, &procedure.Assignment{Holder: office}},
+		{"an answered task is left alone", func(w *workplace) {
+			w.agreed(w.review(), "li")
+			w.dismiss("li")
+		}, nil},
+		{"a party's colleague keeps the task", func(w *workplace) {
+			liIsParty(w)
+			w.appoint("wang", office.Unit, office.Role)
+		}, nil},
+		{"a task that nobody above can take is reported only once", func(w *workplace) {
+			liIsParty(w)
+			w.dismiss("zhao")
+			w.review().Unmanned, w.review().AllRecused = true, true
+		}, nil},
+		{"the substitute keeps the task while only the party holds its post", withHead, nil},
+		{"he keeps it while that post is vacant", func(w *workplace) {
+			withHead(w)
+			w.dismiss("li")
+		}, nil},
+		{"it returns once that post has somebody else", withHeadAndColleague,
+			&procedure.Assignment{Holder: streetHead(), Restored: &office}},
+		{"it does not return while he waits for an added signer", func(w *workplace) {
+			withHeadAndColleague(w)
+			w.review().State = record.TaskBlocked
+		}, nil},
+		{"it does not return once he has transferred it", func(w *workplace) {
+			withHeadAndColleague(w)
+			w.review().Seat, w.review().Holder = new(streetHead()), procedure.Holder{Unit: "street", User: "wang"}
+		}, nil},
+		{"a holder who came after the last day is a newcomer", appointedOn("2026-10-15", "2026-10-14"),
+			&procedure.Assignment{Holder: office, Newcomer: true}},
+		{"one who came on the last day is not", appointedOn("2026-10-14", "2026-10-14"), nil},
+		{"nobody is a newcomer to a task without a deadline", appointedOn("2026-10-15", ""), nil},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			w := newWorkplace()
+			c.change(w)
+
+			assignments := w.reseat(t)
+
+			if c.want == nil {
+				assert.Empty(t, assignments)
+			} else {
+				assert.Equal(t, []procedure.Assignment{*c.want}, assignments)
+			}
+		})
+	}
+}
+
+func TestAReassignmentThatTheCaseRefusesIsTriedOnceADay(t *testing.T) {
+	t.Parallel()
+	w := newWorkplace()
+	w.dismiss("li")
+	w.engineError = procedure.Conflictf("case.suspended", "办件已挂起。")
+
+	w.reseat(t)
+	w.reseat(t)
+	assert.Len(t, w.sent, 1)
+
+	w.now = w.now.AddDate(0, 0, 1)
+	w.reseat(t)
+	assert.Len(t, w.sent, 2)
+}
+
+func TestRecusedUsersGetNoReminder(t *testing.T) {
+	t.Parallel()
+	w := newWorkplace()
+	w.appoint("wang", "street", procedure.StreetOffice)
+	w.nameParty(procedure.Party{User: "li"})
+	answered := w.open("decide", streetHead())
+	w.agreed(answered, "zhao")
+
+	recused, err := w.service.RecusedUsers(t.Context(), []string{grantNumber})
+
+	require.NoError(t, err)
+	assert.ElementsMatch(t, []string{"li", "sun"}, recused[w.review().ID], "the party and the applicant")
+	assert.Empty(t, recused[answered.ID])
+}

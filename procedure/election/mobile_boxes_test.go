@@ -1,0 +1,47 @@
+package election
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure/election/electing"
+)
+
+// A mobile box may hold no more ballots than it has voters, so a voter who is struck off the roll no longer counts.
+func TestAMobileBoxLosesTheVotersWhoAreStruckOff(t *testing.T) {
+	t.Parallel()
+	onPaper := func(voter StruckVoter) func(*testCase) {
+		return func(c *testCase) {
+			c.form = c.edited(func(f *Form) { f.StruckVoters = []StruckVoter{voter} })
+		}
+	}
+	for _, row := range []struct {
+		name   string
+		change func(*testCase)
+		struck int64
+	}{
+		{"it loses nobody while the roll on paper is unchanged", func(*testCase) {}, 0},
+		{"it loses its voter who is struck off on paper", onPaper(StruckVoter{Name: "甲"}), 1},
+		{"it does not lose another voter who is struck off on paper", onPaper(StruckVoter{Name: "丙"}), 0},
+		{"it loses nobody while the imported roll is unchanged", func(c *testCase) { c.importRoll("甲 乙 丙") }, 0},
+		{"it loses its voter who is struck off that roll", func(c *testCase) {
+			c.importRoll("甲 乙 丙").strike("甲")
+		}, 1},
+		{"it does not lose another voter of that roll", func(c *testCase) { c.importRoll("甲 乙 丙").strike("丙") }, 0},
+	} {
+		t.Run(row.name, func(t *testing.T) {
+			c := newCase(t)
+			c.form = c.edited(func(f *Form) {
+				f.Stations = []Station{{Name: "一站"}, {Name: "东箱", Mobile: 5, Voters: list("甲 乙")}}
+			})
+			row.change(c)
+
+			boxes, err := Hooks(c).MobileBoxes(t.Context(), caseNumber, c.form)
+
+			require.NoError(t, err)
+			assert.Equal(t, []electing.Station{{Name: "东箱", Mobile: 5, Struck: row.struck}}, boxes)
+		})
+	}
+}

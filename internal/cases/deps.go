@@ -1,5 +1,3 @@
-// Package cases is the case service: it loads a case as a session may see it, lists the actions on it, checks and stores commands, and sends
-// them to the workflow. The API, batches and linked cases all go through it. It has no routes, and knows features only as Extensions.
 package cases
 
 import (

@@ -1,14 +1,11 @@
 package cases
 
 import (
-	"cmp"
 	"context"
-	"encoding/json"
 	"slices"
-	"strings"
 
+	"gongzhi/calendar"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // abridgeFrom is how many superseded tasks make a case long. With fewer, the whole case is read quickly enough.
@@ -16,154 +13,300 @@ const abridgeFrom = 100
 
 // Detail returns all that the page of a case shows, as the session may read it. With current, a long case leaves out
 // what later rounds have superseded (CaseDetail.Abridged). Actions, warnings and briefs never depend on that part.
-func (s *Service) Detail(ctx context.Context, number string, current bool) (_ *CaseDetail, err error) {
-	abridged := false
+func (s *Service) Detail(ctx context.Context, number string, current bool) (*CaseDetail, error) {
+	page := &detailBuilder{service: s, number: number}
+	if err := page.load(ctx, current); err != nil {
+		return nil, err
+	}
+
+	// A step may read what those before it have added.
+	steps := []func(context.Context) error{
+		page.addCase,
+		page.addTasks,
+		page.loadWaitsAndCopies,
+		page.addDeadlinesAndWaits,
+		page.addNotices,
+		page.addFiling,
+		page.addSentence,
+		page.addNotesAndHead,
+		page.addFamily,
+		page.applyExtension,
+		page.applyHiddenFields,
+		page.addSummaries,
+		page.addRemainingWork,
+	}
+	for _, step := range steps {
+		if err := step(ctx); err != nil {
+			return nil, err
+		}
+	}
+	return page.detail, nil
+}
+
+// detailBuilder holds what the steps of Detail share.
+type detailBuilder struct {
+	service  *Service
+	number   string
+	abridged bool
+	loaded   Loaded
+	latest   Loaded // loaded without the superseded tasks
+	calendar *calendar.Calendar
+	waits    []record.Wait
+
+	detail *CaseDetail
+}
+
+// load reads the case and the calendar. With current, it abridges a long case.
+func (b *detailBuilder) load(ctx context.Context, current bool) error {
+	s := b.service
+
+	var err error
 	if current {
-		if abridged, err = s.Reader.HasSupersededTasks(ctx, number, abridgeFrom); err != nil {
-			return nil, err
+		if b.abridged, err = s.Reader.HasSupersededTasks(ctx, b.number, abridgeFrom); err != nil {
+			return err
 		}
 	}
-	m, err := s.load(ctx, number, abridged)
-	if err != nil {
-		return nil, err
+	if b.loaded, err = s.load(ctx, b.number, b.abridged); err != nil {
+		return err
 	}
-	cal, err := s.Reader.Calendar(ctx, "")
-	if err != nil {
-		return nil, err
+	if b.calendar, err = s.Reader.Calendar(ctx, ""); err != nil {
+		return err
 	}
-	if m.branches, err = s.loadBranches(ctx, m); err != nil {
-		return nil, err
+
+	if b.loaded.branches, err = s.loadBranches(ctx, b.loaded); err != nil {
+		return err
 	}
-	if m.superiors, err = s.loadSuperiors(ctx, m); err != nil {
-		return nil, err
+	if b.loaded.superiors, err = s.loadSuperiors(ctx, b.loaded); err != nil {
+		return err
 	}
-	if err := s.Lists.FillExpected(ctx, m.Tasks); err != nil {
-		return nil, err
+	if err := s.Lists.FillExpected(ctx, b.loaded.Tasks); err != nil {
+		return err
 	}
-	m.Case.StateName = m.proc.StateName(m.Case.State)
-	latest := m.withoutSuperseded()
-	d := CaseDetail{
-		Case: m.Case, Procedure: s.procedureHead(ctx, m), Copies: []record.Copy{}, Abridged: abridged,
-		Stages: m.stages, Actions: actionViews(removeOperatorActions(latest.allActions(), m.who)), Tasks: []TaskView{}, ReadsOnly: m.who.ReadsOnly(),
+
+	b.loaded.Case.StateName = b.loaded.proc.StateName(b.loaded.Case.State)
+	b.latest = b.loaded.withoutSuperseded()
+	return nil
+}
+
+// addCase begins the detail with the case, its procedure, its stages, the user's actions and the replies.
+func (b *detailBuilder) addCase(ctx context.Context) error {
+	b.detail = &CaseDetail{
+		Case:      b.loaded.Case,
+		Procedure: b.service.procedureHead(ctx, b.loaded),
+		Copies:    []record.Copy{},
+		Abridged:  b.abridged,
+		Stages:    b.loaded.stages,
+		Actions:   actionViews(removeOperatorActions(b.latest.allActions(), b.loaded.who)),
+		Tasks:     []TaskView{},
+		ReadsOnly: b.loaded.who.ReadsOnly(),
 	}
-	if d.Replies, err = s.loadReplies(ctx, m); err != nil {
-		return nil, err
-	}
-	alsoFor := m.otherUnitsByTask()
-	tasksOn := map[string][]record.Task{} // by clock
-	for _, t := range m.Tasks {
-		tasksOn[t.Clock] = append(tasksOn[t.Clock], t)
-		v, err := s.completeTaskView(ctx, latest, s.taskView(latest, t, cal))
+
+	var err error
+	b.detail.Replies, err = b.service.loadReplies(ctx, b.loaded)
+	return err
+}
+
+// addTasks adds a view of each task. An abridged case keeps only the rounds of stages that have one.
+func (b *detailBuilder) addTasks(ctx context.Context) error {
+	alsoFor := b.loaded.otherUnitsByTask()
+	for _, task := range b.loaded.Tasks {
+		view, err := b.service.completeTaskView(ctx, b.latest, b.service.taskView(b.latest, task, b.calendar))
 		if err != nil {
-			return nil, err
+			return err
 		}
-		v.AlsoFor = alsoFor[t.ID]
-		d.Tasks = append(d.Tasks, v)
+		view.AlsoFor = alsoFor[task.ID]
+		b.detail.Tasks = append(b.detail.Tasks, view)
 	}
-	var waits []record.Wait
-	if abridged {
-		d.Stages = slices.DeleteFunc(slices.Clone(m.stages), m.hasNoTask)
-		waits, err = s.Lists.OpenWaits(ctx, []string{number})
-	} else if d.Copies, err = s.Reader.CaseCopies(ctx, number); err == nil {
-		waits, err = s.Reader.CaseWaits(ctx, number)
+
+	if b.abridged {
+		b.detail.Stages = slices.DeleteFunc(slices.Clone(b.loaded.stages), b.loaded.hasNoTask)
 	}
-	if err != nil {
-		return nil, err
+	return nil
+}
+
+// loadWaitsAndCopies reads the case's waits and adds its copies. An abridged case has the open waits, and no copies.
+func (b *detailBuilder) loadWaitsAndCopies(ctx context.Context) error {
+	var err error
+	if b.abridged {
+		b.waits, err = b.service.Lists.OpenWaits(ctx, []string{b.number})
+		return err
 	}
-	waitsFor := map[string][]record.Wait{} // by code; those of early releases have none
-	for _, w := range waits {
-		waitsFor[w.What] = append(waitsFor[w.What], w)
+
+	if b.detail.Copies, err = b.service.Reader.CaseCopies(ctx, b.number); err != nil {
+		return err
 	}
-	datedBack := procedure.Filter(m.Tasks, func(t record.Task) bool { return !t.HappenedOn.IsZero() }) // they may have met a total period
-	for _, deadline := range m.deadlines {
+	b.waits, err = b.service.Reader.CaseWaits(ctx, b.number)
+	return err
+}
+
+// addDeadlinesAndWaits adds the deadlines, each with the state that its waits and tasks give it, and then the waits.
+func (b *detailBuilder) addDeadlinesAndWaits(ctx context.Context) error {
+	waitsByCode := map[string][]record.Wait{} // those of early releases have no code
+	for _, wait := range b.waits {
+		waitsByCode[wait.What] = append(waitsByCode[wait.What], wait)
+	}
+
+	tasksByClock := map[string][]record.Task{}
+	var datedBack []record.Task // they may have met a total period
+	for _, task := range b.loaded.Tasks {
+		tasksByClock[task.Clock] = append(tasksByClock[task.Clock], task)
+		if !task.HappenedOn.IsZero() {
+			datedBack = append(datedBack, task)
+		}
+	}
+
+	for _, deadline := range b.loaded.deadlines {
 		deadline.Deadline.Ledger = nil
-		v := s.deadlineView(deadline, cal)
-		v.StateName = deadline.StateName(slices.Concat(waitsFor[deadline.Clock], waitsFor[""]), slices.Concat(datedBack, tasksOn[deadline.Clock]), m.now)
-		d.Deadlines = append(d.Deadlines, v)
+		waits := slices.Concat(waitsByCode[deadline.Clock], waitsByCode[""])
+		tasks := slices.Concat(datedBack, tasksByClock[deadline.Clock])
+
+		view := b.service.deadlineView(deadline, b.calendar)
+		view.StateName = deadline.StateName(waits, tasks, b.loaded.now)
+		b.detail.Deadlines = append(b.detail.Deadlines, view)
 	}
-	if err := s.rewordChildWaits(ctx, waits); err != nil {
-		return nil, err
+
+	if err := b.service.rewordChildWaits(ctx, b.waits); err != nil {
+		return err
 	}
-	d.Waits = waitViews(m.proc, waits, s.Clock.Now())
-	notices, err := s.loadMarkedNotices(ctx, m)
+	b.detail.Waits = waitViews(b.loaded.proc, b.waits, b.service.Clock.Now())
+	return nil
+}
+
+// addNotices adds the case's notices. In a procedure that is defined as data, a display that takes objections ends with
+// its case.
+func (b *detailBuilder) addNotices(ctx context.Context) error {
+	notices, err := b.service.loadMarkedNotices(ctx, b.loaded)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	if d.Notices, err = s.NoticeViews(ctx, notices); err != nil {
-		return nil, err
+	if b.detail.Notices, err = b.service.NoticeViews(ctx, notices); err != nil {
+		return err
 	}
-	for i, n := range d.Notices {
-		if n.MayObject && m.proc.Definition != "" && !m.Case.State.Open() { // the display has ended with its case
-			d.Notices[i].Open, d.Notices[i].MayObject, d.Notices[i].ObjectLeft = false, false, nil
+
+	displaysHaveEnded := b.loaded.proc.Definition != "" && !b.loaded.Case.State.Open()
+	for i := range b.detail.Notices {
+		notice := &b.detail.Notices[i]
+		if notice.MayObject && displaysHaveEnded {
+			notice.Open = false
+			notice.MayObject = false
+			notice.ObjectLeft = nil
 		}
 	}
-	if d.Filing, err = s.loadFilingView(ctx, m); err != nil {
-		return nil, err
+	return nil
+}
+
+// addFiling adds the whole application. applyHiddenFields later removes what the user may not read.
+func (b *detailBuilder) addFiling(ctx context.Context) error {
+	var err error
+	b.detail.Filing, err = b.service.loadFilingView(ctx, b.loaded)
+	return err
+}
+
+// addSentence adds the sentence that says why the case has halted, or else where it stands.
+func (b *detailBuilder) addSentence(ctx context.Context) error {
+	var err error
+	if b.detail.Sentence, err = b.service.describeHalt(ctx, b.loaded.Case); err != nil {
+		return err
 	}
-	if d.Sentence, err = s.describeHalt(ctx, m.Case); err != nil {
-		return nil, err
+
+	b.detail.Halted = b.detail.Sentence.Text != ""
+	if !b.detail.Halted {
+		b.detail.Sentence, err = b.service.describeCase(ctx, b.latest, b.waits)
 	}
-	if d.Halted = d.Sentence.Text != ""; !d.Halted {
-		if d.Sentence, err = s.describeCase(ctx, latest, waits); err != nil {
-			return nil, err
-		}
+	return err
+}
+
+// addNotesAndHead adds the notes on the accounts that have acted, and the head of the case's log.
+func (b *detailBuilder) addNotesAndHead(ctx context.Context) error {
+	var err error
+	if b.detail.AccountNotes, err = b.service.accountNotes(ctx, b.loaded); err != nil {
+		return err
 	}
-	if d.AccountNotes, err = s.accountNotes(ctx, m); err != nil {
-		return nil, err
-	}
-	if d.Head, err = s.loadHead(ctx, m.Case); err != nil {
-		return nil, err
-	}
-	if d.Family, err = s.Reader.Family(ctx, m.who.Scope, number); err != nil {
-		return nil, err
-	}
-	s.setStateNames(d.Family)
-	if d.Family != nil && m.Case.State.Open() && slices.ContainsFunc(d.Family.Children, func(c record.Case) bool { return c.State.Open() }) {
-		events, err := s.Reader.RareEvents(ctx, number)
-		if err != nil {
-			return nil, err
-		}
-		s.addEndingChildrenToHints(d.Actions, d.Family.Children, events)
-	}
-	if add := s.extension(m.proc).Detail; add != nil {
-		if err := add(ctx, &d); err != nil {
-			return nil, err
-		}
-	}
-	hidden, err := m.hiddenFields()
+	b.detail.Head, err = b.service.loadHead(ctx, b.loaded.Case)
+	return err
+}
+
+// addFamily adds the linked cases, and names in the hints of actions the open children that would end with the case.
+func (b *detailBuilder) addFamily(ctx context.Context) error {
+	family, err := b.service.Reader.Family(ctx, b.loaded.who.Scope, b.number)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	hidesHashes, err := s.hidesHashes(ctx, m, hidden)
+	b.service.setStateNames(family)
+	b.detail.Family = family
+
+	isOpen := func(c record.Case) bool { return c.State.Open() }
+	hasOpenChild := family != nil && slices.ContainsFunc(family.Children, isOpen)
+	if !isOpen(b.loaded.Case) || !hasOpenChild {
+		return nil
+	}
+
+	events, err := b.service.Reader.RareEvents(ctx, b.number)
 	if err != nil {
-		return nil, err
+		return err
+	}
+	b.service.addEndingChildrenToHints(b.detail.Actions, family.Children, events)
+	return nil
+}
+
+// applyExtension lets the procedure's feature add to the detail.
+func (b *detailBuilder) applyExtension(ctx context.Context) error {
+	add := b.service.extension(b.loaded.proc).Detail
+	if add == nil {
+		return nil
+	}
+	return add(ctx, b.detail)
+}
+
+// applyHiddenFields removes the fields that the user may not read, and the hash that covers them. It adds the warnings
+// that the user may read.
+func (b *detailBuilder) applyHiddenFields(ctx context.Context) error {
+	hidden, err := b.loaded.hiddenFields()
+	if err != nil {
+		return err
+	}
+
+	hidesHashes, err := b.service.hidesHashes(ctx, b.loaded, hidden)
+	if err != nil {
+		return err
 	}
 	if hidesHashes {
-		d.Head.Hash = ""
+		b.detail.Head.Hash = ""
 	}
-	if d.Warnings, err = s.currentDoubts(ctx, latest, hidden); err != nil {
-		return nil, err
+
+	if b.detail.Warnings, err = b.service.currentDoubts(ctx, b.latest, hidden); err != nil {
+		return err
 	}
-	if slices.ContainsFunc(m.Tasks, m.holdsTask) {
-		hidden = m.proc.Unshared(hidden, d.Filing.Form)
+
+	if slices.ContainsFunc(b.loaded.Tasks, b.loaded.holdsTask) {
+		hidden = b.loaded.proc.Unshared(hidden, b.detail.Filing.Form)
 	}
-	if d.Filing, err = s.filterFiling(ctx, m, d.Filing, hidden); err != nil {
-		return nil, err
+	b.detail.Filing, err = b.service.filterFiling(ctx, b.loaded, b.detail.Filing, hidden)
+	return err
+}
+
+// addSummaries adds the matter of the case and the briefs of the user's own tasks. They quote the application, so this
+// step comes after applyHiddenFields.
+func (b *detailBuilder) addSummaries(ctx context.Context) error {
+	var err error
+	if b.detail.Matter, err = b.service.describeMatter(ctx, b.loaded, b.detail.Filing.Form); err != nil {
+		return err
 	}
-	if d.Matter, err = s.describeMatter(ctx, m, d.Filing.Form); err != nil {
-		return nil, err
+	return b.service.addBriefs(ctx, b.latest, b.detail, func(task TaskView) bool { return task.My })
+}
+
+// addRemainingWork adds what is to be done outside the case's own tasks: its duties, its settlement and the tasks of
+// its children.
+func (b *detailBuilder) addRemainingWork(ctx context.Context) error {
+	var err error
+	if b.detail.Duties, err = b.service.listCaseDuties(ctx, b.loaded.Case); err != nil {
+		return err
 	}
-	if err := s.addBriefs(ctx, latest, &d, func(t TaskView) bool { return t.My }); err != nil {
-		return nil, err
+	if b.detail.Settlement, err = b.service.loadSettlement(ctx, b.loaded.Case); err != nil {
+		return err
 	}
-	if d.Duties, err = s.listCaseDuties(ctx, m.Case); err != nil {
-		return nil, err
-	}
-	if d.Settlement, err = s.loadSettlement(ctx, m.Case); err != nil {
-		return nil, err
-	}
-	d.ChildTasks, err = s.listChildTasks(ctx, d.Family)
-	return &d, err
+	b.detail.ChildTasks, err = b.service.listChildTasks(ctx, b.detail.Family)
+	return err
 }
 
 // hasNoTask reports whether none of m's tasks belongs to a round of a stage.
@@ -189,137 +332,4 @@ func (s *Service) loadHead(ctx context.Context, kase record.Case) (Head, error) 
 		return Head{Seq: kase.Seq}, err
 	}
 	return Head{Seq: events[0].Seq, Hash: events[0].Hash}, nil
-}
-
-// Events returns up to limit events of a case after afterSeq, each with its sentence and without what the user may not read.
-func (s *Service) Events(ctx context.Context, number string, afterSeq int64, limit int) ([]EventView, error) {
-	m, err := s.loadCurrent(ctx, number)
-	if err != nil {
-		return nil, err
-	}
-	events, err := s.Reader.Events(ctx, number, afterSeq, limit)
-	if err != nil {
-		return nil, err
-	}
-	if m.Tasks, err = s.addNamedTasks(ctx, m, events); err != nil {
-		return nil, err
-	}
-	hidden, err := m.hiddenFields()
-	if err != nil {
-		return nil, err
-	}
-	files, err := s.filterEventAttachments(ctx, m, events, hidden)
-	if err != nil {
-		return nil, err
-	}
-	children, err := s.childTitles(ctx, m, events)
-	if err != nil {
-		return nil, err
-	}
-	units := m.who.Units()
-	doubts, err := s.doubtsByTask(ctx, m, hidden)
-	if err != nil {
-		return nil, err
-	}
-	hidesSupplier, err := s.hasHiddenSupplier(ctx, m)
-	if err != nil {
-		return nil, err
-	}
-	hidesHashes, err := s.hidesHashes(ctx, m, hidden)
-	if err != nil {
-		return nil, err
-	}
-	changes, err := s.changesByEvent(ctx, m, events, hidden)
-	if err != nil {
-		return nil, err
-	}
-	lines, alsoFor := []EventView{}, m.otherUnitsByTask()
-	for _, e := range events {
-		if hidesSupplier {
-			e = eventWithoutSupplier(e)
-		}
-		if hidesHashes {
-			e = m.eventWithoutWithheld(e)
-		}
-		if e, err = redactEvent(e, hidden); err != nil {
-			return nil, err
-		}
-		line := EventView{Event: e, Changes: changes[e.Seq]}
-		line.Text, line.Icon = units.Sentence(e)
-		if line.Text, err = s.specifyUnmannedCause(ctx, m, e, line.Text); err != nil {
-			return nil, err
-		}
-		if others := alsoFor[answeredTask(e)]; len(others) > 0 {
-			line.Text += "同一人还代表" + strings.Join(others, "、") + "办理。"
-		}
-		line.Text += procedure.DescribeDoubts(doubts[answeredTask(e)])
-		line.About = cmp.Or(m.describeEventTask(e), children[childNumber(e)])
-		if e.Actor.User != "" && e.Actor.Role != "" {
-			line.Post = cmp.Or(e.Actor.Post, e.Actor.Role.Title())
-		}
-		line.Attachments = pickAttachments(files, e.Files...)
-		lines = append(lines, line)
-	}
-	return lines, nil
-}
-
-// addNamedTasks returns the current tasks of a case together with the superseded ones that some of its events name.
-func (s *Service) addNamedTasks(ctx context.Context, m Loaded, events []procedure.Event) ([]record.Task, error) {
-	for _, e := range events {
-		var p procedure.Tasked
-		if json.Unmarshal(e.Data, &p) != nil || p.Task == "" || m.findTask(p.Task).ID != "" {
-			continue
-		}
-		t, err := s.Reader.Task(ctx, m.who.Scope, p.Task)
-		if err == nil {
-			m.Tasks = append(m.Tasks, m.redactTask(t))
-		} else if !procedure.IsNotFound(err) { // the id may be that of a copy
-			return nil, err
-		}
-	}
-	return m.Tasks, nil
-}
-
-// taskEventTypes are the events that name a task by its id alone.
-var taskEventTypes = []procedure.EventType{
-	procedure.TaskReminded, procedure.TaskUrged, procedure.TaskRead, procedure.TaskBlocked, procedure.TaskUnblocked, procedure.TaskRedated,
-	procedure.TaskReopened, procedure.TaskClosed,
-}
-
-// describeEventTask returns the holder and title of the task that an event names only by id (听雨社区「执行进展」), or "".
-func (m Loaded) describeEventTask(e procedure.Event) string {
-	var p procedure.Tasked
-	if !slices.Contains(taskEventTypes, e.Type) || json.Unmarshal(e.Data, &p) != nil {
-		return ""
-	}
-	i := slices.IndexFunc(m.Tasks, func(t record.Task) bool { return t.ID == p.Task })
-	if i < 0 {
-		return "" // a copy
-	}
-	return m.Tasks[i].Holder.Title() + "「" + m.Tasks[i].Title + "」"
-}
-
-// Verify recomputes a case's hash chain from its first event, and returns where it is broken. The last hash is omitted if the
-// user may not read all that it covers.
-func (s *Service) Verify(ctx context.Context, number string) (*Verification, error) {
-	m, err := s.loadForReading(ctx, number)
-	if err != nil {
-		return nil, err
-	}
-	hidden, err := m.hiddenFields()
-	if err != nil {
-		return nil, err
-	}
-	found, err := s.Reader.VerifyCase(ctx, number)
-	if err != nil {
-		return nil, err
-	}
-	hidesHashes, err := s.hidesHashes(ctx, m, hidden)
-	if err != nil {
-		return nil, err
-	}
-	if hidesHashes {
-		found.Head = ""
-	}
-	return new(VerificationOf(found)), nil
 }

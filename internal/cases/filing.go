@@ -13,6 +13,186 @@ import (
 	"gongzhi/procedure"
 )
 
+// Application is a filing before it is stored: what was sent, by whom, and the intake that checks it.
+type Application struct {
+	CaseInput
+	Call   idempotency.Call
+	Intake procedure.Intake
+	Filer  procedure.Filer
+	Parent *procedure.Parent // the case that opens it, if one does
+}
+
+// Start validates an application, stores it and starts its workflow. It refuses on a blocking finding, and is
+// idempotent.
+func (s *Service) Start(ctx context.Context, call idempotency.Call, in CaseInput) (*FilingResult, error) {
+	if in.Preparation != nil {
+		return s.startPrepared(ctx, call, in)
+	}
+	if in.Reference != "" {
+		return s.startReferenced(ctx, call, in)
+	}
+
+	stored, err := s.fileOnce(ctx, call, in)
+	if err != nil {
+		return nil, err
+	}
+	return s.StartStored(ctx, *stored, in.Draft)
+}
+
+// fileOnce validates and stores the user's application, and returns its unsent start command, or the one already stored for call.
+func (s *Service) fileOnce(ctx context.Context, call idempotency.Call, in CaseInput) (*record.Command, error) {
+	return s.StoredOnce(ctx, call, func() (*record.Command, error) {
+		intake, who, err := s.IntakeFor(ctx, in.Kind, procedure.Procedure.CanBeStartedBy)
+		if err != nil {
+			return nil, err
+		}
+		return s.fileApplication(ctx, Application{CaseInput: in, Call: call, Intake: intake, Filer: who})
+	})
+}
+
+// fileApplication validates and stores an application, and retries after a concurrent change. The store assigns the case number.
+func (s *Service) fileApplication(ctx context.Context, a Application) (*record.Command, error) {
+	return procedure.WithClaims(ctx, s.Reader, func(ctx context.Context) (*record.Command, error) {
+		return s.fileDraftOnce(ctx, a)
+	})
+}
+
+// checkAndStore validates an application and its attachments, adds the computed fields, and stores and returns its
+// start command.
+func (s *Service) checkAndStore(ctx context.Context, application Application) (*record.Command, error) {
+	if _, err := s.UsableFiles(ctx, application.Files); err != nil {
+		return nil, err
+	}
+	check, err := s.runBlockingCheck(ctx, application.Intake, application.Form, application.Filer)
+	if err != nil {
+		return nil, err
+	}
+
+	proc, _ := s.Procedure(application.Kind)
+	application.Form, err = withDerivedFields(application.Form, derivedAtFiling(proc, check.Derived))
+	if err != nil {
+		return nil, err
+	}
+
+	return s.computeAndStore(ctx, application, check)
+}
+
+// derivedAtFiling removes from derived, in place, the values that a filing does not get. It is stored as it was typed, and only the
+// fields that no later answer can write are added.
+func derivedAtFiling(p procedure.Procedure, derived map[string]any) map[string]any {
+	added := slices.Concat(p.Computed, p.Fixed)
+	maps.DeleteFunc(derived, func(field string, value any) bool { return value == nil || !slices.Contains(added, field) })
+	return derived
+}
+
+// storeStartCommand builds the filing of an application, and stores it with its form and attachments as a pending start
+// command.
+func (s *Service) storeStartCommand(
+	ctx context.Context, application Application, check procedure.Check,
+) (*record.Command, error) {
+	if inherit := s.Intakes[application.Kind].Inherit; inherit != nil {
+		form, err := inherit(ctx, application.Form)
+		if err != nil {
+			return nil, err
+		}
+		application.Form = form
+	}
+	proc, _ := s.Procedure(application.Kind)
+	application.Form = proc.Normalized(application.Form)
+
+	now := s.Clock.Now()
+	filing, title, err := s.buildFiling(ctx, application, proc, now)
+	if err != nil {
+		return nil, err
+	}
+
+	papers, err := s.filingAttachments(ctx, filing, application.Form)
+	if err != nil {
+		return nil, err
+	}
+	files := record.AppendAttachmentIDs(application.Files, papers)
+
+	start := record.Command{
+		Command: procedure.Command{
+			ID:     application.Call.Key,
+			Action: procedure.ActStart,
+			Actor:  application.Filer.Actor,
+			At:     now,
+		},
+		Filing:   &filing,
+		Files:    files,
+		Papers:   papers,
+		Persons:  check.Persons,
+		Warnings: warningsToStore(proc, check.Findings),
+		Request:  application.Call.Digest,
+		State:    record.CommandPending,
+		Stored:   s.Clock.Engine(),
+	}
+	stored, _, err := s.Commands.StartCase(ctx, Filed{Command: start, Form: application.Form, Title: title, Files: files})
+	if err != nil {
+		return nil, err
+	}
+	return &stored, nil
+}
+
+// buildFiling returns the filing with which the workflow of an application starts, and the title of its case.
+func (s *Service) buildFiling(
+	ctx context.Context, application Application, proc procedure.Procedure, now time.Time,
+) (procedure.Filing, string, error) {
+	filing, title, err := application.Intake.File(ctx, application.Form, application.Filer, now)
+	if err != nil {
+		return procedure.Filing{}, "", err
+	}
+
+	// A filing with a definition has the version that has judged it, although another may be in force by now.
+	if filing.Definition == "" {
+		filing.Kind = proc.Kind
+		filing.Version = proc.Version
+		filing.District = application.Filer.District
+	}
+
+	filing.Initiator = application.Filer.Actor
+	filing.Command = application.Call.Key
+	filing.Clock = s.Clock.Mapping()
+	filing.Reference = application.Reference
+	if application.Parent != nil { // otherwise the application may name the case that it is about
+		filing.Parent = application.Parent
+	}
+	return filing, title, nil
+}
+
+// StartStored sends a stored start command to the engine and, unless it is refused, deletes the user's draft whose id
+// is draft. The result is pending if the engine has not confirmed in time, or the user cannot see the case yet.
+func (s *Service) StartStored(ctx context.Context, c record.Command, draft string) (*FilingResult, error) {
+	if c.Filing == nil {
+		return nil, ErrKeyReused
+	}
+	result := &FilingResult{Command: c.ID, State: record.CommandPending, Number: c.Filing.Case}
+	telemetry.NoteCase(ctx, result.Number)
+
+	_, err := s.sendForUser(ctx, c, nil)
+	isUnconfirmed := errors.Is(err, ErrUnconfirmed)
+	if err != nil && !isUnconfirmed {
+		return nil, err
+	}
+	s.dropDraft(ctx, draft)
+	if isUnconfirmed {
+		return result, nil
+	}
+
+	started, err := s.Access.VisibleCase(ctx, result.Number)
+	if procedure.AsError(err) != nil { // its first events are not recorded yet
+		return result, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+
+	result.State = record.CommandDone
+	result.Case = &started
+	return result, nil
+}
+
 // WithCommonRules returns intake with a Check that also applies of.CheckFiledForm and the rules about reorganised units. units
 // holds all units by code, and may be nil if the form names none.
 func WithCommonRules(intake procedure.Intake, of procedure.Procedure, units map[string]record.Unit) procedure.Intake {
@@ -42,140 +222,4 @@ func mergeFindings(check procedure.Check, err error, refused []procedure.Finding
 	})
 	check.Findings = slices.Insert(check.Findings, 0, refused...)
 	return check, err
-}
-
-// Application is a filing before it is stored: what was sent, by whom, and the intake that checks it.
-type Application struct {
-	CaseInput
-	Call   idempotency.Call
-	Intake procedure.Intake
-	Filer  procedure.Filer
-	Parent *procedure.Parent // the case that opens it, if one does
-}
-
-// Start validates an application, stores it and starts its workflow. It refuses on a blocking finding, and is idempotent.
-func (s *Service) Start(ctx context.Context, call idempotency.Call, in CaseInput) (*FilingResult, error) {
-	if in.Preparation != nil {
-		return s.startPrepared(ctx, call, in)
-	}
-	if in.Reference != "" {
-		return s.startReferenced(ctx, call, in)
-	}
-	stored, err := s.fileOnce(ctx, call, in)
-	if err != nil {
-		return nil, err
-	}
-	return s.StartStored(ctx, *stored, in.Draft)
-}
-
-// fileOnce validates and stores the user's application, and returns its unsent start command, or the one already stored for call.
-func (s *Service) fileOnce(ctx context.Context, call idempotency.Call, in CaseInput) (*record.Command, error) {
-	return s.StoredOnce(ctx, call, func() (*record.Command, error) {
-		intake, who, err := s.IntakeFor(ctx, in.Kind, procedure.Procedure.CanBeStartedBy)
-		if err != nil {
-			return nil, err
-		}
-		return s.fileApplication(ctx, Application{CaseInput: in, Call: call, Intake: intake, Filer: who})
-	})
-}
-
-// fileApplication validates and stores an application, and retries after a concurrent change. The store assigns the case number.
-func (s *Service) fileApplication(ctx context.Context, a Application) (*record.Command, error) {
-	return procedure.WithClaims(ctx, s.Reader, func(ctx context.Context) (*record.Command, error) {
-		return s.fileDraftOnce(ctx, a)
-	})
-}
-
-// checkAndStore validates an application and its attachments, adds the computed fields, and stores and returns its start command.
-func (s *Service) checkAndStore(ctx context.Context, a Application) (*record.Command, error) {
-	if _, err := s.UsableFiles(ctx, a.Files); err != nil {
-		return nil, err
-	}
-	check, err := s.runBlockingCheck(ctx, a.Intake, a.Form, a.Filer)
-	if err != nil {
-		return nil, err
-	}
-	p, _ := s.Procedure(a.Kind)
-	if a.Form, err = withDerivedFields(a.Form, derivedAtFiling(p, check.Derived)); err != nil {
-		return nil, err
-	}
-	return s.computeAndStore(ctx, a, check)
-}
-
-// derivedAtFiling removes from derived, in place, the values that a filing does not get. It is stored as it was typed, and only the
-// fields that no later answer can write are added.
-func derivedAtFiling(p procedure.Procedure, derived map[string]any) map[string]any {
-	added := slices.Concat(p.Computed, p.Fixed)
-	maps.DeleteFunc(derived, func(field string, value any) bool { return value == nil || !slices.Contains(added, field) })
-	return derived
-}
-
-// storeStartCommand builds the filing of an application, and stores it with its form and attachments as a pending start command.
-func (s *Service) storeStartCommand(ctx context.Context, a Application, check procedure.Check) (*record.Command, error) {
-	if inherit := s.Intakes[a.Kind].Inherit; inherit != nil {
-		form, err := inherit(ctx, a.Form)
-		if err != nil {
-			return nil, err
-		}
-		a.Form = form
-	}
-	kind, _ := s.Procedure(a.Kind)
-	a.Form = kind.Normalized(a.Form)
-	now := s.Clock.Now()
-	filing, title, err := a.Intake.File(ctx, a.Form, a.Filer, now)
-	if err != nil {
-		return nil, err
-	}
-	if filing.Definition == "" { // otherwise it has the version that has judged it, although another may be in force by now
-		filing.Kind, filing.Version, filing.District = kind.Kind, kind.Version, a.Filer.District
-	}
-	filing.Initiator, filing.Command, filing.Clock, filing.Reference = a.Filer.Actor, a.Call.Key, s.Clock.Mapping(), a.Reference
-	if a.Parent != nil { // otherwise the application may name the case that it is about
-		filing.Parent = a.Parent
-	}
-	papers, err := s.filingAttachments(ctx, filing, a.Form)
-	if err != nil {
-		return nil, err
-	}
-	a.Files = record.AppendAttachmentIDs(a.Files, papers)
-	stored, _, err := s.Commands.StartCase(ctx, Filed{
-		Command: record.Command{
-			Command: procedure.Command{ID: a.Call.Key, Action: procedure.ActStart, Actor: a.Filer.Actor, At: now},
-			Filing:  &filing, Files: a.Files, Papers: papers, Persons: check.Persons, Warnings: warningsToStore(kind, check.Findings),
-			Request: a.Call.Digest, State: record.CommandPending, Stored: s.Clock.Engine(),
-		},
-		Form: a.Form, Title: title, Files: a.Files,
-	})
-	if err != nil {
-		return nil, err
-	}
-	return &stored, nil
-}
-
-// StartStored sends a stored start command to the engine and, unless it is refused, deletes the user's draft whose id is draft. The
-// result is pending if the engine has not confirmed in time, or the user cannot see the case yet.
-func (s *Service) StartStored(ctx context.Context, c record.Command, draft string) (*FilingResult, error) {
-	if c.Filing == nil {
-		return nil, ErrKeyReused
-	}
-	out := &FilingResult{Command: c.ID, State: record.CommandPending, Number: c.Filing.Case}
-	telemetry.NoteCase(ctx, out.Number)
-	_, err := s.sendForUser(ctx, c, nil)
-	pending := errors.Is(err, ErrUnconfirmed)
-	if err != nil && !pending {
-		return nil, err
-	}
-	s.dropDraft(ctx, draft)
-	if pending {
-		return out, nil
-	}
-	kase, err := s.Access.VisibleCase(ctx, out.Number)
-	if procedure.AsError(err) != nil { // its first events are not recorded yet
-		return out, nil
-	}
-	if err != nil {
-		return nil, err
-	}
-	out.State, out.Case = record.CommandDone, &kase
-	return out, nil
 }

@@ -1,0 +1,131 @@
+package cases
+
+import (
+	"context"
+	"slices"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// PrepareOnCase validates an action on a case and returns its command. Nothing is stored.
+func (s *Service) PrepareOnCase(ctx context.Context, number string, sent CaseAction) (Prepared, error) {
+	loaded, err := s.Load(ctx, number)
+	if err != nil {
+		return Prepared{}, err
+	}
+	prepared := Prepared{
+		Case:  loaded.Case,
+		Input: input{Opinion: sent.Opinion, files: sent.Files, secondPerson: sent.SecondPerson},
+		Place: loaded.openTasksKey(),
+	}
+
+	prepared.action, err = loaded.findCaseAction(sent)
+	if err != nil {
+		return prepared, err
+	}
+	if prepared.action.refusal != nil {
+		return prepared, prepared.action.refusal
+	}
+
+	// From here on the user acts in the post that the command names.
+	loaded = loaded.withSnapshot()
+	command := loaded.beginCaseCommand(sent)
+	ctx = loaded.contextWithActor(ctx, command.Actor)
+
+	if err := s.addCaseArguments(ctx, loaded, prepared.action, sent, &command); err != nil {
+		return prepared, err
+	}
+	if refusal := loaded.snapshot.CheckArguments(command); refusal != nil {
+		return prepared, refusal
+	}
+
+	prepared.Command = command
+	return prepared, s.validateInput(ctx, prepared.action, prepared.Input, loaded.Case.Number)
+}
+
+// findCaseAction returns the action that was sent, among those that the case offers.
+func (loaded Loaded) findCaseAction(sent CaseAction) (Action, error) {
+	switch {
+	case sent.Action == procedure.ActAmend:
+		return loaded.findAmendmentAction(sent.Stage)
+	case sent.Stage != "":
+		return Action{}, procedure.Invalidf("stage.unexpected", "只有提出变更才需要选择变更事项。")
+	default:
+		return FindAction(loaded.CaseActions(), sent.Action, "")
+	}
+}
+
+// beginCaseCommand returns the command for an action on the case, with the post in which the user acts.
+func (loaded Loaded) beginCaseCommand(sent CaseAction) procedure.Command {
+	command := procedure.Command{
+		Case:   loaded.Case.Number,
+		Action: sent.Action,
+		Actor:  loaded.who.Actor(),
+		Ground: sent.Ground,
+	}
+
+	switch sent.Action {
+	case procedure.ActWithdraw:
+		command.Actor, _ = loaded.applicantActor()
+	case procedure.ActAmend:
+		command.Actor = loaded.amendmentActor(sent.Stage)
+		command.Stage = sent.Stage
+	default:
+		command.Actor = loaded.chooseActor(command)
+	}
+	return command
+}
+
+// addCaseArguments puts the notice and the target that the action takes into command, and refuses those that it does
+// not take. A copy that takes no target goes to the case's current holder.
+func (s *Service) addCaseArguments(
+	ctx context.Context, loaded Loaded, action Action, sent CaseAction, command *procedure.Command,
+) error {
+	if sent.Ground != "" && len(action.Needs.Ground) == 0 {
+		return procedure.Invalidf("ground.unexpected", "只有暂停计时才需要选择事由。")
+	}
+
+	var err error
+	command.Notice, command.Days, err = loaded.noticeToRepublish(action, sent.Notice, sent.Days)
+	if err != nil {
+		return err
+	}
+
+	command.Target, err = s.Target(ctx, action, sent.Target)
+	if err != nil {
+		return err
+	}
+	if sent.Action == procedure.ActCopy && !action.Needs.Target {
+		command.Target = loaded.currentHolder()
+	}
+	return nil
+}
+
+// noticeToRepublish returns the notice with the given id, and days unchanged; it refuses an unknown notice or one with
+// no display period. If the action republishes nothing, the result is nil, and a set id or days is refused.
+func (loaded Loaded) noticeToRepublish(action Action, id string, days int) (*procedure.Posted, int, error) {
+	if len(action.Needs.Notice) == 0 {
+		if id != "" || days != 0 {
+			return nil, 0, procedure.Invalidf("notice.unexpected", "只有补公示才需要选择公告和天数。")
+		}
+		return nil, 0, nil
+	}
+
+	i := slices.IndexFunc(loaded.Notices, func(n record.Notice) bool { return n.ID == id && n.Until != "" })
+	if i < 0 {
+		return nil, 0, procedure.Invalidf("notice.choice", "请选择要补公示的公告。")
+	}
+
+	notice := loaded.Notices[i]
+	posted := &procedure.Posted{
+		Title:  notice.Title,
+		Text:   notice.Text,
+		Body:   notice.Body,
+		Signed: notice.Signed,
+		What:   notice.What,
+		Least:  notice.Least,
+		Basis:  notice.Basis,
+	}
+	return posted, days, nil
+}

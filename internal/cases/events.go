@@ -1,0 +1,145 @@
+package cases
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"slices"
+	"strings"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// Events returns up to limit events of a case after afterSeq, each with its sentence and without what the user may not read.
+func (s *Service) Events(ctx context.Context, number string, afterSeq int64, limit int) ([]EventView, error) {
+	m, err := s.loadCurrent(ctx, number)
+	if err != nil {
+		return nil, err
+	}
+	events, err := s.Reader.Events(ctx, number, afterSeq, limit)
+	if err != nil {
+		return nil, err
+	}
+	if m.Tasks, err = s.addNamedTasks(ctx, m, events); err != nil {
+		return nil, err
+	}
+	hidden, err := m.hiddenFields()
+	if err != nil {
+		return nil, err
+	}
+	files, err := s.filterEventAttachments(ctx, m, events, hidden)
+	if err != nil {
+		return nil, err
+	}
+	children, err := s.childTitles(ctx, m, events)
+	if err != nil {
+		return nil, err
+	}
+	units := m.who.Units()
+	doubts, err := s.doubtsByTask(ctx, m, hidden)
+	if err != nil {
+		return nil, err
+	}
+	hidesSupplier, err := s.hasHiddenSupplier(ctx, m)
+	if err != nil {
+		return nil, err
+	}
+	hidesHashes, err := s.hidesHashes(ctx, m, hidden)
+	if err != nil {
+		return nil, err
+	}
+	changes, err := s.changesByEvent(ctx, m, events, hidden)
+	if err != nil {
+		return nil, err
+	}
+	lines, alsoFor := []EventView{}, m.otherUnitsByTask()
+	for _, e := range events {
+		if hidesSupplier {
+			e = eventWithoutSupplier(e)
+		}
+		if hidesHashes {
+			e = m.eventWithoutWithheld(e)
+		}
+		if e, err = redactEvent(e, hidden); err != nil {
+			return nil, err
+		}
+		line := EventView{Event: e, Changes: changes[e.Seq]}
+		line.Text, line.Icon = units.Sentence(e)
+		if line.Text, err = s.specifyUnmannedCause(ctx, m, e, line.Text); err != nil {
+			return nil, err
+		}
+		if others := alsoFor[answeredTask(e)]; len(others) > 0 {
+			line.Text += "同一人还代表" + strings.Join(others, "、") + "办理。"
+		}
+		line.Text += procedure.DescribeDoubts(doubts[answeredTask(e)])
+		line.About = cmp.Or(m.describeEventTask(e), children[childNumber(e)])
+		if e.Actor.User != "" && e.Actor.Role != "" {
+			line.Post = cmp.Or(e.Actor.Post, e.Actor.Role.Title())
+		}
+		line.Attachments = pickAttachments(files, e.Files...)
+		lines = append(lines, line)
+	}
+	return lines, nil
+}
+
+// addNamedTasks returns the current tasks of a case together with the superseded ones that some of its events name.
+func (s *Service) addNamedTasks(ctx context.Context, m Loaded, events []procedure.Event) ([]record.Task, error) {
+	for _, e := range events {
+		var p procedure.Tasked
+		if json.Unmarshal(e.Data, &p) != nil || p.Task == "" || m.findTask(p.Task).ID != "" {
+			continue
+		}
+		t, err := s.Reader.Task(ctx, m.who.Scope, p.Task)
+		if err == nil {
+			m.Tasks = append(m.Tasks, m.redactTask(t))
+		} else if !procedure.IsNotFound(err) { // the id may be that of a copy
+			return nil, err
+		}
+	}
+	return m.Tasks, nil
+}
+
+// taskEventTypes are the events that name a task by its id alone.
+var taskEventTypes = []procedure.EventType{
+	procedure.TaskReminded, procedure.TaskUrged, procedure.TaskRead, procedure.TaskBlocked, procedure.TaskUnblocked, procedure.TaskRedated,
+	procedure.TaskReopened, procedure.TaskClosed,
+}
+
+// describeEventTask returns the holder and title of the task that an event names only by id (听雨社区「执行进展」), or "".
+func (m Loaded) describeEventTask(e procedure.Event) string {
+	var p procedure.Tasked
+	if !slices.Contains(taskEventTypes, e.Type) || json.Unmarshal(e.Data, &p) != nil {
+		return ""
+	}
+	i := slices.IndexFunc(m.Tasks, func(t record.Task) bool { return t.ID == p.Task })
+	if i < 0 {
+		return "" // a copy
+	}
+	return m.Tasks[i].Holder.Title() + "「" + m.Tasks[i].Title + "」"
+}
+
+// Verify recomputes a case's hash chain from its first event, and returns where it is broken. The last hash is omitted if the
+// user may not read all that it covers.
+func (s *Service) Verify(ctx context.Context, number string) (*Verification, error) {
+	m, err := s.loadForReading(ctx, number)
+	if err != nil {
+		return nil, err
+	}
+	hidden, err := m.hiddenFields()
+	if err != nil {
+		return nil, err
+	}
+	found, err := s.Reader.VerifyCase(ctx, number)
+	if err != nil {
+		return nil, err
+	}
+	hidesHashes, err := s.hidesHashes(ctx, m, hidden)
+	if err != nil {
+		return nil, err
+	}
+	if hidesHashes {
+		found.Head = ""
+	}
+	return new(VerificationOf(found)), nil
+}

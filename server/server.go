@@ -83,13 +83,22 @@ type News interface {
 
 // validate returns an error that names the required options that are not set.
 func (o Options) validate() error {
+	isSet := map[string]bool{
+		"Access":       o.Access != nil,
+		"Auth":         o.Auth != nil,
+		"Cases":        o.Cases != nil,
+		"Reader":       o.Reader != nil,
+		"News":         o.News != nil,
+		"Audit":        o.Audit != nil,
+		"Idempotency":  o.Idempotency != nil,
+		"Clock":        o.Clock.Engine != nil,
+		"UnnamedProxy": o.UnnamedProxy != nil,
+		"Logger":       o.Logger != nil,
+	}
+
 	var errs []error
-	for name, absent := range map[string]bool{
-		"Access": o.Access == nil, "Auth": o.Auth == nil, "Cases": o.Cases == nil, "Reader": o.Reader == nil, "News": o.News == nil,
-		"Audit": o.Audit == nil, "Idempotency": o.Idempotency == nil, "Clock": o.Clock.Engine == nil, "UnnamedProxy": o.UnnamedProxy == nil,
-		"Logger": o.Logger == nil,
-	} {
-		if absent {
+	for name, set := range isSet {
+		if !set {
 			errs = append(errs, fmt.Errorf("server: option %s is missing", name))
 		}
 	}
@@ -111,35 +120,44 @@ type Server struct {
 }
 
 // New checks the options, registers every route and returns a Server that is ready to serve.
-func New(o Options) (*Server, error) {
-	if err := o.validate(); err != nil {
+func New(options Options) (*Server, error) {
+	if err := options.validate(); err != nil {
 		return nil, err
 	}
-	s, err := newWithRoutes(o)
+
+	s, err := newWithRoutes(options)
 	if err != nil {
 		return nil, err
 	}
-	if o.Traces != nil {
-		s.tracer = o.Traces.Tracer("gongzhi/server")
+
+	if options.Traces != nil {
+		s.tracer = options.Traces.Tracer("gongzhi/server")
 	}
-	s.document = sync.OnceValues(func() ([]byte, error) { return documentAt(o.Site, o.Modules) })
-	s.hub = newHub(o.Reader, o.News, cmp.Or(o.PollEvery, pollEvery), o.Logger)
+	s.document = sync.OnceValues(func() ([]byte, error) { return documentAt(options.Site, options.Modules) })
+	s.hub = newHub(options.Reader, options.News, cmp.Or(options.PollEvery, pollEvery), options.Logger)
 	s.handler = s.buildHandler()
 	return s, nil
 }
 
 // newWithRoutes returns a Server with its routes and pages registered. It calls none of the dependencies.
-func newWithRoutes(o Options) (*Server, error) {
-	s := &Server{Options: o, gin: rest.NewGin(o.Proxies), tableTurn: make(chan struct{}, 1)}
-	for _, m := range o.Modules {
-		s.allRoutes, s.pages = append(s.allRoutes, m.Routes...), append(s.pages, m.Pages...)
+func newWithRoutes(options Options) (*Server, error) {
+	s := &Server{
+		Options:   options,
+		gin:       rest.NewGin(options.Proxies),
+		tableTurn: make(chan struct{}, 1),
+	}
+
+	for _, m := range options.Modules {
+		s.allRoutes = append(s.allRoutes, m.Routes...)
+		s.pages = append(s.pages, m.Pages...)
 	}
 	s.allRoutes = append(s.allRoutes, s.routes()...)
-	for _, r := range s.allRoutes {
-		if !r.Policy.IsValid() {
-			return nil, fmt.Errorf("server: route %s %s has no policy", r.Method, r.Path)
+
+	for _, route := range s.allRoutes {
+		if !route.Policy.IsValid() {
+			return nil, fmt.Errorf("server: route %s %s has no policy", route.Method, route.Path)
 		}
-		s.serveRoute(r)
+		s.serveRoute(route)
 	}
 	return s, nil
 }

@@ -15,60 +15,97 @@ import (
 	"gongzhi/internal/apiclient"
 )
 
+// demoCommand returns the command demo, whose subcommands act on a running demonstration through its API.
 func demoCommand() *cobra.Command {
-	var base string
-	c := &cobra.Command{Use: "demo", Short: "在运行中的演示里演一遍"}
-	c.PersistentFlags().StringVar(&base, "url", "http://127.0.0.1:8080", "运行中的 gongzhi up --demo 的地址")
-	c.PersistentPreRunE = func(c *cobra.Command, _ []string) error {
-		if c.HasSubCommands() { // it only prints its help
-			return nil
-		}
-		return requireDemoAccounts(c.Context(), base)
+	var base string // set when the flags are parsed, so the subcommands get its address
+	command := &cobra.Command{
+		Use:   "demo",
+		Short: "在运行中的演示里演一遍",
+		PersistentPreRunE: func(command *cobra.Command, _ []string) error {
+			if command.HasSubCommands() { // it only prints its help
+				return nil
+			}
+			return requireDemoAccounts(command.Context(), base)
+		},
 	}
-	var to string
-	jump := &cobra.Command{Use: "jump", Short: "把演示时间快进到下一个期限", Args: cobra.NoArgs,
-		RunE: func(c *cobra.Command, _ []string) error {
-			who, err := demo.SignIn(c.Context(), base, "ops.bai", demo.Password)
-			if err != nil {
-				return err
-			}
-			var now struct{ Now time.Time }
-			if err := who.Do(c.Context(), "POST", "/clock/jump", map[string]string{"to": to}, &now); err != nil {
-				return err
-			}
-			fmt.Fprintln(c.OutOrStdout(), "演示时间："+now.Now.In(calendar.Zone).Format("2006-01-02 15:04"))
-			return nil
-		}}
-	jump.Flags().StringVar(&to, "to", "next", "next，或 2026-09-28T15:00:00+08:00")
+	command.PersistentFlags().StringVar(&base, "url", "http://127.0.0.1:8080", "运行中的 gongzhi up --demo 的地址")
+
+	command.AddCommand(
+		storyCommand(&base, demo.Admission, "admission",
+			"社区工作准入：从申请到退出，以及被负面清单拦下的反例"),
+		storyCommand(&base, demo.Stuck, "stuck",
+			"运行监控：每种卡点各造一件，列出清单，逐件处置，清单回到空（一两分钟）"),
+		storyCommand(&base, demo.Election, "election",
+			"两委换届：槐荫社区选出党组织，三个社区选出居民委员会，有一次性选满的，有另行选举的，有差一人另定选举日的"),
+		storyCommand(&base, demo.Purchase, "procurement",
+			"政府购买服务：三个社区的居家养老，质疑期间暂停签约，分两期验收（演示须从 2026-08-03 开始：up --demo --now "+demo.PurchaseFrom+"）"),
+		storyCommand(&base, demo.Report, "report",
+			"我要报事：路灯不亮，从居民的手机到回访；再由系统管理员自己设计、发布一个事项"),
+		storyCommand(&base, demo.Library, "library",
+			"事项模板：协商议事、述职评议、惠民资金等十个，各办一件"),
+		consentCommand(&base),
+		jumpCommand(&base),
+	)
+	return command
+}
+
+// story plays some cases on the demonstration at base, and prints what happens.
+type story func(ctx context.Context, base string, out io.Writer) error
+
+// storyCommand returns a command that plays a story.
+func storyCommand(base *string, play story, name, short string) *cobra.Command {
+	return &cobra.Command{
+		Use:   name,
+		Short: short,
+		Args:  cobra.NoArgs,
+		RunE: func(command *cobra.Command, _ []string) error {
+			return play(command.Context(), *base, command.OutOrStdout())
+		},
+	}
+}
+
+// consentCommand returns the command that plays the votes, or with --open only begins one.
+func consentCommand(base *string) *cobra.Command {
 	var open bool
-	consent := &cobra.Command{Use: "consent", Short: "改造事项表决：听雨花园一次通过、一次差一人未通过，槐荫社区恰好四分之三", Args: cobra.NoArgs,
-		RunE: func(c *cobra.Command, _ []string) error {
-			out := c.OutOrStdout()
-			if !open {
-				return demo.Consent(c.Context(), base, out)
-			}
-			number, codes, err := demo.OpenVote(c.Context(), base, out)
-			if err != nil {
-				return err
-			}
-			fmt.Fprintf(out, "表决 %s 已开始。用手机打开 %s/v，输入投票口令即可投票，例如：%s、%s、%s\n", number, base, codes[0], codes[1], codes[2])
-			return nil
-		}}
-	consent.Flags().BoolVar(&open, "open", false, "只演到槐荫社区的表决开始，打印几个投票口令，供自己投票")
-	story := func(play func(context.Context, string, io.Writer) error, command *cobra.Command) *cobra.Command {
-		command.Args = cobra.NoArgs
-		command.RunE = func(c *cobra.Command, _ []string) error { return play(c.Context(), base, c.OutOrStdout()) }
-		return command
+	play := func(ctx context.Context, base string, out io.Writer) error {
+		if !open {
+			return demo.Consent(ctx, base, out)
+		}
+
+		number, codes, err := demo.OpenVote(ctx, base, out)
+		if err != nil {
+			return err
+		}
+		fmt.Fprintf(out, "表决 %s 已开始。用手机打开 %s/v，输入投票口令即可投票，例如：%s、%s、%s\n",
+			number, base, codes[0], codes[1], codes[2])
+		return nil
 	}
-	c.AddCommand(
-		story(demo.Admission, &cobra.Command{Use: "admission", Short: "社区工作准入：从申请到退出，以及被负面清单拦下的反例"}),
-		story(demo.Stuck, &cobra.Command{Use: "stuck", Short: "运行监控：每种卡点各造一件，列出清单，逐件处置，清单回到空（一两分钟）"}),
-		story(demo.Election, &cobra.Command{Use: "election", Short: "两委换届：槐荫社区选出党组织，三个社区选出居民委员会，有一次性选满的，有另行选举的，有差一人另定选举日的"}),
-		story(demo.Purchase, &cobra.Command{Use: "procurement", Short: "政府购买服务：三个社区的居家养老，质疑期间暂停签约，分两期验收（演示须从 2026-08-03 开始：up --demo --now " + demo.PurchaseFrom + "）"}),
-		story(demo.Report, &cobra.Command{Use: "report", Short: "我要报事：路灯不亮，从居民的手机到回访；再由系统管理员自己设计、发布一个事项"}),
-		story(demo.Library, &cobra.Command{Use: "library", Short: "事项模板：协商议事、述职评议、惠民资金等十个，各办一件"}),
-		consent, jump)
-	return c
+
+	command := storyCommand(base, play, "consent", "改造事项表决：听雨花园一次通过、一次差一人未通过，槐荫社区恰好四分之三")
+	command.Flags().BoolVar(&open, "open", false, "只演到槐荫社区的表决开始，打印几个投票口令，供自己投票")
+	return command
+}
+
+// jumpCommand returns the command that moves the demonstration's clock forward.
+func jumpCommand(base *string) *cobra.Command {
+	var to string
+	play := func(ctx context.Context, base string, out io.Writer) error {
+		operator, err := demo.SignIn(ctx, base, "ops.bai", demo.Password)
+		if err != nil {
+			return err
+		}
+
+		var clock struct{ Now time.Time }
+		if err := operator.Do(ctx, "POST", "/clock/jump", map[string]string{"to": to}, &clock); err != nil {
+			return err
+		}
+		fmt.Fprintln(out, "演示时间："+clock.Now.In(calendar.Zone).Format("2006-01-02 15:04"))
+		return nil
+	}
+
+	command := storyCommand(base, play, "jump", "把演示时间快进到下一个期限")
+	command.Flags().StringVar(&to, "to", "next", "next，或 2026-09-28T15:00:00+08:00")
+	return command
 }
 
 // requireDemoAccounts refuses a server without the demonstration's accounts, before sign-ins to them fail and lock the address out.

@@ -17,39 +17,69 @@ import (
 	"gongzhi/internal/embedded"
 )
 
-// startEngine starts the embedded engine of a data folder, and refuses a damaged engine file. stop stops the engine; stop(true) also
-// deletes the file if this start has created it, so that no empty engine lies where the operator may still restore the right one.
-func startEngine(ctx context.Context, dir string, log *slog.Logger) (eng *embedded.Server, stop func(unwanted bool) error, err error) {
+// What the stop function of startEngine does with an engine file that this start has created.
+const (
+	keepNewFile    = false
+	discardNewFile = true
+)
+
+// startEngine starts the embedded engine of a data folder, and refuses a damaged engine file. stop stops the engine.
+// With discard it also deletes the file if this start has created it, so that no empty engine lies where the operator
+// may still restore the right one.
+func startEngine(
+	ctx context.Context, dir string, log *slog.Logger,
+) (engine *embedded.Server, stop func(discard bool) error, err error) {
 	file := filepath.Join(dir, "temporal.db")
 	_, err = os.Stat(file)
-	made := errors.Is(err, fs.ErrNotExist)
+	isNewFile := errors.Is(err, fs.ErrNotExist)
+
 	if err := backupfile.CheckFileStartable(ctx, file); backupfile.IsDamage(err) {
 		return nil, nil, errDamagedEngine(dir, err)
 	}
-	worker.SetBinaryChecksum(config.Version()) // the engine's own worker would hash the whole program
-	eng, err = embedded.Start(ctx, embedded.Options{Dir: dir, Logger: log, CachedWorkflows: 2 * cachedCases, Beside: map[string]time.Duration{
-		config.SweepsNamespace(embedded.DefaultNamespace): 24 * time.Hour}})
-	return eng, func(unwanted bool) error {
-		err := eng.Stop()
-		for _, suffix := range []string{"-wal", "-shm", ""} {
-			if made && unwanted && err == nil {
-				err = os.RemoveAll(file + suffix)
-			}
-		}
-		return err
-	}, err
-}
 
-// checkEngineFile reads the engine's whole file in dir, and returns an error with advice only if that file is empty or damaged.
-func checkEngineFile(ctx context.Context, dir string) error {
-	file := filepath.Join(dir, "temporal.db")
-	err := backupfile.CheckFileIntact(ctx, file)
-	if info, failure := os.Stat(file); failure == nil && info.Size() == 0 {
-		err = errors.New("文件是空的")
-	} else if !backupfile.IsDamage(err) { // opening it will say what else is wrong
+	worker.SetBinaryChecksum(config.Version()) // the engine's own worker would hash the whole program
+	engine, err = embedded.Start(ctx, embedded.Options{
+		Dir:             dir,
+		Logger:          log,
+		CachedWorkflows: 2 * cachedCases,
+		Beside:          map[string]time.Duration{config.SweepsNamespace(embedded.DefaultNamespace): 24 * time.Hour},
+	})
+
+	stop = func(discard bool) error {
+		if err := engine.Stop(); err != nil {
+			return err
+		}
+		if discard && isNewFile {
+			return removeEngineFile(file)
+		}
 		return nil
 	}
-	return errDamagedEngine(dir, err)
+	return engine, stop, err
+}
+
+// removeEngineFile deletes an SQLite file after the two files that SQLite keeps beside it.
+func removeEngineFile(file string) error {
+	for _, suffix := range []string{"-wal", "-shm", ""} {
+		if err := os.RemoveAll(file + suffix); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// checkEngineFile reads the engine's whole file in dir, and returns an error with advice only if that file is empty or
+// damaged. Opening the file will say what else is wrong.
+func checkEngineFile(ctx context.Context, dir string) error {
+	file := filepath.Join(dir, "temporal.db")
+	problem := backupfile.CheckFileIntact(ctx, file)
+
+	if info, err := os.Stat(file); err == nil && info.Size() == 0 {
+		return errDamagedEngine(dir, errors.New("文件是空的"))
+	}
+	if backupfile.IsDamage(problem) {
+		return errDamagedEngine(dir, problem)
+	}
+	return nil
 }
 
 func errDamagedEngine(dir string, cause error) error {

@@ -13,19 +13,34 @@ import (
 
 func main() {
 	root := &cobra.Command{Use: "gongzhi", Short: "共治：社区治理事项的流程平台"}
-	root.AddCommand(append(records.Commands(""), upCommand(), demoCommand(), backupCommand(), restoreCommand(), moveCommand(), recoverCommand())...)
-	root.AddCommand(program.Doctor(true, configureForFolder), caseclient.Command(os.Getenv))
-	program.Before(root, func(c *cobra.Command) error {
-		if demo, _ := c.Flags().GetBool("demo"); demo { // a demonstration must not use the installation's keys, mail server and witnesses
-			return program.ReadNamedSettings()
-		}
-		if c.Name() == "move" { // its target is what a server uses
-			return program.ReadSettings("server.env")
-		}
-		return program.ReadSettings()
-	})
+	root.AddCommand(records.Commands("")...)
+	root.AddCommand(
+		upCommand(),
+		demoCommand(),
+		backupCommand(),
+		restoreCommand(),
+		moveCommand(),
+		recoverCommand(),
+		program.Doctor(true, configureForFolder),
+		caseclient.Command(os.Getenv),
+	)
+
+	program.Before(root, readSettingsFor)
 	program.Main(root, program.Help{
 		Commands: []string{"up", "doctor", "backup", "restore", "recover", "user", "verify", "version"},
 		Settings: []string{"GONGZHI_PUBLIC_URL", "GONGZHI_TRUSTED_PROXIES", "GONGZHI_BACKUP_DIR"},
 	})
+}
+
+// readSettingsFor reads the files of settings that apply to a command.
+func readSettingsFor(command *cobra.Command) error {
+	isDemo, _ := command.Flags().GetBool("demo")
+	switch {
+	case isDemo: // a demonstration must not use the installation's keys, mail server and witnesses
+		return program.ReadNamedSettings()
+	case command.Name() == "move": // its target is what a server uses
+		return program.ReadSettings("server.env")
+	default:
+		return program.ReadSettings()
+	}
 }

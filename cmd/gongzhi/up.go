@@ -29,41 +29,53 @@ import (
 
 // up holds the flags and the state of the command up, which runs the whole system on one data folder.
 type up struct {
-	data, listen string
-	metrics, log string
-	accounts     bool
-	demo, past   bool
-	empty        bool
-	use          demo.Use    // what the folder is used for; empty in production
-	playing      atomic.Bool // the demonstration's past cases are still being created
-	now          string
-	speed        int64
+	// The flags of every installation.
+	data    string
+	listen  string
+	metrics string
+	log     string
+
+	// The flag --demo, and those that need it.
+	demo     bool
+	accounts bool
+	empty    bool
+	past     bool
+	now      string
+	speed    int64
+
+	use     demo.Use    // what the folder is used for; empty in production
+	playing atomic.Bool // the demonstration's past cases are still being created
 }
 
 func upCommand() *cobra.Command {
 	u := &up{}
-	c := &cobra.Command{Use: "up", Short: "在一个目录里启动全部：流程引擎、数据库、办理程序、接口和页面", Args: cobra.NoArgs,
-		RunE: func(c *cobra.Command, _ []string) error { return u.run(c) }}
-	f := c.Flags()
-	f.SortFlags = false // the everyday ones first
-	f.StringVar(&u.data, "data", "./data", "数据目录")
-	f.StringVar(&u.listen, "listen", "127.0.0.1:8080", "监听地址")
-	f.StringVar(&u.metrics, "metrics", "", "指标和健康检查的监听地址，如 127.0.0.1:9464；空则不开")
-	f.StringVar(&u.log, "log", "", "把日志追加到这个文件；空则写到标准错误")
-	f.BoolVar(&u.accounts, "accounts", false, "列出全部演示账号，而不只是建议先用的五个（仅 --demo）")
-	f.BoolVar(&u.demo, "demo", false, "演示：装入虚构的星梧区，使用虚拟时间")
-	f.BoolVar(&u.empty, "empty", false, "培训：不装入星梧区，用自己的单位和人员演练，时间可以快进（仅 --demo）")
-	f.BoolVar(&u.past, "past", false, "第一次启动时补上前五个月的办件（仅 --demo）")
-	f.StringVar(&u.now, "now", demo.Present, "演示的起始时间；加 --empty 的默认是现在（仅 --demo）")
-	f.Int64Var(&u.speed, "speed", 1, "演示的时间倍速（仅 --demo）")
-	return c
+	command := &cobra.Command{
+		Use:   "up",
+		Short: "在一个目录里启动全部：流程引擎、数据库、办理程序、接口和页面",
+		Args:  cobra.NoArgs,
+		RunE:  func(command *cobra.Command, _ []string) error { return u.run(command) },
+	}
+
+	flags := command.Flags()
+	flags.SortFlags = false // the everyday ones first
+	flags.StringVar(&u.data, "data", "./data", "数据目录")
+	flags.StringVar(&u.listen, "listen", "127.0.0.1:8080", "监听地址")
+	flags.StringVar(&u.metrics, "metrics", "", "指标和健康检查的监听地址，如 127.0.0.1:9464；空则不开")
+	flags.StringVar(&u.log, "log", "", "把日志追加到这个文件；空则写到标准错误")
+	flags.BoolVar(&u.accounts, "accounts", false, "列出全部演示账号，而不只是建议先用的五个（仅 --demo）")
+	flags.BoolVar(&u.demo, "demo", false, "演示：装入虚构的星梧区，使用虚拟时间")
+	flags.BoolVar(&u.empty, "empty", false, "培训：不装入星梧区，用自己的单位和人员演练，时间可以快进（仅 --demo）")
+	flags.BoolVar(&u.past, "past", false, "第一次启动时补上前五个月的办件（仅 --demo）")
+	flags.StringVar(&u.now, "now", demo.Present, "演示的起始时间；加 --empty 的默认是现在（仅 --demo）")
+	flags.Int64Var(&u.speed, "speed", 1, "演示的时间倍速（仅 --demo）")
+	return command
 }
 
-// run starts the embedded engine and the program on the data folder, prints the address, and serves until the context ends.
-func (u *up) run(c *cobra.Command) error {
-	ctx, out := c.Context(), c.OutOrStdout()
+// run checks the flags and the settings, opens the log, and serves until the context ends.
+func (u *up) run(command *cobra.Command) error {
 	started := time.Now()
-	if err := u.validateFlags(c); err != nil {
+
+	if err := u.validateFlags(command); err != nil {
 		return err
 	}
 	if err := u.checkSettings(); err != nil {
@@ -72,13 +84,16 @@ func (u *up) run(c *cobra.Command) error {
 	if err := datadir.CheckNotMoved(u.data); err != nil {
 		return err
 	}
+
+	// Past cases begin before the demonstration's present, and a training district begins now.
 	switch {
 	case u.past:
 		u.now = demo.PastFrom
-	case u.empty && !c.Flags().Changed("now"):
+	case u.empty && !command.Flags().Changed("now"):
 		u.now = started.Format(time.RFC3339)
 	}
-	logTo := c.ErrOrStderr()
+
+	logTo := command.ErrOrStderr()
 	if u.log != "" {
 		file, err := openLogForAppend(u.log)
 		if err != nil {
@@ -88,28 +103,41 @@ func (u *up) run(c *cobra.Command) error {
 		logTo = file
 	}
 	log := slog.New(slog.NewTextHandler(logTo, &slog.HandlerOptions{Level: slog.LevelInfo}))
+
+	return u.serve(command.Context(), command.OutOrStdout(), log, started)
+}
+
+// serve starts the embedded engine and the program on the data folder, prints the address to out, and serves until the
+// context ends.
+func (u *up) serve(ctx context.Context, out io.Writer, log *slog.Logger, started time.Time) error {
 	app.LimitMemory(ctx, cachedCases)
-	eng, stopEngine, err := startEngine(ctx, u.data, log)
+	engine, stopEngine, err := startEngine(ctx, u.data, log)
 	if err != nil {
 		return cmp.Or(checkEngineFile(ctx, u.data), err)
 	}
-	cfg, parts, err := u.prepareConfig(ctx, eng, log)
+
+	cfg, parts, err := u.prepareConfig(ctx, engine, log)
 	if err != nil {
-		return errors.Join(err, stopEngine(true))
+		return errors.Join(err, stopEngine(discardNewFile))
 	}
-	a, err := app.New(ctx, cfg, parts)
+
+	system, err := app.New(ctx, cfg, parts)
 	if err != nil {
-		err = errors.Join(err, stopEngine(errors.Is(err, binding.ErrWrongEngine)))
+		isWrongEngine := errors.Is(err, binding.ErrWrongEngine)
+		err = errors.Join(err, stopEngine(isWrongEngine))
 		return cmp.Or(checkEngineFile(ctx, u.data), err) // the engine reports damage as a timeout
 	}
-	a.BackUpDaily(backup.Folder{Dir: u.data, Config: cfg})
-	announce := func() { u.announce(ctx, out, a, time.Since(started)) }
+	system.BackUpDaily(backup.Folder{Dir: u.data, Config: cfg})
+
+	announce := func() { u.announce(ctx, out, system, time.Since(started)) }
 	if u.playing.Load() {
-		go u.playPast(ctx, out, a.Addr, a.Base, announce)
+		go u.playPast(ctx, out, system.Addr, system.Base, announce)
 	} else {
 		announce()
 	}
-	return errors.Join(a.Run(ctx), stopEngine(false))
+
+	err = system.Run(ctx)
+	return errors.Join(err, stopEngine(keepNewFile))
 }
 
 func openLogForAppend(name string) (*os.File, error) {
@@ -119,12 +147,15 @@ func openLogForAppend(name string) (*os.File, error) {
 	return os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o600)
 }
 
-func (u *up) validateFlags(c *cobra.Command) error {
+// validateFlags returns an error that names every flag that is invalid or does not go with the others.
+func (u *up) validateFlags(command *cobra.Command) error {
+	setsClock := command.Flags().Changed("now") || command.Flags().Changed("speed")
+
 	var errs []error
-	if !u.demo && (c.Flags().Changed("now") || c.Flags().Changed("speed")) {
+	if !u.demo && setsClock {
 		errs = append(errs, errors.New("--now 和 --speed 是虚拟时间，只能与 --demo 一起使用"))
 	}
-	if u.past && (!u.demo || c.Flags().Changed("now") || c.Flags().Changed("speed")) {
+	if u.past && (!u.demo || setsClock) {
 		errs = append(errs, errors.New("--past 要与 --demo 一起使用，不能再加 --now 或 --speed"))
 	}
 	if u.empty && !u.demo {
@@ -136,6 +167,7 @@ func (u *up) validateFlags(c *cobra.Command) error {
 	if u.accounts && !u.demo {
 		errs = append(errs, errors.New("--accounts 要与 --demo 一起使用"))
 	}
+
 	if u.speed < 1 || u.speed > 1_000_000 {
 		errs = append(errs, errors.New("--speed 须在 1 至 1000000 之间"))
 	}
@@ -146,9 +178,11 @@ func (u *up) validateFlags(c *cobra.Command) error {
 	return errors.Join(errs...)
 }
 
-// prepareConfig creates the attachments' folder, migrates the database, and returns the settings and parts for app.New. With --demo
-// it also calls prepareDemo.
-func (u *up) prepareConfig(ctx context.Context, eng *embedded.Server, log *slog.Logger) (config.Config, app.Parts, error) {
+// prepareConfig creates the attachments' folder, migrates the database, and returns the settings and parts for app.New.
+// With --demo it also calls prepareDemo.
+func (u *up) prepareConfig(
+	ctx context.Context, engine *embedded.Server, log *slog.Logger,
+) (config.Config, app.Parts, error) {
 	dir, err := filepath.Abs(u.data)
 	if err != nil {
 		return config.Config{}, app.Parts{}, err
@@ -156,16 +190,26 @@ func (u *up) prepareConfig(ctx context.Context, eng *embedded.Server, log *slog.
 	if err := os.MkdirAll(filepath.Join(dir, datadir.FilesFolder), 0o700); err != nil {
 		return config.Config{}, app.Parts{}, err
 	}
+
 	cfg, err := u.loadSettings()
 	if err != nil {
 		return cfg, app.Parts{}, err
 	}
-	cfg.TemporalAddress, cfg.TemporalAccess = eng.HostPort(), config.SharedCredential(eng.Credential())
-	parts := app.Parts{Server: true, Worker: true, Console: web.Handler, Logger: log}
-	parts.CheckEngine = sync.OnceValue(func() error { return checkEngineFile(ctx, u.data) })
+	cfg.TemporalAddress = engine.HostPort()
+	cfg.TemporalAccess = config.SharedCredential(engine.Credential())
+
+	parts := app.Parts{
+		Server:      true,
+		Worker:      true,
+		Console:     web.Handler,
+		Logger:      log,
+		CheckEngine: sync.OnceValue(func() error { return checkEngineFile(ctx, u.data) }),
+	}
+
 	if err := store.Migrate(ctx, cfg.DatabaseURL); err != nil {
 		return cfg, parts, err
 	}
+
 	if u.demo {
 		cfg.SMSFile = cmp.Or(cfg.SMSFile, filepath.Join(dir, "sms.jsonl")) // a channel to choose, that reaches nobody
 		parts.Demo, err = u.prepareDemo(ctx, cfg.DatabaseURL)

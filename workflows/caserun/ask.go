@@ -46,50 +46,85 @@ type Round struct {
 	overtaken string // the reason for closing its tasks when moot ends it; empty: the default
 }
 
-// runRound opens a stage's tasks, waits for the answers while reminders fire, closes the stage and returns the round. It returns nil
-// if the case is over, or if the community has been merged (ForCommunity).
+// runRound opens a stage's tasks, waits for the answers while reminders fire, closes the stage and returns the round.
+// It returns nil if the case is over, or if the community has been merged (ForCommunity).
 func (c Case) runRound(stage procedure.Stage, opts ...Option) *Round {
 	if c.IsOver() {
 		return nil
 	}
-	var a askOptions
-	for _, o := range opts {
-		o(&a)
+
+	var ask askOptions
+	for _, option := range opts {
+		option(&ask)
 	}
-	stage = c.declaredStage(stage, a)
-	stage.Seat = c.def.SeatOf(stage, c.filing.Initiator.Role)
+	stage = c.declaredStage(stage, ask)
+	c.chooseWhomToAsk(&stage, &ask)
+
+	// After a correction the case passes its steps again. A round that still stands is not asked a second time.
+	if standing := c.takeOverRound(stage, &ask); standing != nil {
+		standing.report(ask)
+		return standing
+	}
+	c.returnToPresent(&ask)
+
+	r := c.nextRound(stage, ask)
+	if !c.openRound(r, ask) {
+		return nil
+	}
+	c.noteEntry(pathEntry{key: roundKey(stage, ask), round: r})
+	if ask.round != nil {
+		*ask.round = r
+	}
+	return c.finishRound(r, ask)
+}
+
+// chooseWhomToAsk sets the seat at which this case asks the stage, and the person to whom the stage is entrusted.
+func (c Case) chooseWhomToAsk(stage *procedure.Stage, ask *askOptions) {
+	stage.Seat = c.def.SeatOf(*stage, c.filing.Initiator.Role)
 	if stage.ForRequester && stage.Seat.Role == procedure.Member { // unrelated posts of the unit share this role
 		stage.Seat.User = c.filing.Initiator.User
 	}
-	if c.entrusted != nil && a.person == nil {
-		a.person = c.entrusted(stage)
+	if c.entrusted != nil && ask.person == nil {
+		ask.person = c.entrusted(*stage)
 	}
 	if stage.Fallback != "" {
-		stage.Seat = c.chooseSeat(stage)
+		stage.Seat = c.chooseSeat(*stage)
 	}
-	if standing := c.takeOverRound(stage, &a); standing != nil {
-		standing.report(a)
-		return standing
-	}
-	if c.Corrections().IsCatchingUp() && !a.dueDay.IsZero() && !(a.owed && c.UsesNewPath(gate.PaymentIsLateAtOnce)) { // the day was computed in the past
-		c.Corrections().StopCatchingUp()
-		a.dueDay = c.LaterOfTodayAnd(a.dueDay)
+}
+
+// returnToPresent ends the lane's catching up with an earlier pass. A due day that was computed in the past moves to
+// today if it has passed, unless it is the day of a payment that is owed.
+func (c Case) returnToPresent(ask *askOptions) {
+	isDayFromPast := c.Corrections().IsCatchingUp() && !ask.dueDay.IsZero()
+	keepsDay := isDayFromPast && ask.owed && c.UsesNewPath(gate.PaymentIsLateAtOnce)
+	if isDayFromPast && !keepsDay {
+		c.Corrections().StopCatchingUp() // first, so that today is the present day
+		ask.dueDay = c.LaterOfTodayAnd(ask.dueDay)
 	}
 	c.Corrections().StopCatchingUp()
-	key := stage.Name + *cmp.Or(a.series, &a.target)
+}
+
+// nextRound numbers a new round of a stage, marks it in the history and returns it. The round is not open yet.
+func (c Case) nextRound(stage procedure.Stage, ask askOptions) *Round {
+	key := stage.Name + *cmp.Or(ask.series, &ask.target)
 	c.rounds[key]++
-	r := &Round{stage: stage, n: c.rounds[key], lane: c.lane, subject: a.subject, ordinal: a.ordinal, failed: a.failedCount, set: a.set, moot: a.moot, precondition: a.precondition}
-	r.overtaken = a.mootWhy
-	r.label = fmt.Sprintf("%s#%d", stage.Title, r.n)
-	c.markStep(fmt.Sprintf("%s#%d", key, r.n))
-	if !c.openRound(r, a) {
-		return nil
+	n := c.rounds[key]
+
+	r := &Round{
+		stage:        stage,
+		n:            n,
+		label:        fmt.Sprintf("%s#%d", stage.Title, n),
+		lane:         c.lane,
+		subject:      ask.subject,
+		ordinal:      ask.ordinal,
+		failed:       ask.failedCount,
+		set:          ask.set,
+		moot:         ask.moot,
+		overtaken:    ask.mootWhy,
+		precondition: ask.precondition,
 	}
-	c.noteEntry(pathEntry{key: roundKey(stage, a), round: r})
-	if a.round != nil {
-		*a.round = r
-	}
-	return c.finishRound(r, a)
+	c.markStep(fmt.Sprintf("%s#%d", key, n))
+	return r
 }
 
 // taskText returns the instruction on h's task: Stage.Does with the reason for a failed previous count, if any. In a stage that an
@@ -117,9 +152,9 @@ func (c Case) declaredStage(stage procedure.Stage, a askOptions) procedure.Stage
 	return stage
 }
 
-// finishRound waits for the answers of an open round, closes its remaining tasks and its clock, and records that the stage was
-// left. It returns r with its answer set, or nil when the case is over.
-func (c Case) finishRound(r *Round, a askOptions) *Round {
+// finishRound waits for the answers of an open round, closes its remaining tasks and its clock, and records that the
+// stage was left. It returns r with its answer set, or nil when the case is over.
+func (c Case) finishRound(r *Round, ask askOptions) *Round {
 	stage := r.stage
 	for !r.isSettled() && !c.IsOver() && !r.isCancelled() {
 		c.awaitRoundChange(r)
@@ -127,31 +162,48 @@ func (c Case) finishRound(r *Round, a askOptions) *Round {
 	if c.IsOver() {
 		return nil
 	}
+
 	if !r.replaced {
 		r.conclude()
 		c.applyOperatorReturn(r)
 	}
 	r.ended = c.now(c.ctx)
-	r.report(a)
-	left := procedure.Left{Stage: stage.Name, Title: stage.Title, Round: r.n, Answer: r.answer, Text: r.text, Happened: r.happened()}
+	r.report(ask)
+
+	left := procedure.Left{
+		Stage:    stage.Name,
+		Title:    stage.Title,
+		Round:    r.n,
+		Answer:   r.answer,
+		Text:     r.text,
+		Happened: r.happened(),
+	}
 	c.lane.reached = calendar.Date{}
 	if left.Happened != nil {
 		c.lane.reached = left.Happened.Day
 	}
-	if stage.Sign.IsCosigned() && !r.isSettled() && r.answer != procedure.NoAnswer && c.UsesNewPath(gate.CosigningCutShort) {
-		left.Answer, left.Text = procedure.NoAnswer, "会签没有完成，不形成结论（已有的答复："+r.text+"）"
+	isCutShort := stage.Sign.IsCosigned() && !r.isSettled() && r.answer != procedure.NoAnswer
+	if isCutShort && c.UsesNewPath(gate.CosigningCutShort) {
+		left.Answer = procedure.NoAnswer
+		left.Text = "会签没有完成，不形成结论（已有的答复：" + r.text + "）"
 	}
+
+	c.dropRemainingTasks(r)
+	if r.clock != nil && stage.Clock == "" {
+		c.StopClock(r.clock)
+	}
+	c.emit(c.ctx, procedure.StageLeft, procedure.SystemEngine, "", left)
+	return r
+}
+
+// dropRemainingTasks closes the tasks that are still live when their round has ended.
+func (c Case) dropRemainingTasks(r *Round) {
 	for _, t := range r.tasks {
 		if t.isLive() {
 			cause, why := r.dropReason()
 			c.dropTask(c.ctx, t, cause, why)
 		}
 	}
-	if r.clock != nil && stage.Clock == "" {
-		c.StopClock(r.clock)
-	}
-	c.emit(c.ctx, procedure.StageLeft, procedure.SystemEngine, "", left)
-	return r
 }
 
 // report stores what a asks to know of the round's answer.
@@ -188,83 +240,215 @@ func (c Case) markStep(step string) {
 	}
 }
 
-// openRound resolves r's holders and deadline, enters the stage and opens the tasks. It returns false where runRound returns nil.
-func (c Case) openRound(r *Round, a askOptions) bool {
-	req := activities.PlanRequest{Seat: r.stage.Seat, Target: a.target, Person: a.person, Chosen: a.people, EscalateTo: r.stage.EscalateTo, RemindDays: r.stage.RemindDays, People: true}
-	reminds := req
-	req.Stage, req.Round, req.OfEach, req.System = r.stage.Name, r.n, a.ofEach, r.stage.System
-	req.Beside = a.beside
-	req.Opening = &activities.Opening{Kind: c.filing.Kind, Version: c.filing.Version, Filer: c.filing.Initiator, Excludes: r.stage.Excludes, Sign: r.stage.Sign,
-		Judges: c.excludesApplicant(r.stage), OtherLeader: r.stage.OtherLeader}
-	shared := c.planShare(&a)
+// openRound resolves r's holders and deadline, enters the stage and opens the tasks. It returns false where runRound
+// returns nil.
+func (c Case) openRound(r *Round, ask askOptions) bool {
+	reminds := reminderRequest(r.stage, ask)
+	req := c.openingRequest(r, ask)
+	shared := c.planShare(&ask)
 	running := c.RunningClock(r.stage.Clock)
 	c.Deadlines().KeepWithinLimit(running)
-	switch {
-	case running != nil:
-		req.Running = &running.deadline
-	case a.dueWith != nil:
-		req.Running = a.dueWith
-	case !a.dueDay.IsZero():
-		req.Reckon = &activities.DeadlineInput{Anchor: c.now(c.ctx), On: a.dueDay, OnWorkday: a.onWorkday}
-	case r.stage.Within != nil:
-		period, err := r.stage.Within.Period(c.filing.Figures)
-		if err != nil {
-			c.Fail(err)
-			return false
-		}
-		req.Reckon = &activities.DeadlineInput{Anchor: c.periodStart(r.stage), Rule: calendar.Within(period)}
-	}
-	p, ok := c.resolvePlan(req, r.label+"：开启")
-	var limited *limitation
-	if running == nil {
-		limited = c.limitPlan(r, reminds, &p)
-	}
-	if !ok || c.IsOver() || p.Merged {
+	if err := c.requestDeadline(&req, r.stage, ask, running); err != nil {
+		c.Fail(err)
 		return false
 	}
-	if a.beside != "" && len(p.Holders) > 1 {
-		r.stage.Sign = procedure.Any
+
+	plan, ok := c.resolvePlan(req, r.label+"：开启")
+	var limited *limitation
+	if running == nil {
+		limited = c.limitPlan(r, reminds, &plan)
 	}
-	r.opened = c.emit(c.ctx, procedure.StageEntered, procedure.SystemEngine, a.command, procedure.Entered{
-		Stage: r.stage.Name, Title: r.stage.Title, Segment: r.stage.Segment, Round: r.n, Why: r.failed})
-	r.superior, r.superiors = p.Superior, p.Superiors
+	if !ok || c.IsOver() || plan.Merged {
+		return false
+	}
+
+	c.enterStage(r, plan, ask)
 	switch {
 	case running != nil:
 		r.clock = running
-		running.alarms, running.reminds = p.Alarms, reminds
-	case p.Deadline != nil:
-		name := r.stage.Clock
-		if name == "" {
-			name = fmt.Sprintf("%s#%d%s", r.stage.Name, r.n, a.target)
-			if a.series != nil && c.RunningClock(name) != nil && c.UsesNewPath(gate.ClockOfSeries) { // one post is asked about each of several units
-				name += "/" + *a.series
-			}
-		}
-		r.clock = c.Deadlines().AddClock(name, r.stage.Title, r.stage.Under(c.filing.Sources).Basis, *p.Deadline, p.Alarms)
-		r.clock.reminds, r.clock.fixed, r.clock.missed = reminds, !a.dueDay.IsZero(), a.missed
-		r.clock.limited, r.clock.partOf = limited, shared
-		if limited != nil || shared != nil { // it counts from the start of that other clock
-			r.clock.pauses = slices.Clone(p.Deadline.Pauses)
-			r.clock.fixed = r.clock.fixed && limited == nil
-		}
+		r.clock.alarms = plan.Alarms
+		r.clock.reminds = reminds
+	case plan.Deadline != nil:
+		c.startRoundClock(r, plan, ask, limited, shared)
+		r.clock.reminds = reminds
 	}
-	if a.owed && r.isOverdue(c.now(c.ctx)) && c.UsesNewPath(gate.PaymentIsLateAtOnce) {
-		r.clock.missed = map[procedure.Holder]time.Time{}
-		for _, s := range assignmentsOf(p) {
-			r.clock.missed[s.Holder] = r.clock.deadline.Due
-		}
+	if ask.owed && r.isOverdue(c.now(c.ctx)) && c.UsesNewPath(gate.PaymentIsLateAtOnce) {
+		r.markDeadlineMissed(plan)
 	}
-	c.openTasks(r, p, a)
+
+	c.openTasks(r, plan, ask)
 	return true
 }
 
-// awaitRoundChange opens or unblocks the tasks whose turn has come, and then waits for an answer, an alarm or a clock change. If an
-// alarm comes first, it records the reminder.
+// reminderRequest returns the request for a stage's holders and superiors, which its clock keeps to plan its alarms.
+func reminderRequest(stage procedure.Stage, ask askOptions) activities.PlanRequest {
+	return activities.PlanRequest{
+		Seat:       stage.Seat,
+		Target:     ask.target,
+		Person:     ask.person,
+		Chosen:     ask.people,
+		EscalateTo: stage.EscalateTo,
+		RemindDays: stage.RemindDays,
+		People:     true,
+	}
+}
+
+// openingRequest returns reminderRequest with what only the opening of a round needs, such as who must be recused.
+func (c Case) openingRequest(r *Round, ask askOptions) activities.PlanRequest {
+	req := reminderRequest(r.stage, ask)
+	req.Stage = r.stage.Name
+	req.Round = r.n
+	req.OfEach = ask.ofEach
+	req.System = r.stage.System
+	req.Beside = ask.beside
+	req.Opening = &activities.Opening{
+		Kind:        c.filing.Kind,
+		Version:     c.filing.Version,
+		Filer:       c.filing.Initiator,
+		Excludes:    r.stage.Excludes,
+		Sign:        r.stage.Sign,
+		Judges:      c.excludesApplicant(r.stage),
+		OtherLeader: r.stage.OtherLeader,
+	}
+	return req
+}
+
+// requestDeadline sets in req where a round's deadline comes from: the stage's running clock, a deadline or a day that
+// the workflow has named, or the stage's own period. A round with none of these has no deadline.
+func (c Case) requestDeadline(
+	req *activities.PlanRequest, stage procedure.Stage, ask askOptions, running *Clock,
+) error {
+	switch {
+	case running != nil:
+		req.Running = &running.deadline
+	case ask.dueWith != nil:
+		req.Running = ask.dueWith
+	case !ask.dueDay.IsZero():
+		req.Reckon = &activities.DeadlineInput{Anchor: c.now(c.ctx), On: ask.dueDay, OnWorkday: ask.onWorkday}
+	case stage.Within != nil:
+		period, err := stage.Within.Period(c.filing.Figures)
+		if err != nil {
+			return err
+		}
+		req.Reckon = &activities.DeadlineInput{Anchor: c.periodStart(stage), Rule: calendar.Within(period)}
+	}
+	return nil
+}
+
+// enterStage records that the case enters r's stage, and notes in r how its holders sign and who their superiors are.
+func (c Case) enterStage(r *Round, plan activities.Plan, ask askOptions) {
+	if ask.beside != "" && len(plan.Holders) > 1 {
+		r.stage.Sign = procedure.Any
+	}
+
+	entered := procedure.Entered{
+		Stage:   r.stage.Name,
+		Title:   r.stage.Title,
+		Segment: r.stage.Segment,
+		Round:   r.n,
+		Why:     r.failed,
+	}
+	r.opened = c.emit(c.ctx, procedure.StageEntered, procedure.SystemEngine, ask.command, entered)
+	r.superior = plan.Superior
+	r.superiors = plan.Superiors
+}
+
+// startRoundClock gives r a new clock with the plan's deadline. limited is set if another clock cuts that deadline
+// short, and shared if the deadline is a share of another clock's period.
+func (c Case) startRoundClock(r *Round, plan activities.Plan, ask askOptions, limited *limitation, shared *Clock) {
+	name := c.roundClockName(r, ask)
+	basis := r.stage.Under(c.filing.Sources).Basis
+	r.clock = c.Deadlines().AddClock(name, r.stage.Title, basis, *plan.Deadline, plan.Alarms)
+
+	r.clock.fixed = !ask.dueDay.IsZero() && limited == nil
+	r.clock.missed = ask.missed
+	r.clock.limited = limited
+	r.clock.partOf = shared
+	if limited != nil || shared != nil { // it counts from the start of that other clock
+		r.clock.pauses = slices.Clone(plan.Deadline.Pauses)
+	}
+}
+
+// roundClockName returns the name that the stage gives its clock, or else one that tells r from the other rounds.
+func (c Case) roundClockName(r *Round, ask askOptions) string {
+	if r.stage.Clock != "" {
+		return r.stage.Clock
+	}
+
+	name := fmt.Sprintf("%s#%d%s", r.stage.Name, r.n, ask.target)
+	isTaken := ask.series != nil && c.RunningClock(name) != nil // one post is asked about each of several units
+	if isTaken && c.UsesNewPath(gate.ClockOfSeries) {
+		name += "/" + *ask.series
+	}
+	return name
+}
+
+// markDeadlineMissed notes that each holder of the plan has missed the round's deadline already.
+func (r *Round) markDeadlineMissed(plan activities.Plan) {
+	r.clock.missed = map[procedure.Holder]time.Time{}
+	for _, assigned := range assignmentsOf(plan) {
+		r.clock.missed[assigned.Holder] = r.clock.deadline.Due
+	}
+}
+
+// awaitRoundChange opens or unblocks the tasks whose turn has come, and then waits for an answer, an alarm or a clock
+// change. If an alarm comes first, it records the reminder.
 func (c Case) awaitRoundChange(r *Round) {
+	c.openTasksInTurn(r)
+	c.limitRound(r)
+
+	// The wait ends with the next alarm of the round's clock. A frozen round has no alarms.
+	var until *time.Time
+	var alarm *procedure.Alarm
+	clockVersion := 0
+	frozen := c.frozenSince(r)
+	if r.clock != nil {
+		clockVersion = r.clock.version
+		alarm = r.clock.nextAlarm()
+		if alarm != nil && frozen == nil {
+			until = &alarm.At
+		}
+	}
+
+	// A task with a deadline of its own may have an earlier alarm.
+	ownTask := r.taskWithNextOwnAlarm()
+	var own *ownDeadline
+	if ownTask != nil {
+		own = ownTask.own
+	}
+	isOwnFirst := ownTask != nil && frozen == nil && (until == nil || own.alarm.At.Before(*until))
+	if isOwnFirst {
+		until = &own.alarm.At
+	}
+
+	haveAlarmsChanged := func() bool {
+		clockMoved := r.clock != nil && r.clock.version != clockVersion
+		ownDeadlineMoved := ownTask != nil && ownTask.own != own
+		return c.frozenSince(r) != frozen || clockMoved || r.taskWithNextOwnAlarm() != ownTask || ownDeadlineMoved
+	}
+	progress := r.stateFingerprint()
+	hasChanged := func() bool { return r.hasEnded() || haveAlarmsChanged() || r.stateFingerprint() != progress }
+	if c.WaitUntil(until, r.label, hasChanged) || c.IsOver() {
+		return
+	}
+
+	switch {
+	case isOwnFirst:
+		c.fireOwnAlarm(ownTask)
+	case alarm != nil:
+		r.clock.removeAlarm(alarm)
+		c.fireAlarm(r, *alarm)
+	}
+}
+
+// openTasksInTurn opens the task of the next holder once no task is live, and unblocks the tasks that need wait no
+// longer.
+func (c Case) openTasksInTurn(r *Round) {
 	if len(r.waiting) > 0 && !slices.ContainsFunc(r.tasks, (*task).isLive) {
 		c.openSeatTask(r, r.waiting[0], "")
 		r.waiting = r.waiting[1:]
 	}
+
 	for _, t := range r.tasks { // an extra signer before or after has answered, or has been removed
 		if t.state == taskBlocked && !t.mustWait(r) {
 			t.state = taskOpen
@@ -273,42 +457,6 @@ func (c Case) awaitRoundChange(r *Round) {
 				c.resumeTask(t)
 			}
 		}
-	}
-	c.limitRound(r)
-	var until *time.Time
-	var alarm *procedure.Alarm
-	version := 0
-	still := c.frozenSince(r)
-	if r.clock != nil {
-		version = r.clock.version
-		if alarm = r.clock.nextAlarm(); alarm != nil && still == nil {
-			until = &alarm.At
-		}
-	}
-	own := r.taskWithNextOwnAlarm()
-	var due *ownDeadline
-	if own != nil {
-		due = own.own
-	}
-	ownFirst := own != nil && still == nil && (until == nil || due.alarm.At.Before(*until))
-	if ownFirst {
-		until = &due.alarm.At
-	}
-	changed := func() bool {
-		clockMoved := r.clock != nil && r.clock.version != version
-		ownDeadlineMoved := own != nil && own.own != due
-		return c.frozenSince(r) != still || clockMoved || r.taskWithNextOwnAlarm() != own || ownDeadlineMoved
-	}
-	progress := r.stateFingerprint()
-	if c.WaitUntil(until, r.label, func() bool { return r.isSettled() || r.isCancelled() || changed() || r.stateFingerprint() != progress }) || c.IsOver() {
-		return
-	}
-	switch {
-	case ownFirst:
-		c.fireOwnAlarm(own)
-	case alarm != nil:
-		r.clock.removeAlarm(alarm)
-		c.fireAlarm(r, *alarm)
 	}
 }
 

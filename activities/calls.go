@@ -32,26 +32,35 @@ const (
 	maxInterval      = time.Hour
 )
 
-// CallSystem makes one attempt to deliver a call to another system, which recognises repetitions by the call's id. It returns "" and
-// nil if the call has arrived, and otherwise an error, so that Temporal retries. Unless c.Persistent is set, it gives up after a
-// permanent failure or after quickAttempts attempts: it then returns the reason as failure, and no error. at is when the case
-// reached the call; it is zero in an activity that an earlier release has scheduled.
-func (a *Calls) CallSystem(ctx context.Context, c procedure.SystemCall, at time.Time) (failure string, err error) {
-	err = a.Caller.Call(ctx, c, at)
-	f, failed := errors.AsType[*record.CallFailure](err)
+// CallSystem makes one attempt to deliver a call to another system, which recognises repetitions by the call's id. It
+// returns "" and nil if the call has arrived, and otherwise an error, so that Temporal retries. Unless call.Persistent
+// is set, it gives up after a permanent failure or after quickAttempts attempts: it then returns the reason, and no
+// error. at is when the case reached the call; it is zero in an activity that an earlier release has scheduled.
+func (a *Calls) CallSystem(ctx context.Context, call procedure.SystemCall, at time.Time) (reason string, err error) {
+	err = a.Caller.Call(ctx, call, at)
+	failure, failed := errors.AsType[*record.CallFailure](err)
 	if !failed {
 		return "", err
 	}
+
 	attempt := int32(quickAttempts)
 	if activity.IsActivity(ctx) {
 		attempt = activity.GetInfo(ctx).Attempt
 	}
-	if !c.Persistent && (!f.Transient || attempt >= quickAttempts) {
-		return f.Reason, nil
+	if !call.Persistent && (!failure.Transient || attempt >= quickAttempts) {
+		return failure.Reason, nil
 	}
-	delay := min(f.RetryAfter, time.Minute)
+
+	message := fmt.Sprintf("没有送到「%s」，%s", call.Connection, failure.Reason)
+	options := temporal.ApplicationErrorOptions{NextRetryDelay: retryDelay(attempt, failure.RetryAfter)}
+	return "", temporal.NewApplicationErrorWithOptions(message, "", options)
+}
+
+// retryDelay returns how long to wait after a failed attempt, given the delay that the other system has asked for. Zero
+// leaves it to the workflow's retry policy.
+func retryDelay(attempt int32, requested time.Duration) time.Duration {
 	if attempt >= frequentAttempts {
-		delay = min(max(f.RetryAfter, slowInterval), maxInterval)
+		return min(max(requested, slowInterval), maxInterval)
 	}
-	return "", temporal.NewApplicationErrorWithOptions(fmt.Sprintf("没有送到「%s」，%s", c.Connection, f.Reason), "", temporal.ApplicationErrorOptions{NextRetryDelay: delay})
+	return min(requested, time.Minute)
 }

@@ -24,26 +24,30 @@ type ListNumber struct {
 	District string `json:"district,omitempty"`
 }
 
-// NumberList allocates the next version number of a district's task list (清单); the same r.Key gets the same number. n.Gone names the
-// items of r.Changed that are no longer on the list. A stand-alone street that has joined a district uses that district's list.
-func (a *Activities) NumberList(ctx context.Context, r ListRequest) (n ListNumber, err error) {
-	owner, err := a.Lists.ListOwner(ctx, r.District)
+// NumberList allocates the next version number of a district's task list (清单); the same req.Key gets the same number.
+// number.Gone names the items of req.Changed that are no longer on the list. A stand-alone street that has joined a
+// district uses that district's list.
+func (a *Activities) NumberList(ctx context.Context, req ListRequest) (number ListNumber, err error) {
+	owner, err := a.Lists.ListOwner(ctx, req.District)
 	if err != nil {
-		return n, err
+		return number, err
 	}
-	if owner != r.District { // an attempt before the join may have got a number of the street's list
-		n.District, r.District = owner, owner
-		r.Key += "@" + owner
+	key := req.Key
+	if owner != req.District {
+		number.District = owner
+		key += "@" + owner // an attempt before the join may have got a number of the street's list
 	}
-	n.Version, n.Base, err = a.Lists.AllocateListVersion(ctx, r.District, r.Year, r.Key)
-	if err != nil || len(r.Changed) == 0 {
-		return n, err
+
+	number.Version, number.Base, err = a.Lists.AllocateListVersion(ctx, owner, req.Year, key)
+	if err != nil || len(req.Changed) == 0 {
+		return number, err
 	}
-	list, err := a.Lists.List(ctx, r.District, "")
-	n.Gone = procedure.Filter(r.Changed, func(no string) bool {
+
+	list, err := a.Lists.List(ctx, owner, "")
+	number.Gone = procedure.Filter(req.Changed, func(no string) bool {
 		return !slices.ContainsFunc(list.Items, func(item procedure.ListItem) bool { return item.No == no })
 	})
-	return n, err
+	return number, err
 }
 
 // ItemRequest asks for the items that a case has added to a district's current list.

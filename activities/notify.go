@@ -69,27 +69,40 @@ type Posted struct {
 func (p *Notifier) SendDeliveries(ctx context.Context) (Posted, error) {
 	ctx, cancel := untilWorkerStops(ctx)
 	defer cancel()
-	outcomes, err := retry.Loop[notify.Delivery]{
-		Policy: notify.Retries, Now: p.Now, Timeout: destinationLimit, History: notify.Delivery.History,
-		Claim: func(ctx context.Context, _, until time.Time) ([]notify.Delivery, error) {
-			return p.Outbox.ClaimDeliveries(ctx, p.newTick(), until, deliveryBatch)
-		},
-		Destination: p.destination, Send: p.send, Settle: p.saveOutcomes,
-	}.Run(ctx)
+
+	claim := func(ctx context.Context, _, until time.Time) ([]notify.Delivery, error) {
+		return p.Outbox.ClaimDeliveries(ctx, p.newTick(), until, deliveryBatch)
+	}
+	loop := retry.Loop[notify.Delivery]{
+		Policy:      notify.Retries,
+		Now:         p.Now,
+		Timeout:     destinationLimit,
+		History:     notify.Delivery.History,
+		Claim:       claim,
+		Destination: p.destination,
+		Send:        p.send,
+		Settle:      p.saveOutcomes,
+	}
+	outcomes, err := loop.Run(ctx)
+	return countOutcomes(outcomes), err
+}
+
+// countOutcomes sums up the outcomes of one batch, and decides whether the next batch should follow at once.
+func countOutcomes(outcomes []retry.Outcome) Posted {
 	total := Posted{More: len(outcomes) == deliveryBatch}
-	for _, o := range outcomes {
+	for _, outcome := range outcomes {
 		switch {
-		case o.Err == nil:
+		case outcome.Err == nil:
 			total.Sent++
-		case o.Next.IsZero():
+		case outcome.Next.IsZero():
 			total.Failed++
 		default:
 			total.Again++
 			// After a failure the rest waits for the next run: it may be for the same destination.
-			total.More = total.More && isRateLimited(o.Err)
+			total.More = total.More && isRateLimited(outcome.Err)
 		}
 	}
-	return total, err
+	return total
 }
 
 // untilWorkerStops returns a context that ends as soon as the worker begins to stop. That leaves the rest of its grace period for recording
@@ -189,7 +202,8 @@ func (p *Notifier) send(ctx context.Context, list []notify.Delivery) []error {
 	case notify.Webhook:
 		return SendToRobot(ctx, p.Outbox, sender, parcels, p.Now)
 	case notify.Mail:
-		return rateLimit{"邮件服务器", "smtp", p.MailsPerMinute}.send(ctx, p.Outbox, sender, parcels, p.Now())
+		limit := rateLimit{title: "邮件服务器", address: "smtp", perMinute: p.MailsPerMinute}
+		return limit.send(ctx, p.Outbox, sender, parcels, p.Now())
 	}
 	return sender.Send(ctx, parcels)
 }

@@ -82,106 +82,170 @@ type Plan struct {
 	Merged bool `json:"merged,omitempty"`
 }
 
-// Plan returns a stage's holders and superiors if r.People is set, and its deadline and alarms if r.Reckon or r.Running is set.
-func (a *Activities) Plan(ctx context.Context, r PlanRequest) (Plan, error) {
-	ctx = r.AsOf.Context(ctx)
-	var p Plan
-	if r.People {
-		if err := a.planPeople(ctx, r, &p); err != nil {
+// Plan returns a stage's holders and superiors if req.People is set, and its deadline and alarms if req.Reckon or
+// req.Running is set.
+func (a *Activities) Plan(ctx context.Context, req PlanRequest) (Plan, error) {
+	ctx = req.AsOf.Context(ctx)
+
+	var plan Plan
+	if req.People {
+		if err := a.planPeople(ctx, req, &plan); err != nil {
 			return Plan{}, err
 		}
 	}
-	if r.People && r.System != "" {
-		if err := a.addServiceAccount(ctx, r, &p); err != nil {
+	if req.People && req.System != "" {
+		if err := a.addServiceAccount(ctx, req, &plan); err != nil {
 			return Plan{}, err
 		}
 	}
+
 	cal, err := a.Calendars.Calendar(ctx, "")
 	if err != nil {
 		return Plan{}, fmt.Errorf("calendar: %w", err)
 	}
-	switch {
-	case r.Running != nil:
-		p.Deadline = r.Running
-	case r.Reckon != nil && !r.Reckon.On.IsZero():
-		day := r.Reckon.On
-		if r.Reckon.OnWorkday && !cal.IsWorkday(day) {
-			day, _ = cal.AddWorkdays(day, 1)
-		}
-		p.Deadline = &calendar.Deadline{Anchor: r.Reckon.Anchor, Day: day, Due: day.End(),
-			Provisional: !cal.Loaded(day.Year), CalendarVersion: cal.Version()}
-	case r.Reckon != nil:
-		d, err := cal.Deadline(r.Reckon.Anchor, r.Reckon.Rule, r.Reckon.Pauses)
-		if err != nil {
-			return Plan{}, err
-		}
-		d.Ledger = nil
-		p.Deadline = &d
+	plan.Deadline, err = req.deadline(cal)
+	if err != nil {
+		return Plan{}, err
 	}
-	if p.Deadline != nil {
-		p.Alarms = Ladder(cal, *p.Deadline, r.RemindDays, p.Superior != nil, r.Case, r.Now)
+	if plan.Deadline != nil {
+		plan.Alarms = Ladder(cal, *plan.Deadline, req.RemindDays, plan.Superior != nil, req.Case, req.Now)
 	}
-	return p, nil
+	return plan, nil
 }
 
-// planPeople sets in p the stage's holders (r.Chosen, else r.Person, else those of r.Seat), which of them are vacant or recused, and
-// the superiors for escalation. With r.OfEach it sets p.Merged if the community r.Target has merged with another one of the case.
-func (a *Activities) planPeople(ctx context.Context, r PlanRequest, p *Plan) error {
-	day := calendar.DateOf(r.Now).String()
-	query := record.HolderQuery{District: r.District, InitiatorUnit: r.Initiator, Communities: r.Communities, Seat: r.Seat, Target: r.Target, Day: day}
-	if r.Opening != nil {
-		query.Filer = r.Opening.Filer.Principal()
+// deadline returns the deadline that r names or asks to compute, or nil if it wants none.
+func (r PlanRequest) deadline(cal *calendar.Calendar) (*calendar.Deadline, error) {
+	switch {
+	case r.Running != nil:
+		return r.Running, nil
+	case r.Reckon == nil:
+		return nil, nil
+	case !r.Reckon.On.IsZero():
+		return r.Reckon.onFixedDay(cal), nil
 	}
+
+	deadline, err := cal.Deadline(r.Reckon.Anchor, r.Reckon.Rule, r.Reckon.Pauses)
+	if err != nil {
+		return nil, err
+	}
+	deadline.Ledger = nil
+	return &deadline, nil
+}
+
+// onFixedDay returns the deadline at the end of the day in.On, or of the working day to which in.OnWorkday moves it.
+func (in DeadlineInput) onFixedDay(cal *calendar.Calendar) *calendar.Deadline {
+	day := in.On
+	if in.OnWorkday && !cal.IsWorkday(day) {
+		day, _ = cal.AddWorkdays(day, 1)
+	}
+	return &calendar.Deadline{
+		Anchor:          in.Anchor,
+		Day:             day,
+		Due:             day.End(),
+		Provisional:     !cal.Loaded(day.Year),
+		CalendarVersion: cal.Version(),
+	}
+}
+
+// planPeople sets in plan the stage's holders, which of them are vacant or recused, and the superiors for escalation.
+// With req.OfEach it also sets plan.Merged.
+func (a *Activities) planPeople(ctx context.Context, req PlanRequest, plan *Plan) error {
+	query := req.holderQuery()
 	holders, err := a.Directory.Holders(ctx, query)
 	if err != nil {
-		return fmt.Errorf("holders of %s: %w", r.Seat.Role, err)
+		return fmt.Errorf("holders of %s: %w", req.Seat.Role, err)
 	}
-	if r.OfEach {
-		each := query
-		each.Seat.Where = procedure.AtCommunities
-		asked, err := a.Directory.Holders(ctx, each)
+	if req.OfEach {
+		plan.Merged, err = a.isTargetMerged(ctx, query)
 		if err != nil {
-			return fmt.Errorf("communities of %s: %w", r.Case, err)
+			return fmt.Errorf("communities of %s: %w", req.Case, err)
 		}
-		p.Merged = !slices.ContainsFunc(asked, func(h procedure.Holder) bool { return h.Unit == r.Target })
 	}
-	if r.Person != nil {
-		holders = []procedure.Holder{*r.Person}
+
+	// People who were named take the place of the post.
+	switch {
+	case len(req.Chosen) > 0:
+		holders = req.Chosen
+	case req.Person != nil:
+		holders = []procedure.Holder{*req.Person}
 	}
-	if len(r.Chosen) > 0 {
-		holders = r.Chosen
-	}
-	beside, err := a.findBeside(ctx, query, r.Beside)
+	beside, err := a.findBeside(ctx, query, req.Beside)
 	if err != nil {
 		return err
 	}
 	holders = append(holders, beside...)
-	p.Holders = holders
-	for i, h := range holders {
-		manned, err := a.Directory.Manned(ctx, h, day)
-		if err != nil {
-			return fmt.Errorf("manned %s: %w", h.Unit, err)
-		}
-		if !manned {
-			p.Unmanned = append(p.Unmanned, i)
-		}
-	}
-	if p.Recused, err = a.findRecused(ctx, r, holders); err != nil {
+	plan.Holders = holders
+
+	plan.Unmanned, err = a.findUnmanned(ctx, holders, query.Day)
+	if err != nil {
 		return err
 	}
-	if r.EscalateTo.Role == "" {
+	plan.Recused, err = a.findRecused(ctx, req, holders)
+	if err != nil {
+		return err
+	}
+	return a.planSuperiors(ctx, req, plan)
+}
+
+// holderQuery returns the query for those who hold r.Seat on the day of r.Now.
+func (r PlanRequest) holderQuery() record.HolderQuery {
+	query := record.HolderQuery{
+		District:      r.District,
+		InitiatorUnit: r.Initiator,
+		Communities:   r.Communities,
+		Seat:          r.Seat,
+		Target:        r.Target,
+		Day:           calendar.DateOf(r.Now).String(),
+	}
+	if r.Opening != nil {
+		query.Filer = r.Opening.Filer.Principal()
+	}
+	return query
+}
+
+// isTargetMerged reports whether the community query.Target has merged with another one of the case.
+func (a *Activities) isTargetMerged(ctx context.Context, query record.HolderQuery) (bool, error) {
+	query.Seat.Where = procedure.AtCommunities
+	asked, err := a.Directory.Holders(ctx, query)
+	if err != nil {
+		return false, err
+	}
+	return !slices.ContainsFunc(asked, func(h procedure.Holder) bool { return h.Unit == query.Target }), nil
+}
+
+// findUnmanned returns the indexes of the holders whose posts are vacant on a day.
+func (a *Activities) findUnmanned(ctx context.Context, holders []procedure.Holder, day string) ([]int, error) {
+	var unmanned []int
+	for i, holder := range holders {
+		manned, err := a.Directory.Manned(ctx, holder, day)
+		if err != nil {
+			return nil, fmt.Errorf("manned %s: %w", holder.Unit, err)
+		}
+		if !manned {
+			unmanned = append(unmanned, i)
+		}
+	}
+	return unmanned, nil
+}
+
+// planSuperiors sets in plan to whom the tasks of its holders are escalated, if the stage names a seat for that.
+func (a *Activities) planSuperiors(ctx context.Context, req PlanRequest, plan *Plan) error {
+	if req.EscalateTo.Role == "" {
 		return nil
 	}
-	query.Seat = r.EscalateTo
+
+	query := req.holderQuery()
+	query.Seat = req.EscalateTo
 	above, err := a.Directory.Holders(ctx, query)
 	if err != nil {
-		return fmt.Errorf("superior %s: %w", r.EscalateTo.Role, err)
+		return fmt.Errorf("superior %s: %w", req.EscalateTo.Role, err)
 	}
+
 	if len(above) > 0 {
-		p.Superior = &above[0]
+		plan.Superior = &above[0]
 	}
-	if len(above) > 1 && r.EscalateTo.Where == procedure.AtStreets {
-		p.Superiors, err = a.findStreetSuperiors(ctx, query, holders)
+	if len(above) > 1 && req.EscalateTo.Where == procedure.AtStreets {
+		plan.Superiors, err = a.findStreetSuperiors(ctx, query, plan.Holders)
 	}
 	return err
 }
@@ -236,53 +300,78 @@ func Ladder(cal *calendar.Calendar, d calendar.Deadline, remindDays int, superio
 	if d.Open {
 		return nil
 	}
+
 	all := append(alarmsBeforeDue(cal, d, remindDays), procedure.Alarm{At: d.Due, Rung: procedure.RungRed})
 	if superior {
 		if next, _ := cal.AddWorkdays(d.Day, 1); next.Year <= 9999 { // a later moment cannot be encoded
 			all = append(all, procedure.Alarm{At: next.Start().Add(morning), Rung: procedure.RungEscalate})
 		}
 	}
+
 	all = Spread(all, number) // first: the jitter may move an alarm that has just passed into the future
-	// Past alarms do not fire late, except that the card that applies now is shown at once, and a red one is escalated at once.
-	card := -1
-	for i, alarm := range all {
-		if !alarm.At.After(now) && (alarm.Rung == procedure.RungYellow || alarm.Rung == procedure.RungRed) {
-			card = i
-		}
-	}
-	var out []procedure.Alarm
-	for i, alarm := range all {
-		if !alarm.At.After(now) {
-			if i != card && alarm.Rung != procedure.RungEscalate {
-				continue
-			}
-			alarm.At = now
-		}
-		out = append(out, alarm)
-	}
-	return out
+	return alarmsFrom(now, all)
 }
 
-// alarmsBeforeDue returns the early reminder (if remindDays > 1), the yellow card and the due-day alarm, except any before d.Anchor.
-// The last two come at 9:00 and 14:00 of the last day if isShortPeriod, and after half and three quarters of a period in hours.
-func alarmsBeforeDue(cal *calendar.Calendar, d calendar.Deadline, remindDays int) []procedure.Alarm {
-	before := func(n int) time.Time { return workdayBefore(cal, d.Day, n).Start().Add(morning) }
-	early, yellow, due := before(remindDays), before(1), d.Day.Start().Add(morning)
-	switch {
-	case d.Rule.Period.Unit == calendar.Hour: // it runs through nights and days off: when half, and when three quarters of it are over
-		half := time.Duration(d.Rule.Period.N) * time.Hour / 2
-		remindDays, yellow, due = 0, d.Due.Add(-half), d.Due.Add(-half/2)
-		if today := calendar.DateOf(d.Due.Add(-time.Nanosecond)).Start(); due.Before(today) { // the text of the due reminder says "today"
-			due = today
+// alarmsFrom returns the alarms that are still to fire at now. Past alarms do not fire late, except that the card that
+// applies now is shown at once, and a red one is escalated at once.
+func alarmsFrom(now time.Time, all []procedure.Alarm) []procedure.Alarm {
+	currentCard := -1
+	for i, alarm := range all {
+		isCard := alarm.Rung == procedure.RungYellow || alarm.Rung == procedure.RungRed
+		if isCard && !alarm.At.After(now) {
+			currentCard = i
 		}
+	}
+
+	var remaining []procedure.Alarm
+	for i, alarm := range all {
+		switch {
+		case alarm.At.After(now):
+			remaining = append(remaining, alarm)
+		case i == currentCard || alarm.Rung == procedure.RungEscalate:
+			alarm.At = now
+			remaining = append(remaining, alarm)
+		}
+	}
+	return remaining
+}
+
+// alarmsBeforeDue returns the early reminder (if remindDays > 1), the yellow card and the due-day alarm, except any
+// before d.Anchor. The last two come at 9:00 and 14:00 of the last day if isShortPeriod. A period in hours has no early
+// reminder, and the other two at the times of remindersOfHours.
+func alarmsBeforeDue(cal *calendar.Calendar, d calendar.Deadline, remindDays int) []procedure.Alarm {
+	morningBefore := func(workdays int) time.Time { return workdayBefore(cal, d.Day, workdays).Start().Add(morning) }
+	isInHours := d.Rule.Period.Unit == calendar.Hour
+
+	var yellow, due time.Time
+	switch {
+	case isInHours:
+		yellow, due = remindersOfHours(d)
 	case isShortPeriod(cal, d):
-		yellow, due = due, d.Day.Start().Add(afternoon)
+		yellow, due = d.Day.Start().Add(morning), d.Day.Start().Add(afternoon)
+	default:
+		yellow, due = morningBefore(1), d.Day.Start().Add(morning)
 	}
-	all := []procedure.Alarm{{At: yellow, Rung: procedure.RungYellow}, {At: due, Rung: procedure.RungDue}}
-	if remindDays > 1 {
-		all = slices.Insert(all, 0, procedure.Alarm{At: early, Rung: procedure.RungEarly})
+
+	alarms := []procedure.Alarm{{At: yellow, Rung: procedure.RungYellow}, {At: due, Rung: procedure.RungDue}}
+	if remindDays > 1 && !isInHours {
+		alarms = slices.Insert(alarms, 0, procedure.Alarm{At: morningBefore(remindDays), Rung: procedure.RungEarly})
 	}
-	return slices.DeleteFunc(all, func(a procedure.Alarm) bool { return !a.At.After(d.Anchor) })
+	return slices.DeleteFunc(alarms, func(alarm procedure.Alarm) bool { return !alarm.At.After(d.Anchor) })
+}
+
+// remindersOfHours returns the times of the yellow card and the due-day alarm for a period in hours. It runs through
+// nights and days off, so they come when half, and when three quarters of it are over.
+func remindersOfHours(d calendar.Deadline) (yellow, due time.Time) {
+	half := time.Duration(d.Rule.Period.N) * time.Hour / 2
+	yellow = d.Due.Add(-half)
+	due = d.Due.Add(-half / 2)
+
+	lastDayBegins := calendar.DateOf(d.Due.Add(-time.Nanosecond)).Start()
+	if due.Before(lastDayBegins) { // the text of the due reminder says "today"
+		due = lastDayBegins
+	}
+	return yellow, due
 }
 
 // isShortPeriod reports whether a period has no working day between its first day and its last, and so no earlier day for a reminder.
@@ -319,16 +408,16 @@ func isReminderHour(t time.Time) bool {
 // Spread delays the reminders at 9:00 and 14:00 by up to a minute, derived from the case's number, so that users do not wait behind
 // thousands of cases that are due at once. It changes ladder in place and returns it. It keeps the order and moves no red card.
 func Spread(ladder []procedure.Alarm, number string) []procedure.Alarm {
-	h := fnv.New32a()
-	_, _ = h.Write([]byte(number)) // it cannot fail
-	late := time.Duration(h.Sum32()%uint32(maxJitter/time.Second)) * time.Second
-	for i := range ladder {
-		a := &ladder[i]
-		at := a.At.Add(late)
-		if a.Rung == procedure.RungRed || !isReminderHour(a.At) || i+1 < len(ladder) && at.After(ladder[i+1].At) {
-			continue
+	hash := fnv.New32a()
+	_, _ = hash.Write([]byte(number)) // it cannot fail
+	delay := time.Duration(hash.Sum32()%uint32(maxJitter/time.Second)) * time.Second
+
+	for i, alarm := range ladder {
+		delayed := alarm.At.Add(delay)
+		passesNext := i+1 < len(ladder) && delayed.After(ladder[i+1].At)
+		if alarm.Rung != procedure.RungRed && isReminderHour(alarm.At) && !passesNext {
+			ladder[i].At = delayed
 		}
-		a.At = at
 	}
 	return ladder
 }

@@ -15,29 +15,35 @@ type Connections interface {
 	Connections(ctx context.Context, district string) ([]record.Connection, error)
 }
 
-// addServiceAccount puts the service account of the connection r.System first in p.Holders, unless either is missing or disabled.
-func (a *Activities) addServiceAccount(ctx context.Context, r PlanRequest, p *Plan) error {
-	all, err := a.Connections.Connections(ctx, r.District)
+// addServiceAccount puts the service account of the connection req.System first in plan.Holders, unless either is
+// missing or disabled.
+func (a *Activities) addServiceAccount(ctx context.Context, req PlanRequest, plan *Plan) error {
+	connections, err := a.Connections.Connections(ctx, req.District)
 	if err != nil {
 		return err
 	}
-	c, _ := record.FindConnection(all, r.System)
-	if c.Disabled || c.Account == "" {
+	connection, _ := record.FindConnection(connections, req.System)
+	if connection.Disabled || connection.Account == "" {
 		return nil
 	}
-	day := calendar.DateOf(r.Now).String()
-	accounts, err := a.Directory.Holders(ctx, record.HolderQuery{District: r.District, Seat: procedure.ServiceSeat(c.Account), Day: day})
+
+	day := calendar.DateOf(req.Now).String()
+	query := record.HolderQuery{District: req.District, Seat: procedure.ServiceSeat(connection.Account), Day: day}
+	accounts, err := a.Directory.Holders(ctx, query)
 	if err != nil || len(accounts) == 0 {
 		return err
 	}
-	if enabled, err := a.Directory.Manned(ctx, accounts[0], day); err != nil {
-		return fmt.Errorf("service account %s: %w", c.Account, err)
-	} else if !enabled {
+	enabled, err := a.Directory.Manned(ctx, accounts[0], day)
+	if err != nil {
+		return fmt.Errorf("service account %s: %w", connection.Account, err)
+	}
+	if !enabled {
 		return nil
 	}
-	p.Holders = slices.Insert(p.Holders, 0, accounts[0])
-	for i := range p.Unmanned {
-		p.Unmanned[i]++
+
+	plan.Holders = slices.Insert(plan.Holders, 0, accounts[0])
+	for i := range plan.Unmanned { // these are indexes into Holders
+		plan.Unmanned[i]++
 	}
 	return nil
 }

@@ -19,29 +19,43 @@ type staffing struct {
 	Parties
 }
 
-// findRecused returns the holders who may not act because all their people are parties to the case (回避), with their substitutes.
-// It returns nil if r.Opening or a.Parties is nil.
-func (a *Activities) findRecused(ctx context.Context, r PlanRequest, holders []procedure.Holder) (list []procedure.Recused, err error) {
-	o := r.Opening
-	if o == nil || a.Parties == nil {
+// findRecused returns the holders who may not act because all their people are parties to the case (回避), with their
+// substitutes. It returns nil if req.Opening or a.Parties is nil.
+func (a *Activities) findRecused(
+	ctx context.Context, req PlanRequest, holders []procedure.Holder,
+) (recused []procedure.Recused, err error) {
+	opening := req.Opening
+	if opening == nil || a.Parties == nil {
 		return nil, nil
 	}
+
 	var parties []procedure.Party
-	if len(o.Excludes) > 0 {
-		if parties, err = a.Parties.Parties(ctx, o.Kind, o.Version, r.Case); err != nil {
+	if len(opening.Excludes) > 0 {
+		parties, err = a.Parties.Parties(ctx, opening.Kind, opening.Version, req.Case)
+		if err != nil {
 			return nil, fmt.Errorf("parties: %w", err)
 		}
 	}
-	recusal := procedure.NewRecusal(o.Filer, o.Judges, o.Excludes, parties)
+	recusal := procedure.NewRecusal(opening.Filer, opening.Judges, opening.Excludes, parties)
 	if recusal.IsEmpty() {
 		return nil, nil
 	}
-	assigned, err := procedure.Seating{Staffing: staffing{a.Directory, a.Parties}, District: r.District, Initiator: r.Initiator,
-		Day: calendar.DateOf(r.Now).String(), Recusal: recusal, Sign: o.Sign, Above: r.EscalateTo, OtherLeader: o.OtherLeader}.Assign(ctx, holders, nil)
-	for _, s := range assigned {
-		if s.Recused != nil {
-			list = append(list, *s.Recused)
+
+	seating := procedure.Seating{
+		Staffing:    staffing{Directory: a.Directory, Parties: a.Parties},
+		District:    req.District,
+		Initiator:   req.Initiator,
+		Day:         calendar.DateOf(req.Now).String(),
+		Recusal:     recusal,
+		Sign:        opening.Sign,
+		Above:       req.EscalateTo,
+		OtherLeader: opening.OtherLeader,
+	}
+	assigned, err := seating.Assign(ctx, holders, nil)
+	for _, seat := range assigned {
+		if seat.Recused != nil {
+			recused = append(recused, *seat.Recused)
 		}
 	}
-	return list, err
+	return recused, err
 }

@@ -21,7 +21,9 @@ type Robots interface {
 // retry.Postponed. It stores the robot's last refusal for its owner to see, or clears it after a success.
 func SendToRobot(ctx context.Context, robots Robots, sender notify.Sender, parcels []notify.Parcel, now func() time.Time) []error {
 	choice := parcels[0].Choice
-	errs := rateLimit{"机器人", choice.URL, choice.Form.PerMinute()}.send(ctx, robots, sender, parcels, now())
+	limit := rateLimit{title: "机器人", address: choice.URL, perMinute: choice.Form.PerMinute()}
+	errs := limit.send(ctx, robots, sender, parcels, now())
+
 	if refusal, known := lastRobotResponse(errs); known && choice.URL != "" {
 		_ = robots.NoteRobot(context.WithoutCancel(ctx), choice.URL, refusal, now()) // the next message says it again
 	}

@@ -5,59 +5,88 @@ import (
 
 	"go.temporal.io/sdk/workflow"
 
-	"gongzhi/calendar"
+	"gongzhi/features/polls/ballot"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
 	"gongzhi/workflows/caserun"
 )
 
-// Consent is the workflow of a vote of owners or residents on a renovation, from the proposal to the end of the project, or to the cooling-off period
-// of a rejected scheme.
+// Consent is the workflow of a vote of owners or residents on a renovation, from the proposal to the end of the
+// project, or to the cooling-off period of a rejected scheme.
 func Consent(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
-	var facts consent.Facts
-	describe := func() caserun.Facts { return caserun.Facts{Title: facts.Title, Communities: []string{facts.Community}} }
-	k, err := caserun.Open(ctx, consent.Procedure(), filing, &facts, describe)
+	c, err := openConsentCase(ctx, filing)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
-	c := consentCase{k, &facts, new(int), new(calendar.Date), new(secondEntry)}
-	c.preparePoll()
 
+	// The Party organisation advises, the residents deliberate, and the roll is displayed and frozen.
 	var refusal string
 	c.Repeatable(func() { refusal = c.prepareVote() })
 	if refusal != "" {
 		return c.rejectBeforeVote(refusal)
 	}
+
+	// The scheme is announced and voted on. The count is witnessed, and objections to it are answered.
 	c.askOrganiser(consent.Scheme)
 	c.MakeIrrevocable()
 	dates := c.announceVote()
-	result, isVoid := c.settleResult(c.collectBallots(dates))
+	counted := c.collectBallots(dates)
+	result, isVoid := c.settleResult(counted)
 	if isVoid {
 		return c.closeAsVoid()
 	}
-	c.Links().ReportVote(procedure.VoteResult{All: result.All, Cast: result.Cast, Agreed: result.Agreed, Text: result.Text})
+	c.reportResult(result)
 	if !result.Passed {
 		return c.closeAsNotPassed(result)
 	}
 
-	if len(c.matter.Rule.Conditions) > 0 && c.Decide(consent.Conditions) == procedure.Object {
+	// A scheme that has passed may need more than its votes.
+	if !c.confirmConditions() {
 		return c.Close(procedure.Rejected, "表决通过，但规则要求的其他条件不具备")
 	}
 	if !c.holdResidentsMeeting() {
 		return c.Close(procedure.Rejected, "居民表决通过，但居民会议（居民代表会议）未通过")
 	}
-	if facts.IsResidentsVote() {
-		span, basis := facts.ResultDisplay()
-		c.AwaitDisplay("display", "居务公开", span, basis)
-	}
+	c.displayResidentsDecision()
+
 	permit := c.awaitPermit()
 	switch {
-	case facts.VoteOnly:
+	case c.matter.VoteOnly:
 		return c.Close(procedure.Completed, "表决"+result.Text)
 	case permit == procedure.Abandon:
 		return c.Close(procedure.Withdrawn, "表决通过，但不再实施")
 	}
 	return c.runProject()
+}
+
+// consentCase is a vote. Each lane has its own copy, and all copies share what the pointers point to.
+type consentCase struct {
+	caserun.Case
+	matter *consent.Facts
+	roll   *rollState
+	second *secondEntry
+}
+
+// openConsentCase opens the case of a filing, and registers its poll.
+func openConsentCase(ctx workflow.Context, filing procedure.Filing) (consentCase, error) {
+	var matter consent.Facts
+	describe := func() caserun.Facts {
+		return caserun.Facts{Title: matter.Title, Communities: []string{matter.Community}}
+	}
+	opened, err := caserun.Open(ctx, consent.Procedure(), filing, &matter, describe)
+	if err != nil {
+		return consentCase{}, err
+	}
+
+	c := consentCase{Case: opened, matter: &matter, roll: &rollState{}, second: &secondEntry{}}
+	c.preparePoll()
+	return c, nil
+}
+
+// onLane returns the same vote for use on another lane.
+func (c consentCase) onLane(lane caserun.Case) consentCase {
+	c.Case = lane
+	return c
 }
 
 // prepareVote runs the steps from the Party's advice to the frozen roll. It returns why there will be no vote, or "".
@@ -81,24 +110,12 @@ func (c consentCase) awaitPermit() procedure.Answer {
 	if c.matter.VoteOnly {
 		return procedure.NoAnswer
 	}
+
 	// The gate: nothing of the project may begin before this line.
 	c.Approve()
 	c.SetPhase(procedure.Executing, "表决通过，项目可以启动")
-	return c.askOrganiser(consent.Permit, caserun.Until(func() bool { return c.matter.VoteOnly }), caserun.WithCloseReason(caserun.WhyReplaced))
-}
-
-type consentCase struct {
-	caserun.Case
-	matter *consent.Facts
-	rolls  *int           // how many versions of the roll have been imported while the case was listening
-	frozen *calendar.Date // the day on which the roll was frozen
-	second *secondEntry
-}
-
-// onLane returns the same vote for use on k's lane.
-func (c consentCase) onLane(k caserun.Case) consentCase {
-	c.Case = k
-	return c
+	isVoteOnly := func() bool { return c.matter.VoteOnly }
+	return c.askOrganiser(consent.Permit, caserun.Until(isVoteOnly), caserun.WithCloseReason(caserun.WhyReplaced))
 }
 
 // askOrganiser runs a stage with the owners' committee if it proposed the vote, otherwise with the residents' committee.
@@ -109,15 +126,18 @@ func (c consentCase) askOrganiser(s procedure.Stage, opts ...caserun.Option) pro
 	return c.Decide(s, append(opts, caserun.Edited(c.matter.Stage))...)
 }
 
-// askPartyAdvice returns the Party organisation's answer on whether the matter goes to a vote. If the owners' committee organises
-// an owners' vote, the residents' committee is consulted in parallel; the Party's refusal closes that task.
+// askPartyAdvice returns the Party organisation's answer on whether the matter goes to a vote. If the owners' committee
+// organises an owners' vote, the residents' committee is consulted in parallel; the Party's refusal closes that task.
 func (c consentCase) askPartyAdvice() (answer procedure.Answer) {
-	pieces := []func(caserun.Case){func(k caserun.Case) { answer = c.onLane(k).askOrganiser(consent.Advice) }}
+	askParty := func(lane caserun.Case) { answer = c.onLane(lane).askOrganiser(consent.Advice) }
+	refused := func() bool { return answer == procedure.Object }
+	askCommittee := func(lane caserun.Case) { lane.Decide(consent.CommitteeAdvice, caserun.Until(refused)) }
+
 	if c.matter.Organiser == procedure.OwnersCommittee && !c.matter.IsResidentsVote() {
-		refused := func() bool { return answer == procedure.Object }
-		pieces = append(pieces, func(k caserun.Case) { k.Decide(consent.CommitteeAdvice, caserun.Until(refused)) })
+		c.Together(askParty, askCommittee)
+	} else {
+		c.Together(askParty)
 	}
-	c.Together(pieces...)
 	return answer
 }
 
@@ -132,6 +152,30 @@ func (c consentCase) rejectBeforeVote(why string) (procedure.Outcome, error) {
 func (c consentCase) showDecision(what, text string) {
 	span, basis := c.matter.ResultDisplay()
 	c.Show(procedure.Posted{What: what, Title: c.matter.NoticeTitle(what), Signed: c.matter.Host, Until: c.LastDay("结果公示", span), Text: text}, span, basis)
+}
+
+// reportResult tells the cases that are linked to this one how the vote has ended.
+func (c consentCase) reportResult(result ballot.Tally) {
+	report := procedure.VoteResult{All: result.All, Cast: result.Cast, Agreed: result.Agreed, Text: result.Text}
+	c.Links().ReportVote(report)
+}
+
+// confirmConditions asks whether the rule's conditions other than the votes are met, and reports whether they are. It
+// returns true if the rule has none.
+func (c consentCase) confirmConditions() bool {
+	if len(c.matter.Rule.Conditions) == 0 {
+		return true
+	}
+	return c.Decide(consent.Conditions) != procedure.Object
+}
+
+// displayResidentsDecision waits while the result of a residents' vote is on display (居务公开). An owners' vote does
+// not wait.
+func (c consentCase) displayResidentsDecision() {
+	if c.matter.IsResidentsVote() {
+		span, basis := c.matter.ResultDisplay()
+		c.AwaitDisplay("display", "居务公开", span, basis)
+	}
 }
 
 // holdResidentsMeeting has the residents' meeting decide, publishes its decision, and reports whether it agreed. It returns true
@@ -149,26 +193,28 @@ func (c consentCase) holdResidentsMeeting() bool {
 	return passed
 }
 
-// runProject runs the works with their disclosures, the accounts and, for a residents' matter, their appraisal. It then closes the case.
+// runProject runs the works with their disclosures, the accounts and, for a residents' matter, their appraisal. It then
+// closes the case.
 func (c consentCase) runProject() (procedure.Outcome, error) {
 	works := c.askOrganiser(consent.Works)
 	for n := 1; works == consent.Disclose; n++ {
-		c.Post(procedure.Posted{What: consent.NoticeProgress, Title: c.matter.Title + "：施工进展公开", Signed: c.matter.Host,
-			Text: fmt.Sprintf("第 %d 次公开施工进展和资金使用情况。", n)})
+		c.postProgress("施工进展公开", fmt.Sprintf("第 %d 次公开施工进展和资金使用情况。", n))
 		works = c.askOrganiser(consent.Works)
 	}
 	if works == procedure.Abandon {
-		c.Post(procedure.Posted{What: consent.NoticeProgress, Title: c.matter.Title + "：工程中止公告", Signed: c.matter.Host,
-			Text: "工程已中止，不再实施。"})
+		c.postProgress("工程中止公告", "工程已中止，不再实施。")
 		return c.Close(procedure.Withdrawn, "表决通过，开工后中止")
 	}
+
 	c.askOrganiser(consent.Accounts)
 	const account = "工程已验收，现公示决算。"
 	if !c.matter.IsResidentsVote() {
-		c.Post(procedure.Posted{What: consent.NoticeAccounts, Title: c.matter.NoticeTitle(consent.NoticeAccounts), Signed: c.matter.Host, Text: account})
+		title := c.matter.NoticeTitle(consent.NoticeAccounts)
+		c.Post(procedure.Posted{What: consent.NoticeAccounts, Title: title, Signed: c.matter.Host, Text: account})
 		return c.Close(procedure.Completed, "表决通过，已实施并公示决算")
 	}
 	c.showDecision(consent.NoticeAccounts, account)
+
 	opinion := c.askOrganiser(consent.Appraisal)
 	said, _ := consent.Appraisal.Option(opinion)
 	result := "表决通过，已实施并公示决算，居民评议：" + said.Word()
@@ -177,4 +223,10 @@ func (c consentCase) runProject() (procedure.Outcome, error) {
 		result += "，已整改"
 	}
 	return c.Close(procedure.Completed, result)
+}
+
+// postProgress publishes a notice about the works. Its title is that of the matter, followed by subject.
+func (c consentCase) postProgress(subject, text string) {
+	title := c.matter.Title + "：" + subject
+	c.Post(procedure.Posted{What: consent.NoticeProgress, Title: title, Signed: c.matter.Host, Text: text})
 }

@@ -15,7 +15,7 @@ var pollActivities *ballot.Activities
 // preparePoll registers the case's poll, and has the case follow it: new versions of its roll, paper ballots that wait
 // for their second entry, and corrections of its terms. The poll is void if the case ends early.
 func (c consentCase) preparePoll() {
-	caserun.OnSignal(c.Case, procedure.RollSignal, func(caserun.Case, any) { *c.rolls++ })
+	caserun.OnSignal(c.Case, procedure.RollSignal, func(caserun.Case, any) { c.roll.versions++ })
 	caserun.OnSignal(c.Case, procedure.SheetSignal, c.second.follow)
 	c.EarlyEnd().SetCleanup(procedure.Cleanup{Poll: true})
 	c.Write("登记表决", pollActivities.PreparePoll, nil, c.pollTerms())

@@ -12,31 +12,50 @@ import (
 	"gongzhi/workflows/gate"
 )
 
-// prepareRoll has the roll compiled and displayed and its objections answered, and freezes it. A new version restarts the display.
+// rollState is what a vote remembers of its roll.
+type rollState struct {
+	versions int           // how many versions have been imported while the case was listening
+	frozenOn calendar.Date // zero until the roll is frozen
+}
+
+// prepareRoll has the roll compiled and displayed and its objections answered, and freezes it. A new version restarts
+// the display.
 func (c consentCase) prepareRoll() {
 	show := c.showRoll
 	if !c.UsesNewPath(gate.RollIsChecked) {
 		show = c.showBareRoll
 	}
+
 	var shown time.Time
 	c.askOrganiser(consent.Roll, c.requirePollReadyIfNew(gate.RollIsChecked, &shown))
-	for again := true; again && !c.IsOver(); {
-		version := *c.rolls
-		corrected := func() bool { return *c.rolls != version }
+	for !c.IsOver() {
+		version := c.roll.versions
+		corrected := func() bool { return c.roll.versions != version }
 		shown = c.Now()
 		show(corrected)
 		if corrected() {
 			continue
 		}
-		for why := ""; ; {
-			answer := c.askOrganiser(consent.RollObjections, caserun.About(why), c.requirePollReadyIfNew(gate.RollIsChecked, &shown))
-			again = answer == consent.Renew
-			if answer != procedure.Submit {
-				break
-			}
-			if why = c.freezeRoll(); why == "" {
-				break
-			}
+		if c.settleRollObjections(&shown) != consent.Renew {
+			return
+		}
+	}
+}
+
+// settleRollObjections has the objections to the roll answered, and returns the organiser's answer. With Submit the
+// roll is frozen; the organiser is asked again while it cannot be. shown points to the start of the roll's display.
+func (c consentCase) settleRollObjections(shown *time.Time) procedure.Answer {
+	why := ""
+	for {
+		about := caserun.About(why)
+		answer := c.askOrganiser(consent.RollObjections, about, c.requirePollReadyIfNew(gate.RollIsChecked, shown))
+		if answer != procedure.Submit {
+			return answer
+		}
+
+		why = c.freezeRoll()
+		if why == "" {
+			return answer
 		}
 	}
 }
@@ -60,7 +79,7 @@ func (c consentCase) freezeRoll() string {
 	if c.IsOver() || f.Why != "" {
 		return f.Why
 	}
-	*c.frozen = calendar.DateOf(c.Now())
+	c.roll.frozenOn = calendar.DateOf(c.Now())
 	c.Post(procedure.Posted{What: consent.NoticeFrozen, Title: c.matter.NoticeTitle(consent.NoticeFrozen), Signed: c.matter.Host,
 		Text: fmt.Sprintf("清册第 %d 版已冻结，共 %d 张表决票。清册核对码：%s。", f.Version, f.Voters, f.Fingerprint)})
 	return ""

@@ -24,7 +24,7 @@ func (c consentCase) announceVote() *procedure.Dates {
 	}
 	span, basis := c.matter.Display()
 	d := c.fixVoteDates()
-	notice, err := c.matter.VoteNotice(d.Dates, *c.frozen, d.Disclosure)
+	notice, err := c.matter.VoteNotice(d.Dates, c.roll.frozenOn, d.Disclosure)
 	c.Fail(err)
 	c.Show(notice, span, basis)
 	if c.IsOver() {

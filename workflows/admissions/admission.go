@@ -17,42 +17,40 @@ var removeFromList = procedure.Cleanup{List: true}
 
 // Admission is the workflow of a department's application, from filing until the matter leaves the list.
 func Admission(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
-	var facts admission.Facts
-	describe := func() caserun.Facts { return caserun.Facts{Title: facts.Title, Communities: facts.Communities} }
-	k, err := caserun.Open(ctx, admission.Procedure(), filing, &facts, describe)
+	c, err := openAdmissionCase(ctx, filing)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
-	c := admissionCase{k, &facts, &execution{reported: map[string]int{}}}
-	c.OnCorrection(c.followCorrection)
-	c.EarlyEnd().SetHandler(func(k caserun.Case, end procedure.Outcome) { c.onLane(k).followEarlyEnd(end) })
 	if filing.Resume != nil {
 		return c.resumeExecution(filing.Resume.Period)
 	}
 
+	// The work of an emergency may begin before it is admitted.
 	c.followUrgency()
+
+	// The application is reviewed, heard and decided. Admitted work is put on the list, and the applicant pays for it.
+	// A correction can send the case back through these steps.
 	var ended *procedure.Outcome
 	c.Repeatable(func() {
 		c.undoAdmission()
 		if c.run.unadmitted == nil {
-			ended = c.admitAndFund()
+			decision := c.Chain(c.formalReview(), c.hearings(), c.jointReview(), caserun.One(admission.Decision))
+			ended = c.publishAndFund(decision)
 		}
-		if ended != nil && c.isInDebt() {
-			c.run.unadmitted = ended
-		}
-		if c.run.unadmitted != nil && !c.IsOver() {
-			ended = nil
-			c.fundUnadmittedEmergency()
-		}
+		ended = c.stayOpenForDebt(ended)
 	})
 	if ended != nil {
 		c.orderStop(reasonOf(*ended))
 		return c.CloseWith(*ended)
 	}
+
+	// Each community confirms that its money has arrived.
 	c.startHandovers()
-	if c.run.unadmitted != nil || c.isPastLastDay() && c.isPaidAfterwards() {
+	if c.isOnlyPaymentLeft() {
 		return c.closeFinishedEmergency()
 	}
+
+	// The communities do the work and report on it, period by period, until it leaves the list.
 	c.SetPhase(procedure.Executing, c.startText())
 	c.awaitStart()
 	c.notifyOfUnconfirmed()
@@ -60,19 +58,37 @@ func Admission(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome
 	return c.execute(c.firstPeriod())
 }
 
+// admissionCase is an application. Each lane has its own copy, and all copies share what the pointers point to.
 type admissionCase struct {
 	caserun.Case
 	matter *admission.Facts
 	run    *execution
 }
 
-// onLane returns the same admission for use on k's lane.
-func (c admissionCase) onLane(k caserun.Case) admissionCase { return admissionCase{k, c.matter, c.run} }
+// openAdmissionCase opens the case of a filing, and registers what follows from a correction and from an early end.
+func openAdmissionCase(ctx workflow.Context, filing procedure.Filing) (admissionCase, error) {
+	var matter admission.Facts
+	describe := func() caserun.Facts { return caserun.Facts{Title: matter.Title, Communities: matter.Communities} }
+	opened, err := caserun.Open(ctx, admission.Procedure(), filing, &matter, describe)
+	if err != nil {
+		return admissionCase{}, err
+	}
 
-// admitAndFund runs the steps from the formal review to the funding. It returns the outcome of an application that ends
-// on the way, or nil.
-func (c admissionCase) admitAndFund() *procedure.Outcome {
-	decision := c.Chain(c.formalReview(), c.hearings(), c.jointReview(), caserun.One(admission.Decision))
+	c := admissionCase{Case: opened, matter: &matter, run: &execution{reported: map[string]int{}}}
+	c.OnCorrection(c.followCorrection)
+	c.EarlyEnd().SetHandler(func(lane caserun.Case, end procedure.Outcome) { c.onLane(lane).followEarlyEnd(end) })
+	return c, nil
+}
+
+// onLane returns the same admission for use on another lane.
+func (c admissionCase) onLane(lane caserun.Case) admissionCase {
+	c.Case = lane
+	return c
+}
+
+// publishAndFund carries out the decision on the application: admitted work is published, listed and funded. It returns
+// the outcome of an application that is not admitted or ends on the way, and otherwise nil.
+func (c admissionCase) publishAndFund(decision procedure.Answer) *procedure.Outcome {
 	c.StopClock(c.RunningClock(admission.DecisionClock))
 	switch {
 	case c.Corrections().IsGoingBack():
@@ -96,8 +112,10 @@ func (c admissionCase) admitAndFund() *procedure.Outcome {
 	if c.hasExpired(gate.AdmissionExpiresUnpublished) {
 		return &procedure.Outcome{State: procedure.Lapsed, Result: "公布时已经过了事项的结束日期，没有列入清单；仍要开展的，请重新申请"}
 	}
+
 	c.addToList(decision)
-	c.notifyCommunities(decision)
+	c.notifyLeftOutCommunities()
+	c.notifyAdmittedCommunities(decision)
 	c.run.regularised = true
 	c.followUrgency()
 
@@ -107,6 +125,27 @@ func (c admissionCase) admitAndFund() *procedure.Outcome {
 		return &procedure.Outcome{State: procedure.Lapsed, Result: "拨付经费时已经过了事项的结束日期，没有交给社区执行"}
 	}
 	return nil
+}
+
+// stayOpenForDebt has the applicant pay for emergency work that was begun and is not admitted. ended is the outcome
+// that the application has reached, or nil. It returns the outcome with which the case closes now, or nil if the case
+// stays open.
+func (c admissionCase) stayOpenForDebt(ended *procedure.Outcome) *procedure.Outcome {
+	if ended != nil && c.isInDebt() {
+		c.run.unadmitted = ended
+	}
+	if c.run.unadmitted == nil || c.IsOver() {
+		return ended
+	}
+
+	c.fundUnadmittedEmergency()
+	return nil
+}
+
+// isOnlyPaymentLeft reports whether the matter is an emergency with no work left to do, because it was not admitted or
+// its last day has passed.
+func (c admissionCase) isOnlyPaymentLeft() bool {
+	return c.run.unadmitted != nil || (c.isPastLastDay() && c.isPaidAfterwards())
 }
 
 // formalReview returns the formal review with its supplements (补正). The period of the decision begins when it
@@ -170,33 +209,41 @@ func (c admissionCase) addToList(decision procedure.Answer) {
 	c.WorkList().Publish(why, []procedure.ListChange{{Op: "add", Item: c.matter.Item(c.Filing().Case)}})
 }
 
-// notifyCommunities tells the communities that were heard whether they must do the work.
-func (c admissionCase) notifyCommunities(decision procedure.Answer) {
+// notifyLeftOutCommunities tells the communities that were heard, but are not admitted, that they need not do the work.
+func (c admissionCase) notifyLeftOutCommunities() {
 	for _, unit := range c.run.heard {
 		if slices.Contains(c.matter.Communities, unit) || !c.UsesNewPath(gate.LeftOutCommunitiesAreTold) {
 			continue
 		}
+
 		consequence := "，不用承担这项工作"
 		if slices.Contains(c.removedPayees(), unit) {
 			consequence = "，不用再做；已经做了的，经费拨付以后请确认"
 		}
-		for _, h := range c.Seats().Holders(admission.Target(), unit) {
-			if !c.IsOver() && !slices.Contains(c.matter.Communities, h.Unit) { // it may have been merged into an admitted one
-				c.CopyToHolder(h, "准入的范围不含"+h.UnitName+consequence)
+		for _, holder := range c.Seats().Holders(admission.Target(), unit) {
+			isMergedIntoAdmitted := slices.Contains(c.matter.Communities, holder.Unit)
+			if !c.IsOver() && !isMergedIntoAdmitted {
+				c.CopyToHolder(holder, "准入的范围不含"+holder.UnitName+consequence)
 			}
 		}
 	}
-	if c.UsesNewPath(gate.AdmittedCommunitiesAreTold) {
-		why := "这项工作已经准入；经费拨付以后请确认，经费到位以前不用开始"
-		if c.matter.Urgent {
-			why = "这项紧急工作已经补办准入；经费拨付以后请确认"
-		}
-		if decision == procedure.AgreeIf {
-			why += "；准入附有条件，工作量和条件以清单上的为准"
-		}
-		if c.matter.Reports != "" && !c.isPastLastDay() {
-			why += "；" + c.matter.Reports.Sentence()
-		}
-		c.CopyTo(why, admission.CommunityHearing.Seat, "")
+}
+
+// notifyAdmittedCommunities tells the communities that must do the work what comes next.
+func (c admissionCase) notifyAdmittedCommunities(decision procedure.Answer) {
+	if !c.UsesNewPath(gate.AdmittedCommunitiesAreTold) {
+		return
 	}
+
+	why := "这项工作已经准入；经费拨付以后请确认，经费到位以前不用开始"
+	if c.matter.Urgent {
+		why = "这项紧急工作已经补办准入；经费拨付以后请确认"
+	}
+	if decision == procedure.AgreeIf {
+		why += "；准入附有条件，工作量和条件以清单上的为准"
+	}
+	if c.matter.Reports != "" && !c.isPastLastDay() {
+		why += "；" + c.matter.Reports.Sentence()
+	}
+	c.CopyTo(why, admission.CommunityHearing.Seat, "")
 }

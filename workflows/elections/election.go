@@ -15,34 +15,62 @@ import (
 
 // Election is the workflow of the election of a residents' committee, from the announcement of its day to the handover.
 func Election(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
-	var matter election.Facts
-	describe := func() caserun.Facts {
-		return caserun.Facts{Title: matter.Title, Communities: []string{matter.Community}}
-	}
-	k, err := caserun.Open(ctx, election.Procedure(), filing, &matter, describe)
+	c, err := openElectionCase(ctx, filing)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
-	c := newElectionCase(k, &matter)
 
-	if matter.Repeat != nil {
-		c.prepareRepeat()
+	if c.matter.Repeat != nil {
+		c.prepareRepeat() // only the steps that the annulment of an earlier election has ordered again
 	} else {
-		c.postNotices("", procedure.NoAnswer)
-		c.CopyTo("请按选举日做好准备", election.Outgoing, "")
-		c.prepareElection()
+		c.announceElectionDay()
+		c.chooseElectionCommittee()
+		c.settleMethod()
 		c.registerVoters()
 		c.MakeIrrevocable()
 		c.selectCandidates()
 	}
+
+	// People vote, in further ballots or on a new day if need be, until the street accepts a result for its records.
+	// The new committee takes over while the street reviews that result.
 	elected := c.holdElection()
 	keepResultOnEarlyEnd(c.Case)
-	if matter.Has(election.HandoverAfterReview) {
+
+	// In the first version of the procedure the handover waits for the review.
+	if c.matter.Has(election.HandoverAfterReview) {
 		c.Together(c.listHandoverWork(caserun.Never)...)
 	}
-	mandates := &procedure.Mandates{Seats: matter.Chairs + matter.Vices + matter.Members, Filled: elected.Sitting}
-	result := fmt.Sprintf("新一届居民委员会已产生：应选 %d 人，当选 %d 人", mandates.Seats, mandates.Filled)
-	c.Links().ReportVote(procedure.VoteResult{All: elected.Voters, Cast: elected.Returned, Seated: elected.Sitting, Text: result})
+	return c.closeAsElected(elected)
+}
+
+// openElectionCase opens the case of an election's filing.
+func openElectionCase(ctx workflow.Context, filing procedure.Filing) (electionCase, error) {
+	var matter election.Facts
+	describe := func() caserun.Facts {
+		return caserun.Facts{Title: matter.Title, Communities: []string{matter.Community}}
+	}
+	opened, err := caserun.Open(ctx, election.Procedure(), filing, &matter, describe)
+	if err != nil {
+		return electionCase{}, err
+	}
+	return newElectionCase(opened, &matter), nil
+}
+
+// announceElectionDay publishes the notices with which an election begins, and tells the outgoing committee.
+func (c electionCase) announceElectionDay() {
+	c.postNotices("", procedure.NoAnswer)
+	c.CopyTo("请按选举日做好准备", election.Outgoing, "")
+}
+
+// closeAsElected reports the result to the cases that are linked to this one, and closes the case with it.
+func (c electionCase) closeAsElected(elected procedure.Counted) (procedure.Outcome, error) {
+	seats := c.matter.Chairs + c.matter.Vices + c.matter.Members
+	result := fmt.Sprintf("新一届居民委员会已产生：应选 %d 人，当选 %d 人", seats, elected.Sitting)
+
+	report := procedure.VoteResult{All: elected.Voters, Cast: elected.Returned, Seated: elected.Sitting, Text: result}
+	c.Links().ReportVote(report)
+
+	mandates := &procedure.Mandates{Seats: seats, Filled: elected.Sitting}
 	return c.CloseWith(procedure.Outcome{State: procedure.Completed, Result: result, Mandates: mandates})
 }
 
@@ -127,19 +155,28 @@ func (c electionCase) decideByPlan(s procedure.Stage, how ...caserun.Option) pro
 	return c.Decide(s, append(how, caserun.DueOn(c.matter.Due(s.Name)))...)
 }
 
-// prepareElection has the outgoing chair's audit published, the election committee chosen, and the method settled.
-func (c electionCase) prepareElection() {
+// decideAndAnnounce runs a stage on its day of the election plan, and publishes the notices that follow its answer.
+func (c electionCase) decideAndAnnounce(stage procedure.Stage) {
+	c.postNotices(stage.Name, c.decideByPlan(stage))
+}
+
+// chooseElectionCommittee has the outgoing chair's audit published and, if an assembly chooses, its meeting called.
+// Then it has the election committee chosen.
+func (c electionCase) chooseElectionCommittee() {
+	audit := func(lane caserun.Case) { c.onLane(lane).decideAndAnnounce(election.Audit) }
+	callMeeting := func(lane caserun.Case) { c.onLane(lane).decideAndAnnounce(election.MeetingNotice) }
+
 	c.Repeatable(func() {
-		pieces := []func(caserun.Case){func(k caserun.Case) {
-			c.onLane(k).postNotices(election.Audit.Name, c.onLane(k).decideByPlan(election.Audit))
-		}}
 		if c.matter.Chooser == election.Assembly {
-			pieces = append(pieces, func(k caserun.Case) {
-				c.onLane(k).postNotices(election.MeetingNotice.Name, c.onLane(k).decideByPlan(election.MeetingNotice))
-			})
+			c.Together(audit, callMeeting)
+		} else {
+			c.Together(audit)
 		}
-		c.Together(pieces...)
-		c.postNotices(election.Committee.Name, c.decideByPlan(election.Committee))
+		c.decideAndAnnounce(election.Committee)
 	})
-	c.postNotices(election.Method.Name, c.decideByPlan(election.Method))
+}
+
+// settleMethod has the method of the election (选举办法) decided and published.
+func (c electionCase) settleMethod() {
+	c.decideAndAnnounce(election.Method)
 }

@@ -25,39 +25,20 @@ const (
 
 // Purchase is the workflow of the purchase of a service, from the need to the archive.
 func Purchase(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
-	var matter purchase.Facts
-	describe := func() caserun.Facts { return caserun.Facts{Title: matter.Title, Communities: matter.Communities} }
-	k, err := caserun.Open(ctx, purchase.Procedure(), filing, &matter, describe)
+	c, err := openPurchaseCase(ctx, filing)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
-	c := purchaseCase{k, &matter, &purchaseProgress{appliedRemedies: map[string]bool{}}}
-	c.Seats().Entrust(c.agentFor)
-	c.EarlyEnd().SetWithdrawalResult(givenUp)
-	c.EarlyEnd().SetHandler(func(k caserun.Case, end procedure.Outcome) {
-		if end.State == procedure.Withdrawn && c.isRoundPublic { // a signing that was annulled has removed the notice
-			c.EarlyEnd().SetNotice(new(matter.Notice(purchase.NoticeVoid)))
-		}
-		c.onLane(k).reportCancellation()
-		c.onLane(k).remindOfDeposits() // last, because the buyer sees only the latest copy
-	})
-	c.OnAmendment(purchase.FinalCall, func(k caserun.Case) { c.onLane(k).awaitFinalPrices() })
-	c.OnAmendment(purchase.ContractChange, func(k caserun.Case) { c.onLane(k).postNotice(purchase.NoticeContractChange) })
-	if !matter.Has(purchase.TerminationNoticeApart) {
-		c.OnAmendment(purchase.Termination, func(k caserun.Case) { c.onLane(k).postNotice(purchase.NoticeTerminated) })
-	}
-	c.registerRestatementNotices()
-	c.OnCorrection(func(k caserun.Case, made procedure.Correction) { c.onLane(k).followCorrection(made) })
-	c.Links().Listen() // 质疑 and 投诉 are cases of their own
-
-	review := procedure.NoAnswer
-	switch {
-	case matter.Renewal:
+	if c.matter.Renewal {
 		return c.runRenewal()
-	case matter.Lot > 0:
-		c.beginAsLot()
+	}
+
+	// Opinions on the need are heard, the purchase is reviewed, and suppliers are invited.
+	review := procedure.NoAnswer
+	if c.matter.Lot > 0 {
+		c.beginAsLot() // it was reviewed as a part of the whole purchase
 		c.inviteAfter(review)
-	default:
+	} else {
 		c.Repeatable(func() {
 			c.intentDay = calendar.Date{}
 			c.consultOnNeed()
@@ -65,29 +46,30 @@ func Purchase(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 			c.inviteAfter(review)
 		})
 	}
+
+	// Offers are opened and evaluated, and the contract is awarded, signed and performed. A failed tender is repeated.
 	for !c.IsOver() {
-		switch review {
-		case procedure.Refuse:
-			return c.Close(procedure.Rejected, "没有列入预算，不得采购")
-		case procedure.Abandon:
-			return c.Close(procedure.Withdrawn, givenUp)
+		if endsPurchase(review) {
+			return c.closeAfterReview(review)
 		}
 		answer := c.runTender()
-		if answer == procedure.Abandon {
-			return c.Close(procedure.Rejected, givenUpAfterFailure)
-		}
 		if answer == purchase.Awarded {
 			break
+		}
+		if answer == procedure.Abandon {
+			return c.Close(procedure.Rejected, givenUpAfterFailure)
 		}
 		review = c.repeatLapsedReviews()
 		c.inviteAfter(review)
 	}
-	if matter.Lots > 0 {
-		return c.runLots()
+
+	if c.matter.Lots > 0 {
+		return c.runLots() // each lot has its own tender, as a case of its own
 	}
 	return c.archiveAndClose()
 }
 
+// purchaseCase is a purchase. Each lane has its own copy, and all copies share what the pointers point to.
 type purchaseCase struct {
 	caserun.Case
 	matter *purchase.Facts
@@ -116,10 +98,68 @@ type purchaseProgress struct {
 	depositsRound *caserun.Round // the last one that has asked for the deposits of a failed tender
 }
 
-// onLane returns a copy of c that runs on k's lane and shares c's state.
-func (c purchaseCase) onLane(k caserun.Case) purchaseCase {
-	c.Case = k
+// openPurchaseCase opens the case of a filing, and registers what can happen beside its steps: an early end,
+// amendments, corrections and remedies.
+func openPurchaseCase(ctx workflow.Context, filing procedure.Filing) (purchaseCase, error) {
+	var matter purchase.Facts
+	describe := func() caserun.Facts { return caserun.Facts{Title: matter.Title, Communities: matter.Communities} }
+	opened, err := caserun.Open(ctx, purchase.Procedure(), filing, &matter, describe)
+	if err != nil {
+		return purchaseCase{}, err
+	}
+
+	progress := &purchaseProgress{appliedRemedies: map[string]bool{}}
+	c := purchaseCase{Case: opened, matter: &matter, purchaseProgress: progress}
+	c.Seats().Entrust(c.agentFor)
+	c.EarlyEnd().SetWithdrawalResult(givenUp)
+	c.EarlyEnd().SetHandler(func(lane caserun.Case, end procedure.Outcome) { c.onLane(lane).followEarlyEnd(end) })
+	c.watchAmendments()
+	c.OnCorrection(func(lane caserun.Case, made procedure.Correction) { c.onLane(lane).followCorrection(made) })
+	c.Links().Listen() // 质疑 and 投诉 are cases of their own
+	return c, nil
+}
+
+// onLane returns the same purchase for use on another lane.
+func (c purchaseCase) onLane(lane caserun.Case) purchaseCase {
+	c.Case = lane
 	return c
+}
+
+// watchAmendments registers what follows from each amendment of a purchase.
+func (c purchaseCase) watchAmendments() {
+	post := func(notice string) func(caserun.Case) {
+		return func(lane caserun.Case) { c.onLane(lane).postNotice(notice) }
+	}
+
+	c.OnAmendment(purchase.FinalCall, func(lane caserun.Case) { c.onLane(lane).awaitFinalPrices() })
+	c.OnAmendment(purchase.ContractChange, post(purchase.NoticeContractChange))
+	if !c.matter.Has(purchase.TerminationNoticeApart) {
+		c.OnAmendment(purchase.Termination, post(purchase.NoticeTerminated))
+	}
+	c.registerRestatementNotices()
+}
+
+// followEarlyEnd has the withdrawal of a public tender announced, reports the cancellation, and reminds the buyer of
+// the deposits.
+func (c purchaseCase) followEarlyEnd(end procedure.Outcome) {
+	if end.State == procedure.Withdrawn && c.isRoundPublic { // a signing that was annulled has removed the notice
+		c.EarlyEnd().SetNotice(new(c.matter.Notice(purchase.NoticeVoid)))
+	}
+	c.reportCancellation()
+	c.remindOfDeposits() // last, because the buyer sees only the latest copy
+}
+
+// endsPurchase reports whether the answer of the reviews ends the purchase before its tender.
+func endsPurchase(review procedure.Answer) bool {
+	return review == procedure.Refuse || review == procedure.Abandon
+}
+
+// closeAfterReview closes a purchase whose funding was refused, or that the buyer has given up during its reviews.
+func (c purchaseCase) closeAfterReview(review procedure.Answer) (procedure.Outcome, error) {
+	if review == procedure.Refuse {
+		return c.Close(procedure.Rejected, "没有列入预算，不得采购")
+	}
+	return c.Close(procedure.Withdrawn, givenUp)
 }
 
 // consultOnNeed publishes the notice that asks for opinions on the need (需求征求意见). It waits for the end of the display, and for
@@ -203,7 +243,7 @@ func (c purchaseCase) ifLapsed(stage procedure.Stage) caserun.ChainLink {
 
 // inviteAfter begins a tender with its invitation, unless the answer of the reviews has ended the purchase.
 func (c purchaseCase) inviteAfter(review procedure.Answer) {
-	if c.IsOver() || review == procedure.Refuse || review == procedure.Abandon {
+	if c.IsOver() || endsPurchase(review) {
 		return
 	}
 	c.signing = false
@@ -240,12 +280,12 @@ func (c purchaseCase) runTender() (answer procedure.Answer) {
 // concludeTender runs a tender from its opening, or only its failure unless offered is true. It returns what runTender does. After a
 // correction the opening and the evaluation stand, and the rest is done again.
 func (c purchaseCase) concludeTender(offered bool) procedure.Answer {
-	ranked := offered && c.decideUnlessOverruled(purchase.Opening, caserun.DueOn(c.LaterOfTodayAnd(c.matter.Open))) != procedure.NoAnswer &&
-		c.matter.Enough && c.decideUnlessOverruled(purchase.Evaluation) != procedure.NoAnswer
+	ranked := offered && c.openAndEvaluateOffers()
 	if !c.IsOver() && (!ranked || !c.Corrections().IsCatchingUp()) { // a new evaluation begins with its first candidate
 		c.place = 1
 	}
 	c.Corrections().StartAfresh()
+
 	if ranked {
 		c.copyLateScoring()
 		c.reportCollusion()
@@ -255,8 +295,18 @@ func (c purchaseCase) concludeTender(offered bool) procedure.Answer {
 	if signed {
 		return purchase.Awarded
 	}
+
 	c.postNotice(purchase.NoticeVoid)
 	return c.askAfterFailedTender()
+}
+
+// openAndEvaluateOffers has the offers opened and, if there are enough, evaluated. It reports whether they are ranked.
+func (c purchaseCase) openAndEvaluateOffers() bool {
+	opening := c.decideUnlessOverruled(purchase.Opening, caserun.DueOn(c.LaterOfTodayAnd(c.matter.Open)))
+	if opening == procedure.NoAnswer || !c.matter.Enough {
+		return false
+	}
+	return c.decideUnlessOverruled(purchase.Evaluation) != procedure.NoAnswer
 }
 
 // awardInOrder offers the contract to the candidates from c.place on, and reports whether one of them has signed and kept it.
@@ -296,11 +346,14 @@ func (c purchaseCase) askAfterFailedTender() (answer procedure.Answer) {
 	if !due || !c.UsesNewPath(gate.DepositsReturnedInEveryRound) {
 		return c.Decide(purchase.Again)
 	}
+
 	c.depositHeld = false
 	c.isReturningDeposits = true
-	c.Together(func(k caserun.Case) {
-		c.isReturningDeposits = k.Decide(purchase.Losers, caserun.Tracking(&c.depositsRound)) == procedure.NoAnswer
-	}, func(k caserun.Case) { answer = k.Decide(purchase.Again) })
+	returnDeposits := func(lane caserun.Case) {
+		c.isReturningDeposits = lane.Decide(purchase.Losers, caserun.Tracking(&c.depositsRound)) == procedure.NoAnswer
+	}
+	askBuyer := func(lane caserun.Case) { answer = lane.Decide(purchase.Again) }
+	c.Together(returnDeposits, askBuyer)
 	return answer
 }
 
@@ -373,13 +426,17 @@ func (c purchaseCase) awaitOffers() bool {
 	if single {
 		change = procedure.Stage{}
 	}
-	awaitSubmissionDeadline(c.Case, change, func() (calendar.Date, time.Time) { return c.matter.Open, c.matter.Closes() }, func(k caserun.Case, end time.Time, moved func() bool) {
-		c.onLane(k).awaitUnlessOverruled("offers", "响应截止", end, purchase.Opening.Basis, moved)
-	}, func(k caserun.Case) {
-		c.onLane(k).postNotice(purchase.NoticeChange)
-		c.onLane(k).copyLateScoring()
-		c.onLane(k).passToLots(purchase.Change, procedure.Actor{})
-	})
+
+	deadline := func() (calendar.Date, time.Time) { return c.matter.Open, c.matter.Closes() }
+	wait := func(lane caserun.Case, end time.Time, moved func() bool) {
+		c.onLane(lane).awaitUnlessOverruled("offers", "响应截止", end, purchase.Opening.Basis, moved)
+	}
+	publishChange := func(lane caserun.Case) {
+		c.onLane(lane).postNotice(purchase.NoticeChange)
+		c.onLane(lane).copyLateScoring()
+		c.onLane(lane).passToLots(purchase.Change, procedure.Actor{})
+	}
+	awaitSubmissionDeadline(c.Case, change, deadline, wait, publishChange)
 	return true
 }
 
@@ -389,29 +446,44 @@ func (c purchaseCase) awaitOffers() bool {
 func awaitSubmissionDeadline(c caserun.Case, amendStage procedure.Stage, deadline func() (calendar.Date, time.Time),
 	wait func(k caserun.Case, end time.Time, moved func() bool), onAmended func(k caserun.Case),
 ) {
-	day := func() calendar.Date { d, _ := deadline(); return d }
-	end := func() time.Time { _, t := deadline(); return t }
-	shut := false
-	c.Together(func(k caserun.Case) {
-		for !shut && !c.IsOver() {
+	lastDay := func() calendar.Date {
+		day, _ := deadline()
+		return day
+	}
+	end := func() time.Time {
+		_, moment := deadline()
+		return moment
+	}
+
+	closed := false
+	awaitClose := func(lane caserun.Case) {
+		for !closed && !c.IsOver() {
 			was := end()
 			moved := func() bool { return !end().Equal(was) }
-			wait(k, was, moved)
-			shut = !moved()
+			wait(lane, was, moved)
+			closed = !moved()
 		}
-	}, func(k caserun.Case) {
-		for amendStage.Name != "" && k.Decide(amendStage, caserun.DueOn(day()), caserun.Until(func() bool { return shut })) == procedure.Publish {
-			onAmended(k)
+	}
+	acceptAmendments := func(lane caserun.Case) {
+		if amendStage.Name == "" {
+			return
 		}
-	})
+		isClosed := func() bool { return closed }
+		for lane.Decide(amendStage, caserun.DueOn(lastDay()), caserun.Until(isClosed)) == procedure.Publish {
+			onAmended(lane)
+		}
+	}
+	c.Together(awaitClose, acceptAmendments)
 }
 
-// awardAndSign has the award to the supplier at a place of the ranking published, its contract signed and performed, and the other
-// suppliers' deposits returned. It reports whether the contract stands. The purchase cannot be withdrawn while the published award stands.
+// awardAndSign has the award to the supplier at a place of the ranking published, its contract signed and performed,
+// and the other suppliers' deposits returned. It reports whether the contract stands. The purchase cannot be withdrawn
+// while the published award stands.
 func (c purchaseCase) awardAndSign(place int) (signed bool) {
 	if c.decideUnlessOverruled(purchase.Notice) != procedure.Publish {
 		return false
 	}
+
 	c.postNotice(fmt.Sprintf("%s-%d", purchase.NoticeResult, place))
 	c.MakeIrrevocable() // the supplier has been notified, which binds the street
 	c.signing = true
@@ -419,12 +491,25 @@ func (c purchaseCase) awardAndSign(place int) (signed bool) {
 	if c.matter.Lot > 0 {
 		c.Links().DemandNow(purchase.Awarded)
 	}
-	period := c.StartClock(purchase.SigningClock, purchase.Signature.Title, *purchase.Signature.Within, purchase.Signature.Basis)
-	lanes := []func(caserun.Case){func(k caserun.Case) { signed = c.onLane(k).signAndPerformContract(period) }}
-	if c.matter.Deposit && place == 1 || c.depositHeld || c.depositsDue && c.UsesNewPath(gate.DepositsReturnedInEveryRound) {
+
+	signature := purchase.Signature
+	period := c.StartClock(purchase.SigningClock, signature.Title, *signature.Within, signature.Basis)
+	sign := func(lane caserun.Case) { signed = c.onLane(lane).signAndPerformContract(period) }
+	returnDeposits := func(lane caserun.Case) { lane.Decide(purchase.Losers) }
+
+	if c.owesDepositsAtAward(place) {
 		c.depositHeld, c.depositsDue = false, false
-		lanes = append(lanes, func(k caserun.Case) { k.Decide(purchase.Losers) })
+		c.Together(sign, returnDeposits)
+	} else {
+		c.Together(sign)
 	}
-	c.Together(lanes...)
 	return signed
+}
+
+// owesDepositsAtAward reports whether the award to the supplier at a place of the ranking makes deposits returnable.
+func (c purchaseCase) owesDepositsAtAward(place int) bool {
+	if (c.matter.Deposit && place == 1) || c.depositHeld {
+		return true
+	}
+	return c.depositsDue && c.UsesNewPath(gate.DepositsReturnedInEveryRound)
 }

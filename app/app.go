@@ -109,6 +109,7 @@ func (a *App) start(ctx context.Context, cfg config.Config, p Parts) error {
 	}
 	a.jobs = jobs.Runner{Log: a.log, Now: time.Now}
 	a.log.InfoContext(ctx, "starting", "version", config.Version())
+
 	s, err := a.openStore(ctx, cfg)
 	if err != nil {
 		return err
@@ -128,37 +129,31 @@ func (a *App) start(ctx context.Context, cfg config.Config, p Parts) error {
 	a.watchEngine(cfg, s, machine)
 	a.watchRestores(ctx, s)
 	a.startJobs(a.writes.job(s))
+
 	eng, err := newEngine(ctx, cfg, cases, s)
 	if err != nil {
 		return err
 	}
-	k := &clock{mapping: procedure.RealClock(), store: s, signal: eng.Tell}
-	if p.Demo != nil {
-		if p.Demo.Seed != nil {
-			if err := p.Demo.Seed(ctx, s); err != nil {
-				return fmt.Errorf("demo: %w", err)
-			}
-		}
-		if err := k.loadOrCreateDemoClock(ctx, p.Demo.Now, p.Demo.Speed); err != nil {
-			return fmt.Errorf("demo clock: %w", err)
-		}
-	} else if _, known, err := s.Setting(ctx, config.DemoClockSetting); err != nil || known {
-		return errors.Join(err, errors.New("这个数据库属于演示（虚拟时间），正式环境拒绝使用。要接着演示或者培训，请用 gongzhi up --demo"))
+	caseClock := &clock{mapping: procedure.RealClock(), store: s, signal: eng.Tell}
+	if err := setUpDemoOrRefuseIt(ctx, p.Demo, s, caseClock); err != nil {
+		return err
 	}
 	if p.Server {
-		if err := signalCalendarChange(ctx, s, k.signal); err != nil { // retried at the next start, or when a year is loaded
+		if err := signalCalendarChange(ctx, s, caseClock.signal); err != nil { // retried at the next start, or when a year is loaded
 			a.log.WarnContext(ctx, "cases do not know the calendar yet", "error", err)
 		}
 	}
+
 	sweeps, err := a.dial(ctx, cfg, config.SweepsNamespace(cfg.TemporalNamespace))
 	if err != nil {
 		return err
 	}
-	m := repair.Repairer{Inspector: machine, Store: s, Tell: eng.Tell}
-	if err := m.SkipLostNumbers(ctx, p.Demo != nil); err != nil {
+	repairer := repair.Repairer{Inspector: machine, Store: s, Tell: eng.Tell}
+	if err := repairer.SkipLostNumbers(ctx, p.Demo != nil); err != nil {
 		a.log.WarnContext(ctx, "the engine's numbers were not compared with the record's", "error", err)
 	}
-	c, err := a.newServices(cfg, p.Demo, eng, sweeps, k, m)
+
+	built, err := a.newServices(cfg, p.Demo, eng, sweeps, caseClock, repairer)
 	if err != nil {
 		return err
 	}
@@ -166,37 +161,66 @@ func (a *App) start(ctx context.Context, cfg config.Config, p Parts) error {
 	if p.Demo != nil {
 		a.faults = faults.New(plant{pool, cases})
 	}
+
 	var fallback *fallbackSweep
 	if p.Server {
-		if err := a.addServerDeps(ctx, c); err != nil {
+		if err := a.addServerDeps(ctx, built); err != nil {
 			return err
 		}
-		c.vitals = vitals{s, k, m.Inspector, engine.NewInspector(sweeps, config.SweepsNamespace(cfg.TemporalNamespace)), &a.writes}
-		fallback = a.setUpFallbackSweep(c, sweeps)
-		c.sweeper = fallback
+		built.vitals = vitals{s, caseClock, repairer.Inspector, engine.NewInspector(sweeps, config.SweepsNamespace(cfg.TemporalNamespace)), &a.writes}
+		fallback = a.setUpFallbackSweep(built, sweeps)
+		built.sweeper = fallback
 		if p.Console != nil {
-			c.console = p.Console(c.site.Rebase)
+			built.console = p.Console(built.site.Rebase)
 		}
 	}
-	if err := a.startModules(ctx, c, features); err != nil {
+
+	if err := a.startModules(ctx, built, features); err != nil {
 		return err
 	}
 	if p.Worker {
-		if err := a.startWorkers(ctx, c, clients{cases, sweeps}, pool, eng); err != nil {
+		if err := a.startWorkers(ctx, built, clients{cases, sweeps}, pool, eng); err != nil {
 			return err
 		}
 	}
-	if err := a.serveMetrics(cfg, p, s, clients{cases, sweeps}, k); err != nil || !p.Server {
+	if err := a.serveMetrics(cfg, p, s, clients{cases, sweeps}, caseClock); err != nil || !p.Server {
 		return err
 	}
-	a.startJobs(fallback.job(), jobs.Job{Name: "retention", Title: "删除到期的个人信息", Every: eraseExpiredEvery, AtStart: true, Run: c.eraseExpired})
+
+	return a.startServer(ctx, cfg, s, built, fallback)
+}
+
+// setUpDemoOrRefuseIt seeds a demo and gives the clock its virtual time. Without a demo, it refuses a demo's database.
+func setUpDemoOrRefuseIt(ctx context.Context, demo *Demo, s *stores.Store, caseClock *clock) error {
+	if demo == nil {
+		if _, known, err := s.Setting(ctx, config.DemoClockSetting); err != nil || known {
+			return errors.Join(err, errors.New("这个数据库属于演示（虚拟时间），正式环境拒绝使用。要接着演示或者培训，请用 gongzhi up --demo"))
+		}
+		return nil
+	}
+
+	if demo.Seed != nil {
+		if err := demo.Seed(ctx, s); err != nil {
+			return fmt.Errorf("demo: %w", err)
+		}
+	}
+	if err := caseClock.loadOrCreateDemoClock(ctx, demo.Now, demo.Speed); err != nil {
+		return fmt.Errorf("demo clock: %w", err)
+	}
+	return nil
+}
+
+// startServer starts the server's jobs, and then its API.
+func (a *App) startServer(ctx context.Context, cfg config.Config, s *stores.Store, built *services, fallback *fallbackSweep) error {
+	a.startJobs(fallback.job(), jobs.Job{Name: "retention", Title: "删除到期的个人信息", Every: eraseExpiredEvery, AtStart: true, Run: built.eraseExpired})
 	a.startJobs(jobs.Job{Name: "feed", Title: "给新的事件编号", Every: updateFeedEvery, AtStart: true, Run: s.UpdateFeed})
 	a.startJobs(a.latenessJob(s))
-	a.startJobs(storageJob(c.storage, s, serverName(cfg)))
-	for _, m := range c.modules {
-		a.startJobs(m.Jobs...)
+	a.startJobs(storageJob(built.storage, s, serverName(cfg)))
+	for _, module := range built.modules {
+		a.startJobs(module.Jobs...)
 	}
-	api, err := a.newAPIServer(c)
+
+	api, err := a.newAPIServer(built)
 	if err != nil {
 		return err
 	}

@@ -23,91 +23,137 @@ type rollPerson struct {
 
 // identifyPeople decides which owners are the same person, and asks the user in cases of doubt. It sets Owner.Person wherever name and
 // masked id do not identify the person. It rejects the rows whose identity number is shared by implausibly many names.
-func (k *checker) identifyPeople() {
-	type place struct{ draft, owner int }
-	mentions, places := make([]identity.Mention, 0, len(k.drafts)), make([]place, 0, len(k.drafts))
-	before := collectNumberDigests(k.Current)
-	for i, d := range k.drafts {
-		for j, o := range d.line.Owners {
-			mentions = append(mentions, k.newMention(d, o, j, before))
-			places = append(places, place{i, j})
-		}
-	}
+func (ch *checker) identifyPeople() {
+	mentions, places := ch.collectMentions()
 	for _, i := range findFilledDownNumbers(mentions) {
-		k.rejectDraft(k.drafts[places[i].draft], fieldIDs, "许多姓名不同的人都是这一个号码，可能是向下填充造成的，请核对")
+		ch.rejectDraft(ch.drafts[places[i].draft], fieldIDs, "许多姓名不同的人都是这一个号码，可能是向下填充造成的，请核对")
 		mentions[i].Number, mentions[i].Known = identity.Number{}, ""
 	}
-	first := make([]int, len(mentions))
-	for i := range first {
-		first[i] = i // each household votes, whoever stands for it
-	}
-	if k.Counting != rules.ByHousehold {
-		first = identity.Compare(mentions, func(d identity.Doubt) bool {
-			a, b := places[d.First], places[d.Second]
-			return k.askSamePerson(k.drafts[a.draft], k.drafts[b.draft], a.owner, b.owner, d)
-		})
-		storedAs := map[string]int{} // those whom the current version has as one person stay one
-		same := map[int]int{}
-		for i, at := range places {
-			if d := k.drafts[at.draft]; d.row.IsStored() && d.line.Owners[at.owner].Person != "" {
-				person := d.line.Owners[at.owner].Person
-				if _, known := storedAs[person]; !known {
-					storedAs[person] = first[i]
-				}
-				same[first[i]] = storedAs[person]
-			}
+
+	first := ch.findFirstMentions(mentions, places)
+	people := ch.mergeMentions(mentions, places, first)
+	numbers, alike := countNumbersAndTexts(people, mentions)
+
+	byHousehold := ch.Counting == rules.ByHousehold
+	for i, at := range places {
+		p := people[first[i]]
+		isKnownByText := !p.hasVariants && !alike[p.text]
+		if p.number == "" && (byHousehold || isKnownByText) {
+			continue
 		}
+
+		person := p.number
+		switch {
+		case p.number == "" && !alike[p.text]:
+			person = ch.Key.Digest("text", p.text)
+		case p.number == "" || (numbers[p.number] > 1 && !byHousehold): // written alike, and yet several people
+			person = ch.Key.Digest("text", p.number, p.text, p.code)
+		}
+		ch.drafts[at.draft].line.Owners[at.owner].Person = person
+	}
+}
+
+// mentionPlace says where an owner is mentioned: the index of the draft, and that of the owner in its line.
+type mentionPlace struct{ draft, owner int }
+
+// collectMentions returns a mention for each owner of each line, and the place of each mention.
+func (ch *checker) collectMentions() ([]identity.Mention, []mentionPlace) {
+	mentions := make([]identity.Mention, 0, len(ch.drafts))
+	places := make([]mentionPlace, 0, len(ch.drafts))
+	before := collectNumberDigests(ch.Current)
+	for i, d := range ch.drafts {
+		for j, owner := range d.line.Owners {
+			mentions = append(mentions, ch.newMention(d, owner, j, before))
+			places = append(places, mentionPlace{draft: i, owner: j})
+		}
+	}
+	return mentions, places
+}
+
+// findFirstMentions returns for each mention the index of the first mention of the same person. It asks the user in
+// cases of doubt.
+func (ch *checker) findFirstMentions(mentions []identity.Mention, places []mentionPlace) []int {
+	if ch.Counting == rules.ByHousehold {
+		first := make([]int, len(mentions))
 		for i := range first {
-			if to, moved := same[first[i]]; moved {
-				first[i] = to
+			first[i] = i // each household votes, whoever stands for it
+		}
+		return first
+	}
+
+	first := identity.Compare(mentions, func(doubt identity.Doubt) bool {
+		a, b := places[doubt.First], places[doubt.Second]
+		return ch.askSamePerson(ch.drafts[a.draft], ch.drafts[b.draft], a.owner, b.owner, doubt)
+	})
+	ch.joinStoredPeople(first, places)
+	return first
+}
+
+// joinStoredPeople changes first so that those whom the current version has as one person stay one.
+func (ch *checker) joinStoredPeople(first []int, places []mentionPlace) {
+	storedAs := map[string]int{}
+	same := map[int]int{}
+	for i, at := range places {
+		if d := ch.drafts[at.draft]; d.row.IsStored() && d.line.Owners[at.owner].Person != "" {
+			person := d.line.Owners[at.owner].Person
+			if _, known := storedAs[person]; !known {
+				storedAs[person] = first[i]
 			}
+			same[first[i]] = storedAs[person]
 		}
 	}
-	people := make([]*rollPerson, len(mentions)) // by the first mention
-	for i, m := range mentions {
-		d := k.drafts[places[i].draft]
-		o := d.line.Owners[places[i].owner]
-		text := o.Name + "\t" + o.ID
+
+	for i := range first {
+		if to, moved := same[first[i]]; moved {
+			first[i] = to
+		}
+	}
+}
+
+// mergeMentions returns each person at the index of the person's first mention. The other elements are nil.
+func (ch *checker) mergeMentions(mentions []identity.Mention, places []mentionPlace, first []int) []*rollPerson {
+	people := make([]*rollPerson, len(mentions))
+	for i, mention := range mentions {
+		d := ch.drafts[places[i].draft]
+		owner := d.line.Owners[places[i].owner]
+		text := owner.Name + "\t" + owner.ID
 		p := people[first[i]]
 		if p == nil {
 			p = &rollPerson{text: text, code: d.line.Code}
 			people[first[i]] = p
 		}
-		p.hasVariants = p.hasVariants || text != p.text || m.Unnumbered && first[i] != i
+
+		p.hasVariants = p.hasVariants || text != p.text || (mention.Unnumbered && first[i] != i)
 		p.text, p.code = min(p.text, text), min(p.code, d.line.Code)
-		p.number = max(p.number, m.Known)
-		if hidden := m.Number.Hidden(); hidden != "" && !m.Number.Complete() {
-			p.oldNumber = max(p.oldNumber, k.digestNumber(hidden))
+		p.number = max(p.number, mention.Known)
+		if hidden := mention.Number.Hidden(); hidden != "" && !mention.Number.Complete() {
+			p.oldNumber = max(p.oldNumber, ch.digestNumber(hidden))
 		}
 	}
-	numbers := map[string]int{} // how many people have the number
+
+	for _, p := range people {
+		if p != nil {
+			p.number = cmp.Or(p.number, p.oldNumber)
+		}
+	}
+	return people
+}
+
+// countNumbersAndTexts returns how many people have each number, and the texts with which several people are written.
+func countNumbersAndTexts(people []*rollPerson, mentions []identity.Mention) (numbers map[string]int, alike map[string]bool) {
+	numbers, alike = map[string]int{}, map[string]bool{}
 	written := make(firstSeen, len(people))
-	alike := map[string]bool{} // several people are written so
 	for i, p := range people {
 		if p == nil {
 			continue
 		}
-		p.number = cmp.Or(p.number, p.oldNumber)
 		numbers[p.number]++
 		isCompared := !mentions[i].Number.IsZero() || mentions[i].Unnumbered
 		if isCompared && written.add(p.text, i) >= 0 {
 			alike[p.text] = true
 		}
 	}
-	for i, at := range places {
-		p := people[first[i]]
-		if p.number == "" && (k.Counting == rules.ByHousehold || !p.hasVariants && !alike[p.text]) {
-			continue
-		}
-		person := p.number
-		switch {
-		case p.number == "" && !alike[p.text]:
-			person = k.Key.Digest("text", p.text)
-		case p.number == "" || numbers[p.number] > 1 && k.Counting != rules.ByHousehold: // written alike, and yet several people
-			person = k.Key.Digest("text", p.number, p.text, p.code)
-		}
-		k.drafts[at.draft].line.Owners[at.owner].Person = person
-	}
+	return numbers, alike
 }
 
 // findFilledDownNumbers returns the indexes of the mentions whose number is shared by implausibly many names, as when a spreadsheet

@@ -37,62 +37,91 @@ func isClosedSmall(kase record.Case, closesTasks bool) bool {
 
 // checkEntryAgainstCase refuses an entry that would contradict the contract's case, and any entry once the book is archived. It sets
 // e.Restates if the case must record the entry as a restatement. An entry that the book already has passes unchecked.
-func (s *Service) checkEntryAgainstCase(ctx context.Context, h visibleContract, e *contracts.Entry) error {
-	b, kase, closesTasks := h.book, h.kase, h.closesTasks
-	if kase.Number == "" || slices.ContainsFunc(b.Entries, func(o contracts.Entry) bool { return o.Key == e.Key }) {
+func (s *Service) checkEntryAgainstCase(ctx context.Context, contract visibleContract, e *contracts.Entry) error {
+	book, kase := contract.book, contract.kase
+	if kase.Number == "" || slices.ContainsFunc(book.Entries, func(o contracts.Entry) bool { return o.Key == e.Key }) {
 		return nil
 	}
-	if e.Review != nil && b.Postpones(e.Review.Seq) { // it moves no money, and the last payment may have closed the case
+	if e.Review != nil && book.Postpones(e.Review.Seq) { // it moves no money, and the last payment may have closed the case
 		return nil
 	}
-	archived := isArchived(b, kase, closesTasks)
-	closed := isClosedSmall(kase, closesTasks) && !b.FollowsCase()
-	if e.Void != nil && (closed || kase.State == procedure.Completed && closesTasks && !archived) {
-		return procedure.Errorf(procedure.Conflict, contracts.CodeVoid, "办件 %s 已经办结，登记不能再作废。验收、支付写错的，冲销以后重新登记。", b.Case)
+
+	if err := checkEntryAfterClosing(contract, *e); err != nil {
+		return err
 	}
-	replaces := slices.ContainsFunc(b.Entries, func(o contracts.Entry) bool { return b.Undone(o.Seq) && o.What() == e.What() })
-	changesTerms := e.Supplement != nil || (e.Reduction != nil || e.Termination != nil) && !replaces
-	if closed && e.Undo == nil && (b.Finished() || changesTerms) {
-		return procedure.Conflictf(contracts.CodeClosed, "办件 %s 已经办结，不能再登记。验收、支付写错的，请街道负责人冲销以后重新登记。", b.Case)
+	if t := book.Termination(); t != nil && t.Ground == contracts.Annulled { // the case has gone on without this contract
+		return s.checkEntryAfterAnnulment(ctx, book, *e)
 	}
-	if archived && kase.Kind == purchasing.Small {
-		return procedure.Errorf(procedure.Conflict, contracts.CodeClosed, "办件 %s 已经办结，台账不能再登记或者冲销。发现有错的，请写书面说明，经街道负责人签字后与档案一同保存。", b.Case)
-	}
-	if archived {
-		return procedure.Errorf(procedure.Conflict, contracts.CodeClosed,
-			"办件 %s 已经归档，台账随档案封存，不能再登记或者冲销（政府采购法第四十二条）。发现有错的，请写书面说明，经街道负责人签字后与档案一同保存。", b.Case)
-	}
-	if t := b.Termination(); t != nil && t.Ground == contracts.Annulled { // the case has gone on without this contract
-		if b.Subject(*e).Termination == nil {
-			return nil
-		}
-		if other, err := s.findContractID(ctx, b.Case); err != nil || other == "" {
-			return err
-		}
-		return procedure.Errorf(procedure.Conflict, contracts.CodePurchase, "采购 %s 已经登记了新的合同：须先作废它，才能冲销这次解除。", b.Case)
-	}
+
 	hooks := s.Hooks[kase.Kind]
 	if hooks.TakenOver == nil || !kase.State.Open() {
 		return nil
 	}
 	if e.Void != nil {
-		return s.checkVoid(ctx, b, hooks)
+		return s.checkVoid(ctx, book, hooks)
 	}
-	if t := e.Termination; t != nil && t.Ground != contracts.Annulled && b.IsAllJudged() && b.Terminable() {
-		taken, err := hooks.TakenOver(ctx, b.Case, b.BookedMilestone(b.LastReducedMilestone()))
-		if err != nil {
+	if t := e.Termination; t != nil && t.Ground != contracts.Annulled && book.IsAllJudged() && book.Terminable() {
+		if err := requireLastPaymentOpen(ctx, book, hooks); err != nil {
 			return err
 		}
-		if taken.Paid {
-			return procedure.Errorf(procedure.Conflict, contracts.CodePurchase, "办件 %s 已经按验收结果办完最后一期的支付，不能再解除。承接单位中途退出的，请在绩效评价里写明。", b.Case)
-		}
 	}
-	taken, err := hooks.TakenOver(ctx, b.Case, b.MilestoneOf(*e))
+
+	taken, err := hooks.TakenOver(ctx, book.Case, book.MilestoneOf(*e))
 	if err != nil {
 		return err
 	}
-	e.Restates, err = b.Restates(*e, taken)
+	e.Restates, err = book.Restates(*e, taken)
 	return err
+}
+
+// checkEntryAfterClosing refuses the entries that a closed case or an archived book no longer takes.
+func checkEntryAfterClosing(contract visibleContract, e contracts.Entry) error {
+	book, kase, closesTasks := contract.book, contract.kase, contract.closesTasks
+	archived := isArchived(book, kase, closesTasks)
+	closed := isClosedSmall(kase, closesTasks) && !book.FollowsCase()
+	if e.Void != nil && (closed || (kase.State == procedure.Completed && closesTasks && !archived)) {
+		return procedure.Errorf(procedure.Conflict, contracts.CodeVoid, "办件 %s 已经办结，登记不能再作废。验收、支付写错的，冲销以后重新登记。", book.Case)
+	}
+
+	replaces := slices.ContainsFunc(book.Entries, func(o contracts.Entry) bool { return book.Undone(o.Seq) && o.What() == e.What() })
+	changesTerms := e.Supplement != nil || ((e.Reduction != nil || e.Termination != nil) && !replaces)
+	if closed && e.Undo == nil && (book.Finished() || changesTerms) {
+		return procedure.Conflictf(contracts.CodeClosed, "办件 %s 已经办结，不能再登记。验收、支付写错的，请街道负责人冲销以后重新登记。", book.Case)
+	}
+
+	if archived && kase.Kind == purchasing.Small {
+		return procedure.Errorf(procedure.Conflict, contracts.CodeClosed, "办件 %s 已经办结，台账不能再登记或者冲销。发现有错的，请写书面说明，经街道负责人签字后与档案一同保存。", book.Case)
+	}
+
+	if archived {
+		return procedure.Errorf(procedure.Conflict, contracts.CodeClosed,
+			"办件 %s 已经归档，台账随档案封存，不能再登记或者冲销（政府采购法第四十二条）。发现有错的，请写书面说明，经街道负责人签字后与档案一同保存。", book.Case)
+	}
+
+	return nil
+}
+
+// checkEntryAfterAnnulment refuses to reverse the annulment of a contract once its case has another contract.
+func (s *Service) checkEntryAfterAnnulment(ctx context.Context, book *contracts.Book, e contracts.Entry) error {
+	if book.Subject(e).Termination == nil {
+		return nil
+	}
+	if other, err := s.findContractID(ctx, book.Case); err != nil || other == "" {
+		return err
+	}
+	return procedure.Errorf(procedure.Conflict, contracts.CodePurchase, "采购 %s 已经登记了新的合同：须先作废它，才能冲销这次解除。", book.Case)
+}
+
+// requireLastPaymentOpen refuses a termination once the case has taken over the payment of the last milestone.
+func requireLastPaymentOpen(ctx context.Context, book *contracts.Book, hooks purchasing.Hooks) error {
+	taken, err := hooks.TakenOver(ctx, book.Case, book.BookedMilestone(book.LastReducedMilestone()))
+	if err != nil {
+		return err
+	}
+	if taken.Paid {
+		return procedure.Errorf(procedure.Conflict, contracts.CodePurchase, "办件 %s 已经按验收结果办完最后一期的支付，不能再解除。承接单位中途退出的，请在绩效评价里写明。", book.Case)
+	}
+	return nil
 }
 
 // checkVoid refuses to void b if its case has recorded an acceptance, termination or settlement of b, or has yet to record a restatement.

@@ -251,109 +251,161 @@ func (s *Service) writeContract(ctx context.Context, in *rest.IDBody[ContractEnt
 // attemptEntry checks the user's right and the entry, computes its payment deadline, appends it, requests any review or
 // amendment that it needs, and closes the task that has waited for it. It is one attempt of writeContract.
 func (s *Service) attemptEntry(ctx context.Context, in *rest.IDBody[ContractEntry]) (*rest.Reply[ContractView], error) {
-	h, err := s.loadContract(ctx, in.ID)
+	contract, err := s.loadContract(ctx, in.ID)
 	if err != nil {
 		return nil, err
 	}
-	b := in.Body
-	e := contracts.Entry{Key: requestKey(ctx), Work: b.Work, Acceptance: b.Acceptance, Payment: b.Payment, Undo: b.Undo, Void: b.Void, Supplement: b.Supplement,
-		Change: b.Change, Fund: b.Fund, Refund: b.Refund, Settlement: b.Settlement, Return: b.Return, Termination: b.Termination, Review: b.Review,
-		Reduction: b.Reduction, WriteOff: b.WriteOff}
-	kase, closesTasks := h.kase, h.closesTasks
-	by, may := h.buyer, h.may.Buy
-	work := h.book.Subject(e).Work
-	switch {
-	case b.Undo != nil && isClosedSmall(kase, closesTasks) && h.book.HasEntry(b.Undo.Seq):
-		if by, may, err = s.findReverser(ctx, h, b.Undo.Seq); err != nil {
-			return nil, err
-		}
-		if !may {
-			return nil, procedure.Errorf(procedure.Forbidden, contracts.CodeSecond, "办件 %s 已经办结：请街道负责人或者区政府办冲销这一笔，再由经办人重新登记。", kase.Number)
-		}
-	case work != nil:
-		by, may = h.serviceRecorder, h.may.Serve
-	case h.book.Subject(e).MovesMoney():
-		by, may = h.payer, h.may.Pay
-	case b.Review != nil:
-		if by, may, err = s.reviewActor(ctx, h, b.Review.Seq); err != nil {
-			return nil, err
-		}
-		if !may && h.book.IsAgreement(b.Review.Seq) {
-			return nil, procedure.Errorf(procedure.Forbidden, errNotBuying.Code, "您不能复核这份合同：%s。", contracts.Confirmers)
-		}
-		if !may && h.book.NeedsHead(b.Review.Seq) {
-			return nil, procedure.Errorf(procedure.Forbidden, errNotBuying.Code, "核销、转追偿和推后付款期限，由街道负责人或者区政府办复核。")
-		}
+	request := in.Body
+	entry := request.toEntry(requestKey(ctx))
+
+	by, err := s.findEntryActor(ctx, contract, entry)
+	if err != nil {
+		return nil, err
 	}
-	if !may {
-		return nil, errNotBuying
-	}
-	if in.Body.countSetFields() != 1 {
+	if request.countSetFields() != 1 {
 		return nil, procedure.Invalidf(contracts.CodeEntry, "一次只登记一项。")
 	}
-	if work != nil && by == h.serviceRecorder && !h.canRecordService(work.Community) {
+	if work := contract.book.Subject(entry).Work; work != nil && by == contract.serviceRecorder && !contract.canRecordService(work.Community) {
 		return nil, procedure.Invalidf(contracts.CodeEntry, "只能填写、冲销本社区的服务记录。")
 	}
-	if b.Void == nil {
-		if err := s.requireCurrentTerms(ctx, h.book, kase); err != nil {
-			return nil, err
-		}
-	}
-	if err := s.checkEntryAgainstCase(ctx, h, &e); err != nil {
+	if err := s.checkAndCompleteEntry(ctx, contract, request, &entry); err != nil {
 		return nil, err
 	}
-	if b.Review != nil {
-		if err := s.requireSecondPerson(ctx, h.book, *b.Review); err != nil {
-			return nil, err
-		}
-		if e.Demands, err = s.recheckReview(ctx, h, *b.Review); err != nil {
-			return nil, err
-		}
-	}
-	if b.Acceptance != nil {
-		isGross, err := s.isAsToday(ctx, kase, purchasing.NetAcceptances)
-		if err != nil {
-			return nil, err
-		}
-		b.Acceptance.Gross = b.Acceptance.Gross || isGross
-		if err := s.addCommunityOpinions(ctx, h, &e); err != nil {
-			return nil, err
-		}
-	}
-	if err := s.checkSettlement(ctx, h, &e); err != nil {
+
+	if err := s.reverseReplaced(ctx, contract, entry); err != nil {
 		return nil, err
 	}
-	if err := s.setPayDay(ctx, h.book, kase.Kind, e); err != nil {
-		return nil, err
-	}
-	if err := s.checkAgainstSmallPurchases(ctx, h, &e); err != nil {
-		return nil, err
-	}
-	if err := s.checkSupplementWithoutCase(ctx, h, &e); err != nil {
-		return nil, err
-	}
-	if err := s.checkContractInForce(ctx, h, b); err != nil {
-		return nil, err
-	}
-	if err := s.examinePayment(ctx, h, &e); err != nil {
-		return nil, err
-	}
-	if err := s.reverseReplaced(ctx, h, e); err != nil {
-		return nil, err
-	}
-	book, err := s.appendEntry(ctx, in.ID, by, h.book.Terms, e)
+	book, err := s.appendEntry(ctx, in.ID, by, contract.book.Terms, entry)
 	if err != nil {
 		return nil, err
 	}
-	if err := s.requestFollowUp(ctx, kase.Kind, book, e.Key); err != nil {
+
+	if err := s.requestFollowUp(ctx, contract.kase.Kind, book, entry.Key); err != nil {
 		return nil, err
 	}
-	s.closeSettledTask(ctx, kase)
-	clientAnswers := !b.EndsTask && (book.Channel == rules.Grant || kase.Kind == purchasing.Small)
-	if b.Review != nil && closesTasks && !clientAnswers { // the reviewer holds none of the case's tasks
-		s.Cases.EndReadyTasks(ctx, kase.Number)
+	s.closeSettledTask(ctx, contract.kase)
+	clientAnswers := !request.EndsTask && (book.Channel == rules.Grant || contract.kase.Kind == purchasing.Small)
+	if request.Review != nil && contract.closesTasks && !clientAnswers { // the reviewer holds none of the case's tasks
+		s.Cases.EndReadyTasks(ctx, contract.kase.Number)
 	}
 	return s.getContract(ctx, &in.IDPath)
+}
+
+// toEntry returns the ledger entry that the request asks for. The two share what their pointers refer to.
+func (e ContractEntry) toEntry(key string) contracts.Entry {
+	return contracts.Entry{
+		Key:         key,
+		Work:        e.Work,
+		Acceptance:  e.Acceptance,
+		Payment:     e.Payment,
+		Undo:        e.Undo,
+		Void:        e.Void,
+		Supplement:  e.Supplement,
+		Change:      e.Change,
+		Fund:        e.Fund,
+		Refund:      e.Refund,
+		Settlement:  e.Settlement,
+		Return:      e.Return,
+		Termination: e.Termination,
+		Review:      e.Review,
+		Reduction:   e.Reduction,
+		WriteOff:    e.WriteOff,
+	}
+}
+
+// findEntryActor returns the actor as whom the session makes an entry, or an error if it has no right to make it.
+func (s *Service) findEntryActor(ctx context.Context, contract visibleContract, entry contracts.Entry) (by procedure.Actor, err error) {
+	var may bool
+	switch subject := contract.book.Subject(entry); {
+	case entry.Undo != nil && isClosedSmall(contract.kase, contract.closesTasks) && contract.book.HasEntry(entry.Undo.Seq):
+		if by, may, err = s.findReverser(ctx, contract, entry.Undo.Seq); err != nil {
+			return by, err
+		}
+		if !may {
+			return by, procedure.Errorf(procedure.Forbidden, contracts.CodeSecond, "办件 %s 已经办结：请街道负责人或者区政府办冲销这一笔，再由经办人重新登记。", contract.kase.Number)
+		}
+	case subject.Work != nil:
+		by, may = contract.serviceRecorder, contract.may.Serve
+	case subject.MovesMoney():
+		by, may = contract.payer, contract.may.Pay
+	case entry.Review != nil:
+		if by, may, err = s.reviewActor(ctx, contract, entry.Review.Seq); err != nil {
+			return by, err
+		}
+		if !may && contract.book.IsAgreement(entry.Review.Seq) {
+			return by, procedure.Errorf(procedure.Forbidden, errNotBuying.Code, "您不能复核这份合同：%s。", contracts.Confirmers)
+		}
+		if !may && contract.book.NeedsHead(entry.Review.Seq) {
+			return by, procedure.Errorf(procedure.Forbidden, errNotBuying.Code, "核销、转追偿和推后付款期限，由街道负责人或者区政府办复核。")
+		}
+	default:
+		by, may = contract.buyer, contract.may.Buy
+	}
+
+	if !may {
+		return by, errNotBuying
+	}
+	return by, nil
+}
+
+// checkAndCompleteEntry checks an entry against the contract, its case and the rules, and fills in what the server
+// derives.
+func (s *Service) checkAndCompleteEntry(ctx context.Context, contract visibleContract, request ContractEntry, entry *contracts.Entry) error {
+	if request.Void == nil {
+		if err := s.requireCurrentTerms(ctx, contract.book, contract.kase); err != nil {
+			return err
+		}
+	}
+	if err := s.checkEntryAgainstCase(ctx, contract, entry); err != nil {
+		return err
+	}
+
+	if request.Review != nil {
+		if err := s.checkReviewEntry(ctx, contract, *request.Review, entry); err != nil {
+			return err
+		}
+	}
+	if request.Acceptance != nil {
+		if err := s.completeAcceptanceEntry(ctx, contract, entry); err != nil {
+			return err
+		}
+	}
+
+	if err := s.checkSettlement(ctx, contract, entry); err != nil {
+		return err
+	}
+	if err := s.setPayDay(ctx, contract.book, contract.kase.Kind, *entry); err != nil {
+		return err
+	}
+	if err := s.checkAgainstSmallPurchases(ctx, contract, entry); err != nil {
+		return err
+	}
+	if err := s.checkSupplementWithoutCase(ctx, contract, entry); err != nil {
+		return err
+	}
+	if err := s.checkContractInForce(ctx, contract, request); err != nil {
+		return err
+	}
+	return s.examinePayment(ctx, contract, entry)
+}
+
+// checkReviewEntry requires a second person for a review, checks the reviewed entry again, and sets entry.Demands.
+func (s *Service) checkReviewEntry(ctx context.Context, contract visibleContract, review contracts.Review, entry *contracts.Entry) (err error) {
+	if err := s.requireSecondPerson(ctx, contract.book, review); err != nil {
+		return err
+	}
+	entry.Demands, err = s.recheckReview(ctx, contract, review)
+	return err
+}
+
+// completeAcceptanceEntry marks an acceptance as gross where its case needs that, and adds the communities' opinions.
+func (s *Service) completeAcceptanceEntry(ctx context.Context, contract visibleContract, entry *contracts.Entry) error {
+	isGross, err := s.isAsToday(ctx, contract.kase, purchasing.NetAcceptances)
+	if err != nil {
+		return err
+	}
+	entry.Acceptance.Gross = entry.Acceptance.Gross || isGross
+	return s.addCommunityOpinions(ctx, contract, entry)
 }
 
 // requestFollowUp opens the amendment task that the entry with the request key needs in the contract's case, if any, unless the

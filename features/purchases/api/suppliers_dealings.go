@@ -10,13 +10,17 @@ import (
 	"gongzhi/procedure"
 )
 
-// dealings is what one buyer may know of suppliers. A buyer deals with a supplier whose offer it has opened, or who has
-// written to it. Both are the supplier's own acts and already known to the buyer, so the bound can be neither
-// forged by an official nor used to learn of a sealed offer.
+// A supplier has one account for all buyers, and its offers are secret until they are opened. This file decides what a
+// buyer, which is a street, may see of that account, so that nothing there tells it who has made a sealed offer.
+
+// dealings says which suppliers one buyer may know of. A buyer deals with a supplier whose offer it has opened, or who
+// has written to it. Both are the supplier's own acts and already known to the buyer. So an official can neither make
+// up a dealing to look at a supplier, nor learn of a sealed offer from one.
 type dealings struct {
-	// lastOpened holds the suppliers by id, each with the deadline of its last opened offer; zero if it has only written.
+	// lastOpened holds the suppliers by id, each with the deadline of its last opened offer. The time is zero if the
+	// supplier has only written.
 	lastOpened map[string]time.Time
-	// sealed holds the start of each of the buyer's rounds that await their opening.
+	// sealed holds the start of each of the buyer's rounds of offers that await their opening.
 	sealed []time.Time
 }
 
@@ -25,66 +29,110 @@ func (d dealings) dealsWith(supplier string) bool {
 	return has
 }
 
-// visibleMandate returns the last of a supplier's mandates that the buyer may see, or the zero value. A mandate uploaded during a sealed
-// round suggests an offer, so it is withheld until an opening. It is shown if it replaces a mandate that was rejected during that
-// round, because the supplier could have made an offer without it.
-func (d dealings) visibleMandate(all bidding.Mandates) (shown bidding.Mandate) {
-	for _, m := range all {
-		first := slices.IndexFunc(shown.Verdicts, func(v bidding.Verdict) bool { return !v.Confirmed })
-		suggestsOffer := func(from time.Time) bool {
-			answers := first >= 0 && !shown.Verdicts[first].At.Before(from) && !shown.Verdicts[first].At.After(m.At)
-			return !m.At.Before(from) && !answers
-		}
-		if !m.At.Before(d.lastOpened[m.Supplier]) && slices.ContainsFunc(d.sealed, suggestsOffer) {
+// visibleMandate returns the last of a supplier's mandates that the buyer may see, or the zero value. A mandate is the
+// file that proves that an account may act for its organisation. The mandates are given oldest first.
+func (d dealings) visibleMandate(mandates bidding.Mandates) bidding.Mandate {
+	var visible bidding.Mandate
+	for _, mandate := range mandates {
+		if d.revealsSealedOffer(mandate, visible) {
 			break
 		}
-		shown = m
+		visible = mandate
 	}
-	return shown
+	return visible
 }
 
-// dealingsIn returns which of the suppliers have written about one of the tenders or have an opened offer in it, and which
-// rounds are still sealed.
+// revealsSealedOffer reports whether a mandate must be withheld until an opening. A mandate that was uploaded during a
+// sealed round suggests an offer in that round. It does not if it replaces a previous one that was rejected during that
+// round, because the supplier could have made an offer without it.
+func (d dealings) revealsSealedOffer(mandate, previous bidding.Mandate) bool {
+	if mandate.At.Before(d.lastOpened[mandate.Supplier]) {
+		return false // an offer that is already opened explains the upload
+	}
+
+	rejectedAt, wasRejected := firstRejection(previous)
+	for _, roundStart := range d.sealed {
+		isUploadedInRound := !mandate.At.Before(roundStart)
+		answersRejection := wasRejected && !rejectedAt.Before(roundStart) && !rejectedAt.After(mandate.At)
+		if isUploadedInRound && !answersRejection {
+			return true
+		}
+	}
+	return false
+}
+
+// firstRejection returns when an official first rejected a mandate.
+func firstRejection(mandate bidding.Mandate) (at time.Time, found bool) {
+	for _, verdict := range mandate.Verdicts {
+		if !verdict.Confirmed {
+			return verdict.At, true
+		}
+	}
+	return time.Time{}, false
+}
+
+// dealingsIn returns the dealings that a buyer has with the given suppliers through its tenders.
 func (s *Service) dealingsIn(ctx context.Context, tenders []tenderView, suppliers []string) (dealings, error) {
-	d := dealings{lastOpened: map[string]time.Time{}}
-	for _, t := range tenders {
-		if t.Running && t.last.Taking && !t.last.Opened {
-			d.sealed = append(d.sealed, t.last.From)
+	found := dealings{lastOpened: map[string]time.Time{}}
+	for _, tender := range tenders {
+		if awaitsOpening := tender.Running && tender.last.Taking && !tender.last.Opened; awaitsOpening {
+			found.sealed = append(found.sealed, tender.last.From)
 		}
-		letters, err := s.Bidding.Store.Letters(ctx, t.Number)
+		if err := s.addLetterWriters(ctx, &found, tender, suppliers); err != nil {
+			return found, err
+		}
+		if err := s.addOpenedBidders(ctx, &found, tender, suppliers); err != nil {
+			return found, err
+		}
+	}
+	return found, nil
+}
+
+// addLetterWriters adds those of the suppliers who have written to the buyer about a tender.
+func (s *Service) addLetterWriters(ctx context.Context, found *dealings, tender tenderView, suppliers []string) error {
+	letters, err := s.Bidding.Store.Letters(ctx, tender.Number)
+	if err != nil {
+		return err
+	}
+
+	for _, letter := range letters {
+		writer := letter.Supplier.ID
+		if !found.dealsWith(writer) && slices.Contains(suppliers, writer) {
+			found.lastOpened[writer] = time.Time{}
+		}
+	}
+	return nil
+}
+
+// addOpenedBidders adds those of the suppliers who have an offer in an opened round of a tender.
+func (s *Service) addOpenedBidders(ctx context.Context, found *dealings, tender tenderView, suppliers []string) error {
+	for i, round := range tender.Rounds {
+		if !round.Opened {
+			continue
+		}
+
+		bidders, err := s.Bidding.Bidders(ctx, roundOf(tender.Number, tender.Tender, i+1), suppliers)
 		if err != nil {
-			return d, err
+			return err
 		}
-		for _, l := range letters {
-			if !d.dealsWith(l.Supplier.ID) && slices.Contains(suppliers, l.Supplier.ID) {
-				d.lastOpened[l.Supplier.ID] = time.Time{}
-			}
-		}
-		for i, r := range t.Rounds {
-			if !r.Opened {
-				continue
-			}
-			bidders, err := s.Bidding.Bidders(ctx, roundOf(t.Number, t.Tender, i+1), suppliers)
-			if err != nil {
-				return d, err
-			}
-			for _, id := range bidders {
-				if r.Until.After(d.lastOpened[id]) {
-					d.lastOpened[id] = r.Until
-				}
+		for _, bidder := range bidders {
+			if round.Until.After(found.lastOpened[bidder]) {
+				found.lastOpened[bidder] = round.Until
 			}
 		}
 	}
-	return d, nil
+	return nil
 }
 
-// dealingsOf runs dealingsIn for the given supplier ids, on the tenders of all units for which the filter buys returns true.
-func (s *Service) dealingsOf(ctx context.Context, buys func(unit string) bool, suppliers ...string) (dealings, error) {
-	all, err := s.listTenders(ctx, nil)
+// dealingsOf returns the dealings with the given suppliers of all units for which isBuyer returns true.
+func (s *Service) dealingsOf(ctx context.Context, isBuyer func(unit string) bool, suppliers ...string) (dealings, error) {
+	tenders, err := s.listTenders(ctx, nil)
 	if err != nil {
 		return dealings{}, err
 	}
-	return s.dealingsIn(ctx, slices.DeleteFunc(all, func(t tenderView) bool { return !buys(t.unit) }), suppliers)
+
+	tenders = slices.DeleteFunc(tenders, func(tender tenderView) bool { return !isBuyer(tender.unit) })
+	return s.dealingsIn(ctx, tenders, suppliers)
 }
 
 // unitDealings returns the dealings of a street, including those of units merged into it.
@@ -93,7 +141,9 @@ func (s *Service) unitDealings(ctx context.Context, street string, suppliers ...
 	if err != nil {
 		return dealings{}, err
 	}
-	return s.dealingsOf(ctx, func(unit string) bool { return isWithinUnit(units, unit, street) }, suppliers...)
+
+	isOfStreet := func(unit string) bool { return isWithinUnit(units, unit, street) }
+	return s.dealingsOf(ctx, isOfStreet, suppliers...)
 }
 
 // ownDealings returns the dealings of the streets for which the session buys.
@@ -102,45 +152,49 @@ func (s *Service) ownDealings(ctx context.Context, suppliers ...string) (dealing
 	if err != nil {
 		return dealings{}, err
 	}
+
 	seats := access.From(ctx).Seats("")
-	return s.dealingsOf(ctx, func(unit string) bool {
+	buysFor := func(unit string) bool {
 		_, buys := access.FindVoteActor(seats, access.Buyers, unit, units)
 		return buys
-	}, suppliers...)
+	}
+	return s.dealingsOf(ctx, buysFor, suppliers...)
 }
 
 // loadDealtSupplier returns a supplier with whom the user's streets have dealings, and its visible mandate. Any other
 // supplier is not found.
-func (s *Service) loadDealtSupplier(ctx context.Context, id string) (k bidding.Known, err error) {
-	d, err := s.ownDealings(ctx, id)
+func (s *Service) loadDealtSupplier(ctx context.Context, id string) (known bidding.Known, err error) {
+	own, err := s.ownDealings(ctx, id)
 	if err != nil {
-		return k, err
+		return known, err
 	}
-	if !d.dealsWith(id) {
-		return k, procedure.Errorf(procedure.NotFound, bidding.CodeSupplier, "没有这家供应商，或者它还没有和本单位往来过。")
+	if !own.dealsWith(id) {
+		return known, procedure.Errorf(procedure.NotFound, bidding.CodeSupplier, "没有这家供应商，或者它还没有和本单位往来过。")
 	}
-	if k.Supplier, _, err = s.Bidding.Store.SupplierByID(ctx, id); err != nil {
-		return k, err
+
+	if known.Supplier, _, err = s.Bidding.Store.SupplierByID(ctx, id); err != nil {
+		return known, err
 	}
-	all, err := s.Bidding.Store.Mandates(ctx, id)
-	k.Mandate = d.visibleMandate(all)
-	return k, err
+	mandates, err := s.Bidding.Store.Mandates(ctx, id)
+	known.Mandate = own.visibleMandate(mandates)
+	return known, err
 }
 
-// dealingsByStreet returns the dealings of each unit that deals with a supplier.
+// dealingsByStreet returns the dealings of each unit that deals with a supplier, by the unit's code.
 func (s *Service) dealingsByStreet(ctx context.Context, all []tenderView, supplier string) (map[string]dealings, error) {
 	byUnit := map[string][]tenderView{}
-	for _, t := range all {
-		byUnit[t.unit] = append(byUnit[t.unit], t)
+	for _, tender := range all {
+		byUnit[tender.unit] = append(byUnit[tender.unit], tender)
 	}
+
 	streets := map[string]dealings{}
 	for unit, tenders := range byUnit {
-		d, err := s.dealingsIn(ctx, tenders, []string{supplier})
+		found, err := s.dealingsIn(ctx, tenders, []string{supplier})
 		if err != nil {
 			return nil, err
 		}
-		if d.dealsWith(supplier) {
-			streets[unit] = d
+		if found.dealsWith(supplier) {
+			streets[unit] = found
 		}
 	}
 	return streets, nil

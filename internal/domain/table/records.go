@@ -145,20 +145,21 @@ func (f *finder) skipReason(b *block, l *line, required []int) (why, title strin
 	if hasValues(l, required) && b.isPlainData(l) {
 		return "", ""
 	}
-	own := b.ownCells(*l, b.foreign != nil && countFilled(*l) == 1 && slices.ContainsFunc(l.cells, func(c Cell) bool { return c.Across }))
+
+	isMergedAcross := b.foreign != nil && countFilled(*l) == 1 && slices.ContainsFunc(l.cells, func(c Cell) bool { return c.Across })
+	own := b.ownCells(*l, isMergedAcross)
 	if len(own) == 0 {
 		return skipSilently, ""
 	}
+	own = withoutSectionNumber(own)
+
 	first := removeSpaces(own[0].Text)
-	if len(own) == 2 && (ordinal.MatchString(first) || isDigits(first) && ending.MatchString(removeSpaces(own[1].Text))) {
-		own, first = own[1:], removeSpaces(own[1].Text) // the number of a section stands in a cell of its own
-	}
 	lone := len(own) == 1
 	spans := lone && b.spansHeadings(*l, own[0].at)
-	sums := slices.ContainsFunc(own, func(c placedCell) bool {
-		return strings.ContainsAny(c.Text, "计总") && onlyTotal.MatchString(removeSpaces(c.Text))
-	})
-	switch complete := hasValues(l, required) && !spans; {
+	sums := slices.ContainsFunc(own, isTotalLabel)
+	complete := hasValues(l, required) && !spans
+
+	switch {
 	case lone && ending.MatchString(first):
 		return "“" + Shorten(first) + "”不是" + f.spec.Name + "内容，没有读", ""
 	case complete && !lone && !sums && !strings.ContainsAny(first, ":："):
@@ -168,9 +169,9 @@ func (f *finder) skipReason(b *block, l *line, required []int) (why, title strin
 		return "是合计，没有读", ""
 	case signature.MatchString(first) && (lone || !complete || signature.MatchString(removeSpaces(own[1].Text))):
 		return "“" + Shorten(first) + "”不是" + f.spec.Name + "内容，没有读", ""
-	case !slices.ContainsFunc(own, func(c placedCell) bool { return !unit.MatchString(removeSpaces(c.Text)) }):
+	case holdOnlyUnits(own):
 		return "是表头的单位，没有读", ""
-	case spans || lone && f.isSection(b, l, own[0], complete):
+	case spans || (lone && f.isSection(b, l, own[0], complete)):
 		if repeatsLine(b.above, *l) && !f.looksLikeSectionTitle(first) {
 			return "是重复的标题，没有读", ""
 		}
@@ -179,6 +180,28 @@ func (f *finder) skipReason(b *block, l *line, required []int) (why, title strin
 		return "是重复的标题，没有读", ""
 	}
 	return "", ""
+}
+
+// withoutSectionNumber drops the first of two cells if it only numbers the section that the second one names.
+func withoutSectionNumber(cells []placedCell) []placedCell {
+	if len(cells) != 2 {
+		return cells
+	}
+	first, second := removeSpaces(cells[0].Text), removeSpaces(cells[1].Text)
+	if ordinal.MatchString(first) || (isDigits(first) && ending.MatchString(second)) {
+		return cells[1:]
+	}
+	return cells
+}
+
+// isTotalLabel reports whether a cell holds nothing but a word such as 合计.
+func isTotalLabel(c placedCell) bool {
+	return strings.ContainsAny(c.Text, "计总") && onlyTotal.MatchString(removeSpaces(c.Text))
+}
+
+// holdOnlyUnits reports whether every cell names a unit of measurement.
+func holdOnlyUnits(cells []placedCell) bool {
+	return !slices.ContainsFunc(cells, func(c placedCell) bool { return !unit.MatchString(removeSpaces(c.Text)) })
 }
 
 // totalOrLabel matches a character by which skipReason may tell a complete line from data.

@@ -141,25 +141,43 @@ func (f *finder) likelySource(b *block, c Column, all []*block) string {
 	if source := f.sourceByShape(b, c); source != "" {
 		return source
 	}
+	if source := f.sourceByTitles(b, c); source != "" {
+		return source
+	}
+	return f.assumedSource(b, c, all)
+}
+
+// sourceByTitles returns the answer to askSource that the names of sections, the sheet or the title suggest, or "".
+func (f *finder) sourceByTitles(b *block, c Column) string {
 	if c.Kind == Word {
 		if word := f.suggestedWord(b, c); word != "" && len(b.sections) == 0 {
 			return byWord + word
 		}
-	} else if c.PerSheet {
-		unfit := func(s *section) bool { return c.suggestedBy("", s.title) == "" }
-		switch {
-		case len(b.sections) > 0 && !slices.ContainsFunc(b.sections, unfit):
-			return bySection
-		case c.suggestedBy("", b.sheet) != "":
-			return bySheet
-		case c.suggestedBy("", b.buildingOrGroupInTitle()) != "":
-			return byTitle
-		}
+		return ""
 	}
+	if !c.PerSheet {
+		return ""
+	}
+
+	unfit := func(s *section) bool { return c.suggestedBy("", s.title) == "" }
+	switch {
+	case len(b.sections) > 0 && !slices.ContainsFunc(b.sections, unfit):
+		return bySection
+	case c.suggestedBy("", b.sheet) != "":
+		return bySheet
+	case c.suggestedBy("", b.buildingOrGroupInTitle()) != "":
+		return byTitle
+	}
+	return ""
+}
+
+// assumedSource returns the answer to askSource that Column.Assume gives, or "" if the file makes it doubtful.
+func (f *finder) assumedSource(b *block, c Column, all []*block) string {
 	differs := func(o *block) bool { // a sheet whose columns the user has named continues the table, unless a name says more
 		continues := (b.spare || o.spare) && neutralTitle.MatchString(b.sheet) && neutralTitle.MatchString(o.sheet)
-		return o.sheet != b.sheet && (c.PerSheet || o.sheetKind(c) != b.sheetKind(c) && !continues)
+		return o.sheet != b.sheet && (c.PerSheet || (o.sheetKind(c) != b.sheetKind(c) && !continues))
 	}
+
 	switch {
 	case c.Assume == Absent && c.PerSheet && len(b.columns) == 0:
 		return "" // no heading is known, so any column may be this one
@@ -172,6 +190,7 @@ func (f *finder) likelySource(b *block, c Column, all []*block) string {
 	case slices.ContainsFunc(all, differs):
 		return "" // the sheets may differ in it
 	}
+
 	return byWord + c.Assume
 }
 

@@ -1,8 +1,20 @@
-// Package casepath follows the events of a case along the graph of its procedure, and marks the graph with what the case has done.
+// Package casepath replays the events of a case on the graph of its procedure, to show what the case has done and what
+// lies ahead. It also finds the moves for which the graph has no edge.
 //
-// A case moves along edges. Besides, it may repeat a step, take an optional one, pass over a step that can be skipped or that it has
-// done before, and end early. An intervention may also put it at any step: a correction of its form, an amendment, the ruling of a
-// linked case, an answer that is taken back, an operator's return, a lapse or a migration. Every other move is a deviation.
+// These words are used throughout:
+//
+//   - A step is a node of the graph. The case is at a step while one of the step's stages or waits is open.
+//   - A round is one stay at a step. A case that is sent back has several rounds at the same step.
+//   - An exit is the end of a round, with its answer. The next step must be reachable from an exit.
+//   - An intervention may put the case at any step: a correction of its form, an amendment, the ruling of a linked
+//     case, an answer that is taken back, an operator's return, a lapse or a migration.
+//   - A deviation is a move that neither the graph nor an intervention explains.
+//
+// Besides following an edge, a case may repeat a step, take an optional one, pass over a step that can be skipped or
+// that it has done before, and end early. None of these is a deviation.
+//
+// trace.go reads the events, route.go finds the edges between two steps, standing.go decides which answers still stand,
+// and marks.go writes the result into a copy of the graph.
 package casepath
 
 import (
@@ -21,19 +33,22 @@ type Path struct {
 	// Deviations describe the moves that the graph does not have. They mean that the graph and the workflow disagree.
 	Deviations []string
 
+	// What the case has done.
 	graph  *procedure.Graph
 	visits map[string]*visit // by step
-	taken  map[int]bool      // by the index of the edge
-	last   string            // the step, not an optional one, that was entered last
-	closed *closing
+	taken  map[int]bool      // the edges that the case has followed, by their index
+	closed *closing          // nil while the case is open
 
-	exits        []*exit
-	intervention *intervention
+	// Where the case stands after the events that were read so far.
+	last         string            // the step, not an optional one, that was entered last
+	exits        []*exit           // from which the next step may be reached
+	intervention *intervention     // nil if none is in effect
 	waits        map[string]string // the step of each open wait, by the wait's id
 	childKey     string            // of the linked case that was opened last
 	openStages   int
 	hasAnswered  bool // the last move was the answer to a stage
 
+	// Which answers no longer stand; see standing.go.
 	undoing     Undoing
 	lapsed      map[string]bool     // by task
 	units       map[string]string   // by task: the unit of its lane
@@ -43,22 +58,27 @@ type Path struct {
 
 // visit sums up the rounds of one step.
 type visit struct {
-	entered, left procedure.Event // the last ones
-	until         *time.Time      // the end of its last wait
-	rounds        int
-	stages, waits int // how many are open
-	answers       []procedure.Answer
-	isCut         bool // its last round ended without an answer, and so did the rounds beside it
-	tasks         []laneTask
-	isDone        bool                // its last round was answered, or was a wait that has run its course
-	isSilent      bool                // its last round ended because nobody answered in time
-	hasLapsed     bool                // what was answered in its last round no longer stands
-	happened      *procedure.Happened // the earlier day of its last answer
+	rounds  int
+	answers []procedure.Answer // of all rounds, each once
+	stages  int                // how many are open
+	waits   int                // how many are open
+
+	// The rest describes the last round.
+	entered   procedure.Event
+	left      procedure.Event
+	until     *time.Time          // the planned end of its wait
+	happened  *procedure.Happened // the earlier day that its answer names
+	tasks     []laneTask
+	isDone    bool // it was answered, or was a wait that has run its course
+	isCut     bool // it ended without an answer, and so did the rounds beside it
+	isSilent  bool // it ended because nobody answered in time
+	hasLapsed bool // its answer no longer stands
 }
 
 // stands reports whether the step may be shown as done.
 func (v *visit) stands() bool { return v != nil && v.isDone && !v.hasLapsed }
 
+// isOpen reports whether the case is at the step.
 func (v *visit) isOpen() bool { return v != nil && v.stages+v.waits > 0 }
 
 // endedAt returns when a wait has ended: at its time, or earlier.
@@ -72,16 +92,16 @@ func (v *visit) endedAt() time.Time {
 // exit is the end of a round, from which the case goes on. One that has led to a step stays until the next answer, because it may
 // lead to several steps side by side.
 type exit struct {
-	step   string
+	step   string // empty: the filing
 	answer procedure.Answer
 	isCut  bool // a stage has ended without an answer
-	isUsed bool
+	isUsed bool // it has led to a step
 }
 
 // intervention lets a case leave the edges. It may take effect later, and then lasts until the case is beyond where it stood.
 type intervention struct {
-	reach  int // the place of the step at which the case stood
-	isUsed bool
+	reach  int  // the place of the step at which the case stood, in reading order
+	isUsed bool // it has explained a move
 }
 
 // closing is the end of a case.
@@ -91,11 +111,21 @@ type closing struct {
 	step  string // empty: the graph has no such end
 }
 
-// Trace follows the events of a case, from its first, along g. With an empty u no answer lapses, so the path is not
-// fit for showing.
-func Trace(g *procedure.Graph, events []procedure.Event, u Undoing) (*Path, error) {
-	p := &Path{graph: g, visits: map[string]*visit{}, taken: map[int]bool{}, waits: map[string]string{}, exits: []*exit{{}},
-		undoing: u, lapsed: map[string]bool{}, units: map[string]string{}}
+// Trace follows the events of a case, from its first, along the graph. With an empty undoing no answer lapses, so the
+// path is not fit for showing.
+func Trace(graph *procedure.Graph, events []procedure.Event, undoing Undoing) (*Path, error) {
+	filing := &exit{}
+	p := &Path{
+		graph:   graph,
+		visits:  map[string]*visit{},
+		taken:   map[int]bool{},
+		exits:   []*exit{filing},
+		waits:   map[string]string{},
+		undoing: undoing,
+		lapsed:  map[string]bool{},
+		units:   map[string]string{},
+	}
+
 	for _, e := range events {
 		if err := p.addEvent(e); err != nil {
 			return nil, fmt.Errorf("event %d of %s: %w", e.Seq, e.Case, err)
@@ -104,16 +134,12 @@ func Trace(g *procedure.Graph, events []procedure.Event, u Undoing) (*Path, erro
 	return p, nil
 }
 
-// handle decodes the payload of e, and calls add with it.
-func handle[P any](e procedure.Event, add func(procedure.Event, P)) error {
-	var payload P
-	if err := json.Unmarshal(e.Data, &payload); err != nil {
-		return err
-	}
-	add(e, payload)
-	return nil
+// OpenSteps returns the ids of the steps that have an open stage or wait, in reading order.
+func (p *Path) OpenSteps() []string {
+	return procedure.FilterMap(p.graph.Steps, func(s procedure.GraphStep) (string, bool) { return s.ID, p.visits[s.ID].isOpen() })
 }
 
+// addEvent moves the path on by one event. It ignores the events that move nothing.
 func (p *Path) addEvent(e procedure.Event) error {
 	switch e.Type {
 	case procedure.StageEntered:
@@ -143,6 +169,226 @@ func (p *Path) addEvent(e procedure.Event) error {
 	return nil
 }
 
+// handle decodes the payload of e, and calls add with it.
+func handle[P any](e procedure.Event, add func(procedure.Event, P)) error {
+	var payload P
+	if err := json.Unmarshal(e.Data, &payload); err != nil {
+		return err
+	}
+	add(e, payload)
+	return nil
+}
+
+// enterStage begins a round at the step of a stage.
+func (p *Path) enterStage(e procedure.Event, entered procedure.Entered) {
+	p.openStages++
+	step := p.graph.StepOfStage(entered.Stage)
+	switch {
+	case step != nil:
+		v := p.enter(e, step)
+		v.stages++
+	case entered.Stage != procedure.ConfirmationStage:
+		p.deviate(e, "the stage %s is no step", entered.Stage)
+	}
+}
+
+// leaveStage ends the round of a stage, and notes how it was answered.
+func (p *Path) leaveStage(e procedure.Event, left procedure.Left) {
+	p.openStages--
+	step := p.graph.StepOfStage(left.Stage)
+	if step == nil || p.visits[step.ID] == nil {
+		return
+	}
+
+	isCut := left.Answer == procedure.NoAnswer
+	p.exit(e, step, &exit{step: step.ID, answer: left.Answer, isCut: isCut})
+	p.hasAnswered = !isCut && !step.Optional
+	p.visits[step.ID].endStage(left)
+
+	hasAmended := step.Amends && !isCut && left.Answer != procedure.Abandon
+	if hasAmended {
+		p.intervene()
+	}
+}
+
+// endStage notes the answer with which one of the step's stages has ended.
+func (v *visit) endStage(left procedure.Left) {
+	v.stages--
+	v.happened = left.Happened
+	v.isSilent = left.Answer == procedure.Silent
+	if left.Answer == procedure.NoAnswer {
+		return
+	}
+
+	v.isCut = false
+	if !v.isSilent {
+		v.isDone = true
+	}
+	if !slices.Contains(v.answers, left.Answer) {
+		v.answers = append(v.answers, left.Answer)
+	}
+}
+
+// openWait begins a round at the step of a wait.
+func (p *Path) openWait(e procedure.Event, waiting procedure.Waiting) {
+	steps := p.graph.StepsOfWait(waiting.What)
+	if len(steps) == 0 {
+		if !slices.Contains(p.graph.Background, waiting.What) {
+			p.deviate(e, "the wait %s is no step", waiting.What)
+		}
+		return
+	}
+
+	// Several steps may wait for the same thing. The one that has opened the last linked case is meant, or else the first.
+	step := steps[0]
+	opensChild := func(s *procedure.GraphStep) bool { return strings.HasPrefix(p.childKey, s.Line+"-") }
+	if i := slices.IndexFunc(steps, opensChild); i >= 0 {
+		step = steps[i]
+	}
+
+	p.waits[waiting.Wait] = step.ID
+	v := p.enter(e, step)
+	v.waits++
+	v.until = waiting.Until
+}
+
+// closeWait ends the round of a wait. The step is then done, unless it only offered a task that nobody answered, or a
+// correction has ended it early.
+func (p *Path) closeWait(e procedure.Event, waiting procedure.Waiting) {
+	p.hasAnswered = false
+	step := p.graph.Step(p.waits[waiting.Wait])
+	if step == nil {
+		return
+	}
+	delete(p.waits, waiting.Wait)
+
+	v := p.visits[step.ID]
+	v.waits--
+	v.isCut = false
+	isUnusedTask := step.Kind == procedure.StepTask && len(v.tasks) > 0 && len(v.answers) == 0
+	isEndedByCorrection := p.isGoingBack && v.until != nil && e.At.Before(*v.until)
+	if !isUnusedTask && !isEndedByCorrection {
+		v.isDone = true
+	}
+
+	p.exit(e, step, &exit{step: step.ID})
+}
+
+// noteAnswer forgets the exits and the intervention that have served, and notes whether the answer returns the case or
+// is itself an intervention.
+func (p *Path) noteAnswer(e procedure.Event, answered procedure.Answered) {
+	p.exits = slices.DeleteFunc(p.exits, func(x *exit) bool { return x.isUsed })
+	if p.intervention != nil && p.intervention.isUsed && p.placeOf(p.last) > p.intervention.reach {
+		p.intervention = nil // the case is beyond where it stood
+	}
+
+	if p.returnsCase(answered) {
+		p.returned = &answered
+	}
+
+	isAmendment := answered.Amends != nil && !answered.Amends.Filled
+	isOperatorsReturn := answered.Answer == procedure.Return && e.Actor.Role == procedure.Operator
+	if isAmendment || isOperatorsReturn {
+		p.intervene()
+	}
+}
+
+// returnsCase reports whether an answer, given at a step that is not optional, returns or refuses the matter.
+func (p *Path) returnsCase(answered procedure.Answered) bool {
+	step := p.graph.StepOfStage(answered.Stage)
+	if step == nil || step.Optional || p.visits[step.ID] == nil {
+		return false
+	}
+	return p.undoing.Returns != nil && p.undoing.Returns(answered.Stage, answered.Answer)
+}
+
+// noteDroppedTask notes an intervention if a task was dropped because an answer was taken back or the case has ended.
+func (p *Path) noteDroppedTask(_ procedure.Event, dropped procedure.Dropped) {
+	if dropped.Reason() == procedure.DropTakenBack || dropped.Reason() == procedure.DropCaseEnded {
+		p.intervene()
+	}
+}
+
+// noteChild notes that a linked case was opened, or has ended. An end that asks something of this case is an
+// intervention.
+func (p *Path) noteChild(_ procedure.Event, child procedure.Child) {
+	switch {
+	case child.Outcome == nil:
+		p.childKey = child.Key
+	case child.Outcome.Asks != procedure.NoAnswer:
+		p.intervene()
+	}
+}
+
+// close notes the end of the case. Only an end that the workflow chooses after an answer needs an edge; all others are
+// early ends.
+func (p *Path) close(e procedure.Event, closed procedure.Closed) {
+	state := closed.Outcome.State
+	p.closed = &closing{event: e, state: state}
+	if isEarly := p.openStages > 0 || e.Actor.User != ""; isEarly {
+		return
+	}
+
+	for _, step := range p.graph.Steps {
+		if slices.Contains(step.States, state) && p.moveTo(step.ID) {
+			p.closed.step = step.ID
+			return
+		}
+	}
+
+	isForced := state == procedure.Terminated || state == procedure.Lapsed
+	isChosenByWorkflow := p.hasAnswered && e.Actor == procedure.SystemEngine && !isForced
+	if isChosenByWorkflow && !p.excuse() {
+		p.deviate(e, "no edge leads to the end %s after %s", state, p.describeExits())
+	}
+}
+
+// enter notes that a round of a step begins, and returns the step's visit. A stage or wait that opens beside another of
+// the same step belongs to that one's round.
+func (p *Path) enter(e procedure.Event, step *procedure.GraphStep) *visit {
+	v := cmp.Or(p.visits[step.ID], &visit{})
+	if !step.Optional {
+		p.advanceTo(e, step, v)
+	}
+
+	if !v.isOpen() {
+		v.rounds++
+		v.entered = e
+		v.isCut = true                       // until it gets an answer
+		v.isDone = v.isDone && step.Optional // using an optional step once more and giving up undoes nothing
+		v.hasLapsed = false
+	}
+	p.visits[step.ID] = v
+	return v
+}
+
+// advanceTo moves the case to a step that is not optional. The move is a deviation unless edges lead there, the case is
+// there already, or an intervention explains it.
+func (p *Path) advanceTo(e procedure.Event, step *procedure.GraphStep, v *visit) {
+	p.followReturn(step)
+	hasEdges := p.moveTo(step.ID)
+	if !hasEdges && !v.isOpen() && !p.excuse() {
+		p.deviate(e, "no edge leads to %s after %s", step.ID, p.describeExits())
+	}
+
+	p.joinToPath(step.ID)
+	p.last = step.ID
+	p.isGoingBack = false
+}
+
+// exit notes that a round of a step has ended. The new exit replaces an earlier one of the step with the same answer.
+// An optional step has no exits, because the case does not go on from there.
+func (p *Path) exit(e procedure.Event, step *procedure.GraphStep, latest *exit) {
+	p.visits[step.ID].left = e
+	if step.Optional {
+		return
+	}
+
+	isReplaced := func(x *exit) bool { return x.step == latest.step && x.answer == latest.answer }
+	p.exits = append(slices.DeleteFunc(p.exits, isReplaced), latest)
+}
+
+// intervene notes an intervention. One that follows another lasts at least as long as that would have.
 func (p *Path) intervene() {
 	reach := p.placeOf(p.last)
 	if p.intervention != nil {
@@ -151,169 +397,34 @@ func (p *Path) intervene() {
 	p.intervention = &intervention{reach: reach}
 }
 
+// excuse reports whether an intervention explains a move without an edge. If so, it marks the intervention as used, and
+// also the exits of the stages that it has cut short, which then lead nowhere.
+func (p *Path) excuse() bool {
+	if p.intervention == nil {
+		return false
+	}
+
+	p.intervention.isUsed = true
+	for _, x := range p.exits {
+		if x.isCut {
+			x.isUsed = true
+		}
+	}
+	return true
+}
+
 // placeOf returns the index of a step in the reading order, or -1.
 func (p *Path) placeOf(id string) int {
 	return slices.IndexFunc(p.graph.Steps, func(s procedure.GraphStep) bool { return s.ID == id })
 }
 
-func (p *Path) noteAnswer(e procedure.Event, a procedure.Answered) {
-	p.exits = slices.DeleteFunc(p.exits, func(x *exit) bool { return x.isUsed })
-	if p.intervention != nil && p.intervention.isUsed && p.placeOf(p.last) > p.intervention.reach {
-		p.intervention = nil
-	}
-	step := p.graph.StepOfStage(a.Stage)
-	if step != nil && !step.Optional && p.visits[step.ID] != nil && p.undoing.Returns != nil && p.undoing.Returns(a.Stage, a.Answer) {
-		p.returned = &a
-	}
-	if a.Amends != nil && !a.Amends.Filled || a.Answer == procedure.Return && e.Actor.Role == procedure.Operator {
-		p.intervene()
-	}
-}
-
-func (p *Path) noteDroppedTask(_ procedure.Event, d procedure.Dropped) {
-	if d.Reason() == procedure.DropTakenBack || d.Reason() == procedure.DropCaseEnded {
-		p.intervene()
-	}
-}
-
-func (p *Path) noteChild(_ procedure.Event, c procedure.Child) {
-	if c.Outcome == nil {
-		p.childKey = c.Key
-	} else if c.Outcome.Asks != procedure.NoAnswer {
-		p.intervene()
-	}
-}
-
-func (p *Path) enterStage(e procedure.Event, s procedure.Entered) {
-	p.openStages++
-	step := p.graph.StepOfStage(s.Stage)
-	switch {
-	case step != nil:
-		p.enter(e, step).stages++
-	case s.Stage != procedure.ConfirmationStage:
-		p.deviate(e, "the stage %s is no step", s.Stage)
-	}
-}
-
-func (p *Path) leaveStage(e procedure.Event, s procedure.Left) {
-	p.openStages--
-	step := p.graph.StepOfStage(s.Stage)
-	if step == nil || p.visits[step.ID] == nil {
-		return
-	}
-	v := p.visits[step.ID]
-	v.stages--
-	isCut := s.Answer == procedure.NoAnswer
-	p.exit(e, step, &exit{step: step.ID, answer: s.Answer, isCut: isCut})
-	p.hasAnswered = !isCut && !step.Optional
-	v.isCut = v.isCut && isCut
-	v.isSilent, v.happened = s.Answer == procedure.Silent, s.Happened
-	v.isDone = v.isDone || !isCut && !v.isSilent
-	if !isCut && !slices.Contains(v.answers, s.Answer) {
-		v.answers = append(v.answers, s.Answer)
-	}
-	if step.Amends && !isCut && s.Answer != procedure.Abandon {
-		p.intervene()
-	}
-}
-
-func (p *Path) openWait(e procedure.Event, w procedure.Waiting) {
-	steps := p.graph.StepsOfWait(w.What)
-	if len(steps) == 0 {
-		if !slices.Contains(p.graph.Background, w.What) {
-			p.deviate(e, "the wait %s is no step", w.What)
-		}
-		return
-	}
-	opensChild := func(s *procedure.GraphStep) bool { return strings.HasPrefix(p.childKey, s.Line+"-") }
-	step := steps[max(0, slices.IndexFunc(steps, opensChild))]
-	p.waits[w.Wait] = step.ID
-	v := p.enter(e, step)
-	v.waits++
-	v.until = w.Until
-}
-
-func (p *Path) closeWait(e procedure.Event, w procedure.Waiting) {
-	p.hasAnswered = false
-	step := p.graph.Step(p.waits[w.Wait])
-	if step == nil {
-		return
-	}
-	delete(p.waits, w.Wait)
-	v := p.visits[step.ID]
-	v.waits--
-	v.isCut = false
-	isUnused := step.Kind == procedure.StepTask && len(v.tasks) > 0 && len(v.answers) == 0 // a task that was offered during the wait
-	v.isDone = v.isDone || !isUnused && (!p.isGoingBack || v.until == nil || !e.At.Before(*v.until))
-	p.exit(e, step, &exit{step: step.ID})
-}
-
-// enter notes that a round of a step begins, and returns the step's visit.
-func (p *Path) enter(e procedure.Event, step *procedure.GraphStep) *visit {
-	v := cmp.Or(p.visits[step.ID], &visit{})
-	if !step.Optional {
-		p.followReturn(step)
-		if !p.moveTo(step.ID) && !v.isOpen() && !p.excuse() {
-			p.deviate(e, "no edge leads to %s after %s", step.ID, p.describeExits())
-		}
-		p.joinToPath(step.ID)
-		p.last, p.isGoingBack = step.ID, false
-	}
-	if !v.isOpen() {
-		v.entered, v.isCut = e, true
-		v.isDone = v.isDone && step.Optional // using it once more and giving up undoes nothing
-		v.hasLapsed = false
-		v.rounds++
-	}
-	p.visits[step.ID] = v
-	return v
-}
-
-func (p *Path) exit(e procedure.Event, step *procedure.GraphStep, x *exit) {
-	p.visits[step.ID].left = e
-	if !step.Optional {
-		p.exits = append(slices.DeleteFunc(p.exits, func(o *exit) bool { return o.step == x.step && o.answer == x.answer }), x)
-	}
-}
-
-// excuse reports whether an intervention explains a move without an edge. The stages that it has cut short then lead nowhere.
-func (p *Path) excuse() bool {
-	if p.intervention == nil {
-		return false
-	}
-	p.intervention.isUsed = true
-	for _, x := range p.exits {
-		x.isUsed = x.isUsed || x.isCut
-	}
-	return true
-}
-
-// close notes the end of the case. Only an end that the workflow chooses after an answer needs an edge; all others are early ends.
-func (p *Path) close(e procedure.Event, c procedure.Closed) {
-	p.closed = &closing{event: e, state: c.Outcome.State}
-	isEarly := p.openStages > 0 || e.Actor.User != ""
-	for _, s := range p.graph.Steps {
-		if !isEarly && slices.Contains(s.States, p.closed.state) && p.moveTo(s.ID) {
-			p.closed.step = s.ID
-			return
-		}
-	}
-	isChosen := p.hasAnswered && e.Actor == procedure.SystemEngine && p.closed.state != procedure.Terminated && p.closed.state != procedure.Lapsed
-	if !isEarly && isChosen && !p.excuse() {
-		p.deviate(e, "no edge leads to the end %s after %s", p.closed.state, p.describeExits())
-	}
-}
-
+// deviate adds a deviation at an event.
 func (p *Path) deviate(e procedure.Event, format string, args ...any) {
 	p.Deviations = append(p.Deviations, fmt.Sprintf("event %d: ", e.Seq)+fmt.Sprintf(format, args...))
 }
 
+// describeExits lists the exits for the text of a deviation.
 func (p *Path) describeExits() string {
 	all := procedure.Map(p.exits, func(x *exit) string { return fmt.Sprintf("%s (%s)", cmp.Or(x.step, "the filing"), x.answer) })
 	return strings.Join(all, ", ")
-}
-
-// OpenSteps returns the ids of the steps that have an open stage or wait, in reading order.
-func (p *Path) OpenSteps() []string {
-	return procedure.FilterMap(p.graph.Steps, func(s procedure.GraphStep) (string, bool) { return s.ID, p.visits[s.ID].isOpen() })
 }

@@ -98,81 +98,106 @@ func (p Person) numberedName() string { return electing.WithRollNumber(p.typedNa
 
 // recordVetting checks the form's decisions on the people in pending, stores them in "checks", "grounds" and "unfit", and returns those
 // who fail. If the form has no new decisions, everybody passes, except that a person who has failed before blocks the form.
-func (k *checker) recordVetting(h *history, pending []Person) (failed []Person) {
-	sources, list := k.applicableGrounds()
-	k.Fine("election.negative_list", "checks", "有下列情形之一的不合格：%s。情形和理由只有审查的岗位和督查、审计能看，请不要写进办理意见", list)
+func (ch *checker) recordVetting(h *history, pending []Person) (failed []Person) {
+	sources, list := ch.applicableGrounds()
+	ch.Fine("election.negative_list", "checks", "有下列情形之一的不合格：%s。情形和理由只有审查的岗位和督查、审计能看，请不要写进办理意见", list)
+
 	var rows, stored []Decision
 	var undecided []Person
-	grounds, names := slices.Clone(k.form.Grounds), k.form.Unfit
-	if slices.Equal(k.form.Checks, h.recorded.Checks) { // those of the round before, as a client sends them back
-		k.form.Checks = nil
-	}
-	checks := slices.DeleteFunc(slices.Clone(k.form.Checks), func(d Decision) bool {
-		if slices.ContainsFunc(pending, func(p Person) bool { return p.isAmong([]string{d.Name}) }) {
-			return false
-		}
-		if d.Result != fit {
-			k.Block("election.check", "checks", "%.30s不在这次审查的人里。要审查的是：%s", d.Name, joinNames(pending))
-		}
-		return true
-	})
+	grounds, names := slices.Clone(ch.form.Grounds), ch.form.Unfit
+	checks := ch.newVettingDecisions(h, pending)
+
 	for _, p := range pending {
-		earlier, again := k.form.findVettingFailure(p.numberedName())
-		row := Decision{Name: p.Name, Office: p.Office}
-		if again {
-			row.Result, row.Ground, row.Reason = unfit, earlier.Ground, earlier.Reason
-			k.Warn("election.unfit", "checks", "%s在%s的资格审查中不合格", p.Name, earlier.Day.Long())
-		}
-		if p.isAmong(h.unseated) {
-			k.Warn("election.unseated", "checks", "%s上一次的当选被认定无效：请对照认定的理由，审查他是否还能参选", p.Name)
-		}
-		rows = append(rows, row)
-		d := Decision{}
-		for _, o := range checks {
-			if p.isAmong([]string{o.Name}) {
-				if d.Name != "" {
-					k.Block("election.check", "checks", "%s写了两次", p.Name)
-				}
-				d = o
-			}
-		}
-		d.Reason = strings.TrimSpace(d.Reason)
+		earlier, again := ch.form.findVettingFailure(p.numberedName())
+		rows = append(rows, ch.proposeVettingRow(h, p))
+
+		d := ch.findVettingDecision(checks, p)
 		switch {
 		case len(checks) == 0 && !again:
 			continue
 		case d.Result != fit && d.Result != unfit:
 			undecided = append(undecided, p)
 		case d.Result == unfit && sources[d.Ground] == "":
-			k.Block("election.ground", "checks", "请选择%s不合格的情形，须是法律或者本区规则包里有的：%s", p.Name, list)
+			ch.Block("election.ground", "checks", "请选择%s不合格的情形，须是法律或者本区规则包里有的：%s", p.Name, list)
 		case d.Result == unfit && d.Reason == "":
-			k.Block("election.reason", "checks", "请写明%s不合格的理由：哪个单位查到的，依据哪份文书", p.Name)
+			ch.Block("election.reason", "checks", "请写明%s不合格的理由：哪个单位查到的，依据哪份文书", p.Name)
 		case d.Result == fit && d.Ground != "":
-			k.Block("election.ground", "checks", "%s的结论是合格，又选了不合格的情形，请核对", p.Name)
+			ch.Block("election.ground", "checks", "%s的结论是合格，又选了不合格的情形，请核对", p.Name)
 		case d.Result == fit && again && (d.Reason == "" || d.Reason == earlier.Reason):
-			k.Block("election.reason", "checks", "%s此前审查不合格：改为合格的，请写明理由", p.Name)
+			ch.Block("election.reason", "checks", "%s此前审查不合格：改为合格的，请写明理由", p.Name)
 		case d.Result == unfit:
 			failed, names = append(failed, p), union(names, p.numberedName())
 		}
+
 		stored = append(stored, Decision{Name: p.Name, Office: p.Office, Result: d.Result})
 		if d.Result == unfit || d.Reason != "" {
 			d.Name, d.Office = p.numberedName(), p.Office
-			grounds = append(grounds, Ground{d, sources[d.Ground], k.today})
+			grounds = append(grounds, Ground{Decision: d, Source: sources[d.Ground], Day: ch.today})
 		}
 	}
 	if len(undecided) > 0 {
-		k.Block("election.check", "checks", "请写明%s是否合格", joinNames(undecided))
+		ch.Block("election.check", "checks", "请写明%s是否合格", joinNames(undecided))
 	}
+
 	if len(rows) > 0 {
-		k.propose("checks", rows)
+		ch.propose("checks", rows)
 	}
-	deriveList(k, "checks", stored)
+	deriveList(ch, "checks", stored)
 	if len(grounds) > 0 {
-		k.derive("grounds", grounds)
+		ch.derive("grounds", grounds)
 	}
 	if len(names) > 0 {
-		k.derive("unfit", names)
+		ch.derive("unfit", names)
 	}
 	return failed
+}
+
+// newVettingDecisions returns the form's new decisions on the people in pending. It blocks a decision on anybody else,
+// unless that person passes.
+func (ch *checker) newVettingDecisions(h *history, pending []Person) []Decision {
+	if slices.Equal(ch.form.Checks, h.recorded.Checks) { // those of the round before, as a client sends them back
+		ch.form.Checks = nil
+	}
+
+	return slices.DeleteFunc(slices.Clone(ch.form.Checks), func(d Decision) bool {
+		if slices.ContainsFunc(pending, func(p Person) bool { return p.isAmong([]string{d.Name}) }) {
+			return false
+		}
+		if d.Result != fit {
+			ch.Block("election.check", "checks", "%.30s不在这次审查的人里。要审查的是：%s", d.Name, joinNames(pending))
+		}
+		return true
+	})
+}
+
+// proposeVettingRow returns the row that the form proposes for a person, and warns of an earlier failure or a void
+// election.
+func (ch *checker) proposeVettingRow(h *history, p Person) Decision {
+	row := Decision{Name: p.Name, Office: p.Office}
+	if earlier, again := ch.form.findVettingFailure(p.numberedName()); again {
+		row.Result, row.Ground, row.Reason = unfit, earlier.Ground, earlier.Reason
+		ch.Warn("election.unfit", "checks", "%s在%s的资格审查中不合格", p.Name, earlier.Day.Long())
+	}
+	if p.isAmong(h.unseated) {
+		ch.Warn("election.unseated", "checks", "%s上一次的当选被认定无效：请对照认定的理由，审查他是否还能参选", p.Name)
+	}
+	return row
+}
+
+// findVettingDecision returns the last decision on a person, or the zero value. It blocks a second one.
+func (ch *checker) findVettingDecision(checks []Decision, p Person) Decision {
+	var found Decision
+	for _, d := range checks {
+		if !p.isAmong([]string{d.Name}) {
+			continue
+		}
+		if found.Name != "" {
+			ch.Block("election.check", "checks", "%s写了两次", p.Name)
+		}
+		found = d
+	}
+	found.Reason = strings.TrimSpace(found.Reason)
+	return found
 }
 
 // vetNominees records the decisions on nominees who are not yet vetted for their office, and removes those who fail from the list.

@@ -307,22 +307,41 @@ func (k *incidentChecker) checkAddedStations(ctx context.Context, r Records, num
 		return fmt.Errorf("the form of %s: %w", number, err)
 	}
 	k.addedBefore = before.Added
+
 	if slices.EqualFunc(k.Added, k.addedBefore, Station.equals) {
 		k.Block("amend.unchanged", "added", "请加上要增设的投票站。增设错了的，删去那一行")
 	}
-	voting := k.poll.Ballot > 0 && !k.poll.Counted
+	if isVoting := k.poll.Ballot > 0 && !k.poll.Counted; isVoting {
+		k.checkStationChangesDuringPoll()
+	}
+	k.checkNewStations()
+	if k.Mode == rules.ResidentReps && len(k.Added) > 0 {
+		k.Block("election.station", "added", "由居民代表投票的，召开一次会议投票，只有一个投票站（%s第十九条）", electing.LawCommittee)
+	}
+	return nil
+}
+
+// checkStationChangesDuringPoll blocks adding a station after polling has closed, and removing one that was used.
+func (k *incidentChecker) checkStationChangesDuringPoll() {
 	closes, timed := electing.ClosingTime(k.Hours, k.poll.Day)
-	if voting && len(stationsExcept(k.Added, k.addedBefore)) > 0 &&
-		(k.submitted || timed && !k.now.Before(closes) || k.today().After(k.poll.Day) || slices.ContainsFunc(k.poll.Boxes, func(b electing.BallotBox) bool { return b.Entered })) {
+	isPastClosing := (timed && !k.now.Before(closes)) || k.today().After(k.poll.Day)
+	hasCount := slices.ContainsFunc(k.poll.Boxes, func(b electing.BallotBox) bool { return b.Entered })
+	if len(stationsExcept(k.Added, k.addedBefore)) > 0 && (k.submitted || isPastClosing || hasCount) {
 		k.Block(codeBox, "added", "投票已经结束，不能再增设投票站。有选民没有能投票的，请报告街道，由它决定是否重新投票")
 	}
-	for _, s := range stationsExcept(k.addedBefore, k.Added) {
-		if voting && slices.ContainsFunc(k.poll.Boxes, func(b electing.BallotBox) bool {
-			return b.Name == s.Name && (k.submitted || b.Used() || b.Latest != "")
-		}) {
-			k.Block(codeBox, "added", "%s已经开始投票，不能删去或者更改。它的选票不应计入的，请办理「%s」", s.Name, VoidBox.Title)
+
+	for _, removed := range stationsExcept(k.addedBefore, k.Added) {
+		wasUsed := func(b electing.BallotBox) bool {
+			return b.Name == removed.Name && (k.submitted || b.Used() || b.Latest != "")
+		}
+		if slices.ContainsFunc(k.poll.Boxes, wasUsed) {
+			k.Block(codeBox, "added", "%s已经开始投票，不能删去或者更改。它的选票不应计入的，请办理「%s」", removed.Name, VoidBox.Title)
 		}
 	}
+}
+
+// checkNewStations checks the name, place and mobile voters of each station that was not added before.
+func (k *incidentChecker) checkNewStations() {
 	taken := stationNames(slices.DeleteFunc(slices.Clone(k.Stations), func(s Station) bool { return s.Added }))
 	for i, s := range k.Added {
 		switch {
@@ -335,10 +354,6 @@ func (k *incidentChecker) checkAddedStations(ctx context.Context, r Records, num
 			k.Block("election.station", "added", "“%.30s”的流动投票人数应在 0 至 %d 之间", s.Name, k.Voters)
 		}
 	}
-	if k.Mode == rules.ResidentReps && len(k.Added) > 0 {
-		k.Block("election.station", "added", "由居民代表投票的，召开一次会议投票，只有一个投票站（%s第十九条）", electing.LawCommittee)
-	}
-	return nil
 }
 
 // maxStationName is the longest name under which sheets and handouts are accepted.

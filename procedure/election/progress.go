@@ -143,6 +143,7 @@ func (f Form) PlanFrom(cal *calendar.Calendar, events []procedure.Event, other, 
 	if err != nil {
 		return procedure.DayPlan{}, err
 	}
+
 	p := h.progress
 	if !other.IsZero() && other != f.Day {
 		f.Day = other
@@ -150,40 +151,16 @@ func (f Form) PlanFrom(cal *calendar.Calendar, events []procedure.Event, other, 
 			return procedure.DayPlan{}, err
 		}
 	}
-	if counted := len(h.Standing()); counted > 1 || counted == 1 && (h.called || h.counting) {
+	if counted := len(h.Standing()); counted > 1 || (counted == 1 && (h.called || h.counting)) {
 		p.draft.LastBallot = f.Next
 	}
 	if t := h.LastCount().Tally; t != nil {
 		p.draft.LastBallot = calendar.Later(p.draft.LastBallot, t.LaterDay)
 	}
+
 	plan, err := p.plan(f.Day, today)
-	last := -1 // what comes before a milestone that was reached is over, whether or not anybody noted its day
-	for i, s := range plan.Steps {
-		if s.Chosen && !isWindowBound(s.Key) {
-			last = i
-		}
-	}
-	omitted := func(s Milestone) bool { // on the election day, a list of proxies that nobody needed is no longer asked for
-		if s.Key == Meeting.Name && !h.met && (h.counting || h.LastCount().Ballot > 0) { // its task has ended; the street is told when it files the result
-			return true
-		}
-		isUnneededProxyList := s.Key == Proxies.Name && !s.Chosen && len(f.Proxies) == 0 && !today.Before(f.Day)
-		return !f.hasMilestone(s.Key, h.figures) || h.isInherited(s.Key) || isUnneededProxyList
-	}
-	plan.Findings = slices.DeleteFunc(plan.Findings, func(found procedure.Finding) bool {
-		at := slices.IndexFunc(plan.Steps, func(s Milestone) bool { return s.Key == found.Field })
-		s := plan.Steps[at]
-		switch {
-		case omitted(s), h.voting && !s.Day.After(f.Day): // once people have voted, nothing moves the days before
-			return true
-		case s.Key == Meeting.Name && !today.Before(f.Day): // its task has ended with the poll
-			return true
-		case s.Chosen: // nobody changes the day of what is done; report only an election day that comes too soon after it
-			return found.Level != procedure.Block || found.Code != codeLate || s.Day.After(f.Day)
-		}
-		return at <= last && s.Key != RollAgain || stageOf(s.Key) == "" && s.Day.Before(today)
-	})
-	plan.Steps = slices.DeleteFunc(plan.Steps, omitted)
+	plan.Findings = f.keepOpenFindings(h, plan, today)
+	plan.Steps = slices.DeleteFunc(plan.Steps, func(s Milestone) bool { return f.omitsMilestone(h, s, today) })
 	for i, s := range plan.Steps {
 		plan.Steps[i].Stage, plan.Steps[i].Done = stageOf(s.Key), p.isRepeatedMilestoneDone(s, h.heard)
 		if s.Key == RollAgain {
@@ -192,6 +169,46 @@ func (f Form) PlanFrom(cal *calendar.Calendar, events []procedure.Event, other, 
 	}
 	h.markDaysWithoutTask(f, plan, today)
 	return plan, err
+}
+
+// omitsMilestone reports whether the schedule of a running election leaves a milestone out.
+func (f Form) omitsMilestone(h *history, s Milestone, today calendar.Date) bool {
+	if s.Key == Meeting.Name && !h.met && (h.counting || h.LastCount().Ballot > 0) {
+		return true // its task has ended; the street is told when it files the result
+	}
+
+	// On the election day, a list of proxies that nobody needed is no longer asked for.
+	isUnneededProxyList := s.Key == Proxies.Name && !s.Chosen && len(f.Proxies) == 0 && !today.Before(f.Day)
+	return !f.hasMilestone(s.Key, h.figures) || h.isInherited(s.Key) || isUnneededProxyList
+}
+
+// keepOpenFindings returns the findings of a plan that can still be acted on. It reuses the plan's slice.
+func (f Form) keepOpenFindings(h *history, plan Plan, today calendar.Date) []procedure.Finding {
+	lastReached := -1 // what comes before a milestone that was reached is over, whether or not anybody noted its day
+	for i, s := range plan.Steps {
+		if s.Chosen && !isWindowBound(s.Key) {
+			lastReached = i
+		}
+	}
+
+	return slices.DeleteFunc(plan.Findings, func(found procedure.Finding) bool {
+		at := slices.IndexFunc(plan.Steps, func(s Milestone) bool { return s.Key == found.Field })
+		s := plan.Steps[at]
+		switch {
+		case f.omitsMilestone(h, s, today):
+			return true
+		case h.voting && !s.Day.After(f.Day): // once people have voted, nothing moves the days before
+			return true
+		case s.Key == Meeting.Name && !today.Before(f.Day): // its task has ended with the poll
+			return true
+		case s.Chosen: // nobody changes the day of what is done; report only an election day that comes too soon after it
+			return found.Level != procedure.Block || found.Code != codeLate || s.Day.After(f.Day)
+		}
+
+		isOver := at <= lastReached && s.Key != RollAgain
+		hasPassedWithoutTask := stageOf(s.Key) == "" && s.Day.Before(today)
+		return isOver || hasPassedWithoutTask
+	})
 }
 
 // isRepeatedMilestoneDone reports whether a milestone that a moved election day makes necessary again is done. It

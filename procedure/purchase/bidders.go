@@ -141,69 +141,99 @@ func (k *checker) deriveOpening() map[string]any {
 }
 
 // checkOpening checks the opening record: its day, each bidder's qualification and online offer, and the number of suppliers.
-func (k *checker) checkOpening() {
-	f := k.form
-	if k.Today.Before(f.Open) {
-		k.Block("purchase.open_early", "bidders", "%s才截止，在此以前不得开启响应文件（%s）", f.Open.Long(), procedure.BasisOf(k.Pack.Figures[windowFigures[f.Channel]].Source).Text)
+func (ch *checker) checkOpening() {
+	form := ch.form
+	if ch.Today.Before(form.Open) {
+		ch.Block("purchase.open_early", "bidders", "%s才截止，在此以前不得开启响应文件（%s）", form.Open.Long(), procedure.BasisOf(ch.Pack.Figures[windowFigures[form.Channel]].Source).Text)
 	}
-	k.doubtOpenChallenges()
-	isUnexamined := !slices.ContainsFunc(f.Bidders, func(b Bidder) bool { return b.Passed || strings.TrimSpace(b.Why) != "" })
-	listed := make([]bool, len(k.Offered))
-	for i, b := range f.Bidders {
-		k.checkCreditCode("bidders", b.firm())
-		if b.Price != 0 {
-			k.blockOnRuleError("bidders", rules.CheckMoney(b.Name+"的报价", b.Price))
-		}
-		if f.Channel == rules.Tender && b.Passed && b.Price == 0 && !k.hasOnlineOffer(b) {
-			k.demand("purchase.price_unrecorded", "bidders", "请登记开标时宣布的%s的报价，否则评审时无法核对（%s第四十一条、第四十二条）", b.Name, lawTender)
-		}
-		if !b.Passed && strings.TrimSpace(b.Why) == "" && !isUnexamined {
-			k.demand("purchase.why_unqualified", "bidders", "%s合格的，请勾选「通过资格审查」；不合格的，请写明原因：评审报告要记载，也要告知这家供应商", b.Name)
-		}
-		isKept := slices.ContainsFunc(k.Stored.Bidders, func(old Bidder) bool { return reflect.DeepEqual(old, b) })
-		if isKept && b.Price > 0 && !k.IsRecheck && !k.hasOnlineOffer(b) {
-			k.Doubt("purchase.bidder_kept", "bidders", "第 %d 项与上一次开标登记的完全相同，这一次网上没有它的文件：没有递交纸质文件的，请移除", i+1)
-		}
-		k.checkConsortium(b)
-		k.checkQualification(i)
-		k.warnOfPriceOverLimit(b)
-		twice := slices.ContainsFunc(f.Bidders[:i], func(o Bidder) bool { return o.firm().Same(b.firm()) && sameMembers(o.Members, b.Members) })
-		if strings.TrimSpace(b.Name) == "" || twice {
-			k.Block("purchase.name", "bidders", "第 %d 项没有写名称，或者写了两次；同名的两家，请都填上统一社会信用代码", i+1)
-		}
-		if at, found := k.findOnlineOffer("bidders", b.firm()); found {
+	ch.doubtOpenChallenges()
+
+	isUnexamined := !slices.ContainsFunc(form.Bidders, func(b Bidder) bool { return b.Passed || strings.TrimSpace(b.Why) != "" })
+	listed := make([]bool, len(ch.Offered))
+	for i, b := range form.Bidders {
+		ch.checkOpenedBidder(i, isUnexamined)
+		if at, found := ch.compareWithOnlineOffer(b); found {
 			listed[at] = true
-			if sealed := k.Offered[at].Fen; b.Price != 0 && b.Price != sealed && !k.isSecondBid(b, k.Offered[at]) {
-				k.Block("purchase.price", "bidders", "%s在网上递交的报价是 %s 元，请照此登记（%s第四十一条）", b.Name, rules.Yuan(sealed), lawTender)
-			}
-		} else if at := slices.IndexFunc(k.Offered, func(o purchasing.OpenedOffer) bool { return identity.SimilarFirm(o.Name, b.Name) }); at >= 0 && b.Code == "" {
-			k.Warn("purchase.similar", "bidders", "“%s”与网上递交的%s名称相近：是同一家的，只登记一次；不是的，请填上统一社会信用代码", b.Name, k.Offered[at].Name)
 		}
 	}
-	for i, firm := range onlineFirms(k.Offered) {
+	for i, firm := range onlineFirms(ch.Offered) {
 		if !listed[i] {
-			k.Block("purchase.bidder_left_out", "bidders", "%s递交了响应文件，须登记；不合格的，不勾选「通过资格审查」", nameWithCode(firm))
+			ch.Block("purchase.bidder_left_out", "bidders", "%s递交了响应文件，须登记；不合格的，不勾选「通过资格审查」", nameWithCode(firm))
 		}
 	}
-	k.checkSoleSupplier("bidders", f.countQualified(), "只给公示的那一家勾选「通过资格审查」")
-	switch err := f.checkEnoughSuppliers(k.rule, k.Pack, f.countQualified()); {
-	case len(f.Bidders) == 0 && len(k.Offered) > 0: // each online offer is reported above as left out
-	case len(f.Bidders) == 0:
-		k.Warn(rules.CodeSuppliers, "bidders", "还没有登记供应商。收到了纸质文件的，请逐家登记；确实没有人递交的，登记以后随即发布终止公告")
-	case f.hasTooFewToOpen(k.rule) && len(k.Offered) > 0 && !k.areOffersWithheld(): // a count has opened them
-		k.Block("purchase.bidder_left_out", "bidders", "投标文件已经开启，请列出全部供应商；清点错了的也列出，在没有通过的原因里写明")
-	case f.hasTooFewToOpen(k.rule):
-		k.Warn(codeUnopened, "bidders", "投标人只有 %d 家，不足 %d 家，不得开标（%s第四十一条）：文件不拆封，报价不登记，资格不审查，登记以后随即发布终止公告。"+
-			"还有纸质文件的，请先在办件页办理「%s」", len(f.Bidders), k.rule.Suppliers, lawTender, Count.Title)
+
+	ch.checkSoleSupplier("bidders", form.countQualified(), "只给公示的那一家勾选「通过资格审查」")
+	ch.checkNumberOfBidders(isUnexamined)
+	if ch.areOffersWithheld() && !form.hasTooFewToOpen(ch.rule) {
+		ch.Warn(codeUnopened, "bidders", "网上递交的文件还没有开启。要先看文件再审查资格的，请先在办件页办理「%s」", Count.Title)
+	}
+	ch.checkPublishedSupplier()
+}
+
+// checkOpenedBidder checks the name, price and qualification of the bidder with the index i. isUnexamined says that no
+// bidder's qualification is recorded yet.
+func (ch *checker) checkOpenedBidder(i int, isUnexamined bool) {
+	form := ch.form
+	bidder := form.Bidders[i]
+	ch.checkCreditCode("bidders", bidder.firm())
+	if bidder.Price != 0 {
+		ch.blockOnRuleError("bidders", rules.CheckMoney(bidder.Name+"的报价", bidder.Price))
+	}
+	if form.Channel == rules.Tender && bidder.Passed && bidder.Price == 0 && !ch.hasOnlineOffer(bidder) {
+		ch.demand("purchase.price_unrecorded", "bidders", "请登记开标时宣布的%s的报价，否则评审时无法核对（%s第四十一条、第四十二条）", bidder.Name, lawTender)
+	}
+	if !bidder.Passed && strings.TrimSpace(bidder.Why) == "" && !isUnexamined {
+		ch.demand("purchase.why_unqualified", "bidders", "%s合格的，请勾选「通过资格审查」；不合格的，请写明原因：评审报告要记载，也要告知这家供应商", bidder.Name)
+	}
+
+	isKept := slices.ContainsFunc(ch.Stored.Bidders, func(old Bidder) bool { return reflect.DeepEqual(old, bidder) })
+	if isKept && bidder.Price > 0 && !ch.IsRecheck && !ch.hasOnlineOffer(bidder) {
+		ch.Doubt("purchase.bidder_kept", "bidders", "第 %d 项与上一次开标登记的完全相同，这一次网上没有它的文件：没有递交纸质文件的，请移除", i+1)
+	}
+	ch.checkConsortium(bidder)
+	ch.checkQualification(i)
+	ch.warnOfPriceOverLimit(bidder)
+
+	twice := slices.ContainsFunc(form.Bidders[:i], func(o Bidder) bool { return o.firm().Same(bidder.firm()) && sameMembers(o.Members, bidder.Members) })
+	if strings.TrimSpace(bidder.Name) == "" || twice {
+		ch.Block("purchase.name", "bidders", "第 %d 项没有写名称，或者写了两次；同名的两家，请都填上统一社会信用代码", i+1)
+	}
+}
+
+// compareWithOnlineOffer returns the index of a bidder's online offer, and blocks a price that differs from it. If there
+// is none, it warns of an offer under a similar name.
+func (ch *checker) compareWithOnlineOffer(bidder Bidder) (at int, found bool) {
+	if at, found = ch.findOnlineOffer("bidders", bidder.firm()); found {
+		if sealed := ch.Offered[at].Fen; bidder.Price != 0 && bidder.Price != sealed && !ch.isSecondBid(bidder, ch.Offered[at]) {
+			ch.Block("purchase.price", "bidders", "%s在网上递交的报价是 %s 元，请照此登记（%s第四十一条）", bidder.Name, rules.Yuan(sealed), lawTender)
+		}
+		return at, true
+	}
+
+	similar := slices.IndexFunc(ch.Offered, func(o purchasing.OpenedOffer) bool { return identity.SimilarFirm(o.Name, bidder.Name) })
+	if similar >= 0 && bidder.Code == "" {
+		ch.Warn("purchase.similar", "bidders", "“%s”与网上递交的%s名称相近：是同一家的，只登记一次；不是的，请填上统一社会信用代码", bidder.Name, ch.Offered[similar].Name)
+	}
+	return 0, false
+}
+
+// checkNumberOfBidders checks that enough suppliers have bid for the offers to be opened, and that enough qualify.
+func (ch *checker) checkNumberOfBidders(isUnexamined bool) {
+	form := ch.form
+	switch err := form.checkEnoughSuppliers(ch.rule, ch.Pack, form.countQualified()); {
+	case len(form.Bidders) == 0 && len(ch.Offered) > 0: // checkOpening reports each online offer as left out
+	case len(form.Bidders) == 0:
+		ch.Warn(rules.CodeSuppliers, "bidders", "还没有登记供应商。收到了纸质文件的，请逐家登记；确实没有人递交的，登记以后随即发布终止公告")
+	case form.hasTooFewToOpen(ch.rule) && len(ch.Offered) > 0 && !ch.areOffersWithheld(): // a count has opened them
+		ch.Block("purchase.bidder_left_out", "bidders", "投标文件已经开启，请列出全部供应商；清点错了的也列出，在没有通过的原因里写明")
+	case form.hasTooFewToOpen(ch.rule):
+		ch.Warn(codeUnopened, "bidders", "投标人只有 %d 家，不足 %d 家，不得开标（%s第四十一条）：文件不拆封，报价不登记，资格不审查，登记以后随即发布终止公告。"+
+			"还有纸质文件的，请先在办件页办理「%s」", len(form.Bidders), ch.rule.Suppliers, lawTender, Count.Title)
 	case isUnexamined:
-		k.demand(rules.CodeSuppliers, "bidders", "请逐家登记：合格的勾选「通过资格审查」，不合格的写明原因。一家合格的也没有的，登记以后重新采购")
+		ch.demand(rules.CodeSuppliers, "bidders", "请逐家登记：合格的勾选「通过资格审查」，不合格的写明原因。一家合格的也没有的，登记以后重新采购")
 	case err != nil:
-		k.Warn(rules.CodeSuppliers, "bidders", "%s", errorMessage(err))
+		ch.Warn(rules.CodeSuppliers, "bidders", "%s", errorMessage(err))
 	}
-	if k.areOffersWithheld() && !f.hasTooFewToOpen(k.rule) {
-		k.Warn(codeUnopened, "bidders", "网上递交的文件还没有开启。要先看文件再审查资格的，请先在办件页办理「%s」", Count.Title)
-	}
-	k.checkPublishedSupplier()
 }
 
 // checkPublishedSupplier blocks qualifying any supplier but the one named in the single-source notice.

@@ -109,49 +109,74 @@ func (k *checker) selectionDefaults() map[string]any {
 }
 
 // checkSelection checks the grants against the ranking, the amounts asked for, the pass score and the budget. A cut needs a reason.
-func (k *checker) checkSelection() {
-	f := k.form
-	ranked, err := f.rankProposals()
-	k.blockOnRuleError("grants", err)
+func (ch *checker) checkSelection() {
+	form := ch.form
+	ranked, err := form.rankProposals()
+	ch.blockOnRuleError("grants", err)
 	if err != nil {
 		return
 	}
-	if len(f.Grants) != len(ranked) {
-		k.Block("grant.ranking", "grants", "名单须有全部 %d 个合格的项目，不资助的填 0 元", len(ranked))
+	if len(form.Grants) != len(ranked) {
+		ch.Block("grant.ranking", "grants", "名单须有全部 %d 个合格的项目，不资助的填 0 元", len(ranked))
 		return
 	}
-	sum, reserve := int64(0), false
-	for i, g := range f.Grants {
-		named, _ := f.findProposal(g.Name)
-		if j := slices.IndexFunc(ranked, func(r rules.Scored) bool { return r.Bidder == f.label(named) }); j > i && areTied(ranked[i], ranked[j]) {
+
+	sum, followsReserve := int64(0), false
+	for i, grant := range form.Grants {
+		named, _ := form.findProposal(grant.Name)
+		if j := slices.IndexFunc(ranked, func(scored rules.Scored) bool { return scored.Bidder == form.label(named) }); j > i && areTied(ranked[i], ranked[j]) {
 			ranked[i], ranked[j] = ranked[j], ranked[i]
 		}
-		r := ranked[i]
-		switch why := strings.TrimSpace(g.Why); {
-		case f.label(named) != r.Bidder || g.Points != r.TotalShown:
-			k.Block("grant.ranking", "grants", "第 %d 名应为%s，%s 分：按得分排列", i+1, r.Bidder, r.TotalShown)
+		scored := ranked[i]
+
+		switch {
+		case form.label(named) != scored.Bidder || grant.Points != scored.TotalShown:
+			ch.Block("grant.ranking", "grants", "第 %d 名应为%s，%s 分：按得分排列", i+1, scored.Bidder, scored.TotalShown)
 			return
-		case g.Fen < 0 || g.Fen > r.Fen:
-			k.Block("grant.sum", "grants", "%s申请 %s 元，资助不能超过申请", g.Name, rules.Yuan(r.Fen))
+		case grant.Fen < 0 || grant.Fen > scored.Fen:
+			ch.Block("grant.sum", "grants", "%s申请 %s 元，资助不能超过申请", grant.Name, rules.Yuan(scored.Fen))
 			return
-		case g.Fen > 0 && !r.Reaches(k.packFigure("pass_score")):
-			k.Block("grant.score", "grants", "%s得 %s 分，低于 %d 分，不能资助（%s）", g.Name, g.Points, k.packFigure("pass_score"), k.Pack.Local.Cite("pass_score"))
-		case g.Fen > 0 && reserve:
-			k.Block("grant.order", "grants", "%s不能越过前面的项目。前面的不资助，须写明原因", g.Name)
-		case g.Fen > 0 && g.Fen < r.Fen && why == "":
-			k.Block("grant.why", "grants", "%s的资助少于申请的 %s 元，请写明原因", g.Name, rules.Yuan(r.Fen))
-		case g.Fen > 0 && why == "" && i+1 < len(ranked) && areTied(r, ranked[i+1]) && f.Grants[i+1].Fen == 0 && f.Grants[i+1].Why == "":
-			k.Doubt("grant.tie", "grants", "第 %d 名与下一名得分、申请金额都相同，只资助一家，原因里没有写明先后是怎样定的（抽签，或者评审人员议定）", i+1)
-		case g.Fen == 0 && why == "" && !r.Reaches(k.packFigure("pass_score")):
-			k.Block("grant.why", "grants", "%s得 %s 分，低于 %d 分，不能候补：请写明原因", g.Name, g.Points, k.packFigure("pass_score"))
-		case g.Fen == 0 && why != "" && r.Reaches(k.packFigure("pass_score")):
-			k.Warn("grant.no_reserve", "grants", "%s写了不资助的原因，就不是候补，有人放弃时不会递补。只是预算不够的，请把原因删去", g.Name)
+		case grant.Fen > 0:
+			ch.checkFundedProposal(ranked, i, followsReserve)
+		default:
+			ch.checkUnfundedProposal(grant, scored)
 		}
-		reserve = reserve || g.Fen == 0 && strings.TrimSpace(g.Why) == ""
-		sum += g.Fen
+
+		followsReserve = followsReserve || (grant.Fen == 0 && strings.TrimSpace(grant.Why) == "")
+		sum += grant.Fen
 	}
-	if sum > f.Budget {
-		k.Block("grant.budget", "grants", "资助合计 %s 元，超过总预算 %s 元", rules.Yuan(sum), rules.Yuan(f.Budget))
+	if sum > form.Budget {
+		ch.Block("grant.budget", "grants", "资助合计 %s 元，超过总预算 %s 元", rules.Yuan(sum), rules.Yuan(form.Budget))
+	}
+}
+
+// checkFundedProposal checks the grant at the place i of the ranking. followsReserve says that a proposal before it is
+// a reserve: it gets nothing, and no reason is given.
+func (ch *checker) checkFundedProposal(ranked []rules.Scored, i int, followsReserve bool) {
+	grants := ch.form.Grants
+	grant, scored := grants[i], ranked[i]
+	why := strings.TrimSpace(grant.Why)
+	winsTie := i+1 < len(ranked) && areTied(scored, ranked[i+1]) && grants[i+1].Fen == 0
+
+	switch {
+	case !scored.Reaches(ch.packFigure("pass_score")):
+		ch.Block("grant.score", "grants", "%s得 %s 分，低于 %d 分，不能资助（%s）", grant.Name, grant.Points, ch.packFigure("pass_score"), ch.Pack.Local.Cite("pass_score"))
+	case followsReserve:
+		ch.Block("grant.order", "grants", "%s不能越过前面的项目。前面的不资助，须写明原因", grant.Name)
+	case grant.Fen < scored.Fen && why == "":
+		ch.Block("grant.why", "grants", "%s的资助少于申请的 %s 元，请写明原因", grant.Name, rules.Yuan(scored.Fen))
+	case why == "" && winsTie && grants[i+1].Why == "":
+		ch.Doubt("grant.tie", "grants", "第 %d 名与下一名得分、申请金额都相同，只资助一家，原因里没有写明先后是怎样定的（抽签，或者评审人员议定）", i+1)
+	}
+}
+
+// checkUnfundedProposal checks a proposal that gets nothing. Without a reason it is a reserve, and needs the pass score.
+func (ch *checker) checkUnfundedProposal(grant Grant, scored rules.Scored) {
+	switch why := strings.TrimSpace(grant.Why); {
+	case why == "" && !scored.Reaches(ch.packFigure("pass_score")):
+		ch.Block("grant.why", "grants", "%s得 %s 分，低于 %d 分，不能候补：请写明原因", grant.Name, grant.Points, ch.packFigure("pass_score"))
+	case why != "" && scored.Reaches(ch.packFigure("pass_score")):
+		ch.Warn("grant.no_reserve", "grants", "%s写了不资助的原因，就不是候补，有人放弃时不会递补。只是预算不够的，请把原因删去", grant.Name)
 	}
 }
 

@@ -42,6 +42,7 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 	if !slices.Contains([]string{First.Name, Second.Name, Acceptance.Name, Rework.Name, Settlement.Name, Rest.Name, Refund.Name, Restatement.Name, Closing.Name}, stage) {
 		return nil, nil
 	}
+
 	book, err := i.ContractBook(ctx, number)
 	if err != nil {
 		return nil, err
@@ -56,46 +57,67 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 	if err != nil || r == nil {
 		return nil, err
 	}
-	f, closes := r.Form, !r.Form.Has(purchasing.LedgerByHand)
-	if slices.Contains([]string{First.Name, Second.Name, Acceptance.Name}, stage) && slices.ContainsFunc(f.milestonesOfStage(book, stage), func(m purchasing.BookedMilestone) bool {
-		return m.Stopped || m.Advance && book.Spent != nil && len(m.Payments) == 0
-	}) {
-		return purchasing.BlockStage("", "project.settled", "协议已经在合同里结算，这一期不再履行：请在本办件里办理「%s」。", Termination.Title), nil
+
+	if blocked := r.Form.blockBySettlement(r.State, book, stage); blocked != nil {
+		return blocked, nil
 	}
+	return r.Form.settleFromBook(r.State, book, stage), nil
+}
+
+// blockBySettlement returns what keeps a stage from being read from the ledger: the agreement was settled before it, is
+// not settled yet, or has restatements to record. It returns nil if nothing does.
+func (f Form) blockBySettlement(state State, book *purchasing.ContractBook, stage string) *purchasing.Settlement {
+	isDropped := func(m purchasing.BookedMilestone) bool {
+		return m.Stopped || (m.Advance && book.Spent != nil && len(m.Payments) == 0)
+	}
+	hasMilestones := stage == First.Name || stage == Second.Name || stage == Acceptance.Name
+	if hasMilestones && slices.ContainsFunc(f.milestonesOfStage(book, stage), isDropped) {
+		return purchasing.BlockStage("", "project.settled", "协议已经在合同里结算，这一期不再履行：请在本办件里办理「%s」。", Termination.Title)
+	}
+
 	followsSettlement := stage == Rest.Name || stage == Refund.Name || stage == Closing.Name
-	if book.Spent == nil && (closes && followsSettlement || !closes && stage == Settlement.Name) {
-		return blockUnsettled(), nil
+	needsSettlement := followsSettlement
+	if f.Has(purchasing.LedgerByHand) {
+		needsSettlement = stage == Settlement.Name
 	}
+	if needsSettlement && book.Spent == nil {
+		return blockUnsettled()
+	}
+
 	if followsSettlement || stage == Settlement.Name {
-		if s := purchase.SettleRestatements(r.State.History, stage, book); s != nil {
-			return s, nil
-		}
+		return purchase.SettleRestatements(state.History, stage, book)
 	}
+	return nil
+}
+
+// settleFromBook returns what a stage copies from the ledger, or what it still awaits there.
+func (f Form) settleFromBook(state State, book *purchasing.ContractBook, stage string) *purchasing.Settlement {
+	closes := !f.Has(purchasing.LedgerByHand)
 	switch stage {
 	case Restatement.Name:
-		return f.settleRestatement(r.State, book), nil
+		return f.settleRestatement(state, book)
 	case Acceptance.Name:
-		return f.settleAcceptance(r.State, book), nil
+		return f.settleAcceptance(state, book)
 	case Rework.Name:
-		return f.settleRework(r.State, book), nil
+		return f.settleRework(state, book)
 	case Settlement.Name: // its answer makes the entry
 	case Refund.Name:
 		if book.Back > 0 {
-			return purchasing.BlockStage("", "project.unreturned", "还有结余 %s 元没有退回：收到后在合同里登记。%s", rules.Yuan(book.Back), book.AdviceOnDebt()), nil
+			return purchasing.BlockStage("", "project.unreturned", "还有结余 %s 元没有退回：收到后在合同里登记。%s", rules.Yuan(book.Back), book.AdviceOnDebt())
 		}
 		s := &purchasing.Settlement{Says: strings.Join(book.Returns, ""), Answer: procedure.Received, Closes: closes}
 		if book.WrittenOff {
 			s.Answer = WrittenOff
 		}
-		return s, nil
+		return s
 	case Closing.Name:
 		if len(book.Left) > 0 {
-			return purchasing.BlockStage("", "project.left", "合同还有没办完的事，不能归档：%s。", strings.Join(book.Left, "；")), nil
+			return purchasing.BlockStage("", "project.left", "合同还有没办完的事，不能归档：%s。", strings.Join(book.Left, "；"))
 		}
 	default:
-		return instalmentSettlement(f.milestonesOfStage(book, stage), closes), nil
+		return instalmentSettlement(f.milestonesOfStage(book, stage), closes)
 	}
-	return &purchasing.Settlement{}, nil
+	return &purchasing.Settlement{}
 }
 
 // settleAcceptance blocks the stage Acceptance until the ledger has an acceptance that the case has not recorded as failed.

@@ -6,78 +6,158 @@ import (
 	"gongzhi/procedure"
 )
 
+// This file checks the settings of a procedure that takes residents' reports. A report may be urgent (紧急), and its
+// resident may reopen it (重办). An official's answer may revise a field that the resident got wrong (更正), or join the
+// report to another case about the same matter (并案).
+
 // minReason is the room that a reopening needs in its text field: 500 characters of the resident, and a case number.
 const minReason = 550
 
-// checkUrgentAndReopen checks the conditions that make a case urgent, and the period and fields with which a resident reopens a case.
+// checkUrgentAndReopen checks the conditions that make a case urgent, and the settings for reopening a case.
 func (c *checker) checkUrgentAndReopen() {
-	d := c.d
+	c.checkUrgentConditions()
+	if c.d.Reopen != nil {
+		c.checkReopenSettings(*c.d.Reopen)
+	}
+}
+
+// checkUrgentConditions checks that urgency depends only on fields of the filing that are not confidential.
+func (c *checker) checkUrgentConditions() {
 	c.at = Flaw{Message: "紧急事项"}
-	c.checkFormTests(d.Urgent)
-	if slices.ContainsFunc(d.Urgent, func(t Test) bool { return !d.isFiledField(t.Of) || len(d.Field(t.Of).Only) > 0 }) {
+	c.checkFormTests(c.d.Urgent)
+
+	readsUnfitField := func(test Test) bool {
+		return !c.d.isFiledField(test.Of) || len(c.d.Field(test.Of).Only) > 0
+	}
+	if slices.ContainsFunc(c.d.Urgent, readsUnfitField) {
 		c.addFlaw("when.value", "条件只能用发起时填的、不保密的栏目")
 	}
-	r := d.Reopen
-	if r == nil {
-		return
-	}
+}
+
+// checkReopenSettings checks the period in which a resident may reopen a case, and the two fields that the new case
+// needs: a checkbox that marks it as reopened, and a text for the reason.
+func (c *checker) checkReopenSettings(reopening Reopening) {
 	c.at = Flaw{Message: "居民要求重办"}
-	c.checkPeriod(r.Within)
-	mark, reason := d.Field(r.Mark), d.Field(r.Reason)
+	c.checkPeriod(reopening.Within)
+
 	switch {
-	case !d.Public:
+	case !c.d.Public:
 		c.addFlaw("reopen", "居民提交的事项才能由居民要求重办")
-	case !d.isFiledField(r.Mark) || mark.Type != procedure.FieldYes || len(mark.When) > 0 || len(mark.Only) > 0:
+	case !c.d.hasFitReopenMark(reopening):
 		c.addFlaw("reopen", "请选择一个发起时总是可以勾的、不保密的勾选栏目，用来标明重办")
-	case !d.isFiledField(r.Reason) || reason.Type != procedure.FieldLong || reason.limit() < minReason ||
-		len(reason.When) != 1 || reason.When[0].Of != r.Mark:
+	case !c.d.hasFitReopenReason(reopening):
+		mark := c.d.Field(reopening.Mark)
 		c.addFlaw("reopen", "请选择一个多行文字栏目来写情况：它只在勾了「%s」时才填，至少能写 %d 字", mark.Title, minReason)
 	}
 }
 
-// checkRevisionsAndJoins checks a stage's answers that revise the form or join the case to another, and also its SilenceWhen conditions.
-func (c *checker) checkRevisionsAndJoins(l Line, in listContext) {
-	s, revising := l.Ask, 0
-	c.checkTests(s.SilenceWhen)
-	if len(s.SilenceWhen) > 0 && s.Silence == "" {
-		c.addFlaw("silence", "写了到期不再等的条件，请选择到期以后去哪一步")
+// hasFitReopenMark reports whether the mark is a checkbox of the filing that is always asked and not confidential.
+func (d *Definition) hasFitReopenMark(reopening Reopening) bool {
+	if !d.isFiledField(reopening.Mark) {
+		return false
 	}
-	for _, a := range s.Answers {
-		if len(a.Revises) == 0 && !a.Joins {
+
+	mark := d.Field(reopening.Mark)
+	isAlwaysAsked := len(mark.When) == 0
+	isConfidential := len(mark.Only) > 0
+	return mark.Type == procedure.FieldYes && isAlwaysAsked && !isConfidential
+}
+
+// hasFitReopenReason reports whether the reason is a long text of the filing that has enough room, and whose only
+// condition is the mark.
+func (d *Definition) hasFitReopenReason(reopening Reopening) bool {
+	if !d.isFiledField(reopening.Reason) {
+		return false
+	}
+
+	reason := d.Field(reopening.Reason)
+	dependsOnMark := len(reason.When) == 1 && reason.When[0].Of == reopening.Mark
+	return reason.Type == procedure.FieldLong && reason.limit() >= minReason && dependsOnMark
+}
+
+// checkRevisionsAndJoins checks a stage's answers that revise the form or join the case to another, and also the
+// conditions under which the stage ends without an answer.
+func (c *checker) checkRevisionsAndJoins(line Line, in listContext) {
+	c.checkSilenceConditions(line.Ask)
+
+	revisingAnswers := 0
+	for _, answer := range line.Ask.Answers {
+		revises := len(answer.Revises) > 0
+		if !revises && !answer.Joins {
 			continue
 		}
-		switch {
-		case !c.d.Public || in.depth > 0 || s.Sign != procedure.Single && s.Sign != procedure.Any || c.d.submitsForm(l):
-			c.addFlaw("answer.report", "「%s」：居民提交的事项才能更正或者并案；不能用在会签、要填表的环节和分支里", a.Label)
-		case countTrue(len(a.Revises) > 0, a.Joins, a.Names != nil, a.Aside, a.Resident != "") > 1:
-			c.addFlaw("answer.report", "「%s」：更正、并案、派单、先去后回和居民自己答复，一个答复只能做一样", a.Label)
-		case a.Joins && a.Then != l.Name:
-			c.addFlaw("answer.report", "「%s」：撤销并案以后要回到本环节，「然后」请选本环节", a.Label)
+		c.checkRevisingOrJoiningAnswer(line, in, answer)
+
+		if revises {
+			revisingAnswers++
 		}
-		revising += countTrue(len(a.Revises) > 0)
-		if revising > 1 {
+		if revisingAnswers > 1 {
 			c.addFlaw("answer.report", "一个环节只能有一个更正栏目的答复")
 		}
-		for _, name := range a.Revises {
-			c.checkRevisedField(l, a, name)
+		for _, name := range answer.Revises {
+			c.checkRevisedField(line, answer, name)
 		}
 	}
 }
 
-// checkRevisedField checks that the answer a of stage l may revise a field, and leads back to each earlier stage that depends on it.
-func (c *checker) checkRevisedField(l Line, a Answer, name string) {
-	f := c.d.Field(name)
-	if !c.isAlwaysFiled(name) || len(f.Only) > 0 || f.Type != procedure.FieldChoice && name != c.d.Concerned {
-		c.addFlaw("answer.report", "「%s」只能更正发起时必填、不保密的单选栏目和涉及的社区", a.Label)
+// checkSilenceConditions checks the conditions under which a stage stops waiting at its deadline, and that the stage
+// says where the case goes then.
+func (c *checker) checkSilenceConditions(stage *Stage) {
+	c.checkTests(stage.SilenceWhen)
+	if len(stage.SilenceWhen) > 0 && stage.Silence == "" {
+		c.addFlaw("silence", "写了到期不再等的条件，请选择到期以后去哪一步")
+	}
+}
+
+// checkRevisingOrJoiningAnswer checks that the stage may have such an answer, and that the answer does nothing else.
+func (c *checker) checkRevisingOrJoiningAnswer(line Line, in listContext, answer Answer) {
+	isNested := in.depth > 0
+	endsWithOneAnswer := line.Ask.Sign == procedure.Single || line.Ask.Sign == procedure.Any
+	effects := countTrue(len(answer.Revises) > 0, answer.Joins, answer.Names != nil, answer.Aside, answer.Resident != "")
+
+	switch {
+	case !c.d.Public || isNested || !endsWithOneAnswer || c.d.submitsForm(line):
+		c.addFlaw("answer.report", "「%s」：居民提交的事项才能更正或者并案；不能用在会签、要填表的环节和分支里", answer.Label)
+	case effects > 1:
+		c.addFlaw("answer.report", "「%s」：更正、并案、派单、先去后回和居民自己答复，一个答复只能做一样", answer.Label)
+	case answer.Joins && answer.Then != line.Name:
+		c.addFlaw("answer.report", "「%s」：撤销并案以后要回到本环节，「然后」请选本环节", answer.Label)
+	}
+}
+
+// checkRevisedField checks that an answer may revise the named field, and where the case goes afterwards.
+func (c *checker) checkRevisedField(line Line, answer Answer, name string) {
+	if !c.mayReviseField(name) {
+		c.addFlaw("answer.report", "「%s」只能更正发起时必填、不保密的单选栏目和涉及的社区", answer.Label)
 		return
 	}
-	if c.d.isLater(a.Then, l.Name) && c.d.Stage(a.Then) != nil || a.Then == "" {
-		c.addFlaw("answer.report", "「%s」：更正以后还没有办理，「然后」不能是下一步或者后面的环节", a.Label)
+
+	// A revision does not deal with the report, so the case may not move on.
+	goesToNextStep := answer.Then == ""
+	goesToLaterStage := c.d.isLater(answer.Then, line.Name) && c.d.Stage(answer.Then) != nil
+	if goesToNextStep || goesToLaterStage {
+		c.addFlaw("answer.report", "「%s」：更正以后还没有办理，「然后」不能是下一步或者后面的环节", answer.Label)
 	}
-	for _, earlier := range c.d.Lines() {
-		depends := earlier.Ask != nil && slices.ContainsFunc(flattenTests(earlier.When), func(t Test) bool { return t.Of == name })
-		if depends && c.d.isLater(l.Name, earlier.Name) && c.d.isLater(a.Then, earlier.Name) {
-			c.addFlaw("answer.report", "「%s」：%s办不办要看「%s」，更正以后须回到它或者它的前面", a.Label, c.d.displayName(earlier.Name), f.Title)
+
+	// The new value may call for an earlier stage, so the case must go back at least as far as that stage.
+	readsField := func(test Test) bool { return test.Of == name }
+	for _, other := range c.d.Lines() {
+		dependsOnField := other.Ask != nil && slices.ContainsFunc(flattenTests(other.When), readsField)
+		if dependsOnField && c.d.isLater(line.Name, other.Name) && c.d.isLater(answer.Then, other.Name) {
+			c.addFlaw("answer.report", "「%s」：%s办不办要看「%s」，更正以后须回到它或者它的前面",
+				answer.Label, c.d.displayName(other.Name), c.d.Field(name).Title)
 		}
 	}
+}
+
+// mayReviseField reports whether an answer may revise a field. Every filing must have the field, it may not be
+// confidential, and it must be a single choice or the community that the report concerns.
+func (c *checker) mayReviseField(name string) bool {
+	if !c.isAlwaysFiled(name) {
+		return false
+	}
+
+	field := c.d.Field(name)
+	isConfidential := len(field.Only) > 0
+	return !isConfidential && (field.Type == procedure.FieldChoice || name == c.d.Concerned)
 }

@@ -13,11 +13,28 @@ const maxBands = 12
 
 // checkComputed checks a computed field's sources, types, settings, bands and privacy. Sources must precede it, which excludes cycles.
 func (c *checker) checkComputed(f Field) {
-	how := f.Computed
-	if how == nil {
+	if f.Computed == nil {
 		return
 	}
+
 	before := len(c.flaws)
+	c.checkComputedSources(f)
+	if len(c.flaws) > before {
+		return
+	}
+	if needs := c.d.typeMismatch(f); needs != "" {
+		c.addFlaw("computed.kind", "%s", needs)
+		return
+	}
+
+	c.checkComputedSettings(f)
+	c.checkBands(f)
+	c.checkStaffOnly(f)
+}
+
+// checkComputedSources checks that the fields from which f is computed exist, precede it, and may be used.
+func (c *checker) checkComputedSources(f Field) {
+	how := f.Computed
 	for i, name := range f.sources() {
 		switch source := c.d.Field(name); {
 		case source == nil:
@@ -34,74 +51,106 @@ func (c *checker) checkComputed(f Field) {
 			c.addFlaw("computed.source", "%s可以在答复时更正，不能用它来算。要改它，请用补正", c.d.displayName(name))
 		}
 	}
-	if len(c.flaws) > before {
-		return
-	}
-	if needs := c.d.typeMismatch(f); needs != "" {
-		c.addFlaw("computed.kind", "%s", needs)
-		return
-	}
+}
+
+// checkComputedSettings checks a computed field's cap, period and stage, and that it repeats no earlier field.
+func (c *checker) checkComputedSettings(f Field) {
+	how := f.Computed
+	mayBeCapped := how.Column == "" && slices.Contains([]Op{OpSum, OpDifference, OpProduct, OpQuotient}, how.Op)
+	isAtOtherStage := func(name string) bool { return c.d.Field(name).At != f.At }
+	isComputedAlike := func(other Field) bool { return reflect.DeepEqual(other.Computed, how) }
+
 	switch {
-	case how.Column != "" && how.Op != OpSum, how.SameYear && how.Op != OpCases, len(how.Bands) > 0 && how.Op != OpBands,
-		how.Period != nil && how.Op != OpAfter && how.Op != OpCases, f.Ahead != nil, f.Within != "" && f.Type == procedure.FieldDate:
+	case f.hasUnusedSetting():
 		c.addFlaw("computed.kind", "有这种算法用不到的设置，请重新选一次算法")
-	case f.isCapped() && (how.Column != "" || !slices.Contains([]Op{OpSum, OpDifference, OpProduct, OpQuotient}, how.Op)):
+	case f.isCapped() && !mayBeCapped:
 		c.addFlaw("computed.kind", "栏目的加、减、乘、除才能封顶。别的算法，请再加一个栏目，选「几个栏目相加」，只加这一个")
 	case f.isCapped() && (how.AtMost < f.Least || how.AtMost > f.limit()):
 		c.addFlaw("computed.kind", "封顶的数不在这个栏目的上下限之内")
 	case how.Period != nil && (how.Period.N < 1 || how.Period.N > maxGap[how.Period.Unit] || len(how.Period.When) > 0 || how.SameYear):
 		c.addFlaw("computed.kind", "期间按日、月或年算，至少 1 日，最长 150 年；和「同一自然年度」只能选一个")
-	case c.d.hasUnmodelledSource(f) && slices.ContainsFunc(how.Of, func(name string) bool { return c.d.Field(name).At != f.At }):
+	case c.d.hasUnmodelledSource(f) && slices.ContainsFunc(how.Of, isAtOtherStage):
 		c.addFlaw("computed.source", "它须和%s在同一步", joinWords(how.Of, c.d.displayName))
-	case c.d.hasUnmodelledSource(f) && findFirst(c.d.Form, func(o Field) bool { return reflect.DeepEqual(o.Computed, how) }).Name != f.Name:
+	case c.d.hasUnmodelledSource(f) && findFirst(c.d.Form, isComputedAlike).Name != f.Name:
 		c.addFlaw("computed.kind", "前面已经有一个栏目是这样算的，请直接用它")
 	}
-	c.checkBands(f)
-	c.checkStaffOnly(f)
+}
+
+// hasUnusedSetting reports whether a computed field has a setting that its operation does not use.
+func (f Field) hasUnusedSetting() bool {
+	how := f.Computed
+	return (how.Column != "" && how.Op != OpSum) ||
+		(how.SameYear && how.Op != OpCases) ||
+		(len(how.Bands) > 0 && how.Op != OpBands) ||
+		(how.Period != nil && how.Op != OpAfter && how.Op != OpCases) ||
+		f.Ahead != nil ||
+		(f.Within != "" && f.Type == procedure.FieldDate)
 }
 
 // typeMismatch returns the flaw's text if a computed field or its sources lack the types that its operation needs, or "".
 func (d *Definition) typeMismatch(f Field) string {
 	how := f.Computed
-	is := func(i int, types ...procedure.FieldType) bool {
-		return i < len(how.Of) && slices.Contains(types, d.Field(how.Of[i]).Type)
-	}
-	money := func(i int) bool { return is(i, procedure.FieldMoney) }
-	like := func(o *Field) bool { return o != nil && o.Type == f.Type && o.Places == f.Places }
-	allLike := !slices.ContainsFunc(how.Of, func(name string) bool { return !like(d.Field(name)) })
-	numeric := f.isNumeric()
-	whole := f.Type == procedure.FieldNumber && f.Places == 0
-	one := len(how.Of) == 1
-	two := numeric && len(how.Of) == 2 && is(0, procedure.FieldNumber, procedure.FieldMoney) && is(1, procedure.FieldNumber, procedure.FieldMoney)
-	inMoney := countTrue(f.Type == procedure.FieldMoney)
+	isWhole := f.Type == procedure.FieldNumber && f.Places == 0
+	hasOneSource := func(types ...procedure.FieldType) bool { return len(how.Of) == 1 && d.isSourceOfType(f, 0, types...) }
+
 	switch how.Op {
-	case OpSum:
-		if how.Column != "" || is(0, procedure.FieldRows) {
-			return textIf(!numeric || !like(d.summedColumn(how)), "请选择合计表格的哪一列：那一列须和它同是金额，或者同是小数位数相同的数字")
-		}
-		return textIf(!numeric || len(how.Of) == 0 || !allLike, "请选择相加的栏目：须和它同是金额，或者同是小数位数相同的数字")
+	case OpSum, OpDifference, OpProduct, OpQuotient:
+		return d.arithmeticMismatch(f)
 	case OpCount:
-		return textIf(!whole || !one || !is(0, procedure.FieldRows, procedure.FieldChoices), "请选择数哪个表格的行数，或者哪个多选的项数；它自己须是整数")
+		fits := isWhole && hasOneSource(procedure.FieldRows, procedure.FieldChoices)
+		return textIf(!fits, "请选择数哪个表格的行数，或者哪个多选的项数；它自己须是整数")
 	case OpDays:
-		return textIf(!whole || len(how.Of) != 2 || !is(0, procedure.FieldDate) || !is(1, procedure.FieldDate), "请选择从哪个日期到哪个日期；它自己须是整数")
-	case OpDifference:
-		return textIf(!two || !allLike, "请选择相减的两个栏目：须和它同是金额，或者同是小数位数相同的数字")
-	case OpProduct:
-		return textIf(!two || countTrue(money(0), money(1)) != inMoney, "请选择相乘的两个栏目：金额乘数字得金额，数字乘数字得数字")
-	case OpQuotient:
-		return textIf(!two || countTrue(money(0))-countTrue(money(1)) != inMoney, "请选择相除的两个栏目：金额除以数字得金额，同类的相除得数字")
+		fits := isWhole && len(how.Of) == 2 &&
+			d.isSourceOfType(f, 0, procedure.FieldDate) && d.isSourceOfType(f, 1, procedure.FieldDate)
+		return textIf(!fits, "请选择从哪个日期到哪个日期；它自己须是整数")
 	case OpAge:
-		return textIf(!whole || !one || !is(0, procedure.FieldDate, procedure.FieldID), "请选择按哪个日期或身份证号算周岁；它自己须是整数")
+		fits := isWhole && hasOneSource(procedure.FieldDate, procedure.FieldID)
+		return textIf(!fits, "请选择按哪个日期或身份证号算周岁；它自己须是整数")
 	case OpAfter:
-		return textIf(f.Type != procedure.FieldDate || !one || !is(0, procedure.FieldDate) || how.Period == nil, "请选择从哪个日期起、过多久；它自己须是日期")
+		fits := f.Type == procedure.FieldDate && hasOneSource(procedure.FieldDate) && how.Period != nil
+		return textIf(!fits, "请选择从哪个日期起、过多久；它自己须是日期")
 	case OpBands:
-		return textIf(!numeric || len(how.Of) > 0 || len(how.Bands) == 0 || len(how.Bands) > maxBands, "分档须有 1 至 12 档；它自己须是金额或数字")
+		fits := f.isNumeric() && len(how.Of) == 0 && len(how.Bands) > 0 && len(how.Bands) <= maxBands
+		return textIf(!fits, "分档须有 1 至 12 档；它自己须是金额或数字")
 	case OpCases:
-		return textIf(!whole || !is(0, procedure.FieldID) ||
-			slices.ContainsFunc(how.Of[1:], func(name string) bool { return d.Field(name).Type != procedure.FieldChoice }),
-			"请选择按哪个身份证号认定同一人，另外只能加单选的栏目；它自己须是整数")
+		isNoChoice := func(name string) bool { return d.Field(name).Type != procedure.FieldChoice }
+		fits := isWhole && d.isSourceOfType(f, 0, procedure.FieldID) && !slices.ContainsFunc(how.Of[1:], isNoChoice)
+		return textIf(!fits, "请选择按哪个身份证号认定同一人，另外只能加单选的栏目；它自己须是整数")
 	}
 	return "请选择怎样算"
+}
+
+// arithmeticMismatch is typeMismatch for a sum, a difference, a product or a quotient.
+func (d *Definition) arithmeticMismatch(f Field) string {
+	how := f.Computed
+	isAlike := func(other *Field) bool { return other != nil && other.Type == f.Type && other.Places == f.Places }
+	areAllAlike := !slices.ContainsFunc(how.Of, func(name string) bool { return !isAlike(d.Field(name)) })
+	isNumber := func(i int) bool { return d.isSourceOfType(f, i, procedure.FieldNumber, procedure.FieldMoney) }
+	hasTwoNumbers := f.isNumeric() && len(how.Of) == 2 && isNumber(0) && isNumber(1)
+
+	// These are 1 for money and 0 for a plain number, so that they add and subtract like the exponents of a unit.
+	left := countTrue(d.isSourceOfType(f, 0, procedure.FieldMoney))
+	right := countTrue(d.isSourceOfType(f, 1, procedure.FieldMoney))
+	result := countTrue(f.Type == procedure.FieldMoney)
+
+	switch how.Op {
+	case OpDifference:
+		return textIf(!hasTwoNumbers || !areAllAlike, "请选择相减的两个栏目：须和它同是金额，或者同是小数位数相同的数字")
+	case OpProduct:
+		return textIf(!hasTwoNumbers || left+right != result, "请选择相乘的两个栏目：金额乘数字得金额，数字乘数字得数字")
+	case OpQuotient:
+		return textIf(!hasTwoNumbers || left-right != result, "请选择相除的两个栏目：金额除以数字得金额，同类的相除得数字")
+	}
+
+	if sumsColumn := how.Column != "" || d.isSourceOfType(f, 0, procedure.FieldRows); sumsColumn {
+		return textIf(!f.isNumeric() || !isAlike(d.summedColumn(how)), "请选择合计表格的哪一列：那一列须和它同是金额，或者同是小数位数相同的数字")
+	}
+	return textIf(!f.isNumeric() || len(how.Of) == 0 || !areAllAlike, "请选择相加的栏目：须和它同是金额，或者同是小数位数相同的数字")
+}
+
+// isSourceOfType reports whether the computed field f has a source with the index i, and of one of the types.
+func (d *Definition) isSourceOfType(f Field, i int, types ...procedure.FieldType) bool {
+	return i < len(f.Computed.Of) && slices.Contains(types, d.Field(f.Computed.Of[i]).Type)
 }
 
 // checkBands checks the conditions of a computed field's bands, and that each band's value is within the field's limits.

@@ -72,6 +72,26 @@ func (c *checker) checkField(f Field) {
 	c.checkName(f.Name)
 	c.requireText(f.Title, "栏目的名称", 30)
 	c.checkLength(f.Help, "填写说明", 200)
+
+	c.checkFieldType(f)
+	c.checkNumberSettings(f)
+	c.checkPastDateSetting(f)
+	c.checkColumns(f)
+	hasNumbers := slices.ContainsFunc(f.Columns, func(column Field) bool { return column.Type == procedure.FieldID })
+	if f.Lists != "" && (!hasNumbers || !c.isEarlierField(f.Lists, f, procedure.FieldID)) {
+		c.addFlaw("form.lists", "有身份证号码一列的表格，才能要求含有排在它前面的一个身份证号码")
+	}
+	c.checkFieldChoices(f)
+	c.checkFieldBounds(f)
+
+	if f.At != "" && c.d.Stage(f.At) == nil {
+		c.addFlaw("form.stage", "填写它的环节不存在")
+	}
+	c.checkFieldConditions(f)
+}
+
+// checkFieldType checks that a field has a type, and the limit, level and number of choices that the type needs.
+func (c *checker) checkFieldType(f Field) {
 	units := f.Type == procedure.FieldUnit || f.Type == procedure.FieldUnits
 	switch {
 	case typeWords[f.Type] == "":
@@ -85,13 +105,10 @@ func (c *checker) checkField(f Field) {
 	case c.d.isResidentField(f) && units && f.Name != c.d.Concerned:
 		c.addFlaw("form.type", "居民只选一个单位，就是「涉及的社区」，须必填。不用居民选的，请删去这一栏，或者改由办理的环节填写")
 	}
-	c.checkNumberSettings(f)
-	c.checkPastDateSetting(f)
-	c.checkColumns(f)
-	hasNumbers := slices.ContainsFunc(f.Columns, func(column Field) bool { return column.Type == procedure.FieldID })
-	if f.Lists != "" && (!hasNumbers || !c.isEarlierField(f.Lists, f, procedure.FieldID)) {
-		c.addFlaw("form.lists", "有身份证号码一列的表格，才能要求含有排在它前面的一个身份证号码")
-	}
+}
+
+// checkFieldChoices checks the title and the group of each choice of a field.
+func (c *checker) checkFieldChoices(f Field) {
 	for i, choice := range f.Choices {
 		c.requireText(choice.Title, "每个选项", 40)
 		c.checkLength(choice.Group, "选项的类别", 20)
@@ -99,6 +116,10 @@ func (c *checker) checkField(f Field) {
 			c.addFlaw("form.choices", "选项「%s」重复了，或者前后有空格", choice.Title)
 		}
 	}
+}
+
+// checkFieldBounds checks the field that bounds f, and the period by which a date must lie ahead.
+func (c *checker) checkFieldBounds(f Field) {
 	bounded := f.Type == procedure.FieldNumber || f.Type == procedure.FieldMoney || f.Type == procedure.FieldDate
 	if f.Within != "" && (!bounded || !c.isEarlierField(f.Within, f, f.Type)) {
 		c.addFlaw("form.within", "数字、金额和日期才能以另一个栏目为限，那个栏目须同类、排在前面")
@@ -109,14 +130,17 @@ func (c *checker) checkField(f Field) {
 			c.addFlaw("form.ahead", "日期才能要求提前，不按小时算")
 		}
 	}
-	if f.At != "" && c.d.Stage(f.At) == nil {
-		c.addFlaw("form.stage", "填写它的环节不存在")
-	}
+}
+
+// checkFieldConditions checks the conditions under which a field is asked for. Each reads another earlier field, which
+// has choices or is a checkbox. Only a required single choice may be negated.
+func (c *checker) checkFieldConditions(f Field) {
 	c.checkFormTests(f.When)
 	for i, t := range f.When {
-		twice := slices.ContainsFunc(f.When[:i], func(o Test) bool { return o.Of == t.Of })
-		if twice || !c.isEarlierField(t.Of, f, procedure.FieldChoice) && (t.Not || !c.isEarlierField(t.Of, f, procedure.FieldYes, procedure.FieldChoices)) ||
-			t.Not && c.d.Field(t.Of).Optional {
+		isRepeated := slices.ContainsFunc(f.When[:i], func(o Test) bool { return o.Of == t.Of })
+		readsFitField := c.isEarlierField(t.Of, f, procedure.FieldChoice) ||
+			(!t.Not && c.isEarlierField(t.Of, f, procedure.FieldYes, procedure.FieldChoices))
+		if isRepeated || !readsFitField || (t.Not && c.d.Field(t.Of).Optional) {
 			c.addFlaw("when.value", "填不填它，只能看排在前面的必填单选选了什么、多选含有哪一项，或者勾选是否勾了")
 		}
 	}

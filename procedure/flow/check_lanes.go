@@ -35,17 +35,19 @@ func (d *Definition) formDependencies(stage string) (names []string) {
 // field that is filled in for each unit or period, a line outside the repetition may read only the total. A stage whose answers
 // could conflict may not submit the form.
 func (c *checker) checkLaneFields(l Line, in listContext) {
+	c.checkFieldsReadInLane(l)
+	if l.Enter != nil && l.Enter.Otherwise != "" && c.d.Scope(l.Name) != (procedure.Scope{}) {
+		c.addFlaw("side.sets", "每个单位或每期各记一条的台账，不能设没有办完时的状态")
+	}
+	if l.Ask != nil {
+		c.checkFieldsAskedInLane(l, in)
+	}
+}
+
+// checkFieldsReadInLane checks that each field that a line reads has one value there, which the line may know.
+func (c *checker) checkFieldsReadInLane(l Line) {
 	d := c.d
-	var whole []string // a total cannot stand for these
-	for _, t := range flattenTests(d.testsOf(l)) {
-		if t.Share != nil {
-			whole = append(whole, namesIn(t)...)
-		}
-	}
-	whole = append(whole, d.formDependencies(l.Name)...)
-	if l.Open != nil {
-		whole = append(whole, slices.Sorted(maps.Values(l.Open.Take))...)
-	}
+	whole := d.fieldsNeededWhole(l)
 	for _, name := range d.fieldsRead(l) {
 		switch f := d.Field(name); {
 		case f == nil:
@@ -67,22 +69,41 @@ func (c *checker) checkLaneFields(l Line, in listContext) {
 			c.addFlaw("side.sets", "「%s」在这里是合计，不能算比例，不能作别的栏目的上限，也不能用来算别的栏目", f.Title)
 		}
 	}
-	if l.Enter != nil && l.Enter.Otherwise != "" && d.Scope(l.Name) != (procedure.Scope{}) {
-		c.addFlaw("side.sets", "每个单位或每期各记一条的台账，不能设没有办完时的状态")
+}
+
+// fieldsNeededWhole returns the fields that a line reads and for which a total cannot stand.
+func (d *Definition) fieldsNeededWhole(l Line) []string {
+	var whole []string
+	for _, t := range flattenTests(d.testsOf(l)) {
+		if t.Share != nil {
+			whole = append(whole, namesIn(t)...)
+		}
 	}
-	if l.Ask == nil {
-		return
+	whole = append(whole, d.formDependencies(l.Name)...)
+	if l.Open != nil {
+		whole = append(whole, slices.Sorted(maps.Values(l.Open.Take))...)
 	}
-	switch asks := d.fieldsAskedAt(l.Name); {
+	return whole
+}
+
+// checkFieldsAskedInLane checks that the answers to a stage cannot conflict in the form, and that its confidential
+// fields can stay confidential.
+func (c *checker) checkFieldsAskedInLane(l Line, in listContext) {
+	d := c.d
+	asks := d.fieldsAskedAt(l.Name)
+	isSharedPerSet := func(name string) bool { return d.Field(name).Shared != "" && d.isPerSet(*d.Field(name)) }
+	isConfidentialFile := func(name string) bool {
+		return d.Field(name).Type == procedure.FieldFile && len(d.Field(name).Only) > 0
+	}
+
+	switch {
 	case d.submitsForm(l) && l.Ask.Sign != procedure.Single && l.Ask.Sign != procedure.Any:
 		c.addFlaw("side.shared", "几家都要答复的环节不能填表。要各填各的，请改用几路同时办理，或者逐个单位办理")
-	case l.Ask.Corrects && (in.parallel || len(asks) > 0 && d.inLane(l.Name)):
+	case l.Ask.Corrects && (in.parallel || (len(asks) > 0 && d.inLane(l.Name))):
 		c.addFlaw("side.shared", "申请表只有一张：补正不能和别的环节同时办理，也不能每期各填一份")
-	case slices.ContainsFunc(asks, func(name string) bool { return d.Field(name).Shared != "" && d.isPerSet(*d.Field(name)) }):
+	case slices.ContainsFunc(asks, isSharedPerSet):
 		c.addFlaw("form.private", "%s的保密栏目，不能设成经同意后告知", d.describeSets(l.Name))
-	case d.Scope(l.Name).Units != "" && slices.ContainsFunc(asks, func(name string) bool {
-		return d.Field(name).Type == procedure.FieldFile && len(d.Field(name).Only) > 0
-	}):
+	case d.Scope(l.Name).Units != "" && slices.ContainsFunc(asks, isConfidentialFile):
 		c.addFlaw("form.private", "每个单位各传一份的材料，单位之间互相能看，不能设成保密")
 	}
 }

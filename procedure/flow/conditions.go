@@ -124,40 +124,54 @@ func (c *checker) checkTests(all []Test) {
 			c.addFlaw("when.value", "「或者」里不能再套「或者」，请并排写")
 		}
 	}
+
 	for _, t := range flattenTests(all) {
 		if t.Of == CaseFiler {
 			c.checkFilerTest(t)
 			continue
 		}
-		f, l := cmp.Or(c.d.Field(t.Of), c.d.findFigure(t.Of)), c.d.Line(t.Of)
-		numeric := f != nil && f.isNumeric()
-		_, _, gap := t.dateOperands()
-		switch {
-		case f == nil && (l == nil || l.Ask == nil && l.Open == nil):
-			c.addFlaw("when.value", "条件用到的栏目或环节不存在")
-		case countTrue(len(t.Is) > 0, t.AtLeast != nil, t.MoreThan != nil, t.Share != nil, t.Before != nil, t.After != nil) != 1:
-			c.addFlaw("when.value", "请写明对%s的条件", c.d.displayName(t.Of))
-		case gap != nil && !c.isDateField(t.Of):
-			c.addFlaw("when.value", "%s不是日期，不能比早晚", c.d.displayName(t.Of))
-		case gap != nil && gap.Of != "" && (gap.Of == t.Of || !c.isDateField(gap.Of)):
-			c.addFlaw("when.value", "%s只能和发起当天或者另一个日期栏目比", c.d.displayName(t.Of))
-		case gap != nil && (gap.N < 1 || gap.N > maxGap[gap.Unit]):
-			c.addFlaw("when.value", "两个日期相隔多久按日、月或年算，至少 1 日，最长 150 年")
-		case gap != nil:
-		case len(t.Is) == 0 && !numeric:
-			c.addFlaw("when.value", "%s不是数字，不能比大小", c.d.displayName(t.Of))
-		case t.MoreThan != nil && (*t.MoreThan < 0 || *t.MoreThan > f.maxLimit()):
-			c.addFlaw("when.value", "和%s比的数不在它能填的范围里", c.d.displayName(t.Of))
-		case t.Share != nil && !c.isValidShare(t, f):
-			c.addFlaw("when.value", "比例的分子和分母是 1 至 1000，并且以表里排在前面的同类栏目为基数")
-		case t.Share != nil && !c.d.hasSamePlaces(*f, t.Share.Of):
-			c.addFlaw("when.value", "%s和%s的小数位数须一样，才能算比例", c.d.displayName(t.Of), c.d.displayName(t.Share.Of))
-		}
+		c.checkComparison(t)
 		for _, is := range t.Is {
 			if !slices.Contains(c.d.possibleValues(t.Of), is) {
 				c.addFlaw("when.value", "%s不会是 %.40q", c.d.displayName(t.Of), is)
 			}
 		}
+	}
+}
+
+// checkComparison checks that a condition reads an existing field or line, and makes one comparison that fits it.
+func (c *checker) checkComparison(t Test) {
+	f, l := cmp.Or(c.d.Field(t.Of), c.d.findFigure(t.Of)), c.d.Line(t.Of)
+	numeric := f != nil && f.isNumeric()
+	_, _, gap := t.dateOperands()
+
+	switch {
+	case f == nil && (l == nil || (l.Ask == nil && l.Open == nil)):
+		c.addFlaw("when.value", "条件用到的栏目或环节不存在")
+	case countTrue(len(t.Is) > 0, t.AtLeast != nil, t.MoreThan != nil, t.Share != nil, t.Before != nil, t.After != nil) != 1:
+		c.addFlaw("when.value", "请写明对%s的条件", c.d.displayName(t.Of))
+	case gap != nil:
+		c.checkDateComparison(t, gap)
+	case len(t.Is) == 0 && !numeric:
+		c.addFlaw("when.value", "%s不是数字，不能比大小", c.d.displayName(t.Of))
+	case t.MoreThan != nil && (*t.MoreThan < 0 || *t.MoreThan > f.maxLimit()):
+		c.addFlaw("when.value", "和%s比的数不在它能填的范围里", c.d.displayName(t.Of))
+	case t.Share != nil && !c.isValidShare(t, f):
+		c.addFlaw("when.value", "比例的分子和分母是 1 至 1000，并且以表里排在前面的同类栏目为基数")
+	case t.Share != nil && !c.d.hasSamePlaces(*f, t.Share.Of):
+		c.addFlaw("when.value", "%s和%s的小数位数须一样，才能算比例", c.d.displayName(t.Of), c.d.displayName(t.Share.Of))
+	}
+}
+
+// checkDateComparison checks that a condition compares a date with the filing day or another date, by a valid gap.
+func (c *checker) checkDateComparison(t Test, gap *Gap) {
+	switch {
+	case !c.isDateField(t.Of):
+		c.addFlaw("when.value", "%s不是日期，不能比早晚", c.d.displayName(t.Of))
+	case gap.Of != "" && (gap.Of == t.Of || !c.isDateField(gap.Of)):
+		c.addFlaw("when.value", "%s只能和发起当天或者另一个日期栏目比", c.d.displayName(t.Of))
+	case gap.N < 1 || gap.N > maxGap[gap.Unit]:
+		c.addFlaw("when.value", "两个日期相隔多久按日、月或年算，至少 1 日，最长 150 年")
 	}
 }
 

@@ -182,35 +182,24 @@ func (r *fileReader) readList(n *yaml.Node, of reflect.Type, at valueSlot) (any,
 	return all, nil
 }
 
+// readObject reads a mapping as a value of t, which is a struct or a map.
 func (r *fileReader) readObject(n *yaml.Node, t reflect.Type, at valueSlot) (any, error) {
 	all, err := r.readMembers(n, at.depth)
 	if err != nil {
 		return nil, err
 	}
+
 	about := cmp.Or(memberText(all, "of"), memberText(all, "name"))
 	of := findFirst(r.fields, func(f Field) bool { return f.Name == about })
 	own := fieldFromMembers(all)
 	if t == reflect.TypeFor[Field]() {
 		of = &own
 	}
+
 	out, fields := map[string]any{}, jsonFields(t)
 	for _, m := range all {
-		inner, name := valueSlot{key: m.key.Value, depth: at.depth}, foldText(m.key.Value)
-		known := t.Kind() == reflect.Map && m.key.Kind == yaml.ScalarNode
-		var typ reflect.Type
-		if known {
-			typ = t.Elem()
-		} else if f := findFirst(fields, func(f reflect.StructField) bool { return f.Name == name }); f != nil {
-			known, typ = true, f.Type
-			inner.key, inner.tag, inner.owner = f.Name, f.Tag, t
-			inner.money = of != nil && isMoney(string(of.Type)) && len(f.Index) == 1 // the numbers of an embedded ratio are no amounts
-			if of != nil && len(f.Index) == 1 && f.Name != "places" && of.Places <= maxPlaces {
-				inner.places = of.Places
-			}
-			if t == reflect.TypeFor[Computed]() || t == reflect.TypeFor[Band]() { // a band's value is one of the field
-				inner.money, inner.places = at.money, at.places
-			}
-		}
+		typ, inner := slotOfMember(m.key, t, fields, of, at)
+		known := typ != nil
 		bare := n.Style == yaml.FlowStyle && isNull(m.value) && m.value.Value == ""
 		switch {
 		case bare && !known:
@@ -226,12 +215,41 @@ func (r *fileReader) readObject(n *yaml.Node, t reflect.Type, at valueSlot) (any
 			return nil, err
 		}
 	}
+
 	for _, f := range fields {
 		if _, given := out[f.Name]; !given && isRequired(f) {
 			return nil, r.errorAt(n, "%s 里少了 %s", at.key, f.Name)
 		}
 	}
 	return out, nil
+}
+
+// slotOfMember returns the type and the slot of the value that a key has in an object of the type owner, which has the
+// given fields and stands in the slot at. The type is nil if owner has no such key. of is the form's field that the
+// object is about, or nil; it decides how numbers are read.
+func slotOfMember(key *yaml.Node, owner reflect.Type, fields []reflect.StructField, of *Field, at valueSlot) (reflect.Type, valueSlot) {
+	slot := valueSlot{key: key.Value, depth: at.depth}
+	if owner.Kind() == reflect.Map && key.Kind == yaml.ScalarNode {
+		return owner.Elem(), slot
+	}
+	name := foldText(key.Value)
+	f := findFirst(fields, func(f reflect.StructField) bool { return f.Name == name })
+	if f == nil {
+		return nil, slot
+	}
+
+	slot.key, slot.tag, slot.owner = f.Name, f.Tag, owner
+	isEmbedded := len(f.Index) != 1 // the numbers of an embedded ratio are no amounts
+	switch {
+	case owner == reflect.TypeFor[Computed]() || owner == reflect.TypeFor[Band](): // a band's value is one of the field
+		slot.money, slot.places = at.money, at.places
+	case of != nil && !isEmbedded:
+		slot.money = isMoney(string(of.Type))
+		if f.Name != "places" && of.Places <= maxPlaces {
+			slot.places = of.Places
+		}
+	}
+	return f.Type, slot
 }
 
 // jsonFields lists the fields of a struct, with their JSON names as Name.

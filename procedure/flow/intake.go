@@ -79,6 +79,7 @@ func (i intake) readForm(ctx context.Context, raw []byte, who procedure.Filer, n
 			return nil, procedure.Errorf(procedure.Invalid, errMalformed.Code, "表格格式不对：没有栏目 %.40q", name)
 		}
 	}
+
 	r := &formReader{intake: i, who: who, today: calendar.DateOf(now)}
 	r.derived, r.cases = map[string]any{}, map[string][]procedure.PersonCase{}
 	filed := calendar.DateOf(cmp.Or(who.Filed, now))
@@ -88,42 +89,59 @@ func (i intake) readForm(ctx context.Context, raw []byte, who procedure.Filer, n
 	}
 	r.values = Values{{Name: FiledOn, Is: filed.String()}, filer}
 	r.markForTriage(form)
+
 	for _, f := range d.Form {
 		if f.Computed != nil {
-			if err := r.computeField(ctx, f, form); err != nil {
-				return nil, err
-			}
-			continue
-		}
-		v, err := f.parseValue(form[f.Name])
-		if errors.Is(err, errMalformed) {
-			return nil, procedure.Errorf(procedure.Invalid, errMalformed.Code, "表格格式不对：「%s」（%s）的内容类型不符", f.Title, f.Name)
+			err = r.computeField(ctx, f, form)
+		} else {
+			err = r.readEnteredField(ctx, f, form[f.Name])
 		}
 		if err != nil {
 			return nil, err
 		}
-		later := d.isAskedLater(f, who.Stage)
-		asked := !later && r.values.Hold(f.When)
-		// Earlier values are not validated again: a date may have passed since, or a unit been disabled.
-		judged := f.At == who.Stage || f.At == "" && d.Stage(who.Stage) != nil && d.Stage(who.Stage).Corrects ||
-			d.Stage(who.Stage).rewrites(f.Name)
-		switch {
-		case !asked && v.Is != "" && (judged || later): // an earlier stage's value may outlive a correction
-			r.addError("form.unasked", f, "这里不用填写「%s」", f.Title)
-		case !asked, v.Is == "" && r.leavesToTriage(f):
-		case v.Is != "" && who.Case == "" && who.Actor.Role == procedure.Resident && f.Name != d.Triage && d.IsOfHotline(f.Name):
-			r.addError("form.unasked", f, "这里不用填写「%s」", f.Title)
-		case v.Is != "":
-			if err := r.addValue(ctx, f, v, judged); err != nil {
-				return nil, err
-			}
-		case judged && !f.Optional && f.Type == procedure.FieldFile:
-			r.addError("form.required", f, "请上传「%s」", f.Title)
-		case judged && !f.Optional && f.Type != procedure.FieldYes:
-			r.addError("form.required", f, "请填写「%s」", f.Title)
-		}
 	}
 	return r, nil
+}
+
+// readEnteredField parses the value of a field that is not computed, and adds it to the reader's values. A value that is
+// missing, or was not asked for, becomes a finding.
+func (r *formReader) readEnteredField(ctx context.Context, f Field, raw json.RawMessage) error {
+	v, err := f.parseValue(raw)
+	if errors.Is(err, errMalformed) {
+		return procedure.Errorf(procedure.Invalid, errMalformed.Code, "表格格式不对：「%s」（%s）的内容类型不符", f.Title, f.Name)
+	}
+	if err != nil {
+		return err
+	}
+
+	d, who := r.Definition, r.who
+	later := d.isAskedLater(f, who.Stage)
+	asked := !later && r.values.Hold(f.When)
+	judged := d.validatesFieldAt(f, who.Stage)
+	isFilingResident := who.Case == "" && who.Actor.Role == procedure.Resident
+
+	switch {
+	case !asked && v.Is != "" && (judged || later): // an earlier stage's value may outlive a correction
+		r.addError("form.unasked", f, "这里不用填写「%s」", f.Title)
+	case !asked, v.Is == "" && r.leavesToTriage(f):
+	case v.Is != "" && isFilingResident && f.Name != d.Triage && d.IsOfHotline(f.Name):
+		r.addError("form.unasked", f, "这里不用填写「%s」", f.Title)
+	case v.Is != "":
+		return r.addValue(ctx, f, v, judged)
+	case judged && !f.Optional && f.Type == procedure.FieldFile:
+		r.addError("form.required", f, "请上传「%s」", f.Title)
+	case judged && !f.Optional && f.Type != procedure.FieldYes:
+		r.addError("form.required", f, "请填写「%s」", f.Title)
+	}
+	return nil
+}
+
+// validatesFieldAt reports whether a stage fills in, corrects or revises f. Earlier values are not validated again: a
+// date may have passed since, or a unit been disabled.
+func (d *Definition) validatesFieldAt(f Field, stage string) bool {
+	s := d.Stage(stage)
+	corrects := f.At == "" && s != nil && s.Corrects
+	return f.At == stage || corrects || s.rewrites(f.Name)
 }
 
 var errMalformed = procedure.Errorf(procedure.Invalid, "form.malformed", "表格格式不对：有不认识的栏目，或内容类型不符")

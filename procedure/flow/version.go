@@ -79,27 +79,32 @@ func (d *Definition) hasKeysOfFormat7() bool {
 // needsMeanings reports whether d has a construct of format 6, with which every answer declares its meaning. Its street does not
 // count: the server adds that to any file which a street's administrator imports.
 func (d *Definition) needsMeanings() bool {
-	isNewColumn := func(column Field) bool { return column.Unique || column.Unprinted }
-	isNewField := func(f Field) bool {
-		return f.op() == OpDays || d.countsChoices(f) || slices.ContainsFunc(f.Columns, isNewColumn)
-	}
-	isNewLine := func(l *Line) bool {
-		s := cmp.Or(l.Ask, &Stage{})
-		isNewStage := s.Anytime || s.Coauthor || s.Internal || len(s.Updates) > 0
-		leavesSharedClock := s.On != "" && s.hasDetour()
-		return l.hasShorthand() || l.Nonbinding != "" || l.Unapproved != "" || l.namesDecider() ||
-			isNewStage || leavesSharedClock ||
-			l.Wait != nil && l.Wait.Through || l.Issue != nil && len(l.Issue.Encloses) > 0 ||
-			l.Enter != nil && d.hasColumns(*l.Enter) && d.Field(l.Enter.Fields[0]).Type == procedure.FieldChoice
-	}
 	exceedsWhole := func(t Test) bool { return t.Share != nil && t.Share.Num > t.Share.Den }
 	return d.hasAnswer(func(a Answer) bool { return a.Means != "" || a.Overrules }) ||
 		d.Confined || d.Appeal != "" || d.ConcernedLevel() == procedure.Street || d.readsFiler() ||
 		d.needsFormat7() || d.namesOffices() ||
 		slices.ContainsFunc(d.Starts, procedure.Role.IsAllStaff) ||
-		slices.ContainsFunc(d.Form, isNewField) ||
-		slices.ContainsFunc(d.Lines(), isNewLine) ||
+		slices.ContainsFunc(d.Form, d.isFieldOfFormat6) ||
+		slices.ContainsFunc(d.Lines(), d.isLineOfFormat6) ||
 		slices.ContainsFunc(flattenTests(d.allTests()), exceedsWhole)
+}
+
+// isFieldOfFormat6 reports whether a field has a construct that format 6 introduced.
+func (d *Definition) isFieldOfFormat6(f Field) bool {
+	isNewColumn := func(column Field) bool { return column.Unique || column.Unprinted }
+	return f.op() == OpDays || d.countsChoices(f) || slices.ContainsFunc(f.Columns, isNewColumn)
+}
+
+// isLineOfFormat6 reports whether a line has a construct that format 6 introduced.
+func (d *Definition) isLineOfFormat6(l *Line) bool {
+	s := cmp.Or(l.Ask, &Stage{})
+	isNewStage := s.Anytime || s.Coauthor || s.Internal || len(s.Updates) > 0
+	leavesSharedClock := s.On != "" && s.hasDetour()
+	return l.hasShorthand() || l.Nonbinding != "" || l.Unapproved != "" || l.namesDecider() ||
+		isNewStage || leavesSharedClock ||
+		(l.Wait != nil && l.Wait.Through) ||
+		(l.Issue != nil && len(l.Issue.Encloses) > 0) ||
+		(l.Enter != nil && d.hasColumns(*l.Enter) && d.Field(l.Enter.Fields[0]).Type == procedure.FieldChoice)
 }
 
 // LacksKeysOf reports whether d, which a client of a format has sent, is without what stored has of a later format.

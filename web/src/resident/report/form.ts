@@ -1,43 +1,53 @@
-// What a form asks of a resident, and what is sent of it. The server is the judge (procedure/flow/intake.go).
+// Turns what a resident has typed into the values of a request, and finds the usual mistakes before it is sent.
+// The server checks everything again, and its rules count (procedure/flow/intake.go).
 
 import type { ApiError } from "../../api/errors";
 import type { Field, PublicForm } from "./api";
 import { type Files, isUnsent } from "./papers";
 import { listOf, parse, rowsOf, type Typed } from "./values";
 
+/** What the resident has typed, by the name of the field. */
 export type Values = Record<string, Typed>;
 
-/** Words by the name of their field, or of a cell. */
+/** Error messages, by the name of their field or of a table's cell (see `cellName`). */
 export type Problems = Record<string, string>;
 
-/** Without communities, the one that is typed stays as it is. */
+/** The part of a form that `fill` needs. If it has no `communities`, a typed community is not checked. */
 type Form = Pick<PublicForm, "fields" | "notice"> & Partial<PublicForm>;
 
+/** A condition on the value of an earlier field. */
+type Condition = NonNullable<Field["when"]>[number];
+
+/** A form with the resident's input, ready to be shown and sent. */
 export interface Filled {
+  /** The fields that the form shows for this input. */
   asked: Field[];
-  /** What is sent of the fields that are asked, without the empty ones. */
+  /** The values to send: those of the asked fields that are not empty. */
   values: Record<string, unknown>;
-  /** What cannot be sent as it stands. */
+  /** The input that cannot be sent as it stands. */
   problems: Problems;
   /** The files that `values` lists as upload:<index>. */
   papers: Blob[];
-  /** By field: the files of a paper, and the ids of the rows that are sent. */
+  /** By field: the names of its files, or the ids of its rows, in the order in which they are sent. */
   listed: Record<string, string[]>;
-  /** Why the papers do not fit into one request. */
+  /** The message to show if the files do not fit into one request. */
   tooMuch?: string;
   /** The notice about personal data for what is filled in: a complaint has its own. */
   notice: PublicForm["notice"];
-  /** What is chosen is an emergency. */
+  /** Whether the input describes an emergency. */
   urgent: boolean;
 }
 
-/** The limits of one request, less the room for the rest of it. */
+/** How many files, and how many bytes of them, one request takes. This leaves room for the other values. */
 const maxPapers = 30;
 const maxBytes = 19 << 20;
 
-/** Goes through the fields in their order: one that is not asked says nothing to the tests of later ones, whatever was typed there. */
+/**
+ * Reads the resident's input, field by field in the order of the form. A field that is not asked counts as empty in
+ * the conditions of later fields, whatever was typed there.
+ */
 export function fill(form: Form, typed: Values, files: Files = {}): Filled {
-  const out: Filled = {
+  const filled: Filled = {
     asked: [],
     values: {},
     problems: {},
@@ -46,108 +56,170 @@ export function fill(form: Form, typed: Values, files: Files = {}): Filled {
     notice: form.notice,
     urgent: false,
   };
-  const hold = (tests: Field["when"]) => (tests ?? []).every((test) => holds(form, test, out.values));
+
   for (const field of form.fields) {
-    // Nobody is asked whether a telephone may be passed on that he has not given.
-    const opens = form.fields.filter((f) => f.shared === field.name);
-    const blank = (f: Field) => String(typed[f.name] || "").trim() === "";
-    if (!hold(field.when) || (opens.length > 0 && opens.every(blank))) {
+    if (!allHold(form, field.when, filled.values) || isNeedlessConsent(form, field, typed)) {
       continue;
     }
-    out.asked.push(field);
-    const value = field.computed ? undefined : read(form, field, typed[field.name], files, out);
+    filled.asked.push(field);
+    const value = field.computed ? undefined : readField(form, field, typed[field.name], files, filled);
     if (value !== undefined) {
-      out.values[field.name] = value;
+      filled.values[field.name] = value;
     }
   }
-  if (out.papers.length > maxPapers || out.papers.reduce((n, file) => n + file.size, 0) > maxBytes) {
-    out.tooMuch = `材料太多：一次最多 ${maxPapers} 份、共 19 MB。请去掉一些，或者把大的 PDF 改为拍照。`;
+
+  const bytes = filled.papers.reduce((sum, file) => sum + file.size, 0);
+  if (filled.papers.length > maxPapers || bytes > maxBytes) {
+    filled.tooMuch = `材料太多：一次最多 ${maxPapers} 份、共 19 MB。请去掉一些，或者把大的 PDF 改为拍照。`;
   }
-  out.notice = form.complaint && hold(form.complaint.when) ? form.complaint.notice : form.notice;
-  out.urgent = Boolean(form.urgent?.length) && hold(form.urgent);
-  return out;
+  if (form.complaint && allHold(form, form.complaint.when, filled.values)) {
+    filled.notice = form.complaint.notice;
+  }
+  filled.urgent = Boolean(form.urgent?.length) && allHold(form, form.urgent, filled.values);
+  return filled;
 }
 
-function holds(form: Form, test: NonNullable<Field["when"]>[number], values: Filled["values"]): boolean {
-  const value = values[test.of];
+/** Whether a field asks for consent to pass on other fields, such as a telephone number, that are all empty. */
+function isNeedlessConsent(form: Form, field: Field, typed: Values): boolean {
+  const passedOn = form.fields.filter((other) => other.shared === field.name);
+  const isBlank = (other: Field) => String(typed[other.name] || "").trim() === "";
+  return passedOn.length > 0 && passedOn.every(isBlank);
+}
+
+function allHold(form: Form, conditions: Field["when"], values: Filled["values"]): boolean {
+  return (conditions ?? []).every((condition) => holds(form, condition, values));
+}
+
+/** Whether a condition holds, or one of its alternatives. */
+function holds(form: Form, condition: Condition, values: Filled["values"]): boolean {
+  const matched = matches(form, condition, values[condition.of]);
+  const holdsItself = condition.not ? !matched : matched;
+  return holdsItself || (condition.or ?? []).some((other) => holds(form, other, values));
+}
+
+/** Whether a number reaches the limit of a condition, or a choice or its group is among those that it names. */
+function matches(form: Form, condition: Condition, value: unknown): boolean {
+  if (typeof value === "number") {
+    const moreThan = condition.more_than ?? Number.POSITIVE_INFINITY;
+    return value >= (condition.at_least ?? moreThan + 1);
+  }
+
   const titles = value === true ? ["yes"] : listOf([value].flat());
-  const groups = form.fields.find((f) => f.name === test.of)?.choices?.filter((c) => titles.includes(c.title));
-  const met =
-    typeof value === "number"
-      ? value >= (test.at_least ?? (test.more_than ?? Number.POSITIVE_INFINITY) + 1)
-      : [...titles, ...(groups ?? []).map((c) => c.group ?? "")].some((word) => test.is?.includes(word));
-  return met !== Boolean(test.not) || (test.or ?? []).some((other) => holds(form, other, values));
+  const choices = form.fields.find((field) => field.name === condition.of)?.choices ?? [];
+  const groups = choices.filter((choice) => titles.includes(choice.title)).map((choice) => choice.group ?? "");
+  return [...titles, ...groups].some((word) => condition.is?.includes(word));
 }
 
-/** Returns the value of a field, and adds its problems and files to `out`. */
-function read(form: Form, field: Field, typed: Typed | undefined, files: Files, out: Filled): unknown {
-  const { name, title, least = 0, most } = field;
-  const counted = <T>(list: T[], verb: string, noun: string) => {
-    if (list.length > 0 && list.length < least) {
-      out.problems[name] = `「${title}」至少${verb} ${least} ${noun}。`;
-    } else if (most && list.length > most) {
-      out.problems[name] = `「${title}」最多${verb} ${most} ${noun}。`;
-    }
-    return list.length > 0 ? list : undefined;
-  };
+/** Returns the value to send for a field, or undefined if it is empty. Adds its problems and files to `filled`. */
+function readField(form: Form, field: Field, typed: Typed | undefined, files: Files, filled: Filled): unknown {
   switch (field.type) {
     case "unit":
       return form.communities === undefined ? typed : form.communities?.find((c) => c.code === typed)?.code;
     case "choices": {
-      const chosen = listOf(typed).filter((t) => field.choices?.some((c) => c.title === t));
-      return counted(chosen, "选", "项");
+      const chosen = listOf(typed).filter((title) => field.choices?.some((choice) => choice.title === title));
+      return checkCount(field, chosen, { verb: "选", noun: "项" }, filled);
     }
-    case "file": {
-      const names = listOf(typed).filter((n) => !isUnsent(n) || files[n]); // the phone may have had no room for one
-      out.listed[name] = names;
-      const placed = names.map((n) => (files[n] ? `upload:${out.papers.push(files[n]) - 1}` : n));
-      return counted(placed, "放", "份");
-    }
+    case "file":
+      return checkCount(field, readFiles(field, typed, files, filled), { verb: "放", noun: "份" }, filled);
     case "rows":
-      return counted(readRows(field, typed, out), "填", "行");
+      return checkCount(field, readRows(field, typed, filled), { verb: "填", noun: "行" }, filled);
   }
+
   const { value, problem } = parse(field, typed);
   if (problem) {
-    out.problems[name] = problem;
+    filled.problems[field.name] = problem;
   }
   return value;
 }
 
-/** An empty row is left out. */
-function readRows(field: Field, typed: Typed | undefined, out: Filled): Record<string, unknown>[] {
-  const ids: string[] = [];
-  out.listed[field.name] = ids;
-  return rowsOf(typed).flatMap((row) => {
-    const cells = (field.columns ?? []).map((column) => ({ column, ...parse(column, row.cells[column.name]) }));
-    if (cells.every((c) => c.value === undefined && !c.problem)) {
-      return [];
+/** Adds a problem if a list has too few or too many items for its field. Returns it, or undefined if it is empty. */
+function checkCount<T>(field: Field, list: T[], words: { verb: string; noun: string }, filled: Filled) {
+  const { name, title, least = 0, most } = field;
+  if (list.length > 0 && list.length < least) {
+    filled.problems[name] = `「${title}」至少${words.verb} ${least} ${words.noun}。`;
+  } else if (most && list.length > most) {
+    filled.problems[name] = `「${title}」最多${words.verb} ${most} ${words.noun}。`;
+  }
+  return list.length > 0 ? list : undefined;
+}
+
+/** Returns the request's names for a field's files. A new file goes into `filled.papers`, and is named by its index. */
+function readFiles(field: Field, typed: Typed | undefined, files: Files, filled: Filled): string[] {
+  // A draft may name an unsent file that the phone had no room to keep.
+  const names = listOf(typed).filter((name) => !isUnsent(name) || files[name]);
+  filled.listed[field.name] = names;
+
+  return names.map((name) => {
+    const file = files[name];
+    if (!file) {
+      return name;
     }
-    for (const { column, value, problem = value === undefined ? lacking(column) : undefined } of cells) {
-      if (problem) {
-        out.problems[cellName(field, row.id, column.name)] = problem;
-      }
-    }
-    ids.push(row.id);
-    return [Object.fromEntries(cells.flatMap((c) => (c.value === undefined ? [] : [[c.column.name, c.value]])))];
+    filled.papers.push(file);
+    return `upload:${filled.papers.length - 1}`;
   });
 }
 
+/** Returns the rows of a table without the empty ones, and adds the problems of their cells to `filled`. */
+function readRows(field: Field, typed: Typed | undefined, filled: Filled): Record<string, unknown>[] {
+  const rows: Record<string, unknown>[] = [];
+  const ids: string[] = [];
+
+  for (const row of rowsOf(typed)) {
+    const cells = (field.columns ?? []).map((column) => ({ column, ...parse(column, row.cells[column.name]) }));
+    const isEmpty = cells.every((cell) => cell.value === undefined && !cell.problem);
+    if (isEmpty) {
+      continue;
+    }
+
+    const values: Record<string, unknown> = {};
+    for (const cell of cells) {
+      const problem = cell.problem ?? (cell.value === undefined ? problemIfEmpty(cell.column) : undefined);
+      if (problem) {
+        filled.problems[cellName(field, row.id, cell.column.name)] = problem;
+      }
+      if (cell.value !== undefined) {
+        values[cell.column.name] = cell.value;
+      }
+    }
+    rows.push(values);
+    ids.push(row.id);
+  }
+
+  filled.listed[field.name] = ids;
+  return rows;
+}
+
+/** The key of a table's cell in `Problems`. */
 export function cellName(table: Field, row: string, column: string): string {
   return `${table.name}.${row}.${column}`;
 }
 
-/** What is said of a field that is empty; undefined: it may be. */
-function lacking({ title, type, optional, computed }: Field): string | undefined {
-  const verb = type === "file" ? "上传" : ["choice", "choices", "unit"].includes(type) ? "选择" : "填写";
-  return optional || computed || type === "yes" ? undefined : `请${verb}「${title}」。`;
+/** The message for a field that was left empty, or undefined if it may be empty. */
+function problemIfEmpty({ title, type, optional, computed }: Field): string | undefined {
+  if (optional || computed || type === "yes") {
+    return undefined;
+  }
+  if (type === "file") {
+    return `请上传「${title}」。`;
+  }
+  const isChosen = ["choice", "choices", "unit"].includes(type);
+  return isChosen ? `请选择「${title}」。` : `请填写「${title}」。`;
 }
 
-/** The usual slips, found before the pictures have gone over a slow line for nothing. */
+/**
+ * Returns the problems of a form, with its empty required fields, so that no pictures are uploaded over a slow line
+ * for nothing. If no `problems` from `fill` are given, it also parses the values.
+ */
 export function check({ asked, values, problems }: Pick<Filled, "asked" | "values"> & Partial<Filled>): Problems {
   const found: Problems = {};
   for (const field of asked) {
     const value = values[field.name];
-    const problem = value === undefined ? lacking(field) : !problems && parse(field, String(value)).problem;
+    let problem: string | undefined;
+    if (value === undefined) {
+      problem = problemIfEmpty(field);
+    } else if (!problems) {
+      problem = parse(field, String(value)).problem;
+    }
     if (problem) {
       found[field.name] = problem;
     }
@@ -155,43 +227,54 @@ export function check({ asked, values, problems }: Pick<Filled, "asked" | "value
   return { ...found, ...problems };
 }
 
-/** The server's findings by the fields on the screen. It counts the rows that were sent: members.0.income. */
+/**
+ * Assigns the server's findings to the fields on the screen, leaving out those named in `unseen`. The server names a
+ * row by its index among those that were sent, as in members.0.income, and the screen names it by its id.
+ */
 export function problemsOf(error: ApiError, { asked, listed }: Filled, unseen: string[] = []): Problems {
   const found: Problems = {};
   for (const { path, message } of error.fields) {
-    const [name, row, column] = path.replace(/^form\./, "").split(".");
+    const [name, rowIndex, column] = path.replace(/^form\./, "").split(".");
     const field = asked.find((f) => f.name === name && !unseen.includes(name));
-    const id = field && listed[field.name]?.[Number(row)];
-    if (field) {
-      found[id && column ? cellName(field, id, column) : field.name] = message.replace(/^「.*?」第 \d+ 行：/, "");
+    if (!field) {
+      continue;
     }
+
+    const rowId = listed[field.name]?.[Number(rowIndex)];
+    const key = rowId && column ? cellName(field, rowId, column) : field.name;
+    found[key] = message.replace(/^「.*?」第 \d+ 行：/, ""); // the server's row number may not be the screen's
   }
   return found;
 }
 
-/** The forms that an address leaves to choose from. A notice board outlives what it names: what is gone narrows nothing. */
+/**
+ * The forms to offer at a link that names a kind or a community: those of the kind, or else those of the community and
+ * its street. A printed link may name something that no longer exists, and then all forms are offered.
+ */
 export function offered(forms: PublicForm[], kind: string | null, community: string | null): PublicForm[] {
-  const named = forms.filter((f) => f.kind === kind);
-  const own = forms.flatMap((f) => f.communities ?? []).find((c) => c.code === community);
-  const isOfStreet = (f: PublicForm) => f.district === own?.street && !f.communities?.length;
-  const near = forms.filter(
-    (f) => isOfStreet(f) || f.communities?.some((c) => c.code === community || c.name === own?.street),
-  );
-  return [named, near].find((some) => some.length > 0) ?? forms;
+  const ofKind = forms.filter((form) => form.kind === kind);
+  if (ofKind.length > 0) {
+    return ofKind;
+  }
+
+  const street = forms.flatMap((form) => form.communities ?? []).find((c) => c.code === community)?.street;
+  const isOfStreet = (form: PublicForm) => form.district === street && !form.communities?.length;
+  const listsPlace = (form: PublicForm) => form.communities?.some((c) => c.code === community || c.name === street);
+  const nearby = forms.filter((form) => isOfStreet(form) || listsPlace(form));
+  return nearby.length > 0 ? nearby : forms;
 }
 
-/** Whether the first screen is about reporting a problem. It is until the forms say otherwise: the emergency numbers must not wait. */
+/**
+ * Whether the first screen is about reporting a problem, and not only about applications. It is true while the forms
+ * are loading, so that the emergency numbers show at once.
+ */
 export function takesReports(forms: PublicForm[] = []): boolean {
-  return forms.length === 0 || forms.some((f) => !f.application);
+  return forms.length === 0 || forms.some((form) => !form.application);
 }
 
-/** What a report is called on this phone until the server has given it its title. */
+/** A report's title until the server has given it one: its first two choices or texts that are not confidential. */
 export function titleOf(form: PublicForm, { asked, values }: Filled): string {
-  const told = asked.filter((f) => (f.type === "choice" || f.type === "text") && !f.only?.length && values[f.name]);
-  return (
-    told
-      .slice(0, 2)
-      .map((f) => values[f.name])
-      .join("：") || form.name
-  );
+  const fitsTitle = (field: Field) => (field.type === "choice" || field.type === "text") && !field.only?.length;
+  const parts = asked.filter((field) => fitsTitle(field) && values[field.name]).map((field) => values[field.name]);
+  return parts.slice(0, 2).join("：") || form.name;
 }

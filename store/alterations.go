@@ -7,40 +7,41 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/store/db"
+	"gongzhi/store/visibility"
 )
 
 // alterationsMatching returns the table and the WHERE clause of the rows that f selects. They have the column case_number.
-func alterationsMatching(f record.AlterationFilter) condition {
+func alterationsMatching(f record.AlterationFilter) db.Condition {
 	if f.How == record.AlteredPayment {
-		return where("warned_payments WHERE case_number <> ''").and(daysMatching(f))
+		return db.Where("warned_payments WHERE case_number <> ''").And(daysMatching(f))
 	}
-	return where("alterations WHERE how = ?", string(f.How)).and(daysMatching(f))
+	return db.Where("alterations WHERE how = ?", string(f.How)).And(daysMatching(f))
 }
 
 // daysMatching returns the condition that the column day is in the period of f.
-func daysMatching(f record.AlterationFilter) condition {
-	c := where("1 = 1")
+func daysMatching(f record.AlterationFilter) db.Condition {
+	c := db.Where("1 = 1")
 	if !f.From.IsZero() {
-		c = c.and(where("day >= ?", dayNumber(f.From)))
+		c = c.And(db.Where("day >= ?", dayNumber(f.From)))
 	}
 	if !f.To.IsZero() {
-		c = c.and(where("day <= ?", dayNumber(f.To)))
+		c = c.And(db.Where("day <= ?", dayNumber(f.To)))
 	}
 	return c
 }
 
 // alteredCases returns a query for the numbers of the cases that f selects, in the column case_number.
-func alteredCases(f record.AlterationFilter) condition {
+func alteredCases(f record.AlterationFilter) db.Condition {
 	c := alterationsMatching(f)
-	return where("SELECT DISTINCT case_number FROM "+c.sql, c.args...)
+	return db.Where("SELECT DISTINCT case_number FROM "+c.SQL(), c.Args()...)
 }
 
 // CountAlteredCases returns how many cases Cases lists for f, which must have Altered and no Focus.
 func (r *Reader) CountAlteredCases(ctx context.Context, s record.Scope, f record.CaseFilter) (int, error) {
-	c := visibleTo(s, casesTable, "number").and(concerningUnit(f.Area))
+	c := visibility.To(s, casesTable, "number").And(concerningUnit(f.Area))
 	var n int64
 	err := r.db.ReadWithCustomPlan(ctx, func(tx *gorm.DB) error {
-		matching := r.filterCases(db.Fresh(tx).Where(c.sql, c.args...), s, f)
+		matching := r.filterCases(db.Fresh(tx).Where(c.SQL(), c.Args()...), s, f)
 		return r.joinByLookup(matching, alteredCases(f.Altered), "case_number", casesTable, "number").Select("count(*)").Scan(&n).Error
 	})
 	return int(n), db.Wrap(err, "count the altered cases")

@@ -176,16 +176,16 @@ const casesPerQuery = 500
 
 // readCases caches in e.open the open tasks and waits of the cases, and their ended tasks of stages. It skips cases already cached.
 func (e *expectations) readCases(ctx context.Context, numbers, stages []string) error {
-	wanted := where(stillOpen)
+	wanted := db.Where(stillOpen)
 	if len(stages) > 0 {
-		wanted = either([]condition{wanted, where("? IN ?", e.reader.bodyMember("stage"), stages)})
+		wanted = db.Either([]db.Condition{wanted, db.Where("? IN ?", e.reader.bodyMember("stage"), stages)})
 	}
 	numbers = slices.DeleteFunc(slices.Compact(slices.Sorted(slices.Values(numbers))), func(number string) bool {
 		_, read := e.open[number]
 		return read
 	})
 	for some := range slices.Chunk(numbers, casesPerQuery) {
-		q := e.reader.db.Read(ctx).Model(&taskRow{}).Where("case_number IN ?", some).Where(wanted.sql, wanted.args...)
+		q := e.reader.db.Read(ctx).Model(&taskRow{}).Where("case_number IN ?", some).Where(wanted.SQL(), wanted.Args()...)
 		tasks, err := db.Bodies[record.Task](q.Order("case_number, opened_seq"), "the tasks of the cases")
 		if err != nil {
 			return err

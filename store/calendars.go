@@ -11,6 +11,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/record"
 	"gongzhi/store/db"
+	"gongzhi/store/visibility"
 )
 
 type calendarRow struct {
@@ -124,7 +125,7 @@ func (r *Reader) Calendar(ctx context.Context, version string) (*calendar.Calend
 // RunningDeadlines lists the running deadlines of the open cases of a scope, by case. Paused clocks are left out: they are recomputed when
 // they resume.
 func (r *Reader) RunningDeadlines(ctx context.Context, s record.Scope) ([]record.RunningDeadline, error) {
-	c := visibleTo(s, casesTable, "number")
+	c := visibility.To(s, casesTable, "number")
 	var list []record.RunningDeadline
 	err := db.Each(r.db.Read(ctx), func(rows *sql.Rows) error {
 		var clock, kase string
@@ -139,6 +140,6 @@ func (r *Reader) RunningDeadlines(ctx context.Context, s record.Scope) ([]record
 		list = append(list, record.RunningDeadline{Deadline: d, CaseTitle: of.Title})
 		return err
 	}, `SELECT deadlines.body, cases.body FROM cases JOIN deadlines ON deadlines.case_number = cases.number
-		WHERE cases.open = TRUE AND deadlines.paused = FALSE AND `+c.sql+` ORDER BY cases.number, deadlines.seq`, c.args)
+		WHERE cases.open = TRUE AND deadlines.paused = FALSE AND `+c.SQL()+` ORDER BY cases.number, deadlines.seq`, c.Args())
 	return list, db.Wrap(err, "read running deadlines")
 }

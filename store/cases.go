@@ -13,15 +13,16 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store/db"
+	"gongzhi/store/visibility"
 )
 
 // Case returns a case that the scope sees. It returns CodeCase both for an invisible and for an unknown one.
 func (r *Reader) Case(ctx context.Context, s record.Scope, number string) (record.Case, error) {
 	var body string
 	var unit UnitRow
-	c := visibleTo(s, casesTable, "number")
-	err := r.db.Read(ctx).Raw("SELECT body, "+filingUnit+" FROM cases WHERE number = ? AND "+c.sql,
-		append([]any{number}, c.args...)...).Row().Scan(&body, &unit.Name, &unit.Former)
+	c := visibility.To(s, casesTable, "number")
+	err := r.db.Read(ctx).Raw("SELECT body, "+filingUnit+" FROM cases WHERE number = ? AND "+c.SQL(),
+		append([]any{number}, c.Args()...)...).Row().Scan(&body, &unit.Name, &unit.Former)
 	if errors.Is(err, sql.ErrNoRows) {
 		return record.Case{}, errNoCase(number)
 	}
@@ -62,7 +63,7 @@ func (r *Reader) HasSupersededTasks(ctx context.Context, number string, n int) (
 // readDesk reads a case with its tasks and stages in one query. ofTasks is SQL that is appended to the condition on tasks.
 func (r *Reader) readDesk(ctx context.Context, s record.Scope, number, ofTasks string) (record.Desk, error) {
 	desk := record.Desk{Tasks: []record.Task{}, Stages: []record.Stage{}}
-	c := visibleTo(s, casesTable, "number")
+	c := visibility.To(s, casesTable, "number")
 	found := false
 	scan := func(rows *sql.Rows) error {
 		var what, id, body string
@@ -98,11 +99,11 @@ func (r *Reader) readDesk(ctx context.Context, s record.Scope, number, ofTasks s
 		return err
 	}
 	err := db.Each(r.db.Read(ctx), scan, `SELECT 'case' AS what, 0 AS seq, number AS id, body, `+filingUnit+`
-		FROM cases WHERE number = ? AND `+c.sql+`
+		FROM cases WHERE number = ? AND `+c.SQL()+`
 		UNION ALL SELECT CASE WHEN superseded THEN 'superseded' ELSE 'task' END, opened_seq, id, body, `+holderNames+`
 			FROM tasks WHERE case_number = ?`+ofTasks+`
 		UNION ALL SELECT 'stage', seq, id, body, '', '' FROM stages WHERE case_number = ?
-		ORDER BY seq, id`, append(append([]any{number}, c.args...), number, number))
+		ORDER BY seq, id`, append(append([]any{number}, c.Args()...), number, number))
 	if err == nil && !found {
 		err = errNoCase(number)
 	}
@@ -248,3 +249,19 @@ func (r *Reader) readEvents(ctx context.Context, number, which string, args ...a
 	}
 	return list, r.decryptEvents(r.db.Read(ctx), list)
 }
+
+// Visible returns the set of those case numbers that s may see. The change feed is filtered by it.
+func (r *Reader) Visible(ctx context.Context, s record.Scope, numbers []string) (map[string]bool, error) {
+	if len(numbers) == 0 {
+		return nil, nil
+	}
+	var found []string
+	c := visibility.To(s, casesTable, "number")
+	if err := r.db.Read(ctx).Table(casesTable).Where("number IN ?", numbers).Where(c.SQL(), c.Args()...).Pluck("number", &found).Error; err != nil {
+		return nil, fmt.Errorf("read visible cases: %w", err)
+	}
+	return procedure.Index(found, func(number string) (string, bool) { return number, true }), nil
+}
+
+// stillOpen is «open = TRUE» in a form that no index serves. Given a list of keys and that comparison, SQLite reads all open rows.
+const stillOpen = "open <> FALSE"

@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store/db"
+	"gongzhi/store/visibility"
 )
 
 // areaRow links a case to the path of a unit that has held it, or of any unit above that one.
@@ -33,19 +34,9 @@ func pathPrefixes(path string) []string {
 	return paths
 }
 
-// confinedRole marks a case as confined (procedure.Filing.Confined) in case_holders. Its row names no unit and no user.
-const confinedRole = "confined"
-
-// isConfinedAway is the condition that the case whose number is in a column is confined, and that s does not see it.
-func isConfinedAway(s record.Scope, table, column string) condition {
-	seen := visibleTo(s, table, column)
-	marked := exists(where(holdersTable+" WHERE case_number = "+table+"."+column+" AND unit = '' AND role = ?", confinedRole))
-	return marked.and(condition{"NOT " + seen.sql, seen.args})
-}
-
 // inAreaOf is the condition that a row of case_areas lies in a unit's subtree, whether or not its case is confined.
-func inAreaOf(unit string) condition {
-	return where("path IN ((SELECT path FROM units WHERE code = ?), (SELECT CAST(? AS TEXT) || path FROM units WHERE code = ?))",
+func inAreaOf(unit string) db.Condition {
+	return db.Where("path IN ((SELECT path FROM units WHERE code = ?), (SELECT CAST(? AS TEXT) || path FROM units WHERE code = ?))",
 		unit, record.ConfinedArea(""), unit)
 }
 
@@ -62,7 +53,7 @@ func saveAreas(tx *gorm.DB, holders []holderRow) error {
 	}
 	known, confined := map[areaRow]bool{}, map[string]bool{}
 	for _, h := range holders {
-		confined[h.CaseNumber] = confined[h.CaseNumber] || h.Role == confinedRole
+		confined[h.CaseNumber] = confined[h.CaseNumber] || h.Role == visibility.ConfinedRole
 	}
 	var rows []areaRow
 	for _, h := range holders {

@@ -78,7 +78,7 @@ func markRead(out *db.Script, c record.Command) error {
 	if !copied.Unread || result.RowsAffected == 0 {
 		return db.Conflict(CodeCopyRead, "这份抄送已经阅过")
 	}
-	if err := applyLaterReads(tx, where("case_number = ?", c.Case)); err != nil {
+	if err := applyLaterReads(tx, db.Where("case_number = ?", c.Case)); err != nil {
 		return err
 	}
 	holder := countKey{holderUnit: copied.HolderUnit, holderRole: copied.HolderRole, holderUser: copied.HolderUser, kind: procedure.Kind(kase.Kind)}
@@ -86,8 +86,8 @@ func markRead(out *db.Script, c record.Command) error {
 }
 
 // applyLaterReads clears the unread flag of the copies that were read after their cases had closed. of selects rows of copy_reads.
-func applyLaterReads(tx *gorm.DB, of condition) error {
-	result := tx.Exec("UPDATE copies SET unread = FALSE WHERE (case_number, id) IN (SELECT case_number, copy FROM copy_reads WHERE "+of.sql+")", of.args...)
+func applyLaterReads(tx *gorm.DB, of db.Condition) error {
+	result := tx.Exec("UPDATE copies SET unread = FALSE WHERE (case_number, id) IN (SELECT case_number, copy FROM copy_reads WHERE "+of.SQL()+")", of.Args()...)
 	return db.ErrorOf(result, "mark copies as read")
 }
 

@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store/db"
+	"gongzhi/store/visibility"
 )
 
 // Answered tasks and unread copies pile up over the years, so their numbers are kept in desk_counts. All other numbers of the
@@ -81,20 +82,22 @@ func recomputeDeskCounts(tx *gorm.DB) error {
 // Counts returns the totals on a scope's task list (工作台): open, due, late and answered tasks, filed cases and unread copies.
 func (r *Reader) Counts(ctx context.Context, s record.Scope, today string) (record.Counts, error) {
 	var c record.Counts
-	count := func(rows condition) condition { return condition{"(SELECT count(*) FROM " + rows.sql + ")", rows.args} }
+	count := func(rows db.Condition) db.Condition {
+		return db.Where("(SELECT count(*) FROM "+rows.SQL()+")", rows.Args()...)
+	}
 	mine, err := r.todoConditions(ctx, s)
 	if err != nil {
 		return c, err
 	}
-	todo := unionOfRows("id, day, card", tasksTable, mine)
-	columns := joinSQL(", ", []condition{
-		where("count(*), count(CASE WHEN day = ? THEN 1 END), count(CASE WHEN card = 'yellow' THEN 1 END), count(CASE WHEN card = 'red' THEN 1 END)", today),
-		count(unionOfRows("id", tasksTable, []condition{overdueCondition(s)})),
-		count(unionOfRows("number", casesTable, ownerConditions(filersOf(s), casesTable, where("open = TRUE"), visibleTo(s, casesTable, "number")))),
-		storedCount(actorsOf(s), tasksTable, where("state = 'done'")),
-		storedCount(holdersOf(s, anyRole), copiesTable, where("unread = TRUE")),
+	todo := db.UnionOfRows("id, day, card", tasksTable, mine)
+	columns := db.JoinSQL(", ", []db.Condition{
+		db.Where("count(*), count(CASE WHEN day = ? THEN 1 END), count(CASE WHEN card = 'yellow' THEN 1 END), count(CASE WHEN card = 'red' THEN 1 END)", today),
+		count(db.UnionOfRows("id", tasksTable, []db.Condition{overdueCondition(s)})),
+		count(db.UnionOfRows("number", casesTable, visibility.OwnerConditions(visibility.FilersOf(s), casesTable, db.Where("open = TRUE"), visibility.To(s, casesTable, "number")))),
+		storedCount(visibility.ActorsOf(s), tasksTable, db.Where("state = 'done'")),
+		storedCount(visibility.HoldersOf(s, visibility.AnyRole), copiesTable, db.Where("unread = TRUE")),
 	})
-	err = r.db.Read(ctx).Raw("SELECT "+columns.sql+" FROM "+todo.sql, append(columns.args, todo.args...)...).Row().
+	err = r.db.Read(ctx).Raw("SELECT "+columns.SQL()+" FROM "+todo.SQL(), append(columns.Args(), todo.Args()...)...).Row().
 		Scan(&c.Todo, &c.Today, &c.Yellow, &c.Red, &c.Overdue, &c.Started, &c.Done, &c.Copied)
 	return c, db.Wrap(err, "count for the desk")
 }
@@ -113,8 +116,8 @@ func (r *Reader) CountOptionalTasks(ctx context.Context, s record.Scope) (int, e
 	if err != nil {
 		return 0, err
 	}
-	todo := unionOfRows("id", tasksTable, mine)
-	q := r.db.Read(ctx).Model(&taskRow{}).Where("id IN (SELECT id FROM "+todo.sql+")", todo.args...)
+	todo := db.UnionOfRows("id", tasksTable, mine)
+	q := r.db.Read(ctx).Model(&taskRow{}).Where("id IN (SELECT id FROM "+todo.SQL()+")", todo.Args()...)
 	tasks, err := db.Bodies[record.Task](q.Where("? IN ?", r.bodyMember("stage"), stages), "the tasks that may be optional")
 	if err != nil {
 		return 0, err
@@ -125,24 +128,24 @@ func (r *Reader) CountOptionalTasks(ctx context.Context, s record.Scope) (int, e
 
 // storedCount returns SQL that reads from desk_counts how many answered tasks or unread copies belong to owners. It subtracts
 // those of the few cases that are hidden from a grant, which it finds as the rows of table that meet counted.
-func storedCount(owners []owner, table string, counted condition) condition {
-	var all []owner
+func storedCount(owners []visibility.Owner, table string, counted db.Condition) db.Condition {
+	var all []visibility.Owner
 	var kept []string
 	for _, o := range owners {
-		for _, x := range o.grant.KeptFrom {
-			kept = append(kept, HiddenFromRole(x.Unit))
+		for _, x := range o.Grant.KeptFrom {
+			kept = append(kept, visibility.HiddenFromRole(x.Unit))
 		}
-		all = append(all, owner{o.match, record.Grant{Kinds: o.grant.Kinds}})
+		all = append(all, visibility.Owner{Match: o.Match, Grant: record.Grant{Kinds: o.Grant.Kinds}})
 	}
-	c := anyOwner(all, countsTable, where("n <> 0"))
-	sum := condition{"(SELECT CAST(coalesce(sum(n), 0) AS BIGINT) FROM desk_counts WHERE " + c.sql + ")", c.args}
+	c := visibility.AnyOwner(all, countsTable, db.Where("n <> 0"))
+	sum := db.Where("(SELECT CAST(coalesce(sum(n), 0) AS BIGINT) FROM desk_counts WHERE "+c.SQL()+")", c.Args()...)
 	if len(kept) == 0 {
 		return sum
 	}
-	with, without := anyOwner(all, table, counted), anyOwner(owners, table, counted)
-	return joinSQL(" - ", []condition{sum, {
-		"(SELECT count(CASE WHEN " + with.sql + " AND NOT " + without.sql + " THEN 1 END) FROM " + table +
+	with, without := visibility.AnyOwner(all, table, counted), visibility.AnyOwner(owners, table, counted)
+	return db.JoinSQL(" - ", []db.Condition{sum, db.Where(
+		"(SELECT count(CASE WHEN "+with.SQL()+" AND NOT "+without.SQL()+" THEN 1 END) FROM "+table+
 			" WHERE case_number IN (SELECT case_number FROM case_holders WHERE unit = '' AND role IN ?))",
-		slices.Concat(with.args, without.args, []any{slices.Compact(slices.Sorted(slices.Values(kept)))}),
-	}})
+		slices.Concat(with.Args(), without.Args(), []any{slices.Compact(slices.Sorted(slices.Values(kept)))})...,
+	)})
 }

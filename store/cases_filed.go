@@ -21,7 +21,7 @@ func (r *Reader) Running(ctx context.Context, district string, kind procedure.Ki
 
 // Concerning returns the cases of some kinds that a unit has filed or held a task or a copy in, ended ones too, oldest first.
 func (r *Reader) Concerning(ctx context.Context, unit string, kinds ...procedure.Kind) ([]procedure.Filed, error) {
-	held := ofKinds(kinds).and(where("EXISTS (SELECT 1 FROM case_holders AS h WHERE h.case_number = cases.number AND h.unit = ?)", unit))
+	held := ofKinds(kinds).And(db.Where("EXISTS (SELECT 1 FROM case_holders AS h WHERE h.case_number = cases.number AND h.unit = ?)", unit))
 	return r.listFiled(ctx, kinds, held, func(f procedure.Filed) bool { return f.Unit == unit })
 }
 
@@ -33,19 +33,19 @@ func (r *Reader) Mentioning(ctx context.Context, unit string, kinds ...procedure
 		return nil, err
 	}
 	quoted := `"` + unit + `"`
-	named := where("(cases.unit IN ? OR cases.unit IN (SELECT posts.unit FROM posts WHERE posts.role = ?)) AND filings.form LIKE ?",
+	named := db.Where("(cases.unit IN ? OR cases.unit IN (SELECT posts.unit FROM posts WHERE posts.role = ?)) AND filings.form LIKE ?",
 		append(u.Parents(), unit), string(procedure.GovernmentOffice), "%"+quoted+"%")
-	return r.listFiled(ctx, kinds, ofKinds(kinds).and(named), func(f procedure.Filed) bool { return bytes.Contains(f.Form, []byte(quoted)) })
+	return r.listFiled(ctx, kinds, ofKinds(kinds).And(named), func(f procedure.Filed) bool { return bytes.Contains(f.Form, []byte(quoted)) })
 }
 
 // ofKinds selects the cases of some kinds. It names the open and the closed ones, because each have their own index by kind.
-func ofKinds(kinds []procedure.Kind) condition {
-	return where("(cases.kind IN ? AND cases.open = TRUE OR cases.kind IN ? AND cases.open = FALSE)", kinds, kinds)
+func ofKinds(kinds []procedure.Kind) db.Condition {
+	return db.Where("(cases.kind IN ? AND cases.open = TRUE OR cases.kind IN ? AND cases.open = FALSE)", kinds, kinds)
 }
 
 // listFiled returns the cases that meet the condition projected, with their pending corrections applied, followed by the filings
 // of some kinds that have no case yet and satisfy match.
-func (r *Reader) listFiled(ctx context.Context, kinds []procedure.Kind, projected condition, match func(procedure.Filed) bool) ([]procedure.Filed, error) {
+func (r *Reader) listFiled(ctx context.Context, kinds []procedure.Kind, projected db.Condition, match func(procedure.Filed) bool) ([]procedure.Filed, error) {
 	// The commands are read first: one that is applied between the two reads is then seen twice, and not missed.
 	pending, err := r.pendingCommandsOfKinds(ctx, kinds)
 	if err != nil {
@@ -79,14 +79,14 @@ func (r *Reader) listFiled(ctx context.Context, kinds []procedure.Kind, projecte
 // pendingCommandsOfKinds returns the pending corrections of the cases of some kinds, and the filings that have no case yet, oldest first.
 // It may return other commands too.
 func (r *Reader) pendingCommandsOfKinds(ctx context.Context, kinds []procedure.Kind) ([]record.Command, error) {
-	ofKind := []condition{where("(cases.kind IN ? AND commands.body LIKE ?)", kinds, `%"amended":%`)}
+	ofKind := []db.Condition{db.Where("(cases.kind IN ? AND commands.body LIKE ?)", kinds, `%"amended":%`)}
 	for _, kind := range kinds {
-		ofKind = append(ofKind, where("(cases.number IS NULL AND commands.body LIKE ?)", `%"kind":"`+string(kind)+`"%`))
+		ofKind = append(ofKind, db.Where("(cases.number IS NULL AND commands.body LIKE ?)", `%"kind":"`+string(kind)+`"%`))
 	}
-	c := where("commands.state = 'pending'").and(either(ofKind))
+	c := db.Where("commands.state = 'pending'").And(db.Either(ofKind))
 	var bodies []string
 	err := r.db.Read(ctx).Table("commands").Joins("LEFT JOIN cases ON cases.number = commands.case_number").
-		Where(c.sql, c.args...).Order("commands.stored, commands.id").Pluck("commands.body", &bodies).Error
+		Where(c.SQL(), c.Args()...).Order("commands.stored, commands.id").Pluck("commands.body", &bodies).Error
 	if err != nil {
 		return nil, fmt.Errorf("read pending commands: %w", err)
 	}
@@ -106,12 +106,12 @@ func (r *Reader) readPendingFiling(ctx context.Context, c record.Command) (proce
 }
 
 // listProjected returns the projected cases that meet a condition, each with its current form, oldest first.
-func (r *Reader) listProjected(ctx context.Context, which condition) ([]procedure.Filed, error) {
+func (r *Reader) listProjected(ctx context.Context, which db.Condition) ([]procedure.Filed, error) {
 	var rows []struct{ Number, Kind, District, Unit, State, UnitName, Form, Body string }
 	err := r.db.Read(ctx).Table("cases").
 		Select("cases.number, cases.kind, units.district, cases.unit, cases.state, units.name AS unit_name, filings.form, cases.body").
 		Joins("JOIN filings ON filings.case_number = cases.number").Joins("JOIN units ON units.code = cases.unit").
-		Where(which.sql, which.args...).Order("cases.started_at, cases.number").Scan(&rows).Error
+		Where(which.SQL(), which.Args()...).Order("cases.started_at, cases.number").Scan(&rows).Error
 	if err != nil {
 		return nil, fmt.Errorf("read applications: %w", err)
 	}

@@ -22,30 +22,30 @@ var stuckKinds = map[record.Focus][]ops.Kind{
 
 // focusCondition returns the SQL condition for a preset filter of the case list, such as late or stuck; ok is false for an
 // unknown one. The empty focus selects all cases.
-func focusCondition(f record.Focus, now time.Time) (c condition, ok bool) {
-	open := where("cases.open = TRUE")
+func focusCondition(f record.Focus, now time.Time) (c db.Condition, ok bool) {
+	open := db.Where("cases.open = TRUE")
 	switch f {
 	case "":
-		return where("1 = 1"), true
+		return db.Where("1 = 1"), true
 	case record.FocusEnded:
-		return where("cases.open = FALSE AND cases.changed_at >= ?", db.Micros(calendar.Date{Year: calendar.DateOf(now).Year, Month: 1, Day: 1}.Start())), true
+		return db.Where("cases.open = FALSE AND cases.changed_at >= ?", db.Micros(calendar.Date{Year: calendar.DateOf(now).Year, Month: 1, Day: 1}.Start())), true
 	case record.FocusLate: // by the date too: a case whose workflow is stuck gets no card
-		return open.and(where("(cases.next_due <= ? OR cases.card = 'red')", db.Micros(now))), true
+		return open.And(db.Where("(cases.next_due <= ? OR cases.card = 'red')", db.Micros(now))), true
 	case record.FocusSoon:
 		from, to := soonBounds(now)
-		return open.and(where(`cases.number IN (SELECT case_number FROM tasks WHERE tasks.open AND due > ? AND due <= ?
+		return open.And(db.Where(`cases.number IN (SELECT case_number FROM tasks WHERE tasks.open AND due > ? AND due <= ?
 			UNION ALL SELECT case_number FROM waits WHERE waits.open = TRUE AND until > ? AND until <= ?)`, from, to, from, to)), true
 	case record.FocusSuspended:
-		return open.and(suspendedCondition()), true
+		return open.And(suspendedCondition()), true
 	case record.FocusStuck:
 		var kinds []ops.Kind
 		for _, cause := range record.StuckCauses() {
 			kinds = append(kinds, stuckKinds[cause]...)
 		}
-		return open.and(either([]condition{inIncident(kinds), suspendedCondition()})), true
+		return open.And(db.Either([]db.Condition{inIncident(kinds), suspendedCondition()})), true
 	}
 	kinds, ok := stuckKinds[f]
-	return open.and(inIncident(kinds)), ok
+	return open.And(inIncident(kinds)), ok
 }
 
 // soonBounds returns the period in which a deadline counts as due soon, in microseconds; from is exclusive.
@@ -55,21 +55,21 @@ func soonBounds(now time.Time) (from, to int64) {
 
 const suspendedCase = `cases.body LIKE '%"suspended":{%'`
 
-func suspendedCondition() condition { return where(suspendedCase) }
+func suspendedCondition() db.Condition { return db.Where(suspendedCase) }
 
 // inIncident returns the SQL condition that a case is affected by a live incident of one of the kinds.
-func inIncident(kinds []ops.Kind) condition {
-	return where(`cases.number IN (SELECT held.case_number FROM incidents JOIN incident_cases AS held ON held.incident = incidents.id
+func inIncident(kinds []ops.Kind) db.Condition {
+	return db.Where(`cases.number IN (SELECT held.case_number FROM incidents JOIN incident_cases AS held ON held.incident = incidents.id
 		WHERE incidents.live AND incidents.kind IN ?)`, kinds)
 }
 
 // concerningUnit selects the cases that a unit, or one below it, has filed or ever held. The empty unit selects all.
-func concerningUnit(unit string) condition {
+func concerningUnit(unit string) db.Condition {
 	if unit == "" {
-		return where("1 = 1")
+		return db.Where("1 = 1")
 	}
 	area := inAreaOf(unit)
-	return exists(where("case_areas WHERE "+area.sql+" AND case_number = cases.number", area.args...))
+	return db.Exists(db.Where("case_areas WHERE "+area.SQL()+" AND case_number = cases.number", area.Args()...))
 }
 
 // HaltedSince returns when a technical failure stopped a case, or nil if the last sweep saw none.

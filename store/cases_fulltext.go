@@ -74,18 +74,18 @@ func queryTerms(words []string, prefixMark string) (terms []string) {
 }
 
 // fullTextCandidates selects the cases whose text, form or tasks may contain all of some words. At least one word must not be blank.
-func (r *Reader) fullTextCandidates(words ...string) condition {
-	closed := where("SELECT case_number FROM fts_terms CROSS JOIN fts_cases ON id = fts_terms.rowid WHERE fts_terms MATCH ?",
+func (r *Reader) fullTextCandidates(words ...string) db.Condition {
+	closed := db.Where("SELECT case_number FROM fts_terms CROSS JOIN fts_cases ON id = fts_terms.rowid WHERE fts_terms MATCH ?",
 		strings.Join(queryTerms(words, "*"), " AND ")+" OR "+anyText)
 	if r.db.Postgres() {
-		closed = where("SELECT case_number FROM fts_cases WHERE terms @@ CAST(? AS tsquery)", strings.Join(queryTerms(words, ":*"), " & ")+" | "+anyText)
+		closed = db.Where("SELECT case_number FROM fts_cases WHERE terms @@ CAST(? AS tsquery)", strings.Join(queryTerms(words, ":*"), " & ")+" | "+anyText)
 	}
-	return unionAll(casesWhere(where("open = TRUE")), closed)
+	return db.UnionAll(casesWhere(db.Where("open = TRUE")), closed)
 }
 
 // searchCandidates returns queries for sets of cases, each of which contains all that searchCases finds for words. Unit names change
 // and are not indexed, so a word that occurs in a unit's name gets its own set, which includes the cases that name such a unit.
-func (r *Reader) searchCandidates(tx *gorm.DB, words []string) (sets []condition, err error) {
+func (r *Reader) searchCandidates(tx *gorm.DB, words []string) (sets []db.Condition, err error) {
 	var plain []string
 	for _, word := range words {
 		var units []string
@@ -96,8 +96,8 @@ func (r *Reader) searchCandidates(tx *gorm.DB, words []string) (sets []condition
 			plain = append(plain, word)
 			continue
 		}
-		sets = append(sets, unionAll(r.fullTextCandidates(word), casesWhere(where("unit IN (?)", unitsNamed(tx, word))),
-			where("SELECT case_number FROM case_form_units WHERE unit IN (?)", unitsNamed(tx, word))))
+		sets = append(sets, db.UnionAll(r.fullTextCandidates(word), casesWhere(db.Where("unit IN (?)", unitsNamed(tx, word))),
+			db.Where("SELECT case_number FROM case_form_units WHERE unit IN (?)", unitsNamed(tx, word))))
 	}
 	if len(plain) > 0 {
 		sets = slices.Insert(sets, 0, r.fullTextCandidates(plain...))

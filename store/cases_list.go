@@ -15,6 +15,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store/db"
+	"gongzhi/store/visibility"
 )
 
 // caseOrder is a way of sorting cases.
@@ -46,15 +47,15 @@ func (r *Reader) Cases(ctx context.Context, s record.Scope, f record.CaseFilter)
 	if err != nil {
 		return page, err
 	}
-	c := visibleTo(s, casesTable, "number").and(concerningUnit(f.Area)).and(focus)
+	c := visibility.To(s, casesTable, "number").And(concerningUnit(f.Area)).And(focus)
 	var rows []caseRow
 	err = r.db.ReadWithCustomPlan(ctx, func(tx *gorm.DB) error {
 		keys, err := o.After(db.Fresh(tx).Table(casesTable).Select("number AS candidate, ? AS sort_key", clause.Column{Name: o.column}), f.After)
 		if err != nil {
 			return err
 		}
-		matching := o.keyOrder.Sorted(r.filterCases(db.Fresh(tx).Where(c.sql, c.args...), s, f))
-		rows, err = r.findFirstCases(matching, keys, limit+1, func() ([]condition, error) { return r.candidateSets(tx, s, f) })
+		matching := o.keyOrder.Sorted(r.filterCases(db.Fresh(tx).Where(c.SQL(), c.Args()...), s, f))
+		rows, err = r.findFirstCases(matching, keys, limit+1, func() ([]db.Condition, error) { return r.candidateSets(tx, s, f) })
 		return err
 	})
 	if err != nil {
@@ -69,13 +70,13 @@ func (r *Reader) Cases(ctx context.Context, s record.Scope, f record.CaseFilter)
 // numbers. candidates returns queries for supersets of the matches, in the column case_number. A scan in order is fast if many
 // cases match, and sorting a superset is fast if it is small, but the databases cannot tell which holds. So findFirstCases scans
 // growing windows of keys, until it has n cases or a superset is small compared with the next window.
-func (r *Reader) findFirstCases(matching, keys *gorm.DB, n int, candidates func() ([]condition, error)) ([]caseRow, error) {
+func (r *Reader) findFirstCases(matching, keys *gorm.DB, n int, candidates func() ([]db.Condition, error)) ([]caseRow, error) {
 	matching, keys = matching.Limit(n).Session(&gorm.Session{}), keys.Session(&gorm.Session{})
 	walk := func(keys *gorm.DB, window int) (rows []caseRow, err error) {
-		result := r.joinByLookup(matching, where("?", keys.Limit(window)), "candidate", casesTable, "number").Find(&rows)
+		result := r.joinByLookup(matching, db.Where("?", keys.Limit(window)), "candidate", casesTable, "number").Find(&rows)
 		return rows, db.ErrorOf(result, "read cases")
 	}
-	var sets []condition
+	var sets []db.Condition
 	for window := 4 * n; ; {
 		rows, err := walk(keys, window)
 		if err != nil || len(rows) == n {
@@ -94,7 +95,7 @@ func (r *Reader) findFirstCases(matching, keys *gorm.DB, n int, candidates func(
 		if found {
 			return walk(r.joinByLookup(keys, set, "case_number", casesTable, "number"), math.MaxInt32)
 		}
-		if _, found, err = intersectSmall(matching, []condition{where("?", keys)}, window); err != nil {
+		if _, found, err = intersectSmall(matching, []db.Condition{db.Where("?", keys)}, window); err != nil {
 			return nil, err
 		}
 		if found {
@@ -104,69 +105,69 @@ func (r *Reader) findFirstCases(matching, keys *gorm.DB, n int, candidates func(
 }
 
 // intersectSmall returns a query that intersects those sets whose row count does not exceed most. found is false if no set is so small.
-func intersectSmall(tx *gorm.DB, sets []condition, most int) (_ condition, found bool, err error) {
-	var small []condition
+func intersectSmall(tx *gorm.DB, sets []db.Condition, most int) (_ db.Condition, found bool, err error) {
+	var small []db.Condition
 	for _, set := range sets {
 		var n int
-		err := db.Fresh(tx).Raw("SELECT count(*) FROM (SELECT 1 FROM ("+set.sql+") AS candidates LIMIT ?) AS some_of_them",
-			append(slices.Clip(set.args), most+1)...).Row().Scan(&n)
+		err := db.Fresh(tx).Raw("SELECT count(*) FROM (SELECT 1 FROM ("+set.SQL()+") AS candidates LIMIT ?) AS some_of_them",
+			append(slices.Clip(set.Args()), most+1)...).Row().Scan(&n)
 		if err != nil {
-			return condition{}, false, fmt.Errorf("count the candidates of a list: %w", err)
+			return db.Condition{}, false, fmt.Errorf("count the candidates of a list: %w", err)
 		}
 		if n <= most {
-			small = append(small, condition{"SELECT DISTINCT case_number FROM (" + set.sql + ") AS candidates", set.args})
+			small = append(small, db.Where("SELECT DISTINCT case_number FROM ("+set.SQL()+") AS candidates", set.Args()...))
 		}
 	}
-	return joinSQL(" INTERSECT ", small), len(small) > 0, nil
+	return db.JoinSQL(" INTERSECT ", small), len(small) > 0, nil
 }
 
 // joinByLookup makes q join the subquery from to table on table.column = from.key, by one lookup for each row, in the order of from.
-func (r *Reader) joinByLookup(q *gorm.DB, from condition, key, table, column string) *gorm.DB {
+func (r *Reader) joinByLookup(q *gorm.DB, from db.Condition, key, table, column string) *gorm.DB {
 	if r.db.Postgres() { // OFFSET keeps it from joining in another way
-		return q.Table("("+from.sql+") sought CROSS JOIN LATERAL (SELECT * FROM "+table+" WHERE "+column+" = sought."+key+" OFFSET 0) "+table, from.args...)
+		return q.Table("("+from.SQL()+") sought CROSS JOIN LATERAL (SELECT * FROM "+table+" WHERE "+column+" = sought."+key+" OFFSET 0) "+table, from.Args()...)
 	}
 	// SQLite keeps the order of a cross join.
-	return q.Table("("+from.sql+") sought CROSS JOIN "+table+" ON "+table+"."+column+" = sought."+key, from.args...)
+	return q.Table("("+from.SQL()+") sought CROSS JOIN "+table+" ON "+table+"."+column+" = sought."+key, from.Args()...)
 }
 
 // candidateSets returns queries for supersets of the cases that s sees and f matches: one for s, and one for each indexed filter.
-func (r *Reader) candidateSets(tx *gorm.DB, s record.Scope, f record.CaseFilter) ([]condition, error) {
-	var sets []condition
-	add := func(c condition) { sets = append(sets, casesWhere(c)) }
+func (r *Reader) candidateSets(tx *gorm.DB, s record.Scope, f record.CaseFilter) ([]db.Condition, error) {
+	var sets []db.Condition
+	add := func(c db.Condition) { sets = append(sets, casesWhere(c)) }
 	if f.Open != nil && *f.Open || f.Focus != "" && f.Focus != record.FocusEnded {
-		add(where("open = TRUE"))
+		add(db.Where("open = TRUE"))
 	}
 	if f.Card != "" {
-		add(where("card = ? AND card <> ''", f.Card))
+		add(db.Where("card = ? AND card <> ''", f.Card))
 	}
-	if set, limited := visibleCaseSet(s); limited {
+	if set, limited := visibility.CaseSet(s); limited {
 		sets = append(sets, set)
 	}
 	if f.Area != "" {
 		area := inAreaOf(f.Area)
-		sets = append(sets, where("SELECT case_number FROM case_areas WHERE "+area.sql, area.args...))
+		sets = append(sets, db.Where("SELECT case_number FROM case_areas WHERE "+area.SQL(), area.Args()...))
 	}
 	if kinds := f.Kinds; f.Kind != "" || len(kinds) > 0 {
 		if f.Kind != "" {
 			kinds = []procedure.Kind{f.Kind}
 		}
-		closed := where("open = FALSE")
+		closed := db.Where("open = FALSE")
 		if f.Focus == record.FocusEnded {
 			closed, _ = focusCondition(f.Focus, f.Now)
 		}
 		sets = append(sets, r.casesOfKinds(kinds, closed))
 	}
 	if f.State != "" {
-		add(where("state = ?", string(f.State)))
+		add(db.Where("state = ?", string(f.State)))
 	}
 	if f.Altered.How != "" {
 		sets = append(sets, alteredCases(f.Altered))
 	}
 	if f.Mine {
-		add(anyOwner(filersOf(s), casesTable))
+		add(visibility.AnyOwner(visibility.FilersOf(s), casesTable))
 	}
 	if f.Unit != "" {
-		add(where("unit IN (?)", UnitsBelow(tx, f.Unit)))
+		add(db.Where("unit IN (?)", UnitsBelow(tx, f.Unit)))
 	}
 	texts := searchWords(f.Text)
 	if strings.TrimSpace(f.Phrase) != "" {
@@ -177,15 +178,15 @@ func (r *Reader) candidateSets(tx *gorm.DB, s record.Scope, f record.CaseFilter)
 }
 
 // casesWhere returns a query for the numbers of the cases that meet a condition, in the column case_number.
-func casesWhere(c condition) condition {
-	return condition{"SELECT number AS case_number FROM cases WHERE " + c.sql, c.args}
+func casesWhere(c db.Condition) db.Condition {
+	return db.Where("SELECT number AS case_number FROM cases WHERE "+c.SQL(), c.Args()...)
 }
 
 // casesOfKinds returns a query for the numbers of the cases of kinds that are open or meet closed, a condition for closed cases.
-func (r *Reader) casesOfKinds(kinds []procedure.Kind, closed condition) condition {
-	of := where("kind IN ?", kinds)
-	closed = of.and(closed)
-	return unionAll(casesWhere(of.and(where("open = TRUE"))), condition{"SELECT number AS case_number FROM " + r.closedCasesTable() + " WHERE " + closed.sql, closed.args})
+func (r *Reader) casesOfKinds(kinds []procedure.Kind, closed db.Condition) db.Condition {
+	of := db.Where("kind IN ?", kinds)
+	closed = of.And(closed)
+	return db.UnionAll(casesWhere(of.And(db.Where("open = TRUE"))), db.Where("SELECT number AS case_number FROM "+r.closedCasesTable()+" WHERE "+closed.SQL(), closed.Args()...))
 }
 
 // closedCasesTable returns the table expression for a query of the closed cases of some procedures. It names the index for SQLite,
@@ -193,8 +194,6 @@ func (r *Reader) casesOfKinds(kinds []procedure.Kind, closed condition) conditio
 func (r *Reader) closedCasesTable() string {
 	return casesTable + r.indexedBy("cases_closed_kind")
 }
-
-func unionAll(sets ...condition) condition { return joinSQL(" UNION ALL ", sets) }
 
 // filterCases adds the conditions of f to a query of cases, except Area and Focus. It checks no visibility: s only serves f.Mine.
 func (r *Reader) filterCases(q *gorm.DB, s record.Scope, f record.CaseFilter) *gorm.DB {
@@ -220,12 +219,12 @@ func (r *Reader) filterCases(q *gorm.DB, s record.Scope, f record.CaseFilter) *g
 		q = q.Where("card = ?", f.Card)
 	}
 	if f.Altered.How != "" {
-		altered := exists(alterationsMatching(f.Altered).and(where("case_number = cases.number")))
-		q = q.Where(altered.sql, altered.args...)
+		altered := db.Exists(alterationsMatching(f.Altered).And(db.Where("case_number = cases.number")))
+		q = q.Where(altered.SQL(), altered.Args()...)
 	}
 	if f.Mine {
-		mine := anyOwner(filersOf(s), casesTable)
-		q = q.Where(mine.sql, mine.args...)
+		mine := visibility.AnyOwner(visibility.FilersOf(s), casesTable)
+		q = q.Where(mine.SQL(), mine.Args()...)
 	}
 	if f.Unit != "" {
 		// CASE keeps it a filter. As a join, PostgreSQL expects one unit, and walks the cases once for each.

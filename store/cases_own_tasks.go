@@ -6,12 +6,13 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/store/db"
+	"gongzhi/store/visibility"
 )
 
 // todoConditions returns the condition for the open tasks of each holder of a scope, without those that an applicant must leave to
 // his colleagues.
-func (r *Reader) todoConditions(ctx context.Context, s record.Scope) ([]condition, error) {
-	var list []condition
+func (r *Reader) todoConditions(ctx context.Context, s record.Scope) ([]db.Condition, error) {
+	var list []db.Condition
 	for _, g := range s {
 		recused, err := r.findRecusedTasks(ctx, g)
 		if err != nil {
@@ -19,7 +20,7 @@ func (r *Reader) todoConditions(ctx context.Context, s record.Scope) ([]conditio
 		}
 		for _, c := range openTaskConditions(g) {
 			if len(recused) > 0 {
-				c = c.and(where("id NOT IN ?", recused))
+				c = c.And(db.Where("id NOT IN ?", recused))
 			}
 			list = append(list, c)
 		}
@@ -27,22 +28,22 @@ func (r *Reader) todoConditions(ctx context.Context, s record.Scope) ([]conditio
 	return list, nil
 }
 
-func openTaskConditions(g record.Grant) []condition {
-	return ownerConditions(holdersOf(record.Scope{g}, isWritingRole), tasksTable, where("open = TRUE"))
+func openTaskConditions(g record.Grant) []db.Condition {
+	return visibility.OwnerConditions(visibility.HoldersOf(record.Scope{g}, visibility.IsWritingRole), tasksTable, db.Where("open = TRUE"))
 }
 
 // findRecusedTasks returns the ids of a grant's open tasks from which its user is recused as the applicant. A grant that a deputy
 // shares with another user has none, because it does not say whose post a task has.
 func (r *Reader) findRecusedTasks(ctx context.Context, g record.Grant) ([]string, error) {
-	users := slices.Compact(grantUsers(g))
+	users := slices.Compact(visibility.GrantUsers(g))
 	if len(users) != 1 {
 		return nil, nil
 	}
-	isOwn := where("open = TRUE AND initiator = ?", users[0])
-	filed := unionOfRows("number", casesTable, ownerConditions(filersOf(record.Scope{g}), casesTable, isOwn))
-	held := either(openTaskConditions(g))
-	q := r.db.Read(ctx).Model(&taskRow{}).Where("case_number IN (SELECT number FROM "+filed.sql+")", filed.args...).
-		Where("superseded = FALSE AND CASE WHEN "+held.sql+" THEN TRUE END", held.args...) // CASE keeps the indexes of holders out of the plan
+	isOwn := db.Where("open = TRUE AND initiator = ?", users[0])
+	filed := db.UnionOfRows("number", casesTable, visibility.OwnerConditions(visibility.FilersOf(record.Scope{g}), casesTable, isOwn))
+	held := db.Either(openTaskConditions(g))
+	q := r.db.Read(ctx).Model(&taskRow{}).Where("case_number IN (SELECT number FROM "+filed.SQL()+")", filed.Args()...).
+		Where("superseded = FALSE AND CASE WHEN "+held.SQL()+" THEN TRUE END", held.Args()...) // CASE keeps the indexes of holders out of the plan
 	tasks, err := db.Bodies[record.Task](q, "the tasks in the user's own cases")
 	if err != nil || len(tasks) == 0 {
 		return nil, err

@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store/db"
+	"gongzhi/store/visibility"
 )
 
 // segmentExpr is the SQL for the segment of the stage bar that a case is in.
@@ -26,7 +27,7 @@ func (r *Reader) bodyMember(name string) clause.Expr {
 // Standings counts by segment the open cases of a procedure that the scope sees, in no order.
 func (r *Reader) Standings(ctx context.Context, s record.Scope, kind procedure.Kind) ([]record.Standing, error) {
 	var all []record.Standing
-	result := limitToScope(r.db.Read(ctx).Table(casesTable), s, casesTable, "number").Where("open = ? AND kind = ?", true, string(kind)).
+	result := visibility.LimitToScope(r.db.Read(ctx).Table(casesTable), s, casesTable, "number").Where("open = ? AND kind = ?", true, string(kind)).
 		Select("? AS segment, count(*) AS cases, count(CASE WHEN card = 'yellow' THEN 1 END) AS yellow, count(CASE WHEN card = 'red' THEN 1 END) AS red", r.segmentExpr()).
 		Group("segment").Scan(&all)
 	return all, db.ErrorOf(result, "count where cases stand")
@@ -36,7 +37,7 @@ func (r *Reader) Standings(ctx context.Context, s record.Scope, kind procedure.K
 // has a red card, or was due before now.
 func (r *Reader) Positions(ctx context.Context, s record.Scope, kind procedure.Kind, now time.Time) ([]record.Position, error) {
 	open := func() *gorm.DB {
-		return limitToScope(r.db.Read(ctx).Table(casesTable), s, casesTable, "number").Where("open = ? AND kind = ?", true, string(kind)).Select("number")
+		return visibility.LimitToScope(r.db.Read(ctx).Table(casesTable), s, casesTable, "number").Where("open = ? AND kind = ?", true, string(kind)).Select("number")
 	}
 	var tasks, waits []record.Position
 	result := r.db.Read(ctx).Table("tasks").Where("open = TRUE AND case_number IN (?)", open()).

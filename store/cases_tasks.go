@@ -11,12 +11,13 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store/db"
+	"gongzhi/store/visibility"
 )
 
 // Task returns a task of a case that the scope sees. It returns CodeTask both for an invisible and for an unknown one.
 func (r *Reader) Task(ctx context.Context, s record.Scope, id string) (record.Task, error) {
-	c := visibleTo(s, tasksTable, "case_number")
-	return db.Get(r.db.Read(ctx).Where("id = ?", id).Where(c.sql, c.args...), "the task", db.NotFound(CodeTask, "没有这项待办，或您无权查看"), r.decodeTaskRow)
+	c := visibility.To(s, tasksTable, "case_number")
+	return db.Get(r.db.Read(ctx).Where("id = ?", id).Where(c.SQL(), c.Args()...), "the task", db.NotFound(CodeTask, "没有这项待办，或您无权查看"), r.decodeTaskRow)
 }
 
 // decodeTask decodes a task and fills in the present name of its procedure.
@@ -81,16 +82,16 @@ func (r *Reader) Tasks(ctx context.Context, s record.Scope, f record.TaskFilter)
 	}
 	switch f.Box {
 	case record.BoxTodo:
-		var todo []condition
+		var todo []db.Condition
 		todo, err = r.todoConditions(ctx, s)
-		q = o.Sorted(unionOfPages(q, todo)).Limit(limit + 1)
+		q = o.Sorted(db.UnionOfPages(q, todo)).Limit(limit + 1)
 	case record.BoxDone:
 		q, err = r.limitToAnswered(q, s, f, o, limit)
 	case record.BoxOverdue:
 		c := overdueCondition(s)
-		q = q.Where(c.sql, c.args...)
+		q = q.Where(c.SQL(), c.Args()...)
 	default:
-		q = limitToScope(q, s, tasksTable, "case_number")
+		q = visibility.LimitToScope(q, s, tasksTable, "case_number")
 	}
 	if err != nil {
 		return page, err
@@ -136,8 +137,8 @@ func (r *Reader) fillApplicants(ctx context.Context, tasks []record.Task) error 
 }
 
 // overdueCondition selects the open tasks that have a red card, in all cases that a scope sees.
-func overdueCondition(s record.Scope) condition {
-	return where("open = TRUE AND card = 'red'").and(visibleTo(s, tasksTable, "case_number"))
+func overdueCondition(s record.Scope) db.Condition {
+	return db.Where("open = TRUE AND card = 'red'").And(visibility.To(s, tasksTable, "case_number"))
 }
 
 // maxTaskCases is the number of cases up to which a filter of 已办 reads the tasks of these cases, rather than those of the scope's people.
@@ -145,27 +146,27 @@ const maxTaskCases = 2500
 
 // limitToAnswered limits the query page, which has order o and size limit, to the tasks answered by or for the users of a scope.
 func (r *Reader) limitToAnswered(page *gorm.DB, s record.Scope, f record.TaskFilter, o taskOrder, limit int) (*gorm.DB, error) {
-	var sets []condition
+	var sets []db.Condition
 	if f.Case != "" {
-		sets = append(sets, casesWhere(where("number = ?", f.Case)))
+		sets = append(sets, casesWhere(db.Where("number = ?", f.Case)))
 	}
 	if words := searchWords(f.Text); len(words) > 0 {
 		sets = append(sets, r.fullTextCandidates(words...))
 	}
 	if f.Kind != "" {
-		sets = append(sets, r.casesOfKinds([]procedure.Kind{f.Kind}, where("open = FALSE")))
+		sets = append(sets, r.casesOfKinds([]procedure.Kind{f.Kind}, db.Where("open = FALSE")))
 	}
 	set, few, err := intersectSmall(page, sets, maxTaskCases)
 	if err != nil {
 		return nil, err
 	}
-	mine := ownerConditions(actorsOf(s), tasksTable, where("state = 'done'"))
+	mine := visibility.OwnerConditions(visibility.ActorsOf(s), tasksTable, db.Where("state = 'done'"))
 	if few { // CASE keeps the indexes of actors out of the plan
-		c := either(mine)
-		candidates := condition{"SELECT case_number AS candidate FROM (" + set.sql + ") AS candidates", set.args}
-		return r.joinByLookup(page, candidates, "candidate", tasksTable, "case_number").Where("CASE WHEN "+c.sql+" THEN TRUE END", c.args...), nil
+		c := db.Either(mine)
+		candidates := db.Where("SELECT case_number AS candidate FROM ("+set.SQL()+") AS candidates", set.Args()...)
+		return r.joinByLookup(page, candidates, "candidate", tasksTable, "case_number").Where("CASE WHEN "+c.SQL()+" THEN TRUE END", c.Args()...), nil
 	}
-	return o.Sorted(unionOfPages(page, mine)).Limit(limit + 1), nil
+	return o.Sorted(db.UnionOfPages(page, mine)).Limit(limit + 1), nil
 }
 
 // filterTasks adds f's case, text, kind and due conditions to q. It refuses an unknown f.Due, and "today" without f.Today.
@@ -198,16 +199,16 @@ func (r *Reader) Copies(
 ) (record.Page[record.Copy], error) {
 	var page record.Page[record.Copy]
 	o := db.Descending("copies", "at", "id")
-	mine := ownerConditions(holdersOf(s, anyRole), copiesTable, where("unread = TRUE"))
+	mine := visibility.OwnerConditions(visibility.HoldersOf(s, visibility.AnyRole), copiesTable, db.Where("unread = TRUE"))
 	if !unreadOnly {
-		mine = append(mine, ownerConditions(holdersOf(s, anyRole), copiesTable, where("unread = FALSE"))...)
+		mine = append(mine, visibility.OwnerConditions(visibility.HoldersOf(s, visibility.AnyRole), copiesTable, db.Where("unread = FALSE"))...)
 	}
 	q, limit, err := o.Page(r.db.Read(ctx).Model(&copyRow{}), after, limit)
 	if err != nil {
 		return page, err
 	}
 	var rows []copyRow
-	if err := o.Sorted(unionOfPages(q, mine)).Limit(limit + 1).Find(&rows).Error; err != nil {
+	if err := o.Sorted(db.UnionOfPages(q, mine)).Limit(limit + 1).Find(&rows).Error; err != nil {
 		return page, fmt.Errorf("read copies: %w", err)
 	}
 	rows, page.Next = db.Cut(o, rows, limit, func(c copyRow) (int64, string) { return c.At, c.ID })

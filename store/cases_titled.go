@@ -9,13 +9,13 @@ import (
 )
 
 // runningInDistrict selects a district's open cases of a kind. The query must join the units that filed them.
-func runningInDistrict(district string, kind procedure.Kind) condition {
-	return where("cases.open = TRUE AND cases.kind = ?", string(kind)).and(filedIn(district))
+func runningInDistrict(district string, kind procedure.Kind) db.Condition {
+	return db.Where("cases.open = TRUE AND cases.kind = ?", string(kind)).And(filedIn(district))
 }
 
 // filedIn selects the cases that were filed in a district, or by a unit that is in it now. The query must join the filing units.
-func filedIn(district string) condition {
-	return either([]condition{inDistrict("cases.district", district), where("units.district = ?", district)})
+func filedIn(district string) db.Condition {
+	return db.Either([]db.Condition{inDistrict("cases.district", district), db.Where("units.district = ?", district)})
 }
 
 // titleBatch is how many titles RunningTitled reads with one query, and rejectedTitles how many RejectedTitled reads in all.
@@ -30,7 +30,7 @@ type titleRow struct{ Number, Title string }
 func (r *Reader) RunningTitled(ctx context.Context, district string, kind procedure.Kind, match func(string) bool) iter.Seq2[procedure.Filed, error] {
 	return func(yield func(procedure.Filed, error) bool) {
 		for after := ""; ; {
-			rows, err := r.readTitles(ctx, runningInDistrict(district, kind).and(where("cases.number > ?", after)), "cases.number", titleBatch)
+			rows, err := r.readTitles(ctx, runningInDistrict(district, kind).And(db.Where("cases.number > ?", after)), "cases.number", titleBatch)
 			if err != nil {
 				yield(procedure.Filed{}, err)
 				return
@@ -47,8 +47,8 @@ func (r *Reader) RunningTitled(ctx context.Context, district string, kind proced
 // rejectedTitles only. It implements procedure.TitledCases.
 func (r *Reader) RejectedTitled(ctx context.Context, district string, kind procedure.Kind, match func(string) bool) iter.Seq2[procedure.Filed, error] {
 	return func(yield func(procedure.Filed, error) bool) {
-		rejected := where("cases.open = FALSE AND cases.kind = ? AND cases.state = ?", string(kind), string(procedure.Rejected))
-		rows, err := r.readTitles(ctx, rejected.and(filedIn(district)), "cases.changed_at DESC, cases.number DESC", rejectedTitles)
+		rejected := db.Where("cases.open = FALSE AND cases.kind = ? AND cases.state = ?", string(kind), string(procedure.Rejected))
+		rows, err := r.readTitles(ctx, rejected.And(filedIn(district)), "cases.changed_at DESC, cases.number DESC", rejectedTitles)
 		if err != nil {
 			yield(procedure.Filed{}, err)
 			return
@@ -57,9 +57,9 @@ func (r *Reader) RejectedTitled(ctx context.Context, district string, kind proce
 	}
 }
 
-func (r *Reader) readTitles(ctx context.Context, which condition, order string, limit int) (rows []titleRow, err error) {
+func (r *Reader) readTitles(ctx context.Context, which db.Condition, order string, limit int) (rows []titleRow, err error) {
 	result := r.db.Read(ctx).Table(casesTable).Select("cases.number, ? AS title", r.bodyMember("title")).Joins("JOIN units ON units.code = cases.unit").
-		Where(which.sql, which.args...).Order(order).Limit(limit).Scan(&rows)
+		Where(which.SQL(), which.Args()...).Order(order).Limit(limit).Scan(&rows)
 	return rows, db.ErrorOf(result, "read the titles of cases")
 }
 
@@ -69,7 +69,7 @@ func (r *Reader) yieldTitled(ctx context.Context, rows []titleRow, match func(st
 		if !match(row.Title) {
 			continue
 		}
-		found, err := r.listProjected(ctx, where("cases.number = ?", row.Number))
+		found, err := r.listProjected(ctx, db.Where("cases.number = ?", row.Number))
 		if err != nil {
 			yield(procedure.Filed{}, err)
 			return false

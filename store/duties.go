@@ -44,7 +44,7 @@ func (r *Reader) RecentCases(ctx context.Context, kinds []procedure.Kind, units 
 	if len(kinds) == 0 {
 		return nil, nil
 	}
-	recent := r.casesOfKinds(kinds, where("open = FALSE AND changed_at >= ?", db.Micros(since)))
+	recent := r.casesOfKinds(kinds, db.Where("open = FALSE AND changed_at >= ?", db.Micros(since)))
 	q := r.joinByLookup(r.db.Read(ctx), recent, "case_number", casesTable, "number")
 	if units != nil {
 		q = q.Where("unit IN ?", units)

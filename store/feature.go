@@ -13,6 +13,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/store/db"
 	"gongzhi/store/rolls"
+	"gongzhi/store/visibility"
 )
 
 // This file is what the stores below this package and those of the features (features/*/store) build on.
@@ -32,7 +33,7 @@ func (s *Store) EngineTime() time.Time { return s.now() }
 // FilterCases limits q to the rows of table whose cases a scope sees; table needs the columns "number" and "unit". A unit, if
 // given, selects that unit and those below it. A text, if given, is searched as by searchCases.
 func FilterCases(q *gorm.DB, s record.Scope, table, unit, text string) *gorm.DB {
-	q = limitToScope(q, s, table, "number")
+	q = visibility.LimitToScope(q, s, table, "number")
 	if unit != "" {
 		q = q.Where("unit IN (?)", UnitsBelow(q, unit))
 	}
@@ -60,8 +61,8 @@ func (r *Reader) Vault() *Vault { return r.vault }
 
 // VisibleCases returns the SQL condition that a scope sees the case whose number is in a column of a table.
 func VisibleCases(s record.Scope, table, column string) clause.Expr {
-	c := visibleTo(s, table, column)
-	return gorm.Expr(c.sql, c.args...)
+	c := visibility.To(s, table, column)
+	return gorm.Expr(c.SQL(), c.Args()...)
 }
 
 // ReadCases returns some cases as their rows store them, by number. It checks no scope, and leaves out unknown cases.
@@ -77,4 +78,23 @@ func ReadCases(tx *gorm.DB, numbers []string) (map[string]record.Case, error) {
 		}
 	}
 	return all, nil
+}
+
+// UnitsUnderPath returns a subquery for the codes of the units whose path begins with prefix, as an indexed range without wildcards.
+func UnitsUnderPath(tx *gorm.DB, prefix string) *gorm.DB {
+	return db.Fresh(tx).Table("units").Select("code").Where("path >= ? AND path < ?", prefix, prefix+string(db.MaxRune))
+}
+
+// Containing limits a query to rows whose search column contains every word of a text.
+func Containing(q *gorm.DB, column, text string) *gorm.DB {
+	for _, word := range searchWords(text) {
+		q = ContainingPhrase(q, column, word)
+	}
+	return q
+}
+
+// ContainingPhrase limits a query to rows whose search column contains a text, normalised or as typed: names, and rows of earlier
+// releases, are stored in the character width in which they were written.
+func ContainingPhrase(q *gorm.DB, column, text string) *gorm.DB {
+	return db.Containing(q, column, record.NormalizeForSearch(text), text)
 }

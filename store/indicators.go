@@ -15,6 +15,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store/db"
+	"gongzhi/store/visibility"
 )
 
 // 指标: each source is one query, of which a tally is the count and a listing the rows. So the two cannot differ.
@@ -30,41 +31,41 @@ type indicatorRow struct {
 }
 
 // indicatorQuery returns the query for the indicatorRows of a source, in the units that the scope oversees.
-func (r *Reader) indicatorQuery(s record.Scope, src indicators.Source, q indicators.Question) (condition, error) {
+func (r *Reader) indicatorQuery(s record.Scope, src indicators.Source, q indicators.Question) (db.Condition, error) {
 	first, last := q.Period.First, q.Period.Last()
 	from, until := db.Micros(first.Start()), db.Micros(last.End())
 	kind := string(src.Kind)
 	switch src.Way {
 	case indicators.Cases: // the last change of a closed case is its end
-		c := where("kind = ? AND NOT open AND changed_at >= ? AND changed_at < ?", kind, from, until).and(r.workedOnBy(s, q.Unit))
-		return condition{`SELECT number AS id, number, unit, changed_at AS at, CASE WHEN state = 'completed' THEN 1 ELSE 0 END AS counts,
-			'' AS note FROM cases WHERE ` + c.sql, c.args}, nil
+		c := db.Where("kind = ? AND NOT open AND changed_at >= ? AND changed_at < ?", kind, from, until).And(r.workedOnBy(s, q.Unit))
+		return db.Where(`SELECT number AS id, number, unit, changed_at AS at, CASE WHEN state = 'completed' THEN 1 ELSE 0 END AS counts,
+			'' AS note FROM cases WHERE `+c.SQL(), c.Args()...), nil
 	case indicators.Timely: // unanswered tasks count too, or a unit that answers nothing would look punctual
-		ended := where("p.what = 'task' AND p.dated AND p.kind = ? AND p.closed >= ? AND p.closed <= ?", kind, dayNumber(first), dayNumber(last)).
-			and(inOverseenSubtree(s, "p.unit", q.Unit))
-		return unionAll(condition{`SELECT t.id, t.case_number AS number, p.unit, t.closed_at AS at, CASE WHEN p.late THEN 0 ELSE 1 END AS counts, '' AS note
-			FROM spells p JOIN tasks t ON t.id = p.id WHERE ` + ended.sql, ended.args}, r.unansweredLateTasks(s, src.Kind, q)), nil
+		ended := db.Where("p.what = 'task' AND p.dated AND p.kind = ? AND p.closed >= ? AND p.closed <= ?", kind, dayNumber(first), dayNumber(last)).
+			And(inOverseenSubtree(s, "p.unit", q.Unit))
+		return db.UnionAll(db.Where(`SELECT t.id, t.case_number AS number, p.unit, t.closed_at AS at, CASE WHEN p.late THEN 0 ELSE 1 END AS counts, '' AS note
+			FROM spells p JOIN tasks t ON t.id = p.id WHERE `+ended.SQL(), ended.Args()...), r.unansweredLateTasks(s, src.Kind, q)), nil
 	case indicators.Answers:
 		// A matter that is done again is judged by its last round. Extra signers advise, and do not decide.
 		body := r.asJSON("t.body")
-		c := where("p.what = 'task' AND NOT p.silent AND p.kind = ? AND p.stage = ? AND p.closed >= ? AND p.closed <= ?",
-			kind, src.Stage, dayNumber(first), dayNumber(last)).and(r.workedOnBy(s, q.Unit))
-		except := where("1 = 1")
+		c := db.Where("p.what = 'task' AND NOT p.silent AND p.kind = ? AND p.stage = ? AND p.closed >= ? AND p.closed <= ?",
+			kind, src.Stage, dayNumber(first), dayNumber(last)).And(r.workedOnBy(s, q.Unit))
+		except := db.Where("1 = 1")
 		if len(src.Except) > 0 {
-			except = where("(note <> '' OR answer NOT IN ?)", src.Except)
+			except = db.Where("(note <> '' OR answer NOT IN ?)", src.Except)
 		}
-		answered := condition{`SELECT id, number, unit, at, CASE WHEN answer IN ? AND note = '' THEN 1 ELSE 0 END AS counts, note FROM (
-			SELECT t.id, cases.number, cases.unit, t.closed_at AS at, ` + body + ` ->> 'answer' AS answer, ` + reopenedNote(body) + ` AS note,
-				rank() OVER (PARTITION BY cases.number ORDER BY CAST(` + body + ` ->> 'round' AS BIGINT) DESC) AS back
+		answered := db.Where(`SELECT id, number, unit, at, CASE WHEN answer IN ? AND note = '' THEN 1 ELSE 0 END AS counts, note FROM (
+			SELECT t.id, cases.number, cases.unit, t.closed_at AS at, `+body+` ->> 'answer' AS answer, `+reopenedNote(body)+` AS note,
+				rank() OVER (PARTITION BY cases.number ORDER BY CAST(`+body+` ->> 'round' AS BIGINT) DESC) AS back
 			FROM spells p JOIN tasks t ON t.id = p.id JOIN cases ON cases.number = p.case_number
-			WHERE ` + body + ` ->> 'added' IS NULL AND ` + c.sql + `) answered WHERE back = 1`, append([]any{src.Answers}, c.args...)}.and(except)
-		return unionAll(answered, r.overdueWithoutAnswer(s, src, q)), nil
+			WHERE `+body+` ->> 'added' IS NULL AND `+c.SQL()+`) answered WHERE back = 1`, append([]any{src.Answers}, c.Args()...)...).And(except)
+		return db.UnionAll(answered, r.overdueWithoutAnswer(s, src, q)), nil
 	case indicators.Rows, indicators.States:
 		rows := registerRowsBefore(record.AllEntries, q.District, src.Register, until, inOverseenSubtree(s, "unit", q.Unit))
-		return condition{`SELECT row_id AS id, '' AS number, unit, at, CASE WHEN ? IN ('', state) THEN 1 ELSE 0 END AS counts, state AS note
-			FROM (` + rows.sql + `) stood`, append([]any{src.State}, rows.args...)}, nil
+		return db.Where(`SELECT row_id AS id, '' AS number, unit, at, CASE WHEN ? IN ('', state) THEN 1 ELSE 0 END AS counts, state AS note
+			FROM (`+rows.SQL()+`) stood`, append([]any{src.State}, rows.Args()...)...), nil
 	}
-	return condition{}, db.Invalid(CodeFilter, "指标的来源无效")
+	return db.Condition{}, db.Invalid(CodeFilter, "指标的来源无效")
 }
 
 // asJSON is the SQL that reads a text column as JSON.
@@ -77,13 +78,13 @@ func (r *Reader) asJSON(column string) string {
 
 // workedOnBy selects the cases that a unit has filed, or in which it has held a task to its end: a case that a street accepts and a
 // community settles is the work of both. Copies and misrouted tasks do not count.
-func (r *Reader) workedOnBy(s record.Scope, unit string) condition {
+func (r *Reader) workedOnBy(s record.Scope, unit string) db.Condition {
 	worked := inOverseenSubtree(s, "w.unit", unit)
-	return either([]condition{
+	return db.Either([]db.Condition{
 		inOverseenSubtree(s, "cases.unit", unit),
-		{"EXISTS (SELECT 1 FROM spells w WHERE w.case_number = cases.number AND w.what = 'task' AND w.closed <> ? AND " + worked.sql +
-			" AND NOT EXISTS (SELECT 1 FROM tasks m WHERE m.id = w.id AND " + r.asJSON("m.body") + " ->> 'misrouted' IS NOT NULL))",
-			append([]any{db.Never}, worked.args...)},
+		db.Where("EXISTS (SELECT 1 FROM spells w WHERE w.case_number = cases.number AND w.what = 'task' AND w.closed <> ? AND "+worked.SQL()+
+			" AND NOT EXISTS (SELECT 1 FROM tasks m WHERE m.id = w.id AND "+r.asJSON("m.body")+" ->> 'misrouted' IS NOT NULL))",
+			append([]any{db.Never}, worked.Args()...)...),
 	})
 }
 
@@ -188,9 +189,9 @@ const titleOutOfScope = "（不在您的查看范围内）"
 
 // hideConfinedTitles replaces the title of each item whose case is confined to others than s.
 func hideConfinedTitles(tx *gorm.DB, s record.Scope, items []indicators.Item) error {
-	away := isConfinedAway(s, casesTable, "number")
+	away := visibility.IsConfinedAway(s, casesTable, "number")
 	numbers := db.Map(items, func(item indicators.Item) string { return item.Case })
-	hidden, err := db.Column[string](db.Fresh(tx).Table(casesTable).Where("number IN ?", numbers).Where(away.sql, away.args...), "number", "confined cases")
+	hidden, err := db.Column[string](db.Fresh(tx).Table(casesTable).Where("number IN ?", numbers).Where(away.SQL(), away.Args()...), "number", "confined cases")
 	for i := range items {
 		if slices.Contains(hidden, items[i].Case) {
 			items[i].Title = titleOutOfScope

@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store/db"
+	"gongzhi/store/visibility"
 )
 
 // intervention is a command for which record.IsIntervention holds, or an official's withdrawal, and the event with which it has
@@ -110,7 +111,7 @@ func (s *Store) reportIntervention(tx *gorm.DB, i intervention) error {
 // isComplaint reports whether a case complains about a community: see procedure.Filing.KeptFrom.
 func isComplaint(tx *gorm.DB, number string) (bool, error) {
 	var rows int64
-	err := db.Fresh(tx).Table(holdersTable).Where("case_number = ? AND unit = '' AND role LIKE ?", number, HiddenFromRole("%")).Count(&rows).Error
+	err := db.Fresh(tx).Table(holdersTable).Where("case_number = ? AND unit = '' AND role LIKE ?", number, visibility.HiddenFromRole("%")).Count(&rows).Error
 	return rows > 0, err
 }
 

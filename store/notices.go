@@ -8,6 +8,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure/blocks"
 	"gongzhi/store/db"
+	"gongzhi/store/visibility"
 )
 
 // noticeRow is the notice of a case, or of an imported list, which has no case. Every official may read it while it is public, even
@@ -53,16 +54,16 @@ const inForce = `(version = '' OR (district, version) IN (SELECT own.district, o
 // readableNotices selects the notices that a scope may read today. Most are public. A definition's notice that takes objections or whose
 // case has private fields names people: after its periods, or if it takes objections and the case has closed, the scope must see the case.
 // A correction notice quotes the notice that lists it, and is readable as long as that is.
-func readableNotices(s record.Scope, today string) condition {
-	return either([]condition{
-		where(`until_day = '' AND objections_day = '' AND notices.body NOT LIKE '%"corrects":%'`),
-		where(`NOT EXISTS (SELECT 1 FROM cases CROSS JOIN notices AS shown
+func readableNotices(s record.Scope, today string) db.Condition {
+	return db.Either([]db.Condition{
+		db.Where(`until_day = '' AND objections_day = '' AND notices.body NOT LIKE '%"corrects":%'`),
+		db.Where(`NOT EXISTS (SELECT 1 FROM cases CROSS JOIN notices AS shown
 			WHERE cases.number = notices.case_number AND cases.kind IN (SELECT kind FROM definitions)
 			AND shown.case_number = notices.case_number AND (shown.until_day <> '' OR shown.objections_day <> '')
 			AND (shown.id = notices.id OR shown.body LIKE '%"corrected_by":%"' || notices.id || '"%')
 			AND (shown.objections_day <> '' OR EXISTS (SELECT 1 FROM private_keys WHERE private_keys.case_number = cases.number))
 			AND (shown.until_day < ? AND shown.objections_day < ? OR shown.objections_day <> '' AND NOT cases.open))`, today, today),
-		visibleTo(s, noticesTable, "case_number"),
+		visibility.To(s, noticesTable, "case_number"),
 	})
 }
 
@@ -70,7 +71,7 @@ func readableNotices(s record.Scope, today string) condition {
 func (r *Reader) MayReadNotice(ctx context.Context, s record.Scope, id, today string) (bool, error) {
 	var n int64
 	c := readableNotices(s, today)
-	result := r.db.Read(ctx).Table(noticesTable).Where("id = ?", id).Where(c.sql, c.args...).Count(&n)
+	result := r.db.Read(ctx).Table(noticesTable).Where("id = ?", id).Where(c.SQL(), c.Args()...).Count(&n)
 	return n > 0, db.ErrorOf(result, "read who may read the notice")
 }
 
@@ -80,7 +81,7 @@ var noticeOrder = db.Descending("notices", "published", "id")
 func (r *Reader) Notices(ctx context.Context, f record.NoticeFilter) (record.Page[record.Notice], error) {
 	var page record.Page[record.Notice]
 	readable := readableNotices(f.Scope, f.Today)
-	q := r.db.Read(ctx).Where(readable.sql, readable.args...)
+	q := r.db.Read(ctx).Where(readable.SQL(), readable.Args()...)
 	switch f.Kind {
 	case "":
 	case record.NoticeList:
@@ -92,7 +93,7 @@ func (r *Reader) Notices(ctx context.Context, f record.NoticeFilter) (record.Pag
 	}
 	if f.District != "" {
 		c := inDistrict("district", f.District)
-		q = q.Where("(district = ? OR version = '' AND "+c.sql+")", append([]any{f.District}, c.args...)...) // of lists only its own
+		q = q.Where("(district = ? OR version = '' AND "+c.SQL()+")", append([]any{f.District}, c.Args()...)...) // of lists only its own
 	}
 	q = Containing(q, "search", f.Text)
 	if f.Open && f.Today == "" {

@@ -8,6 +8,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store/db"
+	"gongzhi/store/visibility"
 )
 
 // Linked cases (关联办件): a case keeps the numbers of those it has opened, and each of them that of its parent.
@@ -48,8 +49,8 @@ func (r *Reader) Family(ctx context.Context, s record.Scope, number string) (*re
 		numbers = append(numbers, o.Number)
 	}
 	var rows []caseRow
-	mine := visibleTo(s, casesTable, "number")
-	if err := r.db.Read(ctx).Where(mine.sql, mine.args...).Where("number IN ?", numbers).Find(&rows).Error; err != nil {
+	mine := visibility.To(s, casesTable, "number")
+	if err := r.db.Read(ctx).Where(mine.SQL(), mine.Args()...).Where("number IN ?", numbers).Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the linked cases: %w", err)
 	}
 	cases, err := r.decodeCases(ctx, rows)

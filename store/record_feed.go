@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store/db"
+	"gongzhi/store/visibility"
 )
 
 // The feed lists the events of all cases in one order, for open pages, API clients and subscriptions.
@@ -107,8 +108,8 @@ func (s *Store) LastChange(ctx context.Context) (int64, error) {
 // If number is not empty, it returns only that case's changes. Unlike Store.Changes, it does not number pending changes first.
 func (r *Reader) VisibleChanges(ctx context.Context, scope record.Scope, types []procedure.EventType, number string, after, upTo int64, limit int,
 ) ([]record.Change, error) {
-	visible := visibleTo(scope, "changes", "case_number")
-	q := r.db.Read(ctx).Where("id > ? AND id <= ? AND type IN ?", after, upTo, types).Where(visible.sql, visible.args...)
+	visible := visibility.To(scope, "changes", "case_number")
+	q := r.db.Read(ctx).Where("id > ? AND id <= ? AND type IN ?", after, upTo, types).Where(visible.SQL(), visible.Args()...)
 	if number != "" {
 		q = q.Where("case_number = ?", number)
 	}

@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store/db"
+	"gongzhi/store/visibility"
 )
 
 // fold computes the projections of one case. It uses only the events and the projections themselves: no clock and no other table. So
@@ -238,8 +239,8 @@ func worseCard(a, b string) string {
 
 // addHolder records that a post or user has held the case, which lets them see it.
 func (f *fold) addHolder(h procedure.Holder) {
-	if f.c.Confined && h.Role != confinedRole { // saveAreas looks for the mark among the new rows
-		f.addHolder(procedure.Holder{Role: confinedRole})
+	if f.c.Confined && h.Role != visibility.ConfinedRole { // saveAreas looks for the mark among the new rows
+		f.addHolder(procedure.Holder{Role: visibility.ConfinedRole})
 	}
 	f.holders = record.AppendOnce(f.holders, newHolderRow(f.number, h))
 }

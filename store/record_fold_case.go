@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store/db"
+	"gongzhi/store/visibility"
 )
 
 // How the events of a case, its stages, clocks, waits and publications change what people see.
@@ -30,7 +31,7 @@ func foldCaseStarted(f *fold, e procedure.Event, p procedure.Started) error {
 		f.c.Parent = p.Filing.Parent.Case
 	}
 	if unit := p.Filing.KeptFrom; unit != "" {
-		f.addHolder(procedure.Holder{Role: procedure.Role(HiddenFromRole(unit))})
+		f.addHolder(procedure.Holder{Role: procedure.Role(visibility.HiddenFromRole(unit))})
 		if level := by.Role.Level(); level == procedure.Community || level == procedure.Street || by.Role == procedure.Service {
 			by.Unit = p.Filing.District // the user who entered the complaint sees it, but not that user's unit
 		}

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/store/db"
+	"gongzhi/store/visibility"
 )
 
 // How joining (并案) and revisions change what people see.
@@ -54,7 +55,7 @@ func (f *fold) reroute(a procedure.Amends) error {
 // of a street or community, a resident and the service role are moved to the district, so that the user's own unit loses access.
 func (f *fold) hideFromUnit(unit string) {
 	f.holders, f.holdersReset = nil, true
-	f.addHolder(procedure.Holder{Role: procedure.Role(HiddenFromRole(unit))})
+	f.addHolder(procedure.Holder{Role: procedure.Role(visibility.HiddenFromRole(unit))})
 	filer := procedure.Holder{Unit: f.c.Unit, Role: f.c.InitiatorRole}
 	if level := filer.Role.Level(); level == procedure.Community || level == procedure.Street || filer.Role == procedure.Resident ||
 		filer.Role == procedure.Service {

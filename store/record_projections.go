@@ -7,6 +7,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store/db"
+	"gongzhi/store/visibility"
 )
 
 // The rows folded from events. Body is the JSON that a reader gets; the other columns are what lists filter and sort by.
@@ -149,9 +150,9 @@ func (waitRow) TableName() string { return "waits" }
 
 // The tables of projections.
 const (
-	casesTable     = "cases"
-	holdersTable   = "case_holders"
-	areasTable     = "case_areas"
+	casesTable     = visibility.CasesTable
+	holdersTable   = visibility.HoldersTable
+	areasTable     = visibility.AreasTable
 	tasksTable     = "tasks"
 	copiesTable    = "copies"
 	stagesTable    = "stages"
@@ -161,7 +162,7 @@ const (
 	noticesTable   = "notices"
 	listsTable     = "list_versions"
 	entriesTable   = "register_entries"
-	countsTable    = "desk_counts"
+	countsTable    = visibility.CountsTable
 	wordsTable     = "case_words"
 	formUnitsTable = "case_form_units"
 

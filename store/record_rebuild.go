@@ -45,7 +45,7 @@ func (s *Store) Rebuild(ctx context.Context) (record.Rebuilt, error) {
 		if err := c.Run(); err != nil {
 			return err
 		}
-		if err := applyLaterReads(tx, where("TRUE")); err != nil {
+		if err := applyLaterReads(tx, db.Where("TRUE")); err != nil {
 			return err
 		}
 		if err := recomputeDeskCounts(tx); err != nil {
@@ -92,7 +92,7 @@ func (s *Store) Refold(ctx context.Context, number string) error {
 		if err := c.Run(); err != nil {
 			return err
 		}
-		if err := applyLaterReads(c.TX, where("case_number = ?", number)); err != nil {
+		if err := applyLaterReads(c.TX, db.Where("case_number = ?", number)); err != nil {
 			return err
 		}
 		return s.indexStored(c.TX, []string{number})

@@ -16,12 +16,12 @@ func (r *Reader) EventsWithFiles(ctx context.Context, number string, ids []strin
 	if len(ids) == 0 {
 		return nil, nil
 	}
-	c := where("files <> ''")
+	c := db.Where("files <> ''")
 	if len(ids) <= maxSoughtFiles {
-		hasFile := func(id string) condition { return where("files LIKE ?", "%"+id+"%") }
-		c = c.and(either(db.Map(db.Padded(ids), hasFile)))
+		hasFile := func(id string) db.Condition { return db.Where("files LIKE ?", "%"+id+"%") }
+		c = c.And(db.Either(db.Map(db.Padded(ids), hasFile)))
 	}
-	return r.readEvents(ctx, number, c.sql+" ORDER BY seq", c.args...)
+	return r.readEvents(ctx, number, c.SQL()+" ORDER BY seq", c.Args()...)
 }
 
 // ServiceCopies returns, in order, the stored events with which service accounts have sent a copy of a case. Its condition is that

@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store/db"
+	"gongzhi/store/visibility"
 )
 
 // 台账: rows are put together from the entries of cases when they are read.
@@ -23,18 +24,18 @@ const entryOrder = "at, case_number, seq"
 
 // registerRowsBefore is the query for a register's rows as of a moment: row_id, unit, at (of the last entry) and state. units is a
 // condition on «unit». Only the entries that the reader may read count.
-func registerRowsBefore(reader record.RegisterReader, district, register string, moment int64, units condition) condition {
-	stated, chosen := readableEntries(reader, "s"), units.and(readableEntries(reader, "e"))
-	return condition{`SELECT row_id, unit, max(at) AS at, COALESCE((SELECT s.state FROM register_entries s
-			WHERE s.row_id = e.row_id AND s.at < ? AND s.state <> '' AND ` + stated.sql + `
+func registerRowsBefore(reader record.RegisterReader, district, register string, moment int64, units db.Condition) db.Condition {
+	stated, chosen := readableEntries(reader, "s"), units.And(readableEntries(reader, "e"))
+	return db.Where(`SELECT row_id, unit, max(at) AS at, COALESCE((SELECT s.state FROM register_entries s
+			WHERE s.row_id = e.row_id AND s.at < ? AND s.state <> '' AND `+stated.SQL()+`
 			ORDER BY s.at DESC, s.case_number DESC, s.seq DESC LIMIT 1), '') AS state
-		FROM register_entries e WHERE district = ? AND register = ? AND at < ? AND ` + chosen.sql + ` GROUP BY row_id, unit`,
-		slices.Concat([]any{moment}, stated.args, []any{district, register, moment}, chosen.args)}
+		FROM register_entries e WHERE district = ? AND register = ? AND at < ? AND `+chosen.SQL()+` GROUP BY row_id, unit`,
+		slices.Concat([]any{moment}, stated.Args(), []any{district, register, moment}, chosen.Args())...)
 }
 
 // fromSubquery starts a query on the result of c, to be filtered and paged.
-func fromSubquery(tx *gorm.DB, c condition) *gorm.DB {
-	return tx.Table("(?) AS found", gorm.Expr(c.sql, c.args...))
+func fromSubquery(tx *gorm.DB, c db.Condition) *gorm.DB {
+	return tx.Table("(?) AS found", gorm.Expr(c.SQL(), c.Args()...))
 }
 
 // Registers returns the registers in which a district has entries that reader may read, oldest first, with columns, states and row count.
@@ -84,7 +85,7 @@ func (r *Reader) Registers(ctx context.Context, reader record.RegisterReader, di
 func filterRegisterRows(tx *gorm.DB, f record.RegisterFilter) (*gorm.DB, error) {
 	chosen := inSubtree("unit", f.Unit)
 	if f.ID != "" {
-		chosen = chosen.and(where("row_id = ?", f.ID))
+		chosen = chosen.And(db.Where("row_id = ?", f.ID))
 	}
 	q := fromSubquery(tx, registerRowsBefore(f.Reader, f.District, f.Register, db.Never, chosen))
 	if f.State != "" {
@@ -208,7 +209,7 @@ func fillCaseTitles(tx *gorm.DB, s record.Scope, ids []string, rows []record.Reg
 		return nil
 	}
 	q := db.Fresh(tx).Table(casesTable).Where("number IN (SELECT case_number FROM register_entries WHERE row_id IN ?)", db.Padded(ids))
-	cases, err := readCaseMap(limitToScope(q, s, casesTable, "number"))
+	cases, err := readCaseMap(visibility.LimitToScope(q, s, casesTable, "number"))
 	if err != nil {
 		return err
 	}

@@ -47,23 +47,23 @@ func (r registerImportRow) record() record.RegisterImport {
 }
 
 // readableImports returns the condition that an entry in table is imported and belongs to a unit whose cases the scope sees.
-func readableImports(s record.Scope, table string) condition {
-	var list []condition
+func readableImports(s record.Scope, table string) db.Condition {
+	var list []db.Condition
 	for _, g := range s {
-		var areas []condition
+		var areas []db.Condition
 		if g.Everything {
-			areas = append(areas, where("1 = 1"))
+			areas = append(areas, db.Where("1 = 1"))
 		}
 		for _, path := range g.Paths {
-			areas = append(areas, where(table+".unit IN (SELECT code FROM units WHERE path >= ? AND path < ?)", path, path+string(db.MaxRune)))
+			areas = append(areas, db.Where(table+".unit IN (SELECT code FROM units WHERE path >= ? AND path < ?)", path, path+string(db.MaxRune)))
 		}
-		c := either(areas)
+		c := db.Either(areas)
 		if len(g.Kinds) > 0 {
-			c = c.and(where(table+".case_number IN (SELECT id FROM register_imports WHERE kind IN ?)", g.Kinds))
+			c = c.And(db.Where(table+".case_number IN (SELECT id FROM register_imports WHERE kind IN ?)", g.Kinds))
 		}
 		list = append(list, c)
 	}
-	return where(table + ".imported_by <> ''").and(either(list))
+	return db.Where(table + ".imported_by <> ''").And(db.Either(list))
 }
 
 // newKeyAdder returns a function that copies an imported row's values and adds, under keyMember, the digest of its valid document number.

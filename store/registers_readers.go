@@ -13,29 +13,30 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/rules/identity"
 	"gongzhi/store/db"
+	"gongzhi/store/visibility"
 )
 
 // Each entry of a register has its own readers and key, from the definition under which its case was filed. A reader's row is made of
 // the entries that the reader may read.
 
 // readableEntries selects the entries that a reader may read. table is the name or alias of register_entries.
-func readableEntries(r record.RegisterReader, table string) condition {
-	list := []condition{where(table+".readers = ?", string(procedure.ReadersDistrict))}
+func readableEntries(r record.RegisterReader, table string) db.Condition {
+	list := []db.Condition{db.Where(table+".readers = ?", string(procedure.ReadersDistrict))}
 	if len(r.Scope) > 0 {
-		c := visibleTo(r.Scope, casesTable, "number")
-		list = append(list, condition{"EXISTS (SELECT 1 FROM cases WHERE cases.number = " + table + ".case_number AND " + c.sql + ")", c.args})
+		c := visibility.To(r.Scope, casesTable, "number")
+		list = append(list, db.Where("EXISTS (SELECT 1 FROM cases WHERE cases.number = "+table+".case_number AND "+c.SQL()+")", c.Args()...))
 		list = append(list, readableImports(r.Scope, table))
 	}
 	for _, p := range r.Posts {
-		named := where("replace("+table+".readers, ?, '') <> "+table+".readers", ","+string(p.Role)+",")
-		list = append(list, named.and(where(table+".unit IN (SELECT code FROM units WHERE path >= ? AND path < ?)", p.Path, p.Path+string(db.MaxRune))))
+		named := db.Where("replace("+table+".readers, ?, '') <> "+table+".readers", ","+string(p.Role)+",")
+		list = append(list, named.And(db.Where(table+".unit IN (SELECT code FROM units WHERE path >= ? AND path < ?)", p.Path, p.Path+string(db.MaxRune))))
 	}
-	return either(list)
+	return db.Either(list)
 }
 
 func queryReadableEntries(tx *gorm.DB, r record.RegisterReader) *gorm.DB {
 	c := readableEntries(r, entriesTable)
-	return db.Fresh(tx).Table(entriesTable).Where(c.sql, c.args...)
+	return db.Fresh(tx).Table(entriesTable).Where(c.SQL(), c.Args()...)
 }
 
 // readersColumn returns the value of the column readers: «district», «case», or the roles of the named posts, each between commas.

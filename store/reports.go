@@ -34,7 +34,7 @@ func (r *Reader) SpellSums(
 	}
 	c := inOverseenSubtree(s, "unit", f.Unit)
 	if f.Kind != "" {
-		c = c.and(where("kind = ?", string(f.Kind)))
+		c = c.And(db.Where("kind = ?", string(f.Kind)))
 	}
 	w := newWorkdays(cal, f.From.AddDays(-numberedDaysBack), f.To)
 	first := dayNumber(w.first)
@@ -42,14 +42,14 @@ func (r *Reader) SpellSums(
 	if r.db.Postgres() {
 		text, args = spellsPostgres, []any{w.postgresArray(), first - 1, first - 1} // arrays begin with 1
 	}
-	args = append(append(args, dayNumber(f.From), dayNumber(f.To)), c.args...)
+	args = append(append(args, dayNumber(f.From), dayNumber(f.To)), c.Args()...)
 	var sums []record.SpellSum
 	err := r.db.ReadWithCustomPlan(ctx, func(tx *gorm.DB) error {
 		return db.Each(tx, func(rows *sql.Rows) error {
 			sum, err := w.scan(rows)
 			sums = append(sums, sum)
 			return err
-		}, text+c.sql+sumSpells, args)
+		}, text+c.SQL()+sumSpells, args)
 	})
 	return sums, db.Wrap(err, "read how long things took")
 }
@@ -58,7 +58,7 @@ func (r *Reader) SpellSums(
 func (r *Reader) SpellCases(ctx context.Context, s record.Scope, f record.SpellFilter) (map[procedure.Kind]int, error) {
 	c := inOverseenSubtree(s, "unit", f.Unit)
 	if f.Kind != "" {
-		c = c.and(where("kind = ?", string(f.Kind)))
+		c = c.And(db.Where("kind = ?", string(f.Kind)))
 	}
 	counts := map[procedure.Kind]int{}
 	err := r.db.ReadWithCustomPlan(ctx, func(tx *gorm.DB) error {
@@ -68,8 +68,8 @@ func (r *Reader) SpellCases(ctx context.Context, s record.Scope, f record.SpellF
 			err := rows.Scan(&kind, &n)
 			counts[procedure.Kind(kind)] = n
 			return err
-		}, "SELECT kind, count(DISTINCT case_number) FROM spells WHERE what = 'task' AND closed >= ? AND closed <= ? AND "+c.sql+" GROUP BY kind",
-			append([]any{dayNumber(f.From), dayNumber(f.To)}, c.args...))
+		}, "SELECT kind, count(DISTINCT case_number) FROM spells WHERE what = 'task' AND closed >= ? AND closed <= ? AND "+c.SQL()+" GROUP BY kind",
+			append([]any{dayNumber(f.From), dayNumber(f.To)}, c.Args()...))
 	})
 	return counts, db.Wrap(err, "count the cases of a period")
 }

@@ -9,59 +9,60 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/record"
 	"gongzhi/store/db"
+	"gongzhi/store/visibility"
 )
 
 // 期限看板: open tasks by the unit that holds them and by when they fall due. An index of the open tasks holds all that is
 // counted, so what is closed costs nothing.
 
 // inOverseenUnits returns the condition that column names a unit in the scope's subtrees. It ignores grants limited to procedures.
-func inOverseenUnits(s record.Scope, column string) condition {
-	var list []condition
+func inOverseenUnits(s record.Scope, column string) db.Condition {
+	var list []db.Condition
 	for _, g := range s {
 		switch {
 		case len(g.Kinds) > 0:
 		case g.Everything:
-			return where("1 = 1")
+			return db.Where("1 = 1")
 		default:
 			for _, path := range g.Paths {
-				list = append(list, where(column+" IN (SELECT code FROM units WHERE path >= ? AND path < ?)", path, path+string(db.MaxRune)))
+				list = append(list, db.Where(column+" IN (SELECT code FROM units WHERE path >= ? AND path < ?)", path, path+string(db.MaxRune)))
 			}
 		}
 	}
-	return either(list)
+	return db.Either(list)
 }
 
 // inSubtree is the condition that a column names a unit or one below it. The empty unit selects all.
-func inSubtree(column, unit string) condition {
+func inSubtree(column, unit string) db.Condition {
 	if unit == "" {
-		return where("1 = 1")
+		return db.Where("1 = 1")
 	}
-	return where(column+` IN (SELECT u.code FROM units u
+	return db.Where(column+` IN (SELECT u.code FROM units u
 		JOIN units root ON root.code = ? AND u.path >= root.path AND u.path < root.path || ?)`,
 		unit, string(db.MaxRune))
 }
 
-func inOverseenSubtree(s record.Scope, column, unit string) condition {
-	return inOverseenUnits(s, column).and(inSubtree(column, unit))
+func inOverseenSubtree(s record.Scope, column, unit string) db.Condition {
+	return inOverseenUnits(s, column).And(inSubtree(column, unit))
 }
 
 // onBoardOf selects the tasks that a scope's deadline board has for a unit: those of its units, except in cases that are confined to others.
-func onBoardOf(s record.Scope, unit string) condition {
-	away := isConfinedAway(s, tasksTable, "case_number")
-	return inOverseenSubtree(s, "holder_unit", unit).and(condition{"NOT (" + away.sql + ")", away.args})
+func onBoardOf(s record.Scope, unit string) db.Condition {
+	away := visibility.IsConfinedAway(s, tasksTable, "case_number")
+	return inOverseenSubtree(s, "holder_unit", unit).And(db.Where("NOT ("+away.SQL()+")", away.Args()...))
 }
 
 // DueBoard counts the open tasks of the scope's units, by unit and deadline board column: a day, overdue, later, undated or paused.
 func (r *Reader) DueBoard(ctx context.Context, s record.Scope, f record.DueFilter) ([]record.DueCell, error) {
 	c := onBoardOf(s, f.Unit)
 	var cells []record.DueCell
-	args := append([]any{db.Never, db.Micros(f.Now), f.Last}, c.args...)
+	args := append([]any{db.Never, db.Micros(f.Now), f.Last}, c.Args()...)
 	err := r.db.ReadWithCustomPlan(ctx, func(tx *gorm.DB) error {
 		return tx.Raw(`SELECT holder_unit AS unit,
 				CASE WHEN paused AND card = 'red' THEN 'overdue' WHEN paused THEN 'paused' WHEN due = ? THEN 'undated' WHEN due <= ? THEN 'overdue'
 					WHEN day > ? THEN 'later' ELSE day END AS "column",
 				count(*) AS count, count(CASE WHEN card = 'yellow' THEN 1 END) AS yellow, count(CASE WHEN card = 'red' THEN 1 END) AS red
-			FROM tasks WHERE open AND `+c.sql+` GROUP BY 1, 2 ORDER BY 1, 2`, args...).Scan(&cells).Error
+			FROM tasks WHERE open AND `+c.SQL()+` GROUP BY 1, 2 ORDER BY 1, 2`, args...).Scan(&cells).Error
 	})
 	return cells, db.Wrap(err, "count what falls due")
 }
@@ -73,14 +74,14 @@ func (r *Reader) DueTasks(ctx context.Context, s record.Scope, f record.DueFilte
 	if err != nil {
 		return page, err
 	}
-	c := onBoardOf(s, f.Unit).and(within)
+	c := onBoardOf(s, f.Unit).And(within)
 	if f.Holder != "" {
-		c = c.and(where("holder_unit = ?", f.Holder))
+		c = c.And(db.Where("holder_unit = ?", f.Holder))
 	}
 	o := db.Ascending("board."+f.Column, "due", "id")
 	var rows []taskRow
 	err = r.db.ReadWithCustomPlan(ctx, func(tx *gorm.DB) error {
-		rows, page.Next, err = db.ReadPage(o, tx.Where("open").Where(c.sql, c.args...), f.After, f.Limit, func(t taskRow) (int64, string) { return t.Due, t.ID })
+		rows, page.Next, err = db.ReadPage(o, tx.Where("open").Where(c.SQL(), c.Args()...), f.After, f.Limit, func(t taskRow) (int64, string) { return t.Due, t.ID })
 		return err
 	})
 	if err != nil {
@@ -93,25 +94,25 @@ func (r *Reader) DueTasks(ctx context.Context, s record.Scope, f record.DueFilte
 }
 
 // inBoardColumn selects the tasks that DueBoard counts in a column.
-func inBoardColumn(f record.DueFilter) (condition, error) {
+func inBoardColumn(f record.DueFilter) (db.Condition, error) {
 	now := db.Micros(f.Now)
 	switch f.Column {
 	case record.DueAll:
-		return where("1 = 1"), nil
+		return db.Where("1 = 1"), nil
 	case record.DuePaused:
-		return where("paused AND card <> 'red' AND due = ?", db.Never), nil
+		return db.Where("paused AND card <> 'red' AND due = ?", db.Never), nil
 	case record.DueUndated:
-		return where("NOT paused AND due = ?", db.Never), nil
+		return db.Where("NOT paused AND due = ?", db.Never), nil
 	case record.DueOverdue:
-		return where("(NOT paused AND due <= ? OR paused AND card = 'red' AND due = ?)", now, db.Never), nil
+		return db.Where("(NOT paused AND due <= ? OR paused AND card = 'red' AND due = ?)", now, db.Never), nil
 	case record.DueLater:
-		return where("NOT paused AND due > ? AND due < ? AND day > ?", now, db.Never, f.Last), nil
+		return db.Where("NOT paused AND due > ? AND due < ? AND day > ?", now, db.Never, f.Last), nil
 	}
 	day, err := calendar.ParseDate(f.Column)
 	if err != nil {
-		return condition{}, db.Invalid(CodeFilter, "期限看板的列 %.40q 无效", f.Column)
+		return db.Condition{}, db.Invalid(CodeFilter, "期限看板的列 %.40q 无效", f.Column)
 	}
 	// The bounds on due let the index be used: a deadline lies on its day, or is that day's end.
-	return where("NOT paused AND due > ? AND due >= ? AND due <= ? AND day = ? AND day <= ?", now, db.Micros(day.Start()), db.Micros(day.End()),
+	return db.Where("NOT paused AND due > ? AND due >= ? AND due <= ? AND day = ? AND day <= ?", now, db.Micros(day.Start()), db.Micros(day.End()),
 		f.Column, f.Last), nil
 }

@@ -241,8 +241,8 @@ func UnitsByCode(tx *gorm.DB, codes []string) (map[string]UnitRow, error) {
 
 // inDistrict selects the rows whose column names a district, or a street that was its own district and has joined that one.
 // The district may be given by the code of such a street.
-func inDistrict(column, district string) condition {
-	return where("("+column+" = ? OR "+column+" IN (SELECT part.code FROM units AS part JOIN units AS given ON given.district = part.district"+
+func inDistrict(column, district string) db.Condition {
+	return db.Where("("+column+" = ? OR "+column+" IN (SELECT part.code FROM units AS part JOIN units AS given ON given.district = part.district"+
 		" WHERE given.code = ? AND (part.joined OR part.code = part.district)))", district, district)
 }
 

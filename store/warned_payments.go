@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/store/db"
+	"gongzhi/store/visibility"
 )
 
 const warnedPaymentsTable = "warned_payments"
@@ -50,12 +51,12 @@ func (r *Reader) WarnedPaymentsOf(ctx context.Context, numbers []string) (map[st
 // WarnedPayments returns the warned payments of the period f.Altered, oldest first: those of the cases that s and f select, and
 // those of all contracts without a case. The caller decides who sees the latter.
 func (r *Reader) WarnedPayments(ctx context.Context, s record.Scope, f record.CaseFilter) ([]record.WarnedPayment, error) {
-	ofCase := where("cases WHERE cases.number = warned_payments.case_number").and(visibleTo(s, casesTable, "number")).and(concerningUnit(f.Area))
+	ofCase := db.Where("cases WHERE cases.number = warned_payments.case_number").And(visibility.To(s, casesTable, "number")).And(concerningUnit(f.Area))
 	if f.Kind != "" {
-		ofCase = ofCase.and(where("cases.kind = ?", string(f.Kind)))
+		ofCase = ofCase.And(db.Where("cases.kind = ?", string(f.Kind)))
 	}
-	c := daysMatching(f.Altered).and(either([]condition{where("case_number = ''"), exists(ofCase)}))
-	return readWarnedPayments(r.db.Read(ctx).Where(c.sql, c.args...))
+	c := daysMatching(f.Altered).And(db.Either([]db.Condition{db.Where("case_number = ''"), db.Exists(ofCase)}))
+	return readWarnedPayments(r.db.Read(ctx).Where(c.SQL(), c.Args()...))
 }
 
 func readWarnedPayments(q *gorm.DB) ([]record.WarnedPayment, error) {

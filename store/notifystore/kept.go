@@ -9,9 +9,9 @@ import (
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/store"
 	"gongzhi/store/db"
 	"gongzhi/store/peoplestore"
+	"gongzhi/store/visibility"
 )
 
 // hiddenCases has, by number, the cases that are hidden from a community (procedure.Filing.KeptFrom).
@@ -44,7 +44,7 @@ func readHiddenCases(tx *gorm.DB, messages []notify.Message, day string) (hidden
 	for numbers := range slices.Chunk(caseNumbers(messages), fanBatch) {
 		err := db.Each(tx, scan, `SELECT cases.number, cases.started_at, units.code, coalesce(nullif(units.merged_into, ''), units.code)
 			FROM case_holders AS kept JOIN cases ON cases.number = kept.case_number
-			JOIN units ON kept.role = CAST(? AS TEXT) || units.code WHERE kept.case_number IN ? AND kept.unit = ''`, []any{store.HiddenFromRole(""), numbers})
+			JOIN units ON kept.role = CAST(? AS TEXT) || units.code WHERE kept.case_number IN ? AND kept.unit = ''`, []any{visibility.HiddenFromRole(""), numbers})
 		if err != nil {
 			return nil, err
 		}

@@ -293,8 +293,11 @@ var madeOf = map[string][]string{
 	"gongzhi/store/peoplestore": {"Confers"}, // sqlWrappers checks its other arguments
 }
 
-// returnsConstants reports whether a call can only give a text of constants: a function of this package that returns nothing else, or
-// one of madeOf that repeats or cuts a constant.
+// conditionText is the method that returns the text of a db.Condition. Only functions of sqlWrappers put text into one.
+const conditionText = "(gongzhi/store/db.Condition).SQL"
+
+// returnsConstants reports whether a call can only give a text of constants: a function of this package that returns nothing else,
+// one of madeOf that repeats or cuts a constant, or conditionText.
 func (f *flow) returnsConstants(call *ast.CallExpr) bool {
 	id := callee(call.Fun)
 	if id == nil {
@@ -306,6 +309,9 @@ func (f *flow) returnsConstants(call *ast.CallExpr) bool {
 	}
 	if function.Pkg() != nil && slices.Contains(madeOf[module.Plain(function.Pkg().Path())], function.Name()) {
 		return f.constant(call.Args[0])
+	}
+	if method, ok := function.(*types.Func); ok && method.FullName() == conditionText {
+		return true
 	}
 	results, known := f.results[function]
 	if !known || len(results) == 0 {

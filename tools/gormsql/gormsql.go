@@ -26,6 +26,10 @@ var sqlWrappers = map[string]map[string][]int{
 	"gongzhi/store/db": {
 		"Each": {2}, "Gather": {3}, "RequireRow": {1}, "Column": {1}, "Insert": {1}, "Add": {0}, "Change": {1}, "Bulk": {0, 1},
 		"Containing": {1}, "Ascending": {1, 2}, "Descending": {1, 2}, "Alphabetic": {1, 2},
+		"Where": {0}, "JoinSQL": {0}, "UnionOfRows": {0, 1},
+	},
+	"gongzhi/store/visibility": {
+		"To": {1, 2}, "LimitToScope": {2, 3}, "IsConfinedAway": {1, 2}, "OwnerConditions": {1}, "AnyOwner": {1},
 	},
 }
 

@@ -69,7 +69,8 @@ var Table = []Layer{
 		"internal/sso", "internal/workplace"}, Uses: with(base, "services", "adapters"), Never: frameworks},
 
 	// Only these two layers and the features' stores use GORM.
-	{Name: "database", Folders: []string{"store/db", "store/dump", "store/pooler", "store/rolls"}, Uses: with(base, "database"), Never: exceptGORM},
+	{Name: "database", Folders: []string{"store/db", "store/dump", "store/pooler", "store/rolls", "store/visibility"},
+		Uses: with(base, "database"), Never: exceptGORM},
 	{Name: "store", Folders: []string{"store"}, Uses: with(base, "adapters", "database", "store"), Never: with(exceptGORM, catalog)},
 
 	// Handlers reach neither the database nor the engine. No area imports another, and the router is given the areas that it serves.

@@ -31,3 +31,9 @@ func Other(db *gorm.DB, text string) {
 }
 
 func (s *Script) Bulk(table, columns string) {}
+
+type Condition struct{ sql string }
+
+func Where(sql string, args ...any) Condition { return Condition{sql} }
+
+func (c Condition) SQL() string { return c.sql }

@@ -20,3 +20,10 @@ func Read(tx *gorm.DB, s *db.Script, name string, n int) {
 	tx.Raw("VALUES " + db.Repeated("(?)", n))
 	tx.Raw("VALUES " + db.Repeated(name, n)) // want `gorm's Raw is not made of constants`
 }
+
+func Filter(tx *gorm.DB, given db.Condition, name string) {
+	tx.Raw("SELECT 1 WHERE " + given.SQL())
+	db.Where("NOT "+given.SQL()+" AND name = ?", name)
+	db.Where("name = " + name) // want `db's Where is not made of constants`
+	tx.Raw(given.SQL() + name) // want `gorm's Raw is not made of constants`
+}

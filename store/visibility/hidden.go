@@ -1,4 +1,4 @@
-package store
+package visibility
 
 import (
 	"slices"
@@ -19,7 +19,7 @@ const assignedToExcludedUnit = `EXISTS (SELECT 1 FROM units AS about
 	WHERE about.code = substr(kept.role, length('kept_from:') + 1) AND assigned.case_number = kept.case_number)`
 
 // notExcluded is the condition that none of the exclusions hides the case whose number is in a column.
-func notExcluded(exclusions []record.Exclusion, column string) condition {
+func notExcluded(exclusions []record.Exclusion, column string) db.Condition {
 	var terms []record.Exclusion // without units
 	var roles [][]string
 	for _, x := range exclusions {
@@ -32,21 +32,31 @@ func notExcluded(exclusions []record.Exclusion, column string) condition {
 		}
 		roles[i] = append(roles[i], role)
 	}
-	list := make([]condition, len(terms))
+	list := make([]db.Condition, len(terms))
 	for i, x := range terms {
-		list[i] = where("kept.role IN ?", roles[i])
+		list[i] = db.Where("kept.role IN ?", roles[i])
 		if x.UnlessAssigned {
-			list[i] = list[i].and(where("NOT " + assignedToExcludedUnit))
+			list[i] = list[i].And(db.Where("NOT " + assignedToExcludedUnit))
 		}
 		if !x.FiledBefore.IsZero() {
-			list[i] = list[i].and(filedBefore(x.FiledBefore))
+			list[i] = list[i].And(filedBefore(x.FiledBefore))
 		}
 	}
-	c := where("NOT EXISTS (SELECT 1 FROM " + holdersTable + " AS kept WHERE kept.case_number = " + column + " AND kept.unit = ''").and(either(list))
-	return condition{c.sql + ")", c.args}
+	c := db.Where("NOT EXISTS (SELECT 1 FROM " + HoldersTable + " AS kept WHERE kept.case_number = " + column + " AND kept.unit = ''").And(db.Either(list))
+	return db.Where(c.SQL()+")", c.Args()...)
 }
 
 // filedBefore is the SQL condition that a case was filed before moment. The case is that of the case_holders row aliased "kept".
-func filedBefore(moment time.Time) condition {
-	return where("(SELECT filed.started_at FROM cases AS filed WHERE filed.number = kept.case_number) < ?", db.Micros(moment))
+func filedBefore(moment time.Time) db.Condition {
+	return db.Where("(SELECT filed.started_at FROM cases AS filed WHERE filed.number = kept.case_number) < ?", db.Micros(moment))
+}
+
+// ConfinedRole marks a case as confined (procedure.Filing.Confined) in case_holders. Its row names no unit and no user.
+const ConfinedRole = "confined"
+
+// IsConfinedAway is the condition that the case whose number is in a column is confined, and that s does not see it.
+func IsConfinedAway(s record.Scope, table, column string) db.Condition {
+	seen := To(s, table, column)
+	marked := db.Exists(db.Where(HoldersTable+" WHERE case_number = "+table+"."+column+" AND unit = '' AND role = ?", ConfinedRole))
+	return marked.And(db.Where("NOT "+seen.SQL(), seen.Args()...))
 }

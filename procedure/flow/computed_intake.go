@@ -12,6 +12,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/flow/solver"
 )
 
 // computedState holds what the validation of a form has found about computed fields and identity numbers.
@@ -105,7 +106,7 @@ func (r *formReader) checkComputedValue(f Field, o computedValue) {
 // formatValue formats a value for display, with the unit of an age or of a count of cases.
 func (f Field) formatValue(n int64) string {
 	if f.Type == procedure.FieldDate {
-		return dayOf(n).Long()
+		return solver.DayOf(n).Long()
 	}
 	return f.formatNumber(n) + textIf(f.Unit == "", map[Op]string{OpAge: " 周岁", OpDays: " 天", OpCases: " 件"}[f.op()])
 }
@@ -131,13 +132,13 @@ func (r *formReader) evaluate(ctx context.Context, f Field, form map[string]json
 	case c.Op == OpCases:
 		return r.countCases(ctx, f, form[f.Name])
 	case c.Op == OpAfter:
-		return computedValue{n: dayNumber(c.Period.toGap().addTo(dayOf(of[0])))}, nil
+		return computedValue{n: solver.DayNumber(c.Period.toGap().addTo(solver.DayOf(of[0])))}, nil
 	case c.Op == OpAge:
 		born, card := r.values.Get(c.Of[0]).Born()
 		if !card {
-			born = dayOf(of[0])
+			born = solver.DayOf(of[0])
 		}
-		on := dayOf(r.values.Get(FiledOn).number())
+		on := solver.DayOf(r.values.Get(FiledOn).number())
 		if d.isUpdatedAt(f.Name, d.Stage(r.who.Stage)) {
 			on = r.today
 		}
@@ -256,7 +257,7 @@ func (r *formReader) countCases(ctx context.Context, f Field, stored json.RawMes
 // selectCountedCases returns those of a person's cases that the field f counts: filed within its period, with the same choices,
 // and not the case with the number own.
 func (d *Definition) selectCountedCases(f Field, values Values, own string, all []procedure.PersonCase) []procedure.PersonCase {
-	filed, c := dayOf(values.Get(FiledOn).number()), f.Computed
+	filed, c := solver.DayOf(values.Get(FiledOn).number()), f.Computed
 	return slices.DeleteFunc(slices.Clone(all), func(other procedure.PersonCase) bool {
 		day := calendar.DateOf(other.Filed)
 		apart := c.SameYear && day.Year != filed.Year ||

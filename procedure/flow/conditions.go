@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/flow/solver"
 )
 
 // FiledOn names the value that holds the day of filing. The intake adds it to the facts, so the workflow reads no clock for a test.
@@ -31,6 +32,14 @@ func (g Gap) months() int {
 		return 12 * g.N
 	}
 	return 0
+}
+
+// span returns the gap as the solver takes it.
+func (g Gap) span() solver.Span {
+	if months := g.months(); months != 0 {
+		return solver.Span{Months: months}
+	}
+	return solver.Span{Days: g.N}
 }
 
 // addTo returns the day that lies the gap after day.

@@ -120,7 +120,7 @@ type explorer struct {
 	rewinds    []trail         // see noteRewinds
 	rewound    map[string]bool // the keys of their states
 	filled     int             // how many forms stages have filled in: see maxFilled
-	steps      int             // how many steps the solver has used: see maxSolverSteps
+	steps      int             // how many steps the solver has used: see solver.MaxSteps
 }
 
 // newExplorer returns an explorer for c's definition, with its conditions, the names whose values affect a path, and the solver's groups.

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/flow/solver"
 )
 
 // A computed field is a variable of a group, tied to its sources. The checker has no model of rows and identity numbers, so what is
@@ -115,7 +116,7 @@ func (g *group) withoutUncomputable(slots []fieldSlot) []fieldSlot {
 func (s fieldSlot) isEmpty() bool { return !s.free && s.value == missing }
 
 // withComputed returns the system with the constraints between computed fields and their sources, except for bands.
-func (g *group) withComputed(s system, slots []fieldSlot, at func(name string) int) system {
+func (g *group) withComputed(s solver.System, slots []fieldSlot, at func(name string) int) solver.System {
 	for v, f := range g.fields {
 		if !slots[v].computed || f.op() == OpBands {
 			continue
@@ -130,72 +131,92 @@ func (g *group) withComputed(s system, slots []fieldSlot, at func(name string) i
 		case g.d.hasUnmodelledSource(f):
 			s = g.withRows(s, f, at)
 		case slots[v].isEmpty() && f.op() == OpQuotient:
-			s = s.withBounds(in[1], 0, 0)
+			s = s.WithBounds(in[1], 0, 0)
 		case slots[v].isEmpty() && f.op() == OpDays:
-			s = s.withRule(atLeastAfter(in[0], in[1], Gap{N: 1}))
+			s = s.WithRule(solver.AtLeastAfter(in[0], in[1], solver.Span{Days: 1}))
 		case f.op() == OpDays:
-			s = s.withRule(atLeastAfter(in[1], in[0], Gap{}))
-			s.formulas = append(s.formulas, formula{OpDays, v, []int{in[1], in[0]}, func(of []int64) int64 { return countDays(of[1], of[0]) }, 0})
+			s = s.WithRule(solver.AtLeastAfter(in[1], in[0], solver.Span{}))
+			s.Formulas = append(s.Formulas, solver.Formula{
+				Op:    solver.Days,
+				Out:   v,
+				In:    []int{in[1], in[0]},
+				Apply: func(of []int64) int64 { return countDays(of[1], of[0]) },
+			})
 		case slots[v].isEmpty():
-			s = s.withRule(atLeastAfter(in[0], at(FiledOn), Gap{N: 1}))
+			s = s.WithRule(solver.AtLeastAfter(in[0], at(FiledOn), solver.Span{Days: 1}))
 		case f.op() == OpAfter:
-			s.rules = slices.Concat(s.rules, exactlyAfter(v, in[0], f.Computed.Period.toGap()))
+			s.Rules = slices.Concat(s.Rules, solver.ExactlyAfter(v, in[0], f.Computed.Period.toGap().span()))
 		case f.op() == OpAge:
-			s.formulas = append(s.formulas, formula{OpAge, v, []int{at(FiledOn), in[0]}, func(of []int64) int64 { return age(dayOf(of[1]), dayOf(of[0])) }, 0})
+			s.Formulas = append(s.Formulas, solver.Formula{
+				Op:    solver.Age,
+				Out:   v,
+				In:    []int{at(FiledOn), in[0]},
+				Apply: func(of []int64) int64 { return age(solver.DayOf(of[1]), solver.DayOf(of[0])) },
+			})
 		default:
 			if f.op() == OpQuotient {
-				s = s.withBounds(in[1], 1, math.MaxInt64)
+				s = s.WithBounds(in[1], 1, math.MaxInt64)
 			}
 			apply := g.d.arithmeticFunc(f)
-			s.formulas = append(s.formulas, formula{f.op(), v, in, func(of []int64) int64 { n, _ := apply(of); return f.Computed.capResult(n) }, f.Computed.AtMost})
+			s.Formulas = append(s.Formulas, solver.Formula{
+				Op:    f.op().solverOperator(),
+				Out:   v,
+				In:    in,
+				Apply: func(of []int64) int64 { n, _ := apply(of); return f.Computed.capResult(n) },
+				Limit: f.Computed.AtMost,
+			})
 		}
 	}
 	return s
 }
 
+// solverOperator returns what the solver needs to know of an arithmetic operation.
+func (op Op) solverOperator() solver.Operator {
+	switch op {
+	case OpSum:
+		return solver.Sum
+	case OpDifference:
+		return solver.Difference
+	case OpQuotient:
+		return solver.Quotient
+	}
+	return solver.Rising
+}
+
 // withRows returns s with the bounds that a table puts on f, which counts the table's rows or adds up one of its columns.
-func (g *group) withRows(s system, f Field, at func(name string) int) system {
+func (g *group) withRows(s solver.System, f Field, at func(name string) int) solver.System {
 	rows, v := g.d.Field(f.Computed.Of[0]), at(f.Name)
 	if rows.Type == procedure.FieldChoices {
-		return s.withBounds(v, max(rows.Least, 1), min(rows.limit(), int64(len(rows.Choices))))
+		return s.WithBounds(v, max(rows.Least, 1), min(rows.limit(), int64(len(rows.Choices))))
 	}
 	if rows.Type != procedure.FieldRows {
 		return s
 	}
 	fewest, column := max(rows.Least, 1), g.d.summedColumn(f.Computed)
 	if column == nil {
-		return s.withBounds(v, fewest, rows.limit())
+		return s.WithBounds(v, fewest, rows.limit())
 	}
 	least, most := column.valueRange()
 	if column.Optional {
 		least = 0
 	}
 	if n := g.d.rowCountField(rows.Name); n != nil && at(n.Name) >= 0 {
-		s = s.withRule(atLeastShare(at(n.Name), v, 1, most, false))
+		s = s.WithRule(solver.AtLeastShare(at(n.Name), v, 1, most, false))
 		if least > 0 {
-			s = s.withRule(atLeastShare(v, at(n.Name), least, 1, false))
+			s = s.WithRule(solver.AtLeastShare(v, at(n.Name), least, 1, false))
 		}
 	}
-	return s.withBounds(v, fewest*least, rows.limit()*most)
-}
-
-// exactlyAfter returns the inequalities that make the day high exactly a gap after the day low.
-func exactlyAfter(high, low int, gap Gap) []inequality {
-	q := atLeastAfter(high, low, gap)
-	beyond := q
-	beyond.adds = [2]int64{q.adds[0] + 1, q.adds[1] + 1}
-	beyond.up, beyond.down = func(n int64) int64 { return q.up(n) + 1 }, func(n int64) int64 { return q.down(n - 1) }
-	return []inequality{q, beyond.negate()}
+	return s.WithBounds(v, fewest*least, rows.limit()*most)
 }
 
 // forEachBand tries every combination of bands for the banded fields from index v on, and calls the function each for each solvable
 // one. outcome has one digit for each field and test (see forEachOutcome); the callback gets it with the chosen bands appended.
-func (g *group) forEachBand(s system, slots []fieldSlot, outcome string, v int, each func(outcome string, s system)) {
+func (g *group) forEachBand(s solver.System, slots []fieldSlot, outcome string, v int, each func(outcome string, s solver.System)) {
 	for v < len(slots) && (!slots[v].computed || g.fields[v].op() != OpBands) {
 		v++
 	}
 	if v == len(slots) {
-		if len(s.formulas) == 0 || s.findSolution(g.usualValue) != nil {
+		if len(s.Formulas) == 0 || s.FindSolution(g.usualValue) != nil {
 			each(outcome, s)
 		}
 		return
@@ -217,7 +238,7 @@ func (g *group) forEachBand(s system, slots []fieldSlot, outcome string, v int, 
 			may, must = may && some, must && surely
 		}
 		if may && !slots[v].isEmpty() {
-			if next, ok := s.withBounds(v, b.Value, b.Value).solve(); ok {
+			if next, ok := s.WithBounds(v, b.Value, b.Value).Solve(); ok {
 				g.forEachBand(next, slots, fmt.Sprint(outcome, ",", i), v+1, each)
 			}
 		}
@@ -241,8 +262,8 @@ func (g *group) sampleComputedValues(slots []fieldSlot, steps *int) (all [][]int
 	now := g.withEmptySlots(slots, func(v int) bool { return slots[v].later })
 	later := slices.ContainsFunc(slots, func(s fieldSlot) bool { return s.later })
 	tried, seen := map[string]bool{}, map[string]bool{}
-	add := func(outcome string, s system, chosen []fieldSlot, wanted func(int, []int64) int64) {
-		values := s.findSolution(wanted)
+	add := func(outcome string, s solver.System, chosen []fieldSlot, wanted func(int, []int64) int64) {
+		values := s.FindSolution(wanted)
 		for v := range values {
 			if chosen[v].isEmpty() {
 				values[v] = missing
@@ -259,23 +280,23 @@ func (g *group) sampleComputedValues(slots []fieldSlot, steps *int) (all [][]int
 			all, seen[outcome] = append(all, values), true
 		}
 	}
-	g.forEachOutcome(now, steps, func(outcome string, s system, chosen []fieldSlot) { add(outcome, s, chosen, g.usualValue) })
+	g.forEachOutcome(now, steps, func(outcome string, s solver.System, chosen []fieldSlot) { add(outcome, s, chosen, g.usualValue) })
 	if later {
 		limits := g.limitsForLater(slots, steps, func(values []int64) {
-			g.forEachOutcome(now, steps, func(outcome string, s system, chosen []fieldSlot) {
+			g.forEachOutcome(now, steps, func(outcome string, s solver.System, chosen []fieldSlot) {
 				for v, n := range values {
 					if n != missing && !chosen[v].isEmpty() {
-						s = s.withBounds(v, n, n)
+						s = s.WithBounds(v, n, n)
 					}
 				}
 				add(outcome, s, chosen, g.usualValue)
 			})
 		})
-		g.forEachOutcome(now, steps, func(outcome string, s system, chosen []fieldSlot) {
+		g.forEachOutcome(now, steps, func(outcome string, s solver.System, chosen []fieldSlot) {
 			for _, wanted := range []func(int, []int64) int64{g.lowestValue, g.highestValue} {
 				add(outcome, s, chosen, wanted)
 				for _, l := range limits {
-					add(outcome, s.withBounds(int(l[0]), l[1], l[1]), chosen, wanted)
+					add(outcome, s.WithBounds(int(l[0]), l[1], l[1]), chosen, wanted)
 				}
 			}
 		})
@@ -332,14 +353,14 @@ func (g *group) limitsForLater(slots []fieldSlot, steps *int, witness func([]int
 	}
 	told := map[string]bool{}
 	for _, cut := range g.slotsAfterLaterStages(slots) {
-		g.forEachOutcome(cut, steps, func(_ string, s system, chosen []fieldSlot) {
-			values := s.findSolution(g.usualValue)
+		g.forEachOutcome(cut, steps, func(_ string, s solver.System, chosen []fieldSlot) {
+			values := s.FindSolution(g.usualValue)
 			for v := range values {
 				if f := g.fields[v]; !chosen[v].free || chosen[v].later || !slices.Contains(read, f.Name) {
 					values[v] = missing
 					continue
 				}
-				for _, n := range []int64{s.least[v], s.least[v] - 1, s.most[v], s.most[v] + 1} {
+				for _, n := range []int64{s.Least[v], s.Least[v] - 1, s.Most[v], s.Most[v] + 1} {
 					if pair := [2]int64{int64(v), n}; !g.fields[v].isArtificialLimit(n) && !slices.Contains(all, pair) {
 						all = append(all, pair)
 					}
@@ -409,7 +430,7 @@ func (e *explorer) reportUnreachableBands() {
 }
 
 // computedDateRules returns the inequalities that preserve the ages and computed dates of a form when its days are moved.
-func (d *Definition) computedDateRules(form Values, at func(name string) int) (all []inequality) {
+func (d *Definition) computedDateRules(form Values, at func(name string) int) (all []solver.Inequality) {
 	for _, f := range d.Form {
 		if f.op() != OpAge && f.op() != OpAfter && f.op() != OpDays || at(f.Computed.Of[0]) < 0 {
 			continue
@@ -417,12 +438,12 @@ func (d *Definition) computedDateRules(form Values, at func(name string) int) (a
 		switch source, years := at(f.Computed.Of[0]), form.Get(f.Name).number(); {
 		case years == missing:
 		case f.op() == OpDays:
-			all = append(all, exactlyAfter(at(f.Computed.Of[1]), source, Gap{N: int(years) - 1})...)
+			all = append(all, solver.ExactlyAfter(at(f.Computed.Of[1]), source, solver.Span{Days: int(years) - 1})...)
 		case f.op() == OpAfter:
-			all = append(all, exactlyAfter(at(f.Name), source, f.Computed.Period.toGap())...)
+			all = append(all, solver.ExactlyAfter(at(f.Name), source, f.Computed.Period.toGap().span())...)
 		default:
-			all = append(all, atLeastAfter(at(FiledOn), source, Gap{N: int(years), Unit: calendar.Year}),
-				atLeastAfter(at(FiledOn), source, Gap{N: int(years) + 1, Unit: calendar.Year}).negate())
+			all = append(all, solver.AtLeastAfter(at(FiledOn), source, Gap{N: int(years), Unit: calendar.Year}.span()),
+				solver.AtLeastAfter(at(FiledOn), source, Gap{N: int(years) + 1, Unit: calendar.Year}.span()).Negate())
 		}
 	}
 	return all

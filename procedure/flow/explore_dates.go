@@ -5,6 +5,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/flow/solver"
 )
 
 // ShiftToToday returns a copy of w for a case that is filed today, with its dates moved so that every test keeps its result. It
@@ -23,40 +24,40 @@ func (d *Definition) ShiftToToday(w Way, today calendar.Date) Way {
 		dated.Steps[i].Form = slices.Clone(dated.Steps[i].Form)
 		forms = append(forms, dated.Steps[i].Form)
 	}
-	s := system{steps: new(int)}
+	s := solver.System{Steps: new(int)}
 	var days []Value // one variable for each day that a field has on the way
 	variable := func(v Value) int {
 		return slices.IndexFunc(days, func(o Value) bool { return o.Name == v.Name && o.Is == v.Is })
 	}
 	for _, form := range forms {
 		at := func(name string) int { return variable(form.Get(name)) }
-		var rules []inequality
+		var rules []solver.Inequality
 		for _, f := range g.fields {
 			if v := form.Get(f.Name); v.Is != "" && variable(v) < 0 {
 				least, most := f.valueRange()
 				if f.Name == FiledOn {
-					least, most = dayNumber(today), dayNumber(today)
+					least, most = solver.DayNumber(today), solver.DayNumber(today)
 				}
-				days, s.least, s.most = append(days, v), append(s.least, least), append(s.most, most)
+				days, s.Least, s.Most = append(days, v), append(s.Least, least), append(s.Most, most)
 				rules = append(rules, f.boundRules(at)...)
 			}
 		}
 		for _, t := range g.tests {
 			if earlier, later, gap := t.dateOperands(); gap != nil && at(earlier) >= 0 && at(later) >= 0 {
-				q := atLeastAfter(at(later), at(earlier), *gap)
+				q := solver.AtLeastAfter(at(later), at(earlier), gap.span())
 				if !form.meetsIgnoringNot(t) {
-					q = q.negate()
+					q = q.Negate()
 				}
 				rules = append(rules, q)
 			}
 		}
-		s.rules = slices.Concat(s.rules, rules, d.computedDateRules(form, at))
+		s.Rules = slices.Concat(s.Rules, rules, d.computedDateRules(form, at))
 	}
-	s, ok := s.solve()
+	s, ok := s.Solve()
 	if !ok {
 		return w
 	}
-	moved := s.nearestSolution(func(v int, _ []int64) int64 { return days[v].number() - filed + dayNumber(today) })
+	moved := s.NearestSolution(func(v int, _ []int64) int64 { return days[v].number() - filed + solver.DayNumber(today) })
 	for _, form := range forms {
 		for i, v := range form {
 			if at := variable(v); at >= 0 {

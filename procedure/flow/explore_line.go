@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/flow/solver"
 )
 
 // answerMark returns the coverage key of the answer what, at index n of line l. Keys of all but the first answer contain a "!".
@@ -297,7 +298,7 @@ func (e *explorer) sampleForms(old Values, stage string) []Values {
 				next = append(next, slices.Concat(form, values))
 			}
 		}
-		if all = next; len(all) > maxStates/20 || e.steps > maxSolverSteps {
+		if all = next; len(all) > maxStates/20 || e.steps > solver.MaxSteps {
 			e.states += maxStates + 1
 			return nil
 		}

@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/flow/solver"
 )
 
 // group is a set of number or date fields that limits and conditions link to each other. The solver chooses their values together.
@@ -84,7 +85,7 @@ func (d *Definition) groupFields(tests []Test) (all []*group) {
 // canonicalKey returns the same key for tests on numbers or days that are equivalent or opposite.
 func (t Test) canonicalKey() string {
 	if earlier, later, gap := t.dateOperands(); gap != nil {
-		return fmt.Sprintln(earlier, later, gap.addTo(epoch), gap.months())
+		return fmt.Sprintln(earlier, later, gap.addTo(solver.Epoch), gap.months())
 	}
 	if t.Share != nil {
 		return fmt.Sprintln(t.Of, t.Share.Of, t.Share.Ratio)
@@ -124,36 +125,36 @@ func (f Field) valueRange() (least, most int64) {
 }
 
 // boundRules returns the inequalities that the intake enforces on a field. at returns a name's variable, or -1 if it is empty.
-func (f Field) boundRules(at func(name string) int) (all []inequality) {
+func (f Field) boundRules(at func(name string) int) (all []solver.Inequality) {
 	own := at(f.Name)
 	switch bound := at(f.Within); {
 	case bound >= 0 && f.Type == procedure.FieldDate:
-		all = append(all, atLeastAfter(own, bound, Gap{}))
+		all = append(all, solver.AtLeastAfter(own, bound, solver.Span{}))
 	case bound >= 0:
-		all = append(all, atLeastShare(bound, own, 1, 1, false))
+		all = append(all, solver.AtLeastShare(bound, own, 1, 1, false))
 	}
 	if f.Ahead != nil { // working days count as days, which they are at least
-		all = append(all, atLeastAfter(own, at(FiledOn), Gap{N: f.Ahead.N, Unit: f.Ahead.Unit}))
+		all = append(all, solver.AtLeastAfter(own, at(FiledOn), Gap{N: f.Ahead.N, Unit: f.Ahead.Unit}.span()))
 	}
 	switch filed := at(FiledOn); {
 	case filed < 0:
 	case f.Happened == DuringStage: // no stage opens before the filing
-		all = append(all, atLeastAfter(own, filed, Gap{}))
+		all = append(all, solver.AtLeastAfter(own, filed, solver.Span{}))
 	case f.Happened == ByToday && f.At == "":
-		all = append(all, atLeastAfter(filed, own, Gap{}))
+		all = append(all, solver.AtLeastAfter(filed, own, solver.Span{}))
 	}
 	return all
 }
 
 // forEachOutcome calls the function each for every feasible outcome: a combination of which fields have values and which
 // conditions hold. It passes the outcome as a string of digits, with the solved system.
-func (g *group) forEachOutcome(slots []fieldSlot, steps *int, each func(outcome string, s system, slots []fieldSlot)) {
+func (g *group) forEachOutcome(slots []fieldSlot, steps *int, each func(outcome string, s solver.System, slots []fieldSlot)) {
 	slots = g.withoutUncomputable(slots)
 	if v := slices.IndexFunc(slots, func(s fieldSlot) bool { return s.optional }); v >= 0 {
 		slots = slices.Clone(slots)
 		slots[v].optional = false
 		g.forEachOutcome(slots, steps, each)
-		if *steps <= maxSolverSteps {
+		if *steps <= solver.MaxSteps {
 			slots[v] = fieldSlot{value: missing, later: slots[v].later, computed: slots[v].computed && !slots[v].later, known: slots[v].known}
 			g.forEachOutcome(slots, steps, each)
 		}
@@ -165,30 +166,30 @@ func (g *group) forEachOutcome(slots []fieldSlot, steps *int, each func(outcome 
 		}
 		return -1
 	}
-	s, present := system{least: make([]int64, len(slots)), most: make([]int64, len(slots)), steps: steps}, ""
+	s, present := solver.System{Least: make([]int64, len(slots)), Most: make([]int64, len(slots)), Steps: steps}, ""
 	for v, f := range g.fields {
 		present += strconv.Itoa(countTrue(at(f.Name) >= 0))
 		if at(f.Name) < 0 {
 			continue
 		}
-		s.least[v], s.most[v] = f.valueRange()
+		s.Least[v], s.Most[v] = f.valueRange()
 		if !slots[v].free {
-			s = s.withBounds(v, slots[v].value, slots[v].value)
+			s = s.WithBounds(v, slots[v].value, slots[v].value)
 		}
 		if slots[v].validated {
-			s.rules = append(s.rules, f.boundRules(at)...)
+			s.Rules = append(s.Rules, f.boundRules(at)...)
 		}
 	}
-	var decide func(s system, outcome string, tests []Test)
-	decide = func(s system, outcome string, tests []Test) {
-		s, ok := s.solve()
+	var decide func(s solver.System, outcome string, tests []Test)
+	decide = func(s solver.System, outcome string, tests []Test) {
+		s, ok := s.Solve()
 		switch {
 		case !ok:
 		case len(tests) == 0:
-			g.forEachBand(s, slots, outcome, 0, func(outcome string, s system) { each(outcome, s, slots) })
+			g.forEachBand(s, slots, outcome, 0, func(outcome string, s solver.System) { each(outcome, s, slots) })
 		default:
-			for _, c := range s.splitByTest(tests[0], at) {
-				decide(c.system, outcome+strconv.Itoa(countTrue(c.met)), tests[1:])
+			for _, c := range splitByTest(s, tests[0], at) {
+				decide(c.System, outcome+strconv.Itoa(countTrue(c.met)), tests[1:])
 			}
 		}
 	}
@@ -197,27 +198,27 @@ func (g *group) forEachOutcome(slots []fieldSlot, steps *int, each func(outcome 
 
 // testBranch is a system in which a test is met, or is not.
 type testBranch struct {
-	system
+	solver.System
 	met bool
 }
 
 // splitByTest returns variants of s in which the test t is met or not met, ignoring t.Not. A test on an empty field is never met.
 // at returns a name's variable, or -1 if the field is empty.
-func (s system) splitByTest(t Test, at func(name string) int) []testBranch {
+func splitByTest(s solver.System, t Test, at func(name string) int) []testBranch {
 	if slices.ContainsFunc(namesIn(t), func(name string) bool { return at(name) < 0 }) {
 		return []testBranch{{s, false}}
 	}
 	if earlier, later, gap := t.dateOperands(); gap != nil {
-		q := atLeastAfter(at(later), at(earlier), *gap)
-		return []testBranch{{s.withRule(q), true}, {s.withRule(q.negate()), false}}
+		q := solver.AtLeastAfter(at(later), at(earlier), gap.span())
+		return []testBranch{{s.WithRule(q), true}, {s.WithRule(q.Negate()), false}}
 	}
 	v := at(t.Of)
 	if n, ok := t.threshold(); ok {
-		return []testBranch{{s.withBounds(v, n, math.MaxInt64), true}, {s.withBounds(v, 0, max(n, 0)-1), false}}
+		return []testBranch{{s.WithBounds(v, n, math.MaxInt64), true}, {s.WithBounds(v, 0, max(n, 0)-1), false}}
 	}
 	base := at(t.Share.Of)
-	q, some := atLeastShare(v, base, t.Share.Num, t.Share.Den, t.Share.Strict), s.withBounds(base, 1, math.MaxInt64)
-	return []testBranch{{some.withRule(q), true}, {some.withRule(q.negate()), false}, {s.withBounds(base, 0, 0), false}} // no share of a zero base is reached
+	q, some := solver.AtLeastShare(v, base, t.Share.Num, t.Share.Den, t.Share.Strict), s.WithBounds(base, 1, math.MaxInt64)
+	return []testBranch{{some.WithRule(q), true}, {some.WithRule(q.Negate()), false}, {s.WithBounds(base, 0, 0), false}} // no share of a zero base is reached
 }
 
 // usualValue returns the value that a rehearsal shows for the variable v where no condition needs another. earlier are the values
@@ -238,7 +239,7 @@ func (g *group) usualValue(v int, earlier []int64) int64 {
 	}
 	for _, t := range g.tests {
 		if from, to, gap := t.dateOperands(); from == g.fields[v].Name && to == FiledOn {
-			return atLeastAfter(0, v, *gap).down(earlier[0])
+			return solver.AtLeastAfter(0, v, gap.span()).Down(earlier[0])
 		}
 	}
 	return earlier[0] + 30
@@ -262,7 +263,7 @@ func (g *group) sampleValues(slots []fieldSlot, steps *int) (all [][]int64) {
 	var usual, limits [][]int64
 	var outcomes []string
 	later := slices.ContainsFunc(slots, func(s fieldSlot) bool { return s.later })
-	g.forEachOutcome(slots, steps, func(outcome string, s system, chosen []fieldSlot) {
+	g.forEachOutcome(slots, steps, func(outcome string, s solver.System, chosen []fieldSlot) {
 		now := func(values []int64) []int64 {
 			values = slices.Clone(values)
 			for v, c := range chosen {
@@ -272,16 +273,16 @@ func (g *group) sampleValues(slots []fieldSlot, steps *int) (all [][]int64) {
 			}
 			return values
 		}
-		witness := now(s.nearestSolution(g.usualValue))
+		witness := now(s.NearestSolution(g.usualValue))
 		usual, outcomes = append(usual, witness), append(outcomes, outcome)
 		for v, f := range g.fields {
 			if !later || !chosen[v].free || chosen[v].later {
 				continue
 			}
-			for _, n := range []int64{s.least[v], s.most[v]} {
-				if at, ok := s.withBounds(v, n, n).solve(); ok && !f.isArtificialLimit(n) {
+			for _, n := range []int64{s.Least[v], s.Most[v]} {
+				if at, ok := s.WithBounds(v, n, n).Solve(); ok && !f.isArtificialLimit(n) {
 					for _, beside := range []int64{0, -1, 1} {
-						values := now(at.nearestSolution(g.usualValue))
+						values := now(at.NearestSolution(g.usualValue))
 						values[v] += beside
 						limits = append(limits, values)
 					}
@@ -318,7 +319,7 @@ func (g *group) feasibleOutcomes(slots []fieldSlot, values []int64, steps *int) 
 		}
 	}
 	var open []string
-	g.forEachOutcome(slots, steps, func(outcome string, _ system, _ []fieldSlot) { open = append(open, outcome) })
+	g.forEachOutcome(slots, steps, func(outcome string, _ solver.System, _ []fieldSlot) { open = append(open, outcome) })
 	slices.Sort(open)
 	return strings.Join(slices.Compact(open), " ")
 }
@@ -339,7 +340,7 @@ func (v Value) number() int64 {
 		return n
 	}
 	if day, err := calendar.ParseDate(v.Is); err == nil {
-		return dayNumber(day)
+		return solver.DayNumber(day)
 	}
 	return missing
 }
@@ -347,7 +348,7 @@ func (v Value) number() int64 {
 // valueOfNumber converts a number, or a day number, to a Value of the field.
 func (f Field) valueOfNumber(n int64) Value {
 	if f.Type == procedure.FieldDate {
-		return Value{Name: f.Name, Is: dayOf(n).String(), Text: dayOf(n).Long()}
+		return Value{Name: f.Name, Is: solver.DayOf(n).String(), Text: solver.DayOf(n).Long()}
 	}
 	v, _ := f.parseValue(strconv.AppendInt(nil, n, 10)) // it is a number
 	return v

@@ -12,6 +12,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/flow/solver"
 	"gongzhi/rules"
 	"gongzhi/test/need"
 )
@@ -183,10 +184,10 @@ func TestProperty_MonthsAreSolvedAsTheyAreTested(t *testing.T) {
 	t.Parallel()
 	need.Time(t)
 	for _, gap := range []Gap{{N: 1, Unit: calendar.Month}, {N: 7, Unit: calendar.Month}, {N: 80, Unit: calendar.Year}, {N: 3, Unit: calendar.Day}} {
-		q := atLeastAfter(1, 0, gap)
+		q := solver.AtLeastAfter(1, 0, gap.span())
 		for day := int64(-30_000); day < 1500; day += 13 {
-			require.True(t, q.up(q.down(day)) <= day && q.up(q.down(day)+1) > day, "%v before %s", gap, dayOf(day))
-			require.True(t, q.adds[0] <= q.up(day)-day && q.up(day)-day <= q.adds[1], "%v after %s", gap, dayOf(day))
+			require.True(t, q.Up(q.Down(day)) <= day && q.Up(q.Down(day)+1) > day, "%v before %s", gap, solver.DayOf(day))
+			require.True(t, q.Adds[0] <= q.Up(day)-day && q.Up(day)-day <= q.Adds[1], "%v after %s", gap, solver.DayOf(day))
 		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/flow/solver"
 )
 
 // Happened bounds the day of something that has taken place.
@@ -41,8 +42,8 @@ func (r *formReader) checkPastDate(f Field, day calendar.Date) {
 	case f.Happened == "":
 	case day.After(r.today):
 		r.addError("form.future", f, "「%s」还没有到：这里填已经发生的日期，最晚是今天 %s", f.Title, r.today.Long())
-	case f.At == "" && filed != missing && dayNumber(day) > filed: // not in a row: a correction may add one about something later
-		r.addError("form.future", f, "「%s」不能晚于发起当天 %s", f.Title, dayOf(filed).Long())
+	case f.At == "" && filed != missing && solver.DayNumber(day) > filed: // not in a row: a correction may add one about something later
+		r.addError("form.future", f, "「%s」不能晚于发起当天 %s", f.Title, solver.DayOf(filed).Long())
 	case f.Happened == DuringStage && !r.who.Opened.IsZero() && day.Before(opened):
 		r.addError("form.early", f, "「%s」不能早于 %s：办件那一天才到%s这一步", f.Title, opened.Long(), r.Definition.displayName(f.At))
 	}
@@ -57,11 +58,11 @@ func (d *Definition) HappenedOn(today calendar.Date, stage string, form, before 
 		switch {
 		case i < 0:
 		case f.Happened != "" && f.At == stage:
-			moved[i] = f.valueOfNumber(dayNumber(today))
+			moved[i] = f.valueOfNumber(solver.DayNumber(today))
 		case f.Happened != "" && before.Get(f.Name).Is != "":
 			moved[i] = before.Get(f.Name)
 		case f.op() == OpAfter && moved.Get(f.Computed.Of[0]).number() != missing:
-			moved[i] = f.valueOfNumber(dayNumber(f.Computed.Period.toGap().addTo(dayOf(moved.Get(f.Computed.Of[0]).number()))))
+			moved[i] = f.valueOfNumber(solver.DayNumber(f.Computed.Period.toGap().addTo(solver.DayOf(moved.Get(f.Computed.Of[0]).number()))))
 		}
 	}
 	if slices.ContainsFunc(flattenTests(d.allTests()), func(t Test) bool { return moved.meetsIgnoringNot(t) != form.meetsIgnoringNot(t) }) {

@@ -308,15 +308,6 @@ func (d *Definition) possibleValues(name string) (all []string) {
 	return all
 }
 
-func countTrue(facts ...bool) (n int) {
-	for _, is := range facts {
-		if is {
-			n++
-		}
-	}
-	return n
-}
-
 // checkPlacedWho adds a flaw unless w is a post that can exist in the filing unit, the district, or the case's streets or communities.
 func (c *checker) checkPlacedWho(w Who) {
 	if !isBuiltInPlace(w.At) {

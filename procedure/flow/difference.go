@@ -67,19 +67,6 @@ func (all *statements) add(key, what string, parts ...string) {
 	*all = append(*all, statement{key, what, says})
 }
 
-// textIf returns words if condition is true, and "" otherwise.
-func textIf(condition bool, words string) string {
-	if condition {
-		return words
-	}
-	return ""
-}
-
-// joinWords converts each element of a list to text, and joins the texts with 、.
-func joinWords[T any](list []T, word func(T) string) string {
-	return strings.Join(procedure.Map(list, word), "、")
-}
-
 func describeBasis(b procedure.Basis) string { return textIf(b.Text != "", b.Text+"〔"+b.Tag+"〕") }
 
 // listStatements describes every setting of the definition in Chinese, each under a key by which Differences compares versions.

@@ -425,13 +425,3 @@ func (s *Stage) Answer(code procedure.Answer) *Answer {
 func (d *Definition) hasAnswer(is func(Answer) bool) bool {
 	return slices.ContainsFunc(d.Lines(), func(l *Line) bool { return l.Ask != nil && slices.ContainsFunc(l.Ask.Answers, is) })
 }
-
-// findFirst returns the first item that matches, or nil. Unlike procedure.Find, it returns a pointer into the list.
-func findFirst[T any](list []T, is func(T) bool) *T {
-	for i := range list {
-		if is(list[i]) {
-			return &list[i]
-		}
-	}
-	return nil
-}

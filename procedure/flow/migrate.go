@@ -1,8 +1,6 @@
 package flow
 
 import (
-	"bytes"
-	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -210,17 +208,6 @@ func (m Migration) Deadline(s Stand, at Position, cal *calendar.Calendar) (calen
 	d, err := cal.Deadline(d.Anchor, d.Rule, d.Pauses)
 	return d.Day, err
 }
-
-func mustMarshal(v any) []byte {
-	text, err := json.Marshal(v)
-	if err != nil {
-		panic(err) // a definition has nothing but texts, numbers and lists
-	}
-	return text
-}
-
-// equalJSON reports whether a and b have the same JSON. In a definition, an empty optional list thus equals a missing one.
-func equalJSON[T any](a, b T) bool { return bytes.Equal(mustMarshal(a), mustMarshal(b)) }
 
 // CleanupOf returns the register states to set when a case that wrote rows ends (see Definition.Cleanup). versions are those that
 // the case may have had, its present one first. A row that no version wrote, or whose fields the present one lacks, is skipped.

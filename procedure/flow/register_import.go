@@ -33,16 +33,6 @@ func (d *Definition) Registers() (all []Written) {
 	return all
 }
 
-// appendMissing appends the texts that are neither empty nor in list already.
-func appendMissing(list []string, texts ...string) []string {
-	for _, text := range texts {
-		if text != "" && !slices.Contains(list, text) {
-			list = append(list, text)
-		}
-	}
-	return list
-}
-
 // CheckPast returns findings for values that are imported into a register without a case. No field is required and no day has to lie
 // ahead. It skips values that cannot be decoded, single choices, units, rows and attachments.
 func (d *Definition) CheckPast(values map[string]json.RawMessage, today calendar.Date) []procedure.Finding {

@@ -111,11 +111,11 @@ func Audit(tx *gorm.DB, d record.AuditEntry) error {
 	}
 	d.Area = cmp.Or(d.Area, auditActor.Area)
 	d.At, d.By, d.Post, d.Address = auditActor.At, auditActor.By, auditActor.Post, auditActor.Address
-	return appendAuditEntry(tx, d)
+	return AppendAuditEntry(tx, d)
 }
 
-// appendAuditEntry locks the audit log and appends d to its hash chain. Unlike Audit, it takes the actor, time and area from d.
-func appendAuditEntry(tx *gorm.DB, d record.AuditEntry) error {
+// AppendAuditEntry locks the audit log and appends d to its hash chain. Unlike Audit, it takes the actor, time and area from d.
+func AppendAuditEntry(tx *gorm.DB, d record.AuditEntry) error {
 	changes, err := db.Encode(append([]record.AuditChange{}, d.Changes...))
 	if err != nil {
 		return err
@@ -194,7 +194,7 @@ func (s *Store) ClearOldAuditEntries(ctx context.Context) error {
 			At: now, By: procedure.SystemSchedule, Kind: record.AuditLog, What: "删除期满的管理记录", Area: record.Everywhere,
 			Name: fmt.Sprintf("%s以前的，至第 %d 条", calendar.DateOf(from), last.Seq), Changes: AppendChange(nil, "末条的摘要", last.Hash, ""),
 		}
-		if err := appendAuditEntry(tx, d); err != nil {
+		if err := AppendAuditEntry(tx, d); err != nil {
 			return err
 		}
 		if err := tx.Where("seq <= ?", last.Seq).Delete(&auditRow{}).Error; err != nil {

@@ -105,7 +105,7 @@ func (s *Store) reportIntervention(tx *gorm.DB, i intervention) error {
 			return err
 		}
 	}
-	return appendAuditEntry(tx, entry)
+	return AppendAuditEntry(tx, entry)
 }
 
 // isComplaint reports whether a case complains about a community: see procedure.Filing.KeptFrom.

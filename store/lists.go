@@ -112,7 +112,7 @@ func (s *Store) AllocateListVersion(
 ) (version, base string, err error) {
 	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		// The counter's row is the lock; it also numbers versions that are allocated and not published yet.
-		n, err := nextCounterValue(tx, district, listCounter, year)
+		n, err := NextCounterValue(tx, district, listCounter, year)
 		if err != nil {
 			return err
 		}

@@ -21,7 +21,7 @@ func (s *Store) ImportList(ctx context.Context, v record.ListVersion) error {
 func (s *Store) ImportNextList(ctx context.Context, v record.ListVersion) (record.ListVersion, error) {
 	err := s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		year := calendar.DateOf(v.Published).Year
-		n, err := nextCounterValue(tx, v.District, listCounter, year) // the counter's row is the lock
+		n, err := NextCounterValue(tx, v.District, listCounter, year) // the counter's row is the lock
 		if err != nil {
 			return err
 		}

@@ -18,9 +18,9 @@ func caseNumber(district, prefix string, year int, n int64) string {
 	return fmt.Sprintf("%s-%s-%d-%03d", district, prefix, year, n)
 }
 
-// nextCounterValue increments a counter without gaps: its row stays locked until the transaction ends, and is rolled back with it. A new
+// NextCounterValue increments a counter without gaps: its row stays locked until the transaction ends, and is rolled back with it. A new
 // counter begins after the numbers that restores have skipped, because the lost data may have used them.
-func nextCounterValue(tx *gorm.DB, district, prefix string, year int) (int64, error) {
+func NextCounterValue(tx *gorm.DB, district, prefix string, year int) (int64, error) {
 	return advanceCounter(tx, district, prefix, year, 1)
 }
 

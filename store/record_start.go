@@ -78,7 +78,7 @@ func checkStart(in record.StartCase) error {
 // numberCase allocates the next case number with prefix, and sets it on c and c.Filing.
 func numberCase(tx *gorm.DB, c *record.Command, prefix string) error {
 	year := calendar.DateOf(c.At).Year
-	n, err := nextCounterValue(tx, c.Filing.District, prefix, year)
+	n, err := NextCounterValue(tx, c.Filing.District, prefix, year)
 	if err != nil {
 		return err
 	}

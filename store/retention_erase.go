@@ -72,7 +72,7 @@ func (s *Store) announceOrErase(tx *gorm.DB, due func(*gorm.DB) *gorm.DB, number
 		return err
 	}
 	entry.At, entry.By = now, procedure.SystemSchedule
-	return appendAuditEntry(tx, entry)
+	return AppendAuditEntry(tx, entry)
 }
 
 // eraseRollPart erases one part of a case's personal data. For personal.Names it also deletes the attachments that show a voter's choice.

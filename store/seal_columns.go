@@ -18,9 +18,6 @@ func (s *Store) EncryptedColumns() []rolls.Column {
 		s.EncryptedColumn("草稿和代拟稿", "drafts", "title", ByTwoKeys(draftAssociatedData), "user_id", "id"),
 		s.EncryptedColumn("草稿和代拟稿", "drafts", "form", ByTwoKeys(draftAssociatedData), "user_id", "id"),
 		s.EncryptedColumn("草稿和代拟稿", "preparations", "body", ByKey(preparationAssociatedData), "id"),
-		s.EncryptedColumn("投诉建议", "feedback", "body", ByKey(feedbackOwner), "id"),
-		s.EncryptedColumn("投诉建议", "feedback", "answer", ByKey(feedbackAnswerOwner), "id"),
-		s.EncryptedColumn("外部系统的地址和密钥", "connections", "endpoint", ByKey(connectionOwner), "id"),
 		s.safe.TextsColumn(),
 	}
 	for _, p := range s.personal.hooks() {

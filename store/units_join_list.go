@@ -100,7 +100,7 @@ func (o *Reorganiser) addAdmittedWork(theirs []listRow, items []procedure.ListIt
 func (o *Reorganiser) allocateListVersion(after listRow, why string) (record.ListVersion, error) {
 	now := o.store.CaseTime(o.TX)
 	year := max(calendar.DateOf(now).Year, after.Year)
-	n, err := nextCounterValue(o.TX, o.To, listCounter, year)
+	n, err := NextCounterValue(o.TX, o.To, listCounter, year)
 	if year == after.Year {
 		n = max(n, int64(after.N)+1) // importList advances the counter
 	}

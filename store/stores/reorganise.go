@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/store"
+	"gongzhi/store/documentstore"
 	"gongzhi/store/opsstore"
 	"gongzhi/store/peoplestore"
 	"gongzhi/store/systemstore"
@@ -57,7 +58,7 @@ func (s *Store) reorganisationSteps(o *store.Reorganiser) []func(*store.Reorgani
 		steps = append(steps, store.DescribeOwnCases, peoplestore.MergePosts, systemstore.MergeServices)
 	case o.Before[o.Unit].IsStandaloneStreet():
 		steps = append(steps, store.DescribeDepartments, store.JoinDefinitions, s.WithdrawRules, store.JoinRules, store.JoinList,
-			store.JoinIndicators, store.JoinDocumentTemplates, peoplestore.JoinCustomPosts, peoplestore.JoinPosts)
+			store.JoinIndicators, documentstore.JoinDocumentTemplates, peoplestore.JoinCustomPosts, peoplestore.JoinPosts)
 	case o.Before[o.Unit].District != o.After[o.Unit].District:
 		steps = append(steps, store.DescribeNewDistrict)
 	}

@@ -6,6 +6,8 @@ import (
 	"context"
 
 	"gongzhi/store"
+	"gongzhi/store/documentstore"
+	"gongzhi/store/feedbackstore"
 	"gongzhi/store/idempotencystore"
 	"gongzhi/store/notifystore"
 	"gongzhi/store/opsstore"
@@ -19,6 +21,8 @@ type Core = store.Store
 
 // The aliases give the embedded fields distinct names.
 type (
+	documentStore  = documentstore.Store
+	feedbackStore  = feedbackstore.Store
 	keyStore       = idempotencystore.Store
 	notifyStore    = notifystore.Store
 	opsStore       = opsstore.Store
@@ -26,6 +30,8 @@ type (
 	systemStore    = systemstore.Store
 	workplaceStore = workplacestore.Store
 
+	documentReader  = documentstore.Reader
+	feedbackReader  = feedbackstore.Reader
 	notifyReader    = notifystore.Reader
 	opsReader       = opsstore.Reader
 	peopleReader    = peoplestore.Reader
@@ -36,6 +42,8 @@ type (
 // Store reads and writes all tables but those of the features.
 type Store struct {
 	*Core
+	*documentStore
+	*feedbackStore
 	*keyStore
 	*notifyStore
 	*opsStore
@@ -47,6 +55,8 @@ type Store struct {
 // Reader has the methods of Store that only read.
 type Reader struct {
 	*store.Reader
+	*documentReader
+	*feedbackReader
 	*notifyReader
 	*opsReader
 	*peopleReader
@@ -70,15 +80,28 @@ func newStore(core *store.Store) *Store {
 	systems := systemstore.New(core)
 	people := peoplestore.New(core, systems.Reader)
 	return &Store{
-		Core: core, keyStore: idempotencystore.New(core), notifyStore: notifystore.New(core, people.Reader), opsStore: opsstore.New(core, people),
-		peopleStore: people, systemStore: systems, workplaceStore: workplacestore.New(core.DB()),
+		Core:           core,
+		documentStore:  documentstore.New(core),
+		feedbackStore:  feedbackstore.New(core),
+		keyStore:       idempotencystore.New(core),
+		notifyStore:    notifystore.New(core, people.Reader),
+		opsStore:       opsstore.New(core, people),
+		peopleStore:    people,
+		systemStore:    systems,
+		workplaceStore: workplacestore.New(core.DB()),
 	}
 }
 
 // Reader returns the part of the store that cannot write.
 func (s *Store) Reader() *Reader {
 	return &Reader{
-		Reader: s.Core.Reader(), notifyReader: s.notifyStore.Reader, opsReader: s.opsStore.Reader, peopleReader: s.peopleStore.Reader,
-		systemReader: s.systemStore.Reader, workplaceReader: s.workplaceStore.Reader,
+		Reader:          s.Core.Reader(),
+		documentReader:  s.documentStore.Reader,
+		feedbackReader:  s.feedbackStore.Reader,
+		notifyReader:    s.notifyStore.Reader,
+		opsReader:       s.opsStore.Reader,
+		peopleReader:    s.peopleStore.Reader,
+		systemReader:    s.systemStore.Reader,
+		workplaceReader: s.workplaceStore.Reader,
 	}
 }

@@ -1,4 +1,4 @@
-package store_test
+package systemstore_test
 
 import (
 	"testing"

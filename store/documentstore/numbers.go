@@ -1,4 +1,4 @@
-package store
+package documentstore
 
 import (
 	"context"
@@ -7,6 +7,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongzhi/internal/domain/document"
+	"gongzhi/store"
 	"gongzhi/store/db"
 )
 
@@ -19,6 +20,9 @@ func (documentNumberRow) TableName() string { return "document_numbers" }
 // documentCounter, followed by a series' mark, is the prefix under which the table counters numbers that series.
 const documentCounter = "document:"
 
+// errAlreadyAllocated rolls the counter back when the document had its number already.
+var errAlreadyAllocated = errors.New("the number was given before")
+
 // NumberDocument returns a document's number (发文字号). At the first call for it, it takes the next number of the series.
 func (s *Store) NumberDocument(ctx context.Context, id document.Identity, series document.Series) (string, error) {
 	number, err := s.DocumentNumber(ctx, id)
@@ -26,7 +30,7 @@ func (s *Store) NumberDocument(ctx context.Context, id document.Identity, series
 		return number, err
 	}
 	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
-		n, err := nextCounterValue(tx, series.District, documentCounter+series.Mark, series.Year)
+		n, err := store.NextCounterValue(tx, series.District, documentCounter+series.Mark, series.Year)
 		if err != nil {
 			return err
 		}

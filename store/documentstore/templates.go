@@ -1,4 +1,4 @@
-package store
+package documentstore
 
 import (
 	"context"
@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/internal/domain/document"
 	"gongzhi/internal/record"
+	"gongzhi/store"
 	"gongzhi/store/db"
 )
 
@@ -52,13 +53,13 @@ func (s *Store) AddDocumentTemplate(ctx context.Context, t document.TemplateVers
 		if err := db.RequireChange(made, "store the template "+t.Kind+" of "+t.District, moved); err != nil {
 			return err
 		}
-		return Audit(tx, entry)
+		return store.Audit(tx, entry)
 	})
 }
 
 // JoinDocumentTemplates adds a note to the effects of a reorganisation if the street that joins a district has its own document
 // templates: the district's apply from then on. It changes no data.
-func JoinDocumentTemplates(o *Reorganiser) error {
+func JoinDocumentTemplates(o *store.Reorganiser) error {
 	var own int64
 	err := o.TX.Model(&documentTemplateRow{}).Where("district = ?", o.Unit).Count(&own).Error
 	if own > 0 {

@@ -1,4 +1,4 @@
-package store
+package systemstore
 
 import (
 	"context"
@@ -8,6 +8,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongzhi/internal/record"
+	"gongzhi/store"
 	"gongzhi/store/db"
 )
 
@@ -38,7 +39,7 @@ func (r *Reader) Connections(ctx context.Context, district string) ([]record.Con
 	all := make([]record.Connection, 0, len(rows))
 	for _, row := range rows {
 		c := record.Connection{ID: row.ID, District: row.District, Name: row.Name, Account: row.Account, Disabled: row.Disabled, Revision: row.Revision}
-		if text, ok := r.vault.Open(row.Endpoint, connectionOwner(row.ID)); !ok {
+		if text, ok := r.core.Vault().Open(row.Endpoint, connectionOwner(row.ID)); !ok {
 			c.Lost = true
 		} else if c.Endpoint, err = db.Decode[record.Endpoint](text); err != nil {
 			return nil, err
@@ -59,7 +60,7 @@ func (s *Store) SaveConnection(ctx context.Context, c record.Connection, entry r
 		return err
 	}
 	row := connectionRow{ID: c.ID, District: c.District, Name: c.Name, Account: c.Account, Disabled: c.Disabled, Revision: c.Revision + 1}
-	if row.Endpoint, err = s.vault.Seal(text, connectionOwner(c.ID)); err != nil {
+	if row.Endpoint, err = s.core.Vault().Seal(text, connectionOwner(c.ID)); err != nil {
 		return err
 	}
 	return s.changeConnection(ctx, entry, func(tx *gorm.DB) *gorm.DB {
@@ -83,6 +84,6 @@ func (s *Store) changeConnection(ctx context.Context, entry record.AuditEntry, c
 		if err := db.RequireChange(change(tx), "change a connection", record.ErrConnectionChanged()); err != nil {
 			return err
 		}
-		return Audit(tx, entry)
+		return store.Audit(tx, entry)
 	})
 }

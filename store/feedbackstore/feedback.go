@@ -1,4 +1,4 @@
-package store
+package feedbackstore
 
 import (
 	"context"
@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/store"
 	"gongzhi/store/db"
 )
 
@@ -48,10 +49,10 @@ func (r *Reader) decryptFeedback(row feedbackRow) (record.Feedback, error) {
 	}
 	opened := true
 	if row.Body != "" {
-		f.Text, opened = r.vault.Open(row.Body, feedbackOwner(row.ID))
+		f.Text, opened = r.core.Vault().Open(row.Body, feedbackOwner(row.ID))
 	}
 	if row.Answer != "" && opened {
-		f.Answer, opened = r.vault.Open(row.Answer, feedbackAnswerOwner(row.ID))
+		f.Answer, opened = r.core.Vault().Open(row.Answer, feedbackAnswerOwner(row.ID))
 	}
 	if !opened {
 		return f, fmt.Errorf("feedback %s cannot be decrypted", row.ID)
@@ -66,7 +67,7 @@ func (r *Reader) feedbackQuery(ctx context.Context, f record.FeedbackFilter) *go
 	if f.Received {
 		granted := db.Fresh(q).Where("1 = 0")
 		for _, g := range f.Grants {
-			granted = granted.Or("desk = ? AND unit IN (?)", string(g.Desk), UnitsBelow(q, g.Unit))
+			granted = granted.Or("desk = ? AND unit IN (?)", string(g.Desk), store.UnitsBelow(q, g.Unit))
 		}
 		q = q.Where(granted).Where("user_id <> ? AND about <> ? AND state <> ?", f.User, f.User, string(record.FeedbackWithdrawn))
 	} else {
@@ -124,7 +125,7 @@ func (r *Reader) CountFeedback(ctx context.Context, f record.FeedbackFilter) (n 
 
 // AddFeedback stores and audits a complaint or suggestion, and queues the messages tell. It refuses if the author is at a limit.
 func (s *Store) AddFeedback(ctx context.Context, f record.Feedback, limits record.FeedbackLimits, tell []notify.Message) error {
-	body, err := s.vault.Seal(f.Text, feedbackOwner(f.ID))
+	body, err := s.core.Vault().Seal(f.Text, feedbackOwner(f.ID))
 	if err != nil {
 		return err
 	}
@@ -155,15 +156,15 @@ func (s *Store) AddFeedback(ctx context.Context, f record.Feedback, limits recor
 // notifyAndAuditFeedback queues the messages tell, and audits the action what on the feedback id. The entry names neither the
 // text, the recipient nor the person complained about, who may be an auditor.
 func notifyAndAuditFeedback(tx *gorm.DB, what, id string, tell []notify.Message) error {
-	if err := EnqueueInTx(tx, tell...); err != nil {
+	if err := store.EnqueueInTx(tx, tell...); err != nil {
 		return err
 	}
-	return Audit(tx, record.AuditEntry{Kind: record.AuditFeedback, What: what, Thing: id})
+	return store.Audit(tx, record.AuditEntry{Kind: record.AuditFeedback, What: what, Thing: id})
 }
 
 // AnswerFeedback stores and audits the answer, closes the feedback and queues the messages tell. It refuses closed feedback.
 func (s *Store) AnswerFeedback(ctx context.Context, id, answer, by string, at time.Time, tell []notify.Message) error {
-	sealed, err := s.vault.Seal(answer, feedbackAnswerOwner(id))
+	sealed, err := s.core.Vault().Seal(answer, feedbackAnswerOwner(id))
 	if err != nil {
 		return err
 	}
@@ -208,7 +209,7 @@ func (s *Store) EraseFeedback(ctx context.Context, before, now time.Time) error 
 		if gone.Error != nil || gone.RowsAffected == 0 {
 			return gone.Error
 		}
-		return appendAuditEntry(tx, record.AuditEntry{Kind: record.AuditRetention, What: fmt.Sprintf("删除期满的投诉建议 %d 条", gone.RowsAffected),
+		return store.AppendAuditEntry(tx, record.AuditEntry{Kind: record.AuditRetention, What: fmt.Sprintf("删除期满的投诉建议 %d 条", gone.RowsAffected),
 			At: now, By: procedure.SystemSchedule, Area: record.Everywhere})
 	})
 }

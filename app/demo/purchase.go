@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
+	"gongzhi/procedure/purchase/planning"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/procedure/purchase/remedy"
 	"gongzhi/rules"
@@ -163,8 +164,8 @@ func (b *buyer) inviteAndOpenOffers() error {
 	if err != nil {
 		return err
 	}
-	b.expect("磋商文件至少提供到", plan[purchase.Documents].Day.String(), "2026-10-09")
-	b.expect("计入当天的算法", plan[purchase.Documents].Earliest.String(), "2026-10-08")
+	b.expect("磋商文件至少提供到", plan[planning.Documents].Day.String(), "2026-10-09")
+	b.expect("计入当天的算法", plan[planning.Documents].Earliest.String(), "2026-10-08")
 	b.expect("最早开启响应文件", plan[purchase.Open].Earliest.String(), "2026-10-08")
 	b.expect("更正而不推迟的最后一天", plan["clarify"].Day.String(), "2026-09-30")
 	if err := b.advanceTo("2026-10-12 10:00"); err != nil {
@@ -210,7 +211,7 @@ func (b *buyer) evaluateAndAward() error {
 	if err != nil {
 		return err
 	}
-	for key, day := range map[string]string{"result_end": "2026-10-26", purchase.Protest: "2026-11-04"} {
+	for key, day := range map[string]string{"result_end": "2026-10-26", planning.Protest: "2026-11-04"} {
 		b.expect(plan[key].Title, plan[key].Day.String(), day)
 	}
 	b.expect("没有质疑时签约的最后一天", plan[purchase.Signed].Latest.String(), "2026-11-23")

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/planning"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
@@ -144,7 +145,7 @@ func (k *checker) deriveOpening() map[string]any {
 func (ch *checker) checkOpening() {
 	form := ch.form
 	if ch.Today.Before(form.Open) {
-		ch.Block("purchase.open_early", "bidders", "%s才截止，在此以前不得开启响应文件（%s）", form.Open.Long(), procedure.BasisOf(ch.Pack.Figures[windowFigures[form.Channel]].Source).Text)
+		ch.Block("purchase.open_early", "bidders", "%s才截止，在此以前不得开启响应文件（%s）", form.Open.Long(), procedure.BasisOf(ch.Pack.Figures[planning.WindowFigure(form.Channel)].Source).Text)
 	}
 	ch.doubtOpenChallenges()
 

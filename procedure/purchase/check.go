@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/planning"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
@@ -166,7 +167,7 @@ func (k *checker) usualFirstDay(start calendar.Date) calendar.Date {
 		return calendar.Date{}
 	}
 	chosen := map[string]calendar.Date{Open: k.safeOpeningDay(start)}
-	plan, _ := MakePlan(k.Calendar, Draft{Channel: k.form.Channel, Start: start, Today: k.Today, Chosen: chosen}, k.Pack)
+	plan, _ := planning.MakePlan(k.Calendar, planning.Draft{Channel: k.form.Channel, Start: start, Today: k.Today, Chosen: chosen}, k.Pack)
 	signing, found := plan.Step(Signed)
 	if !found || signing.Day.IsZero() { // checkStartDay says why
 		return calendar.Date{}
@@ -327,7 +328,7 @@ func (k *checker) checkStartDay() {
 	if f.Channel.Label() == "" {
 		return
 	}
-	p, err := MakePlan(k.Calendar, Draft{Channel: f.Channel, Start: f.Start, Today: k.Today}, k.Pack)
+	p, err := planning.MakePlan(k.Calendar, planning.Draft{Channel: f.Channel, Start: f.Start, Today: k.Today}, k.Pack)
 	switch {
 	case err != nil:
 		k.Block("purchase.start", "start", "请填写哪天发布采购公告")

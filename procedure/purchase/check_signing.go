@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
+	"gongzhi/procedure/purchase/planning"
 	"gongzhi/rules"
 )
 
@@ -19,7 +20,7 @@ func (k *checker) checkTermAfterNotice(notice calendar.Date, chosen map[string]c
 		return
 	}
 	signing := notice
-	if plan, err := MakePlan(k.Calendar, Draft{Channel: f.Channel, Start: notice, Today: k.Today, Chosen: chosen}, k.Pack); err == nil {
+	if plan, err := planning.MakePlan(k.Calendar, planning.Draft{Channel: f.Channel, Start: notice, Today: k.Today, Chosen: chosen}, k.Pack); err == nil {
 		step, _ := plan.Step(Signed)
 		signing = step.Day
 	}

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/planning"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
@@ -74,7 +75,7 @@ func (k *checker) checkSurveyIsPast() {
 // currentPlan returns the schedule from the notice day, or else today, and whether it could be made. chosen fixes days by step.
 func (k *checker) currentPlan(chosen map[string]calendar.Date) (procedure.DayPlan, bool) {
 	start := cmp.Or(k.Days[Start], k.Today)
-	p, err := MakePlan(k.Calendar, Draft{Channel: k.form.Channel, Start: start, Today: k.Today, Chosen: chosen}, k.Pack)
+	p, err := planning.MakePlan(k.Calendar, planning.Draft{Channel: k.form.Channel, Start: start, Today: k.Today, Chosen: chosen}, k.Pack)
 	return p, err == nil
 }
 
@@ -190,7 +191,7 @@ func (k *checker) checkLateChange() {
 	for !fits(day) || !k.Calendar.IsWorkday(day) {
 		day = day.AddDays(1)
 	}
-	k.Block("purchase.late_change", "open", "离响应截止太近：截止日期至少顺延到%s（%s）", day.Long(), k.legalArticleOfFigure(changeFigures[k.form.Channel]))
+	k.Block("purchase.late_change", "open", "离响应截止太近：截止日期至少顺延到%s（%s）", day.Long(), k.legalArticleOfFigure(planning.ChangeFigure(k.form.Channel)))
 }
 
 func errorMessage(err error) string {

@@ -10,6 +10,7 @@ import (
 	"golang.org/x/text/width"
 
 	"gongzhi/calendar"
+	"gongzhi/procedure/purchase/planning"
 )
 
 // usualHour is the closing hour that the console proposes.
@@ -78,7 +79,7 @@ func (k *checker) checkClosingHour(earliest calendar.Date) {
 // safeOpeningDay returns the first opening day after a notice on start about which checkClosingHour has no doubt; zero
 // if there is no plan.
 func (k *checker) safeOpeningDay(start calendar.Date) calendar.Date {
-	plan, _ := MakePlan(k.Calendar, Draft{Channel: k.form.Channel, Start: start, Today: k.Today}, k.Pack)
+	plan, _ := planning.MakePlan(k.Calendar, planning.Draft{Channel: k.form.Channel, Start: start, Today: k.Today}, k.Pack)
 	step, found := plan.Step(Open)
 	if found && step.Day == step.Earliest && k.form.isCompetitive() {
 		step.Day, _ = k.Calendar.AddWorkdays(step.Day, 1)

@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/planning"
 	"gongzhi/procedure/purchase/purchasing"
 )
 
@@ -28,7 +29,7 @@ func (i intake) lastDayToAmend(ctx context.Context, f Form, h procedure.History)
 	if err != nil || f.Open.IsZero() {
 		return calendar.Date{}, err
 	}
-	plan, err := MakePlan(cal, Draft{Channel: f.Channel, Start: f.Start, Chosen: map[string]calendar.Date{Open: f.Open}}, pack)
+	plan, err := planning.MakePlan(cal, planning.Draft{Channel: f.Channel, Start: f.Start, Chosen: map[string]calendar.Date{Open: f.Open}}, pack)
 	step, _ := plan.Step("clarify")
 	return step.Day, err
 }

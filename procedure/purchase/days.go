@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/planning"
 	"gongzhi/rules"
 )
 
@@ -37,7 +38,7 @@ func (intake) PlanDays(in procedure.Planning) (procedure.DayPlan, error) {
 // buildSchedule returns the schedule, with the actual days of the steps in done. other, if set, is a start day to try instead of
 // the form's. A restarted purchase ignores the days of its first round.
 func (f Form) buildSchedule(cal *calendar.Calendar, pack rules.Pack, done map[string]calendar.Date, other, today calendar.Date) (procedure.DayPlan, error) {
-	d := Draft{Channel: f.Channel, Start: f.Start, Today: today, Chosen: map[string]calendar.Date{}}
+	d := planning.Draft{Channel: f.Channel, Start: f.Start, Today: today, Chosen: map[string]calendar.Date{}}
 	began, begun := done[Start]
 	switch {
 	case begun:
@@ -53,21 +54,17 @@ func (f Form) buildSchedule(cal *calendar.Calendar, pack rules.Pack, done map[st
 	if begun && !f.Open.IsZero() {
 		d.Chosen[Open] = f.Open
 	}
-	for _, r := range stepRules(f.Channel) {
-		day, taken := done[r.key]
-		if !taken || !r.appliesTo(f.Channel) {
-			continue
-		}
-		hasOwnDay := (r.choosable || r.event) && r.key != Start
-		isOfThisRound := r.key == Intent || begun && !day.Before(d.Start)
-		if hasOwnDay && isOfThisRound {
-			d.Chosen[r.key] = day
+	for _, step := range planning.StepsWithOwnDay(f.Channel) {
+		day, taken := done[step]
+		isOfThisRound := step == Intent || (begun && !day.Before(d.Start))
+		if taken && isOfThisRound {
+			d.Chosen[step] = day
 		}
 	}
 	if _, signed := d.Chosen[Signed]; signed && !f.SignedOn.IsZero() {
 		d.Chosen[Signed] = f.SignedOn
 	}
-	p, err := MakePlan(cal, d, pack)
+	p, err := planning.MakePlan(cal, d, pack)
 	if f.IsRenewal() {
 		p, err = f.renewalPlan(cal, done), nil
 	}

@@ -39,7 +39,7 @@ func TestDays(t *testing.T) {
 		p, err := f.buildSchedule(calendar.Official(), pack, days(t, r.done...), calendar.Date{}, day(t, r.today))
 		require.NoError(t, err, name)
 		for key, want := range r.want {
-			require.Equal(t, want, read(t, p, key, on), "%s: %s", name, key)
+			require.Equal(t, want, read(t, p, key), "%s: %s", name, key)
 		}
 		_, there := p.Step("bond_losers")
 		require.False(t, there, "no deposit was taken")
@@ -54,7 +54,7 @@ func TestAnUrgentPurchaseDoesNotWaitThirtyDaysAfterItsIntention(t *testing.T) {
 	f.Urgent = true
 	p, err := f.buildSchedule(c.Calendar, c.Pack, days(t, Intent, "2026-09-01"), calendar.Date{}, c.Today)
 	require.NoError(t, err)
-	require.Equal(t, "2026-09-24", read(t, p, Start, on), "the day in the form")
+	require.Equal(t, "2026-09-24", read(t, p, Start), "the day in the form")
 }
 
 // purchased is a purchase whose second supplier has signed, because the first did not.
@@ -277,7 +277,7 @@ func TestThePlanKeepsOnlyTheDaysOfThisRound(t *testing.T) {
 	dayOf := func(key string, done ...string) string {
 		p, err := r.buildSchedule(r.c.Calendar, r.c.Pack, days(t, done...), calendar.Date{}, r.c.Today)
 		require.NoError(t, err)
-		return read(t, p, key, on)
+		return read(t, p, key)
 	}
 	require.Equal(t, "2026-10-12", dayOf(Open, Start, "2026-09-24", Open, "2026-09-23"))
 	require.Equal(t, "2026-08-03", dayOf(Intent, Start, "2026-09-24", Intent, "2026-08-03"))

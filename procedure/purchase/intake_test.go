@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/planning"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 	"gongzhi/test/findingtest"
@@ -136,7 +137,7 @@ func TestTheTimetableWaitsThirtyDaysAfterTheIntention(t *testing.T) {
 	start := func(change func(*Form)) string {
 		l := filedAs(t, "", current(t).Form).typed(func(f *Form) { f.Start = day(t, "2026-08-10") }).typed(change)
 		plan := l.checkAt(intakeOf(), procedure.Stage{}, l.form).Plan
-		at := slices.IndexFunc(plan, func(s procedure.PlanStep) bool { return s.Title == titlesByChannel[rules.Talks].start })
+		at := slices.IndexFunc(plan, func(s procedure.PlanStep) bool { return s.Title == planning.TitlesOf(rules.Talks).Start })
 		return plan[at].DueDay
 	}
 	reviewed := day(t, start(func(f *Form) { f.Urgent = true }))
@@ -157,14 +158,14 @@ func TestThePlanFollowsTheRecord(t *testing.T) {
 		return p
 	}
 	c := courseOf(t, func(f *Form) { f.OpenAt = "09:30" })
-	require.Equal(t, "2026-09-28", read(t, planOf(c.preparing, "2026-09-28"), Start, on))
+	require.Equal(t, "2026-09-28", read(t, planOf(c.preparing, "2026-09-28"), Start))
 	public := planOf(c.preparing.on("2026-08-29").post(NoticeIntent), "")
 	intent, _ := public.Step(Intent)
-	require.Equal(t, []any{"2026-09-28", true}, []any{read(t, public, Start, on), *intent.Done})
+	require.Equal(t, []any{"2026-09-28", true}, []any{read(t, public, Start), *intent.Done})
 
 	signed := planOf(c.signed.typed(func(f *Form) { f.SignedOn = day(t, "2026-11-18") }), "", Start, "2026-09-24", Signed, "2026-11-20")
 	filing, _ := signed.Step(Copy.Name)
-	require.Equal(t, []any{"2026-11-18", "", false}, []any{read(t, signed, Signed, on), filing.Stage, *filing.Done})
+	require.Equal(t, []any{"2026-11-18", "", false}, []any{read(t, signed, Signed), filing.Stage, *filing.Done})
 
 	steps := planOf(c.invited.typed(divide), "", Start, "2026-09-24").Steps
 	require.True(t, slices.ContainsFunc(steps, func(s procedure.DayStep) bool {

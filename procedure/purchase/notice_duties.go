@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/planning"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
@@ -92,8 +93,8 @@ func (n *notice) recountPeriod(cal *calendar.Calendar, p Publication, placed map
 		}
 		return text + kept, false, nil
 	}
-	draft := Draft{Channel: f.Channel, Start: day, Chosen: map[string]calendar.Date{Open: f.Open}}
-	plan, err := MakePlan(cal, draft, n.state.pack)
+	draft := planning.Draft{Channel: f.Channel, Start: day, Chosen: map[string]calendar.Date{Open: f.Open}}
+	plan, err := planning.MakePlan(cal, draft, n.state.pack)
 	if err != nil {
 		return "", false, err
 	}

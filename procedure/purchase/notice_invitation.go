@@ -9,6 +9,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/blocks"
+	"gongzhi/procedure/purchase/planning"
 	"gongzhi/rules"
 )
 
@@ -76,7 +77,7 @@ func (n *notice) writeInvitation() {
 		again += "此前成交后拒绝签订合同的供应商不得参加。"
 	}
 	n.facts.Scoring = f.isCompetitive()
-	documents := titlesByChannel[f.Channel].documents
+	documents := planning.TitlesOf(f.Channel).Documents
 	n.Text("项目概况", fmt.Sprintf("%s的潜在供应商应获取%s，并于 %s前提交%s。", title, documents, f.closingInBeijingTime(), offer), again)
 	n.Section("项目基本情况", Field("项目编号", n.projectNumber()), Field("项目名称", title), Field("采购方式", f.Channel.Label()),
 		Field("预算金额", inYuan(f.Budget)), Field("最高限价", f.ceilingText()), Field("采购需求", f.Need), blocks.Text(f.LotsText()),
@@ -128,7 +129,7 @@ func (n *notice) depositTerms() string {
 	}
 	return "保证金在截止时间以前以非现金形式交纳，" + procedure.FullStop(account) + fmt.Sprintf("未%[1]s的，自%[1]s通知书发出之日起 %[2]d 个工作日内退还；"+
 		"%[1]s的，自合同签订之日起 %[3]d 个工作日内退还。不予退还的情形见%[4]s。",
-		n.form.awardWord(), n.state.pack.Figures[Losers.Within.Figure].Value, n.state.pack.Figures[Winner.Within.Figure].Value, titlesByChannel[n.form.Channel].documents)
+		n.form.awardWord(), n.state.pack.Figures[Losers.Within.Figure].Value, n.state.pack.Figures[Winner.Within.Figure].Value, planning.TitlesOf(n.form.Channel).Documents)
 }
 
 func (f Form) ceilingText() string {

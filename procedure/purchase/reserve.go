@@ -2,9 +2,9 @@ package purchase
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 
+	"gongzhi/procedure/purchase/planning"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
@@ -30,7 +30,7 @@ func (f Form) isReserved() bool {
 }
 
 // isCompetitive reports whether suppliers compete under the law on government procurement.
-func (f Form) isCompetitive() bool { return slices.Contains(competitiveChannels, f.Channel) }
+func (f Form) isCompetitive() bool { return planning.IsCompetitive(f.Channel) }
 
 func (f Form) countQualified() int64 { return int64(len(f.qualifiedFirms())) }
 

@@ -5,6 +5,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/planning"
 )
 
 // Suppose returns the outcome that a forecast assumes for a stage.
@@ -37,7 +38,7 @@ func supposeOpening(s procedure.Supposing) (procedure.Supposed, error) {
 	if err != nil {
 		return procedure.Supposed{}, err
 	}
-	plan, err := MakePlan(s.Calendar, Draft{Channel: f.Channel, Start: s.Day, Today: s.Day}, pack)
+	plan, err := planning.MakePlan(s.Calendar, planning.Draft{Channel: f.Channel, Start: s.Day, Today: s.Day}, pack)
 	if step, ok := plan.Step(Open); ok {
 		return procedure.Supposed{Facts: map[string]any{"open": step.Day, "lapse": nil}, Text: "在日程排出的那一天开标"}, err
 	}

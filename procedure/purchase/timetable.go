@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/planning"
 )
 
 // scheduleReviews schedules the stages before the notice, each taking its full period. It also returns the first day on which
@@ -35,10 +36,10 @@ func (c Context) forecastStart(planned calendar.Date) calendar.Date {
 
 // forecast returns the days from the notice on that a filing is shown. It is empty while the form lacks the method or the day.
 func (c Context) forecast(f Form) (procedure.DayPlan, error) {
-	if !isPlannable(f.Start) || f.Channel.Label() == "" {
+	if !planning.IsPlannable(f.Start) || f.Channel.Label() == "" {
 		return procedure.DayPlan{}, nil
 	}
-	return MakePlan(c.Calendar, Draft{Channel: f.Channel, Start: c.forecastStart(f.Start), Today: c.Today}, c.Pack)
+	return planning.MakePlan(c.Calendar, planning.Draft{Channel: f.Channel, Start: c.forecastStart(f.Start), Today: c.Today}, c.Pack)
 }
 
 // scheduleTender returns the steps of the forecast. The main ones are the notice, the opening and the signing.

@@ -30,7 +30,7 @@ var areas = []area{
 	}},
 	{"purchases", "purchase", [][]string{
 		{"rules/purchase*.go"},
-		{"procedure/purchase/*.go"},
+		{"procedure/purchase/*.go", "procedure/purchase/planning/*.go"},
 		{"workflows/purchases/purchase*.go"},
 	}},
 	{"reminders", "admission", [][]string{

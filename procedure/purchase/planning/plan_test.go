@@ -1,4 +1,4 @@
-package purchase
+package planning
 
 import (
 	"testing"

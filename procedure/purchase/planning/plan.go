@@ -1,4 +1,6 @@
-package purchase
+// Package planning computes the legal days of a purchase from the day of its notice: see MakePlan. steps.go declares the steps and
+// the periods between them, and channel.go has what each procurement method calls them.
+package planning
 
 import (
 	"fmt"
@@ -26,7 +28,7 @@ func MakePlan(cal *calendar.Calendar, d Draft, pack rules.Pack) (procedure.DayPl
 	if d.Channel.Label() == "" {
 		return procedure.DayPlan{}, procedure.Errorf(procedure.Invalid, "purchase.channel", "没有这种采购方式：%.40s。", string(d.Channel))
 	}
-	if !isPlannable(d.Start) {
+	if !IsPlannable(d.Start) {
 		return procedure.DayPlan{}, procedure.Errorf(procedure.Invalid, "purchase.start", "采购开始的日期无效：请选择一个真实存在的日期。")
 	}
 	k := planner{cal: cal, draft: d, pack: pack, days: map[string]calendar.Date{}, earliestBasis: map[string]procedure.Basis{}}
@@ -38,8 +40,8 @@ func MakePlan(cal *calendar.Calendar, d Draft, pack rules.Pack) (procedure.DayPl
 	return procedure.DayPlan{Steps: k.steps, Findings: append([]procedure.Finding{}, k.findings...), Calendar: cal.Version()}, k.err
 }
 
-// isPlannable reports whether a date is valid and within the years that the calendar can count.
-func isPlannable(d calendar.Date) bool { return d.Valid() && d.Year > 1900 && d.Year < 2100 }
+// IsPlannable reports whether a date is valid and within the years that the calendar can count.
+func IsPlannable(d calendar.Date) bool { return d.Valid() && d.Year > 1900 && d.Year < 2100 }
 
 // planner computes the days of one plan. It records the first error.
 type planner struct {
@@ -58,7 +60,7 @@ type planner struct {
 func (k *planner) checkChosenDays() error {
 	for key, day := range k.draft.Chosen {
 		free := key != Start && slices.ContainsFunc(k.rows, func(r stepRule) bool { return r.key == key && (r.choosable || r.event) })
-		if !free || !isPlannable(day) {
+		if !free || !IsPlannable(day) {
 			return procedure.Errorf(procedure.Invalid, "purchase.step", "“%.40s”这一天不能选择，或者日期无效。", key)
 		}
 	}
@@ -192,10 +194,10 @@ func (k *planner) checkStep(r stepRule, s procedure.DayStep) {
 			f, err := k.pack.Figure(documentFigures[k.draft.Channel])
 			k.recordFirstError(err)
 			if first, _ := k.cal.AddWorkdays(offered, -1); s.Day.Before(first) {
-				k.findings.Block("purchase.documents", r.key, "%s至少提供到%s（%s）。", titlesByChannel[k.draft.Channel].documents, said(offered), f.Source.Article)
+				k.findings.Block("purchase.documents", r.key, "%s至少提供到%s（%s）。", titlesByChannel[k.draft.Channel].Documents, said(offered), f.Source.Article)
 			} else {
 				k.findings.Warn("purchase.documents", r.key, "%s提供不足 %d 个工作日：发出当天不计入。有的地方计入当天，稳妥的是%s以后。",
-					titlesByChannel[k.draft.Channel].documents, f.Value, said(offered))
+					titlesByChannel[k.draft.Channel].Documents, f.Value, said(offered))
 			}
 		}
 	}

@@ -1,4 +1,4 @@
-package purchase
+package planning
 
 import (
 	"slices"
@@ -66,12 +66,32 @@ var (
 	regulatedChannels   = []rules.Channel{rules.Tender, rules.Talks, rules.Negotiation, rules.SoleSource} // above the limit: the law on government procurement holds
 )
 
+// IsCompetitive reports whether suppliers compete under procurement law in the method c.
+func IsCompetitive(c rules.Channel) bool { return slices.Contains(competitiveChannels, c) }
+
+// StepsWithOwnDay returns the keys of a method's steps, other than Start, whose day people choose or that happen on some day.
+func StepsWithOwnDay(c rules.Channel) (keys []string) {
+	for _, rule := range stepRules(c) {
+		hasOwnDay := (rule.choosable || rule.event) && rule.key != Start
+		if hasOwnDay && rule.appliesTo(c) {
+			keys = append(keys, rule.key)
+		}
+	}
+	return keys
+}
+
 // The keys of each method's figures: the time for offers, for providing the documents, and between a correction and the closing.
 var (
 	windowFigures   = map[rules.Channel]string{rules.Tender: "tender_window", rules.Talks: "talks_window", rules.Negotiation: "negotiation_window", rules.SoleSource: "single_notice", rules.BelowLimit: "quotes"}
 	documentFigures = map[rules.Channel]string{rules.Tender: "tender_documents", rules.Talks: "talks_documents"}
 	changeFigures   = map[rules.Channel]string{rules.Tender: "tender_change", rules.Talks: "talks_change", rules.Negotiation: "negotiation_change"}
 )
+
+// WindowFigure returns the key of the figure that sets the time for offers in the method c.
+func WindowFigure(c rules.Channel) string { return windowFigures[c] }
+
+// ChangeFigure returns the key of the figure that sets the time between a correction and the closing in the method c.
+func ChangeFigure(c rules.Channel) string { return changeFigures[c] }
 
 // periodsBeforeOpening returns the legal periods that must have ended before offers are opened under procurement method c.
 func periodsBeforeOpening(c rules.Channel) []legalPeriod {
@@ -86,16 +106,16 @@ func stepRules(c rules.Channel) []stepRule {
 	w := titlesByChannel[c]
 	all := []stepRule{
 		{key: Intent, title: "公开采购意向", channels: regulatedChannels, deadline: legalPeriod{figure: "intent", from: Start, counting: countBackward}, choosable: true},
-		{key: Start, title: w.start, choosable: true, basis: "采购人确定"},
+		{key: Start, title: w.Start, choosable: true, basis: "采购人确定"},
 		{key: "notice_end", title: "招标公告期满", channels: tenderChannels, deadline: legalPeriod{figure: "tender_notice", from: Start, counting: countAtLeast}},
 		{key: "prequalification", title: "提交资格预审申请文件的最后一天（有资格预审的）", channels: tenderChannels, deadline: legalPeriod{figure: "prequalification", from: Start, counting: countAtLeast}},
-		{key: Documents, title: w.documents + "至少提供到这一天", channels: scoredChannels, deadline: legalPeriod{figure: documentFigures[c], from: Start, counting: countAtLeast}},
+		{key: Documents, title: w.Documents + "至少提供到这一天", channels: scoredChannels, deadline: legalPeriod{figure: documentFigures[c], from: Start, counting: countAtLeast}},
 		{key: "notice_objection", title: "对单一来源公示提出异议的最后一天", channels: []rules.Channel{rules.SoleSource}, deadline: legalPeriod{figure: "single_notice", from: Start, counting: countWithin}},
 		{key: Objected, title: "收到对单一来源公示的异议", channels: []rules.Channel{rules.SoleSource}, event: true, basis: "供应商、单位或者个人提出"},
 		{key: "argument", title: "组织补充论证的最后一天", channels: []rules.Channel{rules.SoleSource}, deadline: legalPeriod{figure: "single_argument", from: "notice_objection", counting: countWithin, when: Objected}},
-		{key: "clarify", title: "澄清、修改" + w.documents + "而不推迟的最后一天", channels: competitiveChannels, deadline: legalPeriod{figure: changeFigures[c], from: Open, counting: countBackward}},
-		{key: Open, title: w.open, choosable: true, after: periodsBeforeOpening(c), basis: "采购人确定"},
-		{key: "documents_challenge", title: "对" + w.documents + "提出质疑的最后一天", channels: competitiveChannels, deadline: legalPeriod{figure: "challenge", from: Open, counting: countWithin}},
+		{key: "clarify", title: "澄清、修改" + w.Documents + "而不推迟的最后一天", channels: competitiveChannels, deadline: legalPeriod{figure: changeFigures[c], from: Open, counting: countBackward}},
+		{key: Open, title: w.Open, choosable: true, after: periodsBeforeOpening(c), basis: "采购人确定"},
+		{key: "documents_challenge", title: "对" + w.Documents + "提出质疑的最后一天", channels: competitiveChannels, deadline: legalPeriod{figure: "challenge", from: Open, counting: countWithin}},
 		{key: Evaluated, title: "评审结束", choosable: true, basis: "采购人确定"},
 		{key: Reported, title: "送交评审报告", channels: regulatedChannels, deadline: legalPeriod{figure: "report", from: Evaluated, counting: countWithin}, choosable: true},
 		{key: Decided, title: "确定供应商", channels: regulatedChannels, deadline: legalPeriod{figure: "decision", from: Reported, counting: countWithin}, choosable: true},

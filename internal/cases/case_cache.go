@@ -29,12 +29,15 @@ type cachedValue[V any] struct {
 	derived time.Time
 }
 
-// versionOf includes the time of the last event, because a restored case uses its seq again.
-func versionOf(kase record.Case) [2]int64 { return [2]int64{kase.Seq, kase.ChangedAt.UnixMicro()} }
+// Version identifies a state of a case's log. It includes the time of the last event, because a restored case uses its seq again.
+type Version struct{ seq, changedAt int64 }
+
+// VersionOf returns the present version of a case.
+func VersionOf(kase record.Case) Version { return Version{kase.Seq, kase.ChangedAt.UnixMicro()} }
 
 // LoadCase is Load for a value that holds until the next event of a case.
 func (c *Cache[V]) LoadCase(ctx context.Context, now time.Time, kase record.Case, derive func() (V, error)) (V, error) {
-	return c.Load(ctx, now, kase.Number, versionOf(kase), derive)
+	return c.Load(ctx, now, kase.Number, VersionOf(kase), derive)
 }
 
 // Load returns the result of derive, which it calls only for a new version, or failureLife after an error. version must be comparable.
@@ -72,14 +75,24 @@ type derivingBudgetKey struct{}
 
 var errPostponed = errors.New("left to the next sweep")
 
-func (c *Cache[V]) get(kase record.Case) (_ V, isKnown bool) {
-	known, isKnown := c.find(kase.Number, versionOf(kase))
+// Get returns the value that Put has stored for this version of key.
+func (c *Cache[V]) Get(key string, version any) (_ V, isKnown bool) {
+	known, isKnown := c.find(key, version)
 	return known.value, isKnown
 }
 
-func (c *Cache[V]) put(kase record.Case, value V) {
-	c.store(kase.Number, cachedValue[V]{version: versionOf(kase), value: value})
+// Put stores a value in place of that of any other version of key. version must be comparable, and not nil.
+func (c *Cache[V]) Put(key string, version any, value V) {
+	c.store(key, cachedValue[V]{version: version, value: value})
 }
+
+// GetCase is Get for a value that holds until the next event of a case.
+func (c *Cache[V]) GetCase(kase record.Case) (_ V, isKnown bool) {
+	return c.Get(kase.Number, VersionOf(kase))
+}
+
+// PutCase is Put for a value that holds until the next event of a case.
+func (c *Cache[V]) PutCase(kase record.Case, value V) { c.Put(kase.Number, VersionOf(kase), value) }
 
 func (c *Cache[V]) find(key string, version any) (_ cachedValue[V], isKnown bool) {
 	c.mu.Lock()

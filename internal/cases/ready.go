@@ -33,11 +33,11 @@ func (s *Service) sweepReadyTasks(ctx context.Context, desk record.Desk) {
 	if !s.mayHaveReadyTask(desk) {
 		return
 	}
-	if _, isSwept := s.swept.get(desk.Case); isSwept && !s.awaitsPosts(desk) {
+	if _, isSwept := s.swept.GetCase(desk.Case); isSwept && !s.awaitsPosts(desk) {
 		return
 	}
 	if s.endTasks(ctx, desk.Case.Number, endsUnprompted) {
-		s.swept.put(desk.Case, struct{}{})
+		s.swept.PutCase(desk.Case, struct{}{})
 	}
 }
 

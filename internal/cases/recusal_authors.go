@@ -25,7 +25,7 @@ func (s *Service) loadAuthors(ctx context.Context, m Loaded) ([]money.Author, er
 	if len(fields) == 0 || !slices.ContainsFunc(m.Tasks, dependsOnAuthors) {
 		return nil, nil
 	}
-	if authors, isKnown := s.authors.get(m.Case); isKnown {
+	if authors, isKnown := s.authors.GetCase(m.Case); isKnown {
 		return authors, nil
 	}
 	events, err := s.loadMoneyEvents(ctx, m.Case)
@@ -34,7 +34,7 @@ func (s *Service) loadAuthors(ctx context.Context, m Loaded) ([]money.Author, er
 	}
 	authors := money.Read(m.proc, nil, events).Authors
 	if _, isPast := procedure.PastOf(ctx, m.Case.Number); !isPast {
-		s.authors.put(m.Case, authors)
+		s.authors.PutCase(m.Case, authors)
 	}
 	return authors, nil
 }

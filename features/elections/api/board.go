@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"sync"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
@@ -28,39 +27,16 @@ type plannedElection struct {
 	left      string // in a departure case, the name of the member who left
 }
 
-// scheduleCache caches computed schedules. An election's schedule stays valid until it has a new event or the day
-// ends.
-type scheduleCache struct {
-	mu  sync.Mutex
-	all map[string]cachedSchedule
-}
-
-type cachedSchedule struct {
-	seq      int64
+// scheduleVersion is what a cached schedule depends on. It stays valid until the election has a new event, the day ends or the
+// calendar changes.
+type scheduleVersion struct {
+	kase     cases.Version
 	today    calendar.Date
 	calendar string
-	plannedElection
 }
 
-// maxCachedSchedules bounds the cache. A city has fewer communities that elect at the same time.
-const maxCachedSchedules = 5000
-
-// find returns a case's cached schedule, and whether it is still valid for this event number, day and calendar version.
-func (k *scheduleCache) find(number string, seq int64, today calendar.Date, version string) (plannedElection, bool) {
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	old, known := k.all[number]
-	return old.plannedElection, known && old.seq == seq && old.today == today && old.calendar == version
-}
-
-// put caches a case's schedule. It first empties the cache if that is full.
-func (k *scheduleCache) put(number string, e cachedSchedule) {
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	if k.all == nil || len(k.all) >= maxCachedSchedules {
-		k.all = map[string]cachedSchedule{}
-	}
-	k.all[number] = e
+func scheduleVersionOf(kase record.Case, today calendar.Date, calendarVersion string) scheduleVersion {
+	return scheduleVersion{kase: cases.VersionOf(kase), today: today, calendar: calendarVersion}
 }
 
 // listElectionCases returns the visible cases that match f, of all procedures on the elections board.
@@ -185,7 +161,7 @@ func (s *Service) computeSchedule(ctx context.Context, cal *calendar.Calendar, c
 		return empty, nil
 	}
 	today := calendar.DateOf(s.Clock.Now())
-	if known, same := s.elections.find(c.Number, c.Seq, today, cal.Version()); same {
+	if known, same := s.elections.Get(c.Number, scheduleVersionOf(c, today, cal.Version())); same {
 		return known, nil
 	}
 	days, err := s.Cases.Schedule(ctx, cal, c, calendar.Date{})
@@ -210,7 +186,7 @@ func (s *Service) computeSchedule(ctx context.Context, cal *calendar.Calendar, c
 		p.row.Day, p.row.Left = vote.Day.String(), today.DaysUntil(vote.Day)
 	}
 	p.unit = electing.CommunityOf(days.Filed.Facts)
-	s.elections.put(c.Number, cachedSchedule{days.Desk.Case.Seq, today, cal.Version(), p})
+	s.elections.Put(c.Number, scheduleVersionOf(days.Desk.Case, today, cal.Version()), p)
 	return p, nil
 }
 

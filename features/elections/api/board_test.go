@@ -6,6 +6,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/record"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
@@ -25,16 +27,22 @@ func TestCommitteeFigures(t *testing.T) {
 // What was reckoned holds until something happens, or the day ends.
 func TestPlannedElections(t *testing.T) {
 	t.Parallel()
-	var k scheduleCache
 	day := calendar.Date{Year: 2026, Month: 11, Day: 22}
-	k.put("a", cachedSchedule{seq: 3, today: day, calendar: "1"})
-	for _, c := range []struct {
-		seq  int64
-		day  calendar.Date
-		cal  string
-		same bool
-	}{{3, day, "1", true}, {4, day, "1", false}, {3, day.AddDays(1), "1", false}, {3, day, "2", false}} {
-		_, same := k.find("a", c.seq, c.day, c.cal)
-		require.Equal(t, c.same, same)
+	kase := record.Case{Seq: 3, ChangedAt: day.Start()}
+	var schedules cases.Cache[plannedElection]
+	schedules.Put("a", scheduleVersionOf(kase, day, "1"), plannedElection{})
+
+	for name, row := range map[string]struct {
+		version scheduleVersion
+		isKnown bool
+	}{
+		"nothing has changed": {scheduleVersionOf(kase, day, "1"), true},
+		"a new event":         {scheduleVersionOf(record.Case{Seq: 4, ChangedAt: day.Start()}, day, "1"), false},
+		"a restored case":     {scheduleVersionOf(record.Case{Seq: 3, ChangedAt: day.End()}, day, "1"), false},
+		"the next day":        {scheduleVersionOf(kase, day.AddDays(1), "1"), false},
+		"another calendar":    {scheduleVersionOf(kase, day, "2"), false},
+	} {
+		_, isKnown := schedules.Get("a", row.version)
+		require.Equal(t, row.isKnown, isKnown, name)
 	}
 }

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"gongzhi/calendar"
 	"gongzhi/features/elections/count"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -194,7 +193,7 @@ func (s *Service) listDepartures(ctx context.Context, unit string) ([]departure,
 	}
 	all := make([]departure, 0, len(cases))
 	for _, c := range cases {
-		p, known := s.elections.find(c.Number, c.Seq, calendar.Date{}, "") // a closed case's entry never expires
+		p, known := s.elections.GetCase(c) // a closed case's entry never expires
 		if !known {
 			current, err := s.Reader.CaseForm(ctx, c.Number)
 			if err != nil {
@@ -203,7 +202,7 @@ func (s *Service) listDepartures(ctx context.Context, unit string) ([]departure,
 			if p.unit, p.left, err = s.Hooks[c.Kind].Leaves(current); err != nil {
 				return nil, err
 			}
-			s.elections.put(c.Number, cachedSchedule{seq: c.Seq, plannedElection: p})
+			s.elections.PutCase(c, p)
 		}
 		if c.ClosedAt != nil {
 			all = append(all, departure{p.unit, p.left, *c.ClosedAt})

@@ -45,7 +45,7 @@ type Deps struct {
 type Service struct {
 	Deps
 	offices     cases.Cache[[]electing.Office] // by community
-	elections   scheduleCache
+	elections   cases.Cache[plannedElection]
 	heldUp      cases.Cache[heldUpPoll]
 	communities cases.Cache[string] // whose offices a case is about
 }

@@ -6,16 +6,19 @@ import (
 	"fmt"
 	"slices"
 
+	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
 )
 
 // loadCachedOffices is loadOffices. Its result is reused until the day ends, or one of the cases or disputes has a new event.
-func (s *Service) loadCachedOffices(ctx context.Context, community string, cases, disputes []record.Case) ([]electing.Office, error) {
-	seqs := procedure.Index(slices.Concat(cases, disputes), func(c record.Case) (string, int64) { return c.Number, c.Seq })
-	version := fmt.Sprint(s.Clock.Today(), seqs) // a map is printed in the order of its keys
-	return s.offices.Load(ctx, s.Clock.Now(), community, version, func() ([]electing.Office, error) { return s.loadOffices(ctx, community, cases) })
+func (s *Service) loadCachedOffices(ctx context.Context, community string, own, disputes []record.Case) ([]electing.Office, error) {
+	versions := procedure.Index(slices.Concat(own, disputes), func(c record.Case) (string, cases.Version) {
+		return c.Number, cases.VersionOf(c)
+	})
+	version := fmt.Sprint(s.Clock.Today(), versions) // a map is printed in the order of its keys
+	return s.offices.Load(ctx, s.Clock.Now(), community, version, func() ([]electing.Office, error) { return s.loadOffices(ctx, community, own) })
 }
 
 // recentDispute is a complaint, an annulment or a postponement, which may change the offices of the communities that its form names.

@@ -57,15 +57,15 @@ type Deps struct {
 // Service holds the handlers.
 type Service struct {
 	Deps
-	listings        cache[[]listedNotice]                   // by case number, until the case's next event
-	tenders         cache[purchasing.Tender]                // by case number, until the case's next event
+	listings        cases.Cache[[]listedNotice]             // by case number, until the case's next event
+	tenders         cases.Cache[purchasing.Tender]          // by case number, until the case's next event
 	requiredNotices cases.Cache[[]record.Notice]            // likewise
 	signedContracts cases.Cache[*purchasing.SignedContract] // likewise
 	runningBooks    cases.Cache[*contracts.Book]            // by contract; a book has its own version in Head
 	notifiedUntil   atomic.Pointer[time.Time]               // the start of the last complete run of NotifySuppliers
 	uploads         uploads
-	examined        cache[committee.File] // by blob key, because a report is checked whenever typing pauses
-	runInBackground func(func())          // runs a function without delaying the response
+	examined        cases.Cache[committee.File] // by blob key, because a report is checked whenever typing pauses
+	runInBackground func(func())                // runs a function without delaying the response
 }
 
 // New returns the service.

@@ -105,7 +105,7 @@ func (s *Service) buyersTemplate(ctx context.Context, m meeting) (committee.Temp
 // examineFile calls read for a file's content, and returns its digest and authors, cached by key. known is what the caller already
 // knows of the file; if read fails, the error is logged and known is returned, so that the report can still be sent.
 func (s *Service) examineFile(ctx context.Context, key string, known committee.File, read func() ([]byte, error)) committee.File {
-	if f, cached := s.examined.get(key, 0); cached {
+	if f, cached := s.examined.Get(key, 0); cached {
 		f.Name = known.Name
 		return f
 	}
@@ -115,6 +115,6 @@ func (s *Service) examineFile(ctx context.Context, key string, known committee.F
 		return known
 	}
 	f := committee.Examine(known.Name, content)
-	s.examined.put(key, 0, f)
+	s.examined.Put(key, 0, f)
 	return f
 }

@@ -115,7 +115,7 @@ type listedNotice struct {
 
 // loadListedNotices returns, cached and oldest first, a case's notices for the home page. It omits those that repeat the parent's notice.
 func (s *Service) loadListedNotices(ctx context.Context, c record.Case) (list []listedNotice, err error) {
-	if cached, found := s.listings.get(c.Number, c.Seq); found {
+	if cached, found := s.listings.GetCase(c); found {
 		return cached, nil
 	}
 	p, err := s.loadNotices(ctx, c)
@@ -133,7 +133,7 @@ func (s *Service) loadListedNotices(ctx context.Context, c record.Case) (list []
 		list = append(list, listedNotice{Title: n.Title + p.voidMark(n), Path: tenderPath(c.Number), Buyer: n.Signed, Day: calendar.DateOf(n.From).Long(),
 			Until: until, from: n.From, early: p.duties[n.ID].Early})
 	}
-	s.listings.put(c.Number, c.Seq, list)
+	s.listings.PutCase(c, list)
 	return list, nil
 }
 

@@ -5,7 +5,6 @@ import (
 	"context"
 	"net/url"
 	"slices"
-	"sync"
 	"time"
 
 	"github.com/gin-gonic/gin"
@@ -56,36 +55,6 @@ func (t tenderView) Paper() string {
 // Most formats the maximum that one project of a call may request, in yuan.
 func (t tenderView) Most() string { return rules.Yuan(t.Call.Most) }
 
-// maxCached is the number of entries at which a cache is emptied.
-const maxCached = 5000
-
-// cache holds one version of a value for each key. Its zero value is ready for concurrent use.
-type cache[V any] struct {
-	mu      sync.Mutex
-	entries map[string]cacheEntry[V]
-}
-
-type cacheEntry[V any] struct {
-	version int64
-	value   V
-}
-
-func (c *cache[V]) get(key string, version int64) (V, bool) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	e, found := c.entries[key]
-	return e.value, found && e.version == version
-}
-
-func (c *cache[V]) put(key string, version int64, value V) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if c.entries == nil || len(c.entries) >= maxCached {
-		c.entries = map[string]cacheEntry[V]{}
-	}
-	c.entries[key] = cacheEntry[V]{version, value}
-}
-
 // loadTender returns the tender of a case. ok is false if the case has never invited suppliers.
 func (s *Service) loadTender(ctx context.Context, c record.Case) (t purchasing.Tender, ok bool, err error) {
 	readTender := s.Hooks[c.Kind].Tender
@@ -93,7 +62,7 @@ func (s *Service) loadTender(ctx context.Context, c record.Case) (t purchasing.T
 		return t, false, nil
 	}
 	isCurrent := !procedure.IsPast(ctx) // c.Seq is the present one even when a correction reads the past
-	if cached, found := s.tenders.get(c.Number, c.Seq); found && isCurrent {
+	if cached, found := s.tenders.GetCase(c); found && isCurrent {
 		return cached, len(cached.Rounds) > 0, nil
 	}
 	current, err := s.Reader.CaseForm(ctx, c.Number)
@@ -108,7 +77,7 @@ func (s *Service) loadTender(ctx context.Context, c record.Case) (t purchasing.T
 		return t, false, err
 	}
 	if isCurrent {
-		s.tenders.put(c.Number, c.Seq, t)
+		s.tenders.PutCase(c, t)
 	}
 	return t, len(t.Rounds) > 0, nil
 }

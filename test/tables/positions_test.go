@@ -10,6 +10,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -62,6 +63,15 @@ type sample struct {
 	path     string
 	importer readFunc
 	scripted bool
+}
+
+// forNumbering returns the sample as the command line reads it to find what the positions mean.
+func (s sample) forNumbering() sample {
+	read := s.importer
+	s.importer = func(name string, content []byte, answers map[string]string) (result, error) {
+		return read(name, content, table.ForNumbering(answers))
+	}
+	return s
 }
 
 func loadSamples(t *testing.T) (samples []sample) {
@@ -241,12 +251,12 @@ func TestPositionsKeepTheirMeaning(t *testing.T) {
 	samples := loadSamples(t)
 	for _, s := range samples {
 		if *pinNewSamples && pinned[s.path] == nil {
-			pinned[s.path] = s.describePositions()
+			pinned[s.path] = s.forNumbering().describePositions()
 			continue
 		}
 		t.Run(s.path, func(t *testing.T) {
 			t.Parallel()
-			require.Equal(t, pinned[s.path], s.describePositions())
+			require.Equal(t, pinned[s.path], s.forNumbering().describePositions())
 		})
 	}
 	require.Len(t, pinned, len(samples), "a pinned sample has gone")
@@ -255,5 +265,44 @@ func TestPositionsKeepTheirMeaning(t *testing.T) {
 		content, err = json.MarshalIndent(pinned, "", " ")
 		require.NoError(t, err)
 		require.NoError(t, os.WriteFile(positionsFile, append(content, '\n'), 0o644))
+	}
+}
+
+// misreadSamples are the samples of which 678f80b imports something wrong.
+var misreadSamples = []string{"list-relief.csv", "list-three-sheets.xlsx", "voters-form.xlsx"}
+
+// With the same answers, the import itself lists the pinned questions and choices first, and has the pinned result.
+func TestAnImportAgreesWithItsPositions(t *testing.T) {
+	t.Parallel()
+	for _, s := range loadSamples(t) {
+		t.Run(s.path, func(t *testing.T) {
+			t.Parallel()
+			answers := map[string]string{}
+			readings, err := s.forNumbering().answerAll(answers)
+			require.NoError(t, err)
+			pinned := readings[len(readings)-1]
+
+			got, err := s.importer(s.name, s.content, answers)
+			require.NoError(t, err)
+			require.Zero(t, table.CountUnanswered(got.Questions))
+			requireListedFirst(t, pinned.Questions, got.Questions)
+
+			if slices.Contains(misreadSamples, s.name) {
+				require.NotEqual(t, pinned.entries, got.entries)
+				return
+			}
+			requireListedFirst(t, pinned.Assumed, got.Assumed)
+			require.Equal(t, pinned.entries, got.entries)
+		})
+	}
+}
+
+func requireListedFirst(t *testing.T, first, all []table.Question) {
+	t.Helper()
+	require.GreaterOrEqual(t, len(all), len(first))
+
+	for n, q := range first {
+		require.Equal(t, q.ID, all[n].ID, q.Text)
+		require.Equal(t, q.Choices, all[n].Choices[:len(q.Choices)], q.Text)
 	}
 }

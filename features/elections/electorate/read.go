@@ -10,6 +10,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/domain/roll"
 	"gongzhi/internal/domain/table"
+	"gongzhi/procedure"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
 )
@@ -52,7 +53,26 @@ func Read(ctx context.Context, name string, content []byte, o Occasion) (Report,
 	if len(t.Rows) > 0 && !t.Has[colDeprived] {
 		t.Note("", 0, "文件里没有“被剥夺政治权利”一列，请另行核对")
 	}
-	return readTable(t, o), nil
+
+	report := readTable(t, o)
+	if report.Kept == 0 && len(report.Voters) > 0 {
+		report.WarnOfRemoval("选民名单", "人", countRemovedVoters(o.Current, report.Voters), len(o.Current))
+	}
+	return report, nil
+}
+
+// countRemovedVoters returns how many of the current voters have no namesake among the next ones.
+func countRemovedVoters(current, next []Elector) int {
+	if len(current) == 0 {
+		return 0
+	}
+
+	names := make(map[string]bool, len(next))
+	for _, v := range next {
+		names[v.Name] = true
+	}
+
+	return procedure.Count(current, func(v Elector) bool { return !names[v.Name] })
 }
 
 // draft is a row of the file with the values that could be parsed from it.
@@ -84,6 +104,9 @@ func readTable(t *table.Table, o Occasion) (report Report) {
 		report.Kept = len(o.Current)
 	}
 	places.Read(t)
+	if o.Mode == rules.HouseholdReps {
+		places.AskAboutParts(t)
+	}
 	r.wishes = slices.ContainsFunc(t.Rows, func(row *table.Row) bool { return row.Cell(colWish).Text != "" })
 	for _, row := range t.Rows {
 		r.drafts = append(r.drafts, r.readPerson(row))

@@ -26,6 +26,10 @@ type checker struct {
 	byFloor bool
 	// hasHandoverDates: some row has a date of handover. marksOnlyDelivered: the column 已交付 has yes in some rows, never no.
 	hasHandoverDates, marksOnlyDelivered bool
+
+	addressParts          []table.Choice // further answers to the question about co-owners: see roll.Places.OfferParts
+	hasAskedAboutCoOwners bool
+	hasTakenPart          bool // the user has chosen one of addressParts
 }
 
 // draft is a row of the file with the line parsed from it, which may be incomplete.
@@ -58,9 +62,10 @@ func (k *checker) readRows(ctx context.Context) error {
 	}
 	if k.Counting == rules.ByHousehold {
 		k.leaveOutRelatives()
+		k.addressColumns().AskAboutParts(k.Table)
 	}
 	if k.Counting == rules.ByOwner {
-		k.mergeOwnerRows()
+		k.readRepeatedHomes()
 		k.splitParking()
 		k.checkAssumedHomes()
 		k.doubtOtherEstates()

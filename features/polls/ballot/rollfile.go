@@ -2,9 +2,11 @@ package ballot
 
 import (
 	"context"
+	"slices"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/domain/table"
+	"gongzhi/procedure"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
 )
@@ -63,7 +65,32 @@ func ReadRoll(ctx context.Context, name string, content []byte, o Occasion, limi
 	if err := k.readRows(ctx); err != nil {
 		return Report{}, err
 	}
-	return k.buildReport(), nil
+
+	report := k.buildReport()
+	if len(report.Lines) > 0 {
+		report.WarnOfRemoval("清册", "行", countRemovedLines(o.Current, report.Lines), len(o.Current))
+	}
+	return report, nil
+}
+
+// countRemovedLines returns how many of the current lines have neither their code nor their owners in the next ones.
+func countRemovedLines(current, next []Line) int {
+	if len(current) == 0 {
+		return 0
+	}
+
+	codes := make(map[string]bool, len(next))
+	names := make(map[string]bool, len(next))
+	for _, l := range next {
+		codes[l.Code] = true
+		for _, o := range l.Owners {
+			names[o.Name] = true
+		}
+	}
+
+	return procedure.Count(current, func(l Line) bool {
+		return !codes[l.Code] && !slices.ContainsFunc(l.Owners, func(o Owner) bool { return names[o.Name] })
+	})
 }
 
 // CurrentLines returns the newest version of a roll, for Occasion.Current.

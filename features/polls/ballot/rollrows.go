@@ -12,8 +12,20 @@ import (
 
 // An owners' roll has one line for each property. Files may have several rows for one, or two properties in one row.
 
+// readRepeatedHomes finds what the rows mean that repeat a home: its co-owners, or homes that an unused column tells apart.
+func (k *checker) readRepeatedHomes() {
+	places := k.addressColumns()
+	k.addressParts = places.OfferParts(k.Table)
+	k.mergeOwnerRows()
+
+	if !k.hasAskedAboutCoOwners {
+		places.AskAboutParts(k.Table)
+	}
+}
+
 // mergeOwnerRows merges the rows of co-owners into the first row of their home. In such a row the home's columns are empty, are
-// merged cells shared with the row above, or are repeated.
+// merged cells shared with the row above, or are repeated. If the user says that an unused column tells the repeated
+// homes apart, it reads that column and begins again.
 func (k *checker) mergeOwnerRows() {
 	area := k.at[fieldArea]
 	var last, origin *table.Row                       // origin has the area that the rows below it may share
@@ -24,7 +36,13 @@ func (k *checker) mergeOwnerRows() {
 			home := k.homeKey(row)
 			if into = homes[home]; into == nil {
 				homes[home] = row
-			} else if home == "" || !k.isCoOwnerRow(into, row) {
+			} else if answer := k.askAboutCoOwners(home, into, row); k.addressColumns().TakePart(k.Table, answer) {
+				k.addressParts = nil
+				k.hasTakenPart = true
+				k.Compact()
+				k.mergeOwnerRows()
+				return
+			} else if answer == answerNo {
 				into = nil
 			}
 		}
@@ -61,15 +79,20 @@ func (k *checker) homeKey(row *table.Row) string {
 	return strings.Join([]string{code, p.Key(), floor, k.text(row, fieldUse), size, k.text(row, fieldSource)}, "\n")
 }
 
-// isCoOwnerRow reports whether row names co-owners of the home in the earlier row before. It is false if the rows share a name or one
-// has none. Otherwise it asks the user, unless the row says that the home is shared.
-func (k *checker) isCoOwnerRow(before, row *table.Row) bool {
+// askAboutCoOwners returns answerNo unless row may name co-owners of the earlier row before, which has the same homeKey.
+// It does not if the rows share a name or one has none. Otherwise it asks the user, unless the row says that the home
+// is shared. The answer may also be one of k.addressParts.
+func (k *checker) askAboutCoOwners(home string, before, row *table.Row) (answer string) {
+	if home == "" {
+		return answerNo
+	}
+
 	first, next := identity.Parts(k.text(before, fieldNames)), identity.Parts(k.text(row, fieldNames))
 	named := func(n string) bool {
 		return slices.ContainsFunc(first, func(o string) bool { return identity.SameName(n, o) })
 	}
 	if len(first) == 0 || len(next) == 0 || slices.ContainsFunc(next, named) {
-		return false // the same line twice
+		return answerNo // the same line twice
 	}
 	q := table.Question{
 		Row: row.Number, Column: k.heading(fieldNames), About: "owners in rows",
@@ -77,11 +100,16 @@ func (k *checker) isCoOwnerRow(before, row *table.Row) bool {
 			before.At(), row.At(), table.Shorten(first[0]), table.Shorten(next[0])),
 		Choices: []table.Choice{{Value: answerYes, Label: "是共有人，合为一处"}, {Value: answerNo, Label: "不是，逐行指出来"}},
 	}
+	q = q.WithFurtherChoices(k.addressParts...)
+	k.hasAskedAboutCoOwners = true
+	if k.hasTakenPart { // the rows that are still repeated need an answer of their own
+		q.About += " of one address"
+	}
 	if holding := k.text(row, fieldHolding); holding != "单独" && holding+k.text(row, fieldShares) != "" {
 		q.Default = answerYes
 	}
-	answer, _ := k.Ask(q.ListedLast())
-	return answer != answerNo
+	answer, _ = k.Ask(q.ListedLast())
+	return answer
 }
 
 // splitParking moves each parking space that is listed in a home's row to a row of its own. It drops a space without an area, which has no

@@ -97,6 +97,27 @@ func guessKind(head, title string) string {
 	return "协助"
 }
 
+var (
+	// selfGoverning is 自治 in the legal name of a residents' committee or of a place, where it says nothing about duties.
+	selfGoverning = regexp.MustCompile(`自治(性?组织|[区州县旗])`)
+	// reliefTitle is the title of a list of work that has been taken away from the communities.
+	reliefTitle = regexp.MustCompile(`(减负|禁入|清理|剥离|精简)类?(工作)?(事项)?(指导)?(清单|目录|$)`)
+)
+
+// kindOfTitle is guessKind for a title. It also knows the names that contain 自治, and the lists of abolished work.
+func kindOfTitle(title string) string {
+	title = selfGoverning.ReplaceAllString(title, "")
+	if kind := guessKind("", title); kind != "" {
+		return kind
+	}
+
+	namesOtherKind := dutyTitle.MatchString(title) || strings.Contains(title, "协助") || strings.Contains(title, "保留")
+	if reliefTitle.MatchString(title) && !namesOtherKind {
+		return "负面"
+	}
+	return ""
+}
+
 func setKind(i *procedure.ListItem, text string) string { // the result is why text is invalid, or ""
 	for kind, title := range kindTitles {
 		if kindWords(strings.ToUpper(text)) == title {

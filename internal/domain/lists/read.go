@@ -62,6 +62,7 @@ var spec = func() table.Spec {
 	kind.Kind, kind.Means, kind.PerSheet, kind.Sparse = table.Word, kindWords, true, true
 	kind.Labels = map[string]string{"职责": "职责：社区依法要做的", "协助": "协助：社区协助政府做的", "负面": "负面：不得要求社区做的"}
 	kind.Guess = guessKind
+	kind.Titled = kindOfTitle
 	s.Columns[titleColumn].Like = regexp.MustCompile(`^(社区|主要|具体|依法|证明|工作|任务|职责|履职|服务|协助|负面)*(事项)?(名称|事项|事项内容)$|^工作内容$`)
 	s.Columns[untilColumn].Kind = table.Day
 	return s
@@ -93,7 +94,28 @@ func Read(ctx context.Context, name string, content []byte, current []procedure.
 	r.askAboutOtherKinds()
 	r.numberItems()
 	r.report.Summary = t.Summary()
+	r.warnOfRemovals()
 	return r.report, nil
+}
+
+// warnOfRemovals adds a warning for each of the three lists of which the import would remove most items.
+func (r *reader) warnOfRemovals() {
+	if len(r.report.Items) == 0 {
+		return
+	}
+
+	current := WithoutAdmitted(r.current)
+	removed := map[string]int{}
+	for _, change := range Diff(current, r.report.OwnItems()) {
+		if change.Old != nil && (change.New == nil || change.New.Kind != change.Old.Kind) {
+			removed[change.Old.Kind]++
+		}
+	}
+
+	for _, kind := range kinds {
+		stored := procedure.Count(current, func(item procedure.ListItem) bool { return item.Kind == kind })
+		r.report.WarnOfRemoval(kindTitles[kind]+"清单", "项", removed[kind], stored)
+	}
 }
 
 type reader struct {

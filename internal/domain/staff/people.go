@@ -51,6 +51,8 @@ func (r *reader) findOrAddPerson(row *placedRow) bool {
 	addsWithoutPost := !there && !r.table.Has[postRoles]
 	switch {
 	case name == "" && written == "" && !hasTitle:
+	case name == "" && written == "" && !r.table.HasIn(row.Row, personName):
+		row.LeaveOut("表里没有“姓名”一列，不建账号")
 	case name == vacant, name == "" && written == "":
 		row.LeaveOut("空缺，不建账号")
 	case name == "":

@@ -19,7 +19,7 @@ const (
 )
 
 // askWhichHeading asks which of the sheet's columns listed in cells holds the Spec's column, and returns the chosen one. It returns all
-// of them if the question is open or the user picks all. It does not ask about a single candidate or a Phone column.
+// of them if the question blocks or the user picks all. It does not ask about a single candidate or a Phone column.
 func (f *finder) askWhichHeading(b *block, column int, cells []int) []int {
 	if len(cells) == 1 {
 		return cells
@@ -41,7 +41,12 @@ func (f *finder) askWhichHeading(b *block, column int, cells []int) []int {
 	}
 	q := whichQuestion(b, c)
 	q.Choices, q.Text = choices, fmt.Sprintf("有 %d 列都像是“%s”。哪一列是？", len(cells), c.Head)
+	q.fallback = b.formerChoiceOfColumn(cells)
 	answer := f.askAboutColumns(q)
+	f.markUnanswered([]*block{b}, q, "", func(*block, record) string { return "有几列都像是“" + c.Head + "”" })
+	if answer == noColumn {
+		return nil
+	}
 	if i := slices.IndexFunc(cells, func(at int) bool { return columnName(at) == answer }); i >= 0 {
 		return cells[i : i+1]
 	}
@@ -52,8 +57,8 @@ func whichQuestion(b *block, c Column) Question {
 	return Question{Column: c.Head, About: "which\n" + b.headingsKey()}
 }
 
-// suggestedBySection returns the word of c that a title suggests, if it is numbered like one that names a word. Others may be subheadings.
-func (b *block) suggestedBySection(c Column, title string) string {
+// suggestedBySection returns the word of c that guess finds in a title, if it is numbered like one that names a word. Others may be subheadings.
+func (b *block) suggestedBySection(c Column, title string, guess func(string) string) string {
 	level := func(title string) string {
 		return numeral.ReplaceAllString(numbering.FindString(removeSpaces(title)), "")
 	}
@@ -61,7 +66,7 @@ func (b *block) suggestedBySection(c Column, title string) string {
 	if level(title) == "" || !slices.ContainsFunc(b.sections, isPeer) {
 		return ""
 	}
-	return c.suggestedBy("", bareTitle(title))
+	return guess(bareTitle(title))
 }
 
 // sample returns an excerpt of the first value in the sheet's column at, or "". An identity number's birth date is masked.
@@ -116,8 +121,9 @@ func (f *finder) readSections(b *block, column int) {
 				choices = append(choices, Choice{Value: together, Label: "只是小标题，同上一段"})
 			}
 			answer, _ := f.Ask(Question{Row: s.row, Column: c.Head, About: "title\n" + removeSpaces(s.title), Choices: choices,
-				Default: b.suggestedBySection(c, s.title), rank: listedLast,
-				Text: fmt.Sprintf("“%s”下面各行的%s是？", Shorten(s.title), c.Head)})
+				Default: b.suggestedBySection(c, s.title, c.guessFromTitle), rank: listedLast,
+				suggested: b.suggestedBySection(c, s.title, c.readTitle),
+				Text:      fmt.Sprintf("“%s”下面各行的%s是？", Shorten(s.title), c.Head)})
 			if answer != together && answer != "" {
 				word = answer
 			}

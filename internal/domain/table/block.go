@@ -37,18 +37,21 @@ type block struct {
 	headed  bool            // each column of names has what its people are as its heading: see Column.Heads
 	unused  []int           // columns of the sheet that no column of the Spec has
 
+	newlyRead map[int]bool // by column of the sheet: see wasUnread
+
 	sources []placedCell // by column of the Spec: the sheet's column with a row's cell, or -1 and the cell of all rows
 
 	hasBanners bool // a row looks like the title of a section, even if no row follows it
 
-	records   []record // the lines that are data
-	sections  []*section
-	skipped   []Note
-	footnotes []string
-	totals    []*line
-	remarks   []remark
-	counted   map[int]*contents // see contentsOf
-	units     map[int]string    // by Money column of the Spec
+	records    []record // the lines that are data
+	sections   []*section
+	skipped    []Note
+	footnotes  []string
+	totals     []*line
+	remarks    []remark
+	openDoubts []openDoubt
+	counted    map[int]*contents // see contentsOf
+	units      map[int]string    // by Money column of the Spec
 }
 
 // headRow returns the number of the block's last heading row.
@@ -215,10 +218,14 @@ func (f *finder) matchColumns(b *block) {
 			best[i] = cells
 		}
 	}
+	b.newlyRead = map[int]bool{}
 	b.columns, b.fixed, b.missing = map[int][]int{}, map[int]string{}, f.missingColumns(best)
 	for _, i := range slices.Sorted(maps.Keys(best)) {
 		if own := f.withoutOtherPeople(b, i, best[i], best[f.spec.Subject]); len(own) > 0 {
 			b.columns[i] = slices.Concat(f.askWhichHeading(b, i, own), more[i])
+		}
+		if len(b.columns[i]) == 0 {
+			delete(b.columns, i)
 		}
 	}
 	used := map[int]bool{}

@@ -26,12 +26,19 @@ func (t *Table) copyDittos() {
 			if c.Text == "" || !IsDitto(c.Text) || before.Sheet != row.Sheet || before.Cell(i).Text == "" || IsDitto(before.Cell(i).Text) {
 				continue
 			}
-			answer, _ := t.Ask(Question{ // without the value: it may be a number
-				Row: row.Number, About: "ditto",
+			fallback := ""
+			if row.block.wasUnread(i) {
+				fallback = "yes"
+			}
+			v := t.decide(Question{ // without the value: it may be a number
+				Row: row.Number, About: "ditto", fallback: fallback,
 				Text:    fmt.Sprintf("%s的“%s”写着“%s”。文件里这样写的，都照上面一行读吗？", row.At(), t.Head(i), Shorten(c.Text)),
 				Choices: []Choice{{Value: "yes", Label: "照上面一行读"}, {Value: "no", Label: "不，改好再导入"}},
 			})
-			if answer != "no" {
+			if v.answer != "" {
+				row.attach(v, cellError{column: i, why: "写着“" + Shorten(c.Text) + "”，照上面一行读了"})
+			}
+			if v.answer != "no" {
 				c, copied = before.Cell(i), append(copied, i)
 				c.Joined = true
 				row.SetCell(i, c)
@@ -202,16 +209,20 @@ func (t *Table) askWord(row *Row, column int, text string) string {
 	q.Row, q.Text = row.Number, fmt.Sprintf("%s的%s是“%s”。这样写的各行，算哪一种？", row.At(), c.Head, Shorten(text))
 	if cells := row.block.columns[column]; len(cells) > 0 {
 		q.Default = c.suggestedBy(row.block.columnKey(cells[0]), text)
+		q.fallback = row.block.formerWord(c, column)
+		if q.Default == "" {
+			q.suggested = c.suggestedBy(row.block.plainKey(cells[0]), text)
+		}
 	}
 	if strings.ContainsAny(text, "/、,;0123456789") { // earlier releases reject these rows, and their clients expect no question
 		q.Default, q.rank = cmp.Or(q.Default, pointOut), listedLater
 		row.questions = append(row.questions, q.id())
 	}
-	answer, answered := t.Ask(q)
-	if !answered {
+	v := t.decide(q)
+	if !v.given && !v.assumed {
 		row.Doubt(column, "“%s”算哪一种，还没有回答", Shorten(text))
 	}
-	return answer
+	return v.answer
 }
 
 // wordQuestion returns the question, without its text, about an unknown text in the Word column c.

@@ -17,6 +17,8 @@ type contents struct {
 	rows       int
 	blank      int  // rows without a value
 	kind       Kind // Document, Day, Amount or Text
+
+	setsSheetApart bool // see the function of this name; askColumn sets it
 }
 
 // add counts one cell's text in the column's rows, blanks and distinct values.

@@ -1,9 +1,11 @@
 package table
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
+	"gongzhi/procedure"
 	"gongzhi/rules/identity"
 )
 
@@ -11,10 +13,10 @@ import (
 // with its 书记 and its 主任. Each name makes a row, with the phone that stands behind it.
 func (f *finder) takeHeadedPeople(b *block) {
 	column := slices.IndexFunc(f.spec.Columns, func(c Column) bool { return c.Heads != nil })
-	if column < 0 || b.columns[column] != nil {
+	subject := f.spec.Subject
+	if column < 0 || (b.columns[column] != nil && b.columns[subject] != nil) {
 		return
 	}
-	subject := f.spec.Subject
 	candidates := b.columns[subject]
 	if candidates == nil {
 		candidates = b.unused
@@ -25,6 +27,19 @@ func (f *finder) takeHeadedPeople(b *block) {
 	if len(names) == 0 {
 		return
 	}
+
+	if own := b.columns[column]; own != nil {
+		if !f.wantsHeadedPeople(b, names) {
+			return
+		}
+		if len(names) == 1 && own[0] == names[0]+1 { // 负责人, and his 职务
+			b.assignColumn(subject, b.columnKey(names[0]))
+			return
+		}
+		b.unused = append(b.unused, own...)
+		delete(b.columns, column)
+	}
+
 	phone := slices.IndexFunc(f.spec.Columns, func(c Column) bool { return c.Kind == Phone })
 	people := make([]map[int][]int, len(names))
 	for n, at := range names {
@@ -46,6 +61,28 @@ func (f *finder) takeHeadedPeople(b *block) {
 	b.unused = slices.DeleteFunc(b.unused, func(at int) bool {
 		return slices.ContainsFunc(people, func(own map[int][]int) bool { return own[subject][0] == at || slices.Contains(own[phone], at) })
 	})
+}
+
+// wantsHeadedPeople asks whether to read the people in the sheet's columns names, although the table also has a column
+// for what they are. That may be about others, as 职务 is behind 包联领导. Scripts expect that nobody is read.
+func (f *finder) wantsHeadedPeople(b *block, names []int) bool {
+	subject := f.spec.Columns[f.spec.Subject]
+	if b.columnChoices(b.unused, func(of *contents) bool { return of.suggests(subject) }) != nil {
+		return false
+	}
+
+	heads := strings.Join(procedure.Map(names, b.title), "”“")
+	q := Question{
+		Column:  subject.Head,
+		About:   "headed\n" + b.headingsKey(),
+		Text:    fmt.Sprintf("表里没有“%s”一列，“%s”下面写着人名，如 %s。要导入这些人吗？", subject.Head, heads, b.sample(names[0])),
+		Choices: []Choice{{Value: "yes", Label: "导入这些人"}, {Value: "no", Label: "不导入这些人"}},
+		Default: "no",
+		Display: asQuestion,
+	}
+	answer, _ := f.Ask(q.WithoutPosition())
+
+	return answer == "yes"
 }
 
 // headingOfNames returns what the heading of the sheet's column at says of the people below it: 书记 for 书记姓名.

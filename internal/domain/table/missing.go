@@ -54,6 +54,10 @@ func (b *block) sheetKind(c Column) string {
 func (f *finder) askSource(b *block, c Column, choices []Choice, all []*block, likely map[*block]string) string {
 	q := Question{Column: c.Head, About: "missing\n" + b.headingsKey(), Choices: choices, Default: likely[b], accepted: b.columnChoices(b.unused, nil),
 		Text: fmt.Sprintf("文件里没有“%s”一列。各行的%s是？", c.Head, c.Head)}
+	q.suggested, q.Display = f.reviseSource(b, c, likely[b])
+	if asked, at := f.findFormColumn(b, c); asked != nil {
+		q = q.WithFurtherChoices(b.columnChoices([]int{at}, nil)...)
+	}
 	q.remember = !c.PerSheet || c.Kind != Word // the next file with these headings may be another of the lists
 	if b.hasBanners {
 		q.About += "\nsections"
@@ -93,6 +97,15 @@ func (f *finder) askSource(b *block, c Column, choices []Choice, all []*block, l
 		shared.Text = fmt.Sprintf("“%s”等几张工作表没有“%s”一列。各行的%s是？", Shorten(b.sheet), c.Head, c.Head)
 		if slices.ContainsFunc(others, func(o *block) bool { return likely[o] != likely[b] }) {
 			shared.Default = separate
+			shared.Display = ""
+		}
+		isRevisedOtherwise := func(o *block) bool {
+			suggested, _ := f.reviseSource(o, c, likely[o])
+			return suggested != q.suggested
+		}
+		if slices.ContainsFunc(others, isRevisedOtherwise) {
+			shared.suggested = separate
+			shared.Display = ""
 		}
 		if answer := ask(shared); answer != separate {
 			return answer
@@ -102,6 +115,33 @@ func (f *finder) askSource(b *block, c Column, choices []Choice, all []*block, l
 	q.About += "\nsheet\n" + b.sheet
 	q.Text = fmt.Sprintf("工作表“%s”没有“%s”一列。这张表里各行的%s是？", Shorten(b.sheet), c.Head, c.Head)
 	return ask(q)
+}
+
+// reviseSource returns the answer to askSource that Column.Titled or the heading of a form suggests, or "". likely is the
+// result of likelySource. If that is doubtful and yet must hold for scripts, display makes a page ask.
+func (f *finder) reviseSource(b *block, c Column, likely string) (suggested, display string) {
+	isGuess := likely == "" || likely == Absent || strings.HasPrefix(likely, byWord)
+	if !isGuess || b.columnChoices(b.unused, func(of *contents) bool { return of.suggests(c) }) != nil {
+		return "", ""
+	}
+
+	if asked, at := f.findFormColumn(b, c); asked != nil {
+		if likely == "" || (likely != Absent && asked.fitsThroughout(c)) {
+			return byHeading + b.columnKey(at), ""
+		}
+		return "", asQuestion
+	}
+
+	if c.Titled == nil || len(b.sections) > 0 {
+		return "", ""
+	}
+	if word := onlyWord(b.readTitles(c.readTitle)); word != "" {
+		return byWord + word, ""
+	}
+	if likely != "" {
+		return "", asQuestion
+	}
+	return "", ""
 }
 
 // applySource gives a column of the Spec its values in b, by an answer to askSource.
@@ -119,6 +159,9 @@ func (f *finder) applySource(b *block, column int, answer string) {
 		b.assignColumn(f.ambiguousSubstitute(f.spec.Columns[column]), strings.TrimPrefix(answer, bySubstitute))
 	case strings.HasPrefix(answer, byHeading):
 		b.assignColumn(column, strings.TrimPrefix(answer, byHeading))
+		for _, at := range b.columns[column] {
+			b.newlyRead[at] = b.contentsOf(at).suggestsOnlyByNewerWords(f.spec.Columns[column])
+		}
 	}
 }
 
@@ -233,12 +276,22 @@ func (c *contents) suggests(column Column) bool {
 
 // suggestedWord returns the word of c that b's name, a title or the heading of an amount (实测面积) suggests, or "" unless there is one.
 func (f *finder) suggestedWord(b *block, c Column) string {
-	words := procedure.Map(append(b.titles(), b.sheet), func(title string) string { return c.suggestedBy("", bareTitle(title)) })
+	words := b.readTitles(c.guessFromTitle)
 	for i, cells := range b.columns {
 		if amount := f.spec.Columns[i]; amount.Kind == Amount && len(cells) > 0 {
 			words = append(words, c.Meaning(amount.withoutUnit(b.title(cells[0]))))
 		}
 	}
+	return onlyWord(words)
+}
+
+// readTitles returns what read makes of each title of b, and of the name of its sheet.
+func (b *block) readTitles(read func(title string) string) []string {
+	return procedure.Map(append(b.titles(), b.sheet), func(title string) string { return read(bareTitle(title)) })
+}
+
+// onlyWord returns the word that words has, if it has only one besides "".
+func onlyWord(words []string) string {
 	slices.Sort(words)
 	if words = slices.DeleteFunc(slices.Compact(words), func(w string) bool { return w == "" }); len(words) == 1 {
 		return words[0]

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"gongzhi/procedure"
 )
 
 var (
@@ -93,3 +95,44 @@ func (t *Table) isNumbered(row *Row, n numberedRows) bool {
 
 // placedNumber is a part of an estate or a community: 3号楼, 2组.
 var placedNumber = regexp.MustCompile(titledPart.String() + `|[0-9](单元|[层楼#])`)
+
+// namedPart is a building, a stair or a floor in a note, with its number.
+var namedPart = regexp.MustCompile(`([0-9]+)(号楼|[栋幢楼#层]|单元)`)
+
+// rowsOfNamedParts returns those of rows that lie in a building, stair or floor that a note names. If it finds none,
+// it returns all.
+func (t *Table) rowsOfNamedParts(note string, rows []*Row) []*Row {
+	parts := namedPart.FindAllStringSubmatch(plainPlace(foldWidth(note)), maxListed)
+	found := procedure.Filter(rows, func(row *Row) bool {
+		return slices.ContainsFunc(parts, func(part []string) bool { return t.liesIn(row, part[1], part[2]) })
+	})
+
+	if len(found) == 0 {
+		return rows
+	}
+	return found
+}
+
+var digitRun = regexp.MustCompile(`[0-9]+`)
+
+// liesIn reports whether a row's address has this number for a part such as 栋. The floor is taken from the room.
+func (t *Table) liesIn(row *Row, number, part string) bool {
+	place := t.spec.Place
+	if len(place) < 3 {
+		return false
+	}
+
+	numberIn := func(column int) string { return digitRun.FindString(plainPlace(row.Cell(column).Text)) }
+	room := numberIn(place[len(place)-1])
+	isOnFloor := room[:max(len(room)-2, 0)] == number
+
+	switch part {
+	case "层":
+		return isOnFloor
+	case "单元":
+		return numberIn(place[1]) == number
+	case "楼": // a floor or a building
+		return isOnFloor || numberIn(place[0]) == number
+	}
+	return numberIn(place[0]) == number
+}

@@ -19,6 +19,12 @@ var (
 	withdrawnText = pattern.MustCompile(`注销|有误|不予|作废|取消|删除|废止|撤销`)
 	// alarmingText matches a text that suggests that its row does not count.
 	alarmingText = pattern.MustCompile(goneText.String() + `|` + withdrawnText.String() + `|已拆除|拆除$|不在本|过户|转让|未成年([^人]|人?$)|未满|不参[加选]`)
+	// movingText matches the words of goneText that are also said of things, thingText such things, and wishText what
+	// begins a wish. wishHeading is the heading of a column of wishes.
+	movingText  = regexp.MustCompile(`[搬迁][走离出往迁]`)
+	thingText   = regexp.MustCompile(`杂物|垃圾|废品|物品|家具|建材|车辆?|[桶箱柜摊棚杆桩]|基站|变压器`)
+	wishText    = regexp.MustCompile(`请|希望|要求|建议|呼吁|能否|尽快|咨询|询问`)
+	wishHeading = regexp.MustCompile(`诉求|建议|需求|反映|投诉`)
 	// resettledEstate is the part of a place's name that alarmingText would match: 幸福搬迁小区.
 	resettledEstate = regexp.MustCompile(`搬迁([^\P{Han}至到往去]{0,2}(小区|社区|家园|安置|[楼苑园点区房村街路巷])|[^\P{Han}至到往去]{0,4}[0-9]+[栋幢号#-])`)
 	// TenantText matches a tenant, who has no vote among owners.

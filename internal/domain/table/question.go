@@ -13,7 +13,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// Question asks the user to resolve an ambiguity in the file. Without a Default, nothing is imported until it is answered.
+// Question asks the user to resolve an ambiguity in the file. Unless it has a Default or is Optional, nothing is
+// imported until it is answered.
 type Question struct {
 	ID      string   `json:"id" doc:"the same for the same question in the next reading; the answer is sent back under it"`
 	Row     int      `json:"row,omitempty" doc:"as the spreadsheet numbers it; 0: it concerns the whole file"`
@@ -22,28 +23,33 @@ type Question struct {
 	Choices []Choice `json:"choices"`
 	Answer  string   `json:"answer,omitempty" doc:"the value that was chosen; empty: the question is open"`
 
+	Optional bool   `json:"optional,omitempty" doc:"it may stay open: its rows are then imported and marked"`
+	Display  string `json:"display,omitempty" enum:"question,assumption,none" doc:"how a page shows it, if not as its list"`
+
 	// About is the subject of the question, as text that stays the same when other rows change. The ID is derived from
 	// it and from Column. Empty: Text is used.
 	About string `json:"-"`
 	// Default is the answer that holds until the user gives another. Such a question is never open, and is listed as an assumption.
 	Default string `json:"-"`
 
-	rank     int      // 0, listedLater or listedLast
+	// fallback is how the release 4fc9676, which lacks this question, reads the file. It holds while the question is
+	// open, and makes it Optional.
+	fallback string
+	// suggested holds as a Default does, and overrides it. The question keeps its list and its position.
+	suggested string
+
+	rank     int      // 0, listedLater, listedLast or unnumbered
 	remember bool     // the answer also holds for the next file with the same headings
 	accepted []Choice // answers that are not offered, and that clients of earlier releases may send
+	further  []Choice // see WithFurtherChoices
 }
 
-// Newer kinds of assumption are listed after those of earlier releases, which scripts answer by position.
+// The values of Question.Display.
 const (
-	listedLater = iota + 1
-	listedLast
+	asQuestion   = "question"
+	asAssumption = "assumption"
+	notDisplayed = "none"
 )
-
-// ListedLast returns q so that it is listed after all other assumptions, whose positions scripts rely on.
-func (q Question) ListedLast() Question {
-	q.rank = listedLast
-	return q
-}
 
 // Choice is one answer that a question allows.
 type Choice struct {
@@ -59,6 +65,7 @@ type Interview struct {
 
 	summarized map[string]func(*Row) bool // by the ID of a summary: whether it is about a row
 	asked      map[string]bool
+	optional   map[string]bool // by ID: the questions that are Optional so far
 	remembered map[string]string
 }
 
@@ -78,8 +85,8 @@ type verdict struct {
 	given    bool   // the answer is the user's
 }
 
-// Ask adds q to i.Questions or i.Assumed, once. It returns the answer in i.Answers if that is one of q's choices, and else q.Default.
-// answered is false while the question is open.
+// Ask adds q to i.Questions or i.Assumed, once. It returns the answer in i.Answers if that is one of q's choices, and
+// else the one that holds without it. answered is false if there is none.
 func (i *Interview) Ask(q Question) (answer string, answered bool) {
 	answer = i.decide(q).answer
 	return answer, answer != ""
@@ -89,27 +96,64 @@ func (i *Interview) Ask(q Question) (answer string, answered bool) {
 func (i *Interview) decide(q Question) verdict {
 	q.ID = q.id()
 	given := i.findAnswer(q)
-	q.Answer = cmp.Or(given.Value, q.Default)
-	v := verdict{answer: q.Answer, question: q.ID, assumed: q.Default != "", given: given.Value != ""}
-	if i.asked[q.ID] {
-		return v
+	hasOtherAnswer := given.Value == "" && i.Answers[q.ID] != "" // such as Stop
+	if hasOtherAnswer || i.isNumbering() {
+		q.fallback = ""
+		q.suggested = ""
 	}
+
+	q.Answer = cmp.Or(given.Value, q.suggested, q.Default)
+	q.Optional = q.fallback != "" && q.suggested == "" && q.Default == ""
+	i.list(q, given)
+
+	return verdict{
+		answer:   cmp.Or(q.Answer, q.fallback),
+		question: q.ID,
+		assumed:  q.suggested != "" || q.Default != "",
+		given:    given.Value != "",
+	}
+}
+
+// Stop is the choice that is added to a question with only one. It leaves the question open.
+const Stop = "stop"
+
+// list adds q to i.Questions or i.Assumed, unless it is there. given is the user's choice, if any.
+func (i *Interview) list(q Question, given Choice) {
+	if i.optional[q.ID] && !q.Optional { // it has come up again, for a row that needs the answer
+		delete(i.optional, q.ID)
+		i.Questions[slices.IndexFunc(i.Questions, func(listed Question) bool { return listed.ID == q.ID })].Optional = false
+	}
+	if i.asked[q.ID] || (i.isNumbering() && !q.HasPosition()) {
+		return
+	}
+
 	if i.asked == nil {
 		i.asked = map[string]bool{}
+		i.optional = map[string]bool{}
 	}
 	i.asked[q.ID] = true
-	if v.given && !slices.Contains(q.Choices, given) {
+	i.optional[q.ID] = q.Optional
+
+	if given.Value != "" && !slices.Contains(q.Choices, given) {
 		q.Choices = append(slices.Clone(q.Choices), given)
 	}
-	if len(q.Choices) == 1 && !v.assumed { // findAnswer does not know this choice, so the question stays open
-		q.Choices = []Choice{q.Choices[0], {Value: "stop", Label: "不是这样，改好再导入"}}
+	for _, c := range q.further {
+		if !i.isNumbering() && !slices.Contains(q.Choices, c) {
+			q.Choices = append(slices.Clone(q.Choices), c)
+		}
 	}
-	if v.assumed {
+	if q.Default != "" {
 		i.Assumed = append(i.Assumed, q)
-	} else {
-		i.Questions = append(i.Questions, q)
+		return
 	}
-	return v
+
+	if len(q.Choices) == 1 {
+		q.Choices = []Choice{q.Choices[0], {Value: Stop, Label: "不是这样，改好再导入"}}
+	}
+	if q.suggested != "" {
+		q.Display = asAssumption
+	}
+	i.Questions = append(i.Questions, q)
 }
 
 // findAnswer returns the choice that i.Answers has for q, or the zero Choice, without asking. Clients of earlier releases and stored
@@ -119,7 +163,7 @@ func (i *Interview) findAnswer(q Question) Choice {
 		return Choice{}
 	}
 	id := q.id()
-	for _, c := range slices.Concat(q.Choices, q.accepted) {
+	for _, c := range slices.Concat(q.Choices, q.further, q.accepted) {
 		if c.Value != i.Answers[id] {
 			continue
 		}
@@ -138,9 +182,12 @@ func (i *Interview) remember(id, answer string) {
 	i.remembered[id] = answer
 }
 
-// CountUnanswered returns how many questions are unanswered.
+// NeedsAnswer reports whether q is open and prevents the import.
+func (q Question) NeedsAnswer() bool { return q.Answer == "" && !q.Optional }
+
+// CountUnanswered returns how many questions need an answer before the import.
 func CountUnanswered(questions []Question) int {
-	return procedure.Count(questions, func(q Question) bool { return q.Answer == "" })
+	return procedure.Count(questions, Question.NeedsAnswer)
 }
 
 // Memory stores what each unit has said about the columns of its spreadsheets: see Summary.Remembered.

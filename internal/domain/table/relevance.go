@@ -3,6 +3,7 @@ package table
 import (
 	"slices"
 	"strings"
+	"sync"
 	"unicode"
 
 	"gongzhi/procedure"
@@ -87,10 +88,42 @@ func (f *finder) askAlarmingValues(m *remark, b *block, c *contents) {
 			marked[v] = statesFact(v)
 		}
 	}
-	f.askEachValue(m, c, func(v string) bool { return asked[v] }, "")
-	// Earlier releases ask about every alarming value, and the ID of the question about the others depends on that.
-	isAnswered := func(v string) bool { return len(f.Answers) > 0 && isAlarming(v) && f.isAnswered(c, "remark\n"+v) }
-	f.askEachValue(m, c, func(v string) bool { return marked[v] || isAnswered(v) }, keep)
+
+	// The release 4fc9676 asks about each value that wasAlarming, and about the others together. The ID of that question
+	// depends on which they are, so its answer is found only if the same values are left for askAllValues.
+	formerAnswer := f.formerColumnAnswer(c)
+	isLeftToColumn := func(v string) bool {
+		hasOwnAnswer := formerAnswer != eachValue && f.isAnswered(c, "remark\n"+v)
+		return formerAnswer != "" && !hasOwnAnswer && !wasAlarming(v)
+	}
+	wasAnswered := func(v string) bool {
+		return f.isAnswered(c, "remark\n"+v) && (isAlarming(v) || (formerAnswer != "" && wasAlarming(v)))
+	}
+	wasColumnAsked := sync.OnceValue(func() bool { return f.spec.wasColumnAsked(c) })
+
+	f.askEachValueAs(m, c, func(v string) bool { return asked[v] && !isLeftToColumn(v) }, func(v string) Question {
+		q := Question{fallback: keepUnless(wasAlarming(v) || wasColumnAsked())}
+		if f.spec.onlyWishesToMove(c, v) {
+			q.suggested = keep
+		}
+		return q
+	})
+	f.askEachValue(m, c, func(v string) bool { return marked[v] || wasAnswered(v) }, keep)
+}
+
+// onlyWishesToMove reports whether a remark in c has its alarming words only in wishes, or about things: 楼下杂物请搬走.
+func (s Spec) onlyWishesToMove(c *contents, text string) bool {
+	isWish := func(clause string) bool {
+		at := movingText.FindStringIndex(clause)
+		if at == nil || strings.ContainsAny(clause, "已了") || s.speaksAgainstRow(movingText.ReplaceAllString(clause, "")) {
+			return false
+		}
+		isInColumnOfWishes := wishHeading.MatchString(c.key) && !isPlainAlarm(clause)
+		return wishText.MatchString(clause[:at[0]]) || thingText.MatchString(clause) || isInColumnOfWishes
+	}
+
+	clauses := procedure.Filter(strings.FieldsFunc(text, unicode.IsPunct), s.speaksAgainstRow)
+	return len(clauses) > 0 && procedure.Count(clauses, isWish) == len(clauses)
 }
 
 // askCountingValues asks about each undecided value of c that speaks of a departure, and marks the rows of the others that speak of

@@ -71,7 +71,13 @@ func (t *Table) decideValue(asked map[string]bool, value string, q Question) ver
 		asked[value] = true
 		return t.decide(q)
 	}
+
+	rank := 0
+	if !q.HasPosition() {
+		rank = unnumbered
+	}
 	return t.decide(Question{Column: q.Column, About: "rest\n" + q.Default, Default: cmp.Or(q.Default, pointOut), Choices: t.rowChoices("照样列入"),
+		suggested: cmp.Or(q.suggested, q.fallback), rank: rank,
 		Text: fmt.Sprintf("“%s”里还有别的写法，没有逐一列出。其余这样的各行怎么办？", q.Column)})
 }
 
@@ -109,19 +115,63 @@ func (m remark) apply(t *Table, b *block, r record, row *Row) {
 	t.applyVerdict(row, v, cellError{column: -1, head: m.title, value: excerpt(text), why: why})
 }
 
+// markUnanswered marks records of the blocks while q, a question about their columns, is Optional and open. why returns
+// the reason for a record, or "" if q does not concern it. head is the heading of the column to mark.
+func (f *finder) markUnanswered(blocks []*block, q Question, head string, why func(*block, record) string) {
+	if !f.optional[q.id()] || f.Answers[q.id()] != "" {
+		return
+	}
+	for _, b := range blocks {
+		b.openDoubts = append(b.openDoubts, openDoubt{head, why})
+	}
+}
+
+// openDoubt is a reason to mark rows: see markUnanswered.
+type openDoubt struct {
+	head string
+	why  func(*block, record) string
+}
+
+// apply marks row, which was made from r, if the doubt concerns it.
+func (d openDoubt) apply(r record, row *Row) {
+	doubt := cellError{column: -1, head: d.head, why: d.why(row.block, r)}
+	if doubt.why != "" && !slices.Contains(row.doubts, doubt) {
+		row.doubts = append(row.doubts, doubt)
+	}
+}
+
 // askEachValue asks, for each wanted and still undecided value in c, what to do with its rows, and stores the answers in m.verdicts.
 // assumed is the Default of these questions.
 func (f *finder) askEachValue(m *remark, c *contents, wanted func(string) bool, assumed string) {
+	f.askEachValueAs(m, c, wanted, func(string) Question { return Question{Default: assumed} })
+}
+
+// askEachValueAs is askEachValue. newQuestion says for a value what holds without an answer, and its rank.
+func (f *finder) askEachValueAs(m *remark, c *contents, wanted func(string) bool, newQuestion func(string) Question) {
 	asked := map[string]bool{}
 	for _, v := range c.values {
-		if _, done := m.verdicts[v]; done || wanted != nil && !wanted(v) {
+		if _, done := m.verdicts[v]; done || (wanted != nil && !wanted(v)) {
 			continue
 		}
-		m.verdicts[v] = f.decideValue(asked, v, Question{
-			Column: c.title, About: "remark\n" + v, Choices: f.rowChoices("照样列入"), Default: assumed,
-			Text: fmt.Sprintf("有 %d 行的“%s”写着“%s”。这些行怎么办？%s", c.count[v], c.title, excerpt(v), f.spec.Caution),
-		})
+
+		q := newQuestion(v)
+		q.Column = c.title
+		q.About = "remark\n" + v
+		q.Choices = f.rowChoices("照样列入")
+		q.Text = fmt.Sprintf("有 %d 行的“%s”写着“%s”。这些行怎么办？%s", c.count[v], c.title, excerpt(v), f.spec.Caution)
+		m.verdicts[v] = f.decideValue(asked, v, q)
 	}
+}
+
+// mayMatter reports whether a value of c says anything that could speak against its row.
+func (c *contents) mayMatter(value string) bool {
+	isEmpty := !flagHeading.MatchString(strings.TrimPrefix(c.key, "备注")) && IsPlaceholder(value)
+	return !isEmpty && !affirmingText.MatchString(value)
+}
+
+// columnQuestion returns the question about these values of c, without its text and choices.
+func columnQuestion(c *contents, values []string) Question {
+	return Question{Column: c.title, About: "remarks\n" + strings.Join(values[:min(len(values), maxAsked)], "\n")}
 }
 
 // askAllValues finds whether the undecided values of an unused column affect which rows are imported, and stores the result in
@@ -130,7 +180,7 @@ func (f *finder) askEachValue(m *remark, c *contents, wanted func(string) bool, 
 func (f *finder) askAllValues(m *remark, c *contents, open bool) int {
 	values := slices.DeleteFunc(slices.Clone(c.values), func(v string) bool {
 		_, done := m.verdicts[v]
-		return done || affirmingText.MatchString(v) || !flagHeading.MatchString(strings.TrimPrefix(c.key, "备注")) && IsPlaceholder(v)
+		return done || !c.mayMatter(v)
 	})
 	if len(values) == 0 {
 		return -1
@@ -139,14 +189,17 @@ func (f *finder) askAllValues(m *remark, c *contents, open bool) int {
 	denials := slices.DeleteFunc(slices.Clone(c.values), func(v string) bool {
 		return !countingHeading.MatchString(c.key) || !IsPlaceholder(v) || slices.Contains(values, v)
 	})
-	q := Question{Column: c.title, About: "remarks\n" + strings.Join(values[:min(len(values), maxAsked)], "\n"), Choices: c.choices(values, denials),
-		Text: fmt.Sprintf("“%s”里写着%s。这些字关系到列不列入吗？", c.title, c.quote(slices.Concat(values, denials))), accepted: f.headingChoices()}
+	q := columnQuestion(c, values)
+	q.Choices = c.choices(values, denials)
+	q.accepted = f.headingChoices()
+	q.Text = fmt.Sprintf("“%s”里写着%s。这些字关系到列不列入吗？", c.title, c.quote(slices.Concat(values, denials)))
 	if c.kind == Document {
 		q.Text = fmt.Sprintf("“%s”这一列里还有证件号码，如 %s，它不导入。这些人也要列入吗？", c.title, excerpt(values[0]))
 		q.Choices = []Choice{{Value: keep, Label: "不用列入"}, {Value: pointOut, Label: "要列入，把这些行指出来，改好再导入"}}
 	}
 	v := verdict{answer: f.findAnswer(q).Value, given: true}
 	if open {
+		q.fallback = keepUnless(f.spec.wasColumnAsked(c))
 		v = f.decide(q)
 	} else if v.answer == "" {
 		return -1
@@ -155,6 +208,12 @@ func (f *finder) askAllValues(m *remark, c *contents, open bool) int {
 	switch {
 	case v.answer == "" && len(denials) > 0:
 		values = denials // only their rows are marked while the question is open
+	case !v.given && v.answer == keep: // the fallback marks only the rows that the column speaks against
+		for _, value := range values {
+			if isMark(value, noMarks) || slices.Contains(f.spec.Standing, value) {
+				m.verdicts[value] = verdict{answer: keep}
+			}
+		}
 	case strings.HasPrefix(v.answer, byHeading):
 		return f.columnByHead(strings.TrimPrefix(v.answer, byHeading))
 	case v.answer == eachValue:
@@ -230,8 +289,17 @@ func (f *finder) askFootnote(text string, rows []*Row) {
 	case isRequest && !pointsAtRows:
 		f.Note("", 0, "表里写着“%s”，没有照这句话增减哪一行", excerpt(text))
 	default:
-		f.Ask(Question{About: "footnote\n" + text, Choices: []Choice{{Value: keep, Label: "不用改，照样导入"}},
-			Text: fmt.Sprintf("表里写着“%s”，系统不会照这句话增减或者改动哪一行。要照它改的，请在下面的表里改。", excerpt(text))})
+		v := f.decide(Question{
+			About:    "footnote\n" + text,
+			Choices:  []Choice{{Value: keep, Label: "不用改，照样导入"}},
+			Text:     fmt.Sprintf("表里写着“%s”，系统不会照这句话增减或者改动哪一行。要照它改的，请在下面的表里改。", excerpt(text)),
+			fallback: keepUnless(wasAlarming(text)),
+		})
+		if v.answer == keep {
+			for _, row := range f.rowsOfNamedParts(text, rows) {
+				row.attach(v, footnoteError(text))
+			}
+		}
 	}
 }
 
@@ -243,9 +311,17 @@ func (f *finder) askMention(text string, row *Row) {
 	}
 	f.mentioned[row] = true
 	name := removeSpaces(row.Cell(f.spec.Subject).Text)
-	answer, _ := f.Ask(Question{Row: row.Number, About: "footnote\n" + text + "\n" + name + "\n" + row.At(), Choices: f.rowChoices("照样列入"),
-		Text: fmt.Sprintf("文件里另写着“%s”，说到了%s的“%s”。这一行怎么办？%s", excerpt(text), row.At(), excerpt(name), f.spec.Caution)})
-	f.applyAnswer(row, answer, cellError{column: -1, head: "附注", value: excerpt(text), why: "写着“" + excerpt(text) + "”"})
+	v := f.decide(Question{Row: row.Number, About: "footnote\n" + text + "\n" + name + "\n" + row.At(), Choices: f.rowChoices("照样列入"),
+		Text:     fmt.Sprintf("文件里另写着“%s”，说到了%s的“%s”。这一行怎么办？%s", excerpt(text), row.At(), excerpt(name), f.spec.Caution),
+		fallback: keepUnless(wasAlarming(text) || !strings.HasPrefix(text, newerFootnote))})
+	if v.answer != "" {
+		f.applyVerdict(row, v, footnoteError(text))
+	}
+}
+
+// footnoteError returns the reason for a row of which a footnote speaks.
+func footnoteError(text string) cellError {
+	return cellError{column: -1, head: "附注", value: excerpt(text), why: "写着“" + excerpt(text) + "”"}
 }
 
 // noteMentions stores in f.mentions each line of an unread sheet that matches alarmingText, keyed by the text of each of its cells.
@@ -278,6 +354,7 @@ func (t *Table) askAnnotations() {
 			}
 			q := Question{Row: row.Number, Column: c.Head, About: "annotation\n" + note, Choices: t.rowChoices("照样列入"), Default: defaultFor(note),
 				Text: fmt.Sprintf("%s的“%s”里写着“%s”。这样写的各行怎么办？%s", row.At(), c.Head, excerpt(note), t.spec.Caution)}
+			q.fallback = t.formerAnswerOnCell(row, i)
 			onlyLacksPhone := c.Kind == Phone && q.Default == keep && !changeText.MatchString(note)
 			if onlyLacksPhone && t.Answers[q.id()] == "" {
 				t.Note("", 0, "有的“%s”写着“%s”，照样列入", c.Head, excerpt(note))

@@ -65,6 +65,9 @@ func (f *finder) readBlock(b *block) {
 			for _, m := range b.remarks {
 				m.apply(f.Table, b, r, row)
 			}
+			for _, d := range b.openDoubts {
+				d.apply(r, row)
+			}
 			if r.hidden {
 				f.markHidden(row)
 			}

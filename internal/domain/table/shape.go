@@ -12,6 +12,9 @@ import (
 // markRows is the answer to a summary that marks its rows after all.
 const markRows = "mark"
 
+// aboutSummary is the Question.About of a column's summary.
+const aboutSummary = "summary"
+
 // markByShape handles the rows that stand out in the unused column c. It marks them if c is a check or their value speaks of a change.
 // One summary names all the other values.
 func (f *finder) markByShape(m *remark, c *contents) {
@@ -23,9 +26,8 @@ func (f *finder) markByShape(m *remark, c *contents) {
 	lacksTicks := c.blank > 0 && isMark(usual, yesMarks) && len(m.verdicts) == 0
 	switch {
 	case lacksTicks && (marksAll || isAnswered("remark\n")):
-		m.verdicts[""] = f.decide(Question{Column: c.title, About: "remark\n", Choices: f.rowChoices("照样列入"), Default: keep,
-			Text: fmt.Sprintf("有 %d 行的“%s”空着。这些行怎么办？%s", c.blank, c.title, f.spec.Caution)})
-	case lacksTicks:
+		m.verdicts[""] = f.decide(f.blankQuestion(c))
+	case lacksTicks && !f.spec.lacksTicksForHere(c):
 		f.Note("", 0, "有 %d 行的“%s”空着，照样列入", c.blank, c.title)
 	}
 	marked := map[string]bool{}
@@ -55,7 +57,11 @@ func (f *finder) summarizeValues(m *remark, c *contents, values []string) string
 		f.Note("", 0, "%s，照样列入", text)
 		return keep
 	}
-	v := f.decide(Question{Column: c.title, About: "summary", Default: keep, rank: listedLater, Text: text + "。",
+	display := notDisplayed
+	if f.spec.mayServeReader(c, values) {
+		display = ""
+	}
+	v := f.decide(Question{Column: c.title, About: aboutSummary, Default: keep, rank: listedLater, Text: text + "。", Display: display,
 		Choices: []Choice{{Value: keep, Label: "不用核对"}, {Value: markRows, Label: "把这些行标出来，逐行核对"}}})
 	if f.summarized == nil {
 		f.summarized = map[string]func(*Row) bool{}

@@ -1,6 +1,7 @@
 package table
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -99,6 +100,9 @@ type Column struct {
 	// Guess returns the value that a text without a meaning suggests, or "". The user sees it as an assumption. head is the folded
 	// heading above the text, or "" if the text is a title or the name of a sheet.
 	Guess func(head, text string) string
+	// Titled returns the word that a title suggests, or "". It overrides Guess, which then only decides the position of
+	// the question. It is optional.
+	Titled func(title string) string
 
 	Assume   string // where the column is absent, this holds for all rows, unless the file or the user says otherwise
 	Waiver   string // the label of the answer that imports the table without this required column; empty: there is none
@@ -188,4 +192,15 @@ func (c Column) suggestedBy(head, text string) string {
 		return word
 	}
 	return c.Guess(head, text)
+}
+
+// guessFromTitle returns the meaning of a title, or else its Guess.
+func (c Column) guessFromTitle(title string) string { return c.suggestedBy("", title) }
+
+// readTitle returns the meaning of a title, or else what Titled says of it. Without Titled it returns "".
+func (c Column) readTitle(title string) string {
+	if c.Titled == nil {
+		return ""
+	}
+	return cmp.Or(c.Meaning(title), c.Titled(title))
 }

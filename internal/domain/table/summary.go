@@ -1,6 +1,7 @@
 package table
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -15,7 +16,7 @@ const previewRows = 10
 
 // Summary is the part of a report that all imports share. Nothing has been stored.
 type Summary struct {
-	Questions []Question `json:"questions" doc:"what only a person can tell, answered or not; nothing is imported while one is open. At most 500"`
+	Questions []Question `json:"questions" doc:"what only a person can tell, answered or not; nothing is imported while one is open and not optional. At most 500"`
 	Assumed   []Question `json:"assumed" doc:"questions that have a default as their answer; another answer may be sent. At most 500"`
 	Grid      Grid       `json:"grid"`
 	Preview   Preview    `json:"preview"`
@@ -27,6 +28,8 @@ type Summary struct {
 	LeftRows  int        `json:"left_rows"`
 	Unused    []string   `json:"unused" doc:"headings of which nothing is imported"`
 	Notes     []Note     `json:"notes" doc:"how the file was read: what was skipped, and what was hidden"`
+	// Removals is set by the importers that replace what is stored: see WarnOfRemoval.
+	Removals []string `json:"removals,omitempty" doc:"in words, each stored list of which the import would remove most"`
 	// Subtotals is set by the importers whose entries have groups.
 	Subtotals *Subtotals `json:"subtotals,omitempty"`
 	// Corrections is set by OfferCorrections.
@@ -109,14 +112,26 @@ func (t *Table) appendLines(lines []BadLine, row *Row, reasons []cellError) []Ba
 	return lines
 }
 
+// WarnOfRemoval adds a warning if the import would remove more than half of the stored entries of a list. name is that
+// of the list, and unit what its entries are counted in.
+func (s *Summary) WarnOfRemoval(name, unit string, removed, stored int) {
+	switch {
+	case 2*removed <= stored:
+	case removed == stored:
+		s.Removals = append(s.Removals, fmt.Sprintf("%s现有的 %d %s，导入以后全部移出", name, stored, unit))
+	default:
+		s.Removals = append(s.Removals, fmt.Sprintf("%s现有的 %d %s，导入以后有 %d %[3]s移出", name, stored, unit, removed))
+	}
+}
+
 // Remembered returns the answers that also hold for the next file, to be saved in a Memory: what the columns mean.
 func (s Summary) Remembered() map[string]string { return s.remembered }
 
-// limitQuestions returns at most MaxReported questions. It first drops answered ones about rows, so that the user can always continue.
+// limitQuestions returns at most MaxReported questions. It first drops those about rows that need no answer, so that the user can always continue.
 func limitQuestions(all []Question) []Question {
 	excess := len(all) - MaxReported
 	all = slices.DeleteFunc(append([]Question{}, all...), func(q Question) bool {
-		drop := excess > 0 && q.Answer != "" && !q.remember
+		drop := excess > 0 && !q.NeedsAnswer() && !q.remember
 		if drop {
 			excess--
 		}

@@ -12,7 +12,7 @@
 //	}
 //	summary := t.Summary() // questions, rejected rows, notes and the Grid
 //
-// While a question is open the result is provisional and must not be stored: show the questions, and read again with the answers.
+// While a question needs an answer, the result is provisional and must not be stored: show the questions, and read again with the answers.
 //
 // The writer produces reports (Workbook) and tables to fill in (Template, Form).
 package table

@@ -36,7 +36,7 @@ func (f *finder) askTitles(all []*block) {
 	if !slices.ContainsFunc(all, func(b *block) bool { return b.sheet != all[0].sheet }) {
 		return
 	}
-	f.askRemarks(all, "工作表的名称", "", f.isUnknownTitle, func(b *block, _ record) string {
+	f.askAboutTitles(all, "工作表的名称", f.isUnknownTitle, func(b *block, _ record) string {
 		if b.named || f.hasOwnCommunitysName(b) {
 			return ""
 		}
@@ -48,7 +48,26 @@ func (f *finder) askTitles(all []*block) {
 			titles[b] = f.findOddTitle(b, all)
 		}
 	}
-	f.askRemarks(all, "标题", "", nil, func(b *block, _ record) string { return titles[b] })
+	f.askAboutTitles(all, "标题", nil, func(b *block, _ record) string { return titles[b] })
+}
+
+// askAboutTitles is askRemarks without a Default. A title that only says what its rows are (Column.Titled) needs no answer.
+func (f *finder) askAboutTitles(all []*block, what string, wanted func(string) bool, text func(*block, record) string) {
+	m := newRemark(what, text)
+	f.askEachValueAs(&m, collectContents(all, what, what, text), wanted, func(title string) Question {
+		givesWord := func(c Column) bool { return c.readTitle(bareTitle(title)) != "" }
+		if !isAlarming(title) && slices.ContainsFunc(f.spec.Columns, givesWord) {
+			return Question{suggested: keep}
+		}
+		return Question{}
+	})
+
+	for title, v := range m.verdicts {
+		if v.assumed && !v.given && v.answer == keep { // its rows need no mark
+			delete(m.verdicts, title)
+		}
+	}
+	addRemark(all, m)
 }
 
 // findOddTitle returns a title of b that is alarming, or that is unknown and that not all sheets have, or "".

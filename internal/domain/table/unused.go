@@ -59,13 +59,15 @@ func (f *finder) askColumn(blocks, all []*block, at int) {
 			m.verdicts[v] = verdict{answer: pointOut}
 		}
 	}
+	c.setsSheetApart = c.kind == Text && setsSheetApart(blocks, all, at)
 	f.askAlarmingValues(&m, b, c)
-	if column := f.askAllValues(&m, c, f.mayDecideRows(blocks, all, at, c)); column >= 0 && !b.chosen[at] {
+	if column := f.askAllValues(&m, c, f.mayDecideRows(b, at, c)); column >= 0 && !b.chosen[at] {
 		f.takeColumn(blocks, column, at)
 		return
 	}
 	f.askCountingValues(&m, c)
 	f.markByShape(&m, c)
+	f.markVotersElsewhere(&m, c)
 	addRemark(blocks, m)
 }
 
@@ -91,6 +93,10 @@ func (f *finder) askMeaning(blocks []*block, at int, c *contents) (answer string
 	case likely >= 0 && !f.isChosenAmongLikely(b, likely, at):
 		return f.findAnswer(q).Value
 	case likely >= 0:
+		column := f.spec.Columns[likely]
+		for _, b := range blocks {
+			b.newlyRead[at] = column.Heads != nil || !c.suggests(column)
+		}
 		return cmp.Or(f.findAnswer(q).Value, byHeading+f.Head(likely))
 	case rival >= 0:
 		other := b.title(b.columns[rival][0])
@@ -98,6 +104,9 @@ func (f *finder) askMeaning(blocks []*block, at int, c *contents) (answer string
 		q.Choices = []Choice{{Value: byHeading + f.Head(rival), Label: "按“" + c.title + "”"}, {Value: notRead, Label: "按“" + other + "”"}}
 		if isRival && !f.spec.mayListHomes() && !subject.isRivalHeading(c.key) { // such as 曾用名 among staff
 			q.Default, q.rank = notRead, listedLast
+		}
+		if isRival {
+			return f.askWhichNames(blocks, at, q)
 		}
 	case word >= 0:
 		q.Text = fmt.Sprintf("%s，说的是不是“%s”？", says, f.Head(word))
@@ -272,8 +281,8 @@ func (f *finder) takeFurtherPeople(blocks []*block, at int) {
 }
 
 // mayDecideRows reports whether the values c of the unused column at could decide which rows count, so that the user must be asked.
-func (f *finder) mayDecideRows(blocks, all []*block, at int, c *contents) bool {
-	b, varied := blocks[0], len(c.values) > 1 || c.blank > 0
+func (f *finder) mayDecideRows(b *block, at int, c *contents) bool {
+	varied := len(c.values) > 1 || c.blank > 0
 	if c.kind == Document { // of further people whose names were not found
 		return (f.spec.Everyone || f.spec.Columns[f.spec.Subject].Several) && !b.chosen[at] && !b.followsNames(at)
 	}
@@ -288,7 +297,7 @@ func (f *finder) mayDecideRows(blocks, all []*block, at int, c *contents) bool {
 		return true
 	case c.kind != Text:
 		return false
-	case setsSheetApart(blocks, all, at):
+	case c.setsSheetApart:
 		return true
 	case isRemark:
 		return varied && 2*c.countRows(f.spec.Standing) > c.rows

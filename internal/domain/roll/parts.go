@@ -1,0 +1,75 @@
+package roll
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"gongzhi/internal/domain/table"
+	"gongzhi/rules/identity"
+)
+
+// Homes seem to be repeated if their floor or stair stands under a heading that the import does not know.
+
+// partAnswer begins the answer that reads such a column. The heading of the part, a colon and the column's key follow.
+const partAnswer = "part:"
+
+// OfferParts returns a choice for each way to read an unused column as a part of the address that the file lacks, if
+// that column tells apart rows with the same address.
+func (p Places) OfferParts(t *table.Table) (choices []table.Choice) {
+	address := func(row *table.Row) string {
+		place := p.Of(row)
+		if place.Room == "" {
+			return ""
+		}
+		return place.Key() + "\n" + place.Floor
+	}
+	isNoFloor := func(text string) bool {
+		_, isFloor := identity.Place{Floor: text}.Level()
+		return !isFloor
+	}
+
+	for _, c := range t.ColumnsThatTellApart(address) {
+		for _, part := range []int{p.Floor, p.Stair} {
+			isGiven := slices.ContainsFunc(t.Rows, func(row *table.Row) bool { return row.Text(part) != "" })
+			if isGiven || (part == p.Floor && slices.ContainsFunc(c.Values, isNoFloor)) {
+				continue
+			}
+			choices = append(choices, table.Choice{
+				Value: partAnswer + t.Head(part) + ":" + c.Key,
+				Label: fmt.Sprintf("不是同一处，“%s”一列是%s", c.Title, t.Head(part)),
+			})
+		}
+	}
+
+	return choices
+}
+
+// TakePart reads the column that a choice of OfferParts names. It returns false for any other answer.
+func (p Places) TakePart(t *table.Table, answer string) bool {
+	for _, part := range []int{p.Floor, p.Stair} {
+		if key, found := strings.CutPrefix(answer, partAnswer+t.Head(part)+":"); found {
+			t.ReadPlaceColumn(key, part)
+			return true
+		}
+	}
+	return false
+}
+
+// AskAboutParts offers the choices of OfferParts, if there are any, in a roll that may have each home only once.
+func (p Places) AskAboutParts(t *table.Table) {
+	parts := p.OfferParts(t)
+	if len(parts) == 0 {
+		return
+	}
+
+	q := table.Question{
+		Column:  t.Head(p.Room),
+		About:   "repeated addresses",
+		Text:    "有些行的楼栋和房号一样，没有导入的一列却不一样。它们是同一处房屋吗？",
+		Choices: append([]table.Choice{{Value: yes, Label: "是同一处，重复的逐行指出来"}}, parts...),
+		Default: yes,
+	}
+	answer, _ := t.Ask(q.WithoutPosition())
+	p.TakePart(t, answer)
+}

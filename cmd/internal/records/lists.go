@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io"
 	"os/user"
-	"path/filepath"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -55,7 +54,7 @@ func importListCommand(url string) *cobra.Command {
 	d := database{known: url}
 	var district, why string
 	var yes bool
-	answers := map[string]int{}
+	var answers *answerFlag
 	c := d.addDatabaseFlags(&cobra.Command{Use: "import FILE", Short: "核对一份清单（.xlsx、.csv）与现行清单的差别；加 --yes 才导入", Args: cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			content, err := readFile(args[0], lists.MaxBytes)
@@ -63,12 +62,12 @@ func importListCommand(url string) *cobra.Command {
 				return err
 			}
 			return d.withStore(c, func(s *stores.Store) error {
-				return importList(c.Context(), c.OutOrStdout(), s, tableFile{filepath.Base(args[0]), content, answers}, district, strings.TrimSpace(why), yes)
+				return importList(c.Context(), c.OutOrStdout(), s, newTableFile(c, args[0], content, answers), district, strings.TrimSpace(why), yes)
 			})
 		}})
 	c.Flags().StringVar(&district, "district", "", "区的单位编码；只有一个区时可以不写")
 	c.Flags().StringVar(&why, "why", "", "改了什么，写进公告")
-	c.Flags().StringToIntVar(&answers, "answer", nil, "回答读表时的问题：第几问=第几项，如 1=2；可以写几次")
+	answers = addAnswerFlag(c)
 	c.Flags().BoolVar(&yes, "yes", false, "已核对差别，导入并公布")
 	return c
 }
@@ -80,14 +79,14 @@ func importList(ctx context.Context, out io.Writer, s *stores.Store, f tableFile
 		return err
 	}
 	var report lists.Report
-	err = f.readWithAnswers(out, func(answers map[string]string) (_ table.Summary, err error) {
+	summary, err := f.answers.read(out, f.warnings, func(answers map[string]string) (_ table.Summary, err error) {
 		report, err = lists.Read(ctx, f.name, f.content, current.Items, answers)
 		return report.Summary, err
 	})
 	if err != nil {
 		return err
 	}
-	if err := printSummaryOrRefuse(out, report.Summary); err != nil {
+	if err := printSummaryOrRefuse(out, summary); err != nil {
 		return err
 	}
 	for _, w := range report.Wordless {
@@ -97,6 +96,9 @@ func importList(ctx context.Context, out io.Writer, s *stores.Store, f tableFile
 	}
 	next := lists.MergeAdmitted(report.OwnItems(), current.Items)
 	changes := lists.Diff(current.Items, next)
+	for _, removal := range report.Removals {
+		fmt.Fprintf(out, "请留意：%s。\n", removal)
+	}
 	fmt.Fprintf(out, "与现行清单（%s）相比有 %d 处差别：\n", cmp.Or(current.Version, "还没有清单"), len(changes))
 	for _, ch := range changes {
 		item := cmp.Or(ch.New, ch.Old)

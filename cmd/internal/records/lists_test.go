@@ -22,7 +22,7 @@ func TestAListWithQuestions(t *testing.T) {
 	require.NoError(t, os.WriteFile(file, []byte("序号,要做的事,类别,谁来做\n1,居务公开,自治事项,居委会\n2,居民协商,自治事项,居委会\n"), 0o600))
 
 	said, err := run("", "list", "import", file, "--yes")
-	require.ErrorContains(t, err, "--answer 1=2")
+	require.ErrorContains(t, err, "--answer")
 	choice := regexp.MustCompile(`(\d+)\. .*要做的事`).FindStringSubmatch(said)
 	require.NotNil(t, choice, said)
 

@@ -7,7 +7,6 @@ import (
 	"io"
 	"maps"
 	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 
@@ -27,7 +26,7 @@ import (
 func staffCommand(url string) *cobra.Command {
 	all := &cobra.Command{Use: "staff", Short: "单位、人员和岗位：下载空表、预演、导入"}
 	d, passwords, yes := database{known: url}, "", false
-	answers := map[string]int{}
+	var answers *answerFlag
 	c := d.addDatabaseFlags(&cobra.Command{Use: "import FILE", Short: "预演一张表（.xlsx、.xls、.csv）会增加什么；加 --yes 才导入", Args: cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			content, err := readFile(args[0], staff.MaxBytes)
@@ -39,7 +38,7 @@ func staffCommand(url string) *cobra.Command {
 				if err != nil {
 					return "", err
 				}
-				change, err := previewStaffImport(ctx, c.OutOrStdout(), s, tableFile{filepath.Base(args[0]), content, answers})
+				change, err := previewStaffImport(ctx, c.OutOrStdout(), s, newTableFile(c, args[0], content, answers))
 				if !unlocked && slices.ContainsFunc(slices.Collect(maps.Values(change.Contacts)), func(c record.Contact) bool { return c.Phone+c.Mail != "" }) {
 					return "", errors.New("手机和邮箱要加密保存，这里没有这个数据库的密钥（ballot.key 或 GONGZHI_BALLOT_KEY）。还没有启动过服务的，请先启动一次。没有导入")
 				}
@@ -50,7 +49,7 @@ func staffCommand(url string) *cobra.Command {
 			})
 		}})
 	c.Flags().StringVar(&passwords, "passwords", "", "新账号的初始密码写到哪个文件")
-	c.Flags().StringToIntVar(&answers, "answer", nil, "回答读表时的问题：第几问=第几项，如 1=2；可以写几次")
+	answers = addAnswerFlag(c)
 	c.Flags().BoolVar(&yes, "yes", false, "已核对，导入")
 	all.AddCommand(c, &cobra.Command{Use: "table FILE.xlsx", Short: "写出一张空表", Args: cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
@@ -77,14 +76,14 @@ func previewStaffImport(ctx context.Context, out io.Writer, s *stores.Store, f t
 		return none, err
 	}
 	var r staff.Report
-	err = f.readWithAnswers(out, func(answers map[string]string) (_ table.Summary, err error) {
+	summary, err := f.answers.read(out, f.warnings, func(answers map[string]string) (_ table.Summary, err error) {
 		r, err = staff.Read(ctx, f.name, f.content, answers, known)
 		return r.Summary, err
 	})
 	if err != nil {
 		return none, err
 	}
-	if err := printSummaryOrRefuse(out, r.Summary); err != nil {
+	if err := printSummaryOrRefuse(out, summary); err != nil {
 		return none, err
 	}
 	fmt.Fprintf(out, "将增加 %d 个单位、%d 个账号、%d 个岗位；%d 个岗位已经有了\n", len(r.Units), len(r.Users), r.Added, r.Same)

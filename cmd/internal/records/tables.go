@@ -5,8 +5,10 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"strconv"
+	"path/filepath"
 	"strings"
+
+	"github.com/spf13/cobra"
 
 	"gongzhi/internal/domain/table"
 )
@@ -15,65 +17,19 @@ import (
 type tableFile struct {
 	name    string
 	content []byte
-	answers map[string]int // by the number of the question, the number of the choice; both from 1
+	answers *answerFlag
+	// warnings is where it says what an answer has hit: standard error.
+	warnings io.Writer
 }
 
-// assumptionKey precedes the number of an assumption in --answer. A script that answers the questions of an earlier release by their
-// numbers thus never changes an assumption.
-const assumptionKey = "a"
-
-// readWithAnswers calls the table parser once repeatedly, adding the answers from f.answers to its questions, until no answer is new.
-// If it uses no answer, it says so on out. Otherwise a surplus answer is refused, because the others may then belong to other
-// questions too.
-func (f tableFile) readWithAnswers(out io.Writer, once func(answers map[string]string) (table.Summary, error)) error {
-	answers, used := map[string]string{}, map[string]bool{}
-	for {
-		s, err := once(answers)
-		if err != nil {
-			return err
-		}
-		before, open := len(used), table.CountUnanswered(s.Questions)
-		if err := f.addAnswers(answers, used, "", s.Questions); err != nil {
-			return err
-		}
-		if open == 0 { // an answer may bring further assumptions
-			if err := f.addAnswers(answers, used, assumptionKey, s.Assumed); err != nil {
-				return err
-			}
-		}
-		switch {
-		case len(used) > before:
-			continue
-		case open > 0 || len(used) == len(f.answers):
-			return nil
-		case len(used) > 0:
-			return fmt.Errorf("回答了 %d 问，这张表只用到 %d 问，没有导入。请去掉 --answer 再看一遍问题", len(f.answers), len(used))
-		}
-		fmt.Fprintln(out, "--answer 没有用上：这张表没有这几问。下面可以不答的各问按默认的一项，请核对。")
-		return nil
-	}
+// newTableFile returns the file at path, which the command c imports.
+func newTableFile(c *cobra.Command, path string, content []byte, answers *answerFlag) tableFile {
+	return tableFile{name: filepath.Base(path), content: content, answers: answers, warnings: c.ErrOrStderr()}
 }
 
-// addAnswers adds to answers those of f that name one of questions by prefix and its number, and notes their keys in used.
-func (f tableFile) addAnswers(answers map[string]string, used map[string]bool, prefix string, questions []table.Question) error {
-	for i, q := range questions {
-		key := prefix + strconv.Itoa(i+1)
-		choice, given := f.answers[key]
-		if !given || used[key] {
-			continue
-		}
-		if choice < 1 || choice > len(q.Choices) {
-			return fmt.Errorf("第 %s 问有 %d 项可选，没有第 %d 项", key, len(q.Choices), choice)
-		}
-		answers[q.ID] = q.Choices[choice-1].Value
-		used[key] = true
-	}
-	return nil
-}
-
-// printSummaryOrRefuse prints how a table was read, and returns an error if the table has open questions or rejected rows.
-func printSummaryOrRefuse(out io.Writer, s table.Summary) error {
-	if err := requireAnswers(out, s.Questions); err != nil {
+// printSummaryOrRefuse prints how a table was read, and returns an error if it has rejected rows or needs an answer.
+func printSummaryOrRefuse(out io.Writer, s answeredTable) error {
+	if err := s.requireAnswers(out); err != nil {
 		return err
 	}
 	for _, b := range s.Bad {
@@ -82,9 +38,8 @@ func printSummaryOrRefuse(out io.Writer, s table.Summary) error {
 	if len(s.Bad) > 0 {
 		return fmt.Errorf("表里有 %d 处须先改好，没有导入", len(s.Bad))
 	}
-	for i, q := range s.Assumed {
-		fmt.Fprintf(out, "第 %s%d 问（可以不答）：%s\n", assumptionKey, i+1, q.Text)
-		printChoices(out, q)
+	for _, q := range s.Assumed {
+		s.printQuestion(out, q)
 	}
 	for _, d := range s.Doubts {
 		fmt.Fprintf(out, "%s 请核对：%s%s\n", d.At(), d.Column, d.Why)
@@ -101,28 +56,46 @@ func printSummaryOrRefuse(out io.Writer, s table.Summary) error {
 	return nil
 }
 
-// requireAnswers prints the open questions with their choices, and returns an error if there are any.
-func requireAnswers(out io.Writer, questions []table.Question) error {
-	for i, q := range questions {
-		if q.Answer != "" {
-			continue
+// requireAnswers prints the questions that the user has not answered, and returns an error if any needs an answer.
+func (t answeredTable) requireAnswers(out io.Writer) error {
+	for _, q := range t.Questions {
+		if q.Answer == "" || q.Display != "" {
+			t.printQuestion(out, q)
 		}
-		fmt.Fprintf(out, "第 %d 问：%s\n", i+1, q.Text)
-		printChoices(out, q)
 	}
-	if n := table.CountUnanswered(questions); n > 0 {
-		return fmt.Errorf("有 %d 处拿不准，没有导入。请用 --answer 回答，如第 1 问选第 2 项：--answer 1=2", n)
+
+	if n := table.CountUnanswered(t.Questions); n > 0 {
+		return fmt.Errorf("有 %d 处拿不准，没有导入。请把所选一项后面的 --answer 加到命令里，再执行一次", n)
 	}
 	return nil
 }
 
-// printChoices prints the numbered choices of a question, and marks the one that holds.
+// printQuestion prints a question with its position, if it has one, and its choices.
+func (t answeredTable) printQuestion(out io.Writer, q table.Question) {
+	name := "另一问"
+	if position := t.positions[q.ID]; position != "" {
+		name = "第 " + position + " 问"
+	}
+
+	switch {
+	case q.NeedsAnswer():
+	case q.Answer == "":
+		name += "（可以不答，不答就照样导入，请核对标出的行）"
+	default:
+		name += "（可以不答）"
+	}
+
+	fmt.Fprintf(out, "%s：%s\n", name, q.Text)
+	printChoices(out, q)
+}
+
+// printChoices prints the numbered choices of a question, each with its stable form, and marks the one that holds.
 func printChoices(out io.Writer, q table.Question) {
 	for n, c := range q.Choices {
 		if c.Value == q.Answer {
 			c.Label += "（按这一项）"
 		}
-		fmt.Fprintf(out, "  %d. %s\n", n+1, c.Label)
+		fmt.Fprintf(out, "  %d. %s  %s\n", n+1, c.Label, answerArgument(q.ID, c.Value))
 	}
 }
 

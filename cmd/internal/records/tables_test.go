@@ -1,6 +1,7 @@
 package records
 
 import (
+	"io"
 	"strings"
 	"testing"
 
@@ -24,7 +25,8 @@ func TestANumberedAnswerReachesOnlyAQuestion(t *testing.T) {
 	} {
 		var got map[string]string
 		var said strings.Builder
-		err := tableFile{answers: c.given}.readWithAnswers(&said, func(answers map[string]string) (table.Summary, error) {
+		flag := answerFlag{byID: map[string]string{}, byPosition: c.given}
+		_, err := flag.read(&said, io.Discard, func(answers map[string]string) (table.Summary, error) {
 			got = answers
 			s := table.Summary{Assumed: []table.Question{{ID: "assumed", Choices: choices}}}
 			if c.asks {

@@ -1,0 +1,109 @@
+package records
+
+import (
+	"fmt"
+	"io"
+	"iter"
+	"slices"
+	"strconv"
+	"strings"
+
+	"gongzhi/internal/domain/table"
+)
+
+// numbering turns answers by position into answers by ID. A position means what it means in the release 678f80b.
+type numbering struct {
+	given    map[string]int    // see answerFlag.byPosition
+	answers  map[string]string // by ID
+	used     map[string]bool   // the keys of given that have hit a question
+	warnings io.Writer
+}
+
+// resolve adds the given positions to n.answers, and returns the reading that they refer to. If a question stays open,
+// at which 678f80b stops, it goes on with the reading in which some questions need no answer.
+func (n *numbering) resolve(read readTable) (table.Summary, error) {
+	s, err := n.answerRepeatedly(func(answers map[string]string) (table.Summary, error) {
+		return read(table.ForNumbering(answers))
+	})
+	if err != nil || table.CountUnanswered(s.Questions) == 0 {
+		return s, err
+	}
+	return n.answerRepeatedly(read)
+}
+
+// answerRepeatedly reads until no position hits a further question, because an answer may bring up more of them.
+func (n *numbering) answerRepeatedly(read readTable) (table.Summary, error) {
+	for {
+		s, err := read(n.answers)
+		if err != nil {
+			return s, err
+		}
+
+		before := len(n.used)
+		areAssumptionsFinal := table.CountUnanswered(s.Questions) == 0
+		for position, q := range withPositions(s) {
+			if strings.HasPrefix(position, assumptionKey) && !areAssumptionsFinal {
+				break
+			}
+			if err := n.answer(position, q); err != nil {
+				return s, err
+			}
+		}
+
+		if len(n.used) == before {
+			return s, nil
+		}
+	}
+}
+
+// answer gives q the choice that was given for its position, if any, and says what that has hit.
+func (n *numbering) answer(position string, q table.Question) error {
+	number, isGiven := n.given[position]
+	if !isGiven || n.used[position] {
+		return nil
+	}
+	if number < 1 || number > len(q.Choices) {
+		return fmt.Errorf("第 %s 问有 %d 项可选，没有第 %d 项", position, len(q.Choices), number)
+	}
+
+	choice := q.Choices[number-1]
+	n.answers[q.ID] = choice.Value
+	n.used[position] = true
+	fmt.Fprintf(n.warnings, "--answer %s=%d 答的是「%s」，选的是「%s」。序号随表的内容而变，脚本里请改写成 %s\n",
+		position, number, q.Text, choice.Label, answerArgument(q.ID, choice.Value))
+
+	return nil
+}
+
+// checkSurplus handles the positions that have hit no question of s. It refuses them if others have hit one, which may
+// then be the wrong one too, or if they may be meant for a question that is still open.
+func (n *numbering) checkSurplus(out io.Writer, s table.Summary) error {
+	isOpen := func(q table.Question) bool { return q.Answer == "" }
+
+	switch {
+	case len(n.used) == len(n.given), table.CountUnanswered(s.Questions) > 0:
+		return nil
+	case len(n.used) > 0, slices.ContainsFunc(s.Questions, isOpen):
+		return fmt.Errorf("回答了 %d 问，这张表只用到 %d 问，没有导入。请去掉 --answer 再看一遍问题", len(n.given), len(n.used))
+	}
+
+	fmt.Fprintln(out, "--answer 没有用上：这张表没有这几问。下面可以不答的各问按默认的一项，请核对。")
+	fmt.Fprintln(n.warnings, "按序号写的回答没有答到任何一问。")
+	return nil
+}
+
+// withPositions yields the questions of s and then its assumptions, each with its position: 1, 2, a1, a2.
+func withPositions(s table.Summary) iter.Seq2[string, table.Question] {
+	return func(yield func(string, table.Question) bool) {
+		for i, q := range s.Questions {
+			if !yield(strconv.Itoa(i+1), q) {
+				return
+			}
+		}
+		for i, q := range s.Assumed {
+			if !q.HasPosition() || !yield(assumptionKey+strconv.Itoa(i+1), q) {
+				return
+			}
+		}
+	}
+}

@@ -7,6 +7,7 @@ import { FileButton } from "./FileButton";
 import { ImportGrid } from "./ImportGrid";
 import { notImported } from "./ImportRow";
 import { carriedOver, lostEdits } from "./importEdits";
+import { arrangeQuestions } from "./importQuestions";
 import { type Answers, Assumptions, Questions } from "./Questions";
 import { type Summary, TableSummary } from "./TableSummary";
 
@@ -76,7 +77,8 @@ export function FileImport<R extends Summary>({
   // Only the newest reading reports back. A change that the server refuses is dropped.
   const send = (v: Upload) => reading.mutate(v, { onSuccess: setRead });
   const answers = (reading.isPending ? reading.variables.answers : read?.answers) ?? {};
-  const answered = read?.report.questions.every((q) => q.answer);
+  const { questions, assumed } = arrangeQuestions(read?.report ?? { questions: [], assumed: [] }, read?.answers ?? {});
+  const answered = questions.every((q) => q.answer);
   const unread = read ? describeUnread(read.report, answers) : "";
   const replaces = Boolean(adding) && !add;
   const choose = (file: File) => {
@@ -157,9 +159,11 @@ export function FileImport<R extends Summary>({
               description={lost.map(([id, text]) => <div key={id}>{text}</div>)}
             />
           )}
-          <Questions questions={read.report.questions} answers={answers} onAnswer={answer} />
-          {answered && <Assumptions questions={aboutTheFile(read.report)} answers={answers} onAnswer={answer} />}
-          <ImportGrid grid={read.report.grid} assumed={read.report.assumed} answers={answers} onAnswer={answer} />
+          <Questions questions={questions} answers={answers} onAnswer={answer} />
+          {answered && (
+            <Assumptions questions={aboutTheFile(read.report, assumed)} answers={answers} onAnswer={answer} />
+          )}
+          <ImportGrid grid={read.report.grid} assumed={assumed} answers={answers} onAnswer={answer} />
           {unread && (
             <Alert
               type="warning"
@@ -194,7 +198,7 @@ export function FileImport<R extends Summary>({
 }
 
 /** The assumptions that no row of the preview offers. */
-function aboutTheFile({ grid, assumed }: Summary) {
+function aboutTheFile({ grid }: Summary, assumed: Summary["assumed"]) {
   const inRows = new Set(grid.sheets.flatMap((sheet) => sheet.rows.flatMap((row) => row.questions ?? [])));
   return assumed.filter((q) => !inRows.has(q.id));
 }

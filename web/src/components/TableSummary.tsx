@@ -13,6 +13,7 @@ export interface Summary {
   assumed: Question[];
   grid: S["Grid"];
   subtotals?: S["Subtotals"];
+  removals?: string[];
   doubt_rows: number;
   bad: S["BadLine"][];
   bad_rows: number;
@@ -31,6 +32,14 @@ export function TableSummary({ name, of }: { name: string; of: Summary }) {
   const notes = of.notes.map((n) => (typeof n === "string" ? n : placeOf(n) + n.text));
   return (
     <>
+      {of.removals && (
+        <Alert
+          type="warning"
+          showIcon
+          title="这次导入会移出现有的大部分内容，请核对文件有没有选错、是不是完整"
+          description={of.removals.map((text) => <div key={text}>{text}。</div>)}
+        />
+      )}
       {of.subtotals && of.subtotals.groups.length > 1 && <Subtotals {...of.subtotals} />}
       {notes.length > 0 && (
         <details open={notes.length <= 3}>

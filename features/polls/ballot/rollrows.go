@@ -37,10 +37,7 @@ func (k *checker) mergeOwnerRows() {
 			if into = homes[home]; into == nil {
 				homes[home] = row
 			} else if answer := k.askAboutCoOwners(home, into, row); k.addressColumns().TakePart(k.Table, answer) {
-				k.addressParts = nil
-				k.hasTakenPart = true
-				k.Compact()
-				k.mergeOwnerRows()
+				k.mergeOwnerRowsAgain()
 				return
 			} else if answer == answerNo {
 				into = nil
@@ -60,6 +57,14 @@ func (k *checker) mergeOwnerRows() {
 		last = row
 	}
 	k.Compact()
+}
+
+// mergeOwnerRowsAgain merges the rows that are still repeated after the address has got another part.
+func (k *checker) mergeOwnerRowsAgain() {
+	k.addressParts = nil
+	k.hasTakenPart = true
+	k.Compact()
+	k.mergeOwnerRows()
 }
 
 // homeKey returns a key that is equal for rows with the same home, area and use, or "" for a row without a code or room.

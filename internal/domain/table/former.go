@@ -120,7 +120,7 @@ func (t *Table) formerAnswerOnCell(row *Row, column int) string {
 
 	text := removeSpaces(row.Cell(column).Text)
 	answer := t.Answers[Question{Column: b.title(b.columns[column][0]), About: "remark\n" + text}.id()]
-	if slices.Contains([]string{keep, leaveOut, pointOut}, answer) {
+	if slices.ContainsFunc(t.rowChoices(""), func(c Choice) bool { return c.Value == answer }) {
 		return answer
 	}
 

@@ -121,7 +121,8 @@ const Stop = "stop"
 func (i *Interview) list(q Question, given Choice) {
 	if i.optional[q.ID] && !q.Optional { // it has come up again, for a row that needs the answer
 		delete(i.optional, q.ID)
-		i.Questions[slices.IndexFunc(i.Questions, func(listed Question) bool { return listed.ID == q.ID })].Optional = false
+		at := slices.IndexFunc(i.Questions, func(listed Question) bool { return listed.ID == q.ID })
+		i.Questions[at].Optional = false
 	}
 	if i.asked[q.ID] || (i.isNumbering() && !q.HasPosition()) {
 		return

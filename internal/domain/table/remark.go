@@ -76,9 +76,15 @@ func (t *Table) decideValue(asked map[string]bool, value string, q Question) ver
 	if !q.HasPosition() {
 		rank = unnumbered
 	}
-	return t.decide(Question{Column: q.Column, About: "rest\n" + q.Default, Default: cmp.Or(q.Default, pointOut), Choices: t.rowChoices("照样列入"),
-		suggested: cmp.Or(q.suggested, q.fallback), rank: rank,
-		Text: fmt.Sprintf("“%s”里还有别的写法，没有逐一列出。其余这样的各行怎么办？", q.Column)})
+	return t.decide(Question{
+		Column:    q.Column,
+		About:     "rest\n" + q.Default,
+		Text:      fmt.Sprintf("“%s”里还有别的写法，没有逐一列出。其余这样的各行怎么办？", q.Column),
+		Choices:   t.rowChoices("照样列入"),
+		Default:   cmp.Or(q.Default, pointOut),
+		suggested: cmp.Or(q.suggested, q.fallback),
+		rank:      rank,
+	})
 }
 
 // remark is a text about rows that stands outside the columns of the Spec, with the user's answer for each of its values.
